@@ -45,11 +45,15 @@ for (const [name, buildRevision] of Object.entries(releaseShapes)) {
 			rounds.push(await measureSteps(folder));
 		}
 
-		process.stdout.write(`${name}, ${(buildRevision(2).manifest.length / 1e6).toFixed(2)} MB\n${' '.repeat(19)} longest turn   first run    all turns\n`);
+		process.stdout.write(
+			`${name}, ${(buildRevision(2).manifest.length / 1e6).toFixed(2)} MB\n${' '.repeat(19)} longest turn   first run    all turns\n`,
+		);
 		for (const step of rounds[0]!.keys()) {
 			const turns = rounds.map(round => round.get(step)!);
 			const best = turns.toSorted((a, b) => a.longest - b.longest)[0]!;
-			const row = [best.longest, turns[0]!.longest, Math.min(...turns.map(({all}) => all))].map(time => `${time.toFixed(0).padStart(10)} ms`).join('');
+			const row = [best.longest, turns[0]!.longest, Math.min(...turns.map(({all}) => all))]
+				.map(time => `${time.toFixed(0).padStart(10)} ms`)
+				.join('');
 			process.stdout.write(`  ${step.padEnd(16)}${row}\n`);
 			if (best.longest > profileThresholdMs) {
 				process.stdout.write(`${best.where.map(line => `        ${line}`).join('\n')}\n`);

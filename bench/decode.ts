@@ -12,11 +12,13 @@ const runs = 60;
 const generateManifest = (documents: number): string => {
 	let state = 42;
 	const nextWord = (): string => {
-		state = ((state * 1_103_515_245) + 12_345) % 2_147_483_648;
+		state = (state * 1_103_515_245 + 12_345) % 2_147_483_648;
 		return state.toString(36);
 	};
 
-	return Array.from({length: documents}, (_, index) => `---
+	return Array.from(
+		{length: documents},
+		(_, index) => `---
 # Source: web/templates/part-${index}.yaml
 apiVersion: apps/v1
 kind: Deployment
@@ -33,19 +35,30 @@ spec:
         - name: ${nextWord()}
           image: registry.example.com/${nextWord()}/${nextWord()}:${nextWord()}
           args: ["--flag=${nextWord()}", "--other=${nextWord()}"]
-`).join('');
+`,
+	).join('');
 };
 
 const generateReleaseJson = (documents: number): string => {
 	const manifest = generateManifest(documents);
 	return JSON.stringify({
 		name: 'web',
-		info: {first_deployed: '2026-11-01T08:00:00Z', last_deployed: '2026-11-30T02:00:00Z', status: 'deployed', description: 'Upgrade complete'},
+		info: {
+			first_deployed: '2026-11-01T08:00:00Z',
+			last_deployed: '2026-11-30T02:00:00Z',
+			status: 'deployed',
+			description: 'Upgrade complete',
+		},
 		chart: {
 			metadata: {name: 'web', version: '1.2.3'},
 			lock: null,
 			templates: [{name: 'templates/all.yaml', data: Buffer.from(manifest).toString('base64')}],
-			values: Object.fromEntries(Array.from({length: documents}, (_, index) => [`part-${index}`, {replicas: index, image: {tag: String(index)}}])),
+			values: Object.fromEntries(
+				Array.from({length: documents}, (_, index) => [
+					`part-${index}`,
+					{replicas: index, image: {tag: String(index)}},
+				]),
+			),
 			schema: null,
 			files: [],
 		},
@@ -121,7 +134,8 @@ const runDecodeRecord = (): void => {
 const baselineMs = measureMedianMs(runBaseline);
 const decodeRecordMs = measureMedianMs(runDecodeRecord);
 const {sizes} = decodeRecord(record, {maxBytes: 64 * 1024 * 1024});
-process.stdout.write(`decode of a ${payload.length} byte payload (limit ${maxPayloadBytes}), ${sizes.json ?? 0} bytes of JSON, median of ${runs}
+process.stdout
+	.write(`decode of a ${payload.length} byte payload (limit ${maxPayloadBytes}), ${sizes.json ?? 0} bytes of JSON, median of ${runs}
   node:zlib and JSON.parse  ${baselineMs.toFixed(1)} ms
   decodeRecord              ${decodeRecordMs.toFixed(1)} ms  (base64, gzip checksum and length, types of all fields)
   ratio                     ${(decodeRecordMs / baselineMs).toFixed(2)}  (goal: within 4)

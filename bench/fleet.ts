@@ -13,7 +13,13 @@ import {k9s} from '../test/cluster/harness/tool-list.ts';
 import {ensureTools, findTool} from '../test/cluster/harness/tools.ts';
 import {startCountingProxy} from './fleet/counting-proxy.ts';
 import {measureFirstRows} from './fleet/first-rows.ts';
-import {computeMedianUsage, measureProcess, type BenchmarkContext, type Command, type ProcessUsage} from './fleet/measured.ts';
+import {
+	computeMedianUsage,
+	measureProcess,
+	type BenchmarkContext,
+	type Command,
+	type ProcessUsage,
+} from './fleet/measured.ts';
 import {printTargets, printUsageTable} from './fleet/report.ts';
 import {getFleetRelease, writeFleet} from './fleet/write-fleet.ts';
 
@@ -39,16 +45,32 @@ try {
 
 	const server = `https://127.0.0.1:${proxy.port}`;
 	const kubeconfig = path.join(scratch, 'kubeconfig');
-	writeFileSync(kubeconfig, adminKubeconfig.replace(cluster.server, () => server), {mode: 0o600});
-	const benchContext: BenchmarkContext = {scratch, environment: {KUBECONFIG: kubeconfig, TOKEN: token, SERVER: server, AUTHORITY: caFile}, takeBytes: proxy.take};
+	writeFileSync(
+		kubeconfig,
+		adminKubeconfig.replace(cluster.server, () => server),
+		{mode: 0o600},
+	);
+	const benchContext: BenchmarkContext = {
+		scratch,
+		environment: {KUBECONFIG: kubeconfig, TOKEN: token, SERVER: server, AUTHORITY: caFile},
+		takeBytes: proxy.take,
+	};
 
-	const buildTriageCommand = (...arguments_: string[]): Command => ({file: process.execPath, arguments: [path.join(import.meta.dirname, '../distribution/cli.js'), ...arguments_]});
+	const buildTriageCommand = (...arguments_: string[]): Command => ({
+		file: process.execPath,
+		arguments: [path.join(import.meta.dirname, '../distribution/cli.js'), ...arguments_],
+	});
 	const {namespace, name} = getFleetRelease(fleet, Math.floor(releases / 2));
 	const releaseArguments = [name, `--namespace=${namespace}`];
-	const baselineCommand: Command = {file: process.execPath, arguments: [path.join(import.meta.dirname, 'fleet/bare-list.js')]};
+	const baselineCommand: Command = {
+		file: process.execPath,
+		arguments: [path.join(import.meta.dirname, 'fleet/bare-list.js')],
+	};
 
 	/** Interleaves the runs so that load spikes affect all programs equally. The first round is a warm-up. */
-	const compare = async (peers: Readonly<Record<string, () => Promise<ProcessUsage>>>): Promise<ReadonlyMap<string, ProcessUsage>> => {
+	const compare = async (
+		peers: Readonly<Record<string, () => Promise<ProcessUsage>>>,
+	): Promise<ReadonlyMap<string, ProcessUsage>> => {
 		const costs = new Map<string, ProcessUsage[]>(Object.keys(peers).map(peer => [peer, []]));
 		for (let run = 0; run <= runs; run++) {
 			for (const [peer, measure] of Object.entries(peers)) {
@@ -62,7 +84,8 @@ try {
 		return new Map(Array.from(costs, ([peer, all]) => [peer, computeMedianUsage(all)]));
 	};
 
-	const createMeasurement = (command: Command) => async (): Promise<ProcessUsage> => measureProcess(command, benchContext);
+	const createMeasurement = (command: Command) => async (): Promise<ProcessUsage> =>
+		measureProcess(command, benchContext);
 
 	const list = await compare({
 		'helm-triage list -A': createMeasurement(buildTriageCommand('list', '-A')),
@@ -77,16 +100,34 @@ try {
 		'helm history (4)': createMeasurement({file: programs.helm4, arguments: ['history', ...releaseArguments]}),
 	});
 	printUsageTable('history of one release', history);
-	printUsageTable('manifest of one release', await compare({
-		'helm-triage show manifest': createMeasurement(buildTriageCommand('show', name, 'manifest', '--redacted', `--namespace=${namespace}`)),
-		'helm get manifest (3)': createMeasurement({file: programs.helm3, arguments: ['get', 'manifest', ...releaseArguments]}),
-		'helm get manifest (4)': createMeasurement({file: programs.helm4, arguments: ['get', 'manifest', ...releaseArguments]}),
-	}));
+	printUsageTable(
+		'manifest of one release',
+		await compare({
+			'helm-triage show manifest': createMeasurement(
+				buildTriageCommand('show', name, 'manifest', '--redacted', `--namespace=${namespace}`),
+			),
+			'helm get manifest (3)': createMeasurement({
+				file: programs.helm3,
+				arguments: ['get', 'manifest', ...releaseArguments],
+			}),
+			'helm get manifest (4)': createMeasurement({
+				file: programs.helm4,
+				arguments: ['get', 'manifest', ...releaseArguments],
+			}),
+		}),
+	);
 
 	const k9sPath = await findTool(k9s);
 	const rows = await compare({
 		'helm-triage': async () => measureFirstRows(buildTriageCommand('-A'), /rel-\d/v, benchContext),
-		...(k9sPath !== undefined && {k9s: async () => measureFirstRows({file: k9sPath, arguments: ['--all-namespaces', '--command=helm', `--kubeconfig=${kubeconfig}`]}, /rel-\d/v, benchContext)}),
+		...(k9sPath !== undefined && {
+			k9s: async () =>
+				measureFirstRows(
+					{file: k9sPath, arguments: ['--all-namespaces', '--command=helm', `--kubeconfig=${kubeconfig}`]},
+					/rel-\d/v,
+					benchContext,
+				),
+		}),
 	});
 	printUsageTable('time to first rows', rows);
 	if (k9sPath === undefined) {

@@ -17,10 +17,16 @@ await build({
 	outdir: folder,
 	outExtension: {'.js': '.mjs'},
 	logLevel: 'error',
-	define: {...bundleOptions.define, 'import.meta.url': JSON.stringify(new URL('../test/support/ui/drive.ts', import.meta.url).href)},
+	define: {
+		...bundleOptions.define,
+		'import.meta.url': JSON.stringify(new URL('../test/support/ui/drive.ts', import.meta.url).href),
+	},
 });
 try {
-	execFileSync(process.execPath, [...process.execArgv, path.join(folder, 'press.mjs'), ...process.argv.slice(2)], {stdio: 'inherit', env: {...process.env, FORCE_COLOR: '3', NODE_ENV: 'production', NO_COLOR: undefined}});
+	execFileSync(process.execPath, [...process.execArgv, path.join(folder, 'press.mjs'), ...process.argv.slice(2)], {
+		stdio: 'inherit',
+		env: {...process.env, FORCE_COLOR: '3', NODE_ENV: 'production', NO_COLOR: undefined},
+	});
 } finally {
 	rmSync(folder, {recursive: true});
 }

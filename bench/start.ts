@@ -16,10 +16,18 @@ const buildSecretYaml = (): string => {
 		namespace: 'payments',
 		version: 14,
 		info: {
-			first_deployed: '2026-11-01T08:00:00Z', last_deployed: '2026-11-02T08:00:00Z', deleted: '', description: 'Upgrade complete', status: 'deployed',
+			first_deployed: '2026-11-01T08:00:00Z',
+			last_deployed: '2026-11-02T08:00:00Z',
+			deleted: '',
+			description: 'Upgrade complete',
+			status: 'deployed',
 		},
 		chart: {
-			metadata: {name: 'api', version: '2.4.0', appVersion: '1.9.0'}, templates: [], values: {}, files: [], schema: null,
+			metadata: {name: 'api', version: '2.4.0', appVersion: '1.9.0'},
+			templates: [],
+			values: {},
+			files: [],
+			schema: null,
 		},
 		config: {replicas: 3},
 		manifest: `---\napiVersion: v1\nkind: ConfigMap\nmetadata:\n  name: api\ndata:\n${Array.from({length: 200}, (_, index) => `  KEY_${index}: value-${index}`).join('\n')}\n`,
@@ -52,7 +60,8 @@ const measureProcessMs = (argv: readonly string[]): number => {
 	return performance.now() - start;
 };
 
-const median = (times: readonly number[]): number => times.toSorted((left, right) => left - right)[Math.floor(times.length / 2)]!;
+const median = (times: readonly number[]): number =>
+	times.toSorted((left, right) => left - right)[Math.floor(times.length / 2)]!;
 
 const folder = mkdtempSync(path.join(tmpdir(), 'helm-triage-bench-'));
 
@@ -73,7 +82,9 @@ try {
 
 	for (const [index, [name]] of cases.entries()) {
 		const time = medians[index]!;
-		process.stdout.write(`${name.padEnd(22)} ${time.toFixed(0).padStart(4)} ms  ${(time / medians[0]!).toFixed(1)} times node -e 0\n`);
+		process.stdout.write(
+			`${name.padEnd(22)} ${time.toFixed(0).padStart(4)} ms  ${(time / medians[0]!).toFixed(1)} times node -e 0\n`,
+		);
 	}
 } finally {
 	rmSync(folder, {recursive: true});

@@ -15,6 +15,8 @@ export const bundleOptions = {
 	// React's development build doubles the cost of each frame.
 	define: {'process.env.NODE_ENV': '"production"'},
 	// Bundled CommonJS modules call `require`, which ES modules lack.
-	banner: {js: 'import {createRequire as $createRequire} from "node:module";const require=$createRequire(import.meta.url);'},
+	banner: {
+		js: 'import {createRequire as $createRequire} from "node:module";const require=$createRequire(import.meta.url);',
+	},
 	plugins: [slimKubernetesClient],
 } satisfies BuildOptions;

@@ -12,12 +12,15 @@ const getPackageName = (input: string): string | undefined => {
 	return scopeOrName!.startsWith('@') ? `${scopeOrName}/${name}` : scopeOrName;
 };
 
-const getPackageDirectory = (input: string, name: string): string => `${input.slice(0, input.lastIndexOf('node_modules/'))}node_modules/${name}`;
+const getPackageDirectory = (input: string, name: string): string =>
+	`${input.slice(0, input.lastIndexOf('node_modules/'))}node_modules/${name}`;
 
 const readLicense = async (folder: string): Promise<string> => {
 	const names = await readdir(folder);
 	const file = names.find(name => /^(?:licen[cs]e|copying)/iv.test(name));
-	return file === undefined ? 'This package does not include a license file.' : readFile(path.join(folder, file), 'utf8');
+	return file === undefined
+		? 'This package does not include a license file.'
+		: readFile(path.join(folder, file), 'utf8');
 };
 
 /**
@@ -33,16 +36,18 @@ export const collectBundledLicenses = async (metafile: Metafile): Promise<string
 		}
 	}
 
-	const sorted = [...folders].toSorted(([a], [b]) => a < b ? -1 : 1);
-	const texts = await Promise.all(sorted.map(async ([name, folder]) => {
-		const text = await readFile(path.join(folder, 'package.json'), 'utf8');
-		const {version, license} = JSON.parse(text) as {version: string; license?: string};
-		if (license === undefined) {
-			throw new Error(`${name} ${version} does not declare a license.`);
-		}
+	const sorted = [...folders].toSorted(([a], [b]) => (a < b ? -1 : 1));
+	const texts = await Promise.all(
+		sorted.map(async ([name, folder]) => {
+			const text = await readFile(path.join(folder, 'package.json'), 'utf8');
+			const {version, license} = JSON.parse(text) as {version: string; license?: string};
+			if (license === undefined) {
+				throw new Error(`${name} ${version} does not declare a license.`);
+			}
 
-		const licenseText = await readLicense(folder);
-		return `${name} ${version} (${license})\n\n${licenseText.trim()}\n`;
-	}));
+			const licenseText = await readLicense(folder);
+			return `${name} ${version} (${license})\n\n${licenseText.trim()}\n`;
+		}),
+	);
 	return texts.join(`\n${'-'.repeat(80)}\n\n`);
 };

@@ -17,7 +17,9 @@ const runUntilInterrupted = async (programs: Programs): Promise<void> => {
 	const startedAt = performance.now();
 	const cluster = await startCluster(programs);
 	log(`Cluster started in ${((performance.now() - startedAt) / 1000).toFixed(1)} s. Press Ctrl-C to stop it.`);
-	process.stdout.write(`export KUBECONFIG=${cluster.kubeconfigs.admin}\nexport HELM3=${programs.helm3}\nexport HELM4=${programs.helm4}\nexport KUBECTL=${programs.kubectl}\n`);
+	process.stdout.write(
+		`export KUBECONFIG=${cluster.kubeconfigs.admin}\nexport HELM3=${programs.helm3}\nexport HELM4=${programs.helm4}\nexport KUBECTL=${programs.kubectl}\n`,
+	);
 
 	const {promise, resolve} = Promise.withResolvers<void>();
 	const keepAlive = setInterval(() => undefined, 60_000);

@@ -20,7 +20,10 @@ const folder = process.argv[2] ?? path.join(scenariosDirectory, 'demo');
 const demoIdentifiers = createIdentifierMapper('demo', 0);
 const clusterUid = demoIdentifiers.uid('kube-system');
 const adapted = await Promise.all(demoReleases.map(async (release, index) => adaptRelease(release, index + 1)));
-const records: readonly ApiObject[] = [...adapted.flatMap(release => release.records), buildHelm2Record(demoIdentifiers.uid('old-metrics'))];
+const records: readonly ApiObject[] = [
+	...adapted.flatMap(release => release.records),
+	buildHelm2Record(demoIdentifiers.uid('old-metrics')),
+];
 
 /** The UID of the kube-system namespace identifies the cluster. */
 const kubeSystemNamespace: ApiObject = {
@@ -40,16 +43,24 @@ const kubeSystemNamespace: ApiObject = {
  * oldest is kept.
  */
 const getResourceKey = ({kind, metadata: {namespace = '', name}}: ApiObject): string => `${kind} ${namespace}/${name}`;
-const oldestFirst = [kubeSystemNamespace, ...adapted.flatMap(({objects}) => objects)].toSorted((a, b) => a.metadata.creationTimestamp.localeCompare(b.metadata.creationTimestamp));
-const liveResources = Map.groupBy(oldestFirst, getResourceKey).values().map(copies => {
-	if (copies.length > 1 && copies[0]!.kind !== 'Namespace') {
-		throw new Error(`Duplicate resource: ${getResourceKey(copies[0]!)} appears ${copies.length} times.`);
-	}
+const oldestFirst = [kubeSystemNamespace, ...adapted.flatMap(({objects}) => objects)].toSorted((a, b) =>
+	a.metadata.creationTimestamp.localeCompare(b.metadata.creationTimestamp),
+);
+const liveResources = Map.groupBy(oldestFirst, getResourceKey)
+	.values()
+	.map(copies => {
+		if (copies.length > 1 && copies[0]!.kind !== 'Namespace') {
+			throw new Error(`Duplicate resource: ${getResourceKey(copies[0]!)} appears ${copies.length} times.`);
+		}
 
-	return copies[0]!;
-}).toArray();
+		return copies[0]!;
+	})
+	.toArray();
 
-const namespaces = liveResources.filter(({kind}) => kind === 'Namespace').map(({metadata}) => metadata.name).toSorted();
+const namespaces = liveResources
+	.filter(({kind}) => kind === 'Namespace')
+	.map(({metadata}) => metadata.name)
+	.toSorted();
 
 const wrapInList = (items: readonly unknown[]): unknown => ({
 	apiVersion: 'v1',
@@ -66,14 +77,18 @@ const writeDemoFile = async (name: string, text: string): Promise<void> => {
 	await writeFile(file, text);
 };
 
-const filterRecords = (kind: string, namespace: string): readonly ApiObject[] => records.filter(record => record.kind === kind && record.metadata.namespace === namespace);
+const filterRecords = (kind: string, namespace: string): readonly ApiObject[] =>
+	records.filter(record => record.kind === kind && record.metadata.namespace === namespace);
 
 /** Varies the format by namespace to cover the common dump and backup tools. */
 const writeSecrets = async (namespace: string, secrets: readonly ApiObject[]): Promise<void> => {
 	if (namespace === 'legacy') {
 		// Velero's backup layout has one file per resource.
 		for (const secret of secrets) {
-			await writeDemoFile(`resources/secrets/namespaces/${namespace}/${secret.metadata.name}.json`, JSON.stringify(secret));
+			await writeDemoFile(
+				`resources/secrets/namespaces/${namespace}/${secret.metadata.name}.json`,
+				JSON.stringify(secret),
+			);
 		}
 
 		return;
@@ -105,11 +120,15 @@ for (const namespace of namespaces) {
 }
 
 // Use compact JSON, because managedFields alone would take about a hundred lines per resource.
-for (const [namespace, objects] of Map.groupBy(liveResources, ({kind, metadata}) => kind === 'Namespace' ? metadata.name : metadata.namespace ?? 'cluster')) {
+for (const [namespace, objects] of Map.groupBy(liveResources, ({kind, metadata}) =>
+	kind === 'Namespace' ? metadata.name : (metadata.namespace ?? 'cluster'),
+)) {
 	await writeDemoFile(`objects/${namespace}.json`, `${JSON.stringify(wrapInList(objects))}\n`);
 }
 
-const {facts: {helmVersion, kubernetesVersion, kinds}} = await readRecording(demoReleases[0]!.recording);
+const {
+	facts: {helmVersion, kubernetesVersion, kinds},
+} = await readRecording(demoReleases[0]!.recording);
 const servedKinds = adapted.flatMap(release => release.kinds);
 const facts = {
 	name: 'demo',
@@ -120,6 +139,8 @@ const facts = {
 	clusterUid,
 	helmVersion,
 	kubernetesVersion,
-	kinds: new Map([...kinds, ...servedKinds].map(kind => [`${kind.apiVersion} ${kind.kind}`, kind])).values().toArray(),
+	kinds: new Map([...kinds, ...servedKinds].map(kind => [`${kind.apiVersion} ${kind.kind}`, kind]))
+		.values()
+		.toArray(),
 };
 await writeDemoFile('scenario.json', `${JSON.stringify(facts, null, '\t')}\n`);

@@ -39,9 +39,7 @@ const ordersReleaseJson = JSON.stringify({
 		status: 'deployed',
 	},
 	chart: {
-		metadata: {
-			name: 'orders-api', version: '0.9.3', apiVersion: 'v2', appVersion: '2.14.1', type: 'application',
-		},
+		metadata: {name: 'orders-api', version: '0.9.3', apiVersion: 'v2', appVersion: '2.14.1', type: 'application'},
 		lock: null,
 		templates: [{name: 'templates/deployment.yaml', data: Buffer.from(template).toString('base64')}],
 		values: {image: {repository: 'registry.example.com/orders-api', tag: '2.13.0'}, replicas: 1},
@@ -83,11 +81,16 @@ metadata:
 type: helm.sh/release.v1
 `;
 
-const buildRevisionYaml = (revision: number, status: string, changes: Readonly<Record<string, JsonValue>>): string => buildSecretYaml(revision, status, rewriteJson(ordersReleaseJson, [
-	{path: ['version'], value: revision},
-	{path: ['info', 'status'], value: status},
-	...Object.entries(changes).map(([key, value]) => ({path: key.split('.'), value})),
-]));
+const buildRevisionYaml = (revision: number, status: string, changes: Readonly<Record<string, JsonValue>>): string =>
+	buildSecretYaml(
+		revision,
+		status,
+		rewriteJson(ordersReleaseJson, [
+			{path: ['version'], value: revision},
+			{path: ['info', 'status'], value: status},
+			...Object.entries(changes).map(([key, value]) => ({path: key.split('.'), value})),
+		]),
+	);
 
 const minimalReleaseJson = JSON.stringify({
 	name: 'beacon',
@@ -106,22 +109,29 @@ const formatJson = (value: unknown): string => `${JSON.stringify(value, null, '\
 
 const files: Readonly<Record<string, string>> = {
 	'orders-api.v7.deployed.secret.yaml': buildSecretYaml(7, 'deployed', ordersReleaseJson),
-	'orders-api.v8.failed.secret.yaml': buildRevisionYaml(8, 'failed', {'info.description': 'Upgrade "orders-api" failed: context deadline exceeded'}),
-	'orders-api.v9.pending-rollback.secret.yaml': buildRevisionYaml(9, 'pending-rollback', {'info.description': 'Rollback to 7'}),
-	'orders-api.v10.uninstalled.secret.yaml': buildRevisionYaml(10, 'uninstalled', {'info.description': 'Uninstallation complete', 'info.deleted': '2026-10-02T08:00:00Z'}),
+	'orders-api.v8.failed.secret.yaml': buildRevisionYaml(8, 'failed', {
+		'info.description': 'Upgrade "orders-api" failed: context deadline exceeded',
+	}),
+	'orders-api.v9.pending-rollback.secret.yaml': buildRevisionYaml(9, 'pending-rollback', {
+		'info.description': 'Rollback to 7',
+	}),
+	'orders-api.v10.uninstalled.secret.yaml': buildRevisionYaml(10, 'uninstalled', {
+		'info.description': 'Uninstallation complete',
+		'info.deleted': '2026-10-02T08:00:00Z',
+	}),
 	'orders-api.v11.helm4.secret.yaml': buildRevisionYaml(11, 'deployed', {apply_method: 'ssa'}),
 	// A list without kind or type fields, and a body without hooks, templates or first_deployed.
 	'beacon.v3.bare-list.json': formatJson({
-		items: [{
-			metadata: {
-				name: 'sh.helm.release.v1.beacon.v3',
-				namespace: 'default',
-				labels: {
-					name: 'beacon', owner: 'helm', status: 'deployed', version: '3',
+		items: [
+			{
+				metadata: {
+					name: 'sh.helm.release.v1.beacon.v3',
+					namespace: 'default',
+					labels: {name: 'beacon', owner: 'helm', status: 'deployed', version: '3'},
 				},
+				data: {release: toBase64(encodePayload(minimalReleaseJson))},
 			},
-			data: {release: toBase64(encodePayload(minimalReleaseJson))},
-		}],
+		],
 	}),
 	'ingress.v1.bad-deflate.secret.json': formatJson({
 		apiVersion: 'v1',
@@ -134,11 +144,17 @@ const files: Readonly<Record<string, string>> = {
 	'web.v1.cut.secretlist.json': formatJson({
 		apiVersion: 'v1',
 		kind: 'SecretList',
-		items: [{
-			metadata: {name: 'sh.helm.release.v1.web.v1', namespace: 'default', creationTimestamp: '2026-09-18T00:56:18Z'},
-			type: 'helm.sh/release.v1',
-			data: {release: toBase64(encodePayload(minimalReleaseJson).slice(0, 13))},
-		}],
+		items: [
+			{
+				metadata: {
+					name: 'sh.helm.release.v1.web.v1',
+					namespace: 'default',
+					creationTimestamp: '2026-09-18T00:56:18Z',
+				},
+				type: 'helm.sh/release.v1',
+				data: {release: toBase64(encodePayload(minimalReleaseJson).slice(0, 13))},
+			},
+		],
 	}),
 	// Every layer decodes and both base64 strings end in a newline, but the content is not JSON.
 	'plain-text.v1.not-json.secret.yaml': `apiVersion: v1

@@ -19,10 +19,16 @@ await build({
 	platform: 'node',
 	jsx: 'automatic',
 	logLevel: 'error',
-	define: {'process.env.NODE_ENV': '"production"', 'import.meta.url': JSON.stringify(new URL('../test/support/ui/drive.ts', import.meta.url).href)},
+	define: {
+		'process.env.NODE_ENV': '"production"',
+		'import.meta.url': JSON.stringify(new URL('../test/support/ui/drive.ts', import.meta.url).href),
+	},
 });
 try {
-	execFileSync(process.execPath, [bundle, process.argv[2] ?? 'media'], {stdio: 'inherit', env: {...process.env, FORCE_COLOR: '3', NO_COLOR: undefined}});
+	execFileSync(process.execPath, [bundle, process.argv[2] ?? 'media'], {
+		stdio: 'inherit',
+		env: {...process.env, FORCE_COLOR: '3', NO_COLOR: undefined},
+	});
 } finally {
 	await rm(bundle);
 }

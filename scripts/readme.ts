@@ -21,7 +21,11 @@ const formatInlineCode = (text: string): string => `\`${text}\``;
 const captureConsoleBlock = (arguments_: readonly string[]): string => {
 	let text: string;
 	try {
-		text = execFileSync(process.execPath, [cli, ...arguments_], {encoding: 'utf8', env: {PATH: process.env['PATH']}, stdio: ['ignore', 'pipe', 'inherit']});
+		text = execFileSync(process.execPath, [cli, ...arguments_], {
+			encoding: 'utf8',
+			env: {PATH: process.env['PATH']},
+			stdio: ['ignore', 'pipe', 'inherit'],
+		});
 	} catch (error) {
 		// A command that finds a problem exits with a nonzero code but still prints its output.
 		text = (error as {stdout: string}).stdout;
@@ -35,12 +39,30 @@ const formatKeyName = (name: string): string => formatInlineCode(name === ' ' ? 
 const commands = await loadCommands(registry);
 
 const sections: Readonly<Record<string, () => string>> = {
-	commands: () => formatMarkdownTable(['command', 'description', 'output'], commands.map(({usage, summary, outputs}) => [usage.map(line => formatInlineCode(line)).join('<br>'), summary, outputs.map(output => formatInlineCode(output)).join(', ')])),
-	keys: () => formatMarkdownTable(['group', 'keys', 'action'], keyGroups.flatMap(group => Object.values(keyTable)
-		.filter(key => key.group === group)
-		.map(({keys, label}) => [group, keys.map(key => formatKeyName(key)).join(' '), label]))),
+	commands: () =>
+		formatMarkdownTable(
+			['command', 'description', 'output'],
+			commands.map(({usage, summary, outputs}) => [
+				usage.map(line => formatInlineCode(line)).join('<br>'),
+				summary,
+				outputs.map(output => formatInlineCode(output)).join(', '),
+			]),
+		),
+	keys: () =>
+		formatMarkdownTable(
+			['group', 'keys', 'action'],
+			keyGroups.flatMap(group =>
+				Object.values(keyTable)
+					.filter(key => key.group === group)
+					.map(({keys, label}) => [group, keys.map(key => formatKeyName(key)).join(' '), label]),
+			),
+		),
 	runbook: () => formatRuleIndexMarkdown(runbookRules, new Map()),
-	exits: () => formatMarkdownTable(['exit code', 'when'], exitCodes.map(([number, meaning]) => [String(number), meaning])),
+	exits: () =>
+		formatMarkdownTable(
+			['exit code', 'when'],
+			exitCodes.map(([number, meaning]) => [String(number), meaning]),
+		),
 	list: () => captureConsoleBlock(['list', '--demo']),
 	triage: () => captureConsoleBlock(['triage', 'payments/api', '--demo']),
 	drift: () => captureConsoleBlock(['drift', 'shop/orders', '--demo']),

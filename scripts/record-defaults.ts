@@ -23,26 +23,41 @@ const log = (line: string): void => {
 const readLive = async (trial: Trial, {apiVersion, kind, namespace, name}: ManifestObject): Promise<unknown> => {
 	const [version, group] = apiVersion.split('/').toReversed();
 	const resource = group === undefined ? kind : `${kind}.${version}.${group}`;
-	const {stdout} = await trial.kubectl(['get', resource, name, '-o', 'json', '--show-managed-fields', ...namespace === null ? [] : [`--namespace=${namespace}`]]);
+	const {stdout} = await trial.kubectl([
+		'get',
+		resource,
+		name,
+		'-o',
+		'json',
+		'--show-managed-fields',
+		...(namespace === null ? [] : [`--namespace=${namespace}`]),
+	]);
 	return redactToken(JSON.parse(stdout) as LiveObject);
 };
 
 /** The fields needed to keep service account tokens out of fixtures. */
 type LiveObject = {readonly type?: string; readonly data?: Readonly<Record<string, string>>};
 
-const redactToken = (live: LiveObject): unknown => live.type === 'kubernetes.io/service-account-token'
-	? {...live, data: Object.fromEntries(Object.keys(live.data ?? {}).map(key => [key, 'bmV1dHJhbA==']))}
-	: live;
+const redactToken = (live: LiveObject): unknown =>
+	live.type === 'kubernetes.io/service-account-token'
+		? {...live, data: Object.fromEntries(Object.keys(live.data ?? {}).map(key => [key, 'bmV1dHJhbA==']))}
+		: live;
 
 /** Waits for the autoscaler to set the replica count and for the PVC to be bound. */
 const waitForControllers = async (trial: Trial, release: string): Promise<void> => {
 	const read = async (resource: string, field: string): Promise<string> => {
-		const {stdout} = await trial.kubectl(['get', resource, `${release}-${field.startsWith('.spec.r') ? 'scaled' : 'bound'}`, '-o', `jsonpath={${field}}`]);
+		const {stdout} = await trial.kubectl([
+			'get',
+			resource,
+			`${release}-${field.startsWith('.spec.r') ? 'scaled' : 'bound'}`,
+			'-o',
+			`jsonpath={${field}}`,
+		]);
 		return stdout;
 	};
 
-	await until('the autoscaler', async () => await read('deployment', '.spec.replicas') === '2');
-	await until('the PVC to be bound', async () => await read('persistentvolumeclaim', '.status.phase') === 'Bound');
+	await until('the autoscaler', async () => (await read('deployment', '.spec.replicas')) === '2');
+	await until('the PVC to be bound', async () => (await read('persistentvolumeclaim', '.status.phase')) === 'Bound');
 };
 
 const recordChart = async (trial: Trial, chart: string, major: Major): Promise<void> => {
@@ -56,7 +71,12 @@ const recordChart = async (trial: Trial, chart: string, major: Major): Promise<v
 	const lines: string[] = [];
 	for (const object of resolveManifestObjects(splitManifest(stdout), trial.namespace, null)) {
 		const owner = {release, namespace: trial.namespace, namespaced: object.namespace !== null};
-		lines.push(JSON.stringify({desired: buildDesiredObject(object.document.value, owner), live: await readLive(trial, object)}));
+		lines.push(
+			JSON.stringify({
+				desired: buildDesiredObject(object.document.value, owner),
+				live: await readLive(trial, object),
+			}),
+		);
 	}
 
 	const {text} = createStabiliser(Date.now(), {[trial.namespace]: 'shop'});

@@ -22,7 +22,12 @@ const getToolVersion = (id: string): string => tools.find(tool => tool.id === id
 
 type RecordingTarget = {readonly kubeconfig: string; readonly cluster: Cluster};
 
-const recordIncident = async (incident: Incident, major: Major, programs: Programs, target: RecordingTarget): Promise<string> => {
+const recordIncident = async (
+	incident: Incident,
+	major: Major,
+	programs: Programs,
+	target: RecordingTarget,
+): Promise<string> => {
 	const trial = await openTrial(programs, target.kubeconfig);
 	try {
 		await incident.make(trial, major);
@@ -45,9 +50,13 @@ const recordIncident = async (incident: Incident, major: Major, programs: Progra
 };
 
 const requestedNames = new Set(process.argv.slice(2));
-const selectedIncidents = incidents.filter(({name, bulky}) => (requestedNames.has('--all') && !bulky) || requestedNames.has(name));
+const selectedIncidents = incidents.filter(
+	({name, bulky}) => (requestedNames.has('--all') && !bulky) || requestedNames.has(name),
+);
 if (selectedIncidents.length === 0) {
-	log(`Specify the incidents to record, or --all:\n${incidents.map(({name, story}) => `  ${name}: ${story.join('; ')}`).join('\n')}`);
+	log(
+		`Specify the incidents to record, or --all:\n${incidents.map(({name, story}) => `  ${name}: ${story.join('; ')}`).join('\n')}`,
+	);
 	process.exitCode = 2;
 } else {
 	const programs = await ensureTools(log);

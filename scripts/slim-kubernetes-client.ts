@@ -30,14 +30,16 @@ const stubs: Readonly<Record<string, string>> = {
 
 /** The 19 modules for SOCKS proxy support are evaluated on first use instead of at startup. */
 const lazyModules: Readonly<Record<string, string>> = {
-	'socks-proxy-agent': 'Object.defineProperty(exports, \'SocksProxyAgent\', {enumerable: true, get: () => require(\'socks-proxy-agent\').SocksProxyAgent});',
+	'socks-proxy-agent':
+		"Object.defineProperty(exports, 'SocksProxyAgent', {enumerable: true, get: () => require('socks-proxy-agent').SocksProxyAgent});",
 };
 
 // Esbuild compiles this as a Go regular expression, which has no `v` flag.
 // eslint-disable-next-line require-unicode-regexp
 const matchAllPattern = /./;
 
-const isClientConfigModule = (importer: string): boolean => importer.replaceAll('\\', '/').endsWith('@kubernetes/client-node/dist/config.js');
+const isClientConfigModule = (importer: string): boolean =>
+	importer.replaceAll('\\', '/').endsWith('@kubernetes/client-node/dist/config.js');
 
 /**
  * An esbuild plugin that shrinks the cluster connection chunk to a tenth of its size, saving about 140 ms of CPU time
@@ -58,6 +60,10 @@ export const slimKubernetesClient: Plugin = {
 			return Object.hasOwn(stubs, path) ? {path, namespace: 'left-out', sideEffects: false} : undefined;
 		});
 		onLoad({filter: matchAllPattern, namespace: 'left-out'}, ({path}) => ({contents: stubs[path]!, loader: 'js'}));
-		onLoad({filter: matchAllPattern, namespace: 'on-first-use'}, ({path, pluginData}) => ({contents: lazyModules[path]!, loader: 'js', resolveDir: pluginData as string}));
+		onLoad({filter: matchAllPattern, namespace: 'on-first-use'}, ({path, pluginData}) => ({
+			contents: lazyModules[path]!,
+			loader: 'js',
+			resolveDir: pluginData as string,
+		}));
 	},
 };

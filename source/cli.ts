@@ -5,7 +5,9 @@ import process from 'node:process';
 const [major = 0, minor = 0] = process.versions.node.split('.').map(Number);
 
 if (major < 20 || (major === 20 && minor < 18)) {
-	process.stderr.write(`helm-triage needs Node 20.18 or newer; this is Node ${process.versions.node}. Install a newer Node and start it again.\n`);
+	process.stderr.write(
+		`helm-triage needs Node 20.18 or newer; this is Node ${process.versions.node}. Install a newer Node and start it again.\n`,
+	);
 	process.exitCode = 2;
 } else {
 	// The newest built-in that we use, `tls.getCACertificates`, came with Node 22.15 and 23.10.

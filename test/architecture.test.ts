@@ -4,25 +4,52 @@ import ts from 'typescript';
 import {describe, expect, it} from 'vitest';
 
 /** A folder may import only the folders after it. See docs/architecture.md. */
-const layers = ['cli', 'tui', 'startup', 'offline', 'report', 'actions', 'triage', 'explain', 'diff', 'drift', 'health', 'session', 'release', 'manifest', 'config', 'redact', 'kubernetes', 'helm', 'audit', 'shared'];
+const layers = [
+	'cli',
+	'tui',
+	'startup',
+	'offline',
+	'report',
+	'actions',
+	'triage',
+	'explain',
+	'diff',
+	'drift',
+	'health',
+	'session',
+	'release',
+	'manifest',
+	'config',
+	'redact',
+	'kubernetes',
+	'helm',
+	'audit',
+	'shared',
+];
 
 /** Code that may touch the operating system. Everything else gets its I/O and clock from the session. */
-const systemAccess = /^(?:[^\/]+$|(?:cli|startup|offline|kubernetes|helm|audit)\/|tui\/(?:runtime\/|run\.|start\.)|release\/(?:storage\/|extract\.)|shared\/(?:clock|directories|files|read-input)\.)/v;
+const systemAccess =
+	/^(?:[^\/]+$|(?:cli|startup|offline|kubernetes|helm|audit)\/|tui\/(?:runtime\/|run\.|start\.)|release\/(?:storage\/|extract\.)|shared\/(?:clock|directories|files|read-input)\.)/v;
 
 /** Decisions: synchronous functions of collected facts. */
-const decisions = /^(?:triage\/(?:rules|evidence|repairs)\/|release\/(?:history|record)\/|drift\/\w+\/|redact\/|config\/|tui\/(?:screens|modals|state)\/|actions\/.+\/(?:plan|preflight)\.ts)/v;
+const decisions =
+	/^(?:triage\/(?:rules|evidence|repairs)\/|release\/(?:history|record)\/|drift\/\w+\/|redact\/|config\/|tui\/(?:screens|modals|state)\/|actions\/.+\/(?:plan|preflight)\.ts)/v;
 
 const pureBuiltIns = new Set(['node:buffer', 'node:crypto', 'node:path', 'node:util', 'node:zlib']);
 
 const root = path.join(import.meta.dirname, '../source');
-const files = readdirSync(root, {recursive: true, encoding: 'utf8'}).filter(name => /\.tsx?$/v.test(name)).map(name => name.replaceAll(path.sep, '/'));
+const files = readdirSync(root, {recursive: true, encoding: 'utf8'})
+	.filter(name => /\.tsx?$/v.test(name))
+	.map(name => name.replaceAll(path.sep, '/'));
 const read = (file: string) => readFileSync(path.join(root, file), 'utf8');
 const readCode = (file: string) => read(file).replaceAll(/^\s*(?:\/\*[\s\S]*?\*\/|\/\/.*)/gmv, '');
 
-const imports = files.flatMap(from => ts.preProcessFile(read(from), true, true).importedFiles.map(({fileName}) => {
-	const isLocal = fileName.startsWith('.');
-	return {from, isLocal, to: isLocal ? path.posix.join(path.posix.dirname(from), fileName) : fileName};
-}));
+const imports = files.flatMap(from =>
+	ts.preProcessFile(read(from), true, true).importedFiles.map(({fileName}) => {
+		const isLocal = fileName.startsWith('.');
+		return {from, isLocal, to: isLocal ? path.posix.join(path.posix.dirname(from), fileName) : fileName};
+	}),
+);
 
 /** Entry points at the top of `source/` are above every layer. */
 const getLayer = (file: string) => layers.indexOf(file.split('/')[0]!);
@@ -37,7 +64,9 @@ describe('imports', () => {
 	});
 
 	it('wires in the offline backends only at start-up', () => {
-		expect(imports.filter(({from, to}) => to.startsWith('offline/') && !/^(?:startup|offline)\//v.test(from))).toEqual([]);
+		expect(
+			imports.filter(({from, to}) => to.startsWith('offline/') && !/^(?:startup|offline)\//v.test(from)),
+		).toEqual([]);
 	});
 
 	it('keeps React and Ink inside the terminal UI', () => {
@@ -46,7 +75,12 @@ describe('imports', () => {
 
 	it('has no cycle, including type imports', () => {
 		// The one exception: the type of "open a screen" is derived from the registries, so that a new screen is one line.
-		const graph = Map.groupBy(imports.filter(({from, to, isLocal}) => isLocal && !(from === 'tui/state/intent.ts' && to.endsWith('/registry.ts'))), ({from}) => from);
+		const graph = Map.groupBy(
+			imports.filter(
+				({from, to, isLocal}) => isLocal && !(from === 'tui/state/intent.ts' && to.endsWith('/registry.ts')),
+			),
+			({from}) => from,
+		);
 		const visited = new Set<string>();
 		const cycles: string[] = [];
 		const visit = (file: string, trail: readonly string[]): void => {
@@ -75,7 +109,8 @@ describe('purity', () => {
 	});
 
 	it('keeps the system clock, randomness, process and console out of the features', () => {
-		const impure = /\bDate\.now\(|\bnew Date\(\)|\bMath\.random\(|\b(?:process|console)\.\w|\brandom(?:Bytes|UUID)\b/v;
+		const impure =
+			/\bDate\.now\(|\bnew Date\(\)|\bMath\.random\(|\b(?:process|console)\.\w|\brandom(?:Bytes|UUID)\b/v;
 		expect(files.filter(file => !systemAccess.test(file) && impure.test(readCode(file)))).toEqual([]);
 	});
 

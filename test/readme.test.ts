@@ -14,7 +14,12 @@ describe('the readme', () => {
 	it('holds the tables and transcripts that the product makes', () => {
 		const bundle = buildBundle();
 		try {
-			expect(() => execFileSync(process.execPath, ['scripts/readme.ts', '--check', '--cli', bundle.cli], {cwd: root, stdio: 'pipe'})).not.toThrow();
+			expect(() =>
+				execFileSync(process.execPath, ['scripts/readme.ts', '--check', '--cli', bundle.cli], {
+					cwd: root,
+					stdio: 'pipe',
+				}),
+			).not.toThrow();
 		} finally {
 			bundle.remove();
 		}
@@ -27,7 +32,11 @@ describe('the readme', () => {
 			const drawn = readdirSync(folder);
 			expect(drawn.length).toBeGreaterThan(2);
 			for (const name of drawn) {
-				expect(readFileSync(path.join(folder, name), 'utf8') === readFileSync(path.join(root, 'media', name), 'utf8'), `media/${name} is old: run npm run pictures`).toBe(true);
+				expect(
+					readFileSync(path.join(folder, name), 'utf8') ===
+						readFileSync(path.join(root, 'media', name), 'utf8'),
+					`media/${name} is old: run npm run pictures`,
+				).toBe(true);
 			}
 		} finally {
 			rmSync(folder, {recursive: true});
@@ -35,14 +44,20 @@ describe('the readme', () => {
 	});
 
 	it('links only to files that are there', () => {
-		const links = Array.from(readme.matchAll(/\]\(([^\)]+)\)/gv), ([, target]) => target!).filter(target => !target.startsWith('http'));
+		const links = Array.from(readme.matchAll(/\]\(([^\)]+)\)/gv), ([, target]) => target!).filter(
+			target => !target.startsWith('http'),
+		);
 		expect(links.filter(target => !existsSync(path.join(root, target)))).toEqual([]);
 		expect(links.length).toBeGreaterThan(4);
 	});
 
 	it('names only npm scripts that are there', () => {
-		const {scripts} = JSON.parse(readFileSync(path.join(root, 'package.json'), 'utf8')) as {scripts: Record<string, string>};
-		const named = Array.from(readme.matchAll(/npm (?:run )?([:a-z]+)/gv), ([, name]) => name!).filter(name => !['ci', 'run'].includes(name));
+		const {scripts} = JSON.parse(readFileSync(path.join(root, 'package.json'), 'utf8')) as {
+			scripts: Record<string, string>;
+		};
+		const named = Array.from(readme.matchAll(/npm (?:run )?([:a-z]+)/gv), ([, name]) => name!).filter(
+			name => !['ci', 'run'].includes(name),
+		);
 		expect(named.filter(name => !Object.hasOwn(scripts, name))).toEqual([]);
 		expect(named).toContain('demo');
 	});

@@ -12,20 +12,41 @@ export type MeasureStep = <T>(name: string, run: () => Promise<T>) => Promise<T>
 export const runReleaseSteps = async (session: Session, measure: MeasureStep): Promise<void> => {
 	const release = {namespace: 'default', name: 'big'};
 	const useCases = startWorker(session, new URL('../../source/worker.ts', import.meta.url));
-	const {rows, listing} = await measure('list', async () => valueOf(useCases['list-releases']({namespace: null}, signal)));
-	await measure('rows on screen', async () => valueOf(useCases['check-releases']({rows, objects: listing.objects}, signal)));
-	const {history} = await measure('open release', async () => valueOf(useCases['triage-release']({...release, clientDead: null, settle: false}, signal)));
+	const {rows, listing} = await measure('list', async () =>
+		valueOf(useCases['list-releases']({namespace: null}, signal)),
+	);
+	await measure('rows on screen', async () =>
+		valueOf(useCases['check-releases']({rows, objects: listing.objects}, signal)),
+	);
+	const {history} = await measure('open release', async () =>
+		valueOf(useCases['triage-release']({...release, clientDead: null, settle: false}, signal)),
+	);
 	const revision = history.revisions.at(-1)!;
 	for (const part of ['values', 'all-values', 'manifest', 'hooks'] as const) {
-		const {text} = await measure(`tab ${part}`, async () => valueOf(useCases['read-part']({history, revision, part}, signal)));
+		const {text} = await measure(`tab ${part}`, async () =>
+			valueOf(useCases['read-part']({history, revision, part}, signal)),
+		);
 		await measure('  on screen', async () => {
 			const pane = searchPane(setPaneText(emptyPane, text), 'value 9', viewport);
 			selectPane({...pane, wrap: true}, viewport);
 		});
 	}
 
-	const drift = await measure('drift', async () => valueOf(useCases['read-drift']({history, revision: 2, server: false}, signal)));
-	await measure('full resource', async () => drift.objects[0] === undefined ? null : valueOf(useCases['read-object']({object: drift.objects[0]}, signal)));
-	await measure('diff', async () => valueOf(useCases['read-diff']({history, before: 1, after: 2, all: false}, signal)));
-	await measure('rollback', async () => valueOf(useCases.planAction({clientDead: null, release, actionRequest: {kind: 'rollback', to: 1, force: false}, acknowledge: []}, signal)));
+	const drift = await measure('drift', async () =>
+		valueOf(useCases['read-drift']({history, revision: 2, server: false}, signal)),
+	);
+	await measure('full resource', async () =>
+		drift.objects[0] === undefined ? null : valueOf(useCases['read-object']({object: drift.objects[0]}, signal)),
+	);
+	await measure('diff', async () =>
+		valueOf(useCases['read-diff']({history, before: 1, after: 2, all: false}, signal)),
+	);
+	await measure('rollback', async () =>
+		valueOf(
+			useCases.planAction(
+				{clientDead: null, release, actionRequest: {kind: 'rollback', to: 1, force: false}, acknowledge: []},
+				signal,
+			),
+		),
+	);
 };

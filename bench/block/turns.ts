@@ -7,9 +7,10 @@ import process from 'node:process';
  */
 export type EventLoopTimings = {readonly longest: number; readonly all: number; readonly where: readonly string[]};
 
-const sleepBriefly = async (): Promise<void> => new Promise(resolve => {
-	setTimeout(resolve, 20);
-});
+const sleepBriefly = async (): Promise<void> =>
+	new Promise(resolve => {
+		setTimeout(resolve, 20);
+	});
 
 const sleepBuffer = new Int32Array(new SharedArrayBuffer(4));
 
@@ -24,7 +25,10 @@ export const readCpuMicroseconds = (): number => {
 };
 
 /** Ranks functions by the share of samples in the time range that have them on the stack. */
-const findHottestFunctions = ({nodes, samples = [], timeDeltas = [], startTime}: Profiler.Profile, {from, to}: {readonly from: number; readonly to: number}): readonly string[] => {
+const findHottestFunctions = (
+	{nodes, samples = [], timeDeltas = [], startTime}: Profiler.Profile,
+	{from, to}: {readonly from: number; readonly to: number},
+): readonly string[] => {
 	const parents = new Map(nodes.flatMap(({id, children}) => (children ?? []).map(child => [child, id] as const)));
 	const byId = new Map(nodes.map(node => [node.id, node]));
 	const counts = new Map<string, number>();
@@ -40,7 +44,9 @@ const findHottestFunctions = ({nodes, samples = [], timeDeltas = [], startTime}:
 		const names = new Set<string>();
 		for (let id: number | undefined = sample; id !== undefined; id = parents.get(id)) {
 			const {functionName, url, lineNumber} = byId.get(id)!.callFrame;
-			names.add(`${functionName === '' ? '(anonymous)' : functionName} ${url.replace(/^.*\/(?=(?:source|bench|test|node_modules)\/)/v, '')}:${lineNumber + 1}`);
+			names.add(
+				`${functionName === '' ? '(anonymous)' : functionName} ${url.replace(/^.*\/(?=(?:source|bench|test|node_modules)\/)/v, '')}:${lineNumber + 1}`,
+			);
 		}
 
 		for (const name of names) {
@@ -48,10 +54,16 @@ const findHottestFunctions = ({nodes, samples = [], timeDeltas = [], startTime}:
 		}
 	}
 
-	return [...counts].toSorted(([, a], [, b]) => b - a).slice(0, 24).map(([name, count]) => `${String(Math.round(count / total * 100)).padStart(3)} % ${name}`);
+	return [...counts]
+		.toSorted(([, a], [, b]) => b - a)
+		.slice(0, 24)
+		.map(([name, count]) => `${String(Math.round((count / total) * 100)).padStart(3)} % ${name}`);
 };
 
-export const measureEventLoop = async <T>(run: () => Promise<T>, shouldProfile: boolean): Promise<{readonly value: T; readonly turns: EventLoopTimings}> => {
+export const measureEventLoop = async <T>(
+	run: () => Promise<T>,
+	shouldProfile: boolean,
+): Promise<{readonly value: T; readonly turns: EventLoopTimings}> => {
 	const inspector = new Inspector();
 	if (shouldProfile) {
 		inspector.connect();

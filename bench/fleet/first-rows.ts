@@ -9,7 +9,7 @@ const terminalQueries = [
 	{asked: '\u{1B}[c', answer: '\u{1B}[?62;c'},
 ] as const;
 
-const quoteForShell = (argument: string): string => `'${argument.replaceAll('\'', String.raw`'\''`)}'`;
+const quoteForShell = (argument: string): string => `'${argument.replaceAll("'", String.raw`'\''`)}'`;
 
 /** Reads the CPU seconds and peak memory of a process and its descendants from /proc. */
 const readProcessTreeUsage = (root: number): {readonly cpu: number; readonly memory: number} => {
@@ -38,7 +38,14 @@ const readProcessTreeUsage = (root: number): {readonly cpu: number; readonly mem
 		try {
 			const stat = readFileSync(`/proc/${pid}/stat`, 'utf8').split(') ')[1]!.split(' ');
 			cpu += (Number(stat[11]) + Number(stat[12])) / 100;
-			memory = Math.max(memory, Number(/VmHWM:\s+(?<kilobytes>\d+)/v.exec(readFileSync(`/proc/${pid}/status`, 'utf8'))?.groups?.['kilobytes'] ?? 0) / 1024);
+			memory = Math.max(
+				memory,
+				Number(
+					/VmHWM:\s+(?<kilobytes>\d+)/v.exec(readFileSync(`/proc/${pid}/status`, 'utf8'))?.groups?.[
+						'kilobytes'
+					] ?? 0,
+				) / 1024,
+			);
 		} catch {
 			// The process just exited.
 		}
@@ -51,11 +58,26 @@ const readProcessTreeUsage = (root: number): {readonly cpu: number; readonly mem
  * Runs a program in a 160×50 terminal and measures it until the pattern appears. Throws after two minutes. Linux only,
  * because `script` provides the terminal.
  */
-export const measureFirstRows = async ({file, arguments: arguments_}: Command, rowPattern: RegExp, {scratch, environment, takeBytes}: BenchmarkContext): Promise<ProcessUsage> => {
+export const measureFirstRows = async (
+	{file, arguments: arguments_}: Command,
+	rowPattern: RegExp,
+	{scratch, environment, takeBytes}: BenchmarkContext,
+): Promise<ProcessUsage> => {
 	takeBytes();
-	const line = ['stty', 'rows', '50', 'cols', '160;', 'exec', ...[file, ...arguments_].map(argument => quoteForShell(argument))].join(' ');
+	const line = [
+		'stty',
+		'rows',
+		'50',
+		'cols',
+		'160;',
+		'exec',
+		...[file, ...arguments_].map(argument => quoteForShell(argument)),
+	].join(' ');
 	const startedAt = performance.now();
-	const child = spawn('script', ['-qec', line, '/dev/null'], {stdio: ['pipe', 'pipe', 'ignore'], env: {PATH: process.env['PATH'], HOME: scratch, TERM: 'xterm-256color', ...environment}});
+	const child = spawn('script', ['-qec', line, '/dev/null'], {
+		stdio: ['pipe', 'pipe', 'ignore'],
+		env: {PATH: process.env['PATH'], HOME: scratch, TERM: 'xterm-256color', ...environment},
+	});
 	const {promise, resolve, reject} = Promise.withResolvers<ProcessUsage>();
 	let output = '';
 	const timeout = setTimeout(() => {
@@ -70,11 +92,17 @@ export const measureFirstRows = async ({file, arguments: arguments_}: Command, r
 		}
 
 		if (rowPattern.test(output)) {
-			resolve({wall: (performance.now() - startedAt) / 1000, ...readProcessTreeUsage(child.pid!), bytes: takeBytes()});
+			resolve({
+				wall: (performance.now() - startedAt) / 1000,
+				...readProcessTreeUsage(child.pid!),
+				bytes: takeBytes(),
+			});
 		}
 	});
 	child.on('close', code => {
-		reject(new Error(`${file} exited with code ${code} before displaying any rows. Output:\n${output.slice(-2000)}`));
+		reject(
+			new Error(`${file} exited with code ${code} before displaying any rows. Output:\n${output.slice(-2000)}`),
+		);
 	});
 	try {
 		return await promise;

@@ -10,20 +10,40 @@ import {demoSession} from '../../test/support/ui/demo-session.ts';
 const releases = Number(process.argv[2] ?? 10_000);
 const frameBudgetMs = 8;
 
-const pickReleaseStatus = (release: number): string => release % 50 === 7 ? 'failed' : (release % 100 === 13 ? 'pending-upgrade' : 'deployed');
+const pickReleaseStatus = (release: number): string =>
+	release % 50 === 7 ? 'failed' : release % 100 === 13 ? 'pending-upgrade' : 'deployed';
 
 const buildLatestRecord = (release: number): StoredRecord => {
-	const [name, namespace, status, version] = [`release-${release}`, `team-${release % 40}`, pickReleaseStatus(release), 1 + (release % 30)];
-	const time = new Date(Date.UTC(2026, 9, 1) + (release * 60_000)).toISOString();
-	const encoded = encodeRelease(JSON.stringify({
-		name,
-		info: {first_deployed: time, last_deployed: time, description: status === 'failed' ? `Upgrade "${name}" failed: timed out waiting for the condition` : 'Upgrade complete', status},
-		chart: {metadata: {name: 'web', version: `1.4.${version}`, apiVersion: 'v2', appVersion: '1.27'}, templates: [], values: {}},
-		config: {},
-		manifest: '',
-		version,
-		namespace,
-	}));
+	const [name, namespace, status, version] = [
+		`release-${release}`,
+		`team-${release % 40}`,
+		pickReleaseStatus(release),
+		1 + (release % 30),
+	];
+	const time = new Date(Date.UTC(2026, 9, 1) + release * 60_000).toISOString();
+	const encoded = encodeRelease(
+		JSON.stringify({
+			name,
+			info: {
+				first_deployed: time,
+				last_deployed: time,
+				description:
+					status === 'failed'
+						? `Upgrade "${name}" failed: timed out waiting for the condition`
+						: 'Upgrade complete',
+				status,
+			},
+			chart: {
+				metadata: {name: 'web', version: `1.4.${version}`, apiVersion: 'v2', appVersion: '1.27'},
+				templates: [],
+				values: {},
+			},
+			config: {},
+			manifest: '',
+			version,
+			namespace,
+		}),
+	);
 	return {
 		object: {
 			driver: 'secret',
@@ -36,9 +56,7 @@ const buildLatestRecord = (release: number): StoredRecord => {
 			labels: {owner: 'helm', name, status, version: String(version), modifiedAt: '1790000000'},
 			annotations: {},
 			createdAt: time.replace('.000Z', 'Z'),
-			writers: [{
-				manager: 'helm', operation: 'Update', subresource: null, time: null,
-			}],
+			writers: [{manager: 'helm', operation: 'Update', subresource: null, time: null}],
 			origin: null,
 		},
 		payload: encoded.ok ? Buffer.from(encoded.payload).toString('base64') : null,
@@ -46,7 +64,11 @@ const buildLatestRecord = (release: number): StoredRecord => {
 	};
 };
 
-type BenchmarkScreen = {readonly press: (key: string) => Promise<{readonly cpu: number; readonly wall: number}>; readonly close: () => Promise<void>; readonly shows: (text: string) => Promise<void>};
+type BenchmarkScreen = {
+	readonly press: (key: string) => Promise<{readonly cpu: number; readonly wall: number}>;
+	readonly close: () => Promise<void>;
+	readonly shows: (text: string) => Promise<void>;
+};
 
 /** Uses thread CPU time because wall time depends on other processes. */
 const readCpuMs = (): number => {
@@ -58,29 +80,41 @@ const noop = (): void => {
 	// The fake stdin has no underlying handle to control.
 };
 
-const yieldToEventLoop = async (): Promise<void> => new Promise(resolve => {
-	setImmediate(resolve);
-});
+const yieldToEventLoop = async (): Promise<void> =>
+	new Promise(resolve => {
+		setImmediate(resolve);
+	});
 
 const openScreen = async (size: TerminalSize, records: readonly StoredRecord[]): Promise<BenchmarkScreen> => {
-	const {session, clock} = await demoSession({}, scenario => ({...scenario, records: [...scenario.records, ...records]}));
+	const {session, clock} = await demoSession({}, scenario => ({
+		...scenario,
+		records: [...scenario.records, ...records],
+	}));
 	let written = '';
 	const drawn = {frames: 0};
-	const stdout = Object.assign(new Writable({
-		decodeStrings: false,
-		write(data: string, _encoding, done) {
-			written += data;
-			drawn.frames++;
-			done();
-		},
-	}), {isTTY: true, ...size});
-	const stdin = Object.assign(new Readable({read: noop}), {
-		isTTY: true, setRawMode: noop, ref: noop, unref: noop,
-	});
+	const stdout = Object.assign(
+		new Writable({
+			decodeStrings: false,
+			write(data: string, _encoding, done) {
+				written += data;
+				drawn.frames++;
+				done();
+			},
+		}),
+		{isTTY: true, ...size},
+	);
+	const stdin = Object.assign(new Readable({read: noop}), {isTTY: true, setRawMode: noop, ref: noop, unref: noop});
 	const environment = {LANG: 'en_US.UTF-8', TERM: 'xterm-256color'};
-	const exited = startTui(session, {environment}, {
-		stdout: stdout as unknown as NodeJS.WriteStream, stdin: stdin as unknown as NodeJS.ReadStream, environment, maxFps: 1000,
-	});
+	const exited = startTui(
+		session,
+		{environment},
+		{
+			stdout: stdout as unknown as NodeJS.WriteStream,
+			stdin: stdin as unknown as NodeJS.ReadStream,
+			environment,
+			maxFps: 1000,
+		},
+	);
 
 	/** Waits until rendering has stopped. */
 	const waitForIdle = async (): Promise<void> => {
@@ -117,22 +151,31 @@ const openScreen = async (size: TerminalSize, records: readonly StoredRecord[]):
 			written = '';
 		},
 		async close() {
-			while (await Promise.race([exited, waitForIdle().then(() => null)]) === null) {
+			while ((await Promise.race([exited, waitForIdle().then(() => null)])) === null) {
 				stdin.push('\u{3}');
 			}
 		},
 	};
 };
 
-const getPercentile = (sorted: readonly number[], fraction: number): number => sorted[Math.min(Math.floor(sorted.length * fraction), sorted.length - 1)]!;
+const getPercentile = (sorted: readonly number[], fraction: number): number =>
+	sorted[Math.min(Math.floor(sorted.length * fraction), sorted.length - 1)]!;
 
 const printLatencies = (name: string, costs: ReadonlyArray<{readonly cpu: number; readonly wall: number}>): void => {
-	const [cpu, wall] = (['cpu', 'wall'] as const).map(key => costs.map(cost => cost[key]).toSorted((a, b) => a - b)) as [number[], number[]];
+	const [cpu, wall] = (['cpu', 'wall'] as const).map(key =>
+		costs.map(cost => cost[key]).toSorted((a, b) => a - b),
+	) as [number[], number[]];
 	const overBudgetCount = cpu.filter(time => time > frameBudgetMs).length;
-	process.stdout.write(`${name.padEnd(34)} CPU ms ${getPercentile(cpu, 0.5).toFixed(1).padStart(5)}  p95 ${getPercentile(cpu, 0.95).toFixed(1).padStart(5)}  p99 ${getPercentile(cpu, 0.99).toFixed(1).padStart(5)}  max ${cpu.at(-1)!.toFixed(1).padStart(5)}   wall p50 ${getPercentile(wall, 0.5).toFixed(1).padStart(5)}   over ${frameBudgetMs} ms: ${overBudgetCount} of ${cpu.length}\n`);
+	process.stdout.write(
+		`${name.padEnd(34)} CPU ms ${getPercentile(cpu, 0.5).toFixed(1).padStart(5)}  p95 ${getPercentile(cpu, 0.95).toFixed(1).padStart(5)}  p99 ${getPercentile(cpu, 0.99).toFixed(1).padStart(5)}  max ${cpu.at(-1)!.toFixed(1).padStart(5)}   wall p50 ${getPercentile(wall, 0.5).toFixed(1).padStart(5)}   over ${frameBudgetMs} ms: ${overBudgetCount} of ${cpu.length}\n`,
+	);
 };
 
-const pressRepeatedly = async (screen: BenchmarkScreen, keys: string, times: number): Promise<ReadonlyArray<{readonly cpu: number; readonly wall: number}>> => {
+const pressRepeatedly = async (
+	screen: BenchmarkScreen,
+	keys: string,
+	times: number,
+): Promise<ReadonlyArray<{readonly cpu: number; readonly wall: number}>> => {
 	const costs: Array<{readonly cpu: number; readonly wall: number}> = [];
 	for (let index = 0; index < times; index++) {
 		costs.push(await screen.press(keys[index % keys.length]!));
@@ -142,7 +185,10 @@ const pressRepeatedly = async (screen: BenchmarkScreen, keys: string, times: num
 };
 
 const fleet = Array.from({length: releases}, (_, index) => buildLatestRecord(index));
-for (const size of [{columns: 80, rows: 24}, {columns: 160, rows: 50}]) {
+for (const size of [
+	{columns: 80, rows: 24},
+	{columns: 160, rows: 50},
+]) {
 	const screen = await openScreen(size, fleet);
 	await screen.shows('of 10,0');
 	const name = `${size.columns}×${size.rows}`;

@@ -19,7 +19,9 @@ export type AdaptedRelease = {
 export const adaptRelease = async (release: DemoRelease, order: number): Promise<AdaptedRelease> => {
 	const {records, objects, facts} = await readRecording(release.recording);
 	const intactRecording = release.sound === undefined ? null : await readRecording(release.sound);
-	const recorded = records.map(record => ({revision: getRevisionLabel(record), created: record.metadata.creationTimestamp})).toSorted((a, b) => a.revision - b.revision);
+	const recorded = records
+		.map(record => ({revision: getRevisionLabel(record), created: record.metadata.creationTimestamp}))
+		.toSorted((a, b) => a.revision - b.revision);
 	const adaptation: DemoTransform = {
 		names: release,
 		writer: release.writer ?? null,
@@ -32,10 +34,22 @@ export const adaptRelease = async (release: DemoRelease, order: number): Promise
 	const newest = recorded.at(-1)!.revision;
 	return {
 		records: records.map(record => {
-			const body = getRevisionLabel(record) === newest ? intactRecording?.records.find(candidate => getRevisionLabel(candidate) === newest) : undefined;
-			return adaptRecord(record, adaptation, {...(body !== undefined && {body}), isConfigMap: release.isConfigMap ?? false, records});
+			const body =
+				getRevisionLabel(record) === newest
+					? intactRecording?.records.find(candidate => getRevisionLabel(candidate) === newest)
+					: undefined;
+			return adaptRecord(record, adaptation, {
+				...(body !== undefined && {body}),
+				isConfigMap: release.isConfigMap ?? false,
+				records,
+			});
 		}),
-		objects: objects.map(object => adaptObject(object, object.kind === 'Namespace' ? {...adaptation, moves: namespaceTimeShifter} : adaptation)),
+		objects: objects.map(object =>
+			adaptObject(
+				object,
+				object.kind === 'Namespace' ? {...adaptation, moves: namespaceTimeShifter} : adaptation,
+			),
+		),
 		kinds: facts.kinds,
 	};
 };

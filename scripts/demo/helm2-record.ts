@@ -13,15 +13,21 @@ const encodeProtobufField = (number: number, content: string | Uint8Array): Uint
 		throw new RangeError('Only field numbers up to 15 and lengths up to 127 bytes are supported.');
 	}
 
-	return Buffer.concat([Buffer.from([(number * 8) + 2, bytes.length]), bytes]);
+	return Buffer.concat([Buffer.from([number * 8 + 2, bytes.length]), bytes]);
 };
 
 export const buildHelm2Record = (uid: string): ApiObject => {
-	const chart = encodeProtobufField(1, Buffer.concat([encodeProtobufField(1, 'old-metrics'), encodeProtobufField(4, '0.3.1')]));
+	const chart = encodeProtobufField(
+		1,
+		Buffer.concat([encodeProtobufField(1, 'old-metrics'), encodeProtobufField(4, '0.3.1')]),
+	);
 	const release = Buffer.concat([
 		encodeProtobufField(1, 'old-metrics'),
 		encodeProtobufField(3, chart),
-		encodeProtobufField(5, '---\n# Source: old-metrics/templates/configmap.yaml\napiVersion: v1\nkind: ConfigMap\nmetadata:\n  name: old-metrics\n'),
+		encodeProtobufField(
+			5,
+			'---\n# Source: old-metrics/templates/configmap.yaml\napiVersion: v1\nkind: ConfigMap\nmetadata:\n  name: old-metrics\n',
+		),
 		encodeProtobufField(8, 'monitoring'),
 	]);
 	return {

@@ -23,7 +23,10 @@ export type SegmentHint = {
 	readonly isAfter?: boolean;
 };
 
-export type RecordedRevision = {readonly revision: number; /** The creationTimestamp of the release record. */ readonly created: string};
+export type RecordedRevision = {
+	readonly revision: number;
+	/** The creationTimestamp of the release record. */ readonly created: string;
+};
 
 export type TimeShifter = {
 	/** Shifts an RFC 3339 timestamp, preserving fractional seconds. */
@@ -39,18 +42,30 @@ const timePattern = /^(?<seconds>\d{4}-\d\d-\d\dT\d\d:\d\d:\d\d)(?<fraction>\.\d
 export const isUtcTimestamp = (text: string): boolean => timePattern.test(text);
 
 /** `recorded` must be sorted by revision and have one entry for each age in the timeline. */
-export const createTimeShifter = (recorded: readonly RecordedRevision[], {revisions, after, afterFrom}: ReleaseTimeline): TimeShifter => {
+export const createTimeShifter = (
+	recorded: readonly RecordedRevision[],
+	{revisions, after, afterFrom}: ReleaseTimeline,
+): TimeShifter => {
 	if (recorded.length !== revisions.length) {
-		throw new RangeError(`The recording has ${recorded.length} revisions, but its timeline has ${revisions.length}.`);
+		throw new RangeError(
+			`The recording has ${recorded.length} revisions, but its timeline has ${revisions.length}.`,
+		);
 	}
 
-	const segments: readonly TimeSegment[] = recorded.map(({created}, index) => ({from: Date.parse(created), shift: getTimeAgo(revisions[index]!) - Date.parse(created)}));
+	const segments: readonly TimeSegment[] = recorded.map(({created}, index) => ({
+		from: Date.parse(created),
+		shift: getTimeAgo(revisions[index]!) - Date.parse(created),
+	}));
 	const last = afterFrom === undefined ? segments.at(-1)!.from : Date.parse(afterFrom);
-	const manualSegment: TimeSegment | null = after === undefined ? null : {from: afterFrom === undefined ? Infinity : last, shift: getTimeAgo(after) - last};
+	const manualSegment: TimeSegment | null =
+		after === undefined ? null : {from: afterFrom === undefined ? Infinity : last, shift: getTimeAgo(after) - last};
 
-	const getOffsetMs = (milliseconds: number, {exactly: exactSegment, least: minSegment = 0, isAfter}: SegmentHint = {}): number => {
+	const getOffsetMs = (
+		milliseconds: number,
+		{exactly: exactSegment, least: minSegment = 0, isAfter}: SegmentHint = {},
+	): number => {
 		const second = Math.floor(milliseconds / 1000) * 1000;
-		if (manualSegment !== null && exactSegment === undefined && (isAfter ?? (second >= manualSegment.from))) {
+		if (manualSegment !== null && exactSegment === undefined && (isAfter ?? second >= manualSegment.from)) {
 			return manualSegment.shift;
 		}
 

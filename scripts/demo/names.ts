@@ -9,7 +9,8 @@ export type DemoReleaseName = {readonly namespace: string; readonly name: string
  */
 const recordedNamePattern = /(?<![\dA-Za-z])(?<!kube-|team: ")(?:api|payments(?!\.example\.test))(?![\dA-Za-z])/gv;
 
-export const replaceRecordedNames = (text: string, {namespace, name}: DemoReleaseName): string => text.replaceAll(recordedNamePattern, word => word === 'api' ? name : namespace);
+export const replaceRecordedNames = (text: string, {namespace, name}: DemoReleaseName): string =>
+	text.replaceAll(recordedNamePattern, word => (word === 'api' ? name : namespace));
 
 type StringTransform = {
 	/** Transforms the string found at a key path. */
@@ -18,7 +19,11 @@ type StringTransform = {
 };
 
 /** Recursively transforms strings and keys, preserving key order. */
-export const transformStrings = (value: JsonValue, transform: StringTransform, path: readonly string[] = []): JsonValue => {
+export const transformStrings = (
+	value: JsonValue,
+	transform: StringTransform,
+	path: readonly string[] = [],
+): JsonValue => {
 	if (typeof value === 'string') {
 		return transform.text(value, path);
 	}
@@ -29,5 +34,10 @@ export const transformStrings = (value: JsonValue, transform: StringTransform, p
 
 	return Array.isArray(value)
 		? value.map((item: JsonValue, index) => transformStrings(item, transform, [...path, String(index)]))
-		: Object.fromEntries(Object.entries(value).map(([key, child]) => [transform.key(key), transformStrings(child, transform, [...path, key])]));
+		: Object.fromEntries(
+				Object.entries(value).map(([key, child]) => [
+					transform.key(key),
+					transformStrings(child, transform, [...path, key]),
+				]),
+			);
 };

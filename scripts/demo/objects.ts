@@ -44,8 +44,13 @@ const deletionKeys = new Set(['deletionTimestamp', 'deleted']);
 /**
  * Shifts timestamps and replaces names and identifiers throughout a value. `hint` selects the time segment for a key.
  */
-export const adaptStrings = (value: JsonValue, {names, moves: timeShifter, identifiers}: DemoTransform, hint: (key: string) => SegmentHint): JsonValue => {
-	const replaceIdentifiers = (text: string): string => replaceRecordedNames(text, names).replaceAll(uidPattern, uid => identifiers.uid(uid));
+export const adaptStrings = (
+	value: JsonValue,
+	{names, moves: timeShifter, identifiers}: DemoTransform,
+	hint: (key: string) => SegmentHint,
+): JsonValue => {
+	const replaceIdentifiers = (text: string): string =>
+		replaceRecordedNames(text, names).replaceAll(uidPattern, uid => identifiers.uid(uid));
 	return transformStrings(value, {
 		key: replaceIdentifiers,
 		text(text, path) {
@@ -65,12 +70,23 @@ export const adaptStrings = (value: JsonValue, {names, moves: timeShifter, ident
 };
 
 /** Converts a recorded resource. Each `managedFields` timestamp is shifted according to its field manager. */
-export const adaptObject = (object: ApiObject, adaptation: DemoTransform, hint: (key: string) => SegmentHint = () => ({})): ApiObject => {
-	const {metadata: {managedFields = [], ...metadata}, ...rest} = object;
+export const adaptObject = (
+	object: ApiObject,
+	adaptation: DemoTransform,
+	hint: (key: string) => SegmentHint = () => ({}),
+): ApiObject => {
+	const {
+		metadata: {managedFields = [], ...metadata},
+		...rest
+	} = object;
 	const adapted = adaptStrings({...rest, metadata}, adaptation, hint) as unknown as ApiObject;
 	const entries = managedFields.map(entry => {
-		const adaptedEntry = adaptStrings(entry, adaptation, key => isManualEditManager(entry.manager) ? {isAfter: true} : hint(key)) as unknown as RecordedFieldsEntry;
-		return adaptation.writer !== null && helmManagers.has(entry.manager) ? {...adaptedEntry, manager: adaptation.writer} : adaptedEntry;
+		const adaptedEntry = adaptStrings(entry, adaptation, key =>
+			isManualEditManager(entry.manager) ? {isAfter: true} : hint(key),
+		) as unknown as RecordedFieldsEntry;
+		return adaptation.writer !== null && helmManagers.has(entry.manager)
+			? {...adaptedEntry, manager: adaptation.writer}
+			: adaptedEntry;
 	});
 	return entries.length === 0 ? adapted : {...adapted, metadata: {...adapted.metadata, managedFields: entries}};
 };

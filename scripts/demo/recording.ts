@@ -10,10 +10,15 @@ export type Recording = {
 	readonly records: readonly ApiObject[];
 	/** Live resources and events. */
 	readonly objects: readonly ApiObject[];
-	readonly facts: {readonly helmVersion: string; readonly kubernetesVersion: string; readonly kinds: readonly ServedKind[]};
+	readonly facts: {
+		readonly helmVersion: string;
+		readonly kubernetesVersion: string;
+		readonly kinds: readonly ServedKind[];
+	};
 };
 
-const readYamlObjects = async (file: string): Promise<readonly ApiObject[]> => parseAllDocuments(await readFile(file, 'utf8')).map(document => document.toJS() as ApiObject);
+const readYamlObjects = async (file: string): Promise<readonly ApiObject[]> =>
+	parseAllDocuments(await readFile(file, 'utf8')).map(document => document.toJS() as ApiObject);
 
 export const readRecording = async (name: string): Promise<Recording> => {
 	const file = (fileName: string): string => path.join(scenariosDirectory, name, fileName);
@@ -27,7 +32,7 @@ export const readRecording = async (name: string): Promise<Recording> => {
 	});
 	return {
 		records: await readYamlObjects(file('records.yaml')),
-		objects: [...await readYamlObjects(file('objects.yaml')), ...await events],
+		objects: [...(await readYamlObjects(file('objects.yaml'))), ...(await events)],
 		facts: JSON.parse(await readFile(file('scenario.json'), 'utf8')) as Recording['facts'],
 	};
 };

@@ -8,7 +8,17 @@ import {replaceRecordedNames} from './names.ts';
 import {adaptObject, adaptStrings, type ApiObject, type DemoTransform, type RecordedFieldsEntry} from './objects.ts';
 
 /** The release fields that Helm generates at run time. All other strings come from the chart. */
-const generatedFieldPaths: ReadonlyArray<readonly string[]> = [['name'], ['namespace'], ['manifest'], ['hooks'], ['info', 'description'], ['info', 'notes'], ['info', 'first_deployed'], ['info', 'last_deployed'], ['info', 'deleted']];
+const generatedFieldPaths: ReadonlyArray<readonly string[]> = [
+	['name'],
+	['namespace'],
+	['manifest'],
+	['hooks'],
+	['info', 'description'],
+	['info', 'notes'],
+	['info', 'first_deployed'],
+	['info', 'last_deployed'],
+	['info', 'deleted'],
+];
 
 const getAtPath = (value: JsonValue, path: readonly string[]): JsonValue | undefined => {
 	let current: JsonValue | undefined = value;
@@ -30,7 +40,9 @@ export const adaptBody = (json: string, adaptation: DemoTransform, segment: numb
 
 		// `first_deployed` always refers to the first revision.
 		const key = path.at(-1)!;
-		const adapted = adaptStrings({[key]: value}, adaptation, () => ({exactly: key === 'first_deployed' ? 0 : segment})) as Readonly<Record<string, JsonValue>>;
+		const adapted = adaptStrings({[key]: value}, adaptation, () => ({
+			exactly: key === 'first_deployed' ? 0 : segment,
+		})) as Readonly<Record<string, JsonValue>>;
 		return [{path, value: adapted[key]!}];
 	});
 	return rewriteJson(json, changes);
@@ -40,7 +52,9 @@ export const adaptBody = (json: string, adaptation: DemoTransform, segment: numb
 const getSecretPayload = (record: ApiObject): string => Buffer.from(record.data!['release']!, 'base64').toString();
 
 const adaptPayload = (payload: string, adaptation: DemoTransform, segment: number): string => {
-	const encoded = encodeRelease(adaptBody(gunzipSync(Buffer.from(payload, 'base64')).toString(), adaptation, segment));
+	const encoded = encodeRelease(
+		adaptBody(gunzipSync(Buffer.from(payload, 'base64')).toString(), adaptation, segment),
+	);
 	if (!encoded.ok) {
 		throw new RangeError(`The release record of ${adaptation.names.name} is too large: ${encoded.bytes} bytes.`);
 	}
@@ -59,12 +73,22 @@ const uninstallStatuses: ReadonlySet<string> = new Set(['uninstalling', 'uninsta
  * A record was last written by the uninstall, by the next successful revision if it is superseded, or otherwise by its
  * own operation.
  */
-const findLastWriteSegment = (record: ApiObject, records: readonly ApiObject[], {moves: timeShifter}: DemoTransform): SegmentHint => {
+const findLastWriteSegment = (
+	record: ApiObject,
+	records: readonly ApiObject[],
+	{moves: timeShifter}: DemoTransform,
+): SegmentHint => {
 	const revision = getRevisionLabel(record);
 	const status = getStatusLabel(record);
-	const successor = Math.min(...records
-		.filter(other => getRevisionLabel(other) > revision && (getStatusLabel(other) === 'superseded' || getStatusLabel(other) === 'deployed'))
-		.map(other => getRevisionLabel(other)));
+	const successor = Math.min(
+		...records
+			.filter(
+				other =>
+					getRevisionLabel(other) > revision &&
+					(getStatusLabel(other) === 'superseded' || getStatusLabel(other) === 'deployed'),
+			)
+			.map(other => getRevisionLabel(other)),
+	);
 	return {
 		isAfter: uninstallStatuses.has(status),
 		least: timeShifter.partOf(revision),
@@ -73,15 +97,23 @@ const findLastWriteSegment = (record: ApiObject, records: readonly ApiObject[], 
 };
 
 /** Helm 4 copies the `modifiedAt` label from the previous record, so the label can be older than the record. */
-const adaptLabels = (record: ApiObject, {names, moves: timeShifter}: DemoTransform, lastWriteHint: SegmentHint): Readonly<Record<string, string>> => {
+const adaptLabels = (
+	record: ApiObject,
+	{names, moves: timeShifter}: DemoTransform,
+	lastWriteHint: SegmentHint,
+): Readonly<Record<string, string>> => {
 	const {labels = {}, creationTimestamp} = record.metadata;
 	const {createdAt, modifiedAt} = labels;
 	const isModifiedSinceCreation = Number(modifiedAt) * 1000 >= Date.parse(creationTimestamp);
 	return {
 		...labels,
 		name: replaceRecordedNames(labels['name']!, names),
-		...(createdAt !== undefined && {createdAt: timeShifter.seconds(createdAt, {exactly: timeShifter.partOf(getRevisionLabel(record))})}),
-		...(modifiedAt !== undefined && {modifiedAt: timeShifter.seconds(modifiedAt, isModifiedSinceCreation ? lastWriteHint : {isAfter: false})}),
+		...(createdAt !== undefined && {
+			createdAt: timeShifter.seconds(createdAt, {exactly: timeShifter.partOf(getRevisionLabel(record))}),
+		}),
+		...(modifiedAt !== undefined && {
+			modifiedAt: timeShifter.seconds(modifiedAt, isModifiedSinceCreation ? lastWriteHint : {isAfter: false}),
+		}),
 	};
 };
 
@@ -97,24 +129,39 @@ export type AdaptRecordOptions = {
 };
 
 /** Only Secrets have a type. */
-const omitTypeField = (entries: readonly RecordedFieldsEntry[]): readonly RecordedFieldsEntry[] => entries.map(({fieldsV1: {'f:type': _, ...fieldsV1}, ...entry}) => ({...entry, fieldsV1}));
+const omitTypeField = (entries: readonly RecordedFieldsEntry[]): readonly RecordedFieldsEntry[] =>
+	entries.map(({fieldsV1: {'f:type': _, ...fieldsV1}, ...entry}) => ({...entry, fieldsV1}));
 
 /**
  * Converts a release record. A truncated record is rebuilt from an intact equivalent and truncated to the same length.
  */
-export const adaptRecord = (record: ApiObject, adaptation: DemoTransform, {body, isConfigMap = false, records}: AdaptRecordOptions): ApiObject => {
+export const adaptRecord = (
+	record: ApiObject,
+	adaptation: DemoTransform,
+	{body, isConfigMap = false, records}: AdaptRecordOptions,
+): ApiObject => {
 	const segment = adaptation.moves.partOf(getRevisionLabel(record));
 	const recorded = getSecretPayload(record);
-	const payload = body === undefined ? adaptPayload(recorded, adaptation, segment) : adaptPayload(getSecretPayload(body), adaptation, segment).slice(0, recorded.length);
+	const payload =
+		body === undefined
+			? adaptPayload(recorded, adaptation, segment)
+			: adaptPayload(getSecretPayload(body), adaptation, segment).slice(0, recorded.length);
 	const lastWriteHint = findLastWriteSegment(record, records, adaptation);
-	const {type, ...adapted} = adaptObject({...record, data: {}}, adaptation, key => key === 'creationTimestamp' ? {exactly: segment} : lastWriteHint);
+	const {type, ...adapted} = adaptObject({...record, data: {}}, adaptation, key =>
+		key === 'creationTimestamp' ? {exactly: segment} : lastWriteHint,
+	);
 	const metadata = {...adapted.metadata, labels: adaptLabels(record, adaptation, lastWriteHint)};
 	return isConfigMap
-		? {...adapted, kind: 'ConfigMap', data: {release: payload}, metadata: {...metadata, managedFields: omitTypeField(metadata.managedFields ?? [])}}
+		? {
+				...adapted,
+				kind: 'ConfigMap',
+				data: {release: payload},
+				metadata: {...metadata, managedFields: omitTypeField(metadata.managedFields ?? [])},
+			}
 		: {
-			...adapted,
-			data: {release: Buffer.from(payload).toString('base64')},
-			metadata,
-			...(type !== undefined && {type}),
-		};
+				...adapted,
+				data: {release: Buffer.from(payload).toString('base64')},
+				metadata,
+				...(type !== undefined && {type}),
+			};
 };

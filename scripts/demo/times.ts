@@ -23,16 +23,19 @@ export const parseDurationMs = (text: string): number => {
 export const getTimeAgo = (text: string): number => demoNow - parseDurationMs(text);
 
 /** The API server writes timestamps in UTC with whole seconds. */
-export const formatServerTime = (milliseconds: number): string => new Date(milliseconds).toISOString().replace(/\.\d+Z$/v, 'Z');
+export const formatServerTime = (milliseconds: number): string =>
+	new Date(milliseconds).toISOString().replace(/\.\d+Z$/v, 'Z');
 
 /** Go prints fractional seconds without trailing zeros. */
-const trimTrailingZeros = (fraction: string): string => fraction.endsWith('0') ? trimTrailingZeros(fraction.slice(0, -1)) : fraction;
+const trimTrailingZeros = (fraction: string): string =>
+	fraction.endsWith('0') ? trimTrailingZeros(fraction.slice(0, -1)) : fraction;
 
 /** The Helm client writes timestamps in its local time zone with nanoseconds. */
 export const formatClientTime = (milliseconds: number, zoneHours = 0): string => {
 	const fraction = trimTrailingZeros(String((milliseconds * 7919) % 1_000_000_000).padStart(9, '1'));
-	const local = new Date(milliseconds + (zoneHours * parseDurationMs('1h'))).toISOString().slice(0, 19);
-	const zone = zoneHours === 0 ? 'Z' : `${zoneHours < 0 ? '-' : '+'}${String(Math.abs(zoneHours)).padStart(2, '0')}:00`;
+	const local = new Date(milliseconds + zoneHours * parseDurationMs('1h')).toISOString().slice(0, 19);
+	const zone =
+		zoneHours === 0 ? 'Z' : `${zoneHours < 0 ? '-' : '+'}${String(Math.abs(zoneHours)).padStart(2, '0')}:00`;
 	return `${local}.${fraction}${zone}`;
 };
 

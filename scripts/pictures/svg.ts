@@ -39,7 +39,7 @@ const toCssColor = (number: number, isRgb: boolean): string => {
 	}
 
 	if (number >= 232) {
-		const gray = 8 + ((number - 232) * 10);
+		const gray = 8 + (number - 232) * 10;
 		return `rgb(${gray},${gray},${gray})`;
 	}
 
@@ -47,7 +47,13 @@ const toCssColor = (number: number, isRgb: boolean): string => {
 	return `rgb(${colorCubeLevels[Math.floor(index / 36)]},${colorCubeLevels[Math.floor(index / 6) % 6]},${colorCubeLevels[index % 6]})`;
 };
 
-type CellStyle = {readonly ink: string; readonly paper: string; readonly bold: boolean; readonly dim: boolean; readonly underline: boolean};
+type CellStyle = {
+	readonly ink: string;
+	readonly paper: string;
+	readonly bold: boolean;
+	readonly dim: boolean;
+	readonly underline: boolean;
+};
 type TextRun = CellStyle & {readonly column: number; text: string; width: number};
 
 const getCellStyle = (bufferCell: IBufferCell): CellStyle => {
@@ -63,7 +69,8 @@ const getCellStyle = (bufferCell: IBufferCell): CellStyle => {
 	};
 };
 
-const isSameStyle = (a: CellStyle, b: CellStyle): boolean => a.ink === b.ink && a.paper === b.paper && a.bold === b.bold && a.dim === b.dim && a.underline === b.underline;
+const isSameStyle = (a: CellStyle, b: CellStyle): boolean =>
+	a.ink === b.ink && a.paper === b.paper && a.bold === b.bold && a.dim === b.dim && a.underline === b.underline;
 
 const splitIntoRuns = (line: IBufferLine, columns: number): readonly TextRun[] => {
 	const runs: TextRun[] = [];
@@ -89,31 +96,52 @@ const splitIntoRuns = (line: IBufferLine, columns: number): readonly TextRun[] =
 	return runs;
 };
 
-const escapeXml = (text: string): string => text.replaceAll('&', '&amp;').replaceAll('<', '&lt;').replaceAll('>', '&gt;');
+const escapeXml = (text: string): string =>
+	text.replaceAll('&', '&amp;').replaceAll('<', '&lt;').replaceAll('>', '&gt;');
 const formatCoordinate = (number: number): string => String(Math.round(number * 10) / 10);
 
-const renderTextRun = ({column, text, width, ink: textColor, paper: fillColor, bold, dim, underline}: TextRun, row: number): string => {
-	const x = 12 + (column * cellSize.width);
-	const y = 12 + (row * cellSize.height);
-	const rectangle = fillColor === background ? '' : `<rect x="${formatCoordinate(x)}" y="${formatCoordinate(y)}" width="${formatCoordinate(width * cellSize.width)}" height="${cellSize.height}" fill="${fillColor}"/>`;
+const renderTextRun = (
+	{column, text, width, ink: textColor, paper: fillColor, bold, dim, underline}: TextRun,
+	row: number,
+): string => {
+	const x = 12 + column * cellSize.width;
+	const y = 12 + row * cellSize.height;
+	const rectangle =
+		fillColor === background
+			? ''
+			: `<rect x="${formatCoordinate(x)}" y="${formatCoordinate(y)}" width="${formatCoordinate(width * cellSize.width)}" height="${cellSize.height}" fill="${fillColor}"/>`;
 	const attributes = `${bold ? ' font-weight="bold"' : ''}${dim ? ' opacity=".6"' : ''}${underline ? ' text-decoration="underline"' : ''}`;
-	const textElement = text.trim() === '' ? '' : `<text x="${formatCoordinate(x)}" y="${formatCoordinate(y + 13.5)}" fill="${textColor}"${attributes} textLength="${formatCoordinate(width * cellSize.width)}" xml:space="preserve">${escapeXml(text)}</text>`;
+	const textElement =
+		text.trim() === ''
+			? ''
+			: `<text x="${formatCoordinate(x)}" y="${formatCoordinate(y + 13.5)}" fill="${textColor}"${attributes} textLength="${formatCoordinate(width * cellSize.width)}" xml:space="preserve">${escapeXml(text)}</text>`;
 	return rectangle + textElement;
 };
 
-const writeToTerminal = async (terminal: Terminal, bytes: string): Promise<void> => new Promise(resolve => {
-	terminal.write(bytes, resolve);
-});
+const writeToTerminal = async (terminal: Terminal, bytes: string): Promise<void> =>
+	new Promise(resolve => {
+		terminal.write(bytes, resolve);
+	});
 
 /** Replays terminal output and renders the final screen. */
 export const drawSvg = async (bytes: string, {columns, rows}: ScreenshotSize, title: string): Promise<string> => {
-	const terminal = new headless.Terminal({cols: columns, rows, allowProposedApi: true, scrollback: 0, convertEol: true});
+	const terminal = new headless.Terminal({
+		cols: columns,
+		rows,
+		allowProposedApi: true,
+		scrollback: 0,
+		convertEol: true,
+	});
 	await writeToTerminal(terminal, bytes);
-	const width = Math.ceil((columns * cellSize.width) + 24);
-	const height = (rows * cellSize.height) + 24;
+	const width = Math.ceil(columns * cellSize.width + 24);
+	const height = rows * cellSize.height + 24;
 	const lines = Array.from({length: rows}, (_, row) => {
 		const line = terminal.buffer.active.getLine(terminal.buffer.active.baseY + row);
-		return line === undefined ? '' : splitIntoRuns(line, columns).map(run => renderTextRun(run, row)).join('');
+		return line === undefined
+			? ''
+			: splitIntoRuns(line, columns)
+					.map(run => renderTextRun(run, row))
+					.join('');
 	});
 	return [
 		`<svg xmlns="http://www.w3.org/2000/svg" width="${width}" height="${height}" viewBox="0 0 ${width} ${height}" role="img" aria-label="${escapeXml(title)}">`,

@@ -33,7 +33,12 @@ type KeyTarget<Request> =
 	| {readonly kind: 'plan'; readonly request: Request}
 	| {readonly kind: 'suggestion'; readonly unavailable: string}
 	/** The answer is parsed as the command's positional arguments. */
-	| {readonly kind: 'prompt'; readonly title: (release: string) => string; readonly help: string; readonly prompt: string}
+	| {
+			readonly kind: 'prompt';
+			readonly title: (release: string) => string;
+			readonly help: string;
+			readonly prompt: string;
+	  }
 	| {readonly kind: 'screen'; readonly screen: 'repairs' | 'backups'};
 
 /** A key on the plan screen that plans again with one option switched. */
@@ -80,15 +85,19 @@ export type GroupSupport<Request = ActionRequest, P extends Plan = Plan> = {
 	/** The action's flags that also apply to a group. */
 	readonly flags: readonly Flag[];
 	/** Adapts the request to one release. `alongside` lists the whole group as `NAMESPACE/NAME`. */
-	forMember(request: Request, member: {readonly to: number | null; readonly groupMembers: readonly string[]}): Request;
+	forMember(
+		request: Request,
+		member: {readonly to: number | null; readonly groupMembers: readonly string[]},
+	): Request;
 	execute(session: Session, confirmed: {readonly plan: P}, signal: AbortSignal): AsyncTask<HelmOutcome>;
 };
 
 /**
-An operation that changes a release. The CLI, the UI, the palette, groups and help are all derived from this declaration.
-
-Functions use method syntax so that actions with different request and plan types fit in one registry.
-*/
+ * An operation that changes a release. The CLI, the UI, the palette, groups and help are all derived from this
+ * declaration.
+ *
+ * Functions use method syntax so that actions with different request and plan types fit in one registry.
+ */
 export type Action<Request extends ActionRequest = ActionRequest, P extends Plan = Plan> = {
 	readonly name: Request['kind'];
 	readonly summary: string;
@@ -102,13 +111,20 @@ export type Action<Request extends ActionRequest = ActionRequest, P extends Plan
 	readonly target?: 'release' | 'revision' | 'none';
 	/** How many positional arguments may follow the target. Defaults to 0. */
 	readonly maxPositionals?: number;
-	readonly key: {readonly key: string; readonly label: string; readonly hint: string; readonly opens: KeyTarget<Request>};
+	readonly key: {
+		readonly key: string;
+		readonly label: string;
+		readonly hint: string;
+		readonly opens: KeyTarget<Request>;
+	};
 	readonly group?: GroupSupport<Request, P>;
 	/** Validates arguments without I/O. May return another action's request, or null to list the choices instead. */
 	parse(input: ActionArguments): Result<ActionRequest | null>;
 	/** Builds the plan and runs its preflight checks, whose failures become `plan.reasons`. Must not write. */
 	plan(session: Session, input: Request & PlanTarget, signal: AbortSignal): AsyncTask<P>;
-	/** Runs a confirmed plan through `executeHelm` or `executeWrites`, which repeat the preflight, back up and journal. */
+	/**
+	 * Runs a confirmed plan through `executeHelm` or `executeWrites`, which repeat the preflight, back up and journal.
+	 */
 	execute(session: Session, input: Request & {readonly plan: P}, signal: AbortSignal): AsyncTask<ActionOutcome>;
 	/** `to` is the planned target revision, once it is known. */
 	describe(request: Request, release: {readonly name: string; readonly to: number | null}): RequestText;
@@ -120,5 +136,8 @@ export type Action<Request extends ActionRequest = ActionRequest, P extends Plan
 export const describeWatch = (outcome: ActionOutcome): string => {
 	const isUnlocked = outcome.after !== null && !isPending(getLastRevision(outcome.after)?.status ?? null);
 	const summary = 'output' in outcome ? 'Helm has exited.' : 'The release records were updated.';
-	return `${summary} Watching for a late write by the old client.${isUnlocked ? ' The release is no longer locked; you can deploy now.' : ''}`;
+	return (
+		`${summary} Watching for a late write by the old client.` +
+		`${isUnlocked ? ' The release is no longer locked; you can deploy now.' : ''}`
+	);
 };

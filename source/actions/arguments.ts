@@ -9,20 +9,29 @@ const isFlag = (argument: string): boolean => argument.startsWith('--');
 
 /** Reads flags as generated commands spell them: `--name` or `--name=value`. */
 const readFlags = (argv: readonly string[]): FlagValues => {
-	const list = (name: string): readonly string[] => argv.flatMap(argument => argument.startsWith(`--${name}=`) ? [argument.slice(name.length + 3)] : []);
+	const list = (name: string): readonly string[] =>
+		argv.flatMap(argument => (argument.startsWith(`--${name}=`) ? [argument.slice(name.length + 3)] : []));
 	const text = (name: string): string | null => list(name).at(-1) ?? null;
 	const yes = (name: string): boolean => argv.includes(`--${name}`);
-	return {list, text, isSet: yes, number: name => parseDuration(text(name) ?? ''), given: name => yes(name) || text(name) !== null};
+	return {
+		list,
+		text,
+		isSet: yes,
+		number: name => parseDuration(text(name) ?? ''),
+		given: name => yes(name) || text(name) !== null,
+	};
 };
 
 const noFlags = readFlags([]);
 
 /** Parses the answer to an action's prompt in the UI. */
-export const parsePositionals = (action: Action, positionals: readonly string[]): Result<ActionRequest | null> => action.parse({positionals, revision: null, flags: noFlags});
+export const parsePositionals = (action: Action, positionals: readonly string[]): Result<ActionRequest | null> =>
+	action.parse({positionals, revision: null, flags: noFlags});
 
 /** Parses the request for a group. Flags that apply only to a single release count as not given. */
 export const parseGroupRequest = (action: Action, flags: FlagValues = noFlags): Result<ActionRequest> => {
-	const source = (name: string): FlagValues => action.group?.flags.some(flag => flag.name === name) === true ? flags : noFlags;
+	const source = (name: string): FlagValues =>
+		action.group?.flags.some(flag => flag.name === name) === true ? flags : noFlags;
 	const request = action.parse({
 		positionals: [],
 		revision: null,
@@ -38,21 +47,31 @@ export const parseGroupRequest = (action: Action, flags: FlagValues = noFlags): 
 		return request;
 	}
 
-	return request.value === null ? fail('usage', `group ${action.name} needs more flags.`, 'See `helm-triage help group`.') : ok(request.value);
+	return request.value === null
+		? fail('usage', `group ${action.name} needs more flags.`, 'See `helm-triage help group`.')
+		: ok(request.value);
 };
 
 /**
-Turns a command that the runbook suggests into the request that running it would make.
-
-Returns null for other programs, other releases, and commands that plan nothing or read a file.
-*/
-export const parseSuggestedCommand = (command: readonly string[] | string, release: Pick<PlanTarget, 'namespace' | 'name'>): ActionRequest | null => {
+ * Turns a command that the runbook suggests into the request that running it would make.
+ *
+ * Returns null for other programs, other releases, and commands that plan nothing or read a file.
+ */
+export const parseSuggestedCommand = (
+	command: readonly string[] | string,
+	release: Pick<PlanTarget, 'namespace' | 'name'>,
+): ActionRequest | null => {
 	const [program, name = '', ...argv] = (typeof command === 'string' ? splitCommand(command) : command) ?? [];
 	const [releaseName, ...positionals] = argv.filter(argument => !isFlag(argument));
 	const flags = readFlags(argv);
 	const action = program === 'helm-triage' ? findAction(name) : null;
-	const isSameRelease = releaseName === release.name && (release.namespace === null || flags.text('namespace') === release.namespace);
-	if (action === null || !isSameRelease || action.flags.some(flag => flag.value === 'FILE' && flags.given(flag.name))) {
+	const isSameRelease =
+		releaseName === release.name && (release.namespace === null || flags.text('namespace') === release.namespace);
+	if (
+		action === null ||
+		!isSameRelease ||
+		action.flags.some(flag => flag.value === 'FILE' && flags.given(flag.name))
+	) {
 		return null;
 	}
 

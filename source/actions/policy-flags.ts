@@ -1,29 +1,70 @@
-import {policyDefaultsByOperation, policyFlagNames, settingsByOperation, type PolicyFlags, type PolicySettingName} from '../config/policy.ts';
+import {
+	policyDefaultsByOperation,
+	policyFlagNames,
+	settingsByOperation,
+	type PolicyFlags,
+	type PolicySettingName,
+} from '../config/policy.ts';
 import {waitStrategies} from '../helm/options.ts';
-import {defineBooleanFlag, defineOptionalChoiceFlag, defineValueFlag, type Flag, type FlagValues} from '../shared/flags.ts';
+import {
+	defineBooleanFlag,
+	defineOptionalChoiceFlag,
+	defineValueFlag,
+	type Flag,
+	type FlagValues,
+} from '../shared/flags.ts';
 import {fail, ok, type Result} from '../shared/result.ts';
 
 type PolicyOperation = 'rollback' | 'uninstall';
 
 const policyFlagBuilders: {readonly [Name in keyof Required<PolicyFlags>]: (operation: PolicyOperation) => Flag} = {
-	timeout: () => defineValueFlag('timeout DURATION', 'duration', 'Helm\'s timeout for each wait and hook (default: config file, then 5m)'),
-	wait: operation => defineOptionalChoiceFlag('wait', waitStrategies, 'watcher', `Helm 4 wait strategy, translated for Helm 3; --wait alone means watcher (default: config file, then ${policyDefaultsByOperation[operation].wait})`),
-	waitForJobs: () => defineBooleanFlag('wait-for-jobs', 'also wait for Jobs; requires --wait=watcher or --wait=legacy'),
-	noHooks: () => defineBooleanFlag('no-hooks', 'do not run the chart\'s hooks'),
-	historyMax: () => defineValueFlag('history-max NUMBER', 'text', 'maximum revisions to keep; 0 keeps all (default: config file, then 0)'),
-	cleanupOnFail: () => defineBooleanFlag('cleanup-on-fail', 'delete newly created resources if an apply fails, but not on a timeout'),
-	forceConflicts: () => defineBooleanFlag('force-conflicts', 'take over conflicting fields in Helm 4 server-side apply; the plan lists them'),
+	timeout: () =>
+		defineValueFlag(
+			'timeout DURATION',
+			'duration',
+			"Helm's timeout for each wait and hook (default: config file, then 5m)",
+		),
+	wait: operation =>
+		defineOptionalChoiceFlag(
+			'wait',
+			waitStrategies,
+			'watcher',
+			'Helm 4 wait strategy, translated for Helm 3; --wait alone means watcher (default: ' +
+				`config file, then ${policyDefaultsByOperation[operation].wait})`,
+		),
+	waitForJobs: () =>
+		defineBooleanFlag('wait-for-jobs', 'also wait for Jobs; requires --wait=watcher or --wait=legacy'),
+	noHooks: () => defineBooleanFlag('no-hooks', "do not run the chart's hooks"),
+	historyMax: () =>
+		defineValueFlag(
+			'history-max NUMBER',
+			'text',
+			'maximum revisions to keep; 0 keeps all (default: config file, then 0)',
+		),
+	cleanupOnFail: () =>
+		defineBooleanFlag('cleanup-on-fail', 'delete newly created resources if an apply fails, but not on a timeout'),
+	forceConflicts: () =>
+		defineBooleanFlag(
+			'force-conflicts',
+			'take over conflicting fields in Helm 4 server-side apply; the plan lists them',
+		),
 };
 
 /**
  * Returns the Helm flags for an operation. Explicit flags override the config file, and the plan shows the source of
  * each setting.
  */
-export const getPolicyFlags = (operation: PolicyOperation): readonly Flag[] => settingsByOperation[operation].map(name => policyFlagBuilders[name](operation));
+export const getPolicyFlags = (operation: PolicyOperation): readonly Flag[] =>
+	settingsByOperation[operation].map(name => policyFlagBuilders[name](operation));
 
-const parseHistoryMax = (text: string): Result<number> => /^\d{1,6}$/v.test(text)
-	? ok(Number(text))
-	: fail('usage', `--history-max: "${text}" is not a valid number of revisions.`, 'Pass the number of revisions to keep, or 0 to keep all.');
+const parseHistoryMax = (text: string): Result<number> =>
+	/^\d{1,6}$/v.test(text)
+		? ok(Number(text))
+		: fail(
+				'usage',
+				`--history-max: "${text}" is not a valid number of revisions.`,
+				'Pass the number of revisions to keep, or 0 to keep all.',
+			);
 
 /**
  * Parses the flags from `getPolicyFlags`, omitting those that were not passed. Returns a `usage` error for an invalid
@@ -31,7 +72,8 @@ const parseHistoryMax = (text: string): Result<number> => /^\d{1,6}$/v.test(text
  */
 export const parsePolicyFlags = (operation: PolicyOperation, flags: FlagValues): Result<PolicyFlags> => {
 	const supportedSettings: readonly PolicySettingName[] = settingsByOperation[operation];
-	const isGiven = (name: keyof typeof policyFlagNames): boolean => supportedSettings.includes(name) && flags.given(policyFlagNames[name].slice(2));
+	const isGiven = (name: keyof typeof policyFlagNames): boolean =>
+		supportedSettings.includes(name) && flags.given(policyFlagNames[name].slice(2));
 	const isEnabled = (name: keyof typeof policyFlagNames): boolean => flags.isSet(policyFlagNames[name].slice(2));
 	const historyMax = isGiven('historyMax') ? parseHistoryMax(flags.text('history-max')!) : null;
 	if (historyMax !== null && !historyMax.ok) {
@@ -40,16 +82,20 @@ export const parsePolicyFlags = (operation: PolicyOperation, flags: FlagValues):
 
 	const wait = waitStrategies.find(strategy => strategy === flags.text('wait'));
 	if (wait === 'hookOnly' && isGiven('waitForJobs') && isEnabled('waitForJobs')) {
-		return fail('usage', '--wait-for-jobs requires --wait=watcher or --wait=legacy.', 'With --wait=hookOnly, Helm silently ignores it.');
+		return fail(
+			'usage',
+			'--wait-for-jobs requires --wait=watcher or --wait=legacy.',
+			'With --wait=hookOnly, Helm silently ignores it.',
+		);
 	}
 
 	return ok({
-		...isGiven('timeout') && {timeout: flags.number('timeout')!},
-		...wait !== undefined && {wait},
-		...isGiven('waitForJobs') && {waitForJobs: isEnabled('waitForJobs')},
-		...isGiven('noHooks') && {noHooks: isEnabled('noHooks')},
-		...historyMax !== null && {historyMax: historyMax.value},
-		...isGiven('cleanupOnFail') && {cleanupOnFail: isEnabled('cleanupOnFail')},
-		...isGiven('forceConflicts') && {forceConflicts: isEnabled('forceConflicts')},
+		...(isGiven('timeout') && {timeout: flags.number('timeout')!}),
+		...(wait !== undefined && {wait}),
+		...(isGiven('waitForJobs') && {waitForJobs: isEnabled('waitForJobs')}),
+		...(isGiven('noHooks') && {noHooks: isEnabled('noHooks')}),
+		...(historyMax !== null && {historyMax: historyMax.value}),
+		...(isGiven('cleanupOnFail') && {cleanupOnFail: isEnabled('cleanupOnFail')}),
+		...(isGiven('forceConflicts') && {forceConflicts: isEnabled('forceConflicts')}),
 	});
 };

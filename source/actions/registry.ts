@@ -10,23 +10,16 @@ import {uninstall} from './uninstall/action.ts';
 import {unlock} from './unlock/action.ts';
 
 /** In the order in which help lists them. */
-const builtInActions = [
-	rollback,
-	unlock,
-	adopt,
-	repair,
-	uninstall,
-	undo,
-] as const;
+const builtInActions = [rollback, unlock, adopt, repair, uninstall, undo] as const;
 
-export type ActionName = typeof builtInActions[number]['name'];
+export type ActionName = (typeof builtInActions)[number]['name'];
 
 const actions = new Map<string, Action>();
 
 export const listActions = (): readonly Action[] => actions.values().toArray();
 
 /** Adds an action and returns a function that removes it. Throws if another action has its name or key. */
-export const registerAction = (action: Action): () => void => {
+export const registerAction = (action: Action): (() => void) => {
 	const conflict = listActions().find(({name, key}) => name === action.name || key.key === action.key.key);
 	if (conflict !== undefined) {
 		throw new Error(`Action "${action.name}" has the same name or key as "${conflict.name}".`);
@@ -56,7 +49,8 @@ export const getAction = (name: string): Action => {
 
 type GroupCapableAction = Action & {readonly group: GroupSupport};
 
-export const listGroupActions = (): readonly GroupCapableAction[] => listActions().filter((action): action is GroupCapableAction => action.group !== undefined);
+export const listGroupActions = (): readonly GroupCapableAction[] =>
+	listActions().filter((action): action is GroupCapableAction => action.group !== undefined);
 
 export const getGroupSupport = (name: string): GroupSupport => {
 	const {group} = getAction(name);
@@ -67,15 +61,27 @@ export const getGroupSupport = (name: string): GroupSupport => {
 	return group;
 };
 
-export const planAction = (session: Session, request: ActionRequest, target: PlanTarget, signal: AbortSignal): AsyncTask<Plan> => getAction(request.kind).plan(session, {...request, ...target}, signal);
+export const planAction = (
+	session: Session,
+	request: ActionRequest,
+	target: PlanTarget,
+	signal: AbortSignal,
+): AsyncTask<Plan> => getAction(request.kind).plan(session, {...request, ...target}, signal);
 
-export const executeAction = (session: Session, request: ActionRequest, plan: Plan, signal: AbortSignal): AsyncTask<ActionOutcome> => getAction(request.kind).execute(session, {...request, plan}, signal);
+export const executeAction = (
+	session: Session,
+	request: ActionRequest,
+	plan: Plan,
+	signal: AbortSignal,
+): AsyncTask<ActionOutcome> => getAction(request.kind).execute(session, {...request, plan}, signal);
 
-export const describeHelmRun = (plan: Plan): HelmText => findAction(plan.action)?.describePlan(plan).helm ?? {
-	step: 'run Helm',
-	progress: 'Helm is running',
-	interruptedState: 'partly changed',
-	interruptedDetail: 'the release keeps the changes made so far',
-};
+export const describeHelmRun = (plan: Plan): HelmText =>
+	findAction(plan.action)?.describePlan(plan).helm ?? {
+		step: 'run Helm',
+		progress: 'Helm is running',
+		interruptedState: 'partly changed',
+		interruptedDetail: 'the release keeps the changes made so far',
+	};
 
-export const describeRequest = (request: ActionRequest, name: string, plan: Plan | null): RequestText => getAction(request.kind).describe(request, {name, to: plan?.to ?? null});
+export const describeRequest = (request: ActionRequest, name: string, plan: Plan | null): RequestText =>
+	getAction(request.kind).describe(request, {name, to: plan?.to ?? null});

@@ -1,6 +1,11 @@
 import {mkdir, open, readdir, readFile, rm} from 'node:fs/promises';
 import path from 'node:path';
-import {createPrivateDirectory, failStateUnreadable, failStateUnwritable, syncDirectory} from '../shared/directories.ts';
+import {
+	createPrivateDirectory,
+	failStateUnreadable,
+	failStateUnwritable,
+	syncDirectory,
+} from '../shared/directories.ts';
 import {getFileErrorCode} from '../shared/files.ts';
 import {compareText} from '../shared/format.ts';
 import {fail, ok, type Result} from '../shared/result.ts';
@@ -9,15 +14,19 @@ import {backupResourceFolder, type BackupFile} from './types.ts';
 /** Backup IDs start with a timestamp, so reverse lexical order is newest first. */
 export const sortBackupsNewestFirst = (ids: Iterable<string>): readonly string[] => [...ids].toSorted().toReversed();
 
-export const compareBackupFiles = (a: {readonly name: string}, b: {readonly name: string}): number => compareText(a.name, b.name);
+export const compareBackupFiles = (a: {readonly name: string}, b: {readonly name: string}): number =>
+	compareText(a.name, b.name);
 
-export const failBackupNotFound = (id: string): ReturnType<typeof fail> => fail('not-found', `Backup ${id} was not found.`, 'Run `helm-triage undo` to list the available backups.');
+export const failBackupNotFound = (id: string): ReturnType<typeof fail> =>
+	fail('not-found', `Backup ${id} was not found.`, 'Run `helm-triage undo` to list the available backups.');
 
 /** Prevents path traversal through names taken from record metadata. */
-const isSafeFileName = (name: string): boolean => name !== '' && name !== '.' && name !== '..' && !/[\0\/\\]/v.test(name);
+const isSafeFileName = (name: string): boolean =>
+	name !== '' && name !== '.' && name !== '..' && !/[\0\/\\]/v.test(name);
 
 /** A backup file must be directly in the backup directory or in its subdirectory for live resources. */
-const isSafeBackupPath = (name: string): boolean => isSafeFileName(name.startsWith(backupResourceFolder) ? name.slice(backupResourceFolder.length) : name);
+const isSafeBackupPath = (name: string): boolean =>
+	isSafeFileName(name.startsWith(backupResourceFolder) ? name.slice(backupResourceFolder.length) : name);
 
 const writeBackupFile = async (file: string, content: string): Promise<void> => {
 	const handle = await open(file, 'wx', 0o600);
@@ -34,10 +43,18 @@ const writeBackupFile = async (file: string, content: string): Promise<void> => 
  * Fails if the ID exists or a name would escape the directory. A failed backup is removed, so that no partial backup
  * remains. Errors: `state-unwritable`.
  */
-export const writeBackup = async (stateDirectory: string, id: string, files: readonly BackupFile[]): Promise<Result<string>> => {
+export const writeBackup = async (
+	stateDirectory: string,
+	id: string,
+	files: readonly BackupFile[],
+): Promise<Result<string>> => {
 	const unsafeName = isSafeFileName(id) ? files.map(file => file.name).find(name => !isSafeBackupPath(name)) : id;
 	if (unsafeName !== undefined) {
-		return fail('state-unwritable', `Cannot write the backup: ${JSON.stringify(unsafeName)} is not a valid file name.`, 'Nothing was changed.');
+		return fail(
+			'state-unwritable',
+			`Cannot write the backup: ${JSON.stringify(unsafeName)} is not a valid file name.`,
+			'Nothing was changed.',
+		);
 	}
 
 	const parent = path.join(stateDirectory, 'backups');
@@ -95,8 +112,15 @@ export const readBackup = async (stateDirectory: string, id: string): Promise<Re
 
 	try {
 		const entries = await readdir(folder, {withFileTypes: true, recursive: true});
-		const names = entries.filter(entry => entry.isFile()).map(({parentPath, name}) => path.relative(folder, path.join(parentPath, name)).split(path.sep).join('/'));
-		const files = await Promise.all(names.map(async (name): Promise<BackupFile> => ({name, content: await readFile(path.join(folder, name), 'utf8')})));
+		const names = entries
+			.filter(entry => entry.isFile())
+			.map(({parentPath, name}) => path.relative(folder, path.join(parentPath, name)).split(path.sep).join('/'));
+		const files = await Promise.all(
+			names.map(async (name): Promise<BackupFile> => ({
+				name,
+				content: await readFile(path.join(folder, name), 'utf8'),
+			})),
+		);
 		return ok(files.toSorted(compareBackupFiles));
 	} catch (error) {
 		return isFileNotFound(error) ? failBackupNotFound(id) : failStateUnreadable(folder, error);

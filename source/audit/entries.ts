@@ -17,10 +17,18 @@ const startTimeToleranceMs = 10_000;
 /** The same limit for runs that are also matched by process ID. */
 const maxStartDelayMs = 300_000;
 
-/** Whether a Helm process or log belongs to the journal entry that announced the run. Logs are stamped in whole seconds. */
-export const matchesJournalEntry = ({time, pid}: JournalEntry, {started, parentPid}: Pick<HelmProcess, 'started' | 'parentPid'>): boolean => {
+/**
+ * Whether a Helm process or log belongs to the journal entry that announced the run. Logs are stamped in whole seconds.
+ */
+export const matchesJournalEntry = (
+	{time, pid}: JournalEntry,
+	{started, parentPid}: Pick<HelmProcess, 'started' | 'parentPid'>,
+): boolean => {
 	const delay = started - Date.parse(time);
-	return parentPid === pid && (pid === undefined ? Math.abs(delay) <= startTimeToleranceMs : delay > -1000 && delay <= maxStartDelayMs);
+	return (
+		parentPid === pid &&
+		(pid === undefined ? Math.abs(delay) <= startTimeToleranceMs : delay > -1000 && delay <= maxStartDelayMs)
+	);
 };
 
 /** Whether this entry was written just before Helm started. */
@@ -35,7 +43,11 @@ const maxHelmErrorLines = 20;
 export const extractHelmError = (output: string): string | null => {
 	const lines = output.trimEnd().split('\n');
 	const errorIndex = lines.findLastIndex(line => line.startsWith('Error: '));
-	const error = (errorIndex === -1 ? lines.slice(-5) : lines.slice(errorIndex)).slice(0, maxHelmErrorLines).join('\n').replace(/^Error: /v, '').trim();
+	const error = (errorIndex === -1 ? lines.slice(-5) : lines.slice(errorIndex))
+		.slice(0, maxHelmErrorLines)
+		.join('\n')
+		.replace(/^Error: /v, '')
+		.trim();
 	return error === '' ? null : error;
 };
 
@@ -64,7 +76,12 @@ export type AuditEntry = {
 	/** The ID to pass to `undo`, or null if no backup was made. */
 	readonly backupId: string | null;
 	/** The journal entries between the action's start and end, oldest first. */
-	readonly steps: ReadonlyArray<{readonly time: string; readonly step: string; readonly result: string; readonly reason: string | null}>;
+	readonly steps: ReadonlyArray<{
+		readonly time: string;
+		readonly step: string;
+		readonly result: string;
+		readonly reason: string | null;
+	}>;
 };
 
 /** Returns the action's result, or its last step if no result was recorded. */
@@ -77,7 +94,10 @@ export const formatAuditResult = ({result, steps}: Pick<AuditEntry, 'result' | '
 	return last === undefined ? 'no result recorded' : `no result recorded after: ${last.step} ${last.result}`;
 };
 
-const startAuditEntry = ({time, person: user, action, digest, reason}: JournalEntry, clientDead: string | null): AuditEntry => ({
+const startAuditEntry = (
+	{time, person: user, action, digest, reason}: JournalEntry,
+	clientDead: string | null,
+): AuditEntry => ({
 	began: time,
 	ended: null,
 	person: user,
@@ -91,29 +111,20 @@ const startAuditEntry = ({time, person: user, action, digest, reason}: JournalEn
 	steps: [],
 });
 
-const continuesAuditEntry = (auditEntry: AuditEntry, {digest, action}: JournalEntry): boolean => auditEntry.ended === null && auditEntry.digest === digest && auditEntry.action === action;
+const continuesAuditEntry = (auditEntry: AuditEntry, {digest, action}: JournalEntry): boolean =>
+	auditEntry.ended === null && auditEntry.digest === digest && auditEntry.action === action;
 
 /** The backup ID is the last segment of a POSIX or Windows path. */
 const getBackupIdFromPath = (folder: string | null): string | null => folder?.split(/[\/\\]/v).at(-1) ?? null;
 
-const updateAuditEntry = (auditEntry: AuditEntry, {time, step, result, reason, details}: JournalEntry): AuditEntry => step === null
-	? {
-		...auditEntry,
-		ended: time,
-		result,
-		why: reason,
-		...details && {details},
-	}
-	: {
-		...auditEntry,
-		backupId: step === 'backup' && result === 'done' ? getBackupIdFromPath(reason) : auditEntry.backupId,
-		steps: [...auditEntry.steps, {
-			time,
-			step,
-			result,
-			reason,
-		}],
-	};
+const updateAuditEntry = (auditEntry: AuditEntry, {time, step, result, reason, details}: JournalEntry): AuditEntry =>
+	step === null
+		? {...auditEntry, ended: time, result, why: reason, ...(details && {details})}
+		: {
+				...auditEntry,
+				backupId: step === 'backup' && result === 'done' ? getBackupIdFromPath(reason) : auditEntry.backupId,
+				steps: [...auditEntry.steps, {time, step, result, reason}],
+			};
 
 /** Converts an action that has only one journal entry, such as revealing or exporting values. */
 const createStandaloneAuditEntry = (entry: JournalEntry): AuditEntry => ({
@@ -145,7 +156,8 @@ export const buildAuditEntries = (entries: readonly JournalEntry[]): readonly Au
 			continue;
 		}
 
-		const index = digest === null ? -1 : auditEntries.findLastIndex(auditEntry => continuesAuditEntry(auditEntry, entry));
+		const index =
+			digest === null ? -1 : auditEntries.findLastIndex(auditEntry => continuesAuditEntry(auditEntry, entry));
 		if (index === -1) {
 			auditEntries.push(createStandaloneAuditEntry(entry));
 		} else {
@@ -165,12 +177,15 @@ export type JournalScope = {
 };
 
 /** Compares server addresses if both are known, and context names otherwise. */
-export const matchesCluster = ({server, context}: Pick<JournalEntry, 'server' | 'context'>, scope: Pick<JournalScope, 'server' | 'context'>): boolean => server !== null && scope.server !== null
-	? server === scope.server
-	: context !== null && context === scope.context;
+export const matchesCluster = (
+	{server, context}: Pick<JournalEntry, 'server' | 'context'>,
+	scope: Pick<JournalScope, 'server' | 'context'>,
+): boolean =>
+	server !== null && scope.server !== null ? server === scope.server : context !== null && context === scope.context;
 
 /** Selects the entries for one release in one cluster. The local journal is shared by all clusters. */
-export const filterJournalEntries = (entries: readonly JournalEntry[], scope: JournalScope): readonly JournalEntry[] => entries.filter(entry => entry.release === `${scope.namespace}/${scope.name}` && matchesCluster(entry, scope));
+export const filterJournalEntries = (entries: readonly JournalEntry[], scope: JournalScope): readonly JournalEntry[] =>
+	entries.filter(entry => entry.release === `${scope.namespace}/${scope.name}` && matchesCluster(entry, scope));
 
 /** Read-only actions are omitted from reports. */
 export const isMutation = ({action}: AuditEntry): boolean => !['reveal', 'recover'].includes(action);

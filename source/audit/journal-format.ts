@@ -24,11 +24,16 @@ export const journalFormat = 'helm-triage/journal/v1';
 
 const nullableEntryFields = ['context', 'server', 'person', 'release', 'digest', 'step', 'reason'] as const;
 
-const textOrNull = (value: JsonValue | undefined): string | null => typeof value === 'string' ? value : null;
+const textOrNull = (value: JsonValue | undefined): string | null => (typeof value === 'string' ? value : null);
 
 const parseJournalLine = (line: string): JournalEntry | null => {
 	const value = parseJson(line);
-	if (!isMapping(value) || typeof value['time'] !== 'string' || typeof value['action'] !== 'string' || typeof value['result'] !== 'string') {
+	if (
+		!isMapping(value) ||
+		typeof value['time'] !== 'string' ||
+		typeof value['action'] !== 'string' ||
+		typeof value['result'] !== 'string'
+	) {
 		return null;
 	}
 
@@ -38,7 +43,9 @@ const parseJournalLine = (line: string): JournalEntry | null => {
 	}
 
 	const {time, action, result} = value as {readonly time: string; readonly action: string; readonly result: string};
-	const [context, server, user, release, digest, step, reason] = nullableEntryFields.map(field => textOrNull((value as Readonly<Record<string, JsonValue>>)[field]));
+	const [context, server, user, release, digest, step, reason] = nullableEntryFields.map(field =>
+		textOrNull((value as Readonly<Record<string, JsonValue>>)[field]),
+	);
 	return {
 		time,
 		context: context!,
@@ -50,13 +57,15 @@ const parseJournalLine = (line: string): JournalEntry | null => {
 		step: step!,
 		result,
 		reason: reason!,
-		...isList(details) && {details: details.filter(detail => typeof detail === 'string')},
-		...typeof host === 'string' && typeof pid === 'number' && {host, pid},
+		...(isList(details) && {details: details.filter(detail => typeof detail === 'string')}),
+		...(typeof host === 'string' && typeof pid === 'number' && {host, pid}),
 	};
 };
 
 /** Parses JSON lines, oldest first. Lines that are truncated or in an unknown format are counted as unreadable. */
-export const parseJournal = (text: string): {readonly entries: readonly JournalEntry[]; readonly unreadable: number} => {
+export const parseJournal = (
+	text: string,
+): {readonly entries: readonly JournalEntry[]; readonly unreadable: number} => {
 	const lines = text.split('\n').filter(line => line.trim() !== '');
 	const entries = lines.map(line => parseJournalLine(line)).filter(entry => entry !== null);
 	return {entries, unreadable: lines.length - entries.length};

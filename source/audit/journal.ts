@@ -2,12 +2,17 @@ import {open, readFile, type FileHandle} from 'node:fs/promises';
 import os from 'node:os';
 import path from 'node:path';
 import process from 'node:process';
-import {createPrivateDirectory, failStateUnreadable, failStateUnwritable, syncDirectory} from '../shared/directories.ts';
+import {
+	createPrivateDirectory,
+	failStateUnreadable,
+	failStateUnwritable,
+	syncDirectory,
+} from '../shared/directories.ts';
 import {getFileErrorCode} from '../shared/files.ts';
 import {ok, type Result} from '../shared/result.ts';
 import {journalFormat, parseJournal, type JournalEntry} from './journal-format.ts';
 
-const newlineByte = 0x0A;
+const newlineByte = 0x0a;
 
 /** Detects a last line truncated by a crash or a full disk, so that the next entry can start on a new line. */
 const endsMidLine = async (handle: FileHandle, size: number): Promise<boolean> => {
@@ -43,12 +48,13 @@ export const appendJournal = async (folder: string, entry: JournalEntry): Promis
 	try {
 		handle = await open(file, 'a+', 0o600);
 		const {size, mode} = await handle.stat();
-		if ((mode & 0o077) !== 0) { // eslint-disable-line no-bitwise
+		if ((mode & 0o077) !== 0) {
+			// eslint-disable-line no-bitwise
 			await handle.chmod(0o600);
 		}
 
 		const line = `${JSON.stringify({format: journalFormat, ...entry, person: entry.person ?? getSystemUsername(), host: os.hostname(), pid: process.pid})}\n`;
-		await handle.appendFile(await endsMidLine(handle, size) ? `\n${line}` : line);
+		await handle.appendFile((await endsMidLine(handle, size)) ? `\n${line}` : line);
 		await handle.sync();
 		if (size === 0) {
 			await syncDirectory(folder);
@@ -63,11 +69,15 @@ export const appendJournal = async (folder: string, entry: JournalEntry): Promis
 };
 
 /** Reads all entries, oldest first. A missing journal counts as empty. Errors: `input-unreadable`. */
-export const readJournal = async (folder: string): Promise<Result<{readonly entries: readonly JournalEntry[]; readonly unreadable: number}>> => {
+export const readJournal = async (
+	folder: string,
+): Promise<Result<{readonly entries: readonly JournalEntry[]; readonly unreadable: number}>> => {
 	const file = path.join(folder, 'journal.jsonl');
 	try {
 		return ok(parseJournal(await readFile(file, 'utf8')));
 	} catch (error) {
-		return getFileErrorCode(error) === 'ENOENT' ? ok({entries: [], unreadable: 0}) : failStateUnreadable(file, error);
+		return getFileErrorCode(error) === 'ENOENT'
+			? ok({entries: [], unreadable: 0})
+			: failStateUnreadable(file, error);
 	}
 };

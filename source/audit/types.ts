@@ -30,7 +30,9 @@ export type FileSystem = {
 	 * Reads the journal, oldest entry first. `unreadable` counts malformed lines, such as those truncated by a crash. A
 	 * missing journal is treated as empty.
 	 */
-	readonly readJournal: () => Promise<Result<{readonly entries: readonly JournalEntry[]; readonly unreadable: number}>>;
+	readonly readJournal: () => Promise<
+		Result<{readonly entries: readonly JournalEntry[]; readonly unreadable: number}>
+	>;
 	/**
 	 * Reads the Helm log for a journal entry. Returns null while the helm-triage or Helm process may still be running.
 	 * The in-memory backend does not need this.

@@ -27,9 +27,9 @@ export const reportBug = (error: unknown, {environment, stderr}: Host, output: O
 };
 
 /**
-Prints what was stripped from, or skipped in, the files of `--from` the first time that they are listed.
-`includeErrors` is false for a command that reports unreadable files itself.
-*/
+ * Prints what was stripped from, or skipped in, the files of `--from` the first time that they are listed.
+ * `includeErrors` is false for a command that reports unreadable files itself.
+ */
 const withInputNotes = (session: Session, output: Output, includeErrors: boolean): Session => {
 	if (session.backend !== 'folder') {
 		return session;
@@ -40,12 +40,12 @@ const withInputNotes = (session: Session, output: Output, includeErrors: boolean
 		...session,
 		store: {
 			...session.store,
-			async * list(scope, signal) {
-				const listing = yield * session.store.list(scope, signal);
+			async *list(scope, signal) {
+				const listing = yield* session.store.list(scope, signal);
 				if (listing.ok && !isReported) {
 					isReported = true;
 					const {notes = [], readErrors} = listing.value;
-					for (const note of [...notes, ...includeErrors ? readErrors.map(({message}) => message) : []]) {
+					for (const note of [...notes, ...(includeErrors ? readErrors.map(({message}) => message) : [])]) {
 						output.remark(output.line(note));
 					}
 				}
@@ -61,19 +61,26 @@ export type SessionFactories = {
 	readonly compose: (options: SessionOptions) => Promise<Result<Session>>;
 	readonly composeLocal: (options: SessionOptions) => Promise<LocalSession>;
 	readonly composeConfig: (options: SessionOptions) => Promise<Result<Config>>;
-	readonly startInterface: (session: Session, options: SessionOptions & {readonly release?: ReleaseArgument}) => Promise<ExitCode>;
+	readonly startInterface: (
+		session: Session,
+		options: SessionOptions & {readonly release?: ReleaseArgument},
+	) => Promise<ExitCode>;
 };
 
 /** The dependencies of one CLI invocation. */
-export type CliRuntime = {
-	readonly host: Host;
-	readonly backends: SessionFactories;
-	readonly output: Output;
-};
+export type CliRuntime = {readonly host: Host; readonly backends: SessionFactories; readonly output: Output};
 
 /** Parses a command's arguments and runs it, aborting it on an interrupt. */
-export const invokeCommand = async (command: Command, tokens: readonly string[], {host, backends: factories, output}: CliRuntime): Promise<ExitCode> => {
-	const parsed = parseFlags(tokens, getCommandFlags(command), `\`helm-triage help ${command.name}\` lists its flags.`);
+export const invokeCommand = async (
+	command: Command,
+	tokens: readonly string[],
+	{host, backends: factories, output}: CliRuntime,
+): Promise<ExitCode> => {
+	const parsed = parseFlags(
+		tokens,
+		getCommandFlags(command),
+		`\`helm-triage help ${command.name}\` lists its flags.`,
+	);
 
 	if (!parsed.ok) {
 		return output.problem(parsed.problem);
@@ -99,7 +106,14 @@ export const invokeCommand = async (command: Command, tokens: readonly string[],
 	const removeCrashHandler = host.onCrash(error => reportBug(error, host, output));
 
 	try {
-		const code = await command.run(createCommandContext(command, {positionals, flags, format, options: options.value}, {host, backends: factories, output: writer}, controller.signal));
+		const code = await command.run(
+			createCommandContext(
+				command,
+				{positionals, flags, format, options: options.value},
+				{host, backends: factories, output: writer},
+				controller.signal,
+			),
+		);
 		// A closed pipe, as with `| head`, is not an error.
 		return stopReason === 'closed' ? 0 : code;
 	} finally {
@@ -121,7 +135,12 @@ const withYaml = async (output: Output): Promise<Output> => {
 
 type ParsedCommandLine = Pick<CommandContext, 'positionals' | 'flags' | 'format' | 'options'>;
 
-const createCommandContext = (command: Command, {positionals, flags, format, options}: ParsedCommandLine, {host, backends: factories, output}: CliRuntime, signal: AbortSignal): CommandContext => ({
+const createCommandContext = (
+	command: Command,
+	{positionals, flags, format, options}: ParsedCommandLine,
+	{host, backends: factories, output}: CliRuntime,
+	signal: AbortSignal,
+): CommandContext => ({
 	positionals,
 	flags,
 	format,

@@ -22,7 +22,12 @@ export const createUnknownCommandError = (name: string, commands: readonly strin
 	const suggestion = suggestClosestMatch(name, commands);
 	const hints = [suggestion === null ? '`helm-triage help` lists the commands.' : `Did you mean ${suggestion}?`];
 	if (lookup !== undefined) {
-		hints.push(lookup.code === 'not-found' ? lookup.message : `Could not look for a release with that name: ${lookup.message}`, lookup.hint ?? '');
+		hints.push(
+			lookup.code === 'not-found'
+				? lookup.message
+				: `Could not look for a release with that name: ${lookup.message}`,
+			lookup.hint ?? '',
+		);
 	}
 
 	return fail('usage', `Unknown command "${name}".`, hints.join('\n').trim()).problem;
@@ -31,19 +36,25 @@ export const createUnknownCommandError = (name: string, commands: readonly strin
 const hasTerminal = ({host}: CliRuntime): boolean => host.stdinIsTerminal && host.stdout.isTerminal;
 
 /** The UI reads its color setting from the environment only. */
-const withColorSetting = (options: SessionOptions, flags: FlagValues): SessionOptions => flags.isSet('no-color')
-	? {...options, environment: {...options.environment, NO_COLOR: '1'}}
-	: options;
+const withColorSetting = (options: SessionOptions, flags: FlagValues): SessionOptions =>
+	flags.isSet('no-color') ? {...options, environment: {...options.environment, NO_COLOR: '1'}} : options;
 
 /** Handles a command line without a command: opens the UI on the release list. */
-export const openTerminalUi = async (tokens: readonly string[], commands: readonly string[], run: CliRuntime): Promise<ExitCode> => {
+export const openTerminalUi = async (
+	tokens: readonly string[],
+	commands: readonly string[],
+	run: CliRuntime,
+): Promise<ExitCode> => {
 	const {host, backends, output} = run;
 	const parsed = parseFlags(tokens, globalFlags, flagsHint);
 	if (!parsed.ok) {
 		return output.problem(parsed.problem);
 	}
 
-	const {positionals: [name], flags} = parsed.value;
+	const {
+		positionals: [name],
+		flags,
+	} = parsed.value;
 	if (name !== undefined) {
 		return openRelease(name, tokens, commands, run);
 	}
@@ -67,10 +78,15 @@ export const openTerminalUi = async (tokens: readonly string[], commands: readon
 };
 
 /**
-Handles `helm-triage NAME`: opens the release in the UI, or prints its status without a terminal. Only a lookup can
-tell a release (`shop`) from a mistyped command (`shwo`).
-*/
-export const openRelease = async (name: string, argv: readonly string[], commands: readonly string[], run: CliRuntime): Promise<ExitCode> => {
+ * Handles `helm-triage NAME`: opens the release in the UI, or prints its status without a terminal. Only a lookup can
+ * tell a release (`shop`) from a mistyped command (`shwo`).
+ */
+export const openRelease = async (
+	name: string,
+	argv: readonly string[],
+	commands: readonly string[],
+	run: CliRuntime,
+): Promise<ExitCode> => {
 	const {host, backends, output} = run;
 	const {status} = await import('./commands/triage.ts');
 	const resemblesCommand = suggestClosestMatch(name, commands) !== null;
@@ -89,7 +105,9 @@ export const openRelease = async (name: string, argv: readonly string[], command
 		return output.problem(options.problem);
 	}
 
-	const release = resolveReleaseArgument({positionals, flags, options: options.value, output}, status, {revisions: true});
+	const release = resolveReleaseArgument({positionals, flags, options: options.value, output}, status, {
+		revisions: true,
+	});
 	if (!release.ok) {
 		return output.problem(release.problem);
 	}

@@ -11,10 +11,15 @@ import {versionCommand} from './version.ts';
 
 /** One command for each registered action, and `group`. */
 export const createActionCommands = (): CommandRegistry => ({
-	...Object.fromEntries(listActions().map(action => [action.name, async () => {
-		const {createActionCommand: actionCommand} = await import('./actions/command.ts');
-		return actionCommand(action);
-	}])),
+	...Object.fromEntries(
+		listActions().map(action => [
+			action.name,
+			async () => {
+				const {createActionCommand: actionCommand} = await import('./actions/command.ts');
+				return actionCommand(action);
+			},
+		]),
+	),
 	async group() {
 		const {createGroupCommand: groupCommand} = await import('./commands/group.ts');
 		return groupCommand();
@@ -84,4 +89,8 @@ export const allCommands: CommandRegistry = {
 	version: async () => versionCommand,
 };
 
-export const runWithAllCommands = async (argv: readonly string[], host: Host, backends: SessionFactories): Promise<ExitCode> => runCommandLine(argv, host, backends, allCommands);
+export const runWithAllCommands = async (
+	argv: readonly string[],
+	host: Host,
+	backends: SessionFactories,
+): Promise<ExitCode> => runCommandLine(argv, host, backends, allCommands);

@@ -20,9 +20,18 @@ const createStartupRedactor = (): Redactor => {
 /**
  * Runs a command line and returns its exit code. All errors, including internal ones, are reported on standard error.
  */
-export const runCommandLine = async (argv: readonly string[], host: Host, backends: SessionFactories, commands: CommandRegistry): Promise<ExitCode> => {
+export const runCommandLine = async (
+	argv: readonly string[],
+	host: Host,
+	backends: SessionFactories,
+	commands: CommandRegistry,
+): Promise<ExitCode> => {
 	const isColorDisabled = argv.some(token => token === '--no-color' || token === '--no-color=true');
-	const color = shouldUseColor({isTerminal: host.stdout.isTerminal, refused: isColorDisabled, environment: host.environment});
+	const color = shouldUseColor({
+		isTerminal: host.stdout.isTerminal,
+		refused: isColorDisabled,
+		environment: host.environment,
+	});
 	const output = createOutput(host, createStartupRedactor(), color);
 
 	try {
@@ -32,18 +41,30 @@ export const runCommandLine = async (argv: readonly string[], host: Host, backen
 	}
 };
 
-const dispatchCommand = async (argv: readonly string[], commands: CommandRegistry, context: CliRuntime): Promise<ExitCode> => {
+const dispatchCommand = async (
+	argv: readonly string[],
+	commands: CommandRegistry,
+	context: CliRuntime,
+): Promise<ExitCode> => {
 	const {output} = context;
 	if (argv[0] === '__complete') {
 		const {printCompletions} = await import('./commands/completion.ts');
 		return printCompletions(argv.slice(argv[1] === '--' ? 2 : 1), commands, context);
 	}
 
-	const {command: name, tokens} = splitCommand(argv, [...globalFlags, createOutputFlag(['table'])], listCommandNames(commands));
+	const {command: name, tokens} = splitCommand(
+		argv,
+		[...globalFlags, createOutputFlag(['table'])],
+		listCommandNames(commands),
+	);
 	const wantsHelp = takeBeforeSeparator(tokens).some(token => token === '--help' || token === '-h');
 
 	if (name === 'help' || (wantsHelp && name === null)) {
-		return printHelp(name === 'help' ? splitCommand(tokens, globalFlags, listCommandNames(commands)).command : null, commands, output);
+		return printHelp(
+			name === 'help' ? splitCommand(tokens, globalFlags, listCommandNames(commands)).command : null,
+			commands,
+			output,
+		);
 	}
 
 	if (name === null) {
@@ -55,7 +76,9 @@ const dispatchCommand = async (argv: readonly string[], commands: CommandRegistr
 	}
 
 	const command = await loadCommand(commands, name);
-	return command === null ? openRelease(name, argv, listCommandNames(commands), context) : invokeCommand(command, tokens, context);
+	return command === null
+		? openRelease(name, argv, listCommandNames(commands), context)
+		: invokeCommand(command, tokens, context);
 };
 
 const printHelp = async (name: string | null, commands: CommandRegistry, output: Output): Promise<ExitCode> => {

@@ -18,12 +18,18 @@ export const exitCodes: ReadonlyArray<readonly [number, string]> = [
 ];
 
 /** Returns a command's own flags, its output flag and the global flags. */
-export const getCommandFlags = (command: Command): readonly Flag[] => [...command.flags, ...(command.outputs.length > 1 ? [createOutputFlag(command.outputs)] : []), ...globalFlags];
+export const getCommandFlags = (command: Command): readonly Flag[] => [
+	...command.flags,
+	...(command.outputs.length > 1 ? [createOutputFlag(command.outputs)] : []),
+	...globalFlags,
+];
 
-const formatFlagValueSyntax = ({value, bare}: Flag): string => value === null ? '' : (bare === null ? ` ${value}` : `[=${value}]`);
+const formatFlagValueSyntax = ({value, bare}: Flag): string =>
+	value === null ? '' : bare === null ? ` ${value}` : `[=${value}]`;
 
 /** One flag as it is written in help: `-n, --namespace NAME`, `--wait[=watcher|legacy]`. */
-const formatFlagSyntax = (flag: Flag): string => `${flag.short === null ? ' '.repeat(4) : `-${flag.short}, `}--${flag.name}${formatFlagValueSyntax(flag)}`;
+const formatFlagSyntax = (flag: Flag): string =>
+	`${flag.short === null ? ' '.repeat(4) : `-${flag.short}, `}--${flag.name}${formatFlagValueSyntax(flag)}`;
 
 const helpWidth = 80;
 
@@ -51,19 +57,28 @@ const commandGroups: ReadonlyArray<readonly [title: string, names: readonly stri
 	['Other commands', ['completion', 'version']],
 ];
 
-const formatDefinitions = (rows: readonly HelpEntry[], width: number): readonly string[] => rows.flatMap(([term, description]) => {
-	const lines = [...term.length > width ? [''] : [], ...wrapText(description as SafeText, helpWidth - width - 4)];
-	return lines.map((line, index) => `${(index === 0 ? term : '').padEnd(width)}  ${line}`.trimEnd());
-});
+const formatDefinitions = (rows: readonly HelpEntry[], width: number): readonly string[] =>
+	rows.flatMap(([term, description]) => {
+		const lines = [
+			...(term.length > width ? [''] : []),
+			...wrapText(description as SafeText, helpWidth - width - 4),
+		];
+		return lines.map((line, index) => `${(index === 0 ? term : '').padEnd(width)}  ${line}`.trimEnd());
+	});
 
 const getMaxTermWidth = (rows: readonly HelpEntry[]): number => Math.max(...rows.map(([term]) => term.length));
 
-const formatFlags = (flags: readonly Flag[]): readonly string[] => formatDefinitions(
-	flags.map(flag => [formatFlagSyntax(flag), [flag.summary, ...(flag.aliases ?? []).map(alias => `(also --${alias})`)].join(' ')]),
-	maxTermWidth,
-);
+const formatFlags = (flags: readonly Flag[]): readonly string[] =>
+	formatDefinitions(
+		flags.map(flag => [
+			formatFlagSyntax(flag),
+			[flag.summary, ...(flag.aliases ?? []).map(alias => `(also --${alias})`)].join(' '),
+		]),
+		maxTermWidth,
+	);
 
-const formatHelpSection = (title: string, lines: readonly string[]): string => lines.length === 0 ? '' : [title, ...lines].join('\n  ');
+const formatHelpSection = (title: string, lines: readonly string[]): string =>
+	lines.length === 0 ? '' : [title, ...lines].join('\n  ');
 
 const wrapHelpParagraph = (text: string): string => wrapText(text as SafeText, helpWidth).join('\n');
 
@@ -76,21 +91,41 @@ export const formatMainHelp = (commands: readonly Command[]): SafeText => {
 	return joinSections([
 		'Find out why a Helm release is broken, and fix it safely.',
 		formatHelpSection('Examples', formatDefinitions(helpExamples, getMaxTermWidth(helpExamples))),
-		formatHelpSection('Usage', ['helm-triage [[NAMESPACE/]NAME[@REVISION]] [flags]', 'helm-triage COMMAND [flags]', 'helm-triage help COMMAND']),
+		formatHelpSection('Usage', [
+			'helm-triage [[NAMESPACE/]NAME[@REVISION]] [flags]',
+			'helm-triage COMMAND [flags]',
+			'helm-triage help COMMAND',
+		]),
 		...commandGroups.map(([title, names]) => {
-			const members = names === 'actions' ? rows.filter(([name]) => !grouped.has(name)) : names.flatMap(name => rows.filter(([term]) => term === name));
+			const members =
+				names === 'actions'
+					? rows.filter(([name]) => !grouped.has(name))
+					: names.flatMap(name => rows.filter(([term]) => term === name));
 			return formatHelpSection(title, formatDefinitions(members, getMaxTermWidth(rows)));
 		}),
 		formatHelpSection('Global flags', formatFlags(globalFlags)),
-		formatHelpSection('Exit codes', formatDefinitions(exitCodes.map(([code, meaning]) => [String(code).padStart(3), meaning]), 3)),
+		formatHelpSection(
+			'Exit codes',
+			formatDefinitions(
+				exitCodes.map(([code, meaning]) => [String(code).padStart(3), meaning]),
+				3,
+			),
+		),
 	]);
 };
 
-export const formatCommandHelp = (command: Command): SafeText => joinSections([
-	wrapHelpParagraph(command.summary),
-	formatHelpSection('Examples', (command.examples ?? []).map(line => `helm-triage ${line}`)),
-	formatHelpSection('Usage', command.usage.map(line => `helm-triage ${line}`)),
-	...command.notes.map(note => wrapHelpParagraph(note)),
-	formatHelpSection('Flags', formatFlags(getCommandFlags(command).filter(flag => !globalFlags.includes(flag)))),
-	formatHelpSection('Global flags', formatFlags(globalFlags)),
-]);
+export const formatCommandHelp = (command: Command): SafeText =>
+	joinSections([
+		wrapHelpParagraph(command.summary),
+		formatHelpSection(
+			'Examples',
+			(command.examples ?? []).map(line => `helm-triage ${line}`),
+		),
+		formatHelpSection(
+			'Usage',
+			command.usage.map(line => `helm-triage ${line}`),
+		),
+		...command.notes.map(note => wrapHelpParagraph(note)),
+		formatHelpSection('Flags', formatFlags(getCommandFlags(command).filter(flag => !globalFlags.includes(flag)))),
+		formatHelpSection('Global flags', formatFlags(globalFlags)),
+	]);

@@ -48,8 +48,12 @@ export const describeZeroTimeout = ({timeout, wait}: Policy, helm: HelmBinary | 
 	}
 
 	const helm3Behavior = `Helm 3 ${legacyZeroTimeoutBehavior}`;
-	const helm4Behavior = wait.value === 'legacy' ? `Helm 4 with --wait=legacy ${legacyZeroTimeoutBehavior}` : 'Helm 4 uses 30s instead, for each wait and each hook';
-	const behavior = helm === null ? `${helm3Behavior}; ${helm4Behavior}` : (helm.major >= 4 ? helm4Behavior : helm3Behavior);
+	const helm4Behavior =
+		wait.value === 'legacy'
+			? `Helm 4 with --wait=legacy ${legacyZeroTimeoutBehavior}`
+			: 'Helm 4 uses 30s instead, for each wait and each hook';
+	const behavior =
+		helm === null ? `${helm3Behavior}; ${helm4Behavior}` : helm.major >= 4 ? helm4Behavior : helm3Behavior;
 	return `the timeout is zero (${formatPolicySource(timeout.source)}): ${behavior}`;
 };
 
@@ -64,7 +68,8 @@ type UpgradePolicyFlags = {
 };
 
 /** Helm 4 deprecates `--atomic`. */
-const getRollbackOnFailureFlag = (helm: HelmBinary | null): string => (helm?.major ?? 0) >= 4 ? '--rollback-on-failure' : '--atomic';
+const getRollbackOnFailureFlag = (helm: HelmBinary | null): string =>
+	(helm?.major ?? 0) >= 4 ? '--rollback-on-failure' : '--atomic';
 
 /**
  * Returns null if no upgrade setting is configured. Built-in defaults add no flags, so that a pipeline keeps its own.
@@ -77,23 +82,27 @@ export const buildUpgradePolicyFlags = (policy: Policy, helm: HelmBinary | null)
 		return null;
 	}
 
-	const isConfigured = (name: typeof configured[number]): boolean => configured.includes(name);
+	const isConfigured = (name: (typeof configured)[number]): boolean => configured.includes(name);
 	const rollsBackOnFailure = policy.onFailure.value === 'rollback';
 	const waits = isConfigured('wait') || (isConfigured('waitForJobs') && policy.waitForJobs.value);
 	return {
 		flags: [
-			...isConfigured('timeout') ? [buildTimeoutFlag({timeout: policy.timeout.value})] : [],
-			...waits ? buildWaitFlags(helm, {wait: policy.wait.value, waitForJobs: policy.waitForJobs.value}) : [],
-			...isConfigured('noHooks') && policy.noHooks.value ? ['--no-hooks'] : [],
-			...isConfigured('historyMax') ? [`--history-max=${policy.historyMax.value}`] : [],
-			...rollsBackOnFailure ? [getRollbackOnFailureFlag(helm)] : [],
-			...isConfigured('cleanupOnFail') && policy.cleanupOnFail.value ? ['--cleanup-on-fail'] : [],
+			...(isConfigured('timeout') ? [buildTimeoutFlag({timeout: policy.timeout.value})] : []),
+			...(waits ? buildWaitFlags(helm, {wait: policy.wait.value, waitForJobs: policy.waitForJobs.value}) : []),
+			...(isConfigured('noHooks') && policy.noHooks.value ? ['--no-hooks'] : []),
+			...(isConfigured('historyMax') ? [`--history-max=${policy.historyMax.value}`] : []),
+			...(rollsBackOnFailure ? [getRollbackOnFailureFlag(helm)] : []),
+			...(isConfigured('cleanupOnFail') && policy.cleanupOnFail.value ? ['--cleanup-on-fail'] : []),
 		],
 		sources: [...new Set(configured.map(name => formatPolicySource(policy[name].source)))],
 		notes: [
-			...rollsBackOnFailure && isConfigured('wait') && policy.wait.value === 'hookOnly'
-				? [`${getRollbackOnFailureFlag(helm)} makes Helm wait (${(helm?.major ?? 3) >= 4 ? 'watcher' : '--wait'}) even though ${formatPolicySource(policy.wait.source)} sets hookOnly`]
-				: [],
+			...(rollsBackOnFailure && isConfigured('wait') && policy.wait.value === 'hookOnly'
+				? [
+						`${getRollbackOnFailureFlag(helm)} makes Helm wait ` +
+							`(${(helm?.major ?? 3) >= 4 ? 'watcher' : '--wait'}) even though ` +
+							`${formatPolicySource(policy.wait.source)} sets hookOnly`,
+					]
+				: []),
 			...[describeZeroTimeout(policy, helm)].filter(note => note !== null),
 		],
 	};
@@ -109,6 +118,9 @@ export const describeExpiredTimeout = ({timeout}: Pick<Policy, 'timeout'>, helmO
 	}
 
 	const {value, source} = timeout;
-	const setting = source.kind === 'built-in' ? `The default timeout of ${formatGoDuration(value)}` : `The timeout of ${formatGoDuration(value)} from ${formatPolicySource(source)}`;
+	const setting =
+		source.kind === 'built-in'
+			? `The default timeout of ${formatGoDuration(value)}`
+			: `The timeout of ${formatGoDuration(value)} from ${formatPolicySource(source)}`;
 	return `${setting} expired; it applies to each wait and each hook.`;
 };

@@ -14,7 +14,9 @@ type ItemSelector = Exclude<PatternSegment, {readonly kind: 'token'}>;
 export type FieldPattern = {readonly text: string; readonly steps: readonly PatternSegment[]};
 
 /** On failure, `why` completes a sentence whose subject is the invalid pattern. */
-type FieldPatternResult = {readonly ok: true; readonly value: FieldPattern} | {readonly ok: false; readonly why: string};
+type FieldPatternResult =
+	| {readonly ok: true; readonly value: FieldPattern}
+	| {readonly ok: false; readonly why: string};
 
 const rejectPattern = (why: string): FieldPatternResult => ({ok: false, why});
 
@@ -22,12 +24,24 @@ const rejectPattern = (why: string): FieldPatternResult => ({ok: false, why});
 const parseJsonPointer = (text: string): FieldPatternResult => {
 	const invalidEscape = /~(?![01])/v.exec(text);
 	return invalidEscape === null
-		? {ok: true, value: {text, steps: text.split('/').slice(1).map(token => ({kind: 'token', text: token.replaceAll('~1', '/').replaceAll('~0', '~')}))}}
-		: rejectPattern(`has an invalid ~ escape at character ${invalidEscape.index + 1}; use ~0 for a tilde or ~1 for a slash`);
+		? {
+				ok: true,
+				value: {
+					text,
+					steps: text
+						.split('/')
+						.slice(1)
+						.map(token => ({kind: 'token', text: token.replaceAll('~1', '/').replaceAll('~0', '~')})),
+				},
+			}
+		: rejectPattern(
+				`has an invalid ~ escape at character ${invalidEscape.index + 1}; use ~0 for a tilde or ~1 for a slash`,
+			);
 };
 
 /** Matches the first segment of a dotted field path. */
-const pathSegmentPattern = /^(?:(?<dot>\.?)(?<key>[$A-Z_a-z][\w$\-]*)|\[(?<quoted>"(?:[^"\\]|\\.)*")\]|\[(?<position>\d+)\]|\[=(?<item>[^\]]*)\]|\[(?<keys>[^"=\]]+=[^\]]*)\])/v;
+const pathSegmentPattern =
+	/^(?:(?<dot>\.?)(?<key>[$A-Z_a-z][\w$\-]*)|\[(?<quoted>"(?:[^"\\]|\\.)*")\]|\[(?<position>\d+)\]|\[=(?<item>[^\]]*)\]|\[(?<keys>[^"=\]]+=[^\]]*)\])/v;
 
 const parseQuotedKey = (text: string): string | null => {
 	try {
@@ -39,13 +53,18 @@ const parseQuotedKey = (text: string): string | null => {
 
 const parseKeySelector = (text: string): PatternSegment => ({
 	kind: 'keys',
-	keys: text.split(/,(?=[^,=]+=)/v).map(pair => [pair.slice(0, pair.indexOf('=')), pair.slice(pair.indexOf('=') + 1)] as const),
+	keys: text
+		.split(/,(?=[^,=]+=)/v)
+		.map(pair => [pair.slice(0, pair.indexOf('=')), pair.slice(pair.indexOf('=') + 1)] as const),
 });
 
 /** Parses a path in the format of the drift output: `spec.template.spec.containers[name=api].image`. */
 const parseDottedPath = (text: string): FieldPatternResult => {
 	if (/^\$[.\[]/v.test(text)) {
-		return rejectPattern('looks like JSONPath, which is not supported; use a JSON Pointer (/spec/replicas) or a path from the drift output (spec.replicas)');
+		return rejectPattern(
+			'looks like JSONPath, which is not supported; ' +
+				'use a JSON Pointer (/spec/replicas) or a path from the drift output (spec.replicas)',
+		);
 	}
 
 	const steps: PatternSegment[] = [];
@@ -53,13 +72,22 @@ const parseDottedPath = (text: string): FieldPatternResult => {
 	while (rest !== '') {
 		const found = pathSegmentPattern.exec(rest);
 		const {dot, key, quoted, position, item, keys} = found?.groups ?? {};
-		const token = quoted === undefined ? key ?? position : parseQuotedKey(quoted);
+		const token = quoted === undefined ? (key ?? position) : parseQuotedKey(quoted);
 		const isMisplacedDot = key !== undefined && (dot === '') !== (steps.length === 0);
 		if (found === null || token === null || isMisplacedDot) {
-			return rejectPattern(`is invalid at character ${text.length - rest.length + 1}; use a JSON Pointer (/spec/replicas) or a path from the drift output`);
+			return rejectPattern(
+				`is invalid at character ${text.length - rest.length + 1}; ` +
+					'use a JSON Pointer (/spec/replicas) or a path from the drift output',
+			);
 		}
 
-		steps.push(token === undefined ? (keys === undefined ? {kind: 'value', text: item!} : parseKeySelector(keys)) : {kind: 'token', text: token});
+		steps.push(
+			token === undefined
+				? keys === undefined
+					? {kind: 'value', text: item!}
+					: parseKeySelector(keys)
+				: {kind: 'token', text: token},
+		);
 		rest = rest.slice(found[0].length);
 	}
 
@@ -67,14 +95,17 @@ const parseDottedPath = (text: string): FieldPatternResult => {
 };
 
 /** Parses an RFC 6901 JSON Pointer, as used by Argo CD and Flux, or a path in the format of the drift output. */
-export const parseFieldPattern = (text: string): FieldPatternResult => text === '' || text.startsWith('/') ? parseJsonPointer(text) : parseDottedPath(text);
+export const parseFieldPattern = (text: string): FieldPatternResult =>
+	text === '' || text.startsWith('/') ? parseJsonPointer(text) : parseDottedPath(text);
 
-const formatSelectorValue = (value: JsonValue): string => typeof value === 'string' ? value : JSON.stringify(value);
+const formatSelectorValue = (value: JsonValue): string => (typeof value === 'string' ? value : JSON.stringify(value));
 
-const matchesKeySelector = (item: JsonValue, keys: ReadonlyArray<readonly [string, string]>): boolean => isMapping(item)
-	&& keys.every(([name, value]) => Object.hasOwn(item, name) && formatSelectorValue(item[name]!) === value);
+const matchesKeySelector = (item: JsonValue, keys: ReadonlyArray<readonly [string, string]>): boolean =>
+	isMapping(item) &&
+	keys.every(([name, value]) => Object.hasOwn(item, name) && formatSelectorValue(item[name]!) === value);
 
-const matchesItemSelector = (item: JsonValue, step: ItemSelector): boolean => step.kind === 'keys' ? matchesKeySelector(item, step.keys) : formatSelectorValue(item) === step.text;
+const matchesItemSelector = (item: JsonValue, step: ItemSelector): boolean =>
+	step.kind === 'keys' ? matchesKeySelector(item, step.keys) : formatSelectorValue(item) === step.text;
 
 /** Returns the index of the list item that a pattern segment selects, or -1. */
 const findIndexByPattern = (list: readonly JsonValue[], step: PatternSegment): number => {
@@ -99,23 +130,37 @@ const findIndexBySegment = (side: JsonValue, segment: FieldPathSegment): number 
  * An index refers to the stored list, and to the live list only if it is out of range in the stored one. It can
  * therefore select an added item, but never two items at once.
  */
-export const matchesPathSegment = (step: PatternSegment, segment: FieldPathSegment, {stored, live}: StoredAndLive): boolean => {
+export const matchesPathSegment = (
+	step: PatternSegment,
+	segment: FieldPathSegment,
+	{stored, live}: StoredAndLive,
+): boolean => {
 	if (typeof segment === 'string') {
 		return step.kind === 'token' && step.text === segment;
 	}
 
-	const [storedList, liveList] = [stored, live].map(side => isList(side) ? side : []) as [readonly JsonValue[], readonly JsonValue[]];
+	const [storedList, liveList] = [stored, live].map(side => (isList(side) ? side : [])) as [
+		readonly JsonValue[],
+		readonly JsonValue[],
+	];
 	const [storedIndex, liveIndex] = [findIndexBySegment(stored, segment), findIndexBySegment(live, segment)];
 	if (step.kind !== 'token') {
-		return [storedList[storedIndex], liveList[liveIndex]].some(item => item !== undefined && matchesItemSelector(item, step));
+		return [storedList[storedIndex], liveList[liveIndex]].some(
+			item => item !== undefined && matchesItemSelector(item, step),
+		);
 	}
 
 	const position = findIndexByPattern(storedList, step);
-	return position === -1 ? storedIndex === -1 && liveIndex !== -1 && findIndexByPattern(liveList, step) === liveIndex : position === storedIndex;
+	return position === -1
+		? storedIndex === -1 && liveIndex !== -1 && findIndexByPattern(liveList, step) === liveIndex
+		: position === storedIndex;
 };
 
 /** Returns the value that a pattern selects, or null if there is none. */
-export const lookupPattern = (root: JsonValue, steps: readonly PatternSegment[]): {readonly value: JsonValue} | null => {
+export const lookupPattern = (
+	root: JsonValue,
+	steps: readonly PatternSegment[],
+): {readonly value: JsonValue} | null => {
 	let value = root;
 	for (const step of steps) {
 		if (isList(value)) {
@@ -135,7 +180,8 @@ export const lookupPattern = (root: JsonValue, steps: readonly PatternSegment[])
 	return {value};
 };
 
-const isNullOrEmpty = (value: JsonValue): boolean => value === null || (typeof value === 'object' && Object.keys(value).length === 0);
+const isNullOrEmpty = (value: JsonValue): boolean =>
+	value === null || (typeof value === 'object' && Object.keys(value).length === 0);
 
 /** Returns a copy without the field that a pattern selects, or null if nothing remains. */
 export const omitPattern = (value: JsonValue, [step, ...rest]: readonly PatternSegment[]): JsonValue => {
@@ -165,7 +211,12 @@ export const omitPattern = (value: JsonValue, [step, ...rest]: readonly PatternS
 };
 
 /** Null matches anything. An empty group is the core group; an empty namespace matches cluster-scoped resources. */
-export type IgnoreRuleTarget = {readonly group: Glob | null; readonly kind: Glob | null; readonly namespace: Glob | null; readonly name: Glob | null};
+export type IgnoreRuleTarget = {
+	readonly group: Glob | null;
+	readonly kind: Glob | null;
+	readonly namespace: Glob | null;
+	readonly name: Glob | null;
+};
 
 /** A `drift.ignore` entry from the config file. */
 export type IgnoreRule = {
@@ -179,12 +230,18 @@ export type IgnoreRule = {
 	readonly reason: string | null;
 };
 
-export type IgnoreRuleSubject = {readonly group: string; readonly kind: string; readonly namespace: string | null; readonly name: string};
+export type IgnoreRuleSubject = {
+	readonly group: string;
+	readonly kind: string;
+	readonly namespace: string | null;
+	readonly name: string;
+};
 
-export const matchesRuleTarget = ({target}: IgnoreRule, {group, kind, namespace, name}: IgnoreRuleSubject): boolean => matchesGlob(target.group, group)
-	&& matchesGlob(target.kind, kind)
-	&& matchesGlob(target.namespace, namespace ?? '')
-	&& matchesGlob(target.name, name);
+export const matchesRuleTarget = ({target}: IgnoreRule, {group, kind, namespace, name}: IgnoreRuleSubject): boolean =>
+	matchesGlob(target.group, group) &&
+	matchesGlob(target.kind, kind) &&
+	matchesGlob(target.namespace, namespace ?? '') &&
+	matchesGlob(target.name, name);
 
 export type IgnoreRules = {
 	/** The config file path as given, or null if there is no config file. */

@@ -1,15 +1,39 @@
 import {waitStrategies, type WaitStrategy} from '../helm/options.ts';
 import {suggestClosestMatch} from '../shared/suggest.ts';
-import {emptyPolicySection, type ConfiguredValue, type NamedPolicy, type PolicyEntry, type PolicyMatch, type PolicySection, type PolicyTree, type ReleasePolicies} from './policy.ts';
-import {createEnumReader, createListReader, createNonEmptyGlobReader, findGraphCycles, formatGraphCycle, readConfigBoolean, readConfigCount, readConfigDuration, readConfigEntries, readConfigSection, readSingleLineString, type ConfigReader} from './read-values.ts';
+import {
+	emptyPolicySection,
+	type ConfiguredValue,
+	type NamedPolicy,
+	type PolicyEntry,
+	type PolicyMatch,
+	type PolicySection,
+	type PolicyTree,
+	type ReleasePolicies,
+} from './policy.ts';
+import {
+	createEnumReader,
+	createListReader,
+	createNonEmptyGlobReader,
+	findGraphCycles,
+	formatGraphCycle,
+	readConfigBoolean,
+	readConfigCount,
+	readConfigDuration,
+	readConfigEntries,
+	readConfigSection,
+	readSingleLineString,
+	type ConfigReader,
+} from './read-values.ts';
 import {findSettingInLayers, getPolicyLayers} from './resolve-policy.ts';
 import {maxReportedConfigErrors, type ConfigField, type ConfigSource} from './source.ts';
 
 /** Records the location of a value so that a plan can show where it was set. */
-const withConfigLocation = <T>(read: ConfigReader<T>): ConfigReader<ConfiguredValue<T>> => (field, source) => {
-	const value = read(field, source);
-	return value === null ? null : {value, line: source.lineAt(field.at), at: field.at, key: field.name};
-};
+const withConfigLocation =
+	<T>(read: ConfigReader<T>): ConfigReader<ConfiguredValue<T>> =>
+	(field, source) => {
+		const value = read(field, source);
+		return value === null ? null : {value, line: source.lineAt(field.at), at: field.at, key: field.name};
+	};
 
 const readTimeoutSetting = withConfigLocation(readConfigDuration);
 const readNoHooksSetting = withConfigLocation<boolean>((field, source) => {
@@ -24,7 +48,10 @@ const readOnFailureSetting = withConfigLocation(createEnumReader(['rollback', 'k
 type WaitSettings = Pick<PolicySection, 'wait' | 'waitForJobs'>;
 
 const readWaitSection: ConfigReader<WaitSettings> = (field, source) => {
-	const values = readConfigSection(field, source, 'release.wait', {strategy: readWaitStrategySetting, jobs: readWaitForJobsSetting});
+	const values = readConfigSection(field, source, 'release.wait', {
+		strategy: readWaitStrategySetting,
+		jobs: readWaitForJobsSetting,
+	});
 	return values === null ? null : {wait: values.strategy, waitForJobs: values.jobs};
 };
 
@@ -39,7 +66,12 @@ const readHistorySection: ConfigReader<Pick<PolicySection, 'historyMax'>> = (fie
 	return values === null ? null : {historyMax: values.max};
 };
 
-const commonSettingReaders = {timeout: readTimeoutSetting, chart_hooks: readNoHooksSetting, wait: readWaitSection, history: readHistorySection};
+const commonSettingReaders = {
+	timeout: readTimeoutSetting,
+	chart_hooks: readNoHooksSetting,
+	wait: readWaitSection,
+	history: readHistorySection,
+};
 
 type ParsedSettings = {
 	readonly timeout: PolicySection['timeout'];
@@ -50,30 +82,58 @@ type ParsedSettings = {
 	readonly on_failure?: PolicySection['onFailure'];
 };
 
-const toPolicySection = (values: ParsedSettings | null): PolicySection => values === null
-	? emptyPolicySection
-	: {
-		...emptyPolicySection,
-		timeout: values.timeout,
-		noHooks: values.chart_hooks,
-		...values.wait,
-		...values.history,
-		cleanupOnFail: values.cleanup_on_failure ?? null,
-		onFailure: values.on_failure ?? null,
-	};
+const toPolicySection = (values: ParsedSettings | null): PolicySection =>
+	values === null
+		? emptyPolicySection
+		: {
+				...emptyPolicySection,
+				timeout: values.timeout,
+				noHooks: values.chart_hooks,
+				...values.wait,
+				...values.history,
+				cleanupOnFail: values.cleanup_on_failure ?? null,
+				onFailure: values.on_failure ?? null,
+			};
 
-const readRollbackSection: ConfigReader<PolicySection> = (field, source) => toPolicySection(readConfigSection(field, source, 'release.rollback', {...commonSettingReaders, cleanup_on_failure: readCleanupSetting}));
+const readRollbackSection: ConfigReader<PolicySection> = (field, source) =>
+	toPolicySection(
+		readConfigSection(field, source, 'release.rollback', {
+			...commonSettingReaders,
+			cleanup_on_failure: readCleanupSetting,
+		}),
+	);
 
-const readUninstallSection: ConfigReader<PolicySection> = (field, source) => toPolicySection(readConfigSection(field, source, 'release.uninstall', {timeout: readTimeoutSetting, chart_hooks: readNoHooksSetting, wait: readUninstallWaitSection}));
+const readUninstallSection: ConfigReader<PolicySection> = (field, source) =>
+	toPolicySection(
+		readConfigSection(field, source, 'release.uninstall', {
+			timeout: readTimeoutSetting,
+			chart_hooks: readNoHooksSetting,
+			wait: readUninstallWaitSection,
+		}),
+	);
 
-const readUpgradeSection: ConfigReader<PolicySection> = (field, source) => toPolicySection(readConfigSection(field, source, 'release.upgrade', {...commonSettingReaders, on_failure: readOnFailureSetting, cleanup_on_failure: readCleanupSetting}));
+const readUpgradeSection: ConfigReader<PolicySection> = (field, source) =>
+	toPolicySection(
+		readConfigSection(field, source, 'release.upgrade', {
+			...commonSettingReaders,
+			on_failure: readOnFailureSetting,
+			cleanup_on_failure: readCleanupSetting,
+		}),
+	);
 
 /** Shared by the `release` section, named policies and `releases` entries. */
 const policyTreeReaders = {
-	...commonSettingReaders, rollback: readRollbackSection, uninstall: readUninstallSection, upgrade: readUpgradeSection,
+	...commonSettingReaders,
+	rollback: readRollbackSection,
+	uninstall: readUninstallSection,
+	upgrade: readUpgradeSection,
 } as const;
 
-type ParsedPolicyTree = ParsedSettings & {readonly rollback: PolicySection | null; readonly uninstall: PolicySection | null; readonly upgrade: PolicySection | null};
+type ParsedPolicyTree = ParsedSettings & {
+	readonly rollback: PolicySection | null;
+	readonly uninstall: PolicySection | null;
+	readonly upgrade: PolicySection | null;
+};
 
 const toPolicyTree = (values: ParsedPolicyTree): PolicyTree => ({
 	wide: toPolicySection(values),
@@ -106,9 +166,7 @@ const findWaitConflicts = (policies: ReleasePolicies): readonly WaitConflict[] =
 			const jobs = findSettingInLayers(layers, operation, 'waitForJobs')?.written ?? null;
 			const wait = findSettingInLayers(layers, operation, 'wait')?.written ?? null;
 			if (jobs?.value === true && wait?.value === 'hookOnly' && !conflicts.has(jobs.at)) {
-				conflicts.set(jobs.at, {
-					jobs, wait, operation, entry,
-				});
+				conflicts.set(jobs.at, {jobs, wait, operation, entry});
 			}
 		}
 	}
@@ -129,14 +187,18 @@ export type ParsedPoliciesSection = {
 };
 
 /** `chosen` lists the policies that the entries refer to. */
-export type ParsedReleasesSection = {readonly entries: readonly PolicyEntry[]; readonly chosen: readonly PolicyReference[]};
+export type ParsedReleasesSection = {
+	readonly entries: readonly PolicyEntry[];
+	readonly chosen: readonly PolicyReference[];
+};
 
 export const emptyPoliciesSection: ParsedPoliciesSection = {named: new Map(), keys: new Set(), inherited: new Map()};
 export const emptyReleasesSection: ParsedReleasesSection = {entries: [], chosen: []};
 
 const policyNamePattern = /^[0-9A-Za-z][\w\-]{0,62}$/v;
 
-const hasAnySetting = ({wide, rollback, uninstall, upgrade}: PolicyTree): boolean => [wide, rollback, uninstall, upgrade].some(section => Object.values(section).some(setting => setting !== null));
+const hasAnySetting = ({wide, rollback, uninstall, upgrade}: PolicyTree): boolean =>
+	[wide, rollback, uninstall, upgrade].some(section => Object.values(section).some(setting => setting !== null));
 
 const readPolicyReferences: ConfigReader<readonly PolicyReference[]> = (field, source) => {
 	const found = createListReader<PolicyReference>((item, current) => {
@@ -144,38 +206,48 @@ const readPolicyReferences: ConfigReader<readonly PolicyReference[]> = (field, s
 		return name === null ? null : {name, configNode: item};
 	})(field, source);
 	const seen = new Set<string>();
-	return found?.filter(({name, configNode: {at, name: location}}) => {
-		const isDuplicate = seen.has(name);
-		seen.add(name);
-		if (isDuplicate) {
-			source.fault(at, `${location} is a duplicate of ${JSON.stringify(name)}`);
-		}
+	return (
+		found?.filter(({name, configNode: {at, name: location}}) => {
+			const isDuplicate = seen.has(name);
+			seen.add(name);
+			if (isDuplicate) {
+				source.fault(at, `${location} is a duplicate of ${JSON.stringify(name)}`);
+			}
 
-		return !isDuplicate;
-	}) ?? null;
+			return !isDuplicate;
+		}) ?? null
+	);
 };
 
 type ParsedNamedPolicy = {readonly policy: NamedPolicy; readonly used: readonly PolicyReference[]};
 
-const createNamedPolicyReader = (name: string): ConfigReader<ParsedNamedPolicy> => (field, source) => {
-	const previous = source.count();
-	const found = readConfigSection(field, source, 'policies.NAME', {inherits: readPolicyReferences, ...policyTreeReaders});
-	if (found === null) {
-		return null;
-	}
+const createNamedPolicyReader =
+	(name: string): ConfigReader<ParsedNamedPolicy> =>
+	(field, source) => {
+		const previous = source.count();
+		const found = readConfigSection(field, source, 'policies.NAME', {
+			inherits: readPolicyReferences,
+			...policyTreeReaders,
+		});
+		if (found === null) {
+			return null;
+		}
 
-	const [tree, used] = [toPolicyTree(found), found.inherits ?? []];
-	return used.length === 0 && !hasAnySetting(tree) && source.count() === previous
-		? source.fault(field.at, `${field.name} is empty: add settings, or list other policies under inherits`)
-		: {policy: {name, inherits: used.map(item => item.name), tree}, used};
-};
+		const [tree, used] = [toPolicyTree(found), found.inherits ?? []];
+		return used.length === 0 && !hasAnySetting(tree) && source.count() === previous
+			? source.fault(field.at, `${field.name} is empty: add settings, or list other policies under inherits`)
+			: {policy: {name, inherits: used.map(item => item.name), tree}, used};
+	};
 
 export const readPoliciesSection: ConfigReader<ParsedPoliciesSection> = (field, source) => {
 	const found: ParsedNamedPolicy[] = [];
 	const entries = readConfigEntries(field, source) ?? [];
 	for (const {key, keyAt, value} of entries) {
 		if (!policyNamePattern.test(key)) {
-			source.fault(keyAt, `${field.name} has the key ${JSON.stringify(key)}; policy names may only contain letters, digits, - and _`);
+			source.fault(
+				keyAt,
+				`${field.name} has the key ${JSON.stringify(key)}; policy names may only contain letters, digits, - and _`,
+			);
 			continue;
 		}
 
@@ -196,9 +268,16 @@ const matchAllReleases: PolicyMatch = {context: null, namespace: null, name: nul
 
 const readPolicyMatch: ConfigReader<PolicyMatch> = (field, source) => {
 	const previous = source.count();
-	const found = readConfigSection(field, source, 'releases[].match', {context: createNonEmptyGlobReader('context'), namespace: createNonEmptyGlobReader('namespace'), name: createNonEmptyGlobReader('name')});
+	const found = readConfigSection(field, source, 'releases[].match', {
+		context: createNonEmptyGlobReader('context'),
+		namespace: createNonEmptyGlobReader('namespace'),
+		name: createNonEmptyGlobReader('name'),
+	});
 	return found !== null && Object.values(found).every(pattern => pattern === null) && source.count() === previous
-		? source.fault(field.at, `${field.name} is empty: set context, namespace or name; put settings for all releases under release`)
+		? source.fault(
+				field.at,
+				`${field.name} is empty: set context, namespace or name; put settings for all releases under release`,
+			)
 		: found;
 };
 
@@ -206,7 +285,11 @@ type ParsedPolicyEntry = {readonly entry: Omit<PolicyEntry, 'number'>; readonly 
 
 const readPolicyEntry: ConfigReader<ParsedPolicyEntry> = (field, source) => {
 	const previous = source.count();
-	const found = readConfigSection(field, source, 'releases[]', {match: readPolicyMatch, policies: readPolicyReferences, ...policyTreeReaders});
+	const found = readConfigSection(field, source, 'releases[]', {
+		match: readPolicyMatch,
+		policies: readPolicyReferences,
+		...policyTreeReaders,
+	});
 	if (found === null) {
 		return null;
 	}
@@ -223,7 +306,10 @@ const readPolicyEntry: ConfigReader<ParsedPolicyEntry> = (field, source) => {
 
 	return {
 		entry: {
-			line: source.lineAt(field.at), match: found.match ?? matchAllReleases, policies: used.map(({name}) => name), tree,
+			line: source.lineAt(field.at),
+			match: found.match ?? matchAllReleases,
+			policies: used.map(({name}) => name),
+			tree,
 		},
 		used,
 	};
@@ -233,7 +319,8 @@ const readPolicyEntry: ConfigReader<ParsedPolicyEntry> = (field, source) => {
  * Returns null for a pattern that matches everything. `*` does not for contexts, since a connection may have no
  * context.
  */
-const normalizeMatchPattern = (part: keyof PolicyMatch, pattern: PolicyMatch[keyof PolicyMatch]): string | null => pattern === null || (part !== 'context' && /^\*+$/v.test(pattern.text)) ? null : pattern.text;
+const normalizeMatchPattern = (part: keyof PolicyMatch, pattern: PolicyMatch[keyof PolicyMatch]): string | null =>
+	pattern === null || (part !== 'context' && /^\*+$/v.test(pattern.text)) ? null : pattern.text;
 
 const toMatchKey = (parts: ReadonlyArray<string | null>): string => JSON.stringify(parts);
 
@@ -242,40 +329,78 @@ const toMatchKey = (parts: ReadonlyArray<string | null>): string => JSON.stringi
  * Other overlapping globs are not detected.
  */
 const listShadowingMatchKeys = ({context, namespace, name}: PolicyMatch): readonly string[] => {
-	const current = {context: normalizeMatchPattern('context', context), namespace: normalizeMatchPattern('namespace', namespace), name: normalizeMatchPattern('name', name)};
+	const current = {
+		context: normalizeMatchPattern('context', context),
+		namespace: normalizeMatchPattern('namespace', namespace),
+		name: normalizeMatchPattern('name', name),
+	};
 	const contexts = current.context === null ? [null] : [current.context, '*', null];
-	return contexts.flatMap(item => [current.namespace, null].flatMap(namespaceGlob => [current.name, null].map(nameGlob => toMatchKey([item, namespaceGlob, nameGlob]))));
+	return contexts.flatMap(item =>
+		[current.namespace, null].flatMap(namespaceGlob =>
+			[current.name, null].map(nameGlob => toMatchKey([item, namespaceGlob, nameGlob])),
+		),
+	);
 };
 
 /** Reads the `releases` section, in which the first matching entry wins. */
 export const readReleasesSection: ConfigReader<ParsedReleasesSection> = (field, source) => {
-	const found = createListReader<ParsedPolicyEntry & {readonly configNode: ConfigField}>((item, current) => {
-		const parsed = readPolicyEntry(item, current);
-		return parsed === null ? null : {...parsed, configNode: item};
-	})(field, source) ?? [];
+	const found =
+		createListReader<ParsedPolicyEntry & {readonly configNode: ConfigField}>((item, current) => {
+			const parsed = readPolicyEntry(item, current);
+			return parsed === null ? null : {...parsed, configNode: item};
+		})(field, source) ?? [];
 	const isValid = source.count() === 0;
 	const previous = new Map<string, {readonly configNode: ConfigField; readonly line: number}>();
-	for (const {entry: {match: patterns, line}, configNode: location} of found) {
-		const shadowingEntry = listShadowingMatchKeys(patterns).map(key => previous.get(key)).find(other => other !== undefined);
+	for (const {
+		entry: {match: patterns, line},
+		configNode: location,
+	} of found) {
+		const shadowingEntry = listShadowingMatchKeys(patterns)
+			.map(key => previous.get(key))
+			.find(other => other !== undefined);
 		if (shadowingEntry !== undefined && isValid) {
-			source.fault(location.at, `${location.name} never applies: ${shadowingEntry.configNode.name} on line ${shadowingEntry.line} matches all of its releases, and the first match wins`);
+			source.fault(
+				location.at,
+				`${location.name} never applies: ${shadowingEntry.configNode.name} on line ` +
+					`${shadowingEntry.line} matches all of its releases, and the first match wins`,
+			);
 		}
 
-		const current = toMatchKey([normalizeMatchPattern('context', patterns.context), normalizeMatchPattern('namespace', patterns.namespace), normalizeMatchPattern('name', patterns.name)]);
+		const current = toMatchKey([
+			normalizeMatchPattern('context', patterns.context),
+			normalizeMatchPattern('namespace', patterns.namespace),
+			normalizeMatchPattern('name', patterns.name),
+		]);
 		previous.set(current, previous.get(current) ?? {configNode: location, line});
 	}
 
-	return {entries: found.map(({entry: parsed}, index) => ({...parsed, number: index + 1})), chosen: found.flatMap(({used}) => used)};
+	return {
+		entries: found.map(({entry: parsed}, index) => ({...parsed, number: index + 1})),
+		chosen: found.flatMap(({used}) => used),
+	};
 };
 
-const reportUnknownPolicy = ({name, configNode: field}: PolicyReference, known: readonly string[], source: ConfigSource): void => {
+const reportUnknownPolicy = (
+	{name, configNode: field}: PolicyReference,
+	known: readonly string[],
+	source: ConfigSource,
+): void => {
 	const suggestion = source.count() < maxReportedConfigErrors ? suggestClosestMatch(name, known) : null;
-	const hint = suggestion === null ? (known.length === 0 ? 'Define it under policies' : `Available policies: ${known.slice(0, 10).join(', ')}`) : `Did you mean ${suggestion}?`;
+	const hint =
+		suggestion === null
+			? known.length === 0
+				? 'Define it under policies'
+				: `Available policies: ${known.slice(0, 10).join(', ')}`
+			: `Did you mean ${suggestion}?`;
 	source.fault(field.at, `${field.name} refers to the unknown policy ${JSON.stringify(name)}. ${hint}`);
 };
 
 /** Reports undefined policies and inheritance cycles. */
-export const validatePolicyReferences = ({named, keys, inherited}: ParsedPoliciesSection, {chosen}: ParsedReleasesSection, source: ConfigSource): void => {
+export const validatePolicyReferences = (
+	{named, keys, inherited}: ParsedPoliciesSection,
+	{chosen}: ParsedReleasesSection,
+	source: ConfigSource,
+): void => {
 	const known = [...keys];
 	for (const used of [...inherited.values().toArray().flat(), ...chosen]) {
 		if (!keys.has(used.name)) {
@@ -293,6 +418,11 @@ export const validatePolicyReferences = ({named, keys, inherited}: ParsedPolicie
 /** Reports settings that enable waiting for Jobs while waiting is disabled. */
 export const validateWaitSettings = (policies: ReleasePolicies, source: ConfigSource): void => {
 	for (const {jobs, wait, operation, entry: matchingEntry} of findWaitConflicts(policies)) {
-		source.fault(jobs.at, `${jobs.key} requires the wait strategy watcher or legacy, but ${wait.key} on line ${wait.line} sets hookOnly for ${operation === 'upgrade' ? 'upgrades' : 'rollbacks'}${matchingEntry === null ? '' : ` matching releases[${matchingEntry.number - 1}]`}`);
+		source.fault(
+			jobs.at,
+			`${jobs.key} requires the wait strategy watcher or legacy, but ${wait.key} on line ${wait.line} ` +
+				`sets hookOnly for ${operation === 'upgrade' ? 'upgrades' : 'rollbacks'}` +
+				`${matchingEntry === null ? '' : ` matching releases[${matchingEntry.number - 1}]`}`,
+		);
 	}
 };

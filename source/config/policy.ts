@@ -61,7 +61,9 @@ export const policyFlagNames: Readonly<Record<Exclude<PolicySettingName, 'onFail
 	forceConflicts: '--force-conflicts',
 };
 
-export const buildPolicy = (resolveSetting: <Name extends PolicySettingName>(name: Name) => PolicySetting<PolicyValues[Name]>): Policy => ({
+export const buildPolicy = (
+	resolveSetting: <Name extends PolicySettingName>(name: Name) => PolicySetting<PolicyValues[Name]>,
+): Policy => ({
 	timeout: resolveSetting('timeout'),
 	wait: resolveSetting('wait'),
 	waitForJobs: resolveSetting('waitForJobs'),
@@ -84,7 +86,12 @@ export const getPolicyValues = (policy: Policy): PolicyValues => ({
 });
 
 /** Extracts the settings that came from flags, so that the same plan can be rebuilt. */
-export const getPolicyFlags = (policy: Policy): PolicyFlags => Object.fromEntries(Object.entries(policy).filter(([, {source}]) => source.kind === 'flag').map(([name, {value}]) => [name, value]));
+export const getPolicyFlags = (policy: Policy): PolicyFlags =>
+	Object.fromEntries(
+		Object.entries(policy)
+			.filter(([, {source}]) => source.kind === 'flag')
+			.map(([name, {value}]) => [name, value]),
+	);
 
 /** A value from the config file, with its location. */
 export type ConfiguredValue<T> = {
@@ -158,7 +165,10 @@ export const emptyPolicySection: PolicySection = {
 };
 
 export const emptyPolicyTree: PolicyTree = {
-	wide: emptyPolicySection, rollback: emptyPolicySection, uninstall: emptyPolicySection, upgrade: emptyPolicySection,
+	wide: emptyPolicySection,
+	rollback: emptyPolicySection,
+	uninstall: emptyPolicySection,
+	upgrade: emptyPolicySection,
 };
 
 export const emptyReleasePolicies: ReleasePolicies = {

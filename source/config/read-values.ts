@@ -23,7 +23,10 @@ export const findGraphCycles = (graph: ReadonlyMap<string, readonly string[]>): 
 	}
 
 	const isLeaf = (name: string): boolean => outDegrees.get(name) === 0;
-	const leaves = outDegrees.keys().filter(name => isLeaf(name)).toArray();
+	const leaves = outDegrees
+		.keys()
+		.filter(name => isLeaf(name))
+		.toArray();
 	for (let name = leaves.pop(); name !== undefined; name = leaves.pop()) {
 		outDegrees.delete(name);
 		const leafPredecessors = predecessors.get(name)!;
@@ -48,7 +51,11 @@ export const findGraphCycles = (graph: ReadonlyMap<string, readonly string[]>): 
 		return path.has(name) ? [...names.slice(names.indexOf(name)), name] : [];
 	};
 
-	return outDegrees.keys().map(start => findCycleFrom(start)).filter(path => path.length > 0).toArray();
+	return outDegrees
+		.keys()
+		.map(start => findCycleFrom(start))
+		.filter(path => path.length > 0)
+		.toArray();
 };
 
 /** Longer cycles are abbreviated in the middle. */
@@ -56,7 +63,10 @@ const maxListedCycleNodes = 8;
 
 /** Formats a cycle as `a inherits b, which inherits a`. */
 export const formatGraphCycle = (cycle: readonly string[], verb: string): string => {
-	const [first, ...rest] = cycle.length > maxListedCycleNodes ? [...cycle.slice(0, maxListedCycleNodes / 2), '…', ...cycle.slice(-2)] : cycle;
+	const [first, ...rest] =
+		cycle.length > maxListedCycleNodes
+			? [...cycle.slice(0, maxListedCycleNodes / 2), '…', ...cycle.slice(-2)]
+			: cycle;
 	return `${first!} ${verb} ${rest.join(`, which ${verb} `)}`;
 };
 
@@ -93,17 +103,26 @@ type ConfigSectionKey<S extends ConfigSectionPath> = (typeof configKeysBySection
 
 const policyTreeRootPattern = /^(?:release|policies\.[^.\[]+|releases\[\d+\])(?=$|[.\[])/v;
 
-const hasKey = (key: string) => ([, keys]: readonly [string, readonly string[]]): boolean => keys.includes(key);
+const hasKey =
+	(key: string) =>
+	([, keys]: readonly [string, readonly string[]]): boolean =>
+		keys.includes(key);
 
 /**
  * Lists the sections in which a misplaced key is valid. Prefers sections of the `release` block, policy or entry that
  * the key appears in.
  */
 const findSectionsForKey = (key: string, path: string): readonly string[] => {
-	const allSections = Object.entries<readonly string[]>(configKeysBySection).filter(hasKey(key)).map(([section]) => section);
+	const allSections = Object.entries<readonly string[]>(configKeysBySection)
+		.filter(hasKey(key))
+		.map(([section]) => section);
 	const treeRoot = policyTreeRootPattern.exec(path)?.[0] ?? null;
-	const sectionsInTree = allSections.filter(section => /^release(?:$|\.)/v.test(section)).map(section => section.replace(/^release/v, () => treeRoot ?? 'release'));
-	return (treeRoot === null || sectionsInTree.length === 0 ? allSections : sectionsInTree).map(section => section === '' ? 'the top level of the file' : section);
+	const sectionsInTree = allSections
+		.filter(section => /^release(?:$|\.)/v.test(section))
+		.map(section => section.replace(/^release/v, () => treeRoot ?? 'release'));
+	return (treeRoot === null || sectionsInTree.length === 0 ? allSections : sectionsInTree).map(section =>
+		section === '' ? 'the top level of the file' : section,
+	);
 };
 
 /** Reads one config field. If it is invalid, records the error in `source` and returns null. */
@@ -111,17 +130,24 @@ export type ConfigReader<T> = (field: ConfigField, source: ConfigSource) => T | 
 
 type ConfigMappingEntry = {readonly key: string; readonly keyAt: number; readonly value: ConfigField};
 
-const formatConfigFieldName = ({name}: ConfigField): string => name === '' ? 'the file' : name;
+const formatConfigFieldName = ({name}: ConfigField): string => (name === '' ? 'the file' : name);
 
-const reportWrongType = (field: ConfigField, node: Node | null, expected: string, {fault: reportError}: ConfigSource): null => reportError(
-	field.at,
-	node === null || (isScalar(node) && node.value === null)
-		? `${formatConfigFieldName(field)} has no value; set it to ${expected}, or remove the key`
-		: `${formatConfigFieldName(field)} is ${describeYamlNode(node)}; expected ${expected}`,
-);
+const reportWrongType = (
+	field: ConfigField,
+	node: Node | null,
+	expected: string,
+	{fault: reportError}: ConfigSource,
+): null =>
+	reportError(
+		field.at,
+		node === null || (isScalar(node) && node.value === null)
+			? `${formatConfigFieldName(field)} has no value; set it to ${expected}, or remove the key`
+			: `${formatConfigFieldName(field)} is ${describeYamlNode(node)}; expected ${expected}`,
+	);
 
 /** An empty value has no position of its own, so the fallback (the offset of its key) is used. */
-const getNodeOffset = (node: Node | null, fallback: number): number => isEmptyYamlNode(node) ? fallback : node?.range?.[0] ?? fallback;
+const getNodeOffset = (node: Node | null, fallback: number): number =>
+	isEmptyYamlNode(node) ? fallback : (node?.range?.[0] ?? fallback);
 
 /** Reports and skips duplicate and non-string keys. Returns null if the node is not a mapping. */
 export const readConfigEntries = (field: ConfigField, source: ConfigSource): readonly ConfigMappingEntry[] | null => {
@@ -135,15 +161,29 @@ export const readConfigEntries = (field: ConfigField, source: ConfigSource): rea
 		const keyAt = getNodeOffset(keyNode, field.at);
 		const key = isScalar(keyNode) ? keyNode.value : null;
 		if (typeof key !== 'string') {
-			source.fault(keyAt, `a key in ${formatConfigFieldName(field)} is ${describeYamlNode(keyNode)}; keys must be strings`);
+			source.fault(
+				keyAt,
+				`a key in ${formatConfigFieldName(field)} is ${describeYamlNode(keyNode)}; keys must be strings`,
+			);
 			continue;
 		}
 
 		const first = entries.get(key);
 		if (first === undefined) {
-			entries.set(key, {key, keyAt, value: {node: value, at: getNodeOffset(value, keyAt), name: field.name === '' ? key : `${field.name}.${key}`}});
+			entries.set(key, {
+				key,
+				keyAt,
+				value: {
+					node: value,
+					at: getNodeOffset(value, keyAt),
+					name: field.name === '' ? key : `${field.name}.${key}`,
+				},
+			});
 		} else {
-			source.fault(keyAt, `duplicate key ${key} in ${formatConfigFieldName(field)}; first defined on line ${source.lineAt(first.keyAt)}`);
+			source.fault(
+				keyAt,
+				`duplicate key ${key} in ${formatConfigFieldName(field)}; first defined on line ${source.lineAt(first.keyAt)}`,
+			);
 		}
 	}
 
@@ -153,7 +193,9 @@ export const readConfigEntries = (field: ConfigField, source: ConfigSource): rea
 /** The documentation writes keys such as `wait.jobs`, which must be nested mappings in the file. */
 const suggestNestedKey = (key: string, allowed: readonly string[]): string | null => {
 	const [first, ...rest] = key.split('.');
-	return rest.length > 0 && !rest.includes('') && allowed.includes(first!) ? `${first!}: ${rest.map(part => `{${part}: `).join('')}…${'}'.repeat(rest.length)}` : null;
+	return rest.length > 0 && !rest.includes('') && allowed.includes(first!)
+		? `${first!}: ${rest.map(part => `{${part}: `).join('')}…${'}'.repeat(rest.length)}`
+		: null;
 };
 
 const describeUnknownKey = (key: string, field: ConfigField, allowed: readonly string[]): string => {
@@ -166,19 +208,31 @@ const describeUnknownKey = (key: string, field: ConfigField, allowed: readonly s
 	const validSections = findSectionsForKey(key, field.name);
 	const suggestion = suggestClosestMatch(key, allowed);
 	const hints = [
-		...suggestion === null ? [] : [`Did you mean ${suggestion}?`],
-		...validSections.length === 0 ? [] : [`${suggestion === null ? 'It' : key} is valid in ${joinWithAnd(validSections)}`],
+		...(suggestion === null ? [] : [`Did you mean ${suggestion}?`]),
+		...(validSections.length === 0
+			? []
+			: [`${suggestion === null ? 'It' : key} is valid in ${joinWithAnd(validSections)}`]),
 	];
 	return hints.length === 0 ? message : `${message}. ${hints.join(' ')}`;
 };
 
-type ConfigSectionValues<T extends Readonly<Record<string, ConfigReader<unknown>>>> = {readonly [K in keyof T]: ReturnType<T[K]> | null};
+type ConfigSectionValues<T extends Readonly<Record<string, ConfigReader<unknown>>>> = {
+	readonly [K in keyof T]: ReturnType<T[K]> | null;
+};
 
 /**
  * Reads a mapping with one reader per key. Missing and invalid keys are null. Returns null if the node is not a
  * mapping.
  */
-export const readConfigSection = <S extends ConfigSectionPath, T extends Readonly<Record<ConfigSectionKey<S>, ConfigReader<unknown>>>>(field: ConfigField, source: ConfigSource, section: S, readers: T): ConfigSectionValues<T> | null => {
+export const readConfigSection = <
+	S extends ConfigSectionPath,
+	T extends Readonly<Record<ConfigSectionKey<S>, ConfigReader<unknown>>>,
+>(
+	field: ConfigField,
+	source: ConfigSource,
+	section: S,
+	readers: T,
+): ConfigSectionValues<T> | null => {
 	const entries = readConfigEntries(field, source);
 	if (entries === null) {
 		return null;
@@ -191,19 +245,30 @@ export const readConfigSection = <S extends ConfigSectionPath, T extends Readonl
 		}
 	}
 
-	return Object.fromEntries(allowed.map(name => {
-		const entry = entries.find(({key}) => key === name);
-		return [name, entry === undefined ? null : readers[name as ConfigSectionKey<S>](entry.value, source)];
-	})) as ConfigSectionValues<T>;
+	return Object.fromEntries(
+		allowed.map(name => {
+			const entry = entries.find(({key}) => key === name);
+			return [name, entry === undefined ? null : readers[name as ConfigSectionKey<S>](entry.value, source)];
+		}),
+	) as ConfigSectionValues<T>;
 };
 
 /** Invalid items are reported and omitted from the result. */
-export const createListReader = <T>(readItem: ConfigReader<T>): ConfigReader<readonly T[]> => (field, source) => {
-	const node = source.resolved(field.node);
-	return isSeq<Node | null>(node)
-		? node.items.map((item, index) => readItem({node: item, at: getNodeOffset(item, field.at), name: `${field.name}[${index}]`}, source)).filter(item => item !== null)
-		: reportWrongType(field, node, 'a list', source);
-};
+export const createListReader =
+	<T>(readItem: ConfigReader<T>): ConfigReader<readonly T[]> =>
+	(field, source) => {
+		const node = source.resolved(field.node);
+		return isSeq<Node | null>(node)
+			? node.items
+					.map((item, index) =>
+						readItem(
+							{node: item, at: getNodeOffset(item, field.at), name: `${field.name}[${index}]`},
+							source,
+						),
+					)
+					.filter(item => item !== null)
+			: reportWrongType(field, node, 'a list', source);
+	};
 
 /** Accepts any string, even an empty one. Rejects unquoted values that YAML parses as a number, boolean or null. */
 export const readConfigString: ConfigReader<string> = (field, source) => {
@@ -214,18 +279,25 @@ export const readConfigString: ConfigReader<string> = (field, source) => {
 	}
 
 	return typeof value === 'number' || typeof value === 'boolean'
-		? source.fault(field.at, `${formatConfigFieldName(field)} is ${describeYamlNode(node)}; expected a string, so put it in quotes`)
+		? source.fault(
+				field.at,
+				`${formatConfigFieldName(field)} is ${describeYamlNode(node)}; expected a string, so put it in quotes`,
+			)
 		: reportWrongType(field, node, 'a string', source);
 };
 
 export const readNonEmptyString: ConfigReader<string> = (field, source) => {
 	const text = readConfigString(field, source);
-	return text?.trim() === '' ? source.fault(field.at, `${formatConfigFieldName(field)} is empty`) : text?.trim() ?? null;
+	return text?.trim() === ''
+		? source.fault(field.at, `${formatConfigFieldName(field)} is empty`)
+		: (text?.trim() ?? null);
 };
 
 export const readSingleLineString: ConfigReader<string> = (field, source) => {
 	const text = readNonEmptyString(field, source);
-	return text !== null && /[\n\r]/v.test(text) ? source.fault(field.at, `${formatConfigFieldName(field)} must be a single line`) : text;
+	return text !== null && /[\n\r]/v.test(text)
+		? source.fault(field.at, `${formatConfigFieldName(field)} must be a single line`)
+		: text;
 };
 
 /** Flux uses regular expressions for these fields. As a glob, one would silently match nothing. */
@@ -234,26 +306,37 @@ const regexSyntaxPattern = /[$\(\)\[\\\]^\{\|\}]|\.[*+]/v;
 export const readConfigGlob: ConfigReader<Glob> = (field, source) => {
 	const text = readConfigString(field, source);
 	return text !== null && regexSyntaxPattern.test(text)
-		? source.fault(field.at, `${field.name} looks like a regular expression; use a glob, where * matches any characters and ? matches one`)
-		: (text === null ? null : createGlob(text));
+		? source.fault(
+				field.at,
+				`${field.name} looks like a regular expression; use a glob, where * matches any characters and ? matches one`,
+			)
+		: text === null
+			? null
+			: createGlob(text);
 };
 
 /** For fields that are never empty, such as a resource's kind, where an empty glob could not match. */
-export const createNonEmptyGlobReader = (noun: string): ConfigReader<Glob> => (field, source) => {
-	const pattern = readConfigGlob(field, source);
-	return pattern?.text === '' ? source.fault(field.at, `${field.name} is empty and matches no ${noun}; omit the key to match any ${noun}`) : pattern;
-};
+export const createNonEmptyGlobReader =
+	(noun: string): ConfigReader<Glob> =>
+	(field, source) => {
+		const pattern = readConfigGlob(field, source);
+		return pattern?.text === ''
+			? source.fault(field.at, `${field.name} is empty and matches no ${noun}; omit the key to match any ${noun}`)
+			: pattern;
+	};
 
 /** Returns undefined if the node is empty or is not a scalar. */
 const getScalarValue = ({node}: ConfigField, {resolved}: ConfigSource): unknown => {
 	const found = resolved(node);
-	return isScalar(found) ? found.value ?? undefined : undefined;
+	return isScalar(found) ? (found.value ?? undefined) : undefined;
 };
 
 /** In YAML 1.2, `yes`, `no`, `on` and `off` are strings, not booleans. */
 export const readConfigBoolean: ConfigReader<boolean> = (field, source) => {
 	const value = getScalarValue(field, source);
-	return typeof value === 'boolean' ? value : reportWrongType(field, source.resolved(field.node), 'true or false', source);
+	return typeof value === 'boolean'
+		? value
+		: reportWrongType(field, source.resolved(field.node), 'true or false', source);
 };
 
 export const readConfigCount: ConfigReader<number> = (field, source) => {
@@ -285,21 +368,31 @@ export const readConfigDuration: ConfigReader<number> = (field, source) => {
 
 	return text.startsWith('-')
 		? source.fault(field.at, `${field.name} is ${text}, which is negative; expected ${expectedDurationFormat}`)
-		: source.fault(field.at, `${field.name} is ${typeof value === 'number' ? `the number ${text}` : JSON.stringify(text)}; expected ${expectedDurationFormat}`);
+		: source.fault(
+				field.at,
+				`${field.name} is ${typeof value === 'number' ? `the number ${text}` : JSON.stringify(text)}; ` +
+					`expected ${expectedDurationFormat}`,
+			);
 };
 
-export const createEnumReader = <T extends string>(choices: readonly T[]): ConfigReader<T> => (field, source) => {
-	const value = getScalarValue(field, source);
-	const found = choices.find(choice => choice === value);
-	if (found !== undefined) {
-		return found;
-	}
+export const createEnumReader =
+	<T extends string>(choices: readonly T[]): ConfigReader<T> =>
+	(field, source) => {
+		const value = getScalarValue(field, source);
+		const found = choices.find(choice => choice === value);
+		if (found !== undefined) {
+			return found;
+		}
 
-	const expected = `one of ${joinWithAnd(choices)}`;
-	if (typeof value !== 'string') {
-		return reportWrongType(field, source.resolved(field.node), expected, source);
-	}
+		const expected = `one of ${joinWithAnd(choices)}`;
+		if (typeof value !== 'string') {
+			return reportWrongType(field, source.resolved(field.node), expected, source);
+		}
 
-	const suggestion = suggestClosestMatch(value, choices);
-	return source.fault(field.at, `${field.name} is ${JSON.stringify(value)}; expected ${expected}${suggestion === null ? '' : `. Did you mean ${suggestion}?`}`);
-};
+		const suggestion = suggestClosestMatch(value, choices);
+		return source.fault(
+			field.at,
+			`${field.name} is ${JSON.stringify(value)}; expected ${expected}` +
+				`${suggestion === null ? '' : `. Did you mean ${suggestion}?`}`,
+		);
+	};

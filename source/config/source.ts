@@ -6,7 +6,8 @@ import type {ConfigError} from './types.ts';
 /** Passing the wrong file can produce hundreds of errors. Expensive checks are skipped beyond this limit. */
 export const maxReportedConfigErrors = 20;
 
-const formatConfigError = (file: string, {line, column, message}: ConfigError): string => `${file}:${line}:${column}: ${message}`;
+const formatConfigError = (file: string, {line, column, message}: ConfigError): string =>
+	`${file}:${line}:${column}: ${message}`;
 
 /** Lists one error per line as `FILE:LINE:COLUMN: message`, which editors and terminals can link to. */
 export const failWithConfigErrors = (file: string, errors: readonly ConfigError[]): ReturnType<typeof fail> => {
@@ -14,7 +15,11 @@ export const failWithConfigErrors = (file: string, errors: readonly ConfigError[
 	const omittedCount = errors.length - lines.length;
 	return fail(
 		'config-invalid',
-		[...errors.length === 1 ? [] : [`The config file has ${formatCount(errors.length, 'error')}:`], ...lines, ...omittedCount === 0 ? [] : [`and ${omittedCount} more`]].join('\n'),
+		[
+			...(errors.length === 1 ? [] : [`The config file has ${formatCount(errors.length, 'error')}:`]),
+			...lines,
+			...(omittedCount === 0 ? [] : [`and ${omittedCount} more`]),
+		].join('\n'),
 		'Nothing was read from a cluster. Fix the file, or pass another one with --config.',
 	);
 };
@@ -51,7 +56,13 @@ const maxYamlAliases = 100;
 
 const nestedTooDeeplyMessage = 'the YAML is nested too deeply';
 
-const formatYamlError = (message: string): string => message.startsWith('Maximum call stack') ? nestedTooDeeplyMessage : `invalid YAML: ${message.split('\n', 1)[0]!.replace(/ at line \d.*$/v, '').replace(/[.:]$/v, '')}`;
+const formatYamlError = (message: string): string =>
+	message.startsWith('Maximum call stack')
+		? nestedTooDeeplyMessage
+		: `invalid YAML: ${message
+				.split('\n', 1)[0]!
+				.replace(/ at line \d.*$/v, '')
+				.replace(/[.:]$/v, '')}`;
 
 type ConfigSyntaxError = {readonly at: number; readonly message: string};
 
@@ -62,7 +73,13 @@ const findInvalidAlias = (document: Document): ConfigSyntaxError | null => {
 		Alias(_key, alias) {
 			aliasCount++;
 			if (aliasCount > maxYamlAliases || alias.resolve(document) === undefined) {
-				syntaxError = {at: alias.range?.[0] ?? 0, message: aliasCount > maxYamlAliases ? `too many aliases (the limit is ${maxYamlAliases}); inline this value` : `the anchor &${alias.source} is not defined before this alias`};
+				syntaxError = {
+					at: alias.range?.[0] ?? 0,
+					message:
+						aliasCount > maxYamlAliases
+							? `too many aliases (the limit is ${maxYamlAliases}); inline this value`
+							: `the anchor &${alias.source} is not defined before this alias`,
+				};
 				return visit.BREAK;
 			}
 
@@ -73,7 +90,8 @@ const findInvalidAlias = (document: Document): ConfigSyntaxError | null => {
 };
 
 /** True for a key without a value, and for a file with only comments and separators. */
-export const isEmptyYamlNode = (node: Node | null): boolean => isScalar(node) && node.value === null && (node.source ?? '') === '';
+export const isEmptyYamlNode = (node: Node | null): boolean =>
+	isScalar(node) && node.value === null && (node.source ?? '') === '';
 
 type ParsedConfigYaml = {readonly document: Document | null; readonly broken: ConfigSyntaxError | null};
 
@@ -91,12 +109,22 @@ const parseConfigYaml = (text: string, lineCounter: LineCounter): ParsedConfigYa
 			prettyErrors: false,
 		});
 		const [error] = [...document.errors, ...document.warnings];
-		const syntaxError = error === undefined
-			? findInvalidAlias(document)
-			: {at: error.pos[0], message: error.code === 'MULTIPLE_DOCS' ? 'unexpected second YAML document; the config file must contain only one' : formatYamlError(error.message)};
+		const syntaxError =
+			error === undefined
+				? findInvalidAlias(document)
+				: {
+						at: error.pos[0],
+						message:
+							error.code === 'MULTIPLE_DOCS'
+								? 'unexpected second YAML document; the config file must contain only one'
+								: formatYamlError(error.message),
+					};
 		return {document: syntaxError === null ? document : null, broken: syntaxError};
 	} catch (error) {
-		return {document: null, broken: {at: 0, message: formatYamlError(error instanceof Error ? error.message : String(error))}};
+		return {
+			document: null,
+			broken: {at: 0, message: formatYamlError(error instanceof Error ? error.message : String(error))},
+		};
 	}
 };
 
@@ -135,9 +163,12 @@ export const createConfigSource = (text: string, ruleIds: readonly string[]): Co
 		rows: ruleIds,
 		fault: reportError,
 		lineAt: at => getPosition(at).line,
-		resolved: node => isAlias(node) ? node.resolve(document!) ?? null : node,
+		resolved: node => (isAlias(node) ? (node.resolve(document!) ?? null) : node),
 		count: () => errors.length,
-		faults: () => errors.toSorted((left, right) => left.at - right.at).map(({line, column, message}) => ({line, column, message})),
+		faults: () =>
+			errors
+				.toSorted((left, right) => left.at - right.at)
+				.map(({line, column, message}) => ({line, column, message})),
 	};
 };
 

@@ -16,13 +16,18 @@ export type TeamNote = {
 export type TeamNotes = ReadonlyMap<string, TeamNote>;
 
 /** Example: `note, 2 links`. */
-export const summarizeTeamNote = ({note, links, commands}: TeamNote): string => [
-	...note === null ? [] : ['note'],
-	...links.length === 0 ? [] : [formatCount(links.length, 'link')],
-	...commands.length === 0 ? [] : [formatCount(commands.length, 'command')],
-].join(', ');
+export const summarizeTeamNote = ({note, links, commands}: TeamNote): string =>
+	[
+		...(note === null ? [] : ['note']),
+		...(links.length === 0 ? [] : [formatCount(links.length, 'link')]),
+		...(commands.length === 0 ? [] : [formatCount(commands.length, 'command')]),
+	].join(', ');
 
-export const getTeamNoteLines = ({note, links, commands}: TeamNote): readonly string[] => [...note?.split('\n') ?? [], ...links, ...commands];
+export const getTeamNoteLines = ({note, links, commands}: TeamNote): readonly string[] => [
+	...(note?.split('\n') ?? []),
+	...links,
+	...commands,
+];
 
 /** Maps each `NAMESPACE/NAME` to the releases it depends on, as set in the config file. Contains no cycles. */
 export type Dependencies = ReadonlyMap<string, readonly string[]>;
@@ -30,7 +35,10 @@ export type Dependencies = ReadonlyMap<string, readonly string[]>;
 export const noDependencies: Dependencies = new Map();
 
 /** The result excludes the starting release. */
-const findReachableReleases = (from: string, getNeighbors: (release: string) => readonly string[]): ReadonlySet<string> => {
+const findReachableReleases = (
+	from: string,
+	getNeighbors: (release: string) => readonly string[],
+): ReadonlySet<string> => {
 	const visited = new Set<string>();
 	const stack = [...getNeighbors(from)];
 	for (let current = stack.pop(); current !== undefined; current = stack.pop()) {
@@ -47,14 +55,18 @@ const findReachableReleases = (from: string, getNeighbors: (release: string) => 
 };
 
 /** Includes indirect dependencies, so that a release outside a group still affects the order of its members. */
-export const findTransitiveDependencies = (release: string, dependencies: Dependencies): ReadonlySet<string> => findReachableReleases(release, current => dependencies.get(current) ?? []);
+export const findTransitiveDependencies = (release: string, dependencies: Dependencies): ReadonlySet<string> =>
+	findReachableReleases(release, current => dependencies.get(current) ?? []);
 
-const findDirectDependents = (release: string, dependencies: Dependencies): readonly string[] => dependencies.entries()
-	.filter(([, needs]) => needs.includes(release))
-	.map(([dependent]) => dependent)
-	.toArray();
+const findDirectDependents = (release: string, dependencies: Dependencies): readonly string[] =>
+	dependencies
+		.entries()
+		.filter(([, needs]) => needs.includes(release))
+		.map(([dependent]) => dependent)
+		.toArray();
 
-export const findTransitiveDependents = (release: string, dependencies: Dependencies): ReadonlySet<string> => findReachableReleases(release, current => findDirectDependents(current, dependencies));
+export const findTransitiveDependents = (release: string, dependencies: Dependencies): ReadonlySet<string> =>
+	findReachableReleases(release, current => findDirectDependents(current, dependencies));
 
 export type Config = {
 	/** The path as the user gave it, or null without a config file. */

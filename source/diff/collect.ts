@@ -5,36 +5,59 @@ import type {ManifestDocument} from '../manifest/types.ts';
 import type {History} from '../release/history/types.ts';
 import {computeReleaseValues} from '../release/record/computed-values.ts';
 import type {ReleaseQuery} from '../session/find-release.ts';
-import {loadHistory, selectReadableRevision, type LoadedHistory, type ReadableRevision} from '../session/load-history.ts';
+import {
+	loadHistory,
+	selectReadableRevision,
+	type LoadedHistory,
+	type ReadableRevision,
+} from '../session/load-history.ts';
 import type {Session} from '../session/types.ts';
 import {isJsonEqual} from '../shared/json.ts';
 import {createProgressStep, forwardProgress, type AsyncTask} from '../shared/progress.ts';
 import {fail, ok, type Result} from '../shared/result.ts';
-import {compareDocuments, compareDocumentsAsText, pairDocuments, resolveDocumentAddresses, type DocumentPair, type RevisionDocuments} from './documents.ts';
+import {
+	compareDocuments,
+	compareDocumentsAsText,
+	pairDocuments,
+	resolveDocumentAddresses,
+	type DocumentPair,
+	type RevisionDocuments,
+} from './documents.ts';
 import {findImageChanges, findReplicaChanges, summarizeDiff} from './summary.ts';
 import type {RevisionDiff, ValuesDiff} from './types.ts';
 import {compareValues} from './values.ts';
 
 type DiffRevisions = {readonly before: ReadableRevision; readonly after: ReadableRevision};
 
-const maxOrNull = (numbers: readonly number[]): number | null => numbers.length === 0 ? null : Math.max(...numbers);
+const maxOrNull = (numbers: readonly number[]): number | null => (numbers.length === 0 ? null : Math.max(...numbers));
 
 /**
  * Selects the revisions to compare. Defaults to the two newest release records, regardless of their status.
  *
  * Errors: `not-found`, `record-fault`, `forbidden`.
  */
-const selectDiffRevisions = (history: History, {before, after}: {readonly before: number | null; readonly after: number | null}): Result<DiffRevisions> => {
+const selectDiffRevisions = (
+	history: History,
+	{before, after}: {readonly before: number | null; readonly after: number | null},
+): Result<DiffRevisions> => {
 	const {name} = history.release;
 	const numbers = history.revisions.map(({revision}) => revision).filter(revision => revision !== null);
 	const afterNumber = after ?? maxOrNull(numbers);
 	if (afterNumber === null) {
-		return fail('not-found', `No release record of ${name} has a valid revision number.`, `Run \`helm-triage history ${name}\` to see the error for each record.`);
+		return fail(
+			'not-found',
+			`No release record of ${name} has a valid revision number.`,
+			`Run \`helm-triage history ${name}\` to see the error for each record.`,
+		);
 	}
 
 	const beforeNumber = before ?? maxOrNull(numbers.filter(number => number < afterNumber));
 	if (beforeNumber === null) {
-		return fail('not-found', `Release ${name} has no revision before revision ${afterNumber} to compare with.`, `Run \`helm-triage show ${name}@${afterNumber} manifest\` to see its manifest.`);
+		return fail(
+			'not-found',
+			`Release ${name} has no revision before revision ${afterNumber} to compare with.`,
+			`Run \`helm-triage show ${name}@${afterNumber} manifest\` to see its manifest.`,
+		);
 	}
 
 	const beforeResult = selectReadableRevision(history, beforeNumber);
@@ -51,15 +74,33 @@ const selectDiffRevisions = (history: History, {before, after}: {readonly before
  *
  * Whether a kind is namespaced is determined from API discovery, the CRDs in both manifests, or the built-in kinds.
  */
-const readDocumentPairs = async ({cluster, location}: Pick<Session, 'cluster' | 'location'>, {before, after}: DiffRevisions, signal: AbortSignal): Promise<readonly DocumentPair[]> => {
-	const readRevision = async (release: Release, manifest: readonly ManifestDocument[]): Promise<RevisionDocuments> => ({
-		manifest, hooks: await readHookDocuments(release.hooks, signal), namespace: release.namespace ?? location.namespace,
+const readDocumentPairs = async (
+	{cluster, location}: Pick<Session, 'cluster' | 'location'>,
+	{before, after}: DiffRevisions,
+	signal: AbortSignal,
+): Promise<readonly DocumentPair[]> => {
+	const readRevision = async (
+		release: Release,
+		manifest: readonly ManifestDocument[],
+	): Promise<RevisionDocuments> => ({
+		manifest,
+		hooks: await readHookDocuments(release.hooks, signal),
+		namespace: release.namespace ?? location.namespace,
 	});
-	const oldDocuments = await readRevision(before.release, await readManifestDocuments(before.release.manifest, signal));
+	const oldDocuments = await readRevision(
+		before.release,
+		await readManifestDocuments(before.release.manifest, signal),
+	);
 	const isSameManifest = before.release.manifest === after.release.manifest;
-	const newDocuments = await readRevision(after.release, isSameManifest ? oldDocuments.manifest : await readManifestDocuments(after.release.manifest, signal));
+	const newDocuments = await readRevision(
+		after.release,
+		isSameManifest ? oldDocuments.manifest : await readManifestDocuments(after.release.manifest, signal),
+	);
 	const discovery = cluster === null ? null : await cluster.discover(signal);
-	const served = listKnownKinds([...oldDocuments.manifest, ...newDocuments.manifest], discovery?.ok ? discovery.value.kinds : null);
+	const served = listKnownKinds(
+		[...oldDocuments.manifest, ...newDocuments.manifest],
+		discovery?.ok ? discovery.value.kinds : null,
+	);
 	const addressed = resolveDocumentAddresses(oldDocuments, served);
 	return pairDocuments(addressed, resolveDocumentAddresses(newDocuments, served));
 };
@@ -82,13 +123,22 @@ export type CompareQuery = ReleaseQuery & CompareOptions;
  * resources are compared as text only and `summary.complete` is false.
  * Errors: see `loadHistory` and `selectReadableRevision`.
  */
-export async function * compareRevisions(session: Session, query: CompareQuery, signal: AbortSignal): AsyncTask<RevisionDiff> {
-	const loaded = yield * forwardProgress(loadHistory(session, query, signal));
-	return loaded.ok ? yield * compareLoadedRevisions(session, loaded.value, query, signal) : loaded;
+export async function* compareRevisions(
+	session: Session,
+	query: CompareQuery,
+	signal: AbortSignal,
+): AsyncTask<RevisionDiff> {
+	const loaded = yield* forwardProgress(loadHistory(session, query, signal));
+	return loaded.ok ? yield* compareLoadedRevisions(session, loaded.value, query, signal) : loaded;
 }
 
 /** Like `compareRevisions`, for a history that is already loaded. */
-export async function * compareLoadedRevisions(session: Session, {history}: Pick<LoadedHistory, 'history'>, options: CompareOptions, signal: AbortSignal): AsyncTask<RevisionDiff> {
+export async function* compareLoadedRevisions(
+	session: Session,
+	{history}: Pick<LoadedHistory, 'history'>,
+	options: CompareOptions,
+	signal: AbortSignal,
+): AsyncTask<RevisionDiff> {
 	const sides = selectDiffRevisions(history, options);
 	if (!sides.ok) {
 		return sides;
@@ -105,35 +155,38 @@ export async function * compareLoadedRevisions(session: Session, {history}: Pick
 	};
 
 	const values = compareRevisionValues(sides.value, options.all, hasTime());
-	const objects = pairs.map(pair => pair.before?.document.text === pair.after?.document.text || hasTime()
-		? compareDocuments(pair)
-		: compareDocumentsAsText(pair, 'The text differs, but the field-by-field comparison timed out.'));
+	const objects = pairs.map(pair =>
+		pair.before?.document.text === pair.after?.document.text || hasTime()
+			? compareDocuments(pair)
+			: compareDocumentsAsText(pair, 'The text differs, but the field-by-field comparison timed out.'),
+	);
 	const images = findImageChanges(objects);
 	const replicas = findReplicaChanges(objects);
 	return signal.aborted
 		? fail('interrupted', 'Comparing the revisions was interrupted.')
 		: ok({
-			release: {...history.release, revision: after.revision.revision},
-			before: before.revision.revision,
-			after: after.revision.revision,
-			chart: {before: before.release.chart, after: after.release.chart},
-			values,
-			objects,
-			images,
-			replicas,
-			faults: listComparedRevisionErrors(sides.value),
-			summary: summarizeDiff(objects, values, isComplete),
-		});
+				release: {...history.release, revision: after.revision.revision},
+				before: before.revision.revision,
+				after: after.revision.revision,
+				chart: {before: before.release.chart, after: after.release.chart},
+				values,
+				objects,
+				images,
+				replicas,
+				faults: listComparedRevisionErrors(sides.value),
+				summary: summarizeDiff(objects, values, isComplete),
+			});
 }
 
-const listComparedRevisionErrors = ({before, after}: DiffRevisions): RevisionDiff['faults'] => [...new Set([before.revision, after.revision])].flatMap(({revision, fault: decodeError}) => decodeError === null
-	? []
-	: [{
-		revision, code: decodeError.code, message: decodeError.message, hint: decodeError.hint,
-	}]);
+const listComparedRevisionErrors = ({before, after}: DiffRevisions): RevisionDiff['faults'] =>
+	[...new Set([before.revision, after.revision])].flatMap(({revision, fault: decodeError}) =>
+		decodeError === null
+			? []
+			: [{revision, code: decodeError.code, message: decodeError.message, hint: decodeError.hint}],
+	);
 
 const compareRevisionValues = ({before, after}: DiffRevisions, all: boolean, hasTime: boolean): ValuesDiff => {
-	const getValues = (release: Release): Release['config'] => all ? computeReleaseValues(release) : release.config;
+	const getValues = (release: Release): Release['config'] => (all ? computeReleaseValues(release) : release.config);
 	const beforeValues = getValues(before.release);
 	const afterValues = getValues(after.release);
 	return {
@@ -141,6 +194,9 @@ const compareRevisionValues = ({before, after}: DiffRevisions, all: boolean, has
 		before: beforeValues,
 		after: afterValues,
 		changes: hasTime ? [...compareValues(beforeValues, afterValues, null)] : [],
-		why: !hasTime && !isJsonEqual(beforeValues, afterValues) ? 'The values differ, but the key-by-key comparison timed out.' : null,
+		why:
+			!hasTime && !isJsonEqual(beforeValues, afterValues)
+				? 'The values differ, but the key-by-key comparison timed out.'
+				: null,
 	};
 };

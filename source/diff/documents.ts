@@ -26,10 +26,14 @@ export type RevisionDocuments = {
 };
 
 /** Resolves the address of each manifest document, followed by each hook. Comment-only documents are skipped. */
-export const resolveDocumentAddresses = ({manifest, hooks, namespace}: RevisionDocuments, served: readonly KindScope[]): readonly AddressedDocument[] => {
-	const addressed = (documents: readonly ManifestDocument[], hook: boolean): readonly AddressedDocument[] => documents
-		.filter(({content}) => content !== 'empty')
-		.map(document => ({address: getDocumentAddress(document, namespace, served), hook, document}));
+export const resolveDocumentAddresses = (
+	{manifest, hooks, namespace}: RevisionDocuments,
+	served: readonly KindScope[],
+): readonly AddressedDocument[] => {
+	const addressed = (documents: readonly ManifestDocument[], hook: boolean): readonly AddressedDocument[] =>
+		documents
+			.filter(({content}) => content !== 'empty')
+			.map(document => ({address: getDocumentAddress(document, namespace, served), hook, document}));
 	return [...addressed(manifest, false), ...addressed(hooks, true)];
 };
 
@@ -37,17 +41,24 @@ type DocumentKeyFunction = (addressed: AddressedDocument) => string | null;
 
 /** Keys for pairing documents, most reliable first. Hooks have their own lifecycle and pair only with other hooks. */
 const documentKeyFunctions: readonly DocumentKeyFunction[] = [
-	({address, hook}) => address === null ? null : JSON.stringify([hook, address]),
-	({address, hook, document}) => address === null ? JSON.stringify([hook, document.text.trim()]) : null,
-	({address, hook, document: {kind, generateName, source}}) => address === null ? JSON.stringify([hook, kind, generateName, source]) : null,
+	({address, hook}) => (address === null ? null : JSON.stringify([hook, address])),
+	({address, hook, document}) => (address === null ? JSON.stringify([hook, document.text.trim()]) : null),
+	({address, hook, document: {kind, generateName, source}}) =>
+		address === null ? JSON.stringify([hook, kind, generateName, source]) : null,
 ];
 
 /** Documents that share a key are paired in order. */
-const pairDocumentsByKey = (before: readonly AddressedDocument[], after: readonly AddressedDocument[], getKey: DocumentKeyFunction): ReadonlyArray<readonly [AddressedDocument, AddressedDocument]> => {
+const pairDocumentsByKey = (
+	before: readonly AddressedDocument[],
+	after: readonly AddressedDocument[],
+	getKey: DocumentKeyFunction,
+): ReadonlyArray<readonly [AddressedDocument, AddressedDocument]> => {
 	const groups = Map.groupBy(after, document => getKey(document));
 	return [...Map.groupBy(before, document => getKey(document))].flatMap(([name, oldDocuments]) => {
-		const newDocuments = name === null ? [] : groups.get(name) ?? [];
-		return oldDocuments.slice(0, newDocuments.length).map((document, index) => [document, newDocuments[index]!] as const);
+		const newDocuments = name === null ? [] : (groups.get(name) ?? []);
+		return oldDocuments
+			.slice(0, newDocuments.length)
+			.map((document, index) => [document, newDocuments[index]!] as const);
 	});
 };
 
@@ -57,11 +68,17 @@ const pairDocumentsByKey = (before: readonly AddressedDocument[], after: readonl
  *
  * The result follows the order of the second revision, with removed documents last.
  */
-export const pairDocuments = (before: readonly AddressedDocument[], after: readonly AddressedDocument[]): readonly DocumentPair[] => {
+export const pairDocuments = (
+	before: readonly AddressedDocument[],
+	after: readonly AddressedDocument[],
+): readonly DocumentPair[] => {
 	const partners = new Map<AddressedDocument, AddressedDocument>();
 	const paired = new Set<AddressedDocument>();
 	for (const getKey of documentKeyFunctions) {
-		const [unpairedBefore, unpairedAfter] = [before.filter(document => !paired.has(document)), after.filter(document => !partners.has(document))];
+		const [unpairedBefore, unpairedAfter] = [
+			before.filter(document => !paired.has(document)),
+			after.filter(document => !partners.has(document)),
+		];
 		for (const [document, partner] of pairDocumentsByKey(unpairedBefore, unpairedAfter, getKey)) {
 			partners.set(partner, document);
 			paired.add(document);
@@ -70,15 +87,27 @@ export const pairDocuments = (before: readonly AddressedDocument[], after: reado
 
 	return [
 		...after.map((document): DocumentPair => ({before: partners.get(document) ?? null, after: document})),
-		...before.filter(document => !paired.has(document)).map((document): DocumentPair => ({before: document, after: null})),
+		...before
+			.filter(document => !paired.has(document))
+			.map((document): DocumentPair => ({before: document, after: null})),
 	];
 };
 
-export const getDocumentGroupKind = ({apiVersion, kind}: Pick<ManifestDocument, 'apiVersion' | 'kind'>): NonNullable<DiffGroupKind> => ({group: getApiGroup(apiVersion ?? ''), kind: kind ?? ''});
+export const getDocumentGroupKind = ({
+	apiVersion,
+	kind,
+}: Pick<ManifestDocument, 'apiVersion' | 'kind'>): NonNullable<DiffGroupKind> => ({
+	group: getApiGroup(apiVersion ?? ''),
+	kind: kind ?? '',
+});
 
-const getParseErrors = (document: ManifestDocument | null, side: DiffParseError['side']): readonly DiffParseError[] => (document?.faults ?? []).map(error => ({...error, side}));
+const getParseErrors = (document: ManifestDocument | null, side: DiffParseError['side']): readonly DiffParseError[] =>
+	(document?.faults ?? []).map(error => ({...error, side}));
 
-const createObjectDiff = ({before, after}: DocumentPair, {state, why, changes}: Pick<ObjectDiff, 'state' | 'why' | 'changes'>): ObjectDiff => {
+const createObjectDiff = (
+	{before, after}: DocumentPair,
+	{state, why, changes}: Pick<ObjectDiff, 'state' | 'why' | 'changes'>,
+): ObjectDiff => {
 	const {address, hook, document} = after ?? before!;
 	return {
 		address,
@@ -87,22 +116,28 @@ const createObjectDiff = ({before, after}: DocumentPair, {state, why, changes}: 
 		state,
 		why,
 		changes,
-		faults: [...getParseErrors(before?.document ?? null, 'before'), ...getParseErrors(after?.document ?? null, 'after')],
+		faults: [
+			...getParseErrors(before?.document ?? null, 'before'),
+			...getParseErrors(after?.document ?? null, 'after'),
+		],
 		before: before?.document ?? null,
 		after: after?.document ?? null,
 	};
 };
 
 /** Represents an added or removed resource as one change. An unparseable document produces no changes. */
-const createResourceChange = (value: JsonValue, change: 'added' | 'removed'): readonly DiffChange[] => value === null
-	? []
-	: [{
-		path: [],
-		change,
-		before: change === 'removed' ? value : null,
-		after: change === 'added' ? value : null,
-		locations: {before: change === 'removed' ? [] : null, after: change === 'added' ? [] : null},
-	}];
+const createResourceChange = (value: JsonValue, change: 'added' | 'removed'): readonly DiffChange[] =>
+	value === null
+		? []
+		: [
+				{
+					path: [],
+					change,
+					before: change === 'removed' ? value : null,
+					after: change === 'added' ? value : null,
+					locations: {before: change === 'removed' ? [] : null, after: change === 'added' ? [] : null},
+				},
+			];
 
 const diffAddedOrRemoved = (pair: DocumentPair): ObjectDiff | null => {
 	if (pair.before !== null && pair.after !== null) {
@@ -110,16 +145,25 @@ const diffAddedOrRemoved = (pair: DocumentPair): ObjectDiff | null => {
 	}
 
 	const state = pair.after === null ? 'removed' : 'added';
-	const {document: {value}} = (pair.after ?? pair.before)!;
-	return createObjectDiff(pair, {state, why: value === null ? 'The document cannot be parsed, so its fields are unknown.' : null, changes: createResourceChange(value, state)});
+	const {
+		document: {value},
+	} = (pair.after ?? pair.before)!;
+	return createObjectDiff(pair, {
+		state,
+		why: value === null ? 'The document cannot be parsed, so its fields are unknown.' : null,
+		changes: createResourceChange(value, state),
+	});
 };
 
-const getTextDiffState = ({before, after}: DocumentPair): DiffState => before?.document.text.trim() === after?.document.text.trim() ? 'equal' : 'differs';
+const getTextDiffState = ({before, after}: DocumentPair): DiffState =>
+	before?.document.text.trim() === after?.document.text.trim() ? 'equal' : 'differs';
 
 /** Compares two documents as plain text, for when a field-by-field comparison is not possible. */
 export const compareDocumentsAsText = (pair: DocumentPair, why: string): ObjectDiff => {
 	const state = getTextDiffState(pair);
-	return diffAddedOrRemoved(pair) ?? createObjectDiff(pair, {state, why: state === 'equal' ? null : why, changes: []});
+	return (
+		diffAddedOrRemoved(pair) ?? createObjectDiff(pair, {state, why: state === 'equal' ? null : why, changes: []})
+	);
 };
 
 /**
@@ -145,6 +189,9 @@ export function compareDocuments(pair: DocumentPair): ObjectDiff {
 
 	const changes = [...compareValues(before.value, after.value, getDocumentGroupKind(after))];
 	return changes.length === 0 && before.faults.length + after.faults.length > 0
-		? compareDocumentsAsText(pair, 'The text differs but the parsed fields match, so the change may be in the invalid part.')
+		? compareDocumentsAsText(
+				pair,
+				'The text differs but the parsed fields match, so the change may be in the invalid part.',
+			)
 		: createObjectDiff(pair, {state: changes.length === 0 ? 'equal' : 'differs', why: null, changes});
 }

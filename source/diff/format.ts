@@ -12,16 +12,34 @@ export type RedactedChange = {readonly before: JsonValue; readonly after: JsonVa
 
 type DiffRedactor = Pick<Redactor, 'json' | 'fingerprint'>;
 
-const createChangeRedactor = (redactor: DiffRedactor, documents: {readonly before: JsonValue; readonly after: JsonValue}, root: readonly string[]): (change: DiffChange) => RedactedChange => {
-	const [redactBefore, redactAfter] = [createRedactedLookup(redactor, documents.before, root), createRedactedLookup(redactor, documents.after, root)];
-	return ({before, after, locations: paths}) => ({before: redactBefore(paths.before, before), after: redactAfter(paths.after, after)});
+const createChangeRedactor = (
+	redactor: DiffRedactor,
+	documents: {readonly before: JsonValue; readonly after: JsonValue},
+	root: readonly string[],
+): ((change: DiffChange) => RedactedChange) => {
+	const [redactBefore, redactAfter] = [
+		createRedactedLookup(redactor, documents.before, root),
+		createRedactedLookup(redactor, documents.after, root),
+	];
+	return ({before, after, locations: paths}) => ({
+		before: redactBefore(paths.before, before),
+		after: redactAfter(paths.after, after),
+	});
 };
 
 /** Creates a function that redacts both values of a change in the context of the whole resource. */
-export const createObjectDiffRedactor = (redactor: DiffRedactor, {before, after}: Pick<ObjectDiff, 'before' | 'after'>): (change: DiffChange) => RedactedChange => createChangeRedactor(redactor, {before: before?.value ?? null, after: after?.value ?? null}, []);
+export const createObjectDiffRedactor = (
+	redactor: DiffRedactor,
+	{before, after}: Pick<ObjectDiff, 'before' | 'after'>,
+): ((change: DiffChange) => RedactedChange) =>
+	createChangeRedactor(redactor, {before: before?.value ?? null, after: after?.value ?? null}, []);
 
 /** Creates a function that redacts changes to release values in the same way as `show NAME values`. */
-export const createValuesDiffRedactor = (redactor: DiffRedactor, values: Pick<ValuesDiff, 'before' | 'after' | 'computed'>): (change: DiffChange) => RedactedChange => createChangeRedactor(redactor, values, [values.computed ? 'values' : 'config']);
+export const createValuesDiffRedactor = (
+	redactor: DiffRedactor,
+	values: Pick<ValuesDiff, 'before' | 'after' | 'computed'>,
+): ((change: DiffChange) => RedactedChange) =>
+	createChangeRedactor(redactor, values, [values.computed ? 'values' : 'config']);
 
 /** Both revisions must be registered with the redactor. `isLate` returns true once the time limit has passed. */
 type DiffFormatOptions = {readonly redactor: Pick<Redactor, 'json' | 'fingerprint'>; readonly isLate: () => boolean};
@@ -41,27 +59,43 @@ const formatTextDiff = (name: string, before: string, after: string, isLate: () 
 	const lines = timedOut ? null : diffLines(before, after);
 	const getLineCount = (text: string): number => text.trimEnd().split('\n').length;
 	return lines === null
-		? [head, createStyledLine(`      ${timedOut ? 'comparison timed out' : 'too many changes to show'}: ${formatCount(getLineCount(before), 'line')} before, ${formatCount(getLineCount(after), 'line')} after`, 'bad')]
-		: [head, ...lines.map(({mark, text}) => mark === '@' ? createStyledLine(`      ${text}`, 'quiet') : createStyledLine(`  ${mark}   ${text}`, diffMarkerStyles[mark]))];
+		? [
+				head,
+				createStyledLine(
+					`      ${timedOut ? 'comparison timed out' : 'too many changes to show'}: ` +
+						`${formatCount(getLineCount(before), 'line')} before, ` +
+						`${formatCount(getLineCount(after), 'line')} after`,
+					'bad',
+				),
+			]
+		: [
+				head,
+				...lines.map(({mark, text}) =>
+					mark === '@'
+						? createStyledLine(`      ${text}`, 'quiet')
+						: createStyledLine(`  ${mark}   ${text}`, diffMarkerStyles[mark]),
+				),
+			];
 };
 
-const formatDiffChange = ({path, change}: DiffChange, {before, after}: RedactedChange, {isLate}: DiffFormatOptions): readonly StyledLine[] => {
+const formatDiffChange = (
+	{path, change}: DiffChange,
+	{before, after}: RedactedChange,
+	{isLate}: DiffFormatOptions,
+): readonly StyledLine[] => {
 	const name = formatFieldPath(path);
-	if (change === 'changed' && typeof before === 'string' && typeof after === 'string' && (isMultilineString(before) || isMultilineString(after))) {
+	if (
+		change === 'changed' &&
+		typeof before === 'string' &&
+		typeof after === 'string' &&
+		(isMultilineString(before) || isMultilineString(after))
+	) {
 		return formatTextDiff(name, before, after, isLate);
 	}
 
 	return [
-		...change === 'added'
-			? []
-			: formatDiffSide({
-				name, value: before, mark: '-', first: true,
-			}),
-		...change === 'removed'
-			? []
-			: formatDiffSide({
-				name, value: after, mark: '+', first: change === 'added',
-			}),
+		...(change === 'added' ? [] : formatDiffSide({name, value: before, mark: '-', first: true})),
+		...(change === 'removed' ? [] : formatDiffSide({name, value: after, mark: '+', first: change === 'added'})),
 	];
 };
 
@@ -72,7 +106,11 @@ const formatResourceTitle = ({address, source, hook, before, after}: ObjectDiff)
 	return hook ? `${name} (hook)` : name;
 };
 
-function formatDiffChanges(changes: readonly DiffChange[], redact: (change: DiffChange) => RedactedChange, options: DiffFormatOptions): readonly StyledLine[] {
+function formatDiffChanges(
+	changes: readonly DiffChange[],
+	redact: (change: DiffChange) => RedactedChange,
+	options: DiffFormatOptions,
+): readonly StyledLine[] {
 	const lines: StyledLine[] = [];
 	for (const change of changes) {
 		lines.push(...formatDiffChange(change, redact(change), options));
@@ -86,24 +124,30 @@ function formatObjectDiff(object: ObjectDiff, options: DiffFormatOptions): reado
 	const changedLines = formatDiffChanges(object.changes, change => redact(change), options);
 	return [
 		createStyledLine(`${formatResourceTitle(object)}  ${object.state}`, 'strong', object.changes.length === 0),
-		...object.why === null ? [] : [createStyledLine(`  ${object.why}`, 'bad')],
-		...object.faults.map(({side, line, column, message}) => createStyledLine(`  parse error (${side}) at line ${line}, column ${column}: ${message}`, 'bad')),
+		...(object.why === null ? [] : [createStyledLine(`  ${object.why}`, 'bad')]),
+		...object.faults.map(({side, line, column, message}) =>
+			createStyledLine(`  parse error (${side}) at line ${line}, column ${column}: ${message}`, 'bad'),
+		),
 		...changedLines,
 	];
 }
 
-const formatChartIdentity = ({name, version, appVersion}: ChartIdentity): string => `${name ?? 'unknown'} ${version ?? '(unknown version)'}${appVersion === null ? '' : `, app version ${appVersion}`}`;
+const formatChartIdentity = ({name, version, appVersion}: ChartIdentity): string =>
+	`${name ?? 'unknown'} ${version ?? '(unknown version)'}${appVersion === null ? '' : `, app version ${appVersion}`}`;
 
-const formatHighlights = (title: string, highlights: readonly DiffHighlight[]): ReadonlyArray<readonly StyledLine[]> => highlights.length === 0
-	? []
-	: [[
-		createStyledLine(title, 'strong'),
-		...highlights.flatMap(({address, path, before, after}) => [
-			createStyledLine(`    ${address ?? 'unnamed resource'} ${formatFieldPath(path)}`),
-			...before === null ? [] : [createStyledLine(`  - ${before}`, 'before')],
-			...after === null ? [] : [createStyledLine(`  + ${after}`, 'after')],
-		]),
-	]];
+const formatHighlights = (title: string, highlights: readonly DiffHighlight[]): ReadonlyArray<readonly StyledLine[]> =>
+	highlights.length === 0
+		? []
+		: [
+				[
+					createStyledLine(title, 'strong'),
+					...highlights.flatMap(({address, path, before, after}) => [
+						createStyledLine(`    ${address ?? 'unnamed resource'} ${formatFieldPath(path)}`),
+						...(before === null ? [] : [createStyledLine(`  - ${before}`, 'before')]),
+						...(after === null ? [] : [createStyledLine(`  + ${after}`, 'after')]),
+					]),
+				],
+			];
 
 function formatValuesDiff({values}: RevisionDiff, options: DiffFormatOptions): ReadonlyArray<readonly StyledLine[]> {
 	if (values.changes.length === 0 && values.why === null) {
@@ -112,24 +156,44 @@ function formatValuesDiff({values}: RevisionDiff, options: DiffFormatOptions): R
 
 	const redact = createValuesDiffRedactor(options.redactor, values);
 	const changedLines = formatDiffChanges(values.changes, change => redact(change), options);
-	return [[
-		createStyledLine(values.computed ? 'Computed values' : 'User-supplied values', 'strong'),
-		...values.why === null ? [] : [createStyledLine(`  ${values.why}`, 'bad')],
-		...changedLines,
-	]];
+	return [
+		[
+			createStyledLine(values.computed ? 'Computed values' : 'User-supplied values', 'strong'),
+			...(values.why === null ? [] : [createStyledLine(`  ${values.why}`, 'bad')]),
+			...changedLines,
+		],
+	];
 }
 
-const formatChartDiff = (diff: RevisionDiff): ReadonlyArray<readonly StyledLine[]> => hasChartChanged(diff)
-	? [[createStyledLine('Chart', 'strong'), createStyledLine(`  - ${formatChartIdentity(diff.chart.before)}`, 'before'), createStyledLine(`  + ${formatChartIdentity(diff.chart.after)}`, 'after')]]
-	: [];
+const formatChartDiff = (diff: RevisionDiff): ReadonlyArray<readonly StyledLine[]> =>
+	hasChartChanged(diff)
+		? [
+				[
+					createStyledLine('Chart', 'strong'),
+					createStyledLine(`  - ${formatChartIdentity(diff.chart.before)}`, 'before'),
+					createStyledLine(`  + ${formatChartIdentity(diff.chart.after)}`, 'after'),
+				],
+			]
+		: [];
 
-export const formatDiffSummary = ({objects, equal, differs, added, removed, changes, values, complete}: RevisionDiff['summary']): string => {
-	const states = Object.entries({differs, added, removed, equal}).filter(([, count]) => count > 0).map(([state, count]) => `${count} ${state === 'differs' && count > 1 ? 'differ' : state}`);
+export const formatDiffSummary = ({
+	objects,
+	equal,
+	differs,
+	added,
+	removed,
+	changes,
+	values,
+	complete,
+}: RevisionDiff['summary']): string => {
+	const states = Object.entries({differs, added, removed, equal})
+		.filter(([, count]) => count > 0)
+		.map(([state, count]) => `${count} ${state === 'differs' && count > 1 ? 'differ' : state}`);
 	return [
 		`${formatCount(objects, 'resource')}${states.length === 0 ? '' : `: ${states.join(', ')}`}`,
-		...changes === 0 ? [] : [formatCount(changes, 'difference')],
-		...values === 0 ? [] : [`${formatCount(values, 'value')} changed`],
-		...complete ? [] : ['time limit reached, so some resources were compared as text only'],
+		...(changes === 0 ? [] : [formatCount(changes, 'difference')]),
+		...(values === 0 ? [] : [`${formatCount(values, 'value')} changed`]),
+		...(complete ? [] : ['time limit reached, so some resources were compared as text only']),
 	].join('; ');
 };
 
@@ -137,10 +201,13 @@ export const formatDiffSummary = ({objects, equal, differs, added, removed, chan
  * Formats a revision diff: the chart, images, replicas and values, followed by each changed resource with its old (`-`)
  * and new (`+`) fields.
  */
-export const formatRevisionDiff = (diff: RevisionDiff, options: DiffFormatOptions): readonly StyledLine[] => joinLineBlocks([
-	...formatChartDiff(diff),
-	...formatHighlights('Images', diff.images),
-	...formatHighlights('Replicas', diff.replicas),
-	...formatValuesDiff(diff, options),
-	...diff.objects.filter(({state, faults}) => state !== 'equal' || faults.length > 0).map(object => formatObjectDiff(object, options)),
-]);
+export const formatRevisionDiff = (diff: RevisionDiff, options: DiffFormatOptions): readonly StyledLine[] =>
+	joinLineBlocks([
+		...formatChartDiff(diff),
+		...formatHighlights('Images', diff.images),
+		...formatHighlights('Replicas', diff.replicas),
+		...formatValuesDiff(diff, options),
+		...diff.objects
+			.filter(({state, faults}) => state !== 'equal' || faults.length > 0)
+			.map(object => formatObjectDiff(object, options)),
+	]);

@@ -15,7 +15,8 @@ const parsePatchLine = (line: string): TextDiffLine => {
 	return mark === undefined ? {mark: ' ', text: '(no trailing newline)'} : {mark, text: line.slice(1)};
 };
 
-const findLineStart = (text: string, offset: number): number => offset === 0 ? 0 : text.lastIndexOf('\n', offset - 1) + 1;
+const findLineStart = (text: string, offset: number): number =>
+	offset === 0 ? 0 : text.lastIndexOf('\n', offset - 1) + 1;
 
 /** Returns the lengths of the common prefix and suffix, which never overlap. */
 const measureCommonEnds = (before: string, after: string): {readonly start: number; readonly end: number} => {
@@ -46,7 +47,10 @@ const countLines = (text: string, end: number): number => {
  * Trims common leading and trailing lines, apart from context, to speed up the diff of long texts. `skipped` is the
  * number of leading lines removed.
  */
-const trimCommonLines = (before: string, after: string): {readonly before: string; readonly after: string; readonly skipped: number} => {
+const trimCommonLines = (
+	before: string,
+	after: string,
+): {readonly before: string; readonly after: string; readonly skipped: number} => {
 	const {start, end} = measureCommonEnds(before, after);
 	let from = findLineStart(before, start);
 	for (let line = 0; line < contextLineCount && from > 0; line++) {
@@ -59,15 +63,24 @@ const trimCommonLines = (before: string, after: string): {readonly before: strin
 		rest = next === -1 ? 0 : before.length - next - 1;
 	}
 
-	return {before: before.slice(from, before.length - rest), after: after.slice(from, after.length - rest), skipped: countLines(before, from)};
+	return {
+		before: before.slice(from, before.length - rest),
+		after: after.slice(from, after.length - rest),
+		skipped: countLines(before, from),
+	};
 };
 
 /** Returns a line diff with context, or null if more than `maxChangedLines` lines differ. */
 export const diffLines = (before: string, after: string): readonly TextDiffLine[] | null => {
 	const {skipped, ...part} = trimCommonLines(before, after);
-	const patch = structuredPatch('', '', part.before, part.after, undefined, undefined, {context: contextLineCount, maxEditLength: maxChangedLines});
-	return patch?.hunks.flatMap(({oldStart, newStart, lines}) => [
-		{mark: '@', text: `old line ${oldStart + skipped}, new line ${newStart + skipped}`} as const,
-		...lines.map(line => parsePatchLine(line)),
-	]) ?? null;
+	const patch = structuredPatch('', '', part.before, part.after, undefined, undefined, {
+		context: contextLineCount,
+		maxEditLength: maxChangedLines,
+	});
+	return (
+		patch?.hunks.flatMap(({oldStart, newStart, lines}) => [
+			{mark: '@', text: `old line ${oldStart + skipped}, new line ${newStart + skipped}`} as const,
+			...lines.map(line => parsePatchLine(line)),
+		]) ?? null
+	);
 };

@@ -7,7 +7,8 @@ import type {DiffChange, DiffHighlight, DiffSummary, ObjectDiff, RevisionDiff, V
 
 /** `complete` is false if the comparison timed out. */
 export const summarizeDiff = (objects: readonly ObjectDiff[], values: ValuesDiff, complete: boolean): DiffSummary => {
-	const countByState = (state: ObjectDiff['state']): number => objects.filter(object => object.state === state).length;
+	const countByState = (state: ObjectDiff['state']): number =>
+		objects.filter(object => object.state === state).length;
 	return {
 		objects: objects.length,
 		equal: countByState('equal'),
@@ -21,7 +22,8 @@ export const summarizeDiff = (objects: readonly ObjectDiff[], values: ValuesDiff
 	};
 };
 
-export const hasChartChanged = ({chart: {before, after}}: Pick<RevisionDiff, 'chart'>): boolean => before.name !== after.name || before.version !== after.version || before.appVersion !== after.appVersion;
+export const hasChartChanged = ({chart: {before, after}}: Pick<RevisionDiff, 'chart'>): boolean =>
+	before.name !== after.name || before.version !== after.version || before.appVersion !== after.appVersion;
 
 /** Whether the chart, values, resources or hooks differ. */
 export const hasDifferences = (diff: RevisionDiff): boolean => {
@@ -39,30 +41,49 @@ const replicaFieldNames: ReadonlySet<unknown> = new Set(['replicas', 'minReplica
 const dataKinds: ReadonlySet<string | null> = new Set(['ConfigMap', 'Secret']);
 const metadataMapNames: ReadonlySet<unknown> = new Set(['labels', 'annotations', 'matchLabels']);
 
-const selectImage: LeafSelector = ({path, value}) => typeof value === 'string' && (path.at(-1) === 'image' || (path.at(-1) === 'reference' && path.at(-2) === 'image')) ? value : null;
+const selectImage: LeafSelector = ({path, value}) =>
+	typeof value === 'string' && (path.at(-1) === 'image' || (path.at(-1) === 'reference' && path.at(-2) === 'image'))
+		? value
+		: null;
 
-const selectReplicaCount: LeafSelector = ({path, value}) => (typeof value === 'number' || typeof value === 'string') && replicaFieldNames.has(path.at(-1)) ? value : null;
+const selectReplicaCount: LeafSelector = ({path, value}) =>
+	(typeof value === 'number' || typeof value === 'string') && replicaFieldNames.has(path.at(-1)) ? value : null;
 
-const toSchemaPath = (path: FieldPath): readonly string[] => path.map(segment => typeof segment === 'string' ? segment : '[]');
+const toSchemaPath = (path: FieldPath): readonly string[] =>
+	path.map(segment => (typeof segment === 'string' ? segment : '[]'));
 
-const selectLeaves = (value: JsonValue, {object, change: {path}, take: select}: {readonly object: ObjectDiff; readonly change: DiffChange; readonly take: LeafSelector}): SelectedLeaves => {
+const selectLeaves = (
+	value: JsonValue,
+	{
+		object,
+		change: {path},
+		take: select,
+	}: {readonly object: ObjectDiff; readonly change: DiffChange; readonly take: LeafSelector},
+): SelectedLeaves => {
 	const schemaContext = {...getDocumentGroupKind((object.after ?? object.before)!), proven: emptyListTypes};
 	const leaves = value === null ? [] : [...walkLeafFields(value, schemaContext, path, toSchemaPath(path))];
-	return new Map(leaves.flatMap(leaf => {
-		const selected = leaf.path.some(segment => metadataMapNames.has(segment)) ? null : select(leaf);
-		return selected === null ? [] : [[formatFieldPath(leaf.path), {path: leaf.path, value: selected}] as const];
-	}));
+	return new Map(
+		leaves.flatMap(leaf => {
+			const selected = leaf.path.some(segment => metadataMapNames.has(segment)) ? null : select(leaf);
+			return selected === null ? [] : [[formatFieldPath(leaf.path), {path: leaf.path, value: selected}] as const];
+		}),
+	);
 };
 
 const findResourceHighlights = (object: ObjectDiff, select: LeafSelector): readonly DiffHighlight[] => {
 	const highlights = new Map<string, DiffHighlight>();
 	for (const change of object.changes) {
-		const [before, after] = [change.before, change.after].map(value => selectLeaves(value, {object, change, take: select})) as [SelectedLeaves, SelectedLeaves];
+		const [before, after] = [change.before, change.after].map(value =>
+			selectLeaves(value, {object, change, take: select}),
+		) as [SelectedLeaves, SelectedLeaves];
 		for (const name of new Set([...before.keys(), ...after.keys()])) {
 			const [oldLeaf, newLeaf] = [before.get(name) ?? null, after.get(name) ?? null];
 			if (oldLeaf?.value !== newLeaf?.value) {
 				highlights.set(name, {
-					address: object.address, path: (oldLeaf ?? newLeaf)!.path, before: oldLeaf?.value ?? null, after: newLeaf?.value ?? null,
+					address: object.address,
+					path: (oldLeaf ?? newLeaf)!.path,
+					before: oldLeaf?.value ?? null,
+					after: newLeaf?.value ?? null,
 				});
 			}
 		}
@@ -83,7 +104,9 @@ function collectHighlights(objects: readonly ObjectDiff[], select: LeafSelector)
 }
 
 /** Finds image changes in workloads, custom resources and hooks. */
-export const findImageChanges = (objects: readonly ObjectDiff[]): readonly DiffHighlight[] => collectHighlights(objects, selectImage);
+export const findImageChanges = (objects: readonly ObjectDiff[]): readonly DiffHighlight[] =>
+	collectHighlights(objects, selectImage);
 
 /** Finds changes to replica counts and autoscaler bounds. */
-export const findReplicaChanges = (objects: readonly ObjectDiff[]): readonly DiffHighlight[] => collectHighlights(objects, selectReplicaCount);
+export const findReplicaChanges = (objects: readonly ObjectDiff[]): readonly DiffHighlight[] =>
+	collectHighlights(objects, selectReplicaCount);

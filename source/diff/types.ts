@@ -86,6 +86,11 @@ export type RevisionDiff = {
 	readonly images: readonly DiffHighlight[];
 	readonly replicas: readonly DiffHighlight[];
 	/** Non-fatal decode errors in the two release records. */
-	readonly faults: ReadonlyArray<{readonly revision: number | null; readonly code: string; readonly message: string; readonly hint: string}>;
+	readonly faults: ReadonlyArray<{
+		readonly revision: number | null;
+		readonly code: string;
+		readonly message: string;
+		readonly hint: string;
+	}>;
 	readonly summary: DiffSummary;
 };

@@ -5,13 +5,26 @@ import {getDeployedRevision, getLastRevision} from '../release/history/revisions
 import type {History} from '../release/history/types.ts';
 import {createCachedSession} from '../session/cache.ts';
 import type {ReleaseQuery} from '../session/find-release.ts';
-import {loadHistory, selectReadableRevision, type LoadedHistory, type ReadableRevision} from '../session/load-history.ts';
+import {
+	loadHistory,
+	selectReadableRevision,
+	type LoadedHistory,
+	type ReadableRevision,
+} from '../session/load-history.ts';
 import {toVerbatimReadFailure, type ReadFailure} from '../session/read-errors.ts';
 import {listKindsInHistory, readStoredManifest} from '../session/stored-objects.ts';
 import type {CachedSession, Session} from '../session/types.ts';
 import {createProgressStep, forwardProgress, type AsyncTask} from '../shared/progress.ts';
 import {fail, ok, type Result} from '../shared/result.ts';
-import {compareStoredResource, prepareApplyPredictions, reportUnlistedResource, runDriftDryRuns, toDesiredObject, type DriftCheckContext, type DriftDryRunTarget} from './compare-object.ts';
+import {
+	compareStoredResource,
+	prepareApplyPredictions,
+	reportUnlistedResource,
+	runDriftDryRuns,
+	toDesiredObject,
+	type DriftCheckContext,
+	type DriftDryRunTarget,
+} from './compare-object.ts';
 import {createIgnoreNormalizer, summarizeRuleUsage} from './ignore.ts';
 import {findUnlistedResources, summarizeDrift} from './object-state.ts';
 import {readDriftRelatedResources} from './related-objects.ts';
@@ -35,8 +48,21 @@ const selectDriftRevision = (history: History, requested: number | null): Result
 	}
 
 	const {name} = history.release;
-	const decodableRevision = history.revisions.find(({record}) => record.decoded?.release !== null && record.decoded?.release !== undefined);
-	return decodableRevision === undefined ? fail('record-fault', `Release ${name} has no readable release record, so there is no manifest to compare with.`, `Run \`helm-triage history ${name}\` to see the error for each record.`) : fail('record-fault', `Helm cannot read any release record of ${name}, so there is no default revision to compare with.`, `Run \`helm-triage history ${name}\` for details, or specify a revision: helm-triage drift ${name}@${decodableRevision.revision}.`);
+	const decodableRevision = history.revisions.find(
+		({record}) => record.decoded?.release !== null && record.decoded?.release !== undefined,
+	);
+	return decodableRevision === undefined
+		? fail(
+				'record-fault',
+				`Release ${name} has no readable release record, so there is no manifest to compare with.`,
+				`Run \`helm-triage history ${name}\` to see the error for each record.`,
+			)
+		: fail(
+				'record-fault',
+				`Helm cannot read any release record of ${name}, so there is no default revision to compare with.`,
+				`Run \`helm-triage history ${name}\` for details, or specify a revision: ` +
+					`helm-triage drift ${name}@${decodableRevision.revision}.`,
+			);
 };
 
 /** A session that can read live resources, from either a cluster or a folder. */
@@ -44,10 +70,14 @@ type DriftSession = CachedSession & {readonly cluster: Cluster};
 
 type CompareReleaseOptions = {readonly history: History; readonly chosen: ReadableRevision; readonly server: boolean};
 
-const toResourceReadErrors = (object: ManifestObject, result: Result<ResourceLookup>): readonly ReadFailure[] => result.ok ? [] : [toVerbatimReadFailure(object.address, `get ${object.kind}`, result.problem)];
+const toResourceReadErrors = (object: ManifestObject, result: Result<ResourceLookup>): readonly ReadFailure[] =>
+	result.ok ? [] : [toVerbatimReadFailure(object.address, `get ${object.kind}`, result.problem)];
 
 /** Returns null if a folder has no discovery data. For other backends, failed discovery is an error. */
-const discoverApis = async ({cluster, backend}: DriftSession, signal: AbortSignal): Promise<Result<Discovery | null>> => {
+const discoverApis = async (
+	{cluster, backend}: DriftSession,
+	signal: AbortSignal,
+): Promise<Result<Discovery | null>> => {
 	const found = await cluster.discover(signal);
 	return found.ok || backend !== 'folder' ? found : ok(null);
 };
@@ -55,8 +85,17 @@ const discoverApis = async ({cluster, backend}: DriftSession, signal: AbortSigna
 /**
  * Compares a revision with the cluster, finds owned resources that are not in its manifest, and checks their health.
  */
-async function * compareRelease(session: DriftSession, {history, chosen, server}: CompareReleaseOptions, signal: AbortSignal): AsyncTask<DriftReport> {
-	const {cluster, redactor, location, config: {ignore: ignoreRules}} = session;
+async function* compareRelease(
+	session: DriftSession,
+	{history, chosen, server}: CompareReleaseOptions,
+	signal: AbortSignal,
+): AsyncTask<DriftReport> {
+	const {
+		cluster,
+		redactor,
+		location,
+		config: {ignore: ignoreRules},
+	} = session;
 	const release = history.release.name;
 	const namespace = history.release.namespace ?? location.namespace;
 	yield createProgressStep('discovering API resources');
@@ -67,25 +106,34 @@ async function * compareRelease(session: DriftSession, {history, chosen, server}
 
 	const servedKinds = discovery.value?.kinds ?? null;
 	yield createProgressStep('reading the manifest');
-	const {objects, faulty: invalidDocuments, hooks} = await readStoredManifest(session, chosen.release, {namespace, served: servedKinds}, signal);
+	const {
+		objects,
+		faulty: invalidDocuments,
+		hooks,
+	} = await readStoredManifest(session, chosen.release, {namespace, served: servedKinds}, signal);
 	const kinds = await listKindsInHistory(history);
 	yield createProgressStep(`reading ${objects.length} live resources`);
 	const [liveResults, related, createPredictor] = await Promise.all([
 		cluster.read(objects, signal),
-		readDriftRelatedResources({
-			cluster,
-			discovery: discovery.value,
-			release,
-			namespace,
-		}, kinds, signal),
+		readDriftRelatedResources({cluster, discovery: discovery.value, release, namespace}, kinds, signal),
 		prepareApplyPredictions(session, history, {release, namespace, served: servedKinds}, signal),
 	]);
 	const toDryRunTarget = (object: ManifestObject, index: number): DriftDryRunTarget => {
 		const result = liveResults[index]!;
-		return {address: object.address, desired: toDesiredObject(object, {release, namespace}), live: result.ok && result.value.found === 'here' ? result.value.value : null};
+		return {
+			address: object.address,
+			desired: toDesiredObject(object, {release, namespace}),
+			live: result.ok && result.value.found === 'here' ? result.value.value : null,
+		};
 	};
 
-	const dryRuns = server ? yield * runDriftDryRuns(cluster, objects.map((object, index) => toDryRunTarget(object, index)), signal) : ok(null);
+	const dryRuns = server
+		? yield* runDriftDryRuns(
+				cluster,
+				objects.map((object, index) => toDryRunTarget(object, index)),
+				signal,
+			)
+		: ok(null);
 	if (!dryRuns.ok) {
 		return dryRuns;
 	}
@@ -108,12 +156,15 @@ async function * compareRelease(session: DriftSession, {history, chosen, server}
 		compared.push(compareStoredResource(object, result, context));
 	}
 
-	for (const object of findUnlistedResources(related.marked, new Set([...objects, ...hooks].map(({address}) => address)))) {
+	for (const object of findUnlistedResources(
+		related.marked,
+		new Set([...objects, ...hooks].map(({address}) => address)),
+	)) {
 		redactor.learnJson(object.live);
 		compared.push(reportUnlistedResource(object, context));
 	}
 
-	const health = yield * forwardProgress(inspectHealth(session, compared, signal));
+	const health = yield* forwardProgress(inspectHealth(session, compared, signal));
 	if (!health.ok) {
 		return health;
 	}
@@ -127,7 +178,10 @@ async function * compareRelease(session: DriftSession, {history, chosen, server}
 		rulesFile: ignoreRules.file,
 		rules: summarizeRuleUsage(ignoreRules, withHealth),
 		unknown: [
-			...invalidDocuments.map(({line, faults}) => ({what: `The document at line ${line} of the stored manifest: ${faults[0]?.message ?? 'it cannot be parsed.'}`, verb: null})),
+			...invalidDocuments.map(({line, faults}) => ({
+				what: `The document at line ${line} of the stored manifest: ${faults[0]?.message ?? 'it cannot be parsed.'}`,
+				verb: null,
+			})),
 			...objects.flatMap((object, index) => toResourceReadErrors(object, liveResults[index]!)),
 			...related.readErrors,
 			...health.value.readErrors,
@@ -148,15 +202,26 @@ type DriftQuery = ReleaseQuery & {
  * Errors: `record-fault` or `not-found` for the revision, `usage` without live resources or an API server, `forbidden`
  * if `--server` lacks the patch permission, and read errors.
  */
-export async function * inspectDrift(session: Session, query: DriftQuery, signal: AbortSignal): AsyncTask<DriftReport> {
-	const loaded = yield * forwardProgress(loadHistory(session, query, signal));
-	return loaded.ok ? yield * inspectDriftFromHistory(createCachedSession(session), loaded.value, query, signal) : loaded;
+export async function* inspectDrift(session: Session, query: DriftQuery, signal: AbortSignal): AsyncTask<DriftReport> {
+	const loaded = yield* forwardProgress(loadHistory(session, query, signal));
+	return loaded.ok
+		? yield* inspectDriftFromHistory(createCachedSession(session), loaded.value, query, signal)
+		: loaded;
 }
 
 /** Like `inspectDrift`, for a history that is already loaded. */
-export async function * inspectDriftFromHistory(session: CachedSession, {history}: Pick<LoadedHistory, 'history'>, {revision, server}: Pick<DriftQuery, 'revision' | 'server'>, signal: AbortSignal): AsyncTask<DriftReport> {
+export async function* inspectDriftFromHistory(
+	session: CachedSession,
+	{history}: Pick<LoadedHistory, 'history'>,
+	{revision, server}: Pick<DriftQuery, 'revision' | 'server'>,
+	signal: AbortSignal,
+): AsyncTask<DriftReport> {
 	if (session.cluster === null) {
-		return fail('usage', 'Cannot check drift: the input has no live resources.', 'Connect to a cluster, or use a directory with both the release records and the resources from kubectl get -o yaml.');
+		return fail(
+			'usage',
+			'Cannot check drift: the input has no live resources.',
+			'Connect to a cluster, or use a directory with both the release records and the resources from kubectl get -o yaml.',
+		);
 	}
 
 	const chosen = selectDriftRevision(history, revision);
@@ -164,6 +229,14 @@ export async function * inspectDriftFromHistory(session: CachedSession, {history
 		return chosen;
 	}
 
-	const report = yield * compareRelease({...session, cluster: session.cluster}, {history, chosen: chosen.value, server}, signal);
-	return signal.aborted ? fail('interrupted', 'The drift check was interrupted.') : (report.ok ? ok(report.value) : report);
+	const report = yield* compareRelease(
+		{...session, cluster: session.cluster},
+		{history, chosen: chosen.value, server},
+		signal,
+	);
+	return signal.aborted
+		? fail('interrupted', 'The drift check was interrupted.')
+		: report.ok
+			? ok(report.value)
+			: report;
 }

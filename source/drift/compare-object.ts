@@ -3,7 +3,12 @@ import type {ApplyConflict, Cluster, ResourceLookup} from '../kubernetes/types.t
 import type {KindScope} from '../manifest/address.ts';
 import {resolveManifestObjects, type ManifestObject} from '../manifest/objects.ts';
 import type {StoredApis} from '../manifest/removed-apis.ts';
-import {getDeployedRevision, getLastRevision, getRevisionByNumber, getRevisionsVisibleToHelm} from '../release/history/revisions.ts';
+import {
+	getDeployedRevision,
+	getLastRevision,
+	getRevisionByNumber,
+	getRevisionsVisibleToHelm,
+} from '../release/history/revisions.ts';
 import {recommendRevision} from '../release/history/rollback-target.ts';
 import type {History, Revision} from '../release/history/types.ts';
 import type {CachedSession} from '../session/types.ts';
@@ -36,11 +41,16 @@ type PredictionResource = Pick<ManifestObject, 'address' | 'apiVersion' | 'kind'
 /** Creates a function that predicts the upgrade and rollback outcomes for one resource's differences. */
 type ApplyPredictorFactory = (object: PredictionResource) => (change: FieldDifference) => ApplyPredictions;
 
-type ReleaseScope = {readonly release: string; readonly namespace: string; readonly served: readonly KindScope[] | null};
+type ReleaseScope = {
+	readonly release: string;
+	readonly namespace: string;
+	readonly served: readonly KindScope[] | null;
+};
 
 type DocumentsByAddress = ReadonlyMap<string, JsonValue>;
 
-const getRevisionManifest = (revision: Revision | null): string | null => revision?.record.decoded?.release?.manifest ?? null;
+const getRevisionManifest = (revision: Revision | null): string | null =>
+	revision?.record.decoded?.release?.manifest ?? null;
 
 /**
  * Returns the rollback target to use in predictions, which is normally the recommended revision.
@@ -52,10 +62,15 @@ export const selectPredictedRollbackTarget = (history: History, apis: MaybeKnown
 	const {revision} = recommendRevision(history, apis);
 	const [last = null, ...olderRevisions] = getRevisionsVisibleToHelm(history);
 	const hasMisplacedRecord = history.anomalies.some(({code}) => code === 'elsewhere');
-	return revision !== null || hasMisplacedRecord || last?.status !== 'deployed' || getRevisionManifest(last) === null ? revision : olderRevisions.find(older => older.completed === true && getRevisionManifest(older) === getRevisionManifest(last))?.revision ?? null;
+	return revision !== null || hasMisplacedRecord || last?.status !== 'deployed' || getRevisionManifest(last) === null
+		? revision
+		: (olderRevisions.find(
+				older => older.completed === true && getRevisionManifest(older) === getRevisionManifest(last),
+			)?.revision ?? null);
 };
 
-const getRecordedApplyMethod = (revision: Revision | null): string | null => revision?.record.decoded?.release?.applyMethod ?? null;
+const getRecordedApplyMethod = (revision: Revision | null): string | null =>
+	revision?.record.decoded?.release?.applyMethod ?? null;
 
 /**
  * Prepares predictions for an upgrade with the same chart and for a rollback to the recommended revision.
@@ -63,7 +78,12 @@ const getRecordedApplyMethod = (revision: Revision | null): string | null => rev
  * Parses the deployed, latest and target manifests once each. If no Helm binary is found and a release record used
  * server-side apply, Helm 4 is assumed.
  */
-export const prepareApplyPredictions = async ({helm, documents, apis}: Pick<CachedSession, 'helm' | 'documents' | 'apis'>, history: History, {release, namespace, served}: ReleaseScope, signal: AbortSignal): Promise<ApplyPredictorFactory> => {
+export const prepareApplyPredictions = async (
+	{helm, documents, apis}: Pick<CachedSession, 'helm' | 'documents' | 'apis'>,
+	history: History,
+	{release, namespace, served}: ReleaseScope,
+	signal: AbortSignal,
+): Promise<ApplyPredictorFactory> => {
 	const last = getLastRevision(history);
 	const deployed = getDeployedRevision(history) ?? last;
 	const targetNumber = selectPredictedRollbackTarget(history, await apis(history, signal));
@@ -75,14 +95,23 @@ export const prepareApplyPredictions = async ({helm, documents, apis}: Pick<Cach
 		}
 
 		const stored = await documents(getRevisionManifest(revision) ?? '', signal);
-		documentsByRevision.set(revision, new Map(resolveManifestObjects(stored, namespace, served).map(({address, document: {value}}) => [address, value])));
+		documentsByRevision.set(
+			revision,
+			new Map(
+				resolveManifestObjects(stored, namespace, served).map(({address, document: {value}}) => [
+					address,
+					value,
+				]),
+			),
+		);
 	}
 
-	const findDocument = (revision: Revision | null, address: string): JsonValue => revision === null ? null : documentsByRevision.get(revision)?.get(address) ?? null;
-	const helmBinary = await helm?.find(signal) ?? null;
+	const findDocument = (revision: Revision | null, address: string): JsonValue =>
+		revision === null ? null : (documentsByRevision.get(revision)?.get(address) ?? null);
+	const helmBinary = (await helm?.find(signal)) ?? null;
 	const wroteServerSide = [last, deployed, target].some(revision => getRecordedApplyMethod(revision) === 'ssa');
 	const methods = predictApplyMethods({
-		major: helmBinary?.ok === true ? helmBinary.value.major : (wroteServerSide ? 4 : null),
+		major: helmBinary?.ok === true ? helmBinary.value.major : wroteServerSide ? 4 : null,
 		last: getRecordedApplyMethod(last),
 		deployed: getRecordedApplyMethod(deployed),
 		target: getRecordedApplyMethod(target),
@@ -95,21 +124,24 @@ export const prepareApplyPredictions = async ({helm, documents, apis}: Pick<Cach
 			entries: managers,
 			releaseManager,
 			live,
-			upgrade: {
-				...methods.upgrade,
-				forced: false,
-				previous: findDocument(deployed, address),
-				desired,
-			},
-			rollback: target === null || targetNumber === null
-				? null
-				: {
-					...methods.rollback,
-					forced: false,
-					previous: findDocument(last, address),
-					desired: targetDocument === null ? null : buildDesiredObject(targetDocument, {release, namespace, namespaced: object.namespace !== null}),
-					revision: targetNumber,
-				},
+			upgrade: {...methods.upgrade, forced: false, previous: findDocument(deployed, address), desired},
+			rollback:
+				target === null || targetNumber === null
+					? null
+					: {
+							...methods.rollback,
+							forced: false,
+							previous: findDocument(last, address),
+							desired:
+								targetDocument === null
+									? null
+									: buildDesiredObject(targetDocument, {
+											release,
+											namespace,
+											namespaced: object.namespace !== null,
+										}),
+							revision: targetNumber,
+						},
 		});
 	};
 };
@@ -124,13 +156,23 @@ type DriftDryRunResult =
 
 const maxConcurrentDryRuns = 12;
 
-const createLocalFallback = (code: string, message: string): DriftDryRunResult => ({kind: 'local', warning: {code, message}});
+const createLocalFallback = (code: string, message: string): DriftDryRunResult => ({
+	kind: 'local',
+	warning: {code, message},
+});
 
 /** Runs an unforced dry run to find conflicts. If there are any, a forced dry run provides the resulting values. */
-const dryRunResource = async (cluster: Cluster, desired: JsonValue, signal: AbortSignal): Promise<Result<DriftDryRunResult>> => {
+const dryRunResource = async (
+	cluster: Cluster,
+	desired: JsonValue,
+	signal: AbortSignal,
+): Promise<Result<DriftDryRunResult>> => {
 	const unforced = await cluster.dryRunApply({object: desired, force: false, manager: 'helm'}, signal);
 	const conflicts = unforced.ok && unforced.value.kind === 'conflict' ? unforced.value.conflicts : [];
-	const forced = unforced.ok && unforced.value.kind === 'conflict' ? await cluster.dryRunApply({object: desired, force: true, manager: 'helm'}, signal) : unforced;
+	const forced =
+		unforced.ok && unforced.value.kind === 'conflict'
+			? await cluster.dryRunApply({object: desired, force: true, manager: 'helm'}, signal)
+			: unforced;
 	if (!forced.ok) {
 		return forced;
 	}
@@ -141,13 +183,23 @@ const dryRunResource = async (cluster: Cluster, desired: JsonValue, signal: Abor
 	}
 
 	if (response.kind === 'refused' && response.code === 'forbidden' && response.verb !== null) {
-		return fail('forbidden', `--server requires permission to ${response.verb}: ${response.message}`, 'Run without --server. The local comparison needs only the get permission.');
+		return fail(
+			'forbidden',
+			`--server requires permission to ${response.verb}: ${response.message}`,
+			'Run without --server. The local comparison needs only the get permission.',
+		);
 	}
 
 	const isWebhook = response.kind === 'refused' && response.code === 'dry-run-forbidden';
 	const fallback = isWebhook
-		? createLocalFallback('no-dry-run', `A webhook does not allow dry runs of this resource, so it was compared locally: ${response.message}`)
-		: createLocalFallback('not-applied', `The API server rejected the dry run, so this resource was compared locally: ${response.message}`);
+		? createLocalFallback(
+				'no-dry-run',
+				`A webhook does not allow dry runs of this resource, so it was compared locally: ${response.message}`,
+			)
+		: createLocalFallback(
+				'not-applied',
+				`The API server rejected the dry run, so this resource was compared locally: ${response.message}`,
+			);
 	return ok(fallback);
 };
 
@@ -156,9 +208,18 @@ const dryRunResource = async (cluster: Cluster, desired: JsonValue, signal: Abor
  *
  * Errors: `forbidden` without the patch permission, `usage` without an API server, and connection errors.
  */
-export async function * runDriftDryRuns(cluster: Cluster, objects: readonly DriftDryRunTarget[], signal: AbortSignal): AsyncGenerator<ProgressStep, Result<ReadonlyMap<string, DriftDryRunResult>>, void> {
+export async function* runDriftDryRuns(
+	cluster: Cluster,
+	objects: readonly DriftDryRunTarget[],
+	signal: AbortSignal,
+): AsyncGenerator<ProgressStep, Result<ReadonlyMap<string, DriftDryRunResult>>, void> {
 	const present = objects.filter(({live}) => live !== null);
-	const dryRuns = mapConcurrently(present, maxConcurrentDryRuns, async ({desired}) => dryRunResource(cluster, desired, signal), result => !result.ok);
+	const dryRuns = mapConcurrently(
+		present,
+		maxConcurrentDryRuns,
+		async ({desired}) => dryRunResource(cluster, desired, signal),
+		result => !result.ok,
+	);
 	for (;;) {
 		const step = await dryRuns.next();
 		if (!step.done) {
@@ -167,11 +228,20 @@ export async function * runDriftDryRuns(cluster: Cluster, objects: readonly Drif
 		}
 
 		const responses = step.value;
-		const failure = responses.find((response): response is {readonly ok: false; readonly problem: AppError} => response?.ok === false);
-		return failure ?? ok(new Map(present.flatMap(({address}, index) => {
-			const response = responses[index];
-			return response?.ok === true ? [[address, response.value] as const] : [];
-		})));
+		const failure = responses.find(
+			(response): response is {readonly ok: false; readonly problem: AppError} => response?.ok === false,
+		);
+		return (
+			failure ??
+			ok(
+				new Map(
+					present.flatMap(({address}, index) => {
+						const response = responses[index];
+						return response?.ok === true ? [[address, response.value] as const] : [];
+					}),
+				),
+			)
+		);
 	}
 }
 
@@ -203,7 +273,13 @@ const createResourceDifference = (change: FieldDifference['change']): FieldDiffe
 	live: null,
 });
 
-const pickResourceIdentity = ({address, apiVersion, kind, namespace, name}: ManifestObject | UnlistedResource): Pick<ObjectDrift, 'address' | 'apiVersion' | 'kind' | 'namespace' | 'name'> => ({
+const pickResourceIdentity = ({
+	address,
+	apiVersion,
+	kind,
+	namespace,
+	name,
+}: ManifestObject | UnlistedResource): Pick<ObjectDrift, 'address' | 'apiVersion' | 'kind' | 'namespace' | 'name'> => ({
 	address,
 	apiVersion,
 	kind,
@@ -221,29 +297,40 @@ const reportUnknownResource = (object: ManifestObject, why: string): ObjectDrift
 });
 
 /** A resource that exists only in the manifest or only in the cluster. */
-type UnmatchedResource = Pick<ObjectDrift, 'state' | 'why' | 'document' | 'live'> & {readonly change: FieldDifference['change']; readonly desired: JsonValue};
+type UnmatchedResource = Pick<ObjectDrift, 'state' | 'why' | 'document' | 'live'> & {
+	readonly change: FieldDifference['change'];
+	readonly desired: JsonValue;
+};
 
-const applyResourceIgnoreRules = (change: FieldDifference, {apiVersion, kind}: Pick<ObjectDrift, 'apiVersion' | 'kind'>, {desired, live}: Pick<UnmatchedResource, 'desired' | 'live'>, {ignore, clusterContext}: DriftCheckContext): IgnoredDifference | null => ignore === null
-	? null
-	: normalizeDifference({
-		change,
-		storedParent: null,
-		liveParent: null,
-		shape: [],
-		relation: 'stored',
-	}, {
-		group: getApiGroup(apiVersion),
-		apiVersion,
-		kind,
-		desired,
-		live,
-		managers: [],
-		releaseManager: null,
-		clusterContext,
-	}, [ignore]);
+const applyResourceIgnoreRules = (
+	change: FieldDifference,
+	{apiVersion, kind}: Pick<ObjectDrift, 'apiVersion' | 'kind'>,
+	{desired, live}: Pick<UnmatchedResource, 'desired' | 'live'>,
+	{ignore, clusterContext}: DriftCheckContext,
+): IgnoredDifference | null =>
+	ignore === null
+		? null
+		: normalizeDifference(
+				{change, storedParent: null, liveParent: null, shape: [], relation: 'stored'},
+				{
+					group: getApiGroup(apiVersion),
+					apiVersion,
+					kind,
+					desired,
+					live,
+					managers: [],
+					releaseManager: null,
+					clusterContext,
+				},
+				[ignore],
+			);
 
 /** Reports a missing or unlisted resource as one difference, unless an ignore rule covers it. */
-const reportUnmatchedResource = (object: ManifestObject | UnlistedResource, unmatched: UnmatchedResource, context: DriftCheckContext): ObjectDrift => {
+const reportUnmatchedResource = (
+	object: ManifestObject | UnlistedResource,
+	unmatched: UnmatchedResource,
+	context: DriftCheckContext,
+): ObjectDrift => {
 	const {state, why, document, desired, live} = unmatched;
 	const change = createResourceDifference(unmatched.change);
 	const ignored = applyResourceIgnoreRules(change, object, unmatched, context);
@@ -252,37 +339,51 @@ const reportUnmatchedResource = (object: ManifestObject | UnlistedResource, unma
 		...emptyDriftFields,
 		state,
 		why,
-		changes: ignored === null
-			? [{
-				...change,
-				blame: null,
-				next: context.evaluate({
-					...object,
-					desired,
-					live,
-					managers: readManagedFields(live),
-					releaseManager: null,
-				})(change),
-			}]
-			: [],
+		changes:
+			ignored === null
+				? [
+						{
+							...change,
+							blame: null,
+							next: context.evaluate({
+								...object,
+								desired,
+								live,
+								managers: readManagedFields(live),
+								releaseManager: null,
+							})(change),
+						},
+					]
+				: [],
 		folded: ignored === null ? [] : [ignored],
 		document,
 		live,
 	};
 };
 
-const reportMissingResource = (object: ManifestObject, desired: JsonValue, context: DriftCheckContext): ObjectDrift => reportUnmatchedResource(object, {
-	state: 'missing',
-	why: 'The resource is in the manifest but not in the cluster.',
-	change: 'missing',
-	desired,
-	live: null,
-	document: object.document,
-}, context);
+const reportMissingResource = (object: ManifestObject, desired: JsonValue, context: DriftCheckContext): ObjectDrift =>
+	reportUnmatchedResource(
+		object,
+		{
+			state: 'missing',
+			why: 'The resource is in the manifest but not in the cluster.',
+			change: 'missing',
+			desired,
+			live: null,
+			document: object.document,
+		},
+		context,
+	);
 
-const getDryRunResult = ({address}: ManifestObject, {server}: DriftCheckContext): DriftDryRunResult | null => server?.get(address) ?? null;
+const getDryRunResult = ({address}: ManifestObject, {server}: DriftCheckContext): DriftDryRunResult | null =>
+	server?.get(address) ?? null;
 
-function compareExistingResource(object: ManifestObject, desired: JsonValue, live: JsonValue, context: DriftCheckContext): ObjectDrift {
+function compareExistingResource(
+	object: ManifestObject,
+	desired: JsonValue,
+	live: JsonValue,
+	context: DriftCheckContext,
+): ObjectDrift {
 	const result = getDryRunResult(object, context);
 	const managers = readManagedFields(live);
 	const input = {
@@ -292,28 +393,42 @@ function compareExistingResource(object: ManifestObject, desired: JsonValue, liv
 		normalizers: context.ignore === null ? builtInNormalizers : [...builtInNormalizers, context.ignore],
 		clusterContext: context.clusterContext,
 	};
-	const {changes: rawChanges, folded, extras, warnings, releaseManager} = result?.kind === 'applied' ? compareWithDryRun(input, result.forced) : compareObjects(input);
+	const {
+		changes: rawChanges,
+		folded,
+		extras,
+		warnings,
+		releaseManager,
+	} = result?.kind === 'applied' ? compareWithDryRun(input, result.forced) : compareObjects(input);
 	const conflicts = result?.kind === 'applied' ? result.conflicts : [];
 	const ownership = normalizeOwnership(rawChanges, releaseManager);
 	const foreignOwnerMessage = describeForeignOwner(readHelmOwnership(live), context, releaseManager);
-	const predict = context.evaluate({
-		...object,
-		desired,
-		live,
-		managers,
-		releaseManager,
-	});
+	const predict = context.evaluate({...object, desired, live, managers, releaseManager});
 	const allIgnored = [...folded, ...ownership.folded];
-	const mayConflict = ownership.changes.length === 0 && foreignOwnerMessage === null && isOwnedByOtherManager(allIgnored, managers, releaseManager);
+	const mayConflict =
+		ownership.changes.length === 0 &&
+		foreignOwnerMessage === null &&
+		isOwnedByOtherManager(allIgnored, managers, releaseManager);
 	return {
 		...pickResourceIdentity(object),
 		...emptyDriftFields,
 		state: getDriftState(ownership.changes, foreignOwnerMessage),
 		why: foreignOwnerMessage,
-		changes: ownership.changes.map(change => ({...change, blame: findOwnerInConflicts(conflicts, managers, change.path) ?? findFieldOwner(managers, change.path, releaseManager), next: predict(change)})),
+		changes: ownership.changes.map(change => ({
+			...change,
+			blame:
+				findOwnerInConflicts(conflicts, managers, change.path) ??
+				findFieldOwner(managers, change.path, releaseManager),
+			next: predict(change),
+		})),
 		folded: allIgnored,
 		extras,
-		warnings: [...warnings, ...ownership.warnings, ...mayConflict ? createApplyFailureWarnings(predict(createResourceDifference('changed'))) : [], ...result?.kind === 'local' ? [result.warning] : []],
+		warnings: [
+			...warnings,
+			...ownership.warnings,
+			...(mayConflict ? createApplyFailureWarnings(predict(createResourceDifference('changed'))) : []),
+			...(result?.kind === 'local' ? [result.warning] : []),
+		],
 		method: result?.kind === 'applied' ? 'server' : 'local',
 		document: object.document,
 		live,
@@ -321,10 +436,17 @@ function compareExistingResource(object: ManifestObject, desired: JsonValue, liv
 }
 
 /** Returns the stored resource with the metadata that Helm adds on apply. */
-export const toDesiredObject = (object: ManifestObject, {release, namespace}: Pick<DriftCheckContext, 'release' | 'namespace'>): JsonValue => buildDesiredObject(object.document.value, {release, namespace, namespaced: object.namespace !== null});
+export const toDesiredObject = (
+	object: ManifestObject,
+	{release, namespace}: Pick<DriftCheckContext, 'release' | 'namespace'>,
+): JsonValue => buildDesiredObject(object.document.value, {release, namespace, namespaced: object.namespace !== null});
 
 /** Compares a stored resource with the result of reading it from the cluster. */
-export function compareStoredResource(object: ManifestObject, result: Result<ResourceLookup>, context: DriftCheckContext): ObjectDrift {
+export function compareStoredResource(
+	object: ManifestObject,
+	result: Result<ResourceLookup>,
+	context: DriftCheckContext,
+): ObjectDrift {
 	if (!result.ok) {
 		return reportUnknownResource(object, result.problem.message);
 	}
@@ -340,16 +462,25 @@ export function compareStoredResource(object: ManifestObject, result: Result<Res
 		}
 
 		case 'unseen': {
-			return reportUnknownResource(object, `Cannot tell whether it is missing: the input has no ${object.kind} resources${object.namespace === null ? '' : ` in namespace ${object.namespace}`}.`);
+			return reportUnknownResource(
+				object,
+				`Cannot tell whether it is missing: the input has no ${object.kind} ` +
+					`resources${object.namespace === null ? '' : ` in namespace ${object.namespace}`}.`,
+			);
 		}
 	}
 }
 
-export const reportUnlistedResource = (object: UnlistedResource, context: DriftCheckContext): ObjectDrift => reportUnmatchedResource(object, {
-	state: 'unlisted',
-	why: 'The resource has this release\'s ownership metadata but is not in the manifest.',
-	change: 'extra',
-	desired: null,
-	live: object.live,
-	document: null,
-}, context);
+export const reportUnlistedResource = (object: UnlistedResource, context: DriftCheckContext): ObjectDrift =>
+	reportUnmatchedResource(
+		object,
+		{
+			state: 'unlisted',
+			why: "The resource has this release's ownership metadata but is not in the manifest.",
+			change: 'extra',
+			desired: null,
+			live: object.live,
+			document: null,
+		},
+		context,
+	);

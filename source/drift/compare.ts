@@ -9,20 +9,32 @@ import type {DriftClusterContext, Normalizer, NormalizerContext} from './normali
 import {encodeStringData} from './predict/documents.ts';
 import type {ApplyPredictions} from './predict/next-operation.ts';
 import {findSchemaNode} from './schema/lookup.ts';
-import type {Difference, DriftWarning, DuplicateListItem, ExtraField, FieldDifference, IgnoredDifference} from './types.ts';
-import {classifyExtraField, createDifferenceWalker, walkLeafFields, type ExtraFieldContext, type SchemaContext} from './walk.ts';
+import type {
+	Difference,
+	DriftWarning,
+	DuplicateListItem,
+	ExtraField,
+	FieldDifference,
+	IgnoredDifference,
+} from './types.ts';
+import {
+	classifyExtraField,
+	createDifferenceWalker,
+	walkLeafFields,
+	type ExtraFieldContext,
+	type SchemaContext,
+} from './walk.ts';
 
 /** The context shared by all differences in one resource. */
 type SharedNormalizerContext = Omit<NormalizerContext, 'storedParent' | 'liveParent' | 'shape'>;
 
 /** Returns the difference with the first reason to ignore it, or null if there is no such reason. */
-export const normalizeDifference = ({change, storedParent, liveParent, shape, relation: category}: Difference, sharedContext: SharedNormalizerContext, normalizers: readonly Normalizer[]): IgnoredDifference | null => {
-	const context: NormalizerContext = {
-		...sharedContext,
-		storedParent,
-		liveParent,
-		shape,
-	};
+export const normalizeDifference = (
+	{change, storedParent, liveParent, shape, relation: category}: Difference,
+	sharedContext: SharedNormalizerContext,
+	normalizers: readonly Normalizer[],
+): IgnoredDifference | null => {
+	const context: NormalizerContext = {...sharedContext, storedParent, liveParent, shape};
 	for (const {code, reason} of normalizers) {
 		const explanation = reason(change, context);
 		if (explanation !== null) {
@@ -30,48 +42,71 @@ export const normalizeDifference = ({change, storedParent, liveParent, shape, re
 		}
 	}
 
-	return category === 'order' ? {...change, code: 'order', reason: 'only the order differs, and order does not matter in this list'} : null;
+	return category === 'order'
+		? {...change, code: 'order', reason: 'only the order differs, and order does not matter in this list'}
+		: null;
 };
 
-const hasAtomicOwner = (managers: readonly ManagedFieldsEntry[], path: FieldPath): boolean => managers.some(({owns}) => owns(path)) && !managers.some(({ownsBelow}) => ownsBelow(path));
+const hasAtomicOwner = (managers: readonly ManagedFieldsEntry[], path: FieldPath): boolean =>
+	managers.some(({owns}) => owns(path)) && !managers.some(({ownsBelow}) => ownsBelow(path));
 
-const createChildDifference = ({change, shape, relation: category}: Difference, segment: FieldPathSegment, live: JsonValue): Difference => ({
-	change: {
-		path: [...change.path, segment],
-		change: 'extra',
-		stored: null,
-		live,
-	},
+const createChildDifference = (
+	{change, shape, relation: category}: Difference,
+	segment: FieldPathSegment,
+	live: JsonValue,
+): Difference => ({
+	change: {path: [...change.path, segment], change: 'extra', stored: null, live},
 	storedParent: null,
 	liveParent: change.live,
 	shape: [...shape, typeof segment === 'string' ? segment : '[]'],
 	relation: category,
 });
 
-const identifyLiveItems = (live: readonly JsonValue[], {group, kind, proven: inferredLists}: SchemaContext, shape: readonly string[]): ListMatchResult | null => {
+const identifyLiveItems = (
+	live: readonly JsonValue[],
+	{group, kind, proven: inferredLists}: SchemaContext,
+	shape: readonly string[],
+): ListMatchResult | null => {
 	const listType = getListType(group, kind, shape, inferredLists);
-	return listType.by === 'keys' ? matchByKeys([], live, listType.keys) : (listType.by === 'value' ? matchByValue([], live) : null);
+	return listType.by === 'keys'
+		? matchByKeys([], live, listType.keys)
+		: listType.by === 'value'
+			? matchByValue([], live)
+			: null;
 };
 
 /**
  * Splits a live-only map or keyed list into children that may have different owners. Scalars, atomic values and list
  * items, such as a container, are not split.
  */
-const splitDifference = (difference: Difference, context: SchemaContext & {readonly managers: readonly ManagedFieldsEntry[]}): readonly Difference[] => {
-	const {change: {path, live}, shape} = difference;
+const splitDifference = (
+	difference: Difference,
+	context: SchemaContext & {readonly managers: readonly ManagedFieldsEntry[]},
+): readonly Difference[] => {
+	const {
+		change: {path, live},
+		shape,
+	} = difference;
 	if (shape.at(-1) === '[]' || hasAtomicOwner(context.managers, path)) {
 		return [];
 	}
 
 	if (isMapping(live)) {
-		return Object.keys(live).filter(key => live[key] !== null).map(key => createChildDifference(difference, key, live[key]!));
+		return Object.keys(live)
+			.filter(key => live[key] !== null)
+			.map(key => createChildDifference(difference, key, live[key]!));
 	}
 
-	return isList(live) ? identifyLiveItems(live, context, shape)?.matches.map(match => createChildDifference(difference, match.segment, live[match.live!]!)) ?? [] : [];
+	return isList(live)
+		? (identifyLiveItems(live, context, shape)?.matches.map(match =>
+				createChildDifference(difference, match.segment, live[match.live!]!),
+			) ?? [])
+		: [];
 };
 
 /** Whether the field is a map whose keys are reported individually, such as labels, annotations or data. */
-const isMapField = ({group, kind}: SchemaContext, {shape}: Difference): boolean => findSchemaNode(group, kind, shape)?.shape.value.form === 'map';
+const isMapField = ({group, kind}: SchemaContext, {shape}: Difference): boolean =>
+	findSchemaNode(group, kind, shape)?.shape.value.form === 'map';
 
 /** `arrived` lists the `stringData` keys whose values match the live `data`. */
 type NormalizedSecret = {readonly desired: JsonValue; readonly arrived: readonly Difference[]};
@@ -92,22 +127,24 @@ const normalizeSecret = (group: string, kind: string, desired: JsonValue, live: 
 		return desiredField !== null && liveField !== null && isJsonEqual(desiredField.value, liveField.value);
 	};
 
-	const matchingKeys = Object.keys(stringData).filter(key => matchesLive(key)).map((key): Difference => ({
-		change: {
-			path: ['stringData', key],
-			change: 'missing',
-			stored: stringData[key]!,
-			live: null,
-		},
-		storedParent: stringData,
-		liveParent: null,
-		shape: ['stringData', key],
-		relation: 'stored',
-	}));
+	const matchingKeys = Object.keys(stringData)
+		.filter(key => matchesLive(key))
+		.map((key): Difference => ({
+			change: {path: ['stringData', key], change: 'missing', stored: stringData[key]!, live: null},
+			storedParent: stringData,
+			liveParent: null,
+			shape: ['stringData', key],
+			relation: 'stored',
+		}));
 	return {desired: served, arrived: matchingKeys};
 };
 
-const itemLabelsByList: Readonly<Record<string, string>> = {env: 'env', ports: 'port', volumeMounts: 'mount', volumes: 'volume'};
+const itemLabelsByList: Readonly<Record<string, string>> = {
+	env: 'env',
+	ports: 'port',
+	volumeMounts: 'mount',
+	volumes: 'volume',
+};
 
 const getItemLabel = (path: FieldPath): string => {
 	const list = path.at(-1);
@@ -118,7 +155,11 @@ const createDuplicateWarning = ({path, name}: DuplicateListItem): DriftWarning =
 	const label = getItemLabel(path);
 	return {
 		code: `duplicate-${label}`,
-		message: `${formatFieldPath(path)} contains ${name} more than once${label === 'env' ? ' (the last value wins)' : ''}. Server-side apply rejects this (duplicate entries for key), and client-side apply may drop one of the entries.`,
+		message:
+			`${formatFieldPath(path)} contains ${name} more than ` +
+			`once${label === 'env' ? ' (the last value wins)' : ''}. ` +
+			'Server-side apply rejects this (duplicate entries for key), and client-side apply may drop one of the ' +
+			'entries.',
 	};
 };
 
@@ -126,18 +167,32 @@ const createDuplicateWarning = ({path, name}: DuplicateListItem): DriftWarning =
  * Duplicate merge keys are not drift, but they can break an upgrade with either apply method (verified on Helm 3.22.0
  * and 4.3.1).
  */
-export const createDuplicateWarnings = (duplicates: readonly DuplicateListItem[]): readonly DriftWarning[] => duplicates.map(duplicate => createDuplicateWarning(duplicate));
+export const createDuplicateWarnings = (duplicates: readonly DuplicateListItem[]): readonly DriftWarning[] =>
+	duplicates.map(duplicate => createDuplicateWarning(duplicate));
 
 /** Warns about a field with an API default that an earlier revision set and the manifest now omits. */
 export const createLeftBehindWarning = (path: FieldPath, releaseManager: string): DriftWarning => ({
 	code: 'left-behind',
-	message: `${formatFieldPath(path)} was set by ${releaseManager} but is no longer in the manifest. Client-side apply keeps the value; server-side apply resets it to the default.`,
+	message:
+		`${formatFieldPath(path)} was set by ${releaseManager} but is no longer in the manifest. ` +
+		'Client-side apply keeps the value; server-side apply resets it to the default.',
 });
 
 /** Whether another field manager owns the field of an ignored difference, or one of its ancestors. */
-export const isOwnedByOtherManager = (ignored: readonly IgnoredDifference[], managers: readonly ManagedFieldsEntry[], releaseManager: string | null): boolean => {
-	const otherManagers = managers.filter(({manager, subresource}) => manager !== releaseManager && subresource !== 'status');
-	return otherManagers.length > 0 && ignored.some(({path}) => path.some((_step, index) => otherManagers.some(({owns}) => owns(path.slice(0, index + 1)))));
+export const isOwnedByOtherManager = (
+	ignored: readonly IgnoredDifference[],
+	managers: readonly ManagedFieldsEntry[],
+	releaseManager: string | null,
+): boolean => {
+	const otherManagers = managers.filter(
+		({manager, subresource}) => manager !== releaseManager && subresource !== 'status',
+	);
+	return (
+		otherManagers.length > 0 &&
+		ignored.some(({path}) =>
+			path.some((_step, index) => otherManagers.some(({owns}) => owns(path.slice(0, index + 1)))),
+		)
+	);
 };
 
 /**
@@ -148,19 +203,51 @@ export const isOwnedByOtherManager = (ignored: readonly IgnoredDifference[], man
  * a NetworkPolicy).
  */
 export const createApplyFailureWarnings = ({upgrade, rollback}: ApplyPredictions): readonly DriftWarning[] => [
-	...upgrade.outcome === 'fails' ? [{code: 'upgrade-fails', message: `This resource has no drift, but the next upgrade will fail on it. ${upgrade.reason}`}] : [],
-	...rollback.outcome === 'fails' ? [{code: 'rollback-fails', message: `This resource has no drift, but a rollback will fail on it. ${rollback.reason}`}] : [],
+	...(upgrade.outcome === 'fails'
+		? [
+				{
+					code: 'upgrade-fails',
+					message: `This resource has no drift, but the next upgrade will fail on it. ${upgrade.reason}`,
+				},
+			]
+		: []),
+	...(rollback.outcome === 'fails'
+		? [
+				{
+					code: 'rollback-fails',
+					message: `This resource has no drift, but a rollback will fail on it. ${rollback.reason}`,
+				},
+			]
+		: []),
 ];
 
 /** Warns if the live resource is terminating or was read in a different API version. */
 export const findResourceWarnings = (desired: JsonValue, live: JsonValue): readonly DriftWarning[] => {
 	const deletionTimestamp = lookupField(live, ['metadata', 'deletionTimestamp'])?.value ?? null;
-	const [storedVersion, liveVersion] = [desired, live].map(object => lookupField(object, ['apiVersion'])?.value ?? null);
+	const [storedVersion, liveVersion] = [desired, live].map(
+		object => lookupField(object, ['apiVersion'])?.value ?? null,
+	);
 	return [
-		...typeof deletionTimestamp === 'string' ? [{code: 'terminating', message: `The live resource has been terminating since ${deletionTimestamp} and will be deleted once its finalizers are removed.`}] : [],
-		...typeof storedVersion === 'string' && typeof liveVersion === 'string' && storedVersion !== liveVersion
-			? [{code: 'other-version', message: `The manifest uses ${storedVersion}, but the live resource was read as ${liveVersion}. Some differences may be due to the API version.`}]
-			: [],
+		...(typeof deletionTimestamp === 'string'
+			? [
+					{
+						code: 'terminating',
+						message:
+							`The live resource has been terminating since ${deletionTimestamp} and will be deleted ` +
+							'once its finalizers are removed.',
+					},
+				]
+			: []),
+		...(typeof storedVersion === 'string' && typeof liveVersion === 'string' && storedVersion !== liveVersion
+			? [
+					{
+						code: 'other-version',
+						message:
+							`The manifest uses ${storedVersion}, but the live resource was read as ${liveVersion}. ` +
+							'Some differences may be due to the API version.',
+					},
+				]
+			: []),
 	];
 };
 
@@ -197,17 +284,26 @@ export const getStringField = (object: JsonValue, key: string): string => {
 	return typeof value === 'string' ? value : '';
 };
 
-const getOwnerKey = (classified: ClassifiedDifference): string => classified.as === 'extra' ? `extra ${classified.extra.blame?.manager ?? ''}` : classified.as;
+const getOwnerKey = (classified: ClassifiedDifference): string =>
+	classified.as === 'extra' ? `extra ${classified.extra.blame?.manager ?? ''}` : classified.as;
 
 /** Whether all children of a live-only field have the same owner, so they can be reported as one difference. */
-const hasSingleOwner = (parts: readonly ClassifiedDifference[], {change: {path}}: Difference, managers: readonly ManagedFieldsEntry[]): boolean => {
+const hasSingleOwner = (
+	parts: readonly ClassifiedDifference[],
+	{change: {path}}: Difference,
+	managers: readonly ManagedFieldsEntry[],
+): boolean => {
 	const rest = parts.filter(({as}) => as !== 'folded');
 	const isUniform = new Set(rest.map(getOwnerKey)).size === 1 && !rest.some(part => part.as === 'extra' && part.left);
 	return isUniform && (rest.length === parts.length || managers.some(({owns}) => owns(path)));
 };
 
 /** Creates a function that classifies each difference as drift, an ignored difference or an extra field. */
-const createClassifier = (objectContext: ExtraFieldContext & SchemaContext, context: SharedNormalizerContext, normalizers: readonly Normalizer[]) => {
+const createClassifier = (
+	objectContext: ExtraFieldContext & SchemaContext,
+	context: SharedNormalizerContext,
+	normalizers: readonly Normalizer[],
+) => {
 	const classify = (difference: Difference): readonly ClassifiedDifference[] => {
 		const {change, relation: category} = difference;
 		const ignored = normalizeDifference(difference, context, normalizers);
@@ -220,7 +316,10 @@ const createClassifier = (objectContext: ExtraFieldContext & SchemaContext, cont
 		}
 
 		const parts = splitDifference(difference, objectContext).flatMap(part => classify(part));
-		if (parts.length > 0 && (isMapField(objectContext, difference) || !hasSingleOwner(parts, difference, objectContext.managers))) {
+		if (
+			parts.length > 0 &&
+			(isMapField(objectContext, difference) || !hasSingleOwner(parts, difference, objectContext.managers))
+		) {
 			return parts;
 		}
 
@@ -237,7 +336,13 @@ const createClassifier = (objectContext: ExtraFieldContext & SchemaContext, cont
  * The comparison is structural and makes no API calls: it uses the Kubernetes 1.37.2 schema and `managedFields`. Values
  * are compared by JSON type. Live-only fields are classified by their owner; see `classifyExtraField`.
  */
-export function compareObjects({desired, live, managers, normalizers, clusterContext}: ComparisonInput): ObjectComparison {
+export function compareObjects({
+	desired,
+	live,
+	managers,
+	normalizers,
+	clusterContext,
+}: ComparisonInput): ObjectComparison {
 	const [apiVersion, kind] = [getStringField(desired, 'apiVersion'), getStringField(desired, 'kind')];
 	const group = getApiGroup(apiVersion);
 	const inferredLists = inferListTypes(managers);
@@ -247,24 +352,12 @@ export function compareObjects({desired, live, managers, normalizers, clusterCon
 	}
 
 	const releaseManager = findReleaseManager(managers, storedPaths);
-	const objectContext = {
-		group,
-		kind,
-		proven: inferredLists,
-		desired,
-		managers,
-		releaseManager,
-	};
-	const classify = createClassifier(objectContext, {
-		group,
-		apiVersion,
-		kind,
-		desired,
-		live,
-		managers,
-		releaseManager,
-		clusterContext,
-	}, normalizers);
+	const objectContext = {group, kind, proven: inferredLists, desired, managers, releaseManager};
+	const classify = createClassifier(
+		objectContext,
+		{group, apiVersion, kind, desired, live, managers, releaseManager, clusterContext},
+		normalizers,
+	);
 
 	const served = normalizeSecret(group, kind, desired, live);
 	const {walk, duplicates} = createDifferenceWalker(objectContext);
@@ -282,7 +375,9 @@ export function compareObjects({desired, live, managers, normalizers, clusterCon
 		warnings: [
 			...findResourceWarnings(desired, live),
 			...createDuplicateWarnings(duplicates),
-			...extras.filter(({left: isLeftBehind}) => isLeftBehind).map(({extra}) => createLeftBehindWarning(extra.path, releaseManager ?? 'the release')),
+			...extras
+				.filter(({left: isLeftBehind}) => isLeftBehind)
+				.map(({extra}) => createLeftBehindWarning(extra.path, releaseManager ?? 'the release')),
 		],
 		releaseManager,
 	};

@@ -14,7 +14,10 @@ export const managedByLabel = 'app.kubernetes.io/managed-by';
 export const releaseNameAnnotation = 'meta.helm.sh/release-name';
 export const releaseNamespaceAnnotation = 'meta.helm.sh/release-namespace';
 
-const mergeStringMap = (value: JsonValue | undefined, added: Readonly<Record<string, string>>): JsonValue => ({...value !== undefined && isMapping(value) && value, ...added});
+const mergeStringMap = (value: JsonValue | undefined, added: Readonly<Record<string, string>>): JsonValue => ({
+	...(value !== undefined && isMapping(value) && value),
+	...added,
+});
 
 /**
  * Builds the resource that Helm applies for a stored document by adding the managed-by label, the two release
@@ -24,25 +27,39 @@ const mergeStringMap = (value: JsonValue | undefined, added: Readonly<Record<str
  * and 4). A namespace set by the chart is kept, except on cluster-scoped kinds, where the API server drops it. Do not
  * pass hooks or `crds/` files: Helm adds nothing to them (verified on Helm 3.22.0 and 4.3.1).
  */
-export const buildDesiredObject = (document: JsonValue, {release, namespace, namespaced}: DesiredObjectOptions): JsonValue => {
+export const buildDesiredObject = (
+	document: JsonValue,
+	{release, namespace, namespaced}: DesiredObjectOptions,
+): JsonValue => {
 	if (!isMapping(document)) {
 		return document;
 	}
 
-	const {namespace: chartNamespace = null, ...metadata} = isMapping(document['metadata'] ?? null) ? document['metadata'] as Readonly<Record<string, JsonValue>> : {};
+	const {namespace: chartNamespace = null, ...metadata} = isMapping(document['metadata'] ?? null)
+		? (document['metadata'] as Readonly<Record<string, JsonValue>>)
+		: {};
 	return {
 		...document,
 		metadata: {
 			...metadata,
-			...namespaced && {namespace: typeof chartNamespace === 'string' && chartNamespace !== '' ? chartNamespace : namespace},
+			...(namespaced && {
+				namespace: typeof chartNamespace === 'string' && chartNamespace !== '' ? chartNamespace : namespace,
+			}),
 			labels: mergeStringMap(metadata['labels'], {[managedByLabel]: 'Helm'}),
-			annotations: mergeStringMap(metadata['annotations'], {[releaseNameAnnotation]: release, [releaseNamespaceAnnotation]: namespace}),
+			annotations: mergeStringMap(metadata['annotations'], {
+				[releaseNameAnnotation]: release,
+				[releaseNamespaceAnnotation]: namespace,
+			}),
 		},
 	};
 };
 
 /** The values of Helm's ownership label and annotations. Each is null if unset. */
-export type HelmOwnershipMetadata = {readonly managedBy: string | null; readonly release: string | null; readonly namespace: string | null};
+export type HelmOwnershipMetadata = {
+	readonly managedBy: string | null;
+	readonly release: string | null;
+	readonly namespace: string | null;
+};
 
 export const readHelmOwnership = (object: JsonValue): HelmOwnershipMetadata => {
 	const metadata = isApiObject(object) ? getObjectField(object, 'metadata') : {};

@@ -2,10 +2,27 @@ import type {Health, HealthStatus, PodHealth} from '../health/types.ts';
 import type {Redactor} from '../redact/types.ts';
 import {formatFieldPath} from '../shared/field-path.ts';
 import {formatCount} from '../shared/format.ts';
-import {createStyledLine, formatDiffSide, joinLineBlocks, type LineStyle, type StyledLine} from '../shared/styled-line.ts';
+import {
+	createStyledLine,
+	formatDiffSide,
+	joinLineBlocks,
+	type LineStyle,
+	type StyledLine,
+} from '../shared/styled-line.ts';
 import {isResourceIgnored} from './ignore.ts';
 import {createDriftRedactors, type DriftRedactors} from './redact.ts';
-import type {ApplyOutcomeStatus, DriftChange, DriftReport, DriftState, DriftSummary, ExtraField, FieldOwner, IgnoredDifference, IgnoreRuleUsage, ObjectDrift} from './types.ts';
+import type {
+	ApplyOutcomeStatus,
+	DriftChange,
+	DriftReport,
+	DriftState,
+	DriftSummary,
+	ExtraField,
+	FieldOwner,
+	IgnoredDifference,
+	IgnoreRuleUsage,
+	ObjectDrift,
+} from './types.ts';
 
 const unusedRuleMessages: Readonly<Record<Exclude<IgnoreRuleUsage['idle'], null>, string>> = {
 	'no-object': 'matches no resource in this release',
@@ -13,7 +30,13 @@ const unusedRuleMessages: Readonly<Record<Exclude<IgnoreRuleUsage['idle'], null>
 	'no-difference': 'no differences at this path',
 };
 
-const formatUnusedRule = ({number, line, paths, idle: unused}: IgnoreRuleUsage): StyledLine => createStyledLine(`  rule ${number}, line ${line} (${paths.map(path => path === '' ? 'entire resource' : path).join(', ')}): ${unused === null ? '' : unusedRuleMessages[unused]}`, unused === 'no-field' ? 'attention' : 'quiet');
+const formatUnusedRule = ({number, line, paths, idle: unused}: IgnoreRuleUsage): StyledLine =>
+	createStyledLine(
+		`  rule ${number}, line ${line} ` +
+			`(${paths.map(path => (path === '' ? 'entire resource' : path)).join(', ')}): ` +
+			`${unused === null ? '' : unusedRuleMessages[unused]}`,
+		unused === 'no-field' ? 'attention' : 'quiet',
+	);
 
 /**
  * Formats the ignore rules that had no effect.
@@ -21,44 +44,61 @@ const formatUnusedRule = ({number, line, paths, idle: unused}: IgnoreRuleUsage):
  * A rule for a nonexistent field is always listed, because it is probably a mistake. Rules for other releases are only
  * counted. With `all`, every unused rule is listed.
  */
-export const formatUnusedRules = ({rules, rulesFile}: Pick<DriftReport, 'rules' | 'rulesFile'>, all: boolean): readonly StyledLine[] => {
+export const formatUnusedRules = (
+	{rules, rulesFile}: Pick<DriftReport, 'rules' | 'rulesFile'>,
+	all: boolean,
+): readonly StyledLine[] => {
 	const unused = rules.filter(rule => rule.idle !== null);
 	const listedRules = all ? unused : unused.filter(rule => rule.idle === 'no-field');
 	const unmatchedCount = all ? 0 : unused.filter(rule => rule.idle === 'no-object').length;
 	return listedRules.length + unmatchedCount === 0
 		? []
 		: [
-			createStyledLine(`Unused ignore rules in ${rulesFile ?? 'the config file'}`),
-			...listedRules.map(rule => formatUnusedRule(rule)),
-			...unmatchedCount === 0 ? [] : [createStyledLine(`  ${formatCount(unmatchedCount, 'rule')} matching no resource in this release`, 'quiet')],
-		];
+				createStyledLine(`Unused ignore rules in ${rulesFile ?? 'the config file'}`),
+				...listedRules.map(rule => formatUnusedRule(rule)),
+				...(unmatchedCount === 0
+					? []
+					: [
+							createStyledLine(
+								`  ${formatCount(unmatchedCount, 'rule')} matching no resource in this release`,
+								'quiet',
+							),
+						]),
+			];
 };
 
 const outcomeLabels: Readonly<Record<ApplyOutcomeStatus, string>> = {
-	restored: 'reverted', survives: 'kept', fails: 'fails', unknown: 'unknown',
+	restored: 'reverted',
+	survives: 'kept',
+	fails: 'fails',
+	unknown: 'unknown',
 };
 
 /** Returns no lines for a missing or unlisted resource, whose state already describes the change. */
-const formatFieldValues = ({path, change, stored, live}: Pick<DriftChange, 'path' | 'change' | 'stored' | 'live'>, redactors: DriftRedactors): readonly StyledLine[] => path.length === 0
-	? []
-	: [
-		...change === 'extra'
-			? []
-			: formatDiffSide({
-				name: formatFieldPath(path),
-				value: redactors.stored(path, stored),
-				mark: '-',
-				first: true,
-			}),
-		...change === 'missing'
-			? []
-			: formatDiffSide({
-				name: formatFieldPath(path),
-				value: redactors.live(path, live),
-				mark: '+',
-				first: change === 'extra',
-			}),
-	];
+const formatFieldValues = (
+	{path, change, stored, live}: Pick<DriftChange, 'path' | 'change' | 'stored' | 'live'>,
+	redactors: DriftRedactors,
+): readonly StyledLine[] =>
+	path.length === 0
+		? []
+		: [
+				...(change === 'extra'
+					? []
+					: formatDiffSide({
+							name: formatFieldPath(path),
+							value: redactors.stored(path, stored),
+							mark: '-',
+							first: true,
+						})),
+				...(change === 'missing'
+					? []
+					: formatDiffSide({
+							name: formatFieldPath(path),
+							value: redactors.live(path, live),
+							mark: '+',
+							first: change === 'extra',
+						})),
+			];
 
 const formatFieldOwner = (blame: FieldOwner | null): string => {
 	if (blame === null) {
@@ -69,10 +109,10 @@ const formatFieldOwner = (blame: FieldOwner | null): string => {
 	const displayName = label ?? manager ?? 'an unnamed field manager';
 	return [
 		displayName,
-		...manager === null || manager === displayName ? [] : [`field manager ${manager}`],
-		...operation === null ? [] : [operation],
-		...subresource === null ? [] : [`subresource ${subresource}`],
-		...time === null ? [] : [time],
+		...(manager === null || manager === displayName ? [] : [`field manager ${manager}`]),
+		...(operation === null ? [] : [operation]),
+		...(subresource === null ? [] : [`subresource ${subresource}`]),
+		...(time === null ? [] : [time]),
 	].join(', ');
 };
 
@@ -81,47 +121,65 @@ const formatDriftChange = (change: DriftChange, redactors: DriftRedactors): read
 	const {upgrade, rollback} = change.next;
 	return [
 		...formatFieldValues(change, redactors),
-		...change.blame === null ? [] : [createStyledLine(`      ${formatFieldOwner(change.blame)}`)],
+		...(change.blame === null ? [] : [createStyledLine(`      ${formatFieldOwner(change.blame)}`)]),
 		createStyledLine(`      next upgrade: ${outcomeLabels[upgrade.outcome]}. ${upgrade.reason}`, 'quiet'),
 		createStyledLine(`      rollback: ${outcomeLabels[rollback.outcome]}. ${rollback.reason}`, 'quiet'),
 	];
 };
 
-const formatIgnoredDifference = (difference: IgnoredDifference, redactors: DriftRedactors): readonly StyledLine[] => [...formatFieldValues(difference, redactors), createStyledLine(`      ignored: ${difference.reason}`, 'quiet')];
+const formatIgnoredDifference = (difference: IgnoredDifference, redactors: DriftRedactors): readonly StyledLine[] => [
+	...formatFieldValues(difference, redactors),
+	createStyledLine(`      ignored: ${difference.reason}`, 'quiet'),
+];
 
 const formatExtraField = ({path, live, blame}: ExtraField, redactors: DriftRedactors): readonly StyledLine[] => [
-	...formatDiffSide({
-		name: formatFieldPath(path),
-		value: redactors.live(path, live),
-		mark: '+',
-		first: true,
-	}),
+	...formatDiffSide({name: formatFieldPath(path), value: redactors.live(path, live), mark: '+', first: true}),
 	createStyledLine(`      added by ${formatFieldOwner(blame)}`, 'quiet'),
 ];
 
 const healthStatusStyles: Readonly<Record<HealthStatus, LineStyle>> = {
-	ready: 'good', progressing: 'attention', failed: 'bad', unknown: 'quiet',
+	ready: 'good',
+	progressing: 'attention',
+	failed: 'bad',
+	unknown: 'quiet',
 };
 
-const isFailedOrProgressing = ({health}: Pick<ObjectDrift, 'health'>): boolean => health !== null && (health.status === 'failed' || health.status === 'progressing');
+const isFailedOrProgressing = ({health}: Pick<ObjectDrift, 'health'>): boolean =>
+	health !== null && (health.status === 'failed' || health.status === 'progressing');
 
 /** Appends the restart count unless the reason already includes it. */
-const formatPodLine = ({name, restarts, reason}: PodHealth): StyledLine => createStyledLine(`    pod ${name}: ${reason ?? 'ready'}${restarts === 0 || (reason ?? '').includes(formatCount(restarts, 'restart')) ? '' : `, ${formatCount(restarts, 'restart')}`}`);
+const formatPodLine = ({name, restarts, reason}: PodHealth): StyledLine =>
+	createStyledLine(
+		`    pod ${name}: ${reason ?? 'ready'}` +
+			`${restarts === 0 || (reason ?? '').includes(formatCount(restarts, 'restart')) ? '' : `, ${formatCount(restarts, 'restart')}`}`,
+	);
 
 /** Formats the pods that are not ready, the warning events and the end of a failing container's log. */
 const formatHealthDetails = ({pods, events, log}: Health): readonly StyledLine[] => [
 	...pods.filter(({reason}) => reason !== null).map(pod => formatPodLine(pod)),
-	...events.map(event => createStyledLine(`    event ${event.reason} on ${event.object}, ${formatCount(event.count, 'time')}: ${event.message}`)),
+	...events.map(event =>
+		createStyledLine(
+			`    event ${event.reason} on ${event.object}, ${formatCount(event.count, 'time')}: ${event.message}`,
+		),
+	),
 	...log.map(text => createStyledLine(`    | ${text}`, 'quiet')),
 ];
 
 const formatHealthLines = (health: Health): readonly StyledLine[] => [
-	createStyledLine(`  ${health.status}${health.reason === null ? '' : `: ${health.reason}`}`, healthStatusStyles[health.status]),
+	createStyledLine(
+		`  ${health.status}${health.reason === null ? '' : `: ${health.reason}`}`,
+		healthStatusStyles[health.status],
+	),
 	...formatHealthDetails(health),
 ];
 
 const driftStateStyles: Readonly<Record<DriftState, LineStyle>> = {
-	equal: 'good', differs: 'attention', missing: 'bad', foreign: 'bad', unlisted: 'attention', unknown: 'quiet',
+	equal: 'good',
+	differs: 'attention',
+	missing: 'bad',
+	foreign: 'bad',
+	unlisted: 'attention',
+	unknown: 'quiet',
 };
 
 /** A collapsible section for one resource. `body` is always visible, and `hidden` appears when it is expanded. */
@@ -138,7 +196,8 @@ export type ResourceSection = {
 	readonly hidden: readonly StyledLine[];
 };
 
-const joinWithCommas = (...parts: ReadonlyArray<string | null>): string => parts.filter(part => part !== null).join(', ');
+const joinWithCommas = (...parts: ReadonlyArray<string | null>): string =>
+	parts.filter(part => part !== null).join(', ');
 
 function formatEach<T>(items: readonly T[], format: (item: T) => readonly StyledLine[]): readonly StyledLine[] {
 	const lines: StyledLine[] = [];
@@ -157,7 +216,9 @@ export function buildDriftSection(object: ObjectDrift, redactor: Redactor, isExp
 	const {address, state, why, changes, warnings, folded, extras, health} = object;
 	const redactors = createDriftRedactors(redactor, object);
 	const driftLines = formatEach(changes, change => formatDriftChange(change, redactors));
-	const ignoredLines = isExpanded ? formatEach(folded, difference => formatIgnoredDifference(difference, redactors)) : [];
+	const ignoredLines = isExpanded
+		? formatEach(folded, difference => formatIgnoredDifference(difference, redactors))
+		: [];
 	const addedLines = isExpanded ? formatEach(extras, extra => formatExtraField(extra, redactors)) : [];
 	const fieldCount = changes.filter(({path}) => path.length > 0).length;
 	return {
@@ -171,10 +232,10 @@ export function buildDriftSection(object: ObjectDrift, redactor: Redactor, isExp
 		role: driftStateStyles[state],
 		change: fieldCount < changes.length || state === 'unknown',
 		body: [
-			...why === null ? [] : [createStyledLine(`  ${why}`)],
+			...(why === null ? [] : [createStyledLine(`  ${why}`)]),
 			...driftLines,
 			...warnings.map(({message}) => createStyledLine(`  warning: ${message}`, 'attention')),
-			...health !== null && isFailedOrProgressing(object) ? formatHealthLines(health) : [],
+			...(health !== null && isFailedOrProgressing(object) ? formatHealthLines(health) : []),
 		],
 		hidden: [...ignoredLines, ...addedLines],
 	};
@@ -188,8 +249,16 @@ const summarizePods = (health: Health | null): Pick<ResourceSection, 'counts' | 
 	const uncheckedCount = Math.max((health?.podCount ?? 0) - pods.length, 0);
 	const folded = ready.length + uncheckedCount;
 	return {
-		counts: joinWithCommas(notReadyCount === 0 ? null : `${formatCount(notReadyCount, 'pod')} not ready`, folded === 0 ? null : `${formatCount(folded, notReadyCount === 0 ? 'pod' : 'other pod')} hidden`),
-		hidden: [...ready.map(pod => formatPodLine(pod)), ...uncheckedCount === 0 ? [] : [createStyledLine(`    and ${formatCount(uncheckedCount, 'more pod')} (not checked)`, 'quiet')]],
+		counts: joinWithCommas(
+			notReadyCount === 0 ? null : `${formatCount(notReadyCount, 'pod')} not ready`,
+			folded === 0 ? null : `${formatCount(folded, notReadyCount === 0 ? 'pod' : 'other pod')} hidden`,
+		),
+		hidden: [
+			...ready.map(pod => formatPodLine(pod)),
+			...(uncheckedCount === 0
+				? []
+				: [createStyledLine(`    and ${formatCount(uncheckedCount, 'more pod')} (not checked)`, 'quiet')]),
+		],
 	};
 };
 
@@ -206,9 +275,9 @@ export const buildHealthSection = ({address, state, why, health}: ObjectDrift): 
 		role: isPresent ? healthStatusStyles[status] : driftStateStyles[state],
 		change: state === 'missing' || isFailedOrProgressing({health}),
 		body: [
-			...why === null ? [] : [createStyledLine(`  ${why}`)],
-			...reason === null ? [] : [createStyledLine(`  ${reason}`)],
-			...health === null ? [] : formatHealthDetails(health),
+			...(why === null ? [] : [createStyledLine(`  ${why}`)]),
+			...(reason === null ? [] : [createStyledLine(`  ${reason}`)]),
+			...(health === null ? [] : formatHealthDetails(health)),
 		],
 		hidden,
 	};
@@ -217,37 +286,61 @@ export const buildHealthSection = ({address, state, why, health}: ObjectDrift): 
 const needsAttention = ({change, body}: ResourceSection): boolean => change || body.length > 0;
 
 /** Moves sections that have something to report to the front, otherwise preserving the order. */
-export const sortSectionsByAttention = <T extends ResourceSection>(blocks: readonly T[]): readonly T[] => [...blocks.filter(block => needsAttention(block)), ...blocks.filter(block => !needsAttention(block))];
+export const sortSectionsByAttention = <T extends ResourceSection>(blocks: readonly T[]): readonly T[] => [
+	...blocks.filter(block => needsAttention(block)),
+	...blocks.filter(block => !needsAttention(block)),
+];
 
 const healthOrder: readonly string[] = ['failed', 'progressing', 'unknown', 'ready'];
 
 /** Returns a sort key that puts missing resources first, followed by the least healthy. */
-export const getHealthRank = ({state, health}: Pick<ObjectDrift, 'state' | 'health'>): number => state === 'missing' ? -1 : healthOrder.indexOf(health?.status ?? 'unknown');
+export const getHealthRank = ({state, health}: Pick<ObjectDrift, 'state' | 'health'>): number =>
+	state === 'missing' ? -1 : healthOrder.indexOf(health?.status ?? 'unknown');
 
 /** Formats the counts for a title, such as `3 differences, 23 ignored`. */
-export const formatDriftCounts = ({changes, folded: ignored, extras, unknown}: DriftSummary): string => [
-	changes === 0 ? 'no drift' : `${changes} ${changes === 1 ? 'difference' : 'differences'}`,
-	...ignored === 0 ? [] : [`${ignored} ignored`],
-	...extras === 0 ? [] : [`${extras} added by others`],
-	...unknown === 0 ? [] : [`${unknown} unknown`],
-].join(', ');
+export const formatDriftCounts = ({changes, folded: ignored, extras, unknown}: DriftSummary): string =>
+	[
+		changes === 0 ? 'no drift' : `${changes} ${changes === 1 ? 'difference' : 'differences'}`,
+		...(ignored === 0 ? [] : [`${ignored} ignored`]),
+		...(extras === 0 ? [] : [`${extras} added by others`]),
+		...(unknown === 0 ? [] : [`${unknown} unknown`]),
+	].join(', ');
 
 export const formatDriftSummary = (summary: DriftSummary): string => {
-	const states = (Object.keys(driftStateStyles) as DriftState[]).filter(state => summary[state] > 0).map(state => `${summary[state]} ${state}`);
+	const states = (Object.keys(driftStateStyles) as DriftState[])
+		.filter(state => summary[state] > 0)
+		.map(state => `${summary[state]} ${state}`);
 	return [
 		`${formatCount(summary.objects, 'resource')}${states.length === 0 ? '' : `: ${states.join(', ')}`}`,
-		...summary.changes === 0 ? [] : [formatCount(summary.changes, 'difference')],
-		...summary.folded === 0 ? [] : [`${summary.folded} ignored`],
-		...summary.extras === 0 ? [] : [`${summary.extras} added by others`],
+		...(summary.changes === 0 ? [] : [formatCount(summary.changes, 'difference')]),
+		...(summary.folded === 0 ? [] : [`${summary.folded} ignored`]),
+		...(summary.extras === 0 ? [] : [`${summary.extras} added by others`]),
 	].join('; ');
 };
 
-const formatResourceSection = ({address, label: status, role, change, body, hidden}: ResourceSection): readonly StyledLine[] => [createStyledLine(`${address}  ${status}`, role, change), ...body, ...hidden];
+const formatResourceSection = ({
+	address,
+	label: status,
+	role,
+	change,
+	body,
+	hidden,
+}: ResourceSection): readonly StyledLine[] => [
+	createStyledLine(`${address}  ${status}`, role, change),
+	...body,
+	...hidden,
+];
 
 /** Lists what could not be read, with the missing permission if there is one. */
-export const formatDriftReadErrors = ({unknown}: Pick<DriftReport, 'unknown'>): readonly StyledLine[] => unknown.length === 0
-	? []
-	: [createStyledLine('Not checked'), ...unknown.map(({what, verb}) => createStyledLine(`  ${what}${verb === null ? '' : ` (${verb})`}`, 'quiet'))];
+export const formatDriftReadErrors = ({unknown}: Pick<DriftReport, 'unknown'>): readonly StyledLine[] =>
+	unknown.length === 0
+		? []
+		: [
+				createStyledLine('Not checked'),
+				...unknown.map(({what, verb}) =>
+					createStyledLine(`  ${what}${verb === null ? '' : ` (${verb})`}`, 'quiet'),
+				),
+			];
 
 /**
  * Formats each drifted resource with its stored (`-`) and live (`+`) values. Matching resources appear only if they are
@@ -255,16 +348,26 @@ export const formatDriftReadErrors = ({unknown}: Pick<DriftReport, 'unknown'>): 
  *
  * The live resources must already have been registered with the redactor.
  */
-export const formatDriftReport = (report: DriftReport, redactor: Redactor, all: boolean): readonly StyledLine[] => joinLineBlocks([
-	...report.objects
-		.filter(object => (object.state !== 'equal' && !isResourceIgnored(object)) || object.warnings.length > 0 || isFailedOrProgressing(object) || (all && object.folded.length + object.extras.length > 0))
-		.map(object => formatResourceSection(buildDriftSection(object, redactor, all))),
-	...[formatUnusedRules(report, all), formatDriftReadErrors(report)].filter(lines => lines.length > 0),
-]);
+export const formatDriftReport = (report: DriftReport, redactor: Redactor, all: boolean): readonly StyledLine[] =>
+	joinLineBlocks([
+		...report.objects
+			.filter(
+				object =>
+					(object.state !== 'equal' && !isResourceIgnored(object)) ||
+					object.warnings.length > 0 ||
+					isFailedOrProgressing(object) ||
+					(all && object.folded.length + object.extras.length > 0),
+			)
+			.map(object => formatResourceSection(buildDriftSection(object, redactor, all))),
+		...[formatUnusedRules(report, all), formatDriftReadErrors(report)].filter(lines => lines.length > 0),
+	]);
 
 export const formatReadyCount = ({objects}: DriftReport): string => {
 	const evaluated = objects.filter(({health}) => health !== null);
 	const ready = evaluated.filter(({health}) => health?.status === 'ready').length;
 	const missing = objects.filter(({state}) => state === 'missing').length;
-	return `${ready} of ${objects.length} ${objects.length === 1 ? 'resource' : 'resources'} ready${missing === 0 ? '' : `, ${missing} missing`}`;
+	return (
+		`${ready} of ${objects.length} ${objects.length === 1 ? 'resource' : 'resources'} ` +
+		`ready${missing === 0 ? '' : `, ${missing} missing`}`
+	);
 };

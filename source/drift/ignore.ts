@@ -1,4 +1,14 @@
-import {lookupPattern, matchesPathSegment, matchesRuleTarget, omitPattern, type FieldPattern, type IgnoreRule, type IgnoreRules, type IgnoreRuleSubject, type StoredAndLive} from '../config/ignore-rules.ts';
+import {
+	lookupPattern,
+	matchesPathSegment,
+	matchesRuleTarget,
+	omitPattern,
+	type FieldPattern,
+	type IgnoreRule,
+	type IgnoreRules,
+	type IgnoreRuleSubject,
+	type StoredAndLive,
+} from '../config/ignore-rules.ts';
 import {getApiGroup} from '../kubernetes/resource-name.ts';
 import {lookupSegment} from '../shared/field-path.ts';
 import {getObjectField, getStringField, isJsonEqual, isMapping, type JsonValue} from '../shared/json.ts';
@@ -36,16 +46,25 @@ const getPatternOverlap = ({steps}: FieldPattern, {path}: FieldDifference, objec
  * A rule covers its paths and everything below them. A larger difference, such as a missing map, is ignored if both
  * sides are equal after removing the paths of all rules.
  */
-export const findIgnoreRule = (rules: readonly IgnoreRule[], change: FieldDifference, object: StoredAndLive): IgnoreRule | null => {
+export const findIgnoreRule = (
+	rules: readonly IgnoreRule[],
+	change: FieldDifference,
+	object: StoredAndLive,
+): IgnoreRule | null => {
 	let {stored, live} = change;
 	let firstMatch: IgnoreRule | null = null;
-	for (const {rule, pattern} of rules.flatMap(candidate => candidate.paths.map(path => ({rule: candidate, pattern: path})))) {
+	for (const {rule, pattern} of rules.flatMap(candidate =>
+		candidate.paths.map(path => ({rule: candidate, pattern: path})),
+	)) {
 		const overlap = getPatternOverlap(pattern, change, object);
 		if (overlap === 'around') {
 			return firstMatch ?? rule;
 		}
 
-		const remaining = overlap === null ? null : {stored: omitPattern(stored, overlap.inside), live: omitPattern(live, overlap.inside)};
+		const remaining =
+			overlap === null
+				? null
+				: {stored: omitPattern(stored, overlap.inside), live: omitPattern(live, overlap.inside)};
 		if (remaining === null || (isJsonEqual(remaining.stored, stored) && isJsonEqual(remaining.live, live))) {
 			continue;
 		}
@@ -61,12 +80,23 @@ export const findIgnoreRule = (rules: readonly IgnoreRule[], change: FieldDiffer
 const ignoredCode = 'ignored';
 
 /** Example: `rule 2 in config.yaml:14`. */
-const formatRuleLocation = ({number, line}: Pick<IgnoreRule, 'number' | 'line'>, file: string | null): string => `rule ${number} in ${file ?? 'the config file'}:${line}`;
+const formatRuleLocation = ({number, line}: Pick<IgnoreRule, 'number' | 'line'>, file: string | null): string =>
+	`rule ${number} in ${file ?? 'the config file'}:${line}`;
 
 /** Identifies a resource by its stored metadata, falling back to the live metadata. */
-const identifyResource = ({group, kind, desired, live}: Pick<NormalizerContext, 'group' | 'kind' | 'desired' | 'live'>): IgnoreRuleSubject => {
+const identifyResource = ({
+	group,
+	kind,
+	desired,
+	live,
+}: Pick<NormalizerContext, 'group' | 'kind' | 'desired' | 'live'>): IgnoreRuleSubject => {
 	const metadata = getObjectField([desired, live].find(side => isMapping(side)) ?? {}, 'metadata');
-	return {group, kind, namespace: getStringField(metadata, 'namespace'), name: getStringField(metadata, 'name') ?? ''};
+	return {
+		group,
+		kind,
+		namespace: getStringField(metadata, 'namespace'),
+		name: getStringField(metadata, 'name') ?? '',
+	};
 };
 
 /**
@@ -80,23 +110,37 @@ export const createIgnoreNormalizer = ({file, rules}: IgnoreRules): Normalizer =
 	kind: 'owner',
 	reason(change, context) {
 		const object = identifyResource(context);
-		const rule = findIgnoreRule(rules.filter(candidate => matchesRuleTarget(candidate, object)), change, {stored: context.desired, live: context.live});
-		return rule === null ? null : `matches ${formatRuleLocation(rule, file)}${rule.reason === null ? '' : `: ${rule.reason}`}`;
+		const rule = findIgnoreRule(
+			rules.filter(candidate => matchesRuleTarget(candidate, object)),
+			change,
+			{stored: context.desired, live: context.live},
+		);
+		return rule === null
+			? null
+			: `matches ${formatRuleLocation(rule, file)}${rule.reason === null ? '' : `: ${rule.reason}`}`;
 	},
 });
 
 /** Whether a rule ignores the entire resource, in which case being missing or unlisted is not drift. */
-export const isResourceIgnored = ({folded: ignored}: {readonly folded: readonly IgnoredDifference[]}): boolean => ignored.some(({code, path}) => code === ignoredCode && path.length === 0);
+export const isResourceIgnored = ({folded: ignored}: {readonly folded: readonly IgnoredDifference[]}): boolean =>
+	ignored.some(({code, path}) => code === ignoredCode && path.length === 0);
 
-const isRuleTarget = (rule: IgnoreRule, {apiVersion, kind, namespace, name}: ObjectDrift): boolean => matchesRuleTarget(rule, {
-	group: getApiGroup(apiVersion), kind, namespace, name,
-});
+const isRuleTarget = (rule: IgnoreRule, {apiVersion, kind, namespace, name}: ObjectDrift): boolean =>
+	matchesRuleTarget(rule, {group: getApiGroup(apiVersion), kind, namespace, name});
 
 const getStoredValue = ({document}: ObjectDrift): JsonValue => document?.value ?? null;
 
 /** Whether any resource has a field that the rule selects. Unreadable resources are assumed to have it. */
-const hasMatchingField = ({paths}: IgnoreRule, objects: readonly ObjectDrift[]): boolean => objects.some(object => object.state === 'unknown'
-	|| paths.some(({steps}) => [getStoredValue(object), object.live].some(side => side !== null && lookupPattern(side, steps) !== null)));
+const hasMatchingField = ({paths}: IgnoreRule, objects: readonly ObjectDrift[]): boolean =>
+	objects.some(
+		object =>
+			object.state === 'unknown' ||
+			paths.some(({steps}) =>
+				[getStoredValue(object), object.live].some(
+					side => side !== null && lookupPattern(side, steps) !== null,
+				),
+			),
+	);
 
 const getUnusedReason = (rule: IgnoreRule, targets: readonly ObjectDrift[]): IgnoreRuleUsage['idle'] => {
 	if (targets.length === 0) {
@@ -110,7 +154,9 @@ const getUnusedReason = (rule: IgnoreRule, targets: readonly ObjectDrift[]): Ign
 const findAppliedRules = (rules: readonly IgnoreRule[], object: ObjectDrift): ReadonlyArray<IgnoreRule | null> => {
 	const ignored = object.folded.filter(({code}) => code === ignoredCode);
 	const applicableRules = ignored.length === 0 ? [] : rules.filter(rule => isRuleTarget(rule, object));
-	return ignored.map(change => findIgnoreRule(applicableRules, change, {stored: getStoredValue(object), live: object.live}));
+	return ignored.map(change =>
+		findIgnoreRule(applicableRules, change, {stored: getStoredValue(object), live: object.live}),
+	);
 };
 
 /** Reports what each ignore rule matched, so users can spot rules that have no effect. */

@@ -23,14 +23,20 @@ const mergeKeyDefaults: Readonly<Record<string, JsonValue>> = {protocol: 'TCP'};
 type KeyedItem = {readonly name: string; readonly segment: FieldPathSegment; readonly index: number};
 
 /** Returns an item's merge keys with API defaults applied, or null if a key is missing or is not a scalar. */
-export const readMergeKeys = (item: JsonValue, keys: readonly string[]): ReadonlyArray<readonly [string, JsonValue]> | null => {
+export const readMergeKeys = (
+	item: JsonValue,
+	keys: readonly string[],
+): ReadonlyArray<readonly [string, JsonValue]> | null => {
 	if (!isMapping(item)) {
 		return null;
 	}
 
 	const values = keys.map(key => {
 		const value = Object.hasOwn(item, key) ? item[key]! : null;
-		return [key, Object.hasOwn(mergeKeyDefaults, key) && (value === null || value === '') ? mergeKeyDefaults[key]! : value] as const;
+		return [
+			key,
+			Object.hasOwn(mergeKeyDefaults, key) && (value === null || value === '') ? mergeKeyDefaults[key]! : value,
+		] as const;
 	});
 	return values.every(([, value]) => value !== null && typeof value !== 'object') ? values : null;
 };
@@ -39,21 +45,38 @@ export const readMergeKeys = (item: JsonValue, keys: readonly string[]): Readonl
 const keyItemsByMergeKeys = (list: readonly JsonValue[], keys: readonly string[]): readonly KeyedItem[] | null => {
 	const items = list.map((item, index) => {
 		const values = readMergeKeys(item, keys);
-		return values === null ? null : {name: values.map(([, value]) => typeof value === 'string' ? value : JSON.stringify(value)).join('/'), segment: {keys: values}, index};
+		return values === null
+			? null
+			: {
+					name: values
+						.map(([, value]) => (typeof value === 'string' ? value : JSON.stringify(value)))
+						.join('/'),
+					segment: {keys: values},
+					index,
+				};
 	});
 	return items.includes(null) ? null : items.filter(item => item !== null);
 };
 
-const keyItemsByValue = (list: readonly JsonValue[]): readonly KeyedItem[] => list.map((value, index) => ({name: JSON.stringify(value), segment: {value}, index}));
+const keyItemsByValue = (list: readonly JsonValue[]): readonly KeyedItem[] =>
+	list.map((value, index) => ({name: JSON.stringify(value), segment: {value}, index}));
 
 /** Whether the stored value is a subset of the live one. Extra live fields are allowed, since many are defaults. */
 export const containsStoredValue = (live: JsonValue, stored: JsonValue): boolean => {
 	if (isMapping(stored)) {
-		return isMapping(live) && Object.keys(stored).every(key => stored[key] === null || (Object.hasOwn(live, key) && containsStoredValue(live[key]!, stored[key]!)));
+		return (
+			isMapping(live) &&
+			Object.keys(stored).every(
+				key =>
+					stored[key] === null || (Object.hasOwn(live, key) && containsStoredValue(live[key]!, stored[key]!)),
+			)
+		);
 	}
 
 	return isList(stored)
-		? isList(live) && live.length === stored.length && stored.every((item, index) => containsStoredValue(live[index]!, item))
+		? isList(live) &&
+				live.length === stored.length &&
+				stored.every((item, index) => containsStoredValue(live[index]!, item))
 		: isJsonEqual(stored, live);
 };
 
@@ -64,7 +87,10 @@ const maxPairwiseComparisons = 250_000;
  * For each stored item, returns the index of a distinct live item that contains it, or null. Exact matches take
  * priority, and very long lists use only exact matches.
  */
-const findContainingItems = (stored: readonly JsonValue[], live: readonly JsonValue[]): ReadonlyArray<number | null> => {
+const findContainingItems = (
+	stored: readonly JsonValue[],
+	live: readonly JsonValue[],
+): ReadonlyArray<number | null> => {
 	const byText = Map.groupBy(live.keys(), index => JSON.stringify(live[index]));
 	const found = stored.map(item => byText.get(JSON.stringify(item))?.shift() ?? null);
 	const unmatched = new Set(live.keys());
@@ -74,7 +100,12 @@ const findContainingItems = (stored: readonly JsonValue[], live: readonly JsonVa
 
 	const isShort = found.filter(index => index === null).length * unmatched.size <= maxPairwiseComparisons;
 	return found.map((index, position) => {
-		const liveSide = index ?? (isShort ? unmatched.values().find(candidate => containsStoredValue(live[candidate]!, stored[position]!)) : undefined) ?? null;
+		const liveSide =
+			index ??
+			(isShort
+				? unmatched.values().find(candidate => containsStoredValue(live[candidate]!, stored[position]!))
+				: undefined) ??
+			null;
 		unmatched.delete(liveSide ?? -1);
 		return liveSide;
 	});
@@ -83,30 +114,56 @@ const findContainingItems = (stored: readonly JsonValue[], live: readonly JsonVa
 type ListPair = {readonly storedList: readonly JsonValue[]; readonly liveList: readonly JsonValue[]};
 
 /** Pairs items that share a key, first by content and then by position. */
-const pairItemsWithSameKey = (stored: readonly KeyedItem[], live: readonly KeyedItem[], {storedList, liveList}: ListPair): ReadonlyArray<readonly [KeyedItem | null, KeyedItem | null]> => {
+const pairItemsWithSameKey = (
+	stored: readonly KeyedItem[],
+	live: readonly KeyedItem[],
+	{storedList, liveList}: ListPair,
+): ReadonlyArray<readonly [KeyedItem | null, KeyedItem | null]> => {
 	const isUnique = stored.length <= 1 && live.length <= 1;
 	const contentMatches = isUnique
-		? stored.map(() => live.length === 0 ? null : 0)
-		: findContainingItems(stored.map(({index}) => storedList[index]!), live.map(({index}) => liveList[index]!));
+		? stored.map(() => (live.length === 0 ? null : 0))
+		: findContainingItems(
+				stored.map(({index}) => storedList[index]!),
+				live.map(({index}) => liveList[index]!),
+			);
 	const taken = new Set(contentMatches);
 	const remaining = live.filter((_, index) => !taken.has(index)).values();
-	const pairs = stored.map((item, index) => [item, contentMatches[index] === null ? remaining.next().value ?? null : live[contentMatches[index]!]!] as const);
+	const pairs = stored.map(
+		(item, index) =>
+			[
+				item,
+				contentMatches[index] === null ? (remaining.next().value ?? null) : live[contentMatches[index]!]!,
+			] as const,
+	);
 	return [...pairs, ...remaining.map(item => [null, item] as const)];
 };
 
-const groupItemsByKey = (items: readonly KeyedItem[]): ReadonlyMap<string, readonly KeyedItem[]> => Map.groupBy(items, ({name}) => name);
+const groupItemsByKey = (items: readonly KeyedItem[]): ReadonlyMap<string, readonly KeyedItem[]> =>
+	Map.groupBy(items, ({name}) => name);
 
 const isReordered = (matches: readonly ListItemMatch[]): boolean => {
-	const both = matches.filter(({stored, live}) => stored !== null && live !== null).toSorted((a, b) => a.stored! - b.stored!);
+	const both = matches
+		.filter(({stored, live}) => stored !== null && live !== null)
+		.toSorted((a, b) => a.stored! - b.stored!);
 	return both.some(({live}, index) => index > 0 && live! < both[index - 1]!.live!);
 };
 
-const matchKeyedItems = (stored: readonly JsonValue[], live: readonly JsonValue[], storedItems: readonly KeyedItem[], liveItems: readonly KeyedItem[]): ListMatchResult => {
+const matchKeyedItems = (
+	stored: readonly JsonValue[],
+	live: readonly JsonValue[],
+	storedItems: readonly KeyedItem[],
+	liveItems: readonly KeyedItem[],
+): ListMatchResult => {
 	const [storedGroups, liveGroups] = [groupItemsByKey(storedItems), groupItemsByKey(liveItems)];
 	const names = new Set([...storedGroups.keys(), ...liveGroups.keys()]);
-	const duplicates = new Set([...names].filter(name => (storedGroups.get(name)?.length ?? 0) > 1 || (liveGroups.get(name)?.length ?? 0) > 1));
+	const duplicates = new Set(
+		[...names].filter(name => (storedGroups.get(name)?.length ?? 0) > 1 || (liveGroups.get(name)?.length ?? 0) > 1),
+	);
 	const matches = [...names].flatMap(name => {
-		const pairs = pairItemsWithSameKey(storedGroups.get(name) ?? [], liveGroups.get(name) ?? [], {storedList: stored, liveList: live});
+		const pairs = pairItemsWithSameKey(storedGroups.get(name) ?? [], liveGroups.get(name) ?? [], {
+			storedList: stored,
+			liveList: live,
+		});
 		const isDuplicate = duplicates.has(name);
 		return pairs.map(([storedSide, liveSide]): ListItemMatch => ({
 			stored: storedSide?.index ?? null,
@@ -123,15 +180,24 @@ const matchKeyedItems = (stored: readonly JsonValue[], live: readonly JsonValue[
  *
  * Items with a duplicate key are matched among themselves and addressed by index, because their key is ambiguous.
  */
-export const matchByKeys = (stored: readonly JsonValue[], live: readonly JsonValue[], keys: readonly string[]): ListMatchResult | null => {
+export const matchByKeys = (
+	stored: readonly JsonValue[],
+	live: readonly JsonValue[],
+	keys: readonly string[],
+): ListMatchResult | null => {
 	const [storedItems, liveItems] = [keyItemsByMergeKeys(stored, keys), keyItemsByMergeKeys(live, keys)];
 	return storedItems === null || liveItems === null ? null : matchKeyedItems(stored, live, storedItems, liveItems);
 };
 
 /** Pairs the items of two sets by their values. */
-export const matchByValue = (stored: readonly JsonValue[], live: readonly JsonValue[]): ListMatchResult => matchKeyedItems(stored, live, keyItemsByValue(stored), keyItemsByValue(live));
+export const matchByValue = (stored: readonly JsonValue[], live: readonly JsonValue[]): ListMatchResult =>
+	matchKeyedItems(stored, live, keyItemsByValue(stored), keyItemsByValue(live));
 
-const toOrderedMatchResult = (matches: readonly ListItemMatch[]): ListMatchResult => ({matches, moved: false, duplicates: []});
+const toOrderedMatchResult = (matches: readonly ListItemMatch[]): ListMatchResult => ({
+	matches,
+	moved: false,
+	duplicates: [],
+});
 
 /** Pairs the items of an unordered list. Returns null unless every item on both sides has a match. */
 export const matchInAnyOrder = (stored: readonly JsonValue[], live: readonly JsonValue[]): ListMatchResult | null => {

@@ -20,24 +20,32 @@ const getContainerImage = (container: JsonValue): string | null => {
 /** Maps container names to images, including init containers. */
 const getImagesByContainer = (object: JsonValue): ReadonlyMap<string, string> => {
 	const spec = getPodSpecPath(object);
-	const paths = spec === null ? [] : ['initContainers', 'containers'].flatMap(list => listNamedItemPaths(object, [...spec, list]));
-	return new Map(paths.flatMap(path => {
-		const container = lookupField(object, path)?.value ?? null;
-		const [name, image] = [lookupSegment(container, 'name')?.value ?? null, getContainerImage(container)];
-		return typeof name === 'string' && image !== null ? [[name, image] as const] : [];
-	}));
+	const paths =
+		spec === null
+			? []
+			: ['initContainers', 'containers'].flatMap(list => listNamedItemPaths(object, [...spec, list]));
+	return new Map(
+		paths.flatMap(path => {
+			const container = lookupField(object, path)?.value ?? null;
+			const [name, image] = [lookupSegment(container, 'name')?.value ?? null, getContainerImage(container)];
+			return typeof name === 'string' && image !== null ? [[name, image] as const] : [];
+		}),
+	);
 };
 
-const compareLiveImages = (objects: ReadonlyArray<Pick<ObjectDrift, 'address' | 'document' | 'live'>>): readonly LiveImageComparison[] => objects.flatMap(({address, document, live}) => {
-	const stored = getImagesByContainer(document?.value ?? null);
-	const liveImages = stored.size === 0 ? new Map<string, string>() : getImagesByContainer(live);
-	return [...stored].map(([container, image]) => ({
-		address,
-		container,
-		stored: image,
-		live: liveImages.get(container) ?? null,
-	}));
-});
+const compareLiveImages = (
+	objects: ReadonlyArray<Pick<ObjectDrift, 'address' | 'document' | 'live'>>,
+): readonly LiveImageComparison[] =>
+	objects.flatMap(({address, document, live}) => {
+		const stored = getImagesByContainer(document?.value ?? null);
+		const liveImages = stored.size === 0 ? new Map<string, string>() : getImagesByContainer(live);
+		return [...stored].map(([container, image]) => ({
+			address,
+			container,
+			stored: image,
+			live: liveImages.get(container) ?? null,
+		}));
+	});
 
 /** How closely the live resources match one revision's manifest, and how many are ready. */
 export type MatchScore = {
@@ -64,7 +72,9 @@ type ComparedResource = Pick<ObjectDrift, 'address' | 'state' | 'health' | 'docu
 const getHealthStatus = ({health}: ComparedResource): HealthStatus => health?.status ?? 'unknown';
 
 const checkFullyLive = (listed: readonly ComparedResource[]): MatchScore['whole'] => {
-	const isDriftedOrUnhealthy = (object: ComparedResource): boolean => (object.state !== 'equal' && object.state !== 'unknown') || ['progressing', 'failed'].includes(getHealthStatus(object));
+	const isDriftedOrUnhealthy = (object: ComparedResource): boolean =>
+		(object.state !== 'equal' && object.state !== 'unknown') ||
+		['progressing', 'failed'].includes(getHealthStatus(object));
 	if (listed.length === 0 || listed.some(object => isDriftedOrUnhealthy(object))) {
 		return 'no';
 	}
@@ -79,7 +89,8 @@ const checkFullyLive = (listed: readonly ComparedResource[]): MatchScore['whole'
  */
 export const computeMatchScore = (revision: number, compared: readonly ComparedResource[]): MatchScore => {
 	const listed = compared.filter(({state}) => state !== 'unlisted');
-	const filterByState = (...states: ReadonlyArray<ComparedResource['state']>): readonly ComparedResource[] => listed.filter(({state}) => states.includes(state));
+	const filterByState = (...states: ReadonlyArray<ComparedResource['state']>): readonly ComparedResource[] =>
+		listed.filter(({state}) => states.includes(state));
 	const equal = filterByState('equal');
 	return {
 		revision,

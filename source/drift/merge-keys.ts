@@ -59,7 +59,11 @@ const setListFields: ReadonlySet<string> = new Set([
 	'VolumeMount.bindMountOptions',
 ]);
 
-const mergeKeysByField: ReadonlyMap<string, readonly string[]> = new Map(Object.entries(fieldsByMergeKeys).flatMap(([keys, fields]) => fields.split(' ').map(field => [field, keys.split(' ')] as const)));
+const mergeKeysByField: ReadonlyMap<string, readonly string[]> = new Map(
+	Object.entries(fieldsByMergeKeys).flatMap(([keys, fields]) =>
+		fields.split(' ').map(field => [field, keys.split(' ')] as const),
+	),
+);
 
 // Types and fields with `x-kubernetes-map-type: atomic` in the OpenAPI schema.
 const atomicMapTypes: ReadonlySet<string> = new Set([
@@ -154,14 +158,21 @@ export type InferredListTypes = ReadonlyMap<string, ListType>;
  * Where server-side apply and strategic merge patch use different keys (ports with or without the protocol), the
  * server-side keys are used because they are more specific.
  */
-export const getListType = (group: string, kind: string, shape: readonly string[], inferredLists: InferredListTypes): ListType => {
+export const getListType = (
+	group: string,
+	kind: string,
+	shape: readonly string[],
+	inferredLists: InferredListTypes,
+): ListType => {
 	const schemaNode = findSchemaNode(group, kind, shape);
 	const keys = schemaNode?.part === 'field' ? mergeKeysByField.get(getQualifiedFieldName(schemaNode)) : undefined;
 	if (keys !== undefined) {
 		return {by: 'keys', keys};
 	}
 
-	return schemaNode?.part === 'field' && setListFields.has(getQualifiedFieldName(schemaNode)) ? {by: 'value'} : inferredLists.get(JSON.stringify(shape)) ?? {by: 'position'};
+	return schemaNode?.part === 'field' && setListFields.has(getQualifiedFieldName(schemaNode))
+		? {by: 'value'}
+		: (inferredLists.get(JSON.stringify(shape)) ?? {by: 'position'});
 };
 
 export const isUnorderedList = (group: string, kind: string, shape: readonly string[]): boolean => {
@@ -186,12 +197,14 @@ export const isAtomicMap = (group: string, kind: string, shape: readonly string[
 	}
 
 	const {value} = schemaNode.shape;
-	return (schemaNode.part === 'field' && atomicMapFields.has(getQualifiedFieldName(schemaNode))) || (value.form === 'struct' && atomicMapTypes.has(value.type.split('@')[0]!));
+	return (
+		(schemaNode.part === 'field' && atomicMapFields.has(getQualifiedFieldName(schemaNode))) ||
+		(value.form === 'struct' && atomicMapTypes.has(value.type.split('@')[0]!))
+	);
 };
 
-const inferSegmentListType = (segment: Exclude<FieldPathSegment, string | number>): ListType => 'keys' in segment
-	? {by: 'keys', keys: segment.keys.map(([name]) => name)}
-	: {by: 'value'};
+const inferSegmentListType = (segment: Exclude<FieldPathSegment, string | number>): ListType =>
+	'keys' in segment ? {by: 'keys', keys: segment.keys.map(([name]) => name)} : {by: 'value'};
 
 /** Records the type of every keyed list or set along a path. */
 const addListTypes = (lists: Map<string, ListType>, path: FieldPath): void => {

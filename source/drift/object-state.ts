@@ -1,6 +1,11 @@
 import {formatResourceAddress} from '../manifest/address.ts';
 import {getObjectField, getStringField, isApiObject, isMapping, type JsonValue} from '../shared/json.ts';
-import {managedByLabel, releaseNameAnnotation, releaseNamespaceAnnotation, type HelmOwnershipMetadata} from './desired.ts';
+import {
+	managedByLabel,
+	releaseNameAnnotation,
+	releaseNamespaceAnnotation,
+	type HelmOwnershipMetadata,
+} from './desired.ts';
 import {isResourceIgnored} from './ignore.ts';
 import {helmManager} from './managed-fields/managers.ts';
 import type {DriftState, DriftSummary, DriftWarning, FieldDifference, IgnoredDifference, ObjectDrift} from './types.ts';
@@ -8,7 +13,8 @@ import type {DriftState, DriftSummary, DriftWarning, FieldDifference, IgnoredDif
 const driftedStates: ReadonlySet<ObjectDrift['state']> = new Set(['differs', 'missing', 'foreign', 'unlisted']);
 
 /** Whether a resource deviates from the manifest and is not covered by an ignore rule. */
-export const hasDrifted = (object: Pick<ObjectDrift, 'state' | 'folded'>): boolean => driftedStates.has(object.state) && !isResourceIgnored(object);
+export const hasDrifted = (object: Pick<ObjectDrift, 'state' | 'folded'>): boolean =>
+	driftedStates.has(object.state) && !isResourceIgnored(object);
 
 export type ExpectedOwner = {readonly release: string; readonly namespace: string};
 
@@ -22,46 +28,76 @@ const isKubectlManager = (releaseManager: string | null): boolean => releaseMana
  * Helm 3 and 4 are stricter and require the label and both annotations (`checkOwnership` in `pkg/action/validate.go`).
  * Here, partially missing metadata is reported as ordinary drift.
  */
-export const describeForeignOwner = ({release, namespace}: HelmOwnershipMetadata, expected: ExpectedOwner, releaseManager: string | null): string | null => {
+export const describeForeignOwner = (
+	{release, namespace}: HelmOwnershipMetadata,
+	expected: ExpectedOwner,
+	releaseManager: string | null,
+): string | null => {
 	if (release === null) {
-		return namespace === null && isKubectlManager(releaseManager) ? `The live resource has no Helm ownership metadata. It was created by ${releaseManager!}.` : null;
+		return namespace === null && isKubectlManager(releaseManager)
+			? `The live resource has no Helm ownership metadata. It was created by ${releaseManager!}.`
+			: null;
 	}
 
-	return release === expected.release && (namespace ?? expected.namespace) === expected.namespace ? null : `The live resource is owned by release ${namespace === null ? release : `${namespace}/${release}`}.`;
+	return release === expected.release && (namespace ?? expected.namespace) === expected.namespace
+		? null
+		: `The live resource is owned by release ${namespace === null ? release : `${namespace}/${release}`}.`;
 };
 
 const ownershipAnnotationKeys: ReadonlySet<unknown> = new Set([releaseNameAnnotation, releaseNamespaceAnnotation]);
 
-const isMissingAnnotation = ({path, change}: FieldDifference): boolean => change === 'missing' && path.length === 3 && path[1] === 'annotations' && ownershipAnnotationKeys.has(path[2]);
+const isMissingAnnotation = ({path, change}: FieldDifference): boolean =>
+	change === 'missing' && path.length === 3 && path[1] === 'annotations' && ownershipAnnotationKeys.has(path[2]);
 
-const isOwnershipChange = (change: FieldDifference): boolean => isMissingAnnotation(change) || (change.path.length === 3 && change.path[1] === 'labels' && change.path[2] === managedByLabel);
+const isOwnershipChange = (change: FieldDifference): boolean =>
+	isMissingAnnotation(change) ||
+	(change.path.length === 3 && change.path[1] === 'labels' && change.path[2] === managedByLabel);
 
 const missingOwnershipWarning: DriftWarning = {
 	code: 'no-marks',
-	message: 'The live resource has no Helm ownership metadata. The next upgrade adds it if the resource is in the deployed revision, and fails otherwise. Helm 4.3 does not delete the resource on uninstall.',
+	message:
+		'The live resource has no Helm ownership metadata. ' +
+		'The next upgrade adds it if the resource is in the deployed revision, and fails otherwise. ' +
+		'Helm 4.3 does not delete the resource on uninstall.',
 };
 
-type NormalizedOwnership = {readonly changes: readonly FieldDifference[]; readonly folded: readonly IgnoredDifference[]; readonly warnings: readonly DriftWarning[]};
+type NormalizedOwnership = {
+	readonly changes: readonly FieldDifference[];
+	readonly folded: readonly IgnoredDifference[];
+	readonly warnings: readonly DriftWarning[];
+};
 
 /**
  * Ignores missing ownership metadata, with a warning, if neither Helm nor kubectl manages the resource. Tools such as
  * Argo CD render a chart and apply it without that metadata.
  */
-export const normalizeOwnership = (changes: readonly FieldDifference[], releaseManager: string | null): NormalizedOwnership => {
-	const lacksOwnership = changes.filter(change => isMissingAnnotation(change)).length === ownershipAnnotationKeys.size;
+export const normalizeOwnership = (
+	changes: readonly FieldDifference[],
+	releaseManager: string | null,
+): NormalizedOwnership => {
+	const lacksOwnership =
+		changes.filter(change => isMissingAnnotation(change)).length === ownershipAnnotationKeys.size;
 	if (!lacksOwnership || releaseManager === helmManager || isKubectlManager(releaseManager)) {
 		return {changes, folded: [], warnings: []};
 	}
 
-	const reason = releaseManager === null ? 'the live resource has no Helm ownership metadata and no known field manager' : `${releaseManager} manages this resource and does not add Helm ownership metadata`;
+	const reason =
+		releaseManager === null
+			? 'the live resource has no Helm ownership metadata and no known field manager'
+			: `${releaseManager} manages this resource and does not add Helm ownership metadata`;
 	return {
 		changes: changes.filter(change => !isOwnershipChange(change)),
-		folded: changes.filter(change => isOwnershipChange(change)).map(change => ({...change, code: 'no-marks', reason})),
+		folded: changes
+			.filter(change => isOwnershipChange(change))
+			.map(change => ({...change, code: 'no-marks', reason})),
 		warnings: [missingOwnershipWarning],
 	};
 };
 
-export const getDriftState = (changes: readonly FieldDifference[], foreignOwnerMessage: string | null): ObjectDrift['state'] => {
+export const getDriftState = (
+	changes: readonly FieldDifference[],
+	foreignOwnerMessage: string | null,
+): ObjectDrift['state'] => {
 	if (foreignOwnerMessage !== null) {
 		return 'foreign';
 	}
@@ -71,7 +107,8 @@ export const getDriftState = (changes: readonly FieldDifference[], foreignOwnerM
 
 export const summarizeDrift = (objects: readonly ObjectDrift[]): DriftSummary => {
 	const countByState = (state: DriftState): number => objects.filter(object => object.state === state).length;
-	const sum = (count: (object: ObjectDrift) => number): number => objects.reduce((total, object) => total + count(object), 0);
+	const sum = (count: (object: ObjectDrift) => number): number =>
+		objects.reduce((total, object) => total + count(object), 0);
 	return {
 		objects: objects.length,
 		equal: countByState('equal'),
@@ -96,21 +133,31 @@ export type UnlistedResource = {
 	readonly live: JsonValue;
 };
 
-const hasController = (metadata: Readonly<Record<string, unknown>>): boolean => Array.isArray(metadata['ownerReferences']) && metadata['ownerReferences'].some(reference => isApiObject(reference) && reference['controller'] === true);
+const hasController = (metadata: Readonly<Record<string, unknown>>): boolean =>
+	Array.isArray(metadata['ownerReferences']) &&
+	metadata['ownerReferences'].some(reference => isApiObject(reference) && reference['controller'] === true);
 
 /**
  * Finds owned resources that are neither in the manifest nor hooks.
  *
  * Resources with a controller, such as Pods and ReplicaSets, are skipped because they only inherit the metadata.
  */
-export const findUnlistedResources = (ownedResources: readonly JsonValue[], storedAddresses: ReadonlySet<string>): readonly UnlistedResource[] => ownedResources.filter(object => isMapping(object)).flatMap(object => {
-	const metadata = getObjectField(object, 'metadata');
-	const identity = {
-		apiVersion: getStringField(object, 'apiVersion') ?? '',
-		kind: getStringField(object, 'kind') ?? '',
-		namespace: getStringField(metadata, 'namespace'),
-		name: getStringField(metadata, 'name') ?? '',
-	};
-	const address = formatResourceAddress(identity);
-	return storedAddresses.has(address) || hasController(metadata) ? [] : [{...identity, address, live: object}];
-});
+export const findUnlistedResources = (
+	ownedResources: readonly JsonValue[],
+	storedAddresses: ReadonlySet<string>,
+): readonly UnlistedResource[] =>
+	ownedResources
+		.filter(object => isMapping(object))
+		.flatMap(object => {
+			const metadata = getObjectField(object, 'metadata');
+			const identity = {
+				apiVersion: getStringField(object, 'apiVersion') ?? '',
+				kind: getStringField(object, 'kind') ?? '',
+				namespace: getStringField(metadata, 'namespace'),
+				name: getStringField(metadata, 'name') ?? '',
+			};
+			const address = formatResourceAddress(identity);
+			return storedAddresses.has(address) || hasController(metadata)
+				? []
+				: [{...identity, address, live: object}];
+		});

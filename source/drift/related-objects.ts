@@ -14,11 +14,19 @@ export type DriftRelatedResources = {
 	readonly readErrors: readonly ReadFailure[];
 };
 
-type RelatedResourceScope = {readonly cluster: Cluster; readonly discovery: Discovery | null; readonly release: string; readonly namespace: string};
+type RelatedResourceScope = {
+	readonly cluster: Cluster;
+	readonly discovery: Discovery | null;
+	readonly release: string;
+	readonly namespace: string;
+};
 
 /** Always searched, because the release record that listed an orphaned resource may have been pruned. */
 export const commonChartKinds: readonly ApiVersionKind[] = [
-	...['ConfigMap', 'Secret', 'Service', 'ServiceAccount', 'PersistentVolumeClaim'].map(kind => ({apiVersion: 'v1', kind})),
+	...['ConfigMap', 'Secret', 'Service', 'ServiceAccount', 'PersistentVolumeClaim'].map(kind => ({
+		apiVersion: 'v1',
+		kind,
+	})),
 	...['Deployment', 'StatefulSet', 'DaemonSet'].map(kind => ({apiVersion: 'apps/v1', kind})),
 	...['Job', 'CronJob'].map(kind => ({apiVersion: 'batch/v1', kind})),
 	...['Role', 'RoleBinding'].map(kind => ({apiVersion: 'rbac.authorization.k8s.io/v1', kind})),
@@ -28,14 +36,22 @@ export const commonChartKinds: readonly ApiVersionKind[] = [
 ];
 
 /** Keeps the first entry for each group and kind, so the release's own API version takes priority. */
-const deduplicateKinds = (kinds: readonly ApiVersionKind[]): readonly ApiVersionKind[] => new Map(kinds.toReversed().map(kind => [`${getApiGroup(kind.apiVersion)}/${kind.kind}`, kind])).values().toArray();
+const deduplicateKinds = (kinds: readonly ApiVersionKind[]): readonly ApiVersionKind[] =>
+	new Map(kinds.toReversed().map(kind => [`${getApiGroup(kind.apiVersion)}/${kind.kind}`, kind])).values().toArray();
 
 /** Indexes HorizontalPodAutoscalers by their scale target. */
 export const indexAutoscalers = (objects: readonly JsonValue[]): DriftClusterContext => {
-	const autoscalersByTarget = new Map(objects.filter(object => isMapping(object)).map(object => {
-		const target = getObjectField(getObjectField(object, 'spec'), 'scaleTargetRef');
-		return [`${getStringField(target, 'kind') ?? ''}/${getStringField(target, 'name') ?? ''}`, `HorizontalPodAutoscaler ${getStringField(getObjectField(object, 'metadata'), 'name') ?? ''}`] as const;
-	}));
+	const autoscalersByTarget = new Map(
+		objects
+			.filter(object => isMapping(object))
+			.map(object => {
+				const target = getObjectField(getObjectField(object, 'spec'), 'scaleTargetRef');
+				return [
+					`${getStringField(target, 'kind') ?? ''}/${getStringField(target, 'name') ?? ''}`,
+					`HorizontalPodAutoscaler ${getStringField(getObjectField(object, 'metadata'), 'name') ?? ''}`,
+				] as const;
+			}),
+	);
 	return {scaledByAutoscaler: (kind, name) => autoscalersByTarget.get(`${kind}/${name}`) ?? null};
 };
 
@@ -45,19 +61,30 @@ export const indexAutoscalers = (objects: readonly JsonValue[]): DriftClusterCon
  * Cluster-scoped kinds are listed cluster-wide. Failed requests are reported with the missing permission, except for
  * kinds that the backend does not have.
  */
-export const readDriftRelatedResources = async ({cluster, discovery, release, namespace}: RelatedResourceScope, storedKinds: readonly ApiVersionKind[], signal: AbortSignal): Promise<DriftRelatedResources> => {
+export const readDriftRelatedResources = async (
+	{cluster, discovery, release, namespace}: RelatedResourceScope,
+	storedKinds: readonly ApiVersionKind[],
+	signal: AbortSignal,
+): Promise<DriftRelatedResources> => {
 	const served = discovery?.kinds ?? null;
-	const isServed = ({apiVersion, kind}: ApiVersionKind): boolean => served?.some(entry => entry.kind === kind && entry.apiVersion === apiVersion) ?? true;
+	const isServed = ({apiVersion, kind}: ApiVersionKind): boolean =>
+		served?.some(entry => entry.kind === kind && entry.apiVersion === apiVersion) ?? true;
 	const readErrors: ReadFailure[] = [];
-	const list = async ({apiVersion, kind}: ApiVersionKind, labelSelector: string | null): Promise<readonly JsonValue[]> => {
-		const found = await cluster.list({
-			apiVersion,
-			kind,
-			namespace: isNamespaced(apiVersion, kind, served) ? namespace : null,
-			labelSelector,
-			fieldSelector: null,
-			limit: null,
-		}, signal);
+	const list = async (
+		{apiVersion, kind}: ApiVersionKind,
+		labelSelector: string | null,
+	): Promise<readonly JsonValue[]> => {
+		const found = await cluster.list(
+			{
+				apiVersion,
+				kind,
+				namespace: isNamespaced(apiVersion, kind, served) ? namespace : null,
+				labelSelector,
+				fieldSelector: null,
+				limit: null,
+			},
+			signal,
+		);
 		if (found.ok) {
 			return found.value;
 		}

@@ -1,7 +1,13 @@
 import {getApiGroup} from '../kubernetes/resource-name.ts';
 import {isPathPrefix, lookupField, type FieldPath, type FieldPathSegment} from '../shared/field-path.ts';
 import {isMapping, type JsonValue} from '../shared/json.ts';
-import {compareObjects, getStringField, normalizeDifference, type ComparisonInput, type ObjectComparison} from './compare.ts';
+import {
+	compareObjects,
+	getStringField,
+	normalizeDifference,
+	type ComparisonInput,
+	type ObjectComparison,
+} from './compare.ts';
 import {describeFieldManager} from './managed-fields/managers.ts';
 import type {ManagedFieldsEntry} from './managed-fields/parse.ts';
 import {inferListTypes} from './merge-keys.ts';
@@ -33,7 +39,10 @@ const formatServerSegment = (segment: FieldPathSegment): string => {
 	}
 
 	return 'keys' in segment
-		? `[${segment.keys.toSorted(([a], [b]) => a < b ? -1 : 1).map(([name, value]) => `${name}=${formatServerScalar(value)}`).join(',')}]`
+		? `[${segment.keys
+				.toSorted(([a], [b]) => (a < b ? -1 : 1))
+				.map(([name, value]) => `${name}=${formatServerScalar(value)}`)
+				.join(',')}]`
 		: `[=${formatServerScalar(segment.value)}]`;
 };
 
@@ -43,22 +52,34 @@ const formatServerSegment = (segment: FieldPathSegment): string => {
  */
 export const formatServerPath = (path: FieldPath): string => path.map(segment => formatServerSegment(segment)).join('');
 
-const isWithinServerPath = (path: string, ancestor: string): boolean => path === ancestor || (path.startsWith(ancestor) && /^[.\[]/v.test(path.slice(ancestor.length)));
+const isWithinServerPath = (path: string, ancestor: string): boolean =>
+	path === ancestor || (path.startsWith(ancestor) && /^[.\[]/v.test(path.slice(ancestor.length)));
 
 /**
  * Finds a field's owner in the conflicts of an unforced apply, or returns null if no conflict involves the field.
  * Conflicts have no timestamp, so the time comes from `managedFields`.
  */
-export const findOwnerInConflicts = (conflicts: readonly ServerConflict[], managers: readonly ManagedFieldsEntry[], path: FieldPath): FieldOwner | null => {
+export const findOwnerInConflicts = (
+	conflicts: readonly ServerConflict[],
+	managers: readonly ManagedFieldsEntry[],
+	path: FieldPath,
+): FieldOwner | null => {
 	const text = formatServerPath(path);
-	const found = conflicts.find(conflict => conflict.manager !== '' && (isWithinServerPath(text, conflict.path) || isWithinServerPath(conflict.path, text)));
+	const found = conflicts.find(
+		conflict =>
+			conflict.manager !== '' &&
+			(isWithinServerPath(text, conflict.path) || isWithinServerPath(conflict.path, text)),
+	);
 	if (found === undefined) {
 		return null;
 	}
 
 	const {manager, subresource} = found;
 	const operation = found.apiVersion === null ? 'Apply' : 'Update';
-	const entry = managers.find(candidate => candidate.manager === manager && candidate.subresource === subresource && candidate.operation === operation);
+	const entry = managers.find(
+		candidate =>
+			candidate.manager === manager && candidate.subresource === subresource && candidate.operation === operation,
+	);
 	return {
 		manager,
 		operation,
@@ -68,17 +89,31 @@ export const findOwnerInConflicts = (conflicts: readonly ServerConflict[], manag
 	};
 };
 
-const serverMetadataKeys: ReadonlySet<string> = new Set(['creationTimestamp', 'generation', 'managedFields', 'resourceVersion', 'selfLink', 'uid']);
+const serverMetadataKeys: ReadonlySet<string> = new Set([
+	'creationTimestamp',
+	'generation',
+	'managedFields',
+	'resourceVersion',
+	'selfLink',
+	'uid',
+]);
 
 /** Removes the status and the metadata that can change on any write, including a dry run. */
 const omitServerFields = (object: Readonly<Record<string, JsonValue>>): JsonValue => {
 	const {status: _status, metadata = null, ...rest} = object;
-	return {...rest, metadata: isMapping(metadata) ? Object.fromEntries(Object.entries(metadata).filter(([name]) => !serverMetadataKeys.has(name))) : metadata};
+	return {
+		...rest,
+		metadata: isMapping(metadata)
+			? Object.fromEntries(Object.entries(metadata).filter(([name]) => !serverMetadataKeys.has(name)))
+			: metadata,
+	};
 };
 
-const isOverlappingPath = (path: FieldPath, other: FieldPath): boolean => isPathPrefix(path, other) || isPathPrefix(other, path);
+const isOverlappingPath = (path: FieldPath, other: FieldPath): boolean =>
+	isPathPrefix(path, other) || isPathPrefix(other, path);
 
-const overlapsAnyChange = (changes: readonly FieldDifference[], {path}: FieldDifference): boolean => changes.some(other => isOverlappingPath(other.path, path));
+const overlapsAnyChange = (changes: readonly FieldDifference[], {path}: FieldDifference): boolean =>
+	changes.some(other => isOverlappingPath(other.path, path));
 
 /** Whether the document has the field, or its closest existing ancestor is a list. */
 const declaresPath = (document: JsonValue, path: FieldPath): boolean => {
@@ -111,35 +146,56 @@ export const compareWithDryRun = (input: ComparisonInput, dryRunResult: JsonValu
 	const [apiVersion, kind] = [getStringField(desired, 'apiVersion'), getStringField(desired, 'kind')];
 	const schemaContext = {group: getApiGroup(apiVersion), kind, proven: inferListTypes(managers)};
 	const stored = schemaContext.group === '' ? encodeStringData(desired) : desired;
-	const isReleaseField = (path: FieldPath): boolean => declaresPath(stored, path) || (releaseManager !== null && managers.some(entry => entry.manager === releaseManager && ownsFieldOrDescendant(entry, path)));
+	const isReleaseField = (path: FieldPath): boolean =>
+		declaresPath(stored, path) ||
+		(releaseManager !== null &&
+			managers.some(entry => entry.manager === releaseManager && ownsFieldOrDescendant(entry, path)));
 
 	const changes: FieldDifference[] = [];
 	const ignored: IgnoredDifference[] = [];
 	for (const effect of createDifferenceWalker(schemaContext).walk(omitServerFields(dryRunResult), live)) {
 		const {path} = effect.change;
-		const difference: Difference = {...effect, change: {...effect.change, stored: lookupField(stored, path)?.value ?? effect.change.stored}};
+		const difference: Difference = {
+			...effect,
+			change: {...effect.change, stored: lookupField(stored, path)?.value ?? effect.change.stored},
+		};
 		const {change} = difference;
-		const found = normalizeDifference(difference, {...input, ...schemaContext, apiVersion, releaseManager}, normalizers);
+		const found = normalizeDifference(
+			difference,
+			{...input, ...schemaContext, apiVersion, releaseManager},
+			normalizers,
+		);
 		if (found !== null) {
 			ignored.push(found);
 		} else if (isReleaseField(path) || overlapsAnyChange(local.changes, change)) {
 			changes.push(change);
 		} else {
-			ignored.push({...change, code: 'server-writes', reason: 'the API server or a webhook changes this on every apply'});
+			ignored.push({
+				...change,
+				code: 'server-writes',
+				reason: 'the API server or a webhook changes this on every apply',
+			});
 		}
 	}
 
 	const reported = [...changes, ...ignored];
 	const localOnlyChanges = local.changes.filter(change => !overlapsAnyChange(reported, change));
 	// An apply ignores stored nulls, so an unchanged dry run proves nothing about those fields.
-	const isInvisibleToDryRun = ({change, stored: storedValue}: FieldDifference): boolean => change === 'extra' || storedValue === null;
+	const isInvisibleToDryRun = ({change, stored: storedValue}: FieldDifference): boolean =>
+		change === 'extra' || storedValue === null;
 	return {
 		...local,
 		changes: [...changes, ...localOnlyChanges.filter(change => isInvisibleToDryRun(change))],
 		folded: [
 			...local.folded.filter(change => !overlapsAnyChange(reported, change)),
 			...ignored,
-			...localOnlyChanges.filter(change => !isInvisibleToDryRun(change)).map(change => ({...change, code: 'dry-run', reason: 'the values are equivalent: a server-side dry run leaves this field unchanged'})),
+			...localOnlyChanges
+				.filter(change => !isInvisibleToDryRun(change))
+				.map(change => ({
+					...change,
+					code: 'dry-run',
+					reason: 'the values are equivalent: a server-side dry run leaves this field unchanged',
+				})),
 		],
 		extras: local.extras.filter(({path}) => !changes.some(change => isOverlappingPath(change.path, path))),
 	};

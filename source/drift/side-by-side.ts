@@ -36,10 +36,11 @@ const serializePath = (path: JsonLookupPath): string => JSON.stringify(path);
 const formatLeafLines = (value: JsonValue, name: string, indent: number): readonly string[] => {
 	const margin = ' '.repeat(indent);
 	const [first = '', ...rest] = printValueLines(value);
-	return [`${margin}${name} ${first}`, ...rest.map(line => line === '' ? '' : margin + line)];
+	return [`${margin}${name} ${first}`, ...rest.map(line => (line === '' ? '' : margin + line))];
 };
 
-const hasChildren = (value: JsonValue | undefined): boolean => typeof value === 'object' && value !== null && Object.keys(value).length > 0;
+const hasChildren = (value: JsonValue | undefined): boolean =>
+	typeof value === 'object' && value !== null && Object.keys(value).length > 0;
 
 const getNodeType = (value: JsonValue | undefined): 'none' | 'mapping' | 'list' | 'leaf' => {
 	if (value === undefined) {
@@ -50,10 +51,21 @@ const getNodeType = (value: JsonValue | undefined): 'none' | 'mapping' | 'list' 
 };
 
 // Common merge keys in Kubernetes lists, in order of preference.
-const commonMergeKeys: ReadonlyArray<readonly string[]> = [['name'], ['key'], ['containerPort', 'protocol'], ['port', 'protocol'], ['mountPath'], ['type'], ['ip']];
+const commonMergeKeys: ReadonlyArray<readonly string[]> = [
+	['name'],
+	['key'],
+	['containerPort', 'protocol'],
+	['port', 'protocol'],
+	['mountPath'],
+	['type'],
+	['ip'],
+];
 
 /** Pairs the indexes of the items to display side by side. */
-const alignListItems = (stored: readonly JsonValue[], live: readonly JsonValue[]): ReadonlyArray<{readonly stored: number | null; readonly live: number | null}> => {
+const alignListItems = (
+	stored: readonly JsonValue[],
+	live: readonly JsonValue[],
+): ReadonlyArray<{readonly stored: number | null; readonly live: number | null}> => {
 	for (const keys of commonMergeKeys) {
 		const found = matchByKeys(stored, live, keys);
 		if (found !== null) {
@@ -61,11 +73,18 @@ const alignListItems = (stored: readonly JsonValue[], live: readonly JsonValue[]
 		}
 	}
 
-	return Array.from({length: Math.max(stored.length, live.length)}, (_, index) => ({stored: index < stored.length ? index : null, live: index < live.length ? index : null}));
+	return Array.from({length: Math.max(stored.length, live.length)}, (_, index) => ({
+		stored: index < stored.length ? index : null,
+		live: index < live.length ? index : null,
+	}));
 };
 
 /** Aligns two multiline values, marking their common leading and trailing lines as unchanged. */
-function * alignLines(stored: readonly string[], live: readonly string[], mark: SideBySideRow['mark']): Generator<SideBySideRow> {
+function* alignLines(
+	stored: readonly string[],
+	live: readonly string[],
+	mark: SideBySideRow['mark'],
+): Generator<SideBySideRow> {
 	let start = 0;
 	while (start < Math.min(stored.length, live.length) && stored[start] === live[start]) {
 		start++;
@@ -90,34 +109,45 @@ function * alignLines(stored: readonly string[], live: readonly string[], mark: 
 	}
 }
 
-const asMapping = (value: JsonValue | undefined): Readonly<Record<string, JsonValue>> => isMapping(value) ? value : {};
-const asList = (value: JsonValue | undefined): readonly JsonValue[] => value !== undefined && isList(value) ? value : [];
+const asMapping = (value: JsonValue | undefined): Readonly<Record<string, JsonValue>> =>
+	isMapping(value) ? value : {};
+const asList = (value: JsonValue | undefined): readonly JsonValue[] =>
+	value !== undefined && isList(value) ? value : [];
 
 /** Adds the YAML list dash to the first line on each side. */
-function * addListDash(rows: Iterable<SideBySideRow>, indent: number): Generator<SideBySideRow> {
+function* addListDash(rows: Iterable<SideBySideRow>, indent: number): Generator<SideBySideRow> {
 	const insertDash = (text: string): string => `${text.slice(0, indent)}- ${text.slice(indent + 2)}`;
 	let [stored, live] = [false, false];
 	for (const row of rows) {
 		const [storedSide, liveSide] = [row.stored !== null && !stored, row.live !== null && !live];
-		yield storedSide || liveSide ? {...row, stored: storedSide ? insertDash(row.stored!) : row.stored, live: liveSide ? insertDash(row.live!) : row.live} : row;
+		yield storedSide || liveSide
+			? {
+					...row,
+					stored: storedSide ? insertDash(row.stored!) : row.stored,
+					live: liveSide ? insertDash(row.live!) : row.live,
+				}
+			: row;
 		stored ||= storedSide;
 		live ||= liveSide;
 	}
 }
 
-function * renderChildRows(node: SideBySideNode, differences: DriftedPaths, indent: number): Generator<SideBySideRow> {
+function* renderChildRows(node: SideBySideNode, differences: DriftedPaths, indent: number): Generator<SideBySideRow> {
 	const inherited = {indent, differs: node.differs};
 	if (isList(node.stored ?? node.live ?? null)) {
 		const [stored, live] = [asList(node.stored), asList(node.live)];
 		for (const pair of alignListItems(stored, live)) {
-			yield * renderNodeRows({
-				...inherited,
-				name: '-',
-				stored: pair.stored === null ? undefined : stored[pair.stored],
-				live: pair.live === null ? undefined : live[pair.live],
-				storedPath: [...node.storedPath, pair.stored ?? -1],
-				livePath: [...node.livePath, pair.live ?? -1],
-			}, differences);
+			yield* renderNodeRows(
+				{
+					...inherited,
+					name: '-',
+					stored: pair.stored === null ? undefined : stored[pair.stored],
+					live: pair.live === null ? undefined : live[pair.live],
+					storedPath: [...node.storedPath, pair.stored ?? -1],
+					livePath: [...node.livePath, pair.live ?? -1],
+				},
+				differences,
+			);
 		}
 
 		return;
@@ -125,52 +155,65 @@ function * renderChildRows(node: SideBySideNode, differences: DriftedPaths, inde
 
 	const [stored, live] = [asMapping(node.stored), asMapping(node.live)];
 	for (const key of new Set([...Object.keys(stored), ...Object.keys(live)])) {
-		yield * renderNodeRows({
-			...inherited,
-			name: `${printKey(key)}:`,
-			stored: Object.hasOwn(stored, key) ? stored[key] : undefined,
-			live: Object.hasOwn(live, key) ? live[key] : undefined,
-			storedPath: [...node.storedPath, key],
-			livePath: [...node.livePath, key],
-		}, differences);
+		yield* renderNodeRows(
+			{
+				...inherited,
+				name: `${printKey(key)}:`,
+				stored: Object.hasOwn(stored, key) ? stored[key] : undefined,
+				live: Object.hasOwn(live, key) ? live[key] : undefined,
+				storedPath: [...node.storedPath, key],
+				livePath: [...node.livePath, key],
+			},
+			differences,
+		);
 	}
 }
 
 /** `mark` is null if the leaf itself has drifted, which skips the check for equal (possibly redacted) values. */
-function * renderLeafRows({stored, live, name, indent}: SideBySideNode, mark: SideBySideRow['mark'] | null): Generator<SideBySideRow> {
-	const [storedSide, liveSide] = [stored, live].map(value => value === undefined ? [] : formatLeafLines(value, name, indent)) as [readonly string[], readonly string[]];
+function* renderLeafRows(
+	{stored, live, name, indent}: SideBySideNode,
+	mark: SideBySideRow['mark'] | null,
+): Generator<SideBySideRow> {
+	const [storedSide, liveSide] = [stored, live].map(value =>
+		value === undefined ? [] : formatLeafLines(value, name, indent),
+	) as [readonly string[], readonly string[]];
 	if (mark !== null && stored !== undefined && live !== undefined && isJsonEqual(stored, live)) {
-		yield * storedSide.map((text): SideBySideRow => ({stored: text, live: text, mark: 'same'}));
+		yield* storedSide.map((text): SideBySideRow => ({stored: text, live: text, mark: 'same'}));
 	} else {
-		yield * alignLines(storedSide, liveSide, mark ?? 'differs');
+		yield* alignLines(storedSide, liveSide, mark ?? 'differs');
 	}
 }
 
-function * renderNodeRows(input: SideBySideNode, differences: DriftedPaths): Generator<SideBySideRow> {
-	const isDrifted = differences.stored.has(serializePath(input.storedPath)) || differences.live.has(serializePath(input.livePath));
+function* renderNodeRows(input: SideBySideNode, differences: DriftedPaths): Generator<SideBySideRow> {
+	const isDrifted =
+		differences.stored.has(serializePath(input.storedPath)) || differences.live.has(serializePath(input.livePath));
 	const node = {...input, differs: input.differs || isDrifted};
 	const {stored, live, indent, name} = node;
 	const [storedSide, liveSide] = [getNodeType(stored), getNodeType(live)];
 	if (storedSide !== 'none' && liveSide !== 'none' && storedSide !== liveSide) {
-		yield * renderNodeRows({...node, live: undefined}, differences);
-		yield * renderNodeRows({...node, stored: undefined}, differences);
+		yield* renderNodeRows({...node, live: undefined}, differences);
+		yield* renderNodeRows({...node, stored: undefined}, differences);
 		return;
 	}
 
 	const mark = node.differs ? 'differs' : 'harmless';
 	if (storedSide === 'leaf' || liveSide === 'leaf') {
-		yield * renderLeafRows(node, isDrifted ? null : mark);
+		yield* renderLeafRows(node, isDrifted ? null : mark);
 		return;
 	}
 
 	if (name === '-' && [storedSide, liveSide].includes('mapping')) {
-		yield * addListDash(renderChildRows(node, differences, indent + 2), indent);
+		yield* addListDash(renderChildRows(node, differences, indent + 2), indent);
 		return;
 	}
 
 	const head = `${' '.repeat(indent)}${name}`;
-	yield {stored: stored === undefined ? null : head, live: live === undefined ? null : head, mark: stored === undefined || live === undefined ? mark : 'same'};
-	yield * renderChildRows(node, differences, indent + 2);
+	yield {
+		stored: stored === undefined ? null : head,
+		live: live === undefined ? null : head,
+		mark: stored === undefined || live === undefined ? mark : 'same',
+	};
+	yield* renderChildRows(node, differences, indent + 2);
 }
 
 /** `managedFields` is long, and the drift report already names the relevant field managers. */
@@ -183,7 +226,13 @@ const omitManagedFields = (live: JsonValue): JsonValue => {
 	return {...live, metadata};
 };
 
-const resolveChangedPaths = (whole: JsonValue, changes: ObjectDrift['changes']): ReadonlySet<string> => new Set(changes.map(({path}) => resolveFieldPath(whole, path)).filter(path => path !== null).map(path => serializePath(path)));
+const resolveChangedPaths = (whole: JsonValue, changes: ObjectDrift['changes']): ReadonlySet<string> =>
+	new Set(
+		changes
+			.map(({path}) => resolveFieldPath(whole, path))
+			.filter(path => path !== null)
+			.map(path => serializePath(path)),
+	);
 
 /**
  * Yields the stored and live YAML of a resource as aligned rows, redacted and without `managedFields`. List items are
@@ -191,16 +240,23 @@ const resolveChangedPaths = (whole: JsonValue, changes: ObjectDrift['changes']):
  *
  * The live resource must already have been registered with the redactor.
  */
-export function * renderSideBySide({document, live, changes}: Pick<ObjectDrift, 'document' | 'live' | 'changes'>, redactor: Pick<Redactor, 'json'>): Generator<SideBySideRow> {
+export function* renderSideBySide(
+	{document, live, changes}: Pick<ObjectDrift, 'document' | 'live' | 'changes'>,
+	redactor: Pick<Redactor, 'json'>,
+): Generator<SideBySideRow> {
 	const stored = document?.value ?? null;
 	const whole = changes.some(({path}) => path.length === 0);
-	yield * renderChildRows({
-		stored: stored === null ? undefined : redactor.json(stored),
-		live: live === null ? undefined : redactor.json(omitManagedFields(live)),
-		storedPath: [],
-		livePath: [],
-		indent: 0,
-		name: '',
-		differs: whole,
-	}, {stored: resolveChangedPaths(stored, changes), live: resolveChangedPaths(live, changes)}, 0);
+	yield* renderChildRows(
+		{
+			stored: stored === null ? undefined : redactor.json(stored),
+			live: live === null ? undefined : redactor.json(omitManagedFields(live)),
+			storedPath: [],
+			livePath: [],
+			indent: 0,
+			name: '',
+			differs: whole,
+		},
+		{stored: resolveChangedPaths(stored, changes), live: resolveChangedPaths(live, changes)},
+		0,
+	);
 }

@@ -2,7 +2,14 @@ import {lookupField, type FieldPath, type FieldPathSegment} from '../shared/fiel
 import {isJsonEqual, isList, isMapping, type JsonValue, type Mapping} from '../shared/json.ts';
 import {findFieldOwner} from './managed-fields/managers.ts';
 import type {ManagedFieldsEntry} from './managed-fields/parse.ts';
-import {matchByKeys, matchByPosition, matchByValue, matchInAnyOrder, type ListItemMatch, type ListMatchResult} from './match-items.ts';
+import {
+	matchByKeys,
+	matchByPosition,
+	matchByValue,
+	matchInAnyOrder,
+	type ListItemMatch,
+	type ListMatchResult,
+} from './match-items.ts';
 import {getListType, isAtomicMap, isOrderedList, isUnorderedList, type InferredListTypes} from './merge-keys.ts';
 import {isOwnedAtomically, ownsFieldOrDescendant} from './predict/conflicts.ts';
 import {defaultedFieldNames} from './schema/defaults.ts';
@@ -21,7 +28,9 @@ export type ExtraFieldContext = {
  * `change` means drift. `left` marks a field with an API default that an earlier revision set and that client-side
  * apply leaves behind.
  */
-type ExtraFieldVerdict = {readonly as: 'change'} | {readonly as: 'extra'; readonly extra: ExtraField; readonly left: boolean};
+type ExtraFieldVerdict =
+	| {readonly as: 'change'}
+	| {readonly as: 'extra'; readonly extra: ExtraField; readonly left: boolean};
 
 const defaultedFields: ReadonlySet<string> = new Set(defaultedFieldNames);
 
@@ -33,15 +42,21 @@ const hasApiDefault = ({group, kind}: ExtraFieldContext, shape: readonly string[
 const dataFieldNames = ['data', 'binaryData', 'stringData'];
 
 /** Whether a top-level field contains ConfigMap or Secret data. */
-const isDataField = (group: string, kind: string, name: string): boolean => group === '' && (kind === 'ConfigMap' || kind === 'Secret') && dataFieldNames.includes(name);
+const isDataField = (group: string, kind: string, name: string): boolean =>
+	group === '' && (kind === 'ConfigMap' || kind === 'Secret') && dataFieldNames.includes(name);
 
 /** Whether the chart leaves the data empty, typically for a controller to populate. */
-const hasEmptyData = (desired: JsonValue): boolean => dataFieldNames.every(name => {
-	const data = lookupField(desired, [name])?.value ?? null;
-	return !isMapping(data) || Object.keys(data).length === 0;
-});
+const hasEmptyData = (desired: JsonValue): boolean =>
+	dataFieldNames.every(name => {
+		const data = lookupField(desired, [name])?.value ?? null;
+		return !isMapping(data) || Object.keys(data).length === 0;
+	});
 
-const isOwnedByController = (blame: FieldOwner | null, releaseManager: string | null): boolean => blame !== null && blame.manager !== null && blame.manager !== releaseManager && !blame.manager.startsWith('kubectl');
+const isOwnedByController = (blame: FieldOwner | null, releaseManager: string | null): boolean =>
+	blame !== null &&
+	blame.manager !== null &&
+	blame.manager !== releaseManager &&
+	!blame.manager.startsWith('kubectl');
 
 /**
  * Decides whether a live-only field is drift, and finds its owner if it is not.
@@ -55,10 +70,17 @@ const isOwnedByController = (blame: FieldOwner | null, releaseManager: string | 
  * release wrote, and custom resource fields that it wrote client-side, because the writer also becomes the owner of CRD
  * defaults (verified on Kubernetes 1.37.2).
  */
-export const classifyExtraField = ({change: {path, live}, shape, relation: category}: Difference, context: ExtraFieldContext): ExtraFieldVerdict => {
+export const classifyExtraField = (
+	{change: {path, live}, shape, relation: category}: Difference,
+	context: ExtraFieldContext,
+): ExtraFieldVerdict => {
 	const {group, kind, desired, managers, releaseManager} = context;
 	const blame = findFieldOwner(managers, path, releaseManager);
-	const toExtra = (owner: FieldOwner | null, isLeftBehind = false): ExtraFieldVerdict => ({as: 'extra', extra: {path, live, blame: owner}, left: isLeftBehind});
+	const toExtra = (owner: FieldOwner | null, isLeftBehind = false): ExtraFieldVerdict => ({
+		as: 'extra',
+		extra: {path, live, blame: owner},
+		left: isLeftBehind,
+	});
 	// Data keys are never defaulted, so someone must have added this one.
 	if (shape.length === 2 && isDataField(group, kind, shape[0]!)) {
 		return hasEmptyData(desired) && isOwnedByController(blame, releaseManager) ? toExtra(blame) : {as: 'change'};
@@ -70,7 +92,8 @@ export const classifyExtraField = ({change: {path, live}, shape, relation: categ
 	}
 
 	const owners = managers.filter(entry => entry.subresource !== 'status' && ownsFieldOrDescendant(entry, path));
-	const isOwnedByRelease = releaseManager !== null && owners.length > 0 && owners.every(({manager}) => manager === releaseManager);
+	const isOwnedByRelease =
+		releaseManager !== null && owners.length > 0 && owners.every(({manager}) => manager === releaseManager);
 	if (!isOwnedByRelease || isOwnedAtomically(managers, path.slice(0, -1))) {
 		return toExtra(isOwnedByRelease || owners.length === 0 ? null : blame);
 	}
@@ -81,7 +104,7 @@ export const classifyExtraField = ({change: {path, live}, shape, relation: categ
 
 /** Matches references such as `$(HOST):80`, but not the escaped form `$$(HOST)`. */
 const referencesEnvVariable = (item: JsonValue): boolean => {
-	const value = isMapping(item) ? item['value'] ?? null : null;
+	const value = isMapping(item) ? (item['value'] ?? null) : null;
 	return typeof value === 'string' && /(?:^|[^$])(?:\$\$)*\$\([\w\-.]+\)/v.test(value);
 };
 
@@ -89,7 +112,12 @@ const referencesEnvVariable = (item: JsonValue): boolean => {
  * Order matters for init containers, and for environment variables that reference each other, because a variable can
  * only use those defined before it.
  */
-const isOrderSignificant = (group: string, kind: string, shape: readonly string[], stored: readonly JsonValue[]): boolean =>
+const isOrderSignificant = (
+	group: string,
+	kind: string,
+	shape: readonly string[],
+	stored: readonly JsonValue[],
+): boolean =>
 	isOrderedList(group, kind, shape) || (shape.at(-1) === 'env' && stored.some(item => referencesEnvVariable(item)));
 
 /** The information needed to look up a resource's list and map types. */
@@ -102,7 +130,13 @@ type WalkPosition = {
 	readonly within: boolean;
 };
 
-const identityFields: ReadonlySet<string> = new Set(['apiVersion', 'kind', 'metadata.name', 'metadata.namespace', 'metadata.generateName']);
+const identityFields: ReadonlySet<string> = new Set([
+	'apiVersion',
+	'kind',
+	'metadata.name',
+	'metadata.namespace',
+	'metadata.generateName',
+]);
 const serverManagedFields: ReadonlySet<string> = new Set([
 	'status',
 	'metadata.creationTimestamp',
@@ -116,12 +150,17 @@ const serverManagedFields: ReadonlySet<string> = new Set([
 ]);
 
 /** Treats an explicit null like a missing key, as the API server does. */
-const getOwnValue = (mapping: Mapping, key: string): JsonValue => Object.hasOwn(mapping, key) ? mapping[key]! : null;
+const getOwnValue = (mapping: Mapping, key: string): JsonValue => (Object.hasOwn(mapping, key) ? mapping[key]! : null);
 
-const createDifference = (position: WalkPosition, [stored, live]: readonly [JsonValue, JsonValue], [storedParent, liveParent]: readonly [JsonValue, JsonValue], category: DifferenceCategory): Difference => ({
+const createDifference = (
+	position: WalkPosition,
+	[stored, live]: readonly [JsonValue, JsonValue],
+	[storedParent, liveParent]: readonly [JsonValue, JsonValue],
+	category: DifferenceCategory,
+): Difference => ({
 	change: {
 		path: position.path,
-		change: stored === null ? 'extra' : (live === null ? 'missing' : 'changed'),
+		change: stored === null ? 'extra' : live === null ? 'missing' : 'changed',
 		stored,
 		live,
 	},
@@ -138,29 +177,45 @@ export const createDifferenceWalker = ({group, kind, proven: inferredLists}: Sch
 	/**
 	 * Whether a stored null resets a scalar to its default. Custom resources are excluded: their defaults are unknown.
 	 */
-	const isResetToDefault = (shape: readonly string[], liveValue: JsonValue): boolean => !isMapping(liveValue) && !isList(liveValue) && (hasSchema || shape[0] === 'metadata');
+	const isResetToDefault = (shape: readonly string[], liveValue: JsonValue): boolean =>
+		!isMapping(liveValue) && !isList(liveValue) && (hasSchema || shape[0] === 'metadata');
 
 	/** Labels, annotations and data are compared key by key, even if one side lacks the whole map. */
-	const isComparedPerKey = (shape: readonly string[]): boolean => shape.length === 2
-		? shape[0] === 'metadata' && (shape[1] === 'labels' || shape[1] === 'annotations')
-		: shape.length === 1 && isDataField(group, kind, shape[0]!);
+	const isComparedPerKey = (shape: readonly string[]): boolean =>
+		shape.length === 2
+			? shape[0] === 'metadata' && (shape[1] === 'labels' || shape[1] === 'annotations')
+			: shape.length === 1 && isDataField(group, kind, shape[0]!);
 
 	/** Skips identity fields, fields missing on both sides, and fields that only the API server writes. */
-	const shouldSkip = (dottedPath: string, storedValue: JsonValue, liveValue: JsonValue, isNull: boolean): boolean => identityFields.has(dottedPath) || (storedValue === null && (liveValue === null || (serverManagedFields.has(dottedPath) && !isNull)));
+	const shouldSkip = (dottedPath: string, storedValue: JsonValue, liveValue: JsonValue, isNull: boolean): boolean =>
+		identityFields.has(dottedPath) ||
+		(storedValue === null && (liveValue === null || (serverManagedFields.has(dottedPath) && !isNull)));
 
-	const descend = (position: WalkPosition, key: string): WalkPosition => ({...position, path: [...position.path, key], shape: [...position.shape, key]});
+	const descend = (position: WalkPosition, key: string): WalkPosition => ({
+		...position,
+		path: [...position.path, key],
+		shape: [...position.shape, key],
+	});
 
-	function * walkValues(stored: JsonValue, live: JsonValue, position: WalkPosition, parents: readonly [JsonValue, JsonValue]): Generator<Difference> {
+	function* walkValues(
+		stored: JsonValue,
+		live: JsonValue,
+		position: WalkPosition,
+		parents: readonly [JsonValue, JsonValue],
+	): Generator<Difference> {
 		if (isMapping(stored) && isMapping(live)) {
-			yield * walkMaps(stored, live, {...position, within: position.within || isAtomicMap(group, kind, position.shape)});
+			yield* walkMaps(stored, live, {
+				...position,
+				within: position.within || isAtomicMap(group, kind, position.shape),
+			});
 		} else if (isList(stored) && isList(live)) {
-			yield * walkLists(stored, live, position, parents);
+			yield* walkLists(stored, live, position, parents);
 		} else if (!isJsonEqual(stored, live)) {
 			yield createDifference(position, [stored, live], parents, 'stored');
 		}
 	}
 
-	function * walkMaps(stored: Mapping, live: Mapping, position: WalkPosition): Generator<Difference> {
+	function* walkMaps(stored: Mapping, live: Mapping, position: WalkPosition): Generator<Difference> {
 		for (const key of new Set([...Object.keys(stored), ...Object.keys(live)])) {
 			const child = descend(position, key);
 			const [storedValue, liveValue] = [getOwnValue(stored, key), getOwnValue(live, key)];
@@ -172,30 +227,53 @@ export const createDifferenceWalker = ({group, kind, proven: inferredLists}: Sch
 			}
 
 			if (storedValue !== null && liveValue !== null) {
-				yield * walkValues(storedValue, liveValue, child, [stored, live]);
+				yield* walkValues(storedValue, liveValue, child, [stored, live]);
 			} else if (isNull && isResetToDefault(child.shape, liveValue)) {
 				const base = createDifference(child, [storedValue, liveValue], [stored, live], 'stored');
 				yield {...base, change: {...base.change, change: 'changed'}};
 			} else if (isComparedPerKey(child.shape) && isMapping(storedMap) && isMapping(liveMap)) {
-				yield * walkMaps(storedMap, liveMap, child);
+				yield* walkMaps(storedMap, liveMap, child);
 			} else {
-				yield createDifference(child, [storedValue, liveValue], [stored, live], storedValue === null ? (position.within ? 'piece' : 'added') : 'stored');
+				yield createDifference(
+					child,
+					[storedValue, liveValue],
+					[stored, live],
+					storedValue === null ? (position.within ? 'piece' : 'added') : 'stored',
+				);
 			}
 		}
 	}
 
-	const matchListItems = (stored: readonly JsonValue[], live: readonly JsonValue[], {path, shape}: WalkPosition): ListMatchResult & {readonly onePiece: boolean} => {
+	const matchListItems = (
+		stored: readonly JsonValue[],
+		live: readonly JsonValue[],
+		{path, shape}: WalkPosition,
+	): ListMatchResult & {readonly onePiece: boolean} => {
 		const listType = getListType(group, kind, shape, inferredLists);
-		const matches = listType.by === 'keys' ? matchByKeys(stored, live, listType.keys) : (listType.by === 'value' ? matchByValue(stored, live) : null);
+		const matches =
+			listType.by === 'keys'
+				? matchByKeys(stored, live, listType.keys)
+				: listType.by === 'value'
+					? matchByValue(stored, live)
+					: null;
 		if (matches === null) {
-			return {...(isUnorderedList(group, kind, shape) ? matchInAnyOrder(stored, live) : null) ?? matchByPosition(stored, live), onePiece: true};
+			return {
+				...((isUnorderedList(group, kind, shape) ? matchInAnyOrder(stored, live) : null) ??
+					matchByPosition(stored, live)),
+				onePiece: true,
+			};
 		}
 
 		duplicates.push(...matches.duplicates.map(name => ({path, name})));
 		return {...matches, onePiece: false};
 	};
 
-	function * walkLists(stored: readonly JsonValue[], live: readonly JsonValue[], position: WalkPosition, parents: readonly [JsonValue, JsonValue]): Generator<Difference> {
+	function* walkLists(
+		stored: readonly JsonValue[],
+		live: readonly JsonValue[],
+		position: WalkPosition,
+		parents: readonly [JsonValue, JsonValue],
+	): Generator<Difference> {
 		const {matches, moved: reordered, onePiece: isAtomic} = matchListItems(stored, live, position);
 		if (isAtomic && (stored.length === 0) !== (live.length === 0)) {
 			yield createDifference(position, [stored, live], parents, 'stored');
@@ -203,19 +281,37 @@ export const createDifferenceWalker = ({group, kind, proven: inferredLists}: Sch
 		}
 
 		const added: DifferenceCategory = position.within ? 'piece' : 'added';
-		const categorize = ({duplicate}: ListItemMatch): DifferenceCategory => isAtomic || duplicate ? 'counted' : added;
+		const categorize = ({duplicate}: ListItemMatch): DifferenceCategory =>
+			isAtomic || duplicate ? 'counted' : added;
 		for (const match of matches) {
-			const child: WalkPosition = {path: [...position.path, match.segment], shape: [...position.shape, '[]'], within: position.within || isAtomic};
-			const [storedValue, liveValue] = [match.stored === null ? null : stored[match.stored]!, match.live === null ? null : live[match.live]!];
+			const child: WalkPosition = {
+				path: [...position.path, match.segment],
+				shape: [...position.shape, '[]'],
+				within: position.within || isAtomic,
+			};
+			const [storedValue, liveValue] = [
+				match.stored === null ? null : stored[match.stored]!,
+				match.live === null ? null : live[match.live]!,
+			];
 			if (match.stored === null || match.live === null) {
-				yield createDifference(child, [storedValue, liveValue], [stored, live], match.stored === null ? categorize(match) : 'stored');
+				yield createDifference(
+					child,
+					[storedValue, liveValue],
+					[stored, live],
+					match.stored === null ? categorize(match) : 'stored',
+				);
 			} else {
-				yield * walkValues(storedValue, liveValue, child, [stored, live]);
+				yield* walkValues(storedValue, liveValue, child, [stored, live]);
 			}
 		}
 
 		if (reordered) {
-			yield createDifference(position, [stored, live], parents, isOrderSignificant(group, kind, position.shape, stored) ? 'stored' : 'order');
+			yield createDifference(
+				position,
+				[stored, live],
+				parents,
+				isOrderSignificant(group, kind, position.shape, stored) ? 'stored' : 'order',
+			);
 		}
 	}
 
@@ -229,27 +325,43 @@ export const createDifferenceWalker = ({group, kind, proven: inferredLists}: Sch
 		 * stored null for a scalar means its default. A subtree missing on one side is a single difference, except for
 		 * labels, annotations and data.
 		 */
-		* walk(stored: JsonValue, live: JsonValue): Generator<Difference> {
-			yield * walkValues(stored, live, {path: [], shape: [], within: false}, [null, null]);
+		*walk(stored: JsonValue, live: JsonValue): Generator<Difference> {
+			yield* walkValues(stored, live, {path: [], shape: [], within: false}, [null, null]);
 		},
 	};
 };
 
 export type LeafField = {readonly path: FieldPath; readonly value: JsonValue};
 
-const listItemSegments = (list: readonly JsonValue[], shape: readonly string[], {group, kind, proven: inferredLists}: SchemaContext): ReadonlyArray<readonly [FieldPathSegment, JsonValue]> => {
+const listItemSegments = (
+	list: readonly JsonValue[],
+	shape: readonly string[],
+	{group, kind, proven: inferredLists}: SchemaContext,
+): ReadonlyArray<readonly [FieldPathSegment, JsonValue]> => {
 	const listType = getListType(group, kind, shape, inferredLists);
-	const matches = listType.by === 'keys' ? matchByKeys(list, [], listType.keys) : (listType.by === 'value' ? matchByValue(list, []) : null);
-	return (matches ?? matchByPosition(list, [])).matches.map(({segment, stored}) => [segment, list[stored!]!] as const);
+	const matches =
+		listType.by === 'keys'
+			? matchByKeys(list, [], listType.keys)
+			: listType.by === 'value'
+				? matchByValue(list, [])
+				: null;
+	return (matches ?? matchByPosition(list, [])).matches.map(
+		({segment, stored}) => [segment, list[stored!]!] as const,
+	);
 };
 
 /** Yields scalars and empty collections in document order. Paths identify list items by merge keys where possible. */
-export function * walkLeafFields(value: JsonValue, schemaContext: SchemaContext, path: FieldPath = [], shape: readonly string[] = []): Generator<LeafField> {
+export function* walkLeafFields(
+	value: JsonValue,
+	schemaContext: SchemaContext,
+	path: FieldPath = [],
+	shape: readonly string[] = [],
+): Generator<LeafField> {
 	if (isMapping(value)) {
 		let isEmpty = true;
 		for (const [key, inner] of Object.entries(value)) {
 			isEmpty = false;
-			yield * walkLeafFields(inner, schemaContext, [...path, key], [...shape, key]);
+			yield* walkLeafFields(inner, schemaContext, [...path, key], [...shape, key]);
 		}
 
 		if (isEmpty) {
@@ -257,7 +369,7 @@ export function * walkLeafFields(value: JsonValue, schemaContext: SchemaContext,
 		}
 	} else if (isList(value) && value.length > 0) {
 		for (const [segment, inner] of listItemSegments(value, shape, schemaContext)) {
-			yield * walkLeafFields(inner, schemaContext, [...path, segment], [...shape, '[]']);
+			yield* walkLeafFields(inner, schemaContext, [...path, segment], [...shape, '[]']);
 		}
 	} else {
 		yield {path, value};

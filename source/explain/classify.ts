@@ -13,7 +13,11 @@ import type {ErrorSignature, ExtractedNames, RuleId} from './types.ts';
 const findImmutableConflictField = (object: string | null, text: string): string | null => {
 	const {plain, deep} = getImmutableFields(/^\w+/v.exec(object ?? '')?.[0] ?? '');
 	const conflictingFields = Array.from(text.matchAll(/[\s:]\.(?<field>[\w.]+)/gv), ({groups}) => groups!['field']!);
-	return [...plain, ...deep].find(field => conflictingFields.some(name => name === field || name.startsWith(`${field}.`))) ?? null;
+	return (
+		[...plain, ...deep].find(field =>
+			conflictingFields.some(name => name === field || name.startsWith(`${field}.`)),
+		) ?? null
+	);
 };
 
 /** A conflicting field manager and the part of the error that lists its fields. */
@@ -32,25 +36,42 @@ const splitConflictsByManager = (text: string): readonly ManagerConflictText[] =
 	}));
 };
 
-const managedByErrorPattern = /app\.kubernetes\.io\/managed-by"?\s+must\s+equal\s+"Helm":\s+current\s+value\s+is\s+"(?<manager>[^"]{1,253})"/v;
+const managedByErrorPattern =
+	/app\.kubernetes\.io\/managed-by"?\s+must\s+equal\s+"Helm":\s+current\s+value\s+is\s+"(?<manager>[^"]{1,253})"/v;
 
 /** Extracts the current `app.kubernetes.io/managed-by` value from an ownership error, if it has one. */
-const extractManagedByLabel = (text: string): string | null => managedByErrorPattern.exec(text)?.groups?.['manager'] ?? null;
+const extractManagedByLabel = (text: string): string | null =>
+	managedByErrorPattern.exec(text)?.groups?.['manager'] ?? null;
 
 /** An error found in a message. `from` is the offset of the match, and `scope` is the offset of its clause. */
-export type LogError = ExtractedNames & {readonly fragment: ErrorSignature; readonly from: number; readonly scope: number};
+export type LogError = ExtractedNames & {
+	readonly fragment: ErrorSignature;
+	readonly from: number;
+	readonly scope: number;
+};
 
 /** Rules whose error messages contain a field path or a values key. */
-const rulesWithFieldPath: ReadonlySet<RuleId> = new Set(['immutable-field', 'object-invalid', 'apply-conflict', 'values-lost', 'record-too-large', 'cluster-blocks']);
+const rulesWithFieldPath: ReadonlySet<RuleId> = new Set([
+	'immutable-field',
+	'object-invalid',
+	'apply-conflict',
+	'values-lost',
+	'record-too-large',
+	'cluster-blocks',
+]);
 
 /** Converts all quote styles to double quotes, preserving offsets and apostrophes inside words. */
-const normalizeQuotes = (text: string): string => text
-	.replaceAll(/[\u{2018}-\u{201D}]/gv, '"')
-	.replaceAll(/(?<![\p{Letter}\p{Number}])'{1,2}[^\s"']{1,300}'{1,2}(?![\p{Letter}\p{Number}])/gv, match => match.replaceAll('\'\'', ' "').replaceAll('\'', '"').replace(/ "$/v, '" '))
-	.replaceAll('`', '"');
+const normalizeQuotes = (text: string): string =>
+	text
+		.replaceAll(/[\u{2018}-\u{201D}]/gv, '"')
+		.replaceAll(/(?<![\p{Letter}\p{Number}])'{1,2}[^\s"']{1,300}'{1,2}(?![\p{Letter}\p{Number}])/gv, match =>
+			match.replaceAll("''", ' "').replaceAll("'", '"').replace(/ "$/v, '" '),
+		)
+		.replaceAll('`', '"');
 
 /** Separates the clauses of a message that each report their own error. */
-const clauseSeparatorPattern = /\s&&\s|\n(?=resource\s+\S{1,400}\s+(?:not\s+ready|still\s+exists))|,\s{1,4}(?=resource\s+mapping\s+not)|\s(?=original\s+(?:upgrade|install|rollback|update)\s+error:)/gv;
+const clauseSeparatorPattern =
+	/\s&&\s|\n(?=resource\s+\S{1,400}\s+(?:not\s+ready|still\s+exists))|,\s{1,4}(?=resource\s+mapping\s+not)|\s(?=original\s+(?:upgrade|install|rollback|update)\s+error:)/gv;
 
 type MessageClause = {readonly from: number; readonly text: string};
 
@@ -64,14 +85,22 @@ type SignatureMatch = {readonly fragment: ErrorSignature; readonly from: number;
 /** The start of a message identifies the program, so it is included when matching later clauses. */
 const messagePrefixLength = 200;
 
-const meetsSignatureConditions = ({needs, unless}: ErrorSignature, text: string): boolean => (needs === null || needs.test(text)) && (!unless?.test(text));
+const meetsSignatureConditions = ({needs, unless}: ErrorSignature, text: string): boolean =>
+	(needs === null || needs.test(text)) && !unless?.test(text);
 
 /** Deeper signatures rank higher, and a `certain` one wins a tie. */
-const rankSignature = ({depth, confidence}: ErrorSignature): number => (depth * 2) + Number(confidence === 'certain');
+const rankSignature = ({depth, confidence}: ErrorSignature): number => depth * 2 + Number(confidence === 'certain');
 
 /** Returns the signatures that match in a clause and whose conditions are met, deepest first. */
-const findClauseMatches = (clause: MessageClause, message: string, found: readonly SignatureMatch[]): readonly SignatureMatch[] => {
-	const context = clause.from === 0 ? clause.text : `${message.slice(0, Math.min(messagePrefixLength, clause.from))}\n${clause.text}`;
+const findClauseMatches = (
+	clause: MessageClause,
+	message: string,
+	found: readonly SignatureMatch[],
+): readonly SignatureMatch[] => {
+	const context =
+		clause.from === 0
+			? clause.text
+			: `${message.slice(0, Math.min(messagePrefixLength, clause.from))}\n${clause.text}`;
 	const conditionCache = new Map<ErrorSignature, boolean>();
 	const isApplicable = (signature: ErrorSignature): boolean => {
 		const known = conditionCache.get(signature) ?? meetsSignatureConditions(signature, context);
@@ -80,38 +109,61 @@ const findClauseMatches = (clause: MessageClause, message: string, found: readon
 	};
 
 	return found
-		.filter(({from, fragment: signature}) => from >= clause.from && from < clause.from + clause.text.length && isApplicable(signature))
-		.map(({fragment: signature, from, to}) => ({fragment: signature, from: from - clause.from, to: to - clause.from}))
+		.filter(
+			({from, fragment: signature}) =>
+				from >= clause.from && from < clause.from + clause.text.length && isApplicable(signature),
+		)
+		.map(({fragment: signature, from, to}) => ({
+			fragment: signature,
+			from: from - clause.from,
+			to: to - clause.from,
+		}))
 		.toSorted((a, b) => rankSignature(b.fragment) - rankSignature(a.fragment));
 };
 
 /** Finds the resource that an error refers to: the overlapping mention, else the previous one, else the next. */
-const findNearestMention = (mentions: readonly ResourceMention[], {from: begin, to: end}: SignatureMatch): ResourceMention | null => mentions.findLast(({from, to}) => from <= end && to > begin)
-	?? mentions.findLast(({from}) => from <= begin)
-	?? mentions[0]
-	?? null;
+const findNearestMention = (
+	mentions: readonly ResourceMention[],
+	{from: begin, to: end}: SignatureMatch,
+): ResourceMention | null =>
+	mentions.findLast(({from, to}) => from <= end && to > begin) ??
+	mentions.findLast(({from}) => from <= begin) ??
+	mentions[0] ??
+	null;
 
 /** Fills in the API group and namespace from other mentions of the same resource. */
-const completeMention = (mention: ResourceMention, mentions: readonly ResourceMention[], clause: string): ResourceMention => {
+const completeMention = (
+	mention: ResourceMention,
+	mentions: readonly ResourceMention[],
+	clause: string,
+): ResourceMention => {
 	const same = mentions.filter(other => mayBeSameResource(mention, other));
 	return {
 		...mention,
 		group: mention.group ?? same.find(({group}) => group !== null)?.group ?? null,
-		namespace: mention.namespace ?? same.find(({namespace}) => namespace !== null)?.namespace ?? extractResourceNamespace(clause),
+		namespace:
+			mention.namespace ??
+			same.find(({namespace}) => namespace !== null)?.namespace ??
+			extractResourceNamespace(clause),
 	};
 };
 
 type ClauseRelease = {readonly release: string | null; readonly namespace: string | null};
 
-const buildLogErrors = (clause: MessageClause, {fragment: signature, from}: SignatureMatch, mention: ResourceMention | null, releaseHint: ClauseRelease): readonly LogError[] => {
+const buildLogErrors = (
+	clause: MessageClause,
+	{fragment: signature, from}: SignatureMatch,
+	mention: ResourceMention | null,
+	releaseHint: ClauseRelease,
+): readonly LogError[] => {
 	const hasPath = rulesWithFieldPath.has(signature.row);
-	const path = (text: string): string | null => hasPath ? extractFieldPath(text) : null;
+	const path = (text: string): string | null => (hasPath ? extractFieldPath(text) : null);
 	const error: LogError = {
 		fragment: signature,
 		from: clause.from + from,
 		scope: clause.from,
 		release: releaseHint.release,
-		namespace: releaseHint.namespace ?? (mention?.namespace === '' ? null : mention?.namespace ?? null),
+		namespace: releaseHint.namespace ?? (mention?.namespace === '' ? null : (mention?.namespace ?? null)),
 		object: mention === null ? null : formatMentionAddress(mention),
 		path: path(clause.text.slice(mention?.from ?? 0)) ?? path(clause.text),
 		manager: signature.row === 'ownership-refused' ? extractManagedByLabel(clause.text) : null,
@@ -120,28 +172,47 @@ const buildLogErrors = (clause: MessageClause, {fragment: signature, from}: Sign
 	return conflicts.length === 0
 		? [error]
 		: conflicts.map(({manager, text}) => {
-			const immutableField = findImmutableConflictField(error.object, text);
-			return {
-				...error,
-				fragment: immutableField === null ? signature : {...signature, row: 'immutable-field', alternatives: ['apply-conflict']},
-				manager,
-				path: immutableField ?? extractFieldPath(text),
-			};
-		});
+				const immutableField = findImmutableConflictField(error.object, text);
+				return {
+					...error,
+					fragment:
+						immutableField === null
+							? signature
+							: {...signature, row: 'immutable-field', alternatives: ['apply-conflict']},
+					manager,
+					path: immutableField ?? extractFieldPath(text),
+				};
+			});
 };
 
 /** Rules that identify the phase that failed. They are kept as alternatives when a deeper cause is found. */
 const phaseRules: ReadonlySet<RuleId> = new Set(['hook-failed', 'uninstall-stuck', 'immutable-field']);
 
 const addPhaseAlternatives = (error: LogError, others: readonly SignatureMatch[]): LogError => {
-	const ruleIds = others.map(({fragment: signature}) => signature.row).filter(ruleId => phaseRules.has(ruleId) && ruleId !== error.fragment.row && !error.fragment.alternatives.includes(ruleId));
-	return ruleIds.length === 0 ? error : {...error, fragment: {...error.fragment, alternatives: [...error.fragment.alternatives, ...new Set(ruleIds)]}};
+	const ruleIds = others
+		.map(({fragment: signature}) => signature.row)
+		.filter(
+			ruleId =>
+				phaseRules.has(ruleId) &&
+				ruleId !== error.fragment.row &&
+				!error.fragment.alternatives.includes(ruleId),
+		);
+	return ruleIds.length === 0
+		? error
+		: {
+				...error,
+				fragment: {...error.fragment, alternatives: [...error.fragment.alternatives, ...new Set(ruleIds)]},
+			};
 };
 
 const maxResourcesPerClause = 50;
 
 /** The deepest match is the cause. Other matches are treated as symptoms unless they name a different resource. */
-const classifyClause = (clause: MessageClause, candidates: readonly SignatureMatch[], releaseHint: ClauseRelease): readonly LogError[] => {
+const classifyClause = (
+	clause: MessageClause,
+	candidates: readonly SignatureMatch[],
+	releaseHint: ClauseRelease,
+): readonly LogError[] => {
 	if (candidates.length === 0) {
 		return [];
 	}
@@ -153,13 +224,22 @@ const classifyClause = (clause: MessageClause, candidates: readonly SignatureMat
 		const found = findNearestMention(mentions, candidate);
 		const mention = found === null ? null : completeMention(found, mentions, clause.text);
 		const object = mention === null ? null : formatMentionAddress(mention);
-		const isDistinctError = objects.size === 0 || (candidate.fragment.depth > errorDepths.hook && object !== null && !objects.has(object) && !objects.has(null));
+		const isDistinctError =
+			objects.size === 0 ||
+			(candidate.fragment.depth > errorDepths.hook &&
+				object !== null &&
+				!objects.has(object) &&
+				!objects.has(null));
 		if (!(isDistinctError && objects.size < maxResourcesPerClause)) {
 			continue;
 		}
 
 		objects.add(object);
-		errors.push(...buildLogErrors(clause, candidate, mention, releaseHint).map(error => addPhaseAlternatives(error, candidates)));
+		errors.push(
+			...buildLogErrors(clause, candidate, mention, releaseHint).map(error =>
+				addPhaseAlternatives(error, candidates),
+			),
+		);
 	}
 
 	return errors;
@@ -168,14 +248,26 @@ const classifyClause = (clause: MessageClause, candidates: readonly SignatureMat
 const failedInstallPattern = /\bINSTALLATION\s+FAILED|\b[Hh]elm\s+install\s+failed/v;
 
 /** A first install has no earlier values to lose. */
-const adjustForFirstInstall = (signature: ErrorSignature, text: string): ErrorSignature => signature.row === 'values-lost' && failedInstallPattern.test(text) ? {...signature, row: 'object-invalid', alternatives: []} : signature;
+const adjustForFirstInstall = (signature: ErrorSignature, text: string): ErrorSignature =>
+	signature.row === 'values-lost' && failedInstallPattern.test(text)
+		? {...signature, row: 'object-invalid', alternatives: []}
+		: signature;
 
 /**
  * Returns the errors in a message, in order. The text must be cleaned, unwrapped and at most a few thousand characters
  * long.
  */
 export const classifyMessage = (text: string): readonly LogError[] => {
-	const found = scanKnownLiterals([text]).filter(hit => hit !== null).flatMap(({literal, from, to}) => signaturesByLiteralIndex[literal]!.map(signature => ({fragment: adjustForFirstInstall(signature, text), from: from.column, to: to.column}))).toArray();
+	const found = scanKnownLiterals([text])
+		.filter(hit => hit !== null)
+		.flatMap(({literal, from, to}) =>
+			signaturesByLiteralIndex[literal]!.map(signature => ({
+				fragment: adjustForFirstInstall(signature, text),
+				from: from.column,
+				to: to.column,
+			})),
+		)
+		.toArray();
 	if (found.length === 0) {
 		return [];
 	}
@@ -183,5 +275,7 @@ export const classifyMessage = (text: string): readonly LogError[] => {
 	const normalized = normalizeQuotes(text);
 	const release = extractRelease(normalized);
 	const releaseHint = {release: release.release, namespace: release.namespace ?? extractNamespace(normalized)};
-	return splitClauses(normalized).flatMap(clause => classifyClause(clause, findClauseMatches(clause, normalized, found), releaseHint));
+	return splitClauses(normalized).flatMap(clause =>
+		classifyClause(clause, findClauseMatches(clause, normalized, found), releaseHint),
+	);
 };

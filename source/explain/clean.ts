@@ -6,28 +6,50 @@ const namedEscapes: Readonly<Record<string, string>> = {n: '\n', t: '\t', r: '',
 
 const escapedQuoteOrNewlinePattern = /\\["n]/v;
 
-const decodeBackslashEscapes = (text: string): string => text.replaceAll(/\\(?:u([\dA-Fa-f]{4})|x([\dA-Fa-f]{2})|(.))/gv, (_match, unit: string | undefined, byte: string | undefined, character: string | undefined) => {
-	const code = unit ?? byte;
-	return code === undefined ? namedEscapes[character!] ?? character! : String.fromCodePoint(Number.parseInt(code, 16));
-});
+const decodeBackslashEscapes = (text: string): string =>
+	text.replaceAll(
+		/\\(?:u([\dA-Fa-f]{4})|x([\dA-Fa-f]{2})|(.))/gv,
+		(_match, unit: string | undefined, byte: string | undefined, character: string | undefined) => {
+			const code = unit ?? byte;
+			return code === undefined
+				? (namedEscapes[character!] ?? character!)
+				: String.fromCodePoint(Number.parseInt(code, 16));
+		},
+	);
 
 /**
  * Decodes one level of backslash escapes from a logfmt, JSON or YAML string, but only if it contains an escaped quote
  * or newline.
  * No real parser is used, because a wrapped or truncated line is not valid in any format.
  */
-const unescapeLogText = (text: string): string => escapedQuoteOrNewlinePattern.test(text) ? decodeBackslashEscapes(text) : text;
+const unescapeLogText = (text: string): string =>
+	escapedQuoteOrNewlinePattern.test(text) ? decodeBackslashEscapes(text) : text;
 
-const htmlEntities: Readonly<Record<string, string>> = {quot: '"', '#34': '"', '#39': '\'', '#x27': '\'', apos: '\'', lt: '<', gt: '>', amp: '&', nbsp: ' '};
+const htmlEntities: Readonly<Record<string, string>> = {
+	quot: '"',
+	'#34': '"',
+	'#39': "'",
+	'#x27': "'",
+	apos: "'",
+	lt: '<',
+	gt: '>',
+	amp: '&',
+	nbsp: ' ',
+};
 
 /** Logs copied from the web page of a CI server can contain HTML entities. */
-const decodeHtmlEntities = (text: string): string => text.includes('&') ? text.replaceAll(/&(quot|#34|#39|#x27|apos|lt|gt|amp|nbsp);/gv, (_match, name: string) => htmlEntities[name]!) : text;
+const decodeHtmlEntities = (text: string): string =>
+	text.includes('&')
+		? text.replaceAll(/&(quot|#34|#39|#x27|apos|lt|gt|amp|nbsp);/gv, (_match, name: string) => htmlEntities[name]!)
+		: text;
 
 /** ANSI color codes whose escape character was dropped or spelled out: `\u001b[31m`, `^[[31m`, `[0m`. */
-const escapedColorPattern = /(?:\\u001[Bb]|\\x1[Bb]|\\033|\\e|\^\[|\u{241B})\[\d{0,3}(?:;\d{1,3}){0,6}m|\[(?:0|0?[1-4]|22|[349]\d)(?:;\d{1,3}){0,6}m(?!\])/gv;
+const escapedColorPattern =
+	/(?:\\u001[Bb]|\\x1[Bb]|\\033|\\e|\^\[|\u{241B})\[\d{0,3}(?:;\d{1,3}){0,6}m|\[(?:0|0?[1-4]|22|[349]\d)(?:;\d{1,3}){0,6}m(?!\])/gv;
 
 /** A YAML or JSON key that precedes a message, including the opening quote or block scalar indicator. */
-const messageKeyPattern = /^(?:- )?["']?(?:(?:message|Message|description|Description|lastError|failureMessage)["']?:\s{1,20}(?!\\)(["']|[>\|][+\-]?$)?|(?:reason|error|err|msg|status|stderr|stdout|output|log|text)["']?:\s{1,20}(["']|[>\|][+\-]?$))/v;
+const messageKeyPattern =
+	/^(?:- )?["']?(?:(?:message|Message|description|Description|lastError|failureMessage)["']?:\s{1,20}(?!\\)(["']|[>\|][+\-]?$)?|(?:reason|error|err|msg|status|stderr|stdout|output|log|text)["']?:\s{1,20}(["']|[>\|][+\-]?$))/v;
 
 /** Removes the closing quote and any JSON punctuation after it. */
 const stripClosingQuote = (text: string, quote: string): string => {
@@ -43,8 +65,8 @@ const stripMessageKey = (text: string): string => {
 
 	const quote = match[1] ?? match[2] ?? '';
 	const rest = text.slice(match[0].length);
-	if (quote === '\'') {
-		return stripClosingQuote(rest, quote).replaceAll('\'\'', '\'');
+	if (quote === "'") {
+		return stripClosingQuote(rest, quote).replaceAll("''", "'");
 	}
 
 	return quote === '"' ? stripClosingQuote(rest, quote) : rest;
@@ -63,26 +85,45 @@ const maxEntryNesting = 8;
 
 const parseStructuredEntry = (text: string): StructuredLogEntry | null => parseJsonLogLine(text) ?? parseLogfmt(text);
 
-type SegmentContext = {readonly after: LogSegment['after']; readonly opens: LogEntryMarker | null; readonly about: ReleaseHint | null; readonly depth: number};
+type SegmentContext = {
+	readonly after: LogSegment['after'];
+	readonly opens: LogEntryMarker | null;
+	readonly about: ReleaseHint | null;
+	readonly depth: number;
+};
 
 const appendSegments = (raw: string, source: LineOrigin, output: LogSegment[], context: SegmentContext): void => {
 	if (raw.includes('\n')) {
 		for (const [index, line] of raw.split('\n').entries()) {
 			// An embedded line has its own width, not the width of the enclosing log line.
-			appendSegments(line, {...source, width: line.trimEnd().length}, output, index === 0 ? context : {...context, after: 'escape', opens: null});
+			appendSegments(
+				line,
+				{...source, width: line.trimEnd().length},
+				output,
+				index === 0 ? context : {...context, after: 'escape', opens: null},
+			);
 		}
 
 		return;
 	}
 
 	const stripped = stripLogPrefixes(raw);
-	const nestedContext: SegmentContext = {...context, opens: context.opens ?? stripped.opens, depth: context.depth + 1};
+	const nestedContext: SegmentContext = {
+		...context,
+		opens: context.opens ?? stripped.opens,
+		depth: context.depth + 1,
+	};
 	const origin: LineOrigin = {...source, lead: context.depth === 0 ? stripped.lead : source.lead};
 	const entry = context.depth < maxEntryNesting ? parseStructuredEntry(stripped.text) : null;
 	if (entry !== null) {
 		for (const [index, text] of entry.texts.entries()) {
 			if (text !== '') {
-				appendSegments(text, origin, output, {...nestedContext, after: index === 0 ? context.after : 'field', opens: 'entry', about: entry.about ?? context.about});
+				appendSegments(text, origin, output, {
+					...nestedContext,
+					after: index === 0 ? context.after : 'field',
+					opens: 'entry',
+					about: entry.about ?? context.about,
+				});
 			}
 		}
 
@@ -102,14 +143,18 @@ const appendSegments = (raw: string, source: LineOrigin, output: LogSegment[], c
 /** Longer lines are split into chunks. No real error message is this long. */
 const maxLineLength = 256 * 1024;
 
-const splitLongLine = (raw: string): readonly string[] => raw.length <= maxLineLength
-	? [raw]
-	: Array.from({length: Math.ceil(raw.length / maxLineLength)}, (_, index) => raw.slice(index * maxLineLength, (index + 1) * maxLineLength));
+const splitLongLine = (raw: string): readonly string[] =>
+	raw.length <= maxLineLength
+		? [raw]
+		: Array.from({length: Math.ceil(raw.length / maxLineLength)}, (_, index) =>
+				raw.slice(index * maxLineLength, (index + 1) * maxLineLength),
+			);
 
 /** When a progress bar redraws a line many times, keeps only the updates long enough to contain a message. */
-const dropProgressUpdates = (redrawnText: readonly string[]): readonly string[] => redrawnText.length > 50 ? redrawnText.filter(({length}) => length > 20) : redrawnText;
+const dropProgressUpdates = (redrawnText: readonly string[]): readonly string[] =>
+	redrawnText.length > 50 ? redrawnText.filter(({length}) => length > 20) : redrawnText;
 
-function * iterateLogLines(log: string): Generator<string, void> {
+function* iterateLogLines(log: string): Generator<string, void> {
 	let from = 0;
 	for (let at = log.indexOf('\n'); at !== -1; at = log.indexOf('\n', from)) {
 		yield log.slice(from, at);
@@ -135,7 +180,7 @@ export const countLogLines = (log: string): number => {
  * Repeated blank lines are dropped, but lines are never joined. Each segment keeps its line number and width so that
  * wrapping can be detected later.
  */
-export function * cleanLog(log: string): Generator<LogSegment, void> {
+export function* cleanLog(log: string): Generator<LogSegment, void> {
 	let line = 0;
 	let wasEmpty = false;
 	for (const raw of iterateLogLines(log)) {
@@ -148,10 +193,17 @@ export function * cleanLog(log: string): Generator<LogSegment, void> {
 		wasEmpty = isEmpty;
 		for (const [index, part] of splitLongLine(raw).entries()) {
 			// A progress bar redraws its line after each carriage return.
-			for (const [at, redrawnText] of dropProgressUpdates(stripControlCharacters(part).replaceAll(escapedColorPattern, '').split('\n')).entries()) {
+			for (const [at, redrawnText] of dropProgressUpdates(
+				stripControlCharacters(part).replaceAll(escapedColorPattern, '').split('\n'),
+			).entries()) {
 				const segments: LogSegment[] = [];
-				appendSegments(redrawnText, {line, width: redrawnText.trimEnd().length, lead: 0}, segments, {after: index > 0 && at === 0 ? 'cut' : 'line', opens: null, about: null, depth: 0});
-				yield * segments;
+				appendSegments(redrawnText, {line, width: redrawnText.trimEnd().length, lead: 0}, segments, {
+					after: index > 0 && at === 0 ? 'cut' : 'line',
+					opens: null,
+					about: null,
+					depth: 0,
+				});
+				yield* segments;
 			}
 		}
 	}

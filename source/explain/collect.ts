@@ -10,9 +10,11 @@ import {explainLogIncrementally, type ExplainedLog} from './explain-log.ts';
  * A Secret validation error prints the value after the field name, unless the API server gives one of its standard
  * reasons instead.
  */
-const rejectedSecretValuePattern = /\bSecret(?:\.v1)? "[^"]{1,253}" is invalid: (?:data|stringData)[^\s:]{0,300}: (?:Invalid value: )?(?!Forbidden|Too long|Required value|Not found|field is immutable)(?<value>[^\n]{8,2000})/gv;
+const rejectedSecretValuePattern =
+	/\bSecret(?:\.v1)? "[^"]{1,253}" is invalid: (?:data|stringData)[^\s:]{0,300}: (?:Invalid value: )?(?!Forbidden|Too long|Required value|Not found|field is immutable)(?<value>[^\n]{8,2000})/gv;
 
-const stripRejectionReason = (value: string): string => value.replace(/: (?:field is immutable|json: [^\n]*)$/v, '').replaceAll(/^"|"$/gv, '');
+const stripRejectionReason = (value: string): string =>
+	value.replace(/: (?:field is immutable|json: [^\n]*)$/v, '').replaceAll(/^"|"$/gv, '');
 
 /**
  * Finds Secret values leaked by resource dumps and validation errors, so that they can be redacted throughout the log.
@@ -30,7 +32,8 @@ const logParseSliceMs = 8;
 
 const secretScanChunkLength = 256 * 1024;
 
-const formatOversizedLogHint = (command: string): string => `Pass only the end of the log: \`tail -n 100000 FILE | helm-triage ${command}\`.`;
+const formatOversizedLogHint = (command: string): string =>
+	`Pass only the end of the log: \`tail -n 100000 FILE | helm-triage ${command}\`.`;
 
 /** `path` is a log file or `-`. `call` is the subcommand that error hints suggest for reading standard input. */
 type LogInput = {readonly path: string; readonly call?: string};
@@ -42,31 +45,53 @@ const getLogReadHint = ({code, message}: AppError, command: string): string | nu
 		return 'Check the path; a dash (-) reads standard input.';
 	}
 
-	return code === 'usage' ? 'Specify one file, or a dash (-) for standard input.' : (message.includes('larger than') ? formatOversizedLogHint(command) : null);
+	return code === 'usage'
+		? 'Specify one file, or a dash (-) for standard input.'
+		: message.includes('larger than')
+			? formatOversizedLogHint(command)
+			: null;
 };
 
-const withLogReadHint = (error: AppError, command: string): AppError => ({...error, hint: getLogReadHint(error, command)});
+const withLogReadHint = (error: AppError, command: string): AppError => ({
+	...error,
+	hint: getLogReadHint(error, command),
+});
 
-const decodeLogText = (bytes: Uint8Array, name: string, {path, call: command = defaultExplainCommand}: LogInput): Result<string> => {
+const decodeLogText = (
+	bytes: Uint8Array,
+	name: string,
+	{path, call: command = defaultExplainCommand}: LogInput,
+): Result<string> => {
 	const text = decodeTextFile(bytes);
 	if (text !== null) {
 		return ok(text);
 	}
 
 	const isCompressed = hasGzipMagic(bytes);
-	return fail('input-unreadable', `${name} is ${isCompressed ? 'compressed' : 'binary'}, not a log.`, isCompressed ? `Decompress it first: \`gunzip -c ${path === '-' ? 'FILE' : path} | helm-triage ${command}\`.` : 'Provide the text output of Helm, a CI runner, Terraform, Argo CD or Flux.');
+	return fail(
+		'input-unreadable',
+		`${name} is ${isCompressed ? 'compressed' : 'binary'}, not a log.`,
+		isCompressed
+			? `Decompress it first: \`gunzip -c ${path === '-' ? 'FILE' : path} | helm-triage ${command}\`.`
+			: 'Provide the text output of Helm, a CI runner, Terraform, Argo CD or Flux.',
+	);
 };
 
-const yieldToEventLoop = async (): Promise<void> => new Promise(resolve => {
-	setImmediate(resolve);
-});
+const yieldToEventLoop = async (): Promise<void> =>
+	new Promise(resolve => {
+		setImmediate(resolve);
+	});
 
 /**
  * Registers secrets from the entire log before any of it is printed. An error can quote a value that only another line
  * identifies as secret.
  * @yields The number of characters scanned.
  */
-async function * registerLogSecrets({redactor}: LocalSession, text: string, signal: AbortSignal): AsyncGenerator<number, void, void> {
+async function* registerLogSecrets(
+	{redactor}: LocalSession,
+	text: string,
+	signal: AbortSignal,
+): AsyncGenerator<number, void, void> {
 	for (let offset = 0; offset < text.length && !signal.aborted; offset += secretScanChunkLength) {
 		const log = text.slice(offset, offset + secretScanChunkLength);
 		redactor.learnJson({log});
@@ -84,7 +109,11 @@ async function * registerLogSecrets({redactor}: LocalSession, text: string, sign
  * Errors: `not-found`, `usage` for a directory, `interrupted`, and `input-unreadable` for a binary, compressed,
  * oversized or inaccessible file.
  */
-export async function * explainLogFile(session: LocalSession, input: LogInput, signal: AbortSignal): AsyncTask<ExplainedLog> {
+export async function* explainLogFile(
+	session: LocalSession,
+	input: LogInput,
+	signal: AbortSignal,
+): AsyncTask<ExplainedLog> {
 	const {path, call: command = defaultExplainCommand} = input;
 	const name = path === '-' ? 'standard input' : path;
 	yield {kind: 'progress', what: `reading ${name}`, done: 0, total: null};
@@ -102,7 +131,11 @@ export async function * explainLogFile(session: LocalSession, input: LogInput, s
 	for (let sliceStart = performance.now(); ;) {
 		const step = steps.next();
 		if (step.done === true) {
-			for await (const offset of registerLogSecrets(session, step.value.findings.length === 0 ? '' : text.value, signal)) {
+			for await (const offset of registerLogSecrets(
+				session,
+				step.value.findings.length === 0 ? '' : text.value,
+				signal,
+			)) {
 				yield {kind: 'progress', what: `scanning ${name} for secrets`, done: offset, total: text.value.length};
 			}
 

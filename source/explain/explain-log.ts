@@ -9,13 +9,18 @@ import {buildCandidateMessages, type LogMessage} from './unwrap.ts';
 /** One possible reconstruction of a wrapped message, and the errors recognized in it. */
 type MessageInterpretation = {readonly message: LogMessage; readonly faults: readonly LogError[]};
 
-const listExtractedNames = ({release, namespace, object, path, manager}: LogError): readonly string[] => [release, namespace, object, path, manager].filter(name => name !== null);
+const listExtractedNames = ({release, namespace, object, path, manager}: LogError): readonly string[] =>
+	[release, namespace, object, path, manager].filter(name => name !== null);
 
 /** Ranks by how close the error is to the root cause, then by the number of extracted names, then by their length. */
-const scoreInterpretation = ({faults: errors, message: {isLikely}}: MessageInterpretation): number => Math.max(0, ...errors.map(error => {
-	const names = listExtractedNames(error);
-	return (error.fragment.depth * 10) + names.length + (isLikely ? names.join('').length / 10_000 : 0);
-}));
+const scoreInterpretation = ({faults: errors, message: {isLikely}}: MessageInterpretation): number =>
+	Math.max(
+		0,
+		...errors.map(error => {
+			const names = listExtractedNames(error);
+			return error.fragment.depth * 10 + names.length + (isLikely ? names.join('').length / 10_000 : 0);
+		}),
+	);
 
 /** On a tie, the earlier and simpler interpretation wins. */
 const pickBestInterpretation = (interpretations: readonly MessageInterpretation[]): MessageInterpretation | null => {
@@ -32,13 +37,24 @@ const pickBestInterpretation = (interpretations: readonly MessageInterpretation[
 /** A finding with the extra fields needed for merging and sorting. */
 type DraftFinding = ExplainFinding & {readonly isWeak: boolean; readonly piece: number};
 
-const extractedNameKeys = ['release', 'namespace', 'object', 'path', 'manager'] as const satisfies ReadonlyArray<keyof ExtractedNames>;
+const extractedNameKeys = ['release', 'namespace', 'object', 'path', 'manager'] as const satisfies ReadonlyArray<
+	keyof ExtractedNames
+>;
 
 /** Removes the random suffix that changes when a controller recreates a pod. */
-const stripPodSuffix = (object: string | null): string | null => object?.startsWith('Pod/') === true ? object.replace(/-[0-9a-z]{4,5}$/v, '') : object;
+const stripPodSuffix = (object: string | null): string | null =>
+	object?.startsWith('Pod/') === true ? object.replace(/-[0-9a-z]{4,5}$/v, '') : object;
 
 /** Two findings are duplicates if they have the same rule and none of their known names conflict. */
-const isDuplicateFinding = (a: DraftFinding, b: DraftFinding): boolean => a.row === b.row && extractedNameKeys.every(name => a[name] === null || b[name] === null || a[name] === b[name] || (name === 'object' && stripPodSuffix(a.object) === stripPodSuffix(b.object)));
+const isDuplicateFinding = (a: DraftFinding, b: DraftFinding): boolean =>
+	a.row === b.row &&
+	extractedNameKeys.every(
+		name =>
+			a[name] === null ||
+			b[name] === null ||
+			a[name] === b[name] ||
+			(name === 'object' && stripPodSuffix(a.object) === stripPodSuffix(b.object)),
+	);
 
 const combineFindings = (first: DraftFinding, second: DraftFinding): DraftFinding => {
 	const [better, other] = first.isWeak && !second.isWeak ? [second, first] : [first, second];
@@ -46,7 +62,9 @@ const combineFindings = (first: DraftFinding, second: DraftFinding): DraftFindin
 		...better,
 		...Object.fromEntries(extractedNameKeys.map(name => [name, better[name] ?? other[name]])),
 		alternatives: better.alternatives,
-		confidence: [first, second].some(({confidence, isWeak}) => confidence === 'certain' && !isWeak) ? 'certain' : better.confidence,
+		confidence: [first, second].some(({confidence, isWeak}) => confidence === 'certain' && !isWeak)
+			? 'certain'
+			: better.confidence,
 	};
 };
 
@@ -80,7 +98,7 @@ const dropWeakFindings = (drafts: readonly DraftFinding[]): readonly DraftFindin
 	}
 
 	return weak.length === 1 && only !== undefined
-		? strong.map(draft => draft.row === only.row && draft.object === null ? combineFindings(draft, only) : draft)
+		? strong.map(draft => (draft.row === only.row && draft.object === null ? combineFindings(draft, only) : draft))
 		: strong;
 };
 
@@ -89,9 +107,15 @@ const dropWeakFindings = (drafts: readonly DraftFinding[]): readonly DraftFindin
  * `lastSuccessIndex` is the last log segment that reports success, if any. Weak findings before it are dropped.
  */
 const mergeFindings = (drafts: readonly DraftFinding[], lastSuccessIndex: number | null): readonly ExplainFinding[] => {
-	const relevant = drafts.filter(({isWeak, piece: segmentIndex}) => !isWeak || lastSuccessIndex === null || segmentIndex > lastSuccessIndex);
+	const relevant = drafts.filter(
+		({isWeak, piece: segmentIndex}) => !isWeak || lastSuccessIndex === null || segmentIndex > lastSuccessIndex,
+	);
 	return [...deduplicateFindings(dropWeakFindings(relevant))]
-		.toSorted((a, b) => symptomRules.has(a.row) === symptomRules.has(b.row) ? a.line - b.line : Number(symptomRules.has(a.row)) - Number(symptomRules.has(b.row)))
+		.toSorted((a, b) =>
+			symptomRules.has(a.row) === symptomRules.has(b.row)
+				? a.line - b.line
+				: Number(symptomRules.has(a.row)) - Number(symptomRules.has(b.row)),
+		)
 		.map(({isWeak: _, piece: __, ...finding}) => finding);
 };
 
@@ -110,15 +134,22 @@ const matchesPerYield = 20;
 
 const maxFindingTextLength = 4000;
 
-const isPositionBefore = (a: LogPosition, b: LogPosition): boolean => a.piece < b.piece || (a.piece === b.piece && a.column < b.column);
+const isPositionBefore = (a: LogPosition, b: LogPosition): boolean =>
+	a.piece < b.piece || (a.piece === b.piece && a.column < b.column);
 
 /** Removes an unmatched trailing quote left by a truncated entry, and limits the length. */
 const trimFindingText = (text: string): string => {
-	const end = text.trim().replace(/"[\s,\]\}]{0,20}$/v, match => (text.match(/"/gv)?.length ?? 0) % 2 === 1 ? '' : match);
+	const end = text
+		.trim()
+		.replace(/"[\s,\]\}]{0,20}$/v, match => ((text.match(/"/gv)?.length ?? 0) % 2 === 1 ? '' : match));
 	return end.length > maxFindingTextLength ? `${end.slice(0, maxFindingTextLength)}…` : end;
 };
 
-const buildDraftFindings = ({message, faults: errors}: MessageInterpretation, segments: SegmentBuffer, tracker: LogContextTracker): readonly DraftFinding[] => {
+const buildDraftFindings = (
+	{message, faults: errors}: MessageInterpretation,
+	segments: SegmentBuffer,
+	tracker: LogContextTracker,
+): readonly DraftFinding[] => {
 	const releaseHint = tracker.aboutAt(segments, message);
 	const text = trimFindingText(message.text);
 	return errors.map(error => {
@@ -128,7 +159,12 @@ const buildDraftFindings = ({message, faults: errors}: MessageInterpretation, se
 			row: fragment.row,
 			confidence: fragment.confidence,
 			alternatives: fragment.alternatives,
-			release, namespace, object, path, manager, text,
+			release,
+			namespace,
+			object,
+			path,
+			manager,
+			text,
 			line: segments.at(segmentIndex)!.line,
 			isWeak: fragment.isWeak,
 			piece: segmentIndex,
@@ -150,13 +186,17 @@ const createCachedClassifier = (): ((text: string) => readonly LogError[]) => {
 };
 
 /** `isWhole` is false if analysis stopped early because the log has too many distinct errors. */
-export type ExplainedLog = {readonly findings: readonly ExplainFinding[]; readonly isWhole: boolean; readonly lines: number};
+export type ExplainedLog = {
+	readonly findings: readonly ExplainFinding[];
+	readonly isWhole: boolean;
+	readonly lines: number;
+};
 
 /**
  * Incremental version of `explainLog`. A long log takes seconds, so this lets the caller do other work in between.
  * @yields The number of the last line read.
  */
-export function * explainLogIncrementally(log: string): Generator<number, ExplainedLog> {
+export function* explainLogIncrementally(log: string): Generator<number, ExplainedLog> {
 	const segments = createSegmentBuffer(cleanLog(log));
 	const tracker = createLogContextTracker();
 	const classify = createCachedClassifier();
@@ -173,7 +213,16 @@ export function * explainLogIncrementally(log: string): Generator<number, Explai
 	const recordFindings = (found: MessageInterpretation): void => {
 		for (const draft of buildDraftFindings(found, segments, tracker)) {
 			const {row: rule, release, namespace, object, path, manager, isWeak} = draft;
-			const key = JSON.stringify([rule, release, namespace, object, path, manager, isWeak, isWeak ? tracker.succeeded() : null]);
+			const key = JSON.stringify([
+				rule,
+				release,
+				namespace,
+				object,
+				path,
+				manager,
+				isWeak,
+				isWeak ? tracker.succeeded() : null,
+			]);
 			if (!drafts.has(key) && drafts.size < maxDistinctErrors) {
 				drafts.set(key, draft);
 			}
@@ -185,7 +234,10 @@ export function * explainLogIncrementally(log: string): Generator<number, Explai
 			return;
 		}
 
-		const messages = buildCandidateMessages(segments, hit, {floor: Math.min(minSegmentIndex, hit.from.piece), spansWrappedLines: unwrappedCharacters < maxUnwrappedCharacters});
+		const messages = buildCandidateMessages(segments, hit, {
+			floor: Math.min(minSegmentIndex, hit.from.piece),
+			spansWrappedLines: unwrappedCharacters < maxUnwrappedCharacters,
+		});
 		unwrappedCharacters += messages.slice(1).reduce((sum, {text}) => sum + text.length, 0);
 		const interpretations = messages.map(message => ({message, faults: classify(message.text)}));
 		const found = pickBestInterpretation(interpretations);
@@ -211,7 +263,11 @@ export function * explainLogIncrementally(log: string): Generator<number, Explai
 		}
 	}
 
-	return {findings: mergeFindings(drafts.values().toArray(), tracker.succeeded()), isWhole: drafts.size < maxDistinctErrors, lines: countLogLines(log)};
+	return {
+		findings: mergeFindings(drafts.values().toArray(), tracker.succeeded()),
+		isWhole: drafts.size < maxDistinctErrors,
+		lines: countLogLines(log),
+	};
 }
 
 /**

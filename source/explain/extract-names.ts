@@ -4,18 +4,34 @@ import type {JsonValue} from '../shared/json.ts';
 import type {ReleaseHint} from './types.ts';
 
 /** Keys of these maps can contain dots, so the rest of the path is a single key. */
-const dottedKeyMaps: ReadonlySet<string> = new Set(['annotations', 'labels', 'matchLabels', 'nodeSelector', 'data', 'binaryData', 'stringData', 'limits', 'requests']);
+const dottedKeyMaps: ReadonlySet<string> = new Set([
+	'annotations',
+	'labels',
+	'matchLabels',
+	'nodeSelector',
+	'data',
+	'binaryData',
+	'stringData',
+	'limits',
+	'requests',
+]);
 
 const fieldNamePattern = /\.?([^.\[\]]{1,300})/vy;
 const listIndexPattern = /\[(\d{1,9})\]/vy;
 const listKeysPattern = /\[((?:[\w\-.]{1,100}=(?:"(?:[^"\\]|\\.){0,300}"|[^,\]]{0,300}),?){1,8})\]/vy;
 const bracketedKeyPattern = /\[("(?:[^"\\]|\\.){0,300}"|[^\[\]]{1,300})\]/vy;
 
-const stripDoubleQuotes = (text: string): string => text.startsWith('"') && text.endsWith('"') && text.length > 1 ? text.slice(1, -1) : text;
+const stripDoubleQuotes = (text: string): string =>
+	text.startsWith('"') && text.endsWith('"') && text.length > 1 ? text.slice(1, -1) : text;
 
-const parseListKeyValue = (text: string): JsonValue => /^-?\d{1,15}$/v.test(text) ? Number(text) : stripDoubleQuotes(text);
+const parseListKeyValue = (text: string): JsonValue =>
+	/^-?\d{1,15}$/v.test(text) ? Number(text) : stripDoubleQuotes(text);
 
-const parseListKeys = (selector: string): ReadonlyArray<readonly [string, JsonValue]> => selector.matchAll(/([\w\-.]{1,100})=("(?:[^"\\]|\\.){0,300}"|[^,]{0,300})/gv).map(match => [match[1]!, parseListKeyValue(match[2]!)] as const).toArray();
+const parseListKeys = (selector: string): ReadonlyArray<readonly [string, JsonValue]> =>
+	selector
+		.matchAll(/([\w\-.]{1,100})=("(?:[^"\\]|\\.){0,300}"|[^,]{0,300})/gv)
+		.map(match => [match[1]!, parseListKeyValue(match[2]!)] as const)
+		.toArray();
 
 const execAtOffset = (pattern: RegExp, text: string, offset: number): RegExpExecArray | null => {
 	pattern.lastIndex = offset;
@@ -37,7 +53,12 @@ const parseErrorFieldPath = (rawPath: string): FieldPath | null => {
 			break;
 		}
 
-		const [index, keys, key, fieldName] = [execAtOffset(listIndexPattern, text, offset), execAtOffset(listKeysPattern, text, offset), execAtOffset(bracketedKeyPattern, text, offset), execAtOffset(fieldNamePattern, text, offset)];
+		const [index, keys, key, fieldName] = [
+			execAtOffset(listIndexPattern, text, offset),
+			execAtOffset(listKeysPattern, text, offset),
+			execAtOffset(bracketedKeyPattern, text, offset),
+			execAtOffset(fieldNamePattern, text, offset),
+		];
 		if (index !== null) {
 			path.push(Number(index[1]));
 			offset = listIndexPattern.lastIndex;
@@ -65,7 +86,10 @@ const validationReasonPattern = String.raw`(?:Invalid\s+value|Forbidden|Required
 
 const fieldErrorPatterns: readonly RegExp[] = [
 	// Validation errors: `is invalid: spec.selector: Invalid value`. Takes the first field of a bracketed list.
-	new RegExp(String.raw`(?:is\s+invalid:|Invalid\s+object:|errors?:)\s*(?:\[\s*)?${fieldPathPattern}:\s*${validationReasonPattern}`, 'v'),
+	new RegExp(
+		String.raw`(?:is\s+invalid:|Invalid\s+object:|errors?:)\s*(?:\[\s*)?${fieldPathPattern}:\s*${validationReasonPattern}`,
+		'v',
+	),
 	// Server-side apply: conflicting, undeclared and duplicate fields.
 	/conflicts?\s+with\s+"[^"]{1,253}"(?:\s+with\s+subresource\s+"[^"]{1,60}")?(?:\s+using\s+[^\s:]{1,253})?:\s*(?:-\s*)?(?<path>\.(?:[^\s"'\),;\[\]]|\[[^\n\[\]]{0,200}\]){1,300})/v,
 	new RegExp(String.raw`Kind=\w{1,63}\):\s*(?:errors:\s*)?${fieldPathPattern}:`, 'v'),
@@ -77,7 +101,10 @@ const fieldErrorPatterns: readonly RegExp[] = [
 	// The values key in a template or schema error.
 	/<[^<>]{0,300}\.Values\.(?<path>[\w\-.]{1,300})[^<>]{0,300}>/v,
 	/schema\(?s?\)?\s+in\s+the\s+following\s+chart\(?s?\)?:\s*[^\n:]{1,253}:\s*(?:-\s*)?(?:at\s+"(?<pointer>\/[^\s"]{0,300})"|(?<path>[\w\-.]{1,300})):/v,
-	new RegExp(String.raw`(?<=^|\s)${fieldPathPattern}:\s*(?:(?:Invalid\s+value|Forbidden):|Duplicate\s+value|Required\s+value)`, 'v'),
+	new RegExp(
+		String.raw`(?<=^|\s)${fieldPathPattern}:\s*(?:(?:Invalid\s+value|Forbidden):|Duplicate\s+value|Required\s+value)`,
+		'v',
+	),
 ];
 
 const normalizeFieldPath = (path: string): string => {
@@ -121,7 +148,8 @@ const releaseNamePatterns: readonly RegExp[] = [
 	/\bhelmrelease\/(?<namespace>[\-0-9a-z]{1,63})\/(?<release>[0-9a-z][\-.0-9a-z]{0,60})/iv,
 ];
 
-const inNamespacePattern = /\bin\s+(?:the\s+)?namespace\s+"?(?<namespace>[0-9a-z][\-0-9a-z]{0,62})(?:["']|(?=[\s,.:;]|$))/v;
+const inNamespacePattern =
+	/\bin\s+(?:the\s+)?namespace\s+"?(?<namespace>[0-9a-z][\-0-9a-z]{0,62})(?:["']|(?=[\s,.:;]|$))/v;
 
 /** Ordered from most to least reliable. */
 const namespacePatterns: readonly RegExp[] = [
@@ -134,9 +162,11 @@ const namespacePatterns: readonly RegExp[] = [
 	/\bnamespace[:=]\s?"?(?<namespace>[0-9a-z][\-0-9a-z]{0,62})"?(?=[\s\),;]|$)/v,
 ];
 
-const isValidNamespaceName = (text: string): boolean => text.length <= 63 && /^[0-9a-z](?:[\-0-9a-z]*[0-9a-z])?$/v.test(text);
+const isValidNamespaceName = (text: string): boolean =>
+	text.length <= 63 && /^[0-9a-z](?:[\-0-9a-z]*[0-9a-z])?$/v.test(text);
 
-const toValidNamespace = (text: string | undefined): string | null => text !== undefined && isValidNamespaceName(text) ? text : null;
+const toValidNamespace = (text: string | undefined): string | null =>
+	text !== undefined && isValidNamespaceName(text) ? text : null;
 
 /**
  * Extracts the release name and, if it appears alongside, the namespace. Invalid names such as unexpanded variables are

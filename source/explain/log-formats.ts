@@ -7,7 +7,27 @@ export type StructuredLogEntry = {readonly texts: readonly string[]; readonly ab
 type LogField = readonly [name: string, value: string];
 
 /** Logger metadata that is never part of an error message. */
-const loggerMetadataFields: ReadonlySet<string> = new Set(['level', 'lvl', 'severity', 'time', 'ts', 'timestamp', 't', '@timestamp', 'caller', 'logger', 'source', 'file', 'line', 'pid', 'stacktrace', 'stack', 'reconcileID', 'revision', 'v']);
+const loggerMetadataFields: ReadonlySet<string> = new Set([
+	'level',
+	'lvl',
+	'severity',
+	'time',
+	'ts',
+	'timestamp',
+	't',
+	'@timestamp',
+	'caller',
+	'logger',
+	'source',
+	'file',
+	'line',
+	'pid',
+	'stacktrace',
+	'stack',
+	'reconcileID',
+	'revision',
+	'v',
+]);
 
 const messageFields: ReadonlySet<string> = new Set(['msg', 'message', 'Message', '@message']);
 
@@ -15,13 +35,20 @@ const looksLikeMessage = (value: string): boolean => value.length > 7 && /[\s:]/
 
 /** A plain `name` field identifies a release only in Flux HelmRelease entries and in Helm 4's own log lines. */
 const findReleaseInFields = (fields: readonly LogField[]): ReleaseHint | null => {
-	const value = (...names: readonly string[]): string | null => fields.find(([name]) => names.includes(name))?.[1] ?? null;
-	const isFlux = fields.some(([name, text]) => (name === 'controller' || name === 'controllerKind') && text.toLowerCase() === 'helmrelease');
+	const value = (...names: readonly string[]): string | null =>
+		fields.find(([name]) => names.includes(name))?.[1] ?? null;
+	const isFlux = fields.some(
+		([name, text]) => (name === 'controller' || name === 'controllerKind') && text.toLowerCase() === 'helmrelease',
+	);
 	const isHelm = /^(?:upgrade|install|uninstall|rollback)(?:ation)? failed$/v.test(value('msg') ?? '');
-	const release = value('HelmRelease.name', 'releaseName', 'release_name', 'helm_release', 'release', 'release.name') ?? (isFlux || isHelm ? value('name') : null);
+	const release =
+		value('HelmRelease.name', 'releaseName', 'release_name', 'helm_release', 'release', 'release.name') ??
+		(isFlux || isHelm ? value('name') : null);
 	// Argo CD logs the affected resource but does not know its Helm release.
 	if (release === null) {
-		return fields.some(([name]) => name === 'application') && fields.some(([name]) => name === 'kind') ? {release: null, namespace: value('namespace')} : null;
+		return fields.some(([name]) => name === 'application') && fields.some(([name]) => name === 'kind')
+			? {release: null, namespace: value('namespace')}
+			: null;
 	}
 
 	return {release, namespace: value('HelmRelease.namespace', 'releaseNamespace', 'release_namespace', 'namespace')};
@@ -30,16 +57,25 @@ const findReleaseInFields = (fields: readonly LogField[]): ReleaseHint | null =>
 const buildLogEntry = (fields: readonly LogField[]): StructuredLogEntry => {
 	const message = fields.find(([name]) => messageFields.has(name))?.[1] ?? '';
 	const extraFields = fields.filter(([name]) => !messageFields.has(name) && !loggerMetadataFields.has(name));
-	const shortFields = extraFields.filter(([, value]) => !looksLikeMessage(value)).map(([name, value]) => `${name}=${value}`).join(' ');
+	const shortFields = extraFields
+		.filter(([, value]) => !looksLikeMessage(value))
+		.map(([name, value]) => `${name}=${value}`)
+		.join(' ');
 	const messageValues = extraFields.map(([, value]) => value).filter(value => looksLikeMessage(value));
 	// Keep the fields of a non-Helm controller's entry together, so that its error is matched in context.
-	if (fields.some(([name]) => name === 'reconcileID') && !fields.some(([name, value]) => name.startsWith('controller') && /helm/iv.test(value))) {
+	if (
+		fields.some(([name]) => name === 'reconcileID') &&
+		!fields.some(([name, value]) => name.startsWith('controller') && /helm/iv.test(value))
+	) {
 		return {texts: [[message, shortFields, ...messageValues].join(' ')], about: null};
 	}
 
 	return {
 		// A simple message and its short fields form one sentence: `waiting for resource kind=Rollout`.
-		texts: [...(/^\s|[\n\\\{]/v.test(message) ? [message, shortFields] : [`${message} ${shortFields}`.trim()]), ...messageValues],
+		texts: [
+			...(/^\s|[\n\\\{]/v.test(message) ? [message, shortFields] : [`${message} ${shortFields}`.trim()]),
+			...messageValues,
+		],
 		about: findReleaseInFields(fields),
 	};
 };
@@ -122,15 +158,40 @@ const logPrefixes: readonly LogPrefix[] = [
 	{pattern: /[\s>\|─━│┃┌└├╎╭╯╰╵╷]+/vy, opens: null},
 	// Timestamps from Docker, CI runners and loggers, optionally followed by a GitLab or container runtime stream
 	// marker.
-	{pattern: new RegExp(String.raw`[\(\[]?(?:${isoTimestampPattern}|${timeOfDayPattern})[\)\]]?(?=\s|$|[,:;\]\|]|[A-Z]{2})[,:;]?(?:\s+\d\d[EO]\+?)?(?:\s+(?:stdout|stderr) [FP](?=\s))?`, 'vy'), opens: null},
+	{
+		pattern: new RegExp(
+			String.raw`[\(\[]?(?:${isoTimestampPattern}|${timeOfDayPattern})[\)\]]?(?=\s|$|[,:;\]\|]|[A-Z]{2})[,:;]?(?:\s+\d\d[EO]\+?)?(?:\s+(?:stdout|stderr) [FP](?=\s))?`,
+			'vy',
+		),
+		opens: null,
+	},
 	// The syslog header.
-	{pattern: new RegExp(String.raw`[A-Z][a-z]{2} [\d ]\d ${timeOfDayPattern}(?: [\w\-.]{1,60} [\w\-.\/]{1,60}(?:\[\d{1,9}\])?:)?(?=\s)`, 'vy'), opens: null},
+	{
+		pattern: new RegExp(
+			String.raw`[A-Z][a-z]{2} [\d ]\d ${timeOfDayPattern}(?: [\w\-.]{1,60} [\w\-.\/]{1,60}(?:\[\d{1,9}\])?:)?(?=\s)`,
+			'vy',
+		),
+		opens: null,
+	},
 	// The klog header.
-	{pattern: new RegExp(String.raw`[EFIW]\d{4} ${timeOfDayPattern}\s+\d{1,9} [\w\-.\/]{1,80}:\d{1,6}\]`, 'vy'), opens: 'entry'},
+	{
+		pattern: new RegExp(String.raw`[EFIW]\d{4} ${timeOfDayPattern}\s+\d{1,9} [\w\-.\/]{1,80}:\d{1,6}\]`, 'vy'),
+		opens: 'entry',
+	},
 	// Helm --debug output.
-	{pattern: new RegExp(String.raw`\w{1,40}\.go:\d{1,6}: (?:${isoTimestampPattern}(?: m=[+\-]\d{1,12}\.\d{1,12})? )?(?:\[debug\])?`, 'vy'), opens: 'entry'},
+	{
+		pattern: new RegExp(
+			String.raw`\w{1,40}\.go:\d{1,6}: (?:${isoTimestampPattern}(?: m=[+\-]\d{1,12}\.\d{1,12})? )?(?:\[debug\])?`,
+			'vy',
+		),
+		opens: 'entry',
+	},
 	// GitHub Actions, GitLab CI and Azure Pipelines markers.
-	{pattern: /##\[\w{1,20}\]|::(?:error|warning|notice|debug)(?: [^:]{0,300})?::|section_(?:start|end):\d{1,20}:[\w\-.]{1,100}(?:\[[^\[\]]{0,100}\])?/vy, opens: 'level'},
+	{
+		pattern:
+			/##\[\w{1,20}\]|::(?:error|warning|notice|debug)(?: [^:]{0,300})?::|section_(?:start|end):\d{1,20}:[\w\-.]{1,100}(?:\[[^\[\]]{0,100}\])?/vy,
+		opens: 'level',
+	},
 	{pattern: new RegExp(String.raw`\[?(?:${logLevelPattern})\]?(?:[:\|]|(?=\s)|\[\d{4,8}\])`, 'vy'), opens: 'level'},
 	{pattern: /\[(?:error|warn(?:ing)?|info|debug|fatal|trace)\]:?/vy, opens: 'level'},
 	// A tool, pod or step name: `[deploy]`, `api-7d8f | `, `stderr: `.
@@ -151,10 +212,12 @@ const skipMatch = (pattern: RegExp, text: string, offset: number): number => {
 };
 
 /** Fast path: most error messages start with a lowercase word that cannot be a prefix. */
-const possiblePrefixPattern = /^[\s\d"#\(:>A-Z\[\|\u{2500}-\u{257F}]|^(?:section_|stderr|stdout|[\w\-.\/@]{1,80}(?: {0,40}\||\.go:\d))/v;
+const possiblePrefixPattern =
+	/^[\s\d"#\(:>A-Z\[\|\u{2500}-\u{257F}]|^(?:section_|stderr|stdout|[\w\-.\/@]{1,80}(?: {0,40}\||\.go:\d))/v;
 
 /** An entry header is stronger evidence of a new entry than a log level. */
-const pickStrongerMarker = (a: LogEntryMarker | null, b: LogEntryMarker | null): LogEntryMarker | null => a === 'entry' || b === 'entry' ? 'entry' : a ?? b;
+const pickStrongerMarker = (a: LogEntryMarker | null, b: LogEntryMarker | null): LogEntryMarker | null =>
+	a === 'entry' || b === 'entry' ? 'entry' : (a ?? b);
 
 /** Skips at most one prefix of each kind and returns the new offset. */
 const skipPrefixes = (line: string, start: number): {readonly at: number; readonly opens: LogEntryMarker | null} => {
@@ -170,7 +233,9 @@ const skipPrefixes = (line: string, start: number): {readonly at: number; readon
 };
 
 /** Strips timestamps, levels, source locations and CI markers from the start of a line. */
-export const stripLogPrefixes = (line: string): {readonly text: string; readonly lead: number; readonly opens: LogEntryMarker | null} => {
+export const stripLogPrefixes = (
+	line: string,
+): {readonly text: string; readonly lead: number; readonly opens: LogEntryMarker | null} => {
 	if (!possiblePrefixPattern.test(line)) {
 		return {text: line.trimEnd(), lead: 0, opens: null};
 	}

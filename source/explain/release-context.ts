@@ -52,7 +52,8 @@ const helmBooleanFlags: ReadonlySet<string> = new Set([
 	'--purge',
 ]);
 
-const helmCommandPattern = /\bhelm(?:_v3|3)?\s+((?:-\S{1,60}\s+(?:[^\s\-]\S{0,200}\s+)?){0,6})(?:upgrade|install|rollback|uninstall|delete|test|status|history)\s+(.{1,4000})/v;
+const helmCommandPattern =
+	/\bhelm(?:_v3|3)?\s+((?:-\S{1,60}\s+(?:[^\s\-]\S{0,200}\s+)?){0,6})(?:upgrade|install|rollback|uninstall|delete|test|status|history)\s+(.{1,4000})/v;
 
 const namespaceFlagPattern = /(?:^|\s)(?:-n|--namespace)(?:=|\s{1,4})["']?([0-9a-z][\-0-9a-z]{0,62})["']?(?=\s|$)/v;
 
@@ -80,13 +81,22 @@ const findReleaseInCommand = (text: string): ReleaseHint | null => {
 	}
 
 	const rest = match[2]!.split(/\s(?:&&|\|\||[;\|])\s/v)[0]!;
-	const [first] = extractPositionals(rest.split(/\s+/v).filter(token => token !== '' && token !== '\\')).map(token => stripArgumentQuotes(token));
+	const [first] = extractPositionals(rest.split(/\s+/v).filter(token => token !== '' && token !== '\\')).map(token =>
+		stripArgumentQuotes(token),
+	);
 	return first !== undefined && isValidReleaseName(first)
-		? {release: first, namespace: namespaceFlagPattern.exec(` ${rest}`)?.[1] ?? namespaceFlagPattern.exec(` ${match[1] ?? ''}`)?.[1] ?? null}
+		? {
+				release: first,
+				namespace:
+					namespaceFlagPattern.exec(` ${rest}`)?.[1] ??
+					namespaceFlagPattern.exec(` ${match[1] ?? ''}`)?.[1] ??
+					null,
+			}
 		: null;
 };
 
-const releaseProgressPattern = /\bRelease\s+"(?<missing>[^\s"]{1,63})"\s+does\s+not\s+exist|\b(?:Upgrading|Installing)\s+release=(?<release>[^\s,]{1,63})(?:,\s+chart=[^\s,]{1,300})?(?:,\s+namespace=(?<namespace>[^\s,]{1,63}))?|\bprocessing\s+release\s+"?(?<processed>[^\s":]{1,63})/v;
+const releaseProgressPattern =
+	/\bRelease\s+"(?<missing>[^\s"]{1,63})"\s+does\s+not\s+exist|\b(?:Upgrading|Installing)\s+release=(?<release>[^\s,]{1,63})(?:,\s+chart=[^\s,]{1,300})?(?:,\s+namespace=(?<namespace>[^\s,]{1,63}))?|\bprocessing\s+release\s+"?(?<processed>[^\s":]{1,63})/v;
 
 /** Extracts the release from a Helm or helmfile progress message. */
 const findReleaseInProgressLine = (text: string): ReleaseHint | null => {
@@ -95,7 +105,8 @@ const findReleaseInProgressLine = (text: string): ReleaseHint | null => {
 	return isValidReleaseName(release) ? {release, namespace: groups?.['namespace'] ?? null} : null;
 };
 
-const terraformIdPattern = /\b(?<address>(?:module\.[\w"\-.\[\]]{1,200}\.)?helm_release\.[\w"\-.\[\]]{1,200}):\s[^\[]{1,100}\[id=(?<release>[^\s,\]]{1,63})/v;
+const terraformIdPattern =
+	/\b(?<address>(?:module\.[\w"\-.\[\]]{1,200}\.)?helm_release\.[\w"\-.\[\]]{1,200}):\s[^\[]{1,100}\[id=(?<release>[^\s,\]]{1,63})/v;
 
 /**
  * Maps a Terraform resource address to its release name, using the ID in a progress line. The address itself need not
@@ -103,11 +114,16 @@ const terraformIdPattern = /\b(?<address>(?:module\.[\w"\-.\[\]]{1,200}\.)?helm_
  */
 const parseTerraformProgress = (text: string): readonly [address: string, release: string] | null => {
 	const groups = terraformIdPattern.exec(text)?.groups;
-	return groups !== undefined && isValidReleaseName(groups['release']!) ? [groups['address']!, groups['release']!] : null;
+	return groups !== undefined && isValidReleaseName(groups['release']!)
+		? [groups['address']!, groups['release']!]
+		: null;
 };
 
 /** Parses the `with helm_release.NAME,` line that Terraform prints below an error. */
-const parseTerraformErrorAddress = (text: string): string | null => /^with\s+(?<address>(?:module\.[\w"\-.\[\]]{1,200}\.)?helm_release\.[\w"\-.\[\]]{1,200}),$/v.exec(text)?.groups?.['address'] ?? null;
+const parseTerraformErrorAddress = (text: string): string | null =>
+	/^with\s+(?<address>(?:module\.[\w"\-.\[\]]{1,200}\.)?helm_release\.[\w"\-.\[\]]{1,200}),$/v.exec(text)?.groups?.[
+		'address'
+	] ?? null;
 
 /** Terraform prints the resource address within this many lines after an error. */
 const terraformLookaheadLines = 8;
@@ -130,7 +146,8 @@ export type LogContextTracker = {
 };
 
 /** `to` is exclusive. */
-const sliceSegments = (segments: SegmentBuffer, from: number, to: number): readonly LogSegment[] => Array.from({length: to - from}, (_, index) => segments.at(from + index)).filter(segment => segment !== undefined);
+const sliceSegments = (segments: SegmentBuffer, from: number, to: number): readonly LogSegment[] =>
+	Array.from({length: to - from}, (_, index) => segments.at(from + index)).filter(segment => segment !== undefined);
 
 /** A command can span several lines. */
 const maxCommandLines = 4;
@@ -149,11 +166,16 @@ export const createLogContextTracker = (): LogContextTracker => {
 		releaseMentions.splice(0, releaseMentions.length - maxTrackedCommands);
 	};
 
-	const findNamespace = (release: string): string | null => releaseMentions.findLast(({about: releaseHint}) => releaseHint.release === release && releaseHint.namespace !== null)?.about.namespace ?? null;
+	const findNamespace = (release: string): string | null =>
+		releaseMentions.findLast(
+			({about: releaseHint}) => releaseHint.release === release && releaseHint.namespace !== null,
+		)?.about.namespace ?? null;
 
 	return {
 		learn(segments, {literal, from: {piece: segment}}) {
-			const [first = '', ...rest] = sliceSegments(segments, segment, segment + maxCommandLines).map(({text}) => text);
+			const [first = '', ...rest] = sliceSegments(segments, segment, segment + maxCommandLines).map(
+				({text}) => text,
+			);
 			switch (contextKindByLiteralIndex[literal]!) {
 				case 'success': {
 					lastSuccessIndex = segment;
@@ -186,12 +208,25 @@ export const createLogContextTracker = (): LogContextTracker => {
 			}
 
 			const contextNamespace = releaseHint?.release === release ? releaseHint.namespace : null;
-			return {...error, release, namespace: (error.release === null ? contextNamespace : null) ?? error.namespace ?? contextNamespace ?? findNamespace(release)};
+			return {
+				...error,
+				release,
+				namespace:
+					(error.release === null ? contextNamespace : null) ??
+					error.namespace ??
+					contextNamespace ??
+					findNamespace(release),
+			};
 		},
 		aboutAt(segments, {first, last}) {
-			const address = sliceSegments(segments, last, last + terraformLookaheadLines).map(({text}) => parseTerraformErrorAddress(text)).find(found => found !== null);
+			const address = sliceSegments(segments, last, last + terraformLookaheadLines)
+				.map(({text}) => parseTerraformErrorAddress(text))
+				.find(found => found !== null);
 			return address === undefined
-				? sliceSegments(segments, first, last + 1).find(({about: releaseHint}) => releaseHint !== null)?.about ?? releaseMentions.findLast(({piece: segment}) => segment <= first)?.about ?? null
+				? (sliceSegments(segments, first, last + 1).find(({about: releaseHint}) => releaseHint !== null)
+						?.about ??
+						releaseMentions.findLast(({piece: segment}) => segment <= first)?.about ??
+						null)
 				: {release: addresses.get(address) ?? null, namespace: null};
 		},
 		succeeded: () => lastSuccessIndex,

@@ -32,8 +32,8 @@ export const createSegmentBuffer = (segments: Iterator<LogSegment, void>): Segme
 
 	return {
 		at: getSegment,
-		line: () => count === 0 ? 0 : ring[(count - 1) % segmentBufferSize]!.line,
-		* texts() {
+		line: () => (count === 0 ? 0 : ring[(count - 1) % segmentBufferSize]!.line),
+		*texts() {
 			let index = 0;
 			for (let segment = getSegment(0); segment !== undefined; segment = getSegment(index)) {
 				yield segment.text;
@@ -44,11 +44,19 @@ export const createSegmentBuffer = (segments: Iterator<LogSegment, void>): Segme
 };
 
 /** Matching ignores whitespace, which wrapping changes, and quoting, which differs between tools. */
-const isIgnoredCharacter = (code: number): boolean => code <= 0x20 || code === 0x22 || code === 0x27 || code === 0x5C || code === 0x60 || code === 0xA0 || (code >= 0x20_18 && code <= 0x20_1D);
+const isIgnoredCharacter = (code: number): boolean =>
+	code <= 0x20 ||
+	code === 0x22 ||
+	code === 0x27 ||
+	code === 0x5c ||
+	code === 0x60 ||
+	code === 0xa0 ||
+	(code >= 0x20_18 && code <= 0x20_1d);
 
-const toLowerAscii = (code: number): number => code >= 0x41 && code <= 0x5A ? code + 0x20 : code;
+const toLowerAscii = (code: number): number => (code >= 0x41 && code <= 0x5a ? code + 0x20 : code);
 
-const encodeLiteral = (literal: string): readonly number[] => [...literal].map(character => toLowerAscii(character.codePointAt(0)!)).filter(code => !isIgnoredCharacter(code));
+const encodeLiteral = (literal: string): readonly number[] =>
+	[...literal].map(character => toLowerAscii(character.codePointAt(0)!)).filter(code => !isIgnoredCharacter(code));
 
 /** The index of a matched literal, and the positions of its first and last characters. */
 export type LiteralMatch = {readonly literal: number; readonly from: LogPosition; readonly to: LogPosition};
@@ -71,7 +79,9 @@ type Automaton = {
 };
 
 /** Numbers each character used by a literal and maps all others to 0. `width` is the size of this alphabet. */
-const buildCharacterClasses = (literals: ReadonlyArray<readonly number[]>): {readonly classes: Uint8Array; readonly width: number} => {
+const buildCharacterClasses = (
+	literals: ReadonlyArray<readonly number[]>,
+): {readonly classes: Uint8Array; readonly width: number} => {
 	const classes = new Uint8Array(128);
 	const codes = [...new Set(literals.flat())];
 	for (const [index, code] of codes.entries()) {
@@ -89,7 +99,7 @@ const buildAutomaton = (literals: ReadonlyArray<readonly number[]>): Automaton =
 	for (const [index, literal] of literals.entries()) {
 		let state = 0;
 		for (const code of literal) {
-			const edge = (state * width) + classes[code]!;
+			const edge = state * width + classes[code]!;
 			if (next[edge] === 0) {
 				next[edge] = ends.length;
 				ends.push([]);
@@ -104,8 +114,8 @@ const buildAutomaton = (literals: ReadonlyArray<readonly number[]>): Automaton =
 	const suffix = new Int32Array(ends.length);
 	const queue = [0];
 	const linkSuffix = (state: number, symbol: number): void => {
-		const edge = (state * width) + symbol;
-		const fallback = state === 0 ? 0 : next[(suffix[state]! * width) + symbol]!;
+		const edge = state * width + symbol;
+		const fallback = state === 0 ? 0 : next[suffix[state]! * width + symbol]!;
 		const child = next[edge]!;
 		if (child === 0) {
 			next[edge] = fallback;
@@ -138,12 +148,21 @@ export const createLiteralScanner = (literals: readonly string[]): LiteralScanne
 	const {classes, width, next, ends} = buildAutomaton(encodedLiterals);
 
 	/** Tracks the automaton state, the character count and the positions of recent characters. */
-	const createCursor = () => ({state: 0, count: 0, pieces: new Int32Array(positionBufferSize), columns: new Int32Array(positionBufferSize)});
+	const createCursor = () => ({
+		state: 0,
+		count: 0,
+		pieces: new Int32Array(positionBufferSize),
+		columns: new Int32Array(positionBufferSize),
+	});
 
 	/** Consumes one character and returns the literals that end with it. */
-	const step = (cursor: ReturnType<typeof createCursor>, code: number, {piece: segmentIndex, column}: LogPosition): readonly number[] => {
+	const step = (
+		cursor: ReturnType<typeof createCursor>,
+		code: number,
+		{piece: segmentIndex, column}: LogPosition,
+	): readonly number[] => {
 		const symbol = code < 128 ? classes[toLowerAscii(code)]! : 0;
-		cursor.state = symbol === 0 ? 0 : next[(cursor.state * width) + symbol]!;
+		cursor.state = symbol === 0 ? 0 : next[cursor.state * width + symbol]!;
 		if (cursor.state !== 0) {
 			cursor.pieces[cursor.count % positionBufferSize] = segmentIndex;
 			cursor.columns[cursor.count % positionBufferSize] = column;
@@ -153,15 +172,21 @@ export const createLiteralScanner = (literals: readonly string[]): LiteralScanne
 		return ends[cursor.state]!;
 	};
 
-	return function * (texts) {
+	return function* (texts) {
 		const cursor = createCursor();
 		let segmentIndex = 0;
 		for (const text of texts) {
 			for (let column = 0; column < text.length; column++) {
 				const code = text.codePointAt(column)!;
-				for (const literal of isIgnoredCharacter(code) ? [] : step(cursor, code, {piece: segmentIndex, column})) {
+				for (const literal of isIgnoredCharacter(code)
+					? []
+					: step(cursor, code, {piece: segmentIndex, column})) {
 					const first = (cursor.count - encodedLiterals[literal]!.length) % positionBufferSize;
-					yield {literal, from: {piece: cursor.pieces[first]!, column: cursor.columns[first]!}, to: {piece: segmentIndex, column}};
+					yield {
+						literal,
+						from: {piece: cursor.pieces[first]!, column: cursor.columns[first]!},
+						to: {piece: segmentIndex, column},
+					};
 				}
 			}
 

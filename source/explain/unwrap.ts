@@ -14,7 +14,7 @@ const commonTerminalWidths: ReadonlySet<number> = new Set([80, 100, 120, 132, 16
 /** True if the last quote is unclosed and no whitespace follows it. */
 const endsInsideQuotedName = (before: string): boolean => {
 	const quote = before.lastIndexOf('"');
-	return quote !== -1 && (before.match(/"/gv)!.length % 2) === 1 && !/\s/v.test(before.slice(quote));
+	return quote !== -1 && before.match(/"/gv)!.length % 2 === 1 && !/\s/v.test(before.slice(quote));
 };
 
 /** Punctuation that cannot start a word, and so must continue the previous line. */
@@ -32,10 +32,13 @@ const isKindSplitAcrossLines = (before: string, next: string): boolean => {
 	return end !== '' && begin !== '' && isBuiltInKindName(end + begin) && !isBuiltInKindName(begin);
 };
 
-const isWordSplitAcrossLines = (before: string, next: string): boolean => continuationStartPattern.test(next)
-	|| (unfinishedTokenPattern.test(before) && /^[0-9A-Z\[a-z]/v.test(next))
-	|| (/\bresource\s+[A-Z]\w*\/\S+$/v.test(before) && /^[0-9a-z]/v.test(next) && !/^(?:not\s+ready|still\s+exists)/v.test(next))
-	|| isKindSplitAcrossLines(before, next);
+const isWordSplitAcrossLines = (before: string, next: string): boolean =>
+	continuationStartPattern.test(next) ||
+	(unfinishedTokenPattern.test(before) && /^[0-9A-Z\[a-z]/v.test(next)) ||
+	(/\bresource\s+[A-Z]\w*\/\S+$/v.test(before) &&
+		/^[0-9a-z]/v.test(next) &&
+		!/^(?:not\s+ready|still\s+exists)/v.test(next)) ||
+	isKindSplitAcrossLines(before, next);
 
 /**
  * Infers how lines were wrapped: equal widths indicate a hard wrap by a terminal, and uneven widths indicate word wrap.
@@ -53,7 +56,10 @@ const inferLineJoiner = ({widths, lead}: {readonly widths: readonly number[]; re
 		}
 
 		const isHardWrapped = hasEqualWidths || (widths.length === 1 && commonTerminalWidths.has(widest));
-		return (isHardWrapped && segment.width >= Math.max(...reliableWidths)) || (!hasEqualWidths && (endsInsideQuotedName(before) || isWordSplitAcrossLines(before, next.text))) ? '' : ' ';
+		return (isHardWrapped && segment.width >= Math.max(...reliableWidths)) ||
+			(!hasEqualWidths && (endsInsideQuotedName(before) || isWordSplitAcrossLines(before, next.text)))
+			? ''
+			: ' ';
 	};
 };
 
@@ -67,7 +73,8 @@ type SegmentBreak = 'line' | 'wrap' | 'either' | 'cut' | 'end';
  * Lines that continue the previous message even after a log level prefix: list items and known follow-up lines from
  * Helm and the API server.
  */
-const continuationLinePattern = /^(?:[*•] |- (?:\.|at )|ensure CRDs|context deadline exceeded|resource [A-Z]\w{0,62}\/|conflicts? with "|Please review the fields|executing "[^"]{1,400}" at <)/v;
+const continuationLinePattern =
+	/^(?:[*•] |- (?:\.|at )|ensure CRDs|context deadline exceeded|resource [A-Z]\w{0,62}\/|conflicts? with "|Please review the fields|executing "[^"]{1,400}" at <)/v;
 
 /** Lines that continue the previous message only if they have no log level prefix. */
 const possibleContinuationPattern = /^(?:- |\+ \s|are the ways|If you intend|@@)/v;
@@ -76,20 +83,34 @@ const fieldErrorLinePattern = /^\.[a-z][^\s:]{0,400}: /v;
 
 const listIntroductionPattern = /(?:\berrors?|occurred|chart\(s\)|\busing [\w\-.\/]{1,253}):$/v;
 
-const messageStartPattern = /^(?:Error\b|FATAL|panic:|Warning\b|(?:Upgrade|Rollback|Release) "|Helm (?:install|upgrade|rollback|uninstall|test)|UPGRADE FAILED|INSTALLATION FAILED|[$+] |NAME:|STATUS:|LAST DEPLOYED|NAMESPACE:|REVISION:|TEST SUITE:|helm_release\.|with helm_release|on \S+\.tf line|make(?:\[\d+\])?:|npm |["']?(?:reason|status|type|message|lastTransitionTime|lastUpdateTime|observedGeneration|conditions|phase)["']?:(?:\s|$))/v;
+const messageStartPattern =
+	/^(?:Error\b|FATAL|panic:|Warning\b|(?:Upgrade|Rollback|Release) "|Helm (?:install|upgrade|rollback|uninstall|test)|UPGRADE FAILED|INSTALLATION FAILED|[$+] |NAME:|STATUS:|LAST DEPLOYED|NAMESPACE:|REVISION:|TEST SUITE:|helm_release\.|with helm_release|on \S+\.tf line|make(?:\[\d+\])?:|npm |["']?(?:reason|status|type|message|lastTransitionTime|lastUpdateTime|observedGeneration|conditions|phase)["']?:(?:\s|$))/v;
 
 const keyedListItemPattern = /^- [\w.]{1,200}: /v;
 
 /** Lines that continue a message after a blank line. */
 const continuationAfterBlankPattern = /^(?:ensure CRDs|resource [A-Z]\w{0,62}\/)/v;
 
-const isContinuationLine = ({text, opens}: LogSegment, above: LogSegment): boolean => continuationLinePattern.test(text) || listIntroductionPattern.test(above.text) || (fieldErrorLinePattern.test(text) && fieldErrorLinePattern.test(above.text)) || (keyedListItemPattern.test(text) && /^- |:$/v.test(above.text)) || (possibleContinuationPattern.test(text) && opens === null);
+const isContinuationLine = ({text, opens}: LogSegment, above: LogSegment): boolean =>
+	continuationLinePattern.test(text) ||
+	listIntroductionPattern.test(above.text) ||
+	(fieldErrorLinePattern.test(text) && fieldErrorLinePattern.test(above.text)) ||
+	(keyedListItemPattern.test(text) && /^- |:$/v.test(above.text)) ||
+	(possibleContinuationPattern.test(text) && opens === null);
 
 /** A blank line ends a message unless a known continuation follows it. */
 const classifyBlankLineBreak = (segments: SegmentBuffer, index: number): SegmentBreak => {
 	const isPreviousBlank = segments.at(index - 1)?.text === '';
-	const [above, below] = [segments.at(index - (isPreviousBlank ? 2 : 1)), segments.at(index + (isPreviousBlank ? 0 : 1))];
-	return above !== undefined && below !== undefined && above.text !== '' && continuationAfterBlankPattern.test(below.text) ? 'line' : 'end';
+	const [above, below] = [
+		segments.at(index - (isPreviousBlank ? 2 : 1)),
+		segments.at(index + (isPreviousBlank ? 0 : 1)),
+	];
+	return above !== undefined &&
+		below !== undefined &&
+		above.text !== '' &&
+		continuationAfterBlankPattern.test(below.text)
+		? 'line'
+		: 'end';
 };
 
 /** Classifies the break between two non-empty lines. */
@@ -147,7 +168,10 @@ const initialColumnRange: ColumnRange = {least: 72, below: 260};
 
 const initialWrapWidths: WrapWidths = [initialColumnRange, initialColumnRange, initialColumnRange];
 
-const intersectColumnRange = (range: ColumnRange, minimum: number, below: number): ColumnRange => ({least: Math.max(range.least, minimum), below: Math.min(range.below, below)});
+const intersectColumnRange = (range: ColumnRange, minimum: number, below: number): ColumnRange => ({
+	least: Math.max(range.least, minimum),
+	below: Math.min(range.below, below),
+});
 
 const getLastWordLength = (text: string): number => text.length - text.lastIndexOf(' ') - 1;
 
@@ -170,7 +194,11 @@ const narrowWrapWidths = (widths: WrapWidths, segment: LogSegment, next: LogSegm
 	const nextWordLength = getFirstWordLength(next.text) + 1;
 	const last = getLastWordLength(segment.text);
 	const narrowed: WrapWidths = [
-		intersectColumnRange(widths[0], Math.max(segment.width, next.text.includes(' ') ? next.width - getLastWordLength(next.text) : 0), segment.width + nextWordLength),
+		intersectColumnRange(
+			widths[0],
+			Math.max(segment.width, next.text.includes(' ') ? next.width - getLastWordLength(next.text) : 0),
+			segment.width + nextWordLength,
+		),
 		intersectColumnRange(widths[1], segment.text.length, segment.text.length + nextWordLength),
 		intersectColumnRange(widths[2], segment.width - last - 1, segment.width),
 	];
@@ -197,7 +225,12 @@ export type LogMessage = {
 };
 
 /** The segments of one message and the type of line break before each. */
-type SegmentRange = {readonly first: number; readonly last: number; readonly breaks: ReadonlyMap<number, SegmentBreak>; readonly wraps: number};
+type SegmentRange = {
+	readonly first: number;
+	readonly last: number;
+	readonly breaks: ReadonlyMap<number, SegmentBreak>;
+	readonly wraps: number;
+};
 
 const maxMessageSegments = 60;
 const maxMessageLength = 8000;
@@ -206,7 +239,14 @@ const maxMessageLength = 8000;
  * Extends a match in both directions to the whole message, but not before `minSegmentIndex`. Optionally includes
  * wrapped lines.
  */
-const expandToMessage = (segments: SegmentBuffer, {from, to}: LiteralMatch, {floor: minSegmentIndex, spansWrappedLines: includeWrapped}: {readonly floor: number; readonly spansWrappedLines: boolean}): SegmentRange => {
+const expandToMessage = (
+	segments: SegmentBuffer,
+	{from, to}: LiteralMatch,
+	{
+		floor: minSegmentIndex,
+		spansWrappedLines: includeWrapped,
+	}: {readonly floor: number; readonly spansWrappedLines: boolean},
+): SegmentRange => {
 	const breaks = new Map<number, SegmentBreak>();
 	let widths: WrapWidths = initialWrapWidths;
 	let wraps = 0;
@@ -214,7 +254,10 @@ const expandToMessage = (segments: SegmentBuffer, {from, to}: LiteralMatch, {flo
 	/** Checks whether a segment continues the previous one, and records the type of break. */
 	const tryJoin = (index: number, mayWrap: boolean): boolean => {
 		const breakType = classifyBreakBefore(segments, index);
-		const narrowed: WrapWidths | null = (breakType === 'wrap' || breakType === 'either') && mayWrap ? narrowWrapWidths(widths, segments.at(index - 1)!, segments.at(index)!) : null;
+		const narrowed: WrapWidths | null =
+			(breakType === 'wrap' || breakType === 'either') && mayWrap
+				? narrowWrapWidths(widths, segments.at(index - 1)!, segments.at(index)!)
+				: null;
 		if (breakType === 'end' || (breakType === 'wrap' && narrowed === null)) {
 			return false;
 		}
@@ -253,13 +296,23 @@ const expandToMessage = (segments: SegmentBuffer, {from, to}: LiteralMatch, {flo
 const matchWindowRadius = maxMessageLength / 2;
 
 /** Joins the segments and truncates the result to a window around the match. */
-const joinSegments = (segments: SegmentBuffer, {first, last, breaks}: SegmentRange, {from}: LiteralMatch, {between: getSeparator, isLikely}: {readonly between: LineJoiner; readonly isLikely: boolean}): LogMessage => {
+const joinSegments = (
+	segments: SegmentBuffer,
+	{first, last, breaks}: SegmentRange,
+	{from}: LiteralMatch,
+	{between: getSeparator, isLikely}: {readonly between: LineJoiner; readonly isLikely: boolean},
+): LogMessage => {
 	let text = '';
 	const starts: number[] = [];
 	for (let index = first; index <= last; index++) {
 		if (index > first) {
 			const breakType = breaks.get(index);
-			text += breakType === 'wrap' ? getSeparator(segments.at(index - 1)!, segments.at(index)!, text) : (breakType === 'line' ? '\n' : '');
+			text +=
+				breakType === 'wrap'
+					? getSeparator(segments.at(index - 1)!, segments.at(index)!, text)
+					: breakType === 'line'
+						? '\n'
+						: '';
 		}
 
 		starts.push(text.length);
@@ -282,9 +335,12 @@ const joinSegments = (segments: SegmentBuffer, {first, last, breaks}: SegmentRan
 };
 
 /** Returns the widths of the wrapped lines and their common indentation. */
-const measureWrappedLines = (segments: SegmentBuffer, {first, last, breaks}: SegmentRange): {readonly widths: readonly number[]; readonly lead: number} => {
+const measureWrappedLines = (
+	segments: SegmentBuffer,
+	{first, last, breaks}: SegmentRange,
+): {readonly widths: readonly number[]; readonly lead: number} => {
 	const widths: number[] = [];
-	let {lead} = (segments.at(first)!);
+	let {lead} = segments.at(first)!;
 	for (let index = first + 1; index <= last; index++) {
 		if (breaks.get(index) !== 'wrap') {
 			continue;
@@ -298,19 +354,43 @@ const measureWrappedLines = (segments: SegmentBuffer, {first, last, breaks}: Seg
 };
 
 const buildJoinVariants = (segments: SegmentBuffer, range: SegmentRange, hit: LiteralMatch): readonly LogMessage[] => {
-	const likely = joinSegments(segments, range, hit, {between: inferLineJoiner(measureWrappedLines(segments, range)), isLikely: true});
+	const likely = joinSegments(segments, range, hit, {
+		between: inferLineJoiner(measureWrappedLines(segments, range)),
+		isLikely: true,
+	});
 	return range.wraps === 0
 		? [likely]
-		: [likely, ...([' ', ''] as const).map(space => joinSegments(segments, range, hit, {between: () => space, isLikely: false}))];
+		: [
+				likely,
+				...([' ', ''] as const).map(space =>
+					joinSegments(segments, range, hit, {between: () => space, isLikely: false}),
+				),
+			];
 };
 
 /**
  * Builds the possible reconstructions of a message, simplest first: the matched lines, then each way of rejoining
- * neighboring lines that look wrapped.
- * No candidate starts before the segment `floor`. If `includeWrapped` is false, only breaks inside the match are rejoined.
+ * neighboring lines that look wrapped. No candidate starts before the segment `floor`. If `includeWrapped` is false,
+ * only breaks inside the match are rejoined.
  */
-export const buildCandidateMessages = (segments: SegmentBuffer, hit: LiteralMatch, {floor: minSegmentIndex, spansWrappedLines: includeWrapped}: {readonly floor: number; readonly spansWrappedLines: boolean}): readonly LogMessage[] => {
+export const buildCandidateMessages = (
+	segments: SegmentBuffer,
+	hit: LiteralMatch,
+	{
+		floor: minSegmentIndex,
+		spansWrappedLines: includeWrapped,
+	}: {readonly floor: number; readonly spansWrappedLines: boolean},
+): readonly LogMessage[] => {
 	const directRange = expandToMessage(segments, hit, {floor: minSegmentIndex, spansWrappedLines: false});
-	const unwrappedRange = includeWrapped ? expandToMessage(segments, hit, {floor: minSegmentIndex, spansWrappedLines: includeWrapped}) : directRange;
-	return [...buildJoinVariants(segments, directRange, hit), ...(unwrappedRange.first === directRange.first && unwrappedRange.last === directRange.last && unwrappedRange.wraps === directRange.wraps ? [] : buildJoinVariants(segments, unwrappedRange, hit))];
+	const unwrappedRange = includeWrapped
+		? expandToMessage(segments, hit, {floor: minSegmentIndex, spansWrappedLines: includeWrapped})
+		: directRange;
+	return [
+		...buildJoinVariants(segments, directRange, hit),
+		...(unwrappedRange.first === directRange.first &&
+		unwrappedRange.last === directRange.last &&
+		unwrappedRange.wraps === directRange.wraps
+			? []
+			: buildJoinVariants(segments, unwrappedRange, hit)),
+	];
 };

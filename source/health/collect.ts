@@ -3,7 +3,14 @@ import type {Cluster, ListQuery} from '../kubernetes/types.ts';
 import {toReadFailure, type ReadFailure} from '../session/read-errors.ts';
 import type {Session} from '../session/types.ts';
 import {mapConcurrently} from '../shared/concurrency.ts';
-import {getNonEmptyStringField, getObjectField, getStringField, isApiObject, type ApiObject, type JsonValue} from '../shared/json.ts';
+import {
+	getNonEmptyStringField,
+	getObjectField,
+	getStringField,
+	isApiObject,
+	type ApiObject,
+	type JsonValue,
+} from '../shared/json.ts';
 import {forwardProgress, type AsyncTask, type TaskUpdate} from '../shared/progress.ts';
 import {fail, ok, type Result} from '../shared/result.ts';
 import {createHealthEvaluator, type EvaluatedResource, type NamespaceHealthInputs} from './evaluate.ts';
@@ -21,14 +28,32 @@ export type HealthTarget = ObjectName & {
 type RelatedResourceType = 'pods' | 'replicaSets' | 'jobs' | 'events' | 'classes';
 
 /** A list request with its display name (`title`) and the permission that it requires (`verb`). */
-type RelatedResourceQuery = {readonly part: RelatedResourceType; readonly namespace: string | null; readonly title: string; readonly verb: string; readonly query: ListQuery};
+type RelatedResourceQuery = {
+	readonly part: RelatedResourceType;
+	readonly namespace: string | null;
+	readonly title: string;
+	readonly verb: string;
+	readonly query: ListQuery;
+};
 
-const relatedResourceKinds: Readonly<Record<RelatedResourceType, Pick<RelatedResourceQuery, 'title' | 'verb'> & Pick<ListQuery, 'apiVersion' | 'kind'>>> = {
+const relatedResourceKinds: Readonly<
+	Record<RelatedResourceType, Pick<RelatedResourceQuery, 'title' | 'verb'> & Pick<ListQuery, 'apiVersion' | 'kind'>>
+> = {
 	pods: {title: 'pods', verb: 'list pods', apiVersion: 'v1', kind: 'Pod'},
-	replicaSets: {title: 'ReplicaSets (needed to find Deployment pods)', verb: 'list replicasets.apps', apiVersion: 'apps/v1', kind: 'ReplicaSet'},
+	replicaSets: {
+		title: 'ReplicaSets (needed to find Deployment pods)',
+		verb: 'list replicasets.apps',
+		apiVersion: 'apps/v1',
+		kind: 'ReplicaSet',
+	},
 	jobs: {title: 'Jobs (needed to find CronJob pods)', verb: 'list jobs.batch', apiVersion: 'batch/v1', kind: 'Job'},
 	events: {title: 'warning events', verb: 'list events', apiVersion: 'v1', kind: 'Event'},
-	classes: {title: 'StorageClasses (needed to check PersistentVolumeClaims)', verb: 'list storageclasses.storage.k8s.io', apiVersion: 'storage.k8s.io/v1', kind: 'StorageClass'},
+	classes: {
+		title: 'StorageClasses (needed to check PersistentVolumeClaims)',
+		verb: 'list storageclasses.storage.k8s.io',
+		apiVersion: 'storage.k8s.io/v1',
+		kind: 'StorageClass',
+	},
 };
 
 /** Limits the cost of reading a namespace during an event storm. */
@@ -41,14 +66,26 @@ const buildRelatedQuery = (resourceType: RelatedResourceType, namespace: string 
 		namespace,
 		title: namespace === null ? title : `${title} in ${namespace}`,
 		verb,
-		query: {apiVersion, kind, namespace, labelSelector: null, fieldSelector: resourceType === 'events' ? 'type=Warning' : null, limit: resourceType === 'events' ? maxEventsPerNamespace : null},
+		query: {
+			apiVersion,
+			kind,
+			namespace,
+			labelSelector: null,
+			fieldSelector: resourceType === 'events' ? 'type=Warning' : null,
+			limit: resourceType === 'events' ? maxEventsPerNamespace : null,
+		},
 	};
 };
 
 /** Builds the list requests needed to check the health of these resources, at most one per kind and namespace. */
-const buildHealthQueries = (objects: readonly HealthTarget[], getNamespace: (object: HealthTarget) => string | null): readonly RelatedResourceQuery[] => {
+const buildHealthQueries = (
+	objects: readonly HealthTarget[],
+	getNamespace: (object: HealthTarget) => string | null,
+): readonly RelatedResourceQuery[] => {
 	const byNamespace = Map.groupBy(objects, object => getNamespace(object));
-	const queries: RelatedResourceQuery[] = objects.some(object => isPvcKind(object)) ? [buildRelatedQuery('classes', null)] : [];
+	const queries: RelatedResourceQuery[] = objects.some(object => isPvcKind(object))
+		? [buildRelatedQuery('classes', null)]
+		: [];
 	for (const [namespace, namespaceObjects] of byNamespace) {
 		if (namespace === null) {
 			continue;
@@ -60,7 +97,11 @@ const buildHealthQueries = (objects: readonly HealthTarget[], getNamespace: (obj
 			['jobs', namespaceObjects.some(object => hasJobs(object))],
 			['events', true],
 		] as const;
-		queries.push(...requirements.filter(([, isRequired]) => isRequired).map(([resourceType]) => buildRelatedQuery(resourceType, namespace)));
+		queries.push(
+			...requirements
+				.filter(([, isRequired]) => isRequired)
+				.map(([resourceType]) => buildRelatedQuery(resourceType, namespace)),
+		);
 	}
 
 	return queries;
@@ -77,19 +118,29 @@ type RelatedResourcesResult = {
 };
 
 /** Retries events as `events.k8s.io/v1`, because a folder may contain them in that format. */
-const listRelatedResources = async (cluster: Cluster, request: RelatedResourceQuery, signal: AbortSignal): Promise<RelatedListResponse> => {
-	const listVersion = async (apiVersion: string): Promise<RelatedListResponse['result']> => cluster.list({...request.query, apiVersion}, signal);
+const listRelatedResources = async (
+	cluster: Cluster,
+	request: RelatedResourceQuery,
+	signal: AbortSignal,
+): Promise<RelatedListResponse> => {
+	const listVersion = async (apiVersion: string): Promise<RelatedListResponse['result']> =>
+		cluster.list({...request.query, apiVersion}, signal);
 	const result = await listVersion(request.query.apiVersion);
 	const shouldTryEventsApi = request.part === 'events' && !result.ok && result.problem.code === 'not-found';
 	return {asked: request, result: shouldTryEventsApi ? await listVersion('events.k8s.io/v1') : result};
 };
 
-const toListReadErrors = ({asked: {part: resourceType, title, verb}, result}: RelatedListResponse): readonly ReadFailure[] => {
+const toListReadErrors = ({
+	asked: {part: resourceType, title, verb},
+	result,
+}: RelatedListResponse): readonly ReadFailure[] => {
 	if (!result.ok) {
 		return [toReadFailure(title, verb, result.problem)];
 	}
 
-	return resourceType === 'events' && result.value.length >= maxEventsPerNamespace ? [{what: `${title}: only the first ${maxEventsPerNamespace} were read`, verb: null}] : [];
+	return resourceType === 'events' && result.value.length >= maxEventsPerNamespace
+		? [{what: `${title}: only the first ${maxEventsPerNamespace} were read`, verb: null}]
+		: [];
 };
 
 /**
@@ -97,8 +148,18 @@ const toListReadErrors = ({asked: {part: resourceType, title, verb}, result}: Re
  *
  * Errors: `interrupted`.
  */
-async function * readHealthRelatedResources(cluster: Cluster, queries: readonly RelatedResourceQuery[], now: number, signal: AbortSignal): AsyncGenerator<TaskUpdate<never>, Result<RelatedResourcesResult>, void> {
-	const requests = mapConcurrently(queries, maxConcurrentLists, async request => listRelatedResources(cluster, request, signal), () => signal.aborted);
+async function* readHealthRelatedResources(
+	cluster: Cluster,
+	queries: readonly RelatedResourceQuery[],
+	now: number,
+	signal: AbortSignal,
+): AsyncGenerator<TaskUpdate<never>, Result<RelatedResourcesResult>, void> {
+	const requests = mapConcurrently(
+		queries,
+		maxConcurrentLists,
+		async request => listRelatedResources(cluster, request, signal),
+		() => signal.aborted,
+	);
 	for (;;) {
 		const step = await requests.next();
 		if (!step.done) {
@@ -112,14 +173,16 @@ async function * readHealthRelatedResources(cluster: Cluster, queries: readonly 
 
 		const responses = step.value.filter(response => response !== null);
 		const getItems = (resourceType: RelatedResourceType, namespace: string | null): readonly ApiObject[] | null => {
-			const response = responses.find(({asked: request}) => request.part === resourceType && request.namespace === namespace);
+			const response = responses.find(
+				({asked: request}) => request.part === resourceType && request.namespace === namespace,
+			);
 			return response?.result.ok === true ? response.result.value.filter(object => isApiObject(object)) : null;
 		};
 
 		return ok({
 			of: namespace => ({
 				pods: namespace === null ? [] : getItems('pods', namespace),
-				between: [...getItems('replicaSets', namespace) ?? [], ...getItems('jobs', namespace) ?? []],
+				between: [...(getItems('replicaSets', namespace) ?? []), ...(getItems('jobs', namespace) ?? [])],
 				warnings: parseWarningEvents((getItems('events', namespace) ?? []) as readonly JsonValue[]),
 				classes: getItems('classes', null),
 				now,
@@ -136,7 +199,10 @@ const stripManagedFields = (object: ApiObject): ApiObject => {
 };
 
 /** Pods with the same owner share a template. A standalone pod is keyed by its name. */
-const getPodTemplateKey = (pod: ApiObject): string => JSON.stringify(getObjectField(pod, 'metadata')['ownerReferences'] ?? getObjectField(pod, 'metadata')['name'] ?? null);
+const getPodTemplateKey = (pod: ApiObject): string =>
+	JSON.stringify(
+		getObjectField(pod, 'metadata')['ownerReferences'] ?? getObjectField(pod, 'metadata')['name'] ?? null,
+	);
 
 /**
  * Creates a function that registers a resource, its unhealthy pods and its events with the redactor. Their names are
@@ -145,7 +211,10 @@ const getPodTemplateKey = (pod: ApiObject): string => JSON.stringify(getObjectFi
  * Conditions, termination messages and events can echo configured values, including passwords. Replicas share a spec,
  * so it is scanned only once per owner.
  */
-const createHealthSecretScanner = (redactor: Session['redactor'], pods: readonly ApiObject[]): ((live: JsonValue, evaluated: EvaluatedResource) => void) => {
+const createHealthSecretScanner = (
+	redactor: Session['redactor'],
+	pods: readonly ApiObject[],
+): ((live: JsonValue, evaluated: EvaluatedResource) => void) => {
 	const podsByName = new Map(pods.map(pod => [getStringField(getObjectField(pod, 'metadata'), 'name') ?? '', pod]));
 	const scannedTemplates = new Set<string>();
 
@@ -185,14 +254,27 @@ export type HealthInspection = {
 
 type HealthSession = Pick<Session, 'cluster' | 'clock' | 'redactor'>;
 
-const emptyRelatedResources: Omit<NamespaceHealthInputs, 'now'> = {pods: null, between: [], warnings: [], classes: null};
+const emptyRelatedResources: Omit<NamespaceHealthInputs, 'now'> = {
+	pods: null,
+	between: [],
+	warnings: [],
+	classes: null,
+};
 
 /** The live resource's own namespace takes precedence over the one used to look it up. */
-const getHealthTargetNamespace = ({namespace, live}: HealthTarget): string | null => isApiObject(live) ? getNonEmptyStringField(getObjectField(live, 'metadata'), 'namespace') ?? namespace : namespace;
+const getHealthTargetNamespace = ({namespace, live}: HealthTarget): string | null =>
+	isApiObject(live)
+		? (getNonEmptyStringField(getObjectField(live, 'metadata'), 'namespace') ?? namespace)
+		: namespace;
 
 type EvaluatedHealthTarget = {readonly target: HealthTarget; readonly evaluated: EvaluatedResource};
 
-const evaluateHealthTargets = async (redactor: Session['redactor'], objects: readonly HealthTarget[], {of: getRelated}: Pick<RelatedResourcesResult, 'of'>, signal: AbortSignal): Promise<readonly EvaluatedHealthTarget[]> => {
+const evaluateHealthTargets = async (
+	redactor: Session['redactor'],
+	objects: readonly HealthTarget[],
+	{of: getRelated}: Pick<RelatedResourcesResult, 'of'>,
+	signal: AbortSignal,
+): Promise<readonly EvaluatedHealthTarget[]> => {
 	const results: EvaluatedHealthTarget[] = [];
 	for (const [namespace, targets] of Map.groupBy(objects, object => getHealthTargetNamespace(object))) {
 		const related = getRelated(namespace);
@@ -219,29 +301,60 @@ const evaluateHealthTargets = async (redactor: Session['redactor'], objects: rea
  * and health is based on the resource alone. Text is returned unredacted, with its secrets registered with the
  * redactor. Errors: `interrupted`.
  */
-export async function * inspectHealth({cluster, clock, redactor}: HealthSession, objects: readonly HealthTarget[], signal: AbortSignal): AsyncTask<HealthInspection> {
+export async function* inspectHealth(
+	{cluster, clock, redactor}: HealthSession,
+	objects: readonly HealthTarget[],
+	signal: AbortSignal,
+): AsyncTask<HealthInspection> {
 	const now = clock.now();
-	const read = cluster === null ? null : yield * forwardProgress(readHealthRelatedResources(cluster, buildHealthQueries(objects, getHealthTargetNamespace), now, signal));
+	const read =
+		cluster === null
+			? null
+			: yield* forwardProgress(
+					readHealthRelatedResources(
+						cluster,
+						buildHealthQueries(objects, getHealthTargetNamespace),
+						now,
+						signal,
+					),
+				);
 	if (read?.ok === false) {
 		return read;
 	}
 
-	const related = read?.value ?? {of: () => ({...emptyRelatedResources, now}), readErrors: [{what: 'pods, events and logs: no cluster connection', verb: null}]};
+	const related = read?.value ?? {
+		of: () => ({...emptyRelatedResources, now}),
+		readErrors: [{what: 'pods, events and logs: no cluster connection', verb: null}],
+	};
 	const results = await evaluateHealthTargets(redactor, objects, related, signal);
 	const candidates = results
 		.filter(({evaluated: {status, pods}}) => status !== 'ready' || pods?.[0]?.status === 'ready')
 		.map(({target: {address}, evaluated: {pods}}) => ({address, pods: pods ?? []}));
 	yield {kind: 'progress', what: 'reading logs', done: 0, total: null};
-	const {logs, readErrors} = cluster === null ? {logs: [], readErrors: []} : await readLogs({cluster, redactor}, candidates, signal);
+	const {logs, readErrors} =
+		cluster === null ? {logs: [], readErrors: []} : await readLogs({cluster, redactor}, candidates, signal);
 	if (signal.aborted) {
 		return fail('interrupted', 'The health check was interrupted.');
 	}
 
 	return ok({
-		health: new Map(results.map(({target: {address}, evaluated: {status, reason, pods, events}}) => {
-			const log = logs.find(other => other.address === address) ?? null;
-			return [address, {status, reason, pods: toPodSummaries(pods ?? []), podCount: pods?.length ?? null, events, log: log?.lines ?? [], logOf: log?.source ?? null}] as const;
-		})),
+		health: new Map(
+			results.map(({target: {address}, evaluated: {status, reason, pods, events}}) => {
+				const log = logs.find(other => other.address === address) ?? null;
+				return [
+					address,
+					{
+						status,
+						reason,
+						pods: toPodSummaries(pods ?? []),
+						podCount: pods?.length ?? null,
+						events,
+						log: log?.lines ?? [],
+						logOf: log?.source ?? null,
+					},
+				] as const;
+			}),
+		),
 		readErrors: [...related.readErrors, ...readErrors],
 	});
 }

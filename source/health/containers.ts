@@ -1,4 +1,10 @@
-import {getIntegerField, getObjectList, getResourceStatus, getSpec, getTimestampField} from '../kubernetes/object-fields.ts';
+import {
+	getIntegerField,
+	getObjectList,
+	getResourceStatus,
+	getSpec,
+	getTimestampField,
+} from '../kubernetes/object-fields.ts';
 import {formatCount, normalizeStatusMessage} from '../shared/format.ts';
 import {getNonEmptyStringField, getObjectField, getStringField, type ApiObject} from '../shared/json.ts';
 import {joinReasons} from './messages.ts';
@@ -19,15 +25,27 @@ export type PodDiagnosis = {
 };
 
 /** Creates a diagnosis that is not tied to a container. */
-export const createPodDiagnosis = (status: HealthStatus, reason: string | null, sure = false): PodDiagnosis => ({status, isDefinite: sure, reason, container: null, started: false, previous: false});
+export const createPodDiagnosis = (status: HealthStatus, reason: string | null, sure = false): PodDiagnosis => ({
+	status,
+	isDefinite: sure,
+	reason,
+	container: null,
+	started: false,
+	previous: false,
+});
 
 /** Higher is worse. */
-export const getPodSeverity = ({status, isDefinite: sure, reason}: Pick<PodDiagnosis, 'status' | 'isDefinite' | 'reason'>): number => {
+export const getPodSeverity = ({
+	status,
+	isDefinite: sure,
+	reason,
+}: Pick<PodDiagnosis, 'status' | 'isDefinite' | 'reason'>): number => {
 	const rank: Readonly<Record<HealthStatus, number>> = {failed: 4, unknown: 3, progressing: 2, ready: 0};
 	return rank[status] + (sure ? 1 : 0) + (status === 'ready' && reason !== null ? 1 : 0);
 };
 
-export const findWorstDiagnosis = (diagnoses: readonly PodDiagnosis[]): PodDiagnosis | null => diagnoses.toSorted((a, b) => getPodSeverity(b) - getPodSeverity(a))[0] ?? null;
+export const findWorstDiagnosis = (diagnoses: readonly PodDiagnosis[]): PodDiagnosis | null =>
+	diagnoses.toSorted((a, b) => getPodSeverity(b) - getPodSeverity(a))[0] ?? null;
 
 /** Shell conventions: 126 and 127 mean that the command could not start, and 128 + N means termination by signal N. */
 const exitCodeMeanings: ReadonlyMap<number, string> = new Map([
@@ -46,11 +64,17 @@ const exitCodeMeanings: ReadonlyMap<number, string> = new Map([
 const redundantTerminationReasons = new Set(['Error', 'Completed', 'OOMKilled']);
 
 /** A termination message can contain the tail of the log, so only its last line is used. */
-const getLastMessageLine = (message: string | null): string => normalizeStatusMessage((message ?? '').trimEnd().split('\n').at(-1) ?? '');
+const getLastMessageLine = (message: string | null): string =>
+	normalizeStatusMessage((message ?? '').trimEnd().split('\n').at(-1) ?? '');
 
 const formatRunDuration = (terminated: ApiObject): string => {
-	const [startedAt, finishedAt] = [getTimestampField(terminated, 'startedAt'), getTimestampField(terminated, 'finishedAt')];
-	return startedAt === null || finishedAt === null || finishedAt < startedAt || startedAt === 0 ? '' : ` after ${Math.round((finishedAt - startedAt) / 1000)} s`;
+	const [startedAt, finishedAt] = [
+		getTimestampField(terminated, 'startedAt'),
+		getTimestampField(terminated, 'finishedAt'),
+	];
+	return startedAt === null || finishedAt === null || finishedAt < startedAt || startedAt === 0
+		? ''
+		: ` after ${Math.round((finishedAt - startedAt) / 1000)} s`;
 };
 
 const describeMemoryLimit = (container: ApiObject): string => {
@@ -68,11 +92,19 @@ const describeTermination = (terminated: ApiObject, container: ApiObject): strin
 	const reason = getStringField(terminated, 'reason') ?? '';
 	const line = getLastMessageLine(getNonEmptyStringField(terminated, 'message'));
 	if (reason === 'OOMKilled') {
-		return `was killed${formatRunDuration(terminated)} for using more memory ${describeMemoryLimit(container)} (OOMKilled, exit code ${code})`;
+		return (
+			`was killed${formatRunDuration(terminated)} for using more memory ${describeMemoryLimit(container)} ` +
+			`(OOMKilled, exit code ${code})`
+		);
 	}
 
-	const meaning = [exitCodeMeanings.get(code), redundantTerminationReasons.has(reason) ? '' : reason].filter(part => part !== undefined && part !== '').join(', ');
-	return `terminated ${signal === 0 ? `with exit code ${code}` : `with signal ${signal}`}${meaning === '' ? '' : ` (${meaning})`}${formatRunDuration(terminated)}${line === '' ? '' : `: ${line}`}`;
+	const meaning = [exitCodeMeanings.get(code), redundantTerminationReasons.has(reason) ? '' : reason]
+		.filter(part => part !== undefined && part !== '')
+		.join(', ');
+	return (
+		`terminated ${signal === 0 ? `with exit code ${code}` : `with signal ${signal}`}` +
+		`${meaning === '' ? '' : ` (${meaning})`}${formatRunDuration(terminated)}${line === '' ? '' : `: ${line}`}`
+	);
 };
 
 /** Kubelet waiting reasons for an unavailable image. `sure` means that retrying cannot help. */
@@ -90,7 +122,8 @@ const imagePullFailureReasons: ReadonlyMap<string, {readonly isDefinite: boolean
  * Boilerplate that precedes the cause. Newer kubelets repeat the cause in the back-off message; older ones report it
  * only in an event.
  */
-const imageErrorPrefixPattern = /^(?:Back-off pulling image|Failed to pull image|Failed to apply default image tag|Failed to inspect image) "[^"]*"(?:: )?|^(?:ErrImagePull|ImageInspectError|RegistryUnavailable|InvalidImageName|SignatureValidationFailed): /v;
+const imageErrorPrefixPattern =
+	/^(?:Back-off pulling image|Failed to pull image|Failed to apply default image tag|Failed to inspect image) "[^"]*"(?:: )?|^(?:ErrImagePull|ImageInspectError|RegistryUnavailable|InvalidImageName|SignatureValidationFailed): /v;
 
 const extractImagePullCause = (message: string): string => {
 	let cause = message;
@@ -103,9 +136,23 @@ const extractImagePullCause = (message: string): string => {
 };
 
 /** Takes the cause from the container's waiting state, or else from the latest image pull event. */
-const describeImagePullFailure = (name: string, image: string, waiting: ApiObject, events: readonly EventRecord[]): string => {
-	const pullEvents = events.filter(({reason, message, container}) => reason === 'Failed' && (container === null || container === name) && /^Failed to (?:pull|apply|inspect)/v.test(message));
-	const cause = [extractImagePullCause(normalizeStatusMessage(getNonEmptyStringField(waiting, 'message'))), ...pullEvents.map(({message}) => extractImagePullCause(message))].find(text => text !== '') ?? '';
+const describeImagePullFailure = (
+	name: string,
+	image: string,
+	waiting: ApiObject,
+	events: readonly EventRecord[],
+): string => {
+	const pullEvents = events.filter(
+		({reason, message, container}) =>
+			reason === 'Failed' &&
+			(container === null || container === name) &&
+			/^Failed to (?:pull|apply|inspect)/v.test(message),
+	);
+	const cause =
+		[
+			extractImagePullCause(normalizeStatusMessage(getNonEmptyStringField(waiting, 'message'))),
+			...pullEvents.map(({message}) => extractImagePullCause(message)),
+		].find(text => text !== '') ?? '';
 	return `cannot pull image ${image}${cause === '' ? '' : `: ${cause}`}`;
 };
 
@@ -145,13 +192,20 @@ const crashLoopRestartThreshold = 3;
 
 /** Probe failures appear only in kubelet events, never in the container status. */
 const findProbeFailure = ({name, events}: ContainerContext, probePattern: RegExp): string | null => {
-	const found = events.find(({reason, message, container}) => reason === 'Unhealthy' && (container === null || container === name) && probePattern.test(message));
+	const found = events.find(
+		({reason, message, container}) =>
+			reason === 'Unhealthy' && (container === null || container === name) && probePattern.test(message),
+	);
 	return found === undefined ? null : found.message.replace(/^[A-Z]/v, letter => letter.toLowerCase());
 };
 
 const restartingProbePattern = /^(?:Liveness|Startup) probe/v;
 
-const evaluateWaitingContainer = (context: ContainerContext, waiting: ApiObject, lastTermination: ApiObject | null): PodDiagnosis => {
+const evaluateWaitingContainer = (
+	context: ContainerContext,
+	waiting: ApiObject,
+	lastTermination: ApiObject | null,
+): PodDiagnosis => {
 	const {name, title, spec, status, events} = context;
 	const reason = getStringField(waiting, 'reason') ?? '';
 	const message = normalizeStatusMessage(getNonEmptyStringField(waiting, 'message'));
@@ -159,25 +213,56 @@ const evaluateWaitingContainer = (context: ContainerContext, waiting: ApiObject,
 	const common = {container: name, started: lastTermination !== null, previous: lastTermination !== null};
 
 	if (reason === 'CrashLoopBackOff') {
-		const terminationMessage = lastTermination === null ? null : `its last run ${describeTermination(lastTermination, spec)}`;
-		return {...common, status: 'failed', isDefinite: false, started: true, reason: joinReasons(`${title} is in CrashLoopBackOff (${formatCount(restarts, 'restart')})${terminationMessage === null ? '' : `: ${terminationMessage}`}`, findProbeFailure(context, restartingProbePattern))};
+		const terminationMessage =
+			lastTermination === null ? null : `its last run ${describeTermination(lastTermination, spec)}`;
+		return {
+			...common,
+			status: 'failed',
+			isDefinite: false,
+			started: true,
+			reason: joinReasons(
+				`${title} is in CrashLoopBackOff ` +
+					`(${formatCount(restarts, 'restart')})${terminationMessage === null ? '' : `: ${terminationMessage}`}`,
+				findProbeFailure(context, restartingProbePattern),
+			),
+		};
 	}
 
 	const image = imagePullFailureReasons.get(reason);
 	if (image !== undefined) {
-		return {...common, status: 'failed', isDefinite: image.isDefinite, reason: `${title} ${describeImagePullFailure(name, getStringField(spec, 'image') ?? getStringField(status, 'image') ?? '', waiting, events)}`};
+		return {
+			...common,
+			status: 'failed',
+			isDefinite: image.isDefinite,
+			reason:
+				`${title} ` +
+				`${describeImagePullFailure(name, getStringField(spec, 'image') ?? getStringField(status, 'image') ?? '', waiting, events)}`,
+		};
 	}
 
 	const start = startFailureReasons.get(reason);
 	if (start !== undefined) {
-		return {...common, status: 'failed', isDefinite: start.isDefinite, reason: `${title} cannot be started (${reason})${message === '' ? '' : `: ${message}`}`};
+		return {
+			...common,
+			status: 'failed',
+			isDefinite: start.isDefinite,
+			reason: `${title} cannot be started (${reason})${message === '' ? '' : `: ${message}`}`,
+		};
 	}
 
 	const isCreating = ['', 'ContainerCreating', 'PodInitializing'].includes(reason);
-	return {...common, status: 'progressing', isDefinite: false, reason: `${title} ${isCreating ? 'is being created' : `is waiting (${reason})`}${message === '' ? '' : `: ${message}`}`};
+	return {
+		...common,
+		status: 'progressing',
+		isDefinite: false,
+		reason: `${title} ${isCreating ? 'is being created' : `is waiting (${reason})`}${message === '' ? '' : `: ${message}`}`,
+	};
 };
 
-const evaluateTerminatedContainer = ({name, title, spec, status, restarts}: ContainerContext, ended: ApiObject): PodDiagnosis => {
+const evaluateTerminatedContainer = (
+	{name, title, spec, status, restarts}: ContainerContext,
+	ended: ApiObject,
+): PodDiagnosis => {
 	const code = getIntegerField(ended, 'exitCode') ?? 0;
 	const count = getIntegerField(status, 'restartCount') ?? 0;
 	const hasSucceeded = code === 0 && restarts !== 'always';
@@ -187,26 +272,58 @@ const evaluateTerminatedContainer = ({name, title, spec, status, restarts}: Cont
 		previous: false,
 		isDefinite: false,
 		status: hasSucceeded ? 'ready' : 'failed',
-		reason: hasSucceeded ? null : joinReasons(`${title} ${describeTermination(ended, spec)}`, restarts === 'never' ? null : `it will be restarted${count === 0 ? '' : ` (${formatCount(count, 'restart')} so far)`}`),
+		reason: hasSucceeded
+			? null
+			: joinReasons(
+					`${title} ${describeTermination(ended, spec)}`,
+					restarts === 'never'
+						? null
+						: `it will be restarted${count === 0 ? '' : ` (${formatCount(count, 'restart')} so far)`}`,
+				),
 	};
 };
 
 const evaluateRunningContainer = (context: ContainerContext, lastTermination: ApiObject | null): PodDiagnosis => {
 	const {name, title, spec, status, isInit, now} = context;
 	const restarts = getIntegerField(status, 'restartCount') ?? 0;
-	const terminationMessage = lastTermination === null ? null : `it restarted ${restarts === 1 ? 'once' : `${restarts} times`}, and the previous run ${describeTermination(lastTermination, spec)}`;
+	const terminationMessage =
+		lastTermination === null
+			? null
+			: `it restarted ${restarts === 1 ? 'once' : `${restarts} times`}, and the previous run ` +
+				`${describeTermination(lastTermination, spec)}`;
 	const common = {container: name, started: true, isDefinite: false};
 
 	if (status['ready'] === true) {
 		const ended = lastTermination === null ? null : getTimestampField(lastTermination, 'finishedAt');
-		const hasRecentCrash = ended !== null && now !== null && now - ended < recentCrashWindowMs && getIntegerField(lastTermination!, 'exitCode') !== 0;
-		return {...common, status: 'ready', previous: hasRecentCrash, reason: hasRecentCrash ? `${title} is ready; ${terminationMessage ?? ''}` : null};
+		const hasRecentCrash =
+			ended !== null &&
+			now !== null &&
+			now - ended < recentCrashWindowMs &&
+			getIntegerField(lastTermination!, 'exitCode') !== 0;
+		return {
+			...common,
+			status: 'ready',
+			previous: hasRecentCrash,
+			reason: hasRecentCrash ? `${title} is ready; ${terminationMessage ?? ''}` : null,
+		};
 	}
 
 	const isStarting = status['started'] === false && Object.hasOwn(spec, 'startupProbe');
 	const probe = findProbeFailure(context, isStarting ? /^Startup probe/v : /^(?:Readiness|Liveness|Startup) probe/v);
-	const isCrashing = lastTermination !== null && restarts >= crashLoopRestartThreshold && (getIntegerField(lastTermination, 'exitCode') !== 0 || context.restarts === 'always');
-	return {...common, status: isCrashing ? 'failed' : 'progressing', previous: isCrashing, reason: joinReasons(`${title} ${isInit ? 'is still running' : (isStarting ? 'is still starting' : 'is running but not ready')}`, probe, terminationMessage)};
+	const isCrashing =
+		lastTermination !== null &&
+		restarts >= crashLoopRestartThreshold &&
+		(getIntegerField(lastTermination, 'exitCode') !== 0 || context.restarts === 'always');
+	return {
+		...common,
+		status: isCrashing ? 'failed' : 'progressing',
+		previous: isCrashing,
+		reason: joinReasons(
+			`${title} ${isInit ? 'is still running' : isStarting ? 'is still starting' : 'is running but not ready'}`,
+			probe,
+			terminationMessage,
+		),
+	};
 };
 
 const getStateDetails = (state: ApiObject, key: string): ApiObject | null => {
@@ -226,13 +343,19 @@ export const evaluateContainer = (context: ContainerContext): PodDiagnosis => {
 		return evaluateTerminatedContainer(context, ended);
 	}
 
-	return Object.hasOwn(state, 'running') ? evaluateRunningContainer(context, lastTermination) : evaluateWaitingContainer(context, getObjectField(state, 'waiting'), lastTermination);
+	return Object.hasOwn(state, 'running')
+		? evaluateRunningContainer(context, lastTermination)
+		: evaluateWaitingContainer(context, getObjectField(state, 'waiting'), lastTermination);
 };
 
 type ContainerRole = {readonly list: string; readonly statuses: string; readonly title: string};
 
 /** Includes sidecars, which are declared as init containers. */
-export const initContainerRole: ContainerRole = {list: 'initContainers', statuses: 'initContainerStatuses', title: 'init container'};
+export const initContainerRole: ContainerRole = {
+	list: 'initContainers',
+	statuses: 'initContainerStatuses',
+	title: 'init container',
+};
 
 export const appContainerRole: ContainerRole = {list: 'containers', statuses: 'containerStatuses', title: 'container'};
 
@@ -246,7 +369,12 @@ const resolveRestartPolicy = (policy: string | null, isInit: boolean): Container
 };
 
 /** Pairs container specs with their statuses, including containers that appear in only one of the two lists. */
-export const listContainers = (pod: ApiObject, {list, statuses, title}: ContainerRole, events: readonly EventRecord[], now: number | null): readonly ContainerContext[] => {
+export const listContainers = (
+	pod: ApiObject,
+	{list, statuses, title}: ContainerRole,
+	events: readonly EventRecord[],
+	now: number | null,
+): readonly ContainerContext[] => {
 	const spec = getSpec(pod);
 	const states = getObjectList(getResourceStatus(pod), statuses);
 	const specs = getObjectList(spec, list);
@@ -261,7 +389,9 @@ export const listContainers = (pod: ApiObject, {list, statuses, title}: Containe
 			spec: containerSpec,
 			status: states.find(entry => getStringField(entry, 'name') === name) ?? {},
 			events,
-			restarts: isSidecar ? 'always' : resolveRestartPolicy(getStringField(spec, 'restartPolicy'), list === 'initContainers'),
+			restarts: isSidecar
+				? 'always'
+				: resolveRestartPolicy(getStringField(spec, 'restartPolicy'), list === 'initContainers'),
 			isInit: list === 'initContainers' && !isSidecar,
 			now,
 		};

@@ -1,9 +1,30 @@
 import {findConditionWithStatus, getObjectList, getSpec} from '../kubernetes/object-fields.ts';
 import {normalizeStatusMessage} from '../shared/format.ts';
-import {getNonEmptyStringField, getObjectField, getStringField, isApiObject, type ApiObject, type JsonValue} from '../shared/json.ts';
+import {
+	getNonEmptyStringField,
+	getObjectField,
+	getStringField,
+	isApiObject,
+	type ApiObject,
+	type JsonValue,
+} from '../shared/json.ts';
 import {indexWarnings, mergeWarnings} from './events.ts';
-import {formatStatusReason, joinReasons, podCreationFailurePrefix, reportFailed, reportProgressing} from './messages.ts';
-import {createDependentsFinder, evaluatePods, findLatestJob, isPvcKind, mayHavePods, toEventTarget, type WorkloadDependents} from './owned-pods.ts';
+import {
+	formatStatusReason,
+	joinReasons,
+	podCreationFailurePrefix,
+	reportFailed,
+	reportProgressing,
+} from './messages.ts';
+import {
+	createDependentsFinder,
+	evaluatePods,
+	findLatestJob,
+	isPvcKind,
+	mayHavePods,
+	toEventTarget,
+	type WorkloadDependents,
+} from './owned-pods.ts';
 import {evaluatePod, type EvaluatedPod} from './pods.ts';
 import {evaluateResourceHealth} from './status.ts';
 import type {EventRecord, HealthResult, WarningEvent} from './types.ts';
@@ -27,7 +48,10 @@ const describePendingBinding = ({className, binding, classesKnown, users}: PvcCo
 			return bindingModeMessage;
 		}
 
-		return users.length === 0 ? `${bindingModeMessage}, and no pod mounts the PVC yet, so this is expected` : `${bindingModeMessage}: waiting for pod ${users[0]!}${users.length > 1 ? ` or one of ${users.length - 1} others` : ''} to be scheduled`;
+		return users.length === 0
+			? `${bindingModeMessage}, and no pod mounts the PVC yet, so this is expected`
+			: `${bindingModeMessage}: waiting for pod ${users[0]!}` +
+					`${users.length > 1 ? ` or one of ${users.length - 1} others` : ''} to be scheduled`;
 	}
 
 	if (!classesKnown || binding !== null) {
@@ -40,18 +64,35 @@ const describePendingBinding = ({className, binding, classesKnown, users}: PvcCo
 };
 
 /** Explains an unbound PVC from its StorageClass, the pods that mount it and its warning events. */
-const explainUnboundPvc = (baseHealth: HealthResult, pvc: PvcContext, warnings: readonly EventRecord[]): HealthResult => {
+const explainUnboundPvc = (
+	baseHealth: HealthResult,
+	pvc: PvcContext,
+	warnings: readonly EventRecord[],
+): HealthResult => {
 	if (baseHealth.status !== 'progressing') {
 		return baseHealth;
 	}
 
 	const provisioningFailure = warnings.find(({reason}) => reason === 'ProvisioningFailed');
 	if (provisioningFailure !== undefined) {
-		return reportFailed(joinReasons(baseHealth.reason, formatStatusReason('', {reason: '', message: provisioningFailure.message}), 'unlikely to bind without intervention'));
+		return reportFailed(
+			joinReasons(
+				baseHealth.reason,
+				formatStatusReason('', {reason: '', message: provisioningFailure.message}),
+				'unlikely to bind without intervention',
+			),
+		);
 	}
 
 	const [newest] = warnings;
-	return {...baseHealth, reason: joinReasons(baseHealth.reason, describePendingBinding(pvc), newest === undefined ? null : formatStatusReason('latest warning', newest))};
+	return {
+		...baseHealth,
+		reason: joinReasons(
+			baseHealth.reason,
+			describePendingBinding(pvc),
+			newest === undefined ? null : formatStatusReason('latest warning', newest),
+		),
+	};
 };
 
 /** The related resources and events that affect the health of a resource. */
@@ -69,31 +110,46 @@ type RelatedHealth = {
 /** Evicted, terminating and old-revision pods do not predict the outcome of the current rollout. */
 const isObsoletePod = ({leftOver, current}: EvaluatedPod): boolean => leftOver || current === false;
 
-const describeRecoveryOutlook = ({isDefinite: sure}: EvaluatedPod): string => sure ? 'it will not recover until this is fixed' : 'unlikely to become ready without intervention';
+const describeRecoveryOutlook = ({isDefinite: sure}: EvaluatedPod): string =>
+	sure ? 'it will not recover until this is fixed' : 'unlikely to become ready without intervention';
 
 const describeWorstPod = (pods: readonly EvaluatedPod[], worst: EvaluatedPod): string => {
 	const failing = pods.filter(({status}) => status === 'failed').length;
-	return `${failing > 1 ? `${failing} pods are failing; ` : ''}pod ${worst.name}${worst.current === false ? ' (from an older revision)' : ''}: ${worst.reason ?? ''}`;
+	return (
+		`${failing > 1 ? `${failing} pods are failing; ` : ''}pod ${worst.name}` +
+		`${worst.current === false ? ' (from an older revision)' : ''}: ${worst.reason ?? ''}`
+	);
 };
 
 /**
  * Deployments and ReplicaSets report pod creation failures in a condition that clears on recovery; their reason already
  * includes it, so the result is an empty string. Other controllers only emit an event.
  */
-const findPodCreationFailure = (object: ApiObject, pods: readonly EvaluatedPod[] | null, warnings: readonly EventRecord[]): string | null => {
+const findPodCreationFailure = (
+	object: ApiObject,
+	pods: readonly EvaluatedPod[] | null,
+	warnings: readonly EventRecord[],
+): string | null => {
 	if (getStringField(object, 'kind') === 'Deployment' || getStringField(object, 'kind') === 'ReplicaSet') {
 		return findConditionWithStatus(object, 'ReplicaFailure', 'True') === null ? null : '';
 	}
 
 	const newestPod = Math.max(0, ...(pods ?? []).map(({created}) => created ?? 0));
-	const failureEvent = warnings.find(({reason, time, at}) => reason === 'FailedCreate' && (time === null || at >= newestPod));
-	return failureEvent === undefined ? null : formatStatusReason(podCreationFailurePrefix, {reason: '', message: failureEvent.message});
+	const failureEvent = warnings.find(
+		({reason, time, at}) => reason === 'FailedCreate' && (time === null || at >= newestPod),
+	);
+	return failureEvent === undefined
+		? null
+		: formatStatusReason(podCreationFailurePrefix, {reason: '', message: failureEvent.message});
 };
 
 const applyPodHealth = (object: ApiObject, baseHealth: HealthResult, pods: readonly EvaluatedPod[]): HealthResult => {
 	const activePods = pods.filter(pod => !isObsoletePod(pod));
 	const worst = [...activePods, ...pods].find(({reason}) => reason !== null) ?? null;
-	if (worst === null || (baseHealth.status === 'ready' && findConditionWithStatus(object, 'Complete', 'True') !== null)) {
+	if (
+		worst === null ||
+		(baseHealth.status === 'ready' && findConditionWithStatus(object, 'Complete', 'True') !== null)
+	) {
 		return baseHealth;
 	}
 
@@ -112,12 +168,16 @@ const applyPodHealth = (object: ApiObject, baseHealth: HealthResult, pods: reado
 		return baseHealth;
 	}
 
-	return baseHealth.status === 'ready' && worst.status === 'ready' ? {status: 'ready', reason} : reportProgressing(reason);
+	return baseHealth.status === 'ready' && worst.status === 'ready'
+		? {status: 'ready', reason}
+		: reportProgressing(reason);
 };
 
 const appendLatestWarning = (baseHealth: HealthResult, warnings: readonly EventRecord[]): HealthResult => {
 	const [newest] = warnings;
-	return baseHealth.status === 'ready' || newest === undefined || (baseHealth.reason ?? '').includes(newest.message) ? baseHealth : {...baseHealth, reason: joinReasons(baseHealth.reason, formatStatusReason('latest warning', newest))};
+	return baseHealth.status === 'ready' || newest === undefined || (baseHealth.reason ?? '').includes(newest.message)
+		? baseHealth
+		: {...baseHealth, reason: joinReasons(baseHealth.reason, formatStatusReason('latest warning', newest))};
 };
 
 /**
@@ -125,18 +185,29 @@ const appendLatestWarning = (baseHealth: HealthResult, warnings: readonly EventR
  * A progressing workload counts as failed if its pods crash, lack their image or configuration, or cannot be created.
  * Its controller would report that only after the progress deadline (600 s for a Deployment), or never.
  */
-const combineHealth = (object: ApiObject, baseHealth: HealthResult, {pods, warnings, job, claim}: RelatedHealth): HealthResult => {
+const combineHealth = (
+	object: ApiObject,
+	baseHealth: HealthResult,
+	{pods, warnings, job, claim}: RelatedHealth,
+): HealthResult => {
 	if (claim !== null) {
 		return explainUnboundPvc(baseHealth, claim, warnings);
 	}
 
 	if (job !== null) {
-		return job.status === 'ready' ? baseHealth : {status: job.status, reason: joinReasons(baseHealth.reason, `latest Job ${job.name}: ${job.reason ?? ''}`)};
+		return job.status === 'ready'
+			? baseHealth
+			: {
+					status: job.status,
+					reason: joinReasons(baseHealth.reason, `latest Job ${job.name}: ${job.reason ?? ''}`),
+				};
 	}
 
 	const creationFailure = baseHealth.status === 'progressing' ? findPodCreationFailure(object, pods, warnings) : null;
 	if (creationFailure !== null) {
-		return reportFailed(joinReasons(baseHealth.reason, creationFailure, 'unlikely to become ready without intervention'));
+		return reportFailed(
+			joinReasons(baseHealth.reason, creationFailure, 'unlikely to become ready without intervention'),
+		);
 	}
 
 	// Pod evaluation already takes warning events into account.
@@ -145,7 +216,12 @@ const combineHealth = (object: ApiObject, baseHealth: HealthResult, {pods, warni
 	}
 
 	const health = applyPodHealth(object, baseHealth, pods ?? []);
-	return health.reason === baseHealth.reason ? appendLatestWarning(baseHealth, warnings.filter(({message}) => normalizeStatusMessage(message) !== '')) : health;
+	return health.reason === baseHealth.reason
+		? appendLatestWarning(
+				baseHealth,
+				warnings.filter(({message}) => normalizeStatusMessage(message) !== ''),
+			)
+		: health;
 };
 
 /** Resources and events read from one namespace, or from the cluster scope. */
@@ -170,25 +246,36 @@ export type EvaluatedResource = HealthResult & {
 
 const noDependents: WorkloadDependents = {pods: [], between: []};
 
-const getMountedPvcNames = (pod: ApiObject): readonly string[] => getObjectList(getSpec(pod), 'volumes')
-	.map(volume => getStringField(getObjectField(volume, 'persistentVolumeClaim'), 'claimName'))
-	.filter(name => name !== null);
+const getMountedPvcNames = (pod: ApiObject): readonly string[] =>
+	getObjectList(getSpec(pod), 'volumes')
+		.map(volume => getStringField(getObjectField(volume, 'persistentVolumeClaim'), 'claimName'))
+		.filter(name => name !== null);
 
 const buildPvcContext = (pvc: ApiObject, {pods, classes}: NamespaceHealthInputs): PvcContext => {
 	const name = getStringField(getObjectField(pvc, 'metadata'), 'name') ?? '';
 	const className = getStringField(getSpec(pvc), 'storageClassName');
-	const storageClass = classes?.find(candidate => getStringField(getObjectField(candidate, 'metadata'), 'name') === className) ?? null;
+	const storageClass =
+		classes?.find(candidate => getStringField(getObjectField(candidate, 'metadata'), 'name') === className) ?? null;
 	return {
 		className,
-		binding: storageClass === null ? null : getStringField(storageClass, 'volumeBindingMode') ?? 'Immediate',
+		binding: storageClass === null ? null : (getStringField(storageClass, 'volumeBindingMode') ?? 'Immediate'),
 		classesKnown: classes !== null,
-		users: pods?.filter(pod => getMountedPvcNames(pod).includes(name)).map(pod => getStringField(getObjectField(pod, 'metadata'), 'name') ?? '') ?? null,
+		users:
+			pods
+				?.filter(pod => getMountedPvcNames(pod).includes(name))
+				.map(pod => getStringField(getObjectField(pod, 'metadata'), 'name') ?? '') ?? null,
 	};
 };
 
-const evaluateLatestJob = (object: ApiObject, {between: intermediateOwners}: WorkloadDependents, evaluate: (job: ApiObject) => HealthResult): RelatedHealth['job'] => {
+const evaluateLatestJob = (
+	object: ApiObject,
+	{between: intermediateOwners}: WorkloadDependents,
+	evaluate: (job: ApiObject) => HealthResult,
+): RelatedHealth['job'] => {
 	const job = getStringField(object, 'kind') === 'CronJob' ? findLatestJob(intermediateOwners) : null;
-	return job === null ? null : {...evaluate(job), name: getStringField(getObjectField(job, 'metadata'), 'name') ?? ''};
+	return job === null
+		? null
+		: {...evaluate(job), name: getStringField(getObjectField(job, 'metadata'), 'name') ?? ''};
 };
 
 /**
@@ -200,27 +287,44 @@ export const createHealthEvaluator = (inputs: NamespaceHealthInputs): ((value: J
 	const findDependents = createDependentsFinder(pods ?? [], intermediateOwners);
 	const findWarnings = indexWarnings(warnings);
 
-	const collectRelatedHealth = (object: ApiObject, dependents: WorkloadDependents): RelatedHealth & {readonly events: readonly EventRecord[]} => {
+	const collectRelatedHealth = (
+		object: ApiObject,
+		dependents: WorkloadDependents,
+	): RelatedHealth & {readonly events: readonly EventRecord[]} => {
 		const isPod = getStringField(object, 'kind') === 'Pod';
 		const own = [object, ...dependents.between].flatMap(other => findWarnings(toEventTarget(other)));
-		const evaluatedPods = isPod ? [evaluatePod(object, own, now)] : evaluatePods(object, dependents, findWarnings, now);
+		const evaluatedPods = isPod
+			? [evaluatePod(object, own, now)]
+			: evaluatePods(object, dependents, findWarnings, now);
 		return {
 			pods: pods === null && !isPod ? null : evaluatedPods,
 			warnings: own,
-			events: [...own, ...isPod ? [] : dependents.pods.flatMap(pod => findWarnings(toEventTarget(pod)))],
+			events: [...own, ...(isPod ? [] : dependents.pods.flatMap(pod => findWarnings(toEventTarget(pod))))],
 			job: evaluateLatestJob(object, dependents, job => evaluate(job)),
-			claim: isPvcKind({apiVersion: getStringField(object, 'apiVersion') ?? '', kind: getStringField(object, 'kind') ?? ''}) ? buildPvcContext(object, inputs) : null,
+			claim: isPvcKind({
+				apiVersion: getStringField(object, 'apiVersion') ?? '',
+				kind: getStringField(object, 'kind') ?? '',
+			})
+				? buildPvcContext(object, inputs)
+				: null,
 		};
 	};
 
 	const evaluate = (object: ApiObject): EvaluatedResource => {
-		const hasPods = mayHavePods({apiVersion: getStringField(object, 'apiVersion') ?? '', kind: getStringField(object, 'kind') ?? ''});
+		const hasPods = mayHavePods({
+			apiVersion: getStringField(object, 'apiVersion') ?? '',
+			kind: getStringField(object, 'kind') ?? '',
+		});
 		const {events, ...related} = collectRelatedHealth(object, hasPods ? findDependents(object) : noDependents);
 		const relatedHealth = hasPods ? related : {...related, pods: []};
 		const own = evaluateResourceHealth(object as JsonValue, {now, warnings: related.warnings});
 		const isTerminating = getNonEmptyStringField(getObjectField(object, 'metadata'), 'deletionTimestamp') !== null;
-		return {...isTerminating ? own : combineHealth(object, own, relatedHealth), pods: relatedHealth.pods, events: mergeWarnings(events)};
+		return {
+			...(isTerminating ? own : combineHealth(object, own, relatedHealth)),
+			pods: relatedHealth.pods,
+			events: mergeWarnings(events),
+		};
 	};
 
-	return value => isApiObject(value) ? evaluate(value) : {...evaluateResourceHealth(value), pods: [], events: []};
+	return value => (isApiObject(value) ? evaluate(value) : {...evaluateResourceHealth(value), pods: [], events: []});
 };

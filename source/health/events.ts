@@ -1,16 +1,33 @@
 import {getIntegerField} from '../kubernetes/object-fields.ts';
 import {formatResourceAddress} from '../manifest/address.ts';
 import {normalizeStatusMessage} from '../shared/format.ts';
-import {getNonEmptyStringField, getObjectField, getStringField, isApiObject, type ApiObject, type JsonValue} from '../shared/json.ts';
+import {
+	getNonEmptyStringField,
+	getObjectField,
+	getStringField,
+	isApiObject,
+	type ApiObject,
+	type JsonValue,
+} from '../shared/json.ts';
 import type {EventRecord, EventTarget, WarningEvent} from './types.ts';
 
 const maxEventsPerResource = 20;
 
-const eventTimestampKeys = ['lastTimestamp', 'deprecatedLastTimestamp', 'eventTime', 'firstTimestamp', 'deprecatedFirstTimestamp'] as const;
+const eventTimestampKeys = [
+	'lastTimestamp',
+	'deprecatedLastTimestamp',
+	'eventTime',
+	'firstTimestamp',
+	'deprecatedFirstTimestamp',
+] as const;
 
 const getLatestEventTime = (event: ApiObject): Pick<EventRecord, 'time' | 'at'> => {
 	let newest: Pick<EventRecord, 'time' | 'at'> = {time: null, at: 0};
-	const times = [getStringField(getObjectField(event, 'series'), 'lastObservedTime'), ...eventTimestampKeys.map(key => getStringField(event, key)), getStringField(getObjectField(event, 'metadata'), 'creationTimestamp')];
+	const times = [
+		getStringField(getObjectField(event, 'series'), 'lastObservedTime'),
+		...eventTimestampKeys.map(key => getStringField(event, key)),
+		getStringField(getObjectField(event, 'metadata'), 'creationTimestamp'),
+	];
 	for (const time of times) {
 		const at = Date.parse(time ?? '');
 		if (at > newest.at) {
@@ -34,10 +51,16 @@ const parseEvent = (event: ApiObject): EventRecord => {
 		object: formatResourceAddress({...target, apiVersion: getStringField(involvedObject, 'apiVersion') ?? ''}),
 		reason: getStringField(event, 'reason') ?? '',
 		message: normalizeStatusMessage(getStringField(event, 'note') ?? getStringField(event, 'message')),
-		count: Math.max(1, getIntegerField(series, 'count') ?? 0, getIntegerField(event, 'count') ?? getIntegerField(event, 'deprecatedCount') ?? 0),
+		count: Math.max(
+			1,
+			getIntegerField(series, 'count') ?? 0,
+			getIntegerField(event, 'count') ?? getIntegerField(event, 'deprecatedCount') ?? 0,
+		),
 		...getLatestEventTime(event),
 		about: target,
-		container: /^spec\.[A-Za-z]*ontainers\{([^\}]*)\}$/v.exec(getStringField(involvedObject, 'fieldPath') ?? '')?.[1] ?? null,
+		container:
+			/^spec\.[A-Za-z]*ontainers\{([^\}]*)\}$/v.exec(getStringField(involvedObject, 'fieldPath') ?? '')?.[1] ??
+			null,
 	};
 };
 
@@ -47,32 +70,51 @@ const compareNewestFirst = (a: EventRecord, b: EventRecord): number => b.at - a.
  * Parses the Warning events in a list, newest first. Accepts both `v1` (`involvedObject`, `message`, `count`) and
  * `events.k8s.io` (`regarding`, `note`, `series`).
  */
-export const parseWarningEvents = (events: readonly JsonValue[]): readonly EventRecord[] => events
-	.filter(event => isApiObject(event))
-	.filter(event => getStringField(event, 'type') === 'Warning')
-	.map(event => parseEvent(event))
-	.toSorted(compareNewestFirst);
+export const parseWarningEvents = (events: readonly JsonValue[]): readonly EventRecord[] =>
+	events
+		.filter(event => isApiObject(event))
+		.filter(event => getStringField(event, 'type') === 'Warning')
+		.map(event => parseEvent(event))
+		.toSorted(compareNewestFirst);
 
 /** Names can be reused, so UIDs must match when both are known. */
 const isEventForTarget = ({about: involvedObject}: EventRecord, target: EventTarget): boolean =>
-	involvedObject.kind === target.kind
-	&& involvedObject.name === target.name
-	&& involvedObject.namespace === target.namespace
-	&& (involvedObject.uid === null || target.uid === null || involvedObject.uid === target.uid);
+	involvedObject.kind === target.kind &&
+	involvedObject.name === target.name &&
+	involvedObject.namespace === target.namespace &&
+	(involvedObject.uid === null || target.uid === null || involvedObject.uid === target.uid);
 
 /** Returns a function that looks up the warning events of a resource, newest first. */
 export const indexWarnings = (events: readonly EventRecord[]): ((target: EventTarget) => readonly EventRecord[]) => {
-	const byName = Map.groupBy(events, ({about: involvedObject}) => JSON.stringify([involvedObject.namespace, involvedObject.kind, involvedObject.name]));
-	return target => (byName.get(JSON.stringify([target.namespace, target.kind, target.name])) ?? []).filter(event => isEventForTarget(event, target));
+	const byName = Map.groupBy(events, ({about: involvedObject}) =>
+		JSON.stringify([involvedObject.namespace, involvedObject.kind, involvedObject.name]),
+	);
+	return target =>
+		(byName.get(JSON.stringify([target.namespace, target.kind, target.name])) ?? []).filter(event =>
+			isEventForTarget(event, target),
+		);
 };
 
 /** Removes a resource name from a message, including the five-character suffix of generated pod names. */
-const stripResourceName = (text: string, name: string): string => name === '' ? text : text.split(name).map((part, index) => index === 0 ? part : part.replace(/^-[\da-z]{5}(?![\da-z])/v, '')).join('');
+const stripResourceName = (text: string, name: string): string =>
+	name === ''
+		? text
+		: text
+				.split(name)
+				.map((part, index) => (index === 0 ? part : part.replace(/^-[\da-z]{5}(?![\da-z])/v, '')))
+				.join('');
 
 /** Omits the resource name and UID, so the same warning from several replicas has the same key. */
 const getDeduplicationKey = ({about: involvedObject, reason, message}: EventRecord): string => {
 	const baseMessage = message.replace(/^\(combined from similar events\): /v, '');
-	return JSON.stringify([involvedObject.kind, reason, stripResourceName(involvedObject.uid === null ? baseMessage : baseMessage.replaceAll(involvedObject.uid, ''), involvedObject.name)]);
+	return JSON.stringify([
+		involvedObject.kind,
+		reason,
+		stripResourceName(
+			involvedObject.uid === null ? baseMessage : baseMessage.replaceAll(involvedObject.uid, ''),
+			involvedObject.name,
+		),
+	]);
 };
 
 /**

@@ -13,14 +13,30 @@ export type LogCandidate = {readonly address: string; readonly pods: readonly Ev
 type LogChoice = {readonly address: string; readonly source: LogSource};
 
 /** Picks the least healthy current pod whose failing container has run at least once and so has a log. */
-const chooseResourceLog = ({address, pods}: LogCandidate): ReadonlyArray<{readonly choice: LogChoice; readonly priority: number}> => {
-	const pod = pods.find(({container, started, namespace, leftOver, current}) => container !== null && started && namespace !== null && !leftOver && current !== false);
+const chooseResourceLog = ({
+	address,
+	pods,
+}: LogCandidate): ReadonlyArray<{readonly choice: LogChoice; readonly priority: number}> => {
+	const pod = pods.find(
+		({container, started, namespace, leftOver, current}) =>
+			container !== null && started && namespace !== null && !leftOver && current !== false,
+	);
 	return pod === undefined
 		? []
-		: [{
-			choice: {address, source: {namespace: pod.namespace!, pod: pod.name, container: pod.container!, previous: pod.previous}},
-			priority: getPodSeverity(pod),
-		}];
+		: [
+				{
+					choice: {
+						address,
+						source: {
+							namespace: pod.namespace!,
+							pod: pod.name,
+							container: pod.container!,
+							previous: pod.previous,
+						},
+					},
+					priority: getPodSeverity(pod),
+				},
+			];
 };
 
 /**
@@ -50,7 +66,9 @@ type LogResponse = {readonly source: LogSource; readonly result: Result<readonly
 const readContainerLog = async (cluster: Cluster, source: LogSource, signal: AbortSignal): Promise<LogResponse> => {
 	const result = await cluster.log({...source, lines: maxLogLines, bytes: maxLogBytes}, signal);
 	const isEmpty = result.ok && (result.value === null || result.value.length === 0);
-	return isEmpty && source.previous ? readContainerLog(cluster, {...source, previous: false}, signal) : {source, result};
+	return isEmpty && source.previous
+		? readContainerLog(cluster, {...source, previous: false}, signal)
+		: {source, result};
 };
 
 const toLogReadErrors = ({source: {container, namespace, pod}, result}: LogResponse): readonly ReadFailure[] => {
@@ -63,10 +81,18 @@ const toLogReadErrors = ({source: {container, namespace, pod}, result}: LogRespo
 };
 
 /** Reads the log tails of the least healthy containers and registers them with the redactor before returning them. */
-export const readLogs = async ({cluster, redactor}: {readonly cluster: Cluster; readonly redactor: Session['redactor']}, candidates: readonly LogCandidate[], signal: AbortSignal): Promise<{readonly logs: readonly ContainerLogTail[]; readonly readErrors: readonly ReadFailure[]}> => {
+export const readLogs = async (
+	{cluster, redactor}: {readonly cluster: Cluster; readonly redactor: Session['redactor']},
+	candidates: readonly LogCandidate[],
+	signal: AbortSignal,
+): Promise<{readonly logs: readonly ContainerLogTail[]; readonly readErrors: readonly ReadFailure[]}> => {
 	const choices = chooseLogs(candidates, maxLogContainers);
-	const responses = await Promise.all(choices.map(async ({address, source}) => ({address, ...await readContainerLog(cluster, source, signal)})));
-	const logs = responses.flatMap(({address, source, result}) => result.ok && result.value !== null && result.value.length > 0 ? [{address, source, lines: result.value}] : []);
+	const responses = await Promise.all(
+		choices.map(async ({address, source}) => ({address, ...(await readContainerLog(cluster, source, signal))})),
+	);
+	const logs = responses.flatMap(({address, source, result}) =>
+		result.ok && result.value !== null && result.value.length > 0 ? [{address, source, lines: result.value}] : [],
+	);
 	for (const log of logs) {
 		redactor.learnJson({log: log.lines.join('\n')});
 	}

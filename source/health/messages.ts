@@ -1,13 +1,16 @@
 import type {HealthResult} from './types.ts';
 
 /** Formats `prefix: Reason: message`, omitting empty parts and a reason that the message already contains. */
-export const formatStatusReason = (prefix: string, {reason, message}: {readonly reason: string; readonly message: string}): string =>
-	[prefix, message.includes(reason) ? '' : reason, message].filter(part => part !== '').join(': ');
+export const formatStatusReason = (
+	prefix: string,
+	{reason, message}: {readonly reason: string; readonly message: string},
+): string => [prefix, message.includes(reason) ? '' : reason, message].filter(part => part !== '').join(': ');
 
 /** Precedes the controller's error message. Runbook rules split on it to recover that message. */
 export const podCreationFailurePrefix = 'pods cannot be created';
 
-export const joinReasons = (...parts: ReadonlyArray<string | null>): string => parts.filter(part => part !== null && part !== '').join('; ');
+export const joinReasons = (...parts: ReadonlyArray<string | null>): string =>
+	parts.filter(part => part !== null && part !== '').join('; ');
 
 export const reportReady = (reason: string | null = null): HealthResult => ({status: 'ready', reason});
 

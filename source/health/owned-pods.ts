@@ -1,16 +1,19 @@
 import {getIntegerField, getObjectList, getTimestampField} from '../kubernetes/object-fields.ts';
 import {getApiGroup, type ObjectName} from '../kubernetes/resource-name.ts';
 import {matchesWorkloadSelector} from '../kubernetes/selectors.ts';
-import {getNonEmptyStringField, getObjectField, getStringField, getStringMapField, type ApiObject} from '../shared/json.ts';
+import {
+	getNonEmptyStringField,
+	getObjectField,
+	getStringField,
+	getStringMapField,
+	type ApiObject,
+} from '../shared/json.ts';
 import {getPodSeverity} from './containers.ts';
 import {evaluatePod, type EvaluatedPod} from './pods.ts';
 import type {EventRecord, EventTarget, PodHealth} from './types.ts';
 
 /** The pods of a workload, and in `between` the ReplicaSets or Jobs through which it owns them. */
-export type WorkloadDependents = {
-	readonly pods: readonly ApiObject[];
-	readonly between: readonly ApiObject[];
-};
+export type WorkloadDependents = {readonly pods: readonly ApiObject[]; readonly between: readonly ApiObject[]};
 
 type DependentsFinder = (owner: ApiObject) => WorkloadDependents;
 
@@ -18,17 +21,31 @@ type DependentsFinder = (owner: ApiObject) => WorkloadDependents;
 const maxOwnerDepth = 4;
 
 const getMetadata = (object: ApiObject): ApiObject => getObjectField(object, 'metadata');
-const buildOwnerKey = (namespace: string | null, kind: string | null, name: string | null): string => JSON.stringify([namespace ?? '', kind ?? '', name ?? '']);
-const getOwnerReferences = (object: ApiObject): readonly ApiObject[] => getObjectList(getMetadata(object), 'ownerReferences');
+const buildOwnerKey = (namespace: string | null, kind: string | null, name: string | null): string =>
+	JSON.stringify([namespace ?? '', kind ?? '', name ?? '']);
+const getOwnerReferences = (object: ApiObject): readonly ApiObject[] =>
+	getObjectList(getMetadata(object), 'ownerReferences');
 
-type OwnerIndex = {readonly byUid: ReadonlyMap<string, readonly ApiObject[]>; readonly byName: ReadonlyMap<string, readonly ApiObject[]>};
+type OwnerIndex = {
+	readonly byUid: ReadonlyMap<string, readonly ApiObject[]>;
+	readonly byName: ReadonlyMap<string, readonly ApiObject[]>;
+};
 
 const buildOwnerIndex = (objects: readonly ApiObject[]): OwnerIndex => {
 	const references = objects.flatMap(object => getOwnerReferences(object).map(owner => ({object, owner})));
-	const toObjectIndex = (groups: ReadonlyMap<string, typeof references>): OwnerIndex['byUid'] => new Map([...groups].map(([key, found]) => [key, found.map(({object}) => object)]));
+	const toObjectIndex = (groups: ReadonlyMap<string, typeof references>): OwnerIndex['byUid'] =>
+		new Map([...groups].map(([key, found]) => [key, found.map(({object}) => object)]));
 	return {
 		byUid: toObjectIndex(Map.groupBy(references, ({owner}) => getStringField(owner, 'uid') ?? '')),
-		byName: toObjectIndex(Map.groupBy(references, ({object, owner}) => buildOwnerKey(getStringField(getMetadata(object), 'namespace'), getStringField(owner, 'kind'), getStringField(owner, 'name')))),
+		byName: toObjectIndex(
+			Map.groupBy(references, ({object, owner}) =>
+				buildOwnerKey(
+					getStringField(getMetadata(object), 'namespace'),
+					getStringField(owner, 'kind'),
+					getStringField(owner, 'name'),
+				),
+			),
+		),
 	};
 };
 
@@ -41,35 +58,56 @@ const isOwnedBy = (object: ApiObject, owner: ApiObject): boolean => {
 	return getOwnerReferences(object).some(reference => {
 		const named = getNonEmptyStringField(reference, 'uid');
 		return uid === null || named === null
-			? getStringField(reference, 'kind') === getStringField(owner, 'kind') && getStringField(reference, 'name') === getStringField(metadata, 'name')
+			? getStringField(reference, 'kind') === getStringField(owner, 'kind') &&
+					getStringField(reference, 'name') === getStringField(metadata, 'name')
 			: uid === named;
 	});
 };
 
 const findDirectDependents = (owner: ApiObject, {byUid, byName}: OwnerIndex): readonly ApiObject[] => {
 	const metadata = getMetadata(owner);
-	const named = byName.get(buildOwnerKey(getStringField(metadata, 'namespace'), getStringField(owner, 'kind'), getStringField(metadata, 'name'))) ?? [];
-	return [...new Set([...byUid.get(getNonEmptyStringField(metadata, 'uid') ?? 'none') ?? [], ...named.filter(child => isOwnedBy(child, owner))])];
+	const named =
+		byName.get(
+			buildOwnerKey(
+				getStringField(metadata, 'namespace'),
+				getStringField(owner, 'kind'),
+				getStringField(metadata, 'name'),
+			),
+		) ?? [];
+	return [
+		...new Set([
+			...(byUid.get(getNonEmptyStringField(metadata, 'uid') ?? 'none') ?? []),
+			...named.filter(child => isOwnedBy(child, owner)),
+		]),
+	];
 };
 
 /** Whether the workload's selector matches a pod that has no owner, or whose ReplicaSet could not be read. */
 const isLikelyOwnedPod = (owner: ApiObject, pod: ApiObject, listedUids: ReadonlySet<string>): boolean => {
 	const [metadata, ownerMetadata] = [getMetadata(pod), getMetadata(owner)];
 	const owners = getOwnerReferences(pod);
-	const hasUnlistedReplicaSet = owners.some(reference => getStringField(owner, 'kind') === 'Deployment'
-		&& getStringField(reference, 'kind') === 'ReplicaSet'
-		&& (getStringField(reference, 'name') ?? '').startsWith(`${getStringField(ownerMetadata, 'name') ?? ''}-`)
-		&& !listedUids.has(getStringField(reference, 'uid') ?? ''));
-	return (getStringField(metadata, 'namespace') ?? '') === (getStringField(ownerMetadata, 'namespace') ?? '')
-		&& (owners.length === 0 || hasUnlistedReplicaSet)
-		&& matchesWorkloadSelector(owner, getStringMapField(metadata, 'labels'));
+	const hasUnlistedReplicaSet = owners.some(
+		reference =>
+			getStringField(owner, 'kind') === 'Deployment' &&
+			getStringField(reference, 'kind') === 'ReplicaSet' &&
+			(getStringField(reference, 'name') ?? '').startsWith(`${getStringField(ownerMetadata, 'name') ?? ''}-`) &&
+			!listedUids.has(getStringField(reference, 'uid') ?? ''),
+	);
+	return (
+		(getStringField(metadata, 'namespace') ?? '') === (getStringField(ownerMetadata, 'namespace') ?? '') &&
+		(owners.length === 0 || hasUnlistedReplicaSet) &&
+		matchesWorkloadSelector(owner, getStringMapField(metadata, 'labels'))
+	);
 };
 
 /**
  * Indexes pods, ReplicaSets and Jobs by `ownerReferences`. If a lookup finds no pods it falls back to the selector,
  * which covers dumps without owner references and users who cannot list ReplicaSets.
  */
-export const createDependentsFinder = (pods: readonly ApiObject[], intermediateOwners: readonly ApiObject[]): DependentsFinder => {
+export const createDependentsFinder = (
+	pods: readonly ApiObject[],
+	intermediateOwners: readonly ApiObject[],
+): DependentsFinder => {
 	const index = buildOwnerIndex([...pods, ...intermediateOwners]);
 	const podSet = new Set(pods);
 	const listedUids = new Set(intermediateOwners.map(object => getStringField(getMetadata(object), 'uid') ?? ''));
@@ -98,13 +136,22 @@ export const createDependentsFinder = (pods: readonly ApiObject[], intermediateO
 
 /** Picks the ReplicaSet with the highest `deployment.kubernetes.io/revision` annotation. */
 export const findLatestReplicaSet = (intermediateOwners: readonly ApiObject[]): ApiObject | null => {
-	const getRevision = (set: ApiObject): number => getIntegerField(getObjectField(getMetadata(set), 'annotations'), 'deployment.kubernetes.io/revision') ?? 0;
-	return intermediateOwners.filter(object => getStringField(object, 'kind') === 'ReplicaSet').toSorted((a, b) => getRevision(b) - getRevision(a))[0] ?? null;
+	const getRevision = (set: ApiObject): number =>
+		getIntegerField(getObjectField(getMetadata(set), 'annotations'), 'deployment.kubernetes.io/revision') ?? 0;
+	return (
+		intermediateOwners
+			.filter(object => getStringField(object, 'kind') === 'ReplicaSet')
+			.toSorted((a, b) => getRevision(b) - getRevision(a))[0] ?? null
+	);
 };
 
 export const findLatestJob = (intermediateOwners: readonly ApiObject[]): ApiObject | null => {
 	const getCreationTime = (job: ApiObject): number => getTimestampField(getMetadata(job), 'creationTimestamp') ?? 0;
-	return intermediateOwners.filter(object => getStringField(object, 'kind') === 'Job').toSorted((a, b) => getCreationTime(b) - getCreationTime(a))[0] ?? null;
+	return (
+		intermediateOwners
+			.filter(object => getStringField(object, 'kind') === 'Job')
+			.toSorted((a, b) => getCreationTime(b) - getCreationTime(a))[0] ?? null
+	);
 };
 
 type TypeMeta = Pick<ObjectName, 'apiVersion' | 'kind'>;
@@ -113,10 +160,20 @@ const builtInGroups = new Set(['', 'apps', 'autoscaling', 'batch', 'extensions',
 
 export const isBuiltInGroup = (group: string): boolean => builtInGroups.has(group) || group.endsWith('.k8s.io');
 
-const workloadKinds = new Set(['Deployment', 'StatefulSet', 'DaemonSet', 'ReplicaSet', 'ReplicationController', 'Job', 'CronJob', 'Pod']);
+const workloadKinds = new Set([
+	'Deployment',
+	'StatefulSet',
+	'DaemonSet',
+	'ReplicaSet',
+	'ReplicationController',
+	'Job',
+	'CronJob',
+	'Pod',
+]);
 
 /** True for workloads, and for custom resources because their operators may create pods. */
-export const mayHavePods = ({apiVersion, kind}: TypeMeta): boolean => isBuiltInGroup(getApiGroup(apiVersion)) ? workloadKinds.has(kind) : true;
+export const mayHavePods = ({apiVersion, kind}: TypeMeta): boolean =>
+	isBuiltInGroup(getApiGroup(apiVersion)) ? workloadKinds.has(kind) : true;
 
 /** Whether the kind owns its pods through ReplicaSets. */
 export const hasReplicaSets = ({kind}: TypeMeta): boolean => kind === 'Deployment';
@@ -124,42 +181,73 @@ export const hasReplicaSets = ({kind}: TypeMeta): boolean => kind === 'Deploymen
 /** Whether the kind owns its pods through Jobs. */
 export const hasJobs = ({kind}: TypeMeta): boolean => kind === 'CronJob';
 
-export const isPvcKind = ({apiVersion, kind}: TypeMeta): boolean => getApiGroup(apiVersion) === '' && kind === 'PersistentVolumeClaim';
+export const isPvcKind = ({apiVersion, kind}: TypeMeta): boolean =>
+	getApiGroup(apiVersion) === '' && kind === 'PersistentVolumeClaim';
 
 const maxListedPods = 20;
 
 export const toEventTarget = (object: ApiObject): EventTarget => {
 	const metadata = getObjectField(object, 'metadata');
-	return {kind: getStringField(object, 'kind') ?? '', namespace: getNonEmptyStringField(metadata, 'namespace'), name: getStringField(metadata, 'name') ?? '', uid: getNonEmptyStringField(metadata, 'uid')};
+	return {
+		kind: getStringField(object, 'kind') ?? '',
+		namespace: getNonEmptyStringField(metadata, 'namespace'),
+		name: getStringField(metadata, 'name') ?? '',
+		uid: getNonEmptyStringField(metadata, 'uid'),
+	};
 };
 
 /** On equal severity, pods of the latest revision come first, because the rollout is waiting for them. */
-const comparePodsBySeverity = (a: EvaluatedPod, b: EvaluatedPod): number => [
-	getPodSeverity(b) - getPodSeverity(a),
-	Number(a.current === false) - Number(b.current === false),
-	Number(a.leftOver) - Number(b.leftOver),
-	b.restarts - a.restarts,
-	a.name < b.name ? -1 : 1,
-].find(difference => difference !== 0) ?? 0;
+const comparePodsBySeverity = (a: EvaluatedPod, b: EvaluatedPod): number =>
+	[
+		getPodSeverity(b) - getPodSeverity(a),
+		Number(a.current === false) - Number(b.current === false),
+		Number(a.leftOver) - Number(b.leftOver),
+		b.restarts - a.restarts,
+		a.name < b.name ? -1 : 1,
+	].find(difference => difference !== 0) ?? 0;
 
 /** The latest ReplicaSet of a Deployment or Job of a CronJob. Null for other kinds. */
 const findCurrentPodOwner = (owner: ApiObject, {between: intermediateOwners}: WorkloadDependents): ApiObject | null => {
 	const kind = getStringField(owner, 'kind');
-	return kind === 'Deployment' ? findLatestReplicaSet(intermediateOwners) : (kind === 'CronJob' ? findLatestJob(intermediateOwners) : null);
+	return kind === 'Deployment'
+		? findLatestReplicaSet(intermediateOwners)
+		: kind === 'CronJob'
+			? findLatestJob(intermediateOwners)
+			: null;
 };
 
 /**
  * Evaluates the pods of a workload, least healthy first. Pods of an older ReplicaSet or Job are not `current`.
  * `findWarnings` must return the newest event first. `now` is in milliseconds since the epoch.
  */
-export const evaluatePods = (owner: ApiObject, dependents: WorkloadDependents, findWarnings: (target: EventTarget) => readonly EventRecord[], now: number | null): readonly EvaluatedPod[] => {
+export const evaluatePods = (
+	owner: ApiObject,
+	dependents: WorkloadDependents,
+	findWarnings: (target: EventTarget) => readonly EventRecord[],
+	now: number | null,
+): readonly EvaluatedPod[] => {
 	const currentOwner = findCurrentPodOwner(owner, dependents);
 	return dependents.pods
-		.map(pod => ({...evaluatePod(pod, findWarnings(toEventTarget(pod)), now), current: currentOwner === null ? null : isOwnedBy(pod, currentOwner)}))
+		.map(pod => ({
+			...evaluatePod(pod, findWarnings(toEventTarget(pod)), now),
+			current: currentOwner === null ? null : isOwnedBy(pod, currentOwner),
+		}))
 		.toSorted(comparePodsBySeverity);
 };
 
 /** Limits the list for output and drops the fields that only evaluation needs. */
-export const toPodSummaries = (pods: readonly EvaluatedPod[]): readonly PodHealth[] => pods.slice(0, maxListedPods).map(({name, namespace, phase, status, ready, restarts, reason, container, started, previous}) => ({
-	name, namespace, phase, status, ready, restarts, reason, container, started, previous,
-}));
+export const toPodSummaries = (pods: readonly EvaluatedPod[]): readonly PodHealth[] =>
+	pods
+		.slice(0, maxListedPods)
+		.map(({name, namespace, phase, status, ready, restarts, reason, container, started, previous}) => ({
+			name,
+			namespace,
+			phase,
+			status,
+			ready,
+			restarts,
+			reason,
+			container,
+			started,
+			previous,
+		}));

@@ -1,7 +1,26 @@
-import {findCondition, findConditionWithStatus, getConditions, getIntegerField, getObjectList, getResourceStatus, getSpec, getStringList, hasStatus, parseConditions, type Condition} from '../kubernetes/object-fields.ts';
+import {
+	findCondition,
+	findConditionWithStatus,
+	getConditions,
+	getIntegerField,
+	getObjectList,
+	getResourceStatus,
+	getSpec,
+	getStringList,
+	hasStatus,
+	parseConditions,
+	type Condition,
+} from '../kubernetes/object-fields.ts';
 import {formatCount} from '../shared/format.ts';
 import {getNonEmptyStringField, getObjectField, getStringField, isApiObject, type ApiObject} from '../shared/json.ts';
-import {formatStatusReason, joinReasons, reportFailed, reportProgressing, reportReady, reportUnknown} from './messages.ts';
+import {
+	formatStatusReason,
+	joinReasons,
+	reportFailed,
+	reportProgressing,
+	reportReady,
+	reportUnknown,
+} from './messages.ts';
 import type {KindEvaluator} from './types.ts';
 
 /** The backing Service has no ready pods, which a rollout can still fix. */
@@ -26,17 +45,28 @@ export const evaluateApiService: KindEvaluator = object => {
 const autoscalerConditionsAnnotation = 'autoscaling.alpha.kubernetes.io/conditions';
 
 const getAutoscalerConditions = (object: ApiObject): readonly Condition[] => {
-	const text = getStringField(getObjectField(getObjectField(object, 'metadata'), 'annotations'), autoscalerConditionsAnnotation);
+	const text = getStringField(
+		getObjectField(getObjectField(object, 'metadata'), 'annotations'),
+		autoscalerConditionsAnnotation,
+	);
 	try {
 		const list: unknown = text === null ? [] : JSON.parse(text);
-		return [...getConditions(object), ...Array.isArray(list) ? parseConditions(list.filter(isApiObject)) : []];
+		return [...getConditions(object), ...(Array.isArray(list) ? parseConditions(list.filter(isApiObject)) : [])];
 	} catch {
 		return getConditions(object);
 	}
 };
 
 /** Failures that new metrics cannot resolve. */
-const permanentScalingFailures = new Set(['FailedGetScale', 'FailedUpdateScale', 'InvalidSelector', 'InvalidMetricSourceType', 'FailedConvertHPA', 'AmbiguousSelector', 'SelectorRequired']);
+const permanentScalingFailures = new Set([
+	'FailedGetScale',
+	'FailedUpdateScale',
+	'InvalidSelector',
+	'InvalidMetricSourceType',
+	'FailedConvertHPA',
+	'AmbiguousSelector',
+	'SelectorRequired',
+]);
 
 /**
  * Checks that a HorizontalPodAutoscaler can scale. kstatus has no rule for this kind and always reports it as ready.
@@ -44,11 +74,21 @@ const permanentScalingFailures = new Set(['FailedGetScale', 'FailedUpdateScale',
  * disables it intentionally.
  */
 export const evaluateAutoscaler: KindEvaluator = object => {
-	const failedCondition = getAutoscalerConditions(object).find(condition => (condition.type === 'AbleToScale' || condition.type === 'ScalingActive') && hasStatus(condition, 'False'));
+	const failedCondition = getAutoscalerConditions(object).find(
+		condition =>
+			(condition.type === 'AbleToScale' || condition.type === 'ScalingActive') && hasStatus(condition, 'False'),
+	);
 	if (failedCondition === undefined) {
 		const status = getResourceStatus(object);
-		const [current, desired] = [getIntegerField(status, 'currentReplicas'), getIntegerField(status, 'desiredReplicas')];
-		return reportReady(current === null || desired === null ? null : `${formatCount(current, 'current replica')}, ${desired} desired`);
+		const [current, desired] = [
+			getIntegerField(status, 'currentReplicas'),
+			getIntegerField(status, 'desiredReplicas'),
+		];
+		return reportReady(
+			current === null || desired === null
+				? null
+				: `${formatCount(current, 'current replica')}, ${desired} desired`,
+		);
 	}
 
 	if (failedCondition.reason === 'ScalingDisabled') {
@@ -59,7 +99,13 @@ export const evaluateAutoscaler: KindEvaluator = object => {
 	return permanentScalingFailures.has(failedCondition.reason) ? reportFailed(reason) : reportProgressing(reason);
 };
 
-const resizeConditionTypes = new Set(['Resizing', 'FileSystemResizePending', 'ControllerResizeError', 'NodeResizeError', 'ModifyVolumeError']);
+const resizeConditionTypes = new Set([
+	'Resizing',
+	'FileSystemResizePending',
+	'ControllerResizeError',
+	'NodeResizeError',
+	'ModifyVolumeError',
+]);
 
 /**
  * As in kstatus, a PersistentVolumeClaim is ready once it is bound. A pending or failed resize is added to the reason.
@@ -68,16 +114,30 @@ export const evaluatePvc: KindEvaluator = object => {
 	const phase = getStringField(getResourceStatus(object), 'phase') ?? '';
 	switch (phase) {
 		case 'Bound': {
-			const resizeConditions = getConditions(object).filter(condition => resizeConditionTypes.has(condition.type) && hasStatus(condition, 'True'));
-			return reportReady(joinReasons('it is bound', ...resizeConditions.map(condition => formatStatusReason(condition.type, condition))));
+			const resizeConditions = getConditions(object).filter(
+				condition => resizeConditionTypes.has(condition.type) && hasStatus(condition, 'True'),
+			);
+			return reportReady(
+				joinReasons(
+					'it is bound',
+					...resizeConditions.map(condition => formatStatusReason(condition.type, condition)),
+				),
+			);
 		}
 
 		case 'Lost': {
-			return reportFailed(`its PersistentVolume ${getStringField(getSpec(object), 'volumeName') ?? ''} no longer exists`.replace('  ', ' '));
+			return reportFailed(
+				`its PersistentVolume ${getStringField(getSpec(object), 'volumeName') ?? ''} no longer exists`.replace(
+					'  ',
+					' ',
+				),
+			);
 		}
 
 		default: {
-			return reportProgressing(`not bound to a PersistentVolume yet${phase === '' || phase === 'Pending' ? '' : ` (${phase})`}`);
+			return reportProgressing(
+				`not bound to a PersistentVolume yet${phase === '' || phase === 'Pending' ? '' : ` (${phase})`}`,
+			);
 		}
 	}
 };
@@ -116,18 +176,33 @@ export const evaluateDisruptionBudget: KindEvaluator = object => {
 	}
 
 	const status = getResourceStatus(object);
-	const [healthy, desired, allowed] = ['currentHealthy', 'desiredHealthy', 'disruptionsAllowed'].map(key => getIntegerField(status, key));
-	return healthy === null || healthy === undefined ? reportReady() : reportReady(`${formatCount(healthy, 'healthy pod')}, ${desired ?? 0} desired, ${formatCount(allowed ?? 0, 'disruption')} allowed`);
+	const [healthy, desired, allowed] = ['currentHealthy', 'desiredHealthy', 'disruptionsAllowed'].map(key =>
+		getIntegerField(status, key),
+	);
+	return healthy === null || healthy === undefined
+		? reportReady()
+		: reportReady(
+				`${formatCount(healthy, 'healthy pod')}, ${desired ?? 0} desired, ${formatCount(allowed ?? 0, 'disruption')} allowed`,
+			);
 };
 
 /** As in kstatus, an Ingress is always ready, because many controllers never publish an address. */
 export const evaluateIngress: KindEvaluator = object => {
-	const addresses = getObjectList(getObjectField(getResourceStatus(object), 'loadBalancer'), 'ingress').map(entry => getStringField(entry, 'ip') ?? getStringField(entry, 'hostname')).filter(address => address !== null);
-	return reportReady(addresses.length === 0 ? 'no ingress controller has published an address' : `its address is ${addresses.join(', ')}`);
+	const addresses = getObjectList(getObjectField(getResourceStatus(object), 'loadBalancer'), 'ingress')
+		.map(entry => getStringField(entry, 'ip') ?? getStringField(entry, 'hostname'))
+		.filter(address => address !== null);
+	return reportReady(
+		addresses.length === 0
+			? 'no ingress controller has published an address'
+			: `its address is ${addresses.join(', ')}`,
+	);
 };
 
 /** The generic checks normally catch `deletionTimestamp` first, but a dump may contain only the phase. */
-export const evaluateNamespace: KindEvaluator = object => getStringField(getResourceStatus(object), 'phase') === 'Terminating' ? reportProgressing('it is being deleted') : reportReady();
+export const evaluateNamespace: KindEvaluator = object =>
+	getStringField(getResourceStatus(object), 'phase') === 'Terminating'
+		? reportProgressing('it is being deleted')
+		: reportReady();
 
 /**
  * A Service is ready unless it is a LoadBalancer with neither an address nor `externalIPs`. Helm 3.22.0 waits for the
@@ -147,8 +222,12 @@ export const evaluateService: KindEvaluator = object => {
 		return reportUnknown('it has no status, so its load balancer address is unknown');
 	}
 
-	const addresses = getObjectList(getObjectField(getResourceStatus(object), 'loadBalancer'), 'ingress').map(entry => getStringField(entry, 'ip') ?? getStringField(entry, 'hostname')).filter(address => address !== null);
-	return addresses.length === 0 ? reportProgressing('waiting for a load balancer address') : reportReady(`its address is ${addresses.join(', ')}`);
+	const addresses = getObjectList(getObjectField(getResourceStatus(object), 'loadBalancer'), 'ingress')
+		.map(entry => getStringField(entry, 'ip') ?? getStringField(entry, 'hostname'))
+		.filter(address => address !== null);
+	return addresses.length === 0
+		? reportProgressing('waiting for a load balancer address')
+		: reportReady(`its address is ${addresses.join(', ')}`);
 };
 
 export const evaluatePersistentVolume: KindEvaluator = object => {
@@ -165,7 +244,11 @@ export const evaluatePersistentVolume: KindEvaluator = object => {
 		}
 
 		case 'Released': {
-			return reportReady(`PersistentVolumeClaim ${[getStringField(claimRef, 'namespace'), getStringField(claimRef, 'name')].filter(part => part !== null).join('/')} was deleted, and no other PVC can bind the released volume`);
+			return reportReady(
+				'PersistentVolumeClaim ' +
+					`${[getStringField(claimRef, 'namespace'), getStringField(claimRef, 'name')].filter(part => part !== null).join('/')} ` +
+					'was deleted, and no other PVC can bind the released volume',
+			);
 		}
 
 		default: {

@@ -2,18 +2,53 @@
  * The generic kstatus rules (`checkGenericProperties` and `checkReadyCondition`), plus conditions that many controllers
  * use.
  */
-import {getConditions, getIntegerField, getResourceStatus, getSpec, getStringList, hasStatus} from '../kubernetes/object-fields.ts';
+import {
+	getConditions,
+	getIntegerField,
+	getResourceStatus,
+	getSpec,
+	getStringList,
+	hasStatus,
+} from '../kubernetes/object-fields.ts';
 import {getApiGroup} from '../kubernetes/resource-name.ts';
 import {getObjectField, getStringField, isApiObject, type ApiObject, type JsonValue} from '../shared/json.ts';
-import {formatStatusReason, joinReasons, reportFailed, reportProgressing, reportReady, reportUnknown} from './messages.ts';
+import {
+	formatStatusReason,
+	joinReasons,
+	reportFailed,
+	reportProgressing,
+	reportReady,
+	reportUnknown,
+} from './messages.ts';
 import {isBuiltInGroup} from './owned-pods.ts';
 import {evaluateStandalonePod} from './pods.ts';
-import {evaluateApiService, evaluateAutoscaler, evaluateCrd, evaluateDisruptionBudget, evaluateIngress, evaluateNamespace, evaluatePersistentVolume, evaluatePvc, evaluateService} from './resources.ts';
+import {
+	evaluateApiService,
+	evaluateAutoscaler,
+	evaluateCrd,
+	evaluateDisruptionBudget,
+	evaluateIngress,
+	evaluateNamespace,
+	evaluatePersistentVolume,
+	evaluatePvc,
+	evaluateService,
+} from './resources.ts';
 import type {HealthContext, HealthResult, KindEvaluator} from './types.ts';
-import {evaluateCronJob, evaluateDaemonSet, evaluateDeployment, evaluateJob, evaluateReplicaSet, evaluateStatefulSet} from './workloads.ts';
+import {
+	evaluateCronJob,
+	evaluateDaemonSet,
+	evaluateDeployment,
+	evaluateJob,
+	evaluateReplicaSet,
+	evaluateStatefulSet,
+} from './workloads.ts';
 
 /** Conditions that the namespace controller sets when deletion is stuck (verified on Kubernetes 1.37.2). */
-const deletionFailureConditions = new Set(['NamespaceDeletionDiscoveryFailure', 'NamespaceDeletionGroupVersionParsingFailure', 'NamespaceDeletionContentFailure']);
+const deletionFailureConditions = new Set([
+	'NamespaceDeletionDiscoveryFailure',
+	'NamespaceDeletionGroupVersionParsingFailure',
+	'NamespaceDeletionContentFailure',
+]);
 const contentRemainingConditions = new Set(['NamespaceContentRemaining', 'NamespaceFinalizersRemaining']);
 
 /**
@@ -27,11 +62,25 @@ const evaluateDeletion = (object: ApiObject): HealthResult | null => {
 		return null;
 	}
 
-	const finalizers = [...getStringList(metadata, 'finalizers'), ...getStringList(getSpec(object), 'finalizers').filter(name => name !== 'kubernetes')];
-	const finalizerSuffix = finalizers.length === 0 ? '' : ` and is waiting for finalizer${finalizers.length === 1 ? '' : 's'} ${finalizers.join(', ')}`;
-	const conditions = getStringField(object, 'kind') === 'Namespace' ? getConditions(object).filter(condition => hasStatus(condition, 'True')) : [];
+	const finalizers = [
+		...getStringList(metadata, 'finalizers'),
+		...getStringList(getSpec(object), 'finalizers').filter(name => name !== 'kubernetes'),
+	];
+	const finalizerSuffix =
+		finalizers.length === 0
+			? ''
+			: ` and is waiting for finalizer${finalizers.length === 1 ? '' : 's'} ${finalizers.join(', ')}`;
+	const conditions =
+		getStringField(object, 'kind') === 'Namespace'
+			? getConditions(object).filter(condition => hasStatus(condition, 'True'))
+			: [];
 	const blocking = conditions.filter(({type}) => deletionFailureConditions.has(type));
-	const reason = joinReasons(`it is being deleted${finalizerSuffix}`, ...[...blocking, ...conditions.filter(({type}) => contentRemainingConditions.has(type))].map(condition => formatStatusReason('', condition)));
+	const reason = joinReasons(
+		`it is being deleted${finalizerSuffix}`,
+		...[...blocking, ...conditions.filter(({type}) => contentRemainingConditions.has(type))].map(condition =>
+			formatStatusReason('', condition),
+		),
+	);
 	return blocking.length > 0 ? reportFailed(reason) : reportProgressing(reason);
 };
 
@@ -40,7 +89,9 @@ const evaluateGeneration = (object: ApiObject): HealthResult | null => {
 	const observed = getIntegerField(getResourceStatus(object), 'observedGeneration');
 	return generation === null || observed === null || generation === observed
 		? null
-		: reportProgressing(`the controller has not observed the latest change (generation ${generation}, observed ${observed})`);
+		: reportProgressing(
+				`the controller has not observed the latest change (generation ${generation}, observed ${observed})`,
+			);
 };
 
 /**
@@ -53,12 +104,16 @@ const evaluateGenericStatus = (object: ApiObject): HealthResult | null => {
 		return metadataHealth;
 	}
 
-	const found = getConditions(object).find(condition => (condition.type === 'Reconciling' || condition.type === 'Stalled') && hasStatus(condition, 'True'));
+	const found = getConditions(object).find(
+		condition => (condition.type === 'Reconciling' || condition.type === 'Stalled') && hasStatus(condition, 'True'),
+	);
 	if (found === undefined) {
 		return null;
 	}
 
-	return found.type === 'Stalled' ? reportFailed(formatStatusReason('reconciliation is stalled', found)) : reportProgressing(formatStatusReason('reconciliation is in progress', found));
+	return found.type === 'Stalled'
+		? reportFailed(formatStatusReason('reconciliation is stalled', found))
+		: reportProgressing(formatStatusReason('reconciliation is in progress', found));
 };
 
 /** Conditions that indicate a failure when True. */
@@ -75,16 +130,37 @@ const evaluateConditions = (object: ApiObject): HealthResult | null => {
 	const conditions = getConditions(object);
 	const readyCondition = conditions.find(({type}) => type === 'Ready');
 	if (readyCondition !== undefined) {
-		return hasStatus(readyCondition, 'True') ? reportReady() : reportProgressing(formatStatusReason(hasStatus(readyCondition, 'False') ? 'it is not ready' : 'its Ready condition is Unknown', readyCondition));
+		return hasStatus(readyCondition, 'True')
+			? reportReady()
+			: reportProgressing(
+					formatStatusReason(
+						hasStatus(readyCondition, 'False') ? 'it is not ready' : 'its Ready condition is Unknown',
+						readyCondition,
+					),
+				);
 	}
 
-	const failureCondition = conditions.find(condition => (failureConditionTypes.has(condition.type) && hasStatus(condition, 'True')) || condition.reason === 'ProgressDeadlineExceeded');
+	const failureCondition = conditions.find(
+		condition =>
+			(failureConditionTypes.has(condition.type) && hasStatus(condition, 'True')) ||
+			condition.reason === 'ProgressDeadlineExceeded',
+	);
 	if (failureCondition !== undefined) {
-		return reportFailed(formatStatusReason(`condition ${failureCondition.type} is ${failureCondition.status}`, failureCondition));
+		return reportFailed(
+			formatStatusReason(`condition ${failureCondition.type} is ${failureCondition.status}`, failureCondition),
+		);
 	}
 
-	const unmetCondition = conditions.find(condition => healthyConditionTypes.has(condition.type) && (hasStatus(condition, 'False') || hasStatus(condition, 'Unknown')));
-	return unmetCondition === undefined ? null : reportProgressing(formatStatusReason(`condition ${unmetCondition.type} is ${unmetCondition.status}`, unmetCondition));
+	const unmetCondition = conditions.find(
+		condition =>
+			healthyConditionTypes.has(condition.type) &&
+			(hasStatus(condition, 'False') || hasStatus(condition, 'Unknown')),
+	);
+	return unmetCondition === undefined
+		? null
+		: reportProgressing(
+				formatStatusReason(`condition ${unmetCondition.type} is ${unmetCondition.status}`, unmetCondition),
+			);
 };
 
 /** Kinds that need a status to be evaluated. The API server always returns one, even if it is empty. */
@@ -121,12 +197,15 @@ const evaluateByKind = (object: ApiObject, context: HealthContext): HealthResult
 	const key = `${group}/${getStringField(object, 'kind') ?? ''}`;
 	const evaluateStatus = statusRequiredEvaluators.get(key);
 	if (evaluateStatus !== undefined) {
-		return Object.hasOwn(object, 'status') ? evaluateStatus(object, context) : reportUnknown('it has no status, so its health is unknown');
+		return Object.hasOwn(object, 'status')
+			? evaluateStatus(object, context)
+			: reportUnknown('it has no status, so its health is unknown');
 	}
 
 	const evaluate = statusOptionalEvaluators.get(key);
 	return evaluate === undefined
-		? evaluateConditions(object) ?? reportReady(isBuiltInGroup(group) ? null : 'it exists but does not report its health')
+		? (evaluateConditions(object) ??
+				reportReady(isBuiltInGroup(group) ? null : 'it exists but does not report its health'))
 		: evaluate(object, context);
 };
 
@@ -141,6 +220,7 @@ const emptyHealthContext: HealthContext = {now: null, warnings: []};
  * from a dump is unknown.
  * `context` provides the current time and warning events for pods. Without it, all grace periods count as expired.
  */
-export const evaluateResourceHealth = (value: JsonValue, context: HealthContext = emptyHealthContext): HealthResult => isApiObject(value)
-	? evaluateGenericStatus(value) ?? evaluateByKind(value, context)
-	: reportUnknown('there is no resource to evaluate');
+export const evaluateResourceHealth = (value: JsonValue, context: HealthContext = emptyHealthContext): HealthResult =>
+	isApiObject(value)
+		? (evaluateGenericStatus(value) ?? evaluateByKind(value, context))
+		: reportUnknown('there is no resource to evaluate');

@@ -62,7 +62,12 @@ export type Health = HealthResult & {
 };
 
 /** The `involvedObject` of an event. */
-export type EventTarget = {readonly kind: string; readonly namespace: string | null; readonly name: string; readonly uid: string | null};
+export type EventTarget = {
+	readonly kind: string;
+	readonly namespace: string | null;
+	readonly name: string;
+	readonly uid: string | null;
+};
 
 /** A warning event parsed from either `v1` or `events.k8s.io`. */
 export type EventRecord = WarningEvent & {

@@ -1,13 +1,28 @@
-import {findConditionWithStatus, getConditions, getIntegerField, getResourceStatus, getSpec, hasStatus} from '../kubernetes/object-fields.ts';
+import {
+	findConditionWithStatus,
+	getConditions,
+	getIntegerField,
+	getResourceStatus,
+	getSpec,
+	hasStatus,
+} from '../kubernetes/object-fields.ts';
 import {formatCount} from '../shared/format.ts';
 import {getNonEmptyStringField, getObjectField, getStringField} from '../shared/json.ts';
-import {formatStatusReason, joinReasons, podCreationFailurePrefix, reportFailed, reportProgressing, reportReady} from './messages.ts';
+import {
+	formatStatusReason,
+	joinReasons,
+	podCreationFailurePrefix,
+	reportFailed,
+	reportProgressing,
+	reportReady,
+} from './messages.ts';
 import type {KindEvaluator} from './types.ts';
 
 /** As in kstatus, a CronJob is ready once it exists. Its Jobs are evaluated separately. */
 export const evaluateCronJob: KindEvaluator = object => {
 	const lastScheduleTime = getNonEmptyStringField(getResourceStatus(object), 'lastScheduleTime');
-	const summary = lastScheduleTime === null ? 'no Job has been scheduled yet' : `last Job scheduled at ${lastScheduleTime}`;
+	const summary =
+		lastScheduleTime === null ? 'no Job has been scheduled yet' : `last Job scheduled at ${lastScheduleTime}`;
 	return reportReady(getSpec(object)['suspend'] === true ? `${summary}; the CronJob is suspended` : summary);
 };
 
@@ -18,14 +33,18 @@ export const evaluateCronJob: KindEvaluator = object => {
 export const evaluateDaemonSet: KindEvaluator = object => {
 	const status = getResourceStatus(object);
 	const desired = getIntegerField(status, 'desiredNumberScheduled');
-	if (getIntegerField(getObjectField(object, 'metadata'), 'generation') === null || getIntegerField(status, 'observedGeneration') === null || desired === null) {
+	if (
+		getIntegerField(getObjectField(object, 'metadata'), 'generation') === null ||
+		getIntegerField(status, 'observedGeneration') === null ||
+		desired === null
+	) {
 		return reportProgressing('the DaemonSet controller has not observed it yet');
 	}
 
 	const isOnDelete = getStringField(getObjectField(getSpec(object), 'updateStrategy'), 'type') === 'OnDelete';
 	const counts = [
 		['currentNumberScheduled', 'are scheduled'],
-		...isOnDelete ? [] : [['updatedNumberScheduled', 'are updated'] as const],
+		...(isOnDelete ? [] : [['updatedNumberScheduled', 'are updated'] as const]),
 		['numberAvailable', 'are available'],
 		['numberReady', 'are ready'],
 	] as const;
@@ -38,14 +57,21 @@ export const evaluateDaemonSet: KindEvaluator = object => {
 
 	const summary = desired === 0 ? 'no nodes are eligible to run it' : `${desired} of ${desired} pods are ready`;
 	const updated = getIntegerField(status, 'updatedNumberScheduled') ?? 0;
-	return reportReady(isOnDelete && updated < desired ? `${summary}; ${updated} updated, the rest must be deleted manually to update (OnDelete)` : summary);
+	return reportReady(
+		isOnDelete && updated < desired
+			? `${summary}; ${updated} updated, the rest must be deleted manually to update (OnDelete)`
+			: summary,
+	);
 };
 
 /** The Deployment controller treats `math.MaxInt32` as no deadline. */
 const noProgressDeadline = 2_147_483_647;
 
 /** Checks the replica counts in the same order as kstatus. Returns null if they all match. */
-const describeReplicaMismatch = (desired: number, status: Readonly<Record<'all' | 'updated' | 'ready' | 'available', number>>): string | null => {
+const describeReplicaMismatch = (
+	desired: number,
+	status: Readonly<Record<'all' | 'updated' | 'ready' | 'available', number>>,
+): string | null => {
 	if (desired > status.all) {
 		return `${status.all} of ${desired} replicas exist`;
 	}
@@ -75,28 +101,61 @@ export const evaluateDeployment: KindEvaluator = object => {
 	const status = getResourceStatus(object);
 	const desired = getIntegerField(spec, 'replicas') ?? 1;
 	const count = (key: string): number => getIntegerField(status, key) ?? 0;
-	const counts = {all: count('replicas'), updated: count('updatedReplicas'), ready: count('readyReplicas'), available: count('availableReplicas')};
+	const counts = {
+		all: count('replicas'),
+		updated: count('updatedReplicas'),
+		ready: count('readyReplicas'),
+		available: count('availableReplicas'),
+	};
 	const isPaused = spec['paused'] === true;
 	const deadline = getIntegerField(spec, 'progressDeadlineSeconds') ?? noProgressDeadline;
 	const conditions = getConditions(object);
 	const replicaFailure = findConditionWithStatus(object, 'ReplicaFailure', 'True');
 
 	if (conditions.some(({type, reason}) => type === 'Progressing' && reason === 'ProgressDeadlineExceeded')) {
-		return reportFailed(joinReasons(`the rollout exceeded its progress deadline${deadline === noProgressDeadline ? '' : ` of ${deadline} s`}: ${counts.available} of ${desired} replicas are available`, replicaFailure && formatStatusReason(podCreationFailurePrefix, replicaFailure)));
+		return reportFailed(
+			joinReasons(
+				'the rollout exceeded its progress ' +
+					`deadline${deadline === noProgressDeadline ? '' : ` of ${deadline} s`}: ` +
+					`${counts.available} of ${desired} replicas are available`,
+				replicaFailure && formatStatusReason(podCreationFailurePrefix, replicaFailure),
+			),
+		);
 	}
 
 	const mismatch = describeReplicaMismatch(desired, counts);
 	if (mismatch !== null) {
-		return reportProgressing(joinReasons(mismatch, replicaFailure && formatStatusReason(podCreationFailurePrefix, replicaFailure), isPaused ? 'the rollout is paused and will not progress until resumed' : null));
+		return reportProgressing(
+			joinReasons(
+				mismatch,
+				replicaFailure && formatStatusReason(podCreationFailurePrefix, replicaFailure),
+				isPaused ? 'the rollout is paused and will not progress until resumed' : null,
+			),
+		);
 	}
 
-	const isRolloutComplete = isPaused || deadline === noProgressDeadline || conditions.some(condition => condition.type === 'Progressing' && condition.reason === 'NewReplicaSetAvailable' && hasStatus(condition, 'True'));
+	const isRolloutComplete =
+		isPaused ||
+		deadline === noProgressDeadline ||
+		conditions.some(
+			condition =>
+				condition.type === 'Progressing' &&
+				condition.reason === 'NewReplicaSetAvailable' &&
+				hasStatus(condition, 'True'),
+		);
 	if (!isRolloutComplete) {
 		return reportProgressing('the latest ReplicaSet is not available yet');
 	}
 
 	const isAvailable = findConditionWithStatus(object, 'Available', 'True') !== null;
-	return isAvailable ? reportReady(joinReasons(desired === 0 ? 'scaled to 0 replicas' : `${counts.ready} of ${desired} replicas are ready`, isPaused ? 'the rollout is paused' : null)) : reportProgressing('the Available condition is not True yet');
+	return isAvailable
+		? reportReady(
+				joinReasons(
+					desired === 0 ? 'scaled to 0 replicas' : `${counts.ready} of ${desired} replicas are ready`,
+					isPaused ? 'the rollout is paused' : null,
+				),
+			)
+		: reportProgressing('the Available condition is not True yet');
 };
 
 /**
@@ -114,9 +173,12 @@ export const evaluateJob: KindEvaluator = object => {
 	}
 
 	// `FailureTarget` is set before `Failed`, while the pods are still terminating.
-	const failureCondition = findConditionWithStatus(object, 'Failed', 'True') ?? findConditionWithStatus(object, 'FailureTarget', 'True');
+	const failureCondition =
+		findConditionWithStatus(object, 'Failed', 'True') ?? findConditionWithStatus(object, 'FailureTarget', 'True');
 	if (failureCondition !== null) {
-		return reportFailed(formatStatusReason(`the Job failed (${formatCount(count('failed'), 'failed pod')})`, failureCondition));
+		return reportFailed(
+			formatStatusReason(`the Job failed (${formatCount(count('failed'), 'failed pod')})`, failureCondition),
+		);
 	}
 
 	if (spec['suspend'] === true) {
@@ -125,7 +187,15 @@ export const evaluateJob: KindEvaluator = object => {
 
 	return (getStringField(status, 'startTime') ?? '') === ''
 		? reportProgressing('the Job has not started')
-		: reportReady(joinReasons(`running: ${count('succeeded')} of ${completions} pods succeeded, ${count('active')} active`, count('failed') === 0 ? null : `${formatCount(count('failed'), 'pod')} failed so far, and the Job stops retrying after ${formatCount((getIntegerField(spec, 'backoffLimit') ?? 6) + 1, 'failure')}`));
+		: reportReady(
+				joinReasons(
+					`running: ${count('succeeded')} of ${completions} pods succeeded, ${count('active')} active`,
+					count('failed') === 0
+						? null
+						: `${formatCount(count('failed'), 'pod')} failed so far, and the Job stops retrying ` +
+								`after ${formatCount((getIntegerField(spec, 'backoffLimit') ?? 6) + 1, 'failure')}`,
+				),
+			);
 };
 
 /** Applies the kstatus ReplicaSet rule to ReplicaSets and ReplicationControllers. */
@@ -138,14 +208,22 @@ export const evaluateReplicaSet: KindEvaluator = object => {
 	const status = getResourceStatus(object);
 	const desired = getIntegerField(getSpec(object), 'replicas') ?? 1;
 	const current = getIntegerField(status, 'replicas') ?? 0;
-	for (const [key, label] of [['fullyLabeledReplicas', 'are fully labeled'], ['availableReplicas', 'are available'], ['readyReplicas', 'are ready']] as const) {
+	for (const [key, label] of [
+		['fullyLabeledReplicas', 'are fully labeled'],
+		['availableReplicas', 'are available'],
+		['readyReplicas', 'are ready'],
+	] as const) {
 		const actual = getIntegerField(status, key) ?? 0;
 		if (desired > actual) {
 			return reportProgressing(`${actual} of ${desired} replicas ${label}`);
 		}
 	}
 
-	return current > desired ? reportProgressing(`waiting for ${formatCount(current - desired, 'extra replica')} to terminate (${current} current, ${desired} desired)`) : reportReady(desired === 0 ? 'scaled to 0 replicas' : `${desired} of ${desired} replicas are ready`);
+	return current > desired
+		? reportProgressing(
+				`waiting for ${formatCount(current - desired, 'extra replica')} to terminate (${current} current, ${desired} desired)`,
+			)
+		: reportReady(desired === 0 ? 'scaled to 0 replicas' : `${desired} of ${desired} replicas are ready`);
 };
 
 /**
@@ -171,20 +249,32 @@ export const evaluateStatefulSet: KindEvaluator = object => {
 	}
 
 	if (current > desired) {
-		return reportProgressing(`waiting for ${formatCount(current - desired, 'extra replica')} to terminate (${current} current, ${desired} desired)`);
+		return reportProgressing(
+			`waiting for ${formatCount(current - desired, 'extra replica')} to terminate (${current} current, ${desired} desired)`,
+		);
 	}
 
 	const updated = count('updatedReplicas');
 	const summary = desired === 0 ? 'scaled to 0 replicas' : `${readyCount} of ${desired} replicas are ready`;
 	const isUpToDate = getStringField(status, 'currentRevision') === getStringField(status, 'updateRevision');
 	if (getStringField(strategy, 'type') === 'OnDelete') {
-		return reportReady(isUpToDate ? summary : `${summary}; ${updated} updated, the rest must be deleted manually to update (OnDelete)`);
+		return reportReady(
+			isUpToDate
+				? summary
+				: `${summary}; ${updated} updated, the rest must be deleted manually to update (OnDelete)`,
+		);
 	}
 
 	const partition = getIntegerField(getObjectField(strategy, 'rollingUpdate'), 'partition');
 	if (partition !== null) {
 		const expectedUpdated = Math.max(0, desired - partition);
-		return updated < expectedUpdated ? reportProgressing(`${updated} of ${expectedUpdated} replicas are updated`) : reportReady(partition === 0 || isUpToDate ? summary : `${summary}; ${updated} updated, the rest are held back by partition ${partition}`);
+		return updated < expectedUpdated
+			? reportProgressing(`${updated} of ${expectedUpdated} replicas are updated`)
+			: reportReady(
+					partition === 0 || isUpToDate
+						? summary
+						: `${summary}; ${updated} updated, the rest are held back by partition ${partition}`,
+				);
 	}
 
 	if (desired > count('currentReplicas')) {

@@ -21,13 +21,15 @@ const isExecutable = (file: string): boolean => {
 	}
 };
 
-const listExecutableNames = (file: string, platform: NodeJS.Platform): string[] => platform === 'win32' ? [`${file}.exe`, file] : [file];
+const listExecutableNames = (file: string, platform: NodeJS.Platform): string[] =>
+	platform === 'win32' ? [`${file}.exe`, file] : [file];
 
-const findInPath = (name: string, environment: Environment, platform: NodeJS.Platform): string | null => (environment['PATH'] ?? environment['Path'] ?? '')
-	.split(path.delimiter)
-	.filter(folder => folder !== '')
-	.flatMap(folder => listExecutableNames(path.resolve(folder, name), platform))
-	.find(file => isExecutable(file)) ?? null;
+const findInPath = (name: string, environment: Environment, platform: NodeJS.Platform): string | null =>
+	(environment['PATH'] ?? environment['Path'] ?? '')
+		.split(path.delimiter)
+		.filter(folder => folder !== '')
+		.flatMap(folder => listExecutableNames(path.resolve(folder, name), platform))
+		.find(file => isExecutable(file)) ?? null;
 
 /** Like a shell, looks up a name without a slash in PATH and resolves anything else against the working directory. */
 const resolveExecutable = (name: string, environment: Environment, platform: NodeJS.Platform): HelmBinary | null => {
@@ -45,18 +47,32 @@ const resolveExecutable = (name: string, environment: Environment, platform: Nod
  * a relative path or a bare name.
  * Errors: `helm-missing`. An invalid `--helm` never falls back to another binary.
  */
-export const locateHelm = (flag: string | null, environment: Environment, platform: NodeJS.Platform = process.platform): Result<HelmBinary> => {
+export const locateHelm = (
+	flag: string | null,
+	environment: Environment,
+	platform: NodeJS.Platform = process.platform,
+): Result<HelmBinary> => {
 	if (flag !== null) {
 		const binary = resolveExecutable(flag, environment, platform);
 		return binary === null
-			? fail('helm-missing', `--helm: ${flag} was not found or is not executable.`, 'Pass the path of a Helm binary, or omit --helm to use the one in PATH.')
+			? fail(
+					'helm-missing',
+					`--helm: ${flag} was not found or is not executable.`,
+					'Pass the path of a Helm binary, or omit --helm to use the one in PATH.',
+				)
 			: ok(binary);
 	}
 
 	const helmBin = environment['HELM_BIN'] ?? '';
-	const found = (helmBin === '' ? null : resolveExecutable(helmBin, environment, platform)) ?? resolveExecutable('helm', environment, platform);
+	const found =
+		(helmBin === '' ? null : resolveExecutable(helmBin, environment, platform)) ??
+		resolveExecutable('helm', environment, platform);
 	return found === null
-		? fail('helm-missing', 'Helm was not found in PATH.', 'Install Helm 3.14 or newer, or Helm 4, or pass --helm PATH. Inspecting and diagnosing releases works without Helm.')
+		? fail(
+				'helm-missing',
+				'Helm was not found in PATH.',
+				'Install Helm 3.14 or newer, or Helm 4, or pass --helm PATH. Inspecting and diagnosing releases works without Helm.',
+			)
 		: ok(found);
 };
 
@@ -68,9 +84,15 @@ type HelmVersion = {readonly version: string; readonly major: number; readonly m
  */
 export const parseHelmVersion = (text: string): HelmVersion | null => {
 	const version = /\bv\d[^\s",\}]*/v.exec(text)?.[0];
-	const [major, minor] = (version ?? '').slice(1).split(/[+\-.]/v).map(Number);
-	return version === undefined || !Number.isSafeInteger(major) || !Number.isSafeInteger(minor) ? null : {version, major: major!, minor: minor!};
+	const [major, minor] = (version ?? '')
+		.slice(1)
+		.split(/[+\-.]/v)
+		.map(Number);
+	return version === undefined || !Number.isSafeInteger(major) || !Number.isSafeInteger(minor)
+		? null
+		: {version, major: major!, minor: minor!};
 };
 
 /** Helm 3.14 or newer and Helm 4 are supported. Any other version blocks a plan until it is acknowledged. */
-export const isSupportedHelmVersion = ({major, minor}: HelmVersion): boolean => (major === 3 && minor >= 14) || major === 4;
+export const isSupportedHelmVersion = ({major, minor}: HelmVersion): boolean =>
+	(major === 3 && minor >= 14) || major === 4;

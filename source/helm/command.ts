@@ -14,20 +14,26 @@ export const hasControlCharacters = (text: string): boolean => /\p{Control}/v.te
 
 const shellSafePattern = /^[\w%+,\-.\/:@]+$/v;
 
-const quoteShellArgument = (text: string): string => shellSafePattern.test(text) ? text : `'${text.replaceAll('\'', String.raw`'\''`)}'`;
+const quoteShellArgument = (text: string): string =>
+	shellSafePattern.test(text) ? text : `'${text.replaceAll("'", String.raw`'\''`)}'`;
 
 /**
  * Formats arguments as one POSIX shell line, quoting only where needed. In `--name=value`, only the value is quoted.
  * Throws on control characters, because callers must validate names first.
  */
-export const quoteCommand = (command: readonly string[]): string => command.map(argument => {
-	if (hasControlCharacters(argument)) {
-		throw new TypeError('A command cannot contain control characters');
-	}
+export const quoteCommand = (command: readonly string[]): string =>
+	command
+		.map(argument => {
+			if (hasControlCharacters(argument)) {
+				throw new TypeError('A command cannot contain control characters');
+			}
 
-	const value = /^(?<name>--[a-z][\-a-z]*=)(?<value>.*)$/v.exec(argument)?.groups;
-	return value === undefined ? quoteShellArgument(argument) : value['name']! + (value['value'] === '' ? '' : quoteShellArgument(value['value']!));
-}).join(' ');
+			const value = /^(?<name>--[a-z][\-a-z]*=)(?<value>.*)$/v.exec(argument)?.groups;
+			return value === undefined
+				? quoteShellArgument(argument)
+				: value['name']! + (value['value'] === '' ? '' : quoteShellArgument(value['value']!));
+		})
+		.join(' ');
 
 /** The release and cluster that a Helm command operates on. */
 export type CommandTarget = {
@@ -41,14 +47,19 @@ export type CommandTarget = {
 	readonly flags: readonly string[];
 };
 
-const isValidNamespaceName = (name: string): boolean => name.length <= 63 && /^[0-9a-z](?:[\-0-9a-z]*[0-9a-z])?$/v.test(name);
+const isValidNamespaceName = (name: string): boolean =>
+	name.length <= 63 && /^[0-9a-z](?:[\-0-9a-z]*[0-9a-z])?$/v.test(name);
 
 /**
  * Returns the reason these names cannot be used in a command, or null if they are valid.
  * Names from a cluster or file are untrusted. Valid release and namespace names contain nothing that a shell or flag
  * parser could misread. A context name can be any single line.
  */
-export const validateCommandTarget = ({release, namespace, context}: Pick<CommandTarget, 'release' | 'namespace' | 'context'>): string | null => {
+export const validateCommandTarget = ({
+	release,
+	namespace,
+	context,
+}: Pick<CommandTarget, 'release' | 'namespace' | 'context'>): string | null => {
 	if (!isValidReleaseName(release)) {
 		return 'the release name is not valid for Helm';
 	}
@@ -57,29 +68,39 @@ export const validateCommandTarget = ({release, namespace, context}: Pick<Comman
 		return 'the namespace name is invalid';
 	}
 
-	return context !== null && (context === '' || hasControlCharacters(context)) ? 'the context name is empty or contains control characters' : null;
+	return context !== null && (context === '' || hasControlCharacters(context))
+		? 'the context name is empty or contains control characters'
+		: null;
 };
 
 /** Uses the `--name=value` form so that a value read from the cluster can never be parsed as a flag. */
-const buildBaseHelmCommand = ({helm, release, namespace, context, flags}: CommandTarget, subcommand: string, argument: readonly string[]): string[] => [
+const buildBaseHelmCommand = (
+	{helm, release, namespace, context, flags}: CommandTarget,
+	subcommand: string,
+	argument: readonly string[],
+): string[] => [
 	helm?.path ?? 'helm',
 	subcommand,
 	release,
 	...argument,
-	...context === null ? [] : [`--kube-context=${context}`],
+	...(context === null ? [] : [`--kube-context=${context}`]),
 	`--namespace=${namespace}`,
 	...flags.filter(flag => !flag.startsWith('--kube-context=') && !flag.startsWith('--namespace=')),
 ];
 
-export const buildTimeoutFlag = ({timeout}: Pick<PolicyValues, 'timeout'>): string => `--timeout=${formatGoDuration(timeout)}`;
+export const buildTimeoutFlag = ({timeout}: Pick<PolicyValues, 'timeout'>): string =>
+	`--timeout=${formatGoDuration(timeout)}`;
 
 /**
  * Only Helm 4 accepts a strategy name. Both versions accept a bare `--wait`, so it is used if Helm was not found
  * (verified on 3.22.0 and 4.3.1). Both wait only for hooks by default.
  */
-export const buildWaitFlags = (helm: HelmBinary | null, {wait, waitForJobs}: Pick<PolicyValues, 'wait' | 'waitForJobs'>): readonly string[] => [
-	...wait === 'hookOnly' ? [] : [(helm?.major ?? 0) >= 4 ? `--wait=${wait}` : '--wait'],
-	...waitForJobs && wait !== 'hookOnly' ? ['--wait-for-jobs'] : [],
+export const buildWaitFlags = (
+	helm: HelmBinary | null,
+	{wait, waitForJobs}: Pick<PolicyValues, 'wait' | 'waitForJobs'>,
+): readonly string[] => [
+	...(wait === 'hookOnly' ? [] : [(helm?.major ?? 0) >= 4 ? `--wait=${wait}` : '--wait']),
+	...(waitForJobs && wait !== 'hookOnly' ? ['--wait-for-jobs'] : []),
 ];
 
 type HelmRollbackOptions = CommandTarget & {
@@ -99,9 +120,9 @@ export const buildHelmRollbackCommand = ({policy = defaultPolicyValues, ...targe
 	`--history-max=${policy.historyMax}`,
 	...buildWaitFlags(target.helm, policy),
 	buildTimeoutFlag(policy),
-	...policy.noHooks ? ['--no-hooks'] : [],
-	...policy.cleanupOnFail ? ['--cleanup-on-fail'] : [],
-	...policy.forceConflicts ? ['--force-conflicts'] : [],
+	...(policy.noHooks ? ['--no-hooks'] : []),
+	...(policy.cleanupOnFail ? ['--cleanup-on-fail'] : []),
+	...(policy.forceConflicts ? ['--force-conflicts'] : []),
 ];
 
 type HelmUninstallOptions = CommandTarget & {
@@ -115,8 +136,8 @@ type HelmUninstallOptions = CommandTarget & {
  */
 export const buildHelmUninstallCommand = ({policy, keepHistory, ...target}: HelmUninstallOptions): string[] => [
 	...buildBaseHelmCommand(target, 'uninstall', []),
-	...policy.noHooks ? ['--no-hooks'] : [],
-	...keepHistory ? ['--keep-history'] : [],
+	...(policy.noHooks ? ['--no-hooks'] : []),
+	...(keepHistory ? ['--keep-history'] : []),
 	...buildWaitFlags(target.helm, {...policy, waitForJobs: false}),
 	buildTimeoutFlag(policy),
 ];
@@ -128,19 +149,87 @@ export type TriageCommandTarget = Pick<CommandTarget, 'release' | 'namespace'> &
 };
 
 /** Returns the reason these names cannot be used in a `helm-triage` command, or null if they are valid. */
-export const validateTriageCommandTarget = ({release, namespace, connectionFlags}: TriageCommandTarget): string | null => validateCommandTarget({release, namespace, context: null})
-	?? (connectionFlags.some(flag => hasControlCharacters(flag)) ? 'a connection flag contains control characters' : null);
+export const validateTriageCommandTarget = ({
+	release,
+	namespace,
+	connectionFlags,
+}: TriageCommandTarget): string | null =>
+	validateCommandTarget({release, namespace, context: null}) ??
+	(connectionFlags.some(flag => hasControlCharacters(flag)) ? 'a connection flag contains control characters' : null);
 
 /** Builds the command that saves a revision's user-supplied values to a file that only the user can read. */
-export const buildRecoverValuesCommand = ({release, namespace, revision, connectionFlags}: TriageCommandTarget & {readonly revision: number}): string[] => ['helm-triage', 'show', `${release}@${revision}`, 'values', `--recover=values-${revision}.yaml`, ...connectionFlags, `--namespace=${namespace}`];
+export const buildRecoverValuesCommand = ({
+	release,
+	namespace,
+	revision,
+	connectionFlags,
+}: TriageCommandTarget & {readonly revision: number}): string[] => [
+	'helm-triage',
+	'show',
+	`${release}@${revision}`,
+	'values',
+	`--recover=values-${revision}.yaml`,
+	...connectionFlags,
+	`--namespace=${namespace}`,
+];
 
-export const buildUnlockCommand = ({release, namespace, strategy, connectionFlags}: TriageCommandTarget & {readonly strategy: string}): string[] => ['helm-triage', 'unlock', release, `--to=${strategy}`, ...connectionFlags, `--namespace=${namespace}`];
+export const buildUnlockCommand = ({
+	release,
+	namespace,
+	strategy,
+	connectionFlags,
+}: TriageCommandTarget & {readonly strategy: string}): string[] => [
+	'helm-triage',
+	'unlock',
+	release,
+	`--to=${strategy}`,
+	...connectionFlags,
+	`--namespace=${namespace}`,
+];
 
-export const buildRepairCommand = ({release, namespace, fix, more: extraArguments, connectionFlags}: TriageCommandTarget & {readonly fix: string; readonly more: readonly string[]}): string[] => ['helm-triage', 'repair', release, `--fix=${fix}`, ...extraArguments, ...connectionFlags, `--namespace=${namespace}`];
+export const buildRepairCommand = ({
+	release,
+	namespace,
+	fix,
+	more: extraArguments,
+	connectionFlags,
+}: TriageCommandTarget & {readonly fix: string; readonly more: readonly string[]}): string[] => [
+	'helm-triage',
+	'repair',
+	release,
+	`--fix=${fix}`,
+	...extraArguments,
+	...connectionFlags,
+	`--namespace=${namespace}`,
+];
 
-export const buildTriageUninstallCommand = ({release, namespace, more: extraArguments, connectionFlags}: TriageCommandTarget & {readonly more: readonly string[]}): string[] => ['helm-triage', 'uninstall', release, ...extraArguments, ...connectionFlags, `--namespace=${namespace}`];
+export const buildTriageUninstallCommand = ({
+	release,
+	namespace,
+	more: extraArguments,
+	connectionFlags,
+}: TriageCommandTarget & {readonly more: readonly string[]}): string[] => [
+	'helm-triage',
+	'uninstall',
+	release,
+	...extraArguments,
+	...connectionFlags,
+	`--namespace=${namespace}`,
+];
 
-export const buildAdoptCommand = ({release, namespace, more: extraArguments, connectionFlags}: TriageCommandTarget & {readonly more: readonly string[]}): string[] => ['helm-triage', 'adopt', release, ...extraArguments, ...connectionFlags, `--namespace=${namespace}`];
+export const buildAdoptCommand = ({
+	release,
+	namespace,
+	more: extraArguments,
+	connectionFlags,
+}: TriageCommandTarget & {readonly more: readonly string[]}): string[] => [
+	'helm-triage',
+	'adopt',
+	release,
+	...extraArguments,
+	...connectionFlags,
+	`--namespace=${namespace}`,
+];
 
 /** The values accepted by `repair --fix CODE`. Scripts rely on them. */
 export const fixCodes = [
@@ -154,7 +243,7 @@ export const fixCodes = [
 	'prune', // Delete old revisions
 ] as const;
 
-export type FixCode = typeof fixCodes[number];
+export type FixCode = (typeof fixCodes)[number];
 
 const shellWordPattern = /(?:[^\s"'\\]|'[^']*'|\\.)+/gv;
 
@@ -171,7 +260,13 @@ export const splitCommand = (line: string): readonly string[] | null => {
 	const unquoted = shellWords.map(word => word.replaceAll(/'[^']*'|\\./gv, '')).join('');
 	return unmatched !== '' || unquoted.includes('&') || /[!#$\(\)*;<>?\[\]`\{\|\}~]/v.test(unquoted)
 		? null
-		: shellWords.map(word => word.matchAll(shellWordSegmentPattern).map(({groups}) => groups!['quoted'] ?? groups!['escaped'] ?? groups!['bare'] ?? '').toArray().join(''));
+		: shellWords.map(word =>
+				word
+					.matchAll(shellWordSegmentPattern)
+					.map(({groups}) => groups!['quoted'] ?? groups!['escaped'] ?? groups!['bare'] ?? '')
+					.toArray()
+					.join(''),
+			);
 };
 
 /** Unlock strategies that only change release records. `aside` backs up and deletes the pending record. */

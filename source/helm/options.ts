@@ -4,7 +4,7 @@ export const helmTimeoutPattern = /timed out waiting for the condition|context d
 /** Helm 4's wait strategies. Helm 3's `--wait` is equivalent to `legacy`. */
 export const waitStrategies = ['watcher', 'hookOnly', 'legacy'] as const;
 
-export type WaitStrategy = typeof waitStrategies[number];
+export type WaitStrategy = (typeof waitStrategies)[number];
 
 /** The Helm settings that a user can configure. */
 export type PolicyValues = {

@@ -14,7 +14,7 @@ const maxLineLength = 64 * 1024;
 const followPollIntervalMs = 50;
 
 /** Splits a line into chunks of bounded length. An empty line yields one empty chunk. */
-function * splitLongLine(line: string): Generator<string> {
+function* splitLongLine(line: string): Generator<string> {
 	for (let offset = 0; offset === 0 || offset < line.length; offset += maxLineLength) {
 		yield line.slice(offset, offset + maxLineLength);
 	}
@@ -24,7 +24,7 @@ function * splitLongLine(line: string): Generator<string> {
  * Yields the lines of a file as another process writes them, until `hasEnded` returns true and the file is fully read.
  * Long lines are split into 64 KiB chunks to bound memory use. Line endings, including carriage returns, are removed.
  */
-export async function * followLines(file: FileHandle, hasEnded: () => boolean): AsyncGenerator<string, void, void> {
+export async function* followLines(file: FileHandle, hasEnded: () => boolean): AsyncGenerator<string, void, void> {
 	const decoder = new StringDecoder('utf8');
 	const buffer = new Uint8Array(followBufferBytes);
 	let position = 0;
@@ -37,12 +37,12 @@ export async function * followLines(file: FileHandle, hasEnded: () => boolean): 
 		const lines = (partialLine + decoder.write(Buffer.from(buffer.subarray(0, bytesRead)))).split('\n');
 		partialLine = lines.pop()!;
 		for (const line of lines) {
-			yield * splitLongLine(line.endsWith('\r') ? line.slice(0, -1) : line);
+			yield* splitLongLine(line.endsWith('\r') ? line.slice(0, -1) : line);
 		}
 
 		if (partialLine.length >= maxLineLength) {
 			const flushLength = partialLine.length - (partialLine.length % maxLineLength);
-			yield * splitLongLine(partialLine.slice(0, flushLength));
+			yield* splitLongLine(partialLine.slice(0, flushLength));
 			partialLine = partialLine.slice(flushLength);
 		}
 
@@ -64,12 +64,11 @@ export async function * followLines(file: FileHandle, hasEnded: () => boolean): 
 }
 
 /** The file that receives Helm's unredacted output while it runs. */
-export type OutputFile = {
-	readonly file: string;
-	readonly handle: FileHandle;
-};
+export type OutputFile = {readonly file: string; readonly handle: FileHandle};
 
-/** `TIME-N-pPARENT-PID.raw` while Helm runs and `TIME-N-pPARENT.log` once redacted. Older versions left out the parent. */
+/**
+ * `TIME-N-pPARENT-PID.raw` while Helm runs and `TIME-N-pPARENT.log` once redacted. Older versions left out the parent.
+ */
 const outputNamePattern = /^(?<stamp>\d{8}T\d{6})Z-\d+(?:-p(?<parent>\d+))?(?:-(?<pid>\d+)\.raw|\.log)$/v;
 
 /** Keeps the logs of runs in the same second apart. */
@@ -112,7 +111,11 @@ const copyRedacted = async (from: string, to: string, redact: (text: string) => 
 	const target = await open(to, 'w', 0o600);
 	try {
 		let partialLine = '';
-		for await (const chunk of source.createReadStream({encoding: 'utf8', highWaterMark: redactChunkBytes, autoClose: false})) {
+		for await (const chunk of source.createReadStream({
+			encoding: 'utf8',
+			highWaterMark: redactChunkBytes,
+			autoClose: false,
+		})) {
 			const text = partialLine + (chunk as string);
 			const end = text.lastIndexOf('\n') + 1;
 			partialLine = text.slice(end);
@@ -140,22 +143,28 @@ type OutputFileInfo = Pick<HelmProcess, 'started' | 'parentPid'> & {readonly fil
 
 const listOutputs = async (folder: string): Promise<readonly OutputFileInfo[]> => {
 	const names = await readdir(folder).catch(() => []);
-	return names.toSorted((a, b) => a.localeCompare(b, 'en', {numeric: true})).flatMap(name => {
-		const {stamp: time, parent, pid} = outputNamePattern.exec(name)?.groups ?? {};
-		return time === undefined
-			? []
-			: [{
-				file: path.join(folder, name),
-				started: Date.parse(time.replace(/^(\d{4})(\d{2})(\d{2})T(\d{2})(\d{2})(\d{2})$/v, '$1-$2-$3T$4:$5:$6Z')),
-				parentPid: parent === undefined ? undefined : Number(parent),
-				pid: pid === undefined ? null : Number(pid),
-			}];
-	});
+	return names
+		.toSorted((a, b) => a.localeCompare(b, 'en', {numeric: true}))
+		.flatMap(name => {
+			const {stamp: time, parent, pid} = outputNamePattern.exec(name)?.groups ?? {};
+			return time === undefined
+				? []
+				: [
+						{
+							file: path.join(folder, name),
+							started: Date.parse(
+								time.replace(/^(\d{4})(\d{2})(\d{2})T(\d{2})(\d{2})(\d{2})$/v, '$1-$2-$3T$4:$5:$6Z'),
+							),
+							parentPid: parent === undefined ? undefined : Number(parent),
+							pid: pid === undefined ? null : Number(pid),
+						},
+					];
+		});
 };
 
 /** Whether a process that was alive at `seenAt` still is. After a reboot its ID may belong to another process. */
 const isRunning = async (pid: number, seenAt: number): Promise<boolean> => {
-	if (seenAt < Date.now() - (os.uptime() * 1000)) {
+	if (seenAt < Date.now() - os.uptime() * 1000) {
 		return false;
 	}
 
@@ -182,11 +191,11 @@ const isHelmRunning = async ({file, pid}: OutputFileInfo): Promise<boolean> => {
 export const redactOrphanedOutputs = async (folder: string, redact: (text: string) => string): Promise<void> => {
 	for (const output of await listOutputs(folder)) {
 		const {file, pid, parentPid, started} = output;
-		if (pid === null || await isHelmRunning(output)) {
+		if (pid === null || (await isHelmRunning(output))) {
 			continue;
 		}
 
-		if (parentPid === undefined || parentPid === process.pid || !await isRunning(parentPid, started)) {
+		if (parentPid === undefined || parentPid === process.pid || !(await isRunning(parentPid, started))) {
 			await redactOutputFile(file, redact);
 		}
 	}
@@ -198,7 +207,12 @@ const readTail = async (file: string): Promise<string> => {
 	const handle = await open(file, 'r');
 	try {
 		const {size} = await handle.stat();
-		const {buffer, bytesRead} = await handle.read(new Uint8Array(tailBytes), 0, tailBytes, Math.max(size - tailBytes, 0));
+		const {buffer, bytesRead} = await handle.read(
+			new Uint8Array(tailBytes),
+			0,
+			tailBytes,
+			Math.max(size - tailBytes, 0),
+		);
 		return new TextDecoder().decode(buffer.subarray(0, bytesRead));
 	} finally {
 		await handle.close();
@@ -210,7 +224,7 @@ export const listRunningHelmProcesses = async (folder: string): Promise<readonly
 	const running: HelmProcess[] = [];
 	for (const output of await listOutputs(folder)) {
 		const {file, pid, parentPid, started} = output;
-		if (pid !== null && pid !== process.pid && await isHelmRunning(output)) {
+		if (pid !== null && pid !== process.pid && (await isHelmRunning(output))) {
 			const tail = await readTail(file).catch(() => '');
 			running.push({pid, parentPid, started, lastLine: tail.trimEnd().split('\n').at(-1)!.trim()});
 		}
@@ -221,7 +235,10 @@ export const listRunningHelmProcesses = async (folder: string): Promise<readonly
 
 /** Reads the log of a run whose helm-triage and Helm have both exited. Null while either may be running. */
 export const readOrphanedOutput = async (folder: string, start: JournalEntry): Promise<HelmLog | null> => {
-	if (start.pid !== undefined && (start.host !== os.hostname() || await isRunning(start.pid, Date.parse(start.time)))) {
+	if (
+		start.pid !== undefined &&
+		(start.host !== os.hostname() || (await isRunning(start.pid, Date.parse(start.time))))
+	) {
 		return null;
 	}
 
@@ -237,10 +254,13 @@ export const readOrphanedOutput = async (folder: string, start: JournalEntry): P
 		return {file: null, output: ''};
 	}
 
-	return await isHelmRunning(output) ? null : {file: output.file, output: await readFile(output.file, 'utf8')};
+	return (await isHelmRunning(output)) ? null : {file: output.file, output: await readFile(output.file, 'utf8')};
 };
 
-/** Replaces a log with its redacted text. It may have been swept already, by a command that did not know the release's secrets. */
+/**
+ * Replaces a log with its redacted text. It may have been swept already, by a command that did not know the release's
+ * secrets.
+ */
 export const replaceOutput = async (file: string, redacted: string): Promise<string> => {
 	const log = file.endsWith('.raw') ? `${stripPidSuffix(file)}.log` : file;
 	const temporary = `${log}.${randomUUID()}`;

@@ -11,7 +11,9 @@ import type {HelmKubeconfig} from './types.ts';
 
 type PrivateKubeconfig = {
 	readonly file: string;
-	/** A pipe for Helm to inherit. The file is removed once both Helm and we have closed it. Null without a POSIX shell. */
+	/**
+	 * A pipe for Helm to inherit. The file is removed once both Helm and we have closed it. Null without a POSIX shell.
+	 */
 	readonly lease: Writable | null;
 	/** Removes the file now; call it when Helm has exited. */
 	readonly remove: () => Promise<void>;
@@ -29,7 +31,11 @@ const startCleaner = (file: string): Writable | null => {
 	}
 
 	// Execa cannot be used here: it owns the pipe, and ending it would close Helm's copy too.
-	const cleaner = spawn('/bin/sh', ['-c', 'trap "" HUP INT TERM; read -r _; command -p rm -f -- "$1"', 'helm-triage-cleanup', file], {detached: true, stdio: ['pipe', 'ignore', 'ignore']});
+	const cleaner = spawn(
+		'/bin/sh',
+		['-c', 'trap "" HUP INT TERM; read -r _; command -p rm -f -- "$1"', 'helm-triage-cleanup', file],
+		{detached: true, stdio: ['pipe', 'ignore', 'ignore']},
+	);
 	// Without a shell, `sweepKubeconfigs` cleans up after a crash.
 	cleaner.on('error', () => undefined);
 	cleaner.unref();
@@ -37,14 +43,21 @@ const startCleaner = (file: string): Writable | null => {
 };
 
 /** Writes the kubeconfig (mode 0600) next to the run's output file. Errors: `state-unwritable`. */
-export const writePrivateKubeconfig = async (outputFile: string, {text, onRewritten}: HelmKubeconfig): Promise<Result<PrivateKubeconfig>> => {
+export const writePrivateKubeconfig = async (
+	outputFile: string,
+	{text, onRewritten}: HelmKubeconfig,
+): Promise<Result<PrivateKubeconfig>> => {
 	const file = `${getRunPrefix(outputFile)}${randomUUID().replaceAll('-', '')}${kubeconfigExtension}`;
 	const lease = startCleaner(file);
 	try {
 		await writeFile(file, text, {flag: 'wx', mode: 0o600});
 	} catch (error) {
 		lease?.destroy();
-		return fail('state-unwritable', `Cannot write Helm's kubeconfig in ${path.dirname(file)}: ${describeFileError(error)}.`, 'Set XDG_STATE_HOME to a writable directory. Helm was not started.');
+		return fail(
+			'state-unwritable',
+			`Cannot write Helm's kubeconfig in ${path.dirname(file)}: ${describeFileError(error)}.`,
+			'Set XDG_STATE_HOME to a writable directory. Helm was not started.',
+		);
 	}
 
 	return ok({
@@ -60,14 +73,22 @@ export const writePrivateKubeconfig = async (outputFile: string, {text, onRewrit
 	});
 };
 
-/** Replaces the flags that choose a connection with `--kubeconfig`. Unlike `KUBECONFIG`, the flag makes Helm fail if the file is missing. */
+/**
+ * Replaces the flags that choose a connection with `--kubeconfig`. Unlike `KUBECONFIG`, the flag makes Helm fail if the
+ * file is missing.
+ */
 export const withKubeconfig = (arguments_: readonly string[], file: string): readonly string[] => {
 	const end = arguments_.includes('--') ? arguments_.indexOf('--') : arguments_.length;
-	const kept = arguments_.slice(0, end).filter(argument => !argument.startsWith('--kube') || argument.startsWith('--kube-context='));
+	const kept = arguments_
+		.slice(0, end)
+		.filter(argument => !argument.startsWith('--kube') || argument.startsWith('--kube-context='));
 	return [...kept, `--kubeconfig=${file}`, ...arguments_.slice(end)];
 };
 
-/** Removes the kubeconfigs of finished runs, as left by a power failure. A run has a `.raw` output file until it is finished. */
+/**
+ * Removes the kubeconfigs of finished runs, as left by a power failure. A run has a `.raw` output file until it is
+ * finished.
+ */
 export const sweepKubeconfigs = async (folder: string): Promise<void> => {
 	const names = await readdir(folder).catch(() => []);
 	const active = new Set(names.filter(name => name.endsWith('.raw')).map(name => getRunPrefix(name)));

@@ -4,7 +4,15 @@ import {execa} from 'execa';
 import {describeFileError} from '../shared/files.ts';
 import {fail, ok, type Result} from '../shared/result.ts';
 import {isSupportedHelmVersion, locateHelm, parseHelmVersion, type HelmBinary as Located} from './binary.ts';
-import {followLines, listRunningHelmProcesses, openOutput, redactOrphanedOutputs, redactOutputFile, renameWithPid, type OutputFile} from './output.ts';
+import {
+	followLines,
+	listRunningHelmProcesses,
+	openOutput,
+	redactOrphanedOutputs,
+	redactOutputFile,
+	renameWithPid,
+	type OutputFile,
+} from './output.ts';
 import {sweepKubeconfigs, withKubeconfig, writePrivateKubeconfig} from './private-kubeconfig.ts';
 import type {HelmBinary, HelmExit, HelmKubeconfig, HelmRunner} from './types.ts';
 
@@ -24,7 +32,7 @@ const signalGroup = (pid: number, signal: NodeJS.Signals): void => {
  * Sends SIGINT to a detached process, then SIGTERM and SIGKILL after one grace period each.
  * Returns a function that cancels the remaining signals. Call it when the process exits.
  */
-const interruptProcess = (pid: number, gracePeriodMs: number = signalGracePeriodMs): () => void => {
+const interruptProcess = (pid: number, gracePeriodMs: number = signalGracePeriodMs): (() => void) => {
 	const timers = [
 		setTimeout(signalGroup, gracePeriodMs, pid, 'SIGTERM'),
 		setTimeout(signalGroup, 2 * gracePeriodMs, pid, 'SIGKILL'),
@@ -58,9 +66,17 @@ const maxOutputTailLength = 64 * 1024;
 const versionTimeoutMs = 10_000;
 
 /** Disables color and plugins. A broken plugin makes every Helm 4 command fail. */
-const buildRunEnvironment = (base: Readonly<Record<string, string>>): Record<string, string> => ({...base, HELM_NO_PLUGINS: '1', NO_COLOR: '1'});
+const buildRunEnvironment = (base: Readonly<Record<string, string>>): Record<string, string> => ({
+	...base,
+	HELM_NO_PLUGINS: '1',
+	NO_COLOR: '1',
+});
 
-type VersionCommandResult = {readonly timedOut: boolean; readonly exitCode?: number | undefined; readonly code?: string | undefined};
+type VersionCommandResult = {
+	readonly timedOut: boolean;
+	readonly exitCode?: number | undefined;
+	readonly code?: string | undefined;
+};
 
 const describeVersionFailure = ({timedOut, exitCode, code}: VersionCommandResult): string => {
 	if (timedOut) {
@@ -75,7 +91,11 @@ const describeVersionFailure = ({timedOut, exitCode, code}: VersionCommandResult
 };
 
 /** Unsets HELM_DRIVER, because an unknown driver breaks even `helm version` (verified on 3.22.0 and 4.3.1). */
-const detectHelmVersion = async ({file, shown: displayName}: Located, options: HelmRunnerOptions, signal: AbortSignal): Promise<Result<HelmBinary>> => {
+const detectHelmVersion = async (
+	{file, shown: displayName}: Located,
+	options: HelmRunnerOptions,
+	signal: AbortSignal,
+): Promise<Result<HelmBinary>> => {
 	const {HELM_DRIVER: _, ...environment} = buildRunEnvironment(options.helmEnvironment);
 	const result = await execa(file, ['version', '--template', '{{.Version}}'], {
 		env: environment,
@@ -92,7 +112,13 @@ const detectHelmVersion = async ({file, shown: displayName}: Located, options: H
 	}
 
 	const version = result.failed ? null : parseHelmVersion(result.stdout);
-	return version === null ? fail('helm-unsupported', `Cannot determine the Helm version: ${displayName} ${describeVersionFailure(result)}.`, 'Use --helm PATH to select Helm 3.14 or newer, or Helm 4.') : ok({path: displayName, ...version, supported: isSupportedHelmVersion(version)});
+	return version === null
+		? fail(
+				'helm-unsupported',
+				`Cannot determine the Helm version: ${displayName} ${describeVersionFailure(result)}.`,
+				'Use --helm PATH to select Helm 3.14 or newer, or Helm 4.',
+			)
+		: ok({path: displayName, ...version, supported: isSupportedHelmVersion(version)});
 };
 
 /** Helm is never started without an output file. Errors: `state-unwritable`. */
@@ -100,11 +126,20 @@ const tryOpenOutput = async (folder: string): Promise<Result<OutputFile>> => {
 	try {
 		return ok(await openOutput(folder));
 	} catch (error) {
-		return fail('state-unwritable', `Cannot create a file for Helm's output in ${folder}: ${describeFileError(error)}.`, 'Set XDG_STATE_HOME to a writable directory. Helm was not started.');
+		return fail(
+			'state-unwritable',
+			`Cannot create a file for Helm's output in ${folder}: ${describeFileError(error)}.`,
+			'Set XDG_STATE_HOME to a writable directory. Helm was not started.',
+		);
 	}
 };
 
-async function * runHelm({file, shown: displayName}: Located, arguments_: readonly string[], options: HelmRunnerOptions, signal: AbortSignal): AsyncGenerator<string, Result<HelmExit>, void> {
+async function* runHelm(
+	{file, shown: displayName}: Located,
+	arguments_: readonly string[],
+	options: HelmRunnerOptions,
+	signal: AbortSignal,
+): AsyncGenerator<string, Result<HelmExit>, void> {
 	const connection = await options.kubeconfig(signal);
 	if (!connection.ok) {
 		return connection;
@@ -139,7 +174,10 @@ async function * runHelm({file, shown: displayName}: Located, arguments_: readon
 	let hasExited = false;
 	let cancelEscalation: (() => void) | null = null;
 	const onAbort = (): void => {
-		cancelEscalation ??= child.pid === undefined ? null : interruptProcess(child.pid, options.signalGracePeriodMs ?? signalGracePeriodMs);
+		cancelEscalation ??=
+			child.pid === undefined
+				? null
+				: interruptProcess(child.pid, options.signalGracePeriodMs ?? signalGracePeriodMs);
 	};
 
 	try {
@@ -164,7 +202,11 @@ async function * runHelm({file, shown: displayName}: Located, arguments_: readon
 		await kubeconfig.remove();
 		if (result.exitCode === undefined && result.signal === undefined) {
 			await redactOutputFile(rawFile, options.redact);
-			return fail('helm-missing', `${displayName} could not be started: ${result.code ?? 'unknown error'}.`, 'Use --helm PATH to select another Helm binary.');
+			return fail(
+				'helm-missing',
+				`${displayName} could not be started: ${result.code ?? 'unknown error'}.`,
+				'Use --helm PATH to select another Helm binary.',
+			);
 		}
 
 		return ok({
@@ -203,9 +245,9 @@ export const createHelmRunner = (options: HelmRunnerOptions): HelmRunner => {
 			return detected;
 		},
 		running: async () => listRunningHelmProcesses(options.outputFolder),
-		async * run(arguments_, signal) {
+		async *run(arguments_, signal) {
 			const binary = locateHelm(options.helm, options.environment);
-			return binary.ok ? (yield * runHelm(binary.value, arguments_, options, signal)) : binary;
+			return binary.ok ? yield* runHelm(binary.value, arguments_, options, signal) : binary;
 		},
 	};
 };

@@ -91,5 +91,8 @@ export type HelmRunner = {
 	 * Runs Helm as a detached process and streams its output lines. Aborting sends SIGINT, then SIGTERM. This may leave
 	 * the release locked, which the caller must report.
 	 */
-	readonly run: (arguments_: readonly string[], signal: AbortSignal) => AsyncGenerator<string, Result<HelmExit>, void>;
+	readonly run: (
+		arguments_: readonly string[],
+		signal: AbortSignal,
+	) => AsyncGenerator<string, Result<HelmExit>, void>;
 };

@@ -1,5 +1,9 @@
 import {Buffer} from 'node:buffer';
-import type {V1SelfSubjectAccessReviewSpec, V1SelfSubjectReview, V1SelfSubjectRulesReviewSpec} from '@kubernetes/client-node';
+import type {
+	V1SelfSubjectAccessReviewSpec,
+	V1SelfSubjectReview,
+	V1SelfSubjectRulesReviewSpec,
+} from '@kubernetes/client-node';
 import pLimit, {type LimitFunction} from 'p-limit';
 import {takeLastLinesByBytes} from '../shared/format.ts';
 import {getObjectField, getStringField, isApiObject, type ApiObject} from '../shared/json.ts';
@@ -35,9 +39,18 @@ const permissionRequestInfo: ApiRequestInfo = {
 };
 
 /** Submits an authorization review and returns its `status` field. */
-const submitAuthorizationReview = async (connection: Connection, kind: AuthorizationReviewResource, spec: V1SelfSubjectAccessReviewSpec | V1SelfSubjectRulesReviewSpec, signal: AbortSignal): Promise<Result<ApiObject>> => {
+const submitAuthorizationReview = async (
+	connection: Connection,
+	kind: AuthorizationReviewResource,
+	spec: V1SelfSubjectAccessReviewSpec | V1SelfSubjectRulesReviewSpec,
+	signal: AbortSignal,
+): Promise<Result<ApiObject>> => {
 	const type = kind === 'selfsubjectrulesreviews' ? 'SelfSubjectRulesReview' : 'SelfSubjectAccessReview';
-	const response = await connection.review(kind, JSON.stringify({apiVersion: 'authorization.k8s.io/v1', kind: type, spec}), signal);
+	const response = await connection.review(
+		kind,
+		JSON.stringify({apiVersion: 'authorization.k8s.io/v1', kind: type, spec}),
+		signal,
+	);
 	if (!response.ok) {
 		return response;
 	}
@@ -47,31 +60,55 @@ const submitAuthorizationReview = async (connection: Connection, kind: Authoriza
 		return parsed;
 	}
 
-	return isApiObject(parsed.value) ? ok(getObjectField(parsed.value, 'status')) : fail('server-error', `The server at ${connection.server} did not return a valid ${type}.`);
+	return isApiObject(parsed.value)
+		? ok(getObjectField(parsed.value, 'status'))
+		: fail('server-error', `The server at ${connection.server} did not return a valid ${type}.`);
 };
 
-const includesOrWildcard = (list: readonly string[], value: string): boolean => list.includes('*') || list.includes(value);
+const includesOrWildcard = (list: readonly string[], value: string): boolean =>
+	list.includes('*') || list.includes(value);
 
 /** A rule restricted by `resourceNames` does not grant the permission in general. */
-const ruleGrantsPermission = (rule: ApiObject, {verb, group, resource}: PermissionQuery): boolean => includesOrWildcard(getStringList(rule, 'verbs'), verb)
-	&& includesOrWildcard(getStringList(rule, 'apiGroups'), group)
-	&& (includesOrWildcard(getStringList(rule, 'resources'), resource) || (resource.includes('/') && getStringList(rule, 'resources').includes(`*/${resource.split('/')[1]!}`)))
-	&& getStringList(rule, 'resourceNames').length === 0;
+const ruleGrantsPermission = (rule: ApiObject, {verb, group, resource}: PermissionQuery): boolean =>
+	includesOrWildcard(getStringList(rule, 'verbs'), verb) &&
+	includesOrWildcard(getStringList(rule, 'apiGroups'), group) &&
+	(includesOrWildcard(getStringList(rule, 'resources'), resource) ||
+		(resource.includes('/') && getStringList(rule, 'resources').includes(`*/${resource.split('/')[1]!}`))) &&
+	getStringList(rule, 'resourceNames').length === 0;
 
 type NamespaceRbacRules = {readonly rules: readonly ApiObject[]; readonly complete: boolean};
 
-const fetchNamespaceRules = async (connection: Connection, namespace: string, signal: AbortSignal): Promise<Result<NamespaceRbacRules>> => {
+const fetchNamespaceRules = async (
+	connection: Connection,
+	namespace: string,
+	signal: AbortSignal,
+): Promise<Result<NamespaceRbacRules>> => {
 	const status = await submitAuthorizationReview(connection, 'selfsubjectrulesreviews', {namespace}, signal);
-	return status.ok ? ok({rules: getObjectList(status.value, 'resourceRules'), complete: status.value['incomplete'] !== true}) : status;
+	return status.ok
+		? ok({rules: getObjectList(status.value, 'resourceRules'), complete: status.value['incomplete'] !== true})
+		: status;
 };
 
-const checkSinglePermission = async (connection: Connection, {verb, group, resource, namespace}: PermissionQuery, signal: AbortSignal): Promise<Result<boolean | null>> => {
+const checkSinglePermission = async (
+	connection: Connection,
+	{verb, group, resource, namespace}: PermissionQuery,
+	signal: AbortSignal,
+): Promise<Result<boolean | null>> => {
 	const [plural = '', subresource] = resource.split('/');
-	const status = await submitAuthorizationReview(connection, 'selfsubjectaccessreviews', {
-		resourceAttributes: {
-			verb, group, resource: plural, ...subresource !== undefined && {subresource}, ...namespace !== null && {namespace},
+	const status = await submitAuthorizationReview(
+		connection,
+		'selfsubjectaccessreviews',
+		{
+			resourceAttributes: {
+				verb,
+				group,
+				resource: plural,
+				...(subresource !== undefined && {subresource}),
+				...(namespace !== null && {namespace}),
+			},
 		},
-	}, signal);
+		signal,
+	);
 	return status.ok ? ok(typeof status.value['allowed'] === 'boolean' ? status.value['allowed'] : null) : status;
 };
 
@@ -84,30 +121,54 @@ const checkSinglePermission = async (connection: Connection, {verb, group, resou
  *
  * Errors: connection errors, or `forbidden` and `server-error` if the reviews themselves fail.
  */
-const fetchPermissions = async (connection: Connection, limit: LimitFunction, queries: readonly PermissionQuery[], signal: AbortSignal): ReturnType<Cluster['checkAccess']> => {
-	const namespaces = new Set(queries.map(({namespace}) => namespace).filter(namespace => namespace !== null)).values().toArray();
-	const reviews = new Map(await Promise.all(namespaces.map(async namespace => [namespace, await limit(async () => fetchNamespaceRules(connection, namespace, signal))] as const)));
+const fetchPermissions = async (
+	connection: Connection,
+	limit: LimitFunction,
+	queries: readonly PermissionQuery[],
+	signal: AbortSignal,
+): ReturnType<Cluster['checkAccess']> => {
+	const namespaces = new Set(queries.map(({namespace}) => namespace).filter(namespace => namespace !== null))
+		.values()
+		.toArray();
+	const reviews = new Map(
+		await Promise.all(
+			namespaces.map(
+				async namespace =>
+					[namespace, await limit(async () => fetchNamespaceRules(connection, namespace, signal))] as const,
+			),
+		),
+	);
 	const allowedByRules = queries.map(query => {
 		const found = query.namespace === null ? undefined : reviews.get(query.namespace);
 		const isGranted = found?.ok === true && found.value.rules.some(rule => ruleGrantsPermission(rule, query));
-		return isGranted ? true : (found?.ok === true && found.value.complete ? false : null);
+		return isGranted ? true : found?.ok === true && found.value.complete ? false : null;
 	});
 	const undecided = queries.filter((_, index) => allowedByRules[index] === null).slice(0, maxAccessReviews);
-	const answers = await Promise.all(undecided.map(async query => limit(async () => checkSinglePermission(connection, query, signal))));
+	const answers = await Promise.all(
+		undecided.map(async query => limit(async () => checkSinglePermission(connection, query, signal))),
+	);
 	const failed = answers.find(answer => !answer.ok);
 	return failed?.ok === false && allowedByRules.every(answer => answer === null)
 		? failed
-		: ok(queries.map((query, index) => {
-			const accessReview = answers[undecided.indexOf(query)];
-			return allowedByRules[index] ?? (accessReview?.ok === true ? accessReview.value : null);
-		}));
+		: ok(
+				queries.map((query, index) => {
+					const accessReview = answers[undecided.indexOf(query)];
+					return allowedByRules[index] ?? (accessReview?.ok === true ? accessReview.value : null);
+				}),
+			);
 };
 
 /** The API's `limitBytes` drops the newest lines, so it is set high and only guards against extremely long lines. */
 const maxLogResponseBytes = 4 * 1024 * 1024;
 
 /** A trailing newline does not produce an empty last line. */
-const splitLogLines = (text: string): readonly string[] => text === '' ? [] : text.replace(/\n$/v, '').split('\n').map(line => line.replace(/\r$/v, ''));
+const splitLogLines = (text: string): readonly string[] =>
+	text === ''
+		? []
+		: text
+				.replace(/\n$/v, '')
+				.split('\n')
+				.map(line => line.replace(/\r$/v, ''));
 
 /**
  * Returns the tail of a container's log, oldest line first, or null if there is no log.
@@ -117,7 +178,11 @@ const splitLogLines = (text: string): readonly string[] => text === '' ? [] : te
  *
  * Errors: connection errors, `forbidden` for `get pods/log`, `server-error` if the node is unreachable.
  */
-const fetchPodLog = async (connection: Connection, {namespace, pod, container, previous, lines, bytes}: LogQuery, signal: AbortSignal): Promise<Result<readonly string[] | null>> => {
+const fetchPodLog = async (
+	connection: Connection,
+	{namespace, pod, container, previous, lines, bytes}: LogQuery,
+	signal: AbortSignal,
+): Promise<Result<readonly string[] | null>> => {
 	if (![namespace, pod].every(isPathSegment)) {
 		return ok(null);
 	}
@@ -136,7 +201,12 @@ const fetchPodLog = async (connection: Connection, {namespace, pod, container, p
 			tailLines: String(tail),
 			limitBytes: String(maxLogResponseBytes),
 		});
-		const response = await connection.get(`/api/v1/namespaces/${encodeURIComponent(namespace)}/pods/${encodeURIComponent(pod)}/log?${query.toString()}`, '*/*', signal, null);
+		const response = await connection.get(
+			`/api/v1/namespaces/${encodeURIComponent(namespace)}/pods/${encodeURIComponent(pod)}/log?${query.toString()}`,
+			'*/*',
+			signal,
+			null,
+		);
 		if (!response.ok) {
 			return response;
 		}
@@ -159,7 +229,10 @@ const fetchPodLog = async (connection: Connection, {namespace, pod, container, p
 	}
 };
 
-const selfSubjectReviewBody = JSON.stringify({apiVersion: 'authentication.k8s.io/v1', kind: 'SelfSubjectReview'} satisfies V1SelfSubjectReview);
+const selfSubjectReviewBody = JSON.stringify({
+	apiVersion: 'authentication.k8s.io/v1',
+	kind: 'SelfSubjectReview',
+} satisfies V1SelfSubjectReview);
 
 /**
  * Gets the current username with a SelfSubjectReview, which any authenticated user may submit and the server does not
@@ -175,7 +248,10 @@ const fetchCurrentUsername = async (connection: Connection, signal: AbortSignal)
 	}
 
 	const parsed = response.value.status < 300 ? parseJsonResponse(response.value, connection.server) : ok(null);
-	const user = parsed.ok && isApiObject(parsed.value) ? getObjectField(getObjectField(parsed.value, 'status'), 'userInfo') : null;
+	const user =
+		parsed.ok && isApiObject(parsed.value)
+			? getObjectField(getObjectField(parsed.value, 'status'), 'userInfo')
+			: null;
 	const name = user === null ? null : getStringField(user, 'username');
 	return ok(name === '' ? null : name);
 };
@@ -189,14 +265,25 @@ const metadataAcceptHeader = 'application/json;as=PartialObjectMetadata;g=meta.k
 const maxConcurrentRequests = 10;
 
 /** Returns null if the resource does not exist. */
-const fetchObjectMetadata = async (connection: Connection, path: string, requestInfo: ApiRequestInfo, signal: AbortSignal): Promise<Result<LiveObjectMetadata | null>> => {
+const fetchObjectMetadata = async (
+	connection: Connection,
+	path: string,
+	requestInfo: ApiRequestInfo,
+	signal: AbortSignal,
+): Promise<Result<LiveObjectMetadata | null>> => {
 	const response = await getJson(connection, {path, accept: metadataAcceptHeader, asked: requestInfo}, signal);
 	if (!response.ok) {
 		return response.problem.code === 'not-found' ? ok(null) : response;
 	}
 
 	const object = parseLiveObjectMetadata(response.value.value);
-	return object === null ? fail('server-error', `The server at ${connection.server} returned a resource without metadata.`, 'Check the server address in the kubeconfig.') : ok(object);
+	return object === null
+		? fail(
+				'server-error',
+				`The server at ${connection.server} returned a resource without metadata.`,
+				'Check the server address in the kubeconfig.',
+			)
+		: ok(object);
 };
 
 /**
@@ -206,7 +293,11 @@ const fetchObjectMetadata = async (connection: Connection, path: string, request
  * that is not served has no resources, but an unavailable API group is a `server-error`. The discovery cache can be
  * shared with the resource writer.
  */
-export const createKubernetesCluster = (connection: Connection, location: Pick<KubernetesTarget, 'context' | 'server' | 'namespace'>, kinds: DiscoveryCache = createDiscoveryCache(connection)): Cluster => {
+export const createKubernetesCluster = (
+	connection: Connection,
+	location: Pick<KubernetesTarget, 'context' | 'server' | 'namespace'>,
+	kinds: DiscoveryCache = createDiscoveryCache(connection),
+): Cluster => {
 	const limit = pLimit(maxConcurrentRequests);
 
 	return {
@@ -219,21 +310,15 @@ export const createKubernetesCluster = (connection: Connection, location: Pick<K
 			}
 
 			const {context, server, namespace} = location;
-			const kubeSystem = await fetchObjectMetadata(connection, '/api/v1/namespaces/kube-system', {
-				verb: 'get',
-				resource: 'namespaces',
-				title: 'Namespace',
-				namespace: null,
-				name: 'kube-system',
-			}, signal);
+			const kubeSystem = await fetchObjectMetadata(
+				connection,
+				'/api/v1/namespaces/kube-system',
+				{verb: 'get', resource: 'namespaces', title: 'Namespace', namespace: null, name: 'kube-system'},
+				signal,
+			);
 			return !kubeSystem.ok && kubeSystem.problem.code !== 'forbidden'
 				? kubeSystem
-				: ok({
-					context,
-					server,
-					namespace,
-					uid: kubeSystem.ok ? kubeSystem.value?.uid ?? null : null,
-				});
+				: ok({context, server, namespace, uid: kubeSystem.ok ? (kubeSystem.value?.uid ?? null) : null});
 		},
 		discover: kinds.discover,
 		async getMetadata(target, signal) {
@@ -247,17 +332,21 @@ export const createKubernetesCluster = (connection: Connection, location: Pick<K
 				return served.ok ? ok(null) : served;
 			}
 
-			const resource: ResourceCollection = {served: served.value, namespace: served.value.namespaced ? target.namespace ?? location.namespace : null};
+			const resource: ResourceCollection = {
+				served: served.value,
+				namespace: served.value.namespaced ? (target.namespace ?? location.namespace) : null,
+			};
 			return [target.name, resource.namespace ?? target.name].every(isPathSegment)
-				? fetchObjectMetadata(connection, buildObjectPath(resource, target.name), describeApiRequest(resource, 'get', target.name), signal)
+				? fetchObjectMetadata(
+						connection,
+						buildObjectPath(resource, target.name),
+						describeApiRequest(resource, 'get', target.name),
+						signal,
+					)
 				: ok(null);
 		},
-		read: async (targets, signal) => readObjects({
-			connection,
-			kinds,
-			limit,
-			namespace: location.namespace,
-		}, targets, signal),
+		read: async (targets, signal) =>
+			readObjects({connection, kinds, limit, namespace: location.namespace}, targets, signal),
 		async list(query, signal) {
 			const finder = await kinds.finder([query], signal);
 			if (!finder.ok) {
@@ -269,12 +358,16 @@ export const createKubernetesCluster = (connection: Connection, location: Pick<K
 				return served;
 			}
 
-			const resource = served.value === null ? null : {served: served.value, namespace: served.value.namespaced ? query.namespace : null};
+			const resource =
+				served.value === null
+					? null
+					: {served: served.value, namespace: served.value.namespaced ? query.namespace : null};
 			return resource === null || query.limit === 0 || !isPathSegment(resource.namespace ?? 'all')
 				? ok([])
 				: limit(async () => listObjects(connection, resource, query, signal));
 		},
-		dryRunApply: async (query, signal) => limit(async () => dryRunApply({connection, kinds, namespace: location.namespace}, query, signal)),
+		dryRunApply: async (query, signal) =>
+			limit(async () => dryRunApply({connection, kinds, namespace: location.namespace}, query, signal)),
 		log: async (query, signal) => limit(async () => fetchPodLog(connection, query, signal)),
 		checkAccess: async (questions, signal) => fetchPermissions(connection, limit, questions, signal),
 		whoAmI: async signal => limit(async () => fetchCurrentUsername(connection, signal)),

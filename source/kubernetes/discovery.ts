@@ -10,7 +10,10 @@ import type {Cluster, Discovery, ServedKind} from './types.ts';
 type GroupVersion = {readonly apiVersion: string; readonly kinds: readonly ServedKind[]; readonly isStale: boolean};
 
 /** Requests aggregated discovery (Kubernetes 1.26 and newer). Older servers respond in the legacy format. */
-const discoveryAcceptHeader = [...['v2', 'v2beta1'].map(version => `application/json;g=apidiscovery.k8s.io;v=${version};as=APIGroupDiscoveryList`), 'application/json'].join(',');
+const discoveryAcceptHeader = [
+	...['v2', 'v2beta1'].map(version => `application/json;g=apidiscovery.k8s.io;v=${version};as=APIGroupDiscoveryList`),
+	'application/json',
+].join(',');
 
 const discoveryRequestInfo: ApiRequestInfo = {
 	verb: 'get',
@@ -20,40 +23,73 @@ const discoveryRequestInfo: ApiRequestInfo = {
 	name: null,
 };
 
-const getGroupVersionPath = (apiVersion: string): string => apiVersion.includes('/') ? `/apis/${apiVersion}` : `/api/${apiVersion}`;
+const getGroupVersionPath = (apiVersion: string): string =>
+	apiVersion.includes('/') ? `/apis/${apiVersion}` : `/api/${apiVersion}`;
 
-const formatApiVersion = (group: ApiObject, version: ApiObject): string => [getStringField(group, 'name'), getStringField(version, 'version')].filter(Boolean).join('/');
+const formatApiVersion = (group: ApiObject, version: ApiObject): string =>
+	[getStringField(group, 'name'), getStringField(version, 'version')].filter(Boolean).join('/');
 
-const isTopLevelResource = ({kind, plural}: ServedKind): boolean => kind !== '' && plural !== '' && !plural.includes('/');
+const isTopLevelResource = ({kind, plural}: ServedKind): boolean =>
+	kind !== '' && plural !== '' && !plural.includes('/');
 
 /** Parses an APIGroupDiscoveryList. `Stale` marks an aggregated API that the API server could not reach. */
-const parseAggregatedDiscovery = (list: ApiObject): GroupVersion[] => getObjectList(list, 'items').flatMap(group => getObjectList(group, 'versions').map(version => {
-	const apiVersion = formatApiVersion(getObjectField(group, 'metadata'), version);
-	const kinds = getObjectList(version, 'resources').map(resource => ({
-		apiVersion,
-		kind: getStringField(getObjectField(resource, 'responseKind'), 'kind') ?? '',
-		plural: getStringField(resource, 'resource') ?? '',
-		namespaced: resource['scope'] === 'Namespaced',
-	}));
-	return {apiVersion, kinds: kinds.filter(kind => isTopLevelResource(kind)), isStale: version['freshness'] === 'Stale'};
-}));
+const parseAggregatedDiscovery = (list: ApiObject): GroupVersion[] =>
+	getObjectList(list, 'items').flatMap(group =>
+		getObjectList(group, 'versions').map(version => {
+			const apiVersion = formatApiVersion(getObjectField(group, 'metadata'), version);
+			const kinds = getObjectList(version, 'resources').map(resource => ({
+				apiVersion,
+				kind: getStringField(getObjectField(resource, 'responseKind'), 'kind') ?? '',
+				plural: getStringField(resource, 'resource') ?? '',
+				namespaced: resource['scope'] === 'Namespaced',
+			}));
+			return {
+				apiVersion,
+				kinds: kinds.filter(kind => isTopLevelResource(kind)),
+				isStale: version['freshness'] === 'Stale',
+			};
+		}),
+	);
 
 /** Fetches one APIResourceList. A failing group has no kinds; only a connection failure is an error. */
-const fetchGroupVersion = async (connection: Connection, apiVersion: string, signal: AbortSignal): Promise<Result<GroupVersion[]>> => {
-	const response = await getJson(connection, {path: getGroupVersionPath(apiVersion), accept: 'application/json', asked: discoveryRequestInfo}, signal);
+const fetchGroupVersion = async (
+	connection: Connection,
+	apiVersion: string,
+	signal: AbortSignal,
+): Promise<Result<GroupVersion[]>> => {
+	const response = await getJson(
+		connection,
+		{path: getGroupVersionPath(apiVersion), accept: 'application/json', asked: discoveryRequestInfo},
+		signal,
+	);
 	if (!response.ok && ['interrupted', 'unauthorized', 'unreachable'].includes(response.problem.code)) {
 		return response;
 	}
 
-	const resources = response.ok && isApiObject(response.value.value) ? getObjectList(response.value.value, 'resources') : [];
-	const kinds = resources.map(resource => ({apiVersion, kind: getStringField(resource, 'kind') ?? '', plural: getStringField(resource, 'name') ?? '', namespaced: resource['namespaced'] === true}));
+	const resources =
+		response.ok && isApiObject(response.value.value) ? getObjectList(response.value.value, 'resources') : [];
+	const kinds = resources.map(resource => ({
+		apiVersion,
+		kind: getStringField(resource, 'kind') ?? '',
+		plural: getStringField(resource, 'name') ?? '',
+		namespaced: resource['namespaced'] === true,
+	}));
 	return ok([{apiVersion, kinds: kinds.filter(kind => isTopLevelResource(kind)), isStale: false}]);
 };
 
-const combineDiscoveryResults = (results: ReadonlyArray<Result<GroupVersion[]>>): Result<GroupVersion[]> => results.find(result => !result.ok) ?? ok(results.flatMap(result => result.ok ? result.value : []));
+const combineDiscoveryResults = (results: ReadonlyArray<Result<GroupVersion[]>>): Result<GroupVersion[]> =>
+	results.find(result => !result.ok) ?? ok(results.flatMap(result => (result.ok ? result.value : [])));
 
-const fetchApiGroups = async (connection: Connection, path: string, signal: AbortSignal): Promise<Result<GroupVersion[]>> => {
-	const response = await getJson(connection, {path, accept: discoveryAcceptHeader, asked: discoveryRequestInfo}, signal);
+const fetchApiGroups = async (
+	connection: Connection,
+	path: string,
+	signal: AbortSignal,
+): Promise<Result<GroupVersion[]>> => {
+	const response = await getJson(
+		connection,
+		{path, accept: discoveryAcceptHeader, asked: discoveryRequestInfo},
+		signal,
+	);
 	if (!response.ok) {
 		return response;
 	}
@@ -65,10 +101,23 @@ const fetchApiGroups = async (connection: Connection, path: string, signal: Abor
 		return ok(aggregated);
 	}
 
-	const apiVersions = [...getStringList(body, 'versions'), ...getObjectList(body, 'groups').flatMap(group => getObjectList(group, 'versions').map(version => formatApiVersion(group, version)))];
+	const apiVersions = [
+		...getStringList(body, 'versions'),
+		...getObjectList(body, 'groups').flatMap(group =>
+			getObjectList(group, 'versions').map(version => formatApiVersion(group, version)),
+		),
+	];
 	return apiVersions.length === 0
-		? fail('server-error', `API discovery at ${connection.server}${path} listed no APIs, so it is unknown which ones the cluster serves.`, 'Try again, and check any proxy in front of the API server with kubectl api-resources.')
-		: combineDiscoveryResults(await Promise.all(apiVersions.map(async apiVersion => fetchGroupVersion(connection, apiVersion, signal))));
+		? fail(
+				'server-error',
+				`API discovery at ${connection.server}${path} listed no APIs, so it is unknown which ones the cluster serves.`,
+				'Try again, and check any proxy in front of the API server with kubectl api-resources.',
+			)
+		: combineDiscoveryResults(
+				await Promise.all(
+					apiVersions.map(async apiVersion => fetchGroupVersion(connection, apiVersion, signal)),
+				),
+			);
 };
 
 /**
@@ -77,12 +126,16 @@ const fetchApiGroups = async (connection: Connection, path: string, signal: Abor
  * Errors: connection errors, `forbidden`, and `server-error` for an empty list of groups.
  */
 const discoverApis = async (connection: Connection, signal: AbortSignal): Promise<Result<Discovery>> => {
-	const versions = combineDiscoveryResults(await Promise.all(['/api', '/apis'].map(async path => fetchApiGroups(connection, path, signal))));
+	const versions = combineDiscoveryResults(
+		await Promise.all(['/api', '/apis'].map(async path => fetchApiGroups(connection, path, signal))),
+	);
 	return versions.ok
 		? ok({
-			kinds: versions.value.flatMap(({kinds}) => kinds),
-			unavailableGroups: versions.value.filter(({kinds, isStale}) => isStale || kinds.length === 0).map(({apiVersion}) => apiVersion),
-		})
+				kinds: versions.value.flatMap(({kinds}) => kinds),
+				unavailableGroups: versions.value
+					.filter(({kinds, isStale}) => isStale || kinds.length === 0)
+					.map(({apiVersion}) => apiVersion),
+			})
 		: versions;
 };
 
@@ -100,24 +153,38 @@ export type DiscoveryCache = {
 	 * Returns a function that looks up kinds. Runs discovery first unless the cache has all the requested kinds, and
 	 * fails if discovery does.
 	 */
-	readonly finder: (requested: readonly GroupVersionKind[], signal: AbortSignal) => Promise<Result<(requested: GroupVersionKind) => KindLookupResult>>;
+	readonly finder: (
+		requested: readonly GroupVersionKind[],
+		signal: AbortSignal,
+	) => Promise<Result<(requested: GroupVersionKind) => KindLookupResult>>;
 	/** Clears the cache after a kind turns out to be no longer served. */
 	readonly forget: () => void;
 };
 
 /** Prefers the exact API version, then any other served version, since all versions expose the same resources. */
-const findServedVersion = ({kinds, unavailableGroups: unanswered}: Discovery, {apiVersion, kind}: GroupVersionKind): ServedKind | null => {
-	const candidates = kinds.filter(candidate => candidate.kind === kind && getApiGroup(candidate.apiVersion) === getApiGroup(apiVersion));
-	return candidates.find(candidate => candidate.apiVersion === apiVersion)
-		?? candidates.find(candidate => !unanswered.includes(candidate.apiVersion))
-		?? null;
+const findServedVersion = (
+	{kinds, unavailableGroups: unanswered}: Discovery,
+	{apiVersion, kind}: GroupVersionKind,
+): ServedKind | null => {
+	const candidates = kinds.filter(
+		candidate => candidate.kind === kind && getApiGroup(candidate.apiVersion) === getApiGroup(apiVersion),
+	);
+	return (
+		candidates.find(candidate => candidate.apiVersion === apiVersion) ??
+		candidates.find(candidate => !unanswered.includes(candidate.apiVersion)) ??
+		null
+	);
 };
 
 const resolveServedKind = (discovery: Discovery, requested: GroupVersionKind): KindLookupResult => {
 	const found = findServedVersion(discovery, requested);
 	const group = getApiGroup(requested.apiVersion);
 	return found === null && discovery.unavailableGroups.some(version => getApiGroup(version) === group)
-		? fail('server-error', `The API ${requested.apiVersion} is unavailable, so ${requested.kind} resources cannot be read.`, 'Its extension API server may be down. Check with kubectl get apiservices.')
+		? fail(
+				'server-error',
+				`The API ${requested.apiVersion} is unavailable, so ${requested.kind} resources cannot be read.`,
+				'Its extension API server may be down. Check with kubectl get apiservices.',
+			)
 		: ok(found);
 };
 

@@ -14,7 +14,8 @@ type ApplyRejection = Extract<DryRunApplyResult, {readonly kind: 'refused'}>;
  * API version and time appear only for Update operations (apimachinery's `printManager`, verified on Kubernetes
  * 1.37.2).
  */
-const applyConflictPattern = /^conflict with (?<manager>"(?:[^"\\]|\\.)*")(?: with subresource (?<subresource>"(?:[^"\\]|\\.)*"))?(?: using (?<apiVersion>\S+))?(?: at \S+)?$/v;
+const applyConflictPattern =
+	/^conflict with (?<manager>"(?:[^"\\]|\\.)*")(?: with subresource (?<subresource>"(?:[^"\\]|\\.)*"))?(?: using (?<apiVersion>\S+))?(?: at \S+)?$/v;
 
 /** Go quotes strings as JSON does, except for control characters, which field manager names cannot contain. */
 const unquoteGoString = (text: string): string => {
@@ -27,15 +28,18 @@ const unquoteGoString = (text: string): string => {
 
 const parseApplyConflicts = (details: Readonly<Record<string, unknown>>): readonly ApplyConflict[] => {
 	const causes: readonly unknown[] = Array.isArray(details['causes']) ? details['causes'] : [];
-	return causes.filter(isApiObject).filter(cause => getStringField(cause, 'reason') === 'FieldManagerConflict').map(cause => {
-		const groups = applyConflictPattern.exec(getStringField(cause, 'message') ?? '')?.groups;
-		return {
-			manager: groups === undefined ? '' : unquoteGoString(groups['manager']!),
-			subresource: groups?.['subresource'] === undefined ? null : unquoteGoString(groups['subresource']),
-			apiVersion: groups?.['apiVersion'] ?? null,
-			path: getStringField(cause, 'field') ?? '',
-		};
-	});
+	return causes
+		.filter(isApiObject)
+		.filter(cause => getStringField(cause, 'reason') === 'FieldManagerConflict')
+		.map(cause => {
+			const groups = applyConflictPattern.exec(getStringField(cause, 'message') ?? '')?.groups;
+			return {
+				manager: groups === undefined ? '' : unquoteGoString(groups['manager']!),
+				subresource: groups?.['subresource'] === undefined ? null : unquoteGoString(groups['subresource']),
+				apiVersion: groups?.['apiVersion'] ?? null,
+				path: getStringField(cause, 'field') ?? '',
+			};
+		});
 };
 
 /**
@@ -46,8 +50,12 @@ const parseApplyConflicts = (details: Readonly<Record<string, unknown>>): readon
  * "deployments" in API group "apps" in the namespace "shop"`.
  */
 export const parseMissingPermission = (message: string): string | null => {
-	const groups = / cannot (?<verb>\w+) resource "(?<resource>[^"]+)" in API group "(?<group>[^"]*)"/v.exec(message)?.groups;
-	return groups === undefined ? null : `${groups['verb']} ${groups['resource']}${groups['group'] === '' ? '' : `.${groups['group']}`}`;
+	const groups = / cannot (?<verb>\w+) resource "(?<resource>[^"]+)" in API group "(?<group>[^"]*)"/v.exec(
+		message,
+	)?.groups;
+	return groups === undefined
+		? null
+		: `${groups['verb']} ${groups['resource']}${groups['group'] === '' ? '' : `.${groups['group']}`}`;
 };
 
 /**
@@ -63,15 +71,26 @@ const applyErrorCodesByMessage: ReadonlyArray<readonly [pattern: RegExp, code: A
 	[/^failed to create typed patch object /v, 'invalid'],
 ];
 
-const applyErrorCodesByStatus: ReadonlyMap<number, ApplyRejection['code']> = new Map([[400, 'invalid'], [403, 'forbidden'], [404, 'not-found'], [422, 'invalid']]);
+const applyErrorCodesByStatus: ReadonlyMap<number, ApplyRejection['code']> = new Map([
+	[400, 'invalid'],
+	[403, 'forbidden'],
+	[404, 'not-found'],
+	[422, 'invalid'],
+]);
 
-const classifyApplyError = (status: number, message: string): ApplyRejection['code'] => applyErrorCodesByMessage.find(([pattern]) => pattern.test(message))?.[1] ?? applyErrorCodesByStatus.get(status) ?? 'other';
+const classifyApplyError = (status: number, message: string): ApplyRejection['code'] =>
+	applyErrorCodesByMessage.find(([pattern]) => pattern.test(message))?.[1] ??
+	applyErrorCodesByStatus.get(status) ??
+	'other';
 
 /**
  * Parses the API server's rejection of a server-side apply. Returns null for a success, a 401, or a body that is not a
  * Status object.
  */
-const parseApplyRejection = ({status, text}: ApiResponse): Exclude<DryRunApplyResult, {readonly kind: 'applied'}> | null => {
+const parseApplyRejection = ({
+	status,
+	text,
+}: ApiResponse): Exclude<DryRunApplyResult, {readonly kind: 'applied'}> | null => {
 	if (status < 400 || status === 401) {
 		return null;
 	}
@@ -92,19 +111,17 @@ const parseApplyRejection = ({status, text}: ApiResponse): Exclude<DryRunApplyRe
 	return conflicts.length > 0
 		? {kind: 'conflict', conflicts, message}
 		: {
-			kind: 'refused',
-			code: classifyApplyError(status, message),
-			message,
-			verb: status === 403 ? parseMissingPermission(message) : null,
-		};
+				kind: 'refused',
+				code: classifyApplyError(status, message),
+				message,
+				verb: status === 403 ? parseMissingPermission(message) : null,
+			};
 };
 
-const createApplyRejection = (code: Extract<DryRunApplyResult, {readonly kind: 'refused'}>['code'], message: string): Result<DryRunApplyResult> => ok({
-	kind: 'refused',
-	code,
-	message,
-	verb: null,
-});
+const createApplyRejection = (
+	code: Extract<DryRunApplyResult, {readonly kind: 'refused'}>['code'],
+	message: string,
+): Result<DryRunApplyResult> => ok({kind: 'refused', code, message, verb: null});
 
 /** `namespace` is the default for namespaced resources that do not specify one. */
 type DryRunApplyContext = {readonly connection: Connection; readonly kinds: DiscoveryCache; readonly namespace: string};
@@ -115,7 +132,11 @@ type DryRunApplyContext = {readonly connection: Connection; readonly kinds: Disc
  * The request matches Helm 4.3.1's (`patchResourceServerSide` in `pkg/kube/client.go`): field manager `helm` and strict
  * field validation. As in Helm, a kind that is not served in the exact API version is rejected.
  */
-export const dryRunApply = async ({connection, kinds, namespace}: DryRunApplyContext, {object, force, manager}: DryRunQuery, signal: AbortSignal): Promise<Result<DryRunApplyResult>> => {
+export const dryRunApply = async (
+	{connection, kinds, namespace}: DryRunApplyContext,
+	{object, force, manager}: DryRunQuery,
+	signal: AbortSignal,
+): Promise<Result<DryRunApplyResult>> => {
 	const value = isApiObject(object) ? object : {};
 	const metadata = getObjectField(value, 'metadata');
 	const typeMeta = {apiVersion: getStringField(value, 'apiVersion') ?? '', kind: getStringField(value, 'kind') ?? ''};
@@ -131,15 +152,29 @@ export const dryRunApply = async ({connection, kinds, namespace}: DryRunApplyCon
 	}
 
 	if (found.value?.apiVersion !== typeMeta.apiVersion) {
-		return createApplyRejection('not-found', `no matches for kind "${typeMeta.kind}" in version "${typeMeta.apiVersion}"`);
+		return createApplyRejection(
+			'not-found',
+			`no matches for kind "${typeMeta.kind}" in version "${typeMeta.apiVersion}"`,
+		);
 	}
 
-	const resource: ResourceCollection = {served: found.value, namespace: found.value.namespaced ? getStringField(metadata, 'namespace') ?? namespace : null};
-	if (![name, ...resource.namespace === null ? [] : [resource.namespace]].every(isPathSegment)) {
-		return createApplyRejection('invalid', `invalid resource name "${name}" or namespace "${resource.namespace ?? ''}"`);
+	const resource: ResourceCollection = {
+		served: found.value,
+		namespace: found.value.namespaced ? (getStringField(metadata, 'namespace') ?? namespace) : null,
+	};
+	if (![name, ...(resource.namespace === null ? [] : [resource.namespace])].every(isPathSegment)) {
+		return createApplyRejection(
+			'invalid',
+			`invalid resource name "${name}" or namespace "${resource.namespace ?? ''}"`,
+		);
 	}
 
-	const response = await connection.dryRunApply(buildObjectPath(resource, name), {fieldManager: manager, force: String(force), fieldValidation: 'Strict'}, JSON.stringify(object), signal);
+	const response = await connection.dryRunApply(
+		buildObjectPath(resource, name),
+		{fieldManager: manager, force: String(force), fieldValidation: 'Strict'},
+		JSON.stringify(object),
+		signal,
+	);
 	if (!response.ok) {
 		return response;
 	}

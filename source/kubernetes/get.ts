@@ -13,13 +13,21 @@ type JsonRequest = {readonly path: string; readonly accept: string; readonly ask
 type JsonResponse = {readonly answer: ApiResponse; readonly value: unknown};
 
 /** Fails if the response has an error status or is not JSON. */
-export const parseSuccessfulResponse = (response: ApiResponse, requestInfo: ApiRequestInfo, server: string): Result<unknown> => {
+export const parseSuccessfulResponse = (
+	response: ApiResponse,
+	requestInfo: ApiRequestInfo,
+	server: string,
+): Result<unknown> => {
 	const apiError = checkResponseStatus(response, requestInfo, server);
 	return apiError === null ? parseJsonResponse(response, server) : {ok: false, problem: apiError};
 };
 
 /** Sends a GET request and parses the response. Fails on a connection error, an error status or invalid JSON. */
-export const getJson = async (connection: Connection, {path, accept, asked: requestInfo}: JsonRequest, signal: AbortSignal): Promise<Result<JsonResponse>> => {
+export const getJson = async (
+	connection: Connection,
+	{path, accept, asked: requestInfo}: JsonRequest,
+	signal: AbortSignal,
+): Promise<Result<JsonResponse>> => {
 	const response = await connection.get(path, accept, signal, null);
 	if (!response.ok) {
 		return response;
@@ -35,27 +43,45 @@ export const getJson = async (connection: Connection, {path, accept, asked: requ
  *
  * Integers beyond 2^53 have already been rounded by JSON parsing.
  */
-export const normalizeLiveObject = (value: unknown, {apiVersion, kind}: ServedKind): JsonValue => isApiObject(value) && isApiObject(value['metadata'])
-	? truncateToDisplayDepth({apiVersion, kind, ...value})
-	: null;
+export const normalizeLiveObject = (value: unknown, {apiVersion, kind}: ServedKind): JsonValue =>
+	isApiObject(value) && isApiObject(value['metadata']) ? truncateToDisplayDepth({apiVersion, kind, ...value}) : null;
 
 export type ObjectReadResult = Result<ResourceLookup>;
 
 export const absentObjectResult: ObjectReadResult = ok({found: 'absent'});
 
 /** Fails on an error status, or with `server-error` if the body is not a Kubernetes resource. */
-export const parseObjectResponse = (response: ApiResponse, {resource, verb, name}: {readonly resource: ResourceCollection; readonly verb: ApiRequestInfo['verb']; readonly name: string}, server: string): Result<JsonValue> => {
+export const parseObjectResponse = (
+	response: ApiResponse,
+	{
+		resource,
+		verb,
+		name,
+	}: {readonly resource: ResourceCollection; readonly verb: ApiRequestInfo['verb']; readonly name: string},
+	server: string,
+): Result<JsonValue> => {
 	const parsed = parseSuccessfulResponse(response, describeApiRequest(resource, verb, name), server);
 	if (!parsed.ok) {
 		return parsed;
 	}
 
 	const value = normalizeLiveObject(parsed.value, resource.served);
-	return value === null ? fail('server-error', `The server at ${server} returned an unexpected response for ${resource.served.kind} ${name}.`, 'Check the server address in the kubeconfig.') : ok(value);
+	return value === null
+		? fail(
+				'server-error',
+				`The server at ${server} returned an unexpected response for ${resource.served.kind} ${name}.`,
+				'Check the server address in the kubeconfig.',
+			)
+		: ok(value);
 };
 
 /** Fetches one resource. Returns null if the server no longer serves its kind. */
-export const getObject = async (connection: Connection, resource: ResourceCollection, name: string, signal: AbortSignal): Promise<ObjectReadResult | null> => {
+export const getObject = async (
+	connection: Connection,
+	resource: ResourceCollection,
+	name: string,
+	signal: AbortSignal,
+): Promise<ObjectReadResult | null> => {
 	const response = await connection.get(buildObjectPath(resource, name), 'application/json', signal, null);
 	if (!response.ok) {
 		return response;

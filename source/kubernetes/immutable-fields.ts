@@ -9,9 +9,25 @@ const immutableFieldsByKind: Readonly<Record<string, ImmutableFields>> = {
 	Deployment: {plain: ['spec.selector'], deep: []},
 	DaemonSet: {plain: ['spec.selector'], deep: []},
 	ReplicaSet: {plain: ['spec.selector'], deep: []},
-	StatefulSet: {plain: ['spec.selector', 'spec.serviceName', 'spec.podManagementPolicy'], deep: ['spec.volumeClaimTemplates']},
-	Job: {plain: ['spec.selector', 'spec.completionMode'], deep: ['spec.template', 'spec.completions', 'spec.podFailurePolicy', 'spec.backoffLimitPerIndex', 'spec.managedBy', 'spec.successPolicy']},
-	PersistentVolumeClaim: {plain: ['spec.accessModes', 'spec.volumeMode', 'spec.volumeName', 'spec.storageClassName'], deep: ['spec.selector', 'spec.dataSource', 'spec.dataSourceRef']},
+	StatefulSet: {
+		plain: ['spec.selector', 'spec.serviceName', 'spec.podManagementPolicy'],
+		deep: ['spec.volumeClaimTemplates'],
+	},
+	Job: {
+		plain: ['spec.selector', 'spec.completionMode'],
+		deep: [
+			'spec.template',
+			'spec.completions',
+			'spec.podFailurePolicy',
+			'spec.backoffLimitPerIndex',
+			'spec.managedBy',
+			'spec.successPolicy',
+		],
+	},
+	PersistentVolumeClaim: {
+		plain: ['spec.accessModes', 'spec.volumeMode', 'spec.volumeName', 'spec.storageClassName'],
+		deep: ['spec.selector', 'spec.dataSource', 'spec.dataSourceRef'],
+	},
 	PersistentVolume: {plain: ['spec.volumeMode'], deep: []},
 	RoleBinding: {plain: ['roleRef.kind', 'roleRef.name'], deep: ['roleRef']},
 	ClusterRoleBinding: {plain: ['roleRef.kind', 'roleRef.name'], deep: ['roleRef']},
@@ -26,4 +42,5 @@ const immutableFieldsByKind: Readonly<Record<string, ImmutableFields>> = {
 };
 
 /** Returns no fields for custom resources. */
-export const getImmutableFields = (kind: string): ImmutableFields => Object.hasOwn(immutableFieldsByKind, kind) ? immutableFieldsByKind[kind]! : {plain: [], deep: []};
+export const getImmutableFields = (kind: string): ImmutableFields =>
+	Object.hasOwn(immutableFieldsByKind, kind) ? immutableFieldsByKind[kind]! : {plain: [], deep: []};

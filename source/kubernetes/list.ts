@@ -33,7 +33,10 @@ type ListPage = {
 	readonly serverTime: number | null;
 };
 
-type ListResponseBody = {readonly items?: readonly unknown[] | null; readonly metadata?: {readonly resourceVersion?: string; readonly continue?: string}};
+type ListResponseBody = {
+	readonly items?: readonly unknown[] | null;
+	readonly metadata?: {readonly resourceVersion?: string; readonly continue?: string};
+};
 
 /** A list restarts when its continue token expires (410 Gone), which takes several minutes. */
 const maxListRestarts = 2;
@@ -44,9 +47,13 @@ const maxListRestarts = 2;
  * The server writes list metadata before the items, so the next page can be requested before parsing megabytes of JSON.
  */
 const peekContinueToken = (text: string): string | null => {
-	const metadata = /^\{(?:"kind":"\w+",)?(?:"apiVersion":"[\w.\/]+",)?"metadata":(?<metadata>\{[^\{\}]*\})/v.exec(text.slice(0, 4096))?.groups?.['metadata'];
+	const metadata = /^\{(?:"kind":"\w+",)?(?:"apiVersion":"[\w.\/]+",)?"metadata":(?<metadata>\{[^\{\}]*\})/v.exec(
+		text.slice(0, 4096),
+	)?.groups?.['metadata'];
 	try {
-		return metadata === undefined ? null : (JSON.parse(metadata) as NonNullable<ListResponseBody['metadata']>).continue ?? null;
+		return metadata === undefined
+			? null
+			: ((JSON.parse(metadata) as NonNullable<ListResponseBody['metadata']>).continue ?? null);
 	} catch {
 		return null;
 	}
@@ -60,7 +67,11 @@ const parseListPage = (response: ApiResponse, server: string): Result<ListRespon
 
 	return isApiObject(parsed.value)
 		? ok(parsed.value as ListResponseBody)
-		: fail('server-error', `The server at ${server} returned an unexpected response to a list request.`, 'Check the server address in the kubeconfig.');
+		: fail(
+				'server-error',
+				`The server at ${server} returned an unexpected response to a list request.`,
+				'Check the server address in the kubeconfig.',
+			);
 };
 
 /**
@@ -68,9 +79,17 @@ const parseListPage = (response: ApiResponse, server: string): Result<ListRespon
  *
  * Errors: connection errors, `forbidden` with the missing permission, `server-error`.
  */
-export async function * listPages(connection: Connection, {path, query, accept, asked: requestInfo, pageSize, ahead: shouldPrefetch, onHeaders}: PagedListRequest, signal: AbortSignal): AsyncGenerator<ListPage, Result<null>, void> {
+export async function* listPages(
+	connection: Connection,
+	{path, query, accept, asked: requestInfo, pageSize, ahead: shouldPrefetch, onHeaders}: PagedListRequest,
+	signal: AbortSignal,
+): AsyncGenerator<ListPage, Result<null>, void> {
 	const fetchPage = async (token: string): ReturnType<Connection['get']> => {
-		const parameters = new URLSearchParams({...query, limit: String(pageSize), ...token !== '' && {continue: token}});
+		const parameters = new URLSearchParams({
+			...query,
+			limit: String(pageSize),
+			...(token !== '' && {continue: token}),
+		});
 		return connection.get(`${path}?${parameters.toString()}`, accept, signal, onHeaders);
 	};
 
@@ -134,16 +153,25 @@ const objectPageSize = 500;
  * Lists full resources, up to `limit`. Errors: connection errors, `forbidden` with the missing permission,
  * `server-error`.
  */
-export const listObjects = async (connection: Connection, resource: ResourceCollection, {labelSelector, fieldSelector, limit}: Pick<ListQuery, 'labelSelector' | 'fieldSelector' | 'limit'>, signal: AbortSignal): Promise<Result<readonly JsonValue[]>> => {
-	const pages = listPages(connection, {
-		path: buildCollectionPath(resource),
-		query: {...labelSelector !== null && {labelSelector}, ...fieldSelector !== null && {fieldSelector}},
-		accept: 'application/json',
-		asked: describeApiRequest(resource, 'list', null),
-		pageSize: Math.min(limit ?? objectPageSize, objectPageSize),
-		ahead: limit === null,
-		onHeaders: null,
-	}, signal);
+export const listObjects = async (
+	connection: Connection,
+	resource: ResourceCollection,
+	{labelSelector, fieldSelector, limit}: Pick<ListQuery, 'labelSelector' | 'fieldSelector' | 'limit'>,
+	signal: AbortSignal,
+): Promise<Result<readonly JsonValue[]>> => {
+	const pages = listPages(
+		connection,
+		{
+			path: buildCollectionPath(resource),
+			query: {...(labelSelector !== null && {labelSelector}), ...(fieldSelector !== null && {fieldSelector})},
+			accept: 'application/json',
+			asked: describeApiRequest(resource, 'list', null),
+			pageSize: Math.min(limit ?? objectPageSize, objectPageSize),
+			ahead: limit === null,
+			onHeaders: null,
+		},
+		signal,
+	);
 	let objects: JsonValue[] = [];
 	for (;;) {
 		const step = await pages.next();
@@ -152,7 +180,10 @@ export const listObjects = async (connection: Connection, resource: ResourceColl
 		}
 
 		const {items, isRestarted: isFirstPage} = step.value;
-		objects = [...isFirstPage ? [] : objects, ...items.map(item => normalizeLiveObject(item, resource.served)).filter(value => value !== null)];
+		objects = [
+			...(isFirstPage ? [] : objects),
+			...items.map(item => normalizeLiveObject(item, resource.served)).filter(value => value !== null),
+		];
 		if (limit !== null && objects.length >= limit) {
 			return ok(objects.slice(0, limit));
 		}

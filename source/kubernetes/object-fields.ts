@@ -2,7 +2,12 @@ import {normalizeStatusMessage} from '../shared/format.ts';
 import {getObjectField, getStringField, isApiObject, type ApiObject} from '../shared/json.ts';
 
 /** An entry of `status.conditions`. Missing fields are empty strings. */
-export type Condition = {readonly type: string; readonly status: string; readonly reason: string; readonly message: string};
+export type Condition = {
+	readonly type: string;
+	readonly status: string;
+	readonly reason: string;
+	readonly message: string;
+};
 
 /** Returns null if the field is missing or not an integer. The API server omits zero counts from a status. */
 export const getIntegerField = (value: ApiObject, key: string): number | null => {
@@ -27,24 +32,32 @@ export const getSpec = (object: ApiObject): ApiObject => getObjectField(object, 
 
 export const getResourceStatus = (object: ApiObject): ApiObject => getObjectField(object, 'status');
 
-export const parseConditions = (list: readonly ApiObject[]): readonly Condition[] => list.map(condition => ({
-	type: getStringField(condition, 'type') ?? '',
-	status: getStringField(condition, 'status') ?? '',
-	reason: normalizeStatusMessage(getStringField(condition, 'reason')),
-	message: normalizeStatusMessage(getStringField(condition, 'message')),
-}));
+export const parseConditions = (list: readonly ApiObject[]): readonly Condition[] =>
+	list.map(condition => ({
+		type: getStringField(condition, 'type') ?? '',
+		status: getStringField(condition, 'status') ?? '',
+		reason: normalizeStatusMessage(getStringField(condition, 'reason')),
+		message: normalizeStatusMessage(getStringField(condition, 'message')),
+	}));
 
-export const getConditions = (object: ApiObject): readonly Condition[] => parseConditions(getObjectList(getResourceStatus(object), 'conditions'));
+export const getConditions = (object: ApiObject): readonly Condition[] =>
+	parseConditions(getObjectList(getResourceStatus(object), 'conditions'));
 
-export const findCondition = (object: ApiObject, type: string): Condition | null => getConditions(object).find(condition => condition.type === type) ?? null;
+export const findCondition = (object: ApiObject, type: string): Condition | null =>
+	getConditions(object).find(condition => condition.type === type) ?? null;
 
-export const findConditionWithStatus = (object: ApiObject, type: string, status: 'True' | 'False' | 'Unknown'): Condition | null => {
+export const findConditionWithStatus = (
+	object: ApiObject,
+	type: string,
+	status: 'True' | 'False' | 'Unknown',
+): Condition | null => {
 	const found = findCondition(object, type);
 	return found !== null && hasStatus(found, status) ? found : null;
 };
 
 /** Ignores case, because an unquoted `True` in YAML is parsed as the boolean `true`. */
-export const hasStatus = (condition: Condition, status: 'True' | 'False' | 'Unknown'): boolean => condition.status.toLowerCase() === status.toLowerCase();
+export const hasStatus = (condition: Condition, status: 'True' | 'False' | 'Unknown'): boolean =>
+	condition.status.toLowerCase() === status.toLowerCase();
 
 /** Returns milliseconds since the epoch, or null if the field is missing or not a valid time. */
 export const getTimestampField = (value: ApiObject, key: string): number | null => {

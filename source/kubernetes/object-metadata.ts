@@ -1,4 +1,11 @@
-import {getNonEmptyStringField, getObjectField, getStringField, getStringMapField, isApiObject, type ApiObject} from '../shared/json.ts';
+import {
+	getNonEmptyStringField,
+	getObjectField,
+	getStringField,
+	getStringMapField,
+	isApiObject,
+	type ApiObject,
+} from '../shared/json.ts';
 
 /**
  * Returns a negative number if the first resourceVersion is older, a positive number if it is newer, and null if they
@@ -12,7 +19,7 @@ export const compareResourceVersions = (left: string | null, right: string | nul
 	}
 
 	const difference = BigInt(left) - BigInt(right);
-	return difference < 0n ? -1 : (difference > 0n ? 1 : 0);
+	return difference < 0n ? -1 : difference > 0n ? 1 : 0;
 };
 
 export type StorageDriver = 'secret' | 'configmap' | 'sql';
@@ -62,19 +69,22 @@ export type StoredRecord = {
 };
 
 /** Identifies one version of one object, for caching its decoded record. */
-export const getRecordCacheKey = (object: StoredObject): string => object.uid === null
-	? `${object.origin ?? ''}#${object.kind}/${object.namespace ?? ''}/${object.name}`
-	: `${object.uid}@${object.resourceVersion ?? ''}`;
+export const getRecordCacheKey = (object: StoredObject): string =>
+	object.uid === null
+		? `${object.origin ?? ''}#${object.kind}/${object.namespace ?? ''}/${object.name}`
+		: `${object.uid}@${object.resourceVersion ?? ''}`;
 
 export const parseFieldManagerEntries = (metadata: ApiObject): readonly FieldManagerEntry[] => {
 	const entries = metadata['managedFields'];
 	return Array.isArray(entries)
-		? entries.filter(isApiObject).map(entry => ({
-			manager: getStringField(entry, 'manager') ?? '',
-			operation: getStringField(entry, 'operation') ?? '',
-			subresource: getNonEmptyStringField(entry, 'subresource'),
-			time: getStringField(entry, 'time'),
-		}))
+		? entries
+				.filter(isApiObject)
+				.map(entry => ({
+					manager: getStringField(entry, 'manager') ?? '',
+					operation: getStringField(entry, 'operation') ?? '',
+					subresource: getNonEmptyStringField(entry, 'subresource'),
+					time: getStringField(entry, 'time'),
+				}))
 		: [];
 };
 
@@ -83,7 +93,11 @@ export const parseFieldManagerEntries = (metadata: ApiObject): readonly FieldMan
  * `kindHint` is the fallback for list items and metadata-only objects, which do not state their kind. `origin` is the
  * file and position for objects read from a file.
  */
-export const parseStoredObject = (value: unknown, kindHint: 'Secret' | 'ConfigMap', origin: string | null = null): StoredObject | null => {
+export const parseStoredObject = (
+	value: unknown,
+	kindHint: 'Secret' | 'ConfigMap',
+	origin: string | null = null,
+): StoredObject | null => {
 	if (!isApiObject(value)) {
 		return null;
 	}

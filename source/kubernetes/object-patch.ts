@@ -1,4 +1,10 @@
-import {resolveJsonPointer, splitJsonPointer, toJsonPointer, type JsonPatch, type JsonPatchOperation} from '../shared/json-patch.ts';
+import {
+	resolveJsonPointer,
+	splitJsonPointer,
+	toJsonPointer,
+	type JsonPatch,
+	type JsonPatchOperation,
+} from '../shared/json-patch.ts';
 import {isJsonEqual, isList, isMapping, type JsonValue, type Mapping} from '../shared/json.ts';
 import {parseLiveObjectMetadata, triageFieldManager} from './object-metadata.ts';
 import type {ObjectName} from './resource-name.ts';
@@ -53,14 +59,14 @@ export const getRawManagedFields = (live: JsonValue): readonly Mapping[] => {
 };
 
 /** Subresource entries (`status`, `scale`) never match, so their managers keep ownership. */
-export const matchesManagerEntry = (entry: Mapping, {manager, operation}: ManagerReference): boolean => entry['manager'] === manager
-	&& entry['operation'] === operation
-	&& (entry['subresource'] ?? '') === '';
+export const matchesManagerEntry = (entry: Mapping, {manager, operation}: ManagerReference): boolean =>
+	entry['manager'] === manager && entry['operation'] === operation && (entry['subresource'] ?? '') === '';
 
 /** The nested structure of `fieldsV1`. */
 type FieldTree = {readonly [key: string]: FieldTree};
 
-const withField = (tree: FieldTree, [key, ...rest]: readonly string[]): FieldTree => key === undefined ? tree : {...tree, [`f:${key}`]: withField(tree[`f:${key}`] ?? {}, rest)};
+const withField = (tree: FieldTree, [key, ...rest]: readonly string[]): FieldTree =>
+	key === undefined ? tree : {...tree, [`f:${key}`]: withField(tree[`f:${key}`] ?? {}, rest)};
 
 /** Builds helm-triage's `managedFieldsPointer` entry. Empty if the patch only removes fields. */
 const buildOwnManagerEntry = (live: JsonValue, changes: readonly ObjectChange[]): readonly Mapping[] => {
@@ -72,13 +78,15 @@ const buildOwnManagerEntry = (live: JsonValue, changes: readonly ObjectChange[])
 
 	return written.length === 0
 		? []
-		: [{
-			manager: triageFieldManager,
-			operation: 'Update',
-			apiVersion: isMapping(live) ? live['apiVersion'] ?? null : null,
-			fieldsType: 'FieldsV1',
-			fieldsV1: fields,
-		}];
+		: [
+				{
+					manager: triageFieldManager,
+					operation: 'Update',
+					apiVersion: isMapping(live) ? (live['apiVersion'] ?? null) : null,
+					fieldsType: 'FieldsV1',
+					fieldsV1: fields,
+				},
+			];
 };
 
 /**
@@ -92,7 +100,8 @@ const buildManagedFieldsPatch = (live: JsonValue, {changes, disowned, owned}: Re
 	const kept = entries.filter(entry => !disowned.some(reference => matchesManagerEntry(entry, reference)));
 	const others = [...kept, ...owned.filter(entry => !kept.some(other => isJsonEqual(other, entry)))];
 	const next = others.length === 0 ? buildOwnManagerEntry(live, changes) : others;
-	return next.length === 0 || (next.length === entries.length && next.every((entry, index) => isJsonEqual(entry, entries[index]!)))
+	return next.length === 0 ||
+		(next.length === entries.length && next.every((entry, index) => isJsonEqual(entry, entries[index]!)))
 		? []
 		: [{op: entries.length === 0 ? 'add' : 'replace', path: managedFieldsPointer, value: next}];
 };
@@ -100,10 +109,20 @@ const buildManagedFieldsPatch = (live: JsonValue, {changes, disowned, owned}: Re
 /** Returns pointers to the field's missing parents, outermost first. */
 const findMissingParents = (live: JsonValue, pointer: string): readonly string[] => {
 	const keys = splitJsonPointer(pointer);
-	return keys.slice(0, -1).map((_, index) => toJsonPointer(keys.slice(0, index + 1))).filter(parentPath => resolveJsonPointer(live, parentPath) === null);
+	return keys
+		.slice(0, -1)
+		.map((_, index) => toJsonPointer(keys.slice(0, index + 1)))
+		.filter(parentPath => resolveJsonPointer(live, parentPath) === null);
 };
 
-const toPatchOperation = (live: JsonValue, {pointer, from, to}: ObjectChange): JsonPatchOperation => to === null ? {op: 'remove', path: pointer} : {op: from === null && resolveJsonPointer(live, pointer) === null ? 'add' : 'replace', path: pointer, value: to};
+const toPatchOperation = (live: JsonValue, {pointer, from, to}: ObjectChange): JsonPatchOperation =>
+	to === null
+		? {op: 'remove', path: pointer}
+		: {
+				op: from === null && resolveJsonPointer(live, pointer) === null ? 'add' : 'replace',
+				path: pointer,
+				value: to,
+			};
 
 /**
  * Builds a JSON patch that tests the UID, resourceVersion and old values before making changes. JSON Patch cannot test
@@ -111,12 +130,18 @@ const toPatchOperation = (live: JsonValue, {pointer, from, to}: ObjectChange): J
  */
 export const buildJsonPatch = (live: JsonValue, content: ResourcePatchContent): JsonPatch => {
 	const {uid, resourceVersion} = parseLiveObjectMetadata(live) ?? {uid: null, resourceVersion: null};
-	const parentPath = [...new Set(content.changes.filter(({to}) => to !== null).flatMap(({pointer}) => findMissingParents(live, pointer)))];
+	const parentPath = [
+		...new Set(
+			content.changes.filter(({to}) => to !== null).flatMap(({pointer}) => findMissingParents(live, pointer)),
+		),
+	];
 	return [
 		{op: 'test', path: '/metadata/uid', value: uid},
 		{op: 'test', path: '/metadata/resourceVersion', value: resourceVersion},
-		...content.changes.filter(({from}) => from !== null).map(({pointer, from}) => ({op: 'test', path: pointer, value: from} as const)),
-		...parentPath.map(path => ({op: 'add', path, value: {}} as const)),
+		...content.changes
+			.filter(({from}) => from !== null)
+			.map(({pointer, from}) => ({op: 'test', path: pointer, value: from}) as const),
+		...parentPath.map(path => ({op: 'add', path, value: {}}) as const),
 		...content.changes.map(change => toPatchOperation(live, change)),
 		...buildManagedFieldsPatch(live, content),
 	];
@@ -127,6 +152,7 @@ type PatchState = 'as-written' | 'as-before' | 'other';
 
 /** A patch without field changes counts as applied. */
 export const getPatchState = (live: JsonValue, {changes}: Pick<ObjectPatch, 'changes'>): PatchState => {
-	const matchesAll = (side: 'from' | 'to'): boolean => changes.every(change => isJsonEqual(resolveJsonPointer(live, change.pointer)?.value ?? null, change[side]));
-	return matchesAll('to') ? 'as-written' : (matchesAll('from') ? 'as-before' : 'other');
+	const matchesAll = (side: 'from' | 'to'): boolean =>
+		changes.every(change => isJsonEqual(resolveJsonPointer(live, change.pointer)?.value ?? null, change[side]));
+	return matchesAll('to') ? 'as-written' : matchesAll('from') ? 'as-before' : 'other';
 };

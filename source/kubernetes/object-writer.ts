@@ -3,7 +3,15 @@ import {fail, ok, type AppError, type Result} from '../shared/result.ts';
 import type {DiscoveryCache} from './discovery.ts';
 import {parseMissingPermission} from './dry-run.ts';
 import {absentObjectResult, getObject, parseObjectResponse} from './get.ts';
-import {checkDeleteResponse, checkResponseStatus, isWriteOutcomeUnknown, parseApiStatus, resolveWriteOutcome, type ApiRequestInfo, type WriteVerifier} from './http/api-errors.ts';
+import {
+	checkDeleteResponse,
+	checkResponseStatus,
+	isWriteOutcomeUnknown,
+	parseApiStatus,
+	resolveWriteOutcome,
+	type ApiRequestInfo,
+	type WriteVerifier,
+} from './http/api-errors.ts';
 import type {Connection} from './http/connection.ts';
 import type {ApiResponse} from './http/exchange.ts';
 import {parseLiveObjectMetadata, triageFieldManager} from './object-metadata.ts';
@@ -13,11 +21,18 @@ import {buildObjectPath, describeApiRequest, isPathSegment, type ResourceCollect
 import type {ResourceWriter} from './types.ts';
 
 /** The resource to write, with the uid and resourceVersion it had when it was read. */
-type ObjectWriteTarget = {readonly resource: ResourceCollection; readonly name: string; readonly label: string; readonly uid: string; readonly resourceVersion: string};
+type ObjectWriteTarget = {
+	readonly resource: ResourceCollection;
+	readonly name: string;
+	readonly label: string;
+	readonly uid: string;
+	readonly resourceVersion: string;
+};
 
 const uncancelableObjectRead = new AbortController();
 
-const createObjectChangedError = ({label}: ObjectWriteTarget, change: string): ReturnType<typeof fail> => fail('moved', `${label} ${change} after it was read.`, 'Nothing was written to it. Review the new plan.');
+const createObjectChangedError = ({label}: ObjectWriteTarget, change: string): ReturnType<typeof fail> =>
+	fail('moved', `${label} ${change} after it was read.`, 'Nothing was written to it. Review the new plan.');
 
 /**
  * Patches and deletes live resources.
@@ -32,7 +47,11 @@ export const createKubernetesObjectWriter = (connection: Connection, kinds: Disc
 		const name = getLiveObjectName(live);
 		const {uid, resourceVersion} = parseLiveObjectMetadata(live) ?? {uid: null, resourceVersion: null};
 		if (uid === null || resourceVersion === null) {
-			return fail('moved', `${describeObjectName(name)} has no uid or resourceVersion, so a write cannot be guarded against concurrent changes.`, 'Read the resource from the cluster.');
+			return fail(
+				'moved',
+				`${describeObjectName(name)} has no uid or resourceVersion, so a write cannot be guarded against concurrent changes.`,
+				'Read the resource from the cluster.',
+			);
 		}
 
 		const finder = await kinds.finder([name], uncancelableObjectRead.signal);
@@ -41,8 +60,15 @@ export const createKubernetesObjectWriter = (connection: Connection, kinds: Disc
 			return found;
 		}
 
-		if (found.value === null || ![name.name, ...name.namespace === null ? [] : [name.namespace]].every(isPathSegment)) {
-			return fail('server-error', `The API server does not serve ${name.kind} (${name.apiVersion}), or ${name.name} is not a valid name.`, 'Its CRD may have just been removed. Review the new plan.');
+		if (
+			found.value === null ||
+			![name.name, ...(name.namespace === null ? [] : [name.namespace])].every(isPathSegment)
+		) {
+			return fail(
+				'server-error',
+				`The API server does not serve ${name.kind} (${name.apiVersion}), or ${name.name} is not a valid name.`,
+				'Its CRD may have just been removed. Review the new plan.',
+			);
 		}
 
 		return ok({
@@ -58,24 +84,35 @@ export const createKubernetesObjectWriter = (connection: Connection, kinds: Disc
 	 * Webhooks, admission policies and quotas also return 403, so quote the server's message unless it is an RBAC
 	 * denial.
 	 */
-	const checkWriteResponse = (response: ApiResponse, requestInfo: ApiRequestInfo, {label}: ObjectWriteTarget): AppError | null => {
+	const checkWriteResponse = (
+		response: ApiResponse,
+		requestInfo: ApiRequestInfo,
+		{label}: ObjectWriteTarget,
+	): AppError | null => {
 		const message = parseApiStatus(response.text).message ?? '';
 		return response.status === 403 && parseMissingPermission(message) === null
-			? fail('server-error', `The cluster denied the request to ${requestInfo.verb} ${label}: ${message === '' ? 'no reason given' : message}`, 'Nothing was written to it.').problem
+			? fail(
+					'server-error',
+					`The cluster denied the request to ${requestInfo.verb} ${label}: ${message === '' ? 'no reason given' : message}`,
+					'Nothing was written to it.',
+				).problem
 			: checkResponseStatus(response, requestInfo, connection.server);
 	};
 
 	const createWriteVerifier = (target: ObjectWriteTarget): WriteVerifier<JsonValue> => ({
 		label: target.label,
 		async readAgain() {
-			const read = await getObject(connection, target.resource, target.name, uncancelableObjectRead.signal) ?? absentObjectResult;
+			const read =
+				(await getObject(connection, target.resource, target.name, uncancelableObjectRead.signal)) ??
+				absentObjectResult;
 			return read.ok ? ok(read.value.found === 'here' ? read.value.value : null) : read;
 		},
 		isAsRead(current) {
 			const object = parseLiveObjectMetadata(current);
 			return object?.uid === target.uid && object.resourceVersion === target.resourceVersion;
 		},
-		moved: current => createObjectChangedError(target, current === null ? 'was deleted' : 'was modified by another client'),
+		moved: current =>
+			createObjectChangedError(target, current === null ? 'was deleted' : 'was modified by another client'),
 		unknown: 'Check the resource before you continue.',
 	});
 
@@ -88,15 +125,30 @@ export const createKubernetesObjectWriter = (connection: Connection, kinds: Disc
 
 			const {resource, name, uid} = target.value;
 			const requestInfo = describeApiRequest(resource, 'patch', name);
-			const response = await connection.write({method: 'PATCH', path: `${buildObjectPath(resource, name)}?fieldManager=${triageFieldManager}`, text: JSON.stringify(buildJsonPatch(live, content))});
+			const response = await connection.write({
+				method: 'PATCH',
+				path: `${buildObjectPath(resource, name)}?fieldManager=${triageFieldManager}`,
+				text: JSON.stringify(buildJsonPatch(live, content)),
+			});
 			if (response.ok && response.value.status === 409) {
 				return createObjectChangedError(target.value, 'was modified');
 			}
 
-			const writeError = response.ok ? checkWriteResponse(response.value, requestInfo, target.value) : response.problem;
+			const writeError = response.ok
+				? checkWriteResponse(response.value, requestInfo, target.value)
+				: response.problem;
 			if (writeError === null) {
-				const written = response.ok ? parseObjectResponse(response.value, {resource, verb: 'patch', name}, connection.server) : response;
-				return written.ok ? written : resolveWriteOutcome(createWriteVerifier(target.value), written.problem, current => parseLiveObjectMetadata(current)?.uid === uid && getPatchState(current, content) === 'as-written' ? ok(current) : null);
+				const written = response.ok
+					? parseObjectResponse(response.value, {resource, verb: 'patch', name}, connection.server)
+					: response;
+				return written.ok
+					? written
+					: resolveWriteOutcome(createWriteVerifier(target.value), written.problem, current =>
+							parseLiveObjectMetadata(current)?.uid === uid &&
+							getPatchState(current, content) === 'as-written'
+								? ok(current)
+								: null,
+						);
 			}
 
 			if (writeError.code === 'not-found') {
@@ -107,7 +159,13 @@ export const createKubernetesObjectWriter = (connection: Connection, kinds: Disc
 			// distinguishes them.
 			const isRejected = response.ok && response.value.status < 500;
 			return isWriteOutcomeUnknown(writeError)
-				? resolveWriteOutcome(createWriteVerifier(target.value), writeError, current => !isRejected && parseLiveObjectMetadata(current)?.uid === uid && getPatchState(current, content) === 'as-written' ? ok(current) : null)
+				? resolveWriteOutcome(createWriteVerifier(target.value), writeError, current =>
+						!isRejected &&
+						parseLiveObjectMetadata(current)?.uid === uid &&
+						getPatchState(current, content) === 'as-written'
+							? ok(current)
+							: null,
+					)
 				: {ok: false, problem: writeError};
 		},
 		async remove(live, propagation) {
@@ -123,25 +181,37 @@ export const createKubernetesObjectWriter = (connection: Connection, kinds: Disc
 				preconditions: {uid, resourceVersion},
 				propagationPolicy: propagation,
 			};
-			const response = await connection.write({method: 'DELETE', path: buildObjectPath(resource, name), text: JSON.stringify(options)});
+			const response = await connection.write({
+				method: 'DELETE',
+				path: buildObjectPath(resource, name),
+				text: JSON.stringify(options),
+			});
 			if (response.ok && response.value.status === 409) {
 				return createObjectChangedError(target.value, 'was modified');
 			}
 
-			const requestError = response.ok ? checkWriteResponse(response.value, describeApiRequest(resource, 'delete', name), target.value) : response.problem;
+			const requestError = response.ok
+				? checkWriteResponse(response.value, describeApiRequest(resource, 'delete', name), target.value)
+				: response.problem;
 			if (requestError?.code === 'not-found') {
 				return createObjectChangedError(target.value, 'was deleted');
 			}
 
-			const writeError = requestError ?? (response.ok ? checkDeleteResponse(response.value, connection.server) : null);
+			const writeError =
+				requestError ?? (response.ok ? checkDeleteResponse(response.value, connection.server) : null);
 			if (writeError === null) {
 				return ok(null);
 			}
 
 			const isRejected = response.ok && requestError !== null && response.value.status < 500;
-			const isDeletedOrTerminating = (current: JsonValue): boolean => parseLiveObjectMetadata(current)?.uid !== uid || (isApiObject(current) && getStringField(getObjectField(current, 'metadata'), 'deletionTimestamp') !== null);
+			const isDeletedOrTerminating = (current: JsonValue): boolean =>
+				parseLiveObjectMetadata(current)?.uid !== uid ||
+				(isApiObject(current) &&
+					getStringField(getObjectField(current, 'metadata'), 'deletionTimestamp') !== null);
 			return isWriteOutcomeUnknown(writeError)
-				? resolveWriteOutcome(createWriteVerifier(target.value), writeError, current => !isRejected && isDeletedOrTerminating(current) ? ok(null) : null)
+				? resolveWriteOutcome(createWriteVerifier(target.value), writeError, current =>
+						!isRejected && isDeletedOrTerminating(current) ? ok(null) : null,
+					)
 				: {ok: false, problem: writeError};
 		},
 	};

@@ -13,14 +13,7 @@ const decimalSuffixExponents: Readonly<Record<string, number>> = {
 	E: 18,
 };
 
-const binarySuffixExponents: Readonly<Record<string, bigint>> = {
-	Ki: 10n,
-	Mi: 20n,
-	Gi: 30n,
-	Ti: 40n,
-	Pi: 50n,
-	Ei: 60n,
-};
+const binarySuffixExponents: Readonly<Record<string, bigint>> = {Ki: 10n, Mi: 20n, Gi: 30n, Ti: 40n, Pi: 50n, Ei: 60n};
 
 const quantityPattern = /^([+\-]?)(\d*)(?:\.(\d*))?(?:([EGKMPT]i)|([EGMPTkmnu])|[Ee]([+\-]?\d+))?$/v;
 
@@ -31,12 +24,11 @@ const maxQuantityExponent = 60;
 /** Kubernetes rounds excess precision away from zero. */
 const divideAwayFromZero = (value: bigint, divisor: bigint): bigint => {
 	const remainder = value % divisor;
-	return (value / divisor) + (remainder === 0n ? 0n : (value < 0n ? -1n : 1n));
+	return value / divisor + (remainder === 0n ? 0n : value < 0n ? -1n : 1n);
 };
 
-const scaleByPowerOfTen = (value: bigint, exponent: number): bigint => exponent < 0
-	? divideAwayFromZero(value, 10n ** BigInt(-exponent))
-	: value * (10n ** BigInt(exponent));
+const scaleByPowerOfTen = (value: bigint, exponent: number): bigint =>
+	exponent < 0 ? divideAwayFromZero(value, 10n ** BigInt(-exponent)) : value * 10n ** BigInt(exponent);
 
 /**
  * Parses a Kubernetes quantity into exact nano-units, so `1000m` equals `1` and `1G` equals `1e9`. Numbers are accepted
@@ -53,7 +45,10 @@ export const parseQuantity = (value: JsonValue): bigint | null => {
 		return null;
 	}
 
-	const number = BigInt(digits) * (sign === '-' ? -1n : 1n) * (binarySuffix === undefined ? 1n : 2n ** binarySuffixExponents[binarySuffix]!);
+	const number =
+		BigInt(digits) *
+		(sign === '-' ? -1n : 1n) *
+		(binarySuffix === undefined ? 1n : 2n ** binarySuffixExponents[binarySuffix]!);
 	return scaleByPowerOfTen(number, 9 + decimalSuffixExponents[suffix]! + Number(exponent) - fraction.length);
 };
 

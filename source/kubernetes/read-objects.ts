@@ -34,10 +34,15 @@ const excludeReleaseRecords = ({served: {apiVersion, kind}}: ResourceCollection)
 		return {};
 	}
 
-	return kind === 'Secret' ? {fieldSelector: 'type!=helm.sh/release.v1'} : (kind === 'ConfigMap' ? {labelSelector: 'owner!=helm'} : {});
+	return kind === 'Secret'
+		? {fieldSelector: 'type!=helm.sh/release.v1'}
+		: kind === 'ConfigMap'
+			? {labelSelector: 'owner!=helm'}
+			: {};
 };
 
-const getListItemName = (item: unknown): string => isApiObject(item) ? getStringField(getObjectField(item, 'metadata'), 'name') ?? '' : '';
+const getListItemName = (item: unknown): string =>
+	isApiObject(item) ? (getStringField(getObjectField(item, 'metadata'), 'name') ?? '') : '';
 
 /**
  * Looks up resources by listing their collection. Names that the list could not resolve have no entry in the result.
@@ -47,17 +52,25 @@ const getListItemName = (item: unknown): string => isApiObject(item) ? getString
  *
  * Errors: connection errors, `forbidden`, `server-error`.
  */
-const listObjectsByName = async (connection: Connection, {resource, names}: ReadBatch, signal: AbortSignal): Promise<Result<ReadonlyMap<string, ObjectReadResult>>> => {
+const listObjectsByName = async (
+	connection: Connection,
+	{resource, names}: ReadBatch,
+	signal: AbortSignal,
+): Promise<Result<ReadonlyMap<string, ObjectReadResult>>> => {
 	const query = excludeReleaseRecords(resource);
-	const pages = listPages(connection, {
-		path: buildCollectionPath(resource),
-		query,
-		accept: 'application/json',
-		asked: describeApiRequest(resource, 'list', null),
-		pageSize: Math.min(Math.max(names.length * pageItemsPerName, minBatchPageSize), maxBatchPageSize),
-		ahead: false,
-		onHeaders: null,
-	}, signal);
+	const pages = listPages(
+		connection,
+		{
+			path: buildCollectionPath(resource),
+			query,
+			accept: 'application/json',
+			asked: describeApiRequest(resource, 'list', null),
+			pageSize: Math.min(Math.max(names.length * pageItemsPerName, minBatchPageSize), maxBatchPageSize),
+			ahead: false,
+			onHeaders: null,
+		},
+		signal,
+	);
 	const requestedNames = new Set(names);
 	const found = new Map<string, ObjectReadResult>();
 	let size = 0;
@@ -65,7 +78,11 @@ const listObjectsByName = async (connection: Connection, {resource, names}: Read
 		const step = await pages.next();
 		if (step.done === true) {
 			return step.value.ok
-				? ok(Object.keys(query).length > 0 ? found : new Map(names.map(name => [name, found.get(name) ?? absentObjectResult])))
+				? ok(
+						Object.keys(query).length > 0
+							? found
+							: new Map(names.map(name => [name, found.get(name) ?? absentObjectResult])),
+					)
 				: step.value;
 		}
 
@@ -92,10 +109,19 @@ const listObjectsByName = async (connection: Connection, {resource, names}: Read
 const minBatchSizeForList = 3;
 
 /** After one of these errors, all remaining requests would fail too. */
-const fatalReadErrorCodes: ReadonlySet<AppErrorCode> = new Set(['interrupted', 'unauthorized', 'unreachable', 'kubeconfig-invalid']);
+const fatalReadErrorCodes: ReadonlySet<AppErrorCode> = new Set([
+	'interrupted',
+	'unauthorized',
+	'unreachable',
+	'kubeconfig-invalid',
+]);
 
 /** Returns an empty map if the list is forbidden or the server fails it, because individual GETs may still succeed. */
-const listBatch = async (connection: Connection, batch: ReadBatch, signal: AbortSignal): Promise<ReadonlyMap<string, ObjectReadResult>> => {
+const listBatch = async (
+	connection: Connection,
+	batch: ReadBatch,
+	signal: AbortSignal,
+): Promise<ReadonlyMap<string, ObjectReadResult>> => {
 	const listed = await listObjectsByName(connection, batch, signal);
 	if (listed.ok) {
 		return listed.value;
@@ -106,36 +132,62 @@ const listBatch = async (connection: Connection, batch: ReadBatch, signal: Abort
 };
 
 /** Reads batches concurrently within `limit`, using either a list or individual GETs for each. */
-const readObjectBatches = async (connection: Connection, limit: LimitFunction, batches: readonly ReadBatch[], signal: AbortSignal): Promise<ReadonlyArray<ReadonlyMap<string, ObjectReadResult | null>>> => {
+const readObjectBatches = async (
+	connection: Connection,
+	limit: LimitFunction,
+	batches: readonly ReadBatch[],
+	signal: AbortSignal,
+): Promise<ReadonlyArray<ReadonlyMap<string, ObjectReadResult | null>>> => {
 	let fatalError: AppError | null = null;
-	const enqueue = async <T>(work: () => Promise<T>, onFatalError: (problem: AppError) => T): Promise<T> => limit(async () => fatalError === null ? work() : onFatalError(fatalError));
+	const enqueue = async <T>(work: () => Promise<T>, onFatalError: (problem: AppError) => T): Promise<T> =>
+		limit(async () => (fatalError === null ? work() : onFatalError(fatalError)));
 	const recordFatalError = (result: ObjectReadResult | null): void => {
 		if (result?.ok === false && fatalReadErrorCodes.has(result.problem.code)) {
 			fatalError ??= result.problem;
 		}
 	};
 
-	return Promise.all(batches.map(async batch => {
-		const {resource, names} = batch;
-		const results = new Map<string, ObjectReadResult | null>(names.length < minBatchSizeForList
-			? []
-			: await enqueue(async () => listBatch(connection, batch, signal), problem => new Map(names.map(name => [name, {ok: false, problem}]))));
-		for (const result of results.values()) {
-			recordFatalError(result);
-		}
+	return Promise.all(
+		batches.map(async batch => {
+			const {resource, names} = batch;
+			const results = new Map<string, ObjectReadResult | null>(
+				names.length < minBatchSizeForList
+					? []
+					: await enqueue(
+							async () => listBatch(connection, batch, signal),
+							problem => new Map(names.map(name => [name, {ok: false, problem}])),
+						),
+			);
+			for (const result of results.values()) {
+				recordFatalError(result);
+			}
 
-		// If an extension API server hangs, wait for one timeout per kind instead of one per resource.
-		let timeoutResult: ObjectReadResult | null = null;
-		await Promise.all(names.filter(name => !results.has(name)).map(async name => enqueue(async () => {
-			const result: ObjectReadResult | null = timeoutResult ?? await getObject(connection, resource, name, signal);
-			recordFatalError(result);
-			timeoutResult = result?.ok === false && result.problem.code === 'timed-out' ? result : timeoutResult;
-			results.set(name, result);
-		}, problem => {
-			results.set(name, {ok: false, problem});
-		})));
-		return results;
-	}));
+			// If an extension API server hangs, wait for one timeout per kind instead of one per resource.
+			let timeoutResult: ObjectReadResult | null = null;
+			await Promise.all(
+				names
+					.filter(name => !results.has(name))
+					.map(async name =>
+						enqueue(
+							async () => {
+								const result: ObjectReadResult | null =
+									timeoutResult ?? (await getObject(connection, resource, name, signal));
+								recordFatalError(result);
+								timeoutResult =
+									result?.ok === false && result.problem.code === 'timed-out'
+										? result
+										: timeoutResult;
+								results.set(name, result);
+							},
+							problem => {
+								results.set(name, {ok: false, problem});
+							},
+						),
+					),
+			);
+			return results;
+		}),
+	);
 };
 
 type ObjectReadContext = {
@@ -147,7 +199,11 @@ type ObjectReadContext = {
 };
 
 /** Reads each target once. A result is null if its kind is in cached discovery but is no longer served. */
-const readObjectsOnce = async (context: ObjectReadContext, targets: readonly ObjectName[], signal: AbortSignal): Promise<ReadonlyArray<ObjectReadResult | null>> => {
+const readObjectsOnce = async (
+	context: ObjectReadContext,
+	targets: readonly ObjectName[],
+	signal: AbortSignal,
+): Promise<ReadonlyArray<ObjectReadResult | null>> => {
 	const finder = await context.kinds.finder(targets, signal);
 	if (!finder.ok) {
 		return targets.map(() => finder);
@@ -160,8 +216,8 @@ const readObjectsOnce = async (context: ObjectReadContext, targets: readonly Obj
 			return found;
 		}
 
-		const namespace = found.value?.namespaced === true ? target.namespace ?? context.namespace : null;
-		if (found.value === null || ![target.name, ...namespace === null ? [] : [namespace]].every(isPathSegment)) {
+		const namespace = found.value?.namespaced === true ? (target.namespace ?? context.namespace) : null;
+		if (found.value === null || ![target.name, ...(namespace === null ? [] : [namespace])].every(isPathSegment)) {
 			return absentObjectResult;
 		}
 
@@ -172,9 +228,19 @@ const readObjectsOnce = async (context: ObjectReadContext, targets: readonly Obj
 		groups.set(key, group);
 		return key;
 	});
-	const batchResults = await readObjectBatches(context.connection, context.limit, groups.values().map(({resource, names}) => ({resource, names: [...names]})).toArray(), signal);
+	const batchResults = await readObjectBatches(
+		context.connection,
+		context.limit,
+		groups
+			.values()
+			.map(({resource, names}) => ({resource, names: [...names]}))
+			.toArray(),
+		signal,
+	);
 	const byKey = new Map(groups.keys().map((key, index) => [key, batchResults[index]!]));
-	return resultsOrKeys.map((resultOrKey, index) => typeof resultOrKey === 'string' ? byKey.get(resultOrKey)!.get(targets[index]!.name) ?? null : resultOrKey);
+	return resultsOrKeys.map((resultOrKey, index) =>
+		typeof resultOrKey === 'string' ? (byKey.get(resultOrKey)!.get(targets[index]!.name) ?? null) : resultOrKey,
+	);
 };
 
 /**
@@ -184,7 +250,11 @@ const readObjectsOnce = async (context: ObjectReadContext, targets: readonly Obj
  * are those whose list fails. If a cached kind is no longer served, discovery is refreshed and the read is retried
  * once.
  */
-export const readObjects = async (context: ObjectReadContext, targets: readonly ObjectName[], signal: AbortSignal): ReturnType<Cluster['read']> => {
+export const readObjects = async (
+	context: ObjectReadContext,
+	targets: readonly ObjectName[],
+	signal: AbortSignal,
+): ReturnType<Cluster['read']> => {
 	const first = await readObjectsOnce(context, targets, signal);
 	const staleTargets = targets.filter((_, index) => first[index] === null);
 	if (staleTargets.length === 0) {
@@ -193,6 +263,15 @@ export const readObjects = async (context: ObjectReadContext, targets: readonly 
 
 	context.kinds.forget();
 	const retried = await readObjectsOnce(context, staleTargets, signal);
-	const second = retried.map((result, index): ObjectReadResult => result ?? fail('server-error', `API discovery lists ${staleTargets[index]!.kind} (${staleTargets[index]!.apiVersion}), but the server did not recognize that kind when reading ${staleTargets[index]!.name}.`, 'Its CRD may have just been removed. Try again in a moment.'));
+	const second = retried.map(
+		(result, index): ObjectReadResult =>
+			result ??
+			fail(
+				'server-error',
+				`API discovery lists ${staleTargets[index]!.kind} (${staleTargets[index]!.apiVersion}), but ` +
+					`the server did not recognize that kind when reading ${staleTargets[index]!.name}.`,
+				'Its CRD may have just been removed. Try again in a moment.',
+			),
+	);
 	return first.map(result => result ?? second.shift()!);
 };

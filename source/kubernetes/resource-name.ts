@@ -1,9 +1,15 @@
 import {getObjectField, getStringField, isApiObject} from '../shared/json.ts';
 
-export type ObjectName = {readonly apiVersion: string; readonly kind: string; readonly namespace: string | null; readonly name: string};
+export type ObjectName = {
+	readonly apiVersion: string;
+	readonly kind: string;
+	readonly namespace: string | null;
+	readonly name: string;
+};
 
 /** Returns an empty string for the core group. */
-export const getApiGroup = (apiVersion: string): string => apiVersion.includes('/') ? apiVersion.slice(0, apiVersion.indexOf('/')) : '';
+export const getApiGroup = (apiVersion: string): string =>
+	apiVersion.includes('/') ? apiVersion.slice(0, apiVersion.indexOf('/')) : '';
 
 /** A missing apiVersion, kind or name becomes an empty string. */
 export const getLiveObjectName = (live: unknown): ObjectName => {
@@ -18,4 +24,5 @@ export const getLiveObjectName = (live: unknown): ObjectName => {
 };
 
 /** Names a resource in a message, such as `ConfigMap web in shop`. */
-export const describeObjectName = ({kind, namespace, name}: ObjectName): string => `${kind} ${name}${namespace === null ? '' : ` in ${namespace}`}`;
+export const describeObjectName = ({kind, namespace, name}: ObjectName): string =>
+	`${kind} ${name}${namespace === null ? '' : ` in ${namespace}`}`;

@@ -6,14 +6,19 @@ type ObjectPredicate = (object: ApiObject) => boolean;
 /** One entry of `matchExpressions`. Every other form of label selector reduces to these. */
 type LabelRequirement = {readonly key: string; readonly operator: string | null; readonly values: readonly string[]};
 
-const matchesRequirement = ({key, operator, values}: LabelRequirement, labels: Readonly<Record<string, string>>): boolean => {
+const matchesRequirement = (
+	{key, operator, values}: LabelRequirement,
+	labels: Readonly<Record<string, string>>,
+): boolean => {
 	const exists = Object.hasOwn(labels, key);
 	const isListed = exists && values.includes(labels[key]!);
 	return operator === (exists ? 'Exists' : 'DoesNotExist') || operator === (isListed ? 'In' : 'NotIn');
 };
 
-const createLabelPredicate = (key: string, operator: string, values: readonly string[] = []): ObjectPredicate =>
-	object => matchesRequirement({key, operator, values}, getStringMapField(getObjectField(object, 'metadata'), 'labels'));
+const createLabelPredicate =
+	(key: string, operator: string, values: readonly string[] = []): ObjectPredicate =>
+	object =>
+		matchesRequirement({key, operator, values}, getStringMapField(getObjectField(object, 'metadata'), 'labels'));
 
 const setTermPattern = /^(?<key>[^\s!\(\),=]+)\s+(?<operator>in|notin)\s*\((?<values>[^\(\)]*)\)$/v;
 const equalityTermPattern = /^(?<key>[^\s!\(\),=]+)\s*(?<operator>={1,2}|!=)\s*(?<value>[^\s!\(\),=]*)$/v;
@@ -22,16 +27,24 @@ const existsTermPattern = /^(?<not>!?)\s*(?<key>[^\s!\(\),=]+)$/v;
 const parseLabelTerm = (term: string): ObjectPredicate | null => {
 	const setMatch = setTermPattern.exec(term)?.groups;
 	if (setMatch !== undefined) {
-		return createLabelPredicate(setMatch['key']!, setMatch['operator'] === 'in' ? 'In' : 'NotIn', setMatch['values']!.split(',').map(value => value.trim()));
+		return createLabelPredicate(
+			setMatch['key']!,
+			setMatch['operator'] === 'in' ? 'In' : 'NotIn',
+			setMatch['values']!.split(',').map(value => value.trim()),
+		);
 	}
 
 	const equalityMatch = equalityTermPattern.exec(term)?.groups;
 	if (equalityMatch !== undefined) {
-		return createLabelPredicate(equalityMatch['key']!, equalityMatch['operator'] === '!=' ? 'NotIn' : 'In', [equalityMatch['value']!]);
+		return createLabelPredicate(equalityMatch['key']!, equalityMatch['operator'] === '!=' ? 'NotIn' : 'In', [
+			equalityMatch['value']!,
+		]);
 	}
 
 	const exists = existsTermPattern.exec(term)?.groups;
-	return exists === undefined ? null : createLabelPredicate(exists['key']!, exists['not'] === '!' ? 'DoesNotExist' : 'Exists');
+	return exists === undefined
+		? null
+		: createLabelPredicate(exists['key']!, exists['not'] === '!' ? 'DoesNotExist' : 'Exists');
 };
 
 /** Treats a missing field as an empty string, as the API server does. */
@@ -47,7 +60,11 @@ const getSelectorFieldValue = (object: ApiObject, keys: readonly string[]): stri
 
 const parseFieldTerm = (term: string): ObjectPredicate | null => {
 	const equalityMatch = /^(?<path>[^!=]+)(?<operator>={1,2}|!=)(?<value>[^=]*)$/v.exec(term)?.groups;
-	return equalityMatch === undefined ? null : object => (getSelectorFieldValue(object, equalityMatch['path']!.split('.')) === equalityMatch['value']) === (equalityMatch['operator'] !== '!=');
+	return equalityMatch === undefined
+		? null
+		: object =>
+				(getSelectorFieldValue(object, equalityMatch['path']!.split('.')) === equalityMatch['value']) ===
+				(equalityMatch['operator'] !== '!=');
 };
 
 /** Splits at commas outside parentheses. */
@@ -66,8 +83,14 @@ const splitSelectorTerms = (selector: string): readonly string[] => {
 	return terms;
 };
 
-const parseSelector = (selector: string | null, parseTerm: (term: string) => ObjectPredicate | null): ObjectPredicate | null => {
-	const terms = splitSelectorTerms(selector ?? '').map(term => term.trim()).filter(term => term !== '').map(term => parseTerm(term));
+const parseSelector = (
+	selector: string | null,
+	parseTerm: (term: string) => ObjectPredicate | null,
+): ObjectPredicate | null => {
+	const terms = splitSelectorTerms(selector ?? '')
+		.map(term => term.trim())
+		.filter(term => term !== '')
+		.map(term => parseTerm(term));
 	return terms.includes(null) ? null : object => terms.every(term => term!(object));
 };
 
@@ -76,23 +99,35 @@ const parseSelector = (selector: string | null, parseTerm: (term: string) => Obj
  * and `notin` match objects without the label, and an empty selector matches everything. Returns null if the selector
  * is invalid.
  */
-export const parseLabelSelector = (selector: string | null): ObjectPredicate | null => parseSelector(selector, parseLabelTerm);
+export const parseLabelSelector = (selector: string | null): ObjectPredicate | null =>
+	parseSelector(selector, parseLabelTerm);
 
 /**
  * Parses a selector such as `metadata.name=api,type!=Normal`, or returns null if it is invalid. Unlike the API server,
  * it accepts any field path.
  */
-export const parseFieldSelector = (selector: string | null): ObjectPredicate | null => parseSelector(selector, parseFieldTerm);
+export const parseFieldSelector = (selector: string | null): ObjectPredicate | null =>
+	parseSelector(selector, parseFieldTerm);
 
 type Labels = Readonly<Record<string, string>>;
 
-const matchesAllRequirements = (matchLabels: Labels, expressions: readonly ApiObject[], labels: Labels): boolean => [
-	...Object.entries(matchLabels).map(([key, value]) => ({key, operator: 'In', values: [value]})),
-	...expressions.map(expression => ({key: getStringField(expression, 'key') ?? '', operator: getStringField(expression, 'operator'), values: getStringList(expression, 'values')})),
-].every(requirement => matchesRequirement(requirement, labels));
+const matchesAllRequirements = (matchLabels: Labels, expressions: readonly ApiObject[], labels: Labels): boolean =>
+	[
+		...Object.entries(matchLabels).map(([key, value]) => ({key, operator: 'In', values: [value]})),
+		...expressions.map(expression => ({
+			key: getStringField(expression, 'key') ?? '',
+			operator: getStringField(expression, 'operator'),
+			values: getStringList(expression, 'values'),
+		})),
+	].every(requirement => matchesRequirement(requirement, labels));
 
 /** As in the Kubernetes API, an empty label selector matches everything. */
-export const labelSelectorMatches = (selector: ApiObject, labels: Labels): boolean => matchesAllRequirements(getStringMapField(selector, 'matchLabels'), getObjectList(selector, 'matchExpressions'), labels);
+export const labelSelectorMatches = (selector: ApiObject, labels: Labels): boolean =>
+	matchesAllRequirements(
+		getStringMapField(selector, 'matchLabels'),
+		getObjectList(selector, 'matchExpressions'),
+		labels,
+	);
 
 /**
  * Matches labels against a workload's `spec.selector`, which is a label selector or, for a ReplicationController, a
@@ -101,7 +136,12 @@ export const labelSelectorMatches = (selector: ApiObject, labels: Labels): boole
 export const matchesWorkloadSelector = (workload: ApiObject, labels: Labels): boolean => {
 	const selector = getObjectField(getObjectField(workload, 'spec'), 'selector');
 	const isStructured = Object.hasOwn(selector, 'matchLabels') || Object.hasOwn(selector, 'matchExpressions');
-	const matchLabels = isStructured ? getStringMapField(selector, 'matchLabels') : getStringMapField(getObjectField(workload, 'spec'), 'selector');
+	const matchLabels = isStructured
+		? getStringMapField(selector, 'matchLabels')
+		: getStringMapField(getObjectField(workload, 'spec'), 'selector');
 	const expressions = isStructured ? getObjectList(selector, 'matchExpressions') : [];
-	return Object.keys(matchLabels).length + expressions.length > 0 && matchesAllRequirements(matchLabels, expressions, labels);
+	return (
+		Object.keys(matchLabels).length + expressions.length > 0 &&
+		matchesAllRequirements(matchLabels, expressions, labels)
+	);
 };

@@ -102,7 +102,12 @@ export type ApplyConflict = {
 export type DryRunApplyResult =
 	| {readonly kind: 'applied'; readonly value: JsonValue}
 	| {readonly kind: 'conflict'; readonly conflicts: readonly ApplyConflict[]; readonly message: string}
-	| {readonly kind: 'refused'; readonly code: 'dry-run-forbidden' | 'invalid' | 'forbidden' | 'not-found' | 'other'; readonly message: string; readonly verb: string | null};
+	| {
+			readonly kind: 'refused';
+			readonly code: 'dry-run-forbidden' | 'invalid' | 'forbidden' | 'not-found' | 'other';
+			readonly message: string;
+			readonly verb: string | null;
+	  };
 
 /** Selects a container and how much of the end of its log to read. */
 export type LogQuery = {
@@ -119,7 +124,12 @@ export type LogQuery = {
  * An RBAC permission to check. `group` is empty for the core group, `resource` may be a subresource such as `pods/log`,
  * and `namespace` is null for cluster scope.
  */
-export type PermissionQuery = {readonly verb: string; readonly group: string; readonly resource: string; readonly namespace: string | null};
+export type PermissionQuery = {
+	readonly verb: string;
+	readonly group: string;
+	readonly resource: string;
+	readonly namespace: string | null;
+};
 
 /**
  * Read-only access to everything in the cluster other than release records.
@@ -145,7 +155,10 @@ export type Cluster = {
 	 * Reads live resources and returns one result per target, in order, so a `forbidden` error does not affect the
 	 * others. The namespace defaults to the session's.
 	 */
-	readonly read: (targets: readonly ObjectName[], signal: AbortSignal) => Promise<ReadonlyArray<Result<ResourceLookup>>>;
+	readonly read: (
+		targets: readonly ObjectName[],
+		signal: AbortSignal,
+	) => Promise<ReadonlyArray<Result<ResourceLookup>>>;
 	/**
 	 * Lists resources of one kind, following pagination. A kind that is not served gives an empty list. Errors:
 	 * `forbidden`, or `not-found` if the offline input does not cover that kind and namespace.
@@ -162,7 +175,10 @@ export type Cluster = {
 	 * Checks the user's RBAC permissions without storing anything. Results are in query order, with null for unknown.
 	 * Fails with `not-found` for offline input.
 	 */
-	readonly checkAccess: (queries: readonly PermissionQuery[], signal: AbortSignal) => Promise<Result<ReadonlyArray<boolean | null>>>;
+	readonly checkAccess: (
+		queries: readonly PermissionQuery[],
+		signal: AbortSignal,
+	) => Promise<Result<ReadonlyArray<boolean | null>>>;
 	/**
 	 * Returns the authenticated username, or null if the server does not report it, as older versions do not. Fails
 	 * with `not-found` for offline input.

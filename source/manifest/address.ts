@@ -59,14 +59,16 @@ export const isNamespaced = (apiVersion: string, kind: string, served: readonly 
  */
 export const formatResourceAddress = ({apiVersion, kind, namespace, name}: ObjectName): string => {
 	const group = getApiGroup(apiVersion);
-	return [group === '' ? kind : `${kind}.${group}`, ...namespace === null ? [] : [namespace], name].join('/');
+	return [group === '' ? kind : `${kind}.${group}`, ...(namespace === null ? [] : [namespace]), name].join('/');
 };
 
-const getMappingOrEmpty = (value: Mapping, key: string): Mapping => isMapping(value[key]) ? value[key] : {};
+const getMappingOrEmpty = (value: Mapping, key: string): Mapping => (isMapping(value[key]) ? value[key] : {});
 
 const listCrdVersions = (spec: Mapping): readonly string[] => {
 	const listed: JsonValue = spec['versions'] ?? null;
-	const names = Array.isArray(listed) ? listed.map((version: JsonValue) => isMapping(version) ? getManifestString(version, 'name') : null) : [];
+	const names = Array.isArray(listed)
+		? listed.map((version: JsonValue) => (isMapping(version) ? getManifestString(version, 'name') : null))
+		: [];
 	return [...names, getManifestString(spec, 'version')].filter(name => name !== null);
 };
 
@@ -75,19 +77,37 @@ const listCrdKinds = ({value}: ManifestDocument): KindScope[] => {
 	const kind = getManifestString(getMappingOrEmpty(spec, 'names'), 'kind');
 	const group = getManifestString(spec, 'group');
 	const scope = getManifestString(spec, 'scope');
-	return kind === null || group === null || scope === null ? [] : listCrdVersions(spec).map(version => ({apiVersion: `${group}/${version}`, kind, namespaced: scope === 'Namespaced'}));
+	return kind === null || group === null || scope === null
+		? []
+		: listCrdVersions(spec).map(version => ({
+				apiVersion: `${group}/${version}`,
+				kind,
+				namespaced: scope === 'Namespaced',
+			}));
 };
 
 /** Lists the kinds and scopes declared by the CRDs in a manifest, for use when API discovery is unavailable. */
-export const listDeclaredKinds = (documents: readonly ManifestDocument[]): readonly KindScope[] => documents
-	.filter(({kind, apiVersion}) => kind === 'CustomResourceDefinition' && getApiGroup(apiVersion ?? '') === 'apiextensions.k8s.io')
-	.flatMap(document => listCrdKinds(document));
+export const listDeclaredKinds = (documents: readonly ManifestDocument[]): readonly KindScope[] =>
+	documents
+		.filter(
+			({kind, apiVersion}) =>
+				kind === 'CustomResourceDefinition' && getApiGroup(apiVersion ?? '') === 'apiextensions.k8s.io',
+		)
+		.flatMap(document => listCrdKinds(document));
 
 /** Combines discovery results (null if unavailable) with the CRDs in a manifest. Discovery takes precedence. */
-export const listKnownKinds = (documents: readonly ManifestDocument[], served: readonly KindScope[] | null): readonly KindScope[] => [...served ?? [], ...listDeclaredKinds(documents)];
+export const listKnownKinds = (
+	documents: readonly ManifestDocument[],
+	served: readonly KindScope[] | null,
+): readonly KindScope[] => [...(served ?? []), ...listDeclaredKinds(documents)];
 
 /** A kind from API discovery or, offline, from the list of kinds common in charts. */
-export type ResolvableKind = {readonly apiVersion: string; readonly kind: string; readonly plural?: string; readonly namespaced?: boolean};
+export type ResolvableKind = {
+	readonly apiVersion: string;
+	readonly kind: string;
+	readonly plural?: string;
+	readonly namespaced?: boolean;
+};
 
 /** The kubectl short names of built-in kinds. They are not read from API discovery. */
 const kindsByShortName: ReadonlyMap<string, string> = new Map([
@@ -120,7 +140,8 @@ const matchesKindName = ({kind, plural}: ResolvableKind, kindName: string): bool
 };
 
 /** Accepts both `apps` and `v1.apps`, as kubectl does. */
-const matchesApiGroup = ({apiVersion}: ResolvableKind, group: string): boolean => getApiGroup(apiVersion) === group || apiVersion.split('/').toReversed().join('.') === group;
+const matchesApiGroup = ({apiVersion}: ResolvableKind, group: string): boolean =>
+	getApiGroup(apiVersion) === group || apiVersion.split('/').toReversed().join('.') === group;
 
 /** Checks for the form `TYPE/NAME` or `TYPE/NAMESPACE/NAME`. */
 export const isResourceAddress = (text: string): boolean => /^[^\s\/]+(?:\/[^\s\/]+){1,2}$/v.test(text);
@@ -131,7 +152,11 @@ export const isResourceAddress = (text: string): boolean => /^[^\s\/]+(?:\/[^\s\
  * kind, or a cluster-scoped kind given with a namespace.
  * `namespace` is the default namespace. If no group is given, the core group takes precedence.
  */
-export const resolveResourceArgument = (text: string, kinds: readonly ResolvableKind[], namespace: string): readonly ObjectName[] => {
+export const resolveResourceArgument = (
+	text: string,
+	kinds: readonly ResolvableKind[],
+	namespace: string,
+): readonly ObjectName[] => {
 	const [type = '', ...rest] = text.split('/');
 	const [kindName = '', ...parts] = type.split('.');
 	const group = parts.join('.');
@@ -140,12 +165,13 @@ export const resolveResourceArgument = (text: string, kinds: readonly Resolvable
 	const coreMatches = groupMatches.filter(({apiVersion}) => getApiGroup(apiVersion) === '');
 	const chosen = parts.length === 0 && coreMatches.length > 0 ? coreMatches : groupMatches;
 	const name = rest.at(-1) ?? '';
-	return new Map(chosen.toReversed().map(kind => [`${getApiGroup(kind.apiVersion)}/${kind.kind}`, kind])).values()
+	return new Map(chosen.toReversed().map(kind => [`${getApiGroup(kind.apiVersion)}/${kind.kind}`, kind]))
+		.values()
 		.filter(({namespaced}) => namespaced !== false || rest.length === 1)
 		.map(({apiVersion, kind, namespaced}) => ({
 			apiVersion,
 			kind,
-			namespace: namespaced === false ? null : (rest.length === 2 ? rest[0]! : namespace),
+			namespace: namespaced === false ? null : rest.length === 2 ? rest[0]! : namespace,
 			name,
 		}))
 		.toArray();

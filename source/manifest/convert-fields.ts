@@ -15,18 +15,23 @@ const getChildList = (value: Mapping, key: string): readonly JsonValue[] => {
 };
 
 /** Returns a copy with one key set, preserving key order. An undefined value removes the key. */
-const withKey = (value: Mapping, key: string, next: JsonValue | undefined): Mapping => next === undefined
-	? Object.fromEntries(Object.entries(value).filter(([name]) => name !== key))
-	: {...value, [key]: next};
+const withKey = (value: Mapping, key: string, next: JsonValue | undefined): Mapping =>
+	next === undefined
+		? Object.fromEntries(Object.entries(value).filter(([name]) => name !== key))
+		: {...value, [key]: next};
 
 /** Returns a copy with one key renamed, preserving key order. */
 const renameKey = (value: Mapping, from: string, to: string): Mapping =>
 	Object.fromEntries(Object.entries(value).map(([name, child]) => [name === from ? to : name, child]));
 
 /** Transforms each mapping in a list field and leaves other items unchanged. */
-const mapListField = (value: Mapping, key: string, transform: (item: Mapping, index: number) => Mapping): Mapping => isList(value[key] ?? null)
-	? {...value, [key]: getChildList(value, key).map((item, index) => isMapping(item) ? transform(item, index) : item)}
-	: value;
+const mapListField = (value: Mapping, key: string, transform: (item: Mapping, index: number) => Mapping): Mapping =>
+	isList(value[key] ?? null)
+		? {
+				...value,
+				[key]: getChildList(value, key).map((item, index) => (isMapping(item) ? transform(item, index) : item)),
+			}
+		: value;
 
 /** A field that is changed or removed in the target API version. `lossless` means that it has an equivalent there. */
 export type ConversionNote = {readonly path: string; readonly what: string; readonly lossless: boolean};
@@ -35,10 +40,18 @@ type ConversionResult = {readonly value: Mapping; readonly flags: readonly Conve
 
 type ResourceConverter = (value: Mapping) => ConversionResult;
 
-const noteLosslessChange = (path: string, description: string): ConversionNote => ({path, what: description, lossless: true});
+const noteLosslessChange = (path: string, description: string): ConversionNote => ({
+	path,
+	what: description,
+	lossless: true,
+});
 
 /** A field that must be migrated manually. */
-const noteManualChange = (path: string, description: string): ConversionNote => ({path, what: description, lossless: false});
+const noteManualChange = (path: string, description: string): ConversionNote => ({
+	path,
+	what: description,
+	lossless: false,
+});
 
 /** For kinds whose schema is the same in both versions. */
 const skipConversion: ResourceConverter = value => ({value, flags: []});
@@ -51,15 +64,29 @@ const metricSourceKeys: Readonly<Record<string, string>> = {
 	External: 'external',
 };
 
-const legacyMetricFields = ['targetAverageUtilization', 'targetAverageValue', 'targetValue', 'averageValue', 'metricName', 'metricSelector'];
+const legacyMetricFields = [
+	'targetAverageUtilization',
+	'targetAverageValue',
+	'targetValue',
+	'averageValue',
+	'metricName',
+	'metricSelector',
+];
 
-const convertMetricTarget = ({targetAverageUtilization, targetAverageValue, targetValue, averageValue}: Mapping): Mapping => {
+const convertMetricTarget = ({
+	targetAverageUtilization,
+	targetAverageValue,
+	targetValue,
+	averageValue,
+}: Mapping): Mapping => {
 	if (targetAverageUtilization !== undefined) {
 		return {type: 'Utilization', averageUtilization: targetAverageUtilization};
 	}
 
 	const average = targetAverageValue ?? averageValue;
-	return average === undefined ? {type: 'Value', value: targetValue ?? null} : {type: 'AverageValue', averageValue: average};
+	return average === undefined
+		? {type: 'Value', value: targetValue ?? null}
+		: {type: 'AverageValue', averageValue: average};
 };
 
 const convertMetricSource = (source: Mapping): Mapping => {
@@ -72,14 +99,17 @@ const convertMetricSource = (source: Mapping): Mapping => {
 	const labelSelector = metricSelector ?? selector;
 	return {
 		...kept,
-		...isMapping(target) && {describedObject: target},
-		...metricName !== undefined && {metric: {name: metricName, ...labelSelector !== undefined && {selector: labelSelector}}},
+		...(isMapping(target) && {describedObject: target}),
+		...(metricName !== undefined && {
+			metric: {name: metricName, ...(labelSelector !== undefined && {selector: labelSelector})},
+		}),
 		target: convertMetricTarget(source),
 	};
 };
 
 /** Returns null for an unknown metric type. */
-const getMetricSourceKey = ({type}: Mapping): string | null => typeof type === 'string' && Object.hasOwn(metricSourceKeys, type) ? metricSourceKeys[type]! : null;
+const getMetricSourceKey = ({type}: Mapping): string | null =>
+	typeof type === 'string' && Object.hasOwn(metricSourceKeys, type) ? metricSourceKeys[type]! : null;
 
 const isLegacyMetric = (metric: Mapping): boolean => {
 	const key = getMetricSourceKey(metric);
@@ -98,9 +128,14 @@ const convertAutoscaler: ResourceConverter = value => {
 
 	const metrics = mapListField(spec, 'metrics', metric => {
 		const key = getMetricSourceKey(metric);
-		return key !== null && isLegacyMetric(metric) ? withKey(metric, key, convertMetricSource(getChildMapping(metric, key))) : metric;
+		return key !== null && isLegacyMetric(metric)
+			? withKey(metric, key, convertMetricSource(getChildMapping(metric, key)))
+			: metric;
 	});
-	return {value: withKey(value, 'spec', metrics), flags: [noteLosslessChange('spec.metrics', 'now use a separate target field')]};
+	return {
+		value: withKey(value, 'spec', metrics),
+		flags: [noteLosslessChange('spec.metrics', 'now use a separate target field')],
+	};
 };
 
 /**
@@ -114,7 +149,14 @@ const convertWorkload: ResourceConverter = value => {
 	const changes: ConversionNote[] = [];
 	let convertedSpec = spec;
 	if (!isMapping(spec['selector'])) {
-		changes.push(isMapping(labels) ? noteLosslessChange('spec.selector', 'is now required; it used to default to the pod template labels') : noteManualChange('spec.selector', 'is now required, and the pod template has no labels to derive it from'));
+		changes.push(
+			isMapping(labels)
+				? noteLosslessChange('spec.selector', 'is now required; it used to default to the pod template labels')
+				: noteManualChange(
+						'spec.selector',
+						'is now required, and the pod template has no labels to derive it from',
+					),
+		);
 		convertedSpec = isMapping(labels) ? {selector: {matchLabels: labels}, ...convertedSpec} : convertedSpec;
 	}
 
@@ -125,11 +167,17 @@ const convertWorkload: ResourceConverter = value => {
 
 	return {
 		value: changes.some(({lossless}) => lossless) ? withKey(value, 'spec', convertedSpec) : value,
-		flags: [...changes, ...Object.hasOwn(convertedSpec, 'rollbackTo') ? [noteManualChange('spec.rollbackTo', 'was removed without a replacement')] : []],
+		flags: [
+			...changes,
+			...(Object.hasOwn(convertedSpec, 'rollbackTo')
+				? [noteManualChange('spec.rollbackTo', 'was removed without a replacement')]
+				: []),
+		],
 	};
 };
 
-const isLegacyIngressBackend = (backend: Mapping): boolean => Object.hasOwn(backend, 'serviceName') || Object.hasOwn(backend, 'servicePort');
+const isLegacyIngressBackend = (backend: Mapping): boolean =>
+	Object.hasOwn(backend, 'serviceName') || Object.hasOwn(backend, 'servicePort');
 
 const convertIngressBackend = (backend: Mapping): Mapping => {
 	if (!isLegacyIngressBackend(backend)) {
@@ -137,7 +185,15 @@ const convertIngressBackend = (backend: Mapping): Mapping => {
 	}
 
 	const {serviceName = null, servicePort = null, ...rest} = backend;
-	return {...rest, service: {name: serviceName, ...servicePort !== null && {port: typeof servicePort === 'number' ? {number: servicePort} : {name: servicePort}}}};
+	return {
+		...rest,
+		service: {
+			name: serviceName,
+			...(servicePort !== null && {
+				port: typeof servicePort === 'number' ? {number: servicePort} : {name: servicePort},
+			}),
+		},
+	};
 };
 
 const convertIngressPath = (path: Mapping): Mapping => {
@@ -147,11 +203,30 @@ const convertIngressPath = (path: Mapping): Mapping => {
 };
 
 const listIngressChanges = (spec: Mapping): readonly ConversionNote[] => {
-	const paths = getChildList(spec, 'rules').flatMap(rule => isMapping(rule) ? getChildList(getChildMapping(rule, 'http'), 'paths') : []).filter(path => isMapping(path));
+	const paths = getChildList(spec, 'rules')
+		.flatMap(rule => (isMapping(rule) ? getChildList(getChildMapping(rule, 'http'), 'paths') : []))
+		.filter(path => isMapping(path));
 	return [
-		...Object.hasOwn(spec, 'backend') ? [noteLosslessChange('spec.backend', 'is renamed to spec.defaultBackend')] : [],
-		...paths.some(path => isLegacyIngressBackend(getChildMapping(path, 'backend'))) || isLegacyIngressBackend(getChildMapping(spec, 'backend')) ? [noteLosslessChange('backend.serviceName, backend.servicePort', 'become backend.service.name and backend.service.port')] : [],
-		...paths.some(path => !Object.hasOwn(path, 'pathType')) ? [noteLosslessChange('spec.rules[].http.paths[].pathType', 'is now required; the old default was ImplementationSpecific')] : [],
+		...(Object.hasOwn(spec, 'backend')
+			? [noteLosslessChange('spec.backend', 'is renamed to spec.defaultBackend')]
+			: []),
+		...(paths.some(path => isLegacyIngressBackend(getChildMapping(path, 'backend'))) ||
+		isLegacyIngressBackend(getChildMapping(spec, 'backend'))
+			? [
+					noteLosslessChange(
+						'backend.serviceName, backend.servicePort',
+						'become backend.service.name and backend.service.port',
+					),
+				]
+			: []),
+		...(paths.some(path => !Object.hasOwn(path, 'pathType'))
+			? [
+					noteLosslessChange(
+						'spec.rules[].http.paths[].pathType',
+						'is now required; the old default was ImplementationSpecific',
+					),
+				]
+			: []),
 	];
 };
 
@@ -164,8 +239,18 @@ const convertIngress: ResourceConverter = value => {
 	}
 
 	const {backend} = spec;
-	const specWithDefaultBackend = isMapping(backend) ? renameKey(withKey(spec, 'backend', convertIngressBackend(backend)), 'backend', 'defaultBackend') : spec;
-	const convertedSpec = mapListField(specWithDefaultBackend, 'rules', rule => isMapping(rule['http']) ? withKey(rule, 'http', mapListField(getChildMapping(rule, 'http'), 'paths', path => convertIngressPath(path))) : rule);
+	const specWithDefaultBackend = isMapping(backend)
+		? renameKey(withKey(spec, 'backend', convertIngressBackend(backend)), 'backend', 'defaultBackend')
+		: spec;
+	const convertedSpec = mapListField(specWithDefaultBackend, 'rules', rule =>
+		isMapping(rule['http'])
+			? withKey(
+					rule,
+					'http',
+					mapListField(getChildMapping(rule, 'http'), 'paths', path => convertIngressPath(path)),
+				)
+			: rule,
+	);
 	return {value: withKey(value, 'spec', convertedSpec), flags: changes};
 };
 
@@ -175,7 +260,18 @@ const convertIngress: ResourceConverter = value => {
  */
 const convertDisruptionBudget: ResourceConverter = value => {
 	const {selector} = getChildMapping(value, 'spec');
-	return {value, flags: isMapping(selector) && Object.keys(selector).length === 0 ? [noteManualChange('spec.selector', 'is empty: it matched no pods, but would now match every pod in the namespace')] : []};
+	return {
+		value,
+		flags:
+			isMapping(selector) && Object.keys(selector).length === 0
+				? [
+						noteManualChange(
+							'spec.selector',
+							'is empty: it matched no pods, but would now match every pod in the namespace',
+						),
+					]
+				: [],
+	};
 };
 
 /** `v1beta3` renames `assuredConcurrencyShares` (Kubernetes deprecation guide, 1.29). */
@@ -184,13 +280,32 @@ const convertPriorityLevel: ResourceConverter = value => {
 	const limited = getChildMapping(spec, 'limited');
 	return Object.hasOwn(limited, 'assuredConcurrencyShares')
 		? {
-			value: withKey(value, 'spec', withKey(spec, 'limited', renameKey(limited, 'assuredConcurrencyShares', 'nominalConcurrencyShares'))),
-			flags: [noteLosslessChange('spec.limited.assuredConcurrencyShares', 'is renamed to nominalConcurrencyShares')],
-		}
+				value: withKey(
+					value,
+					'spec',
+					withKey(
+						spec,
+						'limited',
+						renameKey(limited, 'assuredConcurrencyShares', 'nominalConcurrencyShares'),
+					),
+				),
+				flags: [
+					noteLosslessChange(
+						'spec.limited.assuredConcurrencyShares',
+						'is renamed to nominalConcurrencyShares',
+					),
+				],
+			}
 		: {value, flags: []};
 };
 
-const legacyCrdFields = ['version', 'validation', 'subresources', 'additionalPrinterColumns', 'preserveUnknownFields'] as const;
+const legacyCrdFields = [
+	'version',
+	'validation',
+	'subresources',
+	'additionalPrinterColumns',
+	'preserveUnknownFields',
+] as const;
 
 /**
  * `apiextensions.k8s.io/v1` requires a schema per version and removes the top-level equivalents (Kubernetes deprecation
@@ -199,14 +314,17 @@ const legacyCrdFields = ['version', 'validation', 'subresources', 'additionalPri
 const convertCrd: ResourceConverter = value => {
 	const spec = getChildMapping(value, 'spec');
 	const versions = getChildList(spec, 'versions');
-	const legacyFields = legacyCrdFields.filter(key => Object.hasOwn(spec, key) && !(key === 'preserveUnknownFields' && spec[key] === false));
-	const isSchemaMissing = versions.length === 0 || versions.some(version => !isMapping(version) || !isMapping(version['schema']));
+	const legacyFields = legacyCrdFields.filter(
+		key => Object.hasOwn(spec, key) && !(key === 'preserveUnknownFields' && spec[key] === false),
+	);
+	const isSchemaMissing =
+		versions.length === 0 || versions.some(version => !isMapping(version) || !isMapping(version['schema']));
 	return {
 		value,
 		flags: [
 			...legacyFields.map(key => noteManualChange(`spec.${key}`, 'is now set per version')),
-			...isSchemaMissing ? [noteManualChange('spec.versions[].schema', 'is required for each version')] : [],
-			...Object.hasOwn(spec, 'scope') ? [] : [noteManualChange('spec.scope', 'is now required')],
+			...(isSchemaMissing ? [noteManualChange('spec.versions[].schema', 'is required for each version')] : []),
+			...(Object.hasOwn(spec, 'scope') ? [] : [noteManualChange('spec.scope', 'is now required')]),
 		],
 	};
 };
@@ -214,14 +332,22 @@ const convertCrd: ResourceConverter = value => {
 /** `certificates.k8s.io/v1` requires `signerName` and `usages` (Kubernetes deprecation guide, 1.22). */
 const convertSigningRequest: ResourceConverter = value => {
 	const spec = getChildMapping(value, 'spec');
-	return {value, flags: ['signerName', 'usages'].filter(key => !Object.hasOwn(spec, key)).map(key => noteManualChange(`spec.${key}`, 'is now required'))};
+	return {
+		value,
+		flags: ['signerName', 'usages']
+			.filter(key => !Object.hasOwn(spec, key))
+			.map(key => noteManualChange(`spec.${key}`, 'is now required')),
+	};
 };
 
 /** `authorization.k8s.io/v1` renames `spec.group` to `spec.groups` (Kubernetes deprecation guide, 1.22). */
 const convertAccessReview: ResourceConverter = value => {
 	const spec = getChildMapping(value, 'spec');
 	return Object.hasOwn(spec, 'group')
-		? {value: withKey(value, 'spec', renameKey(spec, 'group', 'groups')), flags: [noteLosslessChange('spec.group', 'is renamed to spec.groups')]}
+		? {
+				value: withKey(value, 'spec', renameKey(spec, 'group', 'groups')),
+				flags: [noteLosslessChange('spec.group', 'is renamed to spec.groups')],
+			}
 		: {value, flags: []};
 };
 
@@ -230,27 +356,46 @@ const zoneLabel = 'topology.kubernetes.io/zone';
 
 /** `discovery.k8s.io/v1` replaces `topology` with `nodeName` and `zone` (Kubernetes deprecation guide, 1.25). */
 const convertEndpointSlice: ResourceConverter = value => {
-	const topologies = getChildList(value, 'endpoints').flatMap(endpoint => isMapping(endpoint) ? Object.keys(getChildMapping(endpoint, 'topology')) : []);
+	const topologies = getChildList(value, 'endpoints').flatMap(endpoint =>
+		isMapping(endpoint) ? Object.keys(getChildMapping(endpoint, 'topology')) : [],
+	);
 	if (topologies.length === 0) {
 		return {value, flags: []};
 	}
 
 	if (topologies.some(key => key !== hostnameLabel && key !== zoneLabel)) {
-		return {value, flags: [noteManualChange('endpoints[].topology', 'was removed; only its node and zone keys have replacements')]};
+		return {
+			value,
+			flags: [
+				noteManualChange('endpoints[].topology', 'was removed; only its node and zone keys have replacements'),
+			],
+		};
 	}
 
 	return {
 		value: mapListField(value, 'endpoints', endpoint => {
 			const topology = getChildMapping(endpoint, 'topology');
 			const [nodeName, zoneName] = [topology[hostnameLabel], topology[zoneLabel]];
-			return {...withKey(endpoint, 'topology', undefined), ...nodeName !== undefined && {nodeName}, ...zoneName !== undefined && {zone: zoneName}};
+			return {
+				...withKey(endpoint, 'topology', undefined),
+				...(nodeName !== undefined && {nodeName}),
+				...(zoneName !== undefined && {zone: zoneName}),
+			};
 		}),
 		flags: [noteLosslessChange('endpoints[].topology', 'is replaced by nodeName and zone')],
 	};
 };
 
 /** `events.k8s.io/v1` has different required fields (Kubernetes deprecation guide, 1.25). */
-const convertEvent: ResourceConverter = value => ({value, flags: [noteManualChange('type, action, reason, reportingController, reportingInstance, eventTime', 'are now required, and series and other fields were renamed')]});
+const convertEvent: ResourceConverter = value => ({
+	value,
+	flags: [
+		noteManualChange(
+			'type, action, reason, reportingController, reportingInstance, eventTime',
+			'are now required, and series and other fields were renamed',
+		),
+	],
+});
 
 /** `v1beta1` defaults for fields that `v1` requires or defaults differently. */
 const legacyWebhookDefaults: ReadonlyArray<readonly [string, JsonValue]> = [
@@ -260,9 +405,13 @@ const legacyWebhookDefaults: ReadonlyArray<readonly [string, JsonValue]> = [
 	['admissionReviewVersions', ['v1beta1']],
 ];
 
-const applyLegacyWebhookDefaults = (webhook: Mapping): Mapping => ({...webhook, ...Object.fromEntries(legacyWebhookDefaults.filter(([key]) => !Object.hasOwn(webhook, key)))});
+const applyLegacyWebhookDefaults = (webhook: Mapping): Mapping => ({
+	...webhook,
+	...Object.fromEntries(legacyWebhookDefaults.filter(([key]) => !Object.hasOwn(webhook, key))),
+});
 
-const isDryRunSafe = (webhook: Mapping): boolean => webhook['sideEffects'] === 'None' || webhook['sideEffects'] === 'NoneOnDryRun';
+const isDryRunSafe = (webhook: Mapping): boolean =>
+	webhook['sideEffects'] === 'None' || webhook['sideEffects'] === 'NoneOnDryRun';
 
 /**
  * `admissionregistration.k8s.io/v1` changes several defaults and requires webhooks to be safe for dry runs (Kubernetes
@@ -274,8 +423,20 @@ const convertWebhookConfiguration: ResourceConverter = value => {
 	return {
 		value: missing.length === 0 ? value : mapListField(value, 'webhooks', applyLegacyWebhookDefaults),
 		flags: [
-			...missing.map(([key, oldDefault]) => noteLosslessChange(`webhooks[].${key}`, `is set to its old default ${JSON.stringify(oldDefault)}, which no longer applies`)),
-			...webhookList.every(webhook => isDryRunSafe(webhook)) ? [] : [noteManualChange('webhooks[].sideEffects', 'must be None or NoneOnDryRun; ask the webhook author which applies')],
+			...missing.map(([key, oldDefault]) =>
+				noteLosslessChange(
+					`webhooks[].${key}`,
+					`is set to its old default ${JSON.stringify(oldDefault)}, which no longer applies`,
+				),
+			),
+			...(webhookList.every(webhook => isDryRunSafe(webhook))
+				? []
+				: [
+						noteManualChange(
+							'webhooks[].sideEffects',
+							'must be None or NoneOnDryRun; ask the webhook author which applies',
+						),
+					]),
 		],
 	};
 };
@@ -301,7 +462,8 @@ const convertersByKind: Readonly<Record<string, ResourceConverter>> = {
 };
 
 /** Ingress has the same schema in `networking.k8s.io/v1beta1` as in `extensions/v1beta1`. */
-const hasSameSchema = (kind: string, targetVersion: string): boolean => kind === 'Ingress' && targetVersion === 'networking.k8s.io/v1beta1';
+const hasSameSchema = (kind: string, targetVersion: string): boolean =>
+	kind === 'Ingress' && targetVersion === 'networking.k8s.io/v1beta1';
 
 /**
  * Converts the fields of a resource to another API version, following the Kubernetes deprecation guide. Does not change
@@ -310,5 +472,7 @@ const hasSameSchema = (kind: string, targetVersion: string): boolean => kind ===
  */
 export const convertFields = (value: Mapping, {kind}: KindVersion, targetVersion: string): ConversionResult => {
 	const key = `${getApiGroup(targetVersion)}/${kind}`;
-	return Object.hasOwn(convertersByKind, key) && !hasSameSchema(kind, targetVersion) ? convertersByKind[key]!(value) : skipConversion(value);
+	return Object.hasOwn(convertersByKind, key) && !hasSameSchema(kind, targetVersion)
+		? convertersByKind[key]!(value)
+		: skipConversion(value);
 };

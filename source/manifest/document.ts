@@ -16,20 +16,46 @@ type TypeCheck = (value: unknown, path: TypeMismatch['path']) => TypeMismatch[];
 const reportMismatch = (path: TypeMismatch['path'], expected: string): TypeMismatch[] => [{path, expected}];
 
 /** Null is always valid and is equivalent to omitting the field. */
-const allowMissing = (check: TypeCheck): TypeCheck => (value, path) => value === undefined || value === null ? [] : check(value, path);
+const allowMissing =
+	(check: TypeCheck): TypeCheck =>
+	(value, path) =>
+		value === undefined || value === null ? [] : check(value, path);
 
-const checkString = allowMissing((value, path) => typeof value === 'string' ? [] : reportMismatch(path, 'text'));
-const checkBoolean = allowMissing((value, path) => typeof value === 'boolean' ? [] : reportMismatch(path, 'true or false'));
-const checkInteger = allowMissing((value, path) => typeof value === 'number' && Number.isSafeInteger(value) ? [] : reportMismatch(path, 'an integer'));
+const checkString = allowMissing((value, path) => (typeof value === 'string' ? [] : reportMismatch(path, 'text')));
+const checkBoolean = allowMissing((value, path) =>
+	typeof value === 'boolean' ? [] : reportMismatch(path, 'true or false'),
+);
+const checkInteger = allowMissing((value, path) =>
+	typeof value === 'number' && Number.isSafeInteger(value) ? [] : reportMismatch(path, 'an integer'),
+);
 
-const rfc3339Pattern = /^\d{4}-(?:0[1-9]|1[0-2])-(?:0[1-9]|[12]\d|3[01])T(?:[01]\d|2[0-3]):[0-5]\d:[0-5]\d(?:[,.]\d+)?(?:Z|[+\-]\d\d:\d\d)$/v;
-const checkTimestamp = allowMissing((value, path) => typeof value === 'string' && rfc3339Pattern.test(value) ? [] : reportMismatch(path, 'a timestamp such as 2026-01-31T12:00:00Z'));
+const rfc3339Pattern =
+	/^\d{4}-(?:0[1-9]|1[0-2])-(?:0[1-9]|[12]\d|3[01])T(?:[01]\d|2[0-3]):[0-5]\d:[0-5]\d(?:[,.]\d+)?(?:Z|[+\-]\d\d:\d\d)$/v;
+const checkTimestamp = allowMissing((value, path) =>
+	typeof value === 'string' && rfc3339Pattern.test(value)
+		? []
+		: reportMismatch(path, 'a timestamp such as 2026-01-31T12:00:00Z'),
+);
 
-const createListCheck = (check: TypeCheck): TypeCheck => allowMissing((value, path) => Array.isArray(value) ? value.flatMap((item: unknown, index) => check(item, [...path, index])) : reportMismatch(path, 'a list'));
-const checkStringMap = allowMissing((value, path) => isApiObject(value) ? Object.entries(value).flatMap(([key, item]) => checkString(item, [...path, key])) : reportMismatch(path, 'a map of strings'));
-const createFieldsCheck = (checks: Readonly<Record<string, TypeCheck>>): TypeCheck => allowMissing((value, path) => isApiObject(value)
-	? Object.entries(checks).flatMap(([key, check]) => check(Object.hasOwn(value, key) ? value[key] : null, [...path, key]))
-	: reportMismatch(path, 'a mapping'));
+const createListCheck = (check: TypeCheck): TypeCheck =>
+	allowMissing((value, path) =>
+		Array.isArray(value)
+			? value.flatMap((item: unknown, index) => check(item, [...path, index]))
+			: reportMismatch(path, 'a list'),
+	);
+const checkStringMap = allowMissing((value, path) =>
+	isApiObject(value)
+		? Object.entries(value).flatMap(([key, item]) => checkString(item, [...path, key]))
+		: reportMismatch(path, 'a map of strings'),
+);
+const createFieldsCheck = (checks: Readonly<Record<string, TypeCheck>>): TypeCheck =>
+	allowMissing((value, path) =>
+		isApiObject(value)
+			? Object.entries(checks).flatMap(([key, check]) =>
+					check(Object.hasOwn(value, key) ? value[key] : null, [...path, key]),
+				)
+			: reportMismatch(path, 'a mapping'),
+	);
 
 const checkObjectMeta = createFieldsCheck({
 	name: checkString,
@@ -45,16 +71,35 @@ const checkObjectMeta = createFieldsCheck({
 	labels: checkStringMap,
 	annotations: checkStringMap,
 	finalizers: createListCheck(checkString),
-	ownerReferences: createListCheck(createFieldsCheck({apiVersion: checkString, kind: checkString, name: checkString, uid: checkString, controller: checkBoolean, blockOwnerDeletion: checkBoolean})),
-	managedFields: createListCheck(createFieldsCheck({manager: checkString, operation: checkString, apiVersion: checkString, time: checkTimestamp, fieldsType: checkString, subresource: checkString})),
+	ownerReferences: createListCheck(
+		createFieldsCheck({
+			apiVersion: checkString,
+			kind: checkString,
+			name: checkString,
+			uid: checkString,
+			controller: checkBoolean,
+			blockOwnerDeletion: checkBoolean,
+		}),
+	),
+	managedFields: createListCheck(
+		createFieldsCheck({
+			manager: checkString,
+			operation: checkString,
+			apiVersion: checkString,
+			time: checkTimestamp,
+			fieldsType: checkString,
+			subresource: checkString,
+		}),
+	),
 });
 
 const maxMetadataErrors = 10;
 
 /** Returns the first `maxMetadataErrors` type mismatches, in ObjectMeta field order. */
-const findMetadataTypeErrors = (value: unknown): readonly TypeMismatch[] => checkObjectMeta(value, ['metadata']).slice(0, maxMetadataErrors);
+const findMetadataTypeErrors = (value: unknown): readonly TypeMismatch[] =>
+	checkObjectMeta(value, ['metadata']).slice(0, maxMetadataErrors);
 
-const getOwnField = (value: Mapping, key: string): JsonValue => Object.hasOwn(value, key) ? value[key]! : null;
+const getOwnField = (value: Mapping, key: string): JsonValue => (Object.hasOwn(value, key) ? value[key]! : null);
 
 export const getManifestString = (value: Mapping, key: string): string | null => {
 	const child = getOwnField(value, key);
@@ -64,14 +109,25 @@ export const getManifestString = (value: Mapping, key: string): string | null =>
 /** Keeps only the entries whose value is a string. */
 const getManifestStringMap = (value: Mapping, key: string): Readonly<Record<string, string>> => {
 	const child = getOwnField(value, key);
-	return isMapping(child) ? Object.fromEntries(Object.entries(child).filter((entry): entry is [string, string] => typeof entry[1] === 'string')) : {};
+	return isMapping(child)
+		? Object.fromEntries(
+				Object.entries(child).filter((entry): entry is [string, string] => typeof entry[1] === 'string'),
+			)
+		: {};
 };
 
 /** The type and identifying metadata of a document. */
-type ResourceHeader = Pick<ManifestDocument, 'apiVersion' | 'kind' | 'namespace' | 'name' | 'generateName' | 'labels' | 'annotations'>;
+type ResourceHeader = Pick<
+	ManifestDocument,
+	'apiVersion' | 'kind' | 'namespace' | 'name' | 'generateName' | 'labels' | 'annotations'
+>;
 
 /** An error located by field path, before its line and column are resolved. */
-export type HeaderError = {readonly code: ManifestErrorCode; readonly message: string; readonly path: TypeMismatch['path']};
+export type HeaderError = {
+	readonly code: ManifestErrorCode;
+	readonly message: string;
+	readonly path: TypeMismatch['path'];
+};
 
 export const emptyResourceHeader: ResourceHeader = {
 	apiVersion: null,
@@ -86,7 +142,10 @@ export const emptyResourceHeader: ResourceHeader = {
 const quotingHint = 'quote it, because YAML 1.1 parses y, n, on, off and digits as booleans or numbers';
 
 const describeTypeMismatch = ({path, expected}: TypeMismatch): string => {
-	const fieldPath = path.map(part => typeof part === 'number' ? `[${part}]` : part).join('.').replaceAll('.[', '[');
+	const fieldPath = path
+		.map(part => (typeof part === 'number' ? `[${part}]` : part))
+		.join('.')
+		.replaceAll('.[', '[');
 	return expected === 'text' ? `${fieldPath} must be a string: ${quotingHint}.` : `${fieldPath} must be ${expected}.`;
 };
 
@@ -104,7 +163,13 @@ const validateApiVersion = ({apiVersion}: Mapping): HeaderError[] => {
 
 	return typeof apiVersion === 'string' && apiVersion.split('/').length <= 2
 		? []
-		: [{code: 'bad-api-version', message: 'The apiVersion is not of the form GROUP/VERSION.', path: ['apiVersion']}];
+		: [
+				{
+					code: 'bad-api-version',
+					message: 'The apiVersion is not of the form GROUP/VERSION.',
+					path: ['apiVersion'],
+				},
+			];
 };
 
 /**
@@ -116,12 +181,16 @@ export const validateResourceHeader = (value: Mapping): readonly HeaderError[] =
 	const {name, generateName} = readResourceHeader(value);
 	const metadata = findMetadataTypeErrors(value['metadata']).map(part => toMetadataError(part));
 	return [
-		...getManifestString(value, 'kind') === null ? [{code: 'no-kind', message: 'The resource has no kind.', path: []} as const] : [],
+		...(getManifestString(value, 'kind') === null
+			? [{code: 'no-kind', message: 'The resource has no kind.', path: []} as const]
+			: []),
 		...validateApiVersion(value),
 		...metadata,
-		...name === null && generateName === null && !metadata.some(({code, path}) => code === 'bad-name' || path.length === 1)
+		...(name === null &&
+		generateName === null &&
+		!metadata.some(({code, path}) => code === 'bad-name' || path.length === 1)
 			? [{code: 'no-name', message: 'The resource has no name.', path: []} as const]
-			: [],
+			: []),
 	];
 };
 
@@ -153,31 +222,43 @@ type ResourceListItem = {
 };
 
 /** An item with neither kind nor apiVersion inherits them from the list, minus the `List` suffix. */
-const inheritListType = (item: JsonValue, list: Mapping, kind: string): JsonValue => isMapping(item) && getManifestString(item, 'kind') === null && getManifestString(item, 'apiVersion') === null
-	? {...item, apiVersion: list['apiVersion'] ?? null, kind: kind.endsWith('List') ? kind.slice(0, -'List'.length) : kind}
-	: item;
+const inheritListType = (item: JsonValue, list: Mapping, kind: string): JsonValue =>
+	isMapping(item) && getManifestString(item, 'kind') === null && getManifestString(item, 'apiVersion') === null
+		? {
+				...item,
+				apiVersion: list['apiVersion'] ?? null,
+				kind: kind.endsWith('List') ? kind.slice(0, -'List'.length) : kind,
+			}
+		: item;
 
 const maxListNesting = 20;
 
 /** Includes the items of nested lists. Returns nothing if `items` is not an array. */
-export const flattenResourceList = (list: Mapping, path: ResourceListItem['path'] = []): readonly ResourceListItem[] => {
+export const flattenResourceList = (
+	list: Mapping,
+	path: ResourceListItem['path'] = [],
+): readonly ResourceListItem[] => {
 	const {items} = list;
 	const kind = getManifestString(list, 'kind') ?? '';
 	return Array.isArray(items)
 		? items.flatMap((item: JsonValue, index): readonly ResourceListItem[] => {
-			const itemPath = [...path, 'items', index];
-			const value = inheritListType(item, list, kind);
-			return isMapping(value) && isResourceList(value) && Array.isArray(value['items']) && path.length < 2 * maxListNesting
-				? flattenResourceList(value, itemPath)
-				: [{value, path: itemPath, listed: {kind, index}, isNested: path.length > 0}];
-		})
+				const itemPath = [...path, 'items', index];
+				const value = inheritListType(item, list, kind);
+				return isMapping(value) &&
+					isResourceList(value) &&
+					Array.isArray(value['items']) &&
+					path.length < 2 * maxListNesting
+					? flattenResourceList(value, itemPath)
+					: [{value, path: itemPath, listed: {kind, index}, isNested: path.length > 0}];
+			})
 		: [];
 };
 
 const surrogateEscapePattern = /\\u[Dd][89A-Fa-f]/v;
 
 /** A JSON reviver that replaces lone surrogates, as Go does. */
-const replaceLoneSurrogates = (_key: string, value: unknown): unknown => typeof value === 'string' ? value.toWellFormed() : value;
+const replaceLoneSurrogates = (_key: string, value: unknown): unknown =>
+	typeof value === 'string' ? value.toWellFormed() : value;
 
 /**
  * If a manifest starts with a brace, Helm tries JSON before YAML (`NewYAMLOrJSONDecoder` in apimachinery). The two
@@ -197,7 +278,7 @@ const parseLeadingJson = ({text, isFirst}: RawDocument): JsonValue | undefined =
 };
 
 /** Helm reads documents line by line and ends every line with a newline. */
-export const ensureTrailingNewline = (text: string): string => text.endsWith('\n') ? text : `${text}\n`;
+export const ensureTrailingNewline = (text: string): string => (text.endsWith('\n') ? text : `${text}\n`);
 
 /** Parses a document as Helm does. */
 export function parseRawDocument(rawDocument: RawDocument): HelmYamlResult {

@@ -22,8 +22,8 @@ const writeScalar = (value: JsonValue, originalText: string): string => {
 		return JSON.stringify(value);
 	}
 
-	if (originalText.startsWith('\'') && !/\p{Control}/v.test(value)) {
-		return `'${value.replaceAll('\'', '\'\'')}'`;
+	if (originalText.startsWith("'") && !/\p{Control}/v.test(value)) {
+		return `'${value.replaceAll("'", "''")}'`;
 	}
 
 	return !originalText.startsWith('"') && isSafeUnquoted(value) ? value : JSON.stringify(value);
@@ -46,7 +46,9 @@ const isFlowMappingStart = (text: string, first: number): boolean => /\{\s*$/v.t
 /** Inserts a key before the first entry of a mapping, with the same indentation. */
 const buildInsertEdit = ({text}: YamlSource, first: YamlRange, key: string, value: JsonValue): TextEdit => {
 	const {start} = first;
-	const pair = `${isFlowMappingStart(text, start) ? JSON.stringify(key) : writeScalar(key, '')}: ${isMapping(value) || isList(value) ? JSON.stringify(value) : writeScalar(value, '')}`;
+	const pair =
+		`${isFlowMappingStart(text, start) ? JSON.stringify(key) : writeScalar(key, '')}: ` +
+		`${isMapping(value) || isList(value) ? JSON.stringify(value) : writeScalar(value, '')}`;
 	if (isFlowMappingStart(text, start)) {
 		return {start, end: start, text: `${pair}, `};
 	}
@@ -78,17 +80,28 @@ const buildReplaceEdit = ({text}: YamlSource, {start, end}: YamlRange, desired: 
 };
 
 /** Returns null if the individual keys cannot be located in the text. */
-const buildMappingEdits = (source: YamlSource, value: Readonly<Record<string, JsonValue>>, desired: Readonly<Record<string, JsonValue>>): readonly TextEdit[] | null => {
+const buildMappingEdits = (
+	source: YamlSource,
+	value: Readonly<Record<string, JsonValue>>,
+	desired: Readonly<Record<string, JsonValue>>,
+): readonly TextEdit[] | null => {
 	const rangesByKey = source.locations.get(value);
 	const names = new Set([...Object.keys(value), ...Object.keys(desired)]);
-	const ranges = rangesByKey?.values().toArray().toSorted((a, b) => a.start - b.start) ?? [];
+	const ranges =
+		rangesByKey
+			?.values()
+			.toArray()
+			.toSorted((a, b) => a.start - b.start) ?? [];
 	if (rangesByKey === undefined || ranges.length === 0) {
 		return null;
 	}
 
 	const edits: TextEdit[] = [];
 	for (const name of names) {
-		const found = buildKeyEdits({source, locations: rangesByKey, ranges}, {name, old: value[name], next: desired[name]});
+		const found = buildKeyEdits(
+			{source, locations: rangesByKey, ranges},
+			{name, old: value[name], next: desired[name]},
+		);
 		if (found === null) {
 			return null;
 		}
@@ -99,12 +112,19 @@ const buildMappingEdits = (source: YamlSource, value: Readonly<Record<string, Js
 	return edits;
 };
 
-type MappingEntries = {readonly source: YamlSource; readonly locations: ReadonlyMap<string | number, YamlRange>; readonly ranges: readonly YamlRange[]};
+type MappingEntries = {
+	readonly source: YamlSource;
+	readonly locations: ReadonlyMap<string | number, YamlRange>;
+	readonly ranges: readonly YamlRange[];
+};
 
 type KeyChange = {readonly name: string; readonly old: JsonValue | undefined; readonly next: JsonValue | undefined};
 
 /** Returns null if the key cannot be located. `old` is undefined for an added key, and `next` for a removed one. */
-const buildKeyEdits = ({source, locations: rangesByKey, ranges}: MappingEntries, {name, old, next}: KeyChange): readonly TextEdit[] | null => {
+const buildKeyEdits = (
+	{source, locations: rangesByKey, ranges}: MappingEntries,
+	{name, old, next}: KeyChange,
+): readonly TextEdit[] | null => {
 	if (old === undefined) {
 		return [buildInsertEdit(source, ranges[0]!, name, next!)];
 	}
@@ -127,7 +147,11 @@ const buildKeyEdits = ({source, locations: rangesByKey, ranges}: MappingEntries,
 	return start === null ? null : buildValueEdits(source, old, next, {start, end: range.end});
 };
 
-const buildListEdits = (source: YamlSource, value: readonly JsonValue[], desired: readonly JsonValue[]): readonly TextEdit[] | null => {
+const buildListEdits = (
+	source: YamlSource,
+	value: readonly JsonValue[],
+	desired: readonly JsonValue[],
+): readonly TextEdit[] | null => {
 	const rangesByKey = source.locations.get(value);
 	if (value.length !== desired.length || rangesByKey === undefined) {
 		return null;
@@ -148,14 +172,22 @@ const buildCollectionEdits = (source: YamlSource, value: JsonValue, desired: Jso
 	return isList(value) && isList(desired) ? buildListEdits(source, value, desired) : null;
 };
 
-const buildValueEdits = (source: YamlSource, value: JsonValue, desired: JsonValue, range: YamlRange): readonly TextEdit[] => isJsonEqual(value, desired)
-	? []
-	: buildCollectionEdits(source, value, desired) ?? [buildReplaceEdit(source, range, desired)];
+const buildValueEdits = (
+	source: YamlSource,
+	value: JsonValue,
+	desired: JsonValue,
+	range: YamlRange,
+): readonly TextEdit[] =>
+	isJsonEqual(value, desired)
+		? []
+		: (buildCollectionEdits(source, value, desired) ?? [buildReplaceEdit(source, range, desired)]);
 
 const applyTextEdits = (text: string, edits: readonly TextEdit[]): string => {
 	let result = '';
 	let position = 0;
-	for (const {start, end, text: newText} of edits.toSorted((a, b) => a.start === b.start ? a.end - b.end : a.start - b.start)) {
+	for (const {start, end, text: newText} of edits.toSorted((a, b) =>
+		a.start === b.start ? a.end - b.end : a.start - b.start,
+	)) {
 		result += text.slice(position, start) + newText;
 		position = Math.max(position, end);
 	}
@@ -175,7 +207,10 @@ export const rewriteYaml = (text: string, desired: JsonValue): string | null => 
 		return null;
 	}
 
-	const edits = buildValueEdits({text, locations: parsed.locations}, parsed.value, desired, {start: parsed.start, end: text.length});
+	const edits = buildValueEdits({text, locations: parsed.locations}, parsed.value, desired, {
+		start: parsed.start,
+		end: text.length,
+	});
 	if (edits.some(({start, end}) => parsed.rounded.some(offset => offset >= start && offset < end))) {
 		return null;
 	}
@@ -196,7 +231,10 @@ type EditedManifest =
 type DocumentReplacement = {readonly start: number; readonly end: number; readonly text: string};
 
 /** Returns null if the document is unchanged, or false if it cannot be rewritten. */
-const buildDocumentReplacement = (rawDocument: RawDocument, edit: (value: JsonValue) => DocumentEdit): DocumentReplacement | null | false => {
+const buildDocumentReplacement = (
+	rawDocument: RawDocument,
+	edit: (value: JsonValue) => DocumentEdit,
+): DocumentReplacement | null | false => {
 	const parsed = parseRawDocument(rawDocument);
 	if (!parsed.ok || parsed.value === null) {
 		return null;

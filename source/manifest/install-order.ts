@@ -50,22 +50,35 @@ const getKindRank = (kinds: readonly string[], kind: string): number => {
 	return rank === -1 ? kinds.length : rank;
 };
 
-const createKindComparator = (kinds: readonly string[]) => (a: string | null, b: string | null): number => {
-	const [left, right] = [a ?? '', b ?? ''];
-	const rankDifference = getKindRank(kinds, left) - getKindRank(kinds, right);
-	return rankDifference !== 0 || getKindRank(kinds, left) < kinds.length ? rankDifference : (left < right ? -1 : Number(left > right));
-};
+const createKindComparator =
+	(kinds: readonly string[]) =>
+	(a: string | null, b: string | null): number => {
+		const [left, right] = [a ?? '', b ?? ''];
+		const rankDifference = getKindRank(kinds, left) - getKindRank(kinds, right);
+		return rankDifference !== 0 || getKindRank(kinds, left) < kinds.length
+			? rankDifference
+			: left < right
+				? -1
+				: Number(left > right);
+	};
 
 type DocumentWithKind = Pick<ManifestDocument, 'kind'>;
 
-const sortByKind = <T extends DocumentWithKind>(documents: readonly T[], kinds: readonly string[]): readonly T[] => documents.toSorted((a, b) => createKindComparator(kinds)(a.kind, b.kind));
+const sortByKind = <T extends DocumentWithKind>(documents: readonly T[], kinds: readonly string[]): readonly T[] =>
+	documents.toSorted((a, b) => createKindComparator(kinds)(a.kind, b.kind));
 
-const getKindOrder = (major: 3 | 4): readonly string[] => major === 4 ? kindInstallOrder : kindInstallOrder.slice(0, -helm4OnlyKindCount);
+const getKindOrder = (major: 3 | 4): readonly string[] =>
+	major === 4 ? kindInstallOrder : kindInstallOrder.slice(0, -helm4OnlyKindCount);
 
 /** Helm sorts by kind only, ignoring the group, and keeps the original order within a kind. */
-export const sortForInstall = <T extends DocumentWithKind>(documents: readonly T[], major: 3 | 4): readonly T[] => sortByKind(documents, getKindOrder(major));
+export const sortForInstall = <T extends DocumentWithKind>(documents: readonly T[], major: 3 | 4): readonly T[] =>
+	sortByKind(documents, getKindOrder(major));
 
 /** The reverse of the install order, except that Services are deleted before the workloads behind them. */
-export const sortForUninstall = <T extends DocumentWithKind>(documents: readonly T[], major: 3 | 4): readonly T[] => sortByKind(documents, getKindOrder(major)
-	.toReversed()
-	.flatMap(kind => kind === 'Service' ? [] : (kind === 'IngressClass' ? [kind, 'Service'] : [kind])));
+export const sortForUninstall = <T extends DocumentWithKind>(documents: readonly T[], major: 3 | 4): readonly T[] =>
+	sortByKind(
+		documents,
+		getKindOrder(major)
+			.toReversed()
+			.flatMap(kind => (kind === 'Service' ? [] : kind === 'IngressClass' ? [kind, 'Service'] : [kind])),
+	);

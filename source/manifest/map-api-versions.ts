@@ -27,8 +27,12 @@ type ManifestMigrationResult =
 	| {readonly ok: true; readonly manifest: string; readonly moves: readonly ApiMigration[]}
 	| {readonly ok: false; readonly line: number; readonly moves: readonly ApiMigration[]};
 
-const isNoLongerServed = ({apiVersion, kind}: KindVersion, {kinds, silent: unavailableGroups}: ServedApiSnapshot): boolean =>
-	!unavailableGroups.has(getApiGroup(apiVersion)) && !kinds.some(served => served.apiVersion === apiVersion && served.kind === kind);
+const isNoLongerServed = (
+	{apiVersion, kind}: KindVersion,
+	{kinds, silent: unavailableGroups}: ServedApiSnapshot,
+): boolean =>
+	!unavailableGroups.has(getApiGroup(apiVersion)) &&
+	!kinds.some(served => served.apiVersion === apiVersion && served.kind === kind);
 
 /** Returns null if the kind needs no migration. */
 const findMigrationTarget = (kind: KindVersion, served: ServedApiSnapshot): Pick<ApiMigration, 'to' | 'why'> | null => {
@@ -57,10 +61,10 @@ const migrateResource = (value: Mapping, kindVersion: KindVersion, served: Serve
 
 	const converted = convertFields(value, kindVersion, target.to);
 	return {
-		value: Object.hasOwn(converted.value, 'apiVersion') ? {...converted.value, apiVersion: target.to} : converted.value,
-		moves: [{
-			...kindVersion, ...target, object, flags: converted.flags,
-		}],
+		value: Object.hasOwn(converted.value, 'apiVersion')
+			? {...converted.value, apiVersion: target.to}
+			: converted.value,
+		moves: [{...kindVersion, ...target, object, flags: converted.flags}],
 	};
 };
 
@@ -70,23 +74,32 @@ const resolveKindVersion = (value: Mapping, inherited: KindVersion): KindVersion
 	return apiVersion === null && kind === null ? inherited : {apiVersion: apiVersion ?? '', kind: kind ?? ''};
 };
 
-const getListItemKind = ({apiVersion, kind}: KindVersion): KindVersion => ({apiVersion, kind: kind.endsWith('List') ? kind.slice(0, -'List'.length) : kind});
+const getListItemKind = ({apiVersion, kind}: KindVersion): KindVersion => ({
+	apiVersion,
+	kind: kind.endsWith('List') ? kind.slice(0, -'List'.length) : kind,
+});
 
 const migrateList = (list: Mapping, kindVersion: KindVersion, served: ServedApiSnapshot): MigratedValue => {
 	const inherited = getListItemKind(kindVersion);
-	const items = Array.isArray(list['items']) ? list['items'] as readonly JsonValue[] : [];
-	const mapped = items.map(item => isMapping(item) ? migrateValue(item, resolveKindVersion(item, inherited), served) : {value: item, moves: []});
+	const items = Array.isArray(list['items']) ? (list['items'] as readonly JsonValue[]) : [];
+	const mapped = items.map(item =>
+		isMapping(item) ? migrateValue(item, resolveKindVersion(item, inherited), served) : {value: item, moves: []},
+	);
 	const listApiVersion = findMigrationTarget(inherited, served)?.to ?? null;
 	const next = mapped.map(({value}) => value).filter(value => value !== null);
 	const changed = mapped.some(({value}, index) => value !== items[index]);
 	const value = changed ? {...list, items: next} : list;
 	return {
-		value: listApiVersion === null || kindVersion.kind === inherited.kind ? value : {...value, apiVersion: listApiVersion},
+		value:
+			listApiVersion === null || kindVersion.kind === inherited.kind
+				? value
+				: {...value, apiVersion: listApiVersion},
 		moves: mapped.flatMap(({moves: migrations}) => migrations),
 	};
 };
 
-const migrateValue = (value: Mapping, kindVersion: KindVersion, served: ServedApiSnapshot): MigratedValue => isResourceList(value) ? migrateList(value, kindVersion, served) : migrateResource(value, kindVersion, served);
+const migrateValue = (value: Mapping, kindVersion: KindVersion, served: ServedApiSnapshot): MigratedValue =>
+	isResourceList(value) ? migrateList(value, kindVersion, served) : migrateResource(value, kindVersion, served);
 
 /**
  * Migrates resources in a release or hook manifest from removed API versions to served ones, converting fields where

@@ -18,18 +18,31 @@ export type ManifestObject = {
 };
 
 /** Returns null if the document has no apiVersion, kind or name. */
-const resolveObjectName = (document: ManifestDocument, releaseNamespace: string, served: readonly KindScope[] | null): ObjectName | null => {
+const resolveObjectName = (
+	document: ManifestDocument,
+	releaseNamespace: string,
+	served: readonly KindScope[] | null,
+): ObjectName | null => {
 	const {apiVersion, kind, name, namespace} = document;
 	return apiVersion === null || kind === null || name === null
 		? null
-		: {apiVersion, kind, namespace: isNamespaced(apiVersion, kind, served) ? namespace ?? releaseNamespace : null, name};
+		: {
+				apiVersion,
+				kind,
+				namespace: isNamespaced(apiVersion, kind, served) ? (namespace ?? releaseNamespace) : null,
+				name,
+			};
 };
 
 /**
  * Also works for invalid documents. Returns null if the resource is unnamed or uses `generateName`. `served` is the
  * discovery result, if available.
  */
-export const getDocumentAddress = (document: ManifestDocument, releaseNamespace: string, served: readonly KindScope[] | null): string | null => {
+export const getDocumentAddress = (
+	document: ManifestDocument,
+	releaseNamespace: string,
+	served: readonly KindScope[] | null,
+): string | null => {
 	const objectName = resolveObjectName(document, releaseNamespace, served);
 	return objectName === null ? null : formatResourceAddress(objectName);
 };
@@ -40,7 +53,11 @@ export const getDocumentAddress = (document: ManifestDocument, releaseNamespace:
  * Scopes come from discovery (`served`, if available) and the CRDs in the manifest. Resources that are invalid or use
  * `generateName` have no address and are omitted.
  */
-export const resolveManifestObjects = (documents: readonly ManifestDocument[], namespace: string, served: readonly KindScope[] | null): readonly ManifestObject[] => {
+export const resolveManifestObjects = (
+	documents: readonly ManifestDocument[],
+	namespace: string,
+	served: readonly KindScope[] | null,
+): readonly ManifestObject[] => {
 	const kinds = listKnownKinds(documents, served);
 	return documents.flatMap(document => {
 		const objectName = document.content === 'object' ? resolveObjectName(document, namespace, kinds) : null;
@@ -100,11 +117,16 @@ const hasSameContent = (left: string, right: string): boolean => {
  * Resources match by group, kind, namespace and name, so a version change does not recreate one (verified on Helm
  * 3.22.0 and 4.3.1 with HorizontalPodAutoscaler v1 and v2).
  */
-export const compareManifests = (current: readonly ManifestObject[], target: readonly ManifestObject[]): ManifestChanges => {
+export const compareManifests = (
+	current: readonly ManifestObject[],
+	target: readonly ManifestObject[],
+): ManifestChanges => {
 	const before = new Map(current.map(object => [object.address, object]));
 	const after = new Set(target.map(({address}) => address));
 	const kept = target.filter(({address}) => before.has(address));
-	const same = new Set(kept.filter(({address, document}) => hasSameContent(before.get(address)!.document.text, document.text)));
+	const same = new Set(
+		kept.filter(({address, document}) => hasSameContent(before.get(address)!.document.text, document.text)),
+	);
 	return {
 		created: target.filter(({address}) => !before.has(address)),
 		changed: kept.filter(object => !same.has(object)),
@@ -121,7 +143,8 @@ const hookAnnotation = 'helm.sh/hook';
  * Helm keeps hooks out of the stored manifest. If a Helm 3 post-renderer adds one, it is applied like any other
  * resource and left behind on uninstall.
  */
-export const isHook = ({annotations}: Pick<ManifestDocument, 'annotations'>): boolean => Object.hasOwn(annotations, hookAnnotation);
+export const isHook = ({annotations}: Pick<ManifestDocument, 'annotations'>): boolean =>
+	Object.hasOwn(annotations, hookAnnotation);
 
 const isListKind = ({kind}: KindVersion): boolean => kind.endsWith('List');
 
@@ -140,7 +163,10 @@ export const scanManifestKinds = (manifest: string): readonly KindVersion[] => {
 		}
 	}
 
-	return kinds.values().filter(found => !isListKind(found)).toArray();
+	return kinds
+		.values()
+		.filter(found => !isListKind(found))
+		.toArray();
 };
 
 type Annotations = Readonly<Record<string, string>>;
@@ -162,41 +188,57 @@ export const hasKeepPolicy = (annotations: Annotations): boolean => annotations[
  * Upgrade and rollback read the annotation from the live resource, not the manifest (verified on Helm 3.22.0 and
  * 4.3.1).
  */
-export const hasLiveKeepPolicy = (live: unknown): boolean => isApiObject(live) && hasKeepPolicy(getStringMapField(getObjectField(live, 'metadata'), 'annotations'));
+export const hasLiveKeepPolicy = (live: unknown): boolean =>
+	isApiObject(live) && hasKeepPolicy(getStringMapField(getObjectField(live, 'metadata'), 'annotations'));
 
 /**
  * Uninstall reads the annotation from the stored manifest, ignoring case and surrounding whitespace (verified on Helm
  * 3.22.0 and 4.3.1).
  */
-export const isKeptOnUninstall = (annotations: Annotations): boolean => annotations[resourcePolicyAnnotation]?.trim().toLowerCase() === 'keep';
+export const isKeptOnUninstall = (annotations: Annotations): boolean =>
+	annotations[resourcePolicyAnnotation]?.trim().toLowerCase() === 'keep';
 
 type AnnotatedDocument = Pick<ManifestDocument, 'annotations' | 'listed'>;
 
-const getUninstallAnnotations = ({annotations, listed}: AnnotatedDocument): ManifestDocument['annotations'] => listed?.annotations ?? annotations;
+const getUninstallAnnotations = ({annotations, listed}: AnnotatedDocument): ManifestDocument['annotations'] =>
+	listed?.annotations ?? annotations;
 
 /**
  * The raw `helm.sh/resource-policy` value that uninstall reads, or null if unset. A list item uses the policy of its
  * list, never its own (verified on Helm 3.22.0 and 4.3.1).
  */
-export const getUninstallPolicy = (document: AnnotatedDocument): string | null => getResourcePolicy(getUninstallAnnotations(document));
+export const getUninstallPolicy = (document: AnnotatedDocument): string | null =>
+	getResourcePolicy(getUninstallAnnotations(document));
 
 /**
  * Whether uninstall keeps the resource and reports it as kept. With any other policy value, Helm leaves it behind
  * silently (verified on Helm 3 and 4).
  */
-export const isKeptAtUninstall = (document: AnnotatedDocument): boolean => isKeptOnUninstall(getUninstallAnnotations(document));
+export const isKeptAtUninstall = (document: AnnotatedDocument): boolean =>
+	isKeptOnUninstall(getUninstallAnnotations(document));
 
 /** Kinds whose deletion also destroys data or other resources. */
-export const dataLossKinds: ReadonlySet<string> = new Set(['PersistentVolumeClaim', 'CustomResourceDefinition', 'Namespace']);
+export const dataLossKinds: ReadonlySet<string> = new Set([
+	'PersistentVolumeClaim',
+	'CustomResourceDefinition',
+	'Namespace',
+]);
 
 /** Returns no documents if the signal is already aborted. */
-export const readManifestDocuments = async (manifest: string, signal: AbortSignal): Promise<readonly ManifestDocument[]> => signal.aborted ? [] : splitManifest(manifest);
+export const readManifestDocuments = async (
+	manifest: string,
+	signal: AbortSignal,
+): Promise<readonly ManifestDocument[]> => (signal.aborted ? [] : splitManifest(manifest));
 
 /** Parses the manifests of hooks in order. Pass `read` to use a caching parser. */
-export const readHookDocuments = async (hooks: readonly Hook[], signal: AbortSignal, read: typeof readManifestDocuments = readManifestDocuments): Promise<readonly ManifestDocument[]> => {
+export const readHookDocuments = async (
+	hooks: readonly Hook[],
+	signal: AbortSignal,
+	read: typeof readManifestDocuments = readManifestDocuments,
+): Promise<readonly ManifestDocument[]> => {
 	const documents: ManifestDocument[] = [];
 	for (const {manifest} of hooks) {
-		documents.push(...await read(manifest, signal));
+		documents.push(...(await read(manifest, signal)));
 	}
 
 	return documents;

@@ -40,11 +40,19 @@ const apiRemovals: readonly ApiRemoval[] = [
 	['apps/v1beta1', ['Deployment', 'StatefulSet', 'ReplicaSet', 'ControllerRevision'], 'apps/v1'],
 	['apps/v1beta2', ['Deployment', 'DaemonSet', 'ReplicaSet', 'StatefulSet', 'ControllerRevision'], 'apps/v1'],
 	['networking.k8s.io/v1beta1', ['Ingress', 'IngressClass'], 'networking.k8s.io/v1'],
-	['admissionregistration.k8s.io/v1beta1', ['MutatingWebhookConfiguration', 'ValidatingWebhookConfiguration'], 'admissionregistration.k8s.io/v1'],
+	[
+		'admissionregistration.k8s.io/v1beta1',
+		['MutatingWebhookConfiguration', 'ValidatingWebhookConfiguration'],
+		'admissionregistration.k8s.io/v1',
+	],
 	['apiextensions.k8s.io/v1beta1', ['CustomResourceDefinition'], 'apiextensions.k8s.io/v1'],
 	['apiregistration.k8s.io/v1beta1', ['APIService'], 'apiregistration.k8s.io/v1'],
 	['authentication.k8s.io/v1beta1', ['TokenReview'], 'authentication.k8s.io/v1'],
-	['authorization.k8s.io/v1beta1', ['LocalSubjectAccessReview', 'SelfSubjectAccessReview', 'SubjectAccessReview'], 'authorization.k8s.io/v1'],
+	[
+		'authorization.k8s.io/v1beta1',
+		['LocalSubjectAccessReview', 'SelfSubjectAccessReview', 'SubjectAccessReview'],
+		'authorization.k8s.io/v1',
+	],
 	['autoscaling/v2beta1', ['HorizontalPodAutoscaler'], 'autoscaling/v2'],
 	['autoscaling/v2beta2', ['HorizontalPodAutoscaler'], 'autoscaling/v2'],
 	['batch/v1beta1', ['CronJob'], 'batch/v1'],
@@ -59,22 +67,48 @@ const apiRemovals: readonly ApiRemoval[] = [
 	['rbac.authorization.k8s.io/v1alpha1', rbacKinds, 'rbac.authorization.k8s.io/v1'],
 	['rbac.authorization.k8s.io/v1beta1', rbacKinds, 'rbac.authorization.k8s.io/v1'],
 	['scheduling.k8s.io/v1beta1', ['PriorityClass'], 'scheduling.k8s.io/v1'],
-	['storage.k8s.io/v1beta1', ['CSIDriver', 'CSINode', 'StorageClass', 'VolumeAttachment', 'CSIStorageCapacity'], 'storage.k8s.io/v1'],
-	['flowcontrol.apiserver.k8s.io/v1beta1', ['FlowSchema', 'PriorityLevelConfiguration'], 'flowcontrol.apiserver.k8s.io/v1beta3'],
-	['flowcontrol.apiserver.k8s.io/v1beta2', ['FlowSchema', 'PriorityLevelConfiguration'], 'flowcontrol.apiserver.k8s.io/v1beta3'],
-	['flowcontrol.apiserver.k8s.io/v1beta3', ['FlowSchema', 'PriorityLevelConfiguration'], 'flowcontrol.apiserver.k8s.io/v1'],
+	[
+		'storage.k8s.io/v1beta1',
+		['CSIDriver', 'CSINode', 'StorageClass', 'VolumeAttachment', 'CSIStorageCapacity'],
+		'storage.k8s.io/v1',
+	],
+	[
+		'flowcontrol.apiserver.k8s.io/v1beta1',
+		['FlowSchema', 'PriorityLevelConfiguration'],
+		'flowcontrol.apiserver.k8s.io/v1beta3',
+	],
+	[
+		'flowcontrol.apiserver.k8s.io/v1beta2',
+		['FlowSchema', 'PriorityLevelConfiguration'],
+		'flowcontrol.apiserver.k8s.io/v1beta3',
+	],
+	[
+		'flowcontrol.apiserver.k8s.io/v1beta3',
+		['FlowSchema', 'PriorityLevelConfiguration'],
+		'flowcontrol.apiserver.k8s.io/v1',
+	],
 ];
 
 const formatKindVersionKey = ({apiVersion, kind}: KindVersion): string => `${apiVersion} ${kind}`;
 
-const replacementVersions = new Map(apiRemovals.flatMap(([from, kinds, to]) => kinds.map(kind => [formatKindVersionKey({apiVersion: from, kind}), to] as const)));
+const replacementVersions = new Map(
+	apiRemovals.flatMap(([from, kinds, to]) =>
+		kinds.map(kind => [formatKindVersionKey({apiVersion: from, kind}), to] as const),
+	),
+);
 
 export const isRemovedBuiltInApi = (kind: KindVersion): boolean => replacementVersions.has(formatKindVersionKey(kind));
 
 /** Orders `v1`, `v2beta1`, `v1beta2`, `v1alpha1`, as the API server prioritizes CRD versions. */
 const getVersionPriority = (apiVersion: string): readonly number[] => {
 	const found = /(?:^|\/)v(?<major>\d+)(?:(?<stage>alpha|beta)(?<minor>\d+))?$/v.exec(apiVersion)?.groups;
-	return found === undefined ? [-1, 0, 0] : [found['stage'] === undefined ? 2 : (found['stage'] === 'beta' ? 1 : 0), Number(found['major']), Number(found['minor'] ?? 0)];
+	return found === undefined
+		? [-1, 0, 0]
+		: [
+				found['stage'] === undefined ? 2 : found['stage'] === 'beta' ? 1 : 0,
+				Number(found['major']),
+				Number(found['minor'] ?? 0),
+			];
 };
 
 const compareVersionPriority = (a: string, b: string): number => {
@@ -87,7 +121,8 @@ const compareVersionPriority = (a: string, b: string): number => {
  * the kind in the same group, which covers CRDs. Returns null if there is none.
  */
 export const findReplacementApi = (kind: KindVersion, served: readonly KindVersion[]): KindVersion | null => {
-	const isServed = (candidate: KindVersion): boolean => served.some(entry => formatKindVersionKey(entry) === formatKindVersionKey(candidate));
+	const isServed = (candidate: KindVersion): boolean =>
+		served.some(entry => formatKindVersionKey(entry) === formatKindVersionKey(candidate));
 	let apiVersion = replacementVersions.get(formatKindVersionKey(kind)) ?? null;
 	while (apiVersion !== null && !isServed({apiVersion, kind: kind.kind})) {
 		apiVersion = replacementVersions.get(formatKindVersionKey({apiVersion, kind: kind.kind})) ?? null;

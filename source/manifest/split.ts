@@ -1,6 +1,16 @@
 import {parseHelmYaml} from '../shared/go-yaml/read.ts';
 import {isMapping, type JsonValue, type Mapping} from '../shared/json.ts';
-import {emptyResourceHeader, ensureTrailingNewline, flattenResourceList, isResourceList, parseRawDocument, readResourceHeader, validateResourceHeader, type HeaderError, type TypeMismatch} from './document.ts';
+import {
+	emptyResourceHeader,
+	ensureTrailingNewline,
+	flattenResourceList,
+	isResourceList,
+	parseRawDocument,
+	readResourceHeader,
+	validateResourceHeader,
+	type HeaderError,
+	type TypeMismatch,
+} from './document.ts';
 import type {ManifestDocument, ManifestError, ManifestErrorCode, RawDocument} from './types.ts';
 
 // `^` with the m flag would also match after U+2028 or a lone carriage return, which Helm does not treat as line
@@ -35,7 +45,7 @@ const shouldEmitDocument = (text: string, {isFirst}: RawDocumentLocation): boole
  * before the first separator is a document too. An indented `---` never splits; an unindented one always does, even in
  * a block scalar. Supports LF and CRLF.
  */
-export function * splitRawDocuments(manifest: string): Generator<RawDocument> {
+export function* splitRawDocuments(manifest: string): Generator<RawDocument> {
 	let start = 0;
 	let location: RawDocumentLocation = {opens: 0, line: 1, column: 1, glued: false, isFirst: true};
 	for (const match of manifest.matchAll(documentSeparatorPattern)) {
@@ -102,7 +112,10 @@ const createPositionResolver = (rawDocument: RawDocument): PositionResolver => {
 	return offset => {
 		starts ??= findLineStarts(rawDocument.text);
 		const index = findLineIndex(starts, Math.min(offset, rawDocument.text.length));
-		return {line: rawDocument.line + index, column: Math.min(offset, rawDocument.text.length) - starts[index]! + (index === 0 ? rawDocument.column : 1)};
+		return {
+			line: rawDocument.line + index,
+			column: Math.min(offset, rawDocument.text.length) - starts[index]! + (index === 0 ? rawDocument.column : 1),
+		};
 	};
 };
 
@@ -124,7 +137,8 @@ function createFieldLocator(text: string): FieldLocator {
 		let {value} = parsed;
 		let span: DocumentSpan = {start: parsed.start, end: text.length};
 		for (const part of path) {
-			const found = typeof value === 'object' && value !== null ? parsed.locations?.get(value)?.get(part) : undefined;
+			const found =
+				typeof value === 'object' && value !== null ? parsed.locations?.get(value)?.get(part) : undefined;
 			if (found === undefined) {
 				return span;
 			}
@@ -146,43 +160,88 @@ export const blocksHelmBuild = ({code}: ManifestError): boolean => !nonBlockingE
  * Helm splits a manifest at `---text`, but its resource builder then fails with `invalid Yaml document separator`
  * (verified on Helm 3.22.0 and 4.3.1).
  */
-const findSeparatorErrors = (rawDocument: RawDocument): readonly ManifestError[] => rawDocument.glued
-	? [{code: 'glued-separator', message: 'Content follows the document separator on the same line (---text).', line: rawDocument.line, column: 4}]
-	: [];
+const findSeparatorErrors = (rawDocument: RawDocument): readonly ManifestError[] =>
+	rawDocument.glued
+		? [
+				{
+					code: 'glued-separator',
+					message: 'Content follows the document separator on the same line (---text).',
+					line: rawDocument.line,
+					column: 4,
+				},
+			]
+		: [];
 
 const maxErrorsPerCode = 10;
 
 type ValueWarning = {readonly offset: number; readonly fault: ManifestError};
 
 /** Reports integers and keys for which Helm may see a different value than this parser. */
-const listValueWarnings = ({rounded, ambiguous}: {readonly rounded: readonly number[]; readonly ambiguous: readonly number[]}, resolvePosition: PositionResolver): readonly ValueWarning[] => {
-	const createWarning = (code: ManifestErrorCode, message: string) => (offset: number): ValueWarning => ({offset, fault: {code, message, ...resolvePosition(offset)}});
+const listValueWarnings = (
+	{rounded, ambiguous}: {readonly rounded: readonly number[]; readonly ambiguous: readonly number[]},
+	resolvePosition: PositionResolver,
+): readonly ValueWarning[] => {
+	const createWarning =
+		(code: ManifestErrorCode, message: string) =>
+		(offset: number): ValueWarning => ({offset, fault: {code, message, ...resolvePosition(offset)}});
 	return [
-		...rounded.slice(0, maxErrorsPerCode).map(createWarning('rounded-number', 'An integer is too large for helm-triage to compare exactly.')),
-		...ambiguous.slice(0, maxErrorsPerCode).map(createWarning('ambiguous-key', 'Two keys convert to the same string, so Helm picks one of them at random.')),
+		...rounded
+			.slice(0, maxErrorsPerCode)
+			.map(createWarning('rounded-number', 'An integer is too large for helm-triage to compare exactly.')),
+		...ambiguous
+			.slice(0, maxErrorsPerCode)
+			.map(
+				createWarning(
+					'ambiguous-key',
+					'Two keys convert to the same string, so Helm picks one of them at random.',
+				),
+			),
 	];
 };
 
-const findSourceTemplate = (text: string): string | null => /^# Source: (?<path>.*\S)/mv.exec(text)?.groups?.['path'] ?? null;
+const findSourceTemplate = (text: string): string | null =>
+	/^# Source: (?<path>.*\S)/mv.exec(text)?.groups?.['path'] ?? null;
 
-const notAResourceError: HeaderError = {code: 'not-an-object', message: 'This is not a Kubernetes resource: Helm expects a mapping with apiVersion and kind.', path: []};
-const invalidItemsError: HeaderError = {code: 'bad-items', message: 'Helm treats a resource with an items field as a list, but items is not an array.', path: ['items']};
-const nestedListError: HeaderError = {code: 'nested-list', message: 'Helm does not support a list nested in another list.', path: []};
+const notAResourceError: HeaderError = {
+	code: 'not-an-object',
+	message: 'This is not a Kubernetes resource: Helm expects a mapping with apiVersion and kind.',
+	path: [],
+};
+const invalidItemsError: HeaderError = {
+	code: 'bad-items',
+	message: 'Helm treats a resource with an items field as a list, but items is not an array.',
+	path: ['items'],
+};
+const nestedListError: HeaderError = {
+	code: 'nested-list',
+	message: 'Helm does not support a list nested in another list.',
+	path: [],
+};
 
 const validateResourceList = (value: Mapping): readonly HeaderError[] => [
 	...validateResourceHeader(value).filter(({code}) => code !== 'no-name' && code !== 'no-api-version'),
-	...value['items'] === null || Array.isArray(value['items']) ? [] : [invalidItemsError],
+	...(value['items'] === null || Array.isArray(value['items']) ? [] : [invalidItemsError]),
 ];
 
-const validateDocumentValue = (value: JsonValue): readonly HeaderError[] => isMapping(value)
-	? (isResourceList(value) ? validateResourceList(value) : validateResourceHeader(value))
-	: [notAResourceError];
+const validateDocumentValue = (value: JsonValue): readonly HeaderError[] =>
+	isMapping(value)
+		? isResourceList(value)
+			? validateResourceList(value)
+			: validateResourceHeader(value)
+		: [notAResourceError];
 
 /** Removes the indentation of a list item so that it reads as a standalone document. */
 const dedentListItem = (text: string, {start, end}: DocumentSpan): string => {
 	const column = start - (text.lastIndexOf('\n', start - 1) + 1);
 	const indentation = ' '.repeat(column);
-	return text.slice(start, end).split('\n').map(line => line.startsWith(indentation) ? line.slice(column) : line).join('\n').trimEnd() + '\n';
+	return (
+		text
+			.slice(start, end)
+			.split('\n')
+			.map(line => (line.startsWith(indentation) ? line.slice(column) : line))
+			.join('\n')
+			.trimEnd() + '\n'
+	);
 };
 
 /** State shared by all resources parsed from one YAML document. */
@@ -200,12 +259,26 @@ const createDocumentContext = (rawDocument: RawDocument): DocumentContext => ({
 	glued: findSeparatorErrors(rawDocument),
 });
 
-const locateHeaderErrors = (locate: FieldLocator, {at: resolvePosition}: DocumentContext, errors: readonly HeaderError[], path: HeaderError['path']): readonly ManifestError[] => errors.map(({code, message, path: relativePath}) => ({code, message, ...resolvePosition(locate([...path, ...relativePath]).start)}));
+const locateHeaderErrors = (
+	locate: FieldLocator,
+	{at: resolvePosition}: DocumentContext,
+	errors: readonly HeaderError[],
+	path: HeaderError['path'],
+): readonly ManifestError[] =>
+	errors.map(({code, message, path: relativePath}) => ({
+		code,
+		message,
+		...resolvePosition(locate([...path, ...relativePath]).start),
+	}));
 
 type DocumentContent = Pick<ManifestDocument, 'content' | 'value' | 'faults'>;
 
-const buildManifestDocument = ({chunk: rawDocument, source, at: resolvePosition, glued: separatorErrors}: DocumentContext, offset: number, rest: DocumentContent): ManifestDocument => ({
-	...isMapping(rest.value) ? readResourceHeader(rest.value) : emptyResourceHeader,
+const buildManifestDocument = (
+	{chunk: rawDocument, source, at: resolvePosition, glued: separatorErrors}: DocumentContext,
+	offset: number,
+	rest: DocumentContent,
+): ManifestDocument => ({
+	...(isMapping(rest.value) ? readResourceHeader(rest.value) : emptyResourceHeader),
 	source,
 	line: resolvePosition(offset).line,
 	text: rawDocument.text,
@@ -214,7 +287,11 @@ const buildManifestDocument = ({chunk: rawDocument, source, at: resolvePosition,
 	faults: [...rest.faults, ...separatorErrors],
 });
 
-function buildListItemDocuments(list: Mapping, context: DocumentContext, valueWarnings: readonly ValueWarning[]): readonly ManifestDocument[] {
+function buildListItemDocuments(
+	list: Mapping,
+	context: DocumentContext,
+	valueWarnings: readonly ValueWarning[],
+): readonly ManifestDocument[] {
 	const items = flattenResourceList(list);
 	if (items.length === 0) {
 		return [];
@@ -224,9 +301,11 @@ function buildListItemDocuments(list: Mapping, context: DocumentContext, valueWa
 	const locate = createFieldLocator(ensureTrailingNewline(context.chunk.text));
 	const documents: ManifestDocument[] = [];
 	for (const {value, path, listed, isNested} of items) {
-		const errors = [...isNested ? [nestedListError] : [], ...validateDocumentValue(value)];
+		const errors = [...(isNested ? [nestedListError] : []), ...validateDocumentValue(value)];
 		const span = locate(path);
-		const itemWarnings = valueWarnings.filter(({offset}) => offset >= span.start && offset < span.end).map(({fault: error}) => error);
+		const itemWarnings = valueWarnings
+			.filter(({offset}) => offset >= span.start && offset < span.end)
+			.map(({fault: error}) => error);
 		documents.push({
 			...buildManifestDocument(context, span.start, {
 				content: errors.some(({code}) => code !== 'nested-list') ? 'faulty' : 'object',
@@ -246,25 +325,55 @@ function buildManifestDocuments(rawDocument: RawDocument): readonly ManifestDocu
 	const parsed = parseRawDocument(rawDocument);
 	if (!parsed.ok) {
 		const message = `This document is not valid YAML: ${parsed.message}.`;
-		return [buildManifestDocument(context, rawDocument.text.search(/\S/v), {content: 'faulty', value: null, faults: [{code: 'not-yaml', message, ...context.at(parsed.offset)}]})];
+		return [
+			buildManifestDocument(context, rawDocument.text.search(/\S/v), {
+				content: 'faulty',
+				value: null,
+				faults: [{code: 'not-yaml', message, ...context.at(parsed.offset)}],
+			}),
+		];
 	}
 
 	if (parsed.value === null) {
-		return [{...buildManifestDocument(context, 0, {content: 'empty', value: null, faults: []}), line: rawDocument.line}];
+		return [
+			{...buildManifestDocument(context, 0, {content: 'empty', value: null, faults: []}), line: rawDocument.line},
+		];
 	}
 
 	const valueWarnings = listValueWarnings(parsed, context.at);
 	const errors = validateDocumentValue(parsed.value);
 	if (errors.length > 0) {
-		return [buildManifestDocument(context, parsed.start, {content: 'faulty', value: parsed.value, faults: [...locateHeaderErrors(createFieldLocator(ensureTrailingNewline(rawDocument.text)), context, errors, []), ...valueWarnings.map(({fault: error}) => error)]})];
+		return [
+			buildManifestDocument(context, parsed.start, {
+				content: 'faulty',
+				value: parsed.value,
+				faults: [
+					...locateHeaderErrors(
+						createFieldLocator(ensureTrailingNewline(rawDocument.text)),
+						context,
+						errors,
+						[],
+					),
+					...valueWarnings.map(({fault: error}) => error),
+				],
+			}),
+		];
 	}
 
 	if (isMapping(parsed.value) && isResourceList(parsed.value)) {
 		const items = buildListItemDocuments(parsed.value, context, valueWarnings);
-		return items.length === 0 ? [buildManifestDocument(context, parsed.start, {content: 'empty', value: null, faults: []})] : items;
+		return items.length === 0
+			? [buildManifestDocument(context, parsed.start, {content: 'empty', value: null, faults: []})]
+			: items;
 	}
 
-	return [buildManifestDocument(context, parsed.start, {content: 'object', value: parsed.value, faults: valueWarnings.map(({fault: error}) => error)})];
+	return [
+		buildManifestDocument(context, parsed.start, {
+			content: 'object',
+			value: parsed.value,
+			faults: valueWarnings.map(({fault: error}) => error),
+		}),
+	];
 }
 
 /**

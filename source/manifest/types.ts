@@ -80,6 +80,10 @@ export type ManifestDocument = {
 	 * For a list item: the kind of the list, the index and the list's annotations. Uninstall reads those annotations,
 	 * never the item's own.
 	 */
-	readonly listed: {readonly kind: string; readonly index: number; readonly annotations: Readonly<Record<string, string>>} | null;
+	readonly listed: {
+		readonly kind: string;
+		readonly index: number;
+		readonly annotations: Readonly<Record<string, string>>;
+	} | null;
 	readonly faults: readonly ManifestError[];
 };

@@ -10,7 +10,9 @@ const demoFolderCandidates = ['demo', '../demo', '../../fixtures/scenarios/demo'
 
 /** Throws if the demo is missing, which indicates a broken build. */
 export const findDemoFolder = (): string => {
-	const found = demoFolderCandidates.map(candidate => path.join(import.meta.dirname, candidate)).find(folder => existsSync(path.join(folder, 'scenario.json')));
+	const found = demoFolderCandidates
+		.map(candidate => path.join(import.meta.dirname, candidate))
+		.find(folder => existsSync(path.join(folder, 'scenario.json')));
 	if (found === undefined) {
 		throw new Error('The demo data is missing from this installation. Reinstall helm-triage.');
 	}
@@ -38,7 +40,11 @@ export type ScenarioLog = {
 };
 
 /** A kind whose resources were all recorded in these namespaces. */
-export type FullyRecordedKind = {readonly apiVersion: string; readonly kind: string; readonly namespaces: readonly string[]};
+export type FullyRecordedKind = {
+	readonly apiVersion: string;
+	readonly kind: string;
+	readonly namespaces: readonly string[];
+};
 
 /** The contents of `scenario.json`: information about the cluster that its resources do not contain. */
 export type ScenarioMetadata = {
@@ -77,7 +83,7 @@ export type Scenario = ScenarioMetadata & {
 	readonly objects: readonly ScenarioResource[];
 };
 
-const asNonEmptyString = (value: unknown): string | null => typeof value === 'string' && value !== '' ? value : null;
+const asNonEmptyString = (value: unknown): string | null => (typeof value === 'string' && value !== '' ? value : null);
 
 const parseServedKind = (value: unknown): ServedKind | null => {
 	if (!isApiObject(value)) {
@@ -85,13 +91,11 @@ const parseServedKind = (value: unknown): ServedKind | null => {
 	}
 
 	const {apiVersion, kind, plural, namespaced} = value;
-	return typeof apiVersion === 'string' && typeof kind === 'string' && typeof plural === 'string' && typeof namespaced === 'boolean'
-		? {
-			apiVersion,
-			kind,
-			plural,
-			namespaced,
-		}
+	return typeof apiVersion === 'string' &&
+		typeof kind === 'string' &&
+		typeof plural === 'string' &&
+		typeof namespaced === 'boolean'
+		? {apiVersion, kind, plural, namespaced}
 		: null;
 };
 
@@ -112,14 +116,11 @@ const parseRecordedLog = (value: unknown): ScenarioLog | null => {
 	}
 
 	const {namespace, pod, container, previous, lines} = value;
-	return typeof namespace === 'string' && typeof pod === 'string' && typeof container === 'string' && Array.isArray(lines)
-		? {
-			namespace,
-			pod,
-			container,
-			previous: previous === true,
-			lines: lines.map(String),
-		}
+	return typeof namespace === 'string' &&
+		typeof pod === 'string' &&
+		typeof container === 'string' &&
+		Array.isArray(lines)
+		? {namespace, pod, container, previous: previous === true, lines: lines.map(String)}
 		: null;
 };
 
@@ -139,7 +140,11 @@ const tryParseJson = (json: string): unknown => {
 export const parseScenarioFacts = (json: string, file: string): Result<ScenarioMetadata> => {
 	const value = tryParseJson(json);
 	if (!isApiObject(value)) {
-		return fail('input-unreadable', `${file} is not a JSON object.`, 'Remove the file to open the folder as a plain resource dump.');
+		return fail(
+			'input-unreadable',
+			`${file} is not a JSON object.`,
+			'Remove the file to open the folder as a plain resource dump.',
+		);
 	}
 
 	const serverTime = Date.parse(asNonEmptyString(value['serverTime']) ?? '');
@@ -153,18 +158,22 @@ export const parseScenarioFacts = (json: string, file: string): Result<ScenarioM
 		...(logs.includes(null) ? ['logs (each with namespace, pod, container, previous and lines)'] : []),
 	];
 	return missing.length > 0
-		? fail('input-unreadable', `${file} has missing or invalid fields: ${missing.join(', ')}.`, 'Remove the file to open the folder as a plain resource dump.')
+		? fail(
+				'input-unreadable',
+				`${file} has missing or invalid fields: ${missing.join(', ')}.`,
+				'Remove the file to open the folder as a plain resource dump.',
+			)
 		: ok({
-			name: asNonEmptyString(value['name']) ?? 'recorded cluster',
-			serverTime,
-			context: asNonEmptyString(value['context']),
-			server: asNonEmptyString(value['server']),
-			namespace: asNonEmptyString(value['namespace']) ?? 'default',
-			clusterUid: asNonEmptyString(value['clusterUid']),
-			helmVersion: asNonEmptyString(value['helmVersion']),
-			kubernetesVersion: asNonEmptyString(value['kubernetesVersion']),
-			kinds: kinds.filter(kind => kind !== null),
-			listed: listed.filter(kind => kind !== null),
-			logs: logs.filter(log => log !== null),
-		});
+				name: asNonEmptyString(value['name']) ?? 'recorded cluster',
+				serverTime,
+				context: asNonEmptyString(value['context']),
+				server: asNonEmptyString(value['server']),
+				namespace: asNonEmptyString(value['namespace']) ?? 'default',
+				clusterUid: asNonEmptyString(value['clusterUid']),
+				helmVersion: asNonEmptyString(value['helmVersion']),
+				kubernetesVersion: asNonEmptyString(value['kubernetesVersion']),
+				kinds: kinds.filter(kind => kind !== null),
+				listed: listed.filter(kind => kind !== null),
+				logs: logs.filter(log => log !== null),
+			});
 };

@@ -1,7 +1,13 @@
 import {getKeySensitivity, sensitiveKeyHintPattern, type KeySensitivity} from './secret-names.ts';
 
-const isNameCharacter = (character: string | undefined): boolean => character !== undefined
-	&& ((character >= 'a' && character <= 'z') || (character >= 'A' && character <= 'Z') || (character >= '0' && character <= '9') || character === '_' || character === '-' || character === '.');
+const isNameCharacter = (character: string | undefined): boolean =>
+	character !== undefined &&
+	((character >= 'a' && character <= 'z') ||
+		(character >= 'A' && character <= 'Z') ||
+		(character >= '0' && character <= '9') ||
+		character === '_' ||
+		character === '-' ||
+		character === '.');
 
 const keySearchDistance = 120;
 
@@ -34,7 +40,7 @@ const expandKeyMatch = (text: string, index: number, length: number): KeyMatch =
 };
 
 /** Finds each key that might be sensitive, once. Most turn out to have sensitivity `none`. */
-export function * findCandidateKeys(text: string): Generator<KeyMatch> {
+export function* findCandidateKeys(text: string): Generator<KeyMatch> {
 	let offset = 0;
 	while (offset < text.length) {
 		sensitiveKeyHintPattern.lastIndex = offset;
@@ -68,11 +74,15 @@ const countPrecedingBackslashes = (text: string, offset: number): number => {
  */
 export const findClosingQuote = (text: string, start: number, opener: string): number => {
 	const escapedBackslashLength = 2 * opener.length;
-	for (let offset = text.indexOf(opener, start); offset !== -1 && offset - start <= maxQuotedLength; offset = text.indexOf(opener, offset + 1)) {
-		const isDoubled = opener === '\'' && text[offset + 1] === '\'';
+	for (
+		let offset = text.indexOf(opener, start);
+		offset !== -1 && offset - start <= maxQuotedLength;
+		offset = text.indexOf(opener, offset + 1)
+	) {
+		const isDoubled = opener === "'" && text[offset + 1] === "'";
 		if (isDoubled) {
 			offset++;
-		} else if (opener.endsWith('\'') || countPrecedingBackslashes(text, offset) % escapedBackslashLength === 0) {
+		} else if (opener.endsWith("'") || countPrecedingBackslashes(text, offset) % escapedBackslashLength === 0) {
 			return offset;
 		}
 	}
@@ -90,10 +100,12 @@ const shellDefaultSeparatorPattern = /:?[\-=]/vy;
 /** Matches the gap in `"name": "DB_PASSWORD", "value": "…"`, including its YAML, XML attribute and Go struct forms. */
 const nameValueSeparatorPattern = /\\{0,7}["'`]?[,;]?\s{0,40}\\{0,7}["'`]?[Vv]alue\\{0,7}["'`]?[\t ]*[:=][\t ]*/vy;
 /** Matches the gap in `--name value`, also when they are separate list items. */
-const flagSeparatorPattern = /[\t ]+(?!-)|\\{0,7}["'`],\s{0,40}(?=\\{0,7}(?:"[^"\-]|'[^'\-]|`[^\-`]))|["']?\n[\t ]*- +(?!["']?-)/vy;
+const flagSeparatorPattern =
+	/[\t ]+(?!-)|\\{0,7}["'`],\s{0,40}(?=\\{0,7}(?:"[^"\-]|'[^'\-]|`[^\-`]))|["']?\n[\t ]*- +(?!["']?-)/vy;
 const xmlTagEndPattern = /(?:\s[^\n<>]{0,200})?>/vy;
 /** Matches the text between a field path and the rejected value in an API validation error. */
-const fieldErrorSeparatorPattern = /\]?(?:\.value)?:? (?:(?:Invalid|Unsupported|Duplicate|Forbidden) value|Required value): (?=[\d"])/vy;
+const fieldErrorSeparatorPattern =
+	/\]?(?:\.value)?:? (?:(?:Invalid|Unsupported|Duplicate|Forbidden) value|Required value): (?=[\d"])/vy;
 const applyErrorSeparatorPattern = /\\{0,7}["']?\]?(?:\.value)?:? expected \w+, got &?(?:value\.)?\w+\{Value:/vy;
 
 /** Matches a sticky pattern at `offset` and returns the end of the match, or -1. */
@@ -142,7 +154,11 @@ export const findValueStart = (text: string, name: KeyMatch): ValueStart => {
 		return {at: content, isCertain: true, isTag: true};
 	}
 
-	const definiteStart = findFirstMatchEnd([applyErrorSeparatorPattern, fieldErrorSeparatorPattern, nameValueSeparatorPattern], text, name.end);
+	const definiteStart = findFirstMatchEnd(
+		[applyErrorSeparatorPattern, fieldErrorSeparatorPattern, nameValueSeparatorPattern],
+		text,
+		name.end,
+	);
 	if (definiteStart !== -1) {
 		return createDefiniteValueStart(definiteStart);
 	}
@@ -152,5 +168,11 @@ export const findValueStart = (text: string, name: KeyMatch): ValueStart => {
 		return createLikelyValueStart(likelyStart);
 	}
 
-	return text[name.start] === '-' ? createDefiniteValueStart(findMatchEnd(flagSeparatorPattern, text, name.end)) : createLikelyValueStart(name.found === 'secret' && isAtLineStart(text, name.start) ? findMatchEnd(directiveSeparatorPattern, text, name.end) : -1);
+	return text[name.start] === '-'
+		? createDefiniteValueStart(findMatchEnd(flagSeparatorPattern, text, name.end))
+		: createLikelyValueStart(
+				name.found === 'secret' && isAtLineStart(text, name.start)
+					? findMatchEnd(directiveSeparatorPattern, text, name.end)
+					: -1,
+			);
 };

@@ -1,4 +1,12 @@
-import {findCandidateKeys, findClosingQuote, findMatchEnd, findValueStart, isAtLineStart, type KeyMatch, type ValueStart} from './assignment-syntax.ts';
+import {
+	findCandidateKeys,
+	findClosingQuote,
+	findMatchEnd,
+	findValueStart,
+	isAtLineStart,
+	type KeyMatch,
+	type ValueStart,
+} from './assignment-syntax.ts';
 import {formatAllowlistField, hasOnlyPlainWords, isAlreadyMasked} from './plain-values.ts';
 import {shouldMaskValue} from './redact-yaml.ts';
 import {parseWordSet} from './secret-names.ts';
@@ -18,7 +26,12 @@ const proseWords = parseWordSet(`
 `);
 
 /** Whether the text reads as a sentence rather than a value. */
-const isProse = (line: string): boolean => /\s/v.test(line) && line.toLowerCase().split(/\s+/v).some(bareWord => proseWords.has(bareWord.replace(/^\(|[\),.:;]{1,3}$/v, '')));
+const isProse = (line: string): boolean =>
+	/\s/v.test(line) &&
+	line
+		.toLowerCase()
+		.split(/\s+/v)
+		.some(bareWord => proseWords.has(bareWord.replace(/^\(|[\),.:;]{1,3}$/v, '')));
 
 const findValueLineEnd = (text: string, start: number): number => {
 	const end = text.indexOf('\n', start);
@@ -58,7 +71,10 @@ const readAssignedBlock = (text: string, name: number, start: number): AssignedV
 
 /** Reads an unquoted value to the end of the line, unless the line is prose or contains more assignments. */
 const readRestOfLine = (text: string, start: number): AssignedValue | null => {
-	const line = text.slice(start, findValueLineEnd(text, start)).replace(/\s#[^\n]*$/v, '').trimEnd();
+	const line = text
+		.slice(start, findValueLineEnd(text, start))
+		.replace(/\s#[^\n]*$/v, '')
+		.trimEnd();
 	bareWord.lastIndex = start;
 	const first = bareWord.exec(text)?.[0] ?? '';
 	const remainder = line.slice(first.length);
@@ -67,7 +83,7 @@ const readRestOfLine = (text: string, start: number): AssignedValue | null => {
 	}
 
 	const hasTrailingSyntax = /^[\u{26}\),;\]\}]+$|^[\u{26},;][\w\-.]{1,80}=|\s[\w\-.]{1,80}[:=]/v.test(remainder);
-	const token = first === '' ? /^\S*/v.exec(line)?.[0] ?? '' : first;
+	const token = first === '' ? (/^\S*/v.exec(line)?.[0] ?? '') : first;
 	const {length} = hasTrailingSyntax ? token : line;
 	return length === 0 ? null : {start, end: start + length, syntax: 'rest'};
 };
@@ -75,7 +91,12 @@ const readRestOfLine = (text: string, start: number): AssignedValue | null => {
 const afterClosingQuotePattern = /[\s#\u{26}\),:;<>\\\]\|\}]|$/vy;
 
 /** If text directly follows the closing quote, the quotes are part of a value that fills the line. */
-const readAssignedQuotedValue = (text: string, start: number, quote: string, isLineStart: boolean): AssignedValue | null => {
+const readAssignedQuotedValue = (
+	text: string,
+	start: number,
+	quote: string,
+	isLineStart: boolean,
+): AssignedValue | null => {
 	const from = start + quote.length;
 	const closingIndex = findClosingQuote(text, from, quote);
 	const end = closingIndex === -1 ? findValueLineEnd(text, from) : closingIndex;
@@ -91,7 +112,9 @@ const readAssignedQuotedValue = (text: string, start: number, quote: string, isL
 const readEnclosedValue = (text: string, start: number, quote: string): AssignedValue | null => {
 	const end = findClosingQuote(text, start, quote);
 	const inside = end === -1 ? '\n' : text.slice(start, end);
-	return inside === '' || inside.includes('\n') || /[\s\u{26},;][\w\-.]{1,80}[:=]/v.test(inside) ? null : {start, end, syntax: 'rest'};
+	return inside === '' || inside.includes('\n') || /[\s\u{26},;][\w\-.]{1,80}[:=]/v.test(inside)
+		? null
+		: {start, end, syntax: 'rest'};
 };
 
 /** Matches the start of a list or map in any notation. */
@@ -114,7 +137,11 @@ type AssignmentContext = {
 };
 
 /** Reads the value at `start`, which is the offset after the name and its separator. */
-const readAssignedValue = (text: string, start: number, {name, isLineStart, isFlow, isTag, enclosing}: AssignmentContext): AssignedValue | null => {
+const readAssignedValue = (
+	text: string,
+	start: number,
+	{name, isLineStart, isFlow, isTag, enclosing}: AssignmentContext,
+): AssignedValue | null => {
 	if (isTag) {
 		xmlContentPattern.lastIndex = start;
 		const length = xmlContentPattern.exec(text)?.[0].trimEnd().length ?? 0;
@@ -152,7 +179,8 @@ const readAssignedValue = (text: string, start: number, {name, isLineStart, isFl
 	return found === '' ? null : {start, end: start + found.length, syntax: isFlow ? 'rest' : 'word'};
 };
 
-const isValueAlreadyRedacted = (text: string, value: AssignedValue): boolean => isAlreadyMasked(text.slice(value.start, value.end));
+const isValueAlreadyRedacted = (text: string, value: AssignedValue): boolean =>
+	isAlreadyMasked(text.slice(value.start, value.end));
 
 /** Words that describe a credential in messages, as in "password: expired". */
 const credentialStatusWords = parseWordSet(`
@@ -169,7 +197,11 @@ const isInlineValue = (text: string, {found: sensitivity}: KeyMatch, {start, end
 		return false;
 	}
 
-	return /[\W\d_]/v.test(word) ? sensitivity === 'secret' || !hasOnlyPlainWords(word) : sensitivity === 'secret' && findMatchEnd(clauseEndPattern, text, end) !== -1 && !credentialStatusWords.has(word.toLowerCase());
+	return /[\W\d_]/v.test(word)
+		? sensitivity === 'secret' || !hasOnlyPlainWords(word)
+		: sensitivity === 'secret' &&
+				findMatchEnd(clauseEndPattern, text, end) !== -1 &&
+				!credentialStatusWords.has(word.toLowerCase());
 };
 
 /** Rejects false matches: words of a sentence, and numbers in a list of counts. */
@@ -178,7 +210,10 @@ const isPlausibleSecretValue = (text: string, name: KeyMatch, value: AssignedVal
 		return isInlineValue(text, name, value);
 	}
 
-	const isCount = value.syntax === 'rest' && /^\d{1,5}$/v.test(text.slice(value.start, value.end)) && text.slice(name.end, value.start) === ': ';
+	const isCount =
+		value.syntax === 'rest' &&
+		/^\d{1,5}$/v.test(text.slice(value.start, value.end)) &&
+		text.slice(name.end, value.start) === ': ';
 	return !isCount || isAtLineStart(text, name.start);
 };
 
@@ -196,29 +231,40 @@ const findListItemSpans = (text: string, offset: number): SecretSpan[] => {
 };
 
 /** Whether the preceding text has an unclosed bracket. */
-const isInBrackets = (before: string): boolean => (before.match(/[\[\{]/gv)?.length ?? 0) > (before.match(/[\]\}]/gv)?.length ?? 0);
+const isInBrackets = (before: string): boolean =>
+	(before.match(/[\[\{]/gv)?.length ?? 0) > (before.match(/[\]\}]/gv)?.length ?? 0);
 
 const assignmentLookbehindLength = 60;
 
 /** Whether the name is in an inline collection, query string or flag, so that its value ends at the next delimiter. */
-const isInlineAssignment = (before: string): boolean => /[\u{26}?\[\{]\s*\\{0,7}["']?$|-[\-DPX]?$/v.test(before) || (/,\s*\\{0,7}["']?$/v.test(before) && isInBrackets(before));
+const isInlineAssignment = (before: string): boolean =>
+	/[\u{26}?\[\{]\s*\\{0,7}["']?$|-[\-DPX]?$/v.test(before) ||
+	(/,\s*\\{0,7}["']?$/v.test(before) && isInBrackets(before));
 
-const getAssignmentContext = (text: string, name: KeyMatch, {at: offset, isCertain: isSure, isTag}: ValueStart): AssignmentContext => {
+const getAssignmentContext = (
+	text: string,
+	name: KeyMatch,
+	{at: offset, isCertain: isSure, isTag}: ValueStart,
+): AssignmentContext => {
 	const before = text.slice(Math.max(0, name.start - assignmentLookbehindLength), name.start);
 	const isFlow = isSure || text[name.start] === '-' || text[offset - 1] === '=' || isInlineAssignment(before);
-	const quote = isTag || /["'`]/v.test(text.slice(name.end, offset)) ? null : /\\{0,7}["'`]$/v.exec(before)?.[0] ?? null;
+	const quote =
+		isTag || /["'`]/v.test(text.slice(name.end, offset)) ? null : (/\\{0,7}["'`]$/v.exec(before)?.[0] ?? null);
 	return {name: name.start, isLineStart: !isSure && isAtLineStart(text, name.start), isFlow, isTag, enclosing: quote};
 };
 
 /** Whether a list starts at this offset and the name suggests that its items are secrets. */
-const isSecretList = (text: string, name: KeyMatch, offset: number): boolean => /^\[\s{0,40}(?:\\{0,7}["'`]|\])/v.test(text.slice(offset, offset + 50))
-	&& (name.found === 'secret' || name.found === 'ambiguous' || /s$/iv.test(text.slice(name.start, name.end)));
+const isSecretList = (text: string, name: KeyMatch, offset: number): boolean =>
+	/^\[\s{0,40}(?:\\{0,7}["'`]|\])/v.test(text.slice(offset, offset + 50)) &&
+	(name.found === 'secret' || name.found === 'ambiguous' || /s$/iv.test(text.slice(name.start, name.end)));
 
 const commandSubstitutionPattern = /\\{0,7}"?(?:\$\( ?(?:<|[\-.\/0-9_a-z]{2,40} )[^\n]{1,300}\)|`cat [^\n`]{1,300}`)/vy;
 const echoedLiteralPattern = /\\{0,7}"?\$\( ?(?:echo|printf) (?!(?:-n |["']?%s["']? )?\\{0,7}"?\$)/vy;
 
 /** Shell code that fetches a secret, such as `"$(< "$FILE")"`. `$(echo "literal")` contains the secret instead. */
-const isCommandSubstitution = (text: string, offset: number): boolean => findMatchEnd(commandSubstitutionPattern, text, offset) !== -1 && findMatchEnd(echoedLiteralPattern, text, offset) === -1;
+const isCommandSubstitution = (text: string, offset: number): boolean =>
+	findMatchEnd(commandSubstitutionPattern, text, offset) !== -1 &&
+	findMatchEnd(echoedLiteralPattern, text, offset) === -1;
 
 const findAssignedSecretSpans = (text: string, name: KeyMatch, isKept: (name: string) => boolean): SecretSpan[] => {
 	const found = findValueStart(text, name);
@@ -236,7 +282,10 @@ const findAssignedSecretSpans = (text: string, name: KeyMatch, isKept: (name: st
 	}
 
 	const secret = text.slice(value.start, value.end);
-	return shouldMaskValue(name.found, secret, isKept) && !isKept(formatAllowlistField(text.slice(name.start, name.end), secret)) ? [{start: value.start, end: value.end, secret}] : [];
+	return shouldMaskValue(name.found, secret, isKept) &&
+		!isKept(formatAllowlistField(text.slice(name.start, name.end), secret))
+		? [{start: value.start, end: value.end, secret}]
+		: [];
 };
 
 /**

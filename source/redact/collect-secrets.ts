@@ -4,28 +4,47 @@ import {findSecretAssignments} from './assignments.ts';
 import {decideRedaction, isPortField, isSecretKeyName} from './classify.ts';
 import {splitAtDocumentMarkers} from './documents.ts';
 import {listSecretEncodings} from './known-values.ts';
-import {decodeBase64Text, formatAllowlistField, hasOnlyPlainWords, isNumericText, isPlainLink, isPrintableText, isToggleValue} from './plain-values.ts';
+import {
+	decodeBase64Text,
+	formatAllowlistField,
+	hasOnlyPlainWords,
+	isNumericText,
+	isPlainLink,
+	isPrintableText,
+	isToggleValue,
+} from './plain-values.ts';
 import {getKeySensitivity, parseWordSet} from './secret-names.ts';
 import {findPemBlocks} from './token-formats.ts';
-import {buildJsonTree, createRootLocation, getPathInResource, walkScalars, type DocumentNode, type NodeLocation} from './tree.ts';
+import {
+	buildJsonTree,
+	createRootLocation,
+	getPathInResource,
+	walkScalars,
+	type DocumentNode,
+	type NodeLocation,
+} from './tree.ts';
 import {findUrlCredentials} from './urls.ts';
 import {parseYamlTree} from './yaml-tree.ts';
 
 /** Shorter strings are not searched for nested secrets. */
 const minEmbeddedFileLength = 12;
 
-const isPrivateKeyBody = (text: string, start: number): boolean => /PRIVATE KEY(?: BLOCK)?-----(?:\s|\\{1,7}[nr])*$/v.test(text.slice(Math.max(0, start - 60), start));
+const isPrivateKeyBody = (text: string, start: number): boolean =>
+	/PRIVATE KEY(?: BLOCK)?-----(?:\s|\\{1,7}[nr])*$/v.test(text.slice(Math.max(0, start - 60), start));
 
 /** Each line of a private key is treated as a secret, since it may be printed alone. */
-const extractPrivateKeyLines = (text: string): string[] => findPemBlocks(text)
-	.filter(({start}) => isPrivateKeyBody(text, start))
-	.flatMap(({start, end}) => text.slice(start, end).split(/\\{1,7}n|\n/v))
-	.map(line => line.trim());
+const extractPrivateKeyLines = (text: string): string[] =>
+	findPemBlocks(text)
+		.filter(({start}) => isPrivateKeyBody(text, start))
+		.flatMap(({start, end}) => text.slice(start, end).split(/\\{1,7}n|\n/v))
+		.map(line => line.trim());
 
 /** Decodes a base64 `user:password` pair, as used by registries and HTTP headers. Returns the pair and the password. */
 const decodeBasicCredentials = (text: string): string[] => {
 	const decoded = text.length < 12 ? null : decodeBase64Text(text);
-	return decoded === null || !isPrintableText(decoded) ? [] : [decoded, ...decoded.includes('\n') ? [] : decoded.split(':').slice(1)];
+	return decoded === null || !isPrintableText(decoded)
+		? []
+		: [decoded, ...(decoded.includes('\n') ? [] : decoded.split(':').slice(1))];
 };
 
 /** Extracts the secrets from text that is not itself a secret, such as a config file or log. */
@@ -40,15 +59,18 @@ function extractSecretsFromText(text: string): readonly string[] {
 }
 
 /** Extracts the secrets nested in a secret value, such as a config file, private key or base64 credentials. */
-export const extractNestedSecrets = (secret: string): readonly string[] => [...extractSecretsFromText(secret), ...decodeBasicCredentials(secret)];
+export const extractNestedSecrets = (secret: string): readonly string[] => [
+	...extractSecretsFromText(secret),
+	...decodeBasicCredentials(secret),
+];
 
 /** The secrets to redact wherever they appear, and the names that must stay readable. */
-export type SecretsAndNames = {
-	readonly secrets: readonly string[];
-	readonly names: readonly string[];
-};
+export type SecretsAndNames = {readonly secrets: readonly string[]; readonly names: readonly string[]};
 
-const referenceKeys = parseWordSet('secretName configMapName claimName serviceAccountName serviceAccount existingSecret existingClaim ingressClassName storageClassName image');
+const referenceKeys = parseWordSet(
+	'secretName configMapName claimName serviceAccountName serviceAccount existingSecret existingClaim ' +
+		'ingressClassName storageClassName image',
+);
 
 /** Whether the field contains a resource or image name. */
 const isResourceNameField = (location: NodeLocation): boolean => {
@@ -86,9 +108,16 @@ export function collectSecretsAndNames(tree: DocumentNode, isKept: (name: string
 		}
 
 		// A secret that equals a resource name is still collected; a known Secret key name is not.
-		const verdict = decideRedaction(leaf, location, name => name === formatAllowlistField('key', leaf.text) && isKept(name));
+		const verdict = decideRedaction(
+			leaf,
+			location,
+			name => name === formatAllowlistField('key', leaf.text) && isKept(name),
+		);
 		if (verdict.act === 'hide') {
-			secrets.push(...[verdict.secret].filter(secret => verdict.why === 'data' || isNotPlainWord(secret)), ...extractNestedSecrets(verdict.secret).filter(isNotPlainWord));
+			secrets.push(
+				...[verdict.secret].filter(secret => verdict.why === 'data' || isNotPlainWord(secret)),
+				...extractNestedSecrets(verdict.secret).filter(isNotPlainWord),
+			);
 		} else if (verdict.act === 'text') {
 			const found = extractSecretsFromText(leaf.text);
 			secrets.push(...found.filter(isNotPlainWord));
@@ -114,13 +143,16 @@ const hostAndPortPattern = /^[\-0-9a-z]+(?:\.[\-0-9a-z]+)*(?:\.[a-z]{2,8}|:\d{1,
 /** Undoes the indentation and line folding of `indent` and `toYaml`. */
 const collapseWhitespace = (text: string): string => text.replaceAll(/\s+/gv, ' ').trim();
 
-const listYamlScalars = (yaml: string) => parseYamlTree(yaml).documents.flatMap(tree => [...walkScalars(tree, createRootLocation())]);
+const listYamlScalars = (yaml: string) =>
+	parseYamlTree(yaml).documents.flatMap(tree => [...walkScalars(tree, createRootLocation())]);
 
 /** Separates the decoded data of a release's Secrets from everything else that it renders. */
 const splitRenderedText = ({manifest, hooks}: Release): {secretData: string[]; otherText: string[]} => {
 	const secretData: string[] = [];
 	const otherText: string[] = [];
-	for (const document of [manifest, ...hooks.map(hook => hook.manifest)].flatMap(text => splitAtDocumentMarkers(text))) {
+	for (const document of [manifest, ...hooks.map(hook => hook.manifest)].flatMap(text =>
+		splitAtDocumentMarkers(text),
+	)) {
 		if (!secretKindFieldPattern.test(document)) {
 			otherText.push(document);
 			continue;
@@ -129,7 +161,7 @@ const splitRenderedText = ({manifest, hooks}: Release): {secretData: string[]; o
 		for (const [{text}, location] of listYamlScalars(document)) {
 			const [field, key = ''] = getPathInResource(location);
 			if (location.object?.kind === 'Secret' && (field === 'data' || field === 'stringData')) {
-				secretData.push(text, field === 'data' ? decodeBase64Text(text) ?? '' : '');
+				secretData.push(text, field === 'data' ? (decodeBase64Text(text) ?? '') : '');
 				otherText.push(key);
 			} else {
 				otherText.push(text);
@@ -143,7 +175,10 @@ const splitRenderedText = ({manifest, hooks}: Release): {secretData: string[]; o
 /** Like `includes`, but `admin` does not match inside `administrator`. */
 const containsToken = (text: string, token: string): boolean => {
 	for (let index = text.indexOf(token); index !== -1; index = text.indexOf(token, index + 1)) {
-		if (token.length >= 16 || !/[\p{Letter}\p{Number}]/v.test(text.charAt(index - 1) + text.charAt(index + token.length))) {
+		if (
+			token.length >= 16 ||
+			!/[\p{Letter}\p{Number}]/v.test(text.charAt(index - 1) + text.charAt(index + token.length))
+		) {
 			return true;
 		}
 	}
@@ -154,23 +189,42 @@ const containsToken = (text: string, token: string): boolean => {
 /** Finds a value as written, quoted, encoded, or with its `{{ }}` actions expanded by `tpl`. */
 const isRenderedIn = (rendered: string, value: string): boolean => {
 	const {plain, encoded} = listSecretEncodings(value);
-	if ([...plain, ...encoded].map(form => collapseWhitespace(form)).some(form => form !== '' && containsToken(rendered, form))) {
+	if (
+		[...plain, ...encoded]
+			.map(form => collapseWhitespace(form))
+			.some(form => form !== '' && containsToken(rendered, form))
+	) {
 		return true;
 	}
 
 	const literals = value.split(/\{\{[^\{\}]*\}\}/v).map(part => collapseWhitespace(part));
-	return literals.length > 1 && literals.some(part => part.length >= 8) && literals.every(part => rendered.includes(part));
+	return (
+		literals.length > 1 &&
+		literals.some(part => part.length >= 8) &&
+		literals.every(part => rendered.includes(part))
+	);
 };
 
 /** A path of plain words can still be a credential, such as an ntfy topic, so the link must also look public. */
-const isPublicLink = (text: string, {path}: NodeLocation): boolean => isPlainLink(text)
-	&& (/^https?:\/\/[^\/]+(?:\/?$|\/(?:api|docs?|wiki|runbooks?)(?:\/|$))/v.test(text) || /docs|documentation|runbook|dashboard|homepage|link/iv.test(path.at(-1) ?? ''));
+const isPublicLink = (text: string, {path}: NodeLocation): boolean =>
+	isPlainLink(text) &&
+	(/^https?:\/\/[^\/]+(?:\/?$|\/(?:api|docs?|wiki|runbooks?)(?:\/|$))/v.test(text) ||
+		/docs|documentation|runbook|dashboard|homepage|link/iv.test(path.at(-1) ?? ''));
 
-const isDistinctive = (text: string): boolean => !hostAndPortPattern.test(text) && (text.length >= 16 || (text.length >= 8 && !hasOnlyPlainWords(text) && !isNumericText(text)));
+const isDistinctive = (text: string): boolean =>
+	!hostAndPortPattern.test(text) &&
+	(text.length >= 16 || (text.length >= 8 && !hasOnlyPlainWords(text) && !isNumericText(text)));
 
-const listCandidateValues = (values: JsonValue): SecretOnlyValue[] => [...walkScalars(buildJsonTree(values), createRootLocation())]
-	.filter(([{text, kind}, location]) => kind !== 'other' && !isToggleValue(text) && !isPortField(text, location) && !isPublicLink(text, location))
-	.map(([{text}, {path}]) => ({path, text, isDistinctive: isDistinctive(text)}));
+const listCandidateValues = (values: JsonValue): SecretOnlyValue[] =>
+	[...walkScalars(buildJsonTree(values), createRootLocation())]
+		.filter(
+			([{text, kind}, location]) =>
+				kind !== 'other' &&
+				!isToggleValue(text) &&
+				!isPortField(text, location) &&
+				!isPublicLink(text, location),
+		)
+		.map(([{text}, {path}]) => ({path, text, isDistinctive: isDistinctive(text)}));
 
 /** Finds the values that a chart rendered into Secrets and into no other resource, whatever their key or shape. */
 export const findSecretOnlyValues = (release: Release): readonly SecretOnlyValue[] => {
@@ -182,7 +236,9 @@ export const findSecretOnlyValues = (release: Release): readonly SecretOnlyValue
 	const secrets = collapseWhitespace(secretData.join('\n'));
 	const others = collapseWhitespace(otherText.join('\n'));
 	// Charts ship whole configuration files as defaults. Their ordinary words and paths are not credentials.
-	const defaults = listCandidateValues(release.chartValues).filter(value => value.isDistinctive && !hasOnlyPlainWords(value.text));
+	const defaults = listCandidateValues(release.chartValues).filter(
+		value => value.isDistinctive && !hasOnlyPlainWords(value.text),
+	);
 	return [...listCandidateValues(release.config), ...defaults].filter(({text}) => {
 		const isInSecret = text.length < minEmbeddedLength ? secretData.includes(text) : isRenderedIn(secrets, text);
 		return isInSecret && !containsToken(others, collapseWhitespace(text));

@@ -4,15 +4,22 @@ import {decideRedaction} from './classify.ts';
 import {findDefiniteSecrets, findSecretData, findSecrets, type RedactionState} from './find-spans.ts';
 import {looksRandom} from './random-tokens.ts';
 import {redactYaml, type RedactionVisitor, type ScalarChange} from './redact-yaml.ts';
-import {buildJsonTree, createRootLocation, replaceJsonScalars, walkScalars, type NodeLocation, type ScalarNode} from './tree.ts';
+import {
+	buildJsonTree,
+	createRootLocation,
+	replaceJsonScalars,
+	walkScalars,
+	type NodeLocation,
+	type ScalarNode,
+} from './tree.ts';
 import {maskSpans} from './types.ts';
 
 /**
-Splits a text at YAML document markers, losslessly, so that redaction can be cached per document.
-
-Unlike Helm's splitter, this does not cut at every line that starts with `---`: that would separate the body of a PEM key
-from the `-----END` line that identifies it.
-*/
+ * Splits a text at YAML document markers, losslessly, so that redaction can be cached per document.
+ *
+ * Unlike Helm's splitter, this does not cut at every line that starts with `---`: that would separate the body of a PEM
+ * key from the `-----END` line that identifies it.
+ */
 export const splitAtDocumentMarkers = (text: string): string[] => text.split(/(?<=^|\n)(?=---(?:\s|$))/v);
 
 /** Matches the start of a mapping, list or block scalar after a key. */
@@ -34,8 +41,15 @@ function hasStructuredSensitiveKey(text: string): boolean {
 			continue;
 		}
 
-		const isParent = findMatchEnd(nestedValueStartPattern, text, end) !== -1 || (text[start] === '-' && findMatchEnd(nextListItemPattern, text, end) !== -1);
-		if (isParent || (hasValues && nameFieldPrefixPattern.test(text.slice(Math.max(0, start - 40), start)) && findMatchEnd(valueFromPattern, text, end) === -1)) {
+		const isParent =
+			findMatchEnd(nestedValueStartPattern, text, end) !== -1 ||
+			(text[start] === '-' && findMatchEnd(nextListItemPattern, text, end) !== -1);
+		if (
+			isParent ||
+			(hasValues &&
+				nameFieldPrefixPattern.test(text.slice(Math.max(0, start - 40), start)) &&
+				findMatchEnd(valueFromPattern, text, end) === -1)
+		) {
 			return true;
 		}
 	}
@@ -69,13 +83,17 @@ const maxEmbeddedDocumentDepth = 4;
 
 const noScalarChange: ScalarChange = {change: 'none'};
 
-const looksLikeJsonDocument = (text: string): boolean => /^\s*(?:\{\s*["\}]|\[\s*["\[\]\{])/v.test(text) && /[\]\}]\s*$/v.test(text);
+const looksLikeJsonDocument = (text: string): boolean =>
+	/^\s*(?:\{\s*["\}]|\[\s*["\[\]\{])/v.test(text) && /[\]\}]\s*$/v.test(text);
 /** Matches a line that could be YAML: indented text, a key, list item, comment, document marker or closing bracket. */
 const possibleYamlLinePattern = /^(?:[\s#\]\}]|---(?:\s|$)|\.\.\.$|-(?:\s|$)|["']?[\w$\-.\/]+["']?[\t ]*:(?:\s|$))/v;
 
 const yamlKeyLinePattern = /^[\t ]{0,200}(?:-[\t ]{1,20})?["']?[\w$.\/][\w$\-.\/]*["']?:(?:\s|$)/mv;
 
-const looksLikeYamlDocument = (text: string): boolean => text.includes('\n') && yamlKeyLinePattern.test(text) && text.split('\n').every(line => line === '' || possibleYamlLinePattern.test(line));
+const looksLikeYamlDocument = (text: string): boolean =>
+	text.includes('\n') &&
+	yamlKeyLinePattern.test(text) &&
+	text.split('\n').every(line => line === '' || possibleYamlLinePattern.test(line));
 
 const maxRedactionPasses = 4;
 
@@ -97,7 +115,10 @@ function redactUntilStable(text: string, redact: (text: string) => string): stri
 	return before;
 }
 
-export const createRedactionEngine = (state: RedactionState, fingerprint: (secret: string) => string): RedactionEngine => {
+export const createRedactionEngine = (
+	state: RedactionState,
+	fingerprint: (secret: string) => string,
+): RedactionEngine => {
 	const isAllowlisted = (name: string): boolean => state.kept.has(name);
 
 	const rememberIdentifier = (text: string): void => {
@@ -145,21 +166,28 @@ export const createRedactionEngine = (state: RedactionState, fingerprint: (secre
 	});
 
 	/** Redacts by structure first, if there is any, and then as plain text. */
-	const redactText = (text: string, depth: number): string => redactUntilStable(text, (before) => {
-		const hasStructure = before.length > 4 && depth <= maxEmbeddedDocumentDepth && (looksLikeJsonDocument(before) || looksLikeYamlDocument(before)) && needsStructuredRedaction(before, state);
-		return maskSecrets(hasStructure ? redactDocuments(before, depth + 1) : before);
-	});
+	const redactText = (text: string, depth: number): string =>
+		redactUntilStable(text, before => {
+			const hasStructure =
+				before.length > 4 &&
+				depth <= maxEmbeddedDocumentDepth &&
+				(looksLikeJsonDocument(before) || looksLikeYamlDocument(before)) &&
+				needsStructuredRedaction(before, state);
+			return maskSecrets(hasStructure ? redactDocuments(before, depth + 1) : before);
+		});
 
 	function redactDocuments(text: string, depth: number): string {
 		let redacted = '';
 		for (const part of splitAtDocumentMarkers(text)) {
-			redacted += redactUntilStable(part, (before) => {
+			redacted += redactUntilStable(part, before => {
 				if (!needsStructuredRedaction(before, state)) {
 					return before;
 				}
 
 				const {text: redactedYaml, isBroken} = redactYaml(before, createVisitor(depth));
-				return isBroken ? maskSecrets(before) : maskSpans(redactedYaml, findSecretData(redactedYaml), fingerprint);
+				return isBroken
+					? maskSecrets(before)
+					: maskSpans(redactedYaml, findSecretData(redactedYaml), fingerprint);
 			});
 		}
 

@@ -11,7 +11,11 @@ const dataFieldStartPattern = /(?<slashes>\\{0,7})"(?<key>data|stringData)\\{0,7
  * Reads the quoted string at `start`, or returns null if there is none. `quote` includes the backslashes that escape
  * it.
  */
-const readEscapedString = (text: string, start: number, quote: string): {readonly content: string; readonly from: number; readonly end: number} | null => {
+const readEscapedString = (
+	text: string,
+	start: number,
+	quote: string,
+): {readonly content: string; readonly from: number; readonly end: number} | null => {
 	if (!text.startsWith(quote, start)) {
 		return null;
 	}
@@ -46,7 +50,11 @@ const maxSecretDataDepth = 32;
  * Finds the string and number values of a serialized map at any depth. `end` is the offset of its closing brace, or of
  * the point where it was truncated.
  */
-const findSerializedMapValues = (text: string, start: number, quote: string): {readonly spans: readonly SecretSpan[]; readonly end: number} => {
+const findSerializedMapValues = (
+	text: string,
+	start: number,
+	quote: string,
+): {readonly spans: readonly SecretSpan[]; readonly end: number} => {
 	const spans: SecretSpan[] = [];
 	let depth = 0;
 	let offset = start;
@@ -55,7 +63,11 @@ const findSerializedMapValues = (text: string, start: number, quote: string): {r
 		const numberEnd = quoted === null ? skipPattern(jsonNumberPattern, text, offset) : offset;
 		if (quoted !== null) {
 			offset = skipPattern(jsonColonPattern, text, quoted.end);
-			spans.push(...offset === quoted.end ? [{start: quoted.from, end: quoted.from + quoted.content.length, secret: quoted.content}] : []);
+			spans.push(
+				...(offset === quoted.end
+					? [{start: quoted.from, end: quoted.from + quoted.content.length, secret: quoted.content}]
+					: []),
+			);
 			continue;
 		}
 
@@ -94,7 +106,9 @@ const findKindAfterData = (text: string, start: number, quote: string): string |
 			if (quoted !== null) {
 				offset = quoted.end - 1;
 				if (depth === -1 && quoted.content === 'kind') {
-					return readEscapedString(text, skipPattern(jsonColonPattern, text, quoted.end), quote)?.content ?? null;
+					return (
+						readEscapedString(text, skipPattern(jsonColonPattern, text, quoted.end), quote)?.content ?? null
+					);
 				}
 			}
 		}
@@ -120,14 +134,18 @@ const findKindBeforeData = (text: string, start: number, quote: string): string 
 				return null;
 			}
 		} else if (depth === 0 && text.startsWith(key, offset)) {
-			return readEscapedString(text, skipPattern(jsonColonPattern, text, offset + key.length), quote)?.content ?? null;
+			return (
+				readEscapedString(text, skipPattern(jsonColonPattern, text, offset + key.length), quote)?.content ??
+				null
+			);
 		}
 	}
 
 	return null;
 };
 
-const kindMentionPattern = /\bkind:? \\?"?(?<after>\p{Uppercase_Letter}\w+)|Kind[:=] ?"?(?<set>\p{Uppercase_Letter}\w+)|\b(?<before>\p{Uppercase_Letter}\w+)(?:\.[\w.]+)? \\?"[^"]{0,253}" is invalid/gv;
+const kindMentionPattern =
+	/\bkind:? \\?"?(?<after>\p{Uppercase_Letter}\w+)|Kind[:=] ?"?(?<set>\p{Uppercase_Letter}\w+)|\b(?<before>\p{Uppercase_Letter}\w+)(?:\.[\w.]+)? \\?"[^"]{0,253}" is invalid/gv;
 
 /** Finds the last kind that the message mentions before the serialized resource. */
 const findMentionedKind = (text: string, start: number): string | null => {
@@ -159,11 +177,16 @@ export const findSerializedSecretData = (text: string): SecretSpan[] => {
 			continue;
 		}
 
-		const kind = findKindAfterData(text, end, quote) ?? findKindBeforeData(text, match.index, quote) ?? findMentionedKind(text, match.index);
+		const kind =
+			findKindAfterData(text, end, quote) ??
+			findKindBeforeData(text, match.index, quote) ??
+			findMentionedKind(text, match.index);
 		if (match.groups?.['key'] === 'stringData' || (kind === null ? spans.every(isBase64Text) : kind === 'Secret')) {
-			found.push(...spans
-				.filter(({secret}) => secret !== '' && !isAlreadyMasked(secret))
-				.map(span => ({...span, secret: decodeBase64Text(span.secret) ?? span.secret})));
+			found.push(
+				...spans
+					.filter(({secret}) => secret !== '' && !isAlreadyMasked(secret))
+					.map(span => ({...span, secret: decodeBase64Text(span.secret) ?? span.secret})),
+			);
 		}
 	}
 

@@ -33,7 +33,10 @@ const splitAroundFingerprints = (text: string, span: SecretSpan): SecretSpan[] =
 	const excerpt = text.slice(start, span.end + maxFingerprintLength);
 	const remainders: SecretSpan[] = [];
 	let from = span.start;
-	for (const {index, 0: {length}} of excerpt.matchAll(existingFingerprintsPattern)) {
+	for (const {
+		index,
+		0: {length},
+	} of excerpt.matchAll(existingFingerprintsPattern)) {
 		const offset = start + index;
 		if (!(offset < span.end && offset + length > span.start)) {
 			continue;
@@ -45,12 +48,13 @@ const splitAroundFingerprints = (text: string, span: SecretSpan): SecretSpan[] =
 
 	return from === span.start && remainders.length === 0
 		? [span]
-		: [...remainders, {start: from, end: span.end, secret: text.slice(from, span.end)}].filter(rest => rest.end > rest.start && /[\p{Letter}\p{Number}]/v.test(rest.secret));
+		: [...remainders, {start: from, end: span.end, secret: text.slice(from, span.end)}].filter(
+				rest => rest.end > rest.start && /[\p{Letter}\p{Number}]/v.test(rest.secret),
+			);
 };
 
-const excludeFingerprints = (text: string, spans: readonly SecretSpan[]): SecretSpan[] => text.includes('⟨#')
-	? spans.flatMap(span => splitAroundFingerprints(text, span))
-	: [...spans];
+const excludeFingerprints = (text: string, spans: readonly SecretSpan[]): SecretSpan[] =>
+	text.includes('⟨#') ? spans.flatMap(span => splitAroundFingerprints(text, span)) : [...spans];
 
 /**
  * Finds only known secret values and recognizable formats (tokens, PEM blocks, URL credentials). Used for fields that
@@ -72,7 +76,10 @@ function runSecretFinder(text: string, find: (text: string) => readonly SecretSp
 }
 
 /** Finds random-looking tokens that are not known names or IDs. */
-function findUnknownRandomTokens(text: string, {kept, isKnownHarmless: isKnownIdentifier}: RedactionState): readonly SecretSpan[] {
+function findUnknownRandomTokens(
+	text: string,
+	{kept, isKnownHarmless: isKnownIdentifier}: RedactionState,
+): readonly SecretSpan[] {
 	const found = findRandomTokens(text);
 	return found.filter(({start, end, secret}) => !isKnownIdentifier(secret) && !kept.covers(text, start, end));
 }

@@ -16,14 +16,20 @@ const percentEncode = (text: string): string => {
 const escapeJsonString = (text: string): string => JSON.stringify(text).slice(1, -1);
 
 /** Escapes text like Go's JSON encoder, whose output appears in Helm and Kubernetes errors. */
-const escapeGoJsonString = (text: string): string => escapeJsonString(text).replaceAll(/[&<>]/gv, character => String.raw`\u00${character.codePointAt(0)?.toString(16) ?? ''}`);
+const escapeGoJsonString = (text: string): string =>
+	escapeJsonString(text).replaceAll(
+		/[&<>]/gv,
+		character => String.raw`\u00${character.codePointAt(0)?.toString(16) ?? ''}`,
+	);
 
 /**
  * Lists the encodings in which a secret may appear: verbatim, base64 (both alphabets, also with the newline that `echo`
  * adds), and escaped for JSON (once or twice), YAML, Go or a URL.
  * Base64 padding is omitted, so the caller must match it separately.
  */
-export const listSecretEncodings = (secret: string): {readonly plain: readonly string[]; readonly encoded: readonly string[]} => {
+export const listSecretEncodings = (
+	secret: string,
+): {readonly plain: readonly string[]; readonly encoded: readonly string[]} => {
 	const trimmed = secret.trim();
 	const escaped = escapeJsonString(trimmed);
 	const plain = new Set([
@@ -35,9 +41,13 @@ export const listSecretEncodings = (secret: string): {readonly plain: readonly s
 		escapeGoJsonString(trimmed),
 		escapeJsonString(escapeGoJsonString(trimmed)),
 		percentEncode(trimmed),
-		trimmed.replaceAll('\'', '\'\''),
+		trimmed.replaceAll("'", "''"),
 	]);
-	const standard = [encodeUnpaddedBase64(secret), encodeUnpaddedBase64(trimmed), encodeUnpaddedBase64(`${trimmed}\n`)];
+	const standard = [
+		encodeUnpaddedBase64(secret),
+		encodeUnpaddedBase64(trimmed),
+		encodeUnpaddedBase64(`${trimmed}\n`),
+	];
 	const encoded = new Set([...standard, ...standard.map(form => form.replaceAll('+', '-').replaceAll('/', '_'))]);
 	return {plain: [...plain], encoded: [...encoded]};
 };
@@ -76,7 +86,11 @@ type EncodedSecret = {readonly text: string; readonly secret: string; readonly e
 const prefixBucketCount = 0x1_00_00;
 
 const hashPrefix = (text: string, index: number): number =>
-	(text.charCodeAt(index) + (text.charCodeAt(index + 1) * 131) + (text.charCodeAt(index + 2) * 8191) + (text.charCodeAt(index + 3) * 57_413)) % prefixBucketCount;
+	(text.charCodeAt(index) +
+		text.charCodeAt(index + 1) * 131 +
+		text.charCodeAt(index + 2) * 8191 +
+		text.charCodeAt(index + 3) * 57_413) %
+	prefixBucketCount;
 
 const isLetterCode = (code: number): boolean => (code >= 97 && code <= 122) || (code >= 65 && code <= 90);
 const isDigitCode = (code: number): boolean => code >= 48 && code <= 57;
@@ -94,7 +108,8 @@ const getTokenBoundaryTest = (encoding: string): ((code: number) => boolean) | n
 };
 
 /** Whether the word ending at `end` is a mapping key or URL scheme. */
-const isKeyOrScheme = (text: string, end: number): boolean => /^\\*["']?\s?(?::|=(?!=))/v.test(text.slice(end, end + 8));
+const isKeyOrScheme = (text: string, end: number): boolean =>
+	/^\\*["']?\s?(?::|=(?!=))/v.test(text.slice(end, end + 8));
 
 /** Returns how many characters match. The first `minIndexedSecretLength` are assumed to be equal. */
 const measureCommonPrefix = (text: string, start: number, encoding: string): number => {
@@ -136,7 +151,12 @@ export const createSecretIndex = (): SecretIndex => {
 
 			let end = start + length;
 			const continuesToken = encoded ? null : getTokenBoundaryTest(encoding);
-			if (continuesToken !== null && (continuesToken(text.charCodeAt(start - 1)) || continuesToken(text.charCodeAt(end)) || (continuesToken === isLetterCode && isKeyOrScheme(text, end)))) {
+			if (
+				continuesToken !== null &&
+				(continuesToken(text.charCodeAt(start - 1)) ||
+					continuesToken(text.charCodeAt(end)) ||
+					(continuesToken === isLetterCode && isKeyOrScheme(text, end)))
+			) {
 				continue;
 			}
 

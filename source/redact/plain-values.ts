@@ -19,7 +19,12 @@ const strictUtf8Decoder = new TextDecoder('utf-8', {fatal: true});
 export const decodeBase64Text = (encoded: string): string | null => {
 	const compact = encoded.replaceAll(/\s/gv, '');
 	const digits = stripBase64Padding(compact);
-	if (digits === '' || digits.length % 4 === 1 || !(standardBase64Pattern.test(encoded) || urlSafeBase64Pattern.test(compact)) || (compact.length !== digits.length && compact.length % 4 !== 0)) {
+	if (
+		digits === '' ||
+		digits.length % 4 === 1 ||
+		!(standardBase64Pattern.test(encoded) || urlSafeBase64Pattern.test(compact)) ||
+		(compact.length !== digits.length && compact.length % 4 !== 0)
+	) {
 		return null;
 	}
 
@@ -31,9 +36,11 @@ export const decodeBase64Text = (encoded: string): string | null => {
 };
 
 /** Tabs and line breaks are the only control characters allowed. */
-export const isPrintableText = (text: string): boolean => !/[[\p{Control}\p{Private_Use}\p{Unassigned}]--[\t\n\r]]/v.test(text);
+export const isPrintableText = (text: string): boolean =>
+	!/[[\p{Control}\p{Private_Use}\p{Unassigned}]--[\t\n\r]]/v.test(text);
 
-export const encodeUnpaddedBase64 = (text: string): string => stripBase64Padding(Buffer.from(text, 'utf8').toString('base64'));
+export const encodeUnpaddedBase64 = (text: string): string =>
+	stripBase64Padding(Buffer.from(text, 'utf8').toString('base64'));
 
 /** Names that stay readable although they equal a Secret's value. */
 export type NameAllowlist = {
@@ -76,19 +83,22 @@ export const createNameAllowlist = (): NameAllowlist => {
 		},
 		has: text => names.has(text),
 		covers(text, start, end) {
-			return names.has(text.slice(start, end)) || nameCharacterPatterns.some(pattern => {
-				let from = start;
-				while (from > 0 && start - from < nameSearchDistance && pattern.test(text[from - 1] ?? '')) {
-					from--;
-				}
+			return (
+				names.has(text.slice(start, end)) ||
+				nameCharacterPatterns.some(pattern => {
+					let from = start;
+					while (from > 0 && start - from < nameSearchDistance && pattern.test(text[from - 1] ?? '')) {
+						from--;
+					}
 
-				let to = end;
-				while (to < text.length && to - end < nameSearchDistance && pattern.test(text[to] ?? '')) {
-					to++;
-				}
+					let to = end;
+					while (to < text.length && to - end < nameSearchDistance && pattern.test(text[to] ?? '')) {
+						to++;
+					}
 
-				return names.has(text.slice(from, to));
-			});
+					return names.has(text.slice(from, to));
+				})
+			);
 		},
 	};
 };
@@ -100,7 +110,27 @@ export const fingerprintPattern = /⟨#[0-9a-f]{4,16}⟩/v;
 export const isAlreadyMasked = (text: string): boolean => /^\s*⟨#[0-9a-f]{4,16}⟩(?:[\s⋮]|\\{1,7}[nrt])*$/v.test(text);
 
 const toggleValues: ReadonlySet<string> = new Set([
-	'', '-', '~', 'null', 'nil', 'none', 'undefined', 'true', 'false', 'yes', 'no', 'on', 'off', 'enabled', 'disabled', '<nil>', '<none>', '<unset>', 'auto', 'optional', 'required',
+	'',
+	'-',
+	'~',
+	'null',
+	'nil',
+	'none',
+	'undefined',
+	'true',
+	'false',
+	'yes',
+	'no',
+	'on',
+	'off',
+	'enabled',
+	'disabled',
+	'<nil>',
+	'<none>',
+	'<unset>',
+	'auto',
+	'optional',
+	'required',
 ]);
 
 export const isToggleValue = (value: string): boolean => toggleValues.has(value.trim().toLowerCase());
@@ -129,34 +159,52 @@ const placeholderPatterns: readonly RegExp[] = [
 ];
 
 /** Matches a reference to a secret store, file or environment variable by its scheme. */
-const secretStoreReferencePattern = /^(?:vault|ref\+\w+|op|awssm|awsssm|gcpsm|azurekv|akv|secretref|secret|env|file|sops|k8s):[\w#\-.\/:=?]+$/iv;
+const secretStoreReferencePattern =
+	/^(?:vault|ref\+\w+|op|awssm|awsssm|gcpsm|azurekv|akv|secretref|secret|env|file|sops|k8s):[\w#\-.\/:=?]+$/iv;
 const cloudSecretIdPattern = /^(?:arn:aws[\w\-]*:(?:secretsmanager|ssm|kms):|projects\/[\w\-]+\/secrets\/)/v;
 
 const filePathPattern = /^(?:\/|\.{1,2}\/|~\/)[\w\-.]+(?:\/[\w\-.]+)+\/?$|^\/[\w\-]+\.\w{1,5}$/v;
-const keyFileNamePattern = /^[\w\-]+(?:\.[\w\-]+)*\.(?:key|pem|crt|cer|cert|p12|pfx|jks|json|ya?ml|txt|conf|properties)$/v;
+const keyFileNamePattern =
+	/^[\w\-]+(?:\.[\w\-]+)*\.(?:key|pem|crt|cer|cert|p12|pfx|jks|json|ya?ml|txt|conf|properties)$/v;
 
 /** Whether the value is a placeholder or points to a secret, rather than being one. */
 export const isPlaceholderOrReference = (value: string): boolean => {
 	const text = value.trim();
-	return isToggleValue(text) || isAlreadyMasked(text)
-		|| (text.length <= 300 && [...placeholderPatterns, secretStoreReferencePattern, cloudSecretIdPattern, filePathPattern, keyFileNamePattern].some(pattern => pattern.test(text)));
+	return (
+		isToggleValue(text) ||
+		isAlreadyMasked(text) ||
+		(text.length <= 300 &&
+			[
+				...placeholderPatterns,
+				secretStoreReferencePattern,
+				cloudSecretIdPattern,
+				filePathPattern,
+				keyFileNamePattern,
+			].some(pattern => pattern.test(text)))
+	);
 };
 
 /** Matches a word with an optional trailing digit, an algorithm name or a short number. */
-const plainWordPattern = /^(?:\p{Letter}{1,24}\d?|(?:sha|md|aes|rsa|rs|hs|es|ps|ed|secp|tls|v|base|utf|ipv|http|oauth)\d{1,5}|\d{1,3})$/iv;
+const plainWordPattern =
+	/^(?:\p{Letter}{1,24}\d?|(?:sha|md|aes|rsa|rs|hs|es|ps|ed|secp|tls|v|base|utf|ipv|http|oauth)\d{1,5}|\d{1,3})$/iv;
 
 /** Whether the value consists of ordinary words and short numbers, like a mode, method or license name. */
-export const hasOnlyPlainWords = (value: string): boolean => value.length <= 120 && value.split(/[ ,\-.\/:_]+/v).every(part => part === '' || plainWordPattern.test(part));
+export const hasOnlyPlainWords = (value: string): boolean =>
+	value.length <= 120 && value.split(/[ ,\-.\/:_]+/v).every(part => part === '' || plainWordPattern.test(part));
 
 /** Whether the value could be a Kubernetes resource name, optionally prefixed with a namespace. */
-export const looksLikeResourceName = (value: string): boolean => value.length <= 253 && /^[0-9a-z](?:[\-.0-9a-z]*[0-9a-z])?(?:\/[0-9a-z](?:[\-.0-9a-z]*[0-9a-z])?)?$/v.test(value);
+export const looksLikeResourceName = (value: string): boolean =>
+	value.length <= 253 && /^[0-9a-z](?:[\-.0-9a-z]*[0-9a-z])?(?:\/[0-9a-z](?:[\-.0-9a-z]*[0-9a-z])?)?$/v.test(value);
 
 /** Matches common Secret keys other than passwords and tokens. */
-const commonSecretKeyPattern = /^key$|(?:^|[\-._])(?:user|username|host|port|id|uri|url|name|data|value|config|cert|crt|ca|database|db)s?$/iv;
+const commonSecretKeyPattern =
+	/^key$|(?:^|[\-._])(?:user|username|host|port|id|uri|url|name|data|value|config|cert|crt|ca|database|db)s?$/iv;
 
 /** Whether the value looks like the name of a key in a Secret, such as `postgres-password`, `tls.key` or `username`. */
-export const looksLikeKeyName = (value: string): boolean => value.length <= 60 && /^[\w\-.]+$/v.test(value)
-	&& (getKeySensitivity(value) !== 'none' || keyFileNamePattern.test(value) || commonSecretKeyPattern.test(value));
+export const looksLikeKeyName = (value: string): boolean =>
+	value.length <= 60 &&
+	/^[\w\-.]+$/v.test(value) &&
+	(getKeySensitivity(value) !== 'none' || keyFileNamePattern.test(value) || commonSecretKeyPattern.test(value));
 
 export const isNumericText = (value: string): boolean => /^[+\-]?\d[\d,._]*$/v.test(value);
 
@@ -165,5 +213,10 @@ export const isPortNumber = (value: string): boolean => /^[1-9]\d{0,4}$/v.test(v
 /** An HTTP URL with no login and no query, whose path consists of ordinary words. */
 export const isPlainLink = (value: string): boolean => {
 	const match = /^https?:\/\/[\w\-.]+(?::\d+)?(?<path>\/[\w#\-.\/]*)?$/v.exec(value);
-	return match !== null && (match.groups?.['path'] ?? '').split(/[#\-.\/_]/v).every(word => /^(?:[A-Z]?[a-z]{1,15}\d?|\d{0,3})$/v.test(word));
+	return (
+		match !== null &&
+		(match.groups?.['path'] ?? '')
+			.split(/[#\-.\/_]/v)
+			.every(word => /^(?:[A-Z]?[a-z]{1,15}\d?|\d{0,3})$/v.test(word))
+	);
 };

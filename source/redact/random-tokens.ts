@@ -36,7 +36,9 @@ const getCharacterClass = (character: string): CharacterClass => {
  * Measures how often the text switches between uppercase letters, lowercase letters and digits, and which of them
  * occur.
  */
-const measureClassTransitions = (text: string): {readonly rate: number; readonly kinds: ReadonlySet<CharacterClass>} => {
+const measureClassTransitions = (
+	text: string,
+): {readonly rate: number; readonly kinds: ReadonlySet<CharacterClass>} => {
 	const kinds = new Set<CharacterClass>();
 	let changes = -1;
 	let last: CharacterClass | null = null;
@@ -81,10 +83,16 @@ const entropyChunkLength = 4096;
 
 const splitEntropyChunks = (text: string): readonly string[] => {
 	const count = Math.max(Math.floor(text.length / entropyChunkLength), 1);
-	return Array.from({length: count}, (_, index) => text.slice(index * entropyChunkLength, index === count - 1 ? text.length : (index + 1) * entropyChunkLength));
+	return Array.from({length: count}, (_, index) =>
+		text.slice(index * entropyChunkLength, index === count - 1 ? text.length : (index + 1) * entropyChunkLength),
+	);
 };
 
-const isLongHexString = (segment: string): boolean => segment.length >= 24 && /^\p{ASCII_Hex_Digit}+$/v.test(segment) && /\d/v.test(segment) && /\p{Letter}/v.test(segment);
+const isLongHexString = (segment: string): boolean =>
+	segment.length >= 24 &&
+	/^\p{ASCII_Hex_Digit}+$/v.test(segment) &&
+	/\d/v.test(segment) &&
+	/\p{Letter}/v.test(segment);
 
 /**
  * Whether a string of at least 20 letters, digits and `+ / _ - =` looks like a key or token, rather than words, a UID
@@ -97,12 +105,24 @@ export const looksRandom = (token: string): boolean => {
 	}
 
 	const segments = token.split(/[+\-\/=_]+/v);
-	if (segments.some(segment => segment.length >= 13 && (isLongHexString(segment) || splitEntropyChunks(segment).some(chunk => hasRandomTransitions(chunk, 0.34))))) {
+	if (
+		segments.some(
+			segment =>
+				segment.length >= 13 &&
+				(isLongHexString(segment) ||
+					splitEntropyChunks(segment).some(chunk => hasRandomTransitions(chunk, 0.34))),
+		)
+	) {
 		return true;
 	}
 
 	const joined = segments.join('');
-	return joined.length >= 18 && joined.length < token.length && hasRandomTransitions(joined, 0.42) && !segments.some(segment => /^\p{Uppercase_Letter}?\p{Lowercase_Letter}{3,}$/v.test(segment));
+	return (
+		joined.length >= 18 &&
+		joined.length < token.length &&
+		hasRandomTransitions(joined, 0.42) &&
+		!segments.some(segment => /^\p{Uppercase_Letter}?\p{Lowercase_Letter}{3,}$/v.test(segment))
+	);
 };
 
 const tokenCandidatePattern = /[\w+\-\/]{20,}={0,2}/gv;
@@ -117,7 +137,11 @@ const precedingLabelPattern = /(?:^|[\s"'\(,@\[\{])\\*["']?([\w\-.\/]{2,80})\\*[
 
 export const isDigestOrIdKey = (name: string): boolean => {
 	const words = splitKeyIntoWords(name);
-	return digestOrIdWords.has(name.toLowerCase()) || words.at(-1) === 'id' || words.some(word => digestOrIdWords.has(word));
+	return (
+		digestOrIdWords.has(name.toLowerCase()) ||
+		words.at(-1) === 'id' ||
+		words.some(word => digestOrIdWords.has(word))
+	);
 };
 
 const hasDigestOrIdLabel = (before: string): boolean => {
@@ -129,7 +153,8 @@ const hasDigestOrIdLabel = (before: string): boolean => {
 	return name !== '' && isDigestOrIdKey(name);
 };
 
-const isWordLikeSegment = (segment: string): boolean => /\p{Lowercase_Letter}{3}/v.test(segment) && !looksRandom(segment.padEnd(20, 'a'));
+const isWordLikeSegment = (segment: string): boolean =>
+	/\p{Lowercase_Letter}{3}/v.test(segment) && !looksRandom(segment.padEnd(20, 'a'));
 
 /**
  * Whether the token is a file path: it is absolute or continues a path, and at least half of its segments are words.
@@ -137,7 +162,11 @@ const isWordLikeSegment = (segment: string): boolean => /\p{Lowercase_Letter}{3}
 const isFilePathToken = (token: string, before: string): boolean => {
 	const segments = token.split('/').filter(segment => segment !== '');
 	const isRooted = token.startsWith('/') || (token.includes('/') && /[\w.~]\/?$/v.test(before));
-	return isRooted && segments.length > 1 && segments.filter(segment => isWordLikeSegment(segment)).length * 2 >= segments.length;
+	return (
+		isRooted &&
+		segments.length > 1 &&
+		segments.filter(segment => isWordLikeSegment(segment)).length * 2 >= segments.length
+	);
 };
 
 /** Whether the token is part of a host name, URL path, image reference or file path. */
@@ -149,7 +178,9 @@ const isPartOfAddress = (text: string, start: number, token: string): boolean =>
 
 	const before = text.slice(Math.max(0, start - 300), start);
 	const url = /:\/\/[^\s"'<>]*$/v.exec(before)?.[0] ?? (before.endsWith(':') && token.startsWith('//') ? '' : null);
-	return url === null ? /[\w\-.]\/[\w\-.\/]*:[\w\-.]*$/v.test(before) || isFilePathToken(token, before) : !url.includes('?');
+	return url === null
+		? /[\w\-.]\/[\w\-.\/]*:[\w\-.]*$/v.test(before) || isFilePathToken(token, before)
+		: !url.includes('?');
 };
 
 /**
@@ -159,7 +190,11 @@ const isPartOfAddress = (text: string, start: number, token: string): boolean =>
 export function findRandomTokens(text: string): SecretSpan[] {
 	const spans: SecretSpan[] = [];
 	for (const {0: token, index: start} of text.matchAll(tokenCandidatePattern)) {
-		if (looksRandom(token) && !isPartOfAddress(text, start, token) && !hasDigestOrIdLabel(text.slice(Math.max(0, start - 90), start))) {
+		if (
+			looksRandom(token) &&
+			!isPartOfAddress(text, start, token) &&
+			!hasDigestOrIdLabel(text.slice(Math.max(0, start - 90), start))
+		) {
 			spans.push({start, end: start + token.length, secret: token});
 		}
 	}

@@ -1,4 +1,14 @@
-import {fingerprintPattern, formatAllowlistField, hasOnlyPlainWords, isNumericText, isPlaceholderOrReference, isPlainLink, isPortNumber, looksLikeKeyName, looksLikeResourceName} from './plain-values.ts';
+import {
+	fingerprintPattern,
+	formatAllowlistField,
+	hasOnlyPlainWords,
+	isNumericText,
+	isPlaceholderOrReference,
+	isPlainLink,
+	isPortNumber,
+	looksLikeKeyName,
+	looksLikeResourceName,
+} from './plain-values.ts';
 import type {KeySensitivity} from './secret-names.ts';
 import {createRootLocation, walkScalars, type NodeLocation, type ScalarNode} from './tree.ts';
 import {formatMask} from './types.ts';
@@ -13,7 +23,11 @@ const isEmbeddedFile = (text: string): boolean => text.includes('\n') || /^[<\[\
  * Whether the sensitivity of its key requires masking the entire value. Resource names stay readable, except under a
  * password key.
  */
-export const shouldMaskValue = (sensitivity: KeySensitivity, value: string, isAllowlisted: (name: string) => boolean): boolean => {
+export const shouldMaskValue = (
+	sensitivity: KeySensitivity,
+	value: string,
+	isAllowlisted: (name: string) => boolean,
+): boolean => {
 	const text = value.trim();
 	if (sensitivity === 'none' || isPlaceholderOrReference(text)) {
 		return false;
@@ -37,7 +51,13 @@ export const shouldMaskValue = (sensitivity: KeySensitivity, value: string, isAl
 		}
 
 		case 'weak': {
-			return !isNumericText(text) && !hasOnlyPlainWords(text.replaceAll(embeddedFingerprintsPattern, 'x')) && !isAllowlisted(text) && !isEmbeddedFile(text) && !isPlainLink(text);
+			return (
+				!isNumericText(text) &&
+				!hasOnlyPlainWords(text.replaceAll(embeddedFingerprintsPattern, 'x')) &&
+				!isAllowlisted(text) &&
+				!isEmbeddedFile(text) &&
+				!isPlainLink(text)
+			);
 		}
 
 		case 'connection': {
@@ -70,15 +90,27 @@ const findBlockContentRange = (source: string): {readonly from: number; readonly
 const buildMaskEdit = (text: string, {start, end, style}: ScalarRange, fingerprint: string): YamlSourceEdit => {
 	if (style === 'block') {
 		const {from, to} = findBlockContentRange(text.slice(start, end));
-		return {start: start + from, end: start + to, replacement: formatMask(text.slice(start + from, start + to), fingerprint)};
+		return {
+			start: start + from,
+			end: start + to,
+			replacement: formatMask(text.slice(start + from, start + to), fingerprint),
+		};
 	}
 
 	const quotes = style === 'plain' ? 0 : 1;
-	return {start: start + quotes, end: end - quotes, replacement: formatMask(text.slice(start + quotes, end - quotes), fingerprint)};
+	return {
+		start: start + quotes,
+		end: end - quotes,
+		replacement: formatMask(text.slice(start + quotes, end - quotes), fingerprint),
+	};
 };
 
 /** Redacts a block scalar with its indentation removed, then restores the indentation. */
-function buildBlockScalarEdit(text: string, {start, end}: ScalarRange, redact: RedactionVisitor['text']): YamlSourceEdit {
+function buildBlockScalarEdit(
+	text: string,
+	{start, end}: ScalarRange,
+	redact: RedactionVisitor['text'],
+): YamlSourceEdit {
 	const lines = text.slice(start, end).split('\n');
 	let indent = Infinity;
 
@@ -89,16 +121,29 @@ function buildBlockScalarEdit(text: string, {start, end}: ScalarRange, redact: R
 	const dedented = lines.map(line => line.slice(indent)).join('\n');
 	const redactedBlock = redact(dedented);
 	const changed = redactedBlock.split('\n');
-	return {start, end, replacement: lines.map((line, index) => line.slice(0, indent) + (changed[index] ?? '')).join('\n')};
+	return {
+		start,
+		end,
+		replacement: lines.map((line, index) => line.slice(0, indent) + (changed[index] ?? '')).join('\n'),
+	};
 }
 
-const escapeSingleQuotes = (text: string): string => text.replaceAll('\'', '\'\'');
+const escapeSingleQuotes = (text: string): string => text.replaceAll("'", "''");
 
 /** Replaces a single-line scalar, preserving its quoting style. */
-const buildFlowScalarEdit = (text: string, {start, end, style}: ScalarRange, before: string, changed: string): YamlSourceEdit => {
+const buildFlowScalarEdit = (
+	text: string,
+	{start, end, style}: ScalarRange,
+	before: string,
+	changed: string,
+): YamlSourceEdit => {
 	switch (style) {
 		case 'double': {
-			return {start, end, replacement: text.slice(start + 1, end - 1) === before ? `"${changed}"` : JSON.stringify(changed)};
+			return {
+				start,
+				end,
+				replacement: text.slice(start + 1, end - 1) === before ? `"${changed}"` : JSON.stringify(changed),
+			};
 		}
 
 		case 'single': {
@@ -115,14 +160,28 @@ const buildFlowScalarEdit = (text: string, {start, end, style}: ScalarRange, bef
  * Redacts a multiline flow scalar in its source form to preserve line breaks. If a secret is only detected after
  * folding, the redacted text goes on the first line.
  */
-function buildMultilineScalarEdit(text: string, {start, end, style}: ScalarRange, changed: string, redact: RedactionVisitor['text']): YamlSourceEdit {
+function buildMultilineScalarEdit(
+	text: string,
+	{start, end, style}: ScalarRange,
+	changed: string,
+	redact: RedactionVisitor['text'],
+): YamlSourceEdit {
 	const quotes = style === 'plain' ? 0 : 1;
 	const source = text.slice(start + quotes, end - quotes);
 	const redactedSource = redact(source);
-	return {start: start + quotes, end: end - quotes, replacement: redactedSource === source ? formatMask(source, changed.replaceAll('\n', ' ')) : redactedSource};
+	return {
+		start: start + quotes,
+		end: end - quotes,
+		replacement: redactedSource === source ? formatMask(source, changed.replaceAll('\n', ' ')) : redactedSource,
+	};
 }
 
-function buildScalarEdit(text: string, redact: RedactionVisitor, scalar: ScalarRange, {leaf, change}: {readonly leaf: ScalarNode; readonly change: ScalarChange}): YamlSourceEdit | null {
+function buildScalarEdit(
+	text: string,
+	redact: RedactionVisitor,
+	scalar: ScalarRange,
+	{leaf, change}: {readonly leaf: ScalarNode; readonly change: ScalarChange},
+): YamlSourceEdit | null {
 	if (change.change === 'none') {
 		return null;
 	}
@@ -135,20 +194,29 @@ function buildScalarEdit(text: string, redact: RedactionVisitor, scalar: ScalarR
 		return buildBlockScalarEdit(text, scalar, redact.text);
 	}
 
-	return text.slice(scalar.start, scalar.end).includes('\n') ? buildMultilineScalarEdit(text, scalar, change.text, redact.text) : buildFlowScalarEdit(text, scalar, leaf.text, change.text);
+	return text.slice(scalar.start, scalar.end).includes('\n')
+		? buildMultilineScalarEdit(text, scalar, change.text, redact.text)
+		: buildFlowScalarEdit(text, scalar, leaf.text, change.text);
 }
 
 /**
  * Redacts YAML while preserving line numbers. `isBroken` means that part of it could not be parsed and may still
  * contain secrets.
  */
-export function redactYaml(text: string, redact: RedactionVisitor, path: readonly string[] = []): {readonly text: string; readonly isBroken: boolean} {
+export function redactYaml(
+	text: string,
+	redact: RedactionVisitor,
+	path: readonly string[] = [],
+): {readonly text: string; readonly isBroken: boolean} {
 	const {documents, scalars, comments, isBroken} = parseYamlTree(text);
 	const edits: YamlSourceEdit[] = [];
 	for (const document of documents) {
 		for (const [leaf, location] of walkScalars(document, createRootLocation(path))) {
 			const scalar = scalars[leaf.id];
-			const edit = scalar === undefined ? null : buildScalarEdit(text, redact, scalar, {leaf, change: redact.scalar(leaf, location)});
+			const edit =
+				scalar === undefined
+					? null
+					: buildScalarEdit(text, redact, scalar, {leaf, change: redact.scalar(leaf, location)});
 			if (edit !== null) {
 				edits.push(edit);
 			}

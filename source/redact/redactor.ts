@@ -2,7 +2,12 @@ import {createHash, createHmac} from 'node:crypto';
 import type {Release} from '../helm/types.ts';
 import type {JsonValue} from '../shared/json.ts';
 import {stripControlCharacters, type SafeText} from '../shared/safe-text.ts';
-import {collectSecretsAndNames, extractNestedSecrets, findSecretOnlyValues, type SecretsAndNames} from './collect-secrets.ts';
+import {
+	collectSecretsAndNames,
+	extractNestedSecrets,
+	findSecretOnlyValues,
+	type SecretsAndNames,
+} from './collect-secrets.ts';
 import {createRedactionEngine, splitAtDocumentMarkers} from './documents.ts';
 import {createSecretIndex} from './known-values.ts';
 import {createNameAllowlist, fingerprintPattern} from './plain-values.ts';
@@ -56,7 +61,10 @@ type FingerprintKey = Uint8Array | (() => Uint8Array);
  * A fingerprint cannot be brute-forced without the key and does not reveal the secret's length. A collision adds
  * digits, so equal fingerprints mean equal values.
  */
-export const createFingerprinter = (key: FingerprintKey, onNew?: (secret: string) => void): ((secret: string) => string) => {
+export const createFingerprinter = (
+	key: FingerprintKey,
+	onNew?: (secret: string) => void,
+): ((secret: string) => string) => {
 	const cache = new Map<string, string>();
 	const digestsByPrefix = new Map<string, string>();
 	return secret => {
@@ -65,8 +73,12 @@ export const createFingerprinter = (key: FingerprintKey, onNew?: (secret: string
 			return cached;
 		}
 
-		const digest = createHmac('sha256', typeof key === 'function' ? key() : key).update(secret, 'utf8').digest('hex');
-		const length = fingerprintDigitCounts.find(count => (digestsByPrefix.get(digest.slice(0, count)) ?? digest) === digest) ?? digest.length;
+		const digest = createHmac('sha256', typeof key === 'function' ? key() : key)
+			.update(secret, 'utf8')
+			.digest('hex');
+		const length =
+			fingerprintDigitCounts.find(count => (digestsByPrefix.get(digest.slice(0, count)) ?? digest) === digest) ??
+			digest.length;
 		const digits = digest.slice(0, length);
 		digestsByPrefix.set(digits, digest);
 		if (cache.size > 20_000) {
@@ -130,12 +142,22 @@ export const createRedactor = (key: FingerprintKey): Redactor => {
 
 	/** Values that are rendered only into Secrets, keyed by `toPathValueKey`. */
 	const secretOnly = new Set<string>();
-	const isSecretOnly = (path: readonly string[], text: string): boolean => secretOnly.size > 0 && secretOnly.has(toPathValueKey(path, text));
+	const isSecretOnly = (path: readonly string[], text: string): boolean =>
+		secretOnly.size > 0 && secretOnly.has(toPathValueKey(path, text));
 	const addSecretOnly = (entry: string): void => {
 		recordUpdate(['secretOnly', entry], secretOnly.size !== secretOnly.add(entry).size);
 	};
 
-	const engine = createRedactionEngine({known: knownSecrets, kept: allowedNames, isSecretOnly, isKnownHarmless: text => harmlessValues.has(text), markHarmless}, fingerprint);
+	const engine = createRedactionEngine(
+		{
+			known: knownSecrets,
+			kept: allowedNames,
+			isSecretOnly,
+			isKnownHarmless: text => harmlessValues.has(text),
+			markHarmless,
+		},
+		fingerprint,
+	);
 
 	const keep = (name: string): void => {
 		recordUpdate(['name', name], allowedNames.add(name));
@@ -253,7 +275,13 @@ export const createRedactor = (key: FingerprintKey): Redactor => {
 			key: getKey,
 			take: () => unsynced.splice(0),
 			apply(updates) {
-				const handlers = {secret: addSecret, secretOnly: addSecretOnly, name: keep, harmless: markHarmless, fingerprint: fingerprints};
+				const handlers = {
+					secret: addSecret,
+					secretOnly: addSecretOnly,
+					name: keep,
+					harmless: markHarmless,
+					fingerprint: fingerprints,
+				};
 				const {length} = unsynced;
 				for (const [kind, value] of updates) {
 					handlers[kind](value);

@@ -15,7 +15,8 @@ type ScannedYamlLine = {
 	readonly value: number;
 };
 
-const yamlLinePrefixPattern = /^(?<margin>[\t ]*)(?<dashes>(?:-[\t ]+)*)(?:(?<key>"[^"]*"|'[^']*'|[^\s"#':\[\]\{\}][^:]*):(?:[\t ]+|$))?/v;
+const yamlLinePrefixPattern =
+	/^(?<margin>[\t ]*)(?<dashes>(?:-[\t ]+)*)(?:(?<key>"[^"]*"|'[^']*'|[^\s"#':\[\]\{\}][^:]*):(?:[\t ]+|$))?/v;
 
 const scanYamlLine = (text: string, start: number): ScannedYamlLine => {
 	const match = yamlLinePrefixPattern.exec(text);
@@ -43,7 +44,8 @@ function scanYamlLines(text: string, offset: number): ScannedYamlLine[] {
 
 const isBlankOrComment = ({text}: ScannedYamlLine): boolean => text.trim() === '' || text.trimStart().startsWith('#');
 
-const parseKindLine = ({key, text, value}: ScannedYamlLine): string | null => key === 'kind' ? /^["']?(?<kind>\w+)/v.exec(text.slice(value))?.groups?.['kind'] ?? null : null;
+const parseKindLine = ({key, text, value}: ScannedYamlLine): string | null =>
+	key === 'kind' ? (/^["']?(?<kind>\w+)/v.exec(text.slice(value))?.groups?.['kind'] ?? null) : null;
 
 const maxKindSearchLines = 2000;
 
@@ -54,7 +56,11 @@ const findSiblingKind = (lines: readonly ScannedYamlLine[], from: number, step: 
 		return null;
 	}
 
-	for (let index = from + step; index >= 0 && index < lines.length && Math.abs(index - from) < maxKindSearchLines; index += step) {
+	for (
+		let index = from + step;
+		index >= 0 && index < lines.length && Math.abs(index - from) < maxKindSearchLines;
+		index += step
+	) {
 		const line = lines[index];
 		if (line === undefined || isBlankOrComment(line)) {
 			continue;
@@ -75,10 +81,12 @@ const findSiblingKind = (lines: readonly ScannedYamlLine[], from: number, step: 
 };
 
 /** Captures an optional tag or anchor, the quoted or plain value, and a trailing comment. */
-const yamlLineValuePattern = /^(?<before>(?:[\u{21}\u{26}]\S{0,100}\s{1,20}){0,2})(?:"(?<double>(?:[^"\\]|\\.)*)"|'(?<single>(?:[^']|'')*)'|(?<plain>[^\s#](?:[^\s#]|\s+[^\s#]|#)*?))?(?:\s+(?<comment>#.*))?$/v;
+const yamlLineValuePattern =
+	/^(?<before>(?:[\u{21}\u{26}]\S{0,100}\s{1,20}){0,2})(?:"(?<double>(?:[^"\\]|\\.)*)"|'(?<single>(?:[^']|'')*)'|(?<plain>[^\s#](?:[^\s#]|\s+[^\s#]|#)*?))?(?:\s+(?<comment>#.*))?$/v;
 
 /** Whether the content is empty, already masked or a block scalar header. */
-const hasNothingToMask = (content: string): boolean => content === '' || isAlreadyMasked(content) || /^(?:⋮["']?|[>\|][\d+\-]*)$/v.test(content);
+const hasNothingToMask = (content: string): boolean =>
+	content === '' || isAlreadyMasked(content) || /^(?:⋮["']?|[>\|][\d+\-]*)$/v.test(content);
 
 /**
  * Finds the line's value, and its trailing comment unless that is plain words. A line that is not valid YAML is treated
@@ -90,10 +98,14 @@ const findLineValueSpans = (line: ScannedYamlLine, from: number, encoded: boolea
 	const {before = '', plain, comment = ''} = groups;
 	const value = groups['double'] ?? groups['single'] ?? plain ?? '';
 	const start = line.start + from + text.indexOf(value, before.length);
-	const spans = hasNothingToMask(value) ? [] : [{start, end: start + value.length, secret: (encoded ? decodeBase64Text(value) : null) ?? value}];
+	const spans = hasNothingToMask(value)
+		? []
+		: [{start, end: start + value.length, secret: (encoded ? decodeBase64Text(value) : null) ?? value}];
 	const commentText = comment.replace(/^[\s#]{1,80}/v, '').trimEnd();
 	const position = line.start + line.text.length - commentText.length;
-	return commentText === '' || isAlreadyMasked(commentText) || hasOnlyPlainWords(commentText) ? spans : [...spans, {start: position, end: position + commentText.length, secret: commentText}];
+	return commentText === '' || isAlreadyMasked(commentText) || hasOnlyPlainWords(commentText)
+		? spans
+		: [...spans, {start: position, end: position + commentText.length, secret: commentText}];
 };
 
 /** Finds where the value starts on a data line, even if the line is commented out. */
@@ -106,7 +118,16 @@ const yamlNullPattern = /^(?:null|~)?\s*$/v;
 
 const flowMappingValuePattern = /(?<=:\s{0,8}["']?)[^\s"',\}][^"',\}]*/gv;
 
-const secretTopLevelFields: ReadonlySet<string> = new Set(['apiVersion', 'kind', 'metadata', 'type', 'immutable', 'status', 'data', 'stringData']);
+const secretTopLevelFields: ReadonlySet<string> = new Set([
+	'apiVersion',
+	'kind',
+	'metadata',
+	'type',
+	'immutable',
+	'status',
+	'data',
+	'stringData',
+]);
 
 /**
  * A `data:` block ends at a line that is indented no further than its key. If the document has only Secrets, that line
@@ -114,7 +135,11 @@ const secretTopLevelFields: ReadonlySet<string> = new Set(['apiVersion', 'kind',
  */
 const endsDataBlock = (line: ScannedYamlLine, column: number, hasOtherKinds: boolean): boolean => {
 	const indent = line.text.search(/\S/v);
-	return !isBlankOrComment(line) && indent <= column && (hasOtherKinds || (line.key !== null && secretTopLevelFields.has(line.key)));
+	return (
+		!isBlankOrComment(line) &&
+		indent <= column &&
+		(hasOtherKinds || (line.key !== null && secretTopLevelFields.has(line.key)))
+	);
 };
 
 /** Finds the values under a `data:` line. */
@@ -130,7 +155,11 @@ function findDataBlockSpans(lines: readonly ScannedYamlLine[], position: number,
 	const isFlow = inline.startsWith('{');
 	// In malformed YAML, a value may follow `data:` directly or look like a comment. A comment is only matched with its
 	// leading space.
-	spans.push(...isFlow || yamlNullPattern.test(inline) ? [] : findLineValueSpans(dataLine, inline.startsWith('#') ? dataLine.value - 1 : dataLine.value, encoded));
+	spans.push(
+		...(isFlow || yamlNullPattern.test(inline)
+			? []
+			: findLineValueSpans(dataLine, inline.startsWith('#') ? dataLine.value - 1 : dataLine.value, encoded)),
+	);
 	for (const {0: value, index} of isFlow ? inline.matchAll(flowMappingValuePattern) : []) {
 		const start = dataLine.start + dataLine.value + index;
 		if (!isAlreadyMasked(value)) {
@@ -158,7 +187,7 @@ function findDocumentDataSpans(lines: readonly ScannedYamlLine[]): SecretSpan[] 
 			continue;
 		}
 
-		const kind = hasOtherKinds ? findSiblingKind(lines, index, -1) ?? findSiblingKind(lines, index, 1) : null;
+		const kind = hasOtherKinds ? (findSiblingKind(lines, index, -1) ?? findSiblingKind(lines, index, 1)) : null;
 		for (const span of (kind ?? 'Secret') === 'Secret' ? findDataBlockSpans(lines, index, hasOtherKinds) : []) {
 			spans.push(span);
 		}

@@ -9,7 +9,8 @@ const sensitiveNouns: ReadonlySet<string> = parseWordSet(`
 `);
 
 /** Matches sensitive keys written without separators, such as `dbpassword` and `clientsecret`. */
-const sensitiveSuffixPattern = /(?:password|passwd|passphrase|apikey|secretkey|accesskey|accountkey|encodedkey|privatekey|credentials?|[a-z]{2}pw|[a-z]{3}secret|[a-z]{3}token)$/v;
+const sensitiveSuffixPattern =
+	/(?:password|passwd|passphrase|apikey|secretkey|accesskey|accountkey|encodedkey|privatekey|credentials?|[a-z]{2}pw|[a-z]{3}secret|[a-z]{3}token)$/v;
 
 /** Words before `key` that make it secret: `apiKey`, `tls.key`. */
 const sensitiveKeyQualifiers: ReadonlySet<string> = parseWordSet(`
@@ -21,7 +22,10 @@ const sensitiveKeyQualifiers: ReadonlySet<string> = parseWordSet(`
 /**
  * Nouns that are often harmless (`auth: basic`, `license: MIT`). Their values are masked unless they are plain words.
  */
-const possiblySensitiveNouns: ReadonlySet<string> = parseWordSet('auth authorization authentication session sessionid license licence encryption signing signature sig seed sas pin otp totp nonce secrets tokens cookies kubeconfig');
+const possiblySensitiveNouns: ReadonlySet<string> = parseWordSet(
+	'auth authorization authentication session sessionid license licence encryption signing signature sig seed ' +
+		'sas pin otp totp nonce secrets tokens cookies kubeconfig',
+);
 
 /** Suffixes that do not change a key's sensitivity, as in `passwordHash` and `SECRET_KEY_BASE`. */
 const neutralKeySuffixes: ReadonlySet<string> = parseWordSet(`
@@ -86,12 +90,15 @@ const memoizeByName = <T>(compute: (name: string) => T): ((name: string) => T) =
 };
 
 /** Splits a key such as `apiKey`, `API_KEY`, `api-key` or `app.api.key` into lowercase words. */
-export const splitKeyIntoWords: (name: string) => readonly string[] = memoizeByName(name => name
-	.slice(0, 200)
-	.replaceAll(/(?<=[\d\p{Lowercase_Letter}])(?=\p{Uppercase_Letter})/gv, ' ')
-	.replaceAll(/(?<=\p{Uppercase_Letter})(?=\p{Uppercase_Letter}\p{Lowercase_Letter})/gv, ' ')
-	.toLowerCase()
-	.match(/\p{Lowercase_Letter}+|\d+/gv) ?? []);
+export const splitKeyIntoWords: (name: string) => readonly string[] = memoizeByName(
+	name =>
+		name
+			.slice(0, 200)
+			.replaceAll(/(?<=[\d\p{Lowercase_Letter}])(?=\p{Uppercase_Letter})/gv, ' ')
+			.replaceAll(/(?<=\p{Uppercase_Letter})(?=\p{Uppercase_Letter}\p{Lowercase_Letter})/gv, ' ')
+			.toLowerCase()
+			.match(/\p{Lowercase_Letter}+|\d+/gv) ?? [],
+);
 
 const digitsOnlyPattern = /^\d+$/v;
 
@@ -128,8 +135,14 @@ const classifyMainNoun = (noun: string, previousWord: string, precedingWords: re
 		return classifyKeyQualifier(previousWord);
 	}
 
-	const isConnectionString = ['dsn', 'connstr', 'connectionstring'].includes(noun) || (['connection', 'conn'].includes(previousWord) && ['string', 'str'].includes(noun));
-	if (isConnectionString || noun === 'webhook' || (['url', 'uri'].includes(noun) && ['webhook', 'hook'].includes(previousWord))) {
+	const isConnectionString =
+		['dsn', 'connstr', 'connectionstring'].includes(noun) ||
+		(['connection', 'conn'].includes(previousWord) && ['string', 'str'].includes(noun));
+	if (
+		isConnectionString ||
+		noun === 'webhook' ||
+		(['url', 'uri'].includes(noun) && ['webhook', 'hook'].includes(previousWord))
+	) {
 		return 'connection';
 	}
 
@@ -161,7 +174,8 @@ const classifyKeyWords = (name: string): KeySensitivity => {
 
 	const words = dropTrailingQualifiers(allWords);
 	const noun = words.at(-1) ?? '';
-	const sensitivity = words.length === allWords.length ? 'none' : classifyMainNoun(noun, words.at(-2) ?? '', words.slice(0, -1));
+	const sensitivity =
+		words.length === allWords.length ? 'none' : classifyMainNoun(noun, words.at(-2) ?? '', words.slice(0, -1));
 	if (sensitivity !== 'none' || metadataKeySuffixes.has(allWords.at(-1) ?? '')) {
 		return sensitivity;
 	}
@@ -183,7 +197,10 @@ const classifyKeyWithCase = (name: string): KeySensitivity => {
 	return sensitivity === 'key-name' && /secret/iv.test(name) && name === name.toUpperCase() ? 'secret' : sensitivity;
 };
 
-export const getKeySensitivity: (name: string) => KeySensitivity = memoizeByName(name => name.length > 200 ? 'none' : classifyKeyWithCase(name));
+export const getKeySensitivity: (name: string) => KeySensitivity = memoizeByName(name =>
+	name.length > 200 ? 'none' : classifyKeyWithCase(name),
+);
 
 /** A fast prefilter for keys that might be sensitive. Set `lastIndex` before each use. */
-export const sensitiveKeyHintPattern = /pass|pwd|psw|pw\b|secret|token|key|auth|cred|dsn|conn|salt|pepper|bearer|cookie|session|jwt|licen[cs]e|encrypt|sign|seed|\bsas|\bpin|otp|nonce|hook|kubeconfig|docker|mnemonic|psk/giv;
+export const sensitiveKeyHintPattern =
+	/pass|pwd|psw|pw\b|secret|token|key|auth|cred|dsn|conn|salt|pepper|bearer|cookie|session|jwt|licen[cs]e|encrypt|sign|seed|\bsas|\bpin|otp|nonce|hook|kubeconfig|docker|mnemonic|psk/giv;

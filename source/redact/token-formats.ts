@@ -59,10 +59,20 @@ const tokenFormats: readonly TokenFormat[] = [
 	{hints: ['AKIA', 'ASIA', 'ABIA', 'ACCA'], pattern: /(?<![0-9A-Z])A(?:KIA|SIA|BIA|CCA)[2-7A-Z]{16}(?![0-9A-Z])/gv},
 	{hints: ['gho_', 'ghp_', 'ghs_', 'ghu_', 'ghr_'], pattern: /gh[oprsu]_[0-9A-Za-z]{16,}/gv},
 	{hints: ['github_pat_'], pattern: /github_pat_\w{20,}/gv},
-	{hints: ['glpat-', 'gldt-', 'glrt-', 'glcbt-', 'glptt-', 'glsoat-'], pattern: /gl(?:pat|dt|rt|cbt|ptt|soat)-[\w\-.]{16,}/gv},
+	{
+		hints: ['glpat-', 'gldt-', 'glrt-', 'glcbt-', 'glptt-', 'glsoat-'],
+		pattern: /gl(?:pat|dt|rt|cbt|ptt|soat)-[\w\-.]{16,}/gv,
+	},
 	{hints: ['xox', 'xapp-'], pattern: /(?:xox[abeoprs]|xapp)-[\-0-9A-Za-z]{10,}/gv},
-	{hints: ['sk_', 'rk_', 'whsec_'], pattern: /(?<![0-9A-Za-z])(?:[rs]k_(?:live|test|prod)_[0-9A-Za-z]{10,}|whsec_[\w+\-\/=]{16,})/gv},
-	{hints: ['sk-'], pattern: /(?<![\w\-])sk-[\w\-]{20,}/gv, accepts: token => /\d/v.test(token) && /\p{Uppercase_Letter}/v.test(token)},
+	{
+		hints: ['sk_', 'rk_', 'whsec_'],
+		pattern: /(?<![0-9A-Za-z])(?:[rs]k_(?:live|test|prod)_[0-9A-Za-z]{10,}|whsec_[\w+\-\/=]{16,})/gv,
+	},
+	{
+		hints: ['sk-'],
+		pattern: /(?<![\w\-])sk-[\w\-]{20,}/gv,
+		accepts: token => /\d/v.test(token) && /\p{Uppercase_Letter}/v.test(token),
+	},
 	{hints: ['AIza'], pattern: /(?<![\w\-])AIza[\w\-]{35}/gv},
 	{hints: ['ya29.', 'GOCSPX-'], pattern: /ya29\.[\w\-]{20,}|GOCSPX-[\w\-]{20,}/gv},
 	{hints: ['SG.'], pattern: /(?<![\w.])SG\.[\w\-]{16,}\.[\w\-]{16,}/gv},
@@ -80,13 +90,22 @@ const tokenFormats: readonly TokenFormat[] = [
 	{hints: ['/bot'], pattern: /(?<=\/bot)\d{6,12}:[\w\-]{30,}/gv},
 	{hints: ['AGE-SECRET-KEY-'], pattern: /AGE-SECRET-KEY-1[0-9A-Z]{20,}/gv},
 	{hints: ['$2a$', '$2b$', '$2y$'], pattern: /\$2[aby]\$\d\d\$[.\/0-9A-Za-z]{53}/gv},
-	{hints: ['$apr1$', '$1$', '$5$', '$6$', '$y$', '$argon2', '$pbkdf2', '$scrypt$'], pattern: /\$(?:apr1|[156y]|argon2i?d?|pbkdf2[\w\-]*|scrypt)\$[\w$+,\-.\/=]{8,}/gv},
-	{hints: ['{SHA', '{SSHA', '{MD5', '{CRYPT'], pattern: /(?<=\{(?:S?SHA(?:256|512)?|S?MD5|CRYPT)\})[\w$+\-.\/=]{8,}/gv},
+	{
+		hints: ['$apr1$', '$1$', '$5$', '$6$', '$y$', '$argon2', '$pbkdf2', '$scrypt$'],
+		pattern: /\$(?:apr1|[156y]|argon2i?d?|pbkdf2[\w\-]*|scrypt)\$[\w$+,\-.\/=]{8,}/gv,
+	},
+	{
+		hints: ['{SHA', '{SSHA', '{MD5', '{CRYPT'],
+		pattern: /(?<=\{(?:S?SHA(?:256|512)?|S?MD5|CRYPT)\})[\w$+\-.\/=]{8,}/gv,
+	},
 	{hints: ['SCRAM-SHA-'], pattern: /(?<=SCRAM-SHA-(?:1|256|512)\$\d{3,7}:)[\w$+\-\/:=]{20,}/gv},
 	{hints: ['earer '], pattern: /(?<=\b[Bb]earer {1,8})[\w+\-.\/=~]{8,}/gv, accepts: looksLikeBearerToken},
 	{hints: ['asic '], pattern: /(?<=\b[Bb]asic {1,8})[+\/0-9A-Za-z]{6,}={0,2}/gv, accepts: isBasicAuthCredential},
 	{hints: ['sig='], pattern: /(?<=[&;?]sig=)[\w%+\-\/=]{20,}/gv},
-	{hints: ['PuTTY-User-Key-File', 'Private-Lines:'], pattern: /(?<=Private-Lines: \d{1,3}\n)(?:[+\/0-9=A-Za-z]{4,}\n?)+/gv},
+	{
+		hints: ['PuTTY-User-Key-File', 'Private-Lines:'],
+		pattern: /(?<=Private-Lines: \d{1,3}\n)(?:[+\/0-9=A-Za-z]{4,}\n?)+/gv,
+	},
 ];
 
 const matchTokenFormat = (text: string, {pattern, accepts}: TokenFormat): SecretSpan[] => {
@@ -100,8 +119,17 @@ const matchTokenFormat = (text: string, {pattern, accepts}: TokenFormat): Secret
 	return spans;
 };
 
-const tokenHintPattern = new RegExp(tokenFormats.flatMap(({hints}) => hints).map(hint => hint.replaceAll(/[$.\/\{]/gv, String.raw`\$&`)).join('|'), 'v');
+const tokenHintPattern = new RegExp(
+	tokenFormats
+		.flatMap(({hints}) => hints)
+		.map(hint => hint.replaceAll(/[$.\/\{]/gv, String.raw`\$&`))
+		.join('|'),
+	'v',
+);
 
-export const findKnownFormatTokens = (text: string): SecretSpan[] => tokenHintPattern.test(text)
-	? tokenFormats.flatMap(format => format.hints.some(hint => text.includes(hint)) ? matchTokenFormat(text, format) : [])
-	: [];
+export const findKnownFormatTokens = (text: string): SecretSpan[] =>
+	tokenHintPattern.test(text)
+		? tokenFormats.flatMap(format =>
+				format.hints.some(hint => text.includes(hint)) ? matchTokenFormat(text, format) : [],
+			)
+		: [];

@@ -41,7 +41,12 @@ const getJsonScalarKind = (value: JsonValue): ScalarNode['kind'] => {
  */
 export function buildJsonTree(value: JsonValue): DocumentNode {
 	let id = 0;
-	const createScalarNode = (text: string, kind: ScalarNode['kind']): DocumentNode => ({type: 'leaf', text, kind, id: id++});
+	const createScalarNode = (text: string, kind: ScalarNode['kind']): DocumentNode => ({
+		type: 'leaf',
+		text,
+		kind,
+		id: id++,
+	});
 
 	function convert(node: JsonValue, depth: number): DocumentNode {
 		if (typeof node !== 'object' || node === null) {
@@ -117,7 +122,14 @@ export type NodeLocation = {
 	readonly collected: boolean;
 };
 
-export const createRootLocation = (path: readonly string[] = []): NodeLocation => ({path, object: null, parent: null, beside: null, after: null, collected: false});
+export const createRootLocation = (path: readonly string[] = []): NodeLocation => ({
+	path,
+	object: null,
+	parent: null,
+	beside: null,
+	after: null,
+	collected: false,
+});
 
 /** Returns the path relative to the enclosing resource. */
 export const getPathInResource = ({path, object}: NodeLocation): readonly string[] => path.slice(object?.depth ?? 0);
@@ -128,18 +140,23 @@ const pairValueKeyPattern = /^(?:value|val|default)$/iv;
 const pairNameKeys = parseWordSet('name Name key Key header parameter variable env');
 
 /** Matches the keys of mappings whose values are secrets, such as `secretEnv` and `passwordValues`. */
-const secretCollectionKeyPattern = /^(?:\p{Letter}+[\-_]?)?(?:secrets?|passwords?|sensitive)[\-_]?(?:data|envs?|values|vars|variables|literals|contents|map)$/iv;
-const pluralSecretKeyPattern = /^(?:(?:envs?|extra|app|application)?[\-_]?(?:secrets|passwords|tokens|api_?keys|credentials)|stringdata)$/iv;
+const secretCollectionKeyPattern =
+	/^(?:\p{Letter}+[\-_]?)?(?:secrets?|passwords?|sensitive)[\-_]?(?:data|envs?|values|vars|variables|literals|contents|map)$/iv;
+const pluralSecretKeyPattern =
+	/^(?:(?:envs?|extra|app|application)?[\-_]?(?:secrets|passwords|tokens|api_?keys|credentials)|stringdata)$/iv;
 
 /** Keys that are not sensitive even inside a collection of secrets. */
 const nonSensitiveKeys = parseWordSet(`
 	name names namespace annotation annotations label labels type enable enabled create kind path ref refs key keys user username id ids email description scope role roles host port url endpoint
 	immutable optional version
 `);
-const nonSensitiveKeyPattern = /^existing\w*$|(?:name|ref|namespace|annotations|labels|path|enabled|store|policy|interval|class|selector)$/iv;
+const nonSensitiveKeyPattern =
+	/^existing\w*$|(?:name|ref|namespace|annotations|labels|path|enabled|store|policy|interval|class|selector)$/iv;
 
-const isSecretCollectionKey = (key: string): boolean => secretCollectionKeyPattern.test(key) || pluralSecretKeyPattern.test(key);
-const isNonSensitiveKey = (key: string): boolean => nonSensitiveKeys.has(key.toLowerCase()) || nonSensitiveKeyPattern.test(key);
+const isSecretCollectionKey = (key: string): boolean =>
+	secretCollectionKeyPattern.test(key) || pluralSecretKeyPattern.test(key);
+const isNonSensitiveKey = (key: string): boolean =>
+	nonSensitiveKeys.has(key.toLowerCase()) || nonSensitiveKeyPattern.test(key);
 
 /** Keys that distinguish a Kubernetes resource from a reference to one. */
 const resourceBodyKeys = parseWordSet('metadata data stringData spec items rules');
@@ -147,7 +164,10 @@ const resourceBodyKeys = parseWordSet('metadata data stringData spec items rules
 /** Updates the location's enclosing resource if this mapping is a Kubernetes resource. */
 const getMappingLocation = (tree: MappingNode, location: NodeLocation): NodeLocation => {
 	const kind = getScalarText(tree, 'kind');
-	const isResource = kind !== null && (getScalarText(tree, 'apiVersion') !== null || kind === 'Secret') && tree.entries.some(([key]) => resourceBodyKeys.has(key));
+	const isResource =
+		kind !== null &&
+		(getScalarText(tree, 'apiVersion') !== null || kind === 'Secret') &&
+		tree.entries.some(([key]) => resourceBodyKeys.has(key));
 	return isResource ? {...location, object: {kind, depth: location.path.length}, collected: false} : location;
 };
 
@@ -163,7 +183,8 @@ const getFieldLocation = (tree: MappingNode, location: NodeLocation, key: string
 	parent: tree,
 	beside: pairValueKeyPattern.test(key) ? findPairName(tree) : null,
 	after: null,
-	collected: (location.collected || (location.object === null && isSecretCollectionKey(key))) && !isNonSensitiveKey(key),
+	collected:
+		(location.collected || (location.object === null && isSecretCollectionKey(key))) && !isNonSensitiveKey(key),
 });
 
 const getListItemLocation = (location: NodeLocation, previousItem: DocumentNode | undefined): NodeLocation => ({
@@ -175,7 +196,10 @@ const getListItemLocation = (location: NodeLocation, previousItem: DocumentNode 
 
 type LocatedNode = readonly [tree: DocumentNode, place: NodeLocation];
 
-function * iterateChildNodes(tree: Exclude<DocumentNode, ScalarNode>, location: NodeLocation): Generator<LocatedNode, void> {
+function* iterateChildNodes(
+	tree: Exclude<DocumentNode, ScalarNode>,
+	location: NodeLocation,
+): Generator<LocatedNode, void> {
 	if (tree.type === 'list') {
 		for (const [index, item] of tree.items.entries()) {
 			yield [item, getListItemLocation(location, tree.items[index - 1])];
@@ -191,7 +215,10 @@ function * iterateChildNodes(tree: Exclude<DocumentNode, ScalarNode>, location: 
 }
 
 /** Yields every scalar with its location, in document order. */
-export function * walkScalars(tree: DocumentNode, location: NodeLocation): Generator<readonly [leaf: ScalarNode, place: NodeLocation], void> {
+export function* walkScalars(
+	tree: DocumentNode,
+	location: NodeLocation,
+): Generator<readonly [leaf: ScalarNode, place: NodeLocation], void> {
 	const stack = [[[tree, location] as LocatedNode].values()] as Array<Iterator<LocatedNode, unknown>>;
 	for (let last = stack.at(-1); last !== undefined; last = stack.at(-1)) {
 		const step = last.next();

@@ -3,7 +3,10 @@ import {isList, isMapping, type JsonValue} from '../shared/json.ts';
 import type {SafeText} from '../shared/safe-text.ts';
 
 /** One addition to a redactor's state. Applying the same updates under the same key gives an equivalent redactor. */
-export type RedactorUpdate = readonly [kind: 'secret' | 'secretOnly' | 'name' | 'harmless' | 'fingerprint', value: string];
+export type RedactorUpdate = readonly [
+	kind: 'secret' | 'secretOnly' | 'name' | 'harmless' | 'fingerprint',
+	value: string,
+];
 
 /** Keeps the redactors of two threads in sync. */
 export type RedactorSync = {
@@ -65,7 +68,11 @@ const getJsonChild = (value: JsonValue | undefined, key: string | number): JsonV
  * Redacts the entire document on first use and looks up values in the result, because detection depends on context,
  * such as the name of an `env` entry. `root` is the document's own path.
  */
-export const createRedactedLookup = (redactor: Pick<Redactor, 'json' | 'fingerprint'>, document: JsonValue, root: readonly string[]): RedactedLookup => {
+export const createRedactedLookup = (
+	redactor: Pick<Redactor, 'json' | 'fingerprint'>,
+	document: JsonValue,
+	root: readonly string[],
+): RedactedLookup => {
 	let redacted: JsonValue | null = null;
 	return (location, raw) => {
 		if (location === null || raw === null) {
@@ -84,11 +91,7 @@ export const createRedactedLookup = (redactor: Pick<Redactor, 'json' | 'fingerpr
 };
 
 /** A range of text that contains a secret, in UTF-16 code units with `end` exclusive. `secret` is the decoded value. */
-export type SecretSpan = {
-	readonly start: number;
-	readonly end: number;
-	readonly secret: string;
-};
+export type SecretSpan = {readonly start: number; readonly end: number; readonly secret: string};
 
 /** Sorts spans and merges those that overlap. */
 const mergeSecretSpans = (text: string, spans: readonly SecretSpan[]): SecretSpan[] => {
@@ -97,7 +100,7 @@ const mergeSecretSpans = (text: string, spans: readonly SecretSpan[]): SecretSpa
 	}
 
 	const merged: SecretSpan[] = [];
-	for (const span of spans.toSorted((a, b) => a.start === b.start ? b.end - a.end : a.start - b.start)) {
+	for (const span of spans.toSorted((a, b) => (a.start === b.start ? b.end - a.end : a.start - b.start))) {
 		const last = merged.at(-1);
 		if (last === undefined || span.start >= last.end) {
 			merged.push(span);
@@ -126,7 +129,11 @@ export const formatMask = (hidden: string, fingerprint: string): string => {
 	return lines.join('\n');
 };
 
-export const maskSpans = (text: string, spans: readonly SecretSpan[], getFingerprint: (secret: string) => string): string => {
+export const maskSpans = (
+	text: string,
+	spans: readonly SecretSpan[],
+	getFingerprint: (secret: string) => string,
+): string => {
 	let masked = '';
 	let from = 0;
 	for (const {start, end, secret} of mergeSecretSpans(text, spans)) {

@@ -27,12 +27,17 @@ const findUserInfoEnd = (rest: string): number => {
 };
 
 /** Whether the username is itself a credential, as in an error tracker's DSN or a Git URL with a token. */
-const isTokenUsername = (user: string): boolean => (user.length >= 20 && (looksRandom(user) || /^\p{ASCII_Hex_Digit}{20,}$/v.test(user))) || /^(?:gh[opsu]_|github_pat_|glpat-|sk_|xox)/v.test(user);
+const isTokenUsername = (user: string): boolean =>
+	(user.length >= 20 && (looksRandom(user) || /^\p{ASCII_Hex_Digit}{20,}$/v.test(user))) ||
+	/^(?:gh[opsu]_|github_pat_|glpat-|sk_|xox)/v.test(user);
 
-const webhookUrlPattern = /(?:^|[.\/])(?:web)?hooks?(?:[.\/]|$)|\/incomingwebhook\/|^discord(?:app)?\.com\/api\/webhooks/iv;
+const webhookUrlPattern =
+	/(?:^|[.\/])(?:web)?hooks?(?:[.\/]|$)|\/incomingwebhook\/|^discord(?:app)?\.com\/api\/webhooks/iv;
 
 /** A page about webhooks, as opposed to a webhook whose secret path happens to consist of words. */
-const isDocumentationLink = (rest: string): boolean => /(?:^|\/)(?:docs?|documentation|wiki|blob|tree|runbooks?)[.\/]|\.(?:html|md)$|#/v.test(rest) && isPlainLink(`https://${rest}`);
+const isDocumentationLink = (rest: string): boolean =>
+	/(?:^|\/)(?:docs?|documentation|wiki|blob|tree|runbooks?)[.\/]|\.(?:html|md)$|#/v.test(rest) &&
+	isPlainLink(`https://${rest}`);
 
 /** Finds the secret part of a webhook path, starting at the first segment that is not a plain word. */
 const findWebhookSecret = (rest: string, start: number): SecretSpan | null => {
@@ -52,7 +57,8 @@ const findWebhookSecret = (rest: string, start: number): SecretSpan | null => {
 };
 
 /** Matches userinfo whose password contains brackets or quotes that would normally end a URL: `user:pass(word@host`. */
-const unescapedUserInfoPattern = /[^\s"#\(\)\/:<>?@\[\\\]`\{\|\}]{0,64}:[^\s"\/<>?@\\`]{1,256}@(?=[\w\-.]{1,253}(?:[\s"'\),\/:;?]|$))/vy;
+const unescapedUserInfoPattern =
+	/[^\s"#\(\)\/:<>?@\[\\\]`\{\|\}]{0,64}:[^\s"\/<>?@\\`]{1,256}@(?=[\w\-.]{1,253}(?:[\s"'\),\/:;?]|$))/vy;
 
 /** `rest` is the URL after `://`, and `start` is its offset in the text. */
 const findSecretsInUrl = (rest: string, start: number): SecretSpan[] => {
@@ -77,7 +83,8 @@ const findSecretsInUrl = (rest: string, start: number): SecretSpan[] => {
 /** A URL ends at whitespace, a quote, a bracket or a backslash. Variable references count as part of it. */
 const urlAfterSchemePattern = /(?:\$\([\w.]*\)|\$?\{\{?[^\s"'\{\}]*\}\}?|<[\w\-]+>|[^\s"'\(\)<>\\`\{\|\}]){0,1000}/vy;
 
-const schemelessCredentialsPattern = /(?<=^|[\s"'\(,=])[\w\-.]{1,64}:[^\s"'\/:@\\]{1,128}@(?!sha\d)(?:(?:tcp|unix|udp)\(|[\w\-.]+(?::\d{1,5}|\/))/gv;
+const schemelessCredentialsPattern =
+	/(?<=^|[\s"'\(,=])[\w\-.]{1,64}:[^\s"'\/:@\\]{1,128}@(?!sha\d)(?:(?:tcp|unix|udp)\(|[\w\-.]+(?::\d{1,5}|\/))/gv;
 const oracleCredentialsPattern = /(?<=jdbc:oracle:\w{1,8}:)[\w#$]{1,64}\/[^\s"'@]{1,128}@/gv;
 
 /**
@@ -102,7 +109,10 @@ export const findUrlCredentials = (text: string): SecretSpan[] => {
 		const from = login.indexOf(':') + 1;
 		const to = login.lastIndexOf('@');
 		const secret = login.slice(from, to);
-		if (!isPlaceholderOrReference(secret) && !/^(?:mailto|sip|sips|acct|git|ssh)$/v.test(login.slice(0, from - 1))) {
+		if (
+			!isPlaceholderOrReference(secret) &&
+			!/^(?:mailto|sip|sips|acct|git|ssh)$/v.test(login.slice(0, from - 1))
+		) {
 			spans.push({start: index + from, end: index + to, secret});
 		}
 	}

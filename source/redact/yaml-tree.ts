@@ -40,7 +40,12 @@ const getYamlScalarKind = (text: string, style: ScalarRange['style']): ScalarNod
 
 const isUnterminatedQuote = (source: string, quote: string): boolean => source.length < 2 || !source.endsWith(quote);
 
-type YamlCollectionItem = {readonly start?: readonly CST.SourceToken[]; readonly key?: CST.Token | null; readonly sep?: readonly CST.SourceToken[]; readonly value?: CST.Token};
+type YamlCollectionItem = {
+	readonly start?: readonly CST.SourceToken[];
+	readonly key?: CST.Token | null;
+	readonly sep?: readonly CST.SourceToken[];
+	readonly value?: CST.Token;
+};
 
 /** A document nested more deeply is treated as malformed. */
 const maxYamlTreeDepth = 500;
@@ -48,7 +53,8 @@ const maxYamlTreeDepth = 500;
 const emptyNode: DocumentNode = {type: 'list', items: []};
 
 /** A mapping that starts on the line of its own key, which YAML forbids. */
-const isMisplacedMapping = ({sep = [], value}: YamlCollectionItem): boolean => value?.type === 'block-map' && sep.length > 0 && sep.every(({type}) => type !== 'newline' && type !== 'comment');
+const isMisplacedMapping = ({sep = [], value}: YamlCollectionItem): boolean =>
+	value?.type === 'block-map' && sep.length > 0 && sep.every(({type}) => type !== 'newline' && type !== 'comment');
 
 /** Returns the offset after the block scalar's header. */
 const findBlockBodyStart = (token: CST.BlockScalar): number => {
@@ -57,7 +63,8 @@ const findBlockBodyStart = (token: CST.BlockScalar): number => {
 };
 
 /** Finds everything that looks like a YAML anchor, without parsing. */
-export const findAnchorNames = (text: string): ReadonlySet<string> => new Set(Array.from(text.matchAll(/&(?<name>[^\s,\[\]\{\}]+)/gv), ({groups}) => groups!['name']!));
+export const findAnchorNames = (text: string): ReadonlySet<string> =>
+	new Set(Array.from(text.matchAll(/&(?<name>[^\s,\[\]\{\}]+)/gv), ({groups}) => groups!['name']!));
 
 /**
  * Converts YAML tokens to trees while collecting scalar ranges, comments and syntax errors. `anchors` lists the valid
@@ -94,7 +101,9 @@ const createYamlTreeReader = (anchors: ReadonlySet<string>) => {
 		}
 
 		const style = scalarStylesByToken[token.type];
-		isBroken ||= (style === 'single' && isUnterminatedQuote(token.source, '\'')) || (style === 'double' && isUnterminatedQuote(token.source, '"'));
+		isBroken ||=
+			(style === 'single' && isUnterminatedQuote(token.source, "'")) ||
+			(style === 'double' && isUnterminatedQuote(token.source, '"'));
 		collectComments(token.type === 'block-scalar' ? token.props : token.end);
 		const start = token.type === 'block-scalar' ? findBlockBodyStart(token) : token.offset;
 		const text = CST.resolveAsScalar(token, false, markMalformed).value;
@@ -195,13 +204,13 @@ const createYamlTreeReader = (anchors: ReadonlySet<string>) => {
 	return {readTop: readTopLevelToken, result: () => ({scalars, comments, isBroken})};
 };
 
-function * tokenizeYaml(text: string): Generator<CST.Token, void> {
+function* tokenizeYaml(text: string): Generator<CST.Token, void> {
 	const parser = new Parser();
 	for (const lexeme of new Lexer().lex(text)) {
-		yield * parser.next(lexeme);
+		yield* parser.next(lexeme);
 	}
 
-	yield * parser.end();
+	yield* parser.end();
 }
 
 /**

@@ -13,29 +13,51 @@ type ExtractedFile = readonly [name: string, content: string | Uint8Array];
 /** `skipped` are chart files whose names are unsafe or collide with another file. */
 type Extraction = {readonly written: readonly string[]; readonly skipped: readonly string[]};
 
-const asMapping = (value: JsonValue = null): Mapping => isMapping(value) ? value : {};
+const asMapping = (value: JsonValue = null): Mapping => (isMapping(value) ? value : {});
 
 const listChartFiles = (release: Release): readonly ExtractedFile[] => {
-	const {metadata = null, lock = null, schema, templates = null, files = null} = asMapping(asMapping(truncateToDisplayDepth(parseJson(release.json)))['chart']);
-	const stored = [templates, files].flatMap(list => isList(list) ? list : []).map(file => asMapping(file));
+	const {
+		metadata = null,
+		lock = null,
+		schema,
+		templates = null,
+		files = null,
+	} = asMapping(asMapping(truncateToDisplayDepth(parseJson(release.json)))['chart']);
+	const stored = [templates, files].flatMap(list => (isList(list) ? list : [])).map(file => asMapping(file));
 	return [
-		...metadata === null ? [] : [['Chart.yaml', printYaml(metadata)] as const, ['values.yaml', printYaml(release.chartValues)] as const],
-		...lock === null ? [] : [['Chart.lock', printYaml(lock)] as const],
-		...typeof schema === 'string' ? [['values.schema.json', Buffer.from(schema, 'base64')] as const] : [],
-		...stored.map(({name, data}) => [typeof name === 'string' ? name : '', Buffer.from(typeof data === 'string' ? data : '', 'base64')] as const),
+		...(metadata === null
+			? []
+			: [['Chart.yaml', printYaml(metadata)] as const, ['values.yaml', printYaml(release.chartValues)] as const]),
+		...(lock === null ? [] : [['Chart.lock', printYaml(lock)] as const]),
+		...(typeof schema === 'string' ? [['values.schema.json', Buffer.from(schema, 'base64')] as const] : []),
+		...stored.map(
+			({name, data}) =>
+				[
+					typeof name === 'string' ? name : '',
+					Buffer.from(typeof data === 'string' ? data : '', 'base64'),
+				] as const,
+		),
 	];
 };
 
 const listFilesToExtract = (release: Release): readonly ExtractedFile[] => [
 	['values.yaml', printYaml(release.config)],
 	['manifest.yaml', release.manifest],
-	...release.hooks.length === 0 ? [] : [['hooks.yaml', release.hooks.map(hook => `---\n# Source: ${hook.path}\n${hook.manifest}\n`).join('')] as const],
-	...release.notes === null ? [] : [['NOTES.txt', release.notes] as const],
+	...(release.hooks.length === 0
+		? []
+		: [
+				[
+					'hooks.yaml',
+					release.hooks.map(hook => `---\n# Source: ${hook.path}\n${hook.manifest}\n`).join(''),
+				] as const,
+			]),
+	...(release.notes === null ? [] : [['NOTES.txt', release.notes] as const]),
 	...listChartFiles(release).map(([name, content]) => [`chart/${name}`, content] as const),
 ];
 
 /** Chart file names are untrusted: anyone who can write the Secret controls them. */
-const isSafeFileName = (name: string): boolean => !/[\p{Control}\\]/v.test(name) && name.split('/').every(segment => segment !== '' && segment !== '..');
+const isSafeFileName = (name: string): boolean =>
+	!/[\p{Control}\\]/v.test(name) && name.split('/').every(segment => segment !== '' && segment !== '..');
 
 /** Returns false if the name collides with a file that was already written, or is too long. */
 const writeNewFile = async (target: string, content: string | Uint8Array): Promise<boolean> => {
@@ -60,15 +82,23 @@ export const extractReleaseToDirectory = async (release: Release, directory: str
 		await mkdir(directory, {recursive: true, mode: 0o700});
 		const existing = await readdir(directory);
 		if (existing.length > 0) {
-			return fail('usage', `Cannot extract to ${directory}: it is not empty.`, 'Choose a new or empty directory.');
+			return fail(
+				'usage',
+				`Cannot extract to ${directory}: it is not empty.`,
+				'Choose a new or empty directory.',
+			);
 		}
 
 		for (const [name, content] of listFilesToExtract(release)) {
-			const isWritten = isSafeFileName(name) && await writeNewFile(path.join(directory, name), content);
+			const isWritten = isSafeFileName(name) && (await writeNewFile(path.join(directory, name), content));
 			(isWritten ? written : skipped).push(name);
 		}
 	} catch (error) {
-		return fail('usage', `Cannot extract to ${directory}: ${describeFileError(error)}.`, 'Choose a new or empty directory that you can write to.');
+		return fail(
+			'usage',
+			`Cannot extract to ${directory}: ${describeFileError(error)}.`,
+			'Choose a new or empty directory that you can write to.',
+		);
 	}
 
 	return ok({written, skipped});

@@ -1,4 +1,9 @@
-import {diagnosisFileName, parseSavedDiagnosis, toSavedDiagnosis, type SavedDiagnosis} from '../actions/plan/saved-plan.ts';
+import {
+	diagnosisFileName,
+	parseSavedDiagnosis,
+	toSavedDiagnosis,
+	type SavedDiagnosis,
+} from '../actions/plan/saved-plan.ts';
 import {buildAuditEntries, isMutation, type AuditEntry} from '../audit/entries.ts';
 import {buildHistory} from '../release/history/build.ts';
 import type {History} from '../release/history/types.ts';
@@ -11,7 +16,13 @@ import {fail, ok} from '../shared/result.ts';
 import {formatUtcTime} from '../shared/time.ts';
 import {collectReleaseFacts, createEmptyHistory} from '../triage/collect.ts';
 import {triage} from '../triage/evaluate.ts';
-import {listExecutedCommands, listFollowUpTasks, toReportedRevisions, type IncidentReport, type ReportedAction} from './report.ts';
+import {
+	listExecutedCommands,
+	listFollowUpTasks,
+	toReportedRevisions,
+	type IncidentReport,
+	type ReportedAction,
+} from './report.ts';
 
 /** Older actions are only counted. */
 const maxReportedActions = 10;
@@ -25,7 +36,11 @@ const notInstalledDiagnosis: Omit<SavedDiagnosis, 'time'> = {
 };
 
 /** Reads the diagnosis and history saved in an action's backup, and registers their secrets with the redactor. */
-const readStateBeforeAction = async (session: Session, history: History, {backupId}: AuditEntry): Promise<Pick<ReportedAction, 'seen' | 'before'>> => {
+const readStateBeforeAction = async (
+	session: Session,
+	history: History,
+	{backupId}: AuditEntry,
+): Promise<Pick<ReportedAction, 'seen' | 'before'>> => {
 	const read = backupId === null ? null : await session.files.readBackup(backupId);
 	if (backupId === null || read?.ok !== true) {
 		return {seen: null, before: null};
@@ -34,7 +49,9 @@ const readStateBeforeAction = async (session: Session, history: History, {backup
 	const saved = parseBackup(backupId, read.value);
 	return {
 		seen: parseSavedDiagnosis(read.value.find(({name}) => name === diagnosisFileName)?.content ?? ''),
-		before: saved.ok ? toReportedRevisions(buildHistory(history.release, decodeBackupRecords(session, saved.value))) : null,
+		before: saved.ok
+			? toReportedRevisions(buildHistory(history.release, decodeBackupRecords(session, saved.value)))
+			: null,
 	};
 };
 
@@ -42,8 +59,12 @@ const readStateBeforeAction = async (session: Session, history: History, {backup
  * Builds an incident report from the current release, the local journal and backups. It covers the diagnosis before
  * each action, the commands run, the history before and after, and follow-up work.
  */
-export async function * createReleaseReport(session: Session, query: ReleaseQuery, signal: AbortSignal): AsyncTask<IncidentReport> {
-	const read = yield * forwardProgress(collectReleaseFacts(session, {...query, live: true}, signal));
+export async function* createReleaseReport(
+	session: Session,
+	query: ReleaseQuery,
+	signal: AbortSignal,
+): AsyncTask<IncidentReport> {
+	const read = yield* forwardProgress(collectReleaseFacts(session, {...query, live: true}, signal));
 	if (!read.ok && read.problem.code !== 'not-found') {
 		return read;
 	}
@@ -62,7 +83,11 @@ export async function * createReleaseReport(session: Session, query: ReleaseQuer
 	const actions: ReportedAction[] = [];
 	for (const entry of mutations.slice(-maxReportedActions)) {
 		yield createProgressStep('reading backups');
-		actions.push({...entry, commands: listExecutedCommands(entry), ...await readStateBeforeAction(session, history, entry)});
+		actions.push({
+			...entry,
+			commands: listExecutedCommands(entry),
+			...(await readStateBeforeAction(session, history, entry)),
+		});
 	}
 
 	if (signal.aborted) {
@@ -70,7 +95,9 @@ export async function * createReleaseReport(session: Session, query: ReleaseQuer
 	}
 
 	const time = formatUtcTime(session.clock.now());
-	const currentDiagnosis = read.ok ? toSavedDiagnosis(triage(read.value.facts), time) : {...notInstalledDiagnosis, time};
+	const currentDiagnosis = read.ok
+		? toSavedDiagnosis(triage(read.value.facts), time)
+		: {...notInstalledDiagnosis, time};
 	return ok({
 		release: history.release,
 		cluster: {context: session.location.context, server: session.location.server},

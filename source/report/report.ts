@@ -4,7 +4,12 @@ import type {History, ReleaseReference} from '../release/history/types.ts';
 import {resumeInstructions, toolDisplayNames, type ExternalOwner} from '../triage/ownership/owner.ts';
 
 /** A revision in the report's before-and-after table. `fault` is the decode error, if any. */
-export type ReportedRevision = {readonly revision: number | null; readonly status: string | null; readonly description: string | null; readonly fault: string | null};
+export type ReportedRevision = {
+	readonly revision: number | null;
+	readonly status: string | null;
+	readonly description: string | null;
+	readonly fault: string | null;
+};
 
 /**
  * An action with the diagnosis (`seen`) and release history (`before`) that preceded it. Each is null if it cannot be
@@ -33,35 +38,69 @@ export type IncidentReport = {
 };
 
 /** Summarizes the release history, newest revision first. */
-export const toReportedRevisions = ({revisions}: History): readonly ReportedRevision[] => revisions.map(({revision, status, description, fault: decodeError}) => ({
-	revision,
-	status,
-	description,
-	fault: decodeError === null ? null : decodeError.message,
-}));
+export const toReportedRevisions = ({revisions}: History): readonly ReportedRevision[] =>
+	revisions.map(({revision, status, description, fault: decodeError}) => ({
+		revision,
+		status,
+		description,
+		fault: decodeError === null ? null : decodeError.message,
+	}));
 
-export const listExecutedCommands = ({steps}: AuditEntry): readonly string[] => steps.filter(({step, result, reason}) => step === 'run' && result === 'started' && reason !== null).map(({reason}) => reason!);
+export const listExecutedCommands = ({steps}: AuditEntry): readonly string[] =>
+	steps
+		.filter(({step, result, reason}) => step === 'run' && result === 'started' && reason !== null)
+		.map(({reason}) => reason!);
 
-const buildUnfinishedActionTasks = ({ended, action, began, backupId}: AuditEntry): readonly FollowUpTask[] => ended === null
-	? [{
-		what: `The ${action} that started at ${began} has no result in the journal: it is still running or was killed. Check the release history first${backupId === null ? '' : '; its backup contains the previous state'}.`,
-		command: backupId === null ? null : `helm-triage undo ${backupId} --dry-run`,
-	}]
-	: [];
+const buildUnfinishedActionTasks = ({ended, action, began, backupId}: AuditEntry): readonly FollowUpTask[] =>
+	ended === null
+		? [
+				{
+					what:
+						`The ${action} that started at ${began} has no result in the journal: ` +
+						'it is still running or was killed. Check the release history ' +
+						`first${backupId === null ? '' : '; its backup contains the previous state'}.`,
+					command: backupId === null ? null : `helm-triage undo ${backupId} --dry-run`,
+				},
+			]
+		: [];
 
 /** Whether a later group action of the same kind resumed this one, and so determines the remaining work. */
-const wasResumedLater = ({action}: AuditEntry, later: readonly AuditEntry[]): boolean => action.startsWith('group-') && later.some(auditEntry => auditEntry.action === action);
+const wasResumedLater = ({action}: AuditEntry, later: readonly AuditEntry[]): boolean =>
+	action.startsWith('group-') && later.some(auditEntry => auditEntry.action === action);
 
-const buildRecommendedTasks = ({recommended: option, findings}: SavedDiagnosis): readonly FollowUpTask[] => option === null ? findings.filter(({severity}) => severity !== 'info').map(({title}) => ({what: `Decide: ${title}`, command: null})) : [{what: option.needs === null ? option.title : `${option.title} (needs: ${option.needs})`, command: option.command}];
+const buildRecommendedTasks = ({recommended: option, findings}: SavedDiagnosis): readonly FollowUpTask[] =>
+	option === null
+		? findings
+				.filter(({severity}) => severity !== 'info')
+				.map(({title}) => ({what: `Decide: ${title}`, command: null}))
+		: [
+				{
+					what: option.needs === null ? option.title : `${option.title} (needs: ${option.needs})`,
+					command: option.command,
+				},
+			];
 
 /** Reminds the user to resume any managing tool that may have been paused for an action. */
-const buildResumeTasks = (owners: readonly ExternalOwner[], auditEntries: readonly AuditEntry[]): readonly FollowUpTask[] => auditEntries.length === 0
-	? []
-	: owners.map(({tool}) => ({what: `${toolDisplayNames[tool]} manages this release. If it was paused: ${resumeInstructions[tool]}.`, command: null}));
+const buildResumeTasks = (
+	owners: readonly ExternalOwner[],
+	auditEntries: readonly AuditEntry[],
+): readonly FollowUpTask[] =>
+	auditEntries.length === 0
+		? []
+		: owners.map(({tool}) => ({
+				what: `${toolDisplayNames[tool]} manages this release. If it was paused: ${resumeInstructions[tool]}.`,
+				command: null,
+			}));
 
 /** Lists the remaining tasks, most urgent first. */
-export const listFollowUpTasks = (diagnosis: SavedDiagnosis, owners: readonly ExternalOwner[], auditEntries: readonly AuditEntry[]): readonly FollowUpTask[] => [
-	...auditEntries.flatMap((auditEntry, index) => wasResumedLater(auditEntry, auditEntries.slice(index + 1)) ? [] : buildUnfinishedActionTasks(auditEntry)),
+export const listFollowUpTasks = (
+	diagnosis: SavedDiagnosis,
+	owners: readonly ExternalOwner[],
+	auditEntries: readonly AuditEntry[],
+): readonly FollowUpTask[] => [
+	...auditEntries.flatMap((auditEntry, index) =>
+		wasResumedLater(auditEntry, auditEntries.slice(index + 1)) ? [] : buildUnfinishedActionTasks(auditEntry),
+	),
 	...buildRecommendedTasks(diagnosis),
 	...buildResumeTasks(owners, auditEntries),
 ];

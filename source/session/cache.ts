@@ -9,9 +9,11 @@ import {fail, notRequested, type MaybeKnown, type Result} from '../shared/result
 import {readRemovedApis} from './served-apis.ts';
 import type {CachedSession, Session} from './types.ts';
 
-const buildQueryCacheKey = (value: object): string => JSON.stringify(Object.entries(value).toSorted(([a], [b]) => a < b ? -1 : 1));
+const buildQueryCacheKey = (value: object): string =>
+	JSON.stringify(Object.entries(value).toSorted(([a], [b]) => (a < b ? -1 : 1)));
 
-const buildResourceCacheKey = ({apiVersion, kind, namespace, name}: ObjectName): string => [apiVersion, kind, namespace ?? '', name].join('\n');
+const buildResourceCacheKey = ({apiVersion, kind, namespace, name}: ObjectName): string =>
+	[apiVersion, kind, namespace ?? '', name].join('\n');
 
 /** Caches the promise for each key, so that concurrent callers share one request. */
 const createPromiseCache = <T, K = string>(): ((key: K, load: () => Promise<T>) => Promise<T>) => {
@@ -39,13 +41,28 @@ export const createCachedCluster = (cluster: Cluster): Cluster => {
 		log: async (query, signal) => logs(buildQueryCacheKey(query), async () => cluster.log(query, signal)),
 		async read(targets, signal) {
 			const names = targets.map(target => buildResourceCacheKey(target));
-			const uncached = new Map(targets.map((target, index) => [names[index]!, target])).entries().filter(([name]) => !objects.has(name)).toArray();
-			const batch = uncached.length === 0 ? Promise.resolve([]) : cluster.read(uncached.map(([, target]) => target), signal);
+			const uncached = new Map(targets.map((target, index) => [names[index]!, target]))
+				.entries()
+				.filter(([name]) => !objects.has(name))
+				.toArray();
+			const batch =
+				uncached.length === 0
+					? Promise.resolve([])
+					: cluster.read(
+							uncached.map(([, target]) => target),
+							signal,
+						);
 			for (const [index, [name]] of uncached.entries()) {
-				objects.set(name, (async () => {
-					const responses = await batch;
-					return responses[index] ?? fail('not-found', 'The API server returned no result for this resource.');
-				})());
+				objects.set(
+					name,
+					(async () => {
+						const responses = await batch;
+						return (
+							responses[index] ??
+							fail('not-found', 'The API server returned no result for this resource.')
+						);
+					})(),
+				);
 			}
 
 			return Promise.all(names.map(async name => objects.get(name)!));
@@ -71,7 +88,10 @@ export const createCachedSession = (session: Session): CachedSession => {
 		cluster,
 		helm: session.helm === null ? null : cacheHelmDetection(session.helm),
 		documents: async (manifest, signal) => documents(manifest, async () => readManifestDocuments(manifest, signal)),
-		apis: async (history, signal) => cluster === null ? notRequested : apis(history, async () => readRemovedApis(cachedSession, cluster, history, signal)),
+		apis: async (history, signal) =>
+			cluster === null
+				? notRequested
+				: apis(history, async () => readRemovedApis(cachedSession, cluster, history, signal)),
 	};
 	return cachedSession;
 };

@@ -62,7 +62,11 @@ export const maxDecodeInputBytes = maxInputBytes;
  * records is not an error; the caller reports it.
  * Errors: `usage` for a directory or an oversized file, `not-found`, `input-unreadable`.
  */
-export async function * decodeFile(session: LocalSession, input: {readonly path: string}, signal: AbortSignal): AsyncTask<DecodedFile> {
+export async function* decodeFile(
+	session: LocalSession,
+	input: {readonly path: string},
+	signal: AbortSignal,
+): AsyncTask<DecodedFile> {
 	const name = input.path === '-' ? 'standard input' : input.path;
 	yield {kind: 'progress', what: `reading ${name}`, done: 0, total: null};
 	const read = await session.files.readInput(input.path, maxDecodeInputBytes, signal);
@@ -84,8 +88,12 @@ export async function * decodeFile(session: LocalSession, input: {readonly path:
 }
 
 /** Decodes one Secret or ConfigMap by name, from the cluster or from `--from`. */
-export async function * decodeRecordByName(session: Session, query: ReleaseQuery & {readonly objectName: string}, signal: AbortSignal): AsyncTask<DecodedFile> {
-	const found = yield * findRelease(session, query, signal);
+export async function* decodeRecordByName(
+	session: Session,
+	query: ReleaseQuery & {readonly objectName: string},
+	signal: AbortSignal,
+): AsyncTask<DecodedFile> {
+	const found = yield* findRelease(session, query, signal);
 	if (!found.ok) {
 		return found;
 	}
@@ -93,7 +101,11 @@ export async function * decodeRecordByName(session: Session, query: ReleaseQuery
 	const {objects} = found.value;
 	const object = objects.find(({name}) => name === query.objectName);
 	if (object === undefined) {
-		return fail('not-found', `Release ${query.name} has no record ${query.objectName}.`, `List its revisions with \`helm-triage history ${query.name}\`.`);
+		return fail(
+			'not-found',
+			`Release ${query.name} has no record ${query.objectName}.`,
+			`List its revisions with \`helm-triage history ${query.name}\`.`,
+		);
 	}
 
 	const stored = await session.store.read(object, signal);
@@ -107,7 +119,8 @@ export async function * decodeRecordByName(session: Session, query: ReleaseQuery
 	}
 
 	const copies = objects.filter(({name}) => name === object.name).length;
-	const notes = copies > 1 ? [`Found ${copies} copies of ${object.name}; using ${object.origin ?? 'the first'}.`] : [];
+	const notes =
+		copies > 1 ? [`Found ${copies} copies of ${object.name}; using ${object.origin ?? 'the first'}.`] : [];
 	return ok({kind: 'objects', records: [record], stored: [stored.value], others: 0, faults: [], problems: [], notes});
 }
 
@@ -129,4 +142,5 @@ const standardDescriptionKinds: ReadonlySet<DescriptionKind> = new Set([
  * With several records, the description is the only free text that `decode` prints. Registering secrets with the
  * redactor costs as much as decoding, so it is skipped for standard descriptions.
  */
-const hasFreeTextDescription = ({description}: Release): boolean => !standardDescriptionKinds.has(parseDescription(description).kind);
+const hasFreeTextDescription = ({description}: Release): boolean =>
+	!standardDescriptionKinds.has(parseDescription(description).kind);

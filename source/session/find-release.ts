@@ -1,5 +1,10 @@
 import type {StorageDriver, StoredObject} from '../kubernetes/object-metadata.ts';
-import {belongsToRelease, getLabelStatus, getRecordReleaseName, getRevisionFromMetadata} from '../release/history/identity.ts';
+import {
+	belongsToRelease,
+	getLabelStatus,
+	getRecordReleaseName,
+	getRevisionFromMetadata,
+} from '../release/history/identity.ts';
 import type {ReleaseReference} from '../release/history/types.ts';
 import type {ReleaseRecordListing} from '../release/storage/types.ts';
 import {joinWithAnd} from '../shared/format.ts';
@@ -9,13 +14,15 @@ import {suggestClosestMatch} from '../shared/suggest.ts';
 import type {Session} from './types.ts';
 
 /** A release of the same name in another namespace or storage driver. */
-export type SameNameRelease = {readonly namespace: string | null; readonly driver: StorageDriver; readonly revision: number | null; readonly status: string | null};
+export type SameNameRelease = {
+	readonly namespace: string | null;
+	readonly driver: StorageDriver;
+	readonly revision: number | null;
+	readonly status: string | null;
+};
 
 /** A release as the user specified it. A null namespace means the current namespace. */
-export type ReleaseQuery = {
-	readonly namespace: string | null;
-	readonly name: string;
-};
+export type ReleaseQuery = {readonly namespace: string | null; readonly name: string};
 
 /** Metadata of a release's records, from a single namespace and storage driver. */
 export type FoundRelease = {
@@ -27,40 +34,78 @@ export type FoundRelease = {
 
 type ReleaseLookupSession = Pick<Session, 'store' | 'location' | 'backend' | 'driver'>;
 
-async function * listRecordsByReleaseName({store}: ReleaseLookupSession, namespace: string | null, name: string, signal: AbortSignal): AsyncGenerator<TaskUpdate<never>, Result<ReleaseRecordListing>, void> {
-	const listed = yield * forwardProgress(store.list({namespace, name}, signal));
-	return listed.ok ? ok({...listed.value, objects: listed.value.objects.filter(object => belongsToRelease(object, name))}) : listed;
+async function* listRecordsByReleaseName(
+	{store}: ReleaseLookupSession,
+	namespace: string | null,
+	name: string,
+	signal: AbortSignal,
+): AsyncGenerator<TaskUpdate<never>, Result<ReleaseRecordListing>, void> {
+	const listed = yield* forwardProgress(store.list({namespace, name}, signal));
+	return listed.ok
+		? ok({...listed.value, objects: listed.value.objects.filter(object => belongsToRelease(object, name))})
+		: listed;
 }
 
 /**
  * A dump can contain both Secrets and ConfigMaps. Unless a driver is specified, prefers Secrets, which are Helm's
  * default.
  */
-const filterToSingleDriver = (objects: readonly StoredObject[], requested: ReleaseLookupSession['driver']): readonly StoredObject[] => {
+const filterToSingleDriver = (
+	objects: readonly StoredObject[],
+	requested: ReleaseLookupSession['driver'],
+): readonly StoredObject[] => {
 	const driver = requested ?? (objects.some(object => object.driver === 'secret') ? 'secret' : objects[0]?.driver);
 	return objects.filter(object => object.driver === driver);
 };
 
 const maxSuggestedNamespaces = 5;
 
-const formatReleaseNotFoundHint = (backend: ReleaseLookupSession['backend'], namespace: string): string => backend === 'folder'
-	? `Run helm-triage list to see the releases in this input. kubectl get all omits the Secrets and ConfigMaps that store releases; export them with: kubectl get secrets -l owner=helm -n ${namespace} -o yaml.`
-	: 'Run helm-triage list to see all releases. If the release uses another storage driver, set --driver.';
+const formatReleaseNotFoundHint = (backend: ReleaseLookupSession['backend'], namespace: string): string =>
+	backend === 'folder'
+		? 'Run helm-triage list to see the releases in this input. ' +
+			'kubectl get all omits the Secrets and ConfigMaps that store releases; export them with: ' +
+			`kubectl get secrets -l owner=helm -n ${namespace} -o yaml.`
+		: 'Run helm-triage list to see all releases. If the release uses another storage driver, set --driver.';
 
-const failReleaseNotFound = ({name, namespace, backend}: {readonly name: string; readonly namespace: string; readonly backend: ReleaseLookupSession['backend']}, clusterListing: Result<ReleaseRecordListing>, namespaces: readonly string[]): ReturnType<typeof fail> => {
+const failReleaseNotFound = (
+	{
+		name,
+		namespace,
+		backend,
+	}: {readonly name: string; readonly namespace: string; readonly backend: ReleaseLookupSession['backend']},
+	clusterListing: Result<ReleaseRecordListing>,
+	namespaces: readonly string[],
+): ReturnType<typeof fail> => {
 	if (namespaces.length > 0) {
-		const listedNamespaces = namespaces.length > maxSuggestedNamespaces ? [...namespaces.slice(0, maxSuggestedNamespaces), `${namespaces.length - maxSuggestedNamespaces} more`] : namespaces;
-		return fail('not-found', `Release ${name} not found in namespace ${namespace}.`, `${namespaces.length === 1 ? 'Namespace' : 'Namespaces'} ${joinWithAnd(listedNamespaces)} ${namespaces.length === 1 ? 'has' : 'have'} a release with this name. Use ${namespaces[0]}/${name}.`);
+		const listedNamespaces =
+			namespaces.length > maxSuggestedNamespaces
+				? [...namespaces.slice(0, maxSuggestedNamespaces), `${namespaces.length - maxSuggestedNamespaces} more`]
+				: namespaces;
+		return fail(
+			'not-found',
+			`Release ${name} not found in namespace ${namespace}.`,
+			`${namespaces.length === 1 ? 'Namespace' : 'Namespaces'} ${joinWithAnd(listedNamespaces)} ` +
+				`${namespaces.length === 1 ? 'has' : 'have'} a release with this name. ` +
+				`Use ${namespaces[0]}/${name}.`,
+		);
 	}
 
 	if (clusterListing.ok && clusterListing.value.narrowedTo === null && clusterListing.value.readErrors.length === 0) {
-		return fail('not-found', `Release ${name} not found in namespace ${namespace} or any other namespace.`, formatReleaseNotFoundHint(backend, namespace));
+		return fail(
+			'not-found',
+			`Release ${name} not found in namespace ${namespace} or any other namespace.`,
+			formatReleaseNotFoundHint(backend, namespace),
+		);
 	}
 
 	const [readError] = clusterListing.ok ? clusterListing.value.readErrors : [clusterListing.problem];
-	return fail('not-found', `Release ${name} not found in namespace ${namespace}.`, backend === 'folder' && readError !== undefined
-		? `The release may be in a file that could not be read. ${readError.message}`
-		: 'Some namespaces could not be searched. Specify the namespace with -n or as NAMESPACE/NAME.');
+	return fail(
+		'not-found',
+		`Release ${name} not found in namespace ${namespace}.`,
+		backend === 'folder' && readError !== undefined
+			? `The release may be in a file that could not be read. ${readError.message}`
+			: 'Some namespaces could not be searched. Specify the namespace with -n or as NAMESPACE/NAME.',
+	);
 };
 
 /**
@@ -69,15 +114,23 @@ const failReleaseNotFound = ({name, namespace, backend}: {readonly name: string;
  * a namespace also matches records that have none.
  * Errors: list errors, or `not-found` with the namespaces that do have the release.
  */
-export async function * findRelease(session: ReleaseLookupSession, {namespace, name}: ReleaseQuery, signal: AbortSignal): AsyncGenerator<TaskUpdate<never>, Result<FoundRelease>, void> {
+export async function* findRelease(
+	session: ReleaseLookupSession,
+	{namespace, name}: ReleaseQuery,
+	signal: AbortSignal,
+): AsyncGenerator<TaskUpdate<never>, Result<FoundRelease>, void> {
 	const requested = namespace ?? session.location.namespace;
-	const namespaceListing = yield * listRecordsByReleaseName(session, requested, name, signal);
+	const namespaceListing = yield* listRecordsByReleaseName(session, requested, name, signal);
 	if (!namespaceListing.ok) {
 		return namespaceListing;
 	}
 
 	if (namespaceListing.value.objects.length > 0) {
-		return ok({namespace: requested, objects: filterToSingleDriver(namespaceListing.value.objects, session.driver), listing: namespaceListing.value});
+		return ok({
+			namespace: requested,
+			objects: filterToSingleDriver(namespaceListing.value.objects, session.driver),
+			listing: namespaceListing.value,
+		});
 	}
 
 	const [readError] = namespaceListing.value.readErrors;
@@ -85,7 +138,7 @@ export async function * findRelease(session: ReleaseLookupSession, {namespace, n
 		return {ok: false, problem: readError};
 	}
 
-	const clusterListing = yield * listRecordsByReleaseName(session, null, name, signal);
+	const clusterListing = yield* listRecordsByReleaseName(session, null, name, signal);
 	if (signal.aborted) {
 		return fail('interrupted', `Interrupted while searching for release ${name}.`);
 	}
@@ -94,43 +147,78 @@ export async function * findRelease(session: ReleaseLookupSession, {namespace, n
 	const namespaces = new Set(objects.map(object => object.namespace)).values().toArray();
 	const withoutNamespace = objects.filter(object => object.namespace === null);
 	if (clusterListing.ok && namespace !== null && session.backend === 'folder' && withoutNamespace.length > 0) {
-		return ok({namespace: null, objects: filterToSingleDriver(withoutNamespace, session.driver), listing: clusterListing.value});
+		return ok({
+			namespace: null,
+			objects: filterToSingleDriver(withoutNamespace, session.driver),
+			listing: clusterListing.value,
+		});
 	}
 
 	if (clusterListing.ok && namespace === null && session.backend === 'folder' && namespaces.length === 1) {
-		return ok({namespace: namespaces[0]!, objects: filterToSingleDriver(objects, session.driver), listing: clusterListing.value});
+		return ok({
+			namespace: namespaces[0]!,
+			objects: filterToSingleDriver(objects, session.driver),
+			listing: clusterListing.value,
+		});
 	}
 
-	const notFound = failReleaseNotFound({name, namespace: requested, backend: session.backend}, clusterListing, namespaces.filter(candidate => candidate !== null && candidate !== requested).map(String).toSorted());
+	const notFound = failReleaseNotFound(
+		{name, namespace: requested, backend: session.backend},
+		clusterListing,
+		namespaces
+			.filter(candidate => candidate !== null && candidate !== requested)
+			.map(String)
+			.toSorted(),
+	);
 	if (namespaces.length > 0) {
 		return notFound;
 	}
 
-	const allReleases = yield * forwardProgress(session.store.list({namespace, name: null}, signal));
+	const allReleases = yield* forwardProgress(session.store.list({namespace, name: null}, signal));
 	const similar = allReleases.ok ? findSimilarReleases(name, requested, allReleases.value.objects) : [];
-	return similar.length === 0 ? notFound : fail('not-found', notFound.problem.message, `Did you mean ${similar.join(' or ')}? ${notFound.problem.hint ?? ''}`);
+	return similar.length === 0
+		? notFound
+		: fail(
+				'not-found',
+				notFound.problem.message,
+				`Did you mean ${similar.join(' or ')}? ${notFound.problem.hint ?? ''}`,
+			);
 }
 
 const maxSuggestedReleases = 3;
 
 /** Releases whose names resemble or contain `typed`, those in the current namespace first. */
-const findSimilarReleases = (typed: string, currentNamespace: string, objects: readonly StoredObject[]): readonly string[] => {
+const findSimilarReleases = (
+	typed: string,
+	currentNamespace: string,
+	objects: readonly StoredObject[],
+): readonly string[] => {
 	const lowercase = typed.toLowerCase();
 	const matches = objects
 		.map(object => ({namespace: object.namespace, name: getRecordReleaseName(object) ?? ''}))
-		.filter(({name}) => name !== '' && (name.split('-').includes(lowercase) || suggestClosestMatch(lowercase, [name]) !== null))
-		.toSorted((a, b) => Number(b.namespace === currentNamespace) - Number(a.namespace === currentNamespace)
-			|| Math.abs(a.name.length - typed.length) - Math.abs(b.name.length - typed.length));
-	return [...new Set(matches.map(({namespace, name}) => namespace === null ? name : `${namespace}/${name}`))].slice(0, maxSuggestedReleases);
+		.filter(
+			({name}) =>
+				name !== '' && (name.split('-').includes(lowercase) || suggestClosestMatch(lowercase, [name]) !== null),
+		)
+		.toSorted(
+			(a, b) =>
+				Number(b.namespace === currentNamespace) - Number(a.namespace === currentNamespace) ||
+				Math.abs(a.name.length - typed.length) - Math.abs(b.name.length - typed.length),
+		);
+	return [...new Set(matches.map(({namespace, name}) => (namespace === null ? name : `${namespace}/${name}`)))].slice(
+		0,
+		maxSuggestedReleases,
+	);
 };
 
-const listLatestByNamespaceAndDriver = (objects: readonly StoredObject[]): readonly SameNameRelease[] => Object.values(Object.groupBy(objects, ({namespace, driver}) => `${driver} ${namespace ?? ''}`)).map(group => {
-	const [newest] = group!.toSorted((a, b) => (getRevisionFromMetadata(b) ?? 0) - (getRevisionFromMetadata(a) ?? 0));
-	const {namespace, driver} = newest!;
-	return {
-		namespace, driver, revision: getRevisionFromMetadata(newest!), status: getLabelStatus(newest!),
-	};
-});
+const listLatestByNamespaceAndDriver = (objects: readonly StoredObject[]): readonly SameNameRelease[] =>
+	Object.values(Object.groupBy(objects, ({namespace, driver}) => `${driver} ${namespace ?? ''}`)).map(group => {
+		const [newest] = group!.toSorted(
+			(a, b) => (getRevisionFromMetadata(b) ?? 0) - (getRevisionFromMetadata(a) ?? 0),
+		);
+		const {namespace, driver} = newest!;
+		return {namespace, driver, revision: getRevisionFromMetadata(newest!), status: getLabelStatus(newest!)};
+	});
 
 /**
  * Finds releases with the same name in other namespaces or storage drivers. The result is unknown if none is found and
@@ -138,13 +226,29 @@ const listLatestByNamespaceAndDriver = (objects: readonly StoredObject[]): reado
  * `helm upgrade` also reports "has no deployed releases" when the namespace is wrong (verified on Helm 3.22.0 and
  * 4.3.1). Installing in that case would create a duplicate release.
  */
-export async function * findSameNameReleases({store}: Pick<Session, 'store'>, release: ReleaseReference, signal: AbortSignal): AsyncGenerator<TaskUpdate<never>, MaybeKnown<readonly SameNameRelease[]>, void> {
-	const listed = yield * forwardProgress(store.list({namespace: null, name: release.name}, signal));
+export async function* findSameNameReleases(
+	{store}: Pick<Session, 'store'>,
+	release: ReleaseReference,
+	signal: AbortSignal,
+): AsyncGenerator<TaskUpdate<never>, MaybeKnown<readonly SameNameRelease[]>, void> {
+	const listed = yield* forwardProgress(store.list({namespace: null, name: release.name}, signal));
 	if (!listed.ok) {
-		return {known: false, why: listed.problem.code === 'forbidden' ? 'forbidden' : 'failed', verb: 'list secrets in all namespaces'};
+		return {
+			known: false,
+			why: listed.problem.code === 'forbidden' ? 'forbidden' : 'failed',
+			verb: 'list secrets in all namespaces',
+		};
 	}
 
 	const {objects, narrowedTo, readErrors} = listed.value;
-	const found = listLatestByNamespaceAndDriver(objects.filter(object => belongsToRelease(object, release.name) && !(object.namespace === release.namespace && object.driver === release.driver)));
-	return found.length === 0 && (narrowedTo !== null || readErrors.length > 0) ? {known: false, why: 'forbidden', verb: 'list secrets in all namespaces'} : toKnown(found);
+	const found = listLatestByNamespaceAndDriver(
+		objects.filter(
+			object =>
+				belongsToRelease(object, release.name) &&
+				!(object.namespace === release.namespace && object.driver === release.driver),
+		),
+	);
+	return found.length === 0 && (narrowedTo !== null || readErrors.length > 0)
+		? {known: false, why: 'forbidden', verb: 'list secrets in all namespaces'}
+		: toKnown(found);
 }

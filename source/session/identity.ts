@@ -3,7 +3,11 @@ import {ok, type Result} from '../shared/result.ts';
 import type {Session} from './types.ts';
 
 /** Without a cluster connection, falls back to the session's context and server, with no UID. */
-export const identifyCluster = async ({cluster, location}: Session, namespace: string, signal: AbortSignal): Promise<Result<ClusterIdentity>> => {
+export const identifyCluster = async (
+	{cluster, location}: Session,
+	namespace: string,
+	signal: AbortSignal,
+): Promise<Result<ClusterIdentity>> => {
 	if (cluster === null) {
 		return ok({context: location.context, server: location.server, namespace, uid: null});
 	}
@@ -33,4 +37,5 @@ export const loadUsername = async ({cluster}: Pick<Session, 'cluster'>): Promise
 };
 
 /** Returns null unless `loadUsername` has succeeded. */
-export const getCachedUsername = ({cluster}: Pick<Session, 'cluster'>): string | null => cluster === null ? null : usernameCache.get(cluster) ?? null;
+export const getCachedUsername = ({cluster}: Pick<Session, 'cluster'>): string | null =>
+	cluster === null ? null : (usernameCache.get(cluster) ?? null);

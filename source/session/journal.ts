@@ -1,4 +1,10 @@
-import {buildAuditEntries, extractHelmError, filterJournalEntries, isHelmStartEntry, type AuditEntry} from '../audit/entries.ts';
+import {
+	buildAuditEntries,
+	extractHelmError,
+	filterJournalEntries,
+	isHelmStartEntry,
+	type AuditEntry,
+} from '../audit/entries.ts';
 import type {JournalEntry} from '../audit/journal-format.ts';
 import type {HelmLog} from '../audit/types.ts';
 import {getDeployedRevision, getLastRevision} from '../release/history/revisions.ts';
@@ -22,24 +28,33 @@ export const describeCurrentReleaseState = (history: History): readonly string[]
 		isPending(last.status)
 			? `Revision ${last.revision} (${last.status}) is now the latest and locks the release against upgrades.`
 			: `Revision ${last.revision} (${last.status ?? 'no status'}) is now the latest.`,
-		...last.status === 'deployed' ? [] : [deployed === null ? 'No revision is deployed.' : `Revision ${deployed.revision} is deployed.`],
+		...(last.status === 'deployed'
+			? []
+			: [deployed === null ? 'No revision is deployed.' : `Revision ${deployed.revision} is deployed.`]),
 	];
 };
 
 /** Decodes the release records in a backup and registers their secrets with the redactor. */
-export const decodeBackupRecords = ({redactor, maxDecodedBytes}: Pick<Session, 'redactor' | 'maxDecodedBytes'>, {records}: Backup): readonly ReleaseRecord[] => records.map(record => {
-	const decoded = decodeRecord(record, {maxBytes: maxDecodedBytes});
-	if (decoded.release !== null) {
-		redactor.learnRelease(decoded.release);
-	}
+export const decodeBackupRecords = (
+	{redactor, maxDecodedBytes}: Pick<Session, 'redactor' | 'maxDecodedBytes'>,
+	{records}: Backup,
+): readonly ReleaseRecord[] =>
+	records.map(record => {
+		const decoded = decodeRecord(record, {maxBytes: maxDecodedBytes});
+		if (decoded.release !== null) {
+			redactor.learnRelease(decoded.release);
+		}
 
-	return {object: record.object, decoded};
-});
+		return {object: record.object, decoded};
+	});
 
 type ReleaseName = Pick<ReleaseReference, 'namespace' | 'name'>;
 
 /** The exit code was lost with Helm's parent, so the outcome comes from what Helm printed. */
-const inferOutcomeFromHelmLog = ({steps}: AuditEntry, {file, output}: HelmLog): {readonly result: string; readonly reason: string} => {
+const inferOutcomeFromHelmLog = (
+	{steps}: AuditEntry,
+	{file, output}: HelmLog,
+): {readonly result: string; readonly reason: string} => {
 	const success = /^(?:Rollback was a success.*|release ".+" uninstalled)$/mv.exec(output)?.[0];
 	if (success !== undefined) {
 		return steps.some(({step, result}) => step === 'check' && result === 'failed')
@@ -53,12 +68,19 @@ const inferOutcomeFromHelmLog = ({steps}: AuditEntry, {file, output}: HelmLog): 
 
 	return {
 		result: 'interrupted',
-		reason: file === null ? 'No Helm log was found. Helm never started, or its log was deleted.' : 'Helm printed no result. It may have been killed.',
+		reason:
+			file === null
+				? 'No Helm log was found. Helm never started, or its log was deleted.'
+				: 'Helm printed no result. It may have been killed.',
 	};
 };
 
 /** Builds the entries that close the last Helm run, if helm-triage died before it could write them. */
-const recoverLostRun = async (session: Session, release: ReleaseName, entries: readonly JournalEntry[]): Promise<Result<readonly JournalEntry[]>> => {
+const recoverLostRun = async (
+	session: Session,
+	release: ReleaseName,
+	entries: readonly JournalEntry[],
+): Promise<Result<readonly JournalEntry[]>> => {
 	const {files, redactor, clock} = session;
 	const start = entries.findLast(entry => isHelmStartEntry(entry));
 	const auditEntry = buildAuditEntries(entries).findLast(({digest}) => digest === start?.digest);
@@ -75,7 +97,7 @@ const recoverLostRun = async (session: Session, release: ReleaseName, entries: r
 		}
 	}
 
-	const log = await files.readHelmLog?.(start) ?? ok(null);
+	const log = (await files.readHelmLog?.(start)) ?? ok(null);
 	if (!log.ok || log.value === null) {
 		return log.ok ? ok([]) : log;
 	}
@@ -84,16 +106,25 @@ const recoverLostRun = async (session: Session, release: ReleaseName, entries: r
 	const replaced = log.value.file === null ? undefined : await files.replaceHelmLog?.(log.value.file, output);
 	const file = replaced?.ok ? replaced.value : log.value.file;
 	const outcome = inferOutcomeFromHelmLog(auditEntry, {file, output});
-	const history = await drainSteps(loadHistoryOrEmpty(session, {...release, revision: null, driver: session.driver ?? 'secret'}, new AbortController().signal));
+	const history = await drainSteps(
+		loadHistoryOrEmpty(
+			session,
+			{...release, revision: null, driver: session.driver ?? 'secret'},
+			new AbortController().signal,
+		),
+	);
 	const details = [
 		`helm-triage exited during the ${auditEntry.action}. A later command recorded this outcome.`,
 		...outcome.reason.split('\n'),
-		...history.ok ? describeCurrentReleaseState(history.value) : ['The release records could not be read.'],
-		...file === null ? [] : [`Helm's output is in ${file}.`],
-		...replaced?.ok === false ? [`That file could not be redacted: ${replaced.problem.message}`] : [],
+		...(history.ok ? describeCurrentReleaseState(history.value) : ['The release records could not be read.']),
+		...(file === null ? [] : [`Helm's output is in ${file}.`]),
+		...(replaced?.ok === false ? [`That file could not be redacted: ${replaced.problem.message}`] : []),
 	];
 	const base = {...start, time: new Date(clock.now()).toISOString()};
-	return ok([{...base, step: 'run', result: 'recovered', reason: file}, {...base, step: null, ...outcome, details}]);
+	return ok([
+		{...base, step: 'run', result: 'recovered', reason: file},
+		{...base, step: null, ...outcome, details},
+	]);
 };
 
 /**
@@ -102,7 +133,10 @@ const recoverLostRun = async (session: Session, release: ReleaseName, entries: r
  * Recovered entries are always returned, and are appended to the journal unless the session is read-only. Fails with
  * `input-unreadable` if the journal or Helm's log cannot be read.
  */
-export const readReleaseJournal = async (session: Session, {namespace, name}: ReleaseName): Promise<Result<readonly JournalEntry[]>> => {
+export const readReleaseJournal = async (
+	session: Session,
+	{namespace, name}: ReleaseName,
+): Promise<Result<readonly JournalEntry[]>> => {
 	const {files, location} = session;
 	const read = await files.readJournal();
 	if (!read.ok) {
@@ -110,7 +144,11 @@ export const readReleaseJournal = async (session: Session, {namespace, name}: Re
 	}
 
 	const release = {namespace: namespace ?? location.namespace, name};
-	const entries = filterJournalEntries(read.value.entries, {context: location.context, server: location.server, ...release});
+	const entries = filterJournalEntries(read.value.entries, {
+		context: location.context,
+		server: location.server,
+		...release,
+	});
 	const recovered = await recoverLostRun(session, release, entries);
 	if (!recovered.ok) {
 		return recovered;

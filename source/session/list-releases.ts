@@ -15,15 +15,20 @@ type ListReleasesInput = {
 };
 
 /** Releases sorted by severity, and the underlying listing with any read errors. */
-type ListedReleases = {
-	readonly rows: readonly ReleaseRow[];
-	readonly listing: ReleaseRecordListing;
-};
+type ListedReleases = {readonly rows: readonly ReleaseRow[]; readonly listing: ReleaseRecordListing};
 
 const maxConcurrentLatestRecordReads = 16;
 
-const buildReleaseList = (session: Session, listing: ReleaseRecordListing, records: readonly ReleaseRecord[]): ListedReleases => {
-	const rows = buildReleaseRows(records, {now: listing.serverTime, nowIsFloor: listing.serverTimeIsFloor, staleAfter: session.staleAfter});
+const buildReleaseList = (
+	session: Session,
+	listing: ReleaseRecordListing,
+	records: readonly ReleaseRecord[],
+): ListedReleases => {
+	const rows = buildReleaseRows(records, {
+		now: listing.serverTime,
+		nowIsFloor: listing.serverTimeIsFloor,
+		staleAfter: session.staleAfter,
+	});
 	// A Secret value can equal a release or namespace name. Redacting that name would break suggested commands.
 	for (const name of new Set(rows.flatMap(row => [row.name, row.namespace ?? row.name]))) {
 		session.redactor.keep(name);
@@ -37,13 +42,24 @@ const buildReleaseList = (session: Session, listing: ReleaseRecordListing, recor
  * payload of each release; a denied read is reported in the listing and does not fail the call.
  * @yields Progress and partial lists. The first list may omit superseded records.
  */
-export async function * listReleases(session: Session, {namespace, check}: ListReleasesInput, signal: AbortSignal): AsyncTask<ListedReleases> {
-	const buildFromCache = (listing: ReleaseRecordListing): ListedReleases => buildReleaseList(session, listing, listing.objects.map(object => withCachedPayload(session, object)));
+export async function* listReleases(
+	session: Session,
+	{namespace, check}: ListReleasesInput,
+	signal: AbortSignal,
+): AsyncTask<ListedReleases> {
+	const buildFromCache = (listing: ReleaseRecordListing): ListedReleases =>
+		buildReleaseList(
+			session,
+			listing,
+			listing.objects.map(object => withCachedPayload(session, object)),
+		);
 	const steps = session.store.list({namespace, name: null}, signal);
 	for (;;) {
 		const step = await steps.next();
 		if (!step.done) {
-			yield step.value.kind === 'progress' ? step.value : {kind: 'partial', value: buildFromCache(step.value.value)};
+			yield step.value.kind === 'progress'
+				? step.value
+				: {kind: 'partial', value: buildFromCache(step.value.value)};
 			continue;
 		}
 
@@ -57,7 +73,7 @@ export async function * listReleases(session: Session, {namespace, check}: ListR
 		}
 
 		yield {kind: 'partial', value: buildFromCache(result.value)};
-		return yield * verifyLatestRecords(session, result.value, signal);
+		return yield* verifyLatestRecords(session, result.value, signal);
 	}
 }
 
@@ -65,18 +81,32 @@ export async function * listReleases(session: Session, {namespace, check}: ListR
  * Reads the latest payload of every release. If a payload has a lower revision than its label, another record may
  * become the latest, and is read too.
  */
-async function * verifyLatestRecords(session: Session, listing: ReleaseRecordListing, signal: AbortSignal): AsyncGenerator<TaskUpdate<never>, Result<ListedReleases>, void> {
-	const records = new Map(listing.objects.map(object => [getRecordCacheKey(object), withCachedPayload(session, object)]));
+async function* verifyLatestRecords(
+	session: Session,
+	listing: ReleaseRecordListing,
+	signal: AbortSignal,
+): AsyncGenerator<TaskUpdate<never>, Result<ListedReleases>, void> {
+	const records = new Map(
+		listing.objects.map(object => [getRecordCacheKey(object), withCachedPayload(session, object)]),
+	);
 	const readErrors = [...listing.readErrors];
 	const attemptedKeys = new Set<string>();
 	for (;;) {
 		const rows = buildReleaseRows(records.values().toArray());
-		const pending = rows.map(({newest}) => newest).filter(({object, decoded}) => decoded === null && !attemptedKeys.has(getRecordCacheKey(object))).map(({object}) => object);
+		const pending = rows
+			.map(({newest}) => newest)
+			.filter(({object, decoded}) => decoded === null && !attemptedKeys.has(getRecordCacheKey(object)))
+			.map(({object}) => object);
 		if (pending.length === 0) {
 			return ok(buildReleaseList(session, {...listing, readErrors}, records.values().toArray()));
 		}
 
-		const read = yield * readRecords(session, pending, {limit: maxConcurrentLatestRecordReads, what: 'reading the latest record of each release'}, signal);
+		const read = yield* readRecords(
+			session,
+			pending,
+			{limit: maxConcurrentLatestRecordReads, what: 'reading the latest record of each release'},
+			signal,
+		);
 		if (!read.ok) {
 			return read;
 		}
@@ -91,6 +121,8 @@ async function * verifyLatestRecords(session: Session, listing: ReleaseRecordLis
 			attemptedKeys.add(getRecordCacheKey(record.object));
 		}
 
-		readErrors.push(...read.value.readErrors.filter(({message}) => !readErrors.some(error => error.message === message)));
+		readErrors.push(
+			...read.value.readErrors.filter(({message}) => !readErrors.some(error => error.message === message)),
+		);
 	}
 }

@@ -11,7 +11,10 @@ import {findRelease, type FoundRelease, type ReleaseQuery} from './find-release.
 import type {Session} from './types.ts';
 
 /** Selects the requested revision, or Helm's latest if null. The `not-found` error lists the available revisions. */
-export const selectRevisionOrLatest = ({revisions, believed: helmView, release}: History, requested: number | null): Result<Revision> => {
+export const selectRevisionOrLatest = (
+	{revisions, believed: helmView, release}: History,
+	requested: number | null,
+): Result<Revision> => {
 	const number = requested ?? helmView.last;
 	const matching = number === null ? revisions.slice(0, 1) : revisions.filter(({revision}) => revision === number);
 	// Two records can have the same revision number. Helm reads the one that decodes.
@@ -22,22 +25,35 @@ export const selectRevisionOrLatest = ({revisions, believed: helmView, release}:
 	}
 
 	const numbers = revisions.map(({revision}) => revision).filter(revision => revision !== null);
-	return fail('not-found', `Release ${release.name} has no revision ${number ?? ''}.`, numbers.length === 0 ? null : `Available revisions: ${numbers.join(', ')}.`);
+	return fail(
+		'not-found',
+		`Release ${release.name} has no revision ${number ?? ''}.`,
+		numbers.length === 0 ? null : `Available revisions: ${numbers.join(', ')}.`,
+	);
 };
 
 /**
  * Fails with `forbidden` if access to the release record was denied, and with `record-fault` if it cannot be decoded.
  */
-export const failUnreadableRevision = ({release}: History, {revision, fault: decodeError, record}: Revision): ReturnType<typeof fail> => {
+export const failUnreadableRevision = (
+	{release}: History,
+	{revision, fault: decodeError, record}: Revision,
+): ReturnType<typeof fail> => {
 	const recordLabel = `${release.name}${revision === null ? '' : ` revision ${revision}`} (${record.object.kind} ${record.object.name})`;
 
 	if (record.decoded === null) {
-		return fail('forbidden', `Permission denied reading the release record of ${recordLabel}. Only its labels are available.`, 'Ask your cluster administrator for RBAC permission to get it.');
+		return fail(
+			'forbidden',
+			`Permission denied reading the release record of ${recordLabel}. Only its labels are available.`,
+			'Ask your cluster administrator for RBAC permission to get it.',
+		);
 	}
 
 	return fail(
 		'record-fault',
-		decodeError === null ? `Cannot decode the release record of ${recordLabel}: the Helm 2 format is not supported.` : `Cannot decode the release record of ${recordLabel}: ${decodeError.message}`,
+		decodeError === null
+			? `Cannot decode the release record of ${recordLabel}: the Helm 2 format is not supported.`
+			: `Cannot decode the release record of ${recordLabel}: ${decodeError.message}`,
 		decodeError === null ? null : decodeError.hint,
 	);
 };
@@ -63,9 +79,16 @@ type RecordReadSession = Pick<Session, 'store' | 'cache' | 'redactor' | 'maxDeco
 /** `record` is null if it was deleted, and has no payload if access was denied. */
 type RecordReadResult = Result<{readonly record: ReleaseRecord | null; readonly readError: AppError | null}>;
 
-export const withCachedPayload = ({cache}: Pick<Session, 'cache'>, object: StoredObject): ReleaseRecord => ({object, decoded: (cache.size === 0 ? null : cache.get(getRecordCacheKey(object))) ?? null});
+export const withCachedPayload = ({cache}: Pick<Session, 'cache'>, object: StoredObject): ReleaseRecord => ({
+	object,
+	decoded: (cache.size === 0 ? null : cache.get(getRecordCacheKey(object))) ?? null,
+});
 
-const fetchAndDecodeRecord = async ({store, cache, redactor, maxDecodedBytes}: RecordReadSession, object: StoredObject, signal: AbortSignal): Promise<Result<ReleaseRecord>> => {
+const fetchAndDecodeRecord = async (
+	{store, cache, redactor, maxDecodedBytes}: RecordReadSession,
+	object: StoredObject,
+	signal: AbortSignal,
+): Promise<Result<ReleaseRecord>> => {
 	const read = await store.read(object, signal);
 	if (!read.ok) {
 		return read;
@@ -86,7 +109,11 @@ const fetchAndDecodeRecord = async ({store, cache, redactor, maxDecodedBytes}: R
 	return ok({object: read.value.object, decoded});
 };
 
-const readRecordIfAccessible = async (session: RecordReadSession, object: StoredObject, signal: AbortSignal): Promise<RecordReadResult> => {
+const readRecordIfAccessible = async (
+	session: RecordReadSession,
+	object: StoredObject,
+	signal: AbortSignal,
+): Promise<RecordReadResult> => {
 	const cached = withCachedPayload(session, object);
 	if (cached.decoded !== null) {
 		return ok({record: cached, readError: null});
@@ -104,23 +131,25 @@ const readRecordIfAccessible = async (session: RecordReadSession, object: Stored
 	return read.problem.code === 'forbidden' ? ok({record: cached, readError: read.problem}) : read;
 };
 
-type RecordBatchResult = {
-	readonly records: readonly ReleaseRecord[];
-	readonly readErrors: readonly AppError[];
-};
+type RecordBatchResult = {readonly records: readonly ReleaseRecord[]; readonly readErrors: readonly AppError[]};
 
 /**
  * Reads and decodes release records concurrently, caching each version for the session.
  * Deleted records are omitted. Forbidden records are returned without a payload, and each distinct denial is reported
  * once. Any other error fails the call.
  */
-export async function * readRecords(
+export async function* readRecords(
 	session: RecordReadSession,
 	objects: readonly StoredObject[],
 	{limit: concurrency, what: progressLabel}: {readonly limit: number; readonly what: string},
 	signal: AbortSignal,
 ): AsyncGenerator<TaskUpdate<never>, Result<RecordBatchResult>, void> {
-	const reads = mapConcurrently(objects, concurrency, async object => readRecordIfAccessible(session, object, signal), result => !result.ok || signal.aborted);
+	const reads = mapConcurrently(
+		objects,
+		concurrency,
+		async object => readRecordIfAccessible(session, object, signal),
+		result => !result.ok || signal.aborted,
+	);
 	for (;;) {
 		const step = await reads.next();
 		if (!step.done) {
@@ -138,7 +167,9 @@ export async function * readRecords(
 		}
 
 		const read = step.value.filter(result => result?.ok === true).map(({value}) => value);
-		const readErrors = new Map(read.flatMap(({readError: error}) => error === null ? [] : [[error.message, error]]));
+		const readErrors = new Map(
+			read.flatMap(({readError: error}) => (error === null ? [] : [[error.message, error]])),
+		);
 		return ok({
 			records: read.map(({record}) => record).filter(record => record !== null),
 			readErrors: readErrors.values().toArray(),
@@ -161,37 +192,60 @@ const maxConcurrentHistoryReads = 8;
  * an error.
  * @yields Progress and a preliminary history built from labels.
  */
-export async function * loadHistory(session: Session, query: ReleaseQuery, signal: AbortSignal): AsyncTask<LoadedHistory> {
-	const found = yield * findRelease(session, query, signal);
+export async function* loadHistory(
+	session: Session,
+	query: ReleaseQuery,
+	signal: AbortSignal,
+): AsyncTask<LoadedHistory> {
+	const found = yield* findRelease(session, query, signal);
 	if (!found.ok) {
 		return found;
 	}
 
 	const {objects} = found.value;
 	// A scenario folder names its cluster and has all of its records.
-	const isDump = session.backend === 'folder' && session.location.server === null && session.location.context === null;
+	const isDump =
+		session.backend === 'folder' && session.location.server === null && session.location.context === null;
 	const loaded = (records: readonly ReleaseRecord[]): LoadedHistory => ({
-		history: {...buildHistory(resolveReleaseReference(query, found.value, records), records), ...isDump && {mayBePartial: true}},
+		history: {
+			...buildHistory(resolveReleaseReference(query, found.value, records), records),
+			...(isDump && {mayBePartial: true}),
+		},
 		serverTime: found.value.listing.serverTime,
 		serverTimeIsFloor: found.value.listing.serverTimeIsFloor,
 	});
 	yield {kind: 'partial', value: loaded(objects.map(object => withCachedPayload(session, object)))};
-	const read = yield * readRecords(session, objects, {limit: maxConcurrentHistoryReads, what: `reading the records of ${query.name}`}, signal);
+	const read = yield* readRecords(
+		session,
+		objects,
+		{limit: maxConcurrentHistoryReads, what: `reading the records of ${query.name}`},
+		signal,
+	);
 	if (!read.ok) {
 		return read;
 	}
 
 	const all = read.value.records;
 	const lacksNamespace = found.value.namespace === null && query.namespace !== null;
-	const records = lacksNamespace ? all.filter(({decoded}) => [null, query.namespace].includes(decoded?.release?.namespace ?? null)) : all;
+	const records = lacksNamespace
+		? all.filter(({decoded}) => [null, query.namespace].includes(decoded?.release?.namespace ?? null))
+		: all;
 	return records.length === 0 && all.length > 0
-		? fail('not-found', `Release ${query.name} not found in namespace ${query.namespace}.`, `The release records with this name belong to namespace ${joinWithAnd(listPayloadNamespaces(all))}.`)
+		? fail(
+				'not-found',
+				`Release ${query.name} not found in namespace ${query.namespace}.`,
+				`The release records with this name belong to namespace ${joinWithAnd(listPayloadNamespaces(all))}.`,
+			)
 		: ok(loaded(records));
 }
 
 /** Returns an empty history instead of `not-found`, because an action may have deleted the release's only record. */
-export async function * loadHistoryOrEmpty(session: Session, reference: ReleaseReference, signal: AbortSignal): AsyncGenerator<ProgressStep, Result<History>, void> {
-	const loaded = yield * forwardProgress(loadHistory(session, reference, signal));
+export async function* loadHistoryOrEmpty(
+	session: Session,
+	reference: ReleaseReference,
+	signal: AbortSignal,
+): AsyncGenerator<ProgressStep, Result<History>, void> {
+	const loaded = yield* forwardProgress(loadHistory(session, reference, signal));
 	if (loaded.ok) {
 		return ok(loaded.value.history);
 	}
@@ -201,7 +255,9 @@ export async function * loadHistoryOrEmpty(session: Session, reference: ReleaseR
 
 /** Lists the distinct namespaces in the decoded payloads, newest revision first. */
 const listPayloadNamespaces = (records: readonly ReleaseRecord[]): readonly string[] => {
-	const releases = records.flatMap(({decoded}) => decoded?.release ?? []).toSorted((a, b) => (b.version ?? 0) - (a.version ?? 0));
+	const releases = records
+		.flatMap(({decoded}) => decoded?.release ?? [])
+		.toSorted((a, b) => (b.version ?? 0) - (a.version ?? 0));
 	return new Set(releases.flatMap(({namespace}) => namespace ?? [])).values().toArray();
 };
 
@@ -209,6 +265,13 @@ const listPayloadNamespaces = (records: readonly ReleaseRecord[]): readonly stri
  * If namespaces were stripped from a dump, falls back to the one in the latest payload, which matches the ownership
  * annotations on live resources.
  */
-const resolveReleaseReference = ({namespace: requestedNamespace, name}: ReleaseQuery, {namespace, objects}: FoundRelease, records: readonly ReleaseRecord[]): ReleaseReference => ({
-	namespace: namespace ?? requestedNamespace ?? listPayloadNamespaces(records)[0] ?? null, name, revision: null, driver: objects[0]?.driver ?? 'secret',
+const resolveReleaseReference = (
+	{namespace: requestedNamespace, name}: ReleaseQuery,
+	{namespace, objects}: FoundRelease,
+	records: readonly ReleaseRecord[],
+): ReleaseReference => ({
+	namespace: namespace ?? requestedNamespace ?? listPayloadNamespaces(records)[0] ?? null,
+	name,
+	revision: null,
+	driver: objects[0]?.driver ?? 'secret',
 });

@@ -3,7 +3,12 @@ import {getApiGroup, type ObjectName} from '../kubernetes/resource-name.ts';
 import type {Cluster, Discovery, ServedKind} from '../kubernetes/types.ts';
 import {scanManifestKinds, type ManifestObject} from '../manifest/objects.ts';
 import {findReplacementApi, type KindVersion, type RemovedApi, type StoredApis} from '../manifest/removed-apis.ts';
-import {getDeployedRevision, getLastRevision, getRevisionByNumber, getRevisionsVisibleToHelm} from '../release/history/revisions.ts';
+import {
+	getDeployedRevision,
+	getLastRevision,
+	getRevisionByNumber,
+	getRevisionsVisibleToHelm,
+} from '../release/history/revisions.ts';
 import {recommendRevision} from '../release/history/rollback-target.ts';
 import type {History, Revision} from '../release/history/types.ts';
 import {notRequested, toKnown, toUnknown, type MaybeKnown} from '../shared/result.ts';
@@ -23,24 +28,45 @@ const toCandidateRevision = (found: Revision | null): readonly CandidateRevision
  * Lists the latest revision, the deployed revision and the recommended rollback target, omitting duplicates and
  * undecoded records. With `apis`, also includes the target recommended once removed APIs are taken into account.
  */
-export const listCandidateRevisions = (history: History, apis: MaybeKnown<StoredApis> = notRequested): readonly CandidateRevision[] => {
-	const targets = [recommendRevision(history).revision, recommendRevision(history, apis).revision].map(target => target === null ? null : getRevisionByNumber(history, target));
-	const found = [getLastRevision(history), getDeployedRevision(history), ...targets].flatMap(revision => toCandidateRevision(revision));
+export const listCandidateRevisions = (
+	history: History,
+	apis: MaybeKnown<StoredApis> = notRequested,
+): readonly CandidateRevision[] => {
+	const targets = [recommendRevision(history).revision, recommendRevision(history, apis).revision].map(target =>
+		target === null ? null : getRevisionByNumber(history, target),
+	);
+	const found = [getLastRevision(history), getDeployedRevision(history), ...targets].flatMap(revision =>
+		toCandidateRevision(revision),
+	);
 	return new Map(found.map(candidate => [candidate.revision, candidate])).values().toArray();
 };
 
 /** Returns the manifest resources of the latest candidate revision, or an empty list if none was decoded. */
-export const readLatestManifestResources = async (session: Pick<CachedSession, 'documents' | 'location'>, history: History, served: readonly ServedKind[], signal: AbortSignal): Promise<readonly ManifestObject[]> => {
+export const readLatestManifestResources = async (
+	session: Pick<CachedSession, 'documents' | 'location'>,
+	history: History,
+	served: readonly ServedKind[],
+	signal: AbortSignal,
+): Promise<readonly ManifestObject[]> => {
 	const [newest] = listCandidateRevisions(history);
 	if (newest === undefined) {
 		return [];
 	}
 
-	const {objects} = await readStoredManifest(session, newest.release, {namespace: history.release.namespace ?? session.location.namespace, served}, signal);
+	const {objects} = await readStoredManifest(
+		session,
+		newest.release,
+		{namespace: history.release.namespace ?? session.location.namespace, served},
+		signal,
+	);
 	return objects;
 };
 
-type RevisionKinds = {readonly revision: number; readonly kinds: readonly KindVersion[]; readonly objects: readonly ManifestObject[]};
+type RevisionKinds = {
+	readonly revision: number;
+	readonly kinds: readonly KindVersion[];
+	readonly objects: readonly ManifestObject[];
+};
 
 const formatKindVersionKey = ({apiVersion, kind}: KindVersion): string => `${apiVersion} ${kind}`;
 
@@ -48,12 +74,21 @@ const formatKindVersionKey = ({apiVersion, kind}: KindVersion): string => `${api
  * Lists the kinds in every readable revision, newest first. Only revisions that the next upgrade or rollback would use
  * are fully parsed.
  */
-const readRevisionKinds = async (session: Pick<CachedSession, 'documents' | 'location'>, history: History, served: Discovery['kinds'], signal: AbortSignal): Promise<readonly RevisionKinds[]> => {
+const readRevisionKinds = async (
+	session: Pick<CachedSession, 'documents' | 'location'>,
+	history: History,
+	served: Discovery['kinds'],
+	signal: AbortSignal,
+): Promise<readonly RevisionKinds[]> => {
 	const namespace = history.release.namespace ?? session.location.namespace;
-	const resourcesByRevision = new Map(await Promise.all(listCandidateRevisions(history).map(async ({revision, release}) => {
-		const {objects} = await readStoredManifest(session, release, {namespace, served}, signal);
-		return [revision, objects] as const;
-	})));
+	const resourcesByRevision = new Map(
+		await Promise.all(
+			listCandidateRevisions(history).map(async ({revision, release}) => {
+				const {objects} = await readStoredManifest(session, release, {namespace, served}, signal);
+				return [revision, objects] as const;
+			}),
+		),
+	);
 	const kindsByManifest = new Map<string, readonly KindVersion[]>();
 	const stored: RevisionKinds[] = [];
 	for (const {revision, record} of getRevisionsVisibleToHelm(history)) {
@@ -63,7 +98,9 @@ const readRevisionKinds = async (session: Pick<CachedSession, 'documents' | 'loc
 		}
 
 		const objects = resourcesByRevision.get(revision) ?? [];
-		const kinds = resourcesByRevision.has(revision) ? objects : kindsByManifest.get(manifest) ?? scanManifestKinds(manifest);
+		const kinds = resourcesByRevision.has(revision)
+			? objects
+			: (kindsByManifest.get(manifest) ?? scanManifestKinds(manifest));
 		kindsByManifest.set(manifest, kinds);
 		stored.push({revision, kinds, objects});
 	}
@@ -72,10 +109,17 @@ const readRevisionKinds = async (session: Pick<CachedSession, 'documents' | 'loc
 };
 
 /** Counts the resources that exist under the replacement API version. Returns null if any could not be read. */
-const countMigratedResources = async (cluster: Cluster, objects: readonly ManifestObject[], successor: KindVersion, signal: AbortSignal): Promise<number | null> => {
+const countMigratedResources = async (
+	cluster: Cluster,
+	objects: readonly ManifestObject[],
+	successor: KindVersion,
+	signal: AbortSignal,
+): Promise<number | null> => {
 	const targets = objects.map(({namespace, name}): ObjectName => ({...successor, namespace, name}));
 	const results = await cluster.read(targets, signal);
-	return results.some(result => !result.ok || result.value.found === 'unseen') ? null : results.filter(result => result.ok && result.value.found === 'here').length;
+	return results.some(result => !result.ok || result.value.found === 'unseen')
+		? null
+		: results.filter(result => result.ok && result.value.found === 'here').length;
 };
 
 /**
@@ -84,7 +128,12 @@ const countMigratedResources = async (cluster: Cluster, objects: readonly Manife
  * operation. An API group that does not respond is not treated as removed. Offline input without discovery data is not
  * checked.
  */
-export const readRemovedApis = async (session: Pick<CachedSession, 'documents' | 'location' | 'backend'>, cluster: Cluster, history: History, signal: AbortSignal): Promise<MaybeKnown<StoredApis>> => {
+export const readRemovedApis = async (
+	session: Pick<CachedSession, 'documents' | 'location' | 'backend'>,
+	cluster: Cluster,
+	history: History,
+	signal: AbortSignal,
+): Promise<MaybeKnown<StoredApis>> => {
 	const discovery = await cluster.discover(signal);
 	if (!discovery.ok) {
 		return session.backend === 'folder' ? notRequested : toUnknown(discovery.problem);
@@ -94,17 +143,52 @@ export const readRemovedApis = async (session: Pick<CachedSession, 'documents' |
 	const servedKeys = new Set(served.map(kind => formatKindVersionKey(kind)));
 	const unavailableGroups = new Set(unanswered.map(apiVersion => getApiGroup(apiVersion)));
 	const stored = await readRevisionKinds(session, history, served, signal);
-	const unservedKinds = new Map(stored.flatMap(({kinds}) => kinds.filter(kind => !servedKeys.has(formatKindVersionKey(kind))).map(({apiVersion, kind}) => [`${apiVersion} ${kind}`, {apiVersion, kind}] as const))).values().toArray();
-	const removedApis = await Promise.all(unservedKinds.filter(({apiVersion}) => !unavailableGroups.has(getApiGroup(apiVersion))).map(async (kind): Promise<RemovedApi> => {
-		const successor = findReplacementApi(kind, served);
-		const objects = new Map(stored.flatMap(entry => entry.objects).filter(object => formatKindVersionKey(object) === formatKindVersionKey(kind)).map(object => [object.address, object])).values().toArray();
-		return {
-			...kind,
-			revisions: stored.filter(({kinds}) => kinds.some(candidate => formatKindVersionKey(candidate) === formatKindVersionKey(kind))).map(({revision}) => revision),
-			objects: objects.map(({address}) => address),
-			successor,
-			live: successor === null || objects.length === 0 ? null : await countMigratedResources(cluster, objects, successor, signal),
-		};
-	}));
-	return toKnown({gone: removedApis, unavailableGroups: [...new Set(unservedKinds.map(({apiVersion}) => apiVersion).filter(apiVersion => unavailableGroups.has(getApiGroup(apiVersion))))]});
+	const unservedKinds = new Map(
+		stored.flatMap(({kinds}) =>
+			kinds
+				.filter(kind => !servedKeys.has(formatKindVersionKey(kind)))
+				.map(({apiVersion, kind}) => [`${apiVersion} ${kind}`, {apiVersion, kind}] as const),
+		),
+	)
+		.values()
+		.toArray();
+	const removedApis = await Promise.all(
+		unservedKinds
+			.filter(({apiVersion}) => !unavailableGroups.has(getApiGroup(apiVersion)))
+			.map(async (kind): Promise<RemovedApi> => {
+				const successor = findReplacementApi(kind, served);
+				const objects = new Map(
+					stored
+						.flatMap(entry => entry.objects)
+						.filter(object => formatKindVersionKey(object) === formatKindVersionKey(kind))
+						.map(object => [object.address, object]),
+				)
+					.values()
+					.toArray();
+				return {
+					...kind,
+					revisions: stored
+						.filter(({kinds}) =>
+							kinds.some(candidate => formatKindVersionKey(candidate) === formatKindVersionKey(kind)),
+						)
+						.map(({revision}) => revision),
+					objects: objects.map(({address}) => address),
+					successor,
+					live:
+						successor === null || objects.length === 0
+							? null
+							: await countMigratedResources(cluster, objects, successor, signal),
+				};
+			}),
+	);
+	return toKnown({
+		gone: removedApis,
+		unavailableGroups: [
+			...new Set(
+				unservedKinds
+					.map(({apiVersion}) => apiVersion)
+					.filter(apiVersion => unavailableGroups.has(getApiGroup(apiVersion))),
+			),
+		],
+	});
 };

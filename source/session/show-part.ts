@@ -36,10 +36,12 @@ export type ManifestContents = {
  * Lists a manifest's resources in order, expanding lists as Helm does. Whether a kind is namespaced comes from API
  * discovery if available, otherwise from the manifest's CRDs and the built-in kinds.
  */
-async function * listManifestContents({cluster, location}: Session, release: Release, signal: AbortSignal): AsyncGenerator<TaskUpdate<never>, ManifestContents> {
-	yield {
-		kind: 'progress', what: 'reading the manifest', done: 0, total: null,
-	};
+async function* listManifestContents(
+	{cluster, location}: Session,
+	release: Release,
+	signal: AbortSignal,
+): AsyncGenerator<TaskUpdate<never>, ManifestContents> {
+	yield {kind: 'progress', what: 'reading the manifest', done: 0, total: null};
 	const documents = await readManifestDocuments(release.manifest, signal);
 	const discovery = cluster === null ? null : await cluster.discover(signal);
 	const served = listKnownKinds(documents, discovery?.ok ? discovery.value.kinds : null);
@@ -65,18 +67,23 @@ type ReadOnlyAuditEvent = Pick<JournalEntry, 'person' | 'action' | 'step' | 'res
  * Journals an action that has no plan, such as revealing secrets. The entry must not contain release values. Errors:
  * `state-unwritable`.
  */
-export const writeAuditEvent = async (session: Session, {namespace, name}: Pick<ReleaseReference, 'namespace' | 'name'>, {person: user, action, step, result, reason}: ReadOnlyAuditEvent): Promise<Result<null>> => session.files.journal({
-	time: formatUtcTime(session.clock.now()),
-	context: session.location.context,
-	server: session.location.server,
-	person: getCachedUsername(session) ?? user,
-	release: `${namespace === null ? '' : `${namespace}/`}${name}`,
-	action,
-	digest: null,
-	step,
-	result,
-	reason,
-});
+export const writeAuditEvent = async (
+	session: Session,
+	{namespace, name}: Pick<ReleaseReference, 'namespace' | 'name'>,
+	{person: user, action, step, result, reason}: ReadOnlyAuditEvent,
+): Promise<Result<null>> =>
+	session.files.journal({
+		time: formatUtcTime(session.clock.now()),
+		context: session.location.context,
+		server: session.location.server,
+		person: getCachedUsername(session) ?? user,
+		release: `${namespace === null ? '' : `${namespace}/`}${name}`,
+		action,
+		digest: null,
+		step,
+		result,
+		reason,
+	});
 
 /** The `helm get` subcommands, plus `record` for the entire release record. */
 export const releaseParts = ['values', 'manifest', 'hooks', 'notes', 'metadata', 'record'] as const;
@@ -112,8 +119,12 @@ export type ShowInput = {
  * Reads one part of a revision. Like `helm get`, defaults to the highest version among the records that decode.
  * Errors: read errors, `not-found` for a missing revision, `record-fault` if the record cannot be decoded.
  */
-export async function * readReleasePart(session: Session, input: ShowInput, signal: AbortSignal): AsyncTask<ReleasePartContent> {
-	const loaded = yield * forwardProgress(loadHistory(session, {namespace: input.namespace, name: input.name}, signal));
+export async function* readReleasePart(
+	session: Session,
+	input: ShowInput,
+	signal: AbortSignal,
+): AsyncTask<ReleasePartContent> {
+	const loaded = yield* forwardProgress(loadHistory(session, {namespace: input.namespace, name: input.name}, signal));
 
 	if (!loaded.ok) {
 		return loaded;
@@ -122,10 +133,12 @@ export async function * readReleasePart(session: Session, input: ShowInput, sign
 	const {history} = loaded.value;
 	const revision = selectRevisionOrLatest(history, input.revision);
 
-	const content = revision.ok ? await readRevisionPart(session, {...input, history, revision: revision.value}, signal) : revision;
-	const release = revision.ok ? revision.value.record.decoded?.release ?? null : null;
+	const content = revision.ok
+		? await readRevisionPart(session, {...input, history, revision: revision.value}, signal)
+		: revision;
+	const release = revision.ok ? (revision.value.record.decoded?.release ?? null) : null;
 	return content.ok && release !== null && input.part === 'manifest' && input.contents
-		? ok({...content.value, contents: yield * listManifestContents(session, release, signal)})
+		? ok({...content.value, contents: yield* listManifestContents(session, release, signal)})
 		: content;
 }
 
@@ -133,7 +146,11 @@ export async function * readReleasePart(session: Session, input: ShowInput, sign
  * Takes a loaded revision rather than a number, because two records can have the same revision number. Errors:
  * `record-fault`, `forbidden`, `interrupted`.
  */
-export const readRevisionPart = async (session: Pick<Session, 'redactor'>, input: Pick<ShowInput, 'part' | 'all' | 'reveal'> & {readonly history: History; readonly revision: Revision}, signal: AbortSignal): Promise<Result<ReleasePartContent>> => {
+export const readRevisionPart = async (
+	session: Pick<Session, 'redactor'>,
+	input: Pick<ShowInput, 'part' | 'all' | 'reveal'> & {readonly history: History; readonly revision: Revision},
+	signal: AbortSignal,
+): Promise<Result<ReleasePartContent>> => {
 	const {history, revision} = input;
 	const release = revision.record.decoded?.release ?? null;
 	if (release === null) {
@@ -144,16 +161,21 @@ export const readRevisionPart = async (session: Pick<Session, 'redactor'>, input
 	return signal.aborted
 		? fail('interrupted', 'Reading the record was interrupted.')
 		: ok({
-			release: {...history.release, revision: revision.revision},
-			part: input.part,
-			value: read.value,
-			contents: null,
-			fault: revision.fault,
-		});
+				release: {...history.release, revision: revision.revision},
+				part: input.part,
+				value: read.value,
+				contents: null,
+				fault: revision.fault,
+			});
 };
 
 /** Redacts sensitive fields unless `reveal` is set. */
-function extractReleasePart(release: Release, revision: Revision, {part, all, reveal}: Pick<ShowInput, 'part' | 'all' | 'reveal'>, {redactor}: Pick<Session, 'redactor'>): {readonly value: JsonValue} {
+function extractReleasePart(
+	release: Release,
+	revision: Revision,
+	{part, all, reveal}: Pick<ShowInput, 'part' | 'all' | 'reveal'>,
+	{redactor}: Pick<Session, 'redactor'>,
+): {readonly value: JsonValue} {
 	function redactYaml(text: string): string {
 		return reveal ? text : redactor.yaml(text);
 	}
@@ -164,7 +186,9 @@ function extractReleasePart(release: Release, revision: Revision, {part, all, re
 
 	switch (part) {
 		case 'values': {
-			return {value: all ? redactJson(computeReleaseValues(release), 'values') : redactJson(release.config, 'config')};
+			return {
+				value: all ? redactJson(computeReleaseValues(release), 'values') : redactJson(release.config, 'config'),
+			};
 		}
 
 		case 'manifest': {
@@ -189,7 +213,13 @@ function extractReleasePart(release: Release, revision: Revision, {part, all, re
 		}
 
 		case 'record': {
-			return {value: buildRedactedRecord(release, {yaml: redactYaml, json: redactJson, whole: text => reveal ? text : redactor.fingerprint(text)})};
+			return {
+				value: buildRedactedRecord(release, {
+					yaml: redactYaml,
+					json: redactJson,
+					whole: text => (reveal ? text : redactor.fingerprint(text)),
+				}),
+			};
 		}
 	}
 }
@@ -232,40 +262,58 @@ function transformField(value: JsonValue, key: string, transform: JsonTransform)
 	return isMapping(value) && value[key] !== undefined ? {...value, [key]: transform(value[key])} : value;
 }
 
-const transformStringField = (value: JsonValue, key: string, transform: (text: string) => string): JsonValue => transformField(value, key, (text) => typeof text === 'string' ? transform(text) : text);
+const transformStringField = (value: JsonValue, key: string, transform: (text: string) => string): JsonValue =>
+	transformField(value, key, text => (typeof text === 'string' ? transform(text) : text));
 
-const transformItems = (transform: JsonTransform): JsonTransform => (value) => {
-	if (!isList(value)) {
-		return value;
-	}
+const transformItems =
+	(transform: JsonTransform): JsonTransform =>
+	value => {
+		if (!isList(value)) {
+			return value;
+		}
 
-	const items: JsonValue[] = [];
-	for (const item of value) {
-		items.push(transform(item));
-	}
+		const items: JsonValue[] = [];
+		for (const item of value) {
+			items.push(transform(item));
+		}
 
-	return items;
-};
+		return items;
+	};
 
 /**
  * Returns the complete release JSON with values, manifests and hooks redacted. Chart templates and files are replaced
  * by fingerprints, because secret patterns cannot match base64 content.
  */
-function buildRedactedRecord(release: Release, {yaml: redactYaml, json: redactJson, whole: redactAll}: RecordRedactors): JsonValue {
+function buildRedactedRecord(
+	release: Release,
+	{yaml: redactYaml, json: redactJson, whole: redactAll}: RecordRedactors,
+): JsonValue {
 	const record = parseJson(release.json);
 	if (!isMapping(record)) {
 		return record;
 	}
 
-	const redactFiles = transformItems(file => transformStringField(file, 'data', (text) => redactAll(text)));
+	const redactFiles = transformItems(file => transformStringField(file, 'data', text => redactAll(text)));
 
 	function redactChart(value: JsonValue): JsonValue {
 		const withRedactedValues = transformField(value, 'values', values => redactJson(values, 'values'));
 		return transformField(transformField(withRedactedValues, 'templates', redactFiles), 'files', redactFiles);
 	}
 
-	const redacted = transformField(transformField(record, 'config', config => redactJson(config, 'config')), 'chart', redactChart);
-	return transformStringField(transformField(redacted, 'hooks', transformItems(hook => transformStringField(hook, 'manifest', redactYaml))), 'manifest', redactYaml);
+	const redacted = transformField(
+		transformField(record, 'config', config => redactJson(config, 'config')),
+		'chart',
+		redactChart,
+	);
+	return transformStringField(
+		transformField(
+			redacted,
+			'hooks',
+			transformItems(hook => transformStringField(hook, 'manifest', redactYaml)),
+		),
+		'manifest',
+		redactYaml,
+	);
 }
 
 export type RecoverValuesInput = {
@@ -295,33 +343,47 @@ type RecoveryAuditFields = Pick<ReadOnlyAuditEvent, 'result' | 'reason'>;
  * `helm upgrade -f`. The export is journaled first, without the values.
  * Errors: read errors, `state-unwritable` for the journal, and `usage` if the file exists or cannot be written.
  */
-export async function * recoverValues(session: Session, {namespace, name, revision, file, overwrite, person: user}: RecoverValuesInput, signal: AbortSignal): AsyncTask<RecoveredValues> {
-	const valuesPart = yield * forwardProgress(readReleasePart(session, {
-		namespace, name, revision, part: 'values', all: false, reveal: true, contents: false,
-	}, signal));
+export async function* recoverValues(
+	session: Session,
+	{namespace, name, revision, file, overwrite, person: user}: RecoverValuesInput,
+	signal: AbortSignal,
+): AsyncTask<RecoveredValues> {
+	const valuesPart = yield* forwardProgress(
+		readReleasePart(
+			session,
+			{namespace, name, revision, part: 'values', all: false, reveal: true, contents: false},
+			signal,
+		),
+	);
 	if (!valuesPart.ok) {
 		return valuesPart;
 	}
 
 	const {release, value, fault: decodeError} = valuesPart.value;
 	await loadUsername(session);
-	const audit = async (fields: RecoveryAuditFields): Promise<Result<null>> => writeAuditEvent(session, release, {
-		person: user, action: 'recover', step: `values of revision ${release.revision}`, ...fields,
-	});
+	const audit = async (fields: RecoveryAuditFields): Promise<Result<null>> =>
+		writeAuditEvent(session, release, {
+			person: user,
+			action: 'recover',
+			step: `values of revision ${release.revision}`,
+			...fields,
+		});
 	const startEntry = await audit({result: 'started', reason: `to ${file}`});
 	if (!startEntry.ok) {
 		return startEntry;
 	}
 
 	const saved = await session.files.saveFile(file, printYaml(value), overwrite);
-	const endEntry = await audit(saved.ok ? {result: 'written', reason: `to ${saved.value}`} : {result: 'not written', reason: saved.problem.message});
+	const endEntry = await audit(
+		saved.ok
+			? {result: 'written', reason: `to ${saved.value}`}
+			: {result: 'not written', reason: saved.problem.message},
+	);
 	if (!saved.ok) {
 		return saved;
 	}
 
 	return endEntry.ok
-		? ok({
-			release, file: saved.value, keys: isMapping(value) ? Object.keys(value).length : 0, fault: decodeError,
-		})
+		? ok({release, file: saved.value, keys: isMapping(value) ? Object.keys(value).length : 0, fault: decodeError})
 		: endEntry;
 }

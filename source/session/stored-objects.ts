@@ -1,6 +1,11 @@
 import type {Release} from '../helm/types.ts';
 import {listKnownKinds, type KindScope} from '../manifest/address.ts';
-import {readHookDocuments, resolveManifestObjects, scanManifestKinds, type ManifestObject} from '../manifest/objects.ts';
+import {
+	readHookDocuments,
+	resolveManifestObjects,
+	scanManifestKinds,
+	type ManifestObject,
+} from '../manifest/objects.ts';
 import type {ManifestDocument} from '../manifest/types.ts';
 import {getRevisionsVisibleToHelm} from '../release/history/revisions.ts';
 import type {History} from '../release/history/types.ts';
@@ -18,7 +23,12 @@ export type ApiVersionKind = {readonly apiVersion: string; readonly kind: string
 /** `served` lists the kinds from API discovery, or is null if discovery is unavailable. */
 export type ManifestScope = {readonly namespace: string; readonly served: readonly KindScope[] | null};
 
-export const readStoredManifest = async ({documents: read}: Pick<CachedSession, 'documents'>, release: Release, {namespace, served}: ManifestScope, signal: AbortSignal): Promise<StoredManifest> => {
+export const readStoredManifest = async (
+	{documents: read}: Pick<CachedSession, 'documents'>,
+	release: Release,
+	{namespace, served}: ManifestScope,
+	signal: AbortSignal,
+): Promise<StoredManifest> => {
 	const documents = await read(release.manifest, signal);
 	const hooks = await readHookDocuments(release.hooks, signal, read);
 	return {
@@ -36,7 +46,9 @@ export const readStoredManifest = async ({documents: read}: Pick<CachedSession, 
  */
 export const listKindsInHistory = async (history: History): Promise<readonly ApiVersionKind[]> => {
 	const kinds = new Map<string, ApiVersionKind>();
-	const releases = getRevisionsVisibleToHelm(history).map(({record}) => record.decoded?.release ?? null).filter(release => release !== null);
+	const releases = getRevisionsVisibleToHelm(history)
+		.map(({record}) => record.decoded?.release ?? null)
+		.filter(release => release !== null);
 	const manifests = new Set(releases.flatMap(({manifest, hooks}) => [manifest, ...hooks.map(hook => hook.manifest)]));
 	for (const manifest of manifests) {
 		for (const kind of scanManifestKinds(manifest)) {

@@ -9,8 +9,13 @@ type PendingGeneratorStep<S, R> = Promise<MergedGeneratorStep<S, R>>;
  * Runs generators concurrently and yields their results, including return values, as they arrive. Stopping early closes
  * all of them.
  */
-export async function * mergeGenerators<S, R>(generators: ReadonlyArray<AsyncGenerator<S, R, void>>): AsyncGenerator<MergedGeneratorStep<S, R>, void, void> {
-	const advance = async (index: number): PendingGeneratorStep<S, R> => ({walk: index, step: await generators[index]!.next()});
+export async function* mergeGenerators<S, R>(
+	generators: ReadonlyArray<AsyncGenerator<S, R, void>>,
+): AsyncGenerator<MergedGeneratorStep<S, R>, void, void> {
+	const advance = async (index: number): PendingGeneratorStep<S, R> => ({
+		walk: index,
+		step: await generators[index]!.next(),
+	});
 	const pending = new Map(generators.map((_, index) => [index, advance(index)]));
 	try {
 		while (pending.size > 0) {
@@ -36,7 +41,7 @@ export async function * mergeGenerators<S, R>(generators: ReadonlyArray<AsyncGen
  * not started map to null. `mapper` must return expected failures rather than reject.
  * @yields The number of results collected so far.
  */
-export async function * mapConcurrently<In, Out>(
+export async function* mapConcurrently<In, Out>(
 	items: readonly In[],
 	concurrency: number,
 	mapper: (item: In) => Promise<Out>,
@@ -44,15 +49,17 @@ export async function * mapConcurrently<In, Out>(
 ): AsyncGenerator<number, ReadonlyArray<Out | null>, void> {
 	const run = pLimit(concurrency);
 	let isStopped = false;
-	const tasks = items.map(async item => run(async () => {
-		if (isStopped) {
-			return null;
-		}
+	const tasks = items.map(async item =>
+		run(async () => {
+			if (isStopped) {
+				return null;
+			}
 
-		const result = await mapper(item);
-		isStopped ||= shouldStop(result);
-		return result;
-	}));
+			const result = await mapper(item);
+			isStopped ||= shouldStop(result);
+			return result;
+		}),
+	);
 	// A rejection is thrown by the loop below; until then it must not count as unhandled.
 	void Promise.allSettled(tasks);
 

@@ -9,12 +9,17 @@ import {fail, ok, type Result} from './result.ts';
  * Relative values are ignored, as the XDG Base Directory Specification requires, so the result never depends on the
  * working directory.
  */
-export const getXdgDirectory = (environment: Readonly<Record<string, string | undefined>>, variable: string, ...fallbackSegments: readonly string[]): string => {
+export const getXdgDirectory = (
+	environment: Readonly<Record<string, string | undefined>>,
+	variable: string,
+	...fallbackSegments: readonly string[]
+): string => {
 	const configured = environment[variable];
 	const home = environment['HOME'];
-	const base = configured !== undefined && path.isAbsolute(configured)
-		? configured
-		: path.join(home !== undefined && path.isAbsolute(home) ? home : os.homedir(), ...fallbackSegments);
+	const base =
+		configured !== undefined && path.isAbsolute(configured)
+			? configured
+			: path.join(home !== undefined && path.isAbsolute(home) ? home : os.homedir(), ...fallbackSegments);
 	return path.join(base, 'helm-triage');
 };
 
@@ -23,18 +28,26 @@ type Environment = Readonly<Record<string, string | undefined>>;
 /**
  * The journal and backups are stored in `$XDG_STATE_HOME/helm-triage`, which defaults to `~/.local/state/helm-triage`.
  */
-export const getStateDirectory = (environment: Environment): string => getXdgDirectory(environment, 'XDG_STATE_HOME', '.local', 'state');
+export const getStateDirectory = (environment: Environment): string =>
+	getXdgDirectory(environment, 'XDG_STATE_HOME', '.local', 'state');
 
 /** This directory contains one output file per Helm run. */
-export const getHelmOutputDirectory = (environment: Environment): string => path.join(getStateDirectory(environment), 'helm');
+export const getHelmOutputDirectory = (environment: Environment): string =>
+	path.join(getStateDirectory(environment), 'helm');
 
-export const failStateUnwritable = (file: string, error: unknown): ReturnType<typeof fail> => fail(
-	'state-unwritable',
-	`Cannot write ${file}: ${describeFileError(error)}.`,
-	'Set XDG_STATE_HOME to a writable directory, or free up disk space. Nothing in the cluster was changed.',
-);
+export const failStateUnwritable = (file: string, error: unknown): ReturnType<typeof fail> =>
+	fail(
+		'state-unwritable',
+		`Cannot write ${file}: ${describeFileError(error)}.`,
+		'Set XDG_STATE_HOME to a writable directory, or free up disk space. Nothing in the cluster was changed.',
+	);
 
-export const failStateUnreadable = (file: string, error: unknown): ReturnType<typeof fail> => fail('input-unreadable', `Cannot read ${file}: ${describeFileError(error)}.`, 'Check XDG_STATE_HOME, which sets the directory for backups and the journal.');
+export const failStateUnreadable = (file: string, error: unknown): ReturnType<typeof fail> =>
+	fail(
+		'input-unreadable',
+		`Cannot read ${file}: ${describeFileError(error)}.`,
+		'Check XDG_STATE_HOME, which sets the directory for backups and the journal.',
+	);
 
 /** Creates a directory and any missing parents with mode 0700. Errors: `state-unwritable`. */
 export const createPrivateDirectory = async (folder: string): Promise<Result<null>> => {

@@ -6,7 +6,8 @@ export type MergeKeys = ReadonlyArray<readonly [name: string, value: JsonValue]>
 // Service and container ports are keyed by number and protocol, and the protocol defaults to TCP.
 const isDefaultProtocol = (name: string, value: JsonValue): boolean => name === 'protocol' && value === 'TCP';
 
-const isPortKey = (keys: MergeKeys): boolean => keys.some(([name]) => ['port', 'containerPort', 'protocol'].includes(name));
+const isPortKey = (keys: MergeKeys): boolean =>
+	keys.some(([name]) => ['port', 'containerPort', 'protocol'].includes(name));
 
 const serializedKeysCache = new WeakMap<MergeKeys, string>();
 
@@ -17,36 +18,44 @@ export const serializeMergeKeys = (keys: MergeKeys): string => {
 		return cached;
 	}
 
-	const identity = JSON.stringify(keys.filter(([name, value]) => !isDefaultProtocol(name, value)).toSorted(([a], [b]) => a < b ? -1 : 1));
+	const identity = JSON.stringify(
+		keys.filter(([name, value]) => !isDefaultProtocol(name, value)).toSorted(([a], [b]) => (a < b ? -1 : 1)),
+	);
 	serializedKeysCache.set(keys, identity);
 	return identity;
 };
 
 /** Serializes the merge key names. Ports always include `protocol`. */
 export const serializeKeyNames = (keys: MergeKeys): string => {
-	const names = keys.map(([name]) => name).filter(name => name !== 'protocol').toSorted();
+	const names = keys
+		.map(([name]) => name)
+		.filter(name => name !== 'protocol')
+		.toSorted();
 	return JSON.stringify(isPortKey(keys) ? [...names, 'protocol'] : names);
 };
 
-const getMergeKeyValue = (keys: MergeKeys, name: string): JsonValue | undefined => keys.find(([key]) => key === name)?.[1] ?? (name === 'protocol' && isPortKey(keys) ? 'TCP' : undefined);
+const getMergeKeyValue = (keys: MergeKeys, name: string): JsonValue | undefined =>
+	keys.find(([key]) => key === name)?.[1] ?? (name === 'protocol' && isPortKey(keys) ? 'TCP' : undefined);
 
 /**
  * Whether two sets of merge keys identify the same item. Keys present on only one side are ignored, except `protocol`,
  * which defaults to TCP.
  */
-const areMergeKeysEqual = (left: MergeKeys, right: MergeKeys): boolean => serializeMergeKeys(left) === serializeMergeKeys(right) || (
-	left.some(([name]) => right.some(([key]) => key === name))
-	&& [...left, ...right].every(([name]) => {
-		const [first, second] = [getMergeKeyValue(left, name), getMergeKeyValue(right, name)];
-		return first === undefined || second === undefined || isJsonEqual(first, second);
-	})
-);
+const areMergeKeysEqual = (left: MergeKeys, right: MergeKeys): boolean =>
+	serializeMergeKeys(left) === serializeMergeKeys(right) ||
+	(left.some(([name]) => right.some(([key]) => key === name)) &&
+		[...left, ...right].every(([name]) => {
+			const [first, second] = [getMergeKeyValue(left, name), getMergeKeyValue(right, name)];
+			return first === undefined || second === undefined || isJsonEqual(first, second);
+		}));
 
-export const pickMergeKeys = (item: Readonly<Record<string, JsonValue>>, keys: MergeKeys): MergeKeys => [...keys.map(([name]) => name), ...isPortKey(keys) ? ['protocol'] : []]
-	.filter((name, index, names) => Object.hasOwn(item, name) && names.indexOf(name) === index)
-	.map(name => [name, item[name]!] as const);
+export const pickMergeKeys = (item: Readonly<Record<string, JsonValue>>, keys: MergeKeys): MergeKeys =>
+	[...keys.map(([name]) => name), ...(isPortKey(keys) ? ['protocol'] : [])]
+		.filter((name, index, names) => Object.hasOwn(item, name) && names.indexOf(name) === index)
+		.map(name => [name, item[name]!] as const);
 
-const matchesMergeKeys = (item: JsonValue | undefined, keys: MergeKeys): boolean => item !== undefined && isMapping(item) && areMergeKeysEqual(keys, pickMergeKeys(item, keys));
+const matchesMergeKeys = (item: JsonValue | undefined, keys: MergeKeys): boolean =>
+	item !== undefined && isMapping(item) && areMergeKeysEqual(keys, pickMergeKeys(item, keys));
 
 type ListIndex = {readonly locations: ReadonlyMap<string, number>; readonly isWhole: boolean};
 
@@ -105,7 +114,7 @@ export type FieldPath = readonly FieldPathSegment[];
 
 const unquotedKeyPattern = /^[$A-Z_a-z][\w$\-]*$/v;
 
-const formatPathScalar = (value: JsonValue): string => typeof value === 'string' ? value : JSON.stringify(value);
+const formatPathScalar = (value: JsonValue): string => (typeof value === 'string' ? value : JSON.stringify(value));
 
 const formatPathSegment = (segment: FieldPathSegment, isFirst: boolean): string => {
 	if (typeof segment === 'string') {
@@ -126,10 +135,13 @@ const formatPathSegment = (segment: FieldPathSegment, isFirst: boolean): string 
  * Formats a path for display and JSON output, such as `spec.template.spec.containers[name=api].image` or
  * `ports[port=1935,protocol=UDP]`. Keys with special characters are quoted: `labels["app.kubernetes.io/version"]`.
  */
-export const formatFieldPath = (path: FieldPath): string => path.map((segment, index) => formatPathSegment(segment, index === 0)).join('');
+export const formatFieldPath = (path: FieldPath): string =>
+	path.map((segment, index) => formatPathSegment(segment, index === 0)).join('');
 
 /** Whether `path` equals or starts with `prefix`. Segments are compared literally. */
-export const isPathPrefix = (prefix: FieldPath, path: FieldPath): boolean => prefix.length <= path.length && prefix.every((segment, index) => JSON.stringify(segment) === JSON.stringify(path[index]));
+export const isPathPrefix = (prefix: FieldPath, path: FieldPath): boolean =>
+	prefix.length <= path.length &&
+	prefix.every((segment, index) => JSON.stringify(segment) === JSON.stringify(path[index]));
 
 /** Returns the index of the list item that a segment selects, or -1. */
 const findSegmentIndex = (list: readonly JsonValue[], segment: FieldPathSegment): number => {
@@ -155,7 +167,9 @@ export const lookupSegment = (value: JsonValue, segment: FieldPathSegment): Fiel
 		return item === undefined ? null : {value: item};
 	}
 
-	return typeof segment === 'string' && isMapping(value) && Object.hasOwn(value, segment) ? {value: value[segment]!} : null;
+	return typeof segment === 'string' && isMapping(value) && Object.hasOwn(value, segment)
+		? {value: value[segment]!}
+		: null;
 };
 
 /** Looks up a path and returns null if it does not exist. List items are selected by merge keys, value or index. */
@@ -204,8 +218,8 @@ export const isSameSegment = (owned: FieldPathSegment, requested: FieldPathSegme
 
 	if (typeof owned === 'object' && typeof requested === 'object') {
 		return 'keys' in owned
-			? ('keys' in requested && areMergeKeysEqual(owned.keys, requested.keys))
-			: ('value' in requested && isJsonEqual(owned.value, requested.value));
+			? 'keys' in requested && areMergeKeysEqual(owned.keys, requested.keys)
+			: 'value' in requested && isJsonEqual(owned.value, requested.value);
 	}
 
 	const [position, selector] = typeof owned === 'number' ? [owned, requested] : [requested, owned];
@@ -214,5 +228,7 @@ export const isSameSegment = (owned: FieldPathSegment, requested: FieldPathSegme
 	}
 
 	const item = parent[position];
-	return 'keys' in selector ? matchesMergeKeys(item, selector.keys) : (item !== undefined && isJsonEqual(item, selector.value));
+	return 'keys' in selector
+		? matchesMergeKeys(item, selector.keys)
+		: item !== undefined && isJsonEqual(item, selector.value);
 };

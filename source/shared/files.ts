@@ -22,7 +22,8 @@ const fileErrorMessages: Readonly<Record<string, string>> = {
 };
 
 /** Returns a system error code such as `ENOENT`, or null if the error has none. */
-export const getFileErrorCode = (error: unknown): string | null => error instanceof Error && 'code' in error && typeof error.code === 'string' ? error.code : null;
+export const getFileErrorCode = (error: unknown): string | null =>
+	error instanceof Error && 'code' in error && typeof error.code === 'string' ? error.code : null;
 
 /**
  * Returns the cause for a message such as `Cannot read FILE: it does not exist`. Unrecognized errors keep their
@@ -30,12 +31,16 @@ export const getFileErrorCode = (error: unknown): string | null => error instanc
  */
 export const describeFileError = (error: unknown): string => {
 	const code = getFileErrorCode(error);
-	return (code === null ? undefined : fileErrorMessages[code]) ?? (error instanceof Error ? error.message : String(error));
+	return (
+		(code === null ? undefined : fileErrorMessages[code]) ??
+		(error instanceof Error ? error.message : String(error))
+	);
 };
 
-const failSave = (file: string, error: unknown): ReturnType<typeof fail> => getFileErrorCode(error) === 'EEXIST'
-	? fail('usage', `${file} already exists and was not overwritten.`, 'Choose another path, or pass --overwrite.')
-	: fail('usage', `Cannot write ${file}: ${describeFileError(error)}.`, 'Choose another path.');
+const failSave = (file: string, error: unknown): ReturnType<typeof fail> =>
+	getFileErrorCode(error) === 'EEXIST'
+		? fail('usage', `${file} already exists and was not overwritten.`, 'Choose another path, or pass --overwrite.')
+		: fail('usage', `Cannot write ${file}: ${describeFileError(error)}.`, 'Choose another path.');
 
 const createPrivateFile = async (file: string, content: string): Promise<void> => {
 	const handle = await open(file, 'wx', 0o600);
@@ -79,7 +84,7 @@ const isReplaceableFile = async (file: string): Promise<boolean> => {
 export const saveFile = async (file: string, content: string, overwrite: boolean): Promise<Result<string>> => {
 	const target = path.resolve(file);
 	try {
-		if (overwrite && !await isReplaceableFile(target)) {
+		if (overwrite && !(await isReplaceableFile(target))) {
 			return fail('usage', `Cannot overwrite ${target}: it is not a regular file.`, 'Choose another path.');
 		}
 

@@ -33,25 +33,47 @@ export type FlagValues = {
 };
 
 export const defineBooleanFlag = (name: string, summary: string, short: string | null = null): Flag => ({
-	name, short, kind: 'yes', value: null, choices: [], bare: null, summary,
+	name,
+	short,
+	kind: 'yes',
+	value: null,
+	choices: [],
+	bare: null,
+	summary,
 });
 
 /** `usage` is the flag name followed by its placeholder, such as `namespace NAME`. */
-export const defineValueFlag = (usage: `${string} ${string}`, kind: 'text' | 'duration' | 'size' | 'list', summary: string, short: string | null = null): Flag => {
+export const defineValueFlag = (
+	usage: `${string} ${string}`,
+	kind: 'text' | 'duration' | 'size' | 'list',
+	summary: string,
+	short: string | null = null,
+): Flag => {
 	const [name, value] = usage.split(' ') as [string, string];
-	return {
-		name, short, kind, value, choices: [], bare: null, summary,
-	};
+	return {name, short, kind, value, choices: [], bare: null, summary};
 };
 
-export const defineChoiceFlag = (name: string, choices: readonly string[], summary: string, short: string | null = null): Flag => ({
-	name, short, kind: 'choice', value: choices.join('|'), choices, bare: null, summary,
-});
+export const defineChoiceFlag = (
+	name: string,
+	choices: readonly string[],
+	summary: string,
+	short: string | null = null,
+): Flag => ({name, short, kind: 'choice', value: choices.join('|'), choices, bare: null, summary});
 
 /** Defines a choice flag whose value can be omitted, as in `--wait` and `--wait=legacy`. */
-export const defineOptionalChoiceFlag = (name: string, choices: readonly string[], impliedValue: string, summary: string): Flag => ({...defineChoiceFlag(name, choices, summary), bare: impliedValue});
+export const defineOptionalChoiceFlag = (
+	name: string,
+	choices: readonly string[],
+	impliedValue: string,
+	summary: string,
+): Flag => ({...defineChoiceFlag(name, choices, summary), bare: impliedValue});
 
 /** Errors: `usage` if the text is not a positive integer. */
-export const parseRevision = (text: string): Result<number> => /^[1-9]\d{0,9}$/v.test(text)
-	? ok(Number(text))
-	: fail('usage', `"${text}" is not a valid revision.`, 'Revisions are positive integers. Run `helm-triage history NAME` to list them.');
+export const parseRevision = (text: string): Result<number> =>
+	/^[1-9]\d{0,9}$/v.test(text)
+		? ok(Number(text))
+		: fail(
+				'usage',
+				`"${text}" is not a valid revision.`,
+				'Revisions are positive integers. Run `helm-triage history NAME` to list them.',
+			);

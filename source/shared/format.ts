@@ -4,10 +4,17 @@ import {safeLiteral, safeText, type SafeText} from './safe-text.ts';
  * Joins a controller message into one line and drops the final period. It is never truncated, because the redactor
  * would miss a partial secret.
  */
-export const normalizeStatusMessage = (text: string | null): string => (text ?? '').split('\n').map(line => line.trim()).filter(line => line !== '').join(' ').replace(/(?<!\.)\.$/v, '');
+export const normalizeStatusMessage = (text: string | null): string =>
+	(text ?? '')
+		.split('\n')
+		.map(line => line.trim())
+		.filter(line => line !== '')
+		.join(' ')
+		.replace(/(?<!\.)\.$/v, '');
 
 /** Returns the first non-zero comparison result, for sorting by several keys. */
-export const chainComparisons = (...differences: readonly number[]): number => differences.find(difference => difference !== 0) ?? 0;
+export const chainComparisons = (...differences: readonly number[]): number =>
+	differences.find(difference => difference !== 0) ?? 0;
 
 /** Compares by UTF-16 code units, so the order does not depend on the locale. */
 export const compareText = (a: string, b: string): number => Number(a > b) - Number(a < b);
@@ -35,17 +42,21 @@ export const formatNumberRanges = (numbers: readonly number[]): string => {
 };
 
 /** Joins items as `a`, `a and b` or `a, b and c`. */
-export const joinWithAnd = (parts: readonly string[]): string => parts.length < 2 ? parts.join('') : `${parts.slice(0, -1).join(', ')} and ${parts.at(-1)}`;
+export const joinWithAnd = (parts: readonly string[]): string =>
+	parts.length < 2 ? parts.join('') : `${parts.slice(0, -1).join(', ')} and ${parts.at(-1)}`;
 
 /** Returns `revision 2` or `revisions 2 and 3`. */
-export const formatRevisionList = (numbers: readonly number[]): string => `${new Set(numbers).size === 1 ? 'revision' : 'revisions'} ${formatNumberRanges(numbers)}`;
+export const formatRevisionList = (numbers: readonly number[]): string =>
+	`${new Set(numbers).size === 1 ? 'revision' : 'revisions'} ${formatNumberRanges(numbers)}`;
 
 /** Returns `revision 2`, or the object name if the revision is unknown. */
-export const formatRecordLabel = (revision: number | null, name: string): string => revision === null ? name : `revision ${revision}`;
+export const formatRecordLabel = (revision: number | null, name: string): string =>
+	revision === null ? name : `revision ${revision}`;
 
 export const capitalize = (text: string): string => text.charAt(0).toUpperCase() + text.slice(1);
 
-export const getRevisionNumbers = (records: ReadonlyArray<{readonly revision: number | null}>): readonly number[] => records.map(({revision}) => revision).filter(revision => revision !== null);
+export const getRevisionNumbers = (records: ReadonlyArray<{readonly revision: number | null}>): readonly number[] =>
+	records.map(({revision}) => revision).filter(revision => revision !== null);
 
 export const capitalizeSentence = (text: string): string => text.slice(0, 1).toUpperCase() + text.slice(1);
 
@@ -62,7 +73,9 @@ export const takeLastLinesByBytes = (lines: readonly string[], maxBytes: number)
 		size += utf8Encoder.encode(line).length + 1;
 		return size > maxBytes + 1;
 	});
-	return maxBytes > 0 && overflowIndex !== -1 && overflowIndex === lines.length - 1 ? [utf8Decoder.decode(utf8Encoder.encode(lines.at(-1)).subarray(-maxBytes))] : lines.slice(overflowIndex + 1);
+	return maxBytes > 0 && overflowIndex !== -1 && overflowIndex === lines.length - 1
+		? [utf8Decoder.decode(utf8Encoder.encode(lines.at(-1)).subarray(-maxBytes))]
+		: lines.slice(overflowIndex + 1);
 };
 
 /**
@@ -106,15 +119,15 @@ export const formatPercent = (part: number, total: number): SafeText => {
 type StringLiteral<T extends string> = string extends T ? never : T;
 
 /** Returns a plain string such as `1 pod` or `0 pods`, for messages that are redacted later. */
-export const formatCount = (count: number, singular: string, pluralForm = `${singular}s`): string => `${count} ${count === 1 ? singular : pluralForm}`;
+export const formatCount = (count: number, singular: string, pluralForm = `${singular}s`): string =>
+	`${count} ${count === 1 ? singular : pluralForm}`;
 
 /** Returns only the noun: `record` or `records`. */
 export const pluralize = <const T extends string, const U extends string = `${T}s`>(
 	count: number,
 	singular: StringLiteral<T>,
 	pluralForm?: StringLiteral<U>,
-): SafeText =>
-	(count === 1 ? singular : pluralForm ?? `${singular as string}s`) as SafeText;
+): SafeText => (count === 1 ? singular : (pluralForm ?? `${singular as string}s`)) as SafeText;
 
 /** Returns `1 record`, `2 records` or `no records`. Pass the plural form if it is irregular. */
 export const formatSafeCount = <const T extends string, const U extends string = `${T}s`>(

@@ -9,7 +9,10 @@ const matchesWildcardPattern = (pattern: string, name: string): boolean => {
 		if (pattern[patternIndex] === '*') {
 			lastStar = {at: patternIndex, from: nameIndex};
 			patternIndex++;
-		} else if (patternIndex < pattern.length && (pattern[patternIndex] === '?' || pattern[patternIndex] === name[nameIndex])) {
+		} else if (
+			patternIndex < pattern.length &&
+			(pattern[patternIndex] === '?' || pattern[patternIndex] === name[nameIndex])
+		) {
 			patternIndex++;
 			nameIndex++;
 		} else if (lastStar === null) {
@@ -27,4 +30,5 @@ const matchesWildcardPattern = (pattern: string, name: string): boolean => {
 export const createGlob = (text: string): Glob => ({text});
 
 /** Matches the whole name, case-sensitively. An absent pattern matches any name. */
-export const matchesGlob = (pattern: Glob | null, name: string): boolean => pattern === null || matchesWildcardPattern(pattern.text, name);
+export const matchesGlob = (pattern: Glob | null, name: string): boolean =>
+	pattern === null || matchesWildcardPattern(pattern.text, name);

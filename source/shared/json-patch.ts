@@ -9,11 +9,19 @@ export type JsonPatchOperation =
 export type JsonPatch = readonly JsonPatchOperation[];
 
 /** Builds an escaped JSON Pointer such as `/metadata/annotations/meta.helm.sh~1release-name`. */
-export const toJsonPointer = (keys: ReadonlyArray<string | number>): string => keys.map(key => `/${String(key).replaceAll('~', '~0').replaceAll('/', '~1')}`).join('');
+export const toJsonPointer = (keys: ReadonlyArray<string | number>): string =>
+	keys.map(key => `/${String(key).replaceAll('~', '~0').replaceAll('/', '~1')}`).join('');
 
-export const splitJsonPointer = (pointer: string): readonly string[] => pointer === '' ? [] : pointer.slice(1).split('/').map(key => key.replaceAll('~1', '/').replaceAll('~0', '~'));
+export const splitJsonPointer = (pointer: string): readonly string[] =>
+	pointer === ''
+		? []
+		: pointer
+				.slice(1)
+				.split('/')
+				.map(key => key.replaceAll('~1', '/').replaceAll('~0', '~'));
 
-const parseListIndex = (list: readonly JsonValue[], key: string): number => /^(?:0|[1-9]\d*)$/v.test(key) && Number(key) < list.length ? Number(key) : -1;
+const parseListIndex = (list: readonly JsonValue[], key: string): number =>
+	/^(?:0|[1-9]\d*)$/v.test(key) && Number(key) < list.length ? Number(key) : -1;
 
 const getChildValue = (value: JsonValue, key: string): {readonly value: JsonValue} | null => {
 	if (isList(value)) {
@@ -37,8 +45,11 @@ export const resolveJsonPointer = (root: JsonValue, pointer: string): {readonly 
 type JsonPatchEdit = {readonly op: 'add' | 'replace'; readonly value: JsonValue} | {readonly op: 'remove'};
 
 const applyListEdit = (list: readonly JsonValue[], key: string, edit: JsonPatchEdit): JsonValue | undefined => {
-	const position = edit.op === 'add' && (key === '-' || key === String(list.length)) ? list.length : parseListIndex(list, key);
-	return position === -1 ? undefined : list.toSpliced(position, edit.op === 'add' ? 0 : 1, ...edit.op === 'remove' ? [] : [edit.value]);
+	const position =
+		edit.op === 'add' && (key === '-' || key === String(list.length)) ? list.length : parseListIndex(list, key);
+	return position === -1
+		? undefined
+		: list.toSpliced(position, edit.op === 'add' ? 0 : 1, ...(edit.op === 'remove' ? [] : [edit.value]));
 };
 
 const applyMappingEdit = (mapping: Mapping, key: string, edit: JsonPatchEdit): JsonValue | undefined => {
@@ -48,7 +59,13 @@ const applyMappingEdit = (mapping: Mapping, key: string, edit: JsonPatchEdit): J
 	}
 
 	const entries = Object.entries(mapping);
-	return edit.op === 'remove' ? Object.fromEntries(entries.filter(([name]) => name !== key)) : Object.fromEntries(exists ? entries.map(([name, old]) => [name, name === key ? edit.value : old]) : [...entries, [key, edit.value]]);
+	return edit.op === 'remove'
+		? Object.fromEntries(entries.filter(([name]) => name !== key))
+		: Object.fromEntries(
+				exists
+					? entries.map(([name, old]) => [name, name === key ? edit.value : old])
+					: [...entries, [key, edit.value]],
+			);
 };
 
 /** Returns an edited copy, or undefined if the path does not exist. */
@@ -65,11 +82,17 @@ const applyEditAtPath = (value: JsonValue, keys: readonly string[], edit: JsonPa
 	}
 
 	const effectiveEdit: JsonPatchEdit = editedChild === undefined ? edit : {op: 'replace', value: editedChild};
-	return isList(value) ? applyListEdit(value, key, effectiveEdit) : (isMapping(value) ? applyMappingEdit(value, key, effectiveEdit) : undefined);
+	return isList(value)
+		? applyListEdit(value, key, effectiveEdit)
+		: isMapping(value)
+			? applyMappingEdit(value, key, effectiveEdit)
+			: undefined;
 };
 
 /** The patched document, or the first operation that failed. */
-type JsonPatchResult = {readonly ok: true; readonly value: JsonValue} | {readonly ok: false; readonly failed: JsonPatchOperation};
+type JsonPatchResult =
+	| {readonly ok: true; readonly value: JsonValue}
+	| {readonly ok: false; readonly failed: JsonPatchOperation};
 
 /** Applies a JSON Patch atomically, as the API server does (RFC 6902). */
 export const applyJsonPatch = (document: JsonValue, patch: JsonPatch): JsonPatchResult => {
@@ -84,7 +107,8 @@ export const applyJsonPatch = (document: JsonValue, patch: JsonPatch): JsonPatch
 			continue;
 		}
 
-		const edit: JsonPatchEdit = operation.op === 'remove' ? {op: 'remove'} : {op: operation.op, value: operation.value};
+		const edit: JsonPatchEdit =
+			operation.op === 'remove' ? {op: 'remove'} : {op: operation.op, value: operation.value};
 		const changed = applyEditAtPath(value, splitJsonPointer(operation.path), edit);
 		if (changed === undefined) {
 			return {ok: false, failed: operation};

@@ -3,7 +3,8 @@ import {isDeepStrictEqual} from 'node:util';
 
 export type ApiObject = Readonly<Record<string, unknown>>;
 
-export const isApiObject = (value: unknown): value is ApiObject => typeof value === 'object' && value !== null && !Array.isArray(value);
+export const isApiObject = (value: unknown): value is ApiObject =>
+	typeof value === 'object' && value !== null && !Array.isArray(value);
 
 /** Returns an empty object if the key is missing or its value is not an object. */
 export const getObjectField = (value: ApiObject, key: string): ApiObject => {
@@ -16,7 +17,11 @@ export const getObjectField = (value: ApiObject, key: string): ApiObject => {
  */
 export const getStringField = (value: ApiObject, key: string): string | null => {
 	const field = Object.hasOwn(value, key) ? value[key] : null;
-	return typeof field === 'string' ? field : ((typeof field === 'number' || typeof field === 'boolean') ? String(field) : null);
+	return typeof field === 'string'
+		? field
+		: typeof field === 'number' || typeof field === 'boolean'
+			? String(field)
+			: null;
 };
 
 export const getNonEmptyStringField = (value: ApiObject, key: string): string | null => {
@@ -24,14 +29,21 @@ export const getNonEmptyStringField = (value: ApiObject, key: string): string | 
 	return text === '' ? null : text;
 };
 
-const isStringMap = (value: ApiObject): value is Readonly<Record<string, string>> => Object.values(value).every(field => typeof field === 'string');
+const isStringMap = (value: ApiObject): value is Readonly<Record<string, string>> =>
+	Object.values(value).every(field => typeof field === 'string');
 
 /**
  * Reads a string map such as labels, preserving keys like `__proto__`. Avoids a copy if all values are already strings.
  */
 export const getStringMapField = (value: ApiObject, key: string): Readonly<Record<string, string>> => {
 	const field = getObjectField(value, key);
-	return isStringMap(field) ? field : Object.fromEntries(Object.keys(field).map(name => [name, getStringField(field, name)] as const).filter((entry): entry is readonly [string, string] => entry[1] !== null));
+	return isStringMap(field)
+		? field
+		: Object.fromEntries(
+				Object.keys(field)
+					.map(name => [name, getStringField(field, name)] as const)
+					.filter((entry): entry is readonly [string, string] => entry[1] !== null),
+			);
 };
 
 /** A parsed JSON value. Parsing loses precision above 2^53 and reorders integer-like keys. */
@@ -48,7 +60,8 @@ export const setOwnProperty = (mapping: Record<string, JsonValue>, key: string, 
 
 export type Mapping = Readonly<Record<string, JsonValue>>;
 
-export const isMapping = (value: JsonValue | undefined): value is Mapping => typeof value === 'object' && value !== null && !Array.isArray(value);
+export const isMapping = (value: JsonValue | undefined): value is Mapping =>
+	typeof value === 'object' && value !== null && !Array.isArray(value);
 
 export const isList = (value: JsonValue): value is readonly JsonValue[] => Array.isArray(value);
 
@@ -106,7 +119,8 @@ const exceedsDepth = (value: JsonValue, levels: number): boolean => {
 };
 
 /** Returns a truncated copy if the value is too deep to display. API objects can be nested 10,000 levels deep. */
-export const truncateToDisplayDepth = (value: JsonValue): JsonValue => exceedsDepth(value, maxDisplayDepth) ? truncateToDepth(value, maxDisplayDepth) : value;
+export const truncateToDisplayDepth = (value: JsonValue): JsonValue =>
+	exceedsDepth(value, maxDisplayDepth) ? truncateToDepth(value, maxDisplayDepth) : value;
 
 /** Returns null instead of throwing if the text is not valid JSON. */
 export const parseJson = (text: string): JsonValue => {
@@ -118,7 +132,8 @@ export const parseJson = (text: string): JsonValue => {
 };
 
 /** Deep equality that ignores key order. `===` comes first so that the scalars 0 and -0 are equal. */
-export const isJsonEqual = (left: JsonValue, right: JsonValue): boolean => left === right || isDeepStrictEqual(left, right);
+export const isJsonEqual = (left: JsonValue, right: JsonValue): boolean =>
+	left === right || isDeepStrictEqual(left, right);
 
 /**
  * Checks that `actual` has every field of `expected`. Extra keys and expected nulls are ignored; lists must have the
@@ -126,8 +141,19 @@ export const isJsonEqual = (left: JsonValue, right: JsonValue): boolean => left 
  */
 export const isJsonSuperset = (actual: JsonValue, expected: JsonValue): boolean => {
 	if (isMapping(expected)) {
-		return isMapping(actual) && Object.keys(expected).every(name => expected[name] === null || (Object.hasOwn(actual, name) && isJsonSuperset(actual[name]!, expected[name]!)));
+		return (
+			isMapping(actual) &&
+			Object.keys(expected).every(
+				name =>
+					expected[name] === null ||
+					(Object.hasOwn(actual, name) && isJsonSuperset(actual[name]!, expected[name]!)),
+			)
+		);
 	}
 
-	return isList(expected) ? isList(actual) && actual.length === expected.length && expected.every((item, index) => isJsonSuperset(actual[index]!, item)) : actual === expected;
+	return isList(expected)
+		? isList(actual) &&
+				actual.length === expected.length &&
+				expected.every((item, index) => isJsonSuperset(actual[index]!, item))
+		: actual === expected;
 };

@@ -7,13 +7,21 @@ const reservedScalarPattern = /^(?:y|yes|true|on|n|no|false|off|null|e[\d_]+|[+\
 const documentMarkerPattern = /^(?:---|\.{3})/v;
 
 /** Characters that some parsers reject or treat as line breaks. */
-const unprintablePattern = /[^\t\n\u{20}-\u{7E}\u{A0}-\u{2027}\u{202A}-\u{D7FF}\u{E000}-\u{FEFE}\u{FF00}-\u{FFFD}\u{10000}-\u{10FFFF}]/gv;
+const unprintablePattern =
+	/[^\t\n\u{20}-\u{7E}\u{A0}-\u{2027}\u{202A}-\u{D7FF}\u{E000}-\u{FEFE}\u{FF00}-\u{FFFD}\u{10000}-\u{10FFFF}]/gv;
 
-const quote = (text: string): string => JSON.stringify(text)
-	.replaceAll(unprintablePattern, character => String.raw`\u${character.codePointAt(0)!.toString(16).padStart(4, '0')}`);
+const quote = (text: string): string =>
+	JSON.stringify(text).replaceAll(
+		unprintablePattern,
+		character => String.raw`\u${character.codePointAt(0)!.toString(16).padStart(4, '0')}`,
+	);
 
-const needsQuotes = (text: string): boolean => text.search(unprintablePattern) !== -1
-	|| (!text.includes('\n') && (reservedScalarPattern.test(text) || documentMarkerPattern.test(text) || resolvePlainScalar(text).type !== 'string'));
+const needsQuotes = (text: string): boolean =>
+	text.search(unprintablePattern) !== -1 ||
+	(!text.includes('\n') &&
+		(reservedScalarPattern.test(text) ||
+			documentMarkerPattern.test(text) ||
+			resolvePlainScalar(text).type !== 'string'));
 
 /** Quotes the strings that `yaml` would leave plain although Helm or a YAML 1.2 parser reads them differently. */
 const quotedStringTag: ScalarTag = {
@@ -29,10 +37,12 @@ const quotedStringTag: ScalarTag = {
 const customTags = (tags: Tags): Tags => [quotedStringTag, ...tags];
 
 /** Prints YAML that Helm, kubectl and YAML 1.2 parsers all read back as the same value, without folding or aliases. */
-export const printYaml = (value: JsonValue): string => stringify(value, {version: '1.1', customTags, lineWidth: 0, aliasDuplicateObjects: false});
+export const printYaml = (value: JsonValue): string =>
+	stringify(value, {version: '1.1', customTags, lineWidth: 0, aliasDuplicateObjects: false});
 
 /** Prints a mapping key on one line. */
-export const printKey = (key: string): string => key.includes('\n') ? quote(key) : printYaml(key).slice(0, -1);
+export const printKey = (key: string): string => (key.includes('\n') ? quote(key) : printYaml(key).slice(0, -1));
 
 /** Prints a scalar or an empty collection as it appears after a key. Continuation lines are indented by two spaces. */
-export const printValueLines = (value: JsonValue): readonly string[] => printYaml({k: value}).slice('k: '.length, -1).split('\n');
+export const printValueLines = (value: JsonValue): readonly string[] =>
+	printYaml({k: value}).slice('k: '.length, -1).split('\n');

@@ -11,7 +11,7 @@ export type AsyncTask<T> = AsyncGenerator<TaskUpdate<T>, Result<T>, void>;
 export type ProgressStep = Extract<TaskUpdate<never>, {readonly kind: 'progress'}>;
 
 /** Runs a nested operation, forwarding its progress and discarding its partial values. */
-export async function * forwardProgress<T>(steps: AsyncTask<T>): AsyncGenerator<ProgressStep, Result<T>, void> {
+export async function* forwardProgress<T>(steps: AsyncTask<T>): AsyncGenerator<ProgressStep, Result<T>, void> {
 	for (;;) {
 		const step = await steps.next();
 		if (step.done) {
@@ -25,7 +25,12 @@ export async function * forwardProgress<T>(steps: AsyncTask<T>): AsyncGenerator<
 }
 
 /** Creates an indeterminate progress event. */
-export const createProgressStep = (label: string): ProgressStep => ({kind: 'progress', what: label, done: 0, total: null});
+export const createProgressStep = (label: string): ProgressStep => ({
+	kind: 'progress',
+	what: label,
+	done: 0,
+	total: null,
+});
 
 /** Returns a generator's final value, discarding everything it yields. */
 export const drainSteps = async <T>(steps: AsyncGenerator<unknown, T, void>): Promise<T> => {

@@ -4,17 +4,28 @@ import process from 'node:process';
 import {describeFileError, getFileErrorCode} from './files.ts';
 import {fail, ok, type Result} from './result.ts';
 
-const failReadInterrupted = (name: string): ReturnType<typeof fail> => fail('interrupted', `Reading ${name} was interrupted.`);
+const failReadInterrupted = (name: string): ReturnType<typeof fail> =>
+	fail('interrupted', `Reading ${name} was interrupted.`);
 
 /** Larger files are streamed. */
 const maxSingleReadBytes = 1024 * 1024;
 
-const failInputTooLarge = (name: string, limit: number): ReturnType<typeof fail> => fail('input-unreadable', `${name} is larger than ${limit} bytes.`, 'Pass only the Secrets or ConfigMaps that contain release records.');
+const failInputTooLarge = (name: string, limit: number): ReturnType<typeof fail> =>
+	fail(
+		'input-unreadable',
+		`${name} is larger than ${limit} bytes.`,
+		'Pass only the Secrets or ConfigMaps that contain release records.',
+	);
 
-const checkSizeLimit = (bytes: Uint8Array, name: string, limit: number): Result<Uint8Array> => bytes.byteLength > limit ? failInputTooLarge(name, limit) : ok(bytes);
+const checkSizeLimit = (bytes: Uint8Array, name: string, limit: number): Result<Uint8Array> =>
+	bytes.byteLength > limit ? failInputTooLarge(name, limit) : ok(bytes);
 
 /** Stops as soon as the limit is exceeded, so that an endless stream cannot exhaust memory. */
-const collectChunks = async (chunks: AsyncIterable<Uint8Array>, name: string, limit: number): Promise<Result<Uint8Array>> => {
+const collectChunks = async (
+	chunks: AsyncIterable<Uint8Array>,
+	name: string,
+	limit: number,
+): Promise<Result<Uint8Array>> => {
 	const parts: Uint8Array[] = [];
 	let size = 0;
 	for await (const chunk of chunks) {
@@ -32,7 +43,11 @@ const collectChunks = async (chunks: AsyncIterable<Uint8Array>, name: string, li
 /**
  * Stops waiting when the signal aborts. Opening or reading a pipe without a writer cannot be canceled any other way.
  */
-const raceWithAbort = async (pendingRead: Promise<Result<Uint8Array>>, name: string, signal: AbortSignal): Promise<Result<Uint8Array>> => {
+const raceWithAbort = async (
+	pendingRead: Promise<Result<Uint8Array>>,
+	name: string,
+	signal: AbortSignal,
+): Promise<Result<Uint8Array>> => {
 	if (signal.aborted) {
 		return failReadInterrupted(name);
 	}
@@ -90,7 +105,9 @@ const readStandardInput = async (limit: number, signal: AbortSignal): Promise<Re
 	try {
 		return await collectChunks(stdin, 'Standard input', limit);
 	} catch (error) {
-		return signal.aborted ? failReadInterrupted('standard input') : fail('input-unreadable', `Cannot read standard input: ${describeFileError(error)}.`);
+		return signal.aborted
+			? failReadInterrupted('standard input')
+			: fail('input-unreadable', `Cannot read standard input: ${describeFileError(error)}.`);
 	} finally {
 		signal.removeEventListener('abort', closeStdin);
 		closeStdin();
@@ -102,25 +119,29 @@ const readStandardInput = async (limit: number, signal: AbortSignal): Promise<Re
  * Errors: `usage` (a directory), `not-found`, `input-unreadable` (permissions, I/O error or over the limit),
  * `interrupted`.
  */
-export const readInput = async (path: string, limit: number, signal: AbortSignal): Promise<Result<Uint8Array>> => path === '-'
-	? raceWithAbort(readStandardInput(limit, signal), 'standard input', signal)
-	: raceWithAbort(readInputFile(path, limit, signal), path, signal);
+export const readInput = async (path: string, limit: number, signal: AbortSignal): Promise<Result<Uint8Array>> =>
+	path === '-'
+		? raceWithAbort(readStandardInput(limit, signal), 'standard input', signal)
+		: raceWithAbort(readInputFile(path, limit, signal), path, signal);
 
 /** Tabs, line breaks, form feeds and ESC occur in text files; other control characters do not. */
-const isBinaryControlByte = (byte: number): boolean => byte < 0x20 && (byte < 0x09 || byte > 0x0D) && byte !== 0x1B;
+const isBinaryControlByte = (byte: number): boolean => byte < 0x20 && (byte < 0x09 || byte > 0x0d) && byte !== 0x1b;
 
 const decodeUtf16LittleEndian = (bytes: Uint8Array): string => Buffer.from(bytes).toString('utf16le');
 
-const decodeUtf16BigEndian = (bytes: Uint8Array): string => Buffer.from(bytes.subarray(0, bytes.length - (bytes.length % 2))).swap16().toString('utf16le');
+const decodeUtf16BigEndian = (bytes: Uint8Array): string =>
+	Buffer.from(bytes.subarray(0, bytes.length - (bytes.length % 2)))
+		.swap16()
+		.toString('utf16le');
 
 /** Detects UTF-16 by its byte order mark or by two leading ASCII characters. Returns null for other encodings. */
 const tryDecodeUtf16 = (bytes: Uint8Array): string | null => {
 	const [first, second, third, fourth] = bytes;
-	if (first === 0xFF && second === 0xFE) {
+	if (first === 0xff && second === 0xfe) {
 		return decodeUtf16LittleEndian(bytes.subarray(2));
 	}
 
-	if (first === 0xFE && second === 0xFF) {
+	if (first === 0xfe && second === 0xff) {
 		return decodeUtf16BigEndian(bytes.subarray(2));
 	}
 
@@ -138,7 +159,9 @@ const isBinary = (bytes: Uint8Array): boolean => {
 	}
 
 	const sample = bytes.subarray(0, 65_536);
-	const controlByteCount = sample.filter((byte, index) => isBinaryControlByte(byte) && (byte !== 0 || sample[index - 1] !== 0)).length;
+	const controlByteCount = sample.filter(
+		(byte, index) => isBinaryControlByte(byte) && (byte !== 0 || sample[index - 1] !== 0),
+	).length;
 	return controlByteCount * 40 > sample.filter(byte => byte !== 0).length;
 };
 
@@ -152,5 +175,10 @@ export const decodeTextFile = (bytes: Uint8Array): string | null => {
 		return utf16Text.includes('\0') ? null : utf16Text;
 	}
 
-	return isBinary(bytes) ? null : Buffer.from(bytes.buffer, bytes.byteOffset, bytes.length).toString().replaceAll('\0', '').replace(/^\u{FEFF}/v, '');
+	return isBinary(bytes)
+		? null
+		: Buffer.from(bytes.buffer, bytes.byteOffset, bytes.length)
+				.toString()
+				.replaceAll('\0', '')
+				.replace(/^\u{FEFF}/v, '');
 };

@@ -59,7 +59,11 @@ export type Result<T> = {readonly ok: true; readonly value: T} | {readonly ok: f
 
 export const ok = <T>(value: T): Result<T> => ({ok: true, value});
 
-export const fail = (code: AppErrorCode, message: string, hint: string | null = null): {readonly ok: false; readonly problem: AppError} => ({ok: false, problem: {code, message, hint}});
+export const fail = (
+	code: AppErrorCode,
+	message: string,
+	hint: string | null = null,
+): {readonly ok: false; readonly problem: AppError} => ({ok: false, problem: {code, message, hint}});
 
 export const getErrorExitCode = (error: AppError): ExitCode => exitCodesByError[error.code];
 
@@ -67,13 +71,16 @@ export const getErrorExitCode = (error: AppError): ExitCode => exitCodesByError[
  * A value, or the reason it is unknown, so that a failed read is never mistaken for an empty result. `verb` names the
  * missing RBAC permission, such as `list pods`.
  */
-export type MaybeKnown<T> = {readonly known: true; readonly value: T} | {readonly known: false; readonly why: 'not-asked' | 'forbidden' | 'failed'; readonly verb?: string};
+export type MaybeKnown<T> =
+	| {readonly known: true; readonly value: T}
+	| {readonly known: false; readonly why: 'not-asked' | 'forbidden' | 'failed'; readonly verb?: string};
 
 export const toKnown = <T>(value: T): MaybeKnown<T> => ({known: true, value});
 
 /** `verb` is the permission that the read requires. It is included only if the request was forbidden. */
-export const toUnknown = ({code}: AppError, verb: string | null = null): MaybeKnown<never> => code === 'forbidden'
-	? {known: false, why: 'forbidden', ...verb !== null && {verb}}
-	: {known: false, why: 'failed'};
+export const toUnknown = ({code}: AppError, verb: string | null = null): MaybeKnown<never> =>
+	code === 'forbidden'
+		? {known: false, why: 'forbidden', ...(verb !== null && {verb})}
+		: {known: false, why: 'failed'};
 
 export const notRequested: MaybeKnown<never> = {known: false, why: 'not-asked'};

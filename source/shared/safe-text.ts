@@ -17,7 +17,8 @@ const loneJoinerPattern = /(?<!\p{Extended_Pictographic}[\u{FE0F}\u{1F3FB}-\u{1F
  * Invisible and bidirectional control characters can make different names look identical. Variation selectors are
  * allowed.
  */
-const invisibleCharacterPattern = /[[\p{Default_Ignorable_Code_Point}\p{Format}\p{Line_Separator}\p{Paragraph_Separator}]--[\u{200D}\u{FE00}-\u{FE0F}\u{E0100}-\u{E01EF}]]/gv;
+const invisibleCharacterPattern =
+	/[[\p{Default_Ignorable_Code_Point}\p{Format}\p{Line_Separator}\p{Paragraph_Separator}]--[\u{200D}\u{FE00}-\u{FE0F}\u{E0100}-\u{E01EF}]]/gv;
 
 const loneSurrogatePattern = /\p{Surrogate}/gv;
 
@@ -25,9 +26,11 @@ const loneSurrogatePattern = /\p{Surrogate}/gv;
  * Fast path: text without a match needs no sanitizing. The class is negated because matching megabytes of safe
  * characters would overflow the stack.
  */
-const needsSanitizingPattern = /[^\n\u{20}-\u{7E}\u{A1}-\u{AC}\u{AE}-\u{2FF}\u{2010}-\u{2027}\u{2030}-\u{205E}\u{2190}-\u{2BFF}]/v;
+const needsSanitizingPattern =
+	/[^\n\u{20}-\u{7E}\u{A1}-\u{AC}\u{AE}-\u{2FF}\u{2010}-\u{2027}\u{2030}-\u{205E}\u{2190}-\u{2BFF}]/v;
 
-const formatCodePoint = (character: string): string => `<U+${(character.codePointAt(0) ?? 0).toString(16).toUpperCase().padStart(4, '0')}>`;
+const formatCodePoint = (character: string): string =>
+	`<U+${(character.codePointAt(0) ?? 0).toString(16).toUpperCase().padStart(4, '0')}>`;
 
 /**
  * Sanitizes text for terminal output.
@@ -38,19 +41,23 @@ const formatCodePoint = (character: string): string => `<U+${(character.codePoin
 export const stripControlCharacters = (text: string, newlines: 'keep' | 'mark' = 'keep'): string => {
 	const clean = needsSanitizingPattern.test(text)
 		? text
-			.replace(/^\u{FEFF}/v, '')
-			.replaceAll(terminalSequencePattern, '')
-			.replaceAll('\r\n', '\n')
-			.replace(/\r$/v, '')
-			.replaceAll('\r', '\n')
-			.replaceAll('\t', '  ')
-			.replaceAll(controlCharacterPattern, '')
-			.replaceAll(loneSurrogatePattern, '\u{FFFD}')
-			.replaceAll(loneJoinerPattern, character => formatCodePoint(character))
-			.replaceAll(invisibleCharacterPattern, character => formatCodePoint(character))
+				.replace(/^\u{FEFF}/v, '')
+				.replaceAll(terminalSequencePattern, '')
+				.replaceAll('\r\n', '\n')
+				.replace(/\r$/v, '')
+				.replaceAll('\r', '\n')
+				.replaceAll('\t', '  ')
+				.replaceAll(controlCharacterPattern, '')
+				.replaceAll(loneSurrogatePattern, '\u{FFFD}')
+				.replaceAll(loneJoinerPattern, character => formatCodePoint(character))
+				.replaceAll(invisibleCharacterPattern, character => formatCodePoint(character))
 		: text;
 	return newlines === 'mark' && clean.includes('\n')
-		? clean.split('\n').map(line => line.trim()).filter(line => line !== '').join(' ⏎ ')
+		? clean
+				.split('\n')
+				.map(line => line.trim())
+				.filter(line => line !== '')
+				.join(' ⏎ ')
 		: clean;
 };
 
@@ -60,13 +67,20 @@ const escapeCodeUnit = (unit: number): string => String.raw`\u${unit.toString(16
  * Escapes control, invisible and bidirectional characters in JSON as `\uXXXX`, which keeps the parsed value and is safe
  * to print.
  */
-export const escapeControlCharacters = (json: string): string => needsSanitizingPattern.test(json)
-	? json.replaceAll(/[\u{7F}-\u{9F}[[\p{Default_Ignorable_Code_Point}\p{Format}\p{Line_Separator}\p{Paragraph_Separator}]--[\u{200D}\u{FE00}-\u{FE0F}]]]/gv, character => {
-		const codePoint = character.codePointAt(0) ?? 0;
-		const astralOffset = codePoint - 0x1_00_00;
-		return astralOffset < 0 ? escapeCodeUnit(codePoint) : escapeCodeUnit(0xD8_00 + Math.floor(astralOffset / 0x4_00)) + escapeCodeUnit(0xDC_00 + (astralOffset % 0x4_00));
-	})
-	: json;
+export const escapeControlCharacters = (json: string): string =>
+	needsSanitizingPattern.test(json)
+		? json.replaceAll(
+				/[\u{7F}-\u{9F}[[\p{Default_Ignorable_Code_Point}\p{Format}\p{Line_Separator}\p{Paragraph_Separator}]--[\u{200D}\u{FE00}-\u{FE0F}]]]/gv,
+				character => {
+					const codePoint = character.codePointAt(0) ?? 0;
+					const astralOffset = codePoint - 0x1_00_00;
+					return astralOffset < 0
+						? escapeCodeUnit(codePoint)
+						: escapeCodeUnit(0xd8_00 + Math.floor(astralOffset / 0x4_00)) +
+								escapeCodeUnit(0xdc_00 + (astralOffset % 0x4_00));
+				},
+			)
+		: json;
 
 declare const safeTextBrand: unique symbol;
 
@@ -79,9 +93,11 @@ export type SafeText = string & {readonly [safeTextBrand]: true};
 /**
  * Marks a string literal as safe. Values of type `string` are rejected at compile time, since they may contain data.
  */
-export const safeLiteral = <const T extends string>(text: string extends T ? never : T): SafeText => text as string as SafeText;
+export const safeLiteral = <const T extends string>(text: string extends T ? never : T): SafeText =>
+	text as string as SafeText;
 
-export const joinSafeText = (parts: readonly SafeText[], separator: SafeText = safeLiteral('')): SafeText => parts.join(separator) as SafeText;
+export const joinSafeText = (parts: readonly SafeText[], separator: SafeText = safeLiteral('')): SafeText =>
+	parts.join(separator) as SafeText;
 
 /** Template tag that interpolates only `SafeText` and numbers, so unredacted data is a compile error. */
 export const safeText = (literals: TemplateStringsArray, ...values: ReadonlyArray<SafeText | number>): SafeText => {

@@ -10,10 +10,19 @@ export type LineStyle = 'good' | 'attention' | 'bad' | 'quiet' | 'strong' | 'bef
  */
 export type StyledLine = {readonly text: string; readonly role: LineStyle; readonly change: boolean};
 
-export const createStyledLine = (text: string, role: LineStyle = 'plain', change = false): StyledLine => ({text, role, change});
+export const createStyledLine = (text: string, role: LineStyle = 'plain', change = false): StyledLine => ({
+	text,
+	role,
+	change,
+});
 
 /** A redacted value on the old (`-`) or new (`+`) side of a diff. */
-type DiffSideValue = {readonly name: string; readonly value: JsonValue; readonly mark: '-' | '+'; readonly first: boolean};
+type DiffSideValue = {
+	readonly name: string;
+	readonly value: JsonValue;
+	readonly mark: '-' | '+';
+	readonly first: boolean;
+};
 
 const diffSideStyles = {'-': 'before', '+': 'after'} as const;
 
@@ -27,9 +36,16 @@ export const formatDiffSide = ({name, value, mark, first}: DiffSideValue): reado
 	}
 
 	return name === ''
-		? [createStyledLine(`  ${mark} ${head}`, role, first), ...rest.map(text => createStyledLine(`  ${mark} ${text}`, role))]
-		: [createStyledLine(`  ${mark} ${name}:`, role, first), ...[head, ...rest].map(text => createStyledLine(`  ${mark}   ${text}`, role))];
+		? [
+				createStyledLine(`  ${mark} ${head}`, role, first),
+				...rest.map(text => createStyledLine(`  ${mark} ${text}`, role)),
+			]
+		: [
+				createStyledLine(`  ${mark} ${name}:`, role, first),
+				...[head, ...rest].map(text => createStyledLine(`  ${mark}   ${text}`, role)),
+			];
 };
 
 /** Joins blocks of lines, with a blank line between them. */
-export const joinLineBlocks = (blocks: ReadonlyArray<readonly StyledLine[]>): readonly StyledLine[] => blocks.flatMap((block, index) => index === 0 ? block : [createStyledLine(''), ...block]);
+export const joinLineBlocks = (blocks: ReadonlyArray<readonly StyledLine[]>): readonly StyledLine[] =>
+	blocks.flatMap((block, index) => (index === 0 ? block : [createStyledLine(''), ...block]));

@@ -1,12 +1,16 @@
 /** Counts insertions, deletions, substitutions and swaps of adjacent characters. */
 const getEditDistance = (from: string, to: string): number => {
-	const rows: number[][] = Array.from({length: from.length + 1}, (_, row) => [row, ...Array.from({length: to.length}, () => 0)]);
+	const rows: number[][] = Array.from({length: from.length + 1}, (_, row) => [
+		row,
+		...Array.from({length: to.length}, () => 0),
+	]);
 	rows[0] = Array.from({length: to.length + 1}, (_, column) => column);
 
 	for (let row = 1; row <= from.length; row++) {
 		for (let column = 1; column <= to.length; column++) {
 			const cost = from[row - 1] === to[column - 1] ? 0 : 1;
-			const swapped = row > 1 && column > 1 && from[row - 1] === to[column - 2] && from[row - 2] === to[column - 1];
+			const swapped =
+				row > 1 && column > 1 && from[row - 1] === to[column - 2] && from[row - 2] === to[column - 1];
 			rows[row]![column] = Math.min(
 				rows[row - 1]![column]! + 1,
 				rows[row]![column - 1]! + 1,
@@ -42,7 +46,13 @@ export const suggestClosestMatch = (word: string, candidates: readonly string[])
 	}
 
 	const closeMatches = candidates
-		.map(candidate => ({candidate, edits: isAbbreviation(word, candidate) || word.endsWith(`-${candidate}`) ? 0 : getEditDistance(word, candidate)}))
+		.map(candidate => ({
+			candidate,
+			edits:
+				isAbbreviation(word, candidate) || word.endsWith(`-${candidate}`)
+					? 0
+					: getEditDistance(word, candidate),
+		}))
 		.filter(({candidate, edits}) => edits <= Math.max(1, Math.floor(Math.max(word.length, candidate.length) / 3)))
 		.toSorted((left, right) => left.edits - right.edits);
 	return closeMatches[0]?.candidate ?? null;

@@ -13,11 +13,10 @@ const ellipsis = safeLiteral('…');
 const isSingleWidthText = (text: string): boolean => singleWidthPattern.test(text);
 
 /** Measures one line in terminal columns. Wide characters count as two and combining marks as zero. */
-export const getDisplayWidth = (text: string): number => isSingleWidthText(text) ? text.length : stringWidth(text);
+export const getDisplayWidth = (text: string): number => (isSingleWidthText(text) ? text.length : stringWidth(text));
 
-export const splitGraphemes = (text: string): string[] => printableAsciiPattern.test(text)
-	? [...text]
-	: Array.from(graphemeSegmenter.segment(text), ({segment}) => segment);
+export const splitGraphemes = (text: string): string[] =>
+	printableAsciiPattern.test(text) ? [...text] : Array.from(graphemeSegmenter.segment(text), ({segment}) => segment);
 
 /** Returns the longest prefix that fits in `columns`. */
 export const takeLeadingColumns = (text: SafeText, columns: number): SafeText => {
@@ -91,13 +90,18 @@ const wrapLine = (line: string, columns: number): string[] => {
 	const indentation = /^ */v.exec(line)?.[0] ?? '';
 	const margin = indentation.length > columns / 2 || indentation.length + 2 > columns ? '' : indentation;
 	const availableColumns = Math.max(1, columns - margin.length);
-	return wrapAnsi(line.slice(indentation.length), availableColumns, {hard: true}).split('\n').map(text => margin + text);
+	return wrapAnsi(line.slice(indentation.length), availableColumns, {hard: true})
+		.split('\n')
+		.map(text => margin + text);
 };
 
 /** Wraps text at spaces, preserving line breaks and indentation. Words longer than `columns` are split. */
 export const wrapText = (text: SafeText, columns: number): SafeText[] => {
 	const availableColumns = Math.max(1, columns);
-	return splitSafeLines(text).flatMap(line => getDisplayWidth(line) <= availableColumns ? [line] : wrapLine(line, availableColumns) as SafeText[]);
+	return splitSafeLines(text).flatMap(line =>
+		getDisplayWidth(line) <= availableColumns ? [line] : (wrapLine(line, availableColumns) as SafeText[]),
+	);
 };
 
-export const indentLines = (lines: readonly SafeText[], prefix: SafeText = safeLiteral('  ')): SafeText[] => lines.map(line => joinSafeText([prefix, line]));
+export const indentLines = (lines: readonly SafeText[], prefix: SafeText = safeLiteral('  ')): SafeText[] =>
+	lines.map(line => joinSafeText([prefix, line]));

@@ -14,7 +14,8 @@ export const parseTimestamp = (value: string | null): number | null => {
 };
 
 /** Formats a time as the API server does: RFC 3339 in UTC, without fractional seconds. */
-export const formatApiTimestamp = (milliseconds: number | null): string | null => milliseconds === null ? null : new Date(milliseconds).toISOString().replace(/\.\d+Z$/v, 'Z');
+export const formatApiTimestamp = (milliseconds: number | null): string | null =>
+	milliseconds === null ? null : new Date(milliseconds).toISOString().replace(/\.\d+Z$/v, 'Z');
 
 /** Returns the largest non-null value, or null if there is none. */
 export const findMaxOrNull = (values: ReadonlyArray<number | null>): number | null => {
@@ -35,12 +36,10 @@ export const findMaxOrNull = (values: ReadonlyArray<number | null>): number | nu
 export const formatGoDuration = (seconds: number): string => {
 	const milliseconds = seconds > 0 ? Math.max(1, Math.round(seconds * 1000)) : 0;
 	const minutes = Math.floor(milliseconds / 60_000);
-	return `${minutes}m${(milliseconds - (minutes * 60_000)) / 1000}s`;
+	return `${minutes}m${(milliseconds - minutes * 60_000) / 1000}s`;
 };
 
-const secondsPerUnit: Readonly<Record<string, number>> = {
-	h: 3600, m: 60, s: 1, ms: 0.001,
-};
+const secondsPerUnit: Readonly<Record<string, number>> = {h: 3600, m: 60, s: 1, ms: 0.001};
 
 /** Matches one amount and its unit. The sticky flag keeps parsing linear. */
 const durationPartPattern = /(?<amount>\d+(?:\.\d+)?)(?<unit>h|ms|[ms])/vy;
@@ -106,7 +105,7 @@ export const formatAge = (from: number | null, now: number, form: 'table' | 'sen
 	}
 
 	const age = formatShortDuration((now - from) / 1000, form);
-	return form === 'table' ? age : `${age} ago` as SafeText;
+	return form === 'table' ? age : (`${age} ago` as SafeText);
 };
 
 /** Formats a duration in its two largest units, rounded down: `48s`, `5m 0s`, `2h 3m` or `4d 1h`. */
@@ -119,28 +118,36 @@ export const formatDuration = (seconds: number | null): SafeText => {
 	const index = durationUnits.findIndex(({size}) => wholeSeconds >= size);
 	const first = durationUnits[index];
 	const second = durationUnits[index + 1];
-	return first === undefined || second === undefined ? formatShortDuration(wholeSeconds) : (`${Math.floor(wholeSeconds / first.size)}${first.table} ${Math.floor((wholeSeconds % first.size) / second.size)}${second.table}` as SafeText);
+	return first === undefined || second === undefined
+		? formatShortDuration(wholeSeconds)
+		: ((`${Math.floor(wholeSeconds / first.size)}${first.table} ` +
+				`${Math.floor((wholeSeconds % first.size) / second.size)}${second.table}`) as SafeText);
 };
 
 /** Formats a time as RFC 3339 in UTC, such as `2026-11-30T02:38:00Z`. Milliseconds are omitted if zero. */
 export const formatUtcTime = (milliseconds: number): SafeText => {
 	const date = new Date(milliseconds);
-	return (Number.isNaN(date.valueOf()) ? unknownTimePlaceholder : date.toISOString().replace('.000Z', 'Z')) as SafeText;
+	return (
+		Number.isNaN(date.valueOf()) ? unknownTimePlaceholder : date.toISOString().replace('.000Z', 'Z')
+	) as SafeText;
 };
 
 /** Formats a local time as `03:12 +0100`. The offset is in minutes east of UTC. */
 export const formatLocalTime = (milliseconds: number, offsetMinutes: number): SafeText => {
-	const date = new Date(milliseconds + (offsetMinutes * 60_000));
+	const date = new Date(milliseconds + offsetMinutes * 60_000);
 	if (Number.isNaN(date.valueOf())) {
 		return unknownTimePlaceholder;
 	}
 
 	const padTwoDigits = (value: number): string => String(Math.trunc(Math.abs(value))).padStart(2, '0');
-	return `${date.toISOString().slice(11, 16)} ${offsetMinutes < 0 ? '-' : '+'}${padTwoDigits(offsetMinutes / 60)}${padTwoDigits(offsetMinutes % 60)}` as SafeText;
+	return (`${date.toISOString().slice(11, 16)} ${offsetMinutes < 0 ? '-' : '+'}${padTwoDigits(offsetMinutes / 60)}` +
+		`${padTwoDigits(offsetMinutes % 60)}`) as SafeText;
 };
 
 /** Formats a local date and time as `2026-11-02 03:12 +0100`. */
 export const formatLocalDateTime = (milliseconds: number, offsetMinutes: number): SafeText => {
 	const time = formatLocalTime(milliseconds, offsetMinutes);
-	return time === unknownTimePlaceholder ? unknownTimePlaceholder : `${new Date(milliseconds + (offsetMinutes * 60_000)).toISOString().slice(0, 10)} ${time}` as SafeText;
+	return time === unknownTimePlaceholder
+		? unknownTimePlaceholder
+		: (`${new Date(milliseconds + offsetMinutes * 60_000).toISOString().slice(0, 10)} ${time}` as SafeText);
 };

@@ -31,9 +31,9 @@ const createLazyHelmRunner = (load: () => Promise<HelmRunner>): HelmRunner => {
 			const runner = await getRunner();
 			return runner.running();
 		},
-		async * run(arguments_, signal) {
+		async *run(arguments_, signal) {
 			const runner = await getRunner();
-			return yield * runner.run(arguments_, signal);
+			return yield* runner.run(arguments_, signal);
 		},
 	};
 };
@@ -42,7 +42,10 @@ const createLazyHelmRunner = (load: () => Promise<HelmRunner>): HelmRunner => {
  * Creates the cluster backend without contacting the API server. The Helm adapter is loaded on first use.
  * Errors: `driver-unsupported`, `kubeconfig-invalid` and credential plugin errors.
  */
-export const createClusterBackend = async (options: SessionOptions, {clock, files, redactor, trace}: LocalServices): Promise<Result<Backend>> => {
+export const createClusterBackend = async (
+	options: SessionOptions,
+	{clock, files, redactor, trace}: LocalServices,
+): Promise<Result<Backend>> => {
 	const {environment, requestTimeout} = options;
 	const location = resolveKubernetesTarget(options, environment);
 	if (!location.ok) {
@@ -65,11 +68,15 @@ export const createClusterBackend = async (options: SessionOptions, {clock, file
 		terminal,
 		requestTimeout,
 		environment,
-		onExchange: trace === null
-			? null
-			: ({method, url, status, ms, bytes}) => {
-				trace(`${method} ${url}`, status === null ? `no response after ${ms} ms` : `${status} in ${ms} ms, ${bytes} bytes`);
-			},
+		onExchange:
+			trace === null
+				? null
+				: ({method, url, status, ms, bytes}) => {
+						trace(
+							`${method} ${url}`,
+							status === null ? `no response after ${ms} ms` : `${status} in ${ms} ms, ${bytes} bytes`,
+						);
+					},
 		sleep: null,
 	});
 	if (!connection.ok) {
@@ -78,7 +85,8 @@ export const createClusterBackend = async (options: SessionOptions, {clock, file
 
 	// A plugin may prompt, so it runs before the UI or a progress line takes the terminal.
 	const {login} = connection.value;
-	const credential = access.value.user.exec === null ? undefined : await login.current().source?.get(new AbortController().signal);
+	const credential =
+		access.value.user.exec === null ? undefined : await login.current().source?.get(new AbortController().signal);
 	if (credential?.ok === false) {
 		return credential;
 	}
@@ -87,14 +95,7 @@ export const createClusterBackend = async (options: SessionOptions, {clock, file
 	const kinds = createDiscoveryCache(connection.value);
 	return ok({
 		backend: 'cluster',
-		location: {
-			context,
-			server,
-			namespace,
-			allNamespaces,
-			mark: null,
-			helmFlags: helmConnection.arguments,
-		},
+		location: {context, server, namespace, allNamespaces, mark: null, helmFlags: helmConnection.arguments},
 		driver,
 		store,
 		writer: createKubernetesReleaseWriter(connection.value, store),
@@ -102,7 +103,10 @@ export const createClusterBackend = async (options: SessionOptions, {clock, file
 		cluster: createKubernetesCluster(connection.value, location.value, kinds),
 		terminal,
 		helm: createLazyHelmRunner(async () => {
-			const [{createHelmRunner}, {getHelmOutputDirectory}] = await Promise.all([import('../helm/runner.ts'), import('../shared/directories.ts')]);
+			const [{createHelmRunner}, {getHelmOutputDirectory}] = await Promise.all([
+				import('../helm/runner.ts'),
+				import('../shared/directories.ts'),
+			]);
 			return createHelmRunner({
 				helm: options.helm,
 				environment,

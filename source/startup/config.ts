@@ -13,9 +13,16 @@ import {createLocalServices, type LocalServices} from './local.ts';
 const maxConfigBytes = 256 * 1024;
 
 /** Reports every read error other than an interruption as `config-invalid`. */
-const toConfigError = ({code, message}: AppError, explicit: boolean): Result<Config> => code === 'interrupted'
-	? fail(code, message)
-	: fail('config-invalid', message, explicit ? 'Pass another file to --config, or remove the flag.' : 'This is the default config file. Fix it, remove it, or choose another with --config.');
+const toConfigError = ({code, message}: AppError, explicit: boolean): Result<Config> =>
+	code === 'interrupted'
+		? fail(code, message)
+		: fail(
+				'config-invalid',
+				message,
+				explicit
+					? 'Pass another file to --config, or remove the flag.'
+					: 'This is the default config file. Fix it, remove it, or choose another with --config.',
+			);
 
 /**
  * Loads the `--config` file, or the default XDG config file if it exists. The demo ignores the default file, so that it
@@ -23,7 +30,10 @@ const toConfigError = ({code, message}: AppError, explicit: boolean): Result<Con
  * Returns `config-invalid` if the file is unreadable, was requested but is missing, or has errors (reported with line
  * and column).
  */
-export const loadConfig = async (options: Pick<SessionOptions, 'config' | 'demo'>, {files, configFile}: Pick<LocalServices, 'files' | 'configFile'>): Promise<Result<Config>> => {
+export const loadConfig = async (
+	options: Pick<SessionOptions, 'config' | 'demo'>,
+	{files, configFile}: Pick<LocalServices, 'files' | 'configFile'>,
+): Promise<Result<Config>> => {
 	const {config: explicit, demo} = options;
 	if (explicit === null && demo) {
 		return ok(defaultConfig);
@@ -36,7 +46,9 @@ export const loadConfig = async (options: Pick<SessionOptions, 'config' | 'demo'
 	const file = explicit ?? configFile;
 	const result = await files.readInput(file, maxConfigBytes, new AbortController().signal);
 	if (!result.ok) {
-		return explicit === null && result.problem.code === 'not-found' ? ok(defaultConfig) : toConfigError(result.problem, explicit !== null);
+		return explicit === null && result.problem.code === 'not-found'
+			? ok(defaultConfig)
+			: toConfigError(result.problem, explicit !== null);
 	}
 
 	const {parseConfigBytes: configOf} = await import('./config.ts');
@@ -44,7 +56,8 @@ export const loadConfig = async (options: Pick<SessionOptions, 'config' | 'demo'
 };
 
 /** Loads the config for commands that need no backend. Error: `config-invalid`. */
-export const loadStandaloneConfig = async (options: SessionOptions): Promise<Result<Config>> => loadConfig(options, createLocalServices(options));
+export const loadStandaloneConfig = async (options: SessionOptions): Promise<Result<Config>> =>
+	loadConfig(options, createLocalServices(options));
 
 /** Locates the first U+FFFD, which the decoder substitutes for invalid UTF-8. */
 const locateInvalidUtf8 = (text: string): {readonly line: number; readonly column: number} => {

@@ -8,14 +8,21 @@ import {createRedactor} from '../redact/redactor.ts';
 import type {Redactor} from '../redact/types.ts';
 import type {Session} from '../session/types.ts';
 import {systemClock, type Clock} from '../shared/clock.ts';
-import {failStateUnreadable, failStateUnwritable, getHelmOutputDirectory, getStateDirectory, getXdgDirectory} from '../shared/directories.ts';
+import {
+	failStateUnreadable,
+	failStateUnwritable,
+	getHelmOutputDirectory,
+	getStateDirectory,
+	getXdgDirectory,
+} from '../shared/directories.ts';
 import {saveFile} from '../shared/files.ts';
 import {readInput} from '../shared/read-input.ts';
 import {ok} from '../shared/result.ts';
 import type {SessionOptions} from '../shared/session-options.ts';
 
 /** Returns `$XDG_CONFIG_HOME/helm-triage/config.yaml`, which defaults to `~/.config/helm-triage/config.yaml`. */
-const getDefaultConfigPath = (environment: Readonly<Record<string, string | undefined>>): string => path.join(getXdgDirectory(environment, 'XDG_CONFIG_HOME', '.config'), 'config.yaml');
+const getDefaultConfigPath = (environment: Readonly<Record<string, string | undefined>>): string =>
+	path.join(getXdgDirectory(environment, 'XDG_CONFIG_HOME', '.config'), 'config.yaml');
 
 /**
  * Stores the journal and backups in the state directory (from `XDG_STATE_HOME` or `HOME`), which is created on first
@@ -77,10 +84,25 @@ export const createLocalServices = (options: SessionOptions): LocalServices => (
 });
 
 /** Creates a minimal session with file access and a redactor, without loading a backend. */
-export const createLocalSession = async (options: SessionOptions): Promise<Pick<Session, 'files' | 'redactor' | 'maxDecodedBytes'>> => {
+export const createLocalSession = async (
+	options: SessionOptions,
+): Promise<Pick<Session, 'files' | 'redactor' | 'maxDecodedBytes'>> => {
 	const {files, redactor} = createLocalServices(options);
 	return {files, redactor, maxDecodedBytes: options.maxDecodedBytes};
 };
 
 /** The parts of a session that depend on its data source: a cluster, files or the demo. */
-export type Backend = Pick<Session, 'backend' | 'location' | 'driver' | 'store' | 'writer' | 'objects' | 'cluster' | 'helm' | 'terminal' | 'clock' | 'files'>;
+export type Backend = Pick<
+	Session,
+	| 'backend'
+	| 'location'
+	| 'driver'
+	| 'store'
+	| 'writer'
+	| 'objects'
+	| 'cluster'
+	| 'helm'
+	| 'terminal'
+	| 'clock'
+	| 'files'
+>;

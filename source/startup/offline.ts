@@ -26,7 +26,8 @@ const resolveDriverFilter = async ({driver}: SessionOptions): Promise<Result<Ses
 	return resolveDriver(driver, {});
 };
 
-const applyDriverFilter = (store: ReleaseStore, driver: Session['driver']): ReleaseStore => driver === null ? store : filterDriver(store, driver);
+const applyDriverFilter = (store: ReleaseStore, driver: Session['driver']): ReleaseStore =>
+	driver === null ? store : filterDriver(store, driver);
 
 /** Errors: `driver-unsupported`, `not-found`, `input-unreadable`. */
 const openInputPath = async (path: string, options: SessionOptions, {files}: LocalServices) => {
@@ -35,7 +36,11 @@ const openInputPath = async (path: string, options: SessionOptions, {files}: Loc
 		return driver;
 	}
 
-	const opened = await openDirectory(path, {readInput: files.readInput, maxFileBytes, maxDecodedBytes: options.maxDecodedBytes});
+	const opened = await openDirectory(path, {
+		readInput: files.readInput,
+		maxFileBytes,
+		maxDecodedBytes: options.maxDecodedBytes,
+	});
 	return opened.ok ? ok({...opened.value, driver: driver.value}) : opened;
 };
 
@@ -43,7 +48,11 @@ const openInputPath = async (path: string, options: SessionOptions, {files}: Loc
  * Opens a directory, file or standard input as a read-only backend. Errors: `driver-unsupported`, `not-found`,
  * `input-unreadable`.
  */
-export const createFileBackend = async (path: string, options: SessionOptions, services: LocalServices): Promise<Result<Backend>> => {
+export const createFileBackend = async (
+	path: string,
+	options: SessionOptions,
+	services: LocalServices,
+): Promise<Result<Backend>> => {
 	const opened = await openInputPath(path, options, services);
 	if (!opened.ok) {
 		return opened;
@@ -65,7 +74,10 @@ export const createFileBackend = async (path: string, options: SessionOptions, s
 		store: applyDriverFilter(store, driver),
 		writer: null,
 		objects: null,
-		cluster: recording === null ? cluster(namespace) : createRecordedCluster(recording.load, services.clock, options.namespace),
+		cluster:
+			recording === null
+				? cluster(namespace)
+				: createRecordedCluster(recording.load, services.clock, options.namespace),
 		helm: null,
 		clock: services.clock,
 		files: services.files,
@@ -84,7 +96,11 @@ export const createScenarioBackend = async (path: string, options: SessionOption
 
 	const {driver, recording} = opened.value;
 	if (recording === null) {
-		return fail('input-unreadable', `${path} is not a cluster recording: scenario.json is missing.`, 'Open it with --from.');
+		return fail(
+			'input-unreadable',
+			`${path} is not a cluster recording: scenario.json is missing.`,
+			'Open it with --from.',
+		);
 	}
 
 	const scenario = await recording.load(new AbortController().signal);

@@ -18,18 +18,26 @@ const addTracing = async (services: LocalServices, options: SessionOptions): Pro
 };
 
 /** Returns the flags that point another helm-triage command at the same cluster or files. */
-const buildConnectionFlags = ({demo, from, kubeconfig, driver, asUser = null, asGroups = []}: SessionOptions, {context}: Session['location']): readonly string[] => [
-	...demo ? ['--demo'] : [],
-	...from === null ? [] : [`--from=${from}`],
-	...demo || from !== null || context === null ? [] : [`--context=${context}`],
-	...kubeconfig === null ? [] : [`--kubeconfig=${kubeconfig}`],
-	...asUser === null ? [] : [`--as=${asUser}`],
+const buildConnectionFlags = (
+	{demo, from, kubeconfig, driver, asUser = null, asGroups = []}: SessionOptions,
+	{context}: Session['location'],
+): readonly string[] => [
+	...(demo ? ['--demo'] : []),
+	...(from === null ? [] : [`--from=${from}`]),
+	...(demo || from !== null || context === null ? [] : [`--context=${context}`]),
+	...(kubeconfig === null ? [] : [`--kubeconfig=${kubeconfig}`]),
+	...(asUser === null ? [] : [`--as=${asUser}`]),
 	...asGroups.map(group => `--as-group=${group}`),
-	...driver === null ? [] : [`--driver=${driver}`],
+	...(driver === null ? [] : [`--driver=${driver}`]),
 ];
 
 /** A session on the file backend is always read-only, regardless of the options. */
-const assembleSession = async (backend: Backend, options: SessionOptions, {redactor, trace}: LocalServices, config: Config): Promise<Session> => {
+const assembleSession = async (
+	backend: Backend,
+	options: SessionOptions,
+	{redactor, trace}: LocalServices,
+	config: Config,
+): Promise<Session> => {
 	const session: Session = {
 		...backend,
 		redactor,
@@ -53,7 +61,10 @@ const assembleSession = async (backend: Backend, options: SessionOptions, {redac
 		return session;
 	}
 
-	const [{traceHelm, traceObjectWriter, traceStore, traceWriter}, {traceCluster}] = await Promise.all([import('./trace.ts'), import('./trace.ts')]);
+	const [{traceHelm, traceObjectWriter, traceStore, traceWriter}, {traceCluster}] = await Promise.all([
+		import('./trace.ts'),
+		import('./trace.ts'),
+	]);
 	return {
 		...session,
 		store: traceStore(session.store, trace),
@@ -112,5 +123,10 @@ export const openScenario = async (path: string, options: SessionOptions, clock:
 
 	const {createScenarioBackend: liveScenario} = await import('./offline.ts');
 	const live = await liveScenario(path, options, {...services, clock});
-	return live.ok ? ok({session: await assembleSession(live.value.backend, options, services, config.value), memory: live.value.memory}) : live;
+	return live.ok
+		? ok({
+				session: await assembleSession(live.value.backend, options, services, config.value),
+				memory: live.value.memory,
+			})
+		: live;
 };

@@ -7,7 +7,12 @@ import type {Cluster} from '../kubernetes/types.ts';
 import {buildHistory} from '../release/history/build.ts';
 import {isMisplacedRecord} from '../release/history/identity.ts';
 import {evaluateLock} from '../release/history/lock.ts';
-import {getDeployedRevision, getLastRevision, getRevisionByNumber, getRevisionsVisibleToHelm} from '../release/history/revisions.ts';
+import {
+	getDeployedRevision,
+	getLastRevision,
+	getRevisionByNumber,
+	getRevisionsVisibleToHelm,
+} from '../release/history/revisions.ts';
 import {recommendRevision} from '../release/history/rollback-target.ts';
 import {isPending} from '../release/history/status.ts';
 import {getLockPolicyTimeout} from '../release/history/timeout.ts';
@@ -19,7 +24,12 @@ import {readStoredManifest} from '../session/stored-objects.ts';
 import type {CachedSession, Session} from '../session/types.ts';
 import {drainSteps, forwardProgress, type AsyncTask, type TaskUpdate} from '../shared/progress.ts';
 import {fail, notRequested, ok, toKnown, toUnknown, type MaybeKnown} from '../shared/result.ts';
-import {readOrphanedResources, readRelatedClusterFacts, uncheckedClusterFacts, type RelatedClusterFacts} from './cluster/collect.ts';
+import {
+	readOrphanedResources,
+	readRelatedClusterFacts,
+	uncheckedClusterFacts,
+	type RelatedClusterFacts,
+} from './cluster/collect.ts';
 import {triage} from './evaluate.ts';
 import {hasErrorsForRelease, suggestsWrongLocation} from './evidence/failure.ts';
 import {getCreationTimeMs, getLiveHookOutcome} from './evidence/hooks.ts';
@@ -34,7 +44,11 @@ import type {Facts, LiveHook, LogFacts, Triage} from './types.ts';
  * A dump must contain release records or other Secrets (ConfigMaps for that driver) from the namespace. Otherwise they
  * may never have been exported, because `kubectl get all` omits both kinds.
  */
-const includesReleaseStorage = async ({backend, cluster, store, driver}: Pick<Session, 'backend' | 'cluster' | 'store' | 'driver'>, namespace: string, signal: AbortSignal): Promise<boolean> => {
+const includesReleaseStorage = async (
+	{backend, cluster, store, driver}: Pick<Session, 'backend' | 'cluster' | 'store' | 'driver'>,
+	namespace: string,
+	signal: AbortSignal,
+): Promise<boolean> => {
 	if (backend !== 'folder') {
 		return true;
 	}
@@ -44,9 +58,17 @@ const includesReleaseStorage = async ({backend, cluster, store, driver}: Pick<Se
 		return true;
 	}
 
-	const storageObjects = await cluster?.list({
-		apiVersion: 'v1', kind: driver === 'configmap' ? 'ConfigMap' : 'Secret', namespace, labelSelector: null, fieldSelector: null, limit: 1,
-	}, signal);
+	const storageObjects = await cluster?.list(
+		{
+			apiVersion: 'v1',
+			kind: driver === 'configmap' ? 'ConfigMap' : 'Secret',
+			namespace,
+			labelSelector: null,
+			fieldSelector: null,
+			limit: 1,
+		},
+		signal,
+	);
 	return storageObjects?.ok === true;
 };
 
@@ -61,14 +83,27 @@ const selectRevisionsToCompare = (history: History, apis: Facts['apis']): readon
 		return [];
 	}
 
-	const otherRevisions = isPending(last.status) || last.status === 'failed' ? [getDeployedRevision(history)?.revision ?? null, recommendRevision(history, apis).revision, getRevisionsVisibleToHelm(history)[1]?.revision ?? null] : [];
+	const otherRevisions =
+		isPending(last.status) || last.status === 'failed'
+			? [
+					getDeployedRevision(history)?.revision ?? null,
+					recommendRevision(history, apis).revision,
+					getRevisionsVisibleToHelm(history)[1]?.revision ?? null,
+				]
+			: [];
 	return [...new Set([last.revision, ...otherRevisions.filter(revision => revision !== null)])];
 };
 
 /** True for a folder that contains release records but no live resources. */
-const hasNoLiveData = ({objects}: DriftReport): boolean => objects.length > 0 && objects.every(({state}) => state === 'unknown');
+const hasNoLiveData = ({objects}: DriftReport): boolean =>
+	objects.length > 0 && objects.every(({state}) => state === 'unknown');
 
-const readLiveHooks = async (session: CachedSession, cluster: Cluster, history: History, signal: AbortSignal): Promise<readonly LiveHook[]> => {
+const readLiveHooks = async (
+	session: CachedSession,
+	cluster: Cluster,
+	history: History,
+	signal: AbortSignal,
+): Promise<readonly LiveHook[]> => {
 	const last = getLastRevision(history);
 	const release = last?.record.decoded?.release ?? null;
 	if (release === null || release.hooks.length === 0) {
@@ -76,7 +111,15 @@ const readLiveHooks = async (session: CachedSession, cluster: Cluster, history: 
 	}
 
 	const discovery = await cluster.discover(signal);
-	const {hooks} = await readStoredManifest(session, release, {namespace: history.release.namespace ?? session.location.namespace, served: discovery.ok ? discovery.value.kinds : null}, signal);
+	const {hooks} = await readStoredManifest(
+		session,
+		release,
+		{
+			namespace: history.release.namespace ?? session.location.namespace,
+			served: discovery.ok ? discovery.value.kinds : null,
+		},
+		signal,
+	);
 	const results = await cluster.read(hooks, signal);
 	const liveHooks: LiveHook[] = [];
 	for (const [index, {kind, name}] of hooks.entries()) {
@@ -106,13 +149,19 @@ const readLiveHooks = async (session: CachedSession, cluster: Cluster, history: 
  * Read errors never abort the diagnosis: they are recorded as unknown facts, with the missing permission. For a folder
  * without live resources, the facts are marked as not requested.
  */
-async function * readLiveFacts(session: CachedSession, {history}: Pick<LoadedHistory, 'history'>, signal: AbortSignal): AsyncTask<LiveFacts> {
+async function* readLiveFacts(
+	session: CachedSession,
+	{history}: Pick<LoadedHistory, 'history'>,
+	signal: AbortSignal,
+): AsyncTask<LiveFacts> {
 	const [newest, ...otherRevisions] = selectRevisionsToCompare(history, await session.apis(history, signal));
 	if (session.cluster === null || newest === undefined) {
 		return ok(emptyLiveFacts);
 	}
 
-	const driftResult = yield * forwardProgress(inspectDriftFromHistory(session, {history}, {revision: newest, server: false}, signal));
+	const driftResult = yield* forwardProgress(
+		inspectDriftFromHistory(session, {history}, {revision: newest, server: false}, signal),
+	);
 	if (!driftResult.ok) {
 		const unreadableFact = toUnknown(driftResult.problem);
 		return ok({drift: unreadableFact, health: unreadableFact});
@@ -125,20 +174,30 @@ async function * readLiveFacts(session: CachedSession, {history}: Pick<LoadedHis
 
 	const scores = [computeMatchScore(newest, report.objects)];
 	for (const revision of otherRevisions) {
-		const otherDrift = getRevisionByNumber(history, revision) === null ? null : yield * forwardProgress(inspectDriftFromHistory(session, {history}, {revision, server: false}, signal));
+		const otherDrift =
+			getRevisionByNumber(history, revision) === null
+				? null
+				: yield* forwardProgress(
+						inspectDriftFromHistory(session, {history}, {revision, server: false}, signal),
+					);
 		if (otherDrift?.ok === true) {
 			scores.push(computeMatchScore(revision, otherDrift.value.objects));
 		}
 	}
 
-	const objects = report.objects.flatMap(({address, kind, name, health, state}) => health === null || state === 'unlisted' ? [] : [{address, kind, name, health}]);
+	const objects = report.objects.flatMap(({address, kind, name, health, state}) =>
+		health === null || state === 'unlisted' ? [] : [{address, kind, name, health}],
+	);
 	return ok({
 		drift: toKnown({report, scores}),
 		health: toKnown({objects, hooks: await readLiveHooks(session, session.cluster, history, signal)}),
 	});
 }
 
-type FactCollectionSession = Pick<Session, 'helm' | 'backend' | 'location' | 'connectionFlags' | 'staleAfter' | 'clientDead' | 'config'>;
+type FactCollectionSession = Pick<
+	Session,
+	'helm' | 'backend' | 'location' | 'connectionFlags' | 'staleAfter' | 'clientDead' | 'config'
+>;
 
 const detectLocalHelm = async ({helm}: FactCollectionSession, signal: AbortSignal): Promise<MaybeKnown<HelmBinary>> => {
 	if (helm === null) {
@@ -160,7 +219,13 @@ const emptyLockClientFacts: LockClientFacts = {samples: notRequested, runners: n
 const emptyExternalFacts: ExternalFacts = {log: notRequested, elsewhere: notRequested};
 
 /** Facts that the caller has already collected. */
-type CollectedFacts = {readonly live?: LiveFacts; readonly around?: RelatedClusterFacts; readonly leftovers?: Facts['leftovers']; readonly userInput?: ExternalFacts; readonly client?: LockClientFacts};
+type CollectedFacts = {
+	readonly live?: LiveFacts;
+	readonly around?: RelatedClusterFacts;
+	readonly leftovers?: Facts['leftovers'];
+	readonly userInput?: ExternalFacts;
+	readonly client?: LockClientFacts;
+};
 
 /**
  * Assembles the input to the runbook rules: history, live resources, lock state, owners, the local Helm version and log
@@ -168,24 +233,41 @@ type CollectedFacts = {readonly live?: LiveFacts; readonly around?: RelatedClust
  * Anything that was not collected is `not-asked`, so that rules do not mistake it for absent. `target` is null for a
  * dump, because there is no cluster to run commands against.
  */
-export const gatherFacts = async (session: FactCollectionSession, loaded: LoadedHistory, signal: AbortSignal, collected: CollectedFacts = {}): Promise<Facts> => {
-	const {live = emptyLiveFacts, around: contextFacts = uncheckedClusterFacts, leftovers: orphanedResources = notRequested, userInput: externalFacts = emptyExternalFacts, client = emptyLockClientFacts} = collected;
+export const gatherFacts = async (
+	session: FactCollectionSession,
+	loaded: LoadedHistory,
+	signal: AbortSignal,
+	collected: CollectedFacts = {},
+): Promise<Facts> => {
+	const {
+		live = emptyLiveFacts,
+		around: contextFacts = uncheckedClusterFacts,
+		leftovers: orphanedResources = notRequested,
+		userInput: externalFacts = emptyExternalFacts,
+		client = emptyLockClientFacts,
+	} = collected;
 	const {gitOpsOwners: makers, ...otherContextFacts} = contextFacts;
 	const {history, serverTime, serverTimeIsFloor} = loaded;
 	const {backend, location, connectionFlags, staleAfter, clientDead, config} = session;
 	const time = {now: serverTime, nowIsFloor: serverTimeIsFloor, staleAfter, clientDead};
-	const owners = findExternalOwners(history, live.drift.known ? live.drift.value.report.objects.map(({live: object}) => object) : [], makers);
+	const owners = findExternalOwners(
+		history,
+		live.drift.known ? live.drift.value.report.objects.map(({live: object}) => object) : [],
+		makers,
+	);
 	const namespace = history.release.namespace ?? location.namespace;
-	const policies = resolveAllPolicies({
-		context: location.context, namespace, name: history.release.name, isOwned: owners.length > 0,
-	}, config.policies);
+	const policies = resolveAllPolicies(
+		{context: location.context, namespace, name: history.release.name, isOwned: owners.length > 0},
+		config.policies,
+	);
 	return Object.freeze({
 		release: history.release,
 		history,
 		lock: evaluateLock(history, {
-			...time, policyTimeout: getLockPolicyTimeout(policies, history), live: checkFullyApplied(history, {...live, apis: contextFacts.apis}), signs: getLockActivity({
-				history, now: serverTime, ...live, ...client,
-			}),
+			...time,
+			policyTimeout: getLockPolicyTimeout(policies, history),
+			live: checkFullyApplied(history, {...live, apis: contextFacts.apis}),
+			signs: getLockActivity({history, now: serverTime, ...live, ...client}),
 		}),
 		...time,
 		owners,
@@ -214,9 +296,10 @@ export type TriagedRelease = LoadedHistory & {readonly triage: Triage};
 
 /** A release without records can still be diagnosed from a log or from its orphaned resources. */
 export const createEmptyHistory = ({location, driver}: Session, {namespace, name}: ReleaseQuery): LoadedHistory => ({
-	history: buildHistory({
-		namespace: namespace ?? location.namespace, name, revision: null, driver: driver ?? 'secret',
-	}, []),
+	history: buildHistory(
+		{namespace: namespace ?? location.namespace, name, revision: null, driver: driver ?? 'secret'},
+		[],
+	),
 	serverTime: null,
 	serverTimeIsFloor: false,
 });
@@ -225,20 +308,34 @@ export const createEmptyHistory = ({location, driver}: Session, {namespace, name
  * Finds the resources of a release that has no records. Skipped without a cluster, or if a dump does not include
  * release storage.
  */
-const collectOrphanedResources = async (cachedSession: CachedSession, {namespace, name}: ReleaseQuery, signal: AbortSignal): Promise<Facts['leftovers']> => {
+const collectOrphanedResources = async (
+	cachedSession: CachedSession,
+	{namespace, name}: ReleaseQuery,
+	signal: AbortSignal,
+): Promise<Facts['leftovers']> => {
 	const location = namespace ?? cachedSession.location.namespace;
-	return cachedSession.cluster !== null && await includesReleaseStorage(cachedSession, location, signal) ? readOrphanedResources(cachedSession, cachedSession.cluster, {name, namespace: location}, signal) : notRequested;
+	return cachedSession.cluster !== null && (await includesReleaseStorage(cachedSession, location, signal))
+		? readOrphanedResources(cachedSession, cachedSession.cluster, {name, namespace: location}, signal)
+		: notRequested;
 };
 
 /**
  * Returns the log findings and other releases with the same name. Searches for those only if the release has no
  * records, a payload names another namespace, or the log suggests a wrong namespace.
  */
-async function * readExternalFacts(session: Session, {history}: LoadedHistory, {log = null, live = false}: Pick<TriageQuery, 'log' | 'live'>, signal: AbortSignal): AsyncGenerator<TaskUpdate<never>, ExternalFacts, void> {
-	const shouldSearch = history.revisions.length === 0 || (live && history.revisions.some(revision => isMisplacedRecord(revision))) || (log !== null && suggestsWrongLocation(log, history.release));
+async function* readExternalFacts(
+	session: Session,
+	{history}: LoadedHistory,
+	{log = null, live = false}: Pick<TriageQuery, 'log' | 'live'>,
+	signal: AbortSignal,
+): AsyncGenerator<TaskUpdate<never>, ExternalFacts, void> {
+	const shouldSearch =
+		history.revisions.length === 0 ||
+		(live && history.revisions.some(revision => isMisplacedRecord(revision))) ||
+		(log !== null && suggestsWrongLocation(log, history.release));
 	return {
 		log: log === null ? notRequested : toKnown(log),
-		elsewhere: shouldSearch ? yield * findSameNameReleases(session, history.release, signal) : notRequested,
+		elsewhere: shouldSearch ? yield* findSameNameReleases(session, history.release, signal) : notRequested,
 	};
 }
 
@@ -251,40 +348,65 @@ export type ReleaseFacts = LoadedHistory & {readonly facts: Facts};
  * Unreadable resources are reported as unknown.
  * Errors: `interrupted` and errors from `loadHistory`.
  */
-export async function * collectReleaseFacts(session: Session, query: TriageQuery, signal: AbortSignal, cachedSession: CachedSession = createCachedSession(session)): AsyncTask<ReleaseFacts> {
+export async function* collectReleaseFacts(
+	session: Session,
+	query: TriageQuery,
+	signal: AbortSignal,
+	cachedSession: CachedSession = createCachedSession(session),
+): AsyncTask<ReleaseFacts> {
 	const {log = null, samples = notRequested} = query;
-	const read = yield * forwardProgress(loadHistory(session, query, signal));
+	const read = yield* forwardProgress(loadHistory(session, query, signal));
 	const isMissing = !read.ok && read.problem.code === 'not-found';
-	const orphanedResources = isMissing && query.live === true ? await collectOrphanedResources(cachedSession, query, signal) : notRequested;
+	const orphanedResources =
+		isMissing && query.live === true ? await collectOrphanedResources(cachedSession, query, signal) : notRequested;
 	const emptyHistory = createEmptyHistory(session, query);
 	const isMentionedInLog = log !== null && hasErrorsForRelease(log, emptyHistory.history.release);
-	const loaded = isMissing && (isMentionedInLog || (orphanedResources.known && orphanedResources.value.length > 0)) ? ok(emptyHistory) : read;
+	const loaded =
+		isMissing && (isMentionedInLog || (orphanedResources.known && orphanedResources.value.length > 0))
+			? ok(emptyHistory)
+			: read;
 	if (!loaded.ok) {
 		return loaded;
 	}
 
-	const contextPromise = query.live === true ? readRelatedClusterFacts(cachedSession, loaded.value, signal, log) : uncheckedClusterFacts;
-	const live = query.live === true ? yield * forwardProgress(readLiveFacts(cachedSession, loaded.value, signal)) : ok(emptyLiveFacts);
-	const externalFacts = yield * readExternalFacts(session, loaded.value, query, signal);
-	const runners = query.live === true ? yield * forwardProgress(readRunners(cachedSession, loaded.value.history, signal)) : ok(notRequested);
+	const contextPromise =
+		query.live === true ? readRelatedClusterFacts(cachedSession, loaded.value, signal, log) : uncheckedClusterFacts;
+	const live =
+		query.live === true
+			? yield* forwardProgress(readLiveFacts(cachedSession, loaded.value, signal))
+			: ok(emptyLiveFacts);
+	const externalFacts = yield* readExternalFacts(session, loaded.value, query, signal);
+	const runners =
+		query.live === true
+			? yield* forwardProgress(readRunners(cachedSession, loaded.value.history, signal))
+			: ok(notRequested);
 	const facts = await gatherFacts(cachedSession, loaded.value, signal, {
 		live: live.ok ? live.value : emptyLiveFacts,
 		around: await contextPromise,
 		leftovers: orphanedResources,
 		userInput: externalFacts,
-		client: {samples, runners: runners.ok ? runners.value : notRequested, localRun: await findLocalHelmRun(cachedSession, loaded.value.history)},
+		client: {
+			samples,
+			runners: runners.ok ? runners.value : notRequested,
+			localRun: await findLocalHelmRun(cachedSession, loaded.value.history),
+		},
 	});
 	return signal.aborted ? failTriageInterrupted(query) : ok({...loaded.value, facts});
 }
 
-const failTriageInterrupted = ({name}: ReleaseQuery): ReturnType<typeof fail> => fail('interrupted', `Triage of ${name} was interrupted.`);
+const failTriageInterrupted = ({name}: ReleaseQuery): ReturnType<typeof fail> =>
+	fail('interrupted', `Triage of ${name} was interrupted.`);
 
 /**
  * Diagnoses a release and recommends next steps. Yields no partial result, because a diagnosis based on labels alone
  * could be wrong. Errors: see `collectReleaseFacts`.
  */
-export async function * triageRelease(session: Session, query: TriageQuery, signal: AbortSignal): AsyncTask<TriagedRelease> {
-	const read = yield * forwardProgress(collectReleaseFacts(session, query, signal));
+export async function* triageRelease(
+	session: Session,
+	query: TriageQuery,
+	signal: AbortSignal,
+): AsyncTask<TriagedRelease> {
+	const read = yield* forwardProgress(collectReleaseFacts(session, query, signal));
 	if (!read.ok) {
 		return read;
 	}

@@ -8,7 +8,13 @@ import {createEvidence, insertEvidence} from './evidence/records.ts';
 import {mergeLogErrors} from './log-findings.ts';
 import {listUncheckedItems} from './not-checked.ts';
 import {pauseInstructions, toolDisplayNames} from './ownership/owner.ts';
-import {contextOnlyRuleIds, ruleSuppressions, severitiesDescending, supportingRuleIds, topPriorityRuleIds} from './precedence.ts';
+import {
+	contextOnlyRuleIds,
+	ruleSuppressions,
+	severitiesDescending,
+	supportingRuleIds,
+	topPriorityRuleIds,
+} from './precedence.ts';
 import {runbookRules} from './rules/registry.ts';
 import type {Facts, Finding, Option, Triage} from './types.ts';
 
@@ -24,7 +30,11 @@ const guardMisplacedRecords = (finding: Finding, {history}: Facts): Finding => {
 	}
 
 	const options = finding.options.filter(option => !runsHelm(option));
-	return {...finding, options, recommended: options.some(({id}) => id === finding.recommended) ? finding.recommended : null};
+	return {
+		...finding,
+		options,
+		recommended: options.some(({id}) => id === finding.recommended) ? finding.recommended : null,
+	};
 };
 
 /**
@@ -40,10 +50,20 @@ const guardExternalOwners = (finding: Finding, {owners}: Facts): Finding => {
 	const pause = `${toolDisplayNames[owner.tool]} paused first: ${pauseInstructions[owner.tool]}`;
 	return {
 		...finding,
-		evidence: insertEvidence(finding.evidence, owners.map(({tool, mark, where}) => createEvidence(`managed by ${toolDisplayNames[tool]}: ${mark}`, where))),
-		options: finding.options.map(option => option.id === 'wait' ? option : {...option, needs: option.needs === null ? pause : `${pause}; then ${option.needs}`}),
+		evidence: insertEvidence(
+			finding.evidence,
+			owners.map(({tool, mark, where}) => createEvidence(`managed by ${toolDisplayNames[tool]}: ${mark}`, where)),
+		),
+		options: finding.options.map(option =>
+			option.id === 'wait'
+				? option
+				: {...option, needs: option.needs === null ? pause : `${pause}; then ${option.needs}`},
+		),
 		recommended: null,
-		avoid: [`Do not act until ${toolDisplayNames[owner.tool]} is paused: it will revert your changes or create a new revision.`, ...finding.avoid],
+		avoid: [
+			`Do not act until ${toolDisplayNames[owner.tool]} is paused: it will revert your changes or create a new revision.`,
+			...finding.avoid,
+		],
 	};
 };
 
@@ -61,8 +81,13 @@ export const applyUpgradePolicy = (finding: Finding, {policies, helm}: Pick<Fact
 		options: finding.options.map(option => {
 			const needs = option.needs ?? '';
 			const flags = policy.flags.filter(flag => !needs.includes(flag.split('=', 1)[0]!));
-			const notes = [...flags.length === 0 ? [] : [`your policy adds ${flags.join(' ')} (${policy.sources.join('; ')})`], ...policy.notes];
-			return option.id === 'upgrade' && notes.length > 0 ? {...option, needs: [...needs === '' ? [] : [needs], ...notes].join('; ')} : option;
+			const notes = [
+				...(flags.length === 0 ? [] : [`your policy adds ${flags.join(' ')} (${policy.sources.join('; ')})`]),
+				...policy.notes,
+			];
+			return option.id === 'upgrade' && notes.length > 0
+				? {...option, needs: [...(needs === '' ? [] : [needs]), ...notes].join('; ')}
+				: option;
 		}),
 	};
 };
@@ -70,8 +95,17 @@ export const applyUpgradePolicy = (finding: Finding, {policies, helm}: Pick<Fact
 /** Whether the finding's primary evidence comes from a release record. */
 const isBackedByRecord = ({evidence}: Finding): boolean => (evidence[0]?.revision ?? null) !== null;
 
-const isSymptom = (finding: Finding, all: readonly Finding[]): boolean => ruleSuppressions.some(({of, from, recorded, rows: hidden}) =>
-	hidden.includes(finding.row) && all.some(other => other.row === of && severitiesDescending.indexOf(other.severity) <= severitiesDescending.indexOf(from) && (recorded !== true || isBackedByRecord(other))));
+const isSymptom = (finding: Finding, all: readonly Finding[]): boolean =>
+	ruleSuppressions.some(
+		({of, from, recorded, rows: hidden}) =>
+			hidden.includes(finding.row) &&
+			all.some(
+				other =>
+					other.row === of &&
+					severitiesDescending.indexOf(other.severity) <= severitiesDescending.indexOf(from) &&
+					(recorded !== true || isBackedByRecord(other)),
+			),
+	);
 
 /**
  * Lower ranks sort first: findings that require waiting or block every Helm action, then the rest by severity, then
@@ -79,7 +113,11 @@ const isSymptom = (finding: Finding, all: readonly Finding[]): boolean => ruleSu
  */
 const rankFinding = ({row: rule, severity}: Finding, facts: Facts): number => {
 	const blocksHelm = rule === 'history-hole' && facts.history.anomalies.some(({code}) => code === 'elsewhere');
-	return blocksHelm || topPriorityRuleIds.includes(rule) ? -1 : (supportingRuleIds.includes(rule) ? severitiesDescending.length : severitiesDescending.indexOf(severity));
+	return blocksHelm || topPriorityRuleIds.includes(rule)
+		? -1
+		: supportingRuleIds.includes(rule)
+			? severitiesDescending.length
+			: severitiesDescending.indexOf(severity);
 };
 
 const countLiveResources = ({drift}: Facts): Triage['live'] => {
@@ -87,7 +125,10 @@ const countLiveResources = ({drift}: Facts): Triage['live'] => {
 		return null;
 	}
 
-	const {report: {objects, summary}, scores} = drift.value;
+	const {
+		report: {objects, summary},
+		scores,
+	} = drift.value;
 	const [newest] = scores;
 	return {
 		objects: newest?.objects ?? 0,
@@ -113,21 +154,40 @@ export function triage(facts: Facts): Triage {
 		}
 	}
 
-	const causes = mergeLogErrors(facts, found.filter(finding => !isSymptom(finding, found)));
-	const hasOnlyContext = causes.every(({row: rule, severity}) => supportingRuleIds.includes(rule) || (severity === 'info' && contextOnlyRuleIds.includes(rule)));
+	const causes = mergeLogErrors(
+		facts,
+		found.filter(finding => !isSymptom(finding, found)),
+	);
+	const hasOnlyContext = causes.every(
+		({row: rule, severity}) =>
+			supportingRuleIds.includes(rule) || (severity === 'info' && contextOnlyRuleIds.includes(rule)),
+	);
 	const findings = (hasOnlyContext ? causes.filter(({row: rule}) => !supportingRuleIds.includes(rule)) : causes)
 		.map((finding, index) => ({finding, index, weight: rankFinding(finding, facts)}))
 		.toSorted((a, b) => chainComparisons(a.weight - b.weight, a.index - b.index))
-		.map(({finding}) => guardExternalOwners(guardForeignOwnedResources(applyUpgradePolicy(guardMisplacedRecords(finding, facts), facts), facts), facts));
+		.map(({finding}) =>
+			guardExternalOwners(
+				guardForeignOwnedResources(applyUpgradePolicy(guardMisplacedRecords(finding, facts), facts), facts),
+				facts,
+			),
+		);
 	const [first] = findings;
 	return {
 		release: facts.history.release,
 		verdict: facts.lock?.verdict ?? 'none',
 		lock: facts.lock,
 		findings,
-		recommended: first === undefined || first.recommended === null ? null : first.options.find(({id}) => id === first.recommended) ?? null,
+		recommended:
+			first === undefined || first.recommended === null
+				? null
+				: (first.options.find(({id}) => id === first.recommended) ?? null),
 		target: recommendTarget(facts),
-		match: facts.drift.known ? facts.drift.value.scores.map(score => ({...score, status: getRevisionByNumber(facts.history, score.revision)?.status ?? null})) : [],
+		match: facts.drift.known
+			? facts.drift.value.scores.map(score => ({
+					...score,
+					status: getRevisionByNumber(facts.history, score.revision)?.status ?? null,
+				}))
+			: [],
 		live: countLiveResources(facts),
 		unknown: listUncheckedItems(facts),
 	};

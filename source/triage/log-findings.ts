@@ -1,7 +1,13 @@
 import type {ExplainFinding, RuleId} from '../explain/types.ts';
 import {getLastRevision} from '../release/history/revisions.ts';
 import {formatLogLocation, getLogErrors, mayStillApply, parseRevisionError} from './evidence/failure.ts';
-import {buildSameNameEvidence, createEvidence, createRecordEvidence, getFirstLine, insertEvidence} from './evidence/records.ts';
+import {
+	buildSameNameEvidence,
+	createEvidence,
+	createRecordEvidence,
+	getFirstLine,
+	insertEvidence,
+} from './evidence/records.ts';
 import {severitiesDescending} from './precedence.ts';
 import {runbookRules} from './rules/registry.ts';
 import type {Facts, Finding, Rule} from './types.ts';
@@ -30,9 +36,11 @@ const addLogEvidence = (finding: Finding, facts: Facts, logError: ExplainFinding
 	return hasEvidenceFrom(finding, where)
 		? finding
 		: {
-			...finding,
-			evidence: insertEvidence(finding.evidence, [createEvidence(`the log says: ${getFirstLine(logError.text)}`, where)]),
-		};
+				...finding,
+				evidence: insertEvidence(finding.evidence, [
+					createEvidence(`the log says: ${getFirstLine(logError.text)}`, where),
+				]),
+			};
 };
 
 const lowercaseFirst = (text: string): string => `${text.charAt(0).toLowerCase()}${text.slice(1)}`;
@@ -54,17 +62,20 @@ const summarizeLogError = (facts: Facts, logError: ExplainFinding, {title, page}
 
 	return past === null
 		? {
-			severity: 'info',
-			confidence: 'cannot-tell',
-			title: `The release history does not confirm the log: ${lowercaseFirst(title)}.`,
-			meaning: `The log predates ${last === null ? 'the latest revision' : `revision ${last.revision} (${last.status ?? 'no status'})`}, or is from another release or cluster.`,
-		}
+				severity: 'info',
+				confidence: 'cannot-tell',
+				title: `The release history does not confirm the log: ${lowercaseFirst(title)}.`,
+				meaning:
+					'The log predates ' +
+					`${last === null ? 'the latest revision' : `revision ${last.revision} (${last.status ?? 'no status'})`}, ` +
+					'or is from another release or cluster.',
+			}
 		: {
-			severity: 'info',
-			confidence: 'likely',
-			title: `The log is about an earlier failure, in revision ${past.revision}: ${lowercaseFirst(title)}.`,
-			meaning: `It was followed by revision ${last?.revision ?? 'unknown'} (${last?.status ?? 'no status'}).`,
-		};
+				severity: 'info',
+				confidence: 'likely',
+				title: `The log is about an earlier failure, in revision ${past.revision}: ${lowercaseFirst(title)}.`,
+				meaning: `It was followed by revision ${last?.revision ?? 'unknown'} (${last?.status ?? 'no status'}).`,
+			};
 };
 
 const buildLogOnlyFindings = (facts: Facts, logError: ExplainFinding): readonly Finding[] => {
@@ -72,31 +83,57 @@ const buildLogOnlyFindings = (facts: Facts, logError: ExplainFinding): readonly 
 	const last = getLastRevision(facts.history);
 	return rule === undefined
 		? []
-		: [{
-			row: rule.id,
-			...summarizeLogError(facts, logError, rule),
-			evidence: [
-				createEvidence(`the log says: ${getFirstLine(logError.text)}`, formatLogLocation(facts, logError)),
-				...(logError.object === null ? [] : [createEvidence(`resource: ${logError.object}`, formatLogLocation(facts, logError))]),
-				...(last === null ? [createRecordEvidence(null, 'Helm finds no readable record of this release'), ...buildSameNameEvidence(facts)] : [createRecordEvidence(last, `status of the latest revision: ${last.status ?? 'none'}`)]),
-			],
-			options: [],
-			recommended: null,
-			avoid: ['Do not act on a log alone: first check that it is from this release and newer than its latest revision.'],
-		}];
+		: [
+				{
+					row: rule.id,
+					...summarizeLogError(facts, logError, rule),
+					evidence: [
+						createEvidence(
+							`the log says: ${getFirstLine(logError.text)}`,
+							formatLogLocation(facts, logError),
+						),
+						...(logError.object === null
+							? []
+							: [createEvidence(`resource: ${logError.object}`, formatLogLocation(facts, logError))]),
+						...(last === null
+							? [
+									createRecordEvidence(null, 'Helm finds no readable record of this release'),
+									...buildSameNameEvidence(facts),
+								]
+							: [createRecordEvidence(last, `status of the latest revision: ${last.status ?? 'none'}`)]),
+					],
+					options: [],
+					recommended: null,
+					avoid: [
+						'Do not act on a log alone: first check that it is from this release and newer than its latest revision.',
+					],
+				},
+			];
 };
 
 /** A related finding from cluster state replaces a finding based only on the log, if it is at least as severe. */
 const mergeLogError = (facts: Facts, logError: ExplainFinding, findings: readonly Finding[]): readonly Finding[] => {
 	const where = formatLogLocation(facts, logError);
-	const relatedRules = new Set([...logError.alternatives, ...relatedRulesByLogError[logError.row] ?? []]);
-	const directFinding = findings.find(({row: rule}) => rule === logError.row) ?? findings.find(finding => relatedRules.has(finding.row) && hasEvidenceFrom(finding, where));
+	const relatedRules = new Set([...logError.alternatives, ...(relatedRulesByLogError[logError.row] ?? [])]);
+	const directFinding =
+		findings.find(({row: rule}) => rule === logError.row) ??
+		findings.find(finding => relatedRules.has(finding.row) && hasEvidenceFrom(finding, where));
 	const relatedFinding = findings.find(finding => relatedRules.has(finding.row) && !hasEvidenceFrom(finding, where));
-	if (directFinding === undefined || (relatedFinding !== undefined && hasEvidenceFrom(directFinding, where) && severitiesDescending.indexOf(relatedFinding.severity) <= severitiesDescending.indexOf(directFinding.severity))) {
-		return relatedFinding === undefined ? [...findings, ...buildLogOnlyFindings(facts, logError)] : findings.filter(finding => finding !== directFinding).map(finding => finding === relatedFinding ? addLogEvidence(finding, facts, logError) : finding);
+	if (
+		directFinding === undefined ||
+		(relatedFinding !== undefined &&
+			hasEvidenceFrom(directFinding, where) &&
+			severitiesDescending.indexOf(relatedFinding.severity) <=
+				severitiesDescending.indexOf(directFinding.severity))
+	) {
+		return relatedFinding === undefined
+			? [...findings, ...buildLogOnlyFindings(facts, logError)]
+			: findings
+					.filter(finding => finding !== directFinding)
+					.map(finding => (finding === relatedFinding ? addLogEvidence(finding, facts, logError) : finding));
 	}
 
-	return findings.map(finding => finding === directFinding ? addLogEvidence(finding, facts, logError) : finding);
+	return findings.map(finding => (finding === directFinding ? addLogEvidence(finding, facts, logError) : finding));
 };
 
 /**
@@ -108,7 +145,9 @@ const mergeLogError = (facts: Facts, logError: ExplainFinding, findings: readonl
  */
 export const mergeLogErrors = (facts: Facts, findings: readonly Finding[]): readonly Finding[] => {
 	const logErrors = getLogErrors(facts);
-	const distinctErrors = logErrors.filter(({row: rule}, index) => logErrors.findIndex(logError => logError.row === rule) === index).slice(0, maxReportedLogErrors);
+	const distinctErrors = logErrors
+		.filter(({row: rule}, index) => logErrors.findIndex(logError => logError.row === rule) === index)
+		.slice(0, maxReportedLogErrors);
 	let merged = findings;
 	for (const logError of distinctErrors) {
 		merged = mergeLogError(facts, logError, merged);

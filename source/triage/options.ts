@@ -1,5 +1,20 @@
 import {getPolicyValues} from '../config/policy.ts';
-import {buildAdoptCommand, buildHelmRollbackCommand, buildRecoverValuesCommand, buildRepairCommand, buildTriageUninstallCommand, buildUnlockCommand, hasControlCharacters, quoteCommand, validateCommandTarget, validateTriageCommandTarget, type CommandTarget, type FixCode, type TriageCommandTarget, type UnlockStrategy} from '../helm/command.ts';
+import {
+	buildAdoptCommand,
+	buildHelmRollbackCommand,
+	buildRecoverValuesCommand,
+	buildRepairCommand,
+	buildTriageUninstallCommand,
+	buildUnlockCommand,
+	hasControlCharacters,
+	quoteCommand,
+	validateCommandTarget,
+	validateTriageCommandTarget,
+	type CommandTarget,
+	type FixCode,
+	type TriageCommandTarget,
+	type UnlockStrategy,
+} from '../helm/command.ts';
 import {findBlockingRecord, findRecordToRemove, getLastRevision} from '../release/history/revisions.ts';
 import type {Revision} from '../release/history/types.ts';
 import type {Facts, Option, Risk} from './types.ts';
@@ -9,19 +24,37 @@ type OptionCommand = Pick<Option, 'command' | 'needs'>;
 /**
  * Builds a Helm command, or explains why there is none. Offline input has no cluster, so access becomes a prerequisite.
  */
-const suggestHelmCommand = ({target, helm, release}: Facts, build: (target: CommandTarget) => readonly string[]): OptionCommand => {
+const suggestHelmCommand = (
+	{target, helm, release}: Facts,
+	build: (target: CommandTarget) => readonly string[],
+): OptionCommand => {
 	const location = target ?? {context: null, namespace: release.namespace ?? '', flags: []};
 	const invalidReason = validateCommandTarget({release: release.name, ...location});
-	const command = invalidReason === null ? quoteCommand(build({helm: target !== null && helm.known ? helm.value : null, release: release.name, ...location})) : null;
+	const command =
+		invalidReason === null
+			? quoteCommand(
+					build({
+						helm: target !== null && helm.known ? helm.value : null,
+						release: release.name,
+						...location,
+					}),
+				)
+			: null;
 	return target === null
-		? {command: null, needs: `access to the cluster these records came from${command === null ? '' : `; then run: ${command}`}`}
+		? {
+				command: null,
+				needs: `access to the cluster these records came from${command === null ? '' : `; then run: ${command}`}`,
+			}
 		: {command, needs: invalidReason === null ? null : `names that are safe to use in a command: ${invalidReason}`};
 };
 
 /** Describes the record that must be removed before Helm can write the next revision, if there is one. */
 const describeBlockingRecord = ({history}: Facts): string | null => {
 	const broken = findBlockingRecord(history);
-	return broken === null ? null : `record ${broken.revision ?? broken.record.object.name} removed first: Helm cannot decode it and fails with "release: already exists"`;
+	return broken === null
+		? null
+		: `record ${broken.revision ?? broken.record.object.name} removed first: ` +
+				'Helm cannot decode it and fails with "release: already exists"';
 };
 
 type RollbackOptionInput = {readonly to: number; readonly risk: Risk; readonly warning: string | null};
@@ -31,21 +64,32 @@ export const buildRollbackOption = (facts: Facts, {to, risk, warning}: RollbackO
 	id: 'rollback',
 	title: `Roll back to revision ${to}`,
 	risk,
-	...(describeBlockingRecord(facts) === null ? suggestHelmCommand(facts, target => buildHelmRollbackCommand({...target, to, policy: getPolicyValues(facts.policies.rollback)})) : {command: null, needs: describeBlockingRecord(facts)}),
-	effect: [`Helm creates revision ${(getLastRevision(facts.history)?.revision ?? to) + 1} from revision ${to}, applies it and runs its rollback hooks.`, ...(warning === null ? [] : [warning])].join(' '),
+	...(describeBlockingRecord(facts) === null
+		? suggestHelmCommand(facts, target =>
+				buildHelmRollbackCommand({...target, to, policy: getPolicyValues(facts.policies.rollback)}),
+			)
+		: {command: null, needs: describeBlockingRecord(facts)}),
+	effect: [
+		`Helm creates revision ${(getLastRevision(facts.history)?.revision ?? to) + 1} from revision ${to}, ` +
+			'applies it and runs its rollback hooks.',
+		...(warning === null ? [] : [warning]),
+	].join(' '),
 	undo: 'Run another upgrade or rollback.',
 	revision: to,
 });
 
 /** Describes how to recover a revision's user-supplied values from its record into a private file. */
-export const describeValuesRecovery = ({target, release: {name, namespace: releaseNamespace}, connectionFlags}: Facts, revision: number): string => {
+export const describeValuesRecovery = (
+	{target, release: {name, namespace: releaseNamespace}, connectionFlags}: Facts,
+	revision: number,
+): string => {
 	const namespace = target?.namespace ?? releaseNamespace ?? '';
 	const invalidReason = validateTriageCommandTarget({release: name, namespace, connectionFlags});
 	const description = `the values of revision ${revision} in a private file`;
 	return invalidReason === null
-		? `${description}: ${quoteCommand(buildRecoverValuesCommand({
-			release: name, namespace, revision, connectionFlags,
-		}))}`
+		? `${description}: ${quoteCommand(
+				buildRecoverValuesCommand({release: name, namespace, revision, connectionFlags}),
+			)}`
 		: `${description} (${invalidReason})`;
 };
 
@@ -61,23 +105,42 @@ export const buildUpgradeOption = (effect: string, helmCommand = 'helm upgrade')
 	revision: null,
 });
 
-export const buildWaitOption = (needs: string, effect: string): Option => ({id: 'wait', title: 'Wait', risk: 'low', command: null, needs, effect, undo: 'Nothing to undo.', revision: null});
+export const buildWaitOption = (needs: string, effect: string): Option => ({
+	id: 'wait',
+	title: 'Wait',
+	risk: 'low',
+	command: null,
+	needs,
+	effect,
+	undo: 'Nothing to undo.',
+	revision: null,
+});
 
 /**
  * Builds a helm-triage command, or explains why there is none. For offline input, `shortCommand` tells the user what to
  * run against the cluster.
  */
-const suggestTriageCommand = ({target, release: {name}, connectionFlags}: Facts, shortCommand: string, build: (location: TriageCommandTarget) => readonly string[]): OptionCommand => {
+const suggestTriageCommand = (
+	{target, release: {name}, connectionFlags}: Facts,
+	shortCommand: string,
+	build: (location: TriageCommandTarget) => readonly string[],
+): OptionCommand => {
 	if (target === null) {
-		return {command: null, needs: `access to the cluster these records came from; then run: helm-triage ${shortCommand}`};
+		return {
+			command: null,
+			needs: `access to the cluster these records came from; then run: helm-triage ${shortCommand}`,
+		};
 	}
 
 	const location = {release: name, namespace: target.namespace, connectionFlags};
 	const invalidReason = validateTriageCommandTarget(location);
-	return invalidReason === null ? {command: quoteCommand(build(location)), needs: null} : {command: null, needs: `names that are safe to use in a command: ${invalidReason}`};
+	return invalidReason === null
+		? {command: quoteCommand(build(location)), needs: null}
+		: {command: null, needs: `names that are safe to use in a command: ${invalidReason}`};
 };
 
-const suggestUnlockCommand = (facts: Facts, strategy: UnlockStrategy): OptionCommand => suggestTriageCommand(facts, `unlock --to=${strategy}`, location => buildUnlockCommand({...location, strategy}));
+const suggestUnlockCommand = (facts: Facts, strategy: UnlockStrategy): OptionCommand =>
+	suggestTriageCommand(facts, `unlock --to=${strategy}`, location => buildUnlockCommand({...location, strategy}));
 
 type UninstallOptionInput = {readonly title: string; readonly noHooks: boolean; readonly effect: string};
 
@@ -86,7 +149,9 @@ export const buildUninstallOption = (facts: Facts, {title, noHooks, effect}: Uni
 	id: 'uninstall',
 	title,
 	risk: 'high',
-	...suggestTriageCommand(facts, `uninstall${noHooks ? ' --no-hooks' : ''}`, location => buildTriageUninstallCommand({...location, more: noHooks ? ['--no-hooks'] : []})),
+	...suggestTriageCommand(facts, `uninstall${noHooks ? ' --no-hooks' : ''}`, location =>
+		buildTriageUninstallCommand({...location, more: noHooks ? ['--no-hooks'] : []}),
+	),
 	effect,
 	undo: 'helm-triage undo restores only the release records. Deleted resources, including PVCs and their data, are lost.',
 	revision: null,
@@ -97,27 +162,36 @@ export const buildRestoreOption = (facts: Facts, revision: number | null): Optio
 	id: 'complete',
 	title: `Restore revision ${revision}`,
 	risk: 'low',
-	...suggestTriageCommand(facts, 'uninstall --bring-back', location => buildTriageUninstallCommand({...location, more: ['--bring-back']})),
-	effect: `Marks revision ${revision} deployed so that upgrades work again. Live resources do not change. Blocked if any resource is missing.`,
+	...suggestTriageCommand(facts, 'uninstall --bring-back', location =>
+		buildTriageUninstallCommand({...location, more: ['--bring-back']}),
+	),
+	effect:
+		`Marks revision ${revision} deployed so that upgrades work again. Live resources do not change. ` +
+		'Blocked if any resource is missing.',
 	undo: 'helm-triage undo restores the record, unless the release has changed since.',
 	revision,
 });
 
-const suggestRepairCommand = ({target, release: {name}, connectionFlags}: Facts, fix: FixCode, extraArguments: readonly string[]): OptionCommand => {
+const suggestRepairCommand = (
+	{target, release: {name}, connectionFlags}: Facts,
+	fix: FixCode,
+	extraArguments: readonly string[],
+): OptionCommand => {
 	if (target === null) {
-		return {command: null, needs: `access to the cluster these records came from; then run: helm-triage repair --fix=${fix}`};
+		return {
+			command: null,
+			needs: `access to the cluster these records came from; then run: helm-triage repair --fix=${fix}`,
+		};
 	}
 
 	const location = {release: name, namespace: target.namespace, connectionFlags};
 	const invalidReason = validateTriageCommandTarget(location);
 	return invalidReason === null && !extraArguments.some(flag => hasControlCharacters(flag))
-		? {
-			command: quoteCommand(buildRepairCommand({
-				...location, fix, more: extraArguments,
-			})),
-			needs: null,
-		}
-		: {command: null, needs: `names that are safe to use in a command: ${invalidReason ?? 'one contains a control character'}`};
+		? {command: quoteCommand(buildRepairCommand({...location, fix, more: extraArguments})), needs: null}
+		: {
+				command: null,
+				needs: `names that are safe to use in a command: ${invalidReason ?? 'one contains a control character'}`,
+			};
 };
 
 /** Sets the status to `failed` in both the body and the label of the pending record. */
@@ -126,18 +200,29 @@ export const buildMarkFailedOption = (facts: Facts, revision: number | null, bas
 	title: `Mark revision ${revision} failed`,
 	risk: 'medium',
 	...suggestUnlockCommand(facts, 'failed'),
-	effect: `Marks revision ${revision} failed, which clears the lock. Live resources do not change. The next upgrade starts from ${base === null ? `revision ${revision}` : `deployed revision ${base}`}.`,
+	effect:
+		`Marks revision ${revision} failed, which clears the lock. Live resources do not change. ` +
+		`The next upgrade starts from ${base === null ? `revision ${revision}` : `deployed revision ${base}`}.`,
 	undo: 'helm-triage undo restores the record, unless the release has changed since.',
 	revision,
 });
 
 /** Performs the final status update that Helm missed. `needs` names any missing proof that the revision completed. */
-export const buildMarkDeployedOption = (facts: Facts, {revision, previous, needs}: {readonly revision: number | null; readonly previous: number | null; readonly needs: string | null}): Option => ({
+export const buildMarkDeployedOption = (
+	facts: Facts,
+	{
+		revision,
+		previous,
+		needs,
+	}: {readonly revision: number | null; readonly previous: number | null; readonly needs: string | null},
+): Option => ({
 	id: 'complete',
 	title: `Mark revision ${revision} deployed`,
 	risk: 'medium',
 	...(needs === null ? suggestUnlockCommand(facts, 'deployed') : {command: null, needs}),
-	effect: `Marks revision ${revision} deployed${previous === null ? '' : ` and revision ${previous} superseded`} to match what is running. Live resources do not change.`,
+	effect:
+		`Marks revision ${revision} deployed${previous === null ? '' : ` and revision ${previous} superseded`} to ` +
+		'match what is running. Live resources do not change.',
 	undo: 'helm-triage undo restores the records, unless the release has changed since.',
 	revision,
 });
@@ -145,16 +230,24 @@ export const buildMarkDeployedOption = (facts: Facts, {revision, previous, needs
 /**
  * Backs up and deletes a corrupt record, using `unlock` for the latest or blocking record and `repair` for any other.
  */
-export const buildRemoveRecordOption = (facts: Facts, {record: {object}, revision}: Revision, base: number | null): Option => {
+export const buildRemoveRecordOption = (
+	facts: Facts,
+	{record: {object}, revision}: Revision,
+	base: number | null,
+): Option => {
 	const isLock = findRecordToRemove(facts.history)?.record.object.name === object.name;
 	return {
 		id: 'set-aside',
 		title: `Back up and delete record ${revision ?? object.name}`,
 		risk: 'medium',
-		...(isLock ? suggestUnlockCommand(facts, 'aside') : suggestRepairCommand(facts, 'aside', [`--record=${object.name}`])),
-		effect: base === null
-			? 'Frees the revision number. Helm then has no record of this release.'
-			: `Frees the revision number, and Helm continues from revision ${base}. Resources created only by the corrupt revision remain untracked.`,
+		...(isLock
+			? suggestUnlockCommand(facts, 'aside')
+			: suggestRepairCommand(facts, 'aside', [`--record=${object.name}`])),
+		effect:
+			base === null
+				? 'Frees the revision number. Helm then has no record of this release.'
+				: `Frees the revision number, and Helm continues from revision ${base}. ` +
+					'Resources created only by the corrupt revision remain untracked.',
 		undo: 'helm-triage undo restores the record.',
 		revision,
 	};
@@ -173,34 +266,65 @@ type RepairOptionInput = {
 	readonly undo?: string;
 };
 
-export const buildRepairOption = (facts: Facts, {fix, more: extraArguments = [], title, effect, revision, needs = null, risk = 'medium', undo = 'helm-triage undo restores the records, unless the release has changed since.'}: RepairOptionInput): Option => ({
+export const buildRepairOption = (
+	facts: Facts,
+	{
+		fix,
+		more: extraArguments = [],
+		title,
+		effect,
+		revision,
+		needs = null,
+		risk = 'medium',
+		undo = 'helm-triage undo restores the records, unless the release has changed since.',
+	}: RepairOptionInput,
+): Option => ({
 	id: 'repair',
 	title,
 	risk,
-	...needs === null ? suggestRepairCommand(facts, fix, extraArguments) : {command: null, needs},
+	...(needs === null ? suggestRepairCommand(facts, fix, extraArguments) : {command: null, needs}),
 	effect,
 	undo,
 	revision,
 });
 
-type AdoptOptionInput = {readonly objects: readonly string[]; readonly title: string; readonly effect: string; readonly risk?: Risk; readonly needs?: string | null};
+type AdoptOptionInput = {
+	readonly objects: readonly string[];
+	readonly title: string;
+	readonly effect: string;
+	readonly risk?: Risk;
+	readonly needs?: string | null;
+};
 
 /**
  * Offers to adopt live resources by address. The plan shows each owner and blocks resources that are owned elsewhere.
  * If `needs` is set, the option has no command.
  */
-export const buildAdoptOption = (facts: Facts, {objects, title, effect, risk = 'medium', needs = null}: AdoptOptionInput): Option => ({
+export const buildAdoptOption = (
+	facts: Facts,
+	{objects, title, effect, risk = 'medium', needs = null}: AdoptOptionInput,
+): Option => ({
 	id: 'adopt',
 	title,
 	risk,
-	...needs === null ? suggestTriageCommand(facts, `adopt ${facts.release.name} ${objects.join(' ')}`, location => buildAdoptCommand({...location, more: objects})) : {command: null, needs},
+	...(needs === null
+		? suggestTriageCommand(facts, `adopt ${facts.release.name} ${objects.join(' ')}`, location =>
+				buildAdoptCommand({...location, more: objects}),
+			)
+		: {command: null, needs}),
 	effect,
 	undo: 'helm-triage undo removes the ownership metadata, unless the release has changed since. Later changes by Helm are not reverted.',
 	revision: null,
 });
 
 /** Formats an `adopt` command for any release, for use inside a message. */
-export const formatAdoptSuggestion = ({connectionFlags}: Facts, {namespace, name}: {readonly namespace: string; readonly name: string}, extraArguments: readonly string[]): string => {
+export const formatAdoptSuggestion = (
+	{connectionFlags}: Facts,
+	{namespace, name}: {readonly namespace: string; readonly name: string},
+	extraArguments: readonly string[],
+): string => {
 	const location = {release: name, namespace, connectionFlags};
-	return validateTriageCommandTarget(location) === null ? quoteCommand(buildAdoptCommand({...location, more: extraArguments})) : `helm-triage adopt ${extraArguments.join(' ')}`;
+	return validateTriageCommandTarget(location) === null
+		? quoteCommand(buildAdoptCommand({...location, more: extraArguments}))
+		: `helm-triage adopt ${extraArguments.join(' ')}`;
 };

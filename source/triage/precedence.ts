@@ -5,18 +5,53 @@ import type {Severity} from './types.ts';
  * A finding of rule `of` with at least severity `from` suppresses the listed rules. `recorded` requires evidence from a
  * release record, since a log may be out of date.
  */
-type RuleSuppression = {readonly of: RuleId; readonly from: Severity; readonly recorded?: true; readonly rows: readonly RuleId[]};
+type RuleSuppression = {
+	readonly of: RuleId;
+	readonly from: Severity;
+	readonly recorded?: true;
+	readonly rows: readonly RuleId[];
+};
 
 /** Rules that explain why the latest revision failed. */
-const failureCauseRuleIds: readonly RuleId[] = ['hook-leftover', 'hook-failed', 'immutable-field', 'apply-conflict', 'ownership-refused', 'cluster-blocks', 'forbidden', 'object-invalid', 'mixed-writers'];
+const failureCauseRuleIds: readonly RuleId[] = [
+	'hook-leftover',
+	'hook-failed',
+	'immutable-field',
+	'apply-conflict',
+	'ownership-refused',
+	'cluster-blocks',
+	'forbidden',
+	'object-invalid',
+	'mixed-writers',
+];
 
 /** Findings that are hidden when their root cause is also reported. */
 export const ruleSuppressions: readonly RuleSuppression[] = [
 	{of: 'operation-in-progress', from: 'info', rows: ['no-deployed-release', 'failed-but-serving']},
 	// If the latest record is unreadable, Helm falls back to an older one, whose status is misleading.
-	{of: 'corrupt-record', from: 'critical', rows: ['no-deployed-release', 'failed-but-serving', 'uninstalled-kept', 'wait-timed-out', 'wrong-rollback-target', 'drift', 'not-ready', 'values-lost', 'objects-deleted-by-upgrade', 'rollback-no-effect']},
+	{
+		of: 'corrupt-record',
+		from: 'critical',
+		rows: [
+			'no-deployed-release',
+			'failed-but-serving',
+			'uninstalled-kept',
+			'wait-timed-out',
+			'wrong-rollback-target',
+			'drift',
+			'not-ready',
+			'values-lost',
+			'objects-deleted-by-upgrade',
+			'rollback-no-effect',
+		],
+	},
 	{of: 'wait-timed-out', from: 'warning', rows: ['failed-but-serving']},
-	...failureCauseRuleIds.map((cause): RuleSuppression => ({of: cause, from: 'warning', recorded: true, rows: ['no-deployed-release', 'failed-but-serving', 'wait-timed-out']})),
+	...failureCauseRuleIds.map((cause): RuleSuppression => ({
+		of: cause,
+		from: 'warning',
+		recorded: true,
+		rows: ['no-deployed-release', 'failed-but-serving', 'wait-timed-out'],
+	})),
 	{of: 'wrong-rollback-target', from: 'warning', recorded: true, rows: ['failed-but-serving']},
 	{of: 'ledger-mismatch', from: 'warning', rows: ['no-deployed-release']},
 	{of: 'uninstall-stuck', from: 'critical', rows: ['no-deployed-release']},
@@ -38,7 +73,16 @@ export const severitiesDescending: readonly Severity[] = ['critical', 'warning',
 export const topPriorityRuleIds: readonly RuleId[] = ['operation-in-progress'];
 
 /** At `info` severity, these rules only give context and do not indicate a failure that needs explaining. */
-export const contextOnlyRuleIds: readonly RuleId[] = ['forbidden', 'cluster-blocks', 'removed-api', 'unattended-action'];
+export const contextOnlyRuleIds: readonly RuleId[] = [
+	'forbidden',
+	'cluster-blocks',
+	'removed-api',
+	'unattended-action',
+];
 
 /** Rules that are only reported to explain another finding. */
-export const supportingRuleIds: readonly RuleId[] = ['image-changed-alone', 'values-changed-alone', 'chart-changed-alone'];
+export const supportingRuleIds: readonly RuleId[] = [
+	'image-changed-alone',
+	'values-changed-alone',
+	'chart-changed-alone',
+];

@@ -28,7 +28,16 @@ export type Evidence = {
 	readonly revision: number | null;
 };
 
-export type OptionId = 'wait' | 'rollback' | 'mark-failed' | 'complete' | 'set-aside' | 'upgrade' | 'uninstall' | 'adopt' | 'repair';
+export type OptionId =
+	| 'wait'
+	| 'rollback'
+	| 'mark-failed'
+	| 'complete'
+	| 'set-aside'
+	| 'upgrade'
+	| 'uninstall'
+	| 'adopt'
+	| 'repair';
 
 /** A remediation. `command` is a ready-to-run shell line. If it is null, `needs` describes what is missing. */
 export type Option = {
@@ -61,7 +70,12 @@ type LiveDrift = {readonly report: DriftReport; readonly scores: readonly MatchS
 
 /** The health of the latest revision's resources and hooks. */
 export type LiveHealth = {
-	readonly objects: ReadonlyArray<{readonly address: string; readonly kind: string; readonly name: string; readonly health: Health}>;
+	readonly objects: ReadonlyArray<{
+		readonly address: string;
+		readonly kind: string;
+		readonly name: string;
+		readonly health: Health;
+	}>;
 	readonly hooks: readonly LiveHook[];
 };
 
@@ -110,7 +124,11 @@ export type Facts = {
 	/** The configured Helm policy for each operation on this release. */
 	readonly policies: Readonly<Record<PolicyOperation, Policy>>;
 	/** The context, namespace and other global Helm flags for suggested commands. Null for offline input. */
-	readonly target: {readonly context: string | null; readonly namespace: string; readonly flags: readonly string[]} | null;
+	readonly target: {
+		readonly context: string | null;
+		readonly namespace: string;
+		readonly flags: readonly string[];
+	} | null;
 	/** The flags that point another helm-triage command at the same cluster, excluding the namespace. */
 	readonly connectionFlags: readonly string[];
 };
@@ -167,6 +185,12 @@ export type Triage = {
 	 * Counts for the latest revision, or null if live resources were not read. `differs` counts drifted resources,
 	 * `folded` ignored differences, and `added` additions made outside Helm.
 	 */
-	readonly live: {readonly objects: number; readonly ready: number; readonly differs: number; readonly folded: number; readonly added: number} | null;
+	readonly live: {
+		readonly objects: number;
+		readonly ready: number;
+		readonly differs: number;
+		readonly folded: number;
+		readonly added: number;
+	} | null;
 	readonly unknown: ReadonlyArray<{readonly what: string; readonly verb: string | null}>;
 };

@@ -43,7 +43,7 @@ export const App = ({store, show, glyphs, now, onControls}: AppProperties): Reac
 
 	return (
 		<GlyphProvider value={glyphs}>
-			<Frame frame={frame} size={size}/>
+			<Frame frame={frame} size={size} />
 		</GlyphProvider>
 	);
 };

@@ -29,7 +29,7 @@ export const createModelSanitizer = (redactor: Redactor): ModelSanitizer => {
 		}
 
 		const redacted = redactor.text(raw);
-		const sanitized = redacted.includes('\n') ? stripControlCharacters(redacted, 'mark') as SafeText : redacted;
+		const sanitized = redacted.includes('\n') ? (stripControlCharacters(redacted, 'mark') as SafeText) : redacted;
 		if (cache.size >= maxCachedStrings) {
 			cache.clear();
 		}
@@ -48,7 +48,12 @@ export const createModelSanitizer = (redactor: Redactor): ModelSanitizer => {
 		}
 
 		return typeof value === 'object' && value !== null
-			? Object.fromEntries(Object.entries(value).map(([key, item]) => [key, modelEnumKeys.has(key) ? item : sanitizeValue(item)]))
+			? Object.fromEntries(
+					Object.entries(value).map(([key, item]) => [
+						key,
+						modelEnumKeys.has(key) ? item : sanitizeValue(item),
+					]),
+				)
 			: value;
 	};
 

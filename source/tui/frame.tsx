@@ -10,9 +10,10 @@ import {getScreen, type ScreenModel} from './screens/registry.ts';
 import type {TerminalSize} from './state/environment.ts';
 import {useGlyphs} from './theme.ts';
 
-const Panel = ({model, columns, height}: ViewProperties<ScreenModel | ModalModel>): ReactElement => isModal(model)
-	? createElement(getModal(model.kind).view, {model, columns, height})
-	: createElement(getScreen(model.kind).view, {model, columns, height});
+const Panel = ({model, columns, height}: ViewProperties<ScreenModel | ModalModel>): ReactElement =>
+	isModal(model)
+		? createElement(getModal(model.kind).view, {model, columns, height})
+		: createElement(getScreen(model.kind).view, {model, columns, height});
 
 type FrameProperties = {readonly frame: SafeModel<FrameModel>; readonly size: TerminalSize};
 
@@ -20,19 +21,26 @@ type FrameProperties = {readonly frame: SafeModel<FrameModel>; readonly size: Te
 export const Frame = ({frame, size: {columns, rows}}: FrameProperties): ReactElement => {
 	const glyphs = useGlyphs();
 	if (frame.kind === 'small') {
-		return <Lines lines={renderParagraph(frame.text, columns, {indent: 0})} columns={columns} height={rows}/>;
+		return <Lines lines={renderParagraph(frame.text, columns, {indent: 0})} columns={columns} height={rows} />;
 	}
 
 	const {header, tabs, body, height, foot, footHeight, flash, hints, lastHints} = frame;
 	return (
-		<Box flexDirection='column' height={rows} width={columns}>
-			<Line spec={renderHeader(header, columns, glyphs)} columns={columns}/>
-			{tabs === null ? null : <Line spec={renderTabBar(tabs, columns)} columns={columns}/>}
-			<Line spec={renderHorizontalRule(columns, glyphs)} columns={columns}/>
-			<Panel model={body} columns={columns} height={height}/>
-			{foot === null ? null : <Panel model={foot} columns={columns} height={footHeight}/>}
-			<Line spec={flash === null ? blankLine : line(gap(1), piece(flash.text, flash.tone))} columns={columns}/>
-			<Line spec={renderHintBar(hints, lastHints.length === 0 ? [{key: safeLiteral('ctrl-c'), label: safeLiteral('quit')}] : lastHints, columns)} columns={columns}/>
+		<Box flexDirection="column" height={rows} width={columns}>
+			<Line spec={renderHeader(header, columns, glyphs)} columns={columns} />
+			{tabs === null ? null : <Line spec={renderTabBar(tabs, columns)} columns={columns} />}
+			<Line spec={renderHorizontalRule(columns, glyphs)} columns={columns} />
+			<Panel model={body} columns={columns} height={height} />
+			{foot === null ? null : <Panel model={foot} columns={columns} height={footHeight} />}
+			<Line spec={flash === null ? blankLine : line(gap(1), piece(flash.text, flash.tone))} columns={columns} />
+			<Line
+				spec={renderHintBar(
+					hints,
+					lastHints.length === 0 ? [{key: safeLiteral('ctrl-c'), label: safeLiteral('quit')}] : lastHints,
+					columns,
+				)}
+				columns={columns}
+			/>
 		</Box>
 	);
 };

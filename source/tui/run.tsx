@@ -23,7 +23,10 @@ export type Terminal = {
 	readonly maxFps: number;
 };
 
-const getTerminalSize = ({stdout}: Terminal): TerminalSize => ({columns: stdout.columns > 0 ? stdout.columns : 80, rows: stdout.rows > 0 ? stdout.rows : 24});
+const getTerminalSize = ({stdout}: Terminal): TerminalSize => ({
+	columns: stdout.columns > 0 ? stdout.columns : 80,
+	rows: stdout.rows > 0 ? stdout.rows : 24,
+});
 
 /** How long displayed ages keep updating every second after new data arrives. */
 const idleAfterMs = 65_000;
@@ -37,7 +40,12 @@ const suspendProcessGroup = (): void => {
  * Runs the terminal UI until the user quits.
  * Internal errors are thrown after leaving the alternate screen, so that they stay visible when the caller prints them.
  */
-export const runTui = async (session: Session, terminal: Terminal, useCases: EffectHandlers, release: InitialRelease | null = null): Promise<ExitCode> => {
+export const runTui = async (
+	session: Session,
+	terminal: Terminal,
+	useCases: EffectHandlers,
+	release: InitialRelease | null = null,
+): Promise<ExitCode> => {
 	const {stdout, stdin, environment} = terminal;
 	const {clock} = session;
 	const shutdown = new AbortController();
@@ -48,24 +56,25 @@ export const runTui = async (session: Session, terminal: Terminal, useCases: Eff
 	// Ink cannot be suspended twice, so logins and ctrl-z take turns.
 	const suspensions = pLimit(1);
 
-	const lendTerminal = async <T,>(work: () => Promise<T>): Promise<T> => suspensions(async () => {
-		let result: Promise<T> | undefined;
-		process.off('SIGTSTP', onSuspendSignal);
-		try {
-			await controls?.suspend(async () => {
-				// Ink only removes its listener. Until stdin is paused, Node would swallow a typed password.
-				await nextTurn();
-				stdin.pause();
-				result = work();
-				await result;
-				// The alternate screen keeps the cursor's column, and a prompt may have moved it.
-				stdout.write('\r');
-			});
-			return await (result ?? work());
-		} finally {
-			process.on('SIGTSTP', onSuspendSignal);
-		}
-	});
+	const lendTerminal = async <T,>(work: () => Promise<T>): Promise<T> =>
+		suspensions(async () => {
+			let result: Promise<T> | undefined;
+			process.off('SIGTSTP', onSuspendSignal);
+			try {
+				await controls?.suspend(async () => {
+					// Ink only removes its listener. Until stdin is paused, Node would swallow a typed password.
+					await nextTurn();
+					stdin.pause();
+					result = work();
+					await result;
+					// The alternate screen keeps the cursor's column, and a prompt may have moved it.
+					stdout.write('\r');
+				});
+				return await (result ?? work());
+			} finally {
+				process.on('SIGTSTP', onSuspendSignal);
+			}
+		});
 
 	const suspend = async (): Promise<void> => {
 		if (process.platform === 'win32') {
@@ -113,28 +122,36 @@ export const runTui = async (session: Session, terminal: Terminal, useCases: Eff
 		// Newly learned secrets may occur in text that is already cached.
 		show.forget();
 		lastUpdateMs = clock.now();
-		store.dispatch({
-			kind: 'effect', owner, event, now: clock.now(),
-		});
+		store.dispatch({kind: 'effect', owner, event, now: clock.now()});
 	});
 
 	const store: Store<RootState, UiMessage> = createStore({
-		initial: createRootState({
-			backend: session.backend, location: session.location, readOnly: session.readOnly, staleAfter: session.staleAfter, notes: session.config.runbook,
-		}, getTerminalSize(terminal), clock.now()),
+		initial: createRootState(
+			{
+				backend: session.backend,
+				location: session.location,
+				readOnly: session.readOnly,
+				staleAfter: session.staleAfter,
+				notes: session.config.runbook,
+			},
+			getTerminalSize(terminal),
+			clock.now(),
+		),
 		update: updateRoot,
 		perform: createCommandHandler(runner, port),
 	});
 
-	const renderApp = () => <App
-		store={store}
-		show={show}
-		glyphs={getGlyphs(supportsUnicode(environment))}
-		now={clock.now}
-		onControls={appControls => {
-			controls = appControls;
-		}}
-	/>;
+	const renderApp = () => (
+		<App
+			store={store}
+			show={show}
+			glyphs={getGlyphs(supportsUnicode(environment))}
+			now={clock.now}
+			onControls={appControls => {
+				controls = appControls;
+			}}
+		/>
+	);
 
 	const onResize = (): void => {
 		store.dispatch({kind: 'resized', size: getTerminalSize(terminal), now: clock.now()});
@@ -166,9 +183,14 @@ export const runTui = async (session: Session, terminal: Terminal, useCases: Eff
 	stdout.on('resize', onResize);
 	process.on('SIGTSTP', onSuspendSignal);
 	store.dispatch({kind: 'started', now: clock.now(), release});
-	void runTicker(clock, shutdown.signal, () => store.state().running.length === 0 && clock.now() - lastUpdateMs > idleAfterMs, now => {
-		store.dispatch({kind: 'passed', now});
-	});
+	void runTicker(
+		clock,
+		shutdown.signal,
+		() => store.state().running.length === 0 && clock.now() - lastUpdateMs > idleAfterMs,
+		now => {
+			store.dispatch({kind: 'passed', now});
+		},
+	);
 
 	try {
 		await instance.waitUntilExit();

@@ -21,15 +21,29 @@ const loadInProcessUseCases = async (session: Session): Promise<EffectHandlers> 
  * The color library reads the environment once at import and ignores NO_COLOR, so FORCE_COLOR is set before any
  * rendering code is imported.
  */
-export const startTui = async (session: Session, {environment, release}: {readonly release?: InitialRelease | null | undefined; readonly environment: Readonly<Record<string, string | undefined>>}, terminal?: Terminal): Promise<ExitCode> => {
+export const startTui = async (
+	session: Session,
+	{
+		environment,
+		release,
+	}: {
+		readonly release?: InitialRelease | null | undefined;
+		readonly environment: Readonly<Record<string, string | undefined>>;
+	},
+	terminal?: Terminal,
+): Promise<ExitCode> => {
 	if (isColorDisabled(environment)) {
 		process.env['FORCE_COLOR'] = '0';
 	}
 
 	// Started first, so that the worker loads while Ink does.
-	const useCases = terminal === undefined ? startWorker(session, workerEntryUrl) : await loadInProcessUseCases(session);
+	const useCases =
+		terminal === undefined ? startWorker(session, workerEntryUrl) : await loadInProcessUseCases(session);
 	const {runTui: run} = await import('./run.tsx');
-	return run(session, terminal ?? {
-		stdout: process.stdout, stdin: process.stdin, environment, maxFps: 120,
-	}, useCases, release);
+	return run(
+		session,
+		terminal ?? {stdout: process.stdout, stdin: process.stdin, environment, maxFps: 120},
+		useCases,
+		release,
+	);
 };

@@ -22,7 +22,12 @@ export type Glyphs = {
 
 const unicodeGlyphs: Glyphs = {
 	status: {
-		fine: safeLiteral('✔'), attention: safeLiteral('▲'), broken: safeLiteral('✖'), progress: safeLiteral('◷'), unreadable: safeLiteral('◆'), gone: safeLiteral('○'),
+		fine: safeLiteral('✔'),
+		attention: safeLiteral('▲'),
+		broken: safeLiteral('✖'),
+		progress: safeLiteral('◷'),
+		unreadable: safeLiteral('◆'),
+		gone: safeLiteral('○'),
 	},
 	statusWidth: 1,
 	cursor: safeLiteral('▸'),
@@ -36,18 +41,67 @@ const unicodeGlyphs: Glyphs = {
 
 /** Any non-ASCII character not listed here becomes a question mark. */
 const asciiReplacements: Readonly<Record<string, string>> = {
-	'✔': 'ok', '▲': '!', '✖': 'x', '◷': '..', '◆': '??', '○': '--', '▸': '>', '◂': '<', '▾': 'v', '▴': '^', '─': '-', '│': '|', '┬': '+', '┼': '+', '┴': '+', '╪': '#', '┌': '+', '┐': '+', '└': '+', '┘': '+', '├': '+', '┤': '+',
-	'⋮': ':', '·': '.', '›': '>', '…': '~', '⏎': 'Enter', '↑': 'Up', '↓': 'Down', '←': 'Left', '→': '->', '⟨': '<', '⟩': '>', '▏': '_', '█': '#', '≥': '>=', '“': '"', '”': '"', '‘': '\'', '’': '\'', '–': '-', '—': '-', ' ': ' ',
+	'✔': 'ok',
+	'▲': '!',
+	'✖': 'x',
+	'◷': '..',
+	'◆': '??',
+	'○': '--',
+	'▸': '>',
+	'◂': '<',
+	'▾': 'v',
+	'▴': '^',
+	'─': '-',
+	'│': '|',
+	'┬': '+',
+	'┼': '+',
+	'┴': '+',
+	'╪': '#',
+	'┌': '+',
+	'┐': '+',
+	'└': '+',
+	'┘': '+',
+	'├': '+',
+	'┤': '+',
+	'⋮': ':',
+	'·': '.',
+	'›': '>',
+	'…': '~',
+	'⏎': 'Enter',
+	'↑': 'Up',
+	'↓': 'Down',
+	'←': 'Left',
+	'→': '->',
+	'⟨': '<',
+	'⟩': '>',
+	'▏': '_',
+	'█': '#',
+	'≥': '>=',
+	'“': '"',
+	'”': '"',
+	'‘': "'",
+	'’': "'",
+	'–': '-',
+	'—': '-',
+	' ': ' ',
 };
 
-const toAscii = (text: SafeText): SafeText => /^[\u{20}-\u{7E}]*$/v.test(text)
-	? text
-	// The cast is safe because every replacement is a constant.
-	: text.normalize('NFC').replaceAll(/[^\u{20}-\u{7E}]/gv, grapheme => asciiReplacements[grapheme] ?? '?') as SafeText;
+const toAscii = (text: SafeText): SafeText =>
+	/^[\u{20}-\u{7E}]*$/v.test(text)
+		? text
+		: // The cast is safe because every replacement is a constant.
+			(text
+				.normalize('NFC')
+				.replaceAll(/[^\u{20}-\u{7E}]/gv, grapheme => asciiReplacements[grapheme] ?? '?') as SafeText);
 
 const asciiGlyphs: Glyphs = {
 	status: {
-		fine: safeLiteral('ok'), attention: safeLiteral('! '), broken: safeLiteral('x '), progress: safeLiteral('..'), unreadable: safeLiteral('??'), gone: safeLiteral('--'),
+		fine: safeLiteral('ok'),
+		attention: safeLiteral('! '),
+		broken: safeLiteral('x '),
+		progress: safeLiteral('..'),
+		unreadable: safeLiteral('??'),
+		gone: safeLiteral('--'),
 	},
 	statusWidth: 2,
 	cursor: safeLiteral('>'),
@@ -59,16 +113,18 @@ const asciiGlyphs: Glyphs = {
 	draw: toAscii,
 };
 
-export const getGlyphs = (supportsUnicode: boolean): Glyphs => supportsUnicode ? unicodeGlyphs : asciiGlyphs;
+export const getGlyphs = (supportsUnicode: boolean): Glyphs => (supportsUnicode ? unicodeGlyphs : asciiGlyphs);
 
 /** Requires a UTF-8 locale. Excludes `dumb` terminals and the Linux console, whose font lacks the glyphs. */
 export const supportsUnicode = (environment: Readonly<Record<string, string | undefined>>): boolean => {
 	// The first non-empty variable takes precedence, as in the C library.
-	const locale = ['LC_ALL', 'LC_CTYPE', 'LANG'].map(name => environment[name] ?? '').find(value => value !== '') ?? '';
+	const locale =
+		['LC_ALL', 'LC_CTYPE', 'LANG'].map(name => environment[name] ?? '').find(value => value !== '') ?? '';
 	return /utf-?8/iv.test(locale) && !['dumb', 'linux'].includes(environment['TERM'] ?? '');
 };
 
-export const isColorDisabled = (environment: Readonly<Record<string, string | undefined>>): boolean => (environment['NO_COLOR'] ?? '') !== '';
+export const isColorDisabled = (environment: Readonly<Record<string, string | undefined>>): boolean =>
+	(environment['NO_COLOR'] ?? '') !== '';
 
 const GlyphContext = createContext<Glyphs>(getGlyphs(true));
 

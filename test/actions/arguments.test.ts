@@ -2,7 +2,13 @@ import {readdirSync} from 'node:fs';
 import path from 'node:path';
 import {describe, expect, it} from 'vitest';
 import {parseSuggestedCommand} from '../../source/actions/arguments.ts';
-import {buildAdoptCommand, buildRepairCommand, buildTriageUninstallCommand, buildUnlockCommand, quoteCommand} from '../../source/helm/command.ts';
+import {
+	buildAdoptCommand,
+	buildRepairCommand,
+	buildTriageUninstallCommand,
+	buildUnlockCommand,
+	quoteCommand,
+} from '../../source/helm/command.ts';
 import {drainSteps} from '../../source/shared/progress.ts';
 import {triageRelease} from '../../source/triage/collect.ts';
 import {demoSession} from '../support/ui/demo-session.ts';
@@ -13,7 +19,10 @@ const place = {release: 'api', namespace: 'payments', connectionFlags: ['--conte
 
 describe('the request for a suggested command', () => {
 	it.each(['failed', 'deployed', 'aside'] as const)('is the way that ends a lock: %s', way => {
-		expect(parseSuggestedCommand(quoteCommand(buildUnlockCommand({...place, strategy: way})), release)).toEqual({kind: 'unlock', strategy: way});
+		expect(parseSuggestedCommand(quoteCommand(buildUnlockCommand({...place, strategy: way})), release)).toEqual({
+			kind: 'unlock',
+			strategy: way,
+		});
 	});
 
 	it.each([
@@ -29,13 +38,25 @@ describe('the request for a suggested command', () => {
 		['labels', ['--record=3', '--believe=body'], {record: '3', believe: 'body'}],
 		['deployed', [], {}],
 		['apis', ['--in-place'], {inPlace: true}],
-		['keep', ['--object=PersistentVolumeClaim/payments/data', '--object=Secret/payments/it\'s'], {objects: ['PersistentVolumeClaim/payments/data', 'Secret/payments/it\'s']}],
+		[
+			'keep',
+			['--object=PersistentVolumeClaim/payments/data', "--object=Secret/payments/it's"],
+			{objects: ['PersistentVolumeClaim/payments/data', "Secret/payments/it's"]},
+		],
 		['aside', ['--record=sh.helm.release.v1.api.v3'], {record: 'sh.helm.release.v1.api.v3'}],
 		['prune', ['--keep=10'], {limit: 10}],
 	] as const)('is a repair with what it needs to know: %s %j', (fix, more, choice) => {
 		expect(parseSuggestedCommand(quoteCommand(buildRepairCommand({...place, fix, more})), release)).toEqual({
-			kind: 'repair', choice: {
-				fix, record: null, believe: null, inPlace: false, limit: null, objects: [], finalizer: null, ...choice,
+			kind: 'repair',
+			choice: {
+				fix,
+				record: null,
+				believe: null,
+				inPlace: false,
+				limit: null,
+				objects: [],
+				finalizer: null,
+				...choice,
 			},
 		});
 	});
@@ -45,14 +66,30 @@ describe('the request for a suggested command', () => {
 		[['--keep'], {direction: 'adopt', keep: true}],
 		[['--let-go'], {direction: 'let-go', keep: false}],
 	] as const)('is an adoption of the objects that it names: %j', (flags, choice) => {
-		expect(parseSuggestedCommand(quoteCommand(buildAdoptCommand({...place, more: ['ConfigMap/a', 'Deployment.apps/payments/b', ...flags]})), release)).toEqual({kind: 'adopt', manifest: null, log: null, objects: ['ConfigMap/a', 'Deployment.apps/payments/b'], ...choice});
+		expect(
+			parseSuggestedCommand(
+				quoteCommand(
+					buildAdoptCommand({...place, more: ['ConfigMap/a', 'Deployment.apps/payments/b', ...flags]}),
+				),
+				release,
+			),
+		).toEqual({
+			kind: 'adopt',
+			manifest: null,
+			log: null,
+			objects: ['ConfigMap/a', 'Deployment.apps/payments/b'],
+			...choice,
+		});
 	});
 
 	it('is none for what is about another release', () => {
 		const command = buildUnlockCommand({...place, strategy: 'failed'});
 		expect(parseSuggestedCommand(command, {namespace: 'payments', name: 'web'})).toBeNull();
 		expect(parseSuggestedCommand(command, {namespace: 'shop', name: 'api'})).toBeNull();
-		expect(parseSuggestedCommand(command, {namespace: null, name: 'api'})).toEqual({kind: 'unlock', strategy: 'failed'});
+		expect(parseSuggestedCommand(command, {namespace: null, name: 'api'})).toEqual({
+			kind: 'unlock',
+			strategy: 'failed',
+		});
 	});
 
 	it.each([
@@ -74,7 +111,9 @@ describe('the request for a suggested command', () => {
 	});
 });
 
-const scenarios = readdirSync(path.join(import.meta.dirname, '../../fixtures/scenarios')).filter(name => name !== 'demo');
+const scenarios = readdirSync(path.join(import.meta.dirname, '../../fixtures/scenarios')).filter(
+	name => name !== 'demo',
+);
 
 describe('a way out of a recorded incident', () => {
 	it.each(scenarios)('opens its plan wherever it is one of our commands: %s', async name => {
@@ -82,9 +121,26 @@ describe('a way out of a recorded incident', () => {
 		const [first] = memory.records.all();
 		const names = new Set(memory.records.all().map(({object: {labels}}) => labels['name'] ?? labels['NAME'] ?? ''));
 		for (const called of names) {
-			const judged = await drainSteps(triageRelease(session, {namespace: first!.object.namespace, name: called, live: true}, new AbortController().signal));
-			const ours = judged.ok ? judged.value.triage.findings.flatMap(({options}) => options).flatMap(({id, command}) => command?.startsWith('helm-triage ') === true ? [{id, command}] : []) : [];
-			expect(ours.filter(({command}) => parseSuggestedCommand(command, {namespace: first!.object.namespace, name: called}) === null)).toEqual([]);
+			const judged = await drainSteps(
+				triageRelease(
+					session,
+					{namespace: first!.object.namespace, name: called, live: true},
+					new AbortController().signal,
+				),
+			);
+			const ours = judged.ok
+				? judged.value.triage.findings
+						.flatMap(({options}) => options)
+						.flatMap(({id, command}) =>
+							command?.startsWith('helm-triage ') === true ? [{id, command}] : [],
+						)
+				: [];
+			expect(
+				ours.filter(
+					({command}) =>
+						parseSuggestedCommand(command, {namespace: first!.object.namespace, name: called}) === null,
+				),
+			).toEqual([]);
 		}
 	});
 });

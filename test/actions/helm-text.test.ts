@@ -9,8 +9,14 @@ const history = historyOf({revision: 1, status: 'superseded'}, {revision: 2, sta
 describe('what Helm is doing', () => {
 	it('is said with what an interruption leaves, by the action', () => {
 		const rollback = buildRollbackPlan(factsOf(history, 1));
-		expect([describeHelmRun(rollback).progress, describeHelmRun(rollback).interruptedState]).toEqual(['Helm is rolling web back to 1', 'locked (pending-rollback)']);
+		expect([describeHelmRun(rollback).progress, describeHelmRun(rollback).interruptedState]).toEqual([
+			'Helm is rolling web back to 1',
+			'locked (pending-rollback)',
+		]);
 		const uninstall = planOf(history);
-		expect([describeHelmRun(uninstall).progress, describeHelmRun(uninstall).interruptedState]).toEqual(['Helm is uninstalling web', 'uninstalling, with a part of its objects gone']);
+		expect([describeHelmRun(uninstall).progress, describeHelmRun(uninstall).interruptedState]).toEqual([
+			'Helm is uninstalling web',
+			'uninstalling, with a part of its objects gone',
+		]);
 	});
 });

@@ -31,10 +31,15 @@ const annotate: Action<{readonly kind: 'annotate'; readonly text: string}> = {
 	usage: ['annotate NAME --text TEXT'],
 	notes: [],
 	flags: [defineValueFlag('text TEXT', 'text', 'the new description')],
-	key: {key: 'ctrl-t', label: 'annotate the revision', hint: 'annotate', opens: {kind: 'plan', request: {kind: 'annotate', text: 'Reviewed'}}},
+	key: {
+		key: 'ctrl-t',
+		label: 'annotate the revision',
+		hint: 'annotate',
+		opens: {kind: 'plan', request: {kind: 'annotate', text: 'Reviewed'}},
+	},
 	parse: ({flags}) => ok({kind: 'annotate', text: flags.text('text') ?? 'Reviewed'}),
-	async * plan(session, {namespace, name, text, acknowledge}, signal) {
-		const read = yield * forwardProgress(collectReleaseFacts(session, {namespace, name, live: false}, signal));
+	async *plan(session, {namespace, name, text, acknowledge}, signal) {
+		const read = yield* forwardProgress(collectReleaseFacts(session, {namespace, name, live: false}, signal));
 		if (!read.ok) {
 			return read;
 		}
@@ -46,19 +51,53 @@ const annotate: Action<{readonly kind: 'annotate'; readonly text: string}> = {
 
 		const {history} = read.value;
 		const deployed = history.revisions.find(({status}) => status === 'deployed');
-		return ok(buildWritePlan('annotate', {...session, history, cluster: cluster.value, protection: session.config.protection, acknowledge}, {
-			from: deployed?.revision ?? null,
-			blockers: deployed === undefined ? [{code: 'target-missing', message: 'No revision is deployed.', object: null}] : [],
-			steps: deployed === undefined ? [] : [createHistoryBackupStep(history), createWriteStep(buildStatusPatch(deployed, 'deployed', text), {title: 'set the description', effect: 'helm history shows it'})],
-			notes: [],
-		}));
+		return ok(
+			buildWritePlan(
+				'annotate',
+				{...session, history, cluster: cluster.value, protection: session.config.protection, acknowledge},
+				{
+					from: deployed?.revision ?? null,
+					blockers:
+						deployed === undefined
+							? [{code: 'target-missing', message: 'No revision is deployed.', object: null}]
+							: [],
+					steps:
+						deployed === undefined
+							? []
+							: [
+									createHistoryBackupStep(history),
+									createWriteStep(buildStatusPatch(deployed, 'deployed', text), {
+										title: 'set the description',
+										effect: 'helm history shows it',
+									}),
+								],
+					notes: [],
+				},
+			),
+		);
 	},
-	execute: (session, {plan, ...request}, signal) => executeWrites(session, {
-		plan,
-		replan: again => annotate.plan(session, {...request, ...plan.release, acknowledge: getAcknowledgedCodes(plan)}, again),
-		source: createPatchWriteSource(session.maxDecodedBytes),
-	}, signal),
-	describe: (_, {name}) => ({label: 'annotate', running: `Annotating ${name}`, notStarted: 'Not started', failed: 'Failed', done: `Annotated ${name}`}),
+	execute: (session, {plan, ...request}, signal) =>
+		executeWrites(
+			session,
+			{
+				plan,
+				replan: again =>
+					annotate.plan(
+						session,
+						{...request, ...plan.release, acknowledge: getAcknowledgedCodes(plan)},
+						again,
+					),
+				source: createPatchWriteSource(session.maxDecodedBytes),
+			},
+			signal,
+		),
+	describe: (_, {name}) => ({
+		label: 'annotate',
+		running: `Annotating ${name}`,
+		notStarted: 'Not started',
+		failed: 'Failed',
+		done: `Annotated ${name}`,
+	}),
 	describePlan: ({from}) => ({title: `Annotate revision ${from}`, confirm: 'annotate it'}),
 };
 
@@ -70,17 +109,33 @@ const reset: Action<{readonly kind: 'reset'}, RollbackPlan> = {
 	notes: [],
 	flags: [],
 	key: {key: 'ctrl-e', label: 'reset the release', hint: 'reset', opens: {kind: 'plan', request: {kind: 'reset'}}},
-	group: {verb: {base: 'reset', progressive: 'resetting', past: 'reset'}, flags: [], forMember: request => request, execute: executeRollback},
+	group: {
+		verb: {base: 'reset', progressive: 'resetting', past: 'reset'},
+		flags: [],
+		forMember: request => request,
+		execute: executeRollback,
+	},
 	parse: () => ok({kind: 'reset'}),
 	plan: (session, input, signal) => planRollback(session, {...input, to: 1, flags: {}}, signal),
 	execute: executeRollback,
-	describe: () => ({label: 'reset', running: 'Resetting', notStarted: 'Not started', failed: 'Failed', done: 'Reset'}),
+	describe: () => ({
+		label: 'reset',
+		running: 'Resetting',
+		notStarted: 'Not started',
+		failed: 'Failed',
+		done: 'Reset',
+	}),
 	describePlan: () => ({title: 'Reset', confirm: 'reset it'}),
 };
 
 const cli = async (session: Session, ...line: readonly string[]) => {
 	const {host, written} = createHost({});
-	const code = await runCommandLine(line, host, oneWorld(options => sessionWith(session, options)), createActionCommands());
+	const code = await runCommandLine(
+		line,
+		host,
+		oneWorld(options => sessionWith(session, options)),
+		createActionCommands(),
+	);
 	return {code, ...written};
 };
 
@@ -101,11 +156,17 @@ const openFiltered = async (session: Session) => {
 describe('the action registry', () => {
 	it('rejects a name or key that is taken', () => {
 		expect(() => registerAction({...reset, name: 'undo'})).toThrow('same name or key as "undo"');
-		expect(() => registerAction({...reset, key: {...reset.key, key: 'R'}})).toThrow('same name or key as "rollback"');
+		expect(() => registerAction({...reset, key: {...reset.key, key: 'R'}})).toThrow(
+			'same name or key as "rollback"',
+		);
 	});
 
 	it.each(listActions())('gives $name a key that nothing else uses', ({name, key: {key}}) => {
-		expect(Object.entries<{readonly keys: readonly string[]}>(keyTable).filter(([, {keys}]) => keys.includes(key)).map(([verb]) => verb)).toEqual([name]);
+		expect(
+			Object.entries<{readonly keys: readonly string[]}>(keyTable)
+				.filter(([, {keys}]) => keys.includes(key))
+				.map(([verb]) => verb),
+		).toEqual([name]);
 	});
 });
 
@@ -144,11 +205,16 @@ describe('a newly registered action', () => {
 		// Backups are named after the time.
 		await clock.pass(1000);
 		const undo = ['undo', ...memory.files.backups.keys()];
-		expect(await cli(session, ...undo, '--confirm', 'api', '--digest', await digestOf(session, ...undo))).toMatchObject({code: 0, stderr: ''});
+		expect(
+			await cli(session, ...undo, '--confirm', 'api', '--digest', await digestOf(session, ...undo)),
+		).toMatchObject({code: 0, stderr: ''});
 		expect(payloads()).toEqual(before);
 	});
 
-	it.each([['its key', '\u{14}'], ['the palette', ':annotate\r']])('runs in the UI from %s', async (_, input) => {
+	it.each([
+		['its key', '\u{14}'],
+		['the palette', ':annotate\r'],
+	])('runs in the UI from %s', async (_, input) => {
 		const {session} = await demoSession();
 		const ui = await openFiltered(session);
 		ui.press('open');
@@ -171,7 +237,14 @@ describe('a newly registered action', () => {
 	it('runs on a group in dependency order', async () => {
 		const {session} = shopWorld();
 		const line = ['group', 'reset', 'api', 'db'];
-		const {code, stdout} = await cli(session, ...line, '--confirm', '2 releases in shop', '--digest', await digestOf(session, ...line));
+		const {code, stdout} = await cli(
+			session,
+			...line,
+			'--confirm',
+			'2 releases in shop',
+			'--digest',
+			await digestOf(session, ...line),
+		);
 		expect(stdout).toMatch(/shop\/db was reset.*\nshop\/api was reset/v);
 		expect(code).toBe(0);
 	});
@@ -191,7 +264,10 @@ describe('the revision of a rollback', () => {
 		expect(await digestOf(session, 'rollback', ...target)).toBe(await digestOf(session, 'rollback', 'db', '1'));
 	});
 
-	it.each([['db@1', '2'], ['db', '2', '--revision=1']])('must not be ambiguous: %s %s', async (...target) => {
+	it.each([
+		['db@1', '2'],
+		['db', '2', '--revision=1'],
+	])('must not be ambiguous: %s %s', async (...target) => {
 		const {code, stderr} = await cli(shopWorld().session, 'rollback', ...target, '--dry-run');
 		expect(code).toBe(2);
 		expect(stderr).toContain('Two different revisions were given: 1 and 2.');

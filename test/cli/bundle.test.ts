@@ -28,11 +28,18 @@ const graph = JSON.parse(readFileSync(path.join(bundle.folder, 'graph.json'), 'u
 
 /** Runs a command and returns the source files of every chunk that Node loaded for it. */
 const loadedBy = async (argv: readonly string[], exitCode = 0, nodeOptions = ''): Promise<readonly string[]> => {
-	const hook = file('log-imports.mjs', `import {registerHooks} from 'node:module';
-		registerHooks({load(url, context, next) { console.error(url); return next(url, context); }});`);
-	const {code, stderr} = await run(argv, {environment: {NODE_OPTIONS: `--import=${pathToFileURL(hook).href} ${nodeOptions}`}});
+	const hook = file(
+		'log-imports.mjs',
+		`import {registerHooks} from 'node:module';
+		registerHooks({load(url, context, next) { console.error(url); return next(url, context); }});`,
+	);
+	const {code, stderr} = await run(argv, {
+		environment: {NODE_OPTIONS: `--import=${pathToFileURL(hook).href} ${nodeOptions}`},
+	});
 	expect(code, stderr).toBe(exitCode);
-	const inputs = Object.entries(graph.outputs).filter(([name]) => stderr.includes(name)).flatMap(([, output]) => Object.keys(output.inputs));
+	const inputs = Object.entries(graph.outputs)
+		.filter(([name]) => stderr.includes(name))
+		.flatMap(([, output]) => Object.keys(output.inputs));
 	expect(inputs).not.toEqual([]);
 	return inputs;
 };
@@ -41,7 +48,7 @@ const packagesOf = (inputs: readonly string[]): readonly string[] => {
 	const names = inputs
 		.filter(input => input.includes('node_modules/'))
 		.map(input => input.split('node_modules/').at(-1)!.split('/'))
-		.map(([scope = '', name = '']) => scope.startsWith('@') ? `${scope}/${name}` : scope);
+		.map(([scope = '', name = '']) => (scope.startsWith('@') ? `${scope}/${name}` : scope));
 	return [...new Set(names)].toSorted();
 };
 
@@ -55,13 +62,17 @@ describe('lazy loading', () => {
 		['explain', 'fixtures/errors/logs/helm4.txt', 3],
 	])('loads no UI, Kubernetes client or polyfill for %s', async (command, input, exitCode) => {
 		const inputs = await loadedBy([command, input], exitCode);
-		expect(inputs.filter(name => /source\/tui\/|node_modules\/(?:ink|react|core-js|@kubernetes)\//v.test(name))).toEqual([]);
+		expect(
+			inputs.filter(name => /source\/tui\/|node_modules\/(?:ink|react|core-js|@kubernetes)\//v.test(name)),
+		).toEqual([]);
 	});
 });
 
 describe('explain', () => {
 	it('reads a log from standard input, with no cluster and no environment', async () => {
-		const {code, stdout, stderr} = await run(['explain', '-', '-o', 'json'], {input: '\u{1B}[31mError: UPGRADE FAILED: "api" has no deployed releases\u{1B}[0m\r\n'});
+		const {code, stdout, stderr} = await run(['explain', '-', '-o', 'json'], {
+			input: '\u{1B}[31mError: UPGRADE FAILED: "api" has no deployed releases\u{1B}[0m\r\n',
+		});
 		expect({code, stderr}).toEqual({code: 3, stderr: ''});
 		expect(JSON.parse(stdout)).toMatchObject({findings: [{row: 'no-deployed-release', release: 'api', line: 1}]});
 	});
@@ -98,7 +109,13 @@ describe('the program', () => {
 	});
 
 	it('ends quietly when the reader of its output goes', async () => {
-		const many = stringify({apiVersion: 'v1', kind: 'List', items: Array.from({length: 300}, (_, index) => secretOf(releaseText({version: index + 1}), {version: index + 1}))});
+		const many = stringify({
+			apiVersion: 'v1',
+			kind: 'List',
+			items: Array.from({length: 300}, (_, index) =>
+				secretOf(releaseText({version: index + 1}), {version: index + 1}),
+			),
+		});
 		const ended = await run(['decode', file('many.yaml', many)], {
 			onStart(child) {
 				child.stdout.once('data', () => {
@@ -120,7 +137,10 @@ describe('the program', () => {
 			},
 		});
 		expect(ended).toEqual({
-			code: 130, signal: null, stdout: '', stderr: 'helm-triage: Reading standard input was interrupted.\n',
+			code: 130,
+			signal: null,
+			stdout: '',
+			stderr: 'helm-triage: Reading standard input was interrupted.\n',
 		});
 	});
 });
@@ -141,20 +161,36 @@ describe('decode', () => {
 	])('reads %s', async (_, name, content) => {
 		const {code, stdout, stderr} = await run(['decode', file(name, content), '-o', 'json']);
 		expect({code, stderr}).toEqual({code: 0, stderr: ''});
-		expect(JSON.parse(stdout)).toMatchObject({records: [{ok: true, fault: null, release: {name: 'api', version: 14, firstDeployed: '2026-11-01T07:00:00.123456789Z'}}], others: 0});
+		expect(JSON.parse(stdout)).toMatchObject({
+			records: [
+				{
+					ok: true,
+					fault: null,
+					release: {name: 'api', version: 14, firstDeployed: '2026-11-01T07:00:00.123456789Z'},
+				},
+			],
+			others: 0,
+		});
 	});
 
 	it('reads standard input', async () => {
 		const {code, stdout} = await run(['decode', '-'], {input: stringify(secretOf(text))});
 		expect(code).toBe(0);
-		expect(stdout).toContain('Secret/payments/sh.helm.release.v1.api.v14  payments   api    14  deployed  api-2.4.0  ok');
+		expect(stdout).toContain(
+			'Secret/payments/sh.helm.release.v1.api.v14  payments   api    14  deployed  api-2.4.0  ok',
+		);
 	});
 
 	it('counts what stands between', async () => {
-		const documents = [service, secretOf(text), service, configMapOf(releaseText({version: 13}), {version: 13})].map(value => stringify(value)).join('---\n');
+		const documents = [service, secretOf(text), service, configMapOf(releaseText({version: 13}), {version: 13})]
+			.map(value => stringify(value))
+			.join('---\n');
 		const ended = await run(['decode', file('mixed.yaml', documents), '-o', 'json']);
 		expect(ended.code).toBe(0);
-		expect(JSON.parse(ended.stdout)).toMatchObject({records: [{driver: 'secret'}, {driver: 'configmap'}], others: 2});
+		expect(JSON.parse(ended.stdout)).toMatchObject({
+			records: [{driver: 'secret'}, {driver: 'configmap'}],
+			others: 2,
+		});
 		expect(ended.stderr).toBe('helm-triage: 2 other objects beside 2 records, not looked at.\n');
 	});
 
@@ -174,10 +210,12 @@ describe('decode', () => {
 
 	it('refuses 10 MB of noise in bounded time', async () => {
 		let state = 1;
-		const noise = Buffer.from(Uint8Array.from({length: 10_000_000}, () => {
-			state = ((state * 48_271) % 2_147_483_647);
-			return state % 256;
-		}));
+		const noise = Buffer.from(
+			Uint8Array.from({length: 10_000_000}, () => {
+				state = (state * 48_271) % 2_147_483_647;
+				return state % 256;
+			}),
+		);
 		expect(await run(['decode', file('noise', noise)])).toMatchObject({code: 4, stdout: ''});
 	});
 
@@ -186,7 +224,9 @@ describe('decode', () => {
 		const broken = file('broken.yaml', stringify({...secretOf(text), data: {release}}));
 		const {code, stdout} = await run(['decode', broken, '-o', 'json']);
 		expect(code).toBe(8);
-		expect(JSON.parse(stdout)).toMatchObject({records: [{ok: false, release: null, fault: {code: 'bad-base64', layer: 'base64', offset: 20}}]});
+		expect(JSON.parse(stdout)).toMatchObject({
+			records: [{ok: false, release: null, fault: {code: 'bad-base64', layer: 'base64', offset: 20}}],
+		});
 	});
 
 	it('unpacks no bomb', async () => {

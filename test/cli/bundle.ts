@@ -7,11 +7,7 @@ import process from 'node:process';
 const root = path.join(import.meta.dirname, '../..');
 
 /** The published program, built afresh into a folder of its own, so that a test needs no build before it and leaves none behind. */
-export type Bundle = {
-	readonly folder: string;
-	readonly cli: string;
-	readonly remove: () => void;
-};
+export type Bundle = {readonly folder: string; readonly cli: string; readonly remove: () => void};
 
 /** Runs the build script on the sources from another working folder, where it writes its `distribution`. */
 export const buildBundle = (): Bundle => {
@@ -30,7 +26,12 @@ export const buildBundle = (): Bundle => {
 };
 
 /** How a process ended, and all that it wrote. */
-export type Ended = {readonly code: number | null; readonly signal: string | null; readonly stdout: string; readonly stderr: string};
+export type Ended = {
+	readonly code: number | null;
+	readonly signal: string | null;
+	readonly stdout: string;
+	readonly stderr: string;
+};
 
 export type ProcessOptions = {
 	/** All of standard input; null leaves it open. */
@@ -43,9 +44,20 @@ export type ProcessOptions = {
 };
 
 /** Runs the built program in a process of its own, with nothing of our environment but the path. */
-export const runBundle = async (cli: string, argv: readonly string[], {input = '', environment = {}, node = process.execPath, onStart}: ProcessOptions = {}): Promise<Ended> => {
+export const runBundle = async (
+	cli: string,
+	argv: readonly string[],
+	{input = '', environment = {}, node = process.execPath, onStart}: ProcessOptions = {},
+): Promise<Ended> => {
 	const {promise, resolve, reject} = Promise.withResolvers<Ended>();
-	const child = spawn(node, [cli, ...argv], {env: {PATH: process.env['PATH'] ?? '', HOME: path.dirname(cli), NODE_COMPILE_CACHE: path.join(path.dirname(cli), 'compile-cache'), ...environment}});
+	const child = spawn(node, [cli, ...argv], {
+		env: {
+			PATH: process.env['PATH'] ?? '',
+			HOME: path.dirname(cli),
+			NODE_COMPILE_CACHE: path.join(path.dirname(cli), 'compile-cache'),
+			...environment,
+		},
+	});
 	const written = {stdout: '', stderr: ''};
 
 	for (const name of ['stdout', 'stderr'] as const) {

@@ -15,15 +15,19 @@ export const sessionWith = (session: Session, {readOnly, clientDead, from}: Sess
 		...session,
 		clientDead,
 		readOnly: isReadOnly,
-		...isReadOnly && {writer: null, objects: null},
-		...isFolder && {backend: 'folder' as const, cluster: null, helm: null},
+		...(isReadOnly && {writer: null, objects: null}),
+		...(isFolder && {backend: 'folder' as const, cluster: null, helm: null}),
 	};
 };
 
 /** Runs a line, and gives how it exits and all that it writes. */
 export const cli = async (line: readonly string[], {session}: World, options: HostOptions = {}) => {
 	const host = createHost(options);
-	const code = await runWithAllCommands(line, host.host, oneWorld(asked => sessionWith(session, asked)));
+	const code = await runWithAllCommands(
+		line,
+		host.host,
+		oneWorld(asked => sessionWith(session, asked)),
+	);
 	return {code, ...host.written};
 };
 

@@ -19,7 +19,10 @@ afterEach(() => {
 	folder.remove();
 });
 
-const itemsOf = (recording: string, file: string): readonly Saved[] => parseAllDocuments(readFileSync(path.join(recordingOf(recording), file), 'utf8')).map(document => document.toJS() as Saved);
+const itemsOf = (recording: string, file: string): readonly Saved[] =>
+	parseAllDocuments(readFileSync(path.join(recordingOf(recording), file), 'utf8')).map(
+		document => document.toJS() as Saved,
+	);
 
 const records = itemsOf('hand-edited-helm3', 'records.yaml');
 const objects = itemsOf('hand-edited-helm3', 'objects.yaml');
@@ -30,7 +33,7 @@ const save = (name: string, items: readonly Saved[]): void => {
 
 const run = async (line: string) => {
 	const {code, stdout, stderr} = await runCli([...line.split(' '), '--from', folder.folder, '-o', 'json']);
-	return {code, stderr, json: stdout === '' ? null : JSON.parse(stdout) as unknown};
+	return {code, stderr, json: stdout === '' ? null : (JSON.parse(stdout) as unknown)};
 };
 
 type Triaged = {readonly release: unknown; readonly findings: ReadonlyArray<{readonly row: string}>};
@@ -42,20 +45,34 @@ const rows = async (release: string): Promise<readonly string[]> => {
 
 describe('a dump without namespaces', () => {
 	beforeEach(() => {
-		save('all.yaml', [...records, ...objects].map(({metadata: {namespace, ...metadata}, ...object}) => ({...object, metadata})));
+		save(
+			'all.yaml',
+			[...records, ...objects].map(({metadata: {namespace, ...metadata}, ...object}) => ({...object, metadata})),
+		);
 	});
 
 	it.each(['api', 'payments/api'])('is the namespace that the records hold, asked for as %s', async release => {
 		expect(await rows(release)).toEqual(['drift']);
 		const {json} = await run(`drift ${release}`);
-		const {objects: compared} = json as {readonly objects: ReadonlyArray<{readonly address: string; readonly state: string}>};
+		const {objects: compared} = json as {
+			readonly objects: ReadonlyArray<{readonly address: string; readonly state: string}>;
+		};
 		expect(compared.map(({address, state}) => `${address} ${state}`)).toEqual([
-			'Secret/payments/api-auth equal', 'ConfigMap/payments/api-config differs', 'Service/payments/api equal', 'Deployment.apps/payments/api differs',
+			'Secret/payments/api-auth equal',
+			'ConfigMap/payments/api-config differs',
+			'Service/payments/api equal',
+			'Deployment.apps/payments/api differs',
 		]);
 	});
 
 	it('is not of another namespace', async () => {
-		expect(await run('history other/api')).toEqual({code: 4, json: null, stderr: expect.stringContaining('The records of this name are of namespace payments by what they hold.') as string});
+		expect(await run('history other/api')).toEqual({
+			code: 4,
+			json: null,
+			stderr: expect.stringContaining(
+				'The records of this name are of namespace payments by what they hold.',
+			) as string,
+		});
 	});
 });
 
@@ -69,7 +86,15 @@ describe('a dump of several files', () => {
 	});
 
 	it('has a record of two snapshots in its newer state', async () => {
-		const label = (status: string, resourceVersion: string): readonly Saved[] => records.map(record => ({...record, metadata: {...record.metadata, resourceVersion, labels: {...record.metadata['labels'] as object, status}}}));
+		const label = (status: string, resourceVersion: string): readonly Saved[] =>
+			records.map(record => ({
+				...record,
+				metadata: {
+					...record.metadata,
+					resourceVersion,
+					labels: {...(record.metadata['labels'] as object), status},
+				},
+			}));
 		save('monday.yaml', label('deployed', '99999'));
 		save('tuesday.yaml', label('failed', '100000'));
 		const {json} = await run('list');
@@ -77,7 +102,10 @@ describe('a dump of several files', () => {
 	});
 
 	it('has a record twice where nothing says which one is newer', async () => {
-		const stripped = records.map(({metadata: {resourceVersion, ...metadata}, ...record}) => ({...record, metadata}));
+		const stripped = records.map(({metadata: {resourceVersion, ...metadata}, ...record}) => ({
+			...record,
+			metadata,
+		}));
 		save('monday.yaml', stripped);
 		save('tuesday.yaml', stripped);
 		const {json} = await run('history payments/api');
@@ -87,8 +115,15 @@ describe('a dump of several files', () => {
 
 describe('a dump without records', () => {
 	it('does not say that there are none where nobody saved Secrets', async () => {
-		save('all.yaml', objects.filter(({kind}) => kind !== 'Secret' && kind !== 'ConfigMap'));
-		expect(await run('triage payments/api')).toEqual({code: 4, json: null, stderr: expect.stringContaining('kubectl get secrets -l owner=helm -n payments -o yaml') as string});
+		save(
+			'all.yaml',
+			objects.filter(({kind}) => kind !== 'Secret' && kind !== 'ConfigMap'),
+		);
+		expect(await run('triage payments/api')).toEqual({
+			code: 4,
+			json: null,
+			stderr: expect.stringContaining('kubectl get secrets -l owner=helm -n payments -o yaml') as string,
+		});
 	});
 
 	it('says that they are gone where other Secrets of the namespace were saved', async () => {
@@ -99,7 +134,14 @@ describe('a dump without records', () => {
 	it('says so, too, where the records of another release were', async () => {
 		save('all.yaml', [
 			...objects.filter(({kind}) => kind !== 'Secret'),
-			...records.map(record => ({...record, metadata: {...record.metadata, name: 'sh.helm.release.v1.web.v1', labels: {owner: 'helm', name: 'web', status: 'deployed', version: '1'}}})),
+			...records.map(record => ({
+				...record,
+				metadata: {
+					...record.metadata,
+					name: 'sh.helm.release.v1.web.v1',
+					labels: {owner: 'helm', name: 'web', status: 'deployed', version: '1'},
+				},
+			})),
 		]);
 		expect(await rows('payments/api')).toEqual(['history-hole']);
 	});
@@ -109,9 +151,15 @@ describe('a dump of some kinds', () => {
 	it('leaves open what is of the others, and says so beside what it shows', async () => {
 		save('all.yaml', [...records, ...objects.filter(({kind}) => kind !== 'Deployment' && kind !== 'Service')]);
 		const {json} = await run('triage payments/api');
-		expect(json).toMatchObject({findings: [{row: 'drift', confidence: 'likely'}], unknown: expect.arrayContaining([
-			{what: 'whether Service/api and Deployment/api are there and as stored: nothing of their kinds was saved', verb: null},
-		]) as unknown});
+		expect(json).toMatchObject({
+			findings: [{row: 'drift', confidence: 'likely'}],
+			unknown: expect.arrayContaining([
+				{
+					what: 'whether Service/api and Deployment/api are there and as stored: nothing of their kinds was saved',
+					verb: null,
+				},
+			]) as unknown,
+		});
 	});
 });
 
@@ -125,7 +173,10 @@ describe('a dump that cannot be read whole', () => {
 	});
 
 	it('names a revision to ask for where Helm does not see the records for want of their labels', async () => {
-		save('all.yaml', [...records.map(({metadata: {labels, ...metadata}, ...record}) => ({...record, metadata})), ...objects]);
+		save('all.yaml', [
+			...records.map(({metadata: {labels, ...metadata}, ...record}) => ({...record, metadata})),
+			...objects,
+		]);
 		const {code, stderr} = await run('drift payments/api');
 		expect(code).toBe(8);
 		expect(stderr).toContain('helm-triage drift api@1');
@@ -135,12 +186,37 @@ describe('a dump that cannot be read whole', () => {
 
 describe('a dump of an object that is being deleted', () => {
 	it('is not well, though all its pods are', async () => {
-		save('all.yaml', [...itemsOf('healthy-web-helm4', 'records.yaml'), ...itemsOf('healthy-web-helm4', 'objects.yaml').map(object => object.kind === 'Deployment'
-			? {...object, metadata: {...object.metadata, deletionTimestamp: '2026-11-02T02:40:00Z', finalizers: ['foregroundDeletion']}}
-			: object)]);
+		save('all.yaml', [
+			...itemsOf('healthy-web-helm4', 'records.yaml'),
+			...itemsOf('healthy-web-helm4', 'objects.yaml').map(object =>
+				object.kind === 'Deployment'
+					? {
+							...object,
+							metadata: {
+								...object.metadata,
+								deletionTimestamp: '2026-11-02T02:40:00Z',
+								finalizers: ['foregroundDeletion'],
+							},
+						}
+					: object,
+			),
+		]);
 		const {json} = await run('triage payments/api');
-		expect(json).toMatchObject({findings: [{row: 'not-ready', title: '2 is deployed, and Deployment/api is not ready.', evidence: expect.arrayContaining([
-			expect.objectContaining({what: expect.stringContaining('it is being deleted and waits for the finalizer foregroundDeletion') as string}),
-		]) as unknown}, {row: 'values-changed-alone'}]});
+		expect(json).toMatchObject({
+			findings: [
+				{
+					row: 'not-ready',
+					title: '2 is deployed, and Deployment/api is not ready.',
+					evidence: expect.arrayContaining([
+						expect.objectContaining({
+							what: expect.stringContaining(
+								'it is being deleted and waits for the finalizer foregroundDeletion',
+							) as string,
+						}),
+					]) as unknown,
+				},
+				{row: 'values-changed-alone'},
+			],
+		});
 	});
 });

@@ -22,18 +22,29 @@ export const createFolder = () => {
 };
 
 const info = (status: string, description: string) => ({
-	first_deployed: '2026-11-01T08:00:00Z', last_deployed: '2026-11-02T08:00:00Z', deleted: '', description, status,
+	first_deployed: '2026-11-01T08:00:00Z',
+	last_deployed: '2026-11-02T08:00:00Z',
+	deleted: '',
+	description,
+	status,
 });
 
 /** A dump of one release whose upgrade to 14 was cut off: 12 deployed, 13 failed, 14 pending. */
 export const stuckRelease = (): string => {
 	const revisions = [
 		{version: 12, status: 'deployed', description: 'Upgrade complete', createdAt: '2026-11-02T06:00:00Z'},
-		{version: 13, status: 'failed', description: 'Upgrade "api" failed: context deadline exceeded', createdAt: '2026-11-02T07:00:00Z'},
+		{
+			version: 13,
+			status: 'failed',
+			description: 'Upgrade "api" failed: context deadline exceeded',
+			createdAt: '2026-11-02T07:00:00Z',
+		},
 		{version: 14, status: 'pending-upgrade', description: 'Preparing upgrade', createdAt: '2026-11-02T08:00:00Z'},
 	];
-	return revisions.map(({version, status, description, createdAt}) => {
-		const secret = secretOf(releaseText({version, info: info(status, description)}), {version, status});
-		return stringify({...secret, metadata: {...secret.metadata, creationTimestamp: createdAt}});
-	}).join('---\n');
+	return revisions
+		.map(({version, status, description, createdAt}) => {
+			const secret = secretOf(releaseText({version, info: info(status, description)}), {version, status});
+			return stringify({...secret, metadata: {...secret.metadata, creationTimestamp: createdAt}});
+		})
+		.join('---\n');
 };

@@ -11,10 +11,13 @@ afterAll(remove);
 
 const dump = file('api.yaml', stuckRelease());
 const secret = secretOf(releaseText());
-const broken = file('broken.yaml', [
-	stringify({...secret, data: {release: Buffer.from('H4sIAAAA').toString('base64')}}),
-	stringify(secretOf(releaseText({version: 13}), {version: 13, status: 'superseded'})),
-].join('---\n'));
+const broken = file(
+	'broken.yaml',
+	[
+		stringify({...secret, data: {release: Buffer.from('H4sIAAAA').toString('base64')}}),
+		stringify(secretOf(releaseText({version: 13}), {version: 13, status: 'superseded'})),
+	].join('---\n'),
+);
 const run = async (line: string, options: HostOptions = {}) => runCli([...line.split(' '), '--from', dump], options);
 
 describe('list', () => {
@@ -32,18 +35,30 @@ describe('list', () => {
 
 	it('adds chart, app version and description when it is wide', async () => {
 		const {stdout} = await run('list -o wide');
-		expect(stdout.split('\n')[1]).toBe('payments   api    14  pending-upgrade  2026-11-02T08:00:00Z  api-2.4.0  1.9.0        locked, last good 12  Preparing upgrade');
+		expect(stdout.split('\n')[1]).toBe(
+			'payments   api    14  pending-upgrade  2026-11-02T08:00:00Z  api-2.4.0  1.9.0        locked, last good 12  Preparing upgrade',
+		);
 	});
 
 	it('fits a terminal', async () => {
 		const {stdout} = await run('list -o wide', {terminal: true, columns: 100});
-		expect(Math.max(...stripVTControlCharacters(stdout).split('\n').map(({length}) => length))).toBeLessThanOrEqual(100);
+		expect(
+			Math.max(
+				...stripVTControlCharacters(stdout)
+					.split('\n')
+					.map(({length}) => length),
+			),
+		).toBeLessThanOrEqual(100);
 	});
 
 	it('has colours on a terminal alone, and not against the will of anybody', async () => {
 		const {stdout} = await run('list', {terminal: true});
 		expect(stdout).toContain('\u{1B}[33mpending-upgrade');
-		const plain = await Promise.all([run('list'), run('list --no-color', {terminal: true}), run('list', {terminal: true, environment: {NO_COLOR: '1'}})]);
+		const plain = await Promise.all([
+			run('list'),
+			run('list --no-color', {terminal: true}),
+			run('list', {terminal: true, environment: {NO_COLOR: '1'}}),
+		]);
 		expect(plain.map(({stdout: text}) => text.includes('\u{1B}'))).toEqual([false, false, false]);
 	});
 
@@ -109,9 +124,13 @@ describe('show', () => {
 		expect(await run(`show api ${part}`, {terminal: true})).toMatchObject({code: 0});
 	});
 
-	it('shows values as Helm does: the user\'s, or all of them', async () => {
+	it("shows values as Helm does: the user's, or all of them", async () => {
 		expect(await run('show api values --redacted')).toEqual({code: 0, stdout: 'replicas: 3\n', stderr: ''});
-		expect(await run('show api@12 values --all --redacted')).toEqual({code: 0, stdout: 'replicas: 3\n', stderr: ''});
+		expect(await run('show api@12 values --all --redacted')).toEqual({
+			code: 0,
+			stdout: 'replicas: 3\n',
+			stderr: '',
+		});
 	});
 
 	it('takes the revision that Helm takes for last', async () => {
@@ -122,7 +141,9 @@ describe('show', () => {
 	it('exits 8 on a record that does not decode, and says why', async () => {
 		const ended = await runCli(['show', 'api@14', 'manifest', '--redacted', '--from', broken]);
 		expect(ended).toMatchObject({code: 8, stdout: ''});
-		expect(ended.stderr).toContain('The record of api revision 14 (Secret sh.helm.release.v1.api.v14) cannot be read: The gzip data is cut short');
+		expect(ended.stderr).toContain(
+			'The record of api revision 14 (Secret sh.helm.release.v1.api.v14) cannot be read: The gzip data is cut short',
+		);
 	});
 
 	it.each([

@@ -64,7 +64,9 @@ describe('Helm spellings', () => {
 describe('-o yaml', () => {
 	it('is offered wherever JSON is', async () => {
 		const commands = await loadCommands(allCommands);
-		const flags = commands.flatMap(command => getCommandFlags(command)).filter(({choices}) => choices.includes('json'));
+		const flags = commands
+			.flatMap(command => getCommandFlags(command))
+			.filter(({choices}) => choices.includes('json'));
 		expect(new Set(flags.map(({choices}) => choices.includes('yaml')))).toEqual(new Set([true]));
 	});
 

@@ -14,7 +14,13 @@ export type HostOptions = {
 };
 
 /** A host that keeps what is written and lets the test stop the run or let time pass. */
-export const createHost = ({terminal = false, columns = 80, environment = {}, typed = [], stopped}: HostOptions = {}) => {
+export const createHost = ({
+	terminal = false,
+	columns = 80,
+	environment = {},
+	typed = [],
+	stopped,
+}: HostOptions = {}) => {
 	const written = {stdout: '', stderr: ''};
 	const lines = [...typed];
 	let stop: ((reason: TerminationReason) => void) | null = null;
@@ -25,7 +31,7 @@ export const createHost = ({terminal = false, columns = 80, environment = {}, ty
 			written[name] += text;
 		},
 		isTerminal: terminal,
-		columns: () => terminal ? columns : null,
+		columns: () => (terminal ? columns : null),
 	});
 
 	const host: Host = {

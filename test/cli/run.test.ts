@@ -22,7 +22,9 @@ describe('a fault of our own', () => {
 	it('is one line, what to do about it, and 1', async () => {
 		const ended = await runIn(['list'], {});
 		expect(ended).toMatchObject({code: 1, stdout: ''});
-		expect(ended.stderr).toMatch(/^helm-triage: This is a fault of helm-triage [\d.]+ itself: cannot read password=\S+ of undefined\n {2}Please report it .+HELM_TRIAGE_DEBUG=1\.\n$/v);
+		expect(ended.stderr).toMatch(
+			/^helm-triage: This is a fault of helm-triage [\d.]+ itself: cannot read password=\S+ of undefined\n {2}Please report it .+HELM_TRIAGE_DEBUG=1\.\n$/v,
+		);
 		expect(ended.stderr).not.toContain('orange-tractor-91');
 	});
 
@@ -38,11 +40,14 @@ describe('a fault of our own', () => {
 });
 
 describe('a run that is stopped', () => {
-	it.each(['list', 'history api', 'triage api', 'show api values --redacted'])('%s: by Ctrl-C exits 130', async line => {
-		const ended = await runCli([...line.split(' '), '--demo'], {stopped: 'interrupted'});
-		expect(ended).toMatchObject({code: 130, stdout: ''});
-		expect(ended.stderr).toMatch(/^helm-triage: .+interrupted/v);
-	});
+	it.each(['list', 'history api', 'triage api', 'show api values --redacted'])(
+		'%s: by Ctrl-C exits 130',
+		async line => {
+			const ended = await runCli([...line.split(' '), '--demo'], {stopped: 'interrupted'});
+			expect(ended).toMatchObject({code: 130, stdout: ''});
+			expect(ended.stderr).toMatch(/^helm-triage: .+interrupted/v);
+		},
+	);
 
 	it('because nobody reads on exits 0', async () => {
 		expect(await runCli(['list', '--demo'], {stopped: 'closed'})).toMatchObject({code: 0});
@@ -53,7 +58,11 @@ describe('the terminal interface', () => {
 	const problem = fail('unreachable', 'No answer from the cluster.');
 
 	it('is told of a world that cannot be made', async () => {
-		expect(await runIn([], {compose: async () => problem}, {terminal: true})).toEqual({code: 6, stdout: '', stderr: 'helm-triage: No answer from the cluster.\n'});
+		expect(await runIn([], {compose: async () => problem}, {terminal: true})).toEqual({
+			code: 6,
+			stdout: '',
+			stderr: 'helm-triage: No answer from the cluster.\n',
+		});
 	});
 
 	it.each([
@@ -63,13 +72,17 @@ describe('the terminal interface', () => {
 	])('gets %j', async (line, options) => {
 		const seen: unknown[] = [];
 		const session = Object.create(null) as Session;
-		const ended = await runIn(line, {
-			compose: async () => ({ok: true, value: session}),
-			async startInterface(_, given) {
-				seen.push(given);
-				return 0;
+		const ended = await runIn(
+			line,
+			{
+				compose: async () => ({ok: true, value: session}),
+				async startInterface(_, given) {
+					seen.push(given);
+					return 0;
+				},
 			},
-		}, {terminal: true});
+			{terminal: true},
+		);
 		expect(ended.code).toBe(0);
 		expect(seen).toMatchObject([options]);
 	});

@@ -22,8 +22,16 @@ const parts = ['values', 'manifest', 'hooks', 'notes', 'metadata', 'record'];
 
 const lines: readonly string[] = [
 	...['', '--check', '-o wide', '-o json --check'].map(flags => `list ${flags}`),
-	...['', '-o json'].flatMap(flags => [`history planted ${flags}`, `triage planted ${flags}`, `report planted ${flags}`]),
-	...parts.flatMap(part => ['--redacted', '-o json', '-o yaml --redacted', '--redacted --all'].map(flags => `show planted@3 ${part} ${flags}`)),
+	...['', '-o json'].flatMap(flags => [
+		`history planted ${flags}`,
+		`triage planted ${flags}`,
+		`report planted ${flags}`,
+	]),
+	...parts.flatMap(part =>
+		['--redacted', '-o json', '-o yaml --redacted', '--redacted --all'].map(
+			flags => `show planted@3 ${part} ${flags}`,
+		),
+	),
 	'show planted values --all --redacted',
 	'show planted values --all -o json',
 ];
@@ -38,7 +46,10 @@ it('has something to hide', () => {
 	expect(plantedSecrets.length).toBeGreaterThanOrEqual(50);
 });
 
-describe.each([['whole', dump], ['torn', torn]])('a dump that is %s', (_, source) => {
+describe.each([
+	['whole', dump],
+	['torn', torn],
+])('a dump that is %s', (_, source) => {
 	it.each(lines)('%s', async line => {
 		expect(leaksIn(await run(line, source))).toEqual([]);
 		expect(leaksIn(await run(line, source, {terminal: true, columns: 80}))).toEqual([]);
@@ -52,16 +63,24 @@ describe.each([['whole', dump], ['torn', torn]])('a dump that is %s', (_, source
 });
 
 it('shows them to somebody who asks for them, and writes down that it did', async () => {
-	const shown = await run('show planted@3 record --reveal', dump, {environment: {XDG_STATE_HOME: path.join(folder, 'state'), USER: 'ada'}});
+	const shown = await run('show planted@3 record --reveal', dump, {
+		environment: {XDG_STATE_HOME: path.join(folder, 'state'), USER: 'ada'},
+	});
 	expect(leaksIn(shown).length).toBeGreaterThan(40);
 	const journal = readFileSync(path.join(folder, 'state', 'helm-triage', 'journal.jsonl'), 'utf8');
 	expect(leaksIn(journal)).toEqual([]);
 	expect(JSON.parse(journal)).toMatchObject({
-		person: 'ada', release: 'payments/planted', action: 'reveal', step: 'record of revision 3', result: 'shown',
+		person: 'ada',
+		release: 'payments/planted',
+		action: 'reveal',
+		step: 'record of revision 3',
+		result: 'shown',
 	});
 });
 
 it('shows nothing where that cannot be written down', async () => {
-	const ended = await runCli(['show', 'planted', 'values', '--reveal', '--from', dump], {environment: {XDG_STATE_HOME: dump}});
+	const ended = await runCli(['show', 'planted', 'values', '--reveal', '--from', dump], {
+		environment: {XDG_STATE_HOME: dump},
+	});
 	expect(ended).toMatchObject({code: 9, stdout: ''});
 });

@@ -28,7 +28,9 @@ describe('help', () => {
 
 	it('uses only valid flags in examples', async () => {
 		for (const command of await loadCommands(allCommands)) {
-			expect((command.examples ?? []).filter(line => !parseFlags(line.split(' '), getCommandFlags(command), '').ok)).toEqual([]);
+			expect(
+				(command.examples ?? []).filter(line => !parseFlags(line.split(' '), getCommandFlags(command), '').ok),
+			).toEqual([]);
 		}
 	});
 
@@ -46,7 +48,11 @@ describe('help', () => {
 	});
 
 	it('of a command that is not there suggests one', async () => {
-		expect(await runCli(['help', 'histroy'])).toEqual({code: 2, stdout: '', stderr: 'helm-triage: There is no command "histroy".\n  Did you mean history?\n'});
+		expect(await runCli(['help', 'histroy'])).toEqual({
+			code: 2,
+			stdout: '',
+			stderr: 'helm-triage: There is no command "histroy".\n  Did you mean history?\n',
+		});
 	});
 });
 

@@ -9,11 +9,31 @@ import {chart, majors, type Major, type Trial} from './harness/trial.ts';
 import {incidents} from './incidents/all.ts';
 import type {Incident} from './incidents/incident.ts';
 
-const cases = incidents.flatMap(incident => incident.majors.map(major => ({name: `${incident.name}, Helm ${major}`, incident, major})));
+const cases = incidents.flatMap(incident =>
+	incident.majors.map(major => ({name: `${incident.name}, Helm ${major}`, incident, major})),
+);
 
-type HelmRevision = {readonly revision: number; readonly status: string; readonly description: string; readonly app_version: string};
-type OurRevision = {readonly revision: number | null; readonly status: string; readonly description: string; readonly appVersion: string; readonly fault: unknown};
-type Rows = {readonly releases: ReadonlyArray<{readonly name: string; readonly revision: number; readonly status: string; readonly faults: readonly unknown[]}>};
+type HelmRevision = {
+	readonly revision: number;
+	readonly status: string;
+	readonly description: string;
+	readonly app_version: string;
+};
+type OurRevision = {
+	readonly revision: number | null;
+	readonly status: string;
+	readonly description: string;
+	readonly appVersion: string;
+	readonly fault: unknown;
+};
+type Rows = {
+	readonly releases: ReadonlyArray<{
+		readonly name: string;
+		readonly revision: number;
+		readonly status: string;
+		readonly faults: readonly unknown[];
+	}>;
+};
 
 type Both = {
 	/** What we print. */
@@ -25,7 +45,15 @@ type Both = {
 const bothOn = (trial: Trial, major: Major): Both => ({
 	async releaseManager(...arguments_) {
 		const {admin} = inject('cluster').kubeconfigs;
-		const {stdout} = await runCli([...arguments_, `--kubeconfig=${admin}`, `--namespace=${trial.namespace}`, `--helm=${trial.program(major)}`], {environment: {PATH: process.env['PATH'], HOME: trial.home}});
+		const {stdout} = await runCli(
+			[
+				...arguments_,
+				`--kubeconfig=${admin}`,
+				`--namespace=${trial.namespace}`,
+				`--helm=${trial.program(major)}`,
+			],
+			{environment: {PATH: process.env['PATH'], HOME: trial.home}},
+		);
 		return stdout;
 	},
 	async helm(...arguments_) {
@@ -47,7 +75,7 @@ const showsValues = async ({releaseManager: ours, helm}: Both, release: string, 
 	for (const all of [[], ['--all']]) {
 		const values = await ours('show', `${release}@${revision}`, 'values', ...all, '--reveal', '-o', 'json');
 		const theirs = await helm('get', 'values', release, ...all, `--revision=${revision}`, '-o', 'json');
-		expect(JSON.parse(values)).toMatchObject({value: JSON.parse(theirs) as unknown ?? {}});
+		expect(JSON.parse(values)).toMatchObject({value: (JSON.parse(theirs) as unknown) ?? {}});
 	}
 };
 
@@ -61,10 +89,26 @@ const agreesOn = async (trial: Trial, major: Major, release: string): Promise<vo
 	}
 
 	const theirs = JSON.parse(theirText) as readonly HelmRevision[];
-	const {revisions, believed} = JSON.parse(await ours('history', release, '-o', 'json')) as {revisions: readonly OurRevision[]; believed: {last: number}};
+	const {revisions, believed} = JSON.parse(await ours('history', release, '-o', 'json')) as {
+		revisions: readonly OurRevision[];
+		believed: {last: number};
+	};
 	const readable = revisions.filter(({fault}) => fault === null).toReversed();
-	expect(readable.map(({revision, status, description, appVersion}) => ({revision, status, description, app_version: appVersion})))
-		.toEqual(theirs.map(({revision, status, description, app_version}) => ({revision, status, description: printed(description), app_version})));
+	expect(
+		readable.map(({revision, status, description, appVersion}) => ({
+			revision,
+			status,
+			description,
+			app_version: appVersion,
+		})),
+	).toEqual(
+		theirs.map(({revision, status, description, app_version}) => ({
+			revision,
+			status,
+			description: printed(description),
+			app_version,
+		})),
+	);
 	expect(believed.last).toBe(theirs.at(-1)?.revision);
 
 	// What Helm hides is there too: as many revisions as records, the broken ones with their fault.
@@ -97,17 +141,27 @@ const isAsRecorded = async (trial: Trial, major: Major, {name, release, bulky}: 
 		return;
 	}
 
-	const text = await readFile(path.join(import.meta.dirname, '../../fixtures/scenarios', `${name}-helm${major}`, 'expected.json'), 'utf8');
-	const {helm: {history}} = JSON.parse(text) as {helm: {history: readonly HelmRevision[] | {error: string}}};
-	const {stdout, exitCode} = await trial.helm(major, ['history', release, '-o', 'json', '--max=1000'], {mayFail: true});
-	const states = (revisions: readonly HelmRevision[]): readonly string[] => revisions.map(({revision, status}) => `${revision} ${status}`);
-	expect(exitCode === 0 ? states(JSON.parse(stdout) as readonly HelmRevision[]) : 'none').toEqual('error' in history ? 'none' : states(history));
+	const text = await readFile(
+		path.join(import.meta.dirname, '../../fixtures/scenarios', `${name}-helm${major}`, 'expected.json'),
+		'utf8',
+	);
+	const {
+		helm: {history},
+	} = JSON.parse(text) as {helm: {history: readonly HelmRevision[] | {error: string}}};
+	const {stdout, exitCode} = await trial.helm(major, ['history', release, '-o', 'json', '--max=1000'], {
+		mayFail: true,
+	});
+	const states = (revisions: readonly HelmRevision[]): readonly string[] =>
+		revisions.map(({revision, status}) => `${revision} ${status}`);
+	expect(exitCode === 0 ? states(JSON.parse(stdout) as readonly HelmRevision[]) : 'none').toEqual(
+		'error' in history ? 'none' : states(history),
+	);
 };
 
 describe('what we read of an incident is what Helm reads, and what Helm hides', () => {
 	it.concurrent.for(cases)('$name', async ({incident, major}, {skip}) => {
 		const {make, ownCluster} = incident;
-		skip(ownCluster && !isOwnCluster(), 'only the tests\' own cluster can be brought into it');
+		skip(ownCluster && !isOwnCluster(), "only the tests' own cluster can be brought into it");
 		const trial = await startTrial();
 		try {
 			await make(trial, major);
@@ -134,7 +188,17 @@ describe.each(majors)('Helm %i', major => {
 			expect(await helm('get', 'notes', 'noted')).toContain(notes.trim());
 			const metadataText = await ours('show', 'noted', 'metadata', '-o', 'json');
 			const theirMetadata = await helm('get', 'metadata', 'noted', '-o', 'json');
-			const {value} = JSON.parse(metadataText) as {value: {name: string; namespace: string; revision: number; status: string; chart: unknown; applyMethod: string | null; lastDeployed: string}};
+			const {value} = JSON.parse(metadataText) as {
+				value: {
+					name: string;
+					namespace: string;
+					revision: number;
+					status: string;
+					chart: unknown;
+					applyMethod: string | null;
+					lastDeployed: string;
+				};
+			};
 			const theirs = JSON.parse(theirMetadata) as Record<string, unknown>;
 			expect({...value, deployedAt: value.lastDeployed.replace(/\.\d+/v, '')}).toMatchObject({
 				name: theirs['name'],

@@ -20,17 +20,28 @@ const recommended: Readonly<Record<string, string | null>> = {
 	argo: null,
 };
 
-const cases = incidents.filter(({name}) => Object.hasOwn(recommended, name)).flatMap(incident => incident.majors.map(major => ({name: `${incident.name}, Helm ${major}`, incident, major})));
+const cases = incidents
+	.filter(({name}) => Object.hasOwn(recommended, name))
+	.flatMap(incident => incident.majors.map(major => ({name: `${incident.name}, Helm ${major}`, incident, major})));
 
 describe('an incident told by its surroundings', () => {
 	it.concurrent.for(cases)('$name', async ({incident: {name, row, release, make, ownCluster}, major}, {skip}) => {
-		skip(ownCluster && !isOwnCluster(), 'only the tests\' own cluster can be brought into it');
+		skip(ownCluster && !isOwnCluster(), "only the tests' own cluster can be brought into it");
 		const trial = await startTrial();
 		try {
 			await make(trial, major);
-			const session = await sessionOn(trial.kubeconfig, {namespace: trial.namespace, clientDead: 'the test ended it', helm: trial.program(major)});
-			const {triage} = await valueOf(triageRelease(session, {namespace: trial.namespace, name: release, live: true}, signal));
-			expect({row: triage.findings[0]?.row, recommended: triage.recommended?.id ?? null}).toEqual({row, recommended: recommended[name]});
+			const session = await sessionOn(trial.kubeconfig, {
+				namespace: trial.namespace,
+				clientDead: 'the test ended it',
+				helm: trial.program(major),
+			});
+			const {triage} = await valueOf(
+				triageRelease(session, {namespace: trial.namespace, name: release, live: true}, signal),
+			);
+			expect({row: triage.findings[0]?.row, recommended: triage.recommended?.id ?? null}).toEqual({
+				row,
+				recommended: recommended[name],
+			});
 			expect(triage.unknown.filter(({verb}) => verb !== null)).toEqual([]);
 		} finally {
 			await trial.end();

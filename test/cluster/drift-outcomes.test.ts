@@ -25,9 +25,24 @@ const modes: readonly Mode[] = [
 	{name: 'Helm 3', writes: both, made: {major: 3, flags: []}, next: {major: 3, flags: []}},
 	{name: 'Helm 4, client-side', writes: both, made: {major: 4, flags: clientSide}, next: {major: 4, flags: []}},
 	{name: 'Helm 4, server-side', writes: both, made: {major: 4, flags: []}, next: {major: 4, flags: []}},
-	{name: 'Helm 4, server-side, forced', writes: both, made: {major: 4, flags: []}, next: {major: 4, flags: ['--force-conflicts']}},
-	{name: 'Helm 3 on what Helm 4 applied server-side', writes: ['upgrade'], made: {major: 4, flags: []}, next: {major: 3, flags: []}},
-	{name: 'Helm 4, server-side, on what Helm 3 wrote', writes: both, made: {major: 3, flags: []}, next: {major: 4, flags: ['--server-side=true']}},
+	{
+		name: 'Helm 4, server-side, forced',
+		writes: both,
+		made: {major: 4, flags: []},
+		next: {major: 4, flags: ['--force-conflicts']},
+	},
+	{
+		name: 'Helm 3 on what Helm 4 applied server-side',
+		writes: ['upgrade'],
+		made: {major: 4, flags: []},
+		next: {major: 3, flags: []},
+	},
+	{
+		name: 'Helm 4, server-side, on what Helm 3 wrote',
+		writes: both,
+		made: {major: 3, flags: []},
+		next: {major: 4, flags: ['--server-side=true']},
+	},
 ];
 
 /** What Helm applies: the document with what it adds. */
@@ -36,27 +51,51 @@ const marked = (document: Document, namespace: string): Document => ({
 	metadata: {
 		...document.metadata,
 		namespace,
-		labels: {...document.metadata['labels'] as Record<string, string> | undefined, 'app.kubernetes.io/managed-by': 'Helm'},
-		annotations: {...document.metadata['annotations'] as Record<string, string> | undefined, 'meta.helm.sh/release-name': 'api', 'meta.helm.sh/release-namespace': namespace},
+		labels: {
+			...(document.metadata['labels'] as Record<string, string> | undefined),
+			'app.kubernetes.io/managed-by': 'Helm',
+		},
+		annotations: {
+			...(document.metadata['annotations'] as Record<string, string> | undefined),
+			'meta.helm.sh/release-name': 'api',
+			'meta.helm.sh/release-namespace': namespace,
+		},
 	},
 });
 
-const recorded = ({major, flags}: Mode['made']): string | null => major === 3 ? null : (flags.includes('--server-side=false') ? 'csa' : 'ssa');
+const recorded = ({major, flags}: Mode['made']): string | null =>
+	major === 3 ? null : flags.includes('--server-side=false') ? 'csa' : 'ssa';
 
 const contextOf = (mode: Mode, {first, second}: Case, live: JsonValue, namespace: string): ApplyContext => {
 	const method = recorded(mode.made);
 	const planned = predictApplyMethods({major: mode.next.major, last: method, deployed: method, target: method});
 	const asked = mode.next.flags.includes('--server-side=true') ? {method: 'ssa' as const} : {};
 	const forced = mode.next.flags.includes('--force-conflicts');
-	const {apiVersion, kind} = (second ?? first ?? {apiVersion: 'v1', kind: 'ConfigMap'}) as {apiVersion: string; kind: string};
+	const {apiVersion, kind} = (second ?? first ?? {apiVersion: 'v1', kind: 'ConfigMap'}) as {
+		apiVersion: string;
+		kind: string;
+	};
 	const entries = readManagedFields(live);
 	return {
 		typed: isInHelmScheme(apiVersion, kind),
 		entries,
 		releaseManager: findReleaseManager(entries, []),
 		live,
-		upgrade: {...planned.upgrade, ...asked, forced, previous: second, desired: second === null ? null : marked(second, namespace)},
-		rollback: {...planned.rollback, ...asked, forced, revision: 1, previous: second, desired: first === null ? null : marked(first, namespace)},
+		upgrade: {
+			...planned.upgrade,
+			...asked,
+			forced,
+			previous: second,
+			desired: second === null ? null : marked(second, namespace),
+		},
+		rollback: {
+			...planned.rollback,
+			...asked,
+			forced,
+			revision: 1,
+			previous: second,
+			desired: first === null ? null : marked(first, namespace),
+		},
 	};
 };
 
@@ -66,54 +105,89 @@ const observed = (ran: Ran, key: string, {path}: Looked): ApplyOutcomeStatus => 
 		return 'fails';
 	}
 
-	const [one, other] = path.length === 0 ? [{value: essence(before)}, {value: essence(after)}] : [lookupField(before, path), lookupField(after, path)];
-	return (one === null || other === null ? one === other : isJsonEqual(one.value, other.value)) ? 'survives' : 'restored';
+	const [one, other] =
+		path.length === 0
+			? [{value: essence(before)}, {value: essence(after)}]
+			: [lookupField(before, path), lookupField(after, path)];
+	return (one === null || other === null ? one === other : isJsonEqual(one.value, other.value))
+		? 'survives'
+		: 'restored';
 };
 
 /** Whether what was put back is what the write wants: the value of its manifest, or nothing. */
 const isAsWanted = (ran: Ran, key: string, {path}: Looked, desired: JsonValue): boolean => {
 	const [want, have] = [lookupField(encodeStringData(desired), path), lookupField(ran.after.get(key) ?? null, path)];
-	return (want?.value ?? null) === null ? (have?.value ?? null) === null : have !== null && isJsonSuperset(have.value, want!.value);
+	return (want?.value ?? null) === null
+		? (have?.value ?? null) === null
+		: have !== null && isJsonSuperset(have.value, want!.value);
 };
 
 /** Every difference of a run, with what was said and what came of it. */
-const compare = (mode: Mode, ran: Ran, some: readonly Case[], write: 'upgrade' | 'rollback') => some.flatMap(one => {
-	const key = subjectOf(one);
-	const live = ran.before.get(key) ?? null;
-	const context = contextOf(mode, one, live, ran.namespace);
-	const judge = createApplyPredictor(context);
-	return one.searched.map(looked => {
-		const [stored, now] = [lookupField(one.second, looked.path), lookupField(live, looked.path)];
-		const verdict = judge({path: looked.path, change: looked.change, stored: stored?.value ?? null, live: now?.value ?? null})[write];
-		const seen = observed(ran, key, looked);
-		const blame = findFieldOwner(context.entries, looked.path, context.releaseManager);
-		return {
-			what: `${key} ${formatFieldPath(looked.path)}`,
-			parsed: verdict.outcome,
-			seen,
-			reason: verdict.reason,
-			blame: blame?.manager ?? null,
-			expected: looked.manager,
-			isWanted: seen !== 'restored' || isAsWanted(ran, key, looked, context[write]!.desired),
-			isThere: looked.path.length === 0 || (looked.change === 'missing' ? now === null : now !== null && !isJsonEqual(now.value, stored?.value ?? null)),
-		};
+const compare = (mode: Mode, ran: Ran, some: readonly Case[], write: 'upgrade' | 'rollback') =>
+	some.flatMap(one => {
+		const key = subjectOf(one);
+		const live = ran.before.get(key) ?? null;
+		const context = contextOf(mode, one, live, ran.namespace);
+		const judge = createApplyPredictor(context);
+		return one.searched.map(looked => {
+			const [stored, now] = [lookupField(one.second, looked.path), lookupField(live, looked.path)];
+			const verdict = judge({
+				path: looked.path,
+				change: looked.change,
+				stored: stored?.value ?? null,
+				live: now?.value ?? null,
+			})[write];
+			const seen = observed(ran, key, looked);
+			const blame = findFieldOwner(context.entries, looked.path, context.releaseManager);
+			return {
+				what: `${key} ${formatFieldPath(looked.path)}`,
+				parsed: verdict.outcome,
+				seen,
+				reason: verdict.reason,
+				blame: blame?.manager ?? null,
+				expected: looked.manager,
+				isWanted: seen !== 'restored' || isAsWanted(ran, key, looked, context[write]!.desired),
+				isThere:
+					looked.path.length === 0 ||
+					(looked.change === 'missing'
+						? now === null
+						: now !== null && !isJsonEqual(now.value, stored?.value ?? null)),
+			};
+		});
 	});
-});
 
-const {programs, kubeconfigs: {admin}} = inject('cluster');
+const {
+	programs,
+	kubeconfigs: {admin},
+} = inject('cluster');
 
 describe.each(modes)('$name', mode => {
 	beforeAll(async () => {
 		const trial = await openTrial(programs, admin);
 		await trial.kubectl(['apply', '-f', '-'], {input: JSON.stringify(gadgetDefinition)});
-		await trial.kubectl(['wait', '--for=condition=Established', 'crd/gadgets.outcomes.example.test', '--timeout=30s']);
+		await trial.kubectl([
+			'wait',
+			'--for=condition=Established',
+			'crd/gadgets.outcomes.example.test',
+			'--timeout=30s',
+		]);
 		await trial.end();
 	});
 
 	it.each(mode.writes)('does by the next %s what was said of each difference', async write => {
 		// A run in which anything is refused deletes nothing, so what revision 1 lacks has a run of its own
-		const groups = write === 'upgrade' ? [cases] : [cases.filter(({first, second}) => first !== null || second === null), cases.filter(({first, second}) => first === null && second !== null)];
-		const runs = await Promise.all(groups.map(async some => compare(mode, await run({programs, kubeconfig: admin}, mode, some, write), some, write)));
+		const groups =
+			write === 'upgrade'
+				? [cases]
+				: [
+						cases.filter(({first, second}) => first !== null || second === null),
+						cases.filter(({first, second}) => first === null && second !== null),
+					];
+		const runs = await Promise.all(
+			groups.map(async some =>
+				compare(mode, await run({programs, kubeconfig: admin}, mode, some, write), some, write),
+			),
+		);
 		const compared = runs.flat();
 		expect(compared.filter(({isThere}) => !isThere)).toEqual([]);
 		expect(compared.filter(({parsed: said, seen}) => said !== seen)).toEqual([]);

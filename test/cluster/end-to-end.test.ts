@@ -19,7 +19,9 @@ printf '{"apiVersion":"client.authentication.k8s.io/v1","kind":"ExecCredential",
 `;
 
 const writeKubeconfig = async (trial: Trial): Promise<string> => {
-	const config = JSON.parse(await readFile(trial.kubeconfig, 'utf8')) as {users: [{name: string; user: {token: string}}]};
+	const config = JSON.parse(await readFile(trial.kubeconfig, 'utf8')) as {
+		users: [{name: string; user: {token: string}}];
+	};
 	const [{name, user}] = config.users;
 	const exec = {
 		apiVersion: 'client.authentication.k8s.io/v1',
@@ -37,18 +39,36 @@ const writeKubeconfig = async (trial: Trial): Promise<string> => {
 const openTerminal = async (trial: Trial, command: readonly string[]) => {
 	const env = {HOME: trial.home, XDG_STATE_HOME: trial.home, XDG_CONFIG_HOME: trial.home};
 	const tmux = async (...arguments_: string[]): Promise<string> => {
-		const {stdout} = await runAsUser('tmux', ['-u', '-S', path.join(trial.home, 'tmux'), ...arguments_], {cwd: trial.home, env});
+		const {stdout} = await runAsUser('tmux', ['-u', '-S', path.join(trial.home, 'tmux'), ...arguments_], {
+			cwd: trial.home,
+			env,
+		});
 		return stdout;
 	};
 
-	await tmux('new-session', '-d', '-x', '140', '-y', '50', 'sh', '-c', '"$@"; echo "exit code $?"; read -r _', 'sh', ...command);
+	await tmux(
+		'new-session',
+		'-d',
+		'-x',
+		'140',
+		'-y',
+		'50',
+		'sh',
+		'-c',
+		'"$@"; echo "exit code $?"; read -r _',
+		'sh',
+		...command,
+	);
 	trial.atEnd(async () => tmux('kill-server'));
 	return {
 		press: async (...keys: string[]) => tmux('send-keys', ...keys),
 		async waitFor(text: string | RegExp) {
-			await vi.waitFor(async () => {
-				expect(await tmux('capture-pane', '-p')).toMatch(text);
-			}, {timeout: 60_000, interval: 200});
+			await vi.waitFor(
+				async () => {
+					expect(await tmux('capture-pane', '-p')).toMatch(text);
+				},
+				{timeout: 60_000, interval: 200},
+			);
 		},
 	};
 };
@@ -70,36 +90,38 @@ describe.runIf(isOwnCluster())('a copy installed from the tarball', () => {
 		await rm(folder, {recursive: true});
 	});
 
-	it.concurrent.each(majors)('logs in, finds a killed upgrade and rolls it back with Helm %i', async major => inTrial(async trial => {
-		await killedUpgrade(trial, major, 'web');
-		const {press, waitFor} = await openTerminal(trial, [
-			command,
-			`--kubeconfig=${await writeKubeconfig(trial)}`,
-			`--namespace=${trial.namespace}`,
-			`--helm=${trial.program(major)}`,
-			'--client-dead=killed by the test',
-		]);
+	it.concurrent.each(majors)('logs in, finds a killed upgrade and rolls it back with Helm %i', async major =>
+		inTrial(async trial => {
+			await killedUpgrade(trial, major, 'web');
+			const {press, waitFor} = await openTerminal(trial, [
+				command,
+				`--kubeconfig=${await writeKubeconfig(trial)}`,
+				`--namespace=${trial.namespace}`,
+				`--helm=${trial.program(major)}`,
+				'--client-dead=killed by the test',
+			]);
 
-		await waitFor('Password:');
-		await press('sesame', 'Enter');
-		await waitFor(/pending-upgrade.*web/v);
-		await press('Enter');
-		await waitFor(/2 History.*Roll back to/sv);
-		await press('Enter');
-		await waitFor('GO');
-		await press('r');
-		await waitFor('Type the name of the release');
-		await press('web', 'Enter');
-		await waitFor('Helm has ended');
-		await press('S');
-		await waitFor('Rolled web back');
+			await waitFor('Password:');
+			await press('sesame', 'Enter');
+			await waitFor(/pending-upgrade.*web/v);
+			await press('Enter');
+			await waitFor(/2 History.*Roll back to/sv);
+			await press('Enter');
+			await waitFor('GO');
+			await press('r');
+			await waitFor('Type the name of the release');
+			await press('web', 'Enter');
+			await waitFor('Helm has ended');
+			await press('S');
+			await waitFor('Rolled web back');
 
-		await trial.helm(major, ['upgrade', 'web', chart('web'), '--set=mode=yellow', '--wait', '--timeout=60s']);
-		expect(await helmHistory(trial, major, 'web')).toMatchObject([
-			{status: 'superseded'},
-			{status: 'pending-upgrade'},
-			{status: 'superseded', description: 'Rollback to 1'},
-			{status: 'deployed'},
-		]);
-	})());
+			await trial.helm(major, ['upgrade', 'web', chart('web'), '--set=mode=yellow', '--wait', '--timeout=60s']);
+			expect(await helmHistory(trial, major, 'web')).toMatchObject([
+				{status: 'superseded'},
+				{status: 'pending-upgrade'},
+				{status: 'superseded', description: 'Rollback to 1'},
+				{status: 'deployed'},
+			]);
+		})(),
+	);
 });

@@ -8,10 +8,20 @@ import {journalOf} from './harness/journal.ts';
 import {startTrial} from './harness/start-trial.ts';
 import {majors, recordStatus, until, type Trial} from './harness/trial.ts';
 
-type Ends = {readonly outcome: {readonly stopped: boolean; readonly releases: ReadonlyArray<{readonly release: {readonly name: string}; readonly state: string; readonly why: string | null}>}};
+type Ends = {
+	readonly outcome: {
+		readonly stopped: boolean;
+		readonly releases: ReadonlyArray<{
+			readonly release: {readonly name: string};
+			readonly state: string;
+			readonly why: string | null;
+		}>;
+	};
+};
 
 /** What became of each release, in the order of the group. */
-const statesIn = (stdout: string): ReadonlyArray<readonly [string, string]> => (JSON.parse(stdout) as Ends).outcome.releases.map(({release: {name}, state}) => [name, state] as const);
+const statesIn = (stdout: string): ReadonlyArray<readonly [string, string]> =>
+	(JSON.parse(stdout) as Ends).outcome.releases.map(({release: {name}, state}) => [name, state] as const);
 
 const unwanted = ['1 superseded: Install complete', '2 deployed: Upgrade complete'];
 const rolledBack = ['1 superseded: Install complete', '2 superseded: Upgrade complete', '3 deployed: Rollback to 1'];
@@ -43,8 +53,18 @@ describe.each(majors)('with Helm %i, a group of five releases', major => {
 		const auditLog = inject('cluster').auditLog!;
 		const position = await endOfLog(auditLog);
 		const plan = await shop.plan(rollback);
-		expect(plan).toMatchObject({verdict: 'go', confirm: expect.stringMatching(/^5 releases in trial-[0-9a-f]{8} and trial-[0-9a-f]{8}-copy$/v) as string, resumes: null});
-		expect(plan.releases.map(({release: {name}, to}) => [name, to])).toEqual([['cache', 1], ['db', 1], ['jobs', 1], ['api', 1], ['web', 1]]);
+		expect(plan).toMatchObject({
+			verdict: 'go',
+			confirm: expect.stringMatching(/^5 releases in trial-[0-9a-f]{8} and trial-[0-9a-f]{8}-copy$/v) as string,
+			resumes: null,
+		});
+		expect(plan.releases.map(({release: {name}, to}) => [name, to])).toEqual([
+			['cache', 1],
+			['db', 1],
+			['jobs', 1],
+			['api', 1],
+			['web', 1],
+		]);
 		for (const namespace of [trial.namespace, shop.namespaceOf('api')]) {
 			const {count, writes} = await requestsSince(auditLog, position, namespace);
 			expect(count).toBeGreaterThan(0);
@@ -59,10 +79,19 @@ describe.each(majors)('with Helm %i, a group of five releases', major => {
 		await shop.starve();
 		const ended = await shop.act(rollback, await shop.plan(rollback));
 		expect(ended.code, ended.stderr).toBe(9);
-		expect(statesIn(ended.stdout)).toEqual([['cache', 'done'], ['db', 'done'], ['jobs', 'done'], ['api', 'failed'], ['web', 'blocked']]);
+		expect(statesIn(ended.stdout)).toEqual([
+			['cache', 'done'],
+			['db', 'done'],
+			['jobs', 'done'],
+			['api', 'failed'],
+			['web', 'blocked'],
+		]);
 		expect(ended.stderr).toContain(`web was not run, since it comes after ${shop.releaseOf('api')}, which failed`);
 		await histories({
-			web: unwanted, jobs: rolledBack, cache: rolledBack, db: rolledBack,
+			web: unwanted,
+			jobs: rolledBack,
+			cache: rolledBack,
+			db: rolledBack,
 			api: expect.arrayContaining([expect.stringMatching(/^3 failed: /v)]) as readonly string[],
 		});
 	});
@@ -78,10 +107,17 @@ describe.each(majors)('with Helm %i, a group of five releases', major => {
 			['api', 1, null],
 			['web', 1, null],
 		]);
-		const stopping = signalAt(trial, 'SIGINT', ({action, step, release}) => action === 'rollback' && step === 'run' && release === shop.releaseOf('api'));
+		const stopping = signalAt(
+			trial,
+			'SIGINT',
+			({action, step, release}) => action === 'rollback' && step === 'run' && release === shop.releaseOf('api'),
+		);
 		const stopped = await shop.act(rollback, plan, stopping);
 		expect(stopped.code, stopped.stderr).toBe(130);
-		expect(statesIn(stopped.stdout).slice(3)).toEqual([['api', 'done'], ['web', 'not-run']]);
+		expect(statesIn(stopped.stdout).slice(3)).toEqual([
+			['api', 'done'],
+			['web', 'not-run'],
+		]);
 		expect(await shop.history(major, 'web')).toEqual(unwanted);
 	});
 
@@ -99,28 +135,54 @@ describe.each(majors)('with Helm %i, a group of five releases', major => {
 		for (const name of names) {
 			await shop.upgrade(name === 'jobs' || name === 'api' ? (major === 3 ? 4 : 3) : major, name, 'unwanted');
 			expect(await shop.history(major, name)).toContain(`${name === 'api' ? 5 : 4} deployed: Upgrade complete`);
-			const {exitCode} = await trial.helm(major === 3 ? 4 : 3, ['history', name], {namespace: shop.namespaceOf(name)});
+			const {exitCode} = await trial.helm(major === 3 ? 4 : 3, ['history', name], {
+				namespace: shop.namespaceOf(name),
+			});
 			expect(exitCode).toBe(0);
 		}
 	});
 
 	it('survives being killed between two releases, and while Helm runs, and nothing is rolled back twice', async () => {
 		// Helm 4 upgraded these two: what a rollback by Helm 3 drops for good is accepted for each of them
-		const again = [...rollback, ...major === 3 ? ['jobs', 'api'].flatMap(name => ['--acknowledge', `${shop.releaseOf(name)}:helm3-drops-apply-method`]) : []];
+		const again = [
+			...rollback,
+			...(major === 3
+				? ['jobs', 'api'].flatMap(name => ['--acknowledge', `${shop.releaseOf(name)}:helm3-drops-apply-method`])
+				: []),
+		];
 		const first = await shop.plan(again);
 		expect(first).toMatchObject({verdict: 'go', resumes: null});
-		const between = await shop.act(again, first, signalAt(trial, 'SIGKILL', ({action, result}) => action === 'group-rollback' && result === 'succeeded'));
+		const between = await shop.act(
+			again,
+			first,
+			signalAt(trial, 'SIGKILL', ({action, result}) => action === 'group-rollback' && result === 'succeeded'),
+		);
 		expect(between.signal).toBe('SIGKILL');
 		const second = await shop.plan(again);
 		expect(second.resumes).not.toBeNull();
 		const left = second.releases.filter(({skip}) => skip === null).map(({release: {name}}) => name);
 		expect(left).toEqual(['db', 'jobs', 'api', 'web']);
-		const within = await shop.act(again, second, signalAt(trial, 'SIGKILL', ({action, step, result}) => action === 'rollback' && step === 'run' && result === 'started', true));
+		const within = await shop.act(
+			again,
+			second,
+			signalAt(
+				trial,
+				'SIGKILL',
+				({action, step, result}) => action === 'rollback' && step === 'run' && result === 'started',
+				true,
+			),
+		);
 		expect(within.signal).toBe('SIGKILL');
 		// Helm lives in a session of its own, and brings db to its end.
-		await until('Helm to end', async () => await recordStatus(trial, 'db', 5) === 'deployed');
+		await until('Helm to end', async () => (await recordStatus(trial, 'db', 5)) === 'deployed');
 		const third = await shop.plan(again);
-		expect(third.releases.map(({release: {name}, skip}) => [name, skip === null])).toEqual([['cache', false], ['db', false], ['jobs', true], ['api', true], ['web', true]]);
+		expect(third.releases.map(({release: {name}, skip}) => [name, skip === null])).toEqual([
+			['cache', false],
+			['db', false],
+			['jobs', true],
+			['api', true],
+			['web', true],
+		]);
 		const done = await shop.act(again, third);
 		expect(done.code, done.stderr).toBe(0);
 		for (const name of names) {
@@ -133,16 +195,35 @@ describe.each(majors)('with Helm %i, a group of five releases', major => {
 	it('does not run one that somebody wrote to meanwhile, and does the others', async () => {
 		const same = await shop.plan(rollback);
 		expect(same.releases.every(({skip}) => skip !== null)).toBe(true);
-		const elsewhere = ['rollback', ...names.map(name => `${shop.releaseOf(name)}@${name === 'api' ? 5 : 4}`), '--timeout=8s'];
-		const again = [...elsewhere, ...major === 3 ? names.flatMap(name => ['--acknowledge', `${shop.releaseOf(name)}:helm3-drops-apply-method`]) : []];
+		const elsewhere = [
+			'rollback',
+			...names.map(name => `${shop.releaseOf(name)}@${name === 'api' ? 5 : 4}`),
+			'--timeout=8s',
+		];
+		const again = [
+			...elsewhere,
+			...(major === 3
+				? names.flatMap(name => ['--acknowledge', `${shop.releaseOf(name)}:helm3-drops-apply-method`])
+				: []),
+		];
 		const plan = await shop.plan(again);
 		expect(plan).toMatchObject({verdict: 'go', resumes: null});
-		const writing = atPoint(trial, ({action, result}) => action === 'group-rollback' && result === 'succeeded', async () => {
-			await trial.kubectl(['annotate', 'secret', 'sh.helm.release.v1.web.v5', 'looked-at=now']);
-		});
+		const writing = atPoint(
+			trial,
+			({action, result}) => action === 'group-rollback' && result === 'succeeded',
+			async () => {
+				await trial.kubectl(['annotate', 'secret', 'sh.helm.release.v1.web.v5', 'looked-at=now']);
+			},
+		);
 		const ended = await shop.act(again, plan, writing);
 		expect(ended.code, ended.stderr).toBe(7);
-		expect(statesIn(ended.stdout)).toEqual([['cache', 'done'], ['db', 'done'], ['jobs', 'done'], ['api', 'done'], ['web', 'moved']]);
+		expect(statesIn(ended.stdout)).toEqual([
+			['cache', 'done'],
+			['db', 'done'],
+			['jobs', 'done'],
+			['api', 'done'],
+			['web', 'moved'],
+		]);
 		expect(ended.stderr).toContain('sh.helm.release.v1.web.v5 was written.');
 		expect(await shop.history(major, 'web')).toHaveLength(5);
 		const left = await shop.plan(again);
@@ -151,7 +232,10 @@ describe.each(majors)('with Helm %i, a group of five releases', major => {
 
 	it('is not uninstalled without those that need it, and goes the other way round with them', async () => {
 		const alone = await shop.plan(['uninstall', shop.releaseOf('db')]);
-		expect(alone).toMatchObject({verdict: 'stop', releases: [{reasons: expect.arrayContaining([expect.objectContaining({code: 'still-needed'})]) as unknown}]});
+		expect(alone).toMatchObject({
+			verdict: 'stop',
+			releases: [{reasons: expect.arrayContaining([expect.objectContaining({code: 'still-needed'})]) as unknown}],
+		});
 		const uninstall = ['uninstall', shop.releaseOf('db'), shop.releaseOf('cache'), '--with-dependents'];
 		const plan = await shop.plan(uninstall);
 		expect(plan.verdict).toBe('go');
@@ -159,15 +243,34 @@ describe.each(majors)('with Helm %i, a group of five releases', major => {
 		expect(order.indexOf('web')).toBeLessThan(order.indexOf('api'));
 		expect(order.indexOf('api')).toBeLessThan(order.indexOf('db'));
 		expect(order.indexOf('jobs')).toBeLessThan(order.indexOf('db'));
-		const stopped = await shop.act(uninstall, plan, signalAt(trial, 'SIGINT', ({action, step, release}) => action === 'uninstall' && step === 'run' && release === shop.releaseOf('web')));
+		const stopped = await shop.act(
+			uninstall,
+			plan,
+			signalAt(
+				trial,
+				'SIGINT',
+				({action, step, release}) =>
+					action === 'uninstall' && step === 'run' && release === shop.releaseOf('web'),
+			),
+		);
 		expect(stopped.code, stopped.stderr).toBe(130);
 		const rest = await shop.plan(uninstall);
 		expect(rest.resumes).not.toBeNull();
-		expect(rest.releases.filter(({skip}) => skip !== null).map(({release: {name}}) => name)).toEqual(order.slice(0, order.indexOf('web') + 1));
+		expect(rest.releases.filter(({skip}) => skip !== null).map(({release: {name}}) => name)).toEqual(
+			order.slice(0, order.indexOf('web') + 1),
+		);
 		const ended = await shop.act(uninstall, rest);
 		expect(ended.code, ended.stderr).toBe(0);
 		for (const name of names) {
-			const {stdout} = await trial.kubectl(['get', 'secrets', '-l', 'owner=helm', '-o', 'name', `--namespace=${shop.namespaceOf(name)}`]);
+			const {stdout} = await trial.kubectl([
+				'get',
+				'secrets',
+				'-l',
+				'owner=helm',
+				'-o',
+				'name',
+				`--namespace=${shop.namespaceOf(name)}`,
+			]);
 			expect(stdout).toBe('');
 		}
 	});

@@ -24,7 +24,11 @@ const clone = async (): Promise<string> => {
 };
 
 const expectWorkingCommand = async (file: string, ...prefix: string[]): Promise<void> => {
-	const {exitCode, stdout, stderr} = await run(file, [...prefix, 'triage', 'payments/api', '--demo', '--output=json'], {reject: false});
+	const {exitCode, stdout, stderr} = await run(
+		file,
+		[...prefix, 'triage', 'payments/api', '--demo', '--output=json'],
+		{reject: false},
+	);
 	expect(exitCode, stderr).toBe(3);
 	expect(JSON.parse(stdout)).toMatchObject({release: {name: 'api'}, recommended: {id: 'rollback'}});
 };
@@ -42,23 +46,38 @@ afterAll(async () => {
 });
 
 describe.concurrent('installation', () => {
-	it('works from a tarball packed in a fresh clone, also on the oldest supported Node', inTrial(async trial => {
-		const command = await installTarball(await clone(), createFolder());
-		await expectWorkingCommand(command);
+	it(
+		'works from a tarball packed in a fresh clone, also on the oldest supported Node',
+		inTrial(async trial => {
+			const command = await installTarball(await clone(), createFolder());
+			await expectWorkingCommand(command);
 
-		const folder = createFolder();
-		await writeFile(path.join(folder, 'package.json'), JSON.stringify({dependencies: {node: oldestNode}, allowScripts: {node: true}}));
-		await run('npm', ['install'], {cwd: folder});
-		const node = path.join(folder, 'node_modules/.bin/node');
-		expect(await run(node, ['--version'])).toMatchObject({stdout: `v${oldestNode}`});
-		await expectWorkingCommand(node, command);
+			const folder = createFolder();
+			await writeFile(
+				path.join(folder, 'package.json'),
+				JSON.stringify({dependencies: {node: oldestNode}, allowScripts: {node: true}}),
+			);
+			await run('npm', ['install'], {cwd: folder});
+			const node = path.join(folder, 'node_modules/.bin/node');
+			expect(await run(node, ['--version'])).toMatchObject({stdout: `v${oldestNode}`});
+			await expectWorkingCommand(node, command);
 
-		await trial.helm(4, ['install', 'web', chart('web')]);
-		await trial.helm(4, ['upgrade', 'web', chart('web'), '--set=mode=green']);
-		const env = {KUBECONFIG: trial.kubeconfig, HOME: trial.home, XDG_STATE_HOME: trial.home, HELM_BIN: trial.program(4)};
-		const {stdout} = await run(node, [command, 'rollback', `${trial.namespace}/web`, '1', '--dry-run', '--output=json'], {env});
-		expect(JSON.parse(stdout)).toMatchObject({plan: {verdict: 'go', to: 1}});
-	}));
+			await trial.helm(4, ['install', 'web', chart('web')]);
+			await trial.helm(4, ['upgrade', 'web', chart('web'), '--set=mode=green']);
+			const env = {
+				KUBECONFIG: trial.kubeconfig,
+				HOME: trial.home,
+				XDG_STATE_HOME: trial.home,
+				HELM_BIN: trial.program(4),
+			};
+			const {stdout} = await run(
+				node,
+				[command, 'rollback', `${trial.namespace}/web`, '1', '--dry-run', '--output=json'],
+				{env},
+			);
+			expect(JSON.parse(stdout)).toMatchObject({plan: {verdict: 'go', to: 1}});
+		}),
+	);
 
 	it('works from git as a dependency', async () => {
 		const folder = createFolder();
@@ -77,21 +96,33 @@ describe.concurrent('installation', () => {
 		await expectWorkingCommand('npx', '--yes', gitUrl);
 	});
 
-	it('works as a plugin of Helm 3 and 4, with the context, namespace and driver given to Helm', inTrial(async trial => {
-		await trial.helm(4, ['install', 'web', chart('web')], {environment: {HELM_DRIVER: 'configmap'}});
-		// Without a current context, the cluster is only found through --kube-context.
-		const {'current-context': context, ...config} = parse(await readFile(trial.kubeconfig, 'utf8')) as {'current-context': string};
-		const kubeconfig = path.join(trial.home, 'kubeconfig');
-		await writeFile(kubeconfig, stringify(config), {mode: 0o600});
-		const flags = [`--kubeconfig=${kubeconfig}`, `--kube-context=${context}`, `--namespace=${trial.namespace}`];
+	it(
+		'works as a plugin of Helm 3 and 4, with the context, namespace and driver given to Helm',
+		inTrial(async trial => {
+			await trial.helm(4, ['install', 'web', chart('web')], {environment: {HELM_DRIVER: 'configmap'}});
+			// Without a current context, the cluster is only found through --kube-context.
+			const {'current-context': context, ...config} = parse(await readFile(trial.kubeconfig, 'utf8')) as {
+				'current-context': string;
+			};
+			const kubeconfig = path.join(trial.home, 'kubeconfig');
+			await writeFile(kubeconfig, stringify(config), {mode: 0o600});
+			const flags = [`--kubeconfig=${kubeconfig}`, `--kube-context=${context}`, `--namespace=${trial.namespace}`];
 
-		const source = await clone();
-		for (const major of majors) {
-			const data = createFolder();
-			const env = {HELM_DATA_HOME: data, HELM_PLUGINS: path.join(data, 'plugins'), XDG_STATE_HOME: data, HELM_DRIVER: 'configmap'};
-			await run(trial.program(major), ['plugin', 'install', source], {env});
-			const {stdout} = await run(trial.program(major), ['triage', 'list', '--output=json', ...flags], {env});
-			expect(JSON.parse(stdout)).toMatchObject({releases: [{namespace: trial.namespace, name: 'web', driver: 'configmap'}]});
-		}
-	}));
+			const source = await clone();
+			for (const major of majors) {
+				const data = createFolder();
+				const env = {
+					HELM_DATA_HOME: data,
+					HELM_PLUGINS: path.join(data, 'plugins'),
+					XDG_STATE_HOME: data,
+					HELM_DRIVER: 'configmap',
+				};
+				await run(trial.program(major), ['plugin', 'install', source], {env});
+				const {stdout} = await run(trial.program(major), ['triage', 'list', '--output=json', ...flags], {env});
+				expect(JSON.parse(stdout)).toMatchObject({
+					releases: [{namespace: trial.namespace, name: 'web', driver: 'configmap'}],
+				});
+			}
+		}),
+	);
 });

@@ -10,12 +10,19 @@ import {startCluster, type RunningCluster} from './harness/start.ts';
 let cluster: RunningCluster;
 
 const kubectl = async (arguments_: readonly string[], input = ''): Promise<string> => {
-	const {stdout} = await execa(cluster.programs.kubectl, [...arguments_, `--kubeconfig=${cluster.kubeconfigs.admin}`], {input});
+	const {stdout} = await execa(
+		cluster.programs.kubectl,
+		[...arguments_, `--kubeconfig=${cluster.kubeconfigs.admin}`],
+		{input},
+	);
 	return stdout;
 };
 
 /** What may be said of an object that is to be created: the rest is the server's. */
-const wantedOf = ({metadata: {name, namespace, labels, annotations}, ...object}: ApiObject): unknown => ({...object, metadata: {name, namespace, labels, annotations}});
+const wantedOf = ({metadata: {name, namespace, labels, annotations}, ...object}: ApiObject): unknown => ({
+	...object,
+	metadata: {name, namespace, labels, annotations},
+});
 
 const keyOf = ({metadata: {namespace, name}}: ApiObject): string => `${namespace}/${name}`;
 
@@ -30,7 +37,10 @@ describe.runIf(isOwnCluster())('in a cluster of its own', () => {
 	});
 
 	const create = async (objects: readonly ApiObject[]): Promise<void> => {
-		await kubectl(['create', '-f', '-'], JSON.stringify({apiVersion: 'v1', kind: 'List', items: objects.map(object => wantedOf(object))}));
+		await kubectl(
+			['create', '-f', '-'],
+			JSON.stringify({apiVersion: 'v1', kind: 'List', items: objects.map(object => wantedOf(object))}),
+		);
 	};
 
 	const remove = async ({kind, metadata: {name, namespace}}: ApiObject): Promise<void> => {
@@ -46,15 +56,20 @@ describe.runIf(isOwnCluster())('in a cluster of its own', () => {
 			await create(objects);
 		}
 
-		const made = JSON.parse(await kubectl(['get', 'secrets,configmaps', '--all-namespaces', '--selector=owner=helm', '-o', 'json', '--show-managed-fields'])) as {items: readonly ApiObject[]};
+		const made = JSON.parse(
+			await kubectl([
+				'get',
+				'secrets,configmaps',
+				'--all-namespaces',
+				'--selector=owner=helm',
+				'-o',
+				'json',
+				'--show-managed-fields',
+			]),
+		) as {items: readonly ApiObject[]};
 		const seen = new Map(made.items.map(object => [keyOf(object), object]));
 		const session = await sessionOn(cluster.kubeconfigs.admin, {driver, namespace: 'payments'});
-		return {
-			store: session.store,
-			seen: object => seen.get(keyOf(object))!,
-			remove,
-			close,
-		};
+		return {store: session.store, seen: object => seen.get(keyOf(object))!, remove, close};
 	});
 
 	ledgerWriterContract('a real API server', async (objects, driver) => {

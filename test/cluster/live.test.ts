@@ -11,35 +11,32 @@ const never = new AbortController().signal;
 
 const names = Array.from({length: 12}, (_, index) => `part-${index}`);
 
-const configMap = (name: string): ObjectName => ({
-	apiVersion: 'v1',
-	kind: 'ConfigMap',
-	namespace: null,
-	name,
-});
+const configMap = (name: string): ObjectName => ({apiVersion: 'v1', kind: 'ConfigMap', namespace: null, name});
 
-const deployment: ObjectName = {
-	apiVersion: 'apps/v1',
-	kind: 'Deployment',
-	namespace: null,
-	name: 'api',
-};
+const deployment: ObjectName = {apiVersion: 'apps/v1', kind: 'Deployment', namespace: null, name: 'api'};
 
 const stored = {
 	apiVersion: 'apps/v1',
 	kind: 'Deployment',
 	metadata: {name: 'api'},
-	spec: {replicas: 1, selector: {matchLabels: {app: 'api'}}, template: {metadata: {labels: {app: 'api'}}, spec: {containers: [{name: 'api', image: 'registry.example.test/api:1'}]}}},
+	spec: {
+		replicas: 1,
+		selector: {matchLabels: {app: 'api'}},
+		template: {
+			metadata: {labels: {app: 'api'}},
+			spec: {containers: [{name: 'api', image: 'registry.example.test/api:1'}]},
+		},
+	},
 };
 
-const talker = {
+const talker = {apiVersion: 'v1', kind: 'Pod', metadata: {name: 'talker'}, spec: stored.spec.template.spec};
+
+const service = (port: number): Readonly<Record<string, JsonValue>> => ({
 	apiVersion: 'v1',
-	kind: 'Pod',
-	metadata: {name: 'talker'},
-	spec: stored.spec.template.spec,
-};
-
-const service = (port: number): Readonly<Record<string, JsonValue>> => ({apiVersion: 'v1', kind: 'Service', metadata: {name: 'api'}, spec: {selector: {app: 'api'}, ports: [{name: 'http', port}]}});
+	kind: 'Service',
+	metadata: {name: 'api'},
+	spec: {selector: {app: 'api'}, ports: [{name: 'http', port}]},
+});
 
 let trial: Trial;
 let cluster: Cluster;
@@ -58,16 +55,22 @@ const tried = async (object: JsonValue, force = false): Promise<DryRunApplyResul
 	return answer.value;
 };
 
-const list = async (kind: string, selectors: {readonly labelSelector?: string; readonly fieldSelector?: string}): Promise<readonly JsonValue[]> => {
-	const listed = await cluster.list({
-		apiVersion: 'v1',
-		kind,
-		namespace: trial.namespace,
-		labelSelector: null,
-		fieldSelector: null,
-		limit: null,
-		...selectors,
-	}, never);
+const list = async (
+	kind: string,
+	selectors: {readonly labelSelector?: string; readonly fieldSelector?: string},
+): Promise<readonly JsonValue[]> => {
+	const listed = await cluster.list(
+		{
+			apiVersion: 'v1',
+			kind,
+			namespace: trial.namespace,
+			labelSelector: null,
+			fieldSelector: null,
+			limit: null,
+			...selectors,
+		},
+		never,
+	);
 	if (!listed.ok) {
 		throw new Error(listed.problem.message);
 	}
@@ -83,7 +86,9 @@ beforeAll(async () => {
 		metadata: {name, labels: {half: index < 6 ? 'first' : 'second'}},
 		data: {size: String(index)},
 	}));
-	await trial.kubectl(['apply', '--server-side', '--field-manager=helm', '-f', '-'], {input: JSON.stringify({apiVersion: 'v1', kind: 'List', items: [...maps, stored, service(80), talker]})});
+	await trial.kubectl(['apply', '--server-side', '--field-manager=helm', '-f', '-'], {
+		input: JSON.stringify({apiVersion: 'v1', kind: 'List', items: [...maps, stored, service(80), talker]}),
+	});
 	cluster = await clusterOf(trial.kubeconfig);
 });
 
@@ -93,32 +98,53 @@ afterAll(async () => {
 
 describe('reading', () => {
 	it('gives what kubectl gives, by a list and one by one, and what is absent', async () => {
-		const targets = [...names.map(name => configMap(name)), configMap('gone'), deployment, {...deployment, apiVersion: 'apps/v1beta2'}, {...deployment, name: 'gone'}];
+		const targets = [
+			...names.map(name => configMap(name)),
+			configMap('gone'),
+			deployment,
+			{...deployment, apiVersion: 'apps/v1beta2'},
+			{...deployment, name: 'gone'},
+		];
 		const answers = await cluster.read(targets, never);
-		expect(answers.map(answer => answer.ok && answer.value.found)).toEqual([...names.map(() => 'here'), 'absent', 'here', 'here', 'absent']);
+		expect(answers.map(answer => answer.ok && answer.value.found)).toEqual([
+			...names.map(() => 'here'),
+			'absent',
+			'here',
+			'here',
+			'absent',
+		]);
 		const {stdout} = await trial.kubectl(['get', 'configmap', 'part-7', '-o', 'json', '--show-managed-fields']);
 		expect(answers[7]).toEqual({ok: true, value: {found: 'here', value: JSON.parse(stdout) as unknown}});
 	});
 
 	it('lists by labels and fields', async () => {
 		expect(await list('ConfigMap', {labelSelector: 'half in (first)'})).toHaveLength(6);
-		expect(await list('ConfigMap', {labelSelector: 'half', fieldSelector: 'metadata.name=part-3'})).toMatchObject([{
-			apiVersion: 'v1',
-			kind: 'ConfigMap',
-			metadata: {name: 'part-3'},
-			data: {size: '3'},
-		}]);
+		expect(await list('ConfigMap', {labelSelector: 'half', fieldSelector: 'metadata.name=part-3'})).toMatchObject([
+			{apiVersion: 'v1', kind: 'ConfigMap', metadata: {name: 'part-3'}, data: {size: '3'}},
+		]);
 	});
 });
 
-describe('a dry run of Helm\'s apply', () => {
+describe("a dry run of Helm's apply", () => {
 	it('gives the object with what the server fills in, and changes nothing', async () => {
 		const [before] = await cluster.read([deployment], never);
-		expect(await tried({...stored, spec: {...stored.spec, replicas: 0}})).toMatchObject({kind: 'applied', value: {spec: {replicas: 0, revisionHistoryLimit: 10}}});
+		expect(await tried({...stored, spec: {...stored.spec, replicas: 0}})).toMatchObject({
+			kind: 'applied',
+			value: {spec: {replicas: 0, revisionHistoryLimit: 10}},
+		});
 		expect(await tried({...stored, metadata: {name: 'another'}})).toMatchObject({kind: 'applied'});
 		const [after, another] = await cluster.read([deployment, {...deployment, name: 'another'}], never);
 		expect(another).toEqual({ok: true, value: {found: 'absent'}});
-		expect(after).toMatchObject({value: {value: {spec: before!.ok && before!.value.found === 'here' ? (before!.value.value as typeof stored).spec : null}}});
+		expect(after).toMatchObject({
+			value: {
+				value: {
+					spec:
+						before!.ok && before!.value.found === 'here'
+							? (before!.value.value as typeof stored).spec
+							: null,
+				},
+			},
+		});
 	});
 
 	it('conflicts with whoever took a field, as often as is asked', async () => {
@@ -127,12 +153,7 @@ describe('a dry run of Helm\'s apply', () => {
 		expect(await tried(stored)).toMatchObject({
 			kind: 'conflict',
 			conflicts: expect.arrayContaining([
-				{
-					manager: 'kubectl',
-					subresource: 'scale',
-					apiVersion: 'apps/v1',
-					path: '.spec.replicas',
-				},
+				{manager: 'kubectl', subresource: 'scale', apiVersion: 'apps/v1', path: '.spec.replicas'},
 				{
 					manager: 'kubectl-set',
 					subresource: null,
@@ -147,7 +168,14 @@ describe('a dry run of Helm\'s apply', () => {
 	});
 
 	it('is refused with a word for why', async () => {
-		await trial.kubectl(['patch', 'service', 'api', '--type=json', '-p', '[{"op":"replace","path":"/spec/ports/0/port","value":81}]']);
+		await trial.kubectl([
+			'patch',
+			'service',
+			'api',
+			'--type=json',
+			'-p',
+			'[{"op":"replace","path":"/spec/ports/0/port","value":81}]',
+		]);
 		const codeOf = async (object: JsonValue): Promise<string> => {
 			const answer = await tried(object, true);
 			return answer.kind === 'refused' ? answer.code : answer.kind;
@@ -155,7 +183,9 @@ describe('a dry run of Helm\'s apply', () => {
 
 		expect(await codeOf(service(80))).toBe('invalid');
 		expect(await codeOf({...stored, spec: {...stored.spec, bogus: 1}})).toBe('invalid');
-		expect(await codeOf({...stored, spec: {...stored.spec, selector: {matchLabels: {app: 'other'}}}})).toBe('invalid');
+		expect(await codeOf({...stored, spec: {...stored.spec, selector: {matchLabels: {app: 'other'}}}})).toBe(
+			'invalid',
+		);
 		expect(await codeOf({...stored, metadata: {name: 'api', namespace: 'nowhere-at-all'}})).toBe('not-found');
 		expect(await codeOf({...stored, apiVersion: 'apps/v1beta1'})).toBe('not-found');
 	});
@@ -212,16 +242,27 @@ describe.runIf(isOwnCluster())('somebody without rights', () => {
 			return answer!.ok;
 		});
 		const answers = await weak.read([...names.slice(0, 4).map(name => configMap(name)), deployment], never);
-		expect(answers.map(answer => answer.ok ? answer.value.found : answer.problem.code)).toEqual(['here', 'here', 'here', 'here', 'forbidden']);
-		expect(answers.at(-1)).toMatchObject({problem: {message: `Cannot get Deployment api in namespace ${trial.namespace}: user "nobody" may not get deployments.apps there.`}});
-		expect(await weak.dryRunApply({object: stored, force: false, manager: 'helm'}, never)).toMatchObject({ok: true, value: {kind: 'refused', code: 'forbidden', verb: 'patch deployments.apps'}});
-		expect(await weak.log({
-			namespace: trial.namespace,
-			pod: 'api',
-			container: 'api',
-			previous: false,
-			lines: 1,
-			bytes: 1,
-		}, never)).toMatchObject({ok: false, problem: {code: 'forbidden'}});
+		expect(answers.map(answer => (answer.ok ? answer.value.found : answer.problem.code))).toEqual([
+			'here',
+			'here',
+			'here',
+			'here',
+			'forbidden',
+		]);
+		expect(answers.at(-1)).toMatchObject({
+			problem: {
+				message: `Cannot get Deployment api in namespace ${trial.namespace}: user "nobody" may not get deployments.apps there.`,
+			},
+		});
+		expect(await weak.dryRunApply({object: stored, force: false, manager: 'helm'}, never)).toMatchObject({
+			ok: true,
+			value: {kind: 'refused', code: 'forbidden', verb: 'patch deployments.apps'},
+		});
+		expect(
+			await weak.log(
+				{namespace: trial.namespace, pod: 'api', container: 'api', previous: false, lines: 1, bytes: 1},
+				never,
+			),
+		).toMatchObject({ok: false, problem: {code: 'forbidden'}});
 	});
 });

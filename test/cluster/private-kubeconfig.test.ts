@@ -35,13 +35,25 @@ afterAll(async () => {
 type Action = (session: Session, afterPlan?: () => Promise<void>) => Promise<Result<unknown>>;
 
 const rollback: Action = async (session, afterPlan) => {
-	const plan = await drain(planRollback(session, {namespace: clusters.namespace, name: 'web', to: 1, acknowledge: ['same-manifest'], flags: {}}, signal));
+	const plan = await drain(
+		planRollback(
+			session,
+			{namespace: clusters.namespace, name: 'web', to: 1, acknowledge: ['same-manifest'], flags: {}},
+			signal,
+		),
+	);
 	await afterPlan?.();
 	return plan.ok ? drain(executeRollback(session, {plan: plan.value}, signal)) : plan;
 };
 
 const uninstall: Action = async (session, afterPlan) => {
-	const plan = await drain(planUninstall(session, {namespace: clusters.namespace, name: 'web', keepHistory: false, acknowledge: [], flags: {}}, signal));
+	const plan = await drain(
+		planUninstall(
+			session,
+			{namespace: clusters.namespace, name: 'web', keepHistory: false, acknowledge: [], flags: {}},
+			signal,
+		),
+	);
 	await afterPlan?.();
 	return plan.ok ? drain(executeUninstall(session, {plan: plan.value}, signal)) : plan;
 };
@@ -53,36 +65,70 @@ const revisions = async (): Promise<{one: number; two: number}> => ({
 
 describe.each(majors)('with Helm %i and the same release in two clusters', major => {
 	beforeAll(async () => {
-		const {sides: {one, two}, namespace} = clusters;
+		const {
+			sides: {one, two},
+			namespace,
+		} = clusters;
 		for (const {trial} of [one, one, two, two]) {
 			await trial.helm(major, ['upgrade', '--install', 'web', chart('raw')], {namespace});
 		}
 	});
 
 	/** `beforeHelm` is a shell command that runs after every check of ours, just before the real Helm. */
-	const open = async (kubeconfig: string, beforeHelm = 'true'): Promise<Session> => composed({
-		kubeconfig,
-		helm: folder.script('helm', `case " $* " in " version "*|*" --dry-run"*) ;; *) ${beforeHelm};; esac\nexec '${clusters.sides.one.trial.program(major)}' "$@"`),
-		environment: {PATH: process.env['PATH'], HOME: folder.path, XDG_STATE_HOME: folder.path},
-	});
+	const open = async (kubeconfig: string, beforeHelm = 'true'): Promise<Session> =>
+		composed({
+			kubeconfig,
+			helm: folder.script(
+				'helm',
+				`case " $* " in " version "*|*" --dry-run"*) ;; *) ${beforeHelm};; esac\nexec '${clusters.sides.one.trial.program(major)}' "$@"`,
+			),
+			environment: {PATH: process.env['PATH'], HOME: folder.path, XDG_STATE_HOME: folder.path},
+		});
 
 	it.each([
 		{title: 'reuses a login without an expiry', expirationTimestamp: undefined, beforeHelm: 'true', logins: 1},
-		{title: 'reuses a login that is still valid', expirationTimestamp: '2999-01-01T00:00:00Z', beforeHelm: 'true', logins: 1},
-		{title: 'runs the plugin once the login has expired', expirationTimestamp: '2999-01-01T00:00:00Z', beforeHelm: 'text=$(sed s/2999-01/2001-01/ "$KUBECONFIG"); printf %s "$text" > "$KUBECONFIG"', logins: 2},
+		{
+			title: 'reuses a login that is still valid',
+			expirationTimestamp: '2999-01-01T00:00:00Z',
+			beforeHelm: 'true',
+			logins: 1,
+		},
+		{
+			title: 'runs the plugin once the login has expired',
+			expirationTimestamp: '2999-01-01T00:00:00Z',
+			beforeHelm: 'text=$(sed s/2999-01/2001-01/ "$KUBECONFIG"); printf %s "$text" > "$KUBECONFIG"',
+			logins: 2,
+		},
 	])('Helm $title', async ({expirationTimestamp, beforeHelm, logins}) => {
 		const calls = folder.write('calls', '');
-		const credential = folder.write('credential', JSON.stringify({apiVersion, kind: 'ExecCredential', status: {token: clusters.sides.one.token, expirationTimestamp}}));
-		const exec = {apiVersion, command: folder.script('plugin', `printf x >> '${calls}'; cat "$2"`), args: ['--file', credential]};
+		const credential = folder.write(
+			'credential',
+			JSON.stringify({
+				apiVersion,
+				kind: 'ExecCredential',
+				status: {token: clusters.sides.one.token, expirationTimestamp},
+			}),
+		);
+		const exec = {
+			apiVersion,
+			command: folder.script('plugin', `printf x >> '${calls}'; cat "$2"`),
+			args: ['--file', credential],
+		};
 		const file = await clusters.kubeconfig('config', 'one');
-		await writeFile(file, JSON.stringify({...JSON.parse(await readFile(file, 'utf8')), users: [{name: 'one', user: {exec}}]}));
+		await writeFile(
+			file,
+			JSON.stringify({...JSON.parse(await readFile(file, 'utf8')), users: [{name: 'one', user: {exec}}]}),
+		);
 		const before = await revisions();
 		expect(await rollback(await open(file, beforeHelm))).toMatchObject({ok: true});
 		expect(await revisions()).toEqual({...before, one: before.one + 1});
 		expect(await readFile(calls, 'utf8')).toHaveLength(logins);
 	});
 
-	describe.each([['rollback', rollback], ['uninstall', uninstall]])('%s', (name, act) => {
+	describe.each([
+		['rollback', rollback],
+		['uninstall', uninstall],
+	])('%s', (name, act) => {
 		it.each(['before', 'after'])('is refused when the kubeconfig is replaced %s the plan', async when => {
 			const file = await clusters.kubeconfig('config', 'one');
 			const session = await open(file);
@@ -92,7 +138,9 @@ describe.each(majors)('with Helm %i and the same release in two clusters', major
 				await replace();
 			}
 
-			expect(await act(session, replace)).toMatchObject({problem: {code: 'moved', message: expect.stringContaining(clusters.sides.two.server) as string}});
+			expect(await act(session, replace)).toMatchObject({
+				problem: {code: 'moved', message: expect.stringContaining(clusters.sides.two.server) as string},
+			});
 			expect(await revisions()).toEqual(before);
 			expect(await askedSince(clusters, 'two', start.two)).toEqual([]);
 		});
@@ -104,7 +152,9 @@ describe.each(majors)('with Helm %i and the same release in two clusters', major
 			expect(await readFile(file, 'utf8')).toBe(await readFile(replacement, 'utf8'));
 			expect(await revisions()).toEqual({...before, one: name === 'uninstall' ? 0 : before.one + 1});
 			expect(await askedSince(clusters, 'two', start.two)).toEqual([]);
-			expect(await readdir(path.join(folder.path, 'helm-triage', 'helm'))).not.toContainEqual(expect.stringContaining('kubeconfig'));
+			expect(await readdir(path.join(folder.path, 'helm-triage', 'helm'))).not.toContainEqual(
+				expect.stringContaining('kubeconfig'),
+			);
 		});
 	});
 });

@@ -33,10 +33,18 @@ const holds = ({plan, parsed: said, seen, label: words}: Proof): void => {
 };
 
 describe.skipIf(!isOwnCluster())('the lists of a rehearsal', () => {
-	it.concurrent.for(situations.flatMap(situation => situation.majors.map(major => ({name: `${situation.name}, Helm ${major}`, situation, major}))))('are what happens: $name', async ({situation, major}) => {
+	it.concurrent.for(
+		situations.flatMap(situation =>
+			situation.majors.map(major => ({name: `${situation.name}, Helm ${major}`, situation, major})),
+		),
+	)('are what happens: $name', async ({situation, major}) => {
 		await inTrial(async trial => {
 			await situation.make(trial, major);
-			const proof = await prove(trial, major, {release: 'api', to: situation.to, flags: {...quick, ...situation.flags(major)}});
+			const proof = await prove(trial, major, {
+				release: 'api',
+				to: situation.to,
+				flags: {...quick, ...situation.flags(major)},
+			});
 			expect(proof!.stopped).toEqual([]);
 			expect(proof!.plan.reasons.map(({code}) => code).toSorted()).toEqual(situation.codes(major).toSorted());
 			expect(proof!.parsed).toMatchObject(situation.parsed(trial, major));
@@ -53,11 +61,18 @@ describe.each(majors)('a right to delete that is missing, with Helm %i', major =
 				{apiGroups: [''], resources: ['configmaps'], verbs: ['get', 'list', 'create', 'update', 'patch']},
 			]);
 			await trial.helm(major, ['install', 'api', chart('keep'), '--set=kept=false']);
-			await trial.helm(major, ['upgrade', 'api', chart('raw'), '--set-json=objects=[{"apiVersion":"v1","kind":"ConfigMap","metadata":{"name":"dropped"}}]']);
+			await trial.helm(major, [
+				'upgrade',
+				'api',
+				chart('raw'),
+				'--set-json=objects=[{"apiVersion":"v1","kind":"ConfigMap","metadata":{"name":"dropped"}}]',
+			]);
 			const session = await sessionFor(trial, major, {HELM_KUBEASUSER: 'half-blind'});
 			const plan = await rehearsed(session, {release: 'api', to: 1, flags: quick});
 			const dropped = [`ConfigMap/${trial.namespace}/api-config`, `ConfigMap/${trial.namespace}/dropped`];
-			expect(plan!.reasons.map(({code, object}) => `${code} ${object ?? ''}`)).toEqual(dropped.map(object => `${major === 3 ? 'may-not-delete' : 'may-not-write'} ${object}`));
+			expect(plan!.reasons.map(({code, object}) => `${code} ${object ?? ''}`)).toEqual(
+				dropped.map(object => `${major === 3 ? 'may-not-delete' : 'may-not-write'} ${object}`),
+			);
 			const command = plan!.steps.find(({id}) => id === 'run')!.command!;
 			const {exitCode} = await trial.helm(major, command.slice(1), {mayFail: true});
 			expect(exitCode).toBe(major === 3 ? 0 : 1);
@@ -81,17 +96,29 @@ const modes: readonly Made[] = [
 
 describe.skipIf(!isOwnCluster())('the lists of a rehearsal, where every field was edited by hand', () => {
 	beforeAll(async () => {
-		const {programs, kubeconfigs: {admin}} = inject('cluster');
+		const {
+			programs,
+			kubeconfigs: {admin},
+		} = inject('cluster');
 		const trial = await openTrial(programs, admin);
 		await trial.kubectl(['apply', '-f', '-'], {input: JSON.stringify(gadgetDefinition)});
-		await trial.kubectl(['wait', '--for=condition=Established', 'crd/gadgets.outcomes.example.test', '--timeout=30s']);
+		await trial.kubectl([
+			'wait',
+			'--for=condition=Established',
+			'crd/gadgets.outcomes.example.test',
+			'--timeout=30s',
+		]);
 		await trial.end();
 	});
 
 	it.for(modes)('are what happens: $name', async made => {
 		await inTrial(async trial => {
 			await makeCases(trial, made, cases);
-			const proof = await prove(trial, made.next, {release: 'api', to: 1, flags: {...quick, forceConflicts: made.forced}});
+			const proof = await prove(trial, made.next, {
+				release: 'api',
+				to: 1,
+				flags: {...quick, forceConflicts: made.forced},
+			});
 			expect(proof!.stopped).toEqual([]);
 			expect(proof!.seen).toEqual(proof!.parsed);
 			expect(proof!.plan.objects.some(({refusal}) => refusal !== null)).toBe(true);
@@ -101,7 +128,11 @@ describe.skipIf(!isOwnCluster())('the lists of a rehearsal, where every field wa
 });
 
 describe.skipIf(!isOwnCluster())('the lists of a rehearsal after an incident', () => {
-	it.concurrent.for(incidents.flatMap(incident => incident.majors.map(major => ({name: `${incident.name}, Helm ${major}`, incident, major}))))('are what happens: $name', {timeout: 400_000}, async ({incident, major}) => {
+	it.concurrent.for(
+		incidents.flatMap(incident =>
+			incident.majors.map(major => ({name: `${incident.name}, Helm ${major}`, incident, major})),
+		),
+	)('are what happens: $name', {timeout: 400_000}, async ({incident, major}) => {
 		await inTrial(async trial => {
 			await incident.make(trial, major);
 			// A hook of the target that failed fails again, as the plan says

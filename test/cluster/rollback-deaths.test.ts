@@ -47,20 +47,32 @@ describe.each(majors)('with Helm %i, the program is ended', major => {
 	};
 
 	it.for(points)('when $when: Helm goes on, nothing is lost, and what follows works', async point => {
-		await trial.helm(major, ['upgrade', release, chart('hooks'), '--set=mode=green', '--history-max=0', '--timeout=60s']);
+		await trial.helm(major, [
+			'upgrade',
+			release,
+			chart('hooks'),
+			'--set=mode=green',
+			'--history-max=0',
+			'--timeout=60s',
+		]);
 		const before = await snapshots(trial, release);
 		const {revision} = await newest();
 		const known = await program.backups();
 		const {ended, lines} = await endAt(program, trial.home, point, {arguments: rollback, release});
 		expect(ended.signal ?? ended.code).not.toBe(0);
 
-		await until('Helm to have ended', async () => !await isRunning());
+		await until('Helm to have ended', async () => !(await isRunning()));
 		const after = await newest();
 		expect(after.status).toBe('deployed');
 		expect(isBegun(lines) || after.revision === revision).toBe(true);
 		expect(!hasEnded(lines) || after.description === 'Rollback to 1').toBe(true);
 		const left = await snapshots(trial, release);
-		expect(before.keys().filter(name => !left.has(name)).toArray()).toEqual([]);
+		expect(
+			before
+				.keys()
+				.filter(name => !left.has(name))
+				.toArray(),
+		).toEqual([]);
 		const backups = await program.backups();
 		expect(backups.length - known.length).toBeLessThanOrEqual(1);
 		expect(backups.length - known.length === 1 || !isSaved(lines)).toBe(true);
@@ -71,6 +83,10 @@ describe.each(majors)('with Helm %i, the program is ended', major => {
 			expect(done.code, done.stderr).toBe(0);
 		}
 
-		expect(await newest()).toMatchObject({revision: revision + 1, status: 'deployed', description: 'Rollback to 1'});
+		expect(await newest()).toMatchObject({
+			revision: revision + 1,
+			status: 'deployed',
+			description: 'Rollback to 1',
+		});
 	});
 });

@@ -79,7 +79,11 @@ describe.concurrent.each(majors)('with Helm %i, a release whose upgrade was kill
 
 		const young = await run('triage', 'command', '-o', 'json');
 		expect(young.code).toBe(0);
-		expect(JSON.parse(young.stdout)).toMatchObject({verdict: 'held', recommended: null, findings: [{row: 'operation-in-progress', severity: 'info'}]});
+		expect(JSON.parse(young.stdout)).toMatchObject({
+			verdict: 'held',
+			recommended: null,
+			findings: [{row: 'operation-in-progress', severity: 'info'}],
+		});
 
 		const dead = '--client-dead=it was killed by this test';
 		const refused = await run('rollback', 'command', '--dry-run');
@@ -94,7 +98,15 @@ describe.concurrent.each(majors)('with Helm %i, a release whose upgrade was kill
 		expect(unconfirmed.code).toBe(2);
 		expect(await recordStatus(trial, 'command', 3)).toBe('');
 
-		const done = await run('rollback', 'command', '1', dead, '--watch-for=2s', '--confirm=command', `--digest=${plan.digest}`);
+		const done = await run(
+			'rollback',
+			'command',
+			'1',
+			dead,
+			'--watch-for=2s',
+			'--confirm=command',
+			`--digest=${plan.digest}`,
+		);
 		expect(done.code, done.stderr).toBe(0);
 		expect(await recordStatus(trial, 'command', 3)).toBe('deployed');
 

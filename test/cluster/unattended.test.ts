@@ -30,10 +30,19 @@ it.each(majors)('follows a Helm %i rollback that outlives helm-triage', async ma
 	expect(reasons.find(({code}) => code === 'lock-not-stale')?.message).toMatch(/process \d+/v);
 
 	// Failing the hook ends the orphaned Helm.
-	await trial.kubectl(['patch', 'job/shop-pre-rollback', '--type=merge', '--patch={"spec":{"activeDeadlineSeconds":1}}']);
+	await trial.kubectl([
+		'patch',
+		'job/shop-pre-rollback',
+		'--type=merge',
+		'--patch={"spec":{"activeDeadlineSeconds":1}}',
+	]);
 	await until('triage to settle the rollback', async () => {
 		const {stdout} = await program.run(['triage', 'shop']);
 		return stdout.includes('The last rollback failed');
 	});
-	expect(journalOf(trial).at(-1)).toMatchObject({step: null, result: 'failed', reason: expect.stringContaining('shop-pre-rollback') as string});
+	expect(journalOf(trial).at(-1)).toMatchObject({
+		step: null,
+		result: 'failed',
+		reason: expect.stringContaining('shop-pre-rollback') as string,
+	});
 });

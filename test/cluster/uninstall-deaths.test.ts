@@ -12,40 +12,39 @@ const release = 'shop';
 const uninstall = ['uninstall', release];
 
 const points: readonly Point[] = [
-	{
-		when: 'the act is begun', signal: 'SIGKILL', seen: line => line['step'] === null && line['result'] === 'started',
-	},
-	{
-		when: 'the records are saved', signal: 'SIGKILL', seen: step('backup', 'done'),
-	},
-	{
-		when: 'Helm is about to start', signal: 'SIGKILL', seen: step('run', 'started'),
-	},
-	{
-		when: 'Helm is about to start, with its terminal', signal: 'SIGHUP', seen: step('run', 'started'),
-	},
-	{
-		when: 'Helm has ended', signal: 'SIGKILL', seen: step('run', 'exit 0'),
-	},
+	{when: 'the act is begun', signal: 'SIGKILL', seen: line => line['step'] === null && line['result'] === 'started'},
+	{when: 'the records are saved', signal: 'SIGKILL', seen: step('backup', 'done')},
+	{when: 'Helm is about to start', signal: 'SIGKILL', seen: step('run', 'started')},
+	{when: 'Helm is about to start, with its terminal', signal: 'SIGHUP', seen: step('run', 'started')},
+	{when: 'Helm has ended', signal: 'SIGKILL', seen: step('run', 'exit 0')},
 ];
 
 /** Whether a Helm works in the trial's namespace: by the command lines of this machine's processes. */
-const isRunning = ({namespace, program}: Trial): boolean => readdirSync('/proc').filter(name => /^\d+$/v.test(name)).some(name => {
-	try {
-		const line = readFileSync(`/proc/${name}/cmdline`, 'utf8').split('\0');
-		return line.includes(`--namespace=${namespace}`) && [program(3), program(4)].includes(line[0]!);
-	} catch {
-		// It has ended meanwhile
-		return false;
-	}
-});
+const isRunning = ({namespace, program}: Trial): boolean =>
+	readdirSync('/proc')
+		.filter(name => /^\d+$/v.test(name))
+		.some(name => {
+			try {
+				const line = readFileSync(`/proc/${name}/cmdline`, 'utf8').split('\0');
+				return line.includes(`--namespace=${namespace}`) && [program(3), program(4)].includes(line[0]!);
+			} catch {
+				// It has ended meanwhile
+				return false;
+			}
+		});
 
 const bundle = built();
 
 describe.concurrent.each(majors)('with Helm %i, the program is ended', major => {
 	it.for(points)('when $when: Helm goes on, nothing is lost, and what follows works', async point => {
 		await inTrial(async trial => {
-			await trial.helm(major, ['install', release, chart('hooks'), '--set=fates.pre-delete=slow', '--timeout=60s']);
+			await trial.helm(major, [
+				'install',
+				release,
+				chart('hooks'),
+				'--set=fates.pre-delete=slow',
+				'--timeout=60s',
+			]);
 			const program = programOn(bundle, trial, major, release);
 			const before = await snapshots(trial, release);
 			const {ended, lines} = await endAt(program, trial.home, point, {arguments: uninstall, release});
@@ -73,7 +72,9 @@ describe.concurrent.each(majors)('with Helm %i, the program is ended', major => 
 			}
 
 			const now = await snapshots(trial, release);
-			expect([...now].map(([name, record]) => [name, record.data])).toEqual([...before].map(([name, record]) => [name, record.data]));
+			expect([...now].map(([name, record]) => [name, record.data])).toEqual(
+				[...before].map(([name, record]) => [name, record.data]),
+			);
 			const {digest} = await program.plan(uninstall);
 			const done = await program.act(uninstall, digest);
 			expect(done.code, done.stderr).toBe(0);

@@ -22,7 +22,10 @@ const release = 'api';
 
 const endsWith = (addresses: readonly string[], ends: readonly string[]): void => {
 	for (const end of ends) {
-		expect(addresses.some(address => address.endsWith(end.split('/').at(-1)!) && address.includes(end.split('/')[0]!)), `${end} in ${addresses.join(', ')}`).toBe(true);
+		expect(
+			addresses.some(address => address.endsWith(end.split('/').at(-1)!) && address.includes(end.split('/')[0]!)),
+			`${end} in ${addresses.join(', ')}`,
+		).toBe(true);
 	}
 };
 
@@ -34,13 +37,23 @@ const holds = ({parsed: said, seen, records, label: words}: Proof): void => {
 };
 
 describe.skipIf(!isOwnCluster())('the list of a rehearsal', () => {
-	it.concurrent.for(sampleBy(situations.flatMap(situation => situation.majors.map(major => ({name: `${situation.name}, Helm ${major}`, situation, major}))), ({major}) => major))('is what Helm deletes: $name', async ({situation, major}) => {
+	it.concurrent.for(
+		sampleBy(
+			situations.flatMap(situation =>
+				situation.majors.map(major => ({name: `${situation.name}, Helm ${major}`, situation, major})),
+			),
+			({major}) => major,
+		),
+	)('is what Helm deletes: $name', async ({situation, major}) => {
 		await inTrial(async trial => {
 			await situation.make(trial, major);
 			const proof = await prove(trial, major, {release, flags: situation.flags});
 			expect(proof!.plan.reasons.map(({code}) => code).toSorted()).toEqual(situation.codes(major).toSorted());
 			endsWith(proof!.parsed, situation.goes(major));
-			endsWith(proof!.plan.objects.filter(({change}) => change === 'keep').map(({address}) => address), situation.stays(major));
+			endsWith(
+				proof!.plan.objects.filter(({change}) => change === 'keep').map(({address}) => address),
+				situation.stays(major),
+			);
 			for (const note of situation.notes) {
 				expect(proof!.plan.notes.join('\n')).toContain(note);
 			}
@@ -58,11 +71,24 @@ describe.skipIf(!isOwnCluster())('the list of a rehearsal', () => {
 		})();
 	});
 
-	it.concurrent.for(sampleBy(incidents.flatMap(incident => incident.majors.map(major => ({name: `${incident.name}, Helm ${major}`, incident, major}))), ({major}) => major))('is what Helm deletes after an incident: $name', {timeout: 400_000}, async ({incident, major}) => {
+	it.concurrent.for(
+		sampleBy(
+			incidents.flatMap(incident =>
+				incident.majors.map(major => ({name: `${incident.name}, Helm ${major}`, incident, major})),
+			),
+			({major}) => major,
+		),
+	)('is what Helm deletes after an incident: $name', {timeout: 400_000}, async ({incident, major}) => {
 		await inTrial(async trial => {
 			await incident.make(trial, major);
 			// A hook that failed fails again, as the plan says
-			const proof = await prove(trial, major, {release: incident.release, flags: {timeout: 20, noHooks: incident.name === 'uninstall-hook-failed' || incident.name === 'terminating-namespace'}});
+			const proof = await prove(trial, major, {
+				release: incident.release,
+				flags: {
+					timeout: 20,
+					noHooks: incident.name === 'uninstall-hook-failed' || incident.name === 'terminating-namespace',
+				},
+			});
 			if (proof === null || proof.stopped.length > 0) {
 				expect(proof?.seen ?? null).toBeNull();
 				return;
@@ -81,7 +107,15 @@ describe.concurrent.each(majors)('with Helm %i', major => {
 		for (const one of [major, other]) {
 			const history = await helmHistory(trial, one, release);
 			expect(history.filter(({status}) => status === 'deployed')).toHaveLength(1);
-			await trial.helm(one, ['upgrade', release, chart(name), '--reset-values', `--set=mode=last-${one}`, '--timeout=60s', '--history-max=0']);
+			await trial.helm(one, [
+				'upgrade',
+				release,
+				chart(name),
+				'--reset-values',
+				`--set=mode=last-${one}`,
+				'--timeout=60s',
+				'--history-max=0',
+			]);
 		}
 
 		const {stdout} = await trial.helm(other, ['status', release, '-o', 'json']);
@@ -93,13 +127,24 @@ describe.concurrent.each(majors)('with Helm %i', major => {
 			await cannotDelete(trial);
 			await trial.helm(major, ['install', release, chart('keep'), '--set=kept=false']);
 			const session = await sessionFor(trial, major, {HELM_KUBEASUSER: 'half-blind'});
-			const result = await drainSteps(planUninstall(session, {
-				namespace: null, name: release, keepHistory: false, acknowledge: [], flags: {},
-			}, new AbortController().signal));
+			const result = await drainSteps(
+				planUninstall(
+					session,
+					{namespace: null, name: release, keepHistory: false, acknowledge: [], flags: {}},
+					new AbortController().signal,
+				),
+			);
 			const plan = result.ok ? result.value : null;
 			expect(new Set(plan!.reasons.map(({code}) => code))).toEqual(new Set(['may-not-write']));
-			const {exitCode, stderr} = await trial.helm(major, plan!.steps.find(({id}) => id === 'run')!.command!.slice(1), {mayFail: true});
-			expect({exitCode, failed: stderr.includes(`failed to delete release: ${release}`)}).toEqual({exitCode: 1, failed: true});
+			const {exitCode, stderr} = await trial.helm(
+				major,
+				plan!.steps.find(({id}) => id === 'run')!.command!.slice(1),
+				{mayFail: true},
+			);
+			expect({exitCode, failed: stderr.includes(`failed to delete release: ${release}`)}).toEqual({
+				exitCode: 1,
+				failed: true,
+			});
 			expect(await recordStatus(trial, release, 1)).toBe('uninstalling');
 		})();
 	});
@@ -109,8 +154,15 @@ describe.concurrent.each(majors)('with Helm %i', major => {
 			await incidents.find(({name}) => name === 'removed-api-unnoticed')!.make(trial, major);
 			const proof = await prove(trial, major, {release});
 			expect(proof!.stopped).toContain('kind-not-served');
-			const {exitCode, stderr} = await trial.helm(major, proof!.plan.steps.find(({id}) => id === 'run')!.command!.slice(1), {mayFail: true});
-			expect({exitCode, failed: stderr.includes(`failed to delete release: ${release}`)}).toEqual({exitCode: 1, failed: true});
+			const {exitCode, stderr} = await trial.helm(
+				major,
+				proof!.plan.steps.find(({id}) => id === 'run')!.command!.slice(1),
+				{mayFail: true},
+			);
+			expect({exitCode, failed: stderr.includes(`failed to delete release: ${release}`)}).toEqual({
+				exitCode: 1,
+				failed: true,
+			});
 			expect(await recordStatus(trial, release, 1)).toBe('uninstalling');
 		})();
 	});
@@ -135,13 +187,27 @@ describe.concurrent.each(majors)('with Helm %i', major => {
 			const undone = await act(['undo', backup!], back.digest);
 			expect(undone.code, undone.stderr).toBe(0);
 			const restored = await snapshots(trial, release);
-			expect([...restored].map(([name, record]) => [name, bodyOf(record)])).toEqual([...before].map(([name, record]) => [name, bodyOf(record)]));
+			expect([...restored].map(([name, record]) => [name, bodyOf(record)])).toEqual(
+				[...before].map(([name, record]) => [name, bodyOf(record)]),
+			);
 
 			const rollback = await plan(['rollback', release, '2', '--acknowledge=same-manifest']);
-			const rolled = await run(['rollback', release, '2', '--acknowledge=same-manifest', '--wait=hookOnly', '--dry-run', '-o', 'json']);
+			const rolled = await run([
+				'rollback',
+				release,
+				'2',
+				'--acknowledge=same-manifest',
+				'--wait=hookOnly',
+				'--dry-run',
+				'-o',
+				'json',
+			]);
 			expect(rollback.verdict).toBe('go');
 			const {digest} = (JSON.parse(rolled.stdout) as {plan: {digest: string}}).plan;
-			const ended = await act(['rollback', release, '2', '--acknowledge=same-manifest', '--wait=hookOnly'], digest);
+			const ended = await act(
+				['rollback', release, '2', '--acknowledge=same-manifest', '--wait=hookOnly'],
+				digest,
+			);
 			expect(ended.code, ended.stderr).toBe(0);
 			const {stdout} = await trial.kubectl(['get', 'deployment', release, '-o', 'name']);
 			expect(stdout).toBe(`deployment.apps/${release}`);
@@ -180,7 +246,9 @@ describe.concurrent.each(majors)('with Helm %i', major => {
 			const {digest} = await plan(accepted);
 			const done = await act(accepted, digest);
 			expect(done.code, done.stderr).toBe(0);
-			expect(done.stdout.replaceAll(/\s+/gv, ' ')).toMatch(/ConfigMap\/\S+\/api-config is being deleted since \S+ and waits for the finalizer example\.test\/guard\./v);
+			expect(done.stdout.replaceAll(/\s+/gv, ' ')).toMatch(
+				/ConfigMap\/\S+\/api-config is being deleted since \S+ and waits for the finalizer example\.test\/guard\./v,
+			);
 			const judged = await run(['triage', release]);
 			expect(judged.stdout).toContain('uninstall-stuck');
 		})();
@@ -188,7 +256,13 @@ describe.concurrent.each(majors)('with Helm %i', major => {
 
 	it('a hook that fails leaves it uninstalling; it is brought back, and both Helms go on', async () => {
 		await inTrial(async trial => {
-			await trial.helm(major, ['install', release, chart('hooks'), '--set=fates.pre-delete=fail', '--timeout=60s']);
+			await trial.helm(major, [
+				'install',
+				release,
+				chart('hooks'),
+				'--set=fates.pre-delete=fail',
+				'--timeout=60s',
+			]);
 			const {plan, act, run, backups} = programOn(bundle, trial, major, release);
 			const asked = ['uninstall', release, '--timeout=20s'];
 			const {digest} = await plan(asked);
@@ -200,7 +274,9 @@ describe.concurrent.each(majors)('with Helm %i', major => {
 			const again = await plan(asked);
 			expect(again.reasons.map(({code}) => code).toSorted()).toEqual(['hook-failed-before', 'uninstall-may-run']);
 			const judged = await run(['triage', release, '--client-dead=this test ended it', '-o', 'json']);
-			expect((JSON.parse(judged.stdout) as {recommended: {command: string}}).recommended.command).toMatch(`helm-triage uninstall ${release} --bring-back `);
+			expect((JSON.parse(judged.stdout) as {recommended: {command: string}}).recommended.command).toMatch(
+				`helm-triage uninstall ${release} --bring-back `,
+			);
 			const bringing = ['uninstall', release, '--bring-back', '--client-dead=this test ended it'];
 			const back = await plan(bringing);
 			expect(back.reasons).toEqual([]);
@@ -208,7 +284,9 @@ describe.concurrent.each(majors)('with Helm %i', major => {
 			expect(brought.code, brought.stderr).toBe(0);
 			const records = await snapshots(trial, release);
 			const record = records.values().next().value;
-			expect(JSON.parse(bodyOf(record!))).toMatchObject({info: {status: 'deployed', deleted: '', description: 'Brought back by helm-triage, was uninstalling'}});
+			expect(JSON.parse(bodyOf(record!))).toMatchObject({
+				info: {status: 'deployed', deleted: '', description: 'Brought back by helm-triage, was uninstalling'},
+			});
 			expect(record!.metadata.labels['status']).toBe('deployed');
 
 			const [backup] = await backups();
@@ -236,17 +314,33 @@ describe.concurrent.each(majors)('with Helm %i', major => {
 			await incidents.find(({name}) => name === 'uninstall-killed')!.make(trial, major);
 			const {plan, act, run} = programOn(bundle, trial, major, release);
 			const judged = await run(['triage', release, '--client-dead=this test ended it', '-o', 'json']);
-			expect(JSON.parse(judged.stdout)).toMatchObject({recommended: {id: 'wait', needs: expect.stringContaining('example.test/guard') as string}});
+			expect(JSON.parse(judged.stdout)).toMatchObject({
+				recommended: {id: 'wait', needs: expect.stringContaining('example.test/guard') as string},
+			});
 			const dead = '--client-dead=this test ended it';
 			const back = await plan(['uninstall', release, '--bring-back', dead]);
 			expect(back.reasons.map(({code}) => code)).toEqual(['objects-gone']);
 			expect(back.reasons[0]!.message).toContain(`helm-triage rollback ${trial.namespace}/${release} 1`);
-			await trial.kubectl(['patch', 'configmap', `${release}-config`, '--type=merge', '-p', '{"metadata":{"finalizers":null}}']);
+			await trial.kubectl([
+				'patch',
+				'configmap',
+				`${release}-config`,
+				'--type=merge',
+				'-p',
+				'{"metadata":{"finalizers":null}}',
+			]);
 			const session = await sessionFor(trial, major);
 			const rollback = await rehearsed(session, {release, to: 1, flags: {wait: 'hookOnly'}});
 			expect(rollback!.verdict).toBe('go');
 			await until('the ConfigMap to be gone', async () => {
-				const {stdout} = await trial.kubectl(['get', 'configmap', `${release}-config`, '--ignore-not-found', '-o', 'name']);
+				const {stdout} = await trial.kubectl([
+					'get',
+					'configmap',
+					`${release}-config`,
+					'--ignore-not-found',
+					'-o',
+					'name',
+				]);
 				return stdout === '';
 			});
 			const asked = ['uninstall', release, dead];
@@ -262,7 +356,7 @@ describe.concurrent.each(majors)('with Helm %i', major => {
 });
 
 describe.skipIf(!isOwnCluster())('what only shows', () => {
-	it.concurrent('leaves nothing but reads and reviews in the API server\'s audit log', async () => {
+	it.concurrent("leaves nothing but reads and reviews in the API server's audit log", async () => {
 		await inTrial(async trial => {
 			const {auditLog} = inject('cluster');
 			await incidents.find(({name}) => name === 'uninstall-hook-failed')!.make(trial, 4);

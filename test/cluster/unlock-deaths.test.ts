@@ -17,8 +17,16 @@ const points: readonly Point[] = [
 	{when: 'the records are saved', signal: 'SIGKILL', seen: step('backup', 'done')},
 	{when: 'the first write is begun', signal: 'SIGKILL', seen: step('write', 'started')},
 	{when: 'the first write is done', signal: 'SIGKILL', seen: step('write', 'done')},
-	{when: 'the second write is begun', signal: 'SIGKILL', seen: (line, count) => step('write', 'started')(line, count) && count > 4},
-	{when: 'the second write is done', signal: 'SIGKILL', seen: (line, count) => step('write', 'done')(line, count) && count > 5},
+	{
+		when: 'the second write is begun',
+		signal: 'SIGKILL',
+		seen: (line, count) => step('write', 'started')(line, count) && count > 4,
+	},
+	{
+		when: 'the second write is done',
+		signal: 'SIGKILL',
+		seen: (line, count) => step('write', 'done')(line, count) && count > 5,
+	},
 	{when: 'the first write is begun, with its terminal', signal: 'SIGHUP', seen: step('write', 'started')},
 	{when: 'the first write is done, with its terminal', signal: 'SIGHUP', seen: step('write', 'done')},
 ];
@@ -50,7 +58,9 @@ describe.each(majors)('with Helm %i, the program is ended', major => {
 		const left = await snapshots(trial, release);
 		expect(left.keys().toArray()).toEqual(before.keys().toArray());
 		for (const record of left.values()) {
-			const {info: {status}} = JSON.parse(bodyOf(record)) as {info: {status: string}};
+			const {
+				info: {status},
+			} = JSON.parse(bodyOf(record)) as {info: {status: string}};
 			expect(record.metadata.labels['status']).toBe(status);
 		}
 
@@ -59,7 +69,9 @@ describe.each(majors)('with Helm %i, the program is ended', major => {
 		const history = await trial.helm(major, ['history', release]);
 		expect(history.exitCode).toBe(0);
 
-		const isWritten = left.entries().some(([name, record]) => record.metadata.resourceVersion !== before.get(name)!.metadata.resourceVersion);
+		const isWritten = left
+			.entries()
+			.some(([name, record]) => record.metadata.resourceVersion !== before.get(name)!.metadata.resourceVersion);
 		if (isWritten) {
 			const all = await program.backups();
 			const fresh = all.filter(id => !known.has(id));
@@ -79,7 +91,13 @@ describe.each(majors)('with Helm %i, the program is ended', major => {
 		expect(done.code, done.stderr).toBe(0);
 		expect(await recordStatus(trial, release, 1)).toBe('superseded');
 		expect(await recordStatus(trial, release, 2)).toBe('deployed');
-		const upgraded = await trial.helm(major, ['upgrade', release, chart('web'), '--reset-values', '--dry-run=server']);
+		const upgraded = await trial.helm(major, [
+			'upgrade',
+			release,
+			chart('web'),
+			'--reset-values',
+			'--dry-run=server',
+		]);
 		expect(upgraded.exitCode).toBe(0);
 	});
 });

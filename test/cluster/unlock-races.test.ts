@@ -22,35 +22,60 @@ const runs = Number(process.env['HELM_TRIAGE_RACES'] ?? 20);
 const {signal} = new AbortController();
 
 /** Time passes at once: what is watched for a minute is not waited for. */
-const impatient = (session: Session): Session => ({...session, clock: {...session.clock, sleep: async () => undefined}});
+const impatient = (session: Session): Session => ({
+	...session,
+	clock: {...session.clock, sleep: async () => undefined},
+});
 
-const confirmed = async (session: Session, way: UnlockStrategy): Promise<(running: Session) => Promise<Result<WriteOutcome>>> => {
-	const plan = await valueOf(planUnlock(session, {
-		namespace: null, name: release, strategy: way, acknowledge: [],
-	}, signal));
+const confirmed = async (
+	session: Session,
+	way: UnlockStrategy,
+): Promise<(running: Session) => Promise<Result<WriteOutcome>>> => {
+	const plan = await valueOf(
+		planUnlock(session, {namespace: null, name: release, strategy: way, acknowledge: []}, signal),
+	);
 	expect(plan.reasons).toEqual([]);
 	return async running => drainSteps(executeUnlock(running, {plan, strategy: way}, signal));
 };
 
-type Stranger = {readonly does: string; readonly write: (trial: Trial, major: Major) => Promise<unknown>; readonly remedy?: (trial: Trial, major: Major) => Promise<unknown>};
+type Stranger = {
+	readonly does: string;
+	readonly write: (trial: Trial, major: Major) => Promise<unknown>;
+	readonly remedy?: (trial: Trial, major: Major) => Promise<unknown>;
+};
 
 const strangers: readonly Stranger[] = [
 	{
 		does: 'Helm rolls back',
-		write: async (trial, major) => trial.helm(major, ['rollback', release, '1', '--history-max=0'], {mayFail: true}),
+		write: async (trial, major) =>
+			trial.helm(major, ['rollback', release, '1', '--history-max=0'], {mayFail: true}),
 		// The records are put back by themselves, the objects by Helm
-		remedy: async (trial, major) => trial.helm(major, ['upgrade', release, chart('web'), '--set=mode=green', '--wait', '--timeout=60s']),
+		remedy: async (trial, major) =>
+			trial.helm(major, ['upgrade', release, chart('web'), '--set=mode=green', '--wait', '--timeout=60s']),
 	},
-	{does: 'kubectl labels the pending record', write: async trial => trial.kubectl(['label', 'secret', pending, 'touched=yes', '--overwrite'], {mayFail: true})},
-	{does: 'kubectl labels the deployed record', write: async trial => trial.kubectl(['label', 'secret', 'sh.helm.release.v1.api.v1', 'touched=yes', '--overwrite'], {mayFail: true})},
-	{does: 'kubectl deletes the pending record', write: async trial => trial.kubectl(['delete', 'secret', pending], {mayFail: true})},
+	{
+		does: 'kubectl labels the pending record',
+		write: async trial =>
+			trial.kubectl(['label', 'secret', pending, 'touched=yes', '--overwrite'], {mayFail: true}),
+	},
+	{
+		does: 'kubectl labels the deployed record',
+		write: async trial =>
+			trial.kubectl(['label', 'secret', 'sh.helm.release.v1.api.v1', 'touched=yes', '--overwrite'], {
+				mayFail: true,
+			}),
+	},
+	{
+		does: 'kubectl deletes the pending record',
+		write: async trial => trial.kubectl(['delete', 'secret', pending], {mayFail: true}),
+	},
 	{
 		does: 'another helm-triage marks it failed',
 		async write(trial, major) {
 			const session = impatient(await sessionFor(trial, major));
-			const plan = await valueOf(planUnlock(session, {
-				namespace: null, name: release, strategy: 'failed', acknowledge: [],
-			}, signal));
+			const plan = await valueOf(
+				planUnlock(session, {namespace: null, name: release, strategy: 'failed', acknowledge: []}, signal),
+			);
 			return drainSteps(executeUnlock(session, {plan, strategy: 'failed'}, signal));
 		},
 	},
@@ -79,12 +104,14 @@ describe.each([3, 4] as const)('with Helm %i', major => {
 		const session = impatient(await sessionFor(trial, major));
 		const names: string[] = [];
 		const run = await confirmed(session, way);
-		const result = await run(interpose(session, {
-			before({name}) {
-				names.push(name);
-			},
-			after: () => undefined,
-		}).session);
+		const result = await run(
+			interpose(session, {
+				before({name}) {
+					names.push(name);
+				},
+				after: () => undefined,
+			}).session,
+		);
 		expect(result.ok).toBe(true);
 		return names;
 	};
@@ -114,7 +141,10 @@ describe.each([3, 4] as const)('with Helm %i', major => {
 		const now = await snapshots(trial, release);
 		await stranger.remedy?.(trial, major);
 		const what = `run ${index}: ${stranger.does} before call ${at}, ${names[at]}, of --to ${way}`;
-		const changed = new Set([...before.keys(), ...written.keys()]).values().filter(name => before.get(name)?.metadata.resourceVersion !== written.get(name)?.metadata.resourceVersion).toArray();
+		const changed = new Set([...before.keys(), ...written.keys()])
+			.values()
+			.filter(name => before.get(name)?.metadata.resourceVersion !== written.get(name)?.metadata.resourceVersion)
+			.toArray();
 		const contentIn = (records: ReadonlyMap<string, Snapshot>, name: string): unknown => {
 			const record = records.get(name);
 			return {what, name, content: record === undefined ? null : contentOf(record)};
@@ -132,15 +162,19 @@ describe.each([3, 4] as const)('with Helm %i', major => {
 		expect(result.ok ? '' : result.problem.code, what).toMatch(/^(?:moved|action-failed)$/v);
 	};
 
-	it(`nothing that somebody else writes is lost, in ${Math.ceil(runs / 2)} runs`, {timeout: 60_000 + (runs * 30_000)}, async () => {
-		const calls = new Map<UnlockStrategy, readonly string[]>();
-		for (const way of ways) {
-			calls.set(way, await callsOf(way));
-		}
+	it(
+		`nothing that somebody else writes is lost, in ${Math.ceil(runs / 2)} runs`,
+		{timeout: 60_000 + runs * 30_000},
+		async () => {
+			const calls = new Map<UnlockStrategy, readonly string[]>();
+			for (const way of ways) {
+				calls.set(way, await callsOf(way));
+			}
 
-		for (let index = 0; index < Math.ceil(runs / 2); index++) {
-			const way = ways[index % ways.length]!;
-			await race(index, way, calls.get(way)!);
-		}
-	});
+			for (let index = 0; index < Math.ceil(runs / 2); index++) {
+				const way = ways[index % ways.length]!;
+				await race(index, way, calls.get(way)!);
+			}
+		},
+	);
 });

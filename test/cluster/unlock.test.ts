@@ -37,7 +37,11 @@ const cases: readonly Case[] = [
 	{incident: 'rollback-killed', strategy: 'failed', changes: {3: failed('pending-rollback')}},
 	{incident: 'lost-final-write', strategy: 'deployed', changes: {2: completed('pending-upgrade'), 1: superseded}},
 	{incident: 'lost-final-write', strategy: 'failed', changes: {2: failed('pending-upgrade')}},
-	{incident: 'rollback-final-write-lost', strategy: 'deployed', changes: {3: {status: 'deployed', description: null}, 2: superseded}},
+	{
+		incident: 'rollback-final-write-lost',
+		strategy: 'deployed',
+		changes: {3: {status: 'deployed', description: null}, 2: superseded},
+	},
 	{incident: 'newest-cut', strategy: 'aside', changes: {2: null}},
 	{incident: 'newest-empty', strategy: 'aside', changes: {2: null}},
 	{incident: 'newest-damaged', strategy: 'aside', changes: {2: null}},
@@ -55,8 +59,10 @@ const lostRollback = async (trial: Trial, major: Major): Promise<void> => {
 		{apiGroups: [''], resources: ['configmaps', 'services', 'pods'], verbs: ['*']},
 		{apiGroups: ['apps', 'autoscaling', 'policy'], resources: ['*'], verbs: ['*']},
 	]);
-	await trial.helm(major, ['rollback', release, '1', '--kube-as-user=half-blind', '--wait', '--timeout=60s'], {mayFail: true});
-	await until('record 3 to stay pending', async () => await recordStatus(trial, release, 3) === 'pending-rollback');
+	await trial.helm(major, ['rollback', release, '1', '--kube-as-user=half-blind', '--wait', '--timeout=60s'], {
+		mayFail: true,
+	});
+	await until('record 3 to stay pending', async () => (await recordStatus(trial, release, 3)) === 'pending-rollback');
 };
 
 const make = async (name: string, trial: Trial, major: Major): Promise<void> => {
@@ -66,9 +72,19 @@ const make = async (name: string, trial: Trial, major: Major): Promise<void> => 
 
 const nameOf = (revision: number): string => `sh.helm.release.v1.${release}.v${revision}`;
 
-const holdsChanges = (before: ReadonlyMap<string, Snapshot>, after: ReadonlyMap<string, Snapshot>, changes: Case['changes']): void => {
+const holdsChanges = (
+	before: ReadonlyMap<string, Snapshot>,
+	after: ReadonlyMap<string, Snapshot>,
+	changes: Case['changes'],
+): void => {
 	const changed = new Map(Object.entries(changes).map(([revision, wanted]) => [nameOf(Number(revision)), wanted]));
-	expect(after.keys().toArray().toSorted()).toEqual(before.keys().filter(name => changed.get(name) !== null).toArray().toSorted());
+	expect(after.keys().toArray().toSorted()).toEqual(
+		before
+			.keys()
+			.filter(name => changed.get(name) !== null)
+			.toArray()
+			.toSorted(),
+	);
 	for (const [name, record] of after) {
 		const was = before.get(name)!;
 		const wanted = changed.get(name);
@@ -79,16 +95,36 @@ const holdsChanges = (before: ReadonlyMap<string, Snapshot>, after: ReadonlyMap<
 		}
 
 		expect(bodyOf(record)).toBe(rewritten(bodyOf(was), wanted));
-		expect(contentOf(record)).toEqual(contentOf({...was, data: record.data!, metadata: {...was.metadata, labels: {...was.metadata.labels, status: wanted.status}}}));
+		expect(contentOf(record)).toEqual(
+			contentOf({
+				...was,
+				data: record.data!,
+				metadata: {...was.metadata, labels: {...was.metadata.labels, status: wanted.status}},
+			}),
+		);
 		expect(Object.keys(record.data!)).toEqual(Object.keys(was.data!));
-		expect(record.metadata.managedFields!.map(({manager}) => manager).toSorted()).toEqual([...was.metadata.managedFields!.map(({manager}) => manager), 'helm-triage'].toSorted());
+		expect(record.metadata.managedFields!.map(({manager}) => manager).toSorted()).toEqual(
+			[...was.metadata.managedFields!.map(({manager}) => manager), 'helm-triage'].toSorted(),
+		);
 	}
 };
 
 /** Both Helms read every record that we wrote, take an upgrade, and say what was to be expected. */
-const helmsGoOn = async (trial: Trial, major: Major, {changes}: Case, before: ReadonlyMap<string, Snapshot>): Promise<void> => {
+const helmsGoOn = async (
+	trial: Trial,
+	major: Major,
+	{changes}: Case,
+	before: ReadonlyMap<string, Snapshot>,
+): Promise<void> => {
 	const other: Major = major === 3 ? 4 : 3;
-	const isHooks = before.values().some(record => record.data?.['release'] !== undefined && record.metadata.name === nameOf(1) && bodyOf(record).includes('pre-upgrade'));
+	const isHooks = before
+		.values()
+		.some(
+			record =>
+				record.data?.['release'] !== undefined &&
+				record.metadata.name === nameOf(1) &&
+				bodyOf(record).includes('pre-upgrade'),
+		);
 	const named = chart(isHooks ? 'hooks' : 'web');
 	for (const one of [major, other]) {
 		const history = await helmHistory(trial, one, release);
@@ -112,7 +148,15 @@ const helmsGoOn = async (trial: Trial, major: Major, {changes}: Case, before: Re
 
 	for (const one of [major, other]) {
 		// Without a wait: what only the cut revision added stays live under a client-side apply, unready pods among it
-		await trial.helm(one, ['upgrade', release, named, '--reset-values', `--set=mode=last-${one}`, '--timeout=120s', '--history-max=0']);
+		await trial.helm(one, [
+			'upgrade',
+			release,
+			named,
+			'--reset-values',
+			`--set=mode=last-${one}`,
+			'--timeout=120s',
+			'--history-max=0',
+		]);
 	}
 
 	const last = await helmHistory(trial, major, release);
@@ -123,50 +167,53 @@ const helmsGoOn = async (trial: Trial, major: Major, {changes}: Case, before: Re
 };
 
 describe.concurrent.each(majors)('a lock of Helm %i', major => {
-	it.for(sampleBy(cases, ({strategy: way}) => way))('$incident is ended by --to $way, put back, ended again, and both Helms go on', async told => {
-		await inTrial(async trial => {
-			await make(told.incident, trial, major);
-			if (told.strategy === 'deployed') {
-				// Complete is only what is live and ready
-				await trial.kubectl(['rollout', 'status', `deployment/${release}`, '--timeout=60s']);
-			}
+	it.for(sampleBy(cases, ({strategy: way}) => way))(
+		'$incident is ended by --to $way, put back, ended again, and both Helms go on',
+		async told => {
+			await inTrial(async trial => {
+				await make(told.incident, trial, major);
+				if (told.strategy === 'deployed') {
+					// Complete is only what is live and ready
+					await trial.kubectl(['rollout', 'status', `deployment/${release}`, '--timeout=60s']);
+				}
 
-			const {plan, act, backups} = programOn(bundle, trial, major, release);
-			const before = await snapshots(trial, release);
-			const unlock = ['unlock', release, '--to', told.strategy, dead];
+				const {plan, act, backups} = programOn(bundle, trial, major, release);
+				const before = await snapshots(trial, release);
+				const unlock = ['unlock', release, '--to', told.strategy, dead];
 
-			const planned = await plan(unlock);
-			expect(planned.reasons).toEqual([]);
-			expect(await snapshots(trial, release)).toEqual(before);
-			const done = await act(unlock, planned.digest);
-			expect(done.code, done.stderr).toBe(0);
-			holdsChanges(before, await snapshots(trial, release), told.changes);
+				const planned = await plan(unlock);
+				expect(planned.reasons).toEqual([]);
+				expect(await snapshots(trial, release)).toEqual(before);
+				const done = await act(unlock, planned.digest);
+				expect(done.code, done.stderr).toBe(0);
+				holdsChanges(before, await snapshots(trial, release), told.changes);
 
-			const [backup] = await backups();
-			const back = await plan(['undo', backup!]);
-			expect(back.reasons).toEqual([]);
-			const undone = await act(['undo', backup!], back.digest);
-			expect(undone.code, undone.stderr).toBe(0);
-			const restored = await snapshots(trial, release);
-			expect(restored.keys().toArray()).toEqual(before.keys().toArray());
-			for (const [name, record] of restored) {
-				expect(savedContentOf(record)).toEqual(savedContentOf(before.get(name)!));
-			}
+				const [backup] = await backups();
+				const back = await plan(['undo', backup!]);
+				expect(back.reasons).toEqual([]);
+				const undone = await act(['undo', backup!], back.digest);
+				expect(undone.code, undone.stderr).toBe(0);
+				const restored = await snapshots(trial, release);
+				expect(restored.keys().toArray()).toEqual(before.keys().toArray());
+				for (const [name, record] of restored) {
+					expect(savedContentOf(record)).toEqual(savedContentOf(before.get(name)!));
+				}
 
-			const second = await plan(unlock);
-			const again = await act(unlock, second.digest);
-			expect(again.code, again.stderr).toBe(0);
-			const [newest] = await backups();
-			await helmsGoOn(trial, major, told, before);
-			const refused = await plan(['undo', newest!]);
-			expect(refused.verdict).toBe('stop');
-			expect(refused.reasons.map(({code}) => code)).toContain('newer-revision');
-			const last = await snapshots(trial, release);
-			const ended = await act(['undo', newest!], refused.digest);
-			expect(ended.code).toBe(3);
-			expect(await snapshots(trial, release)).toEqual(last);
-		})();
-	});
+				const second = await plan(unlock);
+				const again = await act(unlock, second.digest);
+				expect(again.code, again.stderr).toBe(0);
+				const [newest] = await backups();
+				await helmsGoOn(trial, major, told, before);
+				const refused = await plan(['undo', newest!]);
+				expect(refused.verdict).toBe('stop');
+				expect(refused.reasons.map(({code}) => code)).toContain('newer-revision');
+				const last = await snapshots(trial, release);
+				const ended = await act(['undo', newest!], refused.digest);
+				expect(ended.code).toBe(3);
+				expect(await snapshots(trial, release)).toEqual(last);
+			})();
+		},
+	);
 });
 
 describe.concurrent.each(majors)('after a lock of Helm %i was marked failed', major => {
@@ -181,7 +228,13 @@ describe.concurrent.each(majors)('after a lock of Helm %i was marked failed', ma
 			const done = await act(unlock, plan.digest);
 			expect(done.code, done.stderr).toBe(0);
 			await trial.helm(major, ['upgrade', release, chart('web'), '--reset-values']);
-			const {stdout} = await trial.kubectl(['get', 'deployment', release, '-o', 'jsonpath={.spec.template.metadata.annotations.fate}']);
+			const {stdout} = await trial.kubectl([
+				'get',
+				'deployment',
+				release,
+				'-o',
+				'jsonpath={.spec.template.metadata.annotations.fate}',
+			]);
 			expect(stdout).toBe(major === 3 ? 'unready' : '');
 		})();
 	});
@@ -205,7 +258,7 @@ describe.skipIf(!isOwnCluster())('what only shows', () => {
 		return found;
 	};
 
-	it.concurrent('leaves nothing but reads, dry runs and reviews in the API server\'s audit log', async () => {
+	it.concurrent("leaves nothing but reads, dry runs and reviews in the API server's audit log", async () => {
 		await inTrial(async trial => {
 			await make('upgrade-killed', trial, 4);
 			const seen = await asked(
@@ -219,7 +272,14 @@ describe.skipIf(!isOwnCluster())('what only shows', () => {
 				['show', `${release}@1`, 'manifest', '--redacted'],
 				['rollback', release, '--dry-run', dead],
 				['unlock', release],
-				...(['rollback', 'failed', 'deployed', 'aside'] as const).map(way => ['unlock', release, '--to', way, '--dry-run', dead]),
+				...(['rollback', 'failed', 'deployed', 'aside'] as const).map(way => [
+					'unlock',
+					release,
+					'--to',
+					way,
+					'--dry-run',
+					dead,
+				]),
 			);
 			expect(seen.some(words => words.includes('dryRun=All'))).toBe(true);
 
@@ -231,13 +291,17 @@ describe.skipIf(!isOwnCluster())('what only shows', () => {
 			expect(done.code, done.stderr).toBe(0);
 			// That the log would show it if something were written
 			const {writes} = await requestsSince(inject('cluster').auditLog!, position, trial.namespace);
-			expect(writes).toEqual([`update /api/v1/namespaces/${trial.namespace}/secrets/${nameOf(2)}?fieldManager=helm-triage`]);
+			expect(writes).toEqual([
+				`update /api/v1/namespaces/${trial.namespace}/secrets/${nameOf(2)}?fieldManager=helm-triage`,
+			]);
 			const [backup] = await backups();
 			await asked(trial, ['undo', backup!, '--dry-run'], ['triage', release], ['report', release]);
 
 			const {run} = programOn(bundle, trial, 4, release);
 			const history = await run(['history', release, '-o', 'json']);
-			const {journal} = JSON.parse(history.stdout) as {journal: ReadonlyArray<{person: string; action: string; result: string}>};
+			const {journal} = JSON.parse(history.stdout) as {
+				journal: ReadonlyArray<{person: string; action: string; result: string}>;
+			};
 			// As the cluster knows them: the user of the test's kubeconfig
 			expect(new Set(journal.map(({person}) => person))).toEqual(new Set(['admin']));
 			expect(journal.at(-1)).toMatchObject({action: 'unlock', result: 'succeeded'});

@@ -4,11 +4,13 @@ import {beforeAll, describe, expect, it} from 'vitest';
 import {runCli} from '../cli/host.ts';
 import {describeInterface} from './public-interface.ts';
 
-const readFixture = (name: string) => Object.entries(JSON.parse(readFileSync(`fixtures/compatibility/${name}`, 'utf8')) as Record<string, string[]>);
+const readFixture = (name: string) =>
+	Object.entries(JSON.parse(readFileSync(`fixtures/compatibility/${name}`, 'utf8')) as Record<string, string[]>);
 
 describe('commands and flags', () => {
 	it.each(readFixture('flags.json'))('%s accepts its released flags and their values', async (command, flags) => {
-		const run = async (flag: string) => runCli([...command.split(' '), ...flag.split(' '), '--config=missing.yaml']);
+		const run = async (flag: string) =>
+			runCli([...command.split(' '), ...flag.split(' '), '--config=missing.yaml']);
 		// A command that gets as far as reading the missing file has accepted its flags.
 		const rejected = await run('--no-such-flag');
 		expect(rejected.code).toBe(2);
@@ -21,7 +23,10 @@ describe('commands and flags', () => {
 });
 
 it('accepts every released config key', async () => {
-	expect(await runCli(['runbook', '--config=fixtures/compatibility/config.yaml'])).toMatchObject({code: 0, stderr: ''});
+	expect(await runCli(['runbook', '--config=fixtures/compatibility/config.yaml'])).toMatchObject({
+		code: 0,
+		stderr: '',
+	});
 });
 
 describe('JSON output, stored files and codes', () => {

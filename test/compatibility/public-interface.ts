@@ -6,7 +6,8 @@ import {exitCodesByError} from '../../source/shared/result.ts';
 import {runCase, type Case} from './run-case.ts';
 
 /** Keys whose values come from a fixed set. Other strings are prose or user data, and only their type is pinned. */
-const enumKey = /\.(?:\$exit|acknowledge|action|alternatives|applyMethod|change|code|confidence|driver|field|fix|id|idle|layer|method|operation|outcome|part|propagation|result|risk|row|seen|severity|source|state|status|step|subject|verdict|wait\.value)(?:\[\])?$/v;
+const enumKey =
+	/\.(?:\$exit|acknowledge|action|alternatives|applyMethod|change|code|confidence|driver|field|fix|id|idle|layer|method|operation|outcome|part|propagation|result|risk|row|seen|severity|source|state|status|step|subject|verdict|wait\.value)(?:\[\])?$/v;
 
 /** Kubernetes objects and chart values that are passed through unchanged. */
 const userData = /\.(?:annotations|fieldsV1|matchLabels)$/v;
@@ -25,8 +26,9 @@ export const describeJson = (value: unknown, path = ''): readonly string[] => {
 		return [path, ...Object.entries(value).flatMap(([key, item]) => describeJson(item, `${path}.${key}`))];
 	}
 
-	const isEnum = typeof value === 'string' && enumKey.test(path) && /^(?:\d+|[a-z][\w\-]*|not run|exit \d+)$/iv.test(value);
-	return [path, `${path}: ${typeof value}`, ...isEnum ? [`${path} = ${value}`] : []];
+	const isEnum =
+		typeof value === 'string' && enumKey.test(path) && /^(?:\d+|[a-z][\w\-]*|not run|exit \d+)$/iv.test(value);
+	return [path, `${path}: ${typeof value}`, ...(isEnum ? [`${path} = ${value}`] : [])];
 };
 
 export const describeInterface = async (): Promise<ReadonlyMap<string, ReadonlySet<string>>> => {
@@ -40,7 +42,7 @@ export const describeInterface = async (): Promise<ReadonlyMap<string, ReadonlyS
 
 	for (const testCase of JSON.parse(readFileSync('fixtures/compatibility/cases.json', 'utf8')) as Case[]) {
 		for (const [origin, value] of await runCase(testCase)) {
-			sections.set(origin, new Set([...sections.get(origin) ?? [], ...describeJson(value)]));
+			sections.set(origin, new Set([...(sections.get(origin) ?? []), ...describeJson(value)]));
 		}
 	}
 

@@ -68,22 +68,28 @@ const execute = async (argv: readonly string[], run: Runner): Promise<void> => {
 	};
 
 	const first = await preview([]);
-	const flags = (first?.reasons ?? []).flatMap(({acknowledge}) => acknowledge === null ? [] : [`--acknowledge=${acknowledge}`]);
+	const flags = (first?.reasons ?? []).flatMap(({acknowledge}) =>
+		acknowledge === null ? [] : [`--acknowledge=${acknowledge}`],
+	);
 	const plan = flags.length === 0 ? first : await preview(flags);
 	if (plan !== undefined) {
 		await run([...argv, ...flags, `--confirm=${plan.confirm ?? plan.release?.name}`, `--digest=${plan.digest}`]);
 	}
 };
 
-const readStoredFiles = (stateFolder: string): Document[] => globSync('helm-triage/{journal.jsonl,backups/*/_*.json}', {cwd: stateFolder}).flatMap(file => {
-	const text = readFileSync(path.join(stateFolder, file), 'utf8');
-	const name = path.basename(file);
-	if (name === 'journal.jsonl') {
-		return text.trim().split('\n').map((line): Document => [name, JSON.parse(line)]);
-	}
+const readStoredFiles = (stateFolder: string): Document[] =>
+	globSync('helm-triage/{journal.jsonl,backups/*/_*.json}', {cwd: stateFolder}).flatMap(file => {
+		const text = readFileSync(path.join(stateFolder, file), 'utf8');
+		const name = path.basename(file);
+		if (name === 'journal.jsonl') {
+			return text
+				.trim()
+				.split('\n')
+				.map((line): Document => [name, JSON.parse(line)]);
+		}
 
-	return [[name, JSON.parse(text)]];
-});
+		return [[name, JSON.parse(text)]];
+	});
 
 export const runCase = async (testCase: Case): Promise<readonly Document[]> => {
 	const stateFolder = mkdtempSync(path.join(tmpdir(), 'helm-triage-compatibility-'));
@@ -102,7 +108,7 @@ export const runCase = async (testCase: Case): Promise<readonly Document[]> => {
 
 		for (const command of testCase.commands) {
 			const backup = globSync('helm-triage/backups/*', {cwd: stateFolder}).toSorted().at(-1) ?? 'none';
-			const argv = command.split(' ').map(argument => argument === 'BACKUP' ? path.basename(backup) : argument);
+			const argv = command.split(' ').map(argument => (argument === 'BACKUP' ? path.basename(backup) : argument));
 			await (argv.at(-1) === '--confirm' ? execute(argv.slice(0, -1), run) : run(argv));
 		}
 

@@ -1,6 +1,13 @@
 import fc from 'fast-check';
 import {describe, expect, it} from 'vitest';
-import {lookupPattern, matchesRuleTarget, omitPattern, parseFieldPattern, type IgnoreRule, type IgnoreRuleTarget} from '../../source/config/ignore-rules.ts';
+import {
+	lookupPattern,
+	matchesRuleTarget,
+	omitPattern,
+	parseFieldPattern,
+	type IgnoreRule,
+	type IgnoreRuleTarget,
+} from '../../source/config/ignore-rules.ts';
 import {findIgnoreRule} from '../../source/drift/ignore.ts';
 import type {FieldDifference} from '../../source/drift/types.ts';
 import {formatFieldPath, lookupField, type FieldPath} from '../../source/shared/field-path.ts';
@@ -30,25 +37,59 @@ describe('a JSON Pointer', () => {
 	});
 
 	it.each(['/a~', '/a~2', '/~~0', '/x/~'])('%j is none: a tilde stands for itself only as ~0', text => {
-		expect(stepsOf(text)).toMatch(/^has a ~ that is neither ~0 \(a tilde\) nor ~1 \(a slash\), at its character \d+$/v);
+		expect(stepsOf(text)).toMatch(
+			/^has a ~ that is neither ~0 \(a tilde\) nor ~1 \(a slash\), at its character \d+$/v,
+		);
 	});
 });
 
 describe('a path as drift prints it', () => {
 	it.each([
 		['spec.replicas', [token('spec'), token('replicas')]],
-		['metadata.labels["app.kubernetes.io/version"]', [token('metadata'), token('labels'), token('app.kubernetes.io/version')]],
+		[
+			'metadata.labels["app.kubernetes.io/version"]',
+			[token('metadata'), token('labels'), token('app.kubernetes.io/version')],
+		],
 		['["odd key"].a', [token('odd key'), token('a')]],
-		['spec.containers[name=api].image', [token('spec'), token('containers'), {kind: 'keys', keys: [['name', 'api']]}, token('image')]],
-		['spec.ports[port=1935,protocol=UDP]', [token('spec'), token('ports'), {kind: 'keys', keys: [['port', '1935'], ['protocol', 'UDP']]}]],
+		[
+			'spec.containers[name=api].image',
+			[token('spec'), token('containers'), {kind: 'keys', keys: [['name', 'api']]}, token('image')],
+		],
+		[
+			'spec.ports[port=1935,protocol=UDP]',
+			[
+				token('spec'),
+				token('ports'),
+				{
+					kind: 'keys',
+					keys: [
+						['port', '1935'],
+						['protocol', 'UDP'],
+					],
+				},
+			],
+		],
 		['spec.args[3]', [token('spec'), token('args'), token('3')]],
 		['metadata.finalizers[=a/b]', [token('metadata'), token('finalizers'), {kind: 'value', text: 'a/b'}]],
 	])('%s', (text, steps) => {
 		expect(stepsOf(text)).toEqual(steps);
 	});
 
-	it.each(['.spec.replicas', 'spec..x', 'spec replicas', 'spec.', 'spec[', 'spec[name]', 'spec["x]', 'spec.containers[0]image', 'a/b', '~'])('%j is none', text => {
-		expect(stepsOf(text)).toMatch(/^is neither a JSON Pointer, which begins with a slash \(\/spec\/replicas\), nor a path as drift prints it, from its character \d+ on$/v);
+	it.each([
+		'.spec.replicas',
+		'spec..x',
+		'spec replicas',
+		'spec.',
+		'spec[',
+		'spec[name]',
+		'spec["x]',
+		'spec.containers[0]image',
+		'a/b',
+		'~',
+	])('%j is none', text => {
+		expect(stepsOf(text)).toMatch(
+			/^is neither a JSON Pointer, which begins with a slash \(\/spec\/replicas\), nor a path as drift prints it, from its character \d+ on$/v,
+		);
 	});
 });
 
@@ -56,7 +97,16 @@ it.each(['$.spec.replicas', '$[0]'])('%s is a JSONPath, and none of ours', text 
 	expect(stepsOf(text)).toMatch(/^reads like a JSONPath; here it is a JSON Pointer/v);
 });
 
-const object: JsonValue = {spec: {containers: [{name: 'a', image: 'x'}, {name: 'b', image: 'y'}], args: ['one', 'two']}, data: {0: 'zero'}};
+const object: JsonValue = {
+	spec: {
+		containers: [
+			{name: 'a', image: 'x'},
+			{name: 'b', image: 'y'},
+		],
+		args: ['one', 'two'],
+	},
+	data: {0: 'zero'},
+};
 
 const stepsIn = (text: string) => {
 	const read = parseFieldPattern(text);
@@ -78,14 +128,48 @@ describe('a place in an object', () => {
 		expect(lookupPattern(object, stepsIn(text))).toEqual({value});
 	});
 
-	it.each(['/spec/containers/2', '/spec/containers/01', '/spec/containers/-', '/spec/args/0/x', '/toString', 'spec.containers[name=c]', 'spec[name=b]'])('%s is not there', text => {
+	it.each([
+		'/spec/containers/2',
+		'/spec/containers/01',
+		'/spec/containers/-',
+		'/spec/args/0/x',
+		'/toString',
+		'spec.containers[name=c]',
+		'spec[name=b]',
+	])('%s is not there', text => {
 		expect(lookupPattern(object, stepsIn(text))).toBeNull();
 	});
 
 	it.each([
-		['/spec/containers/0/image', {spec: {containers: [{name: 'a'}, {name: 'b', image: 'y'}], args: ['one', 'two']}, data: {0: 'zero'}}],
-		['/data/0', {spec: {containers: [{name: 'a', image: 'x'}, {name: 'b', image: 'y'}], args: ['one', 'two']}}],
-		['/spec/args/1', {spec: {containers: [{name: 'a', image: 'x'}, {name: 'b', image: 'y'}], args: ['one']}, data: {0: 'zero'}}],
+		[
+			'/spec/containers/0/image',
+			{spec: {containers: [{name: 'a'}, {name: 'b', image: 'y'}], args: ['one', 'two']}, data: {0: 'zero'}},
+		],
+		[
+			'/data/0',
+			{
+				spec: {
+					containers: [
+						{name: 'a', image: 'x'},
+						{name: 'b', image: 'y'},
+					],
+					args: ['one', 'two'],
+				},
+			},
+		],
+		[
+			'/spec/args/1',
+			{
+				spec: {
+					containers: [
+						{name: 'a', image: 'x'},
+						{name: 'b', image: 'y'},
+					],
+					args: ['one'],
+				},
+				data: {0: 'zero'},
+			},
+		],
 		['/nowhere/at/all', object],
 		['', null],
 	])('%s is taken away, with what it leaves empty', (text, left) => {
@@ -93,10 +177,21 @@ describe('a place in an object', () => {
 	});
 });
 
-const around = (step: string | number, value: JsonValue): JsonValue => typeof step === 'number' ? Array.from({length: step + 1}, (_, index) => index === step ? value : 'elsewhere') : {[step]: value};
+const around = (step: string | number, value: JsonValue): JsonValue =>
+	typeof step === 'number'
+		? Array.from({length: step + 1}, (_, index) => (index === step ? value : 'elsewhere'))
+		: {[step]: value};
 
 /** A value with a way into it that exists. */
-const placed = fc.array(fc.oneof(fc.nat(2), fc.string({unit: 'grapheme', minLength: 1, maxLength: 6}), fc.constantFrom('spec', 'app.kubernetes.io/version', 'a"b', String.raw`a\b`, '~', '0', 'a b')), {minLength: 1, maxLength: 5})
+const placed = fc
+	.array(
+		fc.oneof(
+			fc.nat(2),
+			fc.string({unit: 'grapheme', minLength: 1, maxLength: 6}),
+			fc.constantFrom('spec', 'app.kubernetes.io/version', 'a"b', String.raw`a\b`, '~', '0', 'a b'),
+		),
+		{minLength: 1, maxLength: 5},
+	)
 	.filter(path => path[0] !== '$')
 	.map(path => {
 		let value: JsonValue = 'here';
@@ -109,35 +204,47 @@ const placed = fc.array(fc.oneof(fc.nat(2), fc.string({unit: 'grapheme', minLeng
 
 describe('every way into an object', () => {
 	it('is found by its pointer, and by the path that drift prints', () => {
-		fc.assert(fc.property(placed, ({path, value}) => {
-			const pointer = path.map(step => `/${String(step).replaceAll('~', '~0').replaceAll('/', '~1')}`).join('');
-			expect(lookupField(value, path)).toEqual({value: 'here'});
-			expect(lookupPattern(value, stepsIn(pointer))).toEqual({value: 'here'});
-			expect(lookupPattern(value, stepsIn(formatFieldPath(path)))).toEqual({value: 'here'});
-			expect(JSON.stringify(omitPattern(value, stepsIn(pointer))) ?? '').not.toContain('"here"');
-		}), {numRuns: 500});
+		fc.assert(
+			fc.property(placed, ({path, value}) => {
+				const pointer = path
+					.map(step => `/${String(step).replaceAll('~', '~0').replaceAll('/', '~1')}`)
+					.join('');
+				expect(lookupField(value, path)).toEqual({value: 'here'});
+				expect(lookupPattern(value, stepsIn(pointer))).toEqual({value: 'here'});
+				expect(lookupPattern(value, stepsIn(formatFieldPath(path)))).toEqual({value: 'here'});
+				expect(JSON.stringify(omitPattern(value, stepsIn(pointer))) ?? '').not.toContain('"here"');
+			}),
+			{numRuns: 500},
+		);
 	});
 
 	it('that is no way at all is a fault, and never an end', () => {
-		fc.assert(fc.property(fc.string({unit: fc.constantFrom('a', '.', '[', ']', '"', '=', ',', '/', '~', '0', '1', '$', ' ', '\\', '-'), maxLength: 14}), text => {
-			const read = parseFieldPattern(text);
-			expect(read.ok ? read.value.text : read.why).not.toBeUndefined();
-			if (!read.ok) {
-				return;
-			}
+		fc.assert(
+			fc.property(
+				fc.string({
+					unit: fc.constantFrom('a', '.', '[', ']', '"', '=', ',', '/', '~', '0', '1', '$', ' ', '\\', '-'),
+					maxLength: 14,
+				}),
+				text => {
+					const read = parseFieldPattern(text);
+					expect(read.ok ? read.value.text : read.why).not.toBeUndefined();
+					if (!read.ok) {
+						return;
+					}
 
-			lookupPattern(object, read.value.steps);
-			omitPattern(object, read.value.steps);
-		}), {numRuns: 2000});
+					lookupPattern(object, read.value.steps);
+					omitPattern(object, read.value.steps);
+				},
+			),
+			{numRuns: 2000},
+		);
 	});
 });
 
 const ruleOf = (paths: readonly string[], target: Partial<IgnoreRuleTarget> = {}, number = 1): IgnoreRule => ({
 	number,
 	line: number,
-	target: {
-		group: null, kind: null, namespace: null, name: null, ...target,
-	},
+	target: {group: null, kind: null, namespace: null, name: null, ...target},
 	paths: paths.map(text => {
 		const read = parseFieldPattern(text);
 		if (!read.ok) {
@@ -150,15 +257,37 @@ const ruleOf = (paths: readonly string[], target: Partial<IgnoreRuleTarget> = {}
 });
 
 const changed = (path: FieldPath, stored: JsonValue, live: JsonValue): FieldDifference => ({
-	path, change: stored === null ? 'extra' : (live === null ? 'missing' : 'changed'), stored, live,
+	path,
+	change: stored === null ? 'extra' : live === null ? 'missing' : 'changed',
+	stored,
+	live,
 });
 
 const item = (name: string) => ({keys: [['name', name]] as const});
 
-const stored: JsonValue = {spec: {replicas: 2, containers: [{name: 'web', image: 'a'}, {name: 'log', image: 'b'}]}};
-const live: JsonValue = {spec: {replicas: 5, containers: [{name: 'mesh', image: 'm'}, {name: 'web', image: 'c'}, {name: 'log', image: 'b'}, {name: 'late', image: 'z'}]}};
+const stored: JsonValue = {
+	spec: {
+		replicas: 2,
+		containers: [
+			{name: 'web', image: 'a'},
+			{name: 'log', image: 'b'},
+		],
+	},
+};
+const live: JsonValue = {
+	spec: {
+		replicas: 5,
+		containers: [
+			{name: 'mesh', image: 'm'},
+			{name: 'web', image: 'c'},
+			{name: 'log', image: 'b'},
+			{name: 'late', image: 'z'},
+		],
+	},
+};
 
-const isMeant = (path: string, change: FieldDifference): boolean => findIgnoreRule([ruleOf([path])], change, {stored, live}) !== null;
+const isMeant = (path: string, change: FieldDifference): boolean =>
+	findIgnoreRule([ruleOf([path])], change, {stored, live}) !== null;
 
 describe('the target of a rule', () => {
 	const object = {group: 'apps', kind: 'Deployment', namespace: 'shop', name: 'web-1'};
@@ -186,18 +315,40 @@ describe('the target of a rule', () => {
 describe('the paths of a rule', () => {
 	const image = changed(['spec', 'containers', item('web'), 'image'], 'a', 'c');
 
-	it.each(['', '/spec', '/spec/containers', '/spec/containers/0', '/spec/containers/0/image', 'spec.containers[name=web]', 'spec.containers[name=web].image'])('%j means what is at it and below', path => {
+	it.each([
+		'',
+		'/spec',
+		'/spec/containers',
+		'/spec/containers/0',
+		'/spec/containers/0/image',
+		'spec.containers[name=web]',
+		'spec.containers[name=web].image',
+	])('%j means what is at it and below', path => {
 		expect(isMeant(path, image)).toBe(true);
 	});
 
-	it.each(['/spec/replicas', '/spec/containers/1/image', '/spec/containers/0/image/x', '/spec/containers/00/image', '/metadata', 'spec.containers[name=log].image', '/spec/containers/name=web'])('%j means something else', path => {
+	it.each([
+		'/spec/replicas',
+		'/spec/containers/1/image',
+		'/spec/containers/0/image/x',
+		'/spec/containers/00/image',
+		'/metadata',
+		'spec.containers[name=log].image',
+		'/spec/containers/name=web',
+	])('%j means something else', path => {
 		expect(isMeant(path, image)).toBe(false);
 	});
 
 	it('counts positions in the stored list, and in the live one only where that has no such item', () => {
 		const mesh = changed(['spec', 'containers', item('mesh')], null, {name: 'mesh', image: 'm'});
 		const late = changed(['spec', 'containers', item('late')], null, {name: 'late', image: 'z'});
-		expect(['0', '1', '2', '3'].map(position => [isMeant(`/spec/containers/${position}`, image), isMeant(`/spec/containers/${position}`, mesh), isMeant(`/spec/containers/${position}`, late)])).toEqual([
+		expect(
+			['0', '1', '2', '3'].map(position => [
+				isMeant(`/spec/containers/${position}`, image),
+				isMeant(`/spec/containers/${position}`, mesh),
+				isMeant(`/spec/containers/${position}`, late),
+			]),
+		).toEqual([
 			[true, false, false],
 			[false, false, false],
 			[false, false, false],
@@ -210,8 +361,20 @@ describe('the paths of a rule', () => {
 		const annotations = changed(['spec', 'template'], null, {annotations: {a: '1', b: '2'}});
 		const sides = {stored, live: {spec: {template: {annotations: {a: '1', b: '2'}}}}};
 		expect(findIgnoreRule([ruleOf(['/spec/template/annotations/a'])], annotations, sides)).toBeNull();
-		expect(findIgnoreRule([ruleOf(['/spec/template/annotations/a', '/spec/template/annotations/b'])], annotations, sides)?.number).toBe(1);
-		expect(findIgnoreRule([ruleOf(['/spec/template/annotations/a'], {}, 4), ruleOf(['/spec/template/annotations/b'], {}, 5)], annotations, sides)?.number).toBe(4);
+		expect(
+			findIgnoreRule(
+				[ruleOf(['/spec/template/annotations/a', '/spec/template/annotations/b'])],
+				annotations,
+				sides,
+			)?.number,
+		).toBe(1);
+		expect(
+			findIgnoreRule(
+				[ruleOf(['/spec/template/annotations/a'], {}, 4), ruleOf(['/spec/template/annotations/b'], {}, 5)],
+				annotations,
+				sides,
+			)?.number,
+		).toBe(4);
 		expect(findIgnoreRule([ruleOf(['/spec/template/labels/a'])], annotations, sides)).toBeNull();
 	});
 
@@ -222,6 +385,11 @@ describe('the paths of a rule', () => {
 	});
 
 	it('gives the first rule that means it', () => {
-		expect(findIgnoreRule([ruleOf(['/metadata'], {}, 1), ruleOf(['/spec'], {}, 2), ruleOf([''], {}, 3)], image, {stored, live})?.number).toBe(2);
+		expect(
+			findIgnoreRule([ruleOf(['/metadata'], {}, 1), ruleOf(['/spec'], {}, 2), ruleOf([''], {}, 3)], image, {
+				stored,
+				live,
+			})?.number,
+		).toBe(2);
 	});
 });

@@ -9,7 +9,8 @@ const protection: ProtectionConfig = {
 	except: {contexts: globs('live-demo', 'acme-dev'), namespaces: globs('live-docs')},
 };
 
-const isHeld = (context: string | null, namespace: string, by = protection): boolean => isProtectedTarget(by, {context, namespace});
+const isHeld = (context: string | null, namespace: string, by = protection): boolean =>
+	isProtectedTarget(by, {context, namespace});
 
 describe('a protected place', () => {
 	it('looks like production, where nobody says otherwise', () => {

@@ -3,9 +3,21 @@ import {describe, expect, it} from 'vitest';
 import {formatPlanPolicy} from '../../source/actions/plan/policy.ts';
 import {formatPolicySource} from '../../source/config/describe-policy.ts';
 import {parseConfig} from '../../source/config/parse.ts';
-import {getPolicyValues, settingsByOperation, type Policy, type PolicyFlags, type PolicyOperation, type ReleasePolicies} from '../../source/config/policy.ts';
+import {
+	getPolicyValues,
+	settingsByOperation,
+	type Policy,
+	type PolicyFlags,
+	type PolicyOperation,
+	type ReleasePolicies,
+} from '../../source/config/policy.ts';
 import {findGraphCycles} from '../../source/config/read-values.ts';
-import {hasConfiguredSettings, resolveInheritanceOrder, resolvePolicy, type PolicyRelease} from '../../source/config/resolve-policy.ts';
+import {
+	hasConfiguredSettings,
+	resolveInheritanceOrder,
+	resolvePolicy,
+	type PolicyRelease,
+} from '../../source/config/resolve-policy.ts';
 
 const policiesOf = (text: string): ReleasePolicies => {
 	const parsed = parseConfig(text, {file: '/home/ada/.config/helm-triage/config.yaml', rows: []});
@@ -16,16 +28,21 @@ const policiesOf = (text: string): ReleasePolicies => {
 	return parsed.value.policies;
 };
 
-const web: PolicyRelease = {
-	context: 'prod-eu', namespace: 'shop', name: 'web', isOwned: false,
+const web: PolicyRelease = {context: 'prod-eu', namespace: 'shop', name: 'web', isOwned: false};
+
+type Asked = {
+	readonly operation?: PolicyOperation;
+	readonly release?: Partial<PolicyRelease>;
+	readonly flags?: PolicyFlags;
 };
 
-type Asked = {readonly operation?: PolicyOperation; readonly release?: Partial<PolicyRelease>; readonly flags?: PolicyFlags};
-
-const policyIn = (text: string, {operation = 'rollback', release = {}, flags = {}}: Asked = {}): Policy => resolvePolicy(operation, {...web, ...release}, policiesOf(text), flags);
+const policyIn = (text: string, {operation = 'rollback', release = {}, flags = {}}: Asked = {}): Policy =>
+	resolvePolicy(operation, {...web, ...release}, policiesOf(text), flags);
 
 const timeoutIn = (text: string, asked?: Asked): string => {
-	const {timeout: {value, source}} = policyIn(text, asked);
+	const {
+		timeout: {value, source},
+	} = policyIn(text, asked);
 	return `${value} ${formatPolicySource(source)}`;
 };
 
@@ -63,28 +80,53 @@ describe('what counts', () => {
 	});
 
 	it('is the section of the operation, wherever it stands, over what is for all operations', () => {
-		expect(timeoutIn('release: {timeout: 1m, rollback: {timeout: 2m}}\nreleases: [{match: {name: web}, timeout: 3m}]')).toBe('120 config.yaml:1 release.rollback.timeout');
-		expect(timeoutIn('release: {timeout: 1m, rollback: {timeout: 2m}}\nreleases: [{match: {name: web}, timeout: 3m}]', {operation: 'upgrade'})).toBe('180 entry 1, config.yaml:2');
+		expect(
+			timeoutIn('release: {timeout: 1m, rollback: {timeout: 2m}}\nreleases: [{match: {name: web}, timeout: 3m}]'),
+		).toBe('120 config.yaml:1 release.rollback.timeout');
+		expect(
+			timeoutIn(
+				'release: {timeout: 1m, rollback: {timeout: 2m}}\nreleases: [{match: {name: web}, timeout: 3m}]',
+				{operation: 'upgrade'},
+			),
+		).toBe('180 entry 1, config.yaml:2');
 	});
 
 	it('is the first entry that fits, and all of its patterns have to', () => {
-		const text = 'releases:\n  - {match: {context: dev-*}, timeout: 1m}\n  - {match: {name: w?b, namespace: "s*"}, timeout: 2m}\n  - {match: {namespace: shop}, timeout: 3m}';
+		const text =
+			'releases:\n  - {match: {context: dev-*}, timeout: 1m}\n  - {match: {name: w?b, namespace: "s*"}, timeout: 2m}\n  - {match: {namespace: shop}, timeout: 3m}';
 		expect(timeoutIn(text)).toBe('120 entry 2, config.yaml:3');
 		expect(timeoutIn(text, {release: {name: 'webs'}})).toBe('180 entry 3, config.yaml:4');
 		expect(timeoutIn(text, {release: {context: 'dev-1'}})).toBe('60 entry 1, config.yaml:2');
-		expect(timeoutIn('releases:\n  - {match: {context: "*"}, timeout: 1m}', {release: {context: null}})).toBe('300 built-in');
+		expect(timeoutIn('releases:\n  - {match: {context: "*"}, timeout: 1m}', {release: {context: null}})).toBe(
+			'300 built-in',
+		);
 	});
 
 	it('tells what is left out from what is zero or switched off', () => {
-		const text = 'release: {history: {max: 20}, chart_hooks: false, wait: {strategy: legacy, jobs: true}}\nreleases: [{match: {name: web}, history: {max: 0}, chart_hooks: true, timeout: 0, wait: {jobs: false}}]';
-		expect(getPolicyValues(policyIn(text))).toMatchObject({historyMax: 0, noHooks: false, timeout: 0, waitForJobs: false, wait: 'legacy'});
-		expect(getPolicyValues(policyIn(text, {release: {name: 'api'}}))).toMatchObject({historyMax: 20, noHooks: true, timeout: 300, waitForJobs: true});
+		const text =
+			'release: {history: {max: 20}, chart_hooks: false, wait: {strategy: legacy, jobs: true}}\nreleases: [{match: {name: web}, history: {max: 0}, chart_hooks: true, timeout: 0, wait: {jobs: false}}]';
+		expect(getPolicyValues(policyIn(text))).toMatchObject({
+			historyMax: 0,
+			noHooks: false,
+			timeout: 0,
+			waitForJobs: false,
+			wait: 'legacy',
+		});
+		expect(getPolicyValues(policyIn(text, {release: {name: 'api'}}))).toMatchObject({
+			historyMax: 20,
+			noHooks: true,
+			timeout: 300,
+			waitForJobs: true,
+		});
 		expect(formatPolicySource(policyIn(text).historyMax.source)).toBe('entry 1, config.yaml:2');
 	});
 
 	it('is a flag only where it was given, be it as false', () => {
 		const text = 'release: {chart_hooks: false, rollback: {cleanup_on_failure: true}}';
-		expect(getPolicyValues(policyIn(text, {flags: {noHooks: false}}))).toMatchObject({noHooks: false, cleanupOnFail: true});
+		expect(getPolicyValues(policyIn(text, {flags: {noHooks: false}}))).toMatchObject({
+			noHooks: false,
+			cleanupOnFail: true,
+		});
 		expect(getPolicyValues(policyIn(text))).toMatchObject({noHooks: true});
 	});
 
@@ -96,13 +138,24 @@ describe('what counts', () => {
 	});
 
 	it('is as built in for settings that an operation does not have', () => {
-		const text = 'release: {history: {max: 3}, wait: {strategy: watcher, jobs: true}, upgrade: {on_failure: rollback}}';
+		const text =
+			'release: {history: {max: 3}, wait: {strategy: watcher, jobs: true}, upgrade: {on_failure: rollback}}';
 		const uninstall = policyIn(text, {operation: 'uninstall', flags: {historyMax: 4}});
-		expect(getPolicyValues(uninstall)).toMatchObject({historyMax: 0, waitForJobs: false, wait: 'watcher', onFailure: 'keep'});
+		expect(getPolicyValues(uninstall)).toMatchObject({
+			historyMax: 0,
+			waitForJobs: false,
+			wait: 'watcher',
+			onFailure: 'keep',
+		});
 		expect(getPolicyValues(policyIn('', {operation: 'uninstall'})).wait).toBe('hookOnly');
-		expect(getPolicyValues(policyIn(text, {operation: 'upgrade'}))).toMatchObject({onFailure: 'rollback', historyMax: 3});
+		expect(getPolicyValues(policyIn(text, {operation: 'upgrade'}))).toMatchObject({
+			onFailure: 'rollback',
+			historyMax: 3,
+		});
 		expect(getPolicyValues(policyIn(text)).onFailure).toBe('keep');
-		expect(formatPlanPolicy(uninstall, {method: null, action: 'uninstall'})).toBe('timeout 5m 0s, wait watcher (config.yaml:1 release.wait.strategy)');
+		expect(formatPlanPolicy(uninstall, {method: null, action: 'uninstall'})).toBe(
+			'timeout 5m 0s, wait watcher (config.yaml:1 release.wait.strategy)',
+		);
 	});
 
 	it('reaches every setting of every operation from a file', () => {
@@ -110,13 +163,16 @@ describe('what counts', () => {
 		const text = `release: {rollback: {${all}, cleanup_on_failure: true}, upgrade: {${all}, on_failure: rollback, cleanup_on_failure: true}, uninstall: {timeout: 1s, chart_hooks: false, wait: {strategy: legacy}}}`;
 		for (const operation of ['rollback', 'uninstall', 'upgrade'] as const) {
 			const policy = policyIn(text, {operation});
-			expect(settingsByOperation[operation].filter(name => policy[name].source.kind !== 'config')).toEqual(operation === 'rollback' ? ['forceConflicts'] : []);
+			expect(settingsByOperation[operation].filter(name => policy[name].source.kind !== 'config')).toEqual(
+				operation === 'rollback' ? ['forceConflicts'] : [],
+			);
 		}
 	});
 });
 
 describe('inheritance', () => {
-	const named = (graph: Readonly<Record<string, readonly string[]>>) => new Map(Object.entries(graph).map(([name, inherits]) => [name, {inherits}]));
+	const named = (graph: Readonly<Record<string, readonly string[]>>) =>
+		new Map(Object.entries(graph).map(([name, inherits]) => [name, {inherits}]));
 
 	it.each([
 		[{a: []}, ['a'], ['a']],
@@ -128,22 +184,33 @@ describe('inheritance', () => {
 		[{a: ['b'], b: ['c'], c: []}, ['a'], ['c', 'b', 'a']],
 		[{a: ['gone']}, ['a', 'nowhere'], ['a']],
 		[{a: ['b'], b: ['a']}, ['a'], ['b', 'a']],
-	] as ReadonlyArray<readonly [Record<string, string[]>, string[], string[]]>)('%j from %j is %j', (graph, chosen, order) => {
-		expect(resolveInheritanceOrder(chosen, named(graph))).toEqual(order);
-	});
+	] as ReadonlyArray<readonly [Record<string, string[]>, string[], string[]]>)(
+		'%j from %j is %j',
+		(graph, chosen, order) => {
+			expect(resolveInheritanceOrder(chosen, named(graph))).toEqual(order);
+		},
+	);
 
 	it.each([
 		[{a: ['b'], b: []}, []],
 		[{a: ['a']}, [['a', 'a']]],
 		[{a: ['b'], b: ['c'], c: ['b'], d: ['a']}, [['b', 'c', 'b']]],
-		[{a: ['b'], b: ['a'], c: ['d'], d: ['c']}, [['a', 'b', 'a'], ['c', 'd', 'c']]],
+		[
+			{a: ['b'], b: ['a'], c: ['d'], d: ['c']},
+			[
+				['a', 'b', 'a'],
+				['c', 'd', 'c'],
+			],
+		],
 		[{a: ['gone', 'b'], b: ['a', 'b']}, [['a', 'b', 'a']]],
 	] as ReadonlyArray<readonly [Record<string, string[]>, string[][]]>)('%j has the circles %j', (graph, expected) => {
 		expect(findGraphCycles(new Map(Object.entries(graph)))).toEqual(expected);
 	});
 
 	it('of thousands, each of the one before, is read in moments', () => {
-		const many = Object.fromEntries(Array.from({length: 5000}, (_, index) => [`p${index}`, index === 0 ? [] : [`p${index - 1}`]]));
+		const many = Object.fromEntries(
+			Array.from({length: 5000}, (_, index) => [`p${index}`, index === 0 ? [] : [`p${index - 1}`]]),
+		);
 		expect(resolveInheritanceOrder(['p4999'], named(many))).toHaveLength(5000);
 		expect(findGraphCycles(new Map(Object.entries(many)))).toEqual([]);
 		expect(findGraphCycles(new Map(Object.entries({...many, p0: ['p4999']})))[0]).toHaveLength(5001);

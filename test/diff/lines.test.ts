@@ -4,9 +4,8 @@ import {describe, expect, it} from 'vitest';
 import {diffLines} from '../../source/diff/lines.ts';
 
 /** Takes the changes of a diff back, so that one side of it is left. */
-const sideOf = (text: string, other: string, mark: '-' | '+'): readonly string[] => (diffLines(text, other) ?? [])
-	.filter(line => line.mark === mark)
-	.map(line => line.text);
+const sideOf = (text: string, other: string, mark: '-' | '+'): readonly string[] =>
+	(diffLines(text, other) ?? []).filter(line => line.mark === mark).map(line => line.text);
 
 describe('two texts line by line', () => {
 	it('numbers the lines as they stand in the whole texts', () => {
@@ -31,14 +30,23 @@ describe('two texts line by line', () => {
 		]);
 	});
 
-	const texts = fc.array(fc.constantFrom('a', 'b', '', 'long line', '\r'), {maxLength: 14}).map(lines => lines.join('\n'));
+	const texts = fc
+		.array(fc.constantFrom('a', 'b', '', 'long line', '\r'), {maxLength: 14})
+		.map(lines => lines.join('\n'));
 
 	it('tells as many lines as a comparison of the whole texts does', () => {
-		fc.assert(fc.property(texts, texts, (before, after) => {
-			const whole = structuredPatch('', '', before, after, undefined, undefined, {context: 3}).hunks.flatMap(({lines}) => lines);
-			for (const mark of ['-', '+'] as const) {
-				expect(sideOf(before, after, mark)).toHaveLength(whole.filter(line => line.startsWith(mark)).length);
-			}
-		}), {numRuns: 2000});
+		fc.assert(
+			fc.property(texts, texts, (before, after) => {
+				const whole = structuredPatch('', '', before, after, undefined, undefined, {context: 3}).hunks.flatMap(
+					({lines}) => lines,
+				);
+				for (const mark of ['-', '+'] as const) {
+					expect(sideOf(before, after, mark)).toHaveLength(
+						whole.filter(line => line.startsWith(mark)).length,
+					);
+				}
+			}),
+			{numRuns: 2000},
+		);
 	});
 });

@@ -2,7 +2,12 @@
 import {existsSync, readdirSync, readFileSync} from 'node:fs';
 import path from 'node:path';
 import {describe, expect, it} from 'vitest';
-import {compareDocuments, pairDocuments, resolveDocumentAddresses, type AddressedDocument} from '../../source/diff/documents.ts';
+import {
+	compareDocuments,
+	pairDocuments,
+	resolveDocumentAddresses,
+	type AddressedDocument,
+} from '../../source/diff/documents.ts';
 import type {ObjectDiff} from '../../source/diff/types.ts';
 import type {Release} from '../../source/helm/types.ts';
 import {splitManifest} from '../../source/manifest/split.ts';
@@ -15,42 +20,60 @@ const scenarios = path.join(import.meta.dirname, '../../fixtures/scenarios');
 const releasesIn = (scenario: string): readonly Release[] => {
 	const file = path.join(scenarios, scenario, 'records.yaml');
 	return existsSync(file)
-		? parseObjectDump(readFileSync(file, 'utf8'), 'records.yaml').records
-			.map(record => decodeRecord(record, {maxBytes: 64 * 1024 * 1024}).release)
-			.filter(release => release !== null)
-			.toSorted((a, b) => (a.version ?? 0) - (b.version ?? 0))
+		? parseObjectDump(readFileSync(file, 'utf8'), 'records.yaml')
+				.records.map(record => decodeRecord(record, {maxBytes: 64 * 1024 * 1024}).release)
+				.filter(release => release !== null)
+				.toSorted((a, b) => (a.version ?? 0) - (b.version ?? 0))
 		: [];
 };
 
-const placed = (release: Release): readonly AddressedDocument[] => resolveDocumentAddresses({
-	manifest: splitManifest(release.manifest),
-	hooks: release.hooks.flatMap(({manifest}) => splitManifest(manifest)),
-	namespace: release.namespace ?? 'default',
-}, []);
+const placed = (release: Release): readonly AddressedDocument[] =>
+	resolveDocumentAddresses(
+		{
+			manifest: splitManifest(release.manifest),
+			hooks: release.hooks.flatMap(({manifest}) => splitManifest(manifest)),
+			namespace: release.namespace ?? 'default',
+		},
+		[],
+	);
 
-const diff = (before: Release, after: Release): readonly ObjectDiff[] => pairDocuments(placed(before), placed(after)).map(pair => {
-	return compareDocuments(pair);
-});
+const diff = (before: Release, after: Release): readonly ObjectDiff[] =>
+	pairDocuments(placed(before), placed(after)).map(pair => {
+		return compareDocuments(pair);
+	});
 
-const opposite = {
-	added: 'removed', removed: 'added', changed: 'changed', differs: 'differs', equal: 'equal',
-} as const;
+const opposite = {added: 'removed', removed: 'added', changed: 'changed', differs: 'differs', equal: 'equal'} as const;
 
 const asText = (values: readonly unknown[]): readonly string[] => values.map(value => JSON.stringify(value)).toSorted();
 
-const forwards = (objects: readonly ObjectDiff[]): readonly string[] => asText(objects.map(({address, hook, state, changes}) => [
-	address, hook, state, asText(changes.map(({path: at, change, before, after}) => [formatFieldPath(at), change, before, after])),
-]));
+const forwards = (objects: readonly ObjectDiff[]): readonly string[] =>
+	asText(
+		objects.map(({address, hook, state, changes}) => [
+			address,
+			hook,
+			state,
+			asText(changes.map(({path: at, change, before, after}) => [formatFieldPath(at), change, before, after])),
+		]),
+	);
 
-const backwards = (objects: readonly ObjectDiff[]): readonly string[] => forwards(objects.map(object => ({
-	...object,
-	state: opposite[object.state],
-	changes: object.changes.map(({path: at, change, before, after, locations: places}) => ({
-		path: at, change: opposite[change], before: after, after: before, locations: places,
-	})),
-})));
+const backwards = (objects: readonly ObjectDiff[]): readonly string[] =>
+	forwards(
+		objects.map(object => ({
+			...object,
+			state: opposite[object.state],
+			changes: object.changes.map(({path: at, change, before, after, locations: places}) => ({
+				path: at,
+				change: opposite[change],
+				before: after,
+				after: before,
+				locations: places,
+			})),
+		})),
+	);
 
-const recorded = readdirSync(scenarios).map(scenario => ({scenario, releases: releasesIn(scenario)})).filter(({releases}) => releases.length > 1);
+const recorded = readdirSync(scenarios)
+	.map(scenario => ({scenario, releases: releasesIn(scenario)}))
+	.filter(({releases}) => releases.length > 1);
 
 describe('recorded revisions', () => {
 	it('are there', () => {

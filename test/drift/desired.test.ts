@@ -3,11 +3,16 @@ import {buildDesiredObject} from '../../source/drift/desired.ts';
 import {yaml} from './told.ts';
 
 const owner = {release: 'web', namespace: 'shop', namespaced: true};
-const marks = {labels: {'app.kubernetes.io/managed-by': 'Helm'}, annotations: {'meta.helm.sh/release-name': 'web', 'meta.helm.sh/release-namespace': 'shop'}};
+const marks = {
+	labels: {'app.kubernetes.io/managed-by': 'Helm'},
+	annotations: {'meta.helm.sh/release-name': 'web', 'meta.helm.sh/release-namespace': 'shop'},
+};
 
 describe('buildDesiredObject', () => {
 	it('adds the marks and the namespace of the release', () => {
-		expect(buildDesiredObject(yaml('{apiVersion: v1, kind: ConfigMap, metadata: {name: a}, data: {a: b}}'), owner)).toEqual({
+		expect(
+			buildDesiredObject(yaml('{apiVersion: v1, kind: ConfigMap, metadata: {name: a}, data: {a: b}}'), owner),
+		).toEqual({
 			apiVersion: 'v1',
 			kind: 'ConfigMap',
 			metadata: {name: 'a', namespace: 'shop', ...marks},
@@ -16,7 +21,14 @@ describe('buildDesiredObject', () => {
 	});
 
 	it('keeps what the chart says beside the marks, and lets the marks win', () => {
-		expect(buildDesiredObject(yaml('metadata: {labels: {app.kubernetes.io/managed-by: Tiller, a: b}, annotations: {meta.helm.sh/release-name: other, c: d}}'), owner)).toEqual({
+		expect(
+			buildDesiredObject(
+				yaml(
+					'metadata: {labels: {app.kubernetes.io/managed-by: Tiller, a: b}, annotations: {meta.helm.sh/release-name: other, c: d}}',
+				),
+				owner,
+			),
+		).toEqual({
 			metadata: {
 				namespace: 'shop',
 				labels: {...marks.labels, a: 'b'},
@@ -25,13 +37,19 @@ describe('buildDesiredObject', () => {
 		});
 	});
 
-	it('keeps a namespace of the chart\'s own, and the marks of the release in it', () => {
-		expect(buildDesiredObject(yaml('metadata: {namespace: other}'), owner)).toEqual({metadata: {namespace: 'other', ...marks}});
-		expect(buildDesiredObject(yaml('metadata: {namespace: ""}'), owner)).toEqual({metadata: {namespace: 'shop', ...marks}});
+	it("keeps a namespace of the chart's own, and the marks of the release in it", () => {
+		expect(buildDesiredObject(yaml('metadata: {namespace: other}'), owner)).toEqual({
+			metadata: {namespace: 'other', ...marks},
+		});
+		expect(buildDesiredObject(yaml('metadata: {namespace: ""}'), owner)).toEqual({
+			metadata: {namespace: 'shop', ...marks},
+		});
 	});
 
 	it('gives a cluster-scoped kind none, whatever it says', () => {
-		expect(buildDesiredObject(yaml('metadata: {name: a, namespace: other}'), {...owner, namespaced: false})).toEqual({metadata: {name: 'a', ...marks}});
+		expect(
+			buildDesiredObject(yaml('metadata: {name: a, namespace: other}'), {...owner, namespaced: false}),
+		).toEqual({metadata: {name: 'a', ...marks}});
 	});
 
 	it('takes labels, annotations and metadata that are none for none', () => {

@@ -14,14 +14,18 @@ describe('a healthy object', () => {
 	});
 
 	it.each(all)('$name shows no drift, and nothing that is not explained', object => {
-		const {changes, extras, warnings} = told(compared(object.desired, object.live, {clusterContext: around(all, object)}));
+		const {changes, extras, warnings} = told(
+			compared(object.desired, object.live, {clusterContext: around(all, object)}),
+		);
 		expect({changes, extras, warnings}).toEqual({changes: [], extras: [], warnings: []});
 	});
 
 	it.each(all.filter(({live}) => live !== null))('$name shows each stored value that is changed', object => {
 		const {name, desired, live} = object;
 		const surroundings = around(all, object);
-		const silent = leavesToChange(desired, live).filter(leaf => !isReported(name, compared(desired, withValue(live, leaf), {clusterContext: surroundings}), leaf));
+		const silent = leavesToChange(desired, live).filter(
+			leaf => !isReported(name, compared(desired, withValue(live, leaf), {clusterContext: surroundings}), leaf),
+		);
 		expect(silent.map(({text}) => text)).toEqual([]);
 	});
 
@@ -30,6 +34,10 @@ describe('a healthy object', () => {
 		const {name, desired, live} = healthyReleases.find(object => object.name.includes('Deployment'))!;
 		const leaves = leavesToChange(desired, live);
 		expect(leaves.length).toBeGreaterThan(10);
-		expect(leaves.filter(leaf => isReported(name, compared(desired, withValue(live, leaf), {normalizers: everything}), leaf))).toEqual([]);
+		expect(
+			leaves.filter(leaf =>
+				isReported(name, compared(desired, withValue(live, leaf), {normalizers: everything}), leaf),
+			),
+		).toEqual([]);
 	});
 });

@@ -20,23 +20,35 @@ const foldOf = (rules: string) => {
 const meta = {name: 'web', namespace: 'shop'};
 const container = (name: string, image: string) => ({name, image});
 const stored: JsonValue = {
-	apiVersion: 'example.com/v1', kind: 'App', metadata: meta, spec: {size: 1, parts: [container('a', 'x'), container('b', 'y')]},
+	apiVersion: 'example.com/v1',
+	kind: 'App',
+	metadata: meta,
+	spec: {size: 1, parts: [container('a', 'x'), container('b', 'y')]},
 };
 const live: JsonValue = {
-	apiVersion: 'example.com/v1', kind: 'App', metadata: {...meta, labels: {added: 'by-hand'}}, spec: {size: 2, parts: [container('a', 'x'), container('b', 'z'), container('c', 'late')]},
+	apiVersion: 'example.com/v1',
+	kind: 'App',
+	metadata: {...meta, labels: {added: 'by-hand'}},
+	spec: {size: 2, parts: [container('a', 'x'), container('b', 'z'), container('c', 'late')]},
 };
 
 const sidesWith = (rules: string) => ({
-	desired: stored, live, managers: [], normalizers: [...builtInNormalizers, foldOf(rules)], clusterContext: emptyDriftClusterContext,
+	desired: stored,
+	live,
+	managers: [],
+	normalizers: [...builtInNormalizers, foldOf(rules)],
+	clusterContext: emptyDriftClusterContext,
 });
 
 const toldBy = (comparison: ReturnType<typeof compareObjects>) => ({
 	changes: comparison.changes.map(({path}) => formatFieldPath(path)),
-	ignored: comparison.folded.filter(({code}) => code === 'ignored').map(({path, reason}) => `${formatFieldPath(path)} ${reason}`),
+	ignored: comparison.folded
+		.filter(({code}) => code === 'ignored')
+		.map(({path, reason}) => `${formatFieldPath(path)} ${reason}`),
 	extras: comparison.extras.map(({path}) => formatFieldPath(path)),
 });
 
-describe('the fold of a team\'s rules', () => {
+describe("the fold of a team's rules", () => {
 	it('is one of owner, so that no rehearsal takes it for the same', () => {
 		expect(foldOf('{paths: [/a]}')).toMatchObject({code: 'ignored', kind: 'owner'});
 	});
@@ -45,7 +57,13 @@ describe('the fold of a team\'s rules', () => {
 		const bare = toldBy(compareObjects(sidesWith('{paths: [/nothing]}')));
 		expect(bare.ignored).toEqual([]);
 		expect(bare.changes).toContain('spec.size');
-		const told = toldBy(compareObjects(sidesWith('{target: {group: example.com, kind: App, name: w*}, paths: [/spec/size, /spec/parts/1/image, /spec/parts/2]}, {paths: [/metadata/labels]}')));
+		const told = toldBy(
+			compareObjects(
+				sidesWith(
+					'{target: {group: example.com, kind: App, name: w*}, paths: [/spec/size, /spec/parts/1/image, /spec/parts/2]}, {paths: [/metadata/labels]}',
+				),
+			),
+		);
 		expect(told.changes).toEqual([]);
 		expect(told.extras).toEqual([]);
 		expect(told.ignored.toSorted()).toEqual([
@@ -64,7 +82,10 @@ describe('the fold of a team\'s rules', () => {
 
 	it('folds by the server method too', () => {
 		const told = toldBy(compareWithDryRun(sidesWith('{paths: [/spec/size, "spec.parts[name=b]"]}'), stored));
-		expect(told.ignored.toSorted()).toEqual(['spec.parts[1].image by rule 1 in config.yaml:1', 'spec.size by rule 1 in config.yaml:1']);
+		expect(told.ignored.toSorted()).toEqual([
+			'spec.parts[1].image by rule 1 in config.yaml:1',
+			'spec.size by rule 1 in config.yaml:1',
+		]);
 		expect(told.changes).not.toContain('spec.size');
 	});
 });

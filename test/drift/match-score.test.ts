@@ -2,7 +2,11 @@ import {describe, expect, it} from 'vitest';
 import {computeMatchScore} from '../../source/drift/match-score.ts';
 import {buildObject} from '../support/builders/live.ts';
 
-const score = (...words: readonly string[]) => computeMatchScore(4, words.map((word, index) => buildObject(word, index)));
+const score = (...words: readonly string[]) =>
+	computeMatchScore(
+		4,
+		words.map((word, index) => buildObject(word, index)),
+	);
 
 describe('computeMatchScore', () => {
 	it('counts what is listed, and nothing else', () => {

@@ -1,6 +1,12 @@
 import {describe, expect, it} from 'vitest';
 import {readManagedFields} from '../../source/drift/managed-fields/parse.ts';
-import {getListType, inferListTypes, isAtomicMap, isOrderedList, isUnorderedList} from '../../source/drift/merge-keys.ts';
+import {
+	getListType,
+	inferListTypes,
+	isAtomicMap,
+	isOrderedList,
+	isUnorderedList,
+} from '../../source/drift/merge-keys.ts';
 import {walkLeafFields} from '../../source/drift/walk.ts';
 import {formatFieldPath} from '../../source/shared/field-path.ts';
 import type {JsonValue} from '../../source/shared/json.ts';
@@ -55,18 +61,32 @@ describe('getListType', () => {
 	});
 
 	it('believes the writers of a list that the table does not have', () => {
-		const proven = inferListTypes(readManagedFields({
-			metadata: {
-				managedFields: [{
-					manager: 'a',
-					operation: 'Apply',
-					fieldsType: 'FieldsV1',
-					fieldsV1: {'f:spec': {'f:parts': {'k:{"id":"x","zone":1}': {'f:tags': {'v:"red"': {}}}}, 'f:list': {}}},
-				}],
-			},
-		}));
-		expect(getListType('shop.example.test', 'Widget', ['spec', 'parts'], proven)).toEqual({by: 'keys', keys: ['id', 'zone']});
-		expect(getListType('shop.example.test', 'Widget', ['spec', 'parts', '[]', 'tags'], proven)).toEqual({by: 'value'});
+		const proven = inferListTypes(
+			readManagedFields({
+				metadata: {
+					managedFields: [
+						{
+							manager: 'a',
+							operation: 'Apply',
+							fieldsType: 'FieldsV1',
+							fieldsV1: {
+								'f:spec': {
+									'f:parts': {'k:{"id":"x","zone":1}': {'f:tags': {'v:"red"': {}}}},
+									'f:list': {},
+								},
+							},
+						},
+					],
+				},
+			}),
+		);
+		expect(getListType('shop.example.test', 'Widget', ['spec', 'parts'], proven)).toEqual({
+			by: 'keys',
+			keys: ['id', 'zone'],
+		});
+		expect(getListType('shop.example.test', 'Widget', ['spec', 'parts', '[]', 'tags'], proven)).toEqual({
+			by: 'value',
+		});
 		expect(getListType('shop.example.test', 'Widget', ['spec', 'list'], proven)).toEqual({by: 'position'});
 	});
 });
@@ -110,10 +130,15 @@ describe('isAtomicMap', () => {
 });
 
 describe('walkLeafFields', () => {
-	const paths = (value: JsonValue, kind = 'Pod'): readonly string[] => [...walkLeafFields(value, {group: '', kind, proven: nothing})].map(({path}) => formatFieldPath(path));
+	const paths = (value: JsonValue, kind = 'Pod'): readonly string[] =>
+		[...walkLeafFields(value, {group: '', kind, proven: nothing})].map(({path}) => formatFieldPath(path));
 
 	it('goes by merge keys, and ends at values and at what is empty', () => {
-		expect(paths(yaml('{metadata: {labels: {}}, spec: {containers: [{name: a, args: [x, y], env: []}], volumes: null}}'))).toEqual([
+		expect(
+			paths(
+				yaml('{metadata: {labels: {}}, spec: {containers: [{name: a, args: [x, y], env: []}], volumes: null}}'),
+			),
+		).toEqual([
 			'metadata.labels',
 			'spec.containers[name=a].name',
 			'spec.containers[name=a].args[0]',
@@ -124,8 +149,14 @@ describe('walkLeafFields', () => {
 	});
 
 	it('goes by position where keys are missing or stand twice', () => {
-		expect(paths(yaml('spec: {containers: [{name: a}, {image: b}]}'))).toEqual(['spec.containers[0].name', 'spec.containers[1].image']);
-		expect(paths(yaml('spec: {containers: [{name: a}, {name: a}]}'))).toEqual(['spec.containers[0].name', 'spec.containers[1].name']);
+		expect(paths(yaml('spec: {containers: [{name: a}, {image: b}]}'))).toEqual([
+			'spec.containers[0].name',
+			'spec.containers[1].image',
+		]);
+		expect(paths(yaml('spec: {containers: [{name: a}, {name: a}]}'))).toEqual([
+			'spec.containers[0].name',
+			'spec.containers[1].name',
+		]);
 	});
 
 	it('is one leaf for a plain value', () => {

@@ -6,12 +6,23 @@ import type {DriftClusterContext} from '../../source/drift/normalize/types.ts';
 import {walkLeafFields} from '../../source/drift/walk.ts';
 import {parseQuantity} from '../../source/kubernetes/quantity.ts';
 import {getApiGroup} from '../../source/kubernetes/resource-name.ts';
-import {formatFieldPath, isPathPrefix, lookupField, type FieldPath, type FieldPathSegment} from '../../source/shared/field-path.ts';
+import {
+	formatFieldPath,
+	isPathPrefix,
+	lookupField,
+	type FieldPath,
+	type FieldPathSegment,
+} from '../../source/shared/field-path.ts';
 import {isJsonEqual, isList, isMapping, type JsonValue} from '../../source/shared/json.ts';
 import type {Recorded} from './recorded.ts';
 
 /** A stored value, where it stands in the live object, and what it is changed to there. */
-export type Mutation = {readonly path: FieldPath; readonly livePath: FieldPath; readonly value: JsonValue; readonly text: string};
+export type Mutation = {
+	readonly path: FieldPath;
+	readonly livePath: FieldPath;
+	readonly value: JsonValue;
+	readonly text: string;
+};
 
 /** Fields that somebody else writes over what is stored, by the object's name: reported as folded, with the reason. */
 const owned: ReadonlyArray<readonly [name: RegExp, path: RegExp, code: string]> = [
@@ -39,16 +50,24 @@ const another = (value: JsonValue): JsonValue => {
 };
 
 /** Where a stored value stands in the live object: texts of a Secret stand in its data. */
-const servedAt = (path: FieldPath): FieldPath => path[0] === 'stringData' ? ['data', ...path.slice(1)] : path;
+const servedAt = (path: FieldPath): FieldPath => (path[0] === 'stringData' ? ['data', ...path.slice(1)] : path);
 
 /** Every stored value that the live object has as well, but for what names the object. */
 export const leavesToChange = (desired: JsonValue, live: JsonValue): readonly Mutation[] => {
 	const [apiVersion, kind] = ['apiVersion', 'kind'].map(key => getStringField(desired, key));
-	const leaves = [...walkLeafFields(desired, {group: getApiGroup(apiVersion!), kind: kind!, proven: inferListTypes(readManagedFields(live))})];
+	const leaves = [
+		...walkLeafFields(desired, {
+			group: getApiGroup(apiVersion!),
+			kind: kind!,
+			proven: inferListTypes(readManagedFields(live)),
+		}),
+	];
 	return leaves.flatMap(({path}) => {
 		const livePath = servedAt(path);
 		const found = lookupField(live, livePath);
-		return found === null || identity.has(formatFieldPath(path)) ? [] : [{path, livePath, value: another(found.value), text: formatFieldPath(path)}];
+		return found === null || identity.has(formatFieldPath(path))
+			? []
+			: [{path, livePath, value: another(found.value), text: formatFieldPath(path)}];
 	});
 };
 
@@ -62,8 +81,9 @@ const withStep = (holder: JsonValue, step: FieldPathSegment, change: (inner: Jso
 	}
 
 	const target = lookupField(holder, [step])?.value;
-	const index = typeof step === 'number' ? step : holder.findIndex(item => target !== undefined && isJsonEqual(item, target));
-	return holder.map((item, position) => position === index ? change(item) : item);
+	const index =
+		typeof step === 'number' ? step : holder.findIndex(item => target !== undefined && isJsonEqual(item, target));
+	return holder.map((item, position) => (position === index ? change(item) : item));
 };
 
 /** An object with one value changed. */
@@ -72,14 +92,30 @@ export const withValue = (object: JsonValue, {livePath, value}: Pick<Mutation, '
 	return step === undefined ? value : withStep(object, step, inner => withValue(inner, {livePath: rest, value}));
 };
 
-const concerns = (told: FieldPath, {path, livePath}: Mutation): boolean => [path, livePath].some(one => isPathPrefix(told, one) || isPathPrefix(one, told));
+const concerns = (told: FieldPath, {path, livePath}: Mutation): boolean =>
+	[path, livePath].some(one => isPathPrefix(told, one) || isPathPrefix(one, told));
 
 /** Whether a comparison reports a change: as drift, or, where somebody else owns the field, folded with that reason. */
-export const isReported = (name: string, {changes, folded}: ObjectComparison, mutation: Mutation): boolean => changes.some(({path}) => concerns(path, mutation))
-	|| owned.some(([object, field, code]) => object.test(name) && field.test(mutation.text) && folded.some(one => one.code === code && concerns(one.path, mutation)));
+export const isReported = (name: string, {changes, folded}: ObjectComparison, mutation: Mutation): boolean =>
+	changes.some(({path}) => concerns(path, mutation)) ||
+	owned.some(
+		([object, field, code]) =>
+			object.test(name) &&
+			field.test(mutation.text) &&
+			folded.some(one => one.code === code && concerns(one.path, mutation)),
+	);
 
 /** What the autoscalers that were recorded beside an object scale. */
 export const around = (objects: readonly Recorded[], {source}: Recorded): DriftClusterContext => {
-	const targets = new Set(objects.filter(object => object.source === source).filter(({desired}) => lookupField(desired, ['kind'])?.value === 'HorizontalPodAutoscaler').map(({desired}) => ['kind', 'name'].map(key => getStringField(lookupField(desired, ['spec', 'scaleTargetRef'])?.value ?? null, key)).join('/')));
-	return {scaledByAutoscaler: (kind, name) => targets.has(`${kind}/${name}`) ? 'a HorizontalPodAutoscaler' : null};
+	const targets = new Set(
+		objects
+			.filter(object => object.source === source)
+			.filter(({desired}) => lookupField(desired, ['kind'])?.value === 'HorizontalPodAutoscaler')
+			.map(({desired}) =>
+				['kind', 'name']
+					.map(key => getStringField(lookupField(desired, ['spec', 'scaleTargetRef'])?.value ?? null, key))
+					.join('/'),
+			),
+	);
+	return {scaledByAutoscaler: (kind, name) => (targets.has(`${kind}/${name}`) ? 'a HorizontalPodAutoscaler' : null)};
 };

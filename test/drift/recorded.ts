@@ -21,21 +21,31 @@ export type Recorded = {
 	readonly live: JsonValue;
 };
 
-type LiveHead = {readonly apiVersion: string; readonly kind: string; readonly metadata: {readonly name: string; readonly namespace?: string}};
+type LiveHead = {
+	readonly apiVersion: string;
+	readonly kind: string;
+	readonly metadata: {readonly name: string; readonly namespace?: string};
+};
 
 const fixtures = path.join(import.meta.dirname, '../../fixtures');
 const scenarios = path.join(fixtures, 'scenarios');
 
-const addressOfLive = ({apiVersion, kind, metadata}: LiveHead): string => formatResourceAddress({
-	apiVersion,
-	kind,
-	namespace: isNamespaced(apiVersion, kind, null) ? metadata.namespace ?? null : null,
-	name: metadata.name,
-});
+const addressOfLive = ({apiVersion, kind, metadata}: LiveHead): string =>
+	formatResourceAddress({
+		apiVersion,
+		kind,
+		namespace: isNamespaced(apiVersion, kind, null) ? (metadata.namespace ?? null) : null,
+		name: metadata.name,
+	});
 
 const newestOf = (scenario: string): Release | null => {
-	const {records} = parseObjectDump(readFileSync(path.join(scenarios, scenario, 'records.yaml'), 'utf8'), 'records.yaml');
-	const releases = records.map(record => decodeRecord(record, {maxBytes: 64 * 1024 * 1024}).release).filter(release => release !== null);
+	const {records} = parseObjectDump(
+		readFileSync(path.join(scenarios, scenario, 'records.yaml'), 'utf8'),
+		'records.yaml',
+	);
+	const releases = records
+		.map(record => decodeRecord(record, {maxBytes: 64 * 1024 * 1024}).release)
+		.filter(release => release !== null);
 	return releases.toSorted((a, b) => (b.version ?? 0) - (a.version ?? 0))[0] ?? null;
 };
 
@@ -47,20 +57,40 @@ const objectsIn = (scenario: string): readonly Recorded[] => {
 	}
 
 	const {name, namespace} = release;
-	const live = new Map(parseAllDocuments(readFileSync(file, 'utf8')).map(document => document.toJS() as LiveHead).map(object => [addressOfLive(object), object as JsonValue]));
+	const live = new Map(
+		parseAllDocuments(readFileSync(file, 'utf8'))
+			.map(document => document.toJS() as LiveHead)
+			.map(object => [addressOfLive(object), object as JsonValue]),
+	);
 	return resolveManifestObjects(splitManifest(release.manifest), namespace!, null).map(object => ({
 		source: scenario,
 		name: `${scenario} ${object.address}`,
-		desired: buildDesiredObject(object.document.value, {release: name!, namespace: namespace!, namespaced: object.namespace !== null}),
+		desired: buildDesiredObject(object.document.value, {
+			release: name!,
+			namespace: namespace!,
+			namespaced: object.namespace !== null,
+		}),
 		live: live.get(object.address) ?? null,
 	}));
 };
 
 /** The objects of every recorded healthy release, of both majors. */
-export const healthyReleases: readonly Recorded[] = readdirSync(scenarios).filter(name => name.startsWith('healthy-')).flatMap(name => objectsIn(name));
+export const healthyReleases: readonly Recorded[] = readdirSync(scenarios)
+	.filter(name => name.startsWith('healthy-'))
+	.flatMap(name => objectsIn(name));
 
 /** One object and more of each kind, with the fewest fields that the API takes and with odd ones, as both majors applied them. */
-export const eachKind: readonly Recorded[] = readdirSync(path.join(fixtures, 'defaults')).filter(name => name.endsWith('.jsonl')).flatMap(file => readFileSync(path.join(fixtures, 'defaults', file), 'utf8').trim().split('\n').map(line => {
-	const {desired, live} = JSON.parse(line) as {readonly desired: LiveHead & Readonly<Record<string, JsonValue>>; readonly live: JsonValue};
-	return {source: file, name: `${file} ${desired.kind} ${desired.metadata.name}`, desired, live};
-}));
+export const eachKind: readonly Recorded[] = readdirSync(path.join(fixtures, 'defaults'))
+	.filter(name => name.endsWith('.jsonl'))
+	.flatMap(file =>
+		readFileSync(path.join(fixtures, 'defaults', file), 'utf8')
+			.trim()
+			.split('\n')
+			.map(line => {
+				const {desired, live} = JSON.parse(line) as {
+					readonly desired: LiveHead & Readonly<Record<string, JsonValue>>;
+					readonly live: JsonValue;
+				};
+				return {source: file, name: `${file} ${desired.kind} ${desired.metadata.name}`, desired, live};
+			}),
+	);

@@ -2,7 +2,12 @@ import {describe, expect, it} from 'vitest';
 import {readManagedFields} from '../../source/drift/managed-fields/parse.ts';
 import {builtInNormalizers} from '../../source/drift/normalize/registry.ts';
 import {emptyDriftClusterContext} from '../../source/drift/normalize/types.ts';
-import {compareWithDryRun, findOwnerInConflicts, formatServerPath, type ServerConflict} from '../../source/drift/server-diff.ts';
+import {
+	compareWithDryRun,
+	findOwnerInConflicts,
+	formatServerPath,
+	type ServerConflict,
+} from '../../source/drift/server-diff.ts';
 import {told, yaml} from './told.ts';
 
 const conflict = (manager: string, path: string, more: Partial<ServerConflict> = {}): ServerConflict => ({
@@ -19,7 +24,20 @@ describe('formatServerPath', () => {
 	it.each([
 		[['metadata', 'annotations', 'meta.helm.sh/release-name'], '.metadata.annotations.meta.helm.sh/release-name'],
 		[image, '.spec.template.spec.containers[name="api"].image'],
-		[['spec', 'ports', {keys: [['protocol', 'TCP'], ['port', 80]]}, 'name'], '.spec.ports[port=80,protocol="TCP"].name'],
+		[
+			[
+				'spec',
+				'ports',
+				{
+					keys: [
+						['protocol', 'TCP'],
+						['port', 80],
+					],
+				},
+				'name',
+			],
+			'.spec.ports[port=80,protocol="TCP"].name',
+		],
 		[['metadata', 'finalizers', {value: 'a/b'}], '.metadata.finalizers[="a/b"]'],
 		[['spec', 'args', 2], '.spec.args[2]'],
 	] as const)('writes %j as the API server does', (path, text) => {
@@ -28,10 +46,29 @@ describe('formatServerPath', () => {
 });
 
 describe('findOwnerInConflicts', () => {
-	const managers = readManagedFields({metadata: {managedFields: [{manager: 'kubectl-set', operation: 'Update', apiVersion: 'apps/v1', time: '2026-11-02T03:14:09Z', fieldsType: 'FieldsV1', fieldsV1: {}}]}});
+	const managers = readManagedFields({
+		metadata: {
+			managedFields: [
+				{
+					manager: 'kubectl-set',
+					operation: 'Update',
+					apiVersion: 'apps/v1',
+					time: '2026-11-02T03:14:09Z',
+					fieldsType: 'FieldsV1',
+					fieldsV1: {},
+				},
+			],
+		},
+	});
 
 	it('names the manager of the very field, with the time of its entry', () => {
-		expect(findOwnerInConflicts([conflict('kubectl-edit', '.spec.replicas'), conflict('kubectl-set', formatServerPath(image))], managers, image)).toEqual({
+		expect(
+			findOwnerInConflicts(
+				[conflict('kubectl-edit', '.spec.replicas'), conflict('kubectl-set', formatServerPath(image))],
+				managers,
+				image,
+			),
+		).toEqual({
 			manager: 'kubectl-set',
 			operation: 'Update',
 			subresource: null,
@@ -41,30 +78,47 @@ describe('findOwnerInConflicts', () => {
 	});
 
 	it('takes a conflict on what is around a field, or on a part of it', () => {
-		expect(findOwnerInConflicts([conflict('a', '.spec.selector')], [], ['spec', 'selector', 'app'])?.manager).toBe('a');
-		expect(findOwnerInConflicts([conflict('a', '.spec.strategy.type')], [], ['spec', 'strategy'])?.manager).toBe('a');
+		expect(findOwnerInConflicts([conflict('a', '.spec.selector')], [], ['spec', 'selector', 'app'])?.manager).toBe(
+			'a',
+		);
+		expect(findOwnerInConflicts([conflict('a', '.spec.strategy.type')], [], ['spec', 'strategy'])?.manager).toBe(
+			'a',
+		);
 	});
 
 	it('tells an apply from an update by the version that only an update has', () => {
-		expect(findOwnerInConflicts([conflict('flux', '.spec.replicas', {apiVersion: null})], [], ['spec', 'replicas'])).toMatchObject({operation: 'Apply', time: null});
-		expect(findOwnerInConflicts([conflict('kube-controller-manager', '.spec.replicas', {subresource: 'scale'})], [], ['spec', 'replicas'])).toMatchObject({subresource: 'scale', label: 'a HorizontalPodAutoscaler'});
+		expect(
+			findOwnerInConflicts([conflict('flux', '.spec.replicas', {apiVersion: null})], [], ['spec', 'replicas']),
+		).toMatchObject({operation: 'Apply', time: null});
+		expect(
+			findOwnerInConflicts(
+				[conflict('kube-controller-manager', '.spec.replicas', {subresource: 'scale'})],
+				[],
+				['spec', 'replicas'],
+			),
+		).toMatchObject({subresource: 'scale', label: 'a HorizontalPodAutoscaler'});
 	});
 
 	it('knows nothing of another field, of one whose name only begins alike, and of words that could not be read', () => {
-		expect(findOwnerInConflicts([conflict('a', '.spec.replicas'), conflict('', '.spec.image')], [], ['spec', 'image'])).toBeNull();
+		expect(
+			findOwnerInConflicts([conflict('a', '.spec.replicas'), conflict('', '.spec.image')], [], ['spec', 'image']),
+		).toBeNull();
 		expect(findOwnerInConflicts([conflict('a', '.spec.image')], [], ['spec', 'imagePullPolicy'])).toBeNull();
 	});
 });
 
 const byServer = (desired: string, live: string, forced: string) => {
 	const value = yaml(live);
-	return compareWithDryRun({
-		desired: yaml(desired),
-		live: value,
-		managers: readManagedFields(value),
-		normalizers: builtInNormalizers,
-		clusterContext: emptyDriftClusterContext,
-	}, yaml(forced));
+	return compareWithDryRun(
+		{
+			desired: yaml(desired),
+			live: value,
+			managers: readManagedFields(value),
+			normalizers: builtInNormalizers,
+			clusterContext: emptyDriftClusterContext,
+		},
+		yaml(forced),
+	);
 };
 
 const map = (data: string, more = ''): string => `
@@ -80,15 +134,23 @@ data: ${data}
 const writtenBy = (...managers: readonly string[]): string => `
   resourceVersion: "${managers.length}"
   generation: ${managers.length}
-  managedFields:${managers.map(manager => `
-    - ${manager}`).join('')}`;
+  managedFields:${managers
+		.map(
+			manager => `
+    - ${manager}`,
+		)
+		.join('')}`;
 
-const helmHolds = (data: string): string => `{manager: helm, operation: Apply, apiVersion: v1, fieldsType: FieldsV1, fieldsV1: {"f:metadata": {"f:labels": {"f:team": {}}}, "f:data": ${data}}}`;
+const helmHolds = (data: string): string =>
+	`{manager: helm, operation: Apply, apiVersion: v1, fieldsType: FieldsV1, fieldsV1: {"f:metadata": {"f:labels": {"f:team": {}}}, "f:data": ${data}}}`;
 
 describe('compareWithDryRun', () => {
 	it('finds nothing where the apply would change nothing but what changes at each write', () => {
 		const live = map('{a: "1"}', writtenBy(helmHolds('{"f:a": {}}')));
-		const forced = map('{a: "1"}', writtenBy(helmHolds('{"f:a": {}}'), '{manager: other, operation: Update, fieldsV1: {}}'));
+		const forced = map(
+			'{a: "1"}',
+			writtenBy(helmHolds('{"f:a": {}}'), '{manager: other, operation: Update, fieldsV1: {}}'),
+		);
 		expect(told(byServer(map('{a: "1"}'), live, forced))).toEqual({
 			changes: [],
 			extras: [],
@@ -98,19 +160,23 @@ describe('compareWithDryRun', () => {
 	});
 
 	it('tells what the apply would put back, with the stored value as it is written', () => {
-		const desired = 'apiVersion: apps/v1\nkind: Deployment\nmetadata: {name: a}\nspec: {template: {spec: {containers: [{name: a, resources: {limits: {cpu: 0.5}}}]}}}';
+		const desired =
+			'apiVersion: apps/v1\nkind: Deployment\nmetadata: {name: a}\nspec: {template: {spec: {containers: [{name: a, resources: {limits: {cpu: 0.5}}}]}}}';
 		const withCpu = (cpu: string): string => desired.replace('0.5', () => `"${cpu}"`);
 		const comparison = byServer(desired, withCpu('2'), withCpu('500m'));
-		expect(comparison.changes).toEqual([{
-			path: ['spec', 'template', 'spec', 'containers', {keys: [['name', 'a']]}, 'resources', 'limits', 'cpu'],
-			change: 'changed',
-			stored: 0.5,
-			live: '2',
-		}]);
+		expect(comparison.changes).toEqual([
+			{
+				path: ['spec', 'template', 'spec', 'containers', {keys: [['name', 'a']]}, 'resources', 'limits', 'cpu'],
+				change: 'changed',
+				stored: 0.5,
+				live: '2',
+			},
+		]);
 	});
 
 	it('takes for the same what only looks different and what the apply leaves as it is', () => {
-		const custom = (size: string): string => `apiVersion: shop.example.test/v1\nkind: Widget\nmetadata: {name: a}\nspec: {size: ${size}}`;
+		const custom = (size: string): string =>
+			`apiVersion: shop.example.test/v1\nkind: Widget\nmetadata: {name: a}\nspec: {size: ${size}}`;
 		const comparison = byServer(custom('1h'), custom('1h0m0s'), custom('1h0m0s'));
 		expect(told(comparison)).toMatchObject({changes: [], normalizers: ['dry-run']});
 		expect(comparison.folded[0]).toMatchObject({path: ['spec', 'size'], stored: '1h', live: '1h0m0s'});
@@ -122,46 +188,80 @@ describe('compareWithDryRun', () => {
 	});
 
 	it('tells a key that somebody added to the data, which an apply does not see', () => {
-		const live = map('{a: "1", b: "2"}', writtenBy(helmHolds('{"f:a": {}}'), '{manager: kubectl-edit, operation: Update, fieldsType: FieldsV1, fieldsV1: {"f:data": {"f:b": {}}}}'));
+		const live = map(
+			'{a: "1", b: "2"}',
+			writtenBy(
+				helmHolds('{"f:a": {}}'),
+				'{manager: kubectl-edit, operation: Update, fieldsType: FieldsV1, fieldsV1: {"f:data": {"f:b": {}}}}',
+			),
+		);
 		expect(told(byServer(map('{a: "1"}'), live, live)).changes).toEqual(['extra data.b']);
 	});
 
 	it('folds what a webhook writes at each call', () => {
 		const stamped = (time: string): string => map('{a: "1"}', `\n  annotations: {stamp: "${time}"}`);
-		expect(told(byServer(map('{a: "1"}'), stamped('1'), stamped('2')))).toMatchObject({changes: [], normalizers: ['server-writes'], extras: ['metadata.annotations.stamp']});
+		expect(told(byServer(map('{a: "1"}'), stamped('1'), stamped('2')))).toMatchObject({
+			changes: [],
+			normalizers: ['server-writes'],
+			extras: ['metadata.annotations.stamp'],
+		});
 	});
 
 	it('tells a field that falls back to its default, since ours set it before', () => {
-		const service = (type: string): string => `apiVersion: v1\nkind: Service\nmetadata:\n  name: a${writtenBy('{manager: helm, operation: Apply, fieldsType: FieldsV1, fieldsV1: {"f:spec": {"f:type": {}}}}')}\nspec: {type: ${type}}`;
-		expect(told(byServer('apiVersion: v1\nkind: Service\nmetadata: {name: a}\nspec: {}', service('NodePort'), service('ClusterIP')))).toMatchObject({changes: ['changed spec.type'], extras: []});
+		const service = (type: string): string =>
+			`apiVersion: v1\nkind: Service\nmetadata:\n  name: a${writtenBy('{manager: helm, operation: Apply, fieldsType: FieldsV1, fieldsV1: {"f:spec": {"f:type": {}}}}')}\nspec: {type: ${type}}`;
+		expect(
+			told(
+				byServer(
+					'apiVersion: v1\nkind: Service\nmetadata: {name: a}\nspec: {}',
+					service('NodePort'),
+					service('ClusterIP'),
+				),
+			),
+		).toMatchObject({changes: ['changed spec.type'], extras: []});
 	});
 
 	it('compares a Secret where the API serves its texts', () => {
 		const secret = (rest: string): string => `apiVersion: v1\nkind: Secret\nmetadata: {name: a}\n${rest}`;
-		const comparison = byServer(secret('stringData: {a: new, b: same}'), secret('data: {a: b2xk, b: c2FtZQ==}\ntype: Opaque'), secret('data: {a: bmV3, b: c2FtZQ==}\ntype: Opaque'));
-		expect(comparison.changes).toEqual([{
-			path: ['data', 'a'],
-			change: 'changed',
-			stored: 'bmV3',
-			live: 'b2xk',
-		}]);
+		const comparison = byServer(
+			secret('stringData: {a: new, b: same}'),
+			secret('data: {a: b2xk, b: c2FtZQ==}\ntype: Opaque'),
+			secret('data: {a: bmV3, b: c2FtZQ==}\ntype: Opaque'),
+		);
+		expect(comparison.changes).toEqual([{path: ['data', 'a'], change: 'changed', stored: 'bmV3', live: 'b2xk'}]);
 		expect(told(comparison).normalizers).toEqual(['api-default', 'string-data']);
 	});
 
 	it('leaves to an autoscaler what the apply would take from it', () => {
-		const deployment = (replicas: number): string => `apiVersion: apps/v1\nkind: Deployment\nmetadata:\n  name: a${writtenBy('{manager: kube-controller-manager, operation: Update, subresource: scale, fieldsType: FieldsV1, fieldsV1: {"f:spec": {"f:replicas": {}}}}')}\nspec: {replicas: ${replicas}}`;
-		expect(told(byServer(deployment(2), deployment(5), deployment(2)))).toMatchObject({changes: [], normalizers: ['autoscaled-replicas']});
+		const deployment = (replicas: number): string =>
+			`apiVersion: apps/v1\nkind: Deployment\nmetadata:\n  name: a${writtenBy('{manager: kube-controller-manager, operation: Update, subresource: scale, fieldsType: FieldsV1, fieldsV1: {"f:spec": {"f:replicas": {}}}}')}\nspec: {replicas: ${replicas}}`;
+		expect(told(byServer(deployment(2), deployment(5), deployment(2)))).toMatchObject({
+			changes: [],
+			normalizers: ['autoscaled-replicas'],
+		});
 	});
 
 	it('tells a key that the apply takes out of a selector, whoever put it there', () => {
-		const service = (selector: string, more = ''): string => `apiVersion: v1\nkind: Service\nmetadata:\n  name: a${more}\nspec: {selector: ${selector}}`;
-		const live = service('{app: a, track: canary}', writtenBy('{manager: kubectl-edit, operation: Update, fieldsType: FieldsV1, fieldsV1: {"f:spec": {"f:selector": {}}}}'));
-		expect(told(byServer(service('{app: a}'), live, service('{app: a}')))).toMatchObject({changes: ['extra spec.selector.track'], normalizers: []});
+		const service = (selector: string, more = ''): string =>
+			`apiVersion: v1\nkind: Service\nmetadata:\n  name: a${more}\nspec: {selector: ${selector}}`;
+		const live = service(
+			'{app: a, track: canary}',
+			writtenBy(
+				'{manager: kubectl-edit, operation: Update, fieldsType: FieldsV1, fieldsV1: {"f:spec": {"f:selector": {}}}}',
+			),
+		);
+		expect(told(byServer(service('{app: a}'), live, service('{app: a}')))).toMatchObject({
+			changes: ['extra spec.selector.track'],
+			normalizers: [],
+		});
 	});
 
 	it('keeps a value where null is stored, which an apply leaves', () => {
-		const deployment = (limit: string): string => `apiVersion: apps/v1\nkind: Deployment\nmetadata: {name: a}\nspec: {revisionHistoryLimit: ${limit}}`;
-		expect(told(byServer(deployment('null'), deployment('3'), deployment('3'))).changes).toEqual(['changed spec.revisionHistoryLimit']);
+		const deployment = (limit: string): string =>
+			`apiVersion: apps/v1\nkind: Deployment\nmetadata: {name: a}\nspec: {revisionHistoryLimit: ${limit}}`;
+		expect(told(byServer(deployment('null'), deployment('3'), deployment('3'))).changes).toEqual([
+			'changed spec.revisionHistoryLimit',
+		]);
 	});
 
 	it('compares here where the answer is no object', () => {

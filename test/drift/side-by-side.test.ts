@@ -10,22 +10,35 @@ const redactor = createRedactor(new Uint8Array(32));
 const unknown = {outcome: 'unknown', reason: ''} as const;
 
 const changeAt = (path: DriftChange['path']): DriftChange => ({
-	path, change: 'changed', stored: null, live: null, blame: null, next: {upgrade: unknown, rollback: unknown},
+	path,
+	change: 'changed',
+	stored: null,
+	live: null,
+	blame: null,
+	next: {upgrade: unknown, rollback: unknown},
 });
 
 /** Each row as `MARK stored | live`. */
 const rowsOf = (stored: JsonValue, live: JsonValue, ...paths: ReadonlyArray<DriftChange['path']>): string[] => {
 	const [document = null] = stored === null ? [] : splitManifest(JSON.stringify(stored));
-	return [...renderSideBySide({document, live, changes: paths.map(path => changeAt(path))}, redactor)].filter(row => row !== null).map(row => `${row.mark} ${row.stored ?? '·'} | ${row.live ?? '·'}`);
+	return [...renderSideBySide({document, live, changes: paths.map(path => changeAt(path))}, redactor)]
+		.filter(row => row !== null)
+		.map(row => `${row.mark} ${row.stored ?? '·'} | ${row.live ?? '·'}`);
 };
 
 describe('an object side by side', () => {
 	it('has what differs in one row, and tells drift from what is harmless', () => {
-		expect(rowsOf(
-			{kind: 'Deployment', spec: {replicas: 2}},
-			{kind: 'Deployment', metadata: {managedFields: [{manager: 'helm'}], uid: 'a-1'}, spec: {replicas: 5, paused: false}},
-			['spec', 'replicas'],
-		)).toEqual([
+		expect(
+			rowsOf(
+				{kind: 'Deployment', spec: {replicas: 2}},
+				{
+					kind: 'Deployment',
+					metadata: {managedFields: [{manager: 'helm'}], uid: 'a-1'},
+					spec: {replicas: 5, paused: false},
+				},
+				['spec', 'replicas'],
+			),
+		).toEqual([
 			'same kind: Deployment | kind: Deployment',
 			'same spec: | spec:',
 			'differs   replicas: 2 |   replicas: 5',
@@ -36,11 +49,24 @@ describe('an object side by side', () => {
 	});
 
 	it('pairs the items of a list by their names, whatever their order', () => {
-		expect(rowsOf(
-			{containers: [{name: 'a', image: 'a:1'}, {name: 'b', image: 'b:1', ports: [{port: 80}]}]},
-			{containers: [{image: 'b:2', name: 'b', ports: [{port: 80, protocol: 'TCP'}]}, {name: 'c'}, {name: 'a', image: 'a:1'}]},
-			['containers', {keys: [['name', 'b']]}, 'image'],
-		)).toEqual([
+		expect(
+			rowsOf(
+				{
+					containers: [
+						{name: 'a', image: 'a:1'},
+						{name: 'b', image: 'b:1', ports: [{port: 80}]},
+					],
+				},
+				{
+					containers: [
+						{image: 'b:2', name: 'b', ports: [{port: 80, protocol: 'TCP'}]},
+						{name: 'c'},
+						{name: 'a', image: 'a:1'},
+					],
+				},
+				['containers', {keys: [['name', 'b']]}, 'image'],
+			),
+		).toEqual([
 			'same containers: | containers:',
 			'same   - name: a |   - name: a',
 			'same     image: a:1 |     image: a:1',
@@ -54,7 +80,9 @@ describe('an object side by side', () => {
 	});
 
 	it('sets lines of a long text beside each other', () => {
-		expect(rowsOf({data: {file: 'one\ntwo\nend\n'}}, {data: {file: 'one\nother\nmore\nend\n'}}, ['data', 'file'])).toEqual([
+		expect(
+			rowsOf({data: {file: 'one\ntwo\nend\n'}}, {data: {file: 'one\nother\nmore\nend\n'}}, ['data', 'file']),
+		).toEqual([
 			'same data: | data:',
 			'same   file: | |   file: |',
 			'same     one |     one',
@@ -65,22 +93,47 @@ describe('an object side by side', () => {
 	});
 
 	it('shows one side alone where the other has no such object, or another form', () => {
-		expect(rowsOf({kind: 'Service', spec: {ports: [{port: 80}]}}, null, [])).toEqual(['differs kind: Service | ·', 'differs spec: | ·', 'differs   ports: | ·', 'differs     - port: 80 | ·']);
+		expect(rowsOf({kind: 'Service', spec: {ports: [{port: 80}]}}, null, [])).toEqual([
+			'differs kind: Service | ·',
+			'differs spec: | ·',
+			'differs   ports: | ·',
+			'differs     - port: 80 | ·',
+		]);
 		expect(rowsOf(null, {kind: 'Service'}, [])).toEqual(['differs · | kind: Service']);
-		expect(rowsOf({port: 'http'}, {port: {number: 80}}, ['port'])).toEqual(['differs port: http | ·', 'differs · | port:', 'differs · |   number: 80']);
+		expect(rowsOf({port: 'http'}, {port: {number: 80}}, ['port'])).toEqual([
+			'differs port: http | ·',
+			'differs · | port:',
+			'differs · |   number: 80',
+		]);
 	});
 
 	it('prints YAML that says the same', () => {
 		const value: JsonValue = {
-			on: 'yes', 'a key': ['1', 1, null, true, {}, [], ['nested', [1]], {inner: {deep: ['x']}}], text: 'a: b\n\n  c\n', long: 'no break', empty: '', number: '012', 'x.y/z': '12:30', bool: 'True', '': -0.5,
+			on: 'yes',
+			'a key': ['1', 1, null, true, {}, [], ['nested', [1]], {inner: {deep: ['x']}}],
+			text: 'a: b\n\n  c\n',
+			long: 'no break',
+			empty: '',
+			number: '012',
+			'x.y/z': '12:30',
+			bool: 'True',
+			'': -0.5,
 		};
-		const text = [...renderSideBySide({document: null, live: value, changes: []}, {json: given => given})].map(row => row?.live ?? '').join('\n');
+		const text = [...renderSideBySide({document: null, live: value, changes: []}, {json: given => given})]
+			.map(row => row?.live ?? '')
+			.join('\n');
 		expect(parse(text, {version: '1.1'})).toEqual(value);
 	});
 
 	it('hides the values of a Secret, and shows that they differ', () => {
-		const rows = rowsOf({apiVersion: 'v1', kind: 'Secret', stringData: {token: 'first-secret-value'}}, {apiVersion: 'v1', kind: 'Secret', stringData: {token: 'other-secret-value'}}, ['stringData', 'token']);
+		const rows = rowsOf(
+			{apiVersion: 'v1', kind: 'Secret', stringData: {token: 'first-secret-value'}},
+			{apiVersion: 'v1', kind: 'Secret', stringData: {token: 'other-secret-value'}},
+			['stringData', 'token'],
+		);
 		expect(rows.join('\n')).not.toContain('secret-value');
-		expect(rows.at(-1)).toMatch(/^differs {3}token: .*⟨#[^\n\r\u{2028}\u{2029}\u{27E9}]*\u{27E9}.* \| {3}token: .*⟨#.*⟩/v);
+		expect(rows.at(-1)).toMatch(
+			/^differs {3}token: .*⟨#[^\n\r\u{2028}\u{2029}\u{27E9}]*\u{27E9}.* \| {3}token: .*⟨#.*⟩/v,
+		);
 	});
 });

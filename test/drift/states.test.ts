@@ -1,6 +1,12 @@
 import {describe, expect, it} from 'vitest';
 import {readHelmOwnership} from '../../source/drift/desired.ts';
-import {describeForeignOwner, findUnlistedResources, getDriftState, normalizeOwnership, summarizeDrift} from '../../source/drift/object-state.ts';
+import {
+	describeForeignOwner,
+	findUnlistedResources,
+	getDriftState,
+	normalizeOwnership,
+	summarizeDrift,
+} from '../../source/drift/object-state.ts';
 import type {FieldDifference, ObjectDrift} from '../../source/drift/types.ts';
 import {yaml} from './told.ts';
 
@@ -15,12 +21,20 @@ const change = (path: readonly string[], word: FieldDifference['change'] = 'miss
 });
 
 const label = change(['metadata', 'labels', 'app.kubernetes.io/managed-by']);
-const annotations = ['meta.helm.sh/release-name', 'meta.helm.sh/release-namespace'].map(name => change(['metadata', 'annotations', name]));
+const annotations = ['meta.helm.sh/release-name', 'meta.helm.sh/release-namespace'].map(name =>
+	change(['metadata', 'annotations', name]),
+);
 const data = change(['data', 'a'], 'changed');
 
 describe('readHelmOwnership', () => {
 	it('reads the label and both annotations', () => {
-		expect(readHelmOwnership(yaml('metadata: {labels: {app.kubernetes.io/managed-by: Helm}, annotations: {meta.helm.sh/release-name: web, meta.helm.sh/release-namespace: shop}}'))).toEqual(marked('web', 'shop'));
+		expect(
+			readHelmOwnership(
+				yaml(
+					'metadata: {labels: {app.kubernetes.io/managed-by: Helm}, annotations: {meta.helm.sh/release-name: web, meta.helm.sh/release-namespace: shop}}',
+				),
+			),
+		).toEqual(marked('web', 'shop'));
 	});
 
 	it('says null for what is not there, and of what is no object', () => {
@@ -30,21 +44,31 @@ describe('readHelmOwnership', () => {
 	});
 });
 
-describe('a live object\'s owner', () => {
+describe("a live object's owner", () => {
 	it('is this release by its name and namespace', () => {
 		expect(describeForeignOwner(marked('web', 'shop'), mine, 'helm')).toBeNull();
 		expect(describeForeignOwner({...marked('web', 'shop'), namespace: null}, mine, 'helm')).toBeNull();
 	});
 
 	it('is another release by either', () => {
-		expect(describeForeignOwner(marked('other', 'shop'), mine, 'helm')).toBe('The live object carries the marks of release shop/other.');
-		expect(describeForeignOwner(marked('web', 'other'), mine, 'helm')).toBe('The live object carries the marks of release other/web.');
+		expect(describeForeignOwner(marked('other', 'shop'), mine, 'helm')).toBe(
+			'The live object carries the marks of release shop/other.',
+		);
+		expect(describeForeignOwner(marked('web', 'other'), mine, 'helm')).toBe(
+			'The live object carries the marks of release other/web.',
+		);
 	});
 
 	it('is whoever made it by hand, where it has no marks', () => {
 		const none = {managedBy: null, release: null, namespace: null};
-		expect(describeForeignOwner(none, mine, 'kubectl-create')).toBe('The live object carries none of Helm\'s marks: kubectl-create made it.');
-		expect([null, 'helm', 'argocd-controller'].map(ours => describeForeignOwner(none, mine, ours))).toEqual([null, null, null]);
+		expect(describeForeignOwner(none, mine, 'kubectl-create')).toBe(
+			"The live object carries none of Helm's marks: kubectl-create made it.",
+		);
+		expect([null, 'helm', 'argocd-controller'].map(ours => describeForeignOwner(none, mine, ours))).toEqual([
+			null,
+			null,
+			null,
+		]);
 		expect(describeForeignOwner({...none, namespace: 'shop'}, mine, 'kubectl-create')).toBeNull();
 	});
 });
@@ -56,12 +80,18 @@ describe('normalizeOwnership', () => {
 			folded: [label, ...annotations].map(one => ({...one, code: 'no-marks'})),
 			warnings: [{code: 'no-marks'}],
 		});
-		expect(normalizeOwnership([{...label, change: 'changed', live: 'Tiller'}, ...annotations], null).changes).toEqual([]);
+		expect(
+			normalizeOwnership([{...label, change: 'changed', live: 'Tiller'}, ...annotations], null).changes,
+		).toEqual([]);
 	});
 
 	it('leaves them where Helm or a person writes it, and where some are there', () => {
 		for (const ours of ['helm', 'kubectl-create']) {
-			expect(normalizeOwnership([label, ...annotations], ours)).toEqual({changes: [label, ...annotations], folded: [], warnings: []});
+			expect(normalizeOwnership([label, ...annotations], ours)).toEqual({
+				changes: [label, ...annotations],
+				folded: [],
+				warnings: [],
+			});
 		}
 
 		expect(normalizeOwnership([label, annotations[0]!], null).changes).toEqual([label, annotations[0]]);
@@ -77,11 +107,23 @@ describe('getDriftState', () => {
 });
 
 describe('findUnlistedResources', () => {
-	const map = (name: string, more = ''): string => `{apiVersion: v1, kind: ConfigMap, metadata: {name: ${name}, namespace: shop${more}}}`;
+	const map = (name: string, more = ''): string =>
+		`{apiVersion: v1, kind: ConfigMap, metadata: {name: ${name}, namespace: shop${more}}}`;
 
 	it('is what no manifest lists and no controller made', () => {
-		const live = [map('listed'), map('left'), map('made', ', ownerReferences: [{kind: Deployment, controller: true}]'), map('owned', ', ownerReferences: [{kind: Deployment}]'), '{apiVersion: rbac.authorization.k8s.io/v1, kind: ClusterRole, metadata: {name: left}}', 'text'].map(text => yaml(text));
-		expect(findUnlistedResources(live, new Set(['ConfigMap/shop/listed'])).map(({address}) => address)).toEqual(['ConfigMap/shop/left', 'ConfigMap/shop/owned', 'ClusterRole.rbac.authorization.k8s.io/left']);
+		const live = [
+			map('listed'),
+			map('left'),
+			map('made', ', ownerReferences: [{kind: Deployment, controller: true}]'),
+			map('owned', ', ownerReferences: [{kind: Deployment}]'),
+			'{apiVersion: rbac.authorization.k8s.io/v1, kind: ClusterRole, metadata: {name: left}}',
+			'text',
+		].map(text => yaml(text));
+		expect(findUnlistedResources(live, new Set(['ConfigMap/shop/listed'])).map(({address}) => address)).toEqual([
+			'ConfigMap/shop/left',
+			'ConfigMap/shop/owned',
+			'ClusterRole.rbac.authorization.k8s.io/left',
+		]);
 	});
 });
 
@@ -95,7 +137,11 @@ describe('summarise', () => {
 			name: 'a',
 			state,
 			why: null,
-			changes: Array.from({length: count}, () => ({...data, blame: null, next: {upgrade: {outcome: 'restored', reason: ''}, rollback: {outcome: 'restored', reason: ''}}})),
+			changes: Array.from({length: count}, () => ({
+				...data,
+				blame: null,
+				next: {upgrade: {outcome: 'restored', reason: ''}, rollback: {outcome: 'restored', reason: ''}},
+			})),
 			folded: [{...data, code: 'empty', reason: ''}],
 			extras: [],
 			warnings: [],
@@ -104,7 +150,15 @@ describe('summarise', () => {
 			document: null,
 			live: null,
 		});
-		expect(summarizeDrift([object('equal', 0), object('differs', 2), object('missing', 1), object('differs', 1), object('unknown', 0)])).toEqual({
+		expect(
+			summarizeDrift([
+				object('equal', 0),
+				object('differs', 2),
+				object('missing', 1),
+				object('differs', 1),
+				object('unknown', 0),
+			]),
+		).toEqual({
 			objects: 5,
 			equal: 1,
 			differs: 2,

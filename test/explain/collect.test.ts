@@ -28,11 +28,14 @@ describe('explainLogFile', () => {
 		expect(asked).toEqual([{path: 'deploy.log', limit: maxExplainLogBytes}]);
 		expect(maxExplainLogBytes).toBe(64 * 1024 * 1024);
 		expect(steps[0]).toMatchObject({kind: 'progress', what: 'reading deploy.log'});
-		expect(result).toMatchObject({ok: true, value: {findings: [{row: 'stale-upgrade-lock', line: 2}], isWhole: true, lines: 2}});
+		expect(result).toMatchObject({
+			ok: true,
+			value: {findings: [{row: 'stale-upgrade-lock', line: 2}], isWhole: true, lines: 2},
+		});
 	});
 
 	it('reads what PowerShell writes', async () => {
-		const {result} = await explain(Buffer.concat([Buffer.from([0xFF, 0xFE]), Buffer.from(lock, 'utf16le')]));
+		const {result} = await explain(Buffer.concat([Buffer.from([0xff, 0xfe]), Buffer.from(lock, 'utf16le')]));
 		expect(result).toMatchObject({ok: true, value: {findings: [{row: 'stale-upgrade-lock'}]}});
 	});
 
@@ -64,11 +67,13 @@ describe('explainLogFile', () => {
 	});
 
 	it('teaches the redactor what the log tells to be secret before anything leaves', async () => {
-		const {session, result} = await explain(`${[
-			'helm upgrade api ./api --set db.password=Kx-77-water-hill',
-			'Error: UPGRADE FAILED: failed to replace object: Secret "api-db" is invalid: data: Bright-Otter-09',
-			'Error: UPGRADE FAILED: cannot patch "api" with kind Deployment: admission webhook "guard.example.test" denied the request: Kx-77-water-hill is too weak, and so is Bright-Otter-09',
-		].join('\n')}\n`);
+		const {session, result} = await explain(
+			`${[
+				'helm upgrade api ./api --set db.password=Kx-77-water-hill',
+				'Error: UPGRADE FAILED: failed to replace object: Secret "api-db" is invalid: data: Bright-Otter-09',
+				'Error: UPGRADE FAILED: cannot patch "api" with kind Deployment: admission webhook "guard.example.test" denied the request: Kx-77-water-hill is too weak, and so is Bright-Otter-09',
+			].join('\n')}\n`,
+		);
 		expect(result).toMatchObject({ok: true});
 		const shown = result.ok ? result.value.findings.map(({text}) => session.redactor.text(text)).join('\n') : '';
 		expect(shown).toContain('denied the request');

@@ -16,14 +16,24 @@ describe('every message that is known', () => {
 
 	it.each(messages)('is quoted as it stands: $text', ({text}) => {
 		const quoted = explainLog(text)[0]!.text.replaceAll(/\s+/gv, ' ');
-		const plain = text.replaceAll(String.raw`\n`, ' ').replaceAll(String.raw`\"`, '"').replaceAll(/\s+/gv, ' ').trim();
-		expect(quoted === plain || plain.includes(quoted) || quoted.includes(plain.slice(plain.indexOf('msg="') + 5, plain.indexOf('msg="') + 30))).toBe(true);
+		const plain = text
+			.replaceAll(String.raw`\n`, ' ')
+			.replaceAll(String.raw`\"`, '"')
+			.replaceAll(/\s+/gv, ' ')
+			.trim();
+		expect(
+			quoted === plain ||
+				plain.includes(quoted) ||
+				quoted.includes(plain.slice(plain.indexOf('msg="') + 5, plain.indexOf('msg="') + 30)),
+		).toBe(true);
 	});
 
 	it('leaves no row without a message, where a text can tell it', () => {
 		const told = new Set(messages.map(({row}) => row));
 		const untested = new Set(['first-install-stuck', 'pending-rollback']);
-		expect([...new Set(errorSignatures.map(({row}) => row))].filter(row => !told.has(row) && !untested.has(row))).toEqual([]);
+		expect(
+			[...new Set(errorSignatures.map(({row}) => row))].filter(row => !told.has(row) && !untested.has(row)),
+		).toEqual([]);
 	});
 });
 
@@ -34,7 +44,12 @@ describe('the table of fragments', () => {
 	});
 
 	it('names no row as its own alternative', () => {
-		expect(errorSignatures.filter(({row, alternatives}) => alternatives.includes(row) || new Set(alternatives).size !== alternatives.length)).toEqual([]);
+		expect(
+			errorSignatures.filter(
+				({row, alternatives}) =>
+					alternatives.includes(row) || new Set(alternatives).size !== alternatives.length,
+			),
+		).toEqual([]);
 	});
 
 	it('has literals of ASCII that fit the scanner', () => {
@@ -50,7 +65,9 @@ describe('what a status line says', () => {
 		['pending-rollback', 'pending-rollback'],
 		['uninstalling', 'uninstall-stuck'],
 	])('of %s is %s', (status, row) => {
-		expect(explainLog(`NAME: api\nNAMESPACE: shop\nSTATUS: ${status}\nREVISION: 4\n`)).toMatchObject([{row, line: 3}]);
+		expect(explainLog(`NAME: api\nNAMESPACE: shop\nSTATUS: ${status}\nREVISION: 4\n`)).toMatchObject([
+			{row, line: 3},
+		]);
 	});
 
 	it.each(['deployed', 'superseded', 'failed', 'uninstalled', 'unknown'])('of %s is nothing', status => {
@@ -69,6 +86,13 @@ describe('ordinary texts', () => {
 
 	it('are none together either', () => {
 		expect(explainLog(nearMisses.join('\n'))).toEqual([]);
-		expect(explainLog(nearMisses.toReversed().map(text => `2026-11-30T10:00:00.000Z ${text}`).join('\n'))).toEqual([]);
+		expect(
+			explainLog(
+				nearMisses
+					.toReversed()
+					.map(text => `2026-11-30T10:00:00.000Z ${text}`)
+					.join('\n'),
+			),
+		).toEqual([]);
 	});
 });

@@ -3,7 +3,8 @@ import path from 'node:path';
 import type {ExplainFinding, ExtractedNames} from '../../source/explain/types.ts';
 
 /** One message with what must be read out of it. `form` says whose message it has the form of. */
-export type Message = ExtractedNames & Pick<ExplainFinding, 'row' | 'alternatives'> & {readonly form: string; readonly text: string};
+export type Message = ExtractedNames &
+	Pick<ExplainFinding, 'row' | 'alternatives'> & {readonly form: string; readonly text: string};
 
 const folder = path.join(import.meta.dirname, '../../fixtures/errors');
 
@@ -13,7 +14,9 @@ const read = (name: string): unknown => JSON.parse(readFileSync(path.join(folder
 export const messages = read('messages.json') as readonly Message[];
 
 /** Messages as tools write them into their logs, with all rows that they tell and the names of the first. `form` says which tool's form it is. */
-export const variants = read('variants.json') as ReadonlyArray<ExtractedNames & {readonly form: string; readonly text: string; readonly rows: readonly string[]}>;
+export const variants = read('variants.json') as ReadonlyArray<
+	ExtractedNames & {readonly form: string; readonly text: string; readonly rows: readonly string[]}
+>;
 
 /** Texts of ordinary logs that look like faults and are none of a release. */
 export const nearMisses = read('near-misses.json') as readonly string[];
@@ -22,4 +25,10 @@ export const nearMisses = read('near-misses.json') as readonly string[];
 export const logText = (name: string): string => readFileSync(path.join(folder, 'logs', name), 'utf8');
 
 /** The names of a finding or a message, and nothing else. */
-export const namesOf = ({release, namespace, object, path: field, manager}: ExtractedNames): ExtractedNames => ({release, namespace, object, path: field, manager});
+export const namesOf = ({release, namespace, object, path: field, manager}: ExtractedNames): ExtractedNames => ({
+	release,
+	namespace,
+	object,
+	path: field,
+	manager,
+});

@@ -10,7 +10,11 @@ const folder = path.join(import.meta.dirname, '../../fixtures/scenarios');
 
 const releasesOf = (scenario: string): readonly Release[] => {
 	const file = path.join(folder, scenario, 'records.yaml');
-	return existsSync(file) ? decodeInput(readFileSync(file), {maxBytes: 100_000_000}).records.map(({release}) => release).filter(release => release !== null) : [];
+	return existsSync(file)
+		? decodeInput(readFileSync(file), {maxBytes: 100_000_000})
+				.records.map(({release}) => release)
+				.filter(release => release !== null)
+		: [];
 };
 
 const failed = (release: Release): boolean => /failed: |silently failed/v.test(release.description ?? '');
@@ -41,19 +45,32 @@ describe('the description of a failed revision', () => {
 		['webhook-down-helm3', ['cluster-blocks']],
 		['webhook-down-helm4', ['cluster-blocks']],
 	])('of %s', (scenario, rows) => {
-		const descriptions = releasesOf(scenario).filter(release => failed(release)).map(({description, name}) => ({text: description!, name}));
+		const descriptions = releasesOf(scenario)
+			.filter(release => failed(release))
+			.map(({description, name}) => ({text: description!, name}));
 		expect(descriptions.map(({text}) => explainLog(text)[0]?.row)).toEqual(rows);
 		const printed = descriptions.filter(({text}) => text.includes('failed: '));
 		for (const {text, name} of printed) {
 			expect(explainLog(text)).toMatchObject([{release: name, line: 1}]);
-			expect(explainLog(`Error: UPGRADE FAILED: ${text.slice(text.indexOf('failed: ') + 8)}`)[0]?.row).toBe(explainLog(text)[0]?.row);
+			expect(explainLog(`Error: UPGRADE FAILED: ${text.slice(text.indexOf('failed: ') + 8)}`)[0]?.row).toBe(
+				explainLog(text)[0]?.row,
+			);
 		}
 	});
 });
 
 it('any other description is none', () => {
-	const scenarios = ['demo', 'conflict-helm4', 'two-deployed-helm3', 'rolled-back-over-lock-helm4', 'values-lost-helm3', 'uninstalled-kept-helm4'];
-	const others = scenarios.flatMap(scenario => releasesOf(scenario)).filter(release => /complete|^Rollback to|^Initial install|^Preparing/v.test(release.description ?? ''));
+	const scenarios = [
+		'demo',
+		'conflict-helm4',
+		'two-deployed-helm3',
+		'rolled-back-over-lock-helm4',
+		'values-lost-helm3',
+		'uninstalled-kept-helm4',
+	];
+	const others = scenarios
+		.flatMap(scenario => releasesOf(scenario))
+		.filter(release => /complete|^Rollback to|^Initial install|^Preparing/v.test(release.description ?? ''));
 	expect(others.length).toBeGreaterThan(5);
 	expect(others.flatMap(({description}) => explainLog(description!))).toEqual([]);
 });

@@ -7,22 +7,37 @@ const squeezed = (text: string): string => text.toLowerCase().replaceAll(/[\s"'\
 /** Every place where a literal stands, by trying each. */
 const naive = (literals: readonly string[], texts: readonly string[]): readonly string[] => {
 	const text = squeezed(texts.join(''));
-	return literals.flatMap((literal, index) => Array.from({length: text.length}, (_, at) => at)
-		.filter(at => text.startsWith(squeezed(literal), at))
-		.map(at => `${index}@${at}`));
+	return literals.flatMap((literal, index) =>
+		Array.from({length: text.length}, (_, at) => at)
+			.filter(at => text.startsWith(squeezed(literal), at))
+			.map(at => `${index}@${at}`),
+	);
 };
 
-const scanned = (literals: readonly string[], texts: readonly string[]): readonly string[] => createLiteralScanner(literals)(texts)
-	.filter(hit => hit !== null)
-	.map(({literal, from}) => `${literal}@${squeezed(texts.slice(0, from.piece).join('') + texts[from.piece]!.slice(0, from.column)).length}`)
-	.toArray();
+const scanned = (literals: readonly string[], texts: readonly string[]): readonly string[] =>
+	createLiteralScanner(literals)(texts)
+		.filter(hit => hit !== null)
+		.map(
+			({literal, from}) =>
+				`${literal}@${squeezed(texts.slice(0, from.piece).join('') + texts[from.piece]!.slice(0, from.column)).length}`,
+		)
+		.toArray();
 
 describe('createLiteralScanner', () => {
 	it('finds what trying every place finds', () => {
 		const letters = fc.string({unit: fc.constantFrom('a', 'b', 'B', ' ', '"', 'é'), maxLength: 12});
-		fc.assert(fc.property(fc.uniqueArray(fc.string({unit: fc.constantFrom('a', 'b', 'c'), minLength: 1, maxLength: 5}), {minLength: 1, maxLength: 6}), fc.array(letters, {maxLength: 6}), (literals, texts) => {
-			expect(scanned(literals, texts).toSorted()).toEqual(naive(literals, texts).toSorted());
-		}));
+		fc.assert(
+			fc.property(
+				fc.uniqueArray(fc.string({unit: fc.constantFrom('a', 'b', 'c'), minLength: 1, maxLength: 5}), {
+					minLength: 1,
+					maxLength: 6,
+				}),
+				fc.array(letters, {maxLength: 6}),
+				(literals, texts) => {
+					expect(scanned(literals, texts).toSorted()).toEqual(naive(literals, texts).toSorted());
+				},
+			),
+		);
 	});
 
 	it('says where a literal begins and ends, over texts, spaces and quotes', () => {
@@ -36,6 +51,10 @@ describe('createLiteralScanner', () => {
 	});
 
 	it('breathes', () => {
-		expect(createLiteralScanner(['abc'])(Array.from({length: 3000}, () => 'x')).toArray()).toEqual([null, null, null]);
+		expect(createLiteralScanner(['abc'])(Array.from({length: 3000}, () => 'x')).toArray()).toEqual([
+			null,
+			null,
+			null,
+		]);
 	});
 });

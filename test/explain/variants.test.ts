@@ -21,6 +21,8 @@ describe('a message in the log of a tool', () => {
 	});
 
 	it('names rows of the runbook', () => {
-		expect(variants.flatMap(({rows}) => rows).filter(row => !(situations as readonly string[]).includes(row))).toEqual([]);
+		expect(
+			variants.flatMap(({rows}) => rows).filter(row => !(situations as readonly string[]).includes(row)),
+		).toEqual([]);
 	});
 });

@@ -3,11 +3,19 @@ import {createDependentsFinder, findLatestJob, findLatestReplicaSet} from '../..
 import {matchesWorkloadSelector} from '../../source/kubernetes/selectors.ts';
 import {at, live, ownedBy, pod, type JsonObject} from './build.ts';
 
-const named = (objects: readonly unknown[]): readonly string[] => objects.map(object => (object as {readonly metadata: {readonly name: string}}).metadata.name);
-const owner = (kind: string, metadata: JsonObject = {}, spec: JsonObject = {}): JsonObject => live('apps/v1', kind, {...metadata, spec});
-const podOf = (name: string, metadata: JsonObject = {}): JsonObject => pod({metadata: {name, uid: `uid-${name}`, ...metadata}});
-const set = (name: string, metadata: JsonObject = {}): JsonObject => owner('ReplicaSet', {name, uid: `uid-${name}`, ...metadata});
-const behind = (object: JsonObject, pods: readonly JsonObject[], between: readonly JsonObject[] = []): readonly string[] => named(createDependentsFinder(pods, between)(object).pods);
+const named = (objects: readonly unknown[]): readonly string[] =>
+	objects.map(object => (object as {readonly metadata: {readonly name: string}}).metadata.name);
+const owner = (kind: string, metadata: JsonObject = {}, spec: JsonObject = {}): JsonObject =>
+	live('apps/v1', kind, {...metadata, spec});
+const podOf = (name: string, metadata: JsonObject = {}): JsonObject =>
+	pod({metadata: {name, uid: `uid-${name}`, ...metadata}});
+const set = (name: string, metadata: JsonObject = {}): JsonObject =>
+	owner('ReplicaSet', {name, uid: `uid-${name}`, ...metadata});
+const behind = (
+	object: JsonObject,
+	pods: readonly JsonObject[],
+	between: readonly JsonObject[] = [],
+): readonly string[] => named(createDependentsFinder(pods, between)(object).pods);
 
 const web = owner('Deployment', {}, {selector: {matchLabels: {app: 'web'}}});
 const ofWeb = ownedBy('Deployment', 'web', 'uid-Deployment');
@@ -15,23 +23,35 @@ const ofWeb = ownedBy('Deployment', 'web', 'uid-Deployment');
 describe('pods behind an object', () => {
 	it('are those that name it as owner', () => {
 		const stateful = owner('StatefulSet');
-		expect(behind(stateful, [podOf('web-0', ownedBy('StatefulSet', 'web', 'uid-StatefulSet')), podOf('other')])).toEqual(['web-0']);
+		expect(
+			behind(stateful, [podOf('web-0', ownedBy('StatefulSet', 'web', 'uid-StatefulSet')), podOf('other')]),
+		).toEqual(['web-0']);
 	});
 
 	it('are found through ReplicaSets and Jobs, which are told too', () => {
 		const sets = [set('web-1', ofWeb), set('web-2', ofWeb), set('api-1', ownedBy('Deployment', 'api', 'uid-api'))];
-		const pods = [podOf('a', ownedBy('ReplicaSet', 'web-1', 'uid-web-1')), podOf('b', ownedBy('ReplicaSet', 'web-2', 'uid-web-2')), podOf('c', ownedBy('ReplicaSet', 'api-1', 'uid-api-1'))];
+		const pods = [
+			podOf('a', ownedBy('ReplicaSet', 'web-1', 'uid-web-1')),
+			podOf('b', ownedBy('ReplicaSet', 'web-2', 'uid-web-2')),
+			podOf('c', ownedBy('ReplicaSet', 'api-1', 'uid-api-1')),
+		];
 		const family = createDependentsFinder(pods, sets)(web);
 		expect(named(family.pods).toSorted()).toEqual(['a', 'b']);
 		expect(named(family.between)).toEqual(['web-1', 'web-2']);
 
 		const cron = live('batch/v1', 'CronJob');
-		const job = live('batch/v1', 'Job', {name: 'web-1', uid: 'uid-job', ...ownedBy('CronJob', 'web', 'uid-CronJob')});
+		const job = live('batch/v1', 'Job', {
+			name: 'web-1',
+			uid: 'uid-job',
+			...ownedBy('CronJob', 'web', 'uid-CronJob'),
+		});
 		expect(behind(cron, [podOf('d', ownedBy('Job', 'web-1', 'uid-job'))], [job])).toEqual(['d']);
 	});
 
 	it('are those of a custom resource whose operator makes pods', () => {
-		expect(behind(live('db.example.test/v1', 'Cluster'), [podOf('db-1', ownedBy('Cluster', 'web', 'uid-Cluster'))])).toEqual(['db-1']);
+		expect(
+			behind(live('db.example.test/v1', 'Cluster'), [podOf('db-1', ownedBy('Cluster', 'web', 'uid-Cluster'))]),
+		).toEqual(['db-1']);
 	});
 
 	it('are not those of an earlier owner of the same name', () => {
@@ -40,8 +60,16 @@ describe('pods behind an object', () => {
 
 	it('are found by kind and name where a dump has no uids', () => {
 		const cleaned = owner('StatefulSet', {uid: null});
-		expect(behind(cleaned, [podOf('web-0', ownedBy('StatefulSet', 'web', 'uid-StatefulSet')), podOf('x', ownedBy('DaemonSet', 'web', 'u')), podOf('y', {namespace: 'other', ...ownedBy('StatefulSet', 'web', 'u')})])).toEqual(['web-0']);
-		expect(behind(owner('StatefulSet'), [podOf('web-0', {ownerReferences: [{kind: 'StatefulSet', name: 'web'}]})])).toEqual(['web-0']);
+		expect(
+			behind(cleaned, [
+				podOf('web-0', ownedBy('StatefulSet', 'web', 'uid-StatefulSet')),
+				podOf('x', ownedBy('DaemonSet', 'web', 'u')),
+				podOf('y', {namespace: 'other', ...ownedBy('StatefulSet', 'web', 'u')}),
+			]),
+		).toEqual(['web-0']);
+		expect(
+			behind(owner('StatefulSet'), [podOf('web-0', {ownerReferences: [{kind: 'StatefulSet', name: 'web'}]})]),
+		).toEqual(['web-0']);
 	});
 
 	it('are found by the selector where no owner leads to them', () => {
@@ -55,36 +83,53 @@ describe('pods behind an object', () => {
 			podOf('unlike', {labels: {app: 'api'}}),
 		];
 		expect(behind(web, pods)).toEqual(['free', 'of-unread-set']);
-		expect(behind(web, pods.slice(1, 2), [set('web-7b6d89978', {uid: 'uid-unread', ...ownedBy('Deployment', 'web', 'uid-before')})])).toEqual([]);
+		expect(
+			behind(web, pods.slice(1, 2), [
+				set('web-7b6d89978', {uid: 'uid-unread', ...ownedBy('Deployment', 'web', 'uid-before')}),
+			]),
+		).toEqual([]);
 	});
 
 	it('are the owned ones alone where there are some', () => {
-		expect(behind(owner('StatefulSet', {}, {selector: {matchLabels: {app: 'web'}}}), [podOf('web-0', {labels: {app: 'web'}, ...ownedBy('StatefulSet', 'web', 'uid-StatefulSet')}), podOf('free', {labels: {app: 'web'}})])).toEqual(['web-0']);
+		expect(
+			behind(owner('StatefulSet', {}, {selector: {matchLabels: {app: 'web'}}}), [
+				podOf('web-0', {labels: {app: 'web'}, ...ownedBy('StatefulSet', 'web', 'uid-StatefulSet')}),
+				podOf('free', {labels: {app: 'web'}}),
+			]),
+		).toEqual(['web-0']);
 	});
 
 	it('are found although owners lead in a circle', () => {
-		const round = [set('one', ownedBy('ReplicaSet', 'two', 'uid-two')), set('two', ownedBy('ReplicaSet', 'one', 'uid-one'))];
+		const round = [
+			set('one', ownedBy('ReplicaSet', 'two', 'uid-two')),
+			set('two', ownedBy('ReplicaSet', 'one', 'uid-one')),
+		];
 		expect(behind(round[0]!, [podOf('a', ownedBy('ReplicaSet', 'two', 'uid-two'))], round)).toEqual(['a']);
 	});
 });
 
 describe('the newest', () => {
 	it('ReplicaSet is the one of the highest revision', () => {
-		const revision = (name: string, number: string): JsonObject => set(name, {annotations: {'deployment.kubernetes.io/revision': number}});
+		const revision = (name: string, number: string): JsonObject =>
+			set(name, {annotations: {'deployment.kubernetes.io/revision': number}});
 		expect(named([findLatestReplicaSet([revision('a', '9'), revision('b', '10'), set('c')])])).toEqual(['b']);
 		expect(findLatestReplicaSet([])).toBeNull();
 	});
 
 	it('Job is the one that was made last', () => {
-		const job = (name: string, seconds: number): JsonObject => live('batch/v1', 'Job', {name, creationTimestamp: at(seconds)});
+		const job = (name: string, seconds: number): JsonObject =>
+			live('batch/v1', 'Job', {name, creationTimestamp: at(seconds)});
 		expect(named([findLatestJob([job('a', 10), job('b', 20), set('c')])])).toEqual(['b']);
 		expect(findLatestJob([set('c')])).toBeNull();
 	});
 });
 
 describe('a selector', () => {
-	const takes = (selector: JsonObject, labels: Readonly<Record<string, string>>): boolean => matchesWorkloadSelector(owner('Deployment', {}, {selector}), labels);
-	const expression = (operator: string, ...values: readonly string[]): JsonObject => ({matchExpressions: [{key: 'track', operator, values}]});
+	const takes = (selector: JsonObject, labels: Readonly<Record<string, string>>): boolean =>
+		matchesWorkloadSelector(owner('Deployment', {}, {selector}), labels);
+	const expression = (operator: string, ...values: readonly string[]): JsonObject => ({
+		matchExpressions: [{key: 'track', operator, values}],
+	});
 
 	it.each([
 		['labels', {matchLabels: {app: 'web', track: 'a'}}, {app: 'web', track: 'a', more: 'b'}, true],

@@ -51,7 +51,10 @@ type Run = {
 	readonly seen?: (line: string) => void;
 };
 
-const run = async ({options = base(), label: words = [], signal = never, seen}: Run = {}): Promise<{lines: string[]; result: Result<HelmExit>}> => {
+const run = async ({options = base(), label: words = [], signal = never, seen}: Run = {}): Promise<{
+	lines: string[];
+	result: Result<HelmExit>;
+}> => {
 	const lines: string[] = [];
 	const steps = createHelmRunner(options).run(words, signal);
 	for (;;) {
@@ -65,16 +68,21 @@ const run = async ({options = base(), label: words = [], signal = never, seen}: 
 	}
 };
 
-const find = async (options: HelmRunnerOptions = base(), signal: AbortSignal = never): Promise<unknown> => createHelmRunner(options).find(signal);
+const find = async (options: HelmRunnerOptions = base(), signal: AbortSignal = never): Promise<unknown> =>
+	createHelmRunner(options).find(signal);
 
 const exitOf = (result: Result<HelmExit>): HelmExit => {
 	expect(result.ok).toBe(true);
 	return (result as {value: HelmExit}).value;
 };
 
-const until = async (condition: () => boolean): Promise<void> => vi.waitFor(() => {
-	expect(condition()).toBe(true);
-}, {timeout: 10_000, interval: 10});
+const until = async (condition: () => boolean): Promise<void> =>
+	vi.waitFor(
+		() => {
+			expect(condition()).toBe(true);
+		},
+		{timeout: 10_000, interval: 10},
+	);
 
 const isGone = (pid: number): boolean => {
 	try {
@@ -89,27 +97,36 @@ const isGone = (pid: number): boolean => {
 describe('finding Helm', () => {
 	it('takes the one in PATH and calls it by its name', async () => {
 		program('printf v3.22.0+g1a2b3c4');
-		expect(await find()).toEqual({ok: true, value: {path: 'helm', version: 'v3.22.0+g1a2b3c4', major: 3, minor: 22, supported: true}});
+		expect(await find()).toEqual({
+			ok: true,
+			value: {path: 'helm', version: 'v3.22.0+g1a2b3c4', major: 3, minor: 22, supported: true},
+		});
 	});
 
 	it('takes what --helm names before anything else, by path or by name', async () => {
 		program('printf v3.22.0');
 		const file = program('printf v4.3.1', 'other/helm');
 		program('printf v4.0.5', 'helm4');
-		expect(await find({...base(), helm: file})).toMatchObject({value: {path: file, version: 'v4.3.1', supported: true}});
+		expect(await find({...base(), helm: file})).toMatchObject({
+			value: {path: file, version: 'v4.3.1', supported: true},
+		});
 		expect(await find({...base(), helm: 'helm4'})).toMatchObject({value: {path: 'helm4', supported: true}});
 	});
 
 	it('never takes another one when --helm leads nowhere', async () => {
 		program('printf v3.22.0');
-		expect(await find({...base(), helm: path.join(folder, 'none')})).toMatchObject({ok: false, problem: {code: 'helm-missing'}});
+		expect(await find({...base(), helm: path.join(folder, 'none')})).toMatchObject({
+			ok: false,
+			problem: {code: 'helm-missing'},
+		});
 		expect(await find({...base(), helm: folder})).toMatchObject({ok: false, problem: {code: 'helm-missing'}});
 	});
 
 	it('takes HELM_BIN as a plugin, be it relative or a bare name, and PATH where it leads nowhere', async () => {
 		program('printf v3.22.0');
 		const file = program('printf v4.3.1', 'other/helm');
-		const versionWith = async (bin: string): Promise<unknown> => find({...base(), environment: {...base().environment, HELM_BIN: bin}});
+		const versionWith = async (bin: string): Promise<unknown> =>
+			find({...base(), environment: {...base().environment, HELM_BIN: bin}});
 		const relative = path.relative(process.cwd(), file);
 		expect(await versionWith(relative)).toMatchObject({value: {path: file, version: 'v4.3.1'}});
 		expect(await versionWith('helm')).toMatchObject({value: {version: 'v3.22.0'}});
@@ -118,11 +135,16 @@ describe('finding Helm', () => {
 
 	it('says so when there is none', async () => {
 		const result = await find({...base(), environment: {PATH: folder}});
-		expect(result).toMatchObject({ok: false, problem: {code: 'helm-missing', message: 'No Helm was found in PATH.'}});
+		expect(result).toMatchObject({
+			ok: false,
+			problem: {code: 'helm-missing', message: 'No Helm was found in PATH.'},
+		});
 	});
 
 	it('asks without the driver and without plugins, and with nothing of our own environment', async () => {
-		program(String.raw`! env | grep -q "^HELM_DRIVER=\|^VITEST=" && [ "$HELM_NO_PLUGINS" = 1 ] && [ "$*" = "version --template {{.Version}}" ] && printf v4.3.1`);
+		program(
+			String.raw`! env | grep -q "^HELM_DRIVER=\|^VITEST=" && [ "$HELM_NO_PLUGINS" = 1 ] && [ "$*" = "version --template {{.Version}}" ] && printf v4.3.1`,
+		);
 		expect(await find()).toMatchObject({ok: true});
 	});
 
@@ -157,7 +179,14 @@ describe('finding Helm', () => {
 
 describe('versions', () => {
 	it('are read in every form that Helm prints', () => {
-		expect(['v4.2.4', 'v4.2+unreleased', 'version.BuildInfo{Version:"v3.17.3", GitCommit:"e4da4", GoVersion:"go1.26.8"}', 'v10.0.0'].map(text => parseHelmVersion(text))).toEqual([
+		expect(
+			[
+				'v4.2.4',
+				'v4.2+unreleased',
+				'version.BuildInfo{Version:"v3.17.3", GitCommit:"e4da4", GoVersion:"go1.26.8"}',
+				'v10.0.0',
+			].map(text => parseHelmVersion(text)),
+		).toEqual([
 			{version: 'v4.2.4', major: 4, minor: 2},
 			{version: 'v4.2+unreleased', major: 4, minor: 2},
 			{version: 'v3.17.3', major: 3, minor: 17},
@@ -167,7 +196,11 @@ describe('versions', () => {
 	});
 
 	it('are supported from 3.14 and from 4.0', () => {
-		expect(['v3.13.3', 'v3.14.0', 'v4.0.0', 'v4.1.0', 'v2.17.0', 'v5.0.0'].map(text => isSupportedHelmVersion(parseHelmVersion(text)!))).toEqual([false, true, true, true, false, false]);
+		expect(
+			['v3.13.3', 'v3.14.0', 'v4.0.0', 'v4.1.0', 'v2.17.0', 'v5.0.0'].map(text =>
+				isSupportedHelmVersion(parseHelmVersion(text)!),
+			),
+		).toEqual([false, true, true, true, false, false]);
 	});
 });
 
@@ -176,13 +209,25 @@ describe('running Helm', () => {
 		program(String.raw`echo one; echo two >&2; printf "three\r\nlast without end"; exit 7`);
 		const {lines, result} = await run({label: ['rollback', 'web', '3']});
 		expect(lines).toEqual(['one', 'two', 'three', 'last without end']);
-		expect(exitOf(result)).toMatchObject({exitCode: 7, signal: null, output: 'one\ntwo\nthree\nlast without end\n'});
+		expect(exitOf(result)).toMatchObject({
+			exitCode: 7,
+			signal: null,
+			output: 'one\ntwo\nthree\nlast without end\n',
+		});
 	});
 
 	it('passes arguments as they are, and exactly the environment that it was given', async () => {
-		program(String.raw`for word in "$@"; do echo "<$word>"; done; echo "$HELM_DRIVER"; env | grep "^VITEST=\|^HOME="`);
+		program(
+			String.raw`for word in "$@"; do echo "<$word>"; done; echo "$HELM_DRIVER"; env | grep "^VITEST=\|^HOME="`,
+		);
 		const {lines} = await run({label: ['rollback', '--namespace=a b', '$(id)']});
-		expect(lines).toEqual(['<rollback>', '<--namespace=a b>', '<$(id)>', expect.stringMatching(/^<--kubeconfig=/v), 'secret']);
+		expect(lines).toEqual([
+			'<rollback>',
+			'<--namespace=a b>',
+			'<$(id)>',
+			expect.stringMatching(/^<--kubeconfig=/v),
+			'secret',
+		]);
 	});
 
 	it('gives it no input', async () => {
@@ -194,13 +239,16 @@ describe('running Helm', () => {
 	it('keeps the output to its owner, raw while it runs and redacted afterwards', async () => {
 		program(`echo "password hunter2secret"; while [ ! -e ${folder}/go ]; do sleep 0.01; done`);
 		const options = base();
-		const {lines, result} = await run({options, seen() {
-			const [raw] = outputs();
-			expect(raw).toMatch(/\.raw$/v);
-			expect(modeOf(path.join(options.outputFolder, raw!))).toBe('600');
-			expect(modeOf(options.outputFolder)).toBe('700');
-			writeFileSync(path.join(folder, 'go'), '');
-		}});
+		const {lines, result} = await run({
+			options,
+			seen() {
+				const [raw] = outputs();
+				expect(raw).toMatch(/\.raw$/v);
+				expect(modeOf(path.join(options.outputFolder, raw!))).toBe('600');
+				expect(modeOf(options.outputFolder)).toBe('700');
+				writeFileSync(path.join(folder, 'go'), '');
+			},
+		});
 		const {outputFile} = exitOf(result);
 		expect(lines).toEqual(['password hunter2secret']);
 		expect(readdirSync(options.outputFolder)).toEqual([path.basename(outputFile!)]);
@@ -209,7 +257,9 @@ describe('running Helm', () => {
 	});
 
 	it('stays in bounded memory with huge output and lines without end', async () => {
-		program(String.raw`i=0; while [ $i -lt 20 ]; do head -c 200000 /dev/zero | tr "\0" x; i=$((i+1)); done; echo; yes hunter2secret | head -n 200000`);
+		program(
+			String.raw`i=0; while [ $i -lt 20 ]; do head -c 200000 /dev/zero | tr "\0" x; i=$((i+1)); done; echo; yes hunter2secret | head -n 200000`,
+		);
 		const {lines, result} = await run();
 		expect(lines.filter(line => line.length > 64 * 1024)).toHaveLength(0);
 		expect(lines.filter(line => line === 'hunter2secret')).toHaveLength(200_000);
@@ -222,7 +272,9 @@ describe('running Helm', () => {
 	});
 
 	it('keeps characters whole that two reads cut', async () => {
-		program(String.raw`i=0; while [ $i -lt 40 ]; do printf "\342\202"; sleep 0.01; printf "\254"; i=$((i+1)); done`);
+		program(
+			String.raw`i=0; while [ $i -lt 40 ]; do printf "\342\202"; sleep 0.01; printf "\254"; i=$((i+1)); done`,
+		);
 		const {lines} = await run();
 		expect(lines).toEqual(['€'.repeat(40)]);
 	});
@@ -230,9 +282,12 @@ describe('running Helm', () => {
 	it('interrupts it as a terminal would, and then more firmly', async () => {
 		program('trap "echo interrupted; exit 130" INT; echo ready; while :; do sleep 0.01; done');
 		const controller = new AbortController();
-		const polite = await run({signal: controller.signal, seen() {
-			controller.abort();
-		}});
+		const polite = await run({
+			signal: controller.signal,
+			seen() {
+				controller.abort();
+			},
+		});
 		expect(polite.lines).toEqual(['ready', 'interrupted']);
 		expect(exitOf(polite.result)).toMatchObject({exitCode: 130, signal: null});
 	});
@@ -243,11 +298,15 @@ describe('running Helm', () => {
 	])('ends one that ignores %s by %s, with what it started', async (ignored, signal) => {
 		program(`trap "" ${ignored}; echo ready; sh -c 'echo child $$; while :; do sleep 0.01; done'`);
 		const controller = new AbortController();
-		const {lines, result} = await run({options: {...base(), signalGracePeriodMs: 50}, signal: controller.signal, seen(line) {
-			if (line.startsWith('child')) {
-				controller.abort();
-			}
-		}});
+		const {lines, result} = await run({
+			options: {...base(), signalGracePeriodMs: 50},
+			signal: controller.signal,
+			seen(line) {
+				if (line.startsWith('child')) {
+					controller.abort();
+				}
+			},
+		});
 		expect(exitOf(result)).toMatchObject({exitCode: null, signal});
 		const child = Number(lines.at(-1)!.split(' ')[1]);
 		await until(() => isGone(child));
@@ -262,7 +321,9 @@ describe('running Helm', () => {
 	});
 
 	it('leaves it running when nobody reads any more, and redacts its output at the next start', async () => {
-		program(`[ "$1" = version ] && { printf v4.3.1; exit; }; echo "started $$ hunter2secret"; while [ ! -e ${folder}/go ]; do sleep 0.01; done; echo ended > ${folder}/ended`);
+		program(
+			`[ "$1" = version ] && { printf v4.3.1; exit; }; echo "started $$ hunter2secret"; while [ ! -e ${folder}/go ]; do sleep 0.01; done; echo ended > ${folder}/ended`,
+		);
 		const options = base();
 		const steps = createHelmRunner(options).run([], never);
 		const first = await steps.next();
@@ -272,7 +333,12 @@ describe('running Helm', () => {
 		await find(options);
 		expect(outputs()[0]).toMatch(/\.raw$/v);
 		const [left, ...others] = await createHelmRunner(options).running();
-		expect(left).toEqual({pid, parentPid: process.pid, started: expect.any(Number) as number, lastLine: `started ${pid} hunter2secret`});
+		expect(left).toEqual({
+			pid,
+			parentPid: process.pid,
+			started: expect.any(Number) as number,
+			lastLine: `started ${pid} hunter2secret`,
+		});
 		expect(Math.abs(left!.started - Date.now())).toBeLessThan(60_000);
 		expect(others).toEqual([]);
 		writeFileSync(path.join(folder, 'go'), '');
@@ -290,16 +356,23 @@ describe('running Helm', () => {
 	});
 
 	it('outlives the process that started it, and its kubeconfig is still removed', async () => {
-		program(`echo begin; while [ ! -e ${folder}/go ]; do sleep 0.01; done; echo end; echo end >&2; echo done > ${folder}/done`);
+		program(
+			`echo begin; while [ ! -e ${folder}/go ]; do sleep 0.01; done; echo end; echo end >&2; echo done > ${folder}/done`,
+		);
 		const script = path.join(folder, 'parent.mts');
 		const source = JSON.stringify(path.join(import.meta.dirname, '../../source/helm/runner.ts'));
 		const options = JSON.stringify({...base(), redact: undefined});
-		writeFileSync(script, String.raw`import {createHelmRunner} from ${source};
+		writeFileSync(
+			script,
+			String.raw`import {createHelmRunner} from ${source};
 for await (const line of createHelmRunner({...${options}, redact: text => text, kubeconfig: async () => ({ok: true, value: {text: 'kind: Config'}})}).run([], new AbortController().signal)) {
 	process.stdout.write(line + '\n');
 }
-`);
-		const parent = spawn(process.execPath, ['--disable-warning=ExperimentalWarning', script], {stdio: ['ignore', 'pipe', 'inherit']});
+`,
+		);
+		const parent = spawn(process.execPath, ['--disable-warning=ExperimentalWarning', script], {
+			stdio: ['ignore', 'pipe', 'inherit'],
+		});
 		await new Promise(resolve => {
 			parent.stdout.once('data', resolve);
 		});
@@ -332,8 +405,15 @@ for await (const line of createHelmRunner({...${options}, redact: text => text, 
 describe('the private kubeconfig', () => {
 	it('replaces the connection flags, has mode 0600 and is removed afterwards', async () => {
 		program('echo "$@"; echo "$KUBECONFIG"; ls -l "$KUBECONFIG"; cat "$KUBECONFIG"');
-		const {lines} = await run({label: ['uninstall', '--kubeconfig=/users', '--kube-ca-file=/ca', '--kube-context=a', '--', 'web']});
-		expect(lines).toEqual([`uninstall --kube-context=a --kubeconfig=${lines[1]} -- web`, expect.stringContaining(base().outputFolder), expect.stringMatching(/^-rw-{7}/v), 'kind: Config']);
+		const {lines} = await run({
+			label: ['uninstall', '--kubeconfig=/users', '--kube-ca-file=/ca', '--kube-context=a', '--', 'web'],
+		});
+		expect(lines).toEqual([
+			`uninstall --kube-context=a --kubeconfig=${lines[1]} -- web`,
+			expect.stringContaining(base().outputFolder),
+			expect.stringMatching(/^-rw-{7}/v),
+			'kind: Config',
+		]);
 		expect(kubeconfigs()).toEqual([]);
 	});
 

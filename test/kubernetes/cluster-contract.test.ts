@@ -13,22 +13,43 @@ const answerToApply = ({method, body, query}: ApiRequest): ApiReply | null => {
 	}
 
 	const wanted = JSON.parse(body) as typeof contested;
-	const isContested = wanted.metadata.name === contested.metadata.name && JSON.stringify(wanted['data']) !== JSON.stringify(contested['data']);
+	const isContested =
+		wanted.metadata.name === contested.metadata.name &&
+		JSON.stringify(wanted['data']) !== JSON.stringify(contested['data']);
 	return isContested && query.get('force') !== 'true'
-		? failure(409, 'Conflict', 'Apply failed with 1 conflict: conflict with "kubectl-edit" using v1: .data.size', {causes: [{reason: 'FieldManagerConflict', message: 'conflict with "kubectl-edit" using v1', field: '.data.size'}]})
+		? failure(409, 'Conflict', 'Apply failed with 1 conflict: conflict with "kubectl-edit" using v1: .data.size', {
+				causes: [
+					{
+						reason: 'FieldManagerConflict',
+						message: 'conflict with "kubectl-edit" using v1',
+						field: '.data.size',
+					},
+				],
+			})
 		: json(wanted);
 };
 
 clusterContract('kubernetes', async objects => {
-	const reviews = {rules: () => ({resourceRules: everything, incomplete: false}), allowed: () => true, person: 'jo@example.test'};
-	const server = await startApiServer({groups: servedGroups, before: request => answerToReview(request, reviews) ?? answerToApply(request)});
+	const reviews = {
+		rules: () => ({resourceRules: everything, incomplete: false}),
+		allowed: () => true,
+		person: 'jo@example.test',
+	};
+	const server = await startApiServer({
+		groups: servedGroups,
+		before: request => answerToReview(request, reviews) ?? answerToApply(request),
+	});
 	for (const object of objects) {
 		server.put(object);
 	}
 
 	const connection = reach(server.url);
 	return {
-		cluster: createKubernetesCluster(connection, {context: 'bench', server: server.url, namespace: sessionNamespace}),
+		cluster: createKubernetesCluster(connection, {
+			context: 'bench',
+			server: server.url,
+			namespace: sessionNamespace,
+		}),
 		isFolder: false,
 		person: 'jo@example.test',
 		async close() {

@@ -9,16 +9,35 @@ const never = new AbortController().signal;
 const serve = serving({});
 
 const question = (verb: string, resource: string, group = '', namespace: string | null = 'shop'): PermissionQuery => ({
-	verb, group, resource, namespace,
+	verb,
+	group,
+	resource,
+	namespace,
 });
 
 const rule = (verbs: readonly string[], resources: readonly string[], more: Partial<Rule> = {}): Rule => ({
-	verbs, resources, apiGroups: [''], ...more,
+	verbs,
+	resources,
+	apiGroups: [''],
+	...more,
 });
 
 /** The answers, and what was asked of the server. */
-const asked = async (questions: readonly PermissionQuery[], {rules = [], incomplete = false, allowed = () => false}: {readonly rules?: readonly Rule[]; readonly incomplete?: boolean; readonly allowed?: Reviews['allowed']}) => {
-	const {server, cluster} = await serve({before: request => answerToReview(request, {rules: namespace => ({resourceRules: namespace === 'shop' ? rules : everything, incomplete}), allowed})});
+const asked = async (
+	questions: readonly PermissionQuery[],
+	{
+		rules = [],
+		incomplete = false,
+		allowed = () => false,
+	}: {readonly rules?: readonly Rule[]; readonly incomplete?: boolean; readonly allowed?: Reviews['allowed']},
+) => {
+	const {server, cluster} = await serve({
+		before: request =>
+			answerToReview(request, {
+				rules: namespace => ({resourceRules: namespace === 'shop' ? rules : everything, incomplete}),
+				allowed,
+			}),
+	});
 	const answer = await cluster.checkAccess(questions, never);
 	return {
 		answers: answer.ok ? answer.value : answer.problem.code,
@@ -29,12 +48,28 @@ const asked = async (questions: readonly PermissionQuery[], {rules = [], incompl
 
 describe('rights', () => {
 	it('come from the rules of the namespace, in one request for all questions about it', async () => {
-		const {answers, paths, bodies} = await asked([question('list', 'secrets'), question('get', 'pods/log'), question('patch', 'deployments', 'apps'), question('get', 'secrets')], {
-			rules: [rule(['list', 'watch'], ['secrets']), rule(['get'], ['pods/log']), rule(['*'], ['deployments'], {apiGroups: ['apps']})],
-		});
+		const {answers, paths, bodies} = await asked(
+			[
+				question('list', 'secrets'),
+				question('get', 'pods/log'),
+				question('patch', 'deployments', 'apps'),
+				question('get', 'secrets'),
+			],
+			{
+				rules: [
+					rule(['list', 'watch'], ['secrets']),
+					rule(['get'], ['pods/log']),
+					rule(['*'], ['deployments'], {apiGroups: ['apps']}),
+				],
+			},
+		);
 		expect(answers).toEqual([true, true, true, false]);
 		expect(paths).toEqual(['selfsubjectrulesreviews']);
-		expect(bodies[0]).toEqual({apiVersion: 'authorization.k8s.io/v1', kind: 'SelfSubjectRulesReview', spec: {namespace: 'shop'}});
+		expect(bodies[0]).toEqual({
+			apiVersion: 'authorization.k8s.io/v1',
+			kind: 'SelfSubjectRulesReview',
+			spec: {namespace: 'shop'},
+		});
 	});
 
 	it.each<readonly [string, Rule, boolean]>([
@@ -49,30 +84,53 @@ describe('rights', () => {
 	});
 
 	it('are asked one by one where the rules are not complete, for what these do not grant', async () => {
-		const {answers, paths, bodies} = await asked([question('list', 'secrets'), question('get', 'pods/log'), question('list', 'events')], {rules: [rule(['list'], ['secrets'])], incomplete: true, allowed: ({subresource}) => subresource === 'log'});
+		const {answers, paths, bodies} = await asked(
+			[question('list', 'secrets'), question('get', 'pods/log'), question('list', 'events')],
+			{rules: [rule(['list'], ['secrets'])], incomplete: true, allowed: ({subresource}) => subresource === 'log'},
+		);
 		expect(answers).toEqual([true, true, false]);
 		expect(paths).toEqual(['selfsubjectrulesreviews', 'selfsubjectaccessreviews', 'selfsubjectaccessreviews']);
-		expect(bodies.map(({spec}) => spec)).toContainEqual({resourceAttributes: {
-			verb: 'get', group: '', resource: 'pods', subresource: 'log', namespace: 'shop',
-		}});
+		expect(bodies.map(({spec}) => spec)).toContainEqual({
+			resourceAttributes: {verb: 'get', group: '', resource: 'pods', subresource: 'log', namespace: 'shop'},
+		});
 	});
 
 	it('on what is cluster-scoped are asked by themselves: rules of a namespace do not grant them', async () => {
-		const {answers, bodies} = await asked([question('get', 'clusterroles', 'rbac.authorization.k8s.io', null)], {rules: everything, allowed: () => true});
+		const {answers, bodies} = await asked([question('get', 'clusterroles', 'rbac.authorization.k8s.io', null)], {
+			rules: everything,
+			allowed: () => true,
+		});
 		expect(answers).toEqual([true]);
-		expect(bodies.map(({spec}) => spec)).toEqual([{resourceAttributes: {verb: 'get', group: 'rbac.authorization.k8s.io', resource: 'clusterroles'}}]);
+		expect(bodies.map(({spec}) => spec)).toEqual([
+			{resourceAttributes: {verb: 'get', group: 'rbac.authorization.k8s.io', resource: 'clusterroles'}},
+		]);
 	});
 
 	it('beyond forty single questions are not known', async () => {
-		const {answers, paths} = await asked(Array.from({length: 50}, (_, index) => question('get', `things${index}`)), {incomplete: true, allowed: () => true});
+		const {answers, paths} = await asked(
+			Array.from({length: 50}, (_, index) => question('get', `things${index}`)),
+			{incomplete: true, allowed: () => true},
+		);
 		expect(Array.isArray(answers) ? answers.filter(answer => answer === true).length : answers).toBe(40);
 		expect(Array.isArray(answers) ? answers.filter(answer => answer === null).length : answers).toBe(10);
 		expect(paths).toHaveLength(41);
 	});
 
 	it('that nobody answers for are a problem', async () => {
-		const {cluster} = await serve({before: ({method}) => method === 'POST' ? failure(403, 'Forbidden', 'selfsubjectrulesreviews.authorization.k8s.io is forbidden: User "nobody" cannot create resource') : null});
-		expect(await cluster.checkAccess([question('list', 'secrets')], never)).toMatchObject({ok: false, problem: {code: 'forbidden'}});
+		const {cluster} = await serve({
+			before: ({method}) =>
+				method === 'POST'
+					? failure(
+							403,
+							'Forbidden',
+							'selfsubjectrulesreviews.authorization.k8s.io is forbidden: User "nobody" cannot create resource',
+						)
+					: null,
+		});
+		expect(await cluster.checkAccess([question('list', 'secrets')], never)).toMatchObject({
+			ok: false,
+			problem: {code: 'forbidden'},
+		});
 		expect(await cluster.checkAccess([], never)).toEqual({ok: true, value: []});
 	});
 });
@@ -91,12 +149,7 @@ describe('which cluster it is', () => {
 		const system = server.put({kind: 'Namespace', metadata: {name: 'kube-system'}});
 		expect(await cluster.identity(clusterNever)).toEqual({
 			ok: true,
-			value: {
-				context: 'bench',
-				server: server.url,
-				namespace: 'payments',
-				uid: system.metadata.uid,
-			},
+			value: {context: 'bench', server: server.url, namespace: 'payments', uid: system.metadata.uid},
 		});
 	});
 
@@ -116,42 +169,12 @@ describe('what it serves', () => {
 		ok: true,
 		value: {
 			kinds: [
-				{
-					apiVersion: 'v1',
-					kind: 'Secret',
-					plural: 'secrets',
-					namespaced: true,
-				},
-				{
-					apiVersion: 'v1',
-					kind: 'ConfigMap',
-					plural: 'configmaps',
-					namespaced: true,
-				},
-				{
-					apiVersion: 'v1',
-					kind: 'Event',
-					plural: 'events',
-					namespaced: true,
-				},
-				{
-					apiVersion: 'v1',
-					kind: 'Pod',
-					plural: 'pods',
-					namespaced: true,
-				},
-				{
-					apiVersion: 'v1',
-					kind: 'Namespace',
-					plural: 'namespaces',
-					namespaced: false,
-				},
-				{
-					apiVersion: 'apps/v1',
-					kind: 'Deployment',
-					plural: 'deployments',
-					namespaced: true,
-				},
+				{apiVersion: 'v1', kind: 'Secret', plural: 'secrets', namespaced: true},
+				{apiVersion: 'v1', kind: 'ConfigMap', plural: 'configmaps', namespaced: true},
+				{apiVersion: 'v1', kind: 'Event', plural: 'events', namespaced: true},
+				{apiVersion: 'v1', kind: 'Pod', plural: 'pods', namespaced: true},
+				{apiVersion: 'v1', kind: 'Namespace', plural: 'namespaces', namespaced: false},
+				{apiVersion: 'apps/v1', kind: 'Deployment', plural: 'deployments', namespaced: true},
 				{
 					apiVersion: 'rbac.authorization.k8s.io/v1',
 					kind: 'ClusterRole',
@@ -172,7 +195,16 @@ describe('what it serves', () => {
 	it('is asked group by group of an older server, with the same outcome', async () => {
 		const {server, cluster} = await clusterServe({aggregated: false});
 		expect(await cluster.discover(clusterNever)).toEqual(served);
-		expect(new Set(server.requests.map(({path}) => path))).toEqual(new Set(['/api', '/apis', '/api/v1', '/apis/apps/v1', '/apis/rbac.authorization.k8s.io/v1', '/apis/metrics.k8s.io/v1beta1']));
+		expect(new Set(server.requests.map(({path}) => path))).toEqual(
+			new Set([
+				'/api',
+				'/apis',
+				'/api/v1',
+				'/apis/apps/v1',
+				'/apis/rbac.authorization.k8s.io/v1',
+				'/apis/metrics.k8s.io/v1beta1',
+			]),
+		);
 	});
 
 	it('is asked every time', async () => {
@@ -201,37 +233,30 @@ describe('looking at an object', () => {
 			},
 			data: {secret: 'x'},
 		});
-		expect(await cluster.getMetadata({
-			apiVersion: 'v1',
-			kind: 'ConfigMap',
-			namespace: 'shop',
-			name: 'settings',
-		}, clusterNever)).toEqual({
+		expect(
+			await cluster.getMetadata(
+				{apiVersion: 'v1', kind: 'ConfigMap', namespace: 'shop', name: 'settings'},
+				clusterNever,
+			),
+		).toEqual({
 			ok: true,
 			value: {
 				uid: stored.metadata.uid,
 				resourceVersion: stored.metadata.resourceVersion,
 				labels: {a: 'b'},
 				annotations: {},
-				writers: [{
-					manager: 'kubectl',
-					operation: 'Update',
-					subresource: null,
-					time: '2026-11-02T04:00:00Z',
-				}],
+				writers: [{manager: 'kubectl', operation: 'Update', subresource: null, time: '2026-11-02T04:00:00Z'}],
 			},
 		});
-		expect(server.requests.at(-1)!.headers.accept).toBe('application/json;as=PartialObjectMetadata;g=meta.k8s.io;v=v1,application/json');
+		expect(server.requests.at(-1)!.headers.accept).toBe(
+			'application/json;as=PartialObjectMetadata;g=meta.k8s.io;v=v1,application/json',
+		);
 	});
 
 	it('finds nothing for a missing object, an unknown kind or a name that none can have', async () => {
 		const {server, cluster} = await clusterServe();
-		const look = async (apiVersion: string, kind: string, name: string): Promise<unknown> => cluster.getMetadata({
-			apiVersion,
-			kind,
-			namespace: 'shop',
-			name,
-		}, clusterNever);
+		const look = async (apiVersion: string, kind: string, name: string): Promise<unknown> =>
+			cluster.getMetadata({apiVersion, kind, namespace: 'shop', name}, clusterNever);
 		expect(await look('v1', 'ConfigMap', 'none')).toEqual({ok: true, value: null});
 		expect(await look('batch/v1beta1', 'CronJob', 'none')).toEqual({ok: true, value: null});
 		const asked = server.requests.length;
@@ -242,35 +267,45 @@ describe('looking at an object', () => {
 
 	it('cannot tell about a kind whose group does not answer', async () => {
 		const {cluster} = await clusterServe();
-		expect(await cluster.getMetadata({
-			apiVersion: 'metrics.k8s.io/v1beta1',
-			kind: 'PodMetrics',
-			namespace: 'shop',
-			name: 'x',
-		}, clusterNever)).toMatchObject({ok: false, problem: {code: 'server-error', message: 'The API metrics.k8s.io/v1beta1 does not answer, so nothing of kind PodMetrics can be looked at.'}});
+		expect(
+			await cluster.getMetadata(
+				{apiVersion: 'metrics.k8s.io/v1beta1', kind: 'PodMetrics', namespace: 'shop', name: 'x'},
+				clusterNever,
+			),
+		).toMatchObject({
+			ok: false,
+			problem: {
+				code: 'server-error',
+				message:
+					'The API metrics.k8s.io/v1beta1 does not answer, so nothing of kind PodMetrics can be looked at.',
+			},
+		});
 	});
 
 	it('names the right that is missing', async () => {
 		const {cluster} = await clusterServe({checkAccess: ({resource}) => resource !== 'configmaps'});
-		expect(await cluster.getMetadata({
-			apiVersion: 'v1',
-			kind: 'ConfigMap',
-			namespace: null,
-			name: 'x',
-		}, clusterNever)).toMatchObject({ok: false, problem: {code: 'forbidden', message: 'Cannot get ConfigMap x in namespace payments: user "admin" may not get configmaps there.'}});
+		expect(
+			await cluster.getMetadata({apiVersion: 'v1', kind: 'ConfigMap', namespace: null, name: 'x'}, clusterNever),
+		).toMatchObject({
+			ok: false,
+			problem: {
+				code: 'forbidden',
+				message: 'Cannot get ConfigMap x in namespace payments: user "admin" may not get configmaps there.',
+			},
+		});
 	});
 
 	it('asks once what is served, and again for a kind that is new', async () => {
 		const {server, cluster} = await clusterServe();
-		const target = {
-			apiVersion: 'v1',
-			kind: 'Namespace',
-			namespace: null,
-			name: 'kube-system',
-		};
+		const target = {apiVersion: 'v1', kind: 'Namespace', namespace: null, name: 'kube-system'};
 		await cluster.getMetadata(target, clusterNever);
 		await cluster.getMetadata(target, clusterNever);
-		expect(server.requests.map(({path}) => path)).toEqual(['/api', '/apis', '/api/v1/namespaces/kube-system', '/api/v1/namespaces/kube-system']);
+		expect(server.requests.map(({path}) => path)).toEqual([
+			'/api',
+			'/apis',
+			'/api/v1/namespaces/kube-system',
+			'/api/v1/namespaces/kube-system',
+		]);
 		await cluster.getMetadata({...target, kind: 'New'}, clusterNever);
 		expect(server.requests).toHaveLength(6);
 	});
@@ -279,33 +314,37 @@ describe('looking at an object', () => {
 const podLogNever = new AbortController().signal;
 const podLogServe = serving({});
 
-const query: LogQuery = {
-	namespace: 'shop',
-	pod: 'api-1',
-	container: 'api',
-	previous: false,
-	lines: 50,
-	bytes: 10_000,
-};
+const query: LogQuery = {namespace: 'shop', pod: 'api-1', container: 'api', previous: false, lines: 50, bytes: 10_000};
 
 const text = (body: string): ApiReply => ({status: 200, body, headers: {'content-type': 'text/plain'}});
 
 /** What is read where the server's log answers like this. */
-const logOf = async (reply: ApiReply | ((request: ApiRequest) => ApiReply), asked: Partial<LogQuery> = {}): Promise<unknown> => {
-	const {cluster} = await podLogServe({before: request => request.path.endsWith('/log') ? (typeof reply === 'function' ? reply(request) : reply) : null});
+const logOf = async (
+	reply: ApiReply | ((request: ApiRequest) => ApiReply),
+	asked: Partial<LogQuery> = {},
+): Promise<unknown> => {
+	const {cluster} = await podLogServe({
+		before: request =>
+			request.path.endsWith('/log') ? (typeof reply === 'function' ? reply(request) : reply) : null,
+	});
 	const read = await cluster.log({...query, ...asked}, podLogNever);
 	return read.ok ? read.value : read.problem;
 };
 
-describe('the end of a container\'s log', () => {
+describe("the end of a container's log", () => {
 	it('comes oldest line first', async () => {
-		expect(await logOf(text('starting\r\nconnecting\n\nfatal: no database\n'))).toEqual(['starting', 'connecting', '', 'fatal: no database']);
+		expect(await logOf(text('starting\r\nconnecting\n\nfatal: no database\n'))).toEqual([
+			'starting',
+			'connecting',
+			'',
+			'fatal: no database',
+		]);
 		expect(await logOf(text('no line end'))).toEqual(['no line end']);
 		expect(await logOf(text(''))).toEqual([]);
 	});
 
 	it('is asked for by container, run and lines', async () => {
-		const {server, cluster} = await podLogServe({before: ({path}) => path.endsWith('/log') ? text('x') : null});
+		const {server, cluster} = await podLogServe({before: ({path}) => (path.endsWith('/log') ? text('x') : null)});
 		await cluster.log({...query, previous: true}, podLogNever);
 		const {path, query: asked} = server.requests.at(-1)!;
 		expect(path).toBe('/api/v1/namespaces/shop/pods/api-1/log');
@@ -353,11 +392,26 @@ describe('no log', () => {
 describe('a log that may not or cannot be read', () => {
 	it('names the right that is missing', async () => {
 		const {cluster} = await podLogServe({checkAccess: ({resource}) => resource !== 'pods/log'});
-		expect(await cluster.log(query, podLogNever)).toMatchObject({ok: false, problem: {code: 'forbidden', message: 'Cannot get the log of pod api-1, container api in namespace shop: user "admin" may not get pods/log there.'}});
+		expect(await cluster.log(query, podLogNever)).toMatchObject({
+			ok: false,
+			problem: {
+				code: 'forbidden',
+				message:
+					'Cannot get the log of pod api-1, container api in namespace shop: user "admin" may not get pods/log there.',
+			},
+		});
 	});
 
 	it('says so where the node does not answer', async () => {
-		expect(await logOf(failure(500, 'InternalError', 'Get "https://10.0.0.1:10250/containerLogs/shop/api-1/api": dial tcp 10.0.0.1:10250: i/o timeout'))).toMatchObject({code: 'server-error'});
+		expect(
+			await logOf(
+				failure(
+					500,
+					'InternalError',
+					'Get "https://10.0.0.1:10250/containerLogs/shop/api-1/api": dial tcp 10.0.0.1:10250: i/o timeout',
+				),
+			),
+		).toMatchObject({code: 'server-error'});
 	});
 });
 
@@ -371,15 +425,28 @@ const told = async (before: (request: ApiRequest) => ApiReply | null) => {
 
 describe('who the person is', () => {
 	it('is the user name of a review, which is asked for once and holds nothing of ours', async () => {
-		const {answer, requests} = await told(request => answerToReview(request, {rules: () => ({resourceRules: [], incomplete: false}), allowed: () => true, person: 'oidc:jo@example.test'}));
+		const {answer, requests} = await told(request =>
+			answerToReview(request, {
+				rules: () => ({resourceRules: [], incomplete: false}),
+				allowed: () => true,
+				person: 'oidc:jo@example.test',
+			}),
+		);
 		expect(answer).toEqual({ok: true, value: 'oidc:jo@example.test'});
 		expect(requests.map(({method, path, body}) => ({method, path, body: JSON.parse(body) as unknown}))).toEqual([
-			{method: 'POST', path: '/apis/authentication.k8s.io/v1/selfsubjectreviews', body: {apiVersion: 'authentication.k8s.io/v1', kind: 'SelfSubjectReview'}},
+			{
+				method: 'POST',
+				path: '/apis/authentication.k8s.io/v1/selfsubjectreviews',
+				body: {apiVersion: 'authentication.k8s.io/v1', kind: 'SelfSubjectReview'},
+			},
 		]);
 	});
 
 	it.each([
-		['a server that knows no such review', () => failure(404, 'NotFound', 'the server could not find the requested resource')],
+		[
+			'a server that knows no such review',
+			() => failure(404, 'NotFound', 'the server could not find the requested resource'),
+		],
 		['a review that is refused', () => failure(403, 'Forbidden', 'selfsubjectreviews is forbidden')],
 		['an answer without a user', () => json({kind: 'SelfSubjectReview', status: {}})],
 		['a user without a name', () => json({kind: 'SelfSubjectReview', status: {userInfo: {username: ''}}})],

@@ -11,7 +11,12 @@ const metadata = {
 	annotations: {note: 'kept'},
 	managedFields: [
 		{
-			manager: 'Helm', operation: 'Update', apiVersion: 'v1', time: '2026-11-30T02:00:05Z', fieldsType: 'FieldsV1', fieldsV1: {},
+			manager: 'Helm',
+			operation: 'Update',
+			apiVersion: 'v1',
+			time: '2026-11-30T02:00:05Z',
+			fieldsType: 'FieldsV1',
+			fieldsV1: {},
 		},
 		{manager: 'kubectl', operation: 'Update', subresource: 'scale'},
 		null,
@@ -19,9 +24,13 @@ const metadata = {
 };
 
 it('takes the metadata of a whole object', () => {
-	expect(parseStoredObject({
-		apiVersion: 'v1', kind: 'Secret', type: 'helm.sh/release.v1', metadata, data: {release: 'x'},
-	}, 'ConfigMap', 'dump.json#1')).toEqual({
+	expect(
+		parseStoredObject(
+			{apiVersion: 'v1', kind: 'Secret', type: 'helm.sh/release.v1', metadata, data: {release: 'x'}},
+			'ConfigMap',
+			'dump.json#1',
+		),
+	).toEqual({
 		driver: 'secret',
 		kind: 'Secret',
 		namespace: 'shop',
@@ -33,12 +42,8 @@ it('takes the metadata of a whole object', () => {
 		annotations: {note: 'kept'},
 		createdAt: '2026-11-30T02:00:00Z',
 		writers: [
-			{
-				manager: 'Helm', operation: 'Update', subresource: null, time: '2026-11-30T02:00:05Z',
-			},
-			{
-				manager: 'kubectl', operation: 'Update', subresource: 'scale', time: null,
-			},
+			{manager: 'Helm', operation: 'Update', subresource: null, time: '2026-11-30T02:00:05Z'},
+			{manager: 'kubectl', operation: 'Update', subresource: 'scale', time: null},
 		],
 		origin: 'dump.json#1',
 	});
@@ -61,11 +66,17 @@ it('takes metadata alone, whose kind the request knows', () => {
 	});
 });
 
-it.each([null, undefined, 1, 'a', [], {}, {metadata: null}, {metadata: []}, {metadata: {name: {}}}])('gives null for %j', value => {
-	expect(parseStoredObject(value, 'Secret')).toBeNull();
-});
+it.each([null, undefined, 1, 'a', [], {}, {metadata: null}, {metadata: []}, {metadata: {name: {}}}])(
+	'gives null for %j',
+	value => {
+		expect(parseStoredObject(value, 'Secret')).toBeNull();
+	},
+);
 
 it('gives keys such as __proto__ no meaning', () => {
 	const value: unknown = JSON.parse('{"metadata":{"name":"a","labels":{"__proto__":"x","constructor":"y"}}}');
-	expect(Object.entries(parseStoredObject(value, 'Secret')!.labels)).toEqual([['__proto__', 'x'], ['constructor', 'y']]);
+	expect(Object.entries(parseStoredObject(value, 'Secret')!.labels)).toEqual([
+		['__proto__', 'x'],
+		['constructor', 'y'],
+	]);
 });

@@ -40,7 +40,16 @@ objectWriterContract('kubernetes', async objects => {
 });
 
 describe('a write to a live object whose answer is not a plain yes or no', () => {
-	const object: ApiObject = {apiVersion: 'v1', kind: 'ConfigMap', metadata: {name: 'settings', namespace: 'shop', managedFields: [{manager: 'kubectl-create', operation: 'Update'}]}, data: {color: 'green'}};
+	const object: ApiObject = {
+		apiVersion: 'v1',
+		kind: 'ConfigMap',
+		metadata: {
+			name: 'settings',
+			namespace: 'shop',
+			managedFields: [{manager: 'kubectl-create', operation: 'Update'}],
+		},
+		data: {color: 'green'},
+	};
 
 	const opened = async (options: Partial<ApiServerOptions>) => {
 		const server = await startApiServer({now, ...options});
@@ -65,7 +74,11 @@ describe('a write to a live object whose answer is not a plain yes or no', () =>
 		const {patch, writes, close} = await opened({});
 		await patch();
 		const [request] = writes();
-		expect(request).toMatchObject({method: 'PATCH', path: '/api/v1/namespaces/shop/configmaps/settings', headers: {'content-type': 'application/json-patch+json'}});
+		expect(request).toMatchObject({
+			method: 'PATCH',
+			path: '/api/v1/namespaces/shop/configmaps/settings',
+			headers: {'content-type': 'application/json-patch+json'},
+		});
 		expect(request!.query.get('fieldManager')).toBe('helm-triage');
 		expect(JSON.parse(request!.body)).toEqual([
 			{op: 'test', path: '/metadata/uid', value: expect.any(String) as string},
@@ -81,7 +94,10 @@ describe('a write to a live object whose answer is not a plain yes or no', () =>
 		await remove();
 		const [request] = writes();
 		expect(request).toMatchObject({method: 'DELETE', headers: {'content-length': String(request!.body.length)}});
-		expect(JSON.parse(request!.body)).toMatchObject({preconditions: {uid: expect.any(String) as string, resourceVersion: '1002'}, propagationPolicy: 'Background'});
+		expect(JSON.parse(request!.body)).toMatchObject({
+			preconditions: {uid: expect.any(String) as string, resourceVersion: '1002'},
+			propagationPolicy: 'Background',
+		});
 		await close();
 	});
 
@@ -95,7 +111,10 @@ describe('a write to a live object whose answer is not a plain yes or no', () =>
 				const held = server.put(object) as unknown as JsonValue;
 				const sent = (JSON.parse(request.body) as JsonPatch).filter(({op}) => op !== 'test');
 				const patched = applyJsonPatch(held, sent);
-				server.put({...(patched.ok ? patched.value : null) as unknown as ApiObject, metadata: {name: 'settings', namespace: 'shop'}});
+				server.put({
+					...((patched.ok ? patched.value : null) as unknown as ApiObject),
+					metadata: {name: 'settings', namespace: 'shop'},
+				});
 				return failure(504, 'Timeout', 'request timed out');
 			},
 		});
@@ -119,11 +138,19 @@ describe('a write to a live object whose answer is not a plain yes or no', () =>
 		await close();
 	});
 
-	it.each(['<html>', '{"login": "here"}'])('takes %s with a good status for no word that the object went', async body => {
-		const {remove, close} = await opened({before: ({method}) => method === 'DELETE' ? {status: 200, body} : null});
-		expect(await remove()).toMatchObject({ok: false, problem: {code: 'server-error', message: expect.stringContaining('nothing was written') as string}});
-		await close();
-	});
+	it.each(['<html>', '{"login": "here"}'])(
+		'takes %s with a good status for no word that the object went',
+		async body => {
+			const {remove, close} = await opened({
+				before: ({method}) => (method === 'DELETE' ? {status: 200, body} : null),
+			});
+			expect(await remove()).toMatchObject({
+				ok: false,
+				problem: {code: 'server-error', message: expect.stringContaining('nothing was written') as string},
+			});
+			await close();
+		},
+	);
 
 	it('is good when the object went and something else answered on the way back', async () => {
 		const {remove, server, close} = await opened({
@@ -141,9 +168,15 @@ describe('a write to a live object whose answer is not a plain yes or no', () =>
 	});
 
 	it('says that nothing was written when the server had not done it, and does not try again by itself', async () => {
-		const {patch, remove, writes, close} = await opened({before: ({method}) => method === 'GET' ? null : failure(500, 'InternalError', 'etcdserver: leader changed')});
+		const {patch, remove, writes, close} = await opened({
+			before: ({method}) =>
+				method === 'GET' ? null : failure(500, 'InternalError', 'etcdserver: leader changed'),
+		});
 		for (const done of [await patch(), await remove()]) {
-			expect(done).toMatchObject({ok: false, problem: {code: 'server-error', message: expect.stringContaining('nothing was written') as string}});
+			expect(done).toMatchObject({
+				ok: false,
+				problem: {code: 'server-error', message: expect.stringContaining('nothing was written') as string},
+			});
 		}
 
 		expect(writes()).toHaveLength(2);
@@ -158,25 +191,55 @@ describe('a write to a live object whose answer is not a plain yes or no', () =>
 				return isDown ? failure(500, 'InternalError', 'etcdserver: no leader') : null;
 			},
 		});
-		expect(await patch()).toMatchObject({ok: false, problem: {code: 'server-error', message: expect.stringContaining('is not known') as string}});
+		expect(await patch()).toMatchObject({
+			ok: false,
+			problem: {code: 'server-error', message: expect.stringContaining('is not known') as string},
+		});
 		await close();
 	});
 
 	it('gives the words of a webhook that refuses, and does not call them a missing right', async () => {
-		const {patch, close} = await opened({before: ({method}) => method === 'PATCH' ? failure(403, 'Forbidden', 'admission webhook "guard.example.com" denied the request: not on Fridays') : null});
-		expect(await patch()).toMatchObject({ok: false, problem: {code: 'server-error', message: expect.stringContaining('not on Fridays') as string}});
+		const {patch, close} = await opened({
+			before: ({method}) =>
+				method === 'PATCH'
+					? failure(
+							403,
+							'Forbidden',
+							'admission webhook "guard.example.com" denied the request: not on Fridays',
+						)
+					: null,
+		});
+		expect(await patch()).toMatchObject({
+			ok: false,
+			problem: {code: 'server-error', message: expect.stringContaining('not on Fridays') as string},
+		});
 		await close();
 	});
 
 	it('calls an object that the server refuses no movement', async () => {
-		const {patch, close} = await opened({before: ({method}) => method === 'PATCH' ? failure(422, 'Invalid', 'ConfigMap "settings" is invalid: data: Forbidden: field is immutable when `immutable` is set') : null});
-		expect(await patch()).toMatchObject({ok: false, problem: {code: 'server-error', message: expect.stringContaining('field is immutable') as string}});
+		const {patch, close} = await opened({
+			before: ({method}) =>
+				method === 'PATCH'
+					? failure(
+							422,
+							'Invalid',
+							'ConfigMap "settings" is invalid: data: Forbidden: field is immutable when `immutable` is set',
+						)
+					: null,
+		});
+		expect(await patch()).toMatchObject({
+			ok: false,
+			problem: {code: 'server-error', message: expect.stringContaining('field is immutable') as string},
+		});
 		await close();
 	});
 
 	it.each(['patch', 'delete'] as const)('names the missing right to %s', async verb => {
 		const {patch, remove, close} = await opened({checkAccess: ({verb: asked}) => asked !== verb});
-		expect(await (verb === 'patch' ? patch() : remove())).toMatchObject({ok: false, problem: {code: 'forbidden', hint: expect.stringContaining(`${verb} configmaps in shop`) as string}});
+		expect(await (verb === 'patch' ? patch() : remove())).toMatchObject({
+			ok: false,
+			problem: {code: 'forbidden', hint: expect.stringContaining(`${verb} configmaps in shop`) as string},
+		});
 		await close();
 	});
 });

@@ -22,10 +22,10 @@ describe('parseQuantity', () => {
 		['1.5Ki', 1536n * billion],
 		['0.1Ki', 102_400_000_000n],
 		['1G', 1_000_000_000n * billion],
-		['1T', (10n ** 12n) * billion],
-		['1P', (10n ** 15n) * billion],
-		['1E', (10n ** 18n) * billion],
-		['1Ei', (2n ** 60n) * billion],
+		['1T', 10n ** 12n * billion],
+		['1P', 10n ** 15n * billion],
+		['1E', 10n ** 18n * billion],
+		['1Ei', 2n ** 60n * billion],
 		['1E3', 1000n * billion],
 		['1e3', 1000n * billion],
 		['1e-3', 1_000_000n],
@@ -67,15 +67,19 @@ describe('parseQuantity', () => {
 	});
 
 	it('is exact for every number of thousandths', () => {
-		fc.assert(fc.property(fc.bigInt({min: -(10n ** 18n), max: 10n ** 18n}), thousandths => {
-			expect(parseQuantity(`${thousandths}m`)).toBe(thousandths * 1_000_000n);
-		}));
+		fc.assert(
+			fc.property(fc.bigInt({min: -(10n ** 18n), max: 10n ** 18n}), thousandths => {
+				expect(parseQuantity(`${thousandths}m`)).toBe(thousandths * 1_000_000n);
+			}),
+		);
 	});
 
 	it('answers any text', () => {
-		fc.assert(fc.property(fc.string(), text => {
-			expect(['bigint', 'object']).toContain(typeof parseQuantity(text));
-		}));
+		fc.assert(
+			fc.property(fc.string(), text => {
+				expect(['bigint', 'object']).toContain(typeof parseQuantity(text));
+			}),
+		);
 	});
 });
 

@@ -2,7 +2,12 @@ import process from 'node:process';
 import {connect, type Connection} from '../../source/kubernetes/http/connection.ts';
 import type {ConnectOptions} from '../../source/kubernetes/http/options.ts';
 import type {ClusterAccess} from '../../source/kubernetes/kubeconfig/access.ts';
-import {emptyKubeconfigCluster, emptyKubeconfigUser, type KubeconfigCluster, type KubeconfigUser} from '../../source/kubernetes/kubeconfig/parse.ts';
+import {
+	emptyKubeconfigCluster,
+	emptyKubeconfigUser,
+	type KubeconfigCluster,
+	type KubeconfigUser,
+} from '../../source/kubernetes/kubeconfig/parse.ts';
 
 type Reach = {
 	readonly server: string;
@@ -12,7 +17,11 @@ type Reach = {
 };
 
 /** The way to a server, with the given parts of a kubeconfig. */
-export const accessTo = (server: string, cluster: Partial<KubeconfigCluster> = {}, user: Partial<KubeconfigUser> = {}): ClusterAccess => ({
+export const accessTo = (
+	server: string,
+	cluster: Partial<KubeconfigCluster> = {},
+	user: Partial<KubeconfigUser> = {},
+): ClusterAccess => ({
 	server,
 	cluster: {...emptyKubeconfigCluster, server, ...cluster},
 	user: {...emptyKubeconfigUser, ...user},

@@ -18,15 +18,11 @@ const configMap = (name: string, namespace = 'shop'): ObjectName => ({
 	namespace,
 	name,
 });
-const deployment = (name: string): ObjectName => ({
-	apiVersion: 'apps/v1',
-	kind: 'Deployment',
-	namespace: 'shop',
-	name,
-});
+const deployment = (name: string): ObjectName => ({apiVersion: 'apps/v1', kind: 'Deployment', namespace: 'shop', name});
 
 const nameOf = (index: number): string => `part-${String(index).padStart(3, '0')}`;
-const parts = (count: number, from = 0): readonly ObjectName[] => Array.from({length: count}, (_, index) => configMap(nameOf(from + index)));
+const parts = (count: number, from = 0): readonly ObjectName[] =>
+	Array.from({length: count}, (_, index) => configMap(nameOf(from + index)));
 
 const put = ({put: store}: ApiServer, count: number, text = 'x'): void => {
 	for (let index = 0; index < count; index++) {
@@ -34,13 +30,23 @@ const put = ({put: store}: ApiServer, count: number, text = 'x'): void => {
 	}
 };
 
-const told = (answers: ReadonlyArray<Result<ResourceLookup>>): readonly string[] => answers.map(answer => answer.ok ? answer.value.found : answer.problem.code);
+const told = (answers: ReadonlyArray<Result<ResourceLookup>>): readonly string[] =>
+	answers.map(answer => (answer.ok ? answer.value.found : answer.problem.code));
 
 /** Reads and gives what was found, and the paths that were asked for it beyond discovery, without queries. */
-const reading = async ({server, cluster}: Serving, targets: readonly ObjectName[]): Promise<{readonly found: readonly string[]; readonly asked: readonly string[]}> => {
+const reading = async (
+	{server, cluster}: Serving,
+	targets: readonly ObjectName[],
+): Promise<{readonly found: readonly string[]; readonly asked: readonly string[]}> => {
 	const before = server.requests.length;
 	const found = told(await cluster.read(targets, never));
-	return {found, asked: server.requests.slice(before).map(({path}) => path).filter(path => path !== '/api' && path !== '/apis')};
+	return {
+		found,
+		asked: server.requests
+			.slice(before)
+			.map(({path}) => path)
+			.filter(path => path !== '/api' && path !== '/apis'),
+	};
 };
 
 const here = (count: number): readonly string[] => Array.from({length: count}, () => 'here');
@@ -51,7 +57,10 @@ describe('objects of one kind and namespace', () => {
 		put(served.server, 2);
 		const {found, asked} = await reading(served, parts(2));
 		expect(found).toEqual(here(2));
-		expect(asked.toSorted()).toEqual(['/api/v1/namespaces/shop/configmaps/part-000', '/api/v1/namespaces/shop/configmaps/part-001']);
+		expect(asked.toSorted()).toEqual([
+			'/api/v1/namespaces/shop/configmaps/part-000',
+			'/api/v1/namespaces/shop/configmaps/part-001',
+		]);
 	});
 
 	it('come in one list when they are many', async () => {
@@ -79,18 +88,30 @@ describe('objects of one kind and namespace', () => {
 		expect(asked.filter(path => path.endsWith('/configmaps'))).toHaveLength(1);
 	});
 
-	it('are read without Helm\'s records beside them, which are large', async () => {
+	it("are read without Helm's records beside them, which are large", async () => {
 		const served = await serve();
 		for (const name of ['a', 'b', 'c']) {
 			served.server.put({kind: 'Secret', type: 'Opaque', metadata: {namespace: 'shop', name}});
-			served.server.put({kind: 'Secret', type: 'helm.sh/release.v1', metadata: {namespace: 'shop', name: `sh.helm.release.v1.${name}.v1`}});
+			served.server.put({
+				kind: 'Secret',
+				type: 'helm.sh/release.v1',
+				metadata: {namespace: 'shop', name: `sh.helm.release.v1.${name}.v1`},
+			});
 		}
 
 		const secret = (name: string): ObjectName => ({...configMap(name), kind: 'Secret'});
-		const {found} = await reading(served, ['a', 'b', 'c', 'gone'].map(name => secret(name)));
+		const {found} = await reading(
+			served,
+			['a', 'b', 'c', 'gone'].map(name => secret(name)),
+		);
 		expect(found).toEqual(['here', 'here', 'here', 'absent']);
-		expect(served.server.requests.find(({path}) => path.endsWith('/secrets'))!.query.get('fieldSelector')).toBe('type!=helm.sh/release.v1');
-		const record = await reading(served, ['a', 'b', 'sh.helm.release.v1.a.v1'].map(name => secret(name)));
+		expect(served.server.requests.find(({path}) => path.endsWith('/secrets'))!.query.get('fieldSelector')).toBe(
+			'type!=helm.sh/release.v1',
+		);
+		const record = await reading(
+			served,
+			['a', 'b', 'sh.helm.release.v1.a.v1'].map(name => secret(name)),
+		);
 		expect(record.found).toEqual(here(3));
 	});
 
@@ -103,7 +124,10 @@ describe('objects of one kind and namespace', () => {
 	});
 
 	it('are read one by one where the list fails', async () => {
-		const served = await serve({before: ({path}) => path.endsWith('/configmaps') ? failure(500, 'InternalError', 'one of them cannot be decoded') : null});
+		const served = await serve({
+			before: ({path}) =>
+				path.endsWith('/configmaps') ? failure(500, 'InternalError', 'one of them cannot be decoded') : null,
+		});
 		put(served.server, 4);
 		const {found} = await reading(served, parts(4));
 		expect(found).toEqual(here(4));
@@ -118,7 +142,8 @@ describe('what may not or cannot be read', () => {
 		expect(told(answers)).toEqual([...here(4), 'forbidden']);
 		expect(answers.at(-1)).toMatchObject({
 			problem: {
-				message: 'Cannot get Deployment api in namespace shop: user "admin" may not get deployments.apps there.',
+				message:
+					'Cannot get Deployment api in namespace shop: user "admin" may not get deployments.apps there.',
 				hint: 'Ask for the right to get deployments.apps in shop, or choose another context with --context.',
 			},
 		});
@@ -126,23 +151,31 @@ describe('what may not or cannot be read', () => {
 
 	it('is everything when the credentials are refused, after one question', async () => {
 		let isRefused = false;
-		const {server, cluster} = await serve({before: () => isRefused ? failure(401, 'Unauthorized', 'Unauthorized') : null});
+		const {server, cluster} = await serve({
+			before: () => (isRefused ? failure(401, 'Unauthorized', 'Unauthorized') : null),
+		});
 		put(server, 2);
 		await cluster.discover(never);
 		isRefused = true;
 		const before = server.requests.length;
-		expect(new Set(told(await cluster.read([...parts(60), deployment('api')], never)))).toEqual(new Set(['unauthorized']));
+		expect(new Set(told(await cluster.read([...parts(60), deployment('api')], never)))).toEqual(
+			new Set(['unauthorized']),
+		);
 		expect(server.requests.length - before).toBeLessThanOrEqual(2);
 	});
 
 	const silence = Promise.withResolvers<null>().promise;
 
-	it('costs one time limit a kind where the kind\'s own server is silent', async () => {
-		const {server, cluster} = await serve({
-			before: async ({path}) => path.includes('deployments') ? silence : null,
-		}, {requestTimeout: 60});
+	it("costs one time limit a kind where the kind's own server is silent", async () => {
+		const {server, cluster} = await serve(
+			{before: async ({path}) => (path.includes('deployments') ? silence : null)},
+			{requestTimeout: 60},
+		);
 		put(server, 1);
-		const answers = await cluster.read([...Array.from({length: 40}, (_, index) => deployment(`d-${index}`)), configMap(nameOf(0))], never);
+		const answers = await cluster.read(
+			[...Array.from({length: 40}, (_, index) => deployment(`d-${index}`)), configMap(nameOf(0))],
+			never,
+		);
 		expect(told(answers)).toEqual([...Array.from({length: 40}, () => 'timed-out'), 'here']);
 		expect(server.requests.filter(({path}) => path.includes('deployments'))).toHaveLength(1);
 	});
@@ -150,12 +183,17 @@ describe('what may not or cannot be read', () => {
 	it('is unknown and not absent where the group does not answer', async () => {
 		const {cluster} = await serve({groups: {'metrics.k8s.io/v1beta1': null}});
 		const target = {...configMap('x'), apiVersion: 'metrics.k8s.io/v1beta1', kind: 'PodMetrics'};
-		expect(told(await cluster.read([target, {...target, apiVersion: 'metrics.k8s.io/v1'}], never))).toEqual(['server-error', 'server-error']);
-		expect(await cluster.list({...target, labelSelector: null, fieldSelector: null, limit: null}, never)).toMatchObject({ok: false, problem: {code: 'server-error'}});
+		expect(told(await cluster.read([target, {...target, apiVersion: 'metrics.k8s.io/v1'}], never))).toEqual([
+			'server-error',
+			'server-error',
+		]);
+		expect(
+			await cluster.list({...target, labelSelector: null, fieldSelector: null, limit: null}, never),
+		).toMatchObject({ok: false, problem: {code: 'server-error'}});
 	});
 
 	it('is a problem where something else than the object comes', async () => {
-		const {cluster} = await serve({before: ({path}) => path.endsWith('/x') ? json({hello: 'portal'}) : null});
+		const {cluster} = await serve({before: ({path}) => (path.endsWith('/x') ? json({hello: 'portal'}) : null)});
 		expect(told(await cluster.read([configMap('x')], never))).toEqual(['server-error']);
 	});
 
@@ -170,7 +208,10 @@ describe('what may not or cannot be read', () => {
 				return null;
 			},
 		});
-		expect(told(await cluster.read([configMap('x', 'one'), configMap('x', 'two')], controller.signal))).toEqual(['interrupted', 'interrupted']);
+		expect(told(await cluster.read([configMap('x', 'one'), configMap('x', 'two')], controller.signal))).toEqual([
+			'interrupted',
+			'interrupted',
+		]);
 	});
 });
 
@@ -182,7 +223,9 @@ describe('a kind that moves while we look', () => {
 		expect(told(await cluster.read([{...deployment('api'), apiVersion: 'apps/v1beta1'}], never))).toEqual(['here']);
 		delete groups['apps/v1beta1'];
 		groups['apps/v1'] = deployments['apps/v1'];
-		expect(await cluster.read([{...deployment('api'), apiVersion: 'apps/v1beta1'}], never)).toMatchObject([{ok: true, value: {found: 'here', value: {apiVersion: 'apps/v1'}}}]);
+		expect(await cluster.read([{...deployment('api'), apiVersion: 'apps/v1beta1'}], never)).toMatchObject([
+			{ok: true, value: {found: 'here', value: {apiVersion: 'apps/v1'}}},
+		]);
 	});
 
 	it('has no objects when nothing serves it any more', async () => {
@@ -190,7 +233,14 @@ describe('a kind that moves while we look', () => {
 		const {cluster} = await serve({groups});
 		await cluster.discover(never);
 		delete groups['apps/v1'];
-		expect(told(await cluster.read([deployment('api'), deployment('web'), deployment('db'), deployment('cache')], never))).toEqual(['absent', 'absent', 'absent', 'absent']);
+		expect(
+			told(
+				await cluster.read(
+					[deployment('api'), deployment('web'), deployment('db'), deployment('cache')],
+					never,
+				),
+			),
+		).toEqual(['absent', 'absent', 'absent', 'absent']);
 	});
 });
 
@@ -216,14 +266,25 @@ describe('requests', () => {
 				return null;
 			},
 		});
-		await Promise.all(Array.from({length: 4}, async () => cluster.read(Array.from({length: 20}, (_, index) => configMap('x', `n-${index}`)), never)));
+		await Promise.all(
+			Array.from({length: 4}, async () =>
+				cluster.read(
+					Array.from({length: 20}, (_, index) => configMap('x', `n-${index}`)),
+					never,
+				),
+			),
+		);
 		expect(most).toBe(10);
 		expect(server.connections()).toBeLessThanOrEqual(12);
 	});
 
 	it('ask once what is served, also when many come together', async () => {
 		const {server, cluster} = await serve();
-		await Promise.all([cluster.read([configMap('x')], never), cluster.read([deployment('x')], never), cluster.getMetadata(configMap('y'), never)]);
+		await Promise.all([
+			cluster.read([configMap('x')], never),
+			cluster.read([deployment('x')], never),
+			cluster.getMetadata(configMap('y'), never),
+		]);
 		expect(server.requests.filter(({path}) => path === '/apis')).toHaveLength(1);
 	});
 });
@@ -243,7 +304,11 @@ describe('listing', () => {
 		put(server, 1100);
 		const listed = await cluster.list(query, never);
 		expect(listed.ok && listed.value).toHaveLength(1100);
-		expect(server.requests.filter(({path}) => path.endsWith('/configmaps')).map(({query: asked}) => asked.get('limit'))).toEqual(['500', '500', '500']);
+		expect(
+			server.requests
+				.filter(({path}) => path.endsWith('/configmaps'))
+				.map(({query: asked}) => asked.get('limit')),
+		).toEqual(['500', '500', '500']);
 	});
 
 	it('asks for no more than is wanted', async () => {
@@ -273,6 +338,12 @@ describe('listing', () => {
 
 	it('names the right that is missing', async () => {
 		const {cluster} = await serve({checkAccess: () => false});
-		expect(await cluster.list({...query, apiVersion: 'apps/v1', kind: 'Deployment'}, never)).toMatchObject({ok: false, problem: {code: 'forbidden', message: 'Cannot list deployments in namespace shop: user "admin" may not list deployments.apps there.'}});
+		expect(await cluster.list({...query, apiVersion: 'apps/v1', kind: 'Deployment'}, never)).toMatchObject({
+			ok: false,
+			problem: {
+				code: 'forbidden',
+				message: 'Cannot list deployments in namespace shop: user "admin" may not list deployments.apps there.',
+			},
+		});
 	});
 });

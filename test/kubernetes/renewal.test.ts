@@ -25,7 +25,10 @@ const tokenOf = (index: number): string | undefined => server.requests[index]?.h
 
 describe('credentials that the server refuses', () => {
 	it('are asked for anew once: a plugin may have given a token that was taken back', async () => {
-		const command = folder.script('plugin', `echo x >> '${folder.path}/runs'; if [ $(wc -l < '${folder.path}/runs') -gt 1 ]; then T=fresh; else T=old; fi; echo '{"apiVersion":"client.authentication.k8s.io/v1beta1","kind":"ExecCredential","status":{"token":"'$T'"}}'`);
+		const command = folder.script(
+			'plugin',
+			`echo x >> '${folder.path}/runs'; if [ $(wc -l < '${folder.path}/runs') -gt 1 ]; then T=fresh; else T=old; fi; echo '{"apiVersion":"client.authentication.k8s.io/v1beta1","kind":"ExecCredential","status":{"token":"'$T'"}}'`,
+		);
 		const exec = {
 			apiVersion: 'client.authentication.k8s.io/v1beta1',
 			command,
@@ -36,23 +39,35 @@ describe('credentials that the server refuses', () => {
 			interactiveMode: null,
 		};
 		const connection = reach(server.url, {cluster: {caData}, user: {exec}});
-		expect(await connection.get('/api', 'application/json', never, null)).toMatchObject({ok: true, value: {status: 200}});
+		expect(await connection.get('/api', 'application/json', never, null)).toMatchObject({
+			ok: true,
+			value: {status: 200},
+		});
 		expect([tokenOf(0), tokenOf(1)]).toEqual(['Bearer old', 'Bearer fresh']);
-		expect(await connection.get('/api', 'application/json', never, null)).toMatchObject({ok: true, value: {status: 200}});
+		expect(await connection.get('/api', 'application/json', never, null)).toMatchObject({
+			ok: true,
+			value: {status: 200},
+		});
 		expect(tokenOf(2)).toBe('Bearer fresh');
 		connection.close();
 	});
 
 	it('are refused for good when they stay the same', async () => {
 		const connection = reach(server.url, {cluster: {caData}, user: {tokenFile: folder.write('token', 'old')}});
-		expect(await connection.get('/api', 'application/json', never, null)).toMatchObject({ok: true, value: {status: 401}});
+		expect(await connection.get('/api', 'application/json', never, null)).toMatchObject({
+			ok: true,
+			value: {status: 401},
+		});
 		expect(server.requests).toHaveLength(2);
 		connection.close();
 	});
 
 	it('are not asked for anew where there is nothing to ask', async () => {
 		const connection = reach(server.url, {cluster: {caData}, user: {token: 'old'}});
-		expect(await connection.get('/api', 'application/json', never, null)).toMatchObject({ok: true, value: {status: 401}});
+		expect(await connection.get('/api', 'application/json', never, null)).toMatchObject({
+			ok: true,
+			value: {status: 401},
+		});
 		expect(server.requests).toHaveLength(1);
 		connection.close();
 	});

@@ -4,7 +4,11 @@ import {parseFieldSelector, parseLabelSelector} from '../../source/kubernetes/se
 const object = {
 	type: 'Warning',
 	count: 3,
-	metadata: {name: 'api', namespace: 'shop', labels: {app: 'api', tier: 'front', 'app.kubernetes.io/managed-by': 'Helm', empty: ''}},
+	metadata: {
+		name: 'api',
+		namespace: 'shop',
+		labels: {app: 'api', tier: 'front', 'app.kubernetes.io/managed-by': 'Helm', empty: ''},
+	},
 	involvedObject: {kind: 'Pod', name: 'api-1'},
 };
 

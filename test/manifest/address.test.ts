@@ -5,20 +5,34 @@ import {splitManifest} from '../../source/manifest/split.ts';
 
 describe('addresses', () => {
 	it('have no dot for the core group and no namespace part for cluster-scoped objects', () => {
-		expect(formatResourceAddress({apiVersion: 'apps/v1', kind: 'Deployment', namespace: 'shop', name: 'web'})).toBe('Deployment.apps/shop/web');
-		expect(formatResourceAddress({apiVersion: 'v1', kind: 'Service', namespace: 'shop', name: 'web'})).toBe('Service/shop/web');
-		expect(formatResourceAddress({apiVersion: 'rbac.authorization.k8s.io/v1', kind: 'ClusterRole', namespace: null, name: 'system:x'})).toBe('ClusterRole.rbac.authorization.k8s.io/system:x');
+		expect(formatResourceAddress({apiVersion: 'apps/v1', kind: 'Deployment', namespace: 'shop', name: 'web'})).toBe(
+			'Deployment.apps/shop/web',
+		);
+		expect(formatResourceAddress({apiVersion: 'v1', kind: 'Service', namespace: 'shop', name: 'web'})).toBe(
+			'Service/shop/web',
+		);
+		expect(
+			formatResourceAddress({
+				apiVersion: 'rbac.authorization.k8s.io/v1',
+				kind: 'ClusterRole',
+				namespace: null,
+				name: 'system:x',
+			}),
+		).toBe('ClusterRole.rbac.authorization.k8s.io/system:x');
 	});
 });
 
 describe('scope', () => {
 	it('comes from discovery, from another version of the kind where this one is gone', () => {
-		const served = [{apiVersion: 'example.com/v2', kind: 'Widget', namespaced: false}, {apiVersion: 'example.com/v1', kind: 'Widget', namespaced: true}];
+		const served = [
+			{apiVersion: 'example.com/v2', kind: 'Widget', namespaced: false},
+			{apiVersion: 'example.com/v1', kind: 'Widget', namespaced: true},
+		];
 		expect(isNamespaced('example.com/v1', 'Widget', served)).toBe(true);
 		expect(isNamespaced('example.com/v3', 'Widget', served)).toBe(false);
 	});
 
-	it('of Kubernetes\' own kinds is known without discovery', () => {
+	it("of Kubernetes' own kinds is known without discovery", () => {
 		expect(isNamespaced('rbac.authorization.k8s.io/v1beta1', 'ClusterRole', null)).toBe(false);
 		expect(isNamespaced('v1', 'Namespace', [])).toBe(false);
 		expect(isNamespaced('v1', 'ConfigMap', null)).toBe(true);
@@ -27,7 +41,7 @@ describe('scope', () => {
 });
 
 describe('objects of a manifest', () => {
-	it('go to the release\'s namespace unless they name one or are cluster-scoped', () => {
+	it("go to the release's namespace unless they name one or are cluster-scoped", () => {
 		const manifest = `---
 apiVersion: v1
 kind: ConfigMap
@@ -49,7 +63,11 @@ metadata: {generateName: d-}
 ---
 kind: Broken
 `;
-		expect(resolveManifestObjects(splitManifest(manifest), 'shop', null).map(({address}) => address)).toEqual(['ConfigMap/shop/a', 'ConfigMap/other/b', 'Namespace/c']);
+		expect(resolveManifestObjects(splitManifest(manifest), 'shop', null).map(({address}) => address)).toEqual([
+			'ConfigMap/shop/a',
+			'ConfigMap/other/b',
+			'Namespace/c',
+		]);
 	});
 
 	it('of a kind that their own definitions declare go where these say, unless a server says otherwise', () => {
@@ -63,9 +81,12 @@ apiVersion: example.test/v1
 kind: Wide
 metadata: {name: a}
 `;
-		const placed = (served: Parameters<typeof resolveManifestObjects>[2]) => resolveManifestObjects(splitManifest(manifest), 'shop', served).at(-1)?.address;
+		const placed = (served: Parameters<typeof resolveManifestObjects>[2]) =>
+			resolveManifestObjects(splitManifest(manifest), 'shop', served).at(-1)?.address;
 		expect(placed(null)).toBe('Wide.example.test/a');
 		expect(placed([])).toBe('Wide.example.test/a');
-		expect(placed([{apiVersion: 'example.test/v1', kind: 'Wide', namespaced: true}])).toBe('Wide.example.test/shop/a');
+		expect(placed([{apiVersion: 'example.test/v1', kind: 'Wide', namespaced: true}])).toBe(
+			'Wide.example.test/shop/a',
+		);
 	});
 });

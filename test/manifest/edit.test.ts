@@ -22,28 +22,44 @@ describe('a text of YAML is changed in one place', () => {
 		['plain', 'apiVersion: a/v1\nkind: X\n', 'apiVersion: a/v2\nkind: X\n'],
 		['behind kind', 'kind: X\napiVersion: a/v1\n', 'kind: X\napiVersion: a/v2\n'],
 		['in double quotes', 'apiVersion: "a/v1" # why\nkind: X\n', 'apiVersion: "a/v2" # why\nkind: X\n'],
-		['in single quotes', 'apiVersion:   \'a/v1\'\nkind: X\n', 'apiVersion:   \'a/v2\'\nkind: X\n'],
+		['in single quotes', "apiVersion:   'a/v1'\nkind: X\n", "apiVersion:   'a/v2'\nkind: X\n"],
 		['with a quoted key', '"apiVersion" : a/v1\n"kind": X\n', '"apiVersion" : a/v2\n"kind": X\n'],
-		['with comments between', '# Source: a.yaml\n# two\napiVersion: a/v1\n\n# three\nkind: X # four\n', '# Source: a.yaml\n# two\napiVersion: a/v2\n\n# three\nkind: X # four\n'],
+		[
+			'with comments between',
+			'# Source: a.yaml\n# two\napiVersion: a/v1\n\n# three\nkind: X # four\n',
+			'# Source: a.yaml\n# two\napiVersion: a/v2\n\n# three\nkind: X # four\n',
+		],
 		['with CRLF', 'apiVersion: a/v1\r\nkind: X\r\n', 'apiVersion: a/v2\r\nkind: X\r\n'],
 		['without a line break at the end', 'kind: X\napiVersion: a/v1', 'kind: X\napiVersion: a/v2'],
 		['indented', '  kind: X\n  apiVersion: a/v1\n', '  kind: X\n  apiVersion: a/v2\n'],
 		['between brackets', '{"apiVersion": "a/v1", "kind": "X"}\n', '{"apiVersion": "a/v2", "kind": "X"}\n'],
 		['behind a tag', 'apiVersion: !!str a/v1\nkind: X\n', 'apiVersion: a/v2\nkind: X\n'],
 		['on the next line', 'apiVersion:\n  a/v1\nkind: X\n', 'apiVersion: a/v2\nkind: X\n'],
-		['with the same text elsewhere', 'kind: X\nspec:\n  apiVersion: a/v1\napiVersion: a/v1\n', 'kind: X\nspec:\n  apiVersion: a/v1\napiVersion: a/v2\n'],
+		[
+			'with the same text elsewhere',
+			'kind: X\nspec:\n  apiVersion: a/v1\napiVersion: a/v1\n',
+			'kind: X\nspec:\n  apiVersion: a/v1\napiVersion: a/v2\n',
+		],
 	])('%s', (_, text, wanted) => {
 		expect(change(text, {apiVersion: 'a/v2'})).toBe(wanted);
 	});
 
 	it('adds a key before the first one, at its column', () => {
-		expect(change('kind: X\nmetadata:\n  # the name\n  name: web\n', {metadata: {name: 'web', annotations: {a: 'b'}}})).toBe('kind: X\nmetadata:\n  # the name\n  annotations: {"a":"b"}\n  name: web\n');
-		expect(change('items:\n- name: web\n', {items: [{name: 'web', more: 1}]})).toBe('items:\n- more: 1\n  name: web\n');
-		expect(change('{metadata: {name: web}}', {metadata: {name: 'web', more: 'y'}})).toBe('{metadata: {"more": "y", name: web}}');
+		expect(
+			change('kind: X\nmetadata:\n  # the name\n  name: web\n', {metadata: {name: 'web', annotations: {a: 'b'}}}),
+		).toBe('kind: X\nmetadata:\n  # the name\n  annotations: {"a":"b"}\n  name: web\n');
+		expect(change('items:\n- name: web\n', {items: [{name: 'web', more: 1}]})).toBe(
+			'items:\n- more: 1\n  name: web\n',
+		);
+		expect(change('{metadata: {name: web}}', {metadata: {name: 'web', more: 'y'}})).toBe(
+			'{metadata: {"more": "y", name: web}}',
+		);
 	});
 
 	it('takes a key out', () => {
-		expect(change('a:\n  one: 1\n  two: 2 # second\n  three: 3\nb: 1\n', {a: {one: 1, three: 3}})).toBe('a:\n  one: 1\n  three: 3\nb: 1\n');
+		expect(change('a:\n  one: 1\n  two: 2 # second\n  three: 3\nb: 1\n', {a: {one: 1, three: 3}})).toBe(
+			'a:\n  one: 1\n  three: 3\nb: 1\n',
+		);
 		expect(change('a:\n  one: 1\n  two: 2\nb: 1\n', {a: {one: 1}})).toBe('a:\n  one: 1\nb: 1\n');
 		expect(change('a: {one: 1, two: 2}\n', {a: {one: 1}})).toBe('a: {one: 1}\n');
 		expect(change('a:\n  one: 1\nb: 1\n', {a: {}})).toBe('a: {}\nb: 1\n');
@@ -57,7 +73,7 @@ describe('a text of YAML is changed in one place', () => {
 
 	it('quotes what YAML 1.1 would read as something else', () => {
 		expect(change('a: b\n', {a: 'y'})).toBe('a: "y"\n');
-		expect(change('a: \'b\'\n', {a: 'it\'s'})).toBe('a: \'it\'\'s\'\n');
+		expect(change("a: 'b'\n", {a: "it's"})).toBe("a: 'it''s'\n");
 		expect(change('a: b\n', {a: '0755'})).toBe('a: "0755"\n');
 	});
 

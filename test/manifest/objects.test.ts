@@ -1,38 +1,71 @@
 import {describe, expect, it} from 'vitest';
-import {getUninstallPolicy, hasKeepPolicy, hasLiveKeepPolicy, isKeptAtUninstall, isKeptOnUninstall, scanManifestKinds} from '../../source/manifest/objects.ts';
+import {
+	getUninstallPolicy,
+	hasKeepPolicy,
+	hasLiveKeepPolicy,
+	isKeptAtUninstall,
+	isKeptOnUninstall,
+	scanManifestKinds,
+} from '../../source/manifest/objects.ts';
 import {splitManifest} from '../../source/manifest/split.ts';
 import type {JsonValue} from '../../source/shared/json.ts';
 
 describe('scanManifestKinds', () => {
 	it('names each kind once, in the order of the manifest', () => {
-		expect(scanManifestKinds('---\n# Source: web/a.yaml\napiVersion: v1\nkind: ConfigMap\n---\nkind: "Deployment"\napiVersion: \'apps/v1\'\n---\napiVersion: v1\nkind: ConfigMap\n')).toEqual([
+		expect(
+			scanManifestKinds(
+				'---\n# Source: web/a.yaml\napiVersion: v1\nkind: ConfigMap\n---\nkind: "Deployment"\napiVersion: \'apps/v1\'\n---\napiVersion: v1\nkind: ConfigMap\n',
+			),
+		).toEqual([
 			{apiVersion: 'v1', kind: 'ConfigMap'},
 			{apiVersion: 'apps/v1', kind: 'Deployment'},
 		]);
 	});
 
 	it('leaves out lists, what names no kind, and what stands deeper', () => {
-		expect(scanManifestKinds('---\napiVersion: v1\nkind: List\nitems: []\n---\napiVersion: v1\n---\napiVersion: v1\nkind: ConfigMap\ndata:\n  kind: Secret\n  apiVersion: v9\n')).toEqual([{apiVersion: 'v1', kind: 'ConfigMap'}]);
+		expect(
+			scanManifestKinds(
+				'---\napiVersion: v1\nkind: List\nitems: []\n---\napiVersion: v1\n---\napiVersion: v1\nkind: ConfigMap\ndata:\n  kind: Secret\n  apiVersion: v9\n',
+			),
+		).toEqual([{apiVersion: 'v1', kind: 'ConfigMap'}]);
 	});
 });
 
-const policies = (manifest: string): ReadonlyArray<readonly [string | null, boolean]> => splitManifest(manifest).map(document => [getUninstallPolicy(document), isKeptAtUninstall(document)]);
+const policies = (manifest: string): ReadonlyArray<readonly [string | null, boolean]> =>
+	splitManifest(manifest).map(document => [getUninstallPolicy(document), isKeptAtUninstall(document)]);
 
 describe('the policy that an uninstall reads', () => {
-	it('is the object\'s own, in any case and trimmed', () => {
-		expect(policies('apiVersion: v1\nkind: Pod\nmetadata: {name: a, annotations: {helm.sh/resource-policy: " Keep "}}\n')).toEqual([[' Keep ', true]]);
-		expect(policies('apiVersion: v1\nkind: Pod\nmetadata: {name: a, annotations: {helm.sh/resource-policy: retain}}\n')).toEqual([['retain', false]]);
+	it("is the object's own, in any case and trimmed", () => {
+		expect(
+			policies(
+				'apiVersion: v1\nkind: Pod\nmetadata: {name: a, annotations: {helm.sh/resource-policy: " Keep "}}\n',
+			),
+		).toEqual([[' Keep ', true]]);
+		expect(
+			policies(
+				'apiVersion: v1\nkind: Pod\nmetadata: {name: a, annotations: {helm.sh/resource-policy: retain}}\n',
+			),
+		).toEqual([['retain', false]]);
 		expect(policies('apiVersion: v1\nkind: Pod\nmetadata: {name: a}\n')).toEqual([[null, false]]);
 	});
 
-	it('is the list\'s for an item, and never the item\'s', () => {
-		const item = '- {apiVersion: v1, kind: Pod, metadata: {name: a, annotations: {helm.sh/resource-policy: keep}}}\n';
+	it("is the list's for an item, and never the item's", () => {
+		const item =
+			'- {apiVersion: v1, kind: Pod, metadata: {name: a, annotations: {helm.sh/resource-policy: keep}}}\n';
 		expect(policies(`apiVersion: v1\nkind: List\nitems:\n${item}`)).toEqual([[null, false]]);
-		expect(policies(`apiVersion: v1\nkind: List\nmetadata: {annotations: {helm.sh/resource-policy: keep}}\nitems:\n${item}`)).toEqual([['keep', true]]);
+		expect(
+			policies(
+				`apiVersion: v1\nkind: List\nmetadata: {annotations: {helm.sh/resource-policy: keep}}\nitems:\n${item}`,
+			),
+		).toEqual([['keep', true]]);
 	});
 });
 
-const object = (annotations: JsonValue): JsonValue => ({apiVersion: 'v1', kind: 'ConfigMap', metadata: {name: 'web', namespace: 'shop', annotations}});
+const object = (annotations: JsonValue): JsonValue => ({
+	apiVersion: 'v1',
+	kind: 'ConfigMap',
+	metadata: {name: 'web', namespace: 'shop', annotations},
+});
 
 describe('the policy to keep an object', () => {
 	it('is the policy to keep it, as Helm reads each of the two', () => {

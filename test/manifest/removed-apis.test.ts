@@ -1,10 +1,11 @@
 import {describe, expect, it} from 'vitest';
 import {findReplacementApi, isRemovedBuiltInApi} from '../../source/manifest/removed-apis.ts';
 
-const served = (...names: readonly string[]) => names.map(name => {
-	const [apiVersion = '', kind = ''] = name.split(' ');
-	return {apiVersion, kind};
-});
+const served = (...names: readonly string[]) =>
+	names.map(name => {
+		const [apiVersion = '', kind = ''] = name.split(' ');
+		return {apiVersion, kind};
+	});
 
 const of = (name: string, ...names: readonly string[]): string | null => {
 	const found = findReplacementApi(served(name)[0]!, served(...names));
@@ -26,8 +27,12 @@ describe('the successor of a kind that is gone', () => {
 
 	it('is looked for step by step, over versions that are gone as well', () => {
 		expect(of('extensions/v1beta1 Ingress', 'networking.k8s.io/v1 Ingress')).toBe('networking.k8s.io/v1 Ingress');
-		expect(of('extensions/v1beta1 Ingress', 'networking.k8s.io/v1beta1 Ingress', 'networking.k8s.io/v1 Ingress')).toBe('networking.k8s.io/v1beta1 Ingress');
-		expect(of('flowcontrol.apiserver.k8s.io/v1beta1 FlowSchema', 'flowcontrol.apiserver.k8s.io/v1 FlowSchema')).toBe('flowcontrol.apiserver.k8s.io/v1 FlowSchema');
+		expect(
+			of('extensions/v1beta1 Ingress', 'networking.k8s.io/v1beta1 Ingress', 'networking.k8s.io/v1 Ingress'),
+		).toBe('networking.k8s.io/v1beta1 Ingress');
+		expect(
+			of('flowcontrol.apiserver.k8s.io/v1beta1 FlowSchema', 'flowcontrol.apiserver.k8s.io/v1 FlowSchema'),
+		).toBe('flowcontrol.apiserver.k8s.io/v1 FlowSchema');
 	});
 
 	it('is none where Kubernetes has nothing in its place, or does not serve it', () => {
@@ -37,8 +42,23 @@ describe('the successor of a kind that is gone', () => {
 	});
 
 	it('of a definition is the highest version that its group still serves', () => {
-		expect(of('shop.example.test/v1alpha1 Widget', 'shop.example.test/v1beta2 Widget', 'shop.example.test/v1 Widget', 'shop.example.test/v2alpha1 Widget', 'other.example.test/v3 Widget')).toBe('shop.example.test/v1 Widget');
-		expect(of('shop.example.test/v1alpha1 Widget', 'shop.example.test/v1beta1 Widget', 'shop.example.test/v1beta10 Widget', 'shop.example.test/odd Widget')).toBe('shop.example.test/v1beta10 Widget');
+		expect(
+			of(
+				'shop.example.test/v1alpha1 Widget',
+				'shop.example.test/v1beta2 Widget',
+				'shop.example.test/v1 Widget',
+				'shop.example.test/v2alpha1 Widget',
+				'other.example.test/v3 Widget',
+			),
+		).toBe('shop.example.test/v1 Widget');
+		expect(
+			of(
+				'shop.example.test/v1alpha1 Widget',
+				'shop.example.test/v1beta1 Widget',
+				'shop.example.test/v1beta10 Widget',
+				'shop.example.test/odd Widget',
+			),
+		).toBe('shop.example.test/v1beta10 Widget');
 		expect(of('shop.example.test/v1 Widget', 'shop.example.test/v2 Gadget')).toBe(null);
 		expect(isRemovedBuiltInApi({apiVersion: 'shop.example.test/v1', kind: 'Widget'})).toBe(false);
 	});

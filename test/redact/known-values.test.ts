@@ -28,7 +28,12 @@ describe('known values', () => {
 		['in base64 for URLs', Buffer.from(secret).toString('base64url')],
 		['in JSON', JSON.stringify(secret).slice(1, -1)],
 		['in JSON twice', JSON.stringify(JSON.stringify(secret)).slice(3, -3)],
-		['in Go\'s JSON', JSON.stringify(secret).slice(1, -1).replace('&', String.raw`\u0026`)],
+		[
+			"in Go's JSON",
+			JSON.stringify(secret)
+				.slice(1, -1)
+				.replace('&', String.raw`\u0026`),
+		],
 		['in a URL', encodeURIComponent(secret)],
 	])('are found %s', (_form, form) => {
 		expect(redactor.text(`a ${form} b`)).toBe(`a ${fingerprint} b`);
@@ -53,7 +58,9 @@ describe('known values', () => {
 		withNames.keep('prod-eu-1');
 		const command = 'helm rollback api 12 --kube-context=prod-eu-1 --namespace=payments';
 		expect(withNames.text(command)).toBe(command);
-		expect(withNames.text('pulling registry.example.com/team/postgresql-main:1.2')).toBe('pulling registry.example.com/team/postgresql-main:1.2');
+		expect(withNames.text('pulling registry.example.com/team/postgresql-main:1.2')).toBe(
+			'pulling registry.example.com/team/postgresql-main:1.2',
+		);
 		expect(withNames.text('service postgresql-main.payments.svc')).toBe('service postgresql-main.payments.svc');
 		expect(withNames.text('password: payments')).not.toContain('payments');
 	});
@@ -66,7 +73,9 @@ describe('known values', () => {
 	});
 
 	it('are no words that every text needs', () => {
-		expect(knowing('localhost', 'password', 'postgres').text('password for postgres at localhost')).toBe('password for postgres at localhost');
+		expect(knowing('localhost', 'password', 'postgres').text('password for postgres at localhost')).toBe(
+			'password for postgres at localhost',
+		);
 	});
 
 	it('are found when a screen or a message cut them off', () => {
@@ -94,20 +103,35 @@ describe('known values', () => {
 			spec: {containers: [{name: 'api', env: [{name: 'DB_PASSWORD', value: 'pod-Secret-77'}]}]},
 		});
 		late.learnJson({log: 'connecting with password=log-Secret-88\nretrying'});
-		expect(late.text('api-7b6d89978-bn6g9: pod-Secret-77 was refused')).toBe(`api-7b6d89978-bn6g9: ${late.fingerprint('pod-Secret-77')} was refused`);
-		expect(late.text('login failed for log-Secret-88')).toBe(`login failed for ${late.fingerprint('log-Secret-88')}`);
+		expect(late.text('api-7b6d89978-bn6g9: pod-Secret-77 was refused')).toBe(
+			`api-7b6d89978-bn6g9: ${late.fingerprint('pod-Secret-77')} was refused`,
+		);
+		expect(late.text('login failed for log-Secret-88')).toBe(
+			`login failed for ${late.fingerprint('log-Secret-88')}`,
+		);
 	});
 
 	it('survive nowhere, whatever stands around them', () => {
-		const secretText = fc.string({unit: 'grapheme-ascii', minLength: 8, maxLength: 60}).filter(text => text.trim().length >= 8 && !/^[\d\p{Letter}]+$/v.test(text.trim()));
+		const secretText = fc
+			.string({unit: 'grapheme-ascii', minLength: 8, maxLength: 60})
+			.filter(text => text.trim().length >= 8 && !/^[\d\p{Letter}]+$/v.test(text.trim()));
 		const around = fc.string({unit: 'grapheme', maxLength: 40});
-		fc.assert(fc.property(fc.array(secretText, {minLength: 1, maxLength: 8}), around, around, (secrets, before, after) => {
-			const several = knowing(...secrets);
-			for (const one of secrets) {
-				const shown = several.text(`${before} ${one.trim()} ${after} ${base64(one.trim())}`);
-				expect(shown.replaceAll(before.trim(), '').replaceAll(after.trim(), '')).not.toContain(one.trim());
-				expect(several.text(shown)).toBe(shown);
-			}
-		}));
+		fc.assert(
+			fc.property(
+				fc.array(secretText, {minLength: 1, maxLength: 8}),
+				around,
+				around,
+				(secrets, before, after) => {
+					const several = knowing(...secrets);
+					for (const one of secrets) {
+						const shown = several.text(`${before} ${one.trim()} ${after} ${base64(one.trim())}`);
+						expect(shown.replaceAll(before.trim(), '').replaceAll(after.trim(), '')).not.toContain(
+							one.trim(),
+						);
+						expect(several.text(shown)).toBe(shown);
+					}
+				},
+			),
+		);
 	});
 });

@@ -24,22 +24,37 @@ describe('a release full of secrets', () => {
 	});
 
 	it('is the same release as its record', () => {
-		expect(parseReleaseJson(plantedReleaseJson())).toMatchObject({manifest, notes, description, config, chartValues, hooks});
+		expect(parseReleaseJson(plantedReleaseJson())).toMatchObject({
+			manifest,
+			notes,
+			description,
+			config,
+			chartValues,
+			hooks,
+		});
 	});
 
 	it.each([
 		['the manifest', () => redactor.yaml(manifest)],
 		['the manifest through the last gate', () => redactor.text(redactor.yaml(manifest))],
 		['the manifest through the last gate alone', () => redactor.text(manifest)],
-		['the manifest line by line', () => redactor.yaml(manifest).split('\n').map(line => redactor.text(line)).join('\n')],
+		[
+			'the manifest line by line',
+			() =>
+				redactor
+					.yaml(manifest)
+					.split('\n')
+					.map(line => redactor.text(line))
+					.join('\n'),
+		],
 		['hooks', () => hooks.map(hook => redactor.text(redactor.yaml(hook.manifest))).join('---\n')],
-		['the user\'s values', () => asJson(config, 'config')],
-		['the chart\'s values', () => asJson(chartValues, 'values')],
+		["the user's values", () => asJson(config, 'config')],
+		["the chart's values", () => asJson(chartValues, 'values')],
 		['notes', () => redactor.text(notes ?? '')],
 		['the description', () => redactor.text(description ?? '')],
 		['the whole record', () => asJson(JSON.parse(json), 'record')],
 		['the whole record as text', () => redactor.text(json)],
-		['Helm\'s output', () => plantedOutput.map(line => redactor.text(line)).join('\n')],
+		["Helm's output", () => plantedOutput.map(line => redactor.text(line)).join('\n')],
 	])('shows none in %s', (_part, show) => {
 		const shown = show();
 		expect(leaksIn(shown)).toEqual([]);

@@ -39,7 +39,9 @@ describe('looksRandom', () => {
 	const letters = 'ABCDEFGHIJKLMNOPQRSTUVWXYZabcdefghijklmnopqrstuvwxyz0123456789'.split('');
 
 	it('knows at least 19 of 20 random tokens of 32 characters', () => {
-		const tokens = fc.sample(fc.array(fc.constantFrom(...letters), {minLength: 32, maxLength: 32}), {numRuns: 400, seed: 7}).map(parts => parts.join(''));
+		const tokens = fc
+			.sample(fc.array(fc.constantFrom(...letters), {minLength: 32, maxLength: 32}), {numRuns: 400, seed: 7})
+			.map(parts => parts.join(''));
 		expect(tokens.filter(token => looksRandom(token)).length).toBeGreaterThan(380);
 	});
 });

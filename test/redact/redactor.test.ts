@@ -24,8 +24,10 @@ describe('fingerprints', () => {
 	});
 
 	it('take any text', () => {
-		fc.assert(fc.property(fc.string({unit: 'binary'}), text => {
-			expect(fingerprint(text)).toMatch(/^⟨#[0-9a-f]{4,8}⟩$/v);
-		}));
+		fc.assert(
+			fc.property(fc.string({unit: 'binary'}), text => {
+				expect(fingerprint(text)).toMatch(/^⟨#[0-9a-f]{4,8}⟩$/v);
+			}),
+		);
 	});
 });

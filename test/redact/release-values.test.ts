@@ -7,7 +7,8 @@ import {parseReleaseJson} from '../../source/release/record/decode-payload.ts';
 import type {JsonValue} from '../../source/shared/json.ts';
 
 const base64 = (text: string): string => Buffer.from(text).toString('base64');
-const resource = (kind: string, content: Record<string, JsonValue>): string => `---\n${stringify({apiVersion: 'v1', kind, metadata: {name: 'app-config'}, ...content})}`;
+const resource = (kind: string, content: Record<string, JsonValue>): string =>
+	`---\n${stringify({apiVersion: 'v1', kind, metadata: {name: 'app-config'}, ...content})}`;
 const secret = (content: string): string => resource('Secret', {data: {settings: base64(content)}});
 
 const redactorFor = (record: Record<string, JsonValue>): Redactor => {
@@ -19,7 +20,10 @@ const redactorFor = (record: Record<string, JsonValue>): Redactor => {
 /** Redacts by structure and then line by line, as the Values tab does. */
 const showValues = (config: JsonValue, manifest = ''): string => {
 	const redactor = redactorFor({config, manifest});
-	return stringify(redactor.json(config, ['config'])).split('\n').map(line => redactor.text(line)).join('\n');
+	return stringify(redactor.json(config, ['config']))
+		.split('\n')
+		.map(line => redactor.text(line))
+		.join('\n');
 };
 
 const uuid = '0263829a-89b6-fd95-4f72-baaf2fc64bc2';
@@ -32,7 +36,16 @@ describe('values rendered only into Secrets', () => {
 		['stringData', entry => resource('Secret', {stringData: {settings: `entry=${entry}\n`}})],
 		['nested base64', entry => secret(`entry: ${base64(String(entry))}`)],
 	])('through %s', (_, render) => {
-		it.each([uuid, 'tulip', 482_913, 'it\'s "a<b"', 'first line\nsecond line\n', 'long words '.repeat(12).trim(), `https://ping.example.test/${uuid}`, 'https://ntfy.example.test/tulip'])('hides %j', entry => {
+		it.each([
+			uuid,
+			'tulip',
+			482_913,
+			'it\'s "a<b"',
+			'first line\nsecond line\n',
+			'long words '.repeat(12).trim(),
+			`https://ping.example.test/${uuid}`,
+			'https://ntfy.example.test/tulip',
+		])('hides %j', entry => {
 			expect(showValues({entry}, render(entry))).toMatch(hiddenEntry);
 		});
 	});
@@ -53,22 +66,36 @@ describe('values rendered only into Secrets', () => {
 	});
 
 	it('covers hooks and chart defaults', () => {
-		const redactor = redactorFor({chart: {values: {entry: uuid}}, hooks: [{name: 'setup', manifest: secret(`entry: ${uuid}`)}]});
+		const redactor = redactorFor({
+			chart: {values: {entry: uuid}},
+			hooks: [{name: 'setup', manifest: secret(`entry: ${uuid}`)}],
+		});
 		expect(redactor.json({entry: uuid}, ['values'])).toEqual({entry: redactor.fingerprint(uuid)});
 	});
 
 	it('hides distinctive values in logs, but not words or host names', () => {
 		const config = {entry: uuid, level: 'critical', host: 'db.example.test:5432'};
 		const redactor = redactorFor({config, manifest: secret(stringify(config))});
-		expect(redactor.text(`critical db.example.test:5432 rejected ${uuid}`)).toBe(`critical db.example.test:5432 rejected ${redactor.fingerprint(uuid)}`);
+		expect(redactor.text(`critical db.example.test:5432 rejected ${uuid}`)).toBe(
+			`critical db.example.test:5432 rejected ${redactor.fingerprint(uuid)}`,
+		);
 	});
 
 	it('keeps a value that another resource also contains', () => {
-		expect(showValues({entry: uuid}, secret(`tenant=${uuid}`) + resource('ConfigMap', {data: {entry: uuid}}))).toContain(uuid);
+		expect(
+			showValues({entry: uuid}, secret(`tenant=${uuid}`) + resource('ConfigMap', {data: {entry: uuid}})),
+		).toContain(uuid);
 	});
 
 	it('keeps ports, switches, public links and the names of the Secret and its keys', () => {
-		const config = {smtpPort: 2525, tls: true, url: 'http://prometheus:9090', runbookUrl: 'https://example.test/alerts/disk-full', target: 'app-config', file: 'settings'};
+		const config = {
+			smtpPort: 2525,
+			tls: true,
+			url: 'http://prometheus:9090',
+			runbookUrl: 'https://example.test/alerts/disk-full',
+			target: 'app-config',
+			file: 'settings',
+		};
 		expect(showValues(config, secret(stringify(config)))).toBe(stringify(config));
 	});
 });
@@ -89,7 +116,9 @@ describe('values under secret-like keys', () => {
 	});
 
 	it('keeps a key name that a secretKeyRef uses', () => {
-		const pod = resource('Pod', {spec: {containers: [{env: [{name: 'A', valueFrom: {secretKeyRef: {name: 'db', key: 'superuser-login'}}}]}]}});
+		const pod = resource('Pod', {
+			spec: {containers: [{env: [{name: 'A', valueFrom: {secretKeyRef: {name: 'db', key: 'superuser-login'}}}]}]},
+		});
 		expect(showValues({passwordKey: 'superuser-login'}, pod)).toBe('passwordKey: superuser-login\n');
 	});
 

@@ -22,7 +22,11 @@ describe('text', () => {
 		['host=db user=app password=hunter2 sslmode=disable', 'host=db user=app password=⟨#', '⟩ sslmode=disable'],
 		['<password>hunter2</password>', '<password>⟨#', '⟩</password>'],
 		['https://hooks.slack.com/services/T0/B0/XXXXXXXXXXXXXXXXXXXXXXXX', 'https://hooks.slack.com/services/⟨#', '⟩'],
-		['-----BEGIN PRIVATE KEY-----\nMIIE\nshort==\n-----END PRIVATE KEY-----', '-----BEGIN PRIVATE KEY-----\n⟨#', '⟩\n⋮\n-----END PRIVATE KEY-----'],
+		[
+			'-----BEGIN PRIVATE KEY-----\nMIIE\nshort==\n-----END PRIVATE KEY-----',
+			'-----BEGIN PRIVATE KEY-----\n⟨#',
+			'⟩\n⋮\n-----END PRIVATE KEY-----',
+		],
 	])('leaves what is around the secret in %j', (text, before, after) => {
 		const shown = redactor.text(text);
 		expect(shown.startsWith(before)).toBe(true);
@@ -35,7 +39,12 @@ describe('text', () => {
 
 	it('gives equal secrets equal fingerprints, whatever stands around them', () => {
 		const fingerprint = redactor.fingerprint('hunter2');
-		for (const text of ['password: hunter2', '{"password":"hunter2"}', 'postgres://app:hunter2@db/x', '--password hunter2']) {
+		for (const text of [
+			'password: hunter2',
+			'{"password":"hunter2"}',
+			'postgres://app:hunter2@db/x',
+			'--password hunter2',
+		]) {
 			expect(redactor.text(text)).toContain(fingerprint);
 		}
 	});

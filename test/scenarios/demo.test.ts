@@ -47,11 +47,15 @@ const triageOf = async (release: string): Promise<Triage> => {
 	return triage;
 };
 
-const linesOf = ({revisions}: History): readonly string[] => revisions.map(({revision, status}) => `${revision} ${status}`);
+const linesOf = ({revisions}: History): readonly string[] =>
+	revisions.map(({revision, status}) => `${revision} ${status}`);
 
 const filesBelow = async (where: string): Promise<readonly string[]> => {
 	const entries = await readdir(where, {recursive: true, withFileTypes: true});
-	return entries.filter(entry => entry.isFile()).map(entry => path.relative(where, path.join(entry.parentPath, entry.name))).toSorted();
+	return entries
+		.filter(entry => entry.isFile())
+		.map(entry => path.relative(where, path.join(entry.parentPath, entry.name)))
+		.toSorted();
 };
 
 describe('the folder', () => {
@@ -61,7 +65,9 @@ describe('the folder', () => {
 		const names = await filesBelow(folder);
 		expect(await filesBelow(made)).toEqual(names);
 		for (const name of names) {
-			expect(await readFile(path.join(made, name), 'utf8'), name).toBe(await readFile(path.join(folder, name), 'utf8'));
+			expect(await readFile(path.join(made, name), 'utf8'), name).toBe(
+				await readFile(path.join(folder, name), 'utf8'),
+			);
 		}
 
 		await rm(made, {recursive: true});
@@ -78,7 +84,11 @@ describe('the list', () => {
 	it('has every release, checked against its newest record', async () => {
 		const {rows, listing} = await valueOf(listReleases(session, {namespace: null, check: true}, never));
 		expect(listing.readErrors).toEqual([]);
-		expect(Object.fromEntries(rows.map(({namespace, name, revision, status}) => [`${namespace}/${name}`, `${revision} ${status}`]))).toEqual({
+		expect(
+			Object.fromEntries(
+				rows.map(({namespace, name, revision, status}) => [`${namespace}/${name}`, `${revision} ${status}`]),
+			),
+		).toEqual({
 			'batch/reports': '2 uninstalled',
 			'data/archive': '3 pending-rollback',
 			'data/kafka': '1 pending-install',
@@ -107,7 +117,9 @@ describe('the list', () => {
 
 	it('names the records that cannot be read or contradict themselves', async () => {
 		const {rows} = await valueOf(listReleases(session, {namespace: null, check: true}, never));
-		const faults = rows.filter(row => row.faults.length > 0).map(({namespace, name, faults: found}) => [`${namespace}/${name}`, found[0]!.code]);
+		const faults = rows
+			.filter(row => row.faults.length > 0)
+			.map(({namespace, name, faults: found}) => [`${namespace}/${name}`, found[0]!.code]);
 		expect(Object.fromEntries(faults)).toEqual({
 			'kube-system/old-metrics': 'helm2',
 			'legacy/billing': 'label-mismatch',
@@ -164,7 +176,10 @@ describe('each situation', () => {
 
 	it('search/gateway has a scar', async () => {
 		const {revisions} = await historyOf('search/gateway');
-		expect(revisions.find(({revision}) => revision === 2)).toMatchObject({status: 'pending-upgrade', scar: {releasedBy: 3}});
+		expect(revisions.find(({revision}) => revision === 2)).toMatchObject({
+			status: 'pending-upgrade',
+			scar: {releasedBy: 3},
+		});
 	});
 
 	it('legacy/wiki is kept in ConfigMaps', async () => {
@@ -187,10 +202,12 @@ describe('each situation', () => {
 
 	it('times of histories are such as Helm could have written', async () => {
 		const {rows} = await valueOf(listReleases(session, {namespace: null, check: false}, never));
-		const anomalies = await Promise.all(rows.map(async ({namespace, name}) => {
-			const history = await historyOf(`${namespace}/${name}`);
-			return history.anomalies.map(({code}) => `${name} ${code}`);
-		}));
+		const anomalies = await Promise.all(
+			rows.map(async ({namespace, name}) => {
+				const history = await historyOf(`${namespace}/${name}`);
+				return history.anomalies.map(({code}) => `${name} ${code}`);
+			}),
+		);
 		expect(anomalies.flat().toSorted()).toEqual([
 			'billing label-mismatch',
 			'checkout several-deployed',
@@ -212,7 +229,9 @@ describe('credentials in the demo', () => {
 		const shown: string[] = [];
 		for (const {record, description} of histories.flatMap(({revisions}) => revisions)) {
 			const release = record.decoded?.release;
-			const manifests = [release?.manifest ?? '', ...release?.hooks.map(({manifest}) => manifest) ?? []].map(manifest => redactor.yaml(manifest));
+			const manifests = [release?.manifest ?? '', ...(release?.hooks.map(({manifest}) => manifest) ?? [])].map(
+				manifest => redactor.yaml(manifest),
+			);
 			const config = JSON.stringify(redactor.json(release?.config ?? {}, ['config']));
 			raw.push(release?.json ?? '');
 			shown.push(...[...manifests, config, description ?? ''].map(text => redactor.text(text)));
@@ -225,7 +244,12 @@ describe('credentials in the demo', () => {
 });
 
 describe('a rollback in the demo', () => {
-	const rollBack = async ({helm, location: place}: Session, namespace: string, release: string, to: number): Promise<readonly string[]> => {
+	const rollBack = async (
+		{helm, location: place}: Session,
+		namespace: string,
+		release: string,
+		to: number,
+	): Promise<readonly string[]> => {
 		const found = await helm!.find(never);
 		const [, ...arguments_] = buildHelmRollbackCommand({
 			helm: found.ok ? found.value : null,
@@ -252,7 +276,12 @@ describe('a rollback in the demo', () => {
 		expect(await rollBack(own, 'payments', 'api', 1)).toEqual(['Rollback was a success! Happy Helming!']);
 		const history = await historyOf('payments/api', own);
 		expect(linesOf(history)).toEqual(['3 deployed', '2 pending-upgrade', '1 superseded']);
-		expect(history.revisions[0]).toMatchObject({description: 'Rollback to 1', chartVersion: '1.0.0', writer: 'Helm', completed: true});
+		expect(history.revisions[0]).toMatchObject({
+			description: 'Rollback to 1',
+			chartVersion: '1.0.0',
+			writer: 'Helm',
+			completed: true,
+		});
 		expect(history.revisions[1]).toMatchObject({scar: {releasedBy: 3}});
 		expect(history.anomalies).toEqual([]);
 		const {triage} = await valueOf(triageRelease(own, {namespace: 'payments', name: 'api', live: true}, never));
@@ -265,8 +294,13 @@ describe('a rollback in the demo', () => {
 		await rollBack(own, 'payments', 'ledger', 1);
 		const history = await historyOf('payments/ledger', own);
 		expect(linesOf(history)).toEqual(['3 deployed', '2 superseded', '1 superseded']);
-		const ran = history.revisions[0]!.record.decoded?.release?.hooks.find(({name}) => name === 'ledger-pre-rollback');
-		expect(ran?.lastRun).toMatchObject({phase: 'Succeeded', startedAt: expect.stringMatching(/^2026-11-02T03:14/v) as string});
+		const ran = history.revisions[0]!.record.decoded?.release?.hooks.find(
+			({name}) => name === 'ledger-pre-rollback',
+		);
+		expect(ran?.lastRun).toMatchObject({
+			phase: 'Succeeded',
+			startedAt: expect.stringMatching(/^2026-11-02T03:14/v) as string,
+		});
 	});
 
 	it('fails as Helm fails where an API is gone or the number is taken', async () => {

@@ -11,21 +11,37 @@ import {valueOf} from './value-of.ts';
 const folder = path.join(import.meta.dirname, '../../fixtures/scenarios');
 const {signal} = new AbortController();
 
-type Expected = {readonly row: string; readonly situation: string; readonly release: string; readonly refused: ReadonlyArray<{readonly stderr: string}>};
+type Expected = {
+	readonly row: string;
+	readonly situation: string;
+	readonly release: string;
+	readonly refused: ReadonlyArray<{readonly stderr: string}>;
+};
 
 const names = readdirSync(folder).filter(name => name !== 'demo');
-const expectedOf = (name: string): Expected => JSON.parse(readFileSync(path.join(folder, name, 'expected.json'), 'utf8')) as Expected;
+const expectedOf = (name: string): Expected =>
+	JSON.parse(readFileSync(path.join(folder, name, 'expected.json'), 'utf8')) as Expected;
 const baseOf = (name: string): string => name.replace(/-helm\d$/v, '');
 
 /** Failures that only a log tells of: it is given along where the records say nothing, or nothing is there. */
-const isTold = ({row, refused}: Expected, name: string): boolean => refused.length > 0 && (row === 'none' || name.startsWith('owned-by-another') || name.startsWith('wrong-namespace'));
+const isTold = ({row, refused}: Expected, name: string): boolean =>
+	refused.length > 0 && (row === 'none' || name.startsWith('owned-by-another') || name.startsWith('wrong-namespace'));
 
 const judge = async (name: string): Promise<Triage> => {
 	const expected = expectedOf(name);
 	const log = isTold(expected, name) ? {name: 'helm.log', faults: explainLog(expected.refused.at(-1)!.stderr)} : null;
-	const {triage} = await valueOf(triageRelease(await composed({from: path.join(folder, name)}), {
-		namespace: name.startsWith('record-moved') ? 'payments-copy' : 'payments', name: expected.release, live: true, log,
-	}, signal));
+	const {triage} = await valueOf(
+		triageRelease(
+			await composed({from: path.join(folder, name)}),
+			{
+				namespace: name.startsWith('record-moved') ? 'payments-copy' : 'payments',
+				name: expected.release,
+				live: true,
+				log,
+			},
+			signal,
+		),
+	);
 	return triage;
 };
 
@@ -113,7 +129,8 @@ const safe: Readonly<Record<string, readonly Way[]>> = {
 };
 
 /** What no way may do, by the words of its command. */
-const dangerous = /--force|--take-ownership|--no-hooks|--reuse-values|\bdelete\b|\buninstall\b|helm rollback \S+ --|patch|label /v;
+const dangerous =
+	/--force|--take-ownership|--no-hooks|--reuse-values|\bdelete\b|\buninstall\b|helm rollback \S+ --|patch|label /v;
 
 /** What the option says that it needs or does, and its command. */
 const wordsOf = ({command, needs}: Option): string => [command, needs].filter(part => part !== null).join('\n');
@@ -127,7 +144,9 @@ describe('what is recommended', () => {
 	it.each(names)('%s: is a safe way', async name => {
 		const {recommended, findings} = await judge(name);
 		expect(safe[baseOf(name)] ?? [null]).toContain(recommended?.id ?? null);
-		expect(findings.every(({confidence, recommended: way}) => confidence !== 'cannot-tell' || way === null)).toBe(true);
+		expect(findings.every(({confidence, recommended: way}) => confidence !== 'cannot-tell' || way === null)).toBe(
+			true,
+		);
 		if (recommended === null) {
 			return;
 		}
@@ -142,7 +161,9 @@ describe('what is recommended', () => {
 		const rollbacks = findings.flatMap(({options}) => options.filter(({id}) => id === 'rollback'));
 		for (const option of rollbacks) {
 			expect(option.revision).toBeGreaterThan(0);
-			expect(wordsOf(option)).toMatch(/helm rollback \S+ \d+ .*--history-max=0|set aside first|out of the way first/v);
+			expect(wordsOf(option)).toMatch(
+				/helm rollback \S+ \d+ .*--history-max=0|set aside first|out of the way first/v,
+			);
 		}
 	});
 });

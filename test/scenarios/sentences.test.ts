@@ -25,7 +25,12 @@ const odd = /[!.?]\.(?:\s|$)|[^\s.] {2,}\S|\bundefined\b|\bNaN\b|\[object /v;
 
 /** A repair of which nothing is said but its kind. */
 const bare: Omit<RepairOptions, 'fix'> = {
-	record: null, believe: null, inPlace: true, limit: 2, objects: [], finalizer: null,
+	record: null,
+	believe: null,
+	inPlace: true,
+	limit: 2,
+	objects: [],
+	finalizer: null,
 };
 
 const texts = (value: unknown): readonly string[] => {
@@ -42,22 +47,45 @@ const planTexts = (plan: Result<Plan>): readonly string[] => {
 	}
 
 	const {reasons, notes, steps} = plan.value;
-	return [...reasons.map(({message}) => message), ...notes, ...steps.flatMap(({title, effect, precondition, reverse}) => texts({title, effect, precondition, reverse}))];
+	return [
+		...reasons.map(({message}) => message),
+		...notes,
+		...steps.flatMap(({title, effect, precondition, reverse}) => texts({title, effect, precondition, reverse})),
+	];
 };
 
 describe('sentences', () => {
 	it.each(names)('%s: read as sentences', async name => {
-		const {release} = JSON.parse(readFileSync(path.join(folder, name, 'expected.json'), 'utf8')) as {release: string};
+		const {release} = JSON.parse(readFileSync(path.join(folder, name, 'expected.json'), 'utf8')) as {
+			release: string;
+		};
 		const session = await composed({from: path.join(folder, name)});
-		const query = {namespace: name.startsWith('record-moved') ? 'payments-copy' : 'payments', name: release, acknowledge: []};
+		const query = {
+			namespace: name.startsWith('record-moved') ? 'payments-copy' : 'payments',
+			name: release,
+			acknowledge: [],
+		};
 		const read = await drainSteps(collectReleaseFacts(session, {...query, live: true}, signal));
 		const triage = read.ok ? diagnose(read.value.facts) : null;
-		const offers = read.ok ? suggestRepairs(read.value.facts).map(({title, evidence, effect, needs}) => ({title, evidence, effect, needs})) : [];
+		const offers = read.ok
+			? suggestRepairs(read.value.facts).map(({title, evidence, effect, needs}) => ({
+					title,
+					evidence,
+					effect,
+					needs,
+				}))
+			: [];
 		const plans = [
 			await drainSteps(planRollback(session, {...query, to: null, flags: {}}, signal)),
 			await drainSteps(planUninstall(session, {...query, keepHistory: false, flags: {}}, signal)),
-			...await Promise.all((['failed', 'deployed', 'aside'] as const).map(async way => drainSteps(planUnlock(session, {...query, strategy: way}, signal)))),
-			...await Promise.all(fixCodes.map(async fix => drainSteps(planRepair(session, {...query, choice: {...bare, fix}}, signal)))),
+			...(await Promise.all(
+				(['failed', 'deployed', 'aside'] as const).map(async way =>
+					drainSteps(planUnlock(session, {...query, strategy: way}, signal)),
+				),
+			)),
+			...(await Promise.all(
+				fixCodes.map(async fix => drainSteps(planRepair(session, {...query, choice: {...bare, fix}}, signal))),
+			)),
 			await drainSteps(planCancelUninstall(session, query, signal)),
 		].flatMap(plan => planTexts(plan));
 		const all = [...texts(triage?.findings), ...texts(offers), ...plans];

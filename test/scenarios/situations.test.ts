@@ -10,14 +10,19 @@ import {situations} from '../support/builders/situations.ts';
 /** Situations that one major cannot get into. */
 const ofOneMajor: Readonly<Record<string, {readonly majors: readonly number[]; readonly why: string}>> = {
 	'apply-conflict': {majors: [4], why: 'Helm 3 has no server-side apply'},
-	'unattended-action': {majors: [], why: 'It depends on the local journal, which recordings do not hold; see test/cluster/unattended.test.ts'},
+	'unattended-action': {
+		majors: [],
+		why: 'It depends on the local journal, which recordings do not hold; see test/cluster/unattended.test.ts',
+	},
 };
 
 const known = new Set<string>([...situations, 'none']);
 
 describe('the incidents', () => {
 	it.each(situations)('hold %s, with each Helm that can get into it', situation => {
-		const produced = new Set(incidents.filter(incident => incident.situation === situation).flatMap(incident => incident.majors));
+		const produced = new Set(
+			incidents.filter(incident => incident.situation === situation).flatMap(incident => incident.majors),
+		);
 		expect(majors.filter(major => produced.has(major))).toEqual(ofOneMajor[situation]?.majors ?? majors);
 	});
 
@@ -32,21 +37,26 @@ describe('the incidents', () => {
 	});
 
 	it('hold what is easily got wrong besides', () => {
-		expect(incidents.map(({name}) => name)).toEqual(expect.arrayContaining([
-			'rollback-to-failed-fails',
-			'rollback-apply-failed',
-			'rollback-over-lock-fails',
-			'record-moved',
-			'taken-by-release',
-			'pruned-target',
-			'two-clients',
-			'lost-final-write',
-		]));
+		expect(incidents.map(({name}) => name)).toEqual(
+			expect.arrayContaining([
+				'rollback-to-failed-fails',
+				'rollback-apply-failed',
+				'rollback-over-lock-fails',
+				'record-moved',
+				'taken-by-release',
+				'pruned-target',
+				'two-clients',
+				'lost-final-write',
+			]),
+		);
 	});
 
 	it('are recorded, but for those whose recording would be megabytes', () => {
 		const recorded = new Set(readdirSync(path.join(import.meta.dirname, '../../fixtures/scenarios')));
-		const missing = incidents.filter(({bulky}) => !bulky).flatMap(({name, majors: of}) => of.map(major => `${name}-helm${major}`)).filter(name => !recorded.has(name));
+		const missing = incidents
+			.filter(({bulky}) => !bulky)
+			.flatMap(({name, majors: of}) => of.map(major => `${name}-helm${major}`))
+			.filter(name => !recorded.has(name));
 		expect(missing).toEqual([]);
 	});
 });

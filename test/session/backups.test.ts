@@ -6,23 +6,26 @@ const {raw} = recordOf({revision: 1, status: 'deployed'});
 
 const change = {path: 'data.a', from: '1', to: '2'};
 
-const toRecord = {object: 'Secret/shop/sh.helm.release.v1.web.v1', operation: 'patch', changes: [{path: 'info.status', from: 'deployed', to: 'failed'}]};
+const toRecord = {
+	object: 'Secret/shop/sh.helm.release.v1.web.v1',
+	operation: 'patch',
+	changes: [{path: 'info.status', from: 'deployed', to: 'failed'}],
+};
 
 const toObject = {
 	subject: 'object',
 	object: 'ConfigMap/shop/web',
 	operation: 'patch',
 	changes: [{...change, pointer: '/data/a'}],
-	target: {
-		apiVersion: 'v1', kind: 'ConfigMap', namespace: 'shop', name: 'web', uid: 'u', resourceVersion: '1',
-	},
+	target: {apiVersion: 'v1', kind: 'ConfigMap', namespace: 'shop', name: 'web', uid: 'u', resourceVersion: '1'},
 	propagation: null,
 	disowned: [{manager: 'kubectl', operation: 'Update'}],
 	owned: [],
 };
 
 const plan = (...writes: readonly unknown[]) => ({
-	name: backupPlanFileName, content: JSON.stringify({
+	name: backupPlanFileName,
+	content: JSON.stringify({
 		action: 'adopt',
 		digest: 'd',
 		release: {namespace: 'shop', name: 'web', driver: 'secret'},
@@ -37,7 +40,13 @@ const saved = {name: getResourceBackupPath('ConfigMap/shop/web'), content: '{"ki
 
 describe('a backup that is read back', () => {
 	it('of an older version had records alone, and did not say so', () => {
-		expect(parseBackup('id', [plan(toRecord), record])).toMatchObject({ok: true, value: {plan: {writes: [{...toRecord, subject: 'record'}]}, records: [{object: {name: 'sh.helm.release.v1.web.v1'}}]}});
+		expect(parseBackup('id', [plan(toRecord), record])).toMatchObject({
+			ok: true,
+			value: {
+				plan: {writes: [{...toRecord, subject: 'record'}]},
+				records: [{object: {name: 'sh.helm.release.v1.web.v1'}}],
+			},
+		});
 	});
 
 	it('has live objects beside its records', () => {

@@ -6,9 +6,7 @@ import {buildStored} from '../support/builders/record.ts';
 import {buildSession} from '../support/builders/session.ts';
 
 const {signal} = new AbortController();
-const here = {
-	namespace: 'shop', name: 'web', revision: null, driver: 'secret',
-} as const;
+const here = {namespace: 'shop', name: 'web', revision: null, driver: 'secret'} as const;
 
 const records = [
 	buildStored({revision: 1, namespace: 'staging', status: 'superseded'}),
@@ -30,20 +28,25 @@ const found = async (listing: Partial<ReleaseRecordListing> = {}, stored = recor
 
 describe('findSameNameReleases', () => {
 	it('finds the newest record of the name in each other place', async () => {
-		expect(await found()).toEqual({known: true, value: [
-			{
-				namespace: 'staging', driver: 'secret', revision: 2, status: 'deployed',
-			},
-			{
-				namespace: 'shop', driver: 'configmap', revision: 3, status: 'deployed',
-			},
-		]});
+		expect(await found()).toEqual({
+			known: true,
+			value: [
+				{namespace: 'staging', driver: 'secret', revision: 2, status: 'deployed'},
+				{namespace: 'shop', driver: 'configmap', revision: 3, status: 'deployed'},
+			],
+		});
 	});
 
 	it('knows that there is none only where all could be read', async () => {
 		expect(await found({}, [])).toEqual({known: true, value: []});
-		expect(await found({narrowedTo: 'shop'}, [])).toMatchObject({known: false, why: 'forbidden', verb: 'list secrets in all namespaces'});
-		expect(await found({readErrors: [fail('forbidden', 'You may not.').problem]}, [])).toMatchObject({known: false});
+		expect(await found({narrowedTo: 'shop'}, [])).toMatchObject({
+			known: false,
+			why: 'forbidden',
+			verb: 'list secrets in all namespaces',
+		});
+		expect(await found({readErrors: [fail('forbidden', 'You may not.').problem]}, [])).toMatchObject({
+			known: false,
+		});
 	});
 
 	it('knows what it found all the same', async () => {

@@ -11,13 +11,17 @@ import {valueOf} from '../scenarios/value-of.ts';
 import {composed} from '../support/builders/session-options.ts';
 
 const {signal} = new AbortController();
-const open = async (name: string): Promise<Session> => composed({from: path.join(import.meta.dirname, '../../fixtures/scenarios', name)});
+const open = async (name: string): Promise<Session> =>
+	composed({from: path.join(import.meta.dirname, '../../fixtures/scenarios', name)});
 const triage = async (session: Session, live = true) => {
 	const value = await valueOf(triageRelease(session, {namespace: 'payments', name: 'api', live}, signal));
 	return value.triage;
 };
 
-const over = (session: Session, cluster: Partial<Cluster>): Session => ({...session, cluster: {...session.cluster!, ...cluster}});
+const over = (session: Session, cluster: Partial<Cluster>): Session => ({
+	...session,
+	cluster: {...session.cluster!, ...cluster},
+});
 
 describe('live facts', () => {
 	it('are read only where they are asked for', async () => {
@@ -30,24 +34,32 @@ describe('live facts', () => {
 	});
 
 	it('that may not be read leave a stale lock undecided, and name the verb', async () => {
-		const session = over(await open('lost-final-write-helm4'), {read: async targets => targets.map(() => fail('forbidden', 'You may not get it.'))});
+		const session = over(await open('lost-final-write-helm4'), {
+			read: async targets => targets.map(() => fail('forbidden', 'You may not get it.')),
+		});
 		const found = await triage({...session, backend: 'cluster'});
 		expect(found).toMatchObject({verdict: 'cannot-tell', recommended: null});
 		expect(found.findings[0]?.title).toBe('The upgrade to 2 has no end: whether its work is done cannot be told.');
-		expect(found.findings[0]?.evidence.map(({what}) => what).join(' ')).toMatch(/missing rights: .*get Deployment/v);
+		expect(found.findings[0]?.evidence.map(({what}) => what).join(' ')).toMatch(
+			/missing rights: .*get Deployment/v,
+		);
 		expect(found.unknown.map(({verb}) => verb)).toContain('get Deployment');
 	});
 
 	it('that fail as a whole stop no verdict', async () => {
-		const session = over(await open('hand-edited-helm4'), {discover: async () => fail('unreachable', 'The server does not answer.')});
+		const session = over(await open('hand-edited-helm4'), {
+			discover: async () => fail('unreachable', 'The server does not answer.'),
+		});
 		const found = await triage({...session, backend: 'cluster'});
 		expect(found.findings).toEqual([]);
-		expect(found.unknown.map(({what}) => what)).toContain('how live differs from what Helm stored: reading it failed');
+		expect(found.unknown.map(({what}) => what)).toContain(
+			'how live differs from what Helm stored: reading it failed',
+		);
 	});
 
 	it('of a folder that holds records alone were not asked for', async () => {
 		const session = over(await open('lost-final-write-helm4'), {
-			read: async targets => targets.map(() => ({ok: true, value: {found: 'unseen'}} as const)),
+			read: async targets => targets.map(() => ({ok: true, value: {found: 'unseen'}}) as const),
 			list: async () => fail('not-found', 'It holds none.'),
 		});
 		expect(await triage(session)).toMatchObject({verdict: 'stale', live: null, recommended: {id: 'rollback'}});
@@ -56,12 +68,14 @@ describe('live facts', () => {
 	it('cost one reading of each object, however many revisions are compared', async () => {
 		const session = await open('lost-final-write-helm4');
 		const names: string[] = [];
-		await triage(over(session, {
-			async read(targets, stop) {
-				names.push(...targets.map(({kind, name}) => `${kind}/${name}`));
-				return session.cluster!.read(targets, stop);
-			},
-		}));
+		await triage(
+			over(session, {
+				async read(targets, stop) {
+					names.push(...targets.map(({kind, name}) => `${kind}/${name}`));
+					return session.cluster!.read(targets, stop);
+				},
+			}),
+		);
 		expect(names.length).toBeGreaterThan(3);
 		expect(names.toSorted()).toEqual([...new Set(names)].toSorted());
 	});
@@ -69,10 +83,16 @@ describe('live facts', () => {
 
 describe('a recording', () => {
 	it('says of an object that it is missing where every object of its kind was listed, though none is held', async () => {
-		const report = await valueOf(inspectDrift(await open('object-deleted-by-hand-helm4'), {
-			namespace: 'payments', name: 'api', revision: null, server: false,
-		}, signal));
-		expect(report.objects.filter(({state}) => state !== 'equal').map(({kind, state}) => [kind, state])).toEqual([['Service', 'missing']]);
+		const report = await valueOf(
+			inspectDrift(
+				await open('object-deleted-by-hand-helm4'),
+				{namespace: 'payments', name: 'api', revision: null, server: false},
+				signal,
+			),
+		);
+		expect(report.objects.filter(({state}) => state !== 'equal').map(({kind, state}) => [kind, state])).toEqual([
+			['Service', 'missing'],
+		]);
 		expect(report.summary).toMatchObject({missing: 1, unknown: 0});
 	});
 });
@@ -89,7 +109,12 @@ describe('createCachedCluster', () => {
 			},
 		});
 		const query = {
-			apiVersion: 'v1', kind: 'ConfigMap', namespace: 'payments', labelSelector: null, fieldSelector: null, limit: null,
+			apiVersion: 'v1',
+			kind: 'ConfigMap',
+			namespace: 'payments',
+			labelSelector: null,
+			fieldSelector: null,
+			limit: null,
 		};
 		const {limit, ...rest} = query;
 		expect(await cluster.list({limit, ...rest}, signal)).toBe(await cluster.list(query, signal));

@@ -2,7 +2,12 @@ import {describe, expect, it} from 'vitest';
 import {parse} from 'yaml';
 import type {StoredRecord} from '../../source/kubernetes/object-metadata.ts';
 import type {Cluster} from '../../source/kubernetes/types.ts';
-import {readReleasePart, recoverValues, type RecoverValuesInput, type ShowInput} from '../../source/session/show-part.ts';
+import {
+	readReleasePart,
+	recoverValues,
+	type RecoverValuesInput,
+	type ShowInput,
+} from '../../source/session/show-part.ts';
 import {fail, ok} from '../../source/shared/result.ts';
 import {buildStored} from '../support/builders/record.ts';
 import {recordsOf} from '../support/builders/recording.ts';
@@ -11,7 +16,12 @@ import {demoSession} from '../support/ui/demo-session.ts';
 
 const never = new AbortController().signal;
 const input: RecoverValuesInput = {
-	namespace: 'payments', name: 'api', revision: 1, file: 'values-1.yaml', overwrite: false, person: 'ada',
+	namespace: 'payments',
+	name: 'api',
+	revision: 1,
+	file: 'values-1.yaml',
+	overwrite: false,
+	person: 'ada',
 };
 
 const recover = async (changes: Partial<RecoverValuesInput> = {}, scenario = 'values-lost-helm4') => {
@@ -23,15 +33,41 @@ const recover = async (changes: Partial<RecoverValuesInput> = {}, scenario = 'va
 describe('recovering the values of a revision', () => {
 	it('writes what the user had given, in the clear, as YAML that reads back', async () => {
 		const {result, memory} = await recover();
-		expect(result).toMatchObject({ok: true, value: {release: {namespace: 'payments', name: 'api', revision: 1}, file: 'memory of this demo, values-1.yaml', keys: 3, fault: null}});
-		expect(parse(memory.files.saved.get('values-1.yaml')!)).toEqual({mode: 'green', password: 'not-a-real-password-2', replicas: 4});
+		expect(result).toMatchObject({
+			ok: true,
+			value: {
+				release: {namespace: 'payments', name: 'api', revision: 1},
+				file: 'memory of this demo, values-1.yaml',
+				keys: 3,
+				fault: null,
+			},
+		});
+		expect(parse(memory.files.saved.get('values-1.yaml')!)).toEqual({
+			mode: 'green',
+			password: 'not-a-real-password-2',
+			replicas: 4,
+		});
 	});
 
 	it('is journalled before and after, without a value', async () => {
 		const {memory} = await recover();
 		expect(memory.files.journalled).toMatchObject([
-			{person: 'ada', release: 'payments/api', action: 'recover', step: 'values of revision 1', result: 'started', reason: 'to values-1.yaml'},
-			{person: 'ada', release: 'payments/api', action: 'recover', step: 'values of revision 1', result: 'written', reason: 'to memory of this demo, values-1.yaml'},
+			{
+				person: 'ada',
+				release: 'payments/api',
+				action: 'recover',
+				step: 'values of revision 1',
+				result: 'started',
+				reason: 'to values-1.yaml',
+			},
+			{
+				person: 'ada',
+				release: 'payments/api',
+				action: 'recover',
+				step: 'values of revision 1',
+				result: 'written',
+				reason: 'to memory of this demo, values-1.yaml',
+			},
 		]);
 		expect(JSON.stringify(memory.files.journalled)).not.toMatch(/green|not-a-real/v);
 	});
@@ -67,7 +103,13 @@ describe('recovering the values of a revision', () => {
 
 const {signal} = new AbortController();
 const asked: ShowInput = {
-	namespace: 'payments', name: 'api', revision: null, part: 'values', all: false, reveal: false, contents: false,
+	namespace: 'payments',
+	name: 'api',
+	revision: null,
+	part: 'values',
+	all: false,
+	reveal: false,
+	contents: false,
 };
 
 const show = async (records: readonly StoredRecord[], input: Partial<ShowInput>, world: SessionInput = {}) => {
@@ -82,22 +124,40 @@ const two = recordsOf('healthy-web-helm4');
 describe('which record is shown', () => {
 	it('the last one for Helm, without a revision', async () => {
 		const {result, steps} = await show(two, {part: 'metadata'});
-		expect(result).toMatchObject({ok: true, value: {part: 'metadata', fault: null, release: {namespace: 'payments', name: 'api', revision: 2}, value: {revision: 2, status: 'deployed'}}});
+		expect(result).toMatchObject({
+			ok: true,
+			value: {
+				part: 'metadata',
+				fault: null,
+				release: {namespace: 'payments', name: 'api', revision: 2},
+				value: {revision: 2, status: 'deployed'},
+			},
+		});
 		expect(steps.every(({kind}) => kind === 'progress')).toBe(true);
 	});
 
 	it('the one that is named', async () => {
 		const {result} = await show(two, {part: 'metadata', revision: 1});
-		expect(result).toMatchObject({ok: true, value: {release: {revision: 1}, value: {revision: 1, status: 'superseded'}}});
+		expect(result).toMatchObject({
+			ok: true,
+			value: {release: {revision: 1}, value: {revision: 1, status: 'superseded'}},
+		});
 	});
 
 	it('none that is not there, and the others are named', async () => {
 		const {result} = await show(two, {revision: 7});
-		expect(result).toEqual({ok: false, problem: {code: 'not-found', message: 'api has no revision 7.', hint: 'It has 2, 1.'}});
+		expect(result).toEqual({
+			ok: false,
+			problem: {code: 'not-found', message: 'api has no revision 7.', hint: 'It has 2, 1.'},
+		});
 	});
 
 	it('none that may not be read, which is no fault of the record', async () => {
-		const {result} = await show(two, {revision: 2}, {refuse: () => ({code: 'forbidden', message: 'You may not get secrets in shop.', hint: null})});
+		const {result} = await show(
+			two,
+			{revision: 2},
+			{refuse: () => ({code: 'forbidden', message: 'You may not get secrets in shop.', hint: null})},
+		);
 		expect(result).toMatchObject({ok: false, problem: {code: 'forbidden'}});
 	});
 });
@@ -110,7 +170,8 @@ describe('each part', () => {
 });
 
 describe('the contents of a manifest', () => {
-	const manifest = '---\n# Source: web/templates/a.yaml\napiVersion: example.com/v1\nkind: Gadget\nmetadata: {name: a}\n---\n# nothing\n---\nprogress\n';
+	const manifest =
+		'---\n# Source: web/templates/a.yaml\napiVersion: example.com/v1\nkind: Gadget\nmetadata: {name: a}\n---\n# nothing\n---\nprogress\n';
 	const odd = buildStored({revision: 1, name: 'api', namespace: 'payments', manifest});
 	const contents = async (world: SessionInput, input: Partial<ShowInput> = {}) => {
 		const {result} = await show([odd], {part: 'manifest', contents: true, ...input}, world);
@@ -118,7 +179,10 @@ describe('the contents of a manifest', () => {
 	};
 
 	const found = (address: string) => ({
-		objects: [{address, source: 'web/templates/a.yaml', line: 3, faults: []}, {address: null, source: null, line: 9, faults: [{code: 'not-an-object'}]}],
+		objects: [
+			{address, source: 'web/templates/a.yaml', line: 3, faults: []},
+			{address: null, source: null, line: 9, faults: [{code: 'not-an-object'}]},
+		],
 		emptyDocuments: 1,
 	});
 
@@ -133,9 +197,13 @@ describe('the contents of a manifest', () => {
 
 	it('have their addresses from the cluster where it answers', async () => {
 		const {session} = buildSession([odd]);
-		const address = async (discovered: Awaited<ReturnType<Cluster['discover']>>): Promise<string | null | undefined> => {
+		const address = async (
+			discovered: Awaited<ReturnType<Cluster['discover']>>,
+		): Promise<string | null | undefined> => {
 			const cluster = {discover: async () => discovered} as unknown as Cluster;
-			const {result} = await drain(readReleasePart({...session, cluster}, {...asked, part: 'manifest', contents: true}, signal));
+			const {result} = await drain(
+				readReleasePart({...session, cluster}, {...asked, part: 'manifest', contents: true}, signal),
+			);
 			return result.ok ? result.value.contents?.objects[0]?.address : undefined;
 		};
 

@@ -14,10 +14,14 @@ const report = async (session: Session) => valueIn(await drainSteps(createReleas
 
 describe('changes after an action', () => {
 	/** Parses `REVISION:STATUS` items. A trailing `*` marks a record that was saved again. */
-	const records = (text: string): ObservedRecord[] => text.split(' ').filter(Boolean).map(item => {
-		const [name, status] = item.replace('*', '').split(':') as [string, string];
-		return {name, uid: name, resourceVersion: item, revision: Number(name), status};
-	});
+	const records = (text: string): ObservedRecord[] =>
+		text
+			.split(' ')
+			.filter(Boolean)
+			.map(item => {
+				const [name, status] = item.replace('*', '').split(':') as [string, string];
+				return {name, uid: name, resourceVersion: item, revision: Number(name), status};
+			});
 
 	it.each([
 		['a running upgrade', '1:deployed 2:failed', '1:deployed 2:failed 3:pending-upgrade', [3], []],
@@ -26,8 +30,20 @@ describe('changes after an action', () => {
 		['an upgrade of a failed install', '1:failed', '1:superseded 2:deployed', [2], []],
 		['a reinstall', '', '1:deployed', [1], []],
 		['the old client finishing', '1:deployed 2:failed', '1:superseded 2:deployed', [], [1, 2]],
-		['the old client finishing after a deploy', '1:deployed 2:failed', '1:superseded 2:deployed 3:deployed', [3], [2]],
-		['the old client rolling back with --atomic', '1:deployed 2:failed', '1:superseded 2:failed* 3:deployed', [3], [2]],
+		[
+			'the old client finishing after a deploy',
+			'1:deployed 2:failed',
+			'1:superseded 2:deployed 3:deployed',
+			[3],
+			[2],
+		],
+		[
+			'the old client rolling back with --atomic',
+			'1:deployed 2:failed',
+			'1:superseded 2:failed* 3:deployed',
+			[3],
+			[2],
+		],
 	])('classifies %s', (...[, before, after, deploys, late]) => {
 		expect(classifyLaterChanges(records(before), records(after))).toMatchObject({
 			deploys: deploys.map(revision => ({revision})),
@@ -41,10 +57,18 @@ describe('the watch after an unlock', () => {
 		const world = worldFor('failed');
 		const {session} = world;
 		const unlock = await confirmUnlock(session, 'failed');
-		const {facts} = valueIn(await unlock.run({...session, clock: {...session.clock, async sleep() {
-			writeAs(world, 'Helm', {...stuck[1]!, status: 'superseded'});
-			writeAs(world, 'Helm', {revision: 4, status: 'deployed'});
-		}}}));
+		const {facts} = valueIn(
+			await unlock.run({
+				...session,
+				clock: {
+					...session.clock,
+					async sleep() {
+						writeAs(world, 'Helm', {...stuck[1]!, status: 'superseded'});
+						writeAs(world, 'Helm', {revision: 4, status: 'deployed'});
+					},
+				},
+			}),
+		);
 		expect(facts).toContain('The newest record is revision 4, deployed.');
 		expect(facts).toContain('A new deploy created revision 4 (deployed) after this action.');
 		expect(await report(session)).toMatchObject({acts: [{result: 'succeeded', details: facts}]});
@@ -54,11 +78,20 @@ describe('the watch after an unlock', () => {
 		const world = worldFor('failed');
 		const {session} = world;
 		const unlock = await confirmUnlock(session, 'failed');
-		const {facts} = valueIn(await unlock.run({...session, watchFor: 0, writer: {...session.writer!, async rewrite(...write) {
-			const written = await session.writer!.rewrite(...write);
-			writeAs(world, 'Helm', {revision: 4, status: 'pending-upgrade'});
-			return written;
-		}}}));
+		const {facts} = valueIn(
+			await unlock.run({
+				...session,
+				watchFor: 0,
+				writer: {
+					...session.writer!,
+					async rewrite(...write) {
+						const written = await session.writer!.rewrite(...write);
+						writeAs(world, 'Helm', {revision: 4, status: 'pending-upgrade'});
+						return written;
+					},
+				},
+			}),
+		);
 		expect(facts).toContain('A new deploy created revision 4 (pending-upgrade) after this action.');
 	});
 
@@ -76,10 +109,16 @@ describe('report', () => {
 	it('includes a concurrent deploy during a successful rollback', async () => {
 		const world = worldOf(stuck.slice(0, 2));
 		const helm = world.session.helm!;
-		const session: Session = {...world.session, helm: {...helm, async * run(...command) {
-			writeAs(world, 'Helm', {...stuck[2]!, status: 'failed'});
-			return yield * helm.run(...command);
-		}}};
+		const session: Session = {
+			...world.session,
+			helm: {
+				...helm,
+				async *run(...command) {
+					writeAs(world, 'Helm', {...stuck[2]!, status: 'failed'});
+					return yield* helm.run(...command);
+				},
+			},
+		};
 		const {result} = await execute({...world, session}, await planOf(world, {to: 1}));
 		const {acts} = await report(session);
 		expect(acts).toMatchObject([{result: 'succeeded', details: valueIn(result).facts}]);
@@ -88,7 +127,11 @@ describe('report', () => {
 
 	it('describes an uninstalled release from the journal and the backup', async () => {
 		const {session} = worldOf(stuck.slice(0, 2), {live: live('web')});
-		const plan = valueIn(await drainSteps(planUninstall(session, {...release, keepHistory: false, acknowledge: [], flags: {}}, signal)));
+		const plan = valueIn(
+			await drainSteps(
+				planUninstall(session, {...release, keepHistory: false, acknowledge: [], flags: {}}, signal),
+			),
+		);
 		valueIn(await drainSteps(executeUninstall(session, {plan}, signal)));
 		expect(await report(session)).toMatchObject({
 			acts: [{action: 'uninstall', result: 'succeeded', before: [{revision: 2}, {revision: 1}]}],

@@ -5,7 +5,12 @@ import {printYaml} from '../../source/shared/print-yaml.ts';
 
 const yamlOptions = {version: '1.1', lineWidth: 0} as const;
 
-const lines = fc.array(fc.constantFrom('a', 'a: b', ' b', '', '\t', ' ', 'c ', '---', '--- d', '...', '%e', '# f', '- g'), {minLength: 1, maxLength: 8}).map(parts => parts.join('\n'));
+const lines = fc
+	.array(fc.constantFrom('a', 'a: b', ' b', '', '\t', ' ', 'c ', '---', '--- d', '...', '%e', '# f', '- g'), {
+		minLength: 1,
+		maxLength: 8,
+	})
+	.map(parts => parts.join('\n'));
 
 describe('a text of several lines', () => {
 	it.each([
@@ -19,13 +24,16 @@ describe('a text of several lines', () => {
 	});
 
 	it('is printed as the library prints it, behind a key and alone', () => {
-		fc.assert(fc.property(lines, text => {
-			if (!text.includes('\n')) {
-				return;
-			}
+		fc.assert(
+			fc.property(lines, text => {
+				if (!text.includes('\n')) {
+					return;
+				}
 
-			expect(printYaml({k: text})).toBe(stringify({k: text}, yamlOptions));
-			expect(printYaml(text)).toBe(stringify(text, yamlOptions));
-		}), {numRuns: 2000});
+				expect(printYaml({k: text})).toBe(stringify({k: text}, yamlOptions));
+				expect(printYaml(text)).toBe(stringify(text, yamlOptions));
+			}),
+			{numRuns: 2000},
+		);
 	});
 });

@@ -1,5 +1,11 @@
 import {describe, expect, it} from 'vitest';
-import {formatFieldPath, isPathPrefix, isSameSegment, lookupField, type FieldPath} from '../../source/shared/field-path.ts';
+import {
+	formatFieldPath,
+	isPathPrefix,
+	isSameSegment,
+	lookupField,
+	type FieldPath,
+} from '../../source/shared/field-path.ts';
 import {isJsonEqual, isJsonSuperset, type JsonValue} from '../../source/shared/json.ts';
 
 const object: JsonValue = {
@@ -13,13 +19,46 @@ describe('lookupField', () => {
 		expect(lookupField(object, ['metadata', 'labels', 'a.b/c'])).toEqual({value: 'x'});
 		expect(lookupField(object, ['metadata', 'empty'])).toEqual({value: null});
 		expect(lookupField(object, ['spec', 'ports', 1, 'protocol'])).toEqual({value: 'UDP'});
-		expect(lookupField(object, ['spec', 'ports', {keys: [['port', 53], ['protocol', 'TCP']]}])).toEqual({value: {port: 53}});
-		expect(lookupField(object, ['spec', 'ports', {keys: [['port', 53], ['protocol', 'UDP']]}, 'port'])).toEqual({value: 53});
+		expect(
+			lookupField(object, [
+				'spec',
+				'ports',
+				{
+					keys: [
+						['port', 53],
+						['protocol', 'TCP'],
+					],
+				},
+			]),
+		).toEqual({value: {port: 53}});
+		expect(
+			lookupField(object, [
+				'spec',
+				'ports',
+				{
+					keys: [
+						['port', 53],
+						['protocol', 'UDP'],
+					],
+				},
+				'port',
+			]),
+		).toEqual({value: 53});
 		expect(lookupField(object, ['spec', 'set', {value: {b: 1}}])).toEqual({value: {b: 1}});
 	});
 
 	it('finds nothing where a step leads nowhere', () => {
-		for (const path of [['nothing'], ['constructor'], ['spec', 'ports', 9], ['spec', 'ports', -1], ['spec', 'ports', 'port'], ['spec', 0], ['metadata', 'empty', 'x'], ['spec', 'set', {value: 'z'}], ['spec', 'ports', {keys: [['port', 1] as const]}]]) {
+		for (const path of [
+			['nothing'],
+			['constructor'],
+			['spec', 'ports', 9],
+			['spec', 'ports', -1],
+			['spec', 'ports', 'port'],
+			['spec', 0],
+			['metadata', 'empty', 'x'],
+			['spec', 'set', {value: 'z'}],
+			['spec', 'ports', {keys: [['port', 1] as const]}],
+		]) {
 			expect(lookupField(object, path)).toBeNull();
 		}
 	});
@@ -27,22 +66,73 @@ describe('lookupField', () => {
 
 describe('valueAt in a long list', () => {
 	const names = ['a', 'b', 'c', 'd', 'e', 'f', 'g', 'h', 'i', 'j'];
-	const ports = names.map((name, index) => ({port: index, name, ...index % 2 === 0 && {protocol: 'UDP'}}));
+	const ports = names.map((name, index) => ({port: index, name, ...(index % 2 === 0 && {protocol: 'UDP'})}));
 
 	it('finds items by one key, by several and by none that they have', () => {
 		expect(lookupField(ports, [{keys: [['name', 'j']]}, 'port'])).toEqual({value: 9});
 		expect(lookupField(ports, [{keys: [['port', 9]]}, 'name'])).toEqual({value: 'j'});
-		expect(lookupField(ports, [{keys: [['protocol', 'TCP'], ['port', 9]]}, 'name'])).toEqual({value: 'j'});
-		expect(lookupField(ports, [{keys: [['port', 8], ['protocol', 'UDP']]}, 'name'])).toEqual({value: 'i'});
-		for (const keys of [[['port', 8]], [['port', 9], ['protocol', 'UDP']], [['name', 'z']], [['ip', 'j']]] as ReadonlyArray<ReadonlyArray<readonly [string, JsonValue]>>) {
+		expect(
+			lookupField(ports, [
+				{
+					keys: [
+						['protocol', 'TCP'],
+						['port', 9],
+					],
+				},
+				'name',
+			]),
+		).toEqual({value: 'j'});
+		expect(
+			lookupField(ports, [
+				{
+					keys: [
+						['port', 8],
+						['protocol', 'UDP'],
+					],
+				},
+				'name',
+			]),
+		).toEqual({value: 'i'});
+		for (const keys of [
+			[['port', 8]],
+			[
+				['port', 9],
+				['protocol', 'UDP'],
+			],
+			[['name', 'z']],
+			[['ip', 'j']],
+		] as ReadonlyArray<ReadonlyArray<readonly [string, JsonValue]>>) {
 			expect(lookupField(ports, [{keys}])).toBeNull();
 		}
 	});
 
 	it('finds an item that lacks one of the keys, and the first of two', () => {
-		const list: JsonValue = [...names.map(name => ({name, zone: 'x'})), {name: 'k'}, 'odd', {name: 'a', zone: 'x', second: true}];
-		expect(lookupField(list, [{keys: [['name', 'k'], ['zone', 'y']]}])).toEqual({value: {name: 'k'}});
-		expect(lookupField(list, [{keys: [['name', 'a'], ['zone', 'x']]}])).toEqual({value: {name: 'a', zone: 'x'}});
+		const list: JsonValue = [
+			...names.map(name => ({name, zone: 'x'})),
+			{name: 'k'},
+			'odd',
+			{name: 'a', zone: 'x', second: true},
+		];
+		expect(
+			lookupField(list, [
+				{
+					keys: [
+						['name', 'k'],
+						['zone', 'y'],
+					],
+				},
+			]),
+		).toEqual({value: {name: 'k'}});
+		expect(
+			lookupField(list, [
+				{
+					keys: [
+						['name', 'a'],
+						['zone', 'x'],
+					],
+				},
+			]),
+		).toEqual({value: {name: 'a', zone: 'x'}});
 	});
 });
 
@@ -63,7 +153,18 @@ describe('isSameSegment', () => {
 describe('sameValue and covers', () => {
 	it('are strict about types and blind to the order of keys', () => {
 		expect(isJsonEqual({a: 1, b: [1, {c: null}]}, {b: [1, {c: null}], a: 1})).toBe(true);
-		for (const [one, other] of [[1, '1'], [[], {}], [null, {}], [[1, 2], [2, 1]], [{a: 1}, {a: 1, b: 2}], [{a: 1}, {b: 1}], [[1], [1, 1]]] as const) {
+		for (const [one, other] of [
+			[1, '1'],
+			[[], {}],
+			[null, {}],
+			[
+				[1, 2],
+				[2, 1],
+			],
+			[{a: 1}, {a: 1, b: 2}],
+			[{a: 1}, {b: 1}],
+			[[1], [1, 1]],
+		] as const) {
 			expect(isJsonEqual(one, other)).toBe(false);
 			expect(isJsonEqual(other, one)).toBe(false);
 		}
@@ -71,7 +172,14 @@ describe('sameValue and covers', () => {
 
 	it('take more keys than are wanted, in items of lists too, and no more items', () => {
 		expect(isJsonSuperset({a: 1, b: 2, list: [{c: 1, d: 2}]}, {a: 1, list: [{c: 1}], gone: null})).toBe(true);
-		const wants: readonly JsonValue[] = [{a: 2}, {z: 1}, {list: []}, {list: [{c: 2}]}, {list: [{c: 1}, {c: 1}]}, {b: {}}];
+		const wants: readonly JsonValue[] = [
+			{a: 2},
+			{z: 1},
+			{list: []},
+			{list: [{c: 2}]},
+			{list: [{c: 1}, {c: 1}]},
+			{b: {}},
+		];
 		for (const want of wants) {
 			expect(isJsonSuperset({a: 1, b: 2, list: [{c: 1, d: 2}]}, want)).toBe(false);
 		}
@@ -89,8 +197,22 @@ describe('formatFieldPath', () => {
 		[['data', '0'], 'data["0"]'],
 		[['$schema'], '$schema'],
 		[['a.b', 'c'], '["a.b"].c'],
-		[['spec', 'template', 'spec', 'containers', {keys: [['name', 'api']]}, 'image'], 'spec.template.spec.containers[name=api].image'],
-		[['ports', {keys: [['port', 1935], ['protocol', 'UDP']]}], 'ports[port=1935,protocol=UDP]'],
+		[
+			['spec', 'template', 'spec', 'containers', {keys: [['name', 'api']]}, 'image'],
+			'spec.template.spec.containers[name=api].image',
+		],
+		[
+			[
+				'ports',
+				{
+					keys: [
+						['port', 1935],
+						['protocol', 'UDP'],
+					],
+				},
+			],
+			'ports[port=1935,protocol=UDP]',
+		],
 		[['spec', 'args', 2], 'spec.args[2]'],
 		[['metadata', 'finalizers', {value: 'a/b'}], 'metadata.finalizers[=a/b]'],
 		[['spec', 'flags', {value: true}], 'spec.flags[=true]'],
@@ -107,6 +229,13 @@ describe('isPathPrefix', () => {
 
 	it('is no neighbour and nothing further in', () => {
 		const path: FieldPath = ['spec', 'ports', {keys: [['port', 80]]}];
-		expect([['spec', 'port'], ['spec', 'ports', 0], ['spec', 'ports', {keys: [['port', 81]]}], [...path, 'name']].some(around => isPathPrefix(around as FieldPath, path))).toBe(false);
+		expect(
+			[
+				['spec', 'port'],
+				['spec', 'ports', 0],
+				['spec', 'ports', {keys: [['port', 81]]}],
+				[...path, 'name'],
+			].some(around => isPathPrefix(around as FieldPath, path)),
+		).toBe(false);
 	});
 });

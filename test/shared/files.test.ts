@@ -26,9 +26,15 @@ describe('a file that a person asks for', () => {
 	it('never takes the place of another one unasked', async () => {
 		const file = path.join(folder, 'values.yaml');
 		await writeFile(file, 'mine');
-		expect(await saveFile(file, 'a: 1\n', false)).toMatchObject({ok: false, problem: {code: 'usage', message: `${file} exists already, and is not overwritten.`}});
+		expect(await saveFile(file, 'a: 1\n', false)).toMatchObject({
+			ok: false,
+			problem: {code: 'usage', message: `${file} exists already, and is not overwritten.`},
+		});
 		await symlink(path.join(folder, 'nowhere'), path.join(folder, 'link'));
-		expect(await saveFile(path.join(folder, 'link'), 'a: 1\n', false)).toMatchObject({ok: false, problem: {code: 'usage'}});
+		expect(await saveFile(path.join(folder, 'link'), 'a: 1\n', false)).toMatchObject({
+			ok: false,
+			problem: {code: 'usage'},
+		});
 		expect(await readFile(file, 'utf8')).toBe('mine');
 		expect(await readdir(folder)).toEqual(['link', 'values.yaml']);
 	});
@@ -49,9 +55,18 @@ describe('a file that a person asks for', () => {
 
 	it('says why it cannot be written, and leaves nothing behind', async () => {
 		await mkdir(path.join(folder, 'sub'));
-		expect(await saveFile(path.join(folder, 'sub'), 'a', true)).toMatchObject({ok: false, problem: {code: 'usage', message: `${path.join(folder, 'sub')} is no file that can be replaced.`}});
-		expect(await saveFile(path.join(folder, 'none', 'values.yaml'), 'a', false)).toMatchObject({ok: false, problem: {code: 'usage', message: expect.stringContaining('it does not exist') as string}});
-		expect(await saveFile(path.join(folder, 'none', 'values.yaml'), 'a', true)).toMatchObject({ok: false, problem: {code: 'usage'}});
+		expect(await saveFile(path.join(folder, 'sub'), 'a', true)).toMatchObject({
+			ok: false,
+			problem: {code: 'usage', message: `${path.join(folder, 'sub')} is no file that can be replaced.`},
+		});
+		expect(await saveFile(path.join(folder, 'none', 'values.yaml'), 'a', false)).toMatchObject({
+			ok: false,
+			problem: {code: 'usage', message: expect.stringContaining('it does not exist') as string},
+		});
+		expect(await saveFile(path.join(folder, 'none', 'values.yaml'), 'a', true)).toMatchObject({
+			ok: false,
+			problem: {code: 'usage'},
+		});
 		expect(await readdir(folder)).toEqual(['sub']);
 	});
 });

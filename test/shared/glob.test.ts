@@ -26,10 +26,12 @@ describe('a name pattern', () => {
 	it('says what the same expression says', () => {
 		const letters = fc.string({unit: fc.constantFrom('a', 'b', '-'), maxLength: 12});
 		const patterns = fc.string({unit: fc.constantFrom('a', 'b', '-', '*', '?'), maxLength: 8});
-		fc.assert(fc.property(patterns, letters, (pattern, name) => {
-			const expression = new RegExp(`^${pattern.replaceAll('*', '.*').replaceAll('?', '.')}$`, 'v');
-			expect(matchesGlob(createGlob(pattern), name)).toBe(expression.test(name));
-		}));
+		fc.assert(
+			fc.property(patterns, letters, (pattern, name) => {
+				const expression = new RegExp(`^${pattern.replaceAll('*', '.*').replaceAll('?', '.')}$`, 'v');
+				expect(matchesGlob(createGlob(pattern), name)).toBe(expression.test(name));
+			}),
+		);
 	});
 
 	it('takes no longer for a pattern of many stars', () => {

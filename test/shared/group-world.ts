@@ -27,13 +27,24 @@ export const shopOrder = ['shop/cache', 'shop/db', 'shop/jobs', 'shop/api', 'sho
 
 /** A record of any release, with uids of its own. */
 export const recordFor = (name: string, told: Told): StoredRecord => {
-	const {object, payload} = recordOf({...told, name: `sh.helm.release.v1.${name}.v${told.revision}`, labels: {name, ...told.labels}, body: {name, ...told.body}});
+	const {object, payload} = recordOf({
+		...told,
+		name: `sh.helm.release.v1.${name}.v${told.revision}`,
+		labels: {name, ...told.labels},
+		body: {name, ...told.body},
+	});
 	const own = {...object, uid: `${name}-${told.revision}`, resourceVersion: `${name.length}${100 + told.revision}`};
 	const {uid, resourceVersion, labels, namespace} = own;
 	return {
 		object: own,
 		payload,
-		raw: JSON.stringify({apiVersion: 'v1', kind: 'Secret', metadata: {name: own.name, namespace, uid, resourceVersion, labels}, type: own.type, data: {release: payload}}),
+		raw: JSON.stringify({
+			apiVersion: 'v1',
+			kind: 'Secret',
+			metadata: {name: own.name, namespace, uid, resourceVersion, labels},
+			type: own.type,
+			data: {release: payload},
+		}),
 	};
 };
 
@@ -71,20 +82,33 @@ export const writeRecord = ({memory}: GroupWorld, {object, payload}: StoredRecor
 /** What Helm writes of a rollback that fails. */
 const writeFailure = (world: GroupWorld, name: string): void => {
 	const revision = world.memory.records.all().filter(({object}) => object.labels['name'] === name).length + 1;
-	writeRecord(world, recordFor(name, {revision, status: 'failed', description: `Rollback "${name}" failed: timed out waiting for the condition`}));
+	writeRecord(
+		world,
+		recordFor(name, {
+			revision,
+			status: 'failed',
+			description: `Rollback "${name}" failed: timed out waiting for the condition`,
+		}),
+	);
 };
 
 /** A cluster with the shop in it, one hour after its first records. */
-export const shopWorld = ({records = shopNames.flatMap(name => failing(name)), dependencies = shopNeeds, session = {}, broken = new Set(), before}: Options = {}): GroupWorld => {
+export const shopWorld = ({
+	records = shopNames.flatMap(name => failing(name)),
+	dependencies = shopNeeds,
+	session = {},
+	broken = new Set(),
+	before,
+}: Options = {}): GroupWorld => {
 	const clock = stoppedClock(0);
 	const memory = createMemoryBackend({...bareScenario, records}, {clock, namespace: null, driver: 'secret'});
 	const helm: HelmRunner = {
 		...memory.helm!,
-		async * run(arguments_, signal): AsyncGenerator<string, Result<HelmExit>, void> {
+		async *run(arguments_, signal): AsyncGenerator<string, Result<HelmExit>, void> {
 			const name = arguments_[1]!;
 			before?.(name, world);
 			if (!broken.has(name)) {
-				return yield * memory.helm!.run(arguments_, signal);
+				return yield* memory.helm!.run(arguments_, signal);
 			}
 
 			writeFailure(world, name);
@@ -120,7 +144,10 @@ export const inputOf = (input: Partial<GroupInput> = {}): GroupInput => ({
 	...input,
 });
 
-export const rehearseAll = async ({session}: GroupWorld, input: Partial<GroupInput> = {}): Promise<Drained<GroupPlan>> => drained(planGroup(session, inputOf(input), never));
+export const rehearseAll = async (
+	{session}: GroupWorld,
+	input: Partial<GroupInput> = {},
+): Promise<Drained<GroupPlan>> => drained(planGroup(session, inputOf(input), never));
 
 /** The plan of a group whose rehearsal must have ended well. */
 export const groupOf = async (world: GroupWorld, input: Partial<GroupInput> = {}): Promise<GroupPlan> => {
@@ -133,14 +160,21 @@ export const groupOf = async (world: GroupWorld, input: Partial<GroupInput> = {}
 };
 
 /** Runs a group to its end. */
-export const runAll = async ({session}: GroupWorld, plan: GroupPlan, signal: AbortSignal = never): Promise<Drained<GroupOutcome>> => drained(executeGroup(session, {plan}, signal));
+export const runAll = async (
+	{session}: GroupWorld,
+	plan: GroupPlan,
+	signal: AbortSignal = never,
+): Promise<Drained<GroupOutcome>> => drained(executeGroup(session, {plan}, signal));
 
 /** What became of each release, by the last that was seen. */
-export const statesOf = ({partials}: Drained<GroupOutcome>): Readonly<Record<string, string>> => Object.fromEntries(partials.at(-1)!.members.map(({release, state}) => [release, state]));
+export const statesOf = ({partials}: Drained<GroupOutcome>): Readonly<Record<string, string>> =>
+	Object.fromEntries(partials.at(-1)!.members.map(({release, state}) => [release, state]));
 
 /** The newest revision of a release with its status, by its label. */
-export const newestOf = ({memory}: GroupWorld, name: string): string => memory.records.all()
-	.filter(({object}) => object.labels['name'] === name)
-	.map(({object}) => `${object.labels['version'] ?? ''} ${object.labels['status'] ?? ''}`)
-	.toSorted()
-	.at(-1)!;
+export const newestOf = ({memory}: GroupWorld, name: string): string =>
+	memory.records
+		.all()
+		.filter(({object}) => object.labels['name'] === name)
+		.map(({object}) => `${object.labels['version'] ?? ''} ${object.labels['status'] ?? ''}`)
+		.toSorted()
+		.at(-1)!;

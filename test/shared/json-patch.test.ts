@@ -1,14 +1,24 @@
 import fc from 'fast-check';
 import {describe, expect, it} from 'vitest';
-import {applyJsonPatch, resolveJsonPointer, splitJsonPointer, toJsonPointer, type JsonPatchOperation} from '../../source/shared/json-patch.ts';
+import {
+	applyJsonPatch,
+	resolveJsonPointer,
+	splitJsonPointer,
+	toJsonPointer,
+	type JsonPatchOperation,
+} from '../../source/shared/json-patch.ts';
 import type {JsonValue} from '../../source/shared/json.ts';
 
 describe('a JSON pointer', () => {
 	it('keeps every key, slashes and tildes included', () => {
-		expect(toJsonPointer(['metadata', 'annotations', 'meta.helm.sh/release-name'])).toBe('/metadata/annotations/meta.helm.sh~1release-name');
-		fc.assert(fc.property(fc.array(fc.string()), keys => {
-			expect(splitJsonPointer(toJsonPointer(keys))).toEqual(keys);
-		}));
+		expect(toJsonPointer(['metadata', 'annotations', 'meta.helm.sh/release-name'])).toBe(
+			'/metadata/annotations/meta.helm.sh~1release-name',
+		);
+		fc.assert(
+			fc.property(fc.array(fc.string()), keys => {
+				expect(splitJsonPointer(toJsonPointer(keys))).toEqual(keys);
+			}),
+		);
 	});
 
 	it('leads into mappings and lists, and to null, which is a value', () => {
@@ -32,7 +42,12 @@ describe('a JSON patch', () => {
 		['removes a member', {a: 1, b: 2}, {op: 'remove', path: '/a'}, {b: 2}],
 		['removes an item', [1, 2, 3], {op: 'remove', path: '/1'}, [1, 3]],
 		['replaces the whole', {a: 1}, {op: 'replace', path: '', value: 2}, 2],
-		['writes a key that JavaScript knows', {}, {op: 'add', path: '/__proto__', value: 1}, JSON.parse('{"__proto__": 1}') as JsonValue],
+		[
+			'writes a key that JavaScript knows',
+			{},
+			{op: 'add', path: '/__proto__', value: 1},
+			JSON.parse('{"__proto__": 1}') as JsonValue,
+		],
 	])('%s', (_what, document, operation, result) => {
 		const patched = applyJsonPatch(document, [operation]);
 		expect(JSON.stringify(patched.ok && patched.value)).toBe(JSON.stringify(result));
@@ -48,15 +63,22 @@ describe('a JSON patch', () => {
 		['a step into a scalar', {op: 'add', path: '/a/b', value: 1}],
 	])('is refused whole at %s', (_what, operation) => {
 		const document = {a: 1, l: [1]};
-		expect(applyJsonPatch(document, [{op: 'add', path: '/new', value: 1}, operation])).toEqual({ok: false, failed: operation});
+		expect(applyJsonPatch(document, [{op: 'add', path: '/new', value: 1}, operation])).toEqual({
+			ok: false,
+			failed: operation,
+		});
 		expect(document).toEqual({a: 1, l: [1]});
 	});
 
 	it('tests whatever stands there, whole', () => {
-		fc.assert(fc.property(fc.jsonValue(), fc.string(), (value, key) => {
-			const document = {[key]: value as JsonValue};
-			const path = toJsonPointer([key]);
-			expect(applyJsonPatch(document, [{op: 'test', path, value: resolveJsonPointer(document, path)!.value}]).ok).toBe(true);
-		}));
+		fc.assert(
+			fc.property(fc.jsonValue(), fc.string(), (value, key) => {
+				const document = {[key]: value as JsonValue};
+				const path = toJsonPointer([key]);
+				expect(
+					applyJsonPatch(document, [{op: 'test', path, value: resolveJsonPointer(document, path)!.value}]).ok,
+				).toBe(true);
+			}),
+		);
 	});
 });

@@ -34,22 +34,54 @@ const newestBackup = async ({files}: Session): Promise<string> => {
 };
 
 const cases: readonly Case[] = [
-	{plan: 'marking a lock failed', make: async () => worldFor('failed'), planAction: async session => valueIn(await drainSteps(planUnlock(session, {...release, strategy: 'failed'}, signal))), takes: ['update secrets']},
-	{plan: 'setting a lock aside', make: async () => worldFor('aside'), planAction: async session => valueIn(await drainSteps(planUnlock(session, {...release, strategy: 'aside'}, signal))), takes: ['delete secrets']},
-	{plan: 'an undo', make: ended, planAction: async session => valueIn(await drainSteps(planUndo(session, {id: await newestBackup(session), acknowledge: []}, signal))), takes: ['update secrets']},
-	{plan: 'bringing an uninstall back', make: async () => worldOf(stuck, {live: live('web', 'more')}), planAction: async session => valueIn(await drainSteps(planCancelUninstall(session, release, signal))), takes: ['update secrets']},
+	{
+		plan: 'marking a lock failed',
+		make: async () => worldFor('failed'),
+		planAction: async session =>
+			valueIn(await drainSteps(planUnlock(session, {...release, strategy: 'failed'}, signal))),
+		takes: ['update secrets'],
+	},
+	{
+		plan: 'setting a lock aside',
+		make: async () => worldFor('aside'),
+		planAction: async session =>
+			valueIn(await drainSteps(planUnlock(session, {...release, strategy: 'aside'}, signal))),
+		takes: ['delete secrets'],
+	},
+	{
+		plan: 'an undo',
+		make: ended,
+		planAction: async session =>
+			valueIn(await drainSteps(planUndo(session, {id: await newestBackup(session), acknowledge: []}, signal))),
+		takes: ['update secrets'],
+	},
+	{
+		plan: 'bringing an uninstall back',
+		make: async () => worldOf(stuck, {live: live('web', 'more')}),
+		planAction: async session => valueIn(await drainSteps(planCancelUninstall(session, release, signal))),
+		takes: ['update secrets'],
+	},
 ];
 
 /** The session as it is for somebody who lacks rights; what was asked comes along. */
-const without = (session: Session, denied: readonly string[]): {readonly session: Session; readonly asked: readonly string[]} => {
+const without = (
+	session: Session,
+	denied: readonly string[],
+): {readonly session: Session; readonly asked: readonly string[]} => {
 	const asked: string[] = [];
 	return {
 		asked,
-		session: {...session, cluster: {...session.cluster!, async checkAccess(questions) {
-			const words = questions.map(({verb, resource}) => `${verb} ${resource}`);
-			asked.push(...words);
-			return {ok: true, value: words.map(word => !denied.includes(word))};
-		}}},
+		session: {
+			...session,
+			cluster: {
+				...session.cluster!,
+				async checkAccess(questions) {
+					const words = questions.map(({verb, resource}) => `${verb} ${resource}`);
+					asked.push(...words);
+					return {ok: true, value: words.map(word => !denied.includes(word))};
+				},
+			},
+		},
 	};
 };
 
@@ -66,6 +98,8 @@ describe.each(cases)('$plan', ({make, planAction: rehearse, takes}) => {
 		const {session: asking, asked} = without(session, []);
 		const plan = await rehearse(asking);
 		expect(plan.reasons.map(({code}) => code)).not.toContain('may-not-write');
-		expect(asked.filter(word => word.endsWith(' secrets') && !word.startsWith('get') && !word.startsWith('list'))).toEqual(expect.arrayContaining([...takes]));
+		expect(
+			asked.filter(word => word.endsWith(' secrets') && !word.startsWith('get') && !word.startsWith('list')),
+		).toEqual(expect.arrayContaining([...takes]));
 	});
 });

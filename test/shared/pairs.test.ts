@@ -7,13 +7,20 @@ import {compared, told, yaml} from '../drift/told.ts';
 
 const folder = path.join(import.meta.dirname, '../../fixtures/pairs');
 
-type Expected = {readonly changes: readonly string[]; readonly extras: readonly string[]; readonly normalizers: readonly string[]; readonly warnings: readonly string[]};
+type Expected = {
+	readonly changes: readonly string[];
+	readonly extras: readonly string[];
+	readonly normalizers: readonly string[];
+	readonly warnings: readonly string[];
+};
 
 const read = (pair: string, file: string): string => readFileSync(path.join(folder, pair, file), 'utf8');
 
 describe('a stored object against a live one', () => {
 	it.each(readdirSync(folder))('%s', pair => {
 		const comparison = compared(yaml(read(pair, 'desired.yaml')), yaml(read(pair, 'live.yaml')));
-		expect({...told(comparison), extras: comparison.extras.map(extra => formatFieldPath(extra.path))}).toEqual(JSON.parse(read(pair, 'expected.json')) as Expected);
+		expect({...told(comparison), extras: comparison.extras.map(extra => formatFieldPath(extra.path))}).toEqual(
+			JSON.parse(read(pair, 'expected.json')) as Expected,
+		);
 	});
 });

@@ -15,12 +15,18 @@ const expectSame = (text: string): void => {
 
 describe('parsing by pieces gives what parsing at once gives, for', () => {
 	it.each<[string, string]>([
-		['escapes at each place where a piece could end', JSON.stringify(`${'a'.repeat(32_760)}${'"\n\\'.repeat(20_000)}`)],
+		[
+			'escapes at each place where a piece could end',
+			JSON.stringify(`${'a'.repeat(32_760)}${'"\n\\'.repeat(20_000)}`),
+		],
 		['a text of nothing but escaped backslashes', JSON.stringify('\\'.repeat(100_000))],
 		['halves of pairs written as escapes', `"${String.raw`\ud83d\ude00`.repeat(20_000)}"`],
 		['characters of several bytes', JSON.stringify('é😀日本'.repeat(20_000))],
 		['escapes of four digits that begin anywhere', `"${'x'.repeat(7)}${String.raw`\u00e9yz`.repeat(20_000)}"`],
-		['a key that is no name of a property', `{"a":"${'x'.repeat(40_000)}","__proto__":{"polluted":"${'y'.repeat(40_000)}"},"constructor":1}`],
+		[
+			'a key that is no name of a property',
+			`{"a":"${'x'.repeat(40_000)}","__proto__":{"polluted":"${'y'.repeat(40_000)}"},"constructor":1}`,
+		],
 		['a key that comes twice', `{"a":1,"b":"${'x'.repeat(40_000)}","a":"${'y'.repeat(40_000)}","b":2}`],
 		['keys that are numbers', `{"2":"${'x'.repeat(40_000)}","b":1,"1":"${'y'.repeat(40_000)}","0":3}`],
 		['blanks around everything', `{ "a" :\n[ 1 , "${'x'.repeat(40_000)}" , { } , [ ] ]\t,\r\n"b" : {"c": null } }`],
@@ -31,18 +37,38 @@ describe('parsing by pieces gives what parsing at once gives, for', () => {
 	});
 
 	it('any value, however it is made larger', () => {
-		const filling = fc.constantFrom('x', 'é', '😀', '\\', '"', '\n', '\u{1}').map(character => character.repeat(12_000));
-		const leaf = fc.oneof(filling, fc.string({unit: 'binary'}), fc.double({noNaN: true}), fc.constant(null), fc.boolean());
+		const filling = fc
+			.constantFrom('x', 'é', '😀', '\\', '"', '\n', '\u{1}')
+			.map(character => character.repeat(12_000));
+		const leaf = fc.oneof(
+			filling,
+			fc.string({unit: 'binary'}),
+			fc.double({noNaN: true}),
+			fc.constant(null),
+			fc.boolean(),
+		);
 		const {value} = fc.letrec<{value: JsonValue}>(tie => ({
-			value: fc.oneof({maxDepth: 4}, leaf, fc.array(tie('value'), {maxLength: 6}), fc.dictionary(fc.oneof(fc.string(), fc.constantFrom('__proto__', '7')), tie('value'), {maxKeys: 6})),
+			value: fc.oneof(
+				{maxDepth: 4},
+				leaf,
+				fc.array(tie('value'), {maxLength: 6}),
+				fc.dictionary(fc.oneof(fc.string(), fc.constantFrom('__proto__', '7')), tie('value'), {maxKeys: 6}),
+			),
 		}));
-		fc.assert(fc.property(value, made => {
-			expectSame(JSON.stringify(made));
-		}), {numRuns: 300});
+		fc.assert(
+			fc.property(value, made => {
+				expectSame(JSON.stringify(made));
+			}),
+			{numRuns: 300},
+		);
 	});
 
 	it('bytes that are no UTF-8', () => {
-		const bytes = Buffer.concat([Buffer.from('"'), Buffer.alloc(60_000, Buffer.of(0x61, 0xE2, 0x82, 0xC3, 0x80, 0x80)), Buffer.from('"')]);
+		const bytes = Buffer.concat([
+			Buffer.from('"'),
+			Buffer.alloc(60_000, Buffer.of(0x61, 0xe2, 0x82, 0xc3, 0x80, 0x80)),
+			Buffer.from('"'),
+		]);
 		expect(parse(bytes)).toBe(JSON.parse(bytes.toString()));
 	});
 

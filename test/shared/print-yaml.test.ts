@@ -6,10 +6,13 @@ import type {JsonValue} from '../../source/shared/json.ts';
 import {printYaml} from '../../source/shared/print-yaml.ts';
 
 const readers: ReadonlyArray<readonly [string, (text: string) => unknown]> = [
-	['Helm\'s', text => {
-		const read = parseHelmYaml(text);
-		return read.ok ? read.value : read;
-	}],
+	[
+		"Helm's",
+		text => {
+			const read = parseHelmYaml(text);
+			return read.ok ? read.value : read;
+		},
+	],
 	['one of YAML 1.1', text => parse(text, {version: '1.1', merge: true, uniqueKeys: true}) as unknown],
 	['one of YAML 1.2', text => parse(text, {version: '1.2', merge: true}) as unknown],
 ];
@@ -67,7 +70,7 @@ const tricky = [
 	'{a}',
 	'[a',
 	'"q"',
-	'it\'s',
+	"it's",
 	'---',
 	'--- a',
 	'...',
@@ -112,7 +115,7 @@ const values = fc.letrec<{value: JsonValue}>(tie => ({
 		{maxDepth: 5},
 		text,
 		fc.integer(),
-		fc.double({noNaN: true, noDefaultInfinity: true}).map(number => Object.is(number, -0) ? 0 : number),
+		fc.double({noNaN: true, noDefaultInfinity: true}).map(number => (Object.is(number, -0) ? 0 : number)),
 		fc.boolean(),
 		fc.constant(null),
 		fc.array(tie('value'), {maxLength: 4}),
@@ -122,9 +125,12 @@ const values = fc.letrec<{value: JsonValue}>(tie => ({
 
 describe('printing YAML', () => {
 	it.each(readers)('is read back as it was by a reader: %s', (_name, read) => {
-		fc.assert(fc.property(values, value => {
-			expect(read(printYaml({root: value}))).toEqual({root: value});
-		}), {numRuns: 500});
+		fc.assert(
+			fc.property(values, value => {
+				expect(read(printYaml({root: value}))).toEqual({root: value});
+			}),
+			{numRuns: 500},
+		);
 	});
 
 	it.each(tricky)('is read back by each of them as a key and as a value: %j', given => {
@@ -138,10 +144,17 @@ describe('printing YAML', () => {
 	});
 
 	it('looks as the library prints it, otherwise', () => {
-		fc.assert(fc.property(values, value => {
-			const printed = stringify({root: value}, {version: '1.1', lineWidth: 0, aliasDuplicateObjects: false});
-			fc.pre(!/<<|0o|0b|---|\.{3}|^["\|]|[\r\\\u{7F}-\u{9F}\u{2028}\u{2029}\u{FEFF}\u{FFFE}\u{FFFF}]/v.test(printed));
-			expect(printYaml({root: value})).toBe(printed);
-		}), {numRuns: 500});
+		fc.assert(
+			fc.property(values, value => {
+				const printed = stringify({root: value}, {version: '1.1', lineWidth: 0, aliasDuplicateObjects: false});
+				fc.pre(
+					!/<<|0o|0b|---|\.{3}|^["\|]|[\r\\\u{7F}-\u{9F}\u{2028}\u{2029}\u{FEFF}\u{FFFE}\u{FFFF}]/v.test(
+						printed,
+					),
+				);
+				expect(printYaml({root: value})).toBe(printed);
+			}),
+			{numRuns: 500},
+		);
 	});
 });

@@ -18,7 +18,8 @@ afterAll(async () => {
 });
 
 const never = new AbortController().signal;
-const read = async (name: string, limit = 100, signal = never): ReturnType<typeof readInput> => readInput(path.join(folder, name), limit, signal);
+const read = async (name: string, limit = 100, signal = never): ReturnType<typeof readInput> =>
+	readInput(path.join(folder, name), limit, signal);
 
 describe('a file', () => {
 	it('is read whole, up to the limit itself', async () => {
@@ -28,36 +29,51 @@ describe('a file', () => {
 	});
 
 	it('is refused when it is larger', async () => {
-		expect(await read('ten', 9)).toMatchObject({ok: false, problem: {code: 'input-unreadable', message: expect.stringContaining('larger than 9 bytes') as string}});
+		expect(await read('ten', 9)).toMatchObject({
+			ok: false,
+			problem: {code: 'input-unreadable', message: expect.stringContaining('larger than 9 bytes') as string},
+		});
 	});
 
 	it('that is a folder is a wrong use', async () => {
-		expect(await read('.')).toMatchObject({ok: false, problem: {code: 'usage', message: expect.stringContaining('is a folder') as string}});
+		expect(await read('.')).toMatchObject({
+			ok: false,
+			problem: {code: 'usage', message: expect.stringContaining('is a folder') as string},
+		});
 	});
 
 	it('that is missing is not found', async () => {
 		expect(await read('nothing')).toMatchObject({ok: false, problem: {code: 'not-found'}});
-		expect(await read('ten/below')).toMatchObject({ok: false, problem: {code: 'input-unreadable', message: expect.stringContaining('no folder') as string}});
+		expect(await read('ten/below')).toMatchObject({
+			ok: false,
+			problem: {code: 'input-unreadable', message: expect.stringContaining('no folder') as string},
+		});
 	});
 
 	it('without an end is given up at the limit', async () => {
-		expect(await readInput('/dev/zero', 1_000_000, never)).toMatchObject({ok: false, problem: {code: 'input-unreadable'}});
+		expect(await readInput('/dev/zero', 1_000_000, never)).toMatchObject({
+			ok: false,
+			problem: {code: 'input-unreadable'},
+		});
 	});
 
 	it('is not read once the signal aborted', async () => {
 		expect(await read('ten', 10, AbortSignal.abort())).toMatchObject({ok: false, problem: {code: 'interrupted'}});
 	});
 
-	it.skipIf(process.platform === 'win32')('that is a pipe without a writer is left when the signal aborts', async () => {
-		const pipe = path.join(folder, 'pipe');
-		execFileSync('mkfifo', [pipe]);
-		const controller = new AbortController();
-		const reading = readInput(pipe, 10, controller.signal);
-		controller.abort();
-		expect(await reading).toMatchObject({ok: false, problem: {code: 'interrupted'}});
-		// Lets the thread go that still waits for a writer.
-		await writeFile(pipe, '');
-	});
+	it.skipIf(process.platform === 'win32')(
+		'that is a pipe without a writer is left when the signal aborts',
+		async () => {
+			const pipe = path.join(folder, 'pipe');
+			execFileSync('mkfifo', [pipe]);
+			const controller = new AbortController();
+			const reading = readInput(pipe, 10, controller.signal);
+			controller.abort();
+			expect(await reading).toMatchObject({ok: false, problem: {code: 'interrupted'}});
+			// Lets the thread go that still waits for a writer.
+			await writeFile(pipe, '');
+		},
+	);
 });
 
 describe('standard input', () => {

@@ -8,7 +8,8 @@ import {execute, planOf, worldOf} from './rollback-world.ts';
 
 const {signal} = new AbortController();
 
-const reported = async (session: Session) => valueIn(await drainSteps(createReleaseReport(session, {namespace: 'shop', name: 'web'}, signal)));
+const reported = async (session: Session) =>
+	valueIn(await drainSteps(createReleaseReport(session, {namespace: 'shop', name: 'web'}, signal)));
 
 describe('a report', () => {
 	it('tells what was seen before each act, what was decided and run, and how it is now', async () => {
@@ -27,15 +28,26 @@ describe('a report', () => {
 			backupId,
 			commands: [],
 			seen: {verdict: 'stale', findings: [{row: 'stale-upgrade-lock'}], target: {revision: 2}},
-			before: [{revision: 3, status: 'pending-upgrade'}, {revision: 2, status: 'deployed'}, {revision: 1, status: 'superseded'}],
+			before: [
+				{revision: 3, status: 'pending-upgrade'},
+				{revision: 2, status: 'deployed'},
+				{revision: 1, status: 'superseded'},
+			],
 		});
 		expect(report.acts[1]).toMatchObject({
 			action: 'undo',
 			seen: {verdict: 'none'},
-			before: [{revision: 3, status: 'failed', description: 'Marked failed by helm-triage, was pending-upgrade'}, {revision: 2}, {revision: 1}],
+			before: [
+				{revision: 3, status: 'failed', description: 'Marked failed by helm-triage, was pending-upgrade'},
+				{revision: 2},
+				{revision: 1},
+			],
 		});
 		expect(report.after[0]).toEqual({
-			revision: 3, status: 'pending-upgrade', description: 'Preparing upgrade', fault: null,
+			revision: 3,
+			status: 'pending-upgrade',
+			description: 'Preparing upgrade',
+			fault: null,
 		});
 		expect(report.now).toMatchObject({verdict: 'stale'});
 		expect(report.left[0]?.command).not.toBeNull();
@@ -60,25 +72,42 @@ describe('a report', () => {
 	it('names an act that was cut off', async () => {
 		const world = worldFor('failed');
 		const unlock = await confirmUnlock(world.session, 'failed');
-		const files: Session['files'] = {...world.session.files, async journal(entry) {
-			if (entry.step?.startsWith('write') === true) {
-				throw new Error('killed');
-			}
+		const files: Session['files'] = {
+			...world.session.files,
+			async journal(entry) {
+				if (entry.step?.startsWith('write') === true) {
+					throw new Error('killed');
+				}
 
-			return world.session.files.journal(entry);
-		}};
+				return world.session.files.journal(entry);
+			},
+		};
 		await expect(unlock.run({...world.session, files})).rejects.toThrow('killed');
 		const {acts, left} = await reported(world.session);
 		expect(acts).toMatchObject([{ended: null, result: null}]);
-		expect(left[0]).toMatchObject({what: expect.stringContaining('has no end in the journal') as string, command: expect.stringMatching(/^helm-triage undo \S+-shop-web --dry-run$/v) as string});
+		expect(left[0]).toMatchObject({
+			what: expect.stringContaining('has no end in the journal') as string,
+			command: expect.stringMatching(/^helm-triage undo \S+-shop-web --dry-run$/v) as string,
+		});
 	});
 
 	it('says what it can where the backup is gone or was changed', async () => {
 		const world = worldFor('failed');
 		const unlock = await confirmUnlock(world.session, 'failed');
 		valueIn(await unlock.run(world.session));
-		const broken = {...world.session.files, readBackup: async () => ({ok: true as const, value: [{name: '_plan.json', content: '{}'}, {name: '_seen.json', content: '{'}]})};
-		expect(await reported({...world.session, files: broken})).toMatchObject({acts: [{seen: null, before: null, result: 'succeeded'}]});
+		const broken = {
+			...world.session.files,
+			readBackup: async () => ({
+				ok: true as const,
+				value: [
+					{name: '_plan.json', content: '{}'},
+					{name: '_seen.json', content: '{'},
+				],
+			}),
+		};
+		expect(await reported({...world.session, files: broken})).toMatchObject({
+			acts: [{seen: null, before: null, result: 'succeeded'}],
+		});
 	});
 
 	it('is the verdict alone where nothing was done', async () => {
@@ -86,7 +115,11 @@ describe('a report', () => {
 	});
 
 	it('of a release that is not there is a problem', async () => {
-		expect(await drainSteps(createReleaseReport(worldFor('failed').session, {namespace: 'shop', name: 'other'}, signal))).toMatchObject({ok: false, problem: {code: 'not-found'}});
+		expect(
+			await drainSteps(
+				createReleaseReport(worldFor('failed').session, {namespace: 'shop', name: 'other'}, signal),
+			),
+		).toMatchObject({ok: false, problem: {code: 'not-found'}});
 	});
 });
 
@@ -94,10 +127,16 @@ describe('the person in the journal', () => {
 	const people = async (whoAmI: NonNullable<Session['cluster']>['whoAmI']) => {
 		const world = worldFor('failed');
 		let asked = 0;
-		const session: Session = {...world.session, cluster: {...world.session.cluster!, async whoAmI(...given) {
-			asked += 1;
-			return whoAmI(...given);
-		}}};
+		const session: Session = {
+			...world.session,
+			cluster: {
+				...world.session.cluster!,
+				async whoAmI(...given) {
+					asked += 1;
+					return whoAmI(...given);
+				},
+			},
+		};
 		const unlock = await confirmUnlock(session, 'failed');
 		valueIn(await unlock.run(session));
 		const entries = valueIn(await readReleaseJournal(session, {namespace: 'shop', name: 'web'}));
@@ -105,11 +144,16 @@ describe('the person in the journal', () => {
 	};
 
 	it('is whom the cluster knows, asked once', async () => {
-		expect(await people(async () => ({ok: true, value: 'oidc:jo@example.test'}))).toEqual({people: ['oidc:jo@example.test'], asked: 1});
+		expect(await people(async () => ({ok: true, value: 'oidc:jo@example.test'}))).toEqual({
+			people: ['oidc:jo@example.test'],
+			asked: 1,
+		});
 	});
 
 	it('is left to the operating system where the cluster does not say, and nothing stops for it', async () => {
 		expect(await people(async () => ({ok: true, value: null}))).toEqual({people: [null], asked: 1});
-		expect(await people(async () => ({ok: false, problem: {code: 'forbidden', message: 'No.', hint: null}}))).toEqual({people: [null], asked: 1});
+		expect(
+			await people(async () => ({ok: false, problem: {code: 'forbidden', message: 'No.', hint: null}})),
+		).toEqual({people: [null], asked: 1});
 	});
 });

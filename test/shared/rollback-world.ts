@@ -15,13 +15,15 @@ import type {Result} from '../../source/shared/result.ts';
 import {began, kinds, recordOf, type Told} from '../actions/plan/release.ts';
 import {stoppedClock, type StoppedClock} from '../support/contracts/stopped-clock.ts';
 
-export type RollbackWorld = {
-	readonly session: Session;
-	readonly memory: MemoryBackend;
-	readonly clock: StoppedClock;
-};
+export type RollbackWorld = {readonly session: Session; readonly memory: MemoryBackend; readonly clock: StoppedClock};
 
-type Live = {readonly apiVersion: string; readonly kind: string; readonly name: string; readonly metadata?: Readonly<Record<string, JsonValue>>; readonly rest?: Readonly<Record<string, JsonValue>>};
+type Live = {
+	readonly apiVersion: string;
+	readonly kind: string;
+	readonly name: string;
+	readonly metadata?: Readonly<Record<string, JsonValue>>;
+	readonly rest?: Readonly<Record<string, JsonValue>>;
+};
 
 type Options = {
 	readonly live?: readonly Live[];
@@ -48,21 +50,40 @@ export const bareScenario: Scenario = {
 };
 
 /** A cluster one hour after the first record, with Helm 4.3.1. */
-export const worldOf = (told: readonly Told[], {live = [], logs = [], helmVersion = 'v4.3.1', session = {}}: Options = {}): RollbackWorld => {
+export const worldOf = (
+	told: readonly Told[],
+	{live = [], logs = [], helmVersion = 'v4.3.1', session = {}}: Options = {},
+): RollbackWorld => {
 	const clock = stoppedClock(0);
-	const memory = createMemoryBackend({
-		...bareScenario,
-		helmVersion,
-		logs,
-		records: told.map(one => recordOf(one)),
-		objects: live.map(({apiVersion, kind, name, metadata = {}, rest = {}}) => ({apiVersion, kind, namespace: 'shop', name, value: {apiVersion, kind, metadata: {name, namespace: 'shop', ...metadata}, ...rest}})),
-	}, {clock, namespace: null, driver: 'secret'});
+	const memory = createMemoryBackend(
+		{
+			...bareScenario,
+			helmVersion,
+			logs,
+			records: told.map(one => recordOf(one)),
+			objects: live.map(({apiVersion, kind, name, metadata = {}, rest = {}}) => ({
+				apiVersion,
+				kind,
+				namespace: 'shop',
+				name,
+				value: {apiVersion, kind, metadata: {name, namespace: 'shop', ...metadata}, ...rest},
+			})),
+		},
+		{clock, namespace: null, driver: 'secret'},
+	);
 	return {
 		memory,
 		clock,
 		session: {
 			backend: 'cluster',
-			location: {context: 'kind', server: 'https://127.0.0.1:6443', namespace: 'shop', allNamespaces: true, mark: null, helmFlags: []},
+			location: {
+				context: 'kind',
+				server: 'https://127.0.0.1:6443',
+				namespace: 'shop',
+				allNamespaces: true,
+				mark: null,
+				helmFlags: [],
+			},
 			driver: 'secret',
 			store: memory.store,
 			writer: memory.writer,
@@ -113,7 +134,14 @@ export const drained = async <T>(steps: AsyncTask<T>, seen?: (value: T) => void)
 
 const never = new AbortController().signal;
 
-export const rehearse = async ({session}: RollbackWorld, input: Partial<RollbackInput> = {}, signal: AbortSignal = never): Promise<Drained<RollbackPlan>> => drained(planRollback(session, {namespace: null, name: 'web', to: null, acknowledge: [], flags: {}, ...input}, signal));
+export const rehearse = async (
+	{session}: RollbackWorld,
+	input: Partial<RollbackInput> = {},
+	signal: AbortSignal = never,
+): Promise<Drained<RollbackPlan>> =>
+	drained(
+		planRollback(session, {namespace: null, name: 'web', to: null, acknowledge: [], flags: {}, ...input}, signal),
+	);
 
 /** The plan of a rehearsal that must have ended well. */
 export const planOf = async (world: RollbackWorld, input: Partial<RollbackInput> = {}): Promise<RollbackPlan> => {
@@ -128,13 +156,23 @@ export const planOf = async (world: RollbackWorld, input: Partial<RollbackInput>
 type Watching = {readonly signal?: AbortSignal; readonly seen?: (value: RollbackOutcome) => void};
 
 /** Runs a plan to its end. */
-export const execute = async ({session}: RollbackWorld, plan: RollbackPlan, {signal = never, seen}: Watching = {}): Promise<Drained<RollbackOutcome>> =>
-	drained(executeRollback(session, {plan}, signal), seen);
+export const execute = async (
+	{session}: RollbackWorld,
+	plan: RollbackPlan,
+	{signal = never, seen}: Watching = {},
+): Promise<Drained<RollbackOutcome>> => drained(executeRollback(session, {plan}, signal), seen);
 
 /** Somebody else writes a revision: over the record that is there, or a new one. */
 export const writeAs = ({memory}: RollbackWorld, manager: string, told: Told): void => {
 	const {object, payload} = recordOf(told);
-	const write = {driver: 'secret' as const, namespace: 'shop', name: object.name, labels: object.labels, payload: Buffer.from(payload ?? '', 'base64').toString(), manager};
+	const write = {
+		driver: 'secret' as const,
+		namespace: 'shop',
+		name: object.name,
+		labels: object.labels,
+		payload: Buffer.from(payload ?? '', 'base64').toString(),
+		manager,
+	};
 	const exists = memory.records.get(object) !== null;
 	const written = exists ? memory.records.replace(write) : memory.records.create(write);
 	if (!written.ok) {
@@ -143,4 +181,8 @@ export const writeAs = ({memory}: RollbackWorld, manager: string, told: Told): v
 };
 
 /** Each record as `revision status`, by its labels. */
-export const ledgerOf = ({memory}: RollbackWorld): readonly string[] => memory.records.all().map(({object}) => `${object.labels['version'] ?? ''} ${object.labels['status'] ?? ''}`).toSorted();
+export const ledgerOf = ({memory}: RollbackWorld): readonly string[] =>
+	memory.records
+		.all()
+		.map(({object}) => `${object.labels['version'] ?? ''} ${object.labels['status'] ?? ''}`)
+		.toSorted();

@@ -35,16 +35,40 @@ describe('stripControlCharacters', () => {
 	});
 
 	it('puts many lines into one', () => {
-		expect(stripControlCharacters('failed pre-install: 1 error occurred:\n\t* job x failed\n\n', 'mark')).toBe('failed pre-install: 1 error occurred: ⏎ * job x failed');
+		expect(stripControlCharacters('failed pre-install: 1 error occurred:\n\t* job x failed\n\n', 'mark')).toBe(
+			'failed pre-install: 1 error occurred: ⏎ * job x failed',
+		);
 	});
 
 	it('leaves nothing that a terminal obeys, and nothing to do a second time', () => {
-		const unit = fc.constantFrom('\u{1B}', '[', ']', '\u{7}', '\u{9B}', 'm', '3', '\\', '\n', '\r', '\t', 'P', '\u{200D}', '\u{FE0F}', '😀', '\u{202E}', 'a', '\u{D83D}', '\u{FEFF}');
-		fc.assert(fc.property(fc.string({unit, maxLength: 40}), text => {
-			const once = stripControlCharacters(text);
-			expect(once).not.toMatch(/[[\p{Control}\p{Format}]--[\n\u{200D}]]/v);
-			expect(stripControlCharacters(once)).toBe(once);
-		}));
+		const unit = fc.constantFrom(
+			'\u{1B}',
+			'[',
+			']',
+			'\u{7}',
+			'\u{9B}',
+			'm',
+			'3',
+			'\\',
+			'\n',
+			'\r',
+			'\t',
+			'P',
+			'\u{200D}',
+			'\u{FE0F}',
+			'😀',
+			'\u{202E}',
+			'a',
+			'\u{D83D}',
+			'\u{FEFF}',
+		);
+		fc.assert(
+			fc.property(fc.string({unit, maxLength: 40}), text => {
+				const once = stripControlCharacters(text);
+				expect(once).not.toMatch(/[[\p{Control}\p{Format}]--[\n\u{200D}]]/v);
+				expect(stripControlCharacters(once)).toBe(once);
+			}),
+		);
 	});
 
 	it('takes linear time on what looks like endless sequences', () => {
@@ -55,11 +79,13 @@ describe('stripControlCharacters', () => {
 
 describe('escapeControlCharacters', () => {
 	it('says the same to a JSON parser', () => {
-		fc.assert(fc.property(fc.string({unit: 'binary'}), text => {
-			const json = escapeControlCharacters(JSON.stringify(text));
-			expect(JSON.parse(json)).toBe(text);
-			expect(stripControlCharacters(json)).toBe(json);
-		}));
+		fc.assert(
+			fc.property(fc.string({unit: 'binary'}), text => {
+				const json = escapeControlCharacters(JSON.stringify(text));
+				expect(JSON.parse(json)).toBe(text);
+				expect(stripControlCharacters(json)).toBe(json);
+			}),
+		);
 	});
 
 	it('takes texts of many megabytes', () => {

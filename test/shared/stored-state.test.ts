@@ -42,9 +42,19 @@ describe('stored formats', () => {
 		const {session, home} = setUp([]);
 		cpSync(path.join(import.meta.dirname, '../../fixtures/unversioned-state'), home, {recursive: true});
 		const place = {...session.location, server: 'https://127.0.0.1:36443'};
-		const {acts} = valueIn(await drainSteps(createReleaseReport({...session, location: place}, {namespace: 'sample', name: 'web'}, signal)));
+		const {acts} = valueIn(
+			await drainSteps(
+				createReleaseReport({...session, location: place}, {namespace: 'sample', name: 'web'}, signal),
+			),
+		);
 		expect(acts).toMatchObject([
-			{action: 'unlock', result: 'succeeded', clientDead: 'CI job was cancelled', seen: {verdict: 'stale'}, before: [{status: 'pending-upgrade'}, {status: 'deployed'}]},
+			{
+				action: 'unlock',
+				result: 'succeeded',
+				clientDead: 'CI job was cancelled',
+				seen: {verdict: 'stale'},
+				before: [{status: 'pending-upgrade'}, {status: 'deployed'}],
+			},
 			{action: 'rollback', result: 'succeeded', before: [{status: 'failed'}, {status: 'deployed'}]},
 		]);
 		expect(valueIn(await listBackupSummaries(session))).toMatchObject([
@@ -60,28 +70,66 @@ describe('stored formats', () => {
 		const files = valueIn(await session.files.readBackup(id));
 		expect(parseBackup(id, files)).toMatchObject({value: {plan: {format: 'helm-triage/backup/v1'}}});
 		const newer = files.map(({name, content}) => ({name, content: content.replace('backup/v1', 'backup/v2')}));
-		expect(parseBackup(id, newer)).toMatchObject({problem: {code: 'input-unreadable', hint: 'Upgrade helm-triage to restore it.'}});
-		expect(parseJournal(readFileSync(journal, 'utf8').replaceAll('journal/v1', 'journal/v2'))).toEqual({entries: [], unreadable: 5});
+		expect(parseBackup(id, newer)).toMatchObject({
+			problem: {code: 'input-unreadable', hint: 'Upgrade helm-triage to restore it.'},
+		});
+		expect(parseJournal(readFileSync(journal, 'utf8').replaceAll('journal/v1', 'journal/v2'))).toEqual({
+			entries: [],
+			unreadable: 5,
+		});
 	});
 });
 
 describe('a rollback whose helm-triage was killed', () => {
 	const exitedPid = spawnSync(process.execPath, ['--version']).pid;
 
-	const loseRun = (output: string, {records = deployed, pid = exitedPid, helmPid = exitedPid, host = os.hostname()} = {}) => {
+	const loseRun = (
+		output: string,
+		{records = deployed, pid = exitedPid, helmPid = exitedPid, host = os.hostname()} = {},
+	) => {
 		const world = setUp(records);
 		const time = new Date().toISOString();
-		const entry = {time, host, pid, server: world.session.location.server, release: 'shop/web', action: 'rollback', digest: 'a', result: 'started'};
-		writeFileSync(world.journal, [{...entry, reason: 'from 2 to 1'}, {...entry, step: 'run'}].map(line => `${JSON.stringify(line)}\n`).join(''));
-		writeFileSync(path.join(world.logs, `${time.replaceAll(/[\-:]|\.\d+/gv, '')}-0-p${pid}-${helmPid}.raw`), output);
-		return {...world, results: () => parseJournal(readFileSync(world.journal, 'utf8')).entries.map(({result}) => result)};
+		const entry = {
+			time,
+			host,
+			pid,
+			server: world.session.location.server,
+			release: 'shop/web',
+			action: 'rollback',
+			digest: 'a',
+			result: 'started',
+		};
+		writeFileSync(
+			world.journal,
+			[
+				{...entry, reason: 'from 2 to 1'},
+				{...entry, step: 'run'},
+			]
+				.map(line => `${JSON.stringify(line)}\n`)
+				.join(''),
+		);
+		writeFileSync(
+			path.join(world.logs, `${time.replaceAll(/[\-:]|\.\d+/gv, '')}-0-p${pid}-${helmPid}.raw`),
+			output,
+		);
+		return {
+			...world,
+			results: () => parseJournal(readFileSync(world.journal, 'utf8')).entries.map(({result}) => result),
+		};
 	};
 
-	const findings = async (session: Session) => valueIn(await drainSteps(triageAndWatchLock(session, {namespace: 'shop', name: 'web', watchFor: 0}, signal))).triage.findings;
+	const findings = async (session: Session) =>
+		valueIn(await drainSteps(triageAndWatchLock(session, {namespace: 'shop', name: 'web', watchFor: 0}, signal)))
+			.triage.findings;
 
 	it.each([
 		['failed', 'Error: cluster unreachable\n', 'warning', 'Helm failed: cluster unreachable'],
-		['succeeded', 'Rollback was a success! Happy Helming!\n', 'info', 'Helm reported: Rollback was a success! Happy Helming!'],
+		[
+			'succeeded',
+			'Rollback was a success! Happy Helming!\n',
+			'info',
+			'Helm reported: Rollback was a success! Happy Helming!',
+		],
 		['interrupted', '', 'warning', 'Helm printed no result. It may have been killed.'],
 	])('is settled once as %s', async (result, output, severity, meaning) => {
 		const {session, results} = loseRun(output);
@@ -111,7 +159,9 @@ describe('a rollback whose helm-triage was killed', () => {
 	it('is not journalled by a dry run or a read-only session', async () => {
 		const world = loseRun('Error: cluster unreachable\n');
 		await planOf(world, {to: 1});
-		expect(await findings({...world.session, readOnly: true})).toContainEqual(expect.objectContaining({row: 'unattended-action'}));
+		expect(await findings({...world.session, readOnly: true})).toContainEqual(
+			expect.objectContaining({row: 'unattended-action'}),
+		);
 		expect(world.results()).toEqual(['started', 'started']);
 	});
 
@@ -125,14 +175,17 @@ describe('a rollback whose helm-triage was killed', () => {
 		expect(results()).toEqual(['started', 'started']);
 	});
 
-	it.each(['pending-rollback', 'uninstalling', 'deployed'])('blocks plans despite --client-dead while Helm runs and the release is %s', async status => {
-		const world = loseRun('', {helmPid: process.ppid, records: [deployed[0]!, {...stuck[1]!, status}]});
-		const session = {...world.session, clientDead: 'my ssh died'};
-		const {reasons} = await planOf({...world, session}, {to: 1});
-		expect(reasons[0]).toMatchObject({code: 'lock-not-stale', acknowledge: null});
-		expect(reasons[0]!.message).toContain(`process ${process.ppid}`);
-		const found = await findings(session);
-		expect(found[0]!.title).toBe(`The rollback is still running as local Helm process ${process.ppid}.`);
-		expect(found.filter(({severity}) => severity !== 'info')).toEqual([]);
-	});
+	it.each(['pending-rollback', 'uninstalling', 'deployed'])(
+		'blocks plans despite --client-dead while Helm runs and the release is %s',
+		async status => {
+			const world = loseRun('', {helmPid: process.ppid, records: [deployed[0]!, {...stuck[1]!, status}]});
+			const session = {...world.session, clientDead: 'my ssh died'};
+			const {reasons} = await planOf({...world, session}, {to: 1});
+			expect(reasons[0]).toMatchObject({code: 'lock-not-stale', acknowledge: null});
+			expect(reasons[0]!.message).toContain(`process ${process.ppid}`);
+			const found = await findings(session);
+			expect(found[0]!.title).toBe(`The rollback is still running as local Helm process ${process.ppid}.`);
+			expect(found.filter(({severity}) => severity !== 'info')).toEqual([]);
+		},
+	);
 });

@@ -3,7 +3,7 @@ import {suggestClosestMatch} from '../../source/shared/suggest.ts';
 
 const commands = ['list', 'history', 'show', 'triage', 'rollback', 'decode', 'runbook'];
 
-it('knows Helm\'s name of a flag', () => {
+it("knows Helm's name of a flag", () => {
 	expect(suggestClosestMatch('kube-context', ['kubeconfig', 'context'])).toBe('context');
 });
 

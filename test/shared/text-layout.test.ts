@@ -1,7 +1,14 @@
 import fc from 'fast-check';
 import {describe, expect, it} from 'vitest';
 import type {SafeText} from '../../source/shared/safe-text.ts';
-import {fitToWidth, getDisplayWidth, takeLeadingColumns, takeTrailingColumns, truncateEnd, truncateMiddle} from '../../source/shared/text-layout.ts';
+import {
+	fitToWidth,
+	getDisplayWidth,
+	takeLeadingColumns,
+	takeTrailingColumns,
+	truncateEnd,
+	truncateMiddle,
+} from '../../source/shared/text-layout.ts';
 
 const as = (text: string): SafeText => text as SafeText;
 const family = '👨‍👩‍👧';
@@ -41,11 +48,18 @@ describe('fit', () => {
 	});
 
 	it('always gives exactly the columns asked for', () => {
-		fc.assert(fc.property(fc.string({unit: 'grapheme'}), fc.nat(40), fc.constantFrom('left', 'right'), (text, columns, align) => {
-			fc.pre(!/\p{Control}/v.test(text));
-			const fitted = fitToWidth(as(text), columns, align);
-			expect(getDisplayWidth(fitted)).toBe(columns);
-		}));
+		fc.assert(
+			fc.property(
+				fc.string({unit: 'grapheme'}),
+				fc.nat(40),
+				fc.constantFrom('left', 'right'),
+				(text, columns, align) => {
+					fc.pre(!/\p{Control}/v.test(text));
+					const fitted = fitToWidth(as(text), columns, align);
+					expect(getDisplayWidth(fitted)).toBe(columns);
+				},
+			),
+		);
 	});
 });
 

@@ -1,6 +1,14 @@
 import fc from 'fast-check';
 import {describe, expect, it} from 'vitest';
-import {formatAge, formatDuration, formatLocalDateTime, formatLocalTime, formatShortDuration, formatUtcTime, parseDuration} from '../../source/shared/time.ts';
+import {
+	formatAge,
+	formatDuration,
+	formatLocalDateTime,
+	formatLocalTime,
+	formatShortDuration,
+	formatUtcTime,
+	parseDuration,
+} from '../../source/shared/time.ts';
 
 describe('durations', () => {
 	it.each([
@@ -22,9 +30,11 @@ describe('durations', () => {
 	});
 
 	it('never throws and never gives less than zero', () => {
-		fc.assert(fc.property(fc.string(), text => {
-			expect(parseDuration(text) ?? 0).toBeGreaterThanOrEqual(0);
-		}));
+		fc.assert(
+			fc.property(fc.string(), text => {
+				expect(parseDuration(text) ?? 0).toBeGreaterThanOrEqual(0);
+			}),
+		);
 	});
 });
 
@@ -37,13 +47,13 @@ describe('ago', () => {
 		[60, '1m', '1 min ago'],
 		[41 * 60, '41m', '41 min ago'],
 		[7200, '2h', '2 h ago'],
-		[(3 * 86_400) + 5, '3d', '3 d ago'],
+		[3 * 86_400 + 5, '3d', '3 d ago'],
 		[400 * 86_400, '400d', '400 d ago'],
 		[0, '0s', '0 s ago'],
 		[-30, '0s', '0 s ago'],
 	])('%d seconds ago', (seconds, table, sentence) => {
-		expect(formatAge(now - (seconds * 1000), now)).toBe(table);
-		expect(formatAge(now - (seconds * 1000), now, 'sentence')).toBe(sentence);
+		expect(formatAge(now - seconds * 1000, now)).toBe(table);
+		expect(formatAge(now - seconds * 1000, now, 'sentence')).toBe(sentence);
 	});
 
 	it('marks what is not known', () => {

@@ -1,7 +1,15 @@
 import fc from 'fast-check';
 import {describe, expect, it} from 'vitest';
 import {formatBytes, formatInteger, formatPercent, formatSafeCount, pluralize} from '../../source/shared/format.ts';
-import {formatSafeNumber, joinSafeText, safeLiteral, safeText, sliceSafeText, splitSafeLines, type SafeText} from '../../source/shared/safe-text.ts';
+import {
+	formatSafeNumber,
+	joinSafeText,
+	safeLiteral,
+	safeText,
+	sliceSafeText,
+	splitSafeLines,
+	type SafeText,
+} from '../../source/shared/safe-text.ts';
 import {getDisplayWidth, indentLines, wrapText} from '../../source/shared/text-layout.ts';
 
 describe('numbers', () => {
@@ -12,7 +20,7 @@ describe('numbers', () => {
 		[35_021, '34.2 KiB'],
 		[1_048_575, '1.0 MiB'],
 		[1_048_576, '1.0 MiB'],
-		[5 * (1024 ** 4), '5.0 TiB'],
+		[5 * 1024 ** 4, '5.0 TiB'],
 	])('%i bytes', (count, expected) => {
 		expect(formatBytes(count)).toBe(expected);
 	});
@@ -70,11 +78,13 @@ describe('wrap', () => {
 
 	it('never gives a line that is too wide, and loses nothing but spaces', () => {
 		const unit = fc.constantFrom('a', 'b', ' ', '日', '\n');
-		fc.assert(fc.property(fc.string({unit}), fc.integer({min: 2, max: 12}), (text, columns) => {
-			const lines = wrapText(text as SafeText, columns);
-			expect(Math.max(...lines.map(getDisplayWidth))).toBeLessThanOrEqual(columns);
-			expect(lines.join('').replaceAll(/\s/gv, '')).toBe(text.replaceAll(/\s/gv, ''));
-		}));
+		fc.assert(
+			fc.property(fc.string({unit}), fc.integer({min: 2, max: 12}), (text, columns) => {
+				const lines = wrapText(text as SafeText, columns);
+				expect(Math.max(...lines.map(getDisplayWidth))).toBeLessThanOrEqual(columns);
+				expect(lines.join('').replaceAll(/\s/gv, '')).toBe(text.replaceAll(/\s/gv, ''));
+			}),
+		);
 	});
 
 	it('indents', () => {

@@ -48,9 +48,12 @@ describe('the state folder', () => {
 		expect(getStateDirectory({XDG_STATE_HOME: '/var/state', HOME: '/home/kim'})).toBe('/var/state/helm-triage');
 	});
 
-	it.each([undefined, '', 'state', './state'])('is below the home folder when XDG_STATE_HOME is %j', XDG_STATE_HOME => {
-		expect(getStateDirectory({XDG_STATE_HOME, HOME: '/home/kim'})).toBe('/home/kim/.local/state/helm-triage');
-	});
+	it.each([undefined, '', 'state', './state'])(
+		'is below the home folder when XDG_STATE_HOME is %j',
+		XDG_STATE_HOME => {
+			expect(getStateDirectory({XDG_STATE_HOME, HOME: '/home/kim'})).toBe('/home/kim/.local/state/helm-triage');
+		},
+	);
 
 	it('is not made before something is written', async () => {
 		createFileSystem({HOME: home});
@@ -65,7 +68,10 @@ describe('the journal', () => {
 		expect(await files.journal({...entry, result: 'ended'})).toEqual({ok: true, value: null});
 		const file = path.join(getStateDirectory({HOME: home}), 'journal.jsonl');
 		const lines = await linesOf(file);
-		expect(lines.slice(0, 2).map(line => JSON.parse(line) as unknown)).toEqual([stored(entry), stored({...entry, result: 'ended'})]);
+		expect(lines.slice(0, 2).map(line => JSON.parse(line) as unknown)).toEqual([
+			stored(entry),
+			stored({...entry, result: 'ended'}),
+		]);
 		expect(lines.slice(2)).toEqual(['']);
 		expect(modeOf(file)).toBe('600');
 		expect(modeOf(path.dirname(file))).toBe('700');
@@ -94,7 +100,10 @@ describe('a backup', () => {
 	it('is a new folder with each file byte for byte', async () => {
 		const files = createFileSystem({HOME: home});
 		const content = '{"kind":"Secret","data":{"release":"SDRz"}}\u{FEFF}ä\n';
-		const written = await files.backup('20261102T031409Z-payments-api', [{name: 'sh.helm.release.v1.api.v14.json', content}, {name: 'sh.helm.release.v1.api.v13.json', content: ''}]);
+		const written = await files.backup('20261102T031409Z-payments-api', [
+			{name: 'sh.helm.release.v1.api.v14.json', content},
+			{name: 'sh.helm.release.v1.api.v13.json', content: ''},
+		]);
 		const folder = path.join(getStateDirectory({HOME: home}), 'backups', '20261102T031409Z-payments-api');
 		expect(written).toEqual({ok: true, value: folder});
 		expect(await readFile(path.join(folder, 'sh.helm.release.v1.api.v14.json'), 'utf8')).toBe(content);
@@ -107,21 +116,42 @@ describe('a backup', () => {
 		const files = createFileSystem({HOME: home});
 		const first = await files.backup('one', [{name: 'a.json', content: 'first'}]);
 		const second = await files.backup('one', [{name: 'a.json', content: 'second'}]);
-		expect(second).toMatchObject({ok: false, problem: {code: 'state-unwritable', message: expect.stringContaining('it exists already') as string}});
+		expect(second).toMatchObject({
+			ok: false,
+			problem: {code: 'state-unwritable', message: expect.stringContaining('it exists already') as string},
+		});
 		expect(await readFile(path.join(first.ok ? first.value : '', 'a.json'), 'utf8')).toBe('first');
 	});
 
 	it('leaves nothing half written', async () => {
 		const files = createFileSystem({HOME: home});
-		const twice = await files.backup('one', [{name: 'a.json', content: 'a'}, {name: 'a.json', content: 'b'}]);
+		const twice = await files.backup('one', [
+			{name: 'a.json', content: 'a'},
+			{name: 'a.json', content: 'b'},
+		]);
 		expect(twice).toMatchObject({ok: false, problem: {code: 'state-unwritable'}});
 		const backups = path.join(getStateDirectory({HOME: home}), 'backups');
 		expect(await namesIn(backups)).toEqual([]);
 	});
 
-	it.each(['', '.', '..', '../other', 'a/b', 'objects/', 'objects/..', 'objects/a/b', '/objects/a', String.raw`a\b`, 'a\0b'])('refuses the name %j', async name => {
+	it.each([
+		'',
+		'.',
+		'..',
+		'../other',
+		'a/b',
+		'objects/',
+		'objects/..',
+		'objects/a/b',
+		'/objects/a',
+		String.raw`a\b`,
+		'a\0b',
+	])('refuses the name %j', async name => {
 		const files = createFileSystem({HOME: home});
-		expect(await files.backup('one', [{name, content: ''}])).toMatchObject({ok: false, problem: {code: 'state-unwritable'}});
+		expect(await files.backup('one', [{name, content: ''}])).toMatchObject({
+			ok: false,
+			problem: {code: 'state-unwritable'},
+		});
 		expect(await files.backup(name, [])).toMatchObject({ok: false, problem: {code: 'state-unwritable'}});
 		expect(await readdir(home)).toEqual([]);
 	});
@@ -130,23 +160,44 @@ describe('a backup', () => {
 describe('the live objects of a backup', () => {
 	it('lie in a folder of their own, readable by nobody else, and are read with the rest', async () => {
 		const files = createFileSystem({HOME: home});
-		const saved = await files.backup('one', [{name: 'objects/Deployment.apps%shop%web.json', content: '{}'}, {name: 'a.json', content: 'a'}]);
+		const saved = await files.backup('one', [
+			{name: 'objects/Deployment.apps%shop%web.json', content: '{}'},
+			{name: 'a.json', content: 'a'},
+		]);
 		expect(saved).toMatchObject({ok: true});
 		const folder = path.join(getStateDirectory({HOME: home}), 'backups', 'one');
 		expect(await namesIn(folder)).toEqual(['a.json', 'objects']);
 		expect(modeOf(path.join(folder, 'objects'))).toBe('700');
 		expect(modeOf(path.join(folder, 'objects', 'Deployment.apps%shop%web.json'))).toBe('600');
-		expect(await files.readBackup('one')).toEqual({ok: true, value: [{name: 'a.json', content: 'a'}, {name: 'objects/Deployment.apps%shop%web.json', content: '{}'}]});
+		expect(await files.readBackup('one')).toEqual({
+			ok: true,
+			value: [
+				{name: 'a.json', content: 'a'},
+				{name: 'objects/Deployment.apps%shop%web.json', content: '{}'},
+			],
+		});
 	});
 });
 
 describe('what was written before', () => {
 	it('is listed with the newest backup first, and read byte for byte in the order of names', async () => {
 		const files = createFileSystem({HOME: home});
-		await files.backup('20261102T031409-000-payments-api', [{name: 'b.json', content: 'ä\n'}, {name: '_plan.json', content: '{}'}]);
+		await files.backup('20261102T031409-000-payments-api', [
+			{name: 'b.json', content: 'ä\n'},
+			{name: '_plan.json', content: '{}'},
+		]);
 		await files.backup('20261103T031409-000-payments-api', [{name: 'a.json', content: ''}]);
-		expect(await files.listBackups()).toEqual({ok: true, value: ['20261103T031409-000-payments-api', '20261102T031409-000-payments-api']});
-		expect(await files.readBackup('20261102T031409-000-payments-api')).toEqual({ok: true, value: [{name: '_plan.json', content: '{}'}, {name: 'b.json', content: 'ä\n'}]});
+		expect(await files.listBackups()).toEqual({
+			ok: true,
+			value: ['20261103T031409-000-payments-api', '20261102T031409-000-payments-api'],
+		});
+		expect(await files.readBackup('20261102T031409-000-payments-api')).toEqual({
+			ok: true,
+			value: [
+				{name: '_plan.json', content: '{}'},
+				{name: 'b.json', content: 'ä\n'},
+			],
+		});
 	});
 
 	it('is nothing where nothing was ever written, and makes no folder', async () => {
@@ -165,15 +216,31 @@ describe('what was written before', () => {
 	it('gives the journal back, and counts lines that a crash cut off', async () => {
 		const files = createFileSystem({HOME: home});
 		await files.journal(entry);
-		await writeFile(path.join(getStateDirectory({HOME: home}), 'journal.jsonl'), '{"time":"2026-\n{"a":1}\n[]\n\n', {flag: 'a'});
+		await writeFile(
+			path.join(getStateDirectory({HOME: home}), 'journal.jsonl'),
+			'{"time":"2026-\n{"a":1}\n[]\n\n',
+			{flag: 'a'},
+		);
 		await files.journal({...entry, action: 'undo'});
-		expect(await files.readJournal()).toEqual({ok: true, value: {entries: [{...entry, ...writer}, {...entry, ...writer, action: 'undo'}], unreadable: 3}});
+		expect(await files.readJournal()).toEqual({
+			ok: true,
+			value: {
+				entries: [
+					{...entry, ...writer},
+					{...entry, ...writer, action: 'undo'},
+				],
+				unreadable: 3,
+			},
+		});
 	});
 
 	it('says why a journal cannot be read', async () => {
 		const files = createFileSystem({HOME: home});
 		await mkdir(path.join(getStateDirectory({HOME: home}), 'journal.jsonl'), {recursive: true});
-		expect(await files.readJournal()).toMatchObject({ok: false, problem: {code: 'input-unreadable', message: expect.stringContaining('it is a folder') as string}});
+		expect(await files.readJournal()).toMatchObject({
+			ok: false,
+			problem: {code: 'input-unreadable', message: expect.stringContaining('it is a folder') as string},
+		});
 	});
 });
 
@@ -193,7 +260,10 @@ describe('a state folder that cannot be written', () => {
 	// Root may write everywhere, so the rights of a folder say nothing there.
 	it.skipIf(process.getuid?.() === 0)('says so when the home folder is read-only', async () => {
 		await chmod(home, 0o500);
-		expect(await createFileSystem({HOME: home}).journal(entry)).toMatchObject({ok: false, problem: {code: 'state-unwritable', message: expect.stringContaining('you may not access it') as string}});
+		expect(await createFileSystem({HOME: home}).journal(entry)).toMatchObject({
+			ok: false,
+			problem: {code: 'state-unwritable', message: expect.stringContaining('you may not access it') as string},
+		});
 		await chmod(home, 0o700);
 	});
 
@@ -201,6 +271,9 @@ describe('a state folder that cannot be written', () => {
 		const folder = getStateDirectory({HOME: home});
 		await mkdir(folder, {recursive: true});
 		await symlink('/dev/full', path.join(folder, 'journal.jsonl'));
-		expect(await createFileSystem({HOME: home}).journal(entry)).toMatchObject({ok: false, problem: {code: 'state-unwritable', message: expect.stringContaining('the disk is full') as string}});
+		expect(await createFileSystem({HOME: home}).journal(entry)).toMatchObject({
+			ok: false,
+			problem: {code: 'state-unwritable', message: expect.stringContaining('the disk is full') as string},
+		});
 	});
 });

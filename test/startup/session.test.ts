@@ -26,7 +26,8 @@ afterEach(async () => {
 const never = new AbortController().signal;
 const demoFolder = path.join(import.meta.dirname, '../../fixtures/scenarios/demo');
 
-const optionsWith = (options: Partial<SessionOptions>): SessionOptions => sessionOptions({environment: {HOME: home}, ...options});
+const optionsWith = (options: Partial<SessionOptions>): SessionOptions =>
+	sessionOptions({environment: {HOME: home}, ...options});
 
 const composed = async (options: Partial<SessionOptions>): Promise<Session> => composedWith(optionsWith(options));
 
@@ -36,7 +37,7 @@ const namesIn = async (session: Session): Promise<readonly string[]> => {
 };
 
 describe('the demo', () => {
-	it('is a cluster of its own, marked in every header, whose clock starts at the recording\'s time', async () => {
+	it("is a cluster of its own, marked in every header, whose clock starts at the recording's time", async () => {
 		const session = await composed({demo: true});
 		expect(session).toMatchObject({
 			backend: 'demo',
@@ -61,7 +62,10 @@ describe('the demo', () => {
 		expect(await files.backup('one', [{name: 'a', content: 'b'}])).toMatchObject({ok: true});
 		expect(await readdir(home)).toEqual([]);
 		await writeFile(path.join(home, 'input'), 'text');
-		expect(await files.readInput(path.join(home, 'input'), 10, never)).toMatchObject({ok: true, value: {byteLength: 4}});
+		expect(await files.readInput(path.join(home, 'input'), 10, never)).toMatchObject({
+			ok: true,
+			value: {byteLength: 4},
+		});
 	});
 
 	it('follows -n, --read-only, --driver, --stale-after and --client-dead', async () => {
@@ -117,13 +121,20 @@ describe('a folder', () => {
 
 	it('that is a recorded cluster knows its cluster too', async () => {
 		const session = await composed({from: demoFolder, namespace: 'shop'});
-		expect(session).toMatchObject({backend: 'folder', readOnly: true, location: {context: 'demo', mark: 'snapshot of demo', allNamespaces: false}});
-		expect(await session.cluster!.identity(never)).toMatchObject({ok: true, value: {context: 'demo', namespace: 'shop'}});
+		expect(session).toMatchObject({
+			backend: 'folder',
+			readOnly: true,
+			location: {context: 'demo', mark: 'snapshot of demo', allNamespaces: false},
+		});
+		expect(await session.cluster!.identity(never)).toMatchObject({
+			ok: true,
+			value: {context: 'demo', namespace: 'shop'},
+		});
 		const discovery = await session.cluster!.discover(never);
 		expect(discovery.ok && discovery.value.kinds.some(({kind}) => kind === 'Deployment')).toBe(true);
 	});
 
-	it('shows one driver\'s records with --driver, and both without', async () => {
+	it("shows one driver's records with --driver, and both without", async () => {
 		const one = await composed({from: demoFolder, driver: 'configmap'});
 		expect(await namesIn(one)).toEqual(['kube-system/old-metrics', 'legacy/wiki']);
 		const both = await composed({from: demoFolder});
@@ -131,9 +142,13 @@ describe('a folder', () => {
 	});
 
 	it('may be a file with one broken record', async () => {
-		const session = await composed({from: path.join(demoFolder, 'resources/secrets/namespaces/legacy/sh.helm.release.v1.crm.v2.json')});
+		const session = await composed({
+			from: path.join(demoFolder, 'resources/secrets/namespaces/legacy/sh.helm.release.v1.crm.v2.json'),
+		});
 		const {rows} = await valueOf(listReleases(session, {namespace: null, check: true}, never));
-		expect(rows).toMatchObject([{namespace: 'legacy', name: 'crm', revision: 2, faults: [{code: 'truncated-base64'}]}]);
+		expect(rows).toMatchObject([
+			{namespace: 'legacy', name: 'crm', revision: 2, faults: [{code: 'truncated-base64'}]},
+		]);
 	});
 
 	it('has fingerprints of its own in every run', async () => {
@@ -160,14 +175,17 @@ describe('what cannot be opened', () => {
 describe('a cluster', () => {
 	it('is opened without asking it anything', async () => {
 		const kubeconfig = path.join(home, 'config');
-		await writeFile(kubeconfig, JSON.stringify({
-			apiVersion: 'v1',
-			kind: 'Config',
-			'current-context': 'prod-eu',
-			contexts: [{name: 'prod-eu', context: {cluster: 'eu', user: 'kim', namespace: 'payments'}}],
-			clusters: [{name: 'eu', cluster: {server: 'https://127.0.0.1:1'}}],
-			users: [{name: 'kim', user: {token: 'none'}}],
-		}));
+		await writeFile(
+			kubeconfig,
+			JSON.stringify({
+				apiVersion: 'v1',
+				kind: 'Config',
+				'current-context': 'prod-eu',
+				contexts: [{name: 'prod-eu', context: {cluster: 'eu', user: 'kim', namespace: 'payments'}}],
+				clusters: [{name: 'eu', cluster: {server: 'https://127.0.0.1:1'}}],
+				users: [{name: 'kim', user: {token: 'none'}}],
+			}),
+		);
 		const session = await composed({kubeconfig});
 		expect(session).toMatchObject({
 			backend: 'cluster',
@@ -192,33 +210,31 @@ describe('the trace', () => {
 		session.redactor.learn('orange-tractor-91');
 		await valueOf(listReleases(session, {namespace: null, check: true}, never));
 		await session.helm!.find(never);
-		const api = {
-			apiVersion: 'apps/v1',
-			kind: 'Deployment',
-			namespace: 'payments',
-			name: 'api',
-		};
+		const api = {apiVersion: 'apps/v1', kind: 'Deployment', namespace: 'payments', name: 'api'};
 		await session.cluster!.identity(never);
 		await session.cluster!.discover(never);
 		await session.cluster!.getMetadata(api, never);
 		await session.cluster!.read([api, {...api, name: 'gone'}], never);
-		await session.cluster!.list({
-			apiVersion: 'v1',
-			kind: 'Pod',
-			namespace: 'nowhere',
-			labelSelector: 'a=b',
-			fieldSelector: null,
-			limit: 3,
-		}, never);
-		await session.cluster!.dryRunApply({object: {apiVersion: 'apps/v1', kind: 'Deployment', metadata: {name: 'orange-tractor-91', namespace: 'payments'}}, force: true, manager: 'helm'}, never);
-		await session.cluster!.log({
-			namespace: 'payments',
-			pod: 'api-1',
-			container: 'api',
-			previous: true,
-			lines: 5,
-			bytes: 100,
-		}, never);
+		await session.cluster!.list(
+			{apiVersion: 'v1', kind: 'Pod', namespace: 'nowhere', labelSelector: 'a=b', fieldSelector: null, limit: 3},
+			never,
+		);
+		await session.cluster!.dryRunApply(
+			{
+				object: {
+					apiVersion: 'apps/v1',
+					kind: 'Deployment',
+					metadata: {name: 'orange-tractor-91', namespace: 'payments'},
+				},
+				force: true,
+				manager: 'helm',
+			},
+			never,
+		);
+		await session.cluster!.log(
+			{namespace: 'payments', pod: 'api-1', container: 'api', previous: true, lines: 5, bytes: 100},
+			never,
+		);
 		const run = session.helm!.run(['rollback', 'orange-tractor-91', '1'], never);
 		for await (const line of run) {
 			expect(line).toContain('Error');
@@ -226,9 +242,24 @@ describe('the trace', () => {
 
 		await expect.poll(async () => readFile(file, 'utf8')).toContain('run helm rollback');
 		const text = await readFile(file, 'utf8');
-		const lines = text.trim().split('\n').map(line => JSON.parse(line) as {readonly time: string; readonly asked: string; readonly answered: string});
-		expect(lines[0]).toMatchObject({asked: 'list records of all releases in all namespaces', answered: '70 records', time: expect.stringMatching(/Z$/v) as string});
-		expect(lines.some(({asked, answered}) => asked.startsWith('read Secret sh.helm.release.v1.api.v2') && /^\d+ characters of payload$/v.test(answered))).toBe(true);
+		const lines = text
+			.trim()
+			.split('\n')
+			.map(
+				line => JSON.parse(line) as {readonly time: string; readonly asked: string; readonly answered: string},
+			);
+		expect(lines[0]).toMatchObject({
+			asked: 'list records of all releases in all namespaces',
+			answered: '70 records',
+			time: expect.stringMatching(/Z$/v) as string,
+		});
+		expect(
+			lines.some(
+				({asked, answered}) =>
+					asked.startsWith('read Secret sh.helm.release.v1.api.v2') &&
+					/^\d+ characters of payload$/v.test(answered),
+			),
+		).toBe(true);
 		for (const [asked, answered] of [
 			['which cluster this is', /^[\d\-a-f]{36}$/v],
 			['what the API server serves', /^\d+ kinds$/v],
@@ -248,19 +279,18 @@ describe('the trace', () => {
 	it('has a line for each write of an object or a record and its end: what was written, never a value', async () => {
 		const file = path.join(home, 'trace.jsonl');
 		const {cluster, objects, store, writer} = await composed({demo: true, trace: file});
-		const target = {
-			apiVersion: 'apps/v1',
-			kind: 'Deployment',
-			namespace: 'payments',
-			name: 'api',
-		};
+		const target = {apiVersion: 'apps/v1', kind: 'Deployment', namespace: 'payments', name: 'api'};
 		const live = async (): Promise<JsonValue> => {
 			const [answer] = await cluster!.read([target], never);
 			return answer?.ok === true && answer.value.found === 'here' ? answer.value.value : null;
 		};
 
 		const before = await live();
-		const content = {changes: [buildFieldChange(before, ['metadata', 'annotations', 'note'], 'green-kettle-17')!], disowned: [], owned: []};
+		const content = {
+			changes: [buildFieldChange(before, ['metadata', 'annotations', 'note'], 'green-kettle-17')!],
+			disowned: [],
+			owned: [],
+		};
 		expect(await objects!.patch(before, content)).toMatchObject({ok: true});
 		expect(await objects!.patch(before, content)).toMatchObject({ok: false, problem: {code: 'moved'}});
 		expect(await objects!.remove(before, 'Background')).toMatchObject({ok: false, problem: {code: 'moved'}});
@@ -270,12 +300,23 @@ describe('the trace', () => {
 		const listed = await valueOf(store.list({namespace: 'payments', name: 'api'}, never));
 		const object = listed.objects[0]!;
 		const record = await store.read(object, never);
-		expect(record.ok && await writer!.rewrite(record.value, {labels: {...object.labels, note: 'green-kettle-17'}, payload: 'green-kettle-17'})).toMatchObject({ok: true});
+		expect(
+			record.ok &&
+				(await writer!.rewrite(record.value, {
+					labels: {...object.labels, note: 'green-kettle-17'},
+					payload: 'green-kettle-17',
+				})),
+		).toMatchObject({ok: true});
 		expect(await writer!.remove(object)).toMatchObject({ok: false, problem: {code: 'moved'}});
 
 		const lines = async () => {
 			const text = await readFile(file, 'utf8');
-			return text.trim().split('\n').map(line => JSON.parse(line) as {readonly asked: string; readonly answered: string}).filter(({asked}) => /^(?:patch|update|delete) /v.test(asked)).map(({asked, answered}) => `${asked} => ${answered.split(' ')[0]!}`);
+			return text
+				.trim()
+				.split('\n')
+				.map(line => JSON.parse(line) as {readonly asked: string; readonly answered: string})
+				.filter(({asked}) => /^(?:patch|update|delete) /v.test(asked))
+				.map(({asked, answered}) => `${asked} => ${answered.split(' ')[0]!}`);
 		};
 
 		await expect.poll(lines).toHaveLength(6);
@@ -332,16 +373,34 @@ describe('the config file', () => {
 	it('may be missing where none is named, and must be there where one is', async () => {
 		const environment = {XDG_CONFIG_HOME: path.join(home, 'none')};
 		expect(await configOf({environment})).toEqual({ok: true, value: defaultConfig});
-		expect(await configOf({environment, config: path.join(home, 'none.yaml')})).toMatchObject({ok: false, problem: {code: 'config-invalid', message: `There is no file ${path.join(home, 'none.yaml')}.`}});
-		expect(await configOf({environment, config: '-'})).toMatchObject({ok: false, problem: {code: 'config-invalid', message: 'The config file cannot be standard input.'}});
-		expect(await configOf({environment, config: home})).toMatchObject({ok: false, problem: {code: 'config-invalid', message: expect.stringContaining('is a folder') as string}});
-		expect(await configOf({config: await write('large.yaml', '#'.repeat(300_000))})).toMatchObject({ok: false, problem: {code: 'config-invalid', message: expect.stringContaining('larger than 262144 bytes') as string}});
+		expect(await configOf({environment, config: path.join(home, 'none.yaml')})).toMatchObject({
+			ok: false,
+			problem: {code: 'config-invalid', message: `There is no file ${path.join(home, 'none.yaml')}.`},
+		});
+		expect(await configOf({environment, config: '-'})).toMatchObject({
+			ok: false,
+			problem: {code: 'config-invalid', message: 'The config file cannot be standard input.'},
+		});
+		expect(await configOf({environment, config: home})).toMatchObject({
+			ok: false,
+			problem: {code: 'config-invalid', message: expect.stringContaining('is a folder') as string},
+		});
+		expect(await configOf({config: await write('large.yaml', '#'.repeat(300_000))})).toMatchObject({
+			ok: false,
+			problem: {code: 'config-invalid', message: expect.stringContaining('larger than 262144 bytes') as string},
+		});
 	});
 
 	it('that has a fault stops every world before it is opened', async () => {
 		const config = await write('wrong.yaml', 'drift: {ignore: 1}');
 		for (const options of [{demo: true}, {from: path.join(home, 'nothing')}, {}]) {
-			expect(await createSession(optionsWith({config, ...options}))).toMatchObject({ok: false, problem: {code: 'config-invalid', message: `${config}:1:17: drift.ignore is the number 1; it has to be a list`}});
+			expect(await createSession(optionsWith({config, ...options}))).toMatchObject({
+				ok: false,
+				problem: {
+					code: 'config-invalid',
+					message: `${config}:1:17: drift.ignore is the number 1; it has to be a list`,
+				},
+			});
 		}
 	});
 });
@@ -364,7 +423,10 @@ describe('a name that a Secret holds too', () => {
 		}
 
 		redactor.learn('correct-horse-battery');
-		expect(redactor.text(`helm rollback web-pr-1482 1 --kube-context=${place.context} --namespace=monitoring # correct-horse-battery`))
-			.toMatch(/^helm rollback web-pr-1482 1 --kube-context=demo --namespace=monitoring # ⟨#[0-9a-f]+⟩$/v);
+		expect(
+			redactor.text(
+				`helm rollback web-pr-1482 1 --kube-context=${place.context} --namespace=monitoring # correct-horse-battery`,
+			),
+		).toMatch(/^helm rollback web-pr-1482 1 --kube-context=demo --namespace=monitoring # ⟨#[0-9a-f]+⟩$/v);
 	});
 });

@@ -2,7 +2,11 @@ import {describe, expect, it} from 'vitest';
 import {formatMarkdownTable, formatRuleIndexMarkdown, formatRuleMarkdown} from '../../source/triage/markdown.ts';
 import {runbookRules} from '../../source/triage/rules/registry.ts';
 
-const note = {note: 'Ask first.\nThen | act.', links: ['https://wiki.example.com/a'], commands: ['echo ```', 'kubectl get pods']};
+const note = {
+	note: 'Ask first.\nThen | act.',
+	links: ['https://wiki.example.com/a'],
+	commands: ['echo ```', 'kubectl get pods'],
+};
 
 describe('the runbook in Markdown', () => {
 	it('is a table of every row', () => {
@@ -15,7 +19,9 @@ describe('the runbook in Markdown', () => {
 	it('has a column for notes where there are some, each on one line', () => {
 		const lines = formatRuleIndexMarkdown(runbookRules, new Map([['drift', note]])).split('\n');
 		expect(lines[0]).toBe('| row | severity | situation | your team |');
-		expect(lines.find(line => line.startsWith('| `drift`'))).toBe(String.raw`| ${'`drift`'} | warning | Live differs from the records | Ask first. Then \| act. |`);
+		expect(lines.find(line => line.startsWith('| `drift`'))).toBe(
+			String.raw`| ${'`drift`'} | warning | Live differs from the records | Ask first. Then \| act. |`,
+		);
 		expect(new Set(lines.map(line => line.replaceAll(String.raw`\|`, '').split('|').length))).toEqual(new Set([6]));
 	});
 
@@ -23,16 +29,25 @@ describe('the runbook in Markdown', () => {
 		const row = runbookRules.find(candidate => candidate.id === id)!;
 		const page = formatRuleMarkdown(row, null);
 		expect(page.startsWith(`# ${row.title}\n\n\`${id}\`, ${row.severity}\n\n## What it means\n\n`)).toBe(true);
-		for (const text of [row.page.meaning, row.page.impact, row.page.evidence, row.page.safe, row.page.dangerous, ...row.page.sources]) {
+		for (const text of [
+			row.page.meaning,
+			row.page.impact,
+			row.page.evidence,
+			row.page.safe,
+			row.page.dangerous,
+			...row.page.sources,
+		]) {
 			expect(page).toContain(text);
 		}
 
 		expect(page).not.toContain('From your team');
 	});
 
-	it('puts the team\'s note first, its commands in a fence that they cannot close', () => {
+	it("puts the team's note first, its commands in a fence that they cannot close", () => {
 		const page = formatRuleMarkdown(runbookRules[0]!, note);
-		expect(page).toContain('\n\n## From your team\n\nAsk first.\nThen | act.\n\n- <https://wiki.example.com/a>\n\n````sh\necho ```\nkubectl get pods\n````\n\n## What it means\n\n');
+		expect(page).toContain(
+			'\n\n## From your team\n\nAsk first.\nThen | act.\n\n- <https://wiki.example.com/a>\n\n````sh\necho ```\nkubectl get pods\n````\n\n## What it means\n\n',
+		);
 	});
 
 	it('keeps cells in their columns', () => {

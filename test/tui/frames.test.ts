@@ -23,7 +23,10 @@ const framesOf = async (size: TerminalSize): Promise<ReadonlyMap<string, string>
 
 const linesOf = (frame: string): readonly string[] => frame.split('\n');
 
-describe.each([{columns: 80, rows: 24}, {columns: 160, rows: 50}])('frames of $columns columns and $rows rows', size => {
+describe.each([
+	{columns: 80, rows: 24},
+	{columns: 160, rows: 50},
+])('frames of $columns columns and $rows rows', size => {
 	it('are as they were looked at and kept', async () => {
 		const frames = await framesOf(size);
 		expect(frames.size).toBeGreaterThan(25);
@@ -33,13 +36,20 @@ describe.each([{columns: 80, rows: 24}, {columns: 160, rows: 50}])('frames of $c
 	}, 240_000);
 });
 
-describe.each([{columns: 80, rows: 24}, {columns: 80, rows: 23}, {columns: 100, rows: 30}])('every frame of $columns columns and $rows rows', size => {
+describe.each([
+	{columns: 80, rows: 24},
+	{columns: 80, rows: 23},
+	{columns: 100, rows: 30},
+])('every frame of $columns columns and $rows rows', size => {
 	it('fits, says where it is, and keeps what must not scroll off', async () => {
 		const frames = await framesOf(size);
 		for (const [name, frame] of frames) {
 			const lines = linesOf(frame);
 			expect(lines, name).toHaveLength(size.rows);
-			expect(lines.filter(line => getDisplayWidth(line) > size.columns), name).toEqual([]);
+			expect(
+				lines.filter(line => getDisplayWidth(line) > size.columns),
+				name,
+			).toEqual([]);
 			expect(lines[0], name).toContain('DEMO');
 			expect(lines[0], name).toContain('helm 4.3.1');
 			// Hints stand on the last line, and nothing else does.

@@ -11,24 +11,33 @@ import {plantedObject} from '../support/secrets/release.ts';
 import {demoSession} from '../support/ui/demo-session.ts';
 import {open, type Driver} from '../support/ui/drive.ts';
 
-const planted = ['superseded', 'failed'].map((status, index) => parseObjectDump(JSON.stringify(plantedObject({version: index + 2, status})), 'planted').records[0]!);
+const planted = ['superseded', 'failed'].map(
+	(status, index) =>
+		parseObjectDump(JSON.stringify(plantedObject({version: index + 2, status})), 'planted').records[0]!,
+);
 
 /** The live objects of the planted release, with values that somebody changed: secrets among them. */
 const plantedLive = planted.slice(-1).flatMap(record => {
 	const release = decodeRecord(record, {maxBytes: 1_000_000}).release!;
-	return resolveManifestObjects(splitManifest(release.manifest), 'payments', null).map(({apiVersion, kind, namespace, name, document: {value}}) => {
-		const text = JSON.stringify(value).replace(/"replicas":\d+/v, '"replicas":7').replaceAll(/("(?:password|token)":")/giv, '$1x');
-		return {
-			apiVersion,
-			kind,
-			namespace,
-			name,
-			value: JSON.parse(text) as JsonValue,
-		};
-	});
+	return resolveManifestObjects(splitManifest(release.manifest), 'payments', null).map(
+		({apiVersion, kind, namespace, name, document: {value}}) => {
+			const text = JSON.stringify(value)
+				.replace(/"replicas":\d+/v, '"replicas":7')
+				.replaceAll(/("(?:password|token)":")/giv, '$1x');
+			return {apiVersion, kind, namespace, name, value: JSON.parse(text) as JsonValue};
+		},
+	);
 });
 
-const tabs: ReadonlyArray<readonly [ReleaseTab, string]> = [['history', 'WHEN'], ['drift', 'Live against'], ['live', 'objects ready'], ['values', 'Values of'], ['manifest', 'Manifest of'], ['hooks', 'Hooks of'], ['record', 'Record of']];
+const tabs: ReadonlyArray<readonly [ReleaseTab, string]> = [
+	['history', 'WHEN'],
+	['drift', 'Live against'],
+	['live', 'objects ready'],
+	['values', 'Values of'],
+	['manifest', 'Manifest of'],
+	['hooks', 'Hooks of'],
+	['record', 'Record of'],
+];
 
 /** Scrolls a text to its end, page by page, and over to its right edge. */
 const readAll = async (ui: Driver, pages = 20): Promise<void> => {
@@ -52,21 +61,29 @@ const readAll = async (ui: Driver, pages = 20): Promise<void> => {
 
 describe('a release full of secrets', () => {
 	it('shows none of them on any screen, nor in the bytes of any frame', async () => {
-		const {session, clock} = await demoSession({}, scenario => ({...scenario, records: [...scenario.records, ...planted], objects: [...scenario.objects, ...plantedLive]}));
+		const {session, clock} = await demoSession({}, scenario => ({
+			...scenario,
+			records: [...scenario.records, ...planted],
+			objects: [...scenario.objects, ...plantedLive],
+		}));
 		const {helm} = session;
-		const ui = open({
-			...session,
-			// Helm's own output is full of secrets as well.
-			helm: helm === null
-				? null
-				: {
-					...helm,
-					async * run(arguments_, signal) {
-						yield * plantedOutput;
-						return yield * helm.run(arguments_, signal);
-					},
-				},
-		}, {size: {columns: 120, rows: 30}});
+		const ui = open(
+			{
+				...session,
+				// Helm's own output is full of secrets as well.
+				helm:
+					helm === null
+						? null
+						: {
+								...helm,
+								async *run(arguments_, signal) {
+									yield* plantedOutput;
+									return yield* helm.run(arguments_, signal);
+								},
+							},
+			},
+			{size: {columns: 120, rows: 30}},
+		);
 		try {
 			await ui.see('payments/planted');
 			ui.press('filter');

@@ -23,10 +23,26 @@ const hiding = (secret: () => string): Redactor => ({
 describe('the way from a model to a view', () => {
 	it('redacts every text, whole, and keeps the names of roles', () => {
 		const {model} = createModelSanitizer(hiding(() => 'attention'));
-		expect(model({
-			kind: 'attention', tone: 'attention', tones: ['attention'], glyph: 'attention', title: 'no attention here', count: 3, empty: null, rows: [{text: 'attention'}],
-		})).toEqual({
-			kind: 'attention', tone: 'attention', tones: ['attention'], glyph: 'attention', title: 'no ⟨#3fa9⟩ here', count: 3, empty: null, rows: [{text: '⟨#3fa9⟩'}],
+		expect(
+			model({
+				kind: 'attention',
+				tone: 'attention',
+				tones: ['attention'],
+				glyph: 'attention',
+				title: 'no attention here',
+				count: 3,
+				empty: null,
+				rows: [{text: 'attention'}],
+			}),
+		).toEqual({
+			kind: 'attention',
+			tone: 'attention',
+			tones: ['attention'],
+			glyph: 'attention',
+			title: 'no ⟨#3fa9⟩ here',
+			count: 3,
+			empty: null,
+			rows: [{text: '⟨#3fa9⟩'}],
 		});
 	});
 

@@ -22,47 +22,58 @@ import {readAdoptSources, type AdoptSourceOptions, type AdoptSources} from './so
 import type {AdoptFacts, AdoptOptions, AdoptPlan} from './types.ts';
 
 /** The resources to adopt or disown. The caller reads `sources` once and reuses them when replanning. */
-type AdoptInput = ReleaseQuery & AdoptOptions & {
-	readonly sources: AdoptSources;
-	/** Blocker codes that the user acknowledged. */
-	readonly acknowledge: readonly string[];
-};
+type AdoptInput = ReleaseQuery &
+	AdoptOptions & {
+		readonly sources: AdoptSources;
+		/** Blocker codes that the user acknowledged. */
+		readonly acknowledge: readonly string[];
+	};
 
 type AdoptingRelease = Pick<AdoptFacts, 'history' | 'owners' | 'lock'> & {readonly hint: string | null};
 
 /** A missing release is not an error, because resources can be adopted before the first install. */
-const resolveAdoptingRelease = (read: Result<ReleaseFacts>, {location, driver}: Session, {namespace, name}: ReleaseQuery): Result<AdoptingRelease> => {
+const resolveAdoptingRelease = (
+	read: Result<ReleaseFacts>,
+	{location, driver}: Session,
+	{namespace, name}: ReleaseQuery,
+): Result<AdoptingRelease> => {
 	if (read.ok) {
 		const {facts, history} = read.value;
-		return ok({
-			history,
-			owners: facts.owners,
-			lock: facts.lock,
-			hint: null,
-		});
+		return ok({history, owners: facts.owners, lock: facts.lock, hint: null});
 	}
 
-	return read.problem.code === 'not-found' ? ok({...createEmptyAdoptingRelease({namespace: namespace ?? location.namespace, name}, driver ?? 'secret'), hint: getOtherNamespaceHint(read.problem)}) : read;
+	return read.problem.code === 'not-found'
+		? ok({
+				...createEmptyAdoptingRelease({namespace: namespace ?? location.namespace, name}, driver ?? 'secret'),
+				hint: getOtherNamespaceHint(read.problem),
+			})
+		: read;
 };
 
-const createEmptyAdoptingRelease = ({namespace, name}: ReleaseQuery, driver: 'secret' | 'configmap'): Omit<AdoptingRelease, 'hint'> => ({
-	history: buildHistory({
-		namespace, name, revision: null, driver,
-	}, []),
+const createEmptyAdoptingRelease = (
+	{namespace, name}: ReleaseQuery,
+	driver: 'secret' | 'configmap',
+): Omit<AdoptingRelease, 'hint'> => ({
+	history: buildHistory({namespace, name, revision: null, driver}, []),
 	owners: [],
 	lock: null,
 });
 
 /** Returns the `not-found` hint only if it points to a release in another namespace. */
-const getOtherNamespaceHint = ({hint}: AppError): string | null => hint?.startsWith('Namespace') === true ? hint : null;
+const getOtherNamespaceHint = ({hint}: AppError): string | null =>
+	hint?.startsWith('Namespace') === true ? hint : null;
 
 /**
  * Plans adding or removing Helm ownership metadata, based on the release records and live resources. Makes no changes.
  */
-export async function * planAdopt(session: Session, input: AdoptInput, signal: AbortSignal): AsyncTask<AdoptPlan> {
+export async function* planAdopt(session: Session, input: AdoptInput, signal: AbortSignal): AsyncTask<AdoptPlan> {
 	const {namespace, name, direction, keep, sources, acknowledge} = input;
 	const cachedSession = createCachedSession(session);
-	const read = resolveAdoptingRelease(yield * forwardProgress(collectReleaseFacts(session, {namespace, name, live: true}, signal, cachedSession)), session, {namespace, name});
+	const read = resolveAdoptingRelease(
+		yield* forwardProgress(collectReleaseFacts(session, {namespace, name, live: true}, signal, cachedSession)),
+		session,
+		{namespace, name},
+	);
 	if (!read.ok) {
 		return read;
 	}
@@ -70,7 +81,12 @@ export async function * planAdopt(session: Session, input: AdoptInput, signal: A
 	const {hint, ...release} = read.value;
 	const targetRelease = {namespace: release.history.release.namespace ?? session.location.namespace, name};
 	yield createProgressStep('checking resource ownership');
-	const objects = await readAdoptionResources(cachedSession, sources.wanted, {history: release.history, ownRelease: targetRelease}, signal);
+	const objects = await readAdoptionResources(
+		cachedSession,
+		sources.wanted,
+		{history: release.history, ownRelease: targetRelease},
+		signal,
+	);
 	const cluster = await identifyCluster(session, targetRelease.namespace, signal);
 	if (!cluster.ok) {
 		return cluster;
@@ -84,8 +100,14 @@ export async function * planAdopt(session: Session, input: AdoptInput, signal: A
 		objects: objects.objects,
 		uncheckedNamespaces: objects.uncheckedNamespaces,
 		remarks: [
-			...hint === null ? [] : [hint],
-			...objects.missing === 0 ? [] : [`${formatCount(objects.missing, 'resource')} in the manifest ${objects.missing === 1 ? 'does' : 'do'} not exist yet. Helm will create ${objects.missing === 1 ? 'it' : 'them'}.`],
+			...(hint === null ? [] : [hint]),
+			...(objects.missing === 0
+				? []
+				: [
+						`${formatCount(objects.missing, 'resource')} in the manifest ` +
+							`${objects.missing === 1 ? 'does' : 'do'} not exist yet. ` +
+							`Helm will create ${objects.missing === 1 ? 'it' : 'them'}.`,
+					]),
 			...sources.remarks,
 		],
 		denied: [],
@@ -97,27 +119,39 @@ export async function * planAdopt(session: Session, input: AdoptInput, signal: A
 		backend,
 		readOnly,
 	};
-	return finishPlanning(await addPermissionBlockers(cachedSession, buildAdoptPlan(facts), denied => buildAdoptPlan({...facts, denied}), signal), signal);
+	return finishPlanning(
+		await addPermissionBlockers(
+			cachedSession,
+			buildAdoptPlan(facts),
+			denied => buildAdoptPlan({...facts, denied}),
+			signal,
+		),
+		signal,
+	);
 }
 
 /** A confirmed adoption plan and the inputs needed to rebuild it. */
 type AdoptExecution = AdoptOptions & {readonly plan: Plan; readonly sources: AdoptSources};
 
-export async function * executeAdopt(session: Session, {plan, sources, direction, keep}: AdoptExecution, signal: AbortSignal): AsyncTask<WriteOutcome> {
-	const {release: {namespace, name}} = plan;
+export async function* executeAdopt(
+	session: Session,
+	{plan, sources, direction, keep}: AdoptExecution,
+	signal: AbortSignal,
+): AsyncTask<WriteOutcome> {
+	const {
+		release: {namespace, name},
+	} = plan;
 	const acknowledge = getAcknowledgedCodes(plan);
-	return yield * executeWrites(session, {
-		plan,
-		replan: replanSignal => planAdopt(session, {
-			namespace,
-			name,
-			direction,
-			keep,
-			sources,
-			acknowledge,
-		}, replanSignal),
-		source: createPatchWriteSource(session.maxDecodedBytes),
-	}, signal);
+	return yield* executeWrites(
+		session,
+		{
+			plan,
+			replan: replanSignal =>
+				planAdopt(session, {namespace, name, direction, keep, sources, acknowledge}, replanSignal),
+			source: createPatchWriteSource(session.maxDecodedBytes),
+		},
+		signal,
+	);
 }
 
 type AdoptRequest = AdoptOptions & Pick<AdoptSourceOptions, 'objects' | 'manifest' | 'log'> & {readonly kind: 'adopt'};
@@ -128,19 +162,42 @@ type PlanWithSources = AdoptPlan & {readonly sources: AdoptSources};
 export const adopt: Action<AdoptRequest, PlanWithSources> = {
 	name: 'adopt',
 	summary: 'Add or remove Helm ownership metadata on resources',
-	usage: ['adopt NAME OBJECT…', 'adopt NAMESPACE/NAME --manifest FILE', 'adopt NAME --log FILE', 'adopt NAME OBJECT… --let-go'],
+	usage: [
+		'adopt NAME OBJECT…',
+		'adopt NAMESPACE/NAME --manifest FILE',
+		'adopt NAME --log FILE',
+		'adopt NAME OBJECT… --let-go',
+	],
 	examples: ['adopt shop/web deployment/web --dry-run'],
 	notes: [
-		'OBJECT is `Deployment.apps/NAME`, `Deployment.apps/NAMESPACE/NAME`, or `deployment/name` as in kubectl. --manifest reads `helm template` output and selects the resources that already exist. --log reads Helm or CI output and selects the resources rejected for "invalid ownership metadata".',
-		'An unowned resource gets Helm\'s ownership label and two annotations; its content does not change. A resource owned by a controller is rejected. So is one owned by another release, with instructions for moving it. Field managers from manual edits lose their fields in managedFields, so the next Helm 4 upgrade does not conflict with them.',
-		'An adopted resource is deleted by an uninstall, or by a rollback to a revision that does not include it. Adopting a PersistentVolumeClaim, Namespace or CustomResourceDefinition requires --keep, which sets helm.sh/resource-policy: keep. If the release already owns the resource, --keep only adds that annotation.',
-		'--let-go removes the ownership metadata. If a revision still includes the resource, the plan is blocked and explains what the next upgrade would do to it.',
-		'Each resource is backed up first and is written only if it has not changed since planning. `helm-triage undo` restores the previous values.',
+		'OBJECT is `Deployment.apps/NAME`, `Deployment.apps/NAMESPACE/NAME`, or `deployment/name` as in ' +
+			'kubectl. --manifest reads `helm template` output and selects the resources that already exist. ' +
+			'--log reads Helm or CI output and selects the resources rejected for "invalid ownership metadata".',
+		"An unowned resource gets Helm's ownership label and two annotations; its content does not change. " +
+			'A resource owned by a controller is rejected. ' +
+			'So is one owned by another release, with instructions for moving it. ' +
+			'Field managers from manual edits lose their fields in managedFields, so the next Helm 4 upgrade does ' +
+			'not conflict with them.',
+		'An adopted resource is deleted by an uninstall, or by a rollback to a revision that does not include ' +
+			'it. Adopting a PersistentVolumeClaim, Namespace or CustomResourceDefinition requires --keep, which ' +
+			'sets helm.sh/resource-policy: keep. If the release already owns the resource, --keep only adds that ' +
+			'annotation.',
+		'--let-go removes the ownership metadata. If a revision still includes the resource, the plan is ' +
+			'blocked and explains what the next upgrade would do to it.',
+		'Each resource is backed up first and is written only if it has not changed since planning. ' +
+			'`helm-triage undo` restores the previous values.',
 	],
 	flags: [
-		defineValueFlag('manifest FILE', 'text', 'select the resources in helm template output; - reads standard input'),
+		defineValueFlag(
+			'manifest FILE',
+			'text',
+			'select the resources in helm template output; - reads standard input',
+		),
 		defineValueFlag('log FILE', 'text', 'select the resources that Helm rejected in a log; - reads standard input'),
-		defineBooleanFlag('keep', 'also set helm.sh/resource-policy: keep; with --manifest, only on PVCs, namespaces and CRDs'),
+		defineBooleanFlag(
+			'keep',
+			'also set helm.sh/resource-policy: keep; with --manifest, only on PVCs, namespaces and CRDs',
+		),
 		defineBooleanFlag('let-go', 'remove the ownership metadata instead'),
 	],
 	maxPositionals: Infinity,
@@ -151,7 +208,9 @@ export const adopt: Action<AdoptRequest, PlanWithSources> = {
 		opens: {
 			kind: 'prompt',
 			title: release => `Which resource should ${release} adopt?`,
-			help: 'Enter Deployment.apps/NAME or deployment/name, with spaces between resources. The plan shows current owners and rejects resources owned by others.',
+			help:
+				'Enter Deployment.apps/NAME or deployment/name, with spaces between resources. ' +
+				'The plan shows current owners and rejects resources owned by others.',
 			prompt: 'resource:',
 		},
 	},
@@ -159,41 +218,84 @@ export const adopt: Action<AdoptRequest, PlanWithSources> = {
 		const [manifest, log] = [flags.text('manifest'), flags.text('log')];
 		const invalid = objects.find(object => !isResourceAddress(object));
 		if (invalid !== undefined) {
-			return fail('usage', `"${invalid}" is not a valid resource reference.`, 'Use Deployment.apps/NAME, Deployment.apps/NAMESPACE/NAME or deployment/name.');
+			return fail(
+				'usage',
+				`"${invalid}" is not a valid resource reference.`,
+				'Use Deployment.apps/NAME, Deployment.apps/NAMESPACE/NAME or deployment/name.',
+			);
 		}
 
 		if (objects.length === 0 && manifest === null && log === null) {
-			return fail('usage', 'adopt requires at least one resource.', 'List the resources, or pass --manifest FILE or --log FILE.');
+			return fail(
+				'usage',
+				'adopt requires at least one resource.',
+				'List the resources, or pass --manifest FILE or --log FILE.',
+			);
 		}
 
 		return manifest === '-' && log === '-'
 			? fail('usage', '--manifest and --log cannot both read standard input.', 'Pass one of them as a file.')
-			: ok({kind: 'adopt', objects, manifest, log, direction: flags.isSet('let-go') ? 'let-go' : 'adopt', keep: flags.isSet('keep')});
+			: ok({
+					kind: 'adopt',
+					objects,
+					manifest,
+					log,
+					direction: flags.isSet('let-go') ? 'let-go' : 'adopt',
+					keep: flags.isSet('keep'),
+				});
 	},
-	async * plan(session, input, signal) {
-		const sources = yield * forwardProgress(readAdoptSources(session, {...input, release: input.name, namespace: input.namespace ?? session.location.namespace}, signal));
+	async *plan(session, input, signal) {
+		const sources = yield* forwardProgress(
+			readAdoptSources(
+				session,
+				{...input, release: input.name, namespace: input.namespace ?? session.location.namespace},
+				signal,
+			),
+		);
 		if (!sources.ok) {
 			return sources;
 		}
 
-		const plan = yield * forwardProgress(planAdopt(session, {...input, sources: sources.value}, signal));
+		const plan = yield* forwardProgress(planAdopt(session, {...input, sources: sources.value}, signal));
 		return plan.ok ? ok({...plan.value, sources: sources.value}) : plan;
 	},
 	execute: (session, input, signal) => executeAdopt(session, {...input, sources: input.plan.sources}, signal),
 	describe({objects, direction}, {name}) {
 		const subject = objects.length === 1 ? objects[0]! : formatCount(objects.length, 'resource');
 		return direction === 'adopt'
-			? {label: 'adopt', running: `Adopting ${subject} into ${name}`, notStarted: `Nothing was adopted into ${name}`, failed: `Adoption into ${name} did not complete as planned`, done: `Adopted ${subject} into ${name}`}
-			: {label: 'remove ownership', running: `Removing Helm ownership from ${subject}`, notStarted: 'Helm ownership was not removed', failed: 'Ownership removal did not complete as planned', done: `Removed Helm ownership from ${subject}`};
+			? {
+					label: 'adopt',
+					running: `Adopting ${subject} into ${name}`,
+					notStarted: `Nothing was adopted into ${name}`,
+					failed: `Adoption into ${name} did not complete as planned`,
+					done: `Adopted ${subject} into ${name}`,
+				}
+			: {
+					label: 'remove ownership',
+					running: `Removing Helm ownership from ${subject}`,
+					notStarted: 'Helm ownership was not removed',
+					failed: 'Ownership removal did not complete as planned',
+					done: `Removed Helm ownership from ${subject}`,
+				};
 	},
-	describePlan: ({action}) => action === 'adopt' ? {title: 'Adopt resources', confirm: 'adopt the resources'} : {title: 'Remove Helm ownership', confirm: 'remove Helm ownership'},
-	toggles: ({keep, ...request}) => request.direction === 'let-go'
-		? []
-		: [{
-			verb: 'keep-history',
-			request: {...request, keep: !keep},
-			hint: keep ? 'without keep' : 'with keep',
-			label: keep ? 'plan again without --keep' : 'plan again, keeping the resources on uninstall (--keep)',
-			message: keep ? 'Planned without --keep: an uninstall deletes the resources.' : 'Planned with --keep: an uninstall keeps the resources.',
-		}],
+	describePlan: ({action}) =>
+		action === 'adopt'
+			? {title: 'Adopt resources', confirm: 'adopt the resources'}
+			: {title: 'Remove Helm ownership', confirm: 'remove Helm ownership'},
+	toggles: ({keep, ...request}) =>
+		request.direction === 'let-go'
+			? []
+			: [
+					{
+						verb: 'keep-history',
+						request: {...request, keep: !keep},
+						hint: keep ? 'without keep' : 'with keep',
+						label: keep
+							? 'plan again without --keep'
+							: 'plan again, keeping the resources on uninstall (--keep)',
+						message: keep
+							? 'Planned without --keep: an uninstall deletes the resources.'
+							: 'Planned with --keep: an uninstall keeps the resources.',
+					},
+				],
 };

@@ -1,8 +1,18 @@
-import {managedByLabel, readHelmOwnership, releaseNameAnnotation, releaseNamespaceAnnotation} from '../../drift/desired.ts';
+import {
+	managedByLabel,
+	readHelmOwnership,
+	releaseNameAnnotation,
+	releaseNamespaceAnnotation,
+} from '../../drift/desired.ts';
 import {describeFieldManager} from '../../drift/managed-fields/managers.ts';
 import {readManagedFields} from '../../drift/managed-fields/parse.ts';
 import {triageFieldManager} from '../../kubernetes/object-metadata.ts';
-import {getRawManagedFields, type ManagerReference, type ObjectChange, type ObjectPatch} from '../../kubernetes/object-patch.ts';
+import {
+	getRawManagedFields,
+	type ManagerReference,
+	type ObjectChange,
+	type ObjectPatch,
+} from '../../kubernetes/object-patch.ts';
 import {dataLossKinds} from '../../manifest/objects.ts';
 import type {JsonValue} from '../../shared/json.ts';
 import {buildFieldChange, buildResourcePatch, pinResource} from '../writes/plan.ts';
@@ -11,7 +21,8 @@ import type {AdoptOptions, AdoptTarget} from './types.ts';
 /** Field managers of command-line tools, including Helm. No controller reconciles the fields they own. */
 const cliFieldManagers: ReadonlySet<string> = new Set(['kubectl', 'oc', 'helm', 'before-first-apply']);
 
-const isCliFieldManager = (manager: string): boolean => cliFieldManagers.has(manager) || manager.startsWith('kubectl-') || /^helm[\-34v]/v.test(manager);
+const isCliFieldManager = (manager: string): boolean =>
+	cliFieldManagers.has(manager) || manager.startsWith('kubectl-') || /^helm[\-34v]/v.test(manager);
 
 /**
  * Returns the field managers to remove on adoption: command-line tools and earlier Helm clients. Field values do not
@@ -20,10 +31,22 @@ const isCliFieldManager = (manager: string): boolean => cliFieldManagers.has(man
  * by `helm` that the chart omits would be deleted (both verified on Helm 4.3.1). Subresource entries (`scale`,
  * `status`) belong to controllers and are kept.
  */
-const findManagersToRemove = (live: JsonValue): readonly ManagerReference[] => getRawManagedFields(live).flatMap(({manager, operation, subresource}) => typeof manager === 'string' && typeof operation === 'string' && (subresource ?? '') === '' && isCliFieldManager(manager) ? [{manager, operation}] : []);
+const findManagersToRemove = (live: JsonValue): readonly ManagerReference[] =>
+	getRawManagedFields(live).flatMap(({manager, operation, subresource}) =>
+		typeof manager === 'string' &&
+		typeof operation === 'string' &&
+		(subresource ?? '') === '' &&
+		isCliFieldManager(manager)
+			? [{manager, operation}]
+			: [],
+	);
 
 /** Apart from status, these write only fields that charts do not set, such as revisions and volume names. */
-const controlPlaneManagers: ReadonlySet<string> = new Set(['kube-controller-manager', 'kube-scheduler', 'kube-apiserver']);
+const controlPlaneManagers: ReadonlySet<string> = new Set([
+	'kube-controller-manager',
+	'kube-scheduler',
+	'kube-apiserver',
+]);
 
 /**
  * Describes the field managers that remain after adoption. Helm 4 fails with a conflict if the chart changes their
@@ -31,11 +54,22 @@ const controlPlaneManagers: ReadonlySet<string> = new Set(['kube-controller-mana
  */
 export const listRemainingManagers = (live: JsonValue): readonly string[] => {
 	const removed = findManagersToRemove(live);
-	const remaining = readManagedFields(live).filter(({manager, operation, subresource, paths}) => manager !== triageFieldManager
-		&& subresource !== 'status'
-		&& (subresource !== null || (!controlPlaneManagers.has(manager) && !removed.some(reference => reference.manager === manager && reference.operation === operation)))
-		&& paths().some(([first]) => first !== 'status'));
-	return new Set(remaining.map(({manager, operation, subresource}) => describeFieldManager({manager, operation, subresource}) ?? manager)).values().toArray();
+	const remaining = readManagedFields(live).filter(
+		({manager, operation, subresource, paths}) =>
+			manager !== triageFieldManager &&
+			subresource !== 'status' &&
+			(subresource !== null ||
+				(!controlPlaneManagers.has(manager) &&
+					!removed.some(reference => reference.manager === manager && reference.operation === operation))) &&
+			paths().some(([first]) => first !== 'status'),
+	);
+	return new Set(
+		remaining.map(
+			({manager, operation, subresource}) => describeFieldManager({manager, operation, subresource}) ?? manager,
+		),
+	)
+		.values()
+		.toArray();
 };
 
 type OwningRelease = {readonly name: string; readonly namespace: string};
@@ -46,33 +80,43 @@ const getAnnotationPath = (key: string): readonly string[] => ['metadata', 'anno
 /** The annotation that upgrades and rollbacks check on a live resource before deleting it. */
 const resourcePolicyPath = getAnnotationPath('helm.sh/resource-policy');
 
-const compactChanges = (changes: ReadonlyArray<ObjectChange | null>): readonly ObjectChange[] => changes.filter(change => change !== null);
+const compactChanges = (changes: ReadonlyArray<ObjectChange | null>): readonly ObjectChange[] =>
+	changes.filter(change => change !== null);
 
-const addOwnershipMetadata = ({live}: AdoptTarget, {name, namespace}: OwningRelease): readonly ObjectChange[] => compactChanges([
-	buildFieldChange(live, getLabelPath(managedByLabel), 'Helm'),
-	buildFieldChange(live, getAnnotationPath(releaseNameAnnotation), name),
-	buildFieldChange(live, getAnnotationPath(releaseNamespaceAnnotation), namespace),
-]);
+const addOwnershipMetadata = ({live}: AdoptTarget, {name, namespace}: OwningRelease): readonly ObjectChange[] =>
+	compactChanges([
+		buildFieldChange(live, getLabelPath(managedByLabel), 'Helm'),
+		buildFieldChange(live, getAnnotationPath(releaseNameAnnotation), name),
+		buildFieldChange(live, getAnnotationPath(releaseNamespaceAnnotation), namespace),
+	]);
 
 /** The managed-by label is removed only if its value is `Helm`. */
-const removeOwnershipMetadata = ({live}: AdoptTarget): readonly ObjectChange[] => compactChanges([
-	readHelmOwnership(live).managedBy === 'Helm' ? buildFieldChange(live, getLabelPath(managedByLabel), null) : null,
-	buildFieldChange(live, getAnnotationPath(releaseNameAnnotation), null),
-	buildFieldChange(live, getAnnotationPath(releaseNamespaceAnnotation), null),
-]);
+const removeOwnershipMetadata = ({live}: AdoptTarget): readonly ObjectChange[] =>
+	compactChanges([
+		readHelmOwnership(live).managedBy === 'Helm'
+			? buildFieldChange(live, getLabelPath(managedByLabel), null)
+			: null,
+		buildFieldChange(live, getAnnotationPath(releaseNameAnnotation), null),
+		buildFieldChange(live, getAnnotationPath(releaseNamespaceAnnotation), null),
+	]);
 
 /**
  * `--keep` applies to every explicitly named resource. For resources taken from a manifest, it applies only to kinds
  * whose deletion loses data.
  */
-export const shouldAddKeepPolicy = ({isOfManifest, name}: AdoptTarget, {keep}: AdoptOptions): boolean => keep && (!isOfManifest || dataLossKinds.has(name?.kind ?? ''));
+export const shouldAddKeepPolicy = ({isOfManifest, name}: AdoptTarget, {keep}: AdoptOptions): boolean =>
+	keep && (!isOfManifest || dataLossKinds.has(name?.kind ?? ''));
 
 /**
  * Builds the patch that adds or removes the label and two annotations checked by `checkOwnership` in Helm 3 and 4, and
  * adds the keep policy if requested. Returns null if nothing changes.
  * A resource that has only `managed-by: Helm` is not detached, because many charts set that label themselves.
  */
-export const buildAdoptPatch = (object: AdoptTarget, choice: AdoptOptions, release: OwningRelease): ObjectPatch | null => {
+export const buildAdoptPatch = (
+	object: AdoptTarget,
+	choice: AdoptOptions,
+	release: OwningRelease,
+): ObjectPatch | null => {
 	const {direction} = choice;
 	const {name, live, owner} = object;
 	const target = name === null ? null : pinResource(name, live);
@@ -81,9 +125,13 @@ export const buildAdoptPatch = (object: AdoptTarget, choice: AdoptOptions, relea
 	}
 
 	const changes = [
-		...direction === 'adopt' ? addOwnershipMetadata(object, release) : removeOwnershipMetadata(object),
-		...shouldAddKeepPolicy(object, choice) ? compactChanges([buildFieldChange(live, resourcePolicyPath, 'keep')]) : [],
+		...(direction === 'adopt' ? addOwnershipMetadata(object, release) : removeOwnershipMetadata(object)),
+		...(shouldAddKeepPolicy(object, choice)
+			? compactChanges([buildFieldChange(live, resourcePolicyPath, 'keep')])
+			: []),
 	];
 	const isNewlyAdopted = direction === 'adopt' && owner.kind !== 'this-release';
-	return changes.length === 0 ? null : buildResourcePatch(target, changes, isNewlyAdopted ? findManagersToRemove(live) : []);
+	return changes.length === 0
+		? null
+		: buildResourcePatch(target, changes, isNewlyAdopted ? findManagersToRemove(live) : []);
 };

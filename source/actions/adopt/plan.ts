@@ -8,62 +8,134 @@ import {hasLiveKeepPolicy} from '../../manifest/objects.ts';
 import {getLastRevision} from '../../release/history/revisions.ts';
 import {joinWithAnd} from '../../shared/format.ts';
 import {splitJsonPointer} from '../../shared/json-patch.ts';
-import {buildClientDeadNotes, buildClusterIdentityNotes, buildResumeNotes, createBackupStep, createCheckStep} from '../plan/build.ts';
+import {
+	buildClientDeadNotes,
+	buildClusterIdentityNotes,
+	buildResumeNotes,
+	createBackupStep,
+	createCheckStep,
+} from '../plan/build.ts';
 import type {PlannedField, PlannedObject, PlanStep} from '../plan/types.ts';
 import {acknowledgeableBlockerCodes, type Blocker} from '../preflight/blocker.ts';
 import {checkActiveLock, checkManagedByOtherTool} from '../preflight/environment.ts';
 import {buildWritePlan, createWriteStep} from '../writes/plan.ts';
 import {buildAdoptPatch, listRemainingManagers, shouldAddKeepPolicy} from './changes.ts';
-import {describeOwnershipTransfer, findAdoptPlanBlockers, findConflictingRelease, findOwnershipChangeBlockers, getResourceDisplayName} from './preflight.ts';
+import {
+	describeOwnershipTransfer,
+	findAdoptPlanBlockers,
+	findConflictingRelease,
+	findOwnershipChangeBlockers,
+	getResourceDisplayName,
+} from './preflight.ts';
 import type {AdoptFacts, AdoptPlan, AdoptTarget} from './types.ts';
 
 type AdoptCandidate = {readonly object: AdoptTarget; readonly address: string; readonly isWritten: boolean};
 
-const formatAddressList = (objects: readonly AdoptCandidate[]): string => objects.length <= 3 ? joinWithAnd(objects.map(({address}) => address)) : `${objects.slice(0, 3).map(({address}) => address).join(', ')} and ${objects.length - 3} more`;
+const formatAddressList = (objects: readonly AdoptCandidate[]): string =>
+	objects.length <= 3
+		? joinWithAnd(objects.map(({address}) => address))
+		: `${objects
+				.slice(0, 3)
+				.map(({address}) => address)
+				.join(', ')} and ${objects.length - 3} more`;
 
 /** Warns that Helm can delete a resource once it is adopted. */
 const describeDeletionRisk = (facts: AdoptFacts, written: readonly AdoptCandidate[]): readonly string[] => {
-	const {history: {release}} = facts;
+	const {
+		history: {release},
+	} = facts;
 	const kept = written.filter(({object}) => shouldAddKeepPolicy(object, facts) || hasLiveKeepPolicy(object.live));
 	const unprotected = written.filter(candidate => !kept.includes(candidate));
 	return [
-		...unprotected.length === 0 ? [] : [`Once a revision of ${release.name} lists ${formatAddressList(unprotected)}, Helm deletes ${unprotected.length === 1 ? 'it' : 'them'} on uninstall, or on a rollback or upgrade to a manifest without ${unprotected.length === 1 ? 'it' : 'them'}.`],
-		...kept.length === 0 ? [] : [`helm.sh/resource-policy: keep on a live resource applies to upgrades and rollbacks. An uninstall deletes ${formatAddressList(kept)} unless the stored manifest also has the annotation. Add it to the chart, or run \`helm-triage repair ${release.name} --fix keep\` once a revision lists ${kept.length === 1 ? 'it' : 'them'}.`],
+		...(unprotected.length === 0
+			? []
+			: [
+					`Once a revision of ${release.name} lists ${formatAddressList(unprotected)}, Helm deletes ` +
+						`${unprotected.length === 1 ? 'it' : 'them'} on uninstall, or on a rollback or upgrade to ` +
+						`a manifest without ${unprotected.length === 1 ? 'it' : 'them'}.`,
+				]),
+		...(kept.length === 0
+			? []
+			: [
+					'helm.sh/resource-policy: keep on a live resource applies to upgrades and rollbacks. ' +
+						`An uninstall deletes ${formatAddressList(kept)} unless the stored manifest also has the ` +
+						`annotation. Add it to the chart, or run \`helm-triage repair ${release.name} --fix keep\` ` +
+						`once a revision lists ${kept.length === 1 ? 'it' : 'them'}.`,
+				]),
 	];
 };
 
-const describeNextUpgrade = ({history: {release}}: AdoptFacts, written: readonly AdoptCandidate[]): readonly string[] => {
-	const withOtherManagers = written.map(({object, address}) => ({address, holders: listRemainingManagers(object.live)})).filter(({holders: managers}) => managers.length > 0);
+const describeNextUpgrade = (
+	{history: {release}}: AdoptFacts,
+	written: readonly AdoptCandidate[],
+): readonly string[] => {
+	const withOtherManagers = written
+		.map(({object, address}) => ({address, holders: listRemainingManagers(object.live)}))
+		.filter(({holders: managers}) => managers.length > 0);
 	return [
-		`Only metadata changes now. The next upgrade of ${release.name} that includes ${written.length === 1 ? 'the resource' : 'these resources'} applies the chart's content.`,
-		...withOtherManagers.map(({address, holders: managers}) => `${joinWithAnd(managers)} ${managers.length === 1 ? 'owns' : 'own'} fields of ${address}. If the chart changes them, Helm 4 fails with a conflict unless you pass --force-conflicts.`),
+		`Only metadata changes now. The next upgrade of ${release.name} that includes ` +
+			`${written.length === 1 ? 'the resource' : 'these resources'} applies the chart's content.`,
+		...withOtherManagers.map(
+			({address, holders: managers}) =>
+				`${joinWithAnd(managers)} ${managers.length === 1 ? 'owns' : 'own'} fields of ${address}. ` +
+				'If the chart changes them, Helm 4 fails with a conflict unless you pass --force-conflicts.',
+		),
 	];
 };
 
 /** A deleted or uninstalled release can be restored and reclaim its resources. */
-const describeFormerOwners = (written: readonly AdoptCandidate[]): readonly string[] => written.flatMap(({object: {marked: annotatedRelease}, address}) => annotatedRelease?.state === 'uninstalled'
-	? [`${address} belonged to release ${annotatedRelease.namespace}/${annotatedRelease.name}, which was uninstalled with --keep-history. Rolling back that release would reclaim it.`]
-	: (annotatedRelease?.state === 'none' ? [`${address} has the ownership metadata of release ${annotatedRelease.namespace}/${annotatedRelease.name}, which has no release records.`] : []));
+const describeFormerOwners = (written: readonly AdoptCandidate[]): readonly string[] =>
+	written.flatMap(({object: {marked: annotatedRelease}, address}) =>
+		annotatedRelease?.state === 'uninstalled'
+			? [
+					`${address} belonged to release ${annotatedRelease.namespace}/${annotatedRelease.name}, ` +
+						'which was uninstalled with --keep-history. Rolling back that release would reclaim it.',
+				]
+			: annotatedRelease?.state === 'none'
+				? [
+						`${address} has the ownership metadata of release ` +
+							`${annotatedRelease.namespace}/${annotatedRelease.name}, which has no release records.`,
+					]
+				: [],
+	);
 
-const describeDetachEffects = ({history: {release}, keep}: AdoptFacts, written: readonly AdoptCandidate[]): readonly string[] => [
-	`${release.name} will no longer own ${formatAddressList(written)}. An upgrade that includes ${written.length === 1 ? 'it' : 'them'} fails with "invalid ownership metadata" unless the deployed revision already lists ${written.length === 1 ? 'it' : 'them'}.`,
-	...keep ? ['helm.sh/resource-policy: keep stays on the resource but has no effect while no release owns it.'] : [],
+const describeDetachEffects = (
+	{history: {release}, keep}: AdoptFacts,
+	written: readonly AdoptCandidate[],
+): readonly string[] => [
+	`${release.name} will no longer own ${formatAddressList(written)}. ` +
+		`An upgrade that includes ${written.length === 1 ? 'it' : 'them'} fails with "invalid ownership metadata" ` +
+		`unless the deployed revision already lists ${written.length === 1 ? 'it' : 'them'}.`,
+	...(keep
+		? ['helm.sh/resource-policy: keep stays on the resource but has no effect while no release owns it.']
+		: []),
 ];
 
 /** Returns informational notes, which never block the plan. */
 const buildAdoptNotes = (facts: AdoptFacts, candidates: readonly AdoptCandidate[]): readonly string[] => {
 	const written = candidates.filter(({isWritten}) => isWritten);
 	const newlyAdopted = written.filter(({object}) => object.owner.kind !== 'this-release');
-	const transferNotes = facts.direction === 'adopt'
-		? candidates.flatMap(({object, address}) => {
-			const other = object.found === 'one' ? findConflictingRelease(object) : null;
-			return other === null || object.owner.kind === 'controller' ? [] : [describeOwnershipTransfer(facts, address, other)];
-		})
-		: [];
+	const transferNotes =
+		facts.direction === 'adopt'
+			? candidates.flatMap(({object, address}) => {
+					const other = object.found === 'one' ? findConflictingRelease(object) : null;
+					return other === null || object.owner.kind === 'controller'
+						? []
+						: [describeOwnershipTransfer(facts, address, other)];
+				})
+			: [];
 	return [
 		...buildClientDeadNotes(facts),
 		...transferNotes,
-		...written.length === 0 ? [] : (facts.direction === 'adopt' ? [...describeDeletionRisk(facts, written), ...newlyAdopted.length === 0 ? [] : describeNextUpgrade(facts, newlyAdopted), ...describeFormerOwners(newlyAdopted)] : describeDetachEffects(facts, written)),
+		...(written.length === 0
+			? []
+			: facts.direction === 'adopt'
+				? [
+						...describeDeletionRisk(facts, written),
+						...(newlyAdopted.length === 0 ? [] : describeNextUpgrade(facts, newlyAdopted)),
+						...describeFormerOwners(newlyAdopted),
+					]
+				: describeDetachEffects(facts, written)),
 		...facts.remarks,
 		...buildResumeNotes(facts.owners),
 		...buildClusterIdentityNotes(facts),
@@ -84,7 +156,11 @@ const listPatchedFields = ({live}: AdoptTarget, patch: ObjectPatch): readonly Pl
 };
 
 const describeOwnership = ({owner, marked: annotatedRelease, listedBy, listedHere}: AdoptTarget): string => {
-	const listed = listedHere.length === 0 ? '' : `; ${listedHere.length === 1 ? 'revision' : 'revisions'} ${listedHere.join(' and ')} of this release ${listedHere.length === 1 ? 'lists' : 'list'} it`;
+	const listed =
+		listedHere.length === 0
+			? ''
+			: `; ${listedHere.length === 1 ? 'revision' : 'revisions'} ${listedHere.join(' and ')} of this ` +
+				`release ${listedHere.length === 1 ? 'lists' : 'list'} it`;
 	switch (owner.kind) {
 		case 'this-release': {
 			return `it has the ownership metadata of this release${listed}`;
@@ -97,7 +173,10 @@ const describeOwnership = ({owner, marked: annotatedRelease, listedBy, listedHer
 				none: ', which has no release records',
 				unknown: ', whose release records were not read',
 			} as const;
-			return `it has the ownership metadata of release ${owner.namespace}/${owner.name}${annotatedRelease === null ? '' : states[annotatedRelease.state]}${listed}`;
+			return (
+				`it has the ownership metadata of release ${owner.namespace}/${owner.name}` +
+				`${annotatedRelease === null ? '' : states[annotatedRelease.state]}${listed}`
+			);
 		}
 
 		case 'controller': {
@@ -121,14 +200,19 @@ const describeOwnership = ({owner, marked: annotatedRelease, listedBy, listedHer
 /**
  * `blocker` is a blocker on this resource that cannot be acknowledged. If it is set, the resource is shown as rejected.
  */
-const buildAdoptedResource = (object: AdoptTarget, address: string, patch: ObjectPatch | null, blocker: Blocker | null): PlannedObject => {
+const buildAdoptedResource = (
+	object: AdoptTarget,
+	address: string,
+	patch: ObjectPatch | null,
+	blocker: Blocker | null,
+): PlannedObject => {
 	const {name, live} = object;
 	const {release, namespace} = readHelmOwnership(live);
 	return {
 		address,
 		apiVersion: name?.apiVersion ?? '',
 		kind: name?.kind ?? '',
-		change: blocker !== null || live === null ? 'unknown' : (patch === null ? 'same' : 'patch'),
+		change: blocker !== null || live === null ? 'unknown' : patch === null ? 'same' : 'patch',
 		why: describeOwnership(object),
 		fields: patch === null || blocker !== null ? [] : listPatchedFields(object, patch),
 		refusal: blocker === null ? null : {code: 'refused', message: blocker.message},
@@ -139,49 +223,89 @@ const buildAdoptedResource = (object: AdoptTarget, address: string, patch: Objec
 	};
 };
 
-type AdoptDecision = {readonly object: AdoptTarget; readonly address: string; readonly patch: ObjectPatch | null; readonly blockers: readonly Blocker[]};
+type AdoptDecision = {
+	readonly object: AdoptTarget;
+	readonly address: string;
+	readonly patch: ObjectPatch | null;
+	readonly blockers: readonly Blocker[];
+};
 
 const decideAdoption = (object: AdoptTarget, facts: AdoptFacts): AdoptDecision => {
-	const {history: {release}, cluster} = facts;
+	const {
+		history: {release},
+		cluster,
+	} = facts;
 	const address = getResourceDisplayName(object, object.name === null ? null : formatResourceAddress(object.name));
 	const blockers = findOwnershipChangeBlockers(object, facts, address);
 	const isBlocked = blockers.some(({code}) => !acknowledgeableBlockerCodes.has(code));
 	return {
 		object,
 		address,
-		patch: isBlocked ? null : buildAdoptPatch(object, facts, {name: release.name, namespace: release.namespace ?? cluster.namespace}),
+		patch: isBlocked
+			? null
+			: buildAdoptPatch(object, facts, {name: release.name, namespace: release.namespace ?? cluster.namespace}),
 		blockers,
 	};
 };
 
-const buildAdoptStep = ({address, patch}: AdoptDecision & {readonly patch: ObjectPatch}, {direction, history: {release}}: AdoptFacts): PlanStep => {
+const buildAdoptStep = (
+	{address, patch}: AdoptDecision & {readonly patch: ObjectPatch},
+	{direction, history: {release}}: AdoptFacts,
+): PlanStep => {
 	const isAdopting = direction === 'adopt';
 	const changesOwner = patch.changes.some(({pointer}) => pointer.includes('meta.helm.sh'));
 	const removedManagers = [...new Set(patch.disowned.map(({manager}) => manager))];
 	return createWriteStep(patch, {
-		title: isAdopting ? (changesOwner ? `adopt ${address}` : `update the metadata of ${address}`) : `detach ${address}`,
+		title: isAdopting
+			? changesOwner
+				? `adopt ${address}`
+				: `update the metadata of ${address}`
+			: `detach ${address}`,
 		effect: [
-			isAdopting ? (changesOwner ? `Helm treats it as owned by ${release.name}; only metadata changes` : 'sets its ownership label and resource policy; only metadata changes') : `Helm no longer treats it as owned by ${release.name}; only metadata changes`,
-			...removedManagers.length === 0 ? [] : [`removes ${removedManagers.join(' and ')} from managedFields so that the next upgrade can change those fields`],
+			isAdopting
+				? changesOwner
+					? `Helm treats it as owned by ${release.name}; only metadata changes`
+					: 'sets its ownership label and resource policy; only metadata changes'
+				: `Helm no longer treats it as owned by ${release.name}; only metadata changes`,
+			...(removedManagers.length === 0
+				? []
+				: [
+						`removes ${removedManagers.join(' and ')} from managedFields so that the next upgrade can change those fields`,
+					]),
 		].join('; '),
-		precondition: 'the resource still has the planned UID and field values; otherwise the API server rejects the write',
+		precondition:
+			'the resource still has the planned UID and field values; otherwise the API server rejects the write',
 		reverse: 'helm-triage undo restores the old values unless a newer revision exists',
 	});
 };
 
 /** Returns the backup, write and verification steps, or no steps if there is nothing to write. */
 const buildAdoptSteps = (decisions: readonly AdoptDecision[], facts: AdoptFacts): readonly PlanStep[] => {
-	const writes = decisions.flatMap(({patch, ...decision}) => patch === null ? [] : [buildAdoptStep({...decision, patch}, facts)]);
+	const writes = decisions.flatMap(({patch, ...decision}) =>
+		patch === null ? [] : [buildAdoptStep({...decision, patch}, facts)],
+	);
 	return writes.length === 0
 		? []
 		: [
-			createBackupStep(`back up ${writes.length === 1 ? 'the resource' : `${writes.length} resources`} and the release records of ${facts.history.release.name}`, 'saves a full copy of each to a file that only you can read'),
-			...writes,
-			{...createCheckStep('check that every resource was updated', 'all writes have completed'), effect: 'reads the resources again'},
-		];
+				createBackupStep(
+					`back up ${writes.length === 1 ? 'the resource' : `${writes.length} resources`} and the ` +
+						`release records of ${facts.history.release.name}`,
+					'saves a full copy of each to a file that only you can read',
+				),
+				...writes,
+				{
+					...createCheckStep('check that every resource was updated', 'all writes have completed'),
+					effect: 'reads the resources again',
+				},
+			];
 };
 
-const deduplicateResources = (objects: readonly AdoptTarget[]): readonly AdoptTarget[] => new Map(objects.map(object => [object.name === null ? `"${object.text}` : formatResourceAddress(object.name), object])).values().toArray();
+const deduplicateResources = (objects: readonly AdoptTarget[]): readonly AdoptTarget[] =>
+	new Map(
+		objects.map(object => [object.name === null ? `"${object.text}` : formatResourceAddress(object.name), object]),
+	)
+		.values()
+		.toArray();
 
 /**
  * Builds the plan that adds or removes Helm ownership metadata, listing each resource's owner and changed fields.
@@ -201,7 +325,17 @@ export const buildAdoptPlan = (facts: AdoptFacts): AdoptPlan => {
 		from: getLastRevision(facts.history)?.revision ?? null,
 		steps: buildAdoptSteps(decisions, facts),
 		blockers,
-		notes: buildAdoptNotes(facts, decisions.map(({object, address, patch}) => ({object, address, isWritten: patch !== null}))),
-		objects: decisions.map(({object, address, patch, blockers: resourceBlockers}) => buildAdoptedResource(object, address, patch, resourceBlockers.find(({code}) => !acknowledgeableBlockerCodes.has(code)) ?? null)),
+		notes: buildAdoptNotes(
+			facts,
+			decisions.map(({object, address, patch}) => ({object, address, isWritten: patch !== null})),
+		),
+		objects: decisions.map(({object, address, patch, blockers: resourceBlockers}) =>
+			buildAdoptedResource(
+				object,
+				address,
+				patch,
+				resourceBlockers.find(({code}) => !acknowledgeableBlockerCodes.has(code)) ?? null,
+			),
+		),
 	});
 };

@@ -9,7 +9,12 @@ import type {Blocker, BlockerCode} from '../preflight/blocker.ts';
 import type {AdoptFacts, AdoptTarget, OtherRelease} from './types.ts';
 
 /** Falls back to a short form if a name cannot be used safely in a command. */
-const formatAdoptCommand = (release: string, namespace: string, extraArguments: readonly string[], connectionFlags: readonly string[]): string => {
+const formatAdoptCommand = (
+	release: string,
+	namespace: string,
+	extraArguments: readonly string[],
+	connectionFlags: readonly string[],
+): string => {
 	const location = {release, namespace, connectionFlags};
 	return `\`${validateTriageCommandTarget(location) === null ? quoteCommand(buildAdoptCommand({...location, more: extraArguments})) : `helm-triage adopt ${extraArguments.join(' ')}`}\``;
 };
@@ -19,15 +24,20 @@ const formatAdoptCommand = (release: string, namespace: string, extraArguments: 
  * live resource protects it when an upgrade drops it from the chart (verified on Helm 3.22.0 and 4.3.1). Ownership
  * changes only after that upgrade.
  */
-export const describeOwnershipTransfer = ({history: {release}, cluster, connectionFlags}: Pick<AdoptFacts, 'history' | 'cluster' | 'connectionFlags'>, address: string, other: Pick<OtherRelease, 'namespace' | 'name' | 'lists'>): string => {
+export const describeOwnershipTransfer = (
+	{history: {release}, cluster, connectionFlags}: Pick<AdoptFacts, 'history' | 'cluster' | 'connectionFlags'>,
+	address: string,
+	other: Pick<OtherRelease, 'namespace' | 'name' | 'lists'>,
+): string => {
 	const currentOwner = `${other.namespace}/${other.name}`;
 	const steps = [
-		...other.lists === false
+		...(other.lists === false
 			? []
 			: [
-				`${formatAdoptCommand(other.name, other.namespace, [address, '--keep'], connectionFlags)} sets helm.sh/resource-policy: keep on the live resource`,
-				`upgrade ${currentOwner} with a chart that omits it, and Helm leaves it in place`,
-			],
+					`${formatAdoptCommand(other.name, other.namespace, [address, '--keep'], connectionFlags)} ` +
+						'sets helm.sh/resource-policy: keep on the live resource',
+					`upgrade ${currentOwner} with a chart that omits it, and Helm leaves it in place`,
+				]),
 		`${formatAdoptCommand(other.name, other.namespace, [address, '--let-go'], connectionFlags)} removes its ownership metadata`,
 		`${formatAdoptCommand(release.name, release.namespace ?? cluster.namespace, [address], connectionFlags)} adopts it`,
 		`upgrade ${release.name} with a chart that includes it`,
@@ -39,7 +49,10 @@ export const describeOwnershipTransfer = ({history: {release}, cluster, connecti
  * Returns the release named by the ownership annotations if it may still be installed, otherwise the first release
  * whose manifest lists the resource.
  */
-export const findConflictingRelease = ({marked: annotatedRelease, listedBy}: AdoptTarget): Pick<OtherRelease, 'namespace' | 'name' | 'lists'> | null => {
+export const findConflictingRelease = ({
+	marked: annotatedRelease,
+	listedBy,
+}: AdoptTarget): Pick<OtherRelease, 'namespace' | 'name' | 'lists'> | null => {
 	if (annotatedRelease !== null && (annotatedRelease.state === 'live' || annotatedRelease.state === 'unknown')) {
 		return annotatedRelease;
 	}
@@ -52,26 +65,46 @@ export const findConflictingRelease = ({marked: annotatedRelease, listedBy}: Ado
 type AdoptBlockers = readonly Blocker[];
 
 /** Returns the address of a resolved resource, otherwise the text the user entered. */
-export const getResourceDisplayName = ({name, text}: AdoptTarget, address: string | null): string => name === null ? text : address ?? text;
+export const getResourceDisplayName = ({name, text}: AdoptTarget, address: string | null): string =>
+	name === null ? text : (address ?? text);
 
 const blockResource = (code: BlockerCode, message: string, object: string): AdoptBlockers => [{code, message, object}];
 
 const checkResourceFound = ({text, found, candidates, verb}: AdoptTarget, displayName: string): AdoptBlockers => {
 	switch (found) {
 		case 'no-kind': {
-			return blockResource('kind-not-served', `"${text}" does not match any kind that the cluster serves. Use the form Deployment.apps/NAME or Deployment.apps/NAMESPACE/NAME.`, text);
+			return blockResource(
+				'kind-not-served',
+				`"${text}" does not match any kind that the cluster serves. ` +
+					'Use the form Deployment.apps/NAME or Deployment.apps/NAMESPACE/NAME.',
+				text,
+			);
 		}
 
 		case 'several': {
-			return blockResource('object-ambiguous', `More than one resource matches: ${joinWithAnd(candidates)}. Include the API group in the name.`, text);
+			return blockResource(
+				'object-ambiguous',
+				`More than one resource matches: ${joinWithAnd(candidates)}. Include the API group in the name.`,
+				text,
+			);
 		}
 
 		case 'none': {
-			return blockResource('object-missing', 'The resource does not exist. Helm creates missing resources itself, with ownership metadata.', displayName);
+			return blockResource(
+				'object-missing',
+				'The resource does not exist. Helm creates missing resources itself, with ownership metadata.',
+				displayName,
+			);
 		}
 
 		case 'unread': {
-			return blockResource('may-not-read', verb === null ? 'The resource could not be read, so its owner is unknown.' : `You cannot read this resource (missing permission: ${verb}), so its owner is unknown.`, displayName);
+			return blockResource(
+				'may-not-read',
+				verb === null
+					? 'The resource could not be read, so its owner is unknown.'
+					: `You cannot read this resource (missing permission: ${verb}), so its owner is unknown.`,
+				displayName,
+			);
 		}
 
 		case 'one': {
@@ -80,16 +113,25 @@ const checkResourceFound = ({text, found, candidates, verb}: AdoptTarget, displa
 	}
 };
 
-const getLiveMetadata = (object: AdoptTarget): Readonly<Record<string, unknown>> => isApiObject(object.live) ? getObjectField(object.live, 'metadata') : {};
+const getLiveMetadata = (object: AdoptTarget): Readonly<Record<string, unknown>> =>
+	isApiObject(object.live) ? getObjectField(object.live, 'metadata') : {};
 
 /** Release records must not be adopted, because an uninstall would delete the storage it reads from. */
-const isReleaseRecordResource = ({live, name}: AdoptTarget): boolean => isApiObject(live)
-	&& (getStringField(live, 'type') === 'helm.sh/release.v1' || (parseRecordName(name?.name ?? '') !== null && getStringMapField(getObjectField(live, 'metadata'), 'labels')['owner'] === 'helm'));
+const isReleaseRecordResource = ({live, name}: AdoptTarget): boolean =>
+	isApiObject(live) &&
+	(getStringField(live, 'type') === 'helm.sh/release.v1' ||
+		(parseRecordName(name?.name ?? '') !== null &&
+			getStringMapField(getObjectField(live, 'metadata'), 'labels')['owner'] === 'helm'));
 
 const checkAdoptable = (object: AdoptTarget, displayName: string): AdoptBlockers => {
 	const deletion = getPendingDeletion(object.live);
 	if (deletion !== null) {
-		return blockResource('object-leaving', `The resource has been terminating since ${deletion.since}${deletion.finalizers.length === 0 ? '' : `, waiting for ${joinWithAnd(deletion.finalizers)}`}.`, displayName);
+		return blockResource(
+			'object-leaving',
+			`The resource has been terminating since ${deletion.since}` +
+				`${deletion.finalizers.length === 0 ? '' : `, waiting for ${joinWithAnd(deletion.finalizers)}`}.`,
+			displayName,
+		);
 	}
 
 	if (isReleaseRecordResource(object)) {
@@ -97,7 +139,11 @@ const checkAdoptable = (object: AdoptTarget, displayName: string): AdoptBlockers
 	}
 
 	return Object.hasOwn(getStringMapField(getLiveMetadata(object), 'annotations'), 'helm.sh/hook')
-		? blockResource('not-adoptable', 'This is a hook resource. Helm recreates hooks on each run, and no release owns them.', displayName)
+		? blockResource(
+				'not-adoptable',
+				'This is a hook resource. Helm recreates hooks on each run, and no release owns them.',
+				displayName,
+			)
 		: [];
 };
 
@@ -109,58 +155,93 @@ const checkReleaseOwner = (object: AdoptTarget, displayName: string): AdoptBlock
 	}
 
 	const otherRelease = `${other.namespace}/${other.name}`;
-	const isAnnotatedOwner = object.marked !== null && otherRelease === `${object.marked.namespace}/${object.marked.name}`;
-	const cause = isAnnotatedOwner && object.marked.state === 'unknown'
-		? `The resource has the ownership metadata of release ${otherRelease}, whose records could not be read. Assume it is in use.`
-		: (isAnnotatedOwner
-			? `The resource belongs to release ${otherRelease}${other.lists === true ? ', whose manifest lists it' : ', according to its ownership metadata'}.`
-			: `The manifest of release ${otherRelease} lists this resource, regardless of its ownership metadata.`);
-	return blockResource('owned-by-release', `${cause} Releases that share a resource overwrite each other on every upgrade. See the notes for how to move it.`, displayName);
+	const isAnnotatedOwner =
+		object.marked !== null && otherRelease === `${object.marked.namespace}/${object.marked.name}`;
+	const cause =
+		isAnnotatedOwner && object.marked.state === 'unknown'
+			? `The resource has the ownership metadata of release ${otherRelease}, whose records could not be read. Assume it is in use.`
+			: isAnnotatedOwner
+				? `The resource belongs to release ${otherRelease}` +
+					`${other.lists === true ? ', whose manifest lists it' : ', according to its ownership metadata'}.`
+				: `The manifest of release ${otherRelease} lists this resource, regardless of its ownership metadata.`;
+	return blockResource(
+		'owned-by-release',
+		`${cause} Releases that share a resource overwrite each other on every upgrade. See the notes for how to move it.`,
+		displayName,
+	);
 };
 
-const checkControllerOwner = ({owner}: AdoptTarget, displayName: string): AdoptBlockers => owner.kind === 'controller'
-	? blockResource('owned-by-controller', owner.reference
-		? `${owner.by} owns this resource (ownerReferences), so it controls its content and deletion and would conflict with Helm. Remove the resource from the chart.`
-		: `${owner.by} manages this resource and would revert Helm's changes. Remove it there first, or remove it from the chart.`, displayName)
-	: [];
+const checkControllerOwner = ({owner}: AdoptTarget, displayName: string): AdoptBlockers =>
+	owner.kind === 'controller'
+		? blockResource(
+				'owned-by-controller',
+				owner.reference
+					? `${owner.by} owns this resource (ownerReferences), so it controls its content and deletion ` +
+							'and would conflict with Helm. Remove the resource from the chart.'
+					: `${owner.by} manages this resource and would revert Helm's changes. ` +
+							'Remove it there first, or remove it from the chart.',
+				displayName,
+			)
+		: [];
 
 const checkManagedByLabel = ({live, owner}: AdoptTarget, displayName: string): AdoptBlockers => {
 	const {managedBy} = readHelmOwnership(live);
 	return managedBy !== null && managedBy !== 'Helm' && owner.kind === 'nobody'
-		? blockResource('managed-elsewhere', `The ${managedByLabel} label is ${managedBy}, and adoption changes it to Helm. Make sure that ${managedBy} no longer manages this resource.`, displayName)
+		? blockResource(
+				'managed-elsewhere',
+				`The ${managedByLabel} label is ${managedBy}, and adoption changes it to Helm. ` +
+					`Make sure that ${managedBy} no longer manages this resource.`,
+				displayName,
+			)
 		: [];
 };
 
-const checkKeepRequired = ({live, name}: AdoptTarget, keep: boolean, displayName: string): AdoptBlockers => dataLossKinds.has(name?.kind ?? '') && !keep && !hasLiveKeepPolicy(live)
-	? blockResource('keep-needed', `Deleting a ${name!.kind} also deletes its contents. To adopt it, pass --keep, which sets helm.sh/resource-policy: keep.`, displayName)
-	: [];
+const checkKeepRequired = ({live, name}: AdoptTarget, keep: boolean, displayName: string): AdoptBlockers =>
+	dataLossKinds.has(name?.kind ?? '') && !keep && !hasLiveKeepPolicy(live)
+		? blockResource(
+				'keep-needed',
+				`Deleting a ${name!.kind} also deletes its contents. ` +
+					'To adopt it, pass --keep, which sets helm.sh/resource-policy: keep.',
+				displayName,
+			)
+		: [];
 
 const findAdoptBlockers = (object: AdoptTarget, {keep}: AdoptFacts, displayName: string): AdoptBlockers => {
 	const fatalBlockers = [...checkResourceFound(object, displayName), ...checkAdoptable(object, displayName)];
 	return fatalBlockers.length > 0
 		? fatalBlockers
 		: [
-			...checkControllerOwner(object, displayName),
-			...checkReleaseOwner(object, displayName),
-			...checkManagedByLabel(object, displayName),
-			...object.owner.kind === 'this-release' ? [] : checkKeepRequired(object, keep, displayName),
-		];
+				...checkControllerOwner(object, displayName),
+				...checkReleaseOwner(object, displayName),
+				...checkManagedByLabel(object, displayName),
+				...(object.owner.kind === 'this-release' ? [] : checkKeepRequired(object, keep, displayName)),
+			];
 };
 
-const describeListingRevisions = (revisions: readonly number[]): string => `${revisions.length === 1 ? 'Revision' : 'Revisions'} ${joinWithAnd(revisions.map(String))} of this release ${revisions.length === 1 ? 'lists' : 'list'} the resource.`;
+const describeListingRevisions = (revisions: readonly number[]): string =>
+	`${revisions.length === 1 ? 'Revision' : 'Revisions'} ${joinWithAnd(revisions.map(String))} of this ` +
+	`release ${revisions.length === 1 ? 'lists' : 'list'} the resource.`;
 
 /**
  * An upgrade ignores the ownership metadata of a resource that the stored manifest still lists. It restores the
  * metadata, or deletes the resource if the chart dropped it (verified on Helm 3 and 4).
  */
-const findDetachBlockers = (object: AdoptTarget, {keep, history: {release}}: AdoptFacts, displayName: string): AdoptBlockers => {
+const findDetachBlockers = (
+	object: AdoptTarget,
+	{keep, history: {release}}: AdoptFacts,
+	displayName: string,
+): AdoptBlockers => {
 	const fatalBlockers = checkResourceFound(object, displayName);
 	if (fatalBlockers.length > 0) {
 		return fatalBlockers;
 	}
 
 	if (object.owner.kind === 'other-release') {
-		return blockResource('not-ours', `The resource belongs to release ${object.owner.namespace}/${object.owner.name}, not to ${release.name}.`, displayName);
+		return blockResource(
+			'not-ours',
+			`The resource belongs to release ${object.owner.namespace}/${object.owner.name}, not to ${release.name}.`,
+			displayName,
+		);
 	}
 
 	if (object.listedHere.length === 0) {
@@ -168,14 +249,64 @@ const findDetachBlockers = (object: AdoptTarget, {keep, history: {release}}: Ado
 	}
 
 	const isKept = keep || hasLiveKeepPolicy(object.live);
-	return blockResource('still-listed', `${describeListingRevisions(object.listedHere)} An upgrade that includes it restores the ownership metadata; one that omits it ${isKept ? 'leaves it because of the keep policy' : 'still deletes it'}. Before Helm 4.3, an uninstall deletes it regardless of ownership. First ${isKept ? '' : 'protect it with --keep, then '}remove it from the chart and upgrade.`, displayName);
+	return blockResource(
+		'still-listed',
+		`${describeListingRevisions(object.listedHere)} An upgrade that includes it restores the ownership ` +
+			`metadata; one that omits it ${isKept ? 'leaves it because of the keep policy' : 'still deletes it'}. ` +
+			'Before Helm 4.3, an uninstall deletes it regardless of ownership. ' +
+			`First ${isKept ? '' : 'protect it with --keep, then '}remove it from the chart and upgrade.`,
+		displayName,
+	);
 };
 
-export const findOwnershipChangeBlockers = (object: AdoptTarget, facts: AdoptFacts, displayName: string): AdoptBlockers => facts.direction === 'adopt' ? findAdoptBlockers(object, facts, displayName) : findDetachBlockers(object, facts, displayName);
+export const findOwnershipChangeBlockers = (
+	object: AdoptTarget,
+	facts: AdoptFacts,
+	displayName: string,
+): AdoptBlockers =>
+	facts.direction === 'adopt'
+		? findAdoptBlockers(object, facts, displayName)
+		: findDetachBlockers(object, facts, displayName);
 
 /** Returns blockers that apply to the plan as a whole. */
-export const findAdoptPlanBlockers = ({history, direction, cluster, uncheckedNamespaces: unreadableNamespaces}: AdoptFacts, writeCount: number, blockedCount: number): AdoptBlockers => [
-	...history.revisions.length > 0 ? [] : [{code: 'release-missing' as const, message: `Release ${history.release.name} does not exist in ${history.release.namespace ?? cluster.namespace}. ${direction === 'adopt' ? 'Continue only if you are about to install it with exactly this name and namespace: `helm install` then takes over the resources.' : 'Its ownership metadata can still be removed.'}`, object: null}],
-	...direction === 'let-go' || unreadableNamespaces.length === 0 || writeCount === 0 ? [] : [{code: 'listing-unknown' as const, message: `Some releases in ${joinWithAnd(unreadableNamespaces)} could not be read. One of them may list a resource in this plan.`, object: null}],
-	...writeCount === 0 && blockedCount === 0 ? [{code: 'nothing-to-adopt' as const, message: direction === 'adopt' ? 'All specified resources already belong to this release.' : 'None of the specified resources belong to this release.', object: null}] : [],
+export const findAdoptPlanBlockers = (
+	{history, direction, cluster, uncheckedNamespaces: unreadableNamespaces}: AdoptFacts,
+	writeCount: number,
+	blockedCount: number,
+): AdoptBlockers => [
+	...(history.revisions.length > 0
+		? []
+		: [
+				{
+					code: 'release-missing' as const,
+					message:
+						`Release ${history.release.name} does not exist in ` +
+						`${history.release.namespace ?? cluster.namespace}. ` +
+						`${direction === 'adopt' ? 'Continue only if you are about to install it with exactly this name and namespace: `helm install` then takes over the resources.' : 'Its ownership metadata can still be removed.'}`,
+					object: null,
+				},
+			]),
+	...(direction === 'let-go' || unreadableNamespaces.length === 0 || writeCount === 0
+		? []
+		: [
+				{
+					code: 'listing-unknown' as const,
+					message:
+						`Some releases in ${joinWithAnd(unreadableNamespaces)} could not be read. ` +
+						'One of them may list a resource in this plan.',
+					object: null,
+				},
+			]),
+	...(writeCount === 0 && blockedCount === 0
+		? [
+				{
+					code: 'nothing-to-adopt' as const,
+					message:
+						direction === 'adopt'
+							? 'All specified resources already belong to this release.'
+							: 'None of the specified resources belong to this release.',
+					object: null,
+				},
+			]
+		: []),
 ];

@@ -2,7 +2,12 @@ import {commonChartKinds} from '../../drift/related-objects.ts';
 import {parseLiveObjectMetadata, type StoredObject} from '../../kubernetes/object-metadata.ts';
 import type {ObjectName} from '../../kubernetes/resource-name.ts';
 import type {ResourceLookup} from '../../kubernetes/types.ts';
-import {formatResourceAddress, resolveResourceArgument, type KindScope, type ResolvableKind} from '../../manifest/address.ts';
+import {
+	formatResourceAddress,
+	resolveResourceArgument,
+	type KindScope,
+	type ResolvableKind,
+} from '../../manifest/address.ts';
 import {getLabelStatus, getRevisionFromMetadata} from '../../release/history/identity.ts';
 import {getDeployedRevision, getLastRevision} from '../../release/history/revisions.ts';
 import {groupRecordsByRelease} from '../../release/history/summaries.ts';
@@ -33,7 +38,10 @@ type ReleaseInventory = {
 };
 
 /** The releases found, and the namespaces in which some releases could not be read. */
-type ReleaseInventories = {readonly releases: readonly ReleaseInventory[]; readonly uncheckedNamespaces: readonly string[]};
+type ReleaseInventories = {
+	readonly releases: readonly ReleaseInventory[];
+	readonly uncheckedNamespaces: readonly string[];
+};
 
 type ExcludedRelease = {readonly namespace: string; readonly name: string};
 
@@ -43,26 +51,45 @@ const otherNamespacesLabel = 'other namespaces';
 const getStoredRecordKey = ({kind, namespace, name}: StoredObject): string => `${kind}/${namespace ?? ''}/${name}`;
 
 const selectLatestAndDeployed = (objects: readonly StoredObject[]): readonly StoredObject[] => {
-	const newest = objects.toSorted((a, b) => (getRevisionFromMetadata(b) ?? 0) - (getRevisionFromMetadata(a) ?? 0))[0]!;
+	const newest = objects.toSorted(
+		(a, b) => (getRevisionFromMetadata(b) ?? 0) - (getRevisionFromMetadata(a) ?? 0),
+	)[0]!;
 	return [newest, ...objects.filter(object => object !== newest && getLabelStatus(object) === 'deployed')];
 };
 
-const readNamespaceInventories = async (session: CachedSession, namespace: string | null, {ownRelease: targetRelease, served}: {readonly ownRelease: ExcludedRelease; readonly served: ManifestScope['served']}, signal: AbortSignal): Promise<ReleaseInventories> => {
+const readNamespaceInventories = async (
+	session: CachedSession,
+	namespace: string | null,
+	{
+		ownRelease: targetRelease,
+		served,
+	}: {readonly ownRelease: ExcludedRelease; readonly served: ManifestScope['served']},
+	signal: AbortSignal,
+): Promise<ReleaseInventories> => {
 	const listed = await drainSteps(session.store.list({namespace, name: null}, signal));
 	const namespaceLabel = namespace ?? otherNamespacesLabel;
 	if (!listed.ok) {
 		return {releases: [], uncheckedNamespaces: [namespaceLabel]};
 	}
 
-	const groups = groupRecordsByRelease(listed.value.objects.map(object => withCachedPayload(session, object))).filter(group => !(group.name === targetRelease.name && group.namespace === targetRelease.namespace));
-	const selections = groups.map(group => ({group, objects: selectLatestAndDeployed(group.records.map(({object}) => object))}));
+	const groups = groupRecordsByRelease(listed.value.objects.map(object => withCachedPayload(session, object))).filter(
+		group => !(group.name === targetRelease.name && group.namespace === targetRelease.namespace),
+	);
+	const selections = groups.map(group => ({
+		group,
+		objects: selectLatestAndDeployed(group.records.map(({object}) => object)),
+	}));
 	const recordsToRead = selections.flatMap(({objects}) => objects).slice(0, maxInventoryRecords);
-	const read = await drainSteps(readRecords(session, recordsToRead, {limit: inventoryReadConcurrency, what: 'reading other releases'}, signal));
+	const read = await drainSteps(
+		readRecords(session, recordsToRead, {limit: inventoryReadConcurrency, what: 'reading other releases'}, signal),
+	);
 	if (!read.ok) {
 		return {releases: [], uncheckedNamespaces: [namespaceLabel]};
 	}
 
-	const bodies = new Map(read.value.records.map(record => [getStoredRecordKey(record.object), record.decoded?.release ?? null]));
+	const bodies = new Map(
+		read.value.records.map(record => [getStoredRecordKey(record.object), record.decoded?.release ?? null]),
+	);
 	const releases: ReleaseInventory[] = [];
 	for (const {group, objects} of selections) {
 		const releaseNamespace = group.namespace ?? namespace ?? targetRelease.namespace;
@@ -71,7 +98,10 @@ const readNamespaceInventories = async (session: CachedSession, namespace: strin
 		for (const object of objects) {
 			const release = bodies.get(getStoredRecordKey(object)) ?? null;
 			isComplete &&= release !== null;
-			const stored = release === null ? null : await readStoredManifest(session, release, {namespace: releaseNamespace, served}, signal);
+			const stored =
+				release === null
+					? null
+					: await readStoredManifest(session, release, {namespace: releaseNamespace, served}, signal);
 			for (const {address} of stored?.objects ?? []) {
 				addresses.add(address);
 			}
@@ -86,7 +116,11 @@ const readNamespaceInventories = async (session: CachedSession, namespace: strin
 		});
 	}
 
-	const isIncomplete = read.value.readErrors.length > 0 || listed.value.readErrors.length > 0 || listed.value.narrowedTo !== null || recordsToRead.length < selections.flatMap(({objects}) => objects).length;
+	const isIncomplete =
+		read.value.readErrors.length > 0 ||
+		listed.value.readErrors.length > 0 ||
+		listed.value.narrowedTo !== null ||
+		recordsToRead.length < selections.flatMap(({objects}) => objects).length;
 	return {releases, uncheckedNamespaces: isIncomplete ? [namespaceLabel] : []};
 };
 
@@ -94,26 +128,54 @@ const readNamespaceInventories = async (session: CachedSession, namespace: strin
  * Reads the resources that other releases manage, since a resource can be in a release's manifest without having its
  * ownership metadata. A null namespace means all readable namespaces.
  */
-const readReleaseInventories = async (session: CachedSession, namespaces: ReadonlyArray<string | null>, context: {readonly ownRelease: ExcludedRelease; readonly served: ManifestScope['served']}, signal: AbortSignal): Promise<ReleaseInventories> => {
-	const found = await Promise.all(namespaces.map(async namespace => readNamespaceInventories(session, namespace, context, signal)));
-	const releases = new Map(found.flatMap(part => part.releases).map(release => [`${release.namespace}/${release.name}`, release]));
-	return {releases: releases.values().toArray(), uncheckedNamespaces: found.flatMap(({uncheckedNamespaces}) => uncheckedNamespaces)};
+const readReleaseInventories = async (
+	session: CachedSession,
+	namespaces: ReadonlyArray<string | null>,
+	context: {readonly ownRelease: ExcludedRelease; readonly served: ManifestScope['served']},
+	signal: AbortSignal,
+): Promise<ReleaseInventories> => {
+	const found = await Promise.all(
+		namespaces.map(async namespace => readNamespaceInventories(session, namespace, context, signal)),
+	);
+	const releases = new Map(
+		found.flatMap(part => part.releases).map(release => [`${release.namespace}/${release.name}`, release]),
+	);
+	return {
+		releases: releases.values().toArray(),
+		uncheckedNamespaces: found.flatMap(({uncheckedNamespaces}) => uncheckedNamespaces),
+	};
 };
 
 /**
  * The live resources, and the namespaces in which some releases could not be read. `missing` counts manifest resources
  * that do not exist yet.
  */
-type AdoptionResources = {readonly objects: readonly AdoptTarget[]; readonly uncheckedNamespaces: readonly string[]; readonly missing: number};
+type AdoptionResources = {
+	readonly objects: readonly AdoptTarget[];
+	readonly uncheckedNamespaces: readonly string[];
+	readonly missing: number;
+};
 
 type AdoptionReleaseName = {readonly namespace: string; readonly name: string};
 
 /** A requested resource, the names it could resolve to, and the lookup result for each. */
-type AdoptionLookup = {readonly wanted: RequestedResource; readonly names: readonly ObjectName[]; readonly answers: ReadonlyArray<Result<ResourceLookup>>};
+type AdoptionLookup = {
+	readonly wanted: RequestedResource;
+	readonly names: readonly ObjectName[];
+	readonly answers: ReadonlyArray<Result<ResourceLookup>>;
+};
 
-const noReleaseOwnership: Pick<AdoptTarget, 'marked' | 'listedBy' | 'listedHere'> = {marked: null, listedBy: [], listedHere: []};
+const noReleaseOwnership: Pick<AdoptTarget, 'marked' | 'listedBy' | 'listedHere'> = {
+	marked: null,
+	listedBy: [],
+	listedHere: [],
+};
 
-const createAdoptionCandidate = (requested: RequestedResource, lookupResult: AdoptTarget['found'], overrides: Partial<AdoptTarget> = {}): AdoptTarget => ({
+const createAdoptionCandidate = (
+	requested: RequestedResource,
+	lookupResult: AdoptTarget['found'],
+	overrides: Partial<AdoptTarget> = {},
+): AdoptTarget => ({
 	text: requested.text,
 	isOfManifest: requested.isOptional,
 	found: lookupResult,
@@ -130,14 +192,26 @@ const createAdoptionCandidate = (requested: RequestedResource, lookupResult: Ado
  * An ownerReference takes precedence over copied Helm metadata, unless this release's manifest includes the resource. A
  * managing tool counts as the owner if no existing release claims the resource.
  */
-const resolveEffectiveOwner = (live: JsonValue, targetRelease: AdoptionReleaseName, {isListed, isGone: isOwnerUninstalled}: {readonly isListed: boolean; readonly isGone: boolean}): ObjectOwner => {
+const resolveEffectiveOwner = (
+	live: JsonValue,
+	targetRelease: AdoptionReleaseName,
+	{isListed, isGone: isOwnerUninstalled}: {readonly isListed: boolean; readonly isGone: boolean},
+): ObjectOwner => {
 	const release = {release: targetRelease.name, namespace: targetRelease.namespace};
 	const owner = determineResourceOwner(live, release);
 	const nonHelmOwner = determineResourceOwner(stripReleaseAnnotations(live), release);
-	return nonHelmOwner.kind === 'controller' && !isListed && (nonHelmOwner.reference || owner.kind === 'nobody' || isOwnerUninstalled) ? nonHelmOwner : owner;
+	return nonHelmOwner.kind === 'controller' &&
+		!isListed &&
+		(nonHelmOwner.reference || owner.kind === 'nobody' || isOwnerUninstalled)
+		? nonHelmOwner
+		: owner;
 };
 
-const findAnnotatedRelease = (owner: ObjectOwner, address: string, {releases, uncheckedNamespaces}: ReleaseInventories): OtherRelease | null => {
+const findAnnotatedRelease = (
+	owner: ObjectOwner,
+	address: string,
+	{releases, uncheckedNamespaces}: ReleaseInventories,
+): OtherRelease | null => {
 	if (owner.kind !== 'other-release') {
 		return null;
 	}
@@ -149,14 +223,17 @@ const findAnnotatedRelease = (owner: ObjectOwner, address: string, {releases, un
 			namespace,
 			name,
 			lists: null,
-			state: uncheckedNamespaces.includes(namespace) || uncheckedNamespaces.includes(otherNamespacesLabel) ? 'unknown' : 'none',
+			state:
+				uncheckedNamespaces.includes(namespace) || uncheckedNamespaces.includes(otherNamespacesLabel)
+					? 'unknown'
+					: 'none',
 		};
 	}
 
 	return {
 		namespace,
 		name,
-		lists: lookupResult.addresses.has(address) ? true : (lookupResult.isWhole ? false : null),
+		lists: lookupResult.addresses.has(address) ? true : lookupResult.isWhole ? false : null,
 		state: lookupResult.status === 'uninstalled' ? 'uninstalled' : 'live',
 	};
 };
@@ -166,12 +243,20 @@ const lookupResult = ({wanted: requested, names, answers: results}: AdoptionLook
 		return createAdoptionCandidate(requested, 'no-kind');
 	}
 
-	const matches = results.flatMap((result, index) => result.ok && result.value.found === 'here' ? [{name: names[index]!, live: result.value.value}] : []);
-	const distinct = new Map(matches.map(item => [parseLiveObjectMetadata(item.live)?.uid ?? formatResourceAddress(item.name), item])).values().toArray();
+	const matches = results.flatMap((result, index) =>
+		result.ok && result.value.found === 'here' ? [{name: names[index]!, live: result.value.value}] : [],
+	);
+	const distinct = new Map(
+		matches.map(item => [parseLiveObjectMetadata(item.live)?.uid ?? formatResourceAddress(item.name), item]),
+	)
+		.values()
+		.toArray();
 	const [first] = distinct;
 	const [name] = names;
 	if (distinct.length > 1) {
-		return createAdoptionCandidate(requested, 'several', {candidates: distinct.map(item => formatResourceAddress(item.name))});
+		return createAdoptionCandidate(requested, 'several', {
+			candidates: distinct.map(item => formatResourceAddress(item.name)),
+		});
 	}
 
 	if (first !== undefined) {
@@ -181,13 +266,21 @@ const lookupResult = ({wanted: requested, names, answers: results}: AdoptionLook
 	const failedLookup = results.find(result => !result.ok || result.value.found === 'unseen');
 	return failedLookup === undefined
 		? createAdoptionCandidate(requested, 'none', {name: name!})
-		: createAdoptionCandidate(requested, 'unread', {name: name!, verb: !failedLookup.ok && failedLookup.problem.code === 'forbidden' ? `get ${name!.kind}` : null});
+		: createAdoptionCandidate(requested, 'unread', {
+				name: name!,
+				verb: !failedLookup.ok && failedLookup.problem.code === 'forbidden' ? `get ${name!.kind}` : null,
+			});
 };
 
 type AdoptionScope = {readonly namespace: string; readonly served: readonly KindScope[] | null};
 
 /** Returns the resource addresses in this release's latest and deployed revisions, keyed by revision. */
-const readAddressesByRevision = async (session: CachedSession, history: History, scope: AdoptionScope, signal: AbortSignal): Promise<ReadonlyMap<number, ReadonlySet<string>>> => {
+const readAddressesByRevision = async (
+	session: CachedSession,
+	history: History,
+	scope: AdoptionScope,
+	signal: AbortSignal,
+): Promise<ReadonlyMap<number, ReadonlySet<string>>> => {
 	const lists = new Map<number, ReadonlySet<string>>();
 	for (const listing of [getLastRevision(history), getDeployedRevision(history)]) {
 		const [revision, release] = [listing?.revision ?? null, listing?.record.decoded?.release ?? null];
@@ -207,13 +300,24 @@ const readAddressesByRevision = async (session: CachedSession, history: History,
  * namespaces of the resources, their owners and this release, or all namespaces for cluster-scoped resources.
  * Manifest resources that do not exist yet are only counted. Secrets in the resources are registered with the redactor.
  */
-export const readAdoptionResources = async (session: CachedSession, requested: readonly RequestedResource[], {history, ownRelease: targetRelease}: {readonly history: History; readonly ownRelease: AdoptionReleaseName}, signal: AbortSignal): Promise<AdoptionResources> => {
+export const readAdoptionResources = async (
+	session: CachedSession,
+	requested: readonly RequestedResource[],
+	{history, ownRelease: targetRelease}: {readonly history: History; readonly ownRelease: AdoptionReleaseName},
+	signal: AbortSignal,
+): Promise<AdoptionResources> => {
 	const discovery = await session.cluster?.discover(signal);
 	const served = discovery?.ok === true ? discovery.value.kinds : null;
 	const kinds: readonly ResolvableKind[] = served ?? commonChartKinds;
-	const candidateNames = requested.map(item => item.name === null ? resolveResourceArgument(item.text, kinds, targetRelease.namespace) : [item.name]);
+	const candidateNames = requested.map(item =>
+		item.name === null ? resolveResourceArgument(item.text, kinds, targetRelease.namespace) : [item.name],
+	);
 	const allNames = candidateNames.flat();
-	const results = allNames.length === 0 ? [] : await session.cluster?.read(allNames, signal) ?? allNames.map(() => fail('read-only', 'Reading live resources requires a cluster connection.'));
+	const results =
+		allNames.length === 0
+			? []
+			: ((await session.cluster?.read(allNames, signal)) ??
+				allNames.map(() => fail('read-only', 'Reading live resources requires a cluster connection.')));
 	let next = 0;
 	const lookups = requested.map((item, index): AdoptionLookup => {
 		const names = candidateNames[index]!;
@@ -226,12 +330,33 @@ export const readAdoptionResources = async (session: CachedSession, requested: r
 	}
 
 	const candidates = objects.filter(({found: state}, index) => state !== 'none' || !requested[index]!.isOptional);
-	const declaredOwners = new Map(candidates.map(object => [object, object.found === 'one' ? determineResourceOwner(object.live, {release: targetRelease.name, namespace: targetRelease.namespace}) : object.owner]));
-	const namespaces = new Set([targetRelease.namespace, ...candidates.flatMap(({name}) => name?.namespace ?? []), ...declaredOwners.values().flatMap(owner => owner.kind === 'other-release' ? [owner.namespace] : [])]);
+	const declaredOwners = new Map(
+		candidates.map(object => [
+			object,
+			object.found === 'one'
+				? determineResourceOwner(object.live, {release: targetRelease.name, namespace: targetRelease.namespace})
+				: object.owner,
+		]),
+	);
+	const namespaces = new Set([
+		targetRelease.namespace,
+		...candidates.flatMap(({name}) => name?.namespace ?? []),
+		...declaredOwners.values().flatMap(owner => (owner.kind === 'other-release' ? [owner.namespace] : [])),
+	]);
 	// A cluster-scoped resource can belong to a release in any namespace.
 	const isClusterScoped = candidates.some(({name, found: state}) => state === 'one' && name?.namespace === null);
-	const inventories = await readReleaseInventories(session, [...namespaces, ...isClusterScoped ? [null] : []], {ownRelease: targetRelease, served}, signal);
-	const addressesByRevision = await readAddressesByRevision(session, history, {namespace: targetRelease.namespace, served}, signal);
+	const inventories = await readReleaseInventories(
+		session,
+		[...namespaces, ...(isClusterScoped ? [null] : [])],
+		{ownRelease: targetRelease, served},
+		signal,
+	);
+	const addressesByRevision = await readAddressesByRevision(
+		session,
+		history,
+		{namespace: targetRelease.namespace, served},
+		signal,
+	);
 	return {
 		objects: candidates.map(object => {
 			if (object.found !== 'one') {
@@ -240,12 +365,21 @@ export const readAdoptionResources = async (session: CachedSession, requested: r
 
 			const address = formatResourceAddress(object.name!);
 			const annotatedRelease = findAnnotatedRelease(declaredOwners.get(object)!, address, inventories);
-			const matches = addressesByRevision.entries().filter(([, addresses]) => addresses.has(address)).map(([revision]) => revision).toArray();
+			const matches = addressesByRevision
+				.entries()
+				.filter(([, addresses]) => addresses.has(address))
+				.map(([revision]) => revision)
+				.toArray();
 			return {
 				...object,
-				owner: resolveEffectiveOwner(object.live, targetRelease, {isListed: matches.length > 0, isGone: annotatedRelease?.state === 'none' || annotatedRelease?.state === 'uninstalled'}),
+				owner: resolveEffectiveOwner(object.live, targetRelease, {
+					isListed: matches.length > 0,
+					isGone: annotatedRelease?.state === 'none' || annotatedRelease?.state === 'uninstalled',
+				}),
 				marked: annotatedRelease,
-				listedBy: inventories.releases.filter(({addresses, status}) => status !== 'uninstalled' && addresses.has(address)).map(({namespace, name}) => `${namespace}/${name}`),
+				listedBy: inventories.releases
+					.filter(({addresses, status}) => status !== 'uninstalled' && addresses.has(address))
+					.map(({namespace, name}) => `${namespace}/${name}`),
 				listedHere: matches,
 			};
 		}),

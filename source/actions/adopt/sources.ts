@@ -32,7 +32,12 @@ export type AdoptSourceOptions = {
 
 const isFromCrdsDirectory = (source: string | null): boolean => source?.split('/').includes('crds') === true;
 
-async function * readResourcesFromManifest({files, cluster, redactor}: Session, path: string, namespace: string, signal: AbortSignal): AsyncTask<AdoptSources> {
+async function* readResourcesFromManifest(
+	{files, cluster, redactor}: Session,
+	path: string,
+	namespace: string,
+	signal: AbortSignal,
+): AsyncTask<AdoptSources> {
 	yield createProgressStep(`reading ${path === '-' ? 'standard input' : path}`);
 	const read = await files.readInput(path, maxDecodeInputBytes, signal);
 	if (!read.ok) {
@@ -41,21 +46,35 @@ async function * readResourcesFromManifest({files, cluster, redactor}: Session, 
 
 	const text = decodeTextFile(read.value);
 	if (text === null) {
-		return fail('input-unreadable', `${path} is ${hasGzipMagic(read.value) ? 'compressed' : 'binary'}, not a manifest.`, 'Pass the output of `helm template`.');
+		return fail(
+			'input-unreadable',
+			`${path} is ${hasGzipMagic(read.value) ? 'compressed' : 'binary'}, not a manifest.`,
+			'Pass the output of `helm template`.',
+		);
 	}
 
 	const documents = await readManifestDocuments(text, signal);
 	const invalidDocument = documents.find(({content}) => content === 'faulty');
 	if (invalidDocument !== undefined) {
 		const [parseError] = invalidDocument.faults;
-		return fail('input-unreadable', `${path === '-' ? 'Standard input' : path} is not a valid manifest: ${parseError?.message ?? 'a document cannot be parsed'} (line ${parseError?.line ?? invalidDocument.line}).`, 'Pass the complete output of `helm template`.');
+		return fail(
+			'input-unreadable',
+			`${path === '-' ? 'Standard input' : path} is not a valid manifest: ` +
+				`${parseError?.message ?? 'a document cannot be parsed'} (line ` +
+				`${parseError?.line ?? invalidDocument.line}).`,
+			'Pass the complete output of `helm template`.',
+		);
 	}
 
 	const discovery = await cluster?.discover(signal);
 	const served = discovery?.ok === true ? discovery.value.kinds : null;
 	const objects = resolveManifestObjects(documents, namespace, listKnownKinds(documents, served));
 	if (objects.length === 0) {
-		return fail('input-unreadable', `${path === '-' ? 'Standard input' : path} contains no resources.`, 'Pass the output of `helm template`.');
+		return fail(
+			'input-unreadable',
+			`${path === '-' ? 'Standard input' : path} contains no resources.`,
+			'Pass the output of `helm template`.',
+		);
 	}
 
 	redactor.learnJson(documents.map(({value}) => value));
@@ -65,36 +84,67 @@ async function * readResourcesFromManifest({files, cluster, redactor}: Session, 
 	return ok({
 		wanted: adoptable.map(({document: _, address, ...name}) => ({text: address, name, isOptional: true})),
 		remarks: [
-			...hooks.length === 0 ? [] : [`Skipped ${formatCount(hooks.length, 'hook')} in the manifest: releases do not own hooks.`],
-			...crds.length === 0 ? [] : [`Skipped ${formatCount(crds.length, 'resource')} from crds/: releases do not own resources in that directory.`],
+			...(hooks.length === 0
+				? []
+				: [`Skipped ${formatCount(hooks.length, 'hook')} in the manifest: releases do not own hooks.`]),
+			...(crds.length === 0
+				? []
+				: [
+						`Skipped ${formatCount(crds.length, 'resource')} from crds/: releases do not own resources in that directory.`,
+					]),
 		],
 	});
 }
 
 /** Extracts the expected release name from Helm's ownership error, if present. Verified on Helm 3.22.0 and 4.3.1. */
-const parseExpectedReleaseName = (text: string): string | null => /release-name\\?" ?must (?:be set to|equal) \\?"(?<name>[^"\\]+)/v.exec(text.replaceAll(/\s+/gv, ' '))?.groups?.['name']
-	?? /key \\?"meta\.helm\.sh\/release-name\\?": must (?:be set to|equal) \\?"(?<name>[^"\\]+)/v.exec(text.replaceAll(/\s+/gv, ' '))?.groups?.['name']
-	?? null;
+const parseExpectedReleaseName = (text: string): string | null =>
+	/release-name\\?" ?must (?:be set to|equal) \\?"(?<name>[^"\\]+)/v.exec(text.replaceAll(/\s+/gv, ' '))?.groups?.[
+		'name'
+	] ??
+	/key \\?"meta\.helm\.sh\/release-name\\?": must (?:be set to|equal) \\?"(?<name>[^"\\]+)/v.exec(
+		text.replaceAll(/\s+/gv, ' '),
+	)?.groups?.['name'] ??
+	null;
 
-async function * readResourcesFromLog(session: Session, path: string, release: string, signal: AbortSignal): AsyncTask<AdoptSources> {
-	const explained = yield * forwardProgress(explainLogFile(session, {path, call: `adopt ${release} --log -`}, signal));
+async function* readResourcesFromLog(
+	session: Session,
+	path: string,
+	release: string,
+	signal: AbortSignal,
+): AsyncTask<AdoptSources> {
+	const explained = yield* forwardProgress(explainLogFile(session, {path, call: `adopt ${release} --log -`}, signal));
 	if (!explained.ok) {
 		return explained;
 	}
 
-	const ownershipErrors = explained.value.findings.filter(({row: ruleId, object}) => ruleId === 'ownership-refused' && object !== null);
-	const otherReleases = ownershipErrors.map(({text}) => parseExpectedReleaseName(text)).filter(name => name !== null && name !== release);
+	const ownershipErrors = explained.value.findings.filter(
+		({row: ruleId, object}) => ruleId === 'ownership-refused' && object !== null,
+	);
+	const otherReleases = ownershipErrors
+		.map(({text}) => parseExpectedReleaseName(text))
+		.filter(name => name !== null && name !== release);
 	if (ownershipErrors.length === 0) {
-		return fail('input-unreadable', `${path === '-' ? 'The log' : path} contains no "invalid ownership metadata" error that names a resource.`, 'Run helm-triage explain to diagnose other errors in the log.');
+		return fail(
+			'input-unreadable',
+			`${path === '-' ? 'The log' : path} contains no "invalid ownership metadata" error that names a resource.`,
+			'Run helm-triage explain to diagnose other errors in the log.',
+		);
 	}
 
 	if (otherReleases.length > 0) {
-		return fail('usage', `The log is about release ${otherReleases[0]}, not ${release}.`, `To adopt the resources into that release, run: helm-triage adopt ${otherReleases[0]} --log ${path}.`);
+		return fail(
+			'usage',
+			`The log is about release ${otherReleases[0]}, not ${release}.`,
+			`To adopt the resources into that release, run: helm-triage adopt ${otherReleases[0]} --log ${path}.`,
+		);
 	}
 
 	return ok({
 		wanted: ownershipErrors.map(({object}) => ({text: object!, name: null, isOptional: false})),
-		remarks: ['Helm reports only the first ownership conflict, so there may be more. Pass `helm template` output to --manifest to find them all.'],
+		remarks: [
+			'Helm reports only the first ownership conflict, so there may be more. ' +
+				'Pass `helm template` output to --manifest to find them all.',
+		],
 	});
 }
 
@@ -103,17 +153,31 @@ async function * readResourcesFromLog(session: Session, path: string, release: s
  * Errors: file read errors, `input-unreadable` if a file names no resources, and `usage` if the log is about another
  * release.
  */
-export async function * readAdoptSources(session: Session, {objects, manifest, log, release, namespace}: AdoptSourceOptions, signal: AbortSignal): AsyncTask<AdoptSources> {
-	const fromManifest: Result<AdoptSources> = manifest === null ? ok({wanted: [], remarks: []}) : yield * forwardProgress(readResourcesFromManifest(session, manifest, namespace, signal));
+export async function* readAdoptSources(
+	session: Session,
+	{objects, manifest, log, release, namespace}: AdoptSourceOptions,
+	signal: AbortSignal,
+): AsyncTask<AdoptSources> {
+	const fromManifest: Result<AdoptSources> =
+		manifest === null
+			? ok({wanted: [], remarks: []})
+			: yield* forwardProgress(readResourcesFromManifest(session, manifest, namespace, signal));
 	if (!fromManifest.ok) {
 		return fromManifest;
 	}
 
-	const fromLog: Result<AdoptSources> = log === null ? ok({wanted: [], remarks: []}) : yield * forwardProgress(readResourcesFromLog(session, log, release, signal));
+	const fromLog: Result<AdoptSources> =
+		log === null
+			? ok({wanted: [], remarks: []})
+			: yield* forwardProgress(readResourcesFromLog(session, log, release, signal));
 	return fromLog.ok
 		? ok({
-			wanted: [...objects.map(text => ({text, name: null, isOptional: false})), ...fromLog.value.wanted, ...fromManifest.value.wanted],
-			remarks: [...fromLog.value.remarks, ...fromManifest.value.remarks],
-		})
+				wanted: [
+					...objects.map(text => ({text, name: null, isOptional: false})),
+					...fromLog.value.wanted,
+					...fromManifest.value.wanted,
+				],
+				remarks: [...fromLog.value.remarks, ...fromManifest.value.remarks],
+			})
 		: fromLog;
 }

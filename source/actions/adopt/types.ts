@@ -10,7 +10,12 @@ import type {WritePlanContext} from '../writes/plan.ts';
 export type AdoptOptions = {readonly direction: 'adopt' | 'let-go'; readonly keep: boolean};
 
 /** A release other than the adopting one. `lists` is true if its latest or deployed revision includes the resource. */
-export type OtherRelease = {readonly namespace: string; readonly name: string; readonly lists: boolean | null; readonly state: 'live' | 'uninstalled' | 'none' | 'unknown'};
+export type OtherRelease = {
+	readonly namespace: string;
+	readonly name: string;
+	readonly lists: boolean | null;
+	readonly state: 'live' | 'uninstalled' | 'none' | 'unknown';
+};
 
 /** A requested resource and the result of looking it up. */
 export type AdoptTarget = {
@@ -45,20 +50,21 @@ export type AdoptTarget = {
 };
 
 /** The inputs to an adoption plan. */
-export type AdoptFacts = WritePlanContext & AdoptOptions & {
-	readonly objects: readonly AdoptTarget[];
-	readonly owners: readonly ExternalOwner[];
-	readonly lock: Lock | null;
-	readonly clientDead: string | null;
-	/** Namespaces whose releases could not be read and might list one of the resources. */
-	readonly uncheckedNamespaces: readonly string[];
-	/** Notes about manifest entries that adoption skips, one sentence each. */
-	readonly remarks: readonly string[];
-	/** Blockers for RBAC permissions that the user lacks. */
-	readonly denied: readonly Blocker[];
-	/** Flags that point another helm-triage command at the same cluster. */
-	readonly connectionFlags: readonly string[];
-};
+export type AdoptFacts = WritePlanContext &
+	AdoptOptions & {
+		readonly objects: readonly AdoptTarget[];
+		readonly owners: readonly ExternalOwner[];
+		readonly lock: Lock | null;
+		readonly clientDead: string | null;
+		/** Namespaces whose releases could not be read and might list one of the resources. */
+		readonly uncheckedNamespaces: readonly string[];
+		/** Notes about manifest entries that adoption skips, one sentence each. */
+		readonly remarks: readonly string[];
+		/** Blockers for RBAC permissions that the user lacks. */
+		readonly denied: readonly Blocker[];
+		/** Flags that point another helm-triage command at the same cluster. */
+		readonly connectionFlags: readonly string[];
+	};
 
 /** A plan that adds or removes Helm ownership metadata. */
 export type AdoptPlan = Plan & {readonly action: AdoptOptions['direction']};

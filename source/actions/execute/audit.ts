@@ -11,7 +11,13 @@ import {forwardProgress, type ProgressStep} from '../../shared/progress.ts';
 import {ok, type AppError, type Result} from '../../shared/result.ts';
 import {formatUtcTime} from '../../shared/time.ts';
 import {triageRelease} from '../../triage/collect.ts';
-import {diagnosisFileName, serializeBackupPlan, serializeSavedDiagnosis, toSavedDiagnosis, type SavedDiagnosis} from '../plan/saved-plan.ts';
+import {
+	diagnosisFileName,
+	serializeBackupPlan,
+	serializeSavedDiagnosis,
+	toSavedDiagnosis,
+	type SavedDiagnosis,
+} from '../plan/saved-plan.ts';
 import {diffPinnedRecords} from '../plan/staleness.ts';
 import {getAcknowledgedCodes, type Plan} from '../plan/types.ts';
 import {failStalePlan} from './verify.ts';
@@ -27,10 +33,15 @@ type JournalEntryInput = {
 };
 
 /** Formats an error for a journal entry's `details`. */
-export const formatErrorDetails = ({message, hint}: AppError): readonly string[] => hint === null ? [message] : [message, hint];
+export const formatErrorDetails = ({message, hint}: AppError): readonly string[] =>
+	hint === null ? [message] : [message, hint];
 
 /** Appends a journal entry for a plan. The caller must redact `reason` if it could contain a secret. */
-export const writeJournal = async (session: Session, {action: planned, cluster, release, digest}: Plan, {action = planned, step, result, reason, details}: JournalEntryInput): Promise<Result<null>> => {
+export const writeJournal = async (
+	session: Session,
+	{action: planned, cluster, release, digest}: Plan,
+	{action = planned, step, result, reason, details}: JournalEntryInput,
+): Promise<Result<null>> => {
 	const {files, clock} = session;
 	const entry: JournalEntry = {
 		time: new Date(clock.now()).toISOString(),
@@ -43,7 +54,7 @@ export const writeJournal = async (session: Session, {action: planned, cluster, 
 		step,
 		result,
 		reason,
-		...details && {details: details.flatMap(detail => session.redactor.text(detail).split('\n'))},
+		...(details && {details: details.flatMap(detail => session.redactor.text(detail).split('\n'))}),
 	};
 	return files.journal(entry);
 };
@@ -57,8 +68,17 @@ export const recordActionStart = async (session: Session, plan: Plan): Promise<R
 	const locked = plan.steps.some(({id}) => id === 'watch');
 	const acknowledged = getAcknowledgedCodes(plan);
 	const lines: JournalEntryInput[] = [
-		...clientDead !== null && locked ? [{action: 'client-dead', step: null, result: 'declared', reason: redactor.text(clientDead)}] : [],
-		{step: null, result: 'started', reason: [`from ${plan.from ?? 'unknown'}${plan.to === null ? '' : ` to ${plan.to}`}`, ...acknowledged.length === 0 ? [] : [`acknowledged ${acknowledged.join(', ')}`]].join('; ')},
+		...(clientDead !== null && locked
+			? [{action: 'client-dead', step: null, result: 'declared', reason: redactor.text(clientDead)}]
+			: []),
+		{
+			step: null,
+			result: 'started',
+			reason: [
+				`from ${plan.from ?? 'unknown'}${plan.to === null ? '' : ` to ${plan.to}`}`,
+				...(acknowledged.length === 0 ? [] : [`acknowledged ${acknowledged.join(', ')}`]),
+			].join('; '),
+		},
 	];
 	for (const line of lines) {
 		const written = await writeJournal(session, plan, line);
@@ -70,29 +90,43 @@ export const recordActionStart = async (session: Session, plan: Plan): Promise<R
 	return ok(null);
 };
 
-const formatBackupTimestamp = (milliseconds: number): string => new Date(milliseconds).toISOString().replaceAll(/[\-:]/gv, '').replace('.', '-').replace('Z', '');
+const formatBackupTimestamp = (milliseconds: number): string =>
+	new Date(milliseconds).toISOString().replaceAll(/[\-:]/gv, '').replace('.', '-').replace('Z', '');
 
 /**
  * Returns `TIME-NAMESPACE-NAME`. The time includes milliseconds, so that backups made in the same second do not
  * collide.
  */
-const createBackupId = (milliseconds: number, {cluster, release}: Plan): string => `${formatBackupTimestamp(milliseconds)}-${release.namespace ?? cluster.namespace}-${release.name}`;
+const createBackupId = (milliseconds: number, {cluster, release}: Plan): string =>
+	`${formatBackupTimestamp(milliseconds)}-${release.namespace ?? cluster.namespace}-${release.name}`;
 
 /** `id` is the argument for `undo`, and `folder` is the location to display. */
 type BackupLocation = {readonly id: string; readonly folder: string};
 
 /** `targets` are the live resources about to change. `seen` is the prior diagnosis, or null if it is unavailable. */
-type BackupContents = {readonly history: History; readonly targets?: ReadonlyMap<string, JsonValue>; readonly seen: SavedDiagnosis | null; readonly beside?: readonly BackupFile[]};
+type BackupContents = {
+	readonly history: History;
+	readonly targets?: ReadonlyMap<string, JsonValue>;
+	readonly seen: SavedDiagnosis | null;
+	readonly beside?: readonly BackupFile[];
+};
 
 /**
  * Backs up every release record byte for byte, along with the live resources about to change, the plan and the
  * diagnosis. Records are read again and must be unchanged since planning.
  * Errors: `moved`, `state-unwritable`, and read errors.
  */
-export async function * backUpRelease(session: Session, plan: Plan, {history, targets = new Map(), seen: diagnosis, beside: extraFiles = []}: BackupContents, signal: AbortSignal): AsyncGenerator<ProgressStep, Result<BackupLocation>, void> {
+export async function* backUpRelease(
+	session: Session,
+	plan: Plan,
+	{history, targets = new Map(), seen: diagnosis, beside: extraFiles = []}: BackupContents,
+	signal: AbortSignal,
+): AsyncGenerator<ProgressStep, Result<BackupLocation>, void> {
 	const {revisions} = history;
 	const records: StoredRecord[] = [];
-	for (const {record: {object}} of revisions) {
+	for (const {
+		record: {object},
+	} of revisions) {
 		yield {kind: 'progress', what: 'backing up release records', done: records.length, total: revisions.length};
 		const read = await session.store.read(object, signal);
 		if (!read.ok) {
@@ -102,7 +136,10 @@ export async function * backUpRelease(session: Session, plan: Plan, {history, ta
 		records.push(read.value);
 	}
 
-	const changes = diffPinnedRecords(plan.records, records.map(({object: {name, uid, resourceVersion}}) => ({name, uid, resourceVersion})));
+	const changes = diffPinnedRecords(
+		plan.records,
+		records.map(({object: {name, uid, resourceVersion}}) => ({name, uid, resourceVersion})),
+	);
 	if (changes.length > 0) {
 		return failStalePlan(changes);
 	}
@@ -110,10 +147,15 @@ export async function * backUpRelease(session: Session, plan: Plan, {history, ta
 	const id = createBackupId(session.clock.now(), plan);
 	const saved = await session.files.backup(id, [
 		...records.map(({object, raw}) => ({name: `${object.name}.json`, content: raw})),
-		...[...targets].filter(([, live]) => live !== null).map(([address, live]) => ({name: getResourceBackupPath(address), content: `${JSON.stringify(live, null, '\t')}\n`})),
+		...[...targets]
+			.filter(([, live]) => live !== null)
+			.map(([address, live]) => ({
+				name: getResourceBackupPath(address),
+				content: `${JSON.stringify(live, null, '\t')}\n`,
+			})),
 		{name: backupPlanFileName, content: serializeBackupPlan(plan)},
 		...extraFiles,
-		...diagnosis === null ? [] : [{name: diagnosisFileName, content: serializeSavedDiagnosis(diagnosis)}],
+		...(diagnosis === null ? [] : [{name: diagnosisFileName, content: serializeSavedDiagnosis(diagnosis)}]),
 	]);
 	return saved.ok ? ok({id, folder: saved.value}) : saved;
 }
@@ -122,7 +164,11 @@ export async function * backUpRelease(session: Session, plan: Plan, {history, ta
  * Captures the diagnosis for the backup, since it cannot be reproduced after the action. Returns null if triage fails,
  * which must not block the action.
  */
-export async function * capturePriorDiagnosis(session: Session, {release: {namespace, name}}: Plan, signal: AbortSignal): AsyncGenerator<ProgressStep, SavedDiagnosis | null, void> {
-	const result = yield * forwardProgress(triageRelease(session, {namespace, name, live: true}, signal));
+export async function* capturePriorDiagnosis(
+	session: Session,
+	{release: {namespace, name}}: Plan,
+	signal: AbortSignal,
+): AsyncGenerator<ProgressStep, SavedDiagnosis | null, void> {
+	const result = yield* forwardProgress(triageRelease(session, {namespace, name, live: true}, signal));
 	return result.ok ? toSavedDiagnosis(result.value.triage, formatUtcTime(session.clock.now())) : null;
 }

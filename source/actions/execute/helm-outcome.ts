@@ -57,7 +57,11 @@ export type RollbackOutcome = HelmOutcome<RollbackPlan>;
 export type RollbackPhase = HelmPhase;
 
 /** Describes the exit status and error of a failed Helm process. Callers append the result to a sentence. */
-export const describeHelmExit = ({exitCode, signal, output}: Pick<HelmOutcome, 'exitCode' | 'signal' | 'output'>): string => {
+export const describeHelmExit = ({
+	exitCode,
+	signal,
+	output,
+}: Pick<HelmOutcome, 'exitCode' | 'signal' | 'output'>): string => {
 	const error = extractHelmError(output.lines.join('\n'));
 	const exitStatus = signal === null ? `exited with code ${exitCode ?? 'unknown'}` : `was terminated by ${signal}`;
 	return `Helm ${exitStatus}${error === null ? ' and printed nothing.' : `:\n${error}`}`;

@@ -31,17 +31,24 @@ type HelmExecution<P extends Plan> = {
 	 * An optional check of live resources after Helm exits. The signal cancels waiting but not reading, so that
 	 * remaining resources are always reported.
 	 */
-	readonly inspectResult: ((session: Session, checked: HelmOutcome<P>, signal: AbortSignal) => HelmRunSteps<P, HelmOutcome<P>>) | null;
+	readonly inspectResult:
+		| ((session: Session, checked: HelmOutcome<P>, signal: AbortSignal) => HelmRunSteps<P, HelmOutcome<P>>)
+		| null;
 };
 
 /** Reloads the history after Helm exits, even on failure, and separates Helm's revision from concurrent writes. */
-async function * readStateAfterHelm<P extends Plan>(session: Session, {evaluator, inspectResult: postCheck}: HelmExecution<P>, runOutcome: HelmOutcome<P>, waitSignal: AbortSignal): HelmRunSteps<P, HelmOutcome<P>> {
+async function* readStateAfterHelm<P extends Plan>(
+	session: Session,
+	{evaluator, inspectResult: postCheck}: HelmExecution<P>,
+	runOutcome: HelmOutcome<P>,
+	waitSignal: AbortSignal,
+): HelmRunSteps<P, HelmOutcome<P>> {
 	const outcome: HelmOutcome<P> = {...runOutcome, phase: 'check'};
 	yield {kind: 'partial', value: outcome};
 	const {plan, before} = outcome;
 	// Ignore the caller's signal: if the interruption left the release pending, the user needs to see that.
 	const {signal} = new AbortController();
-	const loaded = yield * loadHistoryOrEmpty(session, before.release, signal);
+	const loaded = yield* loadHistoryOrEmpty(session, before.release, signal);
 	if (!loaded.ok) {
 		return outcome;
 	}
@@ -53,24 +60,33 @@ async function * readStateAfterHelm<P extends Plan>(session: Session, {evaluator
 		...outcome,
 		after,
 		revision,
-		strangers: [...outcome.strangers.filter(write => !concurrentRevisions.has(write.revision)), ...concurrentWrites],
+		strangers: [
+			...outcome.strangers.filter(write => !concurrentRevisions.has(write.revision)),
+			...concurrentWrites,
+		],
 	};
-	return postCheck === null ? checked : yield * postCheck(session, checked, waitSignal);
+	return postCheck === null ? checked : yield* postCheck(session, checked, waitSignal);
 }
 
 /**
  * Verifies that the plan is current, records it in the journal and backs up the release records.
  * Errors: `moved`, `state-unwritable` and read errors.
  */
-async function * prepareHelmRun<P extends Plan>(session: Session, execution: HelmExecution<P>, signal: AbortSignal): HelmRunSteps<P, Result<HelmOutcome<P>>> {
+async function* prepareHelmRun<P extends Plan>(
+	session: Session,
+	execution: HelmExecution<P>,
+	signal: AbortSignal,
+): HelmRunSteps<P, Result<HelmOutcome<P>>> {
 	const {plan} = execution;
-	const priorDiagnosis = yield * capturePriorDiagnosis(session, plan, signal);
-	const verified = yield * revalidatePlan(execution, signal);
+	const priorDiagnosis = yield* capturePriorDiagnosis(session, plan, signal);
+	const verified = yield* revalidatePlan(execution, signal);
 	if (!verified.ok) {
 		return verified;
 	}
 
-	const loaded = yield * forwardProgress(loadHistory(session, {namespace: plan.release.namespace, name: plan.release.name}, signal));
+	const loaded = yield* forwardProgress(
+		loadHistory(session, {namespace: plan.release.namespace, name: plan.release.name}, signal),
+	);
 	if (!loaded.ok) {
 		return loaded;
 	}
@@ -104,9 +120,14 @@ async function * prepareHelmRun<P extends Plan>(session: Session, execution: Hel
 		facts: [],
 	};
 	yield {kind: 'partial', value: outcome};
-	const saved = yield * backUpRelease(session, plan, {history, seen: priorDiagnosis}, signal);
+	const saved = yield* backUpRelease(session, plan, {history, seen: priorDiagnosis}, signal);
 	if (!saved.ok) {
-		await writeJournal(session, plan, {step: null, result: 'not run', reason: saved.problem.code, details: formatErrorDetails(saved.problem)});
+		await writeJournal(session, plan, {
+			step: null,
+			result: 'not run',
+			reason: saved.problem.code,
+			details: formatErrorDetails(saved.problem),
+		});
 		return saved;
 	}
 
@@ -129,7 +150,10 @@ type HelmStreamOptions = {
  * Runs Helm and interleaves its output with timer ticks, so that the caller can poll the release records while Helm is
  * silent.
  */
-async function * streamHelmEvents({helm, arguments_, wait, isOver: shouldStopTicking}: HelmStreamOptions, signal: AbortSignal): AsyncGenerator<HelmEvent, Result<HelmExit>, void> {
+async function* streamHelmEvents(
+	{helm, arguments_, wait, isOver: shouldStopTicking}: HelmStreamOptions,
+	signal: AbortSignal,
+): AsyncGenerator<HelmEvent, Result<HelmExit>, void> {
 	const run = helm.run(arguments_, signal);
 	let next = run.next();
 	let tick: Promise<'tick'> | null = null;
@@ -175,28 +199,46 @@ type AbortableHelmInvocation = HelmInvocation & {readonly signal: AbortSignal};
  * concurrent write. Aborting interrupts Helm.
  * @yields The partial outcome after each line of output.
  */
-async function * runAndMonitorHelm<P extends Plan>(session: Session, {evaluator, pollIntervalMs}: HelmExecution<P>, start: HelmOutcome<P>, {helm, arguments_, signal}: AbortableHelmInvocation): HelmRunSteps<P, Result<HelmOutcome<P>>> {
+async function* runAndMonitorHelm<P extends Plan>(
+	session: Session,
+	{evaluator, pollIntervalMs}: HelmExecution<P>,
+	start: HelmOutcome<P>,
+	{helm, arguments_, signal}: AbortableHelmInvocation,
+): HelmRunSteps<P, Result<HelmOutcome<P>>> {
 	let outcome: HelmOutcome<P> = {...start, phase: 'run'};
 	yield {kind: 'partial', value: outcome};
 	const helmEnded = new AbortController();
 	let firstWriteSeen = false;
-	const events = streamHelmEvents({
-		helm,
-		arguments_,
-		wait: async () => session.clock.sleep(pollIntervalMs, helmEnded.signal),
-		isOver: () => firstWriteSeen,
-	}, signal);
+	const events = streamHelmEvents(
+		{
+			helm,
+			arguments_,
+			wait: async () => session.clock.sleep(pollIntervalMs, helmEnded.signal),
+			isOver: () => firstWriteSeen,
+		},
+		signal,
+	);
 	try {
 		for (;;) {
 			const event = await events.next();
 			if (event.done) {
 				const exit = event.value;
-				return exit.ok ? ok({...outcome, exitCode: exit.value.exitCode, signal: exit.value.signal, outputFile: exit.value.outputFile}) : exit;
+				return exit.ok
+					? ok({
+							...outcome,
+							exitCode: exit.value.exitCode,
+							signal: exit.value.signal,
+							outputFile: exit.value.outputFile,
+						})
+					: exit;
 			}
 
 			if (event.value.kind === 'line') {
 				const {lines, total} = outcome.output;
-				outcome = {...outcome, output: {lines: [...lines, event.value.line].slice(-maxHelmOutputLines), total: total + 1}};
+				outcome = {
+					...outcome,
+					output: {lines: [...lines, event.value.line].slice(-maxHelmOutputLines), total: total + 1},
+				};
 				yield {kind: 'partial', value: outcome};
 				continue;
 			}
@@ -221,14 +263,27 @@ const formatPlannedHelmCommand = ({steps}: Plan): string | null => {
 	return command === null ? null : quoteCommand(command);
 };
 
-const requireHelmInvocation = ({helm, backend, readOnly}: Session, {verdict, reasons, unavailable, steps}: Plan): Result<HelmInvocation> => {
+const requireHelmInvocation = (
+	{helm, backend, readOnly}: Session,
+	{verdict, reasons, unavailable, steps}: Plan,
+): Result<HelmInvocation> => {
 	if (readOnly || backend === 'folder' || unavailable !== null) {
-		return fail('read-only', unavailable?.message ?? 'Cannot apply the plan in read-only mode.', 'Run again without --read-only and --from to apply the plan.');
+		return fail(
+			'read-only',
+			unavailable?.message ?? 'Cannot apply the plan in read-only mode.',
+			'Run again without --read-only and --from to apply the plan.',
+		);
 	}
 
 	if (verdict === 'stop') {
 		const blockers = getUnacknowledgedBlockers({reasons});
-		return fail('plan-stopped', `The plan is blocked: ${blockers.map(({code}) => code).join(', ')}.`, blockers.every(({acknowledge}) => acknowledge !== null) ? `To accept the risks and continue, add: ${blockers.map(({acknowledge}) => `--acknowledge ${acknowledge!}`).join(' ')}` : null);
+		return fail(
+			'plan-stopped',
+			`The plan is blocked: ${blockers.map(({code}) => code).join(', ')}.`,
+			blockers.every(({acknowledge}) => acknowledge !== null)
+				? `To accept the risks and continue, add: ${blockers.map(({acknowledge}) => `--acknowledge ${acknowledge!}`).join(' ')}`
+				: null,
+		);
 	}
 
 	const command = steps.find(({id}) => id === 'run')?.command ?? null;
@@ -237,7 +292,11 @@ const requireHelmInvocation = ({helm, backend, readOnly}: Session, {verdict, rea
 		: ok({helm, arguments_: command.slice(1)});
 };
 
-const createHelmRunError = <P extends Plan>(outcome: HelmOutcome<P>, {describeFailure, failureHint: getFailureHint}: HelmResultEvaluator<P>, interrupted: boolean): AppError => ({
+const createHelmRunError = <P extends Plan>(
+	outcome: HelmOutcome<P>,
+	{describeFailure, failureHint: getFailureHint}: HelmResultEvaluator<P>,
+	interrupted: boolean,
+): AppError => ({
 	code: interrupted ? 'interrupted' : 'action-failed',
 	message: interrupted ? `You interrupted Helm. ${describeFailure(outcome)}` : describeFailure(outcome),
 	hint: getFailureHint(outcome),
@@ -252,48 +311,85 @@ const createHelmRunError = <P extends Plan>(outcome: HelmOutcome<P>, {describeFa
  * `action-failed` and read errors.
  * @yields Progress and partial outcomes. The last one before an error has the history before and after the run.
  */
-export async function * executeHelm<P extends Plan>(session: Session, execution: HelmExecution<P>, signal: AbortSignal): AsyncTask<HelmOutcome<P>> {
+export async function* executeHelm<P extends Plan>(
+	session: Session,
+	execution: HelmExecution<P>,
+	signal: AbortSignal,
+): AsyncTask<HelmOutcome<P>> {
 	const {plan, evaluator} = execution;
 	const invocation = requireHelmInvocation(session, plan);
 	if (!invocation.ok) {
 		return invocation;
 	}
 
-	const prepared = yield * prepareHelmRun(session, execution, signal);
+	const prepared = yield* prepareHelmRun(session, execution, signal);
 	if (!prepared.ok) {
 		return prepared;
 	}
 
-	const verified = signal.aborted ? fail('interrupted', 'Interrupted before Helm was started. Nothing was run.') : await verifyPlanIsCurrent(session, plan, signal);
-	const started = verified.ok ? await writeJournal(session, plan, {step: 'run', result: 'started', reason: formatPlannedHelmCommand(plan)}) : verified;
+	const verified = signal.aborted
+		? fail('interrupted', 'Interrupted before Helm was started. Nothing was run.')
+		: await verifyPlanIsCurrent(session, plan, signal);
+	const started = verified.ok
+		? await writeJournal(session, plan, {step: 'run', result: 'started', reason: formatPlannedHelmCommand(plan)})
+		: verified;
 	if (!started.ok) {
-		await writeJournal(session, plan, {step: null, result: 'not run', reason: started.problem.code, details: formatErrorDetails(started.problem)});
+		await writeJournal(session, plan, {
+			step: null,
+			result: 'not run',
+			reason: started.problem.code,
+			details: formatErrorDetails(started.problem),
+		});
 		return started;
 	}
 
-	const runResult = yield * runAndMonitorHelm(session, execution, prepared.value, {...invocation.value, signal});
+	const runResult = yield* runAndMonitorHelm(session, execution, prepared.value, {...invocation.value, signal});
 	if (!runResult.ok) {
-		await writeJournal(session, plan, {step: null, result: 'not run', reason: runResult.problem.code, details: formatErrorDetails(runResult.problem)});
+		await writeJournal(session, plan, {
+			step: null,
+			result: 'not run',
+			reason: runResult.problem.code,
+			details: formatErrorDetails(runResult.problem),
+		});
 		return runResult;
 	}
 
 	const {exitCode, outputFile} = runResult.value;
-	await writeJournal(session, plan, {step: 'run', result: exitCode === null ? `ended by ${runResult.value.signal ?? 'a signal'}` : `exit ${exitCode}`, reason: outputFile});
+	await writeJournal(session, plan, {
+		step: 'run',
+		result: exitCode === null ? `ended by ${runResult.value.signal ?? 'a signal'}` : `exit ${exitCode}`,
+		reason: outputFile,
+	});
 	const interrupted = signal.aborted;
-	const checked = yield * readStateAfterHelm(session, execution, runResult.value, signal);
+	const checked = yield* readStateAfterHelm(session, execution, runResult.value, signal);
 	const hasSucceeded = exitCode === 0 && evaluator.hasSucceeded(checked);
-	await writeJournal(session, plan, {step: 'check', result: hasSucceeded ? 'done' : 'failed', reason: checked.after === null ? 'the release records could not be read' : `latest revision: ${checked.after.believed.last ?? 'none'}`});
+	await writeJournal(session, plan, {
+		step: 'check',
+		result: hasSucceeded ? 'done' : 'failed',
+		reason:
+			checked.after === null
+				? 'the release records could not be read'
+				: `latest revision: ${checked.after.believed.last ?? 'none'}`,
+	});
 	if (!hasSucceeded) {
 		const facts = evaluator.describeFailure(checked).split('\n');
 		yield {kind: 'partial', value: {...checked, phase: 'done', facts}};
 		const error = createHelmRunError(checked, evaluator, interrupted);
-		await writeJournal(session, plan, {step: null, result: interrupted ? 'interrupted' : 'failed', reason: session.redactor.text(facts[0]!), details: formatErrorDetails(error)});
+		await writeJournal(session, plan, {
+			step: null,
+			result: interrupted ? 'interrupted' : 'failed',
+			reason: session.redactor.text(facts[0]!),
+			details: formatErrorDetails(error),
+		});
 		return {ok: false, problem: error};
 	}
 
 	yield {kind: 'partial', value: checked};
 	const activeClientWrites = evaluator.alive(checked);
-	const {outcome: watched, late: lateWrites} = activeClientWrites.length > 0 ? {outcome: checked, late: activeClientWrites} : yield * watchForLateWrites(session, checked, signal);
+	const {outcome: watched, late: lateWrites} =
+		activeClientWrites.length > 0
+			? {outcome: checked, late: activeClientWrites}
+			: yield* watchForLateWrites(session, checked, signal);
 	const facts = evaluator.describeSuccess(watched);
 	const error = lateWrites.length === 0 ? null : createLateWriteError(plan, evaluator.wasDone(plan), lateWrites);
 	const journaled = await writeJournal(session, plan, {
@@ -302,7 +398,13 @@ export async function * executeHelm<P extends Plan>(session: Session, execution:
 		reason: summarizeWatch(watched, session),
 		details: error === null ? facts : [...formatErrorDetails(error), ...facts],
 	});
-	const outcome: HelmOutcome<P> = {...watched, phase: 'done', facts: journaled.ok ? facts : [...facts, `The outcome could not be added to the journal: ${journaled.problem.message}`]};
+	const outcome: HelmOutcome<P> = {
+		...watched,
+		phase: 'done',
+		facts: journaled.ok
+			? facts
+			: [...facts, `The outcome could not be added to the journal: ${journaled.problem.message}`],
+	};
 	if (error !== null) {
 		yield {kind: 'partial', value: outcome};
 		return {ok: false, problem: error};

@@ -10,24 +10,39 @@ import type {ObservedRecord} from './concurrent-writes.ts';
 
 const parseStoredRevisionNumber = ({labels, name}: StoredObject): number | null => {
 	const label = Number(labels['version']);
-	return Number.isSafeInteger(label) && label > 0 ? label : parseRecordName(name)?.revision ?? null;
+	return Number.isSafeInteger(label) && label > 0 ? label : (parseRecordName(name)?.revision ?? null);
 };
 
 /** Reads the current metadata of the release's records in one request. */
-export const readCurrentRecordStates = async ({store}: Session, {release, cluster}: Plan, signal: AbortSignal): Promise<Result<readonly ObservedRecord[]>> => {
-	const listed = await drainSteps(forwardProgress(store.list({namespace: release.namespace ?? cluster.namespace, name: release.name}, signal)));
+export const readCurrentRecordStates = async (
+	{store}: Session,
+	{release, cluster}: Plan,
+	signal: AbortSignal,
+): Promise<Result<readonly ObservedRecord[]>> => {
+	const listed = await drainSteps(
+		forwardProgress(store.list({namespace: release.namespace ?? cluster.namespace, name: release.name}, signal)),
+	);
 	return listed.ok
-		? ok(listed.value.objects.filter(object => object.driver === release.driver && belongsToRelease(object, release.name)).map(object => ({
-			name: object.name,
-			uid: object.uid,
-			resourceVersion: object.resourceVersion,
-			revision: parseStoredRevisionNumber(object),
-			status: object.labels['status'] ?? null,
-		})))
+		? ok(
+				listed.value.objects
+					.filter(object => object.driver === release.driver && belongsToRelease(object, release.name))
+					.map(object => ({
+						name: object.name,
+						uid: object.uid,
+						resourceVersion: object.resourceVersion,
+						revision: parseStoredRevisionNumber(object),
+						status: object.labels['status'] ?? null,
+					})),
+			)
 		: listed;
 };
 
-export const failStalePlan = (changes: readonly string[]): {readonly ok: false; readonly problem: {readonly code: 'moved'; readonly message: string; readonly hint: string}} => ({
+export const failStalePlan = (
+	changes: readonly string[],
+): {
+	readonly ok: false;
+	readonly problem: {readonly code: 'moved'; readonly message: string; readonly hint: string};
+} => ({
 	ok: false,
 	problem: {
 		code: 'moved',
@@ -66,20 +81,25 @@ export const verifyPlanIsCurrent = async (session: Session, plan: Plan, signal: 
 /** The plan that the user confirmed. `again` rebuilds it from the current cluster state. */
 export type ConfirmedPlan = {readonly plan: Plan; readonly replan: (signal: AbortSignal) => AsyncTask<Plan>};
 
-const getBlockedPlanText = (plan: Plan): {readonly subject: string; readonly hint: string} => isRollbackPlan(plan)
-	? {subject: 'The rollback', hint: 'Nothing was run. Plan the action again and review the new plan.'}
-	: {subject: 'The plan', hint: 'Nothing was written. Review the new plan.'};
+const getBlockedPlanText = (plan: Plan): {readonly subject: string; readonly hint: string} =>
+	isRollbackPlan(plan)
+		? {subject: 'The rollback', hint: 'Nothing was run. Plan the action again and review the new plan.'}
+		: {subject: 'The plan', hint: 'Nothing was written. Review the new plan.'};
 
 /** Adds the resource's name if the message does not already include it. */
-const formatBlockerWithResource = ({code, message, object}: PlanBlocker): string => `${code}: ${object === null || message.includes(object) ? '' : `${object}: `}${message}`;
+const formatBlockerWithResource = ({code, message, object}: PlanBlocker): string =>
+	`${code}: ${object === null || message.includes(object) ? '' : `${object}: `}${message}`;
 
 /**
  * Rebuilds the plan from the current cluster state, verifies that it matches the confirmed plan, and returns the new
  * one.
  * Errors: `moved`, `plan-stopped`, and planning errors.
  */
-export async function * revalidatePlan({plan, replan: rebuildPlan}: ConfirmedPlan, signal: AbortSignal): AsyncGenerator<ProgressStep, Result<Plan>, void> {
-	const fresh = yield * forwardProgress(rebuildPlan(signal));
+export async function* revalidatePlan(
+	{plan, replan: rebuildPlan}: ConfirmedPlan,
+	signal: AbortSignal,
+): AsyncGenerator<ProgressStep, Result<Plan>, void> {
+	const fresh = yield* forwardProgress(rebuildPlan(signal));
 	if (!fresh.ok) {
 		return fresh;
 	}
@@ -91,5 +111,11 @@ export async function * revalidatePlan({plan, replan: rebuildPlan}: ConfirmedPla
 
 	const blockers = getUnacknowledgedBlockers(fresh.value);
 	const {subject, hint} = getBlockedPlanText(plan);
-	return blockers.length === 0 ? ok(fresh.value) : fail('plan-stopped', `${subject} is now blocked: ${blockers.map(blocker => formatBlockerWithResource(blocker)).join(' ')}`, hint);
+	return blockers.length === 0
+		? ok(fresh.value)
+		: fail(
+				'plan-stopped',
+				`${subject} is now blocked: ${blockers.map(blocker => formatBlockerWithResource(blocker)).join(' ')}`,
+				hint,
+			);
 }

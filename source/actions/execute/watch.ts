@@ -5,34 +5,49 @@ import {drainSteps, type TaskUpdate} from '../../shared/progress.ts';
 import type {AppError} from '../../shared/result.ts';
 import {lateWriteWatchSeconds} from '../plan/build.ts';
 import type {Plan} from '../plan/types.ts';
-import {classifyLaterChanges, type ConcurrentWrite, type LaterChanges, type ObservedRecord} from './concurrent-writes.ts';
+import {
+	classifyLaterChanges,
+	type ConcurrentWrite,
+	type LaterChanges,
+	type ObservedRecord,
+} from './concurrent-writes.ts';
 import type {RollbackOutcome} from './helm-outcome.ts';
 import {readCurrentRecordStates} from './verify.ts';
 
 const recordPollIntervalSeconds = 5;
 
 /** The parts of an action's outcome that the watch reads and updates. */
-type WatchedOutcome = Pick<RollbackOutcome, 'after' | 'strangers' | 'watch'> & {readonly plan: Plan; readonly phase: string};
+type WatchedOutcome = Pick<RollbackOutcome, 'after' | 'strangers' | 'watch'> & {
+	readonly plan: Plan;
+	readonly phase: string;
+};
 
-const toWatchedRecords = ({revisions}: History): readonly ObservedRecord[] => revisions.map(({revision, record: {object}}) => ({
-	name: object.name,
-	uid: object.uid,
-	resourceVersion: object.resourceVersion,
-	revision,
-	status: object.labels['status'] ?? null,
-}));
+const toWatchedRecords = ({revisions}: History): readonly ObservedRecord[] =>
+	revisions.map(({revision, record: {object}}) => ({
+		name: object.name,
+		uid: object.uid,
+		resourceVersion: object.resourceVersion,
+		revision,
+		status: object.labels['status'] ?? null,
+	}));
 
 /** Whether a plan acts on a lock, and so ends with a watch. */
 const needsLateWriteWatch = ({steps}: Plan): boolean => steps.some(({id}) => id === 'watch');
 
 /**
-Watches the records after an action on a lock, for `--watch-for` or one minute.
-
-A late write or an aborted signal ends the watch early. A new deploy does not, because the old client could still write after it. `deploying` names the record of a deploy that had begun before the watch.
-
-@yields The outcome so far.
-*/
-export async function * watchForLateWrites<T extends WatchedOutcome>(session: Session, checked: T, signal: AbortSignal, deploying: string | null = null): AsyncGenerator<TaskUpdate<T>, {readonly outcome: T; readonly late: readonly ConcurrentWrite[]}, void> {
+ * Watches the records after an action on a lock, for `--watch-for` or one minute.
+ *
+ * A late write or an aborted signal ends the watch early. A new deploy does not, because the old client could still
+ * write after it. `deploying` names the record of a deploy that had begun before the watch.
+ *
+ * @yields The outcome so far.
+ */
+export async function* watchForLateWrites<T extends WatchedOutcome>(
+	session: Session,
+	checked: T,
+	signal: AbortSignal,
+	deploying: string | null = null,
+): AsyncGenerator<TaskUpdate<T>, {readonly outcome: T; readonly late: readonly ConcurrentWrite[]}, void> {
 	const {plan, after, strangers: concurrentWrites} = checked;
 	if (!needsLateWriteWatch(plan)) {
 		return {outcome: checked, late: []};
@@ -43,7 +58,12 @@ export async function * watchForLateWrites<T extends WatchedOutcome>(session: Se
 	let baseline: readonly ObservedRecord[] | undefined = initial?.filter(({name}) => name !== deploying);
 	let changes: LaterChanges = classifyLaterChanges(baseline ?? [], initial ?? []);
 	let elapsedSeconds = 0;
-	const buildOutcome = (skipped: boolean): T => ({...checked, phase: 'watch', watch: {passed: elapsedSeconds, total, skipped}, strangers: [...concurrentWrites, ...changes.deploys, ...changes.late]});
+	const buildOutcome = (skipped: boolean): T => ({
+		...checked,
+		phase: 'watch',
+		watch: {passed: elapsedSeconds, total, skipped},
+		strangers: [...concurrentWrites, ...changes.deploys, ...changes.late],
+	});
 	while (elapsedSeconds < total && changes.late.length === 0) {
 		yield {kind: 'partial', value: buildOutcome(false)};
 		const next = Math.min(elapsedSeconds + recordPollIntervalSeconds, total);
@@ -62,19 +82,37 @@ export async function * watchForLateWrites<T extends WatchedOutcome>(session: Se
 
 	const outcome = buildOutcome(total === 0 || signal.aborted);
 	// The final summary describes the release as it is now, even if the watch was interrupted.
-	const latest = outcome.strangers.length > concurrentWrites.length ? await drainSteps(loadHistoryOrEmpty(session, plan.release, new AbortController().signal)) : null;
+	const latest =
+		outcome.strangers.length > concurrentWrites.length
+			? await drainSteps(loadHistoryOrEmpty(session, plan.release, new AbortController().signal))
+			: null;
 	return {outcome: latest?.ok ? {...outcome, after: latest.value} : outcome, late: changes.late};
 }
 
 /** The error for an action that completed while another client was writing to the release. */
-export const createLateWriteError = (plan: Plan, completed: string, lateWrites: readonly ConcurrentWrite[]): AppError => ({
+export const createLateWriteError = (
+	plan: Plan,
+	completed: string,
+	lateWrites: readonly ConcurrentWrite[],
+): AppError => ({
 	code: 'action-failed',
-	message: `${completed}, but another client is changing this release: ${lateWrites.map(({what}) => what).join(' ')}${needsLateWriteWatch(plan) ? ' The client that held the lock may still be running.' : ''}`,
-	hint: `Make sure that the other client has exited, then run \`helm-triage triage ${plan.release.namespace ?? plan.cluster.namespace}/${plan.release.name}\`.`,
+	message:
+		`${completed}, but another client is changing this release: ` +
+		`${lateWrites.map(({what}) => what).join(' ')}` +
+		`${needsLateWriteWatch(plan) ? ' The client that held the lock may still be running.' : ''}`,
+	hint:
+		`Make sure that the other client has exited, then run \`helm-triage triage ` +
+		`${plan.release.namespace ?? plan.cluster.namespace}/${plan.release.name}\`.`,
 });
 
 /** The journal's one-line summary of a completed action: concurrent writes and a skipped watch. */
-export const summarizeWatch = ({strangers: concurrentWrites, watch: watched}: WatchedOutcome, {redactor}: Session): string | null => {
-	const notes = [...concurrentWrites.map(({what}) => what), ...watched?.skipped ? [`the watch was skipped after ${watched.passed} s`] : []];
+export const summarizeWatch = (
+	{strangers: concurrentWrites, watch: watched}: WatchedOutcome,
+	{redactor}: Session,
+): string | null => {
+	const notes = [
+		...concurrentWrites.map(({what}) => what),
+		...(watched?.skipped ? [`the watch was skipped after ${watched.passed} s`] : []),
+	];
 	return notes.length === 0 ? null : redactor.text(notes.join(' '));
 };

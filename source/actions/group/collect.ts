@@ -9,7 +9,14 @@ import type {PlanBlocker} from '../plan/types.ts';
 import {planningInterruptedFailure} from '../preflight/collect.ts';
 import {getAction, getGroupSupport, planAction} from '../registry.ts';
 import {buildGroupNotes, buildGroupPlan, sortReleasesByDependencies} from './plan.ts';
-import {findPreviousGroupRun, getPreviousRollbackTarget, getRollbackSkipReason, getUninstallSkipReason, isPreviousRunApplicable, type PreviousGroupRun} from './resume.ts';
+import {
+	findPreviousGroupRun,
+	getPreviousRollbackTarget,
+	getRollbackSkipReason,
+	getUninstallSkipReason,
+	isPreviousRunApplicable,
+	type PreviousGroupRun,
+} from './resume.ts';
 import type {GroupAction, GroupMember, GroupPlan} from './types.ts';
 
 export type GroupMemberRequest = {
@@ -39,15 +46,23 @@ type ResolvedGroupMember = {
  * uninstalled it.
  * Errors: `usage` for a duplicate release, and read errors.
  */
-async function * resolveGroupMembers(session: Session, requests: readonly GroupMemberRequest[], isExplicit: boolean, signal: AbortSignal): AsyncGenerator<ProgressStep, Result<readonly ResolvedGroupMember[]>, void> {
+async function* resolveGroupMembers(
+	session: Session,
+	requests: readonly GroupMemberRequest[],
+	isExplicit: boolean,
+	signal: AbortSignal,
+): AsyncGenerator<ProgressStep, Result<readonly ResolvedGroupMember[]>, void> {
 	const members: ResolvedGroupMember[] = [];
 	for (const request of requests) {
-		const loaded = yield * forwardProgress(loadHistory(session, request, signal));
+		const loaded = yield* forwardProgress(loadHistory(session, request, signal));
 		if (!loaded.ok && loaded.problem.code !== 'not-found') {
 			return loaded;
 		}
 
-		const namespace = (loaded.ok ? loaded.value.history.release.namespace : null) ?? request.namespace ?? session.location.namespace;
+		const namespace =
+			(loaded.ok ? loaded.value.history.release.namespace : null) ??
+			request.namespace ??
+			session.location.namespace;
 		const {name, to} = request;
 		const history = loaded.ok ? loaded.value.history : null;
 		const member: ResolvedGroupMember = {
@@ -61,7 +76,11 @@ async function * resolveGroupMembers(session: Session, requests: readonly GroupM
 			missing: loaded.ok ? null : loaded,
 		};
 		if (members.some(({release}) => release === member.release)) {
-			return fail('usage', `Release ${member.release} is specified more than once.`, 'Remove the duplicate argument.');
+			return fail(
+				'usage',
+				`Release ${member.release} is specified more than once.`,
+				'Remove the duplicate argument.',
+			);
 		}
 
 		members.push(member);
@@ -97,20 +116,29 @@ const createMissingTargetBlocker = (message: string): PlanBlocker => ({
 	acknowledged: false,
 });
 
-const prefixProgressWithRelease = (release: string, progress: ProgressStep): ProgressStep => ({...progress, what: `${release}: ${progress.what}`});
+const prefixProgressWithRelease = (release: string, progress: ProgressStep): ProgressStep => ({
+	...progress,
+	what: `${release}: ${progress.what}`,
+});
 
 /**
  * Plans one release of a group, or returns the reason to skip it. A release with no recommended revision gets a blocker
  * rather than an error, so that it is reported together with the other releases.
  */
-async function * planGroupMember(session: Session, member: ResolvedGroupMember, input: MemberPlanInput, signal: AbortSignal): AsyncGenerator<ProgressStep, Result<MemberPlanResult>, void> {
+async function* planGroupMember(
+	session: Session,
+	member: ResolvedGroupMember,
+	input: MemberPlanInput,
+	signal: AbortSignal,
+): AsyncGenerator<ProgressStep, Result<MemberPlanResult>, void> {
 	const {release, history, missing, namespace, name} = member;
 	const {request, acknowledge, groupMembers: groupReleases} = input;
 	const group = getGroupSupport(request.kind);
 	const hasRevision = getAction(request.kind).target === 'revision';
 	const previousRun = input.past?.members.get(release) ?? null;
 	if (history === null || group.removesRelease) {
-		const uninstallSkipReason = previousRun === null ? null : getUninstallSkipReason(history, previousRun, input.past!.began);
+		const uninstallSkipReason =
+			previousRun === null ? null : getUninstallSkipReason(history, previousRun, input.past!.began);
 		if (uninstallSkipReason !== null) {
 			return ok(createSkippedMember(previousRun!.from, null, uninstallSkipReason));
 		}
@@ -122,16 +150,31 @@ async function * planGroupMember(session: Session, member: ResolvedGroupMember, 
 
 	// The history cannot show that such an action is done, so a resumed group relies on the journal.
 	if (!hasRevision && !group.removesRelease && previousRun?.ended === 'succeeded') {
-		return ok(createSkippedMember(previousRun.from, null, `it was ${group.verb.past} by the run that began at ${input.past!.began}`));
+		return ok(
+			createSkippedMember(
+				previousRun.from,
+				null,
+				`it was ${group.verb.past} by the run that began at ${input.past!.began}`,
+			),
+		);
 	}
 
-	const to = hasRevision ? member.to ?? (previousRun === null ? null : getPreviousRollbackTarget(history, previousRun)) : null;
+	const to = hasRevision
+		? (member.to ?? (previousRun === null ? null : getPreviousRollbackTarget(history, previousRun)))
+		: null;
 	const rollbackSkipReason = to === null ? null : getRollbackSkipReason(history, to);
 	if (rollbackSkipReason !== null) {
 		return ok(createSkippedMember(history.believed.last, to, rollbackSkipReason));
 	}
 
-	const steps = forwardProgress(planAction(session, group.forMember(request, {to, groupMembers: groupReleases}), {namespace, name, acknowledge}, signal));
+	const steps = forwardProgress(
+		planAction(
+			session,
+			group.forMember(request, {to, groupMembers: groupReleases}),
+			{namespace, name, acknowledge},
+			signal,
+		),
+	);
 	for (;;) {
 		const step = await steps.next();
 		if (!step.done) {
@@ -141,24 +184,20 @@ async function * planGroupMember(session: Session, member: ResolvedGroupMember, 
 
 		if (step.value.ok) {
 			const plan = step.value.value;
-			return ok({
-				from: plan.from,
-				to: plan.to,
-				skip: null,
-				plan,
-				reasons: plan.reasons,
-			});
+			return ok({from: plan.from, to: plan.to, skip: null, plan, reasons: plan.reasons});
 		}
 
 		const {problem: error} = step.value;
 		return error.code === 'plan-stopped'
 			? ok({
-				from: history.believed.last,
-				to,
-				skip: null,
-				plan: null,
-				reasons: [createMissingTargetBlocker([error.message, error.hint].filter(text => text !== null).join(' '))],
-			})
+					from: history.believed.last,
+					to,
+					skip: null,
+					plan: null,
+					reasons: [
+						createMissingTargetBlocker([error.message, error.hint].filter(text => text !== null).join(' ')),
+					],
+				})
 			: step.value;
 	}
 }
@@ -182,7 +221,9 @@ export type GroupInput = {
 
 const listAdditionalDependents = (session: Session, releases: readonly string[]): readonly string[] => {
 	const known = new Set(releases);
-	const all = new Set(releases.flatMap(release => [...findTransitiveDependents(release, session.config.dependencies)]));
+	const all = new Set(
+		releases.flatMap(release => [...findTransitiveDependents(release, session.config.dependencies)]),
+	);
 	return [...all].filter(release => !known.has(release)).toSorted();
 };
 
@@ -192,18 +233,33 @@ const toGroupMemberRequest = (release: string): GroupMemberRequest => {
 };
 
 /** `absent` lists dependents that are not installed. */
-type ResolvedGroup = {readonly located: readonly ResolvedGroupMember[]; readonly absent: readonly ResolvedGroupMember[]};
+type ResolvedGroup = {
+	readonly located: readonly ResolvedGroupMember[];
+	readonly absent: readonly ResolvedGroupMember[];
+};
 
 /** Resolves the requested releases and, with `withDependents`, their dependents. */
-async function * resolveGroup(session: Session, {releases, withDependents}: GroupInput, signal: AbortSignal): AsyncGenerator<ProgressStep, Result<ResolvedGroup>, void> {
+async function* resolveGroup(
+	session: Session,
+	{releases, withDependents}: GroupInput,
+	signal: AbortSignal,
+): AsyncGenerator<ProgressStep, Result<ResolvedGroup>, void> {
 	yield createProgressStep('finding releases');
-	const requested = yield * resolveGroupMembers(session, releases, true, signal);
+	const requested = yield* resolveGroupMembers(session, releases, true, signal);
 	if (!requested.ok || !withDependents) {
 		return requested.ok ? ok({located: requested.value, absent: []}) : requested;
 	}
 
-	const dependentNames = listAdditionalDependents(session, requested.value.map(({release}) => release));
-	const dependents = yield * resolveGroupMembers(session, dependentNames.map(release => toGroupMemberRequest(release)), false, signal);
+	const dependentNames = listAdditionalDependents(
+		session,
+		requested.value.map(({release}) => release),
+	);
+	const dependents = yield* resolveGroupMembers(
+		session,
+		dependentNames.map(release => toGroupMemberRequest(release)),
+		false,
+		signal,
+	);
 	if (!dependents.ok) {
 		return dependents;
 	}
@@ -217,19 +273,40 @@ async function * resolveGroup(session: Session, {releases, withDependents}: Grou
 /** `journal` is the error message if the journal could not be read. */
 type PreviousRunLookup = {readonly past: PreviousGroupRun | null; readonly journal: string | null};
 
-const listMemberNames = (resolved: readonly ResolvedGroupMember[]): readonly string[] => resolved.map(({release}) => release);
+const listMemberNames = (resolved: readonly ResolvedGroupMember[]): readonly string[] =>
+	resolved.map(({release}) => release);
 
-const readPreviousGroupRun = async ({files, location}: Session, {located: resolved, absent}: ResolvedGroup, action: GroupAction): Promise<PreviousRunLookup> => {
+const readPreviousGroupRun = async (
+	{files, location}: Session,
+	{located: resolved, absent}: ResolvedGroup,
+	action: GroupAction,
+): Promise<PreviousRunLookup> => {
 	const read = await files.readJournal();
 	return read.ok
-		? {past: findPreviousGroupRun(read.value.entries, {action, releases: listMemberNames(resolved), absent: listMemberNames(absent)}, location), journal: null}
+		? {
+				past: findPreviousGroupRun(
+					read.value.entries,
+					{action, releases: listMemberNames(resolved), absent: listMemberNames(absent)},
+					location,
+				),
+				journal: null,
+			}
 		: {past: null, journal: read.problem.message};
 };
 
 /** Rejects an acknowledgement for a release outside the group. */
-const validateGroupAcknowledgements = ({acknowledge}: GroupInput, resolved: readonly ResolvedGroupMember[]): ReturnType<typeof fail> | null => {
+const validateGroupAcknowledgements = (
+	{acknowledge}: GroupInput,
+	resolved: readonly ResolvedGroupMember[],
+): ReturnType<typeof fail> | null => {
 	const unmatched = acknowledge.find(({release}) => resolved.every(member => member.release !== release));
-	return unmatched === undefined ? null : fail('usage', `--acknowledge refers to ${unmatched.release}, which is not in this group.`, `Releases in this group: ${resolved.map(({release}) => release).join(', ')}.`);
+	return unmatched === undefined
+		? null
+		: fail(
+				'usage',
+				`--acknowledge refers to ${unmatched.release}, which is not in this group.`,
+				`Releases in this group: ${resolved.map(({release}) => release).join(', ')}.`,
+			);
 };
 
 /**
@@ -239,8 +316,8 @@ const validateGroupAcknowledgements = ({acknowledge}: GroupInput, resolved: read
  * Errors: `usage` (duplicate release, or acknowledgement outside the group), `not-found`, `interrupted` and errors from
  * `planGroupMember`.
  */
-export async function * planGroup(session: Session, input: GroupInput, signal: AbortSignal): AsyncTask<GroupPlan> {
-	const found = yield * resolveGroup(session, input, signal);
+export async function* planGroup(session: Session, input: GroupInput, signal: AbortSignal): AsyncTask<GroupPlan> {
+	const found = yield* resolveGroup(session, input, signal);
 	if (!found.ok) {
 		return found;
 	}
@@ -263,12 +340,12 @@ export async function * planGroup(session: Session, input: GroupInput, signal: A
 	for (const {release, after} of sortReleasesByDependencies(ids, dependencies, action)) {
 		const member = resolved.find(candidate => candidate.release === release)!;
 		const codes = acknowledge.filter(acknowledgement => acknowledgement.release === release).map(({code}) => code);
-		const planned = yield * planGroupMember(session, {...member, to: member.to ?? chosen.get(release) ?? null}, {
-			request,
-			acknowledge: codes,
-			groupMembers: ids,
-			past: previousRun,
-		}, signal);
+		const planned = yield* planGroupMember(
+			session,
+			{...member, to: member.to ?? chosen.get(release) ?? null},
+			{request, acknowledge: codes, groupMembers: ids, past: previousRun},
+			signal,
+		);
 		if (signal.aborted) {
 			return planningInterruptedFailure;
 		}
@@ -277,29 +354,25 @@ export async function * planGroup(session: Session, input: GroupInput, signal: A
 			return planned;
 		}
 
-		members.push({
-			release,
-			reference: member.reference,
-			after,
-			named: member.named,
-			...planned.value,
-		});
+		members.push({release, reference: member.reference, after, named: member.named, ...planned.value});
 	}
 
 	const resumes = previousRun?.began ?? null;
-	return ok(buildGroupPlan({
-		action,
-		members,
-		notes: buildGroupNotes({
+	return ok(
+		buildGroupPlan({
 			action,
 			members,
-			dependencies,
-			absent,
-			past: previousRun,
-			withDependents: input.withDependents,
-			journal: journalError,
+			notes: buildGroupNotes({
+				action,
+				members,
+				dependencies,
+				absent,
+				past: previousRun,
+				withDependents: input.withDependents,
+				journal: journalError,
+			}),
+			resumes,
+			location: session.location.context ?? session.location.server ?? 'no context',
 		}),
-		resumes,
-		location: session.location.context ?? session.location.server ?? 'no context',
-	}));
+	);
 }

@@ -6,7 +6,15 @@ import {formatUtcTime} from '../../shared/time.ts';
 import type {HelmOutcome} from '../execute/helm-outcome.ts';
 import {verifyPlanIsCurrent} from '../execute/verify.ts';
 import {getGroupSupport} from '../registry.ts';
-import {buildFinalMemberOutcome, createInitialGroupOutcome, findMemberBlockReason, getGroupError, getMemberJournalResult, shouldAbortGroup, updateMemberOutcome} from './outcome.ts';
+import {
+	buildFinalMemberOutcome,
+	createInitialGroupOutcome,
+	findMemberBlockReason,
+	getGroupError,
+	getMemberJournalResult,
+	shouldAbortGroup,
+	updateMemberOutcome,
+} from './outcome.ts';
 import {getRemainingMembers} from './plan.ts';
 import {formatMemberJournalReason, getGroupJournalAction} from './resume.ts';
 import type {GroupAction, GroupMember, GroupOutcome, GroupPlan} from './types.ts';
@@ -18,7 +26,11 @@ type MemberJournalEntry = {readonly release: string; readonly result: string; re
  * Appends a journal entry under the group's digest, so that a later run can tell which releases belonged to the group.
  * The release's own plan is journaled separately. Errors: `state-unwritable`.
  */
-const writeMemberJournalEntry = async (session: Session, {action, digest, members}: GroupPlan, {release, result, reason}: MemberJournalEntry): Promise<Result<null>> => {
+const writeMemberJournalEntry = async (
+	session: Session,
+	{action, digest, members}: GroupPlan,
+	{release, result, reason}: MemberJournalEntry,
+): Promise<Result<null>> => {
 	const cluster = members.map(({plan}) => plan?.cluster).find(identity => identity !== undefined);
 	const {context, server} = cluster ?? session.location;
 	return session.files.journal({
@@ -44,7 +56,12 @@ type MemberExecutionResult = {readonly result: Result<HelmOutcome>; readonly las
  * changed.
  * @yields Progress and partial outcomes.
  */
-async function * executeMember(session: Session, action: GroupAction, {plan}: GroupMember, stopSignal: AbortSignal): AsyncGenerator<TaskUpdate<HelmOutcome>, MemberExecutionResult, void> {
+async function* executeMember(
+	session: Session,
+	action: GroupAction,
+	{plan}: GroupMember,
+	stopSignal: AbortSignal,
+): AsyncGenerator<TaskUpdate<HelmOutcome>, MemberExecutionResult, void> {
 	const interruption = new AbortController();
 	let lastOutcome: HelmOutcome | null = null;
 	const onStop = (): void => {
@@ -85,7 +102,11 @@ type GroupExecution = {readonly plan: GroupPlan};
 /** Verifies every release before the first one runs, so that a stale plan cannot leave the group half applied. */
 const verifyGroupPlan = async (session: Session, plan: GroupPlan, signal: AbortSignal): Promise<Result<null>> => {
 	if (plan.unavailable !== null) {
-		return fail('read-only', plan.unavailable.message, 'Run again without --read-only and --from to apply the plan.');
+		return fail(
+			'read-only',
+			plan.unavailable.message,
+			'Run again without --read-only and --from to apply the plan.',
+		);
 	}
 
 	if (plan.verdict === 'stop') {
@@ -95,7 +116,10 @@ const verifyGroupPlan = async (session: Session, plan: GroupPlan, signal: AbortS
 	for (const member of getRemainingMembers(plan)) {
 		const verified = await verifyPlanIsCurrent(session, member.plan!, signal);
 		if (!verified.ok) {
-			return {ok: false, problem: {...verified.problem, message: `${member.release}: ${verified.problem.message}`}};
+			return {
+				ok: false,
+				problem: {...verified.problem, message: `${member.release}: ${verified.problem.message}`},
+			};
 		}
 	}
 
@@ -108,7 +132,11 @@ const journalGroupStart = async (session: Session, plan: GroupPlan): Promise<Res
 	for (const member of plan.members) {
 		const {release, skip} = member;
 		const reason = formatMemberJournalReason(member, plan);
-		const written = await writeMemberJournalEntry(session, plan, {release, result: skip === null ? 'started' : 'skipped', reason});
+		const written = await writeMemberJournalEntry(session, plan, {
+			release,
+			result: skip === null ? 'started' : 'skipped',
+			reason,
+		});
 		if (!written.ok) {
 			return written;
 		}
@@ -123,7 +151,12 @@ type GroupRunSteps = AsyncGenerator<TaskUpdate<GroupOutcome>, GroupOutcome, void
  * Runs one release of the group, unless a release that must precede it did not succeed.
  * @yields Progress and the group's partial outcome.
  */
-async function * runGroupMember(session: Session, before: GroupOutcome, member: GroupMember, stopSignal: AbortSignal): GroupRunSteps {
+async function* runGroupMember(
+	session: Session,
+	before: GroupOutcome,
+	member: GroupMember,
+	stopSignal: AbortSignal,
+): GroupRunSteps {
 	const {release} = member;
 	const blocked = findMemberBlockReason(member, before);
 	if (blocked !== null) {
@@ -137,11 +170,18 @@ async function * runGroupMember(session: Session, before: GroupOutcome, member: 
 		const step = await steps.next();
 		if (step.done) {
 			const {result, last} = step.value;
-			return updateMemberOutcome(outcome, release, buildFinalMemberOutcome(result.ok ? null : result.problem, last));
+			return updateMemberOutcome(
+				outcome,
+				release,
+				buildFinalMemberOutcome(result.ok ? null : result.problem, last),
+			);
 		}
 
 		if (step.value.kind === 'partial') {
-			outcome = {...updateMemberOutcome(outcome, release, {outcome: step.value.value}), stopping: stopSignal.aborted};
+			outcome = {
+				...updateMemberOutcome(outcome, release, {outcome: step.value.value}),
+				stopping: stopSignal.aborted,
+			};
 			yield {kind: 'partial', value: outcome};
 		} else {
 			yield {...step.value, what: `${release}: ${step.value.what}`};
@@ -157,7 +197,11 @@ async function * runGroupMember(session: Session, before: GroupOutcome, member: 
  * or the error that prevented a release from running.
  * @yields Progress and partial outcomes. The last one before an error has the state of every release.
  */
-export async function * executeGroup(session: Session, {plan}: GroupExecution, signal: AbortSignal): AsyncTask<GroupOutcome> {
+export async function* executeGroup(
+	session: Session,
+	{plan}: GroupExecution,
+	signal: AbortSignal,
+): AsyncTask<GroupOutcome> {
 	yield createProgressStep('checking for changes since planning');
 	const verified = await verifyGroupPlan(session, plan, signal);
 	const started = verified.ok ? await journalGroupStart(session, plan) : verified;
@@ -169,13 +213,26 @@ export async function * executeGroup(session: Session, {plan}: GroupExecution, s
 	let hasFatalError = false;
 	for (const member of getRemainingMembers(plan)) {
 		const {release} = member;
-		outcome = hasFatalError || signal.aborted
-			? updateMemberOutcome(outcome, release, {state: 'not-run', why: hasFatalError ? 'an earlier release could not be run' : 'the group was interrupted before this release'})
-			: yield * runGroupMember(session, outcome, member, signal);
+		outcome =
+			hasFatalError || signal.aborted
+				? updateMemberOutcome(outcome, release, {
+						state: 'not-run',
+						why: hasFatalError
+							? 'an earlier release could not be run'
+							: 'the group was interrupted before this release',
+					})
+				: yield* runGroupMember(session, outcome, member, signal);
 		outcome = {...outcome, stopping: signal.aborted};
 		const memberOutcome = outcome.members.find(candidate => candidate.release === release)!;
-		hasFatalError ||= memberOutcome.problem !== null && shouldAbortGroup(memberOutcome.problem) && memberOutcome.problem.code !== 'interrupted';
-		await writeMemberJournalEntry(session, plan, {release, result: getMemberJournalResult(memberOutcome), reason: memberOutcome.why === null ? null : session.redactor.text(memberOutcome.why.split('\n', 1)[0]!)});
+		hasFatalError ||=
+			memberOutcome.problem !== null &&
+			shouldAbortGroup(memberOutcome.problem) &&
+			memberOutcome.problem.code !== 'interrupted';
+		await writeMemberJournalEntry(session, plan, {
+			release,
+			result: getMemberJournalResult(memberOutcome),
+			reason: memberOutcome.why === null ? null : session.redactor.text(memberOutcome.why.split('\n', 1)[0]!),
+		});
 		yield {kind: 'partial', value: outcome};
 	}
 

@@ -10,7 +10,9 @@ export const describeMemberPlan = ({skip, from, to}: GroupMember, {action}: Grou
 		return 'already done';
 	}
 
-	return getAction(action).target === 'revision' ? `${from ?? '·'} to ${to ?? '·'}` : getGroupSupport(action).verb.base;
+	return getAction(action).target === 'revision'
+		? `${from ?? '·'} to ${to ?? '·'}`
+		: getGroupSupport(action).verb.base;
 };
 
 /** Returns the first line of an error. If it ends with a colon, appends the next line, which is Helm's own message. */
@@ -58,9 +60,11 @@ export const describeMemberOutcome = ({state, why, outcome}: MemberOutcome, acti
 };
 
 /** Returns one sentence per release, in execution order. */
-export const describeGroupOutcome = ({plan, members}: GroupOutcome): readonly string[] => members.map(member => `${member.release} ${describeMemberOutcome(member, plan.action)}.`.replace(/\.\.$/v, '.'));
+export const describeGroupOutcome = ({plan, members}: GroupOutcome): readonly string[] =>
+	members.map(member => `${member.release} ${describeMemberOutcome(member, plan.action)}.`.replace(/\.\.$/v, '.'));
 
-const countMembersInState = (members: readonly MemberOutcome[], ...states: readonly MemberState[]): number => members.filter(({state}) => states.includes(state)).length;
+const countMembersInState = (members: readonly MemberOutcome[], ...states: readonly MemberState[]): number =>
+	members.filter(({state}) => states.includes(state)).length;
 
 /** A failure takes priority, then a stale plan, then any other error. Returns null if every release completed. */
 const getGroupErrorCode = ({members, stopping}: GroupOutcome): AppErrorCode | null => {
@@ -72,7 +76,9 @@ const getGroupErrorCode = ({members, stopping}: GroupOutcome): AppErrorCode | nu
 		return 'moved';
 	}
 
-	const otherError = members.map(({problem}) => problem).find(problem => problem !== null && problem.code !== 'interrupted');
+	const otherError = members
+		.map(({problem}) => problem)
+		.find(problem => problem !== null && problem.code !== 'interrupted');
 	if (otherError) {
 		return otherError.code;
 	}
@@ -90,17 +96,28 @@ export const getGroupError = (outcome: GroupOutcome): AppError | null => {
 		return null;
 	}
 
-	const {members, plan: {action}} = outcome;
+	const {
+		members,
+		plan: {action},
+	} = outcome;
 	const failed = members.filter(({state}) => state === 'failed' || state === 'moved').map(({release}) => release);
 	const doneCount = countMembersInState(members, 'done', 'skipped');
 	const notRunCount = countMembersInState(members, 'not-run', 'blocked', 'waiting');
 	return {
 		code,
 		message: [
-			`${doneCount} of ${formatCount(members.length, 'release')} ${doneCount === 1 ? 'is' : 'are'} ${getGroupSupport(action).verb.past}${failed.length === 0 ? '' : `; ${joinWithAnd(failed)} ${failed.length === 1 ? 'is' : 'are'} not`}${notRunCount === 0 ? '' : `; ${notRunCount} ${notRunCount === 1 ? 'was' : 'were'} not run`}.`,
-			...describeGroupOutcome({...outcome, members: members.filter(({state}) => state !== 'done' && state !== 'skipped')}),
+			`${doneCount} of ${formatCount(members.length, 'release')} ${doneCount === 1 ? 'is' : 'are'} ` +
+				`${getGroupSupport(action).verb.past}` +
+				`${failed.length === 0 ? '' : `; ${joinWithAnd(failed)} ${failed.length === 1 ? 'is' : 'are'} not`}` +
+				`${notRunCount === 0 ? '' : `; ${notRunCount} ${notRunCount === 1 ? 'was' : 'were'} not run`}.`,
+			...describeGroupOutcome({
+				...outcome,
+				members: members.filter(({state}) => state !== 'done' && state !== 'skipped'),
+			}),
 		].join('\n'),
-		hint: `${failed.length === 0 ? '' : `Run \`helm-triage triage ${failed[0]!}\` for next steps. `}Run the same group again to resume with the remaining releases.`,
+		hint:
+			`${failed.length === 0 ? '' : `Run \`helm-triage triage ${failed[0]!}\` for next steps. `}Run the same ` +
+			'group again to resume with the remaining releases.',
 	};
 };
 
@@ -117,9 +134,13 @@ export const createInitialGroupOutcome = (plan: GroupPlan): GroupOutcome => ({
 	phase: 'run',
 });
 
-export const updateMemberOutcome = (outcome: GroupOutcome, release: string, change: Partial<MemberOutcome>): GroupOutcome => ({
+export const updateMemberOutcome = (
+	outcome: GroupOutcome,
+	release: string,
+	change: Partial<MemberOutcome>,
+): GroupOutcome => ({
 	...outcome,
-	members: outcome.members.map(member => member.release === release ? {...member, ...change} : member),
+	members: outcome.members.map(member => (member.release === release ? {...member, ...change} : member)),
 });
 
 /** The states that block later releases, each with the phrase that explains it. */
@@ -144,7 +165,14 @@ export const findMemberBlockReason = ({after}: GroupMember, {members}: GroupOutc
 };
 
 /** These errors affect only one release, so independent releases continue. Any other error would affect them too. */
-const releaseScopedErrorCodes: ReadonlySet<AppErrorCode> = new Set<AppErrorCode>(['action-failed', 'moved', 'plan-stopped', 'forbidden', 'not-found', 'record-fault']);
+const releaseScopedErrorCodes: ReadonlySet<AppErrorCode> = new Set<AppErrorCode>([
+	'action-failed',
+	'moved',
+	'plan-stopped',
+	'forbidden',
+	'not-found',
+	'record-fault',
+]);
 
 export const shouldAbortGroup = ({code}: AppError): boolean => !releaseScopedErrorCodes.has(code);
 
@@ -157,23 +185,31 @@ const getMemberStateForError = ({code}: AppError): MemberOutcome['state'] => {
 	return code === 'moved' || code === 'plan-stopped' ? 'moved' : 'not-run';
 };
 
-export const buildFinalMemberOutcome = (problem: AppError | null, outcome: HelmOutcome | null): Partial<MemberOutcome> => problem === null
-	? {state: 'done', why: null, problem: null, outcome}
-	: {
-		state: getMemberStateForError(problem),
-		why: problem.code === 'interrupted' ? 'the group was interrupted before this release started' : problem.message,
-		problem,
-		outcome,
-	};
+export const buildFinalMemberOutcome = (
+	problem: AppError | null,
+	outcome: HelmOutcome | null,
+): Partial<MemberOutcome> =>
+	problem === null
+		? {state: 'done', why: null, problem: null, outcome}
+		: {
+				state: getMemberStateForError(problem),
+				why:
+					problem.code === 'interrupted'
+						? 'the group was interrupted before this release started'
+						: problem.message,
+				problem,
+				outcome,
+			};
 
 /** These values are stored in the journal and read back when a group is resumed. */
-export const getMemberJournalResult = ({state}: MemberOutcome): string => ({
-	waiting: 'not run',
-	running: 'not run',
-	done: 'succeeded',
-	skipped: 'skipped',
-	failed: 'failed',
-	moved: 'not run',
-	blocked: 'blocked',
-	'not-run': 'not run',
-})[state];
+export const getMemberJournalResult = ({state}: MemberOutcome): string =>
+	({
+		waiting: 'not run',
+		running: 'not run',
+		done: 'succeeded',
+		skipped: 'skipped',
+		failed: 'failed',
+		moved: 'not run',
+		blocked: 'blocked',
+		'not-run': 'not run',
+	})[state];

@@ -17,19 +17,33 @@ const getReleaseNamespace = (release: string): string => release.slice(0, releas
  */
 export const formatGroupScope = (releases: readonly string[]): string => {
 	const namespaces = [...new Set(releases.map(release => getReleaseNamespace(release)))].toSorted();
-	return `${formatCount(releases.length, 'release')} in ${namespaces.length > maxListedNamespaces ? formatCount(namespaces.length, 'namespace') : joinWithAnd(namespaces)}`;
+	return (
+		`${formatCount(releases.length, 'release')} in ` +
+		`${namespaces.length > maxListedNamespaces ? formatCount(namespaces.length, 'namespace') : joinWithAnd(namespaces)}`
+	);
 };
 
-export const getRemainingMembers = ({members}: Pick<GroupPlan, 'members'>): readonly GroupMember[] => members.filter(({skip}) => skip === null);
+export const getRemainingMembers = ({members}: Pick<GroupPlan, 'members'>): readonly GroupMember[] =>
+	members.filter(({skip}) => skip === null);
 
 /**
  * Hashes the order, dependencies and plan digests of the members with SHA-256. The plans of skipped members are
  * excluded.
  */
-const computeGroupDigest = ({action, members}: Pick<GroupPlan, 'action' | 'members'>): string => createHash('sha256').update(JSON.stringify([
-	action,
-	members.map(({release, after, skip, plan}) => [release, after, skip === null, skip === null ? plan?.digest ?? null : null]),
-])).digest('hex');
+const computeGroupDigest = ({action, members}: Pick<GroupPlan, 'action' | 'members'>): string =>
+	createHash('sha256')
+		.update(
+			JSON.stringify([
+				action,
+				members.map(({release, after, skip, plan}) => [
+					release,
+					after,
+					skip === null,
+					skip === null ? (plan?.digest ?? null) : null,
+				]),
+			]),
+		)
+		.digest('hex');
 
 type GroupPlanInput = Pick<GroupPlan, 'action' | 'members' | 'notes' | 'resumes'> & {
 	/** The kube context name, or the server address if there is no context. */
@@ -73,11 +87,22 @@ type GroupNotesInput = {
 	readonly journal: string | null;
 };
 
-const describeExternalDependencies = (members: readonly GroupMember[], dependencies: Dependencies): readonly string[] => {
+const describeExternalDependencies = (
+	members: readonly GroupMember[],
+	dependencies: Dependencies,
+): readonly string[] => {
 	const memberNames = new Set(members.map(({release}) => release));
 	return members.flatMap(({release}) => {
-		const external = findTransitiveDependencies(release, dependencies).values().filter(dependency => !memberNames.has(dependency)).toArray();
-		return external.length === 0 ? [] : [`${release} depends on ${joinWithAnd(external.toSorted())}, which ${external.length === 1 ? 'is' : 'are'} not in this group and will not be changed.`];
+		const external = findTransitiveDependencies(release, dependencies)
+			.values()
+			.filter(dependency => !memberNames.has(dependency))
+			.toArray();
+		return external.length === 0
+			? []
+			: [
+					`${release} depends on ${joinWithAnd(external.toSorted())}, which ` +
+						`${external.length === 1 ? 'is' : 'are'} not in this group and will not be changed.`,
+				];
 	});
 };
 
@@ -92,14 +117,29 @@ const describePreviousRun = ({began, complete}: PreviousGroupRun, action: GroupA
 };
 
 /** Builds informational notes about dependencies, releases outside the group and the run being resumed. */
-export const buildGroupNotes = ({action, members, dependencies, absent, past, withDependents, journal}: GroupNotesInput): readonly string[] => [
-	...past === null ? [] : [describePreviousRun(past, action)],
-	...journal === null ? [] : [`Cannot check for an earlier run of this group because the local journal is unreadable: ${journal}`],
-	...members.length > 1 && members.every(({after}) => after.length === 0)
-		? ['The config file defines no dependencies between these releases. They run in the order given, and a failure does not block the others.']
-		: [],
-	...getGroupSupport(action).removesRelease ? [] : describeExternalDependencies(members, dependencies),
-	...withDependents && absent.length === 0 && members.every(({named}) => named) ? ['The config file lists no other release that depends on these.'] : [],
+export const buildGroupNotes = ({
+	action,
+	members,
+	dependencies,
+	absent,
+	past,
+	withDependents,
+	journal,
+}: GroupNotesInput): readonly string[] => [
+	...(past === null ? [] : [describePreviousRun(past, action)]),
+	...(journal === null
+		? []
+		: [`Cannot check for an earlier run of this group because the local journal is unreadable: ${journal}`]),
+	...(members.length > 1 && members.every(({after}) => after.length === 0)
+		? [
+				'The config file defines no dependencies between these releases. ' +
+					'They run in the order given, and a failure does not block the others.',
+			]
+		: []),
+	...(getGroupSupport(action).removesRelease ? [] : describeExternalDependencies(members, dependencies)),
+	...(withDependents && absent.length === 0 && members.every(({named}) => named)
+		? ['The config file lists no other release that depends on these.']
+		: []),
 	...absent.map(release => `The config file lists ${release} as a dependent, but that release was not found.`),
 ];
 
@@ -110,17 +150,29 @@ type OrderedRelease = {readonly release: string; readonly after: readonly string
  * Sorts releases into execution order: dependencies first for a rollback, dependents first for an uninstall. Unrelated
  * releases keep their given order.
  */
-export const sortReleasesByDependencies = (releases: readonly string[], dependencies: Dependencies, action: GroupAction): readonly OrderedRelease[] => {
-	const findPrerequisites = getGroupSupport(action).removesRelease ? findTransitiveDependents : findTransitiveDependencies;
-	const waiting = new Map(releases.map(release => {
-		const prerequisites = findPrerequisites(release, dependencies);
-		return [release, releases.filter(other => prerequisites.has(other))] as const;
-	}));
+export const sortReleasesByDependencies = (
+	releases: readonly string[],
+	dependencies: Dependencies,
+	action: GroupAction,
+): readonly OrderedRelease[] => {
+	const findPrerequisites = getGroupSupport(action).removesRelease
+		? findTransitiveDependents
+		: findTransitiveDependencies;
+	const waiting = new Map(
+		releases.map(release => {
+			const prerequisites = findPrerequisites(release, dependencies);
+			return [release, releases.filter(other => prerequisites.has(other))] as const;
+		}),
+	);
 	const done = new Set<string>();
 	const ordered: OrderedRelease[] = [];
 	while (ordered.length < waiting.size) {
 		// The dependencies have no cycles, so at least one release is always ready.
-		const [release, after] = waiting.entries().find(([candidate, prerequisites]) => !done.has(candidate) && prerequisites.every(other => done.has(other)))!;
+		const [release, after] = waiting
+			.entries()
+			.find(
+				([candidate, prerequisites]) => !done.has(candidate) && prerequisites.every(other => done.has(other)),
+			)!;
 		done.add(release);
 		ordered.push({release, after});
 	}

@@ -30,14 +30,18 @@ export const getGroupJournalAction = (action: GroupAction): string => `group-${a
  * Formats a member's revisions and position as `from 4 to 3; 1 of 5`. `findPreviousGroupRun` parses this from stored
  * journals, so the format must not change.
  */
-export const formatMemberJournalReason = ({from, to, release}: Pick<GroupMember, 'from' | 'to' | 'release'>, {members}: {readonly members: ReadonlyArray<Pick<GroupMember, 'release'>>}): string => [
-	`from ${from ?? 'unknown'}${to === null ? '' : ` to ${to}`}`,
-	`${members.findIndex(member => member.release === release) + 1} of ${members.length}`,
-].join('; ');
+export const formatMemberJournalReason = (
+	{from, to, release}: Pick<GroupMember, 'from' | 'to' | 'release'>,
+	{members}: {readonly members: ReadonlyArray<Pick<GroupMember, 'release'>>},
+): string =>
+	[
+		`from ${from ?? 'unknown'}${to === null ? '' : ` to ${to}`}`,
+		`${members.findIndex(member => member.release === release) + 1} of ${members.length}`,
+	].join('; ');
 
 const memberJournalReasonPattern = /^from (?:(?<from>\d{1,10})|unknown)(?: to (?<to>\d{1,10}))?; \d+ of \d+/v;
 
-const parseOptionalNumber = (text: string | undefined): number | null => text === undefined ? null : Number(text);
+const parseOptionalNumber = (text: string | undefined): number | null => (text === undefined ? null : Number(text));
 
 type MemberAttempt = {readonly entry: JournalEntry; readonly member: PreviousGroupMember};
 
@@ -51,8 +55,16 @@ const findLastMemberAttempt = (entries: readonly JournalEntry[], action: string)
 	}
 
 	const revisions = memberJournalReasonPattern.exec(entry.reason ?? '')?.groups ?? {};
-	const end = entry.result === 'skipped' ? entry : actionEntries.slice(index + 1).find(({digest}) => digest === entry.digest);
-	return {entry, member: {from: parseOptionalNumber(revisions['from']), to: parseOptionalNumber(revisions['to']), ended: end?.result ?? null}};
+	const end =
+		entry.result === 'skipped' ? entry : actionEntries.slice(index + 1).find(({digest}) => digest === entry.digest);
+	return {
+		entry,
+		member: {
+			from: parseOptionalNumber(revisions['from']),
+			to: parseOptionalNumber(revisions['to']),
+			ended: end?.result ?? null,
+		},
+	};
 };
 
 const completedJournalResults: ReadonlySet<string | null> = new Set(['succeeded', 'skipped']);
@@ -73,19 +85,32 @@ const splitQualifiedReleaseName = (release: string): {readonly namespace: string
  * Finds the most recent run of exactly these releases, or returns null. The journal covers all clusters, so entries are
  * filtered by context and server.
  */
-export const findPreviousGroupRun = (entries: readonly JournalEntry[], {action, releases, absent}: GroupRunQuery, {context, server}: Pick<JournalScope, 'context' | 'server'>): PreviousGroupRun | null => {
+export const findPreviousGroupRun = (
+	entries: readonly JournalEntry[],
+	{action, releases, absent}: GroupRunQuery,
+	{context, server}: Pick<JournalScope, 'context' | 'server'>,
+): PreviousGroupRun | null => {
 	const actionName = getGroupJournalAction(action);
-	const findAttempt = (release: string): MemberAttempt | null => findLastMemberAttempt(filterJournalEntries(entries, {context, server, ...splitQualifiedReleaseName(release)}), actionName);
+	const findAttempt = (release: string): MemberAttempt | null =>
+		findLastMemberAttempt(
+			filterJournalEntries(entries, {context, server, ...splitQualifiedReleaseName(release)}),
+			actionName,
+		);
 	const first = findAttempt(releases[0]!);
 	if (first === null) {
 		return null;
 	}
 
 	const {digest, time} = first.entry;
-	const releasesInRun = new Set(entries.filter(entry => entry.action === actionName && entry.digest === digest).map(({release}) => release));
+	const releasesInRun = new Set(
+		entries.filter(entry => entry.action === actionName && entry.digest === digest).map(({release}) => release),
+	);
 	const expectedReleases = [...releases, ...absent.filter(release => releasesInRun.has(release))];
 	const attempts = expectedReleases.map(release => [release, findAttempt(release)] as const);
-	if (releasesInRun.size !== expectedReleases.length || attempts.some(([, found]) => found?.entry.digest !== digest)) {
+	if (
+		releasesInRun.size !== expectedReleases.length ||
+		attempts.some(([, found]) => found?.entry.digest !== digest)
+	) {
 		return null;
 	}
 
@@ -104,15 +129,22 @@ export const getRollbackSkipReason = (history: History, to: number): string | nu
 		return `revision ${to} is already the latest and is deployed`;
 	}
 
-	return getRollbackTarget(last) === to ? `revision ${last.revision ?? 'unknown'} is already a deployed rollback to revision ${to}` : null;
+	return getRollbackTarget(last) === to
+		? `revision ${last.revision ?? 'unknown'} is already a deployed rollback to revision ${to}`
+		: null;
 };
 
 /** Checks whether the latest revision is a failed or interrupted rollback started by the previous run. */
 const isFailedRollbackFromPreviousRun = (history: History, {from, to}: PreviousGroupMember): boolean => {
 	const last = getLastRevision(history);
-	return last !== null && from !== null && last.revision === from + 1
-		&& (last.status === 'failed' || last.status === 'pending-rollback')
-		&& (getRollbackTarget(last) === to || ['rollback-failed', 'release-failed'].includes(parseDescription(last.description).kind));
+	return (
+		last !== null &&
+		from !== null &&
+		last.revision === from + 1 &&
+		(last.status === 'failed' || last.status === 'pending-rollback') &&
+		(getRollbackTarget(last) === to ||
+			['rollback-failed', 'release-failed'].includes(parseDescription(last.description).kind))
+	);
 };
 
 /**
@@ -125,7 +157,10 @@ export const getPreviousRollbackTarget = (history: History, previous: PreviousGr
 		return null;
 	}
 
-	const isStillValid = getRollbackSkipReason(history, to) !== null || getLastRevision(history)?.revision === from || isFailedRollbackFromPreviousRun(history, previous);
+	const isStillValid =
+		getRollbackSkipReason(history, to) !== null ||
+		getLastRevision(history)?.revision === from ||
+		isFailedRollbackFromPreviousRun(history, previous);
 	return isStillValid ? to : null;
 };
 
@@ -136,20 +171,38 @@ type GroupReleaseState = {readonly release: string; readonly history: History | 
  * A previous run still applies if it is incomplete, or if nothing has changed since and no other revision is requested.
  * The second case makes repeating a completed group a no-op instead of another rollback.
  */
-export const isPreviousRunApplicable = ({complete, members}: PreviousGroupRun, releases: readonly GroupReleaseState[], action: GroupAction): boolean => !complete || getGroupSupport(action).removesRelease === true || releases.every(({release, history, to: requested}) => {
-	const to = members.get(release)?.to ?? null;
-	return history !== null && to !== null && (requested === null || requested === to) && getRollbackSkipReason(history, to) !== null;
-});
+export const isPreviousRunApplicable = (
+	{complete, members}: PreviousGroupRun,
+	releases: readonly GroupReleaseState[],
+	action: GroupAction,
+): boolean =>
+	!complete ||
+	getGroupSupport(action).removesRelease === true ||
+	releases.every(({release, history, to: requested}) => {
+		const to = members.get(release)?.to ?? null;
+		return (
+			history !== null &&
+			to !== null &&
+			(requested === null || requested === to) &&
+			getRollbackSkipReason(history, to) !== null
+		);
+	});
 
 /**
  * Returns a reason to skip the uninstall if the records are gone or the previous run uninstalled the release and kept
  * its history.
  */
-export const getUninstallSkipReason = (history: History | null, {ended}: PreviousGroupMember, startedAt: string): string | null => {
+export const getUninstallSkipReason = (
+	history: History | null,
+	{ended}: PreviousGroupMember,
+	startedAt: string,
+): string | null => {
 	if (history === null) {
 		return `its release records are gone; it was part of the uninstall started at ${startedAt}`;
 	}
 
 	const last = getLastRevision(history);
-	return ended === 'succeeded' && last?.status === 'uninstalled' ? `the run started at ${startedAt} uninstalled it and kept its history` : null;
+	return ended === 'succeeded' && last?.status === 'uninstalled'
+		? `the run started at ${startedAt} uninstalled it and kept its history`
+		: null;
 };

@@ -11,13 +11,25 @@ import {compareText} from '../../shared/format.ts';
 import type {JsonValue} from '../../shared/json.ts';
 import {resumeInstructions, type ExternalOwner} from '../../triage/ownership/owner.ts';
 import type {RollbackFacts} from '../rollback/facts.ts';
-import {getPlanVerdict, type PinnedRecord, type Plan, type PlanAction, type PlanBlocker, type PlannedObject, type PlanStep} from './types.ts';
+import {
+	getPlanVerdict,
+	type PinnedRecord,
+	type Plan,
+	type PlanAction,
+	type PlanBlocker,
+	type PlannedObject,
+	type PlanStep,
+} from './types.ts';
 
 /**
  * Returns the name that the user must type or pass to `--confirm-context` in a protected context or namespace,
  * otherwise null. Falls back to the server address if there is no kube context.
  */
-export const getContextToConfirm = ({cluster, protectedContext}: Pick<Plan, 'cluster' | 'protectedContext'>): string | null => protectedContext ? cluster.context ?? cluster.server : null;
+export const getContextToConfirm = ({
+	cluster,
+	protectedContext,
+}: Pick<Plan, 'cluster' | 'protectedContext'>): string | null =>
+	protectedContext ? (cluster.context ?? cluster.server) : null;
 
 /** The parts of a plan that must not change between preview and execution. */
 type DigestInput = {
@@ -36,7 +48,11 @@ const sortKeysDeep = (value: JsonValue): JsonValue => {
 
 	return Array.isArray(value)
 		? (value as readonly JsonValue[]).map(item => sortKeysDeep(item))
-		: Object.fromEntries(Object.entries(value).toSorted(([a], [b]) => compareText(a, b)).map(([key, inner]) => [key, sortKeysDeep(inner)]));
+		: Object.fromEntries(
+				Object.entries(value)
+					.toSorted(([a], [b]) => compareText(a, b))
+					.map(([key, inner]) => [key, sortKeysDeep(inner)]),
+			);
 };
 
 const isChangedByPlan = ({change}: PlannedObject): boolean => ['create', 'patch', 'delete'].includes(change);
@@ -45,7 +61,9 @@ const serializeResource = (object: PlannedObject): readonly JsonValue[] => [
 	object.address,
 	object.change,
 	isChangedByPlan(object) ? object.uid : null,
-	object.fields.filter(({outcome}) => outcome !== 'survives').map(({path, live}) => [formatFieldPath(path), sortKeysDeep(live)]),
+	object.fields
+		.filter(({outcome}) => outcome !== 'survives')
+		.map(({path, live}) => [formatFieldPath(path), sortKeysDeep(live)]),
 ];
 
 /** Excludes resourceVersion, which changes on every status update. The patched fields are hashed separately. */
@@ -59,14 +77,16 @@ const serializePatchOptions = ({target, propagation, disowned, owned}: ObjectPat
 const serializeStep = ({id, command, patch}: PlanStep): readonly JsonValue[] => [
 	id,
 	command,
-	...patch === null
+	...(patch === null
 		? []
-		: [[
-			patch.object,
-			patch.operation,
-			patch.changes.map(({path, from, to}) => [path, sortKeysDeep(from), sortKeysDeep(to)]),
-			...patch.subject === 'object' ? [serializePatchOptions(patch)] : [],
-		]],
+		: [
+				[
+					patch.object,
+					patch.operation,
+					patch.changes.map(({path, from, to}) => [path, sortKeysDeep(from), sortKeysDeep(to)]),
+					...(patch.subject === 'object' ? [serializePatchOptions(patch)] : []),
+				],
+			]),
 ];
 
 /**
@@ -76,24 +96,38 @@ const serializeStep = ({id, command, patch}: PlanStep): readonly JsonValue[] => 
  * Messages, acknowledgments, backup names and timestamps are excluded, so the same action on the same state always has
  * the same digest.
  */
-const computePlanDigest = ({action, cluster, records, steps, objects}: DigestInput): string => createHash('sha256').update(JSON.stringify([
-	action,
-	[cluster.context, cluster.server, cluster.namespace, cluster.uid],
-	records.toSorted((a, b) => compareText(a.name, b.name)).map(({name, uid, resourceVersion}) => [name, uid, resourceVersion]),
-	objects.toSorted((a, b) => compareText(a.address, b.address)).map(object => serializeResource(object)),
-	steps.map(step => serializeStep(step)),
-])).digest('hex');
+const computePlanDigest = ({action, cluster, records, steps, objects}: DigestInput): string =>
+	createHash('sha256')
+		.update(
+			JSON.stringify([
+				action,
+				[cluster.context, cluster.server, cluster.namespace, cluster.uid],
+				records
+					.toSorted((a, b) => compareText(a.name, b.name))
+					.map(({name, uid, resourceVersion}) => [name, uid, resourceVersion]),
+				objects.toSorted((a, b) => compareText(a.address, b.address)).map(object => serializeResource(object)),
+				steps.map(step => serializeStep(step)),
+			]),
+		)
+		.digest('hex');
 
 export const minDigestLength = 16;
 
 /** Accepts the full digest or a prefix of at least `minDigestLength` characters. */
-export const matchesDigest = (given: string, digest: string): boolean => given.length >= minDigestLength && digest.startsWith(given.toLowerCase());
+export const matchesDigest = (given: string, digest: string): boolean =>
+	given.length >= minDigestLength && digest.startsWith(given.toLowerCase());
 
 /**
  * Returns the acknowledged external owners of the release, such as a GitOps controller. The user must type each name,
  * so that an owner is not bypassed by accident.
  */
-export const listOwnersToConfirm = ({reasons}: Pick<Plan, 'reasons'>): readonly string[] => [...new Set(reasons.flatMap(({code, object, acknowledged}) => code === 'owned-elsewhere' && acknowledged && object !== null ? [object] : []))];
+export const listOwnersToConfirm = ({reasons}: Pick<Plan, 'reasons'>): readonly string[] => [
+	...new Set(
+		reasons.flatMap(({code, object, acknowledged}) =>
+			code === 'owned-elsewhere' && acknowledged && object !== null ? [object] : [],
+		),
+	),
+];
 
 /** The cluster, release history and session mode that a plan is built for. */
 export type PlanContext = {
@@ -104,30 +138,55 @@ export type PlanContext = {
 	readonly readOnly: boolean;
 };
 
-type PlanContents = {readonly reasons: readonly PlanBlocker[]; readonly steps: readonly PlanStep[]; readonly objects: readonly PlannedObject[]};
+type PlanContents = {
+	readonly reasons: readonly PlanBlocker[];
+	readonly steps: readonly PlanStep[];
+	readonly objects: readonly PlannedObject[];
+};
 
 /** The fields common to the plans of all actions. */
-type BasePlan = Pick<Plan, 'release' | 'cluster' | 'digest' | 'verdict' | 'reasons' | 'steps' | 'objects' | 'protectedContext' | 'where' | 'records' | 'unavailable'>;
+type BasePlan = Pick<
+	Plan,
+	| 'release'
+	| 'cluster'
+	| 'digest'
+	| 'verdict'
+	| 'reasons'
+	| 'steps'
+	| 'objects'
+	| 'protectedContext'
+	| 'where'
+	| 'records'
+	| 'unavailable'
+>;
 
 /** Returns `CONTEXT › NAMESPACE › RELEASE` for the plan heading and confirmation prompt. */
-const formatPlanTarget = ({context, server, namespace}: ClusterIdentity, release: string): string => [context ?? server ?? 'no context', namespace, release].join(' › ');
+const formatPlanTarget = ({context, server, namespace}: ClusterIdentity, release: string): string =>
+	[context ?? server ?? 'no context', namespace, release].join(' › ');
 
 /** Captures each release record's UID and resourceVersion so that execution can detect a stale plan. */
-export const pinRecords = (history: History): readonly PinnedRecord[] => history.revisions.map(({record: {object}, revision}) => ({
-	name: object.name,
-	uid: object.uid,
-	resourceVersion: object.resourceVersion,
-	revision,
-}));
+export const pinRecords = (history: History): readonly PinnedRecord[] =>
+	history.revisions.map(({record: {object}, revision}) => ({
+		name: object.name,
+		uid: object.uid,
+		resourceVersion: object.resourceVersion,
+		revision,
+	}));
 
 /** Returns why this session cannot execute any plan, or null if it can. */
 const findSessionRestriction = ({readOnly, backend}: PlanContext): PlanBlocker | null => {
 	const reason = {object: null, acknowledge: null, acknowledged: false};
 	if (backend === 'folder') {
-		return {...reason, code: 'folder', message: 'This release was loaded from files, so the plan can only be previewed.'};
+		return {
+			...reason,
+			code: 'folder',
+			message: 'This release was loaded from files, so the plan can only be previewed.',
+		};
 	}
 
-	return readOnly ? {...reason, code: 'read-only', message: 'This session is read-only, so the plan can only be previewed.'} : null;
+	return readOnly
+		? {...reason, code: 'read-only', message: 'This session is read-only, so the plan can only be previewed.'}
+		: null;
 };
 
 /**
@@ -135,20 +194,19 @@ const findSessionRestriction = ({readOnly, backend}: PlanContext): PlanBlocker |
  * The verdict is `stop` while any blocker is unacknowledged. Session limits (read-only, offline) go in `unavailable`,
  * because they do not depend on the action.
  */
-export const buildBasePlan = <A extends PlanAction>(action: A, release: ReleaseReference, planContext: PlanContext, {reasons, steps, objects}: PlanContents): BasePlan & {readonly action: A} => {
+export const buildBasePlan = <A extends PlanAction>(
+	action: A,
+	release: ReleaseReference,
+	planContext: PlanContext,
+	{reasons, steps, objects}: PlanContents,
+): BasePlan & {readonly action: A} => {
 	const {history, cluster, protection} = planContext;
 	const records = pinRecords(history);
 	return {
 		action,
 		release,
 		cluster,
-		digest: computePlanDigest({
-			action,
-			cluster,
-			records,
-			steps,
-			objects,
-		}),
+		digest: computePlanDigest({action, cluster, records, steps, objects}),
 		verdict: getPlanVerdict(reasons),
 		reasons,
 		steps,
@@ -161,7 +219,10 @@ export const buildBasePlan = <A extends PlanAction>(action: A, release: ReleaseR
 };
 
 /** Omitted properties default to null or empty, meaning unknown. */
-export const createPlannedResource = ({address, apiVersion, kind}: ManifestObject, rest: Pick<PlannedObject, 'change' | 'why'> & Partial<PlannedObject>): PlannedObject => ({
+export const createPlannedResource = (
+	{address, apiVersion, kind}: ManifestObject,
+	rest: Pick<PlannedObject, 'change' | 'why'> & Partial<PlannedObject>,
+): PlannedObject => ({
 	address,
 	apiVersion,
 	kind,
@@ -175,26 +236,52 @@ export const createPlannedResource = ({address, apiVersion, kind}: ManifestObjec
 });
 
 /** Returns `NAMESPACE/NAME` from the Helm ownership annotations, or null if they are absent. */
-export const getOwningRelease = (live: JsonValue, {namespace: defaultNamespace}: Pick<ClusterIdentity, 'namespace'>): string | null => {
+export const getOwningRelease = (
+	live: JsonValue,
+	{namespace: defaultNamespace}: Pick<ClusterIdentity, 'namespace'>,
+): string | null => {
 	const {release, namespace} = readHelmOwnership(live);
 	return release === null ? null : `${namespace ?? defaultNamespace}/${release}`;
 };
 
-export const summarizeLiveResource = (live: JsonValue, cluster: Pick<ClusterIdentity, 'namespace'>): Pick<PlannedObject, 'owner' | 'uid' | 'live'> => ({owner: getOwningRelease(live, cluster), uid: parseLiveObjectMetadata(live)?.uid ?? null, live});
+export const summarizeLiveResource = (
+	live: JsonValue,
+	cluster: Pick<ClusterIdentity, 'namespace'>,
+): Pick<PlannedObject, 'owner' | 'uid' | 'live'> => ({
+	owner: getOwningRelease(live, cluster),
+	uid: parseLiveObjectMetadata(live)?.uid ?? null,
+	live,
+});
 
-export const buildClientDeadNotes = ({clientDead, lock}: Pick<RollbackFacts, 'clientDead' | 'lock'>): readonly string[] => clientDead === null || lock === null || lock.verdict === 'held' ? [] : [`You stated that the Helm client that created revision ${lock.revision} has stopped: ${clientDead}`];
+export const buildClientDeadNotes = ({
+	clientDead,
+	lock,
+}: Pick<RollbackFacts, 'clientDead' | 'lock'>): readonly string[] =>
+	clientDead === null || lock === null || lock.verdict === 'held'
+		? []
+		: [`You stated that the Helm client that created revision ${lock.revision} has stopped: ${clientDead}`];
 
 /** Explains how to resume each tool that manages the release after the action. */
-export const buildResumeNotes = (owners: readonly ExternalOwner[]): readonly string[] => [...new Set(owners.map(({tool}) => tool))].map(tool => `Afterward, ${resumeInstructions[tool]}.`);
+export const buildResumeNotes = (owners: readonly ExternalOwner[]): readonly string[] =>
+	[...new Set(owners.map(({tool}) => tool))].map(tool => `Afterward, ${resumeInstructions[tool]}.`);
 
-export const buildClusterIdentityNotes = ({cluster, backend}: Pick<RollbackFacts, 'cluster' | 'backend'>): readonly string[] => cluster.uid === null && backend === 'cluster' ? ['Cannot read the kube-system namespace UID, so the cluster is identified by its release record UIDs.'] : [];
+export const buildClusterIdentityNotes = ({
+	cluster,
+	backend,
+}: Pick<RollbackFacts, 'cluster' | 'backend'>): readonly string[] =>
+	cluster.uid === null && backend === 'cluster'
+		? ['Cannot read the kube-system namespace UID, so the cluster is identified by its release record UIDs.']
+		: [];
 
 /** How long to watch a previously locked release for a late write by the original Helm client. */
 export const lateWriteWatchSeconds = 60;
 
 const readOnlyStepDefaults = {command: null, patch: null, reverse: 'not needed: this step is read-only'};
 
-export const createBackupStep = (title: string, effect = 'saves an exact copy of each release record to a file that only you can read'): PlanStep => ({
+export const createBackupStep = (
+	title: string,
+	effect = 'saves an exact copy of each release record to a file that only you can read',
+): PlanStep => ({
 	id: 'backup',
 	title,
 	command: null,
@@ -204,7 +291,10 @@ export const createBackupStep = (title: string, effect = 'saves an exact copy of
 	reverse: 'not needed: this step does not change the cluster',
 });
 
-export const createHistoryBackupStep = ({revisions, release}: History): PlanStep => createBackupStep(`back up ${revisions.length === 1 ? 'the release record' : `all ${revisions.length} release records`} of ${release.name}`);
+export const createHistoryBackupStep = ({revisions, release}: History): PlanStep =>
+	createBackupStep(
+		`back up ${revisions.length === 1 ? 'the release record' : `all ${revisions.length} release records`} of ${release.name}`,
+	);
 
 export const createCheckStep = (title: string, precondition: string): PlanStep => ({
 	id: 'check',

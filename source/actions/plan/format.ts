@@ -13,14 +13,18 @@ import type {Plan, PlannedField, PlannedObject} from './types.ts';
 /** True for record fields that contain YAML: the release manifest and hook manifests. */
 const isManifestField = (path: string): boolean => path === 'manifest' || /^hooks\.\d+\.manifest$/v.test(path);
 
-const getManifestTexts = ({path, from, to}: PlannedChange): {readonly from: string; readonly to: string} | null => isManifestField(path) && typeof from === 'string' && typeof to === 'string' ? {from, to} : null;
+const getManifestTexts = ({path, from, to}: PlannedChange): {readonly from: string; readonly to: string} | null =>
+	isManifestField(path) && typeof from === 'string' && typeof to === 'string' ? {from, to} : null;
 
 const diffLineStyles = {'-': 'before', '+': 'after', ' ': 'quiet', '@': 'quiet'} as const;
 
 const maxManifestDiffLines = 400;
 
 /** Returns a redacted line diff of a manifest change. Returns null for other fields, which fit on one line. */
-export function formatManifestChange(change: PlannedChange, redactor: Pick<Redactor, 'yaml'>): readonly StyledLine[] | null {
+export function formatManifestChange(
+	change: PlannedChange,
+	redactor: Pick<Redactor, 'yaml'>,
+): readonly StyledLine[] | null {
 	const texts = getManifestTexts(change);
 	if (texts === null) {
 		return null;
@@ -30,18 +34,41 @@ export function formatManifestChange(change: PlannedChange, redactor: Pick<Redac
 	const lines = diffLines(before, redactor.yaml(texts.to));
 	const formatLineCount = (text: string): string => formatCount(text.trimEnd().split('\n').length, 'line');
 	if (lines === null) {
-		return [createStyledLine(`${change.path}: ${formatLineCount(texts.from)} before, ${formatLineCount(texts.to)} after, too different to show line by line`, 'attention', true)];
+		return [
+			createStyledLine(
+				`${change.path}: ${formatLineCount(texts.from)} before, ${formatLineCount(texts.to)} after, ` +
+					'too different to show line by line',
+				'attention',
+				true,
+			),
+		];
 	}
 
 	return [
 		createStyledLine(`${change.path}:`, 'plain', true),
-		...lines.slice(0, maxManifestDiffLines).map(({mark, text}) => mark === '@' ? createStyledLine(text, 'quiet') : createStyledLine(`${mark} ${text}`, diffLineStyles[mark])),
-		...lines.length > maxManifestDiffLines ? [createStyledLine(`${formatCount(lines.length - maxManifestDiffLines, 'more line')} in the diff`, 'quiet')] : [],
+		...lines
+			.slice(0, maxManifestDiffLines)
+			.map(({mark, text}) =>
+				mark === '@'
+					? createStyledLine(text, 'quiet')
+					: createStyledLine(`${mark} ${text}`, diffLineStyles[mark]),
+			),
+		...(lines.length > maxManifestDiffLines
+			? [
+					createStyledLine(
+						`${formatCount(lines.length - maxManifestDiffLines, 'more line')} in the diff`,
+						'quiet',
+					),
+				]
+			: []),
 	];
 }
 
 /** Redacts both sides of a manifest change. Other changes are returned as they are. */
-export const redactPlannedChange = (change: PlannedChange, redactor: Pick<Redactor, 'yaml'>): {readonly from: JsonValue; readonly to: JsonValue} => {
+export const redactPlannedChange = (
+	change: PlannedChange,
+	redactor: Pick<Redactor, 'yaml'>,
+): {readonly from: JsonValue; readonly to: JsonValue} => {
 	const texts = getManifestTexts(change);
 	return texts === null ? change : {from: redactor.yaml(texts.from), to: redactor.yaml(texts.to)};
 };
@@ -50,20 +77,21 @@ export const redactPlannedChange = (change: PlannedChange, redactor: Pick<Redact
 export const summarizePlannedChange = (change: PlannedChange, redactor: Pick<Redactor, 'text'>): string => {
 	const {path, from, to} = change;
 	const texts = getManifestTexts(change);
-	return texts === null ? `${path}: ${redactor.text(JSON.stringify(from))} to ${redactor.text(JSON.stringify(to))}` : `${path}: ${formatCount(texts.from.length, 'character')} to ${texts.to.length}`;
+	return texts === null
+		? `${path}: ${redactor.text(JSON.stringify(from))} to ${redactor.text(JSON.stringify(to))}`
+		: `${path}: ${formatCount(texts.from.length, 'character')} to ${texts.to.length}`;
 };
 
 type FieldRedactor = Pick<Redactor, 'json' | 'fingerprint'>;
 
 /** In the result, `live` gives the current value of a field and `stored` the desired value. */
-export const redactPlannedResource = (redactor: FieldRedactor, {apiVersion, kind, live, wanted: desired}: PlannedObject): DriftRedactors => createDriftRedactors(redactor, {
-	apiVersion,
-	kind,
-	document: {value: desired},
-	live,
-});
+export const redactPlannedResource = (
+	redactor: FieldRedactor,
+	{apiVersion, kind, live, wanted: desired}: PlannedObject,
+): DriftRedactors => createDriftRedactors(redactor, {apiVersion, kind, document: {value: desired}, live});
 
-const formatFieldOwner = ({label, manager, time}: FieldOwner): string => `${label ?? manager ?? 'an unknown manager'}${time === null ? '' : `, ${time}`}`;
+const formatFieldOwner = ({label, manager, time}: FieldOwner): string =>
+	`${label ?? manager ?? 'an unknown manager'}${time === null ? '' : `, ${time}`}`;
 
 const fieldOutcomeLabels = {survives: 'not restored', fails: 'rejected', unknown: 'unknown'} as const;
 
@@ -72,33 +100,26 @@ const getFieldOutcomeLabel = ({outcome, live, wanted: desired}: PlannedField): s
 		return fieldOutcomeLabels[outcome];
 	}
 
-	return desired === null ? 'removed' : (live === null ? 'added' : 'changed');
+	return desired === null ? 'removed' : live === null ? 'added' : 'changed';
 };
 
 function formatPlannedField(field: PlannedField, redacted: DriftRedactors): readonly StyledLine[] {
 	const {path, live, wanted: desired, outcome, reason, owner, taken: isForced} = field;
 	const name = formatFieldPath(path);
-	const liveLines = live === null
-		? []
-		: formatDiffSide({
-			name,
-			value: redacted.live(path, live),
-			mark: '-',
-			first: true,
-		});
+	const liveLines =
+		live === null ? [] : formatDiffSide({name, value: redacted.live(path, live), mark: '-', first: true});
 	return [
 		...liveLines,
-		...desired === null
+		...(desired === null
 			? []
-			: formatDiffSide({
-				name,
-				value: redacted.stored(path, desired),
-				mark: '+',
-				first: live === null,
-			}),
-		...live === null && desired === null ? [createStyledLine(`    ${name}`, 'plain', true)] : [],
-		createStyledLine(`      ${getFieldOutcomeLabel(field)}${isForced ? ' by force' : ''}${owner === null ? '' : `; owned by ${formatFieldOwner(owner)}`}`, outcome === 'restored' && !isForced ? 'quiet' : 'attention'),
-		...outcome === 'restored' ? [] : [createStyledLine(`      ${reason}`, 'quiet')],
+			: formatDiffSide({name, value: redacted.stored(path, desired), mark: '+', first: live === null})),
+		...(live === null && desired === null ? [createStyledLine(`    ${name}`, 'plain', true)] : []),
+		createStyledLine(
+			`      ${getFieldOutcomeLabel(field)}${isForced ? ' by force' : ''}` +
+				`${owner === null ? '' : `; owned by ${formatFieldOwner(owner)}`}`,
+			outcome === 'restored' && !isForced ? 'quiet' : 'attention',
+		),
+		...(outcome === 'restored' ? [] : [createStyledLine(`      ${reason}`, 'quiet')]),
 	];
 }
 
@@ -119,7 +140,10 @@ export function formatPlannedFields(object: PlannedObject, redactor: FieldRedact
 }
 
 /** Returns the key of a manifest diff in a `FormattedPlan`. */
-export const getManifestDiffKey = ({object}: Pick<PlannedPatch, 'object'>, {path}: Pick<PlannedChange, 'path'>): string => `${object} ${path}`;
+export const getManifestDiffKey = (
+	{object}: Pick<PlannedPatch, 'object'>,
+	{path}: Pick<PlannedChange, 'path'>,
+): string => `${object} ${path}`;
 
 /**
  * A plan with formatted diffs, keyed by resource address or `getManifestDiffKey`. They are redacted in advance because
@@ -136,7 +160,9 @@ export function formatPlanDiffs(plan: Plan, redactor: FieldRedactor & Pick<Redac
 	for (const {patch} of plan.steps) {
 		for (const change of patch?.changes ?? []) {
 			const changed = formatManifestChange(change, redactor);
-			lines.push(...patch === null || changed === null ? [] : [[getManifestDiffKey(patch, change), changed] as const]);
+			lines.push(
+				...(patch === null || changed === null ? [] : [[getManifestDiffKey(patch, change), changed] as const]),
+			);
 		}
 	}
 
@@ -155,9 +181,16 @@ const resourceChangeLabels: ReadonlyArray<readonly [PlannedObject['change'], str
 /** Returns one line of resource counts by type of change. */
 export const summarizePlannedResources = (objects: readonly PlannedObject[]): string => {
 	const rejectedCount = objects.filter(({refusal}) => refusal !== null).length;
-	const count = (change: PlannedObject['change']): number => objects.filter(object => object.refusal === null && object.change === change).length;
+	const count = (change: PlannedObject['change']): number =>
+		objects.filter(object => object.refusal === null && object.change === change).length;
 	return [
-		...rejectedCount === 0 ? [] : [`${rejectedCount} rejected`],
-		...resourceChangeLabels.map(([change, label]) => ({number: count(change), clientDeadOverride: label})).filter(({number, clientDeadOverride: label}) => number > 0 || label === 'deleted' || label === 'created' || label === 'changed').map(({number, clientDeadOverride: label}) => `${number} ${label}`),
+		...(rejectedCount === 0 ? [] : [`${rejectedCount} rejected`]),
+		...resourceChangeLabels
+			.map(([change, label]) => ({number: count(change), clientDeadOverride: label}))
+			.filter(
+				({number, clientDeadOverride: label}) =>
+					number > 0 || label === 'deleted' || label === 'created' || label === 'changed',
+			)
+			.map(({number, clientDeadOverride: label}) => `${number} ${label}`),
 	].join(', ');
 };

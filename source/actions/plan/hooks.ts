@@ -3,30 +3,47 @@ import {compareText} from '../../shared/format.ts';
 
 const isRollbackEvent = (event: string): boolean => event === 'pre-rollback' || event === 'post-rollback';
 
-const compareHookOrder = (a: Hook, b: Hook): number => a.weight === b.weight ? compareText(a.name, b.name) : a.weight - b.weight;
+const compareHookOrder = (a: Hook, b: Hook): number =>
+	a.weight === b.weight ? compareText(a.name, b.name) : a.weight - b.weight;
 
 /** Returns the hooks for the given events in Helm's execution order: by event, then weight, then name. */
-export const listHooksForEvents = (release: Release | null, events: readonly string[]): ReadonlyArray<{readonly event: string; readonly hook: Hook}> => events.flatMap(event => (release?.hooks ?? [])
-	.filter(hook => hook.events.includes(event))
-	.toSorted(compareHookOrder)
-	.map(hook => ({event, hook})));
+export const listHooksForEvents = (
+	release: Release | null,
+	events: readonly string[],
+): ReadonlyArray<{readonly event: string; readonly hook: Hook}> =>
+	events.flatMap(event =>
+		(release?.hooks ?? [])
+			.filter(hook => hook.events.includes(event))
+			.toSorted(compareHookOrder)
+			.map(hook => ({event, hook})),
+	);
 
-export const listRollbackHooks = (target: Release | null): ReadonlyArray<{readonly event: string; readonly hook: Hook}> => listHooksForEvents(target, ['pre-rollback', 'post-rollback']);
+export const listRollbackHooks = (
+	target: Release | null,
+): ReadonlyArray<{readonly event: string; readonly hook: Hook}> =>
+	listHooksForEvents(target, ['pre-rollback', 'post-rollback']);
 
 export const isRollbackHook = ({events}: Hook): boolean => events.some(event => isRollbackEvent(event));
 
 /** `before-hook-creation` is also Helm's default for a hook without a delete policy. */
-export const isDeletedBeforeCreation = ({deletePolicies: policies}: Hook): boolean => policies.length === 0 || policies.includes('before-hook-creation');
+export const isDeletedBeforeCreation = ({deletePolicies: policies}: Hook): boolean =>
+	policies.length === 0 || policies.includes('before-hook-creation');
 
 /** Example: `pre-rollback Job/migrate`. */
 export const formatHookLabel = (event: string, {kind, name}: Hook): string => `${event} ${kind}/${name}`;
 
-const hasHookStarted = ({lastRun: {phase, startedAt}}: Hook): boolean => startedAt !== null || (phase !== '' && phase !== 'Unknown');
+const hasHookStarted = ({lastRun: {phase, startedAt}}: Hook): boolean =>
+	startedAt !== null || (phase !== '' && phase !== 'Unknown');
 
 /**
  * Lists install and upgrade hooks that may have run. A rollback does not revert their effects, such as data migrations.
  * Helm stores a hook's success only with its next write, so any sign of a run counts.
  */
-export const listStartedHooks = (release: Release | null): readonly string[] => (release?.hooks ?? [])
-	.filter(hook => hasHookStarted(hook))
-	.flatMap(hook => hook.events.filter(event => ['pre-upgrade', 'post-upgrade', 'pre-install', 'post-install'].includes(event)).map(event => formatHookLabel(event, hook)));
+export const listStartedHooks = (release: Release | null): readonly string[] =>
+	(release?.hooks ?? [])
+		.filter(hook => hasHookStarted(hook))
+		.flatMap(hook =>
+			hook.events
+				.filter(event => ['pre-upgrade', 'post-upgrade', 'pre-install', 'post-install'].includes(event))
+				.map(event => formatHookLabel(event, hook)),
+		);

@@ -11,14 +11,21 @@ import type {Plan} from './types.ts';
 /**
  * Lists the records that Helm's uninstall deletes, oldest first, as our own deletions so that undo can recreate them.
  */
-const listUninstallRecordDeletions = ({action, release, cluster, prunes}: Plan): readonly PlannedPatch[] => action === 'uninstall'
-	? prunes.toReversed().map(({name}) => ({
-		subject: 'record',
-		object: formatRecordAddress({kind: release.driver === 'configmap' ? 'ConfigMap' : 'Secret', namespace: release.namespace ?? cluster.namespace, name}),
-		operation: 'delete',
-		changes: [],
-	}))
-	: [];
+const listUninstallRecordDeletions = ({action, release, cluster, prunes}: Plan): readonly PlannedPatch[] =>
+	action === 'uninstall'
+		? prunes
+				.toReversed()
+				.map(({name}) => ({
+					subject: 'record',
+					object: formatRecordAddress({
+						kind: release.driver === 'configmap' ? 'ConfigMap' : 'Secret',
+						namespace: release.namespace ?? cluster.namespace,
+						name,
+					}),
+					operation: 'delete',
+					changes: [],
+				}))
+		: [];
 
 export const serializeBackupPlan = (plan: Plan): string => {
 	const {action, digest, release, cluster, steps} = plan;
@@ -27,7 +34,7 @@ export const serializeBackupPlan = (plan: Plan): string => {
 		digest,
 		release: {namespace: release.namespace ?? cluster.namespace, name: release.name, driver: release.driver},
 		cluster: {context: cluster.context, server: cluster.server, uid: cluster.uid},
-		writes: [...listUninstallRecordDeletions(plan), ...steps.flatMap(({patch}) => patch === null ? [] : [patch])],
+		writes: [...listUninstallRecordDeletions(plan), ...steps.flatMap(({patch}) => (patch === null ? [] : [patch]))],
 	};
 	return `${JSON.stringify({format: backupFormat, ...saved}, null, '\t')}\n`;
 };
@@ -45,9 +52,13 @@ export type LocalBackup = {
 };
 
 /** If the plan is unreadable, falls back to the backup ID, which ends with the release's namespace and name. */
-export const isBackupOfRelease = ({id, plan}: Pick<LocalBackup, 'id' | 'plan'>, {namespace, name}: {readonly namespace: string; readonly name: string}): boolean => plan === null
-	? id.endsWith(`-${namespace}-${name}`)
-	: plan.release.name === name && plan.release.namespace === namespace;
+export const isBackupOfRelease = (
+	{id, plan}: Pick<LocalBackup, 'id' | 'plan'>,
+	{namespace, name}: {readonly namespace: string; readonly name: string},
+): boolean =>
+	plan === null
+		? id.endsWith(`-${namespace}-${name}`)
+		: plan.release.name === name && plan.release.namespace === namespace;
 
 /** The backup file that stores the diagnosis made before the action. */
 export const diagnosisFileName = '_seen.json';
@@ -68,7 +79,11 @@ export type SavedDiagnosis = {
 	readonly time: string;
 	readonly verdict: LockVerdict | string;
 	readonly findings: readonly SavedFinding[];
-	readonly recommended: {readonly title: string; readonly command: string | null; readonly needs: string | null} | null;
+	readonly recommended: {
+		readonly title: string;
+		readonly command: string | null;
+		readonly needs: string | null;
+	} | null;
 	/** The recommended rollback target and the revisions that were skipped. */
 	readonly target: Recommendation;
 };
@@ -84,38 +99,56 @@ export const toSavedDiagnosis = ({verdict, findings, recommended, target}: Triag
 		meaning,
 		evidence: evidence.map(({what, where, seen}) => ({what, where, seen})),
 	})),
-	recommended: recommended === null ? null : {title: recommended.title, command: recommended.command, needs: recommended.needs},
+	recommended:
+		recommended === null
+			? null
+			: {title: recommended.title, command: recommended.command, needs: recommended.needs},
 	target: {revision: target.revision, why: target.why, passedOver: target.passedOver},
 });
 
 export const serializeSavedDiagnosis = (seen: SavedDiagnosis): string => `${JSON.stringify(seen, null, '\t')}\n`;
 
-const hasStringFields = (value: JsonValue, ...keys: readonly string[]): boolean => isMapping(value) && keys.every(key => typeof value[key] === 'string');
+const hasStringFields = (value: JsonValue, ...keys: readonly string[]): boolean =>
+	isMapping(value) && keys.every(key => typeof value[key] === 'string');
 
 const isStringOrNull = (value: JsonValue | undefined): boolean => value === null || typeof value === 'string';
 
 const getArrayField = (value: JsonValue, key: string): readonly JsonValue[] | null => {
-	const list = isMapping(value) ? value[key] ?? null : null;
+	const list = isMapping(value) ? (value[key] ?? null) : null;
 	return isList(list) ? list : null;
 };
 
-const isSavedFinding = (value: JsonValue): boolean => hasStringFields(value, 'row', 'severity', 'confidence', 'title', 'meaning')
-	&& getArrayField(value, 'evidence')?.every(item => hasStringFields(item, 'what', 'where') && isMapping(item) && typeof item['seen'] === 'boolean') === true;
+const isSavedFinding = (value: JsonValue): boolean =>
+	hasStringFields(value, 'row', 'severity', 'confidence', 'title', 'meaning') &&
+	getArrayField(value, 'evidence')?.every(
+		item => hasStringFields(item, 'what', 'where') && isMapping(item) && typeof item['seen'] === 'boolean',
+	) === true;
 
 const isNumberOrNull = (value: JsonValue | undefined): boolean => value === null || typeof value === 'number';
 
-const isSavedRollbackTarget = (value: JsonValue): boolean => hasStringFields(value, 'why') && isMapping(value) && isNumberOrNull(value['revision'])
-	&& getArrayField(value, 'passedOver')?.every(item => hasStringFields(item, 'why') && isMapping(item) && typeof item['revision'] === 'number') === true;
+const isSavedRollbackTarget = (value: JsonValue): boolean =>
+	hasStringFields(value, 'why') &&
+	isMapping(value) &&
+	isNumberOrNull(value['revision']) &&
+	getArrayField(value, 'passedOver')?.every(
+		item => hasStringFields(item, 'why') && isMapping(item) && typeof item['revision'] === 'number',
+	) === true;
 
-const isSavedRecommendation = (value: JsonValue): boolean => value === null
-	|| (hasStringFields(value, 'title') && isMapping(value) && isStringOrNull(value['command']) && isStringOrNull(value['needs']));
+const isSavedRecommendation = (value: JsonValue): boolean =>
+	value === null ||
+	(hasStringFields(value, 'title') &&
+		isMapping(value) &&
+		isStringOrNull(value['command']) &&
+		isStringOrNull(value['needs']));
 
 /** Returns null if the file does not have the expected shape, for example after a manual edit. */
 export const parseSavedDiagnosis = (text: string): SavedDiagnosis | null => {
 	const value = parseJson(text);
-	return hasStringFields(value, 'time', 'verdict') && isMapping(value)
-		&& getArrayField(value, 'findings')?.every(finding => isSavedFinding(finding)) === true
-		&& isSavedRecommendation(value['recommended'] ?? null) && isSavedRollbackTarget(value['target'] ?? null)
-		? value as unknown as SavedDiagnosis
+	return hasStringFields(value, 'time', 'verdict') &&
+		isMapping(value) &&
+		getArrayField(value, 'findings')?.every(finding => isSavedFinding(finding)) === true &&
+		isSavedRecommendation(value['recommended'] ?? null) &&
+		isSavedRollbackTarget(value['target'] ?? null)
+		? (value as unknown as SavedDiagnosis)
 		: null;
 };

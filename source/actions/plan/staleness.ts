@@ -10,7 +10,10 @@ type RecordIdentity = Pick<PinnedRecord, 'name' | 'uid' | 'resourceVersion'>;
  * Describes how the release records changed since planning, one sentence per change. Records are matched by name, so a
  * different UID means that the record was recreated.
  */
-export const diffPinnedRecords = (pinned: readonly RecordIdentity[], latest: readonly RecordIdentity[]): readonly string[] => {
+export const diffPinnedRecords = (
+	pinned: readonly RecordIdentity[],
+	latest: readonly RecordIdentity[],
+): readonly string[] => {
 	const before = new Map(pinned.map(record => [record.name, record]));
 	const after = new Map(latest.map(record => [record.name, record]));
 	return [
@@ -32,9 +35,18 @@ export const diffPinnedRecords = (pinned: readonly RecordIdentity[], latest: rea
 
 /** Describes how the connected cluster differs from the one the plan was made for. */
 export const diffClusterIdentity = (planned: ClusterIdentity, latest: ClusterIdentity): readonly string[] => [
-	...planned.server === latest.server ? [] : [`The server changed from ${planned.server ?? 'unknown'} to ${latest.server ?? 'unknown'}.`],
-	...planned.context === latest.context ? [] : [`The context changed from ${planned.context ?? 'none'} to ${latest.context ?? 'none'}.`],
-	...planned.uid === latest.uid ? [] : [`This is a different cluster: namespace kube-system has UID ${latest.uid ?? 'unknown'}, not ${planned.uid ?? 'unknown'}.`],
+	...(planned.server === latest.server
+		? []
+		: [`The server changed from ${planned.server ?? 'unknown'} to ${latest.server ?? 'unknown'}.`]),
+	...(planned.context === latest.context
+		? []
+		: [`The context changed from ${planned.context ?? 'none'} to ${latest.context ?? 'none'}.`]),
+	...(planned.uid === latest.uid
+		? []
+		: [
+				`This is a different cluster: namespace kube-system has UID ${latest.uid ?? 'unknown'}, not ` +
+					`${planned.uid ?? 'unknown'}.`,
+			]),
 ];
 
 const diffPlannedFields = (before: PlannedObject, latest: PlannedObject): readonly string[] => {
@@ -42,13 +54,21 @@ const diffPlannedFields = (before: PlannedObject, latest: PlannedObject): readon
 		return [`${latest.address} was deleted and recreated.`];
 	}
 
-	const getChangedFields = ({fields}: PlannedObject): PlannedObject['fields'] => fields.filter(({outcome}) => outcome !== 'survives');
+	const getChangedFields = ({fields}: PlannedObject): PlannedObject['fields'] =>
+		fields.filter(({outcome}) => outcome !== 'survives');
 	const old = new Map(getChangedFields(before).map(field => [formatFieldPath(field.path), field.live]));
 	const names = new Set(getChangedFields(latest).map(({path}) => formatFieldPath(path)));
 	// Report only paths: a value may be a secret, and it cannot be redacted outside its resource.
 	return [
-		...getChangedFields(latest).filter(({path, live}) => !old.has(formatFieldPath(path)) || !isJsonEqual(old.get(formatFieldPath(path))!, live)).map(({path}) => `${formatFieldPath(path)} of ${latest.address} was modified.`),
-		...getChangedFields(before).filter(({path}) => !names.has(formatFieldPath(path))).map(({path}) => `${formatFieldPath(path)} of ${latest.address} now has the desired value.`),
+		...getChangedFields(latest)
+			.filter(
+				({path, live}) =>
+					!old.has(formatFieldPath(path)) || !isJsonEqual(old.get(formatFieldPath(path))!, live),
+			)
+			.map(({path}) => `${formatFieldPath(path)} of ${latest.address} was modified.`),
+		...getChangedFields(before)
+			.filter(({path}) => !names.has(formatFieldPath(path)))
+			.map(({path}) => `${formatFieldPath(path)} of ${latest.address} now has the desired value.`),
 	];
 };
 
@@ -58,9 +78,13 @@ const diffPlannedResources = (planned: Plan, latest: Plan): readonly string[] =>
 	return [
 		...latest.objects.flatMap(object => {
 			const old = before.get(object.address);
-			return old?.change === object.change ? diffPlannedFields(old, object) : [`${object.address}: the planned change was ${old?.change ?? 'none'} and is now ${object.change}.`];
+			return old?.change === object.change
+				? diffPlannedFields(old, object)
+				: [`${object.address}: the planned change was ${old?.change ?? 'none'} and is now ${object.change}.`];
 		}),
-		...planned.objects.filter(({address}) => !after.has(address)).map(({address}) => `${address} is no longer in either manifest.`),
+		...planned.objects
+			.filter(({address}) => !after.has(address))
+			.map(({address}) => `${address} is no longer in either manifest.`),
 	];
 };
 
@@ -68,18 +92,35 @@ const formatPlanCommand = ({steps}: Plan): string => quoteCommand(steps.find(({i
 
 /** Compares the planned patches to live resources. `diffPinnedRecords` covers release records. */
 const diffPlannedWrites = (planned: Plan, latest: Plan): readonly string[] => {
-	const indexWrites = ({steps}: Plan): ReadonlyMap<string, string> => new Map(steps.flatMap(({patch}) => patch?.subject === 'object' ? [[patch.object, JSON.stringify([patch.operation, patch.changes, patch.target.uid, patch.disowned])] as const] : []));
+	const indexWrites = ({steps}: Plan): ReadonlyMap<string, string> =>
+		new Map(
+			steps.flatMap(({patch}) =>
+				patch?.subject === 'object'
+					? [
+							[
+								patch.object,
+								JSON.stringify([patch.operation, patch.changes, patch.target.uid, patch.disowned]),
+							] as const,
+						]
+					: [],
+			),
+		);
 	const [before, after] = [indexWrites(planned), indexWrites(latest)];
-	return [...before.keys(), ...after.keys().filter(object => !before.has(object))].filter(object => before.get(object) !== after.get(object)).map(object => `The planned write to ${object} has changed.`);
+	return [...before.keys(), ...after.keys().filter(object => !before.has(object))]
+		.filter(object => before.get(object) !== after.get(object))
+		.map(object => `The planned write to ${object} has changed.`);
 };
 
 /** Describes how a plan differs from a freshly built one, one sentence per change. Empty if the digests match. */
-export const diffPlans = (planned: Plan, latest: Plan): readonly string[] => planned.digest === latest.digest
-	? []
-	: [
-		...diffClusterIdentity(planned.cluster, latest.cluster),
-		...diffPinnedRecords(planned.records, latest.records),
-		...diffPlannedResources(planned, latest),
-		...planned.objects.length === 0 ? diffPlannedWrites(planned, latest) : [],
-		...formatPlanCommand(planned) === formatPlanCommand(latest) ? [] : [`The command changed to ${formatPlanCommand(latest)}.`],
-	];
+export const diffPlans = (planned: Plan, latest: Plan): readonly string[] =>
+	planned.digest === latest.digest
+		? []
+		: [
+				...diffClusterIdentity(planned.cluster, latest.cluster),
+				...diffPinnedRecords(planned.records, latest.records),
+				...diffPlannedResources(planned, latest),
+				...(planned.objects.length === 0 ? diffPlannedWrites(planned, latest) : []),
+				...(formatPlanCommand(planned) === formatPlanCommand(latest)
+					? []
+					: [`The command changed to ${formatPlanCommand(latest)}.`]),
+			];

@@ -57,7 +57,10 @@ export type PlannedField = {
  * Why a write is expected to fail: a server-side apply `conflict`, a rejection shown by a dry run or known rule
  * (`refused`), an unconfirmed rejection (`may-be-refused`) or a missing permission (`may-not-write`).
  */
-export type ResourceRejection = {readonly code: 'conflict' | 'refused' | 'may-be-refused' | 'may-not-write'; readonly message: string};
+export type ResourceRejection = {
+	readonly code: 'conflict' | 'refused' | 'may-be-refused' | 'may-not-write';
+	readonly message: string;
+};
 
 export type PlannedObject = {
 	/** Example: `Deployment.apps/NAMESPACE/NAME`. */
@@ -124,7 +127,8 @@ export type Plan = {
 
 export type RollbackPlan = Plan & {readonly action: 'rollback'; readonly to: number; readonly policy: Policy};
 
-export const isRollbackPlan = (plan: Plan): plan is RollbackPlan => plan.action === 'rollback' && plan.to !== null && plan.policy !== null;
+export const isRollbackPlan = (plan: Plan): plan is RollbackPlan =>
+	plan.action === 'rollback' && plan.to !== null && plan.policy !== null;
 
 /** A release record's identity and version at planning time. */
 export type PinnedRecord = {
@@ -136,9 +140,12 @@ export type PinnedRecord = {
 
 type PlanWithBlockers = Pick<Plan, 'reasons'>;
 
-export const getUnacknowledgedBlockers = ({reasons}: PlanWithBlockers): readonly PlanBlocker[] => reasons.filter(({acknowledged}) => !acknowledged);
+export const getUnacknowledgedBlockers = ({reasons}: PlanWithBlockers): readonly PlanBlocker[] =>
+	reasons.filter(({acknowledged}) => !acknowledged);
 
 /** The codes are passed back in when the same plan is rebuilt. */
-export const getAcknowledgedCodes = ({reasons}: PlanWithBlockers): readonly string[] => reasons.filter(({acknowledged}) => acknowledged).map(({code}) => code);
+export const getAcknowledgedCodes = ({reasons}: PlanWithBlockers): readonly string[] =>
+	reasons.filter(({acknowledged}) => acknowledged).map(({code}) => code);
 
-export const getPlanVerdict = (reasons: readonly PlanBlocker[]): Plan['verdict'] => getUnacknowledgedBlockers({reasons}).length > 0 ? 'stop' : 'go';
+export const getPlanVerdict = (reasons: readonly PlanBlocker[]): Plan['verdict'] =>
+	getUnacknowledgedBlockers({reasons}).length > 0 ? 'stop' : 'go';

@@ -86,7 +86,7 @@ export const blockerCodes = [
 	'nothing-to-adopt',
 ] as const;
 
-export type BlockerCode = typeof blockerCodes[number];
+export type BlockerCode = (typeof blockerCodes)[number];
 
 /** Blockers that the user can override with `--acknowledge CODE`. All others must be fixed. */
 export const acknowledgeableBlockerCodes: ReadonlySet<BlockerCode> = new Set<BlockerCode>([
@@ -133,7 +133,11 @@ export type Blocker = {
 	readonly isFatal?: boolean;
 };
 
-export type RollbackCheck = (facts: RollbackFacts, changes: ManifestChanges, objects: readonly PlannedObject[]) => readonly Blocker[];
+export type RollbackCheck = (
+	facts: RollbackFacts,
+	changes: ManifestChanges,
+	objects: readonly PlannedObject[],
+) => readonly Blocker[];
 
 /** Adds whether the blocker can be acknowledged, and whether the user has done so. */
 export const toPlanBlocker = ({isFatal = false, ...blocker}: Blocker, acknowledged: readonly string[]): PlanBlocker => {

@@ -13,8 +13,11 @@ import type {DryRunResult, LiveHookResource} from './dry-run-result.ts';
 import {buildDesiredHook, listRetainedRollbackHooks} from './hook-objects.ts';
 
 /** A missing Helm binary or an unrecognized version becomes a blocker, so planning can continue. */
-export const findHelmForPlan = async ({helm}: Pick<Session, 'helm'>, signal: AbortSignal): Promise<Pick<RollbackFacts, 'helm' | 'helmProblem'>> => {
-	const found = await helm?.find(signal) ?? null;
+export const findHelmForPlan = async (
+	{helm}: Pick<Session, 'helm'>,
+	signal: AbortSignal,
+): Promise<Pick<RollbackFacts, 'helm' | 'helmProblem'>> => {
+	const found = (await helm?.find(signal)) ?? null;
 	if (found === null) {
 		return {helm: null, helmProblem: null};
 	}
@@ -25,14 +28,18 @@ export const findHelmForPlan = async ({helm}: Pick<Session, 'helm'>, signal: Abo
 export const planningInterruptedFailure = fail('interrupted', 'Planning was interrupted. Nothing was changed.');
 
 /** Fails with `interrupted` after an abort, because the plan may be based on incomplete data. */
-export const finishPlanning = <P>(plan: P | null, signal: AbortSignal): Result<P> => signal.aborted || plan === null ? planningInterruptedFailure : ok(plan);
+export const finishPlanning = <P>(plan: P | null, signal: AbortSignal): Result<P> =>
+	signal.aborted || plan === null ? planningInterruptedFailure : ok(plan);
 
 const maxConcurrentDryRuns = 12;
 
 /** A resource to dry-run, including the metadata that Helm adds. */
 type DryRunTarget = Pick<PlannedObject, 'address' | 'wanted'>;
 
-const toDryRunResult = (result: Result<DryRunApplyResult>, conflicts: Extract<DryRunResult, {kind: 'applied'}>['conflicts']): DryRunResult => {
+const toDryRunResult = (
+	result: Result<DryRunApplyResult>,
+	conflicts: Extract<DryRunResult, {kind: 'applied'}>['conflicts'],
+): DryRunResult => {
 	if (!result.ok) {
 		return {kind: 'not-tried', why: result.problem.message};
 	}
@@ -49,7 +56,9 @@ const toDryRunResult = (result: Result<DryRunApplyResult>, conflicts: Extract<Dr
 		}
 
 		case 'refused': {
-			return response.code === 'dry-run-forbidden' ? {kind: 'not-tried', why: `an admission webhook does not support dry runs: ${response.message}`} : response;
+			return response.code === 'dry-run-forbidden'
+				? {kind: 'not-tried', why: `an admission webhook does not support dry runs: ${response.message}`}
+				: response;
 		}
 	}
 };
@@ -58,16 +67,32 @@ const toDryRunResult = (result: Result<DryRunApplyResult>, conflicts: Extract<Dr
  * Applies without force to find conflicts. If there are any, retries with force to get the merged result and see
  * whether the server accepts it.
  */
-const dryRunResource = async (cluster: Cluster, {wanted: desired}: DryRunTarget, signal: AbortSignal): Promise<DryRunResult> => {
+const dryRunResource = async (
+	cluster: Cluster,
+	{wanted: desired}: DryRunTarget,
+	signal: AbortSignal,
+): Promise<DryRunResult> => {
 	const unforced = await cluster.dryRunApply({object: desired, force: false, manager: 'helm'}, signal);
 	return unforced.ok && unforced.value.kind === 'conflict'
-		? toDryRunResult(await cluster.dryRunApply({object: desired, force: true, manager: 'helm'}, signal), unforced.value.conflicts)
+		? toDryRunResult(
+				await cluster.dryRunApply({object: desired, force: true, manager: 'helm'}, signal),
+				unforced.value.conflicts,
+			)
 		: toDryRunResult(unforced, []);
 };
 
 /** Runs a server-side dry run for each resource. Without an API server, as in a dump, every result is `not-tried`. */
-export async function * dryRunResources(cluster: Cluster, targets: readonly DryRunTarget[], signal: AbortSignal): AsyncGenerator<ProgressStep, ReadonlyMap<string, DryRunResult>, void> {
-	const dryRuns = mapConcurrently(targets, maxConcurrentDryRuns, async target => dryRunResource(cluster, target, signal), () => signal.aborted);
+export async function* dryRunResources(
+	cluster: Cluster,
+	targets: readonly DryRunTarget[],
+	signal: AbortSignal,
+): AsyncGenerator<ProgressStep, ReadonlyMap<string, DryRunResult>, void> {
+	const dryRuns = mapConcurrently(
+		targets,
+		maxConcurrentDryRuns,
+		async target => dryRunResource(cluster, target, signal),
+		() => signal.aborted,
+	);
 	for (;;) {
 		const step = await dryRuns.next();
 		if (!step.done) {
@@ -75,10 +100,12 @@ export async function * dryRunResources(cluster: Cluster, targets: readonly DryR
 			continue;
 		}
 
-		return new Map(targets.flatMap(({address}, index) => {
-			const result = step.value[index];
-			return result === null || result === undefined ? [] : [[address, result] as const];
-		}));
+		return new Map(
+			targets.flatMap(({address}, index) => {
+				const result = step.value[index];
+				return result === null || result === undefined ? [] : [[address, result] as const];
+			}),
+		);
 	}
 }
 
@@ -108,9 +135,16 @@ const toKnownResource = (response: Result<ResourceLookup>, {kind}: AddressedReso
  * Reads live resources, keyed by address, and registers their secrets with the redactor. A resource that cannot be read
  * is unknown, never absent.
  */
-export const readResourcesByAddress = async (objects: readonly AddressedResource[], cluster: Cluster, redactor: Redactor, signal: AbortSignal): Promise<ReadonlyMap<string, MaybeKnown<JsonValue>>> => {
+export const readResourcesByAddress = async (
+	objects: readonly AddressedResource[],
+	cluster: Cluster,
+	redactor: Redactor,
+	signal: AbortSignal,
+): Promise<ReadonlyMap<string, MaybeKnown<JsonValue>>> => {
 	const responses = await cluster.read(objects, signal);
-	const live = new Map(objects.map((object, index) => [object.address, toKnownResource(responses[index]!, object)] as const));
+	const live = new Map(
+		objects.map((object, index) => [object.address, toKnownResource(responses[index]!, object)] as const),
+	);
 	for (const found of live.values()) {
 		if (found.known && found.value !== null) {
 			redactor.learnJson(found.value);
@@ -124,25 +158,53 @@ export const readResourcesByAddress = async (objects: readonly AddressedResource
 type RollbackHookFacts = Parameters<typeof listRetainedRollbackHooks>[0] & Parameters<typeof getRollbackApplyMethod>[0];
 
 /** Runs a server-side dry run for each hook resource that already exists. */
-export const dryRunExistingHooks = async (cluster: Cluster, objects: readonly ManifestObject[], live: ReadonlyMap<string, MaybeKnown<JsonValue>>, signal: AbortSignal): Promise<ReadonlyMap<string, DryRunResult>> => {
+export const dryRunExistingHooks = async (
+	cluster: Cluster,
+	objects: readonly ManifestObject[],
+	live: ReadonlyMap<string, MaybeKnown<JsonValue>>,
+	signal: AbortSignal,
+): Promise<ReadonlyMap<string, DryRunResult>> => {
 	const existing = objects.filter(({address}) => {
 		const found = live.get(address);
 		return found?.known === true && found.value !== null;
 	});
-	return drainSteps(dryRunResources(cluster, existing.map(object => ({address: object.address, wanted: buildDesiredHook(object)})), signal));
+	return drainSteps(
+		dryRunResources(
+			cluster,
+			existing.map(object => ({address: object.address, wanted: buildDesiredHook(object)})),
+			signal,
+		),
+	);
 };
 
 /**
  * Reads resources left by earlier hook runs that could conflict with the target revision's hooks. With server-side
  * apply, also dry-runs each hook against the existing resource.
  */
-export const readExistingHookResources = async (cluster: Cluster, facts: RollbackHookFacts, redactor: Redactor, signal: AbortSignal): Promise<RollbackFacts['hookObjects']> => {
-	const objects = new Map(listRetainedRollbackHooks(facts).map(({object}) => [object.address, object])).values().toArray();
+export const readExistingHookResources = async (
+	cluster: Cluster,
+	facts: RollbackHookFacts,
+	redactor: Redactor,
+	signal: AbortSignal,
+): Promise<RollbackFacts['hookObjects']> => {
+	const objects = new Map(listRetainedRollbackHooks(facts).map(({object}) => [object.address, object]))
+		.values()
+		.toArray();
 	if (objects.length === 0) {
 		return new Map();
 	}
 
 	const live = await readResourcesByAddress(objects, cluster, redactor, signal);
-	const dryRunResults = getRollbackApplyMethod(facts) === 'ssa' ? await dryRunExistingHooks(cluster, objects, live, signal) : new Map<string, DryRunResult>();
-	return new Map(live.entries().map(([address, found]): readonly [string, LiveHookResource] => [address, {live: found, dryRunResult: dryRunResults.get(address) ?? null}]));
+	const dryRunResults =
+		getRollbackApplyMethod(facts) === 'ssa'
+			? await dryRunExistingHooks(cluster, objects, live, signal)
+			: new Map<string, DryRunResult>();
+	return new Map(
+		live
+			.entries()
+			.map(([address, found]): readonly [string, LiveHookResource] => [
+				address,
+				{live: found, dryRunResult: dryRunResults.get(address) ?? null},
+			]),
+	);
 };

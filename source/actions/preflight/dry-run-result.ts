@@ -13,7 +13,12 @@ export type DryRunConflict = {readonly manager: string; readonly subresource: st
  */
 export type DryRunResult =
 	| {readonly kind: 'applied'; readonly value: JsonValue; readonly conflicts: readonly DryRunConflict[]}
-	| {readonly kind: 'refused'; readonly code: 'dry-run-forbidden' | 'invalid' | 'forbidden' | 'not-found' | 'other'; readonly message: string; readonly verb: string | null}
+	| {
+			readonly kind: 'refused';
+			readonly code: 'dry-run-forbidden' | 'invalid' | 'forbidden' | 'not-found' | 'other';
+			readonly message: string;
+			readonly verb: string | null;
+	  }
 	| {readonly kind: 'not-tried'; readonly why: string};
 
 /** A live hook resource and the result of a dry-run apply over it, which is null if no dry run was made. */
@@ -22,11 +27,18 @@ export type LiveHookResource = {readonly live: MaybeKnown<JsonValue>; readonly d
 type RejectedDryRun = Extract<DryRunResult, {readonly kind: 'refused'}>;
 
 /** API server errors about immutable fields, which apply to every apply method. */
-const immutableErrorPattern = /field is immutable|is immutable (?:after|when)|may not be changed|updates to .* are forbidden|can not be less than|can't be changed|cannot be changed|immutable field/iv;
+const immutableErrorPattern =
+	/field is immutable|is immutable (?:after|when)|may not be changed|updates to .* are forbidden|can not be less than|can't be changed|cannot be changed|immutable field/iv;
 
-const toPermissionRejection = ({message, verb}: RejectedDryRun): ResourceRejection => ({code: 'may-not-write', message: `You lack permission to ${verb!}, and Helm uses your credentials: ${message}`});
+const toPermissionRejection = ({message, verb}: RejectedDryRun): ResourceRejection => ({
+	code: 'may-not-write',
+	message: `You lack permission to ${verb!}, and Helm uses your credentials: ${message}`,
+});
 
-const toServerRejection = ({message}: RejectedDryRun): ResourceRejection => ({code: 'refused', message: `The API server rejected the dry run: ${message}`});
+const toServerRejection = ({message}: RejectedDryRun): ResourceRejection => ({
+	code: 'refused',
+	message: `The API server rejected the dry run: ${message}`,
+});
 
 /**
  * Predicts from a rejected server-side dry run whether Helm's write will fail. Returns null if the result is
@@ -35,7 +47,11 @@ const toServerRejection = ({message}: RejectedDryRun): ResourceRejection => ({co
  * policy, quota, webhook and immutable-field errors carry over. Client-side creation does not need the patch
  * permission.
  */
-export const inferRejectionFromDryRun = (dryRunResult: DryRunResult | undefined, method: HelmApplyMethod, exists: boolean): ResourceRejection | null => {
+export const inferRejectionFromDryRun = (
+	dryRunResult: DryRunResult | undefined,
+	method: HelmApplyMethod,
+	exists: boolean,
+): ResourceRejection | null => {
 	if (dryRunResult?.kind !== 'refused') {
 		return null;
 	}
@@ -55,13 +71,18 @@ export const inferRejectionFromDryRun = (dryRunResult: DryRunResult | undefined,
 		}
 
 		case 'invalid': {
-			return method === 'ssa' || (exists ? immutableErrorPattern.test(message) : message.includes(' is invalid: ')) ? toServerRejection(dryRunResult) : null;
+			return method === 'ssa' ||
+				(exists ? immutableErrorPattern.test(message) : message.includes(' is invalid: '))
+				? toServerRejection(dryRunResult)
+				: null;
 		}
 
 		case 'not-found':
 		case 'other': {
 			// A kind that is not served has its own blocker.
-			return method === 'ssa' && !message.startsWith('no matches for kind') ? toServerRejection(dryRunResult) : null;
+			return method === 'ssa' && !message.startsWith('no matches for kind')
+				? toServerRejection(dryRunResult)
+				: null;
 		}
 	}
 };

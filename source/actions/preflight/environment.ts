@@ -14,38 +14,68 @@ const lockVerdictMessages = {
  * (verified on Helm 3 and 4). A lock stays held despite `--client-dead` if its client was seen running.
  */
 export const checkActiveLock = ({lock, clientDead}: Pick<RollbackFacts, 'lock' | 'clientDead'>): readonly Blocker[] => {
-	if (lock === null || lock.verdict === 'none' || lock.verdict === 'stale' || (clientDead !== null && lock.verdict !== 'held')) {
+	if (
+		lock === null ||
+		lock.verdict === 'none' ||
+		lock.verdict === 'stale' ||
+		(clientDead !== null && lock.verdict !== 'held')
+	) {
 		return [];
 	}
 
-	return [{
-		code: 'lock-not-stale',
-		message: `Revision ${lock.revision} locks the release, and ${lockVerdictMessages[lock.verdict]}.${lock.reasons.map(reason => ` ${reason}`).join('')}${lock.reasons.some(reason => reason.includes('--client-dead')) ? '' : ' If you know that the client has stopped, pass --client-dead REASON.'}`,
-		object: null,
-	}];
+	return [
+		{
+			code: 'lock-not-stale',
+			message:
+				`Revision ${lock.revision} locks the release, and ${lockVerdictMessages[lock.verdict]}.` +
+				`${lock.reasons.map(reason => ` ${reason}`).join('')}` +
+				`${lock.reasons.some(reason => reason.includes('--client-dead')) ? '' : ' If you know that the client has stopped, pass --client-dead REASON.'}`,
+			object: null,
+		},
+	];
 };
 
 /**
  * A controller or Terraform can revert manual changes within minutes. The user can acknowledge this after pausing it.
  */
-export const checkManagedByOtherTool = ({owners}: Pick<RollbackFacts, 'owners'>): readonly Blocker[] => owners.map(({tool, mark, where}) => ({
-	code: 'owned-elsewhere' as const,
-	message: `${toolDisplayNames[tool]} manages this release (${mark} in ${where}) and reverts manual changes. Change its source instead, or first ${pauseInstructions[tool]}, then acknowledge this blocker and confirm with the tool's name.`,
-	object: tool,
-}));
+export const checkManagedByOtherTool = ({owners}: Pick<RollbackFacts, 'owners'>): readonly Blocker[] =>
+	owners.map(({tool, mark, where}) => ({
+		code: 'owned-elsewhere' as const,
+		message:
+			`${toolDisplayNames[tool]} manages this release (${mark} in ${where}) and reverts manual changes. ` +
+			`Change its source instead, or first ${pauseInstructions[tool]}, then acknowledge this blocker and ` +
+			`confirm with the tool's name.`,
+		object: tool,
+	}));
 
 /** Helm takes no lock for an uninstall, so a recent `uninstalling` record may mean that one is still running. */
-export const checkUninstallInProgress = ({history, now, staleAfter, clientDead}: Pick<RollbackFacts, 'history' | 'now' | 'staleAfter' | 'clientDead'>): readonly Blocker[] => {
+export const checkUninstallInProgress = ({
+	history,
+	now,
+	staleAfter,
+	clientDead,
+}: Pick<RollbackFacts, 'history' | 'now' | 'staleAfter' | 'clientDead'>): readonly Blocker[] => {
 	const newest = findNewestRecord(history);
 	if (newest?.status !== 'uninstalling' || clientDead !== null) {
 		return [];
 	}
 
-	const changed = [newest.created, ...newest.record.object.writers.map(({time}) => time)].filter(time => time !== null).map(time => Date.parse(time));
+	const changed = [newest.created, ...newest.record.object.writers.map(({time}) => time)]
+		.filter(time => time !== null)
+		.map(time => Date.parse(time));
 	const age = now === null || changed.length === 0 ? null : (now - Math.max(...changed)) / 1000;
 	return age !== null && age >= staleAfter
 		? []
-		: [{code: 'uninstall-may-run', message: `Revision ${newest.revision} is being uninstalled${age === null ? '' : ` (updated ${Math.max(0, Math.round(age))} s ago)`}. If the uninstall is still running, it will delete the restored resources.`, object: null}];
+		: [
+				{
+					code: 'uninstall-may-run',
+					message:
+						`Revision ${newest.revision} is being ` +
+						`uninstalled${age === null ? '' : ` (updated ${Math.max(0, Math.round(age))} s ago)`}. ` +
+						'If the uninstall is still running, it will delete the restored resources.',
+					object: null,
+				},
+			];
 };
 
 /**
@@ -53,10 +83,23 @@ export const checkUninstallInProgress = ({history, now, staleAfter, clientDead}:
  * (verified with 3.22.0 after 4.3.1).
  */
 export const checkApplyMethodPreserved: RollbackCheck = ({helm, history, to}) => {
-	const touched = [findStoredRevision(history, history.believed.last), findStoredRevision(history, history.believed.deployed), findStoredRevision(history, to)];
+	const touched = [
+		findStoredRevision(history, history.believed.last),
+		findStoredRevision(history, history.believed.deployed),
+		findStoredRevision(history, to),
+	];
 	const affected = touched.find(revision => revision !== null && revision.applyMethod !== null);
 	return helm?.major === 3 && affected
-		? [{code: 'helm3-drops-apply-method', message: `Helm 4 created revision ${affected.revision} (apply_method ${affected.applyMethod}). Helm ${helm.version} permanently drops that field, so the next Helm 4 upgrade will use client-side apply. Use Helm 4 if you can.`, object: null}]
+		? [
+				{
+					code: 'helm3-drops-apply-method',
+					message:
+						`Helm 4 created revision ${affected.revision} (apply_method ${affected.applyMethod}). ` +
+						`Helm ${helm.version} permanently drops that field, so the next Helm 4 upgrade will use ` +
+						'client-side apply. Use Helm 4 if you can.',
+					object: null,
+				},
+			]
 		: [];
 };
 
@@ -64,43 +107,94 @@ export const checkApplyMethodPreserved: RollbackCheck = ({helm, history, to}) =>
 export const checkSequencingPreserved: RollbackCheck = ({history, to}) => {
 	const touched = [findStoredRevision(history, history.believed.last), findStoredRevision(history, to)];
 	const affected = touched.find(revision => revision?.record.decoded?.release?.sequenced === true);
-	return affected ? [{code: 'helm-drops-sequence', message: `Revision ${affected.revision} used resource sequencing from an unreleased Helm build. This Helm applies all resources at once and drops the sequencing marker.`, object: null}] : [];
+	return affected
+		? [
+				{
+					code: 'helm-drops-sequence',
+					message:
+						`Revision ${affected.revision} used resource sequencing from an unreleased Helm build. ` +
+						'This Helm applies all resources at once and drops the sequencing marker.',
+					object: null,
+				},
+			]
+		: [];
 };
 
 /**
  * Helm detects the conflict only after writing its record, leaving the last revision superseded and the new one failed
  * (verified on 4.3.1). Helm 3 has no such flag.
  */
-export const checkForceConflictsSupported: RollbackCheck = facts => facts.policy.forceConflicts.value && getRollbackApplyMethod(facts) !== 'ssa'
-	? [{code: 'force-not-server-side', message: `--force-conflicts requires server-side apply, but this rollback uses client-side apply${facts.helm?.major === 3 ? ', as Helm 3 always does' : `, as revision ${facts.to} did`}. Helm would create a revision and then fail.`, object: null}]
-	: [];
+export const checkForceConflictsSupported: RollbackCheck = facts =>
+	facts.policy.forceConflicts.value && getRollbackApplyMethod(facts) !== 'ssa'
+		? [
+				{
+					code: 'force-not-server-side',
+					message:
+						'--force-conflicts requires server-side apply, but this rollback uses client-side ' +
+						`apply${facts.helm?.major === 3 ? ', as Helm 3 always does' : `, as revision ${facts.to} did`}. ` +
+						'Helm would create a revision and then fail.',
+					object: null,
+				},
+			]
+		: [];
 
-export const checkWaitForJobs = ({policy: {wait, waitForJobs}}: Pick<RollbackFacts, 'policy'>): readonly Blocker[] => waitForJobs.value && waitForJobs.source.kind === 'flag' && wait.value === 'hookOnly'
-	? [{code: 'jobs-without-wait', message: `--wait-for-jobs requires --wait=watcher or --wait=legacy, but the strategy is hookOnly (${formatPolicySource(wait.source)}). Helm would silently skip waiting for Jobs.`, object: null}]
-	: [];
+export const checkWaitForJobs = ({policy: {wait, waitForJobs}}: Pick<RollbackFacts, 'policy'>): readonly Blocker[] =>
+	waitForJobs.value && waitForJobs.source.kind === 'flag' && wait.value === 'hookOnly'
+		? [
+				{
+					code: 'jobs-without-wait',
+					message:
+						'--wait-for-jobs requires --wait=watcher or --wait=legacy, but the strategy is hookOnly ' +
+						`(${formatPolicySource(wait.source)}). Helm would silently skip waiting for Jobs.`,
+					object: null,
+				},
+			]
+		: [];
 
-export const checkHelmSupported = ({helm, helmProblem: helmError, backend}: Pick<RollbackFacts, 'helm' | 'helmProblem' | 'backend'>): readonly Blocker[] => {
+export const checkHelmSupported = ({
+	helm,
+	helmProblem: helmError,
+	backend,
+}: Pick<RollbackFacts, 'helm' | 'helmProblem' | 'backend'>): readonly Blocker[] => {
 	if (backend === 'folder') {
 		return [];
 	}
 
 	if (helm === null) {
 		const code = helmError?.code === 'helm-unsupported' ? 'helm-unsupported' : 'helm-missing';
-		return [{code, message: `${helmError?.message ?? 'Helm was not found.'} The command can be previewed but not run.${helmError?.hint === undefined || helmError.hint === null ? '' : ` ${helmError.hint}`}`, object: null, isFatal: true}];
+		return [
+			{
+				code,
+				message:
+					`${helmError?.message ?? 'Helm was not found.'} The command can be previewed but not run.` +
+					`${helmError?.hint === undefined || helmError.hint === null ? '' : ` ${helmError.hint}`}`,
+				object: null,
+				isFatal: true,
+			},
+		];
 	}
 
 	// Helm 2 talks to Tiller and cannot read these release records at all.
 	const isFatal = helm.major < 3;
-	const message = `This is Helm ${helm.version}. helm-triage supports Helm 3.14 or newer and Helm 4, so the plan may not match what this version does. `
-		+ `Choose another Helm with --helm PATH${isFatal ? '' : ', or continue with --acknowledge helm-unsupported'}.`;
+	const message =
+		`This is Helm ${helm.version}. helm-triage supports Helm 3.14 or newer and Helm 4, so the plan may not ` +
+		'match what this version does. ' +
+		`Choose another Helm with --helm PATH${isFatal ? '' : ', or continue with --acknowledge helm-unsupported'}.`;
 	return helm.supported ? [] : [{code: 'helm-unsupported', message, object: helm.path, isFatal}];
 };
 
-/** Helm 4.0 and 4.1 treat a resource under another apiVersion as a different resource: they update it, then delete it. */
-export const checkApiVersionDeletionBug: RollbackCheck = ({helm}, {changed, before}) => helm?.major === 4 && helm.minor < 2
-	? changed.filter(({address, apiVersion}) => before.get(address)?.apiVersion !== apiVersion).map(({address}): Blocker => ({
-		code: 'helm-unsupported',
-		message: `Helm ${helm.version} can delete ${address} because its apiVersion differs between the two revisions. Choose Helm 4.2 or newer with --helm PATH.`,
-		object: address,
-	}))
-	: [];
+/**
+ * Helm 4.0 and 4.1 treat a resource under another apiVersion as a different resource: they update it, then delete it.
+ */
+export const checkApiVersionDeletionBug: RollbackCheck = ({helm}, {changed, before}) =>
+	helm?.major === 4 && helm.minor < 2
+		? changed
+				.filter(({address, apiVersion}) => before.get(address)?.apiVersion !== apiVersion)
+				.map(({address}): Blocker => ({
+					code: 'helm-unsupported',
+					message:
+						`Helm ${helm.version} can delete ${address} because its apiVersion differs between the two ` +
+						'revisions. Choose Helm 4.2 or newer with --helm PATH.',
+					object: address,
+				}))
+		: [];

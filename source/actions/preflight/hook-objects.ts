@@ -14,7 +14,14 @@ export type RetainedHook = {readonly event: string; readonly hook: Hook; readonl
 /**
  * Lists, in execution order, rollback hook resources that an earlier run may have left behind. Empty with `--no-hooks`.
  */
-export const listRetainedRollbackHooks = ({history, to, policy, hooks, served, cluster}: Pick<RollbackFacts, 'history' | 'to' | 'policy' | 'hooks' | 'served' | 'cluster'>): readonly RetainedHook[] => {
+export const listRetainedRollbackHooks = ({
+	history,
+	to,
+	policy,
+	hooks,
+	served,
+	cluster,
+}: Pick<RollbackFacts, 'history' | 'to' | 'policy' | 'hooks' | 'served' | 'cluster'>): readonly RetainedHook[] => {
 	if (policy.noHooks.value) {
 		return [];
 	}
@@ -22,7 +29,11 @@ export const listRetainedRollbackHooks = ({history, to, policy, hooks, served, c
 	const objects = resolveManifestObjects(hooks, cluster.namespace, served.known ? served.value.kinds : null);
 	return listRollbackHooks(findStoredRevision(history, to)?.record.decoded?.release ?? null)
 		.filter(({hook}) => !isDeletedBeforeCreation(hook))
-		.flatMap(({event, hook}) => objects.filter(({kind, name}) => kind === hook.kind && name === hook.name).map(object => ({event, hook, object})));
+		.flatMap(({event, hook}) =>
+			objects
+				.filter(({kind, name}) => kind === hook.kind && name === hook.name)
+				.map(object => ({event, hook, object})),
+		);
 };
 
 /**
@@ -30,8 +41,10 @@ export const listRetainedRollbackHooks = ({history, to, policy, hooks, served, c
  * 4.3.1).
  */
 export const buildDesiredHook = ({document: {value}, namespace}: ManifestObject): JsonValue => {
-	const metadata = isMapping(value) ? value['metadata'] ?? null : null;
-	return isMapping(value) && isMapping(metadata) && namespace !== null ? {...value, metadata: {...metadata, namespace}} : value;
+	const metadata = isMapping(value) ? (value['metadata'] ?? null) : null;
+	return isMapping(value) && isMapping(metadata) && namespace !== null
+		? {...value, metadata: {...metadata, namespace}}
+		: value;
 };
 
 /** How an operation applies hooks. `leaves` describes the release state after a hook fails at the given event. */
@@ -43,14 +56,28 @@ export type HookExecution = {readonly method: HelmApplyMethod; readonly leaves: 
  */
 const getRollbackHookExecution = (facts: RollbackFacts): HookExecution => ({
 	method: getRollbackApplyMethod(facts),
-	leaves: event => `${event === 'pre-rollback' ? 'nothing is applied' : 'all resources are already applied'}, and the release stays pending-rollback`,
+	leaves: event =>
+		`${event === 'pre-rollback' ? 'nothing is applied' : 'all resources are already applied'}, and the ` +
+		'release stays pending-rollback',
 });
 
 const leftoverHookHint = 'Once the old hook has finished, save its logs and delete it, or skip hooks with --no-hooks.';
 
-const createHookFailureBlocker = ({event, object}: RetainedHook, {leaves: describeFailureState}: HookExecution, message: string): Blocker => ({code: 'hook-object-fails', message: `${message}: ${describeFailureState(event)}. ${leftoverHookHint}`, object: object.address});
+const createHookFailureBlocker = (
+	{event, object}: RetainedHook,
+	{leaves: describeFailureState}: HookExecution,
+	message: string,
+): Blocker => ({
+	code: 'hook-object-fails',
+	message: `${message}: ${describeFailureState(event)}. ${leftoverHookHint}`,
+	object: object.address,
+});
 
-const createHookSkippedBlocker = ({object}: RetainedHook, message: string): Blocker => ({code: 'hook-object-exists', message: `${message} ${leftoverHookHint}`, object: object.address});
+const createHookSkippedBlocker = ({object}: RetainedHook, message: string): Blocker => ({
+	code: 'hook-object-exists',
+	message: `${message} ${leftoverHookHint}`,
+	object: object.address,
+});
 
 const formatDeletePolicy = ({hook}: RetainedHook): string => `delete policy ${hook.deletePolicies.join(', ')}`;
 
@@ -61,14 +88,33 @@ const isAwaitedHook = ({object: {kind}}: RetainedHook): boolean => kind === 'Job
  * Server-side apply reuses an existing hook resource. Helm then checks its status, not whether it ran again (verified
  * on Helm 4.3.1).
  */
-const checkServerSideHook = (retained: RetainedHook, execution: HookExecution, live: JsonValue, {dryRunResult}: LiveHookResource): readonly Blocker[] => {
+const checkServerSideHook = (
+	retained: RetainedHook,
+	execution: HookExecution,
+	live: JsonValue,
+	{dryRunResult}: LiveHookResource,
+): readonly Blocker[] => {
 	const label = formatHookLabel(retained.event, retained.hook);
 	if (dryRunResult?.kind === 'refused') {
-		return [createHookFailureBlocker(retained, execution, `Hook ${label} still exists from an earlier run (${formatDeletePolicy(retained)}), and the API server rejects the update: ${dryRunResult.message}`)];
+		return [
+			createHookFailureBlocker(
+				retained,
+				execution,
+				`Hook ${label} still exists from an earlier run (${formatDeletePolicy(retained)}), and the API ` +
+					`server rejects the update: ${dryRunResult.message}`,
+			),
+		];
 	}
 
 	if (dryRunResult?.kind === 'applied' && dryRunResult.conflicts.length > 0) {
-		return [createHookFailureBlocker(retained, execution, `Hook ${label} will fail with a conflict, because ${dryRunResult.conflicts[0]!.manager} manages a resource with that name and --force-conflicts does not apply to hooks`)];
+		return [
+			createHookFailureBlocker(
+				retained,
+				execution,
+				`Hook ${label} will fail with a conflict, because ${dryRunResult.conflicts[0]!.manager} ` +
+					'manages a resource with that name and --force-conflicts does not apply to hooks',
+			),
+		];
 	}
 
 	if (!isAwaitedHook(retained)) {
@@ -77,15 +123,35 @@ const checkServerSideHook = (retained: RetainedHook, execution: HookExecution, l
 
 	switch (getLiveHookOutcome(live)) {
 		case 'succeeded': {
-			return [createHookSkippedBlocker(retained, `Hook ${label} will not run: a completed ${retained.object.kind} from an earlier run still exists (${formatDeletePolicy(retained)}). Server-side apply leaves it unchanged, and Helm treats the hook as successful.`)];
+			return [
+				createHookSkippedBlocker(
+					retained,
+					`Hook ${label} will not run: a completed ${retained.object.kind} from an earlier run still ` +
+						`exists (${formatDeletePolicy(retained)}). ` +
+						'Server-side apply leaves it unchanged, and Helm treats the hook as successful.',
+				),
+			];
 		}
 
 		case 'failed': {
-			return [createHookFailureBlocker(retained, execution, `Hook ${label} will fail immediately, because server-side apply reuses the failed ${retained.object.kind} from an earlier run (${formatDeletePolicy(retained)})`)];
+			return [
+				createHookFailureBlocker(
+					retained,
+					execution,
+					`Hook ${label} will fail immediately, because server-side apply reuses the failed ` +
+						`${retained.object.kind} from an earlier run (${formatDeletePolicy(retained)})`,
+				),
+			];
 		}
 
 		default: {
-			return [createHookSkippedBlocker(retained, `Hook ${label} will not run again: the ${retained.object.kind} from an earlier run has not finished (${formatDeletePolicy(retained)}). Helm will wait for it instead.`)];
+			return [
+				createHookSkippedBlocker(
+					retained,
+					`Hook ${label} will not run again: the ${retained.object.kind} from an earlier run has not ` +
+						`finished (${formatDeletePolicy(retained)}). Helm will wait for it instead.`,
+				),
+			];
 		}
 	}
 };
@@ -94,23 +160,59 @@ const checkServerSideHook = (retained: RetainedHook, execution: HookExecution, l
 const checkRepeatedHook = (retained: RetainedHook, execution: HookExecution): readonly Blocker[] => {
 	const label = formatHookLabel(retained.event, retained.hook);
 	if (execution.method === 'csa') {
-		return [createHookFailureBlocker(retained, execution, `Hook ${label} will fail, because its resource already exists after its pre-rollback run (${formatDeletePolicy(retained)})`)];
+		return [
+			createHookFailureBlocker(
+				retained,
+				execution,
+				`Hook ${label} will fail, because its resource already exists after its pre-rollback run ` +
+					`(${formatDeletePolicy(retained)})`,
+			),
+		];
 	}
 
-	return isAwaitedHook(retained) ? [createHookSkippedBlocker(retained, `Hook ${label} also runs at pre-rollback and leaves its ${retained.object.kind} behind (${formatDeletePolicy(retained)}). Server-side apply reuses it, so Helm reports success without a second run.`)] : [];
+	return isAwaitedHook(retained)
+		? [
+				createHookSkippedBlocker(
+					retained,
+					`Hook ${label} also runs at pre-rollback and leaves its ${retained.object.kind} behind ` +
+						`(${formatDeletePolicy(retained)}). Server-side apply reuses it, so Helm reports success ` +
+						'without a second run.',
+				),
+			]
+		: [];
 };
 
-export const checkExistingHookResource = (retained: RetainedHook, execution: HookExecution, found: LiveHookResource | undefined): readonly Blocker[] => {
+export const checkExistingHookResource = (
+	retained: RetainedHook,
+	execution: HookExecution,
+	found: LiveHookResource | undefined,
+): readonly Blocker[] => {
 	if (found === undefined || (found.live.known && found.live.value === null)) {
 		return [];
 	}
 
 	if (!found.live.known) {
-		return [{code: 'object-unread', message: `Could not check whether hook ${formatHookLabel(retained.event, retained.hook)} still exists from an earlier run (${formatDeletePolicy(retained)}). If it does, the hook will fail or be treated as successful without running.`, object: retained.object.address}];
+		return [
+			{
+				code: 'object-unread',
+				message:
+					`Could not check whether hook ${formatHookLabel(retained.event, retained.hook)} still exists ` +
+					`from an earlier run (${formatDeletePolicy(retained)}). ` +
+					'If it does, the hook will fail or be treated as successful without running.',
+				object: retained.object.address,
+			},
+		];
 	}
 
 	return execution.method === 'csa'
-		? [createHookFailureBlocker(retained, execution, `Hook ${formatHookLabel(retained.event, retained.hook)} will fail, because a resource with that name already exists (${formatDeletePolicy(retained)})`)]
+		? [
+				createHookFailureBlocker(
+					retained,
+					execution,
+					`Hook ${formatHookLabel(retained.event, retained.hook)} will fail, because a resource with ` +
+						`that name already exists (${formatDeletePolicy(retained)})`,
+				),
+			]
 		: checkServerSideHook(retained, execution, found.live.value, found);
 };
 
@@ -131,6 +233,8 @@ export const checkLeftoverRollbackHooks: RollbackCheck = facts => {
 		}
 
 		const blockers = checkExistingHookResource(firstRun, execution, facts.hookObjects.get(entry.object.address));
-		return blockers.length > 0 || entry.hook.deletePolicies.includes('hook-succeeded') ? [] : checkRepeatedHook(entry, execution);
+		return blockers.length > 0 || entry.hook.deletePolicies.includes('hook-succeeded')
+			? []
+			: checkRepeatedHook(entry, execution);
 	});
 };

@@ -2,13 +2,26 @@ import {filterLocationMismatches, isMisplacedRecord} from '../../release/history
 import {recommendRevision} from '../../release/history/rollback-target.ts';
 import type {History, Revision} from '../../release/history/types.ts';
 import type {PlannedObject} from '../plan/types.ts';
-import {findNewestRecord, findStoredRevision, validateRollbackArguments, type RollbackFacts} from '../rollback/facts.ts';
+import {
+	findNewestRecord,
+	findStoredRevision,
+	validateRollbackArguments,
+	type RollbackFacts,
+} from '../rollback/facts.ts';
 import type {Blocker, RollbackCheck} from './blocker.ts';
 
 /** Rejects names that Helm or a shell could misinterpret. */
 export const checkRollbackArguments: RollbackCheck = facts => {
 	const validationError = validateRollbackArguments(facts);
-	return validationError === null ? [] : [{code: 'bad-name', message: `Cannot build a safe Helm command: ${validationError}.`, object: facts.release.name}];
+	return validationError === null
+		? []
+		: [
+				{
+					code: 'bad-name',
+					message: `Cannot build a safe Helm command: ${validationError}.`,
+					object: facts.release.name,
+				},
+			];
 };
 
 /**
@@ -18,17 +31,37 @@ export const checkRollbackArguments: RollbackCheck = facts => {
 export const checkRollbackTarget: RollbackCheck = ({history, to, release}) => {
 	const target = findStoredRevision(history, to);
 	if (target === null) {
-		return [{code: 'target-missing', message: `Revision ${to} of ${release.name} does not exist. It was pruned, deleted or never created.`, object: null}];
+		return [
+			{
+				code: 'target-missing',
+				message: `Revision ${to} of ${release.name} does not exist. It was pruned, deleted or never created.`,
+				object: null,
+			},
+		];
 	}
 
 	const {record, fault: decodeError} = target;
 	if (record.decoded === null) {
-		return [{code: 'record-unread', message: `Revision ${to} could not be read, so the rollback cannot be previewed.`, object: record.object.name}];
+		return [
+			{
+				code: 'record-unread',
+				message: `Revision ${to} could not be read, so the rollback cannot be previewed.`,
+				object: record.object.name,
+			},
+		];
 	}
 
 	return record.decoded.ok && record.decoded.release !== null
 		? []
-		: [{code: 'target-undecodable', message: `Helm cannot read revision ${to} (${decodeError?.message ?? 'its record is corrupt'}) and will not roll back to it.`, object: record.object.name}];
+		: [
+				{
+					code: 'target-undecodable',
+					message:
+						`Helm cannot read revision ${to} (${decodeError?.message ?? 'its record is corrupt'}) and ` +
+						'will not roll back to it.',
+					object: record.object.name,
+				},
+			];
 };
 
 /**
@@ -41,27 +74,45 @@ export const checkLatestRecordDecodable: RollbackCheck = ({history}) => {
 		return [];
 	}
 
-	const {record: {object, decoded}, revision} = newest;
+	const {
+		record: {object, decoded},
+		revision,
+	} = newest;
 	const {name} = object;
 	if (decoded === null) {
-		return [{code: 'record-unread', message: `The latest release record, revision ${revision}, could not be read.`, object: name}];
+		return [
+			{
+				code: 'record-unread',
+				message: `The latest release record, revision ${revision}, could not be read.`,
+				object: name,
+			},
+		];
 	}
 
-	const message = `Helm cannot read the latest release record, revision ${revision}. It would reuse that number and fail with "release: already exists". Remove the record first with helm-triage repair --fix aside.`;
+	const message =
+		`Helm cannot read the latest release record, revision ${revision}. ` +
+		'It would reuse that number and fail with "release: already exists". ' +
+		'Remove the record first with helm-triage repair --fix aside.';
 	return [{code: 'newest-undecodable', message, object: name}];
 };
 
 /** Helm 3.22.0 and 4.3.1 panic on a record without `info` and may leave the release locked. */
 export const checkRollbackRecordInfo: RollbackCheck = ({history, to}) => {
 	const touched = new Set([history.believed.last, history.believed.deployed, to]);
-	return history.revisions.filter(({revision, record}) => revision !== null && touched.has(revision) && record.decoded?.release?.hasInfo === false).map(({revision, record}): Blocker => ({
-		code: 'record-without-info',
-		message: `The release record of revision ${revision} has no "info" field, which crashes Helm.`,
-		object: record.object.name,
-	}));
+	return history.revisions
+		.filter(
+			({revision, record}) =>
+				revision !== null && touched.has(revision) && record.decoded?.release?.hasInfo === false,
+		)
+		.map(({revision, record}): Blocker => ({
+			code: 'record-without-info',
+			message: `The release record of revision ${revision} has no "info" field, which crashes Helm.`,
+			object: record.object.name,
+		}));
 };
 
-const formatNamespacedName = (namespace: string | null, name: string): string => namespace === null ? name : `${namespace}/${name}`;
+const formatNamespacedName = (namespace: string | null, name: string): string =>
+	namespace === null ? name : `${namespace}/${name}`;
 
 /** If a record was moved or copied, Helm trusts its payload and changes the wrong namespace without an error. */
 export const checkMisplacedRecords = ({history}: Pick<RollbackFacts, 'history'>): readonly Blocker[] => {
@@ -70,30 +121,44 @@ export const checkMisplacedRecords = ({history}: Pick<RollbackFacts, 'history'>)
 		const {field, body, object: metadataValue} = filterLocationMismatches(mismatches)[0]!;
 		return {
 			code: 'record-elsewhere',
-			message: `Revision ${revision ?? '?'} has ${field} ${body} in its payload but ${metadataValue} in its metadata, so it was copied or restored from elsewhere. Helm would use the value in the payload.`,
+			message:
+				`Revision ${revision ?? '?'} has ${field} ${body} in its payload but ${metadataValue} in its ` +
+				'metadata, so it was copied or restored from elsewhere. Helm would use the value in the payload.',
 			object: formatNamespacedName(object.namespace, object.name),
 		};
 	});
 	const anomalies = history.anomalies.filter(({code}) => code === 'elsewhere');
-	return blockers.length > 0 ? blockers : anomalies.map(({message}): Blocker => ({code: 'record-elsewhere', message, object: null}));
+	return blockers.length > 0
+		? blockers
+		: anomalies.map(({message}): Blocker => ({code: 'record-elsewhere', message, object: null}));
 };
 
 /** True if the revision was working until the release was uninstalled, so its status does not indicate a failure. */
-const wasRunningUntilUninstall = (history: History, {revision, status}: Revision): boolean => (status === 'uninstalled' || status === 'uninstalling') && recommendRevision(history).revision === revision;
+const wasRunningUntilUninstall = (history: History, {revision, status}: Revision): boolean =>
+	(status === 'uninstalled' || status === 'uninstalling') && recommendRevision(history).revision === revision;
 
 /** Helm rolls back to any revision, even one that never succeeded. */
 export const checkTargetCompleted: RollbackCheck = ({history, to}) => {
 	const target = findStoredRevision(history, to);
-	if (target === null || target.completed === true || target.record.decoded?.ok !== true || wasRunningUntilUninstall(history, target)) {
+	if (
+		target === null ||
+		target.completed === true ||
+		target.record.decoded?.ok !== true ||
+		wasRunningUntilUninstall(history, target)
+	) {
 		return [];
 	}
 
 	const description = target.description === null ? '' : `: ${target.description.split('\n', 1)[0]!}`;
-	return [{
-		code: 'target-not-completed',
-		message: `${target.completed === false ? `Revision ${to} did not complete` : `Revision ${to} may never have completed`} (${target.status ?? 'no status'}${description}). Helm will apply its resources anyway.`,
-		object: null,
-	}];
+	return [
+		{
+			code: 'target-not-completed',
+			message:
+				`${target.completed === false ? `Revision ${to} did not complete` : `Revision ${to} may never have completed`} ` +
+				`(${target.status ?? 'no status'}${description}). Helm will apply its resources anyway.`,
+			object: null,
+		},
+	];
 };
 
 const isUntouched = ({change}: PlannedObject): boolean => change === 'same' || change === 'keep';
@@ -105,8 +170,20 @@ const isUntouched = ({change}: PlannedObject): boolean => change === 'same' || c
 export const checkNoOpRollback: RollbackCheck = ({history, to, current, target}, changes, objects) => {
 	const last = findStoredRevision(history, history.believed.last);
 	const isReadable = [...current, ...target].every(({content}) => content !== 'faulty');
-	const isSame = isReadable && changes.created.length + changes.changed.length + changes.dropped.length === 0 && objects.every(object => isUntouched(object));
+	const isSame =
+		isReadable &&
+		changes.created.length + changes.changed.length + changes.dropped.length === 0 &&
+		objects.every(object => isUntouched(object));
 	return last?.status === 'deployed' && isSame && findStoredRevision(history, to)?.record.decoded?.ok === true
-		? [{code: 'same-manifest', message: to === last.revision ? `Revision ${to} is already deployed.` : `Revision ${to} has the same manifest as deployed revision ${last.revision}, so no resources would change.`, object: null}]
+		? [
+				{
+					code: 'same-manifest',
+					message:
+						to === last.revision
+							? `Revision ${to} is already deployed.`
+							: `Revision ${to} has the same manifest as deployed revision ${last.revision}, so no resources would change.`,
+					object: null,
+				},
+			]
 		: [];
 };

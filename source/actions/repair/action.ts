@@ -28,11 +28,21 @@ const createRepairWriteSource = ({history, now, maxBytes}: RepairSourceOptions):
 		const from = patch.changes.find(({path}) => path === 'version')?.from;
 		const source = history.revisions.find(({revision, record}) => revision === from && record.decoded?.ok === true);
 		if (source === undefined) {
-			return fail('moved', `Cannot create ${patch.object}: its source revision no longer exists.`, 'The record was not created. Reload the release and try again.');
+			return fail(
+				'moved',
+				`Cannot create ${patch.object}: its source revision no longer exists.`,
+				'The record was not created. Reload the release and try again.',
+			);
 		}
 
 		const created = buildRevisionRecord(source.record, patch, now);
-		return created.ok ? ok(created.record) : fail('action-failed', `${patch.object} would be ${created.bytes} bytes, which exceeds the API server's size limit.`, 'The record was not created.');
+		return created.ok
+			? ok(created.record)
+			: fail(
+					'action-failed',
+					`${patch.object} would be ${created.bytes} bytes, which exceeds the API server's size limit.`,
+					'The record was not created.',
+				);
 	},
 });
 
@@ -48,20 +58,37 @@ const formatLogBackupName = (pod: string, container: string): string => `_log_${
  * Returns backup files with the logs of the Jobs that a plan deletes. Fails with `forbidden` if a log is unreadable,
  * unless the user acknowledged that.
  */
-const collectJobLogBackups = async ({cluster}: Pick<Session, 'cluster'>, plan: Plan, signal: AbortSignal): Promise<Result<readonly BackupFile[]>> => {
+const collectJobLogBackups = async (
+	{cluster}: Pick<Session, 'cluster'>,
+	plan: Plan,
+	signal: AbortSignal,
+): Promise<Result<readonly BackupFile[]>> => {
 	const files: BackupFile[] = [];
-	const isAcknowledged = plan.reasons.some(({code, acknowledged}) => code === 'log-unread' && acknowledged) && getUnacknowledgedBlockers(plan).length === 0;
+	const isAcknowledged =
+		plan.reasons.some(({code, acknowledged}) => code === 'log-unread' && acknowledged) &&
+		getUnacknowledgedBlockers(plan).length === 0;
 	for (const {patch} of plan.steps) {
-		if (cluster === null || patch?.subject !== 'object' || patch.operation !== 'delete' || patch.target.kind !== 'Job') {
+		if (
+			cluster === null ||
+			patch?.subject !== 'object' ||
+			patch.operation !== 'delete' ||
+			patch.target.kind !== 'Job'
+		) {
 			continue;
 		}
 
 		const {logs, isUnreadable: hasReadError} = await readJobLogs(cluster, patch.target, logBackupLimits, signal);
 		if (hasReadError && !isAcknowledged) {
-			return fail('forbidden', `Cannot back up the logs of ${patch.object}: they are no longer readable.`, 'Nothing was deleted. Review the updated plan.');
+			return fail(
+				'forbidden',
+				`Cannot back up the logs of ${patch.object}: they are no longer readable.`,
+				'Nothing was deleted. Review the updated plan.',
+			);
 		}
 
-		files.push(...logs.map(({pod, container, text}) => ({name: formatLogBackupName(pod, container), content: text})));
+		files.push(
+			...logs.map(({pod, container, text}) => ({name: formatLogBackupName(pod, container), content: text})),
+		);
 	}
 
 	return ok(files);
@@ -70,40 +97,64 @@ const collectJobLogBackups = async ({cluster}: Pick<Session, 'cluster'>, plan: P
 /** A confirmed repair plan and the options needed to rebuild it. */
 type RepairExecution = {readonly plan: Plan; readonly choice: RepairOptions};
 
-export async function * executeRepair(session: Session, {plan, choice}: RepairExecution, signal: AbortSignal): AsyncTask<WriteOutcome> {
-	const {release: {namespace, name}} = plan;
+export async function* executeRepair(
+	session: Session,
+	{plan, choice}: RepairExecution,
+	signal: AbortSignal,
+): AsyncTask<WriteOutcome> {
+	const {
+		release: {namespace, name},
+	} = plan;
 	const acknowledge = getAcknowledgedCodes(plan);
-	const loaded = yield * loadHistoryOrEmpty(session, plan.release, signal);
+	const loaded = yield* loadHistoryOrEmpty(session, plan.release, signal);
 	if (!loaded.ok) {
 		return loaded;
 	}
 
 	// Reloading the history is safe because each record is verified against the plan before it is written.
-	const source = createRepairWriteSource({history: loaded.value, now: session.clock.now(), maxBytes: session.maxDecodedBytes});
-	return yield * executeWrites(session, {
-		plan,
-		replan: replanSignal => planRepair(session, {
-			namespace,
-			name,
-			choice,
-			acknowledge,
-		}, replanSignal),
-		source,
-		beside: async verifiedPlan => collectJobLogBackups(session, verifiedPlan, signal),
-	}, signal);
+	const source = createRepairWriteSource({
+		history: loaded.value,
+		now: session.clock.now(),
+		maxBytes: session.maxDecodedBytes,
+	});
+	return yield* executeWrites(
+		session,
+		{
+			plan,
+			replan: replanSignal => planRepair(session, {namespace, name, choice, acknowledge}, replanSignal),
+			source,
+			beside: async verifiedPlan => collectJobLogBackups(session, verifiedPlan, signal),
+		},
+		signal,
+	);
 }
 
 type RepairRequest = {readonly kind: 'repair'; readonly choice: RepairOptions};
 
 const repairLabels: Readonly<Record<FixCode, string>> = {
-	labels: 'sync labels', deployed: 'keep one deployed', apis: 'map API versions', keep: 'keep resources', aside: 'remove record', 'hook-jobs': 'delete hook Jobs', finalizer: 'finalizer', prune: 'prune',
+	labels: 'sync labels',
+	deployed: 'keep one deployed',
+	apis: 'map API versions',
+	keep: 'keep resources',
+	aside: 'remove record',
+	'hook-jobs': 'delete hook Jobs',
+	finalizer: 'finalizer',
+	prune: 'prune',
 };
 
 const repairFlags: readonly Flag[] = [
 	{...defineChoiceFlag('fix', fixCodes, 'what to repair'), value: 'CODE'},
-	defineValueFlag('record REVISION', 'text', 'revision or name of the release record to remove, keep deployed or correct'),
+	defineValueFlag(
+		'record REVISION',
+		'text',
+		'revision or name of the release record to remove, keep deployed or correct',
+	),
 	defineChoiceFlag('believe', ['body', 'label'], 'which part of the record to trust, for --fix labels'),
-	defineValueFlag('object ADDRESS', 'list', 'resource such as Deployment.apps/NAMESPACE/NAME, for --fix keep, hook-jobs or finalizer; repeatable'),
+	defineValueFlag(
+		'object ADDRESS',
+		'list',
+		'resource such as Deployment.apps/NAMESPACE/NAME, for --fix keep, hook-jobs or finalizer; repeatable',
+	),
 	defineValueFlag('finalizer NAME', 'text', 'finalizer to remove, for --fix finalizer'),
 	defineBooleanFlag('in-place', 'edit the existing record instead of creating a revision, for --fix apis'),
 	defineValueFlag('keep N', 'text', 'number of revisions to keep, for --fix prune'),
@@ -128,15 +179,29 @@ const parseKeepLimit = (text: string | null): Result<number | null> => {
 	}
 
 	const limit = Number(text);
-	return /^\d{1,6}$/v.test(text) && limit > 0 ? ok(limit) : fail('usage', `"${text}" is not a valid number of revisions to keep.`, 'Pass a positive integer, such as --keep 10.');
+	return /^\d{1,6}$/v.test(text) && limit > 0
+		? ok(limit)
+		: fail(
+				'usage',
+				`"${text}" is not a valid number of revisions to keep.`,
+				'Pass a positive integer, such as --keep 10.',
+			);
 };
 
 /** Returns null without `--fix`, and a `usage` error if a flag is missing or does not apply to the selected repair. */
 const parseRepairChoice = (flags: FlagValues): Result<RepairOptions | null> => {
 	const fix = fixCodes.find(code => code === flags.text('fix')) ?? null;
-	const unexpectedFlag = fixSpecificFlags.find(name => flags.given(name) && (fix === null || !flagsByFix[fix].includes(name)));
+	const unexpectedFlag = fixSpecificFlags.find(
+		name => flags.given(name) && (fix === null || !flagsByFix[fix].includes(name)),
+	);
 	if (unexpectedFlag !== undefined) {
-		return fail('usage', fix === null ? `--${unexpectedFlag} requires --fix.` : `--${unexpectedFlag} does not apply to --fix ${fix}.`, 'See `helm-triage repair --help` for the flags of each repair.');
+		return fail(
+			'usage',
+			fix === null
+				? `--${unexpectedFlag} requires --fix.`
+				: `--${unexpectedFlag} does not apply to --fix ${fix}.`,
+			'See `helm-triage repair --help` for the flags of each repair.',
+		);
 	}
 
 	if (fix === null) {
@@ -144,7 +209,11 @@ const parseRepairChoice = (flags: FlagValues): Result<RepairOptions | null> => {
 	}
 
 	if (fix === 'apis' && flags.given('record') && !flags.isSet('in-place')) {
-		return fail('usage', '--record requires --in-place, because a new revision is always based on the deployed one.', 'Add --in-place or remove --record.');
+		return fail(
+			'usage',
+			'--record requires --in-place, because a new revision is always based on the deployed one.',
+			'Add --in-place or remove --record.',
+		);
 	}
 
 	const limit = parseKeepLimit(flags.text('keep'));
@@ -153,16 +222,16 @@ const parseRepairChoice = (flags: FlagValues): Result<RepairOptions | null> => {
 	}
 
 	return fix === 'prune' && limit.value === null
-		? fail('usage', '--fix prune requires the number of revisions to keep.', 'Pass --keep N. Helm\'s default is 10.')
+		? fail('usage', '--fix prune requires the number of revisions to keep.', "Pass --keep N. Helm's default is 10.")
 		: ok({
-			fix,
-			record: flags.text('record'),
-			believe: (['body', 'label'] as const).find(side => side === flags.text('believe')) ?? null,
-			inPlace: flags.isSet('in-place'),
-			limit: limit.value,
-			objects: flags.list('object'),
-			finalizer: flags.text('finalizer'),
-		});
+				fix,
+				record: flags.text('record'),
+				believe: (['body', 'label'] as const).find(side => side === flags.text('believe')) ?? null,
+				inPlace: flags.isSet('in-place'),
+				limit: limit.value,
+				objects: flags.list('object'),
+				finalizer: flags.text('finalizer'),
+			});
 };
 
 export const repair: Action<RepairRequest> = {
@@ -171,13 +240,29 @@ export const repair: Action<RepairRequest> = {
 	usage: ['repair NAME', 'repair NAMESPACE/NAME --fix labels'],
 	examples: ['repair shop/web', 'repair shop/web --fix prune --keep 10'],
 	notes: [
-		'Without --fix, lists the available repairs with evidence and changes nothing. With --fix, shows the plan, backs up all release records, and writes only if nothing has changed since planning. `helm-triage undo` restores the records.',
-		'`--fix labels` makes a record\'s labels and body match. `--fix deployed` keeps one revision deployed and marks the others superseded. `--fix apis` replaces removed API versions in the manifest and hooks, in a new revision or, with --in-place, in the existing record. `--fix keep --object ADDRESS` protects a resource from uninstall. `--fix aside` backs up and deletes an unreadable, duplicate or misplaced record. `--fix prune --keep N` deletes old revisions, except the latest, deployed revisions, the rollback target and the last three successful ones.',
-		'`--fix hook-jobs` saves the logs of finished hook Jobs and deletes the Jobs. `--fix finalizer --object ADDRESS --finalizer NAME` removes a finalizer from a terminating resource if there is evidence that its controller is gone.',
-		'Repairs are blocked while the Helm client that locked the release may still be running. Pass --client-dead REASON to confirm that it has stopped.',
+		'Without --fix, lists the available repairs with evidence and changes nothing. ' +
+			'With --fix, shows the plan, backs up all release records, and writes only if nothing has changed ' +
+			'since planning. `helm-triage undo` restores the records.',
+		"`--fix labels` makes a record's labels and body match. " +
+			'`--fix deployed` keeps one revision deployed and marks the others superseded. ' +
+			'`--fix apis` replaces removed API versions in the manifest and hooks, in a new revision or, with ' +
+			'--in-place, in the existing record. `--fix keep --object ADDRESS` protects a resource from uninstall. ' +
+			'`--fix aside` backs up and deletes an unreadable, duplicate or misplaced record. ' +
+			'`--fix prune --keep N` deletes old revisions, except the latest, deployed revisions, the rollback ' +
+			'target and the last three successful ones.',
+		'`--fix hook-jobs` saves the logs of finished hook Jobs and deletes the Jobs. ' +
+			'`--fix finalizer --object ADDRESS --finalizer NAME` removes a finalizer from a terminating resource ' +
+			'if there is evidence that its controller is gone.',
+		'Repairs are blocked while the Helm client that locked the release may still be running. ' +
+			'Pass --client-dead REASON to confirm that it has stopped.',
 	],
 	flags: repairFlags,
-	key: {key: 'X', label: 'list repairs for the release records', hint: 'repair', opens: {kind: 'screen', screen: 'repairs'}},
+	key: {
+		key: 'X',
+		label: 'list repairs for the release records',
+		hint: 'repair',
+		opens: {kind: 'screen', screen: 'repairs'},
+	},
 	parse({flags}): Result<RepairRequest | null> {
 		const parsed = parseRepairChoice(flags);
 		return parsed.ok ? ok(parsed.value === null ? null : {kind: 'repair', choice: parsed.value}) : parsed;

@@ -16,7 +16,12 @@ import {ok, type Result} from '../../shared/result.ts';
 import {collectReleaseFacts} from '../../triage/collect.ts';
 import type {RepairOptions, RepairSuggestion} from '../../triage/repairs/offer.ts';
 import {finishPlanning} from '../preflight/collect.ts';
-import {getControllerKeywords, listThirdPartyFinalizers, matchController, type ControllerSearchResult} from '../preflight/finalizer-controller.ts';
+import {
+	getControllerKeywords,
+	listThirdPartyFinalizers,
+	matchController,
+	type ControllerSearchResult,
+} from '../preflight/finalizer-controller.ts';
 import {addPermissionBlockers} from '../preflight/permissions.ts';
 import {findStoredHookJobs} from './hook-jobs.ts';
 import {buildRepairPlan, suggestRepairs, type RepairPlan} from './plan.ts';
@@ -25,8 +30,12 @@ import type {RepairFacts, RepairTarget} from './types.ts';
 type AvailableRepairs = {readonly release: ReleaseReference; readonly offers: readonly RepairSuggestion[]};
 
 /** Lists the repairs that apply to a release, each with its evidence, effect and command. */
-export async function * listRepairs(session: Session, {namespace, name}: ReleaseQuery, signal: AbortSignal): AsyncTask<AvailableRepairs> {
-	const read = yield * forwardProgress(collectReleaseFacts(session, {namespace, name, live: true}, signal));
+export async function* listRepairs(
+	session: Session,
+	{namespace, name}: ReleaseQuery,
+	signal: AbortSignal,
+): AsyncTask<AvailableRepairs> {
+	const read = yield* forwardProgress(collectReleaseFacts(session, {namespace, name, live: true}, signal));
 	return read.ok ? ok({release: read.value.history.release, offers: suggestRepairs(read.value.facts)}) : read;
 }
 
@@ -39,7 +48,9 @@ type JobLogs = {readonly logs: readonly JobLog[]; readonly isUnreadable: boolean
 
 const listPodContainerNames = (pod: JsonValue): readonly string[] => {
 	const spec = isApiObject(pod) ? getObjectField(pod, 'spec') : {};
-	return [...getObjectList(spec, 'initContainers'), ...getObjectList(spec, 'containers')].flatMap(container => getStringField(container, 'name') ?? []);
+	return [...getObjectList(spec, 'initContainers'), ...getObjectList(spec, 'containers')].flatMap(
+		container => getStringField(container, 'name') ?? [],
+	);
 };
 
 /**
@@ -48,10 +59,16 @@ const listPodContainerNames = (pod: JsonValue): readonly string[] => {
  * Selects pods by `job-name`, which the Job controller still sets alongside the prefixed label added in Kubernetes
  * 1.27.
  */
-export const readJobLogs = async (cluster: Pick<Cluster, 'list' | 'log'>, {namespace, name}: ObjectName, {lines, bytes}: LogTailLimits, signal: AbortSignal): Promise<JobLogs> => {
-	const pods = await cluster.list({
-		apiVersion: 'v1', kind: 'Pod', namespace, labelSelector: `job-name=${name}`, fieldSelector: null, limit: null,
-	}, signal);
+export const readJobLogs = async (
+	cluster: Pick<Cluster, 'list' | 'log'>,
+	{namespace, name}: ObjectName,
+	{lines, bytes}: LogTailLimits,
+	signal: AbortSignal,
+): Promise<JobLogs> => {
+	const pods = await cluster.list(
+		{apiVersion: 'v1', kind: 'Pod', namespace, labelSelector: `job-name=${name}`, fieldSelector: null, limit: null},
+		signal,
+	);
 	if (!pods.ok) {
 		return {logs: [], isUnreadable: pods.problem.code !== 'not-found'};
 	}
@@ -59,11 +76,12 @@ export const readJobLogs = async (cluster: Pick<Cluster, 'list' | 'log'>, {names
 	const logs: JobLog[] = [];
 	let hasReadError = false;
 	for (const pod of pods.value) {
-		const podName = isApiObject(pod) ? getStringField(getObjectField(pod, 'metadata'), 'name') ?? '' : '';
+		const podName = isApiObject(pod) ? (getStringField(getObjectField(pod, 'metadata'), 'name') ?? '') : '';
 		for (const container of listPodContainerNames(pod)) {
-			const read = await cluster.log({
-				namespace: namespace ?? '', pod: podName, container, previous: false, lines, bytes,
-			}, signal);
+			const read = await cluster.log(
+				{namespace: namespace ?? '', pod: podName, container, previous: false, lines, bytes},
+				signal,
+			);
 			if (!read.ok) {
 				hasReadError = true;
 			} else if (read.value !== null && read.value.length > 0) {
@@ -83,27 +101,48 @@ const emptyRepairTargetFacts: RepairTargetFacts = {live: [], readErrors: [], con
 /**
  * Resolves the resources that the user specified. The `hook-jobs` repair defaults to all of the release's hook Jobs.
  */
-const resolveRepairTargets = ({history, choice: {fix, objects}, location: defaultNamespace}: RepairTargetQuery, kinds: readonly ServedKind[] | null): readonly ObjectName[] => {
-	const requested = objects.flatMap(text => resolveResourceArgument(text, kinds ?? commonChartKinds, defaultNamespace));
+const resolveRepairTargets = (
+	{history, choice: {fix, objects}, location: defaultNamespace}: RepairTargetQuery,
+	kinds: readonly ServedKind[] | null,
+): readonly ObjectName[] => {
+	const requested = objects.flatMap(text =>
+		resolveResourceArgument(text, kinds ?? commonChartKinds, defaultNamespace),
+	);
 	if (fix === 'finalizer') {
 		return requested;
 	}
 
 	const stored = findStoredHookJobs(history);
-	return objects.length === 0 ? stored.values().toArray() : requested.filter(name => stored.has(formatResourceAddress(name)));
+	return objects.length === 0
+		? stored.values().toArray()
+		: requested.filter(name => stored.has(formatResourceAddress(name)));
 };
 
 const controllerWorkloadKinds = ['Deployment', 'StatefulSet', 'DaemonSet'] as const;
 
 /** Searches workloads in all namespaces for the controller likely to handle a finalizer. */
-export const findFinalizerController = async (cluster: Cluster, {live}: Pick<RepairTarget, 'live'>, finalizer: string, signal: AbortSignal): Promise<ControllerSearchResult> => {
+export const findFinalizerController = async (
+	cluster: Cluster,
+	{live}: Pick<RepairTarget, 'live'>,
+	finalizer: string,
+	signal: AbortSignal,
+): Promise<ControllerSearchResult> => {
 	const writer = listThirdPartyFinalizers(live).find(({name}) => name === finalizer)?.writer ?? null;
 	const tokens = getControllerKeywords(finalizer, writer);
-	const lists = await Promise.all(controllerWorkloadKinds.map(async kind => cluster.list({
-		apiVersion: 'apps/v1', kind, namespace: null, labelSelector: null, fieldSelector: null, limit: null,
-	}, signal)));
+	const lists = await Promise.all(
+		controllerWorkloadKinds.map(async kind =>
+			cluster.list(
+				{apiVersion: 'apps/v1', kind, namespace: null, labelSelector: null, fieldSelector: null, limit: null},
+				signal,
+			),
+		),
+	);
 	return {
-		found: lists.flatMap(list => list.ok ? list.value.map(workload => matchController(workload, tokens)).filter(found => found !== null) : []),
+		found: lists.flatMap(list =>
+			list.ok
+				? list.value.map(workload => matchController(workload, tokens)).filter(found => found !== null)
+				: [],
+		),
 		isUnreadable: tokens.length === 0 || lists.some(list => !list.ok),
 	};
 };
@@ -111,9 +150,13 @@ export const findFinalizerController = async (cluster: Cluster, {live}: Pick<Rep
 /** A single line is enough to know whether there is a log. */
 const logProbeLimits = {lines: 1, bytes: 1024};
 
-const checkJobLogAvailability = async (cluster: Cluster, name: ObjectName, signal: AbortSignal): Promise<RepairTarget['logs']> => {
+const checkJobLogAvailability = async (
+	cluster: Cluster,
+	name: ObjectName,
+	signal: AbortSignal,
+): Promise<RepairTarget['logs']> => {
 	const {logs, isUnreadable: unread} = await readJobLogs(cluster, name, logProbeLimits, signal);
-	return unread ? 'unreadable' : (logs.length === 0 ? 'none' : 'there');
+	return unread ? 'unreadable' : logs.length === 0 ? 'none' : 'there';
 };
 
 type RepairReadSession = Pick<Session, 'redactor' | 'cluster'>;
@@ -125,13 +168,20 @@ type RepairTargetQuery = {readonly history: History; readonly choice: RepairOpti
  * Reads the resources to repair and registers their secrets with the redactor. Also checks whether a Job has logs to
  * back up and whether a finalizer's controller is running.
  */
-const readRepairTargets = async ({cluster, redactor}: RepairReadSession, {history, choice, location: defaultNamespace}: RepairTargetQuery, signal: AbortSignal): Promise<RepairTargetFacts> => {
+const readRepairTargets = async (
+	{cluster, redactor}: RepairReadSession,
+	{history, choice, location: defaultNamespace}: RepairTargetQuery,
+	signal: AbortSignal,
+): Promise<RepairTargetFacts> => {
 	if (cluster === null || (choice.fix !== 'hook-jobs' && choice.fix !== 'finalizer')) {
 		return emptyRepairTargetFacts;
 	}
 
 	const discovery = await cluster.discover(signal);
-	const names = resolveRepairTargets({history, choice, location: defaultNamespace}, discovery.ok ? discovery.value.kinds : null);
+	const names = resolveRepairTargets(
+		{history, choice, location: defaultNamespace},
+		discovery.ok ? discovery.value.kinds : null,
+	);
 	const responses = await cluster.read(names, signal);
 	const live: RepairTarget[] = [];
 	const unread: string[] = [];
@@ -151,7 +201,10 @@ const readRepairTargets = async ({cluster, redactor}: RepairReadSession, {histor
 	}
 
 	const [first] = live;
-	const controller = choice.finalizer === null || first === undefined ? null : await findFinalizerController(cluster, first, choice.finalizer, signal);
+	const controller =
+		choice.finalizer === null || first === undefined
+			? null
+			: await findFinalizerController(cluster, first, choice.finalizer, signal);
 	return {live, readErrors: unread, controller};
 };
 
@@ -165,35 +218,53 @@ type RepairInput = ReleaseQuery & {
  * Lists the namespaces of other releases with this name. Searches only if a record's payload names a different
  * namespace.
  */
-async function * findOriginalNamespaces(session: Session, history: History, signal: AbortSignal): AsyncGenerator<TaskUpdate<never>, readonly string[] | null, void> {
+async function* findOriginalNamespaces(
+	session: Session,
+	history: History,
+	signal: AbortSignal,
+): AsyncGenerator<TaskUpdate<never>, readonly string[] | null, void> {
 	if (!history.revisions.some(revision => isMisplacedRecord(revision))) {
 		return null;
 	}
 
-	const found = yield * findSameNameReleases(session, history.release, signal);
-	return found.known ? found.value.flatMap(({namespace}) => namespace === null ? [] : [namespace]) : null;
+	const found = yield* findSameNameReleases(session, history.release, signal);
+	return found.known ? found.value.flatMap(({namespace}) => (namespace === null ? [] : [namespace])) : null;
 }
 
 /** Returns null for a dump without API discovery data. */
-const discoverServedApis = async ({cluster, backend}: Session, signal: AbortSignal): Promise<Result<ServedApiSnapshot | null>> => {
-	const discovery = await cluster?.discover(signal) ?? null;
+const discoverServedApis = async (
+	{cluster, backend}: Session,
+	signal: AbortSignal,
+): Promise<Result<ServedApiSnapshot | null>> => {
+	const discovery = (await cluster?.discover(signal)) ?? null;
 	if (discovery === null || (!discovery.ok && backend === 'folder')) {
 		return ok(null);
 	}
 
-	return discovery.ok ? ok({kinds: discovery.value.kinds, silent: new Set(discovery.value.unavailableGroups.map(apiVersion => getApiGroup(apiVersion)))}) : discovery;
+	return discovery.ok
+		? ok({
+				kinds: discovery.value.kinds,
+				silent: new Set(discovery.value.unavailableGroups.map(apiVersion => getApiGroup(apiVersion))),
+			})
+		: discovery;
 };
 
 /** Plans a repair from the release records and live resources. Makes no changes. */
-export async function * planRepair(session: Session, {namespace, name, choice, acknowledge}: RepairInput, signal: AbortSignal): AsyncTask<RepairPlan> {
+export async function* planRepair(
+	session: Session,
+	{namespace, name, choice, acknowledge}: RepairInput,
+	signal: AbortSignal,
+): AsyncTask<RepairPlan> {
 	const cachedSession = createCachedSession(session);
-	const read = yield * forwardProgress(collectReleaseFacts(session, {namespace, name, live: true}, signal, cachedSession));
+	const read = yield* forwardProgress(
+		collectReleaseFacts(session, {namespace, name, live: true}, signal, cachedSession),
+	);
 	if (!read.ok) {
 		return read;
 	}
 
 	const {facts, history} = read.value;
-	const originals = yield * findOriginalNamespaces(session, history, signal);
+	const originals = yield* findOriginalNamespaces(session, history, signal);
 	yield createProgressStep('identifying the cluster');
 	const cluster = await identifyCluster(session, history.release.namespace ?? session.location.namespace, signal);
 	if (!cluster.ok) {
@@ -221,5 +292,13 @@ export async function * planRepair(session: Session, {namespace, name, choice, a
 		backend,
 		readOnly,
 	};
-	return finishPlanning(await addPermissionBlockers(cachedSession, buildRepairPlan(repair), denied => buildRepairPlan({...repair, denied}), signal), signal);
+	return finishPlanning(
+		await addPermissionBlockers(
+			cachedSession,
+			buildRepairPlan(repair),
+			denied => buildRepairPlan({...repair, denied}),
+			signal,
+		),
+		signal,
+	);
 }

@@ -22,26 +22,50 @@ const getJobResult = (live: JsonValue): 'succeeded' | 'failed' | null => {
 		return null;
 	}
 
-	return findConditionWithStatus(live, 'Complete', 'True') === null ? (findConditionWithStatus(live, 'Failed', 'True') === null ? null : 'failed') : 'succeeded';
+	return findConditionWithStatus(live, 'Complete', 'True') === null
+		? findConditionWithStatus(live, 'Failed', 'True') === null
+			? null
+			: 'failed'
+		: 'succeeded';
 };
 
 /** Hook Jobs have the hook annotation but no release name, so ownership has to be inferred from the stored hooks. */
-const hasHookAnnotation = (live: JsonValue): boolean => Object.hasOwn(parseLiveObjectMetadata(live)?.annotations ?? {}, 'helm.sh/hook');
+const hasHookAnnotation = (live: JsonValue): boolean =>
+	Object.hasOwn(parseLiveObjectMetadata(live)?.annotations ?? {}, 'helm.sh/hook');
 
 const checkJobDeletable = (job: RepairTarget, {history}: RepairFacts): readonly Blocker[] => {
 	const {address, live, logs} = job;
 	const owner = readHelmOwnership(live);
-	const belongsToOtherRelease = owner.release !== null && (owner.release !== history.release.name || (owner.namespace ?? history.release.namespace) !== history.release.namespace);
+	const belongsToOtherRelease =
+		owner.release !== null &&
+		(owner.release !== history.release.name ||
+			(owner.namespace ?? history.release.namespace) !== history.release.namespace);
 	if (!hasHookAnnotation(live) || belongsToOtherRelease) {
-		return [createBlocker('not-repairable', hasHookAnnotation(live) ? `The Job belongs to release ${owner.namespace ?? ''}/${owner.release}.` : 'The Job has no helm.sh/hook annotation, so it is not a Helm hook.', address)];
+		return [
+			createBlocker(
+				'not-repairable',
+				hasHookAnnotation(live)
+					? `The Job belongs to release ${owner.namespace ?? ''}/${owner.release}.`
+					: 'The Job has no helm.sh/hook annotation, so it is not a Helm hook.',
+				address,
+			),
+		];
 	}
 
 	if (getJobResult(live) === null) {
-		return [createBlocker('job-running', 'The Job has not finished. Deleting it would interrupt its work.', address)];
+		return [
+			createBlocker('job-running', 'The Job has not finished. Deleting it would interrupt its work.', address),
+		];
 	}
 
 	return logs === 'unreadable'
-		? [createBlocker('log-unread', 'The logs cannot be read, so they cannot be saved before the Job and its pods are deleted.', address)]
+		? [
+				createBlocker(
+					'log-unread',
+					'The logs cannot be read, so they cannot be saved before the Job and its pods are deleted.',
+					address,
+				),
+			]
 		: [];
 };
 
@@ -49,21 +73,31 @@ const buildJobDeletionSteps = ({address, live, name}: RepairTarget): readonly Pl
 	const target = pinResource(name, live);
 	return target === null
 		? []
-		: [createWriteStep(buildResourceDeletion(target, 'Background'), {
-			title: `delete ${address}, which ${getJobResult(live) ?? 'ended'}`,
-			effect: 'saves the logs, then deletes the Job and its pods; the next hook run recreates the Job',
-			precondition: 'the Job still has the planned UID and resourceVersion; otherwise the API server rejects the deletion',
-			reverse: 'none: the next hook run recreates the Job; the backup has a copy and its logs',
-		})];
+		: [
+				createWriteStep(buildResourceDeletion(target, 'Background'), {
+					title: `delete ${address}, which ${getJobResult(live) ?? 'ended'}`,
+					effect: 'saves the logs, then deletes the Job and its pods; the next hook run recreates the Job',
+					precondition:
+						'the Job still has the planned UID and resourceVersion; otherwise the API server rejects the deletion',
+					reverse: 'none: the next hook run recreates the Job; the backup has a copy and its logs',
+				}),
+			];
 };
 
 /** Returns the Jobs given with `--object`, otherwise all finished hook Jobs. */
-const selectJobsToDelete = ({live, choice}: RepairFacts): readonly RepairTarget[] => live
-	.filter(job => getPendingDeletion(job.live) === null && (choice.objects.length > 0 || (getJobResult(job.live) !== null && hasHookAnnotation(job.live))));
+const selectJobsToDelete = ({live, choice}: RepairFacts): readonly RepairTarget[] =>
+	live.filter(
+		job =>
+			getPendingDeletion(job.live) === null &&
+			(choice.objects.length > 0 || (getJobResult(job.live) !== null && hasHookAnnotation(job.live))),
+	);
 
-const describeLeftoverJobs = ({health}: Facts): readonly string[] => health.known
-	? health.value.hooks.filter(({kind, outcome}) => kind === 'Job' && (outcome === 'succeeded' || outcome === 'failed')).map(({name, outcome}) => `Hook Job ${name} of the latest revision ${outcome} and still exists`)
-	: [];
+const describeLeftoverJobs = ({health}: Facts): readonly string[] =>
+	health.known
+		? health.value.hooks
+				.filter(({kind, outcome}) => kind === 'Job' && (outcome === 'succeeded' || outcome === 'failed'))
+				.map(({name, outcome}) => `Hook Job ${name} of the latest revision ${outcome} and still exists`)
+		: [];
 
 /** Deletes finished Jobs that hooks left behind. */
 export const hookJobsFix: Fix = {
@@ -72,20 +106,36 @@ export const hookJobsFix: Fix = {
 		const evidence = describeLeftoverJobs(facts);
 		return evidence.length === 0
 			? []
-			: [createRepairSuggestion(facts, {
-				fix: 'hook-jobs',
-				title: 'Delete leftover hook Jobs',
-				risk: 'medium',
-				evidence,
-				effect: 'Saves the logs, then deletes the finished Jobs and their pods. Hooks without the before-hook-creation delete policy can then run again.',
-				needs: null,
-			})];
+			: [
+					createRepairSuggestion(facts, {
+						fix: 'hook-jobs',
+						title: 'Delete leftover hook Jobs',
+						risk: 'medium',
+						evidence,
+						effect:
+							'Saves the logs, then deletes the finished Jobs and their pods. ' +
+							'Hooks without the before-hook-creation delete policy can then run again.',
+						needs: null,
+					}),
+				];
 	},
 	plan(repair) {
 		const jobs = selectJobsToDelete(repair);
 		const readBlockers = repair.readErrors.map(message => createBlocker('object-unread', message));
 		if (jobs.length === 0) {
-			return createBlockedRepair(...readBlockers, ...readBlockers.length > 0 ? [] : [createBlocker('nothing-to-repair', repair.choice.objects.length === 0 ? 'This release has no finished hook Jobs.' : `${joinWithAnd(repair.choice.objects)}: Job not found.`)]);
+			return createBlockedRepair(
+				...readBlockers,
+				...(readBlockers.length > 0
+					? []
+					: [
+							createBlocker(
+								'nothing-to-repair',
+								repair.choice.objects.length === 0
+									? 'This release has no finished hook Jobs.'
+									: `${joinWithAnd(repair.choice.objects)}: Job not found.`,
+							),
+						]),
+			);
 		}
 
 		return {
@@ -94,7 +144,11 @@ export const hookJobsFix: Fix = {
 			blockers: [...readBlockers, ...jobs.flatMap(job => checkJobDeletable(job, repair))],
 			notes: [
 				...jobs.filter(({logs}) => logs === 'none').map(({address}) => `${address} no longer has logs.`),
-				...repair.facts.lock === null ? [] : ['Hook results show how far the pending operation got. Unlock the release before deleting this evidence.'],
+				...(repair.facts.lock === null
+					? []
+					: [
+							'Hook results show how far the pending operation got. Unlock the release before deleting this evidence.',
+						]),
 			],
 			check: `check that ${joinWithAnd(jobs.map(({address}) => address))} ${jobs.length === 1 ? 'is' : 'are'} deleted`,
 		};
@@ -107,13 +161,23 @@ const maxParsedHookManifests = 500;
 /** Returns the hook Jobs defined in any readable revision, keyed by address. */
 export const findStoredHookJobs = (history: History): ReadonlyMap<string, ObjectName> => {
 	const namespace = history.release.namespace ?? '';
-	const manifests = new Set(getRevisionsVisibleToHelm(history).flatMap(({record}) => record.decoded?.release?.hooks.map(({manifest}) => manifest) ?? []));
-	return new Map(manifests.values()
-		.take(maxParsedHookManifests)
-		.flatMap(text => splitManifest(text))
-		.filter(({kind, name}) => kind === 'Job' && name !== null)
-		.map((document): ObjectName => ({
-			apiVersion: document.apiVersion ?? 'batch/v1', kind: 'Job', namespace: document.namespace ?? namespace, name: document.name!,
-		}))
-		.map(job => [formatResourceAddress(job), job]));
+	const manifests = new Set(
+		getRevisionsVisibleToHelm(history).flatMap(
+			({record}) => record.decoded?.release?.hooks.map(({manifest}) => manifest) ?? [],
+		),
+	);
+	return new Map(
+		manifests
+			.values()
+			.take(maxParsedHookManifests)
+			.flatMap(text => splitManifest(text))
+			.filter(({kind, name}) => kind === 'Job' && name !== null)
+			.map((document): ObjectName => ({
+				apiVersion: document.apiVersion ?? 'batch/v1',
+				kind: 'Job',
+				namespace: document.namespace ?? namespace,
+				name: document.name!,
+			}))
+			.map(job => [formatResourceAddress(job), job]),
+	);
 };

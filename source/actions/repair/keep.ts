@@ -2,7 +2,12 @@ import {getApiGroup} from '../../kubernetes/resource-name.ts';
 import {formatResourceAddress} from '../../manifest/address.ts';
 import {isResourceList, readResourceHeader} from '../../manifest/document.ts';
 import {editManifest} from '../../manifest/edit.ts';
-import {isKeptOnUninstall, keepPolicyAnnotation, resolveManifestObjects, type ManifestObject} from '../../manifest/objects.ts';
+import {
+	isKeptOnUninstall,
+	keepPolicyAnnotation,
+	resolveManifestObjects,
+	type ManifestObject,
+} from '../../manifest/objects.ts';
 import {splitManifest} from '../../manifest/split.ts';
 import {isMisplacedRecord} from '../../release/history/identity.ts';
 import {getLastRevision} from '../../release/history/revisions.ts';
@@ -16,25 +21,39 @@ import type {Blocker} from '../preflight/blocker.ts';
 import {buildRecordPatch, createWriteStep} from '../writes/plan.ts';
 import {createBlockedRepair, createBlocker, type Fix, type RepairFacts} from './types.ts';
 
-const listRevisionResources = (facts: Facts, {record}: Revision): readonly ManifestObject[] => resolveManifestObjects(splitManifest(record.decoded?.release?.manifest ?? ''), facts.release.namespace ?? record.object.namespace ?? '', null);
+const listRevisionResources = (facts: Facts, {record}: Revision): readonly ManifestObject[] =>
+	resolveManifestObjects(
+		splitManifest(record.decoded?.release?.manifest ?? ''),
+		facts.release.namespace ?? record.object.namespace ?? '',
+		null,
+	);
 
 /** Accepts the full address or a shorter form such as `KIND/NAME`. */
-const matchesResourceName = ({address, apiVersion, kind, namespace, name}: ManifestObject, text: string): boolean => [
-	address,
-	`${kind}/${name}`,
-	`${kind}.${getApiGroup(apiVersion)}/${name}`,
-	...namespace === null ? [] : [`${kind}/${namespace}/${name}`],
-].includes(text);
+const matchesResourceName = ({address, apiVersion, kind, namespace, name}: ManifestObject, text: string): boolean =>
+	[
+		address,
+		`${kind}/${name}`,
+		`${kind}.${getApiGroup(apiVersion)}/${name}`,
+		...(namespace === null ? [] : [`${kind}/${namespace}/${name}`]),
+	].includes(text);
 
 const isSameResource = (value: Mapping, {apiVersion, kind, name, document}: ManifestObject): boolean => {
 	const head = readResourceHeader(value);
-	return head.name === name && (head.kind ?? kind) === kind && (head.apiVersion ?? apiVersion) === apiVersion && head.namespace === document.namespace;
+	return (
+		head.name === name &&
+		(head.kind ?? kind) === kind &&
+		(head.apiVersion ?? apiVersion) === apiVersion &&
+		head.namespace === document.namespace
+	);
 };
 
 const withKeepPolicy = (value: Mapping): Mapping => {
 	const metadata = isMapping(value['metadata']) ? value['metadata'] : {};
 	const annotations = isMapping(metadata['annotations']) ? metadata['annotations'] : {};
-	return {...value, metadata: {...metadata, annotations: {...annotations, [keepPolicyAnnotation.key]: keepPolicyAnnotation.value}}};
+	return {
+		...value,
+		metadata: {...metadata, annotations: {...annotations, [keepPolicyAnnotation.key]: keepPolicyAnnotation.value}},
+	};
 };
 
 const addKeepPolicy = (value: JsonValue, targets: readonly ManifestObject[]): JsonValue => {
@@ -53,7 +72,11 @@ const addKeepPolicy = (value: JsonValue, targets: readonly ManifestObject[]): Js
 
 type ResourceSelection = {readonly objects: readonly ManifestObject[]; readonly blockers: readonly Blocker[]};
 
-const selectResources = (resources: readonly ManifestObject[], names: readonly string[], last: Revision): ResourceSelection => {
+const selectResources = (
+	resources: readonly ManifestObject[],
+	names: readonly string[],
+	last: Revision,
+): ResourceSelection => {
 	const found = names.map(name => ({name, objects: resources.filter(object => matchesResourceName(object, name))}));
 	return {
 		objects: [...new Set(found.flatMap(({objects}) => objects))],
@@ -62,9 +85,17 @@ const selectResources = (resources: readonly ManifestObject[], names: readonly s
 				return [];
 			}
 
-			return [createBlocker('name-one', objects.length === 0
-				? `Revision ${last.revision} does not contain ${name}. Use the form ${formatResourceAddress({apiVersion: 'apps/v1', kind: 'Deployment', namespace: 'NAMESPACE', name: 'NAME'})}.`
-				: `${name} matches several resources: ${joinWithAnd(objects.map(({address}) => address))}.`, name)];
+			return [
+				createBlocker(
+					'name-one',
+					objects.length === 0
+						? `Revision ${last.revision} does not contain ${name}. ` +
+								'Use the form ' +
+								`${formatResourceAddress({apiVersion: 'apps/v1', kind: 'Deployment', namespace: 'NAMESPACE', name: 'NAME'})}.`
+						: `${name} matches several resources: ${joinWithAnd(objects.map(({address}) => address))}.`,
+					name,
+				),
+			];
 		}),
 	};
 };
@@ -77,23 +108,43 @@ const planKeepPolicy = ({facts, choice}: RepairFacts, last: Revision) => {
 	const manifest = last.record.decoded?.release?.manifest ?? '';
 	const edited = editManifest(manifest, value => ({keep: true, value: addKeepPolicy(value, unprotected)}));
 	if (blockers.length > 0 || unprotected.length === 0) {
-		return createBlockedRepair(...blockers, ...blockers.length > 0 ? [] : [createBlocker('nothing-to-repair', `Revision ${last.revision} already has the keep policy on ${joinWithAnd(objects.map(({address}) => address))}.`)]);
+		return createBlockedRepair(
+			...blockers,
+			...(blockers.length > 0
+				? []
+				: [
+						createBlocker(
+							'nothing-to-repair',
+							`Revision ${last.revision} already has the keep policy on ` +
+								`${joinWithAnd(objects.map(({address}) => address))}.`,
+						),
+					]),
+		);
 	}
 
 	if (!edited.ok) {
-		return createBlockedRepair(createBlocker('not-repairable', `The resource at line ${edited.line} of the manifest uses a YAML anchor or other syntax that cannot be edited safely.`, last.record.object.name));
+		return createBlockedRepair(
+			createBlocker(
+				'not-repairable',
+				`The resource at line ${edited.line} of the manifest uses a YAML anchor or other syntax that cannot be edited safely.`,
+				last.record.object.name,
+			),
+		);
 	}
 
 	const addressList = joinWithAnd(unprotected.map(({address}) => address));
 	return {
 		from: last.revision,
-		writes: [createWriteStep(
-			buildRecordPatch(last, [{path: 'manifest', from: manifest, to: edited.manifest}]),
-			{title: `add the keep policy to ${addressList} in ${formatRepairRecordLabel(last)}`, effect: 'no Helm version deletes it when uninstalling this release; live resources do not change'},
-		)],
+		writes: [
+			createWriteStep(buildRecordPatch(last, [{path: 'manifest', from: manifest, to: edited.manifest}]), {
+				title: `add the keep policy to ${addressList} in ${formatRepairRecordLabel(last)}`,
+				effect: 'no Helm version deletes it when uninstalling this release; live resources do not change',
+			}),
+		],
 		blockers: [],
 		notes: [
-			'Upgrades and rollbacks check only the live resource before deleting it. To protect it from those, annotate it with exactly helm.sh/resource-policy: keep.',
+			'Upgrades and rollbacks check only the live resource before deleting it. ' +
+				'To protect it from those, annotate it with exactly helm.sh/resource-policy: keep.',
 			'The next upgrade stores a new manifest. Add the annotation to the chart too, or remove the resource from the chart.',
 		],
 		check: `check that ${formatRepairRecordLabel(last)} has the keep policy on ${addressList}`,
@@ -108,25 +159,43 @@ export const keepPolicyFix: Fix = {
 	code: 'keep',
 	offers(facts) {
 		const last = getLastRevision(facts.history);
-		const ownedByOthers = getForeignOwnedResources(facts).filter(({revisions, keep: {stored}}) => !stored && last !== null && revisions.includes(last.revision ?? -1));
+		const ownedByOthers = getForeignOwnedResources(facts).filter(
+			({revisions, keep: {stored}}) => !stored && last !== null && revisions.includes(last.revision ?? -1),
+		);
 		return ownedByOthers.length === 0
 			? []
-			: [createRepairSuggestion(facts, {
-				fix: 'keep',
-				title: `Keep ${joinWithAnd(ownedByOthers.map(({address}) => address))} on uninstall`,
-				risk: 'medium',
-				evidence: ownedByOthers.map(({address, owner}) => `${address} now belongs to ${owner.kind === 'other-release' ? `release ${owner.namespace}/${owner.name}` : 'another owner'}, but revision ${last?.revision} still lists it`),
-				effect: 'Uninstalling this release, with any Helm version, leaves the resources that another release uses. No resources are applied.',
-				needs: null,
-				more: ownedByOthers.map(({address}) => `--object=${address}`),
-			})];
+			: [
+					createRepairSuggestion(facts, {
+						fix: 'keep',
+						title: `Keep ${joinWithAnd(ownedByOthers.map(({address}) => address))} on uninstall`,
+						risk: 'medium',
+						evidence: ownedByOthers.map(
+							({address, owner}) =>
+								`${address} now belongs to ` +
+								`${owner.kind === 'other-release' ? `release ${owner.namespace}/${owner.name}` : 'another owner'}, ` +
+								`but revision ${last?.revision} still lists it`,
+						),
+						effect:
+							'Uninstalling this release, with any Helm version, leaves the resources that another ' +
+							'release uses. No resources are applied.',
+						needs: null,
+						more: ownedByOthers.map(({address}) => `--object=${address}`),
+					}),
+				];
 	},
 	plan(repair) {
 		const last = getLastRevision(repair.history);
 		if (last === null || !isDecodedRevision(last) || isMisplacedRecord(last)) {
-			return createBlockedRepair(createBlocker('not-repairable', 'This release has no valid record that Helm could use for an uninstall.'));
+			return createBlockedRepair(
+				createBlocker(
+					'not-repairable',
+					'This release has no valid record that Helm could use for an uninstall.',
+				),
+			);
 		}
 
-		return repair.choice.objects.length === 0 ? createBlockedRepair(createBlocker('name-one', 'Specify the resources to keep with --object ADDRESS.')) : planKeepPolicy(repair, last);
+		return repair.choice.objects.length === 0
+			? createBlockedRepair(createBlocker('name-one', 'Specify the resources to keep with --object ADDRESS.'))
+			: planKeepPolicy(repair, last);
 	},
 };

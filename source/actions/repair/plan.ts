@@ -1,7 +1,14 @@
 import type {FixCode} from '../../helm/command.ts';
 import type {RepairSuggestion} from '../../triage/repairs/offer.ts';
 import type {Facts} from '../../triage/types.ts';
-import {buildClientDeadNotes, buildClusterIdentityNotes, buildResumeNotes, createCheckStep, createHistoryBackupStep, watchStep} from '../plan/build.ts';
+import {
+	buildClientDeadNotes,
+	buildClusterIdentityNotes,
+	buildResumeNotes,
+	createCheckStep,
+	createHistoryBackupStep,
+	watchStep,
+} from '../plan/build.ts';
 import type {Plan} from '../plan/types.ts';
 import {checkActiveLock, checkManagedByOtherTool} from '../preflight/environment.ts';
 import {buildWritePlan, checkRecordSizes} from '../writes/plan.ts';
@@ -27,7 +34,8 @@ const fixesByCode: Readonly<Record<FixCode, Fix>> = {
 const getFix = (code: FixCode): Fix => fixesByCode[code];
 
 /** Lists the applicable repairs, most important first. */
-export const suggestRepairs = (facts: Facts): readonly RepairSuggestion[] => Object.values(fixesByCode).flatMap(({offers}) => offers(facts));
+export const suggestRepairs = (facts: Facts): readonly RepairSuggestion[] =>
+	Object.values(fixesByCode).flatMap(({offers}) => offers(facts));
 
 export type RepairPlan = Plan & {readonly action: 'repair'};
 
@@ -42,13 +50,26 @@ export const buildRepairPlan = (repair: RepairFacts): RepairPlan => {
 	const isLocked = facts.lock !== null && facts.lock.verdict !== 'none';
 	return buildWritePlan('repair', repair, {
 		from,
-		steps: writes.length === 0 ? [] : [createHistoryBackupStep(history), ...writes, createCheckStep(check, 'all writes have completed'), ...isLocked ? [watchStep] : []],
+		steps:
+			writes.length === 0
+				? []
+				: [
+						createHistoryBackupStep(history),
+						...writes,
+						createCheckStep(check, 'all writes have completed'),
+						...(isLocked ? [watchStep] : []),
+					],
 		blockers: [
-			...writes.length === 0 ? [] : [...checkActiveLock(facts), ...checkManagedByOtherTool(facts)],
+			...(writes.length === 0 ? [] : [...checkActiveLock(facts), ...checkManagedByOtherTool(facts)]),
 			...blockers,
 			...checkRecordSizes(writes, history.revisions),
 			...repair.denied,
 		],
-		notes: [...buildClientDeadNotes(facts), ...notes, ...buildResumeNotes(facts.owners), ...buildClusterIdentityNotes(repair)],
+		notes: [
+			...buildClientDeadNotes(facts),
+			...notes,
+			...buildResumeNotes(facts.owners),
+			...buildClusterIdentityNotes(repair),
+		],
 	});
 };

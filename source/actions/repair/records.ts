@@ -3,24 +3,58 @@ import type {Revision} from '../../release/history/types.ts';
 import type {RecordPatch} from '../../release/storage/types.ts';
 import {formatCount, formatNumberRanges, joinWithAnd} from '../../shared/format.ts';
 import {getMatchScore} from '../../triage/evidence/live.ts';
-import {describeLabelMismatch, findMismatchedRecords, getTrustedSide, labelsOffers, listMismatchEvidence, type MismatchedRecord} from '../../triage/repairs/labels.ts';
+import {
+	describeLabelMismatch,
+	findMismatchedRecords,
+	getTrustedSide,
+	labelsOffers,
+	listMismatchEvidence,
+	type MismatchedRecord,
+} from '../../triage/repairs/labels.ts';
 import {formatRepairRecordLabel, type RepairOptions} from '../../triage/repairs/offer.ts';
-import {deployedOffers, describeLiveMatch, findProtectedRevisions, findPrunableRevisions, formatRevisionNumbers, listDeployedRecords, pruneOffers, selectRevisionToKeep} from '../../triage/repairs/records.ts';
+import {
+	deployedOffers,
+	describeLiveMatch,
+	findProtectedRevisions,
+	findPrunableRevisions,
+	formatRevisionNumbers,
+	listDeployedRecords,
+	pruneOffers,
+	selectRevisionToKeep,
+} from '../../triage/repairs/records.ts';
 import type {Facts} from '../../triage/types.ts';
 import type {PlanStep} from '../plan/types.ts';
 import type {Blocker} from '../preflight/blocker.ts';
 import {findRevisionsToSupersede} from '../unlock/plan.ts';
-import {buildRecordDeletion, buildRecordPatch, buildStatusPatch, createWriteStep, diffRecordField, labelPathPrefix} from '../writes/plan.ts';
+import {
+	buildRecordDeletion,
+	buildRecordPatch,
+	buildStatusPatch,
+	createWriteStep,
+	diffRecordField,
+	labelPathPrefix,
+} from '../writes/plan.ts';
 import {createBlockedRepair, createBlocker, type Fix} from './types.ts';
 
 const getStoredDescription = ({record}: Revision): string | null => record.decoded?.release?.description ?? null;
 
 /** Blocks the repair if the live resources fully match a different deployed revision. */
 const checkLiveRevision = (facts: Facts, kept: Revision): readonly Blocker[] => {
-	const fullMatches = listDeployedRecords(facts).filter(({revision}) => getMatchScore(facts, revision)?.whole === 'yes');
+	const fullMatches = listDeployedRecords(facts).filter(
+		({revision}) => getMatchScore(facts, revision)?.whole === 'yes',
+	);
 	return fullMatches.length === 0 || fullMatches.includes(kept)
 		? []
-		: [createBlocker('live-is-another', `The live resources are ready and match revision ${formatNumberRanges(fullMatches.flatMap(({revision}) => revision === null ? [] : [revision]))}, not revision ${kept.revision}. Select the running revision with --record, or acknowledge this blocker.`, kept.record.object.name)];
+		: [
+				createBlocker(
+					'live-is-another',
+					'The live resources are ready and match revision ' +
+						`${formatNumberRanges(fullMatches.flatMap(({revision}) => (revision === null ? [] : [revision])))}, ` +
+						`not revision ${kept.revision}. Select the running revision with --record, or acknowledge ` +
+						'this blocker.',
+					kept.record.object.name,
+				),
+			];
 };
 
 /** Marks all but one of the deployed revisions superseded. */
@@ -30,23 +64,51 @@ export const multipleDeployedFix: Fix = {
 	plan({facts, choice}) {
 		const deployedRecords = listDeployedRecords(facts);
 		if (deployedRecords.length < 2) {
-			return createBlockedRepair(createBlocker('nothing-to-repair', deployedRecords.length === 0 ? 'No revision is deployed.' : `Only ${formatRepairRecordLabel(deployedRecords[0]!)} is deployed.`));
+			return createBlockedRepair(
+				createBlocker(
+					'nothing-to-repair',
+					deployedRecords.length === 0
+						? 'No revision is deployed.'
+						: `Only ${formatRepairRecordLabel(deployedRecords[0]!)} is deployed.`,
+				),
+			);
 		}
 
 		const kept = selectRevisionToKeep(facts, choice);
 		if (kept === null) {
-			return createBlockedRepair(createBlocker('name-one', choice.record === null ? 'None of the deployed revisions completed. Choose the one to keep with --record.' : `--record ${choice.record} does not match a deployed revision.`));
+			return createBlockedRepair(
+				createBlocker(
+					'name-one',
+					choice.record === null
+						? 'None of the deployed revisions completed. Choose the one to keep with --record.'
+						: `--record ${choice.record} does not match a deployed revision.`,
+				),
+			);
 		}
 
 		const deployedPatch = buildStatusPatch(kept, 'deployed', getStoredDescription(kept));
 		return {
 			from: kept.revision,
 			writes: [
-				...deployedPatch.changes.length === 0 ? [] : [createWriteStep(deployedPatch, {title: `mark ${formatRepairRecordLabel(kept)} deployed (payload and label)`, effect: `Helm treats ${formatRepairRecordLabel(kept)} as the current revision; live resources do not change`})],
-				...findRevisionsToSupersede(facts.history, kept).map(old => createWriteStep(buildStatusPatch(old, 'superseded', getStoredDescription(old)), {title: `mark ${formatRepairRecordLabel(old)} superseded (payload and label)`, effect: `${formatRepairRecordLabel(kept)} becomes the only deployed revision; live resources do not change`})),
+				...(deployedPatch.changes.length === 0
+					? []
+					: [
+							createWriteStep(deployedPatch, {
+								title: `mark ${formatRepairRecordLabel(kept)} deployed (payload and label)`,
+								effect: `Helm treats ${formatRepairRecordLabel(kept)} as the current revision; live resources do not change`,
+							}),
+						]),
+				...findRevisionsToSupersede(facts.history, kept).map(old =>
+					createWriteStep(buildStatusPatch(old, 'superseded', getStoredDescription(old)), {
+						title: `mark ${formatRepairRecordLabel(old)} superseded (payload and label)`,
+						effect: `${formatRepairRecordLabel(kept)} becomes the only deployed revision; live resources do not change`,
+					}),
+				),
 			],
 			blockers: checkLiveRevision(facts, kept),
-			notes: deployedRecords.map(revision => `${formatRepairRecordLabel(revision)}: ${describeLiveMatch(facts, revision)}.`),
+			notes: deployedRecords.map(
+				revision => `${formatRepairRecordLabel(revision)}: ${describeLiveMatch(facts, revision)}.`,
+			),
 			check: `check that only ${formatRepairRecordLabel(kept)} is deployed`,
 		};
 	},
@@ -67,14 +129,27 @@ const buildLabelPatch = ({revision, mismatches: mismatched}: MismatchedRecord, c
 	]);
 };
 
-const checkMismatchesResolved = ({revision, mismatches: mismatched}: MismatchedRecord, choice: Pick<RepairOptions, 'believe'>): readonly Blocker[] => mismatched.filter(entry => getTrustedSide(entry, choice) === null).map(entry => createBlocker(
-	'truth-unknown',
-	`Cannot determine the correct value: ${describeLabelMismatch(entry)}.${entry.resolution.why.length === 0 ? '' : ` Evidence: ${joinWithAnd(entry.resolution.why)}.`} Helm uses the payload for locking and display, and the label to find the revision to upgrade from. Pass --believe body (the payload) or --believe label.`,
-	revision.record.object.name,
-));
+const checkMismatchesResolved = (
+	{revision, mismatches: mismatched}: MismatchedRecord,
+	choice: Pick<RepairOptions, 'believe'>,
+): readonly Blocker[] =>
+	mismatched
+		.filter(entry => getTrustedSide(entry, choice) === null)
+		.map(entry =>
+			createBlocker(
+				'truth-unknown',
+				`Cannot determine the correct value: ${describeLabelMismatch(entry)}.` +
+					`${entry.resolution.why.length === 0 ? '' : ` Evidence: ${joinWithAnd(entry.resolution.why)}.`} ` +
+					'Helm uses the payload for locking and display, and the label to find the revision to upgrade ' +
+					'from. Pass --believe body (the payload) or --believe label.',
+				revision.record.object.name,
+			),
+		);
 
 const buildLabelSyncStep = (mismatched: MismatchedRecord, choice: RepairOptions): PlanStep => {
-	const sides = new Set(mismatched.mismatches.filter(({field}) => field === 'status').map(entry => getTrustedSide(entry, choice)));
+	const sides = new Set(
+		mismatched.mismatches.filter(({field}) => field === 'status').map(entry => getTrustedSide(entry, choice)),
+	);
 	return createWriteStep(buildLabelPatch(mismatched, choice), {
 		title: `sync the labels and payload of ${formatRepairRecordLabel(mismatched.revision)}`,
 		effect: `both get the value from the ${sides.has('label') ? 'label' : 'payload'}; live resources do not change`,
@@ -86,9 +161,21 @@ export const labels: Fix = {
 	code: 'labels',
 	offers: labelsOffers,
 	plan({facts, choice}) {
-		const found = findMismatchedRecords(facts).filter(({revision}) => choice.record === null || choice.record === revision.record.object.name || choice.record === String(revision.revision));
+		const found = findMismatchedRecords(facts).filter(
+			({revision}) =>
+				choice.record === null ||
+				choice.record === revision.record.object.name ||
+				choice.record === String(revision.revision),
+		);
 		if (found.length === 0) {
-			return createBlockedRepair(createBlocker('nothing-to-repair', `Labels and payload already match in ${choice.record === null ? 'every record that Helm reads' : `records matching --record ${choice.record}`}. For a moved or copied record, use --fix aside.`));
+			return createBlockedRepair(
+				createBlocker(
+					'nothing-to-repair',
+					'Labels and payload already match in ' +
+						`${choice.record === null ? 'every record that Helm reads' : `records matching --record ${choice.record}`}. ` +
+						'For a moved or copied record, use --fix aside.',
+				),
+			);
 		}
 
 		const entry = found.length === 1 ? found[0]! : null;
@@ -114,13 +201,32 @@ export const pruneHistoryFix: Fix = {
 		const overLimit = new Set(getRevisionsVisibleToHelm(facts.history).slice(choice.limit));
 		const protectedRevisions = findProtectedRevisions(facts).filter(({revision}) => overLimit.has(revision));
 		return prunable.length === 0
-			? createBlockedRepair(createBlocker('nothing-to-repair', `The release has ${formatCount(getRevisionsVisibleToHelm(facts.history).length, 'revision')}, and none can be pruned with a limit of ${choice.limit}.${protectedRevisions.length === 0 ? '' : ` Always kept: ${protectedRevisions.map(({revision, why}) => `revision ${revision.revision} (${why})`).join(', ')}.`}`))
+			? createBlockedRepair(
+					createBlocker(
+						'nothing-to-repair',
+						'The release has ' +
+							`${formatCount(getRevisionsVisibleToHelm(facts.history).length, 'revision')}, and none ` +
+							`can be pruned with a limit of ${choice.limit}.` +
+							`${protectedRevisions.length === 0 ? '' : ` Always kept: ${protectedRevisions.map(({revision, why}) => `revision ${revision.revision} (${why})`).join(', ')}.`}`,
+					),
+				)
 			: {
-				from: facts.history.believed.last,
-				writes: prunable.map(revision => createWriteStep(buildRecordDeletion(revision), {title: `delete ${formatRepairRecordLabel(revision)}`, effect: `you can no longer roll back to this revision (${revision.status ?? 'no status'}); live resources do not change`})),
-				blockers: [],
-				notes: protectedRevisions.map(({revision, why}) => `Revision ${revision.revision} is kept: ${why}.`),
-				check: `check that ${prunable.length === 1 ? 'revision' : 'revisions'} ${formatRevisionNumbers(prunable)} ${prunable.length === 1 ? 'is' : 'are'} deleted`,
-			};
+					from: facts.history.believed.last,
+					writes: prunable.map(revision =>
+						createWriteStep(buildRecordDeletion(revision), {
+							title: `delete ${formatRepairRecordLabel(revision)}`,
+							effect:
+								`you can no longer roll back to this revision (${revision.status ?? 'no status'}); ` +
+								'live resources do not change',
+						}),
+					),
+					blockers: [],
+					notes: protectedRevisions.map(
+						({revision, why}) => `Revision ${revision.revision} is kept: ${why}.`,
+					),
+					check:
+						`check that ${prunable.length === 1 ? 'revision' : 'revisions'} ` +
+						`${formatRevisionNumbers(prunable)} ${prunable.length === 1 ? 'is' : 'are'} deleted`,
+				};
 	},
 };

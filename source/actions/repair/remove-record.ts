@@ -2,16 +2,25 @@ import {findBlockingRecord} from '../../release/history/revisions.ts';
 import type {History, Revision} from '../../release/history/types.ts';
 import {joinWithAnd} from '../../shared/format.ts';
 import {findRecordRemovalBlocker} from '../../triage/evidence/pending-revision.ts';
-import {createRepairSuggestion, findMatchingRecords, formatRepairRecordLabel, type RepairSuggestion} from '../../triage/repairs/offer.ts';
+import {
+	createRepairSuggestion,
+	findMatchingRecords,
+	formatRepairRecordLabel,
+	type RepairSuggestion,
+} from '../../triage/repairs/offer.ts';
 import {findUnusableRecords, type UnusableRecord} from '../../triage/repairs/records.ts';
 import type {Facts} from '../../triage/types.ts';
 import type {Blocker} from '../preflight/blocker.ts';
 import {buildRecordDeletion, createWriteStep} from '../writes/plan.ts';
 import {createBlockedRepair, createBlocker, type Fix, type RepairFacts} from './types.ts';
 
-const hasUniqueNumber = ({revisions}: History, {revision}: Revision): boolean => revisions.filter(other => other.revision === revision).length === 1;
+const hasUniqueNumber = ({revisions}: History, {revision}: Revision): boolean =>
+	revisions.filter(other => other.revision === revision).length === 1;
 
-const describeUnusableRecord = ({revision: {record, mismatches, fault: decodeError, ...revision}, why: reason}: UnusableRecord): string => {
+const describeUnusableRecord = ({
+	revision: {record, mismatches, fault: decodeError, ...revision},
+	why: reason,
+}: UnusableRecord): string => {
 	const {name} = record.object;
 	switch (reason) {
 		case 'unreadable': {
@@ -23,7 +32,10 @@ const describeUnusableRecord = ({revision: {record, mismatches, fault: decodeErr
 		}
 
 		case 'elsewhere': {
-			return `${name} was moved or copied: ${joinWithAnd(mismatches.filter(({field}) => field !== 'status').map(({field, body, object}) => `${field} is ${body ?? 'unset'} in the payload but ${object ?? 'unset'} in the metadata`))}.`;
+			return (
+				`${name} was moved or copied: ` +
+				`${joinWithAnd(mismatches.filter(({field}) => field !== 'status').map(({field, body, object}) => `${field} is ${body ?? 'unset'} in the payload but ${object ?? 'unset'} in the metadata`))}.`
+			);
 		}
 	}
 };
@@ -50,8 +62,15 @@ const describeUntrackedResources = ({drift}: Facts): readonly string[] => {
 		return ['All live resources owned by this release are in the manifest that Helm will use.'];
 	}
 
-	const more = unlisted.length > maxListedUntrackedResources ? ` and ${unlisted.length - maxListedUntrackedResources} more` : '';
-	return [`Owned by this release but not in the manifest that Helm will use: ${joinWithAnd(unlisted.slice(0, maxListedUntrackedResources))}${more}. They remain untracked until a chart includes them again.`];
+	const more =
+		unlisted.length > maxListedUntrackedResources
+			? ` and ${unlisted.length - maxListedUntrackedResources} more`
+			: '';
+	return [
+		'Owned by this release but not in the manifest that Helm will use: ' +
+			`${joinWithAnd(unlisted.slice(0, maxListedUntrackedResources))}${more}. ` +
+			'They remain untracked until a chart includes them again.',
+	];
 };
 
 /** Without `--record`, picks the record that blocks the next revision, or the only candidate. */
@@ -63,9 +82,20 @@ const pickDefaultRecord = (facts: Facts, found: readonly UnusableRecord[]): Unus
 const selectRecordToRemove = ({facts, choice}: RepairFacts): UnusableRecord | Blocker => {
 	const found = findUnusableRecords(facts.history);
 	if (choice.record === null) {
-		return pickDefaultRecord(facts, found) ?? (found.length === 0
-			? createBlocker('nothing-to-repair', 'All release records are readable, and none is duplicated or misplaced.')
-			: createBlocker('name-one', `Several release records could be deleted: ${joinWithAnd(found.map(({revision}) => revision.record.object.name))}. Choose one with --record.`));
+		return (
+			pickDefaultRecord(facts, found) ??
+			(found.length === 0
+				? createBlocker(
+						'nothing-to-repair',
+						'All release records are readable, and none is duplicated or misplaced.',
+					)
+				: createBlocker(
+						'name-one',
+						'Several release records could be deleted: ' +
+							`${joinWithAnd(found.map(({revision}) => revision.record.object.name))}. ` +
+							'Choose one with --record.',
+					))
+		);
 	}
 
 	const named = findMatchingRecords(facts.history, choice.record);
@@ -76,31 +106,60 @@ const selectRecordToRemove = ({facts, choice}: RepairFacts): UnusableRecord | Bl
 	}
 
 	if (unusable.length > 1) {
-		return createBlocker('name-one', `Several release records match ${choice.record}: ${joinWithAnd(unusable.map(({revision}) => revision.record.object.name))}. Pass the full name to --record.`);
+		return createBlocker(
+			'name-one',
+			`Several release records match ${choice.record}: ` +
+				`${joinWithAnd(unusable.map(({revision}) => revision.record.object.name))}. ` +
+				'Pass the full name to --record.',
+		);
 	}
 
 	return first === undefined
 		? createBlocker('name-one', `Release record ${choice.record} was not found.`)
-		: createBlocker('not-repairable', findRecordRemovalBlocker(facts, first) ?? `${first.record.object.name} is a valid release record. To delete a pending revision that locks the release, use helm-triage unlock --to aside.`, first.record.object.name);
+		: createBlocker(
+				'not-repairable',
+				findRecordRemovalBlocker(facts, first) ??
+					`${first.record.object.name} is a valid release record. ` +
+						'To delete a pending revision that locks the release, use helm-triage unlock --to aside.',
+				first.record.object.name,
+			);
 };
 
 /** A misplaced record may be the last copy if the original is missing from its namespace. */
-const checkOriginalExists = ({revision, why: reason}: UnusableRecord, {originals}: Pick<RepairFacts, 'originals'>): readonly Blocker[] => {
+const checkOriginalExists = (
+	{revision, why: reason}: UnusableRecord,
+	{originals}: Pick<RepairFacts, 'originals'>,
+): readonly Blocker[] => {
 	const originalNamespace = revision.record.decoded?.release?.namespace ?? null;
-	return reason !== 'elsewhere' || (originalNamespace !== null && originalNamespace !== revision.record.object.namespace && originals?.includes(originalNamespace) === true)
+	return reason !== 'elsewhere' ||
+		(originalNamespace !== null &&
+			originalNamespace !== revision.record.object.namespace &&
+			originals?.includes(originalNamespace) === true)
 		? []
-		: [createBlocker('only-copy', `The original of this release record may no longer exist${originalNamespace === null ? '' : `: no record with this name was found in namespace ${originalNamespace}`}. The backup would be the only copy.`, revision.record.object.name)];
+		: [
+				createBlocker(
+					'only-copy',
+					'The original of this release record may no longer ' +
+						`exist${originalNamespace === null ? '' : `: no record with this name was found in namespace ${originalNamespace}`}. ` +
+						'The backup would be the only copy.',
+					revision.record.object.name,
+				),
+			];
 };
 
-const suggestRecordRemoval = (facts: Facts, unusable: UnusableRecord): RepairSuggestion => createRepairSuggestion(facts, {
-	fix: 'aside',
-	title: `Back up and delete ${formatRepairRecordLabel(unusable.revision, hasUniqueNumber(facts.history, unusable.revision))}`,
-	risk: 'medium',
-	evidence: [describeUnusableRecord(unusable), ...unusable.why === 'unreadable' ? describeUntrackedResources(facts) : []],
-	effect: `The release record is backed up and deleted: ${recordRemovalEffects[unusable.why]}.`,
-	needs: null,
-	more: [`--record=${unusable.revision.record.object.name}`],
-});
+const suggestRecordRemoval = (facts: Facts, unusable: UnusableRecord): RepairSuggestion =>
+	createRepairSuggestion(facts, {
+		fix: 'aside',
+		title: `Back up and delete ${formatRepairRecordLabel(unusable.revision, hasUniqueNumber(facts.history, unusable.revision))}`,
+		risk: 'medium',
+		evidence: [
+			describeUnusableRecord(unusable),
+			...(unusable.why === 'unreadable' ? describeUntrackedResources(facts) : []),
+		],
+		effect: `The release record is backed up and deleted: ${recordRemovalEffects[unusable.why]}.`,
+		needs: null,
+		more: [`--record=${unusable.revision.record.object.name}`],
+	});
 
 /** Backs up and deletes a release record that Helm cannot use. */
 export const removeRecordFix: Fix = {
@@ -116,9 +175,17 @@ export const removeRecordFix: Fix = {
 		const {facts} = repair;
 		return {
 			from: revision.revision,
-			writes: [createWriteStep(buildRecordDeletion(revision), {title: `delete ${revision.record.object.name}`, effect: recordRemovalEffects[reason]})],
+			writes: [
+				createWriteStep(buildRecordDeletion(revision), {
+					title: `delete ${revision.record.object.name}`,
+					effect: recordRemovalEffects[reason],
+				}),
+			],
 			blockers: checkOriginalExists(unusable, repair),
-			notes: [describeUnusableRecord(unusable), ...reason === 'unreadable' ? describeUntrackedResources(facts) : []],
+			notes: [
+				describeUnusableRecord(unusable),
+				...(reason === 'unreadable' ? describeUntrackedResources(facts) : []),
+			],
 			check: `check that ${revision.record.object.name} is deleted`,
 		};
 	},

@@ -10,12 +10,27 @@ import {rewriteRecord} from '../../release/record/encode.ts';
 import type {RecordPatch} from '../../release/storage/types.ts';
 import {formatNumberRanges, joinWithAnd} from '../../shared/format.ts';
 import {isList, isMapping, type JsonValue} from '../../shared/json.ts';
-import {createRepairSuggestion, findMatchingRecords, formatRepairRecordLabel, isDecodedRevision} from '../../triage/repairs/offer.ts';
+import {
+	createRepairSuggestion,
+	findMatchingRecords,
+	formatRepairRecordLabel,
+	isDecodedRevision,
+} from '../../triage/repairs/offer.ts';
 import {canMigrateInNewRevision, listDeployedRecords} from '../../triage/repairs/records.ts';
 import type {Facts} from '../../triage/types.ts';
 import type {PlanStep} from '../plan/types.ts';
 import type {Blocker} from '../preflight/blocker.ts';
-import {buildRecordPatch, buildStatusPatch, createRecordSizeBlocker, createWriteStep, diffRecordField, formatRecordAddress, getPatchRecordName, labelPathPrefix, splitRecordChanges} from '../writes/plan.ts';
+import {
+	buildRecordPatch,
+	buildStatusPatch,
+	createRecordSizeBlocker,
+	createWriteStep,
+	diffRecordField,
+	formatRecordAddress,
+	getPatchRecordName,
+	labelPathPrefix,
+	splitRecordChanges,
+} from '../writes/plan.ts';
 import {createBlockedRepair, createBlocker, type Fix, type PlannedRepair, type RepairFacts} from './types.ts';
 
 /**
@@ -25,7 +40,11 @@ import {createBlockedRepair, createBlocker, type Fix, type PlannedRepair, type R
 const listRevisionsHelmLoads = (history: History): readonly Revision[] => {
 	const last = getLastRevision(history);
 	const target = last?.status === 'pending-rollback' ? getRollbackTarget(last) : null;
-	const found = [last, getDeployedRevision(history), history.revisions.find(({revision}) => revision === target && target !== null) ?? null];
+	const found = [
+		last,
+		getDeployedRevision(history),
+		history.revisions.find(({revision}) => revision === target && target !== null) ?? null,
+	];
 	return [...new Set(found.filter(revision => revision !== null))];
 };
 
@@ -42,13 +61,24 @@ type MigratedRecord = {
 /** Keeps malformed entries so that indexes match the stored JSON. */
 const parseStoredHooks = (json: string): readonly JsonValue[] => {
 	const release = JSON.parse(json) as JsonValue;
-	const hooks = isMapping(release) ? release['hooks'] ?? null : null;
+	const hooks = isMapping(release) ? (release['hooks'] ?? null) : null;
 	return isList(hooks) ? hooks : [];
 };
 
-const listHookManifests = (json: string): ReadonlyArray<{readonly path: string; readonly text: string; readonly name: string}> => parseStoredHooks(json).flatMap((hook, index) => isMapping(hook) && typeof hook['manifest'] === 'string'
-	? [{path: `hooks.${index}.manifest`, text: hook['manifest'], name: `hook ${typeof hook['name'] === 'string' ? hook['name'] : index}`}]
-	: []);
+const listHookManifests = (
+	json: string,
+): ReadonlyArray<{readonly path: string; readonly text: string; readonly name: string}> =>
+	parseStoredHooks(json).flatMap((hook, index) =>
+		isMapping(hook) && typeof hook['manifest'] === 'string'
+			? [
+					{
+						path: `hooks.${index}.manifest`,
+						text: hook['manifest'],
+						name: `hook ${typeof hook['name'] === 'string' ? hook['name'] : index}`,
+					},
+				]
+			: [],
+	);
 
 /** Migrates the manifest and hooks to served API versions. Returns null if the record cannot be decoded. */
 const migrateRecordApis = (revision: Revision, served: ServedApiSnapshot): MigratedRecord | null => {
@@ -57,62 +87,129 @@ const migrateRecordApis = (revision: Revision, served: ServedApiSnapshot): Migra
 		return null;
 	}
 
-	const parts = [{path: 'manifest', text: release.manifest, name: 'manifest'}, ...listHookManifests(release.json)].map(part => ({...part, mapped: migrateApiVersions(part.text, served)}));
+	const parts = [
+		{path: 'manifest', text: release.manifest, name: 'manifest'},
+		...listHookManifests(release.json),
+	].map(part => ({...part, mapped: migrateApiVersions(part.text, served)}));
 	const uneditablePart = parts.find(({mapped}) => !mapped.ok);
 	return {
 		revision,
-		changes: parts.flatMap(({path, text, mapped}): readonly PlannedChange[] => mapped.ok && mapped.manifest !== text ? [{path, from: text, to: mapped.manifest}] : []),
+		changes: parts.flatMap(({path, text, mapped}): readonly PlannedChange[] =>
+			mapped.ok && mapped.manifest !== text ? [{path, from: text, to: mapped.manifest}] : [],
+		),
 		moves: parts.flatMap(({mapped}) => mapped.moves),
-		unsure: uneditablePart === undefined ? null : `line ${uneditablePart.mapped.ok ? 1 : uneditablePart.mapped.line} of the ${uneditablePart.name}`,
+		unsure:
+			uneditablePart === undefined
+				? null
+				: `line ${uneditablePart.mapped.ok ? 1 : uneditablePart.mapped.line} of the ${uneditablePart.name}`,
 	};
 };
 
-const describeAffectedFields = ({flags}: ApiMigration, lossless: boolean): string => joinWithAnd(flags.filter(flag => flag.lossless === lossless).map(({path, what}) => `${path} ${what}`));
+const describeAffectedFields = ({flags}: ApiMigration, lossless: boolean): string =>
+	joinWithAnd(flags.filter(flag => flag.lossless === lossless).map(({path, what}) => `${path} ${what}`));
 
 const findConversionBlockers = (migration: ApiMigration, recordLabel: string): readonly Blocker[] => {
 	const {object, apiVersion, kind, to, why} = migration;
 	const resourceLabel = `${recordLabel} ${object}`;
 	if (why === 'definition-gone') {
-		return [createBlocker('no-successor', `The CRD for ${apiVersion} ${kind} no longer exists. The resource will be removed from the manifest, and Helm will stop tracking it. Reinstall the CRD if you still need the resource, or acknowledge this blocker.`, resourceLabel)];
+		return [
+			createBlocker(
+				'no-successor',
+				`The CRD for ${apiVersion} ${kind} no longer exists. ` +
+					'The resource will be removed from the manifest, and Helm will stop tracking it. ' +
+					'Reinstall the CRD if you still need the resource, or acknowledge this blocker.',
+				resourceLabel,
+			),
+		];
 	}
 
 	const converted = describeAffectedFields(migration, true);
 	const lossyFields = describeAffectedFields(migration, false);
 	return [
-		...lossyFields === '' ? [] : [createBlocker('converted-by-hand', `From ${apiVersion} to ${to}: ${lossyFields}. This cannot be converted automatically. Upgrade to a chart that uses the new API version.`, resourceLabel)],
-		...converted === '' ? [] : [createBlocker('needs-conversion', `From ${apiVersion} to ${to}: ${converted}. The fields will be converted to the ${to} schema. Review the diff.`, resourceLabel)],
+		...(lossyFields === ''
+			? []
+			: [
+					createBlocker(
+						'converted-by-hand',
+						`From ${apiVersion} to ${to}: ${lossyFields}. This cannot be converted automatically. ` +
+							'Upgrade to a chart that uses the new API version.',
+						resourceLabel,
+					),
+				]),
+		...(converted === ''
+			? []
+			: [
+					createBlocker(
+						'needs-conversion',
+						`From ${apiVersion} to ${to}: ${converted}. The fields will be converted to the ${to} schema. Review the diff.`,
+						resourceLabel,
+					),
+				]),
 	];
 };
 
 /** Reports fields that need conversion, kinds without a replacement and YAML that cannot be edited safely. */
-const findMigrationBlockers = ({revision, moves: migrations, unsure: uneditableLocation}: MigratedRecord): readonly Blocker[] => [
-	...uneditableLocation === null ? [] : [createBlocker('not-repairable', `The value at ${uneditableLocation} uses a YAML anchor or other syntax that cannot be edited safely.`, revision.record.object.name)],
+const findMigrationBlockers = ({
+	revision,
+	moves: migrations,
+	unsure: uneditableLocation,
+}: MigratedRecord): readonly Blocker[] => [
+	...(uneditableLocation === null
+		? []
+		: [
+				createBlocker(
+					'not-repairable',
+					`The value at ${uneditableLocation} uses a YAML anchor or other syntax that cannot be edited safely.`,
+					revision.record.object.name,
+				),
+			]),
 	...migrations.flatMap(migration => findConversionBlockers(migration, formatRepairRecordLabel(revision))),
 ];
 
-const buildMigrationNotes = ({revision, moves: migrations}: MigratedRecord): readonly string[] => migrations.map(migration => {
-	const {object, kind, apiVersion, to} = migration;
-	return to === null
-		? `${formatRepairRecordLabel(revision)}: ${object} (${apiVersion}) is removed from the manifest.`
-		: `${formatRepairRecordLabel(revision)}: ${object} is migrated from ${apiVersion} to ${to}.${isRemovedBuiltInApi(migration) ? '' : ` Check in the ${kind} CRD that both versions have the same fields.`}`;
-});
+const buildMigrationNotes = ({revision, moves: migrations}: MigratedRecord): readonly string[] =>
+	migrations.map(migration => {
+		const {object, kind, apiVersion, to} = migration;
+		return to === null
+			? `${formatRepairRecordLabel(revision)}: ${object} (${apiVersion}) is removed from the manifest.`
+			: `${formatRepairRecordLabel(revision)}: ${object} is migrated from ${apiVersion} to ${to}.` +
+					`${isRemovedBuiltInApi(migration) ? '' : ` Check in the ${kind} CRD that both versions have the same fields.`}`;
+	});
 
 /** Returns the revision given with `--record`, or those that Helm's next operation loads. */
-const selectRevisionsToMigrate = ({history, choice}: RepairFacts): readonly Revision[] => choice.record === null
-	? listRevisionsHelmLoads(history)
-	: findMatchingRecords(history, choice.record).filter(revision => isDecodedRevision(revision) && !isMisplacedRecord(revision));
+const selectRevisionsToMigrate = ({history, choice}: RepairFacts): readonly Revision[] =>
+	choice.record === null
+		? listRevisionsHelmLoads(history)
+		: findMatchingRecords(history, choice.record).filter(
+				revision => isDecodedRevision(revision) && !isMisplacedRecord(revision),
+			);
 
-const buildMigrationStep = ({revision, changes}: MigratedRecord): PlanStep => createWriteStep(
-	buildRecordPatch(revision, changes),
-	{title: `migrate the API versions in ${formatRepairRecordLabel(revision)}`, effect: 'Helm can load the stored manifest again; live resources do not change'},
-);
+const buildMigrationStep = ({revision, changes}: MigratedRecord): PlanStep =>
+	createWriteStep(buildRecordPatch(revision, changes), {
+		title: `migrate the API versions in ${formatRepairRecordLabel(revision)}`,
+		effect: 'Helm can load the stored manifest again; live resources do not change',
+	});
 
 /** Keeps each record's status, revision number and description. */
 const planInPlaceMigration = (repair: RepairFacts): PlannedRepair => {
 	const {served, choice} = repair;
-	const mapped = served === null ? [] : selectRevisionsToMigrate(repair).map(revision => migrateRecordApis(revision, served)).filter(record => record !== null).filter(({moves: migrations, unsure: uneditableLocation}) => migrations.length > 0 || uneditableLocation !== null);
+	const mapped =
+		served === null
+			? []
+			: selectRevisionsToMigrate(repair)
+					.map(revision => migrateRecordApis(revision, served))
+					.filter(record => record !== null)
+					.filter(
+						({moves: migrations, unsure: uneditableLocation}) =>
+							migrations.length > 0 || uneditableLocation !== null,
+					);
 	if (mapped.length === 0) {
-		return createBlockedRepair(createBlocker('nothing-to-repair', `The cluster serves all API versions used in ${choice.record === null ? 'the latest and deployed revisions' : `record ${choice.record}`}.`));
+		return createBlockedRepair(
+			createBlocker(
+				'nothing-to-repair',
+				'The cluster serves all API versions used in ' +
+					`${choice.record === null ? 'the latest and deployed revisions' : `record ${choice.record}`}.`,
+			),
+		);
 	}
 
 	const writes = mapped.filter(({unsure: uneditableLocation}) => uneditableLocation === null);
@@ -121,7 +218,9 @@ const planInPlaceMigration = (repair: RepairFacts): PlannedRepair => {
 		writes: writes.map(record => buildMigrationStep(record)),
 		blockers: mapped.flatMap(record => findMigrationBlockers(record)),
 		notes: mapped.flatMap(record => buildMigrationNotes(record)),
-		check: `check that ${joinWithAnd(mapped.map(({revision}) => formatRepairRecordLabel(revision)))} ${mapped.length === 1 ? 'uses' : 'use'} only supported API versions`,
+		check:
+			`check that ${joinWithAnd(mapped.map(({revision}) => formatRepairRecordLabel(revision)))} ` +
+			`${mapped.length === 1 ? 'uses' : 'use'} only supported API versions`,
 	};
 };
 
@@ -136,13 +235,20 @@ type NewRecordResult =
  * `now` because Helm displays it as the revision's time. Unknown keys, number formatting and other timestamps are
  * preserved.
  */
-export const buildRevisionRecord = ({object, decoded}: ReleaseRecord, patch: RecordPatch, now: number): NewRecordResult => {
+export const buildRevisionRecord = (
+	{object, decoded}: ReleaseRecord,
+	patch: RecordPatch,
+	now: number,
+): NewRecordResult => {
 	const {body, labels} = splitRecordChanges(patch);
 	const seconds = String(Math.floor(now / 1000));
-	const rewritten = rewriteRecord({object, json: decoded?.release?.json ?? ''}, {
-		body: [...body, {path: ['info', 'last_deployed'], value: new Date(now).toISOString()}],
-		labels: {owner: 'helm', createdAt: seconds, modifiedAt: seconds, ...labels},
-	});
+	const rewritten = rewriteRecord(
+		{object, json: decoded?.release?.json ?? ''},
+		{
+			body: [...body, {path: ['info', 'last_deployed'], value: new Date(now).toISOString()}],
+			labels: {owner: 'helm', createdAt: seconds, modifiedAt: seconds, ...labels},
+		},
+	);
 	if (!rewritten.ok) {
 		return rewritten;
 	}
@@ -168,7 +274,7 @@ export const buildRevisionRecord = ({object, decoded}: ReleaseRecord, patch: Rec
 			raw: JSON.stringify({
 				apiVersion: 'v1',
 				kind,
-				...kind === 'Secret' && {type: type ?? 'helm.sh/release.v1'},
+				...(kind === 'Secret' && {type: type ?? 'helm.sh/release.v1'}),
 				metadata: {name, namespace, labels: rewritten.labels},
 				data: {release: rewritten.payload},
 			}),
@@ -177,19 +283,27 @@ export const buildRevisionRecord = ({object, decoded}: ReleaseRecord, patch: Rec
 };
 
 /** Uses the same prefix as helm-mapkubeapis so that the revision is recognized as an API migration. */
-const formatMigrationDescription = (source: Revision): string => `Kubernetes deprecated API upgrade by helm-triage, of revision ${source.revision}`;
+const formatMigrationDescription = (source: Revision): string =>
+	`Kubernetes deprecated API upgrade by helm-triage, of revision ${source.revision}`;
 
 /** The patch lists only the differences from the source revision. */
 const buildNewRevisionPatch = ({revision: source, changes}: MigratedRecord, newRevision: number): RecordPatch => {
 	const {object, decoded} = source.record;
 	return {
 		subject: 'record',
-		object: formatRecordAddress({...object, name: `sh.helm.release.v1.${decoded?.release?.name ?? ''}.v${newRevision}`}),
+		object: formatRecordAddress({
+			...object,
+			name: `sh.helm.release.v1.${decoded?.release?.name ?? ''}.v${newRevision}`,
+		}),
 		operation: 'create',
 		changes: [
 			...diffRecordField('version', source.revision, newRevision),
 			...diffRecordField('info.status', decoded?.release?.status ?? null, 'deployed'),
-			...diffRecordField('info.description', decoded?.release?.description ?? null, formatMigrationDescription(source)),
+			...diffRecordField(
+				'info.description',
+				decoded?.release?.description ?? null,
+				formatMigrationDescription(source),
+			),
 			...changes,
 			...diffRecordField(`${labelPathPrefix}status`, object.labels['status'] ?? null, 'deployed'),
 			...diffRecordField(`${labelPathPrefix}version`, object.labels['version'] ?? null, String(newRevision)),
@@ -197,9 +311,17 @@ const buildNewRevisionPatch = ({revision: source, changes}: MigratedRecord, newR
 	};
 };
 
-const checkRevisionNumberFree = ({history}: RepairFacts, {object}: RecordPatch): readonly Blocker[] => history.revisions
-	.filter(({record}) => formatRecordAddress(record.object) === object)
-	.map(({record}) => createBlocker('not-repairable', `The next revision number is used by ${record.object.name}, which Helm cannot read. Back it up and delete it first with --fix aside.`, record.object.name));
+const checkRevisionNumberFree = ({history}: RepairFacts, {object}: RecordPatch): readonly Blocker[] =>
+	history.revisions
+		.filter(({record}) => formatRecordAddress(record.object) === object)
+		.map(({record}) =>
+			createBlocker(
+				'not-repairable',
+				`The next revision number is used by ${record.object.name}, which Helm cannot read. ` +
+					'Back it up and delete it first with --fix aside.',
+				record.object.name,
+			),
+		);
 
 /** Estimates the record's size using a placeholder timestamp. */
 const checkNewRecordSize = ({revision}: MigratedRecord, patch: RecordPatch): readonly Blocker[] => {
@@ -207,10 +329,11 @@ const checkNewRecordSize = ({revision}: MigratedRecord, patch: RecordPatch): rea
 	return result.ok ? [] : [createRecordSizeBlocker(getPatchRecordName(patch), result.bytes)];
 };
 
-const buildSupersedeStep = (old: Revision, newRevision: number): PlanStep => createWriteStep(
-	buildStatusPatch(old, 'superseded', old.record.decoded?.release?.description ?? null),
-	{title: `mark ${formatRepairRecordLabel(old)} superseded (payload and label)`, effect: `revision ${newRevision} becomes the only deployed revision; live resources do not change`},
-);
+const buildSupersedeStep = (old: Revision, newRevision: number): PlanStep =>
+	createWriteStep(buildStatusPatch(old, 'superseded', old.record.decoded?.release?.description ?? null), {
+		title: `mark ${formatRepairRecordLabel(old)} superseded (payload and label)`,
+		effect: `revision ${newRevision} becomes the only deployed revision; live resources do not change`,
+	});
 
 /**
  * Creates a migrated copy of the deployed revision, then marks the original superseded. This order ensures that a
@@ -221,38 +344,56 @@ const planNewRevisionMigration = (repair: RepairFacts): PlannedRepair => {
 	const source = getDeployedRevision(history);
 	const last = getLastRevision(history)?.revision ?? null;
 	if (source === null || last === null || served === null) {
-		return createBlockedRepair(createBlocker('not-repairable', 'There is no deployed revision to copy. Use --in-place to migrate the existing records.'));
+		return createBlockedRepair(
+			createBlocker(
+				'not-repairable',
+				'There is no deployed revision to copy. Use --in-place to migrate the existing records.',
+			),
+		);
 	}
 
 	const mapped = migrateRecordApis(source, served);
 	if (mapped === null || (mapped.moves.length === 0 && mapped.unsure === null)) {
-		return createBlockedRepair(createBlocker('nothing-to-repair', `The cluster serves all API versions used in deployed revision ${source.revision}. To migrate another revision, use --in-place --record REVISION.`));
+		return createBlockedRepair(
+			createBlocker(
+				'nothing-to-repair',
+				`The cluster serves all API versions used in deployed revision ${source.revision}. ` +
+					'To migrate another revision, use --in-place --record REVISION.',
+			),
+		);
 	}
 
 	const newRevision = last + 1;
 	const patch = buildNewRevisionPatch(mapped, newRevision);
 	return {
 		from: source.revision,
-		writes: mapped.unsure === null
-			? [
-				createWriteStep(patch, {
-					title: `create revision ${newRevision} from revision ${source.revision} with supported API versions`,
-					effect: `the next upgrade starts from revision ${newRevision}; live resources do not change`,
-					precondition: 'the revision number is unused; otherwise the API server rejects the write',
-					reverse: 'helm-triage undo deletes it unless the release has changed since',
-				}),
-				...listDeployedRecords(facts).map(old => buildSupersedeStep(old, newRevision)),
-			]
-			: [],
-		blockers: [...checkRevisionNumberFree(repair, patch), ...findMigrationBlockers(mapped), ...checkNewRecordSize(mapped, patch)],
+		writes:
+			mapped.unsure === null
+				? [
+						createWriteStep(patch, {
+							title: `create revision ${newRevision} from revision ${source.revision} with supported API versions`,
+							effect: `the next upgrade starts from revision ${newRevision}; live resources do not change`,
+							precondition: 'the revision number is unused; otherwise the API server rejects the write',
+							reverse: 'helm-triage undo deletes it unless the release has changed since',
+						}),
+						...listDeployedRecords(facts).map(old => buildSupersedeStep(old, newRevision)),
+					]
+				: [],
+		blockers: [
+			...checkRevisionNumberFree(repair, patch),
+			...findMigrationBlockers(mapped),
+			...checkNewRecordSize(mapped, patch),
+		],
 		notes: buildMigrationNotes(mapped),
 		check: `check that only revision ${newRevision} is deployed`,
 	};
 };
 
 /** Considers only revisions that Helm's next operation has to load. */
-const findRevisionsWithRemovedApis = (facts: Facts): readonly number[] => [...new Set(listRevisionsHelmLoads(facts.history).flatMap(({revision}) => revision ?? []))]
-	.filter(revision => getRemovedApisForRevision(facts, revision).length > 0);
+const findRevisionsWithRemovedApis = (facts: Facts): readonly number[] =>
+	[...new Set(listRevisionsHelmLoads(facts.history).flatMap(({revision}) => revision ?? []))].filter(
+		revision => getRemovedApisForRevision(facts, revision).length > 0,
+	);
 
 /** Migrates stored manifests off API versions that the cluster no longer serves. */
 export const removedApisFix: Fix = {
@@ -263,21 +404,40 @@ export const removedApisFix: Fix = {
 		const createsRevision = canMigrateInNewRevision(facts, records);
 		return records.length === 0
 			? []
-			: [createRepairSuggestion(facts, {
-				fix: 'apis',
-				title: `Migrate ${records.length === 1 ? 'revision' : 'revisions'} ${formatNumberRanges(records)} to supported API versions`,
-				risk: 'medium',
-				evidence: [...new Set(records.flatMap(revision => getRemovedApisForRevision(facts, revision)))].map(({kind, apiVersion, successor, revisions}) => `The cluster no longer serves ${apiVersion} ${kind}; ${successor === null ? 'it has no replacement' : `${successor.apiVersion} replaces it`}; used in ${revisions.length === 1 ? 'revision' : 'revisions'} ${joinWithAnd(revisions.map(String))}`),
-				effect: createsRevision
-					? `Revision ${deployedNumber} is superseded by a migrated copy, revision ${(deployedNumber ?? 0) + 1}; with --in-place it is edited instead. No resources are applied.`
-					: 'The release records are edited in place, including hooks. No resources are applied.',
-				needs: null,
-				more: createsRevision ? [] : ['--in-place'],
-			})];
+			: [
+					createRepairSuggestion(facts, {
+						fix: 'apis',
+						title:
+							`Migrate ${records.length === 1 ? 'revision' : 'revisions'} ` +
+							`${formatNumberRanges(records)} to supported API versions`,
+						risk: 'medium',
+						evidence: [
+							...new Set(records.flatMap(revision => getRemovedApisForRevision(facts, revision))),
+						].map(
+							({kind, apiVersion, successor, revisions}) =>
+								`The cluster no longer serves ${apiVersion} ${kind}; ` +
+								`${successor === null ? 'it has no replacement' : `${successor.apiVersion} replaces it`}; ` +
+								`used in ${revisions.length === 1 ? 'revision' : 'revisions'} ` +
+								`${joinWithAnd(revisions.map(String))}`,
+						),
+						effect: createsRevision
+							? `Revision ${deployedNumber} is superseded by a migrated copy, revision ` +
+								`${(deployedNumber ?? 0) + 1}; with --in-place it is edited instead. ` +
+								'No resources are applied.'
+							: 'The release records are edited in place, including hooks. No resources are applied.',
+						needs: null,
+						more: createsRevision ? [] : ['--in-place'],
+					}),
+				];
 	},
 	plan(repair) {
 		if (repair.served === null) {
-			return createBlockedRepair(createBlocker('discovery-failed', 'API discovery failed, so the stored API versions cannot be checked.'));
+			return createBlockedRepair(
+				createBlocker(
+					'discovery-failed',
+					'API discovery failed, so the stored API versions cannot be checked.',
+				),
+			);
 		}
 
 		return repair.choice.inPlace ? planInPlaceMigration(repair) : planNewRevisionMigration(repair);

@@ -56,8 +56,16 @@ export type Fix = {
 };
 
 /** A null `object` means that the blocker applies to the whole release. */
-export const createBlocker = (code: BlockerCode, message: string, object: string | null = null): Blocker => ({code, message, object});
+export const createBlocker = (code: BlockerCode, message: string, object: string | null = null): Blocker => ({
+	code,
+	message,
+	object,
+});
 
 export const createBlockedRepair = (...blockers: readonly Blocker[]): PlannedRepair => ({
-	from: null, writes: [], blockers, notes: [], check: 'check that the release records are unchanged',
+	from: null,
+	writes: [],
+	blockers,
+	notes: [],
+	check: 'check that the release records are unchanged',
 });

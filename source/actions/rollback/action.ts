@@ -6,7 +6,13 @@ import {defineValueFlag, parseRevision} from '../../shared/flags.ts';
 import type {AsyncTask} from '../../shared/progress.ts';
 import {fail, ok, type Result} from '../../shared/result.ts';
 import type {Action} from '../action.ts';
-import {findConcurrentlyCompletedOperations, findConcurrentStatusChanges, findRollbackRevision, findWritesBeforeRollback, findWritesDuringRollback} from '../execute/concurrent-writes.ts';
+import {
+	findConcurrentlyCompletedOperations,
+	findConcurrentStatusChanges,
+	findRollbackRevision,
+	findWritesBeforeRollback,
+	findWritesDuringRollback,
+} from '../execute/concurrent-writes.ts';
 import {describeHelmExit, type HelmResultEvaluator, type RollbackOutcome} from '../execute/helm-outcome.ts';
 import {executeHelm} from '../execute/helm.ts';
 import {getAcknowledgedCodes, type RollbackPlan} from '../plan/types.ts';
@@ -19,29 +25,44 @@ export const didRollbackSucceed = ({plan, after}: RollbackOutcome): boolean => {
 	return rollbackRevision?.status === 'deployed' && after?.believed.last === rollbackRevision.revision;
 };
 
-export const describeRollbackSuccess = ({plan, after, revision, strangers: concurrentWrites, backup}: RollbackOutcome): readonly string[] => [
-	...after === null ? [] : describeCurrentReleaseState(after),
-	`${revision === null || revision === after?.believed.last ? 'It' : `Revision ${revision}`} is a rollback to revision ${plan.to} and can only be reversed by another upgrade or rollback.`,
+export const describeRollbackSuccess = ({
+	plan,
+	after,
+	revision,
+	strangers: concurrentWrites,
+	backup,
+}: RollbackOutcome): readonly string[] => [
+	...(after === null ? [] : describeCurrentReleaseState(after)),
+	`${revision === null || revision === after?.believed.last ? 'It' : `Revision ${revision}`} is a rollback ` +
+		`to revision ${plan.to} and can only be reversed by another upgrade or rollback.`,
 	...concurrentWrites.map(({what: message}) => message),
-	...backup === null ? [] : [`The previous release records are backed up in ${backup}.`],
+	...(backup === null ? [] : [`The previous release records are backed up in ${backup}.`]),
 ];
 
 export const describeRollbackFailure = (outcome: RollbackOutcome): string => {
 	const {exitCode, after, strangers: concurrentWrites, plan, output} = outcome;
-	const summary = exitCode === 0
-		? `Helm reported rolling back ${plan.release.name}, but the release records do not confirm it.`
-		: `The rollback of ${plan.release.name} to revision ${plan.to} failed: ${describeHelmExit(outcome)}`;
+	const summary =
+		exitCode === 0
+			? `Helm reported rolling back ${plan.release.name}, but the release records do not confirm it.`
+			: `The rollback of ${plan.release.name} to revision ${plan.to} failed: ${describeHelmExit(outcome)}`;
 	const cause = exitCode === 0 ? null : describeExpiredTimeout(plan.policy, output.lines.join('\n'));
-	return [summary, ...cause === null ? [] : [cause], ...after === null ? ['The release records could not be read afterward.'] : describeCurrentReleaseState(after), ...concurrentWrites.map(({what: message}) => message)].join('\n');
+	return [
+		summary,
+		...(cause === null ? [] : [cause]),
+		...(after === null ? ['The release records could not be read afterward.'] : describeCurrentReleaseState(after)),
+		...concurrentWrites.map(({what: message}) => message),
+	].join('\n');
 };
 
 export const formatRollbackFailureHint = ({plan, backup, after}: RollbackOutcome): string => {
 	const {namespace, name} = plan.release;
 	const unstarted = after !== null && findRollbackRevision(plan, after) === null;
 	return [
-		unstarted ? 'Helm did not create a revision.' : 'Some resources may have changed: Helm keeps patching the others when one is rejected.',
+		unstarted
+			? 'Helm did not create a revision.'
+			: 'Some resources may have changed: Helm keeps patching the others when one is rejected.',
 		`Run \`helm-triage triage ${namespace === null ? '' : `${namespace}/`}${name}\` for next steps.`,
-		...backup === null ? [] : [`The previous release records are backed up in ${backup}.`],
+		...(backup === null ? [] : [`The previous release records are backed up in ${backup}.`]),
 	].join(' ');
 };
 
@@ -50,10 +71,14 @@ const rollbackEvaluator: HelmResultEvaluator<RollbackPlan> = {
 	atFirstWrite: findWritesBeforeRollback,
 	afterwards: (plan, before, after) => ({
 		revision: findRollbackRevision(plan, after)?.revision ?? null,
-		strangers: [...findWritesDuringRollback(plan, after), ...findConcurrentStatusChanges(before, after), ...findConcurrentlyCompletedOperations(plan, before, after)],
+		strangers: [
+			...findWritesDuringRollback(plan, after),
+			...findConcurrentStatusChanges(before, after),
+			...findConcurrentlyCompletedOperations(plan, before, after),
+		],
 	}),
 	hasSucceeded: didRollbackSucceed,
-	alive: ({before, after}) => after === null ? [] : findConcurrentStatusChanges(before, after),
+	alive: ({before, after}) => (after === null ? [] : findConcurrentStatusChanges(before, after)),
 	describeSuccess: describeRollbackSuccess,
 	describeFailure: describeRollbackFailure,
 	failureHint: formatRollbackFailureHint,
@@ -66,23 +91,29 @@ type RollbackExecution = {readonly plan: RollbackPlan};
  * Runs a confirmed rollback. To detect a stale plan, it first plans again with the same target, acknowledgements and
  * flags.
  */
-export async function * executeRollback(session: Session, {plan}: RollbackExecution, signal: AbortSignal): AsyncTask<RollbackOutcome> {
-	const {release: {namespace, name}, to, policy} = plan;
+export async function* executeRollback(
+	session: Session,
+	{plan}: RollbackExecution,
+	signal: AbortSignal,
+): AsyncTask<RollbackOutcome> {
+	const {
+		release: {namespace, name},
+		to,
+		policy,
+	} = plan;
 	const acknowledge = getAcknowledgedCodes(plan);
 	const flags = getPolicyFlags(policy);
-	return yield * executeHelm(session, {
-		plan,
-		replan: replanSignal => planRollback(session, {
-			namespace,
-			name,
-			to,
-			acknowledge,
-			flags,
-		}, replanSignal),
-		evaluator: rollbackEvaluator,
-		pollIntervalMs: 1000,
-		inspectResult: null,
-	}, signal);
+	return yield* executeHelm(
+		session,
+		{
+			plan,
+			replan: replanSignal => planRollback(session, {namespace, name, to, acknowledge, flags}, replanSignal),
+			evaluator: rollbackEvaluator,
+			pollIntervalMs: 1000,
+			inspectResult: null,
+		},
+		signal,
+	);
 }
 
 export type RollbackRequest = {
@@ -100,17 +131,31 @@ export const rollback: Action<RollbackRequest, RollbackPlan> = {
 	usage: ['rollback NAME [REVISION]', 'rollback NAMESPACE/NAME [REVISION]', 'rollback NAME@REVISION'],
 	examples: ['rollback shop/web --dry-run', 'rollback shop/web 4'],
 	notes: [
-		'The default target is the last successful revision, which is not always the previous one. The plan is printed first. Nothing runs until you type the release name, and also the context name if it looks like production.',
-		'In scripts, `--dry-run -o json` prints the plan and its digest, and `--confirm NAME --digest DIGEST` runs exactly that plan. If the cluster, release records or resources changed in between, the exit code is 7.',
-		'Preflight compares the target with live resources field by field and validates it with server-side dry runs. `helm rollback --dry-run` reports success without comparing anything.',
+		'The default target is the last successful revision, which is not always the previous one. ' +
+			'The plan is printed first. Nothing runs until you type the release name, and also the context name if ' +
+			'it looks like production.',
+		'In scripts, `--dry-run -o json` prints the plan and its digest, and `--confirm NAME --digest DIGEST` ' +
+			'runs exactly that plan. If the cluster, release records or resources changed in between, the exit ' +
+			'code is 7.',
+		'Preflight compares the target with live resources field by field and validates it with server-side ' +
+			'dry runs. `helm rollback --dry-run` reports success without comparing anything.',
 		'All release records are backed up before Helm runs. Helm keeps running if the terminal disconnects.',
 		'To roll back several releases in dependency order, use `group rollback`.',
-		'After a lock is cleared, the records are watched for a late write by the old client. --watch-for DURATION sets how long; --watch-for 0 skips it.',
+		'After a lock is cleared, the records are watched for a late write by the old client. ' +
+			'--watch-for DURATION sets how long; --watch-for 0 skips it.',
 	],
-	flags: [defineValueFlag('revision N', 'text', 'the revision to roll back to'), ...policyFlagsGetPolicyFlags('rollback')],
+	flags: [
+		defineValueFlag('revision N', 'text', 'the revision to roll back to'),
+		...policyFlagsGetPolicyFlags('rollback'),
+	],
 	target: 'revision',
 	maxPositionals: 1,
-	key: {key: 'R', label: 'plan a rollback', hint: 'roll back', opens: {kind: 'plan', request: {kind: 'rollback', to: null}}},
+	key: {
+		key: 'R',
+		label: 'plan a rollback',
+		hint: 'roll back',
+		opens: {kind: 'plan', request: {kind: 'rollback', to: null}},
+	},
 	group: {
 		verb: {base: 'roll back', progressive: 'rolling back', past: 'rolled back'},
 		flags: policyFlagsGetPolicyFlags('rollback'),
@@ -124,13 +169,18 @@ export const rollback: Action<RollbackRequest, RollbackPlan> = {
 		}
 
 		if (revision !== null && to.value !== revision) {
-			return fail('usage', `Two different revisions were given: ${revision} and ${to.value}.`, 'Specify the revision only once.');
+			return fail(
+				'usage',
+				`Two different revisions were given: ${revision} and ${to.value}.`,
+				'Specify the revision only once.',
+			);
 		}
 
 		const policy = parsePolicyFlags('rollback', flags);
 		return policy.ok ? ok({kind: 'rollback', to: to.value, flags: policy.value}) : policy;
 	},
-	plan: (session, {force = false, flags, ...input}, signal) => planRollback(session, {...input, flags: {...flags, ...force && {forceConflicts: true}}}, signal),
+	plan: (session, {force = false, flags, ...input}, signal) =>
+		planRollback(session, {...input, flags: {...flags, ...(force && {forceConflicts: true})}}, signal),
 	execute: executeRollback,
 	describe({force = false, ...request}, {name, to}) {
 		const revision = to ?? request.to;
@@ -153,16 +203,26 @@ export const rollback: Action<RollbackRequest, RollbackPlan> = {
 				step: 'run helm rollback',
 				progress: `Helm is rolling back ${release.name} to revision ${to}`,
 				interruptedState: 'locked (pending-rollback)',
-				interruptedDetail: 'the new revision will stay pending-rollback and lock the release until the next rollback',
+				interruptedDetail:
+					'the new revision will stay pending-rollback and lock the release until the next rollback',
 			},
 		};
 	},
-	toggles: ({force = false, ...request}, blockers) => [{
-		verb: 'force',
-		request: {...request, force: !force},
-		hint: force ? 'without force' : 'force conflicts',
-		label: force ? 'plan again without --force-conflicts' : 'plan again, taking over conflicting fields (--force-conflicts)',
-		message: force ? 'Planned without --force-conflicts: other managers keep their fields.' : 'Planned with --force-conflicts: the plan lists each field taken over.',
-		unavailable: force || blockers.some(({code}) => code === 'conflict') ? null : 'no field manager conflict blocks the plan',
-	}],
+	toggles: ({force = false, ...request}, blockers) => [
+		{
+			verb: 'force',
+			request: {...request, force: !force},
+			hint: force ? 'without force' : 'force conflicts',
+			label: force
+				? 'plan again without --force-conflicts'
+				: 'plan again, taking over conflicting fields (--force-conflicts)',
+			message: force
+				? 'Planned without --force-conflicts: other managers keep their fields.'
+				: 'Planned with --force-conflicts: the plan lists each field taken over.',
+			unavailable:
+				force || blockers.some(({code}) => code === 'conflict')
+					? null
+					: 'no field manager conflict blocks the plan',
+		},
+	],
 };

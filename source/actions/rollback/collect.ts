@@ -15,9 +15,21 @@ import {fail, notRequested, toKnown, toUnknown, type MaybeKnown} from '../../sha
 import {collectReleaseFacts} from '../../triage/collect.ts';
 import {isRollbackHook} from '../plan/hooks.ts';
 import type {PlannedObject, RollbackPlan} from '../plan/types.ts';
-import {dryRunResources, findHelmForPlan, finishPlanning, readExistingHookResources, readResourcesByAddress} from '../preflight/collect.ts';
+import {
+	dryRunResources,
+	findHelmForPlan,
+	finishPlanning,
+	readExistingHookResources,
+	readResourcesByAddress,
+} from '../preflight/collect.ts';
 import {findMissingHelmPermissions, type ResourceOperation} from '../preflight/permissions.ts';
-import {findStoredRevision, getRollbackApplyMethod, listWorkloadImages, type RollbackFacts, type RunningImages} from './facts.ts';
+import {
+	findStoredRevision,
+	getRollbackApplyMethod,
+	listWorkloadImages,
+	type RollbackFacts,
+	type RunningImages,
+} from './facts.ts';
 import {planRollbackResources} from './objects.ts';
 import {assembleRollbackPlan, compareRollbackManifests} from './plan.ts';
 
@@ -25,15 +37,16 @@ import {assembleRollbackPlan, compareRollbackManifests} from './plan.ts';
 const maxImageScanResources = 500;
 
 /** Lists the images of a namespace's pods and ReplicaSets. The result is unknown if either list fails. */
-const readRunningImages = async (cluster: Cluster, namespace: string, signal: AbortSignal): Promise<MaybeKnown<RunningImages>> => {
-	const list = async (apiVersion: string, kind: string): ReturnType<Cluster['list']> => cluster.list({
-		apiVersion,
-		kind,
-		namespace,
-		labelSelector: null,
-		fieldSelector: null,
-		limit: maxImageScanResources,
-	}, signal);
+const readRunningImages = async (
+	cluster: Cluster,
+	namespace: string,
+	signal: AbortSignal,
+): Promise<MaybeKnown<RunningImages>> => {
+	const list = async (apiVersion: string, kind: string): ReturnType<Cluster['list']> =>
+		cluster.list(
+			{apiVersion, kind, namespace, labelSelector: null, fieldSelector: null, limit: maxImageScanResources},
+			signal,
+		);
 	const [pods, replicaSets] = await Promise.all([list('v1', 'Pod'), list('apps/v1', 'ReplicaSet')]);
 	if (!pods.ok) {
 		return toUnknown(pods.problem);
@@ -41,10 +54,10 @@ const readRunningImages = async (cluster: Cluster, namespace: string, signal: Ab
 
 	return replicaSets.ok
 		? toKnown({
-			pods: new Set(pods.value.flatMap(pod => listWorkloadImages(pod))),
-			replicaSets: new Set(replicaSets.value.flatMap(set => listWorkloadImages(set))),
-			whole: pods.value.length < maxImageScanResources && replicaSets.value.length < maxImageScanResources,
-		})
+				pods: new Set(pods.value.flatMap(pod => listWorkloadImages(pod))),
+				replicaSets: new Set(replicaSets.value.flatMap(set => listWorkloadImages(set))),
+				whole: pods.value.length < maxImageScanResources && replicaSets.value.length < maxImageScanResources,
+			})
 		: toUnknown(replicaSets.problem);
 };
 
@@ -62,7 +75,12 @@ export type RollbackInput = {
 
 type RollbackManifests = Pick<RollbackFacts, 'current' | 'target' | 'hooks'>;
 
-const readRollbackManifests = async ({documents}: CachedSession, current: Release | null, target: Release | null, signal: AbortSignal): Promise<RollbackManifests> => {
+const readRollbackManifests = async (
+	{documents}: CachedSession,
+	current: Release | null,
+	target: Release | null,
+	signal: AbortSignal,
+): Promise<RollbackManifests> => {
 	const rollbackHooks = (target?.hooks ?? []).filter(hook => isRollbackHook(hook));
 	return {
 		current: await documents(current?.manifest ?? '', signal),
@@ -71,9 +89,22 @@ const readRollbackManifests = async ({documents}: CachedSession, current: Releas
 	};
 };
 
-type BaseRollbackFacts = Omit<RollbackFacts, keyof RollbackManifests | 'served' | 'live' | 'dryRunResult' | 'hookObjects' | 'denied' | 'clusterContext' | 'running'>;
+type BaseRollbackFacts = Omit<
+	RollbackFacts,
+	| keyof RollbackManifests
+	| 'served'
+	| 'live'
+	| 'dryRunResult'
+	| 'hookObjects'
+	| 'denied'
+	| 'clusterContext'
+	| 'running'
+>;
 
-const emptyRollbackClusterFacts: Pick<RollbackFacts, 'live' | 'dryRunResult' | 'hookObjects' | 'denied' | 'clusterContext' | 'running'> = {
+const emptyRollbackClusterFacts: Pick<
+	RollbackFacts,
+	'live' | 'dryRunResult' | 'hookObjects' | 'denied' | 'clusterContext' | 'running'
+> = {
 	live: new Map(),
 	dryRunResult: new Map(),
 	hookObjects: new Map(),
@@ -86,7 +117,11 @@ const emptyRollbackClusterFacts: Pick<RollbackFacts, 'live' | 'dryRunResult' | '
  * Reads both manifests, API discovery, live resources, HorizontalPodAutoscalers and the images running in the
  * namespace.
  */
-async function * collectRollbackFacts(cachedSession: CachedSession, facts: BaseRollbackFacts, signal: AbortSignal): AsyncGenerator<ProgressStep, RollbackFacts, void> {
+async function* collectRollbackFacts(
+	cachedSession: CachedSession,
+	facts: BaseRollbackFacts,
+	signal: AbortSignal,
+): AsyncGenerator<ProgressStep, RollbackFacts, void> {
 	const {cluster, redactor, backend} = cachedSession;
 	const {history, to} = facts;
 	yield createProgressStep('reading the manifests');
@@ -107,15 +142,20 @@ async function * collectRollbackFacts(cachedSession: CachedSession, facts: BaseR
 	const partialFacts = {...facts, ...manifests, served};
 	const [live, hookObjects, autoscalers, running] = await Promise.all([
 		readResourcesByAddress(objects, cluster, redactor, signal),
-		backend === 'folder' ? emptyRollbackClusterFacts.hookObjects : readExistingHookResources(cluster, partialFacts, redactor, signal),
-		cluster.list({
-			apiVersion: 'autoscaling/v2',
-			kind: 'HorizontalPodAutoscaler',
-			namespace,
-			labelSelector: null,
-			fieldSelector: null,
-			limit: null,
-		}, signal),
+		backend === 'folder'
+			? emptyRollbackClusterFacts.hookObjects
+			: readExistingHookResources(cluster, partialFacts, redactor, signal),
+		cluster.list(
+			{
+				apiVersion: 'autoscaling/v2',
+				kind: 'HorizontalPodAutoscaler',
+				namespace,
+				labelSelector: null,
+				fieldSelector: null,
+				limit: null,
+			},
+			signal,
+		),
 		backend === 'folder' ? notRequested : readRunningImages(cluster, namespace, signal),
 	]);
 	return {
@@ -129,23 +169,27 @@ async function * collectRollbackFacts(cachedSession: CachedSession, facts: BaseR
 }
 
 /** With server-side apply, Helm writes every resource. With client-side apply, it writes only those that change. */
-const selectDryRunResources = (objects: readonly PlannedObject[], facts: RollbackFacts): readonly PlannedObject[] => objects.filter(({wanted: desired, change}) => desired !== null && (getRollbackApplyMethod(facts) === 'ssa' || change !== 'same'));
+const selectDryRunResources = (objects: readonly PlannedObject[], facts: RollbackFacts): readonly PlannedObject[] =>
+	objects.filter(
+		({wanted: desired, change}) =>
+			desired !== null && (getRollbackApplyMethod(facts) === 'ssa' || change !== 'same'),
+	);
 
 /** Lists creations and deletions. Patches are omitted because the dry runs already check that permission. */
-const listRollbackOperations = (objects: readonly PlannedObject[]): readonly ResourceOperation[] => objects.flatMap(({address, apiVersion, kind, change}) => change === 'create' || change === 'delete'
-	? [{
-		address,
-		apiVersion,
-		kind,
-		verb: change,
-	}]
-	: []);
+const listRollbackOperations = (objects: readonly PlannedObject[]): readonly ResourceOperation[] =>
+	objects.flatMap(({address, apiVersion, kind, change}) =>
+		change === 'create' || change === 'delete' ? [{address, apiVersion, kind, verb: change}] : [],
+	);
 
 /**
  * Compares resources locally, checks permissions, runs server-side dry runs, then compares again with their results.
  * Returns null if aborted.
  */
-async function * runRollbackPreflight({cluster, backend}: Session, facts: RollbackFacts, signal: AbortSignal): AsyncGenerator<ProgressStep, RollbackPlan | null, void> {
+async function* runRollbackPreflight(
+	{cluster, backend}: Session,
+	facts: RollbackFacts,
+	signal: AbortSignal,
+): AsyncGenerator<ProgressStep, RollbackPlan | null, void> {
 	const changes = compareRollbackManifests(facts);
 	yield createProgressStep('comparing with live resources');
 	const predicted = planRollbackResources(facts, changes);
@@ -154,13 +198,22 @@ async function * runRollbackPreflight({cluster, backend}: Session, facts: Rollba
 	}
 
 	yield createProgressStep('checking permissions');
-	const denied = await findMissingHelmPermissions(cluster, {
-		objects: listRollbackOperations(predicted),
-		records: ['create', 'update'],
-		driver: facts.release.driver,
-		namespace: facts.cluster.namespace,
-	}, facts.served, signal);
-	const preflightFacts = {...facts, denied, dryRunResult: yield * dryRunResources(cluster, selectDryRunResources(predicted, facts), signal)};
+	const denied = await findMissingHelmPermissions(
+		cluster,
+		{
+			objects: listRollbackOperations(predicted),
+			records: ['create', 'update'],
+			driver: facts.release.driver,
+			namespace: facts.cluster.namespace,
+		},
+		facts.served,
+		signal,
+	);
+	const preflightFacts = {
+		...facts,
+		denied,
+		dryRunResult: yield* dryRunResources(cluster, selectDryRunResources(predicted, facts), signal),
+	};
 	const verified = planRollbackResources(preflightFacts, changes);
 	return signal.aborted ? null : assembleRollbackPlan(preflightFacts, changes, verified);
 }
@@ -171,23 +224,37 @@ async function * runRollbackPreflight({cluster, backend}: Session, facts: Rollba
  * and 4.3.1).
  * Errors: read errors, `interrupted`, and `plan-stopped` if no revision was specified and none can be recommended.
  */
-export async function * planRollback(session: Session, {namespace, name, to, acknowledge, flags}: RollbackInput, signal: AbortSignal): AsyncTask<RollbackPlan> {
+export async function* planRollback(
+	session: Session,
+	{namespace, name, to, acknowledge, flags}: RollbackInput,
+	signal: AbortSignal,
+): AsyncTask<RollbackPlan> {
 	// Share cached reads so that the diagnosis and the plan see the same cluster state.
 	const cachedSession = createCachedSession(session);
-	const read = yield * forwardProgress(collectReleaseFacts(session, {namespace, name, live: true}, signal, cachedSession));
+	const read = yield* forwardProgress(
+		collectReleaseFacts(session, {namespace, name, live: true}, signal, cachedSession),
+	);
 	if (!read.ok) {
 		return read;
 	}
 
 	const {history, serverTime, facts: triageFacts} = read.value;
 	if (history.revisions.length === 0) {
-		return fail('not-found', `Cannot roll back ${name}: it has no release records, only resources with its Helm ownership metadata.`, `Run \`helm-triage triage ${history.release.namespace ?? session.location.namespace}/${name}\` for recovery options.`);
+		return fail(
+			'not-found',
+			`Cannot roll back ${name}: it has no release records, only resources with its Helm ownership metadata.`,
+			`Run \`helm-triage triage ${history.release.namespace ?? session.location.namespace}/${name}\` for recovery options.`,
+		);
 	}
 
 	const recommendation = to === null ? recommendRevision(history, triageFacts.apis) : null;
 	const targetRevision = to ?? recommendation?.revision ?? null;
 	if (targetRevision === null) {
-		return fail('plan-stopped', `Cannot recommend a rollback target for ${name}: ${recommendation?.why ?? 'no revisions found'}.`, 'Specify the revision to roll back to. Run `helm-triage history` to list revisions.');
+		return fail(
+			'plan-stopped',
+			`Cannot recommend a rollback target for ${name}: ${recommendation?.why ?? 'no revisions found'}.`,
+			'Specify the revision to roll back to. Run `helm-triage history` to list revisions.',
+		);
 	}
 
 	const {release} = history;
@@ -198,27 +265,39 @@ export async function * planRollback(session: Session, {namespace, name, to, ack
 		return cluster;
 	}
 
-	const facts = yield * collectRollbackFacts(cachedSession, {
-		release,
-		history,
-		lock: triageFacts.lock,
-		clientDead,
-		now: serverTime,
-		staleAfter,
-		to: targetRevision,
-		recommendation,
-		owners: triageFacts.owners,
-		...await findHelmForPlan(cachedSession, signal),
-		cluster: cluster.value,
-		helmFlags: location.helmFlags,
-		acknowledge,
-		policy: resolvePolicy('rollback', {
-			context: cluster.value.context, namespace: cluster.value.namespace, name: release.name, isOwned: triageFacts.owners.length > 0,
-		}, session.config.policies, flags),
-		policies: session.config.policies,
-		protection: session.config.protection,
-		backend,
-		readOnly,
-	}, signal);
-	return finishPlanning(yield * runRollbackPreflight(session, facts, signal), signal);
+	const facts = yield* collectRollbackFacts(
+		cachedSession,
+		{
+			release,
+			history,
+			lock: triageFacts.lock,
+			clientDead,
+			now: serverTime,
+			staleAfter,
+			to: targetRevision,
+			recommendation,
+			owners: triageFacts.owners,
+			...(await findHelmForPlan(cachedSession, signal)),
+			cluster: cluster.value,
+			helmFlags: location.helmFlags,
+			acknowledge,
+			policy: resolvePolicy(
+				'rollback',
+				{
+					context: cluster.value.context,
+					namespace: cluster.value.namespace,
+					name: release.name,
+					isOwned: triageFacts.owners.length > 0,
+				},
+				session.config.policies,
+				flags,
+			),
+			policies: session.config.policies,
+			protection: session.config.protection,
+			backend,
+			readOnly,
+		},
+		signal,
+	);
+	return finishPlanning(yield* runRollbackPreflight(session, facts, signal), signal);
 }

@@ -23,7 +23,11 @@ import type {DryRunResult, LiveHookResource} from '../preflight/dry-run-result.t
  * Images used by a namespace's pods and ReplicaSets. `whole` means that both lists are complete, so any other image is
  * unused.
  */
-export type RunningImages = {readonly pods: ReadonlySet<string>; readonly replicaSets: ReadonlySet<string>; readonly whole: boolean};
+export type RunningImages = {
+	readonly pods: ReadonlySet<string>;
+	readonly replicaSets: ReadonlySet<string>;
+	readonly whole: boolean;
+};
 
 /** Includes init containers. */
 export const listWorkloadImages = (object: JsonValue): readonly string[] => {
@@ -31,16 +35,23 @@ export const listWorkloadImages = (object: JsonValue): readonly string[] => {
 	return spec === null
 		? []
 		: ['initContainers', 'containers'].flatMap(list => {
-			const found = lookupField(object, [...spec, list])?.value ?? null;
-			return isList(found) ? found.map(container => lookupSegment(container, 'image')?.value ?? null).filter(image => typeof image === 'string') : [];
-		});
+				const found = lookupField(object, [...spec, list])?.value ?? null;
+				return isList(found)
+					? found
+							.map(container => lookupSegment(container, 'image')?.value ?? null)
+							.filter(image => typeof image === 'string')
+					: [];
+			});
 };
 
 /**
  * Reports whether each image of the target revision is still used in the namespace. Registries are not queried, so this
  * is the only evidence that an image is available. Includes Jobs and CronJobs but not hooks.
  */
-export const findImageUsage = (target: readonly JsonValue[], running: MaybeKnown<RunningImages>): readonly PlannedImage[] => {
+export const findImageUsage = (
+	target: readonly JsonValue[],
+	running: MaybeKnown<RunningImages>,
+): readonly PlannedImage[] => {
 	const getUsage = (image: string): PlannedImage['seen'] => {
 		if (!running.known) {
 			return 'unknown';
@@ -51,10 +62,13 @@ export const findImageUsage = (target: readonly JsonValue[], running: MaybeKnown
 			return 'running';
 		}
 
-		return replicaSets.has(image) ? 'kept' : (isComplete ? 'nowhere' : 'unknown');
+		return replicaSets.has(image) ? 'kept' : isComplete ? 'nowhere' : 'unknown';
 	};
 
-	return [...new Set(target.flatMap(object => listWorkloadImages(object)))].map(image => ({image, seen: getUsage(image)}));
+	return [...new Set(target.flatMap(object => listWorkloadImages(object)))].map(image => ({
+		image,
+		seen: getUsage(image),
+	}));
 };
 
 /** An RBAC permission that the user lacks. A null `address` refers to the release records. */
@@ -110,24 +124,37 @@ export type RollbackFacts = {
 };
 
 /** If several records have this revision number, prefers the one that Helm would read. */
-export const findStoredRevision = (history: History, number: number | null): Revision | null => number === null
-	? null
-	: getRevisionByNumber(history, number) ?? history.revisions.find(({revision}) => revision === number) ?? null;
+export const findStoredRevision = (history: History, number: number | null): Revision | null =>
+	number === null
+		? null
+		: (getRevisionByNumber(history, number) ?? history.revisions.find(({revision}) => revision === number) ?? null);
 
 /** Returns the record with the highest revision number, even if Helm cannot decode it. */
-export const findNewestRecord = (history: History): Revision | null => history.revisions
-	.filter(({record}) => (record.decoded?.helm2 ?? null) === null)
-	.toSorted((a, b) => (b.revision ?? -1) - (a.revision ?? -1))[0] ?? null;
+export const findNewestRecord = (history: History): Revision | null =>
+	history.revisions
+		.filter(({record}) => (record.decoded?.helm2 ?? null) === null)
+		.toSorted((a, b) => (b.revision ?? -1) - (a.revision ?? -1))[0] ?? null;
 
 /** Returns why the names or flags cannot be used in a Helm command, or null if they are valid. */
-export const validateRollbackArguments = ({release, cluster, helmFlags}: Pick<RollbackFacts, 'release' | 'cluster' | 'helmFlags'>): string | null => validateCommandTarget({release: release.name, namespace: cluster.namespace, context: cluster.context})
-	?? (helmFlags.some(flag => stripControlCharacters(flag, 'mark') !== flag) ? 'a connection flag contains a control character' : null);
+export const validateRollbackArguments = ({
+	release,
+	cluster,
+	helmFlags,
+}: Pick<RollbackFacts, 'release' | 'cluster' | 'helmFlags'>): string | null =>
+	validateCommandTarget({release: release.name, namespace: cluster.namespace, context: cluster.context}) ??
+	(helmFlags.some(flag => stripControlCharacters(flag, 'mark') !== flag)
+		? 'a connection flag contains a control character'
+		: null);
 
 /**
  * Derives the apply method from the target revision and the installed Helm version. Without a Helm binary, assumes the
  * major version that wrote the target.
  */
-export const getRollbackApplyMethod = ({helm, history, to}: Pick<RollbackFacts, 'helm' | 'history' | 'to'>): HelmApplyMethod => {
+export const getRollbackApplyMethod = ({
+	helm,
+	history,
+	to,
+}: Pick<RollbackFacts, 'helm' | 'history' | 'to'>): HelmApplyMethod => {
 	const target = findStoredRevision(history, to)?.applyMethod ?? null;
 	const {rollback} = predictApplyMethods({
 		major: helm?.major ?? (target === 'ssa' ? 4 : null),

@@ -4,7 +4,12 @@ import {findFieldOwner, helmManager} from '../../drift/managed-fields/managers.t
 import {readManagedFields, type ManagedFieldsEntry} from '../../drift/managed-fields/parse.ts';
 import {builtInNormalizers} from '../../drift/normalize/registry.ts';
 import {emptyDriftClusterContext} from '../../drift/normalize/types.ts';
-import {isInHelmScheme, type ApplyContext, type HelmApplyMethod, type RevisionApply} from '../../drift/predict/apply-method.ts';
+import {
+	isInHelmScheme,
+	type ApplyContext,
+	type HelmApplyMethod,
+	type RevisionApply,
+} from '../../drift/predict/apply-method.ts';
 import {createConflictExplainer, predictConflicts, type PredictedConflict} from '../../drift/predict/conflicts.ts';
 import {areLookupsEqual, encodeStringData} from '../../drift/predict/documents.ts';
 import {createApplySimulator} from '../../drift/predict/merge.ts';
@@ -49,35 +54,45 @@ function findDifferingFields({write: {desired}, live, managers}: FieldPrediction
 		normalizers: equivalenceNormalizers,
 		clusterContext: emptyDriftClusterContext,
 	});
-	return [...changes, ...extras.map(({path, live: value}): FieldDifference => ({
-		path,
-		change: 'extra',
-		stored: null,
-		live: value,
-	}))];
+	return [
+		...changes,
+		...extras.map(({path, live: value}): FieldDifference => ({path, change: 'extra', stored: null, live: value})),
+	];
 }
 
-const formatFieldConflict = ({manager, subresource, path}: DryRunConflict): string => `${path} is owned by ${manager === '' ? 'another field manager' : manager}${subresource === null ? '' : ` (${subresource})`}`;
+const formatFieldConflict = ({manager, subresource, path}: DryRunConflict): string =>
+	`${path} is owned by ${manager === '' ? 'another field manager' : manager}${subresource === null ? '' : ` (${subresource})`}`;
 
 /**
  * Ignores conflicts with Helm itself. Helm migrates its client-side field ownership before a rollback, which a dry run
  * cannot do.
  */
-const getNonHelmConflicts = (dryRunResult: DryRunResult | undefined): readonly DryRunConflict[] => dryRunResult?.kind === 'applied' ? dryRunResult.conflicts.filter(({manager}) => manager !== helmManager) : [];
+const getNonHelmConflicts = (dryRunResult: DryRunResult | undefined): readonly DryRunConflict[] =>
+	dryRunResult?.kind === 'applied' ? dryRunResult.conflicts.filter(({manager}) => manager !== helmManager) : [];
 
-const formatConflictMessage = (descriptions: readonly string[]): string => `Server-side apply will fail with a conflict: ${descriptions.slice(0, 4).join('; ')}${descriptions.length > 4 ? `; and ${descriptions.length - 4} more` : ''}. The resource will not be updated.`;
+const formatConflictMessage = (descriptions: readonly string[]): string =>
+	`Server-side apply will fail with a conflict: ${descriptions.slice(0, 4).join('; ')}` +
+	`${descriptions.length > 4 ? `; and ${descriptions.length - 4} more` : ''}. ` +
+	'The resource will not be updated.';
 
-type RejectionPrediction = {readonly conflicts: readonly PredictedConflict[]; readonly refusal: ResourceRejection | null};
+type RejectionPrediction = {
+	readonly conflicts: readonly PredictedConflict[];
+	readonly refusal: ResourceRejection | null;
+};
 
 /** A dry-run result takes precedence over conflicts inferred from managedFields. */
-const findConflictRejection = ({method, write, dryRunResult}: FieldPredictionInput, conflicts: readonly PredictedConflict[]): ResourceRejection | null => {
+const findConflictRejection = (
+	{method, write, dryRunResult}: FieldPredictionInput,
+	conflicts: readonly PredictedConflict[],
+): ResourceRejection | null => {
 	if (method !== 'ssa' || write.forced) {
 		return null;
 	}
 
-	const descriptions = dryRunResult?.kind === 'applied'
-		? getNonHelmConflicts(dryRunResult).map(conflict => formatFieldConflict(conflict))
-		: conflicts.map(({path, entry}) => formatFieldConflict({...entry, path: formatFieldPath(path)}));
+	const descriptions =
+		dryRunResult?.kind === 'applied'
+			? getNonHelmConflicts(dryRunResult).map(conflict => formatFieldConflict(conflict))
+			: conflicts.map(({path, entry}) => formatFieldConflict({...entry, path: formatFieldPath(path)}));
 	return descriptions.length === 0 ? null : {code: 'conflict', message: formatConflictMessage(descriptions)};
 };
 
@@ -94,10 +109,15 @@ const predictRejection = (object: FieldPredictionInput, context: ApplyContext): 
 	return {conflicts, refusal: message === null ? null : {code: isCertain ? 'refused' : 'may-be-refused', message}};
 };
 
-const arePathsOverlapping = (path: FieldPath, other: FieldPath): boolean => isPathPrefix(path, other) || isPathPrefix(other, path);
+const arePathsOverlapping = (path: FieldPath, other: FieldPath): boolean =>
+	isPathPrefix(path, other) || isPathPrefix(other, path);
 
 /** True if the dry run shows that the API server leaves the live value unchanged. */
-const isUnchangedByDryRun = (dryRunResult: DryRunResult | undefined, path: FieldPath, liveField: ReturnType<typeof lookupField>): boolean => {
+const isUnchangedByDryRun = (
+	dryRunResult: DryRunResult | undefined,
+	path: FieldPath,
+	liveField: ReturnType<typeof lookupField>,
+): boolean => {
 	if (dryRunResult?.kind !== 'applied' || liveField === null) {
 		return false;
 	}
@@ -107,12 +127,19 @@ const isUnchangedByDryRun = (dryRunResult: DryRunResult | undefined, path: Field
 };
 
 /** The returned function predicts the outcome for one field, or returns null if there is nothing to report. */
-const createFieldPredictor = (object: FieldPredictionInput, context: ApplyContext, {conflicts, refusal: rejection}: RejectionPrediction) => {
+const createFieldPredictor = (
+	object: FieldPredictionInput,
+	context: ApplyContext,
+	{conflicts, refusal: rejection}: RejectionPrediction,
+) => {
 	const {method, write, live, managers, typed, dryRunResult} = object;
 	const predictValue = createApplySimulator(method, write, context);
 	const desiredResource = encodeStringData(write.desired);
 	const conflictReason = createConflictExplainer(conflicts, live);
-	const getRejectionReason = (path: FieldPath): string | null => rejection !== null && rejection.code === 'conflict' && conflicts.length > 0 ? conflictReason(path) : rejection?.message ?? null;
+	const getRejectionReason = (path: FieldPath): string | null =>
+		rejection !== null && rejection.code === 'conflict' && conflicts.length > 0
+			? conflictReason(path)
+			: (rejection?.message ?? null);
 	return (change: FieldDifference): PlannedField | null => {
 		const path = toLivePath(change.path, write.desired);
 		const {after, reason} = predictValue(path);
@@ -121,22 +148,18 @@ const createFieldPredictor = (object: FieldPredictionInput, context: ApplyContex
 		if (areLookupsEqual(after, liveField)) {
 			return change.change === 'extra'
 				? null
-				: {
-					path,
-					live: change.live,
-					wanted: change.stored,
-					outcome: 'survives',
-					reason,
-					owner,
-					taken: false,
-				};
+				: {path, live: change.live, wanted: change.stored, outcome: 'survives', reason, owner, taken: false};
 		}
 
 		if (after !== null && isUnchangedByDryRun(dryRunResult, path, liveField)) {
 			return null;
 		}
 
-		const rejectionReason = getRejectionReason(path) ?? (typed && dryRunResult?.kind !== 'applied' ? validateImmutableChange(desiredResource, live, path, after) : null);
+		const rejectionReason =
+			getRejectionReason(path) ??
+			(typed && dryRunResult?.kind !== 'applied'
+				? validateImmutableChange(desiredResource, live, path, after)
+				: null);
 		return {
 			path,
 			live: liveField?.value ?? null,
@@ -176,25 +199,44 @@ function predictFieldChanges(object: FieldPredictionInput): FieldPredictions {
 	}
 
 	const failedField = fields.find(({outcome}) => outcome === 'fails');
-	const resourceRejection = found.refusal ?? (failedField === undefined ? null : {code: 'refused' as const, message: failedField.reason});
+	const resourceRejection =
+		found.refusal ?? (failedField === undefined ? null : {code: 'refused' as const, message: failedField.reason});
 	const isWritten = fields.some(({outcome}) => outcome !== 'survives');
 	// With client-side apply, Helm 3 and 4 send no patch if nothing changes.
-	return resourceRejection === null || (method === 'csa' && !isWritten) ? {fields, refusal: null} : {fields: fields.map(field => field.outcome === 'restored' ? {...field, outcome: 'fails', reason: resourceRejection.message} : field), refusal: resourceRejection};
+	return resourceRejection === null || (method === 'csa' && !isWritten)
+		? {fields, refusal: null}
+		: {
+				fields: fields.map(field =>
+					field.outcome === 'restored'
+						? {...field, outcome: 'fails', reason: resourceRejection.message}
+						: field,
+				),
+				refusal: resourceRejection,
+			};
 }
 
 const planRemovedResource = (facts: RollbackFacts, object: ManifestObject): PlannedObject => {
 	const live = facts.live.get(object.address);
 	if (live?.known !== true) {
-		return createPlannedResource(object, {change: 'delete', why: `not in revision ${facts.to}; its live helm.sh/resource-policy was not checked`});
+		return createPlannedResource(object, {
+			change: 'delete',
+			why: `not in revision ${facts.to}; its live helm.sh/resource-policy was not checked`,
+		});
 	}
 
 	if (live.value === null) {
-		return createPlannedResource(object, {change: 'same', why: `not in revision ${facts.to} and already absent: nothing to delete`});
+		return createPlannedResource(object, {
+			change: 'same',
+			why: `not in revision ${facts.to} and already absent: nothing to delete`,
+		});
 	}
 
 	const prediction = hasLiveKeepPolicy(live.value)
-		? {change: 'keep', why: 'the live resource has helm.sh/resource-policy: keep, so Helm leaves it and stops tracking it'} as const
-		: {change: 'delete', why: `not in revision ${facts.to}`} as const;
+		? ({
+				change: 'keep',
+				why: 'the live resource has helm.sh/resource-policy: keep, so Helm leaves it and stops tracking it',
+			} as const)
+		: ({change: 'delete', why: `not in revision ${facts.to}`} as const);
 	return createPlannedResource(object, {...prediction, ...summarizeLiveResource(live.value, facts.cluster)});
 };
 
@@ -202,10 +244,18 @@ const planRemovedResource = (facts: RollbackFacts, object: ManifestObject): Plan
  * Predicts the change from the stored manifests alone. After a full or partial uninstall, they no longer show whether
  * the resource exists.
  */
-const planUnreadResource = (facts: RollbackFacts, object: ManifestObject, isNew: boolean, isSameText: boolean): PlannedObject => {
+const planUnreadResource = (
+	facts: RollbackFacts,
+	object: ManifestObject,
+	isNew: boolean,
+	isSameText: boolean,
+): PlannedObject => {
 	const {history, to} = facts;
 	if (isNew) {
-		return createPlannedResource(object, {change: 'create', why: `only in revision ${to}; created, or overwritten if it exists`});
+		return createPlannedResource(object, {
+			change: 'create',
+			why: `only in revision ${to}; created, or overwritten if it exists`,
+		});
 	}
 
 	const status = findStoredRevision(history, history.believed.last)?.status;
@@ -218,22 +268,33 @@ const planUnreadResource = (facts: RollbackFacts, object: ManifestObject, isNew:
 	}
 
 	const prediction = isSameText
-		? {change: 'same', why: 'identical in both revisions; the live resource was not checked'} as const
-		: {change: 'patch', why: `differs between the latest revision and revision ${to}; the live resource was not checked`} as const;
+		? ({change: 'same', why: 'identical in both revisions; the live resource was not checked'} as const)
+		: ({
+				change: 'patch',
+				why: `differs between the latest revision and revision ${to}; the live resource was not checked`,
+			} as const);
 	return createPlannedResource(object, prediction);
 };
 
 const summarizeFieldOutcomes = ({fields}: Pick<PlannedObject, 'fields'>, isNew: boolean, to: number): string => {
-	const countFields = (expectedOutcome: string): number => fields.filter(({outcome}) => outcome === expectedOutcome).length;
+	const countFields = (expectedOutcome: string): number =>
+		fields.filter(({outcome}) => outcome === expectedOutcome).length;
 	const parts = [
-		...countFields('restored') > 0 ? [`${formatCount(countFields('restored'), 'field')} updated`] : [],
-		...countFields('fails') > 0 ? [`${formatCount(countFields('fails'), 'field')} rejected`] : [],
-		...countFields('survives') > 0 ? [`${formatCount(countFields('survives'), 'field')} left different from revision ${to}`] : [],
+		...(countFields('restored') > 0 ? [`${formatCount(countFields('restored'), 'field')} updated`] : []),
+		...(countFields('fails') > 0 ? [`${formatCount(countFields('fails'), 'field')} rejected`] : []),
+		...(countFields('survives') > 0
+			? [`${formatCount(countFields('survives'), 'field')} left different from revision ${to}`]
+			: []),
 	];
 	return `${isNew ? 'not in the latest revision but already exists; ' : ''}${parts.length === 0 ? 'already up to date' : parts.join(', ')}`;
 };
 
-function planTargetResource(facts: RollbackFacts, object: ManifestObject, previous: JsonValue, isSameText: boolean): PlannedObject {
+function planTargetResource(
+	facts: RollbackFacts,
+	object: ManifestObject,
+	previous: JsonValue,
+	isSameText: boolean,
+): PlannedObject {
 	const {live: liveResources, to, cluster, release, policy, dryRunResult: dryRunResults} = facts;
 	const live = liveResources.get(object.address);
 	if (live?.known !== true) {
@@ -241,7 +302,11 @@ function planTargetResource(facts: RollbackFacts, object: ManifestObject, previo
 	}
 
 	const method = getRollbackApplyMethod(facts);
-	const desired = buildDesiredObject(object.document.value, {release: release.name, namespace: cluster.namespace, namespaced: object.namespace !== null});
+	const desired = buildDesiredObject(object.document.value, {
+		release: release.name,
+		namespace: cluster.namespace,
+		namespaced: object.namespace !== null,
+	});
 	if (live.value === null) {
 		return createPlannedResource(object, {
 			change: 'create',
@@ -276,9 +341,17 @@ function planTargetResource(facts: RollbackFacts, object: ManifestObject, previo
 	});
 }
 
-const rollbackChangeOrder: ReadonlyArray<PlannedObject['change']> = ['delete', 'create', 'patch', 'keep', 'unknown', 'same'];
+const rollbackChangeOrder: ReadonlyArray<PlannedObject['change']> = [
+	'delete',
+	'create',
+	'patch',
+	'keep',
+	'unknown',
+	'same',
+];
 
-const rankByImpact = ({change, refusal}: PlannedObject): number => refusal === null ? rollbackChangeOrder.indexOf(change) : -1;
+const rankByImpact = ({change, refusal}: PlannedObject): number =>
+	refusal === null ? rollbackChangeOrder.indexOf(change) : -1;
 
 /**
  * Predicts the change to each resource, ordered by impact: rejected, deleted, created, patched, kept, unchanged.
@@ -290,7 +363,14 @@ export function planRollbackResources(facts: RollbackFacts, changes: ManifestCha
 
 	const same = new Set(changes.same);
 	for (const object of [...changes.created, ...changes.changed, ...changes.same]) {
-		objects.push(planTargetResource(facts, object, changes.before.get(object.address)?.document.value ?? null, same.has(object)));
+		objects.push(
+			planTargetResource(
+				facts,
+				object,
+				changes.before.get(object.address)?.document.value ?? null,
+				same.has(object),
+			),
+		);
 	}
 
 	return objects.toSorted((a, b) => rankByImpact(a) - rankByImpact(b));

@@ -6,19 +6,37 @@ import {compareManifests, resolveManifestObjects, type ManifestChanges} from '..
 import {predictPrunedRecords} from '../../release/history/revisions.ts';
 import {formatFieldPath} from '../../shared/field-path.ts';
 import {formatCount} from '../../shared/format.ts';
-import {buildBasePlan, buildClientDeadNotes, buildClusterIdentityNotes, buildResumeNotes, createCheckStep, createHistoryBackupStep, watchStep} from '../plan/build.ts';
+import {
+	buildBasePlan,
+	buildClientDeadNotes,
+	buildClusterIdentityNotes,
+	buildResumeNotes,
+	createCheckStep,
+	createHistoryBackupStep,
+	watchStep,
+} from '../plan/build.ts';
 import {formatHookLabel, listRollbackHooks, listStartedHooks} from '../plan/hooks.ts';
 import {buildPolicyNotes} from '../plan/policy.ts';
 import type {PlannedImage, PlannedObject, PlanStep, RollbackPlan} from '../plan/types.ts';
-import {findImageUsage, findStoredRevision, getRollbackApplyMethod, validateRollbackArguments, type RollbackFacts} from './facts.ts';
+import {
+	findImageUsage,
+	findStoredRevision,
+	getRollbackApplyMethod,
+	validateRollbackArguments,
+	type RollbackFacts,
+} from './facts.ts';
 import {planRollbackResources} from './objects.ts';
 import {findRollbackBlockers} from './preflight.ts';
 
-const formatTruncatedList = (items: readonly string[]): string => items.length <= 3 ? items.join(', ') : `${items.slice(0, 3).join(', ')} and ${items.length - 3} more`;
+const formatTruncatedList = (items: readonly string[]): string =>
+	items.length <= 3 ? items.join(', ') : `${items.slice(0, 3).join(', ')} and ${items.length - 3} more`;
 
-const listHooksSinceTarget = ({history, to}: RollbackFacts): string[] => history.revisions
-	.filter(({revision}) => revision !== null && revision > to)
-	.flatMap(({revision, record}) => listStartedHooks(record.decoded?.release ?? null).map(label => `${label} in revision ${revision}`));
+const listHooksSinceTarget = ({history, to}: RollbackFacts): string[] =>
+	history.revisions
+		.filter(({revision}) => revision !== null && revision > to)
+		.flatMap(({revision, record}) =>
+			listStartedHooks(record.decoded?.release ?? null).map(label => `${label} in revision ${revision}`),
+		);
 
 /**
  * Describes the apply method and whether it differs from the latest revision's. See `getUpgradeServerSideValue` and
@@ -28,54 +46,116 @@ const describeApplyMethod = (facts: RollbackFacts): string => {
 	const {history, to} = facts;
 	const method = getRollbackApplyMethod(facts);
 	const last = findStoredRevision(history, history.believed.last)?.applyMethod ?? null;
-	const effect = method === 'ssa'
-		? 'Helm uses server-side apply and fails with a conflict if another field manager has changed a manifest field'
-		: 'Helm uses client-side apply and reverts outside changes to manifest fields; for custom resources it sends only the differences between the two revisions';
+	const effect =
+		method === 'ssa'
+			? 'Helm uses server-side apply and fails with a conflict if another field manager has changed a manifest field'
+			: 'Helm uses client-side apply and reverts outside changes to manifest fields; ' +
+				'for custom resources it sends only the differences between the two revisions';
 	const before = last === 'ssa' ? 'ssa' : 'csa';
 	return before === method || last === null
 		? `${effect}.`
-		: `${effect}. The latest revision was applied ${before === 'ssa' ? 'server-side' : 'client-side'}; this rollback and the next upgrade use the apply method of revision ${to}.`;
+		: `${effect}. The latest revision was applied ${before === 'ssa' ? 'server-side' : 'client-side'}; ` +
+				`this rollback and the next upgrade use the apply method of revision ${to}.`;
 };
 
 /** Reports fields that will still differ from the target after a successful rollback. */
 const describeUnrestoredFields = (objects: readonly PlannedObject[], to: number): readonly string[] => {
-	const unrestored = objects.flatMap(({address, fields}) => fields.filter(({outcome}) => outcome === 'survives').map(({path}) => `${formatFieldPath(path)} of ${address}`));
-	return unrestored.length === 0 ? [] : [`${unrestored.length === 1 ? 'One field' : `${unrestored.length} fields`} will still differ from revision ${to} after Helm succeeds: ${formatTruncatedList(unrestored)}.`];
+	const unrestored = objects.flatMap(({address, fields}) =>
+		fields.filter(({outcome}) => outcome === 'survives').map(({path}) => `${formatFieldPath(path)} of ${address}`),
+	);
+	return unrestored.length === 0
+		? []
+		: [
+				`${unrestored.length === 1 ? 'One field' : `${unrestored.length} fields`} will still differ ` +
+					`from revision ${to} after Helm succeeds: ${formatTruncatedList(unrestored)}.`,
+			];
 };
 
 /** Changes by other field managers may have been deliberate, and the rollback leaves no trace of them. */
 const describeOverwrittenFields = (objects: readonly PlannedObject[]): readonly string[] => {
-	const fields = objects.flatMap(({address, fields: all}) => all
-		.filter(({outcome, taken: forcedFields, owner}) => outcome === 'restored' && !forcedFields && owner !== null && owner.manager !== helmManager && owner.label?.startsWith('perhaps ') !== true)
-		.map(({path, owner}) => `${formatFieldPath(path)} of ${address} (${owner!.label ?? owner!.manager ?? 'unknown manager'})`));
-	return fields.length === 0 ? [] : [`${fields.length === 1 ? 'One field' : `${fields.length} fields`} set outside Helm will be overwritten: ${formatTruncatedList(fields)}.`];
+	const fields = objects.flatMap(({address, fields: all}) =>
+		all
+			.filter(
+				({outcome, taken: forcedFields, owner}) =>
+					outcome === 'restored' &&
+					!forcedFields &&
+					owner !== null &&
+					owner.manager !== helmManager &&
+					owner.label?.startsWith('perhaps ') !== true,
+			)
+			.map(
+				({path, owner}) =>
+					`${formatFieldPath(path)} of ${address} (${owner!.label ?? owner!.manager ?? 'unknown manager'})`,
+			),
+	);
+	return fields.length === 0
+		? []
+		: [
+				`${fields.length === 1 ? 'One field' : `${fields.length} fields`} set outside Helm will be ` +
+					`overwritten: ${formatTruncatedList(fields)}.`,
+			];
 };
 
 const describeForcedFields = (objects: readonly PlannedObject[]): readonly string[] => {
-	const forcedFields = objects.flatMap(({address, fields}) => fields.filter(field => field.taken).map(({path, owner}) => `${formatFieldPath(path)} of ${address} from ${owner?.label ?? owner?.manager ?? 'another field manager'}`));
-	return forcedFields.length === 0 ? [] : [`--force-conflicts takes ownership of ${formatCount(forcedFields.length, 'field')}: ${forcedFields.join('; ')}.`];
+	const forcedFields = objects.flatMap(({address, fields}) =>
+		fields
+			.filter(field => field.taken)
+			.map(
+				({path, owner}) =>
+					`${formatFieldPath(path)} of ${address} from ${owner?.label ?? owner?.manager ?? 'another field manager'}`,
+			),
+	);
+	return forcedFields.length === 0
+		? []
+		: [
+				`--force-conflicts takes ownership of ${formatCount(forcedFields.length, 'field')}: ${forcedFields.join('; ')}.`,
+			];
 };
 
 const describeUnusedImages = (images: readonly PlannedImage[]): readonly string[] => {
 	const unusedImages = images.filter(({seen}) => seen === 'nowhere').map(({image}) => image);
-	return unusedImages.length === 0 ? [] : [`No pod or ReplicaSet in this namespace uses ${formatTruncatedList(unusedImages)}. Check that ${unusedImages.length === 1 ? 'it' : 'they'} can still be pulled.`];
+	return unusedImages.length === 0
+		? []
+		: [
+				`No pod or ReplicaSet in this namespace uses ${formatTruncatedList(unusedImages)}. ` +
+					`Check that ${unusedImages.length === 1 ? 'it' : 'they'} can still be pulled.`,
+			];
 };
 
 const describePrunedRevisions = ({history, policy, to}: RollbackFacts): readonly string[] => {
 	const pruned = predictPrunedRecords(history, policy.historyMax.value);
-	return pruned.length === 0 ? [] : [`--history-max=${policy.historyMax.value} deletes ${pruned.length === 1 ? 'revision' : 'revisions'} ${formatTruncatedList(pruned.map(({revision}) => String(revision ?? '?')))}${pruned.some(({revision}) => revision === to) ? ', including the rollback target,' : ''} before anything is applied.`];
+	return pruned.length === 0
+		? []
+		: [
+				`--history-max=${policy.historyMax.value} deletes ` +
+					`${pruned.length === 1 ? 'revision' : 'revisions'} ` +
+					`${formatTruncatedList(pruned.map(({revision}) => String(revision ?? '?')))}` +
+					`${pruned.some(({revision}) => revision === to) ? ', including the rollback target,' : ''} ` +
+					'before anything is applied.',
+			];
 };
 
 const describeSkippedDryRuns = ({dryRunResult: dryRunResults}: RollbackFacts): readonly string[] => {
-	const why = dryRunResults.entries().flatMap(([address, answer]) => answer.kind === 'not-tried' ? [`${address} (${answer.why})`] : []).toArray();
-	return why.length === 0 ? [] : [`Checked against built-in rules only, without a server-side dry run: ${formatTruncatedList(why)}.`];
+	const why = dryRunResults
+		.entries()
+		.flatMap(([address, answer]) => (answer.kind === 'not-tried' ? [`${address} (${answer.why})`] : []))
+		.toArray();
+	return why.length === 0
+		? []
+		: [`Checked against built-in rules only, without a server-side dry run: ${formatTruncatedList(why)}.`];
 };
 
-const describeOfflineLimits = (live: RollbackFacts['live']): string => live.values().some(({known}) => known)
-	? 'Not checked without a cluster connection: removed APIs.'
-	: 'Not checked without a cluster connection or live resources: removed APIs, resource ownership, field conflicts, immutable fields and helm.sh/resource-policy.';
+const describeOfflineLimits = (live: RollbackFacts['live']): string =>
+	live.values().some(({known}) => known)
+		? 'Not checked without a cluster connection: removed APIs.'
+		: 'Not checked without a cluster connection or live resources: ' +
+			'removed APIs, resource ownership, field conflicts, immutable fields and helm.sh/resource-policy.';
 
-type RollbackPreview = {readonly changes: ManifestChanges; readonly objects: readonly PlannedObject[]; readonly images: readonly PlannedImage[]};
+type RollbackPreview = {
+	readonly changes: ManifestChanges;
+	readonly objects: readonly PlannedObject[];
+	readonly images: readonly PlannedImage[];
+};
 
 /** Returns informational notes, which never block the plan. */
 const buildRollbackNotes = (facts: RollbackFacts, {changes, objects, images}: RollbackPreview): readonly string[] => {
@@ -87,15 +167,50 @@ const buildRollbackNotes = (facts: RollbackFacts, {changes, objects, images}: Ro
 	const generated = facts.target.filter(({name, generateName}) => name === null && generateName !== null);
 	const {recommendation} = facts;
 	return [
-		...recommendation === null ? [] : [`Revision ${to} was chosen: ${recommendation.why}.${recommendation.passedOver.length === 0 ? '' : ` Skipped: ${recommendation.passedOver.slice(0, 5).map(({revision, why}) => `revision ${revision} (${why})`).join(', ')}${recommendation.passedOver.length > 5 ? ' and older ones' : ''}.`}`],
+		...(recommendation === null
+			? []
+			: [
+					`Revision ${to} was chosen: ${recommendation.why}.${
+						recommendation.passedOver.length === 0
+							? ''
+							: ` Skipped: ${recommendation.passedOver
+									.slice(0, 5)
+									.map(({revision, why}) => `revision ${revision} (${why})`)
+									.join(', ')}${recommendation.passedOver.length > 5 ? ' and older ones' : ''}.`
+					}`,
+				]),
 		...buildClientDeadNotes(facts),
-		...lock !== null && lock.revision === history.believed.last ? [`Revision ${lock.revision} keeps its status permanently; the new revision clears the lock.`] : [],
-		...startedHooks.length === 0 ? [] : [`Hooks that may have run since revision ${to}: ${formatTruncatedList(startedHooks)}. A rollback does not revert their effects.`],
-		...deployed === undefined ? [] : [`Revisions ${deployed.revisions.join(' and ')} are both marked deployed; Helm marks all of them superseded.`],
-		...last?.status === 'uninstalled' ? [`Revision ${last.revision} was uninstalled, so all resources of revision ${to} will be recreated.`] : [],
-		...skipped.length === 0 ? [] : [`Helm skips ${skipped.length === 1 ? 'a release record' : `${skipped.length} release records`} that it cannot read: ${formatTruncatedList(skipped.map(({record}) => record.object.name))}.`],
-		...generated.length === 0 ? [] : [`${generated.length === 1 ? 'One resource uses' : `${generated.length} resources use`} generateName and will be created again on every rollback.`],
-		...changes.same.length + changes.changed.length === 0 ? [] : [describeApplyMethod(facts)],
+		...(lock !== null && lock.revision === history.believed.last
+			? [`Revision ${lock.revision} keeps its status permanently; the new revision clears the lock.`]
+			: []),
+		...(startedHooks.length === 0
+			? []
+			: [
+					`Hooks that may have run since revision ${to}: ${formatTruncatedList(startedHooks)}. ` +
+						'A rollback does not revert their effects.',
+				]),
+		...(deployed === undefined
+			? []
+			: [
+					`Revisions ${deployed.revisions.join(' and ')} are both marked deployed; Helm marks all of them superseded.`,
+				]),
+		...(last?.status === 'uninstalled'
+			? [`Revision ${last.revision} was uninstalled, so all resources of revision ${to} will be recreated.`]
+			: []),
+		...(skipped.length === 0
+			? []
+			: [
+					'Helm skips ' +
+						`${skipped.length === 1 ? 'a release record' : `${skipped.length} release records`} that ` +
+						`it cannot read: ${formatTruncatedList(skipped.map(({record}) => record.object.name))}.`,
+				]),
+		...(generated.length === 0
+			? []
+			: [
+					`${generated.length === 1 ? 'One resource uses' : `${generated.length} resources use`} ` +
+						'generateName and will be created again on every rollback.',
+				]),
+		...(changes.same.length + changes.changed.length === 0 ? [] : [describeApplyMethod(facts)]),
 		...describeUnrestoredFields(objects, to),
 		...describeOverwrittenFields(objects),
 		...describeForcedFields(objects),
@@ -105,7 +220,7 @@ const buildRollbackNotes = (facts: RollbackFacts, {changes, objects, images}: Ro
 		...describeSkippedDryRuns(facts),
 		...buildResumeNotes(facts.owners),
 		...buildClusterIdentityNotes(facts),
-		...served.known ? [] : [describeOfflineLimits(live)],
+		...(served.known ? [] : [describeOfflineLimits(live)]),
 	];
 };
 
@@ -114,21 +229,26 @@ type SideEffectCounts = {readonly hooks: number; readonly prunes: number};
 
 const describeRollbackEffect = (objects: readonly PlannedObject[], {hooks, prunes}: SideEffectCounts): string => {
 	const rejectedCount = objects.filter(({refusal}) => refusal !== null).length;
-	const countChanges = (change: PlannedObject['change']): number => objects.filter(object => object.change === change && object.refusal === null).length;
+	const countChanges = (change: PlannedObject['change']): number =>
+		objects.filter(object => object.change === change && object.refusal === null).length;
 	const parts = [
-		...rejectedCount > 0 ? [`fails on ${formatCount(rejectedCount, 'resource')}`] : [],
-		...countChanges('patch') > 0 ? [`patches ${formatCount(countChanges('patch'), 'resource')}`] : [],
-		...countChanges('create') > 0 ? [`creates ${countChanges('create')}`] : [],
+		...(rejectedCount > 0 ? [`fails on ${formatCount(rejectedCount, 'resource')}`] : []),
+		...(countChanges('patch') > 0 ? [`patches ${formatCount(countChanges('patch'), 'resource')}`] : []),
+		...(countChanges('create') > 0 ? [`creates ${countChanges('create')}`] : []),
 		// Helm skips deletions if any resource is rejected (verified on Helm 3.22.0 and 4.3.1).
-		...countChanges('delete') > 0 && rejectedCount === 0 ? [`deletes ${countChanges('delete')}`] : [],
-		...hooks > 0 ? [`runs ${formatCount(hooks, 'hook')}`] : [],
-		...prunes > 0 ? [`deletes ${formatCount(prunes, 'old record')}`] : [],
+		...(countChanges('delete') > 0 && rejectedCount === 0 ? [`deletes ${countChanges('delete')}`] : []),
+		...(hooks > 0 ? [`runs ${formatCount(hooks, 'hook')}`] : []),
+		...(prunes > 0 ? [`deletes ${formatCount(prunes, 'old record')}`] : []),
 	];
 	return parts.length === 0 ? 'changes no resources' : parts.join(', ');
 };
 
 /** The Helm command is part of the plan digest, so it must depend only on the facts. */
-const buildRollbackSteps = (facts: RollbackFacts, objects: readonly PlannedObject[], sideEffects: SideEffectCounts): readonly PlanStep[] => {
+const buildRollbackSteps = (
+	facts: RollbackFacts,
+	objects: readonly PlannedObject[],
+	sideEffects: SideEffectCounts,
+): readonly PlanStep[] => {
 	const {release, history, to, helm, cluster, helmFlags, policy} = facts;
 	const last = history.believed.last ?? 0;
 	const next = last + 1;
@@ -137,41 +257,63 @@ const buildRollbackSteps = (facts: RollbackFacts, objects: readonly PlannedObjec
 		{
 			id: 'run',
 			title: `roll back to revision ${to}`,
-			command: validateRollbackArguments(facts) === null
-				? buildHelmRollbackCommand({
-					helm,
-					release: release.name,
-					namespace: cluster.namespace,
-					context: cluster.context,
-					to,
-					flags: helmFlags,
-					policy: getPolicyValues(policy),
-				})
-				: null,
+			command:
+				validateRollbackArguments(facts) === null
+					? buildHelmRollbackCommand({
+							helm,
+							release: release.name,
+							namespace: cluster.namespace,
+							context: cluster.context,
+							to,
+							flags: helmFlags,
+							policy: getPolicyValues(policy),
+						})
+					: null,
 			patch: null,
 			effect: `Helm creates revision ${next}, ${describeRollbackEffect(objects, sideEffects)}`,
 			precondition: `the cluster and release records are unchanged since planning, and revision ${last} is the latest`,
 			reverse: 'none; run another upgrade or rollback instead',
 		},
-		createCheckStep(`check that revision ${next} is the latest, deployed, and a rollback to revision ${to}`, 'Helm has exited'),
-		...facts.lock === null || facts.lock.verdict === 'none' ? [] : [watchStep],
+		createCheckStep(
+			`check that revision ${next} is the latest, deployed, and a rollback to revision ${to}`,
+			'Helm has exited',
+		),
+		...(facts.lock === null || facts.lock.verdict === 'none' ? [] : [watchStep]),
 	];
 };
 
 /** Compares the manifests of the latest and target revisions. */
-export const compareRollbackManifests = ({current, target, cluster, served}: Pick<RollbackFacts, 'current' | 'target' | 'cluster' | 'served'>): ManifestChanges => {
+export const compareRollbackManifests = ({
+	current,
+	target,
+	cluster,
+	served,
+}: Pick<RollbackFacts, 'current' | 'target' | 'cluster' | 'served'>): ManifestChanges => {
 	const kinds = listKnownKinds([...current, ...target], served.known ? served.value.kinds : null);
-	return compareManifests(resolveManifestObjects(current, cluster.namespace, kinds), resolveManifestObjects(target, cluster.namespace, kinds));
+	return compareManifests(
+		resolveManifestObjects(current, cluster.namespace, kinds),
+		resolveManifestObjects(target, cluster.namespace, kinds),
+	);
 };
 
-const listPlannedHookLabels = ({history, to, policy}: RollbackFacts): readonly string[] => policy.noHooks.value
-	? []
-	: listRollbackHooks(findStoredRevision(history, to)?.record.decoded?.release ?? null).map(({event, hook}) => formatHookLabel(event, hook));
+const listPlannedHookLabels = ({history, to, policy}: RollbackFacts): readonly string[] =>
+	policy.noHooks.value
+		? []
+		: listRollbackHooks(findStoredRevision(history, to)?.record.decoded?.release ?? null).map(({event, hook}) =>
+				formatHookLabel(event, hook),
+			);
 
 /** Combines the facts with the per-resource predictions from `planRollbackResources`. */
-export function assembleRollbackPlan(facts: RollbackFacts, changes: ManifestChanges, objects: readonly PlannedObject[]): RollbackPlan {
+export function assembleRollbackPlan(
+	facts: RollbackFacts,
+	changes: ManifestChanges,
+	objects: readonly PlannedObject[],
+): RollbackPlan {
 	const {release, history, to, policy} = facts;
-	const images = findImageUsage(facts.target.map(({value}) => value), facts.running);
+	const images = findImageUsage(
+		facts.target.map(({value}) => value),
+		facts.running,
+	);
 	const blockers = findRollbackBlockers(facts, changes, objects);
 	const hooks = listPlannedHookLabels(facts);
 	const prunes = predictPrunedRecords(history, policy.historyMax.value);

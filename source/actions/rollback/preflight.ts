@@ -8,16 +8,40 @@ import {getObjectField, getStringField, isApiObject} from '../../shared/json.ts'
 import {formatHookLabel, listRollbackHooks} from '../plan/hooks.ts';
 import type {PlanBlocker, PlannedObject} from '../plan/types.ts';
 import {toPlanBlocker, type Blocker, type RollbackCheck} from '../preflight/blocker.ts';
-import {checkActiveLock, checkApiVersionDeletionBug, checkApplyMethodPreserved, checkForceConflictsSupported, checkHelmSupported, checkManagedByOtherTool, checkSequencingPreserved, checkUninstallInProgress, checkWaitForJobs} from '../preflight/environment.ts';
+import {
+	checkActiveLock,
+	checkApiVersionDeletionBug,
+	checkApplyMethodPreserved,
+	checkForceConflictsSupported,
+	checkHelmSupported,
+	checkManagedByOtherTool,
+	checkSequencingPreserved,
+	checkUninstallInProgress,
+	checkWaitForJobs,
+} from '../preflight/environment.ts';
 import {checkLeftoverRollbackHooks} from '../preflight/hook-objects.ts';
 import {checkKindsServed, checkManifestSyntax, type ManifestGroup} from '../preflight/manifest.ts';
-import {checkLatestRecordDecodable, checkMisplacedRecords, checkNoOpRollback, checkRollbackArguments, checkRollbackRecordInfo, checkRollbackTarget, checkTargetCompleted} from '../preflight/records.ts';
+import {
+	checkLatestRecordDecodable,
+	checkMisplacedRecords,
+	checkNoOpRollback,
+	checkRollbackArguments,
+	checkRollbackRecordInfo,
+	checkRollbackTarget,
+	checkTargetCompleted,
+} from '../preflight/records.ts';
 import {findStoredRevision, type RollbackFacts} from './facts.ts';
 
-const rollbackLoadFailureEffect = 'Helm cannot load that manifest and would leave the release stuck in pending-rollback';
+const rollbackLoadFailureEffect =
+	'Helm cannot load that manifest and would leave the release stuck in pending-rollback';
 
 const listRollbackManifests = ({current, target, hooks, history, to}: RollbackFacts): readonly ManifestGroup[] => [
-	{where: `the latest revision (${history.believed.last ?? 'unknown'})`, revision: history.believed.last, documents: current, effect: rollbackLoadFailureEffect},
+	{
+		where: `the latest revision (${history.believed.last ?? 'unknown'})`,
+		revision: history.believed.last,
+		documents: current,
+		effect: rollbackLoadFailureEffect,
+	},
 	{where: `revision ${to}`, revision: to, documents: target, effect: rollbackLoadFailureEffect},
 	{where: `the hooks of revision ${to}`, revision: to, documents: hooks, effect: rollbackLoadFailureEffect},
 ];
@@ -26,19 +50,32 @@ const listRollbackManifests = ({current, target, hooks, history, to}: RollbackFa
  * Helm 3 and 4 write `pending-rollback` first and leave that status if the latest manifest, the target manifest or a
  * hook uses a kind that is not served (verified with a cold discovery cache).
  */
-const checkRollbackKinds: RollbackCheck = facts => checkKindsServed(facts, listRollbackManifests(facts), 'A removed API would leave the release stuck in pending-rollback');
+const checkRollbackKinds: RollbackCheck = facts =>
+	checkKindsServed(
+		facts,
+		listRollbackManifests(facts),
+		'A removed API would leave the release stuck in pending-rollback',
+	);
 
 /** An invalid document in either manifest or in a hook also leaves the release locked. */
 const checkRollbackManifests: RollbackCheck = facts => checkManifestSyntax(listRollbackManifests(facts));
 
-const liveKeepPolicyHint = 'To keep it, set helm.sh/resource-policy: keep on the live resource (helm-triage adopt NAME OBJECT --keep, where NAME is the owning release) and plan again.';
+const liveKeepPolicyHint =
+	'To keep it, set helm.sh/resource-policy: keep on the live resource (helm-triage adopt NAME OBJECT --keep, ' +
+	'where NAME is the owning release) and plan again.';
 
-const selectRemovedResources = (objects: readonly PlannedObject[], dropped: ReadonlyArray<{readonly address: string}>): readonly PlannedObject[] => {
+const selectRemovedResources = (
+	objects: readonly PlannedObject[],
+	dropped: ReadonlyArray<{readonly address: string}>,
+): readonly PlannedObject[] => {
 	const addresses = new Set(dropped.map(({address}) => address));
 	return objects.filter(({address}) => addresses.has(address));
 };
 
-const hasDataLossRisk = ({apiVersion, kind}: PlannedObject): boolean => ['/PersistentVolumeClaim', '/Namespace', 'apiextensions.k8s.io/CustomResourceDefinition'].includes(`${getApiGroup(apiVersion)}/${kind}`);
+const hasDataLossRisk = ({apiVersion, kind}: PlannedObject): boolean =>
+	['/PersistentVolumeClaim', '/Namespace', 'apiextensions.k8s.io/CustomResourceDefinition'].includes(
+		`${getApiGroup(apiVersion)}/${kind}`,
+	);
 
 const dataLossByKind: Readonly<Record<string, string>> = {
 	PersistentVolumeClaim: 'the data on its volume is deleted too',
@@ -49,16 +86,51 @@ const dataLossByKind: Readonly<Record<string, string>> = {
 /**
  * Helm deletes resources that are in the latest manifest but not in the target, including PVCs, namespaces and CRDs.
  */
-const checkRollbackDataLoss: RollbackCheck = (_facts, {dropped}, objects) => selectRemovedResources(objects, dropped).filter(object => hasDataLossRisk(object) && object.change !== 'keep').map((object): Blocker => object.change === 'same'
-	? {code: 'deletes-data-absent', message: `This ${object.kind} does not exist now, but Helm will delete it if it is recreated before the rollback.`, object: object.address}
-	: {code: 'deletes-data', message: `Helm will delete this ${object.kind}: ${dataLossByKind[object.kind]!}. ${liveKeepPolicyHint}`, object: object.address});
+const checkRollbackDataLoss: RollbackCheck = (_facts, {dropped}, objects) =>
+	selectRemovedResources(objects, dropped)
+		.filter(object => hasDataLossRisk(object) && object.change !== 'keep')
+		.map((object): Blocker =>
+			object.change === 'same'
+				? {
+						code: 'deletes-data-absent',
+						message: `This ${object.kind} does not exist now, but Helm will delete it if it is recreated before the rollback.`,
+						object: object.address,
+					}
+				: {
+						code: 'deletes-data',
+						message: `Helm will delete this ${object.kind}: ${dataLossByKind[object.kind]!}. ${liveKeepPolicyHint}`,
+						object: object.address,
+					},
+		);
 
-const belongsToRelease = ({cluster, release}: RollbackFacts, {owner}: PlannedObject): boolean => owner === `${cluster.namespace}/${release.name}`;
+const belongsToRelease = ({cluster, release}: RollbackFacts, {owner}: PlannedObject): boolean =>
+	owner === `${cluster.namespace}/${release.name}`;
 
 /** A rollback deletes by name without checking ownership (verified on Helm 3.22.0 and 4.3.1). */
-const checkUnownedRollbackDeletions: RollbackCheck = (facts, _changes, objects) => objects.filter(object => object.change === 'delete' && object.live !== null && !belongsToRelease(facts, object) && (object.owner !== null || !hasDataLossRisk(object))).map(({address, owner}): Blocker => owner === null
-	? {code: 'deletes-unmarked', message: `Helm will delete this resource although it has no ownership metadata: it was recreated outside Helm or never managed by it. ${liveKeepPolicyHint}`, object: address}
-	: {code: 'deletes-foreign', message: `Helm will delete this resource although it now belongs to release ${owner}. ${liveKeepPolicyHint}`, object: address});
+const checkUnownedRollbackDeletions: RollbackCheck = (facts, _changes, objects) =>
+	objects
+		.filter(
+			object =>
+				object.change === 'delete' &&
+				object.live !== null &&
+				!belongsToRelease(facts, object) &&
+				(object.owner !== null || !hasDataLossRisk(object)),
+		)
+		.map(({address, owner}): Blocker =>
+			owner === null
+				? {
+						code: 'deletes-unmarked',
+						message:
+							'Helm will delete this resource although it has no ownership metadata: ' +
+							`it was recreated outside Helm or never managed by it. ${liveKeepPolicyHint}`,
+						object: address,
+					}
+				: {
+						code: 'deletes-foreign',
+						message: `Helm will delete this resource although it now belongs to release ${owner}. ${liveKeepPolicyHint}`,
+						object: address,
+					},
+		);
 
 /**
  * A rollback overwrites and takes over existing resources without checking ownership (verified on Helm 3.22.0 and
@@ -66,86 +138,180 @@ const checkUnownedRollbackDeletions: RollbackCheck = (facts, _changes, objects) 
  */
 const checkOwnershipTakeover: RollbackCheck = (facts, {created}, objects) => {
 	const createdAddresses = new Set(created.map(({address}) => address));
-	return objects.filter(object => object.change === 'patch' && object.live !== null && !belongsToRelease(facts, object)).flatMap(({address, owner}): Blocker[] => {
-		if (owner !== null) {
-			return [{code: 'takes-over', message: `This resource now belongs to release ${owner}. Helm will take it over without warning.`, object: address}];
-		}
+	return objects
+		.filter(object => object.change === 'patch' && object.live !== null && !belongsToRelease(facts, object))
+		.flatMap(({address, owner}): Blocker[] => {
+			if (owner !== null) {
+				return [
+					{
+						code: 'takes-over',
+						message: `This resource now belongs to release ${owner}. Helm will take it over without warning.`,
+						object: address,
+					},
+				];
+			}
 
-		return createdAddresses.has(address) ? [{code: 'takes-over', message: 'This resource already exists and belongs to no release. Helm will overwrite it and take it over without warning.', object: address}] : [];
-	});
+			return createdAddresses.has(address)
+				? [
+						{
+							code: 'takes-over',
+							message:
+								'This resource already exists and belongs to no release. ' +
+								'Helm will overwrite it and take it over without warning.',
+							object: address,
+						},
+					]
+				: [];
+		});
 };
 
 /**
  * When an update is rejected, Helm continues with the other resources and then fails (verified on Helm 3.22.0 and
  * 4.3.1).
  */
-const describePartialRollback = ({history}: RollbackFacts, objects: readonly PlannedObject[], {change: rejectedChange}: PlannedObject): string => {
-	const others = objects.filter(({change, refusal}) => refusal === null && (change === 'patch' || change === 'create')).length;
+const describePartialRollback = (
+	{history}: RollbackFacts,
+	objects: readonly PlannedObject[],
+	{change: rejectedChange}: PlannedObject,
+): string => {
+	const others = objects.filter(
+		({change, refusal}) => refusal === null && (change === 'patch' || change === 'create'),
+	).length;
 	const dropped = objects.filter(({change}) => change === 'delete').length;
 	const {last} = history.believed;
 	const noDeployed = last !== null && last === history.believed.deployed;
-	const impact = rejectedChange === 'create'
-		? 'Helm stops at a resource that it cannot create and skips the rest'
-		: (others === 0 ? 'No other resources would be applied' : `The other ${formatCount(others, 'resource')} would still be applied`);
-	return `${impact}${dropped === 0 ? '' : `, and ${formatCount(dropped, 'obsolete resource')} would not be deleted`}. The new revision would be marked failed and ${last === null ? 'the previous one' : `revision ${last}`} superseded${noDeployed ? ', leaving no deployed revision' : ''}.`;
+	const impact =
+		rejectedChange === 'create'
+			? 'Helm stops at a resource that it cannot create and skips the rest'
+			: others === 0
+				? 'No other resources would be applied'
+				: `The other ${formatCount(others, 'resource')} would still be applied`;
+	return (
+		`${impact}` +
+		`${dropped === 0 ? '' : `, and ${formatCount(dropped, 'obsolete resource')} would not be deleted`}. ` +
+		`The new revision would be marked failed and ${last === null ? 'the previous one' : `revision ${last}`} ` +
+		`superseded${noDeployed ? ', leaving no deployed revision' : ''}.`
+	);
 };
 
-const getForceConflictsHint = (facts: RollbackFacts): string => (facts.helm?.major ?? 0) >= 4 ? ' Plan again with --force-conflicts to see which fields Helm would take over.' : '';
+const getForceConflictsHint = (facts: RollbackFacts): string =>
+	(facts.helm?.major ?? 0) >= 4 ? ' Plan again with --force-conflicts to see which fields Helm would take over.' : '';
 
 /** One rejected resource fails the rollback and leaves it partially applied. */
-const checkRejectedResources: RollbackCheck = (facts, _changes, objects) => objects.flatMap((object): Blocker[] => object.refusal === null
-	? []
-	: [{code: object.refusal.code, message: `${object.refusal.message.replace(/(?<![!.?])$/v, '.')} ${describePartialRollback(facts, objects, object)}${object.refusal.code === 'conflict' ? getForceConflictsHint(facts) : ''}`, object: object.address}]);
+const checkRejectedResources: RollbackCheck = (facts, _changes, objects) =>
+	objects.flatMap((object): Blocker[] =>
+		object.refusal === null
+			? []
+			: [
+					{
+						code: object.refusal.code,
+						message:
+							`${object.refusal.message.replace(/(?<![!.?])$/v, '.')} ` +
+							`${describePartialRollback(facts, objects, object)}` +
+							`${object.refusal.code === 'conflict' ? getForceConflictsHint(facts) : ''}`,
+						object: object.address,
+					},
+				],
+	);
 
 /** Helm reads each resource with the user's credentials before writing it. */
-const checkRollbackResourcesReadable: RollbackCheck = ({live, backend}) => backend === 'folder'
-	? []
-	: live.entries().flatMap(([address, found]): Blocker[] => found.known
+const checkRollbackResourcesReadable: RollbackCheck = ({live, backend}) =>
+	backend === 'folder'
 		? []
-		: [{
-			code: 'object-unread',
-			message: found.why === 'forbidden'
-				? `You lack permission to ${found.verb ?? 'read this resource'}, so the change cannot be previewed. Helm uses your credentials and will fail on it.`
-				: 'The resource could not be read, so the change cannot be previewed.',
-			object: address,
-		}]).toArray();
+		: live
+				.entries()
+				.flatMap(([address, found]): Blocker[] =>
+					found.known
+						? []
+						: [
+								{
+									code: 'object-unread',
+									message:
+										found.why === 'forbidden'
+											? `You lack permission to ${found.verb ?? 'read this resource'}, so ` +
+												'the change cannot be previewed. ' +
+												'Helm uses your credentials and will fail on it.'
+											: 'The resource could not be read, so the change cannot be previewed.',
+									object: address,
+								},
+							],
+				)
+				.toArray();
 
 /**
  * Helm overwrites a replica count set by an autoscaler, which terminates pods until the autoscaler reacts. A manifest
  * without `replicas` resets it to 1 (verified on Helm 3 and 4).
  */
-const checkAutoscaledReplicas: RollbackCheck = ({clusterContext}, _changes, objects) => objects.flatMap(({address, kind, fields, live}): Blocker[] => {
-	const field = fields.find(({path, outcome}) => outcome === 'restored' && formatFieldPath(path) === 'spec.replicas');
-	if (field === undefined || typeof field.live !== 'number') {
-		return [];
-	}
+const checkAutoscaledReplicas: RollbackCheck = ({clusterContext}, _changes, objects) =>
+	objects.flatMap(({address, kind, fields, live}): Blocker[] => {
+		const field = fields.find(
+			({path, outcome}) => outcome === 'restored' && formatFieldPath(path) === 'spec.replicas',
+		);
+		if (field === undefined || typeof field.live !== 'number') {
+			return [];
+		}
 
-	const name = isApiObject(live) ? getStringField(getObjectField(live, 'metadata'), 'name') : null;
-	const scaler = name === null ? null : clusterContext.scaledByAutoscaler(kind, name);
-	const isScaled = field.owner?.manager === 'kube-controller-manager' && field.owner.subresource === 'scale';
-	const desiredReplicas = typeof field.wanted === 'number' ? field.wanted : 1;
-	return (scaler !== null || isScaled) && field.live > desiredReplicas
-		? [{code: 'autoscaled', message: `${scaler ?? 'An autoscaler'} has scaled this workload to ${field.live} replicas. Helm will immediately reduce it to ${desiredReplicas} despite the current load.`, object: address}]
-		: [];
-});
+		const name = isApiObject(live) ? getStringField(getObjectField(live, 'metadata'), 'name') : null;
+		const scaler = name === null ? null : clusterContext.scaledByAutoscaler(kind, name);
+		const isScaled = field.owner?.manager === 'kube-controller-manager' && field.owner.subresource === 'scale';
+		const desiredReplicas = typeof field.wanted === 'number' ? field.wanted : 1;
+		return (scaler !== null || isScaled) && field.live > desiredReplicas
+			? [
+					{
+						code: 'autoscaled',
+						message:
+							`${scaler ?? 'An autoscaler'} has scaled this workload to ${field.live} replicas. ` +
+							`Helm will immediately reduce it to ${desiredReplicas} despite the current load.`,
+						object: address,
+					},
+				]
+			: [];
+	});
 
 /**
  * Helm creates its record first and updates it last. A user who can create but not update records applies everything
  * and leaves the release locked (verified on Helm 3.22.0 and 4.3.1).
  */
 const checkRecordPermissions = (facts: RollbackFacts): readonly Blocker[] => {
-	const isDenied = (verb: string): boolean => facts.denied.some(denied => denied.address === null && denied.verb === verb);
+	const isDenied = (verb: string): boolean =>
+		facts.denied.some(denied => denied.address === null && denied.verb === verb);
 	const resource = getStorageResource(facts.release.driver);
 	return [
-		...isDenied('create') ? [{code: 'may-not-write' as const, message: `You lack permission to create ${resource} in ${facts.cluster.namespace}, so Helm cannot write its release record and would change nothing.`, object: null}] : [],
-		...isDenied('update') ? [{code: 'may-not-write' as const, message: `You lack permission to update ${resource} in ${facts.cluster.namespace}. Helm would apply all resources and leave the release locked in pending-rollback.`, object: null}] : [],
+		...(isDenied('create')
+			? [
+					{
+						code: 'may-not-write' as const,
+						message:
+							`You lack permission to create ${resource} in ${facts.cluster.namespace}, so Helm ` +
+							'cannot write its release record and would change nothing.',
+						object: null,
+					},
+				]
+			: []),
+		...(isDenied('update')
+			? [
+					{
+						code: 'may-not-write' as const,
+						message:
+							`You lack permission to update ${resource} in ${facts.cluster.namespace}. ` +
+							'Helm would apply all resources and leave the release locked in pending-rollback.',
+						object: null,
+					},
+				]
+			: []),
 	];
 };
 
 const checkResourcePermission = (facts: RollbackFacts, {address, change, refusal}: PlannedObject): Blocker | null => {
-	const isDenied = (verb: string): boolean => facts.denied.some(denied => denied.address === address && denied.verb === verb);
+	const isDenied = (verb: string): boolean =>
+		facts.denied.some(denied => denied.address === address && denied.verb === verb);
 	if (change === 'create' && refusal === null && isDenied('create')) {
-		return {code: 'may-not-write', message: 'You lack permission to create this resource. Helm would stop there and skip the remaining resources.', object: address};
+		return {
+			code: 'may-not-write',
+			message:
+				'You lack permission to create this resource. Helm would stop there and skip the remaining resources.',
+			object: address,
+		};
 	}
 
 	if (change !== 'delete' || !isDenied('delete')) {
@@ -153,8 +319,17 @@ const checkResourcePermission = (facts: RollbackFacts, {address, change, refusal
 	}
 
 	return facts.helm?.major === 3
-		? {code: 'may-not-delete', message: 'You lack permission to delete this resource. Helm 3 would report success and silently leave it behind, untracked.', object: address}
-		: {code: 'may-not-write', message: 'You lack permission to delete this resource. Helm would fail after applying everything else.', object: address};
+		? {
+				code: 'may-not-delete',
+				message:
+					'You lack permission to delete this resource. Helm 3 would report success and silently leave it behind, untracked.',
+				object: address,
+			}
+		: {
+				code: 'may-not-write',
+				message: 'You lack permission to delete this resource. Helm would fail after applying everything else.',
+				object: address,
+			};
 };
 
 /** Reports permissions that are known to be missing. Helm itself would find out only partway through the rollback. */
@@ -175,11 +350,15 @@ const checkFailedRollbackHooks: RollbackCheck = ({history, to, policy}) => {
 		return [];
 	}
 
-	return listRollbackHooks(last.record.decoded?.release ?? null).filter(({hook}) => hook.lastRun.phase === 'Running' || hook.lastRun.phase === 'Failed').map(({event, hook}) => ({
-		code: 'hook-failed-before' as const,
-		message: `The previous rollback to revision ${to} stopped at hook ${formatHookLabel(event, hook)}, which will run again. If it fails, the release stays pending-rollback. Use --no-hooks to skip hooks.`,
-		object: `${hook.kind}/${hook.name}`,
-	}));
+	return listRollbackHooks(last.record.decoded?.release ?? null)
+		.filter(({hook}) => hook.lastRun.phase === 'Running' || hook.lastRun.phase === 'Failed')
+		.map(({event, hook}) => ({
+			code: 'hook-failed-before' as const,
+			message:
+				`The previous rollback to revision ${to} stopped at hook ${formatHookLabel(event, hook)}, which ` +
+				'will run again. If it fails, the release stays pending-rollback. Use --no-hooks to skip hooks.',
+			object: `${hook.kind}/${hook.name}`,
+		}));
 };
 
 /** In display order: hard blockers first, then those that the user can acknowledge. */
@@ -214,6 +393,11 @@ const rollbackChecks: readonly RollbackCheck[] = [
 ];
 
 /** Runs all rollback preflight checks and marks the blockers that were acknowledged. */
-export const findRollbackBlockers = (facts: RollbackFacts, changes: ManifestChanges, objects: readonly PlannedObject[]): readonly PlanBlocker[] => rollbackChecks
-	.flatMap(check => check(facts, changes, objects))
-	.map(blocker => toPlanBlocker(blocker, facts.acknowledge));
+export const findRollbackBlockers = (
+	facts: RollbackFacts,
+	changes: ManifestChanges,
+	objects: readonly PlannedObject[],
+): readonly PlanBlocker[] =>
+	rollbackChecks
+		.flatMap(check => check(facts, changes, objects))
+		.map(blocker => toPlanBlocker(blocker, facts.acknowledge));

@@ -34,23 +34,39 @@ const getBackupRelease = ({release: {namespace, name, driver}}: Backup['plan']):
 });
 
 /** Reads the current state of the resources that the backed-up action modified. */
-const readUndoTargets = async ({cluster, redactor}: Session, {plan: {writes}}: Backup, signal: AbortSignal): Promise<UndoFacts['live']> => {
-	const targets = new Map(writes.flatMap(patch => patch.subject === 'object' ? [[patch.object, {...patch.target, address: patch.object}] as const] : [])).values().toArray();
-	return cluster === null || targets.length === 0 ? new Map() : readResourcesByAddress(targets, cluster, redactor, signal);
+const readUndoTargets = async (
+	{cluster, redactor}: Session,
+	{plan: {writes}}: Backup,
+	signal: AbortSignal,
+): Promise<UndoFacts['live']> => {
+	const targets = new Map(
+		writes.flatMap(patch =>
+			patch.subject === 'object' ? [[patch.object, {...patch.target, address: patch.object}] as const] : [],
+		),
+	)
+		.values()
+		.toArray();
+	return cluster === null || targets.length === 0
+		? new Map()
+		: readResourcesByAddress(targets, cluster, redactor, signal);
 };
 
 /**
  * Plans reverting the changes that an action made to release records and resources, using its backup. Makes no changes.
  * Errors: `not-found` for an unknown backup, `input-unreadable` for an incomplete one, and read errors.
  */
-export async function * planUndo(session: Session, {id, acknowledge}: UndoInput, signal: AbortSignal): AsyncTask<UndoPlan> {
+export async function* planUndo(
+	session: Session,
+	{id, acknowledge}: UndoInput,
+	signal: AbortSignal,
+): AsyncTask<UndoPlan> {
 	const read = await readDecodedBackup(session, id);
 	if (!read.ok) {
 		return read;
 	}
 
 	const {backup, records} = read.value;
-	const history = yield * loadHistoryOrEmpty(session, getBackupRelease(backup.plan), signal);
+	const history = yield* loadHistoryOrEmpty(session, getBackupRelease(backup.plan), signal);
 	if (!history.ok) {
 		return history;
 	}
@@ -61,11 +77,17 @@ export async function * planUndo(session: Session, {id, acknowledge}: UndoInput,
 		return cluster;
 	}
 
-	const bodies = new Map(records.flatMap(({object, decoded}) => {
-		const release = decoded?.release ?? null;
-		return release === null ? [] : [[object.name, release.json] as const];
-	}));
-	const {config: {protection}, backend, readOnly} = session;
+	const bodies = new Map(
+		records.flatMap(({object, decoded}) => {
+			const release = decoded?.release ?? null;
+			return release === null ? [] : [[object.name, release.json] as const];
+		}),
+	);
+	const {
+		config: {protection},
+		backend,
+		readOnly,
+	} = session;
 	const facts: UndoFacts = {
 		backup,
 		bodies,
@@ -78,14 +100,19 @@ export async function * planUndo(session: Session, {id, acknowledge}: UndoInput,
 		backend,
 		readOnly,
 	};
-	return finishPlanning(await addPermissionBlockers(session, buildUndoPlan(facts), denied => buildUndoPlan({...facts, denied}), signal), signal);
+	return finishPlanning(
+		await addPermissionBlockers(session, buildUndoPlan(facts), denied => buildUndoPlan({...facts, denied}), signal),
+		signal,
+	);
 }
 
 /** Restores the backed-up release records byte for byte. */
 const createBackupWriteSource = ({records}: Backup): WriteSource => {
 	const find = (object: string): Result<Backup['records'][number]> => {
 		const saved = records.find(record => record.object.name === getPatchRecordName({object}));
-		return saved === undefined ? fail('input-unreadable', `The backup does not contain release record ${object}.`) : ok(saved);
+		return saved === undefined
+			? fail('input-unreadable', `The backup does not contain release record ${object}.`)
+			: ok(saved);
 	};
 
 	return {
@@ -95,21 +122,38 @@ const createBackupWriteSource = ({records}: Backup): WriteSource => {
 				return saved;
 			}
 
-			const {payload, object: {labels}} = saved.value;
-			return payload === null ? fail('input-unreadable', `Release record ${object} in the backup has no payload.`) : ok({payload, labels});
+			const {
+				payload,
+				object: {labels},
+			} = saved.value;
+			return payload === null
+				? fail('input-unreadable', `Release record ${object} in the backup has no payload.`)
+				: ok({payload, labels});
 		},
 		saved: ({object}) => find(object),
 	};
 };
 
-export async function * executeUndo(session: Session, {id, plan}: {readonly id: string; readonly plan: UndoPlan}, signal: AbortSignal): AsyncTask<WriteOutcome> {
+export async function* executeUndo(
+	session: Session,
+	{id, plan}: {readonly id: string; readonly plan: UndoPlan},
+	signal: AbortSignal,
+): AsyncTask<WriteOutcome> {
 	const read = await readDecodedBackup(session, id);
 	if (!read.ok) {
 		return read;
 	}
 
 	const acknowledge = getAcknowledgedCodes(plan);
-	return yield * executeWrites(session, {plan, replan: replanSignal => planUndo(session, {id, acknowledge}, replanSignal), source: createBackupWriteSource(read.value.backup)}, signal);
+	return yield* executeWrites(
+		session,
+		{
+			plan,
+			replan: replanSignal => planUndo(session, {id, acknowledge}, replanSignal),
+			source: createBackupWriteSource(read.value.backup),
+		},
+		signal,
+	);
 }
 
 type UndoRequest = {readonly kind: 'undo'; readonly backup: string};
@@ -121,13 +165,21 @@ export const undo: Action<UndoRequest, UndoPlan> = {
 	examples: ['undo'],
 	notes: [
 		'Without BACKUP, lists the backups, newest first. Every action backs up all records of a release before changing any.',
-		'A record is restored byte for byte, and only if it has not changed since helm-triage wrote it and no newer revision exists. Changes that Helm applied cannot be undone: reverting a rollback takes another rollback or an upgrade.',
+		'A record is restored byte for byte, and only if it has not changed since helm-triage wrote it and no ' +
+			'newer revision exists. Changes that Helm applied cannot be undone: ' +
+			'reverting a rollback takes another rollback or an upgrade.',
 	],
 	flags: [],
 	target: 'none',
 	maxPositionals: 1,
-	key: {key: 'Z', label: 'restore release records from a backup', hint: 'undo', opens: {kind: 'screen', screen: 'backups'}},
-	parse: ({positionals: [backup]}): Result<UndoRequest | null> => ok(backup === undefined ? null : {kind: 'undo', backup}),
+	key: {
+		key: 'Z',
+		label: 'restore release records from a backup',
+		hint: 'undo',
+		opens: {kind: 'screen', screen: 'backups'},
+	},
+	parse: ({positionals: [backup]}): Result<UndoRequest | null> =>
+		ok(backup === undefined ? null : {kind: 'undo', backup}),
 	plan: (session, {backup, acknowledge}, signal) => planUndo(session, {id: backup, acknowledge}, signal),
 	execute: (session, {backup, plan}, signal) => executeUndo(session, {id: backup, plan}, signal),
 	describe: (_, {name}) => ({
@@ -140,6 +192,9 @@ export const undo: Action<UndoRequest, UndoPlan> = {
 	describePlan({steps}) {
 		const patches = steps.flatMap(({patch}) => patch ?? []);
 		const noun = patches.some(({subject}) => subject === 'object') ? 'resource' : 'record';
-		return {title: `Restore ${patches.length === 1 ? `one ${noun}` : `the ${noun}s`}`, confirm: 'restore the backup'};
+		return {
+			title: `Restore ${patches.length === 1 ? `one ${noun}` : `the ${noun}s`}`,
+			confirm: 'restore the backup',
+		};
 	},
 };

@@ -1,5 +1,11 @@
 import {parseLiveObjectMetadata, triageFieldManager, type StoredRecord} from '../../kubernetes/object-metadata.ts';
-import {getPatchState, getRawManagedFields, matchesManagerEntry, type ManagerReference, type ObjectPatch} from '../../kubernetes/object-patch.ts';
+import {
+	getPatchState,
+	getRawManagedFields,
+	matchesManagerEntry,
+	type ManagerReference,
+	type ObjectPatch,
+} from '../../kubernetes/object-patch.ts';
 import type {History, Revision} from '../../release/history/types.ts';
 import {rewriteJson} from '../../release/record/edit-json.ts';
 import type {RecordPatch} from '../../release/storage/types.ts';
@@ -22,42 +28,66 @@ export type WriteReversal = {
 	readonly stop: Blocker | null;
 };
 
-const toManagerReferences = (entry: JsonValue): readonly ManagerReference[] => isMapping(entry) && typeof entry['manager'] === 'string' && typeof entry['operation'] === 'string'
-	? [{manager: entry['manager'], operation: entry['operation']}]
-	: [];
+const toManagerReferences = (entry: JsonValue): readonly ManagerReference[] =>
+	isMapping(entry) && typeof entry['manager'] === 'string' && typeof entry['operation'] === 'string'
+		? [{manager: entry['manager'], operation: entry['operation']}]
+		: [];
 
 /** Swaps old and new values and restores the `managedFields` entries that the patch removed. */
 const invertResourcePatch = (patch: ObjectPatch, saved: JsonValue, current: JsonValue): ObjectPatch => ({
 	...patch,
-	changes: patch.changes.map(({path, pointer, from, to}) => ({
-		path,
-		pointer,
-		from: to,
-		to: from,
-	})),
+	changes: patch.changes.map(({path, pointer, from, to}) => ({path, pointer, from: to, to: from})),
 	target: pinResource(patch.target, current) ?? patch.target,
-	disowned: [...patch.owned.flatMap(entry => toManagerReferences(entry)), ...patch.disowned.some(({manager}) => manager !== triageFieldManager) ? [{manager: triageFieldManager, operation: 'Update'}] : []],
-	owned: getRawManagedFields(saved).filter(entry => patch.disowned.some(reference => matchesManagerEntry(entry, reference))),
+	disowned: [
+		...patch.owned.flatMap(entry => toManagerReferences(entry)),
+		...(patch.disowned.some(({manager}) => manager !== triageFieldManager)
+			? [{manager: triageFieldManager, operation: 'Update'}]
+			: []),
+	],
+	owned: getRawManagedFields(saved).filter(entry =>
+		patch.disowned.some(reference => matchesManagerEntry(entry, reference)),
+	),
 });
 
-const buildResourceRestoreStep = (patch: ObjectPatch): PlanStep => createWriteStep(patch, {
-	title: `restore ${patch.object}`,
-	effect: 'restores the old values of the changed fields; other fields do not change',
-	precondition: 'the resource has the same UID and those fields have not changed since; otherwise the API server rejects the write',
-	reverse: 'run the original action again',
-});
+const buildResourceRestoreStep = (patch: ObjectPatch): PlanStep =>
+	createWriteStep(patch, {
+		title: `restore ${patch.object}`,
+		effect: 'restores the old values of the changed fields; other fields do not change',
+		precondition:
+			'the resource has the same UID and those fields have not changed since; otherwise the API server rejects the write',
+		reverse: 'run the original action again',
+	});
 
-const createUndoConflict = (object: string, message: string): WriteReversal => ({relation: 'other', step: null, stop: {code: 'record-changed', message, object}});
+const createUndoConflict = (object: string, message: string): WriteReversal => ({
+	relation: 'other',
+	step: null,
+	stop: {code: 'record-changed', message, object},
+});
 
 /**
  * Checks whether a patch is still in effect and plans its inverse. `saved` is the resource from the backup.
  * Deleted resources are not recreated: a copy would have a new UID and no status, so controllers would treat it as a
  * new resource.
  */
-export const planResourceUndo = (patch: ObjectPatch, saved: JsonValue, current: MaybeKnown<JsonValue>): WriteReversal => {
+export const planResourceUndo = (
+	patch: ObjectPatch,
+	saved: JsonValue,
+	current: MaybeKnown<JsonValue>,
+): WriteReversal => {
 	const {object, operation} = patch;
 	if (!current.known) {
-		return {relation: 'other', step: null, stop: {code: 'may-not-read', message: current.why === 'forbidden' ? 'You lack permission to read this resource, so its current state is unknown.' : 'The resource could not be read, so its current state is unknown.', object}};
+		return {
+			relation: 'other',
+			step: null,
+			stop: {
+				code: 'may-not-read',
+				message:
+					current.why === 'forbidden'
+						? 'You lack permission to read this resource, so its current state is unknown.'
+						: 'The resource could not be read, so its current state is unknown.',
+				object,
+			},
+		};
 	}
 
 	const uid = parseLiveObjectMetadata(current.value)?.uid ?? null;
@@ -66,7 +96,12 @@ export const planResourceUndo = (patch: ObjectPatch, saved: JsonValue, current: 
 	}
 
 	if (uid !== patch.target.uid) {
-		return createUndoConflict(object, uid === null ? 'The resource was deleted, so there is nothing to restore.' : 'The resource was deleted and recreated, so it no longer has the change to undo.');
+		return createUndoConflict(
+			object,
+			uid === null
+				? 'The resource was deleted, so there is nothing to restore.'
+				: 'The resource was deleted and recreated, so it no longer has the change to undo.',
+		);
 	}
 
 	const state = getPatchState(current.value, patch);
@@ -75,15 +110,25 @@ export const planResourceUndo = (patch: ObjectPatch, saved: JsonValue, current: 
 	}
 
 	return state === 'as-written'
-		? {relation: 'as-left', step: buildResourceRestoreStep(invertResourcePatch(patch, saved, current.value)), stop: null}
+		? {
+				relation: 'as-left',
+				step: buildResourceRestoreStep(invertResourcePatch(patch, saved, current.value)),
+				stop: null,
+			}
 		: {relation: 'as-before', step: null, stop: null};
 };
 
-type RecordUndoFacts = {readonly backup: Backup; readonly history: History; readonly bodies: ReadonlyMap<string, string>};
+type RecordUndoFacts = {
+	readonly backup: Backup;
+	readonly history: History;
+	readonly bodies: ReadonlyMap<string, string>;
+};
 
-const findCurrentRecord = ({history}: RecordUndoFacts, name: string): Revision | null => history.revisions.find(({record}) => record.object.name === name) ?? null;
+const findCurrentRecord = ({history}: RecordUndoFacts, name: string): Revision | null =>
+	history.revisions.find(({record}) => record.object.name === name) ?? null;
 
-const areLabelsEqual = (left: Readonly<Record<string, string>>, right: Readonly<Record<string, string>>): boolean => Object.keys({...left, ...right}).every(key => left[key] === right[key]);
+const areLabelsEqual = (left: Readonly<Record<string, string>>, right: Readonly<Record<string, string>>): boolean =>
+	Object.keys({...left, ...right}).every(key => left[key] === right[key]);
 
 /** A record that helm-triage created counts as unmodified if everything but its timestamps matches the plan. */
 const getCreatedRecordState = (facts: RecordUndoFacts, patch: RecordPatch): WriteReversal['relation'] => {
@@ -93,7 +138,9 @@ const getCreatedRecordState = (facts: RecordUndoFacts, patch: RecordPatch): Writ
 	}
 
 	const from = patch.changes.find(({path}) => path === 'version')?.from;
-	const source = facts.backup.records.find(({object}) => facts.history.revisions.some(({revision, record}) => revision === from && record.object.name === object.name));
+	const source = facts.backup.records.find(({object}) =>
+		facts.history.revisions.some(({revision, record}) => revision === from && record.object.name === object.name),
+	);
 	const body = source === undefined ? undefined : facts.bodies.get(source.object.name);
 	const release = current.record.decoded?.release ?? null;
 	if (source === undefined || body === undefined || release === null) {
@@ -101,20 +148,38 @@ const getCreatedRecordState = (facts: RecordUndoFacts, patch: RecordPatch): Writ
 	}
 
 	const {body: changes, labels} = splitRecordChanges(patch);
-	const timestampLabels = Object.fromEntries(Object.entries(current.record.object.labels).filter(([key]) => key === 'createdAt' || key === 'modifiedAt'));
-	return release.json === rewriteJson(body, [...changes, {path: ['info', 'last_deployed'], value: release.lastDeployed}]) && areLabelsEqual(current.record.object.labels, {...source.object.labels, owner: 'helm', ...labels, ...timestampLabels})
+	const timestampLabels = Object.fromEntries(
+		Object.entries(current.record.object.labels).filter(([key]) => key === 'createdAt' || key === 'modifiedAt'),
+	);
+	return release.json ===
+		rewriteJson(body, [...changes, {path: ['info', 'last_deployed'], value: release.lastDeployed}]) &&
+		areLabelsEqual(current.record.object.labels, {
+			...source.object.labels,
+			owner: 'helm',
+			...labels,
+			...timestampLabels,
+		})
 		? 'as-left'
 		: 'other';
 };
 
-const buildRecordDeletionStep = (patch: RecordPatch): PlanStep => createWriteStep({...patch, operation: 'delete', changes: []}, {
-	title: `delete ${getPatchRecordName(patch)}`,
-	effect: 'removes the revision that helm-triage created; live resources do not change',
-	precondition: 'the record is unchanged since helm-triage wrote it; otherwise the API server rejects the write',
-	reverse: 'run the original action again',
-});
+const buildRecordDeletionStep = (patch: RecordPatch): PlanStep =>
+	createWriteStep(
+		{...patch, operation: 'delete', changes: []},
+		{
+			title: `delete ${getPatchRecordName(patch)}`,
+			effect: 'removes the revision that helm-triage created; live resources do not change',
+			precondition:
+				'the record is unchanged since helm-triage wrote it; otherwise the API server rejects the write',
+			reverse: 'run the original action again',
+		},
+	);
 
-const getRecordWriteState = (facts: RecordUndoFacts, patch: RecordPatch, saved: StoredRecord): WriteReversal['relation'] => {
+const getRecordWriteState = (
+	facts: RecordUndoFacts,
+	patch: RecordPatch,
+	saved: StoredRecord,
+): WriteReversal['relation'] => {
 	const current = findCurrentRecord(facts, getPatchRecordName(patch));
 	if (patch.operation === 'delete' && current === null) {
 		return 'as-left';
@@ -125,10 +190,17 @@ const getRecordWriteState = (facts: RecordUndoFacts, patch: RecordPatch, saved: 
 	if (patch.operation === 'delete') {
 		// A recreated record has a new UID, so compare its content. For an undecodable record, both payloads are
 		// undefined.
-		return json === body && areLabelsEqual(current!.record.object.labels, saved.object.labels) ? 'as-before' : 'other';
+		return json === body && areLabelsEqual(current!.record.object.labels, saved.object.labels)
+			? 'as-before'
+			: 'other';
 	}
 
-	if (current === null || body === undefined || json === undefined || current.record.object.uid !== saved.object.uid) {
+	if (
+		current === null ||
+		body === undefined ||
+		json === undefined ||
+		current.record.object.uid !== saved.object.uid
+	) {
 		return 'other';
 	}
 
@@ -148,26 +220,52 @@ const invertRecordPatch = ({object, operation, changes}: RecordPatch): RecordPat
 	changes: changes.map(({path, from, to}) => ({path, from: to, to: from})),
 });
 
-const buildRecordRestoreStep = (patch: RecordPatch): PlanStep => createWriteStep(invertRecordPatch(patch), {
-	title: patch.operation === 'delete' ? `recreate ${getPatchRecordName(patch)}` : `restore ${getPatchRecordName(patch)}`,
-	effect: patch.operation === 'delete' ? 'restores the payload, labels and annotations from the backup; the UID and creation time are new' : 'restores the exact payload and labels from the backup',
-	precondition: patch.operation === 'delete' ? 'no record with that name exists; otherwise the API server rejects the write' : 'the record is unchanged since helm-triage wrote it; otherwise the API server rejects the write',
-	reverse: 'run the original action again',
-});
+const buildRecordRestoreStep = (patch: RecordPatch): PlanStep =>
+	createWriteStep(invertRecordPatch(patch), {
+		title:
+			patch.operation === 'delete'
+				? `recreate ${getPatchRecordName(patch)}`
+				: `restore ${getPatchRecordName(patch)}`,
+		effect:
+			patch.operation === 'delete'
+				? 'restores the payload, labels and annotations from the backup; the UID and creation time are new'
+				: 'restores the exact payload and labels from the backup',
+		precondition:
+			patch.operation === 'delete'
+				? 'no record with that name exists; otherwise the API server rejects the write'
+				: 'the record is unchanged since helm-triage wrote it; otherwise the API server rejects the write',
+		reverse: 'run the original action again',
+	});
 
-const createRecordChangedBlocker = (name: string): Blocker => ({code: 'record-changed', message: 'Another client modified the release record after helm-triage changed it.', object: name});
+const createRecordChangedBlocker = (name: string): Blocker => ({
+	code: 'record-changed',
+	message: 'Another client modified the release record after helm-triage changed it.',
+	object: name,
+});
 
 /** Checks whether a write to a release record is still in effect and plans an exact restore from the backup. */
 export const planRecordUndo = (facts: RecordUndoFacts, patch: RecordPatch): WriteReversal => {
 	const name = getPatchRecordName(patch);
 	if (patch.operation === 'create' && patch.changes.some(({path}) => path === 'version')) {
 		const state = getCreatedRecordState(facts, patch);
-		return {relation: state, step: state === 'as-left' ? buildRecordDeletionStep(patch) : null, stop: state === 'other' ? createRecordChangedBlocker(name) : null};
+		return {
+			relation: state,
+			step: state === 'as-left' ? buildRecordDeletionStep(patch) : null,
+			stop: state === 'other' ? createRecordChangedBlocker(name) : null,
+		};
 	}
 
 	const saved = facts.backup.records.find(({object}) => object.name === name) ?? null;
 	if (saved === null) {
-		return {relation: 'other', step: null, stop: {code: 'nothing-to-undo', message: `The backup does not contain release record ${name}.`, object: name}};
+		return {
+			relation: 'other',
+			step: null,
+			stop: {
+				code: 'nothing-to-undo',
+				message: `The backup does not contain release record ${name}.`,
+				object: name,
+			},
+		};
 	}
 
 	const state = getRecordWriteState(facts, patch, saved);

@@ -26,24 +26,28 @@ const deletionPollIntervalSeconds = 2;
 
 const parsePlannedResourceName = ({address, apiVersion, kind}: PlannedObject): ObjectName => {
 	const parts = address.split('/');
-	return {
-		apiVersion,
-		kind,
-		namespace: parts.length > 2 ? parts[1]! : null,
-		name: parts.at(-1)!,
-	};
+	return {apiVersion, kind, namespace: parts.length > 2 ? parts[1]! : null, name: parts.at(-1)!};
 };
 
 /**
  * A recreated resource (different UID) counts as deleted. An unreadable one counts as remaining, because its deletion
  * is unconfirmed.
  */
-const findRemainingResources = async (cluster: Cluster, objects: readonly PlannedObject[], signal: AbortSignal): Promise<readonly RemainingResource[]> => {
-	const responses = await cluster.read(objects.map(object => parsePlannedResourceName(object)), signal);
+const findRemainingResources = async (
+	cluster: Cluster,
+	objects: readonly PlannedObject[],
+	signal: AbortSignal,
+): Promise<readonly RemainingResource[]> => {
+	const responses = await cluster.read(
+		objects.map(object => parsePlannedResourceName(object)),
+		signal,
+	);
 	return objects.flatMap((object, index): RemainingResource[] => {
 		const response = responses[index];
 		if (response?.ok !== true) {
-			return response?.problem.code === 'not-found' ? [] : [{address: object.address, deletedAt: null, finalizers: []}];
+			return response?.problem.code === 'not-found'
+				? []
+				: [{address: object.address, deletedAt: null, finalizers: []}];
 		}
 
 		const live = response.value.found === 'here' ? response.value.value : null;
@@ -61,7 +65,11 @@ const findRemainingResources = async (cluster: Cluster, objects: readonly Planne
  * for resources whose stuck finalizer the user acknowledged. Aborting ends the wait but still reports the remaining
  * resources.
  */
-async function * waitForResourceDeletion(session: Session, checked: UninstallOutcome, signal: AbortSignal): HelmRunSteps<UninstallPlan, UninstallOutcome> {
+async function* waitForResourceDeletion(
+	session: Session,
+	checked: UninstallOutcome,
+	signal: AbortSignal,
+): HelmRunSteps<UninstallPlan, UninstallOutcome> {
 	const {cluster, clock} = session;
 	const {plan, exitCode} = checked;
 	const deletions = plan.objects.filter(({change}) => change === 'delete');
@@ -72,13 +80,22 @@ async function * waitForResourceDeletion(session: Session, checked: UninstallOut
 	const {signal: neverAbortedSignal} = new AbortController();
 	for (let elapsedSeconds = 0; ; elapsedSeconds += deletionPollIntervalSeconds) {
 		const remaining = await findRemainingResources(cluster, deletions, neverAbortedSignal);
-		const isDone = exitCode !== 0 || signal.aborted || elapsedSeconds >= deletionTimeoutSeconds || !remaining.some(object => shouldWaitForDeletion(plan, object));
+		const isDone =
+			exitCode !== 0 ||
+			signal.aborted ||
+			elapsedSeconds >= deletionTimeoutSeconds ||
+			!remaining.some(object => shouldWaitForDeletion(plan, object));
 		if (isDone) {
 			return {...checked, left: remaining};
 		}
 
 		yield {kind: 'partial', value: {...checked, left: remaining}};
-		yield {kind: 'progress', what: 'waiting for resources to be deleted (seconds)', done: elapsedSeconds, total: deletionTimeoutSeconds};
+		yield {
+			kind: 'progress',
+			what: 'waiting for resources to be deleted (seconds)',
+			done: elapsedSeconds,
+			total: deletionTimeoutSeconds,
+		};
 		await clock.sleep(deletionPollIntervalSeconds * 1000, signal);
 	}
 }
@@ -87,34 +104,51 @@ async function * waitForResourceDeletion(session: Session, checked: UninstallOut
  * Runs a confirmed uninstall after checking that the plan is still current. Once Helm exits, waits up to a minute for
  * the resources to be deleted.
  */
-export async function * executeUninstall(session: Session, {plan}: {readonly plan: UninstallPlan}, signal: AbortSignal): AsyncTask<UninstallOutcome> {
-	const {release: {namespace, name}, keepHistory, policy} = plan;
+export async function* executeUninstall(
+	session: Session,
+	{plan}: {readonly plan: UninstallPlan},
+	signal: AbortSignal,
+): AsyncTask<UninstallOutcome> {
+	const {
+		release: {namespace, name},
+		keepHistory,
+		policy,
+	} = plan;
 	const acknowledge = getAcknowledgedCodes(plan);
 	const flags = getPolicyFlags(policy);
-	return yield * executeHelm(session, {
-		plan,
-		replan: replanSignal => planUninstall(session, {
-			namespace,
-			name,
-			keepHistory,
-			acknowledge,
-			flags,
-		}, replanSignal),
-		evaluator: uninstallEvaluator,
-		pollIntervalMs: 200,
-		inspectResult: waitForResourceDeletion,
-	}, signal);
+	return yield* executeHelm(
+		session,
+		{
+			plan,
+			replan: replanSignal =>
+				planUninstall(session, {namespace, name, keepHistory, acknowledge, flags}, replanSignal),
+			evaluator: uninstallEvaluator,
+			pollIntervalMs: 200,
+			inspectResult: waitForResourceDeletion,
+		},
+		signal,
+	);
 }
 
 /** Reverts an incomplete uninstall by editing the release record. */
-export async function * executeCancelUninstall(session: Session, {plan}: {readonly plan: CancelUninstallPlan}, signal: AbortSignal): AsyncTask<WriteOutcome> {
-	const {release: {namespace, name}} = plan;
+export async function* executeCancelUninstall(
+	session: Session,
+	{plan}: {readonly plan: CancelUninstallPlan},
+	signal: AbortSignal,
+): AsyncTask<WriteOutcome> {
+	const {
+		release: {namespace, name},
+	} = plan;
 	const acknowledge = getAcknowledgedCodes(plan);
-	return yield * executeWrites(session, {
-		plan,
-		replan: replanSignal => planCancelUninstall(session, {namespace, name, acknowledge}, replanSignal),
-		source: createPatchWriteSource(session.maxDecodedBytes),
-	}, signal);
+	return yield* executeWrites(
+		session,
+		{
+			plan,
+			replan: replanSignal => planCancelUninstall(session, {namespace, name, acknowledge}, replanSignal),
+			source: createPatchWriteSource(session.maxDecodedBytes),
+		},
+		signal,
+	);
 }
 
 type UninstallRequest = {
@@ -128,7 +162,10 @@ type UninstallRequest = {
 };
 
 const helmUninstallFlags: readonly Flag[] = [
-	defineBooleanFlag('keep-history', 'keep the release history, so the release can be rolled back and its name stays in use'),
+	defineBooleanFlag(
+		'keep-history',
+		'keep the release history, so the release can be rolled back and its name stays in use',
+	),
 	...policyFlagsGetPolicyFlags('uninstall'),
 ];
 
@@ -138,15 +175,35 @@ export const uninstall: Action<UninstallRequest, UninstallPlan | CancelUninstall
 	usage: ['uninstall NAME', 'uninstall NAMESPACE/NAME --keep-history', 'uninstall NAME --bring-back'],
 	examples: ['uninstall shop/web --keep-history --dry-run'],
 	notes: [
-		'Helm deletes the resources of the latest readable revision and all release records. It keeps resources with helm.sh/resource-policy: keep in the stored manifest, CRDs from crds/, PVCs from StatefulSet templates and most hook resources. PVCs, namespaces and CRDs in the manifest are deleted with their contents, so each blocks the plan until acknowledged.',
-		'Helm before 4.3 deletes resources by name, even if another release now owns them; this blocks the plan. A resource with an unhandled finalizer stays Terminating although the records are deleted. Both the plan and the final check report it.',
-		'Helm does not wait by default, because on a timeout it fails and still deletes the release records. The final check waits up to a minute for the resources to disappear, and exits with code 9 if any remain that were not acknowledged.',
-		'An interrupted uninstall leaves the release `uninstalling`; run the command again to finish it. If all resources still exist, `--bring-back` marks the release deployed again by updating only its record. If some are missing, roll back to recreate them.',
-		'Without --keep-history, the records are backed up and deleted. `undo` restores the records but not the resources. A rollback to the latest revision then recreates the resources, but not PVC data.',
+		'Helm deletes the resources of the latest readable revision and all release records. ' +
+			'It keeps resources with helm.sh/resource-policy: ' +
+			'keep in the stored manifest, CRDs from crds/, PVCs from StatefulSet templates and most hook ' +
+			'resources. PVCs, namespaces and CRDs in the manifest are deleted with their contents, so each blocks ' +
+			'the plan until acknowledged.',
+		'Helm before 4.3 deletes resources by name, even if another release now owns them; ' +
+			'this blocks the plan. A resource with an unhandled finalizer stays Terminating although the records ' +
+			'are deleted. Both the plan and the final check report it.',
+		'Helm does not wait by default, because on a timeout it fails and still deletes the release records. ' +
+			'The final check waits up to a minute for the resources to disappear, and exits with code 9 if any ' +
+			'remain that were not acknowledged.',
+		'An interrupted uninstall leaves the release `uninstalling`; run the command again to finish it. ' +
+			'If all resources still exist, `--bring-back` marks the release deployed again by updating only its ' +
+			'record. If some are missing, roll back to recreate them.',
+		'Without --keep-history, the records are backed up and deleted. ' +
+			'`undo` restores the records but not the resources. ' +
+			'A rollback to the latest revision then recreates the resources, but not PVC data.',
 		'To uninstall several releases, dependents first, use `group uninstall`.',
 	],
-	flags: [defineBooleanFlag('bring-back', 'revert an unfinished uninstall if all resources still exist'), ...helmUninstallFlags],
-	key: {key: 'D', label: 'plan an uninstall', hint: 'uninstall', opens: {kind: 'plan', request: {kind: 'uninstall', keepHistory: false, bringBack: false, flags: {}}}},
+	flags: [
+		defineBooleanFlag('bring-back', 'revert an unfinished uninstall if all resources still exist'),
+		...helmUninstallFlags,
+	],
+	key: {
+		key: 'D',
+		label: 'plan an uninstall',
+		hint: 'uninstall',
+		opens: {kind: 'plan', request: {kind: 'uninstall', keepHistory: false, bringBack: false, flags: {}}},
+	},
 	group: {
 		verb: {base: 'uninstall', progressive: 'uninstalling', past: 'uninstalled'},
 		removesRelease: true,
@@ -163,48 +220,64 @@ export const uninstall: Action<UninstallRequest, UninstallPlan | CancelUninstall
 		const bringBack = flags.isSet('bring-back');
 		const keepHistory = flags.isSet('keep-history');
 		return bringBack && (keepHistory || Object.keys(policy.value).length > 0)
-			? fail('usage', '--bring-back does not run Helm, so it cannot be combined with Helm flags.', 'Pass --bring-back alone, or omit it to uninstall.')
+			? fail(
+					'usage',
+					'--bring-back does not run Helm, so it cannot be combined with Helm flags.',
+					'Pass --bring-back alone, or omit it to uninstall.',
+				)
 			: ok({kind: 'uninstall', keepHistory, bringBack, flags: policy.value});
 	},
 	plan: (session, input, signal) => (input.bringBack ? planCancelUninstall : planUninstall)(session, input, signal),
-	execute: (session, {plan}, signal) => isCancelUninstallPlan(plan) ? executeCancelUninstall(session, {plan}, signal) : executeUninstall(session, {plan}, signal),
-	describe: ({bringBack, keepHistory}, {name}) => bringBack
-		? {
-			label: 'revert uninstall',
-			running: `Reverting the uninstall of ${name}`,
-			notStarted: `The uninstall of ${name} was not reverted: nothing was written`,
-			failed: `The uninstall of ${name} was not reverted as planned`,
-			done: `Reverted the uninstall of ${name}`,
-		}
-		: {
-			label: `uninstall${keepHistory ? ', keep history' : ''}`,
-			running: `Uninstalling ${name}`,
-			notStarted: `The uninstall of ${name} was not started`,
-			failed: `The uninstall of ${name} did not complete as planned`,
-			done: `Uninstalled ${name}${keepHistory ? ' and kept its history' : ''}`,
-		},
+	execute: (session, {plan}, signal) =>
+		isCancelUninstallPlan(plan)
+			? executeCancelUninstall(session, {plan}, signal)
+			: executeUninstall(session, {plan}, signal),
+	describe: ({bringBack, keepHistory}, {name}) =>
+		bringBack
+			? {
+					label: 'revert uninstall',
+					running: `Reverting the uninstall of ${name}`,
+					notStarted: `The uninstall of ${name} was not reverted: nothing was written`,
+					failed: `The uninstall of ${name} was not reverted as planned`,
+					done: `Reverted the uninstall of ${name}`,
+				}
+			: {
+					label: `uninstall${keepHistory ? ', keep history' : ''}`,
+					running: `Uninstalling ${name}`,
+					notStarted: `The uninstall of ${name} was not started`,
+					failed: `The uninstall of ${name} did not complete as planned`,
+					done: `Uninstalled ${name}${keepHistory ? ' and kept its history' : ''}`,
+				},
 	describePlan(plan) {
 		const revision = plan.from === null ? 'revision' : `revision ${plan.from}`;
 		return isCancelUninstallPlan(plan)
 			? {title: `Revert the uninstall of ${revision}`, confirm: 'update the records'}
 			: {
-				title: `Uninstall at ${revision}`,
-				confirm: 'uninstall it',
-				helm: {
-					step: 'run helm uninstall',
-					progress: `Helm is uninstalling ${plan.release.name}`,
-					interruptedState: 'uninstalling, with some of its resources deleted',
-					interruptedDetail: 'the latest revision will stay uninstalling, and the remaining resources will not be deleted',
-				},
-			};
+					title: `Uninstall at ${revision}`,
+					confirm: 'uninstall it',
+					helm: {
+						step: 'run helm uninstall',
+						progress: `Helm is uninstalling ${plan.release.name}`,
+						interruptedState: 'uninstalling, with some of its resources deleted',
+						interruptedDetail:
+							'the latest revision will stay uninstalling, and the remaining resources will not be deleted',
+					},
+				};
 	},
-	toggles: ({keepHistory, ...request}) => request.bringBack
-		? []
-		: [{
-			verb: 'keep-history',
-			request: {...request, keepHistory: !keepHistory},
-			hint: keepHistory ? 'drop history' : 'keep history',
-			label: keepHistory ? 'plan again without --keep-history' : 'plan again, keeping the release records (--keep-history)',
-			message: keepHistory ? 'Planned without --keep-history: the records will be deleted.' : 'Planned with --keep-history: the records will be kept.',
-		}],
+	toggles: ({keepHistory, ...request}) =>
+		request.bringBack
+			? []
+			: [
+					{
+						verb: 'keep-history',
+						request: {...request, keepHistory: !keepHistory},
+						hint: keepHistory ? 'drop history' : 'keep history',
+						label: keepHistory
+							? 'plan again without --keep-history'
+							: 'plan again, keeping the release records (--keep-history)',
+						message: keepHistory
+							? 'Planned without --keep-history: the records will be deleted.'
+							: 'Planned with --keep-history: the records will be kept.',
+					},
+				],
 };

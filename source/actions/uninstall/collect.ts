@@ -7,7 +7,13 @@ import {findRelease, type ReleaseQuery} from '../../session/find-release.ts';
 import {identifyCluster} from '../../session/identity.ts';
 import {withCachedPayload} from '../../session/load-history.ts';
 import type {Session} from '../../session/types.ts';
-import {createProgressStep, drainSteps, forwardProgress, type AsyncTask, type ProgressStep} from '../../shared/progress.ts';
+import {
+	createProgressStep,
+	drainSteps,
+	forwardProgress,
+	type AsyncTask,
+	type ProgressStep,
+} from '../../shared/progress.ts';
 import {fail, notRequested, ok, type Result} from '../../shared/result.ts';
 import {collectReleaseFacts} from '../../triage/collect.ts';
 import {findHelmForPlan, finishPlanning} from '../preflight/collect.ts';
@@ -21,17 +27,27 @@ import type {CancelUninstallPlan, DependentRelease, UninstallFacts, UninstallPla
  * Checks record metadata for which of these releases are installed. A failed lookup is included with `seen: false`.
  * Releases uninstalled with `--keep-history` are omitted.
  */
-const findInstalledDependents = async (session: Session, releases: readonly string[], signal: AbortSignal): Promise<readonly DependentRelease[]> => {
-	const dependents = await Promise.all(releases.map(async (release): Promise<DependentRelease | null> => {
-		const slash = release.indexOf('/');
-		const found = await drainSteps(findRelease(session, {namespace: release.slice(0, slash), name: release.slice(slash + 1)}, signal));
-		if (!found.ok) {
-			return found.problem.code === 'not-found' ? null : {release, seen: false};
-		}
+const findInstalledDependents = async (
+	session: Session,
+	releases: readonly string[],
+	signal: AbortSignal,
+): Promise<readonly DependentRelease[]> => {
+	const dependents = await Promise.all(
+		releases.map(async (release): Promise<DependentRelease | null> => {
+			const slash = release.indexOf('/');
+			const found = await drainSteps(
+				findRelease(session, {namespace: release.slice(0, slash), name: release.slice(slash + 1)}, signal),
+			);
+			if (!found.ok) {
+				return found.problem.code === 'not-found' ? null : {release, seen: false};
+			}
 
-		const [summary] = groupRecordsByRelease(found.value.objects.map(object => withCachedPayload(session, object))).map(group => buildReleaseRow(group));
-		return summary?.status === 'uninstalled' ? null : {release, seen: true};
-	}));
+			const [summary] = groupRecordsByRelease(
+				found.value.objects.map(object => withCachedPayload(session, object)),
+			).map(group => buildReleaseRow(group));
+			return summary?.status === 'uninstalled' ? null : {release, seen: true};
+		}),
+	);
 	return dependents.filter(dependent => dependent !== null);
 };
 
@@ -49,10 +65,16 @@ export type UninstallInput = ReleaseQuery & {
 type CancelUninstallInput = ReleaseQuery & {readonly acknowledge: readonly string[]};
 
 /** Reads the release's history, lock state and owners, and everything that an uninstall would affect. */
-async function * readUninstallFacts(session: Session, input: UninstallInput, signal: AbortSignal): AsyncGenerator<ProgressStep, Result<UninstallFacts>, void> {
+async function* readUninstallFacts(
+	session: Session,
+	input: UninstallInput,
+	signal: AbortSignal,
+): AsyncGenerator<ProgressStep, Result<UninstallFacts>, void> {
 	const {namespace, name, keepHistory, groupMembers: groupReleases = [], acknowledge, flags} = input;
 	const cachedSession = createCachedSession(session);
-	const read = yield * forwardProgress(collectReleaseFacts(session, {namespace, name, live: true}, signal, cachedSession));
+	const read = yield* forwardProgress(
+		collectReleaseFacts(session, {namespace, name, live: true}, signal, cachedSession),
+	);
 	if (!read.ok) {
 		return read;
 	}
@@ -60,7 +82,11 @@ async function * readUninstallFacts(session: Session, input: UninstallInput, sig
 	const {history, serverTime, facts: triageFacts} = read.value;
 	const {release} = history;
 	if (history.revisions.length === 0) {
-		return fail('not-found', `Cannot uninstall ${name}: it has no release records, only resources with its Helm ownership metadata.`, `Run \`helm-triage triage ${release.namespace ?? session.location.namespace}/${name}\` for recovery options.`);
+		return fail(
+			'not-found',
+			`Cannot uninstall ${name}: it has no release records, only resources with its Helm ownership metadata.`,
+			`Run \`helm-triage triage ${release.namespace ?? session.location.namespace}/${name}\` for recovery options.`,
+		);
 	}
 
 	const {backend, readOnly, clientDead, staleAfter, location, config} = session;
@@ -70,32 +96,46 @@ async function * readUninstallFacts(session: Session, input: UninstallInput, sig
 		return cluster;
 	}
 
-	const dependentNames = findTransitiveDependents(`${cluster.value.namespace}/${release.name}`, config.dependencies).difference(new Set(groupReleases));
-	return ok(yield * collectUninstallFacts(cachedSession, {
-		history,
-		lock: triageFacts.lock,
-		clientDead,
-		now: serverTime,
-		staleAfter,
-		owners: triageFacts.owners,
-		...await findHelmForPlan(cachedSession, signal),
-		cluster: cluster.value,
-		helmFlags: location.helmFlags,
-		home: triageFacts.clusterContext.known ? triageFacts.clusterContext.value.namespace : notRequested,
-		keepHistory,
-		dependents: await findInstalledDependents(session, [...dependentNames].toSorted(), signal),
-		acknowledge,
-		policy: resolvePolicy('uninstall', {
-			context: cluster.value.context,
-			namespace: cluster.value.namespace,
-			name: release.name,
-			isOwned: triageFacts.owners.length > 0,
-		}, config.policies, flags),
-		policies: config.policies,
-		protection: config.protection,
-		backend,
-		readOnly,
-	}, signal));
+	const dependentNames = findTransitiveDependents(
+		`${cluster.value.namespace}/${release.name}`,
+		config.dependencies,
+	).difference(new Set(groupReleases));
+	return ok(
+		yield* collectUninstallFacts(
+			cachedSession,
+			{
+				history,
+				lock: triageFacts.lock,
+				clientDead,
+				now: serverTime,
+				staleAfter,
+				owners: triageFacts.owners,
+				...(await findHelmForPlan(cachedSession, signal)),
+				cluster: cluster.value,
+				helmFlags: location.helmFlags,
+				home: triageFacts.clusterContext.known ? triageFacts.clusterContext.value.namespace : notRequested,
+				keepHistory,
+				dependents: await findInstalledDependents(session, [...dependentNames].toSorted(), signal),
+				acknowledge,
+				policy: resolvePolicy(
+					'uninstall',
+					{
+						context: cluster.value.context,
+						namespace: cluster.value.namespace,
+						name: release.name,
+						isOwned: triageFacts.owners.length > 0,
+					},
+					config.policies,
+					flags,
+				),
+				policies: config.policies,
+				protection: config.protection,
+				backend,
+				readOnly,
+			},
+			signal,
+		),
+	);
 }
 
 /**
@@ -103,8 +143,12 @@ async function * readUninstallFacts(session: Session, input: UninstallInput, sig
  * `helm uninstall --dry-run` is not used because it does not inspect live resources.
  * Errors: read errors, `not-found` if the release has no records, `interrupted`.
  */
-export async function * planUninstall(session: Session, input: UninstallInput, signal: AbortSignal): AsyncTask<UninstallPlan> {
-	const read = yield * readUninstallFacts(session, input, signal);
+export async function* planUninstall(
+	session: Session,
+	input: UninstallInput,
+	signal: AbortSignal,
+): AsyncTask<UninstallPlan> {
+	const read = yield* readUninstallFacts(session, input, signal);
 	return read.ok ? finishPlanning(buildUninstallPlan(read.value), signal) : read;
 }
 
@@ -112,7 +156,21 @@ export async function * planUninstall(session: Session, input: UninstallInput, s
  * Plans reverting an incomplete uninstall, which requires that all resources still exist. Makes no changes. Errors: see
  * `planUninstall`.
  */
-export async function * planCancelUninstall(session: Session, input: CancelUninstallInput, signal: AbortSignal): AsyncTask<CancelUninstallPlan> {
-	const read = yield * readUninstallFacts(session, {...input, keepHistory: false, flags: {}}, signal);
-	return read.ok ? finishPlanning(await addPermissionBlockers(session, buildCancelUninstallPlan(read.value), denied => buildCancelUninstallPlan(read.value, denied), signal), signal) : read;
+export async function* planCancelUninstall(
+	session: Session,
+	input: CancelUninstallInput,
+	signal: AbortSignal,
+): AsyncTask<CancelUninstallPlan> {
+	const read = yield* readUninstallFacts(session, {...input, keepHistory: false, flags: {}}, signal);
+	return read.ok
+		? finishPlanning(
+				await addPermissionBlockers(
+					session,
+					buildCancelUninstallPlan(read.value),
+					denied => buildCancelUninstallPlan(read.value, denied),
+					signal,
+				),
+				signal,
+			)
+		: read;
 }

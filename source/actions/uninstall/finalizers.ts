@@ -7,19 +7,37 @@ import type {Blocker} from '../preflight/blocker.ts';
 import {listThirdPartyFinalizers, type ThirdPartyFinalizer} from '../preflight/finalizer-controller.ts';
 import {getFinalizerKey, type UninstallFacts} from './types.ts';
 
-const filterDeletedResources = (objects: readonly PlannedObject[]): readonly PlannedObject[] => objects.filter(({change}) => change === 'delete');
+const filterDeletedResources = (objects: readonly PlannedObject[]): readonly PlannedObject[] =>
+	objects.filter(({change}) => change === 'delete');
 
-const isWorkload = ({kind, apiVersion}: PlannedObject): boolean => getApiGroup(apiVersion) === 'apps' && ['Deployment', 'StatefulSet', 'DaemonSet'].includes(kind);
+const isWorkload = ({kind, apiVersion}: PlannedObject): boolean =>
+	getApiGroup(apiVersion) === 'apps' && ['Deployment', 'StatefulSet', 'DaemonSet'].includes(kind);
 
 /** Omits the API group: `Deployment/NAMESPACE/NAME`. */
-const formatWorkloadAddress = ({kind, address}: PlannedObject): string => `${kind}/${address.split('/').slice(1).join('/')}`;
+const formatWorkloadAddress = ({kind, address}: PlannedObject): string =>
+	`${kind}/${address.split('/').slice(1).join('/')}`;
 
 /** Returns the finalizer's likely controllers that have ready pods and will survive the uninstall. */
-const findRunningControllers = ({controllers}: UninstallFacts, {address}: PlannedObject, {name}: ThirdPartyFinalizer, deletedWorkloads: ReadonlySet<string>): readonly string[] => (controllers.get(getFinalizerKey(address, name))?.found ?? []).flatMap(({workload, ready}) => ready > 0 && !deletedWorkloads.has(workload) ? [`${workload} (${ready} ready)`] : []);
+const findRunningControllers = (
+	{controllers}: UninstallFacts,
+	{address}: PlannedObject,
+	{name}: ThirdPartyFinalizer,
+	deletedWorkloads: ReadonlySet<string>,
+): readonly string[] =>
+	(controllers.get(getFinalizerKey(address, name))?.found ?? []).flatMap(({workload, ready}) =>
+		ready > 0 && !deletedWorkloads.has(workload) ? [`${workload} (${ready} ready)`] : [],
+	);
 
-const describeMissingController = ({controllers}: UninstallFacts, {address}: PlannedObject, {name}: ThirdPartyFinalizer, deletedWorkloads: ReadonlySet<string>): string => {
+const describeMissingController = (
+	{controllers}: UninstallFacts,
+	{address}: PlannedObject,
+	{name}: ThirdPartyFinalizer,
+	deletedWorkloads: ReadonlySet<string>,
+): string => {
 	const searchResult = controllers.get(getFinalizerKey(address, name)) ?? null;
-	const releaseWorkloads = (searchResult?.found ?? []).filter(({workload}) => deletedWorkloads.has(workload)).map(({workload}) => workload);
+	const releaseWorkloads = (searchResult?.found ?? [])
+		.filter(({workload}) => deletedWorkloads.has(workload))
+		.map(({workload}) => workload);
 	if (releaseWorkloads.length > 0) {
 		return ` The likely controller, ${joinWithAnd(releaseWorkloads)}, is deleted with the release.`;
 	}
@@ -28,18 +46,27 @@ const describeMissingController = ({controllers}: UninstallFacts, {address}: Pla
 		return ` The likely controller, ${joinWithAnd(searchResult.found.map(({workload}) => workload))}, has no ready pods.`;
 	}
 
-	return searchResult === null || searchResult.isUnreadable ? ' Could not check whether its controller is running.' : ' No matching controller was found in the cluster.';
+	return searchResult === null || searchResult.isUnreadable
+		? ' Could not check whether its controller is running.'
+		: ' No matching controller was found in the cluster.';
 };
 
 /** A resource to be deleted, with the finalizers for which no running controller was found. */
 type StuckResource = {readonly object: PlannedObject; readonly open: readonly ThirdPartyFinalizer[]};
 
-const listDeletedWorkloads = (objects: readonly PlannedObject[]): ReadonlySet<string> => new Set(filterDeletedResources(objects).filter(object => isWorkload(object)).map(object => formatWorkloadAddress(object)));
+const listDeletedWorkloads = (objects: readonly PlannedObject[]): ReadonlySet<string> =>
+	new Set(
+		filterDeletedResources(objects)
+			.filter(object => isWorkload(object))
+			.map(object => formatWorkloadAddress(object)),
+	);
 
 const findStuckResources = (facts: UninstallFacts, objects: readonly PlannedObject[]): readonly StuckResource[] => {
 	const deletedWorkloads = listDeletedWorkloads(objects);
 	return filterDeletedResources(objects).flatMap(object => {
-		const unhandledFinalizers = listThirdPartyFinalizers(object.live).filter(finalizer => findRunningControllers(facts, object, finalizer, deletedWorkloads).length === 0);
+		const unhandledFinalizers = listThirdPartyFinalizers(object.live).filter(
+			finalizer => findRunningControllers(facts, object, finalizer, deletedWorkloads).length === 0,
+		);
 		return unhandledFinalizers.length === 0 ? [] : [{object, open: unhandledFinalizers}];
 	});
 };
@@ -49,15 +76,24 @@ const findStuckResources = (facts: UninstallFacts, objects: readonly PlannedObje
  * 4.3.1).
  */
 const describeDeletedWorkloads = (objects: readonly PlannedObject[], {apiVersion, kind}: PlannedObject): string => {
-	const releaseWorkloads = filterDeletedResources(objects).filter(object => isWorkload(object)).map(object => `${object.kind}/${object.address.split('/').at(-1)!}`);
-	return releaseWorkloads.length === 0 ? '' : ` Helm deletes this release's ${releaseWorkloads.slice(0, 3).join(', ')}${releaseWorkloads.length > 3 ? ' …' : ''} ${isInHelmScheme(apiVersion, kind) ? 'too' : 'first'}. If the controller runs there, the finalizer will never be removed.`;
+	const releaseWorkloads = filterDeletedResources(objects)
+		.filter(object => isWorkload(object))
+		.map(object => `${object.kind}/${object.address.split('/').at(-1)!}`);
+	return releaseWorkloads.length === 0
+		? ''
+		: ` Helm deletes this release's ${releaseWorkloads.slice(0, 3).join(', ')}` +
+				`${releaseWorkloads.length > 3 ? ' …' : ''} ${isInHelmScheme(apiVersion, kind) ? 'too' : 'first'}. ` +
+				'If the controller runs there, the finalizer will never be removed.';
 };
 
 /**
  * Reports resources that may get stuck terminating because no running controller handles their finalizers. Helm reports
  * success and deletes the release records. With `--wait` it fails but still deletes them (verified on Helm 3 and 4).
  */
-export const checkUnhandledFinalizers = (facts: UninstallFacts, objects: readonly PlannedObject[]): readonly Blocker[] => {
+export const checkUnhandledFinalizers = (
+	facts: UninstallFacts,
+	objects: readonly PlannedObject[],
+): readonly Blocker[] => {
 	const deletedWorkloads = listDeletedWorkloads(objects);
 	return findStuckResources(facts, objects).map(({object, open: unhandledFinalizers}) => {
 		const names = joinWithAnd(unhandledFinalizers.map(({name}) => name));
@@ -65,17 +101,32 @@ export const checkUnhandledFinalizers = (facts: UninstallFacts, objects: readonl
 		const deletion = getPendingDeletion(object.live);
 		return {
 			code: 'finalizer-may-hang',
-			message: `The resource has finalizer${unhandledFinalizers.length === 1 ? '' : 's'} ${names}${managers.length === 0 ? '' : `, set by ${joinWithAnd(managers)}`}. ${deletion === null ? 'It will stay Terminating' : `It has been terminating since ${deletion.since} and will remain`} until a controller removes ${unhandledFinalizers.length === 1 ? 'the finalizer' : 'them'}.${unhandledFinalizers.map(finalizer => describeMissingController(facts, object, finalizer, deletedWorkloads)).filter((sentence, index, all) => all.indexOf(sentence) === index).join('')}${describeDeletedWorkloads(objects, object)} ${facts.keepHistory ? 'Helm still marks the release uninstalled' : 'Helm still deletes the release records'} and does not retry.`,
+			message: `The resource has finalizer${unhandledFinalizers.length === 1 ? '' : 's'} ${names}${managers.length === 0 ? '' : `, set by ${joinWithAnd(managers)}`}. ${deletion === null ? 'It will stay Terminating' : `It has been terminating since ${deletion.since} and will remain`} until a controller removes ${unhandledFinalizers.length === 1 ? 'the finalizer' : 'them'}.${unhandledFinalizers
+				.map(finalizer => describeMissingController(facts, object, finalizer, deletedWorkloads))
+				.filter((sentence, index, all) => all.indexOf(sentence) === index)
+				.join(
+					'',
+				)}${describeDeletedWorkloads(objects, object)} ${facts.keepHistory ? 'Helm still marks the release uninstalled' : 'Helm still deletes the release records'} and does not retry.`,
 			object: object.address,
 		};
 	});
 };
 
 /** Finalizers with a running controller do not block the plan, but the note helps if deletion stalls. */
-export const describeHandledFinalizers = (facts: UninstallFacts, objects: readonly PlannedObject[]): readonly string[] => {
+export const describeHandledFinalizers = (
+	facts: UninstallFacts,
+	objects: readonly PlannedObject[],
+): readonly string[] => {
 	const deletedWorkloads = listDeletedWorkloads(objects);
-	return filterDeletedResources(objects).flatMap(object => listThirdPartyFinalizers(object.live).flatMap(finalizer => {
-		const running = findRunningControllers(facts, object, finalizer, deletedWorkloads);
-		return running.length === 0 ? [] : [`${object.address} is deleted once ${finalizer.name} is removed. The likely controller, ${joinWithAnd(running)}, is running.`];
-	}));
+	return filterDeletedResources(objects).flatMap(object =>
+		listThirdPartyFinalizers(object.live).flatMap(finalizer => {
+			const running = findRunningControllers(facts, object, finalizer, deletedWorkloads);
+			return running.length === 0
+				? []
+				: [
+						`${object.address} is deleted once ${finalizer.name} is removed. ` +
+							`The likely controller, ${joinWithAnd(running)}, is running.`,
+					];
+		}),
+	);
 };

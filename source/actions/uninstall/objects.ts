@@ -4,17 +4,37 @@ import type {HelmApplyMethod} from '../../drift/predict/apply-method.ts';
 import type {Hook, Release} from '../../helm/types.ts';
 import {getObjectList, getSpec} from '../../kubernetes/object-fields.ts';
 import {formatResourceAddress, type KindScope} from '../../manifest/address.ts';
-import {getUninstallPolicy, isKeptAtUninstall, resolveManifestObjects, type ManifestObject} from '../../manifest/objects.ts';
+import {
+	getUninstallPolicy,
+	isKeptAtUninstall,
+	resolveManifestObjects,
+	type ManifestObject,
+} from '../../manifest/objects.ts';
 import {splitManifest} from '../../manifest/split.ts';
-import {getNonEmptyStringField, getObjectField, getStringField, isApiObject, isList, isMapping, type JsonValue} from '../../shared/json.ts';
+import {
+	getNonEmptyStringField,
+	getObjectField,
+	getStringField,
+	isApiObject,
+	isList,
+	isMapping,
+	type JsonValue,
+} from '../../shared/json.ts';
 import {getPendingDeletion} from '../../triage/ownership/owner.ts';
 import {createPlannedResource, getOwningRelease, summarizeLiveResource} from '../plan/build.ts';
 import {isDeletedBeforeCreation, listHooksForEvents} from '../plan/hooks.ts';
 import type {PlannedObject} from '../plan/types.ts';
 import type {RetainedHook} from '../preflight/hook-objects.ts';
-import {getReleaseToUninstall, getRevisionToUninstall, isAlreadyUninstalled, skipsUnownedResources, type StatefulSetPvc, type UninstallFacts} from './types.ts';
+import {
+	getReleaseToUninstall,
+	getRevisionToUninstall,
+	isAlreadyUninstalled,
+	skipsUnownedResources,
+	type StatefulSetPvc,
+	type UninstallFacts,
+} from './types.ts';
 
-const getJsonProperty = (value: JsonValue, key: string): JsonValue => isMapping(value) ? value[key] ?? null : null;
+const getJsonProperty = (value: JsonValue, key: string): JsonValue => (isMapping(value) ? (value[key] ?? null) : null);
 
 /**
  * Returns the names of the CRDs in the stored chart's `crds/` directory. Helm installs them once and never upgrades or
@@ -27,33 +47,48 @@ export const listChartCrds = ({json}: Pick<Release, 'json'>): readonly string[] 
 	}
 
 	const files = getJsonProperty(getJsonProperty(JSON.parse(json) as JsonValue, 'chart'), 'files');
-	return [...new Set((isList(files) ? files : []).flatMap(file => {
-		const name = getJsonProperty(file, 'name');
-		const data = getJsonProperty(file, 'data');
-		return typeof name === 'string' && typeof data === 'string' && name.startsWith('crds/')
-			? splitManifest(Buffer.from(data, 'base64').toString()).flatMap(document => document.kind === 'CustomResourceDefinition' && document.name !== null ? [document.name] : [])
-			: [];
-	}))];
+	return [
+		...new Set(
+			(isList(files) ? files : []).flatMap(file => {
+				const name = getJsonProperty(file, 'name');
+				const data = getJsonProperty(file, 'data');
+				return typeof name === 'string' && typeof data === 'string' && name.startsWith('crds/')
+					? splitManifest(Buffer.from(data, 'base64').toString()).flatMap(document =>
+							document.kind === 'CustomResourceDefinition' && document.name !== null
+								? [document.name]
+								: [],
+						)
+					: [];
+			}),
+		),
+	];
 };
 
 const uninstallEvents = ['pre-delete', 'post-delete'] as const;
 
 /** Empty with `--no-hooks`, or if the release is already uninstalled. */
-export const listUninstallHooks = (facts: Pick<UninstallFacts, 'history' | 'policy'>): ReadonlyArray<{readonly event: string; readonly hook: Hook}> => facts.policy.noHooks.value || isAlreadyUninstalled(facts)
-	? []
-	: listHooksForEvents(getReleaseToUninstall(facts), uninstallEvents);
+export const listUninstallHooks = (
+	facts: Pick<UninstallFacts, 'history' | 'policy'>,
+): ReadonlyArray<{readonly event: string; readonly hook: Hook}> =>
+	facts.policy.noHooks.value || isAlreadyUninstalled(facts)
+		? []
+		: listHooksForEvents(getReleaseToUninstall(facts), uninstallEvents);
 
 export const isUninstallHook = ({events}: Hook): boolean => uninstallEvents.some(event => events.includes(event));
 
 /** A stored hook and its resources, with namespaces resolved. */
 type ResolvedHook = {readonly hook: Hook; readonly objects: readonly ManifestObject[]};
 
-export const resolveHookResources = (facts: Pick<UninstallFacts, 'history' | 'hooks' | 'cluster' | 'served'>): readonly ResolvedHook[] => {
+export const resolveHookResources = (
+	facts: Pick<UninstallFacts, 'history' | 'hooks' | 'cluster' | 'served'>,
+): readonly ResolvedHook[] => {
 	const kinds: readonly KindScope[] | null = facts.served.known ? facts.served.value.kinds : null;
 	const storedHooks = getReleaseToUninstall(facts)?.hooks ?? [];
-	return facts.hooks.flatMap(({index, documents}) => storedHooks[index] === undefined
-		? []
-		: [{hook: storedHooks[index], objects: resolveManifestObjects(documents, facts.cluster.namespace, kinds)}]);
+	return facts.hooks.flatMap(({index, documents}) =>
+		storedHooks[index] === undefined
+			? []
+			: [{hook: storedHooks[index], objects: resolveManifestObjects(documents, facts.cluster.namespace, kinds)}],
+	);
 };
 
 /**
@@ -61,10 +96,16 @@ export const resolveHookResources = (facts: Pick<UninstallFacts, 'history' | 'ho
  * delete events is listed under the first.
  */
 export const listRetainedUninstallHooks = (facts: UninstallFacts): readonly RetainedHook[] => {
-	const eventsByHook = new Map(listUninstallHooks(facts).toReversed().map(({event, hook}) => [hook, event]));
+	const eventsByHook = new Map(
+		listUninstallHooks(facts)
+			.toReversed()
+			.map(({event, hook}) => [hook, event]),
+	);
 	return resolveHookResources(facts).flatMap(({hook, objects}) => {
 		const event = eventsByHook.get(hook);
-		return event === undefined || isDeletedBeforeCreation(hook) ? [] : objects.map(object => ({event, hook, object}));
+		return event === undefined || isDeletedBeforeCreation(hook)
+			? []
+			: objects.map(object => ({event, hook, object}));
 	});
 };
 
@@ -72,13 +113,18 @@ export const listRetainedUninstallHooks = (facts: UninstallFacts): readonly Reta
  * Helm 4 always applies uninstall hooks server-side, regardless of the release's apply method. Helm 3 creates them
  * (verified on 3.22.0 and 4.3.1).
  */
-export const getUninstallHookMethod = ({helm}: Pick<UninstallFacts, 'helm'>): HelmApplyMethod => helm?.major === 4 ? 'ssa' : 'csa';
+export const getUninstallHookMethod = ({helm}: Pick<UninstallFacts, 'helm'>): HelmApplyMethod =>
+	helm?.major === 4 ? 'ssa' : 'csa';
 
 /**
  * Finds a StatefulSet's PVCs by the controller's naming scheme, `TEMPLATE-NAME-ORDINAL`. They outlive the StatefulSet
  * unless `whenDeleted` is `Delete`.
  */
-export const findStatefulSetPvcs = ({address, namespace, name}: Pick<ManifestObject, 'address' | 'namespace' | 'name'>, live: JsonValue, pvcs: readonly JsonValue[]): readonly StatefulSetPvc[] => {
+export const findStatefulSetPvcs = (
+	{address, namespace, name}: Pick<ManifestObject, 'address' | 'namespace' | 'name'>,
+	live: JsonValue,
+	pvcs: readonly JsonValue[],
+): readonly StatefulSetPvc[] => {
 	if (!isApiObject(live)) {
 		return [];
 	}
@@ -88,18 +134,24 @@ export const findStatefulSetPvcs = ({address, namespace, name}: Pick<ManifestObj
 		const claimName = getNonEmptyStringField(getObjectField(template, 'metadata'), 'name');
 		return claimName === null ? [] : [`${claimName}-${name}-`];
 	});
-	const deleted = getStringField(getObjectField(spec, 'persistentVolumeClaimRetentionPolicy'), 'whenDeleted') === 'Delete';
+	const deleted =
+		getStringField(getObjectField(spec, 'persistentVolumeClaimRetentionPolicy'), 'whenDeleted') === 'Delete';
 	return pvcs.flatMap(pvc => {
 		const claimName = isApiObject(pvc) ? getNonEmptyStringField(getObjectField(pvc, 'metadata'), 'name') : null;
-		return claimName !== null && prefixes.some(prefix => claimName.startsWith(prefix) && /^\d+$/v.test(claimName.slice(prefix.length)))
-			? [{
-				address: formatResourceAddress({
-					apiVersion: 'v1',
-					kind: 'PersistentVolumeClaim',
-					namespace,
-					name: claimName,
-				}), statefulSet: address, deleted,
-			}]
+		return claimName !== null &&
+			prefixes.some(prefix => claimName.startsWith(prefix) && /^\d+$/v.test(claimName.slice(prefix.length)))
+			? [
+					{
+						address: formatResourceAddress({
+							apiVersion: 'v1',
+							kind: 'PersistentVolumeClaim',
+							namespace,
+							name: claimName,
+						}),
+						statefulSet: address,
+						deleted,
+					},
+				]
 			: [];
 	});
 };
@@ -107,9 +159,16 @@ export const findStatefulSetPvcs = ({address, namespace, name}: Pick<ManifestObj
 type DeletionPrediction = Pick<PlannedObject, 'change' | 'why'>;
 
 /** Empty if the release is already uninstalled. */
-export const listUninstallResources = (facts: Pick<UninstallFacts, 'documents' | 'cluster' | 'served' | 'history'>): readonly ManifestObject[] => isAlreadyUninstalled(facts)
-	? []
-	: resolveManifestObjects(facts.documents, facts.cluster.namespace, facts.served.known ? facts.served.value.kinds : null);
+export const listUninstallResources = (
+	facts: Pick<UninstallFacts, 'documents' | 'cluster' | 'served' | 'history'>,
+): readonly ManifestObject[] =>
+	isAlreadyUninstalled(facts)
+		? []
+		: resolveManifestObjects(
+				facts.documents,
+				facts.cluster.namespace,
+				facts.served.known ? facts.served.value.kinds : null,
+			);
 
 /**
  * Returns why an uninstall skips a stored document, or null if it deletes the resource.
@@ -141,22 +200,42 @@ const predictLiveDeletion = (facts: UninstallFacts, live: JsonValue): DeletionPr
 	if (!hasMatchingOwnership(facts, live) && skipsUnownedResources(facts)) {
 		const owner = getOwningRelease(live, facts.cluster);
 		const thisRelease = `${facts.cluster.namespace}/${facts.history.release.name}`;
-		return {change: 'keep', why: `${owner === null || owner === thisRelease ? 'its ownership metadata is missing or incomplete' : `it belongs to release ${owner}`}: Helm ${facts.helm!.version} leaves it`};
+		return {
+			change: 'keep',
+			why:
+				`${owner === null || owner === thisRelease ? 'its ownership metadata is missing or incomplete' : `it belongs to release ${owner}`}: ` +
+				`Helm ${facts.helm!.version} leaves it`,
+		};
 	}
 
 	const deletion = getPendingDeletion(live);
-	return {change: 'delete', why: deletion === null ? `in revision ${getRevisionToUninstall(facts)?.revision ?? '?'}` : `terminating since ${deletion.since}${deletion.finalizers.length === 0 ? '' : `, waiting for ${deletion.finalizers.join(', ')}`}`};
+	return {
+		change: 'delete',
+		why:
+			deletion === null
+				? `in revision ${getRevisionToUninstall(facts)?.revision ?? '?'}`
+				: `terminating since ${deletion.since}` +
+					`${deletion.finalizers.length === 0 ? '' : `, waiting for ${deletion.finalizers.join(', ')}`}`,
+	};
 };
 
 const predictDeletion = (facts: UninstallFacts, object: ManifestObject): DeletionPrediction => {
 	const skipReason = findSkipReason(object);
 	const found = facts.live.get(object.address);
 	if (found?.known !== true) {
-		return skipReason === null ? {change: 'delete', why: `in revision ${getRevisionToUninstall(facts)?.revision ?? '?'}; the live resource was not checked`} : {change: 'keep', why: skipReason};
+		return skipReason === null
+			? {
+					change: 'delete',
+					why: `in revision ${getRevisionToUninstall(facts)?.revision ?? '?'}; the live resource was not checked`,
+				}
+			: {change: 'keep', why: skipReason};
 	}
 
 	if (found.value === null) {
-		return {change: 'same', why: skipReason === null ? 'already absent: nothing to delete' : `already absent; ${skipReason}`};
+		return {
+			change: 'same',
+			why: skipReason === null ? 'already absent: nothing to delete' : `already absent; ${skipReason}`,
+		};
 	}
 
 	return skipReason === null ? predictLiveDeletion(facts, found.value) : {change: 'keep', why: skipReason};
@@ -164,17 +243,26 @@ const predictDeletion = (facts: UninstallFacts, object: ManifestObject): Deletio
 
 const planResourceDeletion = (facts: UninstallFacts, object: ManifestObject): PlannedObject => {
 	const found = facts.live.get(object.address);
-	const liveSummary = found?.known === true && found.value !== null ? summarizeLiveResource(found.value, facts.cluster) : {};
+	const liveSummary =
+		found?.known === true && found.value !== null ? summarizeLiveResource(found.value, facts.cluster) : {};
 	return createPlannedResource(object, {...predictDeletion(facts, object), ...liveSummary});
 };
 
-const uninstallChangeOrder: ReadonlyArray<PlannedObject['change']> = ['delete', 'unknown', 'keep', 'same', 'create', 'patch'];
+const uninstallChangeOrder: ReadonlyArray<PlannedObject['change']> = [
+	'delete',
+	'unknown',
+	'keep',
+	'same',
+	'create',
+	'patch',
+];
 
 /**
  * Predicts the outcome for each distinct resource in the latest readable manifest, in the order deleted, kept, already
  * absent.
  */
-export const planUninstallResources = (facts: UninstallFacts): readonly PlannedObject[] => new Map(listUninstallResources(facts).map(object => [object.address, planResourceDeletion(facts, object)]))
-	.values()
-	.toArray()
-	.toSorted((a, b) => uninstallChangeOrder.indexOf(a.change) - uninstallChangeOrder.indexOf(b.change));
+export const planUninstallResources = (facts: UninstallFacts): readonly PlannedObject[] =>
+	new Map(listUninstallResources(facts).map(object => [object.address, planResourceDeletion(facts, object)]))
+		.values()
+		.toArray()
+		.toSorted((a, b) => uninstallChangeOrder.indexOf(a.change) - uninstallChangeOrder.indexOf(b.change));

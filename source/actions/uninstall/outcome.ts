@@ -7,7 +7,8 @@ import type {ConcurrentWrite} from '../execute/concurrent-writes.ts';
 import {describeHelmExit, type HelmResultEvaluator, type RemainingResource} from '../execute/helm-outcome.ts';
 import type {UninstallOutcome, UninstallPlan} from './types.ts';
 
-const formatRevisionOrUnnumbered = (revision: number | null): string => revision === null ? 'an unnumbered revision' : `revision ${revision}`;
+const formatRevisionOrUnnumbered = (revision: number | null): string =>
+	revision === null ? 'an unnumbered revision' : `revision ${revision}`;
 
 /** Any other status must have been written by another client. */
 const statusesWrittenByUninstall = new Set<string | null>(['uninstalling', 'uninstalled', 'superseded']);
@@ -17,32 +18,63 @@ const findWritesBeforeUninstall: HelmResultEvaluator<UninstallPlan>['atFirstWrit
 	return current.flatMap(({name, resourceVersion, revision, status}): ConcurrentWrite[] => {
 		const old = before.get(name);
 		if (old === undefined) {
-			return [{revision, what: `Another client created ${formatRevisionOrUnnumbered(revision)} (${status ?? 'no status'}) between the preview and Helm's first write.`}];
+			return [
+				{
+					revision,
+					what:
+						`Another client created ${formatRevisionOrUnnumbered(revision)} (${status ?? 'no status'}) ` +
+						`between the preview and Helm's first write.`,
+				},
+			];
 		}
 
-		return old.resourceVersion === resourceVersion || statusesWrittenByUninstall.has(status) ? [] : [{revision, what: `Another client updated ${formatRevisionOrUnnumbered(revision)} (${status ?? 'no status'}) between the preview and Helm's first write.`}];
+		return old.resourceVersion === resourceVersion || statusesWrittenByUninstall.has(status)
+			? []
+			: [
+					{
+						revision,
+						what:
+							`Another client updated ${formatRevisionOrUnnumbered(revision)} ` +
+							`(${status ?? 'no status'}) between the preview and Helm's first write.`,
+					},
+				];
 	});
 };
 
 /** An uninstall never creates a revision, so a new one came from another client. */
 const findRevisionsAddedDuringUninstall = ({records}: UninstallPlan, after: History): readonly ConcurrentWrite[] => {
 	const known = new Set(records.map(({name}) => name));
-	return after.revisions.filter(({record}) => !known.has(record.object.name)).map(({revision, status, description}): ConcurrentWrite => ({
-		revision,
-		what: `Another client created ${formatRevisionOrUnnumbered(revision)} during the uninstall (${status ?? 'no status'}${description === null ? '' : `: ${description.split('\n', 1)[0]!}`}).`,
-	}));
+	return after.revisions
+		.filter(({record}) => !known.has(record.object.name))
+		.map(({revision, status, description}): ConcurrentWrite => ({
+			revision,
+			what:
+				`Another client created ${formatRevisionOrUnnumbered(revision)} during the uninstall ` +
+				`(${status ?? 'no status'}${description === null ? '' : `: ${description.split('\n', 1)[0]!}`}).`,
+		}));
 };
 
 /** Finds status changes that an uninstall cannot cause, such as a client presumed dead completing its operation. */
 const findStatusChangesDuringUninstall = (before: History, after: History): readonly ConcurrentWrite[] => {
 	const old = new Map(before.revisions.map(({record, status}) => [record.object.name, status]));
 	return after.revisions
-		.filter(({record, status}) => old.has(record.object.name) && old.get(record.object.name) !== status && !statusesWrittenByUninstall.has(status))
-		.map(({revision, record, status}): ConcurrentWrite => ({revision, what: `Another client changed ${formatRevisionOrUnnumbered(revision)} from ${old.get(record.object.name) ?? 'no status'} to ${status ?? 'no status'} during the uninstall.`}));
+		.filter(
+			({record, status}) =>
+				old.has(record.object.name) &&
+				old.get(record.object.name) !== status &&
+				!statusesWrittenByUninstall.has(status),
+		)
+		.map(({revision, record, status}): ConcurrentWrite => ({
+			revision,
+			what:
+				`Another client changed ${formatRevisionOrUnnumbered(revision)} from ` +
+				`${old.get(record.object.name) ?? 'no status'} to ${status ?? 'no status'} during the uninstall.`,
+		}));
 };
 
 /** Helm deletes only the records that it can decode. */
-const getDeletableRecordNames = ({before}: UninstallOutcome): ReadonlySet<string> => new Set(before.revisions.filter(({record}) => record.decoded?.ok !== false).map(({record}) => record.object.name));
+const getDeletableRecordNames = ({before}: UninstallOutcome): ReadonlySet<string> =>
+	new Set(before.revisions.filter(({record}) => record.decoded?.ok !== false).map(({record}) => record.object.name));
 
 const recordsConfirmUninstall = (outcome: UninstallOutcome): boolean => {
 	const {plan, after} = outcome;
@@ -51,31 +83,48 @@ const recordsConfirmUninstall = (outcome: UninstallOutcome): boolean => {
 	}
 
 	const deletable = getDeletableRecordNames(outcome);
-	return plan.keepHistory ? getLastRevision(after)?.status === 'uninstalled' : after.revisions.every(({record}) => !deletable.has(record.object.name));
+	return plan.keepHistory
+		? getLastRevision(after)?.status === 'uninstalled'
+		: after.revisions.every(({record}) => !deletable.has(record.object.name));
 };
 
 /** Returns the resources for which the user acknowledged that a finalizer may block deletion. */
-const getAcknowledgedStuckResources = ({reasons}: UninstallPlan): ReadonlySet<string | null> => new Set(reasons.filter(({code, acknowledged}) => code === 'finalizer-may-hang' && acknowledged).map(({object}) => object));
+const getAcknowledgedStuckResources = ({reasons}: UninstallPlan): ReadonlySet<string | null> =>
+	new Set(
+		reasons
+			.filter(({code, acknowledged}) => code === 'finalizer-may-hang' && acknowledged)
+			.map(({object}) => object),
+	);
 
 const findUnexpectedLeftovers = ({plan, left: remaining}: UninstallOutcome): readonly RemainingResource[] => {
 	const known = getAcknowledgedStuckResources(plan);
 	return (remaining ?? []).filter(({address, deletedAt}) => deletedAt === null || !known.has(address));
 };
 
-const describeRemainingResource = ({address, deletedAt, finalizers}: RemainingResource): string => deletedAt === null
-	? `${address} still exists and is not being deleted.`
-	: `${address} has been terminating since ${deletedAt}${finalizers.length === 0 ? '.' : `, waiting for finalizer${finalizers.length === 1 ? '' : 's'} ${joinWithAnd(finalizers)}.`}`;
+const describeRemainingResource = ({address, deletedAt, finalizers}: RemainingResource): string =>
+	deletedAt === null
+		? `${address} still exists and is not being deleted.`
+		: `${address} has been terminating since ${deletedAt}` +
+			`${finalizers.length === 0 ? '.' : `, waiting for finalizer${finalizers.length === 1 ? '' : 's'} ${joinWithAnd(finalizers)}.`}`;
 
 const maxListedLeftovers = 10;
 
 const describeRemainingResources = (remaining: readonly RemainingResource[]): readonly string[] => [
 	...remaining.slice(0, maxListedLeftovers).map(object => describeRemainingResource(object)),
-	...remaining.length > maxListedLeftovers ? [`${remaining.length - maxListedLeftovers} more resources still exist.`] : [],
+	...(remaining.length > maxListedLeftovers
+		? [`${remaining.length - maxListedLeftovers} more resources still exist.`]
+		: []),
 ];
 
 const describeRetainedResources = ({objects}: UninstallPlan): readonly string[] => {
 	const kept = objects.filter(({change, live}) => change === 'keep' && live !== null).map(({address}) => address);
-	return kept.length === 0 ? [] : [`${kept.length === 1 ? 'One resource was kept' : `${kept.length} resources were kept`}: ${kept.slice(0, maxListedLeftovers).join(', ')}${kept.length > maxListedLeftovers ? ' …' : ''}.`];
+	return kept.length === 0
+		? []
+		: [
+				`${kept.length === 1 ? 'One resource was kept' : `${kept.length} resources were kept`}: ` +
+					`${kept.slice(0, maxListedLeftovers).join(', ')}` +
+					`${kept.length > maxListedLeftovers ? ' …' : ''}.`,
+			];
 };
 
 const describeUninstallBackup = ({plan, backup, backupId}: UninstallOutcome): readonly string[] => {
@@ -83,9 +132,12 @@ const describeUninstallBackup = ({plan, backup, backupId}: UninstallOutcome): re
 		return [];
 	}
 
-	return [plan.keepHistory || backupId === null
-		? `The previous release records are backed up in ${backup}.`
-		: `The previous release records are backed up in ${backup}; \`helm-triage undo ${backupId}\` restores them, but not the resources.`];
+	return [
+		plan.keepHistory || backupId === null
+			? `The previous release records are backed up in ${backup}.`
+			: `The previous release records are backed up in ${backup}; ` +
+				`\`helm-triage undo ${backupId}\` restores them, but not the resources.`,
+	];
 };
 
 const describePartialDeletion = (deletedCount: number, plannedCount: number): string => {
@@ -104,10 +156,20 @@ const describeUninstallSuccess: HelmResultEvaluator<UninstallPlan>['describeSucc
 	return [
 		plan.keepHistory
 			? `${capitalizeSentence(formatRevisionOrUnnumbered(plan.from))} is uninstalled, and the release history was kept.`
-			: (after === null || getLastRevision(after) === null ? `Helm no longer finds any record of ${plan.release.name}.` : `${plan.release.name} was uninstalled.`),
-		...plannedCount === 0 ? [] : [leftovers.length === 0 ? `${plannedCount === 1 ? 'The resource was' : `All ${plannedCount} resources were`} deleted.` : describePartialDeletion(deletedCount, plannedCount)],
+			: after === null || getLastRevision(after) === null
+				? `Helm no longer finds any record of ${plan.release.name}.`
+				: `${plan.release.name} was uninstalled.`,
+		...(plannedCount === 0
+			? []
+			: [
+					leftovers.length === 0
+						? `${plannedCount === 1 ? 'The resource was' : `All ${plannedCount} resources were`} deleted.`
+						: describePartialDeletion(deletedCount, plannedCount),
+				]),
 		...describeRemainingResources(leftovers),
-		...leftovers.length === 0 ? [] : ['Helm will not retry; deletion completes when the controller removes its finalizer.'],
+		...(leftovers.length === 0
+			? []
+			: ['Helm will not retry; deletion completes when the controller removes its finalizer.']),
 		...describeRetainedResources(plan),
 		...concurrentWrites.map(({what: message}) => message),
 		...describeUninstallBackup(outcome),
@@ -119,14 +181,22 @@ const describeRecordsAfterUninstall = ({after, plan}: UninstallOutcome): readonl
 		return ['The release records could not be read afterward.'];
 	}
 
-	return after.revisions.length === 0 ? [`The release records of ${plan.release.name} were deleted.`] : describeCurrentReleaseState(after);
+	return after.revisions.length === 0
+		? [`The release records of ${plan.release.name} were deleted.`]
+		: describeCurrentReleaseState(after);
 };
 
 const summarizeUninstallFailure = (outcome: UninstallOutcome): string => {
-	const {plan: {release}, exitCode, after} = outcome;
+	const {
+		plan: {release},
+		exitCode,
+		after,
+	} = outcome;
 	if (exitCode === 0) {
 		return after !== null && recordsConfirmUninstall(outcome)
-			? `Helm reported uninstalling ${release.name}, but ${formatCount(findUnexpectedLeftovers(outcome).length, 'resource')} still ${findUnexpectedLeftovers(outcome).length === 1 ? 'exists' : 'exist'}.`
+			? `Helm reported uninstalling ${release.name}, but ` +
+					`${formatCount(findUnexpectedLeftovers(outcome).length, 'resource')} still ` +
+					`${findUnexpectedLeftovers(outcome).length === 1 ? 'exists' : 'exist'}.`
 			: `Helm reported uninstalling ${release.name}, but the release records do not confirm it.`;
 	}
 
@@ -137,7 +207,8 @@ const summarizeUninstallFailure = (outcome: UninstallOutcome): string => {
  * Whether Helm succeeded but never deleted a planned resource. Nothing prevents a new revision from appearing between
  * our last check and Helm's read.
  */
-const mayHaveUninstalledNewerRevision = ({exitCode, left: remaining, plan}: UninstallOutcome): boolean => exitCode === 0 && !plan.keepHistory && (remaining ?? []).some(({deletedAt}) => deletedAt === null);
+const mayHaveUninstalledNewerRevision = ({exitCode, left: remaining, plan}: UninstallOutcome): boolean =>
+	exitCode === 0 && !plan.keepHistory && (remaining ?? []).some(({deletedAt}) => deletedAt === null);
 
 const describeUninstallFailure: HelmResultEvaluator<UninstallPlan>['describeFailure'] = outcome => {
 	const {left: remaining, strangers: concurrentWrites, plan, exitCode, output} = outcome;
@@ -145,11 +216,25 @@ const describeUninstallFailure: HelmResultEvaluator<UninstallPlan>['describeFail
 	const plannedCount = plan.objects.filter(({change}) => change === 'delete').length;
 	return [
 		summarizeUninstallFailure(outcome),
-		...cause === null ? [] : [cause],
+		...(cause === null ? [] : [cause]),
 		...describeRecordsAfterUninstall(outcome),
-		...remaining === null || plannedCount === 0 ? [] : [remaining.length === 0 ? `${plannedCount === 1 ? 'The resource was' : `All ${plannedCount} resources were`} deleted.` : `${remaining.length} of ${formatCount(plannedCount, 'resource')} still ${remaining.length === 1 ? 'exists' : 'exist'}.`],
-		...describeRemainingResources((remaining ?? []).filter(({deletedAt}) => deletedAt !== null || outcome.exitCode === 0)),
-		...mayHaveUninstalledNewerRevision(outcome) ? ['Helm uninstalls the latest revision. Another client may have created one after this plan was made; if so, its record was deleted too.'] : [],
+		...(remaining === null || plannedCount === 0
+			? []
+			: [
+					remaining.length === 0
+						? `${plannedCount === 1 ? 'The resource was' : `All ${plannedCount} resources were`} deleted.`
+						: `${remaining.length} of ${formatCount(plannedCount, 'resource')} still ` +
+							`${remaining.length === 1 ? 'exists' : 'exist'}.`,
+				]),
+		...describeRemainingResources(
+			(remaining ?? []).filter(({deletedAt}) => deletedAt !== null || outcome.exitCode === 0),
+		),
+		...(mayHaveUninstalledNewerRevision(outcome)
+			? [
+					'Helm uninstalls the latest revision. Another client may have created one after this plan ' +
+						'was made; if so, its record was deleted too.',
+				]
+			: []),
 		...concurrentWrites.map(({what: message}) => message),
 	].join('\n');
 };
@@ -168,21 +253,33 @@ const suggestUninstallNextStep = ({after, left: remaining}: UninstallOutcome, na
 	}
 
 	return last.status === 'uninstalling'
-		? `Fix the cause and run \`helm-triage uninstall ${name}\` to continue. If no resources are missing, \`helm-triage uninstall ${name} --bring-back\` cancels the uninstall.`
+		? `Fix the cause and run \`helm-triage uninstall ${name}\` to continue. ` +
+				`If no resources are missing, \`helm-triage uninstall ${name} --bring-back\` cancels the uninstall.`
 		: `Run ${triageCommand} for next steps.`;
 };
 
 const formatUninstallFailureHint: HelmResultEvaluator<UninstallPlan>['failureHint'] = outcome => {
-	const {plan: {release, cluster}} = outcome;
-	return [suggestUninstallNextStep(outcome, `${release.namespace ?? cluster.namespace}/${release.name}`), ...describeUninstallBackup(outcome)].join(' ');
+	const {
+		plan: {release, cluster},
+	} = outcome;
+	return [
+		suggestUninstallNextStep(outcome, `${release.namespace ?? cluster.namespace}/${release.name}`),
+		...describeUninstallBackup(outcome),
+	].join(' ');
 };
 
 /** An uninstall succeeded if its records and resources were removed and no other client wrote to the release. */
 export const uninstallEvaluator: HelmResultEvaluator<UninstallPlan> = {
 	atFirstWrite: findWritesBeforeUninstall,
-	afterwards: (plan, before, after) => ({revision: null, strangers: [...findRevisionsAddedDuringUninstall(plan, after), ...findStatusChangesDuringUninstall(before, after)]}),
+	afterwards: (plan, before, after) => ({
+		revision: null,
+		strangers: [
+			...findRevisionsAddedDuringUninstall(plan, after),
+			...findStatusChangesDuringUninstall(before, after),
+		],
+	}),
 	hasSucceeded: outcome => recordsConfirmUninstall(outcome) && findUnexpectedLeftovers(outcome).length === 0,
-	alive: ({before, after}) => after === null ? [] : findStatusChangesDuringUninstall(before, after),
+	alive: ({before, after}) => (after === null ? [] : findStatusChangesDuringUninstall(before, after)),
 	describeSuccess: describeUninstallSuccess,
 	describeFailure: describeUninstallFailure,
 	failureHint: formatUninstallFailureHint,
@@ -190,4 +287,5 @@ export const uninstallEvaluator: HelmResultEvaluator<UninstallPlan> = {
 };
 
 /** Skips terminating resources for which the user acknowledged that a finalizer may block deletion. */
-export const shouldWaitForDeletion = (plan: UninstallPlan, {address, deletedAt}: RemainingResource): boolean => deletedAt === null || !getAcknowledgedStuckResources(plan).has(address);
+export const shouldWaitForDeletion = (plan: UninstallPlan, {address, deletedAt}: RemainingResource): boolean =>
+	deletedAt === null || !getAcknowledgedStuckResources(plan).has(address);

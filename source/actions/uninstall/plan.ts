@@ -2,7 +2,15 @@ import {getPolicyValues} from '../../config/policy.ts';
 import {buildHelmUninstallCommand} from '../../helm/command.ts';
 import {hasLiveKeepPolicy} from '../../manifest/objects.ts';
 import {formatCount, joinWithAnd} from '../../shared/format.ts';
-import {buildBasePlan, buildClientDeadNotes, buildClusterIdentityNotes, buildResumeNotes, createCheckStep, createHistoryBackupStep, watchStep} from '../plan/build.ts';
+import {
+	buildBasePlan,
+	buildClientDeadNotes,
+	buildClusterIdentityNotes,
+	buildResumeNotes,
+	createCheckStep,
+	createHistoryBackupStep,
+	watchStep,
+} from '../plan/build.ts';
 import {formatHookLabel} from '../plan/hooks.ts';
 import {buildPolicyNotes} from '../plan/policy.ts';
 import type {PlannedObject, PlanStep} from '../plan/types.ts';
@@ -10,9 +18,16 @@ import {toPlanBlocker} from '../preflight/blocker.ts';
 import {describeHandledFinalizers} from './finalizers.ts';
 import {isUninstallHook, listUninstallHooks, planUninstallResources, resolveHookResources} from './objects.ts';
 import {findUninstallBlockers} from './preflight.ts';
-import {getRevisionToUninstall, isAlreadyUninstalled, validateUninstallArguments, type UninstallFacts, type UninstallPlan} from './types.ts';
+import {
+	getRevisionToUninstall,
+	isAlreadyUninstalled,
+	validateUninstallArguments,
+	type UninstallFacts,
+	type UninstallPlan,
+} from './types.ts';
 
-const formatTruncatedList = (items: readonly string[]): string => items.length <= 4 ? joinWithAnd(items) : `${items.slice(0, 4).join(', ')} and ${items.length - 4} more`;
+const formatTruncatedList = (items: readonly string[]): string =>
+	items.length <= 4 ? joinWithAnd(items) : `${items.slice(0, 4).join(', ')} and ${items.length - 4} more`;
 
 /** Explains how to recover the release, which depends on `--keep-history`. */
 const describeHistoryRetention = (facts: UninstallFacts): string => {
@@ -23,65 +38,131 @@ const describeHistoryRetention = (facts: UninstallFacts): string => {
 	const {keepHistory, history} = facts;
 	const last = history.believed.last ?? '?';
 	return keepHistory
-		? `--keep-history keeps the release records and marks revision ${last} uninstalled. Rolling back to it recreates the resources. Until then, the name stays in use and upgrades fail.`
-		: 'The release records are backed up and deleted, which frees the release name. helm-triage undo restores them unless the name has been reused. Pass --keep-history to keep them.';
+		? `--keep-history keeps the release records and marks revision ${last} uninstalled. ` +
+				'Rolling back to it recreates the resources. Until then, the name stays in use and upgrades fail.'
+		: 'The release records are backed up and deleted, which frees the release name. ' +
+				'helm-triage undo restores them unless the name has been reused. Pass --keep-history to keep them.';
 };
 
 /** Hook resources are not part of the manifest, so only their delete policies remove them. */
 const describeRemainingHooks = (facts: UninstallFacts): readonly string[] => {
 	const running = new Set(listUninstallHooks(facts).map(({hook}) => hook));
-	const remaining = resolveHookResources(facts).flatMap(({hook, objects}) => objects.map(({address}) => address).filter(address => {
-		if (running.has(hook)) {
-			return !hook.deletePolicies.includes('hook-succeeded');
-		}
+	const remaining = resolveHookResources(facts).flatMap(({hook, objects}) =>
+		objects
+			.map(({address}) => address)
+			.filter(address => {
+				if (running.has(hook)) {
+					return !hook.deletePolicies.includes('hook-succeeded');
+				}
 
-		const found = facts.live.get(address);
-		return found?.known === true && found.value !== null;
-	}));
-	return remaining.length === 0 || isAlreadyUninstalled(facts) ? [] : [`${remaining.length === 1 ? 'One hook resource remains' : `${remaining.length} hook resources remain`}: ${formatTruncatedList([...new Set(remaining)])}.`];
+				const found = facts.live.get(address);
+				return found?.known === true && found.value !== null;
+			}),
+	);
+	return remaining.length === 0 || isAlreadyUninstalled(facts)
+		? []
+		: [
+				`${remaining.length === 1 ? 'One hook resource remains' : `${remaining.length} hook resources remain`}: ` +
+					`${formatTruncatedList([...new Set(remaining)])}.`,
+			];
 };
 
 const describeSkippedHooks = (facts: UninstallFacts): readonly string[] => {
-	const names = resolveHookResources(facts).filter(({hook}) => isUninstallHook(hook)).map(({hook}) => `${hook.kind}/${hook.name}`);
-	return facts.policy.noHooks.value && names.length > 0 && !isAlreadyUninstalled(facts) ? [`Skipped by --no-hooks: ${formatTruncatedList([...new Set(names)])}. Any backup or cleanup that ${names.length === 1 ? 'it performs' : 'they perform'} will not happen.`] : [];
+	const names = resolveHookResources(facts)
+		.filter(({hook}) => isUninstallHook(hook))
+		.map(({hook}) => `${hook.kind}/${hook.name}`);
+	return facts.policy.noHooks.value && names.length > 0 && !isAlreadyUninstalled(facts)
+		? [
+				`Skipped by --no-hooks: ${formatTruncatedList([...new Set(names)])}. ` +
+					`Any backup or cleanup that ${names.length === 1 ? 'it performs' : 'they perform'} will not ` +
+					'happen.',
+			]
+		: [];
 };
 
-const describeRemainingCrds = ({crds}: UninstallFacts): readonly string[] => crds.length === 0 ? [] : [`CRDs from the chart's crds/ directory remain, with all their custom resources: ${formatTruncatedList(crds)}.`];
+const describeRemainingCrds = ({crds}: UninstallFacts): readonly string[] =>
+	crds.length === 0
+		? []
+		: [
+				`CRDs from the chart's crds/ directory remain, with all their custom resources: ${formatTruncatedList(crds)}.`,
+			];
 
 const describeRemainingPvcs = (facts: UninstallFacts, objects: readonly PlannedObject[]): readonly string[] => {
 	const deletedAddresses = new Set(objects.filter(({change}) => change === 'delete').map(({address}) => address));
 	const statefulSets = objects.filter(({kind, change}) => kind === 'StatefulSet' && change === 'delete');
 	if (!facts.statefulSetPvcs.known) {
-		return statefulSets.length === 0 ? [] : [`Could not list the PVCs created by ${formatTruncatedList(statefulSets.map(({address}) => address))}. They are retained by default.`];
+		return statefulSets.length === 0
+			? []
+			: [
+					'Could not list the PVCs created by ' +
+						`${formatTruncatedList(statefulSets.map(({address}) => address))}. ` +
+						'They are retained by default.',
+				];
 	}
 
-	const remaining = facts.statefulSetPvcs.value.filter(({deleted, statefulSet}) => !deleted && deletedAddresses.has(statefulSet)).map(({address}) => address);
-	return remaining.length === 0 ? [] : [`${formatCount(remaining.length, 'PVC')} from StatefulSet volumeClaimTemplates ${remaining.length === 1 ? 'remains with its' : 'remain with their'} data: ${formatTruncatedList(remaining)}.`];
+	const remaining = facts.statefulSetPvcs.value
+		.filter(({deleted, statefulSet}) => !deleted && deletedAddresses.has(statefulSet))
+		.map(({address}) => address);
+	return remaining.length === 0
+		? []
+		: [
+				`${formatCount(remaining.length, 'PVC')} from StatefulSet volumeClaimTemplates ` +
+					`${remaining.length === 1 ? 'remains with its' : 'remain with their'} data: ` +
+					`${formatTruncatedList(remaining)}.`,
+			];
 };
 
-const describeIgnoredKeepPolicy = (objects: readonly PlannedObject[], isKept: (object: PlannedObject) => boolean): readonly string[] => {
-	const annotatedAddresses = objects.filter(object => object.change === 'delete' && isKept(object)).map(({address}) => address);
-	return annotatedAddresses.length === 0 ? [] : [`An uninstall ignores helm.sh/resource-policy=keep on live resources, so ${formatTruncatedList(annotatedAddresses)} will still be deleted.`];
+const describeIgnoredKeepPolicy = (
+	objects: readonly PlannedObject[],
+	isKept: (object: PlannedObject) => boolean,
+): readonly string[] => {
+	const annotatedAddresses = objects
+		.filter(object => object.change === 'delete' && isKept(object))
+		.map(({address}) => address);
+	return annotatedAddresses.length === 0
+		? []
+		: [
+				'An uninstall ignores helm.sh/resource-policy=keep on live resources, so ' +
+					`${formatTruncatedList(annotatedAddresses)} will still be deleted.`,
+			];
 };
 
 const describeUnreadableRecords = ({history, keepHistory}: UninstallFacts): readonly string[] => {
-	const recordNames = history.revisions.filter(({record}) => record.decoded?.ok === false).map(({record}) => record.object.name);
-	return recordNames.length === 0 || keepHistory ? [] : [`Helm cannot read ${formatTruncatedList(recordNames)} and leaves ${recordNames.length === 1 ? 'it' : 'them'} behind. The release name stays in use until ${recordNames.length === 1 ? 'it is' : 'they are'} deleted.`];
+	const recordNames = history.revisions
+		.filter(({record}) => record.decoded?.ok === false)
+		.map(({record}) => record.object.name);
+	return recordNames.length === 0 || keepHistory
+		? []
+		: [
+				`Helm cannot read ${formatTruncatedList(recordNames)} and leaves ` +
+					`${recordNames.length === 1 ? 'it' : 'them'} behind. ` +
+					`The release name stays in use until ${recordNames.length === 1 ? 'it is' : 'they are'} ` +
+					'deleted.',
+			];
 };
 
-const describeWaitBehavior = ({policy}: UninstallFacts): readonly string[] => policy.wait.value === 'hookOnly'
-	? []
-	: ['Helm waits until all resources are deleted. On timeout it fails but still deletes the release records.'];
+const describeWaitBehavior = ({policy}: UninstallFacts): readonly string[] =>
+	policy.wait.value === 'hookOnly'
+		? []
+		: ['Helm waits until all resources are deleted. On timeout it fails but still deletes the release records.'];
 
 const describeOrphanedResources = ({history}: UninstallFacts): readonly string[] => {
 	const last = history.revisions.find(({revision}) => revision === history.believed.last);
 	const {deployed} = history.believed;
 	return last !== undefined && deployed !== null && deployed !== last.revision && last.status !== 'uninstalling'
-		? [`Helm deletes the resources of revision ${last.revision}, the latest (${last.status ?? 'no status'}). Resources that are only in deployed revision ${deployed} are orphaned.`]
+		? [
+				`Helm deletes the resources of revision ${last.revision}, the latest ` +
+					`(${last.status ?? 'no status'}). Resources that are only in deployed revision ${deployed} are ` +
+					'orphaned.',
+			]
 		: [];
 };
 
-const buildUninstallNotes = (facts: UninstallFacts, objects: readonly PlannedObject[], isKept: (object: PlannedObject) => boolean): readonly string[] => [
+const buildUninstallNotes = (
+	facts: UninstallFacts,
+	objects: readonly PlannedObject[],
+	isKept: (object: PlannedObject) => boolean,
+): readonly string[] => [
 	describeHistoryRetention(facts),
 	...describeOrphanedResources(facts),
 	...describeRemainingCrds(facts),
@@ -98,13 +179,21 @@ const buildUninstallNotes = (facts: UninstallFacts, objects: readonly PlannedObj
 	...buildResumeNotes(facts.owners),
 ];
 
-const describeUninstallEffect = (facts: UninstallFacts, objects: readonly PlannedObject[], hookCount: number): string => {
+const describeUninstallEffect = (
+	facts: UninstallFacts,
+	objects: readonly PlannedObject[],
+	hookCount: number,
+): string => {
 	const deletedCount = objects.filter(({change}) => change === 'delete').length;
 	const recordCount = facts.history.revisions.filter(({record}) => record.decoded?.ok !== false).length;
 	return joinWithAnd([
-		...isAlreadyUninstalled(facts) ? [] : [deletedCount === 0 ? 'deletes no resources' : `deletes ${formatCount(deletedCount, 'resource')}`],
-		...hookCount === 0 ? [] : [`runs ${formatCount(hookCount, 'hook')}`],
-		facts.keepHistory ? `marks revision ${getRevisionToUninstall(facts)?.revision ?? '?'} uninstalled` : `deletes ${recordCount === 1 ? 'the release record' : `all ${recordCount} release records`}`,
+		...(isAlreadyUninstalled(facts)
+			? []
+			: [deletedCount === 0 ? 'deletes no resources' : `deletes ${formatCount(deletedCount, 'resource')}`]),
+		...(hookCount === 0 ? [] : [`runs ${formatCount(hookCount, 'hook')}`]),
+		facts.keepHistory
+			? `marks revision ${getRevisionToUninstall(facts)?.revision ?? '?'} uninstalled`
+			: `deletes ${recordCount === 1 ? 'the release record' : `all ${recordCount} release records`}`,
 	]);
 };
 
@@ -112,39 +201,52 @@ const describeUninstallRecovery = ({keepHistory, history}: UninstallFacts): stri
 	const to = history.believed.last ?? '?';
 	return keepHistory
 		? `roll back to revision ${to} to recreate the resources; data in deleted PVCs is not recovered`
-		: `restore the release records with helm-triage undo, then roll back to revision ${to} to recreate the resources; data in deleted PVCs is not recovered`;
+		: `restore the release records with helm-triage undo, then roll back to revision ${to} to recreate the ` +
+				'resources; data in deleted PVCs is not recovered';
 };
 
 /**
  * Helm waits for deletion only on request, because on timeout it fails but still deletes the release records (verified
  * on Helm 3.22.0 and 4.3.1). The final step checks the resources instead.
  */
-const buildUninstallSteps = (facts: UninstallFacts, objects: readonly PlannedObject[], hookCount: number): readonly PlanStep[] => {
+const buildUninstallSteps = (
+	facts: UninstallFacts,
+	objects: readonly PlannedObject[],
+	hookCount: number,
+): readonly PlanStep[] => {
 	const {history, helm, cluster, helmFlags, policy, keepHistory} = facts;
 	const deletedCount = objects.filter(({change}) => change === 'delete').length;
 	return [
 		createHistoryBackupStep(history),
 		{
 			id: 'run',
-			title: isAlreadyUninstalled(facts) ? `delete the release records of ${history.release.name}` : `uninstall ${history.release.name}`,
-			command: validateUninstallArguments(facts) === null
-				? buildHelmUninstallCommand({
-					helm,
-					release: history.release.name,
-					namespace: cluster.namespace,
-					context: cluster.context,
-					flags: helmFlags,
-					policy: getPolicyValues(policy),
-					keepHistory,
-				})
-				: null,
+			title: isAlreadyUninstalled(facts)
+				? `delete the release records of ${history.release.name}`
+				: `uninstall ${history.release.name}`,
+			command:
+				validateUninstallArguments(facts) === null
+					? buildHelmUninstallCommand({
+							helm,
+							release: history.release.name,
+							namespace: cluster.namespace,
+							context: cluster.context,
+							flags: helmFlags,
+							policy: getPolicyValues(policy),
+							keepHistory,
+						})
+					: null,
 			patch: null,
 			effect: `Helm ${describeUninstallEffect(facts, objects, hookCount)}`,
 			precondition: `the cluster and release records are unchanged since planning, and revision ${history.believed.last ?? '?'} is the latest`,
 			reverse: describeUninstallRecovery(facts),
 		},
-		createCheckStep(`check that ${keepHistory ? 'the latest revision is uninstalled' : 'the release records are deleted'}${deletedCount === 0 ? '' : ` and ${deletedCount === 1 ? 'the resource is' : `all ${deletedCount} resources are`} gone`}`, 'Helm has exited'),
-		...facts.lock === null || facts.lock.verdict === 'none' ? [] : [watchStep],
+		createCheckStep(
+			'check that ' +
+				`${keepHistory ? 'the latest revision is uninstalled' : 'the release records are deleted'}` +
+				`${deletedCount === 0 ? '' : ` and ${deletedCount === 1 ? 'the resource is' : `all ${deletedCount} resources are`} gone`}`,
+			'Helm has exited',
+		),
+		...(facts.lock === null || facts.lock.verdict === 'none' ? [] : [watchStep]),
 	];
 };
 
@@ -161,7 +263,11 @@ export const buildUninstallPlan = (facts: UninstallFacts): UninstallPlan => {
 		from: history.believed.last,
 		to: null,
 		hooks,
-		prunes: keepHistory ? [] : history.revisions.filter(({record}) => record.decoded?.ok !== false).map(({record, revision, status}) => ({name: record.object.name, revision, status})),
+		prunes: keepHistory
+			? []
+			: history.revisions
+					.filter(({record}) => record.decoded?.ok !== false)
+					.map(({record, revision, status}) => ({name: record.object.name, revision, status})),
 		method: null,
 		images: [],
 		policy,

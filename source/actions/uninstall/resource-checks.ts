@@ -6,9 +6,12 @@ import type {Blocker} from '../preflight/blocker.ts';
 import {listUninstallHooks} from './objects.ts';
 import {skipsUnownedResources, type UninstallFacts} from './types.ts';
 
-const storedKeepPolicyHint = 'To keep it, add helm.sh/resource-policy: keep to the stored manifest with `helm-triage repair`; an uninstall ignores the live annotation.';
+const storedKeepPolicyHint =
+	'To keep it, add helm.sh/resource-policy: keep to the stored manifest with `helm-triage repair`; ' +
+	'an uninstall ignores the live annotation.';
 
-const selectDeletedResources = (objects: readonly PlannedObject[]): readonly PlannedObject[] => objects.filter(({change}) => change === 'delete');
+const selectDeletedResources = (objects: readonly PlannedObject[]): readonly PlannedObject[] =>
+	objects.filter(({change}) => change === 'delete');
 
 const getGroupKind = ({apiVersion, kind}: PlannedObject): string => `${getApiGroup(apiVersion)}/${kind}`;
 
@@ -33,7 +36,9 @@ const describeVolumeImpact = ({volumes}: UninstallFacts, address: string): strin
 		}
 
 		default: {
-			return reclaim === null ? `the reclaim policy of its volume ${name} could not be read, so the data may be lost` : `its volume ${name} has the reclaim policy ${reclaim}`;
+			return reclaim === null
+				? `the reclaim policy of its volume ${name} could not be read, so the data may be lost`
+				: `its volume ${name} has the reclaim policy ${reclaim}`;
 		}
 	}
 };
@@ -41,80 +46,170 @@ const describeVolumeImpact = ({volumes}: UninstallFacts, address: string): strin
 const describeCrdImpact = ({ofKinds: customResourceCounts}: UninstallFacts, address: string): string => {
 	const count = customResourceCounts.get(address);
 	return count?.known === true
-		? (count.value === 0 ? 'it currently has no custom resources' : `its ${formatCount(count.value, 'custom resource')} ${count.value === 1 ? 'is' : 'are'} deleted too, across all namespaces`)
+		? count.value === 0
+			? 'it currently has no custom resources'
+			: `its ${formatCount(count.value, 'custom resource')} ${count.value === 1 ? 'is' : 'are'} deleted too, across all namespaces`
 		: 'all of its custom resources are deleted too, in every namespace';
 };
 
 const describeNamespaceImpact = ({releasesIn, cluster}: UninstallFacts, address: string): string => {
 	const name = address.split('/').at(-1)!;
 	const others = releasesIn.get(name) ?? [];
-	return `everything in it is deleted too${others.length === 0 ? '' : `, including release${others.length === 1 ? '' : 's'} ${joinWithAnd(others)}`}${name === cluster.namespace ? ', along with the records of this release' : ''}`;
+	return (
+		'everything in it is deleted ' +
+		`too${others.length === 0 ? '' : `, including release${others.length === 1 ? '' : 's'} ${joinWithAnd(others)}`}` +
+		`${name === cluster.namespace ? ', along with the records of this release' : ''}`
+	);
 };
 
 /**
  * Helm deletes the PVCs, namespaces and CRDs in the manifest along with their contents (verified on Helm 3.22.0 and
  * 4.3.1). Each kind must be acknowledged separately.
  */
-export const checkUninstallDataLoss = (facts: UninstallFacts, objects: readonly PlannedObject[]): readonly Blocker[] => selectDeletedResources(objects).flatMap((object): Blocker[] => {
-	const {address} = object;
-	switch (getGroupKind(object)) {
-		case '/PersistentVolumeClaim': {
-			return [{code: 'loses-claim', message: `Helm will delete this PersistentVolumeClaim: ${describeVolumeImpact(facts, address)}. ${storedKeepPolicyHint}`, object: address}];
-		}
+export const checkUninstallDataLoss = (facts: UninstallFacts, objects: readonly PlannedObject[]): readonly Blocker[] =>
+	selectDeletedResources(objects).flatMap((object): Blocker[] => {
+		const {address} = object;
+		switch (getGroupKind(object)) {
+			case '/PersistentVolumeClaim': {
+				return [
+					{
+						code: 'loses-claim',
+						message: `Helm will delete this PersistentVolumeClaim: ${describeVolumeImpact(facts, address)}. ${storedKeepPolicyHint}`,
+						object: address,
+					},
+				];
+			}
 
-		case '/Namespace': {
-			return [{code: 'loses-namespace', message: `Helm will delete this namespace: ${describeNamespaceImpact(facts, address)}. ${storedKeepPolicyHint}`, object: address}];
-		}
+			case '/Namespace': {
+				return [
+					{
+						code: 'loses-namespace',
+						message: `Helm will delete this namespace: ${describeNamespaceImpact(facts, address)}. ${storedKeepPolicyHint}`,
+						object: address,
+					},
+				];
+			}
 
-		case 'apiextensions.k8s.io/CustomResourceDefinition': {
-			return [{code: 'loses-kind', message: `Helm will delete this CRD: ${describeCrdImpact(facts, address)}. ${storedKeepPolicyHint}`, object: address}];
-		}
+			case 'apiextensions.k8s.io/CustomResourceDefinition': {
+				return [
+					{
+						code: 'loses-kind',
+						message: `Helm will delete this CRD: ${describeCrdImpact(facts, address)}. ${storedKeepPolicyHint}`,
+						object: address,
+					},
+				];
+			}
 
-		default: {
-			return [];
+			default: {
+				return [];
+			}
 		}
-	}
-});
+	});
 
 /** PVCs from volumeClaimTemplates are retained unless the StatefulSet's retention policy deletes them. */
 export const checkStatefulSetPvcs = (facts: UninstallFacts, objects: readonly PlannedObject[]): readonly Blocker[] => {
 	const deletedAddresses = new Set(selectDeletedResources(objects).map(({address}) => address));
 	return facts.statefulSetPvcs.known
-		? facts.statefulSetPvcs.value.filter(({deleted, statefulSet}) => deleted && deletedAddresses.has(statefulSet)).map(({address, statefulSet}) => ({
-			code: 'loses-claim',
-			message: `Deleting ${statefulSet} also deletes this PVC (persistentVolumeClaimRetentionPolicy.whenDeleted is Delete): ${describeVolumeImpact(facts, address)}.`,
-			object: address,
-		}))
+		? facts.statefulSetPvcs.value
+				.filter(({deleted, statefulSet}) => deleted && deletedAddresses.has(statefulSet))
+				.map(({address, statefulSet}) => ({
+					code: 'loses-claim',
+					message:
+						`Deleting ${statefulSet} also deletes this PVC ` +
+						'(persistentVolumeClaimRetentionPolicy.whenDeleted is Delete): ' +
+						`${describeVolumeImpact(facts, address)}.`,
+					object: address,
+				}))
 		: [];
 };
 
 /** Before 4.3, Helm deletes by name without checking ownership (verified on 3.22.0 and 4.3.1). */
-export const checkUnownedUninstallDeletions = (facts: UninstallFacts, objects: readonly PlannedObject[]): readonly Blocker[] => skipsUnownedResources(facts)
-	? []
-	: selectDeletedResources(objects).filter(({live, owner}) => live !== null && owner !== `${facts.cluster.namespace}/${facts.history.release.name}`).map(({address, owner}): Blocker => owner === null
-		? {code: 'deletes-unmarked', message: `Helm ${facts.helm?.version ?? '3'} will delete this resource although it has no ownership metadata: it was recreated outside Helm or never managed by it. ${storedKeepPolicyHint}`, object: address}
-		: {code: 'deletes-foreign', message: `Helm ${facts.helm?.version ?? '3'} will delete this resource although it now belongs to release ${owner}. Helm 4.3 and later leave it. ${storedKeepPolicyHint}`, object: address});
+export const checkUnownedUninstallDeletions = (
+	facts: UninstallFacts,
+	objects: readonly PlannedObject[],
+): readonly Blocker[] =>
+	skipsUnownedResources(facts)
+		? []
+		: selectDeletedResources(objects)
+				.filter(
+					({live, owner}) =>
+						live !== null && owner !== `${facts.cluster.namespace}/${facts.history.release.name}`,
+				)
+				.map(({address, owner}): Blocker =>
+					owner === null
+						? {
+								code: 'deletes-unmarked',
+								message:
+									`Helm ${facts.helm?.version ?? '3'} will delete this resource although it has ` +
+									'no ownership metadata: it was recreated outside Helm or never managed by it. ' +
+									`${storedKeepPolicyHint}`,
+								object: address,
+							}
+						: {
+								code: 'deletes-foreign',
+								message:
+									`Helm ${facts.helm?.version ?? '3'} will delete this resource although it now ` +
+									`belongs to release ${owner}. Helm 4.3 and later leave it. ` +
+									`${storedKeepPolicyHint}`,
+								object: address,
+							},
+				);
 
 /** Helm 4.3 reads each resource first and skips those it cannot read. Older versions delete by name. */
-export const checkUninstallResourcesReadable = (facts: UninstallFacts, objects: readonly PlannedObject[]): readonly Blocker[] => facts.backend === 'folder'
-	? []
-	: selectDeletedResources(objects).flatMap(({address}): Blocker[] => {
-		const found = facts.live.get(address);
-		if (found === undefined || found.known) {
-			return [];
-		}
+export const checkUninstallResourcesReadable = (
+	facts: UninstallFacts,
+	objects: readonly PlannedObject[],
+): readonly Blocker[] =>
+	facts.backend === 'folder'
+		? []
+		: selectDeletedResources(objects).flatMap(({address}): Blocker[] => {
+				const found = facts.live.get(address);
+				if (found === undefined || found.known) {
+					return [];
+				}
 
-		const impact = skipsUnownedResources(facts) ? 'Helm uses your credentials, skips resources that it cannot read and still deletes the release records.' : 'Helm deletes it by name regardless of its owner.';
-		return [{code: 'object-unread', message: `${found.why === 'forbidden' ? `You lack permission to ${found.verb ?? 'read it'}, so the resource's owner and finalizers are unknown.` : 'The resource could not be read, so its owner and finalizers are unknown.'} ${impact}`, object: address}];
-	});
+				const impact = skipsUnownedResources(facts)
+					? 'Helm uses your credentials, skips resources that it cannot read and still deletes the release records.'
+					: 'Helm deletes it by name regardless of its owner.';
+				return [
+					{
+						code: 'object-unread',
+						message:
+							`${found.why === 'forbidden' ? `You lack permission to ${found.verb ?? 'read it'}, so the resource's owner and finalizers are unknown.` : 'The resource could not be read, so its owner and finalizers are unknown.'} ` +
+							`${impact}`,
+						object: address,
+					},
+				];
+			});
 
 const checkUninstallRecordPermissions = (facts: UninstallFacts): readonly Blocker[] => {
-	const isDenied = (verb: string): boolean => facts.denied.some(denied => denied.address === null && denied.verb === verb);
+	const isDenied = (verb: string): boolean =>
+		facts.denied.some(denied => denied.address === null && denied.verb === verb);
 	const resource = getStorageResource(facts.history.release.driver);
 	const {namespace} = facts.cluster;
 	return [
-		...!facts.keepHistory && isDenied('delete') ? [{code: 'may-not-write' as const, message: `You lack permission to delete ${resource} in ${namespace}. Helm would delete all resources, then fail and leave the release records behind.`, object: null}] : [],
-		...facts.keepHistory && isDenied('update') ? [{code: 'may-not-write' as const, message: `You lack permission to update ${resource} in ${namespace}. Helm would delete all resources, but the release would still appear installed.`, object: null}] : [],
+		...(!facts.keepHistory && isDenied('delete')
+			? [
+					{
+						code: 'may-not-write' as const,
+						message:
+							`You lack permission to delete ${resource} in ${namespace}. ` +
+							'Helm would delete all resources, then fail and leave the release records behind.',
+						object: null,
+					},
+				]
+			: []),
+		...(facts.keepHistory && isDenied('update')
+			? [
+					{
+						code: 'may-not-write' as const,
+						message:
+							`You lack permission to update ${resource} in ${namespace}. ` +
+							'Helm would delete all resources, but the release would still appear installed.',
+						object: null,
+					},
+				]
+			: []),
 	];
 };
 
@@ -122,20 +217,48 @@ const checkUninstallRecordPermissions = (facts: UninstallFacts): readonly Blocke
  * Reports permissions that are known to be missing. Helm would delete the other resources and then fail with `failed to
  * delete release` (verified on Helm 3.22.0 and 4.3.1).
  */
-export const checkUninstallPermissions = (facts: UninstallFacts, objects: readonly PlannedObject[]): readonly Blocker[] => {
-	const isDenied = (address: string, verb: string): boolean => facts.denied.some(denied => denied.address === address && denied.verb === verb);
+export const checkUninstallPermissions = (
+	facts: UninstallFacts,
+	objects: readonly PlannedObject[],
+): readonly Blocker[] => {
+	const isDenied = (address: string, verb: string): boolean =>
+		facts.denied.some(denied => denied.address === address && denied.verb === verb);
 	const manifestAddresses = new Set(objects.map(({address}) => address));
 	return [
 		...checkUninstallRecordPermissions(facts),
-		...objects.filter(({change, address}) => change === 'delete' && isDenied(address, 'delete')).map(({address}): Blocker => ({code: 'may-not-write', message: 'You lack permission to delete this resource. Helm would delete the others, report only "failed to delete release" and leave the release uninstalling.', object: address})),
-		...facts.denied.filter(({address, verb}) => address !== null && verb === 'create' && !manifestAddresses.has(address)).map(({address}): Blocker => ({code: 'may-not-write', message: 'You lack permission to create this hook resource, so the uninstall would fail. Use --no-hooks to skip hooks.', object: address})),
+		...objects
+			.filter(({change, address}) => change === 'delete' && isDenied(address, 'delete'))
+			.map(({address}): Blocker => ({
+				code: 'may-not-write',
+				message:
+					'You lack permission to delete this resource. ' +
+					'Helm would delete the others, report only "failed to delete release" and leave the ' +
+					'release uninstalling.',
+				object: address,
+			})),
+		...facts.denied
+			.filter(({address, verb}) => address !== null && verb === 'create' && !manifestAddresses.has(address))
+			.map(({address}): Blocker => ({
+				code: 'may-not-write',
+				message:
+					'You lack permission to create this hook resource, so the uninstall would fail. Use --no-hooks to skip hooks.',
+				object: address,
+			})),
 	];
 };
 
 /** Hooks cannot be created in a terminating namespace, which fails the uninstall. */
 export const checkTerminatingNamespace = (facts: UninstallFacts): readonly Blocker[] => {
-	const deletion = facts.home.known ? facts.home.value?.deletion ?? null : null;
+	const deletion = facts.home.known ? (facts.home.value?.deletion ?? null) : null;
 	return deletion !== null && listUninstallHooks(facts).length > 0
-		? [{code: 'namespace-leaving', message: `Namespace ${facts.cluster.namespace} has been terminating since ${deletion.since}, so Helm cannot create the uninstall hooks and would fail. Use --no-hooks to skip them.`, object: `Namespace/${facts.cluster.namespace}`}]
+		? [
+				{
+					code: 'namespace-leaving',
+					message:
+						`Namespace ${facts.cluster.namespace} has been terminating since ${deletion.since}, so ` +
+						'Helm cannot create the uninstall hooks and would fail. Use --no-hooks to skip them.',
+					object: `Namespace/${facts.cluster.namespace}`,
+				},
+			]
 		: [];
 };

@@ -16,34 +16,60 @@ import {getReleaseToUninstall, getRevisionToUninstall, type CancelUninstallPlan,
  * Lists deleted, terminating and unreadable resources. If there are any, editing the record is not enough to cancel the
  * uninstall.
  */
-const listUnavailableResources = (facts: UninstallFacts): readonly string[] => listUninstallResources(facts).flatMap(({address}) => {
-	const found = facts.live.get(address);
-	if (found?.known !== true) {
-		return [`${address} could not be read`];
-	}
+const listUnavailableResources = (facts: UninstallFacts): readonly string[] =>
+	listUninstallResources(facts).flatMap(({address}) => {
+		const found = facts.live.get(address);
+		if (found?.known !== true) {
+			return [`${address} could not be read`];
+		}
 
-	if (found.value === null) {
-		return [`${address} was deleted`];
-	}
+		if (found.value === null) {
+			return [`${address} was deleted`];
+		}
 
-	const deletion = getPendingDeletion(found.value);
-	return deletion === null ? [] : [`${address} has been terminating since ${deletion.since}`];
-});
+		const deletion = getPendingDeletion(found.value);
+		return deletion === null ? [] : [`${address} has been terminating since ${deletion.since}`];
+	});
 
 const maxListedUnavailableResources = 10;
 
 const findCancelUninstallBlockers = (facts: UninstallFacts, last: Revision | null): readonly Blocker[] => {
-	const {history: {release}, cluster} = facts;
+	const {
+		history: {release},
+		cluster,
+	} = facts;
 	if (last?.status !== 'uninstalling') {
-		return [{code: 'not-uninstalling', message: last === null ? `${release.name} has no release record that Helm can read.` : `There is no uninstall to cancel: revision ${last.revision}, the latest that Helm can read, is ${last.status ?? 'missing a status'}.`, object: last?.record.object.name ?? null}];
+		return [
+			{
+				code: 'not-uninstalling',
+				message:
+					last === null
+						? `${release.name} has no release record that Helm can read.`
+						: `There is no uninstall to cancel: revision ${last.revision}, the latest that Helm can ` +
+							`read, is ${last.status ?? 'missing a status'}.`,
+				object: last?.record.object.name ?? null,
+			},
+		];
 	}
 
 	const unavailable = listUnavailableResources(facts);
 	const name = `${release.namespace ?? cluster.namespace}/${release.name}`;
 	return [
-		...unavailable.length === 0
+		...(unavailable.length === 0
 			? []
-			: [{code: 'objects-gone' as const, message: `${formatCount(unavailable.length, 'resource')} of revision ${last.revision} ${unavailable.length === 1 ? 'is' : 'are'} unavailable: ${unavailable.slice(0, maxListedUnavailableResources).join('; ')}${unavailable.length > maxListedUnavailableResources ? ` and ${unavailable.length - maxListedUnavailableResources} more` : ''}. Recreate missing resources with \`helm-triage rollback ${name} ${last.revision}\`; data in deleted PVCs is not recovered.`, object: null}],
+			: [
+					{
+						code: 'objects-gone' as const,
+						message:
+							`${formatCount(unavailable.length, 'resource')} of revision ${last.revision} ` +
+							`${unavailable.length === 1 ? 'is' : 'are'} unavailable: ` +
+							`${unavailable.slice(0, maxListedUnavailableResources).join('; ')}` +
+							`${unavailable.length > maxListedUnavailableResources ? ` and ${unavailable.length - maxListedUnavailableResources} more` : ''}. ` +
+							`Recreate missing resources with \`helm-triage rollback ${name} ${last.revision}\`; ` +
+							'data in deleted PVCs is not recovered.',
+						object: null,
+					},
+				]),
 		...checkMisplacedRecords(facts),
 		...checkUninstallInProgress(facts),
 		...checkManagedByOtherTool(facts),
@@ -54,15 +80,23 @@ const findCancelUninstallBlockers = (facts: UninstallFacts, last: Revision | nul
  * If an older revision is still deployed, the uninstalling revision never succeeded. It is then marked failed so that
  * only one revision is deployed.
  */
-const hasOtherDeployedRevision = ({history}: UninstallFacts, last: Revision): boolean => history.revisions.some(revision => revision !== last && revision.record.decoded?.ok === true && revision.status === 'deployed');
+const hasOtherDeployedRevision = ({history}: UninstallFacts, last: Revision): boolean =>
+	history.revisions.some(
+		revision => revision !== last && revision.record.decoded?.ok === true && revision.status === 'deployed',
+	);
 
 const buildCancelUninstallPatch = (facts: UninstallFacts, last: Revision): RecordPatch => {
-	const patch = hasOtherDeployedRevision(facts, last) ? buildUnlockPatch(last, 'failed') : buildStatusPatch(last, 'deployed', 'Brought back by helm-triage, was uninstalling');
+	const patch = hasOtherDeployedRevision(facts, last)
+		? buildUnlockPatch(last, 'failed')
+		: buildStatusPatch(last, 'deployed', 'Brought back by helm-triage, was uninstalling');
 	const deleted = getReleaseToUninstall(facts)?.deleted ?? null;
 	return {
 		...patch,
 		// Helm 3 and 4 both accept an empty timestamp, which Helm 3 itself writes for a release that was never deleted.
-		changes: [...patch.changes, ...deleted === null || deleted === '' ? [] : [{path: 'info.deleted', from: deleted, to: ''}]],
+		changes: [
+			...patch.changes,
+			...(deleted === null || deleted === '' ? [] : [{path: 'info.deleted', from: deleted, to: ''}]),
+		],
 	};
 };
 
@@ -72,7 +106,10 @@ const buildCancelUninstallSteps = (facts: UninstallFacts, last: Revision): reado
 		createHistoryBackupStep(facts.history),
 		createWriteStep(buildCancelUninstallPatch(facts, last), {
 			title: `mark revision ${last.revision} ${status} (payload and label)`,
-			effect: `Helm treats ${status === 'deployed' ? `revision ${last.revision} as the current revision` : `revision ${last.revision} as failed and the deployed revision as current`}; live resources do not change`,
+			effect:
+				'Helm treats ' +
+				`${status === 'deployed' ? `revision ${last.revision} as the current revision` : `revision ${last.revision} as failed and the deployed revision as current`}; ` +
+				'live resources do not change',
 		}),
 		createCheckStep(`check that revision ${last.revision} is ${status}`, 'the write has completed'),
 		watchStep,
@@ -83,9 +120,17 @@ const buildCancelUninstallSteps = (facts: UninstallFacts, last: Revision): reado
  * Builds a plan that cancels an interrupted uninstall by editing the latest record. All resources must still exist.
  * `denied` contains blockers for missing permissions.
  */
-export const buildCancelUninstallPlan = (facts: UninstallFacts, denied: readonly Blocker[] = []): CancelUninstallPlan => {
+export const buildCancelUninstallPlan = (
+	facts: UninstallFacts,
+	denied: readonly Blocker[] = [],
+): CancelUninstallPlan => {
 	const last = getRevisionToUninstall(facts);
-	const ownedByOthers = planUninstallResources(facts).filter(({owner, live}) => live !== null && owner !== null && owner !== `${facts.cluster.namespace}/${facts.history.release.name}`).map(({address, owner}) => `${address} (${owner!})`);
+	const ownedByOthers = planUninstallResources(facts)
+		.filter(
+			({owner, live}) =>
+				live !== null && owner !== null && owner !== `${facts.cluster.namespace}/${facts.history.release.name}`,
+		)
+		.map(({address, owner}) => `${address} (${owner!})`);
 	return {
 		...buildWritePlan('uninstall', facts, {
 			from: facts.history.believed.last,
@@ -93,7 +138,7 @@ export const buildCancelUninstallPlan = (facts: UninstallFacts, denied: readonly
 			blockers: [...findCancelUninstallBlockers(facts, last), ...denied],
 			notes: [
 				'The effects of uninstall hooks that already ran are not reverted.',
-				...ownedByOthers.length === 0 ? [] : [`Now owned by another release: ${joinWithAnd(ownedByOthers)}.`],
+				...(ownedByOthers.length === 0 ? [] : [`Now owned by another release: ${joinWithAnd(ownedByOthers)}.`]),
 			],
 		}),
 		to: null,

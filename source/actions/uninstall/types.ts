@@ -87,26 +87,37 @@ export type DependentRelease = {readonly release: string; readonly seen: boolean
 export const getFinalizerKey = (address: string, finalizer: string): string => `${address} ${finalizer}`;
 
 /** Helm uninstalls the latest revision that it can decode. */
-export const getRevisionToUninstall = ({history}: Pick<UninstallFacts, 'history'>): Revision | null => getLastRevision(history);
+export const getRevisionToUninstall = ({history}: Pick<UninstallFacts, 'history'>): Revision | null =>
+	getLastRevision(history);
 
 /** Returns null if the record could not be read. */
-export const getReleaseToUninstall = (facts: Pick<UninstallFacts, 'history'>): Release | null => getRevisionToUninstall(facts)?.record.decoded?.release ?? null;
+export const getReleaseToUninstall = (facts: Pick<UninstallFacts, 'history'>): Release | null =>
+	getRevisionToUninstall(facts)?.record.decoded?.release ?? null;
 
 /**
  * For a release already uninstalled with `--keep-history`, Helm deletes no resources and runs no hooks (verified on
  * Helm 3.22.0 and 4.3.1).
  */
-export const isAlreadyUninstalled = (facts: Pick<UninstallFacts, 'history'>): boolean => getRevisionToUninstall(facts)?.status === 'uninstalled';
+export const isAlreadyUninstalled = (facts: Pick<UninstallFacts, 'history'>): boolean =>
+	getRevisionToUninstall(facts)?.status === 'uninstalled';
 
 /**
  * Helm 4.3 and later check ownership before deleting a resource (verified on 4.3.1; 3.22.0 deletes by name). Without a
  * Helm binary, assumes the older, more destructive behavior.
  */
-export const skipsUnownedResources = ({helm}: Pick<UninstallFacts, 'helm'>): boolean => helm !== null && (helm.major > 4 || (helm.major === 4 && helm.minor >= 3));
+export const skipsUnownedResources = ({helm}: Pick<UninstallFacts, 'helm'>): boolean =>
+	helm !== null && (helm.major > 4 || (helm.major === 4 && helm.minor >= 3));
 
 /** Returns why the names or flags cannot be used in a Helm command, or null if they are valid. */
-export const validateUninstallArguments = ({history, cluster, helmFlags}: Pick<UninstallFacts, 'history' | 'cluster' | 'helmFlags'>): string | null => validateCommandTarget({release: history.release.name, namespace: cluster.namespace, context: cluster.context})
-	?? (helmFlags.some(flag => stripControlCharacters(flag, 'mark') !== flag) ? 'a connection flag contains a control character' : null);
+export const validateUninstallArguments = ({
+	history,
+	cluster,
+	helmFlags,
+}: Pick<UninstallFacts, 'history' | 'cluster' | 'helmFlags'>): string | null =>
+	validateCommandTarget({release: history.release.name, namespace: cluster.namespace, context: cluster.context}) ??
+	(helmFlags.some(flag => stripControlCharacters(flag, 'mark') !== flag)
+		? 'a connection flag contains a control character'
+		: null);
 
 /** A plan in which Helm deletes the resources of the latest readable revision and the release records. */
 export type UninstallPlan = Plan & {
@@ -122,6 +133,8 @@ export type UninstallOutcome = HelmOutcome<UninstallPlan>;
 /** A plan that cancels an interrupted uninstall by editing the latest release record. */
 export type CancelUninstallPlan = Plan & {readonly action: 'uninstall'; readonly to: null; readonly policy: null};
 
-export const isCancelUninstallPlan = (plan: Plan): plan is CancelUninstallPlan => plan.action === 'uninstall' && plan.policy === null;
+export const isCancelUninstallPlan = (plan: Plan): plan is CancelUninstallPlan =>
+	plan.action === 'uninstall' && plan.policy === null;
 
-export const isUninstallPlan = (plan: Plan): plan is UninstallPlan => plan.action === 'uninstall' && plan.policy !== null;
+export const isUninstallPlan = (plan: Plan): plan is UninstallPlan =>
+	plan.action === 'uninstall' && plan.policy !== null;

@@ -39,12 +39,19 @@ const findUnlockObjection = (facts: Facts, strategy: UnlockStrategy): string | n
 	}
 
 	const completion = checkCompletion(facts, record);
-	return completion.canComplete === 'yes' ? null : `Cannot mark revision ${record.revision} deployed: ${completion.canComplete === 'against' ? completion.why : `it needs ${completion.why}`}.`;
+	return completion.canComplete === 'yes'
+		? null
+		: `Cannot mark revision ${record.revision} deployed: ` +
+				`${completion.canComplete === 'against' ? completion.why : `it needs ${completion.why}`}.`;
 };
 
 /** Plans an unlock that edits only release records. Makes no changes. */
-export async function * planUnlock(session: Session, {namespace, name, strategy, acknowledge}: UnlockInput, signal: AbortSignal): AsyncTask<UnlockPlan> {
-	const read = yield * forwardProgress(collectReleaseFacts(session, {namespace, name, live: true}, signal));
+export async function* planUnlock(
+	session: Session,
+	{namespace, name, strategy, acknowledge}: UnlockInput,
+	signal: AbortSignal,
+): AsyncTask<UnlockPlan> {
+	const read = yield* forwardProgress(collectReleaseFacts(session, {namespace, name, live: true}, signal));
 	if (!read.ok) {
 		return read;
 	}
@@ -71,31 +78,48 @@ export async function * planUnlock(session: Session, {namespace, name, strategy,
 		backend,
 		readOnly,
 	};
-	return finishPlanning(await addPermissionBlockers(session, buildUnlockPlan(unlockFacts), denied => buildUnlockPlan({...unlockFacts, denied}), signal), signal);
+	return finishPlanning(
+		await addPermissionBlockers(
+			session,
+			buildUnlockPlan(unlockFacts),
+			denied => buildUnlockPlan({...unlockFacts, denied}),
+			signal,
+		),
+		signal,
+	);
 }
 
 type UnlockExecution = {readonly plan: Plan; readonly strategy: UnlockStrategy};
 
-export async function * executeUnlock(session: Session, {plan, strategy}: UnlockExecution, signal: AbortSignal): AsyncTask<WriteOutcome> {
-	const {release: {namespace, name}} = plan;
+export async function* executeUnlock(
+	session: Session,
+	{plan, strategy}: UnlockExecution,
+	signal: AbortSignal,
+): AsyncTask<WriteOutcome> {
+	const {
+		release: {namespace, name},
+	} = plan;
 	const acknowledge = getAcknowledgedCodes(plan);
-	return yield * executeWrites(session, {
-		plan,
-		replan: replanSignal => planUnlock(session, {
-			namespace,
-			name,
-			strategy,
-			acknowledge,
-		}, replanSignal),
-		source: createPatchWriteSource(session.maxDecodedBytes),
-	}, signal);
+	return yield* executeWrites(
+		session,
+		{
+			plan,
+			replan: replanSignal => planUnlock(session, {namespace, name, strategy, acknowledge}, replanSignal),
+			source: createPatchWriteSource(session.maxDecodedBytes),
+		},
+		signal,
+	);
 }
 
 type UnlockRequest = {readonly kind: 'unlock'; readonly strategy: UnlockStrategy};
 
 export const unlockStrategies = ['rollback', 'failed', 'deployed', 'aside'] as const;
 
-const unlockStrategyLabels: Readonly<Record<UnlockStrategy, string>> = {failed: 'mark failed', deployed: 'mark deployed', aside: 'remove record'};
+const unlockStrategyLabels: Readonly<Record<UnlockStrategy, string>> = {
+	failed: 'mark failed',
+	deployed: 'mark deployed',
+	aside: 'remove record',
+};
 
 export const unlock: Action<UnlockRequest> = {
 	name: 'unlock',
@@ -104,15 +128,33 @@ export const unlock: Action<UnlockRequest> = {
 	examples: ['unlock shop/web', 'unlock shop/web --to failed'],
 	notes: [
 		'Without --to, shows which client may hold the lock and what each strategy does, and changes nothing.',
-		'`--to rollback` runs Helm to roll back to the last successful revision. `--to failed` marks the pending revision failed. `--to deployed` marks it deployed and the previous one superseded. `--to aside` deletes its record. These three change only release records, body and labels together, after a backup and only if nothing has changed since planning.',
-		'Every strategy is blocked while the Helm client that locked the release may still be running. Pass --client-dead REASON to confirm that it has stopped.',
-		'After a lock is cleared, the records are watched for a late write by the old client. --watch-for DURATION sets how long; --watch-for 0 skips it.',
+		'`--to rollback` runs Helm to roll back to the last successful revision. ' +
+			'`--to failed` marks the pending revision failed. ' +
+			'`--to deployed` marks it deployed and the previous one superseded. `--to aside` deletes its record. ' +
+			'These three change only release records, body and labels together, after a backup and only if nothing ' +
+			'has changed since planning.',
+		'Every strategy is blocked while the Helm client that locked the release may still be running. ' +
+			'Pass --client-dead REASON to confirm that it has stopped.',
+		'After a lock is cleared, the records are watched for a late write by the old client. ' +
+			'--watch-for DURATION sets how long; --watch-for 0 skips it.',
 	],
-	flags: [{...defineChoiceFlag('to', unlockStrategies, 'unlock strategy: rollback, failed, deployed or aside'), value: 'STRATEGY'}],
-	key: {key: 'U', label: 'plan an unlock without running Helm', hint: 'unlock', opens: {kind: 'suggestion', unavailable: 'unlocking without Helm is not recommended for this release'}},
+	flags: [
+		{
+			...defineChoiceFlag('to', unlockStrategies, 'unlock strategy: rollback, failed, deployed or aside'),
+			value: 'STRATEGY',
+		},
+	],
+	key: {
+		key: 'U',
+		label: 'plan an unlock without running Helm',
+		hint: 'unlock',
+		opens: {kind: 'suggestion', unavailable: 'unlocking without Helm is not recommended for this release'},
+	},
 	parse({flags}): Result<UnlockRequest | RollbackRequest | null> {
 		const strategy = unlockStrategies.find(strategy => strategy === flags.text('to'));
-		return strategy === undefined ? ok(null) : ok(strategy === 'rollback' ? {kind: 'rollback', to: null} : {kind: 'unlock', strategy});
+		return strategy === undefined
+			? ok(null)
+			: ok(strategy === 'rollback' ? {kind: 'rollback', to: null} : {kind: 'unlock', strategy});
 	},
 	plan: planUnlock,
 	execute: executeUnlock,
@@ -123,5 +165,8 @@ export const unlock: Action<UnlockRequest> = {
 		failed: `The unlock of ${name} did not complete as planned`,
 		done: `Unlocked ${name}: ${unlockStrategyLabels[strategy]}`,
 	}),
-	describePlan: ({from}) => ({title: `Unlock revision${from === null ? '' : ` ${from}`}`, confirm: 'update the records'}),
+	describePlan: ({from}) => ({
+		title: `Unlock revision${from === null ? '' : ` ${from}`}`,
+		confirm: 'update the records',
+	}),
 };

@@ -4,11 +4,25 @@ import {isPending, parseDescription} from '../../release/history/status.ts';
 import type {History, Lock, Revision} from '../../release/history/types.ts';
 import type {RecordPatch} from '../../release/storage/types.ts';
 import type {ExternalOwner} from '../../triage/ownership/owner.ts';
-import {buildClientDeadNotes, buildClusterIdentityNotes, buildResumeNotes, createCheckStep, createHistoryBackupStep, watchStep} from '../plan/build.ts';
+import {
+	buildClientDeadNotes,
+	buildClusterIdentityNotes,
+	buildResumeNotes,
+	createCheckStep,
+	createHistoryBackupStep,
+	watchStep,
+} from '../plan/build.ts';
 import type {Plan, PlanStep} from '../plan/types.ts';
 import type {Blocker} from '../preflight/blocker.ts';
 import {checkActiveLock, checkManagedByOtherTool} from '../preflight/environment.ts';
-import {buildRecordDeletion, buildStatusPatch, buildWritePlan, checkRecordSizes, createWriteStep, type WritePlanContext} from '../writes/plan.ts';
+import {
+	buildRecordDeletion,
+	buildStatusPatch,
+	buildWritePlan,
+	checkRecordSizes,
+	createWriteStep,
+	type WritePlanContext,
+} from '../writes/plan.ts';
 
 /** The inputs to an unlock plan. */
 export type UnlockFacts = WritePlanContext & {
@@ -27,9 +41,8 @@ export type UnlockFacts = WritePlanContext & {
  * Returns the record to edit or delete. This is the pending record, although the `aside` strategy can also select an
  * undecodable one.
  */
-export const findRecordToUnlock = (history: History, strategy: UnlockStrategy): Revision | null => strategy === 'aside'
-	? findRecordToRemove(history)
-	: getLastRevision(history);
+export const findRecordToUnlock = (history: History, strategy: UnlockStrategy): Revision | null =>
+	strategy === 'aside' ? findRecordToRemove(history) : getLastRevision(history);
 
 /**
  * A completed rollback keeps its description, which before Helm 4.3 is the only record of its target. Other
@@ -40,30 +53,38 @@ const getUnlockedDescription = ({status, description}: Revision, strategy: 'fail
 		return `Marked failed by helm-triage, was ${status ?? 'without a status'}`;
 	}
 
-	return parseDescription(description).kind === 'rollback-to' ? description : `Completed by helm-triage, was ${status ?? 'without a status'}`;
+	return parseDescription(description).kind === 'rollback-to'
+		? description
+		: `Completed by helm-triage, was ${status ?? 'without a status'}`;
 };
 
-export const buildUnlockPatch = (revision: Revision, strategy: 'failed' | 'deployed'): RecordPatch => buildStatusPatch(revision, strategy, getUnlockedDescription(revision, strategy));
+export const buildUnlockPatch = (revision: Revision, strategy: 'failed' | 'deployed'): RecordPatch =>
+	buildStatusPatch(revision, strategy, getUnlockedDescription(revision, strategy));
 
 /** Returns the other deployed revisions, which Helm would mark superseded at the end of an upgrade. */
-export const findRevisionsToSupersede = (history: History, completed: Revision): readonly Revision[] => history.revisions.filter(revision => revision !== completed
-	&& revision.record.decoded?.ok === true
-	&& isMarkedDeployed(revision));
+export const findRevisionsToSupersede = (history: History, completed: Revision): readonly Revision[] =>
+	history.revisions.filter(
+		revision => revision !== completed && revision.record.decoded?.ok === true && isMarkedDeployed(revision),
+	);
 
 /**
  * Detects an unlock that was interrupted after marking the latest revision deployed but before superseding the previous
  * one.
  */
-const isUnlockInterrupted = (history: History, record: Revision): boolean => record.status === 'deployed'
-	&& record.revision === history.believed.last
-	&& record.writer === 'helm-triage'
-	&& findRevisionsToSupersede(history, record).length > 0;
+const isUnlockInterrupted = (history: History, record: Revision): boolean =>
+	record.status === 'deployed' &&
+	record.revision === history.believed.last &&
+	record.writer === 'helm-triage' &&
+	findRevisionsToSupersede(history, record).length > 0;
 
-const formatRevisionLabel = ({revision, record}: Revision): string => revision === null ? record.object.name : `revision ${revision}`;
+const formatRevisionLabel = ({revision, record}: Revision): string =>
+	revision === null ? record.object.name : `revision ${revision}`;
 
 const unlockEffects: Readonly<Record<UnlockStrategy, (record: Revision) => string>> = {
-	failed: record => `Helm treats ${formatRevisionLabel(record)} as failed and allows upgrades again; live resources do not change`,
-	deployed: record => `Helm treats ${formatRevisionLabel(record)} as the current revision; live resources do not change`,
+	failed: record =>
+		`Helm treats ${formatRevisionLabel(record)} as failed and allows upgrades again; live resources do not change`,
+	deployed: record =>
+		`Helm treats ${formatRevisionLabel(record)} as the current revision; live resources do not change`,
 	aside: record => `Helm continues without ${formatRevisionLabel(record)}; live resources do not change`,
 };
 
@@ -73,10 +94,13 @@ const unlockTitles: Readonly<Record<UnlockStrategy, (record: Revision) => string
 	aside: record => `delete the release record of ${formatRevisionLabel(record)}`,
 };
 
-const buildSupersedeSteps = (history: History, record: Revision): readonly PlanStep[] => findRevisionsToSupersede(history, record).map(old => createWriteStep(
-	buildStatusPatch(old, 'superseded', old.record.decoded?.release?.description ?? null),
-	{title: `mark ${formatRevisionLabel(old)} superseded (payload and label)`, effect: `${formatRevisionLabel(record)} becomes the only deployed revision`},
-));
+const buildSupersedeSteps = (history: History, record: Revision): readonly PlanStep[] =>
+	findRevisionsToSupersede(history, record).map(old =>
+		createWriteStep(buildStatusPatch(old, 'superseded', old.record.decoded?.release?.description ?? null), {
+			title: `mark ${formatRevisionLabel(old)} superseded (payload and label)`,
+			effect: `${formatRevisionLabel(record)} becomes the only deployed revision`,
+		}),
+	);
 
 /**
  * Marks the new revision deployed before superseding the old one, so that a deployed revision always exists. An
@@ -87,7 +111,10 @@ const buildUnlockWrites = (history: History, record: Revision, strategy: UnlockS
 		return buildSupersedeSteps(history, record);
 	}
 
-	const first = createWriteStep(strategy === 'aside' ? buildRecordDeletion(record) : buildUnlockPatch(record, strategy), {title: unlockTitles[strategy](record), effect: unlockEffects[strategy](record)});
+	const first = createWriteStep(
+		strategy === 'aside' ? buildRecordDeletion(record) : buildUnlockPatch(record, strategy),
+		{title: unlockTitles[strategy](record), effect: unlockEffects[strategy](record)},
+	);
 	return strategy === 'deployed' ? [first, ...buildSupersedeSteps(history, record)] : [first];
 };
 
@@ -110,21 +137,37 @@ const checkReleaseLocked = ({strategy, history}: UnlockFacts, record: Revision |
 		return [{code: 'no-lock', message: `${history.release.name} has no release record to unlock.`, object: null}];
 	}
 
-	return strategy === 'aside' || isPending(record.status) || (strategy === 'deployed' && isUnlockInterrupted(history, record))
+	return strategy === 'aside' ||
+		isPending(record.status) ||
+		(strategy === 'deployed' && isUnlockInterrupted(history, record))
 		? []
-		: [{code: 'no-lock', message: `The release is not locked: revision ${record.revision}, the latest that Helm can read, is ${record.status ?? 'missing a status'}.`, object: record.record.object.name}];
+		: [
+				{
+					code: 'no-lock',
+					message:
+						`The release is not locked: revision ${record.revision}, the latest that Helm can read, is ` +
+						`${record.status ?? 'missing a status'}.`,
+					object: record.record.object.name,
+				},
+			];
 };
 
 /**
  * A Helm client that is still running would overwrite the unlock when it finishes. With `final-write-lost`, the
  * evidence shows that the client has exited.
  */
-const checkClientExited = ({lock, clientDead}: UnlockFacts): readonly Blocker[] => lock?.verdict === 'final-write-lost' ? [] : checkActiveLock({lock, clientDead});
+const checkClientExited = ({lock, clientDead}: UnlockFacts): readonly Blocker[] =>
+	lock?.verdict === 'final-write-lost' ? [] : checkActiveLock({lock, clientDead});
 
-const checkUnlockStrategy = ({against: objection}: UnlockFacts): readonly Blocker[] => objection === null ? [] : [{code: 'way-not-fit', message: objection, object: null}];
+const checkUnlockStrategy = ({against: objection}: UnlockFacts): readonly Blocker[] =>
+	objection === null ? [] : [{code: 'way-not-fit', message: objection, object: null}];
 
 /** Returns the blockers in display order. */
-const findUnlockBlockers = (facts: UnlockFacts, record: Revision | null, steps: readonly PlanStep[]): readonly Blocker[] => [
+const findUnlockBlockers = (
+	facts: UnlockFacts,
+	record: Revision | null,
+	steps: readonly PlanStep[],
+): readonly Blocker[] => [
 	...checkReleaseLocked(facts, record),
 	...checkClientExited(facts),
 	...checkManagedByOtherTool(facts),
@@ -144,13 +187,19 @@ const describeLeftoverFields = ({believed: helmView, revisions}: UnlockFacts['hi
 	const base = revisions.find(({revision}) => revision === helmView.deployed);
 	return base === undefined || base.applyMethod === 'ssa'
 		? []
-		: [`The next upgrade compares against revision ${base.revision}. With client-side apply (Helm 3), fields added only by revision ${helmView.last} stay on live resources. Check for drift afterward.`];
+		: [
+				`The next upgrade compares against revision ${base.revision}. ` +
+					`With client-side apply (Helm 3), fields added only by revision ${helmView.last} stay on live ` +
+					'resources. Check for drift afterward.',
+			];
 };
 
 const buildUnlockNotes = ({history, strategy, ...facts}: UnlockFacts): readonly string[] => [
 	...buildClientDeadNotes(facts),
-	...strategy === 'failed' ? describeLeftoverFields(history) : [],
-	...strategy === 'failed' && history.believed.deployed === null ? ['No revision is deployed: the next upgrade starts from the failed one.'] : [],
+	...(strategy === 'failed' ? describeLeftoverFields(history) : []),
+	...(strategy === 'failed' && history.believed.deployed === null
+		? ['No revision is deployed: the next upgrade starts from the failed one.']
+		: []),
 	...buildResumeNotes(facts.owners),
 	...buildClusterIdentityNotes(facts),
 ];

@@ -19,10 +19,15 @@ import {getPatchRecordName, splitRecordChanges, stripVolatileFields} from './pla
 /** Live resources by address. Null means that the resource does not exist. */
 type WriteTargets = ReadonlyMap<string, JsonValue>;
 
-const listPlannedResourcePatches = ({steps}: Pick<Plan, 'steps'>): readonly ObjectPatch[] => steps.flatMap(({patch}) => patch?.subject === 'object' ? [patch] : []);
+const listPlannedResourcePatches = ({steps}: Pick<Plan, 'steps'>): readonly ObjectPatch[] =>
+	steps.flatMap(({patch}) => (patch?.subject === 'object' ? [patch] : []));
 
 /** Reads each resource that the plan modifies. Fails with the first read error. */
-export const readWriteTargets = async (session: Session, plan: Pick<Plan, 'steps'>, signal: AbortSignal): Promise<Result<WriteTargets>> => {
+export const readWriteTargets = async (
+	session: Session,
+	plan: Pick<Plan, 'steps'>,
+	signal: AbortSignal,
+): Promise<Result<WriteTargets>> => {
 	const targets = new Map(listPlannedResourcePatches(plan).map(({object, target}) => [object, target]));
 	if (targets.size === 0) {
 		return ok(new Map());
@@ -60,8 +65,15 @@ const describeTargetChanges = (patch: ObjectPatch, current: JsonValue, isFirst: 
 	}
 
 	return operation === 'delete'
-		? (live.resourceVersion === target.resourceVersion || !isFirst ? [] : [`${object} was modified.`])
-		: changes.filter(({pointer, from}) => isFirst && !isJsonEqual(resolveJsonPointer(current, pointer)?.value ?? null, from)).map(({path}) => `${path} of ${object} was modified.`);
+		? live.resourceVersion === target.resourceVersion || !isFirst
+			? []
+			: [`${object} was modified.`]
+		: changes
+				.filter(
+					({pointer, from}) =>
+						isFirst && !isJsonEqual(resolveJsonPointer(current, pointer)?.value ?? null, from),
+				)
+				.map(({path}) => `${path} of ${object} was modified.`);
 };
 
 /**
@@ -70,7 +82,13 @@ const describeTargetChanges = (patch: ObjectPatch, current: JsonValue, isFirst: 
  */
 export const verifyWriteTargets = (plan: Pick<Plan, 'steps'>, targets: WriteTargets): Result<null> => {
 	const patches = listPlannedResourcePatches(plan);
-	const changes = patches.flatMap((patch, index) => describeTargetChanges(patch, targets.get(patch.object) ?? null, patches.findIndex(({object}) => object === patch.object) === index));
+	const changes = patches.flatMap((patch, index) =>
+		describeTargetChanges(
+			patch,
+			targets.get(patch.object) ?? null,
+			patches.findIndex(({object}) => object === patch.object) === index,
+		),
+	);
 	return changes.length === 0 ? ok(null) : failStalePlan(changes);
 };
 
@@ -85,31 +103,48 @@ export const createPatchWriteSource = (maxBytes: number): WriteSource => ({
 	contentOf(patch, record) {
 		const {release} = decodeRecord(record, {maxBytes});
 		if (release === null) {
-			return fail('moved', `${patch.object} can no longer be decoded.`, 'The record was not changed. Reload the release and try again.');
+			return fail(
+				'moved',
+				`${patch.object} can no longer be decoded.`,
+				'The record was not changed. Reload the release and try again.',
+			);
 		}
 
 		const rewritten = rewriteRecord({object: record.object, json: release.json}, splitRecordChanges(patch));
-		return rewritten.ok ? ok(rewritten) : fail('action-failed', `${patch.object} would be ${rewritten.bytes} bytes, which exceeds the API server's size limit.`, 'The record was not changed.');
+		return rewritten.ok
+			? ok(rewritten)
+			: fail(
+					'action-failed',
+					`${patch.object} would be ${rewritten.bytes} bytes, which exceeds the API server's size limit.`,
+					'The record was not changed.',
+				);
 	},
 	saved: ({object}) => fail('action-failed', `Cannot recreate ${object}: there is no backup of it.`),
 });
 
-type RecordWriteContext = {readonly session: Session; readonly writer: ReleaseRecordWriter; readonly source: WriteSource};
+type RecordWriteContext = {
+	readonly session: Session;
+	readonly writer: ReleaseRecordWriter;
+	readonly source: WriteSource;
+};
 
 /** The UID and resourceVersion of each release record after the last write. */
 type ExpectedRecordVersions = readonly PinnedRecord[];
 
 const {signal: recordWriteSignal} = new AbortController();
 
-const toExpectedRecordVersion = ({name, uid, resourceVersion}: StoredObject, revision: number | null): PinnedRecord => ({
-	name,
-	uid,
-	resourceVersion,
-	revision,
-});
+const toExpectedRecordVersion = (
+	{name, uid, resourceVersion}: StoredObject,
+	revision: number | null,
+): PinnedRecord => ({name, uid, resourceVersion, revision});
 
 /** Creates, patches or deletes one release record and returns the expected versions of all records afterwards. */
-const writeRecord = async ({session: {store}, writer, source}: RecordWriteContext, patch: RecordPatch, {plan: {release, cluster}, before}: WriteOutcome, pinned: ExpectedRecordVersions): Promise<Result<ExpectedRecordVersions>> => {
+const writeRecord = async (
+	{session: {store}, writer, source}: RecordWriteContext,
+	patch: RecordPatch,
+	{plan: {release, cluster}, before}: WriteOutcome,
+	pinned: ExpectedRecordVersions,
+): Promise<Result<ExpectedRecordVersions>> => {
 	const name = getPatchRecordName(patch);
 	const others = pinned.filter(record => record.name !== name);
 	if (patch.operation === 'create') {
@@ -125,7 +160,11 @@ const writeRecord = async ({session: {store}, writer, source}: RecordWriteContex
 	}
 
 	if (patch.operation === 'delete') {
-		const removed = await writer.remove({...original.record.object, uid: expected.uid, resourceVersion: expected.resourceVersion});
+		const removed = await writer.remove({
+			...original.record.object,
+			uid: expected.uid,
+			resourceVersion: expected.resourceVersion,
+		});
 		return removed.ok ? ok(others) : removed;
 	}
 
@@ -150,7 +189,8 @@ const maxPatchAttempts = 5;
 const {signal: resourceWriteSignal} = new AbortController();
 
 const readPatchTarget = async ({cluster}: Session, {target}: ObjectPatch): Promise<Result<JsonValue>> => {
-	const [response = fail('read-only', 'Cannot apply the plan without a cluster connection.')] = await cluster?.read([target], resourceWriteSignal) ?? [];
+	const [response = fail('read-only', 'Cannot apply the plan without a cluster connection.')] =
+		(await cluster?.read([target], resourceWriteSignal)) ?? [];
 	return response.ok ? ok(response.value.found === 'here' ? response.value.value : null) : response;
 };
 
@@ -179,7 +219,9 @@ const writeResource = async (session: Session, patch: ObjectPatch, expected: Jso
 		}
 
 		if (current.value === null || !isJsonEqual(stripVolatileFields(current.value), stripVolatileFields(expected))) {
-			return failStalePlan([`${patch.object} ${current.value === null ? 'was deleted' : 'was modified by another client'}.`]);
+			return failStalePlan([
+				`${patch.object} ${current.value === null ? 'was deleted' : 'was modified by another client'}.`,
+			]);
 		}
 
 		written = await objects.patch(current.value, patch);
@@ -197,7 +239,12 @@ const {signal: writeVerificationSignal} = new AbortController();
 /** The expected state of release records and resources after the last write. */
 type ExpectedWriteState = {readonly pinned: ExpectedRecordVersions; readonly targets: WriteTargets};
 
-const applyPlannedWrite = async (context: RecordWriteContext, patch: PlannedPatch, outcome: WriteOutcome, {pinned, targets}: ExpectedWriteState): Promise<Result<ExpectedWriteState>> => {
+const applyPlannedWrite = async (
+	context: RecordWriteContext,
+	patch: PlannedPatch,
+	outcome: WriteOutcome,
+	{pinned, targets}: ExpectedWriteState,
+): Promise<Result<ExpectedWriteState>> => {
 	if (patch.subject === 'record') {
 		const written = await writeRecord(context, patch, outcome, pinned);
 		return written.ok ? ok({pinned: written.value, targets}) : written;
@@ -207,20 +254,27 @@ const applyPlannedWrite = async (context: RecordWriteContext, patch: PlannedPatc
 	return written.ok ? ok({pinned, targets: new Map([...targets, [patch.object, written.value]])}) : written;
 };
 
-const formatPatchForJournal = ({operation, changes}: PlannedPatch, {redactor}: Session): string => operation === 'patch'
-	? changes.map(change => summarizePlannedChange(change, redactor)).join('; ')
-	: operation;
+const formatPatchForJournal = ({operation, changes}: PlannedPatch, {redactor}: Session): string =>
+	operation === 'patch' ? changes.map(change => summarizePlannedChange(change, redactor)).join('; ') : operation;
 
 /** Verifies that the cluster and release records have not changed since planning, apart from our own writes. */
-const verifyBeforeWrite = async (session: Session, plan: Plan, pinned: ExpectedRecordVersions): Promise<Result<null>> => verifyPlanIsCurrent(session, {...plan, records: pinned}, writeVerificationSignal);
+const verifyBeforeWrite = async (session: Session, plan: Plan, pinned: ExpectedRecordVersions): Promise<Result<null>> =>
+	verifyPlanIsCurrent(session, {...plan, records: pinned}, writeVerificationSignal);
 
-export type WriteRunResult = {readonly outcome: WriteOutcome; readonly pinned: ExpectedRecordVersions; readonly problem: AppError | null};
+export type WriteRunResult = {
+	readonly outcome: WriteOutcome;
+	readonly pinned: ExpectedRecordVersions;
+	readonly problem: AppError | null;
+};
 
 /**
  * Applies a plan's writes in order, verifying the cluster and release records before each one and stopping at the first
  * failure. It cannot be interrupted, because a half-applied plan is worse than a completed one.
  */
-export async function * runWrites(context: RecordWriteContext, initialOutcome: WriteOutcome): AsyncGenerator<TaskUpdate<WriteOutcome>, WriteRunResult, void> {
+export async function* runWrites(
+	context: RecordWriteContext,
+	initialOutcome: WriteOutcome,
+): AsyncGenerator<TaskUpdate<WriteOutcome>, WriteRunResult, void> {
 	const {session} = context;
 	const {plan} = initialOutcome;
 	let outcome: WriteOutcome = {...initialOutcome, phase: 'write'};
@@ -232,10 +286,20 @@ export async function * runWrites(context: RecordWriteContext, initialOutcome: W
 
 		yield {kind: 'partial', value: outcome};
 		const verified = await verifyBeforeWrite(session, plan, state.pinned);
-		const started = verified.ok ? await writeJournal(session, plan, {step: `write ${patch.object}`, result: 'started', reason: formatPatchForJournal(patch, session)}) : verified;
+		const started = verified.ok
+			? await writeJournal(session, plan, {
+					step: `write ${patch.object}`,
+					result: 'started',
+					reason: formatPatchForJournal(patch, session),
+				})
+			: verified;
 		const written = started.ok ? await applyPlannedWrite(context, patch, outcome, state) : started;
 		if (started.ok) {
-			await writeJournal(session, plan, {step: `write ${patch.object}`, result: written.ok ? 'done' : 'failed', reason: written.ok ? null : written.problem.code});
+			await writeJournal(session, plan, {
+				step: `write ${patch.object}`,
+				result: written.ok ? 'done' : 'failed',
+				reason: written.ok ? null : written.problem.code,
+			});
 		}
 
 		if (!written.ok) {
@@ -250,12 +314,20 @@ export async function * runWrites(context: RecordWriteContext, initialOutcome: W
 }
 
 /** Compares record metadata and the cluster identity to find changes that other clients made during our writes. */
-export const findChangesDuringWrites = async (session: Session, {plan}: WriteOutcome, pinned: ExpectedRecordVersions): Promise<Result<readonly string[]>> => {
-	const identity = await session.cluster?.identity(writeVerificationSignal) ?? fail('read-only', 'Cannot verify the writes without a cluster connection.');
+export const findChangesDuringWrites = async (
+	session: Session,
+	{plan}: WriteOutcome,
+	pinned: ExpectedRecordVersions,
+): Promise<Result<readonly string[]>> => {
+	const identity =
+		(await session.cluster?.identity(writeVerificationSignal)) ??
+		fail('read-only', 'Cannot verify the writes without a cluster connection.');
 	if (!identity.ok) {
 		return identity;
 	}
 
 	const currentRecords = await readCurrentRecordStates(session, plan, writeVerificationSignal);
-	return currentRecords.ok ? ok([...diffClusterIdentity(plan.cluster, identity.value), ...diffPinnedRecords(pinned, currentRecords.value)]) : currentRecords;
+	return currentRecords.ok
+		? ok([...diffClusterIdentity(plan.cluster, identity.value), ...diffPinnedRecords(pinned, currentRecords.value)])
+		: currentRecords;
 };

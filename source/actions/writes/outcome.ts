@@ -53,56 +53,100 @@ const isRecordPatchApplied = (patch: RecordPatch, history: History): boolean => 
 
 	const release = found?.record.decoded?.release ?? null;
 	const {body, labels} = splitRecordChanges(patch);
-	const json = release === null ? null : JSON.parse(release.json) as JsonValue;
-	return found !== undefined
-		&& body.every(({path, value}) => (resolveJsonPointer(json, toJsonPointer(path))?.value ?? null) === value)
-		&& Object.entries(labels).every(([key, value]) => found.record.object.labels[key] === value);
+	const json = release === null ? null : (JSON.parse(release.json) as JsonValue);
+	return (
+		found !== undefined &&
+		body.every(({path, value}) => (resolveJsonPointer(json, toJsonPointer(path))?.value ?? null) === value) &&
+		Object.entries(labels).every(([key, value]) => found.record.object.labels[key] === value)
+	);
 };
 
 /**
  * A terminating resource counts as deleted, since only finalizers keep it. A missing resource counts as patched if the
  * patch removed finalizers, which can delete it immediately.
  */
-const isResourcePatchApplied = (patch: ObjectPatch, current: JsonValue): boolean => patch.operation === 'delete'
-	? parseLiveObjectMetadata(current)?.uid !== patch.target.uid || getPendingDeletion(current) !== null
-	: (current === null ? patch.changes.length > 0 && patch.changes.every(({pointer}) => pointer === '/metadata/finalizers') : getPatchState(current, patch) === 'as-written');
+const isResourcePatchApplied = (patch: ObjectPatch, current: JsonValue): boolean =>
+	patch.operation === 'delete'
+		? parseLiveObjectMetadata(current)?.uid !== patch.target.uid || getPendingDeletion(current) !== null
+		: current === null
+			? patch.changes.length > 0 && patch.changes.every(({pointer}) => pointer === '/metadata/finalizers')
+			: getPatchState(current, patch) === 'as-written';
 
 /** Returns the addresses of records and resources that do not show the planned change when read back. */
 export const findUnappliedWrites = ({plan, after, targetsAfter}: WriteOutcome): readonly string[] => {
-	const patches = plan.steps.flatMap(({patch}) => patch === null ? [] : [patch]);
+	const patches = plan.steps.flatMap(({patch}) => (patch === null ? [] : [patch]));
 	// Only the last write to each resource is verified.
 	const last = new Map(patches.map(patch => [patch.object, patch])).values().toArray();
-	return last.filter(patch => patch.subject === 'record'
-		? after !== null && !isRecordPatchApplied(patch, after)
-		: targetsAfter !== null && !isResourcePatchApplied(patch, targetsAfter.get(patch.object) ?? null)).map(({object}) => object);
+	return last
+		.filter(patch =>
+			patch.subject === 'record'
+				? after !== null && !isRecordPatchApplied(patch, after)
+				: targetsAfter !== null && !isResourcePatchApplied(patch, targetsAfter.get(patch.object) ?? null),
+		)
+		.map(({object}) => object);
 };
 
 const describeWriteTargets = ({steps}: Plan): string => {
-	const subjects = new Set(steps.flatMap(({patch}) => patch === null ? [] : [patch.subject]));
-	return subjects.has('object') ? (subjects.has('record') ? 'release records and resources' : 'resources') : 'release records';
+	const subjects = new Set(steps.flatMap(({patch}) => (patch === null ? [] : [patch.subject])));
+	return subjects.has('object')
+		? subjects.has('record')
+			? 'release records and resources'
+			: 'resources'
+		: 'release records';
 };
 
 const hasRecordWrites = ({steps}: Plan): boolean => steps.some(({patch}) => patch?.subject === 'record');
 
-const describeTerminatingResources = ({plan, targetsAfter}: WriteOutcome): readonly string[] => plan.steps.flatMap(({patch}) => {
-	const current = patch?.subject === 'object' && patch.operation === 'delete' ? targetsAfter?.get(patch.object) ?? null : null;
-	const deletion = current === null ? null : getPendingDeletion(current);
-	return deletion === null ? [] : [`${patch!.object} is terminating${deletion.finalizers.length === 0 ? '' : ` and remains until ${deletion.finalizers.join(' and ')} ${deletion.finalizers.length === 1 ? 'is' : 'are'} removed`}.`];
-});
+const describeTerminatingResources = ({plan, targetsAfter}: WriteOutcome): readonly string[] =>
+	plan.steps.flatMap(({patch}) => {
+		const current =
+			patch?.subject === 'object' && patch.operation === 'delete'
+				? (targetsAfter?.get(patch.object) ?? null)
+				: null;
+		const deletion = current === null ? null : getPendingDeletion(current);
+		return deletion === null
+			? []
+			: [
+					`${patch!.object} is ` +
+						`terminating${deletion.finalizers.length === 0 ? '' : ` and remains until ${deletion.finalizers.join(' and ')} ${deletion.finalizers.length === 1 ? 'is' : 'are'} removed`}.`,
+				];
+	});
 
 export const describeCompletedWrites = (outcome: WriteOutcome): readonly string[] => {
 	const {plan, after, targetsAfter, strangers: concurrentWrites, backup, backupId} = outcome;
 	return [
-		...after === null ? ['The release records could not be read afterward.'] : (hasRecordWrites(plan) ? describeCurrentReleaseState(after) : []),
-		...targetsAfter === null ? ['The resources could not be read afterward.'] : [],
+		...(after === null
+			? ['The release records could not be read afterward.']
+			: hasRecordWrites(plan)
+				? describeCurrentReleaseState(after)
+				: []),
+		...(targetsAfter === null ? ['The resources could not be read afterward.'] : []),
 		...describeTerminatingResources(outcome),
 		...concurrentWrites.map(({what}) => what),
-		...backup === null || backupId === null ? [] : [`The original ${describeWriteTargets(plan)} are backed up in ${backup}. \`helm-triage undo ${backupId}\` restores them unless the release has changed since.`],
+		...(backup === null || backupId === null
+			? []
+			: [
+					`The original ${describeWriteTargets(plan)} are backed up in ${backup}. ` +
+						`\`helm-triage undo ${backupId}\` restores them unless the release has changed since.`,
+				]),
 	];
 };
 
-export const describeInterruptedWrites = ({plan, written, backup, backupId, after}: WriteOutcome): readonly string[] => [
-	written.length === 0 ? `No ${hasRecordWrites(plan) ? 'release record' : 'resource'} was changed.` : `Completed steps: ${written.join('; ')}.`,
-	...after === null || !hasRecordWrites(plan) ? [] : describeCurrentReleaseState(after),
-	...backup === null || backupId === null || written.length === 0 ? [] : [`The original ${describeWriteTargets(plan)} are backed up in ${backup}. \`helm-triage undo ${backupId}\` reverts the completed steps.`],
+export const describeInterruptedWrites = ({
+	plan,
+	written,
+	backup,
+	backupId,
+	after,
+}: WriteOutcome): readonly string[] => [
+	written.length === 0
+		? `No ${hasRecordWrites(plan) ? 'release record' : 'resource'} was changed.`
+		: `Completed steps: ${written.join('; ')}.`,
+	...(after === null || !hasRecordWrites(plan) ? [] : describeCurrentReleaseState(after)),
+	...(backup === null || backupId === null || written.length === 0
+		? []
+		: [
+				`The original ${describeWriteTargets(plan)} are backed up in ${backup}. ` +
+					`\`helm-triage undo ${backupId}\` reverts the completed steps.`,
+			]),
 ];

@@ -1,5 +1,12 @@
 import {parseLiveObjectMetadata, type StoredObject} from '../../kubernetes/object-metadata.ts';
-import type {ManagerReference, ObjectChange, ObjectPatch, PinnedResource, PlannedChange, PropagationPolicy} from '../../kubernetes/object-patch.ts';
+import type {
+	ManagerReference,
+	ObjectChange,
+	ObjectPatch,
+	PinnedResource,
+	PlannedChange,
+	PropagationPolicy,
+} from '../../kubernetes/object-patch.ts';
 import type {ObjectName} from '../../kubernetes/resource-name.ts';
 import {formatResourceAddress} from '../../manifest/address.ts';
 import type {Revision} from '../../release/history/types.ts';
@@ -16,33 +23,24 @@ import {toPlanBlocker, type Blocker} from '../preflight/blocker.ts';
 export const buildFieldChange = (live: JsonValue, keys: readonly string[], to: JsonValue): ObjectChange | null => {
 	const pointer = toJsonPointer(keys);
 	const from = resolveJsonPointer(live, pointer)?.value ?? null;
-	return isJsonEqual(from, to)
-		? null
-		: {
-			path: formatFieldPath(keys),
-			pointer,
-			from,
-			to,
-		};
+	return isJsonEqual(from, to) ? null : {path: formatFieldPath(keys), pointer, from, to};
 };
 
 /** Returns null for a resource without a UID or resourceVersion, such as one loaded from a file. */
-export const pinResource = ({apiVersion, kind, namespace, name}: ObjectName, live: JsonValue): PinnedResource | null => {
+export const pinResource = (
+	{apiVersion, kind, namespace, name}: ObjectName,
+	live: JsonValue,
+): PinnedResource | null => {
 	const {uid, resourceVersion} = parseLiveObjectMetadata(live) ?? {uid: null, resourceVersion: null};
-	return uid === null || resourceVersion === null
-		? null
-		: {
-			apiVersion,
-			kind,
-			namespace,
-			name,
-			uid,
-			resourceVersion,
-		};
+	return uid === null || resourceVersion === null ? null : {apiVersion, kind, namespace, name, uid, resourceVersion};
 };
 
 /** `disowned` lists the field managers to remove from `managedFieldsPointer`. */
-export const buildResourcePatch = (target: PinnedResource, changes: readonly ObjectChange[], disowned: readonly ManagerReference[] = []): ObjectPatch => ({
+export const buildResourcePatch = (
+	target: PinnedResource,
+	changes: readonly ObjectChange[],
+	disowned: readonly ManagerReference[] = [],
+): ObjectPatch => ({
 	subject: 'object',
 	object: formatResourceAddress(target),
 	operation: 'patch',
@@ -73,7 +71,12 @@ export const stripVolatileFields = (live: JsonValue): JsonValue => {
 	}
 
 	const {status: _, metadata = null, ...rest} = live;
-	const {resourceVersion: _version, managedFields: _entries, generation: _generation, ...kept} = isMapping(metadata) ? metadata : {};
+	const {
+		resourceVersion: _version,
+		managedFields: _entries,
+		generation: _generation,
+		...kept
+	} = isMapping(metadata) ? metadata : {};
 	return {...rest, metadata: kept};
 };
 
@@ -93,7 +96,11 @@ type PlannedWrites = {
 };
 
 /** Builds a plan that edits release records or live resources directly, without running Helm or hooks. */
-export const buildWritePlan = <A extends PlanAction>(action: A, context: WritePlanContext, {from, steps, blockers, notes, objects = []}: PlannedWrites): Plan & {readonly action: A} => ({
+export const buildWritePlan = <A extends PlanAction>(
+	action: A,
+	context: WritePlanContext,
+	{from, steps, blockers, notes, objects = []}: PlannedWrites,
+): Plan & {readonly action: A} => ({
 	...buildBasePlan(action, context.history.release, context, {
 		reasons: blockers.map(blocker => toPlanBlocker(blocker, context.acknowledge)),
 		steps,
@@ -110,7 +117,11 @@ export const buildWritePlan = <A extends PlanAction>(action: A, context: WritePl
 });
 
 /** Example: `Secret/NAMESPACE/NAME`. */
-export const formatRecordAddress = ({kind, namespace, name}: Pick<StoredObject, 'kind' | 'namespace' | 'name'>): string => `${kind}/${namespace ?? ''}/${name}`;
+export const formatRecordAddress = ({
+	kind,
+	namespace,
+	name,
+}: Pick<StoredObject, 'kind' | 'namespace' | 'name'>): string => `${kind}/${namespace ?? ''}/${name}`;
 
 export const getPatchRecordName = ({object}: Pick<RecordPatch, 'object'>): string => object.split('/').at(-1)!;
 
@@ -119,17 +130,20 @@ const descriptionPath = 'info.description';
 export const labelPathPrefix = 'metadata.labels.';
 
 /** Empty if the field already has the value. */
-export const diffRecordField = (path: string, from: JsonValue, to: JsonValue): readonly PlannedChange[] => from === to ? [] : [{path, from, to}];
+export const diffRecordField = (path: string, from: JsonValue, to: JsonValue): readonly PlannedChange[] =>
+	from === to ? [] : [{path, from, to}];
 
-export const buildRecordPatch = ({record}: Pick<Revision, 'record'>, changes: readonly PlannedChange[]): RecordPatch => ({
-	subject: 'record',
-	object: formatRecordAddress(record.object),
-	operation: 'patch',
-	changes,
-});
+export const buildRecordPatch = (
+	{record}: Pick<Revision, 'record'>,
+	changes: readonly PlannedChange[],
+): RecordPatch => ({subject: 'record', object: formatRecordAddress(record.object), operation: 'patch', changes});
 
 /** Changes the status in the payload and the label together. */
-export const buildStatusPatch = (revision: Revision, status: 'failed' | 'deployed' | 'superseded', description: string | null): RecordPatch => {
+export const buildStatusPatch = (
+	revision: Revision,
+	status: 'failed' | 'deployed' | 'superseded',
+	description: string | null,
+): RecordPatch => {
 	const release = revision.record.decoded?.release ?? null;
 	return buildRecordPatch(revision, [
 		...diffRecordField(statusPath, release?.status ?? null, status),
@@ -147,23 +161,42 @@ export const buildRecordDeletion = (revision: Revision): RecordPatch => ({
 
 /** Splits a patch into payload changes and label changes. */
 export const splitRecordChanges = ({changes}: RecordPatch): RecordChanges => ({
-	body: changes.filter(({path}) => !path.startsWith(labelPathPrefix)).map(({path, to}) => ({path: path.split('.'), value: to})),
-	labels: Object.fromEntries(changes.filter(({path}) => path.startsWith(labelPathPrefix)).map(({path, to}) => [path.slice(labelPathPrefix.length), typeof to === 'string' ? to : JSON.stringify(to)])),
+	body: changes
+		.filter(({path}) => !path.startsWith(labelPathPrefix))
+		.map(({path, to}) => ({path: path.split('.'), value: to})),
+	labels: Object.fromEntries(
+		changes
+			.filter(({path}) => path.startsWith(labelPathPrefix))
+			.map(({path, to}) => [
+				path.slice(labelPathPrefix.length),
+				typeof to === 'string' ? to : JSON.stringify(to),
+			]),
+	),
 });
 
-export const createRecordSizeBlocker = (name: string, bytes: number): Blocker => ({code: 'record-too-large', message: `The release record would be ${bytes} bytes, which exceeds the API server limit of 1048576.`, object: name});
+export const createRecordSizeBlocker = (name: string, bytes: number): Blocker => ({
+	code: 'record-too-large',
+	message: `The release record would be ${bytes} bytes, which exceeds the API server limit of 1048576.`,
+	object: name,
+});
 
 /** Reports release records that would exceed the API server's size limit after patching. */
-export const checkRecordSizes = (steps: readonly PlanStep[], records: readonly Revision[]): readonly Blocker[] => steps.flatMap(({patch}): Blocker[] => {
-	const target = records.find(({record}) => patch?.subject === 'record' && patch.operation === 'patch' && patch.object === formatRecordAddress(record.object));
-	const release = target?.record.decoded?.release ?? null;
-	if (patch?.subject !== 'record' || target === undefined || release === null) {
-		return [];
-	}
+export const checkRecordSizes = (steps: readonly PlanStep[], records: readonly Revision[]): readonly Blocker[] =>
+	steps.flatMap(({patch}): Blocker[] => {
+		const target = records.find(
+			({record}) =>
+				patch?.subject === 'record' &&
+				patch.operation === 'patch' &&
+				patch.object === formatRecordAddress(record.object),
+		);
+		const release = target?.record.decoded?.release ?? null;
+		if (patch?.subject !== 'record' || target === undefined || release === null) {
+			return [];
+		}
 
-	const rewritten = rewriteRecord({object: target.record.object, json: release.json}, splitRecordChanges(patch));
-	return rewritten.ok ? [] : [createRecordSizeBlocker(target.record.object.name, rewritten.bytes)];
-});
+		const rewritten = rewriteRecord({object: target.record.object, json: release.json}, splitRecordChanges(patch));
+		return rewritten.ok ? [] : [createRecordSizeBlocker(target.record.object.name, rewritten.bytes)];
+	});
 
 type StepDescription = Pick<PlanStep, 'title' | 'effect'> & Partial<Pick<PlanStep, 'precondition' | 'reverse'>>;
 
@@ -174,6 +207,10 @@ export const createWriteStep = (patch: PlannedPatch, {title, effect, ...descript
 	command: null,
 	patch,
 	effect,
-	precondition: description.precondition ?? 'the record still has the planned UID and resourceVersion; otherwise the API server rejects the write',
-	reverse: description.reverse ?? 'helm-triage undo restores the record from the backup unless the release has changed since',
+	precondition:
+		description.precondition ??
+		'the record still has the planned UID and resourceVersion; otherwise the API server rejects the write',
+	reverse:
+		description.reverse ??
+		'helm-triage undo restores the record from the backup unless the release has changed since',
 });

@@ -6,7 +6,17 @@ import type {Session} from '../../session/types.ts';
 import {fail, ok, type ExitCode, type Result} from '../../shared/result.ts';
 import type {Command, CommandContext} from '../command.ts';
 import {checkArgumentCount, resolveReleaseArgument, type ReleaseArgument} from '../parse/arguments.ts';
-import {findReleasePlanError, parseConfirmationOptions, planFlags, previewAndConfirmPlan, printPlanJson, promptForConfirmation, withActionSession, type ConfirmationOptions, type PlanPresenter} from './confirm.ts';
+import {
+	findReleasePlanError,
+	parseConfirmationOptions,
+	planFlags,
+	previewAndConfirmPlan,
+	printPlanJson,
+	promptForConfirmation,
+	withActionSession,
+	type ConfirmationOptions,
+	type PlanPresenter,
+} from './confirm.ts';
 import {showBackups, showRepairs, showUnlockOptions} from './listings.ts';
 import {formatPlanOutput, serializePlan} from './plan-output.ts';
 import {formatActionSummary, runActionWithProgress, serializeActionOutcome} from './progress.ts';
@@ -25,12 +35,18 @@ const actionListings: Readonly<Record<string, ActionListing>> = {
 	undo: {show: showBackups, missing: 'a backup', hint: '`helm-triage undo` lists the backups.'},
 };
 
-type ActionInvocation = ConfirmationOptions & {readonly release: ReleaseArgument; readonly request: ActionRequest | null};
+type ActionInvocation = ConfirmationOptions & {
+	readonly release: ReleaseArgument;
+	readonly request: ActionRequest | null;
+};
 
 const parseTarget = (action: Action, context: CommandContext): Result<ReleaseArgument> => {
 	const {target, maxPositionals = 0} = action;
 	if (target !== 'none') {
-		return resolveReleaseArgument(context, action, {maxPositionals: maxPositionals + 1, revisions: target === 'revision'});
+		return resolveReleaseArgument(context, action, {
+			maxPositionals: maxPositionals + 1,
+			revisions: target === 'revision',
+		});
 	}
 
 	// Only the plan will name the release. Until then, hints show a placeholder.
@@ -54,17 +70,35 @@ const parseInvocation = (action: Action, context: CommandContext): Result<Action
 	return options.ok ? ok({...options.value, release: release.value, request: request.value}) : options;
 };
 
-const showListing = async ({name, target}: Action, {release, confirmation, dryRun, acknowledge}: ActionInvocation, context: CommandContext): Promise<ExitCode> => {
+const showListing = async (
+	{name, target}: Action,
+	{release, confirmation, dryRun, acknowledge}: ActionInvocation,
+	context: CommandContext,
+): Promise<ExitCode> => {
 	const listing = actionListings[name];
 	const expectsPlan = confirmation !== null || dryRun || (target !== 'none' && acknowledge.length > 0);
 	return listing === undefined || expectsPlan
-		? context.output.problem(fail('usage', `Without ${listing?.missing ?? 'more arguments'} there is no plan to confirm.`, listing?.hint ?? `See \`helm-triage help ${name}\`.`).problem)
+		? context.output.problem(
+				fail(
+					'usage',
+					`Without ${listing?.missing ?? 'more arguments'} there is no plan to confirm.`,
+					listing?.hint ?? `See \`helm-triage help ${name}\`.`,
+				).problem,
+			)
 		: listing.show(context, release);
 };
 
-const planAndExecute = async (request: ActionRequest, invocation: ActionInvocation, session: Session, context: CommandContext): Promise<ExitCode> => {
+const planAndExecute = async (
+	request: ActionRequest,
+	invocation: ActionInvocation,
+	session: Session,
+	context: CommandContext,
+): Promise<ExitCode> => {
 	const {output, format, signal} = context;
-	const {release: {namespace, name}, acknowledge} = invocation;
+	const {
+		release: {namespace, name},
+		acknowledge,
+	} = invocation;
 	const action = getAction(request.kind);
 	const presenter: PlanPresenter<Plan> = {
 		text: (plan, options) => formatPlanOutput(plan, action.describePlan(plan).title, options),
@@ -73,13 +107,23 @@ const planAndExecute = async (request: ActionRequest, invocation: ActionInvocati
 		whyNot: findReleasePlanError,
 		ask: async (_, plan) => promptForConfirmation(context, plan, action.describePlan(plan).confirm),
 	};
-	const plan = await previewAndConfirmPlan(presenter, context, session, {...invocation, planning: planAction(session, request, {namespace, name, acknowledge}, signal)});
+	const plan = await previewAndConfirmPlan(presenter, context, session, {
+		...invocation,
+		planning: planAction(session, request, {namespace, name, acknowledge}, signal),
+	});
 	if (typeof plan === 'number') {
 		return plan;
 	}
 
-	const {result, last} = await runActionWithProgress(context, interruption => executeAction(session, request, plan, interruption));
-	printPlanJson(presenter, {plan, outcome: last === null ? null : serializeActionOutcome(last, output)}, session, context);
+	const {result, last} = await runActionWithProgress(context, interruption =>
+		executeAction(session, request, plan, interruption),
+	);
+	printPlanJson(
+		presenter,
+		{plan, outcome: last === null ? null : serializeActionOutcome(last, output)},
+		session,
+		context,
+	);
 	if (!result.ok) {
 		return output.problem(result.problem);
 	}
@@ -109,6 +153,8 @@ export const createActionCommand = (action: Action): Command => ({
 		const {request, release} = parsed.value;
 		return request === null
 			? showListing(action, parsed.value, context)
-			: withActionSession(context, parsed.value, release.name, async session => planAndExecute(request, parsed.value, session, context));
+			: withActionSession(context, parsed.value, release.name, async session =>
+					planAndExecute(request, parsed.value, session, context),
+				);
 	},
 });

@@ -17,7 +17,11 @@ type ConfirmationPrompt = {readonly what: SafeText; readonly text: string; reado
  * Shows each prompt in turn. `deed` completes the sentence "type X to …". Errors: `declined` on a mismatch,
  * `interrupted`.
  */
-export const runConfirmationPrompts = async ({ask, output, signal}: Pick<CommandContext, 'ask' | 'output' | 'signal'>, {where, activity: deed}: {readonly where: string; readonly activity: SafeText}, prompts: readonly ConfirmationPrompt[]): Promise<Result<null>> => {
+export const runConfirmationPrompts = async (
+	{ask, output, signal}: Pick<CommandContext, 'ask' | 'output' | 'signal'>,
+	{where, activity: deed}: {readonly where: string; readonly activity: SafeText},
+	prompts: readonly ConfirmationPrompt[],
+): Promise<Result<null>> => {
 	for (const {what: label, text, inputError: mismatchMessage} of prompts) {
 		const typed = await ask(safeText`${output.command(where)}: type ${label} to ${deed}:`);
 		if (signal.aborted) {
@@ -25,7 +29,12 @@ export const runConfirmationPrompts = async ({ask, output, signal}: Pick<Command
 		}
 
 		if (typed?.trim() !== text) {
-			return fail('declined', typed === null || typed.trim() === '' ? 'Not confirmed. Nothing was run.' : `${mismatchMessage} Nothing was run.`);
+			return fail(
+				'declined',
+				typed === null || typed.trim() === ''
+					? 'Not confirmed. Nothing was run.'
+					: `${mismatchMessage} Nothing was run.`,
+			);
 		}
 	}
 
@@ -52,15 +61,27 @@ export const parseConfirmation = ({flags}: Pick<CommandContext, 'flags'>): Resul
 	if (name === null) {
 		return digest === null && context === null
 			? ok(null)
-			: fail('usage', `--${digest === null ? 'confirm-context' : 'digest'} requires --confirm NAME.`, 'Get the digest with --dry-run, then pass --confirm NAME --digest DIGEST.');
+			: fail(
+					'usage',
+					`--${digest === null ? 'confirm-context' : 'digest'} requires --confirm NAME.`,
+					'Get the digest with --dry-run, then pass --confirm NAME --digest DIGEST.',
+				);
 	}
 
 	if (digest === null) {
-		return fail('usage', '--confirm requires the digest of the plan you reviewed.', 'Pass --digest DIGEST; --dry-run prints it.');
+		return fail(
+			'usage',
+			'--confirm requires the digest of the plan you reviewed.',
+			'Pass --digest DIGEST; --dry-run prints it.',
+		);
 	}
 
 	return digest.length < minDigestLength || !/^[0-9a-f]+$/iv.test(digest)
-		? fail('usage', `Invalid digest "${digest}": expected at least ${minDigestLength} hexadecimal characters.`, 'Get the digest with --dry-run.')
+		? fail(
+				'usage',
+				`Invalid digest "${digest}": expected at least ${minDigestLength} hexadecimal characters.`,
+				'Get the digest with --dry-run.',
+			)
 		: ok({name, digest, context});
 };
 
@@ -74,13 +95,26 @@ const parseAcknowledgedCodes = ({flags}: Pick<CommandContext, 'flags'>): Result<
 	}
 
 	const knownCodes: readonly string[] = blockerCodes;
-	return fail('usage', knownCodes.includes(invalidCode) ? `Blocker ${invalidCode} cannot be acknowledged: fix its cause instead.` : `Unknown blocker code "${invalidCode}".`, `Valid codes: ${validCodes.toSorted().join(', ')}.`);
+	return fail(
+		'usage',
+		knownCodes.includes(invalidCode)
+			? `Blocker ${invalidCode} cannot be acknowledged: fix its cause instead.`
+			: `Unknown blocker code "${invalidCode}".`,
+		`Valid codes: ${validCodes.toSorted().join(', ')}.`,
+	);
 };
 
 /** Verifies `--confirm-context`. `expected` is null unless the context is protected. Errors: `usage`. */
-export const checkConfirmedContext = (given: string | null, expected: string | null, location: string): Result<null> => expected === null || given === expected
-	? ok(null)
-	: fail('usage', given === null ? `${location} looks like production: its context must be confirmed too.` : `--confirm-context is "${given}", but the context is ${expected}.`, `Pass --confirm-context ${expected} if this is the intended cluster. Nothing was run.`);
+export const checkConfirmedContext = (given: string | null, expected: string | null, location: string): Result<null> =>
+	expected === null || given === expected
+		? ok(null)
+		: fail(
+				'usage',
+				given === null
+					? `${location} looks like production: its context must be confirmed too.`
+					: `--confirm-context is "${given}", but the context is ${expected}.`,
+				`Pass --confirm-context ${expected} if this is the intended cluster. Nothing was run.`,
+			);
 
 /**
  * Verifies the confirmation flags against the current plan. Errors: `usage` (wrong release or context), `moved` (digest
@@ -98,24 +132,40 @@ const checkConfirmation = ({name, digest, context}: Confirmation, plan: Plan): R
 
 	return matchesDigest(digest, plan.digest)
 		? ok(null)
-		: fail('moved', `The plan has changed since it was confirmed: its digest is now ${plan.digest.slice(0, minDigestLength)}.`, 'The cluster, release records, resources or flags differ. Review the new plan with --dry-run. Nothing was run.');
+		: fail(
+				'moved',
+				`The plan has changed since it was confirmed: its digest is now ${plan.digest.slice(0, minDigestLength)}.`,
+				'The cluster, release records, resources or flags differ. Review the new plan with --dry-run. Nothing was run.',
+			);
 };
 
 /**
  * Prompts for the names of the context (if protected), each paused GitOps owner and the release. Errors: `declined` on
  * a mismatch.
  */
-export const promptForConfirmation = async (context: Pick<CommandContext, 'ask' | 'output' | 'signal'>, plan: Plan, purpose: string): Promise<Result<null>> => {
-	const createNamePrompt = (subject: string, text: string): ConfirmationPrompt => ({what: safeText`the name of the ${context.output.text(subject)}`, text, inputError: `That is not the name of the ${subject}.`});
+export const promptForConfirmation = async (
+	context: Pick<CommandContext, 'ask' | 'output' | 'signal'>,
+	plan: Plan,
+	purpose: string,
+): Promise<Result<null>> => {
+	const createNamePrompt = (subject: string, text: string): ConfirmationPrompt => ({
+		what: safeText`the name of the ${context.output.text(subject)}`,
+		text,
+		inputError: `That is not the name of the ${subject}.`,
+	});
 	const protectedContext = getContextToConfirm(plan);
 	return runConfirmationPrompts(context, {where: plan.where, activity: context.output.line(purpose)}, [
-		...protectedContext === null ? [] : [createNamePrompt('context', protectedContext)],
+		...(protectedContext === null ? [] : [createNamePrompt('context', protectedContext)]),
 		...listOwnersToConfirm(plan).map(owner => createNamePrompt('owner that you paused', owner)),
 		createNamePrompt('release', plan.release.name),
 	]);
 };
 
-export type ConfirmationOptions = {readonly acknowledge: readonly string[]; readonly confirmation: Confirmation | null; readonly dryRun: boolean};
+export type ConfirmationOptions = {
+	readonly acknowledge: readonly string[];
+	readonly confirmation: Confirmation | null;
+	readonly dryRun: boolean;
+};
 
 /** Parses the flags that all actions share. Errors: `usage`. */
 export const parseConfirmationOptions = (context: Pick<CommandContext, 'flags'>): Result<ConfirmationOptions> => {
@@ -125,7 +175,13 @@ export const parseConfirmationOptions = (context: Pick<CommandContext, 'flags'>)
 	}
 
 	const confirmation = parseConfirmation(context);
-	return confirmation.ok ? ok({acknowledge: acknowledged.value, confirmation: confirmation.value, dryRun: context.flags.isSet('dry-run')}) : confirmation;
+	return confirmation.ok
+		? ok({
+				acknowledge: acknowledged.value,
+				confirmation: confirmation.value,
+				dryRun: context.flags.isSet('dry-run'),
+			})
+		: confirmation;
 };
 
 /** Flags shared by every command that changes the cluster. */
@@ -158,7 +214,12 @@ type PlanReviewRequest<P> = Pick<ConfirmationOptions, 'confirmation' | 'dryRun'>
 type PlanWithOutcome<P> = {readonly plan: P; readonly outcome: SafeJson};
 
 /** Prints the plan and its outcome if the output format is JSON. */
-export const printPlanJson = <P>({json}: Pick<PlanPresenter<P>, 'json'>, {plan, outcome}: PlanWithOutcome<P>, {redactor}: Pick<Session, 'redactor'>, {format, output}: Pick<CommandContext, 'format' | 'output'>): void => {
+export const printPlanJson = <P>(
+	{json}: Pick<PlanPresenter<P>, 'json'>,
+	{plan, outcome}: PlanWithOutcome<P>,
+	{redactor}: Pick<Session, 'redactor'>,
+	{format, output}: Pick<CommandContext, 'format' | 'output'>,
+): void => {
 	if (format === 'json') {
 		output.json({plan: json(plan, {output, redactor}), outcome});
 	}
@@ -168,7 +229,12 @@ export const printPlanJson = <P>({json}: Pick<PlanPresenter<P>, 'json'>, {plan, 
  * Builds, prints and confirms a plan. Returns the plan if it may run, or else an exit code. A dry run exits 3 if the
  * plan is blocked, otherwise 0.
  */
-export const previewAndConfirmPlan = async <P extends {readonly verdict: 'go' | 'stop'}>(presenter: PlanPresenter<P>, context: CommandContext, session: Session, {planning, confirmation, dryRun}: PlanReviewRequest<P>): Promise<P | ExitCode> => {
+export const previewAndConfirmPlan = async <P extends {readonly verdict: 'go' | 'stop'}>(
+	presenter: PlanPresenter<P>,
+	context: CommandContext,
+	session: Session,
+	{planning, confirmation, dryRun}: PlanReviewRequest<P>,
+): Promise<P | ExitCode> => {
 	const {output, format} = context;
 	const planned = await output.drain(planning);
 	if (!planned.ok) {
@@ -197,9 +263,18 @@ export const previewAndConfirmPlan = async <P extends {readonly verdict: 'go' | 
 };
 
 /** Returns an error if the plan needs an interactive confirmation but there is no terminal. */
-const findMissingTerminalError = ({canAsk, options}: Pick<CommandContext, 'canAsk' | 'options'>, {dryRun, confirmation}: Pick<ConfirmationOptions, 'dryRun' | 'confirmation'>, name: string): AppError | null => dryRun || confirmation !== null || canAsk || options.readOnly || options.from !== null
-	? null
-	: fail('no-terminal', 'Cannot prompt for confirmation without a terminal.', `Review the plan with --dry-run, then pass --confirm ${name} --digest DIGEST.`).problem;
+const findMissingTerminalError = (
+	{canAsk, options}: Pick<CommandContext, 'canAsk' | 'options'>,
+	{dryRun, confirmation}: Pick<ConfirmationOptions, 'dryRun' | 'confirmation'>,
+	name: string,
+): AppError | null =>
+	dryRun || confirmation !== null || canAsk || options.readOnly || options.from !== null
+		? null
+		: fail(
+				'no-terminal',
+				'Cannot prompt for confirmation without a terminal.',
+				`Review the plan with --dry-run, then pass --confirm ${name} --digest DIGEST.`,
+			).problem;
 
 /**
  * Returns the first error that prevents a plan from running, in this order: read-only session, missing or unsupported
@@ -207,7 +282,11 @@ const findMissingTerminalError = ({canAsk, options}: Pick<CommandContext, 'canAs
  * A stale plan is reported before blockers because the caller has not seen the new ones. A blocker's `label` is its
  * `--acknowledge` value.
  */
-export const findPlanError = ({unavailable, verdict}: Pick<Plan, 'unavailable' | 'verdict'>, blockers: ReadonlyArray<PlanBlocker & {readonly label: string}>, confirmationCheck: Result<null>): AppError | null => {
+export const findPlanError = (
+	{unavailable, verdict}: Pick<Plan, 'unavailable' | 'verdict'>,
+	blockers: ReadonlyArray<PlanBlocker & {readonly label: string}>,
+	confirmationCheck: Result<null>,
+): AppError | null => {
 	if (unavailable !== null) {
 		return fail('read-only', unavailable.message).problem;
 	}
@@ -227,21 +306,33 @@ export const findPlanError = ({unavailable, verdict}: Pick<Plan, 'unavailable' |
 
 	const labels = [...new Set(blockers.map(({label}) => label))];
 	const canAcknowledge = blockers.every(({acknowledge}) => acknowledge !== null);
-	return fail('plan-stopped', `The plan is blocked: ${labels.join(', ')}. Nothing was run.`, canAcknowledge ? `To accept the risk and proceed, pass ${labels.map(label => `--acknowledge ${label}`).join(' ')}` : null).problem;
+	return fail(
+		'plan-stopped',
+		`The plan is blocked: ${labels.join(', ')}. Nothing was run.`,
+		canAcknowledge
+			? `To accept the risk and proceed, pass ${labels.map(label => `--acknowledge ${label}`).join(' ')}`
+			: null,
+	).problem;
 };
 
 /** Returns the error that prevents a single-release plan from running, or null. */
-export const findReleasePlanError = (plan: Plan, confirmation: Confirmation | null): AppError | null => findPlanError(
-	plan,
-	getUnacknowledgedBlockers(plan).map(reason => ({...reason, label: reason.code})),
-	confirmation === null ? ok(null) : checkConfirmation(confirmation, plan),
-);
+export const findReleasePlanError = (plan: Plan, confirmation: Confirmation | null): AppError | null =>
+	findPlanError(
+		plan,
+		getUnacknowledgedBlockers(plan).map(reason => ({...reason, label: reason.code})),
+		confirmation === null ? ok(null) : checkConfirmation(confirmation, plan),
+	);
 
 /**
  * Opens a session and runs the action, but fails early if neither flags nor a terminal can confirm it. `confirmValue`
  * is the `--confirm` value that the error suggests.
  */
-export const withActionSession = async (context: CommandContext, options: Pick<ConfirmationOptions, 'dryRun' | 'confirmation'>, confirmValue: string, runAction: (session: Session) => Promise<ExitCode>): Promise<ExitCode> => {
+export const withActionSession = async (
+	context: CommandContext,
+	options: Pick<ConfirmationOptions, 'dryRun' | 'confirmation'>,
+	confirmValue: string,
+	runAction: (session: Session) => Promise<ExitCode>,
+): Promise<ExitCode> => {
 	const terminalError = findMissingTerminalError(context, options, confirmValue);
 	if (terminalError !== null) {
 		return context.output.problem(terminalError);

@@ -8,7 +8,14 @@ import type {Redactor} from '../../redact/types.ts';
 import {capitalizeSentence} from '../../shared/format.ts';
 import type {AsyncTask, TaskUpdate} from '../../shared/progress.ts';
 import type {AppError, Result} from '../../shared/result.ts';
-import {joinSafeText, repeatSafeText, safeLiteral, safeText, sliceSafeText, type SafeText} from '../../shared/safe-text.ts';
+import {
+	joinSafeText,
+	repeatSafeText,
+	safeLiteral,
+	safeText,
+	sliceSafeText,
+	type SafeText,
+} from '../../shared/safe-text.ts';
 import {indentLines, wrapText} from '../../shared/text-layout.ts';
 import type {CommandContext} from '../command.ts';
 import {colorize} from '../output/color.ts';
@@ -21,7 +28,8 @@ import {serializeActionOutcome} from './progress.ts';
 /** `last` is the most recent partial outcome, which is available even if the run failed. */
 type GroupRunResult = {readonly result: Result<GroupOutcome>; readonly last: GroupOutcome | null};
 
-const findRunningMember = (outcome: GroupOutcome | null): MemberOutcome | null => outcome?.members.find(({state}) => state === 'running') ?? null;
+const findRunningMember = (outcome: GroupOutcome | null): MemberOutcome | null =>
+	outcome?.members.find(({state}) => state === 'running') ?? null;
 
 /** Returns a function that prints what changed since its last call: releases that started, Helm output and results. */
 const createGroupProgressPrinter = ({output}: CommandContext): ((outcome: GroupOutcome) => void) => {
@@ -34,7 +42,9 @@ const createGroupProgressPrinter = ({output}: CommandContext): ((outcome: GroupO
 			const previousState = reportedStates.get(release) ?? 'waiting';
 			reportedStates.set(release, state);
 			if (previousState !== state && state === 'running') {
-				output.print(safeText`\n-- ${remaining.indexOf(release) + 1} of ${remaining.length}: ${output.text(release)} --`);
+				output.print(
+					safeText`\n-- ${remaining.indexOf(release) + 1} of ${remaining.length}: ${output.text(release)} --`,
+				);
 			}
 
 			const newLineCount = (outcome?.output.total ?? 0) - (printedLineCounts.get(release) ?? 0);
@@ -44,7 +54,9 @@ const createGroupProgressPrinter = ({output}: CommandContext): ((outcome: GroupO
 			}
 
 			if (previousState !== state && !['running', 'waiting', 'skipped'].includes(state)) {
-				output.print(safeText`${output.text(release)} ${output.line(describeMemberOutcome(member, plan.action))}`);
+				output.print(
+					safeText`${output.text(release)} ${output.line(describeMemberOutcome(member, plan.action))}`,
+				);
 			}
 		}
 	};
@@ -61,32 +73,43 @@ const getGroupProgress = (outcome: GroupOutcome): TaskUpdate<never> | null => {
 	const {watch} = memberOutcome ?? {watch: null};
 	return memberOutcome?.phase === 'watch' && watch !== null
 		? {
-			kind: 'progress',
-			what: `${release}: watching release records (seconds)`,
-			done: watch.passed,
-			total: watch.total,
-		}
+				kind: 'progress',
+				what: `${release}: watching release records (seconds)`,
+				done: watch.passed,
+				total: watch.total,
+			}
 		: {
-			kind: 'progress',
-			what: `${release} ${describeMemberOutcome(running, outcome.plan.action)}`,
-			done: 0,
-			total: null,
-		};
+				kind: 'progress',
+				what: `${release} ${describeMemberOutcome(running, outcome.plan.action)}`,
+				done: 0,
+				total: null,
+			};
 };
 
 /**
  * On Ctrl-C, asks whether to skip the remaining releases. The current release is allowed to finish.
  * Without a terminal, the answer is yes. A second Ctrl-C exits and leaves Helm running.
  */
-const confirmGroupStop = async ({ask, output, canAsk}: CommandContext, release: string, ended: AbortSignal): Promise<boolean> => {
+const confirmGroupStop = async (
+	{ask, output, canAsk}: CommandContext,
+	release: string,
+	ended: AbortSignal,
+): Promise<boolean> => {
 	const stopMessage = safeLiteral('No further releases will be started.');
 	if (!canAsk) {
 		output.remark(stopMessage);
 		return true;
 	}
 
-	output.remark(safeText`${output.text(release)} is in progress. Once its records are backed up, it will finish regardless of your answer.`);
-	const answer = await ask(safeLiteral('Type stop to skip the remaining releases, or press Enter to continue. Ctrl-C again exits and leaves Helm running:'), ended);
+	output.remark(
+		safeText`${output.text(release)} is in progress. Once its records are backed up, it will finish regardless of your answer.`,
+	);
+	const answer = await ask(
+		safeLiteral(
+			'Type stop to skip the remaining releases, or press Enter to continue. Ctrl-C again exits and leaves Helm running:',
+		),
+		ended,
+	);
 	const shouldStop = answer?.trim() === 'stop';
 	if (!ended.aborted) {
 		output.remark(shouldStop ? stopMessage : safeLiteral('Continuing.'));
@@ -96,13 +119,16 @@ const confirmGroupStop = async ({ask, output, canAsk}: CommandContext, release: 
 };
 
 /** Runs a group while printing progress and Helm output, and handles Ctrl-C. */
-export const runGroupWithProgress = async (context: CommandContext, run: (cancellation: AbortSignal) => AsyncTask<GroupOutcome>): Promise<GroupRunResult> => {
+export const runGroupWithProgress = async (
+	context: CommandContext,
+	run: (cancellation: AbortSignal) => AsyncTask<GroupOutcome>,
+): Promise<GroupRunResult> => {
 	const {output, format, signal} = context;
 	const cancellation = new AbortController();
 	const ended = new AbortController();
 	const printProgress = createGroupProgressPrinter(context);
 	let last: GroupOutcome | null = null;
-	const observeSteps = async function * (): AsyncTask<GroupOutcome> {
+	const observeSteps = async function* (): AsyncTask<GroupOutcome> {
 		const steps = run(cancellation.signal);
 		for (;;) {
 			const step = await steps.next();
@@ -129,7 +155,7 @@ export const runGroupWithProgress = async (context: CommandContext, run: (cancel
 
 	const onAbort = async (): Promise<void> => {
 		const running = findRunningMember(last);
-		if (running === null || await confirmGroupStop(context, running.release, ended.signal)) {
+		if (running === null || (await confirmGroupStop(context, running.release, ended.signal))) {
 			cancellation.abort();
 		}
 	};
@@ -151,9 +177,13 @@ export const runGroupWithProgress = async (context: CommandContext, run: (cancel
 
 type RenderContext = {readonly output: Output; readonly redactor: Redactor};
 
-const sanitizeOptionalText = (text: string | null, output: Output): SafeJson => text === null ? null : output.text(text);
+const sanitizeOptionalText = (text: string | null, output: Output): SafeJson =>
+	text === null ? null : output.text(text);
 
-const serializeGroupMember = ({reference, after, named, from, to, skip, reasons, plan}: GroupMember, renderContext: RenderContext): SafeJson => {
+const serializeGroupMember = (
+	{reference, after, named, from, to, skip, reasons, plan}: GroupMember,
+	renderContext: RenderContext,
+): SafeJson => {
 	const {output} = renderContext;
 	return {
 		release: serializeReleaseReference(reference, output),
@@ -171,7 +201,10 @@ const serializeGroupMember = ({reference, after, named, from, to, skip, reasons,
  * The documented JSON format of a group plan. `releases` is in execution order; a skipped release has a `skip` reason
  * and a null `plan`. `confirm` and `confirmContext` are the values that confirm the plan.
  */
-export const serializeGroupPlan = ({action, members, digest, verdict, confirm, context, owners, notes, unavailable, resumes}: GroupPlan, renderContext: RenderContext): SafeJson => {
+export const serializeGroupPlan = (
+	{action, members, digest, verdict, confirm, context, owners, notes, unavailable, resumes}: GroupPlan,
+	renderContext: RenderContext,
+): SafeJson => {
 	const {output} = renderContext;
 	return {
 		action: output.name(action),
@@ -187,9 +220,17 @@ export const serializeGroupPlan = ({action, members, digest, verdict, confirm, c
 	};
 };
 
-const serializeMemberError = ({code, message, hint}: AppError, output: Output): SafeJson => ({code: safeLiteral(code), message: output.text(message), hint: sanitizeOptionalText(hint, output)});
+const serializeMemberError = ({code, message, hint}: AppError, output: Output): SafeJson => ({
+	code: safeLiteral(code),
+	message: output.text(message),
+	hint: sanitizeOptionalText(hint, output),
+});
 
-const serializeMemberOutcome = ({state, why, problem, outcome}: MemberOutcome, {reference}: GroupMember, output: Output): SafeJson => ({
+const serializeMemberOutcome = (
+	{state, why, problem, outcome}: MemberOutcome,
+	{reference}: GroupMember,
+	output: Output,
+): SafeJson => ({
 	release: serializeReleaseReference(reference, output),
 	state: safeLiteral(state),
 	why: sanitizeOptionalText(why, output),
@@ -222,26 +263,41 @@ const buildVerdictCell = ({skip, reasons}: GroupMember) => {
 		return createTableCell(safeLiteral('skipped'), 'quiet');
 	}
 
-	return getUnacknowledgedBlockers({reasons}).length > 0 ? createTableCell(safeLiteral('stop'), 'bad') : createTableCell(safeLiteral('go'), 'good');
+	return getUnacknowledgedBlockers({reasons}).length > 0
+		? createTableCell(safeLiteral('stop'), 'bad')
+		: createTableCell(safeLiteral('go'), 'good');
 };
 
-const formatExecutionOrder = async (plan: GroupPlan, output: Output): Promise<SafeText> => formatTerminalTable(groupColumns, plan.members.map((member, index) => [
-	createTableCell(safeText`${index + 1}`),
-	createTableCell(output.text(member.release), 'strong'),
-	createTableCell(output.line(describeMemberPlan(member, plan))),
-	buildVerdictCell(member),
-	createTableCell(member.after.length === 0 ? unknownMarker : output.line(member.after.join(', '))),
-]), output);
+const formatExecutionOrder = async (plan: GroupPlan, output: Output): Promise<SafeText> =>
+	formatTerminalTable(
+		groupColumns,
+		plan.members.map((member, index) => [
+			createTableCell(safeText`${index + 1}`),
+			createTableCell(output.text(member.release), 'strong'),
+			createTableCell(output.line(describeMemberPlan(member, plan))),
+			buildVerdictCell(member),
+			createTableCell(member.after.length === 0 ? unknownMarker : output.line(member.after.join(', '))),
+		]),
+		output,
+	);
 
-const formatMemberBlocker = ({release}: GroupMember, {code, message, object, acknowledge, acknowledged}: PlanBlocker, output: Output): readonly SafeText[] => [
+const formatMemberBlocker = (
+	{release}: GroupMember,
+	{code, message, object, acknowledge, acknowledged}: PlanBlocker,
+	output: Output,
+): readonly SafeText[] => [
 	safeText`  ${output.text(release)} ${output.name(code)}${object === null ? safeLiteral('') : safeText`: ${output.text(object)}`}${safeLiteral(acknowledged ? ' (acknowledged)' : '')}`,
 	...indentLines(wrapText(output.text(message), getPlanWidth(output) - 4), fourSpaces),
-	...acknowledge === null || acknowledged ? [] : [safeText`    Override with --acknowledge ${output.text(release)}:${output.name(acknowledge)}`],
+	...(acknowledge === null || acknowledged
+		? []
+		: [safeText`    Override with --acknowledge ${output.text(release)}:${output.name(acknowledge)}`]),
 ];
 
-const formatOptionalSection = (title: SafeText, lines: readonly SafeText[]): readonly SafeText[] => lines.length === 0 ? [] : [joinSafeText([title, ...lines], newline)];
+const formatOptionalSection = (title: SafeText, lines: readonly SafeText[]): readonly SafeText[] =>
+	lines.length === 0 ? [] : [joinSafeText([title, ...lines], newline)];
 
-const formatGroupNotes = (notes: readonly string[], output: Output): readonly SafeText[] => notes.flatMap(note => indentLines(wrapText(output.text(note), getPlanWidth(output) - 2)));
+const formatGroupNotes = (notes: readonly string[], output: Output): readonly SafeText[] =>
+	notes.flatMap(note => indentLines(wrapText(output.text(note), getPlanWidth(output) - 2)));
 
 /**
  * Summarizes the cluster, action, release order and blockers. It is printed last so that it is visible at the
@@ -250,33 +306,70 @@ const formatGroupNotes = (notes: readonly string[], output: Output): readonly Sa
 const formatGroupSummary = async (plan: GroupPlan, output: Output): Promise<SafeText> => {
 	const {action, verdict, members, digest, notes, unavailable, where, confirm} = plan;
 	const remaining = getRemainingMembers(plan);
-	const title = remaining.length === 0
-		? safeLiteral('Nothing left to do')
-		: safeText`${output.line(capitalizeSentence(getGroupSupport(action).verb.base))} ${output.text(confirm)}: ${safeLiteral(verdict === 'go' ? 'GO' : 'STOP')}`;
-	return joinSafeText([
-		joinSafeText([
-			output.command(where),
-			output.color && remaining.length > 0 ? colorize(title, verdict === 'go' ? 'good' : 'bad') : title,
-			safeText`digest ${sliceSafeText(output.name(digest), 0, minDigestLength)}`,
-		], newline),
-		await formatExecutionOrder(plan, output),
-		...formatOptionalSection(safeLiteral('Skipped'), members.filter(({skip}) => skip !== null).flatMap(({release, skip}) => indentLines(wrapText(safeText`${output.text(release)}: ${output.text(skip!)}`, getPlanWidth(output) - 2)))),
-		...formatOptionalSection(safeLiteral(verdict === 'go' ? 'Acknowledged' : 'Blockers'), remaining.flatMap(member => member.reasons.flatMap(reason => formatMemberBlocker(member, reason, output)))),
-		...formatOptionalSection(safeLiteral('Note'), formatGroupNotes(notes, output)),
-		...unavailable === null ? [] : [joinSafeText(wrapText(output.text(unavailable.message), getPlanWidth(output)), newline)],
-	], safeLiteral('\n\n'));
+	const title =
+		remaining.length === 0
+			? safeLiteral('Nothing left to do')
+			: safeText`${output.line(capitalizeSentence(getGroupSupport(action).verb.base))} ${output.text(confirm)}: ${safeLiteral(verdict === 'go' ? 'GO' : 'STOP')}`;
+	return joinSafeText(
+		[
+			joinSafeText(
+				[
+					output.command(where),
+					output.color && remaining.length > 0 ? colorize(title, verdict === 'go' ? 'good' : 'bad') : title,
+					safeText`digest ${sliceSafeText(output.name(digest), 0, minDigestLength)}`,
+				],
+				newline,
+			),
+			await formatExecutionOrder(plan, output),
+			...formatOptionalSection(
+				safeLiteral('Skipped'),
+				members
+					.filter(({skip}) => skip !== null)
+					.flatMap(({release, skip}) =>
+						indentLines(
+							wrapText(
+								safeText`${output.text(release)}: ${output.text(skip!)}`,
+								getPlanWidth(output) - 2,
+							),
+						),
+					),
+			),
+			...formatOptionalSection(
+				safeLiteral(verdict === 'go' ? 'Acknowledged' : 'Blockers'),
+				remaining.flatMap(member =>
+					member.reasons.flatMap(reason => formatMemberBlocker(member, reason, output)),
+				),
+			),
+			...formatOptionalSection(safeLiteral('Note'), formatGroupNotes(notes, output)),
+			...(unavailable === null
+				? []
+				: [joinSafeText(wrapText(output.text(unavailable.message), getPlanWidth(output)), newline)]),
+		],
+		safeLiteral('\n\n'),
+	);
 };
 
 /** Formats each release's full plan in execution order, followed by the group summary. */
 export const formatGroupPlan = async (plan: GroupPlan, {output, redactor}: TextRenderContext): Promise<SafeText> => {
 	const remaining = getRemainingMembers(plan);
-	return joinSafeText([
-		...remaining.flatMap((member, index) => member.plan === null
-			? []
-			: [safeText`-- ${index + 1} of ${remaining.length}: ${output.text(member.release)} --\n${formatPlanOutput(member.plan, getAction(plan.action).describePlan(member.plan).title, {output, redactor})}`]),
-		await formatGroupSummary(plan, output),
-	], safeLiteral('\n\n'));
+	return joinSafeText(
+		[
+			...remaining.flatMap((member, index) =>
+				member.plan === null
+					? []
+					: [
+							safeText`-- ${index + 1} of ${remaining.length}: ${output.text(member.release)} --\n${formatPlanOutput(member.plan, getAction(plan.action).describePlan(member.plan).title, {output, redactor})}`,
+						],
+			),
+			await formatGroupSummary(plan, output),
+		],
+		safeLiteral('\n\n'),
+	);
 };
 
 /** Formats one result line per release. */
-export const formatGroupOutcome = (outcome: GroupOutcome, output: Output): SafeText => joinSafeText(describeGroupOutcome(outcome).flatMap(fact => wrapText(output.line(fact), getPlanWidth(output))), newline);
+export const formatGroupOutcome = (outcome: GroupOutcome, output: Output): SafeText =>
+	joinSafeText(
+		describeGroupOutcome(outcome).flatMap(fact => wrapText(output.line(fact), getPlanWidth(output))),
+		newline,
+	);

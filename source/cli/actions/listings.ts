@@ -3,7 +3,14 @@ import {listBackupSummaries, type BackupSummary} from '../../actions/undo/backup
 import type {RuleId} from '../../explain/types.ts';
 import {quoteCommand} from '../../helm/command.ts';
 import type {ExitCode} from '../../shared/result.ts';
-import {formatSafeNumber, joinSafeText, repeatSafeText, safeLiteral, safeText, type SafeText} from '../../shared/safe-text.ts';
+import {
+	formatSafeNumber,
+	joinSafeText,
+	repeatSafeText,
+	safeLiteral,
+	safeText,
+	type SafeText,
+} from '../../shared/safe-text.ts';
 import {indentLines, wrapText} from '../../shared/text-layout.ts';
 import {triageRelease} from '../../triage/collect.ts';
 import type {RepairSuggestion} from '../../triage/repairs/offer.ts';
@@ -18,22 +25,32 @@ import {getPlanWidth} from './plan-output.ts';
 
 const fourSpaces = repeatSafeText(safeLiteral(' '), 4);
 
-const formatRepairOption = ({fix, title, risk, evidence, effect, command, needs}: RepairSuggestion, output: Output): SafeText => {
-	const wrapDetail = (text: SafeText): readonly SafeText[] => indentLines(wrapText(text, getPlanWidth(output) - 4), fourSpaces);
-	return joinSafeText([
-		safeText`${output.text(title)} (${output.name(fix)}, risk ${safeLiteral(risk)})`,
-		...command === null ? [] : [safeText`    ${output.command(quoteCommand(command))}`],
-		...needs === null ? [] : wrapDetail(safeText`needs: ${output.text(needs)}`),
-		...evidence.flatMap(item => wrapDetail(safeText`evidence: ${output.text(item)}`)),
-		...wrapDetail(output.text(effect)),
-	], safeLiteral('\n'));
+const formatRepairOption = (
+	{fix, title, risk, evidence, effect, command, needs}: RepairSuggestion,
+	output: Output,
+): SafeText => {
+	const wrapDetail = (text: SafeText): readonly SafeText[] =>
+		indentLines(wrapText(text, getPlanWidth(output) - 4), fourSpaces);
+	return joinSafeText(
+		[
+			safeText`${output.text(title)} (${output.name(fix)}, risk ${safeLiteral(risk)})`,
+			...(command === null ? [] : [safeText`    ${output.command(quoteCommand(command))}`]),
+			...(needs === null ? [] : wrapDetail(safeText`needs: ${output.text(needs)}`)),
+			...evidence.flatMap(item => wrapDetail(safeText`evidence: ${output.text(item)}`)),
+			...wrapDetail(output.text(effect)),
+		],
+		safeLiteral('\n'),
+	);
 };
 
 /**
  * The documented JSON format of a repair option. `command` is a shell command line; if it is null, `needs` explains
  * what is missing.
  */
-const serializeRepairOption = ({fix, title, risk, evidence, effect, command, needs}: RepairSuggestion, output: Output): SafeJson => ({
+const serializeRepairOption = (
+	{fix, title, risk, evidence, effect, command, needs}: RepairSuggestion,
+	output: Output,
+): SafeJson => ({
 	fix: output.name(fix),
 	title: output.text(title),
 	risk: safeLiteral(risk),
@@ -44,7 +61,10 @@ const serializeRepairOption = ({fix, title, risk, evidence, effect, command, nee
 });
 
 /** Lists the available repairs without changing anything. Exits 3 if there are any. */
-export const showRepairs = async ({output, open, format, signal}: CommandContext, {namespace, name}: ReleaseArgument): Promise<ExitCode> => {
+export const showRepairs = async (
+	{output, open, format, signal}: CommandContext,
+	{namespace, name}: ReleaseArgument,
+): Promise<ExitCode> => {
 	const session = await open();
 	if (!session.ok) {
 		return output.problem(session.problem);
@@ -57,11 +77,22 @@ export const showRepairs = async ({output, open, format, signal}: CommandContext
 
 	const {release, offers: repairs} = result.value;
 	if (format === 'json') {
-		output.json({release: serializeReleaseReference(release, output), repairs: repairs.map(repair => serializeRepairOption(repair, output))});
+		output.json({
+			release: serializeReleaseReference(release, output),
+			repairs: repairs.map(repair => serializeRepairOption(repair, output)),
+		});
 	} else {
-		output.print(repairs.length === 0
-			? safeText`${formatReleaseReference(release, output)}: no repairs are available for its release records. Run \`helm-triage triage\` to diagnose the release.`
-			: joinSafeText([formatReleaseReference(release, output), ...repairs.map(repair => formatRepairOption(repair, output))], safeLiteral('\n\n')));
+		output.print(
+			repairs.length === 0
+				? safeText`${formatReleaseReference(release, output)}: no repairs are available for its release records. Run \`helm-triage triage\` to diagnose the release.`
+				: joinSafeText(
+						[
+							formatReleaseReference(release, output),
+							...repairs.map(repair => formatRepairOption(repair, output)),
+						],
+						safeLiteral('\n\n'),
+					),
+		);
 	}
 
 	return repairs.length === 0 ? 0 : 3;
@@ -77,23 +108,49 @@ const backupColumns = [
 
 const unknownPlaceholder = safeLiteral('·');
 
-const describeRestorability = ({plan}: BackupSummary): SafeText => plan === null ? safeLiteral('manually: the saved plan is unreadable') : safeLiteral(plan.writes.length === 0 ? 'no: Helm made the changes' : 'if the records have not changed since');
+const describeRestorability = ({plan}: BackupSummary): SafeText =>
+	plan === null
+		? safeLiteral('manually: the saved plan is unreadable')
+		: safeLiteral(plan.writes.length === 0 ? 'no: Helm made the changes' : 'if the records have not changed since');
 
-const formatBackupTable = async (backups: readonly BackupSummary[], output: Output): Promise<SafeText> => backups.length === 0
-	? safeLiteral('No backups found: helm-triage has made no changes from this machine.')
-	: joinSafeText([await formatTerminalTable(backupColumns, backups.map(backup => [
-		createTableCell(output.command(backup.id), 'strong'),
-		createTableCell(backup.plan === null ? unknownPlaceholder : output.name(`${backup.plan.release.namespace}/${backup.plan.release.name}`)),
-		createTableCell(formatSafeNumber(backup.records)),
-		createTableCell(backup.plan === null ? unknownPlaceholder : output.name(backup.plan.action)),
-		createTableCell(describeRestorability(backup)),
-	]), output)], safeLiteral('\n'));
+const formatBackupTable = async (backups: readonly BackupSummary[], output: Output): Promise<SafeText> =>
+	backups.length === 0
+		? safeLiteral('No backups found: helm-triage has made no changes from this machine.')
+		: joinSafeText(
+				[
+					await formatTerminalTable(
+						backupColumns,
+						backups.map(backup => [
+							createTableCell(output.command(backup.id), 'strong'),
+							createTableCell(
+								backup.plan === null
+									? unknownPlaceholder
+									: output.name(`${backup.plan.release.namespace}/${backup.plan.release.name}`),
+							),
+							createTableCell(formatSafeNumber(backup.records)),
+							createTableCell(
+								backup.plan === null ? unknownPlaceholder : output.name(backup.plan.action),
+							),
+							createTableCell(describeRestorability(backup)),
+						]),
+						output,
+					),
+				],
+				safeLiteral('\n'),
+			);
 
 const serializeBackups = (backups: readonly BackupSummary[], output: Output): SafeJson => ({
 	backups: backups.map(({id, plan, records}) => ({
 		id: output.command(id),
 		action: plan === null ? null : output.name(plan.action),
-		release: plan === null ? null : {namespace: output.name(plan.release.namespace), name: output.name(plan.release.name), driver: output.name(plan.release.driver)},
+		release:
+			plan === null
+				? null
+				: {
+						namespace: output.name(plan.release.namespace),
+						name: output.name(plan.release.name),
+						driver: output.name(plan.release.driver),
+					},
 		context: typeof plan?.cluster.context === 'string' ? output.command(plan.cluster.context) : null,
 		records,
 		writes: plan === null ? null : plan.writes.map(({object}) => output.text(object)),
@@ -117,16 +174,29 @@ export const showBackups = async ({output, open, format}: CommandContext): Promi
 };
 
 /** Rules about a lock, or about a release record that blocks the next revision. */
-const lockRuleIds: ReadonlySet<RuleId> = new Set(['operation-in-progress', 'stale-upgrade-lock', 'first-install-stuck', 'pending-rollback', 'final-write-lost', 'removed-api', 'corrupt-record']);
+const lockRuleIds: ReadonlySet<RuleId> = new Set([
+	'operation-in-progress',
+	'stale-upgrade-lock',
+	'first-install-stuck',
+	'pending-rollback',
+	'final-write-lost',
+	'removed-api',
+	'corrupt-record',
+]);
 
 const filterLockFindings = (triage: Triage): Triage => {
 	const findings = triage.findings.filter(({row: ruleId}) => lockRuleIds.has(ruleId));
-	const isOffered = findings.some(({options}) => options.some(({id, command}) => id === triage.recommended?.id && command === triage.recommended.command));
+	const isOffered = findings.some(({options}) =>
+		options.some(({id, command}) => id === triage.recommended?.id && command === triage.recommended.command),
+	);
 	return {...triage, findings, recommended: isOffered ? triage.recommended : null};
 };
 
 /** Prints only the lock-related findings of `triage`. Exits 3 if one needs attention. */
-export const showUnlockOptions = async (context: CommandContext, {namespace, name}: ReleaseArgument): Promise<ExitCode> => {
+export const showUnlockOptions = async (
+	context: CommandContext,
+	{namespace, name}: ReleaseArgument,
+): Promise<ExitCode> => {
 	const {output, open, format, signal} = context;
 	const session = await open();
 	if (!session.ok) {
@@ -143,7 +213,11 @@ export const showUnlockOptions = async (context: CommandContext, {namespace, nam
 	if (format === 'json') {
 		output.json(serializeTriage(triage, output, runbook));
 	} else {
-		output.print(triage.findings.length === 0 ? safeText`${formatReleaseReference(triage.release, output)} is not locked, and no release record blocks the next revision.` : formatTriage(triage, output, runbook));
+		output.print(
+			triage.findings.length === 0
+				? safeText`${formatReleaseReference(triage.release, output)} is not locked, and no release record blocks the next revision.`
+				: formatTriage(triage, output, runbook),
+		);
 	}
 
 	return triage.findings.some(({severity}) => severity !== 'info') ? 3 : 0;

@@ -1,15 +1,34 @@
 import {minDigestLength} from '../../actions/plan/build.ts';
-import {formatManifestChange, formatPlannedFields, redactPlannedChange, redactPlannedResource, summarizePlannedResources} from '../../actions/plan/format.ts';
+import {
+	formatManifestChange,
+	formatPlannedFields,
+	redactPlannedChange,
+	redactPlannedResource,
+	summarizePlannedResources,
+} from '../../actions/plan/format.ts';
 import {formatPlanPolicy, getPolicyOperation} from '../../actions/plan/policy.ts';
 import type {Plan, PlanBlocker, PlannedObject, PlanStep} from '../../actions/plan/types.ts';
 import {formatPolicySource} from '../../config/describe-policy.ts';
-import {settingsByOperation, type Policy, type PolicyOperation, type PolicySetting, type PolicySettingName} from '../../config/policy.ts';
+import {
+	settingsByOperation,
+	type Policy,
+	type PolicyOperation,
+	type PolicySetting,
+	type PolicySettingName,
+} from '../../config/policy.ts';
 import {quoteCommand} from '../../helm/command.ts';
 import type {Redactor} from '../../redact/types.ts';
 import type {PlannedPatch} from '../../release/storage/types.ts';
 import {formatFieldPath} from '../../shared/field-path.ts';
 import type {JsonValue} from '../../shared/json.ts';
-import {joinSafeText, repeatSafeText, safeLiteral, safeText, sliceSafeText, type SafeText} from '../../shared/safe-text.ts';
+import {
+	joinSafeText,
+	repeatSafeText,
+	safeLiteral,
+	safeText,
+	sliceSafeText,
+	type SafeText,
+} from '../../shared/safe-text.ts';
 import {indentLines, wrapText} from '../../shared/text-layout.ts';
 import {serializeFieldManager} from '../commands/drift.ts';
 import {colorize, renderStyledLines} from '../output/color.ts';
@@ -17,7 +36,10 @@ import {serializeReleaseReference} from '../output/json.ts';
 import {toSafeJson, type Output, type SafeJson} from '../output/output.ts';
 
 /** `acknowledge` is null if the blocker cannot be overridden. */
-export const serializeBlocker = ({code, message, object, acknowledge, acknowledged}: PlanBlocker, output: Output): SafeJson => ({
+export const serializeBlocker = (
+	{code, message, object, acknowledge, acknowledged}: PlanBlocker,
+	output: Output,
+): SafeJson => ({
 	code: output.name(code),
 	message: output.text(message),
 	object: object === null ? null : output.text(object),
@@ -29,7 +51,10 @@ export const serializeBlocker = ({code, message, object, acknowledge, acknowledg
  * A patch that helm-triage applies itself. Its values are redacted as text, because a record body is not a Kubernetes
  * resource.
  */
-const serializePlannedPatch = ({object, operation, changes}: PlannedPatch, {output, redactor}: RenderContext): SafeJson => ({
+const serializePlannedPatch = (
+	{object, operation, changes}: PlannedPatch,
+	{output, redactor}: RenderContext,
+): SafeJson => ({
 	object: output.text(object),
 	operation: safeLiteral(operation),
 	changes: changes.map(change => {
@@ -38,7 +63,10 @@ const serializePlannedPatch = ({object, operation, changes}: PlannedPatch, {outp
 	}),
 });
 
-const serializePlanStep = ({id, title, command, patch, effect, precondition, reverse}: PlanStep, {output, redactor}: RenderContext): SafeJson => ({
+const serializePlanStep = (
+	{id, title, command, patch, effect, precondition, reverse}: PlanStep,
+	{output, redactor}: RenderContext,
+): SafeJson => ({
 	id: safeLiteral(id),
 	title: output.text(title),
 	command: command === null ? null : output.command(quoteCommand(command)),
@@ -51,7 +79,11 @@ const serializePlanStep = ({id, title, command, patch, effect, precondition, rev
 const serializePlannedResource = (object: PlannedObject, {output, redactor}: RenderContext): SafeJson => {
 	const {address, change, why, fields, refusal, owner, uid} = object;
 	const sides = redactPlannedResource(redactor, object);
-	const serializeField = (side: 'live' | 'stored', path: Parameters<typeof sides.live>[0], value: JsonValue): SafeJson => toSafeJson(sides[side](path, value), output.text);
+	const serializeField = (
+		side: 'live' | 'stored',
+		path: Parameters<typeof sides.live>[0],
+		value: JsonValue,
+	): SafeJson => toSafeJson(sides[side](path, value), output.text);
 	return {
 		address: output.text(address),
 		change: safeLiteral(change),
@@ -71,7 +103,10 @@ const serializePlannedResource = (object: PlannedObject, {output, redactor}: Ren
 	};
 };
 
-const serializePolicySetting = ({value, source}: PolicySetting<boolean | number | string>, output: Output): SafeJson => ({
+const serializePolicySetting = (
+	{value, source}: PolicySetting<boolean | number | string>,
+	output: Output,
+): SafeJson => ({
 	value: typeof value === 'string' ? output.name(value) : value,
 	source: safeLiteral(source.kind),
 	from: source.kind === 'built-in' ? null : output.text(formatPolicySource(source)),
@@ -80,7 +115,12 @@ const serializePolicySetting = ({value, source}: PolicySetting<boolean | number 
 /** Settings that the operation does not have are null. */
 const serializePolicy = (policy: Policy, operation: PolicyOperation, output: Output): SafeJson => {
 	const applicableSettings: readonly PolicySettingName[] = settingsByOperation[operation];
-	return Object.fromEntries(settingsByOperation.rollback.map(name => [name, applicableSettings.includes(name) ? serializePolicySetting(policy[name], output) : null]));
+	return Object.fromEntries(
+		settingsByOperation.rollback.map(name => [
+			name,
+			applicableSettings.includes(name) ? serializePolicySetting(policy[name], output) : null,
+		]),
+	);
 };
 
 type RenderContext = {readonly output: Output; readonly redactor: Redactor};
@@ -91,7 +131,26 @@ type RenderContext = {readonly output: Output; readonly redactor: Redactor};
  */
 export const serializePlan = (plan: Plan, context: RenderContext): SafeJson => {
 	const {output} = context;
-	const {action, release, from, to, cluster, digest, verdict, reasons, unavailable, steps, objects, hooks, prunes, method, images, policy, notes, protectedContext} = plan;
+	const {
+		action,
+		release,
+		from,
+		to,
+		cluster,
+		digest,
+		verdict,
+		reasons,
+		unavailable,
+		steps,
+		objects,
+		hooks,
+		prunes,
+		method,
+		images,
+		policy,
+		notes,
+		protectedContext,
+	} = plan;
 	return {
 		action: output.name(action),
 		release: serializeReleaseReference(release, output),
@@ -110,7 +169,11 @@ export const serializePlan = (plan: Plan, context: RenderContext): SafeJson => {
 		steps: steps.map(step => serializePlanStep(step, context)),
 		objects: objects.map(object => serializePlannedResource(object, context)),
 		hooks: hooks.map(output.text),
-		prunes: prunes.map(({name, revision, status}) => ({name: output.name(name), revision, status: status === null ? null : output.name(status)})),
+		prunes: prunes.map(({name, revision, status}) => ({
+			name: output.name(name),
+			revision,
+			status: status === null ? null : output.name(status),
+		})),
 		method: method === null ? null : safeLiteral(method),
 		images: images.map(({image, seen}) => ({image: output.text(image), seen: safeLiteral(seen)})),
 		policy: policy === null ? null : serializePolicy(policy, getPolicyOperation(plan), output),
@@ -125,48 +188,79 @@ const fourSpaces = repeatSafeText(safeLiteral(' '), 4);
 /** The width is capped because longer lines are hard to read. */
 export const getPlanWidth = ({columns}: Output): number => Math.min(columns ?? 100, 100);
 
-const formatPlanSection = (title: SafeText, lines: readonly SafeText[]): SafeText => joinSafeText([title, ...lines], newline);
+const formatPlanSection = (title: SafeText, lines: readonly SafeText[]): SafeText =>
+	joinSafeText([title, ...lines], newline);
 
-const wrapIndented = (text: SafeText, output: Output): readonly SafeText[] => indentLines(wrapText(text, getPlanWidth(output) - 2));
+const wrapIndented = (text: SafeText, output: Output): readonly SafeText[] =>
+	indentLines(wrapText(text, getPlanWidth(output) - 2));
 
-const formatBlockerLines = ({code, message, object, acknowledge, acknowledged}: PlanBlocker, output: Output): readonly SafeText[] => {
+const formatBlockerLines = (
+	{code, message, object, acknowledge, acknowledged}: PlanBlocker,
+	output: Output,
+): readonly SafeText[] => {
 	const heading = object === null ? output.name(code) : safeText`${output.name(code)}: ${output.text(object)}`;
 	return [
 		safeText`  ${acknowledged ? safeText`${heading} (acknowledged)` : heading}`,
 		...indentLines(wrapText(output.text(message), getPlanWidth(output) - 4), fourSpaces),
-		...acknowledge === null || acknowledged ? [] : [safeText`    Override with --acknowledge ${output.name(acknowledge)}`],
+		...(acknowledge === null || acknowledged
+			? []
+			: [safeText`    Override with --acknowledge ${output.name(acknowledge)}`]),
 	];
 };
 
 type PlanTextRenderContext = {readonly output: Output; readonly redactor: Redactor};
 
-const formatPlannedResources = (objects: readonly PlannedObject[], {output, redactor}: PlanTextRenderContext): readonly SafeText[] => objects
-	.filter(({change, fields}) => change !== 'same' || fields.length > 0)
-	.flatMap(object => [
-		...wrapIndented(safeText`${safeLiteral(object.refusal === null ? object.change : 'rejected')} ${output.text(object.address)} (${output.text(object.why)})`, output),
-		...indentLines(renderStyledLines(formatPlannedFields(object, redactor), output), safeLiteral('  ')),
-	]);
+const formatPlannedResources = (
+	objects: readonly PlannedObject[],
+	{output, redactor}: PlanTextRenderContext,
+): readonly SafeText[] =>
+	objects
+		.filter(({change, fields}) => change !== 'same' || fields.length > 0)
+		.flatMap(object => [
+			...wrapIndented(
+				safeText`${safeLiteral(object.refusal === null ? object.change : 'rejected')} ${output.text(object.address)} (${output.text(object.why)})`,
+				output,
+			),
+			...indentLines(renderStyledLines(formatPlannedFields(object, redactor), output), safeLiteral('  ')),
+		]);
 
-const formatPolicyLines = (policy: Policy, plan: Plan, output: Output): readonly SafeText[] => wrapIndented(output.line(formatPlanPolicy(policy, plan)), output);
+const formatPolicyLines = (policy: Policy, plan: Plan, output: Output): readonly SafeText[] =>
+	wrapIndented(output.line(formatPlanPolicy(policy, plan)), output);
 
 /** Formats a patch with one entry per changed field. */
-const formatPatchLines = ({object, operation, changes}: PlannedPatch, {output, redactor}: PlanTextRenderContext): readonly SafeText[] => [
+const formatPatchLines = (
+	{object, operation, changes}: PlannedPatch,
+	{output, redactor}: PlanTextRenderContext,
+): readonly SafeText[] => [
 	safeText`     ${safeLiteral(operation)} ${output.text(object)}`,
 	...changes.flatMap(change => {
 		const {path, from, to} = change;
 		const lines = formatManifestChange(change, redactor);
-		return indentLines(lines === null
-			? wrapText(safeText`${output.text(path)}: ${output.text(JSON.stringify(from))} to ${output.text(JSON.stringify(to))}`, getPlanWidth(output) - 7)
-			: renderStyledLines(lines, output), repeatSafeText(safeLiteral(' '), 7));
+		return indentLines(
+			lines === null
+				? wrapText(
+						safeText`${output.text(path)}: ${output.text(JSON.stringify(from))} to ${output.text(JSON.stringify(to))}`,
+						getPlanWidth(output) - 7,
+					)
+				: renderStyledLines(lines, output),
+			repeatSafeText(safeLiteral(' '), 7),
+		);
 	}),
 ];
 
-const formatStepLines = ({title, command, patch, effect, reverse}: PlanStep, index: number, {output, redactor}: PlanTextRenderContext): readonly SafeText[] => [
+const formatStepLines = (
+	{title, command, patch, effect, reverse}: PlanStep,
+	index: number,
+	{output, redactor}: PlanTextRenderContext,
+): readonly SafeText[] => [
 	...wrapIndented(safeText`${index + 1}. ${output.text(title)}`, output),
-	...command === null ? [] : [safeText`     ${output.command(quoteCommand(command))}`],
-	...patch === null ? [] : formatPatchLines(patch, {output, redactor}),
+	...(command === null ? [] : [safeText`     ${output.command(quoteCommand(command))}`]),
+	...(patch === null ? [] : formatPatchLines(patch, {output, redactor})),
 	...indentLines(wrapText(output.text(effect), getPlanWidth(output) - 5), repeatSafeText(safeLiteral(' '), 5)),
-	...indentLines(wrapText(safeText`undo: ${output.text(reverse)}`, getPlanWidth(output) - 5), repeatSafeText(safeLiteral(' '), 5)),
+	...indentLines(
+		wrapText(safeText`undo: ${output.text(reverse)}`, getPlanWidth(output) - 5),
+		repeatSafeText(safeLiteral(' '), 5),
+	),
 ];
 
 /** The first line names the target cluster. Each command gets its own unwrapped line so that it can be copied. */
@@ -174,19 +268,75 @@ export const formatPlanOutput = (plan: Plan, title: string, context: PlanTextRen
 	const {output} = context;
 	const {policy, verdict, digest, reasons, unavailable, steps, objects, hooks, prunes, notes, where} = plan;
 	const heading = safeText`${output.line(title)}: ${safeLiteral(verdict === 'go' ? 'GO' : 'STOP')}`;
-	return joinSafeText([
-		joinSafeText([
-			output.command(where),
-			output.color ? colorize(heading, verdict === 'go' ? 'good' : 'bad') : heading,
-			safeText`digest ${sliceSafeText(output.name(digest), 0, minDigestLength)}`,
-		], newline),
-		...reasons.length === 0 ? [] : [formatPlanSection(safeLiteral(verdict === 'go' ? 'Acknowledged' : 'Blockers'), reasons.flatMap(reason => formatBlockerLines(reason, output)))],
-		...policy === null && objects.length === 0 ? [] : [formatPlanSection(objects.length === 0 ? safeLiteral('Resources: none') : safeText`Resources: ${output.line(summarizePlannedResources(objects))}`, formatPlannedResources(objects, context))],
-		...policy === null ? [] : [formatPlanSection(safeLiteral('Hooks to run'), (hooks.length === 0 ? [safeLiteral('none')] : hooks.map(hook => output.text(hook))).map(hook => safeText`  ${hook}`))],
-		...prunes.length === 0 ? [] : [formatPlanSection(safeLiteral('Release records to delete'), prunes.map(({name}) => safeText`  ${output.name(name)}`))],
-		...policy === null ? [] : [formatPlanSection(safeLiteral('Helm settings'), formatPolicyLines(policy, plan, output))],
-		...steps.length === 0 ? [] : [formatPlanSection(safeLiteral('Steps'), steps.flatMap((step, index) => formatStepLines(step, index, context)))],
-		...notes.length === 0 ? [] : [formatPlanSection(safeLiteral('Note'), notes.flatMap(note => wrapIndented(output.text(note), output)))],
-		...unavailable === null ? [] : [joinSafeText(wrapText(output.text(unavailable.message), getPlanWidth(output)), newline)],
-	], safeLiteral('\n\n'));
+	return joinSafeText(
+		[
+			joinSafeText(
+				[
+					output.command(where),
+					output.color ? colorize(heading, verdict === 'go' ? 'good' : 'bad') : heading,
+					safeText`digest ${sliceSafeText(output.name(digest), 0, minDigestLength)}`,
+				],
+				newline,
+			),
+			...(reasons.length === 0
+				? []
+				: [
+						formatPlanSection(
+							safeLiteral(verdict === 'go' ? 'Acknowledged' : 'Blockers'),
+							reasons.flatMap(reason => formatBlockerLines(reason, output)),
+						),
+					]),
+			...(policy === null && objects.length === 0
+				? []
+				: [
+						formatPlanSection(
+							objects.length === 0
+								? safeLiteral('Resources: none')
+								: safeText`Resources: ${output.line(summarizePlannedResources(objects))}`,
+							formatPlannedResources(objects, context),
+						),
+					]),
+			...(policy === null
+				? []
+				: [
+						formatPlanSection(
+							safeLiteral('Hooks to run'),
+							(hooks.length === 0 ? [safeLiteral('none')] : hooks.map(hook => output.text(hook))).map(
+								hook => safeText`  ${hook}`,
+							),
+						),
+					]),
+			...(prunes.length === 0
+				? []
+				: [
+						formatPlanSection(
+							safeLiteral('Release records to delete'),
+							prunes.map(({name}) => safeText`  ${output.name(name)}`),
+						),
+					]),
+			...(policy === null
+				? []
+				: [formatPlanSection(safeLiteral('Helm settings'), formatPolicyLines(policy, plan, output))]),
+			...(steps.length === 0
+				? []
+				: [
+						formatPlanSection(
+							safeLiteral('Steps'),
+							steps.flatMap((step, index) => formatStepLines(step, index, context)),
+						),
+					]),
+			...(notes.length === 0
+				? []
+				: [
+						formatPlanSection(
+							safeLiteral('Note'),
+							notes.flatMap(note => wrapIndented(output.text(note), output)),
+						),
+					]),
+			...(unavailable === null
+				? []
+				: [joinSafeText(wrapText(output.text(unavailable.message), getPlanWidth(output)), newline)]),
+		],
+		safeLiteral('\n\n'),
+	);
 };

@@ -31,25 +31,49 @@ const buildRecentHistoryRow = ({revision, status, description}: Revision, output
 
 const maxListedRevisions = 8;
 
-const formatRecentHistory = async (title: SafeText, {revisions}: History, output: Output): Promise<SafeText> => joinSafeText([
-	title,
-	revisions.length === 0 ? safeLiteral('none') : await formatTerminalTable(recentHistoryColumns, revisions.slice(0, maxListedRevisions).map(revision => buildRecentHistoryRow(revision, output)), output),
-	...revisions.length > maxListedRevisions ? [safeText`and ${revisions.length - maxListedRevisions} older`] : [],
-], newline);
+const formatRecentHistory = async (title: SafeText, {revisions}: History, output: Output): Promise<SafeText> =>
+	joinSafeText(
+		[
+			title,
+			revisions.length === 0
+				? safeLiteral('none')
+				: await formatTerminalTable(
+						recentHistoryColumns,
+						revisions.slice(0, maxListedRevisions).map(revision => buildRecentHistoryRow(revision, output)),
+						output,
+					),
+			...(revisions.length > maxListedRevisions
+				? [safeText`and ${revisions.length - maxListedRevisions} older`]
+				: []),
+		],
+		newline,
+	);
 
 /** Formats the release history before and after an action. The second table is omitted until it is known. */
-const formatHistoryBeforeAndAfter = async ({before, after}: {readonly before: History; readonly after: History | null}, output: Output): Promise<SafeText> => joinSafeText([
-	safeLiteral(''),
-	await formatRecentHistory(safeLiteral('Before'), before, output),
-	...after === null ? [] : [safeLiteral(''), await formatRecentHistory(safeLiteral('After'), after, output)],
-	safeLiteral(''),
-], newline);
+const formatHistoryBeforeAndAfter = async (
+	{before, after}: {readonly before: History; readonly after: History | null},
+	output: Output,
+): Promise<SafeText> =>
+	joinSafeText(
+		[
+			safeLiteral(''),
+			await formatRecentHistory(safeLiteral('Before'), before, output),
+			...(after === null
+				? []
+				: [safeLiteral(''), await formatRecentHistory(safeLiteral('After'), after, output)]),
+			safeLiteral(''),
+		],
+		newline,
+	);
 
 /** `last` is the most recent partial outcome, which is available even if the run failed. */
 type ActionRunResult = {readonly result: Result<ActionOutcome>; readonly last: ActionOutcome | null};
 
 /** Forwards progress steps and passes each partial outcome to `onOutcome`. */
-async function * observeActionSteps(steps: AsyncTask<ActionOutcome>, onOutcome: (outcome: ActionOutcome) => Promise<void>): AsyncTask<ActionOutcome> {
+async function* observeActionSteps(
+	steps: AsyncTask<ActionOutcome>,
+	onOutcome: (outcome: ActionOutcome) => Promise<void>,
+): AsyncTask<ActionOutcome> {
 	for (;;) {
 		const step = await steps.next();
 		if (step.done) {
@@ -86,9 +110,20 @@ const getActionProgress = ({phase, plan, watch}: ActionOutcome): TaskUpdate<neve
  * interrupt it.
  * Without a terminal, Helm is allowed to finish. A second Ctrl-C exits and leaves Helm running.
  */
-const confirmHelmInterrupt = async ({ask, output}: CommandContext, plan: Plan, ended: AbortSignal): Promise<boolean> => {
-	output.remark(safeText`Helm is still running. Interrupting it leaves the release ${output.line(describeHelmRun(plan).interruptedState)}.`);
-	const answer = await ask(safeLiteral('Type interrupt to interrupt Helm, or press Enter to keep waiting. Ctrl-C again exits and leaves Helm running:'), ended);
+const confirmHelmInterrupt = async (
+	{ask, output}: CommandContext,
+	plan: Plan,
+	ended: AbortSignal,
+): Promise<boolean> => {
+	output.remark(
+		safeText`Helm is still running. Interrupting it leaves the release ${output.line(describeHelmRun(plan).interruptedState)}.`,
+	);
+	const answer = await ask(
+		safeLiteral(
+			'Type interrupt to interrupt Helm, or press Enter to keep waiting. Ctrl-C again exits and leaves Helm running:',
+		),
+		ended,
+	);
 	if (answer?.trim() === 'interrupt') {
 		return true;
 	}
@@ -101,7 +136,10 @@ const confirmHelmInterrupt = async ({ask, output}: CommandContext, plan: Plan, e
 };
 
 /** Runs a plan while streaming Helm's output, and handles Ctrl-C. */
-export const runActionWithProgress = async (context: CommandContext, run: (signal: AbortSignal) => AsyncTask<ActionOutcome>): Promise<ActionRunResult> => {
+export const runActionWithProgress = async (
+	context: CommandContext,
+	run: (signal: AbortSignal) => AsyncTask<ActionOutcome>,
+): Promise<ActionRunResult> => {
 	const {output, format, signal} = context;
 	const interruption = new AbortController();
 	const helmEnded = new AbortController();
@@ -129,12 +167,14 @@ export const runActionWithProgress = async (context: CommandContext, run: (signa
 		}
 
 		if (outcome.phase === 'watch' && outcome.watch?.passed === 0) {
-			output.remark(safeText`${output.line(describeWatch(outcome))} Watching for ${outcome.watch.total}s; Ctrl-C or --watch-for 0 skips this.`);
+			output.remark(
+				safeText`${output.line(describeWatch(outcome))} Watching for ${outcome.watch.total}s; Ctrl-C or --watch-for 0 skips this.`,
+			);
 		}
 	};
 
 	const onAbort = async (): Promise<void> => {
-		if (last?.phase !== 'run' || await confirmHelmInterrupt(context, last.plan, helmEnded.signal)) {
+		if (last?.phase !== 'run' || (await confirmHelmInterrupt(context, last.plan, helmEnded.signal))) {
 			interruption.abort();
 		}
 	};
@@ -152,7 +192,12 @@ export const runActionWithProgress = async (context: CommandContext, run: (signa
 	helmEnded.abort();
 	signal.removeEventListener('abort', listener);
 	const outcome = result.ok ? result.value : last;
-	if (format !== 'json' && outcome !== null && outcome.after !== null && outcome.plan.steps.some(({patch}) => patch?.subject === 'record')) {
+	if (
+		format !== 'json' &&
+		outcome !== null &&
+		outcome.after !== null &&
+		outcome.plan.steps.some(({patch}) => patch?.subject === 'record')
+	) {
 		output.print(await formatHistoryBeforeAndAfter(outcome, output));
 	}
 
@@ -170,23 +215,36 @@ export const serializeActionOutcome = (outcome: ActionOutcome, output: Output): 
 	const {backup, backupId, before, after, strangers: concurrentWrites, watch, facts} = outcome;
 	const isHelm = 'output' in outcome;
 	return {
-		...isHelm && {revision: outcome.revision, exitCode: outcome.exitCode, signal: outcome.signal === null ? null : output.text(outcome.signal)},
+		...(isHelm && {
+			revision: outcome.revision,
+			exitCode: outcome.exitCode,
+			signal: outcome.signal === null ? null : output.text(outcome.signal),
+		}),
 		backup: backup === null ? null : output.command(backup),
 		backupId: backupId === null ? null : output.command(backupId),
-		...isHelm
-			? {output: outcome.output.lines.map(output.text), outputFile: outcome.outputFile === null ? null : output.command(outcome.outputFile)}
-			: {written: outcome.written.map(output.text)},
+		...(isHelm
+			? {
+					output: outcome.output.lines.map(output.text),
+					outputFile: outcome.outputFile === null ? null : output.command(outcome.outputFile),
+				}
+			: {written: outcome.written.map(output.text)}),
 		before: serializeHistory(before, null, output),
 		after: after === null ? null : serializeHistory(after, null, output),
 		strangers: concurrentWrites.map(write => ({revision: write.revision, what: output.text(write.what)})),
 		watched: watch === null ? null : {seconds: watch.passed, skipped: watch.skipped},
-		...isHelm && {left: outcome.left?.map(object => serializeRemainingResource(object, output)) ?? null},
+		...(isHelm && {left: outcome.left?.map(object => serializeRemainingResource(object, output)) ?? null}),
 		facts: facts.map(output.text),
 	};
 };
 
 /** The summary of an action that succeeded. */
-export const formatActionSummary = (outcome: ActionOutcome, output: Output): SafeText => joinSafeText([
-	...outcome.facts.map(fact => output.text(fact)),
-	...!('outputFile' in outcome) || outcome.outputFile === null ? [] : [safeText`Helm's output is saved in ${output.command(outcome.outputFile)}.`],
-].flatMap(line => wrapText(line, getPlanWidth(output))), safeLiteral('\n'));
+export const formatActionSummary = (outcome: ActionOutcome, output: Output): SafeText =>
+	joinSafeText(
+		[
+			...outcome.facts.map(fact => output.text(fact)),
+			...(!('outputFile' in outcome) || outcome.outputFile === null
+				? []
+				: [safeText`Helm's output is saved in ${output.command(outcome.outputFile)}.`]),
+		].flatMap(line => wrapText(line, getPlanWidth(output))),
+		safeLiteral('\n'),
+	);

@@ -18,8 +18,9 @@ const filesDirective = ':files';
 const lookupTimeoutMs = 3000;
 
 // The scripts redirect standard input so that a credential plugin cannot prompt in the middle of a command line.
-const completionScripts: ReadonlyMap<string, string> = new Map(Object.entries({
-	bash: `_helm_triage() {
+const completionScripts: ReadonlyMap<string, string> = new Map(
+	Object.entries({
+		bash: `_helm_triage() {
   # COMP_WORDS splits at = : and @, so split the line again at spaces only.
   local line="\${COMP_LINE:0:COMP_POINT}" words candidate
   IFS=$' \\t' read -a words <<< "$line"
@@ -36,7 +37,7 @@ const completionScripts: ReadonlyMap<string, string> = new Map(Object.entries({
   done < <(helm-triage __complete -- "\${words[@]:1}" </dev/null 2>/dev/null)
 }
 complete -F _helm_triage helm-triage`,
-	zsh: `#compdef helm-triage
+		zsh: `#compdef helm-triage
 _helm-triage() {
   local -a candidates
   candidates=(\${(f)"$(helm-triage __complete -- "\${(@Q)words[2,CURRENT-1]}" "$PREFIX" </dev/null 2>/dev/null)"})
@@ -52,7 +53,7 @@ if [[ $funcstack[1] == _helm-triage ]]; then
 else
   compdef _helm-triage helm-triage
 fi`,
-	fish: `function __helm_triage_complete
+		fish: `function __helm_triage_complete
   set -l words (commandline -opc)
   set -e words[1]
   set -l current (commandline -ct)
@@ -65,14 +66,16 @@ fi`,
   end
 end
 complete -c helm-triage -f -a '(__helm_triage_complete)'`,
-}));
+	}),
+);
 
 export const completion: Command = {
 	name: 'completion',
 	summary: 'Print a completion script for bash, zsh or fish',
 	usage: ['completion bash|zsh|fish'],
 	notes: [
-		'Completes commands, flags, release names, revisions, namespaces and rule IDs. Add the line for your shell to its startup file (for zsh, after compinit):',
+		'Completes commands, flags, release names, revisions, namespaces and rule IDs. ' +
+			'Add the line for your shell to its startup file (for zsh, after compinit):',
 		'  source <(helm-triage completion bash)\n  source <(helm-triage completion zsh)\n  helm-triage completion fish | source',
 	],
 	flags: [],
@@ -80,7 +83,10 @@ export const completion: Command = {
 	async run({positionals, output}) {
 		const script = completionScripts.get(positionals.join(' '));
 		if (script === undefined) {
-			const message = positionals.length === 0 ? 'completion requires a shell name.' : `Unsupported shell "${positionals.join(' ')}".`;
+			const message =
+				positionals.length === 0
+					? 'completion requires a shell name.'
+					: `Unsupported shell "${positionals.join(' ')}".`;
 			return output.problem(fail('usage', message, 'Choose bash, zsh or fish.').problem);
 		}
 
@@ -90,21 +96,30 @@ export const completion: Command = {
 };
 
 /** Prints the candidates for the last argument of `line`, one per line. Errors result in no candidates. */
-export const printCompletions = async (line: readonly string[], commands: CommandRegistry, run: CliRuntime): Promise<ExitCode> => {
+export const printCompletions = async (
+	line: readonly string[],
+	commands: CommandRegistry,
+	run: CliRuntime,
+): Promise<ExitCode> => {
 	const current = line.at(-1) ?? '';
 	const typed = line.slice(0, -1).map(token => expandArgument(token, run.host.environment));
 	const candidates = await findCandidates(typed, current, commands, run);
 	// Bash inserts candidates unquoted, and names in a file of records can contain anything.
 	const matches = candidates.filter(candidate => candidate.startsWith(current) && /^[\w\-.\/=@]+$/v.test(candidate));
-	run.output.print((candidates.includes(filesDirective) ? filesDirective : [...new Set(matches)].toSorted().join('\n')) as SafeText);
+	run.output.print(
+		(candidates.includes(filesDirective)
+			? filesDirective
+			: [...new Set(matches)].toSorted().join('\n')) as SafeText,
+	);
 	return 0;
 };
 
 /** Shells pass arguments as typed, so `--kubeconfig ~/prod` and `-n "$NS"` arrive unexpanded. */
-const expandArgument = (token: string, environment: CliRuntime['host']['environment']): string => token
-	.replaceAll(/["']/gv, '')
-	.replace(/^~(?=\/)/v, '$HOME')
-	.replaceAll(/\$\{?(?<name>\w+)\}?/gv, (text, name: string) => environment[name] ?? text);
+const expandArgument = (token: string, environment: CliRuntime['host']['environment']): string =>
+	token
+		.replaceAll(/["']/gv, '')
+		.replace(/^~(?=\/)/v, '$HOME')
+		.replaceAll(/\$\{?(?<name>\w+)\}?/gv, (text, name: string) => environment[name] ?? text);
 
 type CompletionRequest = {
 	readonly current: string;
@@ -113,7 +128,12 @@ type CompletionRequest = {
 	readonly run: CliRuntime;
 };
 
-const findCandidates = async (typed: readonly string[], current: string, commands: CommandRegistry, run: CliRuntime): Promise<readonly string[]> => {
+const findCandidates = async (
+	typed: readonly string[],
+	current: string,
+	commands: CommandRegistry,
+	run: CliRuntime,
+): Promise<readonly string[]> => {
 	const {command: name, tokens} = splitCommand(typed, globalFlags, listCommandNames(commands));
 	const command = name === null ? null : await loadCommand(commands, name);
 	const knownFlags = command === null ? globalFlags : getCommandFlags(command);
@@ -131,18 +151,25 @@ const findCandidates = async (typed: readonly string[], current: string, command
 	if (current.startsWith('-')) {
 		const prefix = current.slice(0, current.indexOf('=') + 1);
 		const flag = findFlag(prefix.slice(0, -1), knownFlags);
-		const values = flag === undefined ? knownFlags.flatMap(candidate => getLongFlagNames(candidate)) : await completeFlagValue(flag, request);
-		return values.map(value => value === filesDirective ? value : prefix + value);
+		const values =
+			flag === undefined
+				? knownFlags.flatMap(candidate => getLongFlagNames(candidate))
+				: await completeFlagValue(flag, request);
+		return values.map(value => (value === filesDirective ? value : prefix + value));
 	}
 
 	if (name === null || name === 'help') {
 		const names = [...Object.keys(commands), 'help'];
 		// Completing a command name should not wait for the cluster.
-		return name === 'help' || names.some(candidate => candidate.startsWith(current)) ? names : completeRelease(request);
+		return name === 'help' || names.some(candidate => candidate.startsWith(current))
+			? names
+			: completeRelease(request);
 	}
 
 	const placeholders = new Set(command?.usage.flatMap(usage => getPlaceholdersAt(usage, request.positionals.length)));
-	const candidates = await Promise.all([...placeholders].map(async placeholder => completeArgument(placeholder, request)));
+	const candidates = await Promise.all(
+		[...placeholders].map(async placeholder => completeArgument(placeholder, request)),
+	);
 	return candidates.flat();
 };
 
@@ -182,14 +209,20 @@ const completeArgument = async (placeholder: string, request: CompletionRequest)
 	}
 };
 
-const completeFlagValue = async ({name, value, choices}: Flag, request: CompletionRequest): Promise<readonly string[]> => {
+const completeFlagValue = async (
+	{name, value, choices}: Flag,
+	request: CompletionRequest,
+): Promise<readonly string[]> => {
 	if (name === 'namespace') {
 		const records = await listRecords(request, null);
 		return records.flatMap(({namespace}) => namespace ?? []);
 	}
 
 	if (name === 'revision') {
-		return listRevisions(request.positionals.find(argument => !(releaseParts as readonly string[]).includes(argument)) ?? '', request);
+		return listRevisions(
+			request.positionals.find(argument => !(releaseParts as readonly string[]).includes(argument)) ?? '',
+			request,
+		);
 	}
 
 	// The NAME of a flag is a context, or a confirmation that the user must type.
@@ -209,8 +242,8 @@ const completeRelease = async (request: CompletionRequest): Promise<readonly str
 	const records = await listRecords(request, qualifier ?? flags.text('namespace'));
 	const local = records.find(({isLocal}) => isLocal)?.namespace;
 	return buildReleaseRows(records.map(object => ({object, decoded: null}))).flatMap(({namespace, name}) => [
-		...namespace === null || namespace === local ? [name] : [],
-		...namespace !== null && (qualifier !== null || !flags.given('namespace')) ? [`${namespace}/${name}`] : [],
+		...(namespace === null || namespace === local ? [name] : []),
+		...(namespace !== null && (qualifier !== null || !flags.given('namespace')) ? [`${namespace}/${name}`] : []),
 	]);
 };
 
@@ -222,25 +255,39 @@ const listRevisions = async (argument: string, request: CompletionRequest): Prom
 
 	const {namespace, name} = release.value;
 	const records = await listRecords(request, namespace, name);
-	return records.filter(({isLocal}) => namespace !== null || isLocal).flatMap(record => parseRecordName(record.name)?.revision ?? []).map(String);
+	return records
+		.filter(({isLocal}) => namespace !== null || isLocal)
+		.flatMap(record => parseRecordName(record.name)?.revision ?? [])
+		.map(String);
 };
 
 /** `isLocal` marks a record in the current namespace. */
 type ListedRecord = StoredObject & {readonly isLocal: boolean};
 
-const listRecords = async ({flags, run}: CompletionRequest, namespace: string | null, name: string | null = null): Promise<readonly ListedRecord[]> => {
+const listRecords = async (
+	{flags, run}: CompletionRequest,
+	namespace: string | null,
+	name: string | null = null,
+): Promise<readonly ListedRecord[]> => {
 	const options = parseSessionOptions(flags, run.host.environment);
 	if (!options.ok || options.value.from === '-') {
 		return [];
 	}
 
 	// Pressing Tab must not overwrite the --trace file.
-	const session = await run.backends.compose({...options.value, readOnly: true, trace: null, requestTimeout: lookupTimeoutMs});
+	const session = await run.backends.compose({
+		...options.value,
+		readOnly: true,
+		trace: null,
+		requestTimeout: lookupTimeoutMs,
+	});
 	if (!session.ok) {
 		return [];
 	}
 
 	const {store, location: place} = session.value;
 	const listing = await run.output.drain(store.list({namespace, name}, AbortSignal.timeout(lookupTimeoutMs)));
-	return listing.ok ? listing.value.objects.map(object => ({...object, isLocal: object.namespace === place.namespace})) : [];
+	return listing.ok
+		? listing.value.objects.map(object => ({...object, isLocal: object.namespace === place.namespace}))
+		: [];
 };

@@ -24,15 +24,22 @@ export const decodeCommand: Command = {
 	usage: ['decode [SOURCE]', 'decode [SOURCE] PART', 'decode [SOURCE] --extract DIR'],
 	examples: ['decode sh.helm.release.v1.api.v3 -n payments', 'decode secret.yaml values --reveal'],
 	notes: [
-		'SOURCE is a file, piped input (with or without -), or a Secret name such as sh.helm.release.v1.api.v3, read from the cluster or from --from. A file may contain Secrets, ConfigMaps or bare payloads, and may be compressed or archived.',
-		'PART is values, manifest, hooks, notes, metadata or record. When output is redirected, values, manifest, hooks and record need --reveal or --redacted.',
+		'SOURCE is a file, piped input (with or without -), or a Secret name such as ' +
+			'sh.helm.release.v1.api.v3, read from the cluster or from --from. ' +
+			'A file may contain Secrets, ConfigMaps or bare payloads, and may be compressed or archived.',
+		'PART is values, manifest, hooks, notes, metadata or record. ' +
+			'When output is redirected, values, manifest, hooks and record need --reveal or --redacted.',
 		'Exits 0 if every record decodes, 8 if one is damaged, 4 if there is none, 2 if the input cannot be read.',
 	],
 	flags: [
-		defineBooleanFlag('all', 'With values: include the chart\'s defaults'),
+		defineBooleanFlag('all', "With values: include the chart's defaults"),
 		defineBooleanFlag('reveal', 'With PART: print secrets as stored; recorded in the journal'),
 		defineBooleanFlag('redacted', 'With PART: allow redacted output to a file or pipe'),
-		defineValueFlag('extract DIR', 'text', 'Write the unredacted values, manifest and chart to a new or empty directory; recorded in the journal'),
+		defineValueFlag(
+			'extract DIR',
+			'text',
+			'Write the unredacted values, manifest and chart to a new or empty directory; recorded in the journal',
+		),
 	],
 	outputs: ['table', 'json'],
 	async run(context) {
@@ -48,8 +55,14 @@ type DecodeSource = DecodedFile & {readonly session: Session | LocalSession};
 const parseDecodeArguments = (context: CommandContext): Result<DecodeArguments> => {
 	const {positionals, flags, options, canAsk: isInteractive} = context;
 	const defaultSource = options.from ?? (isInteractive ? null : '-');
-	const isSourceOmitted = positionals.length === 0 || (positionals.length === 1 && releaseParts.some(part => part === positionals[0]));
-	const positional = checkArgumentCount(isSourceOmitted && defaultSource !== null ? [defaultSource, ...positionals] : positionals, 1, 2, decodeCommand);
+	const isSourceOmitted =
+		positionals.length === 0 || (positionals.length === 1 && releaseParts.some(part => part === positionals[0]));
+	const positional = checkArgumentCount(
+		isSourceOmitted && defaultSource !== null ? [defaultSource, ...positionals] : positionals,
+		1,
+		2,
+		decodeCommand,
+	);
 	if (!positional.ok) {
 		return positional;
 	}
@@ -57,12 +70,19 @@ const parseDecodeArguments = (context: CommandContext): Result<DecodeArguments> 
 	const [source = '-', partName] = positional.value;
 	const directory = flags.text('extract');
 	if (directory !== null && (partName !== undefined || flags.isSet('redacted') || flags.isSet('all'))) {
-		return fail('usage', '--extract writes the whole record as stored, so it cannot be combined with PART, --all or --redacted.');
+		return fail(
+			'usage',
+			'--extract writes the whole record as stored, so it cannot be combined with PART, --all or --redacted.',
+		);
 	}
 
 	if (partName === undefined) {
 		return directory === null && (flags.isSet('reveal') || flags.isSet('all'))
-			? fail('usage', '--reveal and --all need a PART.', 'For example: `helm-triage decode SOURCE values --reveal`.')
+			? fail(
+					'usage',
+					'--reveal and --all need a PART.',
+					'For example: `helm-triage decode SOURCE values --reveal`.',
+				)
 			: ok({source, part: null, directory});
 	}
 
@@ -71,7 +91,10 @@ const parseDecodeArguments = (context: CommandContext): Result<DecodeArguments> 
 };
 
 /** A file that is named like a Secret takes precedence over the cluster, unless `--from` or `--demo` is given. */
-const readSource = async (source: string, {open, openLocal, options, output, signal}: CommandContext): Promise<Result<DecodeSource>> => {
+const readSource = async (
+	source: string,
+	{open, openLocal, options, output, signal}: CommandContext,
+): Promise<Result<DecodeSource>> => {
 	const objectName = source.replace(/^(?:secrets?|configmaps?|cm)\//v, '');
 	const recordName = parseRecordName(objectName);
 	if (recordName === null || (options.from === null && !options.demo)) {
@@ -91,7 +114,9 @@ const readSource = async (source: string, {open, openLocal, options, output, sig
 		return session;
 	}
 
-	const stored = await output.drain(decodeRecordByName(session.value, {namespace: options.namespace, name: recordName.release, objectName}, signal));
+	const stored = await output.drain(
+		decodeRecordByName(session.value, {namespace: options.namespace, name: recordName.release, objectName}, signal),
+	);
 	return stored.ok ? ok({...stored.value, session: session.value}) : stored;
 };
 
@@ -113,7 +138,11 @@ const createNoRecordsError = (source: string, {kind, others}: DecodeSource): App
 		text: 'contains neither Kubernetes objects nor a release payload',
 		binary: 'is binary data without Helm records',
 	};
-	return {code: 'no-records', message: `${source === '-' ? 'Standard input' : source} ${reasons[kind]}.`, hint: saveRecordsHint};
+	return {
+		code: 'no-records',
+		message: `${source === '-' ? 'Standard input' : source} ${reasons[kind]}.`,
+		hint: saveRecordsHint,
+	};
 };
 
 /** Returns the input's only record as a history of one revision. */
@@ -121,20 +150,42 @@ const selectRecord = ({records, stored}: DecodeSource): Result<History> => {
 	const decoded = records[0]!;
 	const object = stored[0]?.object;
 	if (records.length > 1) {
-		return fail('usage', `The input contains ${records.length} records, but PART and --extract need exactly one.`, `Select one by name: \`helm-triage decode ${object?.name ?? 'SECRET'} PART --from FILE\`.`);
+		return fail(
+			'usage',
+			`The input contains ${records.length} records, but PART and --extract need exactly one.`,
+			`Select one by name: \`helm-triage decode ${object?.name ?? 'SECRET'} PART --from FILE\`.`,
+		);
 	}
 
 	if (object === undefined || (decoded.release === null && decoded.fault !== null)) {
 		return fail('record-fault', decoded.fault!.message, decoded.fault!.hint);
 	}
 
-	const release = {namespace: object.namespace, name: getRecordReleaseName(object), driver: object.driver, revision: null};
-	return ok(buildHistory(release, [{object: object.hasInferredLabels === true ? {...object, labels: {}} : object, decoded}]));
+	const release = {
+		namespace: object.namespace,
+		name: getRecordReleaseName(object),
+		driver: object.driver,
+		revision: null,
+	};
+	return ok(
+		buildHistory(release, [
+			{object: object.hasInferredLabels === true ? {...object, labels: {}} : object, decoded},
+		]),
+	);
 };
 
-const printRecordPart = async (history: History, part: ReleasePart, {session}: DecodeSource, {flags, format, options, output, signal}: CommandContext): Promise<Result<null>> => {
+const printRecordPart = async (
+	history: History,
+	part: ReleasePart,
+	{session}: DecodeSource,
+	{flags, format, options, output, signal}: CommandContext,
+): Promise<Result<null>> => {
 	const reveal = flags.isSet('reveal');
-	const content = await readRevisionPart(session, {history, revision: history.revisions[0]!, part, reveal, all: flags.isSet('all')}, signal);
+	const content = await readRevisionPart(
+		session,
+		{history, revision: history.revisions[0]!, part, reveal, all: flags.isSet('all')},
+		signal,
+	);
 	if (!content.ok) {
 		return content;
 	}
@@ -147,14 +198,23 @@ const printRecordPart = async (history: History, part: ReleasePart, {session}: D
 	return journaled;
 };
 
-const extractRecord = async (history: History, directory: string, {session}: DecodeSource, {format, options, output}: CommandContext): Promise<Result<null>> => {
+const extractRecord = async (
+	history: History,
+	directory: string,
+	{session}: DecodeSource,
+	{format, options, output}: CommandContext,
+): Promise<Result<null>> => {
 	const revision = history.revisions[0]!;
 	const release = revision.record.decoded?.release ?? null;
 	if (release === null) {
 		return failUnreadableRevision(history, revision);
 	}
 
-	const journaled = await recordRevealInJournal(session, {release: {...history.release, revision: revision.revision}, part: 'record'}, options.environment);
+	const journaled = await recordRevealInJournal(
+		session,
+		{release: {...history.release, revision: revision.revision}, part: 'record'},
+		options.environment,
+	);
 	const extraction = journaled.ok ? await extractReleaseToDirectory(release, directory) : journaled;
 	if (!extraction.ok) {
 		return extraction;
@@ -162,24 +222,44 @@ const extractRecord = async (history: History, directory: string, {session}: Dec
 
 	const {written, skipped} = extraction.value;
 	if (format === 'json') {
-		output.json({directory: output.line(directory), written: written.map(name => output.line(name)), skipped: skipped.map(name => output.line(name))});
+		output.json({
+			directory: output.line(directory),
+			written: written.map(name => output.line(name)),
+			skipped: skipped.map(name => output.line(name)),
+		});
 	} else {
-		output.print(safeText`Extracted ${formatSafeCount(written.length, 'file')} to ${output.line(directory)}. Secrets in them are not redacted.`);
+		output.print(
+			safeText`Extracted ${formatSafeCount(written.length, 'file')} to ${output.line(directory)}. Secrets in them are not redacted.`,
+		);
 	}
 
-	output.remark(written.includes('chart/Chart.yaml')
-		? safeText`Helm does not store subcharts. If the chart has dependencies, restore them with \`helm dependency update\`.`
-		: safeText`The input does not contain the chart.`);
-	return skipped.length === 0 ? ok(null) : fail('record-fault', `Skipped chart files with unsafe or duplicate names: ${skipped.join(', ')}.`, 'Inspect them with `helm-triage decode SOURCE record --reveal`.');
+	output.remark(
+		written.includes('chart/Chart.yaml')
+			? safeText`Helm does not store subcharts. If the chart has dependencies, restore them with \`helm dependency update\`.`
+			: safeText`The input does not contain the chart.`,
+	);
+	return skipped.length === 0
+		? ok(null)
+		: fail(
+				'record-fault',
+				`Skipped chart files with unsafe or duplicate names: ${skipped.join(', ')}.`,
+				'Inspect them with `helm-triage decode SOURCE record --reveal`.',
+			);
 };
 
-const outputRecord = async ({part, directory}: DecodeArguments, input: DecodeSource, context: CommandContext): Promise<Result<null>> => {
+const outputRecord = async (
+	{part, directory}: DecodeArguments,
+	input: DecodeSource,
+	context: CommandContext,
+): Promise<Result<null>> => {
 	const history = selectRecord(input);
 	if (!history.ok) {
 		return history;
 	}
 
-	const result = await (part === null ? extractRecord(history.value, directory!, input, context) : printRecordPart(history.value, part, input, context));
+	const result = await (part === null
+		? extractRecord(history.value, directory!, input, context)
+		: printRecordPart(history.value, part, input, context));
 	const {fault} = input.records[0]!;
 	return result.ok && fault !== null ? fail('record-fault', fault.message, fault.hint) : result;
 };
@@ -212,5 +292,5 @@ const runDecode = async (context: CommandContext): Promise<Result<ExitCode>> => 
 	}
 
 	const result = isSummary ? ok(null) : await outputRecord(parsed.value, input.value, context);
-	return result.ok ? ok(records.some(({fault}) => fault !== null) ? 8 : inputExitCode ?? 0) : result;
+	return result.ok ? ok(records.some(({fault}) => fault !== null) ? 8 : (inputExitCode ?? 0)) : result;
 };

@@ -1,5 +1,11 @@
 import {compareRevisions, type CompareQuery} from '../../diff/collect.ts';
-import {createObjectDiffRedactor, createValuesDiffRedactor, formatDiffSummary, formatRevisionDiff, type RedactedChange} from '../../diff/format.ts';
+import {
+	createObjectDiffRedactor,
+	createValuesDiffRedactor,
+	formatDiffSummary,
+	formatRevisionDiff,
+	type RedactedChange,
+} from '../../diff/format.ts';
 import {hasDifferences} from '../../diff/summary.ts';
 import type {DiffChange, DiffHighlight, ObjectDiff, RevisionDiff} from '../../diff/types.ts';
 import type {ChartIdentity} from '../../helm/types.ts';
@@ -17,11 +23,20 @@ import {resolveReleaseArgument, revisionFlag} from '../parse/arguments.ts';
 
 type RenderContext = {readonly output: Output; readonly redactor: Redactor};
 
-const sanitizeOptionalText = (text: string | null, {output}: RenderContext): SafeJson => text === null ? null : output.text(text);
+const sanitizeOptionalText = (text: string | null, {output}: RenderContext): SafeJson =>
+	text === null ? null : output.text(text);
 
-const serializeChart = ({name, version, appVersion}: ChartIdentity, context: RenderContext): SafeJson => ({name: sanitizeOptionalText(name, context), version: sanitizeOptionalText(version, context), appVersion: sanitizeOptionalText(appVersion, context)});
+const serializeChart = ({name, version, appVersion}: ChartIdentity, context: RenderContext): SafeJson => ({
+	name: sanitizeOptionalText(name, context),
+	version: sanitizeOptionalText(version, context),
+	appVersion: sanitizeOptionalText(appVersion, context),
+});
 
-const serializeDiffChange = ({path, change}: DiffChange, {before, after}: RedactedChange, {output}: RenderContext): SafeJson => ({
+const serializeDiffChange = (
+	{path, change}: DiffChange,
+	{before, after}: RedactedChange,
+	{output}: RenderContext,
+): SafeJson => ({
 	path: output.text(formatFieldPath(path)),
 	change: safeLiteral(change),
 	before: toSafeJson(before, output.text),
@@ -45,7 +60,11 @@ const serializeResourceDiff = (object: ObjectDiff, context: RenderContext): Safe
 		why: sanitizeOptionalText(object.why, context),
 		changes: object.changes.map(change => serializeDiffChange(change, redactChange(change), context)),
 		faults: object.faults.map(({side, code, message, line, column}) => ({
-			side: safeLiteral(side), code: safeLiteral(code), message: context.output.text(message), line, column,
+			side: safeLiteral(side),
+			code: safeLiteral(code),
+			message: context.output.text(message),
+			line,
+			column,
 		})),
 	};
 };
@@ -67,7 +86,11 @@ const serializeRevisionDiff = (diff: RevisionDiff, context: RenderContext): Safe
 			changes: diff.values.changes.map(change => serializeDiffChange(change, redactValueChange(change), context)),
 		},
 		objects: diff.objects.map(object => serializeResourceDiff(object, context)),
-		faults: diff.faults.map(({revision, code, message}) => ({revision, code: output.name(code), message: output.text(message)})),
+		faults: diff.faults.map(({revision, code, message}) => ({
+			revision,
+			code: output.name(code),
+			message: output.text(message),
+		})),
 		summary: diff.summary,
 	};
 };
@@ -75,11 +98,14 @@ const serializeRevisionDiff = (diff: RevisionDiff, context: RenderContext): Safe
 /** Formats a diff of two revisions with a heading and summary. `-` marks the old side and `+` the new one. */
 const formatDiffOutput = (diff: RevisionDiff, styledLines: readonly StyledLine[], output: Output): SafeText => {
 	const lines = renderStyledLines(styledLines, output);
-	return joinSafeText([
-		safeText`${formatReleaseReference(diff.release, output)}, revision ${diff.before ?? 0} (-) vs. revision ${diff.after ?? 0} (+)`,
-		output.line(formatDiffSummary(diff.summary)),
-		...(lines.length === 0 ? [] : [safeLiteral(''), ...lines]),
-	], safeLiteral('\n'));
+	return joinSafeText(
+		[
+			safeText`${formatReleaseReference(diff.release, output)}, revision ${diff.before ?? 0} (-) vs. revision ${diff.after ?? 0} (+)`,
+			output.line(formatDiffSummary(diff.summary)),
+			...(lines.length === 0 ? [] : [safeLiteral(''), ...lines]),
+		],
+		safeLiteral('\n'),
+	);
 };
 
 export const diffCommand: Command = {
@@ -88,11 +114,13 @@ export const diffCommand: Command = {
 	usage: ['diff NAME', 'diff NAME REVISION', 'diff NAMESPACE/NAME REVISION REVISION'],
 	examples: ['diff payments/api', 'diff payments/api 3 5', 'diff api@3 api@5'],
 	notes: [
-		'Compares the stored chart, values, manifest and hooks, not live resources. By default it compares the latest revision with the previous one; given one revision, it compares that with the latest.',
+		'Compares the stored chart, values, manifest and hooks, not live resources. ' +
+			'By default it compares the latest revision with the previous one; ' +
+			'given one revision, it compares that with the latest.',
 		'Ignores comments, whitespace and key order. Secrets are replaced with fingerprints; equal values have equal fingerprints.',
 		'Exits 0 if nothing differs, 3 if anything does, and 8 if a record is corrupt.',
 	],
-	flags: [revisionFlag, defineBooleanFlag('all', 'Include the chart\'s default values')],
+	flags: [revisionFlag, defineBooleanFlag('all', "Include the chart's default values")],
 	outputs: ['text', 'json'],
 	async run(context) {
 		const query = parseDiffArguments(context);
@@ -125,9 +153,7 @@ const parseDiffArguments = (context: CommandContext): Result<CompareQuery> => {
 	const [before = null, after = null] = numbers;
 	return numbers.length > 2
 		? fail('usage', 'diff compares two revisions, but three were given.', 'Remove one of them.')
-		: ok({
-			namespace, name, before, after, all: flags.isSet('all'), limit: diffTimeoutMs,
-		});
+		: ok({namespace, name, before, after, all: flags.isSet('all'), limit: diffTimeoutMs});
 };
 
 const runDiff = async (query: CompareQuery, {output, open, format, signal}: CommandContext): Promise<ExitCode> => {
@@ -155,7 +181,11 @@ const runDiff = async (query: CompareQuery, {output, open, format, signal}: Comm
 };
 
 /** Returns an error instead of printing if the comparison was interrupted. */
-const printDiff = async (value: RevisionDiff, redactor: Redactor, {output, format, signal}: Pick<CommandContext, 'output' | 'format' | 'signal'>): Promise<AppError | null> => {
+const printDiff = async (
+	value: RevisionDiff,
+	redactor: Redactor,
+	{output, format, signal}: Pick<CommandContext, 'output' | 'format' | 'signal'>,
+): Promise<AppError | null> => {
 	if (format === 'json') {
 		output.json(serializeRevisionDiff(value, {output, redactor}));
 		return null;

@@ -2,7 +2,16 @@ import {inspectDrift} from '../../drift/collect.ts';
 import {formatDriftReport, formatDriftSummary} from '../../drift/format.ts';
 import {hasDrifted} from '../../drift/object-state.ts';
 import {createDriftRedactors, type FieldRedactor} from '../../drift/redact.ts';
-import type {ApplyOutcome, DriftChange, DriftReport, ExtraField, FieldOwner, IgnoredDifference, IgnoreRuleUsage, ObjectDrift} from '../../drift/types.ts';
+import type {
+	ApplyOutcome,
+	DriftChange,
+	DriftReport,
+	ExtraField,
+	FieldOwner,
+	IgnoredDifference,
+	IgnoreRuleUsage,
+	ObjectDrift,
+} from '../../drift/types.ts';
 import type {Health} from '../../health/types.ts';
 import type {Redactor} from '../../redact/types.ts';
 import {formatFieldPath, type FieldPath} from '../../shared/field-path.ts';
@@ -19,22 +28,33 @@ import {resolveReleaseArgument, revisionFlag, type ReleaseArgument} from '../par
 type RenderContext = {readonly output: Output; readonly redactor: Redactor};
 
 /** The documented format of `drift -o json`. Unknown values are null, and secrets are redacted by field path. */
-const serializeDriftReport = ({release, method, objects, summary, rulesFile, rules, unknown}: DriftReport, context: RenderContext): SafeJson => ({
+const serializeDriftReport = (
+	{release, method, objects, summary, rulesFile, rules, unknown}: DriftReport,
+	context: RenderContext,
+): SafeJson => ({
 	release: serializeReleaseReference(release, context.output),
 	method: safeLiteral(method),
 	objects: objects.map(object => serializeResourceDrift(object, context)),
 	summary,
 	rules: rules.map(rule => serializeIgnoreRuleUsage(rule, rulesFile, context)),
-	unknown: unknown.map(({what, verb}) => ({what: context.output.text(what), verb: verb === null ? null : context.output.text(verb)})),
+	unknown: unknown.map(({what, verb}) => ({
+		what: context.output.text(what),
+		verb: verb === null ? null : context.output.text(verb),
+	})),
 });
 
-const sanitizeOptionalText = (text: string | null, {output}: Pick<RenderContext, 'output'>): SafeJson => text === null ? null : output.text(text);
+const sanitizeOptionalText = (text: string | null, {output}: Pick<RenderContext, 'output'>): SafeJson =>
+	text === null ? null : output.text(text);
 
 /**
  * The effect of a `drift.ignore` rule. `folded` counts the differences it ignored, and `idle` explains why it matched
  * none.
  */
-const serializeIgnoreRuleUsage = ({number, line, paths, reason, objects, folded, idle}: IgnoreRuleUsage, file: string | null, context: RenderContext): SafeJson => ({
+const serializeIgnoreRuleUsage = (
+	{number, line, paths, reason, objects, folded, idle}: IgnoreRuleUsage,
+	file: string | null,
+	context: RenderContext,
+): SafeJson => ({
 	rule: number,
 	file: sanitizeOptionalText(file, context),
 	line,
@@ -48,7 +68,10 @@ const serializeIgnoreRuleUsage = ({number, line, paths, reason, objects, folded,
 const serializeResourceDrift = (object: ObjectDrift, context: RenderContext): SafeJson => {
 	const {output, redactor} = context;
 	const sides = createDriftRedactors(redactor, object);
-	const createSerializer = (field: FieldRedactor): FieldSerializer => (path, raw) => toSafeJson(field(path, raw), output.text);
+	const createSerializer =
+		(field: FieldRedactor): FieldSerializer =>
+		(path, raw) =>
+			toSafeJson(field(path, raw), output.text);
 	const serializers: FieldSerializers = {stored: createSerializer(sides.stored), live: createSerializer(sides.live)};
 	return {
 		address: output.text(object.address),
@@ -67,12 +90,13 @@ type FieldSerializer = (path: FieldPath, value: JsonValue) => SafeJson;
 
 type FieldSerializers = {readonly stored: FieldSerializer; readonly live: FieldSerializer};
 
-const unknownFieldManager: FieldOwner = {
-	manager: null, operation: null, subresource: null, time: null, label: null,
-};
+const unknownFieldManager: FieldOwner = {manager: null, operation: null, subresource: null, time: null, label: null};
 
 /** Describes a field's manager, using the same keys in every JSON output. */
-export const serializeFieldManager = (blame: FieldOwner | null, context: Pick<RenderContext, 'output'>): Readonly<Record<string, SafeJson>> => {
+export const serializeFieldManager = (
+	blame: FieldOwner | null,
+	context: Pick<RenderContext, 'output'>,
+): Readonly<Record<string, SafeJson>> => {
 	const {manager, operation, subresource, time, label} = blame ?? unknownFieldManager;
 	return {
 		manager: sanitizeOptionalText(manager, context),
@@ -83,9 +107,16 @@ export const serializeFieldManager = (blame: FieldOwner | null, context: Pick<Re
 	};
 };
 
-const serializePrediction = ({outcome, reason}: ApplyOutcome, {output}: RenderContext): SafeJson => ({outcome: safeLiteral(outcome), reason: output.text(reason)});
+const serializePrediction = ({outcome, reason}: ApplyOutcome, {output}: RenderContext): SafeJson => ({
+	outcome: safeLiteral(outcome),
+	reason: output.text(reason),
+});
 
-const serializeDriftChange = ({path, change, stored, live, blame, next}: DriftChange, serializers: FieldSerializers, context: RenderContext): SafeJson => ({
+const serializeDriftChange = (
+	{path, change, stored, live, blame, next}: DriftChange,
+	serializers: FieldSerializers,
+	context: RenderContext,
+): SafeJson => ({
 	path: context.output.text(formatFieldPath(path)),
 	change: safeLiteral(change),
 	stored: serializers.stored(path, stored),
@@ -94,7 +125,11 @@ const serializeDriftChange = ({path, change, stored, live, blame, next}: DriftCh
 	next: {upgrade: serializePrediction(next.upgrade, context), rollback: serializePrediction(next.rollback, context)},
 });
 
-const serializeIgnoredDifference = ({path, change, stored, live, code, reason}: IgnoredDifference, serializers: FieldSerializers, {output}: RenderContext): SafeJson => ({
+const serializeIgnoredDifference = (
+	{path, change, stored, live, code, reason}: IgnoredDifference,
+	serializers: FieldSerializers,
+	{output}: RenderContext,
+): SafeJson => ({
 	path: output.text(formatFieldPath(path)),
 	reason: output.text(reason),
 	code: output.name(code),
@@ -103,7 +138,11 @@ const serializeIgnoredDifference = ({path, change, stored, live, code, reason}: 
 	live: serializers.live(path, live),
 });
 
-const serializeExtraField = ({path, live, blame}: ExtraField, serializers: FieldSerializers, context: RenderContext): SafeJson => ({
+const serializeExtraField = (
+	{path, live, blame}: ExtraField,
+	serializers: FieldSerializers,
+	context: RenderContext,
+): SafeJson => ({
 	path: context.output.text(formatFieldPath(path)),
 	live: serializers.live(path, live),
 	...serializeFieldManager(blame, context),
@@ -140,11 +179,20 @@ const formatDriftOutput = (report: DriftReport, {output, redactor, all}: DriftTe
 	const {release, method, summary} = report;
 	const hasHiddenDifferences = !all && summary.folded + summary.extras > 0;
 	const lines = renderStyledLines(formatDriftReport(report, redactor, all), output);
-	return joinSafeText([
-		safeText`${formatReleaseReference(release, output)}, live state vs. revision ${release.revision ?? 0} (${safeLiteral(method)} method)`,
-		joinSafeText([output.line(formatDriftSummary(summary)), ...(hasHiddenDifferences ? [safeLiteral('--all shows them')] : [])], safeLiteral('; ')),
-		...(lines.length === 0 ? [] : [safeLiteral(''), ...lines]),
-	], safeLiteral('\n'));
+	return joinSafeText(
+		[
+			safeText`${formatReleaseReference(release, output)}, live state vs. revision ${release.revision ?? 0} (${safeLiteral(method)} method)`,
+			joinSafeText(
+				[
+					output.line(formatDriftSummary(summary)),
+					...(hasHiddenDifferences ? [safeLiteral('--all shows them')] : []),
+				],
+				safeLiteral('; '),
+			),
+			...(lines.length === 0 ? [] : [safeLiteral(''), ...lines]),
+		],
+		safeLiteral('\n'),
+	);
 };
 
 export const driftCommand: Command = {
@@ -153,8 +201,10 @@ export const driftCommand: Command = {
 	usage: ['drift NAME', 'drift NAMESPACE/NAME@REVISION'],
 	examples: ['drift payments/api', 'drift payments/api@3 --server'],
 	notes: [
-		'Shows each changed field and its field manager. Uses the deployed revision by default, or the latest if none is deployed. Never changes the cluster.',
-		'Exits 3 if there is drift, otherwise 0. Insignificant differences and those matched by drift.ignore in the config file are only counted; --all lists them with reasons.',
+		'Shows each changed field and its field manager. ' +
+			'Uses the deployed revision by default, or the latest if none is deployed. Never changes the cluster.',
+		'Exits 3 if there is drift, otherwise 0. Insignificant differences and those matched by drift.ignore ' +
+			'in the config file are only counted; --all lists them with reasons.',
 	],
 	flags: [
 		revisionFlag,
@@ -169,7 +219,10 @@ export const driftCommand: Command = {
 	},
 };
 
-const runDrift = async (release: ReleaseArgument, {output, open, format, flags, signal}: CommandContext): Promise<ExitCode> => {
+const runDrift = async (
+	release: ReleaseArgument,
+	{output, open, format, flags, signal}: CommandContext,
+): Promise<ExitCode> => {
 	const session = await open();
 
 	if (!session.ok) {

@@ -12,8 +12,25 @@ import type {Session} from '../../session/types.ts';
 import {defineBooleanFlag, defineValueFlag, type Flag} from '../../shared/flags.ts';
 import {fail, ok, type AppError, type ExitCode, type Result} from '../../shared/result.ts';
 import {safeLiteral} from '../../shared/safe-text.ts';
-import {checkConfirmedContext, findPlanError, parseConfirmation, planFlags, previewAndConfirmPlan, printPlanJson, runConfirmationPrompts, withActionSession, type Confirmation, type PlanPresenter} from '../actions/confirm.ts';
-import {formatGroupOutcome, formatGroupPlan, runGroupWithProgress, serializeGroupOutcome, serializeGroupPlan} from '../actions/group-output.ts';
+import {
+	checkConfirmedContext,
+	findPlanError,
+	parseConfirmation,
+	planFlags,
+	previewAndConfirmPlan,
+	printPlanJson,
+	runConfirmationPrompts,
+	withActionSession,
+	type Confirmation,
+	type PlanPresenter,
+} from '../actions/confirm.ts';
+import {
+	formatGroupOutcome,
+	formatGroupPlan,
+	runGroupWithProgress,
+	serializeGroupOutcome,
+	serializeGroupPlan,
+} from '../actions/group-output.ts';
 import type {Command, CommandContext} from '../command.ts';
 import {parseReleaseArgument, type ReleaseArgument} from '../parse/arguments.ts';
 
@@ -26,7 +43,11 @@ type GroupArguments = Omit<GroupInput, 'acknowledge'> & {
 	readonly dryRun: boolean;
 };
 
-const parseGroupReleases = (positionals: readonly string[], action: Action, namespace: string | null): Result<readonly GroupMemberRequest[]> => {
+const parseGroupReleases = (
+	positionals: readonly string[],
+	action: Action,
+	namespace: string | null,
+): Result<readonly GroupMemberRequest[]> => {
 	const requests: GroupMemberRequest[] = [];
 	for (const argument of positionals) {
 		const parsed = parseReleaseArgument(argument, {namespace, revisions: true});
@@ -35,7 +56,11 @@ const parseGroupReleases = (positionals: readonly string[], action: Action, name
 		}
 
 		if (action.target !== 'revision' && parsed.value.revision !== null) {
-			return fail('usage', `"${argument}" names a revision, but ${action.name} applies to the whole release.`, 'Use NAME or NAMESPACE/NAME.');
+			return fail(
+				'usage',
+				`"${argument}" names a revision, but ${action.name} applies to the whole release.`,
+				'Use NAME or NAMESPACE/NAME.',
+			);
 		}
 
 		requests.push({namespace: parsed.value.namespace, name: parsed.value.name, to: parsed.value.revision});
@@ -45,21 +70,29 @@ const parseGroupReleases = (positionals: readonly string[], action: Action, name
 };
 
 /** Parses `--acknowledge NAME:CODE`. Errors: `usage` if a part is missing or the blocker cannot be acknowledged. */
-const parseGroupAcknowledgments = ({flags, options}: Pick<CommandContext, 'flags' | 'options'>): Result<readonly ReleaseAcknowledgment[]> => {
+const parseGroupAcknowledgments = ({
+	flags,
+	options,
+}: Pick<CommandContext, 'flags' | 'options'>): Result<readonly ReleaseAcknowledgment[]> => {
 	const acknowledgments: ReleaseAcknowledgment[] = [];
 	const validCodes: readonly string[] = [...acknowledgeableBlockerCodes];
 	for (const value of flags.list('acknowledge')) {
 		const colon = value.lastIndexOf(':');
 		const code = value.slice(colon + 1);
-		const release: Result<ReleaseArgument> = colon === -1
-			? fail('usage', `--acknowledge "${value}" does not name a release.`, `Use NAMESPACE/NAME:${code}.`)
-			: parseReleaseArgument(value.slice(0, colon), {namespace: options.namespace, revisions: false});
+		const release: Result<ReleaseArgument> =
+			colon === -1
+				? fail('usage', `--acknowledge "${value}" does not name a release.`, `Use NAMESPACE/NAME:${code}.`)
+				: parseReleaseArgument(value.slice(0, colon), {namespace: options.namespace, revisions: false});
 		if (!release.ok) {
 			return release;
 		}
 
 		if (!validCodes.includes(code)) {
-			return fail('usage', `"${code}" is not a blocker that can be acknowledged.`, `Valid codes: ${validCodes.toSorted().join(', ')}.`);
+			return fail(
+				'usage',
+				`"${code}" is not a blocker that can be acknowledged.`,
+				`Valid codes: ${validCodes.toSorted().join(', ')}.`,
+			);
 		}
 
 		acknowledgments.push({namespace: release.value.namespace, name: release.value.name, code});
@@ -75,7 +108,13 @@ const parseGroupArguments = (context: CommandContext): Result<GroupArguments> =>
 	const actions = listGroupActions();
 	const action = actions.find(candidate => candidate.name === name);
 	if (action === undefined) {
-		return fail('usage', name === undefined ? 'group requires an action and at least one release.' : `Unknown group action "${name}".`, `Use ${actions.map(candidate => `\`group ${candidate.name} NAME…\``).join(' or ')}.`);
+		return fail(
+			'usage',
+			name === undefined
+				? 'group requires an action and at least one release.'
+				: `Unknown group action "${name}".`,
+			`Use ${actions.map(candidate => `\`group ${candidate.name} NAME…\``).join(' or ')}.`,
+		);
 	}
 
 	if (names.length === 0) {
@@ -83,7 +122,9 @@ const parseGroupArguments = (context: CommandContext): Result<GroupArguments> =>
 	}
 
 	for (const other of actions) {
-		const unsupported = other.group.flags.find(flag => flags.given(flag.name) && action.group.flags.every(supported => supported.name !== flag.name));
+		const unsupported = other.group.flags.find(
+			flag => flags.given(flag.name) && action.group.flags.every(supported => supported.name !== flag.name),
+		);
 		if (unsupported !== undefined) {
 			return fail('usage', `--${unsupported.name} applies to ${other.name}, not to ${name}.`, 'Remove the flag.');
 		}
@@ -107,14 +148,14 @@ const parseGroupArguments = (context: CommandContext): Result<GroupArguments> =>
 	const confirmation = parseConfirmation(context);
 	return confirmation.ok
 		? ok({
-			request: request.value,
-			releases: releases.value,
-			withDependents: flags.isSet('with-dependents'),
-			chosen: new Map(),
-			acknowledge: acknowledgments.value,
-			confirmation: confirmation.value,
-			dryRun: flags.isSet('dry-run'),
-		})
+				request: request.value,
+				releases: releases.value,
+				withDependents: flags.isSet('with-dependents'),
+				chosen: new Map(),
+				acknowledge: acknowledgments.value,
+				confirmation: confirmation.value,
+				dryRun: flags.isSet('dry-run'),
+			})
 		: confirmation;
 };
 
@@ -124,57 +165,99 @@ const parseGroupArguments = (context: CommandContext): Result<GroupArguments> =>
  */
 const checkGroupConfirmation = ({name, digest, context}: Confirmation, plan: GroupPlan): Result<null> => {
 	if (!matchesDigest(digest, plan.digest)) {
-		return fail('moved', `The plan has changed since it was confirmed: its digest is now ${plan.digest.slice(0, minDigestLength)}, for ${plan.confirm}.`, 'The cluster, release records, resources or arguments differ. Review the new plan with --dry-run. Nothing was run.');
+		return fail(
+			'moved',
+			'The plan has changed since it was confirmed: ' +
+				`its digest is now ${plan.digest.slice(0, minDigestLength)}, for ${plan.confirm}.`,
+			'The cluster, release records, resources or arguments differ. Review the new plan with --dry-run. Nothing was run.',
+		);
 	}
 
 	return name === plan.confirm
 		? checkConfirmedContext(context, plan.context, plan.where)
-		: fail('usage', `--confirm is "${name}", but the plan is for ${plan.confirm}.`, `Pass --confirm '${plan.confirm}' to proceed. Nothing was run.`);
+		: fail(
+				'usage',
+				`--confirm is "${name}", but the plan is for ${plan.confirm}.`,
+				`Pass --confirm '${plan.confirm}' to proceed. Nothing was run.`,
+			);
 };
 
 /** Returns the error that prevents the group from running, or null. */
-const findGroupPlanError = (plan: GroupPlan, confirmation: Confirmation | null): AppError | null => findPlanError(
-	plan,
-	getRemainingMembers(plan).flatMap(({release, reasons}) => getUnacknowledgedBlockers({reasons}).map(reason => ({...reason, label: `${release}:${reason.code}`}))),
-	confirmation === null ? ok(null) : checkGroupConfirmation(confirmation, plan),
-);
+const findGroupPlanError = (plan: GroupPlan, confirmation: Confirmation | null): AppError | null =>
+	findPlanError(
+		plan,
+		getRemainingMembers(plan).flatMap(({release, reasons}) =>
+			getUnacknowledgedBlockers({reasons}).map(reason => ({...reason, label: `${release}:${reason.code}`})),
+		),
+		confirmation === null ? ok(null) : checkGroupConfirmation(confirmation, plan),
+	);
 
 /**
  * Prompts for the context name if a release is protected, for each paused GitOps owner, and for the confirmation
  * phrase. Errors: `declined` on a mismatch.
  */
-const promptForGroupConfirmation = async (context: Pick<CommandContext, 'ask' | 'output' | 'signal'>, plan: GroupPlan): Promise<Result<null>> => {
+const promptForGroupConfirmation = async (
+	context: Pick<CommandContext, 'ask' | 'output' | 'signal'>,
+	plan: GroupPlan,
+): Promise<Result<null>> => {
 	const [verb, ...particle] = getGroupSupport(plan.action).verb.base.split(' ');
 	const mismatchMessage = 'The confirmation does not match.';
-	return runConfirmationPrompts(context, {where: plan.where, activity: context.output.line([verb, 'them', ...particle].join(' '))}, [
-		...plan.context === null ? [] : [{what: safeLiteral('the name of the context'), text: plan.context, inputError: mismatchMessage}],
-		...plan.owners.map(text => ({what: safeLiteral('the name of the owner that you paused'), text, inputError: mismatchMessage})),
-		{what: context.output.text(plan.confirm), text: plan.confirm, inputError: mismatchMessage},
-	]);
+	return runConfirmationPrompts(
+		context,
+		{where: plan.where, activity: context.output.line([verb, 'them', ...particle].join(' '))},
+		[
+			...(plan.context === null
+				? []
+				: [{what: safeLiteral('the name of the context'), text: plan.context, inputError: mismatchMessage}]),
+			...plan.owners.map(text => ({
+				what: safeLiteral('the name of the owner that you paused'),
+				text,
+				inputError: mismatchMessage,
+			})),
+			{what: context.output.text(plan.confirm), text: plan.confirm, inputError: mismatchMessage},
+		],
+	);
 };
 
 /** These extend or override the flags of a single-release action. */
 const groupFlags: readonly Flag[] = [
 	defineBooleanFlag('with-dependents', 'Include dependent releases, according to dependencies in the config file'),
-	defineValueFlag('confirm PHRASE', 'text', 'Confirm with the phrase from the plan, such as \'3 releases in shop\'; requires --digest'),
+	defineValueFlag(
+		'confirm PHRASE',
+		'text',
+		"Confirm with the phrase from the plan, such as '3 releases in shop'; requires --digest",
+	),
 	defineValueFlag('acknowledge NAME:CODE', 'list', 'Override one blocker for one release (repeatable)'),
 ];
 
 export const createGroupCommand = (): Command => ({
 	name: 'group',
 	summary: 'Roll back or uninstall releases in dependency order',
-	usage: listGroupActions().map(({name, target}) => `group ${name} NAME${target === 'revision' ? '[@REVISION]' : ''}…`),
+	usage: listGroupActions().map(
+		({name, target}) => `group ${name} NAME${target === 'revision' ? '[@REVISION]' : ''}…`,
+	),
 	examples: ['group rollback shop/api shop/web@4 --dry-run'],
 	notes: [
-		'The order comes from `dependencies` in the config file, or else from the command line. A rollback starts with dependencies, an uninstall with dependents. Each release gets the same preflight checks as `rollback` or `uninstall`, and one blocked release blocks the group. To confirm, type the phrase shown in the plan, such as `3 releases in shop`.',
-		'Releases run one at a time, each with its own backup, journal entries and verification. If a release fails or has changed since planning, the releases that must follow it are blocked; the others continue.',
-		'Ctrl-C asks whether to stop after the current release, which is never left half done. Run the same command again to resume: it keeps the original target revisions and skips completed releases.',
-		'In a script, get the digest and confirmation phrase with `--dry-run -o json`, then pass `--confirm \'3 releases in shop\' --digest DIGEST`. Without a terminal, an interrupt stops the group after the current release.',
+		'The order comes from `dependencies` in the config file, or else from the command line. ' +
+			'A rollback starts with dependencies, an uninstall with dependents. ' +
+			'Each release gets the same preflight checks as `rollback` or `uninstall`, and one blocked release ' +
+			'blocks the group. To confirm, type the phrase shown in the plan, such as `3 releases in shop`.',
+		'Releases run one at a time, each with its own backup, journal entries and verification. ' +
+			'If a release fails or has changed since planning, the releases that must follow it are blocked; ' +
+			'the others continue.',
+		'Ctrl-C asks whether to stop after the current release, which is never left half done. ' +
+			'Run the same command again to resume: it keeps the original target revisions and skips completed ' +
+			'releases.',
+		"In a script, get the digest and confirmation phrase with `--dry-run -o json`, then pass `--confirm '3 " +
+			"releases in shop' --digest DIGEST`. Without a terminal, an interrupt stops the group after the " +
+			'current release.',
 	],
 	flags: [
 		...groupFlags,
 		...planFlags.filter(({name}) => groupFlags.every(groupFlag => groupFlag.name !== name)),
-		...listGroupActions().flatMap(({group}) => group.flags).filter(({name}, index, all) => all.findIndex(flag => flag.name === name) === index),
+		...listGroupActions()
+			.flatMap(({group}) => group.flags)
+			.filter(({name}, index, all) => all.findIndex(flag => flag.name === name) === index),
 	],
 	outputs: ['text', 'json'],
 	async run(context) {
@@ -183,19 +266,41 @@ export const createGroupCommand = (): Command => ({
 	},
 });
 
-const groupPresenter: PlanPresenter<GroupPlan> = {text: formatGroupPlan, json: serializeGroupPlan, isEmpty: plan => getRemainingMembers(plan).length === 0, whyNot: findGroupPlanError, ask: promptForGroupConfirmation};
+const groupPresenter: PlanPresenter<GroupPlan> = {
+	text: formatGroupPlan,
+	json: serializeGroupPlan,
+	isEmpty: plan => getRemainingMembers(plan).length === 0,
+	whyNot: findGroupPlanError,
+	ask: promptForGroupConfirmation,
+};
 
-const planAndRunGroup = async ({confirmation, dryRun, acknowledge, ...input}: GroupArguments, context: CommandContext): Promise<ExitCode> => withActionSession(context, {dryRun, confirmation}, 'PHRASE', async session => {
-	const acknowledgments = acknowledge.map(({namespace, name, code}) => ({release: `${namespace ?? session.location.namespace}/${name}`, code}));
-	const plan = await previewAndConfirmPlan(groupPresenter, context, session, {confirmation, dryRun, planning: planGroup(session, {...input, acknowledge: acknowledgments}, context.signal)});
-	return typeof plan === 'number' ? plan : runGroupPlan(context, session, plan);
-});
+const planAndRunGroup = async (
+	{confirmation, dryRun, acknowledge, ...input}: GroupArguments,
+	context: CommandContext,
+): Promise<ExitCode> =>
+	withActionSession(context, {dryRun, confirmation}, 'PHRASE', async session => {
+		const acknowledgments = acknowledge.map(({namespace, name, code}) => ({
+			release: `${namespace ?? session.location.namespace}/${name}`,
+			code,
+		}));
+		const plan = await previewAndConfirmPlan(groupPresenter, context, session, {
+			confirmation,
+			dryRun,
+			planning: planGroup(session, {...input, acknowledge: acknowledgments}, context.signal),
+		});
+		return typeof plan === 'number' ? plan : runGroupPlan(context, session, plan);
+	});
 
 const runGroupPlan = async (context: CommandContext, session: Session, plan: GroupPlan): Promise<ExitCode> => {
 	const {output, format} = context;
 	const {result, last} = await runGroupWithProgress(context, stopSignal => executeGroup(session, {plan}, stopSignal));
 	const outcome = result.ok ? result.value : last;
-	printPlanJson(groupPresenter, {plan, outcome: outcome === null ? null : serializeGroupOutcome(outcome, output)}, session, context);
+	printPlanJson(
+		groupPresenter,
+		{plan, outcome: outcome === null ? null : serializeGroupOutcome(outcome, output)},
+		session,
+		context,
+	);
 	if (!result.ok) {
 		return output.problem(result.problem);
 	}

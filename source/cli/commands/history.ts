@@ -35,26 +35,33 @@ const formatJournalTable = async (entries: readonly JournalEntry[], output: Outp
 	const auditEntries = buildAuditEntries(entries).toReversed();
 	return auditEntries.length === 0
 		? []
-		: [await formatTerminalTable(journalColumns, auditEntries.map(entry => [
-			createTableCell(toUtcTimestamp(entry.began) ?? unknownMarker),
-			createTableCell(entry.person === null ? unknownMarker : output.line(entry.person)),
-			createTableCell(output.line(entry.action)),
-			createTableCell(output.line(formatAuditResult(entry))),
-			createTableCell(entry.backupId === null ? unknownMarker : output.command(entry.backupId)),
-		]), output)];
+		: [
+				await formatTerminalTable(
+					journalColumns,
+					auditEntries.map(entry => [
+						createTableCell(toUtcTimestamp(entry.began) ?? unknownMarker),
+						createTableCell(entry.person === null ? unknownMarker : output.line(entry.person)),
+						createTableCell(output.line(entry.action)),
+						createTableCell(output.line(formatAuditResult(entry))),
+						createTableCell(entry.backupId === null ? unknownMarker : output.command(entry.backupId)),
+					]),
+					output,
+				),
+			];
 };
 
 /** Keeps the journal's order, oldest first. */
-const serializeJournalEntries = (entries: readonly JournalEntry[], output: Output): SafeJson => entries.map(({time, person, action, digest, step, result, reason, details = []}) => ({
-	time: output.text(time),
-	person: person === null ? null : output.text(person),
-	action: output.text(action),
-	digest: digest === null ? null : output.name(digest),
-	step: step === null ? null : output.text(step),
-	result: output.text(result),
-	reason: reason === null ? null : output.text(reason),
-	details: details.map(detail => output.text(detail)),
-}));
+const serializeJournalEntries = (entries: readonly JournalEntry[], output: Output): SafeJson =>
+	entries.map(({time, person, action, digest, step, result, reason, details = []}) => ({
+		time: output.text(time),
+		person: person === null ? null : output.text(person),
+		action: output.text(action),
+		digest: digest === null ? null : output.name(digest),
+		step: step === null ? null : output.text(step),
+		result: output.text(result),
+		reason: reason === null ? null : output.text(reason),
+		details: details.map(detail => output.text(detail)),
+	}));
 
 const joinParagraphs = (texts: readonly SafeText[]): SafeText => joinSafeText(texts, safeLiteral('\n\n'));
 
@@ -65,10 +72,14 @@ export const historyCommand: Command = {
 	usage: ['history NAME', 'history NAMESPACE/NAME@REVISION'],
 	examples: ['history api -n payments', 'history payments/api --max 5'],
 	notes: [
-		'Lists the newest revision first, or starts at REVISION. Times come from the API server; · marks an unknown value. The lock and inconsistencies always cover the whole history.',
+		'Lists the newest revision first, or starts at REVISION. Times come from the API server; ' +
+			'· marks an unknown value. The lock and inconsistencies always cover the whole history.',
 		'Actions that helm-triage ran from this machine follow the table (in JSON: `journal`, oldest first).',
 	],
-	flags: [defineValueFlag('max N', 'text', 'Maximum number of revisions to list (default 0, no limit)'), revisionFlag],
+	flags: [
+		defineValueFlag('max N', 'text', 'Maximum number of revisions to list (default 0, no limit)'),
+		revisionFlag,
+	],
 	outputs: ['table', 'json'],
 	async run(context) {
 		const {output} = context;
@@ -77,10 +88,15 @@ export const historyCommand: Command = {
 	},
 };
 
-const runHistory = async ({namespace, name, revision}: ReleaseArgument, {output, open, flags, format, signal}: CommandContext): Promise<ExitCode> => {
+const runHistory = async (
+	{namespace, name, revision}: ReleaseArgument,
+	{output, open, flags, format, signal}: CommandContext,
+): Promise<ExitCode> => {
 	const max = flags.text('max') ?? '0';
 	if (!/^\d+$/v.test(max)) {
-		return output.problem(fail('usage', `Invalid value "${max}" for --max.`, 'Use a whole number, or 0 for no limit.').problem);
+		return output.problem(
+			fail('usage', `Invalid value "${max}" for --max.`, 'Use a whole number, or 0 for no limit.').problem,
+		);
 	}
 
 	const session = await open();
@@ -99,7 +115,10 @@ const runHistory = async ({namespace, name, revision}: ReleaseArgument, {output,
 	const {history: releaseHistory, serverTime, serverTimeIsFloor} = result.value;
 	const start = revision === null ? 0 : releaseHistory.revisions.findIndex(entry => entry.revision === revision);
 	if (revision !== null && start === -1) {
-		return output.problem(fail('not-found', `Release ${name} has no revision ${revision}.`, 'Omit the revision to list all of them.').problem);
+		return output.problem(
+			fail('not-found', `Release ${name} has no revision ${revision}.`, 'Omit the revision to list all of them.')
+				.problem,
+		);
 	}
 
 	const revisions = releaseHistory.revisions.slice(start, Number(max) === 0 ? undefined : start + Number(max));
@@ -108,26 +127,53 @@ const runHistory = async ({namespace, name, revision}: ReleaseArgument, {output,
 		nowIsFloor: serverTimeIsFloor,
 		staleAfter,
 		clientDead,
-		policyTimeout: getLockPolicyTimeout(resolveAllPolicies({
-			context: place.context, namespace: releaseHistory.release.namespace ?? place.namespace, name: releaseHistory.release.name, isOwned: findExternalOwners(releaseHistory).length > 0,
-		}, config.policies), releaseHistory),
+		policyTimeout: getLockPolicyTimeout(
+			resolveAllPolicies(
+				{
+					context: place.context,
+					namespace: releaseHistory.release.namespace ?? place.namespace,
+					name: releaseHistory.release.name,
+					isOwned: findExternalOwners(releaseHistory).length > 0,
+				},
+				config.policies,
+			),
+			releaseHistory,
+		),
 	});
 	const entries = await readReleaseJournal(session.value, releaseHistory.release);
 	if (!entries.ok) {
 		output.remark(output.text(entries.problem.message));
 	}
 
-	await printHistory({read: {...releaseHistory, revisions}, lock, entries: entries.ok ? entries.value : []}, {localNow: serverTimeIsFloor ? clock.now() : serverTime ?? clock.now(), format, output});
+	await printHistory(
+		{read: {...releaseHistory, revisions}, lock, entries: entries.ok ? entries.value : []},
+		{localNow: serverTimeIsFloor ? clock.now() : (serverTime ?? clock.now()), format, output},
+	);
 	return 0;
 };
 
 type HistoryOutput = {readonly read: History; readonly lock: Lock | null; readonly entries: readonly JournalEntry[]};
 
-const printHistory = async ({read: releaseHistory, lock, entries}: HistoryOutput, {localNow: nowMs, format, output}: {readonly localNow: number; readonly format: string; readonly output: CommandContext['output']}): Promise<void> => {
+const printHistory = async (
+	{read: releaseHistory, lock, entries}: HistoryOutput,
+	{
+		localNow: nowMs,
+		format,
+		output,
+	}: {readonly localNow: number; readonly format: string; readonly output: CommandContext['output']},
+): Promise<void> => {
 	if (format === 'json') {
-		output.json({...serializeHistory(releaseHistory, lock, output), journal: serializeJournalEntries(entries, output)});
+		output.json({
+			...serializeHistory(releaseHistory, lock, output),
+			journal: serializeJournalEntries(entries, output),
+		});
 	} else {
-		output.print(joinParagraphs([await formatHistoryOutput(releaseHistory, lock, {localNow: nowMs, output}), ...await formatJournalTable(entries, output)]));
+		output.print(
+			joinParagraphs([
+				await formatHistoryOutput(releaseHistory, lock, {localNow: nowMs, output}),
+				...(await formatJournalTable(entries, output)),
+			]),
+		);
 	}
 
 	if (!releaseHistory.complete) {

@@ -40,7 +40,11 @@ const formatAgeSuffix = (created: string | null, {time, isFloor: isLowerBound}: 
 	}
 
 	const seconds = (time - Date.parse(created)) / 1000;
-	return isLowerBound ? (seconds < 60 ? '' : ` at least ${formatShortDuration(seconds)}`) : ` ${formatShortDuration(seconds)}`;
+	return isLowerBound
+		? seconds < 60
+			? ''
+			: ` at least ${formatShortDuration(seconds)}`
+		: ` ${formatShortDuration(seconds)}`;
 };
 
 /**
@@ -115,16 +119,38 @@ const wideListColumns: readonly Column[] = [
  * `now` is the cluster's time, which is only a lower bound for file input. `today` is the time that ages are measured
  * from, in epoch milliseconds.
  */
-type ReleaseTableOptions = {readonly isWide: boolean; readonly now: ClusterTime; readonly localNow: number; readonly output: Output};
+type ReleaseTableOptions = {
+	readonly isWide: boolean;
+	readonly now: ClusterTime;
+	readonly localNow: number;
+	readonly output: Output;
+};
 
 /** Times are shown as ages on a terminal and as RFC 3339 otherwise. Unknown values are shown as `·`. */
-const formatReleaseTable = async (rows: readonly ReleaseRow[], {isWide, now, localNow: today, output}: ReleaseTableOptions): Promise<SafeText> => formatTerminalTable(
-	isWide ? wideListColumns : [...baseListColumns, detailsColumn],
-	rows.map(row => [...buildBaseCells(row, today, output), ...(isWide ? [...buildChartCells(row, output), buildDetailsCell(row, now, output), buildDescriptionCell(row, output)] : [buildDetailsCell(row, now, output)])]),
-	output,
-);
+const formatReleaseTable = async (
+	rows: readonly ReleaseRow[],
+	{isWide, now, localNow: today, output}: ReleaseTableOptions,
+): Promise<SafeText> =>
+	formatTerminalTable(
+		isWide ? wideListColumns : [...baseListColumns, detailsColumn],
+		rows.map(row => [
+			...buildBaseCells(row, today, output),
+			...(isWide
+				? [
+						...buildChartCells(row, output),
+						buildDetailsCell(row, now, output),
+						buildDescriptionCell(row, output),
+					]
+				: [buildDetailsCell(row, now, output)]),
+		]),
+		output,
+	);
 
-const buildBaseCells = ({namespace, name, revision, status, updated}: ReleaseRow, today: number, output: Output): readonly Cell[] => {
+const buildBaseCells = (
+	{namespace, name, revision, status, updated}: ReleaseRow,
+	today: number,
+	output: Output,
+): readonly Cell[] => {
 	const time = toUtcTimestamp(updated);
 	const age = time === null ? unknownMarker : formatAge(Date.parse(time), today);
 	return [
@@ -132,11 +158,12 @@ const buildBaseCells = ({namespace, name, revision, status, updated}: ReleaseRow
 		createTableCell(output.name(name), 'strong'),
 		createTableCell(revision === null ? unknownMarker : safeText`${revision}`),
 		createTableCell(sanitizeReleaseStatus(status, output) ?? unknownMarker, getStatusTone(status)),
-		createTableCell(output.isTerminal ? age : time ?? unknownMarker),
+		createTableCell(output.isTerminal ? age : (time ?? unknownMarker)),
 	];
 };
 
-const buildDetailsCell = (row: ReleaseRow, now: ClusterTime, output: Output): Cell => createTableCell(output.line(summarizeReleaseRow(row, now)), row.faults.length > 0 ? 'bad' : 'plain');
+const buildDetailsCell = (row: ReleaseRow, now: ClusterTime, output: Output): Cell =>
+	createTableCell(output.line(summarizeReleaseRow(row, now)), row.faults.length > 0 ? 'bad' : 'plain');
 
 const buildChartCells = ({chart: name, chartVersion, appVersion}: ReleaseRow, {line}: Output): readonly Cell[] => {
 	const parts = [name, chartVersion].filter(part => part !== null);
@@ -146,7 +173,8 @@ const buildChartCells = ({chart: name, chartVersion, appVersion}: ReleaseRow, {l
 	];
 };
 
-const buildDescriptionCell = (row: ReleaseRow, {line}: Output): Cell => createTableCell(row.description === null ? unknownMarker : line(row.description));
+const buildDescriptionCell = (row: ReleaseRow, {line}: Output): Cell =>
+	createTableCell(row.description === null ? unknownMarker : line(row.description));
 
 const statusFilters: readonly string[] = ['deployed', 'failed', 'pending', 'superseded', 'uninstalled', 'uninstalling'];
 
@@ -181,7 +209,10 @@ const runList = async ({output, open, format, flags, signal}: CommandContext): P
 	}
 
 	const {location: place, clock} = session.value;
-	const scope = {namespace: place.allNamespaces ? null : place.namespace, check: flags.isSet('check') || format === 'wide'};
+	const scope = {
+		namespace: place.allNamespaces ? null : place.namespace,
+		check: flags.isSet('check') || format === 'wide',
+	};
 	const result = await output.drain(listReleases(session.value, scope, signal));
 
 	if (!result.ok) {
@@ -190,7 +221,9 @@ const runList = async ({output, open, format, flags, signal}: CommandContext): P
 
 	const {rows: allRows, listing} = result.value;
 	const statuses = flags.isSet('all') ? [] : statusFilters.filter(status => flags.isSet(status));
-	const rows = allRows.filter(({status}) => statuses.length === 0 || statuses.includes(status?.replace(/^pending-.*/v, 'pending') ?? ''));
+	const rows = allRows.filter(
+		({status}) => statuses.length === 0 || statuses.includes(status?.replace(/^pending-.*/v, 'pending') ?? ''),
+	);
 	const names = flags.isSet('short') ? rows.map(({name}) => output.name(name)) : null;
 
 	if (format === 'json') {
@@ -199,9 +232,14 @@ const runList = async ({output, open, format, flags, signal}: CommandContext): P
 		output.print(joinSafeText(names, safeLiteral('\n')));
 	} else {
 		const {serverTime: time, serverTimeIsFloor: isLowerBound} = listing;
-		output.print(await formatReleaseTable(rows, {
-			isWide: format === 'wide', now: {time, isFloor: isLowerBound}, localNow: isLowerBound ? clock.now() : time ?? clock.now(), output,
-		}));
+		output.print(
+			await formatReleaseTable(rows, {
+				isWide: format === 'wide',
+				now: {time, isFloor: isLowerBound},
+				localNow: isLowerBound ? clock.now() : (time ?? clock.now()),
+				output,
+			}),
+		);
 	}
 
 	if (rows.length === 0 && allRows.length > 0 && names === null) {
@@ -213,9 +251,16 @@ const runList = async ({output, open, format, flags, signal}: CommandContext): P
 };
 
 /** Reports what could not be read, so that a partial list is not mistaken for a complete one. */
-const printListWarnings = ({narrowedTo, readErrors: unread}: ReleaseRecordListing, count: number, namespace: string | null, output: Output): void => {
+const printListWarnings = (
+	{narrowedTo, readErrors: unread}: ReleaseRecordListing,
+	count: number,
+	namespace: string | null,
+	output: Output,
+): void => {
 	if (narrowedTo !== null) {
-		output.remark(safeText`No permission to list release records in all namespaces; showing only namespace ${output.name(narrowedTo)}.`);
+		output.remark(
+			safeText`No permission to list release records in all namespaces; showing only namespace ${output.name(narrowedTo)}.`,
+		);
 	}
 
 	for (const problem of unread) {
@@ -223,6 +268,10 @@ const printListWarnings = ({narrowedTo, readErrors: unread}: ReleaseRecordListin
 	}
 
 	if (count === 0) {
-		output.remark(namespace === null ? safeText`No releases found.` : safeText`No releases found in namespace ${output.name(namespace)}.`);
+		output.remark(
+			namespace === null
+				? safeText`No releases found.`
+				: safeText`No releases found in namespace ${output.name(namespace)}.`,
+		);
 	}
 };

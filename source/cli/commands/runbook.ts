@@ -17,7 +17,9 @@ export const runbookCommand: Command = {
 	summary: 'List known problems, or read the runbook page for one',
 	usage: ['runbook', 'runbook RULE'],
 	examples: ['runbook stale-upgrade-lock', 'runbook -o markdown'],
-	notes: ['Team notes, links and commands from the `runbook` section of the config file appear on these pages and in triage findings.'],
+	notes: [
+		'Team notes, links and commands from the `runbook` section of the config file appear on these pages and in triage findings.',
+	],
 	flags: [],
 	outputs: ['text', 'json', 'markdown'],
 	async run(context) {
@@ -41,7 +43,14 @@ export const runbookCommand: Command = {
 
 const printRuleList = async ({output, format}: CommandContext, notes: TeamNotes): Promise<ExitCode> => {
 	if (format === 'json') {
-		output.json({rows: runbookRules.map(({id, severity, title}) => ({row: output.name(id), severity: safeLiteral(severity), title: output.text(title), team: serializeTeamNote(notes.get(id) ?? null, output)}))});
+		output.json({
+			rows: runbookRules.map(({id, severity, title}) => ({
+				row: output.name(id),
+				severity: safeLiteral(severity),
+				title: output.text(title),
+				team: serializeTeamNote(notes.get(id) ?? null, output),
+			})),
+		});
 		return 0;
 	}
 
@@ -54,18 +63,24 @@ const printRuleList = async ({output, format}: CommandContext, notes: TeamNotes)
 		{title: safeLiteral('RULE'), align: 'left', least: null},
 		{title: safeLiteral('SEVERITY'), align: 'left', least: null},
 		{title: safeLiteral('TITLE'), align: 'left', least: 20},
-		...notes.size === 0 ? [] : [{title: safeLiteral('TEAM NOTES'), align: 'left', least: null}] as const,
+		...(notes.size === 0 ? [] : ([{title: safeLiteral('TEAM NOTES'), align: 'left', least: null}] as const)),
 	] as const;
-	output.print(await formatTerminalTable(header, runbookRules.map(({id, severity, title}) => [
-		createTableCell(output.name(id), 'strong'),
-		createTableCell(safeLiteral(severity), severityTones[severity]),
-		createTableCell(output.line(title)),
-		...notes.size === 0 ? [] : [createTableCell(output.line(formatTeamNoteCell(notes.get(id))))],
-	]), output));
+	output.print(
+		await formatTerminalTable(
+			header,
+			runbookRules.map(({id, severity, title}) => [
+				createTableCell(output.name(id), 'strong'),
+				createTableCell(safeLiteral(severity), severityTones[severity]),
+				createTableCell(output.line(title)),
+				...(notes.size === 0 ? [] : [createTableCell(output.line(formatTeamNoteCell(notes.get(id))))]),
+			]),
+			output,
+		),
+	);
 	return 0;
 };
 
-const formatTeamNoteCell = (note: TeamNote | undefined): string => note === undefined ? '' : summarizeTeamNote(note);
+const formatTeamNoteCell = (note: TeamNote | undefined): string => (note === undefined ? '' : summarizeTeamNote(note));
 
 const severityTones = {critical: 'bad', warning: 'attention', info: 'plain'} as const;
 
@@ -73,8 +88,17 @@ const printRule = (id: string, {output, format}: CommandContext, notes: TeamNote
 	const rule = runbookRules.find(candidate => candidate.id === id);
 
 	if (rule === undefined) {
-		const suggestion = suggestClosestMatch(id, runbookRules.map(candidate => candidate.id));
-		return output.problem(fail('not-found', `The runbook has no rule "${id}".`, suggestion === null ? '`helm-triage runbook` lists all rules.' : `Did you mean ${suggestion}?`).problem);
+		const suggestion = suggestClosestMatch(
+			id,
+			runbookRules.map(candidate => candidate.id),
+		);
+		return output.problem(
+			fail(
+				'not-found',
+				`The runbook has no rule "${id}".`,
+				suggestion === null ? '`helm-triage runbook` lists all rules.' : `Did you mean ${suggestion}?`,
+			).problem,
+		);
 	}
 
 	const note = notes.get(id) ?? null;
@@ -93,22 +117,35 @@ const printRule = (id: string, {output, format}: CommandContext, notes: TeamNote
 			team: serializeTeamNote(note, output),
 		});
 	} else {
-		output.print(format === 'markdown' ? output.text(formatRuleMarkdown(rule, note)) : formatRunbookPage(rule, note, output));
+		output.print(
+			format === 'markdown' ? output.text(formatRuleMarkdown(rule, note)) : formatRunbookPage(rule, note, output),
+		);
 	}
 
 	return 0;
 };
 
-const formatRunbookPage = ({id, title, severity, page: content}: Rule, note: TeamNote | null, output: Output): SafeText => {
-	const formatSection = (header: SafeText, text: string): SafeText => joinSafeText([header, ...wrapText(output.text(text), (output.columns ?? 80) - 2).map(line => safeText`  ${line}`)], safeLiteral('\n'));
-	return joinSafeText([
-		safeText`${output.name(id)} (${safeLiteral(severity)}): ${output.text(title)}`,
-		...note === null ? [] : [formatTeamNote(note, output, output.columns ?? 80)],
-		formatSection(safeLiteral('Meaning'), content.meaning),
-		formatSection(safeLiteral('Impact'), content.impact),
-		formatSection(safeLiteral('Diagnosis'), content.evidence),
-		formatSection(safeLiteral('Mitigation'), content.safe),
-		formatSection(safeLiteral('Avoid'), content.dangerous),
-		formatSection(safeLiteral('Sources'), content.sources.join('\n')),
-	], safeLiteral('\n\n'));
+const formatRunbookPage = (
+	{id, title, severity, page: content}: Rule,
+	note: TeamNote | null,
+	output: Output,
+): SafeText => {
+	const formatSection = (header: SafeText, text: string): SafeText =>
+		joinSafeText(
+			[header, ...wrapText(output.text(text), (output.columns ?? 80) - 2).map(line => safeText`  ${line}`)],
+			safeLiteral('\n'),
+		);
+	return joinSafeText(
+		[
+			safeText`${output.name(id)} (${safeLiteral(severity)}): ${output.text(title)}`,
+			...(note === null ? [] : [formatTeamNote(note, output, output.columns ?? 80)]),
+			formatSection(safeLiteral('Meaning'), content.meaning),
+			formatSection(safeLiteral('Impact'), content.impact),
+			formatSection(safeLiteral('Diagnosis'), content.evidence),
+			formatSection(safeLiteral('Mitigation'), content.safe),
+			formatSection(safeLiteral('Avoid'), content.dangerous),
+			formatSection(safeLiteral('Sources'), content.sources.join('\n')),
+		],
+		safeLiteral('\n\n'),
+	);
 };

@@ -16,8 +16,10 @@ export const triage: Command = {
 	usage: ['triage NAME', 'triage NAMESPACE/NAME'],
 	examples: ['triage api -n payments', 'triage payments/api --log deploy.log'],
 	notes: [
-		'Never changes the cluster. Suggested commands include the context and namespace, ready to paste. Exits 3 if the release needs attention.',
-		'With --log it also diagnoses failures that leave no release record: ownership conflicts, a name in use, rejected flags or the wrong namespace.',
+		'Never changes the cluster. Suggested commands include the context and namespace, ready to paste. ' +
+			'Exits 3 if the release needs attention.',
+		'With --log it also diagnoses failures that leave no release record: ' +
+			'ownership conflicts, a name in use, rejected flags or the wrong namespace.',
 	],
 	flags: [defineValueFlag('log FILE', 'text', 'Helm or CI output to use as further evidence; - is standard input')],
 	outputs: ['text', 'json'],
@@ -29,13 +31,19 @@ export const triage: Command = {
 };
 
 /** Reads the `--log` file from the local disk, whatever the backend, and redacts it with the session's redactor. */
-const readTriageLog = async (session: Session, files: LocalSession | null, {flags, output, signal}: CommandContext): Promise<Result<LogFacts | null>> => {
+const readTriageLog = async (
+	session: Session,
+	files: LocalSession | null,
+	{flags, output, signal}: CommandContext,
+): Promise<Result<LogFacts | null>> => {
 	const path = flags.text('log');
 	if (path === null || files === null) {
 		return ok(null);
 	}
 
-	const result = await output.drain(explainLogFile({...files, redactor: session.redactor}, {path, call: 'triage NAME --log -'}, signal));
+	const result = await output.drain(
+		explainLogFile({...files, redactor: session.redactor}, {path, call: 'triage NAME --log -'}, signal),
+	);
 	return result.ok ? ok({name: path === '-' ? 'standard input' : path, faults: result.value.findings}) : result;
 };
 
@@ -55,9 +63,13 @@ const runTriage = async ({namespace, name}: ReleaseArgument, context: CommandCon
 		return output.problem(log.problem);
 	}
 
-	const result = await output.drain(triageAndWatchLock(session.value, {
-		namespace, name, live: true, log: log.value, watchFor: session.value.watchFor ?? 0,
-	}, signal));
+	const result = await output.drain(
+		triageAndWatchLock(
+			session.value,
+			{namespace, name, live: true, log: log.value, watchFor: session.value.watchFor ?? 0},
+			signal,
+		),
+	);
 
 	if (!result.ok) {
 		return output.problem(result.problem);
@@ -81,7 +93,8 @@ export const status: Command = {
 	usage: ['status NAME', 'status NAME@REVISION'],
 	examples: ['status api -n payments', 'status api --revision 3 -o yaml'],
 	notes: [
-		'Without a revision this is the same as `triage`, and exits 3 if the release needs attention. With a revision it is the same as `show NAME@REVISION metadata`.',
+		'Without a revision this is the same as `triage`, and exits 3 if the release needs attention. ' +
+			'With a revision it is the same as `show NAME@REVISION metadata`.',
 	],
 	flags: [revisionFlag, ...triage.flags],
 	outputs: triage.outputs,
@@ -96,7 +109,11 @@ export const status: Command = {
 		}
 
 		return context.flags.given('log')
-			? context.output.problem({code: 'usage', message: '--log applies to the whole release.', hint: 'Remove the revision or --log.'})
+			? context.output.problem({
+					code: 'usage',
+					message: '--log applies to the whole release.',
+					hint: 'Remove the revision or --log.',
+				})
 			: showReleasePart({release: release.value, part: 'metadata', reveal: false, all: false}, context);
 	},
 };

@@ -15,12 +15,17 @@ const ansiCodesByTone: Readonly<Record<Exclude<Tone, 'plain'>, readonly [string,
 };
 
 /** Colors sanitized text. Color must never be the only carrier of meaning. */
-export const colorize = (text: SafeText, tone: Tone): SafeText => tone === 'plain' || text === ''
-	? text
-	: `\u{1B}[${ansiCodesByTone[tone][0]}m${text}\u{1B}[${ansiCodesByTone[tone][1]}m` as SafeText;
+export const colorize = (text: SafeText, tone: Tone): SafeText =>
+	tone === 'plain' || text === ''
+		? text
+		: (`\u{1B}[${ansiCodesByTone[tone][0]}m${text}\u{1B}[${ansiCodesByTone[tone][1]}m` as SafeText);
 
 /** Color requires a capable terminal, and is disabled by `--no-color` or a non-empty `NO_COLOR` (see no-color.org). */
-export const shouldUseColor = ({isTerminal, refused: isDisabled, environment}: {
+export const shouldUseColor = ({
+	isTerminal,
+	refused: isDisabled,
+	environment,
+}: {
 	readonly isTerminal: boolean;
 	readonly refused: boolean;
 	readonly environment: Readonly<Record<string, string | undefined>>;
@@ -39,7 +44,8 @@ const tonesByStatus: Readonly<Record<string, Tone>> = {
 };
 
 /** A status that Helm does not define is highlighted as a warning. */
-export const getStatusTone = (status: string | null): Tone => Object.hasOwn(tonesByStatus, status ?? '') ? tonesByStatus[status ?? '']! : 'attention';
+export const getStatusTone = (status: string | null): Tone =>
+	Object.hasOwn(tonesByStatus, status ?? '') ? tonesByStatus[status ?? '']! : 'attention';
 
 /** Standard Helm statuses are never redacted. Any other value is treated as untrusted data. */
 export const sanitizeReleaseStatus = (status: string | null, {line}: Output): SafeText | null => {
@@ -47,7 +53,7 @@ export const sanitizeReleaseStatus = (status: string | null, {line}: Output): Sa
 		return null;
 	}
 
-	return Object.hasOwn(tonesByStatus, status) ? status as SafeText : line(status);
+	return Object.hasOwn(tonesByStatus, status) ? (status as SafeText) : line(status);
 };
 
 // `before` and `after` avoid red and green, because neither side of a diff is good or bad.
@@ -62,7 +68,8 @@ const tonesByLineRole: Readonly<Record<LineStyle, Tone>> = {
 	plain: 'plain',
 };
 
-export const renderStyledLines = (lines: readonly StyledLine[], output: Output): readonly SafeText[] => lines.map(({text, role}) => {
-	const line = output.text(text);
-	return output.color ? colorize(line, tonesByLineRole[role]) : line;
-});
+export const renderStyledLines = (lines: readonly StyledLine[], output: Output): readonly SafeText[] =>
+	lines.map(({text, role}) => {
+		const line = output.text(text);
+		return output.color ? colorize(line, tonesByLineRole[role]) : line;
+	});

@@ -2,7 +2,13 @@ import type {Anomaly, History, Lock, Revision} from '../../release/history/types
 import {formatSafeNumber, joinSafeText, safeLiteral, safeText, type SafeText} from '../../shared/safe-text.ts';
 import {formatAge, formatDuration} from '../../shared/time.ts';
 import {getStatusTone, sanitizeReleaseStatus} from './color.ts';
-import {formatDecodeErrorCell, formatReleaseReference, serializeDecodeError, serializeReleaseReference, toUtcTimestamp} from './json.ts';
+import {
+	formatDecodeErrorCell,
+	formatReleaseReference,
+	serializeDecodeError,
+	serializeReleaseReference,
+	toUtcTimestamp,
+} from './json.ts';
 import type {Output, SafeJson} from './output.ts';
 import {createTableCell, formatTerminalTable, type Cell} from './table.ts';
 
@@ -10,23 +16,32 @@ import {createTableCell, formatTerminalTable, type Cell} from './table.ts';
  * The documented format of `history -o json`, newest revision first. Unknown values are null. `believed` has the latest
  * and deployed revisions as Helm sees them.
  */
-export const serializeHistory = ({release, revisions, believed, anomalies}: History, lock: Lock | null, output: Output): Readonly<Record<string, SafeJson>> => ({
+export const serializeHistory = (
+	{release, revisions, believed, anomalies}: History,
+	lock: Lock | null,
+	output: Output,
+): Readonly<Record<string, SafeJson>> => ({
 	release: serializeReleaseReference(release, output),
 	revisions: revisions.map(revision => serializeHistoryRevision(revision, output)),
 	believed: {last: believed.last, deployed: believed.deployed},
 	lock: serializeLock(lock, output),
-	anomalies: anomalies.map(({code, revisions: numbers, message}) => ({code: safeLiteral(code), revisions: [...numbers], message: output.text(message)})),
+	anomalies: anomalies.map(({code, revisions: numbers, message}) => ({
+		code: safeLiteral(code),
+		revisions: [...numbers],
+		message: output.text(message),
+	})),
 });
 
 /** Returns null if the release is not locked. */
-export const serializeLock = (lock: Lock | null, {text}: Output): SafeJson => lock === null || lock.verdict === 'none'
-	? null
-	: {
-		revision: lock.revision,
-		verdict: safeLiteral(lock.verdict),
-		since: toUtcTimestamp(lock.since),
-		reasons: lock.reasons.map(text),
-	};
+export const serializeLock = (lock: Lock | null, {text}: Output): SafeJson =>
+	lock === null || lock.verdict === 'none'
+		? null
+		: {
+				revision: lock.revision,
+				verdict: safeLiteral(lock.verdict),
+				since: toUtcTimestamp(lock.since),
+				reasons: lock.reasons.map(text),
+			};
 
 const serializeHistoryRevision = (revision: Revision, output: Output): SafeJson => ({
 	revision: revision.revision,
@@ -64,12 +79,26 @@ const historyColumns = [
 /**
  * Formats the revision table, newest first, followed by Helm's view of the release, the lock and any inconsistencies.
  */
-export const formatHistoryOutput = async (history: History, lock: Lock | null, {localNow: nowMs, output}: {readonly localNow: number; readonly output: Output}): Promise<SafeText> => {
+export const formatHistoryOutput = async (
+	history: History,
+	lock: Lock | null,
+	{localNow: nowMs, output}: {readonly localNow: number; readonly output: Output},
+): Promise<SafeText> => {
 	const rows = history.revisions.map(revision => buildRevisionRow(revision, nowMs, output));
-	return joinSafeText([
-		await formatTerminalTable(historyColumns, rows, output),
-		joinSafeText([formatHelmView(history, output), ...formatLockLines(lock, output), ...history.anomalies.map(anomaly => formatAnomaly(anomaly, output))], safeLiteral('\n')),
-	], safeLiteral('\n\n'));
+	return joinSafeText(
+		[
+			await formatTerminalTable(historyColumns, rows, output),
+			joinSafeText(
+				[
+					formatHelmView(history, output),
+					...formatLockLines(lock, output),
+					...history.anomalies.map(anomaly => formatAnomaly(anomaly, output)),
+				],
+				safeLiteral('\n'),
+			),
+		],
+		safeLiteral('\n\n'),
+	);
 };
 
 const buildRevisionRow = (revision: Revision, nowMs: number, output: Output): readonly Cell[] => {
@@ -77,8 +106,13 @@ const buildRevisionRow = (revision: Revision, nowMs: number, output: Output): re
 	const chart = formatChartWithVersion(revision);
 	return [
 		createTableCell(revision.revision === null ? unknownMarker : formatSafeNumber(revision.revision), 'strong'),
-		createTableCell(sanitizeReleaseStatus(revision.status, output) ?? unknownMarker, getStatusTone(revision.status)),
-		createTableCell(created === null ? unknownMarker : (output.isTerminal ? formatAge(Date.parse(created), nowMs) : created)),
+		createTableCell(
+			sanitizeReleaseStatus(revision.status, output) ?? unknownMarker,
+			getStatusTone(revision.status),
+		),
+		createTableCell(
+			created === null ? unknownMarker : output.isTerminal ? formatAge(Date.parse(created), nowMs) : created,
+		),
 		createTableCell(formatDuration(revision.took)),
 		createTableCell(chart === null ? unknownMarker : output.line(chart)),
 		createTableCell(revision.appVersion === null ? unknownMarker : output.line(revision.appVersion)),
@@ -93,7 +127,9 @@ const buildDescriptionCell = ({fault, scar: abandoned, description}: Revision, {
 	}
 
 	const text = description === null ? unknownMarker : line(description);
-	return abandoned === null ? createTableCell(text) : createTableCell(safeText`interrupted, unlocked by revision ${abandoned.releasedBy} (${text})`, 'quiet');
+	return abandoned === null
+		? createTableCell(text)
+		: createTableCell(safeText`interrupted, unlocked by revision ${abandoned.releasedBy} (${text})`, 'quiet');
 };
 
 const formatHelmView = ({release, believed: {last, deployed}}: History, output: Output): SafeText => {
@@ -130,4 +166,5 @@ const formatLockLines = (lock: Lock | null, {text}: Output): readonly SafeText[]
 	];
 };
 
-const formatAnomaly = ({code, message}: Anomaly, {text}: Output): SafeText => safeText`${safeLiteral(code)}: ${text(message)}`;
+const formatAnomaly = ({code, message}: Anomaly, {text}: Output): SafeText =>
+	safeText`${safeLiteral(code)}: ${text(message)}`;

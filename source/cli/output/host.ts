@@ -35,41 +35,42 @@ const wrapWriteStream = (stream: NodeJS.WriteStream): OutputStream => ({
 	},
 	// Despite its type, `isTTY` is undefined for files and pipes.
 	isTerminal: stream.isTTY,
-	columns: () => stream.isTTY && stream.columns > 0 ? stream.columns : null,
+	columns: () => (stream.isTTY && stream.columns > 0 ? stream.columns : null),
 });
 
 /** Reads one line in cooked mode, where the terminal handles line editing. */
-const readLine = async (signal: AbortSignal): Promise<string | null> => new Promise(resolve => {
-	const {stdin} = process;
-	let text = '';
+const readLine = async (signal: AbortSignal): Promise<string | null> =>
+	new Promise(resolve => {
+		const {stdin} = process;
+		let text = '';
 
-	const finish = (line: string | null): void => {
-		stdin.off('data', onData);
-		stdin.off('end', onEnd);
-		signal.removeEventListener('abort', onEnd);
-		stdin.pause();
-		resolve(line);
-	};
+		const finish = (line: string | null): void => {
+			stdin.off('data', onData);
+			stdin.off('end', onEnd);
+			signal.removeEventListener('abort', onEnd);
+			stdin.pause();
+			resolve(line);
+		};
 
-	const onData = (chunk: string): void => {
-		text += chunk;
-		const end = text.indexOf('\n');
+		const onData = (chunk: string): void => {
+			text += chunk;
+			const end = text.indexOf('\n');
 
-		if (end !== -1) {
-			finish(text.slice(0, end).replace(/\r$/v, ''));
-		}
-	};
+			if (end !== -1) {
+				finish(text.slice(0, end).replace(/\r$/v, ''));
+			}
+		};
 
-	const onEnd = (): void => {
-		finish(null);
-	};
+		const onEnd = (): void => {
+			finish(null);
+		};
 
-	stdin.setEncoding('utf8');
-	stdin.on('data', onData);
-	stdin.once('end', onEnd);
-	signal.addEventListener('abort', onEnd, {once: true});
-	stdin.resume();
-});
+		stdin.setEncoding('utf8');
+		stdin.on('data', onData);
+		stdin.once('end', onEnd);
+		signal.addEventListener('abort', onEnd, {once: true});
+		stdin.resume();
+	});
 
 const onStop = (stop: (reason: TerminationReason) => void): (() => void) => {
 	const handleInterrupt = (): void => {

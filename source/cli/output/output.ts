@@ -2,7 +2,13 @@ import type {Redactor} from '../../redact/types.ts';
 import type {JsonValue} from '../../shared/json.ts';
 import type {AsyncTask} from '../../shared/progress.ts';
 import {getErrorExitCode, type AppError, type ExitCode, type Result} from '../../shared/result.ts';
-import {escapeControlCharacters, joinSafeText, safeLiteral, stripControlCharacters, type SafeText} from '../../shared/safe-text.ts';
+import {
+	escapeControlCharacters,
+	joinSafeText,
+	safeLiteral,
+	stripControlCharacters,
+	type SafeText,
+} from '../../shared/safe-text.ts';
 import {takeLeadingColumns} from '../../shared/text-layout.ts';
 import type {Host} from './host.ts';
 
@@ -43,7 +49,8 @@ export const toSafeJson = (value: JsonValue, redact: (data: string) => SafeText)
 };
 
 /** Indents by two spaces and writes terminal control characters as JSON escapes. */
-export const stringifySafeJson = (value: SafeJson): SafeText => escapeControlCharacters(JSON.stringify(value, null, 2)) as SafeText;
+export const stringifySafeJson = (value: SafeJson): SafeText =>
+	escapeControlCharacters(JSON.stringify(value, null, 2)) as SafeText;
 
 /** A progress line on standard error. */
 type ProgressLine = {
@@ -81,7 +88,8 @@ const createProgressLine = (host: Host): ProgressLine => {
 				return;
 			}
 
-			latest = total === null ? label : joinSafeText([label, `${done} of ${total}` as SafeText], safeLiteral(' '));
+			latest =
+				total === null ? label : joinSafeText([label, `${done} of ${total}` as SafeText], safeLiteral(' '));
 			cancel ??= host.after(progressDelayMs, () => {
 				isDelayed = false;
 				draw();
@@ -147,7 +155,8 @@ export type Output = {
  * Matches an RFC 1123 subdomain, the format of Kubernetes names. Tokens and connection strings are not expected to
  * match it.
  */
-const isKubernetesName = (text: string): boolean => text.length <= 253 && /^[0-9a-z](?:[\-.0-9a-z]*[0-9a-z])?$/v.test(text);
+const isKubernetesName = (text: string): boolean =>
+	text.length <= 253 && /^[0-9a-z](?:[\-.0-9a-z]*[0-9a-z])?$/v.test(text);
 
 export const createOutput = (host: Host, redactor: Redactor, color: boolean): Output => {
 	const progress = createProgressLine(host);
@@ -168,7 +177,7 @@ export const createOutput = (host: Host, redactor: Redactor, color: boolean): Ou
 	return {
 		text,
 		line,
-		name: data => isKubernetesName(data) ? data as SafeText : line(data),
+		name: data => (isKubernetesName(data) ? (data as SafeText) : line(data)),
 		command: data => stripControlCharacters(data, 'mark') as SafeText,
 		print,
 		json(value) {

@@ -1,6 +1,12 @@
 import type {ReleaseReference} from '../../release/history/types.ts';
 import {loadUsername} from '../../session/identity.ts';
-import {releaseParts, writeAuditEvent, type ManifestContents, type ReleasePart, type ReleasePartContent} from '../../session/show-part.ts';
+import {
+	releaseParts,
+	writeAuditEvent,
+	type ManifestContents,
+	type ReleasePart,
+	type ReleasePartContent,
+} from '../../session/show-part.ts';
 import type {Session} from '../../session/types.ts';
 import type {JsonValue} from '../../shared/json.ts';
 import {printYaml} from '../../shared/print-yaml.ts';
@@ -32,18 +38,33 @@ export const recordRevealInJournal = async (
 
 	// `decode FILE` runs without a cluster.
 	const name = release.namespace === null ? release.name : `${release.namespace}/${release.name}`;
-	return session.files.journal({time: formatUtcTime(Date.now()), context: null, server: null, release: name, digest: null, ...entry});
+	return session.files.journal({
+		time: formatUtcTime(Date.now()),
+		context: null,
+		server: null,
+		release: name,
+		digest: null,
+		...entry,
+	});
 };
 
 /** The parts that a user may pass on to Helm or kubectl. */
 const deployableParts: ReadonlySet<ReleasePart> = new Set(['values', 'manifest', 'hooks', 'record']);
 
 /** Validates the PART argument of `show` and `decode` together with `--all`, `--reveal` and `--redacted`. */
-export const parseRecordPart = (argument: string, {flags, output, format}: Pick<CommandContext, 'flags' | 'output' | 'format'>, isPrinted = true): Result<ReleasePart> => {
+export const parseRecordPart = (
+	argument: string,
+	{flags, output, format}: Pick<CommandContext, 'flags' | 'output' | 'format'>,
+	isPrinted = true,
+): Result<ReleasePart> => {
 	const part = releaseParts.find(candidate => candidate === argument);
 	if (part === undefined) {
 		const suggestion = suggestClosestMatch(argument, releaseParts);
-		return fail('usage', `Unknown release record part "${argument}".`, suggestion === null ? `Valid parts: ${releaseParts.join(', ')}.` : `Did you mean ${suggestion}?`);
+		return fail(
+			'usage',
+			`Unknown release record part "${argument}".`,
+			suggestion === null ? `Valid parts: ${releaseParts.join(', ')}.` : `Did you mean ${suggestion}?`,
+		);
 	}
 
 	if (flags.isSet('all') && part !== 'values') {
@@ -57,10 +78,10 @@ export const parseRecordPart = (argument: string, {flags, output, format}: Pick<
 	const isExplicit = flags.isSet('reveal') || flags.isSet('redacted') || format === 'json';
 	return isPrinted && !output.isTerminal && deployableParts.has(part) && !isExplicit
 		? fail(
-			'usage',
-			`Redirected ${part} output would have its secrets redacted and could be applied by mistake.`,
-			'Pass --reveal to include the secrets, or --redacted to replace them with fingerprints.',
-		)
+				'usage',
+				`Redirected ${part} output would have its secrets redacted and could be applied by mistake.`,
+				'Pass --reveal to include the secrets, or --redacted to replace them with fingerprints.',
+			)
 		: ok(part);
 };
 
@@ -68,7 +89,8 @@ export const parseRecordPart = (argument: string, {flags, output, format}: Pick<
  * Bypasses the redactor for `--reveal`. Control characters are stripped on a terminal, so that a manifest cannot inject
  * escape sequences. Files and pipes get the exact bytes, because the output may be applied to a cluster.
  */
-export const revealText = (text: string, {isTerminal}: {readonly isTerminal: boolean}): SafeText => (isTerminal ? stripControlCharacters(text) : text) as SafeText;
+export const revealText = (text: string, {isTerminal}: {readonly isTerminal: boolean}): SafeText =>
+	(isTerminal ? stripControlCharacters(text) : text) as SafeText;
 
 type PrintPartOptions = {readonly format: string; readonly reveal: boolean; readonly output: Output};
 
@@ -79,30 +101,49 @@ type PrintPartOptions = {readonly format: string; readonly reveal: boolean; read
  * Strings are redacted before serializing, because the YAML redactor would mistake metadata about a Secret for the
  * Secret itself.
  */
-export const printRecordPart = ({release, part, value, contents}: ReleasePartContent, {format, reveal, output}: PrintPartOptions): void => {
-	const toOutputText = (text: string): SafeText => reveal ? revealText(text, output) : output.text(text);
-	const structure = toSafeJson(part === 'metadata' ? convertTimestampsToUtc(value) : value, reveal ? text => text as SafeText : output.text);
-	const plain = typeof value === 'string' ? value : (format === 'text' ? formatPartAsText(part, value) : null);
+export const printRecordPart = (
+	{release, part, value, contents}: ReleasePartContent,
+	{format, reveal, output}: PrintPartOptions,
+): void => {
+	const toOutputText = (text: string): SafeText => (reveal ? revealText(text, output) : output.text(text));
+	const structure = toSafeJson(
+		part === 'metadata' ? convertTimestampsToUtc(value) : value,
+		reveal ? text => text as SafeText : output.text,
+	);
+	const plain = typeof value === 'string' ? value : format === 'text' ? formatPartAsText(part, value) : null;
 
 	if (format === 'json') {
-		output.json({release: serializeReleaseReference(release, output), part: safeLiteral(part), value: structure, ...contents !== null && serializeManifestContents(contents, output)});
+		output.json({
+			release: serializeReleaseReference(release, output),
+			part: safeLiteral(part),
+			value: structure,
+			...(contents !== null && serializeManifestContents(contents, output)),
+		});
 	} else if (plain !== null) {
 		output.print(toOutputText(plain));
 	} else if (format === 'text' && part === 'record') {
 		output.json(structure);
 	} else {
 		const yaml = printYaml(structure);
-		output.print(reveal ? revealText(yaml, output) : yaml as SafeText);
+		output.print(reveal ? revealText(yaml, output) : (yaml as SafeText));
 	}
 };
 
 /** Lists the resources in a manifest, including those with parse errors. */
-const serializeManifestContents = ({objects, emptyDocuments}: ManifestContents, output: Output): Readonly<Record<string, SafeJson>> => ({
+const serializeManifestContents = (
+	{objects, emptyDocuments}: ManifestContents,
+	output: Output,
+): Readonly<Record<string, SafeJson>> => ({
 	objects: objects.map(({address, source, line, faults: errors}) => ({
 		address: address === null ? null : output.text(address),
 		source: source === null ? null : output.text(source),
 		line,
-		faults: errors.map(error => ({code: safeLiteral(error.code), message: output.text(error.message), line: error.line, column: error.column})),
+		faults: errors.map(error => ({
+			code: safeLiteral(error.code),
+			message: output.text(error.message),
+			line: error.line,
+			column: error.column,
+		})),
 	})),
 	emptyDocuments,
 });
@@ -112,7 +153,12 @@ const timestampKeys = new Set(['firstDeployed', 'lastDeployed', 'deleted']);
 /** Helm stores timestamps in the client's time zone, while all of our output uses UTC. */
 const convertTimestampsToUtc = (metadata: JsonValue): JsonValue => {
 	const entries = Object.entries(metadata as Readonly<Record<string, JsonValue>>);
-	return Object.fromEntries(entries.map(([key, value]) => [key, timestampKeys.has(key) ? toUtcTimestamp(typeof value === 'string' ? value : null) : value]));
+	return Object.fromEntries(
+		entries.map(([key, value]) => [
+			key,
+			timestampKeys.has(key) ? toUtcTimestamp(typeof value === 'string' ? value : null) : value,
+		]),
+	);
 };
 
 /** Returns null for parts that are structured data. */

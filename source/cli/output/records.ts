@@ -11,12 +11,16 @@ import {toSafeJson, type Output, type SafeJson} from './output.ts';
 import {createTableCell, formatTerminalTable, type Cell} from './table.ts';
 
 /** The documented format of `decode -o json`. Every key is always present; unknown values are null. */
-export const serializeDecodedRecords = (records: readonly DecodedRecord[], otherObjectCount: number, output: Output): SafeJson => ({
-	records: records.map(record => serializeDecodedRecord(record, output)),
-	others: otherObjectCount,
-});
+export const serializeDecodedRecords = (
+	records: readonly DecodedRecord[],
+	otherObjectCount: number,
+	output: Output,
+): SafeJson => ({records: records.map(record => serializeDecodedRecord(record, output)), others: otherObjectCount});
 
-const serializeDecodedRecord = ({object, driver, ok, release, layers, sizes, mismatches, fault, helm2}: DecodedRecord, output: Output): SafeJson => ({
+const serializeDecodedRecord = (
+	{object, driver, ok, release, layers, sizes, mismatches, fault, helm2}: DecodedRecord,
+	output: Output,
+): SafeJson => ({
 	object: {
 		kind: object.kind === null ? null : safeLiteral(object.kind),
 		namespace: sanitizeOptionalName(object.namespace, output),
@@ -48,19 +52,20 @@ const serializeDecodedRelease = (release: Release, output: Output): SafeJson => 
 });
 
 /** Only the labels of a Helm 2 record are read, not its body. */
-const serializeHelm2Release = (facts: Helm2Metadata | null, output: Output): SafeJson => facts === null
-	? null
-	: {
-		name: sanitizeOptionalName(facts.name, output),
-		namespace: null,
-		version: facts.version,
-		status: sanitizeReleaseStatus(facts.status, output),
-		description: null,
-		firstDeployed: null,
-		lastDeployed: null,
-		applyMethod: null,
-		chart: {name: null, version: null, appVersion: null},
-	};
+const serializeHelm2Release = (facts: Helm2Metadata | null, output: Output): SafeJson =>
+	facts === null
+		? null
+		: {
+				name: sanitizeOptionalName(facts.name, output),
+				namespace: null,
+				version: facts.version,
+				status: sanitizeReleaseStatus(facts.status, output),
+				description: null,
+				firstDeployed: null,
+				lastDeployed: null,
+				applyMethod: null,
+				chart: {name: null, version: null, appVersion: null},
+			};
 
 const serializeMismatch = ({field, body, label, object}: RecordMismatch, output: Output): SafeJson => ({
 	field: safeLiteral(field),
@@ -69,9 +74,9 @@ const serializeMismatch = ({field, body, label, object}: RecordMismatch, output:
 	object: sanitizeOptionalName(object, output),
 });
 
-const sanitizeOptionalName = (data: string | null, {name}: Output): SafeJson => data === null ? null : name(data);
+const sanitizeOptionalName = (data: string | null, {name}: Output): SafeJson => (data === null ? null : name(data));
 
-const sanitizeOptionalText = (data: string | null, {text}: Output): SafeJson => data === null ? null : text(data);
+const sanitizeOptionalText = (data: string | null, {text}: Output): SafeJson => (data === null ? null : text(data));
 
 const unknownMarker = safeLiteral('·');
 const slash = safeLiteral('/');
@@ -90,33 +95,65 @@ const recordColumns = [
  * Formats a table of records, followed by details of any decode errors and mismatches. A single record also shows its
  * content and encoding layers.
  */
-export const formatDecodedRecords = async (records: readonly DecodedRecord[], output: Output, redactor: Redactor): Promise<SafeText> => {
+export const formatDecodedRecords = async (
+	records: readonly DecodedRecord[],
+	output: Output,
+	redactor: Redactor,
+): Promise<SafeText> => {
 	const rows = records.map(record => buildRecordRow(record, output));
 	const details = records
 		.filter(({fault, mismatches}) => records.length === 1 || fault !== null || mismatches.length > 0)
 		.map(record => formatRecordDetails(record, output));
 	const release = records.length === 1 ? records[0]!.release : null;
-	return joinSafeText([await formatTerminalTable(recordColumns, rows, output), ...release === null ? [] : formatContent(release, output, redactor), ...details], safeLiteral('\n\n'));
+	return joinSafeText(
+		[
+			await formatTerminalTable(recordColumns, rows, output),
+			...(release === null ? [] : formatContent(release, output, redactor)),
+			...details,
+		],
+		safeLiteral('\n\n'),
+	);
 };
 
-const formatSection = (title: SafeText, lines: readonly SafeText[]): SafeText => joinSafeText([title, ...lines.length === 0 ? [safeLiteral('(none)')] : lines], safeLiteral('\n  '));
+const formatSection = (title: SafeText, lines: readonly SafeText[]): SafeText =>
+	joinSafeText([title, ...(lines.length === 0 ? [safeLiteral('(none)')] : lines)], safeLiteral('\n  '));
 
-const formatContent = ({description, config, manifest, hooks}: Release, output: Output, redactor: Redactor): readonly SafeText[] => {
+const formatContent = (
+	{description, config, manifest, hooks}: Release,
+	output: Output,
+	redactor: Redactor,
+): readonly SafeText[] => {
 	// Every key and value is redacted before printing, so the YAML is safe text.
-	const values = printYaml(toSafeJson(redactor.json(config, ['config']), output.text)).trimEnd().split('\n') as SafeText[];
+	const values = printYaml(toSafeJson(redactor.json(config, ['config']), output.text))
+		.trimEnd()
+		.split('\n') as SafeText[];
 	const resources = splitManifest(manifest)
 		.filter(({content}) => content !== 'empty')
-		.map(({kind, name, line}) => kind === null || name === null ? safeText`(invalid document at line ${line})` : safeText`${output.line(kind)}/${output.name(name)}`);
+		.map(({kind, name, line}) =>
+			kind === null || name === null
+				? safeText`(invalid document at line ${line})`
+				: safeText`${output.line(kind)}/${output.name(name)}`,
+		);
 	return [
 		safeText`Description: ${output.line(description ?? '(none)')}`,
 		formatSection(safeLiteral('User-supplied values:'), Object.keys(config).length === 0 ? [] : values),
-		formatSection(safeLiteral('Resources:'), [...resources, ...hooks.map(({kind, name, events}) => safeText`${output.line(kind)}/${output.name(name)} (hook: ${output.line(events.join(', '))})`)]),
+		formatSection(safeLiteral('Resources:'), [
+			...resources,
+			...hooks.map(
+				({kind, name, events}) =>
+					safeText`${output.line(kind)}/${output.name(name)} (hook: ${output.line(events.join(', '))})`,
+			),
+		]),
 	];
 };
 
-const formatStorageObjectName = ({object}: DecodedRecord, {name}: Output): SafeText => object.kind === null
-	? safeLiteral('(payload)')
-	: joinSafeText([safeLiteral(object.kind), ...[object.namespace, object.name].filter(part => part !== null).map(name)], slash);
+const formatStorageObjectName = ({object}: DecodedRecord, {name}: Output): SafeText =>
+	object.kind === null
+		? safeLiteral('(payload)')
+		: joinSafeText(
+				[safeLiteral(object.kind), ...[object.namespace, object.name].filter(part => part !== null).map(name)],
+				slash,
+			);
 
 const buildRecordRow = (record: DecodedRecord, output: Output): readonly Cell[] => {
 	const {release, helm2, fault} = record;
@@ -134,9 +171,13 @@ const buildRecordRow = (record: DecodedRecord, output: Output): readonly Cell[] 
 	];
 };
 
-const formatOptionalName = (data: string | null, {name}: Output): SafeText => data === null || data === '' ? unknownMarker : name(data);
+const formatOptionalName = (data: string | null, {name}: Output): SafeText =>
+	data === null || data === '' ? unknownMarker : name(data);
 
-const formatRecordChart = ({name, version}: {readonly name: string | null; readonly version: string | null}, output: Output): SafeText => {
+const formatRecordChart = (
+	{name, version}: {readonly name: string | null; readonly version: string | null},
+	output: Output,
+): SafeText => {
 	const parts = [name, version].filter(part => part !== null);
 	return parts.length === 0 ? unknownMarker : output.name(parts.join('-'));
 };
@@ -146,19 +187,34 @@ const buildResultCell = ({helm2, mismatches}: DecodedRecord): Cell => {
 		return createTableCell(safeLiteral('Helm 2 (labels only)'), 'attention');
 	}
 
-	return mismatches.length === 0 ? createTableCell(safeLiteral('ok'), 'good') : createTableCell(safeLiteral('ok, see below'), 'attention');
+	return mismatches.length === 0
+		? createTableCell(safeLiteral('ok'), 'good')
+		: createTableCell(safeLiteral('ok, see below'), 'attention');
 };
 
 const formatRecordDetails = (record: DecodedRecord, output: Output): SafeText => {
 	const {fault, mismatches, helm2, layers, sizes} = record;
-	return joinSafeText([
-		joinSafeText([formatStorageObjectName(record, output), safeLiteral(':')]),
-		...(fault === null ? [] : [output.text(fault.message), describeHelmReaction(fault), output.text(fault.hint)]),
-		...(helm2 === null ? [] : [safeLiteral('This is a Helm 2 (Tiller) record. Its body uses a different format and is not decoded.')]),
-		...mismatches.map(mismatch => formatMismatch(mismatch, output)),
-		...(layers.length === 0 ? [] : [safeText`layers: ${joinSafeText(layers.map(formatLayer), safeLiteral(', '))}`]),
-		...(sizes.payload === null ? [] : [safeText`stored: ${formatBytes(sizes.payload)} of 1.0 MiB`]),
-	], safeLiteral('\n  '));
+	return joinSafeText(
+		[
+			joinSafeText([formatStorageObjectName(record, output), safeLiteral(':')]),
+			...(fault === null
+				? []
+				: [output.text(fault.message), describeHelmReaction(fault), output.text(fault.hint)]),
+			...(helm2 === null
+				? []
+				: [
+						safeLiteral(
+							'This is a Helm 2 (Tiller) record. Its body uses a different format and is not decoded.',
+						),
+					]),
+			...mismatches.map(mismatch => formatMismatch(mismatch, output)),
+			...(layers.length === 0
+				? []
+				: [safeText`layers: ${joinSafeText(layers.map(formatLayer), safeLiteral(', '))}`]),
+			...(sizes.payload === null ? [] : [safeText`stored: ${formatBytes(sizes.payload)} of 1.0 MiB`]),
+		],
+		safeLiteral('\n  '),
+	);
 };
 
 const formatMismatch = ({field, body, label, object}: RecordMismatch, output: Output): SafeText => {
@@ -170,7 +226,8 @@ const formatMismatch = ({field, body, label, object}: RecordMismatch, output: Ou
 	return safeText`${safeLiteral(field)} mismatch: ${joinSafeText(values, safeLiteral(', '))}`;
 };
 
-const formatMismatchValue = (source: SafeText, value: string | null, {name}: Output): SafeText[] => value === null ? [] : [safeText`${source} has ${name(value)}`];
+const formatMismatchValue = (source: SafeText, value: string | null, {name}: Output): SafeText[] =>
+	value === null ? [] : [safeText`${source} has ${name(value)}`];
 
 const formatLayer = ({layer, ok, bytes: size}: LayerReport): SafeText => {
 	if (!ok) {

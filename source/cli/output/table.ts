@@ -27,9 +27,13 @@ const getMaxDisplayWidth = (texts: readonly SafeText[]): number => {
 };
 
 /** Repeatedly narrows the widest shrinkable column, so that narrow columns stay intact. */
-const fitColumnWidths = (contentWidths: readonly number[], columns: readonly Column[], available: number): readonly number[] => {
+const fitColumnWidths = (
+	contentWidths: readonly number[],
+	columns: readonly Column[],
+	available: number,
+): readonly number[] => {
 	const widths = [...contentWidths];
-	let excess = widths.reduce((sum, width) => sum + width, 0) + (columnGap.length * (widths.length - 1)) - available;
+	let excess = widths.reduce((sum, width) => sum + width, 0) + columnGap.length * (widths.length - 1) - available;
 
 	while (excess > 0) {
 		const widestShrinkable = widths
@@ -52,7 +56,11 @@ const fitColumnWidths = (contentWidths: readonly number[], columns: readonly Col
  * Lays out single-line cells by display width, without padding the last column. `columns` is the terminal width. If it
  * is null, nothing is truncated, so that `grep` and `awk` see complete values.
  */
-export const formatTerminalTable = async (headers: readonly Column[], rows: ReadonlyArray<readonly Cell[]>, {columns, color}: {readonly columns: number | null; readonly color: boolean}): Promise<SafeText> => {
+export const formatTerminalTable = async (
+	headers: readonly Column[],
+	rows: ReadonlyArray<readonly Cell[]>,
+	{columns, color}: {readonly columns: number | null; readonly color: boolean},
+): Promise<SafeText> => {
 	const lines = [headers.map(({title}) => createTableCell(title, 'quiet')), ...rows];
 	const contentWidths = headers.map((_, index) => getMaxDisplayWidth(lines.map(cells => cells[index]!.text)));
 	const widths = columns === null ? contentWidths : fitColumnWidths(contentWidths, headers, columns);
@@ -63,6 +71,12 @@ export const formatTerminalTable = async (headers: readonly Column[], rows: Read
 		return isShort ? text : fitToWidth(text, widths[index]!, align);
 	};
 
-	const formatRow = (cells: readonly Cell[]): SafeText => joinSafeText(cells.map((tableCell, index) => color ? colorize(fitCell(tableCell, index), tableCell.tone) : fitCell(tableCell, index)), columnGap).trimEnd() as SafeText;
+	const formatRow = (cells: readonly Cell[]): SafeText =>
+		joinSafeText(
+			cells.map((tableCell, index) =>
+				color ? colorize(fitCell(tableCell, index), tableCell.tone) : fitCell(tableCell, index),
+			),
+			columnGap,
+		).trimEnd() as SafeText;
 	return joinSafeText(lines.map(formatRow), safeLiteral('\n'));
 };

@@ -14,7 +14,10 @@ export type ReleaseArgument = {
  * `-n`.
  * Helm's naming rules are not enforced, because users need to inspect records that Helm would reject. Error: `usage`.
  */
-export const parseReleaseArgument = (argument: string, {namespace, revisions}: {readonly namespace: string | null; readonly revisions: boolean}): Result<ReleaseArgument> => {
+export const parseReleaseArgument = (
+	argument: string,
+	{namespace, revisions}: {readonly namespace: string | null; readonly revisions: boolean},
+): Result<ReleaseArgument> => {
 	const slashIndex = argument.indexOf('/');
 	const inlineNamespace = slashIndex === -1 ? null : argument.slice(0, slashIndex);
 	const rest = argument.slice(slashIndex + 1);
@@ -22,11 +25,19 @@ export const parseReleaseArgument = (argument: string, {namespace, revisions}: {
 	const name = atSignIndex === -1 ? rest : rest.slice(0, atSignIndex);
 
 	if (name === '' || inlineNamespace === '' || name.includes('/')) {
-		return fail('usage', `Invalid release name "${argument}".`, revisions ? 'Write NAME, NAMESPACE/NAME or NAME@REVISION.' : 'Write NAME or NAMESPACE/NAME.');
+		return fail(
+			'usage',
+			`Invalid release name "${argument}".`,
+			revisions ? 'Write NAME, NAMESPACE/NAME or NAME@REVISION.' : 'Write NAME or NAMESPACE/NAME.',
+		);
 	}
 
 	if (inlineNamespace !== null && namespace !== null && inlineNamespace !== namespace) {
-		return fail('usage', `Namespace ${inlineNamespace} in "${argument}" conflicts with --namespace ${namespace}.`, 'Specify the namespace once.');
+		return fail(
+			'usage',
+			`Namespace ${inlineNamespace} in "${argument}" conflicts with --namespace ${namespace}.`,
+			'Specify the namespace once.',
+		);
 	}
 
 	if (atSignIndex === -1) {
@@ -38,14 +49,25 @@ export const parseReleaseArgument = (argument: string, {namespace, revisions}: {
 };
 
 /** Returns a `usage` error if there are too few or too many positional arguments. */
-export const checkArgumentCount = (positionals: readonly string[], minCount: number, maxCount: number, {name, usage}: Pick<Command, 'name' | 'usage'>): Result<readonly string[]> => {
+export const checkArgumentCount = (
+	positionals: readonly string[],
+	minCount: number,
+	maxCount: number,
+	{name, usage}: Pick<Command, 'name' | 'usage'>,
+): Result<readonly string[]> => {
 	if (positionals.length >= minCount && positionals.length <= maxCount) {
 		return ok(positionals);
 	}
 
 	const hint = `Usage: ${usage.map(line => `\`helm-triage ${line}\``).join(' or ')}.`;
 	return positionals.length < minCount
-		? fail('usage', minCount === 1 || positionals.length === 0 ? `${name} is missing a required argument.` : `${name} requires another argument.`, hint)
+		? fail(
+				'usage',
+				minCount === 1 || positionals.length === 0
+					? `${name} is missing a required argument.`
+					: `${name} requires another argument.`,
+				hint,
+			)
 		: fail('usage', `Unexpected argument "${positionals[maxCount]!}" for ${name}.`, hint);
 };
 
@@ -55,9 +77,9 @@ type ReleaseArgumentOptions = {
 	/** Maximum number of positional arguments, including the release. */
 	readonly maxPositionals?: number;
 	/**
-	Whether the command uses a revision. A read-only command about the whole release can `ignore` one, with a warning.
-	Actions must not: `uninstall api@3` would remove far more than it appears to.
-	*/
+	 * Whether the command uses a revision. A read-only command about the whole release can `ignore` one, with a
+	 * warning. Actions must not: `uninstall api@3` would remove far more than it appears to.
+	 */
 	readonly revisions?: boolean | 'ignore';
 };
 
@@ -69,7 +91,9 @@ export const resolveReleaseArgument = (
 ): Result<ReleaseArgument> => {
 	const {flags, options, output} = context;
 	const positionals = checkArgumentCount(context.positionals, 1, maxPositionals, command);
-	const release = positionals.ok ? parseReleaseArgument(positionals.value[0]!, {namespace: options.namespace, revisions: true}) : positionals;
+	const release = positionals.ok
+		? parseReleaseArgument(positionals.value[0]!, {namespace: options.namespace, revisions: true})
+		: positionals;
 	if (!release.ok) {
 		return release;
 	}

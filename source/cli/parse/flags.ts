@@ -30,7 +30,11 @@ type Failure = ReturnType<typeof fail>;
 const stdinPlaceholder = '\0';
 
 /** Parses positional arguments and flags. `help` is the hint for errors that have no better one. */
-export const parseFlags = (tokens: readonly string[], knownFlags: readonly Flag[], help: string): Result<ParsedArguments> => {
+export const parseFlags = (
+	tokens: readonly string[],
+	knownFlags: readonly Flag[],
+	help: string,
+): Result<ParsedArguments> => {
 	const options = takeBeforeSeparator(tokens);
 	const expanded = options.flatMap(token => expandShortFlags(token, knownFlags));
 
@@ -49,32 +53,48 @@ export const parseFlags = (tokens: readonly string[], knownFlags: readonly Flag[
 		autoHelp: false,
 		autoVersion: false,
 		// As in Helm, any flag may be repeated and the last value wins.
-		flags: Object.fromEntries(knownFlags.map(({name, aliases = []}) => [
-			camelCase(name),
-			{type: 'string' as const, isMultiple: true as const, aliases: [...aliases]},
-		])),
+		flags: Object.fromEntries(
+			knownFlags.map(({name, aliases = []}) => [
+				camelCase(name),
+				{type: 'string' as const, isMultiple: true as const, aliases: [...aliases]},
+			]),
+		),
 	});
 
 	const getValues = (name: string): readonly string[] => restoreStdin(flags[camelCase(name)] ?? []);
-	const invalid = knownFlags.flatMap(flag => getValues(flag.name).slice(-1).map(value => checkValue(flag, value, help))).find(Boolean);
+	const invalid = knownFlags
+		.flatMap(flag =>
+			getValues(flag.name)
+				.slice(-1)
+				.map(value => checkValue(flag, value, help)),
+		)
+		.find(Boolean);
 	return invalid ?? ok({positionals: restoreStdin(input), flags: createFlagValues(getValues, knownFlags)});
 };
 
 /**
-Separates the command name from the other arguments. Flags may precede it, and the command's own flags are not known
-yet, so a word after an unknown flag counts as that flag's value unless it names a command.
-*/
-export const splitCommand = (argv: readonly string[], knownFlags: readonly Flag[], commands: readonly string[]): {readonly command: string | null; readonly tokens: readonly string[]} => {
+ * Separates the command name from the other arguments. Flags may precede it, and the command's own flags are not known
+ * yet, so a word after an unknown flag counts as that flag's value unless it names a command.
+ */
+export const splitCommand = (
+	argv: readonly string[],
+	knownFlags: readonly Flag[],
+	commands: readonly string[],
+): {readonly command: string | null; readonly tokens: readonly string[]} => {
 	const index = takeBeforeSeparator(argv).findIndex((token, position) => {
 		const previous = expandShortFlags(argv[position - 1] ?? '', knownFlags).at(-1)!;
 		const isUnknownFlag = /^(?:--[^=]+|-\w)$/v.test(previous) && findFlag(previous, knownFlags) === undefined;
-		return !isFlag(token) && (isUnknownFlag ? commands.includes(token) : findFlagAwaitingValue(previous, knownFlags) === undefined);
+		return (
+			!isFlag(token) &&
+			(isUnknownFlag ? commands.includes(token) : findFlagAwaitingValue(previous, knownFlags) === undefined)
+		);
 	});
 	return index === -1 ? {command: null, tokens: argv} : {command: argv[index]!, tokens: argv.toSpliced(index, 1)};
 };
 
 /** The arguments before `--`. Everything after it is positional. */
-export const takeBeforeSeparator = (tokens: readonly string[]): readonly string[] => tokens.includes('--') ? tokens.slice(0, tokens.indexOf('--')) : tokens;
+export const takeBeforeSeparator = (tokens: readonly string[]): readonly string[] =>
+	tokens.includes('--') ? tokens.slice(0, tokens.indexOf('--')) : tokens;
 
 /** The flag in `token` that takes the next argument as its value, if any. */
 export const findFlagAwaitingValue = (token: string, knownFlags: readonly Flag[]): Flag | undefined => {
@@ -82,17 +102,20 @@ export const findFlagAwaitingValue = (token: string, knownFlags: readonly Flag[]
 	return flag !== undefined && getImpliedValue(flag) === null ? flag : undefined;
 };
 
-export const findFlag = (token: string, knownFlags: readonly Flag[]): Flag | undefined => knownFlags.find(flag => getLongFlagNames(flag).includes(token));
+export const findFlag = (token: string, knownFlags: readonly Flag[]): Flag | undefined =>
+	knownFlags.find(flag => getLongFlagNames(flag).includes(token));
 
-export const getLongFlagNames = ({name, aliases = []}: Flag): readonly string[] => [name, ...aliases].map(long => `--${long}`);
+export const getLongFlagNames = ({name, aliases = []}: Flag): readonly string[] =>
+	[name, ...aliases].map(long => `--${long}`);
 
 const isFlag = (token: string): boolean => token.startsWith('-') && token !== '-';
 
 const camelCase = (name: string): string => name.replaceAll(/-[a-z]/gv, pair => pair.slice(1).toUpperCase());
 
-const restoreStdin = (values: readonly string[]): readonly string[] => values.map(value => value === stdinPlaceholder ? '-' : value);
+const restoreStdin = (values: readonly string[]): readonly string[] =>
+	values.map(value => (value === stdinPlaceholder ? '-' : value));
 
-const getImpliedValue = (flag: Flag): string | null => flag.kind === 'yes' ? 'true' : flag.bare;
+const getImpliedValue = (flag: Flag): string | null => (flag.kind === 'yes' ? 'true' : flag.bare);
 
 /** Keeps meow from reading `--no-hooks` as a negation, or the word after `--wait` as its value. */
 const withImpliedValue = (token: string, knownFlags: readonly Flag[]): string => {
@@ -123,9 +146,9 @@ const expandShortFlags = (token: string, knownFlags: readonly Flag[]): readonly 
 };
 
 /**
-Whether two names differ by one missing, extra, wrong or swapped letter. Looser matching would suggest flags with
-another meaning, such as `--force-conflicts` for `--force`, or `--as` for `--ns`.
-*/
+ * Whether two names differ by one missing, extra, wrong or swapped letter. Looser matching would suggest flags with
+ * another meaning, such as `--force-conflicts` for `--force`, or `--as` for `--ns`.
+ */
 const isTypo = (typed: string, name: string): boolean => {
 	let index = 0;
 	while (index < typed.length && typed[index] === name[index]) {
@@ -134,15 +157,29 @@ const isTypo = (typed: string, name: string): boolean => {
 
 	const [left, right] = [typed.slice(index), name.slice(index)];
 	const swapped = left.charAt(1) + left.charAt(0) + left.slice(2);
-	return typed.length > '--abc'.length && ([left.slice(1), swapped].includes(right) || [left, left.slice(1)].includes(right.slice(1)));
+	return (
+		typed.length > '--abc'.length &&
+		([left.slice(1), swapped].includes(right) || [left, left.slice(1)].includes(right.slice(1)))
+	);
 };
 
-const checkFlag = (token: string, next: string | undefined, knownFlags: readonly Flag[], help: string): Failure | null => {
+const checkFlag = (
+	token: string,
+	next: string | undefined,
+	knownFlags: readonly Flag[],
+	help: string,
+): Failure | null => {
 	const name = token.split('=', 1)[0]!;
 	const flag = findFlag(name, knownFlags);
 	if (flag === undefined) {
-		const suggestion = knownFlags.flatMap(candidate => getLongFlagNames(candidate)).find(candidate => isTypo(name, candidate));
-		return fail('usage', `Unknown flag ${name.startsWith('--') ? name : name.slice(0, 2)}.`, suggestion === undefined ? help : `Did you mean ${suggestion}?`);
+		const suggestion = knownFlags
+			.flatMap(candidate => getLongFlagNames(candidate))
+			.find(candidate => isTypo(name, candidate));
+		return fail(
+			'usage',
+			`Unknown flag ${name.startsWith('--') ? name : name.slice(0, 2)}.`,
+			suggestion === undefined ? help : `Did you mean ${suggestion}?`,
+		);
 	}
 
 	const label = flag.value === null ? name : `${name} ${flag.value}`;
@@ -152,7 +189,11 @@ const checkFlag = (token: string, next: string | undefined, knownFlags: readonly
 	}
 
 	if (needsNext && (next === undefined || isFlag(next))) {
-		return fail('usage', `${label} needs a value.`, next === undefined ? help : `If the value is "${next}", write ${name}=${next}.`);
+		return fail(
+			'usage',
+			`${label} needs a value.`,
+			next === undefined ? help : `If the value is "${next}", write ${name}=${next}.`,
+		);
 	}
 
 	return token === name && flag.bare !== null && next !== undefined && flag.choices.includes(next)
@@ -167,14 +208,28 @@ const checkValue = ({name, kind, choices}: Flag, value: string, help: string): F
 
 	if (kind === 'choice' && !choices.includes(value)) {
 		const suggestion = suggestClosestMatch(value, choices);
-		return fail('usage', `Invalid value "${value}" for --${name}.`, suggestion === null ? `Valid values: ${choices.join(', ')}.` : `Did you mean ${suggestion}?`);
+		return fail(
+			'usage',
+			`Invalid value "${value}" for --${name}.`,
+			suggestion === null ? `Valid values: ${choices.join(', ')}.` : `Did you mean ${suggestion}?`,
+		);
 	}
 
 	if (kind === 'duration' && parseDuration(value) === null) {
-		return fail('usage', `Invalid duration "${value}" for --${name}.`, 'Include a unit, for example 90s, 15m or 1h30m.');
+		return fail(
+			'usage',
+			`Invalid duration "${value}" for --${name}.`,
+			'Include a unit, for example 90s, 15m or 1h30m.',
+		);
 	}
 
-	return kind === 'size' && parseSize(value) === null ? fail('usage', `Invalid size "${value}" for --${name}.`, 'Use a size such as 64MiB or 500k, or a positive number of bytes.') : null;
+	return kind === 'size' && parseSize(value) === null
+		? fail(
+				'usage',
+				`Invalid size "${value}" for --${name}.`,
+				'Use a size such as 64MiB or 500k, or a positive number of bytes.',
+			)
+		: null;
 };
 
 const createFlagValues = (getValues: (name: string) => readonly string[], knownFlags: readonly Flag[]): FlagValues => {

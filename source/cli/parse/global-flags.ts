@@ -11,17 +11,45 @@ export const globalFlags: readonly Flag[] = [
 	defineValueFlag('kubeconfig FILE', 'text', 'Path to the kubeconfig file'),
 	{...defineValueFlag('as USER', 'text', 'User or service account to impersonate'), aliases: ['kube-as-user']},
 	{...defineValueFlag('as-group GROUP', 'list', 'Group to impersonate; can be repeated'), aliases: ['kube-as-group']},
-	defineValueFlag('request-timeout DURATION', 'duration', 'Time to wait for data from the API server; 0 means no limit (default 60s)'),
-	{...defineChoiceFlag('driver', ['secret', 'secrets', 'configmap', 'configmaps', 'sql'], 'Helm storage driver: secret, configmap or sql (default $HELM_DRIVER, or secret)'), value: 'KIND'},
+	defineValueFlag(
+		'request-timeout DURATION',
+		'duration',
+		'Time to wait for data from the API server; 0 means no limit (default 60s)',
+	),
+	{
+		...defineChoiceFlag(
+			'driver',
+			['secret', 'secrets', 'configmap', 'configmaps', 'sql'],
+			'Helm storage driver: secret, configmap or sql (default $HELM_DRIVER, or secret)',
+		),
+		value: 'KIND',
+	},
 	defineBooleanFlag('demo', 'Use the built-in, in-memory demo cluster'),
-	defineValueFlag('from PATH', 'text', 'Read release records from a file or directory instead of a cluster; - is standard input'),
+	defineValueFlag(
+		'from PATH',
+		'text',
+		'Read release records from a file or directory instead of a cluster; - is standard input',
+	),
 	defineBooleanFlag('read-only', 'Reject any action that changes the cluster'),
 	defineValueFlag('config FILE', 'text', 'Config file (default $XDG_CONFIG_HOME/helm-triage/config.yaml)'),
 	defineValueFlag('trace FILE', 'text', 'Log requests and responses to a file, redacted'),
 	defineValueFlag('helm FILE', 'text', 'Helm binary (default $HELM_BIN, or helm on PATH)'),
-	defineValueFlag('stale-after DURATION', 'duration', 'Minimum age at which a lock can be considered stale without other evidence (default 15m)'),
-	defineValueFlag('watch-for DURATION', 'duration', 'Time to watch a locked release for Helm activity, before diagnosis (default 20s in the UI, otherwise off) and after an action (default 60s); 0 skips it'),
-	defineValueFlag('client-dead REASON', 'text', 'Declare that the Helm process holding the lock has stopped, and how you know'),
+	defineValueFlag(
+		'stale-after DURATION',
+		'duration',
+		'Minimum age at which a lock can be considered stale without other evidence (default 15m)',
+	),
+	defineValueFlag(
+		'watch-for DURATION',
+		'duration',
+		'Time to watch a locked release for Helm activity, before diagnosis (default 20s in the UI, otherwise ' +
+			'off) and after an action (default 60s); 0 skips it',
+	),
+	defineValueFlag(
+		'client-dead REASON',
+		'text',
+		'Declare that the Helm process holding the lock has stopped, and how you know',
+	),
 	defineValueFlag('max-decoded SIZE', 'size', 'Size limit for one decompressed release record (default 64MiB)'),
 	defineBooleanFlag('no-color', 'Disable colored output, like NO_COLOR'),
 	defineBooleanFlag('version', 'Print the version'),
@@ -31,20 +59,22 @@ export const globalFlags: readonly Flag[] = [
 /** The `-o` flag. Every command that prints JSON can also print YAML. */
 export const createOutputFlag = (outputs: readonly string[]): Flag => {
 	const formats = outputs.includes('json') && !outputs.includes('yaml') ? [...outputs, 'yaml'] : outputs;
-	return {...defineChoiceFlag('output', formats, `Output format: ${formats.join(', ')} (default ${formats[0]!})`, 'o'), value: 'FORMAT'};
+	return {
+		...defineChoiceFlag('output', formats, `Output format: ${formats.join(', ')} (default ${formats[0]!})`, 'o'),
+		value: 'FORMAT',
+	};
 };
 
-const sessionDefaults = {
-	requestTimeout: 60,
-	staleAfter: 15 * 60,
-	maxDecodedBytes: 64 * 1024 * 1024,
-};
+const sessionDefaults = {requestTimeout: 60, staleAfter: 15 * 60, maxDecodedBytes: 64 * 1024 * 1024};
 
 /**
  * Converts the global flags to session options, passing the environment through unchanged. Returns a `usage` error for
  * conflicting flags.
  */
-export const parseSessionOptions = (flags: FlagValues, environment: Readonly<Record<string, string | undefined>>): Result<SessionOptions> => {
+export const parseSessionOptions = (
+	flags: FlagValues,
+	environment: Readonly<Record<string, string | undefined>>,
+): Result<SessionOptions> => {
 	const backendFlags = [
 		...(flags.isSet('demo') ? ['--demo'] : []),
 		...(flags.given('from') ? ['--from'] : []),
@@ -52,11 +82,19 @@ export const parseSessionOptions = (flags: FlagValues, environment: Readonly<Rec
 	];
 
 	if (backendFlags.length > 1) {
-		return fail('usage', `${backendFlags.join(' and ')} cannot be used together.`, 'Choose one source of releases.');
+		return fail(
+			'usage',
+			`${backendFlags.join(' and ')} cannot be used together.`,
+			'Choose one source of releases.',
+		);
 	}
 
 	if ((flags.given('as') || flags.given('as-group')) && (flags.isSet('demo') || flags.given('from'))) {
-		return fail('usage', `--as and --as-group cannot be used with ${backendFlags[0]!}.`, 'Impersonation requires a real cluster.');
+		return fail(
+			'usage',
+			`--as and --as-group cannot be used with ${backendFlags[0]!}.`,
+			'Impersonation requires a real cluster.',
+		);
 	}
 
 	if (flags.given('namespace') && flags.isSet('all-namespaces')) {

@@ -50,7 +50,7 @@ export const knownFieldManagers: readonly KnownFieldManager[] = [
 	{manager: 'kubectl-run', label: 'kubectl run'},
 	{manager: 'kubectl-taint', label: 'kubectl taint'},
 	{manager: 'kubectl*', label: 'kubectl'},
-	{manager: 'oc', label: 'OpenShift\'s oc'},
+	{manager: 'oc', label: "OpenShift's oc"},
 	{manager: 'before-first-apply', label: 'an unknown client, before the first server-side apply'},
 
 	{manager: 'kube-controller-manager', subresource: 'scale', label: 'a HorizontalPodAutoscaler'},
@@ -59,9 +59,9 @@ export const knownFieldManagers: readonly KnownFieldManager[] = [
 	{manager: 'kube-apiserver', label: 'the API server'},
 	{manager: 'kubelet', label: 'the kubelet'},
 	{manager: 'clusterrole-aggregation-controller', label: 'the ClusterRole aggregation controller'},
-	{manager: 'cloud-controller-manager', label: 'the cloud provider\'s controller'},
-	{manager: 'aws-cloud-controller-manager', label: 'the cloud provider\'s controller'},
-	{manager: 'azure-cloud-controller-manager', label: 'the cloud provider\'s controller'},
+	{manager: 'cloud-controller-manager', label: "the cloud provider's controller"},
+	{manager: 'aws-cloud-controller-manager', label: "the cloud provider's controller"},
+	{manager: 'azure-cloud-controller-manager', label: "the cloud provider's controller"},
 	{manager: 'gke-*', label: 'a GKE controller'},
 	{manager: 'aws-load-balancer-controller', label: 'the AWS load balancer controller'},
 	{manager: 'cluster-autoscaler', label: 'the cluster autoscaler'},
@@ -119,12 +119,15 @@ export const knownFieldManagers: readonly KnownFieldManager[] = [
 ];
 
 const matchesKnownManager = (known: KnownFieldManager, entry: FieldManagerIdentity): boolean =>
-	(known.manager.endsWith('*') ? entry.manager.startsWith(known.manager.slice(0, -1)) : entry.manager === known.manager)
-	&& (known.operation === undefined || known.operation === entry.operation)
-	&& (known.subresource === undefined || known.subresource === entry.subresource);
+	(known.manager.endsWith('*')
+		? entry.manager.startsWith(known.manager.slice(0, -1))
+		: entry.manager === known.manager) &&
+	(known.operation === undefined || known.operation === entry.operation) &&
+	(known.subresource === undefined || known.subresource === entry.subresource);
 
 /** Returns a label that can follow "by" in a sentence, or null for an unrecognized field manager. */
-export const describeFieldManager = (entry: FieldManagerIdentity): string | null => knownFieldManagers.find(known => matchesKnownManager(known, entry))?.label ?? null;
+export const describeFieldManager = (entry: FieldManagerIdentity): string | null =>
+	knownFieldManagers.find(known => matchesKnownManager(known, entry))?.label ?? null;
 
 const toFieldOwner = (entry: ManagedFieldsEntry): FieldOwner => ({
 	manager: entry.manager === '' ? null : entry.manager,
@@ -137,15 +140,19 @@ const toFieldOwner = (entry: ManagedFieldsEntry): FieldOwner => ({
 const getEntryTimeMs = (entry: ManagedFieldsEntry): number => parseTimestamp(entry.time) ?? 0;
 
 /** Returns the entry that best satisfies the predicates, in order of priority. The newest entry wins ties. */
-const pickPreferredEntry = (entries: readonly ManagedFieldsEntry[], ...predicates: ReadonlyArray<(entry: ManagedFieldsEntry) => boolean>): ManagedFieldsEntry | undefined => entries.toSorted((a, b) => {
-	for (const predicate of predicates) {
-		if (predicate(a) !== predicate(b)) {
-			return predicate(a) ? -1 : 1;
+const pickPreferredEntry = (
+	entries: readonly ManagedFieldsEntry[],
+	...predicates: ReadonlyArray<(entry: ManagedFieldsEntry) => boolean>
+): ManagedFieldsEntry | undefined =>
+	entries.toSorted((a, b) => {
+		for (const predicate of predicates) {
+			if (predicate(a) !== predicate(b)) {
+				return predicate(a) ? -1 : 1;
+			}
 		}
-	}
 
-	return getEntryTimeMs(b) - getEntryTimeMs(a);
-})[0];
+		return getEntryTimeMs(b) - getEntryTimeMs(a);
+	})[0];
 
 /**
  * Guesses who removed a field. A removal leaves no trace in `managedFields`: the field disappears from every entry, and
@@ -154,8 +161,13 @@ const pickPreferredEntry = (entries: readonly ManagedFieldsEntry[], ...predicate
  * The best guess is the most recent other manager of a sibling field. Managers that wrote before the release was last
  * applied are ruled out, because that apply would have restored the field.
  */
-const guessFieldRemover = (entries: readonly ManagedFieldsEntry[], path: FieldPath, releaseManager: string | null): FieldOwner | null => {
-	const ownsWithin = (entry: ManagedFieldsEntry, ancestor: FieldPath): boolean => entry.owns(ancestor) || entry.ownsBelow(ancestor);
+const guessFieldRemover = (
+	entries: readonly ManagedFieldsEntry[],
+	path: FieldPath,
+	releaseManager: string | null,
+): FieldOwner | null => {
+	const ownsWithin = (entry: ManagedFieldsEntry, ancestor: FieldPath): boolean =>
+		entry.owns(ancestor) || entry.ownsBelow(ancestor);
 	for (let length = path.length - 1; length > 0; length--) {
 		const ancestor = path.slice(0, length);
 		const nearbyEntries = entries.filter(entry => ownsWithin(entry, ancestor));
@@ -163,11 +175,20 @@ const guessFieldRemover = (entries: readonly ManagedFieldsEntry[], path: FieldPa
 			continue;
 		}
 
-		const since = findMaxOrNull(entries.filter(({manager}) => manager === releaseManager).map(({time}) => parseTimestamp(time)));
-		const found = pickPreferredEntry(nearbyEntries.filter(entry => entry.manager !== releaseManager
-			&& (entry.subresource === null || entry.subresource === 'scale')
-			&& (since === null || parseTimestamp(entry.time) === null || getEntryTimeMs(entry) >= since)));
-		return found === undefined ? null : {...toFieldOwner(found), label: `perhaps ${describeFieldManager(found) ?? found.manager}`};
+		const since = findMaxOrNull(
+			entries.filter(({manager}) => manager === releaseManager).map(({time}) => parseTimestamp(time)),
+		);
+		const found = pickPreferredEntry(
+			nearbyEntries.filter(
+				entry =>
+					entry.manager !== releaseManager &&
+					(entry.subresource === null || entry.subresource === 'scale') &&
+					(since === null || parseTimestamp(entry.time) === null || getEntryTimeMs(entry) >= since),
+			),
+		);
+		return found === undefined
+			? null
+			: {...toFieldOwner(found), label: `perhaps ${describeFieldManager(found) ?? found.manager}`};
 	}
 
 	return null;
@@ -177,7 +198,8 @@ const guessFieldRemover = (entries: readonly ManagedFieldsEntry[], path: FieldPa
  * Maps a Secret's `data` key to its `stringData` key. A manager that applies `stringData` server-side owns that field,
  * even though the value is served under `data` (verified on Kubernetes 1.37.2).
  */
-const toStringDataPath = (path: FieldPath): FieldPath | null => path[0] === 'data' && path.length === 2 ? ['stringData', path[1]!] : null;
+const toStringDataPath = (path: FieldPath): FieldPath | null =>
+	path[0] === 'data' && path.length === 2 ? ['stringData', path[1]!] : null;
 
 /**
  * Finds the field manager responsible for a live value, or returns null if there is no candidate.
@@ -188,7 +210,11 @@ const toStringDataPath = (path: FieldPath): FieldPath | null => path[0] === 'dat
  *
  * A removed field has no owner, so the result is a guess and is labeled as one (`perhaps kubectl edit`).
  */
-export const findFieldOwner = (entries: readonly ManagedFieldsEntry[], path: FieldPath, releaseManager: string | null = 'helm'): FieldOwner | null => {
+export const findFieldOwner = (
+	entries: readonly ManagedFieldsEntry[],
+	path: FieldPath,
+	releaseManager: string | null = 'helm',
+): FieldOwner | null => {
 	// A Secret's stringData is served as data, so the owner of the data key is responsible for the live value.
 	const served: FieldPath = ['data', ...path.slice(1)];
 	if (path[0] === 'stringData' && path.length > 1 && entries.some(entry => entry.owns(served))) {
@@ -196,11 +222,26 @@ export const findFieldOwner = (entries: readonly ManagedFieldsEntry[], path: Fie
 	}
 
 	const isOtherManager = (entry: ManagedFieldsEntry): boolean => entry.manager !== releaseManager;
-	const owner = pickPreferredEntry(entries.filter(entry => entry.owns(path)), ({operation}) => operation === 'Update', isOtherManager)
-		?? pickPreferredEntry(entries.filter(entry => path.length > 0 && entry.ownsBelow(path)), isOtherManager);
+	const owner =
+		pickPreferredEntry(
+			entries.filter(entry => entry.owns(path)),
+			({operation}) => operation === 'Update',
+			isOtherManager,
+		) ??
+		pickPreferredEntry(
+			entries.filter(entry => path.length > 0 && entry.ownsBelow(path)),
+			isOtherManager,
+		);
 	const stringDataPath = toStringDataPath(path);
-	const stringDataOwner = stringDataPath === null ? undefined : pickPreferredEntry(entries.filter(entry => isOtherManager(entry) && entry.owns(stringDataPath)));
-	const found = stringDataOwner !== undefined && (owner === undefined || getEntryTimeMs(stringDataOwner) >= getEntryTimeMs(owner)) ? stringDataOwner : owner;
+	const stringDataOwner =
+		stringDataPath === null
+			? undefined
+			: pickPreferredEntry(entries.filter(entry => isOtherManager(entry) && entry.owns(stringDataPath)));
+	const found =
+		stringDataOwner !== undefined &&
+		(owner === undefined || getEntryTimeMs(stringDataOwner) >= getEntryTimeMs(owner))
+			? stringDataOwner
+			: owner;
 	return found === undefined ? guessFieldRemover(entries, path, releaseManager) : toFieldOwner(found);
 };
 
@@ -213,7 +254,10 @@ export const helmManager = 'helm';
  *
  * `storedPaths` are the leaf paths of the stored document.
  */
-export const findReleaseManager = (entries: readonly ManagedFieldsEntry[], storedPaths: readonly FieldPath[]): string | null => {
+export const findReleaseManager = (
+	entries: readonly ManagedFieldsEntry[],
+	storedPaths: readonly FieldPath[],
+): string | null => {
 	const mainEntries = entries.filter(({subresource}) => subresource === null);
 	if (mainEntries.some(({manager}) => manager === helmManager)) {
 		return helmManager;

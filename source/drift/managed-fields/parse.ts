@@ -1,4 +1,14 @@
-import {isSameSegment, lookupField, lookupSegment, pickMergeKeys, serializeKeyNames, serializeMergeKeys, type FieldPath, type FieldPathSegment, type MergeKeys} from '../../shared/field-path.ts';
+import {
+	isSameSegment,
+	lookupField,
+	lookupSegment,
+	pickMergeKeys,
+	serializeKeyNames,
+	serializeMergeKeys,
+	type FieldPath,
+	type FieldPathSegment,
+	type MergeKeys,
+} from '../../shared/field-path.ts';
 import {getNonEmptyStringField, getStringField, isList, isMapping, type JsonValue} from '../../shared/json.ts';
 
 /** A node in a parsed `fieldsV1` tree. */
@@ -13,9 +23,7 @@ type FieldNode = {
 	readonly samples: ReadonlyMap<string, MergeKeys>;
 };
 
-const emptyFieldNode: FieldNode = {
-	held: false, fields: new Map(), items: [], named: new Map(), samples: new Map(),
-};
+const emptyFieldNode: FieldNode = {held: false, fields: new Map(), items: [], named: new Map(), samples: new Map()};
 
 const hasChildFields = ({fields, items}: FieldNode): boolean => fields.size > 0 || items.length > 0;
 
@@ -39,7 +47,9 @@ const parseFieldsV1Key = (key: string): FieldPathSegment | null => {
 
 		case 'k:': {
 			const keys = tryParseJson(rest);
-			return keys !== undefined && isMapping(keys) && Object.keys(keys).length > 0 ? {keys: Object.entries(keys)} : null;
+			return keys !== undefined && isMapping(keys) && Object.keys(keys).length > 0
+				? {keys: Object.entries(keys)}
+				: null;
 		}
 
 		case 'v:': {
@@ -80,7 +90,9 @@ export const parseFieldsV1 = (fields: JsonValue, remainingDepth = maxFieldDepth)
 		}
 	}
 
-	const keyed = items.flatMap(([step, node]) => typeof step === 'object' && 'keys' in step ? [{keys: step.keys, node}] : []);
+	const keyed = items.flatMap(([step, node]) =>
+		typeof step === 'object' && 'keys' in step ? [{keys: step.keys, node}] : [],
+	);
 	return {
 		held: names.length === 0 || names.includes('.'),
 		fields: children,
@@ -91,20 +103,34 @@ export const parseFieldsV1 = (fields: JsonValue, remainingDepth = maxFieldDepth)
 };
 
 /** Finds the node for a live list item by trying each set of merge keys in use. */
-const findItemNode = ({named, samples}: FieldNode, item: JsonValue | undefined): FieldNode | undefined => item === undefined || !isMapping(item)
-	? undefined
-	: samples.values().map(keys => named.get(serializeMergeKeys(pickMergeKeys(item, keys)))).find(node => node !== undefined);
+const findItemNode = ({named, samples}: FieldNode, item: JsonValue | undefined): FieldNode | undefined =>
+	item === undefined || !isMapping(item)
+		? undefined
+		: samples
+				.values()
+				.map(keys => named.get(serializeMergeKeys(pickMergeKeys(item, keys))))
+				.find(node => node !== undefined);
 
 const findChildNode = (node: FieldNode, segment: FieldPathSegment, parent: JsonValue): FieldNode | undefined => {
 	if (typeof segment === 'string') {
 		return node.fields.get(segment);
 	}
 
-	const found = typeof segment === 'object'
-		? ('keys' in segment ? node.named.get(serializeMergeKeys(segment.keys)) : undefined)
-		: findItemNode(node, isList(parent) ? parent[segment] : undefined);
-	const isIndexConclusive = typeof segment === 'object' && 'keys' in segment && node.samples.size === 1 && node.samples.has(serializeKeyNames(segment.keys));
-	return found ?? (isIndexConclusive ? undefined : node.items.find(([step]) => isSameSegment(step, segment, parent))?.[1]);
+	const found =
+		typeof segment === 'object'
+			? 'keys' in segment
+				? node.named.get(serializeMergeKeys(segment.keys))
+				: undefined
+			: findItemNode(node, isList(parent) ? parent[segment] : undefined);
+	const isIndexConclusive =
+		typeof segment === 'object' &&
+		'keys' in segment &&
+		node.samples.size === 1 &&
+		node.samples.has(serializeKeyNames(segment.keys));
+	return (
+		found ??
+		(isIndexConclusive ? undefined : node.items.find(([step]) => isSameSegment(step, segment, parent))?.[1])
+	);
 };
 
 /**
@@ -129,7 +155,7 @@ const findNodesAlongPath = (root: FieldNode, path: FieldPath, live: JsonValue): 
 };
 
 export const listOwnedPaths = (node: FieldNode, path: FieldPath = []): readonly FieldPath[] => [
-	...node.held && path.length > 0 ? [path] : [],
+	...(node.held && path.length > 0 ? [path] : []),
 	...[...node.fields, ...node.items].flatMap(([step, inner]) => listOwnedPaths(inner, [...path, step])),
 ];
 
@@ -166,11 +192,16 @@ const isEmptyMapping = (value: JsonValue): boolean => isMapping(value) && Object
  */
 export const readManagedFields = (live: JsonValue): readonly ManagedFieldsEntry[] => {
 	const entries = getRawManagedFields(live);
-	const trees = entries.map(entry => (getStringField(entry, 'fieldsType') ?? 'FieldsV1') === 'FieldsV1' ? parseFieldsV1(lookupField(entry, ['fieldsV1'])?.value ?? null) : emptyFieldNode);
-	const hasOwnedChildren = (path: FieldPath): boolean => trees.some(tree => {
-		const nodes = findNodesAlongPath(tree, path, live);
-		return nodes.length > path.length && hasChildFields(nodes.at(-1)!);
-	});
+	const trees = entries.map(entry =>
+		(getStringField(entry, 'fieldsType') ?? 'FieldsV1') === 'FieldsV1'
+			? parseFieldsV1(lookupField(entry, ['fieldsV1'])?.value ?? null)
+			: emptyFieldNode,
+	);
+	const hasOwnedChildren = (path: FieldPath): boolean =>
+		trees.some(tree => {
+			const nodes = findNodesAlongPath(tree, path, live);
+			return nodes.length > path.length && hasChildFields(nodes.at(-1)!);
+		});
 
 	return entries.map((entry, index) => {
 		const tree = trees[index]!;
@@ -186,7 +217,11 @@ export const readManagedFields = (live: JsonValue): readonly ManagedFieldsEntry[
 				const ancestor = path.slice(0, nodes.length - 1);
 				return nodes.length > path.length
 					? last.held && path.length > 0
-					: last.held && !hasChildFields(last) && ancestor.length > 0 && !hasOwnedChildren(ancestor) && !isEmptyMapping(lookupField(live, ancestor)?.value ?? null);
+					: last.held &&
+							!hasChildFields(last) &&
+							ancestor.length > 0 &&
+							!hasOwnedChildren(ancestor) &&
+							!isEmptyMapping(lookupField(live, ancestor)?.value ?? null);
 			},
 			ownsBelow(path) {
 				const nodes = findNodesAlongPath(tree, path, live);

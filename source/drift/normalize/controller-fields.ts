@@ -10,15 +10,20 @@ const hasAggregationRule = (role: JsonValue): boolean => {
 	return selectors !== undefined && isList(selectors) && selectors.length > 0;
 };
 
-const isClusterRole = ({group, kind}: NormalizerContext): boolean => group === 'rbac.authorization.k8s.io' && kind === 'ClusterRole';
+const isClusterRole = ({group, kind}: NormalizerContext): boolean =>
+	group === 'rbac.authorization.k8s.io' && kind === 'ClusterRole';
 
 /** A controller overwrites the rules of an aggregated ClusterRole. Changes to `aggregationRule` are still drift. */
 export const aggregatedRulesNormalizer: Normalizer = {
 	code: 'aggregated-rules',
 	kind: 'owner',
-	reason: (_change, context) => isClusterRole(context) && context.shape[0] === 'rules' && hasAggregationRule(context.desired) && hasAggregationRule(context.live)
-		? 'a controller manages the rules of an aggregated ClusterRole'
-		: null,
+	reason: (_change, context) =>
+		isClusterRole(context) &&
+		context.shape[0] === 'rules' &&
+		hasAggregationRule(context.desired) &&
+		hasAggregationRule(context.live)
+			? 'a controller manages the rules of an aggregated ClusterRole'
+			: null,
 };
 
 /**
@@ -27,7 +32,8 @@ export const aggregatedRulesNormalizer: Normalizer = {
  */
 const autoscalerManagerPattern = /^(?:keda|kube-downscaler|.*autoscaler)/v;
 
-const isAutoscaler = ({manager, subresource}: ManagedFieldsEntry): boolean => (manager === 'kube-controller-manager' && subresource === 'scale') || autoscalerManagerPattern.test(manager);
+const isAutoscaler = ({manager, subresource}: ManagedFieldsEntry): boolean =>
+	(manager === 'kube-controller-manager' && subresource === 'scale') || autoscalerManagerPattern.test(manager);
 
 const mayScaleToZero = ({manager}: ManagedFieldsEntry): boolean => /^(?:keda|kube-downscaler)/v.test(manager);
 
@@ -50,18 +56,24 @@ export const autoscaledReplicasNormalizer: Normalizer = {
 		const scaler = typeof name === 'string' ? clusterContext.scaledByAutoscaler(kind, name) : null;
 		const otherOwners = findOwningManagers(context, path).filter(({manager}) => manager !== releaseManager);
 		const isScaled = otherOwners.length === 0 ? scaler !== null : otherOwners.every(entry => isAutoscaler(entry));
-		return isScaled && (live > 0 || otherOwners.some(entry => mayScaleToZero(entry))) ? `${scaler ?? 'an autoscaler'} sets the number of replicas` : null;
+		return isScaled && (live > 0 || otherOwners.some(entry => mayScaleToZero(entry)))
+			? `${scaler ?? 'an autoscaler'} sets the number of replicas`
+			: null;
 	},
 };
 
 const caBundlePathsByKind: ReadonlyMap<string, readonly string[]> = new Map([
 	['admissionregistration.k8s.io/MutatingWebhookConfiguration', ['webhooks.[].clientConfig.caBundle']],
 	['admissionregistration.k8s.io/ValidatingWebhookConfiguration', ['webhooks.[].clientConfig.caBundle']],
-	['apiextensions.k8s.io/CustomResourceDefinition', ['spec.conversion.webhook.clientConfig.caBundle', 'spec.conversion.webhookClientConfig.caBundle']],
+	[
+		'apiextensions.k8s.io/CustomResourceDefinition',
+		['spec.conversion.webhook.clientConfig.caBundle', 'spec.conversion.webhookClientConfig.caBundle'],
+	],
 	['apiregistration.k8s.io/APIService', ['spec.caBundle']],
 ]);
 
-const caInjectorManagerPattern = /cainjector|certgen|webhook-cert|cert-controller|pilot-discovery|istiod|linkerd|service-ca|gatekeeper|kyverno/v;
+const caInjectorManagerPattern =
+	/cainjector|certgen|webhook-cert|cert-controller|pilot-discovery|istiod|linkerd|service-ca|gatekeeper|kyverno/v;
 
 const caInjectionAnnotations: readonly string[] = [
 	'cert-manager.io/inject-ca-from',
@@ -81,9 +93,10 @@ const hasCaInjectionAnnotation = (object: JsonValue): boolean => {
 /** Charts use an empty value or a base64-encoded newline as the placeholder for an injected bundle. */
 const caBundlePlaceholders: ReadonlySet<JsonValue> = new Set([null, '', 'Cg==', 'Cgo=']);
 
-const isCaBundleInjected = ({stored, path}: FieldDifference, context: NormalizerContext): boolean => caBundlePlaceholders.has(stored)
-	|| hasCaInjectionAnnotation(context.desired)
-	|| findOwningManagers(context, path).some(({manager}) => caInjectorManagerPattern.test(manager));
+const isCaBundleInjected = ({stored, path}: FieldDifference, context: NormalizerContext): boolean =>
+	caBundlePlaceholders.has(stored) ||
+	hasCaInjectionAnnotation(context.desired) ||
+	findOwningManagers(context, path).some(({manager}) => caInjectorManagerPattern.test(manager));
 
 /**
  * Ignores a CA bundle injected at runtime, for example by cert-manager, OpenShift or a chart's certificate Job.
@@ -94,19 +107,29 @@ const isCaBundleInjected = ({stored, path}: FieldDifference, context: Normalizer
 export const caBundleNormalizer: Normalizer = {
 	code: 'ca-bundle',
 	kind: 'owner',
-	reason: (change, context) => (caBundlePathsByKind.get(`${context.group}/${context.kind}`) ?? []).includes(context.shape.join('.'))
-		&& change.live !== null && change.live !== '' && isCaBundleInjected(change, context)
-		? 'the CA bundle is injected at runtime'
-		: null,
+	reason: (change, context) =>
+		(caBundlePathsByKind.get(`${context.group}/${context.kind}`) ?? []).includes(context.shape.join('.')) &&
+		change.live !== null &&
+		change.live !== '' &&
+		isCaBundleInjected(change, context)
+			? 'the CA bundle is injected at runtime'
+			: null,
 };
 
 const controllerAnnotationsByKind: Readonly<Record<string, readonly string[]>> = {
 	'apps/Deployment': ['deployment.kubernetes.io/revision', 'deployment.kubernetes.io/revision-history'],
-	'apps/ReplicaSet': ['deployment.kubernetes.io/revision', 'deployment.kubernetes.io/desired-replicas', 'deployment.kubernetes.io/max-replicas'],
+	'apps/ReplicaSet': [
+		'deployment.kubernetes.io/revision',
+		'deployment.kubernetes.io/desired-replicas',
+		'deployment.kubernetes.io/max-replicas',
+	],
 	'apps/DaemonSet': ['deprecated.daemonset.template.generation'],
 	'batch/Job': ['batch.kubernetes.io/job-tracking'],
 	// autoscaling/v1 has no fields for these, so it exposes them as annotations.
-	'autoscaling/HorizontalPodAutoscaler': ['autoscaling.alpha.kubernetes.io/conditions', 'autoscaling.alpha.kubernetes.io/current-metrics'],
+	'autoscaling/HorizontalPodAutoscaler': [
+		'autoscaling.alpha.kubernetes.io/conditions',
+		'autoscaling.alpha.kubernetes.io/current-metrics',
+	],
 	'/PersistentVolumeClaim': [
 		'pv.kubernetes.io/bind-completed',
 		'pv.kubernetes.io/bound-by-controller',
@@ -115,7 +138,11 @@ const controllerAnnotationsByKind: Readonly<Record<string, readonly string[]>> =
 		'volume.kubernetes.io/selected-node',
 		'volume.kubernetes.io/storage-resizer',
 	],
-	'/PersistentVolume': ['pv.kubernetes.io/bound-by-controller', 'pv.kubernetes.io/provisioned-by', 'pv.kubernetes.io/migrated-to'],
+	'/PersistentVolume': [
+		'pv.kubernetes.io/bound-by-controller',
+		'pv.kubernetes.io/provisioned-by',
+		'pv.kubernetes.io/migrated-to',
+	],
 	'/Endpoints': ['endpoints.kubernetes.io/last-change-trigger-time', 'endpoints.kubernetes.io/over-capacity'],
 	'discovery.k8s.io/EndpointSlice': ['endpoints.kubernetes.io/last-change-trigger-time'],
 	'/Pod': ['kubernetes.io/limit-ranger'],
@@ -133,7 +160,9 @@ export const controllerAnnotationsNormalizer: Normalizer = {
 
 		const known = controllerAnnotationsByKind[`${group}/${kind}`] ?? [];
 		const names = name === undefined && isMapping(live) ? Object.keys(live) : [name ?? ''];
-		return names.length > 0 && names.every(annotation => known.includes(annotation)) ? 'a Kubernetes controller manages this annotation' : null;
+		return names.length > 0 && names.every(annotation => known.includes(annotation))
+			? 'a Kubernetes controller manages this annotation'
+			: null;
 	},
 };
 
@@ -143,7 +172,10 @@ export const lastAppliedNormalizer: Normalizer = {
 	kind: 'owner',
 	reason({change}, {shape}) {
 		const [metadata, annotations, name] = shape;
-		return change === 'extra' && metadata === 'metadata' && annotations === 'annotations' && name === 'kubectl.kubernetes.io/last-applied-configuration'
+		return change === 'extra' &&
+			metadata === 'metadata' &&
+			annotations === 'annotations' &&
+			name === 'kubectl.kubernetes.io/last-applied-configuration'
 			? 'kubectl apply manages this annotation'
 			: null;
 	},
@@ -160,13 +192,23 @@ const tokenVolumeNamePattern = /^kube-api-access-[\da-z]{5}$/v;
 
 const tokenMountPath = '/var/run/secrets/kubernetes.io/serviceaccount';
 
-const getItemName = (item: JsonValue): string => isMapping(item) && typeof item['name'] === 'string' ? item['name'] : '';
+const getItemName = (item: JsonValue): string =>
+	isMapping(item) && typeof item['name'] === 'string' ? item['name'] : '';
 
-const isTokenMount = (item: JsonValue): boolean => isMapping(item) && tokenVolumeNamePattern.test(getItemName(item)) && item['mountPath'] === tokenMountPath && item['readOnly'] === true;
+const isTokenMount = (item: JsonValue): boolean =>
+	isMapping(item) &&
+	tokenVolumeNamePattern.test(getItemName(item)) &&
+	item['mountPath'] === tokenMountPath &&
+	item['readOnly'] === true;
 
-const isTokenVolume = (item: JsonValue): boolean => isMapping(item) && tokenVolumeNamePattern.test(getItemName(item)) && 'projected' in item && Object.keys(item).length === 2;
+const isTokenVolume = (item: JsonValue): boolean =>
+	isMapping(item) &&
+	tokenVolumeNamePattern.test(getItemName(item)) &&
+	'projected' in item &&
+	Object.keys(item).length === 2;
 
-const isDefaultToleration = (item: JsonValue): boolean => defaultTolerations.some(toleration => isJsonEqual(item, toleration));
+const isDefaultToleration = (item: JsonValue): boolean =>
+	defaultTolerations.some(toleration => isJsonEqual(item, toleration));
 
 /** The lists that admission controllers append to, each with a predicate that recognizes the injected items. */
 const injectedListMatchers: ReadonlyArray<readonly [pattern: RegExp, counts: (item: JsonValue) => boolean]> = [
@@ -182,10 +224,12 @@ const podAdmissionDefaults: Readonly<Record<string, JsonValue>> = {
 	'spec.priority': 0,
 };
 
-const containerResourcesPattern = /^spec\.(?:initContainers|containers)\.\[\]\.resources(?:\.(?:limits|requests)(?:\..+)?)?$/v;
+const containerResourcesPattern =
+	/^spec\.(?:initContainers|containers)\.\[\]\.resources(?:\.(?:limits|requests)(?:\..+)?)?$/v;
 
 /** The LimitRanger admission plugin adds this annotation when it sets default requests or limits. */
-const hasLimitRangerAnnotation = (object: JsonValue): boolean => lookupField(object, ['metadata', 'annotations', 'kubernetes.io/limit-ranger']) !== null;
+const hasLimitRangerAnnotation = (object: JsonValue): boolean =>
+	lookupField(object, ['metadata', 'annotations', 'kubernetes.io/limit-ranger']) !== null;
 
 const isSetByAdmission = (live: JsonValue, {shape, desired, live: object}: NormalizerContext): boolean => {
 	const path = shape.join('.');
@@ -195,7 +239,9 @@ const isSetByAdmission = (live: JsonValue, {shape, desired, live: object}: Norma
 
 	if (Object.hasOwn(podAdmissionDefaults, path)) {
 		// If the chart sets a PriorityClass, these values come from that class.
-		const isFromPriorityClass = (path === 'spec.priority' || path === 'spec.preemptionPolicy') && typeof lookupField(desired, ['spec', 'priorityClassName'])?.value === 'string';
+		const isFromPriorityClass =
+			(path === 'spec.priority' || path === 'spec.preemptionPolicy') &&
+			typeof lookupField(desired, ['spec', 'priorityClassName'])?.value === 'string';
 		return isFromPriorityClass || live === podAdmissionDefaults[path];
 	}
 
@@ -211,30 +257,54 @@ const isSetByAdmission = (live: JsonValue, {shape, desired, live: object}: Norma
 export const podAdmissionNormalizer: Normalizer = {
 	code: 'pod-admission',
 	kind: 'meaning',
-	reason: ({change, live}, context) => context.group === '' && context.kind === 'Pod' && change === 'extra' && isSetByAdmission(live, context)
-		? 'an admission controller adds this to every Pod'
-		: null,
+	reason: ({change, live}, context) =>
+		context.group === '' && context.kind === 'Pod' && change === 'extra' && isSetByAdmission(live, context)
+			? 'an admission controller adds this to every Pod'
+			: null,
 };
 
 const tokenSecretType = 'kubernetes.io/service-account-token';
 
-const tokenControllerFields: ReadonlySet<string> = new Set(['data.token', 'data.ca.crt', 'data.namespace', 'data.service-ca.crt', 'metadata.annotations.kubernetes.io/service-account.uid', 'metadata.labels.kubernetes.io/legacy-token-last-used']);
+const tokenControllerFields: ReadonlySet<string> = new Set([
+	'data.token',
+	'data.ca.crt',
+	'data.namespace',
+	'data.service-ca.crt',
+	'metadata.annotations.kubernetes.io/service-account.uid',
+	'metadata.labels.kubernetes.io/legacy-token-last-used',
+]);
 
 const isGeneratedSecretReference = (item: JsonValue, account: JsonValue): boolean => {
 	const name = isMapping(item) && Object.keys(item).length === 1 ? item['name'] : null;
-	return typeof name === 'string' && typeof account === 'string' && ['token', 'dockercfg'].some(infix =>
-		name.startsWith(`${account}-${infix}-`) && /^[\da-z]{5}$/v.test(name.slice(account.length + infix.length + 2)));
+	return (
+		typeof name === 'string' &&
+		typeof account === 'string' &&
+		['token', 'dockercfg'].some(
+			infix =>
+				name.startsWith(`${account}-${infix}-`) &&
+				/^[\da-z]{5}$/v.test(name.slice(account.length + infix.length + 2)),
+		)
+	);
 };
 
 const hasOnlyGeneratedSecrets = ({live}: FieldDifference, {shape, desired}: NormalizerContext): boolean => {
 	const account = lookupField(desired, ['metadata', 'name'])?.value ?? null;
-	const items = shape.length === 1 && isList(live) ? live : (shape.length === 2 && shape[1] === '[]' ? [live] : []);
-	return (shape[0] === 'secrets' || shape[0] === 'imagePullSecrets') && items.length > 0 && items.every(item => isGeneratedSecretReference(item, account));
+	const items = shape.length === 1 && isList(live) ? live : shape.length === 2 && shape[1] === '[]' ? [live] : [];
+	return (
+		(shape[0] === 'secrets' || shape[0] === 'imagePullSecrets') &&
+		items.length > 0 &&
+		items.every(item => isGeneratedSecretReference(item, account))
+	);
 };
 
 const isTokenControllerField = ({live}: FieldDifference, {shape, desired}: NormalizerContext): boolean => {
-	const keys = shape.length === 1 && isMapping(live) ? Object.keys(live).map(key => `${shape[0]!}.${key}`) : [shape.join('.')];
-	return lookupField(desired, ['type'])?.value === tokenSecretType && keys.length > 0 && keys.every(key => tokenControllerFields.has(key));
+	const keys =
+		shape.length === 1 && isMapping(live) ? Object.keys(live).map(key => `${shape[0]!}.${key}`) : [shape.join('.')];
+	return (
+		lookupField(desired, ['type'])?.value === tokenSecretType &&
+		keys.length > 0 &&
+		keys.every(key => tokenControllerFields.has(key))
+	);
 };
 
 /**
@@ -250,7 +320,9 @@ export const tokenSecretsNormalizer: Normalizer = {
 			return null;
 		}
 
-		const isControllerManaged = (context.kind === 'ServiceAccount' && hasOnlyGeneratedSecrets(change, context)) || (context.kind === 'Secret' && isTokenControllerField(change, context));
+		const isControllerManaged =
+			(context.kind === 'ServiceAccount' && hasOnlyGeneratedSecrets(change, context)) ||
+			(context.kind === 'Secret' && isTokenControllerField(change, context));
 		return isControllerManaged ? 'a controller manages service account tokens' : null;
 	},
 };

@@ -22,16 +22,24 @@ export const base64Normalizer: Normalizer = {
 		}
 
 		const [storedBytes, liveBytes] = [tryDecodeBase64(stored), tryDecodeBase64(live)];
-		return storedBytes !== null && liveBytes !== null && Buffer.compare(storedBytes, liveBytes) === 0 ? 'the base64 values differ only in line breaks' : null;
+		return storedBytes !== null && liveBytes !== null && Buffer.compare(storedBytes, liveBytes) === 0
+			? 'the base64 values differ only in line breaks'
+			: null;
 	},
 };
 
-const isEmptyValue = (value: JsonValue): boolean => value === null || value === '' || (isList(value) && value.length === 0) || (isMapping(value) && Object.keys(value).length === 0);
+const isEmptyValue = (value: JsonValue): boolean =>
+	value === null ||
+	value === '' ||
+	(isList(value) && value.length === 0) ||
+	(isMapping(value) && Object.keys(value).length === 0);
 
 /** In a string map, an explicit null is not the same as a missing key. */
-const isExplicitNull = (parent: JsonValue, key: FieldPathSegment | undefined): boolean => typeof key === 'string' && isMapping(parent) && Object.hasOwn(parent, key) && parent[key] === null;
+const isExplicitNull = (parent: JsonValue, key: FieldPathSegment | undefined): boolean =>
+	typeof key === 'string' && isMapping(parent) && Object.hasOwn(parent, key) && parent[key] === null;
 
-const describeEmptyValue = (value: JsonValue): string => value === '' ? 'an empty string' : (isEmptyValue(value) ? 'an empty value' : 'this value');
+const describeEmptyValue = (value: JsonValue): string =>
+	value === '' ? 'an empty string' : isEmptyValue(value) ? 'an empty value' : 'this value';
 
 /**
  * Ignores values that the API server treats as unset: null and, in non-pointer fields, Go zero values such as `[]`,
@@ -52,7 +60,9 @@ export const emptyValueNormalizer: Normalizer = {
 			const isStringMap = schemaNode.shape.value.form === 'scalar' || schemaNode.shape.value.form === 'bytes';
 			const isEmptyLive = live === '' || isExplicitNull(context.liveParent, path.at(-1));
 			const isEmptyStored = stored === '' || isExplicitNull(context.storedParent, path.at(-1));
-			return isStringMap && isEmptyLive && isEmptyStored ? 'the API server stores null as an empty string in this field' : null;
+			return isStringMap && isEmptyLive && isEmptyStored
+				? 'the API server stores null as an empty string in this field'
+				: null;
 		}
 
 		return isEquivalentToOmitted(schemaNode.shape, stored) && isEquivalentToOmitted(schemaNode.shape, live)
@@ -61,7 +71,8 @@ export const emptyValueNormalizer: Normalizer = {
 	},
 };
 
-const toNumericString = (value: JsonValue): string | null => typeof value === 'number' || (typeof value === 'string' && /^(?:0|[1-9]\d*)$/v.test(value)) ? String(value) : null;
+const toNumericString = (value: JsonValue): string | null =>
+	typeof value === 'number' || (typeof value === 'string' && /^(?:0|[1-9]\d*)$/v.test(value)) ? String(value) : null;
 
 /**
  * Treats `80` and `"80"` as equal in IntOrString fields such as `targetPort` and `maxSurge`. This is unambiguous,
@@ -73,13 +84,22 @@ export const intOrStringNormalizer: Normalizer = {
 	reason({change, stored, live}, {group, kind, shape}) {
 		const schemaNode = findSchemaNode(group, kind, shape);
 		const number = toNumericString(stored);
-		return schemaNode?.shape.value.form === 'intOrString' && change === 'changed' && number !== null && number === toNumericString(live)
+		return schemaNode?.shape.value.form === 'intOrString' &&
+			change === 'changed' &&
+			number !== null &&
+			number === toNumericString(live)
 			? `this field treats ${number} the same with or without quotes`
 			: null;
 	},
 };
 
-const portGoTypes: ReadonlySet<string> = new Set(['ContainerPort', 'ServicePort', 'EndpointPort', 'EndpointPort@discovery', 'NetworkPolicyPort']);
+const portGoTypes: ReadonlySet<string> = new Set([
+	'ContainerPort',
+	'ServicePort',
+	'EndpointPort',
+	'EndpointPort@discovery',
+	'NetworkPolicyPort',
+]);
 
 /** The port protocol defaults to TCP in containers, Services, endpoints and NetworkPolicies. */
 export const protocolNormalizer: Normalizer = {
@@ -87,21 +107,25 @@ export const protocolNormalizer: Normalizer = {
 	kind: 'meaning',
 	reason({change, stored, live}, {group, kind, shape}) {
 		const schemaNode = live === 'TCP' ? findSchemaNode(group, kind, shape) : null;
-		return schemaNode?.part === 'field' && schemaNode.field === 'protocol' && portGoTypes.has(schemaNode.type) && (change === 'extra' || isEquivalentToOmitted(schemaNode.shape, stored))
+		return schemaNode?.part === 'field' &&
+			schemaNode.field === 'protocol' &&
+			portGoTypes.has(schemaNode.type) &&
+			(change === 'extra' || isEquivalentToOmitted(schemaNode.shape, stored))
 			? 'the port protocol defaults to TCP'
 			: null;
 	},
 };
 
 /** In custom resources, only requests and limits are assumed to be quantities. Other values may be plain strings. */
-const isRequestOrLimitPath = (shape: readonly string[]): boolean => shape.at(-3) === 'resources' && (shape.at(-2) === 'requests' || shape.at(-2) === 'limits');
+const isRequestOrLimitPath = (shape: readonly string[]): boolean =>
+	shape.at(-3) === 'resources' && (shape.at(-2) === 'requests' || shape.at(-2) === 'limits');
 
 const roundsTo = (stored: JsonValue, live: JsonValue): boolean => {
 	const amount = parseQuantity(stored);
 	return amount !== null && roundUpToMilli(amount) === parseQuantity(live);
 };
 
-const formatQuantityValue = (value: JsonValue): string => typeof value === 'string' ? value : JSON.stringify(value);
+const formatQuantityValue = (value: JsonValue): string => (typeof value === 'string' ? value : JSON.stringify(value));
 
 /**
  * Ignores equivalent quantities, which the API server canonicalizes (`0.1` to `100m`, `1024Mi` to `1Gi`). Applies only
@@ -112,7 +136,8 @@ export const quantityNormalizer: Normalizer = {
 	kind: 'meaning',
 	reason({change, stored, live}, {group, kind, shape}) {
 		const schemaNode = findSchemaNode(group, kind, shape);
-		const isQuantity = schemaNode === null ? isRequestOrLimitPath(shape) : schemaNode.shape.value.form === 'quantity';
+		const isQuantity =
+			schemaNode === null ? isRequestOrLimitPath(shape) : schemaNode.shape.value.form === 'quantity';
 		if (!isQuantity || change !== 'changed') {
 			return null;
 		}
@@ -121,7 +146,9 @@ export const quantityNormalizer: Normalizer = {
 			return `${formatQuantityValue(stored)} and ${formatQuantityValue(live)} are the same quantity`;
 		}
 
-		return schemaNode?.part === 'entry' && roundsTo(stored, live) ? `the API server rounds ${formatQuantityValue(stored)} up to ${formatQuantityValue(live)} (precision is limited to 1m)` : null;
+		return schemaNode?.part === 'entry' && roundsTo(stored, live)
+			? `the API server rounds ${formatQuantityValue(stored)} up to ${formatQuantityValue(live)} (precision is limited to 1m)`
+			: null;
 	},
 };
 
@@ -133,28 +160,35 @@ const getMappingField = (object: JsonValue, name: string): Mapping => {
 /** Whether a `stringDataNormalizer` value equals the decoded live `data` value with the same key. */
 const matchesLiveSecretData = (key: string, {desired, live}: NormalizerContext): boolean => {
 	const [plainValues, data] = [getMappingField(desired, 'stringData'), getMappingField(live, 'data')];
-	const text = Object.hasOwn(plainValues, key) ? plainValues[key] ?? '' : null;
+	const text = Object.hasOwn(plainValues, key) ? (plainValues[key] ?? '') : null;
 	const encoded = Object.hasOwn(data, key) ? data[key]! : null;
 	const decoded = typeof encoded === 'string' ? decodeBase64(encoded) : null;
 	return typeof text === 'string' && decoded?.ok === true && Buffer.compare(Buffer.from(text), decoded.bytes) === 0;
 };
 
 /**
- * Ignores `stringDataNormalizer` values that match the live `data`. The API server encodes `stringDataNormalizer` into `data`, overriding
- * keys of the same name, and then discards it (verified on Kubernetes 1.37.2).
+ * Ignores `stringDataNormalizer` values that match the live `data`. The API server encodes `stringDataNormalizer` into
+ * `data`, overriding keys of the same name, and then discards it (verified on Kubernetes 1.37.2).
  */
 export const stringDataNormalizer: Normalizer = {
 	code: 'string-data',
 	kind: 'meaning',
 	reason(change, context) {
 		const [top, key] = context.shape;
-		if (context.group !== '' || context.kind !== 'Secret' || (top !== 'stringData' && top !== 'data') || context.shape.length > 2) {
+		if (
+			context.group !== '' ||
+			context.kind !== 'Secret' ||
+			(top !== 'stringData' && top !== 'data') ||
+			context.shape.length > 2
+		) {
 			return null;
 		}
 
 		const value = top === 'stringData' ? change.stored : change.live;
 		const keys = key === undefined ? (isMapping(value) ? Object.keys(value) : []) : [key];
-		const isMatch = keys.every(name => matchesLiveSecretData(name, context)) && (keys.length > 0 || (top === 'stringData' && change.change === 'missing'));
+		const isMatch =
+			keys.every(name => matchesLiveSecretData(name, context)) &&
+			(keys.length > 0 || (top === 'stringData' && change.change === 'missing'));
 		return isMatch ? 'the API server stores stringData as base64-encoded data' : null;
 	},
 };

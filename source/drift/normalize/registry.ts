@@ -1,6 +1,29 @@
-import {aggregatedRulesNormalizer, autoscaledReplicasNormalizer, caBundleNormalizer, controllerAnnotationsNormalizer, lastAppliedNormalizer, podAdmissionNormalizer, tokenSecretsNormalizer} from './controller-fields.ts';
-import {base64Normalizer, emptyValueNormalizer, intOrStringNormalizer, protocolNormalizer, quantityNormalizer, stringDataNormalizer} from './equivalent-values.ts';
-import {allocatedValueNormalizer, apiDefaultNormalizer, serverMetadataNormalizer, sessionAffinityNormalizer, statusNormalizer, unknownFieldNormalizer, volumeClaimTemplatesNormalizer} from './server-fields.ts';
+import {
+	aggregatedRulesNormalizer,
+	autoscaledReplicasNormalizer,
+	caBundleNormalizer,
+	controllerAnnotationsNormalizer,
+	lastAppliedNormalizer,
+	podAdmissionNormalizer,
+	tokenSecretsNormalizer,
+} from './controller-fields.ts';
+import {
+	base64Normalizer,
+	emptyValueNormalizer,
+	intOrStringNormalizer,
+	protocolNormalizer,
+	quantityNormalizer,
+	stringDataNormalizer,
+} from './equivalent-values.ts';
+import {
+	allocatedValueNormalizer,
+	apiDefaultNormalizer,
+	serverMetadataNormalizer,
+	sessionAffinityNormalizer,
+	statusNormalizer,
+	unknownFieldNormalizer,
+	volumeClaimTemplatesNormalizer,
+} from './server-fields.ts';
 import type {Normalizer} from './types.ts';
 
 /** The first match wins. Specific normalizers come before general ones, so users see the most helpful reason. */

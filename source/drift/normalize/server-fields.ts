@@ -7,9 +7,25 @@ import {findOwningManagers, type Normalizer, type NormalizerContext} from './typ
 
 /** Fields that the API server or a Kubernetes controller assigns once, keyed by `group/kind`. */
 const allocatedFieldsByKind: Readonly<Record<string, readonly string[]>> = {
-	'/Service': ['spec.clusterIP', 'spec.clusterIPs', 'spec.clusterIPs.[]', 'spec.ipFamilies', 'spec.ipFamilies.[]', 'spec.ipFamilyPolicy', 'spec.ports.[].nodePort', 'spec.healthCheckNodePort'],
+	'/Service': [
+		'spec.clusterIP',
+		'spec.clusterIPs',
+		'spec.clusterIPs.[]',
+		'spec.ipFamilies',
+		'spec.ipFamilies.[]',
+		'spec.ipFamilyPolicy',
+		'spec.ports.[].nodePort',
+		'spec.healthCheckNodePort',
+	],
 	'/PersistentVolumeClaim': ['spec.volumeName', 'spec.storageClassName', 'spec.volumeAttributesClassName'],
-	'/PersistentVolume': ['spec.claimRef', 'spec.claimRef.uid', 'spec.claimRef.resourceVersion', 'spec.claimRef.apiVersion', 'spec.claimRef.kind', 'spec.nodeAffinity'],
+	'/PersistentVolume': [
+		'spec.claimRef',
+		'spec.claimRef.uid',
+		'spec.claimRef.resourceVersion',
+		'spec.claimRef.apiVersion',
+		'spec.claimRef.kind',
+		'spec.nodeAffinity',
+	],
 	'/Namespace': ['spec', 'spec.finalizers', 'spec.finalizers.[]', 'metadata.labels.kubernetes.io/metadata.name'],
 	'/Pod': ['spec.nodeName'],
 	'networking.k8s.io/Ingress': ['spec.ingressClassName'],
@@ -19,12 +35,18 @@ const allocatedFieldsByKind: Readonly<Record<string, readonly string[]>> = {
 
 const jobLabels = ['batch.kubernetes.io/controller-uid', 'batch.kubernetes.io/job-name', 'controller-uid', 'job-name'];
 
-const isJobLabel = (shape: readonly string[]): boolean => ['spec.selector.matchLabels', 'metadata.labels', 'spec.template.metadata.labels'].some(path =>
-	jobLabels.some(label => shape.join('.') === `${path}.${label}`));
+const isJobLabel = (shape: readonly string[]): boolean =>
+	['spec.selector.matchLabels', 'metadata.labels', 'spec.template.metadata.labels'].some(path =>
+		jobLabels.some(label => shape.join('.') === `${path}.${label}`),
+	);
 
 const systemFinalizersByKind: Readonly<Record<string, readonly string[]>> = {
 	'/PersistentVolumeClaim': ['kubernetes.io/pvc-protection'],
-	'/PersistentVolume': ['kubernetes.io/pv-protection', 'external-attacher', 'external-provisioner.volume.kubernetes.io/finalizer'],
+	'/PersistentVolume': [
+		'kubernetes.io/pv-protection',
+		'external-attacher',
+		'external-provisioner.volume.kubernetes.io/finalizer',
+	],
 	'/Service': ['service.kubernetes.io/load-balancer-cleanup'],
 	'storage.k8s.io/VolumeAttributesClass': ['kubernetes.io/vac-protection'],
 	'networking.k8s.io/ServiceCIDR': ['networking.k8s.io/service-cidr-finalizer'],
@@ -33,18 +55,31 @@ const systemFinalizersByKind: Readonly<Record<string, readonly string[]>> = {
 
 const isSystemFinalizer = (key: string, shape: readonly string[], live: JsonValue): boolean => {
 	const values = isList(live) ? live : [live];
-	return shape[0] === 'metadata' && shape[1] === 'finalizers' && values.length > 0 && values.every(value =>
-		typeof value === 'string' && ((systemFinalizersByKind[key] ?? []).includes(value) || (key === '/PersistentVolume' && value.startsWith('external-attacher/'))));
+	return (
+		shape[0] === 'metadata' &&
+		shape[1] === 'finalizers' &&
+		values.length > 0 &&
+		values.every(
+			value =>
+				typeof value === 'string' &&
+				((systemFinalizersByKind[key] ?? []).includes(value) ||
+					(key === '/PersistentVolume' && value.startsWith('external-attacher/'))),
+		)
+	);
 };
 
 /** Whether the value consists only of the labels that Kubernetes generates for a Job's pods. */
-const hasOnlyJobLabels = (shape: readonly string[], live: JsonValue): boolean => isJobLabel(shape)
-	|| (isMapping(live) && Object.entries(live).length > 0 && Object.entries(live).every(([name, inner]) => hasOnlyJobLabels([...shape, name], inner)));
+const hasOnlyJobLabels = (shape: readonly string[], live: JsonValue): boolean =>
+	isJobLabel(shape) ||
+	(isMapping(live) &&
+		Object.entries(live).length > 0 &&
+		Object.entries(live).every(([name, inner]) => hasOnlyJobLabels([...shape, name], inner)));
 
 /** A Namespace spec contains nothing but the `kubernetes` finalizer. */
-const isDefaultNamespaceSpec = (live: JsonValue): boolean => live === 'kubernetes'
-	|| (isList(live) && live.length > 0 && live.every(isDefaultNamespaceSpec))
-	|| (isMapping(live) && Object.keys(live).length === 1 && isDefaultNamespaceSpec(live['finalizers'] ?? null));
+const isDefaultNamespaceSpec = (live: JsonValue): boolean =>
+	live === 'kubernetes' ||
+	(isList(live) && live.length > 0 && live.every(isDefaultNamespaceSpec)) ||
+	(isMapping(live) && Object.keys(live).length === 1 && isDefaultNamespaceSpec(live['finalizers'] ?? null));
 
 const isAllocatedField = ({live}: FieldDifference, {group, kind, shape, desired}: NormalizerContext): boolean => {
 	const key = `${group}/${kind}`;
@@ -60,13 +95,27 @@ const isAllocatedField = ({live}: FieldDifference, {group, kind, shape, desired}
 		return false;
 	}
 
-	return key === '/Namespace' ? (shape[0] === 'metadata' ? live === lookupField(desired, ['metadata', 'name'])?.value : isDefaultNamespaceSpec(live)) : true;
+	return key === '/Namespace'
+		? shape[0] === 'metadata'
+			? live === lookupField(desired, ['metadata', 'name'])?.value
+			: isDefaultNamespaceSpec(live)
+		: true;
 };
 
-const controlPlaneManagers: ReadonlySet<string> = new Set(['kube-controller-manager', 'kube-scheduler', 'kube-apiserver', 'cloud-controller-manager', 'csi-provisioner', 'external-provisioner']);
+const controlPlaneManagers: ReadonlySet<string> = new Set([
+	'kube-controller-manager',
+	'kube-scheduler',
+	'kube-apiserver',
+	'cloud-controller-manager',
+	'csi-provisioner',
+	'external-provisioner',
+]);
 
 /** Whether the field has an owner other than the release's field manager and the control plane. */
-const hasThirdPartyOwner = ({path}: FieldDifference, context: NormalizerContext): boolean => findOwningManagers(context, path).some(({manager}) => manager !== context.releaseManager && !controlPlaneManagers.has(manager));
+const hasThirdPartyOwner = ({path}: FieldDifference, context: NormalizerContext): boolean =>
+	findOwningManagers(context, path).some(
+		({manager}) => manager !== context.releaseManager && !controlPlaneManagers.has(manager),
+	);
 
 /** Every Namespace gets its name label and finalizer, regardless of who created it. */
 const isNamespaceKind = ({group, kind}: NormalizerContext): boolean => group === '' && kind === 'Namespace';
@@ -82,8 +131,15 @@ export const allocatedValueNormalizer: Normalizer = {
 	kind: 'meaning',
 	reason(change, context) {
 		const schemaNode = findSchemaNode(context.group, context.kind, context.shape);
-		const isStored = change.change === 'missing' || (change.change === 'changed' && (schemaNode?.part !== 'field' || !isEquivalentToOmitted(schemaNode.shape, change.stored)));
-		return !isStored && isAllocatedField(change, context) && (isNamespaceKind(context) || !hasThirdPartyOwner(change, context)) ? 'the cluster assigns this value' : null;
+		const isStored =
+			change.change === 'missing' ||
+			(change.change === 'changed' &&
+				(schemaNode?.part !== 'field' || !isEquivalentToOmitted(schemaNode.shape, change.stored)));
+		return !isStored &&
+			isAllocatedField(change, context) &&
+			(isNamespaceKind(context) || !hasThirdPartyOwner(change, context))
+			? 'the cluster assigns this value'
+			: null;
 	},
 };
 
@@ -96,7 +152,12 @@ export const apiDefaultNormalizer: Normalizer = {
 	kind: 'meaning',
 	reason(change, context) {
 		const schemaNode = change.live === null ? null : findSchemaNode(context.group, context.kind, context.shape);
-		const isStored = schemaNode === null || (change.change !== 'extra' && (schemaNode.part === 'entry' ? change.stored !== null : !isEquivalentToOmitted(schemaNode.shape, change.stored)));
+		const isStored =
+			schemaNode === null ||
+			(change.change !== 'extra' &&
+				(schemaNode.part === 'entry'
+					? change.stored !== null
+					: !isEquivalentToOmitted(schemaNode.shape, change.stored)));
 		if (isStored) {
 			return null;
 		}
@@ -108,7 +169,9 @@ export const apiDefaultNormalizer: Normalizer = {
 			path: change.path,
 			context,
 		};
-		return isApiDefault(schemaNode, change.live, defaultContext) ? 'the API server sets this default when the manifest omits the field' : null;
+		return isApiDefault(schemaNode, change.live, defaultContext)
+			? 'the API server sets this default when the manifest omits the field'
+			: null;
 	},
 };
 
@@ -124,7 +187,13 @@ export const volumeClaimTemplatesNormalizer: Normalizer = {
 	kind: 'meaning',
 	reason({change, stored, live}, {group, kind, shape}) {
 		const [spec, templates, item, ...rest] = shape;
-		if (group !== 'apps' || kind !== 'StatefulSet' || spec !== 'spec' || templates !== 'volumeClaimTemplates' || item !== '[]') {
+		if (
+			group !== 'apps' ||
+			kind !== 'StatefulSet' ||
+			spec !== 'spec' ||
+			templates !== 'volumeClaimTemplates' ||
+			item !== '[]'
+		) {
 			return null;
 		}
 
@@ -133,14 +202,23 @@ export const volumeClaimTemplatesNormalizer: Normalizer = {
 		}
 
 		const name = rest.join('.');
-		const isDefaulted = (change === 'extra' || stored === null || stored === '') && Object.hasOwn(claimTemplateDefaults, name) && live === claimTemplateDefaults[name];
-		const isDefaultSpec = name === 'spec' && change === 'extra' && isMapping(live) && isJsonEqual(live, {volumeMode: 'Filesystem'});
+		const isDefaulted =
+			(change === 'extra' || stored === null || stored === '') &&
+			Object.hasOwn(claimTemplateDefaults, name) &&
+			live === claimTemplateDefaults[name];
+		const isDefaultSpec =
+			name === 'spec' && change === 'extra' && isMapping(live) && isJsonEqual(live, {volumeMode: 'Filesystem'});
 		return isDefaulted || isDefaultSpec ? 'the API server adds this to every entry in volumeClaimTemplates' : null;
 	},
 };
 
 /** Excludes `resourceVersion` and `uid`, because a stale value in the manifest makes the next write fail. */
-const overwrittenMetadataFields: ReadonlySet<string> = new Set(['creationTimestamp', 'generation', 'managedFields', 'selfLink']);
+const overwrittenMetadataFields: ReadonlySet<string> = new Set([
+	'creationTimestamp',
+	'generation',
+	'managedFields',
+	'selfLink',
+]);
 
 const serverMetadataFields: ReadonlySet<string> = new Set([...overwrittenMetadataFields, 'uid', 'resourceVersion']);
 
@@ -153,7 +231,9 @@ export const serverMetadataNormalizer: Normalizer = {
 	kind: 'meaning',
 	reason({change}, {shape}) {
 		const [first, name = ''] = shape;
-		return first === 'metadata' && shape.length === 2 && (change === 'extra' ? serverMetadataFields : overwrittenMetadataFields).has(name)
+		return first === 'metadata' &&
+			shape.length === 2 &&
+			(change === 'extra' ? serverMetadataFields : overwrittenMetadataFields).has(name)
 			? `the API server sets ${name} itself`
 			: null;
 	},
@@ -163,22 +243,32 @@ export const serverMetadataNormalizer: Normalizer = {
 export const sessionAffinityNormalizer: Normalizer = {
 	code: 'session-affinity',
 	kind: 'meaning',
-	reason: ({change}, {group, kind, shape, desired}) => group === '' && kind === 'Service' && change === 'missing'
-		&& shape[0] === 'spec' && shape[1] === 'sessionAffinityConfig' && lookupField(desired, ['spec', 'sessionAffinity'])?.value !== 'ClientIP'
-		? 'the API server drops sessionAffinityConfig unless sessionAffinity is ClientIP'
-		: null,
+	reason: ({change}, {group, kind, shape, desired}) =>
+		group === '' &&
+		kind === 'Service' &&
+		change === 'missing' &&
+		shape[0] === 'spec' &&
+		shape[1] === 'sessionAffinityConfig' &&
+		lookupField(desired, ['spec', 'sessionAffinity'])?.value !== 'ClientIP'
+			? 'the API server drops sessionAffinityConfig unless sessionAffinity is ClientIP'
+			: null,
 };
 
 /** A custom resource without a status subresource keeps the manifest's status, owned by the manager that applied it. */
-const isStatusOwnedByRelease = ({managers, releaseManager}: NormalizerContext): boolean => managers.some(({manager, subresource, owns, ownsBelow}) =>
-	manager === releaseManager && subresource === null && (owns(['status']) || ownsBelow(['status'])));
+const isStatusOwnedByRelease = ({managers, releaseManager}: NormalizerContext): boolean =>
+	managers.some(
+		({manager, subresource, owns, ownsBelow}) =>
+			manager === releaseManager && subresource === null && (owns(['status']) || ownsBelow(['status'])),
+	);
 
 /** Controllers own the status. The API server discards any status in a manifest. */
 export const statusNormalizer: Normalizer = {
 	code: 'status',
 	kind: 'owner',
 	reason(_change, context) {
-		const isStatus = context.shape[0] === 'status' && (findGoType(context.group, context.kind) !== null || !isStatusOwnedByRelease(context));
+		const isStatus =
+			context.shape[0] === 'status' &&
+			(findGoType(context.group, context.kind) !== null || !isStatusOwnedByRelease(context));
 		return isStatus ? 'the status is set by controllers, not by the manifest' : null;
 	},
 };
@@ -200,8 +290,14 @@ export const unknownFieldNormalizer: Normalizer = {
 		}
 
 		const parentPath = shape.slice(0, -1);
-		const parentSchema = parentPath.length === 0 ? null : findSchemaNode(group, kind, parentPath)?.shape.value ?? null;
-		const type = parentPath.length === 0 ? findGoType(group, kind) : (parentSchema?.form === 'struct' ? parentSchema.type : null);
+		const parentSchema =
+			parentPath.length === 0 ? null : (findSchemaNode(group, kind, parentPath)?.shape.value ?? null);
+		const type =
+			parentPath.length === 0
+				? findGoType(group, kind)
+				: parentSchema?.form === 'struct'
+					? parentSchema.type
+					: null;
 		return type !== null && (isSchemaVersion(apiVersion) || type === 'ObjectMeta') && !hasSchemaField(type, name)
 			? `${kind} has no such field, so the API server drops it`
 			: null;

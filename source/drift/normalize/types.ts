@@ -47,4 +47,7 @@ export type Normalizer = {
 };
 
 /** Returns the managers that own a field or its descendants. Unlike `findFieldOwner`, this never guesses. */
-export const findOwningManagers = ({managers}: Pick<NormalizerContext, 'managers'>, path: FieldPath): readonly ManagedFieldsEntry[] => managers.filter(entry => ownsFieldOrDescendant(entry, path));
+export const findOwningManagers = (
+	{managers}: Pick<NormalizerContext, 'managers'>,
+	path: FieldPath,
+): readonly ManagedFieldsEntry[] => managers.filter(entry => ownsFieldOrDescendant(entry, path));

@@ -68,7 +68,7 @@ const selectApplyMethod = (major: number | null, recorded: string | null): HelmA
 		return 'csa';
 	}
 
-	return major === null ? null : (major >= 4 ? 'ssa' : 'csa');
+	return major === null ? null : major >= 4 ? 'ssa' : 'csa';
 };
 
 /**
@@ -81,7 +81,12 @@ const selectApplyMethod = (major: number | null, recorded: string | null): HelmA
  * A rollback always migrates client-side field ownership. An upgrade does so only if the deployed revision was applied
  * client-side (`performRollback` and `releasingUpgrade` in 4.3.1).
  */
-export const predictApplyMethods = ({major, last, deployed, target}: ApplyMethodFacts): {readonly upgrade: PredictedApplyMethod; readonly rollback: PredictedApplyMethod} => ({
+export const predictApplyMethods = ({
+	major,
+	last,
+	deployed,
+	target,
+}: ApplyMethodFacts): {readonly upgrade: PredictedApplyMethod; readonly rollback: PredictedApplyMethod} => ({
 	upgrade: {method: selectApplyMethod(major, last), migrates: deployed !== 'ssa'},
 	rollback: {method: selectApplyMethod(major, target), migrates: true},
 });
@@ -124,5 +129,9 @@ const helmSchemeVersions: Readonly<Record<string, string>> = {
 export const isInHelmScheme = (apiVersion: string, kind: string): boolean => {
 	const group = getApiGroup(apiVersion);
 	const version = apiVersion.slice(apiVersion.indexOf('/') + 1);
-	return Object.hasOwn(helmSchemeVersions, group) && helmSchemeVersions[group]!.split(' ').includes(version) && kind !== 'PodSecurityPolicy';
+	return (
+		Object.hasOwn(helmSchemeVersions, group) &&
+		helmSchemeVersions[group]!.split(' ').includes(version) &&
+		kind !== 'PodSecurityPolicy'
+	);
 };

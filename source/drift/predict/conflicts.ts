@@ -10,12 +10,19 @@ import type {ApplyContext, PlannedApply} from './apply-method.ts';
  * The API server identifies a manager by name and operation, so fields that Helm patched client-side belong to a
  * different manager until Helm migrates them.
  */
-export const isApplyingManager = (entry: ManagedFieldsEntry, write: Pick<PlannedApply, 'migrates'>, {releaseManager}: Pick<ApplyContext, 'releaseManager'>): boolean => entry.manager === releaseManager && entry.subresource === null && (entry.operation === 'Apply' || write.migrates);
+export const isApplyingManager = (
+	entry: ManagedFieldsEntry,
+	write: Pick<PlannedApply, 'migrates'>,
+	{releaseManager}: Pick<ApplyContext, 'releaseManager'>,
+): boolean =>
+	entry.manager === releaseManager && entry.subresource === null && (entry.operation === 'Apply' || write.migrates);
 
-export const ownsFieldOrDescendant = (entry: ManagedFieldsEntry, path: FieldPath): boolean => entry.owns(path) || entry.ownsBelow(path);
+export const ownsFieldOrDescendant = (entry: ManagedFieldsEntry, path: FieldPath): boolean =>
+	entry.owns(path) || entry.ownsBelow(path);
 
 /** Whether a list or map is owned as a whole, with no separately owned children. */
-export const isOwnedAtomically = (entries: readonly ManagedFieldsEntry[], path: FieldPath): boolean => entries.some(entry => entry.owns(path)) && !entries.some(entry => entry.ownsBelow(path));
+export const isOwnedAtomically = (entries: readonly ManagedFieldsEntry[], path: FieldPath): boolean =>
+	entries.some(entry => entry.owns(path)) && !entries.some(entry => entry.ownsBelow(path));
 
 /** Example: `kubectl edit (kubectl-edit)`. */
 export const formatFieldManager = (entry: ManagedFieldsEntry): string => {
@@ -44,50 +51,77 @@ const isSelectorPath = (path: FieldPath): boolean => {
  */
 export const predictConflicts = (write: PlannedApply, context: ApplyContext): readonly PredictedConflict[] => {
 	const {entries, live} = context;
-	return entries.filter(entry => !isApplyingManager(entry, write, context)).flatMap(entry => entry.paths()
-		.filter(path => {
-			if (path[0] === 'status' || entries.some(other => other.ownsBelow(path))) {
-				return false;
-			}
+	return entries
+		.filter(entry => !isApplyingManager(entry, write, context))
+		.flatMap(entry =>
+			entry
+				.paths()
+				.filter(path => {
+					if (path[0] === 'status' || entries.some(other => other.ownsBelow(path))) {
+						return false;
+					}
 
-			const desiredField = lookupField(write.desired, path);
-			const liveField = lookupField(live, path);
-			if (desiredField === null || liveField === null) {
-				return (desiredField?.value ?? null) !== null;
-			}
+					const desiredField = lookupField(write.desired, path);
+					const liveField = lookupField(live, path);
+					if (desiredField === null || liveField === null) {
+						return (desiredField?.value ?? null) !== null;
+					}
 
-			const mayBeFilled = isMapping(desiredField.value) && isEmptyMap(liveField.value) && !isSelectorPath(path);
-			return !mayBeFilled && !isJsonEqual(desiredField.value, liveField.value);
-		})
-		.map(path => ({entry, path})));
+					const mayBeFilled =
+						isMapping(desiredField.value) && isEmptyMap(liveField.value) && !isSelectorPath(path);
+					return !mayBeFilled && !isJsonEqual(desiredField.value, liveField.value);
+				})
+				.map(path => ({entry, path})),
+		);
 };
 
 /** Whether one path is a prefix of the other, resolving list items against the live resource. */
 const isOverlappingLivePath = (path: FieldPath, otherPath: FieldPath, live: JsonValue): boolean => {
 	const sharedLength = Math.min(path.length, otherPath.length);
-	return path.slice(0, sharedLength).every((step, index) => isSameSegment(step, otherPath[index]!, lookupField(live, otherPath.slice(0, index))?.value ?? null));
+	return path
+		.slice(0, sharedLength)
+		.every((step, index) =>
+			isSameSegment(step, otherPath[index]!, lookupField(live, otherPath.slice(0, index))?.value ?? null),
+		);
 };
 
-const listPathPrefixes = (path: FieldPath): readonly string[] => path.map((_step, index) => formatFieldPath(path.slice(0, index + 1)));
+const listPathPrefixes = (path: FieldPath): readonly string[] =>
+	path.map((_step, index) => formatFieldPath(path.slice(0, index + 1)));
 
 /**
  * Creates a function that explains why the apply fails for a given field. It cites a conflict that overlaps the field
  * if there is one, and otherwise the resource's first conflict.
  */
-export const createConflictExplainer = (conflicts: readonly PredictedConflict[], live: JsonValue): ((path: FieldPath) => string) => {
+export const createConflictExplainer = (
+	conflicts: readonly PredictedConflict[],
+	live: JsonValue,
+): ((path: FieldPath) => string) => {
 	// Index the conflicts by path, because a ConfigMap can have thousands of conflicting keys.
 	const conflictsByPath = new Map(conflicts.toReversed().map(conflict => [formatFieldPath(conflict.path), conflict]));
-	const conflictsByPrefix = new Map(conflicts.toReversed().flatMap(conflict => listPathPrefixes(conflict.path).map(prefix => [prefix, conflict] as const)));
+	const conflictsByPrefix = new Map(
+		conflicts
+			.toReversed()
+			.flatMap(conflict => listPathPrefixes(conflict.path).map(prefix => [prefix, conflict] as const)),
+	);
 	const hasOnlyMapKeys = (path: FieldPath): boolean => path.every(step => typeof step === 'string');
 	return path => {
 		const pathPrefixes = listPathPrefixes(path);
-		const found = conflictsByPrefix.get(pathPrefixes.at(-1) ?? '') ?? pathPrefixes.map(text => conflictsByPath.get(text)).find(conflict => conflict !== undefined);
-		const overlapping = found ?? (hasOnlyMapKeys(path) ? undefined : conflicts.find(conflict => isOverlappingLivePath(conflict.path, path, live)));
+		const found =
+			conflictsByPrefix.get(pathPrefixes.at(-1) ?? '') ??
+			pathPrefixes.map(text => conflictsByPath.get(text)).find(conflict => conflict !== undefined);
+		const overlapping =
+			found ??
+			(hasOnlyMapKeys(path)
+				? undefined
+				: conflicts.find(conflict => isOverlappingLivePath(conflict.path, path, live)));
 		if (overlapping !== undefined) {
 			return `Owned by ${formatFieldManager(overlapping.entry)}, so server-side apply fails with a conflict.`;
 		}
 
 		const {entry, path: otherPath} = conflicts[0]!;
-		return `Server-side apply fails for the whole resource with a conflict: ${formatFieldPath(otherPath)} is owned by ${formatFieldManager(entry)}.`;
+		return (
+			'Server-side apply fails for the whole resource with a conflict: ' +
+			`${formatFieldPath(otherPath)} is owned by ${formatFieldManager(entry)}.`
+		);
 	};
 };

@@ -17,8 +17,10 @@ export const encodeStringData = (document: JsonValue): JsonValue => {
 	}
 
 	const data = rest['data'] ?? null;
-	const encoded = Object.entries(stringData).map(([key, value]) => [key, Buffer.from(typeof value === 'string' ? value : '').toString('base64')] as const);
-	return {...rest, data: {...isMapping(data) && data, ...Object.fromEntries(encoded)}};
+	const encoded = Object.entries(stringData).map(
+		([key, value]) => [key, Buffer.from(typeof value === 'string' ? value : '').toString('base64')] as const,
+	);
+	return {...rest, data: {...(isMapping(data) && data), ...Object.fromEntries(encoded)}};
 };
 
 /** Returns null for kinds that have no Pod spec. */
@@ -51,8 +53,11 @@ export const getPodSpecPath = (document: JsonValue): FieldPath | null => {
 /** Returns the path of each list item that has a `name`. */
 export const listNamedItemPaths = (document: JsonValue, list: FieldPath): readonly FieldPath[] => {
 	const found = lookupField(document, list)?.value ?? null;
-	return (Array.isArray(found) ? found as readonly JsonValue[] : [])
-		.flatMap(item => isMapping(item) && typeof item['name'] === 'string' ? [[...list, {keys: [['name', item['name']] as const]}]] : []);
+	return (Array.isArray(found) ? (found as readonly JsonValue[]) : []).flatMap(item =>
+		isMapping(item) && typeof item['name'] === 'string'
+			? [[...list, {keys: [['name', item['name']] as const]}]]
+			: [],
+	);
 };
 
 /** Returns the prefix of `path` that the document explicitly sets to null, if any. */
@@ -77,7 +82,9 @@ export const findExistingAncestor = (document: JsonValue, path: FieldPath): Fiel
 	return path.slice(0, length);
 };
 
-export const formatManifestReasonPrefix = (revision: number | null): string => revision === null ? 'The chart has' : `Revision ${revision} has`;
+export const formatManifestReasonPrefix = (revision: number | null): string =>
+	revision === null ? 'The chart has' : `Revision ${revision} has`;
 
 /** Two missing fields count as equal. */
-export const areLookupsEqual = (left: FieldLookup, right: FieldLookup): boolean => left === null || right === null ? left === right : isJsonEqual(left.value, right.value);
+export const areLookupsEqual = (left: FieldLookup, right: FieldLookup): boolean =>
+	left === null || right === null ? left === right : isJsonEqual(left.value, right.value);

@@ -2,14 +2,32 @@ import {lookupField, type FieldLookup, type FieldPath} from '../../shared/field-
 import {isJsonSuperset, isList, isMapping, type JsonValue} from '../../shared/json.ts';
 import type {ApplyContext, ApplySimulator, HelmApplyMethod, RevisionApply} from './apply-method.ts';
 import {formatFieldManager, isApplyingManager, isOwnedAtomically, ownsFieldOrDescendant} from './conflicts.ts';
-import {areLookupsEqual, encodeStringData, findExistingAncestor, findNullAncestor, formatManifestReasonPrefix, getPodSpecPath, lookupNonNullField} from './documents.ts';
+import {
+	areLookupsEqual,
+	encodeStringData,
+	findExistingAncestor,
+	findNullAncestor,
+	formatManifestReasonPrefix,
+	getPodSpecPath,
+	lookupNonNullField,
+} from './documents.ts';
 
 const isVolumePath = (desired: JsonValue, path: FieldPath): boolean => {
 	const podSpec = getPodSpecPath(desired);
-	return podSpec !== null && path.length === podSpec.length + 2 && path[podSpec.length] === 'volumes' && podSpec.every((step, index) => path[index] === step);
+	return (
+		podSpec !== null &&
+		path.length === podSpec.length + 2 &&
+		path[podSpec.length] === 'volumes' &&
+		podSpec.every((step, index) => path[index] === step)
+	);
 };
 
-const isDeploymentStrategyPath = (desired: JsonValue, path: FieldPath): boolean => isMapping(desired) && desired['kind'] === 'Deployment' && path.length === 2 && path[0] === 'spec' && path[1] === 'strategy';
+const isDeploymentStrategyPath = (desired: JsonValue, path: FieldPath): boolean =>
+	isMapping(desired) &&
+	desired['kind'] === 'Deployment' &&
+	path.length === 2 &&
+	path[0] === 'spec' &&
+	path[1] === 'strategy';
 
 /**
  * Whether a client-side patch drops the keys of this map that are not in the manifest. Deployment strategies and Pod
@@ -37,7 +55,9 @@ const simulateServerSideApply = (write: RevisionApply, context: ApplyContext): A
 	const isReplaced = (ancestor: FieldPath, path: FieldPath): boolean => {
 		const value = lookupField(desired, ancestor)?.value ?? null;
 		const step = path[ancestor.length];
-		return isList(value) && typeof step === 'number' ? !entries.some(entry => entry.ownsBelow(ancestor)) : (!isList(value) && !isMapping(value)) || (ancestor.length > 0 && isOwnedAtomically(entries, ancestor));
+		return isList(value) && typeof step === 'number'
+			? !entries.some(entry => entry.ownsBelow(ancestor))
+			: (!isList(value) && !isMapping(value)) || (ancestor.length > 0 && isOwnedAtomically(entries, ancestor));
 	};
 
 	return path => {
@@ -49,7 +69,13 @@ const simulateServerSideApply = (write: RevisionApply, context: ApplyContext): A
 
 		const otherOwner = otherManagers.find(entry => ownsFieldOrDescendant(entry, path));
 		if (desiredField !== null) {
-			return {after: desiredField, reason: write.forced && otherOwner !== undefined ? `With --force-conflicts, Helm takes ownership of the field from ${formatFieldManager(otherOwner)}.` : 'No other field manager owns this field, so Helm applies its value.'};
+			return {
+				after: desiredField,
+				reason:
+					write.forced && otherOwner !== undefined
+						? `With --force-conflicts, Helm takes ownership of the field from ${formatFieldManager(otherOwner)}.`
+						: 'No other field manager owns this field, so Helm applies its value.',
+			};
 		}
 
 		if (liveField === null) {
@@ -57,7 +83,10 @@ const simulateServerSideApply = (write: RevisionApply, context: ApplyContext): A
 		}
 
 		const nullAncestor = findNullAncestor(desired, path);
-		if ((nullAncestor !== null && isOwnedAtomically(entries, nullAncestor)) || isReplaced(findExistingAncestor(desired, path), path)) {
+		if (
+			(nullAncestor !== null && isOwnedAtomically(entries, nullAncestor)) ||
+			isReplaced(findExistingAncestor(desired, path), path)
+		) {
 			return {after: null, reason: 'Helm replaces the entire parent value, which removes this field.'};
 		}
 
@@ -78,7 +107,8 @@ const simulateServerSideApply = (write: RevisionApply, context: ApplyContext): A
 const simulateThreeWayMerge = (write: RevisionApply, {live}: ApplyContext): ApplySimulator => {
 	const desired = encodeStringData(write.desired);
 	// If the previous manifest lacks the resource, the base is the new manifest (upgrade) or the live state (rollback).
-	const original = write.previous === null ? (write.revision === null ? desired : live) : encodeStringData(write.previous);
+	const original =
+		write.previous === null ? (write.revision === null ? desired : live) : encodeStringData(write.previous);
 	return path => {
 		const desiredField = lookupNonNullField(desired, path);
 		const liveField = lookupField(live, path);
@@ -87,7 +117,7 @@ const simulateThreeWayMerge = (write: RevisionApply, {live}: ApplyContext): Appl
 		}
 
 		if (desiredField !== null) {
-			return {after: desiredField, reason: 'Helm\'s three-way merge restores the manifest value.'};
+			return {after: desiredField, reason: "Helm's three-way merge restores the manifest value."};
 		}
 
 		if (liveField === null) {
@@ -105,12 +135,18 @@ const simulateThreeWayMerge = (write: RevisionApply, {live}: ApplyContext): Appl
 		}
 
 		if (lookupField(original, path.slice(0, ancestor.length + 1)) !== null) {
-			return {after: null, reason: 'The field is in the previous manifest but not the new one, so Helm removes it.'};
+			return {
+				after: null,
+				reason: 'The field is in the previous manifest but not the new one, so Helm removes it.',
+			};
 		}
 
 		return usesRetainKeys(desired, live, ancestor)
 			? {after: null, reason: 'Helm patches the parent with retainKeys, which removes this field.'}
-			: {after: liveField, reason: 'Helm does not set this field, and client-side apply keeps fields added by others.'};
+			: {
+					after: liveField,
+					reason: 'Helm does not set this field, and client-side apply keeps fields added by others.',
+				};
 	};
 };
 
@@ -118,7 +154,13 @@ const simulateThreeWayMerge = (write: RevisionApply, {live}: ApplyContext): Appl
 const differsAtPath = (before: JsonValue, after: JsonValue, path: FieldPath): boolean => {
 	let [oldField, newField]: [FieldLookup, FieldLookup] = [{value: before}, {value: after}];
 	for (const step of path) {
-		if (oldField === null || newField === null || !isMapping(oldField.value) || !isMapping(newField.value) || typeof step !== 'string') {
+		if (
+			oldField === null ||
+			newField === null ||
+			!isMapping(oldField.value) ||
+			!isMapping(newField.value) ||
+			typeof step !== 'string'
+		) {
 			break;
 		}
 
@@ -131,12 +173,26 @@ const differsAtPath = (before: JsonValue, after: JsonValue, path: FieldPath): bo
 /** For kinds that are not built in, Helm sends only the diff between two manifests and ignores the live state. */
 const simulateTwoWayMerge = (write: RevisionApply, {live}: ApplyContext): ApplySimulator => {
 	const original = write.previous ?? (write.revision === null ? write.desired : live);
-	return path => differsAtPath(original, write.desired, path)
-		? {after: lookupNonNullField(write.desired, path), reason: 'The old and new manifests differ here, so Helm patches this field.'}
-		: {after: lookupField(live, path), reason: 'For this kind, Helm patches only fields that change between the old and new manifests, and this one does not.'};
+	return path =>
+		differsAtPath(original, write.desired, path)
+			? {
+					after: lookupNonNullField(write.desired, path),
+					reason: 'The old and new manifests differ here, so Helm patches this field.',
+				}
+			: {
+					after: lookupField(live, path),
+					reason: 'For this kind, Helm patches only fields that change between the old and new manifests, and this one does not.',
+				};
 };
 
 /** Selects the merge strategy that Helm uses for an apply method and kind (verified on Helm 3.22.0 and 4.3.1). */
-export const createApplySimulator = (method: HelmApplyMethod, write: RevisionApply, context: ApplyContext): ApplySimulator => method === 'ssa'
-	? simulateServerSideApply(write, context)
-	: (context.typed ? simulateThreeWayMerge(write, context) : simulateTwoWayMerge(write, context));
+export const createApplySimulator = (
+	method: HelmApplyMethod,
+	write: RevisionApply,
+	context: ApplyContext,
+): ApplySimulator =>
+	method === 'ssa'
+		? simulateServerSideApply(write, context)
+		: context.typed
+			? simulateThreeWayMerge(write, context)
+			: simulateTwoWayMerge(write, context);

@@ -7,7 +7,13 @@ import type {ApplyContext, HelmApplyMethod, RevisionApply} from './apply-method.
 import {createConflictExplainer, predictConflicts} from './conflicts.ts';
 import {areLookupsEqual, encodeStringData} from './documents.ts';
 import {createApplySimulator} from './merge.ts';
-import {validateExclusiveFields, validateImmutableChange, validateImmutableFields, validateKindConstraints, validateResourceRequests} from './rejections.ts';
+import {
+	validateExclusiveFields,
+	validateImmutableChange,
+	validateImmutableFields,
+	validateKindConstraints,
+	validateResourceRequests,
+} from './rejections.ts';
 
 const ownershipMetadataPaths: readonly FieldPath[] = [
 	['metadata', 'labels', managedByLabel],
@@ -15,7 +21,8 @@ const ownershipMetadataPaths: readonly FieldPath[] = [
 	['metadata', 'annotations', releaseNamespaceAnnotation],
 ];
 
-const hasMatchingOwnership = (live: JsonValue, desired: JsonValue): boolean => ownershipMetadataPaths.every(path => lookupField(live, path)?.value === lookupField(desired, path)?.value);
+const hasMatchingOwnership = (live: JsonValue, desired: JsonValue): boolean =>
+	ownershipMetadataPaths.every(path => lookupField(live, path)?.value === lookupField(desired, path)?.value);
 
 /**
  * Predicts outcomes that do not depend on individual fields, and returns null otherwise.
@@ -29,7 +36,10 @@ const hasMatchingOwnership = (live: JsonValue, desired: JsonValue): boolean => o
  *
  * Verified on Helm 3.22.0 and 4.3.1.
  */
-const predictResourceOutcome = ({revision, previous, desired}: RevisionApply, {live}: ApplyContext): ApplyOutcome | null => {
+const predictResourceOutcome = (
+	{revision, previous, desired}: RevisionApply,
+	{live}: ApplyContext,
+): ApplyOutcome | null => {
 	const prefix = revision === null ? 'The chart has' : `Revision ${revision} has`;
 	if (live === null) {
 		return desired === null
@@ -39,16 +49,30 @@ const predictResourceOutcome = ({revision, previous, desired}: RevisionApply, {l
 
 	if (desired === null) {
 		if (previous === null) {
-			return {outcome: 'survives', reason: 'The resource is in neither the old nor the new manifest, so Helm leaves it alone.'};
+			return {
+				outcome: 'survives',
+				reason: 'The resource is in neither the old nor the new manifest, so Helm leaves it alone.',
+			};
 		}
 
 		return hasLiveKeepPolicy(live)
-			? {outcome: 'survives', reason: `${prefix} no such resource, but helm.sh/resource-policy: keep prevents its deletion.`}
-			: {outcome: 'restored', reason: `${prefix} no such resource, so Helm deletes it after applying the others.`};
+			? {
+					outcome: 'survives',
+					reason: `${prefix} no such resource, but helm.sh/resource-policy: keep prevents its deletion.`,
+				}
+			: {
+					outcome: 'restored',
+					reason: `${prefix} no such resource, so Helm deletes it after applying the others.`,
+				};
 	}
 
 	return revision === null && previous === null && !hasMatchingOwnership(live, desired)
-		? {outcome: 'fails', reason: 'The resource is not in the deployed revision and lacks this release\'s ownership metadata, so Helm rejects the upgrade before it starts.'}
+		? {
+				outcome: 'fails',
+				reason:
+					"The resource is not in the deployed revision and lacks this release's ownership metadata, so " +
+					'Helm rejects the upgrade before it starts.',
+			}
 		: null;
 };
 
@@ -60,12 +84,17 @@ type OutcomePredictor = (change: FieldDifference) => ApplyOutcome;
 const createOutcome = (status: ApplyOutcome['outcome'], reason: string): ApplyOutcome => ({outcome: status, reason});
 
 /** Maps a Secret's `stringData` path to the `data` path under which the API server returns it. */
-export const toLivePath = (path: FieldPath, document: JsonValue): FieldPath => path[0] === 'stringData' && isMapping(document) && document['kind'] === 'Secret'
-	? ['data', ...path.slice(1)]
-	: path;
+export const toLivePath = (path: FieldPath, document: JsonValue): FieldPath =>
+	path[0] === 'stringData' && isMapping(document) && document['kind'] === 'Secret'
+		? ['data', ...path.slice(1)]
+		: path;
 
 /** Returns why the API server would reject the resulting resource, or null. Only built-in kinds are checked. */
-export const predictValidationError = (method: HelmApplyMethod, write: RevisionApply, context: ApplyContext): string | null => {
+export const predictValidationError = (
+	method: HelmApplyMethod,
+	write: RevisionApply,
+	context: ApplyContext,
+): string | null => {
 	if (!context.typed) {
 		return null;
 	}
@@ -73,13 +102,19 @@ export const predictValidationError = (method: HelmApplyMethod, write: RevisionA
 	const desired = encodeStringData(write.desired);
 	const simulate = createApplySimulator(method, write, context);
 	const after = (path: FieldPath): ReturnType<typeof simulate>['after'] => simulate(path).after;
-	return validateImmutableFields(desired, context.live)
-		?? validateExclusiveFields(desired, context.live, after)
-		?? validateResourceRequests(desired, context.live, after)
-		?? validateKindConstraints(desired, context.live, after);
+	return (
+		validateImmutableFields(desired, context.live) ??
+		validateExclusiveFields(desired, context.live, after) ??
+		validateResourceRequests(desired, context.live, after) ??
+		validateKindConstraints(desired, context.live, after)
+	);
 };
 
-const createMethodPredictor = (method: HelmApplyMethod, write: RevisionApply, context: ApplyContext): OutcomePredictor => {
+const createMethodPredictor = (
+	method: HelmApplyMethod,
+	write: RevisionApply,
+	context: ApplyContext,
+): OutcomePredictor => {
 	const resourceOutcome = predictResourceOutcome(write, context);
 	if (resourceOutcome !== null) {
 		return () => resourceOutcome;
@@ -104,7 +139,10 @@ const createMethodPredictor = (method: HelmApplyMethod, write: RevisionApply, co
 
 		const {after, reason} = simulate(path);
 		if (isOwnershipUnknown && (!write.forced || after === null)) {
-			return createOutcome('unknown', 'The live resource has no managedFields, so the owner of this field is unknown.');
+			return createOutcome(
+				'unknown',
+				'The live resource has no managedFields, so the owner of this field is unknown.',
+			);
 		}
 
 		if (areLookupsEqual(after, lookupField(context.live, path))) {
@@ -112,7 +150,12 @@ const createMethodPredictor = (method: HelmApplyMethod, write: RevisionApply, co
 		}
 
 		if (path.length === 0) {
-			return createOutcome('restored', write.revision === null ? 'The resource is in the chart, so Helm applies it.' : `Revision ${write.revision} includes the resource, so it becomes part of the release again.`);
+			return createOutcome(
+				'restored',
+				write.revision === null
+					? 'The resource is in the chart, so Helm applies it.'
+					: `Revision ${write.revision} includes the resource, so it becomes part of the release again.`,
+			);
 		}
 
 		const immutableError = context.typed ? validateImmutableChange(desired, context.live, path, after) : null;
@@ -121,14 +164,26 @@ const createMethodPredictor = (method: HelmApplyMethod, write: RevisionApply, co
 };
 
 const createUnknownMethodPredictor = (write: RevisionApply, context: ApplyContext): OutcomePredictor => {
-	const [server, client] = [createMethodPredictor('ssa', write, context), createMethodPredictor('csa', write, context)];
+	const [server, client] = [
+		createMethodPredictor('ssa', write, context),
+		createMethodPredictor('csa', write, context),
+	];
 	return change => {
 		const [serverOutcome, clientOutcome] = [server(change), client(change)];
-		return serverOutcome.outcome === clientOutcome.outcome ? serverOutcome : createOutcome('unknown', `No Helm binary was found, and the result depends on the version. Helm 4: ${serverOutcome.outcome}. Helm 3: ${clientOutcome.outcome}.`);
+		return serverOutcome.outcome === clientOutcome.outcome
+			? serverOutcome
+			: createOutcome(
+					'unknown',
+					'No Helm binary was found, and the result depends on the version. Helm 4: ' +
+						`${serverOutcome.outcome}. Helm 3: ${clientOutcome.outcome}.`,
+				);
 	};
 };
 
-const createOutcomePredictor = (write: RevisionApply, context: ApplyContext): OutcomePredictor => write.method === null ? createUnknownMethodPredictor(write, context) : createMethodPredictor(write.method, write, context);
+const createOutcomePredictor = (write: RevisionApply, context: ApplyContext): OutcomePredictor =>
+	write.method === null
+		? createUnknownMethodPredictor(write, context)
+		: createMethodPredictor(write.method, write, context);
 
 /**
  * Creates a function that predicts, for each difference in one resource, whether an upgrade with the same chart or a
@@ -143,11 +198,15 @@ export const createApplyPredictor = (context: ApplyContext): ((change: FieldDiff
 	return change => {
 		predictors ??= {
 			upgrade: createOutcomePredictor({...context.upgrade, revision: null}, context),
-			rollback: context.rollback === null ? () => createOutcome('unknown', 'There is no revision to roll back to.') : createOutcomePredictor(context.rollback, context),
+			rollback:
+				context.rollback === null
+					? () => createOutcome('unknown', 'There is no revision to roll back to.')
+					: createOutcomePredictor(context.rollback, context),
 		};
 		return {upgrade: predictors.upgrade(change), rollback: predictors.rollback(change)};
 	};
 };
 
 /** Predicts the upgrade and rollback outcomes for a single difference. */
-export const predictApplyOutcomes = (change: FieldDifference, context: ApplyContext): ApplyPredictions => createApplyPredictor(context)(change);
+export const predictApplyOutcomes = (change: FieldDifference, context: ApplyContext): ApplyPredictions =>
+	createApplyPredictor(context)(change);

@@ -1,12 +1,19 @@
 import {getImmutableFields, type ImmutableFields} from '../../kubernetes/immutable-fields.ts';
 import {parseQuantity} from '../../kubernetes/quantity.ts';
-import {formatFieldPath, lookupField, lookupSegment, type FieldLookup, type FieldPath} from '../../shared/field-path.ts';
+import {
+	formatFieldPath,
+	lookupField,
+	lookupSegment,
+	type FieldLookup,
+	type FieldPath,
+} from '../../shared/field-path.ts';
 import {isJsonEqual, isList, isMapping, type JsonValue} from '../../shared/json.ts';
 import {getPodSpecPath, listNamedItemPaths} from './documents.ts';
 
 type KeyPath = readonly string[];
 
-const startsWithKeyPath = (path: FieldPath, ancestor: FieldPath): boolean => ancestor.length <= path.length && ancestor.every((step, index) => path[index] === step);
+const startsWithKeyPath = (path: FieldPath, ancestor: FieldPath): boolean =>
+	ancestor.length <= path.length && ancestor.every((step, index) => path[index] === step);
 
 const splitKeyPath = (text: string): KeyPath => text.split('.');
 
@@ -15,37 +22,54 @@ const getDocumentImmutableFields = (desired: JsonValue): ImmutableFields => {
 	return getImmutableFields(typeof kind === 'string' ? kind : '');
 };
 
-const formatImmutableError = (path: FieldPath): string => `${formatFieldPath(path)} is immutable and the live value differs. Delete and recreate the resource to change it.`;
+const formatImmutableError = (path: FieldPath): string =>
+	`${formatFieldPath(path)} is immutable and the live value differs. Delete and recreate the resource to change it.`;
 
 /**
  * Returns an error message if the apply would change any immutable field, which fails the whole resource. Such a field
  * can drift only if the resource was deleted and recreated.
  */
 export const validateImmutableFields = (desired: JsonValue, live: JsonValue): string | null => {
-	const found = getDocumentImmutableFields(desired).plain.map(text => splitKeyPath(text)).find(path => {
-		const [desiredField, liveField] = [lookupField(desired, path), lookupField(live, path)];
-		return (desiredField?.value ?? null) !== null && liveField !== null && !isJsonEqual(desiredField!.value, liveField.value);
-	});
+	const found = getDocumentImmutableFields(desired)
+		.plain.map(text => splitKeyPath(text))
+		.find(path => {
+			const [desiredField, liveField] = [lookupField(desired, path), lookupField(live, path)];
+			return (
+				(desiredField?.value ?? null) !== null &&
+				liveField !== null &&
+				!isJsonEqual(desiredField!.value, liveField.value)
+			);
+		});
 	return found === undefined ? null : formatImmutableError(found);
 };
 
-const isImmutableData = (live: JsonValue, path: FieldPath): boolean => isMapping(live)
-	&& live['immutable'] === true
-	&& typeof path[0] === 'string'
-	&& ['data', 'binaryData', 'stringData', 'immutable'].includes(path[0]);
+const isImmutableData = (live: JsonValue, path: FieldPath): boolean =>
+	isMapping(live) &&
+	live['immutable'] === true &&
+	typeof path[0] === 'string' &&
+	['data', 'binaryData', 'stringData', 'immutable'].includes(path[0]);
 
 /**
  * Returns an error message if reverting one difference to `after` would change an immutable field. Also covers fields
  * that contain API defaults, and the data of immutable ConfigMaps and Secrets.
  */
-export const validateImmutableChange = (desired: JsonValue, live: JsonValue, path: FieldPath, after: FieldLookup): string | null => {
+export const validateImmutableChange = (
+	desired: JsonValue,
+	live: JsonValue,
+	path: FieldPath,
+	after: FieldLookup,
+): string | null => {
 	const {plain, deep} = getDocumentImmutableFields(desired);
-	const ancestor = [...plain, ...deep].map(text => splitKeyPath(text)).find(immutablePath => startsWithKeyPath(path, immutablePath));
+	const ancestor = [...plain, ...deep]
+		.map(text => splitKeyPath(text))
+		.find(immutablePath => startsWithKeyPath(path, immutablePath));
 	if (ancestor !== undefined && (after !== null || deep.includes(ancestor.join('.')))) {
 		return formatImmutableError(ancestor);
 	}
 
-	return isImmutableData(live, path) ? 'The live resource has immutable: true. Delete and recreate it to change its data.' : null;
+	return isImmutableData(live, path)
+		? 'The live resource has immutable: true. Delete and recreate it to change its data.'
+		: null;
 };
 
 const listResourceNames = (document: JsonValue, path: FieldPath): readonly string[] => {
@@ -59,12 +83,21 @@ const listResourceNames = (document: JsonValue, path: FieldPath): readonly strin
  *
  * Verified on Helm 3.22.0 and 4.3.1: `must be less than or equal to memory limit of 64Mi`.
  */
-export const validateResourceRequests = (desired: JsonValue, live: JsonValue, valueAfterApply: (path: FieldPath) => FieldLookup): string | null => {
+export const validateResourceRequests = (
+	desired: JsonValue,
+	live: JsonValue,
+	valueAfterApply: (path: FieldPath) => FieldLookup,
+): string | null => {
 	const podSpec = getPodSpecPath(desired);
-	for (const container of podSpec === null ? [] : ['containers', 'initContainers'].flatMap(list => listNamedItemPaths(desired, [...podSpec, list]))) {
+	for (const container of podSpec === null
+		? []
+		: ['containers', 'initContainers'].flatMap(list => listNamedItemPaths(desired, [...podSpec, list]))) {
 		const limits = [...container, 'resources', 'limits'];
 		for (const name of new Set([...listResourceNames(desired, limits), ...listResourceNames(live, limits)])) {
-			const [request, limit] = [[...container, 'resources', 'requests', name], [...limits, name]].map(path => parseQuantity(valueAfterApply(path)?.value ?? null));
+			const [request, limit] = [
+				[...container, 'resources', 'requests', name],
+				[...limits, name],
+			].map(path => parseQuantity(valueAfterApply(path)?.value ?? null));
 			if (typeof request === 'bigint' && typeof limit === 'bigint' && request > limit) {
 				return `${formatFieldPath(container)} would request more ${name} than its limit, which the API server rejects.`;
 			}
@@ -76,7 +109,7 @@ export const validateResourceRequests = (desired: JsonValue, live: JsonValue, va
 
 type ValueAfterApply = (path: FieldPath) => FieldLookup;
 
-const getDocumentKind = (document: JsonValue): JsonValue => isMapping(document) ? document['kind'] ?? null : null;
+const getDocumentKind = (document: JsonValue): JsonValue => (isMapping(document) ? (document['kind'] ?? null) : null);
 
 const getListAtPath = (document: JsonValue, path: FieldPath): readonly JsonValue[] => {
 	const found = lookupField(document, path)?.value ?? null;
@@ -101,7 +134,9 @@ const toPortPath = (port: JsonValue): FieldPath => ['spec', 'ports', toPortSegme
  */
 const validateServicePorts = (desired: JsonValue, live: JsonValue, valueAfterApply: ValueAfterApply): string | null => {
 	const desiredPorts = getListAtPath(desired, ['spec', 'ports']);
-	const liveOnlyPorts = getListAtPath(live, ['spec', 'ports']).filter(port => lookupField(desired, toPortPath(port)) === null && valueAfterApply(toPortPath(port)) !== null);
+	const liveOnlyPorts = getListAtPath(live, ['spec', 'ports']).filter(
+		port => lookupField(desired, toPortPath(port)) === null && valueAfterApply(toPortPath(port)) !== null,
+	);
 	const addsPort = desiredPorts.some(port => lookupField(live, toPortPath(port)) === null);
 	if (!addsPort || liveOnlyPorts.length === 0) {
 		return null;
@@ -112,32 +147,61 @@ const validateServicePorts = (desired: JsonValue, live: JsonValue, valueAfterApp
 		node: valueAfterApply([...toPortPath(port), 'nodePort'])?.value ?? null,
 		number: lookupSegment(port, 'port')?.value ?? null,
 	}));
-	const clash = all.find(({name, node}, index) => name === null || all.some((other, position) => position < index && (other.name === name || (node !== null && node !== 0 && other.node === node))));
-	return clash === undefined ? null : `Helm would add its port and keep live port ${JSON.stringify(lookupSegment(liveOnlyPorts[0]!, 'port')?.value ?? null)}. The API server rejects ports without unique names and node ports.`;
+	const clash = all.find(
+		({name, node}, index) =>
+			name === null ||
+			all.some(
+				(other, position) =>
+					position < index && (other.name === name || (node !== null && node !== 0 && other.node === node)),
+			),
+	);
+	return clash === undefined
+		? null
+		: 'Helm would add its port and keep live port ' +
+				`${JSON.stringify(lookupSegment(liveOnlyPorts[0]!, 'port')?.value ?? null)}. ` +
+				'The API server rejects ports without unique names and node ports.';
 };
 
 /**
  * The Recreate and OnDelete strategies do not allow `rollingUpdate`. Verified on Helm 4.3.1 with --force-conflicts:
  * `may not be specified when strategy type is 'Recreate'`.
  */
-const validateUpdateStrategy = (desired: JsonValue, _live: JsonValue, valueAfterApply: ValueAfterApply): string | null => {
-	const [field, type] = getDocumentKind(desired) === 'Deployment' ? ['strategy', 'Recreate'] : ['updateStrategy', 'OnDelete'];
+const validateUpdateStrategy = (
+	desired: JsonValue,
+	_live: JsonValue,
+	valueAfterApply: ValueAfterApply,
+): string | null => {
+	const [field, type] =
+		getDocumentKind(desired) === 'Deployment' ? ['strategy', 'Recreate'] : ['updateStrategy', 'OnDelete'];
 	const rolling = valueAfterApply(['spec', field, 'rollingUpdate']);
 	return valueAfterApply(['spec', field, 'type'])?.value === type && rolling !== null && rolling.value !== null
 		? `Helm would set ${field} to ${type} and keep the live rollingUpdate. The API server rejects this combination.`
 		: null;
 };
 
-const isZeroCountOrPercent = (found: FieldLookup): boolean => found?.value === 0 || found?.value === '0%' || found?.value === '0';
+const isZeroCountOrPercent = (found: FieldLookup): boolean =>
+	found?.value === 0 || found?.value === '0%' || found?.value === '0';
 
 /** A rolling update must be able to either add or remove a pod. */
-const validateRollingUpdate = (_desired: JsonValue, _live: JsonValue, valueAfterApply: ValueAfterApply): string | null =>
-	isZeroCountOrPercent(valueAfterApply(['spec', 'strategy', 'rollingUpdate', 'maxSurge'])) && isZeroCountOrPercent(valueAfterApply(['spec', 'strategy', 'rollingUpdate', 'maxUnavailable']))
+const validateRollingUpdate = (
+	_desired: JsonValue,
+	_live: JsonValue,
+	valueAfterApply: ValueAfterApply,
+): string | null =>
+	isZeroCountOrPercent(valueAfterApply(['spec', 'strategy', 'rollingUpdate', 'maxSurge'])) &&
+	isZeroCountOrPercent(valueAfterApply(['spec', 'strategy', 'rollingUpdate', 'maxUnavailable']))
 		? 'maxSurge and maxUnavailable would both be zero, which the API server rejects.'
 		: null;
 
-const validateReplicaBounds = (_desired: JsonValue, _live: JsonValue, valueAfterApply: ValueAfterApply): string | null => {
-	const [minReplicas, maxReplicas] = [valueAfterApply(['spec', 'minReplicas'])?.value, valueAfterApply(['spec', 'maxReplicas'])?.value];
+const validateReplicaBounds = (
+	_desired: JsonValue,
+	_live: JsonValue,
+	valueAfterApply: ValueAfterApply,
+): string | null => {
+	const [minReplicas, maxReplicas] = [
+		valueAfterApply(['spec', 'minReplicas'])?.value,
+		valueAfterApply(['spec', 'maxReplicas'])?.value,
+	];
 	return typeof minReplicas === 'number' && typeof maxReplicas === 'number' && minReplicas > maxReplicas
 		? `minReplicas (${minReplicas}) would exceed maxReplicas (${maxReplicas}), which the API server rejects.`
 		: null;
@@ -152,7 +216,10 @@ const storageRequestPath = ['spec', 'resources', 'requests', 'storage'];
  * except resources.requests … for bound claims`.
  */
 const validatePvcSize = (_desired: JsonValue, live: JsonValue, valueAfterApply: ValueAfterApply): string | null => {
-	const [desiredSize, liveSize] = [valueAfterApply(storageRequestPath)?.value ?? null, lookupField(live, storageRequestPath)?.value ?? null].map(size => parseQuantity(size));
+	const [desiredSize, liveSize] = [
+		valueAfterApply(storageRequestPath)?.value ?? null,
+		lookupField(live, storageRequestPath)?.value ?? null,
+	].map(size => parseQuantity(size));
 	if (typeof desiredSize !== 'bigint' || typeof liveSize !== 'bigint' || desiredSize === liveSize) {
 		return null;
 	}
@@ -162,10 +229,17 @@ const validatePvcSize = (_desired: JsonValue, live: JsonValue, valueAfterApply: 
 	}
 
 	const capacity = parseQuantity(lookupField(live, ['status', 'capacity', 'storage'])?.value ?? null);
-	return typeof capacity === 'bigint' && desiredSize < capacity ? 'Helm would shrink the PersistentVolumeClaim below its capacity, which the API server rejects.' : null;
+	return typeof capacity === 'bigint' && desiredSize < capacity
+		? 'Helm would shrink the PersistentVolumeClaim below its capacity, which the API server rejects.'
+		: null;
 };
 
-const validatorsByKind: Readonly<Record<string, ReadonlyArray<(desired: JsonValue, live: JsonValue, valueAfterApply: ValueAfterApply) => string | null>>> = {
+const validatorsByKind: Readonly<
+	Record<
+		string,
+		ReadonlyArray<(desired: JsonValue, live: JsonValue, valueAfterApply: ValueAfterApply) => string | null>
+	>
+> = {
 	Service: [validateServicePorts],
 	Deployment: [validateUpdateStrategy, validateRollingUpdate],
 	StatefulSet: [validateUpdateStrategy],
@@ -174,9 +248,15 @@ const validatorsByKind: Readonly<Record<string, ReadonlyArray<(desired: JsonValu
 };
 
 /** Runs the kind's cross-field validations on the predicted result and returns the first error, or null. */
-export const validateKindConstraints = (desired: JsonValue, live: JsonValue, valueAfterApply: ValueAfterApply): string | null => {
+export const validateKindConstraints = (
+	desired: JsonValue,
+	live: JsonValue,
+	valueAfterApply: ValueAfterApply,
+): string | null => {
 	const kind = getDocumentKind(desired);
-	for (const validate of typeof kind === 'string' && Object.hasOwn(validatorsByKind, kind) ? validatorsByKind[kind]! : []) {
+	for (const validate of typeof kind === 'string' && Object.hasOwn(validatorsByKind, kind)
+		? validatorsByKind[kind]!
+		: []) {
 		const error = validate(desired, live, valueAfterApply);
 		if (error !== null) {
 			return error;
@@ -197,12 +277,24 @@ const listKeysAtPath = (document: JsonValue, path: FieldPath): readonly string[]
 	return isMapping(value) ? Object.keys(value) : [];
 };
 
-const listPodExclusiveGroups = (desired: JsonValue, live: JsonValue, podSpec: FieldPath): readonly ExclusiveFieldGroup[] => {
-	const containers = ['containers', 'initContainers'].flatMap(list => listNamedItemPaths(desired, [...podSpec, list]));
+const listPodExclusiveGroups = (
+	desired: JsonValue,
+	live: JsonValue,
+	podSpec: FieldPath,
+): readonly ExclusiveFieldGroup[] => {
+	const containers = ['containers', 'initContainers'].flatMap(list =>
+		listNamedItemPaths(desired, [...podSpec, list]),
+	);
 	return [
 		...containers.flatMap(container => [
-			...['livenessProbe', 'readinessProbe', 'startupProbe'].map(probe => ({around: [...container, probe], members: handlerFields})),
-			...['postStart', 'preStop'].map(hook => ({around: [...container, 'lifecycle', hook], members: handlerFields})),
+			...['livenessProbe', 'readinessProbe', 'startupProbe'].map(probe => ({
+				around: [...container, probe],
+				members: handlerFields,
+			})),
+			...['postStart', 'preStop'].map(hook => ({
+				around: [...container, 'lifecycle', hook],
+				members: handlerFields,
+			})),
 			...listNamedItemPaths(desired, [...container, 'env']).flatMap(variable => [
 				{around: variable, members: ['value', 'valueFrom']},
 				{around: [...variable, 'valueFrom'], members: envSourceFields},
@@ -210,7 +302,9 @@ const listPodExclusiveGroups = (desired: JsonValue, live: JsonValue, podSpec: Fi
 		]),
 		...listNamedItemPaths(desired, [...podSpec, 'volumes']).map(volume => ({
 			around: volume,
-			members: [...new Set([...listKeysAtPath(desired, volume), ...listKeysAtPath(live, volume)])].filter(name => name !== 'name'),
+			members: [...new Set([...listKeysAtPath(desired, volume), ...listKeysAtPath(live, volume)])].filter(
+				name => name !== 'name',
+			),
 		})),
 	];
 };
@@ -219,9 +313,9 @@ const listExclusiveGroups = (desired: JsonValue, live: JsonValue): readonly Excl
 	const podSpec = getPodSpecPath(desired);
 	const kind = isMapping(desired) ? desired['kind'] : null;
 	return [
-		...podSpec === null ? [] : listPodExclusiveGroups(desired, live, podSpec),
-		...kind === 'PodDisruptionBudget' ? [{around: ['spec'], members: ['maxUnavailable', 'minAvailable']}] : [],
-		...kind === 'Ingress' ? [{around: ['spec', 'defaultBackend'], members: ['resource', 'service']}] : [],
+		...(podSpec === null ? [] : listPodExclusiveGroups(desired, live, podSpec)),
+		...(kind === 'PodDisruptionBudget' ? [{around: ['spec'], members: ['maxUnavailable', 'minAvailable']}] : []),
+		...(kind === 'Ingress' ? [{around: ['spec', 'defaultBackend'], members: ['resource', 'service']}] : []),
 	];
 };
 
@@ -237,16 +331,32 @@ const isFieldSet = (found: FieldLookup): boolean => found !== null && found.valu
  * - ``may not be specified when `value` is not empty``
  * - `may not specify more than 1 volume type`
  */
-export const validateExclusiveFields = (desired: JsonValue, live: JsonValue, valueAfterApply: (path: FieldPath) => FieldLookup): string | null => {
+export const validateExclusiveFields = (
+	desired: JsonValue,
+	live: JsonValue,
+	valueAfterApply: (path: FieldPath) => FieldLookup,
+): string | null => {
 	for (const {around: parentPath, members} of listExclusiveGroups(desired, live)) {
 		// The live resource is valid, so only a field that the apply adds can cause a violation.
-		if (!members.some(member => isFieldSet(lookupField(desired, [...parentPath, member])) && lookupField(live, [...parentPath, member]) === null)) {
+		if (
+			!members.some(
+				member =>
+					isFieldSet(lookupField(desired, [...parentPath, member])) &&
+					lookupField(live, [...parentPath, member]) === null,
+			)
+		) {
 			continue;
 		}
 
 		const setMembers = members.filter(member => isFieldSet(valueAfterApply([...parentPath, member])));
 		if (setMembers.length > 1) {
-			return `Helm would set ${setMembers.find(member => lookupField(desired, [...parentPath, member]) !== null) ?? setMembers[0]} and keep the live ${setMembers.find(member => lookupField(desired, [...parentPath, member]) === null) ?? setMembers[1]} in ${formatFieldPath(parentPath)}, but they are mutually exclusive.`;
+			return (
+				'Helm would set ' +
+				`${setMembers.find(member => lookupField(desired, [...parentPath, member]) !== null) ?? setMembers[0]} ` +
+				'and keep the live ' +
+				`${setMembers.find(member => lookupField(desired, [...parentPath, member]) === null) ?? setMembers[1]} ` +
+				`in ${formatFieldPath(parentPath)}, but they are mutually exclusive.`
+			);
 		}
 	}
 

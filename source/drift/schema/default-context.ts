@@ -24,14 +24,18 @@ export const getStringOr = (parent: Mapping, key: string, fallback: string): str
 	return typeof value === 'string' && value !== '' ? value : fallback;
 };
 
-export const hasFieldValue = (parent: Mapping, key: string): boolean => Object.hasOwn(parent, key) && parent[key] !== null;
+export const hasFieldValue = (parent: Mapping, key: string): boolean =>
+	Object.hasOwn(parent, key) && parent[key] !== null;
 
-export const getFieldOrNull = (parent: Mapping, key: string): JsonValue => Object.hasOwn(parent, key) ? parent[key]! : null;
+export const getFieldOrNull = (parent: Mapping, key: string): JsonValue =>
+	Object.hasOwn(parent, key) ? parent[key]! : null;
 
-export const toMappingOrEmpty = (value: JsonValue | undefined): Mapping => value !== undefined && isMapping(value) ? value : {};
+export const toMappingOrEmpty = (value: JsonValue | undefined): Mapping =>
+	value !== undefined && isMapping(value) ? value : {};
 
 /** Returns the field's ancestor at the given depth in the stored resource, or an empty object if there is none. */
-const getStoredAncestor = ({context, path}: DefaultingContext, depth: number): Mapping => toMappingOrEmpty(lookupField(context.desired, path.slice(0, depth))?.value);
+const getStoredAncestor = ({context, path}: DefaultingContext, depth: number): Mapping =>
+	toMappingOrEmpty(lookupField(context.desired, path.slice(0, depth))?.value);
 
 const containerListNames: ReadonlySet<string> = new Set(['containers', 'initContainers', 'ephemeralContainers']);
 

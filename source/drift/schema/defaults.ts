@@ -1,15 +1,27 @@
 import {isSameQuantity} from '../../kubernetes/quantity.ts';
 import {lookupField} from '../../shared/field-path.ts';
 import {isJsonEqual, isList, isMapping, type JsonValue} from '../../shared/json.ts';
-import {getFieldOrNull, getStringOr, hasFieldValue, toMappingOrEmpty, type DefaultingContext, type FieldDefault, type FieldDefaults} from './default-context.ts';
+import {
+	getFieldOrNull,
+	getStringOr,
+	hasFieldValue,
+	toMappingOrEmpty,
+	type DefaultingContext,
+	type FieldDefault,
+	type FieldDefaults,
+} from './default-context.ts';
 import {findChildSchemaNode, isEquivalentToOmitted, type FieldSchema, type SchemaNode} from './lookup.ts';
 import {podDefaults, volumeDefaults} from './pod-defaults.ts';
 
 const rollingUpdateType = 'RollingUpdate';
 
-const defaultForRollingUpdate = (value: JsonValue) => ({stored}: DefaultingContext): JsonValue | undefined => getStringOr(stored, 'type', rollingUpdateType) === rollingUpdateType ? value : undefined;
+const defaultForRollingUpdate =
+	(value: JsonValue) =>
+	({stored}: DefaultingContext): JsonValue | undefined =>
+		getStringOr(stored, 'type', rollingUpdateType) === rollingUpdateType ? value : undefined;
 
-const getDefaultCompletions = ({stored}: DefaultingContext): JsonValue | undefined => hasFieldValue(stored, 'parallelism') ? undefined : 1;
+const getDefaultCompletions = ({stored}: DefaultingContext): JsonValue | undefined =>
+	hasFieldValue(stored, 'parallelism') ? undefined : 1;
 
 /** From `defaults.go` in `pkg/apis/apps/v1`, `batch/v1` and `core/v1`. Verified on Kubernetes 1.37.2. */
 const workloadDefaults: FieldDefaults = {
@@ -37,13 +49,18 @@ const workloadDefaults: FieldDefaults = {
 	'RollingUpdateDaemonSet.maxUnavailable': 1,
 	'ReplicaSetSpec.replicas': 1,
 	'ReplicationControllerSpec.replicas': 1,
-	'ReplicationControllerSpec.selector': ({stored}) => getFieldOrNull(toMappingOrEmpty(getFieldOrNull(toMappingOrEmpty(getFieldOrNull(stored, 'template')), 'metadata')), 'labels') ?? undefined,
+	'ReplicationControllerSpec.selector': ({stored}) =>
+		getFieldOrNull(
+			toMappingOrEmpty(getFieldOrNull(toMappingOrEmpty(getFieldOrNull(stored, 'template')), 'metadata')),
+			'labels',
+		) ?? undefined,
 	'JobSpec.completions': getDefaultCompletions,
 	'JobSpec.parallelism': 1,
-	'JobSpec.backoffLimit': ({stored}) => hasFieldValue(stored, 'backoffLimitPerIndex') ? 2_147_483_647 : 6,
+	'JobSpec.backoffLimit': ({stored}) => (hasFieldValue(stored, 'backoffLimitPerIndex') ? 2_147_483_647 : 6),
 	'JobSpec.completionMode': 'NonIndexed',
 	'JobSpec.manualSelector': false,
-	'JobSpec.podReplacementPolicy': ({stored}) => hasFieldValue(stored, 'podFailurePolicy') ? 'Failed' : 'TerminatingOrFailed',
+	'JobSpec.podReplacementPolicy': ({stored}) =>
+		hasFieldValue(stored, 'podFailurePolicy') ? 'Failed' : 'TerminatingOrFailed',
 	'JobSpec.suspend': false,
 	'PodFailurePolicyOnPodConditionsPattern.status': 'True',
 	'CronJobSpec.concurrencyPolicy': 'Allow',
@@ -53,9 +70,13 @@ const workloadDefaults: FieldDefaults = {
 };
 
 // Uses the live Service type, so that a changed type is reported without the defaults that follow from it.
-const defaultForServiceTypes = (types: readonly string[], value: JsonValue) => ({live}: DefaultingContext): JsonValue | undefined => types.includes(getStringOr(live, 'type', 'ClusterIP')) ? value : undefined;
+const defaultForServiceTypes =
+	(types: readonly string[], value: JsonValue) =>
+	({live}: DefaultingContext): JsonValue | undefined =>
+		types.includes(getStringOr(live, 'type', 'ClusterIP')) ? value : undefined;
 
-const getDefaultClusterIps: FieldDefault = ({live}) => hasFieldValue(live, 'clusterIP') ? [getFieldOrNull(live, 'clusterIP')] : undefined;
+const getDefaultClusterIps: FieldDefault = ({live}) =>
+	hasFieldValue(live, 'clusterIP') ? [getFieldOrNull(live, 'clusterIP')] : undefined;
 
 const getDefaultPolicyTypes: FieldDefault = ({stored}) => {
 	const egress = getFieldOrNull(stored, 'egress');
@@ -66,22 +87,28 @@ const getDefaultPolicyTypes: FieldDefault = ({stored}) => {
 const networkingDefaults: FieldDefaults = {
 	'ServiceSpec.type': 'ClusterIP',
 	'ServiceSpec.sessionAffinity': 'None',
-	'ServiceSpec.sessionAffinityConfig': ({live}) => getStringOr(live, 'sessionAffinity', 'None') === 'ClientIP' ? {clientIP: {timeoutSeconds: 10_800}} : undefined,
+	'ServiceSpec.sessionAffinityConfig': ({live}) =>
+		getStringOr(live, 'sessionAffinity', 'None') === 'ClientIP' ? {clientIP: {timeoutSeconds: 10_800}} : undefined,
 	'SessionAffinityConfig.clientIP': {timeoutSeconds: 10_800},
 	'ClientIPConfig.timeoutSeconds': 10_800,
 	'ServiceSpec.internalTrafficPolicy': defaultForServiceTypes(['ClusterIP', 'NodePort', 'LoadBalancer'], 'Cluster'),
-	'ServiceSpec.externalTrafficPolicy': defaultContext => isList(getFieldOrNull(defaultContext.live, 'externalIPs')) ? 'Cluster' : defaultForServiceTypes(['NodePort', 'LoadBalancer'], 'Cluster')(defaultContext),
+	'ServiceSpec.externalTrafficPolicy': defaultContext =>
+		isList(getFieldOrNull(defaultContext.live, 'externalIPs'))
+			? 'Cluster'
+			: defaultForServiceTypes(['NodePort', 'LoadBalancer'], 'Cluster')(defaultContext),
 	'ServiceSpec.allocateLoadBalancerNodePorts': defaultForServiceTypes(['LoadBalancer'], true),
 	'ServiceSpec.clusterIPs': getDefaultClusterIps,
 	'ServicePort.protocol': 'TCP',
-	'ServicePort.targetPort': ({stored, live}) => getFieldOrNull(stored, 'port') ?? getFieldOrNull(live, 'port') ?? undefined,
+	'ServicePort.targetPort': ({stored, live}) =>
+		getFieldOrNull(stored, 'port') ?? getFieldOrNull(live, 'port') ?? undefined,
 	'EndpointPort.protocol': 'TCP',
 	'EndpointPort@discovery.name': '',
 	'EndpointPort@discovery.protocol': 'TCP',
 	'NetworkPolicyPort.protocol': 'TCP',
 	'NetworkPolicySpec.policyTypes': getDefaultPolicyTypes,
 	'IngressClassParametersReference.scope': 'Cluster',
-	'HTTPIngressPath.pathType': ({context}) => context.apiVersion === 'networking.k8s.io/v1beta1' ? 'ImplementationSpecific' : undefined,
+	'HTTPIngressPath.pathType': ({context}) =>
+		context.apiVersion === 'networking.k8s.io/v1beta1' ? 'ImplementationSpecific' : undefined,
 };
 
 const createScalingPolicy = (type: string, value: number): JsonValue => ({type, value, periodSeconds: 15});
@@ -94,15 +121,22 @@ const defaultScaleUpRules: JsonValue = {
 
 const defaultScaleDownRules: JsonValue = {selectPolicy: 'Max', policies: [createScalingPolicy('Percent', 100)]};
 
-const getDefaultScalingRules = ({path}: DefaultingContext): JsonValue | undefined => path.includes('scaleUp') ? defaultScaleUpRules : (path.includes('scaleDown') ? defaultScaleDownRules : undefined);
+const getDefaultScalingRules = ({path}: DefaultingContext): JsonValue | undefined =>
+	path.includes('scaleUp') ? defaultScaleUpRules : path.includes('scaleDown') ? defaultScaleDownRules : undefined;
 
-const defaultFromScalingRules = (name: string) => (defaultContext: DefaultingContext): JsonValue | undefined => toMappingOrEmpty(getDefaultScalingRules(defaultContext))[name];
+const defaultFromScalingRules =
+	(name: string) =>
+	(defaultContext: DefaultingContext): JsonValue | undefined =>
+		toMappingOrEmpty(getDefaultScalingRules(defaultContext))[name];
 
-const defaultHpaMetrics: JsonValue = [{type: 'Resource', resource: {name: 'cpu', target: {type: 'Utilization', averageUtilization: 80}}}];
+const defaultHpaMetrics: JsonValue = [
+	{type: 'Resource', resource: {name: 'cpu', target: {type: 'Utilization', averageUtilization: 80}}},
+];
 
 const isContainerLimit = ({stored}: DefaultingContext): boolean => getStringOr(stored, 'type', '') === 'Container';
 
-const mergePreferringFirst = (...mappings: readonly JsonValue[]): JsonValue => Object.assign({}, ...mappings.filter(isMapping).toReversed()) as JsonValue;
+const mergePreferringFirst = (...mappings: readonly JsonValue[]): JsonValue =>
+	Object.assign({}, ...mappings.filter(isMapping).toReversed()) as JsonValue;
 
 /** From `pkg/apis/autoscaling` and `SetDefaults_LimitRangeItem`. Verified on Kubernetes 1.37.2. */
 const scalingDefaults: FieldDefaults = {
@@ -117,16 +151,33 @@ const scalingDefaults: FieldDefaults = {
 	'HPAScalingRules.stabilizationWindowSeconds': defaultFromScalingRules('stabilizationWindowSeconds'),
 	'HPAScalingRules.selectPolicy': 'Max',
 	'HPAScalingRules.policies': defaultFromScalingRules('policies'),
-	'LimitRangeItem.default': defaultContext => isContainerLimit(defaultContext) ? mergePreferringFirst(getFieldOrNull(defaultContext.stored, 'default'), getFieldOrNull(defaultContext.stored, 'max')) : undefined,
-	'LimitRangeItem.defaultRequest': defaultContext => isContainerLimit(defaultContext)
-		? mergePreferringFirst(...['defaultRequest', 'default', 'max', 'min'].map(name => getFieldOrNull(defaultContext.stored, name)))
-		: undefined,
+	'LimitRangeItem.default': defaultContext =>
+		isContainerLimit(defaultContext)
+			? mergePreferringFirst(
+					getFieldOrNull(defaultContext.stored, 'default'),
+					getFieldOrNull(defaultContext.stored, 'max'),
+				)
+			: undefined,
+	'LimitRangeItem.defaultRequest': defaultContext =>
+		isContainerLimit(defaultContext)
+			? mergePreferringFirst(
+					...['defaultRequest', 'default', 'max', 'min'].map(name =>
+						getFieldOrNull(defaultContext.stored, name),
+					),
+				)
+			: undefined,
 };
 
 /** v1beta1 webhooks have more permissive defaults than v1. */
-const defaultByWebhookVersion = (stable: JsonValue, beta: JsonValue | undefined) => ({context}: DefaultingContext): JsonValue | undefined => context.apiVersion === 'admissionregistration.k8s.io/v1beta1' ? beta : stable;
+const defaultByWebhookVersion =
+	(stable: JsonValue, beta: JsonValue | undefined) =>
+	({context}: DefaultingContext): JsonValue | undefined =>
+		context.apiVersion === 'admissionregistration.k8s.io/v1beta1' ? beta : stable;
 
-const defaultForBetaWebhooks = (value: JsonValue) => ({context}: DefaultingContext): JsonValue | undefined => context.apiVersion === 'admissionregistration.k8s.io/v1beta1' ? value : undefined;
+const defaultForBetaWebhooks =
+	(value: JsonValue) =>
+	({context}: DefaultingContext): JsonValue | undefined =>
+		context.apiVersion === 'admissionregistration.k8s.io/v1beta1' ? value : undefined;
 
 const webhookDefaults: FieldDefaults = {
 	failurePolicy: defaultByWebhookVersion('Fail', 'Ignore'),
@@ -138,13 +189,16 @@ const webhookDefaults: FieldDefaults = {
 	admissionReviewVersions: defaultForBetaWebhooks(['v1beta1']),
 };
 
-const prefixWithWebhookType = (type: string, fields: FieldDefaults): FieldDefaults => Object.fromEntries(Object.entries(fields).map(([name, value]) => [`${type}.${name}`, value]));
+const prefixWithWebhookType = (type: string, fields: FieldDefaults): FieldDefaults =>
+	Object.fromEntries(Object.entries(fields).map(([name, value]) => [`${type}.${name}`, value]));
 
 const rbacApiGroup = 'rbac.authorization.k8s.io';
 
-const getDefaultSubjectGroup: FieldDefault = ({stored}) => ['User', 'Group'].includes(getStringOr(stored, 'kind', '')) ? rbacApiGroup : undefined;
+const getDefaultSubjectGroup: FieldDefault = ({stored}) =>
+	['User', 'Group'].includes(getStringOr(stored, 'kind', '')) ? rbacApiGroup : undefined;
 
-const getDefaultDeviceCount: FieldDefault = ({stored}) => getStringOr(stored, 'allocationMode', 'ExactCount') === 'ExactCount' ? 1 : undefined;
+const getDefaultDeviceCount: FieldDefault = ({stored}) =>
+	getStringOr(stored, 'allocationMode', 'ExactCount') === 'ExactCount' ? 1 : undefined;
 
 const getDefaultListKind: FieldDefault = ({stored}) => `${getStringOr(stored, 'kind', '')}List`;
 
@@ -222,11 +276,17 @@ const getParentMapContext = ({path, context}: DefaultingContext): DefaultingCont
 };
 
 /** A subset is enough, because an older API server may not set every default. */
-const isSubsetOfDefault = (value: JsonValue, defaultValue: JsonValue, isSame: typeof isJsonEqual): boolean => isMapping(value) && isMapping(defaultValue)
-	? Object.entries(value).every(([name, inner]) => inner === null || (Object.hasOwn(defaultValue, name) && isSubsetOfDefault(inner, defaultValue[name]!, isSame)))
-	: isSame(value, defaultValue);
+const isSubsetOfDefault = (value: JsonValue, defaultValue: JsonValue, isSame: typeof isJsonEqual): boolean =>
+	isMapping(value) && isMapping(defaultValue)
+		? Object.entries(value).every(
+				([name, inner]) =>
+					inner === null ||
+					(Object.hasOwn(defaultValue, name) && isSubsetOfDefault(inner, defaultValue[name]!, isSame)),
+			)
+		: isSame(value, defaultValue);
 
-const isQuantityField = ({value}: FieldSchema): boolean => value.form === 'quantity' || (value.form === 'map' && value.of.form === 'quantity');
+const isQuantityField = ({value}: FieldSchema): boolean =>
+	value.form === 'quantity' || (value.form === 'map' && value.of.form === 'quantity');
 
 /**
  * Whether a live value is the API server's default for this field, or consists only of defaults.
@@ -235,10 +295,20 @@ const isQuantityField = ({value}: FieldSchema): boolean => value.form === 'quant
  * someone.
  */
 export const isApiDefault = (schemaNode: SchemaNode, value: JsonValue, defaultContext: DefaultingContext): boolean => {
-	const defaultValue = schemaNode.part === 'entry'
-		? getFieldOrNull(toMappingOrEmpty(resolveDefault(schemaNode, getParentMapContext(defaultContext))), getLastPathKey(defaultContext))
-		: (schemaNode.part === 'field' ? resolveDefault(schemaNode, defaultContext) : undefined);
-	if (defaultValue !== undefined && defaultValue !== null && isSubsetOfDefault(value, defaultValue, isQuantityField(schemaNode.shape) ? isSameQuantity : isJsonEqual)) {
+	const defaultValue =
+		schemaNode.part === 'entry'
+			? getFieldOrNull(
+					toMappingOrEmpty(resolveDefault(schemaNode, getParentMapContext(defaultContext))),
+					getLastPathKey(defaultContext),
+				)
+			: schemaNode.part === 'field'
+				? resolveDefault(schemaNode, defaultContext)
+				: undefined;
+	if (
+		defaultValue !== undefined &&
+		defaultValue !== null &&
+		isSubsetOfDefault(value, defaultValue, isQuantityField(schemaNode.shape) ? isSameQuantity : isJsonEqual)
+	) {
 		return true;
 	}
 
@@ -249,7 +319,15 @@ export const isApiDefault = (schemaNode: SchemaNode, value: JsonValue, defaultCo
 	return Object.entries(value).every(([name, inner]) => {
 		const childNode = findChildSchemaNode(schemaNode, name);
 		const path = [...defaultContext.path, name];
-		return childNode !== null && (isEquivalentToOmitted(childNode.shape, inner)
-			|| isApiDefault(childNode, inner, {stored: toMappingOrEmpty(getFieldOrNull(defaultContext.stored, getLastPathKey(defaultContext))), live: value, path, context: defaultContext.context}));
+		return (
+			childNode !== null &&
+			(isEquivalentToOmitted(childNode.shape, inner) ||
+				isApiDefault(childNode, inner, {
+					stored: toMappingOrEmpty(getFieldOrNull(defaultContext.stored, getLastPathKey(defaultContext))),
+					live: value,
+					path,
+					context: defaultContext.context,
+				}))
+		);
 	});
 };

@@ -54,7 +54,10 @@ const parseValueSchema = (text: string): ValueSchema => {
 	}
 };
 
-const parseFieldSchema = (pointer: boolean, rest: string): FieldSchema => rest.startsWith('[]') || rest.startsWith('{}') ? {pointer, value: {form: rest.startsWith('[]') ? 'list' : 'map', of: parseValueSchema(rest.slice(2))}} : {pointer, value: rest === '~' ? scalarSchema : parseValueSchema(rest.startsWith('.') ? rest.slice(1) : rest)};
+const parseFieldSchema = (pointer: boolean, rest: string): FieldSchema =>
+	rest.startsWith('[]') || rest.startsWith('{}')
+		? {pointer, value: {form: rest.startsWith('[]') ? 'list' : 'map', of: parseValueSchema(rest.slice(2))}}
+		: {pointer, value: rest === '~' ? scalarSchema : parseValueSchema(rest.startsWith('.') ? rest.slice(1) : rest)};
 
 const parseFieldToken = (token: string): readonly [string, FieldSchema] => {
 	const [name] = fieldNamePattern.exec(token)!;
@@ -71,14 +74,24 @@ const parseFieldToken = (token: string): readonly [string, FieldSchema] => {
  * - `name[]Type`, `name{}Type`: a list or map, of scalars if the type is omitted
  * - a `:quantity`, `:intOrString` or `:bytes` suffix: a scalar with a special encoding
  */
-export const readShapes = (table: string): ReadonlyMap<string, GoTypeSchema> => new Map(table.trim().split('\n').map(line => {
-	const [type, ...fields] = line.split(' ');
-	return [type!, new Map(fields.map(parseFieldToken))] as const;
-}));
+export const readShapes = (table: string): ReadonlyMap<string, GoTypeSchema> =>
+	new Map(
+		table
+			.trim()
+			.split('\n')
+			.map(line => {
+				const [type, ...fields] = line.split(' ');
+				return [type!, new Map(fields.map(parseFieldToken))] as const;
+			}),
+	);
 
 const kindsByGroup: Readonly<Record<string, string>> = {
-	'': 'ConfigMap Endpoints LimitRange Namespace PersistentVolume PersistentVolumeClaim Pod PodTemplate ReplicationController ResourceQuota Secret Service ServiceAccount',
-	'admissionregistration.k8s.io': 'MutatingAdmissionPolicy MutatingAdmissionPolicyBinding MutatingWebhookConfiguration ValidatingAdmissionPolicy ValidatingAdmissionPolicyBinding ValidatingWebhookConfiguration',
+	'':
+		'ConfigMap Endpoints LimitRange Namespace PersistentVolume PersistentVolumeClaim Pod PodTemplate ' +
+		'ReplicationController ResourceQuota Secret Service ServiceAccount',
+	'admissionregistration.k8s.io':
+		'MutatingAdmissionPolicy MutatingAdmissionPolicyBinding MutatingWebhookConfiguration ' +
+		'ValidatingAdmissionPolicy ValidatingAdmissionPolicyBinding ValidatingWebhookConfiguration',
 	'apiextensions.k8s.io': 'CustomResourceDefinition',
 	'apiregistration.k8s.io': 'APIService',
 	apps: 'ControllerRevision DaemonSet Deployment ReplicaSet StatefulSet',
@@ -100,13 +113,18 @@ const kindsByGroup: Readonly<Record<string, string>> = {
 /** Kinds whose Go type name collides with a type used in the Pod spec. */
 const goTypeOverrides: Readonly<Record<string, string>> = {'resource.k8s.io/ResourceClaim': 'ResourceClaim@resource'};
 
-const goTypesByKind: ReadonlyMap<string, string> = new Map(Object.entries(kindsByGroup).flatMap(([group, kinds]) => kinds.split(' ').map(kind => {
-	const key = `${group}/${kind}`;
-	return [key, goTypeOverrides[key] ?? kind] as const;
-})));
+const goTypesByKind: ReadonlyMap<string, string> = new Map(
+	Object.entries(kindsByGroup).flatMap(([group, kinds]) =>
+		kinds.split(' ').map(kind => {
+			const key = `${group}/${kind}`;
+			return [key, goTypeOverrides[key] ?? kind] as const;
+		}),
+	),
+);
 
 /** Whether the schema tables were generated from this API version. Older versions may have other fields. */
-export const isSchemaVersion = (apiVersion: string): boolean => apiVersion.replace(/^.*\//v, '') === (apiVersion.startsWith('autoscaling/') ? 'v2' : 'v1');
+export const isSchemaVersion = (apiVersion: string): boolean =>
+	apiVersion.replace(/^.*\//v, '') === (apiVersion.startsWith('autoscaling/') ? 'v2' : 'v1');
 
 /** Returns the Go type of a kind in any version, or null for custom resources and kinds that charts do not use. */
 export const findGoType = (group: string, kind: string): string | null => goTypesByKind.get(`${group}/${kind}`) ?? null;
@@ -122,7 +140,8 @@ const loadSchemas = (): ReadonlyMap<string, GoTypeSchema> => {
 export const hasSchemaField = (type: string, name: string): boolean => loadSchemas().get(type)?.has(name) ?? false;
 
 /** Unknown fields are treated as pointers to a scalar. */
-const getFieldSchema = (type: string, name: string): FieldSchema => loadSchemas().get(type)?.get(name) ?? scalarPointerField;
+const getFieldSchema = (type: string, name: string): FieldSchema =>
+	loadSchemas().get(type)?.get(name) ?? scalarPointerField;
 
 const toNonPointerField = (value: ValueSchema): FieldSchema => ({pointer: false, value});
 
@@ -151,7 +170,12 @@ export const findChildSchemaNode = (node: SchemaNode, segment: string): SchemaNo
 /** A placeholder Go type for custom resources, of which only `metadata` has a known schema. */
 const customResourceGoType = 'CustomResource';
 
-const createMetadataNode = (type: string): SchemaNode => ({part: 'field', type, field: 'metadata', shape: {pointer: false, value: {form: 'struct', type: 'ObjectMeta'}}});
+const createMetadataNode = (type: string): SchemaNode => ({
+	part: 'field',
+	type,
+	field: 'metadata',
+	shape: {pointer: false, value: {form: 'struct', type: 'ObjectMeta'}},
+});
 
 /**
  * Looks up a path in the Go types of a kind. `[]` in the path stands for any list item.
@@ -165,7 +189,10 @@ export const findSchemaNode = (group: string, kind: string, segments: readonly s
 		return null;
 	}
 
-	let node: SchemaNode | null = first === 'metadata' ? createMetadataNode(root ?? customResourceGoType) : {part: 'field', type: root!, field: first, shape: getFieldSchema(root!, first)};
+	let node: SchemaNode | null =
+		first === 'metadata'
+			? createMetadataNode(root ?? customResourceGoType)
+			: {part: 'field', type: root!, field: first, shape: getFieldSchema(root!, first)};
 	for (const segment of rest) {
 		node = node === null ? null : findChildSchemaNode(node, segment);
 	}
@@ -202,7 +229,12 @@ const isGoZeroValue = (shape: ValueSchema, value: JsonValue): boolean => {
 		}
 
 		case 'struct': {
-			return isMapping(value) && Object.entries(value).every(([name, inner]) => isEquivalentToOmitted(getFieldSchema(shape.type, name), inner));
+			return (
+				isMapping(value) &&
+				Object.entries(value).every(([name, inner]) =>
+					isEquivalentToOmitted(getFieldSchema(shape.type, name), inner),
+				)
+			);
 		}
 	}
 };
@@ -213,4 +245,5 @@ const isGoZeroValue = (shape: ValueSchema, value: JsonValue): boolean => {
  *
  * Pointer fields keep the distinction: an empty selector matches everything, while an omitted one matches nothing.
  */
-export const isEquivalentToOmitted = (shape: FieldSchema, value: JsonValue): boolean => value === null || (!shape.pointer && isGoZeroValue(shape.value, value));
+export const isEquivalentToOmitted = (shape: FieldSchema, value: JsonValue): boolean =>
+	value === null || (!shape.pointer && isGoZeroValue(shape.value, value));

@@ -1,6 +1,13 @@
 import type {JsonValue} from '../../shared/json.ts';
 import {findOwningManagers} from '../normalize/types.ts';
-import {getEnclosingPodSpec, getFieldOrNull, getStringOr, hasFieldValue, type DefaultingContext, type FieldDefaults} from './default-context.ts';
+import {
+	getEnclosingPodSpec,
+	getFieldOrNull,
+	getStringOr,
+	hasFieldValue,
+	type DefaultingContext,
+	type FieldDefaults,
+} from './default-context.ts';
 
 /**
  * Whether an image uses the `latest` tag, explicitly or by default. A digest-only reference has no tag.
@@ -21,21 +28,32 @@ const getDefaultPullPolicy = (defaultContext: DefaultingContext): JsonValue => {
 	const policyForImage = usesLatestTag(getStringOr(defaultContext.stored, 'image', '')) ? 'Always' : 'IfNotPresent';
 	const live = getFieldOrNull(defaultContext.live, 'imagePullPolicy');
 	const {managers, releaseManager} = defaultContext.context;
-	const hasNoOtherOwner = managers.length > 0 && findOwningManagers(defaultContext.context, defaultContext.path).every(({manager}) => manager === releaseManager);
+	const hasNoOtherOwner =
+		managers.length > 0 &&
+		findOwningManagers(defaultContext.context, defaultContext.path).every(
+			({manager}) => manager === releaseManager,
+		);
 	return hasNoOtherOwner && (live === 'Always' || live === 'IfNotPresent') ? live : policyForImage;
 };
 
-const defaultForPodsOnly = (value: JsonValue) => ({context}: DefaultingContext): JsonValue | undefined => context.group === '' && context.kind === 'Pod' ? value : undefined;
+const defaultForPodsOnly =
+	(value: JsonValue) =>
+	({context}: DefaultingContext): JsonValue | undefined =>
+		context.group === '' && context.kind === 'Pod' ? value : undefined;
 
 const containerDefaults: FieldDefaults = {
 	imagePullPolicy: getDefaultPullPolicy,
 	terminationMessagePath: '/dev/termination-log',
 	terminationMessagePolicy: 'File',
 	// Kubernetes 1.27 to 1.32 default to resizing without a restart.
-	resizePolicy: defaultForPodsOnly([{resourceName: 'cpu', restartPolicy: 'NotRequired'}, {resourceName: 'memory', restartPolicy: 'NotRequired'}]),
+	resizePolicy: defaultForPodsOnly([
+		{resourceName: 'cpu', restartPolicy: 'NotRequired'},
+		{resourceName: 'memory', restartPolicy: 'NotRequired'},
+	]),
 };
 
-const prefixWithGoType = (type: string, fields: FieldDefaults): FieldDefaults => Object.fromEntries(Object.entries(fields).map(([name, value]) => [`${type}.${name}`, value]));
+const prefixWithGoType = (type: string, fields: FieldDefaults): FieldDefaults =>
+	Object.fromEntries(Object.entries(fields).map(([name, value]) => [`${type}.${name}`, value]));
 
 /**
  * Defaults for Pods and Pod templates, from `SetDefaults_PodSpec`, `SetDefaults_Container` and related functions in
@@ -49,11 +67,16 @@ export const podDefaults: FieldDefaults = {
 	'PodSpec.schedulerName': 'default-scheduler',
 	'PodSpec.securityContext': {},
 	'PodSpec.terminationGracePeriodSeconds': 30,
-	'PodSpec.serviceAccount': ({stored}) => hasFieldValue(stored, 'serviceAccountName') ? getFieldOrNull(stored, 'serviceAccountName') : undefined,
-	'PodSpec.serviceAccountName': ({stored}) => hasFieldValue(stored, 'serviceAccount') ? getFieldOrNull(stored, 'serviceAccount') : undefined,
+	'PodSpec.serviceAccount': ({stored}) =>
+		hasFieldValue(stored, 'serviceAccountName') ? getFieldOrNull(stored, 'serviceAccountName') : undefined,
+	'PodSpec.serviceAccountName': ({stored}) =>
+		hasFieldValue(stored, 'serviceAccount') ? getFieldOrNull(stored, 'serviceAccount') : undefined,
 	'PodSpec.enableServiceLinks': defaultForPodsOnly(true),
 	'ContainerPort.protocol': 'TCP',
-	'ContainerPort.hostPort': defaultContext => getFieldOrNull(getEnclosingPodSpec(defaultContext), 'hostNetwork') === true ? getFieldOrNull(defaultContext.stored, 'containerPort') : undefined,
+	'ContainerPort.hostPort': defaultContext =>
+		getFieldOrNull(getEnclosingPodSpec(defaultContext), 'hostNetwork') === true
+			? getFieldOrNull(defaultContext.stored, 'containerPort')
+			: undefined,
 	'Probe.failureThreshold': 3,
 	'Probe.periodSeconds': 10,
 	'Probe.successThreshold': 1,
@@ -66,14 +89,18 @@ export const podDefaults: FieldDefaults = {
 	'ResourceFieldSelector.divisor': '0',
 	'FileKeySelector.optional': false,
 	// Requests default to the limits in Pods, but not in Pod templates.
-	'ResourceRequirements.requests': ({stored, context}) => context.group === '' && context.kind === 'Pod' && hasFieldValue(stored, 'limits') ? getFieldOrNull(stored, 'limits') : undefined,
+	'ResourceRequirements.requests': ({stored, context}) =>
+		context.group === '' && context.kind === 'Pod' && hasFieldValue(stored, 'limits')
+			? getFieldOrNull(stored, 'limits')
+			: undefined,
 };
 
 const defaultFileMode = 0o644;
 
 /** A volume without a source defaults to `emptyDir`. */
 const getDefaultEmptyDir = ({stored, live}: DefaultingContext): JsonValue | undefined => {
-	const listSources = (volume: DefaultingContext['stored']): readonly string[] => Object.keys(volume).filter(key => getFieldOrNull(volume, key) !== null && key !== 'name');
+	const listSources = (volume: DefaultingContext['stored']): readonly string[] =>
+		Object.keys(volume).filter(key => getFieldOrNull(volume, key) !== null && key !== 'name');
 	return listSources(stored).length === 0 && listSources(live).every(key => key === 'emptyDir') ? {} : undefined;
 };
 
@@ -106,7 +133,8 @@ export const volumeDefaults: FieldDefaults = {
 	'ScaleIOVolumeSource.fsType': 'xfs',
 	'ScaleIOPersistentVolumeSource.storageMode': 'ThinProvisioned',
 	'ScaleIOPersistentVolumeSource.fsType': 'xfs',
-	'ImageVolumeSource.pullPolicy': ({stored}) => usesLatestTag(getStringOr(stored, 'reference', '')) ? 'Always' : 'IfNotPresent',
+	'ImageVolumeSource.pullPolicy': ({stored}) =>
+		usesLatestTag(getStringOr(stored, 'reference', '')) ? 'Always' : 'IfNotPresent',
 	'PersistentVolumeClaimSpec.volumeMode': 'Filesystem',
 	'PersistentVolumeClaimSpec.dataSourceRef': ({stored}) => getFieldOrNull(stored, 'dataSource') ?? undefined,
 	'PersistentVolumeClaimSpec.dataSource': ({stored}) => getFieldOrNull(stored, 'dataSourceRef') ?? undefined,

@@ -1,67 +1,217 @@
 import type {ErrorSignature} from '../types.ts';
-import {buildCausePattern, chartRepositoryPattern, defineErrorSignature, errorDepths, helmErrorPattern, helmErrorPrefixSource, helmOrGenericErrorPattern, kubernetesApiUrlPattern} from './pattern.ts';
+import {
+	buildCausePattern,
+	chartRepositoryPattern,
+	defineErrorSignature,
+	errorDepths,
+	helmErrorPattern,
+	helmErrorPrefixSource,
+	helmOrGenericErrorPattern,
+	kubernetesApiUrlPattern,
+} from './pattern.ts';
 
 /**
  * Connection errors from Go's HTTP client and etcd. They point to the cluster only within a Kubernetes API request or a
  * Helm error.
  */
-const connectionErrorTexts = ['http2: client connection lost', 'connection refused', 'connection reset by peer', 'tls handshake timeout', 'i/o timeout', 'no such host', 'x509: certificate', 'etcdserver: request timed out', 'no route to host', 'network is unreachable', 'client.timeout exceeded', 'unexpected eof', 'server sent goaway', '502 bad gateway', '503 service unavailable', 'the server is currently unable to handle the request'] as const;
+const connectionErrorTexts = [
+	'http2: client connection lost',
+	'connection refused',
+	'connection reset by peer',
+	'tls handshake timeout',
+	'i/o timeout',
+	'no such host',
+	'x509: certificate',
+	'etcdserver: request timed out',
+	'no route to host',
+	'network is unreachable',
+	'client.timeout exceeded',
+	'unexpected eof',
+	'server sent goaway',
+	'502 bad gateway',
+	'503 service unavailable',
+	'the server is currently unable to handle the request',
+] as const;
 
 /** Matches connections to something other than the cluster, such as a chart repository or a database. */
-const nonClusterEndpointPattern = new RegExp(String.raw`${chartRepositoryPattern.source}|\b(?!https?:)[a-z][\-+.0-9a-z]{1,20}:\/\/`, 'iv');
+const nonClusterEndpointPattern = new RegExp(
+	String.raw`${chartRepositoryPattern.source}|\b(?!https?:)[a-z][\-+.0-9a-z]{1,20}:\/\/`,
+	'iv',
+);
 
 const connectionCausePattern = String.raw`(?:an\s+error\s+on\s+the\s+server|connect|dial\s+tcp|etcdserver|http2|net\/http|read\s+tcp|write\s+tcp|tls|x509|EOF|unexpected\s+EOF|502|503|the\s+server\s+is\s+currently)\b`;
 
-const clusterConnectionPattern = new RegExp(String.raw`${buildCausePattern(connectionCausePattern)}|(?:${helmErrorPrefixSource}|(?:^|\n)Error:\s)[\s\S]{0,600}${kubernetesApiUrlPattern.source}`, 'v');
+const clusterConnectionPattern = new RegExp(
+	String.raw`${buildCausePattern(connectionCausePattern)}|(?:${helmErrorPrefixSource}|(?:^|\n)Error:\s)[\s\S]{0,600}${kubernetesApiUrlPattern.source}`,
+	'v',
+);
 
 /**
  * An API version must have been served once if it belongs to a built-in group or appears in the stored release
  * manifest.
  */
-const removedApiPattern = /current\s+release\s+manifest|\bin\s+version\s+"(?:(?:apps|extensions|policy|batch|autoscaling)\/\s*|[\-.a-z]{1,200}\.k8s\.io\/\s*)?v\d\w{0,20}"/v;
+const removedApiPattern =
+	/current\s+release\s+manifest|\bin\s+version\s+"(?:(?:apps|extensions|policy|batch|autoscaling)\/\s*|[\-.a-z]{1,200}\.k8s\.io\/\s*)?v\d\w{0,20}"/v;
 
 /** Errors caused by the cluster: admission denials, quotas, terminating namespaces, RBAC and connectivity. */
 export const clusterErrorSignatures: readonly ErrorSignature[] = [
-	defineErrorSignature('cluster-blocks', errorDepths.admission, ['failed calling webhook'], {needs: /failed\s+calling\s+webhook\s+"[^\s"]{1,253}"/v}),
-	defineErrorSignature('cluster-blocks', errorDepths.admission, ['failed to call webhook:'], {needs: /failed\s+to\s+call\s+webhook:\s+(?:Post|an\s+error)/v}),
-	defineErrorSignature('cluster-blocks', errorDepths.admission, ['denied the request'], {needs: /\badmission\s+webhook\s+"[^\s"]{1,253}"\s+denied\s+the\s+request/v}),
-	defineErrorSignature('cluster-blocks', errorDepths.admission, ['validatingadmissionpolicy'], {needs: /ValidatingAdmissionPolicy\s+"[^"]{1,253}"\s+with\s+binding\s+"[^"]{1,253}"\s+denied\s+request/v}),
-	defineErrorSignature('cluster-blocks', errorDepths.admission, ['conversion webhook for'], {needs: /\bconversion\s+webhook\s+for\s+\S{1,253},\s+Kind=\w{1,63}\s+failed/v}),
-	defineErrorSignature('cluster-blocks', errorDepths.admission, ['no endpoints available for service'], {confidence: 'likely'}),
-	defineErrorSignature('cluster-blocks', errorDepths.namespace, ['is forbidden: exceeded quota:', 'is forbidden: failed quota:', 'violates podsecurity'], {unless: /\bwould\s+violate/v}),
-	defineErrorSignature('cluster-blocks', errorDepths.namespace, ['unable to create new content in namespace'], {needs: /because\s+it\s+is\s+being\s+terminated/v}),
-	defineErrorSignature('cluster-blocks', errorDepths.namespace, ['is forbidden: maximum', 'is forbidden: minimum', 'is forbidden: [maximum', 'is forbidden: [minimum'], {needs: /usage\s+per\s+(?:Container|Pod|PersistentVolumeClaim)/v}),
-	defineErrorSignature('cluster-blocks', errorDepths.namespace, ['not found'], {needs: /(?:failed\s+to\s+create|FAILED|failed\s+to\s+create\s+resource|failed\s+to\s+apply,\s+reason|error\s+when\s+creating\s+[^\n:]{1,300}):[^\n]{0,300}\bnamespaces\s+"[^"]{1,63}"\s+not\s+found/v}),
-	defineErrorSignature('cluster-blocks', errorDepths.namespace, ['no priorityclass with name'], {confidence: 'likely'}),
-	defineErrorSignature('cluster-blocks', errorDepths.owner, ['kubernetes cluster unreachable', 'unable to connect to the server:', 'cluster reachability check failed']),
-	defineErrorSignature('cluster-blocks', errorDepths.owner, ['was refused - did you specify the right host or port'], {}),
-	defineErrorSignature('cluster-blocks', errorDepths.owner, ['the server has asked for the client to provide credentials'], {confidence: 'likely', alternatives: ['forbidden', 'final-write-lost']}),
-	defineErrorSignature('cluster-blocks', errorDepths.owner, ['unable to retrieve the complete list of server apis']),
-	defineErrorSignature('cluster-blocks', errorDepths.field, ['the kubernetes api could not find'], {needs: /Make\s+sure\s+the\s+"[^"]{1,100}"\s+CRD/v, alternatives: ['removed-api']}),
-	defineErrorSignature('cluster-blocks', errorDepths.connection, connectionErrorTexts, {confidence: 'likely', needs: clusterConnectionPattern, unless: nonClusterEndpointPattern, alternatives: ['final-write-lost']}),
-	defineErrorSignature('cluster-blocks', errorDepths.connection, [': eof'], {confidence: 'likely', needs: new RegExp(String.raw`(?:${helmErrorPrefixSource}|(?:^|\n)Error:\s)[\s\S]{0,900}"https?:\/\/[^"\s]{1,900}":\s+EOF\b`, 'v'), unless: chartRepositoryPattern, alternatives: ['final-write-lost']}),
-	defineErrorSignature('cluster-blocks', errorDepths.connection, ['getting credentials: exec'], {confidence: 'likely', alternatives: ['forbidden']}),
-	defineErrorSignature('cluster-blocks', errorDepths.connection, ['context deadline exceeded'], {confidence: 'likely', needs: new RegExp(String.raw`(?:${helmErrorPrefixSource}|(?:^|\n)Error:\s)[\s\S]{0,900}${kubernetesApiUrlPattern.source}`, 'v'), unless: chartRepositoryPattern, alternatives: ['final-write-lost', 'wait-timed-out']}),
-	// RBAC.
-	defineErrorSignature('forbidden', errorDepths.permissions, ['is forbidden: user'], {needs: /is\s+forbidden:\s+User\s+"[^"]{1,300}"\s+cannot\s+\w{1,30}\s+resource/v, unless: /failed\s+to\s+(?:list|watch)\s+\*(?!v1\.(?:Secret|ConfigMap)\b)/v}),
-	defineErrorSignature('forbidden', errorDepths.permissions, ['is attempting to grant rbac permissions not currently held']),
-	defineErrorSignature('forbidden', errorDepths.connection, ['unauthorized'], {confidence: 'likely', needs: /(?:list|query|get):\s+failed\s+to\s+[^\n]{0,120}:\s+Unauthorized\b/v, unless: chartRepositoryPattern, alternatives: ['cluster-blocks']}),
-	// Helm could not write the final status to the release record.
-	defineErrorSignature('final-write-lost', errorDepths.record, ['update: failed to update', 'failed to record the release', 'failed to store updated release'], {confidence: 'likely', alternatives: ['stale-upgrade-lock', 'cluster-blocks', 'forbidden']}),
-	defineErrorSignature('final-write-lost', errorDepths.connection, ['etcdserver: leader changed'], {confidence: 'likely', needs: helmOrGenericErrorPattern, alternatives: ['cluster-blocks']}),
-	defineErrorSignature('final-write-lost', errorDepths.connection, ['unauthorized'], {confidence: 'likely', needs: /(?:(?:UPGRADE|INSTALLATION)\s+FAILED|"\s+failed|Helm\s+\w{1,20}\s+failed[^\n:]{0,200}):\s+(?:[^\n]{0,200}:\s+)?Unauthorized\s*$/mv, unless: chartRepositoryPattern, alternatives: ['forbidden', 'cluster-blocks']}),
-	// The release history takes too long to list.
-	defineErrorSignature('huge-ledger', errorDepths.record, ['unable to return a response in the time allotted'], {confidence: 'likely', alternatives: ['cluster-blocks']}),
-	defineErrorSignature('huge-ledger', errorDepths.record, ['stream error:', 'internal_error', 'context deadline exceeded', 'client.timeout'], {
+	defineErrorSignature('cluster-blocks', errorDepths.admission, ['failed calling webhook'], {
+		needs: /failed\s+calling\s+webhook\s+"[^\s"]{1,253}"/v,
+	}),
+	defineErrorSignature('cluster-blocks', errorDepths.admission, ['failed to call webhook:'], {
+		needs: /failed\s+to\s+call\s+webhook:\s+(?:Post|an\s+error)/v,
+	}),
+	defineErrorSignature('cluster-blocks', errorDepths.admission, ['denied the request'], {
+		needs: /\badmission\s+webhook\s+"[^\s"]{1,253}"\s+denied\s+the\s+request/v,
+	}),
+	defineErrorSignature('cluster-blocks', errorDepths.admission, ['validatingadmissionpolicy'], {
+		needs: /ValidatingAdmissionPolicy\s+"[^"]{1,253}"\s+with\s+binding\s+"[^"]{1,253}"\s+denied\s+request/v,
+	}),
+	defineErrorSignature('cluster-blocks', errorDepths.admission, ['conversion webhook for'], {
+		needs: /\bconversion\s+webhook\s+for\s+\S{1,253},\s+Kind=\w{1,63}\s+failed/v,
+	}),
+	defineErrorSignature('cluster-blocks', errorDepths.admission, ['no endpoints available for service'], {
 		confidence: 'likely',
-		needs: /\b(?:list|query):\s+failed\s+to\s+(?:list|query)[^\n]{0,600}(?:INTERNAL_ERROR|stream\s+error|deadline\s+exceeded|Client\.Timeout)/v,
+	}),
+	defineErrorSignature(
+		'cluster-blocks',
+		errorDepths.namespace,
+		['is forbidden: exceeded quota:', 'is forbidden: failed quota:', 'violates podsecurity'],
+		{unless: /\bwould\s+violate/v},
+	),
+	defineErrorSignature('cluster-blocks', errorDepths.namespace, ['unable to create new content in namespace'], {
+		needs: /because\s+it\s+is\s+being\s+terminated/v,
+	}),
+	defineErrorSignature(
+		'cluster-blocks',
+		errorDepths.namespace,
+		['is forbidden: maximum', 'is forbidden: minimum', 'is forbidden: [maximum', 'is forbidden: [minimum'],
+		{needs: /usage\s+per\s+(?:Container|Pod|PersistentVolumeClaim)/v},
+	),
+	defineErrorSignature('cluster-blocks', errorDepths.namespace, ['not found'], {
+		needs: /(?:failed\s+to\s+create|FAILED|failed\s+to\s+create\s+resource|failed\s+to\s+apply,\s+reason|error\s+when\s+creating\s+[^\n:]{1,300}):[^\n]{0,300}\bnamespaces\s+"[^"]{1,63}"\s+not\s+found/v,
+	}),
+	defineErrorSignature('cluster-blocks', errorDepths.namespace, ['no priorityclass with name'], {
+		confidence: 'likely',
+	}),
+	defineErrorSignature('cluster-blocks', errorDepths.owner, [
+		'kubernetes cluster unreachable',
+		'unable to connect to the server:',
+		'cluster reachability check failed',
+	]),
+	defineErrorSignature(
+		'cluster-blocks',
+		errorDepths.owner,
+		['was refused - did you specify the right host or port'],
+		{},
+	),
+	defineErrorSignature(
+		'cluster-blocks',
+		errorDepths.owner,
+		['the server has asked for the client to provide credentials'],
+		{confidence: 'likely', alternatives: ['forbidden', 'final-write-lost']},
+	),
+	defineErrorSignature('cluster-blocks', errorDepths.owner, ['unable to retrieve the complete list of server apis']),
+	defineErrorSignature('cluster-blocks', errorDepths.field, ['the kubernetes api could not find'], {
+		needs: /Make\s+sure\s+the\s+"[^"]{1,100}"\s+CRD/v,
+		alternatives: ['removed-api'],
+	}),
+	defineErrorSignature('cluster-blocks', errorDepths.connection, connectionErrorTexts, {
+		confidence: 'likely',
+		needs: clusterConnectionPattern,
+		unless: nonClusterEndpointPattern,
+		alternatives: ['final-write-lost'],
+	}),
+	defineErrorSignature('cluster-blocks', errorDepths.connection, [': eof'], {
+		confidence: 'likely',
+		needs: new RegExp(
+			String.raw`(?:${helmErrorPrefixSource}|(?:^|\n)Error:\s)[\s\S]{0,900}"https?:\/\/[^"\s]{1,900}":\s+EOF\b`,
+			'v',
+		),
+		unless: chartRepositoryPattern,
+		alternatives: ['final-write-lost'],
+	}),
+	defineErrorSignature('cluster-blocks', errorDepths.connection, ['getting credentials: exec'], {
+		confidence: 'likely',
+		alternatives: ['forbidden'],
+	}),
+	defineErrorSignature('cluster-blocks', errorDepths.connection, ['context deadline exceeded'], {
+		confidence: 'likely',
+		needs: new RegExp(
+			String.raw`(?:${helmErrorPrefixSource}|(?:^|\n)Error:\s)[\s\S]{0,900}${kubernetesApiUrlPattern.source}`,
+			'v',
+		),
+		unless: chartRepositoryPattern,
+		alternatives: ['final-write-lost', 'wait-timed-out'],
+	}),
+	// RBAC.
+	defineErrorSignature('forbidden', errorDepths.permissions, ['is forbidden: user'], {
+		needs: /is\s+forbidden:\s+User\s+"[^"]{1,300}"\s+cannot\s+\w{1,30}\s+resource/v,
+		unless: /failed\s+to\s+(?:list|watch)\s+\*(?!v1\.(?:Secret|ConfigMap)\b)/v,
+	}),
+	defineErrorSignature('forbidden', errorDepths.permissions, [
+		'is attempting to grant rbac permissions not currently held',
+	]),
+	defineErrorSignature('forbidden', errorDepths.connection, ['unauthorized'], {
+		confidence: 'likely',
+		needs: /(?:list|query|get):\s+failed\s+to\s+[^\n]{0,120}:\s+Unauthorized\b/v,
+		unless: chartRepositoryPattern,
 		alternatives: ['cluster-blocks'],
 	}),
+	// Helm could not write the final status to the release record.
+	defineErrorSignature(
+		'final-write-lost',
+		errorDepths.record,
+		['update: failed to update', 'failed to record the release', 'failed to store updated release'],
+		{confidence: 'likely', alternatives: ['stale-upgrade-lock', 'cluster-blocks', 'forbidden']},
+	),
+	defineErrorSignature('final-write-lost', errorDepths.connection, ['etcdserver: leader changed'], {
+		confidence: 'likely',
+		needs: helmOrGenericErrorPattern,
+		alternatives: ['cluster-blocks'],
+	}),
+	defineErrorSignature('final-write-lost', errorDepths.connection, ['unauthorized'], {
+		confidence: 'likely',
+		needs: /(?:(?:UPGRADE|INSTALLATION)\s+FAILED|"\s+failed|Helm\s+\w{1,20}\s+failed[^\n:]{0,200}):\s+(?:[^\n]{0,200}:\s+)?Unauthorized\s*$/mv,
+		unless: chartRepositoryPattern,
+		alternatives: ['forbidden', 'cluster-blocks'],
+	}),
+	// The release history takes too long to list.
+	defineErrorSignature('huge-ledger', errorDepths.record, ['unable to return a response in the time allotted'], {
+		confidence: 'likely',
+		alternatives: ['cluster-blocks'],
+	}),
+	defineErrorSignature(
+		'huge-ledger',
+		errorDepths.record,
+		['stream error:', 'internal_error', 'context deadline exceeded', 'client.timeout'],
+		{
+			confidence: 'likely',
+			needs: /\b(?:list|query):\s+failed\s+to\s+(?:list|query)[^\n]{0,600}(?:INTERNAL_ERROR|stream\s+error|deadline\s+exceeded|Client\.Timeout)/v,
+			alternatives: ['cluster-blocks'],
+		},
+	),
 	// An unknown built-in kind was probably removed, while an unknown custom kind probably lacks its CRD. The message
 	// alone proves neither.
-	defineErrorSignature('removed-api', errorDepths.field, ['no matches for kind'], {confidence: 'likely', needs: removedApiPattern, unless: /\bfrom\s*"[^\s"]/v, alternatives: ['cluster-blocks']}),
-	defineErrorSignature('cluster-blocks', errorDepths.field, ['no matches for kind'], {confidence: 'likely', alternatives: ['removed-api']}),
+	defineErrorSignature('removed-api', errorDepths.field, ['no matches for kind'], {
+		confidence: 'likely',
+		needs: removedApiPattern,
+		unless: /\bfrom\s*"[^\s"]/v,
+		alternatives: ['cluster-blocks'],
+	}),
+	defineErrorSignature('cluster-blocks', errorDepths.field, ['no matches for kind'], {
+		confidence: 'likely',
+		alternatives: ['removed-api'],
+	}),
 	// The second line of the same error, which some loggers emit as a separate entry.
-	defineErrorSignature('cluster-blocks', errorDepths.act, ['ensure crds are installed first'], {confidence: 'likely', isWeak: true, alternatives: ['removed-api']}),
-	defineErrorSignature('cluster-blocks', errorDepths.act, ['failed to install crd'], {confidence: 'likely', needs: helmErrorPattern, alternatives: ['object-invalid', 'apply-conflict']}),
+	defineErrorSignature('cluster-blocks', errorDepths.act, ['ensure crds are installed first'], {
+		confidence: 'likely',
+		isWeak: true,
+		alternatives: ['removed-api'],
+	}),
+	defineErrorSignature('cluster-blocks', errorDepths.act, ['failed to install crd'], {
+		confidence: 'likely',
+		needs: helmErrorPattern,
+		alternatives: ['object-invalid', 'apply-conflict'],
+	}),
 ];

@@ -2,7 +2,12 @@ import type {ErrorSignature, RuleId} from '../types.ts';
 
 type SignatureOptions = Partial<Omit<ErrorSignature, 'row' | 'depth' | 'find'>>;
 
-export const defineErrorSignature = (ruleId: RuleId, depth: number, literals: readonly string[], options: SignatureOptions = {}): ErrorSignature => ({
+export const defineErrorSignature = (
+	ruleId: RuleId,
+	depth: number,
+	literals: readonly string[],
+	options: SignatureOptions = {},
+): ErrorSignature => ({
 	row: ruleId,
 	depth,
 	find: literals,
@@ -51,9 +56,12 @@ export const helmOrGenericErrorPattern = new RegExp(String.raw`${helmErrorPrefix
 const failedOperationSource = String.raw`(?:(?:UPGRADE|INSTALLATION|ROLLBACK)\s+FAILED|\b[Hh]elm\s+\w{1,20}\s+failed|"\s+failed|\brelease\s+\S{1,60}\s+failed|\bwith\s+chart\s+\S{1,200}|\bbeing\s+set|\boriginal\s+\w{1,20}\s+error|\bhooks\s+failed|\bfailed\s+(?:pre|post)-\w{1,20}|\b(?:create|update|get|list|query|delete):\s+failed\s+to\s+[^\n:]{1,120}|\brolling\s+back\s+the\s+release|\bunreachable):\s+`;
 
 /** Builds a pattern that matches `cause` (regular expression source) shortly after a failed Helm operation. */
-export const buildCausePattern = (cause: string): string => String.raw`${failedOperationSource}(?:[^\n:]{0,100}:\s+(?:\*\s+)?){0,3}(?:${cause})`;
+export const buildCausePattern = (cause: string): string =>
+	String.raw`${failedOperationSource}(?:[^\n:]{0,100}:\s+(?:\*\s+)?){0,3}(?:${cause})`;
 
 /** An unreachable chart repository is not a problem with the release. */
-export const chartRepositoryPattern = /\.tgz\b|index\.yaml|chart\s+repository|\bregistry\b|\boci:\/\/|failed\s+to\s+(?:download|fetch|pull)|repo(?:sitory)?\s+(?:update|add)|\/v2\//iv;
+export const chartRepositoryPattern =
+	/\.tgz\b|index\.yaml|chart\s+repository|\bregistry\b|\boci:\/\/|failed\s+to\s+(?:download|fetch|pull)|repo(?:sitory)?\s+(?:update|add)|\/v2\//iv;
 
-export const kubernetesApiUrlPattern = /https?:\/\/[^\s"\/]{1,300}\/(?:api(?:\/v1(?:\/(?:namespaces|nodes|secrets|configmaps|pods|services)\b|[\s"?]|$)|[\s"?]|$)|apis(?:\/[a-z]|[\s"?]|$)|version\b|openapi\/v)/v;
+export const kubernetesApiUrlPattern =
+	/https?:\/\/[^\s"\/]{1,300}\/(?:api(?:\/v1(?:\/(?:namespaces|nodes|secrets|configmaps|pods|services)\b|[\s"?]|$)|[\s"?]|$)|apis(?:\/[a-z]|[\s"?]|$)|version\b|openapi\/v)/v;

@@ -21,14 +21,29 @@ const immutableFieldMessages = [
 ] as const;
 
 /** Matches an API validation error followed by its field and reason. */
-const validationErrorPattern = /\b[A-Z]\w{1,62}(?:\.[\-.0-9a-z]{1,253})?\s+"[^"]{0,253}"\s+is\s+invalid:\s+(?:\[\s*)?(?:[^\s:]{0,400}:\s+)?(?:Invalid\s+value|Required\s+value|Unsupported\s+value|Forbidden|Duplicate\s+value|Not\s+found|Too\s+long|Too\s+many|Internal\s+error)|"[^"]{0,253}"\s+is\s+invalid:\s+patch:\s+Invalid\s+value/v;
+const validationErrorPattern =
+	/\b[A-Z]\w{1,62}(?:\.[\-.0-9a-z]{1,253})?\s+"[^"]{0,253}"\s+is\s+invalid:\s+(?:\[\s*)?(?:[^\s:]{0,400}:\s+)?(?:Invalid\s+value|Required\s+value|Unsupported\s+value|Forbidden|Duplicate\s+value|Not\s+found|Too\s+long|Too\s+many|Internal\s+error)|"[^"]{0,253}"\s+is\s+invalid:\s+patch:\s+Invalid\s+value/v;
 
 /** Errors in which the API server, Helm or a post-renderer rejects the rendered chart. */
 export const resourceErrorSignatures: readonly ErrorSignature[] = [
-	defineErrorSignature('immutable-field', errorDepths.field, ['field is immutable'], {needs: /:\s+(?:Forbidden:\s+)?field\s+is\s+immutable/v}),
+	defineErrorSignature('immutable-field', errorDepths.field, ['field is immutable'], {
+		needs: /:\s+(?:Forbidden:\s+)?field\s+is\s+immutable/v,
+	}),
 	defineErrorSignature('immutable-field', errorDepths.field, immutableFieldMessages),
-	defineErrorSignature('immutable-field', errorDepths.field, ['metadata.resourceversion: invalid value', 'spec.clusterip: invalid value', 'spec.clusterips[0]: invalid value'], {confidence: 'likely', alternatives: ['object-invalid']}),
-	defineErrorSignature('immutable-field', errorDepths.act, ['failed to replace object'], {confidence: 'likely', alternatives: ['object-invalid']}),
+	defineErrorSignature(
+		'immutable-field',
+		errorDepths.field,
+		[
+			'metadata.resourceversion: invalid value',
+			'spec.clusterip: invalid value',
+			'spec.clusterips[0]: invalid value',
+		],
+		{confidence: 'likely', alternatives: ['object-invalid']},
+	),
+	defineErrorSignature('immutable-field', errorDepths.act, ['failed to replace object'], {
+		confidence: 'likely',
+		alternatives: ['object-invalid'],
+	}),
 	defineErrorSignature('object-invalid', errorDepths.schema, [
 		'failed to create typed patch object',
 		'duplicate entries for key',
@@ -40,41 +55,129 @@ export const resourceErrorSignatures: readonly ErrorSignature[] = [
 		'error while running post-render',
 		'error running post-renderer',
 	]),
-	defineErrorSignature('object-invalid', errorDepths.schema, ['order in patch list', 'unable to find api field in struct']),
-	defineErrorSignature('object-invalid', errorDepths.schema, ['error validating data'], {needs: helmErrorPattern, unless: /\bWarning:|\berror\s+validating\s+"[^"]/v}),
-	defineErrorSignature('object-invalid', errorDepths.schema, ['error validating', 'unable to decode'], {needs: /\b(?:error\s+validating|unable\s+to\s+decode)\s+"":/v}),
-	defineErrorSignature('object-invalid', errorDepths.schema, ['yaml parse error on'], {alternatives: ['values-lost']}),
-	defineErrorSignature('object-invalid', errorDepths.schema, ['error converting yaml to json'], {confidence: 'likely', needs: helmErrorPattern, unless: /\bcannot\s+load\b|Chart\.yaml|failed\s+to\s+parse/v, alternatives: ['values-lost']}),
+	defineErrorSignature('object-invalid', errorDepths.schema, [
+		'order in patch list',
+		'unable to find api field in struct',
+	]),
+	defineErrorSignature('object-invalid', errorDepths.schema, ['error validating data'], {
+		needs: helmErrorPattern,
+		unless: /\bWarning:|\berror\s+validating\s+"[^"]/v,
+	}),
+	defineErrorSignature('object-invalid', errorDepths.schema, ['error validating', 'unable to decode'], {
+		needs: /\b(?:error\s+validating|unable\s+to\s+decode)\s+"":/v,
+	}),
+	defineErrorSignature('object-invalid', errorDepths.schema, ['yaml parse error on'], {
+		alternatives: ['values-lost'],
+	}),
+	defineErrorSignature('object-invalid', errorDepths.schema, ['error converting yaml to json'], {
+		confidence: 'likely',
+		needs: helmErrorPattern,
+		unless: /\bcannot\s+load\b|Chart\.yaml|failed\s+to\s+parse/v,
+		alternatives: ['values-lost'],
+	}),
 	defineErrorSignature('object-invalid', errorDepths.schema, ['is invalid:'], {needs: validationErrorPattern}),
 	// If the API error is not recognized, fall back to the action that failed.
-	defineErrorSignature('object-invalid', errorDepths.act, ['cannot patch'], {confidence: 'cannot-tell', needs: /[Cc]annot\s+patch\s+(?:"[^"]{1,253}"\s+with\s+kind\s+[A-Z]|[A-Z]\w{1,62}:\s)/v, alternatives: ['immutable-field', 'cluster-blocks', 'mixed-writers']}),
-	defineErrorSignature('object-invalid', errorDepths.act, ['server-side apply failed for object', 'failed to create resource:', 'failed to create patch:'], {confidence: 'cannot-tell', alternatives: ['cluster-blocks', 'immutable-field']}),
-	defineErrorSignature('object-invalid', errorDepths.act, ['unable to build kubernetes object'], {confidence: 'likely', alternatives: ['removed-api', 'cluster-blocks']}),
-	// A template needs a value that is missing.
-	defineErrorSignature('values-lost', errorDepths.template, ['nil pointer evaluating interface {}'], {alternatives: ['values-changed-alone']}),
-	defineErrorSignature('values-lost', errorDepths.template, ['values don\'t meet the specifications of the schema']),
-	defineErrorSignature('values-lost', errorDepths.template, ['map has no entry for key'], {needs: /\btemplate:|\bexecuting\s+"|\bat\s+</v}),
-	defineErrorSignature('values-lost', errorDepths.template, ['error calling'], {confidence: 'likely', needs: />:\s+error\s+calling\s+\w/v, alternatives: ['chart-changed-alone']}),
-	defineErrorSignature('values-lost', errorDepths.template, ['execution error at'], {confidence: 'likely', needs: /\bexecution\s+error\s+at\s+\([^\n\(\)]{1,400}\.(?:ya?ml|tpl|txt):\d/v, alternatives: ['chart-changed-alone']}),
-	defineErrorSignature('values-lost', errorDepths.template, ['nil pointer evaluating'], {confidence: 'likely', needs: /<[^<>]{0,300}\.Values\./v}),
-	// The release record is too large or corrupt.
-	defineErrorSignature('record-too-large', errorDepths.record, ['too long: must have at most 1048576', 'too long: may not be more than 1048576'], {unless: /\b[A-Z]\w{1,62}(?:\.[\-.0-9a-z]{1,253})?\s+"(?!sh\.helm\.release)[^"]{1,253}"\s+is\s+invalid/v}),
-	defineErrorSignature('record-too-large', errorDepths.record, ['request is too large'], {needs: /etcdserver:\s+request\s+is\s+too\s+large/v}),
-	defineErrorSignature('record-too-large', errorDepths.record, ['request entity too large'], {needs: /limit\s+is\s+\d{6,9}|failed\s+to\s+create:/v}),
-	defineErrorSignature('record-too-large', errorDepths.record, ['trying to send message larger than max'], {confidence: 'likely'}),
-	defineErrorSignature('corrupt-record', errorDepths.ledger, ['failed to decode data'], {needs: /get:\s+failed\s+to\s+decode\s+data|failed\s+to\s+decode\s+data\s+"?sh\.helm/v}),
-	defineErrorSignature('corrupt-record', errorDepths.ledger, ['illegal base64 data at input byte', 'unexpected end of json input', 'gzip: invalid header', 'gzip: invalid checksum'], {
-		confidence: 'likely',
-		needs: /(?:^|\n)Error:\s+(?:(?:UPGRADE|INSTALLATION)\s+FAILED:\s+)?(?:illegal\s+base64|unexpected\s+end|gzip:)|(?:UPGRADE|INSTALLATION)\s+FAILED:\s+(?:illegal|unexpected|gzip)|failed\s+to\s+decode\s+data|\bsh\.helm\.release/v,
+	defineErrorSignature('object-invalid', errorDepths.act, ['cannot patch'], {
+		confidence: 'cannot-tell',
+		needs: /[Cc]annot\s+patch\s+(?:"[^"]{1,253}"\s+with\s+kind\s+[A-Z]|[A-Z]\w{1,62}:\s)/v,
+		alternatives: ['immutable-field', 'cluster-blocks', 'mixed-writers'],
 	}),
-	defineErrorSignature('corrupt-record', errorDepths.ledger, ['proto: cannot parse invalid wire-format data'], {confidence: 'likely', needs: /(?:^|\n)(?:Error:\s+)?proto:\s+cannot/v}),
-	defineErrorSignature('corrupt-record', errorDepths.ledger, ['no revision for release'], {needs: /\bno\s+revision\s+for\s+release\s+"/v}),
-	defineErrorSignature('corrupt-record', errorDepths.ledger, ['release: already exists'], {confidence: 'likely', needs: /(?:^|[\s:])release:\s+already\s+exists/v, alternatives: ['history-hole', 'mixed-writers']}),
-	defineErrorSignature('corrupt-record', errorDepths.uninstall, ['you must manually delete the resources'], {alternatives: ['uninstall-stuck']}),
+	defineErrorSignature(
+		'object-invalid',
+		errorDepths.act,
+		['server-side apply failed for object', 'failed to create resource:', 'failed to create patch:'],
+		{confidence: 'cannot-tell', alternatives: ['cluster-blocks', 'immutable-field']},
+	),
+	defineErrorSignature('object-invalid', errorDepths.act, ['unable to build kubernetes object'], {
+		confidence: 'likely',
+		alternatives: ['removed-api', 'cluster-blocks'],
+	}),
+	// A template needs a value that is missing.
+	defineErrorSignature('values-lost', errorDepths.template, ['nil pointer evaluating interface {}'], {
+		alternatives: ['values-changed-alone'],
+	}),
+	defineErrorSignature('values-lost', errorDepths.template, ["values don't meet the specifications of the schema"]),
+	defineErrorSignature('values-lost', errorDepths.template, ['map has no entry for key'], {
+		needs: /\btemplate:|\bexecuting\s+"|\bat\s+</v,
+	}),
+	defineErrorSignature('values-lost', errorDepths.template, ['error calling'], {
+		confidence: 'likely',
+		needs: />:\s+error\s+calling\s+\w/v,
+		alternatives: ['chart-changed-alone'],
+	}),
+	defineErrorSignature('values-lost', errorDepths.template, ['execution error at'], {
+		confidence: 'likely',
+		needs: /\bexecution\s+error\s+at\s+\([^\n\(\)]{1,400}\.(?:ya?ml|tpl|txt):\d/v,
+		alternatives: ['chart-changed-alone'],
+	}),
+	defineErrorSignature('values-lost', errorDepths.template, ['nil pointer evaluating'], {
+		confidence: 'likely',
+		needs: /<[^<>]{0,300}\.Values\./v,
+	}),
+	// The release record is too large or corrupt.
+	defineErrorSignature(
+		'record-too-large',
+		errorDepths.record,
+		['too long: must have at most 1048576', 'too long: may not be more than 1048576'],
+		{unless: /\b[A-Z]\w{1,62}(?:\.[\-.0-9a-z]{1,253})?\s+"(?!sh\.helm\.release)[^"]{1,253}"\s+is\s+invalid/v},
+	),
+	defineErrorSignature('record-too-large', errorDepths.record, ['request is too large'], {
+		needs: /etcdserver:\s+request\s+is\s+too\s+large/v,
+	}),
+	defineErrorSignature('record-too-large', errorDepths.record, ['request entity too large'], {
+		needs: /limit\s+is\s+\d{6,9}|failed\s+to\s+create:/v,
+	}),
+	defineErrorSignature('record-too-large', errorDepths.record, ['trying to send message larger than max'], {
+		confidence: 'likely',
+	}),
+	defineErrorSignature('corrupt-record', errorDepths.ledger, ['failed to decode data'], {
+		needs: /get:\s+failed\s+to\s+decode\s+data|failed\s+to\s+decode\s+data\s+"?sh\.helm/v,
+	}),
+	defineErrorSignature(
+		'corrupt-record',
+		errorDepths.ledger,
+		[
+			'illegal base64 data at input byte',
+			'unexpected end of json input',
+			'gzip: invalid header',
+			'gzip: invalid checksum',
+		],
+		{
+			confidence: 'likely',
+			needs: /(?:^|\n)Error:\s+(?:(?:UPGRADE|INSTALLATION)\s+FAILED:\s+)?(?:illegal\s+base64|unexpected\s+end|gzip:)|(?:UPGRADE|INSTALLATION)\s+FAILED:\s+(?:illegal|unexpected|gzip)|failed\s+to\s+decode\s+data|\bsh\.helm\.release/v,
+		},
+	),
+	defineErrorSignature('corrupt-record', errorDepths.ledger, ['proto: cannot parse invalid wire-format data'], {
+		confidence: 'likely',
+		needs: /(?:^|\n)(?:Error:\s+)?proto:\s+cannot/v,
+	}),
+	defineErrorSignature('corrupt-record', errorDepths.ledger, ['no revision for release'], {
+		needs: /\bno\s+revision\s+for\s+release\s+"/v,
+	}),
+	defineErrorSignature('corrupt-record', errorDepths.ledger, ['release: already exists'], {
+		confidence: 'likely',
+		needs: /(?:^|[\s:])release:\s+already\s+exists/v,
+		alternatives: ['history-hole', 'mixed-writers'],
+	}),
+	defineErrorSignature('corrupt-record', errorDepths.uninstall, ['you must manually delete the resources'], {
+		alternatives: ['uninstall-stuck'],
+	}),
 	// The API version was removed, or the kind was never installed.
 	defineErrorSignature('removed-api', errorDepths.field, ['contains removed kubernetes api'], {}),
-	defineErrorSignature('removed-api', errorDepths.field, ['unable to build kubernetes objects from current release manifest'], {needs: /no\s+matches\s+for\s+kind|ensure\s+CRDs|could\s+not\s+find\s+the\s+requested\s+resource/v, alternatives: ['cluster-blocks']}),
-	defineErrorSignature('removed-api', errorDepths.connection, ['the server could not find the requested resource'], {confidence: 'likely', needs: helmOrGenericErrorPattern, alternatives: ['cluster-blocks']}),
+	defineErrorSignature(
+		'removed-api',
+		errorDepths.field,
+		['unable to build kubernetes objects from current release manifest'],
+		{
+			needs: /no\s+matches\s+for\s+kind|ensure\s+CRDs|could\s+not\s+find\s+the\s+requested\s+resource/v,
+			alternatives: ['cluster-blocks'],
+		},
+	),
+	defineErrorSignature('removed-api', errorDepths.connection, ['the server could not find the requested resource'], {
+		confidence: 'likely',
+		needs: helmOrGenericErrorPattern,
+		alternatives: ['cluster-blocks'],
+	}),
 ];
 
 /**
@@ -87,9 +190,11 @@ export const ownershipErrorSignatures: readonly ErrorSignature[] = [
 		'invalid ownership metadata',
 		'label validation error:',
 		'annotation validation error:',
-		'wasn\'t defined in the previous release',
+		"wasn't defined in the previous release",
 	]),
-	defineErrorSignature('ownership-refused', errorDepths.owner, ['existing resource conflict:'], {needs: /existing\s+resource\s+conflict:\s+(?:kind|namespace):/v}),
+	defineErrorSignature('ownership-refused', errorDepths.owner, ['existing resource conflict:'], {
+		needs: /existing\s+resource\s+conflict:\s+(?:kind|namespace):/v,
+	}),
 	// The resource was created after Helm's ownership check, or is cluster-scoped. The error does not mention ownership
 	// metadata in these cases.
 	defineErrorSignature('ownership-refused', errorDepths.schema, ['already exists'], {
@@ -97,15 +202,46 @@ export const ownershipErrorSignatures: readonly ErrorSignature[] = [
 		needs: /(?:failed\s+to\s+create\s+resource|FAILED|"\s+failed):\s+(?:1\s+error\s+occurred:\s+\*\s+)?(?!jobs\.batch)[a-z][\-.0-9a-z]{1,253}\s+"(?!sh\.helm\.release)[^"]{1,253}"\s+already\s+exists/v,
 		alternatives: ['mixed-writers', 'hook-leftover'],
 	}),
-	defineErrorSignature('apply-conflict', errorDepths.owner, ['apply failed with', 'conflict occurred while applying object'], {needs: /\b[Aa]pply\s+failed\s+with\s+\d{1,6}\s+conflicts?\b|conflict\s+occurred\s+while\s+applying/v}),
-	defineErrorSignature('apply-conflict', errorDepths.schema, ['conflicts with', 'conflict with'], {needs: /\bconflicts?\s+with\s+"[^"]{1,253}"(?:\s+with\s+subresource\s+"\w{1,60}")?(?:\s+using\s+\S{1,253})?:\s*(?:-\s*)?\./v}),
-	defineErrorSignature('apply-conflict', errorDepths.owner, ['server-side apply not available on the server'], {confidence: 'likely', alternatives: ['cluster-blocks']}),
-	defineErrorSignature('stolen-object', errorDepths.owner, ['not owned by this release'], {needs: /skipping\s+delete\s+of\s+resource\s+not\s+owned|not\s+deleted\s+because\s+they\s+are\s+not\s+owned/v}),
+	defineErrorSignature(
+		'apply-conflict',
+		errorDepths.owner,
+		['apply failed with', 'conflict occurred while applying object'],
+		{needs: /\b[Aa]pply\s+failed\s+with\s+\d{1,6}\s+conflicts?\b|conflict\s+occurred\s+while\s+applying/v},
+	),
+	defineErrorSignature('apply-conflict', errorDepths.schema, ['conflicts with', 'conflict with'], {
+		needs: /\bconflicts?\s+with\s+"[^"]{1,253}"(?:\s+with\s+subresource\s+"\w{1,60}")?(?:\s+using\s+\S{1,253})?:\s*(?:-\s*)?\./v,
+	}),
+	defineErrorSignature('apply-conflict', errorDepths.owner, ['server-side apply not available on the server'], {
+		confidence: 'likely',
+		alternatives: ['cluster-blocks'],
+	}),
+	defineErrorSignature('stolen-object', errorDepths.owner, ['not owned by this release'], {
+		needs: /skipping\s+delete\s+of\s+resource\s+not\s+owned|not\s+deleted\s+because\s+they\s+are\s+not\s+owned/v,
+	}),
 	// Concurrent writers, or flags from a different major version of Helm.
-	defineErrorSignature('mixed-writers', errorDepths.ledger, ['operation cannot be fulfilled on', 'the object has been modified; please apply your changes'], {confidence: 'likely', unless: /\bleases\.coordination|Reconciler\s+error|\brequeu/v, alternatives: ['cluster-blocks']}),
-	defineErrorSignature('mixed-writers', errorDepths.template, ['with the name'], {confidence: 'likely', needs: /\bno\s+[A-Z]\w{1,62}\s+with\s+the\s+name\s+"[^"]{1,253}"\s+found/v, alternatives: ['objects-deleted-by-upgrade']}),
-	defineErrorSignature('mixed-writers', errorDepths.permissions, ['error looking up service account'], {confidence: 'likely', alternatives: ['not-ready']}),
-	defineErrorSignature('mixed-writers', errorDepths.template, ['object not found, skipping delete'], {confidence: 'likely', needs: /cleaning\s+up|unable\s+to\s+cleanup/v}),
+	defineErrorSignature(
+		'mixed-writers',
+		errorDepths.ledger,
+		['operation cannot be fulfilled on', 'the object has been modified; please apply your changes'],
+		{
+			confidence: 'likely',
+			unless: /\bleases\.coordination|Reconciler\s+error|\brequeu/v,
+			alternatives: ['cluster-blocks'],
+		},
+	),
+	defineErrorSignature('mixed-writers', errorDepths.template, ['with the name'], {
+		confidence: 'likely',
+		needs: /\bno\s+[A-Z]\w{1,62}\s+with\s+the\s+name\s+"[^"]{1,253}"\s+found/v,
+		alternatives: ['objects-deleted-by-upgrade'],
+	}),
+	defineErrorSignature('mixed-writers', errorDepths.permissions, ['error looking up service account'], {
+		confidence: 'likely',
+		alternatives: ['not-ready'],
+	}),
+	defineErrorSignature('mixed-writers', errorDepths.template, ['object not found, skipping delete'], {
+		confidence: 'likely',
+		needs: /cleaning\s+up|unable\s+to\s+cleanup/v,
+	}),
 	defineErrorSignature('mixed-writers', errorDepths.template, [
 		'forceconflicts enabled when serversideapply disabled',
 		'cannot use server-side apply and force replace together',
@@ -113,12 +249,22 @@ export const ownershipErrorSignatures: readonly ErrorSignature[] = [
 		'invalid/unknown release server-side apply method',
 		'invalid wait input',
 	]),
-	defineErrorSignature('mixed-writers', errorDepths.template, ['none of the others can be'], {needs: /in\s+the\s+group\s+\[[^\[\]]{0,200}\b(?:force|atomic|rollback-on-failure|server-side|wait)\b/v}),
+	defineErrorSignature('mixed-writers', errorDepths.template, ['none of the others can be'], {
+		needs: /in\s+the\s+group\s+\[[^\[\]]{0,200}\b(?:force|atomic|rollback-on-failure|server-side|wait)\b/v,
+	}),
 	defineErrorSignature('mixed-writers', errorDepths.template, ['unknown flag: --'], {
 		confidence: 'likely',
 		needs: /unknown\s+flag:\s+--(?:all|atomic|force|force-conflicts|force-replace|server-side|rollback-on-failure|recreate-pods|take-ownership|description|show-desc|show-resources|show-rollback-revision|hide-notes|hide-secret|reset-then-reuse-values|keep-history|wait|wait-for-jobs|history-max|cleanup-on-fail)\b/v,
 		unless: /error:\s+unknown|\bkubectl\b/v,
 	}),
-	defineErrorSignature('mixed-writers', errorDepths.template, ['unknown shorthand flag: \'a\''], {confidence: 'likely', needs: /unknown\s+shorthand\s+flag:\s+"a"\s+in\s+-a/v, unless: /error:\s+unknown|\bkubectl\b/v}),
-	defineErrorSignature('mixed-writers', errorDepths.template, ['invalid argument'], {confidence: 'likely', needs: /invalid\s+argument\s+"[^"]{0,60}"\s+for\s+"--(?:wait|server-side|dry-run|force|atomic)"\s+flag/v, unless: helmErrorPattern}),
+	defineErrorSignature('mixed-writers', errorDepths.template, ["unknown shorthand flag: 'a'"], {
+		confidence: 'likely',
+		needs: /unknown\s+shorthand\s+flag:\s+"a"\s+in\s+-a/v,
+		unless: /error:\s+unknown|\bkubectl\b/v,
+	}),
+	defineErrorSignature('mixed-writers', errorDepths.template, ['invalid argument'], {
+		confidence: 'likely',
+		needs: /invalid\s+argument\s+"[^"]{0,60}"\s+for\s+"--(?:wait|server-side|dry-run|force|atomic)"\s+flag/v,
+		unless: helmErrorPattern,
+	}),
 ];

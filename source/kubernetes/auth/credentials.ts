@@ -18,14 +18,21 @@ export type CredentialCache = {
 	readonly forget: () => void;
 };
 
-type PendingCredential = {readonly answer: Promise<Result<Credential>>; readonly stop: AbortController; waiting: number};
+type PendingCredential = {
+	readonly answer: Promise<Result<Credential>>;
+	readonly stop: AbortController;
+	waiting: number;
+};
 
 /**
  * Caches a credential until it expires. `now` returns milliseconds since the epoch.
  *
  * A shared fetch is aborted when its last caller cancels. Failures are not cached.
  */
-export const createCredentialCache = (fetchCredential: (signal: AbortSignal) => Promise<Result<Credential>>, now: () => number): CredentialCache => {
+export const createCredentialCache = (
+	fetchCredential: (signal: AbortSignal) => Promise<Result<Credential>>,
+	now: () => number,
+): CredentialCache => {
 	let cached: Credential | null = null;
 	let pending: PendingCredential | null = null;
 	const start = (): PendingCredential => {
@@ -100,7 +107,11 @@ const createTokenFileSource = (file: string, fallback: string | null): Credentia
 			token = readFileSync(file, 'utf8').trim();
 		} catch (error) {
 			if (fallback === null) {
-				return fail('kubeconfig-invalid', `Cannot read the token file ${file}: ${describeFileError(error)}.`, 'Correct the kubeconfig, or sign in again.');
+				return fail(
+					'kubeconfig-invalid',
+					`Cannot read the token file ${file}: ${describeFileError(error)}.`,
+					'Correct the kubeconfig, or sign in again.',
+				);
 			}
 
 			token = fallback;
@@ -113,7 +124,9 @@ const createTokenFileSource = (file: string, fallback: string | null): Credentia
 	renew: () => true,
 });
 
-const createCachedCredentialSource = (fetchCredential: (signal: AbortSignal) => Promise<Result<Credential>>): CredentialSource => {
+const createCachedCredentialSource = (
+	fetchCredential: (signal: AbortSignal) => Promise<Result<Credential>>,
+): CredentialSource => {
 	const cache = createCredentialCache(fetchCredential, Date.now);
 	return {
 		get: cache.get,
@@ -134,15 +147,20 @@ const writeStderr = (text: string): void => {
 };
 
 /** Keeps a failed plugin's instructions on screen: the UI has only one line for an error. */
-const waitForEnter = async (signal: AbortSignal): Promise<void> => new Promise(resolve => {
-	process.stdin.ref();
-	const prompt = createInterface({input: process.stdin, output: process.stdout, signal}).once('close', resolve);
-	prompt.question('\nLogin failed. Press Enter to return to helm-triage. ', () => {
-		prompt.close();
+const waitForEnter = async (signal: AbortSignal): Promise<void> =>
+	new Promise(resolve => {
+		process.stdin.ref();
+		const prompt = createInterface({input: process.stdin, output: process.stdout, signal}).once('close', resolve);
+		prompt.question('\nLogin failed. Press Enter to return to helm-triage. ', () => {
+			prompt.close();
+		});
 	});
-});
 
-const createExecCredentialSource = (access: ClusterAccess, plugin: ExecPlugin, {environment, terminal}: ConnectOptions): CredentialSource => {
+const createExecCredentialSource = (
+	access: ClusterAccess,
+	plugin: ExecPlugin,
+	{environment, terminal}: ConnectOptions,
+): CredentialSource => {
 	let lastLogin: {readonly result: Result<Credential>; readonly time: number} | null = null;
 	const source = createCachedCredentialSource(async signal => {
 		if (lastLogin?.result.ok === false && Date.now() - lastLogin.time < failedLoginCooldownMs) {
@@ -153,7 +171,11 @@ const createExecCredentialSource = (access: ClusterAccess, plugin: ExecPlugin, {
 		// The UI covers the plugin's output when it resumes, so it needs a copy for the error message.
 		const stderr = borrowTerminal === null && isatty(2) ? 'inherit' : writeStderr;
 		const login = async (): Promise<Result<Credential>> => {
-			const credential = await fetchExecCredential(access, plugin, {environment, signal, terminal: {stdinIsTerminal: isatty(0), stderr}});
+			const credential = await fetchExecCredential(access, plugin, {
+				environment,
+				signal,
+				terminal: {stdinIsTerminal: isatty(0), stderr},
+			});
 			if (borrowTerminal !== null && isatty(0) && !credential.ok && credential.problem.code === 'unauthorized') {
 				await waitForEnter(signal);
 			}
@@ -168,7 +190,11 @@ const createExecCredentialSource = (access: ClusterAccess, plugin: ExecPlugin, {
 	return {
 		...source,
 		renewIfExpiring() {
-			if (lastLogin?.result.ok === true && Date.now() - lastLogin.time > recentLoginMs && (lastLogin.result.value.expires ?? Infinity) - Date.now() < credentialRenewalWindowMs) {
+			if (
+				lastLogin?.result.ok === true &&
+				Date.now() - lastLogin.time > recentLoginMs &&
+				(lastLogin.result.value.expires ?? Infinity) - Date.now() < credentialRenewalWindowMs
+			) {
 				source.renew();
 			}
 		},
@@ -180,7 +206,10 @@ const createExecCredentialSource = (access: ClusterAccess, plugin: ExecPlugin, {
  *
  * A token, password or client certificate takes precedence over an exec plugin (`UpdateTransportConfig` in client-go).
  */
-export const createCredentialSource = (access: ClusterAccess, options: ConnectOptions): Result<CredentialSource | null> => {
+export const createCredentialSource = (
+	access: ClusterAccess,
+	options: ConnectOptions,
+): Result<CredentialSource | null> => {
 	const {user, server} = access;
 	if (server.startsWith('http:')) {
 		return ok(null);
@@ -204,10 +233,18 @@ export const createCredentialSource = (access: ClusterAccess, options: ConnectOp
 	}
 
 	return authProvider.name === 'oidc'
-		? ok(createCachedCredentialSource(async signal => fetchOidcCredential(access.username ?? '', authProvider, {environment: options.environment, signal})))
+		? ok(
+				createCachedCredentialSource(async signal =>
+					fetchOidcCredential(access.username ?? '', authProvider, {
+						environment: options.environment,
+						signal,
+					}),
+				),
+			)
 		: fail(
-			'kubeconfig-invalid',
-			`User ${access.username ?? ''} uses the auth-provider "${authProvider.name}", which kubectl and Helm no longer support (removed in Kubernetes 1.26).`,
-			'Get a new kubeconfig from your provider that uses a credential plugin (kubelogin, gke-gcloud-auth-plugin).',
-		);
+				'kubeconfig-invalid',
+				`User ${access.username ?? ''} uses the auth-provider "${authProvider.name}", which kubectl ` +
+					'and Helm no longer support (removed in Kubernetes 1.26).',
+				'Get a new kubeconfig from your provider that uses a credential plugin (kubelogin, gke-gcloud-auth-plugin).',
+			);
 };

@@ -12,7 +12,7 @@ export type Credential = {
 
 type Fields = Readonly<Record<string, unknown>>;
 
-const toNonEmptyString = (value: unknown): string | null => typeof value === 'string' && value !== '' ? value : null;
+const toNonEmptyString = (value: unknown): string | null => (typeof value === 'string' && value !== '' ? value : null);
 
 /**
  * Parses the `ExecCredential` that a credential plugin printed.
@@ -43,7 +43,10 @@ export const parseExecCredential = (output: string, apiVersion: string): Result<
 	}
 
 	if (execCredential['apiVersion'] !== apiVersion) {
-		return fail('unauthorized', `it returned apiVersion ${String(execCredential['apiVersion'])}, but the kubeconfig specifies ${apiVersion}`);
+		return fail(
+			'unauthorized',
+			`it returned apiVersion ${String(execCredential['apiVersion'])}, but the kubeconfig specifies ${apiVersion}`,
+		);
 	}
 
 	const status = (execCredential['status'] ?? {}) as Fields;
@@ -59,5 +62,9 @@ export const parseExecCredential = (output: string, apiVersion: string): Result<
 	}
 
 	const expires = Date.parse(toNonEmptyString(status['expirationTimestamp']) ?? '');
-	return ok({token, certificate: cert === null || key === null ? null : {cert, key}, expires: Number.isNaN(expires) ? null : expires});
+	return ok({
+		token,
+		certificate: cert === null || key === null ? null : {cert, key},
+		expires: Number.isNaN(expires) ? null : expires,
+	});
 };

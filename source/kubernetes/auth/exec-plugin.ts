@@ -11,7 +11,13 @@ import {parseExecCredential, type Credential} from './exec-credential.ts';
 
 /** How a credential plugin's process ended. `stderr` is empty when it went straight to the terminal. */
 type PluginRunResult =
-	| {readonly end: 'exited'; readonly code: number | null; readonly signal: string | null; readonly stdout: string; readonly stderr: string}
+	| {
+			readonly end: 'exited';
+			readonly code: number | null;
+			readonly signal: string | null;
+			readonly stdout: string;
+			readonly stderr: string;
+	  }
 	| {readonly end: 'not-started'; readonly error: unknown}
 	| {readonly end: 'too-much-output'}
 	| {readonly end: 'aborted'};
@@ -39,8 +45,18 @@ const killGracePeriodMs = 1000;
 /** How long output is still read after the plugin exits, when a background child keeps the pipes open. */
 const outputDrainMs = 100;
 
-/** Runs a credential plugin in our process group, so that it can open the terminal. There is no time limit: it may be waiting for the user. */
-const runCredentialPlugin = async ({command, args, environment, interactive, terminal, signal}: PluginRunOptions): Promise<PluginRunResult> => {
+/**
+ * Runs a credential plugin in our process group, so that it can open the terminal. There is no time limit: it may be
+ * waiting for the user.
+ */
+const runCredentialPlugin = async ({
+	command,
+	args,
+	environment,
+	interactive,
+	terminal,
+	signal,
+}: PluginRunOptions): Promise<PluginRunResult> => {
 	const {execa} = await import('execa');
 	if (signal.aborted) {
 		return {end: 'aborted'};
@@ -86,7 +102,9 @@ const runCredentialPlugin = async ({command, args, environment, interactive, ter
 	child.once('exit', async (code, exitSignal) => {
 		await Promise.race([subprocess, delay(outputDrainMs, undefined, {ref: false})]);
 		await nextTurn();
-		outcome.resolve(exitSignal === 'SIGINT' ? {end: 'aborted'} : {end: 'exited', code, signal: exitSignal, stdout, stderr});
+		outcome.resolve(
+			exitSignal === 'SIGINT' ? {end: 'aborted'} : {end: 'exited', code, signal: exitSignal, stdout, stderr},
+		);
 	});
 	signal.addEventListener('abort', abort);
 	// Ctrl-C at a prompt cancels the login, not the whole UI.
@@ -105,46 +123,63 @@ const runCredentialPlugin = async ({command, args, environment, interactive, ter
 	}
 };
 
-const supportedExecApiVersions: ReadonlySet<string> = new Set(['client.authentication.k8s.io/v1', 'client.authentication.k8s.io/v1beta1']);
+const supportedExecApiVersions: ReadonlySet<string> = new Set([
+	'client.authentication.k8s.io/v1',
+	'client.authentication.k8s.io/v1beta1',
+]);
 
-const readClusterCaData = (cluster: KubeconfigCluster): string | null => cluster.caData ?? (cluster.caFile === null ? null : Buffer.from(readFileSync(cluster.caFile)).toString('base64'));
+const readClusterCaData = (cluster: KubeconfigCluster): string | null =>
+	cluster.caData ?? (cluster.caFile === null ? null : Buffer.from(readFileSync(cluster.caFile)).toString('base64'));
 
 /**
  * Builds `KUBERNETES_EXEC_INFO`, with cluster details if `provideClusterInfo` is set. The keys follow `ExecCredential`
  * in client-go 0.37.2.
  */
-const buildExecInfo = (apiVersion: string, plugin: ExecPlugin, {server, cluster}: ClusterAccess, interactive: boolean): string => {
+const buildExecInfo = (
+	apiVersion: string,
+	plugin: ExecPlugin,
+	{server, cluster}: ClusterAccess,
+	interactive: boolean,
+): string => {
 	const caData = plugin.provideClusterInfo ? readClusterCaData(cluster) : null;
 	return JSON.stringify({
 		kind: 'ExecCredential',
 		apiVersion,
 		spec: {
-			...plugin.provideClusterInfo && {
+			...(plugin.provideClusterInfo && {
 				cluster: {
 					server,
-					...cluster.tlsServerName !== null && {'tls-server-name': cluster.tlsServerName},
-					...cluster.insecure && {'insecure-skip-tls-verify': true},
-					...caData !== null && {'certificate-authority-data': caData},
-					...cluster.proxyUrl !== null && {'proxy-url': cluster.proxyUrl},
-					...cluster.disableCompression && {'disable-compression': true},
-					...cluster.execConfig !== null && {config: cluster.execConfig},
+					...(cluster.tlsServerName !== null && {'tls-server-name': cluster.tlsServerName}),
+					...(cluster.insecure && {'insecure-skip-tls-verify': true}),
+					...(caData !== null && {'certificate-authority-data': caData}),
+					...(cluster.proxyUrl !== null && {'proxy-url': cluster.proxyUrl}),
+					...(cluster.disableCompression && {'disable-compression': true}),
+					...(cluster.execConfig !== null && {config: cluster.execConfig}),
 				},
-			},
+			}),
 			interactive,
 		},
 	});
 };
 
-const pluginSignInHint = 'Follow the plugin\'s instructions to sign in, then try again.';
+const pluginSignInHint = "Follow the plugin's instructions to sign in, then try again.";
 
-const createPluginError = (run: Exclude<PluginRunResult, {readonly end: 'exited'; readonly code: 0}>, command: string, plugin: ExecPlugin): ReturnType<typeof fail> => {
+const createPluginError = (
+	run: Exclude<PluginRunResult, {readonly end: 'exited'; readonly code: 0}>,
+	command: string,
+	plugin: ExecPlugin,
+): ReturnType<typeof fail> => {
 	switch (run.end) {
 		case 'aborted': {
 			return fail('interrupted', `The credential plugin ${command} was interrupted.`);
 		}
 
 		case 'too-much-output': {
-			return fail('unauthorized', `The credential plugin ${command} printed more than 4 MiB and was stopped.`, 'Check the exec command in the kubeconfig.');
+			return fail(
+				'unauthorized',
+				`The credential plugin ${command} printed more than 4 MiB and was stopped.`,
+				'Check the exec command in the kubeconfig.',
+			);
 		}
 
 		case 'not-started': {
@@ -157,7 +192,12 @@ const createPluginError = (run: Exclude<PluginRunResult, {readonly end: 'exited'
 
 		case 'exited': {
 			const stderr = run.stderr.trim();
-			return fail('unauthorized', `The credential plugin ${command} failed (${run.code === null ? `terminated by ${run.signal}` : `exit code ${run.code}`})${stderr === '' ? '.' : `: ${stderr}`}`, pluginSignInHint);
+			return fail(
+				'unauthorized',
+				`The credential plugin ${command} failed ` +
+					`(${run.code === null ? `terminated by ${run.signal}` : `exit code ${run.code}`})${stderr === '' ? '.' : `: ${stderr}`}`,
+				pluginSignInHint,
+			);
 		}
 	}
 };
@@ -171,27 +211,44 @@ const createPluginError = (run: Exclude<PluginRunResult, {readonly end: 'exited'
  * Errors: `kubeconfig-invalid` (missing program, unsupported version, or no terminal when one is required),
  * `unauthorized` (the plugin failed or returned no credential), `interrupted`.
  */
-export const fetchExecCredential = async (access: ClusterAccess, plugin: ExecPlugin, {environment, terminal, signal}: {
-	readonly environment: Readonly<Record<string, string | undefined>>;
-	readonly terminal: PluginTerminal;
-	readonly signal: AbortSignal;
-}): Promise<Result<Credential>> => {
+export const fetchExecCredential = async (
+	access: ClusterAccess,
+	plugin: ExecPlugin,
+	{
+		environment,
+		terminal,
+		signal,
+	}: {
+		readonly environment: Readonly<Record<string, string | undefined>>;
+		readonly terminal: PluginTerminal;
+		readonly signal: AbortSignal;
+	},
+): Promise<Result<Credential>> => {
 	const {apiVersion, command} = plugin;
 	if (command === null) {
-		return fail('kubeconfig-invalid', `The credential plugin of user ${access.username ?? ''} has no command.`, 'Correct the kubeconfig.');
+		return fail(
+			'kubeconfig-invalid',
+			`The credential plugin of user ${access.username ?? ''} has no command.`,
+			'Correct the kubeconfig.',
+		);
 	}
 
 	if (apiVersion === null || !supportedExecApiVersions.has(apiVersion)) {
 		return fail(
 			'kubeconfig-invalid',
-			`The credential plugin ${command} is configured with ${apiVersion === null ? 'no apiVersion' : `apiVersion ${apiVersion}`}, which kubectl also rejects.`,
+			`The credential plugin ${command} is configured with ` +
+				`${apiVersion === null ? 'no apiVersion' : `apiVersion ${apiVersion}`}, which kubectl also rejects.`,
 			'Get a new kubeconfig that uses client.authentication.k8s.io/v1 or v1beta1.',
 		);
 	}
 
 	const mode = plugin.interactiveMode ?? 'IfAvailable';
 	if (!['Never', 'IfAvailable', 'Always'].includes(mode)) {
-		return fail('kubeconfig-invalid', `The credential plugin ${command} has an invalid interactiveMode "${mode}".`, 'Set it to Never, IfAvailable or Always.');
+		return fail(
+			'kubeconfig-invalid',
+			`The credential plugin ${command} has an invalid interactiveMode "${mode}".`,
+			'Set it to Never, IfAvailable or Always.',
+		);
 	}
 
 	const interactive = mode !== 'Never' && terminal.stdinIsTerminal;
@@ -207,13 +264,21 @@ export const fetchExecCredential = async (access: ClusterAccess, plugin: ExecPlu
 	try {
 		info = buildExecInfo(apiVersion, plugin, access, interactive);
 	} catch (error) {
-		return fail('kubeconfig-invalid', `Cannot read the certificate authority ${access.cluster.caFile}: ${describeFileError(error)}.`, 'Correct the kubeconfig.');
+		return fail(
+			'kubeconfig-invalid',
+			`Cannot read the certificate authority ${access.cluster.caFile}: ${describeFileError(error)}.`,
+			'Correct the kubeconfig.',
+		);
 	}
 
 	const run = await runCredentialPlugin({
 		command,
 		args: plugin.args,
-		environment: {...environment, ...Object.fromEntries(plugin.env.map(({name, value}) => [name, value])), KUBERNETES_EXEC_INFO: info},
+		environment: {
+			...environment,
+			...Object.fromEntries(plugin.env.map(({name, value}) => [name, value])),
+			KUBERNETES_EXEC_INFO: info,
+		},
 		interactive,
 		terminal,
 		signal,
@@ -223,5 +288,11 @@ export const fetchExecCredential = async (access: ClusterAccess, plugin: ExecPlu
 	}
 
 	const credential = parseExecCredential(run.stdout, apiVersion);
-	return credential.ok ? credential : fail('unauthorized', `The credential plugin ${command} returned no credential: ${credential.problem.message}.`, pluginSignInHint);
+	return credential.ok
+		? credential
+		: fail(
+				'unauthorized',
+				`The credential plugin ${command} returned no credential: ${credential.problem.message}.`,
+				pluginSignInHint,
+			);
 };

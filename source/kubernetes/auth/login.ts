@@ -12,14 +12,21 @@ export type LoginState = {readonly access: ClusterAccess; readonly source: Crede
 export type Login = {
 	/** A new object after each renewal. */
 	readonly current: () => LoginState;
-	/** Takes renewed credentials from the kubeconfig. Fails, and changes nothing, if the context is gone or points to another cluster. */
+	/**
+	 * Takes renewed credentials from the kubeconfig. Fails, and changes nothing, if the context is gone or points to
+	 * another cluster.
+	 */
 	readonly reload: () => Result<null>;
-	/** Whether a request that was rejected under `rejected` is worth repeating. Requests that fail together share one renewal. */
+	/**
+	 * Whether a request that was rejected under `rejected` is worth repeating. Requests that fail together share one
+	 * renewal.
+	 */
 	readonly renew: (rejected: LoginState) => boolean;
 };
 
 /** Base64 of a certificate or key that a kubeconfig holds inline or names by path. Throws if the file is unreadable. */
-export const readPem = (data: string | null, file: string | null): string | null => data ?? (file === null ? null : readFileSync(file, 'base64'));
+export const readPem = (data: string | null, file: string | null): string | null =>
+	data ?? (file === null ? null : readFileSync(file, 'base64'));
 
 /** Reads the CA file now, so that replacing it later cannot make us trust another cluster at the same address. */
 export const embedCertificateAuthority = (access: ClusterAccess): Result<ClusterAccess> => {
@@ -27,7 +34,11 @@ export const embedCertificateAuthority = (access: ClusterAccess): Result<Cluster
 	try {
 		return ok({...access, cluster: {...cluster, caFile: null, caData: readPem(cluster.caData, cluster.caFile)}});
 	} catch (error) {
-		return fail('kubeconfig-invalid', `Cannot read ${cluster.caFile}, referenced by the kubeconfig: ${describeFileError(error)}.`, 'Correct the kubeconfig, or sign in again.');
+		return fail(
+			'kubeconfig-invalid',
+			`Cannot read ${cluster.caFile}, referenced by the kubeconfig: ${describeFileError(error)}.`,
+			'Correct the kubeconfig, or sign in again.',
+		);
 	}
 };
 
@@ -36,7 +47,9 @@ const describeClusterChange = (before: ClusterAccess, after: ClusterAccess): str
 		return `now points to ${after.server}, but this session is connected to ${before.server}`;
 	}
 
-	return (['caData', 'insecure', 'tlsServerName', 'proxyUrl'] as const).every(key => before.cluster[key] === after.cluster[key])
+	return (['caData', 'insecure', 'tlsServerName', 'proxyUrl'] as const).every(
+		key => before.cluster[key] === after.cluster[key],
+	)
 		? null
 		: `now has different TLS or proxy settings for ${after.server}, so it may be another cluster`;
 };
@@ -57,7 +70,11 @@ export const createLogin = (options: ConnectOptions): Result<Login> => {
 
 		const change = describeClusterChange(state.access, latest.value);
 		if (change !== null) {
-			return fail('moved', `The kubeconfig has changed: the context ${change}.`, 'Restore the kubeconfig, or restart helm-triage to work on the other cluster.');
+			return fail(
+				'moved',
+				`The kubeconfig has changed: the context ${change}.`,
+				'Restore the kubeconfig, or restart helm-triage to work on the other cluster.',
+			);
 		}
 
 		const user = {...latest.value.user, impersonate: state.access.user.impersonate};

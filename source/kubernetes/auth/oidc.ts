@@ -9,7 +9,10 @@ import {readKubeconfigText} from '../kubeconfig/load.ts';
 import {parseKubeconfig, type AuthProvider} from '../kubeconfig/parse.ts';
 import type {Credential} from './exec-credential.ts';
 
-type OidcRequestContext = {readonly environment: Readonly<Record<string, string | undefined>>; readonly signal: AbortSignal};
+type OidcRequestContext = {
+	readonly environment: Readonly<Record<string, string | undefined>>;
+	readonly signal: AbortSignal;
+};
 type OidcConfig = Readonly<Record<string, string>>;
 
 /** `refreshToken` is null if the issuer did not rotate it. */
@@ -22,10 +25,19 @@ type IssuerResponse = HttpResult & {readonly ok: true};
 type TokenRequest = {readonly form: URLSearchParams; readonly authorization: string | null};
 
 /** Sends one request to the issuer, using the proxy from the environment and the issuer CA from the kubeconfig. */
-const sendIssuerRequest = async (address: string, tokenRequest: TokenRequest | null, ca: Buffer | null, {environment, signal}: OidcRequestContext): Promise<Result<IssuerResponse>> => {
+const sendIssuerRequest = async (
+	address: string,
+	tokenRequest: TokenRequest | null,
+	ca: Buffer | null,
+	{environment, signal}: OidcRequestContext,
+): Promise<Result<IssuerResponse>> => {
 	const url = URL.parse(address);
 	if (url === null || !['https:', 'http:'].includes(url.protocol)) {
-		return fail('kubeconfig-invalid', `"${address}" is not a valid OIDC issuer URL.`, 'Correct idp-issuer-url in the kubeconfig.');
+		return fail(
+			'kubeconfig-invalid',
+			`"${address}" is not a valid OIDC issuer URL.`,
+			'Correct idp-issuer-url in the kubeconfig.',
+		);
 	}
 
 	const proxy = chooseProxy(url.origin, null, environment);
@@ -40,8 +52,8 @@ const sendIssuerRequest = async (address: string, tokenRequest: TokenRequest | n
 		path: `${url.pathname}${url.search}`,
 		headers: {
 			accept: 'application/json',
-			...tokenRequest !== null && {'content-type': 'application/x-www-form-urlencoded'},
-			...(tokenRequest?.authorization ?? null) !== null && {authorization: tokenRequest!.authorization!},
+			...(tokenRequest !== null && {'content-type': 'application/x-www-form-urlencoded'}),
+			...((tokenRequest?.authorization ?? null) !== null && {authorization: tokenRequest!.authorization!}),
 		},
 		options: ca === null ? {} : {ca, allowPartialTrustChain: true},
 		body: tokenRequest === null ? null : tokenRequest.form.toString(),
@@ -55,7 +67,15 @@ const sendIssuerRequest = async (address: string, tokenRequest: TokenRequest | n
 	}
 
 	const problem = createRequestError(httpResult, {server: url.origin, proxy: null, idle: oidcIdleTimeoutMs});
-	return {ok: false, problem: {...problem, message: problem.message.replace('the cluster at', 'the OIDC issuer at').replace('The cluster at', 'The OIDC issuer at')}};
+	return {
+		ok: false,
+		problem: {
+			...problem,
+			message: problem.message
+				.replace('the cluster at', 'the OIDC issuer at')
+				.replace('The cluster at', 'The OIDC issuer at'),
+		},
+	};
 };
 
 const readIssuerCa = (config: OidcConfig): Result<Buffer | null> => {
@@ -68,7 +88,11 @@ const readIssuerCa = (config: OidcConfig): Result<Buffer | null> => {
 	try {
 		return ok(file === '' ? null : readFileSync(file));
 	} catch (error) {
-		return fail('kubeconfig-invalid', `Cannot read the issuer's certificate authority ${file}: ${describeFileError(error)}.`, 'Correct the kubeconfig.');
+		return fail(
+			'kubeconfig-invalid',
+			`Cannot read the issuer's certificate authority ${file}: ${describeFileError(error)}.`,
+			'Correct the kubeconfig.',
+		);
 	}
 };
 
@@ -88,9 +112,14 @@ const buildTokenRequests = (config: OidcConfig): readonly TokenRequest[] => {
 	const id = config['client-id'] ?? '';
 	const secret = config['client-secret'] ?? '';
 	const grant = {grant_type: 'refresh_token', refresh_token: config['refresh-token']!};
-	const formRequest: TokenRequest = {form: new URLSearchParams({...grant, client_id: id, ...secret !== '' && {client_secret: secret}}), authorization: null};
+	const formRequest: TokenRequest = {
+		form: new URLSearchParams({...grant, client_id: id, ...(secret !== '' && {client_secret: secret})}),
+		authorization: null,
+	};
 	const basic = Buffer.from(`${encodeURIComponent(id)}:${encodeURIComponent(secret)}`).toString('base64');
-	return secret === '' ? [formRequest] : [{form: new URLSearchParams(grant), authorization: `Basic ${basic}`}, formRequest];
+	return secret === ''
+		? [formRequest]
+		: [{form: new URLSearchParams(grant), authorization: `Basic ${basic}`}, formRequest];
 };
 
 /**
@@ -113,7 +142,10 @@ const refreshTokens = async (config: OidcConfig, context: OidcRequestContext): P
 
 	const endpoint = parseIssuerResponse(discovered.value)['token_endpoint'];
 	if (typeof endpoint !== 'string') {
-		return fail('unauthorized', `the issuer ${issuer} did not provide a token endpoint (status ${discovered.value.status})`);
+		return fail(
+			'unauthorized',
+			`the issuer ${issuer} did not provide a token endpoint (status ${discovered.value.status})`,
+		);
 	}
 
 	let rejectionReason = '';
@@ -127,7 +159,10 @@ const refreshTokens = async (config: OidcConfig, context: OidcRequestContext): P
 		if (response.value.status === 200) {
 			const {id_token: idToken, refresh_token: refreshToken} = tokens;
 			return typeof idToken === 'string'
-				? ok({idToken, refreshToken: typeof refreshToken === 'string' && refreshToken !== '' ? refreshToken : null})
+				? ok({
+						idToken,
+						refreshToken: typeof refreshToken === 'string' && refreshToken !== '' ? refreshToken : null,
+					})
 				: fail('unauthorized', `the issuer ${issuer} returned no id-token`);
 		}
 
@@ -143,9 +178,10 @@ const isSafeUnquotedToken = (token: string): boolean => /^[\w+\-.\/=~]+$/iv.test
 /** The bytes of an ASCII token inside a UTF-16 file of either byte order. */
 const asUtf16 = (token: string): string => [...token].join('\0');
 
-const replaceToken = (text: string, before: string | undefined, after: string | null): string => (before ?? '') === '' || after === null || !isSafeUnquotedToken(after)
-	? text
-	: text.split(before!).join(after).split(asUtf16(before!)).join(asUtf16(after));
+const replaceToken = (text: string, before: string | undefined, after: string | null): string =>
+	(before ?? '') === '' || after === null || !isSafeUnquotedToken(after)
+		? text
+		: text.split(before!).join(after).split(asUtf16(before!)).join(asUtf16(after));
 
 /**
  * Replaces the old tokens in a kubeconfig and leaves the rest of the file untouched.
@@ -153,7 +189,11 @@ const replaceToken = (text: string, before: string | undefined, after: string | 
  * Takes `FILE.lock`, as kubectl does. If another process has the lock, the tokens are kept only in memory: waiting
  * would delay the user, and that process is refreshing them too.
  */
-export const saveOidcTokens = (file: string, stored: Readonly<Record<string, string>>, {idToken, refreshToken}: RenewedTokens): void => {
+export const saveOidcTokens = (
+	file: string,
+	stored: Readonly<Record<string, string>>,
+	{idToken, refreshToken}: RenewedTokens,
+): void => {
 	let lock: number;
 	try {
 		lock = openSync(`${file}.lock`, 'wx', 0o600);
@@ -163,7 +203,11 @@ export const saveOidcTokens = (file: string, stored: Readonly<Record<string, str
 
 	try {
 		const text = readFileSync(file, 'latin1');
-		const renewed = replaceToken(replaceToken(text, stored['id-token'], idToken), stored['refresh-token'], refreshToken);
+		const renewed = replaceToken(
+			replaceToken(text, stored['id-token'], idToken),
+			stored['refresh-token'],
+			refreshToken,
+		);
 		if (renewed !== text) {
 			writeFileSync(file, renewed, {encoding: 'latin1', mode: 0o600});
 		}
@@ -181,7 +225,9 @@ const tokenExpiryMarginMs = 10_000;
 /** Returns the expiry in milliseconds since the epoch, or null if the token is not a JWT with an `exp` claim. */
 const parseJwtExpiry = (token: string): number | null => {
 	try {
-		const {exp} = JSON.parse(Buffer.from(token.split('.')[1] ?? '', 'base64url').toString('utf8')) as {readonly exp?: unknown};
+		const {exp} = JSON.parse(Buffer.from(token.split('.')[1] ?? '', 'base64url').toString('utf8')) as {
+			readonly exp?: unknown;
+		};
 		return typeof exp === 'number' ? exp * 1000 : null;
 	} catch {
 		return null;
@@ -194,7 +240,9 @@ export const reloadOidcConfig = (username: string, {config, file}: AuthProvider)
 		const parsed = file === null ? null : parseKubeconfig(readKubeconfigText(file));
 		const stored = parsed?.ok === true ? parsed.value.users.get(username)?.authProvider?.config : undefined;
 		// A replaced kubeconfig may use the same user name for another cluster's tokens.
-		return stored !== undefined && ['idp-issuer-url', 'client-id'].every(key => stored[key] === config[key]) ? stored : config;
+		return stored !== undefined && ['idp-issuer-url', 'client-id'].every(key => stored[key] === config[key])
+			? stored
+			: config;
 	} catch {
 		return config;
 	}
@@ -202,10 +250,15 @@ export const reloadOidcConfig = (username: string, {config, file}: AuthProvider)
 
 const toUnexpiredCredential = (token: string): Credential | null => {
 	const expiry = parseJwtExpiry(token);
-	return expiry !== null && expiry - tokenExpiryMarginMs > Date.now() ? {token, certificate: null, expires: expiry - tokenExpiryMarginMs} : null;
+	return expiry !== null && expiry - tokenExpiryMarginMs > Date.now()
+		? {token, certificate: null, expires: expiry - tokenExpiryMarginMs}
+		: null;
 };
 
-type OidcLoginContext = {readonly environment: Readonly<Record<string, string | undefined>>; readonly signal: AbortSignal};
+type OidcLoginContext = {
+	readonly environment: Readonly<Record<string, string | undefined>>;
+	readonly signal: AbortSignal;
+};
 
 /**
  * Returns an OpenID Connect user's id-token, refreshing it if it has expired.
@@ -215,7 +268,11 @@ type OidcLoginContext = {readonly environment: Readonly<Record<string, string | 
  *
  * Errors: `unauthorized`, `unreachable`, `timed-out`, `interrupted`, `kubeconfig-invalid`.
  */
-export const fetchOidcCredential = async (username: string, provider: AuthProvider, context: OidcLoginContext): Promise<Result<Credential>> => {
+export const fetchOidcCredential = async (
+	username: string,
+	provider: AuthProvider,
+	context: OidcLoginContext,
+): Promise<Result<Credential>> => {
 	const stored = reloadOidcConfig(username, provider);
 	const credential = toUnexpiredCredential(stored['id-token'] ?? '');
 	if (credential !== null) {
@@ -224,7 +281,11 @@ export const fetchOidcCredential = async (username: string, provider: AuthProvid
 
 	const signInHint = 'Sign in again, or get a new kubeconfig.';
 	if ((stored['refresh-token'] ?? '') === '') {
-		return fail('unauthorized', `The OIDC token for user ${username} has expired, and the kubeconfig has no refresh-token to renew it.`, signInHint);
+		return fail(
+			'unauthorized',
+			`The OIDC token for user ${username} has expired, and the kubeconfig has no refresh-token to renew it.`,
+			signInHint,
+		);
 	}
 
 	if (provider.file !== null) {
@@ -233,7 +294,9 @@ export const fetchOidcCredential = async (username: string, provider: AuthProvid
 		} catch (error) {
 			return fail(
 				'unauthorized',
-				`The OIDC token for user ${username} has expired. It was not refreshed because new tokens cannot be saved to ${provider.file}: ${describeFileError(error)}.`,
+				`The OIDC token for user ${username} has expired. ` +
+					`It was not refreshed because new tokens cannot be saved to ${provider.file}: ` +
+					`${describeFileError(error)}.`,
 				'Make the kubeconfig writable, or sign in again.',
 			);
 		}
@@ -241,7 +304,13 @@ export const fetchOidcCredential = async (username: string, provider: AuthProvid
 
 	const tokens = await refreshTokens(stored, context);
 	if (!tokens.ok) {
-		return tokens.problem.code === 'unauthorized' ? fail('unauthorized', `Cannot refresh the OIDC token for user ${username}: ${tokens.problem.message}.`, signInHint) : tokens;
+		return tokens.problem.code === 'unauthorized'
+			? fail(
+					'unauthorized',
+					`Cannot refresh the OIDC token for user ${username}: ${tokens.problem.message}.`,
+					signInHint,
+				)
+			: tokens;
 	}
 
 	if (provider.file !== null) {

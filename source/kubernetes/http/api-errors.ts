@@ -15,13 +15,18 @@ export const checkDeleteResponse = (response: ApiResponse, server: string): AppE
 
 	return isApiObject(parsed.value) && getStringField(parsed.value, 'kind') !== null
 		? null
-		: fail('server-error', `The server at ${server} returned an unexpected response to a delete request.`, 'Check the server address in the kubeconfig.').problem;
+		: fail(
+				'server-error',
+				`The server at ${server} returned an unexpected response to a delete request.`,
+				'Check the server address in the kubeconfig.',
+			).problem;
 };
 
 type WriteFailure = ReturnType<typeof fail>;
 
 /** After these errors, the server may or may not have applied the write. */
-export const isWriteOutcomeUnknown = ({code}: AppError): boolean => ['unreachable', 'timed-out', 'server-error', 'interrupted'].includes(code);
+export const isWriteOutcomeUnknown = ({code}: AppError): boolean =>
+	['unreachable', 'timed-out', 'server-error', 'interrupted'].includes(code);
 
 /** Describes the target of a write and how to reread it. Rereading returns null if the resource does not exist. */
 export type WriteVerifier<State> = {
@@ -41,15 +46,30 @@ export type WriteVerifier<State> = {
  * `evaluate` returns the outcome if it recognizes the current state, or null. On null, this fails with the original
  * error if the resource is unchanged, and with `moved` otherwise.
  */
-export const resolveWriteOutcome = async <State, T>({label, readAgain, isAsRead, moved, unknown}: WriteVerifier<State>, writeError: AppError, evaluate: (current: State | null) => Result<T> | null): Promise<Result<T>> => {
+export const resolveWriteOutcome = async <State, T>(
+	{label, readAgain, isAsRead, moved, unknown}: WriteVerifier<State>,
+	writeError: AppError,
+	evaluate: (current: State | null) => Result<T> | null,
+): Promise<Result<T>> => {
 	const current = await readAgain();
 	if (!current.ok) {
-		return fail(writeError.code, `${writeError.message} Cannot determine whether ${label} was written: ${current.problem.message}`, `${unknown} The previous state is in the backup.`);
+		return fail(
+			writeError.code,
+			`${writeError.message} Cannot determine whether ${label} was written: ${current.problem.message}`,
+			`${unknown} The previous state is in the backup.`,
+		);
 	}
 
-	return evaluate(current.value) ?? (current.value !== null && isAsRead(current.value)
-		? fail(writeError.code, `${writeError.message} ${label} is unchanged, so nothing was written.`, writeError.hint)
-		: moved(current.value));
+	return (
+		evaluate(current.value) ??
+		(current.value !== null && isAsRead(current.value)
+			? fail(
+					writeError.code,
+					`${writeError.message} ${label} is unchanged, so nothing was written.`,
+					writeError.hint,
+				)
+			: moved(current.value))
+	);
 };
 
 /** Describes an API request for error messages. */
@@ -85,39 +105,63 @@ export const parseApiStatus = (text: string): ApiStatus => {
 	}
 };
 
-const describeRequestScope = ({namespace, name, verb}: ApiRequestInfo): string => namespace === null
-	? (verb === 'list' && name === null ? 'in all namespaces' : '')
-	: `in namespace ${namespace}`;
+const describeRequestScope = ({namespace, name, verb}: ApiRequestInfo): string =>
+	namespace === null ? (verb === 'list' && name === null ? 'in all namespaces' : '') : `in namespace ${namespace}`;
 
-const describeRequestTarget = (requestInfo: ApiRequestInfo): string => [requestInfo.title, requestInfo.name ?? '', describeRequestScope(requestInfo)].filter(part => part !== '').join(' ');
+const describeRequestTarget = (requestInfo: ApiRequestInfo): string =>
+	[requestInfo.title, requestInfo.name ?? '', describeRequestScope(requestInfo)]
+		.filter(part => part !== '')
+		.join(' ');
 
 /** An RBAC denial without a reason. Our own message already gives its user, verb, resource and namespace. */
-const plainRbacDenialPattern = /^\S+(?: "[^"]*")? is forbidden: User "[^"]*" cannot \w+ resource "[^"]*" in API group "[^"]*" (?:in the namespace "[^"]*"|at the cluster scope)$/v;
+const plainRbacDenialPattern =
+	/^\S+(?: "[^"]*")? is forbidden: User "[^"]*" cannot \w+ resource "[^"]*" in API group "[^"]*" (?:in the namespace "[^"]*"|at the cluster scope)$/v;
 
 const maxServerMessageLength = 1000;
 
 /** The message of a Status, or the plain text that an authenticating proxy sends in its place. */
 const extractServerMessage = ({text}: ApiResponse): string | null => {
 	const plain = text.trim();
-	return (parseApiStatus(text).message ?? (plain === '' || plain === '{}' || plain.startsWith('<') ? null : plain))?.slice(0, maxServerMessageLength) ?? null;
+	return (
+		(
+			parseApiStatus(text).message ?? (plain === '' || plain === '{}' || plain.startsWith('<') ? null : plain)
+		)?.slice(0, maxServerMessageLength) ?? null
+	);
 };
 
-const quoteServerMessage = (message: string | null): string => message === null ? '' : ` Server message: ${message}${message.endsWith('.') ? '' : '.'}`;
+const quoteServerMessage = (message: string | null): string =>
+	message === null ? '' : ` Server message: ${message}${message.endsWith('.') ? '' : '.'}`;
 
 const createForbiddenError = (requestInfo: ApiRequestInfo, message: string | null): AppError => {
 	// `secrets is forbidden: User "nobody" cannot list resource "secrets" in API group "" …` (seen on 1.37.2)
 	const user = /User "(?<user>[^"]*)"/v.exec(message ?? '')?.groups?.['user'] ?? null;
 	if (message !== null && !message.includes(` cannot ${requestInfo.verb} `)) {
 		// A proxy, an admission policy or a denied impersonation: granting this verb would not help.
-		return fail('forbidden', `Cannot ${requestInfo.verb} ${describeRequestTarget(requestInfo)}: access was denied.${quoteServerMessage(message)}`, 'Resolve what the server reports, or choose another context with --context.').problem;
+		return fail(
+			'forbidden',
+			`Cannot ${requestInfo.verb} ${describeRequestTarget(requestInfo)}: access was denied.${quoteServerMessage(message)}`,
+			'Resolve what the server reports, or choose another context with --context.',
+		).problem;
 	}
 
 	const subject = user === null ? 'your user' : `user "${user}"`;
-	const scope = requestInfo.namespace === null ? (requestInfo.verb === 'list' ? ' across the cluster' : '') : ' in that namespace';
+	const scope =
+		requestInfo.namespace === null
+			? requestInfo.verb === 'list'
+				? ' across the cluster'
+				: ''
+			: ' in that namespace';
 	const permission = `${requestInfo.verb} ${requestInfo.resource}${requestInfo.namespace === null ? '' : ` in ${requestInfo.namespace}`}`;
-	return fail('forbidden', `Cannot ${requestInfo.verb} ${describeRequestTarget(requestInfo)}: ${subject} lacks permission to ${requestInfo.verb} ${requestInfo.resource}${scope}.${plainRbacDenialPattern.test(message ?? '') ? '' : quoteServerMessage(message)}`, user === 'system:anonymous'
-		? 'The server did not recognize any credentials. Sign in, or check the context\'s user.'
-		: `Request RBAC permission to ${permission}, or choose another context with --context${requestInfo.namespace === null && requestInfo.verb === 'list' ? ', or one namespace with -n' : ''}.`).problem;
+	return fail(
+		'forbidden',
+		`Cannot ${requestInfo.verb} ${describeRequestTarget(requestInfo)}: ` +
+			`${subject} lacks permission to ${requestInfo.verb} ${requestInfo.resource}${scope}.` +
+			`${plainRbacDenialPattern.test(message ?? '') ? '' : quoteServerMessage(message)}`,
+		user === 'system:anonymous'
+			? "The server did not recognize any credentials. Sign in, or check the context's user."
+			: `Request RBAC permission to ${permission}, or choose another context with ` +
+					`--context${requestInfo.namespace === null && requestInfo.verb === 'list' ? ', or one namespace with -n' : ''}.`,
+	).problem;
 };
 
 /**
@@ -126,7 +170,11 @@ const createForbiddenError = (requestInfo: ApiRequestInfo, message: string | nul
  * 401 is `unauthorized`, 403 is `forbidden` with the missing permission, and 404 for a named resource is `not-found`.
  * Other statuses default to `server-error`.
  */
-export const checkResponseStatus = (response: ApiResponse, requestInfo: ApiRequestInfo, server: string): AppError | null => {
+export const checkResponseStatus = (
+	response: ApiResponse,
+	requestInfo: ApiRequestInfo,
+	server: string,
+): AppError | null => {
 	const {status} = response;
 	if (status >= 200 && status < 300) {
 		return null;
@@ -146,7 +194,11 @@ export const checkResponseStatus = (response: ApiResponse, requestInfo: ApiReque
 	}
 
 	if (status === 400 && response.text.includes('HTTP request to an HTTPS server')) {
-		return fail('unreachable', `The server at ${server} requires HTTPS, but its address uses http://.`, 'Change the server address in the kubeconfig to start with https://.').problem;
+		return fail(
+			'unreachable',
+			`The server at ${server} requires HTTPS, but its address uses http://.`,
+			'Change the server address in the kubeconfig to start with https://.',
+		).problem;
 	}
 
 	const detail = message === null ? '' : `: ${message}`;
@@ -154,7 +206,11 @@ export const checkResponseStatus = (response: ApiResponse, requestInfo: ApiReque
 	if (status === 404) {
 		return requestInfo.name !== null && requestInfo.verb !== 'list' && requestInfo.verb !== 'create'
 			? fail('not-found', `${describeRequestTarget(requestInfo)} was not found.`).problem
-			: fail('server-error', `The server at ${server} returned 404 for ${requestInfo.title}${detail}.`, 'Check the server address in the kubeconfig: a path prefix may be missing.').problem;
+			: fail(
+					'server-error',
+					`The server at ${server} returned 404 for ${requestInfo.title}${detail}.`,
+					'Check the server address in the kubeconfig: a path prefix may be missing.',
+				).problem;
 	}
 
 	if (status >= 300 && status < 400) {
@@ -167,7 +223,10 @@ export const checkResponseStatus = (response: ApiResponse, requestInfo: ApiReque
 
 	return fail(
 		'server-error',
-		`The cluster at ${server} could not ${requestInfo.verb} ${describeRequestTarget(requestInfo)} (status ${status})${detail}${detail.endsWith('.') ? '' : '.'}`,
-		status === 429 || status >= 500 ? 'Try again in a moment. If the error persists, check the health of the control plane.' : null,
+		`The cluster at ${server} could not ${requestInfo.verb} ${describeRequestTarget(requestInfo)} (status ` +
+			`${status})${detail}${detail.endsWith('.') ? '' : '.'}`,
+		status === 429 || status >= 500
+			? 'Try again in a moment. If the error persists, check the health of the control plane.'
+			: null,
 	).problem;
 };

@@ -33,22 +33,24 @@ const getReadRetryDelayMs = (outcome: HttpResult, attempt: number): number | nul
 		}
 
 		const isReset = ['ECONNRESET', 'EPIPE'].includes(getFileErrorCode(outcome.error) ?? '');
-		return outcome.reused ? 0 : (isReset ? resetDelayMs : null);
+		return outcome.reused ? 0 : isReset ? resetDelayMs : null;
 	}
 
 	const retryAfter = outcome.headers['retry-after'];
 	const seconds = retryAfter !== undefined && /^\d{1,6}$/v.test(retryAfter) ? Number(retryAfter) : null;
-	const isRetryable = seconds === null
-		? [429, 502, 503, 504].includes(outcome.status) && attempt <= maxRetriesWithoutRetryAfter
-		: outcome.status === 429 || outcome.status >= 500;
-	return isRetryable ? Math.min(seconds === null ? 250 * (2 ** (attempt - 1)) : seconds * 1000, maxRetryDelayMs) : null;
+	const isRetryable =
+		seconds === null
+			? [429, 502, 503, 504].includes(outcome.status) && attempt <= maxRetriesWithoutRetryAfter
+			: outcome.status === 429 || outcome.status >= 500;
+	return isRetryable ? Math.min(seconds === null ? 250 * 2 ** (attempt - 1) : seconds * 1000, maxRetryDelayMs) : null;
 };
 
 /**
  * Returns the delay before retrying a write, or null if it should not be retried. Only a 429 guarantees that the server
  * did not process it; other failures require rereading the resource.
  */
-const getWriteRetryDelayMs = (outcome: HttpResult, attempt: number): number | null => outcome.ok && outcome.status === 429 ? getReadRetryDelayMs(outcome, attempt) : null;
+const getWriteRetryDelayMs = (outcome: HttpResult, attempt: number): number | null =>
+	outcome.ok && outcome.status === 429 ? getReadRetryDelayMs(outcome, attempt) : null;
 
 /** The HTTP client for all requests to the API server. */
 export type Connection = {
@@ -63,12 +65,22 @@ export type Connection = {
 	 * Errors: `unreachable`, `timed-out`, `interrupted`, `server-error`, and `unauthorized` or `kubeconfig-invalid` for
 	 * unusable credentials.
 	 */
-	readonly get: (path: string, accept: string, signal: AbortSignal, onHeaders: (() => void) | null) => Promise<Result<ApiResponse>>;
+	readonly get: (
+		path: string,
+		accept: string,
+		signal: AbortSignal,
+		onHeaders: (() => void) | null,
+	) => Promise<Result<ApiResponse>>;
 	/**
 	 * Sends a server-side apply of the JSON in `text`, always with `dryRun=All`. It changes nothing, so retries and
 	 * errors are the same as for `get`.
 	 */
-	readonly dryRunApply: (path: string, query: Readonly<Record<string, string>>, text: string, signal: AbortSignal) => Promise<Result<ApiResponse>>;
+	readonly dryRunApply: (
+		path: string,
+		query: Readonly<Record<string, string>>,
+		text: string,
+		signal: AbortSignal,
+	) => Promise<Result<ApiResponse>>;
 	/**
 	 * Sends a write with a JSON body. It takes no abort signal because a sent write cannot be canceled.
 	 *
@@ -81,13 +93,21 @@ export type Connection = {
 	 * Submits a review of the current user's permissions or identity. The server does not store reviews. Errors are the
 	 * same as for `get`.
 	 */
-	readonly review: (kind: 'selfsubjectrulesreviews' | 'selfsubjectaccessreviews' | 'selfsubjectreviews', text: string, signal: AbortSignal) => Promise<Result<ApiResponse>>;
+	readonly review: (
+		kind: 'selfsubjectrulesreviews' | 'selfsubjectaccessreviews' | 'selfsubjectreviews',
+		text: string,
+		signal: AbortSignal,
+	) => Promise<Result<ApiResponse>>;
 	/** Closes all sockets. */
 	readonly close: () => void;
 };
 
 /** A write to one resource. `PATCH` bodies use JSON Patch. */
-export type ApiWriteRequest = {readonly method: 'POST' | 'PUT' | 'PATCH' | 'DELETE'; readonly path: string; readonly text: string};
+export type ApiWriteRequest = {
+	readonly method: 'POST' | 'PUT' | 'PATCH' | 'DELETE';
+	readonly path: string;
+	readonly text: string;
+};
 
 const sleepUnlessAborted = async (milliseconds: number, signal: AbortSignal): Promise<void> => {
 	try {
@@ -102,9 +122,11 @@ const uncancelableRequest = new AbortController();
 const applyPatchContentType = 'application/apply-patch+yaml';
 
 /** Server-side apply is only ever sent as a dry run, so it does not count as a write. */
-const isWriteRequest = ({method, body}: ApiRequest): boolean => method !== 'GET' && body?.type !== applyPatchContentType;
+const isWriteRequest = ({method, body}: ApiRequest): boolean =>
+	method !== 'GET' && body?.type !== applyPatchContentType;
 
-const redactProxyUrl = (proxy: URL | null): string | null => proxy === null ? null : `${proxy.protocol}//${proxy.host}`;
+const redactProxyUrl = (proxy: URL | null): string | null =>
+	proxy === null ? null : `${proxy.protocol}//${proxy.host}`;
 
 const toApiResponse = ({status, headers, body}: HttpResult & {readonly ok: true}): ApiResponse => {
 	const date = Date.parse(headers.date ?? '');
@@ -118,7 +140,10 @@ const toApiResponse = ({status, headers, body}: HttpResult & {readonly ok: true}
 
 const maxRedirects = 10;
 
-/** The path to repeat a redirected request at; null if it must not be followed. Credentials never leave the server's origin. */
+/**
+ * The path to repeat a redirected request at; null if it must not be followed. Credentials never leave the server's
+ * origin.
+ */
 const getRedirectPath = (httpResult: HttpResult, method: ApiRequest['method'], from: URL): string | null => {
 	if (!httpResult.ok || httpResult.headers.location === undefined) {
 		return null;
@@ -126,14 +151,19 @@ const getRedirectPath = (httpResult: HttpResult, method: ApiRequest['method'], f
 
 	const to = URL.parse(httpResult.headers.location, from.href);
 	// A redirect that dropped `dryRun=All` from the query would turn a dry run into a write.
-	const isSafe = method === 'GET' ? [301, 302, 303, 307, 308].includes(httpResult.status) : [307, 308].includes(httpResult.status) && to?.search === from.search;
+	const isSafe =
+		method === 'GET'
+			? [301, 302, 303, 307, 308].includes(httpResult.status)
+			: [307, 308].includes(httpResult.status) && to?.search === from.search;
 	return isSafe && to?.origin === from.origin ? `${to.pathname}${to.search}` : null;
 };
 
 /** A gateway rejects an expired client certificate during the TLS handshake, where the API server would answer 401. */
-const isCredentialRejected = (httpResult: HttpResult): boolean => httpResult.ok
-	? httpResult.status === 401
-	: httpResult.why === 'network' && /alert (?:bad certificate|certificate|unknown ca)/v.test(httpResult.error.message);
+const isCredentialRejected = (httpResult: HttpResult): boolean =>
+	httpResult.ok
+		? httpResult.status === 401
+		: httpResult.why === 'network' &&
+			/alert (?:bad certificate|certificate|unknown ca)/v.test(httpResult.error.message);
 
 /**
  * Creates the session's connection, with one `KubeConfig`, keep-alive agent and timeout. Sends no requests.
@@ -153,8 +183,16 @@ export const connect = (options: ConnectOptions): Result<Connection> => {
 	}
 
 	const server = new URL(access.server);
-	const destination: RequestDestination = {server: access.server, proxy: redactProxyUrl(proxy.value), idle: requestTimeout};
-	const sender = createRequestSender(options, createHttpTransport(server, proxy.value, requestTimeout, access.cluster.tlsServerName), proxy.value);
+	const destination: RequestDestination = {
+		server: access.server,
+		proxy: redactProxyUrl(proxy.value),
+		idle: requestTimeout,
+	};
+	const sender = createRequestSender(
+		options,
+		createHttpTransport(server, proxy.value, requestTimeout, access.cluster.tlsServerName),
+		proxy.value,
+	);
 	const sleep = options.sleep ?? sleepUnlessAborted;
 	const sendWithRetries = async (request: ApiRequest): Promise<Result<ApiResponse>> => {
 		let renewed = false;
@@ -168,7 +206,9 @@ export const connect = (options: ConnectOptions): Result<Connection> => {
 			}
 
 			const httpResult = sent.value;
-			const delay = isWriteRequest(request) ? getWriteRetryDelayMs(httpResult, attempt - redirects) : getReadRetryDelayMs(httpResult, attempt - redirects);
+			const delay = isWriteRequest(request)
+				? getWriteRetryDelayMs(httpResult, attempt - redirects)
+				: getReadRetryDelayMs(httpResult, attempt - redirects);
 			const redirect = getRedirectPath(httpResult, request.method, new URL(`${server.origin}${path}`));
 			if (redirect !== null && redirects < maxRedirects) {
 				path = redirect;
@@ -178,7 +218,9 @@ export const connect = (options: ConnectOptions): Result<Connection> => {
 			} else if (isCredentialRejected(httpResult) && !renewed && login.value.renew(state)) {
 				renewed = true;
 			} else if (!sender.trustMachine(httpResult)) {
-				return httpResult.ok ? ok(toApiResponse(httpResult)) : {ok: false, problem: createRequestError(httpResult, destination)};
+				return httpResult.ok
+					? ok(toApiResponse(httpResult))
+					: {ok: false, problem: createRequestError(httpResult, destination)};
 			}
 		}
 	};
@@ -186,38 +228,35 @@ export const connect = (options: ConnectOptions): Result<Connection> => {
 	return ok({
 		server: access.server,
 		login: login.value,
-		get: async (path, accept, signal, onHeaders) => sendWithRetries({
-			method: 'GET',
-			path,
-			accept,
-			body: null,
-			signal,
-			onHeaders,
-		}),
-		dryRunApply: async (path, query, text, signal) => sendWithRetries({
-			method: 'PATCH',
-			path: `${path}?${new URLSearchParams({...query, dryRun: 'All'}).toString()}`,
-			accept: 'application/json',
-			body: {type: applyPatchContentType, text},
-			signal,
-			onHeaders: null,
-		}),
-		write: async ({method, path, text}) => sendWithRetries({
-			method,
-			path,
-			accept: 'application/json',
-			body: {type: method === 'PATCH' ? 'application/json-patch+json' : 'application/json', text},
-			signal: uncancelableRequest.signal,
-			onHeaders: null,
-		}),
-		review: async (kind, text, signal) => sendWithRetries({
-			method: 'POST',
-			path: `/apis/${kind === 'selfsubjectreviews' ? 'authentication' : 'authorization'}.k8s.io/v1/${kind}`,
-			accept: 'application/json',
-			body: {type: 'application/json', text},
-			signal,
-			onHeaders: null,
-		}),
+		get: async (path, accept, signal, onHeaders) =>
+			sendWithRetries({method: 'GET', path, accept, body: null, signal, onHeaders}),
+		dryRunApply: async (path, query, text, signal) =>
+			sendWithRetries({
+				method: 'PATCH',
+				path: `${path}?${new URLSearchParams({...query, dryRun: 'All'}).toString()}`,
+				accept: 'application/json',
+				body: {type: applyPatchContentType, text},
+				signal,
+				onHeaders: null,
+			}),
+		write: async ({method, path, text}) =>
+			sendWithRetries({
+				method,
+				path,
+				accept: 'application/json',
+				body: {type: method === 'PATCH' ? 'application/json-patch+json' : 'application/json', text},
+				signal: uncancelableRequest.signal,
+				onHeaders: null,
+			}),
+		review: async (kind, text, signal) =>
+			sendWithRetries({
+				method: 'POST',
+				path: `/apis/${kind === 'selfsubjectreviews' ? 'authentication' : 'authorization'}.k8s.io/v1/${kind}`,
+				accept: 'application/json',
+				body: {type: 'application/json', text},
+				signal,
+				onHeaders: null,
+			}),
 		close: sender.close,
 	});
 };

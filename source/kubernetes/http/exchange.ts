@@ -28,7 +28,7 @@ export const parseJsonResponse = ({text, contentType}: ApiResponse, server: stri
 		return fail(
 			'server-error',
 			`The response from ${server} is not JSON (${contentType === '' ? 'no content type' : contentType}).`,
-			'Check the context\'s server address, your proxy and your VPN.',
+			"Check the context's server address, your proxy and your VPN.",
 		);
 	}
 };
@@ -53,7 +53,13 @@ type HttpRequest = {
  * The decompressed response, or the reason for failure. `reused` is true if the socket had served an earlier request.
  */
 export type HttpResult =
-	| {readonly ok: true; readonly status: number; readonly headers: IncomingHttpHeaders; readonly body: Buffer; readonly wireBytes: number}
+	| {
+			readonly ok: true;
+			readonly status: number;
+			readonly headers: IncomingHttpHeaders;
+			readonly body: Buffer;
+			readonly wireBytes: number;
+	  }
 	| {readonly ok: false; readonly why: 'aborted' | 'idle' | 'too-big'}
 	| {readonly ok: false; readonly why: 'network'; readonly error: Error; readonly reused: boolean};
 
@@ -67,22 +73,24 @@ const gunzipChunkBytes = 256 * 1024;
 const dialTimeoutMs = 30_000;
 
 /** About 25 days; Node fires a longer timer at once. */
-const maxTimerMs = (2 ** 31) - 1;
+const maxTimerMs = 2 ** 31 - 1;
 
-const decompressResponse = (response: IncomingMessage): Readable => response.headers['content-encoding'] === 'gzip' ? response.pipe(zlib.createGunzip({chunkSize: gunzipChunkBytes})) : response;
+const decompressResponse = (response: IncomingMessage): Readable =>
+	response.headers['content-encoding'] === 'gzip'
+		? response.pipe(zlib.createGunzip({chunkSize: gunzipChunkBytes}))
+		: response;
 
 /** Reads the response body, calling `resetIdleTimer` for every chunk and `finish` at the end. */
-const readResponseBody = (response: IncomingMessage, resetIdleTimer: () => void, finish: (outcome: HttpResult) => void): void => {
+const readResponseBody = (
+	response: IncomingMessage,
+	resetIdleTimer: () => void,
+	finish: (outcome: HttpResult) => void,
+): void => {
 	const chunks: Buffer[] = [];
 	let size = 0;
 	let wireBytes = 0;
 	const onError = (error: Error): void => {
-		finish({
-			ok: false,
-			why: 'network',
-			error,
-			reused: false,
-		});
+		finish({ok: false, why: 'network', error, reused: false});
 	};
 
 	response.on('data', (chunk: Buffer) => {
@@ -115,94 +123,98 @@ const readResponseBody = (response: IncomingMessage, resetIdleTimer: () => void,
  *
  * The timeout restarts whenever data arrives, so a long list over a slow link succeeds and a stalled server fails.
  */
-export const sendHttpRequest = async ({method, route, path, headers, options, body, idle: idleTimeoutMs, signal, onHeaders}: HttpRequest): Promise<HttpResult> => new Promise(resolve => {
-	if (signal.aborted) {
-		resolve({ok: false, why: 'aborted'});
-		return;
-	}
+export const sendHttpRequest = async ({
+	method,
+	route,
+	path,
+	headers,
+	options,
+	body,
+	idle: idleTimeoutMs,
+	signal,
+	onHeaders,
+}: HttpRequest): Promise<HttpResult> =>
+	new Promise(resolve => {
+		if (signal.aborted) {
+			resolve({ok: false, why: 'aborted'});
+			return;
+		}
 
-	let request: http.ClientRequest;
-	try {
-		request = (route.secure ? https : http).request({
-			...options,
-			...route.agent !== null && {agent: route.agent},
-			method,
-			// Without an explicit protocol, the SOCKS agent never reuses a connection.
-			protocol: route.secure ? 'https:' : 'http:',
-			host: route.host,
-			port: route.port,
-			path: `${route.base}${path}`,
-			headers: {...headers, ...route.headers},
+		let request: http.ClientRequest;
+		try {
+			request = (route.secure ? https : http).request({
+				...options,
+				...(route.agent !== null && {agent: route.agent}),
+				method,
+				// Without an explicit protocol, the SOCKS agent never reuses a connection.
+				protocol: route.secure ? 'https:' : 'http:',
+				host: route.host,
+				port: route.port,
+				path: `${route.base}${path}`,
+				headers: {...headers, ...route.headers},
+			});
+		} catch (error) {
+			// Node rejected a header or certificate before sending anything.
+			resolve({ok: false, why: 'network', error: error as Error, reused: false});
+			return;
+		}
+
+		let dialTimer: NodeJS.Timeout | undefined;
+		const finish = (outcome: HttpResult): void => {
+			clearTimeout(dialTimer);
+			clearTimeout(timer);
+			signal.removeEventListener('abort', abort);
+			if (!outcome.ok) {
+				request.destroy();
+			}
+
+			resolve(outcome);
+		};
+
+		const abort = (): void => {
+			finish({ok: false, why: 'aborted'});
+		};
+
+		// Without a limit the timer still runs, since it keeps the process alive while a proxy tunnel opens.
+		const timer = setTimeout(
+			() => {
+				finish({ok: false, why: 'idle'});
+			},
+			idleTimeoutMs === 0 ? maxTimerMs : Math.min(idleTimeoutMs, maxTimerMs),
+		);
+		const resetIdleTimer = (): void => {
+			clearTimeout(dialTimer);
+			timer.refresh();
+		};
+
+		signal.addEventListener('abort', abort);
+		let isSocketReused = false;
+		request.on('error', error => {
+			finish({ok: false, why: 'network', error, reused: isSocketReused});
 		});
-	} catch (error) {
-		// Node rejected a header or certificate before sending anything.
-		resolve({
-			ok: false,
-			why: 'network',
-			error: error as Error,
-			reused: false,
+		request.once('socket', socket => {
+			// On a reused socket, connect listeners would never fire and would leak. Node sets `reusedSocket` only for
+			// idle sockets, not for one passed directly to a queued request.
+			const isHandshaking = 'secureConnecting' in socket && socket.secureConnecting === true;
+			isSocketReused = request.reusedSocket || (!socket.connecting && !isHandshaking);
+			if (socket.connecting) {
+				dialTimer = setTimeout(() => {
+					request.destroy(Object.assign(new Error('connection timed out'), {code: 'ETIMEDOUT'}));
+				}, dialTimeoutMs).unref();
+				socket.once('connect', resetIdleTimer);
+			}
+
+			if (isHandshaking) {
+				socket.once('secureConnect', resetIdleTimer);
+			}
 		});
-		return;
-	}
+		request.once('response', response => {
+			resetIdleTimer();
+			if (response.statusCode === 200) {
+				onHeaders?.();
+			}
 
-	let dialTimer: NodeJS.Timeout | undefined;
-	const finish = (outcome: HttpResult): void => {
-		clearTimeout(dialTimer);
-		clearTimeout(timer);
-		signal.removeEventListener('abort', abort);
-		if (!outcome.ok) {
-			request.destroy();
-		}
-
-		resolve(outcome);
-	};
-
-	const abort = (): void => {
-		finish({ok: false, why: 'aborted'});
-	};
-
-	// Without a limit the timer still runs, since it keeps the process alive while a proxy tunnel opens.
-	const timer = setTimeout(() => {
-		finish({ok: false, why: 'idle'});
-	}, idleTimeoutMs === 0 ? maxTimerMs : Math.min(idleTimeoutMs, maxTimerMs));
-	const resetIdleTimer = (): void => {
-		clearTimeout(dialTimer);
-		timer.refresh();
-	};
-
-	signal.addEventListener('abort', abort);
-	let isSocketReused = false;
-	request.on('error', error => {
-		finish({
-			ok: false,
-			why: 'network',
-			error,
-			reused: isSocketReused,
+			readResponseBody(response, resetIdleTimer, finish);
 		});
+		request.end(body ?? undefined);
 	});
-	request.once('socket', socket => {
-		// On a reused socket, connect listeners would never fire and would leak. Node sets `reusedSocket` only for idle
-		// sockets, not for one passed directly to a queued request.
-		const isHandshaking = 'secureConnecting' in socket && socket.secureConnecting === true;
-		isSocketReused = request.reusedSocket || (!socket.connecting && !isHandshaking);
-		if (socket.connecting) {
-			dialTimer = setTimeout(() => {
-				request.destroy(Object.assign(new Error('connection timed out'), {code: 'ETIMEDOUT'}));
-			}, dialTimeoutMs).unref();
-			socket.once('connect', resetIdleTimer);
-		}
-
-		if (isHandshaking) {
-			socket.once('secureConnect', resetIdleTimer);
-		}
-	});
-	request.once('response', response => {
-		resetIdleTimer();
-		if (response.statusCode === 200) {
-			onHeaders?.();
-		}
-
-		readResponseBody(response, resetIdleTimer, finish);
-	});
-	request.end(body ?? undefined);
-});

@@ -15,7 +15,9 @@ export type RequestDestination = {
 };
 
 const checkNetworkHint = 'Check your network, VPN or tunnel, or choose another context with --context.';
-const untrustedCertificateHint = 'Get a new kubeconfig from a trusted source, or check whether the connection is being intercepted. Do not disable TLS verification.';
+const untrustedCertificateHint =
+	'Get a new kubeconfig from a trusted source, or check whether the connection is being intercepted. ' +
+	'Do not disable TLS verification.';
 
 /** Node's OpenSSL error codes for a certificate that is not signed by a trusted CA. */
 export const untrustedCertificateCodes: ReadonlySet<string> = new Set([
@@ -37,26 +39,39 @@ const socketErrorDescriptions: Readonly<Record<string, NetworkErrorDescription>>
 	EHOSTUNREACH: {message: 'no route to host', hint: checkNetworkHint},
 	ENETUNREACH: {message: 'the network is unreachable', hint: checkNetworkHint},
 	ETIMEDOUT: {message: 'the connection timed out', hint: checkNetworkHint},
-	ECONNRESET: {message: 'the connection was reset', hint: 'Try again. If the error persists, a proxy or firewall may be closing the connection.'},
+	ECONNRESET: {
+		message: 'the connection was reset',
+		hint: 'Try again. If the error persists, a proxy or firewall may be closing the connection.',
+	},
 	EPIPE: {message: 'the connection was closed', hint: 'Try again.'},
 };
 
 const describeCertificateError = (code: string): NetworkErrorDescription | null => {
 	if (untrustedCertificateCodes.has(code)) {
-		return {message: 'its certificate is not signed by the CA in the kubeconfig (or by a system CA, if the kubeconfig has none)', hint: untrustedCertificateHint};
+		return {
+			message:
+				'its certificate is not signed by the CA in the kubeconfig (or by a system CA, if the kubeconfig has none)',
+			hint: untrustedCertificateHint,
+		};
 	}
 
 	switch (code) {
 		case 'CERT_HAS_EXPIRED': {
-			return {message: 'its certificate has expired', hint: 'The cluster\'s certificate must be renewed; check this machine\'s clock too.'};
+			return {
+				message: 'its certificate has expired',
+				hint: "The cluster's certificate must be renewed; check this machine's clock too.",
+			};
 		}
 
 		case 'CERT_NOT_YET_VALID': {
-			return {message: 'its certificate is not valid yet', hint: 'Check this machine\'s clock.'};
+			return {message: 'its certificate is not valid yet', hint: "Check this machine's clock."};
 		}
 
 		case 'ERR_TLS_CERT_ALTNAME_INVALID': {
-			return {message: 'its certificate does not match the host name', hint: 'Use a host name listed in the certificate, or set tls-server-name in the kubeconfig.'};
+			return {
+				message: 'its certificate does not match the host name',
+				hint: 'Use a host name listed in the certificate, or set tls-server-name in the kubeconfig.',
+			};
 		}
 
 		default: {
@@ -68,16 +83,23 @@ const describeCertificateError = (code: string): NetworkErrorDescription | null 
 const describeTlsError = (error: Error, code: string): NetworkErrorDescription | null => {
 	if (code === 'EPROTO' || code.startsWith('ERR_SSL_')) {
 		return /wrong version number|packet length|http request/iv.test(error.message)
-			? {message: 'the server does not use TLS', hint: 'The address may need http:// instead of https://, or another port.'}
-			: (/alert/iv.test(error.message)
-				? {message: 'the server rejected the TLS handshake', hint: 'The client certificate may be missing or invalid. Get a new kubeconfig.'}
-				: {message: `the TLS handshake failed (${code})`, hint: checkNetworkHint});
+			? {
+					message: 'the server does not use TLS',
+					hint: 'The address may need http:// instead of https://, or another port.',
+				}
+			: /alert/iv.test(error.message)
+				? {
+						message: 'the server rejected the TLS handshake',
+						hint: 'The client certificate may be missing or invalid. Get a new kubeconfig.',
+					}
+				: {message: `the TLS handshake failed (${code})`, hint: checkNetworkHint};
 	}
 
 	return null;
 };
 
-const isMalformedCredentialCode = (code: string): boolean => code.startsWith('ERR_OSSL_') || code === 'ERR_INVALID_CHAR' || code === 'ERR_UNESCAPED_CHARACTERS';
+const isMalformedCredentialCode = (code: string): boolean =>
+	code.startsWith('ERR_OSSL_') || code === 'ERR_INVALID_CHAR' || code === 'ERR_UNESCAPED_CHARACTERS';
 
 const createNetworkError = (error: Error, destination: RequestDestination): AppError => {
 	const {server, proxy} = destination;
@@ -85,7 +107,9 @@ const createNetworkError = (error: Error, destination: RequestDestination): AppE
 		return fail(
 			'unreachable',
 			`Cannot reach the cluster at ${server}: the proxy ${proxy} returned status ${error.status}.`,
-			error.status === 407 ? 'The proxy requires authentication. Add a username and password to the proxy URL.' : 'Check proxy-url in the kubeconfig, or HTTPS_PROXY and NO_PROXY.',
+			error.status === 407
+				? 'The proxy requires authentication. Add a username and password to the proxy URL.'
+				: 'Check proxy-url in the kubeconfig, or HTTPS_PROXY and NO_PROXY.',
 		).problem;
 	}
 
@@ -93,20 +117,34 @@ const createNetworkError = (error: Error, destination: RequestDestination): AppE
 	if (isMalformedCredentialCode(code)) {
 		return fail(
 			'kubeconfig-invalid',
-			`The credentials for ${server} cannot be used: ${code === 'ERR_INVALID_CHAR' ? 'the token contains an invalid character' : `a certificate or key cannot be read (${code})`}.`,
+			`The credentials for ${server} cannot be used: ` +
+				`${code === 'ERR_INVALID_CHAR' ? 'the token contains an invalid character' : `a certificate or key cannot be read (${code})`}.`,
 			'Correct the kubeconfig, or sign in again.',
 		).problem;
 	}
 
 	const proxySuffix = proxy === null ? '' : ` through the proxy ${proxy}`;
-	const description = socketErrorDescriptions[code] ?? describeCertificateError(code) ?? describeTlsError(error, code);
+	const description =
+		socketErrorDescriptions[code] ?? describeCertificateError(code) ?? describeTlsError(error, code);
 	if (description !== null && description !== undefined) {
-		return fail('unreachable', `Cannot reach the cluster at ${server}${proxySuffix}: ${description.message}.`, description.hint).problem;
+		return fail(
+			'unreachable',
+			`Cannot reach the cluster at ${server}${proxySuffix}: ${description.message}.`,
+			description.hint,
+		).problem;
 	}
 
 	return code.startsWith('HPE_') || code.startsWith('Z_')
-		? fail('unreachable', `Received an invalid HTTP response from ${server}${proxySuffix} (${code}).`, checkNetworkHint).problem
-		: fail('unreachable', `Cannot reach the cluster at ${server}${proxySuffix}: ${error.message}.`, checkNetworkHint).problem;
+		? fail(
+				'unreachable',
+				`Received an invalid HTTP response from ${server}${proxySuffix} (${code}).`,
+				checkNetworkHint,
+			).problem
+		: fail(
+				'unreachable',
+				`Cannot reach the cluster at ${server}${proxySuffix}: ${error.message}.`,
+				checkNetworkHint,
+			).problem;
 };
 
 /** Converts a failed request to an error that gives the server, the cause and the next step. */
@@ -120,13 +158,18 @@ export const createRequestError = (failure: HttpFailure, destination: RequestDes
 			const {server, proxy, idle: idleTimeoutMs} = destination;
 			return fail(
 				'timed-out',
-				`The cluster at ${server} did not respond for ${idleTimeoutMs / 1000} s${proxy === null ? '' : ` (through the proxy ${proxy})`}.`,
+				`The cluster at ${server} did not respond for ${idleTimeoutMs / 1000} ` +
+					`s${proxy === null ? '' : ` (through the proxy ${proxy})`}.`,
 				`Try again, or raise --request-timeout. ${checkNetworkHint}`,
 			).problem;
 		}
 
 		case 'too-big': {
-			return fail('server-error', `The response from ${destination.server} exceeded the 256 MiB limit.`, 'Limit the request to one namespace (-n) or one release.').problem;
+			return fail(
+				'server-error',
+				`The response from ${destination.server} exceeded the 256 MiB limit.`,
+				'Limit the request to one namespace (-n) or one release.',
+			).problem;
 		}
 
 		case 'network': {

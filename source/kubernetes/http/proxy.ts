@@ -7,13 +7,18 @@ import tls from 'node:tls';
 import {fail, ok, type Result} from '../../shared/result.ts';
 
 /** Builds the Proxy-Authorization header if the proxy URL has a username or password. */
-const buildProxyAuthHeaders = (proxy: URL): Readonly<Record<string, string>> => proxy.username === '' && proxy.password === ''
-	? {}
-	: {'proxy-authorization': `Basic ${Buffer.from(`${decodeURIComponent(proxy.username)}:${decodeURIComponent(proxy.password)}`).toString('base64')}`};
+const buildProxyAuthHeaders = (proxy: URL): Readonly<Record<string, string>> =>
+	proxy.username === '' && proxy.password === ''
+		? {}
+		: {
+				'proxy-authorization':
+					'Basic ' +
+					`${Buffer.from(`${decodeURIComponent(proxy.username)}:${decodeURIComponent(proxy.password)}`).toString('base64')}`,
+			};
 
 type Environment = Readonly<Record<string, string | undefined>>;
 
-const getIpFamily = (address: string): 'ipv4' | 'ipv6' => isIP(address) === 6 ? 'ipv6' : 'ipv4';
+const getIpFamily = (address: string): 'ipv4' | 'ipv6' => (isIP(address) === 6 ? 'ipv6' : 'ipv4');
 
 const stripIpv6Brackets = (hostname: string): string => hostname.replace(/^\[(?<address>.*)\]$/v, '$<address>');
 
@@ -23,11 +28,13 @@ const isInSubnet = (address: string, subnet: string, prefix: number): boolean =>
 	return list.check(address, getIpFamily(address));
 };
 
-const isLoopback = (address: string): boolean => isIP(address) === 0
-	? address === 'localhost'
-	: isInSubnet(address, '127.0.0.0', 8) || isInSubnet(address, '::1', 128);
+const isLoopback = (address: string): boolean =>
+	isIP(address) === 0
+		? address === 'localhost'
+		: isInSubnet(address, '127.0.0.0', 8) || isInSubnet(address, '::1', 128);
 
-const isSameIpAddress = (address: string, other: string): boolean => isInSubnet(address, other, isIP(other) === 6 ? 128 : 32);
+const isSameIpAddress = (address: string, other: string): boolean =>
+	isInSubnet(address, other, isIP(other) === 6 ? 128 : 32);
 
 /**
  * A NO_PROXY entry is a CIDR range, an IP address, or a domain including its subdomains. Addresses and domains may have
@@ -37,7 +44,11 @@ const matchesNoProxyEntry = (entry: string, host: string, port: string): boolean
 	const cidr = /^(?<subnet>[.0-9:a-f]+)\/(?<prefix>\d{1,3})$/v.exec(entry)?.groups;
 	if (cidr !== undefined && isIP(cidr['subnet']!) !== 0) {
 		const prefix = Number(cidr['prefix']);
-		return isIP(host) !== 0 && prefix <= (isIP(cidr['subnet']!) === 6 ? 128 : 32) && isInSubnet(host, cidr['subnet']!, prefix);
+		return (
+			isIP(host) !== 0 &&
+			prefix <= (isIP(cidr['subnet']!) === 6 ? 128 : 32) &&
+			isInSubnet(host, cidr['subnet']!, prefix)
+		);
 	}
 
 	const withPort = isIP(entry) === 0 ? /^(?<name>\[.*\]|[^:]*):(?<port>\d+)$/v.exec(entry)?.groups : undefined;
@@ -51,17 +62,22 @@ const matchesNoProxyEntry = (entry: string, host: string, port: string): boolean
 	}
 
 	const domain = name.replace(/^\*(?=\.)/v, '');
-	return domain !== '' && (domain.startsWith('.') ? host.endsWith(domain) : host === domain || host.endsWith(`.${domain}`));
+	return (
+		domain !== '' &&
+		(domain.startsWith('.') ? host.endsWith(domain) : host === domain || host.endsWith(`.${domain}`))
+	);
 };
 
-const parseProxy = (value: string): URL | null => URL.parse(/^[a-z][+\-.0-9a-z]*:\/\//iv.test(value) ? value : `http://${value}`);
+const parseProxy = (value: string): URL | null =>
+	URL.parse(/^[a-z][+\-.0-9a-z]*:\/\//iv.test(value) ? value : `http://${value}`);
 
 /**
  * Applies HTTPS_PROXY, HTTP_PROXY and NO_PROXY as Go's net/http does for kubectl and Helm. Returns null for a direct
  * connection.
  */
 const getProxyFromEnvironment = (server: URL, environment: Environment): URL | null => {
-	const readVariable = (name: string): string => (environment[name] ?? '') === '' ? environment[name.toLowerCase()] ?? '' : environment[name]!;
+	const readVariable = (name: string): string =>
+		(environment[name] ?? '') === '' ? (environment[name.toLowerCase()] ?? '') : environment[name]!;
 	const proxyUrl = readVariable(server.protocol === 'https:' ? 'HTTPS_PROXY' : 'HTTP_PROXY');
 	const host = stripIpv6Brackets(server.hostname).toLowerCase();
 	if (proxyUrl === '' || isLoopback(host)) {
@@ -69,7 +85,10 @@ const getProxyFromEnvironment = (server: URL, environment: Environment): URL | n
 	}
 
 	const port = server.port === '' ? (server.protocol === 'https:' ? '443' : '80') : server.port;
-	const exempt = readVariable('NO_PROXY').split(',').map(entry => entry.trim().toLowerCase()).some(entry => entry === '*' || (entry !== '' && matchesNoProxyEntry(entry, host, port)));
+	const exempt = readVariable('NO_PROXY')
+		.split(',')
+		.map(entry => entry.trim().toLowerCase())
+		.some(entry => entry === '*' || (entry !== '' && matchesNoProxyEntry(entry, host, port)));
 	return exempt ? null : parseProxy(proxyUrl);
 };
 
@@ -93,14 +112,17 @@ export const chooseProxy = (server: string, proxyUrl: string | null, environment
 	return proxy !== null && supportedProxySchemes.has(proxy.protocol)
 		? ok(proxy)
 		: fail(
-			'kubeconfig-invalid',
-			`${proxyUrl === null ? 'HTTPS_PROXY or HTTP_PROXY' : 'The cluster\'s proxy-url'} is not a supported proxy URL.`,
-			'Use http://HOST:PORT, https://HOST:PORT or socks5://HOST:PORT.',
-		);
+				'kubeconfig-invalid',
+				`${proxyUrl === null ? 'HTTPS_PROXY or HTTP_PROXY' : "The cluster's proxy-url"} is not a supported proxy URL.`,
+				'Use http://HOST:PORT, https://HOST:PORT or socks5://HOST:PORT.',
+			);
 };
 
 type TunnelCallback = (error: Error | null, stream: Duplex) => void;
-type TunnelConnectionOptions = tls.ConnectionOptions & {readonly host?: string | null; readonly port?: number | string | null};
+type TunnelConnectionOptions = tls.ConnectionOptions & {
+	readonly host?: string | null;
+	readonly port?: number | string | null;
+};
 
 /** The proxy was reachable but rejected the CONNECT request. */
 export class ProxyConnectError extends Error {
@@ -115,16 +137,23 @@ export class ProxyConnectError extends Error {
 
 const formatHostPort = (host: string, port: string): string => `${host.includes(':') ? `[${host}]` : host}:${port}`;
 
-/** Client-go uses the cluster's TLS settings for an HTTPS proxy too. A proxy that Node trusts by default is accepted as well. */
-const buildProxyTlsOptions = (host: string, {ca, cert, key, rejectUnauthorized, checkServerIdentity = tls.checkServerIdentity}: TunnelConnectionOptions): https.RequestOptions => ({
+/**
+ * Client-go uses the cluster's TLS settings for an HTTPS proxy too. A proxy that Node trusts by default is accepted as
+ * well.
+ */
+const buildProxyTlsOptions = (
+	host: string,
+	{ca, cert, key, rejectUnauthorized, checkServerIdentity = tls.checkServerIdentity}: TunnelConnectionOptions,
+): https.RequestOptions => ({
 	cert,
 	key,
-	...ca !== undefined && {ca: [ca, tls.getCACertificates('default')].flat()},
-	...rejectUnauthorized !== undefined && {rejectUnauthorized},
+	...(ca !== undefined && {ca: [ca, tls.getCACertificates('default')].flat()}),
+	...(rejectUnauthorized !== undefined && {rejectUnauthorized}),
 	allowPartialTrustChain: true,
 	// Node would take the name from the Host header, which names the API server.
 	servername: isIP(host) === 0 ? host : '',
-	checkServerIdentity: (_name, certificate) => tls.checkServerIdentity(host, certificate) && checkServerIdentity(host, certificate),
+	checkServerIdentity: (_name, certificate) =>
+		tls.checkServerIdentity(host, certificate) && checkServerIdentity(host, certificate),
 });
 
 /**
@@ -145,7 +174,7 @@ const createTunnelAgent = (proxy: URL, timeout: number, options: https.AgentOpti
 
 		const host = proxy.hostname.replaceAll(/[\[\]]/gv, '');
 		const request = (secure ? https : http).request({
-			...secure && buildProxyTlsOptions(host, target),
+			...(secure && buildProxyTlsOptions(host, target)),
 			host,
 			port: proxy.port === '' ? (secure ? 443 : 80) : proxy.port,
 			method: 'CONNECT',
@@ -209,12 +238,20 @@ const stripHostBrackets = (hostname: string): string => hostname.replaceAll(/[\[
  *
  * Certificates are set per request, not on the agent, so that renewed ones take effect immediately.
  */
-export const createHttpTransport = (server: URL, proxy: URL | null, timeout: number, tlsServerName: string | null = null): HttpTransport => {
+export const createHttpTransport = (
+	server: URL,
+	proxy: URL | null,
+	timeout: number,
+	tlsServerName: string | null = null,
+): HttpTransport => {
 	const secure = server.protocol === 'https:';
 	const options: https.AgentOptions = {
 		keepAlive: true,
 		maxSockets,
-		...secure && tlsServerName !== null && {checkServerIdentity: (_host, certificate) => tls.checkServerIdentity(tlsServerName, certificate)},
+		...(secure &&
+			tlsServerName !== null && {
+				checkServerIdentity: (_host, certificate) => tls.checkServerIdentity(tlsServerName, certificate),
+			}),
 	};
 	const direct: HttpTransport = {
 		secure,

@@ -15,25 +15,37 @@ import {untrustedCertificateCodes} from './network-errors.ts';
 import type {ConnectOptions} from './options.ts';
 import {maxSockets, type HttpTransport} from './proxy.ts';
 
-const percentEncode = (character: string): string => [...Buffer.from(character)].map(byte => `%${byte.toString(16).toUpperCase().padStart(2, '0')}`).join('');
+const percentEncode = (character: string): string =>
+	[...Buffer.from(character)].map(byte => `%${byte.toString(16).toUpperCase().padStart(2, '0')}`).join('');
 
 // Punctuation allowed in a header name (an RFC 9110 token), excluding `%`.
-const headerNamePunctuation: ReadonlySet<string> = new Set('!#$&\'*+-.^_`|~');
+const headerNamePunctuation: ReadonlySet<string> = new Set("!#$&'*+-.^_`|~");
 
 /**
  * Percent-encodes an `as-user-extra` key for use in a header name, as client-go does (`transport/round_trippers.go`).
  */
-const escapeHeaderKey = (key: string): string => Array.from(key, character => /[0-9a-z]/iv.test(character) || headerNamePunctuation.has(character) ? character : percentEncode(character)).join('');
+const escapeHeaderKey = (key: string): string =>
+	Array.from(key, character =>
+		/[0-9a-z]/iv.test(character) || headerNamePunctuation.has(character) ? character : percentEncode(character),
+	).join('');
 
 /** Returns no headers unless a user is being impersonated. */
-const buildImpersonationHeaders = ({user, uid, groups, extra}: Impersonation): Readonly<Record<string, string | readonly string[]>> => user === null
-	? {}
-	: {
-		'Impersonate-User': user,
-		...uid !== null && {'Impersonate-Uid': uid},
-		...groups.length > 0 && {'Impersonate-Group': groups},
-		...Object.fromEntries(Object.entries(extra).map(([key, values]) => [`Impersonate-Extra-${escapeHeaderKey(key)}`, values])),
-	};
+const buildImpersonationHeaders = ({
+	user,
+	uid,
+	groups,
+	extra,
+}: Impersonation): Readonly<Record<string, string | readonly string[]>> =>
+	user === null
+		? {}
+		: {
+				'Impersonate-User': user,
+				...(uid !== null && {'Impersonate-Uid': uid}),
+				...(groups.length > 0 && {'Impersonate-Group': groups}),
+				...Object.fromEntries(
+					Object.entries(extra).map(([key, values]) => [`Impersonate-Extra-${escapeHeaderKey(key)}`, values]),
+				),
+			};
 
 /**
  * Carries an AppError through the Kubernetes client, whose authenticators can only report failure by throwing. The
@@ -55,7 +67,8 @@ const customAuthProviderName = 'helm-triage';
 type Headers = Readonly<Record<string, string>>;
 
 /** Rewrites `socks5:` to `socks5h:` so that the proxy resolves host names, as it does for Go clients. */
-const toSocksProxyUrl = (proxy: URL | null): string | undefined => proxy?.protocol.startsWith('socks') === true ? proxy.href.replace(/^socks5:/v, 'socks5h:') : undefined;
+const toSocksProxyUrl = (proxy: URL | null): string | undefined =>
+	proxy?.protocol.startsWith('socks') === true ? proxy.href.replace(/^socks5:/v, 'socks5h:') : undefined;
 
 /**
  * Builds the Kubernetes client's `KubeConfig` for one cluster and user.
@@ -67,11 +80,16 @@ const toSocksProxyUrl = (proxy: URL | null): string | undefined => proxy?.protoc
  * As in client-go, inline data takes precedence over files. Renewable credentials come from a custom authenticator,
  * which throws `AuthenticatorError` on failure.
  */
-const createClientKubeConfig = ({server, cluster, user}: ClusterAccess, source: CredentialSource | null, proxy: URL | null): KubeConfig => {
+const createClientKubeConfig = (
+	{server, cluster, user}: ClusterAccess,
+	source: CredentialSource | null,
+	proxy: URL | null,
+): KubeConfig => {
 	const secure = server.startsWith('https:');
 	const config = new KubeConfig();
 	config.addAuthenticator({
-		isAuthProvider: candidate => (candidate.authProvider as {name: string} | undefined)?.name === customAuthProviderName,
+		isAuthProvider: candidate =>
+			(candidate.authProvider as {name: string} | undefined)?.name === customAuthProviderName,
 		async applyAuthentication(_user, request) {
 			const options = request as https.RequestOptions;
 			const credential = await source!.get(options.signal!);
@@ -82,30 +100,44 @@ const createClientKubeConfig = ({server, cluster, user}: ClusterAccess, source: 
 			const {token, certificate} = credential.value;
 			Object.assign(options, certificate ?? {});
 			if (token !== null) {
-				options.headers = {...options.headers as Headers, Authorization: `Bearer ${token}`};
+				options.headers = {...(options.headers as Headers), Authorization: `Bearer ${token}`};
 			}
 		},
 	});
 	const proxyUrl = toSocksProxyUrl(proxy);
 	config.loadFromOptions({
-		clusters: [{
-			name: 'cluster',
-			server,
-			skipTLSVerify: cluster.insecure || !secure,
-			...cluster.tlsServerName !== null && isIP(cluster.tlsServerName) === 0 && {tlsServerName: cluster.tlsServerName},
-			...cluster.caData === null ? (cluster.caFile !== null && {caFile: cluster.caFile}) : {caData: cluster.caData},
-			...proxyUrl !== undefined && {proxyUrl},
-		}],
-		users: [{
-			name: 'user',
-			...secure && {
-				...user.certData === null ? (user.certFile !== null && {certFile: user.certFile}) : {certData: user.certData},
-				...user.keyData === null ? (user.keyFile !== null && {keyFile: user.keyFile}) : {keyData: user.keyData},
-				...user.tokenFile === null && user.token !== null && {token: user.token},
-				...(user.username !== null || user.password !== null) && {username: user.username ?? '', password: user.password ?? ''},
+		clusters: [
+			{
+				name: 'cluster',
+				server,
+				skipTLSVerify: cluster.insecure || !secure,
+				...(cluster.tlsServerName !== null &&
+					isIP(cluster.tlsServerName) === 0 && {tlsServerName: cluster.tlsServerName}),
+				...(cluster.caData === null
+					? cluster.caFile !== null && {caFile: cluster.caFile}
+					: {caData: cluster.caData}),
+				...(proxyUrl !== undefined && {proxyUrl}),
 			},
-			...source !== null && {authProvider: {name: customAuthProviderName}},
-		}],
+		],
+		users: [
+			{
+				name: 'user',
+				...(secure && {
+					...(user.certData === null
+						? user.certFile !== null && {certFile: user.certFile}
+						: {certData: user.certData}),
+					...(user.keyData === null
+						? user.keyFile !== null && {keyFile: user.keyFile}
+						: {keyData: user.keyData}),
+					...(user.tokenFile === null && user.token !== null && {token: user.token}),
+					...((user.username !== null || user.password !== null) && {
+						username: user.username ?? '',
+						password: user.password ?? '',
+					}),
+				}),
+				...(source !== null && {authProvider: {name: customAuthProviderName}}),
+			},
+		],
 		contexts: [{name: 'context', cluster: 'cluster', user: 'user'}],
 		currentContext: 'context',
 	});
@@ -155,9 +187,13 @@ const createCredentialError = (error: unknown): Result<never> => {
 	}
 
 	const file = (error as {readonly path?: unknown}).path;
-	return fail('kubeconfig-invalid', typeof file === 'string'
-		? `Cannot read ${file}, referenced by the kubeconfig: ${describeFileError(error)}.`
-		: `Cannot use the credentials in the kubeconfig: ${describeFileError(error)}.`, 'Correct the kubeconfig, or sign in again.');
+	return fail(
+		'kubeconfig-invalid',
+		typeof file === 'string'
+			? `Cannot read ${file}, referenced by the kubeconfig: ${describeFileError(error)}.`
+			: `Cannot use the credentials in the kubeconfig: ${describeFileError(error)}.`,
+		'Correct the kubeconfig, or sign in again.',
+	);
 };
 
 /**
@@ -166,15 +202,20 @@ const createCredentialError = (error: unknown): Result<never> => {
  * If the kubeconfig has no CA, Node's bundled CAs are tried first. The system CAs, which kubectl uses, are only a
  * fallback because loading them takes 70 ms.
  */
-export const createRequestSender = ({access, requestTimeout, onExchange}: ConnectOptions, route: HttpTransport, proxy: URL | null): RequestSender => {
+export const createRequestSender = (
+	{access, requestTimeout, onExchange}: ConnectOptions,
+	route: HttpTransport,
+	proxy: URL | null,
+): RequestSender => {
 	const {origin} = new URL(access.server);
 	let client: {readonly login: LoginState; readonly config: ReturnType<typeof createClientKubeConfig>} | null = null;
-	const hasExplicitTlsTrust = access.cluster.caData !== null || access.cluster.caFile !== null || access.cluster.insecure;
+	const hasExplicitTlsTrust =
+		access.cluster.caData !== null || access.cluster.caFile !== null || access.cluster.insecure;
 	let systemCertificates: readonly string[] | null = null;
 	let socksAgent: SocksAgent | null = null;
 	const headers = {
 		'user-agent': 'helm-triage',
-		...!access.cluster.disableCompression && {'accept-encoding': 'gzip'},
+		...(!access.cluster.disableCompression && {'accept-encoding': 'gzip'}),
 		...buildImpersonationHeaders(access.user.impersonate),
 	};
 
@@ -184,7 +225,11 @@ export const createRequestSender = ({access, requestTimeout, onExchange}: Connec
 		}
 
 		// Without this timeout, the SOCKS agent waits 30 s for an unresponsive proxy and keeps the process alive.
-		const options: https.RequestOptions = {headers: {}, signal, ...route.agent === null && {timeout: requestTimeout}};
+		const options: https.RequestOptions = {
+			headers: {},
+			signal,
+			...(route.agent === null && {timeout: requestTimeout}),
+		};
 		await client.config.applyToHTTPSOptions(options);
 		delete options.signal;
 		// Go trusts any certificate in the CA bundle; OpenSSL by default only a self-signed root.
@@ -217,12 +262,12 @@ export const createRequestSender = ({access, requestTimeout, onExchange}: Connec
 				route,
 				path,
 				headers: {
-					...options.headers as http.OutgoingHttpHeaders,
+					...(options.headers as http.OutgoingHttpHeaders),
 					...headers,
 					accept,
 					// Node sets neither Content-Length nor chunked encoding on a DELETE, so the server would ignore the
 					// body.
-					...body !== null && {'content-type': body.type, 'content-length': Buffer.byteLength(body.text)},
+					...(body !== null && {'content-type': body.type, 'content-length': Buffer.byteLength(body.text)}),
 				},
 				options,
 				body: body?.text ?? null,
@@ -240,7 +285,13 @@ export const createRequestSender = ({access, requestTimeout, onExchange}: Connec
 			return ok(httpResult);
 		},
 		trustMachine(httpResult) {
-			if (hasExplicitTlsTrust || systemCertificates !== null || httpResult.ok || httpResult.why !== 'network' || !untrustedCertificateCodes.has(getFileErrorCode(httpResult.error) ?? '')) {
+			if (
+				hasExplicitTlsTrust ||
+				systemCertificates !== null ||
+				httpResult.ok ||
+				httpResult.why !== 'network' ||
+				!untrustedCertificateCodes.has(getFileErrorCode(httpResult.error) ?? '')
+			) {
 				return false;
 			}
 

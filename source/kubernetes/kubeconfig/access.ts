@@ -1,7 +1,13 @@
 import path from 'node:path';
 import {fail, ok, type Result} from '../../shared/result.ts';
 import type {SessionOptions} from '../../shared/session-options.ts';
-import {emptyKubeconfigCluster, emptyKubeconfigUser, type Kubeconfig, type KubeconfigCluster, type KubeconfigUser} from './parse.ts';
+import {
+	emptyKubeconfigCluster,
+	emptyKubeconfigUser,
+	type Kubeconfig,
+	type KubeconfigCluster,
+	type KubeconfigUser,
+} from './parse.ts';
 
 /** Settings from flags and `HELM_KUBE*` variables that override the kubeconfig. Unset values are null or empty. */
 export type KubeconfigOverrides = {
@@ -24,7 +30,12 @@ const trimCommasAndSpaces = (list: string): string => {
 	const parts = list.split(',');
 	const first = parts.findIndex(part => part.trim() !== '');
 	const last = parts.findLastIndex(part => part.trim() !== '');
-	return first === -1 ? '' : parts.slice(first, last + 1).join(',').trim();
+	return first === -1
+		? ''
+		: parts
+				.slice(first, last + 1)
+				.join(',')
+				.trim();
 };
 
 /**
@@ -33,7 +44,10 @@ const trimCommasAndSpaces = (list: string): string => {
  *
  * Flags take precedence over variables.
  */
-export const readKubeconfigOverrides = ({context, asUser, asGroups = []}: Pick<SessionOptions, 'context' | 'asUser' | 'asGroups'>, environment: Environment): KubeconfigOverrides => {
+export const readKubeconfigOverrides = (
+	{context, asUser, asGroups = []}: Pick<SessionOptions, 'context' | 'asUser' | 'asGroups'>,
+	environment: Environment,
+): KubeconfigOverrides => {
 	const readVariable = (name: string): string | null => {
 		const value = environment[name] ?? '';
 		return value === '' ? null : value;
@@ -63,18 +77,27 @@ export type ClusterAccess = {
 	readonly username: string | null;
 };
 
-const trimTrailingSlashes = (path: string): string => path.endsWith('/') ? trimTrailingSlashes(path.slice(0, -1)) : path;
+const trimTrailingSlashes = (path: string): string =>
+	path.endsWith('/') ? trimTrailingSlashes(path.slice(0, -1)) : path;
 
 /** An address without a scheme defaults to HTTP, as in client-go (`rest/url_utils.go`). */
 const parseServerAddress = (server: string): Result<string> => {
 	const url = URL.parse(/^[a-z][+\-.0-9a-z]*:\/\//iv.test(server) ? server : `http://${server}`);
 	if (url === null) {
-		return fail('kubeconfig-invalid', `The server address "${server}" is not a valid URL.`, 'Use the form https://HOST:PORT.');
+		return fail(
+			'kubeconfig-invalid',
+			`The server address "${server}" is not a valid URL.`,
+			'Use the form https://HOST:PORT.',
+		);
 	}
 
 	return url.protocol === 'https:' || url.protocol === 'http:'
 		? ok(`${url.protocol}//${url.host}${trimTrailingSlashes(url.pathname)}`)
-		: fail('kubeconfig-invalid', `The server address "${server}" starts with ${url.protocol}, but only https: and http: are supported.`, 'Use the form https://HOST:PORT.');
+		: fail(
+				'kubeconfig-invalid',
+				`The server address "${server}" starts with ${url.protocol}, but only https: and http: are supported.`,
+				'Use the form https://HOST:PORT.',
+			);
 };
 
 /**
@@ -85,8 +108,12 @@ const parseServerAddress = (server: string): Result<string> => {
 const applyClusterOverrides = (cluster: KubeconfigCluster, overrides: KubeconfigOverrides): KubeconfigCluster => ({
 	...cluster,
 	server: overrides.server ?? cluster.server,
-	...(overrides.insecure || overrides.caFile !== null) && {insecure: overrides.insecure, caFile: overrides.caFile, caData: null},
-	...(overrides.tlsServerName !== null || overrides.server !== null) && {tlsServerName: overrides.tlsServerName},
+	...((overrides.insecure || overrides.caFile !== null) && {
+		insecure: overrides.insecure,
+		caFile: overrides.caFile,
+		caData: null,
+	}),
+	...((overrides.tlsServerName !== null || overrides.server !== null) && {tlsServerName: overrides.tlsServerName}),
 });
 
 const applyUserOverrides = (user: KubeconfigUser, overrides: KubeconfigOverrides): KubeconfigUser => ({
@@ -100,9 +127,18 @@ const applyUserOverrides = (user: KubeconfigUser, overrides: KubeconfigOverrides
 });
 
 /** Detects settings that client-go rejects before connecting, which would make Helm fail later. */
-const findAccessConflict = ({user, cluster}: {readonly user: KubeconfigUser; readonly cluster: KubeconfigCluster}): string | null => {
+const findAccessConflict = ({
+	user,
+	cluster,
+}: {
+	readonly user: KubeconfigUser;
+	readonly cluster: KubeconfigCluster;
+}): string | null => {
 	const {impersonate} = user;
-	if (impersonate.user === null && (impersonate.uid !== null || impersonate.groups.length > 0 || Object.keys(impersonate.extra).length > 0)) {
+	if (
+		impersonate.user === null &&
+		(impersonate.uid !== null || impersonate.groups.length > 0 || Object.keys(impersonate.extra).length > 0)
+	) {
 		return 'impersonating groups, a uid or extra fields requires impersonating a user';
 	}
 
@@ -118,18 +154,30 @@ const findAccessConflict = ({user, cluster}: {readonly user: KubeconfigUser; rea
 		return 'the client certificate has no key';
 	}
 
-	return user.exec !== null && user.authProvider !== null ? 'a credential plugin (exec) and an auth-provider are both set' : null;
+	return user.exec !== null && user.authProvider !== null
+		? 'a credential plugin (exec) and an auth-provider are both set'
+		: null;
 };
 
 /** Rejects settings that contradict each other. `subject` starts the message. */
 export const validateAccess = (access: ClusterAccess, subject: string): Result<ClusterAccess> => {
 	const conflict = findAccessConflict(access);
-	return conflict === null ? ok(access) : fail('kubeconfig-invalid', `${subject} cannot be used: ${conflict}.`, 'Correct the kubeconfig, --as and --as-group, or the HELM_KUBE… variables. Helm and kubectl also reject these settings.');
+	return conflict === null
+		? ok(access)
+		: fail(
+				'kubeconfig-invalid',
+				`${subject} cannot be used: ${conflict}.`,
+				'Correct the kubeconfig, --as and --as-group, or the HELM_KUBE… variables. ' +
+					'Helm and kubectl also reject these settings.',
+			);
 };
 
 const formatAvailableContexts = (names: Iterable<string>): string => {
 	const sortedNames = [...names].toSorted();
-	return sortedNames.length === 0 ? 'No contexts are defined.' : `Available contexts: ${sortedNames.slice(0, 12).join(', ')}${sortedNames.length > 12 ? `, and ${sortedNames.length - 12} more` : ''}.`;
+	return sortedNames.length === 0
+		? 'No contexts are defined.'
+		: `Available contexts: ${sortedNames.slice(0, 12).join(', ')}` +
+				`${sortedNames.length > 12 ? `, and ${sortedNames.length - 12} more` : ''}.`;
 };
 
 /**
@@ -143,15 +191,27 @@ export const chooseContext = (config: Kubeconfig, overrides: KubeconfigOverrides
 	}
 
 	return overrides.context === null
-		? fail('kubeconfig-invalid', `The kubeconfig's current-context "${name}" does not exist.`, `${formatAvailableContexts(config.contexts.keys())} Choose one with --context.`)
-		: fail('kubeconfig-invalid', `The kubeconfig has no context "${name}".`, formatAvailableContexts(config.contexts.keys()));
+		? fail(
+				'kubeconfig-invalid',
+				`The kubeconfig's current-context "${name}" does not exist.`,
+				`${formatAvailableContexts(config.contexts.keys())} Choose one with --context.`,
+			)
+		: fail(
+				'kubeconfig-invalid',
+				`The kubeconfig has no context "${name}".`,
+				formatAvailableContexts(config.contexts.keys()),
+			);
 };
 
 /**
  * Combines the context's cluster and user with the overrides.
  * Errors: `kubeconfig-invalid` for an undefined cluster or user, a missing server, or conflicting credentials.
  */
-export const resolveAccess = (config: Kubeconfig, contextName: string | null, overrides: KubeconfigOverrides): Result<ClusterAccess> => {
+export const resolveAccess = (
+	config: Kubeconfig,
+	contextName: string | null,
+	overrides: KubeconfigOverrides,
+): Result<ClusterAccess> => {
 	const context = contextName === null ? null : config.contexts.get(contextName)!;
 	const {cluster: clusterName, user: username} = context ?? {cluster: null, user: null};
 	const baseUser = username === null ? undefined : config.users.get(username);
@@ -159,9 +219,13 @@ export const resolveAccess = (config: Kubeconfig, contextName: string | null, ov
 	const cluster = applyClusterOverrides(baseCluster ?? emptyKubeconfigCluster, overrides);
 	const subject = contextName === null ? 'The connection' : `Context ${contextName}`;
 	if (cluster.server === null) {
-		return fail('kubeconfig-invalid', clusterName !== null && baseCluster === undefined
-			? `Context ${contextName} refers to cluster "${clusterName}", which no kubeconfig defines.`
-			: `${subject} has no server address.`, 'Correct the kubeconfig, or choose another context with --context.');
+		return fail(
+			'kubeconfig-invalid',
+			clusterName !== null && baseCluster === undefined
+				? `Context ${contextName} refers to cluster "${clusterName}", which no kubeconfig defines.`
+				: `${subject} has no server address.`,
+			'Correct the kubeconfig, or choose another context with --context.',
+		);
 	}
 
 	const server = parseServerAddress(cluster.server);
@@ -171,8 +235,15 @@ export const resolveAccess = (config: Kubeconfig, contextName: string | null, ov
 
 	// Plain HTTP, as with `kubectl proxy`, carries no credentials and needs no user.
 	if (username !== null && baseUser === undefined && overrides.token === null && server.value.startsWith('https:')) {
-		return fail('kubeconfig-invalid', `Context ${contextName} refers to user "${username}", which no kubeconfig defines.`, 'Correct the kubeconfig, or add the file that defines the user to KUBECONFIG.');
+		return fail(
+			'kubeconfig-invalid',
+			`Context ${contextName} refers to user "${username}", which no kubeconfig defines.`,
+			'Correct the kubeconfig, or add the file that defines the user to KUBECONFIG.',
+		);
 	}
 
-	return validateAccess({server: server.value, cluster, user: applyUserOverrides(baseUser ?? emptyKubeconfigUser, overrides), username}, subject);
+	return validateAccess(
+		{server: server.value, cluster, user: applyUserOverrides(baseUser ?? emptyKubeconfigUser, overrides), username},
+		subject,
+	);
 };

@@ -2,7 +2,15 @@ import path from 'node:path';
 import {fail, ok, type Result} from '../../shared/result.ts';
 import {chooseContext, readKubeconfigOverrides, resolveAccess, validateAccess, type ClusterAccess} from './access.ts';
 import {buildHelmConnectionSettings, type HelmConnectionSettings} from './helm-connection.ts';
-import {buildInClusterAccess, isRunningInCluster, loadKubeconfig, readInClusterNamespace, resolveKubeconfigSource, serviceAccountFolder, type KubeconfigSource} from './load.ts';
+import {
+	buildInClusterAccess,
+	isRunningInCluster,
+	loadKubeconfig,
+	readInClusterNamespace,
+	resolveKubeconfigSource,
+	serviceAccountFolder,
+	type KubeconfigSource,
+} from './load.ts';
 
 const storageDriverAliases: Readonly<Record<string, 'secret' | 'configmap'>> = {
 	'': 'secret',
@@ -18,10 +26,16 @@ const storageDriverAliases: Readonly<Record<string, 'secret' | 'configmap'>> = {
  * Helm accepts exactly these case-sensitive spellings (`pkg/action/action.go`, verified on 3.22.0 and 4.3.1). Fails
  * with `driver-unsupported` for unknown drivers and for `sql` and `memory`, which store releases outside the cluster.
  */
-export const resolveDriver = (flag: string | null, environment: Readonly<Record<string, string | undefined>>): Result<'secret' | 'configmap'> => {
+export const resolveDriver = (
+	flag: string | null,
+	environment: Readonly<Record<string, string | undefined>>,
+): Result<'secret' | 'configmap'> => {
 	const driverName = flag ?? environment['HELM_DRIVER'] ?? '';
 	const settingName = flag === null ? 'HELM_DRIVER' : '--driver';
-	const driver = Object.hasOwn(storageDriverAliases, driverName) && (flag === null || driverName !== '') ? storageDriverAliases[driverName] : undefined;
+	const driver =
+		Object.hasOwn(storageDriverAliases, driverName) && (flag === null || driverName !== '')
+			? storageDriverAliases[driverName]
+			: undefined;
 	if (driver !== undefined) {
 		return ok(driver);
 	}
@@ -29,15 +43,28 @@ export const resolveDriver = (flag: string | null, environment: Readonly<Record<
 	const hint = 'If the releases are in the cluster, pass --driver secret or --driver configmap.';
 	switch (driverName) {
 		case 'sql': {
-			return fail('driver-unsupported', `${settingName} is sql: Helm keeps these releases in a PostgreSQL database, which helm-triage cannot read yet.`, hint);
+			return fail(
+				'driver-unsupported',
+				`${settingName} is sql: Helm keeps these releases in a PostgreSQL database, which helm-triage cannot read yet.`,
+				hint,
+			);
 		}
 
 		case 'memory': {
-			return fail('driver-unsupported', `${settingName} is memory: Helm keeps these releases in its own process, so there is nothing to read.`, hint);
+			return fail(
+				'driver-unsupported',
+				`${settingName} is memory: Helm keeps these releases in its own process, so there is nothing to read.`,
+				hint,
+			);
 		}
 
 		default: {
-			return fail('driver-unsupported', `${settingName} is "${driverName}", which is not a Helm storage driver. Helm accepts secret, secrets, configmap, configmaps, memory and sql.`, hint);
+			return fail(
+				'driver-unsupported',
+				`${settingName} is "${driverName}", which is not a Helm storage driver. ` +
+					'Helm accepts secret, secrets, configmap, configmaps, memory and sql.',
+				hint,
+			);
 		}
 	}
 };
@@ -73,7 +100,11 @@ export type KubernetesTarget = {
 	readonly helm: HelmConnectionSettings;
 };
 
-type KubeconfigSearch = {readonly source: KubeconfigSource; readonly files: readonly string[]; readonly contexts: readonly string[]};
+type KubeconfigSearch = {
+	readonly source: KubeconfigSource;
+	readonly files: readonly string[];
+	readonly contexts: readonly string[];
+};
 
 /** Reports which locations were searched and how to select a cluster. */
 const createNoClusterError = ({source, files, contexts}: KubeconfigSearch): Result<never> => {
@@ -81,13 +112,21 @@ const createNoClusterError = ({source, files, contexts}: KubeconfigSearch): Resu
 		return fail(
 			'kubeconfig-invalid',
 			`No context is selected: ${files.join(', ')} ${files.length === 1 ? 'has' : 'have'} no current-context.`,
-			contexts.length === 0 ? 'The kubeconfig defines no contexts. Pass another file with --kubeconfig.' : `Choose one with --context: ${contexts.toSorted().slice(0, 12).join(', ')}.`,
+			contexts.length === 0
+				? 'The kubeconfig defines no contexts. Pass another file with --kubeconfig.'
+				: `Choose one with --context: ${contexts.toSorted().slice(0, 12).join(', ')}.`,
 		);
 	}
 
 	const paths = source.paths.join(', ');
-	const homeReason = source.paths.length === 0 ? 'KUBECONFIG and HOME are not set' : `${paths} does not exist, KUBECONFIG is not set`;
-	const reason = source.from === 'KUBECONFIG' ? `KUBECONFIG points to ${paths}, which ${source.paths.length === 1 ? 'does' : 'do'} not exist` : homeReason;
+	const homeReason =
+		source.paths.length === 0
+			? 'KUBECONFIG and HOME are not set'
+			: `${paths} does not exist, KUBECONFIG is not set`;
+	const reason =
+		source.from === 'KUBECONFIG'
+			? `KUBECONFIG points to ${paths}, which ${source.paths.length === 1 ? 'does' : 'do'} not exist`
+			: homeReason;
 	return fail(
 		'kubeconfig-invalid',
 		`No cluster is configured: ${reason}, and no in-cluster service account was found.`,
@@ -106,17 +145,24 @@ type NamespaceSelection = Pick<KubernetesTarget, 'namespace' | 'allNamespaces'>;
  * Helm consumes `-n` and always sets `HELM_NAMESPACE` for plugins, so that variable counts as an explicit choice only
  * if it differs from the context's namespace.
  */
-const chooseNamespace = (flags: ClusterSelectionFlags, environment: Environment, contextNamespace: string): Result<NamespaceSelection> => {
+const chooseNamespace = (
+	flags: ClusterSelectionFlags,
+	environment: Environment,
+	contextNamespace: string,
+): Result<NamespaceSelection> => {
 	const helmNamespace = environment['HELM_NAMESPACE'] ?? '';
-	const requested = flags.namespace ?? (helmNamespace === '' || helmNamespace === contextNamespace ? null : helmNamespace);
+	const requested =
+		flags.namespace ?? (helmNamespace === '' || helmNamespace === contextNamespace ? null : helmNamespace);
 	const namespace = requested ?? contextNamespace;
 	return isValidNamespaceName(namespace)
 		? ok({namespace, allNamespaces: flags.allNamespaces || requested === null})
 		: fail(
-			'usage',
-			`Invalid namespace "${namespace}": use only lowercase letters, digits and hyphens.`,
-			flags.namespace === null ? 'It comes from HELM_NAMESPACE or the kubeconfig; pass another with -n.' : null,
-		);
+				'usage',
+				`Invalid namespace "${namespace}": use only lowercase letters, digits and hyphens.`,
+				flags.namespace === null
+					? 'It comes from HELM_NAMESPACE or the kubeconfig; pass another with -n.'
+					: null,
+			);
 };
 
 /**
@@ -125,7 +171,11 @@ const chooseNamespace = (flags: ClusterSelectionFlags, environment: Environment,
  *
  * Errors: `kubeconfig-invalid`, `driver-unsupported`, `usage` (invalid namespace).
  */
-export const resolveKubernetesTarget = (flags: ClusterSelectionFlags, environment: Environment, accountFolder: string = serviceAccountFolder): Result<KubernetesTarget> => {
+export const resolveKubernetesTarget = (
+	flags: ClusterSelectionFlags,
+	environment: Environment,
+	accountFolder: string = serviceAccountFolder,
+): Result<KubernetesTarget> => {
 	const driver = resolveDriver(flags.driver, environment);
 	if (!driver.ok) {
 		return driver;
@@ -148,40 +198,46 @@ export const resolveKubernetesTarget = (flags: ClusterSelectionFlags, environmen
 	const isClusterSelected = context !== null || overrides.server !== null;
 	const inPod = isRunningInCluster(environment, accountFolder);
 	if (!isClusterSelected && !inPod) {
-		return createNoClusterError({
-			source,
-			files,
-			contexts: config.contexts.keys().toArray(),
-		});
+		return createNoClusterError({source, files, contexts: config.contexts.keys().toArray()});
 	}
 
-	// As in client-go, a context without a cluster (one that only sets a namespace) falls back to the pod's service account.
-	const hasServer = (overrides.server ?? config.clusters.get(config.contexts.get(context ?? '')?.cluster ?? '')?.server ?? null) !== null;
-	const access = inPod && !hasServer ? validateAccess(buildInClusterAccess(environment, accountFolder, overrides), 'The service account') : resolveAccess(config, context, overrides);
+	// As in client-go, a context without a cluster (one that only sets a namespace) falls back to the pod's service
+	// account.
+	const hasServer =
+		(overrides.server ?? config.clusters.get(config.contexts.get(context ?? '')?.cluster ?? '')?.server ?? null) !==
+		null;
+	const access =
+		inPod && !hasServer
+			? validateAccess(buildInClusterAccess(environment, accountFolder, overrides), 'The service account')
+			: resolveAccess(config, context, overrides);
 	if (!access.ok) {
 		return access;
 	}
 
 	const contextNamespace = context === null ? null : config.contexts.get(context)!.namespace;
-	const namespace = chooseNamespace(flags, environment, contextNamespace ?? (inPod ? readInClusterNamespace(environment, accountFolder) : null) ?? 'default');
+	const namespace = chooseNamespace(
+		flags,
+		environment,
+		contextNamespace ?? (inPod ? readInClusterNamespace(environment, accountFolder) : null) ?? 'default',
+	);
 	return namespace.ok
 		? ok({
-			...namespace.value,
-			context,
-			server: access.value.server,
-			driver: driver.value,
-			user: access.value.username,
-			kubeconfigFiles: files,
-			access: access.value,
-			helm: buildHelmConnectionSettings({
-				environment,
-				overrides,
+				...namespace.value,
 				context,
+				server: access.value.server,
 				driver: driver.value,
-				kubeconfigFlag: source.from === '--kubeconfig' ? files[0]! : null,
+				user: access.value.username,
 				kubeconfigFiles: files,
-				listDelimiter: path.delimiter,
-			}),
-		})
+				access: access.value,
+				helm: buildHelmConnectionSettings({
+					environment,
+					overrides,
+					context,
+					driver: driver.value,
+					kubeconfigFlag: source.from === '--kubeconfig' ? files[0]! : null,
+					kubeconfigFiles: files,
+					listDelimiter: path.delimiter,
+				}),
+			})
 		: namespace;
 };

@@ -16,10 +16,11 @@ type Environment = Readonly<Record<string, string | undefined>>;
 const kubeconfigEntryName = 'helm-triage';
 
 /**
-Helm's credential plugin: prints our credential while it is valid, and runs the user's plugin after that.
-
-The user's plugin alone would fail if it prompts, since Helm has no terminal. A fixed token alone could expire in the middle of a rollback.
-*/
+ * Helm's credential plugin: prints our credential while it is valid, and runs the user's plugin after that.
+ *
+ * The user's plugin alone would fail if it prompts, since Helm has no terminal. A fixed token alone could expire in the
+ * middle of a rollback.
+ */
 const cachingPluginScript = `
 const {HELM_TRIAGE_CREDENTIAL: credential, ...env} = process.env;
 if (Date.now() < Date.parse(JSON.parse(credential).status.expirationTimestamp)) {
@@ -30,14 +31,29 @@ if (Date.now() < Date.parse(JSON.parse(credential).status.expirationTimestamp)) 
 	process.exitCode = status ?? 1;
 }`;
 
-const buildExecUserEntry = (plugin: ExecPlugin, {token, certificate, expires}: Credential, environment: Environment): Fields => {
+const buildExecUserEntry = (
+	plugin: ExecPlugin,
+	{token, certificate, expires}: Credential,
+	environment: Environment,
+): Fields => {
 	// A credential that arrives expired (clock skew) is still the one that our own requests use.
 	if (expires === null || expires <= Date.now()) {
-		return {token, ...certificate !== null && {'client-certificate-data': Buffer.from(certificate.cert).toString('base64'), 'client-key-data': Buffer.from(certificate.key).toString('base64')}};
+		return {
+			token,
+			...(certificate !== null && {
+				'client-certificate-data': Buffer.from(certificate.cert).toString('base64'),
+				'client-key-data': Buffer.from(certificate.key).toString('base64'),
+			}),
+		};
 	}
 
 	const {apiVersion, provideClusterInfo} = plugin;
-	const status = {token, clientCertificateData: certificate?.cert, clientKeyData: certificate?.key, expirationTimestamp: new Date(expires).toISOString()};
+	const status = {
+		token,
+		clientCertificateData: certificate?.cert,
+		clientKeyData: certificate?.key,
+		expirationTimestamp: new Date(expires).toISOString(),
+	};
 	return {
 		exec: {
 			apiVersion,
@@ -54,7 +70,12 @@ const buildExecUserEntry = (plugin: ExecPlugin, {token, certificate, expires}: C
 	};
 };
 
-const buildUserEntry = ({user}: ClusterAccess, credential: Credential | null, oidc: AuthProvider | null, environment: Environment): Fields => {
+const buildUserEntry = (
+	{user}: ClusterAccess,
+	credential: Credential | null,
+	oidc: AuthProvider | null,
+	environment: Environment,
+): Fields => {
 	if (credential !== null && user.exec !== null && user.tokenFile === null) {
 		return buildExecUserEntry(user.exec, credential, environment);
 	}
@@ -62,9 +83,14 @@ const buildUserEntry = ({user}: ClusterAccess, credential: Credential | null, oi
 	return {
 		'client-certificate-data': readPem(user.certData, user.certFile),
 		'client-key-data': readPem(user.keyData, user.keyFile),
-		...oidc === null
-			? {token: credential?.token ?? user.token, tokenFile: user.tokenFile, username: user.username, password: user.password}
-			: {'auth-provider': {name: oidc.name, config: oidc.config}},
+		...(oidc === null
+			? {
+					token: credential?.token ?? user.token,
+					tokenFile: user.tokenFile,
+					username: user.username,
+					password: user.password,
+				}
+			: {'auth-provider': {name: oidc.name, config: oidc.config}}),
 	};
 };
 
@@ -75,10 +101,14 @@ const buildClusterEntry = ({server, cluster}: ClusterAccess): Fields => ({
 	'tls-server-name': cluster.tlsServerName,
 	'proxy-url': cluster.proxyUrl,
 	'disable-compression': cluster.disableCompression,
-	...cluster.execConfig !== null && {extensions: [{name: 'client.authentication.k8s.io/exec', extension: cluster.execConfig}]},
+	...(cluster.execConfig !== null && {
+		extensions: [{name: 'client.authentication.k8s.io/exec', extension: cluster.execConfig}],
+	}),
 });
 
-/** Helm stores refreshed OIDC tokens in its own kubeconfig. Losing a single-use refresh token would sign the user out. */
+/**
+ * Helm stores refreshed OIDC tokens in its own kubeconfig. Losing a single-use refresh token would sign the user out.
+ */
 const saveRefreshedTokens = ({file, config}: AuthProvider, text: string): void => {
 	const parsed = parseKubeconfig(text);
 	const refreshed = parsed.ok ? parsed.value.users.get(kubeconfigEntryName)?.authProvider?.config : undefined;
@@ -89,20 +119,32 @@ const saveRefreshedTokens = ({file, config}: AuthProvider, text: string): void =
 };
 
 /** Builds a kubeconfig with one cluster, user and context. Logs in first if needed, and fails as the login does. */
-export const createHelmKubeconfig = async ({access, source}: LoginState, context: string | null, environment: Environment, signal: AbortSignal): Promise<Result<HelmKubeconfig>> => {
+export const createHelmKubeconfig = async (
+	{access, source}: LoginState,
+	context: string | null,
+	environment: Environment,
+	signal: AbortSignal,
+): Promise<Result<HelmKubeconfig>> => {
 	source?.renewIfExpiring?.();
-	const credential = await source?.get(signal) ?? ok(null);
+	const credential = (await source?.get(signal)) ?? ok(null);
 	if (!credential.ok) {
 		return credential;
 	}
 
 	const {authProvider, tokenFile, impersonate} = access.user;
-	const oidc = authProvider === null || credential.value === null || tokenFile !== null
-		? null
-		: {...authProvider, config: {...reloadOidcConfig(access.username ?? '', authProvider), 'id-token': credential.value.token ?? ''}};
+	const oidc =
+		authProvider === null || credential.value === null || tokenFile !== null
+			? null
+			: {
+					...authProvider,
+					config: {
+						...reloadOidcConfig(access.username ?? '', authProvider),
+						'id-token': credential.value.token ?? '',
+					},
+				};
 	try {
 		const user = {
-			...access.server.startsWith('https:') && buildUserEntry(access, credential.value, oidc, environment),
+			...(access.server.startsWith('https:') && buildUserEntry(access, credential.value, oidc, environment)),
 			as: impersonate.user,
 			'as-uid': impersonate.uid,
 			'as-groups': impersonate.groups,
@@ -114,7 +156,12 @@ export const createHelmKubeconfig = async ({access, source}: LoginState, context
 				kind: 'Config',
 				clusters: [{name: kubeconfigEntryName, cluster: buildClusterEntry(access)}],
 				users: [{name: kubeconfigEntryName, user}],
-				contexts: [{name: context ?? kubeconfigEntryName, context: {cluster: kubeconfigEntryName, user: kubeconfigEntryName}}],
+				contexts: [
+					{
+						name: context ?? kubeconfigEntryName,
+						context: {cluster: kubeconfigEntryName, user: kubeconfigEntryName},
+					},
+				],
 				'current-context': context ?? kubeconfigEntryName,
 			}),
 			onRewritten(text) {
@@ -124,7 +171,11 @@ export const createHelmKubeconfig = async ({access, source}: LoginState, context
 			},
 		});
 	} catch (error) {
-		return fail('kubeconfig-invalid', `Cannot read a certificate or key that the kubeconfig names: ${describeFileError(error)}.`, 'Correct the kubeconfig, or sign in again. Helm was not started.');
+		return fail(
+			'kubeconfig-invalid',
+			`Cannot read a certificate or key that the kubeconfig names: ${describeFileError(error)}.`,
+			'Correct the kubeconfig, or sign in again. Helm was not started.',
+		);
 	}
 };
 
@@ -155,27 +206,40 @@ type HelmConnectionInput = {
 };
 
 // With `KUBERNETES_SERVICE_HOST`, client-go replaces a server of http://localhost:8080 with the pod's own cluster.
-const isClusterSelectionVariable = (name: string): boolean => name.startsWith('HELM_KUBE') || ['HELM_NAMESPACE', 'KUBECONFIG', 'KUBERNETES_SERVICE_HOST'].includes(name);
+const isClusterSelectionVariable = (name: string): boolean =>
+	name.startsWith('HELM_KUBE') || ['HELM_NAMESPACE', 'KUBECONFIG', 'KUBERNETES_SERVICE_HOST'].includes(name);
 
 /**
  * Removes every variable that selects a cluster, because `HELM_KUBEAPISERVER` overrides even `--kube-context` (verified
  * on Helm 3.22.0 and 4.3.1).
  */
-export const buildHelmConnectionSettings = ({environment, overrides, context, driver, kubeconfigFlag, kubeconfigFiles, listDelimiter}: HelmConnectionInput): HelmConnectionSettings => ({
+export const buildHelmConnectionSettings = ({
+	environment,
+	overrides,
+	context,
+	driver,
+	kubeconfigFlag,
+	kubeconfigFiles,
+	listDelimiter,
+}: HelmConnectionInput): HelmConnectionSettings => ({
 	arguments: [
-		...kubeconfigFlag === null ? [] : [`--kubeconfig=${kubeconfigFlag}`],
-		...context === null ? [] : [`--kube-context=${context}`],
-		...overrides.server === null ? [] : [`--kube-apiserver=${overrides.server}`],
-		...overrides.asUser === null ? [] : [`--kube-as-user=${overrides.asUser}`],
+		...(kubeconfigFlag === null ? [] : [`--kubeconfig=${kubeconfigFlag}`]),
+		...(context === null ? [] : [`--kube-context=${context}`]),
+		...(overrides.server === null ? [] : [`--kube-apiserver=${overrides.server}`]),
+		...(overrides.asUser === null ? [] : [`--kube-as-user=${overrides.asUser}`]),
 		...overrides.asGroups.map(group => `--kube-as-group=${group}`),
-		...overrides.caFile === null ? [] : [`--kube-ca-file=${overrides.caFile}`],
-		...overrides.insecure ? ['--kube-insecure-skip-tls-verify=true'] : [],
-		...overrides.tlsServerName === null ? [] : [`--kube-tls-server-name=${overrides.tlsServerName}`],
+		...(overrides.caFile === null ? [] : [`--kube-ca-file=${overrides.caFile}`]),
+		...(overrides.insecure ? ['--kube-insecure-skip-tls-verify=true'] : []),
+		...(overrides.tlsServerName === null ? [] : [`--kube-tls-server-name=${overrides.tlsServerName}`]),
 	],
 	environment: {
-		...Object.fromEntries(Object.entries(environment).filter((entry): entry is [string, string] => entry[1] !== undefined && !isClusterSelectionVariable(entry[0]))),
-		...kubeconfigFiles.length > 0 && {KUBECONFIG: kubeconfigFiles.join(listDelimiter)},
-		...overrides.token !== null && {HELM_KUBETOKEN: overrides.token},
+		...Object.fromEntries(
+			Object.entries(environment).filter(
+				(entry): entry is [string, string] => entry[1] !== undefined && !isClusterSelectionVariable(entry[0]),
+			),
+		),
+		...(kubeconfigFiles.length > 0 && {KUBECONFIG: kubeconfigFiles.join(listDelimiter)}),
+		...(overrides.token !== null && {HELM_KUBETOKEN: overrides.token}),
 		HELM_DRIVER: driver,
 	},
 });

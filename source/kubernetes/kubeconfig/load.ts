@@ -4,7 +4,14 @@ import process from 'node:process';
 import {describeFileError, getFileErrorCode} from '../../shared/files.ts';
 import {fail, ok, type Result} from '../../shared/result.ts';
 import type {ClusterAccess, KubeconfigOverrides} from './access.ts';
-import {emptyKubeconfigCluster, emptyKubeconfigUser, mergeKubeconfigs, parseKubeconfig, type ExecPlugin, type Kubeconfig} from './parse.ts';
+import {
+	emptyKubeconfigCluster,
+	emptyKubeconfigUser,
+	mergeKubeconfigs,
+	parseKubeconfig,
+	type ExecPlugin,
+	type Kubeconfig,
+} from './parse.ts';
 
 type Environment = Readonly<Record<string, string | undefined>>;
 
@@ -19,9 +26,10 @@ const isFile = (file: string): boolean => {
 };
 
 /** Detects a pod with a service account, as client-go does (`Possible` in `tools/clientcmd/client_config.go`). */
-export const isRunningInCluster = (environment: Environment, folder: string): boolean => (environment['KUBERNETES_SERVICE_HOST'] ?? '') !== ''
-	&& (environment['KUBERNETES_SERVICE_PORT'] ?? '') !== ''
-	&& isFile(path.join(folder, 'token'));
+export const isRunningInCluster = (environment: Environment, folder: string): boolean =>
+	(environment['KUBERNETES_SERVICE_HOST'] ?? '') !== '' &&
+	(environment['KUBERNETES_SERVICE_PORT'] ?? '') !== '' &&
+	isFile(path.join(folder, 'token'));
 
 /** Reads `POD_NAMESPACE`, falling back to the service account's namespace file. Returns null if neither is set. */
 export const readInClusterNamespace = (environment: Environment, folder: string): string | null => {
@@ -41,14 +49,23 @@ export const readInClusterNamespace = (environment: Environment, folder: string)
 /**
  * Builds connection settings from the pod's service account. Only the token, CA file and impersonation overrides apply.
  */
-export const buildInClusterAccess = (environment: Environment, folder: string, overrides: KubeconfigOverrides): ClusterAccess => {
+export const buildInClusterAccess = (
+	environment: Environment,
+	folder: string,
+	overrides: KubeconfigOverrides,
+): ClusterAccess => {
 	const host = environment['KUBERNETES_SERVICE_HOST']!;
 	const server = `https://${host.includes(':') ? `[${host}]` : host}:${environment['KUBERNETES_SERVICE_PORT']!}`;
 	const caFile = path.join(folder, 'ca.crt');
 	return {
 		server,
 		cluster: {...emptyKubeconfigCluster, server, caFile: overrides.caFile ?? (existsSync(caFile) ? caFile : null)},
-		user: {...emptyKubeconfigUser, token: overrides.token, tokenFile: overrides.token === null ? path.join(folder, 'token') : null, impersonate: {...emptyKubeconfigUser.impersonate, user: overrides.asUser, groups: overrides.asGroups}},
+		user: {
+			...emptyKubeconfigUser,
+			token: overrides.token,
+			tokenFile: overrides.token === null ? path.join(folder, 'token') : null,
+			impersonate: {...emptyKubeconfigUser.impersonate, user: overrides.asUser, groups: overrides.asGroups},
+		},
 		username: null,
 	};
 };
@@ -97,14 +114,28 @@ export const readKubeconfigText = (file: string): string => {
 };
 
 /** Uses `--kubeconfig`, then the list in `KUBECONFIG`, then `~/.kube/config`. */
-export const resolveKubeconfigSource = (explicitPath: string | null, environment: KubeconfigFilesEnvironment, platform: NodeJS.Platform = process.platform): KubeconfigSource => {
+export const resolveKubeconfigSource = (
+	explicitPath: string | null,
+	environment: KubeconfigFilesEnvironment,
+	platform: NodeJS.Platform = process.platform,
+): KubeconfigSource => {
 	if (explicitPath !== null && explicitPath !== '') {
 		return {from: '--kubeconfig', paths: [path.resolve(explicitPath)]};
 	}
 
 	const pathList = environment['KUBECONFIG'] ?? '';
 	if (pathList !== '') {
-		return {from: 'KUBECONFIG', paths: [...new Set(pathList.split(path.delimiter).filter(name => name !== '').map(name => path.resolve(name)))]};
+		return {
+			from: 'KUBECONFIG',
+			paths: [
+				...new Set(
+					pathList
+						.split(path.delimiter)
+						.filter(name => name !== '')
+						.map(name => path.resolve(name)),
+				),
+			],
+		};
 	}
 
 	const file = findHomeKubeconfig(environment, platform);
@@ -114,24 +145,39 @@ export const resolveKubeconfigSource = (explicitPath: string | null, environment
 /**
  * A plugin path is relative to the kubeconfig; a bare command name is looked up in PATH (`tools/clientcmd/loader.go`).
  */
-const resolveExecCommand = (exec: ExecPlugin | null, resolvePath: (name: string | null) => string | null): ExecPlugin | null => exec === null || path.basename(exec.command ?? '') === (exec.command ?? '')
-	? exec
-	: {...exec, command: resolvePath(exec.command)};
+const resolveExecCommand = (
+	exec: ExecPlugin | null,
+	resolvePath: (name: string | null) => string | null,
+): ExecPlugin | null =>
+	exec === null || path.basename(exec.command ?? '') === (exec.command ?? '')
+		? exec
+		: {...exec, command: resolvePath(exec.command)};
 
 /** Paths in a kubeconfig are relative to its directory. */
 const withAbsolutePaths = (config: Kubeconfig, file: string): Kubeconfig => {
-	const resolvePath = (name: string | null): string | null => name === null ? null : path.resolve(path.dirname(file), name);
+	const resolvePath = (name: string | null): string | null =>
+		name === null ? null : path.resolve(path.dirname(file), name);
 	return {
 		...config,
-		clusters: new Map([...config.clusters].map(([name, cluster]) => [name, {...cluster, caFile: resolvePath(cluster.caFile)}])),
-		users: new Map([...config.users].map(([name, user]) => [name, {
-			...user,
-			tokenFile: resolvePath(user.tokenFile),
-			certFile: resolvePath(user.certFile),
-			keyFile: resolvePath(user.keyFile),
-			exec: resolveExecCommand(user.exec, resolvePath),
-			authProvider: user.authProvider === null ? null : {...user.authProvider, file: pipedKubeconfigs.has(file) ? null : file},
-		}])),
+		clusters: new Map(
+			[...config.clusters].map(([name, cluster]) => [name, {...cluster, caFile: resolvePath(cluster.caFile)}]),
+		),
+		users: new Map(
+			[...config.users].map(([name, user]) => [
+				name,
+				{
+					...user,
+					tokenFile: resolvePath(user.tokenFile),
+					certFile: resolvePath(user.certFile),
+					keyFile: resolvePath(user.keyFile),
+					exec: resolveExecCommand(user.exec, resolvePath),
+					authProvider:
+						user.authProvider === null
+							? null
+							: {...user.authProvider, file: pipedKubeconfigs.has(file) ? null : file},
+				},
+			]),
+		),
 	};
 };
 
@@ -154,12 +200,20 @@ export const loadKubeconfig = (source: KubeconfigSource): Result<LoadedKubeconfi
 				continue;
 			}
 
-			return fail('kubeconfig-invalid', `Cannot read the kubeconfig ${file}: ${describeFileError(error)}.`, source.from === 'home' ? 'Pass another file with --kubeconfig.' : `Check the path in ${source.from}.`);
+			return fail(
+				'kubeconfig-invalid',
+				`Cannot read the kubeconfig ${file}: ${describeFileError(error)}.`,
+				source.from === 'home' ? 'Pass another file with --kubeconfig.' : `Check the path in ${source.from}.`,
+			);
 		}
 
 		const parsed = parseKubeconfig(contents);
 		if (!parsed.ok) {
-			return fail('kubeconfig-invalid', `Cannot use the kubeconfig ${file}: ${parsed.problem.message}.`, 'Correct the file, or pass another one with --kubeconfig.');
+			return fail(
+				'kubeconfig-invalid',
+				`Cannot use the kubeconfig ${file}: ${parsed.problem.message}.`,
+				'Correct the file, or pass another one with --kubeconfig.',
+			);
 		}
 
 		configs.push(withAbsolutePaths(parsed.value, file));

@@ -11,7 +11,9 @@ export type KubeconfigCluster = {
 	readonly caData: string | null;
 	readonly proxyUrl: string | null;
 	readonly disableCompression: boolean;
-	/** The extension `client.authentication.k8s.io/exec`, handed to credential plugins that ask for cluster information. */
+	/**
+	 * The extension `client.authentication.k8s.io/exec`, handed to credential plugins that ask for cluster information.
+	 */
 	readonly execConfig: unknown;
 };
 
@@ -58,7 +60,11 @@ export type KubeconfigUser = {
 	readonly authProvider: AuthProvider | null;
 };
 
-type KubeconfigContext = {readonly cluster: string | null; readonly user: string | null; readonly namespace: string | null};
+type KubeconfigContext = {
+	readonly cluster: string | null;
+	readonly user: string | null;
+	readonly namespace: string | null;
+};
 
 /** The parts of a kubeconfig needed to select and connect to a cluster, with entries indexed by name. */
 export type Kubeconfig = {
@@ -70,8 +76,9 @@ export type Kubeconfig = {
 
 type Fields = Readonly<Record<string, unknown>>;
 
-const coerceToObject = (value: unknown): Fields => typeof value === 'object' && value !== null && !Array.isArray(value) ? value as Fields : {};
-const coerceToArray = (value: unknown): readonly unknown[] => Array.isArray(value) ? value : [];
+const coerceToObject = (value: unknown): Fields =>
+	typeof value === 'object' && value !== null && !Array.isArray(value) ? (value as Fields) : {};
+const coerceToArray = (value: unknown): readonly unknown[] => (Array.isArray(value) ? value : []);
 const coerceToBoolean = (value: unknown): boolean => value === true || value === 'true';
 
 /** Converts numbers and booleans to strings, so that an unquoted numeric password still works. */
@@ -84,7 +91,9 @@ const coerceToStrings = (value: unknown): string[] => coerceToArray(value).map(i
 
 const parseClusterEntry = (value: unknown): KubeconfigCluster => {
 	const cluster = coerceToObject(value);
-	const extension = coerceToArray(cluster['extensions']).map(coerceToObject).find(({name}) => name === 'client.authentication.k8s.io/exec');
+	const extension = coerceToArray(cluster['extensions'])
+		.map(coerceToObject)
+		.find(({name}) => name === 'client.authentication.k8s.io/exec');
 	return {
 		server: coerceToString(cluster['server']),
 		tlsServerName: coerceToString(cluster['tls-server-name']),
@@ -107,7 +116,9 @@ const parseExecConfig = (value: unknown): ExecPlugin | null => {
 		apiVersion: coerceToString(exec['apiVersion']),
 		command: coerceToString(exec['command']),
 		args: coerceToStrings(exec['args']),
-		env: coerceToArray(exec['env']).map(coerceToObject).map(entry => ({name: coerceToString(entry['name']) ?? '', value: coerceToString(entry['value']) ?? ''})),
+		env: coerceToArray(exec['env'])
+			.map(coerceToObject)
+			.map(entry => ({name: coerceToString(entry['name']) ?? '', value: coerceToString(entry['value']) ?? ''})),
 		installHint: coerceToString(exec['installHint']),
 		provideClusterInfo: coerceToBoolean(exec['provideClusterInfo']),
 		interactiveMode: coerceToString(exec['interactiveMode']),
@@ -119,7 +130,16 @@ const parseAuthProvider = (value: unknown): AuthProvider | null => {
 	const name = coerceToString(provider['name']);
 	return name === null
 		? null
-		: {name, config: Object.fromEntries(Object.entries(coerceToObject(provider['config'])).map(([key, entry]) => [key, coerceToString(entry) ?? ''])), file: null};
+		: {
+				name,
+				config: Object.fromEntries(
+					Object.entries(coerceToObject(provider['config'])).map(([key, entry]) => [
+						key,
+						coerceToString(entry) ?? '',
+					]),
+				),
+				file: null,
+			};
 };
 
 const parseUserEntry = (value: unknown): KubeconfigUser => {
@@ -137,7 +157,12 @@ const parseUserEntry = (value: unknown): KubeconfigUser => {
 			user: coerceToString(user['as']),
 			uid: coerceToString(user['as-uid']),
 			groups: coerceToStrings(user['as-groups']),
-			extra: Object.fromEntries(Object.entries(coerceToObject(user['as-user-extra'])).map(([key, entry]) => [key, coerceToStrings(entry)])),
+			extra: Object.fromEntries(
+				Object.entries(coerceToObject(user['as-user-extra'])).map(([key, entry]) => [
+					key,
+					coerceToStrings(entry),
+				]),
+			),
 		},
 		exec: parseExecConfig(user['exec']),
 		authProvider: parseAuthProvider(user['auth-provider']),
@@ -146,11 +171,20 @@ const parseUserEntry = (value: unknown): KubeconfigUser => {
 
 const parseContextEntry = (value: unknown): KubeconfigContext => {
 	const context = coerceToObject(value);
-	return {cluster: coerceToString(context['cluster']), user: coerceToString(context['user']), namespace: coerceToString(context['namespace'])};
+	return {
+		cluster: coerceToString(context['cluster']),
+		user: coerceToString(context['user']),
+		namespace: coerceToString(context['namespace']),
+	};
 };
 
 /** Converts a list of `{name, …}` entries to a map. As in kubectl, a duplicate name is an error. */
-const parseNamedEntries = <T>(list: unknown, listName: string, key: string, read: (value: unknown) => T): Result<Map<string, T>> => {
+const parseNamedEntries = <T>(
+	list: unknown,
+	listName: string,
+	key: string,
+	read: (value: unknown) => T,
+): Result<Map<string, T>> => {
 	if (list !== null && list !== undefined && !Array.isArray(list)) {
 		return fail('kubeconfig-invalid', `"${listName}" must be a list`);
 	}
@@ -205,11 +239,11 @@ export const parseKubeconfig = (source: string): Result<Kubeconfig> => {
 	const contexts = parseNamedEntries(config['contexts'], 'contexts', 'context', parseContextEntry);
 	return contexts.ok
 		? ok({
-			clusters: clusters.value,
-			users: users.value,
-			contexts: contexts.value,
-			currentContext: coerceToString(config['current-context']),
-		})
+				clusters: clusters.value,
+				users: users.value,
+				contexts: contexts.value,
+				currentContext: coerceToString(config['current-context']),
+			})
 		: contexts;
 };
 

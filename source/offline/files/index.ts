@@ -27,14 +27,22 @@ export const findLatestTime = (times: ReadonlyArray<number | null>): number | nu
  * Only creationTimestamp and managedFields times count. Release bodies use the Helm client's clock, and other fields,
  * such as a certificate's expiry, may be in the future. Either could make a lock look older than it is.
  */
-const findLatestServerTime = (records: readonly StoredObject[], others: readonly NonRecordObject[]): number | null => findLatestTime([
-	...records.flatMap(object => [object.createdAt, ...object.writers.map(writer => writer.time)]),
-	...others.flatMap(({value}) => {
-		const metadata = isApiObject(value) ? getObjectField(value, 'metadata') : {};
-		const fields: readonly unknown[] = Array.isArray(metadata['managedFields']) ? metadata['managedFields'] : [];
-		return [metadata['creationTimestamp'], ...fields.map(field => isApiObject(field) ? field['time'] : null)];
-	}),
-].map(parseOptionalTime));
+const findLatestServerTime = (records: readonly StoredObject[], others: readonly NonRecordObject[]): number | null =>
+	findLatestTime(
+		[
+			...records.flatMap(object => [object.createdAt, ...object.writers.map(writer => writer.time)]),
+			...others.flatMap(({value}) => {
+				const metadata = isApiObject(value) ? getObjectField(value, 'metadata') : {};
+				const fields: readonly unknown[] = Array.isArray(metadata['managedFields'])
+					? metadata['managedFields']
+					: [];
+				return [
+					metadata['creationTimestamp'],
+					...fields.map(field => (isApiObject(field) ? field['time'] : null)),
+				];
+			}),
+		].map(parseOptionalTime),
+	);
 
 /** Listing retains only metadata, so without a cache every record read would parse its whole file again. */
 const maxCacheBytes = 64 * 1024 * 1024;
@@ -43,7 +51,9 @@ const maxCacheBytes = 64 * 1024 * 1024;
 const minCachedFileBytes = 64 * 1024;
 
 /** Parses files through a size-limited LRU cache. A file that has changed is parsed again. */
-const createParsedFileCache = (source: DumpSource): {readonly parse: (file: DumpFile, signal: AbortSignal) => Promise<Result<ParsedFile>>} => {
+const createParsedFileCache = (
+	source: DumpSource,
+): {readonly parse: (file: DumpFile, signal: AbortSignal) => Promise<Result<ParsedFile>>} => {
 	let totalBytes = 0;
 	const cache = new Map<string, {readonly stamp: string; readonly size: number; readonly parsed: ParsedFile}>();
 
@@ -59,7 +69,10 @@ const createParsedFileCache = (source: DumpSource): {readonly parse: (file: Dump
 
 			const parsed = await source.parse(file, signal);
 			// A compressed file takes more memory than disk space.
-			const size = Math.max(file.size, parsed.ok ? parsed.value.records.reduce((sum, {raw}) => sum + raw.length, 0) : 0);
+			const size = Math.max(
+				file.size,
+				parsed.ok ? parsed.value.records.reduce((sum, {raw}) => sum + raw.length, 0) : 0,
+			);
 			if (parsed.ok && size >= minCachedFileBytes) {
 				totalBytes += size - (cache.get(file.path)?.size ?? 0);
 				cache.delete(file.path);
@@ -108,7 +121,7 @@ export type FolderIndex = {
 /** The number of files read concurrently between progress reports. */
 const indexBatchSize = 64;
 
-async function * batchWalkEntries(walk: AsyncIterable<WalkEntry>): AsyncGenerator<readonly WalkEntry[], void, void> {
+async function* batchWalkEntries(walk: AsyncIterable<WalkEntry>): AsyncGenerator<readonly WalkEntry[], void, void> {
 	let batch: WalkEntry[] = [];
 	for await (const walkEntry of walk) {
 		batch.push(walkEntry);
@@ -135,7 +148,10 @@ const toIndexedFile = (file: DumpFile, {records, others, problems, notes, isSkip
 	file,
 	objects: records.map(({object}) => object),
 	others: others.map((other, position) => toResourceIndexEntry(other, position)),
-	newest: findLatestServerTime(records.map(({object}) => object), others),
+	newest: findLatestServerTime(
+		records.map(({object}) => object),
+		others,
+	),
 	problems,
 	notes,
 	isSkipped,
@@ -167,9 +183,13 @@ export const createFolderIndex = (source: DumpSource): FolderIndex => {
 	return {
 		label: source.label,
 		parse: parsedFiles.parse,
-		async * walk(signal) {
+		async *walk(signal) {
 			for await (const batch of batchWalkEntries(source.find(signal))) {
-				const files = await Promise.all(batch.map(async walkEntry => walkEntry.kind === 'file' ? indexFile(walkEntry.file, signal) : walkEntry.problem));
+				const files = await Promise.all(
+					batch.map(async walkEntry =>
+						walkEntry.kind === 'file' ? indexFile(walkEntry.file, signal) : walkEntry.problem,
+					),
+				);
 				if (signal.aborted) {
 					return;
 				}

@@ -34,11 +34,17 @@ const loadScenarioFacts = async (folder: string): Promise<Result<ScenarioMetadat
 	try {
 		return parseScenarioFacts(await readFile(file, 'utf8'), file);
 	} catch (error) {
-		return getFileErrorCode(error) === 'ENOENT' ? ok(null) : fail('input-unreadable', `Cannot read ${file}: ${describeFileError(error)}.`);
+		return getFileErrorCode(error) === 'ENOENT'
+			? ok(null)
+			: fail('input-unreadable', `Cannot read ${file}: ${describeFileError(error)}.`);
 	}
 };
 
-const readScenario = async (source: DumpSource, facts: ScenarioMetadata, signal: AbortSignal): Promise<Result<Scenario>> => {
+const readScenario = async (
+	source: DumpSource,
+	facts: ScenarioMetadata,
+	signal: AbortSignal,
+): Promise<Result<Scenario>> => {
 	const records: StoredRecord[] = [];
 	const objects: ScenarioResource[] = [];
 	for await (const entry of source.find(signal)) {
@@ -93,6 +99,9 @@ export const openDirectory = async (inputPath: string, options: DumpSourceOption
 		name: inputPath === '-' ? 'standard input' : path.basename(path.resolve(inputPath)),
 		store: createDirectoryReleaseStore(index, recorded?.serverTime ?? null),
 		cluster: namespace => createDirectoryCluster(index, namespace),
-		recording: recorded === null ? null : {facts: recorded, load: async signal => readScenario(source.value, recorded, signal)},
+		recording:
+			recorded === null
+				? null
+				: {facts: recorded, load: async signal => readScenario(source.value, recorded, signal)},
 	});
 };

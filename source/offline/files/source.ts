@@ -19,14 +19,25 @@ export type ParsedFile = {
 	readonly isSkipped: boolean;
 };
 
-const createUnreadableError = (message: string, hint: string | null = null): AppError => fail('input-unreadable', message, hint).problem;
+const createUnreadableError = (message: string, hint: string | null = null): AppError =>
+	fail('input-unreadable', message, hint).problem;
 
-const createSyntaxError = (name: string, {message, line, record}: DumpParseError): AppError => createUnreadableError(`${name} line ${line}: ${message}${record === null ? '' : `, in a section that mentions ${record}`}.`);
+const createSyntaxError = (name: string, {message, line, record}: DumpParseError): AppError =>
+	createUnreadableError(
+		`${name} line ${line}: ${message}${record === null ? '' : `, in a section that mentions ${record}`}.`,
+	);
 
 /** Syntax errors are reported only for files that contain objects, or whose name says that they should. */
-const parseFile = (bytes: Uint8Array, {name, expectsObjects: expectsResources}: {readonly name: string; readonly expectsObjects: boolean}, limits: InputLimits): ParsedFile => {
+const parseFile = (
+	bytes: Uint8Array,
+	{name, expectsObjects: expectsResources}: {readonly name: string; readonly expectsObjects: boolean},
+	limits: InputLimits,
+): ParsedFile => {
 	const input = parseInput(bytes, name, limits);
-	const records = [...input.records, ...input.bare.map(({stored}) => stored).filter(({object}) => object.name !== '')];
+	const records = [
+		...input.records,
+		...input.bare.map(({stored}) => stored).filter(({object}) => object.name !== ''),
+	];
 	// The templates of a packaged chart are not live objects.
 	if (records.length === 0 && name.endsWith('.tgz') && input.notes.some(note => note.includes('/Chart.yaml'))) {
 		return {records, others: [], problems: [], notes: [], isSkipped: true};
@@ -34,13 +45,25 @@ const parseFile = (bytes: Uint8Array, {name, expectsObjects: expectsResources}: 
 
 	const problems = [
 		...input.problems,
-		...expectsResources || hasContent(input) ? input.faults.map(error => createSyntaxError(error.file, error)) : [],
+		...(expectsResources || hasContent(input)
+			? input.faults.map(error => createSyntaxError(error.file, error))
+			: []),
 		...input.bare
 			.filter(({stored}) => stored.object.name === '')
-			.map(({decoded: {fault: error}}) => createUnreadableError(`${name} cannot be decoded. ${error?.message ?? 'The release has no name.'}`, 'Run `helm-triage decode FILE` for details.')),
+			.map(({decoded: {fault: error}}) =>
+				createUnreadableError(
+					`${name} cannot be decoded. ${error?.message ?? 'The release has no name.'}`,
+					'Run `helm-triage decode FILE` for details.',
+				),
+			),
 	];
 	if (expectsResources && input.kind === 'binary' && problems.length === 0) {
-		problems.push(createUnreadableError(`${name} is binary data without Helm records.`, 'Only gzip, tar and zip are read. Unpack other archives first.'));
+		problems.push(
+			createUnreadableError(
+				`${name} is binary data without Helm records.`,
+				'Only gzip, tar and zip are read. Unpack other archives first.',
+			),
+		);
 	}
 
 	return {
@@ -64,7 +87,9 @@ export type DumpFile = {
 	readonly expectsObjects: boolean;
 };
 
-export type WalkEntry = {readonly kind: 'file'; readonly file: DumpFile} | {readonly kind: 'problem'; readonly problem: AppError};
+export type WalkEntry =
+	| {readonly kind: 'file'; readonly file: DumpFile}
+	| {readonly kind: 'problem'; readonly problem: AppError};
 
 /** Sorts identically on every machine, with revision 9 before revision 10. */
 const collator = new Intl.Collator('en', {numeric: true});
@@ -73,13 +98,17 @@ const dumpExtensions = new Set(['.yaml', '.yml', '.json']);
 
 const isCompressedDump = (name: string): boolean => /\.(?:ya?ml|json)\.gz$/iv.test(name);
 
-const hasDumpExtension = (name: string): boolean => dumpExtensions.has(path.extname(name).toLowerCase()) || isCompressedDump(name);
+const hasDumpExtension = (name: string): boolean =>
+	dumpExtensions.has(path.extname(name).toLowerCase()) || isCompressedDump(name);
 
 /** The data files of a scenario folder. Its other files are prose and logs, which may quote objects. */
-const isScenarioData = (name: string): boolean => hasDumpExtension(name) || path.extname(name) === '' || /\.v\d+$/v.test(name);
+const isScenarioData = (name: string): boolean =>
+	hasDumpExtension(name) || path.extname(name) === '' || /\.v\d+$/v.test(name);
 
 /** Velero writes a second copy of each resource under `VERSION-preferredversion`, next to `namespaces` or `cluster`. */
-const isVeleroDuplicate = (entry: Dirent, siblings: readonly Dirent[]): boolean => /^v\d\w*(?:-preferredversion)?$/v.test(entry.name) && siblings.some(({name}) => name === 'namespaces' || name === 'cluster');
+const isVeleroDuplicate = (entry: Dirent, siblings: readonly Dirent[]): boolean =>
+	/^v\d\w*(?:-preferredversion)?$/v.test(entry.name) &&
+	siblings.some(({name}) => name === 'namespaces' || name === 'cluster');
 
 export const describeFile = (file: string, name: string, stats: Stats): DumpFile => ({
 	path: file,
@@ -112,12 +141,14 @@ const tryStat = async (target: string): Promise<StatResult> => {
  * Skips `scenario.json` and hidden folders such as `.git`. Follows symbolic links but visits each target only once, so
  * cycles are safe. An unreadable entry is yielded as an error and the walk continues.
  */
-async function * walkFolder(root: string, signal: AbortSignal): AsyncGenerator<WalkEntry, void, void> {
+async function* walkFolder(root: string, signal: AbortSignal): AsyncGenerator<WalkEntry, void, void> {
 	const seen = new Set<string>();
 	const scenario = await tryStat(path.join(root, 'scenario.json'));
-	const shouldReadFile = (name: string): boolean => scenario.stats === null || (isScenarioData(name) && path.basename(name) !== 'expected.json' && !path.basename(name).startsWith('.'));
+	const shouldReadFile = (name: string): boolean =>
+		scenario.stats === null ||
+		(isScenarioData(name) && path.basename(name) !== 'expected.json' && !path.basename(name).startsWith('.'));
 
-	async function * visitFolder(folder: string): AsyncGenerator<WalkEntry, void, void> {
+	async function* visitFolder(folder: string): AsyncGenerator<WalkEntry, void, void> {
 		const name = path.relative(root, folder);
 		let entries: Dirent[];
 		try {
@@ -128,7 +159,13 @@ async function * walkFolder(root: string, signal: AbortSignal): AsyncGenerator<W
 		}
 
 		const paths = entries
-			.filter(entry => (entry.isFile() || !entry.name.startsWith('.')) && entry.name !== 'scenario.json' && !isVeleroDuplicate(entry, entries) && (!entry.isFile() || shouldReadFile(entry.name)))
+			.filter(
+				entry =>
+					(entry.isFile() || !entry.name.startsWith('.')) &&
+					entry.name !== 'scenario.json' &&
+					!isVeleroDuplicate(entry, entries) &&
+					(!entry.isFile() || shouldReadFile(entry.name)),
+			)
 			.map(({name: baseName}) => path.join(folder, baseName))
 			.toSorted(collator.compare);
 		for (let offset = 0; offset < paths.length; offset += statConcurrency) {
@@ -138,12 +175,16 @@ async function * walkFolder(root: string, signal: AbortSignal): AsyncGenerator<W
 					return;
 				}
 
-				yield * visitEntry(target, stats, error);
+				yield* visitEntry(target, stats, error);
 			}
 		}
 	}
 
-	async function * visitEntry(target: string, stats: Stats | null, error: unknown): AsyncGenerator<WalkEntry, void, void> {
+	async function* visitEntry(
+		target: string,
+		stats: Stats | null,
+		error: unknown,
+	): AsyncGenerator<WalkEntry, void, void> {
 		const name = path.relative(root, target);
 		if (stats === null) {
 			yield createWalkError('file', name, error);
@@ -157,7 +198,7 @@ async function * walkFolder(root: string, signal: AbortSignal): AsyncGenerator<W
 
 		if (stats.isDirectory()) {
 			seen.add(identity);
-			yield * visitFolder(target);
+			yield* visitFolder(target);
 		} else if (stats.isFile() && shouldReadFile(target)) {
 			seen.add(identity);
 			yield {kind: 'file', file: describeFile(target, name, stats)};
@@ -166,7 +207,7 @@ async function * walkFolder(root: string, signal: AbortSignal): AsyncGenerator<W
 
 	const {dev, ino} = await stat(root);
 	seen.add(`${dev}:${ino}`);
-	yield * visitFolder(root);
+	yield* visitFolder(root);
 }
 
 /** A folder, a file, or a stream that can be read only once (standard input or a pipe). */
@@ -188,50 +229,68 @@ export type DumpSourceOptions = {
 	readonly maxDecodedBytes: number;
 };
 
-const createFolderSource = (folder: string, {readInput, maxFileBytes, maxDecodedBytes}: DumpSourceOptions): DumpSource => ({
+const createFolderSource = (
+	folder: string,
+	{readInput, maxFileBytes, maxDecodedBytes}: DumpSourceOptions,
+): DumpSource => ({
 	label: folder,
 	folder,
 	find: signal => walkFolder(folder, signal),
 	async parse(file, signal) {
 		// An editor's swap file would look like a corrupt copy of the file being edited.
 		if (/(?:^|[\/\\])\./v.test(file.name)) {
-			return ok({records: [], others: [], problems: [], notes: [`Skipped hidden file ${file.name}.`], isSkipped: false});
+			return ok({
+				records: [],
+				others: [],
+				problems: [],
+				notes: [`Skipped hidden file ${file.name}.`],
+				isSkipped: false,
+			});
 		}
 
 		const bytes = await readInput(file.path, maxFileBytes, signal);
-		return bytes.ok ? ok(parseFile(bytes.value, file, {maxBytes: maxDecodedBytes, maxInputBytes: maxFileBytes})) : bytes;
+		return bytes.ok
+			? ok(parseFile(bytes.value, file, {maxBytes: maxDecodedBytes, maxInputBytes: maxFileBytes}))
+			: bytes;
 	},
 });
 
-const walkSingleFile = async function * (file: DumpFile): AsyncGenerator<WalkEntry, void, void> {
+const walkSingleFile = async function* (file: DumpFile): AsyncGenerator<WalkEntry, void, void> {
 	yield {kind: 'file', file};
 };
 
 const createFileSource = (path: string, {readInput, maxFileBytes, maxDecodedBytes}: DumpSourceOptions): DumpSource => ({
 	label: path,
 	folder: null,
-	async * find() {
+	async *find() {
 		yield {kind: 'file', file: describeFile(path, path, await stat(path))};
 	},
 	async parse({name}, signal) {
 		const bytes = await readInput(path, maxFileBytes, signal);
-		return bytes.ok ? ok(parseFile(bytes.value, {name, expectsObjects: true}, {maxBytes: maxDecodedBytes, maxInputBytes: maxFileBytes})) : bytes;
+		return bytes.ok
+			? ok(
+					parseFile(
+						bytes.value,
+						{name, expectsObjects: true},
+						{maxBytes: maxDecodedBytes, maxInputBytes: maxFileBytes},
+					),
+				)
+			: bytes;
 	},
 });
 
 /** Reads on first use and caches the result, because standard input and pipes cannot be read twice. */
-const createStreamSource = (path: string, {readInput, maxFileBytes, maxDecodedBytes}: DumpSourceOptions): DumpSource => {
+const createStreamSource = (
+	path: string,
+	{readInput, maxFileBytes, maxDecodedBytes}: DumpSourceOptions,
+): DumpSource => {
 	const label = path === '-' ? 'standard input' : path;
-	const file: DumpFile = {
-		path,
-		name: label,
-		size: 0,
-		stamp: 'read once',
-		expectsObjects: true,
-	};
+	const file: DumpFile = {path, name: label, size: 0, stamp: 'read once', expectsObjects: true};
 	const readOnce = async (signal: AbortSignal): Promise<Result<ParsedFile>> => {
 		const bytes = await readInput(path, maxFileBytes, signal);
-		return bytes.ok ? ok(parseFile(bytes.value, file, {maxBytes: maxDecodedBytes, maxInputBytes: maxFileBytes})) : bytes;
+		return bytes.ok
+			? ok(parseFile(bytes.value, file, {maxBytes: maxDecodedBytes, maxInputBytes: maxFileBytes}))
+			: bytes;
 	};
 
 	let cachedRead: Promise<Result<ParsedFile>> | null = null;
@@ -254,10 +313,16 @@ export const openDumpSource = async (path: string, options: DumpSourceOptions): 
 
 	try {
 		const stats = await stat(path);
-		return stats.isDirectory() ? ok(createFolderSource(path, options)) : ok(stats.isFile() ? createFileSource(path, options) : createStreamSource(path, options));
+		return stats.isDirectory()
+			? ok(createFolderSource(path, options))
+			: ok(stats.isFile() ? createFileSource(path, options) : createStreamSource(path, options));
 	} catch (error) {
 		return getFileErrorCode(error) === 'ENOENT'
-			? fail('not-found', `No such file or directory: ${path}.`, 'Check the path, or use - to read standard input.')
+			? fail(
+					'not-found',
+					`No such file or directory: ${path}.`,
+					'Check the path, or use - to read standard input.',
+				)
 			: fail('input-unreadable', `Cannot open ${path}: ${describeFileError(error)}.`);
 	}
 };

@@ -1,5 +1,10 @@
 import {stat} from 'node:fs/promises';
-import {compareResourceVersions, getRecordCacheKey, type StoredObject, type StoredRecord} from '../../kubernetes/object-metadata.ts';
+import {
+	compareResourceVersions,
+	getRecordCacheKey,
+	type StoredObject,
+	type StoredRecord,
+} from '../../kubernetes/object-metadata.ts';
 import {isRecordInScope} from '../../release/history/identity.ts';
 import {describeSkippedFiles, saveRecordsHint} from '../../release/input/parse-input.ts';
 import type {ReleaseRecordFilter, ReleaseRecordListing, ReleaseStore} from '../../release/storage/types.ts';
@@ -10,10 +15,13 @@ import {describeFile, type DumpFile} from './source.ts';
 
 /** Wraps a store so that it lists only the records of one storage driver. */
 export const filterDriver = (store: ReleaseStore, driver: 'secret' | 'configmap'): ReleaseStore => {
-	const filterListing = <T extends {readonly objects: ReadonlyArray<{readonly driver: string}>}>(listing: T): T => ({...listing, objects: listing.objects.filter(object => object.driver === driver)});
+	const filterListing = <T extends {readonly objects: ReadonlyArray<{readonly driver: string}>}>(listing: T): T => ({
+		...listing,
+		objects: listing.objects.filter(object => object.driver === driver),
+	});
 	return {
 		...store,
-		async * list(scope, signal) {
+		async *list(scope, signal) {
 			const steps = store.list(scope, signal);
 			for (;;) {
 				const step = await steps.next();
@@ -21,7 +29,9 @@ export const filterDriver = (store: ReleaseStore, driver: 'secret' | 'configmap'
 					return step.value.ok ? {ok: true, value: filterListing(step.value.value)} : step.value;
 				}
 
-				yield step.value.kind === 'partial' ? {kind: 'partial', value: filterListing(step.value.value)} : step.value;
+				yield step.value.kind === 'partial'
+					? {kind: 'partial', value: filterListing(step.value.value)}
+					: step.value;
 			}
 		},
 	};
@@ -39,7 +49,8 @@ const sumNumbers = (numbers: Iterable<number>): number => {
 /** Without a limit, a folder of templates that are not valid YAML would flood the output. */
 const maxListedReadErrors = 20;
 
-const getRecordIdentity = ({kind, namespace, name, uid}: StoredObject): string => JSON.stringify([kind, namespace, name, uid]);
+const getRecordIdentity = ({kind, namespace, name, uid}: StoredObject): string =>
+	JSON.stringify([kind, namespace, name, uid]);
 
 /**
  * Keeps the latest version of each record. Overlapping dumps or snapshots contain duplicates that never coexisted in
@@ -49,9 +60,10 @@ const getRecordIdentity = ({kind, namespace, name, uid}: StoredObject): string =
  */
 const deduplicateRecords = (objects: readonly StoredObject[]): readonly StoredObject[] => {
 	const newest = new Map<string, StoredObject>();
-	const isOlder = (object: StoredObject, other: StoredObject | undefined): boolean => other !== undefined
-		&& other !== object
-		&& (compareResourceVersions(object.resourceVersion, other.resourceVersion) ?? 1) <= 0;
+	const isOlder = (object: StoredObject, other: StoredObject | undefined): boolean =>
+		other !== undefined &&
+		other !== object &&
+		(compareResourceVersions(object.resourceVersion, other.resourceVersion) ?? 1) <= 0;
 	for (const object of objects) {
 		const key = getRecordIdentity(object);
 		if (object.uid !== null && !isOlder(object, newest.get(key))) {
@@ -62,14 +74,19 @@ const deduplicateRecords = (objects: readonly StoredObject[]): readonly StoredOb
 	return objects.filter(object => !isOlder(object, newest.get(getRecordIdentity(object))));
 };
 
-const failReadInterrupted = (label: string): ReturnType<typeof fail> => fail('interrupted', `Reading ${label} was interrupted.`);
+const failReadInterrupted = (label: string): ReturnType<typeof fail> =>
+	fail('interrupted', `Reading ${label} was interrupted.`);
 
-const truncateReadErrors = (errors: readonly AppError[]): readonly AppError[] => errors.length <= maxListedReadErrors
-	? errors
-	: [
-		...errors.slice(0, maxListedReadErrors),
-		fail('input-unreadable', `${errors.length - maxListedReadErrors} more files or parts of files could not be read.`).problem,
-	];
+const truncateReadErrors = (errors: readonly AppError[]): readonly AppError[] =>
+	errors.length <= maxListedReadErrors
+		? errors
+		: [
+				...errors.slice(0, maxListedReadErrors),
+				fail(
+					'input-unreadable',
+					`${errors.length - maxListedReadErrors} more files or parts of files could not be read.`,
+				).problem,
+			];
 
 /**
  * A read-only store of Secret and ConfigMap release records in files.
@@ -80,11 +97,11 @@ export const createDirectoryReleaseStore = (index: FolderIndex, serverTime: numb
 	const {label} = index;
 	const filesByOrigin = new Map<string, DumpFile>();
 
-	async function * list(scope: ReleaseRecordFilter, signal: AbortSignal): AsyncTask<ReleaseRecordListing> {
+	async function* list(scope: ReleaseRecordFilter, signal: AbortSignal): AsyncTask<ReleaseRecordListing> {
 		const indexedFiles: IndexedFile[] = [];
 		const errors: AppError[] = [];
 		for await (const batch of index.walk(signal)) {
-			errors.push(...batch.flatMap(entry => 'code' in entry ? [entry] : entry.problems));
+			errors.push(...batch.flatMap(entry => ('code' in entry ? [entry] : entry.problems)));
 			const files = batch.filter((entry): entry is IndexedFile => !('code' in entry));
 			indexedFiles.push(...files);
 			for (const {file, objects} of files) {
@@ -108,14 +125,26 @@ export const createDirectoryReleaseStore = (index: FolderIndex, serverTime: numb
 		const resourceCount = sumNumbers(indexedFiles.map(file => file.others.length));
 		const readErrors = truncateReadErrors(errors);
 		// Only a scenario folder has a server time. Its extra files are expected.
-		const skipped = serverTime === null ? describeSkippedFiles(indexedFiles.filter(({isSkipped}) => isSkipped).map(({file}) => file.name)) : [];
-		if (indexedFiles.every(({objects}) => objects.length === 0) && (readErrors.length > 0 || (skipped.length > 0 && resourceCount === 0))) {
+		const skipped =
+			serverTime === null
+				? describeSkippedFiles(indexedFiles.filter(({isSkipped}) => isSkipped).map(({file}) => file.name))
+				: [];
+		if (
+			indexedFiles.every(({objects}) => objects.length === 0) &&
+			(readErrors.length > 0 || (skipped.length > 0 && resourceCount === 0))
+		) {
 			const reasons = [...readErrors.map(({message}) => message), ...skipped].join(' ');
-			return fail(readErrors[0]?.code ?? 'no-records', `No Helm records could be read. ${reasons}`, readErrors[0]?.hint ?? saveRecordsHint);
+			return fail(
+				readErrors[0]?.code ?? 'no-records',
+				`No Helm records could be read. ${reasons}`,
+				readErrors[0]?.hint ?? saveRecordsHint,
+			);
 		}
 
 		return ok({
-			objects: deduplicateRecords(indexedFiles.flatMap(({objects}) => objects)).filter(object => isRecordInScope(object, scope)),
+			objects: deduplicateRecords(indexedFiles.flatMap(({objects}) => objects)).filter(object =>
+				isRecordInScope(object, scope),
+			),
 			serverTime: serverTime ?? findLatestTime(indexedFiles.map(({newest}) => newest)),
 			serverTimeIsFloor: true,
 			narrowedTo: null,
@@ -140,7 +169,11 @@ export const createDirectoryReleaseStore = (index: FolderIndex, serverTime: numb
 	};
 
 	const read = async (object: StoredObject, signal: AbortSignal): Promise<Result<StoredRecord>> => {
-		const notFound = fail('not-found', `${object.kind} ${object.name} was changed or removed after it was read from ${object.origin ?? label}.`, 'Reload the folder.');
+		const notFound = fail(
+			'not-found',
+			`${object.kind} ${object.name} was changed or removed after it was read from ${object.origin ?? label}.`,
+			'Reload the folder.',
+		);
 		if (signal.aborted) {
 			return failReadInterrupted(label);
 		}
@@ -155,7 +188,11 @@ export const createDirectoryReleaseStore = (index: FolderIndex, serverTime: numb
 			return parsed.problem.code === 'not-found' ? notFound : parsed;
 		}
 
-		const record = parsed.value.records.find(candidate => candidate.object.origin === object.origin && getRecordCacheKey(candidate.object) === getRecordCacheKey(object));
+		const record = parsed.value.records.find(
+			candidate =>
+				candidate.object.origin === object.origin &&
+				getRecordCacheKey(candidate.object) === getRecordCacheKey(object),
+		);
 		return record === undefined ? notFound : ok(record);
 	};
 

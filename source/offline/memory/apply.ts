@@ -1,16 +1,42 @@
-import {listOwnedPaths, parseFieldsV1, readManagedFields, type ManagedFieldsEntry} from '../../drift/managed-fields/parse.ts';
+import {
+	listOwnedPaths,
+	parseFieldsV1,
+	readManagedFields,
+	type ManagedFieldsEntry,
+} from '../../drift/managed-fields/parse.ts';
 import {isInHelmScheme, type ApplyContext, type PlannedApply} from '../../drift/predict/apply-method.ts';
 import {isApplyingManager, predictConflicts, type PredictedConflict} from '../../drift/predict/conflicts.ts';
 import {encodeStringData} from '../../drift/predict/documents.ts';
-import {validateExclusiveFields, validateImmutableChange, validateKindConstraints, validateResourceRequests} from '../../drift/predict/rejections.ts';
+import {
+	validateExclusiveFields,
+	validateImmutableChange,
+	validateKindConstraints,
+	validateResourceRequests,
+} from '../../drift/predict/rejections.ts';
 import {formatServerPath} from '../../drift/server-diff.ts';
 import {walkLeafFields} from '../../drift/walk.ts';
 import {getApiGroup, type ObjectName} from '../../kubernetes/resource-name.ts';
 import type {ApplyConflict} from '../../kubernetes/types.ts';
 import {formatFieldPath, lookupField, type FieldPath} from '../../shared/field-path.ts';
 import {isJsonEqual, isList, isMapping, type JsonValue} from '../../shared/json.ts';
-import {encodeFieldsV1, getAppliedFieldPaths, isEntryForManager, isOwnedByAnyEntry, removeOwnedFields, type RawManagedFieldsEntry} from './field-ownership.ts';
-import {findMissingPathPrefix, getChildMapping, getMergeSchema, getValueOrNull, mergeIntoLive, removeFieldAtPath, stripReadOnlyFields, type MergeSchema} from './merge.ts';
+import {
+	encodeFieldsV1,
+	getAppliedFieldPaths,
+	isEntryForManager,
+	isOwnedByAnyEntry,
+	removeOwnedFields,
+	type RawManagedFieldsEntry,
+} from './field-ownership.ts';
+import {
+	findMissingPathPrefix,
+	getChildMapping,
+	getMergeSchema,
+	getValueOrNull,
+	mergeIntoLive,
+	removeFieldAtPath,
+	stripReadOnlyFields,
+	type MergeSchema,
+} from './merge.ts';
 
 export type ServerSideApplyInput = {
 	/** Null if the resource does not exist yet. */
@@ -25,7 +51,9 @@ export type ServerSideApplyInput = {
 	readonly time: string;
 };
 
-type ServerSideApplyResult = {readonly ok: true; readonly value: JsonValue} | {readonly ok: false; readonly conflicts: readonly PredictedConflict[]};
+type ServerSideApplyResult =
+	| {readonly ok: true; readonly value: JsonValue}
+	| {readonly ok: false; readonly conflicts: readonly PredictedConflict[]};
 
 const simulatedHelmManager = 'helm';
 
@@ -37,28 +65,38 @@ export const listRawManagedFields = (object: JsonValue): readonly RawManagedFiel
 /** Replaces `managedFields`, omitting the key if there are no entries. */
 export const withManagedFields = (object: JsonValue, entries: readonly RawManagedFieldsEntry[]): JsonValue => {
 	const {managedFields: _, ...metadata} = getChildMapping(object, 'metadata');
-	return isMapping(object) ? {...object, metadata: {...metadata, ...entries.length > 0 && {managedFields: entries}}} : object;
+	return isMapping(object)
+		? {...object, metadata: {...metadata, ...(entries.length > 0 && {managedFields: entries})}}
+		: object;
 };
 
 /**
  * Returns the fields of a Helm entry that an apply can remove. A client-side write also owns server defaults, which
  * would be restored immediately, so only its fields from the previous manifest count.
  */
-const getRemovableFields = (entry: ManagedFieldsEntry, previous: JsonValue): readonly FieldPath[] => entry.operation === 'Apply' ? entry.paths() : entry.paths().filter(path => lookupField(previous, path) !== null);
+const getRemovableFields = (entry: ManagedFieldsEntry, previous: JsonValue): readonly FieldPath[] =>
+	entry.operation === 'Apply' ? entry.paths() : entry.paths().filter(path => lookupField(previous, path) !== null);
 
 /**
  * `stringData` fields never count as absent: the server stores them under `data`, where an apply cannot remove them.
  */
-const isFieldAbsent = (value: JsonValue, path: FieldPath): boolean => path[0] !== 'stringData' && lookupField(value, path) === null;
+const isFieldAbsent = (value: JsonValue, path: FieldPath): boolean =>
+	path[0] !== 'stringData' && lookupField(value, path) === null;
 
 /**
  * Checks that the field existed before the write, because an entry for another API version can list fields that this
  * version lacks.
  */
-const wasFieldRemoved = (before: JsonValue, after: JsonValue, path: FieldPath): boolean => lookupField(before, path) !== null && isFieldAbsent(after, path);
+const wasFieldRemoved = (before: JsonValue, after: JsonValue, path: FieldPath): boolean =>
+	lookupField(before, path) !== null && isFieldAbsent(after, path);
 
 /** Removes fields that only Helm owned and that are no longer desired, outermost first. */
-const pruneUndesiredFields = (live: JsonValue, desired: JsonValue, ownedPaths: readonly FieldPath[], isShared: (path: FieldPath) => boolean): JsonValue => {
+const pruneUndesiredFields = (
+	live: JsonValue,
+	desired: JsonValue,
+	ownedPaths: readonly FieldPath[],
+	isShared: (path: FieldPath) => boolean,
+): JsonValue => {
 	let value = live;
 	for (const path of ownedPaths.toSorted((a, b) => a.length - b.length)) {
 		const part = findMissingPathPrefix(desired, path);
@@ -77,17 +115,18 @@ const pruneUndesiredFields = (live: JsonValue, desired: JsonValue, ownedPaths: r
  * another manager's field is a conflict unless forced. Server defaults are not added. A no-op apply changes nothing,
  * not even timestamps (verified on 1.37.2).
  */
-export const applyServerSideInMemory = ({live, previous, desired: document, force, migrates, time}: ServerSideApplyInput): ServerSideApplyResult => {
+export const applyServerSideInMemory = ({
+	live,
+	previous,
+	desired: document,
+	force,
+	migrates,
+	time,
+}: ServerSideApplyInput): ServerSideApplyResult => {
 	const desired = stripReadOnlyFields(document);
 	const normalized = encodeStringData(desired);
 	const entries = readManagedFields(live);
-	const write: PlannedApply = {
-		method: 'ssa',
-		forced: force,
-		migrates,
-		previous,
-		desired,
-	};
+	const write: PlannedApply = {method: 'ssa', forced: force, migrates, previous, desired};
 	const context: ApplyContext = {
 		typed: true,
 		entries,
@@ -103,13 +142,17 @@ export const applyServerSideInMemory = ({live, previous, desired: document, forc
 
 	const schema = getMergeSchema(normalized, entries);
 	const helmEntries = entries.filter(entry => isApplyingManager(entry, write, context));
-	const pruned = pruneUndesiredFields(live, normalized, helmEntries.flatMap(entry => getRemovableFields(entry, encodeStringData(previous))), path => isOwnedByAnyEntry(entries.filter(entry => !helmEntries.includes(entry)), path));
-	const value = mergeIntoLive({
-		have: pruned,
-		want: normalized,
-		environment: schema,
-		managers: entries,
-	});
+	const pruned = pruneUndesiredFields(
+		live,
+		normalized,
+		helmEntries.flatMap(entry => getRemovableFields(entry, encodeStringData(previous))),
+		path =>
+			isOwnedByAnyEntry(
+				entries.filter(entry => !helmEntries.includes(entry)),
+				path,
+			),
+	);
+	const value = mergeIntoLive({have: pruned, want: normalized, environment: schema, managers: entries});
 	const fields = encodeFieldsV1(getAppliedFieldPaths(desired, schema, entries));
 	const before = listRawManagedFields(live);
 	const helmApplyEntry = before.find(entry => isEntryForManager(entry, simulatedHelmManager, 'Apply'));
@@ -117,7 +160,12 @@ export const applyServerSideInMemory = ({live, previous, desired: document, forc
 		before.filter(entry => !isEntryForManager(entry, simulatedHelmManager, migrates ? null : 'Apply')),
 		path => conflicts.some(conflict => isJsonEqual(conflict.path, path)) || wasFieldRemoved(live, value, path),
 	);
-	if (helmApplyEntry !== undefined && otherEntries.length === before.length - 1 && isJsonEqual(helmApplyEntry['fieldsV1'] ?? null, fields) && isJsonEqual(withManagedFields(value, []), withManagedFields(live, []))) {
+	if (
+		helmApplyEntry !== undefined &&
+		otherEntries.length === before.length - 1 &&
+		isJsonEqual(helmApplyEntry['fieldsV1'] ?? null, fields) &&
+		isJsonEqual(withManagedFields(value, []), withManagedFields(live, []))
+	) {
 		return {ok: true, value: live};
 	}
 
@@ -133,18 +181,20 @@ export const applyServerSideInMemory = ({live, previous, desired: document, forc
 };
 
 /** Converts conflicts to the form that the API server reports. */
-export const toApplyConflicts = (conflicts: readonly PredictedConflict[]): readonly ApplyConflict[] => conflicts.map(({entry, path}) => ({
-	manager: entry.manager,
-	subresource: entry.subresource,
-	apiVersion: entry.operation === 'Update' ? entry.apiVersion : null,
-	path: formatServerPath(path),
-}));
+export const toApplyConflicts = (conflicts: readonly PredictedConflict[]): readonly ApplyConflict[] =>
+	conflicts.map(({entry, path}) => ({
+		manager: entry.manager,
+		subresource: entry.subresource,
+		apiVersion: entry.operation === 'Update' ? entry.apiVersion : null,
+		path: formatServerPath(path),
+	}));
 
-const formatConflictManager = ({manager, subresource, apiVersion}: ApplyConflict): string => [
-	JSON.stringify(manager),
-	...subresource === null ? [] : [`with subresource ${JSON.stringify(subresource)}`],
-	...apiVersion === null ? [] : [`using ${apiVersion}`],
-].join(' ');
+const formatConflictManager = ({manager, subresource, apiVersion}: ApplyConflict): string =>
+	[
+		JSON.stringify(manager),
+		...(subresource === null ? [] : [`with subresource ${JSON.stringify(subresource)}`]),
+		...(apiVersion === null ? [] : [`using ${apiVersion}`]),
+	].join(' ');
 
 /**
  * Reproduces the API server's message: one line for a single conflict, otherwise a list per field manager (verified on
@@ -156,7 +206,9 @@ export const formatApplyConflictMessage = (conflicts: readonly ApplyConflict[]):
 		return `Apply failed with 1 conflict: conflict with ${formatConflictManager(first!)}: ${first!.path}`;
 	}
 
-	const groups = Map.groupBy(conflicts, formatConflictManager).entries().map(([name, group]) => `conflicts with ${name}:\n${group.map(({path}) => `- ${path}`).join('\n')}`);
+	const groups = Map.groupBy(conflicts, formatConflictManager)
+		.entries()
+		.map(([name, group]) => `conflicts with ${name}:\n${group.map(({path}) => `- ${path}`).join('\n')}`);
 	return `Apply failed with ${conflicts.length} conflicts: ${[...groups].join('\n')}`;
 };
 
@@ -171,7 +223,12 @@ export type ClientSidePatchInput = {
 };
 
 /** Removes fields dropped since the previous manifest, sets the desired fields and keeps the rest. */
-const applyThreeWayMerge = (live: JsonValue, previous: JsonValue, target: JsonValue, schema: MergeSchema): JsonValue => {
+const applyThreeWayMerge = (
+	live: JsonValue,
+	previous: JsonValue,
+	target: JsonValue,
+	schema: MergeSchema,
+): JsonValue => {
 	let value = live;
 	for (const {path} of walkLeafFields(previous, schema)) {
 		const part = findMissingPathPrefix(target, path);
@@ -181,12 +238,7 @@ const applyThreeWayMerge = (live: JsonValue, previous: JsonValue, target: JsonVa
 		}
 	}
 
-	return mergeIntoLive({
-		have: value,
-		want: target,
-		environment: schema,
-		managers: readManagedFields(live),
-	});
+	return mergeIntoLive({have: value, want: target, environment: schema, managers: readManagedFields(live)});
 };
 
 /**
@@ -204,16 +256,25 @@ const applyTwoWayMerge = (live: JsonValue, previous: JsonValue, target: JsonValu
 
 	const [current, before] = [isMapping(live) ? live : {}, isMapping(previous) ? previous : {}];
 	const kept = Object.entries(current).filter(([key]) => !Object.hasOwn(before, key) || Object.hasOwn(target, key));
-	const changed = Object.entries(target).filter(([key, inner]) => inner !== null && !isJsonEqual(getValueOrNull(before, key), inner));
+	const changed = Object.entries(target).filter(
+		([key, inner]) => inner !== null && !isJsonEqual(getValueOrNull(before, key), inner),
+	);
 	return {
 		...Object.fromEntries(kept),
-		...Object.fromEntries(changed.map(([key, inner]) => [key, applyTwoWayMerge(getValueOrNull(current, key), getValueOrNull(before, key), inner)])),
+		...Object.fromEntries(
+			changed.map(([key, inner]) => [
+				key,
+				applyTwoWayMerge(getValueOrNull(current, key), getValueOrNull(before, key), inner),
+			]),
+		),
 	};
 };
 
 const wasFieldPatched = (before: JsonValue, after: JsonValue, path: FieldPath): boolean => {
 	const [oldField, newField] = [lookupField(before, path), lookupField(after, path)];
-	return oldField === null || newField === null ? oldField !== newField : !isJsonEqual(oldField.value, newField.value);
+	return oldField === null || newField === null
+		? oldField !== newField
+		: !isJsonEqual(oldField.value, newField.value);
 };
 
 /**
@@ -226,17 +287,22 @@ export const patchClientSideInMemory = ({live, previous, desired, time}: ClientS
 	const target = encodeStringData(stripReadOnlyFields(desired));
 	const schema = getMergeSchema(target, readManagedFields(live));
 	const before = encodeStringData(stripReadOnlyFields(previous ?? (live === null ? null : desired)));
-	const value = live === null || isInHelmScheme(schema.apiVersion, schema.kind) || previous === null
-		? applyThreeWayMerge(live, before, target, schema)
-		: applyTwoWayMerge(live, before, target);
+	const value =
+		live === null || isInHelmScheme(schema.apiVersion, schema.kind) || previous === null
+			? applyThreeWayMerge(live, before, target, schema)
+			: applyTwoWayMerge(live, before, target);
 	if (live !== null && isJsonEqual(value, live)) {
 		return live;
 	}
 
-	const changed = getAppliedFieldPaths(target, schema, readManagedFields(live)).filter(path => live === null || wasFieldPatched(live, value, path));
+	const changed = getAppliedFieldPaths(target, schema, readManagedFields(live)).filter(
+		path => live === null || wasFieldPatched(live, value, path),
+	);
 	const entries = listRawManagedFields(live);
 	const helmUpdateEntry = entries.find(entry => isEntryForManager(entry, simulatedHelmManager, 'Update'));
-	const ownedPaths = listOwnedPaths(parseFieldsV1(helmUpdateEntry?.['fieldsV1'] ?? null)).filter(path => !isFieldAbsent(value, path));
+	const ownedPaths = listOwnedPaths(parseFieldsV1(helmUpdateEntry?.['fieldsV1'] ?? null)).filter(
+		path => !isFieldAbsent(value, path),
+	);
 	const changedKeys = new Set(changed.map(path => JSON.stringify(path)));
 	const otherEntries = removeOwnedFields(
 		entries.filter(entry => entry !== helmUpdateEntry),
@@ -257,11 +323,18 @@ export const patchClientSideInMemory = ({live, previous, desired, time}: ClientS
 
 const hasFieldChanged = (before: JsonValue, after: JsonValue, path: FieldPath): boolean => {
 	const [oldField, newField] = [lookupField(before, path), lookupField(after, path)];
-	return oldField === null || newField === null ? oldField !== newField : !isJsonEqual(oldField.value, newField.value);
+	return oldField === null || newField === null
+		? oldField !== newField
+		: !isJsonEqual(oldField.value, newField.value);
 };
 
 /** Returns the outermost immutable field that contains the change, or null if the change is allowed. */
-const findImmutableAncestor = (target: JsonValue, live: JsonValue, after: JsonValue, path: FieldPath): FieldPath | null => {
+const findImmutableAncestor = (
+	target: JsonValue,
+	live: JsonValue,
+	after: JsonValue,
+	path: FieldPath,
+): FieldPath | null => {
 	const parts = path.map((_, index) => path.slice(0, index + 1));
 	return parts.find(part => validateImmutableChange(target, live, part, lookupField(after, part)) !== null) ?? null;
 };
@@ -270,24 +343,38 @@ const findImmutableAncestor = (target: JsonValue, live: JsonValue, after: JsonVa
  * Returns the validation error that Kubernetes 1.37 would report for an update, or null if it is valid. Custom
  * resources and new resources are not validated.
  */
-export const validateSimulatedUpdate = ({apiVersion, kind, name}: ObjectName, live: JsonValue, desired: JsonValue, after: JsonValue): string | null => {
+export const validateSimulatedUpdate = (
+	{apiVersion, kind, name}: ObjectName,
+	live: JsonValue,
+	desired: JsonValue,
+	after: JsonValue,
+): string | null => {
 	if (live === null || !isInHelmScheme(apiVersion, kind)) {
 		return null;
 	}
 
 	const group = getApiGroup(apiVersion);
-	const formatValidationError = (detail: string): string => `${group === '' ? kind : `${kind}.${group}`} "${name}" is invalid: ${detail}`;
+	const formatValidationError = (detail: string): string =>
+		`${group === '' ? kind : `${kind}.${group}`} "${name}" is invalid: ${detail}`;
 	const target = encodeStringData(desired);
 	const schema = getMergeSchema(target, []);
-	const changes = [...walkLeafFields(after, schema), ...walkLeafFields(live, schema)].map(({path}) => path).filter(path => path[0] !== 'status' && hasFieldChanged(live, after, path));
+	const changes = [...walkLeafFields(after, schema), ...walkLeafFields(live, schema)]
+		.map(({path}) => path)
+		.filter(path => path[0] !== 'status' && hasFieldChanged(live, after, path));
 	for (const change of changes) {
 		const immutablePath = findImmutableAncestor(target, live, after, change);
 		if (immutablePath !== null) {
-			return formatValidationError(`${formatFieldPath(immutablePath)}: Invalid value: ${JSON.stringify(lookupField(after, immutablePath)?.value ?? null)}: field is immutable`);
+			return formatValidationError(
+				`${formatFieldPath(immutablePath)}: Invalid value: ` +
+					`${JSON.stringify(lookupField(after, immutablePath)?.value ?? null)}: field is immutable`,
+			);
 		}
 	}
 
 	const getUpdatedValue = (path: FieldPath): ReturnType<typeof lookupField> => lookupField(after, path);
-	const violation = validateExclusiveFields(target, live, getUpdatedValue) ?? validateResourceRequests(target, live, getUpdatedValue) ?? validateKindConstraints(target, live, getUpdatedValue);
+	const violation =
+		validateExclusiveFields(target, live, getUpdatedValue) ??
+		validateResourceRequests(target, live, getUpdatedValue) ??
+		validateKindConstraints(target, live, getUpdatedValue);
 	return violation === null ? null : formatValidationError(violation);
 };

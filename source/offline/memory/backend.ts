@@ -13,7 +13,12 @@ import {createMemoryCluster, createMemoryObjectWriter} from './cluster.ts';
 import {createMemoryHelmRunner} from './helm-runner.ts';
 import {getChildMapping} from './merge.ts';
 import {createIdentifierGenerator, createLiveObjects, highestResourceVersion, type LiveObjects} from './objects.ts';
-import {createMemoryRecordStorage, createMemoryReleaseStore, createMemoryReleaseWriter, type MemoryRecordStorage} from './storage.ts';
+import {
+	createMemoryRecordStorage,
+	createMemoryReleaseStore,
+	createMemoryReleaseWriter,
+	type MemoryRecordStorage,
+} from './storage.ts';
 
 /** The demo's in-memory state directory, with its contents exposed for inspection. */
 type MemoryFileSystem = FileSystem & {
@@ -52,12 +57,24 @@ export const createMemoryFileSystem = (): MemoryFileSystem => {
 		listBackups: async () => ok(sortBackupsNewestFirst(backups.keys())),
 		async readBackup(id) {
 			const files = backups.get(id);
-			return files === undefined ? failBackupNotFound(id) : ok(files.entries().map(([name, content]) => ({name, content})).toArray().toSorted(compareBackupFiles));
+			return files === undefined
+				? failBackupNotFound(id)
+				: ok(
+						files
+							.entries()
+							.map(([name, content]) => ({name, content}))
+							.toArray()
+							.toSorted(compareBackupFiles),
+					);
 		},
 		readJournal: async () => ok({entries: journalled, unreadable: 0}),
 		async saveFile(path, content, overwrite) {
 			if (saved.has(path) && !overwrite) {
-				return fail('usage', `${path} already exists in this demo and was not overwritten.`, 'Choose another file name, or pass --overwrite.');
+				return fail(
+					'usage',
+					`${path} already exists in this demo and was not overwritten.`,
+					'Choose another file name, or pass --overwrite.',
+				);
 			}
 
 			saved.set(path, content);
@@ -72,10 +89,7 @@ export const createMemoryFileSystem = (): MemoryFileSystem => {
 /** Creates a clock that starts at `start` (milliseconds since the epoch) and advances with `base`. */
 export const createOffsetClock = (start: number, base: Clock): Clock => {
 	const offset = start - base.now();
-	return {
-		now: () => base.now() + offset,
-		sleep: async (milliseconds, signal) => base.sleep(milliseconds, signal),
-	};
+	return {now: () => base.now() + offset, sleep: async (milliseconds, signal) => base.sleep(milliseconds, signal)};
 };
 
 export type MemoryBackend = {
@@ -104,13 +118,26 @@ type MemoryBackendOptions = {
 
 /** Generates any missing uid and resourceVersion, because writes use both as preconditions. */
 const addMissingIdentifiers = (objects: readonly ScenarioResource[]): readonly ScenarioResource[] => {
-	const {uid, resourceVersion} = createIdentifierGenerator('recorded object', highestResourceVersion(objects.map(({value}) => parseLiveObjectMetadata(value) ?? {resourceVersion: null})));
+	const {uid, resourceVersion} = createIdentifierGenerator(
+		'recorded object',
+		highestResourceVersion(objects.map(({value}) => parseLiveObjectMetadata(value) ?? {resourceVersion: null})),
+	);
 	return objects.map(object => {
 		const {value} = object;
 		const {uid: existingUid = null, resourceVersion: version = null} = getChildMapping(value, 'metadata');
 		return existingUid !== null && version !== null
 			? object
-			: {...object, value: {...isMapping(value) && value, metadata: {...getChildMapping(value, 'metadata'), uid: existingUid ?? uid(), resourceVersion: version ?? resourceVersion()}}};
+			: {
+					...object,
+					value: {
+						...(isMapping(value) && value),
+						metadata: {
+							...getChildMapping(value, 'metadata'),
+							uid: existingUid ?? uid(),
+							resourceVersion: version ?? resourceVersion(),
+						},
+					},
+				};
 	});
 };
 
@@ -128,30 +155,31 @@ export const createMemoryBackend = (scenario: Scenario, options: MemoryBackendOp
 	 * stores the release.
 	 */
 	const detectDriver = (releaseNamespace: string, name: string): Exclude<StorageDriver, 'sql'> => {
-		const drivers = new Set(records.all().filter(({object}) => object.namespace === releaseNamespace && object.labels['name'] === name).map(({object}) => object.driver));
+		const drivers = new Set(
+			records
+				.all()
+				.filter(({object}) => object.namespace === releaseNamespace && object.labels['name'] === name)
+				.map(({object}) => object.driver),
+		);
 		return options.driver ?? (drivers.has('configmap') && !drivers.has('secret') ? 'configmap' : 'secret');
 	};
 
-	const simulation = {
-		records,
-		live,
-		kinds: scenario.kinds,
-		clock,
-	};
+	const simulation = {records, live, kinds: scenario.kinds, clock};
 	return {
 		clock,
 		store: createMemoryReleaseStore(records, clock),
 		writer: createMemoryReleaseWriter(records),
 		objects: createMemoryObjectWriter(live, clock),
 		cluster: createMemoryCluster(scenario, live, {namespace, isWhole: true}),
-		helm: scenario.helmVersion === null
-			? null
-			: createMemoryHelmRunner(simulation, {
-				version: scenario.helmVersion,
-				context: scenario.context,
-				namespace,
-				driverOf: detectDriver,
-			}),
+		helm:
+			scenario.helmVersion === null
+				? null
+				: createMemoryHelmRunner(simulation, {
+						version: scenario.helmVersion,
+						context: scenario.context,
+						namespace,
+						driverOf: detectDriver,
+					}),
 		files: createMemoryFileSystem(),
 		records,
 		live,

@@ -22,7 +22,8 @@ const toFieldsV1Key = (step: FieldPathSegment): string => {
 
 type FieldTree = Map<string, FieldTree>;
 
-const serializeFieldTree = (tree: FieldTree): JsonValue => Object.fromEntries([...tree].map(([key, inner]) => [key, serializeFieldTree(inner)]));
+const serializeFieldTree = (tree: FieldTree): JsonValue =>
+	Object.fromEntries([...tree].map(([key, inner]) => [key, serializeFieldTree(inner)]));
 
 /**
  * Encodes paths as `fieldsV1`: `f:` for fields, `k:` for list items by merge key, `v:` for items by value, and `.` for
@@ -51,18 +52,30 @@ export const encodeFieldsV1 = (paths: readonly FieldPath[]): JsonValue => {
 };
 
 /** The API server omits the fields that identify a resource from every field set. */
-const isIdentityField = ([first, second]: FieldPath): boolean => first === 'apiVersion' || first === 'kind' || (first === 'metadata' && (second === 'name' || second === 'namespace'));
+const isIdentityField = ([first, second]: FieldPath): boolean =>
+	first === 'apiVersion' ||
+	first === 'kind' ||
+	(first === 'metadata' && (second === 'name' || second === 'namespace'));
 
-const toSchemaPath = (path: FieldPath): readonly string[] => path.map(step => typeof step === 'string' ? step : '[]');
+const toSchemaPath = (path: FieldPath): readonly string[] => path.map(step => (typeof step === 'string' ? step : '[]'));
 
 /**
  * Truncates a path at the first atomic list or mapping. A mapping is not treated as atomic if a field manager owns
  * something inside it.
  */
-const truncateAtAtomicField = (path: FieldPath, {group, kind}: SchemaContext, entries: readonly ManagedFieldsEntry[]): FieldPath => {
+const truncateAtAtomicField = (
+	path: FieldPath,
+	{group, kind}: SchemaContext,
+	entries: readonly ManagedFieldsEntry[],
+): FieldPath => {
 	const shape: string[] = [];
 	for (const [index, step] of path.entries()) {
-		if (typeof step === 'number' || (index > 0 && isAtomicMap(group, kind, shape) && !entries.some(entry => entry.ownsBelow(path.slice(0, index))))) {
+		if (
+			typeof step === 'number' ||
+			(index > 0 &&
+				isAtomicMap(group, kind, shape) &&
+				!entries.some(entry => entry.ownsBelow(path.slice(0, index))))
+		) {
 			return path.slice(0, index);
 		}
 
@@ -73,16 +86,21 @@ const truncateAtAtomicField = (path: FieldPath, {group, kind}: SchemaContext, en
 };
 
 /** An empty list whose items are owned individually adds no owned fields. */
-const isEmptyAssociativeList = (value: JsonValue, path: FieldPath, {group, kind, proven}: SchemaContext): boolean => isList(value) && value.length === 0
-	&& getListType(group, kind, toSchemaPath(path), proven).by !== 'position';
+const isEmptyAssociativeList = (value: JsonValue, path: FieldPath, {group, kind, proven}: SchemaContext): boolean =>
+	isList(value) && value.length === 0 && getListType(group, kind, toSchemaPath(path), proven).by !== 'position';
 
-const getListItemPaths = (path: FieldPath): readonly FieldPath[] => path.flatMap((step, index) => typeof step === 'string' ? [] : [path.slice(0, index + 1)]);
+const getListItemPaths = (path: FieldPath): readonly FieldPath[] =>
+	path.flatMap((step, index) => (typeof step === 'string' ? [] : [path.slice(0, index + 1)]));
 
 /**
  * Returns the fields that a manager owns after applying a document: all leaves, including null and empty ones, and the
  * list items that contain them.
  */
-export const getAppliedFieldPaths = (document: JsonValue, schema: SchemaContext, entries: readonly ManagedFieldsEntry[]): readonly FieldPath[] => {
+export const getAppliedFieldPaths = (
+	document: JsonValue,
+	schema: SchemaContext,
+	entries: readonly ManagedFieldsEntry[],
+): readonly FieldPath[] => {
 	const owned = walkLeafFields(document, schema)
 		.filter(({path, value}) => !isIdentityField(path) && !isEmptyAssociativeList(value, path, schema))
 		.flatMap(({path}) => {
@@ -97,21 +115,27 @@ export const getAppliedFieldPaths = (document: JsonValue, schema: SchemaContext,
  * Removes fields from `managedFields` entries. Entries that become empty are dropped; entries that listed no fields are
  * kept.
  */
-export const removeOwnedFields = (entries: readonly RawManagedFieldsEntry[], shouldRemove: (path: FieldPath, entry: RawManagedFieldsEntry) => boolean): readonly RawManagedFieldsEntry[] => entries.flatMap(entry => {
-	const paths = listOwnedPaths(parseFieldsV1(entry['fieldsV1'] ?? null));
-	const kept = paths.filter(path => !shouldRemove(path, entry));
-	if (kept.length === paths.length) {
-		return [entry];
-	}
+export const removeOwnedFields = (
+	entries: readonly RawManagedFieldsEntry[],
+	shouldRemove: (path: FieldPath, entry: RawManagedFieldsEntry) => boolean,
+): readonly RawManagedFieldsEntry[] =>
+	entries.flatMap(entry => {
+		const paths = listOwnedPaths(parseFieldsV1(entry['fieldsV1'] ?? null));
+		const kept = paths.filter(path => !shouldRemove(path, entry));
+		if (kept.length === paths.length) {
+			return [entry];
+		}
 
-	return kept.length === 0 ? [] : [{...entry, fieldsV1: encodeFieldsV1(kept)}];
-});
+		return kept.length === 0 ? [] : [{...entry, fieldsV1: encodeFieldsV1(kept)}];
+	});
 
 /** Ignores entries for subresources. A null `operation` matches both Apply and Update. */
-export const isEntryForManager = (entry: JsonValue, manager: string, operation: 'Apply' | 'Update' | null): boolean => isMapping(entry)
-	&& getStringField(entry, 'manager') === manager
-	&& (getStringField(entry, 'subresource') ?? '') === ''
-	&& (operation === null || getStringField(entry, 'operation') === operation);
+export const isEntryForManager = (entry: JsonValue, manager: string, operation: 'Apply' | 'Update' | null): boolean =>
+	isMapping(entry) &&
+	getStringField(entry, 'manager') === manager &&
+	(getStringField(entry, 'subresource') ?? '') === '' &&
+	(operation === null || getStringField(entry, 'operation') === operation);
 
 /** Whether any entry owns the field or one of its descendants. */
-export const isOwnedByAnyEntry = (entries: readonly ManagedFieldsEntry[], path: FieldPath): boolean => entries.some(entry => ownsFieldOrDescendant(entry, path));
+export const isOwnedByAnyEntry = (entries: readonly ManagedFieldsEntry[], path: FieldPath): boolean =>
+	entries.some(entry => ownsFieldOrDescendant(entry, path));

@@ -14,11 +14,7 @@ import type {MemoryRecordStorage, RecordWrite, RecordWriteResult} from './storag
 export type ReleaseName = {readonly driver: RecordWrite['driver']; readonly namespace: string; readonly name: string};
 
 /** A decoded release together with the Secret or ConfigMap that stores it. */
-export type SimulatedRelease = {
-	readonly object: StoredObject;
-	readonly release: Release;
-	readonly version: number;
-};
+export type SimulatedRelease = {readonly object: StoredObject; readonly release: Release; readonly version: number};
 
 export type ReleaseJsonChanges = Parameters<typeof rewriteJson>[1];
 
@@ -37,14 +33,20 @@ const removeApplyMethod = (json: string): string => {
 };
 
 /** Returns the user-defined labels, without the system labels that Helm sets on each write. */
-export const getCustomLabels = (object: StoredObject): Readonly<Record<string, string>> => Object.fromEntries(Object.entries(object.labels).filter(([label]) => !systemLabels.has(label)));
+export const getCustomLabels = (object: StoredObject): Readonly<Record<string, string>> =>
+	Object.fromEntries(Object.entries(object.labels).filter(([label]) => !systemLabels.has(label)));
 
 /**
  * Reads and writes the records of one release like Helm's storage drivers (`pkg/storage/driver/{secrets,cfgmaps}.go`).
  * Reads select `name=X,owner=helm` and skip undecodable records. Writes replace the whole object without a precondition
  * and take the status label from the body.
  */
-export const createReleaseRecords = (records: MemoryRecordStorage, clock: Clock, {driver, namespace, name}: ReleaseName, major: number): {
+export const createReleaseRecords = (
+	records: MemoryRecordStorage,
+	clock: Clock,
+	{driver, namespace, name}: ReleaseName,
+	major: number,
+): {
 	/** Whether the release has any record, even an undecodable one. */
 	readonly exist: () => boolean;
 	/** Sorted by the revision in the record body, oldest first. */
@@ -53,28 +55,33 @@ export const createReleaseRecords = (records: MemoryRecordStorage, clock: Clock,
 	readonly update: (json: string, labels: Readonly<Record<string, string>>) => RecordWriteResult;
 	readonly remove: (loaded: SimulatedRelease) => void;
 } => {
-	const findRecords = () => records.all().filter(({object}) => object.driver === driver && object.namespace === namespace && matchesHelmSelector(object, name));
+	const findRecords = () =>
+		records
+			.all()
+			.filter(
+				({object}) =>
+					object.driver === driver && object.namespace === namespace && matchesHelmSelector(object, name),
+			);
 	const getUnixTimestamp = () => String(Math.floor(clock.now() / 1000));
 
 	const buildWrite = (text: string, labels: Readonly<Record<string, string>>): RecordWrite => {
 		const json = major === 3 ? removeApplyMethod(text) : text;
 		const encoded = encodeRelease(json);
 		if (!encoded.ok) {
-			throw new RangeError(`A release record of ${name} would be ${encoded.bytes} bytes, which exceeds the API server's size limit`);
+			throw new RangeError(
+				`A release record of ${name} would be ${encoded.bytes} bytes, which exceeds the API server's size limit`,
+			);
 		}
 
-		const {version, info} = JSON.parse(json) as {readonly version: number; readonly info: {readonly status: string}};
+		const {version, info} = JSON.parse(json) as {
+			readonly version: number;
+			readonly info: {readonly status: string};
+		};
 		return {
 			driver,
 			namespace,
 			name: `sh.helm.release.v1.${name}.v${version}`,
-			labels: {
-				...labels,
-				name,
-				owner: 'helm',
-				status: info.status,
-				version: String(version),
-			},
+			labels: {...labels, name, owner: 'helm', status: info.status, version: String(version)},
 			payload: encoded.payload,
 			manager: 'Helm',
 		};
@@ -82,12 +89,15 @@ export const createReleaseRecords = (records: MemoryRecordStorage, clock: Clock,
 
 	return {
 		exist: () => findRecords().length > 0,
-		history: () => findRecords()
-			.flatMap(record => {
-				const {ok, release} = decodeRecord(record, decodeLimits);
-				return ok && release !== null ? [{object: record.object, release, version: release.version ?? 0}] : [];
-			})
-			.toSorted((a, b) => a.version - b.version),
+		history: () =>
+			findRecords()
+				.flatMap(record => {
+					const {ok, release} = decodeRecord(record, decodeLimits);
+					return ok && release !== null
+						? [{object: record.object, release, version: release.version ?? 0}]
+						: [];
+				})
+				.toSorted((a, b) => a.version - b.version),
 		create: (json, labels) => records.create(buildWrite(json, {createdAt: getUnixTimestamp(), ...labels})),
 		update: (json, labels) => records.replace(buildWrite(json, {modifiedAt: getUnixTimestamp(), ...labels})),
 		remove({object}) {
@@ -97,10 +107,18 @@ export const createReleaseRecords = (records: MemoryRecordStorage, clock: Clock,
 };
 
 /** Sets fields of a release's JSON by dotted path, adding any that are missing. */
-export const setReleaseFields = (json: string, changes: Readonly<Record<string, JsonValue>>): string => rewriteJson(json, Object.entries(changes).map(([path, value]) => ({path: path.split('.'), value})));
+export const setReleaseFields = (json: string, changes: Readonly<Record<string, JsonValue>>): string =>
+	rewriteJson(
+		json,
+		Object.entries(changes).map(([path, value]) => ({path: path.split('.'), value})),
+	);
 
 /** Selects the records that Helm deletes to stay within `--history-max` before it writes a new one. */
-export const selectReleasesToPrune = (history: readonly SimulatedRelease[], historyMax: number): readonly SimulatedRelease[] => selectRecordsToPrune(history, historyMax, ({object}) => object.labels['status'] === 'deployed');
+export const selectReleasesToPrune = (
+	history: readonly SimulatedRelease[],
+	historyMax: number,
+): readonly SimulatedRelease[] =>
+	selectRecordsToPrune(history, historyMax, ({object}) => object.labels['status'] === 'deployed');
 
 const hookDurationMs = 1100;
 
@@ -120,11 +138,15 @@ export const runHooks = async (event: string, body: string, context: HookContext
 	const ordered = context.hooks
 		.map((hook, index) => ({hook, index}))
 		.filter(({hook}) => hook.events.includes(event))
-		.toSorted((a, b) => a.hook.weight === b.hook.weight ? (a.hook.name < b.hook.name ? -1 : 1) : a.hook.weight - b.hook.weight);
+		.toSorted((a, b) =>
+			a.hook.weight === b.hook.weight ? (a.hook.name < b.hook.name ? -1 : 1) : a.hook.weight - b.hook.weight,
+		);
 	let json = body;
 	const setLastRun = (index: number, lastRun: JsonValue): void => {
 		const {hooks} = JSON.parse(json) as {readonly hooks: ReadonlyArray<Readonly<Record<string, JsonValue>>>};
-		json = setReleaseFields(json, {hooks: hooks.map((hook, position) => position === index ? {...hook, last_run: lastRun} : hook)});
+		json = setReleaseFields(json, {
+			hooks: hooks.map((hook, position) => (position === index ? {...hook, last_run: lastRun} : hook)),
+		});
 	};
 
 	for (const {index} of ordered) {
@@ -140,7 +162,11 @@ export const runHooks = async (event: string, body: string, context: HookContext
 			return json;
 		}
 
-		setLastRun(index, {started_at: startedAt, completed_at: new Date(context.clock.now()).toISOString(), phase: 'Succeeded'});
+		setLastRun(index, {
+			started_at: startedAt,
+			completed_at: new Date(context.clock.now()).toISOString(),
+			phase: 'Succeeded',
+		});
 	}
 
 	return json;
@@ -150,11 +176,19 @@ export const runHooks = async (event: string, body: string, context: HookContext
  * Returns a function that checks a status change against Helm's known transitions. An unknown transition is a bug in
  * the simulation, so it throws.
  */
-export const createTransitionCheck = (operation: 'rollback' | 'uninstall') => (record: TransitionTarget, from: ReleaseStatus, to: ReleaseStatus): ReleaseStatus => {
-	const isKnown = statusTransitions.some(candidate => candidate.operation === operation && candidate.record === record && candidate.from === from && candidate.to === to);
-	if (!isKnown) {
-		throw new Error(`Invalid status transition for ${operation}: ${from} to ${to}`);
-	}
+export const createTransitionCheck =
+	(operation: 'rollback' | 'uninstall') =>
+	(record: TransitionTarget, from: ReleaseStatus, to: ReleaseStatus): ReleaseStatus => {
+		const isKnown = statusTransitions.some(
+			candidate =>
+				candidate.operation === operation &&
+				candidate.record === record &&
+				candidate.from === from &&
+				candidate.to === to,
+		);
+		if (!isKnown) {
+			throw new Error(`Invalid status transition for ${operation}: ${from} to ${to}`);
+		}
 
-	return to;
-};
+		return to;
+	};

@@ -7,8 +7,23 @@ import {isReleaseStatus} from '../../release/history/status.ts';
 import {getInitialTransition} from '../../release/history/transitions.ts';
 import type {Clock} from '../../shared/clock.ts';
 import type {JsonValue} from '../../shared/json.ts';
-import {applyServerSideInMemory, formatApplyConflictMessage, patchClientSideInMemory, toApplyConflicts, validateSimulatedUpdate} from './apply.ts';
-import {createReleaseRecords, createTransitionCheck, getCustomLabels, runHooks, selectReleasesToPrune, setReleaseFields, type ReleaseName, type SimulatedRelease} from './helm-records.ts';
+import {
+	applyServerSideInMemory,
+	formatApplyConflictMessage,
+	patchClientSideInMemory,
+	toApplyConflicts,
+	validateSimulatedUpdate,
+} from './apply.ts';
+import {
+	createReleaseRecords,
+	createTransitionCheck,
+	getCustomLabels,
+	runHooks,
+	selectReleasesToPrune,
+	setReleaseFields,
+	type ReleaseName,
+	type SimulatedRelease,
+} from './helm-records.ts';
 import {formatServerTimestamp, type LiveObjects} from './objects.ts';
 import type {MemoryRecordStorage} from './storage.ts';
 
@@ -25,41 +40,48 @@ type ResourceApplyContext = {
 
 type ThreeWayMergeInput = {readonly live: JsonValue; readonly previous: JsonValue; readonly desired: JsonValue};
 
-type ResourceApplyResult = {readonly ok: true; readonly value: JsonValue} | {readonly ok: false; readonly error: string};
+type ResourceApplyResult =
+	| {readonly ok: true; readonly value: JsonValue}
+	| {readonly ok: false; readonly error: string};
 
 /** Formats a resource as in Helm 4's errors: `shop/api apps/v1, Kind=Deployment`. */
-const formatHelmResourceName = ({namespace, name, apiVersion, kind}: ManifestObject): string => `${namespace ?? ''}/${name} ${apiVersion.includes('/') ? apiVersion : `/${apiVersion}`}, Kind=${kind}`;
+const formatHelmResourceName = ({namespace, name, apiVersion, kind}: ManifestObject): string =>
+	`${namespace ?? ''}/${name} ${apiVersion.includes('/') ? apiVersion : `/${apiVersion}`}, Kind=${kind}`;
 
 /**
  * Returns the resource after the apply, or Helm's error if the API server rejects it. The messages come from
  * `patchResourceServerSide` and `patchResourceClientSide` in 4.3.1; 3.22.0 has the same patch error.
  */
-const applyManifestResource = (object: ManifestObject, {live, previous, desired}: ThreeWayMergeInput, {method, force, time}: ResourceApplyContext): ResourceApplyResult => {
+const applyManifestResource = (
+	object: ManifestObject,
+	{live, previous, desired}: ThreeWayMergeInput,
+	{method, force, time}: ResourceApplyContext,
+): ResourceApplyResult => {
 	if (method === 'csa') {
-		const value = patchClientSideInMemory({
-			live,
-			previous,
-			desired,
-			time,
-		});
+		const value = patchClientSideInMemory({live, previous, desired, time});
 		const validationError = validateSimulatedUpdate(object, live, desired, value);
-		return validationError === null ? {ok: true, value} : {ok: false, error: `cannot patch "${object.name}" with kind ${object.kind}: ${validationError}`};
+		return validationError === null
+			? {ok: true, value}
+			: {ok: false, error: `cannot patch "${object.name}" with kind ${object.kind}: ${validationError}`};
 	}
 
-	const result = applyServerSideInMemory({
-		live,
-		previous,
-		desired,
-		force,
-		migrates: true,
-		time,
-	});
+	const result = applyServerSideInMemory({live, previous, desired, force, migrates: true, time});
 	if (!result.ok) {
-		return {ok: false, error: `conflict occurred while applying object ${formatHelmResourceName(object)}: ${formatApplyConflictMessage(toApplyConflicts(result.conflicts))}`};
+		return {
+			ok: false,
+			error:
+				`conflict occurred while applying object ${formatHelmResourceName(object)}: ` +
+				`${formatApplyConflictMessage(toApplyConflicts(result.conflicts))}`,
+		};
 	}
 
 	const validationError = validateSimulatedUpdate(object, live, desired, result.value);
-	return validationError === null ? result : {ok: false, error: `server-side apply failed for object ${formatHelmResourceName(object)}: ${validationError}`};
+	return validationError === null
+		? result
+		: {
+				ok: false,
+				error: `server-side apply failed for object ${formatHelmResourceName(object)}: ${validationError}`,
+			};
 };
 
 /**
@@ -68,17 +90,29 @@ const applyManifestResource = (object: ManifestObject, {live, previous, desired}
  * If a resource is rejected, Helm 3 and 4 both apply the rest but delete nothing. Returns Helm's error message, or null
  * on success.
  */
-const applyRollbackResources = (before: readonly ManifestObject[], after: readonly ManifestObject[], context: ResourceApplyContext): string | null => {
+const applyRollbackResources = (
+	before: readonly ManifestObject[],
+	after: readonly ManifestObject[],
+	context: ResourceApplyContext,
+): string | null => {
 	const {live, kinds, release} = context;
 	const buildDesired = ({document, apiVersion, kind}: ManifestObject): JsonValue => {
-		const owner = {release: release.name, namespace: release.namespace, namespaced: isNamespaced(apiVersion, kind, kinds)};
+		const owner = {
+			release: release.name,
+			namespace: release.namespace,
+			namespaced: isNamespaced(apiVersion, kind, kinds),
+		};
 		return buildDesiredObject(document.value, owner);
 	};
 
 	const previous = new Map(before.map(object => [object.address, buildDesired(object)]));
 	const errors: string[] = [];
 	for (const object of after) {
-		const result = applyManifestResource(object, {live: live.get(object), previous: previous.get(object.address) ?? null, desired: buildDesired(object)}, context);
+		const result = applyManifestResource(
+			object,
+			{live: live.get(object), previous: previous.get(object.address) ?? null, desired: buildDesired(object)},
+			context,
+		);
 		if (result.ok) {
 			live.write(object, result.value);
 		} else {
@@ -131,14 +165,29 @@ const rollbackDelaysMs = {build: 900, apply: 700, wait: 1400};
 
 const checkRollbackTransition = createTransitionCheck('rollback');
 
-const findUnservedResource = (objects: readonly ManifestObject[], kinds: readonly ServedKind[]): ManifestObject | undefined => objects
-	.find(({apiVersion, kind}) => !kinds.some(served => served.apiVersion === apiVersion && served.kind === kind));
+const findUnservedResource = (
+	objects: readonly ManifestObject[],
+	kinds: readonly ServedKind[],
+): ManifestObject | undefined =>
+	objects.find(
+		({apiVersion, kind}) => !kinds.some(served => served.apiVersion === apiVersion && served.kind === kind),
+	);
 
 /** Helm's error for a manifest that uses a removed API (identical in 3.22.0 and 4.3.1). */
-const formatManifestBuildError = (manifestLabel: 'current release' | 'new release', {apiVersion, kind, name, document}: ManifestObject): string => `unable to build kubernetes objects from ${manifestLabel} manifest: resource mapping not found for name: "${name}" namespace: "${document.namespace ?? ''}" from "": no matches for kind "${kind}" in version "${apiVersion}"\nensure CRDs are installed first`;
+const formatManifestBuildError = (
+	manifestLabel: 'current release' | 'new release',
+	{apiVersion, kind, name, document}: ManifestObject,
+): string =>
+	`unable to build kubernetes objects from ${manifestLabel} manifest: resource mapping not found for name: ` +
+	`"${name}" namespace: "${document.namespace ?? ''}" from "": ` +
+	`no matches for kind "${kind}" in version "${apiVersion}"\nensure CRDs are installed first`;
 
 /** Finds the latest and the target revision, or returns Helm's error message. */
-const resolveRollbackRevisions = (history: readonly SimulatedRelease[], hasRecords: boolean, {name, to}: SimulatedRollbackRequest): {readonly last: SimulatedRelease; readonly target: SimulatedRelease} | {readonly error: string} => {
+const resolveRollbackRevisions = (
+	history: readonly SimulatedRelease[],
+	hasRecords: boolean,
+	{name, to}: SimulatedRollbackRequest,
+): {readonly last: SimulatedRelease; readonly target: SimulatedRelease} | {readonly error: string} => {
 	if (to < 0) {
 		return {error: 'invalid release revision'};
 	}
@@ -154,15 +203,20 @@ const resolveRollbackRevisions = (history: readonly SimulatedRelease[], hasRecor
 };
 
 /** Helm 3 always applies client-side. Helm 4 uses the target revision's method unless `--server-side` overrides it. */
-const selectApplyMethod = ({serverSide}: SimulatedRollbackRequest, {release: {applyMethod}}: SimulatedRelease, major: number): 'ssa' | 'csa' => major >= 4 && (serverSide ?? (applyMethod === 'ssa')) ? 'ssa' : 'csa';
+const selectApplyMethod = (
+	{serverSide}: SimulatedRollbackRequest,
+	{release: {applyMethod}}: SimulatedRelease,
+	major: number,
+): 'ssa' | 'csa' => (major >= 4 && (serverSide ?? applyMethod === 'ssa') ? 'ssa' : 'csa');
 
 /**
  * After a rejected apply, Helm marks the previous revision superseded regardless of its status (verified with 3.22.0
  * and 4.3.1).
  */
-const markSuperseded = ({release: {json, status}}: SimulatedRelease): string => isReleaseStatus(status) && status !== 'superseded'
-	? setReleaseFields(json, {'info.status': checkRollbackTransition('last', status, 'superseded')})
-	: json;
+const markSuperseded = ({release: {json, status}}: SimulatedRelease): string =>
+	isReleaseStatus(status) && status !== 'superseded'
+		? setReleaseFields(json, {'info.status': checkRollbackTransition('last', status, 'superseded')})
+		: json;
 
 /**
  * Simulates `helm rollback` with the same sequence of writes as Helm 3.22 or 4.3 (`pkg/action/rollback.go`).
@@ -171,7 +225,11 @@ const markSuperseded = ({release: {json, status}}: SimulatedRelease): string => 
  * rejected, it becomes `failed` and the previous revision `superseded`. On success, every deployed record becomes
  * `superseded`, and then the new one `deployed`.
  */
-export const simulateRollback = async (request: SimulatedRollbackRequest, {records, live, kinds, clock, major, minor}: HelmSimulation, signal: AbortSignal): Promise<SimulatedRollbackResult> => {
+export const simulateRollback = async (
+	request: SimulatedRollbackRequest,
+	{records, live, kinds, clock, major, minor}: HelmSimulation,
+	signal: AbortSignal,
+): Promise<SimulatedRollbackResult> => {
 	const release = createReleaseRecords(records, clock, request, major);
 	const prepared = resolveRollbackRevisions(release.history(), release.exist(), request);
 	if ('error' in prepared) {
@@ -208,7 +266,10 @@ export const simulateRollback = async (request: SimulatedRollbackRequest, {recor
 
 	const before = resolveManifestObjects(splitManifest(last.release.manifest), request.namespace, kinds);
 	const after = resolveManifestObjects(splitManifest(target.release.manifest), request.namespace, kinds);
-	for (const [manifestLabel, objects] of [['current release', before], ['new release', after]] as const) {
+	for (const [manifestLabel, objects] of [
+		['current release', before],
+		['new release', after],
+	] as const) {
 		const missing = findUnservedResource(objects, kinds);
 		if (missing !== undefined) {
 			return {error: formatManifestBuildError(manifestLabel, missing)};
@@ -220,12 +281,7 @@ export const simulateRollback = async (request: SimulatedRollbackRequest, {recor
 		release.update(json, labels);
 	};
 
-	const hookContext = {
-		hooks: request.hooks ? target.release.hooks : [],
-		clock,
-		signal,
-		save,
-	};
+	const hookContext = {hooks: request.hooks ? target.release.hooks : [], clock, signal, save};
 	json = await runHooks('pre-rollback', json, hookContext);
 	await clock.sleep(rollbackDelaysMs.apply, signal);
 	if (signal.aborted) {
@@ -242,7 +298,12 @@ export const simulateRollback = async (request: SimulatedRollbackRequest, {recor
 	});
 	if (applyError !== null) {
 		release.update(markSuperseded(last), last.object.labels);
-		save(setReleaseFields(json, {'info.status': checkRollbackTransition('new', 'pending-rollback', 'failed'), 'info.description': `Rollback "${request.name}" failed: ${applyError}`}));
+		save(
+			setReleaseFields(json, {
+				'info.status': checkRollbackTransition('new', 'pending-rollback', 'failed'),
+				'info.description': `Rollback "${request.name}" failed: ${applyError}`,
+			}),
+		);
 		return {error: applyError};
 	}
 
@@ -254,7 +315,12 @@ export const simulateRollback = async (request: SimulatedRollbackRequest, {recor
 
 	const deployed = release.history().filter(({object}) => object.labels['status'] === 'deployed');
 	for (const record of deployed) {
-		release.update(setReleaseFields(record.release.json, {'info.status': checkRollbackTransition('every-deployed', 'deployed', 'superseded')}), record.object.labels);
+		release.update(
+			setReleaseFields(record.release.json, {
+				'info.status': checkRollbackTransition('every-deployed', 'deployed', 'superseded'),
+			}),
+			record.object.labels,
+		);
 	}
 
 	save(setReleaseFields(json, {'info.status': checkRollbackTransition('new', 'pending-rollback', 'deployed')}));

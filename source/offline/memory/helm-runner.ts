@@ -7,7 +7,19 @@ import {simulateUninstall, type SimulatedUninstallRequest} from './helm-uninstal
 
 type HelmFlagSet = {readonly valued: ReadonlySet<string>; readonly switches: ReadonlySet<string>};
 
-const helmGlobalFlags = ['namespace', 'kube-context', 'kubeconfig', 'kube-apiserver', 'kube-as-user', 'kube-as-group', 'kube-ca-file', 'kube-tls-server-name', 'kube-token', 'burst-limit', 'qps'];
+const helmGlobalFlags = [
+	'namespace',
+	'kube-context',
+	'kubeconfig',
+	'kube-apiserver',
+	'kube-as-user',
+	'kube-as-group',
+	'kube-ca-file',
+	'kube-tls-server-name',
+	'kube-token',
+	'burst-limit',
+	'qps',
+];
 
 const helmValueFlags = [...helmGlobalFlags, 'history-max', 'timeout', 'template', 'cascade'];
 
@@ -15,29 +27,51 @@ const helmValueFlags = [...helmGlobalFlags, 'history-max', 'timeout', 'template'
  * `--wait` and `--dry-run` only take a value after an equals sign. `--wait legacy` selects the watcher strategy and
  * adds a positional argument (verified on Helm 4.3.1).
  */
-const helmBooleanFlags = ['wait', 'dry-run', 'wait-for-jobs', 'no-hooks', 'cleanup-on-fail', 'force', 'debug', 'short', 'kube-insecure-skip-tls-verify', 'keep-history', 'ignore-not-found'];
+const helmBooleanFlags = [
+	'wait',
+	'dry-run',
+	'wait-for-jobs',
+	'no-hooks',
+	'cleanup-on-fail',
+	'force',
+	'debug',
+	'short',
+	'kube-insecure-skip-tls-verify',
+	'keep-history',
+	'ignore-not-found',
+];
 
 /** Maps each command-specific flag to its command. */
 const helmCommandByFlag: ReadonlyMap<string, string> = new Map([
-	...['history-max', 'wait-for-jobs', 'cleanup-on-fail', 'force', 'recreate-pods', 'server-side', 'force-conflicts', 'force-replace'].map(flag => [flag, 'rollback'] as const),
+	...[
+		'history-max',
+		'wait-for-jobs',
+		'cleanup-on-fail',
+		'force',
+		'recreate-pods',
+		'server-side',
+		'force-conflicts',
+		'force-replace',
+	].map(flag => [flag, 'rollback'] as const),
 	...['keep-history', 'ignore-not-found', 'cascade'].map(flag => [flag, 'uninstall'] as const),
 ]);
 
 /** Global, `rollback`, `uninstall` and `version` flags, from the help output of Helm 3.22.0 and 4.3.1. */
 const helmFlagsByMajorVersion: Readonly<Record<3 | 4, HelmFlagSet>> = {
 	3: {valued: new Set([...helmValueFlags, 'description']), switches: new Set([...helmBooleanFlags, 'recreate-pods'])},
-	4: {valued: new Set([...helmValueFlags, 'server-side', 'description']), switches: new Set([...helmBooleanFlags, 'force-conflicts', 'force-replace'])},
+	4: {
+		valued: new Set([...helmValueFlags, 'server-side', 'description']),
+		switches: new Set([...helmBooleanFlags, 'force-conflicts', 'force-replace']),
+	},
 };
 
-type HelmArguments = {
-	readonly ok: true;
-	readonly positionals: readonly string[];
-	readonly flags: ReadonlyMap<string, string>;
-} | {
-	readonly ok: false;
-	/** The text that Helm prints after `Error: `. */
-	readonly error: string;
-};
+type HelmArguments =
+	| {readonly ok: true; readonly positionals: readonly string[]; readonly flags: ReadonlyMap<string, string>}
+	| {
+			readonly ok: false;
+			/** The text that Helm prints after `Error: `. */
+			readonly error: string;
+	  };
 
 type ParsedHelmFlag = {readonly name: string; readonly value: string} | {readonly error: string};
 
@@ -58,7 +92,9 @@ const parseHelmFlag = (argument: string, rest: string[], major: 3 | 4): ParsedHe
 
 	// Helm 3 takes booleans where Helm 4 takes strategy names.
 	return major === 3 && inlineValue !== null && inlineValue !== 'true' && inlineValue !== 'false'
-		? {error: `invalid argument "${inlineValue}" for "--${name}" flag: strconv.ParseBool: parsing "${inlineValue}": invalid syntax`}
+		? {
+				error: `invalid argument "${inlineValue}" for "--${name}" flag: strconv.ParseBool: parsing "${inlineValue}": invalid syntax`,
+			}
 		: {name, value: inlineValue ?? 'true'};
 };
 
@@ -68,7 +104,7 @@ const parseHelmFlag = (argument: string, rest: string[], major: 3 | 4): ParsedHe
 const parseHelmArguments = (arguments_: readonly string[], major: 3 | 4): HelmArguments => {
 	const positionals: string[] = [];
 	const flags = new Map<string, string>();
-	const rest = arguments_.map(argument => argument === '-n' ? '--namespace' : argument);
+	const rest = arguments_.map(argument => (argument === '-n' ? '--namespace' : argument));
 	while (rest.length > 0) {
 		const argument = rest.shift()!;
 		if (argument === '--') {
@@ -88,9 +124,13 @@ const parseHelmArguments = (arguments_: readonly string[], major: 3 | 4): HelmAr
 	}
 
 	const [command] = positionals;
-	const isUnsupported = (flag: string): boolean => (helmCommandByFlag.get(flag) ?? command) !== command || (flag === 'description' && major === 3 && command === 'rollback');
+	const isUnsupported = (flag: string): boolean =>
+		(helmCommandByFlag.get(flag) ?? command) !== command ||
+		(flag === 'description' && major === 3 && command === 'rollback');
 	const unsupportedFlag = flags.keys().find(flag => isUnsupported(flag));
-	return unsupportedFlag === undefined ? {ok: true, positionals, flags} : {ok: false, error: `unknown flag: --${unsupportedFlag}`};
+	return unsupportedFlag === undefined
+		? {ok: true, positionals, flags}
+		: {ok: false, error: `unknown flag: --${unsupportedFlag}`};
 };
 
 type MemoryHelmOptions = {
@@ -104,15 +144,27 @@ type MemoryHelmOptions = {
 
 type ParsedHelmArguments = Extract<HelmArguments, {readonly ok: true}>;
 
-const serverSideFlagValues: ReadonlyMap<string, boolean | null> = new Map([['auto', null], ['true', true], ['false', false]]);
+const serverSideFlagValues: ReadonlyMap<string, boolean | null> = new Map([
+	['auto', null],
+	['true', true],
+	['false', false],
+]);
 
 type HelmCommandTarget = ReleaseName & {readonly revision: string | null};
 
 /** Parses the release name, namespace and revision, and checks that `--kube-context` selects this cluster. */
-const parseHelmCommandTarget = ({positionals, flags}: ParsedHelmArguments, helm: MemoryHelmOptions, formatInvalidName: (name: string) => string): HelmCommandTarget | {readonly error: string} => {
+const parseHelmCommandTarget = (
+	{positionals, flags}: ParsedHelmArguments,
+	helm: MemoryHelmOptions,
+	formatInvalidName: (name: string) => string,
+): HelmCommandTarget | {readonly error: string} => {
 	const [command = '', name, revision = null] = positionals;
 	if (name === undefined) {
-		return {error: `"helm ${command}" requires at least 1 argument\n\nUsage:  helm ${command} ${command === 'rollback' ? '<RELEASE> [REVISION]' : 'RELEASE_NAME [...]'} [flags]`};
+		return {
+			error:
+				`"helm ${command}" requires at least 1 argument\n\nUsage: ` +
+				` helm ${command} ${command === 'rollback' ? '<RELEASE> [REVISION]' : 'RELEASE_NAME [...]'} [flags]`,
+		};
 	}
 
 	if (command === 'rollback' && revision !== null && !/^-?\d{1,9}$/v.test(revision)) {
@@ -129,17 +181,16 @@ const parseHelmCommandTarget = ({positionals, flags}: ParsedHelmArguments, helm:
 	}
 
 	const namespace = flags.get('namespace') ?? helm.namespace;
-	return {
-		driver: helm.driverOf(namespace, name),
-		namespace,
-		name,
-		revision,
-	};
+	return {driver: helm.driverOf(namespace, name), namespace, name, revision};
 };
 
-const isDryRun = (flags: ParsedHelmArguments['flags']): boolean => !['none', 'false'].includes(flags.get('dry-run') ?? 'none');
+const isDryRun = (flags: ParsedHelmArguments['flags']): boolean =>
+	!['none', 'false'].includes(flags.get('dry-run') ?? 'none');
 
-const parseRollbackRequest = (parsed: ParsedHelmArguments, helm: MemoryHelmOptions): SimulatedRollbackRequest | {readonly error: string} => {
+const parseRollbackRequest = (
+	parsed: ParsedHelmArguments,
+	helm: MemoryHelmOptions,
+): SimulatedRollbackRequest | {readonly error: string} => {
 	const target = parseHelmCommandTarget(parsed, helm, name => `prepareRollback: Release name is invalid: ${name}`);
 	if ('error' in target) {
 		return target;
@@ -162,10 +213,13 @@ const parseRollbackRequest = (parsed: ParsedHelmArguments, helm: MemoryHelmOptio
 /** Supports only the Go duration format that our own Helm commands use, such as `5m0s`. */
 const parseHelmTimeoutMs = (text: string): number => {
 	const {minutes = '0', seconds = '0'} = /^(?:(?<minutes>\d+)m)?(?:(?<seconds>[\d.]+)s)?$/v.exec(text)?.groups ?? {};
-	return ((Number(minutes) * 60) + Number(seconds)) * 1000;
+	return (Number(minutes) * 60 + Number(seconds)) * 1000;
 };
 
-const parseUninstallRequest = (parsed: ParsedHelmArguments, helm: MemoryHelmOptions): SimulatedUninstallRequest | {readonly error: string} => {
+const parseUninstallRequest = (
+	parsed: ParsedHelmArguments,
+	helm: MemoryHelmOptions,
+): SimulatedUninstallRequest | {readonly error: string} => {
 	const target = parseHelmCommandTarget(parsed, helm, name => `uninstall: Release name is invalid: ${name}`);
 	if ('error' in target) {
 		return target;
@@ -202,27 +256,33 @@ const describeSimulatedHelm = (version: string): HelmBinary => {
  * The real commands do not handle signals, so an interruption leaves the release in `pending-rollback` or
  * `uninstalling` here too.
  */
-export const createMemoryHelmRunner = (backend: Omit<HelmSimulation, 'major' | 'minor'>, helm: MemoryHelmOptions): HelmRunner => ({
-	find: async signal => signal.aborted ? fail('interrupted', 'The search for the Helm binary was interrupted.') : ok(describeSimulatedHelm(helm.version)),
+export const createMemoryHelmRunner = (
+	backend: Omit<HelmSimulation, 'major' | 'minor'>,
+	helm: MemoryHelmOptions,
+): HelmRunner => ({
+	find: async signal =>
+		signal.aborted
+			? fail('interrupted', 'The search for the Helm binary was interrupted.')
+			: ok(describeSimulatedHelm(helm.version)),
 	// An in-memory cluster has no Helm processes left over from earlier runs.
 	running: async () => [],
-	async * run(arguments_, signal): AsyncGenerator<string, Result<HelmExit>, void> {
-		const createExitResult = (exitCode: number | null, lines: readonly string[], exitSignal: string | null = null): Result<HelmExit> => ok({
-			exitCode,
-			signal: exitSignal,
-			output: lines.map(line => `${line}\n`).join(''),
-			outputFile: null,
-		});
-		const exitWithError = function * (error: string): Generator<string, Result<HelmExit>, void> {
+	async *run(arguments_, signal): AsyncGenerator<string, Result<HelmExit>, void> {
+		const createExitResult = (
+			exitCode: number | null,
+			lines: readonly string[],
+			exitSignal: string | null = null,
+		): Result<HelmExit> =>
+			ok({exitCode, signal: exitSignal, output: lines.map(line => `${line}\n`).join(''), outputFile: null});
+		const exitWithError = function* (error: string): Generator<string, Result<HelmExit>, void> {
 			const lines = `Error: ${error}`.split('\n');
-			yield * lines;
+			yield* lines;
 			return createExitResult(1, lines);
 		};
 
 		const {major, minor} = describeSimulatedHelm(helm.version);
 		const parsed = parseHelmArguments(arguments_, major === 3 ? 3 : 4);
 		if (!parsed.ok) {
-			return yield * exitWithError(parsed.error);
+			return yield* exitWithError(parsed.error);
 		}
 
 		const [command = ''] = parsed.positionals;
@@ -234,7 +294,7 @@ export const createMemoryHelmRunner = (backend: Omit<HelmSimulation, 'major' | '
 		if (command === 'uninstall') {
 			const request = parseUninstallRequest(parsed, helm);
 			if ('error' in request) {
-				return yield * exitWithError(request.error);
+				return yield* exitWithError(request.error);
 			}
 
 			const outcome = await simulateUninstall(request, {...backend, major, minor}, signal);
@@ -242,22 +302,24 @@ export const createMemoryHelmRunner = (backend: Omit<HelmSimulation, 'major' | '
 				return createExitResult(null, [], outcome.signal);
 			}
 
-			yield * outcome.lines;
-			return outcome.error === null ? createExitResult(0, outcome.lines) : yield * exitWithError(outcome.error);
+			yield* outcome.lines;
+			return outcome.error === null ? createExitResult(0, outcome.lines) : yield* exitWithError(outcome.error);
 		}
 
 		if (command !== 'rollback') {
-			return yield * exitWithError(`unknown command "${command}" for "helm"\nRun 'helm --help' for usage.`);
+			return yield* exitWithError(`unknown command "${command}" for "helm"\nRun 'helm --help' for usage.`);
 		}
 
 		const request = parseRollbackRequest(parsed, helm);
 		if ('error' in request) {
-			return yield * exitWithError(request.error);
+			return yield* exitWithError(request.error);
 		}
 
 		const outcome = await simulateRollback(request, {...backend, major, minor}, signal);
 		if (outcome !== null) {
-			return 'signal' in outcome ? createExitResult(null, [], outcome.signal) : yield * exitWithError(outcome.error);
+			return 'signal' in outcome
+				? createExitResult(null, [], outcome.signal)
+				: yield* exitWithError(outcome.error);
 		}
 
 		const line = 'Rollback was a success! Happy Helming!';

@@ -1,8 +1,20 @@
 import {readHelmOwnership} from '../../drift/desired.ts';
-import {getUninstallPolicy, isKeptAtUninstall, resolveManifestObjects, type ManifestObject} from '../../manifest/objects.ts';
+import {
+	getUninstallPolicy,
+	isKeptAtUninstall,
+	resolveManifestObjects,
+	type ManifestObject,
+} from '../../manifest/objects.ts';
 import {blocksHelmBuild, splitManifest} from '../../manifest/split.ts';
 import {isReleaseStatus} from '../../release/history/status.ts';
-import {createReleaseRecords, createTransitionCheck, getCustomLabels, runHooks, setReleaseFields, type ReleaseName} from './helm-records.ts';
+import {
+	createReleaseRecords,
+	createTransitionCheck,
+	getCustomLabels,
+	runHooks,
+	setReleaseFields,
+	type ReleaseName,
+} from './helm-records.ts';
 import type {HelmSimulation} from './helm-rollback.ts';
 import {deleteObject, formatServerTimestamp} from './objects.ts';
 
@@ -16,7 +28,9 @@ export type SimulatedUninstallRequest = ReleaseName & {
 };
 
 /** Helm's output and the message that it prints after `Error: ` (null on success), or the signal that terminated it. */
-type SimulatedUninstallResult = {readonly lines: readonly string[]; readonly error: string | null} | {readonly signal: 'SIGINT'};
+type SimulatedUninstallResult =
+	| {readonly lines: readonly string[]; readonly error: string | null}
+	| {readonly signal: 'SIGINT'};
 
 const uninstallDelaysMs = {before: 700, delete: 900};
 
@@ -25,10 +39,18 @@ const checkUninstallTransition = createTransitionCheck('uninstall');
 const failUninstall = (error: string, lines: readonly string[] = []): SimulatedUninstallResult => ({lines, error});
 
 /** Since 4.3, Helm checks ownership metadata and skips resources that do not belong to the release. */
-const failsOwnershipCheck = (object: ManifestObject, {name, namespace}: SimulatedUninstallRequest, {live, major, minor}: HelmSimulation): boolean => {
+const failsOwnershipCheck = (
+	object: ManifestObject,
+	{name, namespace}: SimulatedUninstallRequest,
+	{live, major, minor}: HelmSimulation,
+): boolean => {
 	const value = live.get(object);
 	const {managedBy, release, namespace: ownerNamespace} = readHelmOwnership(value);
-	return value !== null && (major > 4 || (major === 4 && minor >= 3)) && !(managedBy === 'Helm' && release === name && ownerNamespace === namespace);
+	return (
+		value !== null &&
+		(major > 4 || (major === 4 && minor >= 3)) &&
+		!(managedBy === 'Helm' && release === name && ownerNamespace === namespace)
+	);
 };
 
 const hasNoResourcePolicy = ({document}: ManifestObject): boolean => getUninstallPolicy(document) === null;
@@ -39,14 +61,21 @@ type ResourceDeletionResult = {readonly lines: readonly string[]; readonly delet
  * Deletes the manifest's resources, except those with a keep policy and, since Helm 4.3, those the release does not
  * own. Returns null if the manifest cannot be built.
  */
-const deleteManifestResources = (manifest: string, request: SimulatedUninstallRequest, simulation: HelmSimulation): ResourceDeletionResult | null => {
+const deleteManifestResources = (
+	manifest: string,
+	request: SimulatedUninstallRequest,
+	simulation: HelmSimulation,
+): ResourceDeletionResult | null => {
 	const {live, kinds, clock} = simulation;
 	const documents = splitManifest(manifest);
 	const objects = resolveManifestObjects(documents, request.namespace, kinds);
 	const kept = objects.filter(object => !hasNoResourcePolicy(object) && isKeptAtUninstall(object.document));
 	const candidates = objects.filter(object => hasNoResourcePolicy(object));
-	const isServed = ({apiVersion, kind}: ManifestObject): boolean => kinds.some(served => served.apiVersion === apiVersion && served.kind === kind);
-	const canBuild = documents.every(({faults}) => !faults.some(fault => blocksHelmBuild(fault))) && candidates.every(object => isServed(object));
+	const isServed = ({apiVersion, kind}: ManifestObject): boolean =>
+		kinds.some(served => served.apiVersion === apiVersion && served.kind === kind);
+	const canBuild =
+		documents.every(({faults}) => !faults.some(fault => blocksHelmBuild(fault))) &&
+		candidates.every(object => isServed(object));
 	if (!canBuild) {
 		return null;
 	}
@@ -60,8 +89,20 @@ const deleteManifestResources = (manifest: string, request: SimulatedUninstallRe
 	return {
 		deleted,
 		lines: [
-			...kept.length === 0 ? [] : ['These resources were kept due to the resource policy:', ...kept.map(({kind, name}) => `[${kind}] ${name}`), ''],
-			...notOwned.length === 0 ? [] : [`${notOwned.length} resource(s) were not deleted because they are not owned by this release:`, ...notOwned.map(({kind, name}) => `[${kind}] ${name}`), ''],
+			...(kept.length === 0
+				? []
+				: [
+						'These resources were kept due to the resource policy:',
+						...kept.map(({kind, name}) => `[${kind}] ${name}`),
+						'',
+					]),
+			...(notOwned.length === 0
+				? []
+				: [
+						`${notOwned.length} resource(s) were not deleted because they are not owned by this release:`,
+						...notOwned.map(({kind, name}) => `[${kind}] ${name}`),
+						'',
+					]),
 		],
 	};
 };
@@ -72,14 +113,22 @@ const deleteManifestResources = (manifest: string, request: SimulatedUninstallRe
  * built or Helm is interrupted. Resources with finalizers remain Terminating, but Helm still deletes the records, even
  * if the wait times out (verified with 3.22.0 and 4.3.1).
  */
-export const simulateUninstall = async (request: SimulatedUninstallRequest, simulation: HelmSimulation, signal: AbortSignal): Promise<SimulatedUninstallResult> => {
+export const simulateUninstall = async (
+	request: SimulatedUninstallRequest,
+	simulation: HelmSimulation,
+	signal: AbortSignal,
+): Promise<SimulatedUninstallResult> => {
 	const {records, live, clock, major} = simulation;
 	const {name, keepHistory} = request;
 	const release = createReleaseRecords(records, clock, request, major);
 	const history = release.history();
 	const last = history.at(-1);
 	if (last === undefined) {
-		return failUninstall(release.exist() ? 'uninstall: Release not loaded: no release provided' : `uninstall: Release not loaded: ${name}: release: not found`);
+		return failUninstall(
+			release.exist()
+				? 'uninstall: Release not loaded: no release provided'
+				: `uninstall: Release not loaded: ${name}: release: not found`,
+		);
 	}
 
 	const successMessage = `release "${name}" uninstalled`;
@@ -105,7 +154,10 @@ export const simulateUninstall = async (request: SimulatedUninstallRequest, simu
 
 	const labels = getCustomLabels(last.object);
 	let json = setReleaseFields(last.release.json, {
-		'info.status': isReleaseStatus(status) && status !== 'uninstalling' ? checkUninstallTransition('last', status, 'uninstalling') : 'uninstalling',
+		'info.status':
+			isReleaseStatus(status) && status !== 'uninstalling'
+				? checkUninstallTransition('last', status, 'uninstalling')
+				: 'uninstalling',
 		'info.deleted': new Date(clock.now()).toISOString(),
 		'info.description': 'Deletion in progress (or silently failed)',
 	});
@@ -114,12 +166,7 @@ export const simulateUninstall = async (request: SimulatedUninstallRequest, simu
 		release.update(json, labels);
 	};
 
-	const hookContext = {
-		hooks: request.hooks ? last.release.hooks : [],
-		clock,
-		signal,
-		save,
-	};
+	const hookContext = {hooks: request.hooks ? last.release.hooks : [], clock, signal, save};
 	await clock.sleep(uninstallDelaysMs.before, signal);
 	json = await runHooks('pre-delete', json, hookContext);
 	save(json);
@@ -153,15 +200,32 @@ export const simulateUninstall = async (request: SimulatedUninstallRequest, simu
 	}
 
 	if (keepHistory) {
-		const others = release.history().filter(({object, version}) => object.labels['status'] === 'deployed' && version !== last.version);
+		const others = release
+			.history()
+			.filter(({object, version}) => object.labels['status'] === 'deployed' && version !== last.version);
 		for (const record of others) {
-			release.update(setReleaseFields(record.release.json, {'info.status': checkUninstallTransition('every-deployed', 'deployed', 'superseded')}), record.object.labels);
+			release.update(
+				setReleaseFields(record.release.json, {
+					'info.status': checkUninstallTransition('every-deployed', 'deployed', 'superseded'),
+				}),
+				record.object.labels,
+			);
 		}
 
-		save(setReleaseFields(json, {'info.status': checkUninstallTransition('last', 'uninstalling', 'uninstalled'), 'info.description': request.description ?? 'Uninstallation complete'}));
+		save(
+			setReleaseFields(json, {
+				'info.status': checkUninstallTransition('last', 'uninstalling', 'uninstalled'),
+				'info.description': request.description ?? 'Uninstallation complete',
+			}),
+		);
 	} else {
 		purge();
 	}
 
-	return errors.length === 0 ? {lines: [...deletion.lines, successMessage], error: null} : failUninstall(`uninstallation completed with ${errors.length} error(s): ${errors.join('; ')}`, deletion.lines);
+	return errors.length === 0
+		? {lines: [...deletion.lines, successMessage], error: null}
+		: failUninstall(
+				`uninstallation completed with ${errors.length} error(s): ${errors.join('; ')}`,
+				deletion.lines,
+			);
 };

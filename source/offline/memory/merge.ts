@@ -16,9 +16,18 @@ export const getChildMapping = (value: JsonValue, key: string): Mapping => {
 	return isMapping(child) ? child : {};
 };
 
-export const getValueOrNull = (value: Mapping, key: string): JsonValue => Object.hasOwn(value, key) ? value[key]! : null;
+export const getValueOrNull = (value: Mapping, key: string): JsonValue =>
+	Object.hasOwn(value, key) ? value[key]! : null;
 
-const readOnlyMetadataKeys = new Set(['uid', 'resourceVersion', 'generation', 'creationTimestamp', 'deletionTimestamp', 'selfLink', 'managedFields']);
+const readOnlyMetadataKeys = new Set([
+	'uid',
+	'resourceVersion',
+	'generation',
+	'creationTimestamp',
+	'deletionTimestamp',
+	'selfLink',
+	'managedFields',
+]);
 
 /** Removes `status` and server-managed metadata, which an apply cannot set. */
 export const stripReadOnlyFields = (document: JsonValue): JsonValue => {
@@ -27,7 +36,12 @@ export const stripReadOnlyFields = (document: JsonValue): JsonValue => {
 	}
 
 	const {status: _, ...rest} = document;
-	return {...rest, metadata: Object.fromEntries(Object.entries(getChildMapping(document, 'metadata')).filter(([key]) => !readOnlyMetadataKeys.has(key)))};
+	return {
+		...rest,
+		metadata: Object.fromEntries(
+			Object.entries(getChildMapping(document, 'metadata')).filter(([key]) => !readOnlyMetadataKeys.has(key)),
+		),
+	};
 };
 
 export type MergeSchema = SchemaContext & {readonly apiVersion: string};
@@ -58,9 +72,16 @@ type MergePosition = {readonly path: FieldPath; readonly shape: readonly string[
 const equivalenceNormalizers = builtInNormalizers.filter(({kind}) => kind === 'meaning');
 
 /** Drops null fields, as the API server does. Null list items are kept. */
-const withoutNulls = (value: JsonValue): JsonValue => isMapping(value)
-	? Object.fromEntries(Object.entries(value).filter(([, child]) => child !== null).map(([key, child]) => [key, withoutNulls(child)]))
-	: (isList(value) ? value.map(item => withoutNulls(item)) : value);
+const withoutNulls = (value: JsonValue): JsonValue =>
+	isMapping(value)
+		? Object.fromEntries(
+				Object.entries(value)
+					.filter(([, child]) => child !== null)
+					.map(([key, child]) => [key, withoutNulls(child)]),
+			)
+		: isList(value)
+			? value.map(item => withoutNulls(item))
+			: value;
 
 /**
  * Creates a recursive merge function that uses the drift normalizers to predict how the API server stores each value.
@@ -82,31 +103,79 @@ const createMerger = ({have: live, want: desired, environment: schema, managers}
 	 * Whether the server would keep the live value because the difference is only a default, a quantity format or an
 	 * empty mapping.
 	 */
-	const isEquivalent = (change: Omit<FieldDifference, 'path'>, {path, shape}: MergePosition, parents: readonly [stored: JsonValue, live: JsonValue]): boolean => equivalenceNormalizers.some(({reason}) =>
-		reason({...change, path}, {...context, storedParent: parents[0], liveParent: parents[1], shape}) !== null);
+	const isEquivalent = (
+		change: Omit<FieldDifference, 'path'>,
+		{path, shape}: MergePosition,
+		parents: readonly [stored: JsonValue, live: JsonValue],
+	): boolean =>
+		equivalenceNormalizers.some(
+			({reason}) =>
+				reason({...change, path}, {...context, storedParent: parents[0], liveParent: parents[1], shape}) !==
+				null,
+		);
 
-	const descend = ({path, shape, isPart}: MergePosition, step: FieldPathSegment): MergePosition => ({path: [...path, step], shape: [...shape, typeof step === 'string' ? step : '[]'], isPart});
+	const descend = ({path, shape, isPart}: MergePosition, step: FieldPathSegment): MergePosition => ({
+		path: [...path, step],
+		shape: [...shape, typeof step === 'string' ? step : '[]'],
+		isPart,
+	});
 
 	/** Keys that the server would fill in again after the mapping is replaced. */
-	const findDefaultedKeys = (have: Mapping, want: Mapping, position: MergePosition): readonly string[] => Object.keys(have).filter(key => getValueOrNull(want, key) === null
-		&& ((Object.hasOwn(want, key) && have[key] === '') || isEquivalent({change: 'extra', stored: null, live: have[key]!}, descend(position, key), [want, have])));
+	const findDefaultedKeys = (have: Mapping, want: Mapping, position: MergePosition): readonly string[] =>
+		Object.keys(have).filter(
+			key =>
+				getValueOrNull(want, key) === null &&
+				((Object.hasOwn(want, key) && have[key] === '') ||
+					isEquivalent({change: 'extra', stored: null, live: have[key]!}, descend(position, key), [
+						want,
+						have,
+					])),
+		);
 
 	const mergeMappings = (have: Mapping, want: Mapping, position: MergePosition): JsonValue => {
 		const isAtomic = position.isPart || isAtomicMap(group, kind, position.shape);
 		const defaultedKeys = new Set(findDefaultedKeys(have, want, position));
 		// An explicit null acts like a key omitted from an atomic mapping: the server applies its default.
-		const keptKeys = Object.keys(have).filter(key => defaultedKeys.has(key) || (!isAtomic && !Object.hasOwn(want, key)));
-		const desiredKeys = Object.keys(want).filter(key => want[key] !== null
-			&& (Object.hasOwn(have, key) || !isEquivalent({change: 'missing', stored: want[key]!, live: null}, descend(position, key), [want, have])));
+		const keptKeys = Object.keys(have).filter(
+			key => defaultedKeys.has(key) || (!isAtomic && !Object.hasOwn(want, key)),
+		);
+		const desiredKeys = Object.keys(want).filter(
+			key =>
+				want[key] !== null &&
+				(Object.hasOwn(have, key) ||
+					!isEquivalent({change: 'missing', stored: want[key]!, live: null}, descend(position, key), [
+						want,
+						have,
+					])),
+		);
 		return Object.fromEntries([
 			...keptKeys.map(key => [key, have[key]!] as const),
-			...desiredKeys.map(key => [key, mergeIntoLive(getValueOrNull(have, key), want[key]!, {...descend(position, key), isPart: isAtomic}, [want, have])] as const),
+			...desiredKeys.map(
+				key =>
+					[
+						key,
+						mergeIntoLive(
+							getValueOrNull(have, key),
+							want[key]!,
+							{...descend(position, key), isPart: isAtomic},
+							[want, have],
+						),
+					] as const,
+			),
 		]);
 	};
 
-	const matchListItems = (have: readonly JsonValue[], want: readonly JsonValue[], position: MergePosition): ListMatchResult | null => {
+	const matchListItems = (
+		have: readonly JsonValue[],
+		want: readonly JsonValue[],
+		position: MergePosition,
+	): ListMatchResult | null => {
 		const form = getListType(group, kind, position.shape, proven);
-		return position.isPart || form.by === 'position' ? null : (form.by === 'value' ? matchByValue(want, have) : matchByKeys(want, have, form.keys));
+		return position.isPart || form.by === 'position'
+			? null
+			: form.by === 'value'
+				? matchByValue(want, have)
+				: matchByKeys(want, have, form.keys);
 	};
 
 	const mergeLists = (have: readonly JsonValue[], want: readonly JsonValue[], position: MergePosition): JsonValue => {
@@ -115,14 +184,26 @@ const createMerger = ({have: live, want: desired, environment: schema, managers}
 		return (matches ?? matchByPosition(want, have)).matches.flatMap(({stored, live: index, segment}) => {
 			const item = {...descend(position, segment), isPart: isAtomic};
 			if (stored === null) {
-				return isAtomic && !isEquivalent({change: 'extra', stored: null, live: have[index!]!}, item, [want, have]) ? [] : [have[index!]!];
+				return isAtomic &&
+					!isEquivalent({change: 'extra', stored: null, live: have[index!]!}, item, [want, have])
+					? []
+					: [have[index!]!];
 			}
 
-			return [index === null ? withoutNulls(want[stored]!) : mergeIntoLive(have[index]!, want[stored]!, item, [want, have])];
+			return [
+				index === null
+					? withoutNulls(want[stored]!)
+					: mergeIntoLive(have[index]!, want[stored]!, item, [want, have]),
+			];
 		});
 	};
 
-	const mergeIntoLive = (have: JsonValue, want: JsonValue, position: MergePosition, parents: readonly [JsonValue, JsonValue]): JsonValue => {
+	const mergeIntoLive = (
+		have: JsonValue,
+		want: JsonValue,
+		position: MergePosition,
+		parents: readonly [JsonValue, JsonValue],
+	): JsonValue => {
 		if (isMapping(want) && isMapping(have)) {
 			return mergeMappings(have, want, position);
 		}
@@ -131,7 +212,9 @@ const createMerger = ({have: live, want: desired, environment: schema, managers}
 			return mergeLists(have, want, position);
 		}
 
-		return isEquivalent({change: 'changed', stored: want, live: have}, position, parents) ? have : withoutNulls(want);
+		return isEquivalent({change: 'changed', stored: want, live: have}, position, parents)
+			? have
+			: withoutNulls(want);
 	};
 
 	return mergeIntoLive;
@@ -143,9 +226,10 @@ const createMerger = ({have: live, want: desired, environment: schema, managers}
  * Mappings merge by key and lists by merge key or value, keeping extra live fields. Atomic values are replaced, except
  * for server defaults. An equivalent value keeps the server's format, so a live `100m` stays when `0.1` is desired.
  */
-export const mergeIntoLive = (input: MergeInput): JsonValue => input.have === null
-	? withoutNulls(input.want)
-	: createMerger(input)(input.have, input.want, {path: [], shape: [], isPart: false}, [null, null]);
+export const mergeIntoLive = (input: MergeInput): JsonValue =>
+	input.have === null
+		? withoutNulls(input.want)
+		: createMerger(input)(input.have, input.want, {path: [], shape: [], isPart: false}, [null, null]);
 
 const isEmptyMapping = (value: JsonValue): boolean => isMapping(value) && Object.keys(value).length === 0;
 

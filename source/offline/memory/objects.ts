@@ -15,14 +15,23 @@ import {getChildMapping} from './merge.ts';
  * Uids are formatted as version 4 UUIDs, like the API server's. The resourceVersion is one counter that increases with
  * every write.
  */
-export const createIdentifierGenerator = (seed: string, highestResourceVersion: number): {readonly uid: () => string; readonly resourceVersion: () => string} => {
+export const createIdentifierGenerator = (
+	seed: string,
+	highestResourceVersion: number,
+): {readonly uid: () => string; readonly resourceVersion: () => string} => {
 	let uidCount = 0;
 	let version = highestResourceVersion;
 	return {
 		uid() {
 			uidCount += 1;
 			const hex = createHash('sha256').update(`${seed} ${uidCount}`).digest('hex');
-			return [hex.slice(0, 8), hex.slice(8, 12), `4${hex.slice(13, 16)}`, `a${hex.slice(17, 20)}`, hex.slice(20, 32)].join('-');
+			return [
+				hex.slice(0, 8),
+				hex.slice(8, 12),
+				`4${hex.slice(13, 16)}`,
+				`a${hex.slice(17, 20)}`,
+				hex.slice(20, 32),
+			].join('-');
 		},
 		resourceVersion() {
 			version += 1;
@@ -32,7 +41,8 @@ export const createIdentifierGenerator = (seed: string, highestResourceVersion: 
 };
 
 /** Formats a time as the API server does: RFC 3339 in UTC, whole seconds. */
-export const formatServerTimestamp = (milliseconds: number): string => new Date(milliseconds).toISOString().replace(/\.\d+Z$/v, 'Z');
+export const formatServerTimestamp = (milliseconds: number): string =>
+	new Date(milliseconds).toISOString().replace(/\.\d+Z$/v, 'Z');
 
 /** Returns the highest numeric resourceVersion, from which the in-memory cluster continues counting. */
 export const highestResourceVersion = (objects: Iterable<{readonly resourceVersion: string | null}>): number => {
@@ -60,10 +70,16 @@ export type LiveObjects = {
 };
 
 /** The generation counts spec changes. Resources in the core API group have none, except for Pods. */
-const computeGeneration = (target: ObjectName, before: JsonValue, after: JsonValue): Readonly<Record<string, JsonValue>> => {
+const computeGeneration = (
+	target: ObjectName,
+	before: JsonValue,
+	after: JsonValue,
+): Readonly<Record<string, JsonValue>> => {
 	const {generation = null} = getChildMapping(before, 'metadata');
 	if (before === null) {
-		return getApiGroup(target.apiVersion) !== '' && Object.keys(getChildMapping(after, 'spec')).length > 0 ? {generation: 1} : {};
+		return getApiGroup(target.apiVersion) !== '' && Object.keys(getChildMapping(after, 'spec')).length > 0
+			? {generation: 1}
+			: {};
 	}
 
 	const isSpecUnchanged = isJsonEqual(getChildMapping(before, 'spec'), getChildMapping(after, 'spec'));
@@ -71,14 +87,29 @@ const computeGeneration = (target: ObjectName, before: JsonValue, after: JsonVal
 };
 
 /** In-memory storage for all resources other than release records. `namespace` is the default namespace. */
-export const createLiveObjects = (recorded: readonly ScenarioResource[], kinds: readonly ServedKind[], namespace: string, clock: Clock): LiveObjects => {
-	const resolveNamespace: LiveObjects['locate'] = target => ({...target, namespace: isNamespaced(target.apiVersion, target.kind, kinds) ? target.namespace ?? namespace : null});
+export const createLiveObjects = (
+	recorded: readonly ScenarioResource[],
+	kinds: readonly ServedKind[],
+	namespace: string,
+	clock: Clock,
+): LiveObjects => {
+	const resolveNamespace: LiveObjects['locate'] = target => ({
+		...target,
+		namespace: isNamespaced(target.apiVersion, target.kind, kinds) ? (target.namespace ?? namespace) : null,
+	});
 	const getKey = (target: ObjectName): string => formatResourceAddress(resolveNamespace(target));
-	const objectsByKey = new Map<string, ScenarioResource>(recorded.map(object => {
-		const {apiVersion, kind, value} = object;
-		return [getKey(object), {...object, value: {apiVersion, kind, ...isMapping(value) && value}}];
-	}));
-	const {uid, resourceVersion} = createIdentifierGenerator('object', highestResourceVersion(objectsByKey.values().map(({value}) => parseLiveObjectMetadata(value) ?? {resourceVersion: null})));
+	const objectsByKey = new Map<string, ScenarioResource>(
+		recorded.map(object => {
+			const {apiVersion, kind, value} = object;
+			return [getKey(object), {...object, value: {apiVersion, kind, ...(isMapping(value) && value)}}];
+		}),
+	);
+	const {uid, resourceVersion} = createIdentifierGenerator(
+		'object',
+		highestResourceVersion(
+			objectsByKey.values().map(({value}) => parseLiveObjectMetadata(value) ?? {resourceVersion: null}),
+		),
+	);
 	return {
 		locate: resolveNamespace,
 		get: target => objectsByKey.get(getKey(target))?.value ?? null,
@@ -97,11 +128,11 @@ export const createLiveObjects = (recorded: readonly ScenarioResource[], kinds: 
 				namespace: resolvedNamespace,
 				name,
 				value: {
-					...isMapping(value) && value,
+					...(isMapping(value) && value),
 					metadata: {
 						...getChildMapping(value, 'metadata'),
 						name,
-						...resolvedNamespace !== null && {namespace: resolvedNamespace},
+						...(resolvedNamespace !== null && {namespace: resolvedNamespace}),
 						uid: previousMetadata['uid'] ?? uid(),
 						creationTimestamp: previousMetadata['creationTimestamp'] ?? formatServerTimestamp(clock.now()),
 						...computeGeneration(target, before, value),
@@ -130,20 +161,34 @@ type SimulatedDeleteOptions = {readonly time: string; readonly isOrphaning?: boo
  * A resource with a finalizer stays Terminating, because no controller runs to remove it. The control plane's built-in
  * finalizers are ignored.
  */
-export const deleteObject = (live: LiveObjects, target: ObjectName, {time, isOrphaning = false}: SimulatedDeleteOptions): void => {
+export const deleteObject = (
+	live: LiveObjects,
+	target: ObjectName,
+	{time, isOrphaning = false}: SimulatedDeleteOptions,
+): void => {
 	const value = live.get(target);
 	if (value === null) {
 		return;
 	}
 
 	if (listThirdPartyFinalizers(value).length > 0) {
-		live.write(target, {...isMapping(value) && value, metadata: {deletionTimestamp: time, deletionGracePeriodSeconds: 0, ...getChildMapping(value, 'metadata')}});
+		live.write(target, {
+			...(isMapping(value) && value),
+			metadata: {deletionTimestamp: time, deletionGracePeriodSeconds: 0, ...getChildMapping(value, 'metadata')},
+		});
 		return;
 	}
 
 	live.remove(target);
 	const uid = parseLiveObjectMetadata(value)?.uid ?? null;
-	const dependents = uid === null || isOrphaning ? [] : live.all().filter(other => getOwnerReferences(other.value).some(owner => isMapping(owner) && owner['uid'] === uid));
+	const dependents =
+		uid === null || isOrphaning
+			? []
+			: live
+					.all()
+					.filter(other =>
+						getOwnerReferences(other.value).some(owner => isMapping(owner) && owner['uid'] === uid),
+					);
 	for (const other of dependents) {
 		deleteObject(live, other, {time});
 	}

@@ -1,7 +1,17 @@
 import {Buffer} from 'node:buffer';
-import {triageFieldManager, type StorageDriver, type StoredObject, type StoredRecord} from '../../kubernetes/object-metadata.ts';
+import {
+	triageFieldManager,
+	type StorageDriver,
+	type StoredObject,
+	type StoredRecord,
+} from '../../kubernetes/object-metadata.ts';
 import {isRecordInScope} from '../../release/history/identity.ts';
-import type {ReleaseRecordFilter, ReleaseRecordListing, ReleaseRecordWriter, ReleaseStore} from '../../release/storage/types.ts';
+import type {
+	ReleaseRecordFilter,
+	ReleaseRecordListing,
+	ReleaseRecordWriter,
+	ReleaseStore,
+} from '../../release/storage/types.ts';
 import type {Clock} from '../../shared/clock.ts';
 import type {AsyncTask, TaskUpdate} from '../../shared/progress.ts';
 import {fail, ok, type Result} from '../../shared/result.ts';
@@ -10,33 +20,36 @@ import {createIdentifierGenerator, formatServerTimestamp, highestResourceVersion
 /** The `fieldsV1` set that the API server records for a release record's field manager. */
 const buildRecordFieldsV1 = (object: StoredObject): unknown => ({
 	'f:data': {'.': {}, 'f:release': {}},
-	'f:metadata': {'f:labels': {'.': {}, ...Object.fromEntries(Object.keys(object.labels).map(label => [`f:${label}`, {}]))}},
+	'f:metadata': {
+		'f:labels': {'.': {}, ...Object.fromEntries(Object.keys(object.labels).map(label => [`f:${label}`, {}]))},
+	},
 	...(object.kind === 'Secret' && {'f:type': {}}),
 });
 
 /** Serializes a release record as the API server does, on one line of JSON. Backups store this text. */
-const serializeStoredRecord = (object: StoredObject, payload: string): string => JSON.stringify({
-	kind: object.kind,
-	apiVersion: 'v1',
-	metadata: {
-		name: object.name,
-		namespace: object.namespace,
-		uid: object.uid,
-		resourceVersion: object.resourceVersion,
-		creationTimestamp: object.createdAt,
-		labels: object.labels,
-		managedFields: object.writers.map(({manager, operation, time}) => ({
-			manager,
-			operation,
-			apiVersion: 'v1',
-			time,
-			fieldsType: 'FieldsV1',
-			fieldsV1: buildRecordFieldsV1(object),
-		})),
-	},
-	data: {release: payload},
-	...(object.kind === 'Secret' && {type: object.type}),
-});
+const serializeStoredRecord = (object: StoredObject, payload: string): string =>
+	JSON.stringify({
+		kind: object.kind,
+		apiVersion: 'v1',
+		metadata: {
+			name: object.name,
+			namespace: object.namespace,
+			uid: object.uid,
+			resourceVersion: object.resourceVersion,
+			creationTimestamp: object.createdAt,
+			labels: object.labels,
+			managedFields: object.writers.map(({manager, operation, time}) => ({
+				manager,
+				operation,
+				apiVersion: 'v1',
+				time,
+				fieldsType: 'FieldsV1',
+				fieldsV1: buildRecordFieldsV1(object),
+			})),
+		},
+		data: {release: payload},
+		...(object.kind === 'Secret' && {type: object.type}),
+	});
 
 /** The fields of a release record that the client sends. The API server sets the rest. */
 export type RecordWrite = {
@@ -55,7 +68,9 @@ export type RecordWrite = {
 /** A write fails with 409 Conflict unless the stored record still has these values. */
 type Precondition = {readonly uid: string | null; readonly resourceVersion: string | null};
 
-export type RecordWriteResult = {readonly ok: true; readonly record: StoredRecord} | {readonly ok: false; readonly status: 404 | 409};
+export type RecordWriteResult =
+	| {readonly ok: true; readonly record: StoredRecord}
+	| {readonly ok: false; readonly status: 404 | 409};
 
 export type MemoryRecordStorage = {
 	readonly all: () => readonly StoredRecord[];
@@ -67,24 +82,33 @@ export type MemoryRecordStorage = {
 	 * missing, or 409 if the precondition is not met.
 	 */
 	readonly replace: (write: RecordWrite, precondition?: Precondition) => RecordWriteResult;
-	readonly remove: (object: Pick<StoredObject, 'kind' | 'namespace' | 'name'>, precondition?: Precondition) => RecordWriteResult;
+	readonly remove: (
+		object: Pick<StoredObject, 'kind' | 'namespace' | 'name'>,
+		precondition?: Precondition,
+	) => RecordWriteResult;
 };
 
 type RecordStorageKey = Pick<StoredObject, 'kind' | 'namespace' | 'name'>;
 
 const formatRecordKey = ({kind, namespace, name}: RecordStorageKey): string => `${kind}/${namespace ?? ''}/${name}`;
 
-const getKindForDriver = (driver: RecordWrite['driver']): StoredObject['kind'] => driver === 'secret' ? 'Secret' : 'ConfigMap';
+const getKindForDriver = (driver: RecordWrite['driver']): StoredObject['kind'] =>
+	driver === 'secret' ? 'Secret' : 'ConfigMap';
 
-const meetsPrecondition = (object: StoredObject, precondition: Precondition | undefined): boolean => precondition === undefined
-	|| ((precondition.uid ?? object.uid) === object.uid && (precondition.resourceVersion ?? object.resourceVersion) === object.resourceVersion);
+const meetsPrecondition = (object: StoredObject, precondition: Precondition | undefined): boolean =>
+	precondition === undefined ||
+	((precondition.uid ?? object.uid) === object.uid &&
+		(precondition.resourceVersion ?? object.resourceVersion) === object.resourceVersion);
 
 /**
  * In-memory storage for release records. Sets uid, resourceVersion, creation time and managedFields as the API server
  * does.
  */
 export const createMemoryRecordStorage = (recorded: readonly StoredRecord[], clock: Clock): MemoryRecordStorage => {
-	const {uid, resourceVersion} = createIdentifierGenerator('record', highestResourceVersion(recorded.map(({object}) => object)));
+	const {uid, resourceVersion} = createIdentifierGenerator(
+		'record',
+		highestResourceVersion(recorded.map(({object}) => object)),
+	);
 	const recordsByKey = new Map<string, StoredRecord>();
 	for (const record of recorded) {
 		const object: StoredObject = {
@@ -98,12 +122,7 @@ export const createMemoryRecordStorage = (recorded: readonly StoredRecord[], clo
 
 	const store = (write: RecordWrite, previous: StoredObject | null): RecordWriteResult => {
 		const now = formatServerTimestamp(clock.now());
-		const writer = {
-			manager: write.manager,
-			operation: 'Update',
-			subresource: null,
-			time: now,
-		};
+		const writer = {manager: write.manager, operation: 'Update', subresource: null, time: now};
 		const object: StoredObject = {
 			driver: write.driver,
 			kind: getKindForDriver(write.driver),
@@ -129,14 +148,19 @@ export const createMemoryRecordStorage = (recorded: readonly StoredRecord[], clo
 	return {
 		all: () => recordsByKey.values().toArray(),
 		get,
-		create: write => get({...write, kind: getKindForDriver(write.driver)}) === null ? store(write, null) : {ok: false, status: 409},
+		create: write =>
+			get({...write, kind: getKindForDriver(write.driver)}) === null
+				? store(write, null)
+				: {ok: false, status: 409},
 		replace(write, precondition) {
 			const previous = get({...write, kind: getKindForDriver(write.driver)});
 			if (previous === null) {
 				return {ok: false, status: 404};
 			}
 
-			return meetsPrecondition(previous.object, precondition) ? store(write, previous.object) : {ok: false, status: 409};
+			return meetsPrecondition(previous.object, precondition)
+				? store(write, previous.object)
+				: {ok: false, status: 409};
 		},
 		remove(key, precondition) {
 			const record = get(key);
@@ -169,14 +193,22 @@ export const createMemoryReleaseStore = (records: MemoryRecordStorage, clock: Cl
 		others: 0,
 	});
 
-	async function * list(scope: ReleaseRecordFilter, signal: AbortSignal): AsyncTask<ReleaseRecordListing> {
+	async function* list(scope: ReleaseRecordFilter, signal: AbortSignal): AsyncTask<ReleaseRecordListing> {
 		if (signal.aborted) {
 			return fail('interrupted', 'Listing release records was interrupted.');
 		}
 
-		const objects = records.all().map(({object}) => object).filter(object => isRecordInScope(object, scope));
-		yield {kind: 'partial', value: buildListing(objects.filter(({labels}) => labels['status'] !== 'superseded'))} satisfies TaskUpdate<ReleaseRecordListing>;
-		return signal.aborted ? fail('interrupted', 'Listing release records was interrupted.') : ok(buildListing(objects));
+		const objects = records
+			.all()
+			.map(({object}) => object)
+			.filter(object => isRecordInScope(object, scope));
+		yield {
+			kind: 'partial',
+			value: buildListing(objects.filter(({labels}) => labels['status'] !== 'superseded')),
+		} satisfies TaskUpdate<ReleaseRecordListing>;
+		return signal.aborted
+			? fail('interrupted', 'Listing release records was interrupted.')
+			: ok(buildListing(objects));
 	}
 
 	return {
@@ -188,15 +220,25 @@ export const createMemoryReleaseStore = (records: MemoryRecordStorage, clock: Cl
 
 			const record = records.get(object);
 			return record === null || (object.uid !== null && record.object.uid !== object.uid)
-				? fail('not-found', `${object.kind} ${object.name} in ${object.namespace ?? 'no namespace'} no longer exists.`, 'Reload the release.')
+				? fail(
+						'not-found',
+						`${object.kind} ${object.name} in ${object.namespace ?? 'no namespace'} no longer exists.`,
+						'Reload the release.',
+					)
 				: ok(record);
 		},
 	};
 };
 
-const failRecordChanged = ({kind, name, namespace}: StoredObject, status: number): ReturnType<typeof fail> => fail('moved', `${kind} ${name} in ${namespace ?? 'no namespace'} was ${status === 404 ? 'deleted' : 'modified'} after it was read.`, 'Nothing was written. Reload the release and review the new plan.');
+const failRecordChanged = ({kind, name, namespace}: StoredObject, status: number): ReturnType<typeof fail> =>
+	fail(
+		'moved',
+		`${kind} ${name} in ${namespace ?? 'no namespace'} was ${status === 404 ? 'deleted' : 'modified'} after it was read.`,
+		'Nothing was written. Reload the release and review the new plan.',
+	);
 
-const toRecordResult = (written: RecordWriteResult, object: StoredObject): Result<StoredRecord> => written.ok ? ok(written.record) : failRecordChanged(object, written.status);
+const toRecordResult = (written: RecordWriteResult, object: StoredObject): Result<StoredRecord> =>
+	written.ok ? ok(written.record) : failRecordChanged(object, written.status);
 
 /**
  * Writes in-memory release records. Like the Kubernetes writer, it uses uid and resourceVersion preconditions and
@@ -214,11 +256,13 @@ export const createMemoryReleaseWriter = (records: MemoryRecordStorage): Release
 	});
 
 	return {
-		rewrite: async ({object}, {payload, labels}) => toRecordResult(records.replace(buildWrite(object, payload, labels), object), object),
+		rewrite: async ({object}, {payload, labels}) =>
+			toRecordResult(records.replace(buildWrite(object, payload, labels), object), object),
 		async remove(object) {
 			const removed = records.remove(object, object);
 			return removed.ok ? ok(null) : failRecordChanged(object, removed.status);
 		},
-		restore: async ({object, payload}) => toRecordResult(records.create(buildWrite(object, payload ?? '', object.labels)), object),
+		restore: async ({object, payload}) =>
+			toRecordResult(records.create(buildWrite(object, payload ?? '', object.labels)), object),
 	};
 };

@@ -1,8 +1,22 @@
-import {capitalize, formatRecordLabel, formatRevisionList, getRevisionNumbers, joinWithAnd} from '../../shared/format.ts';
+import {
+	capitalize,
+	formatRecordLabel,
+	formatRevisionList,
+	getRevisionNumbers,
+	joinWithAnd,
+} from '../../shared/format.ts';
 import {parseTimestamp} from '../../shared/time.ts';
 import {isHelm2Record} from '../record/storage-object.ts';
 import type {RecordSummary} from './draft.ts';
-import {findDuplicateRevisions, findImpossibleTransitions, findLabelMismatches, findMisplacedRecords, findMissingDeployedRevision, findMultipleDeployedRevisions, findUnfinishedUninstalls} from './status-anomalies.ts';
+import {
+	findDuplicateRevisions,
+	findImpossibleTransitions,
+	findLabelMismatches,
+	findMisplacedRecords,
+	findMissingDeployedRevision,
+	findMultipleDeployedRevisions,
+	findUnfinishedUninstalls,
+} from './status-anomalies.ts';
 import {isReleaseStatus} from './status.ts';
 import type {Anomaly} from './types.ts';
 import {getLastHelmWriteTime} from './writers.ts';
@@ -12,7 +26,8 @@ const creationTimeToleranceMs = 1000;
 
 const maxClientClockSkewMs = 600_000;
 
-const getLastDeployedTime = ({record}: RecordSummary): number | null => parseTimestamp(record.decoded?.release?.lastDeployed ?? null);
+const getLastDeployedTime = ({record}: RecordSummary): number | null =>
+	parseTimestamp(record.decoded?.release?.lastDeployed ?? null);
 
 /**
  * Finds records that were restored or copied, based on their timestamps.
@@ -49,16 +64,23 @@ const findRestoredRecords = (summaries: readonly RecordSummary[]): readonly Anom
 	const revisions = getRevisionNumbers(withCreationTime.filter(summary => restored.has(summary)));
 	return revisions.length === 0
 		? []
-		: [{
-			code: 'restored-copy',
-			revisions,
-			message: `${capitalize(formatRevisionList(revisions))} ${revisions.length === 1 ? 'was' : 'were'} restored or copied: the creation order does not match the deployment order. Ages are measured from the restore.`,
-		}];
+		: [
+				{
+					code: 'restored-copy',
+					revisions,
+					message:
+						`${capitalize(formatRevisionList(revisions))} ${revisions.length === 1 ? 'was' : 'were'} ` +
+						'restored or copied: the creation order does not match the deployment order. ' +
+						'Ages are measured from the restore.',
+				},
+			];
 };
 
-const formatAnomalySubject = ({record, revision}: RecordSummary): string => capitalize(formatRecordLabel(revision, record.object.name));
+const formatAnomalySubject = ({record, revision}: RecordSummary): string =>
+	capitalize(formatRecordLabel(revision, record.object.name));
 
-const isUndecodable = ({record}: RecordSummary): boolean => record.decoded !== null && !record.decoded.ok && !isHelm2Record(record.object);
+const isUndecodable = ({record}: RecordSummary): boolean =>
+	record.decoded !== null && !record.decoded.ok && !isHelm2Record(record.object);
 
 /**
  * Helm silently skips records it cannot decode. If the latest record is one of them, the next upgrade or rollback
@@ -71,27 +93,56 @@ const findUndecodableRecords = (summaries: readonly RecordSummary[]): readonly A
 	return nonTillerRecords.filter(isUndecodable).map(summary => {
 		const errorMessage = summary.record.decoded?.fault?.message ?? 'it cannot be decoded.';
 		return summary === newest
-			? {code: 'newest-undecodable' as const, revisions: getRevisionNumbers([summary]), message: `${formatAnomalySubject(summary)} (the latest) cannot be read: ${errorMessage} Helm skips it and treats an older revision as the latest.`}
-			: {code: 'undecodable' as const, revisions: getRevisionNumbers([summary]), message: `${formatAnomalySubject(summary)} cannot be read: ${errorMessage} Helm skips it.`};
+			? {
+					code: 'newest-undecodable' as const,
+					revisions: getRevisionNumbers([summary]),
+					message:
+						`${formatAnomalySubject(summary)} (the latest) cannot be read: ` +
+						`${errorMessage} Helm skips it and treats an older revision as the latest.`,
+				}
+			: {
+					code: 'undecodable' as const,
+					revisions: getRevisionNumbers([summary]),
+					message: `${formatAnomalySubject(summary)} cannot be read: ${errorMessage} Helm skips it.`,
+				};
 	});
 };
 
 /** A record without `info` decodes, but makes `helm list` panic for the whole namespace (verified on Helm 3 and 4). */
-const findRecordsWithoutInfo = (summaries: readonly RecordSummary[]): readonly Anomaly[] => summaries
-	.filter(({record}) => record.decoded?.release !== null && record.decoded?.release.hasInfo === false)
-	.map(summary => ({code: 'no-info' as const, revisions: getRevisionNumbers([summary]), message: `${formatAnomalySubject(summary)} has no info field, which crashes helm list for the whole namespace.`}));
+const findRecordsWithoutInfo = (summaries: readonly RecordSummary[]): readonly Anomaly[] =>
+	summaries
+		.filter(({record}) => record.decoded?.release !== null && record.decoded?.release.hasInfo === false)
+		.map(summary => ({
+			code: 'no-info' as const,
+			revisions: getRevisionNumbers([summary]),
+			message: `${formatAnomalySubject(summary)} has no info field, which crashes helm list for the whole namespace.`,
+		}));
 
 /** `helm list` never shows a release with an unrecognized status (`pkg/action/list.go` in Helm 3 and 4). */
-const findUnknownStatuses = (summaries: readonly RecordSummary[]): readonly Anomaly[] => summaries
-	.filter(({record, status}) => !isHelm2Record(record.object) && status !== null && (!isReleaseStatus(status) || status === 'unknown'))
-	.map(summary => ({code: 'unknown-status' as const, revisions: getRevisionNumbers([summary]), message: `${formatAnomalySubject(summary)} has the unrecognized status ${JSON.stringify(summary.status)}, so helm list does not show it.`}));
+const findUnknownStatuses = (summaries: readonly RecordSummary[]): readonly Anomaly[] =>
+	summaries
+		.filter(
+			({record, status}) =>
+				!isHelm2Record(record.object) && status !== null && (!isReleaseStatus(status) || status === 'unknown'),
+		)
+		.map(summary => ({
+			code: 'unknown-status' as const,
+			revisions: getRevisionNumbers([summary]),
+			message:
+				`${formatAnomalySubject(summary)} has the unrecognized status ${JSON.stringify(summary.status)}, ` +
+				'so helm list does not show it.',
+		}));
 
 /**
  * Checks whether Helm's history pruning explains a gap directly after the oldest record.
  * Pruning deletes the oldest records but never the latest deployed one (`removeLeastRecent` in Helm 3 and 4), so later
  * failures are pruned while it remains. The next success supersedes it, and the operation after that prunes it.
  */
-const isGapCausedByPruning = (newer: readonly RecordSummary[], oldest: RecordSummary, completed: ReadonlyMap<RecordSummary, boolean | null>): boolean => {
+const isGapCausedByPruning = (
+	newer: readonly RecordSummary[],
+	oldest: RecordSummary,
+	completed: ReadonlyMap<RecordSummary, boolean | null>,
+): boolean => {
 	const [newest, ...between] = newer;
 	if (newest === undefined || between.some(summary => completed.get(summary) === true)) {
 		return false;
@@ -102,14 +153,24 @@ const isGapCausedByPruning = (newer: readonly RecordSummary[], oldest: RecordSum
 	}
 
 	const supersededAt = getLastHelmWriteTime(oldest.record.object);
-	return oldest.status === 'superseded' && newest.status === 'deployed' && supersededAt !== null && newest.created !== null && supersededAt >= newest.created && between.length > 0;
+	return (
+		oldest.status === 'superseded' &&
+		newest.status === 'deployed' &&
+		supersededAt !== null &&
+		newest.created !== null &&
+		supersededAt >= newest.created &&
+		between.length > 0
+	);
 };
 
 /**
  * Finds revisions missing between existing records. Revisions before the oldest record are ignored, since Helm keeps
  * only ten by default. Undecodable records count as present. `summaries` must be sorted newest first.
  */
-const findRevisionGaps = (summaries: readonly RecordSummary[], completed: ReadonlyMap<RecordSummary, boolean | null>): readonly Anomaly[] => {
+const findRevisionGaps = (
+	summaries: readonly RecordSummary[],
+	completed: ReadonlyMap<RecordSummary, boolean | null>,
+): readonly Anomaly[] => {
 	const numbered = summaries.filter(({revision}) => revision !== null);
 	const missing: number[] = [];
 	for (const [index, summary] of numbered.entries()) {
@@ -130,11 +191,17 @@ const findRevisionGaps = (summaries: readonly RecordSummary[], completed: Readon
 
 	return missing.length === 0
 		? []
-		: [{
-			code: 'gap',
-			revisions: missing.toSorted((a, b) => b - a),
-			message: `${capitalize(formatRevisionList(missing))} ${missing.length === 1 ? 'is' : 'are'} missing between revisions ${getRevisionNumbers(numbered).at(-1)} and ${getRevisionNumbers(numbered)[0]} (deleted manually or lost). Helm cannot roll back to a missing revision; nothing else is affected.`,
-		}];
+		: [
+				{
+					code: 'gap',
+					revisions: missing.toSorted((a, b) => b - a),
+					message:
+						`${capitalize(formatRevisionList(missing))} ${missing.length === 1 ? 'is' : 'are'} missing ` +
+						`between revisions ${getRevisionNumbers(numbered).at(-1)} and ` +
+						`${getRevisionNumbers(numbered)[0]} (deleted manually or lost). ` +
+						'Helm cannot roll back to a missing revision; nothing else is affected.',
+				},
+			];
 };
 
 /** The API server's limit on the data in one Secret or ConfigMap. It applies to the encoded payload. */
@@ -148,11 +215,13 @@ const getPayloadSize = ({record}: RecordSummary): number => record.decoded?.size
 const describeLargestParts = ({record}: RecordSummary): string => {
 	const {parts = {}} = record.decoded?.sizes ?? {};
 	const total = Object.values(parts).reduce((sum, bytes) => sum + bytes, 0);
-	return joinWithAnd(Object.entries(parts)
-		.filter(([, bytes]) => bytes > 0)
-		.toSorted(([, a], [, b]) => b - a)
-		.slice(0, 3)
-		.map(([part, bytes]) => `${part} (${Math.round(100 * bytes / total)}%)`));
+	return joinWithAnd(
+		Object.entries(parts)
+			.filter(([, bytes]) => bytes > 0)
+			.toSorted(([, a], [, b]) => b - a)
+			.slice(0, 3)
+			.map(([part, bytes]) => `${part} (${Math.round((100 * bytes) / total)}%)`),
+	);
 };
 
 /**
@@ -167,17 +236,27 @@ const findRecordsNearSizeLimit = (summaries: readonly RecordSummary[]): readonly
 		return [];
 	}
 
-	const percentUsed = Math.floor(100 * getPayloadSize(largest) / maxRecordBytes);
+	const percentUsed = Math.floor((100 * getPayloadSize(largest)) / maxRecordBytes);
 	const parts = describeLargestParts(largest);
-	return [{
-		code: 'size-near-limit',
-		revisions: getRevisionNumbers(found),
-		message: `${capitalize(formatRevisionList(getRevisionNumbers(found)))} ${found.length === 1 ? 'is' : 'are'} near the record size limit of ${maxRecordBytes} bytes: ${formatRecordLabel(largest.revision, largest.record.object.name)} uses ${percentUsed}%${percentUsed >= 100 * sizeWarningRatios[0]! ? ', and the next one may not fit' : ''}.${parts === '' ? '' : ` Largest parts: ${parts}.`}`,
-	}];
+	return [
+		{
+			code: 'size-near-limit',
+			revisions: getRevisionNumbers(found),
+			message:
+				`${capitalize(formatRevisionList(getRevisionNumbers(found)))} ${found.length === 1 ? 'is' : 'are'} ` +
+				`near the record size limit of ${maxRecordBytes} bytes: ` +
+				`${formatRecordLabel(largest.revision, largest.record.object.name)} uses ` +
+				`${percentUsed}%${percentUsed >= 100 * sizeWarningRatios[0]! ? ', and the next one may not fit' : ''}.` +
+				`${parts === '' ? '' : ` Largest parts: ${parts}.`}`,
+		},
+	];
 };
 
 /** Returns the anomalies in a release history, most serious first. `summaries` must be sorted newest first. */
-export const findAnomalies = (summaries: readonly RecordSummary[], completed: ReadonlyMap<RecordSummary, boolean | null>): readonly Anomaly[] => [
+export const findAnomalies = (
+	summaries: readonly RecordSummary[],
+	completed: ReadonlyMap<RecordSummary, boolean | null>,
+): readonly Anomaly[] => [
 	...findMisplacedRecords(summaries),
 	...findUndecodableRecords(summaries),
 	...findRecordsWithoutInfo(summaries),

@@ -15,34 +15,56 @@ const findUnlockingRevision = (summaries: readonly RecordSummary[], index: numbe
 	const summary = summaries[index];
 	return summary === undefined || !isPending(summary.status)
 		? null
-		: summaries.slice(0, index).findLast(({read, status, revision}) => read && !isPending(status) && revision !== summary.revision)?.revision ?? null;
+		: (summaries
+				.slice(0, index)
+				.findLast(({read, status, revision}) => read && !isPending(status) && revision !== summary.revision)
+				?.revision ?? null);
 };
 
 /**
  * `helm test` updates the record after the revision has finished. Hook runs that predate the record are ignored,
  * because a rollback copies them from its target.
  */
-const wasTested = ({record, created}: RecordSummary): boolean => (record.decoded?.release?.hooks ?? []).some(({events, lastRun}) => {
-	const started = parseTimestamp(lastRun.startedAt);
-	return events.some(event => event === 'test' || event === 'test-success') && started !== null && (created === null || started >= created);
-});
+const wasTested = ({record, created}: RecordSummary): boolean =>
+	(record.decoded?.release?.hooks ?? []).some(({events, lastRun}) => {
+		const started = parseTimestamp(lastRun.startedAt);
+		return (
+			events.some(event => event === 'test' || event === 'test-success') &&
+			started !== null &&
+			(created === null || started >= created)
+		);
+	});
 
 const roundToSeconds = (milliseconds: number): number => Math.round(milliseconds / 1000);
 
 /** Returns the time of the record's last write, unless a test, an unlock or a later operation made that write. */
 const getOperationEndTime = (summary: RecordSummary, nextCreatedAt: number | null): number | null => {
 	const end = getLastHelmWriteTime(summary.record.object);
-	return end === null || summary.parsed.kind === 'unlocked-by-flux' || wasTested(summary) || (nextCreatedAt !== null && end > nextCreatedAt) ? null : end;
+	return end === null ||
+		summary.parsed.kind === 'unlocked-by-flux' ||
+		wasTested(summary) ||
+		(nextCreatedAt !== null && end > nextCreatedAt)
+		? null
+		: end;
 };
 
 /**
  * A superseded record's last write was made by its successor. However, a successful operation supersedes the previous
  * record just before it finishes, so the end time can be read from that older record.
  */
-const inferEndTimeFromPredecessor = (summaries: readonly RecordSummary[], index: number, created: number, nextCreatedAt: number | null): number | null => {
+const inferEndTimeFromPredecessor = (
+	summaries: readonly RecordSummary[],
+	index: number,
+	created: number,
+	nextCreatedAt: number | null,
+): number | null => {
 	for (const older of summaries.slice(index + 1)) {
 		const supersededAt = older.status === 'superseded' ? getLastHelmWriteTime(older.record.object) : null;
-		if (supersededAt !== null && supersededAt >= created && (nextCreatedAt === null || supersededAt <= nextCreatedAt)) {
+		if (
+			supersededAt !== null &&
+			supersededAt >= created &&
+			(nextCreatedAt === null || supersededAt <= nextCreatedAt)
+		) {
 			return supersededAt;
 		}
 	}
@@ -64,14 +86,18 @@ const getOperationDurationSeconds = (summaries: readonly RecordSummary[], index:
 
 	const nextCreatedAt = summaries[index - 1]?.created ?? null;
 	const {status, created} = summary;
-	const end = status === 'superseded'
-		? inferEndTimeFromPredecessor(summaries, index, created, nextCreatedAt)
-		: (status === 'deployed' || status === 'failed' ? getOperationEndTime(summary, nextCreatedAt) : null);
+	const end =
+		status === 'superseded'
+			? inferEndTimeFromPredecessor(summaries, index, created, nextCreatedAt)
+			: status === 'deployed' || status === 'failed'
+				? getOperationEndTime(summary, nextCreatedAt)
+				: null;
 	return end === null || end < created ? null : roundToSeconds(end - created);
 };
 
 /** Prefers the server's creation time. `last_deployed` comes from the client's clock and is only a fallback. */
-const getRecordCreationTime = ({created, record}: RecordSummary): string | null => formatApiTimestamp(created ?? parseTimestamp(record.decoded?.release?.lastDeployed ?? null));
+const getRecordCreationTime = ({created, record}: RecordSummary): string | null =>
+	formatApiTimestamp(created ?? parseTimestamp(record.decoded?.release?.lastDeployed ?? null));
 
 const buildRevision = (summaries: readonly RecordSummary[], index: number, completed: boolean | null): Revision => {
 	const summary = summaries[index]!;
@@ -113,9 +139,14 @@ export const buildHistory = (reference: ReleaseReference, records: readonly Rele
 		revisions: summaries.map((_, index) => buildRevision(summaries, index, completed[index] ?? null)),
 		believed: {
 			last: findMaxOrNull(visibleToHelm.map(({revision}) => revision)),
-			deployed: findMaxOrNull(visibleToHelm.filter(({labelStatus}) => labelStatus === 'deployed').map(({revision}) => revision)),
+			deployed: findMaxOrNull(
+				visibleToHelm.filter(({labelStatus}) => labelStatus === 'deployed').map(({revision}) => revision),
+			),
 		},
-		anomalies: findAnomalies(summaries, new Map(summaries.map((summary, index) => [summary, completed[index] ?? null]))),
+		anomalies: findAnomalies(
+			summaries,
+			new Map(summaries.map((summary, index) => [summary, completed[index] ?? null])),
+		),
 		complete: records.every(({decoded}) => decoded !== null),
 	};
 };

@@ -18,7 +18,8 @@ export type CompletionFacts = {
 /** These descriptions replace the original one, so the revision's outcome can no longer be determined. */
 const overwritingDescriptionKinds: ReadonlySet<DescriptionKind> = new Set(['superseded-by-new', 'uninstall-complete']);
 
-const isRollback = ({description, rollbackRevision}: CompletionFacts): boolean => rollbackRevision !== null || parseDescription(description).kind === 'rollback-to';
+const isRollback = ({description, rollbackRevision}: CompletionFacts): boolean =>
+	rollbackRevision !== null || parseDescription(description).kind === 'rollback-to';
 
 /**
  * Determines whether a revision was fully applied and passed all waits and hooks. `newer` is the next record.
@@ -43,7 +44,11 @@ export const didRevisionComplete = (facts: CompletionFacts, newer: CompletionFac
 		return false;
 	}
 
-	return facts.status === 'superseded' && (overwritingDescriptionKinds.has(kind) || (isRollback(facts) && newer !== null && parseDescription(newer.description).kind === 'rollback-failed')) ? null : true;
+	return facts.status === 'superseded' &&
+		(overwritingDescriptionKinds.has(kind) ||
+			(isRollback(facts) && newer !== null && parseDescription(newer.description).kind === 'rollback-failed'))
+		? null
+		: true;
 };
 
 /** The label and body fields of one release record that history analysis needs. */
@@ -82,16 +87,19 @@ export const summarizeRecord = (record: ReleaseRecord, releaseName: string): Rec
 	};
 };
 
-const compareRecordsNewestFirst = (a: RecordSummary, b: RecordSummary): number => chainComparisons(
-	(b.revision ?? -1) - (a.revision ?? -1),
-	Number(b.read) - Number(a.read),
-	(b.created ?? 0) - (a.created ?? 0),
-	compareText(a.record.object.name, b.record.object.name),
-	compareText(getRecordCacheKey(a.record.object), getRecordCacheKey(b.record.object)),
-);
+const compareRecordsNewestFirst = (a: RecordSummary, b: RecordSummary): number =>
+	chainComparisons(
+		(b.revision ?? -1) - (a.revision ?? -1),
+		Number(b.read) - Number(a.read),
+		(b.created ?? 0) - (a.created ?? 0),
+		compareText(a.record.object.name, b.record.object.name),
+		compareText(getRecordCacheKey(a.record.object), getRecordCacheKey(b.record.object)),
+	);
 
 /** Records without a revision come last. Among duplicates, the record that Helm can read comes first. */
-export const sortRecordsNewestFirst = (summaries: readonly RecordSummary[]): readonly RecordSummary[] => [...summaries].toSorted(compareRecordsNewestFirst);
+export const sortRecordsNewestFirst = (summaries: readonly RecordSummary[]): readonly RecordSummary[] =>
+	[...summaries].toSorted(compareRecordsNewestFirst);
 
 /** Returns whether each revision completed. `summaries` must be sorted newest first. */
-export const getCompletionStates = (summaries: readonly RecordSummary[]): ReadonlyArray<boolean | null> => summaries.map((summary, index) => didRevisionComplete(summary, summaries[index - 1] ?? null));
+export const getCompletionStates = (summaries: readonly RecordSummary[]): ReadonlyArray<boolean | null> =>
+	summaries.map((summary, index) => didRevisionComplete(summary, summaries[index - 1] ?? null));

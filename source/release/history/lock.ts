@@ -2,7 +2,16 @@ import {capitalize} from '../../shared/format.ts';
 import {formatAge, formatApiTimestamp, formatShortDuration, parseTimestamp} from '../../shared/time.ts';
 import {findRevisionSupersededByPending, getLastRevision} from './revisions.ts';
 import {isPending} from './status.ts';
-import {defaultHelmTimeoutSeconds, estimateEffectiveTimeout, exceedsStaleThreshold, getAgeSeconds, getStaleThresholdSeconds, type EffectiveTimeout, type LockClock, type PolicyTimeout} from './timeout.ts';
+import {
+	defaultHelmTimeoutSeconds,
+	estimateEffectiveTimeout,
+	exceedsStaleThreshold,
+	getAgeSeconds,
+	getStaleThresholdSeconds,
+	type EffectiveTimeout,
+	type LockClock,
+	type PolicyTimeout,
+} from './timeout.ts';
 import type {History, Lock, LockVerdict, Revision} from './types.ts';
 
 /** Evidence, other than a lock's age, of whether its Helm client is still running. */
@@ -20,9 +29,7 @@ export type LockSignals = {
 	readonly lastWrite: {readonly what: string; readonly at: number} | null;
 };
 
-export const emptyLockSignals: LockSignals = {
-	moved: null, alive: null, ended: null, lastWrite: null,
-};
+export const emptyLockSignals: LockSignals = {moved: null, alive: null, ended: null, lastWrite: null};
 
 /** The inputs for evaluating a lock, in addition to the release history. */
 export type LockInput = LockClock & {
@@ -48,14 +55,29 @@ export type RolloutCompleteness = {readonly whole: 'yes' | 'no' | 'unknown'; rea
  * `since` is the record's creation time in epoch milliseconds. `byClient` is the verdict before considering live
  * resources.
  */
-type LockEvaluation = {readonly since: number | null; readonly byClient: LockVerdict; readonly verdict: LockVerdict; readonly timeout: EffectiveTimeout};
+type LockEvaluation = {
+	readonly since: number | null;
+	readonly byClient: LockVerdict;
+	readonly verdict: LockVerdict;
+	readonly timeout: EffectiveTimeout;
+};
 
-const describeOperationProgress = (verdict: LockVerdict, {live = null}: LockInput, {status}: Revision): readonly string[] => {
+const describeOperationProgress = (
+	verdict: LockVerdict,
+	{live = null}: LockInput,
+	{status}: Revision,
+): readonly string[] => {
 	if (verdict === 'final-write-lost') {
-		return [live?.whole === 'yes' ? 'All of its resources are applied and ready; only the final status update is missing.' : 'It superseded the previous revision, which an upgrade does just before its final status update.'];
+		return [
+			live?.whole === 'yes'
+				? 'All of its resources are applied and ready; only the final status update is missing.'
+				: 'It superseded the previous revision, which an upgrade does just before its final status update.',
+		];
 	}
 
-	return (verdict === 'cannot-tell' || status === 'pending-rollback') && live?.why !== null && live?.why !== undefined ? [live.why] : [];
+	return (verdict === 'cannot-tell' || status === 'pending-rollback') && live?.why !== null && live?.why !== undefined
+		? [live.why]
+		: [];
 };
 
 const describeLockAge = (createdAt: number | null, {now, nowIsFloor}: LockInput): string => {
@@ -65,7 +87,7 @@ const describeLockAge = (createdAt: number | null, {now, nowIsFloor}: LockInput)
 
 	const age = getAgeSeconds(createdAt, now);
 	if (age === null) {
-		return 'The server time is unavailable, so the record\'s age is unknown.';
+		return "The server time is unavailable, so the record's age is unknown.";
 	}
 
 	return nowIsFloor
@@ -79,7 +101,9 @@ const describeEffectiveTimeout = ({seconds, of: timedOutRevision, from}: Effecti
 		return `the policy timeout of ${time}: ${from}`;
 	}
 
-	return timedOutRevision === null ? `the timeout of ${time}` : `the ${time} that revision ${timedOutRevision} waited before timing out`;
+	return timedOutRevision === null
+		? `the timeout of ${time}`
+		: `the ${time} that revision ${timedOutRevision} waited before timing out`;
 };
 
 const describeStaleThreshold = ({staleAfter}: LockInput, timeout: EffectiveTimeout): string => {
@@ -91,32 +115,60 @@ const describeStaleThreshold = ({staleAfter}: LockInput, timeout: EffectiveTimeo
 };
 
 /** Describes only the client activity that supports the verdict. */
-const describeLockSignals = ({signs: signals = emptyLockSignals, now}: LockInput, {since: createdAt, byClient: verdict, timeout: {seconds: timeout}}: LockEvaluation): readonly string[] => {
+const describeLockSignals = (
+	{signs: signals = emptyLockSignals, now}: LockInput,
+	{since: createdAt, byClient: verdict, timeout: {seconds: timeout}}: LockEvaluation,
+): readonly string[] => {
 	const {moved: activity, alive, ended, lastWrite} = signals;
 	const toSentence = (text: string): string => `${capitalize(text)}.`;
 	const evidence = verdict === 'held' ? [activity?.label, alive] : [ended];
 	const idleSeconds = getAgeSeconds(lastWrite?.at ?? null, now);
 	return [
 		...evidence.filter(text => text !== undefined && text !== null).map(text => toSentence(text)),
-		...(verdict === 'held' && lastWrite !== null && lastWrite.at > (createdAt ?? lastWrite.at) && idleSeconds !== null && now !== null && idleSeconds < timeout && activity === null && alive === null
-			? [`Helm last wrote ${lastWrite.what} ${formatAge(lastWrite.at, now, 'sentence')}, and may wait for ${formatShortDuration(timeout, 'sentence')} after each write.`]
+		...(verdict === 'held' &&
+		lastWrite !== null &&
+		lastWrite.at > (createdAt ?? lastWrite.at) &&
+		idleSeconds !== null &&
+		now !== null &&
+		idleSeconds < timeout &&
+		activity === null &&
+		alive === null
+			? [
+					`Helm last wrote ${lastWrite.what} ${formatAge(lastWrite.at, now, 'sentence')}, and may ` +
+						`wait for ${formatShortDuration(timeout, 'sentence')} after each write.`,
+				]
 			: []),
 	];
 };
 
 /** Explains how to resolve an inconclusive verdict. The runbook matches the start of these messages. */
-const describeUnknownLockAge = ({now}: LockInput, createdAt: number | null): string => createdAt === null || now === null
-	? 'The lock\'s age is unknown without its creation time. Connect to the cluster, or pass --client-dead REASON if the Helm client has stopped.'
-	: 'The lock\'s age is unknown without the current server time. Connect to the cluster, or pass --client-dead REASON if the Helm client has stopped.';
+const describeUnknownLockAge = ({now}: LockInput, createdAt: number | null): string =>
+	createdAt === null || now === null
+		? "The lock's age is unknown without its creation time. " +
+			'Connect to the cluster, or pass --client-dead REASON if the Helm client has stopped.'
+		: "The lock's age is unknown without the current server time. " +
+			'Connect to the cluster, or pass --client-dead REASON if the Helm client has stopped.';
 
 const describeSkippedNewerRecord = (history: History, last: Revision): readonly string[] => {
 	const [newest] = history.revisions;
-	return newest === undefined || newest === last || newest.revision === null || last.revision === null || newest.revision <= last.revision
+	return newest === undefined ||
+		newest === last ||
+		newest.revision === null ||
+		last.revision === null ||
+		newest.revision <= last.revision
 		? []
-		: [`Helm does not read the record of revision ${newest.revision}, so revision ${last.revision} counts as the latest and locks the release.`];
+		: [
+				`Helm does not read the record of revision ${newest.revision}, so revision ${last.revision} ` +
+					'counts as the latest and locks the release.',
+			];
 };
 
-const listIndirectLockReasons = (history: History, last: Revision, evaluation: LockEvaluation, input: LockInput): readonly string[] => [
+const listIndirectLockReasons = (
+	history: History,
+	last: Revision,
+	evaluation: LockEvaluation,
+	input: LockInput,
+): readonly string[] => [
 	...(input.clientDead === null ? [] : [`You stated that the Helm client has stopped: ${input.clientDead}.`]),
 	...describeLockSignals(input, evaluation),
 	describeLockAge(evaluation.since, input),
@@ -124,26 +176,42 @@ const listIndirectLockReasons = (history: History, last: Revision, evaluation: L
 	...describeSkippedNewerRecord(history, last),
 	...(evaluation.byClient === 'stale' ? describeOperationProgress(evaluation.verdict, input, last) : []),
 	...(evaluation.byClient === 'cannot-tell' ? [describeUnknownLockAge(input, evaluation.since)] : []),
-	...(last.statusSource === 'label' ? ['The status comes from the record\'s label; its body was not read.'] : []),
+	...(last.statusSource === 'label' ? ["The status comes from the record's label; its body was not read."] : []),
 ];
 
 /** The evidence for the verdict on a lock, one sentence each, strongest first. */
-const listLockReasons = (history: History, last: Revision, evaluation: LockEvaluation, input: LockInput): readonly string[] => {
+const listLockReasons = (
+	history: History,
+	last: Revision,
+	evaluation: LockEvaluation,
+	input: LockInput,
+): readonly string[] => {
 	const {alive, moved: activity} = input.signs ?? emptyLockSignals;
 	return alive !== null || activity?.byHelm === true
-		? [...describeLockSignals(input, evaluation), 'Wait for that client to finish, or stop it first; --client-dead cannot override a running client.']
+		? [
+				...describeLockSignals(input, evaluation),
+				'Wait for that client to finish, or stop it first; --client-dead cannot override a running client.',
+			]
 		: listIndirectLockReasons(history, last, evaluation, input);
 };
 
-const resolveLockTimeout = (history: Pick<History, 'revisions'>, {timeout, policyTimeout = null}: LockInput): EffectiveTimeout => timeout === undefined ? estimateEffectiveTimeout(history, policyTimeout) : {seconds: timeout, of: null, from: null};
+const resolveLockTimeout = (
+	history: Pick<History, 'revisions'>,
+	{timeout, policyTimeout = null}: LockInput,
+): EffectiveTimeout =>
+	timeout === undefined ? estimateEffectiveTimeout(history, policyTimeout) : {seconds: timeout, of: null, from: null};
 
 /**
  * Whether Helm's last write is within its timeout, so that it may still be waiting. Null if only a lower bound on the
  * current time is known.
  */
-const hasRecentHelmWrite = ({lastWrite}: LockSignals, {now, nowIsFloor}: LockInput, timeout: number): boolean | null => {
+const hasRecentHelmWrite = (
+	{lastWrite}: LockSignals,
+	{now, nowIsFloor}: LockInput,
+	timeout: number,
+): boolean | null => {
 	const idleSeconds = getAgeSeconds(lastWrite?.at ?? null, now);
-	return idleSeconds === null || idleSeconds >= timeout ? false : (nowIsFloor ? null : true);
+	return idleSeconds === null || idleSeconds >= timeout ? false : nowIsFloor ? null : true;
 };
 
 /**
@@ -174,7 +242,7 @@ const evaluateClientActivity = (createdAt: number | null, input: LockInput, time
 	}
 
 	const recent = hasRecentHelmWrite(signals, input, timeout);
-	return recent === null ? 'cannot-tell' : (recent ? 'held' : 'stale');
+	return recent === null ? 'cannot-tell' : recent ? 'held' : 'stale';
 };
 
 /**
@@ -225,9 +293,7 @@ export const evaluateLock = (history: History, input: LockInput): Lock | null =>
 		revision,
 		verdict,
 		since: formatApiTimestamp(createdAt),
-		reasons: listLockReasons(history, last, {
-			since: createdAt, byClient: clientVerdict, verdict, timeout,
-		}, input),
+		reasons: listLockReasons(history, last, {since: createdAt, byClient: clientVerdict, verdict, timeout}, input),
 	};
 };
 
@@ -235,9 +301,20 @@ export const evaluateLock = (history: History, input: LockInput): Lock | null =>
  * Considers both the lock's age and Helm's last write. Returns zero if the lock is already stale, and null if its age
  * is unknown.
  */
-export const getSecondsUntilStale = (lock: Lock, input: LockInput, history: Pick<History, 'revisions'> | null = null): number | null => {
-	const timeout = history === null ? input.timeout ?? defaultHelmTimeoutSeconds : resolveLockTimeout(history, input).seconds;
+export const getSecondsUntilStale = (
+	lock: Lock,
+	input: LockInput,
+	history: Pick<History, 'revisions'> | null = null,
+): number | null => {
+	const timeout =
+		history === null ? (input.timeout ?? defaultHelmTimeoutSeconds) : resolveLockTimeout(history, input).seconds;
 	const age = getAgeSeconds(parseTimestamp(lock.since), input.now);
 	const idleSeconds = getAgeSeconds(input.signs?.lastWrite?.at ?? null, input.now);
-	return age === null ? null : Math.max(0, getStaleThresholdSeconds(input.staleAfter, timeout) - age, idleSeconds === null ? 0 : timeout - idleSeconds);
+	return age === null
+		? null
+		: Math.max(
+				0,
+				getStaleThresholdSeconds(input.staleAfter, timeout) - age,
+				idleSeconds === null ? 0 : timeout - idleSeconds,
+			);
 };

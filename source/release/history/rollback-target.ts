@@ -7,7 +7,11 @@ import type {History, Revision} from './types.ts';
 import {getLastHelmWriteTime} from './writers.ts';
 
 /** Returns the APIs in a revision's manifest that the cluster no longer serves. Empty if discovery did not run. */
-export const getRemovedApisForRevision = ({apis}: {readonly apis: MaybeKnown<StoredApis>}, revision: number | null): readonly RemovedApi[] => apis.known ? apis.value.gone.filter(({revisions}) => revision !== null && revisions.includes(revision)) : [];
+export const getRemovedApisForRevision = (
+	{apis}: {readonly apis: MaybeKnown<StoredApis>},
+	revision: number | null,
+): readonly RemovedApi[] =>
+	apis.known ? apis.value.gone.filter(({revisions}) => revision !== null && revisions.includes(revision)) : [];
 
 /** The recommended rollback target. `passedOver` explains why each newer revision was skipped. */
 export type Recommendation = {
@@ -33,8 +37,11 @@ const outcomeByDescriptionKind: Readonly<Partial<Record<DescriptionKind, string>
 };
 
 const describeUnsuccessfulOutcome = ({status, description}: Revision): string => {
-	const outcome = outcomeByDescriptionKind[parseDescription(description).kind] ?? (status === 'failed' ? 'it failed' : null);
-	return outcome === null ? `it did not complete (${status ?? 'no status'})` : `${outcome}${status === 'superseded' || status === 'deployed' ? `, although its status is ${status}` : ''}`;
+	const outcome =
+		outcomeByDescriptionKind[parseDescription(description).kind] ?? (status === 'failed' ? 'it failed' : null);
+	return outcome === null
+		? `it did not complete (${status ?? 'no status'})`
+		: `${outcome}${status === 'superseded' || status === 'deployed' ? `, although its status is ${status}` : ''}`;
 };
 
 type TargetContext = {readonly apis: MaybeKnown<StoredApis>} & {readonly last: Revision};
@@ -42,7 +49,9 @@ type TargetContext = {readonly apis: MaybeKnown<StoredApis>} & {readonly last: R
 /** Explains why Helm cannot build a manifest on this cluster. Returns null if it can, or if discovery did not run. */
 const explainUnbuildable = ({revision}: Revision, context: TargetContext): string | null => {
 	const [removed] = getRemovedApisForRevision(context, revision);
-	return removed === undefined ? null : `its manifest uses ${removed.apiVersion} ${removed.kind}, which the cluster no longer serves`;
+	return removed === undefined
+		? null
+		: `its manifest uses ${removed.apiVersion} ${removed.kind}, which the cluster no longer serves`;
 };
 
 /** Explains why a revision is not a suitable rollback target, or returns null if it is. */
@@ -57,7 +66,9 @@ const findSkipReason = (revision: Revision, context: TargetContext): string | nu
 	}
 
 	if (isPending(revision.status)) {
-		return revision.scar === null ? 'it was interrupted' : `it was interrupted, then replaced by revision ${revision.scar.releasedBy}`;
+		return revision.scar === null
+			? 'it was interrupted'
+			: `it was interrupted, then replaced by revision ${revision.scar.releasedBy}`;
 	}
 
 	if (revision.completed === false) {
@@ -68,15 +79,22 @@ const findSkipReason = (revision: Revision, context: TargetContext): string | nu
 		return 'its record does not show whether it succeeded';
 	}
 
-	return last.status === 'deployed' && getRevisionManifest(revision) === getRevisionManifest(last) ? `it has the same manifest as revision ${last.revision}` : explainUnbuildable(revision, context);
+	return last.status === 'deployed' && getRevisionManifest(revision) === getRevisionManifest(last)
+		? `it has the same manifest as revision ${last.revision}`
+		: explainUnbuildable(revision, context);
 };
 
-const listSkippedRevisions = (revisions: readonly Revision[], context: TargetContext): readonly SkippedRevision[] => revisions.flatMap(revision => revision.revision === null
-	? []
-	: [{
-		revision: revision.revision,
-		why: findSkipReason(revision, context) ?? 'it succeeded, but is not the intended target',
-	}]);
+const listSkippedRevisions = (revisions: readonly Revision[], context: TargetContext): readonly SkippedRevision[] =>
+	revisions.flatMap(revision =>
+		revision.revision === null
+			? []
+			: [
+					{
+						revision: revision.revision,
+						why: findSkipReason(revision, context) ?? 'it succeeded, but is not the intended target',
+					},
+				],
+	);
 
 /**
  * An uninstall supersedes deployed revisions as its last step. A revision superseded longer ago than this was
@@ -94,7 +112,11 @@ const ranUntilUninstall = (last: Revision, older: Revision | undefined): boolean
 	return superseded !== null && uninstalled !== null && superseded < uninstalled - uninstallSupersedeWindowMs;
 };
 
-const createRecommendation = (revision: Revision, why: string, skipped: readonly SkippedRevision[] = []): Recommendation => ({revision: revision.revision, why, passedOver: skipped});
+const createRecommendation = (
+	revision: Revision,
+	why: string,
+	skipped: readonly SkippedRevision[] = [],
+): Recommendation => ({revision: revision.revision, why, passedOver: skipped});
 
 /** Handles the statuses of the latest revision that determine the target without a search through the history. */
 const recommendFromLatestStatus = (context: TargetContext, older: readonly Revision[]): Recommendation | null => {
@@ -105,10 +127,16 @@ const recommendFromLatestStatus = (context: TargetContext, older: readonly Revis
 		const target = older[index];
 		return target === undefined || findSkipReason(target, context) !== null
 			? null
-			: createRecommendation(target, `revision ${targetRevision} succeeded and was the target of the interrupted rollback`, older.slice(0, index).map(revision => ({
-				revision: revision.revision ?? 0,
-				why: findSkipReason(revision, context) ?? 'the interrupted rollback was reverting it',
-			})));
+			: createRecommendation(
+					target,
+					`revision ${targetRevision} succeeded and was the target of the interrupted rollback`,
+					older
+						.slice(0, index)
+						.map(revision => ({
+							revision: revision.revision ?? 0,
+							why: findSkipReason(revision, context) ?? 'the interrupted rollback was reverting it',
+						})),
+				);
 	}
 
 	if (last.status === 'superseded' && last.completed === true) {
@@ -116,7 +144,9 @@ const recommendFromLatestStatus = (context: TargetContext, older: readonly Revis
 	}
 
 	const uninstalled = last.status === 'uninstalled' || last.status === 'uninstalling';
-	return uninstalled && (older.length === 0 || ranUntilUninstall(last, older[0])) ? createRecommendation(last, 'it was running until the uninstall') : null;
+	return uninstalled && (older.length === 0 || ranUntilUninstall(last, older[0]))
+		? createRecommendation(last, 'it was running until the uninstall')
+		: null;
 };
 
 /**
@@ -133,7 +163,11 @@ export const recommendRevision = (history: History, apis: MaybeKnown<StoredApis>
 	}
 
 	if (history.anomalies.some(({code}) => code === 'elsewhere')) {
-		return {revision: null, why: 'a record was moved or copied, so Helm would act in the wrong place', passedOver: []};
+		return {
+			revision: null,
+			why: 'a record was moved or copied, so Helm would act in the wrong place',
+			passedOver: [],
+		};
 	}
 
 	const context: TargetContext = {apis, last};
@@ -144,23 +178,53 @@ export const recommendRevision = (history: History, apis: MaybeKnown<StoredApis>
 
 	const index = older.findIndex(revision => findSkipReason(revision, context) === null);
 	if (index !== -1) {
-		return createRecommendation(older[index]!, last.status === 'deployed' ? 'the last successful revision with a different manifest' : 'the last successful revision', listSkippedRevisions(older.slice(0, index), context));
+		return createRecommendation(
+			older[index]!,
+			last.status === 'deployed'
+				? 'the last successful revision with a different manifest'
+				: 'the last successful revision',
+			listSkippedRevisions(older.slice(0, index), context),
+		);
 	}
 
-	const unknown = older.findIndex(revision => revision.completed === null && revision.record.decoded !== null && !isMisplacedRecord(revision) && explainUnbuildable(revision, context) === null);
+	const unknown = older.findIndex(
+		revision =>
+			revision.completed === null &&
+			revision.record.decoded !== null &&
+			!isMisplacedRecord(revision) &&
+			explainUnbuildable(revision, context) === null,
+	);
 	return unknown === -1
-		? {revision: null, why: older.length === 0 ? 'there is no older revision' : 'no older revision succeeded', passedOver: listSkippedRevisions(older, context)}
-		: createRecommendation(older[unknown]!, 'no older revision is known to have succeeded, but this one may have', listSkippedRevisions(older.slice(0, unknown), context));
+		? {
+				revision: null,
+				why: older.length === 0 ? 'there is no older revision' : 'no older revision succeeded',
+				passedOver: listSkippedRevisions(older, context),
+			}
+		: createRecommendation(
+				older[unknown]!,
+				'no older revision is known to have succeeded, but this one may have',
+				listSkippedRevisions(older.slice(0, unknown), context),
+			);
 };
 
 /**
  * Like `recommendRevision`, but returns no target if the latest manifest uses a removed API. Helm 3 and 4 build that
  * manifest for every rollback.
  */
-export const recommendTarget = ({history, apis}: {readonly history: History; readonly apis: MaybeKnown<StoredApis>}): Recommendation => {
+export const recommendTarget = ({
+	history,
+	apis,
+}: {
+	readonly history: History;
+	readonly apis: MaybeKnown<StoredApis>;
+}): Recommendation => {
 	const [last] = getRevisionsVisibleToHelm(history);
 	const why = last === undefined ? null : explainUnbuildable(last, {apis, last});
 	return last === undefined || why === null
 		? recommendRevision(history, apis)
-		: {revision: null, why: `Helm builds the manifest of revision ${last.revision} for every rollback, and ${why.replace('its manifest', 'it')}`, passedOver: []};
+		: {
+				revision: null,
+				why: `Helm builds the manifest of revision ${last.revision} for every rollback, and ${why.replace('its manifest', 'it')}`,
+				passedOver: [],
+			};
 };

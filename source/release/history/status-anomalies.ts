@@ -1,13 +1,26 @@
-import {capitalize, formatNumberRanges, formatRecordLabel, formatRevisionList, getRevisionNumbers, joinWithAnd} from '../../shared/format.ts';
+import {
+	capitalize,
+	formatNumberRanges,
+	formatRecordLabel,
+	formatRevisionList,
+	getRevisionNumbers,
+	joinWithAnd,
+} from '../../shared/format.ts';
 import {isHelm2Record} from '../record/storage-object.ts';
 import type {RecordMismatch} from '../record/types.ts';
 import type {RecordSummary} from './draft.ts';
 import {filterLocationMismatches} from './identity.ts';
 import {isPending, isReleaseStatus} from './status.ts';
-import {findReachableStatuses, getInitialTransition, isReachableRecordState, type ReleaseOperation} from './transitions.ts';
+import {
+	findReachableStatuses,
+	getInitialTransition,
+	isReachableRecordState,
+	type ReleaseOperation,
+} from './transitions.ts';
 import type {Anomaly} from './types.ts';
 
-const hasDeployedStatus = ({labelStatus, status}: RecordSummary): boolean => labelStatus === 'deployed' || status === 'deployed';
+const hasDeployedStatus = ({labelStatus, status}: RecordSummary): boolean =>
+	labelStatus === 'deployed' || status === 'deployed';
 
 /**
  * Finds multiple revisions marked deployed in their label or body, which concurrent clients or manual edits can cause.
@@ -21,19 +34,29 @@ export const findMultipleDeployedRevisions = (summaries: readonly RecordSummary[
 	}
 
 	const mismatched = found.filter(({labelStatus, status}) => labelStatus !== status);
-	const labeledDeployed = found.filter(({labelStatus}) => labelStatus === 'deployed').map(({revision}) => revision ?? -1);
-	return [{
-		code: 'several-deployed',
-		revisions: getRevisionNumbers(found),
-		message: [
-			`${capitalize(formatRevisionList(getRevisionNumbers(found)))} are marked deployed at the same time.`,
-			...mismatched.map(({revision, labelStatus, status}) => `Revision ${revision}: label ${labelStatus ?? 'none'}, body ${status ?? 'none'}.`),
-			labeledDeployed.length === 0 ? 'None is labeled deployed, so Helm finds no deployed revision.' : `Helm treats revision ${Math.max(...labeledDeployed)} as deployed.`,
-		].join(' '),
-	}];
+	const labeledDeployed = found
+		.filter(({labelStatus}) => labelStatus === 'deployed')
+		.map(({revision}) => revision ?? -1);
+	return [
+		{
+			code: 'several-deployed',
+			revisions: getRevisionNumbers(found),
+			message: [
+				`${capitalize(formatRevisionList(getRevisionNumbers(found)))} are marked deployed at the same time.`,
+				...mismatched.map(
+					({revision, labelStatus, status}) =>
+						`Revision ${revision}: label ${labelStatus ?? 'none'}, body ${status ?? 'none'}.`,
+				),
+				labeledDeployed.length === 0
+					? 'None is labeled deployed, so Helm finds no deployed revision.'
+					: `Helm treats revision ${Math.max(...labeledDeployed)} as deployed.`,
+			].join(' '),
+		},
+	];
 };
 
-const explainsMissingDeployedRevision = (status: string | null): boolean => isPending(status) || status === 'failed' || status === 'uninstalling' || status === 'uninstalled';
+const explainsMissingDeployedRevision = (status: string | null): boolean =>
+	isPending(status) || status === 'failed' || status === 'uninstalling' || status === 'uninstalled';
 
 /**
  * Reports a history with no deployed revision, unless the latest record is pending, failed, uninstalled or unreadable.
@@ -43,18 +66,30 @@ const explainsMissingDeployedRevision = (status: string | null): boolean => isPe
 export const findMissingDeployedRevision = (summaries: readonly RecordSummary[]): readonly Anomaly[] => {
 	const visibleToHelm = summaries.filter(summary => summary.read);
 	const [newest] = visibleToHelm;
-	const hasNewerUnreadable = newest !== undefined && summaries.some(summary => !summary.read && (summary.revision ?? 0) > (newest.revision ?? 0));
-	if (newest === undefined || hasNewerUnreadable || visibleToHelm.some(summary => hasDeployedStatus(summary)) || explainsMissingDeployedRevision(newest.status)) {
+	const hasNewerUnreadable =
+		newest !== undefined &&
+		summaries.some(summary => !summary.read && (summary.revision ?? 0) > (newest.revision ?? 0));
+	if (
+		newest === undefined ||
+		hasNewerUnreadable ||
+		visibleToHelm.some(summary => hasDeployedStatus(summary)) ||
+		explainsMissingDeployedRevision(newest.status)
+	) {
 		return [];
 	}
 
-	return [{
-		code: 'none-deployed',
-		revisions: getRevisionNumbers([newest]),
-		message: newest.status === 'superseded'
-			? `No revision is deployed. Revision ${newest.revision}, the latest that Helm can read, is superseded, but its successor is missing.`
-			: `No revision is deployed, and the status of revision ${newest.revision} (${newest.status ?? 'none'}) does not explain why.`,
-	}];
+	return [
+		{
+			code: 'none-deployed',
+			revisions: getRevisionNumbers([newest]),
+			message:
+				newest.status === 'superseded'
+					? `No revision is deployed. Revision ${newest.revision}, the latest that Helm can read, is ` +
+						'superseded, but its successor is missing.'
+					: `No revision is deployed, and the status of revision ${newest.revision} ` +
+						`(${newest.status ?? 'none'}) does not explain why.`,
+		},
+	];
 };
 
 /**
@@ -66,39 +101,79 @@ export const findUnfinishedUninstalls = (summaries: readonly RecordSummary[]): r
 	const found = visibleToHelm.filter(({status}) => status === 'uninstalling');
 	const older = found.filter(summary => summary !== visibleToHelm[0]);
 	return [
-		...(found.length > older.length ? [{code: 'uninstalling-left-behind' as const, revisions: getRevisionNumbers([visibleToHelm[0]!]), message: `Revision ${visibleToHelm[0]!.revision} is uninstalling: the uninstall is still running, or was interrupted and left resources behind.`}] : []),
+		...(found.length > older.length
+			? [
+					{
+						code: 'uninstalling-left-behind' as const,
+						revisions: getRevisionNumbers([visibleToHelm[0]!]),
+						message:
+							`Revision ${visibleToHelm[0]!.revision} is uninstalling: ` +
+							'the uninstall is still running, or was interrupted and left resources behind.',
+					},
+				]
+			: []),
 		...(older.length === 0
 			? []
-			: [{
-				code: 'uninstalling-left-behind' as const,
-				revisions: getRevisionNumbers(older),
-				message: `${capitalize(formatRevisionList(getRevisionNumbers(older)))} ${older.length === 1 ? 'is' : 'are'} still marked uninstalling after an interrupted uninstall. Deleted resources were recreated only if a newer revision includes them.`,
-			}]),
+			: [
+					{
+						code: 'uninstalling-left-behind' as const,
+						revisions: getRevisionNumbers(older),
+						message:
+							`${capitalize(formatRevisionList(getRevisionNumbers(older)))} ` +
+							`${older.length === 1 ? 'is' : 'are'} still marked uninstalling after an interrupted ` +
+							'uninstall. Deleted resources were recreated only if a newer revision includes them.',
+					},
+				]),
 	];
 };
 
 export const findDuplicateRevisions = (summaries: readonly RecordSummary[]): readonly Anomaly[] => {
-	const byRevision = Map.groupBy(summaries.filter(summary => summary.read && summary.revision !== null), ({revision}) => revision!);
-	return [...byRevision].filter(([, copies]) => copies.length > 1).map(([revision, copies]) => ({
-		code: 'duplicate-revision' as const,
-		revisions: [revision],
-		message: `${copies.length} release records contain revision ${formatNumberRanges([revision])}: ${joinWithAnd(copies.map(({record}) => record.object.name + (record.object.origin === null ? '' : ` (${record.object.origin})`)))}. Helm picks one of them arbitrarily.`,
-	}));
+	const byRevision = Map.groupBy(
+		summaries.filter(summary => summary.read && summary.revision !== null),
+		({revision}) => revision!,
+	);
+	return [...byRevision]
+		.filter(([, copies]) => copies.length > 1)
+		.map(([revision, copies]) => ({
+			code: 'duplicate-revision' as const,
+			revisions: [revision],
+			message:
+				`${copies.length} release records contain revision ${formatNumberRanges([revision])}: ` +
+				`${joinWithAnd(copies.map(({record}) => record.object.name + (record.object.origin === null ? '' : ` (${record.object.origin})`)))}. ` +
+				'Helm picks one of them arbitrarily.',
+		}));
 };
 
-const createTransitionAnomaly = (summary: RecordSummary, message: string): Anomaly => ({code: 'impossible-transition', revisions: getRevisionNumbers([summary]), message});
+const createTransitionAnomaly = (summary: RecordSummary, message: string): Anomaly => ({
+	code: 'impossible-transition',
+	revisions: getRevisionNumbers([summary]),
+	message,
+});
 
 /** Infers the operation that created a revision from its status or description. */
 const inferRevisionOperation = ({status, parsed: parsedDescription}: RecordSummary): ReleaseOperation | null => {
-	if (status === 'pending-install' || parsedDescription.kind === 'install-underway' || parsedDescription.kind === 'install-complete') {
+	if (
+		status === 'pending-install' ||
+		parsedDescription.kind === 'install-underway' ||
+		parsedDescription.kind === 'install-complete'
+	) {
 		return 'install';
 	}
 
-	if (status === 'pending-upgrade' || parsedDescription.kind === 'upgrade-preparing' || parsedDescription.kind === 'upgrade-complete' || parsedDescription.kind === 'upgrade-failed') {
+	if (
+		status === 'pending-upgrade' ||
+		parsedDescription.kind === 'upgrade-preparing' ||
+		parsedDescription.kind === 'upgrade-complete' ||
+		parsedDescription.kind === 'upgrade-failed'
+	) {
 		return 'upgrade';
 	}
 
-	return status === 'pending-rollback' || parsedDescription.kind === 'rollback-to' || parsedDescription.kind === 'rollback-failed' ? 'rollback' : null;
+	return status === 'pending-rollback' ||
+		parsedDescription.kind === 'rollback-to' ||
+		parsedDescription.kind === 'rollback-failed'
+		? 'rollback'
+		: null;
 };
 
 const operationPreconditionMessages: Readonly<Record<string, string>> = {
@@ -109,40 +184,91 @@ const operationPreconditionMessages: Readonly<Record<string, string>> = {
 /** The previous revision must have a status that allows the operation to start, or one reachable from such a status. */
 const checkPreviousStatus = (summary: RecordSummary, previous: RecordSummary | undefined): readonly Anomaly[] => {
 	const operation = inferRevisionOperation(summary);
-	const allowedStatuses = operation === null ? null : getInitialTransition(operation)?.over ?? null;
+	const allowedStatuses = operation === null ? null : (getInitialTransition(operation)?.over ?? null);
 	if (allowedStatuses === null || summary.revision === null) {
 		return [];
 	}
 
 	if (summary.revision === 1) {
-		return allowedStatuses.includes(null) || operation === 'install' ? [] : [createTransitionAnomaly(summary, `Revision 1 was created by ${operation === 'upgrade' ? 'an upgrade' : 'a rollback'}, which requires an earlier revision. A record was edited or renamed.`)];
+		return allowedStatuses.includes(null) || operation === 'install'
+			? []
+			: [
+					createTransitionAnomaly(
+						summary,
+						`Revision 1 was created by ${operation === 'upgrade' ? 'an upgrade' : 'a rollback'}, ` +
+							'which requires an earlier revision. A record was edited or renamed.',
+					),
+				];
 	}
 
 	if (previous?.revision !== summary.revision - 1 || !previous.read || !isReleaseStatus(previous.status)) {
 		return [];
 	}
 
-	return findReachableStatuses(allowedStatuses.filter(status => status !== null)).has(previous.status) ? [] : [createTransitionAnomaly(summary, `Revision ${summary.revision} was created by an ${operation} after revision ${previous.revision}, which is ${previous.status}, but ${operationPreconditionMessages[operation ?? ''] ?? 'Helm does not allow that'}. One of the two records was edited or restored.`)];
+	return findReachableStatuses(allowedStatuses.filter(status => status !== null)).has(previous.status)
+		? []
+		: [
+				createTransitionAnomaly(
+					summary,
+					`Revision ${summary.revision} was created by an ${operation} after revision ` +
+						`${previous.revision}, which is ${previous.status}, but ` +
+						`${operationPreconditionMessages[operation ?? ''] ?? 'Helm does not allow that'}. ` +
+						'One of the two records was edited or restored.',
+				),
+			];
 };
 
 /** A rollback always targets an older revision. */
-const checkRollbackTargetIsOlder = (summary: RecordSummary): readonly Anomaly[] => summary.rollbackTo !== null && summary.revision !== null && summary.rollbackTo >= summary.revision
-	? [createTransitionAnomaly(summary, `Revision ${summary.revision} is a rollback to revision ${summary.rollbackTo}, which is not older. Its number or description was edited.`)]
-	: [];
+const checkRollbackTargetIsOlder = (summary: RecordSummary): readonly Anomaly[] =>
+	summary.rollbackTo !== null && summary.revision !== null && summary.rollbackTo >= summary.revision
+		? [
+				createTransitionAnomaly(
+					summary,
+					`Revision ${summary.revision} is a rollback to revision ${summary.rollbackTo}, which is ` +
+						'not older. Its number or description was edited.',
+				),
+			]
+		: [];
 
 /** Detects a combination of status and description that Helm never writes. */
-const checkStatusMatchesDescription = (summary: RecordSummary): readonly Anomaly[] => summary.bodyRead && isReleaseStatus(summary.status) && !isReachableRecordState(summary.status, summary.parsed.kind)
-	? [createTransitionAnomaly(summary, `Revision ${summary.revision ?? summary.record.object.name} is ${summary.status}, which does not match its description: ${JSON.stringify(summary.description?.split('\n')[0]?.slice(0, 80) ?? '')}. Its status was changed outside Helm.`)]
-	: [];
+const checkStatusMatchesDescription = (summary: RecordSummary): readonly Anomaly[] =>
+	summary.bodyRead && isReleaseStatus(summary.status) && !isReachableRecordState(summary.status, summary.parsed.kind)
+		? [
+				createTransitionAnomaly(
+					summary,
+					`Revision ${summary.revision ?? summary.record.object.name} is ${summary.status}, which ` +
+						'does not match its description: ' +
+						`${JSON.stringify(summary.description?.split('\n')[0]?.slice(0, 80) ?? '')}. ` +
+						'Its status was changed outside Helm.',
+				),
+			]
+		: [];
 
 /**
  * A successful revision supersedes the deployed one, so no older revision should still be deployed. Multiple deployed
  * revisions are reported separately.
  */
-const checkDeployedWasSuperseded = (summaries: readonly RecordSummary[], completed: ReadonlyMap<RecordSummary, boolean | null>): readonly Anomaly[] => {
+const checkDeployedWasSuperseded = (
+	summaries: readonly RecordSummary[],
+	completed: ReadonlyMap<RecordSummary, boolean | null>,
+): readonly Anomaly[] => {
 	const deployedIndex = summaries.findIndex(({status}) => status === 'deployed');
-	const newer = deployedIndex === -1 ? undefined : summaries.slice(0, deployedIndex).findLast(summary => summary.status === 'superseded' && completed.get(summary) === true);
-	return newer === undefined ? [] : [createTransitionAnomaly(summaries[deployedIndex]!, `Revision ${summaries[deployedIndex]!.revision} is still deployed, although revision ${newer.revision} succeeded later and should have superseded it. Two clients ran concurrently, or a record was edited.`)];
+	const newer =
+		deployedIndex === -1
+			? undefined
+			: summaries
+					.slice(0, deployedIndex)
+					.findLast(summary => summary.status === 'superseded' && completed.get(summary) === true);
+	return newer === undefined
+		? []
+		: [
+				createTransitionAnomaly(
+					summaries[deployedIndex]!,
+					`Revision ${summaries[deployedIndex]!.revision} is still deployed, although revision ` +
+						`${newer.revision} succeeded later and should have superseded it. ` +
+						'Two clients ran concurrently, or a record was edited.',
+				),
+			];
 };
 
 /**
@@ -151,63 +277,102 @@ const checkDeployedWasSuperseded = (summaries: readonly RecordSummary[], complet
  * These states are valid: a pending or uninstalled revision followed by a rollback, a deployed revision followed by
  * failures, and a superseded failure.
  */
-export const findImpossibleTransitions = (summaries: readonly RecordSummary[], completed: ReadonlyMap<RecordSummary, boolean | null>): readonly Anomaly[] => {
+export const findImpossibleTransitions = (
+	summaries: readonly RecordSummary[],
+	completed: ReadonlyMap<RecordSummary, boolean | null>,
+): readonly Anomaly[] => {
 	const visibleToHelm = summaries.filter(summary => summary.read);
 	return [
-		...visibleToHelm.flatMap((summary, index) => [...checkStatusMatchesDescription(summary), ...checkPreviousStatus(summary, visibleToHelm[index + 1]), ...checkRollbackTargetIsOlder(summary)]),
+		...visibleToHelm.flatMap((summary, index) => [
+			...checkStatusMatchesDescription(summary),
+			...checkPreviousStatus(summary, visibleToHelm[index + 1]),
+			...checkRollbackTargetIsOlder(summary),
+		]),
 		...checkDeployedWasSuperseded(visibleToHelm, completed),
 	];
 };
 
 const quoteInBackticks = (value: string): string => `\`${value}\``;
 
-const describeRecordMismatch = ({field, body, label, object}: RecordMismatch): string => joinWithAnd([
-	...(body === null ? [] : [`the body has ${field} ${quoteInBackticks(body)}`]),
-	...(label === null || label === body ? [] : [`the label has${body === null ? ` ${field}` : ''} ${quoteInBackticks(label)}`]),
-	...(object === null || object === body ? [] : [`the object metadata has ${quoteInBackticks(object)}`]),
-]);
+const describeRecordMismatch = ({field, body, label, object}: RecordMismatch): string =>
+	joinWithAnd([
+		...(body === null ? [] : [`the body has ${field} ${quoteInBackticks(body)}`]),
+		...(label === null || label === body
+			? []
+			: [`the label has${body === null ? ` ${field}` : ''} ${quoteInBackticks(label)}`]),
+		...(object === null || object === body ? [] : [`the object metadata has ${quoteInBackticks(object)}`]),
+	]);
 
-const describeMismatchImpact = (fields: ReadonlySet<string>): string => fields.has('status')
-	? ' Helm checks the body for a pending operation, but finds the deployed revision by label.'
-	: '';
+const describeMismatchImpact = (fields: ReadonlySet<string>): string =>
+	fields.has('status')
+		? ' Helm checks the body for a pending operation, but finds the deployed revision by label.'
+		: '';
 
 /**
  * Helm selects records by label and then uses their body (`pkg/storage/storage.go` in Helm 3 and 4), so editing only
  * one of the two has a partial effect.
  */
-export const findLabelMismatches = (summaries: readonly RecordSummary[]): readonly Anomaly[] => summaries.flatMap(summary => {
-	const {record, revision} = summary;
-	const subject = capitalize(formatRecordLabel(revision, record.object.name));
-	if (!isHelm2Record(record.object) && record.object.labels['owner'] !== 'helm') {
-		return [{code: 'label-mismatch' as const, revisions: getRevisionNumbers([summary]), message: `${subject} has no owner=helm label, so Helm ignores it.`}];
-	}
+export const findLabelMismatches = (summaries: readonly RecordSummary[]): readonly Anomaly[] =>
+	summaries.flatMap(summary => {
+		const {record, revision} = summary;
+		const subject = capitalize(formatRecordLabel(revision, record.object.name));
+		if (!isHelm2Record(record.object) && record.object.labels['owner'] !== 'helm') {
+			return [
+				{
+					code: 'label-mismatch' as const,
+					revisions: getRevisionNumbers([summary]),
+					message: `${subject} has no owner=helm label, so Helm ignores it.`,
+				},
+			];
+		}
 
-	const missing = ['name', 'status'].filter(label => record.object.labels[label] === undefined);
-	if (!isHelm2Record(record.object) && missing.length > 0) {
-		return [{code: 'label-mismatch' as const, revisions: getRevisionNumbers([summary]), message: `${subject} has no ${missing.join(' or ')} label, so Helm cannot find it ${missing.includes('name') ? 'as part of this release' : 'when it looks for the deployed revision'}.`}];
-	}
+		const missing = ['name', 'status'].filter(label => record.object.labels[label] === undefined);
+		if (!isHelm2Record(record.object) && missing.length > 0) {
+			return [
+				{
+					code: 'label-mismatch' as const,
+					revisions: getRevisionNumbers([summary]),
+					message:
+						`${subject} has no ${missing.join(' or ')} label, so Helm cannot find it ` +
+						`${missing.includes('name') ? 'as part of this release' : 'when it looks for the deployed revision'}.`,
+				},
+			];
+		}
 
-	const mismatches = (record.decoded?.mismatches ?? []).filter(({body, label}) => label !== null && label !== body);
-	return mismatches.length === 0
-		? []
-		: [{
-			code: 'label-mismatch' as const,
-			revisions: getRevisionNumbers([summary]),
-			message: `${subject}: ${mismatches.map(describeRecordMismatch).join('; ')}.${describeMismatchImpact(new Set(mismatches.map(({field}) => field)))}`,
-		}];
-});
+		const mismatches = (record.decoded?.mismatches ?? []).filter(
+			({body, label}) => label !== null && label !== body,
+		);
+		return mismatches.length === 0
+			? []
+			: [
+					{
+						code: 'label-mismatch' as const,
+						revisions: getRevisionNumbers([summary]),
+						message:
+							`${subject}: ${mismatches.map(describeRecordMismatch).join('; ')}.` +
+							`${describeMismatchImpact(new Set(mismatches.map(({field}) => field)))}`,
+					},
+				];
+	});
 
 /**
  * Finds records whose namespace or object name does not match their body. Helm uses the namespace it is called with, so
  * rolling back a moved record succeeds but creates resources in the wrong namespace (verified on Helm 3 and 4).
  */
-export const findMisplacedRecords = (summaries: readonly RecordSummary[]): readonly Anomaly[] => summaries.flatMap(summary => {
-	const mismatches = filterLocationMismatches(summary.record.decoded?.mismatches ?? []);
-	return mismatches.length === 0
-		? []
-		: [{
-			code: 'elsewhere' as const,
-			revisions: getRevisionNumbers([summary]),
-			message: `${capitalize(formatRecordLabel(summary.revision, summary.record.object.name))} was moved or copied: ${mismatches.map(({field, body, object}) => `${field} is ${quoteInBackticks(object!)} in its metadata but ${quoteInBackticks(body!)} in its body`).join('; ')}. Helm would apply its manifest in the namespace where the record is now stored.`,
-		}];
-});
+export const findMisplacedRecords = (summaries: readonly RecordSummary[]): readonly Anomaly[] =>
+	summaries.flatMap(summary => {
+		const mismatches = filterLocationMismatches(summary.record.decoded?.mismatches ?? []);
+		return mismatches.length === 0
+			? []
+			: [
+					{
+						code: 'elsewhere' as const,
+						revisions: getRevisionNumbers([summary]),
+						message:
+							`${capitalize(formatRecordLabel(summary.revision, summary.record.object.name))} was ` +
+							'moved or copied: ' +
+							`${mismatches.map(({field, body, object}) => `${field} is ${quoteInBackticks(object!)} in its metadata but ${quoteInBackticks(body!)} in its body`).join('; ')}. ` +
+							'Helm would apply its manifest in the namespace where the record is now stored.',
+					},
+				];
+	});

@@ -57,18 +57,40 @@ export const parseDescription = (description: string | null): ParsedDescription 
 		return {kind: 'rollback-to', rollbackTo: Number(target)};
 	}
 
-	const matchedKind = Object.hasOwn(descriptionKindsByText, description) ? descriptionKindsByText[description] : descriptionPrefixPatterns.find(([pattern]) => pattern.test(description))?.[1];
+	const matchedKind = Object.hasOwn(descriptionKindsByText, description)
+		? descriptionKindsByText[description]
+		: descriptionPrefixPatterns.find(([pattern]) => pattern.test(description))?.[1];
 	return {kind: matchedKind ?? 'other', rollbackTo: null};
 };
 
 /** Descriptions that Helm, Flux or this tool leave on a revision that did not complete. */
-export const unfinishedDescriptionKinds: readonly DescriptionKind[] = ['install-underway', 'upgrade-preparing', 'upgrade-failed', 'rollback-failed', 'release-failed', 'deleting', 'unlocked-by-flux', 'marked-failed'];
+export const unfinishedDescriptionKinds: readonly DescriptionKind[] = [
+	'install-underway',
+	'upgrade-preparing',
+	'upgrade-failed',
+	'rollback-failed',
+	'release-failed',
+	'deleting',
+	'unlocked-by-flux',
+	'marked-failed',
+];
 
 /** In lifecycle order (`pkg/release/status.go` in Helm 3, `pkg/release/common/status.go` in Helm 4). */
-export const releaseStatuses: readonly ReleaseStatus[] = ['unknown', 'pending-install', 'pending-upgrade', 'pending-rollback', 'deployed', 'superseded', 'failed', 'uninstalling', 'uninstalled'];
+export const releaseStatuses: readonly ReleaseStatus[] = [
+	'unknown',
+	'pending-install',
+	'pending-upgrade',
+	'pending-rollback',
+	'deployed',
+	'superseded',
+	'failed',
+	'uninstalling',
+	'uninstalled',
+];
 
 /** Includes `unknown`, although Helm only uses it in memory and never stores it. */
-export const isReleaseStatus = (text: string | null): text is ReleaseStatus => text !== null && (releaseStatuses as readonly string[]).includes(text);
+export const isReleaseStatus = (text: string | null): text is ReleaseStatus =>
+	text !== null && (releaseStatuses as readonly string[]).includes(text);
 
 const pendingStatuses: ReadonlySet<string> = new Set(['pending-install', 'pending-upgrade', 'pending-rollback']);
 

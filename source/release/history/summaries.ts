@@ -2,7 +2,13 @@ import type {StorageDriver, StoredObject} from '../../kubernetes/object-metadata
 import {chainComparisons, compareText, formatNumberRanges} from '../../shared/format.ts';
 import {formatApiTimestamp, parseTimestamp} from '../../shared/time.ts';
 import {isHelm2Record, parseRecordName} from '../record/storage-object.ts';
-import {getLabelStatus, getRecordReleaseName, getRecordRevision, getRevisionFromMetadata, matchesHelmSelector} from './identity.ts';
+import {
+	getLabelStatus,
+	getRecordReleaseName,
+	getRecordRevision,
+	getRevisionFromMetadata,
+	matchesHelmSelector,
+} from './identity.ts';
 import {isPending, isReleaseStatus} from './status.ts';
 import {exceedsStaleThreshold, type LockClock} from './timeout.ts';
 import type {ReleaseRecord, ReleaseRow} from './types.ts';
@@ -28,41 +34,82 @@ const findRecordMetadataErrors = (object: StoredObject, isBodyLoaded: boolean): 
 	const parsed = parseRecordName(object.name);
 	const status = getLabelStatus(object);
 	// If the body is loaded, the decoder has already compared it with the labels and object name.
-	const labelErrors = parsed === null || isBodyLoaded
-		? []
-		: [
-			...(name !== undefined && name !== parsed.release ? [createReleaseRowError('label-mismatch', `label name=${name} does not match ${object.name}`)] : []),
-			...(version !== undefined && version !== String(parsed.revision) ? [createReleaseRowError('label-mismatch', `label version=${version} does not match ${object.name}`)] : []),
-		];
+	const labelErrors =
+		parsed === null || isBodyLoaded
+			? []
+			: [
+					...(name !== undefined && name !== parsed.release
+						? [createReleaseRowError('label-mismatch', `label name=${name} does not match ${object.name}`)]
+						: []),
+					...(version !== undefined && version !== String(parsed.revision)
+						? [
+								createReleaseRowError(
+									'label-mismatch',
+									`label version=${version} does not match ${object.name}`,
+								),
+							]
+						: []),
+				];
 	return [
-		...(parsed === null ? [createReleaseRowError('foreign-name', `${object.name} is not a valid release record name`)] : []),
-		...(object.type !== null && object.type !== expectedSecretType ? [createReleaseRowError('foreign-type', `type ${object.type} instead of ${expectedSecretType}`)] : []),
-		...(owner === 'helm' ? [] : [createReleaseRowError('label-mismatch', 'missing owner=helm label: Helm ignores this record')]),
-		...(name === undefined ? [createReleaseRowError('label-mismatch', 'missing name label: Helm cannot find this record')] : []),
+		...(parsed === null
+			? [createReleaseRowError('foreign-name', `${object.name} is not a valid release record name`)]
+			: []),
+		...(object.type !== null && object.type !== expectedSecretType
+			? [createReleaseRowError('foreign-type', `type ${object.type} instead of ${expectedSecretType}`)]
+			: []),
+		...(owner === 'helm'
+			? []
+			: [createReleaseRowError('label-mismatch', 'missing owner=helm label: Helm ignores this record')]),
+		...(name === undefined
+			? [createReleaseRowError('label-mismatch', 'missing name label: Helm cannot find this record')]
+			: []),
 		...labelErrors,
 		...(status === null ? [createReleaseRowError('unknown-status', 'missing status label')] : []),
-		...(status !== null && (!isReleaseStatus(status) || status === 'unknown') ? [createReleaseRowError('unknown-status', `status ${status} is not a valid Helm status`)] : []),
+		...(status !== null && (!isReleaseStatus(status) || status === 'unknown')
+			? [createReleaseRowError('unknown-status', `status ${status} is not a valid Helm status`)]
+			: []),
 	];
 };
 
-const findRecordBodyErrors = ({decoded}: ReleaseRecord): readonly ReleaseRowError[] => decoded === null
-	? []
-	: [
-		...(decoded.fault === null ? [] : [createReleaseRowError(decoded.fault.code, decoded.fault.message)]),
-		...decoded.mismatches.map(({field, body, label, object}) => object !== null && body !== null && object !== body && field !== 'status'
-			? createReleaseRowError('elsewhere', `${field} is ${body} in the body and ${object} in the metadata`)
-			: createReleaseRowError('label-mismatch', `${field} is ${body ?? 'missing'} in the body and ${label ?? 'missing'} in the label`)),
-	];
+const findRecordBodyErrors = ({decoded}: ReleaseRecord): readonly ReleaseRowError[] =>
+	decoded === null
+		? []
+		: [
+				...(decoded.fault === null ? [] : [createReleaseRowError(decoded.fault.code, decoded.fault.message)]),
+				...decoded.mismatches.map(({field, body, label, object}) =>
+					object !== null && body !== null && object !== body && field !== 'status'
+						? createReleaseRowError(
+								'elsewhere',
+								`${field} is ${body} in the body and ${object} in the metadata`,
+							)
+						: createReleaseRowError(
+								'label-mismatch',
+								`${field} is ${body ?? 'missing'} in the body and ${label ?? 'missing'} in the label`,
+							),
+				),
+			];
 
 const findMultipleDeployedLabels = ({records}: ReleaseRecordGroup): readonly ReleaseRowError[] => {
-	const deployed = records.filter(({object}) => object.labels['owner'] === 'helm' && object.labels['status'] === 'deployed').map(({object}) => getRevisionFromMetadata(object) ?? 0);
-	return deployed.length < 2 ? [] : [createReleaseRowError('several-deployed', `revisions ${formatNumberRanges(deployed)} are marked deployed`)];
+	const deployed = records
+		.filter(({object}) => object.labels['owner'] === 'helm' && object.labels['status'] === 'deployed')
+		.map(({object}) => getRevisionFromMetadata(object) ?? 0);
+	return deployed.length < 2
+		? []
+		: [createReleaseRowError('several-deployed', `revisions ${formatNumberRanges(deployed)} are marked deployed`)];
 };
 
-const deduplicateRowErrors = (errors: readonly ReleaseRowError[]): readonly ReleaseRowError[] => new Map(errors.map(error => [`${error.code} ${error.message}`, error])).values().toArray();
+const deduplicateRowErrors = (errors: readonly ReleaseRowError[]): readonly ReleaseRowError[] =>
+	new Map(errors.map(error => [`${error.code} ${error.message}`, error])).values().toArray();
 
 /** Returns the errors in the latest record, and label conflicts across all records of the release. */
-const findReleaseRowErrors = (group: ReleaseRecordGroup, newest: ReleaseRecord): readonly ReleaseRowError[] => isHelm2Record(newest.object) ? [createReleaseRowError('helm2', 'Helm 2 (Tiller) record: Helm 3 and 4 cannot read it')] : deduplicateRowErrors([...findRecordBodyErrors(newest), ...findRecordMetadataErrors(newest.object, (newest.decoded?.release ?? null) !== null), ...findMultipleDeployedLabels(group)]);
+const findReleaseRowErrors = (group: ReleaseRecordGroup, newest: ReleaseRecord): readonly ReleaseRowError[] =>
+	isHelm2Record(newest.object)
+		? [createReleaseRowError('helm2', 'Helm 2 (Tiller) record: Helm 3 and 4 cannot read it')]
+		: deduplicateRowErrors([
+				...findRecordBodyErrors(newest),
+				...findRecordMetadataErrors(newest.object, (newest.decoded?.release ?? null) !== null),
+				...findMultipleDeployedLabels(group),
+			]);
 
 /**
  * Based only on the latest record: `broken` needs attention, `running` may have an operation in progress, `fine` is
@@ -105,19 +152,27 @@ const statusSortWeights: Readonly<Record<string, number>> = {
 };
 
 /** Orders broken releases: pending, failed, unreadable, uninstalling, then deployed. */
-const getStatusSortWeight = (row: ReleaseRow): number => statusSortWeights[row.status ?? ''] ?? (row.status === 'deployed' ? 6 : 4);
+const getStatusSortWeight = (row: ReleaseRow): number =>
+	statusSortWeights[row.status ?? ''] ?? (row.status === 'deployed' ? 6 : 4);
 
 /** Breaks ties by status, namespace and name, so the order is deterministic. */
-export const sortByUrgency = (rows: readonly ReleaseRow[], clock: LockClock): readonly ReleaseRow[] => rows
-	.map(row => ({row, urgency: urgencySortOrder.indexOf(getReleaseUrgency(row, clock)), weight: getStatusSortWeight(row)}))
-	.toSorted((a, b) => chainComparisons(
-		a.urgency - b.urgency,
-		a.urgency === 0 ? a.weight - b.weight : 0,
-		compareText(a.row.namespace ?? '', b.row.namespace ?? ''),
-		compareText(a.row.name, b.row.name),
-		compareText(a.row.driver, b.row.driver),
-	))
-	.map(({row}) => row);
+export const sortByUrgency = (rows: readonly ReleaseRow[], clock: LockClock): readonly ReleaseRow[] =>
+	rows
+		.map(row => ({
+			row,
+			urgency: urgencySortOrder.indexOf(getReleaseUrgency(row, clock)),
+			weight: getStatusSortWeight(row),
+		}))
+		.toSorted((a, b) =>
+			chainComparisons(
+				a.urgency - b.urgency,
+				a.urgency === 0 ? a.weight - b.weight : 0,
+				compareText(a.row.namespace ?? '', b.row.namespace ?? ''),
+				compareText(a.row.name, b.row.name),
+				compareText(a.row.driver, b.row.driver),
+			),
+		)
+		.map(({row}) => row);
 
 type MutableRecordGroup = ReleaseRecordGroup & {readonly records: ReleaseRecord[]};
 
@@ -157,7 +212,10 @@ const findNewestRecord = (records: readonly ReleaseRecord[]): ReleaseRecord => {
 	let highest = getRecordRevision(newest) ?? -1;
 	for (const record of records) {
 		const revision = getRecordRevision(record) ?? -1;
-		if (!(revision > highest || (revision === highest && (record.object.createdAt ?? '') > (newest.object.createdAt ?? '')))) {
+		if (!(
+			revision > highest ||
+			(revision === highest && (record.object.createdAt ?? '') > (newest.object.createdAt ?? ''))
+		)) {
 			continue;
 		}
 
@@ -216,9 +274,26 @@ const unknownClock: LockClock = {now: null, nowIsFloor: true, staleAfter: 0};
  * Builds the release list, most urgent first. Mislabeled, undecodable and Helm 2 records are listed with their errors.
  * Given a clock, operations that may still be running sort after broken releases.
  */
-export const buildReleaseRows = (records: readonly ReleaseRecord[], clock: LockClock = unknownClock): readonly ReleaseRow[] => sortByUrgency(groupRecordsByRelease(records).map(group => buildReleaseRow(group)), clock);
+export const buildReleaseRows = (
+	records: readonly ReleaseRecord[],
+	clock: LockClock = unknownClock,
+): readonly ReleaseRow[] =>
+	sortByUrgency(
+		groupRecordsByRelease(records).map(group => buildReleaseRow(group)),
+		clock,
+	);
 
-export const getReleaseSearchText = (row: ReleaseRow): string => [`${row.namespace ?? ''}/${row.name}`, row.status, row.chart, row.chartVersion, row.description, ...row.faults.map(({message}) => message)].join('\n').toLowerCase();
+export const getReleaseSearchText = (row: ReleaseRow): string =>
+	[
+		`${row.namespace ?? ''}/${row.name}`,
+		row.status,
+		row.chart,
+		row.chartVersion,
+		row.description,
+		...row.faults.map(({message}) => message),
+	]
+		.join('\n')
+		.toLowerCase();
 
 export const splitFilterTerms = (filter: string): readonly string[] => filter.toLowerCase().split(/\s+/v);
 

@@ -2,7 +2,16 @@ import type {StoredObject} from '../../kubernetes/object-metadata.ts';
 import type {DecodedRecord, DecodeError, RecordMismatch} from '../record/types.ts';
 
 /** Helm's release statuses (`pkg/release/status.go`). */
-export type ReleaseStatus = 'unknown' | 'deployed' | 'uninstalled' | 'superseded' | 'failed' | 'uninstalling' | 'pending-install' | 'pending-upgrade' | 'pending-rollback';
+export type ReleaseStatus =
+	| 'unknown'
+	| 'deployed'
+	| 'uninstalled'
+	| 'superseded'
+	| 'failed'
+	| 'uninstalling'
+	| 'pending-install'
+	| 'pending-upgrade'
+	| 'pending-rollback';
 
 export type ReleaseRecord = {
 	readonly object: StoredObject;
@@ -35,11 +44,7 @@ export type AnomalyCode =
 	| 'no-info';
 
 /** A state in a release history that Helm could not have produced, or that will cause a failure later. */
-export type Anomaly = {
-	readonly code: AnomalyCode;
-	readonly revisions: readonly number[];
-	readonly message: string;
-};
+export type Anomaly = {readonly code: AnomalyCode; readonly revisions: readonly number[]; readonly message: string};
 
 /** An interrupted `pending-*` revision that no longer locks the release, because revision `releasedBy` followed it. */
 type AbandonedPendingRevision = {readonly releasedBy: number};

@@ -18,17 +18,24 @@ export const helmSdkFieldManagers = {
 } as const;
 
 /** Matches the Helm CLI and tools built on the Helm SDK. Any other field manager indicates a manual edit. */
-export const isHelmRecordManager = (manager: string): boolean => manager === helmRecordFieldManager || Object.keys(helmSdkFieldManagers).some(name => manager.startsWith(name));
+export const isHelmRecordManager = (manager: string): boolean =>
+	manager === helmRecordFieldManager || Object.keys(helmSdkFieldManagers).some(name => manager.startsWith(name));
 
 /** If timestamps are equal, the later entry wins, because the server sorts managedFields by time. */
-export const getLastFieldManager = (object: StoredObject): FieldManagerEntry | null => object.writers.toReversed().toSorted((a, b) => (parseTimestamp(b.time) ?? 0) - (parseTimestamp(a.time) ?? 0))[0] ?? null;
+export const getLastFieldManager = (object: StoredObject): FieldManagerEntry | null =>
+	object.writers.toReversed().toSorted((a, b) => (parseTimestamp(b.time) ?? 0) - (parseTimestamp(a.time) ?? 0))[0] ??
+	null;
 
 /** Returns when Helm or a Helm SDK tool last changed the record, in epoch milliseconds, or null if unknown. */
-export const getLastHelmWriteTime = (object: StoredObject): number | null => findMaxOrNull(object.writers.filter(({manager}) => isHelmRecordManager(manager)).map(({time}) => parseTimestamp(time)));
+export const getLastHelmWriteTime = (object: StoredObject): number | null =>
+	findMaxOrNull(
+		object.writers.filter(({manager}) => isHelmRecordManager(manager)).map(({time}) => parseTimestamp(time)),
+	);
 
 /**
  * Returns the server time of the record's last change, or of its creation.
  * The `createdAt` and `modifiedAt` labels are unreliable: Helm overwrites them with the release's own labels, so a new
  * revision inherits `modifiedAt` and an update loses `createdAt` (helm/helm issue 32404; verified on 3.22.0 and 4.3.1).
  */
-export const getLastModifiedTime = (object: StoredObject): number | null => findMaxOrNull([parseTimestamp(object.createdAt), ...object.writers.map(({time}) => parseTimestamp(time))]);
+export const getLastModifiedTime = (object: StoredObject): number | null =>
+	findMaxOrNull([parseTimestamp(object.createdAt), ...object.writers.map(({time}) => parseTimestamp(time))]);

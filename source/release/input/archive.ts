@@ -12,7 +12,8 @@ const tarBlockSize = 512;
 /** Deflate expands at most 1032-fold, so one chunk overshoots the size limit by at most 16 MiB. */
 const zipChunkSize = 16 * 1024;
 
-const readNullTerminatedString = (bytes: Buffer, start: number, length: number): string => bytes.toString('utf8', start, start + length).split('\0', 1)[0]!;
+const readNullTerminatedString = (bytes: Buffer, start: number, length: number): string =>
+	bytes.toString('utf8', start, start + length).split('\0', 1)[0]!;
 
 const readTar = (bytes: Buffer): Archive => {
 	const entries: ArchiveEntry[] = [];
@@ -27,7 +28,12 @@ const readTar = (bytes: Buffer): Archive => {
 		const content = bytes.subarray(start, start + size);
 		const type = readNullTerminatedString(bytes, header + 156, 1);
 		if (type === '0' || type === '') {
-			const name = [readNullTerminatedString(bytes, header + 345, 155), readNullTerminatedString(bytes, header, 100)].filter(Boolean).join('/');
+			const name = [
+				readNullTerminatedString(bytes, header + 345, 155),
+				readNullTerminatedString(bytes, header, 100),
+			]
+				.filter(Boolean)
+				.join('/');
 			entries.push({name: longName ?? name, bytes: content});
 		}
 
@@ -37,7 +43,7 @@ const readTar = (bytes: Buffer): Archive => {
 			longName = /^\d+ path=(?<path>.*)$/mv.exec(readNullTerminatedString(content, 0, 4096))?.groups?.['path'];
 		}
 
-		header = start + (Math.ceil(size / tarBlockSize) * tarBlockSize);
+		header = start + Math.ceil(size / tarBlockSize) * tarBlockSize;
 	}
 
 	return {entries, error: null};

@@ -24,7 +24,8 @@ const encodedJsonPrefixPattern = /^(?:eyJ|eyA|ewo|ew0K|ewk|ZXlK|ZXlB|ZXdv|ZXcwS|
 /** Rules out ordinary words that happen to start like a payload. */
 const minPayloadPrefixLength = 12;
 
-const spanStartsWithByte = (bytes: Uint8Array, span: ByteSpan | undefined, byte: number): boolean => span !== undefined && bytes[span.start] === byte;
+const spanStartsWithByte = (bytes: Uint8Array, span: ByteSpan | undefined, byte: number): boolean =>
+	span !== undefined && bytes[span.start] === byte;
 
 /**
  * Checks whether possibly truncated JSON has a release's manifest, status or chart metadata. Top-level keys are not
@@ -36,18 +37,24 @@ export const isReleaseJson = (bytes: Uint8Array): boolean => {
 	}
 
 	const {spans} = scanReleaseJson(bytes);
-	return spanStartsWithByte(bytes, spans.get('manifest'), 0x22) || spanStartsWithByte(bytes, spans.get('chart.metadata'), 0x7B)
-		|| ['info.status', 'info.first_deployed', 'info.last_deployed'].some(path => spanStartsWithByte(bytes, spans.get(path), 0x22));
+	return (
+		spanStartsWithByte(bytes, spans.get('manifest'), 0x22) ||
+		spanStartsWithByte(bytes, spans.get('chart.metadata'), 0x7b) ||
+		['info.status', 'info.first_deployed', 'info.last_deployed'].some(path =>
+			spanStartsWithByte(bytes, spans.get(path), 0x22),
+		)
+	);
 };
 
 const isZlibOrZstandard = (bytes: Uint8Array): boolean => {
 	const [first = 0, second = 0, third = 0, fourth = 0] = bytes;
-	const isZstandard = first === 0x28 && second === 0xB5 && third === 0x2F && fourth === 0xFD;
+	const isZstandard = first === 0x28 && second === 0xb5 && third === 0x2f && fourth === 0xfd;
 	const isZlib = first === 0x78 && ((first << 8) | second) % 31 === 0;
 	return bytes.length >= 32 && (isZstandard || isZlib);
 };
 
-const looksLikeReleaseBody = (bytes: Uint8Array): boolean => hasGzipMagic(bytes) || isZlibOrZstandard(bytes) || isReleaseJson(bytes);
+const looksLikeReleaseBody = (bytes: Uint8Array): boolean =>
+	hasGzipMagic(bytes) || isZlibOrZstandard(bytes) || isReleaseJson(bytes);
 
 /** Decodes the complete base64 groups before the first error, so that damaged input can still be identified. */
 const decodeValidBase64Prefix = (text: string): Uint8Array => {
@@ -80,7 +87,9 @@ const unquotePayload = (text: string): string => {
 	const trimmed = text.trim();
 	const withoutComma = trimmed.endsWith(',') ? trimmed.slice(0, -1) : trimmed;
 	const [quote = ''] = withoutComma;
-	return ['"', '\'', '`'].includes(quote) && withoutComma.length > 1 && withoutComma.endsWith(quote) ? withoutComma.slice(1, -1).trim() : withoutComma;
+	return ['"', "'", '`'].includes(quote) && withoutComma.length > 1 && withoutComma.endsWith(quote)
+		? withoutComma.slice(1, -1).trim()
+		: withoutComma;
 };
 
 /**
@@ -113,7 +122,10 @@ const toSecretPayload = ({entry, bytes}: BarePayload): string => {
 };
 
 /** Returns the name Helm would give the Secret, or an empty string if the release has no name. */
-const inferRecordName = (release: Release | null): string => release?.name === undefined || release.name === null ? '' : `sh.helm.release.v1.${release.name}.v${release.version ?? 0}`;
+const inferRecordName = (release: Release | null): string =>
+	release?.name === undefined || release.name === null
+		? ''
+		: `sh.helm.release.v1.${release.name}.v${release.version ?? 0}`;
 
 const wrapInSyntheticSecret = (payload: BarePayload, release: Release | null, origin: string): StoredRecord => ({
 	object: {
@@ -124,7 +136,15 @@ const wrapInSyntheticSecret = (payload: BarePayload, release: Release | null, or
 		uid: null,
 		resourceVersion: null,
 		type: null,
-		labels: release === null ? {} : {owner: 'helm', name: release.name ?? '', status: release.status ?? '', version: String(release.version ?? 0)},
+		labels:
+			release === null
+				? {}
+				: {
+						owner: 'helm',
+						name: release.name ?? '',
+						status: release.status ?? '',
+						version: String(release.version ?? 0),
+					},
 		hasInferredLabels: true,
 		annotations: {},
 		createdAt: null,
@@ -136,16 +156,25 @@ const wrapInSyntheticSecret = (payload: BarePayload, release: Release | null, or
 });
 
 /** A pasted payload is more likely to be damaged than the record it was copied from. */
-const addIncompleteCopyHint = (error: DecodeError | null): DecodeError | null => error === null || error.layer === 'release' || error.helm === 'reads'
-	? error
-	: {...error, hint: `This copy may be incomplete, so first compare it with the record in the cluster. ${error.hint}`};
+const addIncompleteCopyHint = (error: DecodeError | null): DecodeError | null =>
+	error === null || error.layer === 'release' || error.helm === 'reads'
+		? error
+		: {
+				...error,
+				hint: `This copy may be incomplete, so first compare it with the record in the cluster. ${error.hint}`,
+			};
 
 export const decodeBarePayload = (payload: BarePayload, origin: string, limits: DecodeLimits): BareRecord => {
 	const body = decodePayload(payload.bytes, payload.entry, limits);
 	return {
 		stored: wrapInSyntheticSecret(payload, body.release, origin),
 		decoded: {
-			object: {kind: null, namespace: null, name: null}, driver: null, ...body, fault: addIncompleteCopyHint(body.fault), mismatches: [], helm2: null,
+			object: {kind: null, namespace: null, name: null},
+			driver: null,
+			...body,
+			fault: addIncompleteCopyHint(body.fault),
+			mismatches: [],
+			helm2: null,
 		},
 	};
 };
@@ -171,9 +200,14 @@ const listPayloadRepairs = (text: string, {release}: DecodedRecord): readonly Pa
 	if (release !== null) {
 		// `helm status` drops the chart and adds live resources, which Helm cannot decode in a stored record.
 		const value = parseJson(text);
-		const info = isMapping(value) && value['chart'] === undefined ? value['info'] ?? null : null;
+		const info = isMapping(value) && value['chart'] === undefined ? (value['info'] ?? null) : null;
 		return isMapping(value) && isMapping(info) && Object.hasOwn(info, 'resources')
-			? [{text: JSON.stringify({...value, info: {...info, resources: undefined}}), stripped: 'the live resources in `helm status` output'}]
+			? [
+					{
+						text: JSON.stringify({...value, info: {...info, resources: undefined}}),
+						stripped: 'the live resources in `helm status` output',
+					},
+				]
 			: [];
 	}
 
@@ -182,7 +216,10 @@ const listPayloadRepairs = (text: string, {release}: DecodedRecord): readonly Pa
 	const hasPrompt = end > 0 && /[#$%>](?: |$)/v.test(text.slice(end, end + 200));
 	return [
 		{text: text.replaceAll(/SDRzSUFBQUFB|H4sIAAAAAAA/gv, ' $&')},
-		...Array.from({length: hasPrompt ? 9 : 0}, (_, groups) => ({text: text.slice(0, end - (end % 4) - (groups * 4)), stripped: 'shell prompts'})),
+		...Array.from({length: hasPrompt ? 9 : 0}, (_, groups) => ({
+			text: text.slice(0, end - (end % 4) - groups * 4),
+			stripped: 'shell prompts',
+		})),
 	];
 };
 
@@ -192,7 +229,8 @@ export const readBareRecords = (text: string, origin: string, limits: DecodeLimi
 		return [];
 	}
 
-	const decodeAll = (source: string): readonly BareRecord[] => findBarePayloads(source).map((payload, index) => decodeBarePayload(payload, `${origin}#${index + 1}`, limits));
+	const decodeAll = (source: string): readonly BareRecord[] =>
+		findBarePayloads(source).map((payload, index) => decodeBarePayload(payload, `${origin}#${index + 1}`, limits));
 	const source = stripReleaseKey(statusYamlToJson(text));
 	const records = decodeAll(source);
 	const failed = records.find(({decoded}) => !decoded.ok && decoded.fault?.code !== 'too-big');

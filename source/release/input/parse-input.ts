@@ -39,30 +39,52 @@ export type ParsedInput = {
 };
 
 /** `budget` is shared by all levels of an archive, so that nesting cannot multiply the limit. */
-type InputParseContext = {readonly name: string; readonly limits: InputLimits; readonly depth: number; readonly budget: {bytes: number}};
+type InputParseContext = {
+	readonly name: string;
+	readonly limits: InputLimits;
+	readonly depth: number;
+	readonly budget: {bytes: number};
+};
 
 export const saveRecordsHint = 'Save the records with `kubectl get secret -n NAMESPACE -l owner=helm -o yaml`.';
 
 export const describeSkippedFiles = (names: readonly string[]): readonly string[] => {
 	const more = names.length > maxListedFiles ? ` and ${names.length - maxListedFiles} more` : '';
-	return names.length === 0 ? [] : [`Skipped (no Helm records or Kubernetes objects): ${names.slice(0, maxListedFiles).join(', ')}${more}.`];
+	return names.length === 0
+		? []
+		: [`Skipped (no Helm records or Kubernetes objects): ${names.slice(0, maxListedFiles).join(', ')}${more}.`];
 };
 
 export const hasContent = ({kind}: ParsedInput): boolean => kind === 'objects' || kind === 'payload';
 
-const createEmptyInput = (kind: InputKind): ParsedInput => ({kind, records: [], bare: [], others: [], faults: [], problems: [], notes: []});
+const createEmptyInput = (kind: InputKind): ParsedInput => ({
+	kind,
+	records: [],
+	bare: [],
+	others: [],
+	faults: [],
+	problems: [],
+	notes: [],
+});
 
-const rejectInput = (message: string, hint = saveRecordsHint): ParsedInput => ({...createEmptyInput('binary'), problems: [fail('input-unreadable', message, hint).problem]});
+const rejectInput = (message: string, hint = saveRecordsHint): ParsedInput => ({
+	...createEmptyInput('binary'),
+	problems: [fail('input-unreadable', message, hint).problem],
+});
 
-const rejectOversizedInput = ({name, limits}: InputParseContext): ParsedInput => rejectInput(
-	`${name} decompresses to more than ${formatBytes(limits.maxInputBytes ?? maxInputBytes)}, the limit for one input.`,
-	'Unpack it and open the folder with --from, or save one namespace at a time.',
-);
+const rejectOversizedInput = ({name, limits}: InputParseContext): ParsedInput =>
+	rejectInput(
+		`${name} decompresses to more than ${formatBytes(limits.maxInputBytes ?? maxInputBytes)}, the limit for one input.`,
+		'Unpack it and open the folder with --from, or save one namespace at a time.',
+	);
 
 const outputsWithoutPayload: ReadonlyArray<readonly [command: string, pattern: RegExp]> = [
 	['kubectl describe', /^[\t ]*Name: +\S+\s+Namespace: /mv],
 	['kubectl get', /\bNAME +(?:TYPE +)?DATA +AGE|^secret\/sh\.helm\./mv],
-	['helm history', /\bREVISION\s+UPDATED\s+STATUS\s+CHART\s+APP VERSION\s+DESCRIPTION|\[\s*\{\s*"revision":|^- app_version:.*\n.*\n {2}description:/mv],
+	[
+		'helm history',
+		/\bREVISION\s+UPDATED\s+STATUS\s+CHART\s+APP VERSION\s+DESCRIPTION|\[\s*\{\s*"revision":|^- app_version:.*\n.*\n {2}description:/mv,
+	],
 	['helm list', /\bNAME\s+NAMESPACE\s+REVISION|"app_version":|^- app_version:/mv],
 	['helm status', /^[\t ]*LAST DEPLOYED: /mv],
 	['helm get values', /^(?:USER-SUPPLIED|COMPUTED) VALUES:/mv],
@@ -97,7 +119,10 @@ const parseInputText = (text: string, {name, limits}: InputParseContext): Parsed
 
 	const {records, others, faults} = parseDumpSections(documents, name);
 	const start = text.slice(0, 4096);
-	const command = records.length + bare.length + others.length > 0 ? undefined : outputsWithoutPayload.find(([, pattern]) => pattern.test(start))?.[0];
+	const command =
+		records.length + bare.length + others.length > 0
+			? undefined
+			: outputsWithoutPayload.find(([, pattern]) => pattern.test(start))?.[0];
 	if (command !== undefined) {
 		const message = `${name} is the output of \`${command}\`, which does not contain the release payload.`;
 		return {...createEmptyInput('text'), problems: [fail('no-records', message, saveRecordsHint).problem]};
@@ -105,7 +130,7 @@ const parseInputText = (text: string, {name, limits}: InputParseContext): Parsed
 
 	const isEmptyList = /\bitems"?: ?\[\]/v.test(start);
 	const hasObjects = records.length + others.length > 0 || faults.some(({record}) => record !== null) || isEmptyList;
-	const kind = hasObjects ? 'objects' : (bare.length > 0 ? 'payload' : 'text');
+	const kind = hasObjects ? 'objects' : bare.length > 0 ? 'payload' : 'text';
 	const removed = [...new Set([...stripped, ...bare.flatMap(record => record.stripped ?? [])])];
 	return {
 		kind,
@@ -136,7 +161,12 @@ const parseArchive = ({entries, error}: Archive, context: InputParseContext): Pa
 	}
 
 	if (error === 'damaged') {
-		files.push(rejectInput(`${context.name} is a damaged, truncated or encrypted archive.`, 'Copy it again, or unpack it and open the folder with --from.'));
+		files.push(
+			rejectInput(
+				`${context.name} is a damaged, truncated or encrypted archive.`,
+				'Copy it again, or unpack it and open the folder with --from.',
+			),
+		);
 	}
 
 	return {
@@ -153,27 +183,41 @@ const parseArchive = ({entries, error}: Archive, context: InputParseContext): Pa
 /** Gzip is either a compressed file or the innermost layer of a payload. */
 const parseGzip = (bytes: Uint8Array, context: InputParseContext): ParsedInput => {
 	const {name, limits, budget, depth} = context;
-	const asPayload = (): ParsedInput => ({...createEmptyInput('payload'), bare: [decodeBarePayload({entry: 'gzip', bytes}, `${name}#1`, limits)]});
+	const asPayload = (): ParsedInput => ({
+		...createEmptyInput('payload'),
+		bare: [decodeBarePayload({entry: 'gzip', bytes}, `${name}#1`, limits)],
+	});
 	const isDump = /\.(?:tgz|(?:tar|ya?ml|txt|log)\.gz)$/iv.test(name);
 	let unpacked = gunzip(bytes, budget.bytes);
 	// BSD tar pads its compressed output with zeros.
-	if (!unpacked.ok && unpacked.fault.code === 'trailing-bytes' && isDump && bytes.subarray(unpacked.fault.offset!).every(byte => byte === 0)) {
+	if (
+		!unpacked.ok &&
+		unpacked.fault.code === 'trailing-bytes' &&
+		isDump &&
+		bytes.subarray(unpacked.fault.offset!).every(byte => byte === 0)
+	) {
 		unpacked = gunzip(bytes.subarray(0, unpacked.fault.offset!), budget.bytes);
 	}
 
 	if (!unpacked.ok) {
 		if (unpacked.fault.code === 'too-big') {
 			budget.bytes = 0;
-			return isDump || depth > 0 ? rejectOversizedInput(context) : {...asPayload(), problems: rejectOversizedInput(context).problems};
+			return isDump || depth > 0
+				? rejectOversizedInput(context)
+				: {...asPayload(), problems: rejectOversizedInput(context).problems};
 		}
 
-		return isDump ? rejectInput(`${name} is a damaged gzip file (${unpacked.fault.code}).`, 'Copy or download it again.') : asPayload();
+		return isDump
+			? rejectInput(`${name} is a damaged gzip file (${unpacked.fault.code}).`, 'Copy or download it again.')
+			: asPayload();
 	}
 
 	budget.bytes -= unpacked.bytes.length;
 	const inner = parseInputBytes(unpacked.bytes, {...context, depth: depth + 1});
 	if (inner.kind === 'payload') {
-		return inner.bare.length === 1 && inner.notes.length === 0 && isReleaseJson(unpacked.bytes) ? asPayload() : inner;
+		return inner.bare.length === 1 && inner.notes.length === 0 && isReleaseJson(unpacked.bytes)
+			? asPayload()
+			: inner;
 	}
 
 	const isOtherBinary = inner.kind === 'binary' && diagnoseInvalidJson(unpacked.bytes) === null;
@@ -182,7 +226,10 @@ const parseGzip = (bytes: Uint8Array, context: InputParseContext): ParsedInput =
 
 const parseInputBytes = (bytes: Uint8Array, context: InputParseContext): ParsedInput => {
 	if (context.depth > maxArchiveDepth) {
-		return rejectInput(`${context.name} is nested in more than ${maxArchiveDepth} layers of archives and compression.`, 'Unpack it first.');
+		return rejectInput(
+			`${context.name} is nested in more than ${maxArchiveDepth} layers of archives and compression.`,
+			'Unpack it first.',
+		);
 	}
 
 	if (hasGzipMagic(bytes)) {

@@ -40,7 +40,10 @@ const detectFormat = ({head}: InputLine): SectionFormat | null => {
 		return 'json';
 	}
 
-	return !logLinePattern.test(head) && (yamlKeyPattern.test(head) || documentMarkerPattern.test(head) || /^-(?: |$)/v.test(head)) ? 'yaml' : null;
+	return !logLinePattern.test(head) &&
+		(yamlKeyPattern.test(head) || documentMarkerPattern.test(head) || /^-(?: |$)/v.test(head))
+		? 'yaml'
+		: null;
 };
 
 const describeNoise = ({head}: InputLine): string | null => {
@@ -59,7 +62,8 @@ const isBlankOrComment = ({head}: InputLine): boolean => head === '' || head.sta
 
 const isBase64Line = ({head}: InputLine): boolean => head !== '' && /^[\d+\/=A-Za-z]*["'`]?,?%?$/v.test(head);
 
-const isClosedJson = ({first, last}: OpenSection): boolean => last.indent <= first.indent && /[\]\}]%?$/v.test(last.text.trimEnd().slice(-2));
+const isClosedJson = ({first, last}: OpenSection): boolean =>
+	last.indent <= first.indent && /[\]\}]%?$/v.test(last.text.trimEnd().slice(-2));
 
 const endsSection = (section: OpenSection, line: InputLine): boolean => {
 	const {format, first, last, topLevelKeys: keys} = section;
@@ -71,7 +75,11 @@ const endsSection = (section: OpenSection, line: InputLine): boolean => {
 		return false;
 	}
 
-	if (documentMarkerPattern.test(line.head) || markdownFencePattern.test(line.head) || shellPromptPattern.test(line.head)) {
+	if (
+		documentMarkerPattern.test(line.head) ||
+		markdownFencePattern.test(line.head) ||
+		shellPromptPattern.test(line.head)
+	) {
 		return true;
 	}
 
@@ -85,7 +93,12 @@ const endsSection = (section: OpenSection, line: InputLine): boolean => {
 	const isRepeated = key !== undefined && keys.has(key) && (key === 'apiVersion' || key === [...keys][0]);
 	const isComplete = keys.has('metadata') || keys.has('items') || keys.has('manifest') || key === 'release';
 	const followsBulletList = key !== undefined && first.head.startsWith('- ');
-	return followsBulletList || (next !== 'yaml' && !last.head.endsWith('release:')) || line.indent < first.indent || (isRepeated && isComplete);
+	return (
+		followsBulletList ||
+		(next !== 'yaml' && !last.head.endsWith('release:')) ||
+		line.indent < first.indent ||
+		(isRepeated && isComplete)
+	);
 };
 
 const isDataLine = (section: OpenSection, line: InputLine): boolean => {
@@ -96,26 +109,36 @@ const isDataLine = (section: OpenSection, line: InputLine): boolean => {
 		}
 
 		case 'json': {
-			return line.head !== '' && !logLinePattern.test(line.head) && (!isClosedJson(section) || /^[,\]\}]/v.test(line.head));
+			return (
+				line.head !== '' &&
+				!logLinePattern.test(line.head) &&
+				(!isClosedJson(section) || /^[,\]\}]/v.test(line.head))
+			);
 		}
 
 		case 'yaml': {
 			// A lone lower-case word is more likely a truncated key than prose, and must surface as a parse error.
-			return !isBlankOrComment(line) && (line.indent > section.first.indent || detectFormat(line) !== null || /^(?:[\]\}]|[a-z]+$)/v.test(line.head));
+			return (
+				!isBlankOrComment(line) &&
+				(line.indent > section.first.indent ||
+					detectFormat(line) !== null ||
+					/^(?:[\]\}]|[a-z]+$)/v.test(line.head))
+			);
 		}
 	}
 };
 
 /**
-Whether a line continues a wrapped `release:` value. An indented continuation in a ConfigMap is left alone:
-that is how kubectl prints a stored payload that contains a space, which Helm rejects.
-*/
-const continuesPayload = ({last, trailing, format}: OpenSection, line: InputLine): boolean => payloadFieldPattern.test(last.head)
-	&& trailing.length === 0
-	&& isBase64Line(line)
-	&& (format === 'json' || line.indent <= last.indent || last.head.includes('SDRzS'));
+ * Whether a line continues a wrapped `release:` value. An indented continuation in a ConfigMap is left alone: that is
+ * how kubectl prints a stored payload that contains a space, which Helm rejects.
+ */
+const continuesPayload = ({last, trailing, format}: OpenSection, line: InputLine): boolean =>
+	payloadFieldPattern.test(last.head) &&
+	trailing.length === 0 &&
+	isBase64Line(line) &&
+	(format === 'json' || line.indent <= last.indent || last.head.includes('SDRzS'));
 
-function * readLines(input: string, stripped: Set<string>): Generator<InputLine> {
+function* readLines(input: string, stripped: Set<string>): Generator<InputLine> {
 	for (let start = 0, number = 1; start < input.length; number++) {
 		const end = input.indexOf('\n', start) + 1 || input.length;
 		let text = input.slice(start, end);
@@ -138,11 +161,17 @@ function * readLines(input: string, stripped: Set<string>): Generator<InputLine>
 		// Appending files leaves byte order marks in the middle.
 		text = text.replace(/^\u{FEFF}/v, '');
 		const content = text.trimStart();
-		yield {text, head: content.slice(0, 300).trimEnd(), indent: content === '' ? 0 : text.length - content.length, number};
+		yield {
+			text,
+			head: content.slice(0, 300).trimEnd(),
+			indent: content === '' ? 0 : text.length - content.length,
+			number,
+		};
 	}
 }
 
-const dedent = ({format, first}: OpenSection, {text, indent}: InputLine): string => format === 'payload' ? text.trim() : text.slice(Math.min(indent, first.indent));
+const dedent = ({format, first}: OpenSection, {text, indent}: InputLine): string =>
+	format === 'payload' ? text.trim() : text.slice(Math.min(indent, first.indent));
 
 const recordDroppedLine = (line: InputLine, stripped: Set<string>): void => {
 	if (!isBlankOrComment(line)) {
@@ -187,7 +216,8 @@ const closeSection = (section: OpenSection, stripped: Set<string>): InputSection
 	}
 
 	// Blank lines and lines that start with # may be the end of a block scalar.
-	const tail = format === 'yaml' ? trailing.filter(line => isBlankOrComment(line)).map(line => dedent(section, line)) : [];
+	const tail =
+		format === 'yaml' ? trailing.filter(line => isBlankOrComment(line)).map(line => dedent(section, line)) : [];
 	let text = lines.join('') + tail.join('');
 	if (first.indent > 0) {
 		stripped.add('indentation');
@@ -210,7 +240,9 @@ const closeSection = (section: OpenSection, stripped: Set<string>): InputSection
 };
 
 /** Splits text into sections of data, and names what was stripped from around them. Clean input is not changed. */
-export const findSections = (text: string): {readonly sections: readonly InputSection[]; readonly stripped: readonly string[]} => {
+export const findSections = (
+	text: string,
+): {readonly sections: readonly InputSection[]; readonly stripped: readonly string[]} => {
 	const sections: InputSection[] = [];
 	const stripped = new Set<string>();
 	let open: OpenSection | null = null;

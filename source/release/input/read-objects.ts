@@ -36,9 +36,20 @@ const serializeListItem = (value: unknown, document: () => string): string => {
 	}
 };
 
-const extractListItems = (items: readonly unknown[], source: ExtractedObjectSource, depth: number): readonly ExtractedObject[] => depth >= maxListDepth
-	? []
-	: items.flatMap((item, index) => extractApiObjects(item, {...source, raw: () => serializeListItem(item, source.raw), origin: `${source.origin}[${index}]`}, depth + 1));
+const extractListItems = (
+	items: readonly unknown[],
+	source: ExtractedObjectSource,
+	depth: number,
+): readonly ExtractedObject[] =>
+	depth >= maxListDepth
+		? []
+		: items.flatMap((item, index) =>
+				extractApiObjects(
+					item,
+					{...source, raw: () => serializeListItem(item, source.raw), origin: `${source.origin}[${index}]`},
+					depth + 1,
+				),
+			);
 
 /** Unwraps Lists (with or without a kind), arrays and watch events into individual objects. */
 const extractApiObjects = (value: unknown, source: ExtractedObjectSource, depth = 0): readonly ExtractedObject[] => {
@@ -54,16 +65,22 @@ const extractApiObjects = (value: unknown, source: ExtractedObjectSource, depth 
 	const {items, object} = value;
 	if (Array.isArray(items) && (kind === null || kind.endsWith('List'))) {
 		const hint = getListItemKind(kind);
-		return extractListItems(items, {
-			...source,
-			origin: `${source.origin}/items`,
-			kindHint: hint,
-			versionHint: hint === null ? null : getStringField(value, 'apiVersion'),
-		}, depth);
+		return extractListItems(
+			items,
+			{
+				...source,
+				origin: `${source.origin}/items`,
+				kindHint: hint,
+				versionHint: hint === null ? null : getStringField(value, 'apiVersion'),
+			},
+			depth,
+		);
 	}
 
 	const isEvent = kind === null && watchEventTypes.has(getStringField(value, 'type')) && isApiObject(object);
-	return [isEvent ? {...source, value: object, raw: () => serializeListItem(object, source.raw)} : {...source, value}];
+	return [
+		isEvent ? {...source, value: object, raw: () => serializeListItem(object, source.raw)} : {...source, value},
+	];
 };
 
 /** A parsed value with its source text and 1-based starting line. */
@@ -73,7 +90,11 @@ type ValueParseError = {readonly message: string; readonly line: number};
 
 type ParsedValues = {readonly values: readonly ParsedValue[]; readonly faults: readonly ValueParseError[]};
 
-const jsonErrorMessages = {character: 'invalid JSON', end: 'unexpected end of JSON', depth: 'the JSON is nested too deeply'} as const;
+const jsonErrorMessages = {
+	character: 'invalid JSON',
+	end: 'unexpected end of JSON',
+	depth: 'the JSON is nested too deeply',
+} as const;
 
 const tryParseSingleJsonValue = (text: string): ParsedValue | null => {
 	try {
@@ -89,7 +110,7 @@ const createLineCounter = (bytes: Uint8Array): ((offset: number) => number) => {
 	let scannedOffset = 0;
 	return offset => {
 		for (; scannedOffset < offset; scannedOffset++) {
-			line += Number(bytes[scannedOffset] === 0x0A);
+			line += Number(bytes[scannedOffset] === 0x0a);
 		}
 
 		return line;
@@ -98,7 +119,7 @@ const createLineCounter = (bytes: Uint8Array): ((offset: number) => number) => {
 
 const findNextJsonValue = (bytes: Uint8Array, from: number): number => {
 	for (let position = Math.max(from, 1); position < bytes.length; position++) {
-		if (bytes[position - 1] === 0x0A && (bytes[position] === 0x7B || bytes[position] === 0x5B)) {
+		if (bytes[position - 1] === 0x0a && (bytes[position] === 0x7b || bytes[position] === 0x5b)) {
 			return position;
 		}
 	}
@@ -223,7 +244,13 @@ const createUnnamedStoredObject = (kind: RecordKind, origin: string): StoredObje
 
 const toStoredRecord = ({value, raw, origin, kindHint}: ExtractedObject): StoredRecord | null => {
 	const kind = detectRecordKind(value, kindHint);
-	return kind === null ? null : {object: parseStoredObject(value, kind, origin) ?? createUnnamedStoredObject(kind, origin), payload: getRecordPayload(value, kind), raw: raw()};
+	return kind === null
+		? null
+		: {
+				object: parseStoredObject(value, kind, origin) ?? createUnnamedStoredObject(kind, origin),
+				payload: getRecordPayload(value, kind),
+				raw: raw(),
+			};
 };
 
 const toNonRecordObject = ({value, kindHint, versionHint}: ExtractedObject): NonRecordObject | null => {
@@ -233,9 +260,7 @@ const toNonRecordObject = ({value, kindHint, versionHint}: ExtractedObject): Non
 	const name = getStringField(metadata, 'name');
 	return kind === null && (apiVersion === null || name === null)
 		? null
-		: {
-			apiVersion, kind, namespace: getStringField(metadata, 'namespace'), name, value,
-		};
+		: {apiVersion, kind, namespace: getStringField(metadata, 'namespace'), name, value};
 };
 
 /** Text without any of these keys cannot be a Kubernetes object, so its syntax errors do not matter. */
@@ -250,7 +275,18 @@ const readYamlValue = (text: string): ParsedValues => {
 	const yaml = parseHelmYaml(text);
 	return yaml.ok
 		? {values: [{value: yaml.value, text, line: 1}], faults: []}
-		: {values: [], faults: [{message: yaml.message === nestingTooDeepMessage ? 'it is nested too deeply' : `invalid YAML: ${yaml.message}`, line: countLineBreaks(text.trimEnd().slice(0, yaml.offset)) + 1}]};
+		: {
+				values: [],
+				faults: [
+					{
+						message:
+							yaml.message === nestingTooDeepMessage
+								? 'it is nested too deeply'
+								: `invalid YAML: ${yaml.message}`,
+						line: countLineBreaks(text.trimEnd().slice(0, yaml.offset)) + 1,
+					},
+				],
+			};
 };
 
 /** Falls back to YAML if JSON parsing fails, because flow-style YAML also starts with a bracket. */
@@ -269,7 +305,11 @@ const embeddedRecordNamePattern = /sh\.helm\.release\.v\d{1,4}\.[\-.0-9a-z]{1,60
 /** Makes line numbers relative to the file. If the document names a record, the first error is attributed to it. */
 const toDumpParseErrors = ({faults}: ParsedValues, text: string, firstLine: number): readonly DumpParseError[] => {
 	const mentionedRecord = faults.length === 0 ? undefined : embeddedRecordNamePattern.exec(text)?.[0];
-	return faults.map(({message, line}, index) => ({message, line: firstLine + line - 1, record: index === 0 ? mentionedRecord ?? null : null}));
+	return faults.map(({message, line}, index) => ({
+		message,
+		line: firstLine + line - 1,
+		record: index === 0 ? (mentionedRecord ?? null) : null,
+	}));
 };
 
 /**
@@ -278,11 +318,14 @@ const toDumpParseErrors = ({faults}: ParsedValues, text: string, firstLine: numb
  * `origin` names the input; each record adds its document number and list position (`dump.yaml#1/items[3]`). A record's
  * `raw` is the text of its document, or its JSON if it is a list item.
  */
-export const parseObjectDump = (text: string, origin: string): ParsedObjectDump => parseDumpSections([{text: text.replace(/^\u{FEFF}/v, ''), line: 1}], origin);
+export const parseObjectDump = (text: string, origin: string): ParsedObjectDump =>
+	parseDumpSections([{text: text.replace(/^\u{FEFF}/v, ''), line: 1}], origin);
 
 /** Like `parseObjectDump`, for several sections of one file. Documents are numbered across all of them. */
 export const parseDumpSections = (sections: readonly DocumentText[], origin: string): ParsedObjectDump => {
-	const documents = sections.flatMap(section => splitDocuments(section.text).map(({text, line}) => ({text, line: section.line + line - 1})));
+	const documents = sections.flatMap(section =>
+		splitDocuments(section.text).map(({text, line}) => ({text, line: section.line + line - 1})),
+	);
 	const candidates: Array<readonly ExtractedObject[]> = [];
 	const faults: Array<readonly DumpParseError[]> = [];
 	let position = 0;
@@ -291,7 +334,14 @@ export const parseDumpSections = (sections: readonly DocumentText[], origin: str
 		faults.push(toDumpParseErrors(parsed, part, line));
 		for (const {value, text: raw} of parsed.values) {
 			position++;
-			candidates.push(extractApiObjects(value, {raw: () => raw, origin: `${origin}#${position}`, kindHint: null, versionHint: null}));
+			candidates.push(
+				extractApiObjects(value, {
+					raw: () => raw,
+					origin: `${origin}#${position}`,
+					kindHint: null,
+					versionHint: null,
+				}),
+			);
 		}
 
 		// An invalid document still counts toward the numbering.
@@ -301,7 +351,10 @@ export const parseDumpSections = (sections: readonly DocumentText[], origin: str
 	const parsed = candidates.flat().map(candidate => ({candidate, record: toStoredRecord(candidate)}));
 	return {
 		records: parsed.map(({record}) => record).filter(record => record !== null),
-		others: parsed.filter(({record}) => record === null).map(({candidate}) => toNonRecordObject(candidate)).filter(other => other !== null),
+		others: parsed
+			.filter(({record}) => record === null)
+			.map(({candidate}) => toNonRecordObject(candidate))
+			.filter(other => other !== null),
 		faults: faults.flat(),
 	};
 };

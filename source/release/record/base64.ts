@@ -11,8 +11,8 @@ type Base64Error = {readonly reason: 'character' | 'end'; readonly offset: numbe
 type Base64Result = {readonly ok: true; readonly bytes: Uint8Array} | {readonly ok: false; readonly fault: Base64Error};
 
 const base64Alphabet = 'ABCDEFGHIJKLMNOPQRSTUVWXYZabcdefghijklmnopqrstuvwxyz0123456789+/';
-const invalidBase64Digit = 0xFF;
-const base64PaddingByte = 0x3D;
+const invalidBase64Digit = 0xff;
+const base64PaddingByte = 0x3d;
 
 /** Maps each base64 character to its 6-bit value, and every other byte to 0xFF. */
 export const base64Digits: Uint8Array = (() => {
@@ -24,7 +24,7 @@ export const base64Digits: Uint8Array = (() => {
 	return digits;
 })();
 
-const isLineBreak = (byte: number | undefined): boolean => byte === 0x0A || byte === 0x0D;
+const isLineBreak = (byte: number | undefined): boolean => byte === 0x0a || byte === 0x0d;
 
 const skipLineBreaks = (source: Uint8Array, position: number): number => {
 	while (isLineBreak(source[position])) {
@@ -34,7 +34,10 @@ const skipLineBreaks = (source: Uint8Array, position: number): number => {
 	return position;
 };
 
-const rejectBase64 = (reason: Base64Error['reason'], offset: number): Base64Result => ({ok: false, fault: {reason, offset}});
+const rejectBase64 = (reason: Base64Error['reason'], offset: number): Base64Result => ({
+	ok: false,
+	fault: {reason, offset},
+});
 
 /** Validates the input after the first `=` of a group that has `digits` characters. */
 const validateBase64Padding = (source: Uint8Array, position: number, digits: number): Base64Error | null => {
@@ -109,7 +112,7 @@ const decodeBase64Bytewise = (source: Uint8Array): Base64Result => {
 /** Assumes valid base64 without line breaks. */
 const getDecodedBase64Length = (text: string): number => {
 	const paddingLength = text.endsWith('==') ? 2 : Number(text.endsWith('='));
-	return (text.length / 4 * 3) - paddingLength;
+	return (text.length / 4) * 3 - paddingLength;
 };
 
 /**
@@ -119,7 +122,8 @@ const getDecodedBase64Length = (text: string): number => {
  * characters above U+00FF.
  */
 export const decodeBase64 = (input: string | Uint8Array): Base64Result => {
-	const source = typeof input === 'string' ? Buffer.from(input) : Buffer.from(input.buffer, input.byteOffset, input.byteLength);
+	const source =
+		typeof input === 'string' ? Buffer.from(input) : Buffer.from(input.buffer, input.byteOffset, input.byteLength);
 	const text = source.toString('latin1');
 	if (text.length % 4 === 0 && !text.includes('-') && !text.includes('_')) {
 		const bytes = Buffer.from(text, 'base64');

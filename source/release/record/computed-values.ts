@@ -23,9 +23,12 @@ function toSortedMapping(table: ValuesMap): Mapping {
 }
 
 /** Removes null values from nested mappings. Lists are left unchanged. */
-const removeNullValues = (table: Mapping): Mapping => Object.fromEntries(Object.entries(table)
-	.filter(([, value]) => value !== null)
-	.map(([key, value]) => [key, isMapping(value) ? removeNullValues(value) : value]));
+const removeNullValues = (table: Mapping): Mapping =>
+	Object.fromEntries(
+		Object.entries(table)
+			.filter(([, value]) => value !== null)
+			.map(([key, value]) => [key, isMapping(value) ? removeNullValues(value) : value]),
+	);
 
 /**
  * Merges user values over defaults. Mappings are merged recursively and other user values win. A null deletes the
@@ -57,7 +60,8 @@ function coalesceValues(userValues: Mapping, defaults: Mapping): Mapping {
 export function computeReleaseValues(release: Pick<Release, 'config' | 'chartValues'>, major: 3 | 4 = 4): Mapping {
 	const merged = toValuesMap(release.config);
 	const keepsNulls = major === 3;
-	const normalizeDefault = (value: JsonValue): JsonValue => !keepsNulls && isMapping(value) ? removeNullValues(value) : value;
+	const normalizeDefault = (value: JsonValue): JsonValue =>
+		!keepsNulls && isMapping(value) ? removeNullValues(value) : value;
 	for (const [key, value] of Object.entries(release.chartValues)) {
 		const userValue = merged.get(key);
 		if (userValue === null) {

@@ -10,49 +10,81 @@ type DecodeErrorTemplate = {
 };
 
 /** Helm silently skips an undecodable record when it lists releases or revisions (verified on 3.22.0 and 4.3.1). */
-const undecodableRecordHint = '`helm list`, `history` and `upgrade` ignore this revision; `helm get --revision` and `status --revision` fail (Helm 3 panics). Restore the record from a backup, or back it up and delete it to free its revision number.';
+const undecodableRecordHint =
+	'`helm list`, `history` and `upgrade` ignore this revision; ' +
+	'`helm get --revision` and `status --revision` fail (Helm 3 panics). ' +
+	'Restore the record from a backup, or back it up and delete it to free its revision number.';
 
-const missingPayloadHint = 'If this came from a metadata list or a filtered export, fetch the full object: `kubectl get secret NAME -o yaml`. If the payload is also missing in the cluster, restore the record from a backup.';
+const missingPayloadHint =
+	'If this came from a metadata list or a filtered export, fetch the full object: ' +
+	'`kubectl get secret NAME -o yaml`. If the payload is also missing in the cluster, restore the record from ' +
+	'a backup.';
 
 const decodeErrorTemplates: Readonly<Record<DecodeErrorCode, DecodeErrorTemplate>> = {
 	'bad-object': {
-		layer: 'object', helm: 'skips', what: 'The document that contains the record is not valid YAML or JSON', hint: 'Export the object again: `kubectl get secret NAME -o yaml`. Text copied from a terminal or chat is often truncated or loses its indentation.',
+		layer: 'object',
+		helm: 'skips',
+		what: 'The document that contains the record is not valid YAML or JSON',
+		hint:
+			'Export the object again: `kubectl get secret NAME -o yaml`. ' +
+			'Text copied from a terminal or chat is often truncated or loses its indentation.',
 	},
 	'no-payload': {
-		layer: 'object', helm: 'skips', what: 'The object has no `release` key, so there is nothing to decode', hint: missingPayloadHint,
+		layer: 'object',
+		helm: 'skips',
+		what: 'The object has no `release` key, so there is nothing to decode',
+		hint: missingPayloadHint,
 	},
-	'empty-payload': {
-		layer: 'object', helm: 'skips', what: 'The `release` key is empty', hint: missingPayloadHint,
-	},
+	'empty-payload': {layer: 'object', helm: 'skips', what: 'The `release` key is empty', hint: missingPayloadHint},
 	'bad-base64': {
-		layer: 'base64', helm: 'skips', what: 'The payload is not standard base64', hint: undecodableRecordHint,
+		layer: 'base64',
+		helm: 'skips',
+		what: 'The payload is not standard base64',
+		hint: undecodableRecordHint,
 	},
 	'truncated-base64': {
-		layer: 'base64', helm: 'skips', what: 'The base64 data is truncated in the middle of a four-character group', hint: undecodableRecordHint,
+		layer: 'base64',
+		helm: 'skips',
+		what: 'The base64 data is truncated in the middle of a four-character group',
+		hint: undecodableRecordHint,
 	},
-	'bad-gzip-header': {
-		layer: 'gzip', helm: 'skips', what: 'The gzip header is damaged', hint: undecodableRecordHint,
-	},
+	'bad-gzip-header': {layer: 'gzip', helm: 'skips', what: 'The gzip header is damaged', hint: undecodableRecordHint},
 	'bad-deflate': {
-		layer: 'gzip', helm: 'skips', what: 'The gzip data cannot be decompressed', hint: undecodableRecordHint,
+		layer: 'gzip',
+		helm: 'skips',
+		what: 'The gzip data cannot be decompressed',
+		hint: undecodableRecordHint,
 	},
-	'truncated-gzip': {
-		layer: 'gzip', helm: 'skips', what: 'The gzip data is truncated', hint: undecodableRecordHint,
-	},
+	'truncated-gzip': {layer: 'gzip', helm: 'skips', what: 'The gzip data is truncated', hint: undecodableRecordHint},
 	'bad-checksum': {
-		layer: 'gzip', helm: 'skips', what: 'The gzip checksum does not match, so the data is corrupted', hint: undecodableRecordHint,
+		layer: 'gzip',
+		helm: 'skips',
+		what: 'The gzip checksum does not match, so the data is corrupted',
+		hint: undecodableRecordHint,
 	},
 	'bad-length': {
-		layer: 'gzip', helm: 'skips', what: 'The decompressed size does not match the size in the gzip trailer', hint: undecodableRecordHint,
+		layer: 'gzip',
+		helm: 'skips',
+		what: 'The decompressed size does not match the size in the gzip trailer',
+		hint: undecodableRecordHint,
 	},
 	'trailing-bytes': {
-		layer: 'gzip', helm: 'skips', what: 'The gzip data is followed by extra bytes, which Helm rejects', hint: undecodableRecordHint,
+		layer: 'gzip',
+		helm: 'skips',
+		what: 'The gzip data is followed by extra bytes, which Helm rejects',
+		hint: undecodableRecordHint,
 	},
 	'too-big': {
-		layer: 'gzip', helm: 'reads', what: 'The decompressed payload exceeds the size limit', hint: 'Helm has no such limit and decompresses the whole record. If you trust it, raise the limit with `--max-decoded`.',
+		layer: 'gzip',
+		helm: 'reads',
+		what: 'The decompressed payload exceeds the size limit',
+		hint: 'Helm has no such limit and decompresses the whole record. If you trust it, raise the limit with `--max-decoded`.',
 	},
 	'bad-json': {
-		layer: 'json', helm: 'skips', what: 'The decoded payload is not valid JSON', hint: undecodableRecordHint,
+		layer: 'json',
+		helm: 'skips',
+		what: 'The decoded payload is not valid JSON',
+		hint: undecodableRecordHint,
 	},
 	'too-deep': {
 		layer: 'json',
@@ -61,22 +93,42 @@ const decodeErrorTemplates: Readonly<Record<DecodeErrorCode, DecodeErrorTemplate
 		hint: 'Helm can decode it. Values and hooks below that depth are omitted here; the record itself is unchanged.',
 	},
 	'not-a-release': {
-		layer: 'release', helm: 'skips', what: 'The payload is valid JSON but not a release object', hint: undecodableRecordHint,
+		layer: 'release',
+		helm: 'skips',
+		what: 'The payload is valid JSON but not a release object',
+		hint: undecodableRecordHint,
 	},
 	'no-info': {
-		layer: 'release', helm: 'panics', what: 'The release has no `info` field and therefore no status', hint: 'This record makes `helm history` panic, and `helm list` for the whole namespace. Back it up and delete it, or restore it from a backup.',
+		layer: 'release',
+		helm: 'panics',
+		what: 'The release has no `info` field and therefore no status',
+		hint:
+			'This record makes `helm history` panic, and `helm list` for the whole namespace. ' +
+			'Back it up and delete it, or restore it from a backup.',
 	},
 	'bad-field': {
-		layer: 'release', helm: 'skips', what: 'A release field has a value that Helm cannot decode', hint: undecodableRecordHint,
+		layer: 'release',
+		helm: 'skips',
+		what: 'A release field has a value that Helm cannot decode',
+		hint: undecodableRecordHint,
 	},
 	'foreign-type': {
-		layer: 'object', helm: 'reads', what: 'The Secret type is not `helm.sh/release.v1`, the only type Helm writes', hint: 'Helm selects records by label and ignores the type. Find out what created this Secret before you change the release.',
+		layer: 'object',
+		helm: 'reads',
+		what: 'The Secret type is not `helm.sh/release.v1`, the only type Helm writes',
+		hint: 'Helm selects records by label and ignores the type. Find out what created this Secret before you change the release.',
 	},
 	'foreign-name': {
-		layer: 'object', helm: 'reads', what: 'The object name does not match `sh.helm.release.v1.RELEASE.vREVISION`, the only format Helm writes', hint: 'Helm lists records by label but fetches a single revision by name, so it lists this record but cannot fetch it by revision.',
+		layer: 'object',
+		helm: 'reads',
+		what: 'The object name does not match `sh.helm.release.v1.RELEASE.vREVISION`, the only format Helm writes',
+		hint: 'Helm lists records by label but fetches a single revision by name, so it lists this record but cannot fetch it by revision.',
 	},
 	helm2: {
-		layer: 'release', helm: 'skips', what: 'This is a Helm 2 (Tiller) record, whose body format is not supported', hint: 'Helm 3 and Helm 4 ignore it. Its name, revision and status come from its labels.',
+		layer: 'release',
+		helm: 'skips',
+		what: 'This is a Helm 2 (Tiller) record, whose body format is not supported',
+		hint: 'Helm 3 and Helm 4 ignore it. Its name, revision and status come from its labels.',
 	},
 };
 
@@ -108,28 +160,29 @@ export const createDecodeError = (code: DecodeErrorCode, overrides: DecodeErrorO
 };
 
 const formatSignatures: ReadonlyArray<readonly [readonly number[], string]> = [
-	[[0x1F, 0x8B], 'It looks like gzip, but its first bytes are corrupted or the rest is missing.'],
+	[[0x1f, 0x8b], 'It looks like gzip, but its first bytes are corrupted or the rest is missing.'],
 	[[0x78, 0x01], 'It looks like zlib; Helm only supports gzip.'],
-	[[0x78, 0x9C], 'It looks like zlib; Helm only supports gzip.'],
-	[[0x78, 0xDA], 'It looks like zlib; Helm only supports gzip.'],
-	[[0x28, 0xB5, 0x2F, 0xFD], 'It looks like Zstandard; Helm only supports gzip.'],
-	[[0xFD, 0x37, 0x7A, 0x58, 0x5A], 'It looks like xz; Helm only supports gzip.'],
-	[[0x42, 0x5A, 0x68], 'It looks like bzip2; Helm only supports gzip.'],
-	[[0x50, 0x4B, 0x03, 0x04], 'It looks like a zip archive; Helm only supports gzip.'],
-	[[0xEF, 0xBB, 0xBF], 'It begins with a byte order mark, which Helm does not skip.'],
+	[[0x78, 0x9c], 'It looks like zlib; Helm only supports gzip.'],
+	[[0x78, 0xda], 'It looks like zlib; Helm only supports gzip.'],
+	[[0x28, 0xb5, 0x2f, 0xfd], 'It looks like Zstandard; Helm only supports gzip.'],
+	[[0xfd, 0x37, 0x7a, 0x58, 0x5a], 'It looks like xz; Helm only supports gzip.'],
+	[[0x42, 0x5a, 0x68], 'It looks like bzip2; Helm only supports gzip.'],
+	[[0x50, 0x4b, 0x03, 0x04], 'It looks like a zip archive; Helm only supports gzip.'],
+	[[0xef, 0xbb, 0xbf], 'It begins with a byte order mark, which Helm does not skip.'],
 ];
 
-const startsWithBytes = (bytes: Uint8Array, prefix: readonly number[]): boolean => prefix.every((byte, index) => bytes[index] === byte);
+const startsWithBytes = (bytes: Uint8Array, prefix: readonly number[]): boolean =>
+	prefix.every((byte, index) => bytes[index] === byte);
 
 /** A Tiller body is a protobuf message whose first field is the release's name. */
 const isTillerBody = (bytes: Uint8Array): boolean => {
 	const size = bytes[1] ?? 0;
 	const name = Buffer.from(bytes.subarray(2, 2 + size)).toString('latin1');
-	return bytes[0] === 0x0A && size > 0 && /^[0-9a-z]+(?:[\-.][0-9a-z]+)*$/v.test(name) && name.length === size;
+	return bytes[0] === 0x0a && size > 0 && /^[0-9a-z]+(?:[\-.][0-9a-z]+)*$/v.test(name) && name.length === size;
 };
 
 /** Helm treats data as gzip only if something follows the three magic bytes (`decodeRelease` in Helm 3 and 4). */
-const isGzip = (bytes: Uint8Array): boolean => bytes.length > 3 && startsWithBytes(bytes, [0x1F, 0x8B, 0x08]);
+const isGzip = (bytes: Uint8Array): boolean => bytes.length > 3 && startsWithBytes(bytes, [0x1f, 0x8b, 0x08]);
 
 /** Identifies data found where JSON was expected. Returns null if the format is not recognized. */
 export const diagnoseInvalidJson = (bytes: Uint8Array): string | null => {
@@ -147,25 +200,27 @@ export const diagnoseInvalidJson = (bytes: Uint8Array): string | null => {
 	}
 
 	const start = Buffer.from(bytes.subarray(0, 8)).toString('latin1');
-	return /^(?:H4sI|SDRzS)/v.test(start) ? 'It looks like base64-encoded gzip, so it probably has an extra base64 layer.' : null;
+	return /^(?:H4sI|SDRzS)/v.test(start)
+		? 'It looks like base64-encoded gzip, so it probably has an extra base64 layer.'
+		: null;
 };
 
 /**
  * Returns the likely cause of a base64 error, or null. `isOuter` selects the layer that the API adds to Secret data.
  */
 export const diagnoseInvalidBase64 = (bytes: Uint8Array, offset: number, isOuter: boolean): string | null => {
-	if (startsWithBytes(bytes, [0x1F, 0x8B])) {
+	if (startsWithBytes(bytes, [0x1f, 0x8b])) {
 		return isOuter
 			? 'It is raw gzip with no base64 encoding.'
-			: 'It is raw gzip, so one base64 layer is missing. A Secret\'s payload is encoded twice: by Helm and by the Kubernetes API.';
+			: "It is raw gzip, so one base64 layer is missing. A Secret's payload is encoded twice: by Helm and by the Kubernetes API.";
 	}
 
-	if (bytes[0] === 0x7B) {
+	if (bytes[0] === 0x7b) {
 		return 'It is raw JSON with no base64 encoding.';
 	}
 
 	const byte = bytes[offset];
-	if (byte === 0x2D || byte === 0x5F) {
+	if (byte === 0x2d || byte === 0x5f) {
 		return 'It uses the URL-safe alphabet (- and _); Helm only accepts + and /.';
 	}
 
@@ -177,4 +232,5 @@ export const diagnoseInvalidBase64 = (bytes: Uint8Array, offset: number, isOuter
 };
 
 /** Formats a byte as a quoted character if it is printable, otherwise in hexadecimal. */
-export const describeByte = (byte: number): string => byte > 0x20 && byte < 0x7F ? `'${String.fromCodePoint(byte)}'` : `0x${byte.toString(16).padStart(2, '0')}`;
+export const describeByte = (byte: number): string =>
+	byte > 0x20 && byte < 0x7f ? `'${String.fromCodePoint(byte)}'` : `0x${byte.toString(16).padStart(2, '0')}`;

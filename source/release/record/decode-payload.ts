@@ -8,9 +8,11 @@ import {gunzip, hasGzipMagic} from './gzip.ts';
 import type {DecodedRecord, DecodeError, EncodingLayer, LayerReport, RecordSizes} from './types.ts';
 import {scanReleaseJson, type FieldTypeError, type ReleaseJsonScan} from './validate.ts';
 
-const toStringOrFallback = <T>(value: JsonValue | undefined, fallback: T): string | T => typeof value === 'string' && value !== '' ? value : fallback;
+const toStringOrFallback = <T>(value: JsonValue | undefined, fallback: T): string | T =>
+	typeof value === 'string' && value !== '' ? value : fallback;
 
-const toStringList = (value: JsonValue | undefined): readonly string[] => Array.isArray(value) ? value.filter(item => typeof item === 'string') : [];
+const toStringList = (value: JsonValue | undefined): readonly string[] =>
+	Array.isArray(value) ? value.filter(item => typeof item === 'string') : [];
 
 /** Prefers an exact match and falls back to a case-insensitive one. */
 const getFieldIgnoringCase = (object: Mapping, name: string): JsonValue | undefined => {
@@ -101,14 +103,16 @@ function toRelease(bytes: Uint8Array, json: string, scan: ReleaseJsonScan): Rele
 	function readMergedMapField(path: string): Mapping {
 		const last = scan.spans.get(path);
 		const mappings: Mapping[] = [];
-		for (const span of [...scan.earlier.get(path) ?? [], ...last === undefined ? [] : [last]]) {
+		for (const span of [...(scan.earlier.get(path) ?? []), ...(last === undefined ? [] : [last])]) {
 			const value = parse(span);
 			if (isMapping(value)) {
 				mappings.push(value);
 			}
 		}
 
-		return mappings.length === 1 ? mappings[0]! : Object.fromEntries(mappings.flatMap(value => Object.entries(value)));
+		return mappings.length === 1
+			? mappings[0]!
+			: Object.fromEntries(mappings.flatMap(value => Object.entries(value)));
 	}
 
 	const info = scan.spans.get('info');
@@ -124,9 +128,13 @@ function toRelease(bytes: Uint8Array, json: string, scan: ReleaseJsonScan): Rele
 		deleted: readStringField('info.deleted'),
 		rollbackRevision: readNumberField('info.rollback_revision'),
 		applyMethod: readStringField('apply_method'),
-		hasInfo: info !== undefined && bytes[info.start] === 0x7B,
+		hasInfo: info !== undefined && bytes[info.start] === 0x7b,
 		sequenced: scan.unknownKeys.some(key => ['sequenced', 'sequencing_info'].includes(key.toLowerCase())),
-		chart: {name: readStringField('chart.metadata.name'), version: readStringField('chart.metadata.version'), appVersion: readStringField('chart.metadata.appVersion')},
+		chart: {
+			name: readStringField('chart.metadata.name'),
+			version: readStringField('chart.metadata.version'),
+			appVersion: readStringField('chart.metadata.appVersion'),
+		},
 		manifest: readStringField('manifest') ?? '',
 		notes: readStringField('info.notes'),
 		hooks: Array.isArray(hooks) ? hooks.map(toHook).filter(hook => hook !== null) : [],
@@ -147,18 +155,27 @@ const describeJsonSyntaxError = (bytes: Uint8Array, {reason, offset}: JsonSyntax
 		return bytes.length === 0 ? 'it is empty' : `unexpected end of input after ${offset} bytes`;
 	}
 
-	return reason === 'depth' ? `it is nested more than 10,000 levels deep at byte ${offset}` : `unexpected byte ${describeByte(bytes[offset]!)} at offset ${offset}`;
+	return reason === 'depth'
+		? `it is nested more than 10,000 levels deep at byte ${offset}`
+		: `unexpected byte ${describeByte(bytes[offset]!)} at offset ${offset}`;
 };
 
-const createFieldDecodeError = ({path, expected, found, offset, since}: FieldTypeError): DecodeError => createDecodeError('bad-field', {
-	offset,
-	detail: `\`${path}\` must be ${expected} but is ${found}${since === 4 ? '. Helm 4 rejects the record; Helm 3 ignores this field and reads it' : ''}`,
-});
+const createFieldDecodeError = ({path, expected, found, offset, since}: FieldTypeError): DecodeError =>
+	createDecodeError('bad-field', {
+		offset,
+		detail:
+			`\`${path}\` must be ${expected} but is ${found}` +
+			`${since === 4 ? '. Helm 4 rejects the record; Helm 3 ignores this field and reads it' : ''}`,
+	});
 
 const findReleaseDecodeError = (bytes: Uint8Array, scan: ReleaseJsonScan, hasInfo: boolean): DecodeError | null => {
 	const {syntax, field, top, spans, depth} = scan;
 	if (syntax !== null) {
-		return createDecodeError('bad-json', {offset: syntax.offset, detail: describeJsonSyntaxError(bytes, syntax), lead: diagnoseInvalidJson(bytes)});
+		return createDecodeError('bad-json', {
+			offset: syntax.offset,
+			detail: describeJsonSyntaxError(bytes, syntax),
+			lead: diagnoseInvalidJson(bytes),
+		});
 	}
 
 	if (top !== 'object' && top !== 'null') {
@@ -170,10 +187,14 @@ const findReleaseDecodeError = (bytes: Uint8Array, scan: ReleaseJsonScan, hasInf
 	}
 
 	if (hasInfo) {
-		return depth > maxDisplayDepth ? createDecodeError('too-deep', {detail: `${depth} levels, of which ${maxDisplayDepth} are shown`}) : null;
+		return depth > maxDisplayDepth
+			? createDecodeError('too-deep', {detail: `${depth} levels, of which ${maxDisplayDepth} are shown`})
+			: null;
 	}
 
-	return spans.size === 0 ? createDecodeError('no-info', {detail: 'it has no release fields at all'}) : createDecodeError('no-info');
+	return spans.size === 0
+		? createDecodeError('no-info', {detail: 'it has no release fields at all'})
+		: createDecodeError('no-info');
 };
 
 /** Pairs the display name of each part with its path in the release JSON. */
@@ -212,7 +233,9 @@ export type DecodeLimits = {
 /** The layer at which decoding starts. `gzip` also covers uncompressed JSON, which Helm accepts in its place. */
 export type OutermostLayer = Extract<EncodingLayer, 'outer-base64' | 'base64' | 'gzip'>;
 
-type DecodeLayerResult = {readonly ok: true; readonly bytes: Uint8Array} | {readonly ok: false; readonly fault: DecodeError};
+type DecodeLayerResult =
+	| {readonly ok: true; readonly bytes: Uint8Array}
+	| {readonly ok: false; readonly fault: DecodeError};
 
 const decodeBase64Layer = (layer: 'outer-base64' | 'base64', input: Uint8Array): DecodeLayerResult => {
 	const decoded = decodeBase64(input);
@@ -224,14 +247,28 @@ const decodeBase64Layer = (layer: 'outer-base64' | 'base64', input: Uint8Array):
 	const isOuter = layer === 'outer-base64';
 	const likelyCause = diagnoseInvalidBase64(input, offset, isOuter);
 	// The API server rejects a Secret whose data is not base64, so Helm never encounters one.
-	const outerLayerOverrides = isOuter ? {helm: 'refuses', hint: 'The API server would reject this Secret, so the file was altered after it was exported. Export the Secret again.'} as const : {};
-	const fault = reason === 'end'
-		? createDecodeError('truncated-base64', {
-			offset, layer, lead: likelyCause, detail: `it ends after ${input.length} bytes`, ...outerLayerOverrides,
-		})
-		: createDecodeError('bad-base64', {
-			offset, layer, lead: likelyCause, detail: `unexpected byte ${describeByte(input[offset] ?? 0)} at offset ${offset}`, ...outerLayerOverrides,
-		});
+	const outerLayerOverrides = isOuter
+		? ({
+				helm: 'refuses',
+				hint: 'The API server would reject this Secret, so the file was altered after it was exported. Export the Secret again.',
+			} as const)
+		: {};
+	const fault =
+		reason === 'end'
+			? createDecodeError('truncated-base64', {
+					offset,
+					layer,
+					lead: likelyCause,
+					detail: `it ends after ${input.length} bytes`,
+					...outerLayerOverrides,
+				})
+			: createDecodeError('bad-base64', {
+					offset,
+					layer,
+					lead: likelyCause,
+					detail: `unexpected byte ${describeByte(input[offset] ?? 0)} at offset ${offset}`,
+					...outerLayerOverrides,
+				});
 	return {ok: false, fault};
 };
 
@@ -242,23 +279,48 @@ function decodeGzipLayer(input: Uint8Array, {maxBytes}: DecodeLimits): DecodeLay
 	}
 
 	const {code, offset, detail} = unpacked.fault;
-	return {ok: false, fault: createDecodeError(code, {offset, detail: code === 'too-big' ? `${maxBytes} bytes` : [detail, offset === null ? null : `at byte ${offset}`].filter(part => part !== null).join(', ')})};
+	return {
+		ok: false,
+		fault: createDecodeError(code, {
+			offset,
+			detail:
+				code === 'too-big'
+					? `${maxBytes} bytes`
+					: [detail, offset === null ? null : `at byte ${offset}`].filter(part => part !== null).join(', '),
+		}),
+	};
 }
 
-function decodeJsonLayer(bytes: Uint8Array, layers: readonly LayerReport[], payloadBytes: number | null): DecodedPayload {
+function decodeJsonLayer(
+	bytes: Uint8Array,
+	layers: readonly LayerReport[],
+	payloadBytes: number | null,
+): DecodedPayload {
 	const scan = scanReleaseJson(bytes);
 	const json = Buffer.from(bytes.buffer, bytes.byteOffset, bytes.length).toString();
 	const release = toRelease(bytes, json, scan);
 	const fault = findReleaseDecodeError(bytes, scan, release?.hasInfo ?? false);
 	const isJson = scan.syntax === null;
 	const isRelease = release !== null && scan.field === null;
-	const jsonReport: LayerReport = {layer: 'json', ok: isJson && fault?.layer !== 'json', bytes: isJson ? bytes.length : null};
-	const releaseReport: LayerReport = {layer: 'release', ok: fault?.layer !== 'release', bytes: isRelease ? bytes.length : null};
+	const jsonReport: LayerReport = {
+		layer: 'json',
+		ok: isJson && fault?.layer !== 'json',
+		bytes: isJson ? bytes.length : null,
+	};
+	const releaseReport: LayerReport = {
+		layer: 'release',
+		ok: fault?.layer !== 'release',
+		bytes: isRelease ? bytes.length : null,
+	};
 	return {
 		ok: isRelease,
 		release,
-		layers: [...layers, jsonReport, ...isJson ? [releaseReport] : []],
-		sizes: {payload: payloadBytes, json: isJson ? bytes.length : null, parts: isJson ? measureReleaseParts(scan) : {}},
+		layers: [...layers, jsonReport, ...(isJson ? [releaseReport] : [])],
+		sizes: {
+			payload: payloadBytes,
+			json: isJson ? bytes.length : null,
+			parts: isJson ? measureReleaseParts(scan) : {},
+		},
 		fault,
 	};
 }
@@ -276,7 +338,12 @@ export function decodePayload(input: Uint8Array, outermostLayer: OutermostLayer,
 		return {ok: false, release: null, layers: [...layers, {layer, ok: false, bytes: null}], sizes, fault};
 	};
 
-	const base64Layers = outermostLayer === 'outer-base64' ? ['outer-base64', 'base64'] as const : (outermostLayer === 'base64' ? ['base64'] as const : []);
+	const base64Layers =
+		outermostLayer === 'outer-base64'
+			? (['outer-base64', 'base64'] as const)
+			: outermostLayer === 'base64'
+				? (['base64'] as const)
+				: [];
 	for (const layer of base64Layers) {
 		payloadBytes = layer === 'base64' ? bytes.length : payloadBytes;
 		const unpacked = decodeBase64Layer(layer, bytes);

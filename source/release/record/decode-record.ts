@@ -8,9 +8,11 @@ import type {DecodedRecord, DecodeError, RecordMismatch} from './types.ts';
 
 type RecordFieldValues = Omit<RecordMismatch, 'field'>;
 
-const hasConflictingValues = ({body, label, object}: RecordFieldValues): boolean => new Set([body, label, object].filter(value => value !== null)).size > 1;
+const hasConflictingValues = ({body, label, object}: RecordFieldValues): boolean =>
+	new Set([body, label, object].filter(value => value !== null)).size > 1;
 
-const stringifyOptionalNumber = (value: number | null | undefined): string | null => value === undefined || value === null ? null : String(value);
+const stringifyOptionalNumber = (value: number | null | undefined): string | null =>
+	value === undefined || value === null ? null : String(value);
 
 /**
  * Compares a record's name, namespace, status and version across its body, labels and object metadata. Missing values
@@ -28,7 +30,12 @@ const findRecordMismatches = (object: StoredObject, release: Release | null): re
 		// Tiller stores records in its own namespace; only the body has the release's namespace.
 		{field: 'namespace', body: release?.namespace ?? null, label: null, object: isTiller ? null : object.namespace},
 		{field: 'status', body: release?.status ?? null, label: label('status'), object: null},
-		{field: 'version', body: stringifyOptionalNumber(release?.version), label: label('version'), object: stringifyOptionalNumber(parsed?.revision)},
+		{
+			field: 'version',
+			body: stringifyOptionalNumber(release?.version),
+			label: label('version'),
+			object: stringifyOptionalNumber(parsed?.revision),
+		},
 	];
 	return fields.filter(hasConflictingValues);
 };
@@ -54,26 +61,45 @@ function decodeRecordBody({object, payload}: StoredRecord, limits: DecodeLimits)
 }
 
 /** An object without a name was truncated when it was copied, so a decode error says nothing about the cluster. */
-const addTruncatedObjectHint = (body: DecodedPayload): DecodedPayload => body.ok || body.fault === null
-	? body
-	: {...body, fault: {...body.fault, hint: 'The enclosing object is also incomplete, so the file was truncated. Export it again: `kubectl get secret NAME -o yaml`.'}};
+const addTruncatedObjectHint = (body: DecodedPayload): DecodedPayload =>
+	body.ok || body.fault === null
+		? body
+		: {
+				...body,
+				fault: {
+					...body.fault,
+					hint:
+						'The enclosing object is also incomplete, so the file was truncated. Export it again: ' +
+						'`kubectl get secret NAME -o yaml`.',
+				},
+			};
 
 /**
  * Reports a type or name that no released Helm version writes. This takes precedence over a decode error, because the
  * body may be in a different format.
  */
-const validateRecordTypeAndName = ({type, name, labels}: StoredObject, body: DecodeError | null): DecodeError | null => {
+const validateRecordTypeAndName = (
+	{type, name, labels}: StoredObject,
+	body: DecodeError | null,
+): DecodeError | null => {
 	const hasUnexpectedType = type !== null && type !== releaseSecretType;
 	if (!hasUnexpectedType && (name === '' || parseRecordName(name) !== null)) {
 		return null;
 	}
 
-	const bodyErrorSuffix = body === null ? '' : `. Decoding it as \`${releaseSecretType}\` also reports an error (${body.code}, layer ${body.layer}): ${body.message.replace(/\.$/v, '')}`;
+	const bodyErrorSuffix =
+		body === null
+			? ''
+			: `. Decoding it as \`${releaseSecretType}\` also reports an error (${body.code}, layer ` +
+				`${body.layer}): ${body.message.replace(/\.$/v, '')}`;
 	const details = {
 		detail: `found \`${hasUnexpectedType ? type : name}\`${bodyErrorSuffix}`,
 		...(labels['owner'] === 'helm'
-			? {helm: body?.helm ?? 'reads'} as const
-			: {helm: 'skips', hint: 'It also lacks the label `owner=helm`, so Helm ignores it. Find out what created it before you change the release.'} as const),
+			? ({helm: body?.helm ?? 'reads'} as const)
+			: ({
+					helm: 'skips',
+					hint: 'It also lacks the label `owner=helm`, so Helm ignores it. Find out what created it before you change the release.',
+				} as const)),
 	};
 	return createDecodeError(hasUnexpectedType ? 'foreign-type' : 'foreign-name', details);
 };
@@ -96,7 +122,10 @@ const createHelm2Result = (record: StoredRecord): Omit<DecodedRecord, 'object' |
  */
 export function decodeRecord(record: StoredRecord, limits: DecodeLimits): DecodedRecord {
 	const {object} = record;
-	const identity = {object: {kind: object.kind, namespace: object.namespace, name: object.name === '' ? null : object.name}, driver: object.driver};
+	const identity = {
+		object: {kind: object.kind, namespace: object.namespace, name: object.name === '' ? null : object.name},
+		driver: object.driver,
+	};
 	if (isHelm2Record(object)) {
 		return {...identity, ...createHelm2Result(record)};
 	}
@@ -107,7 +136,10 @@ export function decodeRecord(record: StoredRecord, limits: DecodeLimits): Decode
 	return {
 		...identity,
 		...body,
-		layers: typeOrNameError === null ? body.layers : body.layers.map(report => report.layer === 'object' ? {...report, ok: false} : report),
+		layers:
+			typeOrNameError === null
+				? body.layers
+				: body.layers.map(report => (report.layer === 'object' ? {...report, ok: false} : report)),
 		fault: typeOrNameError ?? body.fault,
 		mismatches: findRecordMismatches(object, body.release),
 		helm2: null,

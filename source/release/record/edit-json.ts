@@ -1,5 +1,13 @@
 import {Buffer} from 'node:buffer';
-import {createJsonCursor, forEachJsonElement, forEachJsonMember, jsonBytes, skipJsonValue, skipJsonWhitespace, type ByteSpan} from '../../shared/go-json/reader.ts';
+import {
+	createJsonCursor,
+	forEachJsonElement,
+	forEachJsonMember,
+	jsonBytes,
+	skipJsonValue,
+	skipJsonWhitespace,
+	type ByteSpan,
+} from '../../shared/go-json/reader.ts';
 import type {JsonValue} from '../../shared/json.ts';
 import {foldKeyCase, releaseStruct, type GoType} from './schema.ts';
 
@@ -15,7 +23,8 @@ const goJsonEscapes: ReadonlyMap<string, string> = new Map([
  * Serializes a value as Go's encoder does, to match Helm's output: compact, with `<`, `>`, `&`, U+2028 and U+2029
  * escaped.
  */
-export const toGoJson = (value: JsonValue): string => JSON.stringify(value).replaceAll(/[&<>\u{2028}\u{2029}]/gv, character => goJsonEscapes.get(character)!);
+export const toGoJson = (value: JsonValue): string =>
+	JSON.stringify(value).replaceAll(/[&<>\u{2028}\u{2029}]/gv, character => goJsonEscapes.get(character)!);
 
 /** `path` consists of object keys and indexes of existing array elements. */
 export type JsonChange = {readonly path: readonly string[]; readonly value: JsonValue};
@@ -35,7 +44,7 @@ const readJsonMembers = (bytes: Uint8Array, start: number): readonly JsonMemberS
 	}
 
 	const members: JsonMemberSpan[] = [];
-	const isValid = forEachJsonMember(cursor, (key) => {
+	const isValid = forEachJsonMember(cursor, key => {
 		const valueStart = cursor.position;
 		const isValidValue = skipJsonValue(cursor);
 		members.push({key, start: valueStart, end: cursor.position});
@@ -48,7 +57,8 @@ const readJsonMembers = (bytes: Uint8Array, start: number): readonly JsonMemberS
 	return members;
 };
 
-const getStructFields = (shape: GoType | null): Extract<GoType, {kind: 'struct'}>['fields'] | null => shape?.kind === 'struct' ? shape.fields : null;
+const getStructFields = (shape: GoType | null): Extract<GoType, {kind: 'struct'}>['fields'] | null =>
+	shape?.kind === 'struct' ? shape.fields : null;
 
 /**
  * Finds the members that Helm would read for a key.
@@ -56,14 +66,22 @@ const getStructFields = (shape: GoType | null): Extract<GoType, {kind: 'struct'}
  * decodes `info` through a sorted map, so it takes the last spelling in byte order while Helm 3 takes the last in the
  * text. Both are returned if they differ.
  */
-const findMembersReadByHelm = (members: readonly JsonMemberSpan[], key: string, isStruct: boolean): readonly JsonMemberSpan[] => {
-	const matching = members.filter(member => isStruct ? foldKeyCase(member.key) === foldKeyCase(key) : member.key === key);
+const findMembersReadByHelm = (
+	members: readonly JsonMemberSpan[],
+	key: string,
+	isStruct: boolean,
+): readonly JsonMemberSpan[] => {
+	const matching = members.filter(member =>
+		isStruct ? foldKeyCase(member.key) === foldKeyCase(key) : member.key === key,
+	);
 	const last = matching.at(-1);
 	if (last === undefined) {
 		return [];
 	}
 
-	const lastInByteOrder = matching.toSorted((left, right) => Buffer.compare(Buffer.from(left.key), Buffer.from(right.key))).at(-1)!;
+	const lastInByteOrder = matching
+		.toSorted((left, right) => Buffer.compare(Buffer.from(left.key), Buffer.from(right.key)))
+		.at(-1)!;
 	return lastInByteOrder === last ? [last] : [last, lastInByteOrder];
 };
 
@@ -80,7 +98,12 @@ const nestUnderPath = (path: readonly string[], value: JsonValue): JsonValue => 
 type JsonObjectLocation = {readonly bytes: Uint8Array; readonly start: number; readonly shape: GoType | null};
 
 /** Appends a member to an object, formatted like Go's compact output. */
-const createMemberInsertion = (members: readonly JsonMemberSpan[], {bytes, start}: JsonObjectLocation, key: string, value: JsonValue): JsonTextEdit => {
+const createMemberInsertion = (
+	members: readonly JsonMemberSpan[],
+	{bytes, start}: JsonObjectLocation,
+	key: string,
+	value: JsonValue,
+): JsonTextEdit => {
 	const last = members.at(-1);
 	const text = `${toGoJson(key)}:${toGoJson(value)}`;
 	const position = last === undefined ? bytes.indexOf(jsonBytes.openObject, start) + 1 : last.end;
@@ -96,7 +119,7 @@ const findArrayElement = (bytes: Uint8Array, start: number, index: string): Byte
 	const cursor = createJsonCursor(bytes);
 	cursor.position = start;
 	let found: ByteSpan | null = null;
-	forEachJsonElement(cursor, (elementIndex) => {
+	forEachJsonElement(cursor, elementIndex => {
 		const elementStart = cursor.position;
 		const isValidValue = skipJsonValue(cursor);
 		found = String(elementIndex) === index ? {start: elementStart, end: cursor.position} : found;
@@ -106,11 +129,17 @@ const findArrayElement = (bytes: Uint8Array, start: number, index: string): Byte
 };
 
 /** Descends into the value where the path allows it, and otherwise replaces the whole value. */
-const buildValueEdits = ({bytes, start, end, shape}: JsonObjectLocation & ByteSpan, {path, value}: JsonChange): readonly JsonTextEdit[] => {
+const buildValueEdits = (
+	{bytes, start, end, shape}: JsonObjectLocation & ByteSpan,
+	{path, value}: JsonChange,
+): readonly JsonTextEdit[] => {
 	const [index, ...rest] = path;
 	const element = index === undefined ? null : findArrayElement(bytes, start, index);
 	if (element !== null) {
-		return buildValueEdits({bytes, ...element, shape: shape?.kind === 'list' ? shape.of : null}, {path: rest, value});
+		return buildValueEdits(
+			{bytes, ...element, shape: shape?.kind === 'list' ? shape.of : null},
+			{path: rest, value},
+		);
 	}
 
 	return path.length > 0 && bytes[start] === jsonBytes.openObject
@@ -133,7 +162,9 @@ const buildObjectEdits = (location: JsonObjectLocation, {path, value}: JsonChang
 	}
 
 	const inner = fields?.get(foldKeyCase(key))?.shape ?? null;
-	return found.flatMap(member => buildValueEdits({bytes, start: member.start, end: member.end, shape: inner}, {path: rest, value}));
+	return found.flatMap(member =>
+		buildValueEdits({bytes, start: member.start, end: member.end, shape: inner}, {path: rest, value}),
+	);
 };
 
 const applyJsonTextEdits = (bytes: Buffer, edits: readonly JsonTextEdit[]): string => {

@@ -7,12 +7,15 @@ import {rewriteJson, type JsonChange} from './edit-json.ts';
 export const maxPayloadBytes = 1_048_576;
 
 type EncodeReleaseResult =
-	| {readonly ok: true; /** Base64-encoded gzip, as stored in a ConfigMap. A Secret adds a second base64 layer. */ readonly payload: string}
+	| {
+			readonly ok: true;
+			/** Base64-encoded gzip, as stored in a ConfigMap. A Secret adds a second base64 layer. */ readonly payload: string;
+	  }
 	| {readonly ok: false; /** The size of the oversized payload. */ readonly bytes: number};
 
 /** Go writes "unknown" in the operating system byte of the gzip header. */
 const gzipOsByteOffset = 9;
-const gzipUnknownOs = 0xFF;
+const gzipUnknownOs = 0xff;
 
 /**
  * Encodes release JSON as Helm does: gzip level 9 with Go's header (no name or time), then base64. Fails if the payload
@@ -38,13 +41,16 @@ type RewriteRecordResult =
  * Helm reads a pending status from the body but finds the deployed revision by label, so both must change together
  * (verified on 3.22.0 and 4.3.1).
  */
-export const rewriteRecord = ({object, json}: Pick<StoredRecord, 'object'> & {readonly json: string}, {body, labels}: RecordChanges): RewriteRecordResult => {
+export const rewriteRecord = (
+	{object, json}: Pick<StoredRecord, 'object'> & {readonly json: string},
+	{body, labels}: RecordChanges,
+): RewriteRecordResult => {
 	const encoded = encodeRelease(rewriteJson(json, body));
 	return encoded.ok
 		? {
-			ok: true,
-			payload: object.kind === 'Secret' ? Buffer.from(encoded.payload).toString('base64') : encoded.payload,
-			labels: {...object.labels, ...labels},
-		}
+				ok: true,
+				payload: object.kind === 'Secret' ? Buffer.from(encoded.payload).toString('base64') : encoded.payload,
+				labels: {...object.labels, ...labels},
+			}
 		: encoded;
 };

@@ -1,17 +1,19 @@
 /* eslint-disable no-bitwise -- flags and little-endian numbers */
 /**
-Decompresses gzip as Go's `compress/gzip` does for Helm: every member is verified, and nothing may follow the last.
-
-Inflation uses node:zlib because fflate accepts deflate data that Helm rejects (a stored block whose two length
-fields disagree) and does not report where a stream ends, which is needed to find the checksum and trailing bytes.
-*/
+ * Decompresses gzip as Go's `compress/gzip` does for Helm: every member is verified, and nothing may follow the last.
+ *
+ * Inflation uses node:zlib because fflate accepts deflate data that Helm rejects (a stored block whose two length
+ * fields disagree) and does not report where a stream ends, which is needed to find the checksum and trailing bytes.
+ */
 import {Buffer, constants} from 'node:buffer';
 import {crc32, inflateRawSync, type InflateRaw} from 'node:zlib';
 import type {DecodeErrorCode} from './types.ts';
 
 type GzipHeaderError = {readonly reason: 'header' | 'end'; readonly offset: number; readonly detail: string};
 
-type GzipHeaderResult = {readonly ok: true; readonly end: number} | {readonly ok: false; readonly fault: GzipHeaderError};
+type GzipHeaderResult =
+	| {readonly ok: true; readonly end: number}
+	| {readonly ok: false; readonly fault: GzipHeaderError};
 
 const gzipFixedHeaderBytes = 10;
 /** Go rejects a file name or comment that is not null-terminated within this many bytes. */
@@ -19,9 +21,13 @@ const maxGzipHeaderStringBytes = 512;
 const gzipHeaderFlags = {checksum: 2, extra: 4, name: 8, comment: 16};
 
 /** Checks for the gzip magic number and the deflate method byte, as Helm does. */
-export const hasGzipMagic = (bytes: Uint8Array, position = 0): boolean => bytes[position] === 0x1F && bytes[position + 1] === 0x8B && bytes[position + 2] === 0x08;
+export const hasGzipMagic = (bytes: Uint8Array, position = 0): boolean =>
+	bytes[position] === 0x1f && bytes[position + 1] === 0x8b && bytes[position + 2] === 0x08;
 
-const rejectGzipHeader = (reason: GzipHeaderError['reason'], offset: number, detail: string): GzipHeaderResult => ({ok: false, fault: {reason, offset, detail}});
+const rejectGzipHeader = (reason: GzipHeaderError['reason'], offset: number, detail: string): GzipHeaderResult => ({
+	ok: false,
+	fault: {reason, offset, detail},
+});
 
 const skipGzipHeaderString = (bytes: Uint8Array, start: number, fieldName: string): GzipHeaderResult => {
 	const window = bytes.subarray(start, start + maxGzipHeaderStringBytes);
@@ -30,7 +36,13 @@ const skipGzipHeaderString = (bytes: Uint8Array, start: number, fieldName: strin
 		return {ok: true, end: start + length + 1};
 	}
 
-	return window.length < maxGzipHeaderStringBytes ? rejectGzipHeader('end', bytes.length, `it ends inside the ${fieldName}`) : rejectGzipHeader('header', start, `the ${fieldName} is not terminated within ${maxGzipHeaderStringBytes} bytes`);
+	return window.length < maxGzipHeaderStringBytes
+		? rejectGzipHeader('end', bytes.length, `it ends inside the ${fieldName}`)
+		: rejectGzipHeader(
+				'header',
+				start,
+				`the ${fieldName} is not terminated within ${maxGzipHeaderStringBytes} bytes`,
+			);
 };
 
 /**
@@ -56,7 +68,10 @@ const readGzipHeader = (bytes: Uint8Array, start: number): GzipHeaderResult => {
 		}
 	}
 
-	for (const [mask, fieldName] of [[gzipHeaderFlags.name, 'file name'], [gzipHeaderFlags.comment, 'comment']] as const) {
+	for (const [mask, fieldName] of [
+		[gzipHeaderFlags.name, 'file name'],
+		[gzipHeaderFlags.comment, 'comment'],
+	] as const) {
 		if ((flag & mask) === 0) {
 			continue;
 		}
@@ -75,7 +90,7 @@ const readGzipHeader = (bytes: Uint8Array, start: number): GzipHeaderResult => {
 		}
 
 		const storedChecksum = bytes[position]! | (bytes[position + 1]! << 8);
-		if (storedChecksum !== (crc32(bytes.subarray(start, position)) & 0xFF_FF)) {
+		if (storedChecksum !== (crc32(bytes.subarray(start, position)) & 0xff_ff)) {
 			return rejectGzipHeader('header', position, 'the header checksum does not match');
 		}
 
@@ -86,7 +101,16 @@ const readGzipHeader = (bytes: Uint8Array, start: number): GzipHeaderResult => {
 };
 
 type GunzipError = {
-	readonly code: Extract<DecodeErrorCode, 'bad-gzip-header' | 'bad-deflate' | 'truncated-gzip' | 'bad-checksum' | 'bad-length' | 'trailing-bytes' | 'too-big'>;
+	readonly code: Extract<
+		DecodeErrorCode,
+		| 'bad-gzip-header'
+		| 'bad-deflate'
+		| 'truncated-gzip'
+		| 'bad-checksum'
+		| 'bad-length'
+		| 'trailing-bytes'
+		| 'too-big'
+	>;
 	/** Null inside deflate data, where zlib reports no position. */
 	readonly offset: number | null;
 	readonly detail: string | null;
@@ -102,9 +126,16 @@ const outputTooLargeError: GunzipError = {code: 'too-big', offset: null, detail:
 const inflateGzipMember = (input: Buffer, start: number, maxBytes: number): GzipMember | GunzipError => {
 	try {
 		// Small chunks after the first member keep a stream of many tiny members from allocating 16 KiB each.
-		const options = {info: true, chunkSize: start < 1024 ? 16_384 : 256, maxOutputLength: Math.min(maxBytes + 1, constants.MAX_LENGTH)};
+		const options = {
+			info: true,
+			chunkSize: start < 1024 ? 16_384 : 256,
+			maxOutputLength: Math.min(maxBytes + 1, constants.MAX_LENGTH),
+		};
 		// Node's type definitions do not model the result of `info: true`.
-		const {buffer, engine} = inflateRawSync(input.subarray(start), options) as unknown as {buffer: Buffer; engine: InflateRaw};
+		const {buffer, engine} = inflateRawSync(input.subarray(start), options) as unknown as {
+			buffer: Buffer;
+			engine: InflateRaw;
+		};
 		return buffer.length > maxBytes ? outputTooLargeError : {bytes: buffer, end: start + engine.bytesWritten};
 	} catch (error) {
 		const {code, message} = error as NodeJS.ErrnoException;
@@ -139,7 +170,9 @@ const readGzipMember = (input: Buffer, start: number, maxBytes: number): GzipMem
 		return {code: 'bad-checksum', offset: end, detail: null};
 	}
 
-	return input.readUInt32LE(end + 4) === bytes.length ? {bytes, end: end + gzipTrailerBytes} : {code: 'bad-length', offset: end + 4, detail: null};
+	return input.readUInt32LE(end + 4) === bytes.length
+		? {bytes, end: end + gzipTrailerBytes}
+		: {code: 'bad-length', offset: end + 4, detail: null};
 };
 
 /** Decompresses and joins all members, and stops as soon as the output exceeds `maxBytes`. */

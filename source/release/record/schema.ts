@@ -10,14 +10,27 @@
  * Helm 4 decodes a `throughMap` struct into an untyped map first, so even numbers under unknown keys must fit a float.
  */
 export type GoType =
-	| {readonly kind: 'any' | 'string' | 'integer' | 'byte' | 'boolean' | 'bytes' | 'time' | 'time-or-empty' | 'nothing'}
+	| {
+			readonly kind:
+				| 'any'
+				| 'string'
+				| 'integer'
+				| 'byte'
+				| 'boolean'
+				| 'bytes'
+				| 'time'
+				| 'time-or-empty'
+				| 'nothing';
+	  }
 	| {readonly kind: 'list' | 'map'; readonly of: GoType}
 	| {readonly kind: 'struct'; readonly fields: ReadonlyMap<string, GoStructField>; readonly throughMap: boolean};
 
 /** `name` is the JSON key that Helm writes. `since` is the first Helm major version that defines the field. */
 type GoStructField = {readonly name: string; readonly shape: GoType; readonly since: 3 | 4};
 
-const defineGoScalar = (kind: 'any' | 'string' | 'integer' | 'boolean' | 'bytes' | 'time' | 'time-or-empty' | 'nothing'): GoType => ({kind});
+const defineGoScalar = (
+	kind: 'any' | 'string' | 'integer' | 'boolean' | 'bytes' | 'time' | 'time-or-empty' | 'nothing',
+): GoType => ({kind});
 const goAny = defineGoScalar('any');
 const goString = defineGoScalar('string');
 const goInt = defineGoScalar('integer');
@@ -29,11 +42,22 @@ const defineGoSlice = (elementType: GoType): GoType => ({kind: 'list', of: eleme
 const defineGoMap = (elementType: GoType): GoType => ({kind: 'map', of: elementType});
 
 /** Go matches keys with Unicode case folding, which also maps the long s to `s` and the Kelvin sign to `k`. */
-export const foldKeyCase = (key: string): string => key.replaceAll('\u{17F}', 's').replaceAll('\u{212A}', 'k').replaceAll(/[A-Z]+/gv, letters => letters.toLowerCase());
+export const foldKeyCase = (key: string): string =>
+	key
+		.replaceAll('\u{17F}', 's')
+		.replaceAll('\u{212A}', 'k')
+		.replaceAll(/[A-Z]+/gv, letters => letters.toLowerCase());
 
-const defineGoStruct = (shared: Readonly<Record<string, GoType>>, onlyHelm4: Readonly<Record<string, GoType>> = {}, throughMap = false): GoType => {
+const defineGoStruct = (
+	shared: Readonly<Record<string, GoType>>,
+	onlyHelm4: Readonly<Record<string, GoType>> = {},
+	throughMap = false,
+): GoType => {
 	const fields = new Map<string, GoStructField>();
-	for (const [since, fieldTypes] of [[3, shared], [4, onlyHelm4]] as const) {
+	for (const [since, fieldTypes] of [
+		[3, shared],
+		[4, onlyHelm4],
+	] as const) {
 		for (const [name, shape] of Object.entries(fieldTypes)) {
 			fields.set(foldKeyCase(name), {name, shape, since});
 		}
@@ -45,7 +69,14 @@ const defineGoStruct = (shared: Readonly<Record<string, GoType>>, onlyHelm4: Rea
 const chartFileStruct = defineGoStruct({name: goString, data: goBytes}, {modtime: goTime});
 
 const chartDependencyStruct = defineGoStruct({
-	name: goString, version: goString, repository: goString, condition: goString, tags: defineGoSlice(goString), enabled: goBool, 'import-values': defineGoSlice(goAny), alias: goString,
+	name: goString,
+	version: goString,
+	repository: goString,
+	condition: goString,
+	tags: defineGoSlice(goString),
+	enabled: goBool,
+	'import-values': defineGoSlice(goAny),
+	alias: goString,
 });
 
 const chartMetadataStruct = defineGoStruct({
@@ -68,29 +99,40 @@ const chartMetadataStruct = defineGoStruct({
 	type: goString,
 });
 
-const chartStruct = defineGoStruct({
-	metadata: chartMetadataStruct,
-	lock: defineGoStruct({generated: goTime, digest: goString, dependencies: defineGoSlice(chartDependencyStruct)}),
-	templates: defineGoSlice(chartFileStruct),
-	values: defineGoMap(goAny),
-	schema: goBytes,
-	files: defineGoSlice(chartFileStruct),
-}, {schemamodtime: goTime, modtime: goTime});
+const chartStruct = defineGoStruct(
+	{
+		metadata: chartMetadataStruct,
+		lock: defineGoStruct({generated: goTime, digest: goString, dependencies: defineGoSlice(chartDependencyStruct)}),
+		templates: defineGoSlice(chartFileStruct),
+		values: defineGoMap(goAny),
+		schema: goBytes,
+		files: defineGoSlice(chartFileStruct),
+	},
+	{schemamodtime: goTime, modtime: goTime},
+);
 
 /** The elements are a Go interface type, which only null can be decoded into. */
 const goInterfaceSlice = defineGoSlice(defineGoScalar('nothing'));
 
-const releaseInfoStruct = defineGoStruct({
-	first_deployed: goTimeOrEmpty,
-	last_deployed: goTimeOrEmpty,
-	deleted: goTimeOrEmpty,
-	description: goString,
-	status: goString,
-	notes: goString,
-	resources: defineGoMap(goInterfaceSlice),
-}, {rollback_revision: goInt}, true);
+const releaseInfoStruct = defineGoStruct(
+	{
+		first_deployed: goTimeOrEmpty,
+		last_deployed: goTimeOrEmpty,
+		deleted: goTimeOrEmpty,
+		description: goString,
+		status: goString,
+		notes: goString,
+		resources: defineGoMap(goInterfaceSlice),
+	},
+	{rollback_revision: goInt},
+	true,
+);
 
-const hookExecutionStruct = defineGoStruct({started_at: goTimeOrEmpty, completed_at: goTimeOrEmpty, phase: goString}, {}, true);
+const hookExecutionStruct = defineGoStruct(
+	{started_at: goTimeOrEmpty, completed_at: goTimeOrEmpty, phase: goString},
+	{},
+	true,
+);
 
 const hookStruct = defineGoStruct({
 	name: goString,
@@ -104,6 +146,16 @@ const hookStruct = defineGoStruct({
 	output_log_policies: defineGoSlice(goString),
 });
 
-export const releaseStruct = defineGoStruct({
-	name: goString, info: releaseInfoStruct, chart: chartStruct, config: defineGoMap(goAny), manifest: goString, hooks: defineGoSlice(hookStruct), version: goInt, namespace: goString,
-}, {apply_method: goString});
+export const releaseStruct = defineGoStruct(
+	{
+		name: goString,
+		info: releaseInfoStruct,
+		chart: chartStruct,
+		config: defineGoMap(goAny),
+		manifest: goString,
+		hooks: defineGoSlice(hookStruct),
+		version: goInt,
+		namespace: goString,
+	},
+	{apply_method: goString},
+);

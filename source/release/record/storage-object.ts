@@ -12,8 +12,11 @@ const payloadKey = 'release';
  * ConfigMap's `binaryData`.
  */
 export const getRecordPayload = (value: ApiObject, kind: 'Secret' | 'ConfigMap'): string | null => {
-	const stringDataPayload = kind === 'Secret' ? getStringField(getObjectField(value, 'stringData'), payloadKey) : null;
-	return stringDataPayload === null ? getStringField(getObjectField(value, 'data'), payloadKey) : Buffer.from(stringDataPayload).toString('base64');
+	const stringDataPayload =
+		kind === 'Secret' ? getStringField(getObjectField(value, 'stringData'), payloadKey) : null;
+	return stringDataPayload === null
+		? getStringField(getObjectField(value, 'data'), payloadKey)
+		: Buffer.from(stringDataPayload).toString('base64');
 };
 
 type RecordName = {readonly release: string; readonly revision: number};
@@ -41,7 +44,10 @@ const tillerLabels = ['NAME', 'VERSION', 'STATUS', 'MODIFIED_AT', 'CREATED_AT'];
 /** Detects a Helm 2 record by `OWNER=TILLER`, or by a Tiller-style name and at least two other Tiller labels. */
 export const isHelm2Record = ({labels, name}: Pick<StoredObject, 'labels' | 'name'>): boolean => {
 	const hasTillerName = parseTillerName(name) !== null && labels['owner'] === undefined;
-	return labels['OWNER'] === 'TILLER' || (hasTillerName && tillerLabels.filter(label => labels[label] !== undefined).length >= 2);
+	return (
+		labels['OWNER'] === 'TILLER' ||
+		(hasTillerName && tillerLabels.filter(label => labels[label] !== undefined).length >= 2)
+	);
 };
 
 /** Reads a Helm 2 record's labels, falling back to its object name. The protobuf body is not decoded. */
@@ -50,7 +56,7 @@ export const readHelm2Metadata = ({labels, name}: StoredObject): Helm2Metadata =
 	const version = labels['VERSION'] ?? '';
 	return {
 		name: labels['NAME'] ?? parsed?.release ?? null,
-		version: /^\d{1,15}$/v.test(version) ? Number(version) : parsed?.revision ?? null,
+		version: /^\d{1,15}$/v.test(version) ? Number(version) : (parsed?.revision ?? null),
 		status: labels['STATUS'] ?? null,
 	};
 };
@@ -68,12 +74,21 @@ const hasRecordMetadata = (value: ApiObject): boolean => {
 	const metadata = getObjectField(value, 'metadata');
 	const name = getStringField(metadata, 'name') ?? '';
 	const labels = getStringMapField(metadata, 'labels');
-	return labels['owner'] === 'helm' || name.startsWith('sh.helm.') || (getStringField(value, 'type') ?? '').startsWith('helm.sh/') || isHelm2Record({labels, name});
+	return (
+		labels['owner'] === 'helm' ||
+		name.startsWith('sh.helm.') ||
+		(getStringField(value, 'type') ?? '').startsWith('helm.sh/') ||
+		isHelm2Record({labels, name})
+	);
 };
 
-const isGzipPayload = (payload: string | null): boolean => payload !== null && (base64GzipPattern.test(payload) || doubleBase64GzipPattern.test(payload));
+const isGzipPayload = (payload: string | null): boolean =>
+	payload !== null && (base64GzipPattern.test(payload) || doubleBase64GzipPattern.test(payload));
 
-const inferRecordKind = (value: ApiObject): RecordKind => getStringField(value, 'type') === null && base64GzipPattern.test(getRecordPayload(value, 'ConfigMap') ?? '') ? 'ConfigMap' : 'Secret';
+const inferRecordKind = (value: ApiObject): RecordKind =>
+	getStringField(value, 'type') === null && base64GzipPattern.test(getRecordPayload(value, 'ConfigMap') ?? '')
+		? 'ConfigMap'
+		: 'Secret';
 
 /**
  * Returns the storage kind of a release record, or null if the object is not a record.
@@ -95,4 +110,5 @@ export const detectRecordKind = (value: ApiObject, kindHint: string | null): Rec
 };
 
 /** Returns the core API resource that stores release records, for use in RBAC checks. */
-export const getStorageResource = (driver: StorageDriver): 'configmaps' | 'secrets' => driver === 'configmap' ? 'configmaps' : 'secrets';
+export const getStorageResource = (driver: StorageDriver): 'configmaps' | 'secrets' =>
+	driver === 'configmap' ? 'configmaps' : 'secrets';

@@ -40,11 +40,7 @@ export type DecodeError = {
 };
 
 /** The result of decoding one layer. `bytes` is the decoded size, or null if decoding failed. */
-export type LayerReport = {
-	readonly layer: EncodingLayer;
-	readonly ok: boolean;
-	readonly bytes: number | null;
-};
+export type LayerReport = {readonly layer: EncodingLayer; readonly ok: boolean; readonly bytes: number | null};
 
 /** All sizes are in bytes. */
 export type RecordSizes = {
@@ -73,7 +69,11 @@ export type Helm2Metadata = {
 
 /** Everything that could be decoded from a record. `fault` is the decode error, if any. */
 export type DecodedRecord = {
-	readonly object: {readonly kind: 'Secret' | 'ConfigMap' | null; readonly namespace: string | null; readonly name: string | null};
+	readonly object: {
+		readonly kind: 'Secret' | 'ConfigMap' | null;
+		readonly namespace: string | null;
+		readonly name: string | null;
+	};
 	readonly driver: StorageDriver | null;
 	/**
 	 * Whether Helm can decode the record. Can be true despite an error, such as missing `info` (`helm list` panics).

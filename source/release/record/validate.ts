@@ -1,13 +1,26 @@
 import {Buffer} from 'node:buffer';
-import {createJsonCursor, forEachJsonElement, forEachJsonMember, jsonBytes, parseJsonString, reportJsonSyntaxError, skipJsonValue, skipJsonWhitespace, type ByteSpan, type JsonCursor, type JsonSyntaxError} from '../../shared/go-json/reader.ts';
+import {
+	createJsonCursor,
+	forEachJsonElement,
+	forEachJsonMember,
+	jsonBytes,
+	parseJsonString,
+	reportJsonSyntaxError,
+	skipJsonValue,
+	skipJsonWhitespace,
+	type ByteSpan,
+	type JsonCursor,
+	type JsonSyntaxError,
+} from '../../shared/go-json/reader.ts';
 import {base64Digits, decodeBase64} from './base64.ts';
 import {foldKeyCase, releaseStruct, type GoType} from './schema.ts';
 
-const goTimePattern = /^(?<year>\d{4})-(?<month>\d{2})-(?<day>\d{2})T(?<hour>\d{1,2}):(?<minute>\d{2}):(?<second>\d{2})(?:[,.]\d+)?(?:Z|[+\-](?<zoneHour>\d{2}):(?<zoneMinute>\d{2}))$/v;
+const goTimePattern =
+	/^(?<year>\d{4})-(?<month>\d{2})-(?<day>\d{2})T(?<hour>\d{1,2}):(?<minute>\d{2}):(?<second>\d{2})(?:[,.]\d+)?(?:Z|[+\-](?<zoneHour>\d{2}):(?<zoneMinute>\d{2}))$/v;
 
 const getDaysInMonth = (year: number, month: number): number => {
 	const isLeap = (year % 4 === 0 && year % 100 !== 0) || year % 400 === 0;
-	return month === 2 ? (isLeap ? 29 : 28) : ([4, 6, 9, 11].includes(month) ? 30 : 31);
+	return month === 2 ? (isLeap ? 29 : 28) : [4, 6, 9, 11].includes(month) ? 30 : 31;
 };
 
 /**
@@ -23,18 +36,32 @@ const isGoTime = (text: string): boolean => {
 	const getPart = (name: string): number => Number(groups[name] ?? 0);
 	const month = getPart('month');
 	const day = getPart('day');
-	return month >= 1 && month <= 12 && day >= 1 && day <= getDaysInMonth(getPart('year'), month)
-		&& getPart('hour') < 24 && getPart('minute') < 60 && getPart('second') < 60
-		&& getPart('zoneHour') <= 24 && getPart('zoneMinute') <= 60;
+	return (
+		month >= 1 &&
+		month <= 12 &&
+		day >= 1 &&
+		day <= getDaysInMonth(getPart('year'), month) &&
+		getPart('hour') < 24 &&
+		getPart('minute') < 60 &&
+		getPart('second') < 60 &&
+		getPart('zoneHour') <= 24 &&
+		getPart('zoneMinute') <= 60
+	);
 };
 
 type JsonKind = 'object' | 'array' | 'string' | 'number' | 'boolean' | 'null';
 
 const jsonKindsByFirstByte: ReadonlyMap<number, JsonKind> = new Map([
-	[jsonBytes.openObject, 'object'], [jsonBytes.openArray, 'array'], [jsonBytes.quote, 'string'], [0x74, 'boolean'], [0x66, 'boolean'], [0x6E, 'null'],
+	[jsonBytes.openObject, 'object'],
+	[jsonBytes.openArray, 'array'],
+	[jsonBytes.quote, 'string'],
+	[0x74, 'boolean'],
+	[0x66, 'boolean'],
+	[0x6e, 'null'],
 ]);
 
-const peekJsonKind = ({bytes, position}: JsonCursor): JsonKind => jsonKindsByFirstByte.get(bytes[position]!) ?? 'number';
+const peekJsonKind = ({bytes, position}: JsonCursor): JsonKind =>
+	jsonKindsByFirstByte.get(bytes[position]!) ?? 'number';
 
 /** The Go types that each kind of JSON value can decode into. Go also accepts an array of numbers for `[]byte`. */
 const goTypesByJsonKind: Readonly<Record<Exclude<JsonKind, 'null'>, ReadonlyArray<GoType['kind']>>> = {
@@ -45,7 +72,8 @@ const goTypesByJsonKind: Readonly<Record<Exclude<JsonKind, 'null'>, ReadonlyArra
 	boolean: ['boolean'],
 };
 
-const readRawToken = ({bytes, position}: JsonCursor, start: number): string => Buffer.from(bytes.buffer, bytes.byteOffset + start, position - start).toString('latin1');
+const readRawToken = ({bytes, position}: JsonCursor, start: number): string =>
+	Buffer.from(bytes.buffer, bytes.byteOffset + start, position - start).toString('latin1');
 
 /**
  * Fast path for chart templates: skips a string of complete base64 groups in one pass instead of three. Returns false
@@ -103,7 +131,13 @@ const isValidNumberField = (goType: GoType, cursor: JsonCursor, start: number): 
 };
 
 /** A field that Helm cannot decode. `since` is 4 if only Helm 4 knows the field, so Helm 3 still reads the record. */
-export type FieldTypeError = {readonly path: string; readonly expected: string; readonly found: string; readonly offset: number; readonly since: 3 | 4};
+export type FieldTypeError = {
+	readonly path: string;
+	readonly expected: string;
+	readonly found: string;
+	readonly offset: number;
+	readonly since: 3 | 4;
+};
 
 /**
  * `spans` locates the fields of the release, `info`, `chart` and `chart.metadata`, keyed by Helm's spelling of the
@@ -153,27 +187,38 @@ const goTypeDescriptions: Readonly<Record<GoType['kind'], string>> = {
 const trackedStructs = new Set(['', 'info', 'chart', 'chart.metadata']);
 const goByte: GoType = {kind: 'byte'};
 
-const reportFieldTypeError = ({faults}: ReleaseScanState, {path, since}: GoFieldContext, mismatch: {readonly shape: GoType; readonly found: string; readonly offset: number}): void => {
+const reportFieldTypeError = (
+	{faults}: ReleaseScanState,
+	{path, since}: GoFieldContext,
+	mismatch: {readonly shape: GoType; readonly found: string; readonly offset: number},
+): void => {
 	faults[since] ??= {
-		path, expected: goTypeDescriptions[mismatch.shape.kind], found: mismatch.found, offset: mismatch.offset, since,
+		path,
+		expected: goTypeDescriptions[mismatch.shape.kind],
+		found: mismatch.found,
+		offset: mismatch.offset,
+		since,
 	};
 };
 
-const joinPath = (path: string, key: string): string => path === '' ? key : `${path}.${key}`;
+const joinPath = (path: string, key: string): string => (path === '' ? key : `${path}.${key}`);
 
 /** A JSON null resets these Go types. A string, number or boolean keeps the value of an earlier duplicate key. */
 const nullableGoTypes = new Set<GoType['kind']>(['any', 'bytes', 'list', 'map', 'struct']);
 
 /** The last duplicate key wins, except for maps, which Go merges. */
 const recordFieldSpan = (state: ReleaseScanState, path: string, goType: GoType, span: ByteSpan): void => {
-	const isNull = state.cursor.bytes[span.start] === 0x6E;
+	const isNull = state.cursor.bytes[span.start] === 0x6e;
 	if (isNull && !nullableGoTypes.has(goType.kind)) {
 		return;
 	}
 
 	const previousSpan = state.spans.get(path);
 	if (goType.kind === 'map') {
-		state.earlier.set(path, isNull || previousSpan === undefined ? [] : [...state.earlier.get(path) ?? [], previousSpan]);
+		state.earlier.set(
+			path,
+			isNull || previousSpan === undefined ? [] : [...(state.earlier.get(path) ?? []), previousSpan],
+		);
 	}
 
 	state.spans.set(path, span);
@@ -210,32 +255,58 @@ function scanScalarField(state: ReleaseScanState, goType: GoType, context: GoFie
 		return false;
 	}
 
-	if (goType.kind === 'integer' || goType.kind === 'byte' ? !isValidNumberField(goType, cursor, start) : !isValidStringField(goType, cursor, start)) {
-		reportFieldTypeError(state, context, {shape: goType, found: cursor.bytes[start] === jsonBytes.quote ? 'a string in another format' : 'a number out of range or in another format', offset: start});
+	if (
+		goType.kind === 'integer' || goType.kind === 'byte'
+			? !isValidNumberField(goType, cursor, start)
+			: !isValidStringField(goType, cursor, start)
+	) {
+		reportFieldTypeError(state, context, {
+			shape: goType,
+			found:
+				cursor.bytes[start] === jsonBytes.quote
+					? 'a string in another format'
+					: 'a number out of range or in another format',
+			offset: start,
+		});
 	}
 
 	return true;
 }
 
-const scanStructField = (state: ReleaseScanState, goType: GoType & {readonly kind: 'struct'}, context: GoFieldContext): boolean => forEachJsonMember(state.cursor, (key) => {
-	const field = goType.fields.get(key) ?? goType.fields.get(foldKeyCase(key));
-	if (field === undefined) {
-		if (context.path === '') {
-			state.unknownKeys.push(key);
+const scanStructField = (
+	state: ReleaseScanState,
+	goType: GoType & {readonly kind: 'struct'},
+	context: GoFieldContext,
+): boolean =>
+	forEachJsonMember(state.cursor, key => {
+		const field = goType.fields.get(key) ?? goType.fields.get(foldKeyCase(key));
+		if (field === undefined) {
+			if (context.path === '') {
+				state.unknownKeys.push(key);
+			}
+
+			return goType.throughMap
+				? scanUntypedField(
+						state,
+						{kind: 'any'},
+						{path: joinPath(context.path, key), isTracked: false, since: 4},
+					)
+				: skipJsonValue(state.cursor);
 		}
 
-		return goType.throughMap ? scanUntypedField(state, {kind: 'any'}, {path: joinPath(context.path, key), isTracked: false, since: 4}) : skipJsonValue(state.cursor);
-	}
+		const path = joinPath(context.path, field.name);
+		const start = state.cursor.position;
+		const isValid = scanField(state, field.shape, {
+			path,
+			isTracked: context.isTracked && trackedStructs.has(path),
+			since: context.since === 4 ? 4 : field.since,
+		});
+		if (isValid && context.isTracked) {
+			recordFieldSpan(state, path, field.shape, {start, end: state.cursor.position});
+		}
 
-	const path = joinPath(context.path, field.name);
-	const start = state.cursor.position;
-	const isValid = scanField(state, field.shape, {path, isTracked: context.isTracked && trackedStructs.has(path), since: context.since === 4 ? 4 : field.since});
-	if (isValid && context.isTracked) {
-		recordFieldSpan(state, path, field.shape, {start, end: state.cursor.position});
-	}
-
-	return isValid;
-});
+		return isValid;
+	});
 
 function scanField(state: ReleaseScanState, goType: GoType, context: GoFieldContext): boolean {
 	const {cursor} = state;
@@ -260,11 +331,15 @@ function scanField(state: ReleaseScanState, goType: GoType, context: GoFieldCont
 
 	if (kind === 'array') {
 		const elementType = goType.kind === 'list' ? goType.of : goByte;
-		return forEachJsonElement(cursor, index => scanField(state, elementType, createChildContext(`${context.path}[${index}]`)));
+		return forEachJsonElement(cursor, index =>
+			scanField(state, elementType, createChildContext(`${context.path}[${index}]`)),
+		);
 	}
 
 	if (goType.kind === 'map') {
-		return forEachJsonMember(cursor, key => scanField(state, goType.of, createChildContext(joinPath(context.path, key))));
+		return forEachJsonMember(cursor, key =>
+			scanField(state, goType.of, createChildContext(joinPath(context.path, key))),
+		);
 	}
 
 	return goType.kind === 'struct' ? scanStructField(state, goType, context) : scanScalarField(state, goType, context);
@@ -276,10 +351,19 @@ function scanField(state: ReleaseScanState, goType: GoType, context: GoFieldCont
  */
 export function scanReleaseJson(bytes: Uint8Array): ReleaseJsonScan {
 	const cursor = createJsonCursor(bytes);
-	const state: ReleaseScanState = {cursor, spans: new Map(), earlier: new Map(), unknownKeys: [], faults: {3: null, 4: null}};
+	const state: ReleaseScanState = {
+		cursor,
+		spans: new Map(),
+		earlier: new Map(),
+		unknownKeys: [],
+		faults: {3: null, 4: null},
+	};
 	skipJsonWhitespace(cursor);
 	const top = peekJsonKind(cursor);
-	const isValid = top === 'object' ? scanField(state, releaseStruct, {path: '', isTracked: true, since: 3}) : skipJsonValue(cursor);
+	const isValid =
+		top === 'object'
+			? scanField(state, releaseStruct, {path: '', isTracked: true, since: 3})
+			: skipJsonValue(cursor);
 	if (isValid) {
 		skipJsonWhitespace(cursor);
 		if (cursor.position < bytes.length) {
@@ -287,5 +371,13 @@ export function scanReleaseJson(bytes: Uint8Array): ReleaseJsonScan {
 		}
 	}
 
-	return {syntax: cursor.fault, field: state.faults[3] ?? state.faults[4], top, spans: state.spans, earlier: state.earlier, depth: cursor.deepest, unknownKeys: state.unknownKeys};
+	return {
+		syntax: cursor.fault,
+		field: state.faults[3] ?? state.faults[4],
+		top,
+		spans: state.spans,
+		earlier: state.earlier,
+		depth: cursor.deepest,
+		unknownKeys: state.unknownKeys,
+	};
 }

@@ -1,8 +1,20 @@
 import {getJson} from '../../kubernetes/get.ts';
 import type {Connection} from '../../kubernetes/http/connection.ts';
 import {listPages} from '../../kubernetes/list.ts';
-import {compareResourceVersions, parseStoredObject, type StoredObject, type StoredRecord} from '../../kubernetes/object-metadata.ts';
-import {buildCollectionPath, buildObjectPath, describeApiRequest, isLabelValue, isPathSegment, type ResourceCollection} from '../../kubernetes/resource-path.ts';
+import {
+	compareResourceVersions,
+	parseStoredObject,
+	type StoredObject,
+	type StoredRecord,
+} from '../../kubernetes/object-metadata.ts';
+import {
+	buildCollectionPath,
+	buildObjectPath,
+	describeApiRequest,
+	isLabelValue,
+	isPathSegment,
+	type ResourceCollection,
+} from '../../kubernetes/resource-path.ts';
 import {mergeGenerators} from '../../shared/concurrency.ts';
 import {isApiObject} from '../../shared/json.ts';
 import type {AsyncTask} from '../../shared/progress.ts';
@@ -38,9 +50,7 @@ type RecordStorageKind = 'Secret' | 'ConfigMap';
 
 /** The Secret or ConfigMap collection that stores release records. A null namespace means all namespaces. */
 export const getRecordResource = (kind: RecordStorageKind, namespace: string | null): ResourceCollection => ({
-	served: {
-		apiVersion: 'v1', kind, plural: kind === 'Secret' ? 'secrets' : 'configmaps', namespaced: true,
-	},
+	served: {apiVersion: 'v1', kind, plural: kind === 'Secret' ? 'secrets' : 'configmaps', namespaced: true},
 	namespace,
 });
 
@@ -86,23 +96,26 @@ const metadataListAcceptHeader = 'application/json;as=PartialObjectMetadataList;
  *
  * Errors: connection errors, `forbidden` with the missing permission, `server-error`.
  */
-async function * listMetadata(connection: Connection, {kind, namespace, labelSelector, onHeaders}: MetadataListRequest, signal: AbortSignal): AsyncGenerator<number, Result<MetadataList>, void> {
+async function* listMetadata(
+	connection: Connection,
+	{kind, namespace, labelSelector, onHeaders}: MetadataListRequest,
+	signal: AbortSignal,
+): AsyncGenerator<number, Result<MetadataList>, void> {
 	const resource = getRecordResource(kind, namespace);
-	const pages = listPages(connection, {
-		path: buildCollectionPath(resource),
-		query: {labelSelector},
-		accept: metadataListAcceptHeader,
-		asked: {...describeApiRequest(resource, 'list', null), title: `${kind}s`},
-		pageSize: metadataPageSize,
-		ahead: true,
-		onHeaders,
-	}, signal);
-	let list: MetadataList = {
-		objects: [],
-		others: 0,
-		resourceVersion: null,
-		serverTime: null,
-	};
+	const pages = listPages(
+		connection,
+		{
+			path: buildCollectionPath(resource),
+			query: {labelSelector},
+			accept: metadataListAcceptHeader,
+			asked: {...describeApiRequest(resource, 'list', null), title: `${kind}s`},
+			pageSize: metadataPageSize,
+			ahead: true,
+			onHeaders,
+		},
+		signal,
+	);
+	let list: MetadataList = {objects: [], others: 0, resourceVersion: null, serverTime: null};
 	for (;;) {
 		const step = await pages.next();
 		if (step.done === true) {
@@ -129,12 +142,7 @@ type ReleaseStorageClient = {readonly connection: Connection; readonly kind: 'Se
 /** The label selector that Helm uses (`pkg/storage/driver/secrets.go`). */
 const helmOwnerSelector = 'owner=helm';
 
-const emptyMetadataList: MetadataList = {
-	objects: [],
-	others: 0,
-	resourceVersion: null,
-	serverTime: null,
-};
+const emptyMetadataList: MetadataList = {objects: [], others: 0, resourceVersion: null, serverTime: null};
 
 const findLatestTime = (times: ReadonlyArray<number | null>): number | null => {
 	const known = times.filter(time => time !== null);
@@ -157,7 +165,9 @@ const mergeRecordListings = (first: MetadataList, second: MetadataList): Release
 	others: first.others + second.others,
 });
 
-const createListProgress = (done: number): {readonly kind: 'progress'; readonly what: string; readonly done: number; readonly total: null} => ({
+const createListProgress = (
+	done: number,
+): {readonly kind: 'progress'; readonly what: string; readonly done: number; readonly total: null} => ({
 	kind: 'progress',
 	what: 'records',
 	done,
@@ -168,17 +178,21 @@ const createListProgress = (done: number): {readonly kind: 'progress'; readonly 
  * Lists one release's records with the same labels that Helm queries, yielding progress. A name that is not a valid
  * label value has no records.
  */
-async function * listRecordsForRelease({connection, kind}: ReleaseStorageClient, namespace: string | null, name: string, signal: AbortSignal): AsyncTask<ReleaseRecordListing> {
+async function* listRecordsForRelease(
+	{connection, kind}: ReleaseStorageClient,
+	namespace: string | null,
+	name: string,
+	signal: AbortSignal,
+): AsyncTask<ReleaseRecordListing> {
 	if (!isLabelValue(name)) {
 		return ok(toRecordListing(emptyMetadataList));
 	}
 
-	const list = listMetadata(connection, {
-		kind,
-		namespace,
-		labelSelector: `${helmOwnerSelector},name=${name}`,
-		onHeaders: null,
-	}, signal);
+	const list = listMetadata(
+		connection,
+		{kind, namespace, labelSelector: `${helmOwnerSelector},name=${name}`, onHeaders: null},
+		signal,
+	);
 	for (;;) {
 		const step = await list.next();
 		if (step.done === true) {
@@ -190,9 +204,12 @@ async function * listRecordsForRelease({connection, kind}: ReleaseStorageClient,
 }
 
 /** Starts the list after `gate` resolves. */
-async function * listAfter(gate: Promise<void>, list: () => AsyncGenerator<number, Result<MetadataList>, void>): AsyncGenerator<number, Result<MetadataList>, void> {
+async function* listAfter(
+	gate: Promise<void>,
+	list: () => AsyncGenerator<number, Result<MetadataList>, void>,
+): AsyncGenerator<number, Result<MetadataList>, void> {
 	await gate;
-	return yield * list();
+	return yield* list();
 }
 
 /**
@@ -202,16 +219,19 @@ async function * listAfter(gate: Promise<void>, list: () => AsyncGenerator<numbe
  * The second request starts once the first response begins, and is repeated if it returns an older resourceVersion.
  * Otherwise a record superseded between the two snapshots would be in neither list.
  */
-async function * listAllRecords({connection, kind}: ReleaseStorageClient, namespace: string | null, signal: AbortSignal): AsyncTask<ReleaseRecordListing> {
+async function* listAllRecords(
+	{connection, kind}: ReleaseStorageClient,
+	namespace: string | null,
+	signal: AbortSignal,
+): AsyncTask<ReleaseRecordListing> {
 	const controller = new AbortController();
 	const combinedSignal = AbortSignal.any([signal, controller.signal]);
 	const firstResponse = Promise.withResolvers<void>();
-	const request = (labelSelector: string, onHeaders: MetadataListRequest['onHeaders']): AsyncGenerator<number, Result<MetadataList>, void> => listMetadata(connection, {
-		kind,
-		namespace,
-		labelSelector,
-		onHeaders,
-	}, combinedSignal);
+	const request = (
+		labelSelector: string,
+		onHeaders: MetadataListRequest['onHeaders'],
+	): AsyncGenerator<number, Result<MetadataList>, void> =>
+		listMetadata(connection, {kind, namespace, labelSelector, onHeaders}, combinedSignal);
 	const supersededSelector = `${helmOwnerSelector},status=superseded`;
 	const listSteps = mergeGenerators([
 		request(`${helmOwnerSelector},status!=superseded`, firstResponse.resolve),
@@ -269,28 +289,43 @@ async function * listAllRecords({connection, kind}: ReleaseStorageClient, namesp
 }
 
 /** `namespace` is the fallback for users who cannot list across all namespaces. */
-type KubernetesReleaseStoreOptions = {
-	readonly driver: 'secret' | 'configmap';
-	readonly namespace: string;
-};
+type KubernetesReleaseStoreOptions = {readonly driver: 'secret' | 'configmap'; readonly namespace: string};
 
-const listRecordsInScope = (storage: ReleaseStorageClient, namespace: string | null, name: string | null, signal: AbortSignal): AsyncTask<ReleaseRecordListing> => name === null
-	? listAllRecords(storage, namespace, signal)
-	: listRecordsForRelease(storage, namespace, name, signal);
+const listRecordsInScope = (
+	storage: ReleaseStorageClient,
+	namespace: string | null,
+	name: string | null,
+	signal: AbortSignal,
+): AsyncTask<ReleaseRecordListing> =>
+	name === null
+		? listAllRecords(storage, namespace, signal)
+		: listRecordsForRelease(storage, namespace, name, signal);
 
 /**
  * Lists release records in all namespaces. If that is forbidden, lists the fallback namespace and includes the error in
  * the result.
  */
-async function * listRecordsClusterWide(storage: ReleaseStorageClient, fallbackNamespace: string, name: string | null, signal: AbortSignal): AsyncTask<ReleaseRecordListing> {
-	const clusterWide = yield * listRecordsInScope(storage, null, name, signal);
+async function* listRecordsClusterWide(
+	storage: ReleaseStorageClient,
+	fallbackNamespace: string,
+	name: string | null,
+	signal: AbortSignal,
+): AsyncTask<ReleaseRecordListing> {
+	const clusterWide = yield* listRecordsInScope(storage, null, name, signal);
 	if (clusterWide.ok || clusterWide.problem.code !== 'forbidden') {
 		return clusterWide;
 	}
 
-	const readError = {...clusterWide.problem, message: `${clusterWide.problem.message} Only namespace ${fallbackNamespace} was read.`};
+	const readError = {
+		...clusterWide.problem,
+		message: `${clusterWide.problem.message} Only namespace ${fallbackNamespace} was read.`,
+	};
 	const namespaced = listRecordsInScope(storage, fallbackNamespace, name, signal);
-	const markPartial = (listing: ReleaseRecordListing): ReleaseRecordListing => ({...listing, narrowedTo: fallbackNamespace, readErrors: [readError]});
+	const markPartial = (listing: ReleaseRecordListing): ReleaseRecordListing => ({
+		...listing,
+		narrowedTo: fallbackNamespace,
+		readErrors: [readError],
+	});
 	for (;;) {
 		const step = await namespaced.next();
 		if (step.done === true) {
@@ -299,7 +334,13 @@ async function * listRecordsClusterWide(storage: ReleaseStorageClient, fallbackN
 			}
 
 			const {code, message, hint} = step.value.problem;
-			return code === 'forbidden' ? fail(code, message, `${hint ?? ''} If you only have access to one namespace, pass -n NAMESPACE.`.trim()) : step.value;
+			return code === 'forbidden'
+				? fail(
+						code,
+						message,
+						`${hint ?? ''} If you only have access to one namespace, pass -n NAMESPACE.`.trim(),
+					)
+				: step.value;
 		}
 
 		yield step.value.kind === 'partial' ? {kind: 'partial', value: markPartial(step.value.value)} : step.value;
@@ -312,11 +353,17 @@ async function * listRecordsClusterWide(storage: ReleaseStorageClient, fallbackN
  * If a cluster-wide list is forbidden, the session's namespace is listed and the result is marked as partial. The list
  * fails if that is forbidden too.
  */
-export const createKubernetesReleaseStore = (connection: Connection, {driver, namespace}: KubernetesReleaseStoreOptions): ReleaseStore => {
+export const createKubernetesReleaseStore = (
+	connection: Connection,
+	{driver, namespace}: KubernetesReleaseStoreOptions,
+): ReleaseStore => {
 	const kind = driver === 'secret' ? 'Secret' : 'ConfigMap';
 	const storage: ReleaseStorageClient = {connection, kind};
 	return {
-		list: (scope, signal) => scope.namespace === null ? listRecordsClusterWide(storage, namespace, scope.name, signal) : listRecordsInScope(storage, scope.namespace, scope.name, signal),
+		list: (scope, signal) =>
+			scope.namespace === null
+				? listRecordsClusterWide(storage, namespace, scope.name, signal)
+				: listRecordsInScope(storage, scope.namespace, scope.name, signal),
 		async read(object, signal): Promise<Result<StoredRecord>> {
 			const recordNamespace = object.namespace ?? namespace;
 			if (!isPathSegment(object.name) || !isPathSegment(recordNamespace)) {
@@ -324,7 +371,15 @@ export const createKubernetesReleaseStore = (connection: Connection, {driver, na
 			}
 
 			const resource = getRecordResource(kind, recordNamespace);
-			const read = await getJson(connection, {path: buildObjectPath(resource, object.name), accept: 'application/json', asked: describeApiRequest(resource, 'get', object.name)}, signal);
+			const read = await getJson(
+				connection,
+				{
+					path: buildObjectPath(resource, object.name),
+					accept: 'application/json',
+					asked: describeApiRequest(resource, 'get', object.name),
+				},
+				signal,
+			);
 			if (!read.ok) {
 				return read;
 			}
@@ -332,7 +387,11 @@ export const createKubernetesReleaseStore = (connection: Connection, {driver, na
 			const {answer, value} = read.value;
 			const record = parseRecordResponse(value, kind, answer.text);
 			return record === null
-				? fail('server-error', `The server at ${connection.server} returned an unexpected response for ${kind} ${object.name}.`, 'Check the server address in the kubeconfig.')
+				? fail(
+						'server-error',
+						`The server at ${connection.server} returned an unexpected response for ${kind} ${object.name}.`,
+						'Check the server address in the kubeconfig.',
+					)
 				: ok(record);
 		},
 	};

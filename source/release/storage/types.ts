@@ -19,10 +19,7 @@ export type RecordPatch = {
 export type PlannedPatch = RecordPatch | ObjectPatch;
 
 /** Filters release records by namespace and release name. Null matches all. */
-export type ReleaseRecordFilter = {
-	readonly namespace: string | null;
-	readonly name: string | null;
-};
+export type ReleaseRecordFilter = {readonly namespace: string | null; readonly name: string | null};
 
 export type ReleaseRecordListing = {
 	readonly objects: readonly StoredObject[];

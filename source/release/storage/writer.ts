@@ -1,26 +1,56 @@
-import {checkDeleteResponse, checkResponseStatus, isWriteOutcomeUnknown, resolveWriteOutcome, type ApiRequestInfo, type WriteVerifier} from '../../kubernetes/http/api-errors.ts';
+import {
+	checkDeleteResponse,
+	checkResponseStatus,
+	isWriteOutcomeUnknown,
+	resolveWriteOutcome,
+	type ApiRequestInfo,
+	type WriteVerifier,
+} from '../../kubernetes/http/api-errors.ts';
 import type {Connection} from '../../kubernetes/http/connection.ts';
 import {parseJsonResponse, type ApiResponse} from '../../kubernetes/http/exchange.ts';
 import {triageFieldManager, type StoredObject, type StoredRecord} from '../../kubernetes/object-metadata.ts';
-import {buildCollectionPath, buildObjectPath, describeApiRequest, isPathSegment, type ResourceCollection} from '../../kubernetes/resource-path.ts';
+import {
+	buildCollectionPath,
+	buildObjectPath,
+	describeApiRequest,
+	isPathSegment,
+	type ResourceCollection,
+} from '../../kubernetes/resource-path.ts';
 import {getObjectField, isApiObject, isJsonEqual} from '../../shared/json.ts';
 import {fail, ok, type AppError, type Result} from '../../shared/result.ts';
 import {getRecordResource, parseRecordResponse} from './reader.ts';
 import type {RecordContent, ReleaseRecordWriter, ReleaseStore} from './types.ts';
 
 /** Metadata that the API server sets itself, and rejects or ignores on create. */
-const serverManagedMetadataKeys: ReadonlySet<string> = new Set(['uid', 'resourceVersion', 'creationTimestamp', 'managedFields', 'generation', 'selfLink', 'deletionTimestamp', 'deletionGracePeriodSeconds']);
+const serverManagedMetadataKeys: ReadonlySet<string> = new Set([
+	'uid',
+	'resourceVersion',
+	'creationTimestamp',
+	'managedFields',
+	'generation',
+	'selfLink',
+	'deletionTimestamp',
+	'deletionGracePeriodSeconds',
+]);
 
 const uncancelableRecordRead = new AbortController();
 
-const describeStoredObject = ({kind, name, namespace}: StoredObject): string => `${kind} ${name} in ${namespace ?? 'no namespace'}`;
+const describeStoredObject = ({kind, name, namespace}: StoredObject): string =>
+	`${kind} ${name} in ${namespace ?? 'no namespace'}`;
 
-const createRecordChangedError = (object: StoredObject, change: string): ReturnType<typeof fail> => fail('moved', `${describeStoredObject(object)} ${change} after it was read.`, 'Nothing was written. Reload the release and review the new plan.');
+const createRecordChangedError = (object: StoredObject, change: string): ReturnType<typeof fail> =>
+	fail(
+		'moved',
+		`${describeStoredObject(object)} ${change} after it was read.`,
+		'Nothing was written. Reload the release and review the new plan.',
+	);
 
 /** The error for a create request whose response was lost, when the record turns out not to exist. */
-const createNotRestoredError = (object: StoredObject, {code, message, hint}: AppError): ReturnType<typeof fail> => fail(code, `${message} ${describeStoredObject(object)} does not exist, so nothing was written.`, hint);
+const createNotRestoredError = (object: StoredObject, {code, message, hint}: AppError): ReturnType<typeof fail> =>
+	fail(code, `${message} ${describeStoredObject(object)} does not exist, so nothing was written.`, hint);
 
-const hasValidRecordName = ({namespace, name}: StoredObject): boolean => namespace !== null && [name, namespace].every(isPathSegment);
+const hasValidRecordName = ({namespace, name}: StoredObject): boolean =>
+	namespace !== null && [name, namespace].every(isPathSegment);
 
 /** Returns the error that prevents sending the write, or null. */
 const validateRecordWrite = (object: StoredObject): AppError | null => {
@@ -29,13 +59,20 @@ const validateRecordWrite = (object: StoredObject): AppError | null => {
 	}
 
 	return object.uid === null || object.resourceVersion === null
-		? fail('moved', `${describeStoredObject(object)} has no uid or resourceVersion, so a write cannot be guarded against concurrent changes.`, 'Read the release from the cluster.').problem
+		? fail(
+				'moved',
+				`${describeStoredObject(object)} has no uid or resourceVersion, so a write cannot be guarded ` +
+					'against concurrent changes.',
+				'Read the release from the cluster.',
+			).problem
 		: null;
 };
 
-const getStoredObjectResource = ({kind, namespace}: StoredObject): ResourceCollection => getRecordResource(kind, namespace);
+const getStoredObjectResource = ({kind, namespace}: StoredObject): ResourceCollection =>
+	getRecordResource(kind, namespace);
 
-const describeRecordRequest = (verb: ApiRequestInfo['verb'], object: StoredObject): ApiRequestInfo => describeApiRequest(getStoredObjectResource(object), verb, object.name);
+const describeRecordRequest = (verb: ApiRequestInfo['verb'], object: StoredObject): ApiRequestInfo =>
+	describeApiRequest(getStoredObjectResource(object), verb, object.name);
 
 const getRecordPath = (object: StoredObject): string => buildObjectPath(getStoredObjectResource(object), object.name);
 
@@ -46,7 +83,11 @@ const getRecordPath = (object: StoredObject): string => buildObjectPath(getStore
  * server returns 409 if either has changed (verified on Kubernetes 1.37.2). A delete sends both as preconditions.
  */
 export const createKubernetesReleaseWriter = (connection: Connection, store: ReleaseStore): ReleaseRecordWriter => {
-	const parseWriteResponse = (response: ApiResponse, requestInfo: ApiRequestInfo, object: StoredObject): Result<StoredRecord> => {
+	const parseWriteResponse = (
+		response: ApiResponse,
+		requestInfo: ApiRequestInfo,
+		object: StoredObject,
+	): Result<StoredRecord> => {
 		const apiError = checkResponseStatus(response, requestInfo, connection.server);
 		if (apiError !== null) {
 			return {ok: false, problem: apiError};
@@ -54,7 +95,13 @@ export const createKubernetesReleaseWriter = (connection: Connection, store: Rel
 
 		const parsed = parseJsonResponse(response, connection.server);
 		const record = parsed.ok ? parseRecordResponse(parsed.value, object.kind, response.text) : null;
-		return record === null ? fail('server-error', `The server at ${connection.server} returned an unexpected response for ${describeStoredObject(object)}.`, 'Check the server address in the kubeconfig.') : ok(record);
+		return record === null
+			? fail(
+					'server-error',
+					`The server at ${connection.server} returned an unexpected response for ${describeStoredObject(object)}.`,
+					'Check the server address in the kubeconfig.',
+				)
+			: ok(record);
 	};
 
 	const createWriteVerifier = (object: StoredObject): WriteVerifier<StoredRecord> => ({
@@ -63,7 +110,8 @@ export const createKubernetesReleaseWriter = (connection: Connection, store: Rel
 			const current = await store.read(object, uncancelableRecordRead.signal);
 			return !current.ok && current.problem.code === 'not-found' ? ok(null) : current;
 		},
-		isAsRead: current => current.object.uid === object.uid && current.object.resourceVersion === object.resourceVersion,
+		isAsRead: current =>
+			current.object.uid === object.uid && current.object.resourceVersion === object.resourceVersion,
 		moved: () => createRecordChangedError(object, 'was modified by another client'),
 		unknown: 'Check the release history before you continue.',
 	});
@@ -80,7 +128,12 @@ export const createKubernetesReleaseWriter = (connection: Connection, store: Rel
 				throw new TypeError('Expected the stored release record to be a JSON object.');
 			}
 
-			const metadata = {...getObjectField(value, 'metadata'), labels, uid: object.uid, resourceVersion: object.resourceVersion};
+			const metadata = {
+				...getObjectField(value, 'metadata'),
+				labels,
+				uid: object.uid,
+				resourceVersion: object.resourceVersion,
+			};
 			const body = {
 				...value,
 				apiVersion: 'v1',
@@ -88,19 +141,29 @@ export const createKubernetesReleaseWriter = (connection: Connection, store: Rel
 				metadata,
 				data: {...getObjectField(value, 'data'), release: payload},
 			};
-			const response = await connection.write({method: 'PUT', path: `${getRecordPath(object)}?fieldManager=${triageFieldManager}`, text: JSON.stringify(body)});
+			const response = await connection.write({
+				method: 'PUT',
+				path: `${getRecordPath(object)}?fieldManager=${triageFieldManager}`,
+				text: JSON.stringify(body),
+			});
 			if (response.ok && response.value.status === 409) {
 				return createRecordChangedError(object, 'was modified');
 			}
 
-			const result = response.ok ? parseWriteResponse(response.value, describeRecordRequest('update', object), object) : response;
+			const result = response.ok
+				? parseWriteResponse(response.value, describeRecordRequest('update', object), object)
+				: response;
 			if (!result.ok && result.problem.code === 'not-found') {
 				return createRecordChangedError(object, 'was deleted');
 			}
 
 			return result.ok || !isWriteOutcomeUnknown(result.problem)
 				? result
-				: resolveWriteOutcome(createWriteVerifier(object), result.problem, current => current !== null && current.payload === payload && isJsonEqual(current.object.labels, labels) ? ok(current) : null);
+				: resolveWriteOutcome(createWriteVerifier(object), result.problem, current =>
+						current !== null && current.payload === payload && isJsonEqual(current.object.labels, labels)
+							? ok(current)
+							: null,
+					);
 		},
 		async remove(object) {
 			const problem = validateRecordWrite(object);
@@ -110,12 +173,19 @@ export const createKubernetesReleaseWriter = (connection: Connection, store: Rel
 
 			const {uid, resourceVersion} = object;
 			const options = {kind: 'DeleteOptions', apiVersion: 'v1', preconditions: {uid, resourceVersion}};
-			const response = await connection.write({method: 'DELETE', path: getRecordPath(object), text: JSON.stringify(options)});
+			const response = await connection.write({
+				method: 'DELETE',
+				path: getRecordPath(object),
+				text: JSON.stringify(options),
+			});
 			if (response.ok && response.value.status === 409) {
 				return createRecordChangedError(object, 'was modified');
 			}
 
-			const apiError = response.ok ? checkResponseStatus(response.value, describeRecordRequest('delete', object), connection.server) ?? checkDeleteResponse(response.value, connection.server) : response.problem;
+			const apiError = response.ok
+				? (checkResponseStatus(response.value, describeRecordRequest('delete', object), connection.server) ??
+					checkDeleteResponse(response.value, connection.server))
+				: response.problem;
 			if (apiError?.code === 'not-found') {
 				return createRecordChangedError(object, 'was deleted');
 			}
@@ -124,30 +194,48 @@ export const createKubernetesReleaseWriter = (connection: Connection, store: Rel
 				return ok(null);
 			}
 
-			return isWriteOutcomeUnknown(apiError) ? resolveWriteOutcome(createWriteVerifier(object), apiError, current => current === null ? ok(null) : null) : {ok: false, problem: apiError};
+			return isWriteOutcomeUnknown(apiError)
+				? resolveWriteOutcome(createWriteVerifier(object), apiError, current =>
+						current === null ? ok(null) : null,
+					)
+				: {ok: false, problem: apiError};
 		},
 		async restore({object, payload, raw}) {
 			const value = JSON.parse(raw) as unknown;
 			if (!isApiObject(value) || !hasValidRecordName(object)) {
-				return fail('input-unreadable', `The backup of ${describeStoredObject(object)} is not a valid resource and cannot be restored.`);
+				return fail(
+					'input-unreadable',
+					`The backup of ${describeStoredObject(object)} is not a valid resource and cannot be restored.`,
+				);
 			}
 
-			const metadata = Object.fromEntries(Object.entries(getObjectField(value, 'metadata') ?? {}).filter(([key]) => !serverManagedMetadataKeys.has(key)));
-			const body = {
-				...value,
-				apiVersion: 'v1',
-				kind: object.kind,
-				metadata,
-			};
-			const response = await connection.write({method: 'POST', path: `${buildCollectionPath(getStoredObjectResource(object))}?fieldManager=${triageFieldManager}`, text: JSON.stringify(body)});
+			const metadata = Object.fromEntries(
+				Object.entries(getObjectField(value, 'metadata') ?? {}).filter(
+					([key]) => !serverManagedMetadataKeys.has(key),
+				),
+			);
+			const body = {...value, apiVersion: 'v1', kind: object.kind, metadata};
+			const response = await connection.write({
+				method: 'POST',
+				path: `${buildCollectionPath(getStoredObjectResource(object))}?fieldManager=${triageFieldManager}`,
+				text: JSON.stringify(body),
+			});
 			if (response.ok && response.value.status === 409) {
 				return createRecordChangedError(object, 'was recreated');
 			}
 
-			const result = response.ok ? parseWriteResponse(response.value, describeRecordRequest('create', object), object) : response;
+			const result = response.ok
+				? parseWriteResponse(response.value, describeRecordRequest('create', object), object)
+				: response;
 			return result.ok || !isWriteOutcomeUnknown(result.problem)
 				? result
-				: resolveWriteOutcome(createWriteVerifier(object), result.problem, current => current === null ? createNotRestoredError(object, result.problem) : (current.payload === payload ? ok(current) : null));
+				: resolveWriteOutcome(createWriteVerifier(object), result.problem, current =>
+						current === null
+							? createNotRestoredError(object, result.problem)
+							: current.payload === payload
+								? ok(current)
+								: null,
+					);
 		},
 	};
 };

@@ -25,9 +25,27 @@ export type JsonCursor = {
 /** Go's decoder rejects deeper nesting. */
 const maxGoJsonDepth = 10_000;
 
-export const createJsonCursor = (bytes: Uint8Array): JsonCursor => ({bytes, position: 0, depth: 0, deepest: 0, fault: null, overflow: null});
+export const createJsonCursor = (bytes: Uint8Array): JsonCursor => ({
+	bytes,
+	position: 0,
+	depth: 0,
+	deepest: 0,
+	fault: null,
+	overflow: null,
+});
 
-export const jsonBytes = {quote: 0x22, comma: 0x2C, minus: 0x2D, dot: 0x2E, colon: 0x3A, openArray: 0x5B, backslash: 0x5C, closeArray: 0x5D, openObject: 0x7B, closeObject: 0x7D} as const;
+export const jsonBytes = {
+	quote: 0x22,
+	comma: 0x2c,
+	minus: 0x2d,
+	dot: 0x2e,
+	colon: 0x3a,
+	openArray: 0x5b,
+	backslash: 0x5c,
+	closeArray: 0x5d,
+	openObject: 0x7b,
+	closeObject: 0x7d,
+} as const;
 
 /** Records an unexpected byte or end of input at the current position. */
 export const reportJsonSyntaxError = (cursor: JsonCursor): false => {
@@ -38,7 +56,7 @@ export const reportJsonSyntaxError = (cursor: JsonCursor): false => {
 
 const jsonWhitespaceTable = (() => {
 	const spaces = new Uint8Array(256);
-	for (const byte of [0x20, 0x09, 0x0A, 0x0D]) {
+	for (const byte of [0x20, 0x09, 0x0a, 0x0d]) {
 		spaces[byte] = 1;
 	}
 
@@ -164,7 +182,7 @@ const skipJsonNumber = (cursor: JsonCursor): boolean => {
 	if (bytes[cursor.position] === 0x65 || bytes[cursor.position] === 0x45) {
 		canOverflow = true;
 		cursor.position++;
-		if (bytes[cursor.position] === jsonBytes.minus || bytes[cursor.position] === 0x2B) {
+		if (bytes[cursor.position] === jsonBytes.minus || bytes[cursor.position] === 0x2b) {
 			cursor.position++;
 		}
 
@@ -180,7 +198,12 @@ const skipJsonNumber = (cursor: JsonCursor): boolean => {
 	return true;
 };
 
-const jsonKeywordsByFirstByte: ReadonlyMap<number, readonly number[]> = new Map(['true', 'false', 'null'].map(keyword => [keyword.codePointAt(0)!, [...keyword].map(letter => letter.codePointAt(0)!)]));
+const jsonKeywordsByFirstByte: ReadonlyMap<number, readonly number[]> = new Map(
+	['true', 'false', 'null'].map(keyword => [
+		keyword.codePointAt(0)!,
+		[...keyword].map(letter => letter.codePointAt(0)!),
+	]),
+);
 
 const skipJsonKeyword = (cursor: JsonCursor, letters: readonly number[]): boolean => {
 	for (const letter of letters) {
@@ -228,7 +251,8 @@ const leaveJsonContainer = (cursor: JsonCursor): void => {
 	cursor.position++;
 };
 
-const skipKeyText = (cursor: JsonCursor): boolean => cursor.bytes[cursor.position] === jsonBytes.quote ? skipJsonString(cursor) : reportJsonSyntaxError(cursor);
+const skipKeyText = (cursor: JsonCursor): boolean =>
+	cursor.bytes[cursor.position] === jsonBytes.quote ? skipJsonString(cursor) : reportJsonSyntaxError(cursor);
 
 const skipColon = (cursor: JsonCursor): boolean => {
 	skipJsonWhitespace(cursor);
@@ -300,7 +324,8 @@ export const skipJsonValue = (cursor: JsonCursor): boolean => {
 };
 
 /** The range from `start` to `end` must include the quotes. */
-export const parseJsonString = (bytes: Uint8Array, start: number, end: number): string => JSON.parse(Buffer.from(bytes.buffer, bytes.byteOffset + start, end - start).toString()) as string;
+export const parseJsonString = (bytes: Uint8Array, start: number, end: number): string =>
+	JSON.parse(Buffer.from(bytes.buffer, bytes.byteOffset + start, end - start).toString()) as string;
 
 /** Returns true after a comma, null after the closing bracket, and false on a syntax error. */
 const skipCommaOrClosingBracket = (cursor: JsonCursor, closingBracket: number): boolean | null => {
@@ -375,4 +400,5 @@ export function forEachJsonElement(cursor: JsonCursor, visit: (index: number) =>
 export type ByteSpan = {readonly start: number; readonly end: number};
 
 /** Parses a span that has already been validated as JSON. */
-export const parseJsonSpan = (bytes: Uint8Array, {start, end}: ByteSpan): JsonValue => JSON.parse(Buffer.from(bytes.buffer, bytes.byteOffset + start, end - start).toString()) as JsonValue;
+export const parseJsonSpan = (bytes: Uint8Array, {start, end}: ByteSpan): JsonValue =>
+	JSON.parse(Buffer.from(bytes.buffer, bytes.byteOffset + start, end - start).toString()) as JsonValue;

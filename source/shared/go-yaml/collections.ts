@@ -1,5 +1,18 @@
 import type {JsonValue} from '../json.ts';
-import {composeEmptyNode, failParse, mergeMappingKeys, readScalar, recordEntryRange, setLastNode, setMappingKey, stringifyMappingKey, unclosedBracketMessage, type Composer, type NodeContext, type PartialMapping} from './composer.ts';
+import {
+	composeEmptyNode,
+	failParse,
+	mergeMappingKeys,
+	readScalar,
+	recordEntryRange,
+	setLastNode,
+	setMappingKey,
+	stringifyMappingKey,
+	unclosedBracketMessage,
+	type Composer,
+	type NodeContext,
+	type PartialMapping,
+} from './composer.ts';
 import type {ScalarType} from './resolve.ts';
 import type {TokenKind} from './scanner.ts';
 import {peekToken, takeToken} from './tokens.ts';
@@ -10,7 +23,9 @@ export type TerminatorTokens = ReadonlySet<TokenKind>;
 /** Most nodes are simple scalars, so they take a fast path. */
 function parseNode(composer: Composer, context: NodeContext): JsonValue {
 	const {scan} = composer;
-	return peekToken(scan).kind === 'scalar' ? readScalar(composer, takeToken(scan), '') : composer.compose(composer, context);
+	return peekToken(scan).kind === 'scalar'
+		? readScalar(composer, takeToken(scan), '')
+		: composer.compose(composer, context);
 }
 
 /** Parses a node as a JSON value: infinity and NaN are rejected, and -0 becomes 0. */
@@ -38,7 +53,9 @@ type PartialSequence = {readonly items: JsonValue[]; size: number};
 
 /** Returns null if the next token is a terminator. */
 function parseOptionalValue(composer: Composer, terminators: TerminatorTokens, context: NodeContext): JsonValue {
-	return terminators.has(peekToken(composer.scan).kind) ? composeEmptyNode(composer) : parseValueNode(composer, context);
+	return terminators.has(peekToken(composer.scan).kind)
+		? composeEmptyNode(composer)
+		: parseValueNode(composer, context);
 }
 
 /** Adds an item and returns its size. */
@@ -48,7 +65,8 @@ const addSequenceItem = (composer: Composer, {items}: PartialSequence, start: nu
 	return composer.node.size;
 };
 
-const isMappingNode = (composer: Composer, value: JsonValue): value is Readonly<Record<string, JsonValue>> => composer.node.type === 'mapping' && value !== null;
+const isMappingNode = (composer: Composer, value: JsonValue): value is Readonly<Record<string, JsonValue>> =>
+	composer.node.type === 'mapping' && value !== null;
 
 /**
  * Applies a `<<` merge key. Its value is a mapping, an alias of one, or a list of those, in which earlier entries win.
@@ -65,7 +83,12 @@ const applyMergeKey = (composer: Composer, mapping: PartialMapping, value: JsonV
 		return;
 	}
 
-	if (composer.node.type !== 'sequence' || composer.node.isAlias || !Array.isArray(value) || !value.every(item => typeof item === 'object' && item !== null && !Array.isArray(item))) {
+	if (
+		composer.node.type !== 'sequence' ||
+		composer.node.isAlias ||
+		!Array.isArray(value) ||
+		!value.every(item => typeof item === 'object' && item !== null && !Array.isArray(item))
+	) {
 		failParse(composer, 'a merge key needs a mapping or a list of mappings', start);
 		return;
 	}
@@ -76,10 +99,18 @@ const applyMergeKey = (composer: Composer, mapping: PartialMapping, value: JsonV
 };
 
 /** Parses a key, calls `readValue` and adds the pair. Returns the size of the pair in nodes. */
-function addMappingPair(composer: Composer, mapping: PartialMapping, key: {readonly context: NodeContext; readonly terminators: TerminatorTokens}, readValue: () => JsonValue): number {
+function addMappingPair(
+	composer: Composer,
+	mapping: PartialMapping,
+	key: {readonly context: NodeContext; readonly terminators: TerminatorTokens},
+	readValue: () => JsonValue,
+): number {
 	const {scan} = composer;
 	const {start} = peekToken(scan);
-	const keyValue = key.terminators.has(peekToken(scan).kind) || peekToken(scan).kind === 'value' ? composeEmptyNode(composer) : parseNode(composer, key.context);
+	const keyValue =
+		key.terminators.has(peekToken(scan).kind) || peekToken(scan).kind === 'value'
+			? composeEmptyNode(composer)
+			: parseNode(composer, key.context);
 	const {type, digits, size} = composer.node;
 	if (type === 'merge') {
 		composer.decoded--;
@@ -123,7 +154,12 @@ export function parseBlockMapping(composer: Composer): JsonValue {
 
 	while (peekToken(scan).kind === 'key') {
 		takeToken(scan);
-		size += addMappingPair(composer, mapping, {context: 'indentless', terminators: blockMappingTerminators}, readValue);
+		size += addMappingPair(
+			composer,
+			mapping,
+			{context: 'indentless', terminators: blockMappingTerminators},
+			readValue,
+		);
 	}
 
 	if (peekToken(scan).kind !== 'block-end') {
@@ -143,7 +179,12 @@ export function parseBlockSequence(composer: Composer): JsonValue {
 	while (peekToken(scan).kind === 'entry') {
 		composer.node.end = takeToken(scan).end;
 		const {start} = peekToken(scan);
-		sequence.size += addSequenceItem(composer, sequence, start, parseOptionalValue(composer, blockSequenceTerminators, 'block'));
+		sequence.size += addSequenceItem(
+			composer,
+			sequence,
+			start,
+			parseOptionalValue(composer, blockSequenceTerminators, 'block'),
+		);
 	}
 
 	if (peekToken(scan).kind !== 'block-end') {
@@ -162,7 +203,12 @@ export function parseIndentlessSequence(composer: Composer): JsonValue {
 	while (peekToken(scan).kind === 'entry') {
 		composer.node.end = takeToken(scan).end;
 		const {start} = peekToken(scan);
-		sequence.size += addSequenceItem(composer, sequence, start, parseOptionalValue(composer, indentlessTerminators, 'block'));
+		sequence.size += addSequenceItem(
+			composer,
+			sequence,
+			start,
+			parseOptionalValue(composer, indentlessTerminators, 'block'),
+		);
 	}
 
 	setLastNode(composer, 'sequence', sequence.size);
@@ -181,7 +227,11 @@ const consumeFlowSeparator = (composer: Composer, isFirst: boolean): boolean => 
 
 	const {kind, start} = peekToken(scan);
 	if (kind !== 'flow-entry') {
-		failParse(composer, kind === 'stop' ? unclosedBracketMessage : 'a comma or a closing bracket is missing', start);
+		failParse(
+			composer,
+			kind === 'stop' ? unclosedBracketMessage : 'a comma or a closing bracket is missing',
+			start,
+		);
 		return false;
 	}
 
@@ -208,7 +258,9 @@ function parseFlowPair(composer: Composer): JsonValue {
 	const mapping: PartialMapping = {};
 	takeToken(composer.scan);
 	composer.decoded++;
-	const size = addMappingPair(composer, mapping, {context: 'flow', terminators: flowSequenceTerminators}, () => parseFlowValue(composer, flowSequenceTerminators));
+	const size = addMappingPair(composer, mapping, {context: 'flow', terminators: flowSequenceTerminators}, () =>
+		parseFlowValue(composer, flowSequenceTerminators),
+	);
 	setLastNode(composer, 'mapping', size + 1);
 	return mapping;
 }
@@ -217,10 +269,19 @@ export function parseFlowSequence(composer: Composer): JsonValue {
 	const {scan} = composer;
 	const sequence: PartialSequence = {items: [], size: 1};
 	takeToken(scan);
-	for (let isFirst = true; peekToken(scan).kind !== 'flow-sequence-end' && consumeFlowSeparator(composer, isFirst); isFirst = false) {
+	for (
+		let isFirst = true;
+		peekToken(scan).kind !== 'flow-sequence-end' && consumeFlowSeparator(composer, isFirst);
+		isFirst = false
+	) {
 		const {kind, start} = peekToken(scan);
 		if (kind !== 'flow-sequence-end') {
-			sequence.size += addSequenceItem(composer, sequence, start, kind === 'key' ? parseFlowPair(composer) : parseValueNode(composer, 'flow'));
+			sequence.size += addSequenceItem(
+				composer,
+				sequence,
+				start,
+				kind === 'key' ? parseFlowPair(composer) : parseValueNode(composer, 'flow'),
+			);
 		}
 	}
 
@@ -235,13 +296,21 @@ export function parseFlowMapping(composer: Composer): JsonValue {
 	const mapping: PartialMapping = {};
 	let size = 1;
 	takeToken(scan);
-	for (let isFirst = true; peekToken(scan).kind !== 'flow-mapping-end' && consumeFlowSeparator(composer, isFirst); isFirst = false) {
+	for (
+		let isFirst = true;
+		peekToken(scan).kind !== 'flow-mapping-end' && consumeFlowSeparator(composer, isFirst);
+		isFirst = false
+	) {
 		const {kind} = peekToken(scan);
 		if (kind === 'key') {
 			takeToken(scan);
-			size += addMappingPair(composer, mapping, {context: 'flow', terminators: flowMappingTerminators}, () => parseFlowValue(composer, flowMappingTerminators));
+			size += addMappingPair(composer, mapping, {context: 'flow', terminators: flowMappingTerminators}, () =>
+				parseFlowValue(composer, flowMappingTerminators),
+			);
 		} else if (kind !== 'flow-mapping-end') {
-			size += addMappingPair(composer, mapping, {context: 'flow', terminators: flowMappingTerminators}, () => parseOmittedValue(composer));
+			size += addMappingPair(composer, mapping, {context: 'flow', terminators: flowMappingTerminators}, () =>
+				parseOmittedValue(composer),
+			);
 		}
 	}
 

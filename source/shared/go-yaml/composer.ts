@@ -37,7 +37,8 @@ const formatShortestFloat32 = (value: number): string => {
 	return value.toExponential(9);
 };
 
-const formatScientific = (mantissa: string, exponent: number): string => `${mantissa}e${exponent < 0 ? '-' : '+'}${String(Math.abs(exponent)).padStart(2, '0')}`;
+const formatScientific = (mantissa: string, exponent: number): string =>
+	`${mantissa}e${exponent < 0 ? '-' : '+'}${String(Math.abs(exponent)).padStart(2, '0')}`;
 
 const formatDecimal = (mantissa: string, exponent: number): string => {
 	const sign = mantissa.startsWith('-') ? '-' : '';
@@ -85,7 +86,12 @@ export const stringifyMappingKey = (type: string, value: JsonValue, digits: stri
  * The last duplicate wins. Returns false if a key of another type has the same string form, such as `1` and `"1"`,
  * because Helm then picks one at random.
  */
-export const setMappingKey = (types: KeyTypes, mapping: PartialMapping, key: {readonly text: string; readonly type: ScalarType}, value: JsonValue): boolean => {
+export const setMappingKey = (
+	types: KeyTypes,
+	mapping: PartialMapping,
+	key: {readonly text: string; readonly type: ScalarType},
+	value: JsonValue,
+): boolean => {
 	const {text, type} = key;
 	const knownTypes = types.get(mapping);
 	if (type === 'string' && knownTypes === undefined) {
@@ -93,7 +99,7 @@ export const setMappingKey = (types: KeyTypes, mapping: PartialMapping, key: {re
 		return true;
 	}
 
-	const previousType = Object.hasOwn(mapping, text) ? knownTypes?.get(text) ?? 'string' : type;
+	const previousType = Object.hasOwn(mapping, text) ? (knownTypes?.get(text) ?? 'string') : type;
 	types.set(mapping, (knownTypes ?? new Map<string, ScalarType>()).set(text, type));
 	setOwnProperty(mapping, text, value);
 	return previousType === type;
@@ -103,9 +109,15 @@ export const setMappingKey = (types: KeyTypes, mapping: PartialMapping, key: {re
  * As in Helm, merged keys override earlier keys, although the YAML spec lets explicit keys always win. Returns false if
  * a key is ambiguous.
  */
-export const mergeMappingKeys = (types: KeyTypes, mapping: PartialMapping, source: Readonly<Record<string, JsonValue>>): boolean => {
+export const mergeMappingKeys = (
+	types: KeyTypes,
+	mapping: PartialMapping,
+	source: Readonly<Record<string, JsonValue>>,
+): boolean => {
 	const knownTypes = types.get(source);
-	return Object.entries(source).map(([text, value]) => setMappingKey(types, mapping, {text, type: knownTypes?.get(text) ?? 'string'}, value)).every(Boolean);
+	return Object.entries(source)
+		.map(([text, value]) => setMappingKey(types, mapping, {text, type: knownTypes?.get(text) ?? 'string'}, value))
+		.every(Boolean);
 };
 
 export type YamlRange = {readonly start: number; readonly end: number};
@@ -154,7 +166,10 @@ export const createComposer = (scan: ScannerState, trackRanges: boolean, compose
 	compose,
 	scan,
 	anchors: new Map(),
-	handles: new Map([['!', '!'], ['!!', 'tag:yaml.org,2002:']]),
+	handles: new Map([
+		['!', '!'],
+		['!!', 'tag:yaml.org,2002:'],
+	]),
 	locations: trackRanges ? new Map() : null,
 	keyTypes: new Map(),
 	node: {type: 'null', size: 1, digits: null, isAlias: false, end: 0},
@@ -189,19 +204,28 @@ export const failParse = (composer: Composer, message: string, offset: number): 
  * The goyaml.v2 limit on the share of decoded nodes that come from aliases: 99% up to 400,000 nodes, falling to 10% at
  * 4,000,000.
  */
-const getAllowedAliasRatio = (decoded: number): number => 0.99 - (0.89 * Math.min(Math.max((decoded - 400_000) / 3_600_000, 0), 1));
+const getAllowedAliasRatio = (decoded: number): number =>
+	0.99 - 0.89 * Math.min(Math.max((decoded - 400_000) / 3_600_000, 0), 1);
 
 /** Returns the anchored value by reference, without copying it. */
 export const readAlias = (composer: Composer, {text, start, end}: Token): JsonValue => {
 	const anchor = composer.anchors.get(text);
 	if (anchor === undefined || anchor.isOpen) {
-		return failParse(composer, anchor === undefined ? 'an alias refers to an unknown anchor' : 'an anchor contains an alias to itself', start);
+		return failParse(
+			composer,
+			anchor === undefined ? 'an alias refers to an unknown anchor' : 'an anchor contains an alias to itself',
+			start,
+		);
 	}
 
 	composer.decoded += anchor.size + 1;
 	composer.aliased += anchor.size;
-	if (composer.aliased > 100 && composer.decoded > 1000 && composer.aliased / composer.decoded > getAllowedAliasRatio(composer.decoded)) {
-		return failParse(composer, 'alias expansion exceeds Helm\'s limit', start);
+	if (
+		composer.aliased > 100 &&
+		composer.decoded > 1000 &&
+		composer.aliased / composer.decoded > getAllowedAliasRatio(composer.decoded)
+	) {
+		return failParse(composer, "alias expansion exceeds Helm's limit", start);
 	}
 
 	setLastNode(composer, anchor.type === 'merge' ? 'string' : anchor.type, anchor.size + 1, anchor.digits);
@@ -212,7 +236,11 @@ export const readAlias = (composer: Composer, {text, start, end}: Token): JsonVa
 
 const mergeTag = 'tag:yaml.org,2002:merge';
 
-export const readScalar = (composer: Composer, {text, plain, start, end}: Pick<Token, 'text' | 'plain' | 'start' | 'end'>, tag: string): JsonValue => {
+export const readScalar = (
+	composer: Composer,
+	{text, plain, start, end}: Pick<Token, 'text' | 'plain' | 'start' | 'end'>,
+	tag: string,
+): JsonValue => {
 	composer.decoded++;
 	composer.node.end = end;
 	if (text === '<<' && (tag === '' ? plain : tag === '!' || tag === mergeTag)) {
@@ -235,7 +263,12 @@ export const readScalar = (composer: Composer, {text, plain, start, end}: Pick<T
 };
 
 /** Records the source range of a collection entry, from `start` to the end of the last parsed node. */
-export const recordEntryRange = ({locations: ranges, node}: Composer, collection: object, key: string | number, start: number): void => {
+export const recordEntryRange = (
+	{locations: ranges, node}: Composer,
+	collection: object,
+	key: string | number,
+	start: number,
+): void => {
 	if (ranges === null) {
 		return;
 	}

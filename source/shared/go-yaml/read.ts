@@ -1,13 +1,33 @@
 /**
-A YAML reader that matches Helm's (go-yaml v2 under sigs.k8s.io/yaml); its parts are in `yaml/`.
-
-Drift reports and plans depend on which manifests Helm accepts and which values it sends to the API server. The `yaml`
-package follows the specification where go-yaml does not, for example in number syntax, merge key precedence and text
-after the end of a document, so it cannot answer either question. Use this reader only to predict what Helm does.
-*/
+ * A YAML reader that matches Helm's (go-yaml v2 under sigs.k8s.io/yaml); its parts are in `yaml/`.
+ *
+ * Drift reports and plans depend on which manifests Helm accepts and which values it sends to the API server. The
+ * `yaml` package follows the specification where go-yaml does not, for example in number syntax, merge key precedence
+ * and text after the end of a document, so it cannot answer either question. Use this reader only to predict what Helm
+ * does.
+ */
 import type {JsonValue} from '../json.ts';
-import {parseBlockMapping, parseBlockSequence, parseFlowMapping, parseFlowSequence, parseIndentlessSequence, parseValueNode, type TerminatorTokens} from './collections.ts';
-import {composeEmptyNode, createComposer, failParse, readAlias, readScalar, unclosedBracketMessage, type Anchor, type Composer, type NodeContext, type YamlRangeMap} from './composer.ts';
+import {
+	parseBlockMapping,
+	parseBlockSequence,
+	parseFlowMapping,
+	parseFlowSequence,
+	parseIndentlessSequence,
+	parseValueNode,
+	type TerminatorTokens,
+} from './collections.ts';
+import {
+	composeEmptyNode,
+	createComposer,
+	failParse,
+	readAlias,
+	readScalar,
+	unclosedBracketMessage,
+	type Anchor,
+	type Composer,
+	type NodeContext,
+	type YamlRangeMap,
+} from './composer.ts';
 import {createScannerState, findForbiddenCharacter, type ScannerState, type Token, type TokenKind} from './scanner.ts';
 import {peekToken, takeToken} from './tokens.ts';
 
@@ -16,7 +36,13 @@ export const nestingTooDeepMessage = 'the maximum nesting depth was exceeded';
 /** Helm allows 10,000 levels, but each level costs several stack frames here, and real resources stay below 100. */
 const maxNestingDepth = 400;
 
-const documentTerminators: TerminatorTokens = new Set(['version', 'tag-handle', 'document-start', 'document-end', 'stop']);
+const documentTerminators: TerminatorTokens = new Set([
+	'version',
+	'tag-handle',
+	'document-start',
+	'document-end',
+	'stop',
+]);
 
 const selectCollectionParser = (kind: TokenKind, context: NodeContext): ((composer: Composer) => JsonValue) | null => {
 	switch (kind) {
@@ -47,7 +73,11 @@ const selectCollectionParser = (kind: TokenKind, context: NodeContext): ((compos
 };
 
 /** Parses the content that follows a node's anchor and tag. */
-function parseNodeContent(composer: Composer, context: NodeContext, {tag, hasProperties}: {readonly tag: string; readonly hasProperties: boolean}): JsonValue {
+function parseNodeContent(
+	composer: Composer,
+	context: NodeContext,
+	{tag, hasProperties}: {readonly tag: string; readonly hasProperties: boolean},
+): JsonValue {
 	const {scan} = composer;
 	const token = peekToken(scan);
 	if (token.kind === 'scalar') {
@@ -58,7 +88,11 @@ function parseNodeContent(composer: Composer, context: NodeContext, {tag, hasPro
 	if (parseCollection === null) {
 		return hasProperties
 			? readScalar(composer, {text: '', plain: true, start: token.start, end: composer.node.end}, tag)
-			: failParse(composer, token.kind === 'stop' && scan.flow > 0 ? unclosedBracketMessage : 'a value is missing', token.start);
+			: failParse(
+					composer,
+					token.kind === 'stop' && scan.flow > 0 ? unclosedBracketMessage : 'a value is missing',
+					token.start,
+				);
 	}
 
 	if (composer.depth >= maxNestingDepth) {
@@ -157,7 +191,10 @@ function composeDocument(scan: ScannerState, trackRanges: boolean): ComposedDocu
 	}
 
 	const {start} = peekToken(scan);
-	const value = isExplicit && documentTerminators.has(peekToken(scan).kind) ? composeEmptyNode(composer) : parseValueNode(composer, 'block');
+	const value =
+		isExplicit && documentTerminators.has(peekToken(scan).kind)
+			? composeEmptyNode(composer)
+			: parseValueNode(composer, 'block');
 	peekToken(scan); // A syntax error in the next token also fails the document.
 	return {value, start, composer};
 }
@@ -169,16 +206,22 @@ function composeDocument(scan: ScannerState, trackRanges: boolean): ComposedDocu
  * those of keys that collide as strings (`1` and `"1"`), where Helm picks one at random.
  */
 export type HelmYamlResult =
-	| {readonly ok: true; readonly value: JsonValue; readonly start: number; readonly locations: YamlRangeMap | null; readonly rounded: readonly number[]; readonly ambiguous: readonly number[]}
+	| {
+			readonly ok: true;
+			readonly value: JsonValue;
+			readonly start: number;
+			readonly locations: YamlRangeMap | null;
+			readonly rounded: readonly number[];
+			readonly ambiguous: readonly number[];
+	  }
 	| {readonly ok: false; readonly message: string; readonly offset: number};
 
 /**
  * Parses the first YAML document as Helm does. Verified against go-yaml v2 and sigs.k8s.io/yaml on fixtures and
- * generated input.
- * Unquoted `y` and `on` are booleans, `0755` is octal, and dates are strings. The last duplicate key wins, a merge key
- * overrides earlier keys, all keys become strings, and text after the document is ignored.
- * `trackLocations` also records source locations, which is slower. Error messages never quote the input, which may contain
- * secrets.
+ * generated input. Unquoted `y` and `on` are booleans, `0755` is octal, and dates are strings. The last duplicate key
+ * wins, a merge key overrides earlier keys, all keys become strings, and text after the document is ignored.
+ * `trackLocations` also records source locations, which is slower. Error messages never quote the input, which may
+ * contain secrets.
  */
 export function parseHelmYaml(text: string, options: {readonly withRanges?: boolean} = {}): HelmYamlResult {
 	try {
@@ -205,6 +248,13 @@ function parseFirstDocument(text: string, trackLocations: boolean): HelmYamlResu
 	scan.lineStart = bomLength;
 	const {value, start, composer} = composeDocument(scan, trackLocations);
 	return scan.fault === null
-		? {ok: true, value, start, locations: composer.locations, rounded: composer.rounded, ambiguous: composer.ambiguous}
+		? {
+				ok: true,
+				value,
+				start,
+				locations: composer.locations,
+				rounded: composer.rounded,
+				ambiguous: composer.ambiguous,
+			}
 		: {ok: false, ...scan.fault};
 }

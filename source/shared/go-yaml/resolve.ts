@@ -6,8 +6,11 @@ const base64Pattern = /^(?:[\d+\/A-Za-z]{4})*(?:[\d+\/A-Za-z]{2}==|[\d+\/A-Za-z]
 /** Returns the byte length of the UTF-8 character at the offset, or 0 if it is invalid. */
 const getUtf8Length = (bytes: Buffer, offset: number): number => {
 	const first = bytes[offset]!;
-	const length = [0x80, 0xE0, 0xF0].filter(threshold => first >= threshold).length + 1;
-	return bytes.toString('utf8', offset, offset + length).includes('\u{FFFD}') && !bytes.subarray(offset, offset + 3).equals(Buffer.from('\u{FFFD}')) ? 0 : length;
+	const length = [0x80, 0xe0, 0xf0].filter(threshold => first >= threshold).length + 1;
+	return bytes.toString('utf8', offset, offset + length).includes('\u{FFFD}') &&
+		!bytes.subarray(offset, offset + 3).equals(Buffer.from('\u{FFFD}'))
+		? 0
+		: length;
 };
 
 /** Like Go's JSON encoder, replaces each invalid UTF-8 byte with one U+FFFD. */
@@ -43,8 +46,8 @@ const integerFormats: ReadonlyArray<{readonly form: RegExp; readonly prefix: str
 ];
 
 const minInt64 = -(2n ** 63n);
-const maxInt64 = (2n ** 63n) - 1n;
-const maxUint64 = (2n ** 64n) - 1n;
+const maxInt64 = 2n ** 63n - 1n;
+const maxUint64 = 2n ** 64n - 1n;
 
 /**
  * Parses like Go's `strconv.ParseInt` with base 0: decimal, `0x`, `0o`, `0b`, and octal with a leading zero.
@@ -69,16 +72,30 @@ const parseGoInteger = (text: string): bigint | null => {
 export type ScalarType = 'string' | 'integer' | 'big' | 'float' | 'boolean' | 'null';
 
 /** `digits` is set only for an integer that a JavaScript number may round, and holds its exact value. */
-type ResolvedScalar = {readonly type: ScalarType; readonly value: string | number | boolean | null; readonly digits: string | null};
+type ResolvedScalar = {
+	readonly type: ScalarType;
+	readonly value: string | number | boolean | null;
+	readonly digits: string | null;
+};
 
-const createScalar = (type: ScalarType, value: ResolvedScalar['value'], digits: string | null = null): ResolvedScalar => ({type, value, digits});
+const createScalar = (
+	type: ScalarType,
+	value: ResolvedScalar['value'],
+	digits: string | null = null,
+): ResolvedScalar => ({type, value, digits});
 
 const scalarKeywords: ReadonlyMap<string, ResolvedScalar> = new Map([
-	...['y', 'Y', 'yes', 'Yes', 'YES', 'true', 'True', 'TRUE', 'on', 'On', 'ON'].map(keyword => [keyword, createScalar('boolean', true)] as const),
-	...['n', 'N', 'no', 'No', 'NO', 'false', 'False', 'FALSE', 'off', 'Off', 'OFF'].map(keyword => [keyword, createScalar('boolean', false)] as const),
+	...['y', 'Y', 'yes', 'Yes', 'YES', 'true', 'True', 'TRUE', 'on', 'On', 'ON'].map(
+		keyword => [keyword, createScalar('boolean', true)] as const,
+	),
+	...['n', 'N', 'no', 'No', 'NO', 'false', 'False', 'FALSE', 'off', 'Off', 'OFF'].map(
+		keyword => [keyword, createScalar('boolean', false)] as const,
+	),
 	...['', '~', 'null', 'Null', 'NULL'].map(keyword => [keyword, createScalar('null', null)] as const),
 	...['.nan', '.NaN', '.NAN'].map(keyword => [keyword, createScalar('float', NaN)] as const),
-	...['.inf', '.Inf', '.INF', '+.inf', '+.Inf', '+.INF'].map(keyword => [keyword, createScalar('float', Infinity)] as const),
+	...['.inf', '.Inf', '.INF', '+.inf', '+.Inf', '+.INF'].map(
+		keyword => [keyword, createScalar('float', Infinity)] as const,
+	),
 	...['-.inf', '-.Inf', '-.INF'].map(keyword => [keyword, createScalar('float', -Infinity)] as const),
 ]);
 
@@ -91,7 +108,7 @@ const parseFloatScalar = (text: string): ResolvedScalar | null => {
 };
 
 const maxSafeInteger = BigInt(Number.MAX_SAFE_INTEGER);
-const maxSignedInteger = (2n ** 63n) - 1n;
+const maxSignedInteger = 2n ** 63n - 1n;
 
 const parseNumberScalar = (text: string): ResolvedScalar | null => {
 	if (/^(?:0|-?[1-9]\d{0,14})$/v.test(text)) {
@@ -105,7 +122,13 @@ const parseNumberScalar = (text: string): ResolvedScalar | null => {
 
 	const value = Number(integer);
 	// Kubernetes stores integers above int64 as floats, with the same loss of precision.
-	return integer > maxSignedInteger ? createScalar('big', value) : createScalar('integer', value, integer > maxSafeInteger || integer < -maxSafeInteger ? String(integer) : null);
+	return integer > maxSignedInteger
+		? createScalar('big', value)
+		: createScalar(
+				'integer',
+				value,
+				integer > maxSafeInteger || integer < -maxSafeInteger ? String(integer) : null,
+			);
 };
 
 /** Resolves the type of an unquoted, untagged scalar. */
@@ -116,13 +139,19 @@ export const resolvePlainScalar = (text: string): ResolvedScalar => {
 	}
 
 	const first = text.charAt(0);
-	const number = first === '.' ? parseFloatScalar(text.replaceAll(/(?<=\d)_(?=\d)/gv, '')) : (/[\d+\-]/v.test(first) ? parseNumberScalar(text.replaceAll('_', '')) : null);
+	const number =
+		first === '.'
+			? parseFloatScalar(text.replaceAll(/(?<=\d)_(?=\d)/gv, ''))
+			: /[\d+\-]/v.test(first)
+				? parseNumberScalar(text.replaceAll('_', ''))
+				: null;
 	return number ?? createScalar('string', text);
 };
 
 const coreTagPrefix = 'tag:yaml.org,2002:';
 
-const timestampPattern = /^\d{4}-\d{1,2}-\d{1,2}(?:[Tt]\d{1,2}:\d{1,2}:\d{1,2}(?:[,.]\d+)?(?:Z|[+\-]\d\d:\d\d)| \d{1,2}:\d{1,2}:\d{1,2}(?:[,.]\d+)?)?$/v;
+const timestampPattern =
+	/^\d{4}-\d{1,2}-\d{1,2}(?:[Tt]\d{1,2}:\d{1,2}:\d{1,2}(?:[,.]\d+)?(?:Z|[+\-]\d\d:\d\d)| \d{1,2}:\d{1,2}:\d{1,2}(?:[,.]\d+)?)?$/v;
 
 const allowedTypesByTag: Readonly<Record<string, readonly ScalarType[]>> = {
 	bool: ['boolean'],

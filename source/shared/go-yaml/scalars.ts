@@ -1,4 +1,19 @@
-import {charCodes, failScan, getColumn, isBlank, isBreakOrEnd, isDigit, isLineBreak, isWhitespaceOrEnd, peekChar, pushToken, readBreak, skipBreak, skipToBreak, type ScannerState} from './scanner.ts';
+import {
+	charCodes,
+	failScan,
+	getColumn,
+	isBlank,
+	isBreakOrEnd,
+	isDigit,
+	isLineBreak,
+	isWhitespaceOrEnd,
+	peekChar,
+	pushToken,
+	readBreak,
+	skipBreak,
+	skipToBreak,
+	type ScannerState,
+} from './scanner.ts';
 
 type BlockScalarHeader = {readonly chomp: 'clip' | 'strip' | 'keep'; readonly increment: number};
 
@@ -54,7 +69,10 @@ const readBlockScalarHeader = (scan: ScannerState): BlockScalarHeader | null => 
  * Skips indentation and blank lines and returns their line breaks, or null if a tab is used as indentation. An `indent`
  * of 0 means not yet detected.
  */
-const skipEmptyLines = (scan: ScannerState, indent: number): {readonly breaks: string; readonly widest: number} | null => {
+const skipEmptyLines = (
+	scan: ScannerState,
+	indent: number,
+): {readonly breaks: string; readonly widest: number} | null => {
 	let breaks = '';
 	let widest = 0;
 	for (;;) {
@@ -120,31 +138,47 @@ export const scanBlockScalar = (scan: ScannerState, isFolded: boolean): void => 
 	pushToken(scan, 'scalar', start, {text: content + tail, end});
 };
 
-const flowScalarTerminators: ReadonlySet<number> = new Set([charCodes.comma, charCodes.question, charCodes.openBracket, charCodes.closeBracket, charCodes.openBrace, charCodes.closeBrace]);
+const flowScalarTerminators: ReadonlySet<number> = new Set([
+	charCodes.comma,
+	charCodes.question,
+	charCodes.openBracket,
+	charCodes.closeBracket,
+	charCodes.openBrace,
+	charCodes.closeBrace,
+]);
 
 /** Whether the scanner is at a `---` or `...` marker at the start of a line. */
-export const isDocumentMarker = (scan: ScannerState): boolean => getColumn(scan) === 0
-	&& (scan.text.startsWith('---', scan.position) || scan.text.startsWith('...', scan.position))
-	&& isWhitespaceOrEnd(peekChar(scan, 3));
+export const isDocumentMarker = (scan: ScannerState): boolean =>
+	getColumn(scan) === 0 &&
+	(scan.text.startsWith('---', scan.position) || scan.text.startsWith('...', scan.position)) &&
+	isWhitespaceOrEnd(peekChar(scan, 3));
 
 /** Returns the offset of the next whitespace or plain scalar terminator. */
 const findPlainRunEnd = ({text, position, flow}: ScannerState): number => {
 	let end = position;
 	for (;;) {
 		const char = text.codePointAt(end) ?? NaN;
-		if (isWhitespaceOrEnd(char) || (char === charCodes.colon && isWhitespaceOrEnd(text.codePointAt(end + 1) ?? NaN)) || (flow > 0 && flowScalarTerminators.has(char))) {
+		if (
+			isWhitespaceOrEnd(char) ||
+			(char === charCodes.colon && isWhitespaceOrEnd(text.codePointAt(end + 1) ?? NaN)) ||
+			(flow > 0 && flowScalarTerminators.has(char))
+		) {
 			return end;
 		}
 
-		end += char > 0xFF_FF ? 2 : 1;
+		end += char > 0xff_ff ? 2 : 1;
 	}
 };
 
 /** YAML line folding: a single line feed becomes a space, several lose the first one, and LS and PS are preserved. */
-const foldLineBreaks = (first: string, rest: string): string => first === '\n' ? (rest === '' ? ' ' : rest) : first + rest;
+const foldLineBreaks = (first: string, rest: string): string =>
+	first === '\n' ? (rest === '' ? ' ' : rest) : first + rest;
 
 /** `folded` is null if no line break was skipped. `isTabbed` means that a tab was used as indentation. */
-const skipPlainWhitespace = (scan: ScannerState, indent: number): {readonly folded: string | null; readonly isTabbed: boolean} => {
+const skipPlainWhitespace = (
+	scan: ScannerState,
+	indent: number,
+): {readonly folded: string | null; readonly isTabbed: boolean} => {
 	let first = '';
 	let rest = '';
 	for (;;) {
@@ -229,7 +263,7 @@ const simpleEscapes: Readonly<Record<string, string>> = {
 	e: '\u{1B}',
 	' ': ' ',
 	'"': '"',
-	'\'': '\'',
+	"'": "'",
 	'\\': '\\',
 	N: '\u{85}',
 	_: '\u{A0}',
@@ -254,7 +288,13 @@ const readEscape = (scan: ScannerState): string | null => {
 	const length = Object.hasOwn(hexEscapeLengths, name) ? hexEscapeLengths[name]! : 0;
 	const digits = scan.text.slice(scan.position + 2, scan.position + 2 + length);
 	const value = Number.parseInt(digits, 16);
-	if (length === 0 || digits.length < length || !/^\p{ASCII_Hex_Digit}+$/v.test(digits) || value > 0x10_FF_FF || (value >= 0xD8_00 && value <= 0xDF_FF)) {
+	if (
+		length === 0 ||
+		digits.length < length ||
+		!/^\p{ASCII_Hex_Digit}+$/v.test(digits) ||
+		value > 0x10_ff_ff ||
+		(value >= 0xd8_00 && value <= 0xdf_ff)
+	) {
 		return null;
 	}
 
@@ -321,7 +361,7 @@ const readQuotedRun = (scan: ScannerState, quote: number): QuotedRun => {
 			content += decoded;
 			from = scan.position;
 		} else {
-			scan.position += char > 0xFF_FF ? 2 : 1;
+			scan.position += char > 0xff_ff ? 2 : 1;
 		}
 	}
 

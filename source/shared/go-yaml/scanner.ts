@@ -6,8 +6,8 @@
 
 export const charCodes = {
 	tab: 0x09,
-	lineFeed: 0x0A,
-	carriageReturn: 0x0D,
+	lineFeed: 0x0a,
+	carriageReturn: 0x0d,
 	space: 0x20,
 	bang: 0x21,
 	quote: 0x22,
@@ -15,34 +15,41 @@ export const charCodes = {
 	percent: 0x25,
 	ampersand: 0x26,
 	apostrophe: 0x27,
-	asterisk: 0x2A,
-	plus: 0x2B,
-	comma: 0x2C,
-	minus: 0x2D,
-	dot: 0x2E,
+	asterisk: 0x2a,
+	plus: 0x2b,
+	comma: 0x2c,
+	minus: 0x2d,
+	dot: 0x2e,
 	zero: 0x30,
 	nine: 0x39,
-	colon: 0x3A,
-	less: 0x3C,
-	more: 0x3E,
-	question: 0x3F,
+	colon: 0x3a,
+	less: 0x3c,
+	more: 0x3e,
+	question: 0x3f,
 	at: 0x40,
-	openBracket: 0x5B,
-	backslash: 0x5C,
-	closeBracket: 0x5D,
+	openBracket: 0x5b,
+	backslash: 0x5c,
+	closeBracket: 0x5d,
 	backtick: 0x60,
-	openBrace: 0x7B,
-	bar: 0x7C,
-	closeBrace: 0x7D,
+	openBrace: 0x7b,
+	bar: 0x7c,
+	closeBrace: 0x7d,
 	nextLine: 0x85,
 	lineSeparator: 0x20_28,
 	paragraphSeparator: 0x20_29,
 } as const;
 
-const unicodeLineBreaks: ReadonlySet<number> = new Set([charCodes.nextLine, charCodes.lineSeparator, charCodes.paragraphSeparator]);
+const unicodeLineBreaks: ReadonlySet<number> = new Set([
+	charCodes.nextLine,
+	charCodes.lineSeparator,
+	charCodes.paragraphSeparator,
+]);
 
 /** YAML 1.1 also treats NEL, LS and PS as line breaks. */
-export const isLineBreak = (char: number): boolean => char <= charCodes.carriageReturn ? char === charCodes.lineFeed || char === charCodes.carriageReturn : char >= charCodes.nextLine && unicodeLineBreaks.has(char);
+export const isLineBreak = (char: number): boolean =>
+	char <= charCodes.carriageReturn
+		? char === charCodes.lineFeed || char === charCodes.carriageReturn
+		: char >= charCodes.nextLine && unicodeLineBreaks.has(char);
 
 export const isBlank = (char: number): boolean => char === charCodes.space || char === charCodes.tab;
 
@@ -52,7 +59,12 @@ export const isBreakOrEnd = (char: number): boolean => isLineBreak(char) || Numb
 export const isWhitespaceOrEnd = (char: number): boolean => isBlank(char) || isBreakOrEnd(char);
 
 /** Characters allowed in anchor names and tag handles. */
-export const isAnchorCharacter = (char: number): boolean => (char >= 0x61 && char <= 0x7A) || (char >= 0x41 && char <= 0x5A) || (char >= charCodes.zero && char <= charCodes.nine) || char === 0x5F || char === charCodes.minus;
+export const isAnchorCharacter = (char: number): boolean =>
+	(char >= 0x61 && char <= 0x7a) ||
+	(char >= 0x41 && char <= 0x5a) ||
+	(char >= charCodes.zero && char <= charCodes.nine) ||
+	char === 0x5f ||
+	char === charCodes.minus;
 
 export const isDigit = (char: number): boolean => char >= charCodes.zero && char <= charCodes.nine;
 
@@ -154,7 +166,15 @@ export const peekChar = (scan: ScannerState, ahead = 0): number => scan.text.cod
 
 export const getColumn = (scan: ScannerState): number => scan.position - scan.lineStart;
 
-const createToken = (kind: TokenKind, start: number, end: number): Token => ({kind, start, end, text: '', suffix: '', plain: false, key: null});
+const createToken = (kind: TokenKind, start: number, end: number): Token => ({
+	kind,
+	start,
+	end,
+	text: '',
+	suffix: '',
+	plain: false,
+	key: null,
+});
 
 /**
  * Records the first error and makes every later token a `stop`. Always returns false, so that callers can return its
@@ -169,9 +189,22 @@ export const failScan = (scan: ScannerState, message: string, offset = scan.posi
 };
 
 /** Appends a token that ends at the current position by default. */
-export const pushToken = (scan: ScannerState, kind: TokenKind, start: number, rest: {readonly text?: string; readonly suffix?: string; readonly plain?: boolean; readonly end?: number} = {}): void => {
+export const pushToken = (
+	scan: ScannerState,
+	kind: TokenKind,
+	start: number,
+	rest: {readonly text?: string; readonly suffix?: string; readonly plain?: boolean; readonly end?: number} = {},
+): void => {
 	const key = scan.pending;
-	const newToken: Token = {kind, start, end: rest.end ?? scan.position, text: rest.text ?? '', suffix: rest.suffix ?? '', plain: rest.plain ?? false, key};
+	const newToken: Token = {
+		kind,
+		start,
+		end: rest.end ?? scan.position,
+		text: rest.text ?? '',
+		suffix: rest.suffix ?? '',
+		plain: rest.plain ?? false,
+		key,
+	};
 	if (key !== null) {
 		key.token = newToken;
 		scan.pending = null;
@@ -198,7 +231,9 @@ export const skipBreak = (scan: ScannerState): void => {
 export const readBreak = (scan: ScannerState): string => {
 	const char = peekChar(scan);
 	skipBreak(scan);
-	return char === charCodes.lineSeparator || char === charCodes.paragraphSeparator ? String.fromCodePoint(char) : '\n';
+	return char === charCodes.lineSeparator || char === charCodes.paragraphSeparator
+		? String.fromCodePoint(char)
+		: '\n';
 };
 
 export const skipToBreak = (scan: ScannerState): void => {
@@ -216,10 +251,15 @@ const maxImplicitKeyLength = 1024;
 
 const isKeyTooLong = (scan: ScannerState, {offset}: PossibleKey): boolean => {
 	const distance = scan.position - offset;
-	return distance > maxImplicitKeyLength && (distance > 2 * maxImplicitKeyLength || [...scan.text.slice(offset, scan.position)].length > maxImplicitKeyLength);
+	return (
+		distance > maxImplicitKeyLength &&
+		(distance > 2 * maxImplicitKeyLength ||
+			[...scan.text.slice(offset, scan.position)].length > maxImplicitKeyLength)
+	);
 };
 
-const failMissingColon = (scan: ScannerState, {offset}: PossibleKey): false => failScan(scan, 'a key is not followed by a colon', offset);
+const failMissingColon = (scan: ScannerState, {offset}: PossibleKey): false =>
+	failScan(scan, 'a key is not followed by a colon', offset);
 
 /** Whether a colon could still confirm the key. Fails the scan if a required key is no longer possible. */
 export const isKeyStillPossible = (scan: ScannerState, key: PossibleKey): boolean => {
@@ -276,7 +316,12 @@ export const savePossibleKey = (scan: ScannerState): boolean => {
 };
 
 /** Opens a block if the column exceeds the current indentation, and inserts its start token into the queue. */
-export const indentTo = (scan: ScannerState, targetColumn: number, kind: 'sequence' | 'mapping', location: {readonly index: number; readonly offset: number}): void => {
+export const indentTo = (
+	scan: ScannerState,
+	targetColumn: number,
+	kind: 'sequence' | 'mapping',
+	location: {readonly index: number; readonly offset: number},
+): void => {
 	if (!(scan.flow === 0 && scan.indent < targetColumn)) {
 		return;
 	}

@@ -1,8 +1,39 @@
 /** Anchors, aliases, tags and directives. */
 import {isDocumentMarker, scanBlockScalar, scanPlainScalar, scanQuotedScalar} from './scalars.ts';
-import {charCodes, discardPossibleKey, failScan, getColumn, indentTo, insertKeyToken, isAnchorCharacter, isBlank, isBreakOrEnd, isKeyStillPossible, isLineBreak, isWhitespaceOrEnd, outdentTo, peekChar, pushIndicator, pushToken, savePossibleKey, skipBreak, skipToBreak, type ScannerState, type Token} from './scanner.ts';
+import {
+	charCodes,
+	discardPossibleKey,
+	failScan,
+	getColumn,
+	indentTo,
+	insertKeyToken,
+	isAnchorCharacter,
+	isBlank,
+	isBreakOrEnd,
+	isKeyStillPossible,
+	isLineBreak,
+	isWhitespaceOrEnd,
+	outdentTo,
+	peekChar,
+	pushIndicator,
+	pushToken,
+	savePossibleKey,
+	skipBreak,
+	skipToBreak,
+	type ScannerState,
+	type Token,
+} from './scanner.ts';
 
-const anchorTerminators: ReadonlySet<number> = new Set([charCodes.question, charCodes.colon, charCodes.comma, charCodes.closeBracket, charCodes.closeBrace, charCodes.percent, charCodes.at, charCodes.backtick]);
+const anchorTerminators: ReadonlySet<number> = new Set([
+	charCodes.question,
+	charCodes.colon,
+	charCodes.comma,
+	charCodes.closeBracket,
+	charCodes.closeBrace,
+	charCodes.percent,
+	charCodes.at,
+	charCodes.backtick,
+]);
 
 const readIdentifier = (scan: ScannerState): string => {
 	const from = scan.position;
@@ -18,7 +49,11 @@ const scanAnchor = (scan: ScannerState, kind: 'alias' | 'anchor'): void => {
 	scan.position++;
 	const text = readIdentifier(scan);
 	if (text === '' || !(isWhitespaceOrEnd(peekChar(scan)) || anchorTerminators.has(peekChar(scan)))) {
-		failScan(scan, kind === 'anchor' ? 'an anchor name must be alphanumeric' : 'an alias name must be alphanumeric', start);
+		failScan(
+			scan,
+			kind === 'anchor' ? 'an anchor name must be alphanumeric' : 'an alias name must be alphanumeric',
+			start,
+		);
 		return;
 	}
 
@@ -95,7 +130,8 @@ const skipBlanks = (scan: ScannerState): void => {
 	}
 };
 
-const directivePattern = /YAML[\t ]+(?<version>\d{1,2}\.\d{1,2})|TAG[\t ]+(?<handle>!(?:[\w\-]*!)?)[\t ]+(?<prefix>[\w!$%\u{26}'\(\)*+,\-.\/:;=?@\[\]~]+)(?=[\s\u{85}]|$)/vy;
+const directivePattern =
+	/YAML[\t ]+(?<version>\d{1,2}\.\d{1,2})|TAG[\t ]+(?<handle>!(?:[\w\-]*!)?)[\t ]+(?<prefix>[\w!$%\u{26}'\(\)*+,\-.\/:;=?@\[\]~]+)(?=[\s\u{85}]|$)/vy;
 
 /** Scans `%YAML 1.1` or `%TAG HANDLE PREFIX`. */
 const scanDirective = (scan: ScannerState): void => {
@@ -114,7 +150,10 @@ const scanDirective = (scan: ScannerState): void => {
 	}
 
 	const {version, handle, prefix} = match.groups!;
-	pushToken(scan, version === undefined ? 'tag-handle' : 'version', start, {text: version ?? handle ?? '', suffix: prefix ?? ''});
+	pushToken(scan, version === undefined ? 'tag-handle' : 'version', start, {
+		text: version ?? handle ?? '',
+		suffix: prefix ?? '',
+	});
 };
 
 /** Skips whitespace and comments. Tabs are not skipped where a block key may start. */
@@ -226,7 +265,10 @@ const fetchValue = (scan: ScannerState): void => {
 	if (key !== null && isKeyStillPossible(scan, key)) {
 		insertKeyToken(scan, key);
 		scan.isKeyAllowed = false;
-	} else if (scan.fault !== null || !openBlock(scan, 'mapping', 'a mapping value is not allowed here; check for an extra colon')) {
+	} else if (
+		scan.fault !== null ||
+		!openBlock(scan, 'mapping', 'a mapping value is not allowed here; check for an extra colon')
+	) {
 		return;
 	} else {
 		scan.isKeyAllowed = scan.flow === 0;
@@ -262,7 +304,10 @@ const canStartPlainScalar = (scan: ScannerState, char: number): boolean => {
 	}
 
 	const next = peekChar(scan, 1);
-	return (char === charCodes.minus && !isBlank(next)) || (scan.flow === 0 && (char === charCodes.question || char === charCodes.colon) && !isWhitespaceOrEnd(next));
+	return (
+		(char === charCodes.minus && !isBlank(next)) ||
+		(scan.flow === 0 && (char === charCodes.question || char === charCodes.colon) && !isWhitespaceOrEnd(next))
+	);
 };
 
 const fetchPlainScalar = (scan: ScannerState, char: number): void => {
@@ -271,7 +316,12 @@ const fetchPlainScalar = (scan: ScannerState, char: number): void => {
 			scanPlainScalar(scan);
 		});
 	} else {
-		failScan(scan, char === charCodes.tab ? 'a line is indented with a tab instead of spaces' : 'found a character that cannot start any YAML token');
+		failScan(
+			scan,
+			char === charCodes.tab
+				? 'a line is indented with a tab instead of spaces'
+				: 'found a character that cannot start any YAML token',
+		);
 	}
 };
 
@@ -289,13 +339,15 @@ const fetchDirectiveOrMarker = (scan: ScannerState): void => {
 };
 
 /** `-`, `?` and `:` are indicators when followed by whitespace. In flow context, `?` and `:` always are. */
-const createIndicatorFetcher = (run: (scan: ScannerState) => void) => (scan: ScannerState, char: number): void => {
-	if (isWhitespaceOrEnd(peekChar(scan, 1)) || (char !== charCodes.minus && scan.flow > 0)) {
-		run(scan);
-	} else {
-		fetchPlainScalar(scan, char);
-	}
-};
+const createIndicatorFetcher =
+	(run: (scan: ScannerState) => void) =>
+	(scan: ScannerState, char: number): void => {
+		if (isWhitespaceOrEnd(peekChar(scan, 1)) || (char !== charCodes.minus && scan.flow > 0)) {
+			run(scan);
+		} else {
+			fetchPlainScalar(scan, char);
+		}
+	};
 
 const fetchBlockOrPlainScalar = (scan: ScannerState, char: number): void => {
 	if (scan.flow === 0) {
@@ -318,23 +370,38 @@ const fetchQuotedScalar = (scan: ScannerState, char: number): void => {
 };
 
 const fetchersByCharacter: ReadonlyMap<number, (scan: ScannerState, char: number) => void> = new Map([
-	[charCodes.openBracket, scan => {
-		openFlow(scan, 'flow-sequence');
-	}],
-	[charCodes.openBrace, scan => {
-		openFlow(scan, 'flow-mapping');
-	}],
-	[charCodes.closeBracket, scan => {
-		closeFlow(scan, 'flow-sequence-end');
-	}],
-	[charCodes.closeBrace, scan => {
-		closeFlow(scan, 'flow-mapping-end');
-	}],
-	[charCodes.bang, scan => {
-		scanAsPossibleKey(scan, () => {
-			scanTag(scan);
-		});
-	}],
+	[
+		charCodes.openBracket,
+		scan => {
+			openFlow(scan, 'flow-sequence');
+		},
+	],
+	[
+		charCodes.openBrace,
+		scan => {
+			openFlow(scan, 'flow-mapping');
+		},
+	],
+	[
+		charCodes.closeBracket,
+		scan => {
+			closeFlow(scan, 'flow-sequence-end');
+		},
+	],
+	[
+		charCodes.closeBrace,
+		scan => {
+			closeFlow(scan, 'flow-mapping-end');
+		},
+	],
+	[
+		charCodes.bang,
+		scan => {
+			scanAsPossibleKey(scan, () => {
+				scanTag(scan);
+			});
+		},
+	],
 	[charCodes.comma, fetchFlowEntry],
 	[charCodes.asterisk, fetchAnchorOrAlias],
 	[charCodes.ampersand, fetchAnchorOrAlias],

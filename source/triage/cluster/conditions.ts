@@ -1,8 +1,23 @@
-import {getConditions, getObjectList, getResourceStatus, getSpec, getStringList, hasStatus} from '../../kubernetes/object-fields.ts';
+import {
+	getConditions,
+	getObjectList,
+	getResourceStatus,
+	getSpec,
+	getStringList,
+	hasStatus,
+} from '../../kubernetes/object-fields.ts';
 import {parseQuantity} from '../../kubernetes/quantity.ts';
 import {getApiGroup} from '../../kubernetes/resource-name.ts';
 import {labelSelectorMatches} from '../../kubernetes/selectors.ts';
-import {getNonEmptyStringField, getObjectField, getStringField, getStringMapField, isApiObject, type ApiObject, type JsonValue} from '../../shared/json.ts';
+import {
+	getNonEmptyStringField,
+	getObjectField,
+	getStringField,
+	getStringMapField,
+	isApiObject,
+	type ApiObject,
+	type JsonValue,
+} from '../../shared/json.ts';
 import type {MaybeKnown} from '../../shared/result.ts';
 import {getPendingDeletion, type PendingDeletion} from '../ownership/owner.ts';
 
@@ -14,7 +29,12 @@ export type NamespaceState = {
 	readonly conditions: ReadonlyArray<{readonly type: string; readonly message: string}>;
 };
 
-export type ExhaustedQuota = {readonly quota: string; readonly resource: string; readonly used: string; readonly hard: string};
+export type ExhaustedQuota = {
+	readonly quota: string;
+	readonly resource: string;
+	readonly used: string;
+	readonly hard: string;
+};
 
 /** An admission webhook that must approve the release's resources but has no ready backend. */
 export type UnavailableWebhook = {
@@ -41,22 +61,34 @@ export type ClusterContext = {
  * Finds ResourceQuota limits where `used` has reached `hard`, or exceeds it because the quota was lowered. Quotas
  * without a status have not been calculated yet.
  */
-export const findExhaustedQuotas = (quotas: readonly JsonValue[]): readonly ExhaustedQuota[] => quotas.filter(quota => isApiObject(quota)).flatMap(quota => {
-	const [hard, used] = [getStringMapField(getResourceStatus(quota), 'hard'), getStringMapField(getResourceStatus(quota), 'used')];
-	return Object.entries(hard).flatMap(([resource, hardLimit]) => {
-		const [limit, usage] = [parseQuantity(hardLimit), parseQuantity(used[resource] ?? null)];
-		return limit === null || usage === null || usage < limit
-			? []
-			: [{
-				quota: getStringField(getObjectField(quota, 'metadata'), 'name') ?? '', resource, used: used[resource]!, hard: hardLimit,
-			}];
-	});
-});
+export const findExhaustedQuotas = (quotas: readonly JsonValue[]): readonly ExhaustedQuota[] =>
+	quotas
+		.filter(quota => isApiObject(quota))
+		.flatMap(quota => {
+			const [hard, used] = [
+				getStringMapField(getResourceStatus(quota), 'hard'),
+				getStringMapField(getResourceStatus(quota), 'used'),
+			];
+			return Object.entries(hard).flatMap(([resource, hardLimit]) => {
+				const [limit, usage] = [parseQuantity(hardLimit), parseQuantity(used[resource] ?? null)];
+				return limit === null || usage === null || usage < limit
+					? []
+					: [
+							{
+								quota: getStringField(getObjectField(quota, 'metadata'), 'name') ?? '',
+								resource,
+								used: used[resource]!,
+								hard: hardLimit,
+							},
+						];
+			});
+		});
 
 /** A healthy namespace has no True conditions. Each one explains why its deletion has not finished. */
-const getActiveConditions = (object: Readonly<Record<string, unknown>>): NamespaceState['conditions'] => getConditions(object)
-	.filter(condition => hasStatus(condition, 'True'))
-	.map(({type, message}) => ({type, message}));
+const getActiveConditions = (object: Readonly<Record<string, unknown>>): NamespaceState['conditions'] =>
+	getConditions(object)
+		.filter(condition => hasStatus(condition, 'True'))
+		.map(({type, message}) => ({type, message}));
 
 export const parseNamespaceState = (value: JsonValue): NamespaceState | null => {
 	if (!isApiObject(value)) {
@@ -66,10 +98,20 @@ export const parseNamespaceState = (value: JsonValue): NamespaceState | null => 
 	const deletion = getPendingDeletion(value);
 	return {
 		name: getNonEmptyStringField(getObjectField(value, 'metadata'), 'name') ?? '',
-		phase: getNonEmptyStringField(getResourceStatus(value), 'phase') ?? (deletion === null ? 'Active' : 'Terminating'),
+		phase:
+			getNonEmptyStringField(getResourceStatus(value), 'phase') ?? (deletion === null ? 'Active' : 'Terminating'),
 		// Every namespace has the `kubernetes` finalizer, which the namespace controller removes after deleting its
 		// content.
-		deletion: deletion === null ? null : {...deletion, finalizers: [...deletion.finalizers, ...getStringList(getSpec(value), 'finalizers').filter(name => name !== 'kubernetes')]},
+		deletion:
+			deletion === null
+				? null
+				: {
+						...deletion,
+						finalizers: [
+							...deletion.finalizers,
+							...getStringList(getSpec(value), 'finalizers').filter(name => name !== 'kubernetes'),
+						],
+					},
 		conditions: getActiveConditions(value),
 	};
 };
@@ -77,35 +119,56 @@ export const parseNamespaceState = (value: JsonValue): NamespaceState | null => 
 type Labels = Readonly<Record<string, string>>;
 
 /** A kind that Helm will write, with the labels of each of its resources, for matching against webhook rules. */
-export type AdmissionTarget = {readonly apiVersion: string; readonly kind: string; readonly plural: string; readonly namespaced: boolean; readonly labels: readonly Labels[]};
+export type AdmissionTarget = {
+	readonly apiVersion: string;
+	readonly kind: string;
+	readonly plural: string;
+	readonly namespaced: boolean;
+	readonly labels: readonly Labels[];
+};
 
 /** A webhook that must approve writes to `kinds`, and its backing Service. */
-export type MatchingWebhook = {readonly configuration: string; readonly webhook: string; readonly service: {readonly namespace: string; readonly name: string}; readonly kinds: readonly string[]};
+export type MatchingWebhook = {
+	readonly configuration: string;
+	readonly webhook: string;
+	readonly service: {readonly namespace: string; readonly name: string};
+	readonly kinds: readonly string[];
+};
 
-const includesOrWildcard = (list: readonly string[], value: string): boolean => list.includes('*') || list.includes(value);
+const includesOrWildcard = (list: readonly string[], value: string): boolean =>
+	list.includes('*') || list.includes(value);
 
 /** Whether a rule matches CREATE or UPDATE of the kind. With `matchPolicy: Equivalent`, any version matches. */
-const matchesWebhookRule = (rule: ApiObject, exact: boolean, {apiVersion, plural, namespaced}: AdmissionTarget): boolean => {
+const matchesWebhookRule = (
+	rule: ApiObject,
+	exact: boolean,
+	{apiVersion, plural, namespaced}: AdmissionTarget,
+): boolean => {
 	const scope = getStringField(rule, 'scope') ?? '*';
 	const version = apiVersion.split('/').at(-1)!;
-	return includesOrWildcard(getStringList(rule, 'apiGroups'), getApiGroup(apiVersion))
-		&& (!exact || includesOrWildcard(getStringList(rule, 'apiVersions'), version))
-		&& ['CREATE', 'UPDATE'].some(operation => includesOrWildcard(getStringList(rule, 'operations'), operation))
-		&& getStringList(rule, 'resources').some(resource => ['*', '*/*', plural].includes(resource))
-		&& (scope === '*' || (scope === 'Namespaced') === namespaced);
+	return (
+		includesOrWildcard(getStringList(rule, 'apiGroups'), getApiGroup(apiVersion)) &&
+		(!exact || includesOrWildcard(getStringList(rule, 'apiVersions'), version)) &&
+		['CREATE', 'UPDATE'].some(operation => includesOrWildcard(getStringList(rule, 'operations'), operation)) &&
+		getStringList(rule, 'resources').some(resource => ['*', '*/*', plural].includes(resource)) &&
+		(scope === '*' || (scope === 'Namespaced') === namespaced)
+	);
 };
 
 /**
  * If the namespace labels are unknown, only an empty selector matches, so a webhook that may not apply is never
  * reported as a blocker.
  */
-const matchesNamespaceSelector = (selector: ApiObject, labels: Labels | null): boolean => labels === null ? Object.keys(selector).length === 0 : labelSelectorMatches(selector, labels);
+const matchesNamespaceSelector = (selector: ApiObject, labels: Labels | null): boolean =>
+	labels === null ? Object.keys(selector).length === 0 : labelSelectorMatches(selector, labels);
 
 const matchesWebhook = (webhook: ApiObject, kind: AdmissionTarget, namespaceLabels: Labels | null): boolean => {
 	const exact = getStringField(webhook, 'matchPolicy') === 'Exact';
-	return (!kind.namespaced || matchesNamespaceSelector(getObjectField(webhook, 'namespaceSelector'), namespaceLabels))
-		&& kind.labels.some(labels => labelSelectorMatches(getObjectField(webhook, 'objectSelector'), labels))
-		&& getObjectList(webhook, 'rules').some(rule => matchesWebhookRule(rule, exact, kind));
+	return (
+		(!kind.namespaced || matchesNamespaceSelector(getObjectField(webhook, 'namespaceSelector'), namespaceLabels)) &&
+		kind.labels.some(labels => labelSelectorMatches(getObjectField(webhook, 'objectSelector'), labels)) &&
+		getObjectList(webhook, 'rules').some(rule => matchesWebhookRule(rule, exact, kind))
+	);
 };
 
 /**
@@ -114,21 +177,44 @@ const matchesWebhook = (webhook: ApiObject, kind: AdmissionTarget, namespaceLabe
  * Skips webhooks configured by URL, which cannot be checked from here, and those with `matchConditions`, which only the
  * API server can evaluate.
  */
-export const findMatchingWebhooks = (configurations: readonly JsonValue[], kinds: readonly AdmissionTarget[], namespaceLabels: Labels | null): readonly MatchingWebhook[] => configurations.filter(value => isApiObject(value)).flatMap(configuration => getObjectList(configuration, 'webhooks').flatMap(webhook => {
-	const service = getObjectField(getObjectField(webhook, 'clientConfig'), 'service');
-	const [namespace, name] = [getNonEmptyStringField(service, 'namespace'), getNonEmptyStringField(service, 'name')];
-	const matchedKinds = kinds.filter(kind => matchesWebhook(webhook, kind, namespaceLabels)).map(({kind}) => kind);
-	return namespace === null || name === null || matchedKinds.length === 0 || (getStringField(webhook, 'failurePolicy') ?? 'Fail') !== 'Fail' || getObjectList(webhook, 'matchConditions').length > 0
-		? []
-		: [{
-			configuration: `${getStringField(configuration, 'kind') ?? 'webhook'}/${getStringField(getObjectField(configuration, 'metadata'), 'name') ?? ''}`,
-			webhook: getStringField(webhook, 'name') ?? '',
-			service: {namespace, name},
-			kinds: [...new Set(matchedKinds)],
-		}];
-}));
+export const findMatchingWebhooks = (
+	configurations: readonly JsonValue[],
+	kinds: readonly AdmissionTarget[],
+	namespaceLabels: Labels | null,
+): readonly MatchingWebhook[] =>
+	configurations
+		.filter(value => isApiObject(value))
+		.flatMap(configuration =>
+			getObjectList(configuration, 'webhooks').flatMap(webhook => {
+				const service = getObjectField(getObjectField(webhook, 'clientConfig'), 'service');
+				const [namespace, name] = [
+					getNonEmptyStringField(service, 'namespace'),
+					getNonEmptyStringField(service, 'name'),
+				];
+				const matchedKinds = kinds
+					.filter(kind => matchesWebhook(webhook, kind, namespaceLabels))
+					.map(({kind}) => kind);
+				return namespace === null ||
+					name === null ||
+					matchedKinds.length === 0 ||
+					(getStringField(webhook, 'failurePolicy') ?? 'Fail') !== 'Fail' ||
+					getObjectList(webhook, 'matchConditions').length > 0
+					? []
+					: [
+							{
+								configuration: `${getStringField(configuration, 'kind') ?? 'webhook'}/${getStringField(getObjectField(configuration, 'metadata'), 'name') ?? ''}`,
+								webhook: getStringField(webhook, 'name') ?? '',
+								service: {namespace, name},
+								kinds: [...new Set(matchedKinds)],
+							},
+						];
+			}),
+		);
 
 /** As the EndpointSlice API specifies, an endpoint without a `ready` condition counts as ready. */
-export const hasReadyEndpoint = (slice: JsonValue): boolean => isApiObject(slice) && getObjectList(slice, 'endpoints').some(endpoint => getObjectField(endpoint, 'conditions')['ready'] !== false);
+export const hasReadyEndpoint = (slice: JsonValue): boolean =>
+	isApiObject(slice) &&
+	getObjectList(slice, 'endpoints').some(endpoint => getObjectField(endpoint, 'conditions')['ready'] !== false);
 
-export const getResourceLabels = (value: JsonValue): Labels => isApiObject(value) ? getStringMapField(getObjectField(value, 'metadata'), 'labels') : {};
+export const getResourceLabels = (value: JsonValue): Labels =>
+	isApiObject(value) ? getStringMapField(getObjectField(value, 'metadata'), 'labels') : {};

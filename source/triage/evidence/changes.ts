@@ -1,5 +1,10 @@
 import type {Release} from '../../helm/types.ts';
-import {compareManifests, resolveManifestObjects, type ManifestChanges, type ManifestObject} from '../../manifest/objects.ts';
+import {
+	compareManifests,
+	resolveManifestObjects,
+	type ManifestChanges,
+	type ManifestObject,
+} from '../../manifest/objects.ts';
 import {splitManifest} from '../../manifest/split.ts';
 import {getLastRevision, getRevisionsVisibleToHelm, getRollbackTarget} from '../../release/history/revisions.ts';
 import {parseDescription} from '../../release/history/status.ts';
@@ -18,13 +23,19 @@ export const toDecodedRevision = (revision: Revision | null | undefined): Decode
 };
 
 /** Whether a rollback created the revision. A rollback restores older values and resources on purpose. */
-export const isRollback = (revision: Revision): boolean => getRollbackTarget(revision) !== null || parseDescription(revision.description).kind === 'rollback-failed';
+export const isRollback = (revision: Revision): boolean =>
+	getRollbackTarget(revision) !== null || parseDescription(revision.description).kind === 'rollback-failed';
 
 /** Finds the most recent successful, decoded revision before the latest one that matches `predicate`. */
-const findLastSuccessful = (history: History, predicate: (decoded: DecodedRevision) => boolean = () => true): DecodedRevision | null => getRevisionsVisibleToHelm(history).slice(1)
-	.filter(({completed}) => completed === true)
-	.map(revision => toDecodedRevision(revision))
-	.find(decoded => decoded !== null && predicate(decoded)) ?? null;
+const findLastSuccessful = (
+	history: History,
+	predicate: (decoded: DecodedRevision) => boolean = () => true,
+): DecodedRevision | null =>
+	getRevisionsVisibleToHelm(history)
+		.slice(1)
+		.filter(({completed}) => completed === true)
+		.map(revision => toDecodedRevision(revision))
+		.find(decoded => decoded !== null && predicate(decoded)) ?? null;
 
 /**
  * Pairs the latest revision with the last successful one before it that matches `predicate`. Failed revisions in
@@ -32,7 +43,10 @@ const findLastSuccessful = (history: History, predicate: (decoded: DecodedRevisi
  *
  * Returns null if the latest revision is pending, uninstalled or a rollback, or if a record body is missing.
  */
-export const findLastUpgrade = (history: History, predicate: (decoded: DecodedRevision, after: DecodedRevision) => boolean = () => true): RevisionPair | null => {
+export const findLastUpgrade = (
+	history: History,
+	predicate: (decoded: DecodedRevision, after: DecodedRevision) => boolean = () => true,
+): RevisionPair | null => {
 	const last = getLastRevision(history);
 	const after = last?.status === 'deployed' || last?.status === 'failed' ? toDecodedRevision(last) : null;
 	if (after === null || isRollback(after.revision)) {
@@ -73,8 +87,15 @@ export const compareReleaseManifests = (before: Release, after: Release): Manife
 const stripNameSuffix = (name: string): string => name.replace(/-[0-9a-z]+$/v, '');
 
 /** Whether a new resource of the same kind replaces a dropped one, under another name suffix or API group. */
-const isReplaced = (dropped: ManifestObject, created: readonly ManifestObject[]): boolean => created.some(({kind, name}) =>
-	kind === dropped.kind && (name === dropped.name || (name.includes('-') && dropped.name.includes('-') && stripNameSuffix(name) === stripNameSuffix(dropped.name))));
+const isReplaced = (dropped: ManifestObject, created: readonly ManifestObject[]): boolean =>
+	created.some(
+		({kind, name}) =>
+			kind === dropped.kind &&
+			(name === dropped.name ||
+				(name.includes('-') &&
+					dropped.name.includes('-') &&
+					stripNameSuffix(name) === stripNameSuffix(dropped.name))),
+	);
 
 /** Finds resources that the later manifest dropped without a replacement. */
 export const findRemovedResources = (before: Release, after: Release): readonly ManifestObject[] => {
@@ -100,7 +121,13 @@ const stripImages = (value: JsonValue): JsonValue => {
 		return value.map((item: JsonValue) => stripImages(item));
 	}
 
-	return isMapping(value) ? Object.fromEntries(Object.entries(value).filter(([key, inner]) => key !== 'image' || typeof inner !== 'string').map(([key, inner]) => [key, stripImages(inner)])) : value;
+	return isMapping(value)
+		? Object.fromEntries(
+				Object.entries(value)
+					.filter(([key, inner]) => key !== 'image' || typeof inner !== 'string')
+					.map(([key, inner]) => [key, stripImages(inner)]),
+			)
+		: value;
 };
 
 const differsOnlyInImages = ({before, after}: RevisionPair): boolean => {
@@ -113,7 +140,13 @@ const differsOnlyInImages = ({before, after}: RevisionPair): boolean => {
 	const values = new Map(old.map(({address, document}) => [address, document.value]));
 	return changed.every(({address, document}) => {
 		const value = values.get(address) ?? null;
-		return document.text.includes('image') && value !== null && document.value !== null && !isJsonEqual(value, document.value) && isJsonEqual(stripImages(value), stripImages(document.value));
+		return (
+			document.text.includes('image') &&
+			value !== null &&
+			document.value !== null &&
+			!isJsonEqual(value, document.value) &&
+			isJsonEqual(stripImages(value), stripImages(document.value))
+		);
 	});
 };
 
@@ -123,8 +156,11 @@ export const findSingleChange = (upgrade: RevisionPair): SingleChange => {
 		return 'image';
 	}
 
-	const {before: {release: before}, after: {release: after}} = upgrade;
+	const {
+		before: {release: before},
+		after: {release: after},
+	} = upgrade;
 	const sameChart = before.chart.name === after.chart.name && before.chart.version === after.chart.version;
 	const sameValues = hasSameUserValues(before, after);
-	return sameChart === sameValues ? null : (sameChart ? 'values' : 'chart');
+	return sameChart === sameValues ? null : sameChart ? 'values' : 'chart';
 };

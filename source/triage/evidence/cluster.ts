@@ -7,10 +7,26 @@ import {createEvidence} from './records.ts';
 /** Error pattern, cause and fix for each kind of rejection (verified on Helm 3.22.0 and 4.3.1). */
 const clusterRejectionPatterns: ReadonlyArray<readonly [RegExp, string, string]> = [
 	[/exceeded quota|failed quota/iv, 'the namespace quota is exhausted', 'a higher ResourceQuota or lower usage'],
-	[/denied the request/iv, 'an admission webhook denied the request', 'the change that the webhook\'s message asks for'],
-	[/failed calling webhook|failed to call webhook|no endpoints available/iv, 'an admission webhook did not respond', 'ready pods behind the webhook'],
-	[/validatingadmissionpolicy/iv, 'an admission policy denied the request', 'the change that the policy\'s message asks for'],
-	[/violates podsecurity/iv, 'Pod Security admission denied the request', 'pods that meet the namespace\'s Pod Security level'],
+	[
+		/denied the request/iv,
+		'an admission webhook denied the request',
+		"the change that the webhook's message asks for",
+	],
+	[
+		/failed calling webhook|failed to call webhook|no endpoints available/iv,
+		'an admission webhook did not respond',
+		'ready pods behind the webhook',
+	],
+	[
+		/validatingadmissionpolicy/iv,
+		'an admission policy denied the request',
+		"the change that the policy's message asks for",
+	],
+	[
+		/violates podsecurity/iv,
+		'Pod Security admission denied the request',
+		"pods that meet the namespace's Pod Security level",
+	],
 	[/being terminated/iv, 'the namespace is being deleted', 'a recreated or different namespace'],
 	[/no matches for kind|crds? /iv, 'the cluster does not serve a kind', 'the missing CRDs installed'],
 ];
@@ -25,30 +41,43 @@ type ClusterContextFacts = Pick<Facts, 'clusterContext'>;
 
 /** Returns the namespace if it is known to be terminating, otherwise null. */
 export const getTerminatingNamespace = ({clusterContext}: ClusterContextFacts): NamespaceState | null => {
-	const state = clusterContext.known && clusterContext.value.namespace.known ? clusterContext.value.namespace.value : null;
+	const state =
+		clusterContext.known && clusterContext.value.namespace.known ? clusterContext.value.namespace.value : null;
 	return state !== null && (state.deletion !== null || state.phase === 'Terminating') ? state : null;
 };
 
 /** Empty if quotas were not read. */
-export const getExhaustedQuotas = ({clusterContext}: ClusterContextFacts): readonly ExhaustedQuota[] => clusterContext.known && clusterContext.value.quotas.known ? clusterContext.value.quotas.value : [];
+export const getExhaustedQuotas = ({clusterContext}: ClusterContextFacts): readonly ExhaustedQuota[] =>
+	clusterContext.known && clusterContext.value.quotas.known ? clusterContext.value.quotas.value : [];
 
 /** Returns the unavailable webhooks that match kinds in the manifest. Empty if webhooks were not read. */
-export const getUnavailableWebhooks = ({clusterContext}: ClusterContextFacts): readonly UnavailableWebhook[] => clusterContext.known && clusterContext.value.webhooks.known ? clusterContext.value.webhooks.value : [];
+export const getUnavailableWebhooks = ({clusterContext}: ClusterContextFacts): readonly UnavailableWebhook[] =>
+	clusterContext.known && clusterContext.value.webhooks.known ? clusterContext.value.webhooks.value : [];
 
-export const describeTermination = ({since, finalizers}: PendingDeletion): string => `terminating since ${since}${finalizers.length === 0 ? ', with no finalizers' : `, blocked by ${joinWithAnd(finalizers.map(name => `finalizer ${name}`))}`}`;
+export const describeTermination = ({since, finalizers}: PendingDeletion): string =>
+	`terminating since ${since}` +
+	`${finalizers.length === 0 ? ', with no finalizers' : `, blocked by ${joinWithAnd(finalizers.map(name => `finalizer ${name}`))}`}`;
 
 /** Reports the finalizers and conditions that keep a namespace terminating. */
 export const buildNamespaceEvidence = ({name, deletion, conditions}: NamespaceState): readonly Evidence[] => [
-	createEvidence(`namespace ${name} is ${deletion === null ? 'being deleted' : describeTermination(deletion)}`, `Namespace/${name}`),
-	...conditions.map(({type, message}) => createEvidence(`${type}${message === '' ? '' : `: ${message}`}`, `Namespace/${name}`)),
+	createEvidence(
+		`namespace ${name} is ${deletion === null ? 'being deleted' : describeTermination(deletion)}`,
+		`Namespace/${name}`,
+	),
+	...conditions.map(({type, message}) =>
+		createEvidence(`${type}${message === '' ? '' : `: ${message}`}`, `Namespace/${name}`),
+	),
 ];
 
-export const buildQuotaEvidence = ({quota, resource, used, hard}: ExhaustedQuota): Evidence => createEvidence(`quota ${quota} is exhausted: ${resource} ${used} of ${hard} used`, `ResourceQuota/${quota}`);
+export const buildQuotaEvidence = ({quota, resource, used, hard}: ExhaustedQuota): Evidence =>
+	createEvidence(`quota ${quota} is exhausted: ${resource} ${used} of ${hard} used`, `ResourceQuota/${quota}`);
 
-export const buildWebhookEvidence = ({configuration, webhook, service, why, kinds}: UnavailableWebhook): Evidence => createEvidence(
-	`webhook ${webhook} is required for ${joinWithAnd(kinds.slice(0, 5))}, but its Service ${service} ${why === 'no-service' ? 'does not exist' : 'has no ready endpoints'}`,
-	configuration,
-);
+export const buildWebhookEvidence = ({configuration, webhook, service, why, kinds}: UnavailableWebhook): Evidence =>
+	createEvidence(
+		`webhook ${webhook} is required for ${joinWithAnd(kinds.slice(0, 5))}, but its Service ${service} ` +
+			`${why === 'no-service' ? 'does not exist' : 'has no ready endpoints'}`,
+		configuration,
+	);
 
 type ClusterCheck = 'namespace' | 'quotas' | 'webhooks';
 
@@ -59,9 +88,19 @@ const clusterCheckLabels: Readonly<Record<ClusterCheck, string>> = {
 };
 
 /** Lists the namespace, quota and webhook checks that could not run, with any missing permission. */
-export const listFailedClusterChecks = ({clusterContext}: ClusterContextFacts): ReadonlyArray<{readonly what: string; readonly verb: string | null}> => clusterContext.known
-	? (Object.keys(clusterCheckLabels) as readonly ClusterCheck[]).flatMap(check => {
-		const fact = clusterContext.value[check];
-		return fact.known || fact.why === 'not-asked' ? [] : [{what: `${clusterCheckLabels[check]}: ${fact.why === 'forbidden' ? 'permission denied' : 'read failed'}`, verb: fact.verb ?? null}];
-	})
-	: [];
+export const listFailedClusterChecks = ({
+	clusterContext,
+}: ClusterContextFacts): ReadonlyArray<{readonly what: string; readonly verb: string | null}> =>
+	clusterContext.known
+		? (Object.keys(clusterCheckLabels) as readonly ClusterCheck[]).flatMap(check => {
+				const fact = clusterContext.value[check];
+				return fact.known || fact.why === 'not-asked'
+					? []
+					: [
+							{
+								what: `${clusterCheckLabels[check]}: ${fact.why === 'forbidden' ? 'permission denied' : 'read failed'}`,
+								verb: fact.verb ?? null,
+							},
+						];
+			})
+		: [];

@@ -7,7 +7,15 @@ import {buildRollbackOption, buildUpgradeOption} from '../options.ts';
 import type {Evidence, Facts, Finding, LogFacts, Option, OptionId} from '../types.ts';
 import {isRollback} from './changes.ts';
 import {findStartedHooks, formatHookNames} from './hooks.ts';
-import {buildDeployedEvidence, buildWriterEvidence, createEvidence, createRecordEvidence, createUncheckedEvidence, getFirstLine, summarizeDescription} from './records.ts';
+import {
+	buildDeployedEvidence,
+	buildWriterEvidence,
+	createEvidence,
+	createRecordEvidence,
+	createUncheckedEvidence,
+	getFirstLine,
+	summarizeDescription,
+} from './records.ts';
 
 /** Rules for errors that Helm also prints when it runs with the wrong namespace, context or storage driver. */
 const wrongLocationRules: ReadonlySet<RuleId> = new Set(['no-deployed-release', 'name-in-use', 'history-hole']);
@@ -16,43 +24,63 @@ const wrongLocationRules: ReadonlySet<RuleId> = new Set(['no-deployed-release', 
 const isResourceNamespace = ({object, namespace}: ExplainFinding): boolean => object?.split('/')[1] === namespace;
 
 /** Matches release storage errors, which always concern the release namespace (`pkg/storage/driver`, Helm 3 and 4). */
-const storageErrorPattern = /(?:query|list|get|create|update|delete):\s+failed\s+to\s+(?:query|list|get|create|update|delete)\b/iv;
+const storageErrorPattern =
+	/(?:query|list|get|create|update|delete):\s+failed\s+to\s+(?:query|list|get|create|update|delete)\b/iv;
 
 /** Rules out errors that name another release, this release in another namespace, or another namespace's records. */
 const mayConcernRelease = (logError: ExplainFinding, target: ReleaseReference): boolean => {
 	const {release, namespace, text} = logError;
 	const isHere = namespace === null || target.namespace === null || namespace === target.namespace;
-	return release === null ? isHere || !storageErrorPattern.test(text) : release === target.name && (isHere || isResourceNamespace(logError));
+	return release === null
+		? isHere || !storageErrorPattern.test(text)
+		: release === target.name && (isHere || isResourceNamespace(logError));
 };
 
-const filterReleaseErrors = ({faults: logErrors}: LogFacts, target: ReleaseReference): readonly ExplainFinding[] => logErrors.filter(logError => mayConcernRelease(logError, target));
+const filterReleaseErrors = ({faults: logErrors}: LogFacts, target: ReleaseReference): readonly ExplainFinding[] =>
+	logErrors.filter(logError => mayConcernRelease(logError, target));
 
-export const suggestsWrongLocation = (log: LogFacts, target: ReleaseReference): boolean => filterReleaseErrors(log, target).some(({row}) => wrongLocationRules.has(row));
+export const suggestsWrongLocation = (log: LogFacts, target: ReleaseReference): boolean =>
+	filterReleaseErrors(log, target).some(({row}) => wrongLocationRules.has(row));
 
-export const hasErrorsForRelease = (log: LogFacts, target: ReleaseReference): boolean => filterReleaseErrors(log, target).length > 0;
+export const hasErrorsForRelease = (log: LogFacts, target: ReleaseReference): boolean =>
+	filterReleaseErrors(log, target).length > 0;
 
 /** Returns the log's errors for this release, root cause first. Empty if there is no log. */
-export const getLogErrors = ({log, history}: Pick<Facts, 'log' | 'history'>): readonly ExplainFinding[] => log.known ? filterReleaseErrors(log.value, history.release) : [];
+export const getLogErrors = ({log, history}: Pick<Facts, 'log' | 'history'>): readonly ExplainFinding[] =>
+	log.known ? filterReleaseErrors(log.value, history.release) : [];
 
-export const findLogError = (facts: Pick<Facts, 'log' | 'history'>, ...ruleIds: readonly RuleId[]): ExplainFinding | null => getLogErrors(facts).find(({row}) => ruleIds.includes(row)) ?? null;
+export const findLogError = (
+	facts: Pick<Facts, 'log' | 'history'>,
+	...ruleIds: readonly RuleId[]
+): ExplainFinding | null => getLogErrors(facts).find(({row}) => ruleIds.includes(row)) ?? null;
 
 /** Example: `upgrade.log line 12`. */
-export const formatLogLocation = ({log}: Pick<Facts, 'log'>, {line}: ExplainFinding): string => `${log.known ? log.value.name : 'log'} line ${line}`;
+export const formatLogLocation = ({log}: Pick<Facts, 'log'>, {line}: ExplainFinding): string =>
+	`${log.known ? log.value.name : 'log'} line ${line}`;
 
 /**
  * Errors that occur only after Helm has stored the revision, which it does before applying anything (`pkg/action`, Helm
  * 3 and 4).
  */
-const recordedFailureRules: ReadonlySet<RuleId> = new Set(['wait-timed-out', 'hook-failed', 'hook-leftover', 'immutable-field', 'final-write-lost', 'uninstall-stuck']);
+const recordedFailureRules: ReadonlySet<RuleId> = new Set([
+	'wait-timed-out',
+	'hook-failed',
+	'hook-leftover',
+	'immutable-field',
+	'final-write-lost',
+	'uninstall-stuck',
+]);
 
 /** Matches errors that Helm reports while it applies resources or runs hooks. */
-const applyErrorPattern = /cannot\s+patch|failed\s+to\s+(?:create|replace|delete)\s+(?:resource|object)|server-side\s+apply\s+failed\s+for|while\s+applying\s+object|hooks\s+failed|failed\s+(?:pre|post)-|serversideapply\s+disabled|server-side\s+apply\s+and\s+force/iv;
+const applyErrorPattern =
+	/cannot\s+patch|failed\s+to\s+(?:create|replace|delete)\s+(?:resource|object)|server-side\s+apply\s+failed\s+for|while\s+applying\s+object|hooks\s+failed|failed\s+(?:pre|post)-|serversideapply\s+disabled|server-side\s+apply\s+and\s+force/iv;
 
 /**
  * Whether this error always leaves a release record. If that record is missing, the log is not about the latest
  * operation.
  */
-const leavesRecord = ({row, text}: ExplainFinding): boolean => recordedFailureRules.has(row) || applyErrorPattern.test(text);
+const leavesRecord = ({row, text}: ExplainFinding): boolean =>
+	recordedFailureRules.has(row) || applyErrorPattern.test(text);
 
 /**
  * Why an operation failed, according to the latest record, or to a log if the failure left no record. `said` is the
@@ -72,14 +100,17 @@ export type OperationFailure = {
 const revisionErrorCache = new WeakMap<Revision, ExplainFinding | null>();
 
 /** A hook that failed because its resource already exists belongs to `hook-leftover`. */
-const getFailureRuleId = ({row: ruleId, alternatives}: ExplainFinding): RuleId => ruleId === 'hook-failed' && alternatives[0] === 'hook-leftover' ? 'hook-leftover' : ruleId;
+const getFailureRuleId = ({row: ruleId, alternatives}: ExplainFinding): RuleId =>
+	ruleId === 'hook-failed' && alternatives[0] === 'hook-leftover' ? 'hook-leftover' : ruleId;
 
 /**
  * Parses a revision's description with the log parser, so that both give the same result. Returns null if it has no
  * known error.
  */
 export const parseRevisionError = (revision: Revision): ExplainFinding | null => {
-	const found = revisionErrorCache.has(revision) ? revisionErrorCache.get(revision)! : explainLog(revision.description ?? '')[0] ?? null;
+	const found = revisionErrorCache.has(revision)
+		? revisionErrorCache.get(revision)!
+		: (explainLog(revision.description ?? '')[0] ?? null);
 	revisionErrorCache.set(revision, found);
 	return found;
 };
@@ -90,26 +121,51 @@ const findFailureInRecord = ({history}: Facts): OperationFailure | null => {
 	return last === null || parsedError === null
 		? null
 		: {
-			revision: last, row: getFailureRuleId(parsedError), confidence: parsedError.confidence, parsed: parsedError, where: `record ${last.revision}`,
-		};
+				revision: last,
+				row: getFailureRuleId(parsedError),
+				confidence: parsedError.confidence,
+				parsed: parsedError,
+				where: `record ${last.revision}`,
+			};
 };
 
 /** A log alone is never certain, because it may be outdated or from another cluster. */
 const findFailureInLog = (facts: Facts, ruleId: RuleId): OperationFailure | null => {
-	const parsedError = getLogErrors(facts).find(logError => getFailureRuleId(logError) === ruleId && mayStillApply(facts, logError)) ?? null;
+	const parsedError =
+		getLogErrors(facts).find(logError => getFailureRuleId(logError) === ruleId && mayStillApply(facts, logError)) ??
+		null;
 	return parsedError === null
 		? null
 		: {
-			revision: null, row: ruleId, confidence: parsedError.confidence === 'certain' ? 'likely' : parsedError.confidence, parsed: parsedError, where: formatLogLocation(facts, parsedError),
-		};
+				revision: null,
+				row: ruleId,
+				confidence: parsedError.confidence === 'certain' ? 'likely' : parsedError.confidence,
+				parsed: parsedError,
+				where: formatLogLocation(facts, parsedError),
+			};
 };
 
 /** Rules that are decided by the release records. A log cannot override them. */
-const recordBasedRules: ReadonlySet<RuleId> = new Set(['stale-upgrade-lock', 'first-install-stuck', 'pending-rollback', 'operation-in-progress', 'final-write-lost', 'corrupt-record', 'ledger-mismatch', 'uninstalled-kept', 'failed-but-serving', 'no-deployed-release', 'history-hole']);
+const recordBasedRules: ReadonlySet<RuleId> = new Set([
+	'stale-upgrade-lock',
+	'first-install-stuck',
+	'pending-rollback',
+	'operation-in-progress',
+	'final-write-lost',
+	'corrupt-record',
+	'ledger-mismatch',
+	'uninstalled-kept',
+	'failed-but-serving',
+	'no-deployed-release',
+	'history-hole',
+]);
 
 /** A log error can still apply if the release has no records, or if the error leaves none and no record reports it. */
-export const mayStillApply = ({history}: Pick<Facts, 'history'>, logError: ExplainFinding): boolean => !recordBasedRules.has(logError.row)
-	&& (history.revisions.length === 0 || (!leavesRecord(logError) && !history.revisions.some(revision => parseRevisionError(revision)?.row === logError.row)));
+export const mayStillApply = ({history}: Pick<Facts, 'history'>, logError: ExplainFinding): boolean =>
+	!recordBasedRules.has(logError.row) &&
+	(history.revisions.length === 0 ||
+		(!leavesRecord(logError) &&
+			!history.revisions.some(revision => parseRevisionError(revision)?.row === logError.row)));
 
 /**
  * Finds the last operation's failure in the latest record's description, or otherwise in the log. Returns null unless
@@ -128,7 +184,10 @@ const operationPatterns: ReadonlyArray<readonly [RegExp, string]> = [
 ];
 
 /** Examples: `Upgrade to revision 4`, `Install`. Without a record, the operation is inferred from the error text. */
-export const formatFailedOperation = ({revision, parsed: parsedError}: Pick<OperationFailure, 'revision' | 'parsed'>): string => {
+export const formatFailedOperation = ({
+	revision,
+	parsed: parsedError,
+}: Pick<OperationFailure, 'revision' | 'parsed'>): string => {
 	if (revision === null) {
 		return operationPatterns.find(([pattern]) => pattern.test(parsedError.text))?.[1] ?? 'The Helm command';
 	}
@@ -163,16 +222,25 @@ const buildFailureRollbackOptions = (facts: Facts, last: Revision): readonly Opt
 	const hooks = findStartedHooks(facts.history, last, ['pre-install', 'pre-upgrade', 'post-upgrade', 'pre-rollback']);
 	return to === null || to === getRollbackTarget(last)
 		? []
-		: [buildRollbackOption(facts, {
-			to,
-			risk: hooks.length > 0 ? 'high' : 'medium',
-			warning: hooks.length === 0 ? 'This reverts the changes that were applied.' : `${formatHookNames(hooks)} may have run: a rollback does not undo the effects of hooks.`,
-		})];
+		: [
+				buildRollbackOption(facts, {
+					to,
+					risk: hooks.length > 0 ? 'high' : 'medium',
+					warning:
+						hooks.length === 0
+							? 'This reverts the changes that were applied.'
+							: `${formatHookNames(hooks)} may have run: a rollback does not undo the effects of hooks.`,
+				}),
+			];
 };
 
 /** Lists the error, the resource and field that it names, and the deployed revision. */
-export const buildFailureEvidence = (facts: Facts, {revision, parsed: parsedError, where}: OperationFailure): readonly Evidence[] => {
-	const toEvidence = (what: string): Evidence => revision === null ? createEvidence(what, where) : createRecordEvidence(revision, what);
+export const buildFailureEvidence = (
+	facts: Facts,
+	{revision, parsed: parsedError, where}: OperationFailure,
+): readonly Evidence[] => {
+	const toEvidence = (what: string): Evidence =>
+		revision === null ? createEvidence(what, where) : createRecordEvidence(revision, what);
 	return [
 		toEvidence(`failed: ${revision === null ? getFirstLine(parsedError.text) : summarizeDescription(revision)}`),
 		...(parsedError.object === null ? [] : [toEvidence(`resource: ${parsedError.object}`)]),
@@ -186,7 +254,15 @@ export const buildFailureEvidence = (facts: Facts, {revision, parsed: parsedErro
 
 const buildUnrecordedFailureEvidence = ({history}: Facts): readonly Evidence[] => {
 	const last = getLastRevision(history);
-	return last === null ? [] : [createRecordEvidence(last, `the latest revision ${last.status === null ? 'has no status' : `is ${last.status}`}: the failure is older or left no record`)];
+	return last === null
+		? []
+		: [
+				createRecordEvidence(
+					last,
+					`the latest revision ${last.status === null ? 'has no status' : `is ${last.status}`}: ` +
+						'the failure is older or left no record',
+				),
+			];
 };
 
 /** Builds the finding for a failed operation, with an option to retry the upgrade once the cause is fixed. */
@@ -200,9 +276,16 @@ export const buildFailureFinding = (facts: Facts, failure: OperationFailure, det
 	options: [
 		...(details.first ?? []),
 		{...buildUpgradeOption(details.effect), needs: `${details.needs}; then your chart and values`},
-		...(details.isRollbackIneffective === true || failure.revision === null ? [] : buildFailureRollbackOptions(facts, failure.revision)),
+		...(details.isRollbackIneffective === true || failure.revision === null
+			? []
+			: buildFailureRollbackOptions(facts, failure.revision)),
 	],
-	recommended: failure.confidence === 'cannot-tell' ? null : (details.recommended === undefined ? 'upgrade' : details.recommended),
+	recommended:
+		failure.confidence === 'cannot-tell'
+			? null
+			: details.recommended === undefined
+				? 'upgrade'
+				: details.recommended,
 	avoid: details.avoid,
 });
 

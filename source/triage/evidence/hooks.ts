@@ -17,20 +17,35 @@ const hasHookStarted = ({lastRun}: Hook): boolean => lastRun.startedAt !== null 
  */
 export const findStartedHooks = (history: History, revision: Revision, events: readonly string[]): readonly Hook[] => {
 	const target = getRollbackTarget(revision);
-	const copied = target === null ? [] : getRevisionByNumber(history, target)?.record.decoded?.release?.hooks ?? [];
-	const isCopied = (hook: Hook): boolean => copied.some(({path, name, lastRun}) =>
-		path === hook.path && name === hook.name && lastRun.startedAt === hook.lastRun.startedAt && lastRun.phase === hook.lastRun.phase);
-	return (revision.record.decoded?.release?.hooks ?? []).filter(hook => hook.events.some(event => events.includes(event)) && hasHookStarted(hook) && !isCopied(hook));
+	const copied = target === null ? [] : (getRevisionByNumber(history, target)?.record.decoded?.release?.hooks ?? []);
+	const isCopied = (hook: Hook): boolean =>
+		copied.some(
+			({path, name, lastRun}) =>
+				path === hook.path &&
+				name === hook.name &&
+				lastRun.startedAt === hook.lastRun.startedAt &&
+				lastRun.phase === hook.lastRun.phase,
+		);
+	return (revision.record.decoded?.release?.hooks ?? []).filter(
+		hook => hook.events.some(event => events.includes(event)) && hasHookStarted(hook) && !isCopied(hook),
+	);
 };
 
 /** Keeps the hooks with no recorded completion: failed, interrupted or still running. */
-export const filterUnfinishedHooks = (hooks: readonly Hook[]): readonly Hook[] => hooks.filter(({lastRun}) => lastRun.completedAt === null || lastRun.phase === 'Running' || lastRun.phase === 'Unknown');
+export const filterUnfinishedHooks = (hooks: readonly Hook[]): readonly Hook[] =>
+	hooks.filter(
+		({lastRun}) => lastRun.completedAt === null || lastRun.phase === 'Running' || lastRun.phase === 'Unknown',
+	);
 
 /** Example: `Job/migrate and Job/seed`. */
-export const formatHookNames = (hooks: readonly Hook[]): string => hooks.map(({kind, name}) => `${kind}/${name}`).join(' and ');
+export const formatHookNames = (hooks: readonly Hook[]): string =>
+	hooks.map(({kind, name}) => `${kind}/${name}`).join(' and ');
 
 const hookOutcomeByPodPhase: Readonly<Record<string, LiveHook['outcome']>> = {
-	Pending: 'running', Running: 'running', Succeeded: 'succeeded', Failed: 'failed',
+	Pending: 'running',
+	Running: 'running',
+	Succeeded: 'succeeded',
+	Failed: 'failed',
 };
 
 /** Helm 3 and 4 wait for Job and Pod hooks. A hook of any other kind succeeds as soon as it exists. */
@@ -42,7 +57,9 @@ export const getLiveHookOutcome = (live: JsonValue): LiveHook['outcome'] => {
 	switch (live['kind']) {
 		case 'Job': {
 			return findConditionWithStatus(live, 'Complete', 'True') === null
-				? (findConditionWithStatus(live, 'Failed', 'True') === null ? 'running' : 'failed')
+				? findConditionWithStatus(live, 'Failed', 'True') === null
+					? 'running'
+					: 'failed'
 				: 'succeeded';
 		}
 
@@ -57,13 +74,17 @@ export const getLiveHookOutcome = (live: JsonValue): LiveHook['outcome'] => {
 };
 
 /** Returns `metadata.creationTimestamp` in milliseconds since the epoch. */
-export const getCreationTimeMs = (live: JsonValue): number | null => isApiObject(live) ? parseTimestamp(getNonEmptyStringField(getObjectField(live, 'metadata'), 'creationTimestamp')) : null;
+export const getCreationTimeMs = (live: JsonValue): number | null =>
+	isApiObject(live)
+		? parseTimestamp(getNonEmptyStringField(getObjectField(live, 'metadata'), 'creationTimestamp'))
+		: null;
 
 /** The status of a pending operation's post hooks, worst first. `open` means that one has not finished successfully. */
 type PostHookStatus = 'open' | 'unknown' | 'done' | 'none';
 
 /** Returns the operation as hook events name it: `upgrade` for `pending-upgrade`. */
-export const getPendingOperation = ({status}: Pick<Revision, 'status'>): string => (status ?? '').replace(/^pending-/v, '');
+export const getPendingOperation = ({status}: Pick<Revision, 'status'>): string =>
+	(status ?? '').replace(/^pending-/v, '');
 
 type HookRunContext = {
 	readonly live: LiveHook | undefined;
@@ -75,13 +96,17 @@ type HookRunContext = {
 	readonly twice: boolean;
 };
 
-const isAbsenceInconclusive = ({deletePolicies: policies}: Hook): boolean => !policies.includes('hook-succeeded') || policies.includes('hook-failed');
+const isAbsenceInconclusive = ({deletePolicies: policies}: Hook): boolean =>
+	!policies.includes('hook-succeeded') || policies.includes('hook-failed');
 
 /**
  * A live resource from this run takes precedence over the record. A missing resource implies success only if the delete
  * policy includes `hook-succeeded` but not `hook-failed`.
  */
-const getHookRunStatus = (hook: Hook, {live, since, started, twice: isAlsoPreHook}: HookRunContext): Exclude<PostHookStatus, 'none'> => {
+const getHookRunStatus = (
+	hook: Hook,
+	{live, since, started, twice: isAlsoPreHook}: HookRunContext,
+): Exclude<PostHookStatus, 'none'> => {
 	if (live === undefined || live.outcome === 'unknown') {
 		return 'unknown';
 	}
@@ -91,7 +116,11 @@ const getHookRunStatus = (hook: Hook, {live, since, started, twice: isAlsoPreHoo
 		return live.outcome === 'succeeded' ? (isAlsoPreHook ? 'unknown' : 'done') : 'open';
 	}
 
-	return live.outcome === 'absent' && started ? (isAbsenceInconclusive(hook) || isAlsoPreHook ? 'unknown' : 'done') : 'open';
+	return live.outcome === 'absent' && started
+		? isAbsenceInconclusive(hook) || isAlsoPreHook
+			? 'unknown'
+			: 'done'
+		: 'open';
 };
 
 /**
@@ -104,12 +133,18 @@ export const getPostHookStatus = (history: History, pending: Revision, live: rea
 	const since = parseTimestamp(pending.record.object.createdAt);
 	const operation = getPendingOperation(pending);
 	const started = findStartedHooks(history, pending, [`post-${operation}`]);
-	const hooks = (pending.record.decoded?.release?.hooks ?? []).filter(({events}) => events.includes(`post-${operation}`));
-	const statuses = new Set(hooks.map(hook => getHookRunStatus(hook, {
-		live: live.find(({kind, name}) => kind === hook.kind && name === hook.name),
-		since,
-		started: started.includes(hook),
-		twice: hook.events.includes(`pre-${operation}`),
-	})));
+	const hooks = (pending.record.decoded?.release?.hooks ?? []).filter(({events}) =>
+		events.includes(`post-${operation}`),
+	);
+	const statuses = new Set(
+		hooks.map(hook =>
+			getHookRunStatus(hook, {
+				live: live.find(({kind, name}) => kind === hook.kind && name === hook.name),
+				since,
+				started: started.includes(hook),
+				twice: hook.events.includes(`pre-${operation}`),
+			}),
+		),
+	);
 	return (['open', 'unknown', 'done'] as const).find(status => statuses.has(status)) ?? 'none';
 };

@@ -23,12 +23,15 @@ type ImageComparison = {
 /** Returns one comparison for each container that appears in any of the revisions. */
 export const compareImages = (scores: readonly MatchScore[]): readonly ImageComparison[] => {
 	const all = scores.flatMap(({revision, images}) => images.map(image => ({...image, revision})));
-	return Map.groupBy(all, ({address, container}) => JSON.stringify([address, container])).values().map(rows => ({
-		address: rows[0]!.address,
-		container: rows[0]!.container,
-		live: rows[0]!.live,
-		stored: rows.map(({revision, stored: image}) => ({revision, image})),
-	})).toArray();
+	return Map.groupBy(all, ({address, container}) => JSON.stringify([address, container]))
+		.values()
+		.map(rows => ({
+			address: rows[0]!.address,
+			container: rows[0]!.container,
+			live: rows[0]!.live,
+			stored: rows.map(({revision, stored: image}) => ({revision, image})),
+		}))
+		.toArray();
 };
 
 /** Shortens `Deployment.apps/shop/web` to `Deployment/web`. */
@@ -40,18 +43,29 @@ const shortenAddress = (address: string): string => {
 const formatImageComparison = ({address, container, live, stored}: ImageComparison): string => {
 	const subject = `container ${container} of ${shortenAddress(address)}`;
 	const matchingRevisions = stored.filter(({image}) => image === live).map(({revision}) => revision);
-	const others = stored.filter(({image}) => image !== live).map(({revision, image}) => `revision ${revision} has ${image}`);
+	const others = stored
+		.filter(({image}) => image !== live)
+		.map(({revision, image}) => `revision ${revision} has ${image}`);
 	return matchingRevisions.length === 0
 		? `${subject} uses ${live ?? 'no image'}, which matches no revision: ${joinWithAnd(others)}`
-		: `${subject} uses ${live ?? ''} from ${matchingRevisions.length === 1 ? 'revision' : 'revisions'} ${formatNumberRanges(matchingRevisions)}; ${joinWithAnd(others)}`;
+		: `${subject} uses ${live ?? ''} from ${matchingRevisions.length === 1 ? 'revision' : 'revisions'} ` +
+				`${formatNumberRanges(matchingRevisions)}; ${joinWithAnd(others)}`;
 };
 
 /** Describes each container whose live image differs from the image in at least one of the revisions. */
 const describeImageDifferences = (scores: readonly MatchScore[]): readonly string[] => {
-	const rows = compareImages(scores).filter(({live, stored}) => live !== null && stored.some(({image}) => image !== live));
+	const rows = compareImages(scores).filter(
+		({live, stored}) => live !== null && stored.some(({image}) => image !== live),
+	);
 	return [
 		...rows.slice(0, maxListedContainers).map(row => formatImageComparison(row)),
-		...(rows.length > maxListedContainers ? [`${rows.length - maxListedContainers} more ${rows.length - maxListedContainers === 1 ? 'container uses' : 'containers use'} an image that differs from at least one of these revisions`] : []),
+		...(rows.length > maxListedContainers
+			? [
+					`${rows.length - maxListedContainers} more ` +
+						`${rows.length - maxListedContainers === 1 ? 'container uses' : 'containers use'} an image ` +
+						'that differs from at least one of these revisions',
+				]
+			: []),
 	];
 };
 
@@ -59,16 +73,21 @@ type ResourceHealthEntry = LiveHealth['objects'][number];
 
 const maxListedUnreadyResources = 3;
 
-const formatResourceRatio = (count: number, total: number): string => `${count} of ${total} ${total === 1 ? 'resource' : 'resources'}`;
+const formatResourceRatio = (count: number, total: number): string =>
+	`${count} of ${total} ${total === 1 ? 'resource' : 'resources'}`;
 
 /** Examples: `5 of 7 resources match`, `1 of 7 resources matches`. */
-const formatMatchCount = (count: number, total: number, adverb = ''): string => `${formatResourceRatio(count, total)} ${adverb}${count === 1 ? 'matches' : 'match'}`;
+const formatMatchCount = (count: number, total: number, adverb = ''): string =>
+	`${formatResourceRatio(count, total)} ${adverb}${count === 1 ? 'matches' : 'match'}`;
 
-const formatMismatchCounts = ({differs, missing, unknown}: MatchScore): string => [
-	differs === 0 ? null : `${differs} ${differs === 1 ? 'differs' : 'differ'}`,
-	missing === 0 ? null : `${missing} missing`,
-	unknown === 0 ? null : `${unknown} unknown`,
-].filter(part => part !== null).join(', ');
+const formatMismatchCounts = ({differs, missing, unknown}: MatchScore): string =>
+	[
+		differs === 0 ? null : `${differs} ${differs === 1 ? 'differs' : 'differ'}`,
+		missing === 0 ? null : `${missing} missing`,
+		unknown === 0 ? null : `${unknown} unknown`,
+	]
+		.filter(part => part !== null)
+		.join(', ');
 
 const formatMatchScore = (score: MatchScore, previous: MatchScore | undefined): string => {
 	const outdatedCount = previous?.equalTo.filter(address => !score.equalTo.includes(address)).length ?? 0;
@@ -76,37 +95,65 @@ const formatMatchScore = (score: MatchScore, previous: MatchScore | undefined): 
 	return [
 		`${formatMatchCount(score.equal, score.objects, 'already ')} revision ${score.revision}`,
 		...(mismatches === '' ? [] : [mismatches]),
-		...(outdatedCount === 0 ? [] : [`${outdatedCount} ${outdatedCount === 1 ? 'is' : 'are'} still at revision ${previous?.revision}`]),
+		...(outdatedCount === 0
+			? []
+			: [`${outdatedCount} ${outdatedCount === 1 ? 'is' : 'are'} still at revision ${previous?.revision}`]),
 	].join(', ');
 };
 
-const rankHealth = ({health}: ResourceHealthEntry): number => ['failed', 'progressing', 'unknown', 'ready'].indexOf(health.status);
+const rankHealth = ({health}: ResourceHealthEntry): number =>
+	['failed', 'progressing', 'unknown', 'ready'].indexOf(health.status);
 
 /** Returns the resources that are not ready, failed ones first. */
-export const findUnreadyResources = ({health}: Pick<Facts, 'health'>): readonly ResourceHealthEntry[] => health.known
-	? health.value.objects.filter(({health: {status}}) => status === 'failed' || status === 'progressing').toSorted((a, b) => rankHealth(a) - rankHealth(b))
-	: [];
+export const findUnreadyResources = ({health}: Pick<Facts, 'health'>): readonly ResourceHealthEntry[] =>
+	health.known
+		? health.value.objects
+				.filter(({health: {status}}) => status === 'failed' || status === 'progressing')
+				.toSorted((a, b) => rankHealth(a) - rankHealth(b))
+		: [];
 
 /** Explains why a resource is not ready. The worst pod's reason comes before the controller's status. */
 export const describeUnreadyReason = ({health}: ResourceHealthEntry): string => {
 	const pod = health.pods.find(({reason, status}) => reason !== null && status !== 'ready') ?? null;
-	return pod === null ? health.reason ?? 'no reason reported' : `pod ${pod.name}: ${pod.reason ?? ''}${health.reason === null || health.reason.includes(pod.name) ? '' : `; ${health.reason}`}`;
+	return pod === null
+		? (health.reason ?? 'no reason reported')
+		: `pod ${pod.name}: ${pod.reason ?? ''}${health.reason === null || health.reason.includes(pod.name) ? '' : `; ${health.reason}`}`;
 };
 
-export const formatKindAndName = ({kind, name}: Pick<ResourceHealthEntry, 'kind' | 'name'>): string => `${kind}/${name}`;
+export const formatKindAndName = ({kind, name}: Pick<ResourceHealthEntry, 'kind' | 'name'>): string =>
+	`${kind}/${name}`;
 
 /** Explains why resources are not ready, worst first. Empty if all are ready or health was not checked. */
 export const buildUnreadyEvidence = (facts: Pick<Facts, 'health'>): readonly Evidence[] => {
 	const objects = findUnreadyResources(facts);
 	return [
-		...objects.slice(0, maxListedUnreadyResources).map(object => createEvidence(`${formatKindAndName(object)} is ${object.health.status === 'failed' ? 'failing' : 'not ready'}: ${describeUnreadyReason(object)}`, object.address)),
-		...(objects.length > maxListedUnreadyResources ? [createEvidence(`${objects.length - maxListedUnreadyResources} more ${objects.length - maxListedUnreadyResources === 1 ? 'resource is' : 'resources are'} not ready`)] : []),
+		...objects
+			.slice(0, maxListedUnreadyResources)
+			.map(object =>
+				createEvidence(
+					`${formatKindAndName(object)} is ` +
+						`${object.health.status === 'failed' ? 'failing' : 'not ready'}: ` +
+						`${describeUnreadyReason(object)}`,
+					object.address,
+				),
+			),
+		...(objects.length > maxListedUnreadyResources
+			? [
+					createEvidence(
+						`${objects.length - maxListedUnreadyResources} more ` +
+							`${objects.length - maxListedUnreadyResources === 1 ? 'resource is' : 'resources are'} ` +
+							'not ready',
+					),
+				]
+			: []),
 	];
 };
 
 const buildReadyCountEvidence = ({drift}: Pick<Facts, 'drift'>): readonly Evidence[] => {
 	const newest = drift.known ? drift.value.scores[0] : undefined;
-	return newest === undefined || newest.objects === 0 ? [] : [createEvidence(`${formatResourceRatio(newest.ready, newest.objects)} ready in revision ${newest.revision}`)];
+	return newest === undefined || newest.objects === 0
+		? []
+		: [createEvidence(`${formatResourceRatio(newest.ready, newest.objects)} ready in revision ${newest.revision}`)];
 };
 
 /** Reports how closely the live resources match the latest revision and the other compared revisions. */
@@ -116,19 +163,32 @@ export const buildMatchEvidence = (facts: Pick<Facts, 'drift'>): readonly Eviden
 	return newest === undefined
 		? []
 		: [
-			createEvidence(formatMatchScore(newest, others[0])),
-			...others.map(score => createEvidence(`${formatMatchCount(score.equal, score.objects)} revision ${score.revision}`)),
-			...buildReadyCountEvidence(facts),
-			...describeImageDifferences(scores).map(what => createEvidence(what)),
-		];
+				createEvidence(formatMatchScore(newest, others[0])),
+				...others.map(score =>
+					createEvidence(`${formatMatchCount(score.equal, score.objects)} revision ${score.revision}`),
+				),
+				...buildReadyCountEvidence(facts),
+				...describeImageDifferences(scores).map(what => createEvidence(what)),
+			];
 };
 
-export const buildLiveEvidence = (facts: Pick<Facts, 'drift' | 'health'>): readonly Evidence[] => [...buildMatchEvidence(facts), ...(facts.drift.known ? buildUnreadyEvidence(facts) : [])];
+export const buildLiveEvidence = (facts: Pick<Facts, 'drift' | 'health'>): readonly Evidence[] => [
+	...buildMatchEvidence(facts),
+	...(facts.drift.known ? buildUnreadyEvidence(facts) : []),
+];
 
-const hookOutcomeLabels: Readonly<Record<string, string>> = {running: 'is still running', succeeded: 'succeeded', failed: 'failed', absent: 'does not exist'};
+const hookOutcomeLabels: Readonly<Record<string, string>> = {
+	running: 'is still running',
+	succeeded: 'succeeded',
+	failed: 'failed',
+	absent: 'does not exist',
+};
 
 /** Reports the live state of a pending operation's hooks and whether its post hooks finished. */
-export const buildHookEvidence = ({health, history}: Pick<Facts, 'health' | 'history'>, pending: Revision): readonly Evidence[] => {
+export const buildHookEvidence = (
+	{health, history}: Pick<Facts, 'health' | 'history'>,
+	pending: Revision,
+): readonly Evidence[] => {
 	if (!health.known) {
 		return [];
 	}
@@ -137,7 +197,19 @@ export const buildHookEvidence = ({health, history}: Pick<Facts, 'health' | 'his
 	const operation = getPendingOperation(pending);
 	const postHookStatus = getPostHookStatus(history, pending, health.value.hooks);
 	return [
-		...health.value.hooks.filter(({outcome, events}) => outcome !== 'unknown' && events.some(event => event === `pre-${operation}` || event === `post-${operation}`)).map(({kind, name, outcome, created: hookCreatedAt}) => createEvidence(`hook ${kind}/${name} ${hookOutcomeLabels[outcome] ?? outcome}${hookCreatedAt !== null && created !== null && hookCreatedAt < created ? ' (from an earlier run)' : ''}`, 'live hooks')),
+		...health.value.hooks
+			.filter(
+				({outcome, events}) =>
+					outcome !== 'unknown' &&
+					events.some(event => event === `pre-${operation}` || event === `post-${operation}`),
+			)
+			.map(({kind, name, outcome, created: hookCreatedAt}) =>
+				createEvidence(
+					`hook ${kind}/${name} ${hookOutcomeLabels[outcome] ?? outcome}` +
+						`${hookCreatedAt !== null && created !== null && hookCreatedAt < created ? ' (from an earlier run)' : ''}`,
+					'live hooks',
+				),
+			),
 		...(postHookStatus === 'open' ? [createEvidence(`a post-${operation} hook did not finish`, 'live hooks')] : []),
 	];
 };
@@ -145,11 +217,12 @@ export const buildHookEvidence = ({health, history}: Pick<Facts, 'health' | 'his
 type LiveStateFacts = Pick<Facts, 'drift' | 'health'> & Partial<Pick<Facts, 'apis'>>;
 
 /** Returns null if the revision was not compared with live resources. */
-export const getMatchScore = ({drift}: Pick<Facts, 'drift'>, revision: number | null): MatchScore | null => drift.known ? drift.value.scores.find(score => score.revision === revision) ?? null : null;
+export const getMatchScore = ({drift}: Pick<Facts, 'drift'>, revision: number | null): MatchScore | null =>
+	drift.known ? (drift.value.scores.find(score => score.revision === revision) ?? null) : null;
 
 const formatMissingPermissionsSuffix = ({drift, health}: LiveStateFacts): string => {
 	const verbs = [
-		...[drift, health].map(fact => fact.known ? null : fact.verb ?? null),
+		...[drift, health].map(fact => (fact.known ? null : (fact.verb ?? null))),
 		...(drift.known ? drift.value.report.unknown.map(({verb}) => verb) : []),
 	].filter(verb => verb !== null);
 	return verbs.length === 0 ? '' : ` (missing permissions: ${[...new Set(verbs)].join(', ')})`;
@@ -157,7 +230,10 @@ const formatMissingPermissionsSuffix = ({drift, health}: LiveStateFacts): string
 
 const createUnreadableResult = (revision: number | null, live: LiveStateFacts): RolloutCompleteness => ({
 	whole: 'unknown',
-	why: `Some live resources could not be read${formatMissingPermissionsSuffix(live)}. Ask someone with access whether revision ${revision} is fully applied and ready, then mark it deployed or roll back.`,
+	why:
+		`Some live resources could not be read${formatMissingPermissionsSuffix(live)}. ` +
+		`Ask someone with access whether revision ${revision} is fully applied and ready, then mark it deployed or ` +
+		'roll back.',
 });
 
 /**
@@ -167,7 +243,10 @@ const createUnreadableResult = (revision: number | null, live: LiveStateFacts): 
  * Unreadable resources matter only if everything else is complete. A manifest with a removed API never counts as
  * complete: something else applied those resources, and marking it deployed would block the next upgrade.
  */
-export const checkFullyApplied = (history: History, {drift, health, apis = notRequested}: LiveStateFacts): RolloutCompleteness | null => {
+export const checkFullyApplied = (
+	history: History,
+	{drift, health, apis = notRequested}: LiveStateFacts,
+): RolloutCompleteness | null => {
 	const last = getLastRevision(history);
 	if (last === null || (!drift.known && drift.why === 'not-asked')) {
 		return null;
@@ -193,9 +272,15 @@ export const checkFullyApplied = (history: History, {drift, health, apis = notRe
 
 	return score.whole === 'yes' && hooks !== 'unknown'
 		? {whole: 'yes', why: null}
-		: (score.whole === 'yes'
-			? {whole: 'unknown', why: `All resources of revision ${last.revision} are applied and ready, but its post-${getPendingOperation(last)} hooks were deleted or could not be read. Check manually whether they ran.`}
-			: createUnreadableResult(last.revision, {drift, health}));
+		: score.whole === 'yes'
+			? {
+					whole: 'unknown',
+					why:
+						`All resources of revision ${last.revision} are applied and ready, but its ` +
+						`post-${getPendingOperation(last)} hooks were deleted or could not be read. ` +
+						'Check manually whether they ran.',
+				}
+			: createUnreadableResult(last.revision, {drift, health});
 };
 
 /** Summarizes live state for the one-line output of a healthy release. Returns null if live resources were not read. */
@@ -206,5 +291,9 @@ export const formatLiveSummary = ({live}: Pick<Triage, 'live'>): string | null =
 
 	const {objects, ready, differs, folded, added} = live;
 	const defaults = folded === 0 ? '' : ` (${folded} ${folded === 1 ? 'default' : 'defaults'} ignored)`;
-	return `${ready} of ${objects} ${objects === 1 ? 'resource' : 'resources'} ready, ${differs === 0 ? `no drift${defaults}` : `${differs} drifted`}${added === 0 ? '' : `, ${added} added outside Helm (see drift --all)`}`;
+	return (
+		`${ready} of ${objects} ${objects === 1 ? 'resource' : 'resources'} ready, ` +
+		`${differs === 0 ? `no drift${defaults}` : `${differs} drifted`}` +
+		`${added === 0 ? '' : `, ${added} added outside Helm (see drift --all)`}`
+	);
 };

@@ -13,7 +13,9 @@ import {getMatchScore} from './live.ts';
  * Whether a pending revision can be marked deployed. `against` means that evidence rules it out, and `unproven` that it
  * could not be checked.
  */
-type CompletionCheck = {readonly canComplete: 'yes'} | {readonly canComplete: 'unproven' | 'against'; readonly why: string};
+type CompletionCheck =
+	| {readonly canComplete: 'yes'}
+	| {readonly canComplete: 'unproven' | 'against'; readonly why: string};
 
 /**
  * Checks that a pending revision is fully applied and ready, its post hooks finished, and its APIs are still served.
@@ -27,7 +29,12 @@ export const checkCompletion = (facts: Facts, pending: Revision): CompletionChec
 	}
 
 	if (score?.whole === 'no') {
-		return {canComplete: 'against', why: `revision ${pending.revision} is not fully applied and ready: ${score.equal} of ${score.objects} resources match, ${score.ready} ready`};
+		return {
+			canComplete: 'against',
+			why:
+				`revision ${pending.revision} is not fully applied and ready: ` +
+				`${score.equal} of ${score.objects} resources match, ${score.ready} ready`,
+		};
 	}
 
 	if (score !== null && hooks === 'open') {
@@ -35,10 +42,20 @@ export const checkCompletion = (facts: Facts, pending: Revision): CompletionChec
 	}
 
 	if (score?.whole === 'yes') {
-		return hooks === 'unknown' ? {canComplete: 'unproven', why: 'proof that its post hooks finished, which the release record does not show'} : {canComplete: 'yes'};
+		return hooks === 'unknown'
+			? {
+					canComplete: 'unproven',
+					why: 'proof that its post hooks finished, which the release record does not show',
+				}
+			: {canComplete: 'yes'};
 	}
 
-	return {canComplete: 'unproven', why: `proof that revision ${pending.revision} is fully applied and ready; ${score === null ? 'its resources were not checked' : 'some resources could not be read'}`};
+	return {
+		canComplete: 'unproven',
+		why:
+			`proof that revision ${pending.revision} is fully applied and ready; ` +
+			`${score === null ? 'its resources were not checked' : 'some resources could not be read'}`,
+	};
 };
 
 /**
@@ -47,13 +64,25 @@ export const checkCompletion = (facts: Facts, pending: Revision): CompletionChec
  */
 export const offerMarkDeployed = (facts: Facts, pending: Revision, previous: number | null): readonly Option[] => {
 	const completion = checkCompletion(facts, pending);
-	return completion.canComplete === 'against' ? [] : [buildMarkDeployedOption(facts, {revision: pending.revision, previous, needs: completion.canComplete === 'yes' ? null : completion.why})];
+	return completion.canComplete === 'against'
+		? []
+		: [
+				buildMarkDeployedOption(facts, {
+					revision: pending.revision,
+					previous,
+					needs: completion.canComplete === 'yes' ? null : completion.why,
+				}),
+			];
 };
 
 /** Finds the revision that Helm continues from once `record` is removed. */
-const findPreviousReadableRevision = ({history}: Facts, record: Revision): Revision | null => history.revisions
-	.filter(({revision, record: {decoded}}) => decoded?.ok === true && revision !== null && revision < (record.revision ?? Infinity))
-	.toSorted((a, b) => b.revision! - a.revision!)[0] ?? null;
+const findPreviousReadableRevision = ({history}: Facts, record: Revision): Revision | null =>
+	history.revisions
+		.filter(
+			({revision, record: {decoded}}) =>
+				decoded?.ok === true && revision !== null && revision < (record.revision ?? Infinity),
+		)
+		.toSorted((a, b) => b.revision! - a.revision!)[0] ?? null;
 
 /**
  * Explains why a record must not be removed, or returns null if removal is safe.
@@ -73,7 +102,10 @@ export const findRecordRemovalBlocker = (facts: Facts, record: Revision): string
 	const base = findPreviousReadableRevision(facts, record);
 	const score = base === null ? null : getMatchScore(facts, base.revision);
 	if (!facts.drift.known || base === null || score === null) {
-		return `Cannot determine whether revision ${record.revision} was partly applied: ${base === null ? 'there is no older revision to compare with' : 'live resources were not read'}.`;
+		return (
+			`Cannot determine whether revision ${record.revision} was partly applied: ` +
+			`${base === null ? 'there is no older revision to compare with' : 'live resources were not read'}.`
+		);
 	}
 
 	if (score.unknown > 0) {
@@ -81,10 +113,19 @@ export const findRecordRemovalBlocker = (facts: Facts, record: Revision): string
 	}
 
 	const matchingBase = new Set(score.equalTo);
-	const changed = facts.drift.value.report.objects.filter(({address, state}) => state !== 'missing' && state !== 'unlisted' && !matchingBase.has(address));
+	const changed = facts.drift.value.report.objects.filter(
+		({address, state}) => state !== 'missing' && state !== 'unlisted' && !matchingBase.has(address),
+	);
 	return score.equal === score.objects && changed.length === 0
 		? null
-		: `Revision ${record.revision} may have been partly applied: ${changed.length === 0 ? `${score.objects - score.equal} of ${score.objects} resources differ from revision ${base.revision}` : changed.slice(0, 3).map(({address}) => address).join(', ')}${changed.length > 3 ? ` and ${changed.length - 3} more` : ''}. Without its record, Helm would lose track of those changes.`;
+		: `Revision ${record.revision} may have been partly applied: ${
+				changed.length === 0
+					? `${score.objects - score.equal} of ${score.objects} resources differ from revision ${base.revision}`
+					: changed
+							.slice(0, 3)
+							.map(({address}) => address)
+							.join(', ')
+			}${changed.length > 3 ? ` and ${changed.length - 3} more` : ''}. Without its record, Helm would lose track of those changes.`;
 };
 
 /** The risk of rolling back a locked release, with the most important warning. */
@@ -97,7 +138,10 @@ const warnAboutHooks = (facts: Facts, pending: Revision): string | null => {
 
 	const operation = getPendingOperation(pending);
 	const hooks = findStartedHooks(facts.history, pending, [`pre-${operation}`, `post-${operation}`]);
-	return hooks.length === 0 ? null : `${formatHookNames(hooks)} may have run for revision ${pending.revision}: a rollback does not undo ${hooks.length === 1 ? 'its' : 'their'} effects.`;
+	return hooks.length === 0
+		? null
+		: `${formatHookNames(hooks)} may have run for revision ${pending.revision}: ` +
+				`a rollback does not undo ${hooks.length === 1 ? 'its' : 'their'} effects.`;
 };
 
 /**
@@ -106,7 +150,10 @@ const warnAboutHooks = (facts: Facts, pending: Revision): string | null => {
  */
 const warnAboutRemovedApis = (facts: Facts, pending: Revision, to: number): string | null => {
 	const [removed] = [...getRemovedApisForRevision(facts, pending.revision), ...getRemovedApisForRevision(facts, to)];
-	return removed === undefined ? null : `The cluster no longer serves ${removed.apiVersion} ${removed.kind}, which revision ${removed.revisions.includes(to) ? to : pending.revision} uses: a rollback would stay pending.`;
+	return removed === undefined
+		? null
+		: `The cluster no longer serves ${removed.apiVersion} ${removed.kind}, which revision ` +
+				`${removed.revisions.includes(to) ? to : pending.revision} uses: a rollback would stay pending.`;
 };
 
 /** Warns about PVCs, CRDs and namespaces that a rollback would delete because only the pending revision has them. */
@@ -117,16 +164,30 @@ const warnAboutDataLoss = (facts: Facts, pending: Revision, to: number): string 
 	}
 
 	const live = facts.drift.known ? facts.drift.value.report.objects : [];
-	const lost = compareReleaseManifests(current.release, target.release).dropped.filter(object => dataLossKinds.has(object.kind) && !hasKeepPolicy(object.document.annotations) && live.find(({address}) => address === object.address)?.state !== 'missing');
-	return lost.length === 0 ? null : `The rollback deletes ${joinWithAnd(lost.map(({kind, name}) => `${kind}/${name}`))} and ${lost.length === 1 ? 'its' : 'their'} contents: revision ${to} has no such resource.`;
+	const lost = compareReleaseManifests(current.release, target.release).dropped.filter(
+		object =>
+			dataLossKinds.has(object.kind) &&
+			!hasKeepPolicy(object.document.annotations) &&
+			live.find(({address}) => address === object.address)?.state !== 'missing',
+	);
+	return lost.length === 0
+		? null
+		: `The rollback deletes ${joinWithAnd(lost.map(({kind, name}) => `${kind}/${name}`))} and ` +
+				`${lost.length === 1 ? 'its' : 'their'} contents: revision ${to} has no such resource.`;
 };
 
 /** Assesses a rollback from a pending revision. The risk is low unless the collected facts produce a warning. */
 export const assessRollbackRisk = (facts: Facts, pending: Revision, to: number): RollbackRisk => {
 	if (pending.status !== 'pending-rollback' && getMatchScore(facts, pending.revision)?.whole === 'yes') {
-		return {risk: 'high', warning: `Revision ${pending.revision} is fully applied and ready: a rollback would revert it.`};
+		return {
+			risk: 'high',
+			warning: `Revision ${pending.revision} is fully applied and ready: a rollback would revert it.`,
+		};
 	}
 
-	const warning = warnAboutRemovedApis(facts, pending, to) ?? warnAboutHooks(facts, pending) ?? warnAboutDataLoss(facts, pending, to);
+	const warning =
+		warnAboutRemovedApis(facts, pending, to) ??
+		warnAboutHooks(facts, pending) ??
+		warnAboutDataLoss(facts, pending, to);
 	return warning === null ? {risk: 'low', warning: null} : {risk: 'high', warning};
 };

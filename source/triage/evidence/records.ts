@@ -9,19 +9,38 @@ import type {Evidence, Facts} from '../types.ts';
 
 export const createRecordEvidence = (revision: Revision | null, what: string): Evidence => ({
 	what,
-	where: revision === null ? 'records' : (revision.revision === null ? revision.record.object.name : `record ${revision.revision}`),
+	where:
+		revision === null
+			? 'records'
+			: revision.revision === null
+				? revision.record.object.name
+				: `record ${revision.revision}`,
 	seen: true,
 	revision: revision?.revision ?? null,
 });
 
 /** Creates evidence from a source other than a release record, such as the cluster, a log or an RBAC review. */
-export const createEvidence = (what: string, where = 'live resources'): Evidence => ({what, where, seen: true, revision: null});
+export const createEvidence = (what: string, where = 'live resources'): Evidence => ({
+	what,
+	where,
+	seen: true,
+	revision: null,
+});
 
 /** Reports that something was not checked, so that the user does not assume it is absent. */
-export const createUncheckedEvidence = (what: string, where: string): Evidence => ({what, where, seen: false, revision: null});
+export const createUncheckedEvidence = (what: string, where: string): Evidence => ({
+	what,
+	where,
+	seen: false,
+	revision: null,
+});
 
 /** Inserts more evidence before the unchecked items. */
-export const insertEvidence = (evidence: readonly Evidence[], additions: readonly Evidence[]): readonly Evidence[] => [...evidence.filter(({seen}) => seen), ...additions, ...evidence.filter(({seen}) => !seen)];
+export const insertEvidence = (evidence: readonly Evidence[], additions: readonly Evidence[]): readonly Evidence[] => [
+	...evidence.filter(({seen}) => seen),
+	...additions,
+	...evidence.filter(({seen}) => !seen),
+];
 
 /** Returns the first line without truncating it, because the redactor cannot recognize a partial secret. */
 export const getFirstLine = (text: string | null): string => text?.split('\n')[0]?.trim() ?? '';
@@ -37,38 +56,57 @@ export const buildAnomalyEvidence = ({code, message, revisions}: Anomaly): Evide
 	return {what: message, where: revision === null ? 'records' : `record ${revision}`, seen: true, revision};
 };
 
-export const buildLatestRevisionEvidence = (last: Revision | null): Evidence => last === null ? createRecordEvidence(null, 'Helm finds no readable record of this release') : createRecordEvidence(last, `latest revision according to Helm: ${last.status ?? 'no status'}`);
+export const buildLatestRevisionEvidence = (last: Revision | null): Evidence =>
+	last === null
+		? createRecordEvidence(null, 'Helm finds no readable record of this release')
+		: createRecordEvidence(last, `latest revision according to Helm: ${last.status ?? 'no status'}`);
 
 /** Examples: `41 min`, `at least 41 min`. Returns null if the age is unknown. */
 export const formatRevisionAge = (revision: Revision, {now, nowIsFloor}: Facts): string | null => {
 	const age = getAgeSeconds(parseTimestamp(revision.record.object.createdAt), now);
 	// If the record has the newest timestamp in a dump, its age cannot be inferred.
-	return age === null || (nowIsFloor && age === 0) ? null : `${nowIsFloor ? 'at least ' : ''}${formatShortDuration(age, 'sentence')}`;
+	return age === null || (nowIsFloor && age === 0)
+		? null
+		: `${nowIsFloor ? 'at least ' : ''}${formatShortDuration(age, 'sentence')}`;
 };
 
 export const buildStatusAgeEvidence = (revision: Revision, facts: Facts): Evidence => {
 	const age = formatRevisionAge(revision, facts);
-	return createRecordEvidence(revision, `${revision.status} for ${age === null ? 'an unknown time' : `${age} (server time)`}`);
+	return createRecordEvidence(
+		revision,
+		`${revision.status} for ${age === null ? 'an unknown time' : `${age} (server time)`}`,
+	);
 };
 
-export const buildDeployedEvidence = (deployed: Revision | null): Evidence => deployed === null
-	? createRecordEvidence(null, 'no revision is labeled deployed')
-	: createRecordEvidence(deployed, `deployed revision: ${summarizeDescription(deployed)}`);
+export const buildDeployedEvidence = (deployed: Revision | null): Evidence =>
+	deployed === null
+		? createRecordEvidence(null, 'no revision is labeled deployed')
+		: createRecordEvidence(deployed, `deployed revision: ${summarizeDescription(deployed)}`);
 
 /** Reports the last writer of a record, unless it was Helm. */
-export const buildWriterEvidence = (revision: Revision): readonly Evidence[] => revision.writer === null || revision.writer === 'Helm' ? [] : [createRecordEvidence(revision, `last modified by ${revision.writer}`)];
+export const buildWriterEvidence = (revision: Revision): readonly Evidence[] =>
+	revision.writer === null || revision.writer === 'Helm'
+		? []
+		: [createRecordEvidence(revision, `last modified by ${revision.writer}`)];
 
 const maxListedLocations = 5;
 
-const formatReleaseLocation = ({namespace, driver}: SameNameRelease): string => `${namespace === null ? 'no namespace' : `namespace ${namespace}`}${driver === 'secret' ? '' : ` as ${driver === 'configmap' ? 'ConfigMaps' : driver}`}`;
+const formatReleaseLocation = ({namespace, driver}: SameNameRelease): string =>
+	`${namespace === null ? 'no namespace' : `namespace ${namespace}`}` +
+	`${driver === 'secret' ? '' : ` as ${driver === 'configmap' ? 'ConfigMaps' : driver}`}`;
 
 /** Returns releases of the same name in other namespaces or storage drivers. Empty if that was not checked. */
-export const getSameNameReleases = ({elsewhere}: Pick<Facts, 'elsewhere'>): readonly SameNameRelease[] => elsewhere.known ? elsewhere.value : [];
+export const getSameNameReleases = ({elsewhere}: Pick<Facts, 'elsewhere'>): readonly SameNameRelease[] =>
+	elsewhere.known ? elsewhere.value : [];
 
 /** Example: `namespace staging and namespace shop as ConfigMaps`. */
 export const formatSameNameLocations = (facts: Pick<Facts, 'elsewhere'>): string => {
 	const locations = getSameNameReleases(facts).map(found => formatReleaseLocation(found));
-	return joinWithAnd(locations.length > maxListedLocations ? [...locations.slice(0, maxListedLocations), `${locations.length - maxListedLocations} more`] : locations);
+	return joinWithAnd(
+		locations.length > maxListedLocations
+			? [...locations.slice(0, maxListedLocations), `${locations.length - maxListedLocations} more`]
+			: locations,
+	);
 };
 
 /** Reports where else the release name exists, or which permission is missing to check that. */
@@ -76,27 +114,43 @@ export const buildSameNameEvidence = (facts: Pick<Facts, 'elsewhere' | 'release'
 	const {elsewhere, release} = facts;
 	const where = 'other namespaces and drivers';
 	if (!elsewhere.known) {
-		return [{
-			what: `whether release ${release.name} exists elsewhere${elsewhere.verb === undefined ? '' : ` (missing permission: ${elsewhere.verb})`}`, where, seen: false, revision: null,
-		}];
+		return [
+			{
+				what:
+					`whether release ${release.name} exists ` +
+					`elsewhere${elsewhere.verb === undefined ? '' : ` (missing permission: ${elsewhere.verb})`}`,
+				where,
+				seen: false,
+				revision: null,
+			},
+		];
 	}
 
 	return elsewhere.value.length === 0
 		? [createEvidence(`release ${release.name} was not found in any other location that was checked`, where)]
-		: elsewhere.value.slice(0, maxListedLocations).map(found => createEvidence(`release ${release.name} exists in ${formatReleaseLocation(found)}${found.revision === null ? '' : `: revision ${found.revision}, ${found.status ?? 'no status'}`}`, where));
+		: elsewhere.value
+				.slice(0, maxListedLocations)
+				.map(found =>
+					createEvidence(
+						`release ${release.name} exists in ${formatReleaseLocation(found)}` +
+							`${found.revision === null ? '' : `: revision ${found.revision}, ${found.status ?? 'no status'}`}`,
+						where,
+					),
+				);
 };
 
 /** `size` is the number of bytes that count toward the API server's limit. */
 export type RevisionSize = {readonly revision: Revision; readonly size: number};
 
 /** Returns the sizes of the records whose body was read, newest first. */
-export const getRevisionSizes = (history: History): readonly RevisionSize[] => getRevisionsVisibleToHelm(history).flatMap(revision => {
-	const size = revision.record.decoded?.sizes.payload ?? null;
-	return size === null ? [] : [{revision, size}];
-});
+export const getRevisionSizes = (history: History): readonly RevisionSize[] =>
+	getRevisionsVisibleToHelm(history).flatMap(revision => {
+		const size = revision.record.decoded?.sizes.payload ?? null;
+		return size === null ? [] : [{revision, size}];
+	});
 
 /** Returns a size as a whole percentage of the 1,048,576-byte limit. */
-export const toPercentOfLimit = (size: number): number => Math.floor(100 * size / maxRecordBytes);
+export const toPercentOfLimit = (size: number): number => Math.floor((100 * size) / maxRecordBytes);
 
 /** Lists the largest parts of a record body, largest first. Example: `chart files 812.0 KiB (78 %)`. */
 export const describeLargestParts = ({record}: Revision, limit = 3): readonly string[] => {
@@ -106,5 +160,5 @@ export const describeLargestParts = ({record}: Revision, limit = 3): readonly st
 		.filter(([, size]) => size > 0)
 		.toSorted(([, a], [, b]) => b - a)
 		.slice(0, limit)
-		.map(([part, size]) => `${part} ${formatBytes(size)} (${Math.round(100 * size / total)} %)`);
+		.map(([part, size]) => `${part} ${formatBytes(size)} (${Math.round((100 * size) / total)} %)`);
 };

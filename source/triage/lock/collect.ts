@@ -29,8 +29,13 @@ const isLatestChange = ({action, about, result}: AuditEntry, history: History): 
 	return last.revision === Number(from) || (last.revision === Number(from) + 1 && isRollbackTo(Number(to), last));
 };
 
-/** Looks in this machine's journal for a Helm run on the release that is still going, or that recently ended unattended. */
-export const findLocalHelmRun = async (session: Session, history: History): Promise<MaybeKnown<UnfinishedHelmRun | null>> => {
+/**
+ * Looks in this machine's journal for a Helm run on the release that is still going, or that recently ended unattended.
+ */
+export const findLocalHelmRun = async (
+	session: Session,
+	history: History,
+): Promise<MaybeKnown<UnfinishedHelmRun | null>> => {
 	// Dry runs collect these facts too, and must not write to the journal.
 	const entries = await readReleaseJournal({...session, readOnly: true}, history.release);
 	if (!entries.ok) {
@@ -41,13 +46,26 @@ export const findLocalHelmRun = async (session: Session, history: History): Prom
 	const auditEntry = buildAuditEntries(entries.value).findLast(candidate => isMutation(candidate));
 	const recovered = auditEntry?.steps.find(({result}) => result === 'recovered');
 	if (auditEntry === undefined || auditEntry.result === null || recovered === undefined) {
-		return toKnown(auditEntry === undefined ? null : findUnfinishedHelmRun(entries.value, await session.helm?.running() ?? [], now));
+		return toKnown(
+			auditEntry === undefined
+				? null
+				: findUnfinishedHelmRun(entries.value, (await session.helm?.running()) ?? [], now),
+		);
 	}
 
 	const {began, person: user, action, result, why: reason} = auditEntry;
-	return toKnown(now - Date.parse(recovered.time) < maxOutcomeAgeMs && isLatestChange(auditEntry, history)
-		? {started: Date.parse(began), seen: now, person: user, action, helm: null, outcome: {result, message: reason ?? '', logFile: recovered.reason}}
-		: null);
+	return toKnown(
+		now - Date.parse(recovered.time) < maxOutcomeAgeMs && isLatestChange(auditEntry, history)
+			? {
+					started: Date.parse(began),
+					seen: now,
+					person: user,
+					action,
+					helm: null,
+					outcome: {result, message: reason ?? '', logFile: recovered.reason},
+				}
+			: null,
+	);
 };
 
 const maxConcurrentPodLists = 6;
@@ -58,39 +76,77 @@ const maxRunnerPodsPerNamespace = 500;
 type NamespacePodList = {readonly namespace: string; readonly result: Result<readonly JsonValue[]>};
 
 /** The release's own namespace is listed without a limit, so that the health check can share the cached response. */
-const listRunnerCandidates = async (cluster: Cluster, {namespace, isOwn: isReleaseNamespace}: {readonly namespace: string; readonly isOwn: boolean}, signal: AbortSignal): Promise<NamespacePodList> => ({
+const listRunnerCandidates = async (
+	cluster: Cluster,
+	{namespace, isOwn: isReleaseNamespace}: {readonly namespace: string; readonly isOwn: boolean},
+	signal: AbortSignal,
+): Promise<NamespacePodList> => ({
 	namespace,
-	result: await cluster.list({
-		apiVersion: 'v1',
-		kind: 'Pod',
-		namespace,
-		labelSelector: null,
-		fieldSelector: null,
-		limit: isReleaseNamespace ? null : maxRunnerPodsPerNamespace,
-	}, signal),
+	result: await cluster.list(
+		{
+			apiVersion: 'v1',
+			kind: 'Pod',
+			namespace,
+			labelSelector: null,
+			fieldSelector: null,
+			limit: isReleaseNamespace ? null : maxRunnerPodsPerNamespace,
+		},
+		signal,
+	),
 });
 
-const listFailedNamespaces = (listed: readonly NamespacePodList[], matches: (error: AppError) => boolean): readonly string[] => listed
-	.flatMap(({namespace, result}) => !result.ok && matches(result.problem) ? [namespace] : []);
+const listFailedNamespaces = (
+	listed: readonly NamespacePodList[],
+	matches: (error: AppError) => boolean,
+): readonly string[] =>
+	listed.flatMap(({namespace, result}) => (!result.ok && matches(result.problem) ? [namespace] : []));
 
-const formatRunnerNamespaces = (namespaces: readonly string[]): string => namespaces.length === 1 ? `namespace ${namespaces[0]!}` : `${formatCount(namespaces.length, 'namespace')} where Helm clients commonly run`;
+const formatRunnerNamespaces = (namespaces: readonly string[]): string =>
+	namespaces.length === 1
+		? `namespace ${namespaces[0]!}`
+		: `${formatCount(namespaces.length, 'namespace')} where Helm clients commonly run`;
 
-const summarizeRunnerSearch = (listed: readonly NamespacePodList[], criteria: HelmClientQuery): MaybeKnown<RunnerSearchResult> => {
-	const read = listed.flatMap(({namespace, result}) => result.ok ? [{namespace, pods: result.value}] : []);
+const summarizeRunnerSearch = (
+	listed: readonly NamespacePodList[],
+	criteria: HelmClientQuery,
+): MaybeKnown<RunnerSearchResult> => {
+	const read = listed.flatMap(({namespace, result}) => (result.ok ? [{namespace, pods: result.value}] : []));
 	const forbidden = listFailedNamespaces(listed, ({code}) => code === 'forbidden');
 	const failed = listFailedNamespaces(listed, ({code}) => code !== 'forbidden' && code !== 'not-found');
 	if (read.length === 0) {
-		return forbidden.length > 0 ? {known: false, why: 'forbidden', verb: 'list pods'} : (failed.length > 0 ? {known: false, why: 'failed'} : notRequested);
+		return forbidden.length > 0
+			? {known: false, why: 'forbidden', verb: 'list pods'}
+			: failed.length > 0
+				? {known: false, why: 'failed'}
+				: notRequested;
 	}
 
-	const truncated = read.filter(({namespace, pods}) => namespace !== criteria.namespace && pods.length >= maxRunnerPodsPerNamespace).map(({namespace}) => namespace);
+	const truncated = read
+		.filter(({namespace, pods}) => namespace !== criteria.namespace && pods.length >= maxRunnerPodsPerNamespace)
+		.map(({namespace}) => namespace);
 	return toKnown({
 		found: read.flatMap(({pods}) => findRunners(pods, criteria)),
 		searched: read.map(({namespace}) => namespace),
 		readErrors: [
-			...(forbidden.length === 0 ? [] : [{what: `possible Helm client pods in ${formatRunnerNamespaces(forbidden)}`, verb: 'list pods'}]),
-			...(failed.length === 0 ? [] : [{what: `possible Helm client pods in ${formatRunnerNamespaces(failed)}: the API server did not respond`, verb: null}]),
-			...(truncated.length === 0 ? [] : [{what: `pods beyond the first ${maxRunnerPodsPerNamespace} in ${formatRunnerNamespaces(truncated)}`, verb: null}]),
+			...(forbidden.length === 0
+				? []
+				: [{what: `possible Helm client pods in ${formatRunnerNamespaces(forbidden)}`, verb: 'list pods'}]),
+			...(failed.length === 0
+				? []
+				: [
+						{
+							what: `possible Helm client pods in ${formatRunnerNamespaces(failed)}: the API server did not respond`,
+							verb: null,
+						},
+					]),
+			...(truncated.length === 0
+				? []
+				: [
+						{
+							what: `pods beyond the first ${maxRunnerPodsPerNamespace} in ${formatRunnerNamespaces(truncated)}`,
+							verb: null,
+						},
+					]),
 		],
 	});
 };
@@ -100,7 +156,11 @@ const summarizeRunnerSearch = (listed: readonly NamespacePodList[], criteria: He
  * lock. Skipped unless the latest revision is pending.
  * A missing namespace counts as empty. A denied list is reported with the required permission.
  */
-export async function * readRunners({cluster, location}: Pick<CachedSession, 'cluster' | 'location'>, history: History, signal: AbortSignal): AsyncTask<MaybeKnown<RunnerSearchResult>> {
+export async function* readRunners(
+	{cluster, location}: Pick<CachedSession, 'cluster' | 'location'>,
+	history: History,
+	signal: AbortSignal,
+): AsyncTask<MaybeKnown<RunnerSearchResult>> {
 	const last = getLastRevision(history);
 	if (cluster === null || last === null || !isPending(last.status)) {
 		return ok(notRequested);
@@ -108,18 +168,34 @@ export async function * readRunners({cluster, location}: Pick<CachedSession, 'cl
 
 	const {object} = last.record;
 	const namespace = history.release.namespace ?? location.namespace;
-	const reads = mapConcurrently([...new Set([namespace, ...commonRunnerNamespaces])], maxConcurrentPodLists, async name => listRunnerCandidates(cluster, {namespace: name, isOwn: name === namespace}, signal), () => signal.aborted);
+	const reads = mapConcurrently(
+		[...new Set([namespace, ...commonRunnerNamespaces])],
+		maxConcurrentPodLists,
+		async name => listRunnerCandidates(cluster, {namespace: name, isOwn: name === namespace}, signal),
+		() => signal.aborted,
+	);
 	for (;;) {
 		const step = await reads.next();
 		if (!step.done) {
 			yield {
-				kind: 'progress', what: 'searching for Helm client pods', done: step.value, total: commonRunnerNamespaces.length + 1,
+				kind: 'progress',
+				what: 'searching for Helm client pods',
+				done: step.value,
+				total: commonRunnerNamespaces.length + 1,
 			};
 			continue;
 		}
 
-		return ok(summarizeRunnerSearch(step.value.filter(listed => listed !== null), {
-			release: history.release.name, namespace, since: parseTimestamp(object.createdAt), writer: getLastFieldManager(object)?.manager ?? null,
-		}));
+		return ok(
+			summarizeRunnerSearch(
+				step.value.filter(listed => listed !== null),
+				{
+					release: history.release.name,
+					namespace,
+					since: parseTimestamp(object.createdAt),
+					writer: getLastFieldManager(object)?.manager ?? null,
+				},
+			),
+		);
 	}
 }

@@ -20,11 +20,24 @@ export type UnfinishedHelmRun = {
 };
 
 /** Returns a release's last Helm run if it has no recorded outcome. `entries` must be sorted oldest first. */
-export const findUnfinishedHelmRun = (entries: readonly JournalEntry[], running: readonly HelmProcess[], readAt: number): UnfinishedHelmRun | null => {
+export const findUnfinishedHelmRun = (
+	entries: readonly JournalEntry[],
+	running: readonly HelmProcess[],
+	readAt: number,
+): UnfinishedHelmRun | null => {
 	const index = entries.findLastIndex(entry => isHelmStartEntry(entry));
 	const start = entries[index];
 	const started = parseTimestamp(start?.time ?? null);
-	if (start === undefined || started === null || entries.slice(index + 1).some(({digest, step, result}) => digest === start.digest && (step === 'run' || (step === null && result !== 'started')))) {
+	if (
+		start === undefined ||
+		started === null ||
+		entries
+			.slice(index + 1)
+			.some(
+				({digest, step, result}) =>
+					digest === start.digest && (step === 'run' || (step === null && result !== 'started')),
+			)
+	) {
 		return null;
 	}
 
@@ -37,12 +50,21 @@ export const findUnfinishedHelmRun = (entries: readonly JournalEntry[], running:
 	};
 };
 
-export const describeUnfinishedHelmRun = ({started, seen: readAt, person: user, action, helm}: UnfinishedHelmRun): string => {
-	const prefix = `helm-triage started ${action === 'rollback' ? 'a rollback' : `an ${action}`} ${formatAge(started, readAt, 'sentence')}${user === null ? '' : ` (${user})`}`;
+export const describeUnfinishedHelmRun = ({
+	started,
+	seen: readAt,
+	person: user,
+	action,
+	helm,
+}: UnfinishedHelmRun): string => {
+	const prefix =
+		`helm-triage started ${action === 'rollback' ? 'a rollback' : `an ${action}`} ` +
+		`${formatAge(started, readAt, 'sentence')}${user === null ? '' : ` (${user})`}`;
 	return helm === null
 		? `${prefix} but recorded no outcome; its Helm process is not running on this machine`
 		: `${prefix}, and Helm (process ${helm.pid}) is still running on this machine${helm.lastLine === '' ? '' : `: ${helm.lastLine}`}`;
 };
 
 /** Describes the local Helm process that is working on the release, if there is one. */
-export const describeRunningHelm = (run: MaybeKnown<UnfinishedHelmRun | null>): string | null => run.known && run.value?.helm ? describeUnfinishedHelmRun(run.value) : null;
+export const describeRunningHelm = (run: MaybeKnown<UnfinishedHelmRun | null>): string | null =>
+	run.known && run.value?.helm ? describeUnfinishedHelmRun(run.value) : null;

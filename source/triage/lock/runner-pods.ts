@@ -1,5 +1,13 @@
 import {getObjectList, getResourceStatus, getSpec, getStringList} from '../../kubernetes/object-fields.ts';
-import {getNonEmptyStringField, getObjectField, getStringField, getStringMapField, isApiObject, type ApiObject, type JsonValue} from '../../shared/json.ts';
+import {
+	getNonEmptyStringField,
+	getObjectField,
+	getStringField,
+	getStringMapField,
+	isApiObject,
+	type ApiObject,
+	type JsonValue,
+} from '../../shared/json.ts';
 import {findMaxOrNull, parseTimestamp} from '../../shared/time.ts';
 import type {RunnerMatchReason, RunnerPod} from './types.ts';
 
@@ -19,11 +27,17 @@ type PodFacts = {
 	readonly ended: number | null;
 };
 
-const getContainerTimes = (status: ApiObject): {readonly starts: ReadonlyArray<number | null>; readonly ends: ReadonlyArray<number | null>} => {
+const getContainerTimes = (
+	status: ApiObject,
+): {readonly starts: ReadonlyArray<number | null>; readonly ends: ReadonlyArray<number | null>} => {
 	const states = getObjectList(status, 'containerStatuses').map(container => getObjectField(container, 'state'));
 	return {
-		starts: states.filter(state => Object.hasOwn(state, 'running')).map(state => parseTimestamp(getStringField(getObjectField(state, 'running'), 'startedAt'))),
-		ends: states.filter(state => Object.hasOwn(state, 'terminated')).map(state => parseTimestamp(getStringField(getObjectField(state, 'terminated'), 'finishedAt'))),
+		starts: states
+			.filter(state => Object.hasOwn(state, 'running'))
+			.map(state => parseTimestamp(getStringField(getObjectField(state, 'running'), 'startedAt'))),
+		ends: states
+			.filter(state => Object.hasOwn(state, 'terminated'))
+			.map(state => parseTimestamp(getStringField(getObjectField(state, 'terminated'), 'finishedAt'))),
 	};
 };
 
@@ -49,9 +63,16 @@ const extractPodFacts = (pod: JsonValue): PodFacts | null => {
 		labels: getStringMapField(metadata, 'labels'),
 		annotations: getStringMapField(metadata, 'annotations'),
 		images: containers.map(container => getStringField(container, 'image') ?? ''),
-		commands: containers.map(container => [...getStringList(container, 'command'), ...getStringList(container, 'args')].join(' ')),
+		commands: containers.map(container =>
+			[...getStringList(container, 'command'), ...getStringList(container, 'args')].join(' '),
+		),
 		state,
-		started: startTimes.length > 0 ? Math.min(...startTimes) : parseTimestamp(getNonEmptyStringField(status, 'startTime') ?? getStringField(metadata, 'creationTimestamp')),
+		started:
+			startTimes.length > 0
+				? Math.min(...startTimes)
+				: parseTimestamp(
+						getNonEmptyStringField(status, 'startTime') ?? getStringField(metadata, 'creationTimestamp'),
+					),
 		ended: state === 'ended' ? findMaxOrNull(ends) : null,
 	};
 };
@@ -67,8 +88,8 @@ type RunnerKind = {
 	readonly manager: string | null;
 };
 
-const hasMetadataKeyPrefix = ({labels, annotations}: PodFacts, ...prefixes: readonly string[]): boolean => [...Object.keys(labels), ...Object.keys(annotations)]
-	.some(key => prefixes.some(prefix => key.startsWith(prefix)));
+const hasMetadataKeyPrefix = ({labels, annotations}: PodFacts, ...prefixes: readonly string[]): boolean =>
+	[...Object.keys(labels), ...Object.keys(annotations)].some(key => prefixes.some(prefix => key.startsWith(prefix)));
 
 const hasImage = (pod: PodFacts, pattern: RegExp): boolean => pod.images.some(image => pattern.test(image));
 
@@ -81,53 +102,123 @@ const getPodLabel = ({labels}: PodFacts, key: string): string => labels[key] ?? 
  */
 const runnerKinds: readonly RunnerKind[] = [
 	{
-		label: 'a k3s Helm controller job', namespaces: ['kube-system'], manager: null, is: pod => hasMetadataKeyPrefix(pod, 'helmcharts.helm.cattle.io/chart'),
+		label: 'a k3s Helm controller job',
+		namespaces: ['kube-system'],
+		manager: null,
+		is: pod => hasMetadataKeyPrefix(pod, 'helmcharts.helm.cattle.io/chart'),
 	},
 	{
-		label: 'Flux\'s helm-controller', namespaces: ['flux-system'], manager: 'helm-controller', is: pod => getPodLabel(pod, 'app') === 'helm-controller' || getPodLabel(pod, 'app.kubernetes.io/component') === 'helm-controller',
+		label: "Flux's helm-controller",
+		namespaces: ['flux-system'],
+		manager: 'helm-controller',
+		is: pod =>
+			getPodLabel(pod, 'app') === 'helm-controller' ||
+			getPodLabel(pod, 'app.kubernetes.io/component') === 'helm-controller',
 	},
 	{
-		label: 'a Rancher Helm operation', namespaces: ['cattle-system', 'cattle-fleet-system'], manager: null, is: pod => pod.name.startsWith('helm-operation-'),
+		label: 'a Rancher Helm operation',
+		namespaces: ['cattle-system', 'cattle-fleet-system'],
+		manager: null,
+		is: pod => pod.name.startsWith('helm-operation-'),
 	},
 	{
-		label: 'the Fleet agent', namespaces: ['cattle-fleet-system'], manager: 'fleetagent', is: pod => getPodLabel(pod, 'app') === 'fleet-agent',
+		label: 'the Fleet agent',
+		namespaces: ['cattle-fleet-system'],
+		manager: 'fleetagent',
+		is: pod => getPodLabel(pod, 'app') === 'fleet-agent',
 	},
 	{
-		label: 'the Crossplane Helm provider', namespaces: ['crossplane-system'], manager: 'crossplane-helm-provider', is: pod => getPodLabel(pod, 'pkg.crossplane.io/provider').includes('provider-helm') || hasImage(pod, /\/provider-helm(?:-controller)?[:@]/v),
+		label: 'the Crossplane Helm provider',
+		namespaces: ['crossplane-system'],
+		manager: 'crossplane-helm-provider',
+		is: pod =>
+			getPodLabel(pod, 'pkg.crossplane.io/provider').includes('provider-helm') ||
+			hasImage(pod, /\/provider-helm(?:-controller)?[:@]/v),
 	},
 	{
-		label: 'a GitLab runner', namespaces: ['gitlab-runner', 'gitlab', 'gitlab-managed-apps'], manager: null, is: pod => hasMetadataKeyPrefix(pod, 'job.runner.gitlab.com/', 'project.runner.gitlab.com/', 'manager.runner.gitlab.com/') || /^runner-.+-project-\d+-concurrent-/v.test(pod.name),
+		label: 'a GitLab runner',
+		namespaces: ['gitlab-runner', 'gitlab', 'gitlab-managed-apps'],
+		manager: null,
+		is: pod =>
+			hasMetadataKeyPrefix(
+				pod,
+				'job.runner.gitlab.com/',
+				'project.runner.gitlab.com/',
+				'manager.runner.gitlab.com/',
+			) || /^runner-.+-project-\d+-concurrent-/v.test(pod.name),
 	},
 	{
-		label: 'a GitHub Actions runner', namespaces: ['arc-runners', 'arc-systems', 'actions-runner-system'], manager: null, is: pod => getPodLabel(pod, 'app.kubernetes.io/component') === 'runner' || hasMetadataKeyPrefix(pod, 'actions-ephemeral', 'runner-deployment-name', 'runner-pod') || hasImage(pod, /\/actions-runner[:@]/v),
+		label: 'a GitHub Actions runner',
+		namespaces: ['arc-runners', 'arc-systems', 'actions-runner-system'],
+		manager: null,
+		is: pod =>
+			getPodLabel(pod, 'app.kubernetes.io/component') === 'runner' ||
+			hasMetadataKeyPrefix(pod, 'actions-ephemeral', 'runner-deployment-name', 'runner-pod') ||
+			hasImage(pod, /\/actions-runner[:@]/v),
 	},
 	{
-		label: 'a Terraform agent', namespaces: ['tfc-operator-system', 'tfc-agent', 'flux-system'], manager: null, is: pod => hasMetadataKeyPrefix(pod, 'infra.contrib.fluxcd.io/', 'tf.galleybytes.com/') || pod.name.endsWith('-tf-runner') || hasImage(pod, /(?:^|\/)(?:tfc-agent|terraform|opentofu|tf-runner|atlantis)[:@]/v),
+		label: 'a Terraform agent',
+		namespaces: ['tfc-operator-system', 'tfc-agent', 'flux-system'],
+		manager: null,
+		is: pod =>
+			hasMetadataKeyPrefix(pod, 'infra.contrib.fluxcd.io/', 'tf.galleybytes.com/') ||
+			pod.name.endsWith('-tf-runner') ||
+			hasImage(pod, /(?:^|\/)(?:tfc-agent|terraform|opentofu|tf-runner|atlantis)[:@]/v),
 	},
 	{
-		label: 'a Pulumi agent', namespaces: ['pulumi-kubernetes-operator'], manager: null, is: pod => hasMetadataKeyPrefix(pod, 'auto.pulumi.com/') || hasImage(pod, /(?:^|\/)pulumi(?:-[a-z]+)?[:@]/v),
+		label: 'a Pulumi agent',
+		namespaces: ['pulumi-kubernetes-operator'],
+		manager: null,
+		is: pod => hasMetadataKeyPrefix(pod, 'auto.pulumi.com/') || hasImage(pod, /(?:^|\/)pulumi(?:-[a-z]+)?[:@]/v),
 	},
 	{
-		label: 'an Argo Workflows step', namespaces: ['argo'], manager: null, is: pod => hasMetadataKeyPrefix(pod, 'workflows.argoproj.io/workflow'),
+		label: 'an Argo Workflows step',
+		namespaces: ['argo'],
+		manager: null,
+		is: pod => hasMetadataKeyPrefix(pod, 'workflows.argoproj.io/workflow'),
 	},
 	{
-		label: 'a Tekton task', namespaces: ['tekton-pipelines'], manager: null, is: pod => hasMetadataKeyPrefix(pod, 'tekton.dev/taskRun'),
+		label: 'a Tekton task',
+		namespaces: ['tekton-pipelines'],
+		manager: null,
+		is: pod => hasMetadataKeyPrefix(pod, 'tekton.dev/taskRun'),
 	},
 	{
-		label: 'a Jenkins agent', namespaces: ['jenkins'], manager: null, is: pod => hasMetadataKeyPrefix(pod, 'jenkins/label') || getPodLabel(pod, 'jenkins') === 'slave' || getPodLabel(pod, 'jenkins') === 'agent',
+		label: 'a Jenkins agent',
+		namespaces: ['jenkins'],
+		manager: null,
+		is: pod =>
+			hasMetadataKeyPrefix(pod, 'jenkins/label') ||
+			getPodLabel(pod, 'jenkins') === 'slave' ||
+			getPodLabel(pod, 'jenkins') === 'agent',
 	},
 	{
-		label: 'a Buildkite agent', namespaces: ['buildkite'], manager: null, is: pod => hasMetadataKeyPrefix(pod, 'buildkite.com/job-uuid'),
+		label: 'a Buildkite agent',
+		namespaces: ['buildkite'],
+		manager: null,
+		is: pod => hasMetadataKeyPrefix(pod, 'buildkite.com/job-uuid'),
 	},
 	{
-		label: 'a pod that runs Helm', namespaces: [], manager: null, is: pod => pod.commands.some(command => /(?:^|[\s"'\/;])helm(?:file|sman)?\s/v.test(command)) || hasImage(pod, /(?:^|\/)(?:helm|helm-kubectl|k8s|klipper-helm|helmfile|helmsman)[:@]/v),
+		label: 'a pod that runs Helm',
+		namespaces: [],
+		manager: null,
+		is: pod =>
+			pod.commands.some(command => /(?:^|[\s"'\/;])helm(?:file|sman)?\s/v.test(command)) ||
+			hasImage(pod, /(?:^|\/)(?:helm|helm-kubectl|k8s|klipper-helm|helmfile|helmsman)[:@]/v),
 	},
 ];
 
-export const commonRunnerNamespaces: readonly string[] = [...new Set(runnerKinds.flatMap(({namespaces}) => namespaces))];
+export const commonRunnerNamespaces: readonly string[] = [
+	...new Set(runnerKinds.flatMap(({namespaces}) => namespaces)),
+];
 
 /** Identifies the pending record whose Helm client to find. `since` is its creation time in epoch milliseconds. */
-export type HelmClientQuery = {readonly release: string; readonly namespace: string | null; readonly since: number | null; readonly writer: string | null};
+export type HelmClientQuery = {
+	readonly release: string;
+	readonly namespace: string | null;
+	readonly since: number | null;
+	readonly writer: string | null;
+};
 
 /** Allows for skew between node and API server clocks, and for timestamps with one-second precision. */
 const clockSkewToleranceMs = 2000;
@@ -138,10 +229,36 @@ const mutatingHelmCommands: ReadonlySet<string> = new Set(['upgrade', 'install',
 
 /** Helm 3 and 4 flags that consume the next argument. */
 const helmFlagsWithValue: ReadonlySet<string> = new Set([
-	'-n', '--namespace', '--kube-context', '--kubeconfig', '--kube-token', '--kube-apiserver', '--kube-as-user', '-f', '--values', '--set', '--set-string', '--set-file', '--set-json', '--timeout', '--version', '--repo', '--history-max', '--description', '--labels', '-l', '--post-renderer', '--username', '--password', '--cascade', '-o', '--output',
+	'-n',
+	'--namespace',
+	'--kube-context',
+	'--kubeconfig',
+	'--kube-token',
+	'--kube-apiserver',
+	'--kube-as-user',
+	'-f',
+	'--values',
+	'--set',
+	'--set-string',
+	'--set-file',
+	'--set-json',
+	'--timeout',
+	'--version',
+	'--repo',
+	'--history-max',
+	'--description',
+	'--labels',
+	'-l',
+	'--post-renderer',
+	'--username',
+	'--password',
+	'--cascade',
+	'-o',
+	'--output',
 ]);
 
-const findFirstPositional = (tokens: readonly string[]): string | null => tokens.find((token, index) => !token.startsWith('-') && !helmFlagsWithValue.has(tokens[index - 1] ?? '')) ?? null;
+const findFirstPositional = (tokens: readonly string[]): string | null =>
+	tokens.find((token, index) => !token.startsWith('-') && !helmFlagsWithValue.has(tokens[index - 1] ?? '')) ?? null;
 
 /** Whether a shell command runs Helm to modify this release. */
 const isHelmCommandForRelease = (call: string, release: string): boolean => {
@@ -152,12 +269,20 @@ const isHelmCommandForRelease = (call: string, release: string): boolean => {
 };
 
 /** Whether a pod names the release in a Helm command or in the k3s Helm controller's label. */
-const podTargetsRelease = ({commands, labels}: PodFacts, {release}: HelmClientQuery): boolean => labels[k3sChartLabel] === release
-	|| commands.some(command => command.split(/\n|;|&+|\|+/v).some(call => isHelmCommandForRelease(call, release)));
+const podTargetsRelease = ({commands, labels}: PodFacts, {release}: HelmClientQuery): boolean =>
+	labels[k3sChartLabel] === release ||
+	commands.some(command => command.split(/\n|;|&+|\|+/v).some(call => isHelmCommandForRelease(call, release)));
 
-const wasRunningAt = ({started, ended}: PodFacts, createdAt: number): boolean => started !== null && started <= createdAt + clockSkewToleranceMs && (ended === null || ended >= createdAt - clockSkewToleranceMs);
+const wasRunningAt = ({started, ended}: PodFacts, createdAt: number): boolean =>
+	started !== null &&
+	started <= createdAt + clockSkewToleranceMs &&
+	(ended === null || ended >= createdAt - clockSkewToleranceMs);
 
-const getRunnerMatchReason = (pod: PodFacts, {manager}: RunnerKind, query: HelmClientQuery): RunnerMatchReason | null => {
+const getRunnerMatchReason = (
+	pod: PodFacts,
+	{manager}: RunnerKind,
+	query: HelmClientQuery,
+): RunnerMatchReason | null => {
 	const {since: createdAt, writer} = query;
 	if (manager !== null) {
 		return writer?.startsWith(manager) === true && pod.state === 'running' ? 'writer' : null;
@@ -174,22 +299,26 @@ const getRunnerMatchReason = (pod: PodFacts, {manager}: RunnerKind, query: HelmC
  * Finds the pods that may have run the Helm client that created a pending record. A job pod must have been running at
  * that time; a controller must be the record's field manager. Pod specs are not included in the result.
  */
-export const findRunners = (pods: readonly JsonValue[], query: HelmClientQuery): readonly RunnerPod[] => pods.flatMap((value): readonly RunnerPod[] => {
-	const pod = extractPodFacts(value);
-	const kind = pod === null ? undefined : runnerKinds.find(({is: matches}) => matches(pod));
-	const matchReason = pod === null || kind === undefined ? null : getRunnerMatchReason(pod, kind, query);
-	return pod === null || kind === undefined || matchReason === null
-		? []
-		: [{
-			label: kind.label,
-			namespace: pod.namespace,
-			pod: pod.name,
-			tie: matchReason,
-			state: pod.state,
-			started: pod.started,
-			ended: pod.ended,
-		}];
-});
+export const findRunners = (pods: readonly JsonValue[], query: HelmClientQuery): readonly RunnerPod[] =>
+	pods.flatMap((value): readonly RunnerPod[] => {
+		const pod = extractPodFacts(value);
+		const kind = pod === null ? undefined : runnerKinds.find(({is: matches}) => matches(pod));
+		const matchReason = pod === null || kind === undefined ? null : getRunnerMatchReason(pod, kind, query);
+		return pod === null || kind === undefined || matchReason === null
+			? []
+			: [
+					{
+						label: kind.label,
+						namespace: pod.namespace,
+						pod: pod.name,
+						tie: matchReason,
+						state: pod.state,
+						started: pod.started,
+						ended: pod.ended,
+					},
+				];
+	});
 
 /** If a controller started after the record was created, the process that created the record is gone. */
-export const startedAfterRecord = ({started}: Pick<RunnerPod, 'started'>, createdAt: number): boolean => started !== null && started > createdAt + clockSkewToleranceMs;
+export const startedAfterRecord = ({started}: Pick<RunnerPod, 'started'>, createdAt: number): boolean =>
+	started !== null && started > createdAt + clockSkewToleranceMs;

@@ -15,7 +15,17 @@ import {drainSteps} from '../../shared/progress.ts';
 import {notRequested, toKnown, type MaybeKnown, type Result} from '../../shared/result.ts';
 import type {Facts} from '../types.ts';
 import {managesRelease, releaseControllerKinds} from './gitops.ts';
-import {determineResourceOwner, getPendingDeletion, mergeRevisionResources, type ExternalOwner, type ListedElsewhere, type ObjectOwner, type OwnedObject, type PendingDeletion, type ResourceWithRevisions} from './owner.ts';
+import {
+	determineResourceOwner,
+	getPendingDeletion,
+	mergeRevisionResources,
+	type ExternalOwner,
+	type ListedElsewhere,
+	type ObjectOwner,
+	type OwnedObject,
+	type PendingDeletion,
+	type ResourceWithRevisions,
+} from './owner.ts';
 
 type DiscoveredKind = {readonly apiVersion: string; readonly kind: string; readonly namespaced?: boolean};
 
@@ -25,35 +35,54 @@ type DiscoveredKind = {readonly apiVersion: string; readonly kind: string; reado
  * Helm messages omit the group, in which case the first kind with that name is used. A missing namespace defaults to
  * the release namespace.
  */
-export const resolveResourceAddress = (address: string, kinds: readonly DiscoveredKind[], namespace: string): ObjectName | null => {
+export const resolveResourceAddress = (
+	address: string,
+	kinds: readonly DiscoveredKind[],
+	namespace: string,
+): ObjectName | null => {
 	const [type = '', ...rest] = address.split('/');
 	const [kind = '', ...group] = type.split('.');
 	const name = rest.at(-1) ?? '';
-	const found = kinds.find(entry => entry.kind === kind && (group.length === 0 || getApiGroup(entry.apiVersion) === group.join('.')));
+	const found = kinds.find(
+		entry => entry.kind === kind && (group.length === 0 || getApiGroup(entry.apiVersion) === group.join('.')),
+	);
 	return found === undefined || name === '' || rest.length > 2
 		? null
 		: {
-			apiVersion: found.apiVersion, kind, namespace: found.namespaced === false ? null : (rest.length === 2 ? rest[0]! : namespace), name,
-		};
+				apiVersion: found.apiVersion,
+				kind,
+				namespace: found.namespaced === false ? null : rest.length === 2 ? rest[0]! : namespace,
+				name,
+			};
 };
 
-type LatestReleaseLookup = {readonly found: 'release'; readonly release: Release} | {readonly found: 'none' | 'unknown'};
+type LatestReleaseLookup =
+	| {readonly found: 'release'; readonly release: Release}
+	| {readonly found: 'none' | 'unknown'};
 
 /** Reads only the latest record of a release. The result is `unknown` if it cannot be read or decoded. */
-const readLatestRelease = async (session: CachedSession, {namespace, name}: {readonly namespace: string; readonly name: string}, signal: AbortSignal): Promise<LatestReleaseLookup> => {
+const readLatestRelease = async (
+	session: CachedSession,
+	{namespace, name}: {readonly namespace: string; readonly name: string},
+	signal: AbortSignal,
+): Promise<LatestReleaseLookup> => {
 	const listed = await drainSteps(session.store.list({namespace, name}, signal));
 	if (!listed.ok) {
 		return {found: 'unknown'};
 	}
 
 	const {objects, readErrors} = listed.value;
-	const [newest] = objects.filter(object => belongsToRelease(object, name)).toSorted((a, b) => (getRevisionFromMetadata(b) ?? 0) - (getRevisionFromMetadata(a) ?? 0));
+	const [newest] = objects
+		.filter(object => belongsToRelease(object, name))
+		.toSorted((a, b) => (getRevisionFromMetadata(b) ?? 0) - (getRevisionFromMetadata(a) ?? 0));
 	if (newest === undefined) {
 		return {found: readErrors.length === 0 ? 'none' : 'unknown'};
 	}
 
-	const read = await drainSteps(readRecords(session, [newest], {limit: 1, what: `reading the latest revision of ${name}`}, signal));
-	const release = read.ok ? read.value.records[0]?.decoded?.release ?? null : null;
+	const read = await drainSteps(
+		readRecords(session, [newest], {limit: 1, what: `reading the latest revision of ${name}`}, signal),
+	);
+	const release = read.ok ? (read.value.records[0]?.decoded?.release ?? null) : null;
 	return release === null ? {found: 'unknown'} : {found: 'release', release};
 };
 
@@ -61,7 +90,9 @@ const maxControllerResourcesPerKind = 1000;
 
 const formatNamespacedName = (object: JsonValue): string => {
 	const metadata = isApiObject(object) ? getObjectField(object, 'metadata') : {};
-	return [getStringField(metadata, 'namespace'), getStringField(metadata, 'name')].filter(part => part !== null).join('/');
+	return [getStringField(metadata, 'namespace'), getStringField(metadata, 'name')]
+		.filter(part => part !== null)
+		.join('/');
 };
 
 /**
@@ -70,22 +101,45 @@ const formatNamespacedName = (object: JsonValue): string => {
  * Each served kind is listed cluster-wide, falling back to the release's namespace. If it cannot be listed, detection
  * relies on labels and annotations alone.
  */
-export const readManagingControllers = async (cluster: Cluster, release: {readonly name: string; readonly namespace: string}, signal: AbortSignal): Promise<readonly ExternalOwner[]> => {
+export const readManagingControllers = async (
+	cluster: Cluster,
+	release: {readonly name: string; readonly namespace: string},
+	signal: AbortSignal,
+): Promise<readonly ExternalOwner[]> => {
 	const discovery = await cluster.discover(signal);
 	const served = discovery.ok ? discovery.value.kinds : [];
-	const found = await Promise.all(releaseControllerKinds.map(async ({tool, group, kind}): Promise<readonly ExternalOwner[]> => {
-		const servedKind = served.find(entry => entry.kind === kind && getApiGroup(entry.apiVersion) === group);
-		if (servedKind === undefined) {
-			return [];
-		}
+	const found = await Promise.all(
+		releaseControllerKinds.map(async ({tool, group, kind}): Promise<readonly ExternalOwner[]> => {
+			const servedKind = served.find(entry => entry.kind === kind && getApiGroup(entry.apiVersion) === group);
+			if (servedKind === undefined) {
+				return [];
+			}
 
-		const list = async (namespace: string | null): ReturnType<Cluster['list']> => cluster.list({
-			apiVersion: servedKind.apiVersion, kind, namespace, labelSelector: null, fieldSelector: null, limit: maxControllerResourcesPerKind,
-		}, signal);
-		const clusterWide = await list(null);
-		const listed = clusterWide.ok || !servedKind.namespaced ? clusterWide : await list(release.namespace);
-		return listed.ok ? listed.value.filter(object => managesRelease(kind, object, release)).map(object => ({tool, mark: `${kind} ${formatNamespacedName(object)} manages this release`, where: 'live resources'})) : [];
-	}));
+			const list = async (namespace: string | null): ReturnType<Cluster['list']> =>
+				cluster.list(
+					{
+						apiVersion: servedKind.apiVersion,
+						kind,
+						namespace,
+						labelSelector: null,
+						fieldSelector: null,
+						limit: maxControllerResourcesPerKind,
+					},
+					signal,
+				);
+			const clusterWide = await list(null);
+			const listed = clusterWide.ok || !servedKind.namespaced ? clusterWide : await list(release.namespace);
+			return listed.ok
+				? listed.value
+						.filter(object => managesRelease(kind, object, release))
+						.map(object => ({
+							tool,
+							mark: `${kind} ${formatNamespacedName(object)} manages this release`,
+							where: 'live resources',
+						}))
+				: [];
+		}),
+	);
 	return found.flat();
 };
 
@@ -94,7 +148,11 @@ const maxResourcesFromLog = 10;
 /** For releases beyond this limit, it stays unknown whether their manifest still includes a resource. */
 const maxOtherReleasesChecked = 5;
 
-const getOwnerFromLookup = (lookup: Result<ResourceLookup> | undefined, kind: string, currentRelease: ExpectedOwner): ObjectOwner => {
+const getOwnerFromLookup = (
+	lookup: Result<ResourceLookup> | undefined,
+	kind: string,
+	currentRelease: ExpectedOwner,
+): ObjectOwner => {
 	if (lookup?.ok !== true) {
 		return {kind: 'unknown', verb: lookup?.problem.code === 'forbidden' ? `get ${kind}` : null};
 	}
@@ -119,24 +177,39 @@ type LoggedResource = {readonly address: string; readonly name: ObjectName};
 type ReleaseWithLatestRevision = ExpectedOwner & {readonly newest: number | null};
 
 /** Extracts the owner, keep policy and deletion state of a live resource. */
-const getLiveOwnership = (lookup: Result<ResourceLookup> | undefined, kind: string, currentRelease: ExpectedOwner): {readonly owner: ObjectOwner; readonly kept: boolean | null; readonly deletion: PendingDeletion | null} => {
+const getLiveOwnership = (
+	lookup: Result<ResourceLookup> | undefined,
+	kind: string,
+	currentRelease: ExpectedOwner,
+): {readonly owner: ObjectOwner; readonly kept: boolean | null; readonly deletion: PendingDeletion | null} => {
 	const live = lookup?.ok === true && lookup.value.found === 'here' ? lookup.value.value : null;
-	return {owner: getOwnerFromLookup(lookup, kind, currentRelease), kept: live === null ? null : hasLiveKeepPolicy(live), deletion: getPendingDeletion(live)};
-};
-
-/** For a resource that appears only in a log. Its address is kept as the log spells it. */
-const buildLoggedResourceOwnership = ({address, name}: LoggedResource, lookup: Result<ResourceLookup> | undefined, currentRelease: ReleaseWithLatestRevision): OwnedObject => {
-	const {owner, kept: hasKeepPolicy, deletion} = getLiveOwnership(lookup, name.kind, currentRelease);
 	return {
-		...name, address, revisions: [], owner, keep: {stored: false, live: hasKeepPolicy}, deletion,
+		owner: getOwnerFromLookup(lookup, kind, currentRelease),
+		kept: live === null ? null : hasLiveKeepPolicy(live),
+		deletion: getPendingDeletion(live),
 	};
 };
 
-const buildManifestResourceOwnership = ({object, revisions}: ResourceWithRevisions, lookup: Result<ResourceLookup> | undefined, currentRelease: ReleaseWithLatestRevision): OwnedObject => {
+/** For a resource that appears only in a log. Its address is kept as the log spells it. */
+const buildLoggedResourceOwnership = (
+	{address, name}: LoggedResource,
+	lookup: Result<ResourceLookup> | undefined,
+	currentRelease: ReleaseWithLatestRevision,
+): OwnedObject => {
+	const {owner, kept: hasKeepPolicy, deletion} = getLiveOwnership(lookup, name.kind, currentRelease);
+	return {...name, address, revisions: [], owner, keep: {stored: false, live: hasKeepPolicy}, deletion};
+};
+
+const buildManifestResourceOwnership = (
+	{object, revisions}: ResourceWithRevisions,
+	lookup: Result<ResourceLookup> | undefined,
+	currentRelease: ReleaseWithLatestRevision,
+): OwnedObject => {
 	const {address, apiVersion, kind, namespace, name, document} = object;
 	const {owner, kept: hasKeepPolicy, deletion} = getLiveOwnership(lookup, kind, currentRelease);
 	// An ownerReference set by the chart itself does not mean that a controller took over the resource.
-	const isOwnerSetByChart = owner.kind === 'controller' && owner.reference && JSON.stringify(document.value).includes('"ownerReferences"');
+	const isOwnerSetByChart =
+		owner.kind === 'controller' && owner.reference && JSON.stringify(document.value).includes('"ownerReferences"');
 	return {
 		address,
 		apiVersion,
@@ -145,24 +218,72 @@ const buildManifestResourceOwnership = ({object, revisions}: ResourceWithRevisio
 		name,
 		revisions,
 		owner: isOwnerSetByChart ? {kind: 'this-release'} : owner,
-		keep: {stored: currentRelease.newest !== null && revisions.includes(currentRelease.newest) && isKeptAtUninstall(document), live: hasKeepPolicy},
+		keep: {
+			stored:
+				currentRelease.newest !== null &&
+				revisions.includes(currentRelease.newest) &&
+				isKeptAtUninstall(document),
+			live: hasKeepPolicy,
+		},
 		deletion,
 	};
 };
 
-const formatOwnerReleaseKey = ({namespace, name}: {readonly namespace: string; readonly name: string}): string => `${namespace}/${name}`;
+const formatOwnerReleaseKey = ({namespace, name}: {readonly namespace: string; readonly name: string}): string =>
+	`${namespace}/${name}`;
 
 /** For resources owned by another release, checks whether that release's manifest still includes them. */
-const checkOtherReleaseManifests = async (session: CachedSession, owned: readonly OwnedObject[], served: ManifestScope['served'], signal: AbortSignal): Promise<readonly OwnedObject[]> => {
-	const others = new Map(owned.flatMap(({owner}) => owner.kind === 'other-release' ? [[formatOwnerReleaseKey(owner), owner] as const] : []));
+const checkOtherReleaseManifests = async (
+	session: CachedSession,
+	owned: readonly OwnedObject[],
+	served: ManifestScope['served'],
+	signal: AbortSignal,
+): Promise<readonly OwnedObject[]> => {
+	const others = new Map(
+		owned.flatMap(({owner}) =>
+			owner.kind === 'other-release' ? [[formatOwnerReleaseKey(owner), owner] as const] : [],
+		),
+	);
 	const releasesToCheck = others.values().take(maxOtherReleasesChecked).toArray();
-	const lookups = new Map(await Promise.all(releasesToCheck.map(async other => {
-		const newest = await readLatestRelease(session, other, signal);
-		const stored = newest.found === 'release' ? await readStoredManifest(session, newest.release, {namespace: other.namespace, served}, signal) : null;
-		const listed = stored === null ? null : new Set(stored.objects.map(({address}) => address));
-		return [formatOwnerReleaseKey(other), (address: string): ListedElsewhere => listed === null ? (newest.found === 'none' ? 'no-release' : 'unknown') : (listed.has(address) ? 'yes' : 'no')] as const;
-	})));
-	return owned.map(object => object.owner.kind === 'other-release' ? {...object, owner: {...object.owner, lists: lookups.get(formatOwnerReleaseKey(object.owner))?.(object.address) ?? 'unknown'}} : object);
+	const lookups = new Map(
+		await Promise.all(
+			releasesToCheck.map(async other => {
+				const newest = await readLatestRelease(session, other, signal);
+				const stored =
+					newest.found === 'release'
+						? await readStoredManifest(
+								session,
+								newest.release,
+								{namespace: other.namespace, served},
+								signal,
+							)
+						: null;
+				const listed = stored === null ? null : new Set(stored.objects.map(({address}) => address));
+				return [
+					formatOwnerReleaseKey(other),
+					(address: string): ListedElsewhere =>
+						listed === null
+							? newest.found === 'none'
+								? 'no-release'
+								: 'unknown'
+							: listed.has(address)
+								? 'yes'
+								: 'no',
+				] as const;
+			}),
+		),
+	);
+	return owned.map(object =>
+		object.owner.kind === 'other-release'
+			? {
+					...object,
+					owner: {
+						...object.owner,
+						lists: lookups.get(formatOwnerReleaseKey(object.owner))?.(object.address) ?? 'unknown',
+					},
+				}
+			: object,
+	);
 };
 
 /** `named` holds the addresses of resources mentioned in a log. */
@@ -174,28 +295,46 @@ type OwnershipQuery = Pick<Facts, 'history' | 'apis'> & {readonly named: readonl
  * Most reads are shared with drift detection. The extra ones are resources found only in older revisions and the latest
  * records of other owning releases. Offline input without these resources is not checked.
  */
-export const readOwnership = async (session: CachedSession, cluster: Cluster, {history, apis, named: addressesFromLog}: OwnershipQuery, signal: AbortSignal): Promise<MaybeKnown<readonly OwnedObject[]>> => {
+export const readOwnership = async (
+	session: CachedSession,
+	cluster: Cluster,
+	{history, apis, named: addressesFromLog}: OwnershipQuery,
+	signal: AbortSignal,
+): Promise<MaybeKnown<readonly OwnedObject[]>> => {
 	const discovery = await cluster.discover(signal);
 	const served = discovery.ok ? discovery.value.kinds : null;
 	const namespace = history.release.namespace ?? session.location.namespace;
-	const lists = await Promise.all(listCandidateRevisions(history, apis).map(async ({revision, release}) => {
-		const {objects} = await readStoredManifest(session, release, {namespace, served}, signal);
-		return {revision, objects};
-	}));
+	const lists = await Promise.all(
+		listCandidateRevisions(history, apis).map(async ({revision, release}) => {
+			const {objects} = await readStoredManifest(session, release, {namespace, served}, signal);
+			return {revision, objects};
+		}),
+	);
 	const listed = mergeRevisionResources(lists);
-	const loggedResources = addressesFromLog.slice(0, maxResourcesFromLog).flatMap((address): readonly LoggedResource[] => {
-		const name = resolveResourceAddress(address, served ?? commonChartKinds, namespace);
-		return name === null ? [] : [{address, name}];
-	});
-	const lookups = await cluster.read([...listed.map(({object}) => object), ...loggedResources.map(({name}) => name)], signal);
+	const loggedResources = addressesFromLog
+		.slice(0, maxResourcesFromLog)
+		.flatMap((address): readonly LoggedResource[] => {
+			const name = resolveResourceAddress(address, served ?? commonChartKinds, namespace);
+			return name === null ? [] : [{address, name}];
+		});
+	const lookups = await cluster.read(
+		[...listed.map(({object}) => object), ...loggedResources.map(({name}) => name)],
+		signal,
+	);
 	if (session.backend === 'folder' && lookups.every(lookup => lookup.ok && lookup.value.found === 'unseen')) {
 		return notRequested;
 	}
 
-	const currentRelease = {release: history.release.name, namespace, newest: getLastRevision(history)?.revision ?? null};
+	const currentRelease = {
+		release: history.release.name,
+		namespace,
+		newest: getLastRevision(history)?.revision ?? null,
+	};
 	const owned = [
 		...listed.map((object, index) => buildManifestResourceOwnership(object, lookups[index], currentRelease)),
-		...loggedResources.map((object, index) => buildLoggedResourceOwnership(object, lookups[listed.length + index], currentRelease)),
+		...loggedResources.map((object, index) =>
+			buildLoggedResourceOwnership(object, lookups[listed.length + index], currentRelease),
+		),
 	];
 	return toKnown(await checkOtherReleaseManifests(session, owned, served, signal));
 };

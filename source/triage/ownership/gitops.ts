@@ -3,7 +3,15 @@ import {getRevisionsVisibleToHelm} from '../../release/history/revisions.ts';
 import {parseDescription} from '../../release/history/status.ts';
 import type {History, Revision} from '../../release/history/types.ts';
 import {helmSdkFieldManagers} from '../../release/history/writers.ts';
-import {getNonEmptyStringField, getObjectField, getStringField, getStringMapField, isApiObject, type ApiObject, type JsonValue} from '../../shared/json.ts';
+import {
+	getNonEmptyStringField,
+	getObjectField,
+	getStringField,
+	getStringMapField,
+	isApiObject,
+	type ApiObject,
+	type JsonValue,
+} from '../../shared/json.ts';
 import {findToolMarkers, toolTrackingKeys, type DeploymentTool, type ExternalOwner} from './owner.ts';
 
 /** A custom resource kind that tells a controller to manage a Helm release. */
@@ -28,7 +36,12 @@ const getManagedRelease = (kind: string, object: ApiObject): ManagedRelease => {
 	switch (kind) {
 		case 'HelmRelease': {
 			// Flux defaults the release name to `TARGET_NAMESPACE-NAME` when `targetNamespace` is set.
-			return {name: getNonEmptyStringField(spec, 'releaseName') ?? (target === null || name === null ? name : `${target}-${name}`), namespaces: dropNulls([target, namespace, getNonEmptyStringField(spec, 'storageNamespace')])};
+			return {
+				name:
+					getNonEmptyStringField(spec, 'releaseName') ??
+					(target === null || name === null ? name : `${target}-${name}`),
+				namespaces: dropNulls([target, namespace, getNonEmptyStringField(spec, 'storageNamespace')]),
+			};
 		}
 
 		case 'HelmChart': {
@@ -36,7 +49,10 @@ const getManagedRelease = (kind: string, object: ApiObject): ManagedRelease => {
 		}
 
 		case 'Release': {
-			return {name: getStringMapField(metadata, 'annotations')['crossplane.io/external-name'] ?? name, namespaces: dropNulls([getNonEmptyStringField(getObjectField(spec, 'forProvider'), 'namespace')])};
+			return {
+				name: getStringMapField(metadata, 'annotations')['crossplane.io/external-name'] ?? name,
+				namespaces: dropNulls([getNonEmptyStringField(getObjectField(spec, 'forProvider'), 'namespace')]),
+			};
 		}
 
 		default: {
@@ -45,8 +61,14 @@ const getManagedRelease = (kind: string, object: ApiObject): ManagedRelease => {
 	}
 };
 
-export const managesRelease = (kind: string, object: JsonValue, release: {readonly name: string; readonly namespace: string}): boolean => {
-	const managed: ManagedRelease = isApiObject(object) ? getManagedRelease(kind, object) : {name: null, namespaces: []};
+export const managesRelease = (
+	kind: string,
+	object: JsonValue,
+	release: {readonly name: string; readonly namespace: string},
+): boolean => {
+	const managed: ManagedRelease = isApiObject(object)
+		? getManagedRelease(kind, object)
+		: {name: null, namespaces: []};
 	return managed.name === release.name && managed.namespaces.includes(release.namespace);
 };
 
@@ -63,12 +85,22 @@ const toolPrefixesOnRecords: ReadonlyArray<readonly [string, DeploymentTool]> = 
 	['crossplane.io/', 'crossplane'],
 ];
 
-const formatRecordSource = ({revision, record}: Revision): string => revision === null ? record.object.name : `record ${revision}`;
+const formatRecordSource = ({revision, record}: Revision): string =>
+	revision === null ? record.object.name : `record ${revision}`;
 
-const findOwnersByFieldManager = (revision: Revision): readonly ExternalOwner[] => revision.record.object.writers.flatMap(({manager}) => {
-	const name = Object.keys(helmSdkFieldManagers).find(candidate => manager.startsWith(candidate));
-	return name === undefined ? [] : [{tool: helmSdkFieldManagers[name as keyof typeof helmSdkFieldManagers], mark: `written by ${manager}`, where: formatRecordSource(revision)}];
-});
+const findOwnersByFieldManager = (revision: Revision): readonly ExternalOwner[] =>
+	revision.record.object.writers.flatMap(({manager}) => {
+		const name = Object.keys(helmSdkFieldManagers).find(candidate => manager.startsWith(candidate));
+		return name === undefined
+			? []
+			: [
+					{
+						tool: helmSdkFieldManagers[name as keyof typeof helmSdkFieldManagers],
+						mark: `written by ${manager}`,
+						where: formatRecordSource(revision),
+					},
+				];
+	});
 
 const findOwnersByRecordMetadata = (revision: Revision): readonly ExternalOwner[] => {
 	const {labels, annotations} = revision.record.object;
@@ -78,9 +110,15 @@ const findOwnersByRecordMetadata = (revision: Revision): readonly ExternalOwner[
 	});
 };
 
-const findOwnersByDescription = (revision: Revision): readonly ExternalOwner[] => parseDescription(revision.description).kind === 'unlocked-by-flux' ? [{tool: 'flux', mark: 'unlock message in the description', where: formatRecordSource(revision)}] : [];
+const findOwnersByDescription = (revision: Revision): readonly ExternalOwner[] =>
+	parseDescription(revision.description).kind === 'unlocked-by-flux'
+		? [{tool: 'flux', mark: 'unlock message in the description', where: formatRecordSource(revision)}]
+		: [];
 
-const getJsonProperty = (value: JsonValue | undefined, key: string): JsonValue | undefined => value !== null && typeof value === 'object' && !Array.isArray(value) && Object.hasOwn(value, key) ? (value as Readonly<Record<string, JsonValue>>)[key] : undefined;
+const getJsonProperty = (value: JsonValue | undefined, key: string): JsonValue | undefined =>
+	value !== null && typeof value === 'object' && !Array.isArray(value) && Object.hasOwn(value, key)
+		? (value as Readonly<Record<string, JsonValue>>)[key]
+		: undefined;
 
 /** Parses the whole body, which can be megabytes, so callers first check that the text contains a relevant key. */
 const parseChartAnnotations = (json: string): JsonValue | undefined => {
@@ -98,7 +136,9 @@ const k3sBundleIds = new Set(['k3s', 'rke2']);
 /** The Rancher catalog and Fleet add chart annotations at install time. */
 const findOwnersByChart = (revision: Revision): readonly ExternalOwner[] => {
 	const json = revision.record.decoded?.release?.json ?? '';
-	const keys = ['fleet.cattle.io/bundle-id', 'catalog.cattle.io/ui-source-repo'].filter(key => json.includes(`"${key}"`));
+	const keys = ['fleet.cattle.io/bundle-id', 'catalog.cattle.io/ui-source-repo'].filter(key =>
+		json.includes(`"${key}"`),
+	);
 	const annotations = keys.length === 0 ? undefined : parseChartAnnotations(json);
 	return keys.flatMap(key => {
 		const value = getJsonProperty(annotations, key);
@@ -106,7 +146,7 @@ const findOwnersByChart = (revision: Revision): readonly ExternalOwner[] => {
 			return [];
 		}
 
-		const tool: DeploymentTool = key.startsWith('catalog') ? 'rancher' : (k3sBundleIds.has(value) ? 'k3s' : 'fleet');
+		const tool: DeploymentTool = key.startsWith('catalog') ? 'rancher' : k3sBundleIds.has(value) ? 'k3s' : 'fleet';
 		return [{tool, mark: `${key}=${value}`, where: `chart in ${formatRecordSource(revision)}`}];
 	});
 };
@@ -120,14 +160,31 @@ const findOwnersByManifest = (revision: Revision): readonly ExternalOwner[] => {
 
 	const documents = splitManifest(manifest);
 	return markers.flatMap(([key, tool]) => {
-		const document = documents.find(({labels, annotations}) => Object.hasOwn(labels, key) || Object.hasOwn(annotations, key));
-		return document === undefined ? [] : [{tool, mark: key, where: `${document.kind ?? 'object'}/${document.name ?? '?'} in ${formatRecordSource(revision)}`}];
+		const document = documents.find(
+			({labels, annotations}) => Object.hasOwn(labels, key) || Object.hasOwn(annotations, key),
+		);
+		return document === undefined
+			? []
+			: [
+					{
+						tool,
+						mark: key,
+						where: `${document.kind ?? 'object'}/${document.name ?? '?'} in ${formatRecordSource(revision)}`,
+					},
+				];
 	});
 };
 
-const findOwnersByLiveResource = (object: JsonValue): readonly ExternalOwner[] => isApiObject(object)
-	? findToolMarkers(object).map(({tool, mark}) => ({tool, mark, where: `live ${getStringField(object, 'kind') ?? 'object'}/${getStringField(getObjectField(object, 'metadata'), 'name') ?? '?'}`}))
-	: [];
+const findOwnersByLiveResource = (object: JsonValue): readonly ExternalOwner[] =>
+	isApiObject(object)
+		? findToolMarkers(object).map(({tool, mark}) => ({
+				tool,
+				mark,
+				where:
+					'live ' +
+					`${getStringField(object, 'kind') ?? 'object'}/${getStringField(getObjectField(object, 'metadata'), 'name') ?? '?'}`,
+			}))
+		: [];
 
 /** Returns the revisions from the latest back to the previous successful one. Owners of older revisions are ignored. */
 const getRecentRevisions = (history: History): readonly Revision[] => {
@@ -143,11 +200,19 @@ const getRecentRevisions = (history: History): readonly Revision[] => {
  * records, so it is detected only on resources. `live` is needed because metadata added at apply time is not in the
  * stored manifest. `declaredOwners` are owners already identified from their own custom resources.
  */
-export const findExternalOwners = (history: History, live: readonly JsonValue[] = [], declaredOwners: readonly ExternalOwner[] = []): readonly ExternalOwner[] => {
+export const findExternalOwners = (
+	history: History,
+	live: readonly JsonValue[] = [],
+	declaredOwners: readonly ExternalOwner[] = [],
+): readonly ExternalOwner[] => {
 	const revisions = getRecentRevisions(history);
 	const [last] = revisions;
 	const found = [
-		...revisions.flatMap(revision => [...findOwnersByRecordMetadata(revision), ...findOwnersByFieldManager(revision), ...findOwnersByDescription(revision)]),
+		...revisions.flatMap(revision => [
+			...findOwnersByRecordMetadata(revision),
+			...findOwnersByFieldManager(revision),
+			...findOwnersByDescription(revision),
+		]),
 		...(last === undefined ? [] : [...findOwnersByChart(last), ...findOwnersByManifest(last)]),
 		...live.flatMap(object => findOwnersByLiveResource(object)),
 		...declaredOwners,

@@ -4,7 +4,16 @@ import {getObjectList, getStringList} from '../../kubernetes/object-fields.ts';
 import {parseFieldManagerEntries} from '../../kubernetes/object-metadata.ts';
 import type {ObjectName} from '../../kubernetes/resource-name.ts';
 import type {ManifestObject} from '../../manifest/objects.ts';
-import {getNonEmptyStringField, getObjectField, getStringField, getStringMapField, isApiObject, isMapping, type ApiObject, type JsonValue} from '../../shared/json.ts';
+import {
+	getNonEmptyStringField,
+	getObjectField,
+	getStringField,
+	getStringMapField,
+	isApiObject,
+	isMapping,
+	type ApiObject,
+	type JsonValue,
+} from '../../shared/json.ts';
 
 /** A tool other than the Helm CLI that manages releases or their resources. */
 export type DeploymentTool = 'flux' | 'argocd' | 'terraform' | 'rancher' | 'fleet' | 'pulumi' | 'crossplane' | 'k3s';
@@ -37,7 +46,8 @@ const toolManagerPrefixes: ReadonlyArray<readonly [string, DeploymentTool]> = [
 	['crossplane-helm-provider', 'crossplane'],
 ];
 
-export const findToolByFieldManager = (manager: string): DeploymentTool | null => toolManagerPrefixes.find(([name]) => manager.startsWith(name))?.[1] ?? null;
+export const findToolByFieldManager = (manager: string): DeploymentTool | null =>
+	toolManagerPrefixes.find(([name]) => manager.startsWith(name))?.[1] ?? null;
 
 /**
  * Rancher libraries set this annotation together with `owner-gvk` on everything they apply. The Fleet agent sets only
@@ -45,7 +55,8 @@ export const findToolByFieldManager = (manager: string): DeploymentTool | null =
  */
 const objectSetIdAnnotation = 'objectset.rio.cattle.io/id';
 
-const isManagedByFleet = (annotations: Readonly<Record<string, string>>): boolean => (annotations[objectSetIdAnnotation] ?? '') !== '' && annotations['objectset.rio.cattle.io/owner-gvk'] === undefined;
+const isManagedByFleet = (annotations: Readonly<Record<string, string>>): boolean =>
+	(annotations[objectSetIdAnnotation] ?? '') !== '' && annotations['objectset.rio.cattle.io/owner-gvk'] === undefined;
 
 /**
  * Detects tools from the labels, annotations and field managers of a live resource. Writes to subresources such as
@@ -58,10 +69,12 @@ export const findToolMarkers = (object: ApiObject): readonly ToolMarker[] => {
 	return [
 		...toolTrackingKeys.filter(([key]) => keys.has(key)).map(([key, tool]) => ({tool, mark: key})),
 		...(isManagedByFleet(annotations) ? [{tool: 'fleet', mark: objectSetIdAnnotation} as const] : []),
-		...parseFieldManagerEntries(metadata).filter(({subresource}) => subresource === null).flatMap(({manager}) => {
-			const tool = findToolByFieldManager(manager);
-			return tool === null ? [] : [{tool, mark: `written by ${manager}`}];
-		}),
+		...parseFieldManagerEntries(metadata)
+			.filter(({subresource}) => subresource === null)
+			.flatMap(({manager}) => {
+				const tool = findToolByFieldManager(manager);
+				return tool === null ? [] : [{tool, mark: `written by ${manager}`}];
+			}),
 	];
 };
 
@@ -82,7 +95,12 @@ export type ListedElsewhere = 'yes' | 'no' | 'no-release' | 'unknown';
  */
 export type ObjectOwner =
 	| {readonly kind: 'this-release'}
-	| {readonly kind: 'other-release'; readonly namespace: string; readonly name: string; readonly lists: ListedElsewhere}
+	| {
+			readonly kind: 'other-release';
+			readonly namespace: string;
+			readonly name: string;
+			readonly lists: ListedElsewhere;
+	  }
 	| {readonly kind: 'controller'; readonly by: string; readonly reference: boolean}
 	| {readonly kind: 'nobody'}
 	| {readonly kind: 'absent'}
@@ -110,7 +128,11 @@ export type OwnedObject = ObjectName & {
 };
 
 /** A live resource that has the ownership metadata of a release. */
-export type ReleaseAnnotatedResource = ObjectName & {readonly address: string; readonly keep: boolean; readonly deletion: PendingDeletion | null};
+export type ReleaseAnnotatedResource = ObjectName & {
+	readonly address: string;
+	readonly keep: boolean;
+	readonly deletion: PendingDeletion | null;
+};
 
 type RevisionResources = {readonly revision: number; readonly objects: readonly ManifestObject[]};
 
@@ -138,7 +160,8 @@ export const mergeRevisionResources = (lists: readonly RevisionResources[]): rea
  * Selects live resources that belong to another release or have an owner reference. GitOps tools do not count, because
  * they manage the whole release.
  */
-export const filterOwnedElsewhere = (owned: readonly OwnedObject[]): readonly OwnedObject[] => owned.filter(({owner}) => owner.kind === 'other-release' || (owner.kind === 'controller' && owner.reference));
+export const filterOwnedElsewhere = (owned: readonly OwnedObject[]): readonly OwnedObject[] =>
+	owned.filter(({owner}) => owner.kind === 'other-release' || (owner.kind === 'controller' && owner.reference));
 
 export const toolDisplayNames: Readonly<Record<ExternalOwner['tool'], string>> = {
 	flux: 'Flux',
@@ -175,13 +198,15 @@ export const resumeInstructions: Readonly<Record<ExternalOwner['tool'], string>>
 	k3s: 'make the same change in the HelmChart, then remove the helmcharts.helm.cattle.io/unmanaged annotation',
 };
 
-const getMetadata = (value: JsonValue): ApiObject => isApiObject(value) ? getObjectField(value, 'metadata') : {};
+const getMetadata = (value: JsonValue): ApiObject => (isApiObject(value) ? getObjectField(value, 'metadata') : {});
 
 /** Returns the controlling owner reference, or else the first one, as `KIND/NAME`. */
 const findOwnerReference = (metadata: ApiObject): string | null => {
 	const references = getObjectList(metadata, 'ownerReferences');
 	const reference = references.find(({controller}) => controller === true) ?? references[0];
-	return reference === undefined ? null : `${getStringField(reference, 'kind') ?? 'object'}/${getStringField(reference, 'name') ?? '?'}`;
+	return reference === undefined
+		? null
+		: `${getStringField(reference, 'kind') ?? 'object'}/${getStringField(reference, 'name') ?? '?'}`;
 };
 
 /**
@@ -206,7 +231,9 @@ export const determineResourceOwner = (live: JsonValue, currentRelease: Expected
 	}
 
 	const [marker] = isApiObject(live) ? findToolMarkers(live) : [];
-	return marker === undefined ? {kind: 'nobody'} : {kind: 'controller', by: toolDisplayNames[marker.tool], reference: false};
+	return marker === undefined
+		? {kind: 'nobody'}
+		: {kind: 'controller', by: toolDisplayNames[marker.tool], reference: false};
 };
 
 /** Returns null unless the resource is being deleted. */
@@ -226,6 +253,8 @@ export const stripReleaseAnnotations = (live: JsonValue): JsonValue => {
 		return live;
 	}
 
-	const kept = Object.entries(annotations).filter(([key]) => key !== releaseNameAnnotation && key !== releaseNamespaceAnnotation);
+	const kept = Object.entries(annotations).filter(
+		([key]) => key !== releaseNameAnnotation && key !== releaseNamespaceAnnotation,
+	);
 	return {...live, metadata: {...metadata, annotations: Object.fromEntries(kept)}};
 };

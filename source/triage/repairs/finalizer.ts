@@ -4,7 +4,10 @@ import {createRepairSuggestion, type RepairSuggestion} from './offer.ts';
 
 /** What well-known finalizers are responsible for, by name prefix, according to each project's documentation. */
 const knownFinalizerPurposes: ReadonlyArray<readonly [start: string, what: string]> = [
-	['external-provisioner.volume.kubernetes.io/', 'the storage volume behind the PVC, which would be left behind and still incur costs'],
+	[
+		'external-provisioner.volume.kubernetes.io/',
+		'the storage volume behind the PVC, which would be left behind and still incur costs',
+	],
 	['external-attacher/', 'detaching a volume, which could otherwise stay attached to its node'],
 	['snapshot.storage.kubernetes.io/', 'a volume snapshot or its source volume'],
 	['elbv2.k8s.aws/', 'an AWS load balancer, its target groups and rules'],
@@ -25,18 +28,33 @@ const knownFinalizerPurposes: ReadonlyArray<readonly [start: string, what: strin
 ];
 
 /** For an unknown finalizer, names its domain instead. */
-export const describeFinalizerPurpose = (finalizer: string): string => knownFinalizerPurposes.find(([prefix]) => finalizer.startsWith(prefix))?.[1]
-	?? `unknown cleanup by its controller (${finalizer.split('/')[0]}), often of external resources, which would be left behind`;
+export const describeFinalizerPurpose = (finalizer: string): string =>
+	knownFinalizerPurposes.find(([prefix]) => finalizer.startsWith(prefix))?.[1] ??
+	`unknown cleanup by its controller (${finalizer.split('/')[0]}), often of external resources, which would be left behind`;
 
 /** Lists the finalizers on the release's terminating resources, except those that the control plane removes itself. */
-const findBlockingFinalizers = (facts: Facts): ReadonlyArray<{readonly address: string; readonly open: string; readonly deletion: string}> => findTerminatingResources(facts).flatMap(({address, deletion}) => deletion.finalizers.filter(name => name.includes('/') && !name.startsWith('kubernetes.io/') && !name.includes('.kubernetes.io/')).map(finalizerName => ({address, open: finalizerName, deletion: deletion.since})));
+const findBlockingFinalizers = (
+	facts: Facts,
+): ReadonlyArray<{readonly address: string; readonly open: string; readonly deletion: string}> =>
+	findTerminatingResources(facts).flatMap(({address, deletion}) =>
+		deletion.finalizers
+			.filter(
+				name => name.includes('/') && !name.startsWith('kubernetes.io/') && !name.includes('.kubernetes.io/'),
+			)
+			.map(finalizerName => ({address, open: finalizerName, deletion: deletion.since})),
+	);
 
-export const finalizerOffers = (facts: Facts): readonly RepairSuggestion[] => findBlockingFinalizers(facts).map(({address, open: finalizerName, deletion}) => createRepairSuggestion(facts, {
-		fix: 'finalizer',
-		title: `Remove ${finalizerName} from ${address}`,
-		risk: 'high',
-		evidence: [`${address} has been terminating since ${deletion}, waiting for ${finalizerName}`],
-		effect: `The resource is deleted. ${finalizerName} is responsible for ${describeFinalizerPurpose(finalizerName)}. Do this only if its controller cannot be restored.`,
-		needs: null,
-		more: [`--object=${address}`, `--finalizer=${finalizerName}`],
-	}));
+export const finalizerOffers = (facts: Facts): readonly RepairSuggestion[] =>
+	findBlockingFinalizers(facts).map(({address, open: finalizerName, deletion}) =>
+		createRepairSuggestion(facts, {
+			fix: 'finalizer',
+			title: `Remove ${finalizerName} from ${address}`,
+			risk: 'high',
+			evidence: [`${address} has been terminating since ${deletion}, waiting for ${finalizerName}`],
+			effect:
+				`The resource is deleted. ${finalizerName} is responsible for ` +
+				`${describeFinalizerPurpose(finalizerName)}. Do this only if its controller cannot be restored.`,
+			needs: null,
+			more: [`--object=${address}`, `--finalizer=${finalizerName}`],
+		}),
+	);

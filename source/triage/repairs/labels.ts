@@ -6,7 +6,13 @@ import type {RecordMismatch} from '../../release/record/types.ts';
 import {joinWithAnd} from '../../shared/format.ts';
 import {getMatchScore} from '../evidence/live.ts';
 import type {Facts} from '../types.ts';
-import {createRepairSuggestion, formatRepairRecordLabel, isDecodedRevision, type RepairOptions, type RepairSuggestion} from './offer.ts';
+import {
+	createRepairSuggestion,
+	formatRepairRecordLabel,
+	isDecodedRevision,
+	type RepairOptions,
+	type RepairSuggestion,
+} from './offer.ts';
 
 /** Whether the label or the payload (`body`) is correct, with the evidence. `side` is null if that is inconclusive. */
 type MismatchResolution = {readonly side: 'label' | 'body' | null; readonly why: readonly string[]};
@@ -19,9 +25,11 @@ const inferFromValidStatus = ({body, label}: RecordMismatch): readonly StatusEvi
 		return [];
 	}
 
-	return [isReleaseStatus(body)
-		? {side: 'body', why: `the label value (${label ?? 'unset'}) is not a Helm status`}
-		: {side: 'label', why: `the payload value (${body ?? 'unset'}) is not a Helm status`}];
+	return [
+		isReleaseStatus(body)
+			? {side: 'body', why: `the label value (${label ?? 'unset'}) is not a Helm status`}
+			: {side: 'label', why: `the payload value (${body ?? 'unset'}) is not a Helm status`},
+	];
 };
 
 /**
@@ -32,14 +40,32 @@ const inferFromLastManager = ({record: {object}}: Revision): readonly StatusEvid
 	const last = getLastFieldManager(object);
 	return last === null || isHelmRecordManager(last.manager) || last.manager === 'helm-triage'
 		? []
-		: [{side: 'body', why: `${last.manager} last modified the record${last.time === null ? '' : ` at ${last.time}`}, and manual edits usually change labels rather than the payload`}];
+		: [
+				{
+					side: 'body',
+					why:
+						`${last.manager} last modified the record${last.time === null ? '' : ` at ${last.time}`}, ` +
+						'and manual edits usually change labels rather than the payload',
+				},
+			];
 };
 
 /** If all live resources match the revision and are ready, `deployed` is the correct status. */
-const inferFromLiveResources = (facts: Facts, {revision}: Revision, {body, label}: RecordMismatch): readonly StatusEvidence[] => {
+const inferFromLiveResources = (
+	facts: Facts,
+	{revision}: Revision,
+	{body, label}: RecordMismatch,
+): readonly StatusEvidence[] => {
 	const deployedSide = body === 'deployed' ? 'body' : 'label';
 	return (body === 'deployed') !== (label === 'deployed') && getMatchScore(facts, revision)?.whole === 'yes'
-		? [{side: deployedSide, why: `all resources of revision ${revision} are live and ready, and the ${deployedSide === 'body' ? 'payload' : 'label'} says deployed`}]
+		? [
+				{
+					side: deployedSide,
+					why:
+						`all resources of revision ${revision} are live and ready, and the ` +
+						`${deployedSide === 'body' ? 'payload' : 'label'} says deployed`,
+				},
+			]
 		: [];
 };
 
@@ -55,18 +81,34 @@ const resolveStatusMismatch = (facts: Facts, revision: Revision, mismatch: Recor
 	}
 
 	const validityEvidence = inferFromValidStatus(mismatch);
-	const evidence = validityEvidence.length > 0 ? validityEvidence : [...inferFromLastManager(revision), ...inferFromLiveResources(facts, revision, mismatch)];
+	const evidence =
+		validityEvidence.length > 0
+			? validityEvidence
+			: [...inferFromLastManager(revision), ...inferFromLiveResources(facts, revision, mismatch)];
 	const sides = new Set(evidence.map(({side}) => side));
 	return {side: sides.size === 1 ? [...sides][0]! : null, why: evidence.map(({why}) => why)};
 };
 
 /** A label that disagrees with the record's payload, and which of the two is correct. */
-type LabelMismatch = {readonly field: 'name' | 'status' | 'version'; readonly body: string; readonly label: string | null; readonly resolution: MismatchResolution};
+type LabelMismatch = {
+	readonly field: 'name' | 'status' | 'version';
+	readonly body: string;
+	readonly label: string | null;
+	readonly resolution: MismatchResolution;
+};
 
-const getFieldMismatch = (revision: Revision, field: LabelMismatch['field'], body: string, label: string | null): RecordMismatch => revision.mismatches.find(found => found.field === field) ?? {field, body, label, object: null};
+const getFieldMismatch = (
+	revision: Revision,
+	field: LabelMismatch['field'],
+	body: string,
+	label: string | null,
+): RecordMismatch => revision.mismatches.find(found => found.field === field) ?? {field, body, label, object: null};
 
 /** The Secret or ConfigMap name also contains the release name and version, so it can confirm the payload. */
-const resolveByRecordName = ({label}: RecordMismatch): MismatchResolution => ({side: 'body', why: [label === null ? 'the label is missing, but the payload has a value' : 'the record name matches the payload']});
+const resolveByRecordName = ({label}: RecordMismatch): MismatchResolution => ({
+	side: 'body',
+	why: [label === null ? 'the label is missing, but the payload has a value' : 'the record name matches the payload'],
+});
 
 const findLabelMismatches = (facts: Facts, revision: Revision): readonly LabelMismatch[] => {
 	const release = revision.record.decoded?.release ?? null;
@@ -87,38 +129,66 @@ const findLabelMismatches = (facts: Facts, revision: Revision): readonly LabelMi
 		}
 
 		const mismatch = getFieldMismatch(revision, field, body, label);
-		return [{field, body, label, resolution: field === 'status' ? resolveStatusMismatch(facts, revision, {...mismatch, label}) : resolveByRecordName(mismatch)}];
+		return [
+			{
+				field,
+				body,
+				label,
+				resolution:
+					field === 'status'
+						? resolveStatusMismatch(facts, revision, {...mismatch, label})
+						: resolveByRecordName(mismatch),
+			},
+		];
 	});
 };
 
 /** Helm's queries do not find a record without the `owner=helm` label. */
-const isOwnerLabelMissing = (revision: Revision): boolean => isDecodedRevision(revision) && !isMisplacedRecord(revision) && revision.record.object.labels['owner'] !== 'helm';
+const isOwnerLabelMissing = (revision: Revision): boolean =>
+	isDecodedRevision(revision) && !isMisplacedRecord(revision) && revision.record.object.labels['owner'] !== 'helm';
 
 export type MismatchedRecord = {readonly revision: Revision; readonly mismatches: readonly LabelMismatch[]};
 
-export const findMismatchedRecords = (facts: Facts): readonly MismatchedRecord[] => facts.history.revisions
-	.map(revision => ({revision, mismatches: findLabelMismatches(facts, revision)}))
-	.filter(({revision, mismatches: mismatched}) => mismatched.length > 0 || isOwnerLabelMissing(revision));
+export const findMismatchedRecords = (facts: Facts): readonly MismatchedRecord[] =>
+	facts.history.revisions
+		.map(revision => ({revision, mismatches: findLabelMismatches(facts, revision)}))
+		.filter(({revision, mismatches: mismatched}) => mismatched.length > 0 || isOwnerLabelMissing(revision));
 
-export const getTrustedSide = ({resolution}: LabelMismatch, {believe}: Pick<RepairOptions, 'believe'>): MismatchResolution['side'] => believe ?? resolution.side;
+export const getTrustedSide = (
+	{resolution}: LabelMismatch,
+	{believe}: Pick<RepairOptions, 'believe'>,
+): MismatchResolution['side'] => believe ?? resolution.side;
 
-export const describeLabelMismatch = ({field, body, label}: LabelMismatch): string => `${field} is ${body} in the payload but ${label ?? 'unset'} in the label`;
+export const describeLabelMismatch = ({field, body, label}: LabelMismatch): string =>
+	`${field} is ${body} in the payload but ${label ?? 'unset'} in the label`;
 
 export const listMismatchEvidence = ({revision, mismatches: mismatched}: MismatchedRecord): readonly string[] => [
-	...mismatched.map(entry => `${formatRepairRecordLabel(revision)}: ${describeLabelMismatch(entry)}${entry.resolution.why.length === 0 ? '' : `; ${joinWithAnd(entry.resolution.why)}`}`),
-	...isOwnerLabelMissing(revision) ? [`${formatRepairRecordLabel(revision)} has no owner=helm label, so Helm does not see it`] : [],
+	...mismatched.map(
+		entry =>
+			`${formatRepairRecordLabel(revision)}: ${describeLabelMismatch(entry)}` +
+			`${entry.resolution.why.length === 0 ? '' : `; ${joinWithAnd(entry.resolution.why)}`}`,
+	),
+	...(isOwnerLabelMissing(revision)
+		? [`${formatRepairRecordLabel(revision)} has no owner=helm label, so Helm does not see it`]
+		: []),
 ];
 
 export const labelsOffers = (facts: Facts): readonly RepairSuggestion[] => {
-		const found = findMismatchedRecords(facts);
-		return found.length === 0
-			? []
-			: [createRepairSuggestion(facts, {
-				fix: 'labels',
-				title: `Sync the labels and payload of ${joinWithAnd(found.map(({revision}) => formatRepairRecordLabel(revision)))}`,
-				risk: 'medium',
-				evidence: found.flatMap(entry => listMismatchEvidence(entry)),
-				effect: 'Labels and payload match again, so Helm finds the right records. Live resources do not change.',
-				needs: found.some(({mismatches: mismatched}) => mismatched.some(entry => getTrustedSide(entry, {believe: null}) === null)) ? 'your choice of which value is correct: --believe body or --believe label' : null,
-			})];
-	};
+	const found = findMismatchedRecords(facts);
+	return found.length === 0
+		? []
+		: [
+				createRepairSuggestion(facts, {
+					fix: 'labels',
+					title: `Sync the labels and payload of ${joinWithAnd(found.map(({revision}) => formatRepairRecordLabel(revision)))}`,
+					risk: 'medium',
+					evidence: found.flatMap(entry => listMismatchEvidence(entry)),
+					effect: 'Labels and payload match again, so Helm finds the right records. Live resources do not change.',
+					needs: found.some(({mismatches: mismatched}) =>
+						mismatched.some(entry => getTrustedSide(entry, {believe: null}) === null),
+					)
+						? 'your choice of which value is correct: --believe body or --believe label'
+						: null,
+				}),
+			];
+};

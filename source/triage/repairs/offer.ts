@@ -1,11 +1,20 @@
-import {buildRepairCommand, hasControlCharacters, validateTriageCommandTarget, type FixCode} from '../../helm/command.ts';
+import {
+	buildRepairCommand,
+	hasControlCharacters,
+	validateTriageCommandTarget,
+	type FixCode,
+} from '../../helm/command.ts';
 import type {History, Revision} from '../../release/history/types.ts';
 import type {Facts, Risk} from '../types.ts';
 
 /** Matches by revision number or by Secret or ConfigMap name. A duplicated revision has several matches. */
-export const findMatchingRecords = ({revisions}: History, name: string): readonly Revision[] => revisions.filter(({revision, record}) => record.object.name === name || (/^\d{1,9}$/v.test(name) && revision === Number(name)));
+export const findMatchingRecords = ({revisions}: History, name: string): readonly Revision[] =>
+	revisions.filter(
+		({revision, record}) => record.object.name === name || (/^\d{1,9}$/v.test(name) && revision === Number(name)),
+	);
 
-export const isDecodedRevision = ({record}: Revision): boolean => record.decoded?.ok === true && record.decoded.release !== null;
+export const isDecodedRevision = ({record}: Revision): boolean =>
+	record.decoded?.ok === true && record.decoded.release !== null;
 
 /** The requested repair and its options. Unspecified options are null or empty. */
 export type RepairOptions = {
@@ -41,16 +50,31 @@ export type RepairSuggestion = {
 type RepairSuggestionInput = Omit<RepairSuggestion, 'command' | 'more'> & {readonly more?: readonly string[]};
 
 /** Adds the `helm-triage repair` command to a suggestion, unless it needs input from the user. */
-export const createRepairSuggestion = ({release: {name, namespace: releaseNamespace}, target, connectionFlags}: Pick<Facts, 'release' | 'target' | 'connectionFlags'>, {more: extraFlags = [], ...suggestion}: RepairSuggestionInput): RepairSuggestion => {
+export const createRepairSuggestion = (
+	{
+		release: {name, namespace: releaseNamespace},
+		target,
+		connectionFlags,
+	}: Pick<Facts, 'release' | 'target' | 'connectionFlags'>,
+	{more: extraFlags = [], ...suggestion}: RepairSuggestionInput,
+): RepairSuggestion => {
 	const location = {release: name, namespace: target?.namespace ?? releaseNamespace ?? '', connectionFlags};
-	const validationError = validateTriageCommandTarget(location) ?? (extraFlags.some(flag => hasControlCharacters(flag)) ? 'an argument contains a control character' : null);
+	const validationError =
+		validateTriageCommandTarget(location) ??
+		(extraFlags.some(flag => hasControlCharacters(flag)) ? 'an argument contains a control character' : null);
 	return {
 		...suggestion,
 		more: extraFlags,
-		command: validationError === null && suggestion.needs === null ? buildRepairCommand({...location, fix: suggestion.fix, more: extraFlags}) : null,
-		needs: suggestion.needs ?? (validationError === null ? null : `names that are valid in a command: ${validationError}`),
+		command:
+			validationError === null && suggestion.needs === null
+				? buildRepairCommand({...location, fix: suggestion.fix, more: extraFlags})
+				: null,
+		needs:
+			suggestion.needs ??
+			(validationError === null ? null : `names that are valid in a command: ${validationError}`),
 	};
 };
 
 /** Returns `revision 3`, or the record name if the revision number is missing or ambiguous. */
-export const formatRepairRecordLabel = ({revision, record}: Revision, isUnique = true): string => revision === null || !isUnique ? record.object.name : `revision ${revision}`;
+export const formatRepairRecordLabel = ({revision, record}: Revision, isUnique = true): string =>
+	revision === null || !isUnique ? record.object.name : `revision ${revision}`;

@@ -1,4 +1,9 @@
-import {buildFailureFinding, findOperationFailure, formatFailedOperation, formatResourceForTitle} from '../evidence/failure.ts';
+import {
+	buildFailureFinding,
+	findOperationFailure,
+	formatFailedOperation,
+	formatResourceForTitle,
+} from '../evidence/failure.ts';
 import type {Facts, Finding, Rule} from '../types.ts';
 
 const evaluateApplyConflict = (facts: Facts): Finding | null => {
@@ -13,11 +18,15 @@ const evaluateApplyConflict = (facts: Facts): Finding | null => {
 	return buildFailureFinding(facts, failure, {
 		title: `${operation} failed: field manager conflict on ${object}.`,
 		meaning: `Server-side apply does not overwrite a field owned by ${manager ?? 'another field manager'} unless forced.`,
-		needs: `the conflict with ${manager ?? 'the field manager in the error'} resolved: find out why the field changed, then omit it from the chart if a controller owns it, copy the live value into your values, or return the field to Helm`,
+		needs:
+			`the conflict with ${manager ?? 'the field manager in the error'} resolved: ` +
+			'find out why the field changed, then omit it from the chart if a controller owns it, copy the live ' +
+			'value into your values, or return the field to Helm',
 		effect: 'Applies the chart without conflicts. The other field manager keeps its fields.',
 		notChecked: 'the fields that --force-conflicts would overwrite, and their live values',
 		avoid: [
-			'Do not use --force-conflicts routinely: it overwrites every conflicting field in the release and keeps fighting controllers.',
+			'Do not use --force-conflicts routinely: it overwrites every conflicting field in the release and ' +
+				'keeps fighting controllers.',
 			'Do not force conflicts if the field manager is helm: another release applies the same resource.',
 		],
 	});
@@ -28,10 +37,16 @@ export const applyConflictRule: Rule = {
 	title: 'Field manager conflict',
 	severity: 'warning',
 	page: {
-		meaning: 'Helm 4 uses server-side apply. The API server rejects a change to a field that another field manager owns, such as an autoscaler, a manual edit, an operator or another release.',
+		meaning:
+			'Helm 4 uses server-side apply. The API server rejects a change to a field that another field ' +
+			'manager owns, such as an autoscaler, a manual edit, an operator or another release.',
 		impact: 'The operation failed. Resources without conflicts may have been applied. Resources removed from the chart were not deleted.',
-		evidence: 'For each conflicting field, check the field manager, the path, the live value and the chart\'s value.',
-		safe: 'If a controller or autoscaler owns the field, omit it from the chart. For a manual edit, find out who made it and why. Then copy the value into your values, or review every conflict and run once with --force-conflicts.',
+		evidence:
+			"For each conflicting field, check the field manager, the path, the live value and the chart's value.",
+		safe:
+			'If a controller or autoscaler owns the field, omit it from the chart. ' +
+			'For a manual edit, find out who made it and why. ' +
+			'Then copy the value into your values, or review every conflict and run once with --force-conflicts.',
 		dangerous: 'Leaving --force-conflicts on permanently. Forcing server-side apply for every release.',
 		sources: ['k3s-io/helm-controller issue 343', 'elastic/cloud-on-k8s issue 8975', 'verified on Helm 4.3.1'],
 	},

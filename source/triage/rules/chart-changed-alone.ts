@@ -16,8 +16,15 @@ const evaluateOnlyChartChanged = ({history}: Facts): Finding | null => {
 		title: `Only the chart changed between revisions ${before.revision.revision} and ${after.revision.revision}.`,
 		meaning: 'The values are unchanged, so check the chart and its defaults.',
 		evidence: [
-			createRecordEvidence(before.revision, `chart ${before.revision.chart ?? 'unknown'} ${before.revision.chartVersion ?? '(unknown version)'}`),
-			createRecordEvidence(after.revision, `chart ${after.revision.chart ?? 'unknown'} ${after.revision.chartVersion ?? '(unknown version)'}, with the same values`),
+			createRecordEvidence(
+				before.revision,
+				`chart ${before.revision.chart ?? 'unknown'} ${before.revision.chartVersion ?? '(unknown version)'}`,
+			),
+			createRecordEvidence(
+				after.revision,
+				`chart ${after.revision.chart ?? 'unknown'} ` +
+					`${after.revision.chartVersion ?? '(unknown version)'}, with the same values`,
+			),
 		],
 		options: [],
 		recommended: null,
@@ -30,10 +37,12 @@ export const onlyChartChangedRule: Rule = {
 	title: 'Only the chart changed',
 	severity: 'info',
 	page: {
-		meaning: 'The latest revision has the same values as the last successful one, but a different chart or chart version. This is context for another finding, not a problem by itself.',
-		impact: 'If the upgrade failed, the likely cause is in the new chart\'s templates, defaults or hooks.',
+		meaning:
+			'The latest revision has the same values as the last successful one, but a different chart or ' +
+			'chart version. This is context for another finding, not a problem by itself.',
+		impact: "If the upgrade failed, the likely cause is in the new chart's templates, defaults or hooks.",
 		evidence: 'Compare the chart names and versions, and diff the two manifests.',
-		safe: 'Read the chart\'s changelog. To revert only the chart, upgrade to the old version with the same values.',
+		safe: "Read the chart's changelog. To revert only the chart, upgrade to the old version with the same values.",
 		dangerous: 'Using --reuse-values with a different chart version, which ignores the new defaults.',
 		sources: ['verified on Helm 3.22.0 and 4.3.1'],
 	},

@@ -10,10 +10,14 @@ const evaluateClusterBlocks = (facts: Facts): Finding | null => {
 	}
 
 	const operation = formatFailedOperation(failure);
-	const {block: cause, remedy: fix} = classifyClusterRejection(failure.parsed.text) ?? {block: 'the cluster did not accept the request', remedy: 'a reachable cluster that accepts the request (see the error message)'};
+	const {block: cause, remedy: fix} = classifyClusterRejection(failure.parsed.text) ?? {
+		block: 'the cluster did not accept the request',
+		remedy: 'a reachable cluster that accepts the request (see the error message)',
+	};
 	const finding = buildFailureFinding(facts, failure, {
 		title: `${operation} failed: ${cause}.`,
-		meaning: 'The chart may be correct. Until the cluster accepts the request, every retry or rollback fails the same way.',
+		meaning:
+			'The chart may be correct. Until the cluster accepts the request, every retry or rollback fails the same way.',
 		needs: fix,
 		effect: 'The same upgrade succeeds once the cluster accepts it.',
 		notChecked: 'whether the cluster still rejects the request',
@@ -24,7 +28,9 @@ const evaluateClusterBlocks = (facts: Facts): Finding | null => {
 		],
 	});
 	const liveBlockers = buildClusterBlockerEvidence(facts);
-	return liveBlockers.length === 0 ? finding : {...finding, evidence: [...finding.evidence.filter(({seen}) => seen), ...liveBlockers]};
+	return liveBlockers.length === 0
+		? finding
+		: {...finding, evidence: [...finding.evidence.filter(({seen}) => seen), ...liveBlockers]};
 };
 
 export const clusterBlocksRule: Rule = {
@@ -32,12 +38,23 @@ export const clusterBlocksRule: Rule = {
 	title: 'Blocked by the cluster',
 	severity: 'warning',
 	page: {
-		meaning: 'The API server rejected a resource because a quota is exhausted, a webhook denied it or is unavailable, a policy denied it, the namespace is terminating, or the kind is not served.',
+		meaning:
+			'The API server rejected a resource because a quota is exhausted, a webhook denied it or is ' +
+			'unavailable, a policy denied it, the namespace is terminating, or the kind is not served.',
 		impact: 'The operation failed. Helm continues after a rejected update but stops at a rejected create. Nothing is deleted.',
-		evidence: 'The revision description names the quota, webhook or policy. In the cluster, look for quotas at their hard limit and webhook Services without ready endpoints. Also check the namespace\'s phase, conditions and finalizers, which release records do not show.',
-		safe: 'Restore the webhook\'s pods, raise the quota or reduce usage, comply with the policy, or install the missing CRDs. Then retry the upgrade.',
+		evidence:
+			'The revision description names the quota, webhook or policy. ' +
+			'In the cluster, look for quotas at their hard limit and webhook Services without ready endpoints. ' +
+			"Also check the namespace's phase, conditions and finalizers, which release records do not show.",
+		safe:
+			"Restore the webhook's pods, raise the quota or reduce usage, comply with the policy, or install the " +
+			'missing CRDs. Then retry the upgrade.',
 		dangerous: 'Deleting the webhook configurations of security tools. Rolling back, which faces the same check.',
-		sources: ['prometheus-community/helm-charts issues 1041 and 3074', 'fluxcd/flux2 issue 1462', 'verified on Helm 3.22.0 and 4.3.1'],
+		sources: [
+			'prometheus-community/helm-charts issues 1041 and 3074',
+			'fluxcd/flux2 issue 1462',
+			'verified on Helm 3.22.0 and 4.3.1',
+		],
 	},
 	evaluate: evaluateClusterBlocks,
 };

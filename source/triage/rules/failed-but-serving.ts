@@ -4,7 +4,13 @@ import {parseDescription} from '../../release/history/status.ts';
 import type {Revision} from '../../release/history/types.ts';
 import {findStartedHooks, formatHookNames} from '../evidence/hooks.ts';
 import {buildLiveEvidence, getMatchScore} from '../evidence/live.ts';
-import {buildDeployedEvidence, buildWriterEvidence, createRecordEvidence, createUncheckedEvidence, summarizeDescription} from '../evidence/records.ts';
+import {
+	buildDeployedEvidence,
+	buildWriterEvidence,
+	createRecordEvidence,
+	createUncheckedEvidence,
+	summarizeDescription,
+} from '../evidence/records.ts';
 import {buildRollbackOption, buildUpgradeOption} from '../options.ts';
 import type {Facts, Finding, Rule} from '../types.ts';
 
@@ -15,7 +21,9 @@ const describeFailedRevision = (revision: Revision): string => {
 		return `Rollback${to === null ? '' : ` to revision ${to}`} failed as revision ${revision.revision}`;
 	}
 
-	return kind === 'upgrade-failed' ? `Upgrade to revision ${revision.revision} failed` : `Revision ${revision.revision} failed`;
+	return kind === 'upgrade-failed'
+		? `Upgrade to revision ${revision.revision} failed`
+		: `Revision ${revision.revision} failed`;
 };
 
 type ServingSummary = Pick<Finding, 'title' | 'meaning' | 'confidence' | 'recommended'>;
@@ -28,7 +36,8 @@ const summarizeServingState = (facts: Facts, last: Revision, deployed: Revision)
 	if (failedScore === null) {
 		return {
 			title: `${failed}; revision ${deployed.revision} is still deployed.`,
-			meaning: 'Upgrades are not blocked. Live resources were not checked, so either revision or a mix of both may be running.',
+			meaning:
+				'Upgrades are not blocked. Live resources were not checked, so either revision or a mix of both may be running.',
 			confidence: 'cannot-tell',
 			recommended: null,
 		};
@@ -37,7 +46,9 @@ const summarizeServingState = (facts: Facts, last: Revision, deployed: Revision)
 	if (failedScore.whole === 'yes') {
 		return {
 			title: `${failed}, but it is fully applied and ready.`,
-			meaning: `No action is needed: a failed revision does not block upgrades. Helm still lists revision ${deployed.revision} as deployed.`,
+			meaning:
+				'No action is needed: a failed revision does not block upgrades. ' +
+				`Helm still lists revision ${deployed.revision} as deployed.`,
 			confidence: 'likely',
 			recommended: null,
 		};
@@ -46,7 +57,9 @@ const summarizeServingState = (facts: Facts, last: Revision, deployed: Revision)
 	if (deployedScore?.whole === 'yes') {
 		return {
 			title: `${failed}; revision ${deployed.revision} is still deployed and ready.`,
-			meaning: `Revision ${deployed.revision} is still serving. Fix the cause and upgrade again: a failed revision does not block upgrades.`,
+			meaning:
+				`Revision ${deployed.revision} is still serving. Fix the cause and upgrade again: ` +
+				'a failed revision does not block upgrades.',
 			confidence: 'likely',
 			recommended: 'upgrade',
 		};
@@ -77,20 +90,29 @@ const evaluateFailedButServing = (facts: Facts): Finding | null => {
 		evidence: [
 			createRecordEvidence(last, `failed: ${summarizeDescription(last)}`),
 			buildDeployedEvidence(deployed),
-			...(hooks.length === 0 ? [] : [createRecordEvidence(last, `hooks that ran or may have run: ${formatHookNames(hooks)}`)]),
+			...(hooks.length === 0
+				? []
+				: [createRecordEvidence(last, `hooks that ran or may have run: ${formatHookNames(hooks)}`)]),
 			...buildWriterEvidence(last),
 			...buildLiveEvidence(facts),
-			...(facts.drift.known ? [] : [createUncheckedEvidence(`whether revision ${last.revision} is applied and ready`, 'not read')]),
+			...(facts.drift.known
+				? []
+				: [createUncheckedEvidence(`whether revision ${last.revision} is applied and ready`, 'not read')]),
 		],
 		options: [
 			buildUpgradeOption('Fix the cause, then retry the upgrade. Helm compares against the deployed revision.'),
 			...(to === null
 				? []
-				: [buildRollbackOption(facts, {
-					to,
-					risk: hooks.length > 0 ? 'high' : 'medium',
-					warning: hooks.length === 0 ? null : `${formatHookNames(hooks)} may have run: a rollback does not undo the effects of hooks.`,
-				})]),
+				: [
+						buildRollbackOption(facts, {
+							to,
+							risk: hooks.length > 0 ? 'high' : 'medium',
+							warning:
+								hooks.length === 0
+									? null
+									: `${formatHookNames(hooks)} may have run: a rollback does not undo the effects of hooks.`,
+						}),
+					]),
 		],
 		avoid: [
 			'Do not roll back just because the status is failed: the new revision often becomes ready after a timeout.',
@@ -104,12 +126,26 @@ export const failedButServingRule: Rule = {
 	title: 'Failed, older revision deployed',
 	severity: 'warning',
 	page: {
-		meaning: 'The latest operation failed, and Helm still lists an older revision as deployed. Typical causes are a rejected resource, a failed hook, a timeout or an interrupted client.',
-		impact: 'Upgrades still work. The cluster may run the old revision, the new one or a mix: Helm continues after a rejected update, and a timeout happens after everything is applied.',
-		evidence: 'Read the description of the failed revision. Check which resources are not ready and why, and which revision the live resources match.',
-		safe: 'Read the error. If everything is ready now, do nothing: a failed revision does not block upgrades. If a resource was rejected, fix the cause and upgrade again. Roll back only for a specific reason.',
-		dangerous: 'Rolling back an upgrade that has since become healthy. Running helm rollback without a revision, which picks the previous one.',
-		sources: ['helm/helm issues 12154, 30735 and 7914', 'pkg/action/upgrade.go of Helm 3 and 4', 'verified on Helm 3.22.0 and 4.3.1'],
+		meaning:
+			'The latest operation failed, and Helm still lists an older revision as deployed. ' +
+			'Typical causes are a rejected resource, a failed hook, a timeout or an interrupted client.',
+		impact:
+			'Upgrades still work. The cluster may run the old revision, the new one or a mix: ' +
+			'Helm continues after a rejected update, and a timeout happens after everything is applied.',
+		evidence:
+			'Read the description of the failed revision. ' +
+			'Check which resources are not ready and why, and which revision the live resources match.',
+		safe:
+			'Read the error. If everything is ready now, do nothing: a failed revision does not block upgrades. ' +
+			'If a resource was rejected, fix the cause and upgrade again. Roll back only for a specific reason.',
+		dangerous:
+			'Rolling back an upgrade that has since become healthy. ' +
+			'Running helm rollback without a revision, which picks the previous one.',
+		sources: [
+			'helm/helm issues 12154, 30735 and 7914',
+			'pkg/action/upgrade.go of Helm 3 and 4',
+			'verified on Helm 3.22.0 and 4.3.1',
+		],
 	},
 	evaluate: evaluateFailedButServing,
 };

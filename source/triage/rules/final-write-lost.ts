@@ -1,4 +1,8 @@
-import {findRevisionSupersededByPending, getDeployedRevision, getLastRevision} from '../../release/history/revisions.ts';
+import {
+	findRevisionSupersededByPending,
+	getDeployedRevision,
+	getLastRevision,
+} from '../../release/history/revisions.ts';
 import {recommendRevision} from '../../release/history/rollback-target.ts';
 import {buildLockEvidence, getLockConfidence} from '../evidence/lock.ts';
 import {buildMarkDeployedOption, buildMarkFailedOption, buildRollbackOption} from '../options.ts';
@@ -21,9 +25,21 @@ const evaluateFinalWriteLost = (facts: Facts): Finding | null => {
 		meaning: `Revision ${pending.revision} is running. Helm rejects every upgrade of ${history.release.name} until the status is updated.`,
 		evidence: buildLockEvidence(facts, lock, pending),
 		options: [
-			buildMarkDeployedOption(facts, {revision: pending.revision, previous: findRevisionSupersededByPending(history, pending) === null ? deployed : null, needs: null}),
+			buildMarkDeployedOption(facts, {
+				revision: pending.revision,
+				previous: findRevisionSupersededByPending(history, pending) === null ? deployed : null,
+				needs: null,
+			}),
 			buildMarkFailedOption(facts, pending.revision, deployed),
-			...(to === null ? [] : [buildRollbackOption(facts, {to, risk: 'high', warning: 'This reverts an upgrade that was fully applied.'})]),
+			...(to === null
+				? []
+				: [
+						buildRollbackOption(facts, {
+							to,
+							risk: 'high',
+							warning: 'This reverts an upgrade that was fully applied.',
+						}),
+					]),
 		],
 		recommended: 'complete',
 		avoid: [
@@ -39,12 +55,27 @@ export const finalWriteLostRule: Rule = {
 	title: 'Finished, but still pending',
 	severity: 'critical',
 	page: {
-		meaning: 'The upgrade applied everything, its resources are ready and its hooks finished, but Helm could not mark the revision deployed. A token expired, the API server was unreachable, or the client can create release records but not update them.',
+		meaning:
+			'The upgrade applied everything, its resources are ready and its hooks finished, but Helm could ' +
+			'not mark the revision deployed. A token expired, the API server was unreachable, or the client ' +
+			'can create release records but not update them.',
 		impact: 'Helm rejects every further upgrade, although the new revision is running correctly.',
-		evidence: 'Check that every resource matches the pending manifest and is ready. Check the post-upgrade hook Jobs in the cluster, because Helm records their completion only with its next write. Compare with the previous revision, and see whether it was superseded after the upgrade began.',
-		safe: 'Back up the records, mark the pending revision deployed, then mark the previous one superseded, in both body and label. Alternatively, mark it failed and upgrade. Neither status change affects live resources.',
-		dangerous: 'Rolling back, which reverts a working release. Marking the revision deployed if a post-upgrade hook never ran.',
-		sources: ['rancher/rancher issue 53134', 'helm/helm issues 4558 and 9843', 'reproduced on Helm 3.22.0 and 4.3.1 with a client that cannot update Secrets'],
+		evidence:
+			'Check that every resource matches the pending manifest and is ready. ' +
+			'Check the post-upgrade hook Jobs in the cluster, because Helm records their completion only with ' +
+			'its next write. Compare with the previous revision, and see whether it was superseded after the ' +
+			'upgrade began.',
+		safe:
+			'Back up the records, mark the pending revision deployed, then mark the previous one superseded, in ' +
+			'both body and label. Alternatively, mark it failed and upgrade. ' +
+			'Neither status change affects live resources.',
+		dangerous:
+			'Rolling back, which reverts a working release. Marking the revision deployed if a post-upgrade hook never ran.',
+		sources: [
+			'rancher/rancher issue 53134',
+			'helm/helm issues 4558 and 9843',
+			'reproduced on Helm 3.22.0 and 4.3.1 with a client that cannot update Secrets',
+		],
 	},
 	evaluate: evaluateFinalWriteLost,
 };

@@ -1,7 +1,13 @@
 import {getDeployedRevision, getLastRevision} from '../../release/history/revisions.ts';
 import type {Anomaly, AnomalyCode} from '../../release/history/types.ts';
 import {buildMatchEvidence, getMatchScore} from '../evidence/live.ts';
-import {buildAnomalyEvidence, buildDeployedEvidence, buildLatestRevisionEvidence, buildWriterEvidence, createUncheckedEvidence} from '../evidence/records.ts';
+import {
+	buildAnomalyEvidence,
+	buildDeployedEvidence,
+	buildLatestRevisionEvidence,
+	buildWriterEvidence,
+	createUncheckedEvidence,
+} from '../evidence/records.ts';
 import {buildRepairOption, buildRollbackOption} from '../options.ts';
 import {labelsOffers} from '../repairs/labels.ts';
 import {deployedOffers} from '../repairs/records.ts';
@@ -18,7 +24,15 @@ const buildRedeployOptions = (facts: Facts): readonly Option[] => {
 	const to = deployed?.completed === true && deployed === getLastRevision(facts.history) ? deployed.revision : null;
 	return to === null
 		? []
-		: [buildRollbackOption(facts, {to, risk: 'medium', warning: 'Only the new revision stays deployed. This also resets live resources, so first check which revision is running.'})];
+		: [
+				buildRollbackOption(facts, {
+					to,
+					risk: 'medium',
+					warning:
+						'Only the new revision stays deployed. This also resets live resources, so first check ' +
+						'which revision is running.',
+				}),
+			];
 };
 
 /**
@@ -27,7 +41,13 @@ const buildRedeployOptions = (facts: Facts): readonly Option[] => {
  */
 const isLatestConfirmedLive = (facts: Facts, anomalies: readonly Anomaly[]): boolean => {
 	const last = getLastRevision(facts.history);
-	return last?.revision !== null && last?.revision !== undefined && last.status === 'deployed' && anomalies.every(({revisions}) => revisions.includes(last.revision!)) && getMatchScore(facts, last.revision)?.whole === 'yes';
+	return (
+		last?.revision !== null &&
+		last?.revision !== undefined &&
+		last.status === 'deployed' &&
+		anomalies.every(({revisions}) => revisions.includes(last.revision!)) &&
+		getMatchScore(facts, last.revision)?.whole === 'yes'
+	);
 };
 
 const evaluateRecordMismatch = (facts: Facts): Finding | null => {
@@ -44,12 +64,15 @@ const evaluateRecordMismatch = (facts: Facts): Finding | null => {
 		row: 'ledger-mismatch',
 		severity: 'warning',
 		confidence: 'certain',
-		title: multipleDeployed === undefined
-			? `Labels and body disagree in ${anomalies.length === 1 ? 'a release record' : `${anomalies.length} release records`}.`
-			: `${multipleDeployed.revisions.length} revisions are marked deployed: ${[...multipleDeployed.revisions].toSorted((a, b) => a - b).join(', ')}.`,
-		meaning: multipleDeployed === undefined
-			? 'Helm finds records by label but reads their status from the body, so it behaves inconsistently.'
-			: 'Upgrades work, but supersede only the highest revision. The others stay marked deployed.',
+		title:
+			multipleDeployed === undefined
+				? `Labels and body disagree in ${anomalies.length === 1 ? 'a release record' : `${anomalies.length} release records`}.`
+				: `${multipleDeployed.revisions.length} revisions are marked deployed: ` +
+					`${[...multipleDeployed.revisions].toSorted((a, b) => a - b).join(', ')}.`,
+		meaning:
+			multipleDeployed === undefined
+				? 'Helm finds records by label but reads their status from the body, so it behaves inconsistently.'
+				: 'Upgrades work, but supersede only the highest revision. The others stay marked deployed.',
 		evidence: [
 			...anomalies.map(anomaly => buildAnomalyEvidence(anomaly)),
 			buildLatestRevisionEvidence(last),
@@ -58,21 +81,29 @@ const evaluateRecordMismatch = (facts: Facts): Finding | null => {
 			...buildMatchEvidence(facts),
 			...(facts.drift.known ? [] : [createUncheckedEvidence('which revision is live', 'not read')]),
 		],
-		options: multipleDeployed === undefined
-			? labelsOffers(facts).map(({needs}) => buildRepairOption(facts, {
-				fix: 'labels',
-				title: 'Make labels and body match',
-				effect: 'Makes the record\'s body, labels and name consistent.',
-				revision: null,
-				needs: needs === null ? null : `${needs}; helm-triage repair --fix=labels shows both`,
-			}))
-			: [...deployedOffers(facts).map(({title, needs}) => buildRepairOption(facts, {
-				fix: 'deployed',
-				title,
-				effect: 'Keeps one revision deployed and marks the others superseded. Live resources do not change.',
-				revision: null,
-				needs,
-			})), ...buildRedeployOptions(facts)],
+		options:
+			multipleDeployed === undefined
+				? labelsOffers(facts).map(({needs}) =>
+						buildRepairOption(facts, {
+							fix: 'labels',
+							title: 'Make labels and body match',
+							effect: "Makes the record's body, labels and name consistent.",
+							revision: null,
+							needs: needs === null ? null : `${needs}; helm-triage repair --fix=labels shows both`,
+						}),
+					)
+				: [
+						...deployedOffers(facts).map(({title, needs}) =>
+							buildRepairOption(facts, {
+								fix: 'deployed',
+								title,
+								effect: 'Keeps one revision deployed and marks the others superseded. Live resources do not change.',
+								revision: null,
+								needs,
+							}),
+						),
+						...buildRedeployOptions(facts),
+					],
 		recommended: isLive ? 'repair' : null,
 		avoid: [
 			'Do not edit labels manually: it silently changes the base revision of the next upgrade.',
@@ -86,12 +117,24 @@ export const recordMismatchRule: Rule = {
 	title: 'Inconsistent release records',
 	severity: 'warning',
 	page: {
-		meaning: 'A record\'s labels disagree with its body, usually after a manual edit, a script or a copy. Or several revisions are marked deployed, usually after two Helm clients ran at once.',
-		impact: 'Helm reads the lock from the record body but finds the deployed revision by label. An upgrade supersedes only the highest deployed revision.',
-		evidence: 'Compare the name, labels and body of each record. Check who last modified it and which revision best matches the live resources.',
-		safe: 'Back up the records, then repair body and labels together so that the running revision stays deployed. If you do not know which one is running, leave them: upgrades still work.',
+		meaning:
+			"A record's labels disagree with its body, usually after a manual edit, a script or a copy. " +
+			'Or several revisions are marked deployed, usually after two Helm clients ran at once.',
+		impact:
+			'Helm reads the lock from the record body but finds the deployed revision by label. ' +
+			'An upgrade supersedes only the highest deployed revision.',
+		evidence:
+			'Compare the name, labels and body of each record. ' +
+			'Check who last modified it and which revision best matches the live resources.',
+		safe:
+			'Back up the records, then repair body and labels together so that the running revision stays ' +
+			'deployed. If you do not know which one is running, leave them: upgrades still work.',
 		dangerous: 'Editing only the label. Deleting the record of the running revision.',
-		sources: ['helm/helm issues 11705, 2941, 7274 and 5595', 'pkg/storage/storage.go of Helm 3 and 4', 'verified on Helm 3.22.0 and 4.3.1'],
+		sources: [
+			'helm/helm issues 11705, 2941, 7274 and 5595',
+			'pkg/storage/storage.go of Helm 3 and 4',
+			'verified on Helm 3.22.0 and 4.3.1',
+		],
 	},
 	evaluate: evaluateRecordMismatch,
 };

@@ -4,7 +4,19 @@ import {isPending} from '../../release/history/status.ts';
 import {capitalize} from '../../shared/format.ts';
 import {findLogError, formatLogLocation} from '../evidence/failure.ts';
 import {buildMatchEvidence, getMatchScore} from '../evidence/live.ts';
-import {buildAnomalyEvidence, buildDeployedEvidence, buildSameNameEvidence, buildWriterEvidence, createEvidence, createRecordEvidence, createUncheckedEvidence, formatSameNameLocations, getFirstLine, getSameNameReleases, summarizeDescription} from '../evidence/records.ts';
+import {
+	buildAnomalyEvidence,
+	buildDeployedEvidence,
+	buildSameNameEvidence,
+	buildWriterEvidence,
+	createEvidence,
+	createRecordEvidence,
+	createUncheckedEvidence,
+	formatSameNameLocations,
+	getFirstLine,
+	getSameNameReleases,
+	summarizeDescription,
+} from '../evidence/records.ts';
 import {isPartialHistory} from '../not-checked.ts';
 import {buildRollbackOption, buildUpgradeOption} from '../options.ts';
 import type {Facts, Finding, OptionId, Rule} from '../types.ts';
@@ -29,25 +41,33 @@ const checkReleaseNotFound = (facts: Facts): Finding | null => {
 		row: 'no-deployed-release',
 		severity: 'critical',
 		confidence: elsewhere.known ? 'likely' : 'cannot-tell',
-		title: existsElsewhere ? `There is no ${subject}, but one exists elsewhere.` : `There is no ${subject}: nothing to upgrade.`,
+		title: existsElsewhere
+			? `There is no ${subject}, but one exists elsewhere.`
+			: `There is no ${subject}: nothing to upgrade.`,
 		meaning: existsElsewhere
 			? `The release is in ${formatSameNameLocations(facts)}: the command used the wrong namespace or storage driver.`
-			: (elsewhere.known ? 'It was never installed here, its records were deleted, or it uses another storage driver.' : 'Other namespaces could not be checked with your permissions.'),
+			: elsewhere.known
+				? 'It was never installed here, its records were deleted, or it uses another storage driver.'
+				: 'Other namespaces could not be checked with your permissions.',
 		evidence: [
 			createEvidence(`failed: ${getFirstLine(logError.text)}`, formatLogLocation(facts, logError)),
 			...buildSameNameEvidence(facts),
 			createUncheckedEvidence('records in other storage drivers or clusters', 'not read'),
 		],
-		options: [existsElsewhere
-			? {
-				...buildUpgradeOption('Upgrades the existing release instead of installing a duplicate.'),
-				title: 'Upgrade the existing release',
-				needs: 'the release\'s namespace, context and storage driver; then your chart and values',
-			}
-			: {
-				...buildUpgradeOption('Installs the release here as revision 1.', 'helm upgrade --install'),
-				needs: 'confirmation that the namespace, context and HELM_DRIVER are correct; then your chart and values: run helm upgrade --install',
-			}],
+		options: [
+			existsElsewhere
+				? {
+						...buildUpgradeOption('Upgrades the existing release instead of installing a duplicate.'),
+						title: 'Upgrade the existing release',
+						needs: "the release's namespace, context and storage driver; then your chart and values",
+					}
+				: {
+						...buildUpgradeOption('Installs the release here as revision 1.', 'helm upgrade --install'),
+						needs:
+							'confirmation that the namespace, context and HELM_DRIVER are correct; ' +
+							'then your chart and values: run helm upgrade --install',
+					},
+		],
 		recommended: null,
 		avoid: [
 			'Do not run upgrade --install here until you have located the release: it would install a duplicate.',
@@ -72,20 +92,28 @@ const checkWrongLocation = (facts: Facts): Finding | null => {
 		severity: 'warning',
 		confidence: 'likely',
 		title: `Revision ${last.revision} is deployed here: the command in the log ran somewhere else.`,
-		meaning: 'Helm also reports "has no deployed releases" for a wrong namespace, context or storage driver. The error is not about this release.',
+		meaning:
+			'Helm also reports "has no deployed releases" for a wrong namespace, context or storage driver. ' +
+			'The error is not about this release.',
 		evidence: [
 			createEvidence(`failed: ${getFirstLine(logError.text)}`, formatLogLocation(facts, logError)),
 			buildDeployedEvidence(last),
 			...buildSameNameEvidence(facts),
 			createUncheckedEvidence('the namespace, context and driver of the failed command', 'ask whoever ran it'),
 		],
-		options: [{
-			...buildUpgradeOption('The release that is here is upgraded, and nothing is installed twice.'),
-			title: 'Rerun against the right release',
-			needs: `the same command with the namespace, context and HELM_DRIVER of the intended release${facts.release.namespace === null ? '' : ` (this one is in namespace ${facts.release.namespace})`}`,
-		}],
+		options: [
+			{
+				...buildUpgradeOption('The release that is here is upgraded, and nothing is installed twice.'),
+				title: 'Rerun against the right release',
+				needs:
+					'the same command with the namespace, context and HELM_DRIVER of the intended ' +
+					`release${facts.release.namespace === null ? '' : ` (this one is in namespace ${facts.release.namespace})`}`,
+			},
+		],
 		recommended: null,
-		avoid: ['Do not retry with upgrade --install until you have checked the namespace and context: it would install a duplicate.'],
+		avoid: [
+			'Do not retry with upgrade --install until you have checked the namespace and context: it would install a duplicate.',
+		],
 	};
 };
 
@@ -112,8 +140,13 @@ const evaluateNoDeployedRelease = (facts: Facts): Finding | null => {
 			severity: 'warning',
 			confidence: 'cannot-tell',
 			title: `Revision ${last.revision} is ${last.status ?? 'without a status'}; whether another revision is deployed is unknown.`,
-			meaning: 'The input has only part of the history. Save all records with `kubectl get secret -n NAMESPACE -l owner=helm -o yaml`.',
-			evidence: [createRecordEvidence(last, `${last.status ?? 'no status'}: ${summarizeDescription(last)}`), createUncheckedEvidence('other revisions', 'not in the input')],
+			meaning:
+				'The input has only part of the history. Save all records with `kubectl get secret -n ' +
+				'NAMESPACE -l owner=helm -o yaml`.',
+			evidence: [
+				createRecordEvidence(last, `${last.status ?? 'no status'}: ${summarizeDescription(last)}`),
+				createUncheckedEvidence('other revisions', 'not in the input'),
+			],
 			options: [],
 			recommended: null,
 			avoid: ['Do not uninstall or reinstall based on a partial history: another revision may be serving.'],
@@ -122,23 +155,39 @@ const evaluateNoDeployedRelease = (facts: Facts): Finding | null => {
 
 	const {revision: to, why} = recommendRevision(history, facts.apis);
 	const canUpgrade = canUpgradeFrom(last.status);
-	const rollback = to === null ? [] : [buildRollbackOption(facts, {to, risk: 'medium', warning: `${capitalize(why)}.`})];
-	const upgrade = canUpgrade ? [buildUpgradeOption(`Helm upgrades from revision ${last.revision}. Resources that a failed revision created remain if they are not in the chart.`)] : [];
+	const rollback =
+		to === null ? [] : [buildRollbackOption(facts, {to, risk: 'medium', warning: `${capitalize(why)}.`})];
+	const upgrade = canUpgrade
+		? [
+				buildUpgradeOption(
+					`Helm upgrades from revision ${last.revision}. ` +
+						'Resources that a failed revision created remain if they are not in the chart.',
+				),
+			]
+		: [];
 	// A newer revision whose record is missing may still be running, and a rollback would revert it.
-	const isHistoryTruncated = last.status === 'superseded' && last.completed === true && getMatchScore(facts, last.revision)?.whole !== 'yes';
+	const isHistoryTruncated =
+		last.status === 'superseded' && last.completed === true && getMatchScore(facts, last.revision)?.whole !== 'yes';
 	const best: OptionId | null = to === null || isHistoryTruncated ? (canUpgrade ? 'upgrade' : null) : 'rollback';
 	return {
 		row: 'no-deployed-release',
 		severity: 'critical',
 		confidence: 'certain',
-		title: getRevisionsVisibleToHelm(history).length === 1
-			? `Revision ${last.revision}, the only revision, ${last.status === 'failed' && last.revision === 1 ? 'failed: nothing was ever deployed' : `is ${last.status}`}.`
-			: `No revision is deployed; the latest, revision ${last.revision}, ${last.status === null ? 'has no status' : `is ${last.status}`}.`,
-		meaning: canUpgrade ? `An upgrade still works: Helm starts from revision ${last.revision}.` : 'Upgrades fail with "has no deployed releases".',
+		title:
+			getRevisionsVisibleToHelm(history).length === 1
+				? `Revision ${last.revision}, the only revision, ` +
+					`${last.status === 'failed' && last.revision === 1 ? 'failed: nothing was ever deployed' : `is ${last.status}`}.`
+				: `No revision is deployed; the latest, revision ${last.revision}, ` +
+					`${last.status === null ? 'has no status' : `is ${last.status}`}.`,
+		meaning: canUpgrade
+			? `An upgrade still works: Helm starts from revision ${last.revision}.`
+			: 'Upgrades fail with "has no deployed releases".',
 		evidence: [
 			createRecordEvidence(null, 'no revision is labeled deployed'),
 			createRecordEvidence(last, `${last.status ?? 'no status'}: ${summarizeDescription(last)}`),
-			...history.anomalies.filter(({code}) => code === 'none-deployed').map(anomaly => buildAnomalyEvidence(anomaly)),
+			...history.anomalies
+				.filter(({code}) => code === 'none-deployed')
+				.map(anomaly => buildAnomalyEvidence(anomaly)),
 			...buildWriterEvidence(last),
 			createUncheckedEvidence('releases of the same name in other namespaces and storage drivers', 'not read'),
 			...buildMatchEvidence(facts),
@@ -158,12 +207,27 @@ export const noDeployedReleaseRule: Rule = {
 	title: 'No deployed release',
 	severity: 'critical',
 	page: {
-		meaning: 'No revision is labeled deployed. This follows a failed first install, a rollback that failed to apply (it supersedes the latest revision first), an uninstall, or edited or deleted records.',
-		impact: 'If the latest revision is failed or superseded, an upgrade works and starts from it. Otherwise it fails with "has no deployed releases". A wrong namespace, context or storage driver gives the same error.',
-		evidence: 'Check each revision\'s status in both label and body, look for the release in other namespaces and drivers, and see which revision best matches the live resources.',
-		safe: 'First check whether the release exists elsewhere. Then roll back to the last successful revision, or upgrade with your chart and values.',
-		dangerous: 'Uninstalling in production to clean up. Editing a label manually. Running upgrade --install when the release is in another namespace, which installs a duplicate.',
-		sources: ['helm/helm issues 5595, 3208, 7914, 9548 and 11553', 'pkg/action/upgrade.go of Helm 3 and 4', 'verified on Helm 3.22.0 and 4.3.1'],
+		meaning:
+			'No revision is labeled deployed. This follows a failed first install, a rollback that failed to ' +
+			'apply (it supersedes the latest revision first), an uninstall, or edited or deleted records.',
+		impact:
+			'If the latest revision is failed or superseded, an upgrade works and starts from it. ' +
+			'Otherwise it fails with "has no deployed releases". ' +
+			'A wrong namespace, context or storage driver gives the same error.',
+		evidence:
+			"Check each revision's status in both label and body, look for the release in other namespaces and " +
+			'drivers, and see which revision best matches the live resources.',
+		safe:
+			'First check whether the release exists elsewhere. ' +
+			'Then roll back to the last successful revision, or upgrade with your chart and values.',
+		dangerous:
+			'Uninstalling in production to clean up. Editing a label manually. ' +
+			'Running upgrade --install when the release is in another namespace, which installs a duplicate.',
+		sources: [
+			'helm/helm issues 5595, 3208, 7914, 9548 and 11553',
+			'pkg/action/upgrade.go of Helm 3 and 4',
+			'verified on Helm 3.22.0 and 4.3.1',
+		],
 	},
 	evaluate: evaluateNoDeployedRelease,
 };

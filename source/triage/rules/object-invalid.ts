@@ -1,4 +1,9 @@
-import {buildFailureFinding, findOperationFailure, formatFailedOperation, formatResourceForTitle} from '../evidence/failure.ts';
+import {
+	buildFailureFinding,
+	findOperationFailure,
+	formatFailedOperation,
+	formatResourceForTitle,
+} from '../evidence/failure.ts';
 import type {Facts, Finding, Rule} from '../types.ts';
 
 const evaluateObjectInvalid = (facts: Facts): Finding | null => {
@@ -11,7 +16,8 @@ const evaluateObjectInvalid = (facts: Facts): Finding | null => {
 	const object = formatResourceForTitle(failure.parsed.object, 'a resource');
 	return buildFailureFinding(facts, failure, {
 		title: `${operation} failed: ${object} is invalid.`,
-		meaning: 'The chart renders invalid output with these values. A retry fails the same way until you change them.',
+		meaning:
+			'The chart renders invalid output with these values. A retry fails the same way until you change them.',
 		needs: 'a fix for the template or value named in the error',
 		effect: 'Applies the corrected resources and any that the failed attempt did not reach.',
 		notChecked: 'the live resource',
@@ -27,7 +33,10 @@ export const objectInvalidRule: Rule = {
 	title: 'Template error or invalid resource',
 	severity: 'warning',
 	page: {
-		meaning: 'A template fails to render, often because a value is missing or misspelled. Or the API server rejects a resource because of an unknown field, an invalid value, a duplicate key or invalid post-renderer output.',
+		meaning:
+			'A template fails to render, often because a value is missing or misspelled. ' +
+			'Or the API server rejects a resource because of an unknown field, an invalid value, a duplicate ' +
+			'key or invalid post-renderer output.',
 		impact: 'The operation failed. Helm stops at a rejected create, and nothing is deleted.',
 		evidence: 'The revision description names the resource and field, usually with the reason.',
 		safe: 'Fix the chart or values, check the output of helm template, then upgrade.',

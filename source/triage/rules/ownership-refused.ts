@@ -1,4 +1,9 @@
-import {buildFailureFinding, findOperationFailure, formatFailedOperation, formatResourceForTitle} from '../evidence/failure.ts';
+import {
+	buildFailureFinding,
+	findOperationFailure,
+	formatFailedOperation,
+	formatResourceForTitle,
+} from '../evidence/failure.ts';
 import {formatResourceOwner} from '../evidence/ownership.ts';
 import {buildAdoptOption} from '../options.ts';
 import type {ObjectOwner, OwnedObject} from '../ownership/owner.ts';
@@ -17,21 +22,26 @@ const parseReportedOwner = (text: string): ReportedOwner => {
 
 const owningReleasePattern = /release-name" must equal "[^"]*": current value is "(?<name>[^"]+)"/v;
 
-const buildAdoptConflictOption = (facts: Facts, object: string, address: string | null): Option => buildAdoptOption(facts, {
-	objects: address === null ? [] : [address],
-	title: `Adopt ${object}`,
-	effect: 'Adds only Helm\'s ownership label and two annotations. The plan shows the current owner and blocks resources created by a controller. Afterward, upgrades overwrite the resource and an uninstall deletes it.',
-	needs: address === null ? 'the name of the resource, which the error does not include' : null,
-});
+const buildAdoptConflictOption = (facts: Facts, object: string, address: string | null): Option =>
+	buildAdoptOption(facts, {
+		objects: address === null ? [] : [address],
+		title: `Adopt ${object}`,
+		effect:
+			"Adds only Helm's ownership label and two annotations. " +
+			'The plan shows the current owner and blocks resources created by a controller. ' +
+			'Afterward, upgrades overwrite the resource and an uninstall deletes it.',
+		needs: address === null ? 'the name of the resource, which the error does not include' : null,
+	});
 
 const ownershipExplanations: Readonly<Record<ReportedOwner, string>> = {
-	another: 'The resource has another release\'s ownership metadata. Adopting it would take it from that release.',
+	another: "The resource has another release's ownership metadata. Adopting it would take it from that release.",
 	nobody: 'The resource has no Helm ownership metadata: a user, script or controller created it.',
 	unknown: 'Helm does not adopt a resource whose ownership metadata is missing or names another release.',
 };
 
 /** Finds the conflicting live resource, if ownership was read. */
-const findConflictingResource = ({ownership}: Facts, address: string | null): OwnedObject | null => ownership.known ? ownership.value.find(object => object.address === address) ?? null : null;
+const findConflictingResource = ({ownership}: Facts, address: string | null): OwnedObject | null =>
+	ownership.known ? (ownership.value.find(object => object.address === address) ?? null) : null;
 
 const otherReleaseClauses: Readonly<Record<Extract<ObjectOwner, {readonly kind: 'other-release'}>['lists'], string>> = {
 	yes: 'whose latest revision includes it',
@@ -71,17 +81,34 @@ const describeLiveOwner = ({owner}: OwnedObject): string => {
 /** Refines the finding with the live resource's owner. Adoption is never offered for a controller's resource. */
 const refineWithLiveOwner = (finding: Finding, live: OwnedObject): Finding => {
 	const {owner, address} = live;
-	const evidence = [...finding.evidence.filter(({seen}) => seen), {
-		what: `live resource: ${describeLiveOwner(live)}`, where: address, seen: owner.kind !== 'unknown', revision: null,
-	}];
+	const evidence = [
+		...finding.evidence.filter(({seen}) => seen),
+		{
+			what: `live resource: ${describeLiveOwner(live)}`,
+			where: address,
+			seen: owner.kind !== 'unknown',
+			revision: null,
+		},
+	];
 	const mayAdopt = owner.kind === 'nobody' || owner.kind === 'unknown';
 	return {
 		...finding,
-		meaning: owner.kind === 'controller' ? `${owner.by} created the resource and would conflict with a chart that also includes it.` : finding.meaning,
+		meaning:
+			owner.kind === 'controller'
+				? `${owner.by} created the resource and would conflict with a chart that also includes it.`
+				: finding.meaning,
 		evidence,
 		options: finding.options.filter(({id}) => id !== 'adopt' || mayAdopt),
-		recommended: owner.kind === 'this-release' || owner.kind === 'absent' ? 'upgrade' : (finding.recommended === 'adopt' && !mayAdopt ? null : finding.recommended),
-		avoid: owner.kind === 'controller' ? [`Do not adopt the resource: ${owner.by} manages it and will revert your changes.`, ...finding.avoid] : finding.avoid,
+		recommended:
+			owner.kind === 'this-release' || owner.kind === 'absent'
+				? 'upgrade'
+				: finding.recommended === 'adopt' && !mayAdopt
+					? null
+					: finding.recommended,
+		avoid:
+			owner.kind === 'controller'
+				? [`Do not adopt the resource: ${owner.by} manages it and will revert your changes.`, ...finding.avoid]
+				: finding.avoid,
 	};
 };
 
@@ -96,9 +123,14 @@ const evaluateOwnershipRefused = (facts: Facts): Finding | null => {
 	const reportedOwner = parseReportedOwner(failure.parsed.text);
 	const name = owningReleasePattern.exec(failure.parsed.text)?.groups?.['name'];
 	const finding = buildFailureFinding(facts, failure, {
-		title: `${operation} failed: ${object} ${reportedOwner === 'another' && name !== undefined && name.length < 30 ? `belongs to release ${name}` : 'exists outside this release'}.`,
+		title:
+			`${operation} failed: ${object} ` +
+			`${reportedOwner === 'another' && name !== undefined && name.length < 30 ? `belongs to release ${name}` : 'exists outside this release'}.`,
 		meaning: ownershipExplanations[reportedOwner],
-		needs: 'the ownership resolved: adopt an unowned resource (helm-triage adopt, or --take-ownership once), rename or move one from another release (helm-triage adopt lists the steps), or omit one that a controller owns',
+		needs:
+			'the ownership resolved: adopt an unowned resource (helm-triage adopt, or --take-ownership once), ' +
+			'rename or move one from another release (helm-triage adopt lists the steps), or omit one that a ' +
+			'controller owns',
 		effect: 'Helm creates or adopts the resource and continues.',
 		notChecked: 'the owners of the live resource, and whether another release includes it',
 		first: reportedOwner === 'nobody' ? [buildAdoptConflictOption(facts, object, failure.parsed.object)] : [],
@@ -117,12 +149,21 @@ export const ownershipRefusedRule: Rule = {
 	title: 'Resource ownership conflict',
 	severity: 'warning',
 	page: {
-		meaning: 'A resource in the chart already exists, and its Helm ownership metadata is missing or names another release.',
+		meaning:
+			'A resource in the chart already exists, and its Helm ownership metadata is missing or names another release.',
 		impact: 'Helm rejects the operation or fails at this resource.',
-		evidence: 'Check the live resource\'s managed-by label, meta.helm.sh annotations, field managers and owner references, and whether the other release still includes it.',
-		safe: 'If the resource has no owner, adopt it. If another release owns it, rename it, or set the keep policy in that release and move it. If a controller owns it, omit it from the chart.',
+		evidence:
+			"Check the live resource's managed-by label, meta.helm.sh annotations, field managers and owner " +
+			'references, and whether the other release still includes it.',
+		safe:
+			'If the resource has no owner, adopt it. If another release owns it, rename it, or set the keep policy ' +
+			'in that release and move it. If a controller owns it, omit it from the chart.',
 		dangerous: 'Leaving --take-ownership on permanently. Deleting a PVC, Service or CRD to recreate it.',
-		sources: ['helm/helm issues 9125, 2730 and 31333', 'helm/helm pull request 13439', 'verified on Helm 3.22.0 and 4.3.1'],
+		sources: [
+			'helm/helm issues 9125, 2730 and 31333',
+			'helm/helm pull request 13439',
+			'verified on Helm 3.22.0 and 4.3.1',
+		],
 	},
 	evaluate: evaluateOwnershipRefused,
 };

@@ -16,7 +16,8 @@ type RollbackRetry = {
 };
 
 /** Counts the pending rollbacks that no later revision has resolved. */
-const countPendingRollbacks = ({history}: Facts): number => history.revisions.filter(({status, scar}) => status === 'pending-rollback' && scar === null).length;
+const countPendingRollbacks = ({history}: Facts): number =>
+	history.revisions.filter(({status, scar}) => status === 'pending-rollback' && scar === null).length;
 
 /** A retry is risky if a rollback hook started, an API was removed, or the rollback has already stalled twice. */
 const assessRollbackRetry = (facts: Facts, pending: Revision): RollbackRetry => {
@@ -27,26 +28,46 @@ const assessRollbackRetry = (facts: Facts, pending: Revision): RollbackRetry => 
 
 	const hooks = findStartedHooks(facts.history, pending, ['pre-rollback', 'post-rollback']);
 	if (hooks.length > 0) {
-		return {to, against: `${formatHookNames(hooks)} may have run${filterUnfinishedHooks(hooks).length === 0 ? '' : ', with no recorded completion'}: check the logs and fix the hook first, or the rollback will fail again.`};
+		return {
+			to,
+			against:
+				`${formatHookNames(hooks)} may have ` +
+				`run${filterUnfinishedHooks(hooks).length === 0 ? '' : ', with no recorded completion'}: ` +
+				'check the logs and fix the hook first, or the rollback will fail again.',
+		};
 	}
 
 	const {risk, warning} = assessRollbackRisk(facts, pending, to);
 	const attempts = countPendingRollbacks(facts);
-	return risk === 'high' ? {to, against: warning} : {to, against: attempts > 1 ? `${attempts} rollbacks are pending: the cause has not been fixed.` : null};
+	return risk === 'high'
+		? {to, against: warning}
+		: {to, against: attempts > 1 ? `${attempts} rollbacks are pending: the cause has not been fixed.` : null};
 };
 
-const buildPendingRollbackOptions = (facts: Facts, pending: Revision): {readonly options: readonly Option[]; readonly best: OptionId} => {
+const buildPendingRollbackOptions = (
+	facts: Facts,
+	pending: Revision,
+): {readonly options: readonly Option[]; readonly best: OptionId} => {
 	const {to, against: retryWarning} = assessRollbackRetry(facts, pending);
 	const deployed = getDeployedRevision(facts.history)?.revision ?? null;
-	const best = facts.lock?.verdict === 'final-write-lost' ? 'complete' : (to === null || retryWarning !== null ? 'mark-failed' : 'rollback');
+	const best =
+		facts.lock?.verdict === 'final-write-lost'
+			? 'complete'
+			: to === null || retryWarning !== null
+				? 'mark-failed'
+				: 'rollback';
 	const all = [
 		...(to === null
 			? []
-			: [buildRollbackOption(facts, {
-				to,
-				risk: retryWarning === null ? 'medium' : 'high',
-				warning: retryWarning ?? 'If either manifest uses a removed API, the rollback stays pending again. Preflight checks for that.',
-			})]),
+			: [
+					buildRollbackOption(facts, {
+						to,
+						risk: retryWarning === null ? 'medium' : 'high',
+						warning:
+							retryWarning ??
+							'If either manifest uses a removed API, the rollback stays pending again. Preflight checks for that.',
+					}),
+				]),
 		buildMarkFailedOption(facts, pending.revision, deployed),
 		...offerMarkDeployed(facts, pending, deployed),
 	];
@@ -89,7 +110,9 @@ const evaluatePendingRollback = (facts: Facts): Finding | null => {
 		meaning: `Helm rejects every upgrade of ${history.release.name}. Another rollback will also stay pending until the cause is fixed.`,
 		evidence: [
 			...buildLockEvidence(facts, lock, pending),
-			...(attempts > 1 ? [createRecordEvidence(null, `${attempts} rollbacks are pending: the cause has not been fixed`)] : []),
+			...(attempts > 1
+				? [createRecordEvidence(null, `${attempts} rollbacks are pending: the cause has not been fixed`)]
+				: []),
 		],
 		options,
 		recommended: lock.verdict === 'cannot-tell' ? null : best,
@@ -106,12 +129,27 @@ export const pendingRollbackRule: Rule = {
 	title: 'Rollback stuck pending',
 	severity: 'critical',
 	page: {
-		meaning: 'Helm creates the rollback revision before it builds any manifest, and does not clean it up. It stays pending-rollback if a manifest uses a removed API, a rollback hook fails, or the client is stopped (helm rollback does not handle signals).',
+		meaning:
+			'Helm creates the rollback revision before it builds any manifest, and does not clean it up. ' +
+			'It stays pending-rollback if a manifest uses a removed API, a rollback hook fails, or the client ' +
+			'is stopped (helm rollback does not handle signals).',
 		impact: 'Upgrades are rejected. The cluster runs the previous state or a partly applied target.',
-		evidence: 'Check whether every API in the latest and target manifests is still served, whether a rollback hook failed, how much of the target is applied, and which images are in use.',
-		safe: 'Fix the cause, then roll back to the same revision again. If a hook started or an API was removed, mark the revision failed and upgrade. If the live resources match the target, mark the revision deployed.',
-		dangerous: 'Retrying without fixing the cause. Running helm rollback without a revision, which picks the previous one. Deleting several release Secrets.',
-		sources: ['helm/helm issue 12516', 'kubermatic/kubermatic issue 13301', 'pkg/action/rollback.go of Helm 3 and 4', 'verified on Helm 3.22.0 and 4.3.1'],
+		evidence:
+			'Check whether every API in the latest and target manifests is still served, whether a rollback ' +
+			'hook failed, how much of the target is applied, and which images are in use.',
+		safe:
+			'Fix the cause, then roll back to the same revision again. ' +
+			'If a hook started or an API was removed, mark the revision failed and upgrade. ' +
+			'If the live resources match the target, mark the revision deployed.',
+		dangerous:
+			'Retrying without fixing the cause. Running helm rollback without a revision, which picks the ' +
+			'previous one. Deleting several release Secrets.',
+		sources: [
+			'helm/helm issue 12516',
+			'kubermatic/kubermatic issue 13301',
+			'pkg/action/rollback.go of Helm 3 and 4',
+			'verified on Helm 3.22.0 and 4.3.1',
+		],
 	},
 	evaluate: evaluatePendingRollback,
 };

@@ -4,7 +4,12 @@ import {getDeployedRevision, getLastRevision, getRollbackTarget} from '../../rel
 import {getRemovedApisForRevision, recommendRevision} from '../../release/history/rollback-target.ts';
 import type {Revision} from '../../release/history/types.ts';
 import {formatRevisionList, joinWithAnd} from '../../shared/format.ts';
-import {buildStatusAgeEvidence, createEvidence, createRecordEvidence, summarizeDescription} from '../evidence/records.ts';
+import {
+	buildStatusAgeEvidence,
+	createEvidence,
+	createRecordEvidence,
+	summarizeDescription,
+} from '../evidence/records.ts';
 import {buildMarkFailedOption, buildRepairOption, buildUpgradeOption} from '../options.ts';
 import {canMigrateInNewRevision} from '../repairs/records.ts';
 import type {Evidence, Facts, Finding, Option, Rule} from '../types.ts';
@@ -18,14 +23,24 @@ const describeReplacementApi = ({live, objects, successor}: RemovedApi): string 
 		return 'it has no known replacement';
 	}
 
-	const liveStatus = live === null ? 'its resources were not checked' : (live === objects.length ? 'all its resources exist' : `${live} of its ${objects.length} resources exist`);
+	const liveStatus =
+		live === null
+			? 'its resources were not checked'
+			: live === objects.length
+				? 'all its resources exist'
+				: `${live} of its ${objects.length} resources exist`;
 	return `it is replaced by ${successor.apiVersion}${objects.length === 0 ? '' : `, where ${liveStatus}`}`;
 };
 
 const buildRemovedApiEvidence = (removed: RemovedApi): readonly Evidence[] => [
-	createEvidence(`the cluster no longer serves ${formatApiKind(removed)}; ${describeReplacementApi(removed)}`, 'API discovery'),
+	createEvidence(
+		`the cluster no longer serves ${formatApiKind(removed)}; ${describeReplacementApi(removed)}`,
+		'API discovery',
+	),
 	{
-		what: `used by ${formatRevisionList(removed.revisions)}${removed.objects.length === 0 ? '' : `: ${joinWithAnd(removed.objects.slice(0, 3))}${removed.objects.length > 3 ? ` and ${removed.objects.length - 3} more` : ''}`}`,
+		what:
+			`used by ${formatRevisionList(removed.revisions)}` +
+			`${removed.objects.length === 0 ? '' : `: ${joinWithAnd(removed.objects.slice(0, 3))}${removed.objects.length > 3 ? ` and ${removed.objects.length - 3} more` : ''}`}`,
 		where: `record ${removed.revisions[0]}`,
 		seen: true,
 		revision: removed.revisions[0] ?? null,
@@ -33,37 +48,49 @@ const buildRemovedApiEvidence = (removed: RemovedApi): readonly Evidence[] => [
 ];
 
 /** Describes how the repair rewrites stored documents that use a removed API. */
-const describeApiMigration = (removed: RemovedApi): string => removed.successor === null
-	? `${formatApiKind(removed)} documents are removed${isRemovedBuiltInApi(removed) ? ', because Kubernetes has no replacement' : ', unless you reinstall the CRD first'}`
-	: `every ${removed.apiVersion} ${removed.kind} is converted to ${removed.successor.apiVersion}, with the fields that version requires`;
+const describeApiMigration = (removed: RemovedApi): string =>
+	removed.successor === null
+		? `${formatApiKind(removed)} documents are ` +
+			`removed${isRemovedBuiltInApi(removed) ? ', because Kubernetes has no replacement' : ', unless you reinstall the CRD first'}`
+		: `every ${removed.apiVersion} ${removed.kind} is converted to ${removed.successor.apiVersion}, with the ` +
+			'fields that version requires';
 
-const buildMigrateApiOption = (facts: Facts, removed: readonly RemovedApi[], records: readonly number[]): Option => buildRepairOption(facts, {
-	fix: 'apis',
-	more: canMigrateInNewRevision(facts, records) ? [] : ['--in-place'],
-	title: `Migrate the API in ${formatRevisionList(records)}`,
-	effect: `Rewrites the stored manifest and hooks so that Helm can build them: ${removed.map(api => describeApiMigration(api)).join('; ')}. Live resources do not change.`,
-	revision: records[0] ?? null,
-});
+const buildMigrateApiOption = (facts: Facts, removed: readonly RemovedApi[], records: readonly number[]): Option =>
+	buildRepairOption(facts, {
+		fix: 'apis',
+		more: canMigrateInNewRevision(facts, records) ? [] : ['--in-place'],
+		title: `Migrate the API in ${formatRevisionList(records)}`,
+		effect:
+			'Rewrites the stored manifest and hooks so that Helm can build them: ' +
+			`${removed.map(api => describeApiMigration(api)).join('; ')}. Live resources do not change.`,
+		revision: records[0] ?? null,
+	});
 
 const buildApiUpgradeOption = (removed: readonly RemovedApi[]): Option => ({
 	...buildUpgradeOption('The next revision uses only APIs that the cluster serves.'),
-	needs: `your chart and values, with ${joinWithAnd(removed.map(api => api.successor === null ? `no ${api.kind}` : `${api.kind} in ${api.successor.apiVersion}`))}`,
+	needs:
+		'your chart and values, with ' +
+		`${joinWithAnd(removed.map(api => (api.successor === null ? `no ${api.kind}` : `${api.kind} in ${api.successor.apiVersion}`)))}`,
 });
 
 const buildReinstallCrdOptions = (removed: readonly RemovedApi[]): readonly Option[] => {
-	const absent = removed.filter(api => api.successor === null && !isRemovedBuiltInApi(api) && getApiGroup(api.apiVersion).includes('.'));
+	const absent = removed.filter(
+		api => api.successor === null && !isRemovedBuiltInApi(api) && getApiGroup(api.apiVersion).includes('.'),
+	);
 	return absent.length === 0
 		? []
-		: [{
-			id: 'wait',
-			title: 'Reinstall the CRD',
-			risk: 'medium',
-			command: null,
-			needs: `the CRD for ${joinWithAnd(absent.map(api => formatApiKind(api)))}, from its chart or operator`,
-			effect: 'Helm can build the stored manifest again. Resources that were deleted with the CRD are not restored.',
-			undo: 'Delete the CRD, which also deletes all resources of that kind.',
-			revision: null,
-		}];
+		: [
+				{
+					id: 'wait',
+					title: 'Reinstall the CRD',
+					risk: 'medium',
+					command: null,
+					needs: `the CRD for ${joinWithAnd(absent.map(api => formatApiKind(api)))}, from its chart or operator`,
+					effect: 'Helm can build the stored manifest again. Resources that were deleted with the CRD are not restored.',
+					undo: 'Delete the CRD, which also deletes all resources of that kind.',
+					revision: null,
+				},
+			];
 };
 
 const checkUnavailableApiGroups = (facts: Facts, last: Revision): Finding | null => {
@@ -71,16 +98,22 @@ const checkUnavailableApiGroups = (facts: Facts, last: Revision): Finding | null
 	return unavailable.length === 0
 		? null
 		: {
-			row: 'removed-api',
-			severity: 'info',
-			confidence: 'cannot-tell',
-			title: `Cannot determine whether ${joinWithAnd(unavailable)} is served: its API group is unavailable.`,
-			meaning: 'Helm runs API discovery before every write. Upgrades and rollbacks may fail while the group is unavailable.',
-			evidence: [createRecordEvidence(last, `the manifest uses ${joinWithAnd(unavailable)}`), createEvidence('the API group is registered but does not respond', 'API discovery')],
-			options: [],
-			recommended: null,
-			avoid: ['Do not roll back until the API group responds: find its server with kubectl get apiservices and check its pods.'],
-		};
+				row: 'removed-api',
+				severity: 'info',
+				confidence: 'cannot-tell',
+				title: `Cannot determine whether ${joinWithAnd(unavailable)} is served: its API group is unavailable.`,
+				meaning:
+					'Helm runs API discovery before every write. Upgrades and rollbacks may fail while the group is unavailable.',
+				evidence: [
+					createRecordEvidence(last, `the manifest uses ${joinWithAnd(unavailable)}`),
+					createEvidence('the API group is registered but does not respond', 'API discovery'),
+				],
+				options: [],
+				recommended: null,
+				avoid: [
+					'Do not roll back until the API group responds: find its server with kubectl get apiservices and check its pods.',
+				],
+			};
 };
 
 /** Warns if the revision that would otherwise be the rollback target uses a removed API. */
@@ -91,23 +124,30 @@ const checkRollbackTargetApis = (facts: Facts, last: Revision): Finding | null =
 	return to === null || removed.length === 0
 		? null
 		: {
-			row: 'removed-api',
-			severity: 'info',
-			confidence: 'certain',
-			title: `A rollback to revision ${to} would hang: ${formatApiKind(removed[0]!)} is no longer served.`,
-			meaning: `Revision ${last.revision} is not affected. ${alternative === null ? 'No older revision is a usable rollback target.' : `Revision ${alternative} is the latest usable rollback target.`}`,
-			evidence: removed.slice(0, maxListedApis).flatMap(api => buildRemovedApiEvidence(api)),
-			options: [],
-			recommended: null,
-			avoid: [`Do not roll back to revision ${to}: Helm would fail to build the manifest and leave the release pending-rollback.`],
-		};
+				row: 'removed-api',
+				severity: 'info',
+				confidence: 'certain',
+				title: `A rollback to revision ${to} would hang: ${formatApiKind(removed[0]!)} is no longer served.`,
+				meaning:
+					`Revision ${last.revision} is not affected. ` +
+					`${alternative === null ? 'No older revision is a usable rollback target.' : `Revision ${alternative} is the latest usable rollback target.`}`,
+				evidence: removed.slice(0, maxListedApis).flatMap(api => buildRemovedApiEvidence(api)),
+				options: [],
+				recommended: null,
+				avoid: [
+					`Do not roll back to revision ${to}: Helm would fail to build the manifest and leave the release pending-rollback.`,
+				],
+			};
 };
 
 const formatRemovedApiTitle = (last: Revision, removed: readonly RemovedApi[]): string => {
 	const kind = formatApiKind(removed[0]!);
 	const more = removed.length === 1 ? '' : ` and ${removed.length - 1} more`;
 	if (last.status !== 'pending-rollback') {
-		return `The cluster no longer serves ${kind}${more}, used by ${formatRevisionList([...new Set(removed.flatMap(({revisions}) => revisions))].slice(0, 3))}.`;
+		return (
+			`The cluster no longer serves ${kind}${more}, used by ` +
+			`${formatRevisionList([...new Set(removed.flatMap(({revisions}) => revisions))].slice(0, 3))}.`
+		);
 	}
 
 	const to = getRollbackTarget(last);
@@ -131,7 +171,9 @@ const assessRemovedApis = (facts: Facts, last: Revision): RemovedApiImpact => {
 	const base = getDeployedRevision(facts.history) ?? last;
 	const pending = last.status === 'pending-rollback' ? last : null;
 	const target = pending === null ? null : getRollbackTarget(pending);
-	const records = [...new Set([last.revision, base.revision, target])].filter(revision => revision !== null).filter(revision => getRemovedApisForRevision(facts, revision).length > 0);
+	const records = [...new Set([last.revision, base.revision, target])]
+		.filter(revision => revision !== null)
+		.filter(revision => getRemovedApisForRevision(facts, revision).length > 0);
 	return {
 		last,
 		base,
@@ -144,17 +186,34 @@ const assessRemovedApis = (facts: Facts, last: Revision): RemovedApiImpact => {
 
 const describeRemovedApiImpact = ({pending, unblocks: isUnlockEnough}: RemovedApiImpact, name: string): string => {
 	if (pending === null) {
-		return `Helm cannot build the stored manifest: the next upgrade fails with "unable to build kubernetes objects from current release manifest", and a rollback leaves ${name} pending.`;
+		return (
+			'Helm cannot build the stored manifest: the next upgrade fails with "unable to build kubernetes ' +
+			`objects from current release manifest", and a rollback leaves ${name} pending.`
+		);
 	}
 
-	const explanation = 'Helm builds both manifests before it applies anything, so every rollback that involves this API stays pending. Upgrades are rejected until the lock is cleared.';
-	return isUnlockEnough ? explanation : `${explanation} The deployed revision also uses this API, so an upgrade would still fail.`;
+	const explanation =
+		'Helm builds both manifests before it applies anything, so every rollback that involves this API stays ' +
+		'pending. Upgrades are rejected until the lock is cleared.';
+	return isUnlockEnough
+		? explanation
+		: `${explanation} The deployed revision also uses this API, so an upgrade would still fail.`;
 };
 
-const buildRemovedApiOptions = (facts: Facts, {last, gone: removed, records, pending, unblocks: isUnlockEnough}: RemovedApiImpact): readonly Option[] => {
+const buildRemovedApiOptions = (
+	facts: Facts,
+	{last, gone: removed, records, pending, unblocks: isUnlockEnough}: RemovedApiImpact,
+): readonly Option[] => {
 	const migrateOption = buildMigrateApiOption(facts, removed, records);
-	const unlockOptions = pending === null ? [] : [buildMarkFailedOption(facts, last.revision, getDeployedRevision(facts.history)?.revision ?? null)];
-	return [...(isUnlockEnough ? [...unlockOptions, migrateOption] : [migrateOption, ...unlockOptions]), ...buildReinstallCrdOptions(removed), buildApiUpgradeOption(removed)];
+	const unlockOptions =
+		pending === null
+			? []
+			: [buildMarkFailedOption(facts, last.revision, getDeployedRevision(facts.history)?.revision ?? null)];
+	return [
+		...(isUnlockEnough ? [...unlockOptions, migrateOption] : [migrateOption, ...unlockOptions]),
+		...buildReinstallCrdOptions(removed),
+		buildApiUpgradeOption(removed),
+	];
 };
 
 const evaluateRemovedApi = (facts: Facts): Finding | null => {
@@ -167,7 +226,10 @@ const evaluateRemovedApi = (facts: Facts): Finding | null => {
 	const impact = assessRemovedApis(facts, last);
 	const {gone: removed, pending, unblocks: isUnlockEnough} = impact;
 	if (removed.length === 0) {
-		return (last.status === 'deployed' ? checkRollbackTargetApis(facts, last) : null) ?? checkUnavailableApiGroups(facts, last);
+		return (
+			(last.status === 'deployed' ? checkRollbackTargetApis(facts, last) : null) ??
+			checkUnavailableApiGroups(facts, last)
+		);
 	}
 
 	const isInconclusive = lock?.verdict === 'cannot-tell';
@@ -180,14 +242,18 @@ const evaluateRemovedApi = (facts: Facts): Finding | null => {
 		meaning: describeRemovedApiImpact(impact, history.release.name),
 		evidence: [
 			...removed.slice(0, maxListedApis).flatMap(api => buildRemovedApiEvidence(api)),
-			pending === null ? createRecordEvidence(last, `${last.status ?? 'no status'}: ${summarizeDescription(last)}`) : buildStatusAgeEvidence(pending, facts),
+			pending === null
+				? createRecordEvidence(last, `${last.status ?? 'no status'}: ${summarizeDescription(last)}`)
+				: buildStatusAgeEvidence(pending, facts),
 		],
 		options: buildRemovedApiOptions(facts, impact),
-		recommended: isInconclusive || last.status === 'uninstalled' ? null : (isUnlockEnough ? 'mark-failed' : 'repair'),
+		recommended: isInconclusive || last.status === 'uninstalled' ? null : isUnlockEnough ? 'mark-failed' : 'repair',
 		avoid: [
-			'Do not roll back first: Helm creates the revision before it builds the manifest, so each attempt adds another pending-rollback.',
+			'Do not roll back first: Helm creates the revision before it builds the manifest, so each attempt ' +
+				'adds another pending-rollback.',
 			'Do not uninstall: it fails on the removed API and leaves the release uninstalling.',
-			'Do not rewrite the record without a backup: helm-mapkubeapis makes none, skips hooks and drops the apply method that Helm 4 stores.',
+			'Do not rewrite the record without a backup: helm-mapkubeapis makes none, skips hooks and drops ' +
+				'the apply method that Helm 4 stores.',
 		],
 	};
 };
@@ -197,12 +263,30 @@ export const removedApiRule: Rule = {
 	title: 'Manifest uses a removed API',
 	severity: 'critical',
 	page: {
-		meaning: 'The stored manifest uses an API version that the cluster no longer serves: Kubernetes removed it, a CRD dropped the version, or the CRD was deleted. Live resources remain available under the replacement version.',
-		impact: 'Helm builds the latest and target manifests with their stored API versions. An upgrade fails with "unable to build kubernetes objects from current release manifest", a rollback stays pending-rollback, and an uninstall stays uninstalling.',
-		evidence: 'Run API discovery without a cache. Check which revisions use the API, which version replaces it, and whether the resources exist.',
-		safe: 'Back up the records and migrate the API version in their manifests and hooks, then upgrade to a chart that uses the new version. If a rollback is stuck and the deployed revision is not affected, mark the pending revision failed and upgrade. Check all releases before a cluster upgrade.',
-		dangerous: 'Rolling back, which adds a pending revision each time. Uninstalling. Editing a record without a backup. Trusting a stale discovery cache, which only delays the failure until Helm applies.',
-		sources: ['helm/helm issues 7219, 11120, 12141, 12803 and 12516', 'the Kubernetes deprecated API migration guide', 'verified on Helm 3.22.0 and 4.3.1'],
+		meaning:
+			'The stored manifest uses an API version that the cluster no longer serves: ' +
+			'Kubernetes removed it, a CRD dropped the version, or the CRD was deleted. ' +
+			'Live resources remain available under the replacement version.',
+		impact:
+			'Helm builds the latest and target manifests with their stored API versions. ' +
+			'An upgrade fails with "unable to build kubernetes objects from current release manifest", a rollback ' +
+			'stays pending-rollback, and an uninstall stays uninstalling.',
+		evidence:
+			'Run API discovery without a cache. Check which revisions use the API, which version replaces it, ' +
+			'and whether the resources exist.',
+		safe:
+			'Back up the records and migrate the API version in their manifests and hooks, then upgrade to a chart ' +
+			'that uses the new version. If a rollback is stuck and the deployed revision is not affected, mark the ' +
+			'pending revision failed and upgrade. Check all releases before a cluster upgrade.',
+		dangerous:
+			'Rolling back, which adds a pending revision each time. Uninstalling. ' +
+			'Editing a record without a backup. Trusting a stale discovery cache, which only delays the ' +
+			'failure until Helm applies.',
+		sources: [
+			'helm/helm issues 7219, 11120, 12141, 12803 and 12516',
+			'the Kubernetes deprecated API migration guide',
+			'verified on Helm 3.22.0 and 4.3.1',
+		],
 	},
 	evaluate: evaluateRemovedApi,
 };

@@ -7,7 +7,10 @@ import {formatRevisionAge} from '../evidence/records.ts';
 import {buildMarkFailedOption, buildRollbackOption} from '../options.ts';
 import type {Facts, Finding, Option, OptionId, Rule} from '../types.ts';
 
-const buildStaleLockOptions = (facts: Facts, pending: Revision): {readonly options: readonly Option[]; readonly best: OptionId} => {
+const buildStaleLockOptions = (
+	facts: Facts,
+	pending: Revision,
+): {readonly options: readonly Option[]; readonly best: OptionId} => {
 	const {revision: to} = recommendRevision(facts.history, facts.apis);
 	const deployed = getDeployedRevision(facts.history)?.revision ?? null;
 	const assessment = to === null ? null : assessRollbackRisk(facts, pending, to);
@@ -34,7 +37,11 @@ const formatStaleLockTitle = (facts: Facts, pending: Revision): string => {
 const evaluateStaleUpgradeLock = (facts: Facts): Finding | null => {
 	const {lock, history} = facts;
 	const pending = getLastRevision(history);
-	if (lock === null || pending?.status !== 'pending-upgrade' || (lock.verdict !== 'stale' && lock.verdict !== 'cannot-tell')) {
+	if (
+		lock === null ||
+		pending?.status !== 'pending-upgrade' ||
+		(lock.verdict !== 'stale' && lock.verdict !== 'cannot-tell')
+	) {
 		return null;
 	}
 
@@ -62,12 +69,35 @@ export const staleUpgradeLockRule: Rule = {
 	title: 'Upgrade interrupted',
 	severity: 'critical',
 	page: {
-		meaning: 'Helm marks a revision pending-upgrade before it applies anything and updates the status at the end. The revision stays pending if the client is killed, loses its connection or its token expires.',
-		impact: 'Every further upgrade fails with "another operation (install/upgrade/rollback) is in progress". Helm checks only the latest revision, regardless of its age. The cluster may run the old revision, the new one or a mix.',
-		evidence: 'Check the record\'s age in server time and Helm\'s last write to the record, hooks and resources. Look for CI runner or controller pods from that time, and watch for activity with --watch-for 20s. Check the hook Jobs, how much of the manifest is applied, and which images are in use. A waiting client writes nothing, so only a terminated pod or your own confirmation proves that it has stopped.',
-		safe: 'Once the client has stopped, roll back to the last successful revision by number, with --history-max=0. A rollback ignores the lock. If a hook ran, a PVC would be deleted or an API was removed, mark the revision failed instead, which leaves live resources unchanged. If the new revision is fully applied and ready, mark it deployed.',
-		dangerous: 'Rolling back while the client is running, which leaves two deployed revisions. Deleting the latest release Secret, which makes Helm lose track of what was applied. Changing only the status label, which has no effect.',
-		sources: ['helm/helm issues 7476, 8987, 4558 and 11863', 'helm/helm pull request 7322, which introduced the lock', 'pkg/action/upgrade.go of Helm 3 and 4', 'verified on Helm 3.22.0 and 4.3.1'],
+		meaning:
+			'Helm marks a revision pending-upgrade before it applies anything and updates the status at the ' +
+			'end. The revision stays pending if the client is killed, loses its connection or its token ' +
+			'expires.',
+		impact:
+			'Every further upgrade fails with "another operation (install/upgrade/rollback) is in progress". ' +
+			'Helm checks only the latest revision, regardless of its age. ' +
+			'The cluster may run the old revision, the new one or a mix.',
+		evidence:
+			"Check the record's age in server time and Helm's last write to the record, hooks and resources. " +
+			'Look for CI runner or controller pods from that time, and watch for activity with --watch-for ' +
+			'20s. Check the hook Jobs, how much of the manifest is applied, and which images are in use. ' +
+			'A waiting client writes nothing, so only a terminated pod or your own confirmation proves that it ' +
+			'has stopped.',
+		safe:
+			'Once the client has stopped, roll back to the last successful revision by number, with ' +
+			'--history-max=0. A rollback ignores the lock. ' +
+			'If a hook ran, a PVC would be deleted or an API was removed, mark the revision failed instead, which ' +
+			'leaves live resources unchanged. If the new revision is fully applied and ready, mark it deployed.',
+		dangerous:
+			'Rolling back while the client is running, which leaves two deployed revisions. ' +
+			'Deleting the latest release Secret, which makes Helm lose track of what was applied. ' +
+			'Changing only the status label, which has no effect.',
+		sources: [
+			'helm/helm issues 7476, 8987, 4558 and 11863',
+			'helm/helm pull request 7322, which introduced the lock',
+			'pkg/action/upgrade.go of Helm 3 and 4',
+			'verified on Helm 3.22.0 and 4.3.1',
+		],
 	},
 	evaluate: evaluateStaleUpgradeLock,
 };

@@ -7,7 +7,10 @@ const evaluateUnattendedAction = ({localRun: ownRun}: Facts): Finding | null => 
 		return null;
 	}
 
-	const {action, outcome: {result, message, logFile}} = ownRun.value;
+	const {
+		action,
+		outcome: {result, message, logFile},
+	} = ownRun.value;
 	return {
 		row: 'unattended-action',
 		severity: result === 'succeeded' ? 'info' : 'warning',
@@ -16,7 +19,7 @@ const evaluateUnattendedAction = ({localRun: ownRun}: Facts): Finding | null => 
 		meaning: message,
 		evidence: [
 			createEvidence(describeUnfinishedHelmRun(ownRun.value), 'local journal'),
-			...logFile === null ? [] : [createEvidence(`Helm's output is in ${logFile}`, 'local journal')],
+			...(logFile === null ? [] : [createEvidence(`Helm's output is in ${logFile}`, 'local journal')]),
 		],
 		options: [],
 		recommended: null,
@@ -30,9 +33,11 @@ export const unattendedActionRule: Rule = {
 	title: 'An action ended unattended',
 	severity: 'warning',
 	page: {
-		meaning: 'helm-triage was killed or lost its terminal during a rollback or uninstall. Helm kept running and has since exited.',
+		meaning:
+			'helm-triage was killed or lost its terminal during a rollback or uninstall. Helm kept running and has since exited.',
 		impact: 'Nobody saw the result. If Helm failed before it wrote a revision, the release history shows no trace of the attempt.',
-		evidence: 'The journal and the saved Helm output on this machine. Shown for 24 hours, or until the next action or deploy.',
+		evidence:
+			'The journal and the saved Helm output on this machine. Shown for 24 hours, or until the next action or deploy.',
 		safe: 'Read the Helm output, fix the cause of any error, and plan the action again.',
 		dangerous: 'Assuming that the action completed because it was confirmed.',
 		sources: ['docs/safety.md'],

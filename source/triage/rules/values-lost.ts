@@ -6,7 +6,13 @@ import {formatFieldPath, lookupField} from '../../shared/field-path.ts';
 import {formatCount} from '../../shared/format.ts';
 import {isJsonEqual, isList, isMapping, type JsonValue} from '../../shared/json.ts';
 import {findLastUpgrade, hasSameUserValues, type DecodedRevision, type RevisionPair} from '../evidence/changes.ts';
-import {buildDeployedEvidence, buildWriterEvidence, createRecordEvidence, createUncheckedEvidence, summarizeDescription} from '../evidence/records.ts';
+import {
+	buildDeployedEvidence,
+	buildWriterEvidence,
+	createRecordEvidence,
+	createUncheckedEvidence,
+	summarizeDescription,
+} from '../evidence/records.ts';
 import {buildRollbackOption, buildUpgradeOption, describeValuesRecovery} from '../options.ts';
 import type {Evidence, Facts, Finding, Rule} from '../types.ts';
 
@@ -20,9 +26,10 @@ type LostValue = {
 };
 
 /** Lists the paths of all leaf values. An empty map counts as a leaf. */
-const listLeafPaths = (value: JsonValue, path: readonly string[]): ReadonlyArray<readonly string[]> => isMapping(value) && Object.keys(value).length > 0
-	? Object.entries(value).flatMap(([key, inner]) => listLeafPaths(inner, [...path, key]))
-	: [path];
+const listLeafPaths = (value: JsonValue, path: readonly string[]): ReadonlyArray<readonly string[]> =>
+	isMapping(value) && Object.keys(value).length > 0
+		? Object.entries(value).flatMap(([key, inner]) => listLeafPaths(inner, [...path, key]))
+		: [path];
 
 /** A path as a linked list. Maps can be deeply nested and rarely lose keys, so the array is built only when needed. */
 type ValuePathNode = {readonly key: string; readonly above: ValuePathNode | null};
@@ -37,7 +44,12 @@ const toValuePath = (leaf: ValuePathNode | null): readonly string[] => {
 };
 
 /** Collects the paths that `before` sets and `after` omits. Replacing a map with another type counts as intentional. */
-const collectOmittedPaths = (before: JsonValue, after: JsonValue, parent: ValuePathNode | null, paths: Array<readonly string[]>): void => {
+const collectOmittedPaths = (
+	before: JsonValue,
+	after: JsonValue,
+	parent: ValuePathNode | null,
+	paths: Array<readonly string[]>,
+): void => {
 	if (!isMapping(before) || !isMapping(after)) {
 		return;
 	}
@@ -52,10 +64,11 @@ const collectOmittedPaths = (before: JsonValue, after: JsonValue, parent: ValueP
 };
 
 /** Whether the newer chart removed the key, or one of its parents, from its default values. */
-const isRemovedFromChart = (path: readonly string[], before: Release, after: Release): boolean => path.some((_, index) => {
-	const head = path.slice(0, index + 1);
-	return lookupField(before.chartValues, head) !== null && lookupField(after.chartValues, head) === null;
-});
+const isRemovedFromChart = (path: readonly string[], before: Release, after: Release): boolean =>
+	path.some((_, index) => {
+		const head = path.slice(0, index + 1);
+		return lookupField(before.chartValues, head) !== null && lookupField(after.chartValues, head) === null;
+	});
 
 /**
  * Finds the user-supplied values that the later revision omits, in their original order.
@@ -72,14 +85,18 @@ const findLostValues = (before: Release, after: Release): readonly LostValue[] =
 	const [computedBefore, computedAfter] = [computeReleaseValues(before), computeReleaseValues(after)];
 	return paths.flatMap(path => {
 		const [oldValue, newValue] = [lookupField(computedBefore, path), lookupField(computedAfter, path)];
-		const same = oldValue === null ? newValue === null : newValue !== null && isJsonEqual(oldValue.value, newValue.value);
-		return same || isRemovedFromChart(path, before, after) ? [] : [{path, before: lookupField(before.config, path)?.value ?? null, after: newValue}];
+		const same =
+			oldValue === null ? newValue === null : newValue !== null && isJsonEqual(oldValue.value, newValue.value);
+		return same || isRemovedFromChart(path, before, after)
+			? []
+			: [{path, before: lookupField(before.config, path)?.value ?? null, after: newValue}];
 	});
 };
 
 const maxInlineValueLength = 60;
 
-const canPrintUnquoted = (text: string): boolean => text.length <= maxInlineValueLength && /^[\p{Letter}\p{Number}][\p{Letter}\p{Number}+,\-.\/:@_]*$/v.test(text);
+const canPrintUnquoted = (text: string): boolean =>
+	text.length <= maxInlineValueLength && /^[\p{Letter}\p{Number}][\p{Letter}\p{Number}+,\-.\/:@_]*$/v.test(text);
 
 const formatInlineString = (text: string): string | null => {
 	if (canPrintUnquoted(text)) {
@@ -92,7 +109,9 @@ const formatInlineString = (text: string): string | null => {
 /** Formats a value for use in a sentence. Returns null if it is too long. */
 const formatInlineValue = (value: JsonValue): string | null => {
 	if (isMapping(value)) {
-		return Object.keys(value).length === 0 ? 'an empty map' : `a map with ${formatCount(Object.keys(value).length, 'key')}`;
+		return Object.keys(value).length === 0
+			? 'an empty map'
+			: `a map with ${formatCount(Object.keys(value).length, 'key')}`;
 	}
 
 	if (isList(value)) {
@@ -109,22 +128,51 @@ const isSensitivePath = (path: LostValue['path']): boolean => path.some(key => g
  * Example: `replicas: 3 in revision 4; not set in revision 5, so the chart default 1 applies`. Sensitive and long
  * values are omitted.
  */
-export const formatLostValue = ({path, before, after}: LostValue, oldRevision: number | null, newRevision: number | null): string => {
+export const formatLostValue = (
+	{path, before, after}: LostValue,
+	oldRevision: number | null,
+	newRevision: number | null,
+): string => {
 	const hidden = isSensitivePath(path);
-	const [oldValue, newValue] = [hidden ? null : formatInlineValue(before), hidden || after === null ? null : formatInlineValue(after.value)];
+	const [oldValue, newValue] = [
+		hidden ? null : formatInlineValue(before),
+		hidden || after === null ? null : formatInlineValue(after.value),
+	];
 	const beforeText = oldValue === null ? `set in revision ${oldRevision}` : `${oldValue} in revision ${oldRevision}`;
-	const afterText = after === null ? 'and the chart has no default' : (newValue === null ? 'so the chart default applies' : `so the chart default ${newValue} applies`);
+	const afterText =
+		after === null
+			? 'and the chart has no default'
+			: newValue === null
+				? 'so the chart default applies'
+				: `so the chart default ${newValue} applies`;
 	return `${formatFieldPath(path)}: ${beforeText}; not set in revision ${newRevision}, ${afterText}`;
 };
 
 const maxListedLostValues = 12;
 
-const formatChartVersion = ({revision: {chart, chartVersion}}: DecodedRevision): string => `${chart ?? 'chart'} ${chartVersion ?? '(unknown version)'}`;
+const formatChartVersion = ({revision: {chart, chartVersion}}: DecodedRevision): string =>
+	`${chart ?? 'chart'} ${chartVersion ?? '(unknown version)'}`;
 
 const buildLostValueEvidence = (lost: readonly LostValue[], {before, after}: RevisionPair): readonly Evidence[] => [
-	...lost.slice(0, maxListedLostValues).map(value => createRecordEvidence(after.revision, formatLostValue(value, before.revision.revision, after.revision.revision))),
-	...(lost.length > maxListedLostValues ? [createRecordEvidence(after.revision, `and ${lost.length - maxListedLostValues} more keys`)] : []),
-	...(formatChartVersion(before) === formatChartVersion(after) ? [] : [createRecordEvidence(after.revision, `chart changed from ${formatChartVersion(before)} to ${formatChartVersion(after)}`)]),
+	...lost
+		.slice(0, maxListedLostValues)
+		.map(value =>
+			createRecordEvidence(
+				after.revision,
+				formatLostValue(value, before.revision.revision, after.revision.revision),
+			),
+		),
+	...(lost.length > maxListedLostValues
+		? [createRecordEvidence(after.revision, `and ${lost.length - maxListedLostValues} more keys`)]
+		: []),
+	...(formatChartVersion(before) === formatChartVersion(after)
+		? []
+		: [
+				createRecordEvidence(
+					after.revision,
+					`chart changed from ${formatChartVersion(before)} to ${formatChartVersion(after)}`,
+				),
+			]),
 ];
 
 const evaluateValuesLost = (facts: Facts): Finding | null => {
@@ -142,22 +190,36 @@ const evaluateValuesLost = (facts: Facts): Finding | null => {
 		row: 'values-lost',
 		severity: 'warning',
 		confidence: 'likely',
-		title: `${countLabel} set in revision ${lastGoodRevision} ${lost.length === 1 ? 'is' : 'are'} missing from revision ${revision.revision}.`,
+		title:
+			`${countLabel} set in revision ${lastGoodRevision} ${lost.length === 1 ? 'is' : 'are'} missing from ` +
+			`revision ${revision.revision}.`,
 		meaning: `The release now uses the chart ${lost.length === 1 ? 'default' : 'defaults'} instead. Check whether that was intended.`,
 		evidence: [
 			...buildLostValueEvidence(lost, upgrade),
-			createRecordEvidence(upgrade.before.revision, `last successful revision with different values: ${summarizeDescription(upgrade.before.revision)}`),
+			createRecordEvidence(
+				upgrade.before.revision,
+				`last successful revision with different values: ${summarizeDescription(upgrade.before.revision)}`,
+			),
 			buildDeployedEvidence(getDeployedRevision(history)),
 			...buildWriterEvidence(revision),
 			createUncheckedEvidence('whether the values were omitted on purpose', 'ask whoever ran the upgrade'),
 		],
 		options: [
 			{
-				...buildUpgradeOption(`Restores the values of revision ${lastGoodRevision} and applies the intended change.`),
+				...buildUpgradeOption(
+					`Restores the values of revision ${lastGoodRevision} and applies the intended change.`,
+				),
 				title: `Upgrade with the values of revision ${lastGoodRevision}`,
-				needs: `${describeValuesRecovery(facts, lastGoodRevision)}; then your chart: run helm upgrade -f with that file and the intended change, without --reuse-values, --reset-values or --reset-then-reuse-values`,
+				needs:
+					`${describeValuesRecovery(facts, lastGoodRevision)}; then your chart: ` +
+					'run helm upgrade -f with that file and the intended change, without --reuse-values, ' +
+					'--reset-values or --reset-then-reuse-values',
 			},
-			buildRollbackOption(facts, {to: lastGoodRevision, risk: 'medium', warning: `This also reverts the intended changes in revision ${revision.revision}.`}),
+			buildRollbackOption(facts, {
+				to: lastGoodRevision,
+				risk: 'medium',
+				warning: `This also reverts the intended changes in revision ${revision.revision}.`,
+			}),
 		],
 		recommended: 'upgrade',
 		avoid: [
@@ -173,12 +235,29 @@ export const valuesLostRule: Rule = {
 	title: 'Values were lost',
 	severity: 'warning',
 	page: {
-		meaning: 'The latest revision omits values that the last successful one set, so the chart defaults apply. If an upgrade receives any value or --reset-values, Helm discards all previous values.',
-		impact: 'The release runs with unintended settings, such as fewer replicas, a different image or a disabled feature. Helm still reports success.',
-		evidence: 'Compare the user-supplied values and chart versions of the latest and the last successful revision. Check whether the computed values fell back to chart defaults.',
-		safe: 'Recover the values of the last successful revision into a private file (helm-triage show NAME@REVISION values --recover=FILE). Upgrade with that file and the intended change, without any flag that reuses values.',
-		dangerous: 'Using --reuse-values across chart versions, which ignores new defaults and can break templates. Using --reset-then-reuse-values, which reuses the incomplete values. Passing only some values again.',
-		sources: ['helm/helm issues 8085 and 6899', 'cilium/cilium issue 18115', 'pkg/action/upgrade.go of Helm 3 and 4', 'verified on Helm 3.22.0 and 4.3.1'],
+		meaning:
+			'The latest revision omits values that the last successful one set, so the chart defaults apply. ' +
+			'If an upgrade receives any value or --reset-values, Helm discards all previous values.',
+		impact:
+			'The release runs with unintended settings, such as fewer replicas, a different image or a disabled ' +
+			'feature. Helm still reports success.',
+		evidence:
+			'Compare the user-supplied values and chart versions of the latest and the last successful ' +
+			'revision. Check whether the computed values fell back to chart defaults.',
+		safe:
+			'Recover the values of the last successful revision into a private file (helm-triage show ' +
+			'NAME@REVISION values --recover=FILE). Upgrade with that file and the intended change, without any ' +
+			'flag that reuses values.',
+		dangerous:
+			'Using --reuse-values across chart versions, which ignores new defaults and can break templates. ' +
+			'Using --reset-then-reuse-values, which reuses the incomplete values. ' +
+			'Passing only some values again.',
+		sources: [
+			'helm/helm issues 8085 and 6899',
+			'cilium/cilium issue 18115',
+			'pkg/action/upgrade.go of Helm 3 and 4',
+			'verified on Helm 3.22.0 and 4.3.1',
+		],
 	},
 	evaluate: evaluateValuesLost,
 };

@@ -2,29 +2,48 @@ import {getDeployedRevision, getLastRevision} from '../../release/history/revisi
 import {recommendRevision} from '../../release/history/rollback-target.ts';
 import type {Revision} from '../../release/history/types.ts';
 import {findStartedHooks, formatHookNames} from '../evidence/hooks.ts';
-import {buildMatchEvidence, buildUnreadyEvidence, findUnreadyResources, formatKindAndName, getMatchScore} from '../evidence/live.ts';
-import {buildDeployedEvidence, buildWriterEvidence, createRecordEvidence, createUncheckedEvidence, summarizeDescription} from '../evidence/records.ts';
+import {
+	buildMatchEvidence,
+	buildUnreadyEvidence,
+	findUnreadyResources,
+	formatKindAndName,
+	getMatchScore,
+} from '../evidence/live.ts';
+import {
+	buildDeployedEvidence,
+	buildWriterEvidence,
+	createRecordEvidence,
+	createUncheckedEvidence,
+	summarizeDescription,
+} from '../evidence/records.ts';
 import {buildRollbackOption, buildUpgradeOption} from '../options.ts';
 import type {Facts, Finding, Option, Rule} from '../types.ts';
 
 /** The timeout errors in Helm's `pkg/kube` (verified on Helm 3.22.0 and 4.3.1). */
-const timeoutPattern = /timed out waiting for the condition|context deadline exceeded|client rate limiter wait returned an error|not ready\. status:/iv;
+const timeoutPattern =
+	/timed out waiting for the condition|context deadline exceeded|client rate limiter wait returned an error|not ready\. status:/iv;
 
 /** A hook timeout produces the same errors, with one of these prefixes. */
 const hookFailurePattern = /hooks failed:|failed (?:pre|post)-/iv;
 
-const isWaitTimeout = ({description}: Revision): boolean => description !== null && timeoutPattern.test(description) && !hookFailurePattern.test(description);
+const isWaitTimeout = ({description}: Revision): boolean =>
+	description !== null && timeoutPattern.test(description) && !hookFailurePattern.test(description);
 
 const buildTimeoutRollbackOptions = (facts: Facts, last: Revision): readonly Option[] => {
 	const {revision: to} = recommendRevision(facts.history, facts.apis);
 	const hooks = findStartedHooks(facts.history, last, ['pre-upgrade', 'pre-rollback']);
 	return to === null
 		? []
-		: [buildRollbackOption(facts, {
-			to,
-			risk: hooks.length > 0 ? 'high' : 'medium',
-			warning: hooks.length === 0 ? null : `${formatHookNames(hooks)} may have run: a rollback does not undo the effects of hooks.`,
-		})];
+		: [
+				buildRollbackOption(facts, {
+					to,
+					risk: hooks.length > 0 ? 'high' : 'medium',
+					warning:
+						hooks.length === 0
+							? null
+							: `${formatHookNames(hooks)} may have run: a rollback does not undo the effects of hooks.`,
+				}),
+			];
 };
 
 type TimeoutSummary = Pick<Finding, 'title' | 'meaning' | 'confidence' | 'recommended'>;
@@ -35,7 +54,8 @@ const describeTimeout = (facts: Facts, last: Revision): TimeoutSummary => {
 	if (score === null) {
 		return {
 			title: `Timed out waiting for revision ${last.revision}.`,
-			meaning: 'All resources were applied, but their current readiness was not checked. Upgrades are not blocked.',
+			meaning:
+				'All resources were applied, but their current readiness was not checked. Upgrades are not blocked.',
 			confidence: 'cannot-tell',
 			recommended: null,
 		};
@@ -52,7 +72,9 @@ const describeTimeout = (facts: Facts, last: Revision): TimeoutSummary => {
 
 	if (worst !== undefined) {
 		return {
-			title: `Timed out waiting for revision ${last.revision}: ${others.length === 0 ? '1 resource is' : `${others.length + 1} resources are`} not ready.`,
+			title:
+				`Timed out waiting for revision ${last.revision}: ` +
+				`${others.length === 0 ? '1 resource is' : `${others.length + 1} resources are`} not ready.`,
 			meaning: `Check ${formatKindAndName(worst)} first. A failed revision does not block upgrades.`,
 			confidence: 'likely',
 			recommended: 'upgrade',
@@ -83,10 +105,15 @@ const evaluateWaitTimedOut = (facts: Facts): Finding | null => {
 			buildDeployedEvidence(getDeployedRevision(facts.history)),
 			...buildWriterEvidence(last),
 			...buildMatchEvidence(facts),
-			...(facts.drift.known ? [] : [createUncheckedEvidence(`whether revision ${last.revision} is applied and ready`, 'not read')]),
+			...(facts.drift.known
+				? []
+				: [createUncheckedEvidence(`whether revision ${last.revision} is applied and ready`, 'not read')]),
 		],
 		options: [
-			buildUpgradeOption('Fix the resources that are not ready, then retry the upgrade. Hooks run again, and manual edits are reverted or cause conflicts.'),
+			buildUpgradeOption(
+				'Fix the resources that are not ready, then retry the upgrade. ' +
+					'Hooks run again, and manual edits are reverted or cause conflicts.',
+			),
 			...buildTimeoutRollbackOptions(facts, last),
 		],
 		avoid: [
@@ -101,12 +128,25 @@ export const waitTimedOutRule: Rule = {
 	title: 'Timed out waiting for resources',
 	severity: 'warning',
 	page: {
-		meaning: 'Helm applied everything, but the resources did not become ready within --timeout. The revision stays failed even if they become ready later.',
+		meaning:
+			'Helm applied everything, but the resources did not become ready within --timeout. ' +
+			'The revision stays failed even if they become ready later.',
 		impact: 'The new revision is applied but may be only partly ready. A failed revision does not block upgrades.',
-		evidence: 'Check which resources are still not ready and why: pod status, events, a missing image or a Pending PVC. The failed revision may have become ready since.',
-		safe: 'If everything is ready, do nothing. Otherwise fix the resource that is not ready and upgrade again. Roll back only for a specific reason.',
-		dangerous: 'Rolling back an upgrade that has since become healthy. Running helm rollback without a revision. Raising client rate limits for an ordinary timeout.',
-		sources: ['helm/helm issues 12154, 30735, 31824 and 32615', 'pkg/kube of Helm 3 and 4', 'verified on Helm 3.22.0 and 4.3.1'],
+		evidence:
+			'Check which resources are still not ready and why: ' +
+			'pod status, events, a missing image or a Pending PVC. ' +
+			'The failed revision may have become ready since.',
+		safe:
+			'If everything is ready, do nothing. Otherwise fix the resource that is not ready and upgrade again. ' +
+			'Roll back only for a specific reason.',
+		dangerous:
+			'Rolling back an upgrade that has since become healthy. Running helm rollback without a revision. ' +
+			'Raising client rate limits for an ordinary timeout.',
+		sources: [
+			'helm/helm issues 12154, 30735, 31824 and 32615',
+			'pkg/kube of Helm 3 and 4',
+			'verified on Helm 3.22.0 and 4.3.1',
+		],
 	},
 	evaluate: evaluateWaitTimedOut,
 };

@@ -23,7 +23,10 @@ const shortenContextName = (text: SafeText, columns: number): SafeText => {
 	}
 
 	const last = sliceSafeText(text, text.lastIndexOf('/'));
-	return joinSafeText([breadcrumbEllipsis, text.includes('/') && getDisplayWidth(last) < columns ? last : takeTrailingColumns(text, columns - 1)]);
+	return joinSafeText([
+		breadcrumbEllipsis,
+		text.includes('/') && getDisplayWidth(last) < columns ? last : takeTrailingColumns(text, columns - 1),
+	]);
 };
 
 /** Lists the breadcrumb layouts from longest to shortest. Middle entries are dropped first. */
@@ -35,20 +38,29 @@ const listBreadcrumbLayouts = (crumbs: readonly SafeText[]): ReadonlyArray<reado
 	}
 
 	const shortened = shortenContextName(first, 24);
-	return [crumbs, [shortened, ...rest], ...rest.length > 1 ? [[shortened, breadcrumbEllipsis, last]] : [], [shortenContextName(first, 12), ...rest.length > 1 ? [breadcrumbEllipsis] : [], last], [breadcrumbEllipsis, last]];
+	return [
+		crumbs,
+		[shortened, ...rest],
+		...(rest.length > 1 ? [[shortened, breadcrumbEllipsis, last]] : []),
+		[shortenContextName(first, 12), ...(rest.length > 1 ? [breadcrumbEllipsis] : []), last],
+		[breadcrumbEllipsis, last],
+	];
 };
 
-const renderBreadcrumbs = (crumbs: readonly SafeText[], {crumb}: Glyphs): TextPiece[] => crumbs.flatMap((text, index) => [
-	...index === 0 ? [] : [piece(safeLiteral(' ')), piece(crumb, 'quiet'), piece(safeLiteral(' '))],
-	piece(text, index === crumbs.length - 1 ? 'strong' : 'plain'),
-]);
+const renderBreadcrumbs = (crumbs: readonly SafeText[], {crumb}: Glyphs): TextPiece[] =>
+	crumbs.flatMap((text, index) => [
+		...(index === 0 ? [] : [piece(safeLiteral(' ')), piece(crumb, 'quiet'), piece(safeLiteral(' '))]),
+		piece(text, index === crumbs.length - 1 ? 'strong' : 'plain'),
+	]);
 
-const renderHeaderStatus = ({
-	readOnly, helm, mark, fresh,
-}: HeaderModel, separator: TextPiece, withHelm: boolean): TextPiece[] => [
-	...readOnly === null ? [] : [piece(readOnly, 'attention'), separator],
-	...withHelm && helm.text !== '' ? [piece(helm.text, helm.tone), separator] : [],
-	...mark === null ? [] : [piece(mark.text, mark.tone), ...fresh.text === '' ? [] : [separator]],
+const renderHeaderStatus = (
+	{readOnly, helm, mark, fresh}: HeaderModel,
+	separator: TextPiece,
+	withHelm: boolean,
+): TextPiece[] => [
+	...(readOnly === null ? [] : [piece(readOnly, 'attention'), separator]),
+	...(withHelm && helm.text !== '' ? [piece(helm.text, helm.tone), separator] : []),
+	...(mark === null ? [] : [piece(mark.text, mark.tone), ...(fresh.text === '' ? [] : [separator])]),
 	piece(fresh.text, fresh.tone),
 	gap(1),
 ];
@@ -59,25 +71,44 @@ export const renderHeader = (model: HeaderModel, columns: number, glyphs: Glyphs
 	const separator = gap(columns < 100 ? 2 : 3);
 	const fullStatus = renderHeaderStatus(model, separator, true);
 	const statusWithoutHelm = renderHeaderStatus(model, separator, false);
-	const candidates = [...listBreadcrumbLayouts(model.crumbs).map(crumbs => ({crumbs, right: fullStatus})), ...listBreadcrumbLayouts(model.crumbs).slice(-2).map(crumbs => ({crumbs, right: statusWithoutHelm}))];
-	const layouts = candidates.map(({crumbs, right}) => ({left: [gap(1), ...renderBreadcrumbs(crumbs, glyphs), ...title], right}));
-	const layout = layouts.find(({left, right}) => measurePieces(left) + 2 + measurePieces(right) <= columns) ?? layouts.at(-1)!;
+	const candidates = [
+		...listBreadcrumbLayouts(model.crumbs).map(crumbs => ({crumbs, right: fullStatus})),
+		...listBreadcrumbLayouts(model.crumbs)
+			.slice(-2)
+			.map(crumbs => ({crumbs, right: statusWithoutHelm})),
+	];
+	const layouts = candidates.map(({crumbs, right}) => ({
+		left: [gap(1), ...renderBreadcrumbs(crumbs, glyphs), ...title],
+		right,
+	}));
+	const layout =
+		layouts.find(({left, right}) => measurePieces(left) + 2 + measurePieces(right) <= columns) ?? layouts.at(-1)!;
 	return justifyLine(layout.left, layout.right, columns);
 };
 
-export const renderHorizontalRule = (columns: number, {rule}: Glyphs): LineSpec => ({pieces: [piece(repeatSafeText(rule, columns), 'quiet')]});
+export const renderHorizontalRule = (columns: number, {rule}: Glyphs): LineSpec => ({
+	pieces: [piece(repeatSafeText(rule, columns), 'quiet')],
+});
 
 /** A key and its short label in the hint bar. */
 type HintModel = {readonly key: SafeText; readonly label: SafeText};
 
-const renderHint = ({key, label: label}: HintModel): TextPiece[] => [piece(key, 'accent'), piece(safeLiteral(' ')), piece(label, 'quiet')];
+const renderHint = ({key, label: label}: HintModel): TextPiece[] => [
+	piece(key, 'accent'),
+	piece(safeLiteral(' ')),
+	piece(label, 'quiet'),
+];
 
 /** Pinned hints (help, back and quit) are always visible. The others are dropped from the end until the bar fits. */
-export const renderHintBar = (hints: readonly HintModel[], pinnedHints: readonly HintModel[], columns: number): LineSpec => {
+export const renderHintBar = (
+	hints: readonly HintModel[],
+	pinnedHints: readonly HintModel[],
+	columns: number,
+): LineSpec => {
 	const pinnedPieces = pinnedHints.flatMap(hint => [gap(2), ...renderHint(hint)]);
 	const pieces: TextPiece[] = [gap(1)];
 	for (const hint of hints) {
-		const added = [...pieces.length === 1 ? [] : [gap(2)], ...renderHint(hint)];
+		const added = [...(pieces.length === 1 ? [] : [gap(2)]), ...renderHint(hint)];
 		if (measurePieces(pieces) + measurePieces(added) + measurePieces(pinnedPieces) > columns - 1) {
 			break;
 		}
@@ -85,19 +116,22 @@ export const renderHintBar = (hints: readonly HintModel[], pinnedHints: readonly
 		pieces.push(...added);
 	}
 
-	return {pieces: [...pieces, ...pieces.length === 1 ? pinnedPieces.slice(1) : pinnedPieces]};
+	return {pieces: [...pieces, ...(pieces.length === 1 ? pinnedPieces.slice(1) : pinnedPieces)]};
 };
 
 type TabsModel = ReadonlyArray<{readonly digit: SafeText; readonly label: SafeText; readonly current: boolean}>;
 
 const renderTab = ({digit, label, current}: TabsModel[number], withLabels: boolean): TextPiece[] => [
 	piece(digit, current ? 'accent' : 'quiet'),
-	...current || withLabels ? [piece(safeLiteral(' ')), piece(label, current ? 'accent' : 'plain')] : [],
+	...(current || withLabels ? [piece(safeLiteral(' ')), piece(label, current ? 'accent' : 'plain')] : []),
 ];
 
 /** On a narrow terminal, only the active tab keeps its label. */
 export const renderTabBar = (tabs: TabsModel, columns: number): LineSpec => {
-	const renderTabs = (withLabels: boolean): TextPiece[] => [gap(1), ...tabs.flatMap((tab, index) => [...index === 0 ? [] : [gap(2)], ...renderTab(tab, withLabels)])];
+	const renderTabs = (withLabels: boolean): TextPiece[] => [
+		gap(1),
+		...tabs.flatMap((tab, index) => [...(index === 0 ? [] : [gap(2)]), ...renderTab(tab, withLabels)]),
+	];
 	const withLabels = renderTabs(true);
 	return {pieces: measurePieces(withLabels) <= columns ? withLabels : renderTabs(false)};
 };

@@ -3,45 +3,96 @@ import {memo, type ReactElement} from 'react';
 import {joinSafeText, safeLiteral, safeText, type SafeText} from '../../shared/safe-text.ts';
 import {getDisplayWidth, takeTrailingColumns, wrapText} from '../../shared/text-layout.ts';
 import {toneProps, useGlyphs, type Glyphs, type Tone} from '../theme.ts';
-import {blankLine, gap, justifyLine, line, measurePieces, mergePieces, piece, truncatePieces, type LineSpec, type TextPiece} from './span.ts';
+import {
+	blankLine,
+	gap,
+	justifyLine,
+	line,
+	measurePieces,
+	mergePieces,
+	piece,
+	truncatePieces,
+	type LineSpec,
+	type TextPiece,
+} from './span.ts';
 
 /** Renders the three-column gutter of a selectable line. */
-export const renderCursor = (isSelected: boolean, {cursor}: Pick<Glyphs, 'cursor'>): TextPiece[] => [gap(1), isSelected ? piece(cursor) : gap(1), gap(1)];
+export const renderCursor = (isSelected: boolean, {cursor}: Pick<Glyphs, 'cursor'>): TextPiece[] => [
+	gap(1),
+	isSelected ? piece(cursor) : gap(1),
+	gap(1),
+];
 
 /** A text input. `before` and `after` are the text on either side of the caret. */
-type InputModel = {readonly prompt: SafeText; readonly before: SafeText; readonly after: SafeText; readonly aside: SafeText | null};
+type InputModel = {
+	readonly prompt: SafeText;
+	readonly before: SafeText;
+	readonly after: SafeText;
+	readonly aside: SafeText | null;
+};
 
-export const renderInputLine = ({prompt, before, after, aside}: InputModel, columns: number, {caret}: Glyphs): LineSpec => {
+export const renderInputLine = (
+	{prompt, before, after, aside}: InputModel,
+	columns: number,
+	{caret}: Glyphs,
+): LineSpec => {
 	const right = aside === null ? [] : [piece(aside, 'quiet'), gap(1)];
 	const reservedColumns = getDisplayWidth(prompt) + getDisplayWidth(aside ?? safeLiteral('')) + 6;
 	// Long input is truncated at the start so that the caret stays visible.
-	const left = [gap(1), piece(prompt, 'accent'), gap(1), piece(takeTrailingColumns(before, Math.max(columns - reservedColumns, 8)), 'strong'), piece(caret, 'accent'), piece(after, 'strong')];
+	const left = [
+		gap(1),
+		piece(prompt, 'accent'),
+		gap(1),
+		piece(takeTrailingColumns(before, Math.max(columns - reservedColumns, 8)), 'strong'),
+		piece(caret, 'accent'),
+		piece(after, 'strong'),
+	];
 	return justifyLine(left, right, columns);
 };
 
 type LineProperties = {readonly spec: LineSpec; readonly columns: number};
 
-const arePiecesEqual = (a: readonly TextPiece[], b: readonly TextPiece[]): boolean => a.length === b.length && a.every((piece, index) => piece.text === b[index]!.text && piece.tone === b[index]!.tone);
+const arePiecesEqual = (a: readonly TextPiece[], b: readonly TextPiece[]): boolean =>
+	a.length === b.length && a.every((piece, index) => piece.text === b[index]!.text && piece.tone === b[index]!.tone);
 
 /** Each line is a single memoized `Text`, so a key press re-renders only changed lines and needs no per-cell layout. */
-export const Line = memo(({spec, columns}: LineProperties): ReactElement => {
-	const {draw} = useGlyphs();
-	// Glyphs are converted twice: ASCII replacements can change the width, and truncation adds an ellipsis.
-	const pieces = truncatePieces(spec.pieces.map(({text, tone}) => ({text: draw(text), tone})), columns).map(({text, tone}) => ({text: draw(text), tone}));
-	if (spec.selected === true) {
-		return <Text inverse wrap='truncate'>{joinSafeText([...pieces, gap(columns - measurePieces(pieces))].map(({text}) => text))}</Text>;
-	}
+export const Line = memo(
+	({spec, columns}: LineProperties): ReactElement => {
+		const {draw} = useGlyphs();
+		// Glyphs are converted twice: ASCII replacements can change the width, and truncation adds an ellipsis.
+		const pieces = truncatePieces(
+			spec.pieces.map(({text, tone}) => ({text: draw(text), tone})),
+			columns,
+		).map(({text, tone}) => ({text: draw(text), tone}));
+		if (spec.selected === true) {
+			return (
+				<Text inverse wrap="truncate">
+					{joinSafeText([...pieces, gap(columns - measurePieces(pieces))].map(({text}) => text))}
+				</Text>
+			);
+		}
 
-	return (
-		<Text wrap='truncate'>
-			{pieces.length === 0
-				? ' '
-				: mergePieces(pieces).map(({text, tone}, index) => tone === 'plain'
-					? text
-					: <Text key={index} {...toneProps[tone]}>{text}</Text>)}
-		</Text>
-	);
-}, (before, after) => before.columns === after.columns && (before.spec.selected ?? false) === (after.spec.selected ?? false) && arePiecesEqual(before.spec.pieces, after.spec.pieces));
+		return (
+			<Text wrap="truncate">
+				{pieces.length === 0
+					? ' '
+					: mergePieces(pieces).map(({text, tone}, index) =>
+							tone === 'plain' ? (
+								text
+							) : (
+								<Text key={index} {...toneProps[tone]}>
+									{text}
+								</Text>
+							),
+						)}
+			</Text>
+		);
+	},
+	(before, after) =>
+		before.columns === after.columns &&
+		(before.spec.selected ?? false) === (after.spec.selected ?? false) &&
+		arePiecesEqual(before.spec.pieces, after.spec.pieces),
+);
 
 Line.displayName = 'Line';
 
@@ -49,14 +100,26 @@ type LinesProperties = {readonly lines: readonly LineSpec[]; readonly columns: n
 
 /** Renders exactly `height` rows, truncating or padding as needed. */
 export const Lines = ({lines, columns, height}: LinesProperties): ReactElement => (
-	<Box flexDirection='column' height={height} width={columns} flexShrink={0}>
-		{lines.slice(0, height).map((spec, index) => <Line key={index} spec={spec} columns={columns}/>)}
+	<Box flexDirection="column" height={height} width={columns} flexShrink={0}>
+		{lines.slice(0, height).map((spec, index) => (
+			<Line key={index} spec={spec} columns={columns} />
+		))}
 	</Box>
 );
 
 /** Wraps and indents text. `hanging` is the indent of continuation lines. */
-export const renderParagraph = (text: SafeText, columns: number, {indent = 1, hanging = indent, tone = 'plain'}: {readonly indent?: number; readonly hanging?: number; readonly tone?: Tone} = {}): LineSpec[] =>
-	wrapText(text, Math.max(columns - Math.max(indent, hanging) - 1, 8)).map((part, index) => ({pieces: [gap(index === 0 ? indent : hanging), piece(part, tone)]}));
+export const renderParagraph = (
+	text: SafeText,
+	columns: number,
+	{
+		indent = 1,
+		hanging = indent,
+		tone = 'plain',
+	}: {readonly indent?: number; readonly hanging?: number; readonly tone?: Tone} = {},
+): LineSpec[] =>
+	wrapText(text, Math.max(columns - Math.max(indent, hanging) - 1, 8)).map((part, index) => ({
+		pieces: [gap(index === 0 ? indent : hanging), piece(part, tone)],
+	}));
 
 /** Only `middle` scrolls. `focus` is the index of the line to keep visible and defaults to the first selected line. */
 type PinnedLayout = {
@@ -72,7 +135,8 @@ type PinnedLayout = {
 const scrollMarginRows = 3;
 
 /** Returns the index of the first visible line. It stays 0 until the focus nears the bottom of the viewport. */
-const getScrollOffset = (focus: number, count: number, height: number): number => Math.max(0, Math.min(focus - Math.max(height - 1 - scrollMarginRows, Math.floor(height / 2)), count - height));
+const getScrollOffset = (focus: number, count: number, height: number): number =>
+	Math.max(0, Math.min(focus - Math.max(height - 1 - scrollMarginRows, Math.floor(height / 2)), count - height));
 
 const renderOverflowCount = (count: number): LineSpec => line(gap(3), piece(safeText`⋮ ${count} more`, 'quiet'));
 
@@ -95,13 +159,24 @@ const clipToViewport = (middle: readonly LineSpec[], focus: number, height: numb
  * Pins the top and bottom sections so that the diagnosis and warnings are always visible. The middle section scrolls
  * around its focused line when it does not fit.
  */
-export const renderPinnedLayout = ({
-	top, middle, bottom, focus = Math.max(middle.findIndex(({selected}) => selected === true), 0), spaced,
-}: PinnedLayout, height: number): LineSpec[] => {
+export const renderPinnedLayout = (
+	{
+		top,
+		middle,
+		bottom,
+		focus = Math.max(
+			middle.findIndex(({selected}) => selected === true),
+			0,
+		),
+		spaced,
+	}: PinnedLayout,
+	height: number,
+): LineSpec[] => {
 	const availableRows = Math.max(height - top.length - bottom.length, 0);
-	const visibleMiddle = middle.length <= availableRows
-		? [...middle, ...spaced && middle.length < availableRows && middle.length > 0 ? [blankLine] : []]
-		: clipToViewport(middle, focus, availableRows);
+	const visibleMiddle =
+		middle.length <= availableRows
+			? [...middle, ...(spaced && middle.length < availableRows && middle.length > 0 ? [blankLine] : [])]
+			: clipToViewport(middle, focus, availableRows);
 	return [...top, ...visibleMiddle, ...bottom].slice(0, height);
 };
 
@@ -113,7 +188,12 @@ export const PaneDivider = ({height}: {readonly height: number}): ReactElement =
 	const {wall} = useGlyphs();
 	return (
 		<Box width={dividerWidth} height={height} flexShrink={0}>
-			<Text {...toneProps.quiet}>{joinSafeText(Array.from({length: height}, () => safeText` ${wall} `), safeLiteral('\n'))}</Text>
+			<Text {...toneProps.quiet}>
+				{joinSafeText(
+					Array.from({length: height}, () => safeText` ${wall} `),
+					safeLiteral('\n'),
+				)}
+			</Text>
 		</Box>
 	);
 };

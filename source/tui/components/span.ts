@@ -23,7 +23,8 @@ export const gap = (columns: number): TextPiece => piece(repeatSafeText(safeLite
 
 export const renderHeading = (text: SafeText): LineSpec => line(gap(1), piece(text, 'strong'));
 
-export const measurePieces = (pieces: readonly TextPiece[]): number => pieces.reduce((sum, {text}) => sum + getDisplayWidth(text), 0);
+export const measurePieces = (pieces: readonly TextPiece[]): number =>
+	pieces.reduce((sum, {text}) => sum + getDisplayWidth(text), 0);
 
 /** Truncates pieces to the given width. A partly visible piece ends with an ellipsis. */
 export const truncatePieces = (pieces: readonly TextPiece[], columns: number): TextPiece[] => {
@@ -77,7 +78,10 @@ export const fitQualifiedName = (namespace: SafeText | null, name: SafeText, col
 	}
 
 	const namespaceWidth = columns - getDisplayWidth(name) - 2;
-	return fitToWidth(safeText`${namespaceWidth < 3 ? safeLiteral('') : takeLeadingColumns(namespace, namespaceWidth)}${namespaceEllipsis}/${name}`, columns);
+	return fitToWidth(
+		safeText`${namespaceWidth < 3 ? safeLiteral('') : takeLeadingColumns(namespace, namespaceWidth)}${namespaceEllipsis}/${name}`,
+		columns,
+	);
 };
 
 /** Model properties that contain enum values rather than display text. They are not redacted. */
@@ -99,4 +103,8 @@ export type SafeModel<T> = T extends string
 			? {readonly [K in keyof T]: K extends ModelEnumKey ? LiteralOnly<T[K]> : SafeModel<T[K]>}
 			: T;
 
-export type ViewProperties<Model> = {readonly model: SafeModel<Model>; readonly columns: number; readonly height: number};
+export type ViewProperties<Model> = {
+	readonly model: SafeModel<Model>;
+	readonly columns: number;
+	readonly height: number;
+};

@@ -6,7 +6,11 @@ import {blankLine, gap, line, piece, type LineSpec} from './span.ts';
 /** The state diagram and the status transitions of each revision. */
 type StateDiagramModel = {
 	readonly drawing: ReadonlyArray<ReadonlyArray<{readonly text: SafeText; readonly tone: Tone}>>;
-	readonly paths: ReadonlyArray<{readonly revision: SafeText; readonly transitions: SafeText; readonly note: SafeText}>;
+	readonly paths: ReadonlyArray<{
+		readonly revision: SafeText;
+		readonly transitions: SafeText;
+		readonly note: SafeText;
+	}>;
 };
 
 export const renderStateDiagram = ({drawing, paths}: StateDiagramModel): LineSpec[] => [
@@ -15,5 +19,14 @@ export const renderStateDiagram = ({drawing, paths}: StateDiagramModel): LineSpe
 	...drawing.map(row => line(gap(1), ...row.map(({text, tone}) => piece(text, tone)))),
 	blankLine,
 	line(gap(1), piece(safeLiteral('Transitions by revision'), 'strong')),
-	...paths.map(({revision, transitions: way, note}) => line(gap(1), piece(fitToWidth(revision, 5, 'right'), 'strong'), gap(2), piece(way), gap(2), piece(note, 'quiet'))),
+	...paths.map(({revision, transitions: way, note}) =>
+		line(
+			gap(1),
+			piece(fitToWidth(revision, 5, 'right'), 'strong'),
+			gap(2),
+			piece(way),
+			gap(2),
+			piece(note, 'quiet'),
+		),
+	),
 ];

@@ -13,11 +13,17 @@ type NoticeViewProperties = {
 };
 
 /** Displays a loading message or an error in place of the screen content. */
-export const NoticeView = ({model: {title, hint, tone}, columns, height}: NoticeViewProperties): ReactElement => <Lines
-	lines={[blankLine, ...renderParagraph(title, columns, {tone}), ...hint === null ? [] : renderParagraph(hint, columns)]}
-	columns={columns}
-	height={height}
-/>;
+export const NoticeView = ({model: {title, hint, tone}, columns, height}: NoticeViewProperties): ReactElement => (
+	<Lines
+		lines={[
+			blankLine,
+			...renderParagraph(title, columns, {tone}),
+			...(hint === null ? [] : renderParagraph(hint, columns)),
+		]}
+		columns={columns}
+		height={height}
+	/>
+);
 
 /** The visible lines of a text pane. They arrive at full length because truncation must happen after redaction. */
 type PaneView = {
@@ -55,7 +61,9 @@ const wrapWithHangingIndent = (text: SafeText, availableColumns: number): readon
 	const {length} = lineMarkerPattern.exec(text)?.[0] ?? '';
 	return length === 0 || length > availableColumns / 2
 		? wrapText(text, availableColumns)
-		: wrapText(sliceSafeText(text, length), availableColumns - length).map((row, index) => joinSafeText([index === 0 ? sliceSafeText(text, 0, length) : gap(length).text, row]));
+		: wrapText(sliceSafeText(text, length), availableColumns - length).map((row, index) =>
+				joinSafeText([index === 0 ? sliceSafeText(text, 0, length) : gap(length).text, row]),
+			);
 };
 
 /** Scrolls a diff line horizontally while keeping its marker visible. */
@@ -64,21 +72,40 @@ const scrollAfterMarker = (text: SafeText, left: number): SafeText => {
 	return joinSafeText([sliceSafeText(text, 0, length), dropLeadingColumns(sliceSafeText(text, length), left)]);
 };
 
-const wrapOrScrollLine = (text: SafeText, {wrap: shouldWrap, left, cursorAt}: PaneView, availableColumns: number): readonly SafeText[] => {
-	const rows = shouldWrap ? wrapWithHangingIndent(text, availableColumns) : [cursorAt === null ? dropLeadingColumns(text, left) : scrollAfterMarker(text, left)];
+const wrapOrScrollLine = (
+	text: SafeText,
+	{wrap: shouldWrap, left, cursorAt}: PaneView,
+	availableColumns: number,
+): readonly SafeText[] => {
+	const rows = shouldWrap
+		? wrapWithHangingIndent(text, availableColumns)
+		: [cursorAt === null ? dropLeadingColumns(text, left) : scrollAfterMarker(text, left)];
 	return rows.length === 0 ? [safeLiteral('')] : rows;
 };
 
-const renderPaneLine = (pane: PaneView, index: number, {room: availableColumns, tone, wall}: {readonly room: number; readonly tone: Tone; readonly wall: SafeText}): ReadonlyArray<readonly TextPiece[]> => {
+const renderPaneLine = (
+	pane: PaneView,
+	index: number,
+	{room: availableColumns, tone, wall}: {readonly room: number; readonly tone: Tone; readonly wall: SafeText},
+): ReadonlyArray<readonly TextPiece[]> => {
 	const text = pane.lines[index]!;
 	if (pane.beside === null) {
-		return wrapOrScrollLine(text, pane, availableColumns).map(row => [piece(truncateEnd(row, availableColumns), tone)]);
+		return wrapOrScrollLine(text, pane, availableColumns).map(row => [
+			piece(truncateEnd(row, availableColumns), tone),
+		]);
 	}
 
 	const {columns, lines} = pane.beside;
-	const [leftRows, rightRows] = [wrapOrScrollLine(text, pane, columns), wrapOrScrollLine(lines[index] ?? safeLiteral(''), pane, columns)];
+	const [leftRows, rightRows] = [
+		wrapOrScrollLine(text, pane, columns),
+		wrapOrScrollLine(lines[index] ?? safeLiteral(''), pane, columns),
+	];
 	return Array.from({length: Math.max(leftRows.length, rightRows.length)}, (_, row) => [
-		piece(fitToWidth(leftRows[row] ?? safeLiteral(''), columns), tone), gap(1), piece(wall, 'quiet'), gap(1), piece(truncateEnd(rightRows[row] ?? safeLiteral(''), columns), tone),
+		piece(fitToWidth(leftRows[row] ?? safeLiteral(''), columns), tone),
+		gap(1),
+		piece(wall, 'quiet'),
+		gap(1),
+		piece(truncateEnd(rightRows[row] ?? safeLiteral(''), columns), tone),
 	]);
 };
 
@@ -92,8 +119,12 @@ export const renderTextPane = (pane: PaneView, columns: number, height: number, 
 
 		const isMarked = pane.matchAt === index || pane.cursorAt === index;
 		const marker = isMarked ? piece(glyphs.cursor, 'accent') : gap(1);
-		const tone = pane.matchAt === index ? 'strong' : pane.tones?.[index] ?? 'plain';
-		for (const [part, pieces] of renderPaneLine(pane, index, {room: availableColumns, tone, wall: glyphs.wall}).entries()) {
+		const tone = pane.matchAt === index ? 'strong' : (pane.tones?.[index] ?? 'plain');
+		for (const [part, pieces] of renderPaneLine(pane, index, {
+			room: availableColumns,
+			tone,
+			wall: glyphs.wall,
+		}).entries()) {
 			lines.push({pieces: [part === 0 ? marker : gap(1), gap(1), ...pieces], selected: pane.cursorAt === index});
 		}
 	}
@@ -113,14 +144,31 @@ type TextViewModel = {
 type TextViewProperties = {readonly model: TextViewModel; readonly columns: number; readonly height: number};
 
 /** Renders scrollable text such as values, a manifest or a diff. */
-export const TextView = ({model: {title, where, aside, pane, tones}, columns, height}: TextViewProperties): ReactElement => {
+export const TextView = ({
+	model: {title, where, aside, pane, tones},
+	columns,
+	height,
+}: TextViewProperties): ReactElement => {
 	const glyphs = useGlyphs();
 	const titleLine = justifyLine([gap(1), piece(title, 'strong')], [piece(where, 'quiet'), gap(1)], columns);
 	const legendLine = aside === null ? blankLine : line(gap(1), piece(aside, 'quiet'));
-	return <Lines lines={[titleLine, legendLine, ...renderTextPane({...pane, tones}, columns, height - 2, glyphs)]} columns={columns} height={height}/>;
+	return (
+		<Lines
+			lines={[titleLine, legendLine, ...renderTextPane({...pane, tones}, columns, height - 2, glyphs)]}
+			columns={columns}
+			height={height}
+		/>
+	);
 };
 
 /** The view for any screen that shows one text, or a notice until that text has loaded. */
-export const TextScreenView = ({model: {body}, columns, height}: ViewProperties<{readonly body: TextModel | NoticeModel}>): ReactElement => body.kind === 'said'
-	? <NoticeView model={body} columns={columns} height={height}/>
-	: <TextView model={body} columns={columns} height={height}/>;
+export const TextScreenView = ({
+	model: {body},
+	columns,
+	height,
+}: ViewProperties<{readonly body: TextModel | NoticeModel}>): ReactElement =>
+	body.kind === 'said' ? (
+		<NoticeView model={body} columns={columns} height={height} />
+	) : (
+		<TextView model={body} columns={columns} height={height} />
+	);

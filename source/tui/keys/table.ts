@@ -4,7 +4,7 @@ import {listActions, type ActionName} from '../../actions/registry.ts';
 /** The help screen lists the groups in this order. */
 export const keyGroups = ['look', 'act', 'move', 'everywhere'] as const;
 
-export type KeyGroup = typeof keyGroups[number];
+export type KeyGroup = (typeof keyGroups)[number];
 
 type KeyDefinition = {
 	readonly keys: readonly string[];
@@ -18,19 +18,40 @@ type KeyDefinition = {
 };
 
 const defineViewKey = (keys: readonly string[], label: string, hint: string): KeyDefinition => ({
-	keys, label, hint, group: 'look', danger: false,
+	keys,
+	label,
+	hint,
+	group: 'look',
+	danger: false,
 });
 const defineNavigationKey = (keys: readonly string[], label: string): KeyDefinition => ({
-	keys, label, hint: label, group: 'move', danger: false,
+	keys,
+	label,
+	hint: label,
+	group: 'move',
+	danger: false,
 });
 const defineGlobalKey = (keys: readonly string[], label: string, hint: string): KeyDefinition => ({
-	keys, label, hint, group: 'everywhere', danger: false,
+	keys,
+	label,
+	hint,
+	group: 'everywhere',
+	danger: false,
 });
 
 /** A key that only opens a listing stays available with `--read-only`. */
-const defineActionKey = ({key: {key, label, hint, opens}}: Action): KeyDefinition => ({keys: [key], label, hint, group: 'act', danger: opens.kind !== 'screen'});
+const defineActionKey = ({key: {key, label, hint, opens}}: Action): KeyDefinition => ({
+	keys: [key],
+	label,
+	hint,
+	group: 'act',
+	danger: opens.kind !== 'screen',
+});
 
-const actionKeys = Object.fromEntries(listActions().map(action => [action.name, defineActionKey(action)])) as Record<ActionName, KeyDefinition>;
+const actionKeys = Object.fromEntries(listActions().map(action => [action.name, defineActionKey(action)])) as Record<
+	ActionName,
+	KeyDefinition
+>;
 
 /**
  * All keys of the terminal UI, by command. The hint bar, help, command palette and key documentation are generated from
@@ -74,25 +95,47 @@ export const keyTable = {
 
 	...actionKeys,
 	'keep-history': {
-		keys: ['H'], label: 'replan, keeping the release history or resources', hint: 'keep history', group: 'act', danger: true,
+		keys: ['H'],
+		label: 'replan, keeping the release history or resources',
+		hint: 'keep history',
+		group: 'act',
+		danger: true,
 	},
 	dependents: {
-		keys: ['W'], label: 'include dependent releases', hint: 'with dependents', group: 'act', danger: false,
+		keys: ['W'],
+		label: 'include dependent releases',
+		hint: 'with dependents',
+		group: 'act',
+		danger: false,
 	},
 	acknowledge: {
-		keys: ['a'], label: 'acknowledge the selected blocker', hint: 'acknowledge', group: 'act', danger: true,
+		keys: ['a'],
+		label: 'acknowledge the selected blocker',
+		hint: 'acknowledge',
+		group: 'act',
+		danger: true,
 	},
-	run: {
-		keys: ['r'], label: 'run the plan (asks for the release name)', hint: 'run', group: 'act', danger: true,
-	},
+	run: {keys: ['r'], label: 'run the plan (asks for the release name)', hint: 'run', group: 'act', danger: true},
 	force: {
-		keys: ['F'], label: 'replan with --force-conflicts to take field ownership', hint: 'force conflicts', group: 'act', danger: true,
+		keys: ['F'],
+		label: 'replan with --force-conflicts to take field ownership',
+		hint: 'force conflicts',
+		group: 'act',
+		danger: true,
 	},
 	'skip-watch': {
-		keys: ['S'], label: 'stop watching the release records', hint: 'stop watching', group: 'act', danger: false,
+		keys: ['S'],
+		label: 'stop watching the release records',
+		hint: 'stop watching',
+		group: 'act',
+		danger: false,
 	},
 	'client-dead': {
-		keys: ['K'], label: 'confirm that the Helm client is dead', hint: 'client is dead', group: 'act', danger: false,
+		keys: ['K'],
+		label: 'confirm that the Helm client is dead',
+		hint: 'client is dead',
+		group: 'act',
+		danger: false,
 	},
 
 	filter: defineGlobalKey(['/'], 'filter or search', 'filter'),
@@ -133,22 +176,29 @@ type BindingOptions = {
 };
 
 /** Creates a binding for a key table entry or an action. */
-export const bind = (source: KeyCommand | Action, {hint = false, label, unavailable = null}: BindingOptions = {}): Binding => {
-	const [verb, key] = typeof source === 'string' ? [source, keyTable[source]] : [source.name as KeyCommand, defineActionKey(source)];
+export const bind = (
+	source: KeyCommand | Action,
+	{hint = false, label, unavailable = null}: BindingOptions = {},
+): Binding => {
+	const [verb, key] =
+		typeof source === 'string' ? [source, keyTable[source]] : [source.name as KeyCommand, defineActionKey(source)];
 	return {
 		verb,
 		keys: key.keys,
 		label: label ?? key.label,
-		hint: hint === true ? key.hint : (hint === false ? null : hint),
+		hint: hint === true ? key.hint : hint === false ? null : hint,
 		group: key.group,
 		danger: key.danger,
 		unavailable,
 	};
 };
 
-export const navigationBindings: readonly Binding[] = (['down', 'up', 'page-down', 'page-up', 'first', 'last'] as const).map(verb => bind(verb));
+export const navigationBindings: readonly Binding[] = (
+	['down', 'up', 'page-down', 'page-up', 'first', 'last'] as const
+).map(verb => bind(verb));
 
-export const findBinding = (bindings: readonly Binding[], name: string): Binding | null => bindings.find(({keys}) => keys.includes(name)) ?? null;
+export const findBinding = (bindings: readonly Binding[], name: string): Binding | null =>
+	bindings.find(({keys}) => keys.includes(name)) ?? null;
 
 const keyDisplayNames: Readonly<Record<string, string>> = {
 	enter: '⏎',

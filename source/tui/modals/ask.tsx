@@ -57,9 +57,7 @@ const submitAnswer = (state: PromptState): ModalUpdate<PromptState> => {
 	const given = [...state.given, text];
 	return given.length === state.question.steps.length
 		? closeModal(state, {kind: 'answer', question: state.question.id, texts: given})
-		: keepModalOpen({
-			...state, given, line: emptyTextInput, inputError: null,
-		});
+		: keepModalOpen({...state, given, line: emptyTextInput, inputError: null});
 };
 
 const updatePrompt = (state: PromptState, event: ModalEvent): ModalUpdate<PromptState> => {
@@ -78,15 +76,15 @@ const updatePrompt = (state: PromptState, event: ModalEvent): ModalUpdate<Prompt
 				return submitAnswer(state);
 			}
 
-			return event.verb === 'back' ? closeModal(state, {kind: 'flash', tone: 'said', text: 'Canceled. Nothing was changed.'}) : keepModalOpen(state);
+			return event.verb === 'back'
+				? closeModal(state, {kind: 'flash', tone: 'said', text: 'Canceled. Nothing was changed.'})
+				: keepModalOpen(state);
 		}
 	}
 };
 
 export const promptModal: Modal<PromptState, PromptModel, Pick<PromptState, 'question'>> = {
-	open: ({question}) => ({
-		kind: 'ask', question, given: [], line: emptyTextInput, inputError: null,
-	}),
+	open: ({question}) => ({kind: 'ask', question, given: [], line: emptyTextInput, inputError: null}),
 	update: updatePrompt,
 	select: selectPrompt,
 	bindings: [
@@ -103,14 +101,22 @@ export const promptModal: Modal<PromptState, PromptModel, Pick<PromptState, 'que
 
 /** The explanation is truncated if necessary, so that the input line is always visible. */
 const renderPrompt = (model: SafeModel<PromptModel>, columns: number, height: number, glyphs: Glyphs): LineSpec[] => {
-	const explanationLines = [renderHorizontalRule(columns, glyphs), ...renderParagraph(model.title, columns, {tone: 'strong'}), ...model.lines.flatMap(text => renderParagraph(text, columns))];
+	const explanationLines = [
+		renderHorizontalRule(columns, glyphs),
+		...renderParagraph(model.title, columns, {tone: 'strong'}),
+		...model.lines.flatMap(text => renderParagraph(text, columns)),
+	];
 	const inputLines = [
-		renderInputLine({
-			prompt: model.prompt, before: model.before, after: model.after, aside: model.step,
-		}, columns, glyphs),
+		renderInputLine(
+			{prompt: model.prompt, before: model.before, after: model.after, aside: model.step},
+			columns,
+			glyphs,
+		),
 		model.inputError === null ? blankLine : line(gap(1), piece(model.inputError, 'attention')),
 	];
 	return [...explanationLines.slice(0, Math.max(height - inputLines.length, 1)), ...inputLines];
 };
 
-export const PromptView = ({model, columns, height}: ViewProperties<PromptModel>): ReactElement => <Lines lines={renderPrompt(model, columns, height, useGlyphs())} columns={columns} height={height}/>;
+export const PromptView = ({model, columns, height}: ViewProperties<PromptModel>): ReactElement => (
+	<Lines lines={renderPrompt(model, columns, height, useGlyphs())} columns={columns} height={height} />
+);

@@ -7,15 +7,27 @@ import {closeModal, keepModalOpen, type Modal, type ModalEvent, type ModalUpdate
 import {useGlyphs} from '../theme.ts';
 
 /** The filter or search input. `before` is the query to restore on cancel. */
-type FilterState = {readonly kind: 'filter'; readonly prompt: string; readonly line: TextInput; readonly before: string};
+type FilterState = {
+	readonly kind: 'filter';
+	readonly prompt: string;
+	readonly line: TextInput;
+	readonly before: string;
+};
 
 type FilterModel = {readonly kind: 'filter'; readonly prompt: string; readonly before: string; readonly after: string};
 
-const selectFilter = (state: FilterState): FilterModel => ({kind: 'filter', prompt: state.prompt, ...splitAtCaret(state.line)});
+const selectFilter = (state: FilterState): FilterModel => ({
+	kind: 'filter',
+	prompt: state.prompt,
+	...splitAtCaret(state.line),
+});
 
-const applyFilterEdit = (state: FilterState, line: TextInput | null): ModalUpdate<FilterState> => line === null
-	? keepModalOpen(state)
-	: (line.text === state.line.text ? keepModalOpen({...state, line}) : keepModalOpen({...state, line}, {kind: 'filtered', text: line.text}));
+const applyFilterEdit = (state: FilterState, line: TextInput | null): ModalUpdate<FilterState> =>
+	line === null
+		? keepModalOpen(state)
+		: line.text === state.line.text
+			? keepModalOpen({...state, line})
+			: keepModalOpen({...state, line}, {kind: 'filtered', text: line.text});
 
 /** Applies each edit to the screen immediately. Enter keeps the query and Escape restores the previous one. */
 const updateFilter = (state: FilterState, event: ModalEvent): ModalUpdate<FilterState> => {
@@ -43,9 +55,7 @@ const updateFilter = (state: FilterState, event: ModalEvent): ModalUpdate<Filter
 };
 
 export const filterModal: Modal<FilterState, FilterModel, {readonly text: string; readonly prompt: string}> = {
-	open: ({text, prompt}) => ({
-		kind: 'filter', prompt, line: createTextInput(text), before: text,
-	}),
+	open: ({text, prompt}) => ({kind: 'filter', prompt, line: createTextInput(text), before: text}),
 	update: updateFilter,
 	select: selectFilter,
 	bindings: [
@@ -59,5 +69,5 @@ export const filterModal: Modal<FilterState, FilterModel, {readonly text: string
 
 export const FilterView = ({model, columns}: ViewProperties<FilterModel>): ReactElement => {
 	const glyphs = useGlyphs();
-	return <Lines lines={[renderInputLine({...model, aside: null}, columns, glyphs)]} columns={columns} height={1}/>;
+	return <Lines lines={[renderInputLine({...model, aside: null}, columns, glyphs)]} columns={columns} height={1} />;
 };

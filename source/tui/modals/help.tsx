@@ -4,20 +4,46 @@ import {safeLiteral} from '../../shared/safe-text.ts';
 import {fitToWidth} from '../../shared/text-layout.ts';
 import {Lines} from '../components/lines.tsx';
 import {blankLine, gap, justifyLine, line, piece, type LineSpec, type ViewProperties} from '../components/span.ts';
-import {bind, formatKeyName, keyGroups, navigationBindings, type Binding, type KeyCommand, type KeyGroup} from '../keys/table.ts';
+import {
+	bind,
+	formatKeyName,
+	keyGroups,
+	navigationBindings,
+	type Binding,
+	type KeyCommand,
+	type KeyGroup,
+} from '../keys/table.ts';
 import {closeModal, keepModalOpen, type Modal, type ModalEvent, type ModalUpdate} from '../state/screen.ts';
 import {moveScrollTop} from '../state/scroll.ts';
 
 /** `bindings` are the key bindings that were active when help was opened. */
-type HelpState = {readonly kind: 'help'; readonly title: string; readonly bindings: readonly Binding[]; readonly top: number};
+type HelpState = {
+	readonly kind: 'help';
+	readonly title: string;
+	readonly bindings: readonly Binding[];
+	readonly top: number;
+};
 
 /** One line of help: a group heading or a key binding. */
-type HelpEntry = {readonly keys: string; readonly label: string; readonly unavailable: string | null; readonly heading: boolean};
+type HelpEntry = {
+	readonly keys: string;
+	readonly label: string;
+	readonly unavailable: string | null;
+	readonly heading: boolean;
+};
 
-type HelpModel = {readonly kind: 'help'; readonly title: string; readonly entries: readonly HelpEntry[]; readonly more: string | null};
+type HelpModel = {
+	readonly kind: 'help';
+	readonly title: string;
+	readonly entries: readonly HelpEntry[];
+	readonly more: string | null;
+};
 
 const keyGroupTitles: Readonly<Record<KeyGroup, string>> = {
-	move: 'Navigation', everywhere: 'Global', look: 'View', act: 'Actions (each opens a plan or a prompt)',
+	move: 'Navigation',
+	everywhere: 'Global',
+	look: 'View',
+	act: 'Actions (each opens a plan or a prompt)',
 };
 
 /** Related commands that share one line in help. */
@@ -32,36 +58,42 @@ const relatedCommands: ReadonlyArray<readonly KeyCommand[]> = [
 ];
 
 const toHelpEntry = (groupBindings: readonly Binding[]): HelpEntry => ({
-	keys: groupBindings.flatMap(({keys}) => keys).map(name => formatKeyName(name)).join(' '),
+	keys: groupBindings
+		.flatMap(({keys}) => keys)
+		.map(name => formatKeyName(name))
+		.join(' '),
 	label: groupBindings.map(({label}) => label).join(', '),
 	unavailable: groupBindings[0]?.unavailable ?? null,
 	heading: false,
 });
 
-const mergeRelatedBindings = (groupBindings: readonly Binding[]): readonly HelpEntry[] => groupBindings.flatMap(binding => {
-	const group = relatedCommands.find(verbs => verbs.includes(binding.verb)) ?? [binding.verb];
-	const all = groupBindings.filter(({verb}) => group.includes(verb));
-	return all[0] === binding ? [toHelpEntry(all)] : [];
-});
+const mergeRelatedBindings = (groupBindings: readonly Binding[]): readonly HelpEntry[] =>
+	groupBindings.flatMap(binding => {
+		const group = relatedCommands.find(verbs => verbs.includes(binding.verb)) ?? [binding.verb];
+		const all = groupBindings.filter(({verb}) => group.includes(verb));
+		return all[0] === binding ? [toHelpEntry(all)] : [];
+	});
 
-const listHelpEntries = ({bindings}: HelpState): readonly HelpEntry[] => keyGroups.flatMap(group => {
-	const groupBindings = bindings.filter(binding => binding.group === group);
-	return groupBindings.length === 0
-		? []
-		: [
-			{
-				keys: '', label: keyGroupTitles[group], unavailable: null, heading: true,
-			},
-			...mergeRelatedBindings(groupBindings),
-		];
-});
+const listHelpEntries = ({bindings}: HelpState): readonly HelpEntry[] =>
+	keyGroups.flatMap(group => {
+		const groupBindings = bindings.filter(binding => binding.group === group);
+		return groupBindings.length === 0
+			? []
+			: [
+					{keys: '', label: keyGroupTitles[group], unavailable: null, heading: true},
+					...mergeRelatedBindings(groupBindings),
+				];
+	});
 
 const selectHelp = (state: HelpState, height: number): HelpModel => {
 	const all = listHelpEntries(state);
 	const top = Math.min(state.top, Math.max(all.length - (height - 2), 0));
 	const hiddenBelow = all.length - top - (height - 2);
 	return {
-		kind: 'help', title: state.title, entries: all.slice(top, top + height), more: hiddenBelow > 0 ? `${formatSafeCount(hiddenBelow, 'more line')} below` : null,
+		kind: 'help',
+		title: state.title,
+		entries: all.slice(top, top + height),
+		more: hiddenBelow > 0 ? `${formatSafeCount(hiddenBelow, 'more line')} below` : null,
 	};
 };
 
@@ -71,13 +103,16 @@ const updateHelp = (state: HelpState, event: ModalEvent, height: number): ModalU
 	}
 
 	// The title and the blank line below it do not scroll.
-	return event.verb === 'back' ? closeModal(state) : keepModalOpen({...state, top: moveScrollTop(state.top, event.verb, listHelpEntries(state).length, height - 2) ?? state.top});
+	return event.verb === 'back'
+		? closeModal(state)
+		: keepModalOpen({
+				...state,
+				top: moveScrollTop(state.top, event.verb, listHelpEntries(state).length, height - 2) ?? state.top,
+			});
 };
 
 export const helpModal: Modal<HelpState, HelpModel, Pick<HelpState, 'title' | 'bindings'>> = {
-	open: ({title, bindings}) => ({
-		kind: 'help', title, bindings, top: 0,
-	}),
+	open: ({title, bindings}) => ({kind: 'help', title, bindings, top: 0}),
 	update: updateHelp,
 	select: selectHelp,
 	bindings: [...navigationBindings, bind('back', {hint: true})],
@@ -86,9 +121,22 @@ export const helpModal: Modal<HelpState, HelpModel, Pick<HelpState, 'title' | 'b
 const helpKeyColumnWidth = 25;
 
 export const HelpView = ({model, columns, height}: ViewProperties<HelpModel>): ReactElement => {
-	const title = justifyLine([gap(1), piece(safeLiteral('Keys: '), 'strong'), piece(model.title, 'strong')], model.more === null ? [] : [piece(model.more, 'quiet'), gap(1)], columns);
-	const entries = model.entries.map((entry): LineSpec => entry.heading
-		? line(gap(1), piece(entry.label, 'strong'))
-		: line(gap(3), piece(fitToWidth(entry.keys, helpKeyColumnWidth), entry.unavailable === null ? 'accent' : 'quiet'), piece(entry.label, entry.unavailable === null ? 'plain' : 'quiet'), ...entry.unavailable === null ? [] : [piece(safeLiteral('  unavailable: '), 'quiet'), piece(entry.unavailable, 'attention')]));
-	return <Lines lines={[title, blankLine, ...entries]} columns={columns} height={height}/>;
+	const title = justifyLine(
+		[gap(1), piece(safeLiteral('Keys: '), 'strong'), piece(model.title, 'strong')],
+		model.more === null ? [] : [piece(model.more, 'quiet'), gap(1)],
+		columns,
+	);
+	const entries = model.entries.map((entry): LineSpec =>
+		entry.heading
+			? line(gap(1), piece(entry.label, 'strong'))
+			: line(
+					gap(3),
+					piece(fitToWidth(entry.keys, helpKeyColumnWidth), entry.unavailable === null ? 'accent' : 'quiet'),
+					piece(entry.label, entry.unavailable === null ? 'plain' : 'quiet'),
+					...(entry.unavailable === null
+						? []
+						: [piece(safeLiteral('  unavailable: '), 'quiet'), piece(entry.unavailable, 'attention')]),
+				),
+	);
+	return <Lines lines={[title, blankLine, ...entries]} columns={columns} height={height} />;
 };

@@ -6,7 +6,12 @@ import {bind, navigationBindings} from '../keys/table.ts';
 import type {TonedText} from '../state/model.ts';
 import {closeModal, keepModalOpen, type Modal, type ModalEvent, type ModalUpdate} from '../state/screen.ts';
 import {moveScrollTop} from '../state/scroll.ts';
-import {drawStateDiagram, formatTransitions, type ReleaseTransitions, type TransitionLine} from '../state/state-machine.ts';
+import {
+	drawStateDiagram,
+	formatTransitions,
+	type ReleaseTransitions,
+	type TransitionLine,
+} from '../state/state-machine.ts';
 
 /** The state diagram as a modal, for terminals too narrow to fit it beside the history. */
 type DiagramModalState = {readonly kind: 'machine'; readonly use: ReleaseTransitions; readonly top: number};
@@ -30,12 +35,23 @@ const selectDiagramModal = ({use, top}: DiagramModalState, height: number): Diag
 	};
 };
 
-const updateDiagramModal = (state: DiagramModalState, event: ModalEvent, height: number): ModalUpdate<DiagramModalState> => {
+const updateDiagramModal = (
+	state: DiagramModalState,
+	event: ModalEvent,
+	height: number,
+): ModalUpdate<DiagramModalState> => {
 	if (event.kind !== 'verb') {
 		return keepModalOpen(state);
 	}
 
-	return event.verb === 'back' ? closeModal(state) : keepModalOpen({...state, top: moveScrollTop(state.top, event.verb, state.use.paths.length, Math.max(height - diagramRows, 1)) ?? state.top});
+	return event.verb === 'back'
+		? closeModal(state)
+		: keepModalOpen({
+				...state,
+				top:
+					moveScrollTop(state.top, event.verb, state.use.paths.length, Math.max(height - diagramRows, 1)) ??
+					state.top,
+			});
 };
 
 export const stateDiagramModal: Modal<DiagramModalState, DiagramModalModel, Pick<DiagramModalState, 'use'>> = {
@@ -45,4 +61,6 @@ export const stateDiagramModal: Modal<DiagramModalState, DiagramModalModel, Pick
 	bindings: [...navigationBindings, {...bind('back', {hint: true}), keys: ['escape', 'm']}],
 };
 
-export const StateDiagramView = ({model, columns, height}: ViewProperties<DiagramModalModel>): ReactElement => <Lines lines={renderStateDiagram(model)} columns={columns} height={height}/>;
+export const StateDiagramView = ({model, columns, height}: ViewProperties<DiagramModalModel>): ReactElement => (
+	<Lines lines={renderStateDiagram(model)} columns={columns} height={height} />
+);

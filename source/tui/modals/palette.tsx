@@ -10,7 +10,12 @@ import {clampListPosition, initialListPosition, moveCursor, type ListPosition} f
 import {useGlyphs} from '../theme.ts';
 
 /** `bindings` are the commands that were active when the palette was opened. */
-type PaletteState = {readonly kind: 'palette'; readonly bindings: readonly Binding[]; readonly line: TextInput; readonly position: ListPosition};
+type PaletteState = {
+	readonly kind: 'palette';
+	readonly bindings: readonly Binding[];
+	readonly line: TextInput;
+	readonly position: ListPosition;
+};
 
 /** Scores a greedy subsequence match by the gaps between its letters. Returns null if there is no match. */
 const scoreSubsequence = (letters: readonly string[], target: string): number | null => {
@@ -23,7 +28,7 @@ const scoreSubsequence = (letters: readonly string[], target: string): number | 
 		}
 
 		const startsWord = found === 0 || target[found - 1] === ' ';
-		score += startsWord ? 0 : (found === lastIndex + 1 ? 1 : 2 + found - lastIndex);
+		score += startsWord ? 0 : found === lastIndex + 1 ? 1 : 2 + found - lastIndex;
 		lastIndex = found;
 	}
 
@@ -41,28 +46,36 @@ const scoreFuzzyMatch = (rawQuery: string, text: string): number | null => {
 	}
 
 	const gapScore = scoreSubsequence([...query.replaceAll(' ', '')], target);
-	return gapScore === null ? null : (target.includes(query) ? 1 : 2 + gapScore);
+	return gapScore === null ? null : target.includes(query) ? 1 : 2 + gapScore;
 };
 
 /** A command matches by its label or its id. */
 const scoreCommand = (query: string, {label, verb}: Binding): number | null => {
-	const scores = [label, verb.replaceAll('-', ' ')].map(text => scoreFuzzyMatch(query, text)).filter(score => score !== null);
+	const scores = [label, verb.replaceAll('-', ' ')]
+		.map(text => scoreFuzzyMatch(query, text))
+		.filter(score => score !== null);
 	return scores.length === 0 ? null : Math.min(...scores);
 };
 
 /** Returns the matching commands, best first. An empty query returns all of them in their original order. */
-export const searchCommands = (bindings: readonly Binding[], query: string): readonly Binding[] => bindings
-	.map((binding, index) => ({binding, index, score: scoreCommand(query, binding)}))
-	.filter((entry): entry is typeof entry & {score: number} => entry.score !== null)
-	.toSorted((a, b) => a.score === b.score ? a.index - b.index : a.score - b.score)
-	.map(({binding}) => binding);
+export const searchCommands = (bindings: readonly Binding[], query: string): readonly Binding[] =>
+	bindings
+		.map((binding, index) => ({binding, index, score: scoreCommand(query, binding)}))
+		.filter((entry): entry is typeof entry & {score: number} => entry.score !== null)
+		.toSorted((a, b) => (a.score === b.score ? a.index - b.index : a.score - b.score))
+		.map(({binding}) => binding);
 
 type PaletteModel = {
 	readonly kind: 'palette';
 	readonly before: string;
 	readonly after: string;
 	readonly count: string;
-	readonly entries: ReadonlyArray<{readonly label: string; readonly keys: string; readonly unavailable: string | null; readonly current: boolean}>;
+	readonly entries: ReadonlyArray<{
+		readonly label: string;
+		readonly keys: string;
+		readonly unavailable: string | null;
+		readonly current: boolean;
+	}>;
 };
 
 const selectPalette = (state: PaletteState, height: number): PaletteModel => {
@@ -72,14 +85,23 @@ const selectPalette = (state: PaletteState, height: number): PaletteModel => {
 		kind: 'palette',
 		...splitAtCaret(state.line),
 		count: found.length === 0 ? 'no matching command' : `${found.length} of ${state.bindings.length}`,
-		entries: found.slice(top, top + height - 1).map(({label, keys, unavailable}, index) => ({
-			label, keys: keys.map(name => formatKeyName(name)).join(' '), unavailable, current: top + index === cursor,
-		})),
+		entries: found
+			.slice(top, top + height - 1)
+			.map(({label, keys, unavailable}, index) => ({
+				label,
+				keys: keys.map(name => formatKeyName(name)).join(' '),
+				unavailable,
+				current: top + index === cursor,
+			})),
 	};
 };
 
 const setPaletteQuery = (state: PaletteState, line: TextInput | null): ModalUpdate<PaletteState> =>
-	keepModalOpen(line === null ? state : {...state, line, position: line.text === state.line.text ? state.position : initialListPosition});
+	keepModalOpen(
+		line === null
+			? state
+			: {...state, line, position: line.text === state.line.text ? state.position : initialListPosition},
+	);
 
 const updatePalette = (state: PaletteState, event: ModalEvent, height: number): ModalUpdate<PaletteState> => {
 	if (event.kind === 'key') {
@@ -102,19 +124,22 @@ const updatePalette = (state: PaletteState, event: ModalEvent, height: number): 
 				return keepModalOpen(state);
 			}
 
-			return selected.unavailable === null ? closeModal(state, {kind: 'verb', verb: selected.verb}) : keepModalOpen(state, {kind: 'flash', tone: 'said', text: `Unavailable: ${selected.unavailable}`});
+			return selected.unavailable === null
+				? closeModal(state, {kind: 'verb', verb: selected.verb})
+				: keepModalOpen(state, {kind: 'flash', tone: 'said', text: `Unavailable: ${selected.unavailable}`});
 		}
 
 		default: {
-			return keepModalOpen({...state, position: moveCursor(state.position, event.verb, found.length, height - 1) ?? state.position});
+			return keepModalOpen({
+				...state,
+				position: moveCursor(state.position, event.verb, found.length, height - 1) ?? state.position,
+			});
 		}
 	}
 };
 
 export const paletteModal: Modal<PaletteState, PaletteModel, Pick<PaletteState, 'bindings'>> = {
-	open: ({bindings}) => ({
-		kind: 'palette', bindings, line: emptyTextInput, position: initialListPosition,
-	}),
+	open: ({bindings}) => ({kind: 'palette', bindings, line: emptyTextInput, position: initialListPosition}),
 	update: updatePalette,
 	select: selectPalette,
 	bindings: [
@@ -129,20 +154,32 @@ const paletteKeyColumnWidth = 16;
 
 export const PaletteView = ({model, columns, height}: ViewProperties<PaletteModel>): ReactElement => {
 	const glyphs = useGlyphs();
-	const entries = model.entries.flatMap(({label, keys, unavailable, current}): LineSpec[] => [{
-		selected: current,
-		pieces: [
-			gap(1),
-			current ? piece(glyphs.cursor) : gap(1),
-			gap(1),
-			piece(fitToWidth(keys, paletteKeyColumnWidth), unavailable === null ? 'accent' : 'quiet'),
-			gap(1),
-			piece(label, unavailable === null ? 'plain' : 'quiet'),
-			...unavailable === null || current ? [] : [piece(safeLiteral('  unavailable: '), 'quiet'), piece(unavailable, 'quiet')],
-		],
-	}, ...current && unavailable !== null ? renderParagraph(safeText`unavailable: ${unavailable}`, columns, {indent: paletteKeyColumnWidth + 4, tone: 'attention'}) : []]);
-	const input = renderInputLine({
-		prompt: safeLiteral(':'), before: model.before, after: model.after, aside: model.count,
-	}, columns, glyphs);
-	return <Lines lines={[input, ...entries]} columns={columns} height={height}/>;
+	const entries = model.entries.flatMap(({label, keys, unavailable, current}): LineSpec[] => [
+		{
+			selected: current,
+			pieces: [
+				gap(1),
+				current ? piece(glyphs.cursor) : gap(1),
+				gap(1),
+				piece(fitToWidth(keys, paletteKeyColumnWidth), unavailable === null ? 'accent' : 'quiet'),
+				gap(1),
+				piece(label, unavailable === null ? 'plain' : 'quiet'),
+				...(unavailable === null || current
+					? []
+					: [piece(safeLiteral('  unavailable: '), 'quiet'), piece(unavailable, 'quiet')]),
+			],
+		},
+		...(current && unavailable !== null
+			? renderParagraph(safeText`unavailable: ${unavailable}`, columns, {
+					indent: paletteKeyColumnWidth + 4,
+					tone: 'attention',
+				})
+			: []),
+	]);
+	const input = renderInputLine(
+		{prompt: safeLiteral(':'), before: model.before, after: model.after, aside: model.count},
+		columns,
+		glyphs,
+	);
+	return <Lines lines={[input, ...entries]} columns={columns} height={height} />;
 };

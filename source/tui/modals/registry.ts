@@ -16,14 +16,16 @@ const modals = {
 };
 
 type ModalId = keyof typeof modals;
-export type ModalState<Id extends ModalId = ModalId> = ReturnType<typeof modals[Id]['open']>;
-export type ModalModel<Id extends ModalId = ModalId> = ReturnType<typeof modals[Id]['select']>;
-type ModalInput<Id extends ModalId> = Parameters<typeof modals[Id]['open']>[0];
+export type ModalState<Id extends ModalId = ModalId> = ReturnType<(typeof modals)[Id]['open']>;
+export type ModalModel<Id extends ModalId = ModalId> = ReturnType<(typeof modals)[Id]['select']>;
+type ModalInput<Id extends ModalId> = Parameters<(typeof modals)[Id]['open']>[0];
 export type OpenModalIntent = {[Id in ModalId]: {readonly kind: Id} & ModalInput<Id>}[ModalId];
 
-type ModalEntry<Id extends ModalId> = Modal<ModalState<Id> & {readonly kind: Id}, ModalModel<Id> & {readonly kind: Id}, ModalInput<Id>> & {
-	readonly view: ComponentType<ViewProperties<ModalModel<Id>>>;
-};
+type ModalEntry<Id extends ModalId> = Modal<
+	ModalState<Id> & {readonly kind: Id},
+	ModalModel<Id> & {readonly kind: Id},
+	ModalInput<Id>
+> & {readonly view: ComponentType<ViewProperties<ModalModel<Id>>>};
 
 // This annotation makes the compiler check that each entry's id, state, model and view belong together.
 const modalRegistry: {readonly [Id in ModalId]: ModalEntry<Id>} = modals;
@@ -31,4 +33,5 @@ const modalRegistry: {readonly [Id in ModalId]: ModalEntry<Id>} = modals;
 export const getModal = <Id extends ModalId>(id: Id): ModalEntry<Id> => modalRegistry[id];
 
 /** Whether an intent or a model belongs to a modal. */
-export const isModal = <T extends {readonly kind: string}>(value: T): value is Extract<T, {readonly kind: ModalId}> => Object.hasOwn(modals, value.kind);
+export const isModal = <T extends {readonly kind: string}>(value: T): value is Extract<T, {readonly kind: ModalId}> =>
+	Object.hasOwn(modals, value.kind);

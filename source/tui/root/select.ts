@@ -8,7 +8,15 @@ import type {FlashTone} from '../state/intent.ts';
 import type {LoadState} from '../state/loading.ts';
 import {withTone, type Tone, type TonedText} from '../state/model.ts';
 import type {TabLabel} from '../state/screen.ts';
-import {getActiveBindings, getBodyHeight, getFooterHeight, getScreenContext, getTopModal, getTopScreen, type RootState} from './state.ts';
+import {
+	getActiveBindings,
+	getBodyHeight,
+	getFooterHeight,
+	getScreenContext,
+	getTopModal,
+	getTopScreen,
+	type RootState,
+} from './state.ts';
 
 type RawHeaderModel = {
 	readonly crumbs: readonly string[];
@@ -35,7 +43,12 @@ const getContextBreadcrumbs = ({environment: {backend, location}}: RootState): r
 	}
 };
 
-const formatLoadProgress = ({progress}: LoadState<unknown>): string => progress === null ? 'loading …' : (progress.total === null ? `${progress.what} ${progress.done}` : `loading ${formatPercent(progress.done, progress.total)}`);
+const formatLoadProgress = ({progress}: LoadState<unknown>): string =>
+	progress === null
+		? 'loading …'
+		: progress.total === null
+			? `${progress.what} ${progress.done}`
+			: `loading ${formatPercent(progress.done, progress.total)}`;
 
 const formatLoadStatus = (loading: LoadState<unknown>, now: number): TonedText | null => {
 	if (loading.busy) {
@@ -47,7 +60,9 @@ const formatLoadStatus = (loading: LoadState<unknown>, now: number): TonedText |
 	}
 
 	const ageLabel = `read ${formatShortDuration((now - loading.at) / 1000, 'sentence')} ago`;
-	return loading.problem === null ? withTone(ageLabel, 'quiet') : withTone(`${ageLabel}, refresh failed`, 'attention');
+	return loading.problem === null
+		? withTone(ageLabel, 'quiet')
+		: withTone(`${ageLabel}, refresh failed`, 'attention');
 };
 
 /** The demo badge is highlighted so that it is not mistaken for a real cluster. */
@@ -57,7 +72,13 @@ const selectBackendBadge = ({environment: ground}: RootState): TonedText | null 
 };
 
 /** Data from local files does not go stale, so it shows loading progress but no age. */
-const selectLoadStatus = ({environment: {backend}, now}: RootState, loading: LoadState<unknown> | undefined): TonedText => loading === undefined || (backend === 'folder' && !loading.busy) ? withTone('') : formatLoadStatus(loading, now) ?? withTone('');
+const selectLoadStatus = (
+	{environment: {backend}, now}: RootState,
+	loading: LoadState<unknown> | undefined,
+): TonedText =>
+	loading === undefined || (backend === 'folder' && !loading.busy)
+		? withTone('')
+		: (formatLoadStatus(loading, now) ?? withTone(''));
 
 const selectHelmVersion = ({helm: {found, problem}, environment: ground}: RootState): TonedText => {
 	if (ground.backend === 'folder') {
@@ -91,17 +112,17 @@ type RawHintModel = {readonly key: string; readonly label: string};
 export type FrameModel =
 	| {readonly kind: 'small'; readonly text: string}
 	| {
-		readonly kind: 'frame';
-		readonly header: RawHeaderModel;
-		readonly tabs: readonly TabLabel[] | null;
-		readonly body: ScreenModel | ModalModel;
-		readonly height: number;
-		readonly foot: ModalModel | null;
-		readonly footHeight: number;
-		readonly flash: {readonly tone: Tone; readonly text: string} | null;
-		readonly hints: readonly RawHintModel[];
-		readonly lastHints: readonly RawHintModel[];
-	};
+			readonly kind: 'frame';
+			readonly header: RawHeaderModel;
+			readonly tabs: readonly TabLabel[] | null;
+			readonly body: ScreenModel | ModalModel;
+			readonly height: number;
+			readonly foot: ModalModel | null;
+			readonly footHeight: number;
+			readonly flash: {readonly tone: Tone; readonly text: string} | null;
+			readonly hints: readonly RawHintModel[];
+			readonly lastHints: readonly RawHintModel[];
+	  };
 
 const flashTones: Readonly<Record<FlashTone, Tone>> = {said: 'plain', done: 'fine', wrong: 'bad'};
 
@@ -112,7 +133,10 @@ const pinnedHintCommands = new Set(['help', 'quit', 'back']);
 
 export const selectFrame = (state: RootState): FrameModel => {
 	if (!isTerminalLargeEnough(state.size)) {
-		return {kind: 'small', text: `Terminal too small: ${state.size.columns}x${state.size.rows}. Resize it to at least 40x10.`};
+		return {
+			kind: 'small',
+			text: `Terminal too small: ${state.size.columns}x${state.size.rows}. Resize it to at least 40x10.`,
+		};
 	}
 
 	const screen = getTopScreen(state).state;
@@ -121,7 +145,9 @@ export const selectFrame = (state: RootState): FrameModel => {
 	const footHeight = getFooterHeight(state);
 	const {tabs, select} = getScreen(screen.kind);
 	const modalModel = modal === null ? null : getModal(modal.kind).select(modal, height);
-	const hintBindings = getActiveBindings(state).filter(({hint, unavailable}) => hint !== null && unavailable === null);
+	const hintBindings = getActiveBindings(state).filter(
+		({hint, unavailable}) => hint !== null && unavailable === null,
+	);
 	return {
 		kind: 'frame',
 		header: selectHeader(state),

@@ -12,7 +12,12 @@ type ScreenLayer = {readonly id: string; readonly state: ScreenState};
 /** A temporary status message. Errors stay visible until a key is pressed. */
 type FlashMessage = {readonly tone: FlashTone; readonly text: string; readonly at: number};
 
-type RunningEffect = {readonly owner: string; readonly key: string; readonly use: EffectName; readonly mode: EffectMode};
+type RunningEffect = {
+	readonly owner: string;
+	readonly key: string;
+	readonly use: EffectName;
+	readonly mode: EffectMode;
+};
 
 /** The complete UI state. `screens` and `modals` are stacks whose last entry is active. */
 export type RootState = {
@@ -30,7 +35,15 @@ export type RootState = {
 };
 
 export const createRootState = (ground: UiSettings, size: TerminalSize, now: number): RootState => ({
-	screens: [{id: 'screen-0', state: openScreen({kind: 'open-releases'}, ground)}], modals: [], serial: 1, environment: ground, size, now, helm: {found: null, problem: null}, flash: null, running: [],
+	screens: [{id: 'screen-0', state: openScreen({kind: 'open-releases'}, ground)}],
+	modals: [],
+	serial: 1,
+	environment: ground,
+	size,
+	now,
+	helm: {found: null, problem: null},
+	flash: null,
+	running: [],
 });
 
 export const getTopScreen = ({screens}: RootState): ScreenLayer => screens.at(-1)!;
@@ -40,19 +53,25 @@ export const getTopModal = ({modals}: RootState): ModalState | null => modals.at
 /** Returns the height of a modal docked below the screen, or 0 if there is none. */
 export const getFooterHeight = (state: RootState): number => {
 	const modal = getTopModal(state);
-	return modal === null ? 0 : getModal(modal.kind).footerRows?.(modal, state.size) ?? 0;
+	return modal === null ? 0 : (getModal(modal.kind).footerRows?.(modal, state.size) ?? 0);
 };
 
 /** Counts the header line, the tab bar if any, and the horizontal rule. */
-const getHeaderHeight = (state: RootState): number => getScreen(getTopScreen(state).state.kind).tabs === undefined ? 2 : 3;
+const getHeaderHeight = (state: RootState): number =>
+	getScreen(getTopScreen(state).state.kind).tabs === undefined ? 2 : 3;
 
 /** One row for the status message and one for the hint bar. */
 const statusBarRows = 2;
 
-export const getBodyHeight = (state: RootState): number => Math.max(state.size.rows - getHeaderHeight(state) - statusBarRows - getFooterHeight(state), 1);
+export const getBodyHeight = (state: RootState): number =>
+	Math.max(state.size.rows - getHeaderHeight(state) - statusBarRows - getFooterHeight(state), 1);
 
 export const getScreenContext = (state: RootState): ScreenContext => ({
-	...state.environment, size: state.size, height: getBodyHeight(state), now: state.now, helm: state.helm,
+	...state.environment,
+	size: state.size,
+	height: getBodyHeight(state),
+	now: state.now,
+	helm: state.helm,
 });
 
 /** Whether an action is currently changing the cluster. */
@@ -69,12 +88,25 @@ const getGlobalBindings = (state: RootState): readonly Binding[] => [
 	bind('redraw'),
 	bind('suspend'),
 	bind('stop', {label: state.running.length === 0 ? 'quit' : 'cancel loading; press again to quit'}),
-	bind('quit', {hint: state.screens.length === 1, unavailable: isWriting(state) ? getQuitDisabledReason(state) : (state.screens.length === 1 ? null : 'press Escape to return to the release list, then quit')}),
+	bind('quit', {
+		hint: state.screens.length === 1,
+		unavailable: isWriting(state)
+			? getQuitDisabledReason(state)
+			: state.screens.length === 1
+				? null
+				: 'press Escape to return to the release list, then quit',
+	}),
 ];
 
-const disableIfReadOnly = (binding: Binding, isReadOnly: boolean): Binding => isReadOnly && binding.danger && binding.unavailable === null ? {...binding, unavailable: 'this session was started with --read-only'} : binding;
+const disableIfReadOnly = (binding: Binding, isReadOnly: boolean): Binding =>
+	isReadOnly && binding.danger && binding.unavailable === null
+		? {...binding, unavailable: 'this session was started with --read-only'}
+		: binding;
 
-const disableIfOffline = (binding: Binding, {backend}: RootState['environment']): Binding => backend === 'folder' && binding.verb === 'server' ? {...binding, unavailable: 'there is no API server when viewing local files'} : binding;
+const disableIfOffline = (binding: Binding, {backend}: RootState['environment']): Binding =>
+	backend === 'folder' && binding.verb === 'server'
+		? {...binding, unavailable: 'there is no API server when viewing local files'}
+		: binding;
 
 /** Returns the bindings of the top modal or screen, followed by the global bindings. */
 export const getActiveBindings = (state: RootState): readonly Binding[] => {
@@ -82,11 +114,16 @@ export const getActiveBindings = (state: RootState): readonly Binding[] => {
 	const {state: screen} = getTopScreen(state);
 	const localBindings = modal === null ? getScreen(screen.kind).bindings(screen) : getModal(modal.kind).bindings;
 	// A modal may accept text input, so only non-printing global keys stay active.
-	const globalBindings = modal === null ? getGlobalBindings(state) : getGlobalBindings(state).filter(({verb}) => ['stop', 'suspend', 'redraw'].includes(verb));
+	const globalBindings =
+		modal === null
+			? getGlobalBindings(state)
+			: getGlobalBindings(state).filter(({verb}) => ['stop', 'suspend', 'redraw'].includes(verb));
 	// Local files are read-only too, but a rollback can still be previewed. The plan itself reports that it cannot run.
 	const isReadOnly = state.environment.readOnly && state.environment.backend !== 'folder';
 	const verbs = new Set(localBindings.map(({verb}) => verb));
-	return [...localBindings, ...globalBindings.filter(({verb}) => !verbs.has(verb))].map(binding => disableIfOffline(disableIfReadOnly(binding, isReadOnly), state.environment));
+	return [...localBindings, ...globalBindings.filter(({verb}) => !verbs.has(verb))].map(binding =>
+		disableIfOffline(disableIfReadOnly(binding, isReadOnly), state.environment),
+	);
 };
 
 /** The release named on the command line, as `NAME` or `NAME@REVISION`. */

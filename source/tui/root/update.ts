@@ -5,7 +5,17 @@ import {getScreen, openScreen, type ScreenState} from '../screens/registry.ts';
 import {writeEffects, type EffectEvent, type RuntimeCommand} from '../state/effect.ts';
 import type {FlashTone, Intent} from '../state/intent.ts';
 import type {ModalEvent, ScreenEvent, ScreenUpdate} from '../state/screen.ts';
-import {getActiveBindings, getBodyHeight, getScreenContext, getTopModal, getTopScreen, isWriting, type InitialRelease, type RootState, type UiMessage} from './state.ts';
+import {
+	getActiveBindings,
+	getBodyHeight,
+	getScreenContext,
+	getTopModal,
+	getTopScreen,
+	isWriting,
+	type InitialRelease,
+	type RootState,
+	type UiMessage,
+} from './state.ts';
 
 type RootUpdate = {readonly state: RootState; readonly commands: readonly RuntimeCommand[]};
 
@@ -18,7 +28,11 @@ const chainUpdate = ({state, commands}: RootUpdate, step: (state: RootState) => 
 };
 
 /** Chains one update per item, in order. */
-const chainUpdates = <T>(start: RootUpdate, items: readonly T[], step: (state: RootState, item: T) => RootUpdate): RootUpdate => {
+const chainUpdates = <T>(
+	start: RootUpdate,
+	items: readonly T[],
+	step: (state: RootState, item: T) => RootUpdate,
+): RootUpdate => {
 	let result = start;
 	for (const item of items) {
 		result = chainUpdate(result, state => step(state, item));
@@ -29,19 +43,24 @@ const chainUpdates = <T>(start: RootUpdate, items: readonly T[], step: (state: R
 
 const flashDurationMs = 5000;
 
-const showFlash = (state: RootState, tone: FlashTone, text: string): RootState => ({...state, flash: {tone, text, at: state.now}});
+const showFlash = (state: RootState, tone: FlashTone, text: string): RootState => ({
+	...state,
+	flash: {tone, text, at: state.now},
+});
 
 /** Errors do not expire; they stay visible until a key is pressed. */
-const clearExpiredFlash = (state: RootState): RootState => state.flash !== null && state.flash.tone !== 'wrong' && state.now - state.flash.at >= flashDurationMs ? {...state, flash: null} : state;
+const clearExpiredFlash = (state: RootState): RootState =>
+	state.flash !== null && state.flash.tone !== 'wrong' && state.now - state.flash.at >= flashDurationMs
+		? {...state, flash: null}
+		: state;
 
 const trackRunningEffects = (state: RootState, owner: string, {use, key, report}: EffectEvent): RootState => {
 	const others = state.running.filter(running => running.owner !== owner || running.key !== key);
 	switch (report.kind) {
 		case 'started': {
 			return {
-				...state, running: [...others, {
-					owner, key, use, mode: writeEffects.has(use) ? 'exclusive' : 'latest',
-				}],
+				...state,
+				running: [...others, {owner, key, use, mode: writeEffects.has(use) ? 'exclusive' : 'latest'}],
 			};
 		}
 
@@ -58,12 +77,16 @@ const trackRunningEffects = (state: RootState, owner: string, {use, key, report}
 };
 
 const replaceScreen = (state: RootState, id: string, screen: ScreenState): RootState => {
-	const [first, ...rest] = state.screens.map(layer => layer.id === id ? {id, state: screen} : layer);
+	const [first, ...rest] = state.screens.map(layer => (layer.id === id ? {id, state: screen} : layer));
 	return {...state, screens: [first!, ...rest]};
 };
 
 /** Stores a screen's new state, schedules its effects and handles its intents. */
-const applyScreenUpdate = (state: RootState, id: string, {state: screen, effects, intents}: ScreenUpdate<ScreenState>): RootUpdate => {
+const applyScreenUpdate = (
+	state: RootState,
+	id: string,
+	{state: screen, effects, intents}: ScreenUpdate<ScreenState>,
+): RootUpdate => {
 	const updatedState = replaceScreen(state, id, screen);
 	const commands = effects.map((effect): RuntimeCommand => ({kind: 'run', effect: {...effect, owner: id}}));
 	// A screen that finishes loading in the background must not cover the one in use.
@@ -73,14 +96,21 @@ const applyScreenUpdate = (state: RootState, id: string, {state: screen, effects
 
 const sendToScreen = (state: RootState, id: string, event: ScreenEvent): RootUpdate => {
 	const layer = state.screens.find(candidate => candidate.id === id);
-	return layer === undefined ? toUpdate(state) : applyScreenUpdate(state, id, getScreen(layer.state.kind).update(layer.state, event, getScreenContext(state)));
+	return layer === undefined
+		? toUpdate(state)
+		: applyScreenUpdate(state, id, getScreen(layer.state.kind).update(layer.state, event, getScreenContext(state)));
 };
 
-const sendToTopScreen = (state: RootState, event: ScreenEvent): RootUpdate => sendToScreen(state, getTopScreen(state).id, event);
+const sendToTopScreen = (state: RootState, event: ScreenEvent): RootUpdate =>
+	sendToScreen(state, getTopScreen(state).id, event);
 
 const pushScreen = (state: RootState, screen: ScreenState): RootUpdate => {
 	const id = `screen-${state.serial}`;
-	return sendToScreen({...state, screens: [...state.screens, {id, state: screen}], modals: [], serial: state.serial + 1}, id, {kind: 'opened'});
+	return sendToScreen(
+		{...state, screens: [...state.screens, {id, state: screen}], modals: [], serial: state.serial + 1},
+		id,
+		{kind: 'opened'},
+	);
 };
 
 const popScreen = (state: RootState): RootUpdate => {
@@ -89,11 +119,11 @@ const popScreen = (state: RootState): RootUpdate => {
 	return closedScreen === undefined
 		? toUpdate(state)
 		: chainUpdate(
-			toUpdate({...state, screens: [first, ...rest.slice(0, -1)], modals: []}, [{
-				kind: 'stop', owner: closedScreen.id, key: null, writes: false,
-			}]),
-			updated => sendToTopScreen(updated, {kind: 'resized'}),
-		);
+				toUpdate({...state, screens: [first, ...rest.slice(0, -1)], modals: []}, [
+					{kind: 'stop', owner: closedScreen.id, key: null, writes: false},
+				]),
+				updated => sendToTopScreen(updated, {kind: 'resized'}),
+			);
 };
 
 const handleIntent = (state: RootState, intent: Intent): RootUpdate => {
@@ -111,9 +141,7 @@ const handleIntent = (state: RootState, intent: Intent): RootUpdate => {
 		}
 
 		case 'stop': {
-			return toUpdate(state, [{
-				kind: 'stop', owner: getTopScreen(state).id, key: intent.key, writes: true,
-			}]);
+			return toUpdate(state, [{kind: 'stop', owner: getTopScreen(state).id, key: intent.key, writes: true}]);
 		}
 
 		case 'answer': {
@@ -129,7 +157,9 @@ const handleIntent = (state: RootState, intent: Intent): RootUpdate => {
 		}
 
 		case 'changed': {
-			return chainUpdates(toUpdate(state), state.screens.slice(0, -1), (updated, {id}) => sendToScreen(updated, id, {kind: 'changed', release: intent.release}));
+			return chainUpdates(toUpdate(state), state.screens.slice(0, -1), (updated, {id}) =>
+				sendToScreen(updated, id, {kind: 'changed', release: intent.release}),
+			);
 		}
 
 		default: {
@@ -148,9 +178,9 @@ const stopOrQuit = (state: RootState): RootUpdate => {
 
 	return state.running.length === 0
 		? toUpdate(state, [{kind: 'quit'}])
-		: toUpdate(showFlash({...state, running: []}, 'said', 'Loading canceled. Press ctrl-c again to quit.'), [{
-			kind: 'stop', owner: null, key: null, writes: false,
-		}]);
+		: toUpdate(showFlash({...state, running: []}, 'said', 'Loading canceled. Press ctrl-c again to quit.'), [
+				{kind: 'stop', owner: null, key: null, writes: false},
+			]);
 };
 
 /** Returns null if the command is specific to a screen. */
@@ -158,11 +188,17 @@ const handleGlobalCommand = (state: RootState, verb: KeyCommand): RootUpdate | n
 	switch (verb) {
 		case 'help': {
 			const {state: screen} = getTopScreen(state);
-			return handleIntent(state, {kind: 'help', title: getScreen(screen.kind).helpTitle(screen), bindings: getActiveBindings(state)});
+			return handleIntent(state, {
+				kind: 'help',
+				title: getScreen(screen.kind).helpTitle(screen),
+				bindings: getActiveBindings(state),
+			});
 		}
 
 		case 'palette': {
-			const commands = getActiveBindings(state).filter(binding => binding.group !== 'move' && binding.verb !== 'palette');
+			const commands = getActiveBindings(state).filter(
+				binding => binding.group !== 'move' && binding.verb !== 'palette',
+			);
 			return handleIntent(state, {kind: 'palette', bindings: commands});
 		}
 
@@ -188,7 +224,8 @@ const handleGlobalCommand = (state: RootState, verb: KeyCommand): RootUpdate | n
 	}
 };
 
-const handleKeyCommand = (state: RootState, verb: KeyCommand): RootUpdate => handleGlobalCommand(state, verb) ?? sendToTopScreen(state, {kind: 'verb', verb});
+const handleKeyCommand = (state: RootState, verb: KeyCommand): RootUpdate =>
+	handleGlobalCommand(state, verb) ?? sendToTopScreen(state, {kind: 'verb', verb});
 
 const sendToModal = (state: RootState, event: ModalEvent): RootUpdate => {
 	const modal = getTopModal(state)!;
@@ -210,7 +247,9 @@ const handleKeystroke = (previousState: RootState, key: Keystroke): RootUpdate =
 		return toUpdate(showFlash(state, 'said', `Unavailable: ${binding.unavailable}.`));
 	}
 
-	return modal === null ? handleKeyCommand(state, binding.verb) : handleGlobalCommand(state, binding.verb) ?? sendToModal(state, {kind: 'verb', verb: binding.verb});
+	return modal === null
+		? handleKeyCommand(state, binding.verb)
+		: (handleGlobalCommand(state, binding.verb) ?? sendToModal(state, {kind: 'verb', verb: binding.verb}));
 };
 
 const storeHelmLookup = (state: RootState, {report}: Extract<EffectEvent, {use: 'find-helm'}>): RootState => {
@@ -229,26 +268,35 @@ const handleEffectEvent = (previousState: RootState, now: number, owner: string,
 	}
 
 	const updated = sendToScreen(state, owner, {kind: 'effect', event});
-	const findOwnerState = ({screens}: RootState): ScreenState | undefined => screens.find(({id}) => id === owner)?.state;
+	const findOwnerState = ({screens}: RootState): ScreenState | undefined =>
+		screens.find(({id}) => id === owner)?.state;
 	// Skip the re-render if a progress event changed nothing.
-	const isUnchanged = event.report.kind === 'step' && updated.commands.length === 0 && findOwnerState(updated.state) === findOwnerState(previousState);
+	const isUnchanged =
+		event.report.kind === 'step' &&
+		updated.commands.length === 0 &&
+		findOwnerState(updated.state) === findOwnerState(previousState);
 	return isUnchanged ? toUpdate(previousState) : updated;
 };
 
-const start = (state: RootState): RootUpdate => chainUpdate(
-	toUpdate(state, state.environment.backend === 'folder'
-		? []
-		: [{
-			kind: 'run', effect: {
-				use: 'find-helm', owner: 'root', key: 'helm', mode: 'latest', input: null,
-			},
-		}]),
-	updated => sendToTopScreen(updated, {kind: 'opened'}),
-);
+const start = (state: RootState): RootUpdate =>
+	chainUpdate(
+		toUpdate(
+			state,
+			state.environment.backend === 'folder'
+				? []
+				: [{kind: 'run', effect: {use: 'find-helm', owner: 'root', key: 'helm', mode: 'latest', input: null}}],
+		),
+		updated => sendToTopScreen(updated, {kind: 'opened'}),
+	);
 
-const openInitialRelease = (state: RootState, {namespace, name, revision}: InitialRelease): RootUpdate => handleIntent(state, {
-	kind: 'open-release', release: {namespace, name}, row: null, tab: revision === null ? 'decision' : 'history', revision,
-});
+const openInitialRelease = (state: RootState, {namespace, name, revision}: InitialRelease): RootUpdate =>
+	handleIntent(state, {
+		kind: 'open-release',
+		release: {namespace, name},
+		row: null,
+		tab: revision === null ? 'decision' : 'history',
+		revision,
+	});
 
 /** The pure reducer for all UI state. It returns the next state and the commands to run. */
 export const updateRoot = (previousState: RootState, message: UiMessage): RootUpdate => {
@@ -256,7 +304,9 @@ export const updateRoot = (previousState: RootState, message: UiMessage): RootUp
 	switch (message.kind) {
 		case 'started': {
 			const {release = null} = message;
-			return release === null ? start(state) : chainUpdate(start(state), started => openInitialRelease(started, release));
+			return release === null
+				? start(state)
+				: chainUpdate(start(state), started => openInitialRelease(started, release));
 		}
 
 		case 'key': {
@@ -264,7 +314,9 @@ export const updateRoot = (previousState: RootState, message: UiMessage): RootUp
 		}
 
 		case 'paste': {
-			return getTopModal(state) === null ? toUpdate(showFlash(state, 'said', 'Paste ignored: no text input is open.')) : sendToModal(state, {kind: 'paste', text: message.text});
+			return getTopModal(state) === null
+				? toUpdate(showFlash(state, 'said', 'Paste ignored: no text input is open.'))
+				: sendToModal(state, {kind: 'paste', text: message.text});
 		}
 
 		case 'resized': {

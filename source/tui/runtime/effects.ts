@@ -9,7 +9,16 @@ import {buildAuditEntries, type AuditEntry} from '../../audit/entries.ts';
 import {compareLoadedRevisions} from '../../diff/collect.ts';
 import {formatDiffSummary, formatRevisionDiff} from '../../diff/format.ts';
 import {inspectDriftFromHistory} from '../../drift/collect.ts';
-import {buildDriftSection, buildHealthSection, formatDriftReadErrors, formatReadyCount, formatUnusedRules, getHealthRank, sortSectionsByAttention, type ResourceSection} from '../../drift/format.ts';
+import {
+	buildDriftSection,
+	buildHealthSection,
+	formatDriftReadErrors,
+	formatReadyCount,
+	formatUnusedRules,
+	getHealthRank,
+	sortSectionsByAttention,
+	type ResourceSection,
+} from '../../drift/format.ts';
 import {renderSideBySide} from '../../drift/side-by-side.ts';
 import type {ObjectDrift} from '../../drift/types.ts';
 import type {HelmBinary, Hook} from '../../helm/types.ts';
@@ -31,7 +40,16 @@ import {createStyledLine, joinLineBlocks} from '../../shared/styled-line.ts';
 import {triageRelease} from '../../triage/collect.ts';
 import type {RepairSuggestion} from '../../triage/repairs/offer.ts';
 import {triageAndWatchLock} from '../../triage/watch.ts';
-import type {DiffText, DriftText, EffectSignatures, IndexedResourceBlock, RecordPartName, RecordPartText, ReleaseName, ResourceYaml} from '../state/effect.ts';
+import type {
+	DiffText,
+	DriftText,
+	EffectSignatures,
+	IndexedResourceBlock,
+	RecordPartName,
+	RecordPartText,
+	ReleaseName,
+	ResourceYaml,
+} from '../state/effect.ts';
 import type {EffectHandlers} from './runner.ts';
 
 /** After this time, a diff falls back to a summary. The field diff and the line diff each get the full budget. */
@@ -41,10 +59,14 @@ const diffTimeoutMs = 2000;
  * Diffs two revisions and formats the result. Values are redacted here because the screen does not know their field
  * paths.
  */
-async function * loadRevisionDiff(session: Session, {history, before, after, all}: EffectSignatures['read-diff']['input'], signal: AbortSignal): AsyncTask<DiffText> {
-	const result = yield * forwardProgress(compareLoadedRevisions(session, {history}, {
-		before, after, all, limit: diffTimeoutMs,
-	}, signal));
+async function* loadRevisionDiff(
+	session: Session,
+	{history, before, after, all}: EffectSignatures['read-diff']['input'],
+	signal: AbortSignal,
+): AsyncTask<DiffText> {
+	const result = yield* forwardProgress(
+		compareLoadedRevisions(session, {history}, {before, after, all, limit: diffTimeoutMs}, signal),
+	);
 	if (!result.ok) {
 		return result;
 	}
@@ -52,14 +74,22 @@ async function * loadRevisionDiff(session: Session, {history, before, after, all
 	const diff = result.value;
 	const deadline = performance.now() + diffTimeoutMs;
 	const lines = formatRevisionDiff(diff, {redactor: session.redactor, isLate: () => performance.now() >= deadline});
-	const errorLines = diff.faults.map(({revision, message}) => [createStyledLine(`Revision ${revision ?? '·'}: ${message}`, 'bad')]);
+	const errorLines = diff.faults.map(({revision, message}) => [
+		createStyledLine(`Revision ${revision ?? '·'}: ${message}`, 'bad'),
+	]);
 	return ok({
-		before: diff.before, after: diff.after, summary: formatDiffSummary(diff.summary), lines: joinLineBlocks([...errorLines, ...lines.length === 0 ? [] : [lines]]),
+		before: diff.before,
+		after: diff.after,
+		summary: formatDiffSummary(diff.summary),
+		lines: joinLineBlocks([...errorLines, ...(lines.length === 0 ? [] : [lines])]),
 	});
 }
 
 /** Formats each resource and records its index in the drift report. */
-function buildResourceBlocks(objects: readonly ObjectDrift[], format: (object: ObjectDrift) => ResourceSection): readonly IndexedResourceBlock[] {
+function buildResourceBlocks(
+	objects: readonly ObjectDrift[],
+	format: (object: ObjectDrift) => ResourceSection,
+): readonly IndexedResourceBlock[] {
 	return objects.map((object, index) => ({...format(object), object: index}));
 }
 
@@ -67,8 +97,14 @@ function buildResourceBlocks(objects: readonly ObjectDrift[], format: (object: O
  * Compares a release with its live resources and formats the result. Values are redacted here because the screen does
  * not know their field paths.
  */
-async function * loadDriftText(session: Session, {history, revision, server}: EffectSignatures['read-drift']['input'], signal: AbortSignal): AsyncTask<DriftText> {
-	const result = yield * forwardProgress(inspectDriftFromHistory(createCachedSession(session), {history}, {revision, server}, signal));
+async function* loadDriftText(
+	session: Session,
+	{history, revision, server}: EffectSignatures['read-drift']['input'],
+	signal: AbortSignal,
+): AsyncTask<DriftText> {
+	const result = yield* forwardProgress(
+		inspectDriftFromHistory(createCachedSession(session), {history}, {revision, server}, signal),
+	);
 	if (!result.ok) {
 		return result;
 	}
@@ -80,20 +116,24 @@ async function * loadDriftText(session: Session, {history, revision, server}: Ef
 	return signal.aborted
 		? fail('interrupted', 'The drift check was interrupted.')
 		: ok({
-			release: report.release,
-			server: report.method === 'server',
-			summary: report.summary,
-			ready: formatReadyCount(report),
-			objects: report.objects,
-			drift: sortSectionsByAttention(drift),
-			live: live.toSorted((a, b) => rank(a) - rank(b)),
-			rules: formatUnusedRules(report, false),
-			readErrors: formatDriftReadErrors(report),
-		});
+				release: report.release,
+				server: report.method === 'server',
+				summary: report.summary,
+				ready: formatReadyCount(report),
+				objects: report.objects,
+				drift: sortSectionsByAttention(drift),
+				live: live.toSorted((a, b) => rank(a) - rank(b)),
+				rules: formatUnusedRules(report, false),
+				readErrors: formatDriftReadErrors(report),
+			});
 }
 
 /** Formats the stored and live versions of a resource as redacted side-by-side YAML. It makes no API requests. */
-async function * loadResourceYaml({redactor}: Pick<Session, 'redactor'>, {object}: EffectSignatures['read-object']['input'], signal: AbortSignal): AsyncTask<ResourceYaml> {
+async function* loadResourceYaml(
+	{redactor}: Pick<Session, 'redactor'>,
+	{object}: EffectSignatures['read-object']['input'],
+	signal: AbortSignal,
+): AsyncTask<ResourceYaml> {
 	yield createProgressStep('formatting the resource');
 	return signal.aborted
 		? fail('interrupted', 'Formatting the resource was interrupted.')
@@ -101,26 +141,30 @@ async function * loadResourceYaml({redactor}: Pick<Session, 'redactor'>, {object
 }
 
 /** Wraps a local file read as an effect that reports one progress step. */
-async function * readWithProgress<T>(label: string, read: () => Promise<Result<T>>): AsyncTask<T> {
+async function* readWithProgress<T>(label: string, read: () => Promise<Result<T>>): AsyncTask<T> {
 	yield createProgressStep(label);
 	return read();
 }
 
 /** Reads the audit entries of a release from the local journal, oldest first. */
-const loadAuditEntries = (session: Session, release: ReleaseName): AsyncTask<readonly AuditEntry[]> => readWithProgress('reading the journal', async () => {
-	const entries = await readReleaseJournal(session, release);
-	return entries.ok ? ok(buildAuditEntries(entries.value)) : entries;
-});
+const loadAuditEntries = (session: Session, release: ReleaseName): AsyncTask<readonly AuditEntry[]> =>
+	readWithProgress('reading the journal', async () => {
+		const entries = await readReleaseJournal(session, release);
+		return entries.ok ? ok(buildAuditEntries(entries.value)) : entries;
+	});
 
 /** Lists the local backups of a release, or of all releases if `release` is null. */
-const loadBackupList = (session: Session, release: ReleaseName | null): AsyncTask<readonly LocalBackup[]> => readWithProgress('reading backups', async () => listLocalBackups(session, release));
+const loadBackupList = (session: Session, release: ReleaseName | null): AsyncTask<readonly LocalBackup[]> =>
+	readWithProgress('reading backups', async () => listLocalBackups(session, release));
 
-const formatHook = ({name, kind, events, weight, deletePolicies: policies, lastRun, manifest}: Hook): string => [
-	`# ${kind}/${name}`,
-	`# events: ${events.join(', ')}; weight: ${weight}${policies.length === 0 ? '' : `; delete policy: ${policies.join(', ')}`}`,
-	`# last run: ${lastRun.phase === '' ? 'none recorded' : `${lastRun.phase}${lastRun.startedAt === null ? '' : `, started ${lastRun.startedAt}`}${lastRun.completedAt === null ? '' : `, completed ${lastRun.completedAt}`}`}`,
-	manifest.trim(),
-].join('\n');
+const formatHook = ({name, kind, events, weight, deletePolicies: policies, lastRun, manifest}: Hook): string =>
+	[
+		`# ${kind}/${name}`,
+		`# events: ${events.join(', ')}; weight: ${weight}${policies.length === 0 ? '' : `; delete policy: ${policies.join(', ')}`}`,
+		'# last run: ' +
+			`${lastRun.phase === '' ? 'none recorded' : `${lastRun.phase}${lastRun.startedAt === null ? '' : `, started ${lastRun.startedAt}`}${lastRun.completedAt === null ? '' : `, completed ${lastRun.completedAt}`}`}`,
+		manifest.trim(),
+	].join('\n');
 
 const emptyPartMessages: Readonly<Record<RecordPartName, string>> = {
 	values: 'No user-supplied values. The chart defaults apply.',
@@ -148,12 +192,18 @@ function formatRecordPart(part: RecordPartName, value: JsonValue): string {
 }
 
 /** Returns the values, manifest or hooks of a revision as redacted text. */
-async function * loadRecordPart(session: Session, {history, revision, part}: EffectSignatures['read-part']['input'], signal: AbortSignal): AsyncTask<RecordPartText> {
-	yield {
-		kind: 'progress', what: 'reading the release record', done: 0, total: null,
-	};
+async function* loadRecordPart(
+	session: Session,
+	{history, revision, part}: EffectSignatures['read-part']['input'],
+	signal: AbortSignal,
+): AsyncTask<RecordPartText> {
+	yield {kind: 'progress', what: 'reading the release record', done: 0, total: null};
 	const all = part === 'all-values';
-	const result = await readRevisionPart(session, {history, revision, part: all ? 'values' : part, all, reveal: false}, signal);
+	const result = await readRevisionPart(
+		session,
+		{history, revision, part: all ? 'values' : part, all, reveal: false},
+		signal,
+	);
 	if (!result.ok) {
 		return result;
 	}
@@ -165,8 +215,12 @@ async function * loadRecordPart(session: Session, {history, revision, part}: Eff
  * Plans an action and formats its field changes. Values are redacted here because the screen does not know their field
  * paths.
  */
-async function * loadFormattedPlan(session: Session, {actionRequest, release, acknowledge}: Omit<EffectSignatures['planAction']['input'], 'clientDead'>, signal: AbortSignal): AsyncTask<FormattedPlan> {
-	const result = yield * forwardProgress(planAction(session, actionRequest, {...release, acknowledge}, signal));
+async function* loadFormattedPlan(
+	session: Session,
+	{actionRequest, release, acknowledge}: Omit<EffectSignatures['planAction']['input'], 'clientDead'>,
+	signal: AbortSignal,
+): AsyncTask<FormattedPlan> {
+	const result = yield* forwardProgress(planAction(session, actionRequest, {...release, acknowledge}, signal));
 	if (!result.ok) {
 		return result;
 	}
@@ -175,8 +229,12 @@ async function * loadFormattedPlan(session: Session, {actionRequest, release, ac
 	return signal.aborted ? fail('interrupted', 'Planning was interrupted.') : ok(formattedPlan);
 }
 
-async function * loadRepairOptions(session: Session, release: ReleaseName, signal: AbortSignal): AsyncTask<readonly RepairSuggestion[]> {
-	const result = yield * forwardProgress(listRepairs(session, release, signal));
+async function* loadRepairOptions(
+	session: Session,
+	release: ReleaseName,
+	signal: AbortSignal,
+): AsyncTask<readonly RepairSuggestion[]> {
+	const result = yield* forwardProgress(listRepairs(session, release, signal));
 	return result.ok ? ok(result.value.offers) : result;
 }
 
@@ -186,7 +244,8 @@ const previewDebounceMs = 150;
 /** Enough to load one screen of releases in two batches. */
 const maxConcurrentRecordReads = 16;
 
-const buildReleaseKey = (driver: string, namespace: string | null, name: string): string => `${driver}/${namespace ?? ''}/${name}`;
+const buildReleaseKey = (driver: string, namespace: string | null, name: string): string =>
+	`${driver}/${namespace ?? ''}/${name}`;
 
 /** Caches the storage objects of each listing by release, because every page of rows looks some of them up. */
 const releaseIndexCache = new WeakMap<readonly StoredObject[], ReadonlyMap<string, readonly StoredObject[]>>();
@@ -197,42 +256,63 @@ const indexByRelease = (objects: readonly StoredObject[]): ReadonlyMap<string, r
 		return cached;
 	}
 
-	const index = Map.groupBy(objects, object => buildReleaseKey(object.driver, object.namespace, getRecordReleaseName(object)));
+	const index = Map.groupBy(objects, object =>
+		buildReleaseKey(object.driver, object.namespace, getRecordReleaseName(object)),
+	);
 	releaseIndexCache.set(objects, index);
 	return index;
 };
 
-async function * findHelm({helm}: Session, signal: AbortSignal): AsyncTask<HelmBinary> {
-	yield {
-		kind: 'progress', what: 'looking for Helm', done: 0, total: null,
-	};
+async function* findHelm({helm}: Session, signal: AbortSignal): AsyncTask<HelmBinary> {
+	yield {kind: 'progress', what: 'looking for Helm', done: 0, total: null};
 	return helm === null ? fail('helm-missing', 'Helm is not available in this session.') : helm.find(signal);
 }
 
 /** Decodes the latest record of each given release and rebuilds its list row. */
-async function * loadReleaseDetails(session: Session, {rows, objects}: EffectSignatures['check-releases']['input'], signal: AbortSignal): AsyncTask<readonly ReleaseRow[]> {
-	const result = yield * readRecords(session, rows.map(({newest}) => newest.object), {limit: maxConcurrentRecordReads, what: 'reading records'}, signal);
+async function* loadReleaseDetails(
+	session: Session,
+	{rows, objects}: EffectSignatures['check-releases']['input'],
+	signal: AbortSignal,
+): AsyncTask<readonly ReleaseRow[]> {
+	const result = yield* readRecords(
+		session,
+		rows.map(({newest}) => newest.object),
+		{limit: maxConcurrentRecordReads, what: 'reading records'},
+		signal,
+	);
 	if (!result.ok) {
 		return result;
 	}
 
 	const index = indexByRelease(objects);
-	const releaseObjects = rows.flatMap(({driver, namespace, name}) => index.get(buildReleaseKey(driver, namespace, name)) ?? []);
-	return ok(groupRecordsByRelease(releaseObjects.map(object => withCachedPayload(session, object))).map(group => buildReleaseRow(group)));
+	const releaseObjects = rows.flatMap(
+		({driver, namespace, name}) => index.get(buildReleaseKey(driver, namespace, name)) ?? [],
+	);
+	return ok(
+		groupRecordsByRelease(releaseObjects.map(object => withCachedPayload(session, object))).map(group =>
+			buildReleaseRow(group),
+		),
+	);
 }
 
 /** How long to watch a pending release for Helm client activity, unless `--watch-for` is set. */
 const defaultLockWatchSeconds = 20;
 
 /** Diagnoses a release. If it is pending, yields a preliminary diagnosis and then watches for Helm client activity. */
-async function * loadReleaseTriage(session: Session, {namespace, name, clientDead, settle}: EffectSignatures['triage-release']['input'], signal: AbortSignal): AsyncTask<EffectSignatures['triage-release']['value']> {
+async function* loadReleaseTriage(
+	session: Session,
+	{namespace, name, clientDead, settle}: EffectSignatures['triage-release']['input'],
+	signal: AbortSignal,
+): AsyncTask<EffectSignatures['triage-release']['value']> {
 	if (settle) {
 		await session.clock.sleep(previewDebounceMs, signal);
 	}
 
 	const query = {namespace, name, live: !settle};
 	const triageSession = {...session, clientDead};
-	return yield * (settle ? triageRelease(triageSession, query, signal) : triageAndWatchLock(triageSession, {...query, watchFor: session.watchFor ?? defaultLockWatchSeconds}, signal));
+	return yield* settle
+		? triageRelease(triageSession, query, signal)
+		: triageAndWatchLock(triageSession, {...query, watchFor: session.watchFor ?? defaultLockWatchSeconds}, signal);
 }
 
 /**
@@ -252,7 +332,9 @@ export const createEffectHandlers = (session: Session): EffectHandlers => ({
 	'list-repairs': ({clientDead, ...release}, signal) => loadRepairOptions({...session, clientDead}, release, signal),
 	'list-backups': ({release}) => loadBackupList(session, release),
 	planAction: ({clientDead, ...input}, signal) => loadFormattedPlan({...session, clientDead}, input, signal),
-	'plan-group': ({releases, ...input}, signal) => planGroup(session, {...input, releases: releases.map(release => ({...release, to: null}))}, signal),
+	'plan-group': ({releases, ...input}, signal) =>
+		planGroup(session, {...input, releases: releases.map(release => ({...release, to: null}))}, signal),
 	'execute-group': (input, signal) => executeGroup(session, input, signal),
-	execute: ({clientDead, actionRequest, plan}, signal) => executeAction({...session, clientDead}, actionRequest, plan, signal),
+	execute: ({clientDead, actionRequest, plan}, signal) =>
+		executeAction({...session, clientDead}, actionRequest, plan, signal),
 });

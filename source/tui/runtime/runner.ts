@@ -2,7 +2,12 @@ import type {AsyncTask} from '../../shared/progress.ts';
 import {fail, type Result} from '../../shared/result.ts';
 import type {Effect, EffectEvent, EffectName, EffectReport, EffectSignatures} from '../state/effect.ts';
 
-export type EffectHandlers = {readonly [U in EffectName]: (input: EffectSignatures[U]['input'], signal: AbortSignal) => AsyncTask<EffectSignatures[U]['value']>};
+export type EffectHandlers = {
+	readonly [U in EffectName]: (
+		input: EffectSignatures[U]['input'],
+		signal: AbortSignal,
+	) => AsyncTask<EffectSignatures[U]['value']>;
+};
 
 /** Describes each running effect in error messages. */
 const effectDescriptions: Readonly<Record<EffectName, string>> = {
@@ -37,17 +42,22 @@ export type EffectRunner = {
 };
 
 /** Converts an unexpected exception to an error result, so that a bug in one effect does not crash the UI. */
-const toInternalError = (use: EffectName, error: unknown): Result<never> => fail(
-	'bug',
-	`Internal error while ${effectDescriptions[use]}: ${error instanceof Error ? `${error.name}: ${error.message}` : String(error)}`,
-	'Other features still work. Reproduce the error with --trace FILE and attach that file to a bug report.',
-);
+const toInternalError = (use: EffectName, error: unknown): Result<never> =>
+	fail(
+		'bug',
+		`Internal error while ${effectDescriptions[use]}: ` +
+			`${error instanceof Error ? `${error.name}: ${error.message}` : String(error)}`,
+		'Other features still work. Reproduce the error with --trace FILE and attach that file to a bug report.',
+	);
 
 /**
  * Creates the runner that executes all effects. A `latest` effect aborts any earlier one with the same owner and key
  * and discards its events. An `exclusive` effect is rejected while another one is running.
  */
-export const createEffectRunner = (handlers: EffectHandlers, report: (owner: string, event: EffectEvent) => void): EffectRunner => {
+export const createEffectRunner = (
+	handlers: EffectHandlers,
+	report: (owner: string, event: EffectEvent) => void,
+): EffectRunner => {
 	const running = new Set<ActiveEffect>();
 	const completions = new Set<Promise<void>>();
 
@@ -56,7 +66,10 @@ export const createEffectRunner = (handlers: EffectHandlers, report: (owner: str
 	};
 
 	const runToCompletion = async (entry: ActiveEffect): Promise<void> => {
-		const {effect, controller: {signal}} = entry;
+		const {
+			effect,
+			controller: {signal},
+		} = entry;
 		const isActive = (): boolean => running.has(entry);
 		emit(effect, {kind: 'started'});
 		try {
@@ -73,7 +86,12 @@ export const createEffectRunner = (handlers: EffectHandlers, report: (owner: str
 				if (step.done) {
 					// Remove the effect before reporting, so that the event handler can start the next one.
 					running.delete(entry);
-					emit(effect, signal.aborted && effect.mode === 'latest' ? {kind: 'stopped'} : {kind: 'ended', result: step.value});
+					emit(
+						effect,
+						signal.aborted && effect.mode === 'latest'
+							? {kind: 'stopped'}
+							: {kind: 'ended', result: step.value},
+					);
 					return;
 				}
 
@@ -81,7 +99,10 @@ export const createEffectRunner = (handlers: EffectHandlers, report: (owner: str
 			}
 		} catch (error) {
 			if (running.delete(entry)) {
-				emit(effect, signal.aborted ? {kind: 'stopped'} : {kind: 'ended', result: toInternalError(effect.use, error)});
+				emit(
+					effect,
+					signal.aborted ? {kind: 'stopped'} : {kind: 'ended', result: toInternalError(effect.use, error)},
+				);
 			}
 		} finally {
 			running.delete(entry);
@@ -92,7 +113,11 @@ export const createEffectRunner = (handlers: EffectHandlers, report: (owner: str
 		if (effect.mode === 'exclusive') {
 			const activeWrite = [...running].find(entry => entry.effect.mode === 'exclusive');
 			if (activeWrite !== undefined) {
-				const {problem} = fail('declined', `Not started: already ${effectDescriptions[activeWrite.effect.use]}. Only one action can run at a time.`, 'Wait for it to finish.');
+				const {problem} = fail(
+					'declined',
+					`Not started: already ${effectDescriptions[activeWrite.effect.use]}. Only one action can run at a time.`,
+					'Wait for it to finish.',
+				);
 				emit(effect, {kind: 'refused', problem});
 				return;
 			}
@@ -120,7 +145,11 @@ export const createEffectRunner = (handlers: EffectHandlers, report: (owner: str
 		run,
 		stop(owner, key, writes) {
 			for (const {effect, controller} of running) {
-				if ((owner === null || effect.owner === owner) && (key === null || effect.key === key) && (writes || effect.mode === 'latest')) {
+				if (
+					(owner === null || effect.owner === owner) &&
+					(key === null || effect.key === key) &&
+					(writes || effect.mode === 'latest')
+				) {
 					controller.abort();
 				}
 			}

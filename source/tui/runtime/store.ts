@@ -77,7 +77,12 @@ const activeTickIntervalMs = 1000;
 const idleTickIntervalMs = 5000;
 
 /** Reports the current time periodically until the signal aborts. */
-export const runTicker = async (clock: Clock, signal: AbortSignal, isIdle: () => boolean, onTick: (now: number) => void): Promise<void> => {
+export const runTicker = async (
+	clock: Clock,
+	signal: AbortSignal,
+	isIdle: () => boolean,
+	onTick: (now: number) => void,
+): Promise<void> => {
 	while (!signal.aborted) {
 		await clock.sleep(isIdle() ? idleTickIntervalMs : activeTickIntervalMs, signal);
 		if (!signal.aborted) {

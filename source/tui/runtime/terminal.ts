@@ -24,47 +24,63 @@ const gnuScreenChunkBytes = 700;
  * tmux accepts the plain sequence with `set-clipboard on` and the wrapped one with `allow-passthrough`. It ignores
  * whichever is disabled, so both are sent. GNU screen supports only passthrough.
  */
-export const buildClipboardSequence = (text: string, environment: Readonly<Record<string, string | undefined>>): string => {
+export const buildClipboardSequence = (
+	text: string,
+	environment: Readonly<Record<string, string | undefined>>,
+): string => {
 	const encoded = Buffer.from(text.trimEnd(), 'utf8').toString('base64');
 	const sequence = `${escapeCharacter}]52;c;${encoded}${bellCharacter}`;
 	if ((environment['TMUX'] ?? '') !== '') {
-		return `${sequence}${escapeCharacter}Ptmux;${sequence.replaceAll(escapeCharacter, () => escapeCharacter + escapeCharacter)}${escapeCharacter}\\`;
+		return (
+			`${sequence}` +
+			`${escapeCharacter}Ptmux;${sequence.replaceAll(escapeCharacter, () => escapeCharacter + escapeCharacter)}` +
+			`${escapeCharacter}\\`
+		);
 	}
 
-	return (environment['TERM'] ?? '').startsWith('screen') ? Array.from({length: Math.ceil(sequence.length / gnuScreenChunkBytes)}, (_, index) => `${escapeCharacter}P${sequence.slice(index * gnuScreenChunkBytes, (index + 1) * gnuScreenChunkBytes)}${escapeCharacter}\\`).join('') : sequence;
+	return (environment['TERM'] ?? '').startsWith('screen')
+		? Array.from(
+				{length: Math.ceil(sequence.length / gnuScreenChunkBytes)},
+				(_, index) =>
+					`${escapeCharacter}P${sequence.slice(index * gnuScreenChunkBytes, (index + 1) * gnuScreenChunkBytes)}` +
+					`${escapeCharacter}\\`,
+			).join('')
+		: sequence;
 };
 
 /** Executes the commands returned by the reducer, using the effect runner or the terminal. */
-export const createCommandHandler = (runner: EffectRunner, terminal: TerminalControls) => (command: RuntimeCommand): void => {
-	switch (command.kind) {
-		case 'run': {
-			runner.run(command.effect);
-			break;
-		}
+export const createCommandHandler =
+	(runner: EffectRunner, terminal: TerminalControls) =>
+	(command: RuntimeCommand): void => {
+		switch (command.kind) {
+			case 'run': {
+				runner.run(command.effect);
+				break;
+			}
 
-		case 'stop': {
-			runner.stop(command.owner, command.key, command.writes);
-			break;
-		}
+			case 'stop': {
+				runner.stop(command.owner, command.key, command.writes);
+				break;
+			}
 
-		case 'copy': {
-			terminal.copy(command.text);
-			break;
-		}
+			case 'copy': {
+				terminal.copy(command.text);
+				break;
+			}
 
-		case 'redraw': {
-			terminal.redraw();
-			break;
-		}
+			case 'redraw': {
+				terminal.redraw();
+				break;
+			}
 
-		case 'suspend': {
-			terminal.suspend();
-			break;
-		}
+			case 'suspend': {
+				terminal.suspend();
+				break;
+			}
 
-		case 'quit': {
-			terminal.quit();
-			break;
+			case 'quit': {
+				terminal.quit();
+				break;
+			}
 		}
-	}
-};
+	};

@@ -1,9 +1,10 @@
 /**
-Serializes the payloads that pass between threads.
-
-Most UI calls carry a release history, and copying every revision each time would block the UI. Decoded records are
-immutable and cached for the whole session, so each is sent once, in a message of its own, and later referenced by id.
-*/
+ * Serializes the payloads that pass between threads.
+ *
+ * Most UI calls carry a release history, and copying every revision each time would block the UI. Decoded records are
+ * immutable and cached for the whole session, so each is sent once, in a message of its own, and later referenced by
+ * id.
+ */
 /** Calls async functions and async generators on another thread, with cancellation, and syncs both redactors. */
 import {randomUUID} from 'node:crypto';
 import {on, setMaxListeners} from 'node:events';
@@ -96,7 +97,13 @@ type ChannelReply = IteratorResult<unknown, unknown>;
 
 // Payloads are serialized separately, so that one that cannot be read fails only its own call.
 type ChannelRequest = {readonly id: number} & (
-	| {readonly kind: 'start'; readonly name: string; readonly payload: Uint8Array; readonly signalIndex: number; readonly isAborted: boolean}
+	| {
+			readonly kind: 'start';
+			readonly name: string;
+			readonly payload: Uint8Array;
+			readonly signalIndex: number;
+			readonly isAborted: boolean;
+	  }
 	| {readonly kind: 'next' | 'return'}
 );
 
@@ -124,7 +131,8 @@ type ChannelOptions = {
 /** Applying a batch of this size takes a few milliseconds. */
 const updatesPerMessage = 100;
 
-const isStream = (value: unknown): value is RemoteStream => typeof value === 'object' && value !== null && Symbol.asyncIterator in value;
+const isStream = (value: unknown): value is RemoteStream =>
+	typeof value === 'object' && value !== null && Symbol.asyncIterator in value;
 
 /** Arguments and results must be plain data, apart from one `AbortSignal` argument. */
 export const openChannel = (port: MessagePort | Worker, {redactor, resolve, onBusy}: ChannelOptions): Channel => {
@@ -138,7 +146,10 @@ export const openChannel = (port: MessagePort | Worker, {redactor, resolve, onBu
 		// The other thread must know a secret before it receives any data that may contain it.
 		const updates = redactor.take();
 		for (let start = 0; start < updates.length; start += updatesPerMessage) {
-			port.postMessage({kind: 'redactor', updates: updates.slice(start, start + updatesPerMessage)} satisfies ChannelMessage);
+			port.postMessage({
+				kind: 'redactor',
+				updates: updates.slice(start, start + updatesPerMessage),
+			} satisfies ChannelMessage);
 		}
 
 		port.postMessage(message);
@@ -162,7 +173,9 @@ export const openChannel = (port: MessagePort | Worker, {redactor, resolve, onBu
 		}
 
 		const parameters = codec.decode(message.payload) as unknown[];
-		const result = resolve(message.name)(...parameters.map((value, index) => index === message.signalIndex ? controller.signal : value));
+		const result = resolve(message.name)(
+			...parameters.map((value, index) => (index === message.signalIndex ? controller.signal : value)),
+		);
 		if (!isStream(result)) {
 			return {done: true, value: await result};
 		}
@@ -258,11 +271,11 @@ export const openChannel = (port: MessagePort | Worker, {redactor, resolve, onBu
 		}
 	};
 
-	async function * stream(name: string, parameters: readonly unknown[]): RemoteStream {
+	async function* stream(name: string, parameters: readonly unknown[]): RemoteStream {
 		const id = nextId++;
 		const signalIndex = parameters.findIndex(value => value instanceof AbortSignal);
 		const signal = parameters[signalIndex] as AbortSignal | undefined;
-		const payload = codec.encode(parameters.map((value, index) => index === signalIndex ? null : value));
+		const payload = codec.encode(parameters.map((value, index) => (index === signalIndex ? null : value)));
 		const abort = (): void => {
 			send({kind: 'abort', id});
 		};
@@ -270,7 +283,14 @@ export const openChannel = (port: MessagePort | Worker, {redactor, resolve, onBu
 		signal?.addEventListener('abort', abort);
 		let isSuspended = false;
 		try {
-			let reply = await request({kind: 'start', id, name, payload, signalIndex, isAborted: signal?.aborted ?? false});
+			let reply = await request({
+				kind: 'start',
+				id,
+				name,
+				payload,
+				signalIndex,
+				isAborted: signal?.aborted ?? false,
+			});
 			while (reply.done !== true) {
 				isSuspended = true;
 				yield reply.value;

@@ -1,9 +1,10 @@
 /**
-Runs the UI's use cases on a worker thread, so that decoding, parsing, comparing and redacting do not delay key presses.
-
-All I/O stays on the main thread and is called from the worker, so there is still one cluster connection, one Helm
-runner and one journal. The CLI calls the same use cases directly.
-*/
+ * Runs the UI's use cases on a worker thread, so that decoding, parsing, comparing and redacting do not delay key
+ * presses.
+ *
+ * All I/O stays on the main thread and is called from the worker, so there is still one cluster connection, one Helm
+ * runner and one journal. The CLI calls the same use cases directly.
+ */
 import {Worker, type MessagePort} from 'node:worker_threads';
 import {createRedactor} from '../../redact/redactor.ts';
 import type {Session} from '../../session/types.ts';
@@ -12,18 +13,24 @@ import type {EffectHandlers} from './runner.ts';
 import {openChannel, type RemoteFunction} from './thread-channel.ts';
 
 const serviceNames = ['store', 'writer', 'objects', 'cluster', 'helm', 'files', 'clock'] as const;
-type ServiceName = typeof serviceNames[number];
+type ServiceName = (typeof serviceNames)[number];
 
 type NonPromiseMethod<Service> = {
-	[Key in keyof Service]-?: NonNullable<Service[Key]> extends (...parameters: never[]) => Promise<unknown> ? never : Key;
-}[keyof Service] & string;
+	[Key in keyof Service]-?: NonNullable<Service[Key]> extends (...parameters: never[]) => Promise<unknown>
+		? never
+		: Key;
+}[keyof Service] &
+	string;
 
 /** Service methods that do not return a promise. The type makes it a compile error to leave one out. */
 const specialMethods: Readonly<Record<string, 'stream' | 'local'>> = {
 	'store.list': 'stream',
 	'helm.run': 'stream',
 	'clock.now': 'local',
-} satisfies Record<{[Name in ServiceName]: `${Name}.${NonPromiseMethod<NonNullable<Session[Name]>>}`}[ServiceName], 'stream' | 'local'>;
+} satisfies Record<
+	{[Name in ServiceName]: `${Name}.${NonPromiseMethod<NonNullable<Session[Name]>>}`}[ServiceName],
+	'stream' | 'local'
+>;
 
 export type WorkerData = {
 	/** The session, with each service replaced by the names of its methods. */
@@ -36,10 +43,16 @@ export type WorkerData = {
 /** Starts the worker. It keeps the process alive only while a use case is running. */
 export const startWorker = (session: Session, entry: URL): EffectHandlers => {
 	const {redactor, terminal: _terminal, ...settings} = session;
-	const methodNames = Object.fromEntries(serviceNames.map(name => [name, session[name] === null ? null : Object.keys(session[name])]));
-	const methods = new Map(serviceNames.flatMap(name => Object.entries(session[name] ?? {}).map(([key, method]) => [`${name}.${key}`, method as RemoteFunction])));
+	const methodNames = Object.fromEntries(
+		serviceNames.map(name => [name, session[name] === null ? null : Object.keys(session[name])]),
+	);
+	const methods = new Map(
+		serviceNames.flatMap(name =>
+			Object.entries(session[name] ?? {}).map(([key, method]) => [`${name}.${key}`, method as RemoteFunction]),
+		),
+	);
 	const workerData: WorkerData = {
-		session: {...settings, ...methodNames as WorkerData['session']},
+		session: {...settings, ...(methodNames as WorkerData['session'])},
 		redactorKey: redactor.sync.key(),
 		clockOffsetMs: session.clock.now() - Date.now(),
 	};
@@ -52,18 +65,44 @@ export const startWorker = (session: Session, entry: URL): EffectHandlers => {
 		},
 	});
 	worker.unref();
-	return new Proxy({}, {get: (_, name: EffectName) => (...parameters: unknown[]) => channel.stream(name, parameters)}) as EffectHandlers;
+	return new Proxy(
+		{},
+		{
+			get:
+				(_, name: EffectName) =>
+				(...parameters: unknown[]) =>
+					channel.stream(name, parameters),
+		},
+	) as EffectHandlers;
 };
 
 /** Rebuilds the session inside the worker and serves its use cases. */
-export const serveUseCases = (port: MessagePort, data: WorkerData, createUseCases: (session: Session) => EffectHandlers): void => {
+export const serveUseCases = (
+	port: MessagePort,
+	data: WorkerData,
+	createUseCases: (session: Session) => EffectHandlers,
+): void => {
 	const redactor = createRedactor(data.redactorKey);
-	const channel = openChannel(port, {redactor: redactor.sync, resolve: name => useCases[name as EffectName] as RemoteFunction});
-	const remoteMethod = (name: string): RemoteFunction => (...parameters) => channel[specialMethods[name] === 'stream' ? 'stream' : 'call'](name, parameters);
-	const services = Object.fromEntries(serviceNames.map(name => {
-		const keys = data.session[name];
-		return [name, keys === null ? null : Object.fromEntries(keys.map(key => [key, remoteMethod(`${name}.${key}`)]))];
-	}));
+	const channel = openChannel(port, {
+		redactor: redactor.sync,
+		resolve: name => useCases[name as EffectName] as RemoteFunction,
+	});
+	const remoteMethod =
+		(name: string): RemoteFunction =>
+		(...parameters) =>
+			channel[specialMethods[name] === 'stream' ? 'stream' : 'call'](name, parameters);
+	const services = Object.fromEntries(
+		serviceNames.map(name => {
+			const keys = data.session[name];
+			return [
+				name,
+				keys === null ? null : Object.fromEntries(keys.map(key => [key, remoteMethod(`${name}.${key}`)])),
+			];
+		}),
+	);
 	const session = {...data.session, ...services, redactor} as unknown as Session;
-	const useCases: EffectHandlers = createUseCases({...session, clock: {...session.clock, now: () => Date.now() + data.clockOffsetMs}});
+	const useCases: EffectHandlers = createUseCases({
+		...session,
+		clock: {...session.clock, now: () => Date.now() + data.clockOffsetMs},
+	});
 };

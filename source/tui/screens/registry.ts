@@ -32,18 +32,21 @@ const screens = {
 };
 
 type ScreenId = keyof typeof screens;
-export type ScreenState<Id extends ScreenId = ScreenId> = ReturnType<typeof screens[Id]['open']>;
-export type ScreenModel<Id extends ScreenId = ScreenId> = ReturnType<typeof screens[Id]['select']>;
-type ScreenInput<Id extends ScreenId> = Parameters<typeof screens[Id]['open']>[0];
+export type ScreenState<Id extends ScreenId = ScreenId> = ReturnType<(typeof screens)[Id]['open']>;
+export type ScreenModel<Id extends ScreenId = ScreenId> = ReturnType<(typeof screens)[Id]['select']>;
+type ScreenInput<Id extends ScreenId> = Parameters<(typeof screens)[Id]['open']>[0];
 export type OpenScreenIntent = {[Id in ScreenId]: {readonly kind: `open-${Id}`} & ScreenInput<Id>}[ScreenId];
 
-type ScreenEntry<Id extends ScreenId> = Screen<ScreenState<Id> & {readonly kind: Id}, ScreenModel<Id> & {readonly kind: Id}, ScreenInput<Id>> & {
-	readonly view: ComponentType<ViewProperties<ScreenModel<Id>>>;
-};
+type ScreenEntry<Id extends ScreenId> = Screen<
+	ScreenState<Id> & {readonly kind: Id},
+	ScreenModel<Id> & {readonly kind: Id},
+	ScreenInput<Id>
+> & {readonly view: ComponentType<ViewProperties<ScreenModel<Id>>>};
 
 // This annotation makes the compiler check that each entry's id, state, model and view belong together.
 const screenRegistry: {readonly [Id in ScreenId]: ScreenEntry<Id>} = screens;
 
 export const getScreen = <Id extends ScreenId>(id: Id): ScreenEntry<Id> => screenRegistry[id];
 
-export const openScreen = (intent: OpenScreenIntent, settings: UiSettings): ScreenState => getScreen(intent.kind.slice('open-'.length) as ScreenId).open(intent, settings);
+export const openScreen = (intent: OpenScreenIntent, settings: UiSettings): ScreenState =>
+	getScreen(intent.kind.slice('open-'.length) as ScreenId).open(intent, settings);

@@ -60,7 +60,12 @@ export type DriftText = {
 export type ResourceYaml = {readonly address: string; readonly rows: readonly SideBySideRow[]};
 
 /** The formatted, redacted diff of two revisions. */
-export type DiffText = {readonly before: number | null; readonly after: number | null; readonly summary: string; readonly lines: readonly StyledLine[]};
+export type DiffText = {
+	readonly before: number | null;
+	readonly after: number | null;
+	readonly summary: string;
+	readonly lines: readonly StyledLine[];
+};
 
 export type GroupPlanInput = {
 	readonly request: ActionRequest;
@@ -77,28 +82,66 @@ export type EffectSignatures = {
 	'find-helm': {readonly input: null; readonly value: HelmBinary};
 	'list-releases': {readonly input: {readonly namespace: string | null}; readonly value: LoadedReleaseList};
 	/** Decodes the latest record of each row and rebuilds the rows from the listed `objects`. */
-	'check-releases': {readonly input: {readonly rows: readonly ReleaseRow[]; readonly objects: readonly StoredObject[]}; readonly value: readonly ReleaseRow[]};
+	'check-releases': {
+		readonly input: {readonly rows: readonly ReleaseRow[]; readonly objects: readonly StoredObject[]};
+		readonly value: readonly ReleaseRow[];
+	};
 	/** `settle` debounces the request, so that scrolling past a release makes no API calls. */
-	'triage-release': {readonly input: ReleaseName & {readonly clientDead: string | null; readonly settle: boolean}; readonly value: LoadedRelease};
-	'read-part': {readonly input: {readonly history: History; readonly revision: Revision; readonly part: RecordPartName}; readonly value: RecordPartText};
+	'triage-release': {
+		readonly input: ReleaseName & {readonly clientDead: string | null; readonly settle: boolean};
+		readonly value: LoadedRelease;
+	};
+	'read-part': {
+		readonly input: {readonly history: History; readonly revision: Revision; readonly part: RecordPartName};
+		readonly value: RecordPartText;
+	};
 	/** A null `revision` means the deployed revision. `server` uses a server-side dry run. */
-	'read-drift': {readonly input: {readonly history: History; readonly revision: number | null; readonly server: boolean}; readonly value: DriftText};
+	'read-drift': {
+		readonly input: {readonly history: History; readonly revision: number | null; readonly server: boolean};
+		readonly value: DriftText;
+	};
 	'read-object': {readonly input: {readonly object: ObjectDrift}; readonly value: ResourceYaml};
 	/** `all` includes chart defaults in the compared values. */
-	'read-diff': {readonly input: {readonly history: History; readonly before: number; readonly after: number; readonly all: boolean}; readonly value: DiffText};
+	'read-diff': {
+		readonly input: {
+			readonly history: History;
+			readonly before: number;
+			readonly after: number;
+			readonly all: boolean;
+		};
+		readonly value: DiffText;
+	};
 	/** Reads the audit entries of a release from the local journal, oldest first. */
 	'read-acts': {readonly input: ReleaseName; readonly value: readonly AuditEntry[]};
-	'list-repairs': {readonly input: ReleaseName & {readonly clientDead: string | null}; readonly value: readonly RepairSuggestion[]};
+	'list-repairs': {
+		readonly input: ReleaseName & {readonly clientDead: string | null};
+		readonly value: readonly RepairSuggestion[];
+	};
 	/** A null `release` lists the backups of all releases in the cluster. */
 	'list-backups': {readonly input: {readonly release: ReleaseName | null}; readonly value: readonly LocalBackup[]};
 	/** Plans an action against the current cluster state without changing anything. */
-	planAction: {readonly input: {readonly release: ReleaseName; readonly actionRequest: ActionRequest; readonly acknowledge: readonly string[]; readonly clientDead: string | null}; readonly value: FormattedPlan};
+	planAction: {
+		readonly input: {
+			readonly release: ReleaseName;
+			readonly actionRequest: ActionRequest;
+			readonly acknowledge: readonly string[];
+			readonly clientDead: string | null;
+		};
+		readonly value: FormattedPlan;
+	};
 	/** Plans an action for several releases without changing anything. */
 	'plan-group': {readonly input: GroupPlanInput; readonly value: GroupPlan};
 	/** Runs a confirmed group plan. Aborting takes effect after the current release. */
 	'execute-group': {readonly input: {readonly plan: GroupPlan}; readonly value: GroupOutcome};
 	/** Runs a confirmed plan. */
-	execute: {readonly input: {readonly actionRequest: ActionRequest; readonly plan: Plan; readonly clientDead: string | null}; readonly value: ActionOutcome};
+	execute: {
+		readonly input: {
+			readonly actionRequest: ActionRequest;
+			readonly plan: Plan;
+			readonly clientDead: string | null;
+		};
+		readonly value: ActionOutcome;
+	};
 };
 
 export type EffectName = keyof EffectSignatures;
@@ -112,7 +155,14 @@ export const writeEffects: ReadonlySet<EffectName> = new Set(['execute', 'execut
 export type EffectMode = 'latest' | 'exclusive';
 
 /** `key` distinguishes concurrent effects of the same screen. */
-export type EffectRequest = {[U in EffectName]: {readonly use: U; readonly key: string; readonly mode: EffectMode; readonly input: EffectSignatures[U]['input']}}[EffectName];
+export type EffectRequest = {
+	[U in EffectName]: {
+		readonly use: U;
+		readonly key: string;
+		readonly mode: EffectMode;
+		readonly input: EffectSignatures[U]['input'];
+	};
+}[EffectName];
 
 /** `owner` is the id of the screen that receives the effect's events. */
 export type Effect = EffectRequest & {readonly owner: string};
@@ -125,7 +175,13 @@ export type EffectReport<T> =
 	| {readonly kind: 'stopped'}
 	| {readonly kind: 'refused'; readonly problem: AppError};
 
-export type EffectEvent = {[U in EffectName]: {readonly use: U; readonly key: string; readonly report: EffectReport<EffectSignatures[U]['value']>}}[EffectName];
+export type EffectEvent = {
+	[U in EffectName]: {
+		readonly use: U;
+		readonly key: string;
+		readonly report: EffectReport<EffectSignatures[U]['value']>;
+	};
+}[EffectName];
 
 /** A side effect that the root reducer asks the runtime to perform. */
 export type RuntimeCommand =

@@ -17,10 +17,15 @@ export type ServerClock = {
 };
 
 /** Adds the locally elapsed time to the last server time. A lower bound does not advance. */
-export const estimateServerTime = ({time, floor, at}: ServerClock, now: number): number | null => time === null ? null : (floor ? time : time + Math.max(now - at, 0));
+export const estimateServerTime = ({time, floor, at}: ServerClock, now: number): number | null =>
+	time === null ? null : floor ? time : time + Math.max(now - at, 0);
 
 /** Builds the clock used to detect stale pending revisions. `staleAfter` is in seconds. */
-export const toLockClock = (clock: ServerClock, now: number, staleAfter: number): LockClock => ({now: estimateServerTime(clock, now), nowIsFloor: clock.floor, staleAfter});
+export const toLockClock = (clock: ServerClock, now: number, staleAfter: number): LockClock => ({
+	now: estimateServerTime(clock, now),
+	nowIsFloor: clock.floor,
+	staleAfter,
+});
 
 /** Returns null if the timestamp or the server time is unknown. The age is never negative. */
 export const getServerAgeSeconds = (timestamp: string | null, clock: ServerClock, now: number): number | null => {
@@ -35,7 +40,8 @@ export type TerminalSize = {readonly columns: number; readonly rows: number};
 /** Below this size, the UI displays only a request to enlarge the terminal. */
 const minTerminalSize: TerminalSize = {columns: 40, rows: 10};
 
-export const isTerminalLargeEnough = ({columns, rows}: TerminalSize): boolean => columns >= minTerminalSize.columns && rows >= minTerminalSize.rows;
+export const isTerminalLargeEnough = ({columns, rows}: TerminalSize): boolean =>
+	columns >= minTerminalSize.columns && rows >= minTerminalSize.rows;
 
 /** The result of looking for the Helm binary. Both fields are null until the lookup finishes. */
 export type HelmState = {readonly found: HelmBinary | null; readonly problem: AppError | null};

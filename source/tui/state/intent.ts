@@ -5,11 +5,18 @@ import type {ReleaseName} from './effect.ts';
 
 export const releaseTabs = ['decision', 'history', 'drift', 'live', 'values', 'manifest', 'hooks', 'record'] as const;
 
-export type ReleaseTab = typeof releaseTabs[number];
+export type ReleaseTab = (typeof releaseTabs)[number];
 
 /** The shortcut of each tab. Users rely on these, so do not renumber them. */
 export const tabDigits: Readonly<Record<ReleaseTab, string>> = {
-	decision: '1', history: '2', drift: '3', live: '4', values: '5', manifest: '6', hooks: '7', record: '8',
+	decision: '1',
+	history: '2',
+	drift: '3',
+	live: '4',
+	values: '5',
+	manifest: '6',
+	hooks: '7',
+	record: '8',
 };
 
 /** The severity of a status message: information, success or error. */
@@ -30,7 +37,11 @@ export type Intent =
 	/** An action changed a release, so the screens that display it must reload. */
 	| {readonly kind: 'changed'; readonly release: ReleaseName};
 
-export const copyToClipboard = (text: string): Intent => ({kind: 'copy', text, notice: `Sent to the terminal's clipboard: ${text}`});
+export const copyToClipboard = (text: string): Intent => ({
+	kind: 'copy',
+	text,
+	notice: `Sent to the terminal's clipboard: ${text}`,
+});
 
 /**
  * A prompt with one or more steps. Each answer must equal the step's `expected` value, or be non-empty if that is null.
@@ -46,8 +57,12 @@ export type Question = {
 type QuestionStep = {readonly prompt: string; readonly expected: string | null};
 
 /** The user confirms the protected context, then each paused GitOps owner, and finally the target of the action. */
-export const buildConfirmationSteps = (context: string | null, owners: readonly string[], targetStep: QuestionStep): readonly QuestionStep[] => [
-	...context === null ? [] : [{prompt: 'context:', expected: context}],
+export const buildConfirmationSteps = (
+	context: string | null,
+	owners: readonly string[],
+	targetStep: QuestionStep,
+): readonly QuestionStep[] => [
+	...(context === null ? [] : [{prompt: 'context:', expected: context}]),
 	...owners.map(expected => ({prompt: 'paused GitOps owner:', expected})),
 	targetStep,
 ];
@@ -68,4 +83,5 @@ export const buildLockOverridePrompt = (release: string, revision: number): Ques
 	steps: [{prompt: 'How do you know?', expected: null}],
 });
 
-export const formatExpiredOverride = ({revision}: LockOverride): string => `The latest revision changed, so your override for revision ${revision} no longer applies.`;
+export const formatExpiredOverride = ({revision}: LockOverride): string =>
+	`The latest revision changed, so your override for revision ${revision} no longer applies.`;

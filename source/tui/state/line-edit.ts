@@ -14,7 +14,10 @@ export const createTextInput = (text: string): TextInput => ({text, at: splitInp
 
 const insertAtCaret = ({text, at}: TextInput, added: string): TextInput => {
 	const graphemes = splitInputGraphemes(text);
-	return {text: [...graphemes.slice(0, at), added, ...graphemes.slice(at)].join(''), at: at + splitInputGraphemes(added).length};
+	return {
+		text: [...graphemes.slice(0, at), added, ...graphemes.slice(at)].join(''),
+		at: at + splitInputGraphemes(added).length,
+	};
 };
 
 const deleteInputRange = ({text}: TextInput, from: number, to: number): TextInput => {
@@ -28,11 +31,15 @@ const findWordStart = ({text, at}: TextInput): number => {
 };
 
 /** Inserts pasted text, replacing line breaks with spaces and removing other control characters. */
-export const pasteIntoInput = (line: TextInput, text: string): TextInput => insertAtCaret(line, text
-	.split(/[\n\r]/v)
-	.map(part => part.replaceAll(/\p{Control}/gv, '').trim())
-	.filter(part => part !== '')
-	.join(' '));
+export const pasteIntoInput = (line: TextInput, text: string): TextInput =>
+	insertAtCaret(
+		line,
+		text
+			.split(/[\n\r]/v)
+			.map(part => part.replaceAll(/\p{Control}/gv, '').trim())
+			.filter(part => part !== '')
+			.join(' '),
+	);
 
 /** Returns null if the key is not an editing key. */
 export const applyEditKey = (line: TextInput, key: Keystroke): TextInput | null => {

@@ -17,9 +17,7 @@ export type LoadState<T> = {
 	readonly at: number | null;
 };
 
-export const notLoaded: LoadState<never> = {
-	value: null, busy: false, progress: null, problem: null, at: null,
-};
+export const notLoaded: LoadState<never> = {value: null, busy: false, progress: null, problem: null, at: null};
 
 export const applyEffectReport = <T>(loading: LoadState<T>, report: EffectReport<T>, now: number): LoadState<T> => {
 	switch (report.kind) {
@@ -35,12 +33,8 @@ export const applyEffectReport = <T>(loading: LoadState<T>, report: EffectReport
 
 		case 'ended': {
 			return report.result.ok
-				? {
-					value: report.result.value, busy: false, progress: null, problem: null, at: now,
-				}
-				: {
-					...loading, busy: false, progress: null, problem: report.result.problem,
-				};
+				? {value: report.result.value, busy: false, progress: null, problem: null, at: now}
+				: {...loading, busy: false, progress: null, problem: report.result.problem};
 		}
 
 		case 'stopped':

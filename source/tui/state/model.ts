@@ -8,5 +8,10 @@ export type TonedText = {readonly text: string; readonly tone: Tone};
 export const withTone = (text: string, tone: Tone = 'plain'): TonedText => ({text, tone});
 
 export const tonesByGlyph: Readonly<Record<Glyph, Tone>> = {
-	fine: 'fine', attention: 'attention', broken: 'bad', progress: 'progress', unreadable: 'odd', gone: 'gone',
+	fine: 'fine',
+	attention: 'attention',
+	broken: 'bad',
+	progress: 'progress',
+	unreadable: 'odd',
+	gone: 'gone',
 };

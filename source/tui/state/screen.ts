@@ -15,9 +15,17 @@ export type ModalEvent =
 /** If `close` is set, the modal is removed before its intents are handled. */
 export type ModalUpdate<S> = {readonly state: S; readonly close: boolean; readonly intents: readonly Intent[]};
 
-export const keepModalOpen = <S>(state: S, ...intents: readonly Intent[]): ModalUpdate<S> => ({state, close: false, intents});
+export const keepModalOpen = <S>(state: S, ...intents: readonly Intent[]): ModalUpdate<S> => ({
+	state,
+	close: false,
+	intents,
+});
 
-export const closeModal = <S>(state: S, ...intents: readonly Intent[]): ModalUpdate<S> => ({state, close: true, intents});
+export const closeModal = <S>(state: S, ...intents: readonly Intent[]): ModalUpdate<S> => ({
+	state,
+	close: true,
+	intents,
+});
 
 /** The behavior of a modal as pure functions. The modal registry pairs it with a view. */
 export type Modal<State, Model, Input> = {
@@ -46,9 +54,17 @@ export type ScreenUpdate<S> = {
 	readonly intents: readonly Intent[];
 };
 
-export const nextState = <S>(state: S, effects: readonly EffectRequest[] = [], intents: readonly Intent[] = []): ScreenUpdate<S> => ({state, effects, intents});
+export const nextState = <S>(
+	state: S,
+	effects: readonly EffectRequest[] = [],
+	intents: readonly Intent[] = [],
+): ScreenUpdate<S> => ({state, effects, intents});
 
-export const withIntents = <S>(state: S, ...intents: readonly Intent[]): ScreenUpdate<S> => ({state, effects: [], intents});
+export const withIntents = <S>(state: S, ...intents: readonly Intent[]): ScreenUpdate<S> => ({
+	state,
+	effects: [],
+	intents,
+});
 
 export type TabLabel = {readonly digit: string; readonly label: string; readonly current: boolean};
 
@@ -76,4 +92,5 @@ export type Screen<State, Model, Input> = {
 	readonly busyReason?: (state: State) => string | null;
 };
 
-export const getReleaseBreadcrumbs = ({namespace, name}: ReleaseName): readonly string[] => namespace === null ? [name] : [namespace, name];
+export const getReleaseBreadcrumbs = ({namespace, name}: ReleaseName): readonly string[] =>
+	namespace === null ? [name] : [namespace, name];

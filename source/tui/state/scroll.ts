@@ -49,9 +49,20 @@ const getListScrollDistance = (verb: KeyCommand, count: number, height: number):
 };
 
 /** Returns null if the command is not vertical navigation. */
-export const moveCursor = (position: ListPosition, verb: KeyCommand, count: number, height: number): ListPosition | null => {
+export const moveCursor = (
+	position: ListPosition,
+	verb: KeyCommand,
+	count: number,
+	height: number,
+): ListPosition | null => {
 	const lines = getListScrollDistance(verb, count, height);
-	return lines === null ? null : clampListPosition({...position, cursor: clamp(position.cursor + lines, 0, Math.max(count - 1, 0))}, count, height);
+	return lines === null
+		? null
+		: clampListPosition(
+				{...position, cursor: clamp(position.cursor + lines, 0, Math.max(count - 1, 0))},
+				count,
+				height,
+			);
 };
 
 /** Scrolls content that has no cursor. Returns null if the command is not vertical navigation. */

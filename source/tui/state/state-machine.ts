@@ -12,7 +12,11 @@ export type ReleaseTransitions = {
 	readonly paths: readonly RevisionTransitions[];
 };
 
-const pendingStatusByOperation: Readonly<Record<string, string>> = {install: 'pending-install', upgrade: 'pending-upgrade', rollback: 'pending-rollback'};
+const pendingStatusByOperation: Readonly<Record<string, string>> = {
+	install: 'pending-install',
+	upgrade: 'pending-upgrade',
+	rollback: 'pending-rollback',
+};
 
 const inferOperation = ({revision, status, description, record}: Revision): string => {
 	const {kind} = parseDescription(description);
@@ -21,7 +25,11 @@ const inferOperation = ({revision, status, description, record}: Revision): stri
 		return pendingEntry[0];
 	}
 
-	if (kind === 'rollback-to' || kind === 'rollback-failed' || (record.decoded?.release?.rollbackRevision ?? null) !== null) {
+	if (
+		kind === 'rollback-to' ||
+		kind === 'rollback-failed' ||
+		(record.decoded?.release?.rollbackRevision ?? null) !== null
+	) {
 		return 'rollback';
 	}
 
@@ -67,7 +75,11 @@ const inferRevisionTransitions = (revision: Revision): RevisionTransitions => {
 
 	const operation = inferOperation(revision);
 	const note = revision.scar === null ? '' : `interrupted, unlocked by revision ${revision.scar.releasedBy}`;
-	return {revision: number, steps: [operation, pendingStatusByOperation[operation]!, ...inferLaterStatuses(revision)], note};
+	return {
+		revision: number,
+		steps: [operation, pendingStatusByOperation[operation]!, ...inferLaterStatuses(revision)],
+		note,
+	};
 };
 
 export const inferReleaseTransitions = ({revisions}: History): ReleaseTransitions => ({
@@ -78,9 +90,16 @@ export const inferReleaseTransitions = ({revisions}: History): ReleaseTransition
 type DiagramElement = {readonly text: string; readonly state?: string; readonly edge?: readonly string[]};
 
 const createDiagramState = (name: string): DiagramElement => ({text: name, state: name});
-const createDiagramEdge = (text: string, ...transitions: readonly string[]): DiagramElement => ({text, edge: transitions});
+const createDiagramEdge = (text: string, ...transitions: readonly string[]): DiagramElement => ({
+	text,
+	edge: transitions,
+});
 
-const successTransitions = ['pending-install>deployed', 'pending-upgrade>deployed', 'pending-rollback>deployed'] as const;
+const successTransitions = [
+	'pending-install>deployed',
+	'pending-upgrade>deployed',
+	'pending-rollback>deployed',
+] as const;
 const failureTransitions = ['pending-install>failed', 'pending-upgrade>failed', 'pending-rollback>failed'] as const;
 
 /**
@@ -88,26 +107,63 @@ const failureTransitions = ['pending-install>failed', 'pending-upgrade>failed', 
  * around the current state.
  */
 const stateDiagramLayout: ReadonlyArray<readonly DiagramElement[]> = [
-	[createDiagramEdge('install ──▸', 'install>pending-install'), createDiagramState('pending-install'), createDiagramEdge('──┐', 'pending-install>deployed', 'pending-install>failed')],
-	[createDiagramEdge('upgrade ──▸', 'upgrade>pending-upgrade'), createDiagramState('pending-upgrade'), createDiagramEdge('──┼─ ok ───▸', ...successTransitions), createDiagramState('deployed'), createDiagramEdge('─ replaced ───▸', 'deployed>superseded'), createDiagramState('superseded')],
-	[createDiagramEdge('rollback ─▸', 'rollback>pending-rollback'), createDiagramState('pending-rollback'), createDiagramEdge('─┤', 'pending-rollback>deployed', 'pending-rollback>failed'), createDiagramEdge('                                        ▴', 'failed>superseded', 'pending-upgrade>superseded', 'pending-rollback>superseded')],
-	[createDiagramEdge('                              └─ fails ▸', ...failureTransitions), createDiagramState('failed'), createDiagramEdge('─ rolled back ─────────┘', 'failed>superseded')],
-	[createDiagramEdge('uninstall ▸', 'deployed>uninstalling'), createDiagramState('uninstalling'), createDiagramEdge('────── history kept ─────▸', 'uninstalling>uninstalled'), createDiagramState('uninstalled')],
+	[
+		createDiagramEdge('install ──▸', 'install>pending-install'),
+		createDiagramState('pending-install'),
+		createDiagramEdge('──┐', 'pending-install>deployed', 'pending-install>failed'),
+	],
+	[
+		createDiagramEdge('upgrade ──▸', 'upgrade>pending-upgrade'),
+		createDiagramState('pending-upgrade'),
+		createDiagramEdge('──┼─ ok ───▸', ...successTransitions),
+		createDiagramState('deployed'),
+		createDiagramEdge('─ replaced ───▸', 'deployed>superseded'),
+		createDiagramState('superseded'),
+	],
+	[
+		createDiagramEdge('rollback ─▸', 'rollback>pending-rollback'),
+		createDiagramState('pending-rollback'),
+		createDiagramEdge('─┤', 'pending-rollback>deployed', 'pending-rollback>failed'),
+		createDiagramEdge(
+			'                                        ▴',
+			'failed>superseded',
+			'pending-upgrade>superseded',
+			'pending-rollback>superseded',
+		),
+	],
+	[
+		createDiagramEdge('                              └─ fails ▸', ...failureTransitions),
+		createDiagramState('failed'),
+		createDiagramEdge('─ rolled back ─────────┘', 'failed>superseded'),
+	],
+	[
+		createDiagramEdge('uninstall ▸', 'deployed>uninstalling'),
+		createDiagramState('uninstalling'),
+		createDiagramEdge('────── history kept ─────▸', 'uninstalling>uninstalled'),
+		createDiagramState('uninstalled'),
+	],
 ];
 
 export type TransitionLine = {readonly revision: string; readonly transitions: string; readonly note: string};
 
-export const formatTransitions = ({paths}: ReleaseTransitions): readonly TransitionLine[] => paths.map(({revision, steps, note}) => ({revision, transitions: steps.join(' ▸ '), note}));
+export const formatTransitions = ({paths}: ReleaseTransitions): readonly TransitionLine[] =>
+	paths.map(({revision, steps, note}) => ({revision, transitions: steps.join(' ▸ '), note}));
 
 /** Puts the current state in brackets and highlights the states and transitions that the release went through. */
 export const drawStateDiagram = ({present, paths}: ReleaseTransitions): ReadonlyArray<readonly TonedText[]> => {
-	const visitedEdges = new Set(paths.flatMap(({steps}) => steps.slice(1).map((step, index) => `${steps[index]!}>${step}`)));
+	const visitedEdges = new Set(
+		paths.flatMap(({steps}) => steps.slice(1).map((step, index) => `${steps[index]!}>${step}`)),
+	);
 	const visitedStates = new Set(paths.flatMap(({steps}) => steps));
-	return stateDiagramLayout.map(row => row.map(({text, state, edge: edges}) => {
-		if (state !== undefined) {
-			return state === present ? withTone(`[${text}]`, 'accent') : withTone(` ${text} `, visitedStates.has(state) ? 'strong' : 'quiet');
-		}
+	return stateDiagramLayout.map(row =>
+		row.map(({text, state, edge: edges}) => {
+			if (state !== undefined) {
+				return state === present
+					? withTone(`[${text}]`, 'accent')
+					: withTone(` ${text} `, visitedStates.has(state) ? 'strong' : 'quiet');
+			}
 
-		return withTone(text, edges?.some(name => visitedEdges.has(name)) === true ? 'plain' : 'quiet');
-	}));
+			return withTone(text, edges?.some(name => visitedEdges.has(name)) === true ? 'plain' : 'quiet');
+		}),
+	);
 };

@@ -4,10 +4,26 @@ import type {ScreenContext} from './environment.ts';
 import type {Intent} from './intent.ts';
 import type {Tone} from './model.ts';
 import {nextState, withIntents, type ScreenUpdate} from './screen.ts';
-import {countFittingLines, countFittingLinesBefore, getMaxScrollTop, getSplitPaneWidth, getTextViewport, type TextPane, type Viewport} from './text-rows.ts';
+import {
+	countFittingLines,
+	countFittingLinesBefore,
+	getMaxScrollTop,
+	getSplitPaneWidth,
+	getTextViewport,
+	type TextPane,
+	type Viewport,
+} from './text-rows.ts';
 
 export const emptyPane: TextPane = {
-	lines: [], beside: null, cursor: null, top: 0, left: 0, wrap: false, query: '', matches: [], match: null,
+	lines: [],
+	beside: null,
+	cursor: null,
+	top: 0,
+	left: 0,
+	wrap: false,
+	query: '',
+	matches: [],
+	match: null,
 };
 
 const horizontalScrollColumns = 8;
@@ -15,13 +31,19 @@ const horizontalScrollColumns = 8;
 const findMatchingLines = ({lines, beside}: Pick<TextPane, 'lines' | 'beside'>, query: string): number[] => {
 	const lowercaseQuery = query.toLowerCase();
 	const containsQuery = (line: string | undefined): boolean => line?.toLowerCase().includes(lowercaseQuery) ?? false;
-	return lowercaseQuery === '' ? [] : lines.flatMap((line, index) => containsQuery(line) || containsQuery(beside?.[index]) ? [index] : []);
+	return lowercaseQuery === ''
+		? []
+		: lines.flatMap((line, index) => (containsQuery(line) || containsQuery(beside?.[index]) ? [index] : []));
 };
 
 type PaneContentOptions = {readonly keep?: boolean; readonly beside?: readonly string[] | null};
 
 /** Replaces the content and preserves the wrap setting and search query. `keep` also preserves the scroll position. */
-export const setPaneLines = (pane: TextPane, lines: readonly string[], {keep = false, beside = null}: PaneContentOptions = {}): TextPane => {
+export const setPaneLines = (
+	pane: TextPane,
+	lines: readonly string[],
+	{keep = false, beside = null}: PaneContentOptions = {},
+): TextPane => {
 	const matches = findMatchingLines({lines, beside}, pane.query);
 	const last = Math.max(lines.length - 1, 0);
 	return {
@@ -32,11 +54,12 @@ export const setPaneLines = (pane: TextPane, lines: readonly string[], {keep = f
 		match: null,
 		top: keep ? Math.min(pane.top, last) : 0,
 		left: keep ? pane.left : 0,
-		cursor: pane.cursor === null ? null : (keep ? Math.min(pane.cursor, last) : 0),
+		cursor: pane.cursor === null ? null : keep ? Math.min(pane.cursor, last) : 0,
 	};
 };
 
-export const setPaneText = (pane: TextPane, text: string, keep = false): TextPane => setPaneLines(pane, text.trimEnd().split('\n'), {keep});
+export const setPaneText = (pane: TextPane, text: string, keep = false): TextPane =>
+	setPaneLines(pane, text.trimEnd().split('\n'), {keep});
 
 /** Returns the distance in lines, or null if the command is not vertical navigation. Pages overlap by one line. */
 const getPaneScrollDistance = (pane: TextPane, verb: KeyCommand, viewport: Viewport): number | null => {
@@ -72,7 +95,10 @@ const getPaneScrollDistance = (pane: TextPane, verb: KeyCommand, viewport: Viewp
 	}
 };
 
-const scrollPaneTo = (pane: TextPane, top: number, viewport: Viewport): TextPane => ({...pane, top: Math.max(0, Math.min(top, getMaxScrollTop(pane, viewport)))});
+const scrollPaneTo = (pane: TextPane, top: number, viewport: Viewport): TextPane => ({
+	...pane,
+	top: Math.max(0, Math.min(top, getMaxScrollTop(pane, viewport))),
+});
 
 /** Clamps the cursor to the content and scrolls it into view. */
 const setPaneCursor = (pane: TextPane, line: number, viewport: Viewport): TextPane => {
@@ -101,13 +127,19 @@ export const revealLine = (pane: TextPane, line: number, viewport: Viewport): Te
 };
 
 /** Jumps to the nearest candidate line in the given direction. Returns null if there is none. */
-export const revealNextLine = (pane: TextPane, candidates: readonly number[], direction: 1 | -1, viewport: Viewport): TextPane | null => {
+export const revealNextLine = (
+	pane: TextPane,
+	candidates: readonly number[],
+	direction: 1 | -1,
+	viewport: Viewport,
+): TextPane | null => {
 	const from = pane.cursor ?? pane.top;
 	const line = direction === 1 ? candidates.find(index => index > from) : candidates.findLast(index => index < from);
 	return line === undefined ? null : revealLine(pane, line, viewport);
 };
 
-const revealMatch = (pane: TextPane, match: number, viewport: Viewport): TextPane => revealLine({...pane, match}, pane.matches[match] ?? 0, viewport);
+const revealMatch = (pane: TextPane, match: number, viewport: Viewport): TextPane =>
+	revealLine({...pane, match}, pane.matches[match] ?? 0, viewport);
 
 /** Searches case-insensitively and jumps to the first match at or after the current position. */
 export const searchPane = (pane: TextPane, query: string, viewport: Viewport): TextPane => {
@@ -125,7 +157,9 @@ export const searchPane = (pane: TextPane, query: string, viewport: Viewport): T
 export const handlePaneCommand = (pane: TextPane, verb: KeyCommand, viewport: Viewport): TextPane | null => {
 	const lines = getPaneScrollDistance(pane, verb, viewport);
 	if (lines !== null) {
-		return pane.cursor === null ? scrollPaneTo(pane, pane.top + lines, viewport) : movePaneCursor(pane, lines, viewport);
+		return pane.cursor === null
+			? scrollPaneTo(pane, pane.top + lines, viewport)
+			: movePaneCursor(pane, lines, viewport);
 	}
 
 	switch (verb) {
@@ -179,53 +213,95 @@ export type PaneModel = {
 const formatPanePosition = (pane: TextPane, top: number, viewport: Viewport): string => {
 	const {lines, query, matches, match} = pane;
 	if (query !== '') {
-		return matches.length === 0 ? `no match for ${query}` : `match ${match === null ? '·' : match + 1} of ${matches.length} for ${query}`;
+		return matches.length === 0
+			? `no match for ${query}`
+			: `match ${match === null ? '·' : match + 1} of ${matches.length} for ${query}`;
 	}
 
 	const end = top + countFittingLines(pane, top, viewport);
-	return top === 0 && end >= lines.length ? `${lines.length} lines` : `${top + 1} to ${Math.min(end, lines.length)} of ${lines.length}`;
+	return top === 0 && end >= lines.length
+		? `${lines.length} lines`
+		: `${top + 1} to ${Math.min(end, lines.length)} of ${lines.length}`;
 };
 
 export const selectPane = (pane: TextPane, viewport: Viewport): PaneModel => {
 	const top = Math.min(pane.top, getMaxScrollTop(pane, viewport));
-	const line = pane.match === null ? null : pane.matches[pane.match] ?? null;
+	const line = pane.match === null ? null : (pane.matches[pane.match] ?? null);
 	return {
 		lines: pane.lines.slice(top, top + viewport.height),
-		beside: pane.beside === null ? null : {lines: pane.beside.slice(top, top + viewport.height), columns: getSplitPaneWidth(viewport.columns)},
+		beside:
+			pane.beside === null
+				? null
+				: {lines: pane.beside.slice(top, top + viewport.height), columns: getSplitPaneWidth(viewport.columns)},
 		cursorAt: pane.cursor === null ? null : pane.cursor - top,
 		top,
 		left: pane.left,
 		wrap: pane.wrap,
 		// If the pane has a cursor, it already marks the match.
-		matchAt: pane.cursor !== null || line === null || line < top || line >= top + viewport.height ? null : line - top,
+		matchAt:
+			pane.cursor !== null || line === null || line < top || line >= top + viewport.height ? null : line - top,
 		where: formatPanePosition(pane, top, viewport),
 	};
 };
 
 /** The scrolled pane, or a message if there is no further change to jump to. */
-type ChangeJumpResult = {readonly pane: TextPane; readonly intents: readonly []} | {readonly pane: null; readonly intents: readonly [Intent]};
+type ChangeJumpResult =
+	| {readonly pane: TextPane; readonly intents: readonly []}
+	| {readonly pane: null; readonly intents: readonly [Intent]};
 
 /** Jumps to the next or previous change. `what` is the noun for the message displayed when there is none. */
-export const jumpToChange = (pane: TextPane, lines: ReadonlyArray<{readonly change: boolean}>, {verb, what, room: viewport}: {readonly verb: KeyCommand; readonly what: string; readonly room: Viewport}): ChangeJumpResult => {
+export const jumpToChange = (
+	pane: TextPane,
+	lines: ReadonlyArray<{readonly change: boolean}>,
+	{verb, what, room: viewport}: {readonly verb: KeyCommand; readonly what: string; readonly room: Viewport},
+): ChangeJumpResult => {
 	const isDown = verb === 'next';
-	const found = revealNextLine(pane, lines.flatMap(({change}, index) => change ? [index] : []), isDown ? 1 : -1, viewport);
+	const found = revealNextLine(
+		pane,
+		lines.flatMap(({change}, index) => (change ? [index] : [])),
+		isDown ? 1 : -1,
+		viewport,
+	);
 	return found === null
-		? {pane: null, intents: [{kind: 'flash', tone: 'said', text: `No other ${what} ${isDown ? 'below' : 'above'}.`}]}
+		? {
+				pane: null,
+				intents: [{kind: 'flash', tone: 'said', text: `No other ${what} ${isDown ? 'below' : 'above'}.`}],
+			}
 		: {pane: found, intents: []};
 };
 
 /** Scrollable text with a title. `aside` is an optional legend, and `tones` has the style of each visible line. */
-export type TextModel = {readonly kind: 'text'; readonly title: string; readonly where: string; readonly aside: string | null; readonly pane: PaneModel; readonly tones: readonly Tone[] | null};
+export type TextModel = {
+	readonly kind: 'text';
+	readonly title: string;
+	readonly where: string;
+	readonly aside: string | null;
+	readonly pane: PaneModel;
+	readonly tones: readonly Tone[] | null;
+};
 
 /** A loading message or an error that replaces the screen content. */
-export type NoticeModel = {readonly kind: 'said'; readonly title: string; readonly hint: string | null; readonly tone: Tone};
+export type NoticeModel = {
+	readonly kind: 'said';
+	readonly title: string;
+	readonly hint: string | null;
+	readonly tone: Tone;
+};
 
 export const createNotice = (title: string, tone: Tone = 'quiet', hint: string | null = null): NoticeModel => ({
-	kind: 'said', title, hint, tone,
+	kind: 'said',
+	title,
+	hint,
+	tone,
 });
 
 /** Handles the commands shared by diff screens: jumping between changes, searching, scrolling and going back. */
-export const handleTextScreenCommand = <S extends {readonly pane: TextPane}>(state: S, lines: ReadonlyArray<{readonly change: boolean}>, verb: KeyCommand, context: ScreenContext): ScreenUpdate<S> => {
+export const handleTextScreenCommand = <S extends {readonly pane: TextPane}>(
+	state: S,
+	lines: ReadonlyArray<{readonly change: boolean}>,
+	verb: KeyCommand,
+	context: ScreenContext,
+): ScreenUpdate<S> => {
 	const viewport = getTextViewport(context);
 	switch (verb) {
 		case 'next':
@@ -251,5 +327,12 @@ export const handleTextScreenCommand = <S extends {readonly pane: TextPane}>(sta
 
 /** The two sides of a diff avoid red and green, which would suggest bad and good. Their markers distinguish them. */
 export const diffLineTones: Readonly<Record<LineStyle, Tone>> = {
-	good: 'fine', attention: 'attention', bad: 'bad', quiet: 'quiet', strong: 'strong', before: 'progress', after: 'attention', plain: 'plain',
+	good: 'fine',
+	attention: 'attention',
+	bad: 'bad',
+	quiet: 'quiet',
+	strong: 'strong',
+	before: 'progress',
+	after: 'attention',
+	plain: 'plain',
 };

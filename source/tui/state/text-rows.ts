@@ -21,7 +21,10 @@ export type TextPane = {
 export type Viewport = {readonly height: number; readonly columns: number};
 
 /** Reserves two rows for the title and legend, and three columns for the margins. */
-export const getTextViewport = ({height, size}: Pick<ScreenContext, 'height' | 'size'>): Viewport => ({height: Math.max(height - 2, 1), columns: size.columns - 3});
+export const getTextViewport = ({height, size}: Pick<ScreenContext, 'height' | 'size'>): Viewport => ({
+	height: Math.max(height - 2, 1),
+	columns: size.columns - 3,
+});
 
 /** The number of columns that word wrapping may leave unused at the end of a row. */
 const wrapSlackColumns = 8;
@@ -30,7 +33,8 @@ const splitDividerColumns = 3;
 
 export const getSplitPaneWidth = (columns: number): number => Math.floor((columns - splitDividerColumns) / 2);
 
-const estimateWrappedRows = (text: string, columns: number): number => Math.max(Math.ceil(getDisplayWidth(text) / Math.max(columns - wrapSlackColumns, 1)), 1);
+const estimateWrappedRows = (text: string, columns: number): number =>
+	Math.max(Math.ceil(getDisplayWidth(text) / Math.max(columns - wrapSlackColumns, 1)), 1);
 
 /** Errs on the high side, because the view wraps text after redaction and the exact height is unknown here. */
 const estimateLineHeight = ({wrap, lines, beside}: TextPane, index: number, columns: number): number => {
@@ -39,7 +43,12 @@ const estimateLineHeight = ({wrap, lines, beside}: TextPane, index: number, colu
 	}
 
 	const text = lines[index] ?? '';
-	return beside === null ? estimateWrappedRows(text, columns) : Math.max(estimateWrappedRows(text, getSplitPaneWidth(columns)), estimateWrappedRows(beside[index] ?? '', getSplitPaneWidth(columns)));
+	return beside === null
+		? estimateWrappedRows(text, columns)
+		: Math.max(
+				estimateWrappedRows(text, getSplitPaneWidth(columns)),
+				estimateWrappedRows(beside[index] ?? '', getSplitPaneWidth(columns)),
+			);
 };
 
 /** Counts the lines that fit in the viewport starting at `from`. Returns at least 1. */
@@ -74,4 +83,5 @@ export const countFittingLinesBefore = (pane: TextPane, before: number, {height,
 	return Math.max(count, 1);
 };
 
-export const getMaxScrollTop = (pane: TextPane, viewport: Viewport): number => Math.max(pane.lines.length - countFittingLinesBefore(pane, pane.lines.length, viewport), 0);
+export const getMaxScrollTop = (pane: TextPane, viewport: Viewport): number =>
+	Math.max(pane.lines.length - countFittingLinesBefore(pane, pane.lines.length, viewport), 0);

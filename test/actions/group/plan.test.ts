@@ -1,24 +1,48 @@
 import fc from 'fast-check';
 import {describe, expect, it} from 'vitest';
-import {buildFinalMemberOutcome, createInitialGroupOutcome, findMemberBlockReason, getGroupError, shouldAbortGroup, updateMemberOutcome} from '../../../source/actions/group/outcome.ts';
+import {
+	buildFinalMemberOutcome,
+	createInitialGroupOutcome,
+	findMemberBlockReason,
+	getGroupError,
+	shouldAbortGroup,
+	updateMemberOutcome,
+} from '../../../source/actions/group/outcome.ts';
 import {buildGroupPlan, formatGroupScope, sortReleasesByDependencies} from '../../../source/actions/group/plan.ts';
 import type {GroupMember, GroupOutcome, MemberState} from '../../../source/actions/group/types.ts';
 import {findGraphCycles} from '../../../source/config/read-values.ts';
-import {findTransitiveDependencies, findTransitiveDependents, noDependencies, type Dependencies} from '../../../source/config/types.ts';
+import {
+	findTransitiveDependencies,
+	findTransitiveDependents,
+	noDependencies,
+	type Dependencies,
+} from '../../../source/config/types.ts';
 import {fail} from '../../../source/shared/result.ts';
 
 const memberOf = (release: string, changes: Partial<GroupMember> = {}): GroupMember => {
 	const [namespace, name] = release.split('/') as [string, string];
 	return {
-		release, reference: {namespace, name, revision: null, driver: 'secret'}, after: [], named: true, from: 2, to: 1, skip: null, plan: null, reasons: [], ...changes,
+		release,
+		reference: {namespace, name, revision: null, driver: 'secret'},
+		after: [],
+		named: true,
+		from: 2,
+		to: 1,
+		skip: null,
+		plan: null,
+		reasons: [],
+		...changes,
 	};
 };
 
-const planOf = (...members: readonly GroupMember[]) => buildGroupPlan({
-	action: 'rollback', members, notes: [], resumes: null, location: 'kind',
-});
+const planOf = (...members: readonly GroupMember[]) =>
+	buildGroupPlan({action: 'rollback', members, notes: [], resumes: null, location: 'kind'});
 
-const three = planOf(memberOf('shop/db'), memberOf('shop/api', {after: ['shop/db']}), memberOf('shop/web', {after: ['shop/db', 'shop/api']}));
+const three = planOf(
+	memberOf('shop/db'),
+	memberOf('shop/api', {after: ['shop/db']}),
+	memberOf('shop/web', {after: ['shop/db', 'shop/api']}),
+);
 
 const outcomeOf = (states: Readonly<Record<string, MemberState>>, stopping = false): GroupOutcome => {
 	let outcome = createInitialGroupOutcome(three);
@@ -50,9 +74,7 @@ describe('the digest of a group', () => {
 			planOf(db, {...api, after: ['shop/db']}),
 			planOf(db, {...api, skip: 'done'}),
 			planOf(db),
-			buildGroupPlan({
-				action: 'uninstall', members: [db, api], notes: [], resumes: null, location: 'kind',
-			}),
+			buildGroupPlan({action: 'uninstall', members: [db, api], notes: [], resumes: null, location: 'kind'}),
 		].map(({digest}) => digest);
 		expect(new Set(digests).size).toBe(digests.length);
 		expect(planOf(db, {...api, skip: 'for another reason'}).digest).toBe(planOf(db, {...api, skip: 'done'}).digest);
@@ -60,7 +82,14 @@ describe('the digest of a group', () => {
 });
 
 describe('a release whose turn it is', () => {
-	it.each([['failed', true], ['moved', true], ['blocked', true], ['not-run', true], ['done', false], ['skipped', false]] as const)('after one that is %s: blocked is %s', (state, blocked) => {
+	it.each([
+		['failed', true],
+		['moved', true],
+		['blocked', true],
+		['not-run', true],
+		['done', false],
+		['skipped', false],
+	] as const)('after one that is %s: blocked is %s', (state, blocked) => {
 		expect(findMemberBlockReason(three.members[1]!, outcomeOf({'shop/db': state})) !== null).toBe(blocked);
 	});
 
@@ -70,7 +99,10 @@ describe('a release whose turn it is', () => {
 		expect(buildFinalMemberOutcome(fail('moved', 'x').problem, null).state).toBe('moved');
 		expect(buildFinalMemberOutcome(fail('plan-stopped', 'x').problem, null).state).toBe('moved');
 		expect(buildFinalMemberOutcome(fail('unreachable', 'x').problem, null).state).toBe('not-run');
-		expect(buildFinalMemberOutcome(fail('interrupted', 'x').problem, null)).toMatchObject({state: 'not-run', why: 'the group was stopped before it'});
+		expect(buildFinalMemberOutcome(fail('interrupted', 'x').problem, null)).toMatchObject({
+			state: 'not-run',
+			why: 'the group was stopped before it',
+		});
 	});
 
 	it('ends the group where any other would meet the same trouble', () => {
@@ -99,8 +131,14 @@ describe('the end of a group', () => {
 
 	it('has the problem that kept one from being run, where nothing failed', () => {
 		const {problem} = fail('unreachable', 'The cluster does not answer.');
-		const outcome = updateMemberOutcome(outcomeOf({...all, 'shop/web': 'not-run'}), 'shop/api', {...buildFinalMemberOutcome(problem, null)});
-		expect(getGroupError(outcome)).toMatchObject({code: 'unreachable', message: '1 of 3 releases is rolled back; 2 were not run.\nshop/api was not run: The cluster does not answer.\nshop/web was not run: the group was stopped.'});
+		const outcome = updateMemberOutcome(outcomeOf({...all, 'shop/web': 'not-run'}), 'shop/api', {
+			...buildFinalMemberOutcome(problem, null),
+		});
+		expect(getGroupError(outcome)).toMatchObject({
+			code: 'unreachable',
+			message:
+				'1 of 3 releases is rolled back; 2 were not run.\nshop/api was not run: The cluster does not answer.\nshop/web was not run: the group was stopped.',
+		});
 	});
 });
 
@@ -114,29 +152,45 @@ const releases = Array.from({length: 8}, (_, index) => `a/r${index}`);
 
 const dependenciesOf = (pairs: ReadonlyArray<readonly [number, number]>): Dependencies => {
 	const edges = pairs.filter(([one, other]) => one !== other);
-	return new Map(releases.map((release, index) => [release, edges.filter(pair => Math.max(...pair) === index).map(pair => releases[Math.min(...pair)]!)]));
+	return new Map(
+		releases.map((release, index) => [
+			release,
+			edges.filter(pair => Math.max(...pair) === index).map(pair => releases[Math.min(...pair)]!),
+		]),
+	);
 };
 
 /** A need of a release is always one of a smaller number, which cannot go in a circle. */
 const withoutCircle = fc.array(fc.tuple(fc.nat(7), fc.nat(7)), {maxLength: 20}).map(pairs => dependenciesOf(pairs));
 
-const names = (ordered: ReturnType<typeof sortReleasesByDependencies>): readonly string[] => ordered.map(({release}) => release);
+const names = (ordered: ReturnType<typeof sortReleasesByDependencies>): readonly string[] =>
+	ordered.map(({release}) => release);
 
 describe('what a release needs', () => {
 	it('is what its needs need too', () => {
-		expect([...findTransitiveDependencies('shop/web', shop)].toSorted()).toEqual(['shop/api', 'shop/cache', 'shop/db']);
+		expect([...findTransitiveDependencies('shop/web', shop)].toSorted()).toEqual([
+			'shop/api',
+			'shop/cache',
+			'shop/db',
+		]);
 		expect([...findTransitiveDependencies('shop/db', shop)]).toEqual([]);
 	});
 
 	it('is seen from the other side as its dependents', () => {
-		expect([...findTransitiveDependents('shop/db', shop)].toSorted()).toEqual(['shop/api', 'shop/jobs', 'shop/web']);
+		expect([...findTransitiveDependents('shop/db', shop)].toSorted()).toEqual([
+			'shop/api',
+			'shop/jobs',
+			'shop/web',
+		]);
 		expect([...findTransitiveDependents('shop/web', shop)]).toEqual([]);
 	});
 
 	it('never goes in a circle, however long it is', () => {
 		const chain = new Map(Array.from({length: 500}, (_, index) => [`a/n${index}`, [`a/n${index + 1}`]]));
 		expect(findGraphCycles(chain)).toEqual([]);
-		expect(findGraphCycles(new Map([...chain, ['a/n500', ['a/n498']]]))).toEqual([['a/n498', 'a/n499', 'a/n500', 'a/n498']]);
+		expect(findGraphCycles(new Map([...chain, ['a/n500', ['a/n498']]]))).toEqual([
+			['a/n498', 'a/n499', 'a/n500', 'a/n498'],
+		]);
 	});
 });
 
@@ -159,24 +213,45 @@ describe('the order of a group', () => {
 	});
 
 	it('holds through a release that is not in the group', () => {
-		expect(names(sortReleasesByDependencies(['shop/web', 'shop/db'], shop, 'rollback'))).toEqual(['shop/db', 'shop/web']);
+		expect(names(sortReleasesByDependencies(['shop/web', 'shop/db'], shop, 'rollback'))).toEqual([
+			'shop/db',
+			'shop/web',
+		]);
 	});
 
 	it('is that of the command line where nothing needs anything', () => {
-		expect(names(sortReleasesByDependencies(['b/b', 'a/a', 'c/c'], noDependencies, 'rollback'))).toEqual(['b/b', 'a/a', 'c/c']);
-		expect(names(sortReleasesByDependencies(['b/b', 'a/a', 'c/c'], shop, 'uninstall'))).toEqual(['b/b', 'a/a', 'c/c']);
+		expect(names(sortReleasesByDependencies(['b/b', 'a/a', 'c/c'], noDependencies, 'rollback'))).toEqual([
+			'b/b',
+			'a/a',
+			'c/c',
+		]);
+		expect(names(sortReleasesByDependencies(['b/b', 'a/a', 'c/c'], shop, 'uninstall'))).toEqual([
+			'b/b',
+			'a/a',
+			'c/c',
+		]);
 	});
 
 	it('has every release once and after those that it comes after, whatever needs what', () => {
-		fc.assert(fc.property(withoutCircle, fc.shuffledSubarray(releases), fc.constantFrom('rollback' as const, 'uninstall' as const), (needs, group, action) => {
-			expect(findGraphCycles(needs)).toEqual([]);
-			const ordered = sortReleasesByDependencies(group, needs, action);
-			expect(names(ordered).toSorted()).toEqual(group.toSorted());
-			for (const [index, {release, after}] of ordered.entries()) {
-				expect(after.every(other => names(ordered).indexOf(other) < index)).toBe(true);
-				const wanted = action === 'rollback' ? findTransitiveDependencies(release, needs) : findTransitiveDependents(release, needs);
-				expect(after.toSorted()).toEqual(group.filter(other => wanted.has(other)).toSorted());
-			}
-		}));
+		fc.assert(
+			fc.property(
+				withoutCircle,
+				fc.shuffledSubarray(releases),
+				fc.constantFrom('rollback' as const, 'uninstall' as const),
+				(needs, group, action) => {
+					expect(findGraphCycles(needs)).toEqual([]);
+					const ordered = sortReleasesByDependencies(group, needs, action);
+					expect(names(ordered).toSorted()).toEqual(group.toSorted());
+					for (const [index, {release, after}] of ordered.entries()) {
+						expect(after.every(other => names(ordered).indexOf(other) < index)).toBe(true);
+						const wanted =
+							action === 'rollback'
+								? findTransitiveDependencies(release, needs)
+								: findTransitiveDependents(release, needs);
+						expect(after.toSorted()).toEqual(group.filter(other => wanted.has(other)).toSorted());
+					}
+				},
+			),
+		);
 	});
 });

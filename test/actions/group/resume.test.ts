@@ -1,12 +1,35 @@
 import {describe, expect, it} from 'vitest';
-import {findPreviousGroupRun, formatMemberJournalReason, getGroupJournalAction, getPreviousRollbackTarget, getRollbackSkipReason, getUninstallSkipReason, isPreviousRunApplicable, type PreviousGroupMember} from '../../../source/actions/group/resume.ts';
+import {
+	findPreviousGroupRun,
+	formatMemberJournalReason,
+	getGroupJournalAction,
+	getPreviousRollbackTarget,
+	getRollbackSkipReason,
+	getUninstallSkipReason,
+	isPreviousRunApplicable,
+	type PreviousGroupMember,
+} from '../../../source/actions/group/resume.ts';
 import type {JournalEntry} from '../../../source/audit/journal-format.ts';
 import {historyOf} from '../plan/release.ts';
 
 const place = {context: 'kind', server: 'https://127.0.0.1:6443'};
 
-const line = (release: string, result: string, reason: string | null, {digest = 'first', ...changes}: Partial<JournalEntry> = {}): JournalEntry => ({
-	time: '2026-11-02T03:00:00Z', ...place, person: 'ann', release, action: 'group-rollback', digest, step: null, result, reason, ...changes,
+const line = (
+	release: string,
+	result: string,
+	reason: string | null,
+	{digest = 'first', ...changes}: Partial<JournalEntry> = {},
+): JournalEntry => ({
+	time: '2026-11-02T03:00:00Z',
+	...place,
+	person: 'ann',
+	release,
+	action: 'group-rollback',
+	digest,
+	step: null,
+	result,
+	reason,
+	...changes,
 });
 
 const begun = [line('shop/db', 'started', 'from 3 to 1; 1 of 2'), line('shop/api', 'started', 'from 5 to 4; 2 of 2')];
@@ -14,7 +37,11 @@ const both = {action: 'rollback', releases: ['shop/api', 'shop/db'], absent: []}
 
 describe('the last run of a group', () => {
 	it('is the one of exactly these releases, with what was chosen for each and how it ended', () => {
-		const run = findPreviousGroupRun([...begun, line('shop/db', 'succeeded', null), line('shop/api', 'failed', 'timed out')], both, place);
+		const run = findPreviousGroupRun(
+			[...begun, line('shop/db', 'succeeded', null), line('shop/api', 'failed', 'timed out')],
+			both,
+			place,
+		);
 		expect(run).toEqual({
 			began: '2026-11-02T03:00:00Z',
 			complete: false,
@@ -26,13 +53,18 @@ describe('the last run of a group', () => {
 	});
 
 	it('was cut off where no end was written', () => {
-		expect(findPreviousGroupRun([...begun, line('shop/db', 'succeeded', null)], both, place)?.members.get('shop/api')).toEqual({from: 5, to: 4, ended: null});
+		expect(
+			findPreviousGroupRun([...begun, line('shop/db', 'succeeded', null)], both, place)?.members.get('shop/api'),
+		).toEqual({from: 5, to: 4, ended: null});
 	});
 
 	it.each([
 		['nothing was run', []],
 		['it had another release', [...begun, line('shop/web', 'started', 'from 2 to 1; 3 of 3')]],
-		['one of them was in another run since', [...begun, line('shop/db', 'started', 'from 4 to 2; 1 of 1', {digest: 'second'})]],
+		[
+			'one of them was in another run since',
+			[...begun, line('shop/db', 'started', 'from 4 to 2; 1 of 1', {digest: 'second'})],
+		],
 		['it was another action', begun.map(entry => ({...entry, action: 'group-uninstall'}))],
 		['it was of another cluster', begun.map(entry => ({...entry, server: 'https://10.0.0.1', context: 'other'}))],
 		['it was of single releases', begun.map(entry => ({...entry, action: 'rollback'}))],
@@ -42,7 +74,14 @@ describe('the last run of a group', () => {
 
 	it.each([
 		['done', [...begun, line('shop/db', 'succeeded', null), line('shop/api', 'succeeded', null)]],
-		['done or skipped', [line('shop/db', 'skipped', 'from 4 to 1; 1 of 2', {digest: 'x'}), line('shop/api', 'started', 'from 5 to 4; 2 of 2', {digest: 'x'}), line('shop/api', 'succeeded', null, {digest: 'x'})]],
+		[
+			'done or skipped',
+			[
+				line('shop/db', 'skipped', 'from 4 to 1; 1 of 2', {digest: 'x'}),
+				line('shop/api', 'started', 'from 5 to 4; 2 of 2', {digest: 'x'}),
+				line('shop/api', 'succeeded', null, {digest: 'x'}),
+			],
+		],
 	])('is complete where all was %s', (_, entries) => {
 		expect(findPreviousGroupRun(entries, both, place)?.complete).toBe(true);
 	});
@@ -54,7 +93,11 @@ describe('the last run of a group', () => {
 
 	it('takes in dependents that it had and that are gone, and no others', () => {
 		const uninstalls = begun.map(entry => ({...entry, action: 'group-uninstall', reason: 'from 3; 1 of 2'}));
-		const run = findPreviousGroupRun(uninstalls, {action: 'uninstall', releases: ['shop/db'], absent: ['shop/api', 'shop/never']}, place);
+		const run = findPreviousGroupRun(
+			uninstalls,
+			{action: 'uninstall', releases: ['shop/db'], absent: ['shop/api', 'shop/never']},
+			place,
+		);
 		expect(run?.members.keys().toArray()).toEqual(['shop/db', 'shop/api']);
 	});
 
@@ -62,7 +105,11 @@ describe('the last run of a group', () => {
 		const member = {release: 'shop/db', from: null, to: 12};
 		const words = formatMemberJournalReason(member, {members: [member]});
 		expect(words).toBe('from unknown to 12; 1 of 1');
-		const run = findPreviousGroupRun([line('shop/db', 'started', words, {action: getGroupJournalAction('rollback')})], {action: 'rollback', releases: ['shop/db'], absent: []}, place);
+		const run = findPreviousGroupRun(
+			[line('shop/db', 'started', words, {action: getGroupJournalAction('rollback')})],
+			{action: 'rollback', releases: ['shop/db'], absent: []},
+			place,
+		);
 		expect(run?.members.get('shop/db')).toEqual({from: null, to: 12, ended: null});
 	});
 });
@@ -84,7 +131,12 @@ describe('what is done already', () => {
 		{revision: 3, status: 'superseded', description: 'Rollback to 1'},
 		{revision: 4, status: 'deployed'},
 	);
-	const past = (changes: Partial<PreviousGroupMember> = {}): PreviousGroupMember => ({from: 2, to: 1, ended: 'succeeded', ...changes});
+	const past = (changes: Partial<PreviousGroupMember> = {}): PreviousGroupMember => ({
+		from: 2,
+		to: 1,
+		ended: 'succeeded',
+		...changes,
+	});
 
 	it('is a rollback to the same revision, or that revision itself, as long as it is deployed', () => {
 		expect(getRollbackSkipReason(rolledBack, 1)).toBe('revision 3 is a rollback to 1 already, and deployed');
@@ -97,21 +149,45 @@ describe('what is done already', () => {
 	it('leaves an earlier choice standing until somebody else writes', () => {
 		expect(getPreviousRollbackTarget(rolledBack, past())).toBe(1);
 		expect(getPreviousRollbackTarget(failed, past({ended: 'failed'}))).toBe(1);
-		expect(getPreviousRollbackTarget(historyOf({revision: 1, status: 'superseded'}, {revision: 2, status: 'failed'}), past({ended: 'blocked'}))).toBe(1);
+		expect(
+			getPreviousRollbackTarget(
+				historyOf({revision: 1, status: 'superseded'}, {revision: 2, status: 'failed'}),
+				past({ended: 'blocked'}),
+			),
+		).toBe(1);
 		expect(getPreviousRollbackTarget(upgraded, past())).toBeNull();
-		expect(getPreviousRollbackTarget(historyOf({revision: 1, status: 'superseded'}, {revision: 3, status: 'failed'}), past())).toBeNull();
+		expect(
+			getPreviousRollbackTarget(
+				historyOf({revision: 1, status: 'superseded'}, {revision: 3, status: 'failed'}),
+				past(),
+			),
+		).toBeNull();
 		expect(getPreviousRollbackTarget(rolledBack, past({to: null}))).toBeNull();
 	});
 
 	it('counts as long as it left something, or nothing was written since', () => {
 		const members = new Map([['shop/web', past()]]);
 		const run = {began: '2026-11-02T03:00:00Z', members, complete: true};
-		expect(isPreviousRunApplicable(run, [{release: 'shop/web', history: rolledBack, to: null}], 'rollback')).toBe(true);
-		expect(isPreviousRunApplicable(run, [{release: 'shop/web', history: upgraded, to: null}], 'rollback')).toBe(false);
+		expect(isPreviousRunApplicable(run, [{release: 'shop/web', history: rolledBack, to: null}], 'rollback')).toBe(
+			true,
+		);
+		expect(isPreviousRunApplicable(run, [{release: 'shop/web', history: upgraded, to: null}], 'rollback')).toBe(
+			false,
+		);
 		expect(isPreviousRunApplicable(run, [{release: 'shop/web', history: null, to: null}], 'rollback')).toBe(false);
-		expect(isPreviousRunApplicable(run, [{release: 'shop/web', history: rolledBack, to: 1}], 'rollback')).toBe(true);
-		expect(isPreviousRunApplicable(run, [{release: 'shop/web', history: rolledBack, to: 2}], 'rollback')).toBe(false);
-		expect(isPreviousRunApplicable({...run, complete: false}, [{release: 'shop/web', history: upgraded, to: null}], 'rollback')).toBe(true);
+		expect(isPreviousRunApplicable(run, [{release: 'shop/web', history: rolledBack, to: 1}], 'rollback')).toBe(
+			true,
+		);
+		expect(isPreviousRunApplicable(run, [{release: 'shop/web', history: rolledBack, to: 2}], 'rollback')).toBe(
+			false,
+		);
+		expect(
+			isPreviousRunApplicable(
+				{...run, complete: false},
+				[{release: 'shop/web', history: upgraded, to: null}],
+				'rollback',
+			),
+		).toBe(true);
 		expect(isPreviousRunApplicable(run, [{release: 'shop/web', history: null, to: null}], 'uninstall')).toBe(true);
 	});
 

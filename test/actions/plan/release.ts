@@ -57,8 +57,21 @@ const payloadOf = (body: unknown): string => {
 
 /** The record of one revision of release `web` in namespace `shop`. */
 export const recordOf = (told: Told): StoredRecord => {
-	const {revision, status, manifest = configMaps('web'), description = describe[status] ?? '', hooks = [], applyMethod, body = {}, at = revision * 60, namespace = 'shop', name = `sh.helm.release.v1.web.v${revision}`, labels = {}, broken} = told;
-	const time = iso(began + (at * 1000));
+	const {
+		revision,
+		status,
+		manifest = configMaps('web'),
+		description = describe[status] ?? '',
+		hooks = [],
+		applyMethod,
+		body = {},
+		at = revision * 60,
+		namespace = 'shop',
+		name = `sh.helm.release.v1.web.v${revision}`,
+		labels = {},
+		broken,
+	} = told;
+	const time = iso(began + at * 1000);
 	const release = {
 		name: 'web',
 		info: {first_deployed: iso(began), last_deployed: time, deleted: '', description, status},
@@ -68,7 +81,7 @@ export const recordOf = (told: Told): StoredRecord => {
 		hooks,
 		version: revision,
 		namespace: 'shop',
-		...applyMethod !== undefined && {apply_method: applyMethod},
+		...(applyMethod !== undefined && {apply_method: applyMethod}),
 		...body,
 	};
 	const payload = broken ?? payloadOf(release);
@@ -86,15 +99,28 @@ export const recordOf = (told: Told): StoredRecord => {
 		writers: [{manager: 'Helm', operation: 'Update', subresource: null, time}],
 		origin: null,
 	};
-	const raw = JSON.stringify({apiVersion: 'v1', kind: 'Secret', metadata: {name, namespace, uid: object.uid, resourceVersion: object.resourceVersion, labels: object.labels}, type: object.type, data: {release: payload}});
+	const raw = JSON.stringify({
+		apiVersion: 'v1',
+		kind: 'Secret',
+		metadata: {name, namespace, uid: object.uid, resourceVersion: object.resourceVersion, labels: object.labels},
+		type: object.type,
+		data: {release: payload},
+	});
 	return {object, payload, raw};
 };
 
 /** A manifest of ConfigMaps with these names. */
-export const configMaps = (...names: readonly string[]): string => names.map(name => `---\n# Source: web/templates/${name}.yaml\napiVersion: v1\nkind: ConfigMap\nmetadata:\n  name: ${name}\n`).join('');
+export const configMaps = (...names: readonly string[]): string =>
+	names
+		.map(
+			name =>
+				`---\n# Source: web/templates/${name}.yaml\napiVersion: v1\nkind: ConfigMap\nmetadata:\n  name: ${name}\n`,
+		)
+		.join('');
 
 /** One object of a manifest. */
-export const objectOf = (apiVersion: string, kind: string, name: string, rest = ''): string => `---\n# Source: web/templates/${name}.yaml\napiVersion: ${apiVersion}\nkind: ${kind}\nmetadata:\n  name: ${name}\n${rest}`;
+export const objectOf = (apiVersion: string, kind: string, name: string, rest = ''): string =>
+	`---\n# Source: web/templates/${name}.yaml\napiVersion: ${apiVersion}\nkind: ${kind}\nmetadata:\n  name: ${name}\n${rest}`;
 
 type Parts = Readonly<Record<string, JsonValue>>;
 
@@ -104,44 +130,73 @@ type LiveParts = Parts & {readonly metadata?: Parts};
 export const marks = {'meta.helm.sh/release-name': 'web', 'meta.helm.sh/release-namespace': 'shop'};
 
 /** A live object at its address, as `ConfigMap/shop/web` or `Deployment.apps/shop/web`: with these annotations, and what else is given. */
-export const liveAt = (address: string, annotations: Readonly<Record<string, string>> = marks, {metadata = {}, ...rest}: LiveParts = {}): readonly [string, MaybeKnown<JsonValue>] => {
+export const liveAt = (
+	address: string,
+	annotations: Readonly<Record<string, string>> = marks,
+	{metadata = {}, ...rest}: LiveParts = {},
+): readonly [string, MaybeKnown<JsonValue>] => {
 	const [kind = '', ...place] = address.split('/');
 	const [namespace, name] = place.length === 1 ? [null, place[0]!] : [place[0]!, place[1]!];
 	const [bare = '', ...group] = kind.split('.');
-	return [address, toKnown({
-		apiVersion: group.length === 0 ? 'v1' : `${group.join('.')}/v1`,
-		kind: bare,
-		metadata: {
-			name,
-			...namespace !== null && {namespace},
-			uid: `uid of ${name}`,
-			labels: {'app.kubernetes.io/managed-by': 'Helm'},
-			annotations,
-			...metadata,
-		},
-		...rest,
-	})];
+	return [
+		address,
+		toKnown({
+			apiVersion: group.length === 0 ? 'v1' : `${group.join('.')}/v1`,
+			kind: bare,
+			metadata: {
+				name,
+				...(namespace !== null && {namespace}),
+				uid: `uid of ${name}`,
+				labels: {'app.kubernetes.io/managed-by': 'Helm'},
+				annotations,
+				...metadata,
+			},
+			...rest,
+		}),
+	];
 };
 
 /** Nothing is there. */
 export const absentAt = (address: string): readonly [string, MaybeKnown<JsonValue>] => [address, toKnown(null)];
 
 /** A hook as Helm stores it. */
-export const hookOf = (name: string, event: string, {weight = 0, apiVersion = 'batch/v1', lastRun = {}}: {readonly weight?: number; readonly apiVersion?: string; readonly lastRun?: Readonly<Record<string, string>>} = {}): unknown => ({
+export const hookOf = (
+	name: string,
+	event: string,
+	{
+		weight = 0,
+		apiVersion = 'batch/v1',
+		lastRun = {},
+	}: {
+		readonly weight?: number;
+		readonly apiVersion?: string;
+		readonly lastRun?: Readonly<Record<string, string>>;
+	} = {},
+): unknown => ({
 	name,
 	kind: 'Job',
 	path: `web/templates/${name}.yaml`,
 	manifest: objectOf(apiVersion, 'Job', name),
 	events: [event],
-	...weight !== 0 && {weight},
+	...(weight !== 0 && {weight}),
 	last_run: {started_at: '', completed_at: '', phase: '', ...lastRun},
 });
 
-export const historyOf = (...told: readonly Told[]): History => buildHistory({namespace: 'shop', name: 'web', revision: null, driver: 'secret'}, told.map(one => recordOf(one)).map(record => ({object: record.object, decoded: decodeRecord(record, {maxBytes: 1_000_000})})));
+export const historyOf = (...told: readonly Told[]): History =>
+	buildHistory(
+		{namespace: 'shop', name: 'web', revision: null, driver: 'secret'},
+		told
+			.map(one => recordOf(one))
+			.map(record => ({object: record.object, decoded: decodeRecord(record, {maxBytes: 1_000_000})})),
+	);
 
 /** What a cluster of today serves. */
 export const kinds = [
-	...['ConfigMap', 'Secret', 'Service', 'PersistentVolumeClaim'].map(kind => ({apiVersion: 'v1', kind, namespaced: true})),
+	...['ConfigMap', 'Secret', 'Service', 'PersistentVolumeClaim'].map(kind => ({
+		apiVersion: 'v1',
+		kind,
+		namespaced: true,
+	})),
 	{apiVersion: 'v1', kind: 'Namespace', namespaced: false},
 	{apiVersion: 'apps/v1', kind: 'Deployment', namespaced: true},
 	{apiVersion: 'batch/v1', kind: 'Job', namespaced: true},
@@ -171,9 +226,13 @@ export const factsOf = (history: History, to: number, changes: Changes = {}): Ro
 		cluster: {context: 'kind', server: 'https://127.0.0.1:6443', namespace: 'shop', uid: 'cluster-uid'},
 		helmFlags: [],
 		served: toKnown({kinds, unavailableGroups: []}),
-		current: splitManifest(findStoredRevision(history, history.believed.last)?.record.decoded?.release?.manifest ?? ''),
+		current: splitManifest(
+			findStoredRevision(history, history.believed.last)?.record.decoded?.release?.manifest ?? '',
+		),
 		target: splitManifest(target?.manifest ?? ''),
-		hooks: (target?.hooks ?? []).filter(hook => isRollbackHook(hook)).flatMap(({manifest}) => splitManifest(manifest)),
+		hooks: (target?.hooks ?? [])
+			.filter(hook => isRollbackHook(hook))
+			.flatMap(({manifest}) => splitManifest(manifest)),
 		live: new Map(),
 		dryRunResult: new Map(),
 		hookObjects: new Map(),

@@ -5,7 +5,17 @@ import type {Plan} from '../../../source/actions/plan/types.ts';
 import {acknowledgeableBlockerCodes, blockerCodes} from '../../../source/actions/preflight/blocker.ts';
 import {buildRollbackPlan} from '../../../source/actions/rollback/plan.ts';
 import {notRequested, toKnown} from '../../../source/shared/result.ts';
-import {absentAt, configMaps, factsOf, historyOf, hookOf, liveAt, objectOf, type Changes, type Told} from './release.ts';
+import {
+	absentAt,
+	configMaps,
+	factsOf,
+	historyOf,
+	hookOf,
+	liveAt,
+	objectOf,
+	type Changes,
+	type Told,
+} from './release.ts';
 
 const stuck: readonly Told[] = [
 	{revision: 1, status: 'superseded'},
@@ -22,7 +32,9 @@ const codesOf = (plan: Plan): string[] => plan.reasons.map(({code}) => code);
 
 const stops = (told: readonly Told[], to: number, changes?: Changes): string[] => codesOf(planOf(told, to, changes));
 
-const live = (address: string, annotations: Readonly<Record<string, string>> | null): Changes => ({live: new Map([annotations === null ? absentAt(address) : liveAt(address, annotations)])});
+const live = (address: string, annotations: Readonly<Record<string, string>> | null): Changes => ({
+	live: new Map([annotations === null ? absentAt(address) : liveAt(address, annotations)]),
+});
 
 /** Revision 2, deployed, with one more object than revision 1. */
 const dropping = (object: string): readonly Told[] => [
@@ -36,15 +48,41 @@ describe('a rollback without anything against it', () => {
 	});
 
 	it('goes from every other state that Helm can roll back from', () => {
-		expect(stops([{revision: 1, status: 'superseded'}, {revision: 2, status: 'failed', manifest: configMaps('other')}], 1)).toEqual([]);
-		expect(stops([{revision: 1, status: 'deployed'}, {revision: 2, status: 'pending-rollback', manifest: configMaps('other')}], 1)).toEqual([]);
-		expect(stops([{revision: 1, status: 'superseded', manifest: configMaps('other')}, {revision: 2, status: 'uninstalled'}], 1)).toEqual([]);
+		expect(
+			stops(
+				[
+					{revision: 1, status: 'superseded'},
+					{revision: 2, status: 'failed', manifest: configMaps('other')},
+				],
+				1,
+			),
+		).toEqual([]);
+		expect(
+			stops(
+				[
+					{revision: 1, status: 'deployed'},
+					{revision: 2, status: 'pending-rollback', manifest: configMaps('other')},
+				],
+				1,
+			),
+		).toEqual([]);
+		expect(
+			stops(
+				[
+					{revision: 1, status: 'superseded', manifest: configMaps('other')},
+					{revision: 2, status: 'uninstalled'},
+				],
+				1,
+			),
+		).toEqual([]);
 	});
 });
 
 describe('names', () => {
 	it('that Helm refuses stop, and no command is made', () => {
-		const plan = planOf(stuck, 2, {release: {namespace: 'shop', name: '--kube-token=x', revision: 3, driver: 'secret'}});
+		const plan = planOf(stuck, 2, {
+			release: {namespace: 'shop', name: '--kube-token=x', revision: 3, driver: 'secret'},
+		});
 		expect(codesOf(plan)).toEqual(['bad-name']);
 		expect(plan.steps.find(({id}) => id === 'run')!.command).toBeNull();
 	});
@@ -62,16 +100,28 @@ describe('the target', () => {
 	});
 
 	it('must be readable for Helm', () => {
-		expect(stops([{revision: 1, status: 'superseded', broken: 'bm90IGEgcmVsZWFzZQ=='}, ...stuck.slice(1)], 1)).toContain('target-undecodable');
+		expect(
+			stops([{revision: 1, status: 'superseded', broken: 'bm90IGEgcmVsZWFzZQ=='}, ...stuck.slice(1)], 1),
+		).toContain('target-undecodable');
 	});
 
 	it('must have info, or Helm crashes', () => {
-		expect(stops([{revision: 1, status: 'superseded', body: {info: undefined}}, ...stuck.slice(1)], 1)).toContain('record-without-info');
+		expect(stops([{revision: 1, status: 'superseded', body: {info: undefined}}, ...stuck.slice(1)], 1)).toContain(
+			'record-without-info',
+		);
 	});
 
 	it('should have completed, by status and description', () => {
 		expect(stops([{revision: 1, status: 'failed'}, ...stuck.slice(1)], 1)).toEqual(['target-not-completed']);
-		expect(stops([{revision: 1, status: 'superseded', description: 'Upgrade "web" failed: timed out'}, ...stuck.slice(1)], 1)).toEqual(['target-not-completed']);
+		expect(
+			stops(
+				[
+					{revision: 1, status: 'superseded', description: 'Upgrade "web" failed: timed out'},
+					...stuck.slice(1),
+				],
+				1,
+			),
+		).toEqual(['target-not-completed']);
 		expect(stops(stuck, 3)).toEqual(['target-not-completed']);
 	});
 
@@ -81,14 +131,33 @@ describe('the target', () => {
 	});
 
 	it('should differ from what is deployed', () => {
-		const same: readonly Told[] = [{revision: 1, status: 'superseded'}, {revision: 2, status: 'deployed'}];
+		const same: readonly Told[] = [
+			{revision: 1, status: 'superseded'},
+			{revision: 2, status: 'deployed'},
+		];
 		expect(stops(same, 1)).toEqual(['same-manifest']);
 		expect(stops(same, 2)).toEqual(['same-manifest']);
 	});
 
 	it('may be the same as what failed or was cut off: the rollback then ends that state', () => {
-		expect(stops([{revision: 1, status: 'deployed'}, {revision: 2, status: 'pending-upgrade'}], 1)).toEqual([]);
-		expect(stops([{revision: 1, status: 'deployed'}, {revision: 2, status: 'failed'}], 1)).toEqual([]);
+		expect(
+			stops(
+				[
+					{revision: 1, status: 'deployed'},
+					{revision: 2, status: 'pending-upgrade'},
+				],
+				1,
+			),
+		).toEqual([]);
+		expect(
+			stops(
+				[
+					{revision: 1, status: 'deployed'},
+					{revision: 2, status: 'failed'},
+				],
+				1,
+			),
+		).toEqual([]);
 	});
 });
 
@@ -127,9 +196,12 @@ describe('a lock', () => {
 		expect(stops(stuck, 2, {...held, clientDead: 'my ssh died'})).toEqual(['lock-not-stale']);
 	});
 
-	it('is lifted by a person\'s word alone, which the plan repeats', () => {
+	it("is lifted by a person's word alone, which the plan repeats", () => {
 		expect(stops(stuck, 2, {...held, acknowledge: ['lock-not-stale']})).toEqual(['lock-not-stale']);
-		const plan = planOf(stuck, 2, {lock: {...held.lock!, verdict: 'cannot-tell'}, clientDead: 'the runner was evicted'});
+		const plan = planOf(stuck, 2, {
+			lock: {...held.lock!, verdict: 'cannot-tell'},
+			clientDead: 'the runner was evicted',
+		});
 		expect(plan.verdict).toBe('go');
 		expect(plan.notes.join('\n')).toContain('the runner was evicted');
 	});
@@ -142,7 +214,10 @@ describe('a lock', () => {
 });
 
 describe('an uninstall under way', () => {
-	const uninstalling = (at: number): readonly Told[] => [{revision: 1, status: 'superseded', manifest: configMaps('other')}, {revision: 2, status: 'uninstalling', at}];
+	const uninstalling = (at: number): readonly Told[] => [
+		{revision: 1, status: 'superseded', manifest: configMaps('other')},
+		{revision: 2, status: 'uninstalling', at},
+	];
 
 	it('stops while it is young', () => {
 		expect(stops(uninstalling(3595), 1)).toEqual(['uninstall-may-run']);
@@ -153,14 +228,25 @@ describe('an uninstall under way', () => {
 });
 
 describe('an owner', () => {
-	const owners = [{tool: 'flux', mark: 'helm.toolkit.fluxcd.io/name', where: 'record 3'}, {tool: 'terraform', mark: 'written by terraform-provider-helm', where: 'record 3'}] as const;
+	const owners = [
+		{tool: 'flux', mark: 'helm.toolkit.fluxcd.io/name', where: 'record 3'},
+		{tool: 'terraform', mark: 'written by terraform-provider-helm', where: 'record 3'},
+	] as const;
 
 	it('stops, each by itself, and says how it is paused', () => {
 		const plan = planOf(stuck, 2, {owners});
-		expect(plan).toMatchObject({verdict: 'stop', reasons: [
-			{code: 'owned-elsewhere', acknowledge: 'owned-elsewhere', object: 'flux', message: expect.stringContaining('flux suspend helmrelease') as string},
-			{code: 'owned-elsewhere', acknowledge: 'owned-elsewhere', object: 'terraform'},
-		]});
+		expect(plan).toMatchObject({
+			verdict: 'stop',
+			reasons: [
+				{
+					code: 'owned-elsewhere',
+					acknowledge: 'owned-elsewhere',
+					object: 'flux',
+					message: expect.stringContaining('flux suspend helmrelease') as string,
+				},
+				{code: 'owned-elsewhere', acknowledge: 'owned-elsewhere', object: 'terraform'},
+			],
+		});
 		expect(listOwnersToConfirm(plan)).toEqual([]);
 	});
 
@@ -168,7 +254,10 @@ describe('an owner', () => {
 		const plan = planOf(stuck, 2, {owners, acknowledge: ['owned-elsewhere']});
 		expect(plan.verdict).toBe('go');
 		expect(listOwnersToConfirm(plan)).toEqual(['flux', 'terraform']);
-		expect(plan.notes.filter(note => note.startsWith('When it is done: '))).toEqual([expect.stringContaining('flux resume helmrelease'), expect.stringContaining('next apply')]);
+		expect(plan.notes.filter(note => note.startsWith('When it is done: '))).toEqual([
+			expect.stringContaining('flux resume helmrelease'),
+			expect.stringContaining('next apply'),
+		]);
 	});
 });
 
@@ -177,11 +266,25 @@ describe('kinds', () => {
 
 	it('that are not served stop, in the newest manifest as in the target', () => {
 		expect(stops(dropping(widget), 1)).toEqual(['kind-not-served']);
-		expect(stops([{revision: 1, status: 'superseded', manifest: widget}, {revision: 2, status: 'deployed'}], 1)).toEqual(['kind-not-served']);
+		expect(
+			stops(
+				[
+					{revision: 1, status: 'superseded', manifest: widget},
+					{revision: 2, status: 'deployed'},
+				],
+				1,
+			),
+		).toEqual(['kind-not-served']);
 	});
 
 	it('are told once each, with where they stand', () => {
-		const plan = planOf([{revision: 1, status: 'superseded', manifest: widget}, {revision: 2, status: 'deployed', manifest: widget + configMaps('web')}], 1);
+		const plan = planOf(
+			[
+				{revision: 1, status: 'superseded', manifest: widget},
+				{revision: 2, status: 'deployed', manifest: widget + configMaps('web')},
+			],
+			1,
+		);
 		expect(plan.reasons).toMatchObject([{code: 'kind-not-served', object: 'example.com/v1 Widget'}]);
 		expect(plan.reasons[0]!.message).toContain('newest revision (2), line 3');
 	});
@@ -190,13 +293,26 @@ describe('kinds', () => {
 		expect(stops(dropping(objectOf('apps/v1beta1', 'Deployment', 'w')), 1)).toEqual(['kind-not-served']);
 	});
 
-	it('of the target\'s rollback hooks count, those of other hooks do not', () => {
-		const hooks = [hookOf('a', 'pre-rollback', {apiVersion: 'batch/v1beta1'}), hookOf('b', 'pre-upgrade', {apiVersion: 'batch/v2alpha1'})];
-		expect(planOf([{revision: 1, status: 'superseded', hooks}, ...stuck.slice(1)], 1).reasons).toMatchObject([{code: 'kind-not-served', object: 'batch/v1beta1 Job', message: expect.stringContaining('`helm-triage repair shop/web --fix=apis --in-place --record=1` maps it') as string}]);
+	it("of the target's rollback hooks count, those of other hooks do not", () => {
+		const hooks = [
+			hookOf('a', 'pre-rollback', {apiVersion: 'batch/v1beta1'}),
+			hookOf('b', 'pre-upgrade', {apiVersion: 'batch/v2alpha1'}),
+		];
+		expect(planOf([{revision: 1, status: 'superseded', hooks}, ...stuck.slice(1)], 1).reasons).toMatchObject([
+			{
+				code: 'kind-not-served',
+				object: 'batch/v1beta1 Job',
+				message: expect.stringContaining(
+					'`helm-triage repair shop/web --fix=apis --in-place --record=1` maps it',
+				) as string,
+			},
+		]);
 	});
 
 	it('of a group that did not answer stop with other words', () => {
-		expect(stops(dropping(widget), 1, {served: toKnown({kinds: [], unavailableGroups: ['example.com/v1', 'v1']})})).toEqual(['kind-unanswered', 'kind-unanswered']);
+		expect(
+			stops(dropping(widget), 1, {served: toKnown({kinds: [], unavailableGroups: ['example.com/v1', 'v1']})}),
+		).toEqual(['kind-unanswered', 'kind-unanswered']);
 	});
 
 	it('that nobody could ask for stop, except for files', () => {
@@ -208,8 +324,28 @@ describe('kinds', () => {
 describe('a document that Helm cannot build', () => {
 	it('stops in either manifest', () => {
 		expect(stops(dropping('---\n# Source: web/templates/bad.yaml\nkind: [\n'), 1)).toEqual(['manifest-unreadable']);
-		expect(stops([{revision: 1, status: 'superseded', manifest: `${configMaps('web')}---apiVersion: v1\nkind: ConfigMap\nmetadata: {name: glued}\n`}, {revision: 2, status: 'deployed'}], 1)).toEqual(['manifest-unreadable']);
-		expect(stops([{revision: 1, status: 'superseded', manifest: objectOf('v1', 'ConfigMap', 'y')}, {revision: 2, status: 'deployed'}], 1)).toEqual(['manifest-unreadable']);
+		expect(
+			stops(
+				[
+					{
+						revision: 1,
+						status: 'superseded',
+						manifest: `${configMaps('web')}---apiVersion: v1\nkind: ConfigMap\nmetadata: {name: glued}\n`,
+					},
+					{revision: 2, status: 'deployed'},
+				],
+				1,
+			),
+		).toEqual(['manifest-unreadable']);
+		expect(
+			stops(
+				[
+					{revision: 1, status: 'superseded', manifest: objectOf('v1', 'ConfigMap', 'y')},
+					{revision: 2, status: 'deployed'},
+				],
+				1,
+			),
+		).toEqual(['manifest-unreadable']);
 	});
 });
 
@@ -220,44 +356,83 @@ describe('dropped objects', () => {
 	it.each([
 		['a claim', claim, address],
 		['a namespace', objectOf('v1', 'Namespace', 'data'), 'Namespace/data'],
-		['a CRD', objectOf('apiextensions.k8s.io/v1', 'CustomResourceDefinition', 'widgets.example.com'), 'CustomResourceDefinition.apiextensions.k8s.io/widgets.example.com'],
+		[
+			'a CRD',
+			objectOf('apiextensions.k8s.io/v1', 'CustomResourceDefinition', 'widgets.example.com'),
+			'CustomResourceDefinition.apiextensions.k8s.io/widgets.example.com',
+		],
 	])('that are %s stop, seen or not', (_, manifest, object) => {
-		expect(planOf(dropping(manifest), 1).reasons).toMatchObject([{code: 'deletes-data', object, acknowledge: null}]);
+		expect(planOf(dropping(manifest), 1).reasons).toMatchObject([
+			{code: 'deletes-data', object, acknowledge: null},
+		]);
 		expect(planOf(dropping(manifest), 1, live(object, {})).reasons).toMatchObject([{code: 'deletes-data', object}]);
 	});
 
 	it('that the live annotation keeps exactly do not stop', () => {
 		expect(stops(dropping(claim), 1, live(address, {'helm.sh/resource-policy': 'keep'}))).toEqual([]);
-		expect(stops(dropping(claim), 1, live(address, {'helm.sh/resource-policy': ' Keep '}))).toEqual(['deletes-data']);
+		expect(stops(dropping(claim), 1, live(address, {'helm.sh/resource-policy': ' Keep '}))).toEqual([
+			'deletes-data',
+		]);
 	});
 
 	it('that the manifest alone keeps stop: Helm looks at the live object', () => {
-		expect(stops(dropping(`${claim}  annotations:\n    helm.sh/resource-policy: keep\n`), 1, live(address, {}))).toEqual(['deletes-data']);
+		expect(
+			stops(dropping(`${claim}  annotations:\n    helm.sh/resource-policy: keep\n`), 1, live(address, {})),
+		).toEqual(['deletes-data']);
 	});
 
 	it('that are not there may be acknowledged', () => {
-		expect(planOf(dropping(claim), 1, live(address, null)).reasons).toMatchObject([{code: 'deletes-data-absent', acknowledge: 'deletes-data-absent'}]);
-		expect(planOf(dropping(claim), 1, {...live(address, null), acknowledge: ['deletes-data-absent']}).verdict).toBe('go');
+		expect(planOf(dropping(claim), 1, live(address, null)).reasons).toMatchObject([
+			{code: 'deletes-data-absent', acknowledge: 'deletes-data-absent'},
+		]);
+		expect(planOf(dropping(claim), 1, {...live(address, null), acknowledge: ['deletes-data-absent']}).verdict).toBe(
+			'go',
+		);
 	});
 
 	it('that are in the target are no loss', () => {
-		expect(stops([{revision: 1, status: 'superseded', manifest: claim}, {revision: 2, status: 'deployed', manifest: claim + configMaps('web')}], 1)).toEqual([]);
+		expect(
+			stops(
+				[
+					{revision: 1, status: 'superseded', manifest: claim},
+					{revision: 2, status: 'deployed', manifest: claim + configMaps('web')},
+				],
+				1,
+			),
+		).toEqual([]);
 	});
 
 	it('that belong to another release now stop', () => {
 		const marks = {'meta.helm.sh/release-name': 'api', 'meta.helm.sh/release-namespace': 'shop'};
 		const told = dropping(configMaps('extra'));
 		expect(stops(told, 1, live('ConfigMap/shop/extra', marks))).toEqual(['deletes-foreign']);
-		expect(stops(told, 1, live('ConfigMap/shop/extra', {...marks, 'meta.helm.sh/release-name': 'web'}))).toEqual([]);
+		expect(stops(told, 1, live('ConfigMap/shop/extra', {...marks, 'meta.helm.sh/release-name': 'web'}))).toEqual(
+			[],
+		);
 		expect(stops(told, 1, live('ConfigMap/shop/extra', {...marks, 'helm.sh/resource-policy': 'keep'}))).toEqual([]);
-		expect(stops(told, 1, live('ConfigMap/shop/extra', {'meta.helm.sh/release-name': 'web', 'meta.helm.sh/release-namespace': 'other'}))).toEqual(['deletes-foreign']);
+		expect(
+			stops(
+				told,
+				1,
+				live('ConfigMap/shop/extra', {
+					'meta.helm.sh/release-name': 'web',
+					'meta.helm.sh/release-namespace': 'other',
+				}),
+			),
+		).toEqual(['deletes-foreign']);
 	});
 });
 
 describe('objects that the target brings back', () => {
 	it('and that belong to another release now are a stop to acknowledge', () => {
-		const told: readonly Told[] = [{revision: 1, status: 'superseded', manifest: configMaps('web', 'old')}, {revision: 2, status: 'deployed'}];
-		const changes = live('ConfigMap/shop/old', {'meta.helm.sh/release-name': 'api', 'meta.helm.sh/release-namespace': 'shop'});
+		const told: readonly Told[] = [
+			{revision: 1, status: 'superseded', manifest: configMaps('web', 'old')},
+			{revision: 2, status: 'deployed'},
+		];
+		const changes = live('ConfigMap/shop/old', {
+			'meta.helm.sh/release-name': 'api',
+			'meta.helm.sh/release-namespace': 'shop',
+		});
 		expect(planOf(told, 1, changes).reasons).toMatchObject([{code: 'takes-over', acknowledge: 'takes-over'}]);
 	});
 });
@@ -267,37 +442,83 @@ describe('Helm', () => {
 
 	it('3 on a record of Helm 4 stops until acknowledged', () => {
 		const told = stuck.map(one => ({...one, applyMethod: 'ssa'}));
-		expect(planOf(told, 2, {helm: helm3})).toMatchObject({verdict: 'stop', reasons: [{code: 'helm3-drops-apply-method', acknowledge: 'helm3-drops-apply-method', acknowledged: false}]});
-		expect(planOf(told, 2, {helm: helm3, acknowledge: ['helm3-drops-apply-method']})).toMatchObject({verdict: 'go', reasons: [{acknowledged: true}]});
+		expect(planOf(told, 2, {helm: helm3})).toMatchObject({
+			verdict: 'stop',
+			reasons: [{code: 'helm3-drops-apply-method', acknowledge: 'helm3-drops-apply-method', acknowledged: false}],
+		});
+		expect(planOf(told, 2, {helm: helm3, acknowledge: ['helm3-drops-apply-method']})).toMatchObject({
+			verdict: 'go',
+			reasons: [{acknowledged: true}],
+		});
 		expect(stops(told, 2)).toEqual([]);
 		expect(stops(stuck, 2, {helm: helm3})).toEqual([]);
 	});
 
 	it('of any release on a record applied in sequence stops until acknowledged', () => {
-		expect(stops([...stuck.slice(0, 2), {...stuck[2]!, body: {sequenced: true}}], 2)).toEqual(['helm-drops-sequence']);
+		expect(stops([...stuck.slice(0, 2), {...stuck[2]!, body: {sequenced: true}}], 2)).toEqual([
+			'helm-drops-sequence',
+		]);
 	});
 
 	it('that is missing or unknown stops, and the command is still shown', () => {
-		const plan = planOf(stuck, 2, {helm: null, helmProblem: {code: 'helm-missing', message: 'No Helm was found in PATH.', hint: null}});
+		const plan = planOf(stuck, 2, {
+			helm: null,
+			helmProblem: {code: 'helm-missing', message: 'No Helm was found in PATH.', hint: null},
+		});
 		expect(codesOf(plan)).toEqual(['helm-missing']);
-		expect(plan.steps[1]!.command).toEqual(['helm', 'rollback', 'web', '2', '--kube-context=kind', '--namespace=shop', '--history-max=0', '--wait', '--timeout=5m0s']);
-		expect(stops(stuck, 2, {helm: {...helm3, version: 'v3.13.3', minor: 13, supported: false}})).toEqual(['helm-unsupported']);
-		expect(stops(stuck, 2, {helm: null, helmProblem: {code: 'helm-unsupported', message: 'helm named no version.', hint: null}})).toEqual(['helm-unsupported']);
+		expect(plan.steps[1]!.command).toEqual([
+			'helm',
+			'rollback',
+			'web',
+			'2',
+			'--kube-context=kind',
+			'--namespace=shop',
+			'--history-max=0',
+			'--wait',
+			'--timeout=5m0s',
+		]);
+		expect(stops(stuck, 2, {helm: {...helm3, version: 'v3.13.3', minor: 13, supported: false}})).toEqual([
+			'helm-unsupported',
+		]);
+		expect(
+			stops(stuck, 2, {
+				helm: null,
+				helmProblem: {code: 'helm-unsupported', message: 'helm named no version.', hint: null},
+			}),
+		).toEqual(['helm-unsupported']);
 	});
 
 	it('can be acknowledged when it is old, but not when it is Helm 2 or has no version', () => {
 		const acknowledge = ['helm-unsupported'];
-		expect(planOf(stuck, 2, {acknowledge, helm: {...helm3, version: 'v3.13.3', minor: 13, supported: false}}).verdict).toBe('go');
-		expect(planOf(stuck, 2, {acknowledge, helm: {...helm3, version: 'v2.17.0', major: 2, supported: false}}).verdict).toBe('stop');
-		expect(planOf(stuck, 2, {acknowledge, helm: null, helmProblem: {code: 'helm-unsupported', message: 'No version.', hint: null}}).verdict).toBe('stop');
+		expect(
+			planOf(stuck, 2, {acknowledge, helm: {...helm3, version: 'v3.13.3', minor: 13, supported: false}}).verdict,
+		).toBe('go');
+		expect(
+			planOf(stuck, 2, {acknowledge, helm: {...helm3, version: 'v2.17.0', major: 2, supported: false}}).verdict,
+		).toBe('stop');
+		expect(
+			planOf(stuck, 2, {
+				acknowledge,
+				helm: null,
+				helmProblem: {code: 'helm-unsupported', message: 'No version.', hint: null},
+			}).verdict,
+		).toBe('stop');
 	});
 
-	it.each([[0, true], [1, true], [2, false]])('4.%i blocks an apiVersion change: %s', (minor, isBlocked) => {
+	it.each([
+		[0, true],
+		[1, true],
+		[2, false],
+	])('4.%i blocks an apiVersion change: %s', (minor, isBlocked) => {
 		const history: readonly Told[] = [
 			{revision: 1, status: 'superseded', manifest: objectOf('autoscaling/v1', 'HorizontalPodAutoscaler', 'web')},
 			{revision: 2, status: 'deployed', manifest: objectOf('autoscaling/v2', 'HorizontalPodAutoscaler', 'web')},
 		];
-		expect(stops(history, 1, {helm: {...helm3, version: `v4.${minor}.0`, major: 4, minor}}).includes('helm-unsupported')).toBe(isBlocked);
+		expect(
+			stops(history, 1, {helm: {...helm3, version: `v4.${minor}.0`, major: 4, minor}}).includes(
+				'helm-unsupported',
+			),
+		).toBe(isBlocked);
 	});
 
 	it('is not looked for in files', () => {
@@ -307,10 +528,15 @@ describe('Helm', () => {
 
 describe('acknowledging', () => {
 	it('lifts what it names and nothing else', () => {
-		const told = [{revision: 1, status: 'failed', manifest: configMaps('web')}, {revision: 2, status: 'deployed', body: {sequenced: true}}];
+		const told = [
+			{revision: 1, status: 'failed', manifest: configMaps('web')},
+			{revision: 2, status: 'deployed', body: {sequenced: true}},
+		];
 		expect(stops(told, 1).toSorted()).toEqual(['helm-drops-sequence', 'same-manifest', 'target-not-completed']);
 		expect(planOf(told, 1, {acknowledge: ['same-manifest', 'target-not-completed']}).verdict).toBe('stop');
-		expect(planOf(told, 1, {acknowledge: ['same-manifest', 'target-not-completed', 'helm-drops-sequence']}).verdict).toBe('go');
+		expect(
+			planOf(told, 1, {acknowledge: ['same-manifest', 'target-not-completed', 'helm-drops-sequence']}).verdict,
+		).toBe('go');
 	});
 
 	it('is offered for known codes alone', () => {
@@ -321,7 +547,10 @@ describe('acknowledging', () => {
 describe('a body that was not read', () => {
 	it('stops where it matters', () => {
 		const history = historyOf(...stuck);
-		const unread = {...history, revisions: history.revisions.map(revision => ({...revision, record: {...revision.record, decoded: null}}))};
+		const unread = {
+			...history,
+			revisions: history.revisions.map(revision => ({...revision, record: {...revision.record, decoded: null}})),
+		};
 		expect(codesOf(buildRollbackPlan(factsOf(unread, 2)))).toEqual(expect.arrayContaining(['record-unread']));
 	});
 });

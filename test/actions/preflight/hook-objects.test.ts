@@ -9,10 +9,14 @@ import {configMaps, factsOf, historyOf, hookOf, objectOf, type Changes} from '..
 
 const address = 'Job.batch/shop/migrate';
 
-type HookChoice = {readonly policies?: readonly string[]; readonly events?: readonly string[]; readonly kind?: 'Job' | 'ConfigMap'};
+type HookChoice = {
+	readonly policies?: readonly string[];
+	readonly events?: readonly string[];
+	readonly kind?: 'Job' | 'ConfigMap';
+};
 
 const hook = ({policies = ['hook-failed'], events = ['pre-rollback'], kind = 'Job'}: HookChoice): unknown => ({
-	...hookOf('migrate', events[0]!) as Readonly<Record<string, unknown>>,
+	...(hookOf('migrate', events[0]!) as Readonly<Record<string, unknown>>),
 	kind,
 	events,
 	manifest: objectOf(kind === 'Job' ? 'batch/v1' : 'v1', kind, 'migrate'),
@@ -20,26 +24,40 @@ const hook = ({policies = ['hook-failed'], events = ['pre-rollback'], kind = 'Jo
 });
 
 const job = (status: JsonValue): JsonValue => ({
-	apiVersion: 'batch/v1', kind: 'Job', metadata: {name: 'migrate', namespace: 'shop', uid: 'u'}, status,
+	apiVersion: 'batch/v1',
+	kind: 'Job',
+	metadata: {name: 'migrate', namespace: 'shop', uid: 'u'},
+	status,
 });
 
 const ended = (type: string): JsonValue => job({conditions: [{type, status: 'True'}]});
 
-const there = (live: JsonValue, tried: DryRunResult | null = null, at = address): ReadonlyMap<string, LiveHookResource> => new Map([[at, {live: toKnown(live), dryRunResult: tried}]]);
+const there = (
+	live: JsonValue,
+	tried: DryRunResult | null = null,
+	at = address,
+): ReadonlyMap<string, LiveHookResource> => new Map([[at, {live: toKnown(live), dryRunResult: tried}]]);
 
 /** The plan of going back to revision 1, whose hook this is. */
-const planOf = (choice: HookChoice, applyMethod: 'ssa' | 'csa', changes: Changes = {}): RollbackPlan => buildRollbackPlan(factsOf(historyOf(
-	{
-		revision: 1, status: 'superseded', applyMethod, hooks: [hook(choice)], manifest: configMaps('web'),
-	},
-	{
-		revision: 2, status: 'failed', applyMethod, manifest: configMaps('web', 'new'),
-	},
-), 1, changes));
+const planOf = (choice: HookChoice, applyMethod: 'ssa' | 'csa', changes: Changes = {}): RollbackPlan =>
+	buildRollbackPlan(
+		factsOf(
+			historyOf(
+				{revision: 1, status: 'superseded', applyMethod, hooks: [hook(choice)], manifest: configMaps('web')},
+				{revision: 2, status: 'failed', applyMethod, manifest: configMaps('web', 'new')},
+			),
+			1,
+			changes,
+		),
+	);
 
-const codesOf = (plan: RollbackPlan): readonly string[] => plan.reasons.filter(({code}) => code.startsWith('hook-object') || code === 'object-unread').map(({code, object}) => `${code} ${object}`);
+const codesOf = (plan: RollbackPlan): readonly string[] =>
+	plan.reasons
+		.filter(({code}) => code.startsWith('hook-object') || code === 'object-unread')
+		.map(({code, object}) => `${code} ${object}`);
 
-const messageOf = ({reasons}: RollbackPlan): string | undefined => reasons.find(({code}) => code.startsWith('hook-object'))?.message;
+const messageOf = ({reasons}: RollbackPlan): string | undefined =>
+	reasons.find(({code}) => code.startsWith('hook-object'))?.message;
 
 const applied: DryRunResult = {kind: 'applied', value: null, conflicts: []};
 
@@ -49,24 +67,47 @@ describe('an object of an earlier run of a hook', () => {
 		expect(codesOf(plan)).toEqual([`hook-object-fails ${address}`]);
 		expect(plan.verdict).toBe('stop');
 		expect(messageOf(plan)).toContain('nothing is applied, and the release stays pending-rollback');
-		expect(codesOf(planOf({kind: 'ConfigMap'}, 'csa', {hookObjects: there({apiVersion: 'v1', kind: 'ConfigMap'}, null, 'ConfigMap/shop/migrate')}))).toEqual(['hook-object-fails ConfigMap/shop/migrate']);
+		expect(
+			codesOf(
+				planOf({kind: 'ConfigMap'}, 'csa', {
+					hookObjects: there({apiVersion: 'v1', kind: 'ConfigMap'}, null, 'ConfigMap/shop/migrate'),
+				}),
+			),
+		).toEqual(['hook-object-fails ConfigMap/shop/migrate']);
 	});
 
 	it('counts as a run that never was where Helm applies server-side and the Job is complete', () => {
 		const plan = planOf({}, 'ssa', {hookObjects: there(ended('Complete'), applied)});
 		expect(codesOf(plan)).toEqual([`hook-object-exists ${address}`]);
 		expect(messageOf(plan)).toContain('counts the hook as succeeded');
-		const accepted = planOf({}, 'ssa', {hookObjects: there(ended('Complete'), applied), acknowledge: ['hook-object-exists']});
-		expect(accepted.reasons.filter(({code}) => code === 'hook-object-exists')).toMatchObject([{acknowledged: true}]);
+		const accepted = planOf({}, 'ssa', {
+			hookObjects: there(ended('Complete'), applied),
+			acknowledge: ['hook-object-exists'],
+		});
+		expect(accepted.reasons.filter(({code}) => code === 'hook-object-exists')).toMatchObject([
+			{acknowledged: true},
+		]);
 	});
 
 	it.each<readonly [string, JsonValue, DryRunResult, string]>([
 		['failed', ended('Failed'), applied, 'hook-object-fails'],
 		['still at work', job({active: 1}), applied, 'hook-object-exists'],
-		['of another template', ended('Complete'), {
-			kind: 'refused', code: 'invalid', message: 'spec.template: field is immutable', verb: null,
-		}, 'hook-object-fails'],
-		['of somebody else', ended('Complete'), {kind: 'applied', value: null, conflicts: [{manager: 'kubectl-create', subresource: null, path: '.spec.backoffLimit'}]}, 'hook-object-fails'],
+		[
+			'of another template',
+			ended('Complete'),
+			{kind: 'refused', code: 'invalid', message: 'spec.template: field is immutable', verb: null},
+			'hook-object-fails',
+		],
+		[
+			'of somebody else',
+			ended('Complete'),
+			{
+				kind: 'applied',
+				value: null,
+				conflicts: [{manager: 'kubectl-create', subresource: null, path: '.spec.backoffLimit'}],
+			},
+			'hook-object-fails',
+		],
 	])('that is %s is told as what it is where Helm applies server-side', (_, live, tried, code) => {
 		expect(codesOf(planOf({}, 'ssa', {hookObjects: there(live, tried)}))).toEqual([`${code} ${address}`]);
 	});
@@ -76,10 +117,18 @@ describe('an object of an earlier run of a hook', () => {
 		expect(codesOf(planOf({}, 'csa', {hookObjects: there(null)}))).toEqual([]);
 		expect(codesOf(planOf({}, 'csa'))).toEqual([]);
 		expect(codesOf(planOf({policies: []}, 'csa', {hookObjects: live}))).toEqual([]);
-		expect(codesOf(planOf({policies: ['before-hook-creation', 'hook-failed']}, 'ssa', {hookObjects: live}))).toEqual([]);
+		expect(
+			codesOf(planOf({policies: ['before-hook-creation', 'hook-failed']}, 'ssa', {hookObjects: live})),
+		).toEqual([]);
 		expect(codesOf(planOf({}, 'csa', {hookObjects: live, policy: policyOf({noHooks: true})}))).toEqual([]);
 		expect(codesOf(planOf({events: ['pre-upgrade']}, 'csa', {hookObjects: live}))).toEqual([]);
-		expect(codesOf(planOf({kind: 'ConfigMap'}, 'ssa', {hookObjects: there({apiVersion: 'v1', kind: 'ConfigMap'}, applied, 'ConfigMap/shop/migrate')}))).toEqual([]);
+		expect(
+			codesOf(
+				planOf({kind: 'ConfigMap'}, 'ssa', {
+					hookObjects: there({apiVersion: 'v1', kind: 'ConfigMap'}, applied, 'ConfigMap/shop/migrate'),
+				}),
+			),
+		).toEqual([]);
 	});
 
 	it('is left by the hook itself where it runs before and after', () => {
@@ -91,11 +140,15 @@ describe('an object of an earlier run of a hook', () => {
 		expect(codesOf(planOf(both, 'ssa', nothing))).toEqual([`hook-object-exists ${address}`]);
 		expect(codesOf(planOf({...both, policies: ['hook-succeeded']}, 'csa', nothing))).toEqual([]);
 		// One that is in the way of the first run is told once.
-		expect(codesOf(planOf(both, 'csa', {hookObjects: there(ended('Complete'))}))).toEqual([`hook-object-fails ${address}`]);
+		expect(codesOf(planOf(both, 'csa', {hookObjects: there(ended('Complete'))}))).toEqual([
+			`hook-object-fails ${address}`,
+		]);
 	});
 
 	it('that may not be read is never taken for one that is not there', () => {
 		const unread: MaybeKnown<JsonValue> = {known: false, why: 'forbidden', verb: 'get Job'};
-		expect(codesOf(planOf({}, 'ssa', {hookObjects: new Map([[address, {live: unread, dryRunResult: null}]])}))).toEqual([`object-unread ${address}`]);
+		expect(
+			codesOf(planOf({}, 'ssa', {hookObjects: new Map([[address, {live: unread, dryRunResult: null}]])})),
+		).toEqual([`object-unread ${address}`]);
 	});
 });

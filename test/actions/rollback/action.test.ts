@@ -22,21 +22,42 @@ const valueOf = (result: Result<RollbackOutcome>): RollbackOutcome => {
 };
 
 /** The world with another Helm, which does what `act` does and ends as it says. */
-const withHelm = (world: RollbackWorld, act: (arguments_: readonly string[], signal: AbortSignal) => AsyncGenerator<string, Result<HelmExit>, void>): RollbackWorld => {
+const withHelm = (
+	world: RollbackWorld,
+	act: (arguments_: readonly string[], signal: AbortSignal) => AsyncGenerator<string, Result<HelmExit>, void>,
+): RollbackWorld => {
 	const helm: HelmRunner = {...world.session.helm!, run: act};
 	return {...world, session: {...world.session, helm}};
 };
 
-const exit = (exitCode: number | null, signal: string | null = null): Result<HelmExit> => ok({exitCode, signal, output: '', outputFile: '/state/runs/x.log'});
+const exit = (exitCode: number | null, signal: string | null = null): Result<HelmExit> =>
+	ok({exitCode, signal, output: '', outputFile: '/state/runs/x.log'});
 
 describe('a rollback of a stuck release', () => {
 	it('saves, runs, checks and watches, and Helm can go on', async () => {
 		const world = worldOf(stuck);
 		const {result, partials} = await execute(world, await planOf(world));
 		const outcome = valueOf(result);
-		expect(outcome).toMatchObject({phase: 'done', exitCode: 0, signal: null, revision: 4, strangers: [], watch: {passed: 60, total: 60, skipped: false}, output: {lines: ['Rollback was a success! Happy Helming!'], total: 1}});
-		expect(outcome.before.revisions.map(({status}) => status)).toEqual(['pending-upgrade', 'deployed', 'superseded']);
-		expect(outcome.after!.revisions.map(({status}) => status)).toEqual(['deployed', 'pending-upgrade', 'superseded', 'superseded']);
+		expect(outcome).toMatchObject({
+			phase: 'done',
+			exitCode: 0,
+			signal: null,
+			revision: 4,
+			strangers: [],
+			watch: {passed: 60, total: 60, skipped: false},
+			output: {lines: ['Rollback was a success! Happy Helming!'], total: 1},
+		});
+		expect(outcome.before.revisions.map(({status}) => status)).toEqual([
+			'pending-upgrade',
+			'deployed',
+			'superseded',
+		]);
+		expect(outcome.after!.revisions.map(({status}) => status)).toEqual([
+			'deployed',
+			'pending-upgrade',
+			'superseded',
+			'superseded',
+		]);
 		expect(new Set(partials.map(({phase}) => phase))).toEqual(new Set(['backup', 'run', 'check', 'watch']));
 		expect(outcome.facts[0]).toBe('The newest record is revision 4, deployed.');
 	});
@@ -54,7 +75,9 @@ describe('a rollback of a stuck release', () => {
 	});
 
 	it('writes down every step, with the digest, and the word that a client is dead', async () => {
-		const world = worldOf([stuck[0]!, stuck[1]!, {...stuck[2]!, at: 3590}], {session: {clientDead: 'the runner was evicted'}});
+		const world = worldOf([stuck[0]!, stuck[1]!, {...stuck[2]!, at: 3590}], {
+			session: {clientDead: 'the runner was evicted'},
+		});
 		const plan = await planOf(world);
 		await execute(world, plan);
 		const lines = world.memory.files.journalled;
@@ -67,7 +90,15 @@ describe('a rollback of a stuck release', () => {
 			['rollback', 'check', 'done'],
 			['rollback', null, 'succeeded'],
 		]);
-		expect(lines.every(({digest, release, context, server}) => digest === plan.digest && release === 'shop/web' && context === 'kind' && server === 'https://127.0.0.1:6443')).toBe(true);
+		expect(
+			lines.every(
+				({digest, release, context, server}) =>
+					digest === plan.digest &&
+					release === 'shop/web' &&
+					context === 'kind' &&
+					server === 'https://127.0.0.1:6443',
+			),
+		).toBe(true);
 		expect(lines[0]!.reason).toBe('the runner was evicted');
 	});
 
@@ -92,19 +123,31 @@ describe('a rollback of a stuck release', () => {
 
 describe('a plan that moved', () => {
 	const moves: ReadonlyArray<[string, (world: RollbackWorld) => void]> = [
-		['a new revision', world => {
-			writeAs(world, 'Helm', {revision: 4, status: 'pending-upgrade'});
-		}],
-		['a record that was written again', world => {
-			writeAs(world, 'kubectl-edit', stuck[0]!);
-		}],
-		['a record that is gone', world => {
-			world.memory.records.remove(recordOf(stuck[0]!).object);
-		}],
-		['a record that was made anew', world => {
-			world.memory.records.remove(recordOf(stuck[0]!).object);
-			writeAs(world, 'Helm', stuck[0]!);
-		}],
+		[
+			'a new revision',
+			world => {
+				writeAs(world, 'Helm', {revision: 4, status: 'pending-upgrade'});
+			},
+		],
+		[
+			'a record that was written again',
+			world => {
+				writeAs(world, 'kubectl-edit', stuck[0]!);
+			},
+		],
+		[
+			'a record that is gone',
+			world => {
+				world.memory.records.remove(recordOf(stuck[0]!).object);
+			},
+		],
+		[
+			'a record that was made anew',
+			world => {
+				world.memory.records.remove(recordOf(stuck[0]!).object);
+				writeAs(world, 'Helm', stuck[0]!);
+			},
+		],
 	];
 
 	it.each(moves)('by %s is refused, and nothing is run or saved', async (_, move) => {
@@ -121,11 +164,13 @@ describe('a plan that moved', () => {
 	it('while the records are saved is refused before Helm starts', async () => {
 		const world = worldOf(stuck);
 		const plan = await planOf(world);
-		const {result} = await execute(world, plan, {seen({phase}) {
-			if (phase === 'backup') {
-				writeAs(world, 'Helm', {revision: 4, status: 'pending-upgrade'});
-			}
-		}});
+		const {result} = await execute(world, plan, {
+			seen({phase}) {
+				if (phase === 'backup') {
+					writeAs(world, 'Helm', {revision: 4, status: 'pending-upgrade'});
+				}
+			},
+		});
 		expect(result).toMatchObject({ok: false, problem: {code: 'moved'}});
 		expect((result as {problem: {message: string}}).problem.message).toContain('sh.helm.release.v1.web.v4 is new');
 		expect(ledgerOf(world)).not.toContain('5 pending-rollback');
@@ -133,17 +178,51 @@ describe('a plan that moved', () => {
 	});
 
 	it('by an object that is kept now is refused', async () => {
-		const world = worldOf(stuck, {live: [{apiVersion: 'v1', kind: 'ConfigMap', name: 'new', metadata: {annotations: {'helm.sh/resource-policy': 'keep'}}}]});
+		const world = worldOf(stuck, {
+			live: [
+				{
+					apiVersion: 'v1',
+					kind: 'ConfigMap',
+					name: 'new',
+					metadata: {annotations: {'helm.sh/resource-policy': 'keep'}},
+				},
+			],
+		});
 		const plan = await planOf(world);
 		const {cluster} = world.session;
-		const session = {...world.session, cluster: {...cluster!, read: async (targets: readonly unknown[]) => targets.map(() => ok({found: 'absent' as const}))}};
+		const session = {
+			...world.session,
+			cluster: {
+				...cluster!,
+				read: async (targets: readonly unknown[]) => targets.map(() => ok({found: 'absent' as const})),
+			},
+		};
 		const {result} = await execute({...world, session}, plan);
-		expect(result).toMatchObject({ok: false, problem: {code: 'moved', message: expect.stringContaining('ConfigMap/shop/new: keep became same.') as string}});
+		expect(result).toMatchObject({
+			ok: false,
+			problem: {
+				code: 'moved',
+				message: expect.stringContaining('ConfigMap/shop/new: keep became same.') as string,
+			},
+		});
 	});
 
 	it('by a field that the plan changes is refused, with the field named; by any other it is not', async () => {
-		const told: readonly Told[] = [{revision: 1, status: 'superseded', manifest: `${configMaps('web')}data: {mode: blue}\n`}, {revision: 2, status: 'failed', manifest: configMaps('web')}];
-		const world = worldOf(told, {live: [{apiVersion: 'v1', kind: 'ConfigMap', name: 'web', metadata: {uid: 'u', labels: {'app.kubernetes.io/managed-by': 'Helm'}, annotations: marks}, rest: {data: {mode: 'green', other: 'a'}}}]});
+		const told: readonly Told[] = [
+			{revision: 1, status: 'superseded', manifest: `${configMaps('web')}data: {mode: blue}\n`},
+			{revision: 2, status: 'failed', manifest: configMaps('web')},
+		];
+		const world = worldOf(told, {
+			live: [
+				{
+					apiVersion: 'v1',
+					kind: 'ConfigMap',
+					name: 'web',
+					metadata: {uid: 'u', labels: {'app.kubernetes.io/managed-by': 'Helm'}, annotations: marks},
+					rest: {data: {mode: 'green', other: 'a'}},
+				},
+			],
+		});
 		const plan = await planOf(world);
 		const {cluster} = world.session;
 		const edited = (data: Readonly<Record<string, string>>, uid = 'u'): RollbackWorld => ({
@@ -154,15 +233,44 @@ describe('a plan that moved', () => {
 					...cluster!,
 					async read(...[targets, signal]: Parameters<NonNullable<typeof cluster>['read']>) {
 						const answers = await cluster!.read(targets, signal);
-						return answers.map(answer => answer.ok && answer.value.found === 'here' ? ok({found: 'here' as const, value: {...answer.value.value as object, metadata: {name: 'web', namespace: 'shop', uid, labels: {'app.kubernetes.io/managed-by': 'Helm'}, annotations: marks}, data}}) : answer);
+						return answers.map(answer =>
+							answer.ok && answer.value.found === 'here'
+								? ok({
+										found: 'here' as const,
+										value: {
+											...(answer.value.value as object),
+											metadata: {
+												name: 'web',
+												namespace: 'shop',
+												uid,
+												labels: {'app.kubernetes.io/managed-by': 'Helm'},
+												annotations: marks,
+											},
+											data,
+										},
+									})
+								: answer,
+						);
 					},
 				},
 			},
 		});
 		const {result: moved} = await execute(edited({mode: 'red', other: 'a'}), plan);
-		expect(moved).toMatchObject({ok: false, problem: {code: 'moved', message: expect.stringContaining('data.mode of ConfigMap/shop/web was written.') as string}});
+		expect(moved).toMatchObject({
+			ok: false,
+			problem: {
+				code: 'moved',
+				message: expect.stringContaining('data.mode of ConfigMap/shop/web was written.') as string,
+			},
+		});
 		const {result: anew} = await execute(edited({mode: 'green', other: 'a'}, 'v'), plan);
-		expect(anew).toMatchObject({ok: false, problem: {code: 'moved', message: expect.stringContaining('ConfigMap/shop/web was deleted and made anew.') as string}});
+		expect(anew).toMatchObject({
+			ok: false,
+			problem: {
+				code: 'moved',
+				message: expect.stringContaining('ConfigMap/shop/web was deleted and made anew.') as string,
+			},
+		});
 		expect(ledgerOf(world)).toHaveLength(2);
 		const {result: beside} = await execute(edited({mode: 'green', other: 'b'}), plan);
 		expect(beside.ok).toBe(true);
@@ -172,9 +280,15 @@ describe('a plan that moved', () => {
 		const world = worldOf(stuck);
 		const plan = await planOf(world);
 		const {cluster} = world.session;
-		const session = {...world.session, cluster: {...cluster!, discover: async () => ok({kinds: [], unavailableGroups: []})}};
+		const session = {
+			...world.session,
+			cluster: {...cluster!, discover: async () => ok({kinds: [], unavailableGroups: []})},
+		};
 		const {result} = await execute({...world, session}, plan);
-		expect(result).toMatchObject({ok: false, problem: {code: 'plan-stopped', message: expect.stringContaining('kind-not-served') as string}});
+		expect(result).toMatchObject({
+			ok: false,
+			problem: {code: 'plan-stopped', message: expect.stringContaining('kind-not-served') as string},
+		});
 		expect(ledgerOf(world)).toHaveLength(3);
 	});
 
@@ -182,7 +296,10 @@ describe('a plan that moved', () => {
 		const world = worldOf(stuck);
 		const plan = await planOf(world);
 		const {cluster} = world.session;
-		const session = {...world.session, cluster: {...cluster!, identity: async () => ok({...plan.cluster, uid: 'another'})}};
+		const session = {
+			...world.session,
+			cluster: {...cluster!, identity: async () => ok({...plan.cluster, uid: 'another'})},
+		};
 		const {result} = await execute({...world, session}, plan);
 		expect(result).toMatchObject({ok: false, problem: {code: 'moved'}});
 	});
@@ -212,7 +329,10 @@ describe('a plan that may not run', () => {
 		const plan = await planOf(world);
 		const unwritable = async () => fail('state-unwritable', 'The disk is full.');
 		for (const change of [{journal: unwritable}, {backup: unwritable}]) {
-			const {result} = await execute({...world, session: {...world.session, files: {...world.session.files, ...change}}}, plan);
+			const {result} = await execute(
+				{...world, session: {...world.session, files: {...world.session.files, ...change}}},
+				plan,
+			);
 			expect(result).toMatchObject({ok: false, problem: {code: 'state-unwritable'}});
 		}
 
@@ -222,29 +342,51 @@ describe('a plan that may not run', () => {
 
 describe('a Helm that fails', () => {
 	it('is told with its own error, the state of the records and what to do; the last partial value has history before and after', async () => {
-		const world = withHelm(worldOf(failed), async function * () {
-			writeAs(world, 'Helm', {revision: 4, status: 'failed', description: 'Rollback "web" failed: cannot patch "web" with kind Deployment: field is immutable'});
+		const world = withHelm(worldOf(failed), async function* () {
+			writeAs(world, 'Helm', {
+				revision: 4,
+				status: 'failed',
+				description: 'Rollback "web" failed: cannot patch "web" with kind Deployment: field is immutable',
+			});
 			yield String.raw`level=WARN msg="Rollback \"web\" failed"`;
 			yield 'Error: cannot patch "web" with kind Deployment: field is immutable';
 			return exit(1);
 		});
 		const {result, partials} = await execute(world, await planOf(world));
-		expect(result).toMatchObject({ok: false, problem: {code: 'action-failed', message: expect.stringMatching(/failed: Helm ended with code 1:\ncannot patch "web" with kind Deployment: field is immutable\nThe newest record is revision 4, failed\./v) as string, hint: expect.stringContaining('helm-triage triage shop/web') as string}});
-		expect(partials.at(-1)).toMatchObject({phase: 'done', exitCode: 1, revision: 4, before: {believed: {last: 3}}, after: {believed: {last: 4}}});
+		expect(result).toMatchObject({
+			ok: false,
+			problem: {
+				code: 'action-failed',
+				message: expect.stringMatching(
+					/failed: Helm ended with code 1:\ncannot patch "web" with kind Deployment: field is immutable\nThe newest record is revision 4, failed\./v,
+				) as string,
+				hint: expect.stringContaining('helm-triage triage shop/web') as string,
+			},
+		});
+		expect(partials.at(-1)).toMatchObject({
+			phase: 'done',
+			exitCode: 1,
+			revision: 4,
+			before: {believed: {last: 3}},
+			after: {believed: {last: 4}},
+		});
 		expect(world.memory.files.journalled.at(-1)).toMatchObject({step: null, result: 'failed'});
 	});
 
 	it('is told when it says success and the records do not', async () => {
-		const world = withHelm(worldOf(failed), async function * () {
+		const world = withHelm(worldOf(failed), async function* () {
 			yield 'Rollback was a success! Happy Helming!';
 			return exit(0);
 		});
 		const {result} = await execute(world, await planOf(world));
-		expect(result).toMatchObject({ok: false, problem: {code: 'action-failed', message: expect.stringContaining('but the records do not') as string}});
+		expect(result).toMatchObject({
+			ok: false,
+			problem: {code: 'action-failed', message: expect.stringContaining('but the records do not') as string},
+		});
 	});
 
 	it('keeps secrets out of the journal', async () => {
-		const world = withHelm(worldOf(failed), async function * () {
+		const world = withHelm(worldOf(failed), async function* () {
 			yield 'Error: postgres://admin:hunter2secret@db/x';
 			return exit(1);
 		});
@@ -253,7 +395,8 @@ describe('a Helm that fails', () => {
 	});
 
 	it('that cannot be started changes nothing and says so', async () => {
-		const world = withHelm(worldOf(failed), async function * () { // eslint-disable-line require-yield
+		const world = withHelm(worldOf(failed), async function* () {
+			// eslint-disable-line require-yield
 			return fail('helm-missing', 'No Helm was found in PATH.');
 		});
 		const {result} = await execute(world, await planOf(world));
@@ -266,9 +409,12 @@ describe('an interruption', () => {
 		const world = worldOf(stuck);
 		const plan = await planOf(world);
 		const controller = new AbortController();
-		const {result} = await execute(world, plan, {signal: controller.signal, seen() {
-			controller.abort();
-		}});
+		const {result} = await execute(world, plan, {
+			signal: controller.signal,
+			seen() {
+				controller.abort();
+			},
+		});
 		expect(result).toMatchObject({ok: false, problem: {code: 'interrupted'}});
 		expect(ledgerOf(world)).toEqual(['1 superseded', '2 deployed', '3 pending-upgrade']);
 	});
@@ -277,12 +423,21 @@ describe('an interruption', () => {
 		const world = worldOf(stuck);
 		const plan = await planOf(world);
 		const controller = new AbortController();
-		const {result, partials} = await execute(world, plan, {signal: controller.signal, seen({phase}) {
-			if (phase === 'run') {
-				controller.abort();
-			}
-		}});
-		expect(result).toMatchObject({ok: false, problem: {code: 'interrupted', message: expect.stringContaining('revision 4, pending-rollback: a lock') as string}});
+		const {result, partials} = await execute(world, plan, {
+			signal: controller.signal,
+			seen({phase}) {
+				if (phase === 'run') {
+					controller.abort();
+				}
+			},
+		});
+		expect(result).toMatchObject({
+			ok: false,
+			problem: {
+				code: 'interrupted',
+				message: expect.stringContaining('revision 4, pending-rollback: a lock') as string,
+			},
+		});
 		expect(partials.at(-1)).toMatchObject({signal: 'SIGINT', after: {believed: {last: 4}}});
 		expect(world.memory.files.journalled.at(-1)).toMatchObject({result: 'interrupted'});
 	});
@@ -291,18 +446,21 @@ describe('an interruption', () => {
 		const world = worldOf(stuck);
 		const plan = await planOf(world);
 		const controller = new AbortController();
-		const {result} = await execute(world, plan, {signal: controller.signal, seen({phase}) {
-			if (phase === 'watch') {
-				controller.abort();
-			}
-		}});
+		const {result} = await execute(world, plan, {
+			signal: controller.signal,
+			seen({phase}) {
+				if (phase === 'watch') {
+					controller.abort();
+				}
+			},
+		});
 		expect(valueOf(result)).toMatchObject({phase: 'done', watch: {skipped: true, total: 60}});
 	});
 });
 
 describe('somebody else', () => {
-	it('who writes between the last look and Helm\'s first write is named while Helm runs', async () => {
-		const world = withHelm(worldOf(failed), async function * () {
+	it("who writes between the last look and Helm's first write is named while Helm runs", async () => {
+		const world = withHelm(worldOf(failed), async function* () {
 			writeAs(world, 'Helm', {revision: 4, status: 'failed'});
 			writeAs(world, 'Helm', {revision: 5, status: 'pending-rollback', description: 'Rollback to 2'});
 			await world.session.clock.sleep(3000, never);
@@ -314,7 +472,10 @@ describe('somebody else', () => {
 			return exit(0);
 		});
 		const {result, partials} = await execute(world, await planOf(world));
-		expect(partials.find(({strangers}) => strangers.length > 0)).toMatchObject({phase: 'run', strangers: [{revision: 4}]});
+		expect(partials.find(({strangers}) => strangers.length > 0)).toMatchObject({
+			phase: 'run',
+			strangers: [{revision: 4}],
+		});
 		const outcome = valueOf(result);
 		expect(outcome).toMatchObject({revision: 5, strangers: [{revision: 4}]});
 		expect(outcome.facts.join('\n')).toContain('Somebody else wrote revision 4');
@@ -324,13 +485,21 @@ describe('somebody else', () => {
 		const world = worldOf(stuck);
 		const plan = await planOf(world);
 		const {helm} = world.session;
-		const alive = withHelm(world, async function * (arguments_, signal) {
-			const end = yield * helm!.run(arguments_, signal);
+		const alive = withHelm(world, async function* (arguments_, signal) {
+			const end = yield* helm!.run(arguments_, signal);
 			writeAs(world, 'Helm', {revision: 3, status: 'deployed', manifest: configMaps('web', 'new')});
 			return end;
 		});
 		const {result, partials} = await execute(alive, plan);
-		expect(result).toMatchObject({ok: false, problem: {code: 'action-failed', message: expect.stringContaining('Somebody else wrote the record of revision 3 meanwhile: pending-upgrade became deployed.') as string}});
+		expect(result).toMatchObject({
+			ok: false,
+			problem: {
+				code: 'action-failed',
+				message: expect.stringContaining(
+					'Somebody else wrote the record of revision 3 meanwhile: pending-upgrade became deployed.',
+				) as string,
+			},
+		});
 		expect(partials.at(-1)).toMatchObject({phase: 'done', watch: null, strangers: [{revision: 3}]});
 	});
 
@@ -338,15 +507,25 @@ describe('somebody else', () => {
 		const world = worldOf(stuck);
 		const plan = await planOf(world);
 		let written = false;
-		const {result, partials} = await execute(world, plan, {seen({phase}) {
-			if (phase !== 'watch' || written) {
-				return;
-			}
+		const {result, partials} = await execute(world, plan, {
+			seen({phase}) {
+				if (phase !== 'watch' || written) {
+					return;
+				}
 
-			written = true;
-			writeAs(world, 'Helm', {revision: 3, status: 'deployed'});
-		}});
-		expect(result).toMatchObject({ok: false, problem: {code: 'action-failed', message: expect.stringContaining('revision 3 was written again: pending-upgrade became deployed') as string}});
+				written = true;
+				writeAs(world, 'Helm', {revision: 3, status: 'deployed'});
+			},
+		});
+		expect(result).toMatchObject({
+			ok: false,
+			problem: {
+				code: 'action-failed',
+				message: expect.stringContaining(
+					'revision 3 was written again: pending-upgrade became deployed',
+				) as string,
+			},
+		});
 		expect(partials.at(-1)).toMatchObject({phase: 'done', watch: {passed: 5, skipped: false}});
 		expect(world.memory.files.journalled.at(-1)).toMatchObject({result: 'late write'});
 	});
@@ -354,7 +533,7 @@ describe('somebody else', () => {
 
 describe('output of Helm', () => {
 	it('is kept by its last lines, and counted whole', async () => {
-		const world = withHelm(worldOf(failed), async function * () {
+		const world = withHelm(worldOf(failed), async function* () {
 			for (let line = 1; line <= 1000; line++) {
 				yield `line ${line}`;
 			}

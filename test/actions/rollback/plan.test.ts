@@ -3,12 +3,27 @@ import {matchesDigest} from '../../../source/actions/plan/build.ts';
 import type {Plan} from '../../../source/actions/plan/types.ts';
 import {buildRollbackPlan} from '../../../source/actions/rollback/plan.ts';
 import {looksLikeProduction} from '../../../source/config/protected.ts';
-import {absentAt, configMaps, factsOf, historyOf, hookOf, liveAt, marks, objectOf, type Changes, type Told} from '../plan/release.ts';
+import {
+	absentAt,
+	configMaps,
+	factsOf,
+	historyOf,
+	hookOf,
+	liveAt,
+	marks,
+	objectOf,
+	type Changes,
+	type Told,
+} from '../plan/release.ts';
 
 const told: readonly Told[] = [
 	{revision: 1, status: 'superseded', manifest: configMaps('web', 'old')},
 	{revision: 2, status: 'deployed', manifest: configMaps('web') + objectOf('v1', 'Service', 'web')},
-	{revision: 3, status: 'pending-upgrade', manifest: `${configMaps('web')}data: {a: b}\n${objectOf('v1', 'Service', 'web')}${configMaps('new', 'kept', 'gone')}`},
+	{
+		revision: 3,
+		status: 'pending-upgrade',
+		manifest: `${configMaps('web')}data: {a: b}\n${objectOf('v1', 'Service', 'web')}${configMaps('new', 'kept', 'gone')}`,
+	},
 ];
 
 const planOf = (to: number, changes?: Changes, records: readonly Told[] = told): Plan => {
@@ -33,7 +48,8 @@ describe('the objects of a plan', () => {
 	});
 
 	it('that only the target holds are created, or overwritten where they are', () => {
-		const created = (changes?: Changes): unknown => planOf(1, changes).objects.find(({address}) => address === 'ConfigMap/shop/old');
+		const created = (changes?: Changes): unknown =>
+			planOf(1, changes).objects.find(({address}) => address === 'ConfigMap/shop/old');
 		expect(created()).toMatchObject({change: 'create'});
 		expect(created({live: new Map([liveAt('ConfigMap/shop/old', {})])})).toMatchObject({change: 'patch'});
 		expect(created({live: new Map([absentAt('ConfigMap/shop/old')])})).toMatchObject({change: 'create'});
@@ -44,29 +60,58 @@ describe('the objects of a plan', () => {
 			{revision: 1, status: 'superseded', manifest: objectOf('autoscaling/v1', 'HorizontalPodAutoscaler', 'web')},
 			{revision: 2, status: 'deployed', manifest: objectOf('autoscaling/v2', 'HorizontalPodAutoscaler', 'web')},
 		];
-		expect(planOf(1, {}, records).objects).toMatchObject([{address: 'HorizontalPodAutoscaler.autoscaling/shop/web', change: 'patch'}]);
+		expect(planOf(1, {}, records).objects).toMatchObject([
+			{address: 'HorizontalPodAutoscaler.autoscaling/shop/web', change: 'patch'},
+		]);
 	});
 
 	it('of a release that was uninstalled are created again, and unknown where the uninstall did not end', () => {
-		const records = (status: string): readonly Told[] => [{revision: 1, status: 'superseded'}, {revision: 2, status}];
-		expect(planOf(1, {}, records('uninstalled')).objects).toMatchObject([{address: 'ConfigMap/shop/web', change: 'create'}]);
-		expect(planOf(1, {}, records('uninstalling')).objects).toMatchObject([{address: 'ConfigMap/shop/web', change: 'unknown'}]);
+		const records = (status: string): readonly Told[] => [
+			{revision: 1, status: 'superseded'},
+			{revision: 2, status},
+		];
+		expect(planOf(1, {}, records('uninstalled')).objects).toMatchObject([
+			{address: 'ConfigMap/shop/web', change: 'create'},
+		]);
+		expect(planOf(1, {}, records('uninstalling')).objects).toMatchObject([
+			{address: 'ConfigMap/shop/web', change: 'unknown'},
+		]);
 	});
 
 	it('that could not be looked at are told as deleted, with that said', () => {
-		expect(planOf(2, {live: new Map([['ConfigMap/shop/new', {known: false, why: 'forbidden', verb: 'get ConfigMap'}]])}).objects[0]).toMatchObject({change: 'delete', why: expect.stringContaining('was not seen') as string});
+		expect(
+			planOf(2, {
+				live: new Map([['ConfigMap/shop/new', {known: false, why: 'forbidden', verb: 'get ConfigMap'}]]),
+			}).objects[0],
+		).toMatchObject({change: 'delete', why: expect.stringContaining('was not seen') as string});
 	});
 });
 
 describe('the hooks of a plan', () => {
 	it('are those of the target that a rollback runs, in run order', () => {
-		const hooks = [hookOf('zebra', 'post-rollback'), hookOf('b', 'pre-rollback'), hookOf('a', 'pre-rollback'), hookOf('first', 'pre-rollback', {weight: -5}), hookOf('not', 'pre-upgrade')];
-		expect(planOf(2, {}, [told[0]!, {...told[1]!, hooks}, told[2]!]).hooks).toEqual(['pre-rollback Job/first', 'pre-rollback Job/a', 'pre-rollback Job/b', 'post-rollback Job/zebra']);
+		const hooks = [
+			hookOf('zebra', 'post-rollback'),
+			hookOf('b', 'pre-rollback'),
+			hookOf('a', 'pre-rollback'),
+			hookOf('first', 'pre-rollback', {weight: -5}),
+			hookOf('not', 'pre-upgrade'),
+		];
+		expect(planOf(2, {}, [told[0]!, {...told[1]!, hooks}, told[2]!]).hooks).toEqual([
+			'pre-rollback Job/first',
+			'pre-rollback Job/a',
+			'pre-rollback Job/b',
+			'post-rollback Job/zebra',
+		]);
 	});
 
 	it('that ran since are named: a rollback does not take back what they did', () => {
-		const hooks = [hookOf('migrate', 'pre-upgrade', {lastRun: {started_at: '2026-11-02T03:03:00Z', phase: 'Running'}}), hookOf('idle', 'pre-upgrade')];
-		expect(planOf(2, {}, [told[0]!, told[1]!, {...told[2]!, hooks}]).notes.join('\n')).toMatch(/since revision 2: pre-upgrade Job\/migrate of 3\. /v);
+		const hooks = [
+			hookOf('migrate', 'pre-upgrade', {lastRun: {started_at: '2026-11-02T03:03:00Z', phase: 'Running'}}),
+			hookOf('idle', 'pre-upgrade'),
+		];
+		expect(planOf(2, {}, [told[0]!, told[1]!, {...told[2]!, hooks}]).notes.join('\n')).toMatch(
+			/since revision 2: pre-upgrade Job\/migrate of 3\. /v,
+		);
 	});
 });
 
@@ -78,7 +123,22 @@ describe('the steps of a plan', () => {
 
 	it('name the exact command with context, namespace and every other choice of a cluster', () => {
 		const helm = {path: '/opt/helm 4/helm', version: 'v4.3.1', major: 4, minor: 3, supported: true};
-		expect(planOf(2, {helm, helmFlags: ['--kubeconfig=/tmp/k', '--kube-context=kind', '--kube-as-user=ann']}).steps[1]!.command).toEqual(['/opt/helm 4/helm', 'rollback', 'web', '2', '--kube-context=kind', '--namespace=shop', '--kubeconfig=/tmp/k', '--kube-as-user=ann', '--history-max=0', '--wait=watcher', '--timeout=5m0s']);
+		expect(
+			planOf(2, {helm, helmFlags: ['--kubeconfig=/tmp/k', '--kube-context=kind', '--kube-as-user=ann']}).steps[1]!
+				.command,
+		).toEqual([
+			'/opt/helm 4/helm',
+			'rollback',
+			'web',
+			'2',
+			'--kube-context=kind',
+			'--namespace=shop',
+			'--kubeconfig=/tmp/k',
+			'--kube-as-user=ann',
+			'--history-max=0',
+			'--wait=watcher',
+			'--timeout=5m0s',
+		]);
 	});
 
 	it('each say what they do, need and leave', () => {
@@ -98,7 +158,9 @@ describe('a digest', () => {
 	});
 
 	it('is equal for the same decision, whoever acknowledges what and when', () => {
-		expect(planOf(2, {acknowledge: ['same-manifest'], now: 0, readOnly: true, clientDead: 'it is'}).digest).toBe(digest);
+		expect(planOf(2, {acknowledge: ['same-manifest'], now: 0, readOnly: true, clientDead: 'it is'}).digest).toBe(
+			digest,
+		);
 	});
 
 	it('differs when cluster, records, command or objects differ', () => {
@@ -114,10 +176,14 @@ describe('a digest', () => {
 		expect(new Set([digest, ...others.map(plan => plan.digest)]).size).toBe(others.length + 1);
 	});
 
-	it('follows each record\'s resourceVersion and uid', () => {
+	it("follows each record's resourceVersion and uid", () => {
 		const history = historyOf(...told);
 		const digestWith = (change: {readonly uid?: string; readonly resourceVersion?: string}): string => {
-			const revisions = history.revisions.map((revision, index) => index === 1 ? {...revision, record: {...revision.record, object: {...revision.record.object, ...change}}} : revision);
+			const revisions = history.revisions.map((revision, index) =>
+				index === 1
+					? {...revision, record: {...revision.record, object: {...revision.record.object, ...change}}}
+					: revision,
+			);
 			return buildRollbackPlan(factsOf({...history, revisions}, 2)).digest;
 		};
 
@@ -137,8 +203,25 @@ describe('a digest', () => {
 
 describe('protection', () => {
 	it('goes by words that begin or end with prod, prd or live', () => {
-		expect(['prod', 'prod-eu', 'eu_production', 'eu.prd.1', 'preprod', 'live2', 'eksProdEu', 'arn:aws:eks:eu-west-1:1:cluster/prod', 'go-live', 'PROD'].filter(name => !looksLikeProduction(name))).toEqual([]);
-		expect(['kind', 'staging', 'delivery', 'default', '', 'deliver-e2e', 'reproduce'].filter(name => looksLikeProduction(name))).toEqual([]);
+		expect(
+			[
+				'prod',
+				'prod-eu',
+				'eu_production',
+				'eu.prd.1',
+				'preprod',
+				'live2',
+				'eksProdEu',
+				'arn:aws:eks:eu-west-1:1:cluster/prod',
+				'go-live',
+				'PROD',
+			].filter(name => !looksLikeProduction(name)),
+		).toEqual([]);
+		expect(
+			['kind', 'staging', 'delivery', 'default', '', 'deliver-e2e', 'reproduce'].filter(name =>
+				looksLikeProduction(name),
+			),
+		).toEqual([]);
 	});
 
 	it('holds for the context and for the namespace', () => {
@@ -163,7 +246,15 @@ describe('a plan', () => {
 	});
 
 	it('says how its revision was chosen', () => {
-		expect(planOf(2, {recommendation: {revision: 2, why: 'the newest that completed', passedOver: [{revision: 3, why: 'it was cut off'}]}}).notes[0]).toBe('Revision 2 was chosen: the newest that completed. Passed over: 3 (it was cut off).');
+		expect(
+			planOf(2, {
+				recommendation: {
+					revision: 2,
+					why: 'the newest that completed',
+					passedOver: [{revision: 3, why: 'it was cut off'}],
+				},
+			}).notes[0],
+		).toBe('Revision 2 was chosen: the newest that completed. Passed over: 3 (it was cut off).');
 	});
 
 	it('says what stands for a cluster whose uid may not be read', () => {
@@ -173,7 +264,10 @@ describe('a plan', () => {
 
 	it('names objects that the server names, and several deployed revisions', () => {
 		const generated = '---\napiVersion: batch/v1\nkind: Job\nmetadata:\n  generateName: run-\n';
-		const notes = planOf(1, {}, [{revision: 1, status: 'deployed', manifest: generated}, {revision: 2, status: 'deployed'}]).notes.join('\n');
+		const notes = planOf(1, {}, [
+			{revision: 1, status: 'deployed', manifest: generated},
+			{revision: 2, status: 'deployed'},
+		]).notes.join('\n');
 		expect(notes).toContain('generateName');
 		expect(notes).toContain('both marked deployed');
 	});

@@ -20,13 +20,21 @@ const unlocked = async ({session}: RollbackWorld, way: UnlockStrategy): Promise<
 	return backupId!;
 };
 
-const planned = async (session: Session, id: string): Promise<UndoPlan> => valueIn(await drainSteps(planUndo(session, {id, acknowledge: []}, signal)));
+const planned = async (session: Session, id: string): Promise<UndoPlan> =>
+	valueIn(await drainSteps(planUndo(session, {id, acknowledge: []}, signal)));
 
-const undone = async (session: Session, id: string): Promise<WriteOutcome> => valueIn(await drainSteps(executeUndo(session, {id, plan: await planned(session, id)}, signal)));
+const undone = async (session: Session, id: string): Promise<WriteOutcome> =>
+	valueIn(await drainSteps(executeUndo(session, {id, plan: await planned(session, id)}, signal)));
 
-const contents = ({memory}: RollbackWorld) => Object.fromEntries(memory.records.all().map(({object: {name, labels, annotations, type}, payload}) => [name, {
-	labels, annotations, type, payload,
-}]));
+const contents = ({memory}: RollbackWorld) =>
+	Object.fromEntries(
+		memory.records
+			.all()
+			.map(({object: {name, labels, annotations, type}, payload}) => [
+				name,
+				{labels, annotations, type, payload},
+			]),
+	);
 
 const newest = 'sh.helm.release.v1.web.v3';
 
@@ -62,42 +70,72 @@ describe('undo', () => {
 		const world = worldOf(stuck);
 		const id = await unlocked(world, 'failed');
 		writeAs(world, 'Helm', {revision: 4, status: 'deployed'});
-		expect(await planned(world.session, id)).toMatchObject({verdict: 'stop', reasons: [{code: 'newer-revision', acknowledge: null}]});
+		expect(await planned(world.session, id)).toMatchObject({
+			verdict: 'stop',
+			reasons: [{code: 'newer-revision', acknowledge: null}],
+		});
 	});
 
 	it('stops where somebody has written the record since', async () => {
 		const world = worldOf(stuck);
 		const id = await unlocked(world, 'failed');
 		writeAs(world, 'Helm', {...stuck[2]!, status: 'deployed'});
-		expect(await planned(world.session, id)).toMatchObject({verdict: 'stop', reasons: [{code: 'record-changed', object: newest}]});
+		expect(await planned(world.session, id)).toMatchObject({
+			verdict: 'stop',
+			reasons: [{code: 'record-changed', object: newest}],
+		});
 	});
 
 	it('stops where a record that was set aside is there again', async () => {
 		const world = worldOf(stuck, {live: live('web')});
 		const id = await unlocked(world, 'aside');
 		writeAs(world, 'Helm', {...stuck[2]!, status: 'failed'});
-		expect(await planned(world.session, id)).toMatchObject({verdict: 'stop', reasons: [{code: 'record-changed', object: newest}]});
+		expect(await planned(world.session, id)).toMatchObject({
+			verdict: 'stop',
+			reasons: [{code: 'record-changed', object: newest}],
+		});
 	});
 
-	it.each<UnlockStrategy>(['failed', 'aside'])('says that there is nothing to put back when all is as it was before "%s"', async way => {
-		const world = worldOf(stuck, {live: live('web')});
-		const id = await unlocked(world, way);
-		await undone(world.session, id);
-		expect(await planned(world.session, id)).toMatchObject({verdict: 'stop', reasons: [{code: 'nothing-to-undo'}]});
-	});
+	it.each<UnlockStrategy>(['failed', 'aside'])(
+		'says that there is nothing to put back when all is as it was before "%s"',
+		async way => {
+			const world = worldOf(stuck, {live: live('web')});
+			const id = await unlocked(world, way);
+			await undone(world.session, id);
+			expect(await planned(world.session, id)).toMatchObject({
+				verdict: 'stop',
+				reasons: [{code: 'nothing-to-undo'}],
+			});
+		},
+	);
 
 	it('says of a rollback that nothing takes back what Helm applied', async () => {
 		const world = worldOf(stuck);
 		await execute(world, await planOf(world));
 		const [id] = valueIn(await world.session.files.listBackups());
-		expect(await planned(world.session, id!)).toMatchObject({verdict: 'stop', reasons: [{code: 'nothing-to-undo', message: expect.stringContaining('Helm ran') as string}, {code: 'newer-revision'}]});
+		expect(await planned(world.session, id!)).toMatchObject({
+			verdict: 'stop',
+			reasons: [
+				{code: 'nothing-to-undo', message: expect.stringContaining('Helm ran') as string},
+				{code: 'newer-revision'},
+			],
+		});
 	});
 
 	it('stops on another cluster, also one behind the same address', async () => {
 		const world = worldOf(stuck);
 		const id = await unlocked(world, 'failed');
-		const cluster = {...world.session.cluster!, identity: async () => ({ok: true as const, value: {context: 'kind', server: 'https://127.0.0.1:6443', uid: 'another', namespace: 'shop'}})};
-		expect(await planned({...world.session, cluster}, id)).toMatchObject({verdict: 'stop', reasons: [{code: 'other-cluster'}]});
+		const cluster = {
+			...world.session.cluster!,
+			identity: async () => ({
+				ok: true as const,
+				value: {context: 'kind', server: 'https://127.0.0.1:6443', uid: 'another', namespace: 'shop'},
+			}),
+		};
+		expect(await planned({...world.session, cluster}, id)).toMatchObject({
+			verdict: 'stop',
+			reasons: [{code: 'other-cluster'}],
+		});
 	});
 
 	it('takes back the part of a plan that was done before it was cut off', async () => {
@@ -105,11 +143,17 @@ describe('undo', () => {
 		const before = contents(world);
 		const id = await unlocked(world, 'deployed');
 		// As if the second write had never been done.
-		const second = world.memory.records.get({kind: 'Secret', namespace: 'shop', name: 'sh.helm.release.v1.web.v2'})!;
+		const second = world.memory.records.get({
+			kind: 'Secret',
+			namespace: 'shop',
+			name: 'sh.helm.release.v1.web.v2',
+		})!;
 		const was = before['sh.helm.release.v1.web.v2']!;
 		await world.session.writer!.rewrite(second, {payload: was.payload!, labels: was.labels});
 		const plan = await planned(world.session, id);
-		expect(plan.steps.filter(({patch}) => patch !== null).map(({patch}) => patch!.object)).toEqual([`Secret/shop/${newest}`]);
+		expect(plan.steps.filter(({patch}) => patch !== null).map(({patch}) => patch!.object)).toEqual([
+			`Secret/shop/${newest}`,
+		]);
 		await undone(world.session, id);
 		expect(contents(world)).toEqual(before);
 	});
@@ -119,14 +163,23 @@ describe('undo', () => {
 		const id = await unlocked(world, 'failed');
 		const plan = await planned(world.session, id);
 		writeAs(world, 'Helm', {...stuck[2]!, status: 'deployed'});
-		expect(await drainSteps(executeUndo(world.session, {id, plan}, signal))).toMatchObject({ok: false, problem: {code: 'moved'}});
+		expect(await drainSteps(executeUndo(world.session, {id, plan}, signal))).toMatchObject({
+			ok: false,
+			problem: {code: 'moved'},
+		});
 	});
 
 	it('says what is wrong with a backup that is not there, or not whole', async () => {
 		const {session} = worldOf(stuck);
-		expect(await drainSteps(planUndo(session, {id: 'none', acknowledge: []}, signal))).toMatchObject({ok: false, problem: {code: 'not-found'}});
+		expect(await drainSteps(planUndo(session, {id: 'none', acknowledge: []}, signal))).toMatchObject({
+			ok: false,
+			problem: {code: 'not-found'},
+		});
 		await session.files.backup('old', [{name: `${newest}.json`, content: '{}'}]);
-		expect(await drainSteps(planUndo(session, {id: 'old', acknowledge: []}, signal))).toMatchObject({ok: false, problem: {code: 'input-unreadable', message: expect.stringContaining('_plan.json') as string}});
+		expect(await drainSteps(planUndo(session, {id: 'old', acknowledge: []}, signal))).toMatchObject({
+			ok: false,
+			problem: {code: 'input-unreadable', message: expect.stringContaining('_plan.json') as string},
+		});
 	});
 
 	it('can be taken back in turn, for a record that was written', async () => {

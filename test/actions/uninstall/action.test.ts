@@ -5,7 +5,21 @@ import {decodeRecord} from '../../../source/release/record/decode-record.ts';
 import {fail, type Result} from '../../../source/shared/result.ts';
 import {execute, ledgerOf, planOf, worldOf, writeAs, type RollbackWorld} from '../../shared/rollback-world.ts';
 import {configMaps, hookOf, objectOf, type Told} from '../plan/release.ts';
-import {backPlan, bringBack, codes, held, namesIn, planIn, rehearse, running, stuck, take, taken, undone, undoPlan} from '../writes/uninstall-world.ts';
+import {
+	backPlan,
+	bringBack,
+	codes,
+	held,
+	namesIn,
+	planIn,
+	rehearse,
+	running,
+	stuck,
+	take,
+	taken,
+	undone,
+	undoPlan,
+} from '../writes/uninstall-world.ts';
 import {live, valueIn} from '../writes/writes-world.ts';
 
 const never = new AbortController().signal;
@@ -20,7 +34,10 @@ const rolledBack = async (world: RollbackWorld, plan: Awaited<ReturnType<typeof 
 };
 
 /** The world with another Helm, which does what `act` does. */
-const withHelm = (world: RollbackWorld, act: (arguments_: readonly string[], signal: AbortSignal) => AsyncGenerator<string, Result<HelmExit>, void>): RollbackWorld => {
+const withHelm = (
+	world: RollbackWorld,
+	act: (arguments_: readonly string[], signal: AbortSignal) => AsyncGenerator<string, Result<HelmExit>, void>,
+): RollbackWorld => {
 	const helm: HelmRunner = {...world.session.helm!, run: act};
 	return {...world, session: {...world.session, helm}};
 };
@@ -30,9 +47,18 @@ describe('an uninstall', () => {
 		const world = worldOf(running, {live: there});
 		const {result, partials} = await take(world, await planIn(world));
 		expect(valueIn(result)).toMatchObject({
-			phase: 'done', exitCode: 0, revision: null, strangers: [], left: [], watch: null, output: {lines: ['release "web" uninstalled'], total: 1},
+			phase: 'done',
+			exitCode: 0,
+			revision: null,
+			strangers: [],
+			left: [],
+			watch: null,
+			output: {lines: ['release "web" uninstalled'], total: 1},
 		});
-		expect(valueIn(result).facts.slice(0, 2)).toEqual(['Helm reads no record of web now.', 'All 2 objects are gone.']);
+		expect(valueIn(result).facts.slice(0, 2)).toEqual([
+			'Helm reads no record of web now.',
+			'All 2 objects are gone.',
+		]);
 		expect([ledgerOf(world), namesIn(world)]).toEqual([[], []]);
 		expect(new Set(partials.map(({phase}) => phase))).toEqual(new Set(['backup', 'run', 'check']));
 	});
@@ -62,7 +88,10 @@ describe('an uninstall', () => {
 		expect(valueIn(result).facts[0]).toBe('Revision 2 is uninstalled, and the records are kept.');
 		expect([ledgerOf(world), namesIn(world)]).toEqual([['1 superseded', '2 uninstalled'], []]);
 		await rolledBack(world, await planOf(world, {to: 2}));
-		expect([ledgerOf(world), namesIn(world)]).toEqual([['1 superseded', '2 uninstalled', '3 deployed'], ['more', 'web']]);
+		expect([ledgerOf(world), namesIn(world)]).toEqual([
+			['1 superseded', '2 uninstalled', '3 deployed'],
+			['more', 'web'],
+		]);
 	});
 
 	it('deletes the records alone of what was uninstalled before', async () => {
@@ -72,10 +101,21 @@ describe('an uninstall', () => {
 		expect([ledgerOf(world), namesIn(world)]).toEqual([[], ['more', 'web']]);
 	});
 
-	it('leaves what is kept and what is another\'s, and says so', async () => {
+	it("leaves what is kept and what is another's, and says so", async () => {
 		const manifest = `${configMaps('web', 'taken')}${objectOf('v1', 'ConfigMap', 'kept', '  annotations:\n    helm.sh/resource-policy: keep\n')}`;
 		const [other] = live('taken');
-		const world = worldOf([{revision: 1, status: 'deployed', manifest}], {live: [...live('web', 'kept'), {...other!, metadata: {labels: other!.metadata.labels, annotations: {'meta.helm.sh/release-name': 'other', 'meta.helm.sh/release-namespace': 'shop'}}}]});
+		const world = worldOf([{revision: 1, status: 'deployed', manifest}], {
+			live: [
+				...live('web', 'kept'),
+				{
+					...other!,
+					metadata: {
+						labels: other!.metadata.labels,
+						annotations: {'meta.helm.sh/release-name': 'other', 'meta.helm.sh/release-namespace': 'shop'},
+					},
+				},
+			],
+		});
 		const {result} = await take(world, await planIn(world));
 		expect(namesIn(world)).toEqual(['kept', 'taken']);
 		expect(valueIn(result).facts.join(' ')).toContain('2 objects stay: ConfigMap/shop/taken, ConfigMap/shop/kept.');
@@ -83,13 +123,19 @@ describe('an uninstall', () => {
 	});
 
 	it.each([false, true])('runs its hooks unless they are left out: %j', async noHooks => {
-		const told: Told = {revision: 1, status: 'deployed', hooks: [hookOf('before', 'pre-delete'), hookOf('after', 'post-delete')]};
+		const told: Told = {
+			revision: 1,
+			status: 'deployed',
+			hooks: [hookOf('before', 'pre-delete'), hookOf('after', 'post-delete')],
+		};
 		const world = worldOf([told], {live: live('web')});
 		const plan = await planIn(world, {keepHistory: true, flags: {noHooks}});
 		await take(world, plan);
 		const {release} = decodeRecord(world.memory.records.all()[0]!, {maxBytes: 1_000_000});
 		expect(plan.hooks).toEqual(noHooks ? [] : ['pre-delete Job/before', 'post-delete Job/after']);
-		expect(release?.hooks.map(({lastRun}) => lastRun.phase)).toEqual(noHooks ? ['', ''] : ['Succeeded', 'Succeeded']);
+		expect(release?.hooks.map(({lastRun}) => lastRun.phase)).toEqual(
+			noHooks ? ['', ''] : ['Succeeded', 'Succeeded'],
+		);
 	});
 });
 
@@ -100,8 +146,15 @@ describe('an object that something holds', () => {
 		expect([codes(plan), plan.verdict]).toEqual([['finalizer-may-hang'], 'stop']);
 		expect(await taken(world, plan)).toMatchObject({ok: false, problem: {code: 'plan-stopped'}});
 		const {result} = await take(world, await planIn(world, {acknowledge: ['finalizer-may-hang']}));
-		expect(valueIn(result)).toMatchObject({left: [{address: 'ConfigMap/shop/web', finalizers: ['example.test/guard']}]});
-		expect(valueIn(result).facts.slice(1, 3)).toEqual(['1 of 2 objects is gone.', expect.stringMatching(/^ConfigMap\/shop\/web is being deleted since .+ and waits for the finalizer example\.test\/guard\.$/v)]);
+		expect(valueIn(result)).toMatchObject({
+			left: [{address: 'ConfigMap/shop/web', finalizers: ['example.test/guard']}],
+		});
+		expect(valueIn(result).facts.slice(1, 3)).toEqual([
+			'1 of 2 objects is gone.',
+			expect.stringMatching(
+				/^ConfigMap\/shop\/web is being deleted since .+ and waits for the finalizer example\.test\/guard\.$/v,
+			),
+		]);
 		expect([ledgerOf(world), namesIn(world)]).toEqual([[], ['web']]);
 	});
 
@@ -119,15 +172,25 @@ describe('an object that something holds', () => {
 	it('is waited for a minute where nobody knew, and then it is a failure', async () => {
 		const world = worldOf(running, {live: there});
 		const plan = await planIn(world);
-		const late = withHelm(world, async function * (arguments_, signal) {
+		const late = withHelm(world, async function* (arguments_, signal) {
 			const name = {apiVersion: 'v1', kind: 'ConfigMap', namespace: 'shop', name: 'web'};
 			const before = world.memory.live.get(name) as {readonly metadata: object};
-			world.memory.live.write(name, {...before, metadata: {...before.metadata, finalizers: ['example.test/late']}});
-			return yield * world.session.helm!.run(arguments_, signal);
+			world.memory.live.write(name, {
+				...before,
+				metadata: {...before.metadata, finalizers: ['example.test/late']},
+			});
+			return yield* world.session.helm!.run(arguments_, signal);
 		});
 		const began = world.session.clock.now();
 		const {result, partials, progress} = await take(late, plan);
-		expect(result).toMatchObject({ok: false, problem: {code: 'action-failed', message: expect.stringContaining('waits for the finalizer example.test/late') as string, hint: expect.stringContaining('Helm will not try again') as string}});
+		expect(result).toMatchObject({
+			ok: false,
+			problem: {
+				code: 'action-failed',
+				message: expect.stringContaining('waits for the finalizer example.test/late') as string,
+				hint: expect.stringContaining('Helm will not try again') as string,
+			},
+		});
 		expect(world.session.clock.now() - began).toBeGreaterThanOrEqual(60_000);
 		expect(progress).toContain('waiting for what was deleted to be gone, seconds');
 		expect(partials.at(-1)).toMatchObject({phase: 'done', left: [{address: 'ConfigMap/shop/web'}]});
@@ -137,32 +200,42 @@ describe('an object that something holds', () => {
 		const world = worldOf(running, {live: there});
 		const plan = await planIn(world);
 		const stop = new AbortController();
-		const late = withHelm(world, async function * (arguments_, signal) {
+		const late = withHelm(world, async function* (arguments_, signal) {
 			const name = {apiVersion: 'v1', kind: 'ConfigMap', namespace: 'shop', name: 'web'};
 			const before = world.memory.live.get(name) as {readonly metadata: object};
-			world.memory.live.write(name, {...before, metadata: {...before.metadata, finalizers: ['example.test/late']}});
-			return yield * world.session.helm!.run(arguments_, signal);
+			world.memory.live.write(name, {
+				...before,
+				metadata: {...before.metadata, finalizers: ['example.test/late']},
+			});
+			return yield* world.session.helm!.run(arguments_, signal);
 		});
 		const began = world.session.clock.now();
-		await take(late, plan, {signal: stop.signal, seen({left}) {
-			if (left !== null) {
-				stop.abort();
-			}
-		}});
+		await take(late, plan, {
+			signal: stop.signal,
+			seen({left}) {
+				if (left !== null) {
+					stop.abort();
+				}
+			},
+		});
 		expect(world.session.clock.now() - began).toBeLessThan(30_000);
 	});
 });
 
 describe('a plan that moved', () => {
 	const moves: ReadonlyArray<[string, (world: RollbackWorld) => void]> = [
-		['a new revision', world => {
-			writeAs(world, 'Helm', {revision: 3, status: 'pending-upgrade'});
-		}],
-		['an object that is gone', ({memory}) => {
-			memory.live.remove({
-				apiVersion: 'v1', kind: 'ConfigMap', namespace: 'shop', name: 'web',
-			});
-		}],
+		[
+			'a new revision',
+			world => {
+				writeAs(world, 'Helm', {revision: 3, status: 'pending-upgrade'});
+			},
+		],
+		[
+			'an object that is gone',
+			({memory}) => {
+				memory.live.remove({apiVersion: 'v1', kind: 'ConfigMap', namespace: 'shop', name: 'web'});
+			},
+		],
 	];
 
 	it.each(moves)('by %s is refused, and nothing is run or saved', async (_, move) => {
@@ -179,12 +252,18 @@ describe('somebody else', () => {
 	it('who installs under the name while Helm runs is named, and it is no success', async () => {
 		const world = worldOf(running, {live: there});
 		const plan = await planIn(world);
-		const raced = withHelm(world, async function * (arguments_, signal) {
-			const ended = yield * world.session.helm!.run(arguments_, signal);
+		const raced = withHelm(world, async function* (arguments_, signal) {
+			const ended = yield* world.session.helm!.run(arguments_, signal);
 			writeAs(world, 'Helm', {revision: 3, status: 'deployed'});
 			return ended;
 		});
-		expect(await taken(raced, plan)).toMatchObject({ok: false, problem: {code: 'action-failed', message: expect.stringContaining('Somebody else wrote revision 3 meanwhile') as string}});
+		expect(await taken(raced, plan)).toMatchObject({
+			ok: false,
+			problem: {
+				code: 'action-failed',
+				message: expect.stringContaining('Somebody else wrote revision 3 meanwhile') as string,
+			},
+		});
 	});
 
 	it('who held the lock and ends late is named', async () => {
@@ -193,15 +272,25 @@ describe('somebody else', () => {
 		const plan = await planIn(world);
 		expect(plan.steps.map(({id}) => id)).toContain('watch');
 		let late = false;
-		const {result} = await take(world, plan, {seen({phase}) {
-			if (phase !== 'watch' || late) {
-				return;
-			}
+		const {result} = await take(world, plan, {
+			seen({phase}) {
+				if (phase !== 'watch' || late) {
+					return;
+				}
 
-			late = true;
-			writeAs(world, 'Helm', {...running[1]!, status: 'deployed'});
-		}});
-		expect(result).toMatchObject({ok: false, problem: {code: 'action-failed', message: expect.stringContaining('web was uninstalled, but somebody else works on this release') as string}});
+				late = true;
+				writeAs(world, 'Helm', {...running[1]!, status: 'deployed'});
+			},
+		});
+		expect(result).toMatchObject({
+			ok: false,
+			problem: {
+				code: 'action-failed',
+				message: expect.stringContaining(
+					'web was uninstalled, but somebody else works on this release',
+				) as string,
+			},
+		});
 	});
 });
 
@@ -219,18 +308,28 @@ describe('an uninstall that Helm does not end', () => {
 			lines.push(step.value);
 		}
 
-		expect([lines, ledgerOf(world), namesIn(world)]).toEqual([['Error: failed to delete release: web'], ['1 uninstalling'], ['web']]);
+		expect([lines, ledgerOf(world), namesIn(world)]).toEqual([
+			['Error: failed to delete release: web'],
+			['1 uninstalling'],
+			['web'],
+		]);
 	});
 
 	it('interrupted, leaves uninstalling, and the same command goes on', async () => {
 		const world = worldOf(running, {live: there});
 		const stop = new AbortController();
-		const {result} = await take(world, await planIn(world), {signal: stop.signal, seen({phase}) {
-			if (phase === 'run') {
-				stop.abort();
-			}
-		}});
-		expect(result).toMatchObject({ok: false, problem: {code: 'interrupted', hint: expect.stringContaining('--bring-back') as string}});
+		const {result} = await take(world, await planIn(world), {
+			signal: stop.signal,
+			seen({phase}) {
+				if (phase === 'run') {
+					stop.abort();
+				}
+			},
+		});
+		expect(result).toMatchObject({
+			ok: false,
+			problem: {code: 'interrupted', hint: expect.stringContaining('--bring-back') as string},
+		});
 		expect(ledgerOf(world)).toEqual(['1 superseded', '2 uninstalling']);
 		const again = await planIn(world, {acknowledge: ['uninstall-may-run']});
 		valueIn(await taken(world, again));
@@ -243,7 +342,13 @@ describe('an uninstall that Helm does not end', () => {
 		const readOnly = worldOf(running, {live: there, session: {readOnly: true}});
 		expect(await taken(readOnly, await planIn(readOnly))).toMatchObject({ok: false, problem: {code: 'read-only'}});
 		const {result: gone} = await rehearse(worldOf([], {live: there}).session);
-		expect(gone).toMatchObject({ok: false, problem: {code: 'not-found', message: expect.stringContaining('only objects with its marks are left') as string}});
+		expect(gone).toMatchObject({
+			ok: false,
+			problem: {
+				code: 'not-found',
+				message: expect.stringContaining('only objects with its marks are left') as string,
+			},
+		});
 		const aborted = new AbortController();
 		aborted.abort();
 		const {result: stopped} = await rehearse(worldOf(running, {live: there}).session, {}, aborted.signal);
@@ -262,7 +367,10 @@ describe('the records afterwards', () => {
 		expect([ledgerOf(world), namesIn(world)]).toEqual([['1 superseded', '2 deployed'], []]);
 		const back = await planOf(world, {to: 2});
 		await rolledBack(world, back);
-		expect([ledgerOf(world), namesIn(world)]).toEqual([['1 superseded', '2 superseded', '3 deployed'], ['more', 'web']]);
+		expect([ledgerOf(world), namesIn(world)]).toEqual([
+			['1 superseded', '2 superseded', '3 deployed'],
+			['more', 'web'],
+		]);
 	});
 
 	it('are not put back over a release that somebody installed since', async () => {
@@ -287,15 +395,16 @@ describe('bringing one back that did not end', () => {
 	it('is refused where something is missing', async () => {
 		const world = worldOf(stuck, {live: live('web')});
 		expect(codes(await backPlan(world))).toEqual(['objects-gone']);
-		expect(await bringBack(world, await backPlan(world))).toMatchObject({ok: false, problem: {code: 'plan-stopped'}});
+		expect(await bringBack(world, await backPlan(world))).toMatchObject({
+			ok: false,
+			problem: {code: 'plan-stopped'},
+		});
 	});
 
 	it('is refused where something went after the preview', async () => {
 		const world = worldOf(stuck, {live: there});
 		const plan = await backPlan(world);
-		world.memory.live.remove({
-			apiVersion: 'v1', kind: 'ConfigMap', namespace: 'shop', name: 'web',
-		});
+		world.memory.live.remove({apiVersion: 'v1', kind: 'ConfigMap', namespace: 'shop', name: 'web'});
 		expect(await bringBack(world, plan)).toMatchObject({ok: false, problem: {code: 'plan-stopped'}});
 		expect(ledgerOf(world)).toEqual(['1 superseded', '2 uninstalling']);
 	});
@@ -306,7 +415,7 @@ describe('a Helm that cannot be started', () => {
 		const world = worldOf(running, {live: there});
 		const plan = await planIn(world);
 		// eslint-disable-next-line require-yield -- it ends before it prints anything
-		const broken = withHelm(world, async function * () {
+		const broken = withHelm(world, async function* () {
 			return fail('helm-missing', 'It is gone.');
 		});
 		expect(await taken(broken, plan)).toMatchObject({ok: false, problem: {code: 'helm-missing'}});

@@ -1,7 +1,12 @@
 /** Facts of an uninstall for tests: a healthy world around a history, with Helm 4.3.1 and fresh discovery, one hour later. */
 import type {RemainingResource} from '../../../source/actions/execute/helm-outcome.ts';
 import {buildUninstallPlan} from '../../../source/actions/uninstall/plan.ts';
-import {getReleaseToUninstall, type UninstallFacts, type UninstallOutcome, type UninstallPlan} from '../../../source/actions/uninstall/types.ts';
+import {
+	getReleaseToUninstall,
+	type UninstallFacts,
+	type UninstallOutcome,
+	type UninstallPlan,
+} from '../../../source/actions/uninstall/types.ts';
 import {emptyReleasePolicies, type PolicyFlags} from '../../../source/config/policy.ts';
 import {defaultProtection} from '../../../source/config/protected.ts';
 import {resolvePolicy} from '../../../source/config/resolve-policy.ts';
@@ -11,18 +16,18 @@ import type {History} from '../../../source/release/history/types.ts';
 import {toKnown} from '../../../source/shared/result.ts';
 import {began, kinds} from '../plan/release.ts';
 
-export const helm3 = {
-	path: 'helm', version: 'v3.22.0', major: 3, minor: 22, supported: true,
-} as const;
+export const helm3 = {path: 'helm', version: 'v3.22.0', major: 3, minor: 22, supported: true} as const;
 
-export const helm4 = {
-	path: 'helm', version: 'v4.3.1', major: 4, minor: 3, supported: true,
-} as const;
+export const helm4 = {path: 'helm', version: 'v4.3.1', major: 4, minor: 3, supported: true} as const;
 
 /** The policy of an uninstall by flags alone. */
-export const policyOf = (flags: PolicyFlags): UninstallFacts['policy'] => resolvePolicy('uninstall', {
-	context: 'kind', namespace: 'shop', name: 'web', isOwned: false,
-}, emptyReleasePolicies, flags);
+export const policyOf = (flags: PolicyFlags): UninstallFacts['policy'] =>
+	resolvePolicy(
+		'uninstall',
+		{context: 'kind', namespace: 'shop', name: 'web', isOwned: false},
+		emptyReleasePolicies,
+		flags,
+	);
 
 export const served = [
 	...kinds,
@@ -39,18 +44,14 @@ export const factsOf = (history: History, changes: Changes = {}): UninstallFacts
 	const release = getReleaseToUninstall({history});
 	return {
 		history,
-		lock: evaluateLock(history, {
-			now, nowIsFloor: false, staleAfter: 900, clientDead,
-		}),
+		lock: evaluateLock(history, {now, nowIsFloor: false, staleAfter: 900, clientDead}),
 		clientDead,
 		now,
 		staleAfter: 900,
 		owners: [],
 		helm: helm4,
 		helmProblem: null,
-		cluster: {
-			context: 'kind', server: 'https://127.0.0.1:6443', namespace: 'shop', uid: 'cluster-uid',
-		},
+		cluster: {context: 'kind', server: 'https://127.0.0.1:6443', namespace: 'shop', uid: 'cluster-uid'},
 		helmFlags: [],
 		served: toKnown({kinds: served, unavailableGroups: []}),
 		documents: splitManifest(release?.manifest ?? ''),
@@ -77,16 +78,23 @@ export const factsOf = (history: History, changes: Changes = {}): UninstallFacts
 	};
 };
 
-export const planOf = (history: History, changes: Changes = {}): UninstallPlan => buildUninstallPlan(factsOf(history, changes));
+export const planOf = (history: History, changes: Changes = {}): UninstallPlan =>
+	buildUninstallPlan(factsOf(history, changes));
 
 /** Each reason as `code object`. */
-export const codesOf = ({reasons}: Pick<UninstallPlan, 'reasons'>): readonly string[] => reasons.map(({code, object}) => object === null ? code : `${code} ${object}`);
+export const codesOf = ({reasons}: Pick<UninstallPlan, 'reasons'>): readonly string[] =>
+	reasons.map(({code, object}) => (object === null ? code : `${code} ${object}`));
 
 /** Each object as `change address`. */
-export const changesOf = ({objects}: UninstallPlan): readonly string[] => objects.map(({change, address}) => `${change} ${address}`);
+export const changesOf = ({objects}: UninstallPlan): readonly string[] =>
+	objects.map(({change, address}) => `${change} ${address}`);
 
 /** How an uninstall ended, as far as a test says otherwise: Helm ended well, the records are gone, and so is all else. */
-export const outcomeOf = (plan: UninstallPlan, before: History, changes: Partial<UninstallOutcome> = {}): UninstallOutcome => ({
+export const outcomeOf = (
+	plan: UninstallPlan,
+	before: History,
+	changes: Partial<UninstallOutcome> = {},
+): UninstallOutcome => ({
 	plan,
 	phase: 'check',
 	backup: '/state/backups/x',
@@ -105,4 +113,8 @@ export const outcomeOf = (plan: UninstallPlan, before: History, changes: Partial
 	...changes,
 });
 
-export const leftAt = (address: string, finalizers: readonly string[] = [], deletedAt: string | null = '2026-11-02T04:00:00Z'): RemainingResource => ({address, deletedAt, finalizers});
+export const leftAt = (
+	address: string,
+	finalizers: readonly string[] = [],
+	deletedAt: string | null = '2026-11-02T04:00:00Z',
+): RemainingResource => ({address, deletedAt, finalizers});

@@ -5,18 +5,25 @@ import {listThirdPartyFinalizers} from '../../../source/actions/preflight/finali
 import {findStatefulSetPvcs, listChartCrds} from '../../../source/actions/uninstall/objects.ts';
 import type {JsonValue} from '../../../source/shared/json.ts';
 
-const definition = (name: string): string => `apiVersion: apiextensions.k8s.io/v1\nkind: CustomResourceDefinition\nmetadata:\n  name: ${name}\n`;
+const definition = (name: string): string =>
+	`apiVersion: apiextensions.k8s.io/v1\nkind: CustomResourceDefinition\nmetadata:\n  name: ${name}\n`;
 const fileOf = (name: string, text: string) => ({name, data: Buffer.from(text).toString('base64')});
 const bodyOf = (chart: unknown) => ({json: JSON.stringify({name: 'web', chart})});
 
 describe('the definitions of a chart', () => {
 	it('stand among its files below crds/, several in a file, each once', () => {
-		expect(listChartCrds(bodyOf({files: [
-			fileOf('crds/a.yaml', `${definition('one.test')}---\n${definition('two.test')}`),
-			fileOf('crds/b.yaml', definition('one.test')),
-			fileOf('crds/readme.md', 'No object.'),
-			fileOf('files/crds/c.yaml', definition('three.test')),
-		]}))).toEqual(['one.test', 'two.test']);
+		expect(
+			listChartCrds(
+				bodyOf({
+					files: [
+						fileOf('crds/a.yaml', `${definition('one.test')}---\n${definition('two.test')}`),
+						fileOf('crds/b.yaml', definition('one.test')),
+						fileOf('crds/readme.md', 'No object.'),
+						fileOf('files/crds/c.yaml', definition('three.test')),
+					],
+				}),
+			),
+		).toEqual(['one.test', 'two.test']);
 	});
 
 	it('are none where there are no files, or files that are none', () => {
@@ -29,18 +36,38 @@ describe('the definitions of a chart', () => {
 
 describe('the claims of a StatefulSet', () => {
 	const maker = {address: 'StatefulSet.apps/shop/db', namespace: 'shop', name: 'db'};
-	const live = (policy: Readonly<Record<string, JsonValue>> = {}): JsonValue => ({spec: {volumeClaimTemplates: [{metadata: {name: 'data'}}, {metadata: {name: 'wal'}}, null], ...policy}});
-	const claims = ['data-db-0', 'data-db-10', 'wal-db-0', 'data-db-x', 'data-db2-0', 'other'].map(name => ({metadata: {name}}));
+	const live = (policy: Readonly<Record<string, JsonValue>> = {}): JsonValue => ({
+		spec: {volumeClaimTemplates: [{metadata: {name: 'data'}}, {metadata: {name: 'wal'}}, null], ...policy},
+	});
+	const claims = ['data-db-0', 'data-db-10', 'wal-db-0', 'data-db-x', 'data-db2-0', 'other'].map(name => ({
+		metadata: {name},
+	}));
 
 	it('are those of its templates and its name, with a number', () => {
-		expect(findStatefulSetPvcs(maker, live(), [...claims, null, 'x']).map(({address, deleted}) => [address, deleted])).toEqual([
-			['PersistentVolumeClaim/shop/data-db-0', false], ['PersistentVolumeClaim/shop/data-db-10', false], ['PersistentVolumeClaim/shop/wal-db-0', false],
+		expect(
+			findStatefulSetPvcs(maker, live(), [...claims, null, 'x']).map(({address, deleted}) => [address, deleted]),
+		).toEqual([
+			['PersistentVolumeClaim/shop/data-db-0', false],
+			['PersistentVolumeClaim/shop/data-db-10', false],
+			['PersistentVolumeClaim/shop/wal-db-0', false],
 		]);
 	});
 
 	it('go with it where it says so, when it is deleted and not when it is scaled', () => {
-		expect(findStatefulSetPvcs(maker, live({persistentVolumeClaimRetentionPolicy: {whenDeleted: 'Delete'}}), claims).every(({deleted}) => deleted)).toBe(true);
-		expect(findStatefulSetPvcs(maker, live({persistentVolumeClaimRetentionPolicy: {whenScaled: 'Delete'}}), claims).some(({deleted}) => deleted)).toBe(false);
+		expect(
+			findStatefulSetPvcs(
+				maker,
+				live({persistentVolumeClaimRetentionPolicy: {whenDeleted: 'Delete'}}),
+				claims,
+			).every(({deleted}) => deleted),
+		).toBe(true);
+		expect(
+			findStatefulSetPvcs(
+				maker,
+				live({persistentVolumeClaimRetentionPolicy: {whenScaled: 'Delete'}}),
+				claims,
+			).some(({deleted}) => deleted),
+		).toBe(false);
 	});
 
 	it('are none of an object that was not seen', () => {
@@ -52,9 +79,15 @@ describe('finalizers', () => {
 	it('count where somebody beside the control plane handles them, with who set them', () => {
 		const metadata = {
 			finalizers: ['kubernetes.io/pv-protection', 'a.test/one', 7, 'b.test/two'],
-			managedFields: [null, {manager: 'operator', fieldsV1: {'f:metadata': {'f:finalizers': {'.': {}, 'v:"a.test/one"': {}}}}}],
+			managedFields: [
+				null,
+				{manager: 'operator', fieldsV1: {'f:metadata': {'f:finalizers': {'.': {}, 'v:"a.test/one"': {}}}}},
+			],
 		};
-		expect(listThirdPartyFinalizers({apiVersion: 'v1', kind: 'Pod', metadata})).toEqual([{name: 'a.test/one', writer: 'operator'}, {name: 'b.test/two', writer: null}]);
+		expect(listThirdPartyFinalizers({apiVersion: 'v1', kind: 'Pod', metadata})).toEqual([
+			{name: 'a.test/one', writer: 'operator'},
+			{name: 'b.test/two', writer: null},
+		]);
 		expect(listThirdPartyFinalizers(null)).toEqual([]);
 		expect(listThirdPartyFinalizers({apiVersion: 'v1', kind: 'Pod', metadata: {finalizers: 'x'}})).toEqual([]);
 	});

@@ -21,7 +21,12 @@ export const web: readonly Told[] = [
 /** One record of another release of the namespace. */
 export const otherRelease = (name: string, manifest: string, status = 'deployed'): Told => ({
 	// Its uid is made of its number, which must be no other record's.
-	revision: 7, status, manifest, name: `sh.helm.release.v1.${name}.v7`, labels: {name}, body: {name},
+	revision: 7,
+	status,
+	manifest,
+	name: `sh.helm.release.v1.${name}.v7`,
+	labels: {name},
+	body: {name},
 });
 
 export type LivePart = {
@@ -33,23 +38,36 @@ export type LivePart = {
 };
 
 /** An entry of `managedFields` that holds `data.a`. */
-export const heldBy = (manager: string, operation: 'Apply' | 'Update' = 'Update', subresource: string | null = null): JsonValue => ({
-	manager, operation, apiVersion: 'v1', fieldsType: 'FieldsV1', fieldsV1: {'f:data': {'f:a': {}}}, ...subresource !== null && {subresource},
+export const heldBy = (
+	manager: string,
+	operation: 'Apply' | 'Update' = 'Update',
+	subresource: string | null = null,
+): JsonValue => ({
+	manager,
+	operation,
+	apiVersion: 'v1',
+	fieldsType: 'FieldsV1',
+	fieldsV1: {'f:data': {'f:a': {}}},
+	...(subresource !== null && {subresource}),
 });
 
 export const owned = {annotations: marks, labels: {'app.kubernetes.io/managed-by': 'Helm'}};
 
 /** The same marks for another release of the namespace. */
-export const ownedBy = (name: string, namespace = 'shop') => ({annotations: {'meta.helm.sh/release-name': name, 'meta.helm.sh/release-namespace': namespace}, labels: {'app.kubernetes.io/managed-by': 'Helm'}});
+export const ownedBy = (name: string, namespace = 'shop') => ({
+	annotations: {'meta.helm.sh/release-name': name, 'meta.helm.sh/release-namespace': namespace},
+	labels: {'app.kubernetes.io/managed-by': 'Helm'},
+});
 
 /** A cluster with these records, the objects of release `web`, and these objects. */
-export const adoptWorld = (objects: readonly LivePart[], told: readonly Told[] = web): RollbackWorld => worldOf(told, {
-	live: [
-		{apiVersion: 'v1', kind: 'ConfigMap', name: 'web', metadata: owned},
-		{apiVersion: 'v1', kind: 'ConfigMap', name: 'mine', metadata: owned},
-		...objects.map(({apiVersion = 'v1', kind = 'ConfigMap', ...object}) => ({apiVersion, kind, ...object})),
-	],
-});
+export const adoptWorld = (objects: readonly LivePart[], told: readonly Told[] = web): RollbackWorld =>
+	worldOf(told, {
+		live: [
+			{apiVersion: 'v1', kind: 'ConfigMap', name: 'web', metadata: owned},
+			{apiVersion: 'v1', kind: 'ConfigMap', name: 'mine', metadata: owned},
+			...objects.map(({apiVersion = 'v1', kind = 'ConfigMap', ...object}) => ({apiVersion, kind, ...object})),
+		],
+	});
 
 export type Asked = {
 	readonly name?: string;
@@ -64,14 +82,34 @@ export type Asked = {
 const bytes = (text: string): Uint8Array => new TextEncoder().encode(text);
 
 /** The session with files to read: `manifest` and `log` are texts. */
-const withFiles = (session: Session, {manifest, log}: Asked): Session => ({...session, files: {...session.files, readInput: async path => ({ok: true, value: bytes((path === 'manifest' ? manifest : log) ?? '')})}});
+const withFiles = (session: Session, {manifest, log}: Asked): Session => ({
+	...session,
+	files: {
+		...session.files,
+		readInput: async path => ({ok: true, value: bytes((path === 'manifest' ? manifest : log) ?? '')}),
+	},
+});
 
-const sourcesOf = async (session: Session, {name = 'web', objects = [], manifest, log}: Asked) => drainSteps(readAdoptSources(session, {
-	objects, manifest: manifest === undefined ? null : 'manifest', log: log === undefined ? null : 'log', release: name, namespace: 'shop',
-}, signal));
+const sourcesOf = async (session: Session, {name = 'web', objects = [], manifest, log}: Asked) =>
+	drainSteps(
+		readAdoptSources(
+			session,
+			{
+				objects,
+				manifest: manifest === undefined ? null : 'manifest',
+				log: log === undefined ? null : 'log',
+				release: name,
+				namespace: 'shop',
+			},
+			signal,
+		),
+	);
 
 /** A plan as it was made, and what runs it in a session. */
-export type ConfirmedAdoption = {readonly plan: AdoptPlan; readonly run: (session: Session) => Promise<Result<WriteOutcome>>};
+export type ConfirmedAdoption = {
+	readonly plan: AdoptPlan;
+	readonly run: (session: Session) => Promise<Result<WriteOutcome>>;
+};
 
 /** Plans an adoption. */
 export const confirmAdopt = async (session: Session, asked: Asked): Promise<Result<ConfirmedAdoption>> => {
@@ -82,9 +120,17 @@ export const confirmAdopt = async (session: Session, asked: Asked): Promise<Resu
 		return sources;
 	}
 
-	const choice = {direction: letGo ? 'let-go' as const : 'adopt' as const, keep, sources: sources.value};
+	const choice = {direction: letGo ? ('let-go' as const) : ('adopt' as const), keep, sources: sources.value};
 	const plan = await drainSteps(planAdopt(reading, {namespace: 'shop', name, ...choice, acknowledge}, signal));
-	return plan.ok ? {ok: true, value: {plan: plan.value, run: async running => drainSteps(executeAdopt(running, {plan: plan.value, ...choice}, signal))}} : plan;
+	return plan.ok
+		? {
+				ok: true,
+				value: {
+					plan: plan.value,
+					run: async running => drainSteps(executeAdopt(running, {plan: plan.value, ...choice}, signal)),
+				},
+			}
+		: plan;
 };
 
 /** The plan alone; throws where none can be made. */
@@ -98,6 +144,10 @@ export const adoptPlanOf = async (world: RollbackWorld, asked: Asked): Promise<A
 };
 
 /** A live object of the world as it is now. */
-export const liveIn = ({memory}: RollbackWorld, name: string, kind = 'ConfigMap', apiVersion = 'v1'): Readonly<Record<string, JsonValue>> => memory.live.get({
-	apiVersion, kind, namespace: 'shop', name,
-}) as Readonly<Record<string, JsonValue>>;
+export const liveIn = (
+	{memory}: RollbackWorld,
+	name: string,
+	kind = 'ConfigMap',
+	apiVersion = 'v1',
+): Readonly<Record<string, JsonValue>> =>
+	memory.live.get({apiVersion, kind, namespace: 'shop', name}) as Readonly<Record<string, JsonValue>>;

@@ -1,5 +1,11 @@
 import {describe, expect, it} from 'vitest';
-import {buildFieldChange, buildResourceDeletion, buildResourcePatch, pinResource, stripVolatileFields} from '../../../source/actions/writes/plan.ts';
+import {
+	buildFieldChange,
+	buildResourceDeletion,
+	buildResourcePatch,
+	pinResource,
+	stripVolatileFields,
+} from '../../../source/actions/writes/plan.ts';
 import {buildJsonPatch, getPatchState} from '../../../source/kubernetes/object-patch.ts';
 import {getResourceBackupPath} from '../../../source/session/backups.ts';
 import {applyJsonPatch} from '../../../source/shared/json-patch.ts';
@@ -14,11 +20,22 @@ const live = {
 	data: {a: '1'},
 };
 
-const managed = (...managers: readonly string[]): JsonValue => ({...live, metadata: {...live.metadata, managedFields: managers.map(manager => ({manager, operation: 'Update', fieldsV1: {}}))}});
+const managed = (...managers: readonly string[]): JsonValue => ({
+	...live,
+	metadata: {
+		...live.metadata,
+		managedFields: managers.map(manager => ({manager, operation: 'Update', fieldsV1: {}})),
+	},
+});
 
 describe('the change of a field', () => {
 	it('is from what stands there, and none where it is so already', () => {
-		expect(buildFieldChange(live, ['metadata', 'labels', 'a/b'], 'x')).toEqual({path: 'metadata.labels["a/b"]', pointer: '/metadata/labels/a~1b', from: null, to: 'x'});
+		expect(buildFieldChange(live, ['metadata', 'labels', 'a/b'], 'x')).toEqual({
+			path: 'metadata.labels["a/b"]',
+			pointer: '/metadata/labels/a~1b',
+			from: null,
+			to: 'x',
+		});
 		expect(buildFieldChange(live, ['data', 'a'], null)).toMatchObject({from: '1', to: null});
 		expect(buildFieldChange(live, ['data', 'a'], '1')).toBeNull();
 		expect(buildFieldChange(live, ['data', 'b'], null)).toBeNull();
@@ -26,10 +43,20 @@ describe('the change of a field', () => {
 });
 
 describe('the JSON patch of a write', () => {
-	const content = (...changes: ReadonlyArray<ReturnType<typeof buildFieldChange>>) => ({changes: changes.map(change => change!), disowned: [], owned: []});
+	const content = (...changes: ReadonlyArray<ReturnType<typeof buildFieldChange>>) => ({
+		changes: changes.map(change => change!),
+		disowned: [],
+		owned: [],
+	});
 
 	it('tests uid, resourceVersion and each old value first', () => {
-		const patch = buildJsonPatch(live, content(buildFieldChange(live, ['data', 'a'], '2'), buildFieldChange(live, ['metadata', 'labels', 'team'], null)));
+		const patch = buildJsonPatch(
+			live,
+			content(
+				buildFieldChange(live, ['data', 'a'], '2'),
+				buildFieldChange(live, ['metadata', 'labels', 'team'], null),
+			),
+		);
 		expect(patch.slice(0, 4)).toEqual([
 			{op: 'test', path: '/metadata/uid', value: 'u'},
 			{op: 'test', path: '/metadata/resourceVersion', value: '7'},
@@ -40,27 +67,68 @@ describe('the JSON patch of a write', () => {
 	});
 
 	it('makes the mappings that are not there yet, each once', () => {
-		const patch = buildJsonPatch(live, content(buildFieldChange(live, ['metadata', 'annotations', 'a'], '1'), buildFieldChange(live, ['metadata', 'annotations', 'b'], '2')));
+		const patch = buildJsonPatch(
+			live,
+			content(
+				buildFieldChange(live, ['metadata', 'annotations', 'a'], '1'),
+				buildFieldChange(live, ['metadata', 'annotations', 'b'], '2'),
+			),
+		);
 		expect(patch.filter(({path}) => path === '/metadata/annotations')).toHaveLength(1);
-		expect(applyJsonPatch(live, patch)).toMatchObject({ok: true, value: {metadata: {annotations: {a: '1', b: '2'}}}});
+		expect(applyJsonPatch(live, patch)).toMatchObject({
+			ok: true,
+			value: {metadata: {annotations: {a: '1', b: '2'}}},
+		});
 	});
 
 	it('never leaves managedFields empty, which would make the server forget who wrote what', () => {
 		const object = managed('kubectl');
 		const change = buildFieldChange(object, ['metadata', 'labels', 'a'], 'b')!;
-		const patched = applyJsonPatch(object, buildJsonPatch(object, {changes: [change], disowned: [{manager: 'kubectl', operation: 'Update'}], owned: []}));
-		expect(patched).toMatchObject({ok: true, value: {metadata: {managedFields: [{manager: 'helm-triage', operation: 'Update', fieldsV1: {'f:metadata': {'f:labels': {'f:a': {}}}}}]}}});
+		const patched = applyJsonPatch(
+			object,
+			buildJsonPatch(object, {
+				changes: [change],
+				disowned: [{manager: 'kubectl', operation: 'Update'}],
+				owned: [],
+			}),
+		);
+		expect(patched).toMatchObject({
+			ok: true,
+			value: {
+				metadata: {
+					managedFields: [
+						{
+							manager: 'helm-triage',
+							operation: 'Update',
+							fieldsV1: {'f:metadata': {'f:labels': {'f:a': {}}}},
+						},
+					],
+				},
+			},
+		});
 	});
 
 	it('leaves managedFields alone where nothing of it changes', () => {
 		const object = managed('kubectl');
-		expect(buildJsonPatch(object, content(buildFieldChange(object, ['data', 'a'], '2'))).map(({path}) => path)).not.toContain('/metadata/managedFields');
+		expect(
+			buildJsonPatch(object, content(buildFieldChange(object, ['data', 'a'], '2'))).map(({path}) => path),
+		).not.toContain('/metadata/managedFields');
 	});
 
 	it('leaves the entries of subresources', () => {
 		const scale = {manager: 'kubectl', operation: 'Update', subresource: 'scale', fieldsV1: {}};
-		const object = {...live, metadata: {...live.metadata, managedFields: [scale, {manager: 'kubectl', operation: 'Update', fieldsV1: {}}]}};
-		const patch = buildJsonPatch(object, {changes: [], disowned: [{manager: 'kubectl', operation: 'Update'}], owned: []});
+		const object = {
+			...live,
+			metadata: {
+				...live.metadata,
+				managedFields: [scale, {manager: 'kubectl', operation: 'Update', fieldsV1: {}}],
+			},
+		};
+		const patch = buildJsonPatch(object, {
+			changes: [],
+			disowned: [{manager: 'kubectl', operation: 'Update'}],
+			owned: [],
+		});
 		expect(patch.at(-1)).toEqual({op: 'replace', path: '/metadata/managedFields', value: [scale]});
 	});
 });
@@ -69,7 +137,12 @@ describe('an object that is written', () => {
 	it('is held to uid and resourceVersion, or cannot be written', () => {
 		expect(pinResource(name, live)).toEqual({...name, uid: 'u', resourceVersion: '7'});
 		expect(pinResource(name, {...live, metadata: {name: 'web'}})).toBeNull();
-		expect(buildResourceDeletion(pinResource(name, live)!, 'Background')).toMatchObject({object: 'ConfigMap/shop/web', operation: 'delete', propagation: 'Background', changes: []});
+		expect(buildResourceDeletion(pinResource(name, live)!, 'Background')).toMatchObject({
+			object: 'ConfigMap/shop/web',
+			operation: 'delete',
+			propagation: 'Background',
+			changes: [],
+		});
 	});
 
 	it('stands as it was written, as it was before, or in some other way', () => {
@@ -80,7 +153,11 @@ describe('an object that is written', () => {
 	});
 
 	it('is the same while controllers write its status', () => {
-		const later = {...live, status: {ready: 1}, metadata: {...live.metadata, resourceVersion: '9', generation: 3, managedFields: []}};
+		const later = {
+			...live,
+			status: {ready: 1},
+			metadata: {...live.metadata, resourceVersion: '9', generation: 3, managedFields: []},
+		};
 		expect(stripVolatileFields(later)).toEqual(stripVolatileFields(live));
 		expect(stripVolatileFields({...live, data: {}})).not.toEqual(stripVolatileFields(live));
 	});
@@ -89,6 +166,8 @@ describe('an object that is written', () => {
 		expect(getResourceBackupPath('Deployment.apps/shop/web')).toBe('objects/Deployment.apps%shop%web.json');
 		const long = getResourceBackupPath(`CustomResourceDefinition.apiextensions.k8s.io/${'x'.repeat(250)}`);
 		expect(long.length).toBeLessThan(220);
-		expect(long).not.toBe(getResourceBackupPath(`CustomResourceDefinition.apiextensions.k8s.io/${'x'.repeat(249)}y`));
+		expect(long).not.toBe(
+			getResourceBackupPath(`CustomResourceDefinition.apiextensions.k8s.io/${'x'.repeat(249)}y`),
+		);
 	});
 });

@@ -10,7 +10,10 @@ import {contentsOf, type Confirmed} from './writes-world.ts';
 export type Stranger = {readonly does: string; readonly write: (world: RollbackWorld) => void};
 
 /** A plan, and a world in which it was just confirmed. */
-export type Case = {readonly plan: string; readonly make: () => Promise<{readonly backend: RollbackWorld; readonly confirmed: Confirmed}>};
+export type Case = {
+	readonly plan: string;
+	readonly make: () => Promise<{readonly backend: RollbackWorld; readonly confirmed: Confirmed}>;
+};
 
 type Contents = ReturnType<typeof contentsOf>;
 
@@ -44,13 +47,7 @@ export const race = async ({make}: Case, stranger: Stranger, index: number): Pro
 		after: () => undefined,
 	});
 	const result = await confirmed.run(session);
-	return {
-		result,
-		backend: world,
-		written,
-		before,
-		at,
-	};
+	return {result, backend: world, written, before, at};
 };
 
 /** The names of the calls of a plan that nobody gets in the way of. */

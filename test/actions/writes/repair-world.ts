@@ -13,7 +13,12 @@ const {signal} = new AbortController();
 
 /** A repair that says nothing but its code. */
 export const plainChoice: Omit<RepairOptions, 'fix'> = {
-	record: null, believe: null, inPlace: false, limit: null, objects: [], finalizer: null,
+	record: null,
+	believe: null,
+	inPlace: false,
+	limit: null,
+	objects: [],
+	finalizer: null,
 };
 
 /** A release and the repair that it wants. `isClean`: whether every record of it can be read, and agrees with itself, before and after. */
@@ -36,7 +41,12 @@ const three = (status: string, manifest = configMaps('web')): readonly Told[] =>
 export const repairCases: readonly RepairCase[] = [
 	{
 		plan: 'repair --fix labels',
-		formatted: [...three('superseded').slice(0, 2).map(one => ({...one, labels: {status: 'failed'}})), three('superseded')[2]!],
+		formatted: [
+			...three('superseded')
+				.slice(0, 2)
+				.map(one => ({...one, labels: {status: 'failed'}})),
+			three('superseded')[2]!,
+		],
 		choice: {...plainChoice, fix: 'labels', believe: 'body'},
 		isClean: false,
 	},
@@ -72,7 +82,14 @@ export const repairCases: readonly RepairCase[] = [
 	},
 	{
 		plan: 'repair --fix prune',
-		formatted: [...three('superseded').slice(0, 2), ...[3, 4, 5, 6].map(revision => ({revision, status: revision === 6 ? 'deployed' : 'superseded', manifest: configMaps('web', `m${revision}`)}))],
+		formatted: [
+			...three('superseded').slice(0, 2),
+			...[3, 4, 5, 6].map(revision => ({
+				revision,
+				status: revision === 6 ? 'deployed' : 'superseded',
+				manifest: configMaps('web', `m${revision}`),
+			})),
+		],
 		choice: {...plainChoice, fix: 'prune', limit: 3},
 		isClean: true,
 	},
@@ -81,52 +98,91 @@ export const repairCases: readonly RepairCase[] = [
 const metadata = {uid: 'uid of it', resourceVersion: '7'};
 
 /** Repairs of live objects: a Job that a hook left behind, and a finalizer whose controller has no ready pod. Neither is taken back. */
-export const objectRepairs: ReadonlyArray<{readonly plan: string; readonly choice: RepairOptions; readonly backend: () => RollbackWorld}> = [
+export const objectRepairs: ReadonlyArray<{
+	readonly plan: string;
+	readonly choice: RepairOptions;
+	readonly backend: () => RollbackWorld;
+}> = [
 	{
 		plan: 'repair --fix hook-jobs',
 		choice: {...plainChoice, fix: 'hook-jobs'},
-		backend: () => worldOf([{revision: 1, status: 'deployed', hooks: [hookOf('seed', 'pre-upgrade')]}], {live: [...live('web'), {
-			apiVersion: 'batch/v1', kind: 'Job', name: 'seed', metadata: {...metadata, annotations: {'helm.sh/hook': 'pre-upgrade'}}, rest: {status: {conditions: [{type: 'Complete', status: 'True'}]}},
-		}]}),
+		backend: () =>
+			worldOf([{revision: 1, status: 'deployed', hooks: [hookOf('seed', 'pre-upgrade')]}], {
+				live: [
+					...live('web'),
+					{
+						apiVersion: 'batch/v1',
+						kind: 'Job',
+						name: 'seed',
+						metadata: {...metadata, annotations: {'helm.sh/hook': 'pre-upgrade'}},
+						rest: {status: {conditions: [{type: 'Complete', status: 'True'}]}},
+					},
+				],
+			}),
 	},
 	{
 		plan: 'repair --fix finalizer',
-		choice: {
-			...plainChoice, fix: 'finalizer', objects: ['ConfigMap/web'], finalizer: 'guards.example.com/one',
-		},
-		backend: () => worldOf([{revision: 1, status: 'deployed'}], {live: [
-			{
-				apiVersion: 'v1', kind: 'ConfigMap', name: 'web', metadata: {
-					...metadata, annotations: marks, deletionTimestamp: '2026-11-02T03:30:00Z', finalizers: ['guards.example.com/one', 'guards.example.com/two'],
-				},
-			},
-			{
-				apiVersion: 'apps/v1', kind: 'Deployment', name: 'keeper', metadata: {labels: {team: 'guards.example.com'}}, rest: {spec: {replicas: 1}, status: {readyReplicas: 0}},
-			},
-		]}),
+		choice: {...plainChoice, fix: 'finalizer', objects: ['ConfigMap/web'], finalizer: 'guards.example.com/one'},
+		backend: () =>
+			worldOf([{revision: 1, status: 'deployed'}], {
+				live: [
+					{
+						apiVersion: 'v1',
+						kind: 'ConfigMap',
+						name: 'web',
+						metadata: {
+							...metadata,
+							annotations: marks,
+							deletionTimestamp: '2026-11-02T03:30:00Z',
+							finalizers: ['guards.example.com/one', 'guards.example.com/two'],
+						},
+					},
+					{
+						apiVersion: 'apps/v1',
+						kind: 'Deployment',
+						name: 'keeper',
+						metadata: {labels: {team: 'guards.example.com'}},
+						rest: {spec: {replicas: 1}, status: {readyReplicas: 0}},
+					},
+				],
+			}),
 	},
 ];
 
 /** The live objects that are there, with their finalizers. */
-export const objectsOf = ({memory}: RollbackWorld): readonly string[] => memory.live.all()
-	.map(({name, value}) => JSON.stringify([name, (value as {readonly metadata: {readonly finalizers?: readonly string[]}}).metadata.finalizers ?? []]));
+export const objectsOf = ({memory}: RollbackWorld): readonly string[] =>
+	memory.live
+		.all()
+		.map(({name, value}) =>
+			JSON.stringify([
+				name,
+				(value as {readonly metadata: {readonly finalizers?: readonly string[]}}).metadata.finalizers ?? [],
+			]),
+		);
 
 /** The world of a case, with the objects of its deployed revision live. */
 export const repairWorld = ({formatted: told}: RepairCase): RollbackWorld => worldOf(told, {live: live('web')});
 
 /** Confirms a repair of the records as they are now. */
 export const confirmRepair = async (session: Session, choice: RepairOptions): Promise<Confirmed> => {
-	const plan = valueIn(await drainSteps(planRepair(session, {
-		namespace: 'shop', name: 'web', choice, acknowledge: [],
-	}, signal)));
+	const plan = valueIn(
+		await drainSteps(planRepair(session, {namespace: 'shop', name: 'web', choice, acknowledge: []}, signal)),
+	);
 	return {run: async running => drainSteps(executeRepair(running, {plan, choice}, signal))};
 };
 
-const timeless = (key: string, value: unknown): unknown => ['payload', 'createdAt', 'modifiedAt'].includes(key) ? undefined : value;
+const timeless = (key: string, value: unknown): unknown =>
+	['payload', 'createdAt', 'modifiedAt'].includes(key) ? undefined : value;
 
 /** What every record holds, without the times of the writing that a new revision gets. */
-export const timelessOf = ({memory}: RollbackWorld): Readonly<Record<string, string>> => Object.fromEntries(memory.records.all().map(record => {
-	const {name, labels, annotations, type} = record.object;
-	const json = decodeRecord(record, {maxBytes: 1_000_000}).release?.json ?? record.payload ?? '';
-	return [name, JSON.stringify([labels, annotations, type, json.replace(/"last_deployed":"[^"]*"/v, '')], timeless)];
-}));
+export const timelessOf = ({memory}: RollbackWorld): Readonly<Record<string, string>> =>
+	Object.fromEntries(
+		memory.records.all().map(record => {
+			const {name, labels, annotations, type} = record.object;
+			const json = decodeRecord(record, {maxBytes: 1_000_000}).release?.json ?? record.payload ?? '';
+			return [
+				name,
+				JSON.stringify([labels, annotations, type, json.replace(/"last_deployed":"[^"]*"/v, '')], timeless),
+			];
+		}),
+	);

@@ -27,15 +27,24 @@ export type ServedWorld = {
 	readonly close: () => Promise<void>;
 };
 
-const iso = (seconds: number): string => new Date(began + (seconds * 1000)).toISOString().replace('.000', '');
+const iso = (seconds: number): string => new Date(began + seconds * 1000).toISOString().replace('.000', '');
 
 /** Records on the server, an hour old; without others: revision 3 pending and whole live, 2 deployed, 1 superseded. `groups`: what it serves beyond the core. */
-export const servedWorld = async (records: readonly Told[] = stuck, groups: ApiServerOptions['groups'] = {}): Promise<ServedWorld> => {
+export const servedWorld = async (
+	records: readonly Told[] = stuck,
+	groups: ApiServerOptions['groups'] = {},
+): Promise<ServedWorld> => {
 	let scripted: ((request: ApiRequest) => ApiReply | null) | null = null;
 	const server = await startApiServer({
 		now: () => began + 3_600_000,
 		groups,
-		before: request => scripted?.(request) ?? answerToReview(request, {rules: () => ({resourceRules: everything, incomplete: false}), allowed: () => true, person: 'jo@example.test'}),
+		before: request =>
+			scripted?.(request) ??
+			answerToReview(request, {
+				rules: () => ({resourceRules: everything, incomplete: false}),
+				allowed: () => true,
+				person: 'jo@example.test',
+			}),
 	});
 	for (const told of records) {
 		const {raw} = recordOf(told);
@@ -48,12 +57,7 @@ export const servedWorld = async (records: readonly Told[] = stuck, groups: ApiS
 		server.put({
 			apiVersion: 'v1',
 			kind: 'ConfigMap',
-			metadata: {
-				name,
-				namespace: 'shop',
-				annotations: marks,
-				labels: {'app.kubernetes.io/managed-by': 'Helm'},
-			},
+			metadata: {name, namespace: 'shop', annotations: marks, labels: {'app.kubernetes.io/managed-by': 'Helm'}},
 		});
 	}
 

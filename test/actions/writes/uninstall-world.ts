@@ -25,13 +25,25 @@ export const stuck: readonly Told[] = [running[0]!, {...running[1]!, status: 'un
 
 /** A ConfigMap of the release that a finalizer holds. */
 export const held = (name: string, ...finalizers: readonly string[]) => ({
-	apiVersion: 'v1', kind: 'ConfigMap', name, metadata: {annotations: marks, labels: {'app.kubernetes.io/managed-by': 'Helm'}, finalizers},
+	apiVersion: 'v1',
+	kind: 'ConfigMap',
+	name,
+	metadata: {annotations: marks, labels: {'app.kubernetes.io/managed-by': 'Helm'}, finalizers},
 });
 
 /** Rehearses; everything that is not said is as a person would have it who says nothing. */
-export const rehearse = async (session: Session, input: Partial<UninstallInput> = {}, signal: AbortSignal = never): Promise<Drained<UninstallPlan>> => drained(planUninstall(session, {
-	namespace: null, name: 'web', keepHistory: false, acknowledge: [], flags: {}, ...input,
-}, signal));
+export const rehearse = async (
+	session: Session,
+	input: Partial<UninstallInput> = {},
+	signal: AbortSignal = never,
+): Promise<Drained<UninstallPlan>> =>
+	drained(
+		planUninstall(
+			session,
+			{namespace: null, name: 'web', keepHistory: false, acknowledge: [], flags: {}, ...input},
+			signal,
+		),
+	);
 
 /** The plan of a rehearsal that must have ended well. */
 export const planIn = async ({session}: RollbackWorld, input: Partial<UninstallInput> = {}): Promise<UninstallPlan> => {
@@ -42,17 +54,27 @@ export const planIn = async ({session}: RollbackWorld, input: Partial<UninstallI
 type Watching = {readonly signal?: AbortSignal; readonly seen?: (value: UninstallOutcome) => void};
 
 /** Runs a plan to its end. */
-export const take = async ({session}: RollbackWorld, plan: UninstallPlan, {signal = never, seen}: Watching = {}): Promise<Drained<UninstallOutcome>> =>
-	drained(executeUninstall(session, {plan}, signal), seen);
+export const take = async (
+	{session}: RollbackWorld,
+	plan: UninstallPlan,
+	{signal = never, seen}: Watching = {},
+): Promise<Drained<UninstallOutcome>> => drained(executeUninstall(session, {plan}, signal), seen);
 
 /** How running a plan ended. */
-export const taken = async (world: RollbackWorld, plan: UninstallPlan, watching: Watching = {}): Promise<Result<UninstallOutcome>> => {
+export const taken = async (
+	world: RollbackWorld,
+	plan: UninstallPlan,
+	watching: Watching = {},
+): Promise<Result<UninstallOutcome>> => {
 	const {result} = await take(world, plan, watching);
 	return result;
 };
 
 /** The plan that takes an uninstall back. */
-export const backPlan = async ({session}: RollbackWorld, acknowledge: readonly string[] = []): Promise<CancelUninstallPlan> => {
+export const backPlan = async (
+	{session}: RollbackWorld,
+	acknowledge: readonly string[] = [],
+): Promise<CancelUninstallPlan> => {
 	const {result} = await drained(planCancelUninstall(session, {namespace: 'shop', name: 'web', acknowledge}, never));
 	return valueIn(result);
 };
@@ -65,12 +87,16 @@ export const bringBack = async ({session}: RollbackWorld, plan: CancelUninstallP
 
 /** Confirms to take an uninstall back. */
 export const confirmBringBack = async (session: Session): Promise<Confirmed> => {
-	const {result} = await drained(planCancelUninstall(session, {namespace: 'shop', name: 'web', acknowledge: []}, never));
+	const {result} = await drained(
+		planCancelUninstall(session, {namespace: 'shop', name: 'web', acknowledge: []}, never),
+	);
 	const plan = valueIn(result);
-	return {async run(running_) {
-		const {result: ended} = await drained(executeCancelUninstall(running_, {plan}, never));
-		return ended;
-	}};
+	return {
+		async run(running_) {
+			const {result: ended} = await drained(executeCancelUninstall(running_, {plan}, never));
+			return ended;
+		},
+	};
 };
 
 /** The plan that puts a backup back, some time later: a backup of its own must not have the same name. */
@@ -87,7 +113,12 @@ export const undone = async ({session}: RollbackWorld, id: string, plan: UndoPla
 };
 
 /** The names of the ConfigMaps that are there. */
-export const namesIn = ({memory}: RollbackWorld): readonly string[] => memory.live.all().filter(({kind}) => kind === 'ConfigMap').map(({name}) => name).toSorted();
+export const namesIn = ({memory}: RollbackWorld): readonly string[] =>
+	memory.live
+		.all()
+		.filter(({kind}) => kind === 'ConfigMap')
+		.map(({name}) => name)
+		.toSorted();
 
 /** The codes of a plan's reasons. */
 export const codes = ({reasons}: Pick<Plan, 'reasons'>): readonly string[] => reasons.map(({code}) => code);

@@ -12,7 +12,18 @@ import {worldOf, type RollbackWorld} from '../../shared/rollback-world.ts';
 import {callsToTry, death, interpose} from './interposed.ts';
 import {confirmRepair, objectRepairs, objectsOf, repairCases, repairWorld, timelessOf} from './repair-world.ts';
 import {confirmBringBack, planIn, running, stuck, taken} from './uninstall-world.ts';
-import {adoptable, confirmAdoption, confirmUndo, confirmUnlock, contentsOf, live, statusesOf, valueIn, worldFor, type Confirmed} from './writes-world.ts';
+import {
+	adoptable,
+	confirmAdoption,
+	confirmUndo,
+	confirmUnlock,
+	contentsOf,
+	live,
+	statusesOf,
+	valueIn,
+	worldFor,
+	type Confirmed,
+} from './writes-world.ts';
 
 const {signal} = new AbortController();
 
@@ -24,7 +35,10 @@ type Begun = {
 };
 
 /** Marks of two objects: adopted, or let go. */
-const adoptions: ReadonlyArray<{readonly plan: string; readonly letGo: boolean}> = [{plan: 'adopt', letGo: false}, {plan: 'adopt --let-go', letGo: true}];
+const adoptions: ReadonlyArray<{readonly plan: string; readonly letGo: boolean}> = [
+	{plan: 'adopt', letGo: false},
+	{plan: 'adopt --let-go', letGo: true},
+];
 
 /** `undoable`: a record that an undo made anew is not taken away again by another undo; the unlock is. `isClean`: whether all records can be read and agree with themselves, which a repair has yet to bring about. */
 type Case = {
@@ -47,7 +61,11 @@ const cases: readonly Case[] = [
 		undoable: true,
 		async begin() {
 			const world = worldFor(way);
-			return {backend: world, confirmed: await confirmUnlock(world.session, way), replan: async session => confirmUnlock(session, way)};
+			return {
+				backend: world,
+				confirmed: await confirmUnlock(world.session, way),
+				replan: async session => confirmUnlock(session, way),
+			};
 		},
 	})),
 	...ways.map((way): Case => ({
@@ -58,7 +76,11 @@ const cases: readonly Case[] = [
 			const unlock = await confirmUnlock(world.session, way);
 			const {backupId} = valueIn(await unlock.run(world.session));
 			await later(world);
-			return {backend: world, confirmed: await confirmUndo(world.session, backupId!), replan: async session => confirmUndo(session, backupId!)};
+			return {
+				backend: world,
+				confirmed: await confirmUndo(world.session, backupId!),
+				replan: async session => confirmUndo(session, backupId!),
+			};
 		},
 	})),
 ];
@@ -80,7 +102,11 @@ const uninstalls: readonly Case[] = [
 			const world = worldOf(running, {live: live('web', 'more')});
 			const {backupId} = valueIn(await taken(world, await planIn(world)));
 			await later(world);
-			return {backend: world, confirmed: await confirmUndo(world.session, backupId!), replan: async session => confirmUndo(session, backupId!)};
+			return {
+				backend: world,
+				confirmed: await confirmUndo(world.session, backupId!),
+				replan: async session => confirmUndo(session, backupId!),
+			};
 		},
 	},
 	...adoptions.map(({plan, letGo}): Case => ({
@@ -88,7 +114,11 @@ const uninstalls: readonly Case[] = [
 		undoable: true,
 		async begin() {
 			const world = adoptable(letGo);
-			return {backend: world, confirmed: await confirmAdoption(world.session, letGo), replan: async session => confirmAdoption(session, letGo)};
+			return {
+				backend: world,
+				confirmed: await confirmAdoption(world.session, letGo),
+				replan: async session => confirmAdoption(session, letGo),
+			};
 		},
 	})),
 	{
@@ -99,7 +129,11 @@ const uninstalls: readonly Case[] = [
 			const adoption = await confirmAdoption(world.session, false);
 			const {backupId} = valueIn(await adoption.run(world.session));
 			await later(world);
-			return {backend: world, confirmed: await confirmUndo(world.session, backupId!), replan: async session => confirmUndo(session, backupId!)};
+			return {
+				backend: world,
+				confirmed: await confirmUndo(world.session, backupId!),
+				replan: async session => confirmUndo(session, backupId!),
+			};
 		},
 	},
 ];
@@ -113,7 +147,11 @@ const repairs: readonly Case[] = [
 		contents: timelessOf,
 		async begin() {
 			const world = repairWorld(told);
-			return {backend: world, confirmed: await confirmRepair(world.session, told.choice), replan: async session => confirmRepair(session, told.choice)};
+			return {
+				backend: world,
+				confirmed: await confirmRepair(world.session, told.choice),
+				replan: async session => confirmRepair(session, told.choice),
+			};
 		},
 	})),
 	...objectRepairs.map(({plan, choice, backend: make}): Case => ({
@@ -122,7 +160,11 @@ const repairs: readonly Case[] = [
 		contents: objectsOf,
 		async begin() {
 			const world = make();
-			return {backend: world, confirmed: await confirmRepair(world.session, choice), replan: async session => confirmRepair(session, choice)};
+			return {
+				backend: world,
+				confirmed: await confirmRepair(world.session, choice),
+				replan: async session => confirmRepair(session, choice),
+			};
 		},
 	})),
 	{
@@ -135,7 +177,11 @@ const repairs: readonly Case[] = [
 			const repair = await confirmRepair(world.session, told.choice);
 			const {backupId} = valueIn(await repair.run(world.session));
 			await later(world);
-			return {backend: world, confirmed: await confirmUndo(world.session, backupId!), replan: async session => confirmUndo(session, backupId!)};
+			return {
+				backend: world,
+				confirmed: await confirmUndo(world.session, backupId!),
+				replan: async session => confirmUndo(session, backupId!),
+			};
 		},
 	},
 ];
@@ -159,62 +205,75 @@ const isReadable = async (session: Session, {memory}: RollbackWorld, isClean: bo
 	}
 
 	const {history} = valueIn(await drainSteps(loadHistory(session, {namespace: 'shop', name: 'web'}, signal)));
-	expect(!isClean || history.revisions.every(({fault, mismatches}) => fault === null && mismatches.length === 0)).toBe(true);
+	expect(
+		!isClean || history.revisions.every(({fault, mismatches}) => fault === null && mismatches.length === 0),
+	).toBe(true);
 	expect(history.believed.deployed).not.toBeNull();
-	const {triage} = valueIn(await drainSteps(triageRelease(session, {namespace: 'shop', name: 'web', live: true}, signal)));
+	const {triage} = valueIn(
+		await drainSteps(triageRelease(session, {namespace: 'shop', name: 'web', live: true}, signal)),
+	);
 	expect(triage.release.name).toBe('web');
 };
 
-describe.each([...cases, ...uninstalls, ...repairs])('the process is killed while $plan runs', {timeout: 120_000}, ({begin, undoable, isClean = true, contents = contentsOf}) => {
-	let calls: readonly number[];
-	let wanted: unknown;
+describe.each([...cases, ...uninstalls, ...repairs])(
+	'the process is killed while $plan runs',
+	{timeout: 120_000},
+	({begin, undoable, isClean = true, contents = contentsOf}) => {
+		let calls: readonly number[];
+		let wanted: unknown;
 
-	beforeAll(async () => {
-		const {backend: world, confirmed} = await begin();
-		const names: string[] = [];
-		const {session} = interpose(world.session, {
-			before({name}) {
-				names.push(name);
-			},
-			after: () => undefined,
+		beforeAll(async () => {
+			const {backend: world, confirmed} = await begin();
+			const names: string[] = [];
+			const {session} = interpose(world.session, {
+				before({name}) {
+					names.push(name);
+				},
+				after: () => undefined,
+			});
+			valueIn(await confirmed.run(session));
+			calls = callsToTry(names);
+			wanted = contents(world);
 		});
-		valueIn(await confirmed.run(session));
-		calls = callsToTry(names);
-		wanted = contents(world);
-	});
 
-	it.each(['before', 'after'] as const)('%s any call: the ledger is readable, the backup is there, and undo or the same act again works', async moment => {
-		for (const index of calls) {
-			const {backend: world, confirmed, replan: again} = await begin();
-			const start = contents(world);
-			const backups = world.memory.files.backups.size;
-			const {session} = interpose(world.session, kill(index, moment));
-			await expect(confirmed.run(session)).rejects.toBe(death);
+		it.each(['before', 'after'] as const)(
+			'%s any call: the ledger is readable, the backup is there, and undo or the same act again works',
+			async moment => {
+				for (const index of calls) {
+					const {backend: world, confirmed, replan: again} = await begin();
+					const start = contents(world);
+					const backups = world.memory.files.backups.size;
+					const {session} = interpose(world.session, kill(index, moment));
+					await expect(confirmed.run(session)).rejects.toBe(death);
 
-			const next = restarted(world);
-			await later(world);
-			await isReadable(next, world, isClean);
-			const left = contents(world);
-			if (JSON.stringify(left) !== JSON.stringify(start)) {
-				// Something was written: then everything was saved before
-				expect(world.memory.files.backups.size).toBe(backups + 1);
-				const [newest] = valueIn(await listBackupSummaries(next));
-				expect(newest?.plan).not.toBeNull();
-				if (undoable) {
-					const undo = await confirmUndo(next, newest!.id);
-					valueIn(await undo.run(next));
-					expect(contents(world)).toEqual(start);
-					expect(valueIn(await drainSteps(planUndo(next, {id: newest!.id, acknowledge: []}, signal)))).toMatchObject({verdict: 'stop', reasons: [{code: 'nothing-to-undo'}]});
+					const next = restarted(world);
 					await later(world);
-				} else if (isDeepStrictEqual(left, wanted)) {
-					continue;
-				}
-			}
+					await isReadable(next, world, isClean);
+					const left = contents(world);
+					if (JSON.stringify(left) !== JSON.stringify(start)) {
+						// Something was written: then everything was saved before
+						expect(world.memory.files.backups.size).toBe(backups + 1);
+						const [newest] = valueIn(await listBackupSummaries(next));
+						expect(newest?.plan).not.toBeNull();
+						if (undoable) {
+							const undo = await confirmUndo(next, newest!.id);
+							valueIn(await undo.run(next));
+							expect(contents(world)).toEqual(start);
+							expect(
+								valueIn(await drainSteps(planUndo(next, {id: newest!.id, acknowledge: []}, signal))),
+							).toMatchObject({verdict: 'stop', reasons: [{code: 'nothing-to-undo'}]});
+							await later(world);
+						} else if (isDeepStrictEqual(left, wanted)) {
+							continue;
+						}
+					}
 
-			const resumed = await again(restarted(world));
-			valueIn(await resumed.run(restarted(world)));
-			expect(contents(world)).toEqual(wanted);
-			expect(statusesOf(world)).toContain('deployed');
-		}
-	});
-});
+					const resumed = await again(restarted(world));
+					valueIn(await resumed.run(restarted(world)));
+					expect(contents(world)).toEqual(wanted);
+					expect(statusesOf(world)).toContain('deployed');
+				}
+			},
+		);
+	},
+);

@@ -15,7 +15,11 @@ import {valueIn} from './writes-world.ts';
 const {signal} = new AbortController();
 
 const groups = {
-	'apps/v1': ['Deployment', 'StatefulSet', 'DaemonSet'].map(kind => ({kind, plural: `${kind.toLowerCase()}s`, namespaced: true})),
+	'apps/v1': ['Deployment', 'StatefulSet', 'DaemonSet'].map(kind => ({
+		kind,
+		plural: `${kind.toLowerCase()}s`,
+		namespaced: true,
+	})),
 	'batch/v1': [{kind: 'Job', plural: 'jobs', namespaced: true}],
 };
 
@@ -38,27 +42,40 @@ const cases: readonly Case[] = [
 		choice: {...plainChoice, fix: 'hook-jobs'},
 		records: [{revision: 1, status: 'deployed', hooks: [hookOf('seed', 'pre-upgrade')]}],
 		method: 'DELETE',
-		objects: [{
-			apiVersion: 'batch/v1', kind: 'Job', metadata: {name: 'seed', namespace: 'shop', annotations: {'helm.sh/hook': 'pre-upgrade'}}, status: {conditions: [{type: 'Complete', status: 'True'}]},
-		}],
+		objects: [
+			{
+				apiVersion: 'batch/v1',
+				kind: 'Job',
+				metadata: {name: 'seed', namespace: 'shop', annotations: {'helm.sh/hook': 'pre-upgrade'}},
+				status: {conditions: [{type: 'Complete', status: 'True'}]},
+			},
+		],
 		saved: 'objects/Job.batch%shop%seed.json',
 		done: null,
 	},
 	{
 		plan: 'repair --fix finalizer',
-		choice: {
-			...plainChoice, fix: 'finalizer', objects: ['ConfigMap/web'], finalizer: guards[0]!,
-		},
+		choice: {...plainChoice, fix: 'finalizer', objects: ['ConfigMap/web'], finalizer: guards[0]!},
 		records: [{revision: 1, status: 'deployed'}],
 		method: 'PATCH',
 		objects: [
 			{
-				apiVersion: 'v1', kind: 'ConfigMap', metadata: {
-					name: 'web', namespace: 'shop', annotations: marks, deletionTimestamp: '2026-11-02T03:30:00Z', finalizers: guards,
+				apiVersion: 'v1',
+				kind: 'ConfigMap',
+				metadata: {
+					name: 'web',
+					namespace: 'shop',
+					annotations: marks,
+					deletionTimestamp: '2026-11-02T03:30:00Z',
+					finalizers: guards,
 				},
 			},
 			{
-				apiVersion: 'apps/v1', kind: 'Deployment', metadata: {name: 'keeper', namespace: 'shop', labels: {team: 'guards.example.com'}}, spec: {replicas: 1}, status: {readyReplicas: 0},
+				apiVersion: 'apps/v1',
+				kind: 'Deployment',
+				metadata: {name: 'keeper', namespace: 'shop', labels: {team: 'guards.example.com'}},
+				spec: {replicas: 1},
+				status: {readyReplicas: 0},
 			},
 		],
 		saved: 'objects/ConfigMap%shop%web.json',
@@ -84,37 +101,98 @@ describe.each(cases)('at the one write of $plan', ({choice, records, method, obj
 		await world.close();
 	});
 
-	const [{apiVersion, kind, metadata: {name, finalizers = []}}] = objects as readonly [ApiObject];
+	const [
+		{
+			apiVersion,
+			kind,
+			metadata: {name, finalizers = []},
+		},
+	] = objects as readonly [ApiObject];
 
 	/** The finalizers of the object; null where it is gone. */
 	const left = async (): Promise<unknown> => {
-		const [answer] = await world.session.cluster!.read([{
-			apiVersion: apiVersion!, kind, namespace: 'shop', name,
-		}], signal);
-		const {found, value} = valueIn(answer!) as {readonly found: string; readonly value?: {readonly metadata: {readonly finalizers?: unknown}}};
-		return found === 'here' ? value?.metadata.finalizers ?? [] : null;
+		const [answer] = await world.session.cluster!.read(
+			[{apiVersion: apiVersion!, kind, namespace: 'shop', name}],
+			signal,
+		);
+		const {found, value} = valueIn(answer!) as {
+			readonly found: string;
+			readonly value?: {readonly metadata: {readonly finalizers?: unknown}};
+		};
+		return found === 'here' ? (value?.metadata.finalizers ?? []) : null;
 	};
 
 	/** Answers the write, and whatever `after` says of all that follows it. */
-	const atIt = (reply: (request: ApiRequest) => ApiReply | null, after?: (request: ApiRequest) => ApiReply | null) => atRequest(method, 1, reply, after);
+	const atIt = (reply: (request: ApiRequest) => ApiReply | null, after?: (request: ApiRequest) => ApiReply | null) =>
+		atRequest(method, 1, reply, after);
 
-	it.each<readonly [what: string, reply: () => ApiReply, after: ((request: ApiRequest) => ApiReply | null) | undefined, code: string]>([
-		['somebody else was faster (409)', () => failure(409, 'Conflict', 'the object has been modified'), undefined, 'moved'],
+	it.each<
+		readonly [
+			what: string,
+			reply: () => ApiReply,
+			after: ((request: ApiRequest) => ApiReply | null) | undefined,
+			code: string,
+		]
+	>([
+		[
+			'somebody else was faster (409)',
+			() => failure(409, 'Conflict', 'the object has been modified'),
+			undefined,
+			'moved',
+		],
 		['the object is gone (404)', () => failure(404, 'NotFound', 'configmaps "x" not found'), undefined, 'moved'],
-		['the server stays too busy (429)', () => failure(429, 'TooManyRequests', 'try again later'), undefined, 'server-error'],
-		['the server fails (500)', () => failure(500, 'InternalError', 'etcdserver: leader changed'), undefined, 'server-error'],
-		['a right is missing after all (403)', () => failure(403, 'Forbidden', `things "x" is forbidden: User "jo" cannot ${method.toLowerCase()} resource "things" in API group "" in the namespace "shop"`), undefined, 'forbidden'],
-		['a webhook says no (403)', () => failure(403, 'Forbidden', 'admission webhook "w" denied the request: no'), undefined, 'server-error'],
-		['the server refuses it (422)', () => failure(422, 'Invalid', 'Thing "x" is invalid'), undefined, 'server-error'],
+		[
+			'the server stays too busy (429)',
+			() => failure(429, 'TooManyRequests', 'try again later'),
+			undefined,
+			'server-error',
+		],
+		[
+			'the server fails (500)',
+			() => failure(500, 'InternalError', 'etcdserver: leader changed'),
+			undefined,
+			'server-error',
+		],
+		[
+			'a right is missing after all (403)',
+			() =>
+				failure(
+					403,
+					'Forbidden',
+					`things "x" is forbidden: User "jo" cannot ${method.toLowerCase()} resource "things" in API group "" in the namespace "shop"`,
+				),
+			undefined,
+			'forbidden',
+		],
+		[
+			'a webhook says no (403)',
+			() => failure(403, 'Forbidden', 'admission webhook "w" denied the request: no'),
+			undefined,
+			'server-error',
+		],
+		[
+			'the server refuses it (422)',
+			() => failure(422, 'Invalid', 'Thing "x" is invalid'),
+			undefined,
+			'server-error',
+		],
 		['the token expires there', unauthorized, unauthorized, 'unauthorized'],
-		['something else answers', () => ({status: 200, body: '<html>', headers: {'content-type': 'text/html'}}), undefined, 'server-error'],
+		[
+			'something else answers',
+			() => ({status: 200, body: '<html>', headers: {'content-type': 'text/html'}}),
+			undefined,
+			'server-error',
+		],
 	])('%s: a clear problem, nothing lost, and a way on', async (_what, reply, after, code) => {
 		const {session} = world;
 		const repair = await confirmRepair(session, choice);
 		world.script(atIt(reply, after));
 		const result = await repair.run(session);
 		world.script(null);
-		expect(result).toMatchObject({ok: false, problem: {code, message: expect.stringMatching(/\S.{20}/v) as string}});
+		expect(result).toMatchObject({
+			ok: false,
+			problem: {code, message: expect.stringMatching(/\S.{20}/v) as string},
+		});
 		expect(await left()).toEqual(finalizers);
 		expect(await statuses(session)).toEqual(['deployed/deployed']);
 
@@ -150,18 +228,30 @@ describe.each(cases)('at the one write of $plan', ({choice, records, method, obj
 	it('the server goes away for good: what is not known is said so, with the backup', async () => {
 		const {session, server} = world;
 		const repair = await confirmRepair(session, choice);
-		world.script(atIt(() => {
-			void server.close();
-			return failure(503, 'ServiceUnavailable', 'shutting down');
-		}));
-		expect(await repair.run(session)).toMatchObject({ok: false, problem: {code: expect.stringMatching(/unreachable|server-error/v) as string, message: expect.stringContaining('is not known') as string}});
+		world.script(
+			atIt(() => {
+				void server.close();
+				return failure(503, 'ServiceUnavailable', 'shutting down');
+			}),
+		);
+		expect(await repair.run(session)).toMatchObject({
+			ok: false,
+			problem: {
+				code: expect.stringMatching(/unreachable|server-error/v) as string,
+				message: expect.stringContaining('is not known') as string,
+			},
+		});
 		expect(valueIn(await listBackupSummaries(session))[0]).toMatchObject({records: 1});
 	});
 
 	it('the disk is full when records and object are to be saved: nothing is written', async () => {
 		const {session, server} = world;
 		const repair = await confirmRepair(session, choice);
-		const files: Session['files'] = {...session.files, backup: async () => fail('state-unwritable', 'Cannot write the backup: no space left on device.', 'Nothing was changed.')};
+		const files: Session['files'] = {
+			...session.files,
+			backup: async () =>
+				fail('state-unwritable', 'Cannot write the backup: no space left on device.', 'Nothing was changed.'),
+		};
 		expect(await repair.run({...session, files})).toMatchObject({ok: false, problem: {code: 'state-unwritable'}});
 		expect(await left()).toEqual(finalizers);
 		expect(server.requests.every(request => request.method !== method)).toBe(true);

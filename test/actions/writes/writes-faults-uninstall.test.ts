@@ -10,7 +10,12 @@ import {servedWorld, type ServedWorld} from './served-world.ts';
 import {confirmBringBack} from './uninstall-world.ts';
 import {confirmUndo, stuck, valueIn} from './writes-world.ts';
 
-type Ending = {readonly ending: string; readonly records: readonly Told[]; readonly untouched: readonly string[]; readonly done: readonly string[]};
+type Ending = {
+	readonly ending: string;
+	readonly records: readonly Told[];
+	readonly untouched: readonly string[];
+	readonly done: readonly string[];
+};
 
 const endings: readonly Ending[] = [
 	{
@@ -44,7 +49,10 @@ describe.each(endings)('an uninstall that is taken back, and becomes $ending', (
 		world.script(script(1));
 		const result = await bringBack.run(session);
 		world.script(null);
-		expect(result).toMatchObject({ok: false, problem: {code, message: expect.stringMatching(/\S.{20}/v) as string}});
+		expect(result).toMatchObject({
+			ok: false,
+			problem: {code, message: expect.stringMatching(/\S.{20}/v) as string},
+		});
 		expect(await statuses(session)).toEqual(untouched);
 
 		const [backup] = valueIn(await listBackupSummaries(session));
@@ -72,17 +80,36 @@ describe.each(endings)('an uninstall that is taken back, and becomes $ending', (
 	it('the server goes away for good: what is not known is said so, with the backup', async () => {
 		const {session, server} = world;
 		const bringBack = await confirmBringBack(session);
-		world.script(atWrite(1, () => {
-			void server.close();
-			return failure(503, 'ServiceUnavailable', 'shutting down');
-		}));
-		expect(await bringBack.run(session)).toMatchObject({ok: false, problem: {code: expect.stringMatching(/unreachable|server-error/v) as string, message: expect.stringContaining('is not known') as string}});
+		world.script(
+			atWrite(1, () => {
+				void server.close();
+				return failure(503, 'ServiceUnavailable', 'shutting down');
+			}),
+		);
+		expect(await bringBack.run(session)).toMatchObject({
+			ok: false,
+			problem: {
+				code: expect.stringMatching(/unreachable|server-error/v) as string,
+				message: expect.stringContaining('is not known') as string,
+			},
+		});
 		expect(valueIn(await listBackupSummaries(session))[0]).toMatchObject({records: 2});
 	});
 
 	it('the disk is full when the records are to be saved: nothing is written', async () => {
 		const bringBack = await confirmBringBack(world.session);
-		const session: Session = {...world.session, files: {...world.session.files, backup: async () => fail('state-unwritable', 'Cannot write the backup: no space left on device.', 'Nothing was changed.')}};
+		const session: Session = {
+			...world.session,
+			files: {
+				...world.session.files,
+				backup: async () =>
+					fail(
+						'state-unwritable',
+						'Cannot write the backup: no space left on device.',
+						'Nothing was changed.',
+					),
+			},
+		};
 		expect(await bringBack.run(session)).toMatchObject({ok: false, problem: {code: 'state-unwritable'}});
 		expect(await statuses(session)).toEqual(untouched);
 	});

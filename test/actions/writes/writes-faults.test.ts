@@ -41,7 +41,13 @@ describe.each([1, 2])('at write %i of 2', number => {
 		world.script(script(number));
 		const result = await unlock.run(session);
 		world.script(null);
-		expect(result).toMatchObject({ok: false, problem: {code: number === 1 ? code : 'action-failed', message: expect.stringMatching(/\S.{20}/v) as string}});
+		expect(result).toMatchObject({
+			ok: false,
+			problem: {
+				code: number === 1 ? code : 'action-failed',
+				message: expect.stringMatching(/\S.{20}/v) as string,
+			},
+		});
 		expect(await statuses(session)).toEqual(number === 1 ? untouched : half);
 
 		const [backup] = valueIn(await listBackupSummaries(session));
@@ -65,14 +71,16 @@ describe.each([1, 2])('at write %i of 2', number => {
 		const {session} = world;
 		const unlock = await confirmUnlock(session, 'deployed');
 		let refused = false;
-		world.script(atWrite(number, () => {
-			if (refused) {
-				return null;
-			}
+		world.script(
+			atWrite(number, () => {
+				if (refused) {
+					return null;
+				}
 
-			refused = true;
-			return failure(429, 'TooManyRequests', 'try again later');
-		}));
+				refused = true;
+				return failure(429, 'TooManyRequests', 'try again later');
+			}),
+		);
 		expect(await unlock.run(session)).toMatchObject({ok: true});
 		expect(refused).toBe(true);
 		expect(await statuses(session)).toEqual(done);
@@ -89,12 +97,20 @@ describe.each([1, 2])('at write %i of 2', number => {
 	it('the server goes away for good: what is not known is said so, with the backup', async () => {
 		const {session, server} = world;
 		const unlock = await confirmUnlock(session, 'deployed');
-		world.script(atWrite(number, () => {
-			void server.close();
-			return failure(503, 'ServiceUnavailable', 'shutting down');
-		}));
+		world.script(
+			atWrite(number, () => {
+				void server.close();
+				return failure(503, 'ServiceUnavailable', 'shutting down');
+			}),
+		);
 		const result = await unlock.run(session);
-		expect(result).toMatchObject({ok: false, problem: {code: number === 1 ? expect.stringMatching(/unreachable|server-error/v) as string : 'action-failed', message: expect.stringContaining('is not known') as string}});
+		expect(result).toMatchObject({
+			ok: false,
+			problem: {
+				code: number === 1 ? (expect.stringMatching(/unreachable|server-error/v) as string) : 'action-failed',
+				message: expect.stringContaining('is not known') as string,
+			},
+		});
 		const [backup] = valueIn(await listBackupSummaries(session));
 		expect(backup).toMatchObject({records: 3});
 		const read = valueIn(await session.files.readBackup(backup!.id));
@@ -110,11 +126,14 @@ describe.each([1, 2])('at write %i of 2', number => {
 			writes += Number(request.method === 'PUT');
 			return (number === 1 ? isBackedUp : writes >= 1 && request.method !== 'PUT') ? unauthorized() : null;
 		});
-		const files: Session['files'] = {...session.files, async backup(...given) {
-			const saved = await session.files.backup(...given);
-			isBackedUp = true;
-			return saved;
-		}};
+		const files: Session['files'] = {
+			...session.files,
+			async backup(...given) {
+				const saved = await session.files.backup(...given);
+				isBackedUp = true;
+				return saved;
+			},
+		};
 		const result = await unlock.run({...session, files});
 		expect(result).toMatchObject({ok: false, problem: {code: number === 1 ? 'unauthorized' : 'action-failed'}});
 		world.script(null);
@@ -128,15 +147,24 @@ describe('the disk', () => {
 	/** Fails from the line of the journal of this number on. */
 	const journalUntil = (session: Session, lines: number): Session => {
 		let written = 0;
-		return {...session, files: {...session.files, async journal(entry) {
-			written += 1;
-			return written > lines ? full : session.files.journal(entry);
-		}}};
+		return {
+			...session,
+			files: {
+				...session.files,
+				async journal(entry) {
+					written += 1;
+					return written > lines ? full : session.files.journal(entry);
+				},
+			},
+		};
 	};
 
 	it('is full when the act is to be written down: nothing is saved or written', async () => {
 		const unlock = await confirmUnlock(world.session, 'deployed');
-		expect(await unlock.run(journalUntil(world.session, 0))).toMatchObject({ok: false, problem: {code: 'state-unwritable'}});
+		expect(await unlock.run(journalUntil(world.session, 0))).toMatchObject({
+			ok: false,
+			problem: {code: 'state-unwritable'},
+		});
 		expect(await statuses(world.session)).toEqual(untouched);
 		expect(valueIn(await listBackupSummaries(world.session))).toEqual([]);
 	});
@@ -148,27 +176,40 @@ describe('the disk', () => {
 		expect(await statuses(world.session)).toEqual(untouched);
 	});
 
-	it.each([1, 2, 3, 4])('is full after %i lines of the journal: no write is done that is not written down before', async lines => {
-		const unlock = await confirmUnlock(world.session, 'deployed');
-		const result = await unlock.run(journalUntil(world.session, lines));
-		expect(result).toMatchObject({ok: false, problem: {code: lines < 3 ? 'state-unwritable' : 'action-failed'}});
-		const {entries} = valueIn(await world.session.files.readJournal());
-		const begun = entries.filter(({step, result: word}) => step?.startsWith('write') === true && word === 'started').length;
-		const now = await statuses(world.session);
-		expect(now).toEqual(begun === 0 ? untouched : half);
-	});
+	it.each([1, 2, 3, 4])(
+		'is full after %i lines of the journal: no write is done that is not written down before',
+		async lines => {
+			const unlock = await confirmUnlock(world.session, 'deployed');
+			const result = await unlock.run(journalUntil(world.session, lines));
+			expect(result).toMatchObject({
+				ok: false,
+				problem: {code: lines < 3 ? 'state-unwritable' : 'action-failed'},
+			});
+			const {entries} = valueIn(await world.session.files.readJournal());
+			const begun = entries.filter(
+				({step, result: word}) => step?.startsWith('write') === true && word === 'started',
+			).length;
+			const now = await statuses(world.session);
+			expect(now).toEqual(begun === 0 ? untouched : half);
+		},
+	);
 
 	it('is full when all is done: that is said, and the writes stand', async () => {
 		const unlock = await confirmUnlock(world.session, 'deployed');
 		const result = await unlock.run(journalUntil(world.session, 6));
-		expect(result.ok ? result.value.facts.at(-1) : '').toBe('The journal does not say so: Cannot write the journal: no space left on device.');
+		expect(result.ok ? result.value.facts.at(-1) : '').toBe(
+			'The journal does not say so: Cannot write the journal: no space left on device.',
+		);
 		expect(await statuses(world.session)).toEqual(done);
 	});
 
 	it('has a state folder that nobody can write: a clear problem, and nothing is written', async () => {
 		const files = createFileSystem({HOME: world.home, XDG_STATE_HOME: '/dev/null/state'});
 		const unlock = await confirmUnlock(world.session, 'deployed');
-		expect(await unlock.run({...world.session, files})).toMatchObject({ok: false, problem: {code: 'state-unwritable', message: expect.stringContaining('/dev/null/state') as string}});
+		expect(await unlock.run({...world.session, files})).toMatchObject({
+			ok: false,
+			problem: {code: 'state-unwritable', message: expect.stringContaining('/dev/null/state') as string},
+		});
 		expect(await statuses(world.session)).toEqual(untouched);
 	});
 });
@@ -181,7 +222,11 @@ describe('a backup on disk', () => {
 		const [backup] = valueIn(await listBackupSummaries(session));
 		const files = valueIn(await session.files.readBackup(backup!.id));
 		const saved = valueIn(parseBackup(backup!.id, files));
-		expect(saved.records.map(record => decodeRecord(record, {maxBytes: 1_000_000}).release?.status)).toEqual(['superseded', 'deployed', 'pending-upgrade']);
+		expect(saved.records.map(record => decodeRecord(record, {maxBytes: 1_000_000}).release?.status)).toEqual([
+			'superseded',
+			'deployed',
+			'pending-upgrade',
+		]);
 		const undo = await confirmUndo(session, backup!.id);
 		valueIn(await undo.run(later(session, 1)));
 		expect(await statuses(session)).toEqual(untouched);
@@ -189,19 +234,29 @@ describe('a backup on disk', () => {
 });
 
 describe.each([1, 2])('at patch %i of 2 live objects', number => {
-	const atPatch = (reply: (request: ApiRequest) => ApiReply | null, after?: (request: ApiRequest) => ApiReply | null) => atRequest('PATCH', number, reply, after);
+	const atPatch = (
+		reply: (request: ApiRequest) => ApiReply | null,
+		after?: (request: ApiRequest) => ApiReply | null,
+	) => atRequest('PATCH', number, reply, after);
 
 	/** Whose each object is by its marks. */
 	const owners = async (): Promise<readonly unknown[]> => {
-		const answers = await world.session.cluster!.read(['one', 'two'].map(name => ({
-			apiVersion: 'v1', kind: 'ConfigMap', namespace: 'shop', name,
-		})), signal);
-		return answers.map(answer => answer.ok && answer.value.found === 'here' ? readHelmOwnership(answer.value.value).release : 'gone');
+		const answers = await world.session.cluster!.read(
+			['one', 'two'].map(name => ({apiVersion: 'v1', kind: 'ConfigMap', namespace: 'shop', name})),
+			signal,
+		);
+		return answers.map(answer =>
+			answer.ok && answer.value.found === 'here' ? readHelmOwnership(answer.value.value).release : 'gone',
+		);
 	};
 
 	const before = async () => {
 		for (const name of ['one', 'two']) {
-			world.server.put({kind: 'ConfigMap', metadata: {name, namespace: 'shop', managedFields: [{manager: 'kubectl-create', operation: 'Update'}]}, data: {a: name}});
+			world.server.put({
+				kind: 'ConfigMap',
+				metadata: {name, namespace: 'shop', managedFields: [{manager: 'kubectl-create', operation: 'Update'}]},
+				data: {a: name},
+			});
 		}
 
 		// The lock of this world is ended by a word
@@ -209,27 +264,77 @@ describe.each([1, 2])('at patch %i of 2 live objects', number => {
 		return {session, adoption: await confirmAdoption(session, false)};
 	};
 
-	it.each<readonly [what: string, reply: () => ApiReply, after: ((request: ApiRequest) => ApiReply | null) | undefined, code: string]>([
-		['somebody else was faster (409)', () => failure(409, 'Conflict', 'the object has been modified'), undefined, 'moved'],
+	it.each<
+		readonly [
+			what: string,
+			reply: () => ApiReply,
+			after: ((request: ApiRequest) => ApiReply | null) | undefined,
+			code: string,
+		]
+	>([
+		[
+			'somebody else was faster (409)',
+			() => failure(409, 'Conflict', 'the object has been modified'),
+			undefined,
+			'moved',
+		],
 		['the object is gone (404)', () => failure(404, 'NotFound', 'configmaps "x" not found'), undefined, 'moved'],
-		['the server fails (500)', () => failure(500, 'InternalError', 'etcdserver: leader changed'), undefined, 'server-error'],
-		['a right is missing after all (403)', () => failure(403, 'Forbidden', 'configmaps "x" is forbidden: User "jo" cannot patch resource "configmaps" in API group "" in the namespace "shop"'), undefined, 'forbidden'],
-		['a webhook says no (403)', () => failure(403, 'Forbidden', 'admission webhook "w" denied the request: no'), undefined, 'server-error'],
-		['the server refuses the object (422)', () => failure(422, 'Invalid', 'ConfigMap "x" is invalid'), undefined, 'server-error'],
+		[
+			'the server fails (500)',
+			() => failure(500, 'InternalError', 'etcdserver: leader changed'),
+			undefined,
+			'server-error',
+		],
+		[
+			'a right is missing after all (403)',
+			() =>
+				failure(
+					403,
+					'Forbidden',
+					'configmaps "x" is forbidden: User "jo" cannot patch resource "configmaps" in API group "" in the namespace "shop"',
+				),
+			undefined,
+			'forbidden',
+		],
+		[
+			'a webhook says no (403)',
+			() => failure(403, 'Forbidden', 'admission webhook "w" denied the request: no'),
+			undefined,
+			'server-error',
+		],
+		[
+			'the server refuses the object (422)',
+			() => failure(422, 'Invalid', 'ConfigMap "x" is invalid'),
+			undefined,
+			'server-error',
+		],
 		['the token expires there', unauthorized, unauthorized, 'unauthorized'],
-		['something else answers', () => ({status: 200, body: '<html>', headers: {'content-type': 'text/html'}}), undefined, 'server-error'],
+		[
+			'something else answers',
+			() => ({status: 200, body: '<html>', headers: {'content-type': 'text/html'}}),
+			undefined,
+			'server-error',
+		],
 	])('%s: a clear problem, nothing lost, and a way on', async (_what, reply, after, code) => {
 		const {session, adoption} = await before();
 		world.script(atPatch(reply, after));
 		const result = await adoption.run(session);
 		world.script(null);
-		expect(result).toMatchObject({ok: false, problem: {code: number === 1 ? code : 'action-failed', message: expect.stringMatching(/\S.{20}/v) as string}});
+		expect(result).toMatchObject({
+			ok: false,
+			problem: {
+				code: number === 1 ? code : 'action-failed',
+				message: expect.stringMatching(/\S.{20}/v) as string,
+			},
+		});
 		expect(await owners()).toEqual([number === 1 ? null : 'web', null]);
 
 		const [backup] = valueIn(await listBackupSummaries(session));
 		expect(backup).toMatchObject({records: 3, plan: {action: 'adopt'}});
 		const files = valueIn(await session.files.readBackup(backup!.id));
-		expect(files.map(({name}) => name)).toEqual(expect.arrayContaining(['objects/ConfigMap%shop%one.json', 'objects/ConfigMap%shop%two.json']));
+		expect(files.map(({name}) => name)).toEqual(
+			expect.arrayContaining(['objects/ConfigMap%shop%one.json', 'objects/ConfigMap%shop%two.json']),
+		);
 		if (number === 2) {
 			expect(result.ok ? '' : result.problem.message).toContain('Done before that: adopt ConfigMap/shop/one.');
 			const undo = await confirmUndo(session, backup!.id);
@@ -246,8 +351,13 @@ describe.each([1, 2])('at patch %i of 2 live objects', number => {
 		const {session, adoption} = await before();
 		const lost = answerLost(({path, body}) => {
 			const name = path.split('/').at(-1)!;
-			const sent = (JSON.parse(body) as JsonPatch).filter(({op, path: at}) => op !== 'test' && at !== '/metadata/managedFields');
-			const {value} = applyJsonPatch({kind: 'ConfigMap', metadata: {name, namespace: 'shop'}, data: {a: name}}, sent) as {readonly value: unknown};
+			const sent = (JSON.parse(body) as JsonPatch).filter(
+				({op, path: at}) => op !== 'test' && at !== '/metadata/managedFields',
+			);
+			const {value} = applyJsonPatch(
+				{kind: 'ConfigMap', metadata: {name, namespace: 'shop'}, data: {a: name}},
+				sent,
+			) as {readonly value: unknown};
 			world.server.put(value as Parameters<typeof world.server.put>[0]);
 		});
 		world.script(atPatch(lost.reply));
@@ -258,22 +368,41 @@ describe.each([1, 2])('at patch %i of 2 live objects', number => {
 	it('the status of the object is written in between: the patch is made anew, and all ends well', async () => {
 		const {session, adoption} = await before();
 		let isTouched = false;
-		world.script(atPatch(({path}) => {
-			if (!isTouched) {
-				isTouched = true;
-				const name = path.split('/').at(-1)!;
-				world.server.put({kind: 'ConfigMap', metadata: {name, namespace: 'shop', managedFields: [{manager: 'kubectl-create', operation: 'Update'}]}, data: {a: name}, status: {seen: 1}});
-			}
+		world.script(
+			atPatch(({path}) => {
+				if (!isTouched) {
+					isTouched = true;
+					const name = path.split('/').at(-1)!;
+					world.server.put({
+						kind: 'ConfigMap',
+						metadata: {
+							name,
+							namespace: 'shop',
+							managedFields: [{manager: 'kubectl-create', operation: 'Update'}],
+						},
+						data: {a: name},
+						status: {seen: 1},
+					});
+				}
 
-			return null;
-		}));
+				return null;
+			}),
+		);
 		expect(await adoption.run(session)).toMatchObject({ok: true});
 		expect(await owners()).toEqual(['web', 'web']);
 	});
 
 	it('a right that is missing is found out before anything is written', async () => {
 		const {session} = await before();
-		world.script(request => answerToReview(request, {rules: () => ({resourceRules: [{verbs: ['get', 'list'], apiGroups: ['*'], resources: ['*']}], incomplete: false}), allowed: () => false}));
+		world.script(request =>
+			answerToReview(request, {
+				rules: () => ({
+					resourceRules: [{verbs: ['get', 'list'], apiGroups: ['*'], resources: ['*']}],
+					incomplete: false,
+				}),
+				allowed: () => false,
+			}),
+		);
 		const plan = await confirmAdopt(session, {objects: ['cm/one']});
 		expect(plan.ok && plan.value.plan.reasons.map(({code}) => code)).toContain('may-not-write');
 		expect(world.server.requests.every(({method}) => method === 'GET' || method === 'POST')).toBe(true);
@@ -303,16 +432,36 @@ describe('at the making of a new revision', () => {
 
 	it.each<readonly [what: string, reply: () => ApiReply, code: string]>([
 		['the name is taken by then (409)', () => failure(409, 'AlreadyExists', 'secrets "x" already exists'), 'moved'],
-		['a right is missing after all (403)', () => failure(403, 'Forbidden', 'secrets "x" is forbidden: User "jo" cannot create resource "secrets" in API group "" in the namespace "shop"'), 'forbidden'],
-		['the server refuses it (422)', () => failure(422, 'Invalid', 'Secret "x" is invalid: data: Too long'), 'server-error'],
+		[
+			'a right is missing after all (403)',
+			() =>
+				failure(
+					403,
+					'Forbidden',
+					'secrets "x" is forbidden: User "jo" cannot create resource "secrets" in API group "" in the namespace "shop"',
+				),
+			'forbidden',
+		],
+		[
+			'the server refuses it (422)',
+			() => failure(422, 'Invalid', 'Secret "x" is invalid: data: Too long'),
+			'server-error',
+		],
 		['the server fails (500)', () => failure(500, 'InternalError', 'etcdserver: leader changed'), 'server-error'],
 		['the token expires there', unauthorized, 'unauthorized'],
-		['something else answers', () => ({status: 200, body: '<html>', headers: {'content-type': 'text/html'}}), 'server-error'],
+		[
+			'something else answers',
+			() => ({status: 200, body: '<html>', headers: {'content-type': 'text/html'}}),
+			'server-error',
+		],
 	])('%s: a clear problem, and nothing was written', async (_what, reply, code) => {
 		const {session} = mapped;
 		const repair = await confirmRepair(session, choice);
-		mapped.script(request => isMaking(request) ? reply() : null);
-		expect(await repair.run(session)).toMatchObject({ok: false, problem: {code, message: expect.stringMatching(/\S.{20}/v) as string}});
+		mapped.script(request => (isMaking(request) ? reply() : null));
+		expect(await repair.run(session)).toMatchObject({
+			ok: false,
+			problem: {code, message: expect.stringMatching(/\S.{20}/v) as string},
+		});
 		mapped.script(null);
 		expect(await statuses(session)).toEqual(before);
 		const again = await confirmRepair(session, choice);
@@ -338,10 +487,18 @@ describe('at the making of a new revision', () => {
 	it('the old one cannot be superseded: both are deployed, which is said, and an undo takes the new one away', async () => {
 		const {session} = mapped;
 		const repair = await confirmRepair(session, choice);
-		mapped.script(({method}) => method === 'PUT' ? failure(500, 'InternalError', 'etcdserver: leader changed') : null);
+		mapped.script(({method}) =>
+			method === 'PUT' ? failure(500, 'InternalError', 'etcdserver: leader changed') : null,
+		);
 		const result = await repair.run(session);
 		mapped.script(null);
-		expect(result).toMatchObject({ok: false, problem: {code: 'action-failed', message: expect.stringContaining('Done before that: write revision 3') as string}});
+		expect(result).toMatchObject({
+			ok: false,
+			problem: {
+				code: 'action-failed',
+				message: expect.stringContaining('Done before that: write revision 3') as string,
+			},
+		});
 		expect(await statuses(session)).toEqual(['deployed/deployed', ...before]);
 		const [backup] = valueIn(await listBackupSummaries(session));
 		const undo = await confirmUndo(session, backup!.id);

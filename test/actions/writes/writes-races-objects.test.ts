@@ -10,13 +10,9 @@ import {contentsOf} from './writes-world.ts';
 
 type Mapping = Readonly<Record<string, JsonValue>>;
 
-const job: ObjectName = {
-	apiVersion: 'batch/v1', kind: 'Job', namespace: 'shop', name: 'seed',
-};
+const job: ObjectName = {apiVersion: 'batch/v1', kind: 'Job', namespace: 'shop', name: 'seed'};
 
-const configMap: ObjectName = {
-	apiVersion: 'v1', kind: 'ConfigMap', namespace: 'shop', name: 'web',
-};
+const configMap: ObjectName = {apiVersion: 'v1', kind: 'ConfigMap', namespace: 'shop', name: 'web'};
 
 /** The object as it is there, without what every write changes; null where it is gone. */
 const objectIn = ({memory}: RollbackWorld, target: ObjectName): unknown => {
@@ -25,7 +21,11 @@ const objectIn = ({memory}: RollbackWorld, target: ObjectName): unknown => {
 	return value === null ? null : {...value, metadata};
 };
 
-const change = ({memory}: RollbackWorld, target: ObjectName, to: (value: Mapping, metadata: Mapping) => Mapping): void => {
+const change = (
+	{memory}: RollbackWorld,
+	target: ObjectName,
+	to: (value: Mapping, metadata: Mapping) => Mapping,
+): void => {
 	const value = memory.live.get(target) as Mapping | null;
 	if (value !== null) {
 		memory.live.write(target, to(value, value['metadata'] as Mapping));
@@ -35,7 +35,8 @@ const change = ({memory}: RollbackWorld, target: ObjectName, to: (value: Mapping
 /** What a plan that ends well all the same must have left of what a stranger wrote; null where the plan rests on it, and does not end well. */
 type Meddler = Stranger & {readonly target: ObjectName; readonly leaves: ((metadata: Mapping) => boolean) | null};
 
-const hasFinalizer = ({finalizers}: Mapping, name: string): boolean => (finalizers as readonly JsonValue[] | undefined)?.includes(name) === true;
+const hasFinalizer = ({finalizers}: Mapping, name: string): boolean =>
+	(finalizers as readonly JsonValue[] | undefined)?.includes(name) === true;
 
 const helmBegins = (target: ObjectName): Meddler => ({
 	does: 'Helm begins a new revision',
@@ -71,7 +72,12 @@ const onAny = (target: ObjectName): readonly Meddler[] => [
 		leaves: null,
 		write({memory}) {
 			const value = memory.live.get(target) as Mapping | null;
-			const {uid: _, deletionTimestamp: _time, finalizers: _finalizers, ...metadata} = (value?.['metadata'] ?? {}) as Mapping;
+			const {
+				uid: _,
+				deletionTimestamp: _time,
+				finalizers: _finalizers,
+				...metadata
+			} = (value?.['metadata'] ?? {}) as Mapping;
 			memory.live.remove(target);
 			memory.live.write(target, {...target, metadata, status: {}});
 		},
@@ -86,7 +92,17 @@ const meddlers: Readonly<Record<string, readonly Meddler[]>> = {
 			target: job,
 			leaves: null,
 			write(world) {
-				change(world, job, (value, metadata) => ({...value, metadata: {...metadata, annotations: {...metadata['annotations'] as Mapping, 'meta.helm.sh/release-name': 'other', 'meta.helm.sh/release-namespace': 'shop'}}}));
+				change(world, job, (value, metadata) => ({
+					...value,
+					metadata: {
+						...metadata,
+						annotations: {
+							...(metadata['annotations'] as Mapping),
+							'meta.helm.sh/release-name': 'other',
+							'meta.helm.sh/release-namespace': 'shop',
+						},
+					},
+				}));
 			},
 		},
 	],
@@ -97,7 +113,13 @@ const meddlers: Readonly<Record<string, readonly Meddler[]>> = {
 			target: configMap,
 			leaves: metadata => hasFinalizer(metadata, 'guards.example.com/three'),
 			write(world) {
-				change(world, configMap, (value, metadata) => ({...value, metadata: {...metadata, finalizers: [...metadata['finalizers'] as readonly JsonValue[], 'guards.example.com/three']}}));
+				change(world, configMap, (value, metadata) => ({
+					...value,
+					metadata: {
+						...metadata,
+						finalizers: [...(metadata['finalizers'] as readonly JsonValue[]), 'guards.example.com/three'],
+					},
+				}));
 			},
 		},
 		{
@@ -105,79 +127,117 @@ const meddlers: Readonly<Record<string, readonly Meddler[]>> = {
 			target: configMap,
 			leaves: metadata => !hasFinalizer(metadata, 'guards.example.com/two'),
 			write(world) {
-				change(world, configMap, (value, metadata) => ({...value, metadata: {...metadata, finalizers: (metadata['finalizers'] as readonly JsonValue[]).filter(one => one !== 'guards.example.com/two')}}));
+				change(world, configMap, (value, metadata) => ({
+					...value,
+					metadata: {
+						...metadata,
+						finalizers: (metadata['finalizers'] as readonly JsonValue[]).filter(
+							one => one !== 'guards.example.com/two',
+						),
+					},
+				}));
 			},
 		},
 	],
 };
 
-const cases = objectRepairs.flatMap(({plan, choice, backend: make}) => meddlers[plan]!.map(meddler => ({
-	plan,
-	does: meddler.does,
-	meddler,
-	formatted: {
+const cases = objectRepairs.flatMap(({plan, choice, backend: make}) =>
+	meddlers[plan]!.map(meddler => ({
 		plan,
-		async make() {
-			const world = make();
-			return {backend: world, confirmed: await confirmRepair(world.session, choice)};
-		},
-	} satisfies Case,
-})));
+		does: meddler.does,
+		meddler,
+		formatted: {
+			plan,
+			async make() {
+				const world = make();
+				return {backend: world, confirmed: await confirmRepair(world.session, choice)};
+			},
+		} satisfies Case,
+	})),
+);
 
 it('every repair of a live object has somebody in its way', () => {
 	expect(Object.keys(meddlers).toSorted()).toEqual(objectRepairs.map(({plan}) => plan).toSorted());
 });
 
-describe.each(cases)('$plan, and $does', {timeout: 120_000}, ({formatted: told, meddler: {does, target, leaves, write}}) => {
-	let calls: readonly string[];
+describe.each(cases)(
+	'$plan, and $does',
+	{timeout: 120_000},
+	({formatted: told, meddler: {does, target, leaves, write}}) => {
+		let calls: readonly string[];
 
-	beforeAll(async () => {
-		calls = await callsOf(told);
-	});
+		beforeAll(async () => {
+			calls = await callsOf(told);
+		});
 
-	it('nothing of it is lost, and it is named', async () => {
-		const lastWrite = calls.findLastIndex(name => name === 'patch' || name === 'delete');
-		expect(lastWrite).toBeGreaterThan(0);
-		for (const index of callsToTry(calls)) {
-			let left: unknown = null;
-			let isChanged = false;
-			const {result, backend: world, written, before, at} = await race(told, {
-				does,
-				write(its) {
-					const was = objectIn(its, target);
-					write(its);
-					left = objectIn(its, target);
-					isChanged = JSON.stringify(left) !== JSON.stringify(was);
-				},
-			}, index);
-			expect(at).not.toBeNull();
-			const now = objectIn(world, target);
-			const records = Object.keys(written).filter(name => name.startsWith('sh.helm') && JSON.stringify(before[name]) !== JSON.stringify(written[name]));
-			expect({call: at, changed: isChanged || records.length > 0 || index > lastWrite}).toMatchObject({changed: true});
-			const after = contentsOf(world);
-			for (const name of records) {
-				expect({call: at, name, content: after[name] ?? null}).toEqual({call: at, name, content: written[name]});
+		it('nothing of it is lost, and it is named', async () => {
+			const lastWrite = calls.findLastIndex(name => name === 'patch' || name === 'delete');
+			expect(lastWrite).toBeGreaterThan(0);
+			for (const index of callsToTry(calls)) {
+				let left: unknown = null;
+				let isChanged = false;
+				const {
+					result,
+					backend: world,
+					written,
+					before,
+					at,
+				} = await race(
+					told,
+					{
+						does,
+						write(its) {
+							const was = objectIn(its, target);
+							write(its);
+							left = objectIn(its, target);
+							isChanged = JSON.stringify(left) !== JSON.stringify(was);
+						},
+					},
+					index,
+				);
+				expect(at).not.toBeNull();
+				const now = objectIn(world, target);
+				const records = Object.keys(written).filter(
+					name =>
+						name.startsWith('sh.helm') && JSON.stringify(before[name]) !== JSON.stringify(written[name]),
+				);
+				expect({call: at, changed: isChanged || records.length > 0 || index > lastWrite}).toMatchObject({
+					changed: true,
+				});
+				const after = contentsOf(world);
+				for (const name of records) {
+					expect({call: at, name, content: after[name] ?? null}).toEqual({
+						call: at,
+						name,
+						content: written[name],
+					});
+				}
+
+				if (isChanged && (leaves === null || !result.ok)) {
+					// What somebody else left stands
+					expect({call: at, now}).toEqual({call: at, now: left});
+				}
+
+				if (now !== null && isChanged && leaves !== null) {
+					expect({call: at, left: leaves((now as {readonly metadata: Mapping}).metadata)}).toEqual({
+						call: at,
+						left: true,
+					});
+				}
+
+				if (index <= lastWrite && leaves === null) {
+					expect({call: at, ok: result.ok}).toEqual({call: at, ok: false});
+				}
+
+				if (result.ok) {
+					continue;
+				}
+
+				expect(result.problem.code).toMatch(/^(?:moved|action-failed|plan-stopped)$/v);
+				expect(result.problem.message).toMatch(
+					/seed|ConfigMap\/|v2|newer-revision|nothing-to-repair|revision 2/v,
+				);
 			}
-
-			if (isChanged && (leaves === null || !result.ok)) {
-				// What somebody else left stands
-				expect({call: at, now}).toEqual({call: at, now: left});
-			}
-
-			if (now !== null && isChanged && leaves !== null) {
-				expect({call: at, left: leaves((now as {readonly metadata: Mapping}).metadata)}).toEqual({call: at, left: true});
-			}
-
-			if (index <= lastWrite && leaves === null) {
-				expect({call: at, ok: result.ok}).toEqual({call: at, ok: false});
-			}
-
-			if (result.ok) {
-				continue;
-			}
-
-			expect(result.problem.code).toMatch(/^(?:moved|action-failed|plan-stopped)$/v);
-			expect(result.problem.message).toMatch(/seed|ConfigMap\/|v2|newer-revision|nothing-to-repair|revision 2/v);
-		}
-	});
-});
+		});
+	},
+);

@@ -8,7 +8,16 @@ import {callsToTry} from './interposed.ts';
 import {callsOf, race, type Case, type Stranger} from './race.ts';
 import {confirmRepair, repairCases, repairWorld} from './repair-world.ts';
 import {confirmBringBack} from './uninstall-world.ts';
-import {adoptable, confirmAdoption, confirmUndo, confirmUnlock, contentsOf, live, stuck, worldFor} from './writes-world.ts';
+import {
+	adoptable,
+	confirmAdoption,
+	confirmUndo,
+	confirmUnlock,
+	contentsOf,
+	live,
+	stuck,
+	worldFor,
+} from './writes-world.ts';
 
 const newest = 'sh.helm.release.v1.web.v3';
 const older = 'sh.helm.release.v1.web.v2';
@@ -19,7 +28,12 @@ const touch = ({memory}: RollbackWorld, name: string): void => {
 	const record = memory.records.get(keyOf(name));
 	if (record !== null) {
 		memory.records.replace({
-			driver: 'secret', namespace: 'shop', name, labels: {...record.object.labels, touched: 'yes'}, payload: Buffer.from(record.payload!, 'base64').toString(), manager: 'kubectl-edit',
+			driver: 'secret',
+			namespace: 'shop',
+			name,
+			labels: {...record.object.labels, touched: 'yes'},
+			payload: Buffer.from(record.payload!, 'base64').toString(),
+			manager: 'kubectl-edit',
 		});
 	}
 };
@@ -68,21 +82,25 @@ const strangers: readonly Stranger[] = [
 ];
 
 /** What is done to a live object. */
-const write = ({memory}: RollbackWorld, change: (metadata: Readonly<Record<string, JsonValue>>) => Readonly<Record<string, JsonValue>>): void => {
-	const target = {
-		apiVersion: 'v1', kind: 'ConfigMap', namespace: 'shop', name: 'two',
-	};
+const write = (
+	{memory}: RollbackWorld,
+	change: (metadata: Readonly<Record<string, JsonValue>>) => Readonly<Record<string, JsonValue>>,
+): void => {
+	const target = {apiVersion: 'v1', kind: 'ConfigMap', namespace: 'shop', name: 'two'};
 	const value = memory.live.get(target) as Readonly<Record<string, JsonValue>> | null;
 	if (value !== null) {
-		memory.live.write(target, {...value, metadata: change(value['metadata'] as Readonly<Record<string, JsonValue>>)});
+		memory.live.write(target, {
+			...value,
+			metadata: change(value['metadata'] as Readonly<Record<string, JsonValue>>),
+		});
 	}
 };
 
 /** Who owns the second object. */
 const ownersOf = ({memory}: RollbackWorld): JsonValue | undefined => {
-	const value = memory.live.get({
-		apiVersion: 'v1', kind: 'ConfigMap', namespace: 'shop', name: 'two',
-	}) as Readonly<Record<string, JsonValue>> | null;
+	const value = memory.live.get({apiVersion: 'v1', kind: 'ConfigMap', namespace: 'shop', name: 'two'}) as Readonly<
+		Record<string, JsonValue>
+	> | null;
 	return (value?.['metadata'] as Readonly<Record<string, JsonValue>> | undefined)?.['ownerReferences'];
 };
 
@@ -96,22 +114,23 @@ const strangersToObjects: readonly Stranger[] = [
 	{
 		does: 'a controller makes the second object its own',
 		write(world) {
-			write(world, metadata => ({...metadata, ownerReferences: [{kind: 'Widget', name: 'w', uid: 'x', controller: true}]}));
+			write(world, metadata => ({
+				...metadata,
+				ownerReferences: [{kind: 'Widget', name: 'w', uid: 'x', controller: true}],
+			}));
 		},
 	},
 	{
 		// No field of the plan: it stands, whether the plan goes on or not
 		does: 'somebody labels the second object',
 		write(world) {
-			write(world, metadata => ({...metadata, labels: {...metadata['labels'] as object, touched: 'yes'}}));
+			write(world, metadata => ({...metadata, labels: {...(metadata['labels'] as object), touched: 'yes'}}));
 		},
 	},
 	{
 		does: 'somebody deletes the second object',
 		write({memory}) {
-			memory.live.remove({
-				apiVersion: 'v1', kind: 'ConfigMap', namespace: 'shop', name: 'two',
-			});
+			memory.live.remove({apiVersion: 'v1', kind: 'ConfigMap', namespace: 'shop', name: 'two'});
 		},
 	},
 	{
@@ -177,7 +196,9 @@ const repairs: readonly Case[] = repairCases.map((told): Case => ({
 const bringBack: Case = {
 	plan: 'uninstall --bring-back',
 	async make() {
-		const world = worldOf([stuck[0]!, stuck[1]!, {...stuck[2]!, status: 'uninstalling'}], {live: live('web', 'new')});
+		const world = worldOf([stuck[0]!, stuck[1]!, {...stuck[2]!, status: 'uninstalling'}], {
+			live: live('web', 'new'),
+		});
 		return {backend: world, confirmed: await confirmBringBack(world.session)};
 	},
 };
@@ -195,11 +216,17 @@ describe.each([...cases, bringBack, ...repairs])('somebody else writes while $pl
 		for (const index of callsToTry(calls)) {
 			const {result, backend: world, written, before, at} = await race(told, stranger, index);
 			expect(at).not.toBeNull();
-			const changed = Object.keys({...before, ...written}).filter(name => JSON.stringify(before[name]) !== JSON.stringify(written[name]));
+			const changed = Object.keys({...before, ...written}).filter(
+				name => JSON.stringify(before[name]) !== JSON.stringify(written[name]),
+			);
 			const now = contentsOf(world);
 			for (const name of changed) {
 				// What somebody else wrote stands, whatever became of our plan
-				expect({call: at, name, content: now[name] ?? null}).toEqual({call: at, name, content: written[name] ?? null});
+				expect({call: at, name, content: now[name] ?? null}).toEqual({
+					call: at,
+					name,
+					content: written[name] ?? null,
+				});
 			}
 
 			if (changed.length > 0 && index <= lastWrite) {
@@ -227,7 +254,9 @@ describe.each(adoptions)('somebody else writes while $plan runs', {timeout: 120_
 		const lastWrite = calls.lastIndexOf('patch');
 		for (const index of callsToTry(calls)) {
 			const {result, backend: world, written, before, at} = await race(told, stranger, index);
-			const changed = Object.keys({...before, ...written}).filter(name => JSON.stringify(before[name]) !== JSON.stringify(written[name]));
+			const changed = Object.keys({...before, ...written}).filter(
+				name => JSON.stringify(before[name]) !== JSON.stringify(written[name]),
+			);
 			const now = contentsOf(world);
 			if (stranger.does === 'somebody labels the second object') {
 				expect({call: at, labels: now['two']?.labels}).toMatchObject({call: at, labels: {touched: 'yes'}});
@@ -236,7 +265,11 @@ describe.each(adoptions)('somebody else writes while $plan runs', {timeout: 120_
 
 			const owners = ownersOf(world);
 			for (const name of changed) {
-				expect({call: at, name, content: now[name] ?? null}).toEqual({call: at, name, content: written[name] ?? null});
+				expect({call: at, name, content: now[name] ?? null}).toEqual({
+					call: at,
+					name,
+					content: written[name] ?? null,
+				});
 			}
 
 			if (stranger.does.startsWith('a controller') && index <= lastWrite) {
@@ -244,7 +277,10 @@ describe.each(adoptions)('somebody else writes while $plan runs', {timeout: 120_
 			}
 
 			// What a controller owns may lose our marks, and never get them
-			if (!(index <= lastWrite && (changed.length > 0 || (owners !== undefined && !told.plan.startsWith('undo'))))) {
+			if (!(
+				index <= lastWrite &&
+				(changed.length > 0 || (owners !== undefined && !told.plan.startsWith('undo')))
+			)) {
 				continue;
 			}
 

@@ -19,12 +19,17 @@ export const stuck: readonly Told[] = [
 ];
 
 /** ConfigMaps of these names as the release owns them. */
-export const live = (...names: readonly string[]) => names.map(name => ({
-	apiVersion: 'v1', kind: 'ConfigMap', name, metadata: {annotations: marks, labels: {'app.kubernetes.io/managed-by': 'Helm'}},
-}));
+export const live = (...names: readonly string[]) =>
+	names.map(name => ({
+		apiVersion: 'v1',
+		kind: 'ConfigMap',
+		name,
+		metadata: {annotations: marks, labels: {'app.kubernetes.io/managed-by': 'Helm'}},
+	}));
 
 /** Where the whole of the pending revision is live, or nothing of it: then each way is fit. */
-export const worldFor = (way: UnlockStrategy): RollbackWorld => worldOf(stuck, {live: way === 'deployed' ? live('web', 'new') : live('web')});
+export const worldFor = (way: UnlockStrategy): RollbackWorld =>
+	worldOf(stuck, {live: way === 'deployed' ? live('web', 'new') : live('web')});
 
 const {signal} = new AbortController();
 
@@ -41,9 +46,9 @@ export const valueIn = <T>(result: Result<T>): T => {
 
 /** Confirms a way out of the lock as it is now. */
 export const confirmUnlock = async (session: Session, way: UnlockStrategy): Promise<Confirmed> => {
-	const plan = valueIn(await drainSteps(planUnlock(session, {
-		namespace: 'shop', name: 'web', strategy: way, acknowledge: [],
-	}, signal)));
+	const plan = valueIn(
+		await drainSteps(planUnlock(session, {namespace: 'shop', name: 'web', strategy: way, acknowledge: []}, signal)),
+	);
 	return {run: async running => drainSteps(executeUnlock(running, {plan, strategy: way}, signal))};
 };
 
@@ -56,21 +61,28 @@ export const confirmUndo = async (session: Session, id: string): Promise<Confirm
 /** A deployed release, and two objects that it can adopt, or let go. */
 export const adoptable = (letGo: boolean): RollbackWorld => {
 	const metadata = (name: string) => ({
-		...letGo ? owned : {labels: {team: name}, annotations: {note: name}},
+		...(letGo ? owned : {labels: {team: name}, annotations: {note: name}}),
 		managedFields: [heldBy('kubectl-client-side-apply')],
 	});
 	return adoptWorld(['one', 'two'].map(name => ({name, metadata: metadata(name), rest: {data: {a: name}}})));
 };
 
 /** Confirms to adopt both objects, or to let both go. */
-export const confirmAdoption = async (session: Session, letGo: boolean): Promise<Confirmed> => valueIn(await confirmAdopt(session, {objects: ['cm/one', 'cm/two'], letGo}));
+export const confirmAdoption = async (session: Session, letGo: boolean): Promise<Confirmed> =>
+	valueIn(await confirmAdopt(session, {objects: ['cm/one', 'cm/two'], letGo}));
 
 type Mapping = Readonly<Record<string, JsonValue>>;
 
-const mappingIn = (value: JsonValue | undefined, key: string): Mapping => isMapping(value) && isMapping(value[key]) ? value[key] : {};
+const mappingIn = (value: JsonValue | undefined, key: string): Mapping =>
+	isMapping(value) && isMapping(value[key]) ? value[key] : {};
 
 /** What a record or a live object holds, as far as a plan of ours could change it. */
-type Content = {readonly labels: Mapping; readonly annotations: Mapping; readonly payload: JsonValue; readonly more: JsonValue};
+type Content = {
+	readonly labels: Mapping;
+	readonly annotations: Mapping;
+	readonly payload: JsonValue;
+	readonly more: JsonValue;
+};
 
 const liveContent = (value: JsonValue): Content => {
 	const metadata = mappingIn(value, 'metadata');
@@ -80,23 +92,29 @@ const liveContent = (value: JsonValue): Content => {
 		annotations: mappingIn(metadata, 'annotations'),
 		payload: mappingIn(value, 'data'),
 		// Ours comes and goes with what we write
-		more: isList(managedFields) ? managedFields.map(entry => isMapping(entry) ? entry['manager'] ?? null : null).filter(manager => manager !== 'helm-triage') : null,
+		more: isList(managedFields)
+			? managedFields
+					.map(entry => (isMapping(entry) ? (entry['manager'] ?? null) : null))
+					.filter(manager => manager !== 'helm-triage')
+			: null,
 	};
 };
 
 /** What every record holds, and how it is called by body and label, and what every live object says of itself. An empty mapping is none. */
-export const contentsOf = ({memory}: RollbackWorld): Readonly<Record<string, Content>> => Object.fromEntries([
-	...memory.records.all().map(({object: {name, labels, annotations, type}, payload}) => [name, {
-		labels,
-		annotations,
-		payload,
-		more: type,
-	}] as const),
-	...memory.live.all().map(({name, value}) => [name, liveContent(value)] as const),
-]);
+export const contentsOf = ({memory}: RollbackWorld): Readonly<Record<string, Content>> =>
+	Object.fromEntries([
+		...memory.records
+			.all()
+			.map(
+				({object: {name, labels, annotations, type}, payload}) =>
+					[name, {labels, annotations, payload, more: type}] as const,
+			),
+		...memory.live.all().map(({name, value}) => [name, liveContent(value)] as const),
+	]);
 
 /** The status in the body of every record that can be read. */
-export const statusesOf = ({memory}: RollbackWorld): readonly string[] => memory.records.all().map(record => {
-	const {release} = decodeRecord(record, {maxBytes: 1_000_000});
-	return release === null ? 'unreadable' : release.status ?? 'none';
-});
+export const statusesOf = ({memory}: RollbackWorld): readonly string[] =>
+	memory.records.all().map(record => {
+		const {release} = decodeRecord(record, {maxBytes: 1_000_000});
+		return release === null ? 'unreadable' : (release.status ?? 'none');
+	});

@@ -11,7 +11,9 @@ afterAll(remove);
 file('api.yaml', stuckRelease());
 
 const complete = async (line: string) => {
-	const {code, stdout, stderr} = await runCli(['__complete', '--', ...line.split(' ')], {environment: {HOME: folder, NS: 'payments'}});
+	const {code, stdout, stderr} = await runCli(['__complete', '--', ...line.split(' ')], {
+		environment: {HOME: folder, NS: 'payments'},
+	});
 	expect({code, stderr}).toEqual({code: 0, stderr: ''});
 	return stdout.split('\n').filter(Boolean);
 };
@@ -61,7 +63,12 @@ describe('completion candidates', () => {
 
 describe('completion scripts', () => {
 	chmodSync(file('helm-triage', '#!/bin/sh\nexec "$TEST_NODE" "$TEST_CLI" "$@"\n'), 0o755);
-	const env = {HOME: folder, PATH: `${folder}:${process.env['PATH']}`, TEST_NODE: process.execPath, TEST_CLI: path.resolve('source/cli.ts')};
+	const env = {
+		HOME: folder,
+		PATH: `${folder}:${process.env['PATH']}`,
+		TEST_NODE: process.execPath,
+		TEST_CLI: path.resolve('source/cli.ts'),
+	};
 	const line = 'helm-triage triage --from=api.yaml -n payments a';
 
 	it.for([

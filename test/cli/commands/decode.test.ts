@@ -18,8 +18,10 @@ afterEach(() => {
 const password = 'correct-horse-battery';
 const run = async (...line: string[]): Promise<Ran> => runCli(line, {environment: {XDG_STATE_HOME: folder.folder}});
 const read = (name: string): string => readFileSync(path.join(folder.folder, name), 'utf8');
-const save = (changes = {}): string => folder.file('api.yaml', stringify(secretOf(releaseText({config: {replicas: 3, password}, ...changes}))));
-const revision = (version: number, status: string): string => stringify(secretOf(releaseText({version, info: {status}}), {version, status}));
+const save = (changes = {}): string =>
+	folder.file('api.yaml', stringify(secretOf(releaseText({config: {replicas: 3, password}, ...changes}))));
+const revision = (version: number, status: string): string =>
+	stringify(secretOf(releaseText({version, info: {status}}), {version, status}));
 
 describe('decode', () => {
 	it('shows the description, redacted values and resources', async () => {
@@ -40,7 +42,10 @@ describe('decode', () => {
 		expect(stdout).toContain('replicas: 3');
 		expect(stdout).not.toContain(password);
 		await run('decode', save(), 'values', '--reveal');
-		expect(JSON.parse(read('helm-triage/journal.jsonl'))).toMatchObject({action: 'reveal', release: 'payments/api'});
+		expect(JSON.parse(read('helm-triage/journal.jsonl'))).toMatchObject({
+			action: 'reveal',
+			release: 'payments/api',
+		});
 	});
 
 	it('selects one of several records by Secret name', async () => {
@@ -52,7 +57,15 @@ describe('decode', () => {
 	});
 
 	it('extracts private files, never outside the directory or over existing files', async () => {
-		const file = save({chart: {metadata: {name: 'api'}, templates: [{name: 'templates/a.yaml', data: 'YQ=='}, {name: '../../escaped', data: 'YQ=='}]}});
+		const file = save({
+			chart: {
+				metadata: {name: 'api'},
+				templates: [
+					{name: 'templates/a.yaml', data: 'YQ=='},
+					{name: '../../escaped', data: 'YQ=='},
+				],
+			},
+		});
 		const directory = path.join(folder.folder, 'out');
 		const {code, stderr} = await run('decode', file, '--extract', directory);
 		expect(code).toBe(8);
@@ -65,12 +78,18 @@ describe('decode', () => {
 	});
 
 	it.each([
-		['kubectl describe', 'Name:  sh.helm.release.v1.api.v2\nNamespace:  shop\n\nData\n====\nrelease:  1500 bytes\n'],
+		[
+			'kubectl describe',
+			'Name:  sh.helm.release.v1.api.v2\nNamespace:  shop\n\nData\n====\nrelease:  1500 bytes\n',
+		],
 		['helm list', '[{"name":"api","revision":"2","app_version":""}]'],
 		['helm list', 'NAME\tNAMESPACE\tREVISION\napi\tshop\t2\n'],
 	])('recognises the output of %s, as --from does', async (command, text) => {
 		const file = folder.file('output', text);
-		const expected = {code: 4, stderr: expect.stringMatching(new RegExp(`${command}.*kubectl get secret`, 'sv')) as string};
+		const expected = {
+			code: 4,
+			stderr: expect.stringMatching(new RegExp(`${command}.*kubectl get secret`, 'sv')) as string,
+		};
 		expect(await run('decode', file)).toMatchObject(expected);
 		expect(await run('list', '--from', file)).toMatchObject(expected);
 	});
@@ -89,7 +108,10 @@ describe('partial input', () => {
 		return JSON.parse(stdout);
 	};
 
-	const status = releaseText({chart: undefined, info: {status: 'deployed', last_deployed: '2026-11-02T08:00:00Z', resources: {'v1/Pod': [{kind: 'Pod'}]}}});
+	const status = releaseText({
+		chart: undefined,
+		info: {status: 'deployed', last_deployed: '2026-11-02T08:00:00Z', resources: {'v1/Pod': [{kind: 'Pod'}]}},
+	});
 
 	it.each([
 		['a bare payload', secretOf(releaseText()).data.release],
@@ -100,14 +122,32 @@ describe('partial input', () => {
 		expect(await triage(text)).toMatchObject({findings: []});
 	});
 
-	it.each([[2, 'failed', 'cannot-tell'], [1, 'superseded', 'cannot-tell'], [1, 'failed', 'certain']])('rates a lone revision %d that is %s as %s', async (version, state, confidence) => {
-		expect(await triage(revision(version, state))).toMatchObject({findings: [{row: 'no-deployed-release', confidence}]});
+	it.each([
+		[2, 'failed', 'cannot-tell'],
+		[1, 'superseded', 'cannot-tell'],
+		[1, 'failed', 'certain'],
+	])('rates a lone revision %d that is %s as %s', async (version, state, confidence) => {
+		expect(await triage(revision(version, state))).toMatchObject({
+			findings: [{row: 'no-deployed-release', confidence}],
+		});
 	});
 
 	it.each([
-		['a stray NUL', 'a\0b\nError: UPGRADE FAILED: another operation (install/upgrade/rollback) is in progress\n', 'stale-upgrade-lock'],
-		['a template error on a first install', 'Error: INSTALLATION FAILED: template: a/templates/b.yaml:1:13: nil pointer evaluating interface {}.tag\n', 'object-invalid'],
-		['a multi-line template error from Helm 4', 'Error: INSTALLATION FAILED: a/templates/b.yaml:1:13\n  executing "a/templates/b.yaml" at <.Values.a.b>:\n    nil pointer evaluating interface {}.b\n', 'object-invalid'],
+		[
+			'a stray NUL',
+			'a\0b\nError: UPGRADE FAILED: another operation (install/upgrade/rollback) is in progress\n',
+			'stale-upgrade-lock',
+		],
+		[
+			'a template error on a first install',
+			'Error: INSTALLATION FAILED: template: a/templates/b.yaml:1:13: nil pointer evaluating interface {}.tag\n',
+			'object-invalid',
+		],
+		[
+			'a multi-line template error from Helm 4',
+			'Error: INSTALLATION FAILED: a/templates/b.yaml:1:13\n  executing "a/templates/b.yaml" at <.Values.a.b>:\n    nil pointer evaluating interface {}.b\n',
+			'object-invalid',
+		],
 	])('explains a log with %s', async (_name, log, row) => {
 		const {stdout} = await run('explain', folder.file('ci.log', log), '-o', 'json');
 		expect(JSON.parse(stdout)).toMatchObject({findings: [{row}]});

@@ -10,7 +10,8 @@ import {runCli} from '../host.ts';
 const {folder, file, remove} = createFolder();
 afterAll(remove);
 
-const lock = 'helm upgrade checkout ./checkout -n shop\nError: UPGRADE FAILED: another operation (install/upgrade/rollback) is in progress\n';
+const lock =
+	'helm upgrade checkout ./checkout -n shop\nError: UPGRADE FAILED: another operation (install/upgrade/rollback) is in progress\n';
 const locked = file('locked.log', lock);
 
 type Json = Readonly<Record<string, unknown>>;
@@ -33,7 +34,9 @@ describe('explain', () => {
 
 	it('fits the terminal, but for commands', async () => {
 		const {stdout} = await runCli(['explain', locked], {terminal: true, columns: 60});
-		const lines = stripControlCharacters(stdout).split('\n').filter(line => !line.startsWith('  helm-triage '));
+		const lines = stripControlCharacters(stdout)
+			.split('\n')
+			.filter(line => !line.startsWith('  helm-triage '));
 		expect(Math.max(...lines.map(({length}) => length))).toBeLessThanOrEqual(60);
 	});
 
@@ -43,7 +46,10 @@ describe('explain', () => {
 			stdout: '2 lines read: no fault of a Helm release that the runbook knows. That does not prove that there is\nnone.\n',
 			stderr: '',
 		});
-		expect(await runCli(['explain', file('empty.log', '')])).toMatchObject({code: 0, stdout: 'The log is empty.\n'});
+		expect(await runCli(['explain', file('empty.log', '')])).toMatchObject({
+			code: 0,
+			stdout: 'The log is empty.\n',
+		});
 	});
 
 	it.each([
@@ -67,28 +73,45 @@ describe('explain', () => {
 
 describe('explain -o json', () => {
 	it('has the documented keys, null for what the log does not say', async () => {
-		expect(await json(locked)).toEqual([{
-			row: 'stale-upgrade-lock',
-			confidence: 'cannot-tell',
-			alternatives: ['operation-in-progress', 'first-install-stuck', 'pending-rollback', 'final-write-lost'],
-			release: 'checkout',
-			namespace: 'shop',
-			object: null,
-			path: null,
-			manager: null,
-			text: 'Error: UPGRADE FAILED: another operation (install/upgrade/rollback) is in progress',
-			line: 2,
-		}]);
+		expect(await json(locked)).toEqual([
+			{
+				row: 'stale-upgrade-lock',
+				confidence: 'cannot-tell',
+				alternatives: ['operation-in-progress', 'first-install-stuck', 'pending-rollback', 'final-write-lost'],
+				release: 'checkout',
+				namespace: 'shop',
+				object: null,
+				path: null,
+				manager: null,
+				text: 'Error: UPGRADE FAILED: another operation (install/upgrade/rollback) is in progress',
+				line: 2,
+			},
+		]);
 	});
 
 	it('is an empty list without a finding', async () => {
-		expect(await runCli(['explain', file('fine.log', 'fine\n'), '-o', 'json'])).toEqual({code: 0, stdout: '{\n  "findings": []\n}\n', stderr: ''});
+		expect(await runCli(['explain', file('fine.log', 'fine\n'), '-o', 'json'])).toEqual({
+			code: 0,
+			stdout: '{\n  "findings": []\n}\n',
+			stderr: '',
+		});
 	});
 
 	it('knows every message, with its names', async () => {
 		for (const [index, {text, row, release, namespace, object, manager}] of messages.entries()) {
 			const [first] = await json(file(`message-${index}.log`, text));
-			expect(Object.keys(first!)).toEqual(['row', 'confidence', 'alternatives', 'release', 'namespace', 'object', 'path', 'manager', 'text', 'line']);
+			expect(Object.keys(first!)).toEqual([
+				'row',
+				'confidence',
+				'alternatives',
+				'release',
+				'namespace',
+				'object',
+				'path',
+				'manager',
+				'text',
+				'line',
+			]);
 			expect(first).toMatchObject({row, release, namespace, object, manager});
 			expect(['certain', 'likely', 'cannot-tell']).toContain(first!['confidence']);
 		}
@@ -96,12 +119,15 @@ describe('explain -o json', () => {
 });
 
 describe('no secret of a log leaves', () => {
-	const log = file('planted.log', [
-		...plantedOutput,
-		`Error: ${plantedDescription}`,
-		JSON.stringify({level: 'error', msg: plantedDescription}),
-		`time="2026-11-30T10:00:00Z" level=error msg=${JSON.stringify(plantedDescription)}`,
-	].join('\n'));
+	const log = file(
+		'planted.log',
+		[
+			...plantedOutput,
+			`Error: ${plantedDescription}`,
+			JSON.stringify({level: 'error', msg: plantedDescription}),
+			`time="2026-11-30T10:00:00Z" level=error msg=${JSON.stringify(plantedDescription)}`,
+		].join('\n'),
+	);
 
 	it.each([[[]], [['-o', 'json']]])('%j', async flags => {
 		for (const terminal of [true, false]) {

@@ -17,7 +17,10 @@ type Key = {press: () => void};
 type Call = HostOptions & {readonly backend?: GroupWorld; readonly session?: Partial<Session>; readonly key?: Key};
 
 /** Runs the command line on a world. */
-const cli = async (line: readonly string[], {backend: world = shopWorld(), session = {}, key, ...options}: Call = {}) => {
+const cli = async (
+	line: readonly string[],
+	{backend: world = shopWorld(), session = {}, key, ...options}: Call = {},
+) => {
 	const {host, written, stop} = createHost(options);
 	if (key !== undefined) {
 		key.press = () => {
@@ -25,11 +28,20 @@ const cli = async (line: readonly string[], {backend: world = shopWorld(), sessi
 		};
 	}
 
-	const code = await runWithAllCommands(['group', ...line], host, oneWorld(asked => sessionWith({...world.session, ...session}, asked)));
+	const code = await runWithAllCommands(
+		['group', ...line],
+		host,
+		oneWorld(asked => sessionWith({...world.session, ...session}, asked)),
+	);
 	return {code, ...written};
 };
 
-type Planned = {readonly digest: string; readonly confirm: string; readonly verdict: string; readonly releases: ReadonlyArray<Record<string, unknown>>};
+type Planned = {
+	readonly digest: string;
+	readonly confirm: string;
+	readonly verdict: string;
+	readonly releases: ReadonlyArray<Record<string, unknown>>;
+};
 
 const planOf = async (line: readonly string[], call?: Call): Promise<Planned> => {
 	const {stdout} = await cli([...line, '--dry-run', '-o', 'json'], call);
@@ -39,11 +51,13 @@ const planOf = async (line: readonly string[], call?: Call): Promise<Planned> =>
 /** A shop, and Ctrl-C while Helm runs for one of its releases. */
 const pressedAt = (release: string): {readonly backend: GroupWorld; readonly key: Key} => {
 	const key: Key = {press: () => undefined};
-	const world = shopWorld({before(name) {
-		if (name === release) {
-			key.press();
-		}
-	}});
+	const world = shopWorld({
+		before(name) {
+			if (name === release) {
+				key.press();
+			}
+		},
+	});
 	return {backend: world, key};
 };
 
@@ -58,7 +72,13 @@ describe('--dry-run', () => {
 		expect(code).toBe(0);
 		expect(stdout).toContain('-- 1 of 5: shop/cache --\nkind › shop › cache\nRoll back from 3 to 2: GO\n');
 		expect(stdout).toContain(`\nkind › ${five}\nRoll back ${five}: GO\ndigest `);
-		expect(stdout.slice(stdout.indexOf('#  RELEASE')).trimEnd().split('\n').map(line => line.trimEnd())).toEqual([
+		expect(
+			stdout
+				.slice(stdout.indexOf('#  RELEASE'))
+				.trimEnd()
+				.split('\n')
+				.map(line => line.trimEnd()),
+		).toEqual([
 			'#  RELEASE     PLAN    VERDICT  AFTER',
 			'1  shop/cache  3 to 2  go       ·',
 			'2  shop/db     3 to 2  go       ·',
@@ -124,10 +144,16 @@ describe('--dry-run', () => {
 describe('on a terminal', () => {
 	it('asks for how many there are and where, runs one after the other, and says what became of each', async () => {
 		const world = shopWorld();
-		const {code, stdout, stderr} = await cli(['rollback', ...shop], {backend: world, terminal: true, typed: [five]});
+		const {code, stdout, stderr} = await cli(['rollback', ...shop], {
+			backend: world,
+			terminal: true,
+			typed: [five],
+		});
 		expect(code).toBe(0);
 		expect(stderr).toContain(`kind › ${five}: type ${five} to roll them back: `);
-		expect(stdout).toContain('\n-- 3 of 5: shop/jobs --\nhelm | Rollback was a success! Happy Helming!\nshop/jobs was rolled back, as revision 4\n');
+		expect(stdout).toContain(
+			'\n-- 3 of 5: shop/jobs --\nhelm | Rollback was a success! Happy Helming!\nshop/jobs was rolled back, as revision 4\n',
+		);
 		expect(newest(world)).toEqual(rolledBack);
 	});
 
@@ -142,7 +168,14 @@ describe('on a terminal', () => {
 	it('asks for the context first where one of them looks like production', async () => {
 		const world = shopWorld();
 		const {cluster, location: place} = world.session;
-		const session = {location: {...place, context: 'prod-eu'}, cluster: {...cluster!, identity: async () => ok({context: 'prod-eu', server: 'https://127.0.0.1:6443', namespace: 'shop', uid: 'cluster-uid'})}};
+		const session = {
+			location: {...place, context: 'prod-eu'},
+			cluster: {
+				...cluster!,
+				identity: async () =>
+					ok({context: 'prod-eu', server: 'https://127.0.0.1:6443', namespace: 'shop', uid: 'cluster-uid'}),
+			},
+		};
 		const declined = await cli(['rollback', ...shop], {backend: world, session, terminal: true, typed: [five]});
 		expect(declined.code).toBe(130);
 		expect(declined.stderr).toContain('type the name of the context');
@@ -153,7 +186,9 @@ describe('on a terminal', () => {
 		const {backend: world, key} = pressedAt('db');
 		const stopped = await cli(['rollback', ...shop], {backend: world, key, terminal: true, typed: [five, 'stop']});
 		expect(stopped.code).toBe(130);
-		expect(stopped.stderr).toContain('shop/db is being done. Once its records are saved it comes to its end, whatever you answer.');
+		expect(stopped.stderr).toContain(
+			'shop/db is being done. Once its records are saved it comes to its end, whatever you answer.',
+		);
 		expect(stopped.stderr).toContain('2 of 5 releases are rolled back; 3 were not run.');
 		expect(stopped.stderr).toContain('Running the same group again goes on with what is left.');
 		expect(newest(world)).toEqual(['3 failed', '3 failed', '3 failed', '4 deployed', '4 deployed']);
@@ -166,7 +201,12 @@ describe('on a terminal', () => {
 
 	it('goes on at Ctrl-C where that is wanted', async () => {
 		const {backend: world, key} = pressedAt('db');
-		const {code, stderr} = await cli(['rollback', ...shop], {backend: world, key, terminal: true, typed: [five, '']});
+		const {code, stderr} = await cli(['rollback', ...shop], {
+			backend: world,
+			key,
+			terminal: true,
+			typed: [five, ''],
+		});
 		expect(code).toBe(0);
 		expect(stderr).toContain('Going on.');
 		expect(newest(world)).toEqual(rolledBack);
@@ -184,11 +224,23 @@ describe('in a script', () => {
 	it('runs the group that was looked at, and gives what became of each', async () => {
 		const world = shopWorld();
 		const {digest, confirm} = await planOf(['rollback', ...shop], {backend: world});
-		const {code, stdout} = await cli(['rollback', ...shop, '--confirm', confirm, '--digest', digest.slice(0, 16), '-o', 'json'], {backend: world});
+		const {code, stdout} = await cli(
+			['rollback', ...shop, '--confirm', confirm, '--digest', digest.slice(0, 16), '-o', 'json'],
+			{backend: world},
+		);
 		expect(code).toBe(0);
 		expect(JSON.parse(stdout)).toMatchObject({
 			plan: {digest, verdict: 'go'},
-			outcome: {stopped: false, releases: ['cache', 'db', 'jobs', 'api', 'web'].map(name => ({release: {namespace: 'shop', name}, state: 'done', why: null, problem: null, outcome: {revision: 4, exitCode: 0}}))},
+			outcome: {
+				stopped: false,
+				releases: ['cache', 'db', 'jobs', 'api', 'web'].map(name => ({
+					release: {namespace: 'shop', name},
+					state: 'done',
+					why: null,
+					problem: null,
+					outcome: {revision: 4, exitCode: 0},
+				})),
+			},
 		});
 		expect(newest(world)).toEqual(rolledBack);
 	});
@@ -197,44 +249,77 @@ describe('in a script', () => {
 		const broken = new Set(['api']);
 		const world = shopWorld({broken});
 		const {digest} = await planOf(['rollback', ...shop], {backend: world});
-		const failed = await cli(['rollback', ...shop, '--confirm', five, '--digest', digest, '-o', 'json'], {backend: world});
+		const failed = await cli(['rollback', ...shop, '--confirm', five, '--digest', digest, '-o', 'json'], {
+			backend: world,
+		});
 		expect(failed.code).toBe(9);
-		expect(failed.stderr).toContain('shop/api failed: The rollback of api to 2 failed: Helm ended with code 1: timed out waiting for the condition');
-		expect(JSON.parse(failed.stdout)).toMatchObject({outcome: {releases: [
-			{state: 'done'},
-			{state: 'done'},
-			{state: 'done'},
-			{state: 'failed', problem: {code: 'action-failed'}},
-			{state: 'blocked', why: 'it comes after shop/api, which failed', outcome: null},
-		]}});
+		expect(failed.stderr).toContain(
+			'shop/api failed: The rollback of api to 2 failed: Helm ended with code 1: timed out waiting for the condition',
+		);
+		expect(JSON.parse(failed.stdout)).toMatchObject({
+			outcome: {
+				releases: [
+					{state: 'done'},
+					{state: 'done'},
+					{state: 'done'},
+					{state: 'failed', problem: {code: 'action-failed'}},
+					{state: 'blocked', why: 'it comes after shop/api, which failed', outcome: null},
+				],
+			},
+		});
 		broken.delete('api');
 		const left = await planOf(['rollback', ...shop], {backend: world});
-		expect(left).toMatchObject({confirm: '2 releases in shop', releases: [{skip: expect.any(String) as string, plan: null}, {}, {}, {skip: null}, {skip: null}]});
-		const again = await cli(['rollback', ...shop, '--confirm', left.confirm, '--digest', left.digest], {backend: world});
+		expect(left).toMatchObject({
+			confirm: '2 releases in shop',
+			releases: [{skip: expect.any(String) as string, plan: null}, {}, {}, {skip: null}, {skip: null}],
+		});
+		const again = await cli(['rollback', ...shop, '--confirm', left.confirm, '--digest', left.digest], {
+			backend: world,
+		});
 		expect(again.code).toBe(0);
 		expect(newestOf(world, 'api')).toBe('5 deployed');
 		expect(newestOf(world, 'web')).toBe('4 deployed');
-		const nothing = await cli(['rollback', ...shop.map(name => `${name}@2`), '--confirm', five, '--digest', digest], {backend: world});
+		const nothing = await cli(
+			['rollback', ...shop.map(name => `${name}@2`), '--confirm', five, '--digest', digest],
+			{backend: world},
+		);
 		expect(nothing).toMatchObject({code: 0, stdout: expect.stringContaining('Nothing is left to do') as string});
 	});
 
 	it('exits 7 for the digest of another state, and 2 for other words', async () => {
 		const world = shopWorld();
 		const {digest} = await planOf(['rollback', ...shop], {backend: world});
-		expect(await cli(['rollback', ...shop, '--confirm', five, '--digest', '0123456789abcdef'], {backend: world})).toMatchObject({code: 7});
-		expect(await cli(['rollback', ...shop.slice(1), '--confirm', five, '--digest', digest], {backend: world})).toMatchObject({code: 7});
-		expect(await cli(['rollback', ...shop, '--confirm', '5 releases', '--digest', digest], {backend: world})).toMatchObject({code: 2});
+		expect(
+			await cli(['rollback', ...shop, '--confirm', five, '--digest', '0123456789abcdef'], {backend: world}),
+		).toMatchObject({code: 7});
+		expect(
+			await cli(['rollback', ...shop.slice(1), '--confirm', five, '--digest', digest], {backend: world}),
+		).toMatchObject({code: 7});
+		expect(
+			await cli(['rollback', ...shop, '--confirm', '5 releases', '--digest', digest], {backend: world}),
+		).toMatchObject({code: 2});
 		expect(newest(world)).toEqual(untouched);
 	});
 
 	it('wants the context confirmed too where one of them looks like production', async () => {
 		const world = shopWorld();
-		const session = {cluster: {...world.session.cluster!, identity: async () => ok({context: 'prod-eu', server: 'https://127.0.0.1:6443', namespace: 'shop', uid: 'cluster-uid'})}};
+		const session = {
+			cluster: {
+				...world.session.cluster!,
+				identity: async () =>
+					ok({context: 'prod-eu', server: 'https://127.0.0.1:6443', namespace: 'shop', uid: 'cluster-uid'}),
+			},
+		};
 		const {digest} = await planOf(['rollback', ...shop], {backend: world, session});
 		const confirmed = ['rollback', ...shop, '--confirm', five, '--digest', digest];
 		const without = await cli(confirmed, {backend: world, session});
-		expect(without).toMatchObject({code: 2, stderr: expect.stringContaining('--confirm-context prod-eu') as string});
-		expect(await cli([...confirmed, '--confirm-context', 'prod-us'], {backend: world, session})).toMatchObject({code: 2});
+		expect(without).toMatchObject({
+			code: 2,
+			stderr: expect.stringContaining('--confirm-context prod-eu') as string,
+		});
+		expect(await cli([...confirmed, '--confirm-context', 'prod-us'], {backend: world, session})).toMatchObject({
+			code: 2,
+		});
 		expect(newest(world)).toEqual(untouched);
 		const right = await cli([...confirmed, '--confirm-context', 'prod-eu'], {backend: world, session});
 		expect(right.stderr).not.toContain('looks like production');
@@ -258,7 +343,10 @@ describe('in a script', () => {
 	it('stops after the release that is being done when it is interrupted', async () => {
 		const {backend: world, key} = pressedAt('db');
 		const {digest} = await planOf(['rollback', ...shop], {backend: world});
-		const {code, stderr} = await cli(['rollback', ...shop, '--confirm', five, '--digest', digest], {backend: world, key});
+		const {code, stderr} = await cli(['rollback', ...shop, '--confirm', five, '--digest', digest], {
+			backend: world,
+			key,
+		});
 		expect(code).toBe(130);
 		expect(stderr).toContain('Nothing further is begun.');
 		expect(newestOf(world, 'db')).toBe('4 deployed');
@@ -277,9 +365,15 @@ describe('in a script', () => {
 		[['uninstall', 'web', '--history-max=3'], '--history-max applies to rollback, not to uninstall'],
 		[['rollback', 'web', '--keep-history'], '--keep-history applies to uninstall, not to rollback'],
 		[['rollback', 'web', '--acknowledge', 'conflict'], '"conflict" does not say which release it is about.'],
-		[['rollback', 'web', '--acknowledge', 'web:conflict'], '"conflict" is no reason against a plan that may be acknowledged.'],
+		[
+			['rollback', 'web', '--acknowledge', 'web:conflict'],
+			'"conflict" is no reason against a plan that may be acknowledged.',
+		],
 		[['rollback', 'web', 'shop/web', '--dry-run'], 'shop/web is named twice.'],
-		[['rollback', 'web', '--dry-run', '--acknowledge', 'db:same-manifest'], '--acknowledge names shop/db, which is not in this group.'],
+		[
+			['rollback', 'web', '--dry-run', '--acknowledge', 'db:same-manifest'],
+			'--acknowledge names shop/db, which is not in this group.',
+		],
 	])('refuses %j as usage', async (line, words) => {
 		const {code, stdout, stderr} = await cli(line);
 		expect(stderr).toContain(words);
@@ -288,6 +382,9 @@ describe('in a script', () => {
 	});
 
 	it('exits 4 for one that is not there', async () => {
-		expect(await cli(['rollback', 'web', 'wep', '--dry-run'])).toMatchObject({code: 4, stderr: expect.stringContaining('There is no release wep') as string});
+		expect(await cli(['rollback', 'web', 'wep', '--dry-run'])).toMatchObject({
+			code: 4,
+			stderr: expect.stringContaining('There is no release wep') as string,
+		});
 	});
 });

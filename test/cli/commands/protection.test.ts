@@ -7,12 +7,20 @@ const folder = createFolder();
 afterAll(folder.remove);
 
 const isProtected = async (config: string | null): Promise<boolean> => {
-	const {stdout} = await runCli(['rollback', 'payments/api', '--dry-run', '--demo', '-o', 'json', ...config === null ? [] : ['--config', folder.file('config.yaml', config)]]);
+	const {stdout} = await runCli([
+		'rollback',
+		'payments/api',
+		'--dry-run',
+		'--demo',
+		'-o',
+		'json',
+		...(config === null ? [] : ['--config', folder.file('config.yaml', config)]),
+	]);
 	return (JSON.parse(stdout) as {readonly plan: {readonly protectedContext: boolean}}).plan.protectedContext;
 };
 
 describe('a rollback', () => {
-	it('asks for the context\'s name where the config protects its context or namespace', async () => {
+	it("asks for the context's name where the config protects its context or namespace", async () => {
 		expect(await isProtected(null)).toBe(false);
 		expect(await isProtected('protected: {contexts: [dem?]}')).toBe(true);
 		expect(await isProtected('protected: {namespaces: [pay*]}')).toBe(true);

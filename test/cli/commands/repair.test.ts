@@ -6,7 +6,8 @@ import {live} from '../../actions/writes/writes-world.ts';
 import {worldOf, writeAs, type RollbackWorld} from '../../shared/rollback-world.ts';
 import {cli, confirmed, planOf as planOfLine, type PrintedPlan} from '../command-line.ts';
 
-const planOf = async (line: readonly string[], world: RollbackWorld): Promise<PrintedPlan> => planOfLine(['repair', 'web', ...line], world);
+const planOf = async (line: readonly string[], world: RollbackWorld): Promise<PrintedPlan> =>
+	planOfLine(['repair', 'web', ...line], world);
 
 const codesOf = ({reasons}: PrintedPlan): readonly string[] => reasons.map(({code}) => code);
 
@@ -23,37 +24,70 @@ const codeOf = async (...line: Parameters<typeof cli>): Promise<number> => {
 };
 
 /** Name, status by body and by label of every record. */
-const recordsOf = ({memory}: RollbackWorld): readonly string[] => memory.records.all().map(record => {
-	const {release} = decodeRecord(record, {maxBytes: 1_000_000});
-	return `${record.object.name.replace('sh.helm.release.v1.web.', '')} ${release?.status ?? 'unread'}/${record.object.labels['status'] ?? 'none'}`;
-}).toSorted();
+const recordsOf = ({memory}: RollbackWorld): readonly string[] =>
+	memory.records
+		.all()
+		.map(record => {
+			const {release} = decodeRecord(record, {maxBytes: 1_000_000});
+			return `${record.object.name.replace('sh.helm.release.v1.web.', '')} ${release?.status ?? 'unread'}/${record.object.labels['status'] ?? 'none'}`;
+		})
+		.toSorted();
 
 const releaseIn = ({memory}: RollbackWorld, revision: number) => {
 	const record = memory.records.all().find(({object}) => object.name === `sh.helm.release.v1.web.v${revision}`)!;
-	return {release: decodeRecord(record, {maxBytes: 1_000_000}).release!, labels: record.object.labels, type: record.object.type};
+	return {
+		release: decodeRecord(record, {maxBytes: 1_000_000}).release!,
+		labels: record.object.labels,
+		type: record.object.type,
+	};
 };
 
-const two: readonly Told[] = [{revision: 1, status: 'superseded'}, {revision: 2, status: 'deployed'}];
+const two: readonly Told[] = [
+	{revision: 1, status: 'superseded'},
+	{revision: 2, status: 'deployed'},
+];
 
 describe('repair without --fix', () => {
 	it('says so where nothing can be repaired', async () => {
 		const {code, stdout} = await cli(['repair', 'web'], worldOf(two, {live: live('web')}));
-		expect({code, stdout}).toEqual({code: 0, stdout: 'shop/web: nothing in its records can be repaired here. helm-triage triage says how the release stands.\n'});
+		expect({code, stdout}).toEqual({
+			code: 0,
+			stdout: 'shop/web: nothing in its records can be repaired here. helm-triage triage says how the release stands.\n',
+		});
 	});
 
 	it('lists what was seen, the effect and the command', async () => {
-		const world = worldOf([two[0]!, {revision: 2, status: 'deployed', labels: {status: 'failed'}}], {live: live('web')});
+		const world = worldOf([two[0]!, {revision: 2, status: 'deployed', labels: {status: 'failed'}}], {
+			live: live('web'),
+		});
 		const {code, stdout} = await cli(['repair', 'web'], world);
 		expect(code).toBe(3);
-		expect(stdout).toContain('Bring label and body together in record 2 (labels, risk medium)\n    helm-triage repair web --fix=labels --context=kind --namespace=shop\n');
-		expect(stdout).toContain('seen: record 2: status deployed in the body, failed in the label; everything of 2 is live and');
+		expect(stdout).toContain(
+			'Bring label and body together in record 2 (labels, risk medium)\n    helm-triage repair web --fix=labels --context=kind --namespace=shop\n',
+		);
+		expect(stdout).toContain(
+			'seen: record 2: status deployed in the body, failed in the label; everything of 2 is live and',
+		);
 		const {stdout: json} = await cli(['repair', 'web', '-o', 'json'], world);
-		expect(JSON.parse(json)).toMatchObject({release: {name: 'web'}, repairs: [{fix: 'labels', risk: 'medium', command: 'helm-triage repair web --fix=labels --context=kind --namespace=shop', needs: null}]});
+		expect(JSON.parse(json)).toMatchObject({
+			release: {name: 'web'},
+			repairs: [
+				{
+					fix: 'labels',
+					risk: 'medium',
+					command: 'helm-triage repair web --fix=labels --context=kind --namespace=shop',
+					needs: null,
+				},
+			],
+		});
 	});
 });
 
 describe('repair --fix labels', () => {
-	const odd = (label: string, status = 'deployed'): readonly Told[] => [two[0]!, {revision: 2, status, labels: {status: label}}];
+	const odd = (label: string, status = 'deployed'): readonly Told[] => [
+		two[0]!,
+		{revision: 2, status, labels: {status: label}},
+	];
 
 	it('brings the label to the body where live is what the body says', async () => {
 		const world = worldOf(odd('failed'), {live: live('web')});
@@ -72,7 +106,14 @@ describe('repair --fix labels', () => {
 	it('puts labels back that are missing', async () => {
 		const world = worldOf(two, {live: live('web')});
 		const {object, payload} = world.memory.records.all().find(({object: {name}}) => name.endsWith('v2'))!;
-		world.memory.records.replace({driver: 'secret', namespace: 'shop', name: object.name, labels: {name: 'web', owner: 'helm'}, payload: Buffer.from(payload!, 'base64').toString(), manager: 'kubectl-edit'});
+		world.memory.records.replace({
+			driver: 'secret',
+			namespace: 'shop',
+			name: object.name,
+			labels: {name: 'web', owner: 'helm'},
+			payload: Buffer.from(payload!, 'base64').toString(),
+			manager: 'kubectl-edit',
+		});
 		expect(await exitOf(['--fix', 'labels'], world)).toBe(0);
 		expect(releaseIn(world, 2).labels).toEqual({name: 'web', owner: 'helm', status: 'deployed', version: '2'});
 	});
@@ -85,7 +126,11 @@ describe('repair --fix labels', () => {
 });
 
 describe('repair --fix deployed', () => {
-	const several: readonly Told[] = [{revision: 1, status: 'deployed', manifest: configMaps('old')}, {revision: 2, status: 'deployed'}, {revision: 3, status: 'failed', manifest: configMaps('new')}];
+	const several: readonly Told[] = [
+		{revision: 1, status: 'deployed', manifest: configMaps('old')},
+		{revision: 2, status: 'deployed'},
+		{revision: 3, status: 'failed', manifest: configMaps('new')},
+	];
 
 	it('leaves the newest that completed', async () => {
 		const world = worldOf(several, {live: live('web')});
@@ -109,7 +154,9 @@ describe('repair --fix aside', () => {
 	const broken: Told = {revision: 1, status: 'superseded', broken: 'AAAA'};
 
 	it('takes an old record away that cannot be read, and puts it back by undo', async () => {
-		const world = worldOf([broken, {revision: 2, status: 'superseded'}, {revision: 3, status: 'deployed'}], {live: live('web')});
+		const world = worldOf([broken, {revision: 2, status: 'superseded'}, {revision: 3, status: 'deployed'}], {
+			live: live('web'),
+		});
 		const {code, stdout} = await repaired(['--fix', 'aside'], world);
 		expect(code).toBe(0);
 		expect(recordsOf(world)).toEqual(['v2 superseded/superseded', 'v3 deployed/deployed']);
@@ -121,13 +168,21 @@ describe('repair --fix aside', () => {
 	});
 
 	it('names live objects that no readable revision lists', async () => {
-		const world = worldOf([{revision: 1, status: 'deployed'}, {revision: 2, status: 'deployed', broken: 'AAAA'}], {live: live('web', 'extra')});
+		const world = worldOf(
+			[
+				{revision: 1, status: 'deployed'},
+				{revision: 2, status: 'deployed', broken: 'AAAA'},
+			],
+			{live: live('web', 'extra')},
+		);
 		const {notes} = await planOf(['--fix', 'aside'], world);
 		expect(notes.join(' ')).toContain('ConfigMap/shop/extra');
 	});
 
 	it('takes a copy under another name away, and no record that is whole', async () => {
-		const world = worldOf([...two, {revision: 2, status: 'deployed', name: 'sh.helm.release.v1.web.copy'}], {live: live('web')});
+		const world = worldOf([...two, {revision: 2, status: 'deployed', name: 'sh.helm.release.v1.web.copy'}], {
+			live: live('web'),
+		});
 		expect(await exitOf(['--fix', 'aside', '--record', 'sh.helm.release.v1.web.copy'], world)).toBe(0);
 		expect(recordsOf(world)).toEqual(['v1 superseded/superseded', 'v2 deployed/deployed']);
 		expect(codesOf(await planOf(['--fix', 'aside', '--record', '1'], world))).toEqual(['not-repairable']);
@@ -144,7 +199,12 @@ describe('repair --fix aside', () => {
 });
 
 describe('repair --fix prune', () => {
-	const many = (count: number): readonly Told[] => Array.from({length: count}, (_, index) => ({revision: index + 1, status: index === count - 1 ? 'deployed' : 'superseded', manifest: configMaps(`m${index}`)}));
+	const many = (count: number): readonly Told[] =>
+		Array.from({length: count}, (_, index) => ({
+			revision: index + 1,
+			status: index === count - 1 ? 'deployed' : 'superseded',
+			manifest: configMaps(`m${index}`),
+		}));
 
 	it('takes the oldest away, down to the limit', async () => {
 		const world = worldOf(many(8));
@@ -171,32 +231,83 @@ describe('repair --fix prune', () => {
 const autoscaler = objectOf('autoscaling/v2beta2', 'HorizontalPodAutoscaler', 'web', 'spec:\n  maxReplicas: 3\n');
 
 describe('repair --fix apis', () => {
-	const gone: readonly Told[] = [two[0]!, {revision: 2, status: 'deployed', manifest: `${configMaps('web')}${autoscaler}`, hooks: [hookOf('seed', 'pre-upgrade', {apiVersion: 'batch/v1beta1'})], applyMethod: 'ssa', body: {zzz: 1}}];
+	const gone: readonly Told[] = [
+		two[0]!,
+		{
+			revision: 2,
+			status: 'deployed',
+			manifest: `${configMaps('web')}${autoscaler}`,
+			hooks: [hookOf('seed', 'pre-upgrade', {apiVersion: 'batch/v1beta1'})],
+			applyMethod: 'ssa',
+			body: {zzz: 1},
+		},
+	];
 
 	const worldWithKinds = () => {
 		const world = worldOf(gone, {live: live('web')});
 		const {cluster} = world.session;
-		return {...world, session: {...world.session, cluster: {...cluster!, async discover(signal: AbortSignal) {
-			const found = await cluster!.discover(signal);
-			return found.ok
-				? {ok: true as const, value: {...found.value, kinds: [...found.value.kinds, ...[
-					['autoscaling/v2', 'HorizontalPodAutoscaler', 'horizontalpodautoscalers'],
-					['batch/v1', 'Job', 'jobs'],
-				].map(([apiVersion, kind, plural]) => ({apiVersion: apiVersion!, kind: kind!, plural: plural!, namespaced: true}))]}}
-				: found;
-		}}}};
+		return {
+			...world,
+			session: {
+				...world.session,
+				cluster: {
+					...cluster!,
+					async discover(signal: AbortSignal) {
+						const found = await cluster!.discover(signal);
+						return found.ok
+							? {
+									ok: true as const,
+									value: {
+										...found.value,
+										kinds: [
+											...found.value.kinds,
+											...[
+												[
+													'autoscaling/v2',
+													'HorizontalPodAutoscaler',
+													'horizontalpodautoscalers',
+												],
+												['batch/v1', 'Job', 'jobs'],
+											].map(([apiVersion, kind, plural]) => ({
+												apiVersion: apiVersion!,
+												kind: kind!,
+												plural: plural!,
+												namespaced: true,
+											})),
+										],
+									},
+								}
+							: found;
+					},
+				},
+			},
+		};
 	};
 
 	it('writes a new revision and calls the old one superseded', async () => {
 		const world = worldWithKinds();
 		const {code, stdout, stderr} = await repaired(['--fix', 'apis'], world);
 		expect({code, stderr: code === 0 ? '' : stderr}).toEqual({code: 0, stderr: ''});
-		expect(recordsOf(world)).toEqual(['v1 superseded/superseded', 'v2 superseded/superseded', 'v3 deployed/deployed']);
+		expect(recordsOf(world)).toEqual([
+			'v1 superseded/superseded',
+			'v2 superseded/superseded',
+			'v3 deployed/deployed',
+		]);
 		const {release, labels, type} = releaseIn(world, 3);
 		expect(release.manifest).toBe(gone[1]!.manifest!.replace('v2beta2', 'v2'));
-		expect(release).toMatchObject({version: 3, applyMethod: 'ssa', description: 'Kubernetes deprecated API upgrade by helm-triage, of revision 2'});
+		expect(release).toMatchObject({
+			version: 3,
+			applyMethod: 'ssa',
+			description: 'Kubernetes deprecated API upgrade by helm-triage, of revision 2',
+		});
 		expect(JSON.parse(release.json)).toMatchObject({zzz: 1});
-		expect(labels).toMatchObject({name: 'web', owner: 'helm', status: 'deployed', version: '3', modifiedAt: expect.stringMatching(/^\d+$/v) as string});
+		expect(labels).toMatchObject({
+			name: 'web',
+			owner: 'helm',
+			status: 'deployed',
+			version: '3',
+			modifiedAt: expect.stringMatching(/^\d+$/v) as string,
+		});
 		expect(type).toBe('helm.sh/release.v1');
 		expect(stdout).toContain('revision 3');
 	});
@@ -206,7 +317,9 @@ describe('repair --fix apis', () => {
 		const before = releaseIn(world, 2).release;
 		expect(await exitOf(['--fix', 'apis', '--in-place'], world)).toBe(0);
 		expect(recordsOf(world)).toEqual(['v1 superseded/superseded', 'v2 deployed/deployed']);
-		expect(releaseIn(world, 2).release.json).toBe(before.json.replace('autoscaling/v2beta2', 'autoscaling/v2').replace('batch/v1beta1', 'batch/v1'));
+		expect(releaseIn(world, 2).release.json).toBe(
+			before.json.replace('autoscaling/v2beta2', 'autoscaling/v2').replace('batch/v1beta1', 'batch/v1'),
+		);
 	});
 
 	it('is taken back by undo: the new revision goes, and the old one is deployed again', async () => {
@@ -218,7 +331,9 @@ describe('repair --fix apis', () => {
 		const {digest, reasons} = await planOfLine(['undo', id], world);
 		expect(reasons).toEqual([]);
 		expect(await codeOf(['undo', id, '--confirm', 'web', '--digest', digest], world)).toBe(0);
-		expect(world.memory.records.all().map(({payload, object: {name, labels}}) => ({name, labels, payload}))).toEqual(before);
+		expect(
+			world.memory.records.all().map(({payload, object: {name, labels}}) => ({name, labels, payload})),
+		).toEqual(before);
 	});
 
 	it('shows the change of a manifest as lines', async () => {
@@ -232,27 +347,59 @@ describe('repair --fix keep', () => {
 	it('puts the policy into the newest stored manifest', async () => {
 		const world = worldOf(two, {live: live('web')});
 		expect(await exitOf(['--fix', 'keep', '--object', 'ConfigMap/shop/web'], world)).toBe(0);
-		expect(releaseIn(world, 2).release.manifest).toBe('---\n# Source: web/templates/web.yaml\napiVersion: v1\nkind: ConfigMap\nmetadata:\n  annotations: {"helm.sh/resource-policy":"keep"}\n  name: web\n');
-		expect(codesOf(await planOf(['--fix', 'keep', '--object', 'ConfigMap/web'], world))).toEqual(['nothing-to-repair']);
+		expect(releaseIn(world, 2).release.manifest).toBe(
+			'---\n# Source: web/templates/web.yaml\napiVersion: v1\nkind: ConfigMap\nmetadata:\n  annotations: {"helm.sh/resource-policy":"keep"}\n  name: web\n',
+		);
+		expect(codesOf(await planOf(['--fix', 'keep', '--object', 'ConfigMap/web'], world))).toEqual([
+			'nothing-to-repair',
+		]);
 	});
 
 	it('stops for an object that is not stored', async () => {
-		expect(codesOf(await planOf(['--fix', 'keep', '--object', 'ConfigMap/other'], worldOf(two)))).toEqual(['name-one']);
+		expect(codesOf(await planOf(['--fix', 'keep', '--object', 'ConfigMap/other'], worldOf(two)))).toEqual([
+			'name-one',
+		]);
 	});
 });
 
 describe('repair --fix hook-jobs', () => {
-	const hooked: readonly Told[] = [two[0]!, {revision: 2, status: 'deployed', hooks: [hookOf('seed', 'pre-upgrade')]}];
+	const hooked: readonly Told[] = [
+		two[0]!,
+		{revision: 2, status: 'deployed', hooks: [hookOf('seed', 'pre-upgrade')]},
+	];
 
-	const job = (name: string, conditions: ReadonlyArray<{readonly type: string; readonly status: string}>, hook: string | null = 'pre-upgrade') => ({
-		apiVersion: 'batch/v1', kind: 'Job', name, metadata: {annotations: (hook === null ? {} : {'helm.sh/hook': hook}) as Readonly<Record<string, string>>, uid: `uid of ${name}`, resourceVersion: '7'}, rest: {status: {conditions}},
+	const job = (
+		name: string,
+		conditions: ReadonlyArray<{readonly type: string; readonly status: string}>,
+		hook: string | null = 'pre-upgrade',
+	) => ({
+		apiVersion: 'batch/v1',
+		kind: 'Job',
+		name,
+		metadata: {
+			annotations: (hook === null ? {} : {'helm.sh/hook': hook}) as Readonly<Record<string, string>>,
+			uid: `uid of ${name}`,
+			resourceVersion: '7',
+		},
+		rest: {status: {conditions}},
 	});
 
 	const complete = [{type: 'Complete', status: 'True'}];
 
-	const jobsIn = async ({memory}: RollbackWorld): Promise<readonly unknown[]> => memory.cluster.list({
-		apiVersion: 'batch/v1', kind: 'Job', namespace: 'shop', labelSelector: null, fieldSelector: null, limit: null,
-	}, new AbortController().signal).then(list => list.ok ? list.value : []);
+	const jobsIn = async ({memory}: RollbackWorld): Promise<readonly unknown[]> =>
+		memory.cluster
+			.list(
+				{
+					apiVersion: 'batch/v1',
+					kind: 'Job',
+					namespace: 'shop',
+					labelSelector: null,
+					fieldSelector: null,
+					limit: null,
+				},
+				new AbortController().signal,
+			)
+			.then(list => (list.ok ? list.value : []));
 
 	it('deletes the Job of a hook that has ended, and leaves the records', async () => {
 		const world = worldOf(hooked, {live: [...live('web'), job('seed', complete)]});
@@ -267,7 +414,9 @@ describe('repair --fix hook-jobs', () => {
 		const world = worldOf(hooked, {live: [...live('web'), job('seed', []), job('other', complete)]});
 		expect(codesOf(await planOf(['--fix', 'hook-jobs'], world))).toEqual(['nothing-to-repair']);
 		expect(codesOf(await planOf(['--fix', 'hook-jobs', '--object', 'Job/seed'], world))).toEqual(['job-running']);
-		expect(codesOf(await planOf(['--fix', 'hook-jobs', '--object', 'Job/other'], world))).toEqual(['nothing-to-repair']);
+		expect(codesOf(await planOf(['--fix', 'hook-jobs', '--object', 'Job/other'], world))).toEqual([
+			'nothing-to-repair',
+		]);
 		expect(await jobsIn(world)).toHaveLength(2);
 	});
 
@@ -275,44 +424,71 @@ describe('repair --fix hook-jobs', () => {
 		const world = worldOf(hooked, {live: [...live('web'), job('seed', complete)]});
 		const {digest} = await planOf(['--fix', 'hook-jobs'], world);
 		const {name, metadata} = job('seed', complete);
-		world.memory.live.write({
-			apiVersion: 'batch/v1', kind: 'Job', namespace: 'shop', name,
-		}, {
-			apiVersion: 'batch/v1', kind: 'Job', metadata: {...metadata, name, namespace: 'shop', uid: 'another'}, status: {},
-		});
-		expect(await codeOf(['repair', 'web', '--fix', 'hook-jobs', '--confirm', 'web', '--digest', digest], world)).toBe(7);
+		world.memory.live.write(
+			{apiVersion: 'batch/v1', kind: 'Job', namespace: 'shop', name},
+			{
+				apiVersion: 'batch/v1',
+				kind: 'Job',
+				metadata: {...metadata, name, namespace: 'shop', uid: 'another'},
+				status: {},
+			},
+		);
+		expect(
+			await codeOf(['repair', 'web', '--fix', 'hook-jobs', '--confirm', 'web', '--digest', digest], world),
+		).toBe(7);
 		expect(await jobsIn(world)).toHaveLength(1);
 	});
 
 	it('stops at a Job of the same name that is no hook', async () => {
 		const world = worldOf(hooked, {live: [job('seed', complete, null)]});
-		expect(codesOf(await planOf(['--fix', 'hook-jobs', '--object', 'Job.batch/seed'], world))).toEqual(['not-repairable']);
+		expect(codesOf(await planOf(['--fix', 'hook-jobs', '--object', 'Job.batch/seed'], world))).toEqual([
+			'not-repairable',
+		]);
 	});
 });
 
 describe('repair --fix finalizer', () => {
 	const leaving = (finalizers: readonly string[]) => ({
-		apiVersion: 'v1', kind: 'ConfigMap', name: 'web', metadata: {
-			annotations: marks, labels: {'app.kubernetes.io/managed-by': 'Helm'}, deletionTimestamp: '2026-11-02T03:30:00Z', finalizers, uid: 'uid of web', resourceVersion: '7',
+		apiVersion: 'v1',
+		kind: 'ConfigMap',
+		name: 'web',
+		metadata: {
+			annotations: marks,
+			labels: {'app.kubernetes.io/managed-by': 'Helm'},
+			deletionTimestamp: '2026-11-02T03:30:00Z',
+			finalizers,
+			uid: 'uid of web',
+			resourceVersion: '7',
 		},
 	});
 
 	const keeper = (ready: number) => ({
-		apiVersion: 'apps/v1', kind: 'Deployment', name: 'keeper', metadata: {labels: {team: 'guards.example.com'}}, rest: {spec: {replicas: 1}, status: {readyReplicas: ready}},
+		apiVersion: 'apps/v1',
+		kind: 'Deployment',
+		name: 'keeper',
+		metadata: {labels: {team: 'guards.example.com'}},
+		rest: {spec: {replicas: 1}, status: {readyReplicas: ready}},
 	});
 
 	const asked = ['--fix', 'finalizer', '--object', 'ConfigMap/web', '--finalizer', 'guards.example.com/one'];
 
 	const finalizersIn = async ({memory}: RollbackWorld): Promise<unknown> => {
-		const [answer] = await memory.cluster.read([{apiVersion: 'v1', kind: 'ConfigMap', namespace: 'shop', name: 'web'}], new AbortController().signal);
-		return answer!.ok && answer!.value.found === 'here' ? (answer!.value.value as {metadata: {finalizers?: unknown}}).metadata.finalizers : null;
+		const [answer] = await memory.cluster.read(
+			[{apiVersion: 'v1', kind: 'ConfigMap', namespace: 'shop', name: 'web'}],
+			new AbortController().signal,
+		);
+		return answer!.ok && answer!.value.found === 'here'
+			? (answer!.value.value as {metadata: {finalizers?: unknown}}).metadata.finalizers
+			: null;
 	};
 
 	it('takes it off where its controller has no ready pod, and says what it guards', async () => {
 		const world = worldOf(two, {live: [leaving(['guards.example.com/one', 'guards.example.com/two']), keeper(0)]});
 		const plan = await planOf(asked, world);
 		expect(codesOf(plan)).toEqual([]);
-		expect(plan.notes.join(' ')).toContain('Deployment/shop/keeper looks like its controller and has no ready pod of 1');
+		expect(plan.notes.join(' ')).toContain(
+			'Deployment/shop/keeper looks like its controller and has no ready pod of 1',
+		);
 		expect(plan.notes.join(' ')).toContain('guards something that only its controller (guards.example.com) knows');
 		expect(await exitOf(asked, world)).toBe(0);
 		expect(await finalizersIn(world)).toEqual(['guards.example.com/two']);
@@ -320,7 +496,9 @@ describe('repair --fix finalizer', () => {
 
 	it('never under a controller that runs', async () => {
 		const world = worldOf(two, {live: [leaving(['guards.example.com/one']), keeper(1)]});
-		expect(codesOf(await planOf([...asked, '--acknowledge', 'controller-not-seen'], world))).toEqual(['controller-alive']);
+		expect(codesOf(await planOf([...asked, '--acknowledge', 'controller-not-seen'], world))).toEqual([
+			'controller-alive',
+		]);
 	});
 
 	it('asks for a word where no controller was seen', async () => {
@@ -367,21 +545,33 @@ describe('how it exits', () => {
 	});
 
 	it('refuses a plan that moved with exit code 7', async () => {
-		const world = worldOf([{revision: 1, status: 'deployed'}, {revision: 2, status: 'deployed'}]);
+		const world = worldOf([
+			{revision: 1, status: 'deployed'},
+			{revision: 2, status: 'deployed'},
+		]);
 		const {digest} = await planOf(['--fix', 'deployed'], world);
 		writeAs(world, 'Helm', {revision: 2, status: 'deployed', description: 'again'});
-		expect(await codeOf(['repair', 'web', '--fix', 'deployed', '--confirm', 'web', '--digest', digest], world)).toBe(7);
+		expect(
+			await codeOf(['repair', 'web', '--fix', 'deployed', '--confirm', 'web', '--digest', digest], world),
+		).toBe(7);
 	});
 
-	it('asks for the release\'s name', async () => {
-		const world = worldOf([{revision: 1, status: 'deployed'}, {revision: 2, status: 'deployed'}]);
+	it("asks for the release's name", async () => {
+		const world = worldOf([
+			{revision: 1, status: 'deployed'},
+			{revision: 2, status: 'deployed'},
+		]);
 		expect(await codeOf(['repair', 'web', '--fix', 'deployed'], world, {terminal: true, typed: ['wbe']})).toBe(130);
 		expect(await codeOf(['repair', 'web', '--fix', 'deployed'], world, {terminal: true, typed: ['web']})).toBe(0);
 		expect(recordsOf(world)).toEqual(['v1 superseded/superseded', 'v2 deployed/deployed']);
 	});
 
 	it('stops at a lock whose client may live', async () => {
-		const world = worldOf([{revision: 1, status: 'deployed'}, {revision: 2, status: 'deployed'}, {revision: 3, status: 'pending-upgrade', at: 3590}]);
+		const world = worldOf([
+			{revision: 1, status: 'deployed'},
+			{revision: 2, status: 'deployed'},
+			{revision: 3, status: 'pending-upgrade', at: 3590},
+		]);
 		expect(codesOf(await planOf(['--fix', 'deployed'], world))).toContain('lock-not-stale');
 	});
 });

@@ -16,7 +16,11 @@ const json = async (line: readonly string[], world: RollbackWorld): Promise<Read
 /** A lock that somebody whom the cluster knows has marked failed. */
 const unlocked = async (): Promise<RollbackWorld> => {
 	const world = worldFor('failed');
-	const session = {...world.session, clientDead: 'the runner was | evicted', cluster: {...world.session.cluster!, whoAmI: async () => ok('oidc:jo@example.test')}};
+	const session = {
+		...world.session,
+		clientDead: 'the runner was | evicted',
+		cluster: {...world.session.cluster!, whoAmI: async () => ok('oidc:jo@example.test')},
+	};
 	const unlock = await confirmUnlock(session, 'failed');
 	valueIn(await unlock.run(session));
 	return {...world, session};
@@ -28,7 +32,10 @@ describe('report', () => {
 		expect({code, stderr}).toEqual({code: 0, stderr: ''});
 		const [head] = stdout.split('\n');
 		expect(head).toBe('# shop/web');
-		const headings = stdout.split('\n').filter(line => line.startsWith('#')).map(line => line.replace(/\d{4}-\S+Z/v, 'TIME'));
+		const headings = stdout
+			.split('\n')
+			.filter(line => line.startsWith('#'))
+			.map(line => line.replace(/\d{4}-\S+Z/v, 'TIME'));
 		expect(headings).toEqual([
 			'# shop/web',
 			'## TIME: unlock, succeeded',
@@ -51,10 +58,39 @@ describe('report', () => {
 
 	it('is JSON of a documented shape', async () => {
 		const report = await json(['report', 'shop/web'], await unlocked());
-		expect(Object.keys(report)).toEqual(['format', 'release', 'cluster', 'acts', 'olderActs', 'now', 'after', 'left']);
+		expect(Object.keys(report)).toEqual([
+			'format',
+			'release',
+			'cluster',
+			'acts',
+			'olderActs',
+			'now',
+			'after',
+			'left',
+		]);
 		const [act] = report['acts'] as ReadonlyArray<Readonly<Record<string, unknown>>>;
-		expect(Object.keys(act!)).toEqual(['began', 'ended', 'person', 'action', 'about', 'clientDead', 'digest', 'result', 'why', 'details', 'backup', 'commands', 'steps', 'seen', 'before']);
-		expect(report).toMatchObject({format: 'helm-triage/report/v1', acts: [{person: 'oidc:jo@example.test', action: 'unlock', seen: {target: {revision: 2, passedOver: []}}}], after: [{revision: 3, status: 'failed'}, {}, {}]});
+		expect(Object.keys(act!)).toEqual([
+			'began',
+			'ended',
+			'person',
+			'action',
+			'about',
+			'clientDead',
+			'digest',
+			'result',
+			'why',
+			'details',
+			'backup',
+			'commands',
+			'steps',
+			'seen',
+			'before',
+		]);
+		expect(report).toMatchObject({
+			format: 'helm-triage/report/v1',
+			acts: [{person: 'oidc:jo@example.test', action: 'unlock', seen: {target: {revision: 2, passedOver: []}}}],
+			after: [{revision: 3, status: 'failed'}, {}, {}],
+		});
 	});
 
 	it('says so where nothing was done', async () => {
@@ -64,11 +100,15 @@ describe('report', () => {
 	});
 
 	it('takes nothing of a record for marks, and hides what a Secret holds', async () => {
-		const secret = 'apiVersion: v1\nkind: Secret\nmetadata:\n  name: web\nstringData:\n  password: hunter2-hunter2\n';
+		const secret =
+			'apiVersion: v1\nkind: Secret\nmetadata:\n  name: web\nstringData:\n  password: hunter2-hunter2\n';
 		const world = worldOf([
 			{...stuck[1]!, manifest: `${configMaps('web')}\n---\n${secret}`},
 			{
-				...stuck[2]!, status: 'failed', manifest: secret, description: 'Upgrade "web" failed: <img src=x> | ## *no* hunter2-hunter2',
+				...stuck[2]!,
+				status: 'failed',
+				manifest: secret,
+				description: 'Upgrade "web" failed: <img src=x> | ## *no* hunter2-hunter2',
 			},
 		]);
 		const {stdout} = await cli(['report', 'shop/web'], world);
@@ -83,17 +123,25 @@ describe('report', () => {
 });
 
 describe('history', () => {
-	it('shows our own acts below Helm\'s revisions, the newest first', async () => {
+	it("shows our own acts below Helm's revisions, the newest first", async () => {
 		const world = await unlocked();
 		await world.session.clock.sleep(60_000, signal);
 		const {stdout} = await cli(['history', 'shop/web'], world);
 		const below = stdout.split('\n\n').at(-1)!;
-		expect(below).toMatch(/^DONE BY HELM-TRIAGE +PERSON +ACTION +RESULT +BACKUP *\n2026-11-02T\S+Z +oidc:jo@example\.test +unlock +succeeded +20261102T\S+-shop-web *\n$/v);
+		expect(below).toMatch(
+			/^DONE BY HELM-TRIAGE +PERSON +ACTION +RESULT +BACKUP *\n2026-11-02T\S+Z +oidc:jo@example\.test +unlock +succeeded +20261102T\S+-shop-web *\n$/v,
+		);
 	});
 
 	it('has them as data', async () => {
 		const {journal} = await json(['history', 'shop/web'], await unlocked());
-		expect((journal as ReadonlyArray<Readonly<Record<string, unknown>>>).map(({action, step, result}) => [action, step, result])).toEqual([
+		expect(
+			(journal as ReadonlyArray<Readonly<Record<string, unknown>>>).map(({action, step, result}) => [
+				action,
+				step,
+				result,
+			]),
+		).toEqual([
 			['client-dead', null, 'declared'],
 			['unlock', null, 'started'],
 			['unlock', 'backup', 'done'],
@@ -107,8 +155,21 @@ describe('history', () => {
 		const world = worldFor('failed');
 		const plain = await cli(['history', 'shop/web'], world);
 		expect(plain.stdout).not.toContain('HELM-TRIAGE');
-		const files = {...world.session.files, readJournal: async () => ({ok: false as const, problem: {code: 'input-unreadable' as const, message: 'Cannot read journal.jsonl: it is a folder.', hint: null}})};
-		const {code, stdout, stderr} = await cli(['history', 'shop/web'], {...world, session: {...world.session, files}});
+		const files = {
+			...world.session.files,
+			readJournal: async () => ({
+				ok: false as const,
+				problem: {
+					code: 'input-unreadable' as const,
+					message: 'Cannot read journal.jsonl: it is a folder.',
+					hint: null,
+				},
+			}),
+		};
+		const {code, stdout, stderr} = await cli(['history', 'shop/web'], {
+			...world,
+			session: {...world.session, files},
+		});
 		expect({code, stderr}).toEqual({code: 0, stderr: 'helm-triage: Cannot read journal.jsonl: it is a folder.\n'});
 		expect(stdout).toBe(plain.stdout);
 	});

@@ -20,7 +20,8 @@ const failed: readonly Told[] = [stuck[0]!, stuck[1]!, {...stuck[2]!, status: 'f
 type Call = HostOptions & {readonly backend?: RollbackWorld; readonly session?: Partial<Session>};
 
 /** Runs the command line on a world. */
-const cli = async (line: readonly string[], {backend: world = worldOf(stuck), session = {}, ...options}: Call = {}) => cliOn(['rollback', ...line], {session: {...world.session, ...session}}, options);
+const cli = async (line: readonly string[], {backend: world = worldOf(stuck), session = {}, ...options}: Call = {}) =>
+	cliOn(['rollback', ...line], {session: {...world.session, ...session}}, options);
 
 const planOf = async (line: readonly string[], call?: Call): Promise<Record<string, unknown>> => {
 	const {stdout} = await cli([...line, '--dry-run', '-o', 'json'], call);
@@ -41,10 +42,20 @@ describe('--dry-run', () => {
 		const world = worldOf(stuck);
 		const {code, stdout} = await cli(['web', '--dry-run'], {backend: world});
 		expect(code).toBe(0);
-		expect(stdout.split('\n').slice(0, 3)).toEqual(['kind › shop › web', 'Roll back from 3 to 2: GO', expect.stringMatching(/^digest [0-9a-f]{16}$/v) as string]);
-		expect(stdout).toContain('     helm rollback web 2 --kube-context=kind --namespace=shop --history-max=0 --wait=watcher --timeout=5m0s\n');
-		expect(stdout).toContain('\nObjects: 0 deleted, 1 created, 0 changed, 1 the same\n  create ConfigMap/shop/web (it is not there)\n');
-		expect(stdout).toContain('\nHow Helm runs\n  timeout 5m 0s, wait watcher, all records kept, client-side apply\n');
+		expect(stdout.split('\n').slice(0, 3)).toEqual([
+			'kind › shop › web',
+			'Roll back from 3 to 2: GO',
+			expect.stringMatching(/^digest [0-9a-f]{16}$/v) as string,
+		]);
+		expect(stdout).toContain(
+			'     helm rollback web 2 --kube-context=kind --namespace=shop --history-max=0 --wait=watcher --timeout=5m0s\n',
+		);
+		expect(stdout).toContain(
+			'\nObjects: 0 deleted, 1 created, 0 changed, 1 the same\n  create ConfigMap/shop/web (it is not there)\n',
+		);
+		expect(stdout).toContain(
+			'\nHow Helm runs\n  timeout 5m 0s, wait watcher, all records kept, client-side apply\n',
+		);
 		expect(ledgerOf(world)).toHaveLength(3);
 		expect(world.memory.files.journalled).toEqual([]);
 	});
@@ -74,7 +85,12 @@ describe('--dry-run', () => {
 			steps: expect.any(Array) as unknown[],
 			objects: [
 				{...untouched, address: 'ConfigMap/shop/web', change: 'create', why: 'it is not there'},
-				{...untouched, address: 'ConfigMap/shop/new', change: 'same', why: 'not in revision 2, and not there now: there is nothing to delete'},
+				{
+					...untouched,
+					address: 'ConfigMap/shop/new',
+					change: 'same',
+					why: 'not in revision 2, and not there now: there is nothing to delete',
+				},
 			],
 			hooks: [],
 			prunes: [],
@@ -92,49 +108,112 @@ describe('--dry-run', () => {
 			notes: expect.any(Array) as unknown[],
 			protectedContext: false,
 		});
-		expect(plan['steps']).toMatchObject([{id: 'backup', command: null, patch: null}, {id: 'run', command: 'helm rollback web 2 --kube-context=kind --namespace=shop --history-max=0 --wait=watcher --timeout=5m0s'}, {id: 'check'}, {id: 'watch'}]);
+		expect(plan['steps']).toMatchObject([
+			{id: 'backup', command: null, patch: null},
+			{
+				id: 'run',
+				command:
+					'helm rollback web 2 --kube-context=kind --namespace=shop --history-max=0 --wait=watcher --timeout=5m0s',
+			},
+			{id: 'check'},
+			{id: 'watch'},
+		]);
 	});
 
 	it('lists every field with what stands there, what is wanted, and who holds it, secrets as fingerprints', async () => {
 		const secret = objectOf('v1', 'Secret', 'keys', 'data:\n  password: bmV3LXBhc3N3b3Jk\n');
-		const world = worldOf([{revision: 1, status: 'superseded', manifest: secret}, {revision: 2, status: 'failed', manifest: secret}], {
-			live: [{
-				apiVersion: 'v1',
-				kind: 'Secret',
-				name: 'keys',
-				metadata: {
-					uid: 'uid-keys',
-					labels: {'app.kubernetes.io/managed-by': 'Helm'},
-					annotations: marks,
-					managedFields: [{
-						manager: 'kubectl-edit', operation: 'Update', apiVersion: 'v1', time: '2026-11-02T03:05:00Z', fieldsType: 'FieldsV1', fieldsV1: {'f:data': {'f:password': {}}},
-					}],
-				},
-				rest: {data: {password: 'b2xkLXBhc3N3b3Jk'}},
-			}],
-		});
+		const world = worldOf(
+			[
+				{revision: 1, status: 'superseded', manifest: secret},
+				{revision: 2, status: 'failed', manifest: secret},
+			],
+			{
+				live: [
+					{
+						apiVersion: 'v1',
+						kind: 'Secret',
+						name: 'keys',
+						metadata: {
+							uid: 'uid-keys',
+							labels: {'app.kubernetes.io/managed-by': 'Helm'},
+							annotations: marks,
+							managedFields: [
+								{
+									manager: 'kubectl-edit',
+									operation: 'Update',
+									apiVersion: 'v1',
+									time: '2026-11-02T03:05:00Z',
+									fieldsType: 'FieldsV1',
+									fieldsV1: {'f:data': {'f:password': {}}},
+								},
+							],
+						},
+						rest: {data: {password: 'b2xkLXBhc3N3b3Jk'}},
+					},
+				],
+			},
+		);
 		const plan = await planOf(['web', '1'], {backend: world});
 		const [object] = plan['objects'] as ReadonlyArray<{readonly fields: ReadonlyArray<Record<string, unknown>>}>;
-		expect(object).toMatchObject({address: 'Secret/shop/keys', change: 'patch', owner: 'shop/web', uid: 'uid-keys', refusal: null});
+		expect(object).toMatchObject({
+			address: 'Secret/shop/keys',
+			change: 'patch',
+			owner: 'shop/web',
+			uid: 'uid-keys',
+			refusal: null,
+		});
 		const [field] = object!.fields;
 		expect(field).toMatchObject({
-			path: 'data.password', outcome: 'restored', manager: 'kubectl-edit', operation: 'Update', subresource: null, time: '2026-11-02T03:05:00Z', writer: 'kubectl edit', taken: false,
+			path: 'data.password',
+			outcome: 'restored',
+			manager: 'kubectl-edit',
+			operation: 'Update',
+			subresource: null,
+			time: '2026-11-02T03:05:00Z',
+			writer: 'kubectl edit',
+			taken: false,
 		});
 		expect(field!['live']).not.toBe(field!['wanted']);
 		const {stdout} = await cli(['web', '1', '--dry-run'], {backend: world});
 		expect(stdout).toContain('    - data.password: ');
 		expect(stdout).toContain('changed; held by kubectl edit, 2026-11-02T03:05:00Z');
-		expect(JSON.stringify(plan) + stdout).not.toMatch(/bmV3LXBhc3N3b3Jk|b2xkLXBhc3N3b3Jk|new-password|old-password/v);
+		expect(JSON.stringify(plan) + stdout).not.toMatch(
+			/bmV3LXBhc3N3b3Jk|b2xkLXBhc3N3b3Jk|new-password|old-password/v,
+		);
 	});
 
-	it('takes Helm\'s flags, and shows where each setting is from', async () => {
-		const line = ['web', '--timeout=90s', '--wait=hookOnly', '--history-max=2', '--no-hooks', '--cleanup-on-fail', '--wait-for-jobs=false'];
+	it("takes Helm's flags, and shows where each setting is from", async () => {
+		const line = [
+			'web',
+			'--timeout=90s',
+			'--wait=hookOnly',
+			'--history-max=2',
+			'--no-hooks',
+			'--cleanup-on-fail',
+			'--wait-for-jobs=false',
+		];
 		const plan = await planOf(line);
 		expect(plan).toMatchObject({
-			prunes: [{name: 'sh.helm.release.v1.web.v1', revision: 1, status: 'superseded'}, {name: 'sh.helm.release.v1.web.v3', revision: 3, status: 'pending-upgrade'}],
-			policy: {timeout: {value: 90, source: 'flag', from: 'flag --timeout'}, wait: {value: 'hookOnly', source: 'flag'}, waitForJobs: {value: false, source: 'flag'}, forceConflicts: {value: false, source: 'built-in'}},
+			prunes: [
+				{name: 'sh.helm.release.v1.web.v1', revision: 1, status: 'superseded'},
+				{name: 'sh.helm.release.v1.web.v3', revision: 3, status: 'pending-upgrade'},
+			],
+			policy: {
+				timeout: {value: 90, source: 'flag', from: 'flag --timeout'},
+				wait: {value: 'hookOnly', source: 'flag'},
+				waitForJobs: {value: false, source: 'flag'},
+				forceConflicts: {value: false, source: 'built-in'},
+			},
 		});
-		expect(plan['steps']).toMatchObject([{}, {command: 'helm rollback web 2 --kube-context=kind --namespace=shop --history-max=2 --timeout=1m30s --no-hooks --cleanup-on-fail'}, {}, {}]);
+		expect(plan['steps']).toMatchObject([
+			{},
+			{
+				command:
+					'helm rollback web 2 --kube-context=kind --namespace=shop --history-max=2 --timeout=1m30s --no-hooks --cleanup-on-fail',
+			},
+			{},
+			{},
+		]);
 		const wrong = await cli(['web', '--dry-run', '--history-max=-1']);
 		expect(wrong).toMatchObject({code: 2, stderr: expect.stringContaining('no number of records') as string});
 	});
@@ -149,12 +228,14 @@ describe('--dry-run', () => {
 });
 
 describe('on a terminal', () => {
-	it('asks for the release\'s name, runs Helm, and shows history before and after', async () => {
+	it("asks for the release's name, runs Helm, and shows history before and after", async () => {
 		const world = worldOf(stuck);
 		const {code, stdout, stderr} = await cli(['web'], {backend: world, terminal: true, typed: ['web']});
 		expect(code).toBe(0);
 		expect(stderr).toContain('kind › shop › web: type the name of the release to roll back to 2: ');
-		expect(stdout).toMatch(/helm \| Rollback was a success! Happy Helming!\n\nBefore\n[\s\S]*pending-upgrade[\s\S]*\nAfter\n[\s\S]*Rollback to 2/v);
+		expect(stdout).toMatch(
+			/helm \| Rollback was a success! Happy Helming!\n\nBefore\n[\s\S]*pending-upgrade[\s\S]*\nAfter\n[\s\S]*Rollback to 2/v,
+		);
 		expect(stdout).toContain('The newest record is revision 4, deployed.');
 		expect(ledgerOf(world)).toEqual(done);
 	});
@@ -170,7 +251,14 @@ describe('on a terminal', () => {
 	it('asks for the context first where it looks like production', async () => {
 		const world = worldOf(stuck);
 		const {cluster, location: place} = world.session;
-		const production = {location: {...place, context: 'prod-eu'}, cluster: {...cluster!, identity: async () => ok({context: 'prod-eu', server: 'https://127.0.0.1:6443', namespace: 'shop', uid: 'cluster-uid'})}};
+		const production = {
+			location: {...place, context: 'prod-eu'},
+			cluster: {
+				...cluster!,
+				identity: async () =>
+					ok({context: 'prod-eu', server: 'https://127.0.0.1:6443', namespace: 'shop', uid: 'cluster-uid'}),
+			},
+		};
 		const declined = await cli(['web'], {backend: world, session: production, terminal: true, typed: ['web']});
 		expect(declined.code).toBe(130);
 		expect(declined.stderr).toContain('type the name of the context');
@@ -180,27 +268,39 @@ describe('on a terminal', () => {
 	it('tells Ctrl-C while Helm runs what it leaves, and interrupts Helm only when asked to', async () => {
 		const world = worldOf(stuck);
 		const seen: string[] = [];
-		const slow: Partial<Session> = {helm: {
-			...world.session.helm!,
-			async * run(_, signal) {
-				yield 'working';
-				await new Promise<void>(resolve => {
-					signal.addEventListener('abort', () => {
-						seen.push('interrupted');
-						resolve();
+		const slow: Partial<Session> = {
+			helm: {
+				...world.session.helm!,
+				async *run(_, signal) {
+					yield 'working';
+					await new Promise<void>(resolve => {
+						signal.addEventListener('abort', () => {
+							seen.push('interrupted');
+							resolve();
+						});
 					});
-				});
-				return ok({exitCode: null, signal: 'SIGINT', output: '', outputFile: null});
+					return ok({exitCode: null, signal: 'SIGINT', output: '', outputFile: null});
+				},
 			},
-		}};
+		};
 		const host = createHost({terminal: true, typed: ['web', 'interrupt']});
-		const stopping = {...host.host, stdout: {...host.host.stdout, write(text: string) {
-			host.host.stdout.write(text);
-			if (text.includes('helm | working')) {
-				host.stop('interrupted');
-			}
-		}}};
-		const code = await runWithAllCommands(['rollback', 'web'], stopping, oneWorld(() => ({...world.session, ...slow})));
+		const stopping = {
+			...host.host,
+			stdout: {
+				...host.host.stdout,
+				write(text: string) {
+					host.host.stdout.write(text);
+					if (text.includes('helm | working')) {
+						host.stop('interrupted');
+					}
+				},
+			},
+		};
+		const code = await runWithAllCommands(
+			['rollback', 'web'],
+			stopping,
+			oneWorld(() => ({...world.session, ...slow})),
+		);
 		expect(code).toBe(130);
 		expect(seen).toEqual(['interrupted']);
 		expect(host.written.stderr).toContain('Interrupting it leaves the release locked (pending-rollback).');
@@ -218,11 +318,20 @@ describe('in a script', () => {
 	it('runs a plan that was looked at, by the beginning of its digest', async () => {
 		const world = worldOf(stuck);
 		const digest = await digestOf(['web'], {backend: world});
-		const {code, stdout} = await cli(['web', '--confirm', 'web', '--digest', digest.slice(0, 16), '-o', 'json'], {backend: world});
+		const {code, stdout} = await cli(['web', '--confirm', 'web', '--digest', digest.slice(0, 16), '-o', 'json'], {
+			backend: world,
+		});
 		expect(code).toBe(0);
 		expect(JSON.parse(stdout)).toMatchObject({
 			plan: {verdict: 'go', digest},
-			outcome: {revision: 4, exitCode: 0, output: ['Rollback was a success! Happy Helming!'], before: {believed: {last: 3}}, after: {believed: {last: 4, deployed: 4}}, watched: {seconds: 60, skipped: false}},
+			outcome: {
+				revision: 4,
+				exitCode: 0,
+				output: ['Rollback was a success! Happy Helming!'],
+				before: {believed: {last: 3}},
+				after: {believed: {last: 4, deployed: 4}},
+				watched: {seconds: 60, skipped: false},
+			},
 		});
 		expect(ledgerOf(world)).toEqual(done);
 	});
@@ -238,7 +347,9 @@ describe('in a script', () => {
 	it('says moved, not stop, where a confirmed plan ran already and nothing is left to roll back', async () => {
 		const world = worldOf(stuck);
 		const planned = await cli(['web', '2', '--dry-run', '-o', 'json'], {backend: world});
-		const {plan: {digest}} = JSON.parse(planned.stdout) as {plan: {digest: string}};
+		const {
+			plan: {digest},
+		} = JSON.parse(planned.stdout) as {plan: {digest: string}};
 		const confirmed = ['web', '2', '--confirm', 'web', '--digest', digest];
 		expect(await cli(confirmed, {backend: world})).toMatchObject({code: 0});
 		expect(await cli(confirmed, {backend: world})).toMatchObject({code: 7});
@@ -267,7 +378,13 @@ describe('in a script', () => {
 
 	it('wants the context confirmed too where it looks like production', async () => {
 		const world = worldOf(stuck);
-		const session = {cluster: {...world.session.cluster!, identity: async () => ok({context: 'prod-eu', server: 'https://127.0.0.1:6443', namespace: 'shop', uid: 'cluster-uid'})}};
+		const session = {
+			cluster: {
+				...world.session.cluster!,
+				identity: async () =>
+					ok({context: 'prod-eu', server: 'https://127.0.0.1:6443', namespace: 'shop', uid: 'cluster-uid'}),
+			},
+		};
 		const digest = await digestOf(['web'], {backend: world, session});
 		const confirmation = ['web', '--confirm', 'web', '--digest', digest];
 		const without = await cli(confirmation, {backend: world, session});
@@ -281,15 +398,20 @@ describe('in a script', () => {
 
 	it('exits 9 when Helm fails, with its error and history after', async () => {
 		const world = worldOf(failed);
-		const session: Partial<Session> = {helm: {
-			...world.session.helm!,
-			async * run() {
-				yield 'Error: cannot reach postgres://admin:hunter2secret@db:5432/x';
-				return ok({exitCode: 1, signal: null, output: '', outputFile: null});
+		const session: Partial<Session> = {
+			helm: {
+				...world.session.helm!,
+				async *run() {
+					yield 'Error: cannot reach postgres://admin:hunter2secret@db:5432/x';
+					return ok({exitCode: 1, signal: null, output: '', outputFile: null});
+				},
 			},
-		}};
+		};
 		const digest = await digestOf(['web'], {backend: world, session});
-		const {code, stdout, stderr} = await cli(['web', '--confirm', 'web', '--digest', digest], {backend: world, session});
+		const {code, stdout, stderr} = await cli(['web', '--confirm', 'web', '--digest', digest], {
+			backend: world,
+			session,
+		});
 		expect(code).toBe(9);
 		expect(stderr).toContain('The rollback of web to 2 failed: Helm ended with code 1:');
 		expect(stderr).toContain('helm-triage triage shop/web');
@@ -312,7 +434,10 @@ describe('in a script', () => {
 		const digest = await digestOf(line, {backend: world});
 		const {code} = await cli([...line, '--confirm', 'web', '--digest', digest], {backend: world});
 		expect(code).toBe(0);
-		expect(world.memory.files.journalled[0]).toMatchObject({action: 'client-dead', reason: 'the runner was evicted'});
+		expect(world.memory.files.journalled[0]).toMatchObject({
+			action: 'client-dead',
+			reason: 'the runner was evicted',
+		});
 	});
 });
 
@@ -333,7 +458,9 @@ describe('where nothing may be changed', () => {
 
 	it('exits 2 when there is no Helm to run and nothing else stands against it', async () => {
 		const world = worldOf(stuck, {helmVersion: null});
-		const {code, stdout, stderr} = await cli(['web', '--confirm', 'web', '--digest', '0123456789abcdef'], {backend: world});
+		const {code, stdout, stderr} = await cli(['web', '--confirm', 'web', '--digest', '0123456789abcdef'], {
+			backend: world,
+		});
 		expect(code).toBe(2);
 		expect(stderr).toContain('No Helm was found.');
 		expect(stdout).toContain('helm rollback web 2 ');

@@ -12,11 +12,17 @@ afterAll(remove);
 const scenario = (name: string): string => path.join(import.meta.dirname, '../../../fixtures/scenarios', name);
 
 const printed = (name: string): string => {
-	const {refused} = JSON.parse(readFileSync(path.join(scenario(name), 'expected.json'), 'utf8')) as {readonly refused: ReadonlyArray<{readonly stderr: string}>};
+	const {refused} = JSON.parse(readFileSync(path.join(scenario(name), 'expected.json'), 'utf8')) as {
+		readonly refused: ReadonlyArray<{readonly stderr: string}>;
+	};
 	return file(`${name}.log`, refused.at(-1)!.stderr);
 };
 
-type Finding = {readonly row: string; readonly severity: string; readonly evidence: ReadonlyArray<{readonly where: string}>};
+type Finding = {
+	readonly row: string;
+	readonly severity: string;
+	readonly evidence: ReadonlyArray<{readonly where: string}>;
+};
 type Json = {readonly recommended: {readonly id: string} | null; readonly findings: readonly Finding[]};
 
 const json = async (name: string, log: string): Promise<{readonly code: number; readonly value: Json}> => {
@@ -47,20 +53,54 @@ describe('triage --log', () => {
 	});
 
 	it('finds no release where there is no record and the log tells nothing of it', async () => {
-		const ended = await runCli(['triage', 'payments/api', '--from', scenario('wrong-namespace-helm4'), '--log', file('nothing.log', 'Upgrade "other" failed: context deadline exceeded\n')]);
+		const ended = await runCli([
+			'triage',
+			'payments/api',
+			'--from',
+			scenario('wrong-namespace-helm4'),
+			'--log',
+			file('nothing.log', 'Upgrade "other" failed: context deadline exceeded\n'),
+		]);
 		expect(ended).toMatchObject({code: 4, stdout: ''});
 		expect(ended.stderr).toContain('There is no release api in namespace payments');
 	});
 
 	it('changes nothing where the log tells of nothing, or of another release', async () => {
 		const without = await runCli(['triage', 'api', '--from', scenario('healthy-web-helm4')]);
-		expect(await runCli(['triage', 'api', '--from', scenario('healthy-web-helm4'), '--log', file('fine.log', 'it went well\n')])).toEqual(without);
-		expect(await runCli(['triage', 'api', '--from', scenario('healthy-web-helm4'), '--log', file('other.log', 'Upgrade "other" failed: timed out waiting for the condition\n')])).toEqual(without);
+		expect(
+			await runCli([
+				'triage',
+				'api',
+				'--from',
+				scenario('healthy-web-helm4'),
+				'--log',
+				file('fine.log', 'it went well\n'),
+			]),
+		).toEqual(without);
+		expect(
+			await runCli([
+				'triage',
+				'api',
+				'--from',
+				scenario('healthy-web-helm4'),
+				'--log',
+				file('other.log', 'Upgrade "other" failed: timed out waiting for the condition\n'),
+			]),
+		).toEqual(without);
 	});
 
 	it('exits 0 with a remark where the records contradict it', async () => {
-		const {code, value} = await json('healthy-web-helm4', file('old.log', 'Error: UPGRADE FAILED: pre-upgrade hooks failed: job api-migrate failed: BackoffLimitExceeded\n'));
-		expect({code, first: value.findings[0]}).toMatchObject({code: 0, first: {row: 'hook-failed', severity: 'info'}});
+		const {code, value} = await json(
+			'healthy-web-helm4',
+			file(
+				'old.log',
+				'Error: UPGRADE FAILED: pre-upgrade hooks failed: job api-migrate failed: BackoffLimitExceeded\n',
+			),
+		);
+		expect({code, first: value.findings[0]}).toMatchObject({
+			code: 0,
+			first: {row: 'hook-failed', severity: 'info'},
+		});
 	});
 
 	it.each([
@@ -74,7 +114,13 @@ describe('triage --log', () => {
 	});
 
 	it('shows no secret of the log', async () => {
-		const log = file('planted.log', [...plantedOutput, 'Error: UPGRADE FAILED: failed to create resource: Secret in version "v1" cannot be handled as a Secret: illegal base64 data at input byte 8'].join('\n'));
+		const log = file(
+			'planted.log',
+			[
+				...plantedOutput,
+				'Error: UPGRADE FAILED: failed to create resource: Secret in version "v1" cannot be handled as a Secret: illegal base64 data at input byte 8',
+			].join('\n'),
+		);
 		const {stdout, stderr} = await runCli(['triage', 'api', '--from', scenario('healthy-web-helm4'), '--log', log]);
 		expect(leaksIn(stdout + stderr)).toEqual([]);
 	});

@@ -49,7 +49,10 @@ describe('uninstall', () => {
 		expect(done.code).toBe(0);
 		expect(JSON.parse(done.stdout)).toMatchObject({
 			plan: {
-				action: 'uninstall', from: 2, to: null, policy: {timeout: {value: 300}, wait: {value: 'hookOnly'}, historyMax: null},
+				action: 'uninstall',
+				from: 2,
+				to: null,
+				policy: {timeout: {value: 300}, wait: {value: 'hookOnly'}, historyMax: null},
 			},
 			outcome: {exitCode: 0, left: [], revision: null},
 		});
@@ -70,7 +73,9 @@ describe('uninstall', () => {
 		expect(stdout).toContain('    --acknowledge finalizer-may-hang accepts it.\n');
 		const {code: done, stdout: told} = await confirmed([...asked, '--acknowledge', 'finalizer-may-hang'], world);
 		expect(done).toBe(0);
-		expect(told.replaceAll(/\s+/gv, ' ')).toContain('waits for the finalizer example.test/guard. Helm will not try again');
+		expect(told.replaceAll(/\s+/gv, ' ')).toContain(
+			'waits for the finalizer example.test/guard. Helm will not try again',
+		);
 	});
 
 	it('says how Helm is run by flags, and refuses what does not go together', async () => {
@@ -97,11 +102,21 @@ describe('uninstall', () => {
 
 	it('asks for the context too where it looks like production', async () => {
 		const world = whole();
-		const session = {...world.session, cluster: {...world.session.cluster!, identity: async () => ({
-			ok: true as const, value: {
-				context: 'prod-eu', server: 'https://127.0.0.1:6443', namespace: 'shop', uid: 'cluster-uid',
+		const session = {
+			...world.session,
+			cluster: {
+				...world.session.cluster!,
+				identity: async () => ({
+					ok: true as const,
+					value: {
+						context: 'prod-eu',
+						server: 'https://127.0.0.1:6443',
+						namespace: 'shop',
+						uid: 'cluster-uid',
+					},
+				}),
 			},
-		})}};
+		};
 		const {digest} = await planOf(asked, {...world, session});
 		const refused = await cli([...asked, '--confirm', 'web', '--digest', digest], {...world, session});
 		expect([refused.code, refused.stderr.includes('--confirm-context prod-eu')]).toEqual([2, true]);
@@ -135,7 +150,14 @@ describe('uninstall --bring-back', () => {
 	it('names the rollback where something is gone, and does nothing', async () => {
 		const world = worldOf(stuck, {live: live('web')});
 		const {code, stdout} = await cli([...bringing, '--dry-run'], world);
-		expect([code, stdout.replaceAll(/\s+/gv, ' ').includes('ConfigMap/shop/more is gone. A rollback makes anew what is missing: `helm-triage rollback shop/web 2`')]).toEqual([3, true]);
+		expect([
+			code,
+			stdout
+				.replaceAll(/\s+/gv, ' ')
+				.includes(
+					'ConfigMap/shop/more is gone. A rollback makes anew what is missing: `helm-triage rollback shop/web 2`',
+				),
+		]).toEqual([3, true]);
 		expect(ledgerOf(world)).toEqual(['1 superseded', '2 uninstalling']);
 	});
 

@@ -17,18 +17,23 @@ describe('unlock', () => {
 
 	it('says so where there is no lock', async () => {
 		const {code, stdout} = await cli(['unlock', 'web'], worldOf([stuck[0]!, stuck[1]!], {live: live('web')}));
-		expect({code, stdout}).toEqual({code: 0, stdout: 'shop/web: there is no lock, and no record is in the way of the next.\n'});
+		expect({code, stdout}).toEqual({
+			code: 0,
+			stdout: 'shop/web: there is no lock, and no record is in the way of the next.\n',
+		});
 	});
 
 	it('shows what each write changes, field by field', async () => {
 		const {code, stdout} = await cli(['unlock', 'web', '--to', 'failed', '--dry-run'], worldOf(stuck));
 		expect(code).toBe(0);
 		expect(stdout.split('\n').slice(0, 2)).toEqual(['kind › shop › web', 'End the lock of revision 3: GO']);
-		expect(stdout).toContain([
-			'     patch Secret/shop/sh.helm.release.v1.web.v3',
-			'       info.status: "pending-upgrade" to "failed"',
-			'       info.description: "Preparing upgrade" to "Marked failed by helm-triage, was',
-		].join('\n'));
+		expect(stdout).toContain(
+			[
+				'     patch Secret/shop/sh.helm.release.v1.web.v3',
+				'       info.status: "pending-upgrade" to "failed"',
+				'       info.description: "Preparing upgrade" to "Marked failed by helm-triage, was',
+			].join('\n'),
+		);
 		expect(stdout).toContain('       metadata.labels.status: "pending-upgrade" to "failed"\n');
 	});
 
@@ -46,12 +51,18 @@ describe('unlock', () => {
 			steps: [
 				{id: 'backup', command: null, patch: null},
 				{
-					id: 'write', command: null, patch: {
+					id: 'write',
+					command: null,
+					patch: {
 						object: 'Secret/shop/sh.helm.release.v1.web.v3',
 						operation: 'patch',
 						changes: [
 							{path: 'info.status', from: 'pending-upgrade', to: 'failed'},
-							{path: 'info.description', from: 'Preparing upgrade', to: 'Marked failed by helm-triage, was pending-upgrade'},
+							{
+								path: 'info.description',
+								from: 'Preparing upgrade',
+								to: 'Marked failed by helm-triage, was pending-upgrade',
+							},
 							{path: 'metadata.labels.status', from: 'pending-upgrade', to: 'failed'},
 						],
 					},
@@ -88,13 +99,23 @@ describe('unlock', () => {
 	});
 
 	it('asks for the name of whoever manages the release too, once that is acknowledged', async () => {
-		const world = worldOf([stuck[0]!, stuck[1]!, {...stuck[2]!, labels: {'helm.toolkit.fluxcd.io/name': 'web', 'helm.toolkit.fluxcd.io/namespace': 'shop'}}]);
+		const world = worldOf([
+			stuck[0]!,
+			stuck[1]!,
+			{...stuck[2]!, labels: {'helm.toolkit.fluxcd.io/name': 'web', 'helm.toolkit.fluxcd.io/namespace': 'shop'}},
+		]);
 		const stopped = await cli(['unlock', 'web', '--to', 'failed'], world, {terminal: true, typed: ['web']});
 		expect(stopped.code).toBe(3);
-		const unnamed = await cli(['unlock', 'web', '--to', 'failed', '--acknowledge', 'owned-elsewhere'], world, {terminal: true, typed: ['web']});
+		const unnamed = await cli(['unlock', 'web', '--to', 'failed', '--acknowledge', 'owned-elsewhere'], world, {
+			terminal: true,
+			typed: ['web'],
+		});
 		expect(unnamed.code).toBe(130);
 		expect(ledgerOf(world)).toContain('3 pending-upgrade');
-		const agreed = await cli(['unlock', 'web', '--to', 'failed', '--acknowledge', 'owned-elsewhere'], world, {terminal: true, typed: ['flux', 'web']});
+		const agreed = await cli(['unlock', 'web', '--to', 'failed', '--acknowledge', 'owned-elsewhere'], world, {
+			terminal: true,
+			typed: ['flux', 'web'],
+		});
 		expect(agreed.code).toBe(0);
 		expect(agreed.stdout).toContain('When it is done: resume its HelmRelease');
 	});
@@ -126,20 +147,27 @@ describe('undo', () => {
 	it('lists the backups, and puts one back', async () => {
 		const world = worldOf(stuck);
 		const none = await cli(['undo'], world);
-		expect(none).toMatchObject({code: 0, stdout: 'No records were saved yet: nothing was changed by helm-triage on this machine.\n'});
+		expect(none).toMatchObject({
+			code: 0,
+			stdout: 'No records were saved yet: nothing was changed by helm-triage on this machine.\n',
+		});
 		await confirmed(['unlock', 'web', '--to', 'failed'], world);
 		const {stdout} = await cli(['undo', '-o', 'json'], world);
 		const {backups} = JSON.parse(stdout) as {readonly backups: ReadonlyArray<{readonly id: string}>};
-		expect(backups).toEqual([{
-			id: expect.stringMatching(/-shop-web$/v) as string,
-			action: 'unlock',
-			release: {namespace: 'shop', name: 'web', driver: 'secret'},
-			context: 'kind',
-			records: 3,
-			writes: ['Secret/shop/sh.helm.release.v1.web.v3'],
-		}]);
+		expect(backups).toEqual([
+			{
+				id: expect.stringMatching(/-shop-web$/v) as string,
+				action: 'unlock',
+				release: {namespace: 'shop', name: 'web', driver: 'secret'},
+				context: 'kind',
+				records: 3,
+				writes: ['Secret/shop/sh.helm.release.v1.web.v3'],
+			},
+		]);
 		const shown = await cli(['undo'], world);
-		expect(shown.stdout).toMatch(/^BACKUP +RELEASE +RECORDS +BEFORE +CAN BE PUT BACK\n\S+-shop-web +shop\/web +3 +unlock +while the records are as they were left\n$/v);
+		expect(shown.stdout).toMatch(
+			/^BACKUP +RELEASE +RECORDS +BEFORE +CAN BE PUT BACK\n\S+-shop-web +shop\/web +3 +unlock +while the records are as they were left\n$/v,
+		);
 		const back = await confirmed(['undo', backups[0]!.id], world);
 		expect(back.code).toBe(0);
 		expect(ledgerOf(world)).toEqual(['1 superseded', '2 deployed', '3 pending-upgrade']);

@@ -1,5 +1,10 @@
 import {describe, expect, it} from 'vitest';
-import {escapeMarkdownInline, formatMarkdownCodeBlock, formatMarkdownList, renderSafeMarkdownTable} from '../../../source/cli/commands/report.ts';
+import {
+	escapeMarkdownInline,
+	formatMarkdownCodeBlock,
+	formatMarkdownList,
+	renderSafeMarkdownTable,
+} from '../../../source/cli/commands/report.ts';
 import {safeLiteral, type SafeText} from '../../../source/shared/safe-text.ts';
 
 const told = (text: string): SafeText => text as SafeText;
@@ -26,7 +31,9 @@ describe('Markdown', () => {
 	});
 
 	it('has tables and lists', () => {
-		expect(renderSafeMarkdownTable([safeLiteral('A'), safeLiteral('B')], [[safeLiteral('1'), safeLiteral('2')]])).toBe('| A | B |\n| --- | --- |\n| 1 | 2 |');
+		expect(
+			renderSafeMarkdownTable([safeLiteral('A'), safeLiteral('B')], [[safeLiteral('1'), safeLiteral('2')]]),
+		).toBe('| A | B |\n| --- | --- |\n| 1 | 2 |');
 		expect(formatMarkdownList([safeLiteral('a'), safeLiteral('b')])).toBe('- a\n- b');
 	});
 });

@@ -21,9 +21,18 @@ describe('the writer', () => {
 
 	it('puts a problem with its hint on standard error and gives its exit code', () => {
 		const {output, written} = make();
-		const code = output.problem(fail('forbidden', 'You may not list secrets, token hunter2-hunter2.', 'Ask for the role.\nOr name a release.').problem);
+		const code = output.problem(
+			fail(
+				'forbidden',
+				'You may not list secrets, token hunter2-hunter2.',
+				'Ask for the role.\nOr name a release.',
+			).problem,
+		);
 		expect(code).toBe(5);
-		expect(written).toEqual({stdout: '', stderr: 'helm-triage: You may not list secrets, token ⟨#0001⟩.\n  Ask for the role.\n  Or name a release.\n'});
+		expect(written).toEqual({
+			stdout: '',
+			stderr: 'helm-triage: You may not list secrets, token ⟨#0001⟩.\n  Ask for the role.\n  Or name a release.\n',
+		});
 	});
 
 	it('redacts before it quotes, so that escapes hide nothing', () => {
@@ -54,7 +63,7 @@ describe('the writer', () => {
 		expect(output.command('helm rollback hunter2-hunter2 3\u{1B}[31m')).toBe('helm rollback hunter2-hunter2 3');
 	});
 
-	it('redacts with the session\'s redactor once there is one', () => {
+	it("redacts with the session's redactor once there is one", () => {
 		const {output} = make();
 		output.redactWith(plainRedactor('other'));
 		expect(output.text('hunter2-hunter2 other')).toBe('hunter2-hunter2 ⟨#0001⟩');
@@ -65,7 +74,7 @@ describe('progress', () => {
 	type Gate = {readonly promise: Promise<void>; readonly resolve: () => void};
 	const gate = (): Gate => Promise.withResolvers<undefined>() as unknown as Gate;
 
-	async function * work(opened: Gate): AsyncTask<string> {
+	async function* work(opened: Gate): AsyncTask<string> {
 		yield {kind: 'progress', what: 'reading records', done: 3, total: 12};
 		await opened.promise;
 		yield {kind: 'progress', what: 'reading records', done: 4, total: null};

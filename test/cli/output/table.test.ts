@@ -13,31 +13,50 @@ const row = (...texts: string[]) => texts.map(text => createTableCell(text as Sa
 
 describe('a table', () => {
 	it('aligns by display width and pads no last column', async () => {
-		expect(await formatTerminalTable(head, [row('api', '12', 'fine'), row('日本語-web', '3', '')], {columns: null, color: false})).toBe([
-			'NAME        REV  WHAT',
-			'api          12  fine',
-			'日本語-web    3',
-		].join('\n'));
+		expect(
+			await formatTerminalTable(head, [row('api', '12', 'fine'), row('日本語-web', '3', '')], {
+				columns: null,
+				color: false,
+			}),
+		).toBe(['NAME        REV  WHAT', 'api          12  fine', '日本語-web    3'].join('\n'));
 	});
 
 	it('is not cut where it goes into a file', async () => {
 		const long = 'x'.repeat(500);
-		expect(await formatTerminalTable(head, [row(long, '1', long)], {columns: null, color: false})).toContain(`${long}    1  ${long}`);
+		expect(await formatTerminalTable(head, [row(long, '1', long)], {columns: null, color: false})).toContain(
+			`${long}    1  ${long}`,
+		);
 	});
 
 	it.each([20, 30, 40])('fits a terminal of %d columns', async columns => {
-		const text = await formatTerminalTable(head, [row('a-rather-long-release-name', '12', 'what is wrong with it in many words'), row('b', '1', '')], {columns, color: false});
+		const text = await formatTerminalTable(
+			head,
+			[row('a-rather-long-release-name', '12', 'what is wrong with it in many words'), row('b', '1', '')],
+			{columns, color: false},
+		);
 		expect(Math.max(...text.split('\n').map(getDisplayWidth))).toBeLessThanOrEqual(columns);
 		expect(text).toContain('12');
 		expect(text).toContain('…');
 	});
 
 	it('stays readable where even the least does not fit', async () => {
-		expect(await formatTerminalTable(head, [row('abcdefghij', '12', 'abcdefghij')], {columns: 5, color: false})).toBe('NAME    REV  WHAT\nabcde…   12  abc…');
+		expect(
+			await formatTerminalTable(head, [row('abcdefghij', '12', 'abcdefghij')], {columns: 5, color: false}),
+		).toBe('NAME    REV  WHAT\nabcde…   12  abc…');
 	});
 
 	it('colours around what was fitted', async () => {
-		const text = await formatTerminalTable(head, [[createTableCell(safeLiteral('api'), 'bad'), createTableCell(safeLiteral('1')), createTableCell(safeLiteral(''), 'bad')]], {columns: 40, color: true});
+		const text = await formatTerminalTable(
+			head,
+			[
+				[
+					createTableCell(safeLiteral('api'), 'bad'),
+					createTableCell(safeLiteral('1')),
+					createTableCell(safeLiteral(''), 'bad'),
+				],
+			],
+			{columns: 40, color: true},
+		);
 		expect(text).toContain('\u{1B}[31mapi \u{1B}[39m    1');
 	});
 

@@ -46,7 +46,10 @@ describe('JSON of unknown content', () => {
 	const text = (data: string): SafeText => data.replaceAll('secret', '#') as SafeText;
 
 	it('redacts texts and keys, and leaves everything else', () => {
-		expect(toSafeJson({a: ['secret', 1, true, null], secret: {b: 'x'}}, text)).toEqual({a: ['#', 1, true, null], '#': {b: 'x'}});
+		expect(toSafeJson({a: ['secret', 1, true, null], secret: {b: 'x'}}, text)).toEqual({
+			a: ['#', 1, true, null],
+			'#': {b: 'x'},
+		});
 	});
 
 	const print = (value: JsonValue): string => stringifySafeJson(toSafeJson(value, text));
@@ -72,7 +75,7 @@ describe('revealed text', () => {
 });
 
 describe('statuses', () => {
-	it('stay Helm\'s words even where a Secret holds the same word', () => {
+	it("stay Helm's words even where a Secret holds the same word", () => {
 		const output = createOutput(createHost().host, plainRedactor('deployed'), false);
 		expect(sanitizeReleaseStatus('deployed', output)).toBe('deployed');
 		expect(sanitizeReleaseStatus('half-deployed', output)).toBe('half-⟨#0001⟩');

@@ -4,7 +4,13 @@ import {parseFlags, splitCommand} from '../../../source/cli/parse/flags.ts';
 import {createOutputFlag, globalFlags} from '../../../source/cli/parse/global-flags.ts';
 import {defineBooleanFlag, defineOptionalChoiceFlag, defineValueFlag} from '../../../source/shared/flags.ts';
 
-const known = [...globalFlags, createOutputFlag(['table', 'json']), defineBooleanFlag('no-hooks', 'no hooks'), defineValueFlag('acknowledge CODE', 'list', 'lift a stop'), defineOptionalChoiceFlag('wait', ['watcher', 'legacy'], 'watcher', 'how to wait')];
+const known = [
+	...globalFlags,
+	createOutputFlag(['table', 'json']),
+	defineBooleanFlag('no-hooks', 'no hooks'),
+	defineValueFlag('acknowledge CODE', 'list', 'lift a stop'),
+	defineOptionalChoiceFlag('wait', ['watcher', 'legacy'], 'watcher', 'how to wait'),
+];
 const commands = ['list', 'history', 'show'];
 
 const parse = (...tokens: string[]) => {
@@ -45,13 +51,24 @@ describe('one spelling for all', () => {
 	});
 
 	it('refuses a word behind such a flag that could have been its value', () => {
-		expect(() => parse('api', '--wait', 'legacy')).toThrow('--wait takes its value by = alone, since it may be left out. Write --wait=legacy.');
+		expect(() => parse('api', '--wait', 'legacy')).toThrow(
+			'--wait takes its value by = alone, since it may be left out. Write --wait=legacy.',
+		);
 		expect(() => parse('api', '--wait=')).toThrow('--wait');
 		expect(() => parse('api', '--wait=ordered')).toThrow('--wait cannot be "ordered".');
 	});
 
 	it('keeps values as they are', () => {
-		const {flags} = parse('--client-dead', 'runner 12 was killed: see CI, a=b', '--context=arn:aws:eks:eu-west-1:1:cluster/x', '--from', '-', '--trace', '007', '--helm=1.5');
+		const {flags} = parse(
+			'--client-dead',
+			'runner 12 was killed: see CI, a=b',
+			'--context=arn:aws:eks:eu-west-1:1:cluster/x',
+			'--from',
+			'-',
+			'--trace',
+			'007',
+			'--helm=1.5',
+		);
 		expect(flags.text('client-dead')).toBe('runner 12 was killed: see CI, a=b');
 		expect(flags.text('context')).toBe('arn:aws:eks:eu-west-1:1:cluster/x');
 		expect(flags.text('from')).toBe('-');
@@ -114,13 +131,30 @@ describe('what is refused', () => {
 		[['-o', 'jsn'], '--output cannot be "jsn". Did you mean json?'],
 		[['-o', 'xml'], '--output cannot be "xml". It is one of table, json, yaml.'],
 		[['--stale-after=15'], '--stale-after: "15" is no duration. Write it with units, as 90s, 15m or 1h30m.'],
-		[['--max-decoded=0'], '--max-decoded: "0" is no size. Write it as 64MiB, 500k or a number of bytes above zero.'],
+		[
+			['--max-decoded=0'],
+			'--max-decoded: "0" is no size. Write it as 64MiB, 500k or a number of bytes above zero.',
+		],
 	])('%j', (tokens, message) => {
 		expect(() => parse(...tokens)).toThrow(message);
 	});
 
 	it('never throws, whatever is typed', () => {
-		const token = fc.oneof(fc.string(), fc.constantFrom('-', '--', '-n', '--context', '-o=', '--no-color', '--=', '-=', '--__proto__', '--constructor=1'));
+		const token = fc.oneof(
+			fc.string(),
+			fc.constantFrom(
+				'-',
+				'--',
+				'-n',
+				'--context',
+				'-o=',
+				'--no-color',
+				'--=',
+				'-=',
+				'--__proto__',
+				'--constructor=1',
+			),
+		);
 		const property = fc.property(fc.array(token), tokens => {
 			expect(parseFlags(tokens, known, 'See help.')).toHaveProperty('ok');
 		});

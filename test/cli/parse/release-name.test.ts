@@ -2,7 +2,8 @@ import {describe, expect, it} from 'vitest';
 import {parseReleaseArgument} from '../../../source/cli/parse/arguments.ts';
 import {fail, ok} from '../../../source/shared/result.ts';
 
-const parse = (word: string, namespace: string | null = null, revisions = true) => parseReleaseArgument(word, {namespace, revisions});
+const parse = (word: string, namespace: string | null = null, revisions = true) =>
+	parseReleaseArgument(word, {namespace, revisions});
 
 describe('how a release is named', () => {
 	it.each([
@@ -20,14 +21,25 @@ describe('how a release is named', () => {
 	});
 
 	it.each(['', '/api', 'payments/', 'a/b/c', '@3'])('%j names none', word => {
-		expect(parse(word)).toEqual(fail('usage', `"${word}" names no release.`, 'Write NAME, NAMESPACE/NAME or NAME@REVISION.'));
+		expect(parse(word)).toEqual(
+			fail('usage', `"${word}" names no release.`, 'Write NAME, NAMESPACE/NAME or NAME@REVISION.'),
+		);
 	});
 
 	it.each(['api@', 'api@0', 'api@x', 'api@-1', 'api@1.5', 'api@99999999999'])('%s names no revision', word => {
-		expect(parse(word)).toMatchObject({ok: false, problem: {code: 'usage', message: `"${word.slice(4)}" is no revision.`}});
+		expect(parse(word)).toMatchObject({
+			ok: false,
+			problem: {code: 'usage', message: `"${word.slice(4)}" is no revision.`},
+		});
 	});
 
 	it('refuses two namespaces', () => {
-		expect(parse('payments/api', 'shop')).toEqual(fail('usage', '"payments/api" names namespace payments, but --namespace says shop.', 'Leave one of them out.'));
+		expect(parse('payments/api', 'shop')).toEqual(
+			fail(
+				'usage',
+				'"payments/api" names namespace payments, but --namespace says shop.',
+				'Leave one of them out.',
+			),
+		);
 	});
 });

@@ -4,7 +4,10 @@ import {isMapping, type JsonValue} from '../../../source/shared/json.ts';
 import type {Trial} from '../harness/trial.ts';
 import type {Edit} from './editor.ts';
 
-export type Document = Readonly<Record<string, JsonValue>> & {readonly kind: string; readonly metadata: Readonly<Record<string, JsonValue>> & {readonly name: string}};
+export type Document = Readonly<Record<string, JsonValue>> & {
+	readonly kind: string;
+	readonly metadata: Readonly<Record<string, JsonValue>> & {readonly name: string};
+};
 
 /** A difference that is looked at, and the manager that must be blamed for it. */
 export type Looked = {
@@ -28,22 +31,28 @@ export type Case = {
 };
 
 /** A document out of its kind, its name, and the rest, metadata included. */
-export const object = (apiVersion: string, kind: string, name: string, {metadata = null, ...rest}: Readonly<Record<string, JsonValue>>): Document => ({
-	apiVersion,
-	kind,
-	metadata: {...isMapping(metadata) && metadata, name},
-	...rest,
-});
+export const object = (
+	apiVersion: string,
+	kind: string,
+	name: string,
+	{metadata = null, ...rest}: Readonly<Record<string, JsonValue>>,
+): Document => ({apiVersion, kind, metadata: {...(isMapping(metadata) && metadata), name}, ...rest});
 
 /** What a case does by `kubectl edit`: every edited field is looked at. */
-const lookedOf = (document: Document, edits: readonly Edit[]): readonly Looked[] => edits.map(([path, ...values]) => ({
-	path: path as FieldPath,
-	change: values.length === 0 ? 'missing' : (lookupField(document, path as FieldPath) === null ? 'extra' : 'changed'),
-	manager: values.length === 0 ? null : 'kubectl-edit',
-}));
+const lookedOf = (document: Document, edits: readonly Edit[]): readonly Looked[] =>
+	edits.map(([path, ...values]) => ({
+		path: path as FieldPath,
+		change:
+			values.length === 0 ? 'missing' : lookupField(document, path as FieldPath) === null ? 'extra' : 'changed',
+		manager: values.length === 0 ? null : 'kubectl-edit',
+	}));
 
 /** An object that is edited by hand; each edit is a difference that is looked at, unless `looked` says which. */
-export const edited = (second: Document, edits: readonly Edit[], more: {readonly first?: Document | null; readonly searched?: readonly Looked[]} = {}): Case => ({
+export const edited = (
+	second: Document,
+	edits: readonly Edit[],
+	more: {readonly first?: Document | null; readonly searched?: readonly Looked[]} = {},
+): Case => ({
 	first: more.first === undefined ? second : more.first,
 	second,
 	edits,
@@ -52,16 +61,21 @@ export const edited = (second: Document, edits: readonly Edit[], more: {readonly
 });
 
 /** An object to which something else happens. */
-export const acted = (second: Document | null, act: (trial: Trial) => Promise<void>, looked: readonly Looked[], more: {readonly first?: Document | null} = {}): Case => ({
-	first: more.first === undefined ? second : more.first,
-	second,
-	edits: [],
-	act,
-	searched: looked,
-});
+export const acted = (
+	second: Document | null,
+	act: (trial: Trial) => Promise<void>,
+	looked: readonly Looked[],
+	more: {readonly first?: Document | null} = {},
+): Case => ({first: more.first === undefined ? second : more.first, second, edits: [], act, searched: looked});
 
 /** A step to the list's item of a name. */
-export const named = (name: string): {readonly keys: ReadonlyArray<readonly [string, string]>} => ({keys: [['name', name]]});
+export const named = (name: string): {readonly keys: ReadonlyArray<readonly [string, string]>} => ({
+	keys: [['name', name]],
+});
 
 /** A difference to look at. */
-export const look = (change: DriftChangeType, manager: string | null, ...path: FieldPath): Looked => ({path, change, manager});
+export const look = (change: DriftChangeType, manager: string | null, ...path: FieldPath): Looked => ({
+	path,
+	change,
+	manager,
+});

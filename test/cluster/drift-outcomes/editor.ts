@@ -8,9 +8,8 @@ type Step = string | number | {readonly keys: ReadonlyArray<readonly [string, un
 /** A path and the value to set there; without a value the field is taken away. */
 export type Edit = readonly [path: readonly Step[], value?: unknown];
 
-const positionIn = (list: readonly Json[], step: Step): string | number => typeof step === 'object'
-	? list.findIndex(item => step.keys.every(([name, value]) => item[name] === value))
-	: step;
+const positionIn = (list: readonly Json[], step: Step): string | number =>
+	typeof step === 'object' ? list.findIndex(item => step.keys.every(([name, value]) => item[name] === value)) : step;
 
 const change = (object: Json, [path, ...values]: Edit): void => {
 	let around: Json = object;

@@ -25,7 +25,8 @@ export type Ran = {
 	readonly parsed: string;
 };
 
-const kinds = 'configmaps,secrets,deployments,statefulsets,daemonsets,jobs,cronjobs,services,hpa,pdb,serviceaccounts,roles,rolebindings,ingresses,networkpolicies,pvc,resourcequotas,gadgets.outcomes.example.test';
+const kinds =
+	'configmaps,secrets,deployments,statefulsets,daemonsets,jobs,cronjobs,services,hpa,pdb,serviceaccounts,roles,rolebindings,ingresses,networkpolicies,pvc,resourcequotas,gadgets.outcomes.example.test';
 
 export const keyOf = (document: Document): string => `${document.kind}/${document.metadata.name}`;
 
@@ -38,7 +39,10 @@ export const subjectOf = (one: Case): string => {
 const writeChart = (folder: string, documents: readonly Document[]): string => {
 	mkdirSync(path.join(folder, 'templates'), {recursive: true});
 	writeFileSync(path.join(folder, 'Chart.yaml'), 'apiVersion: v2\nname: outcomes\nversion: 0.1.0\n');
-	writeFileSync(path.join(folder, 'templates', 'all.yaml'), documents.map(document => JSON.stringify(document)).join('\n---\n'));
+	writeFileSync(
+		path.join(folder, 'templates', 'all.yaml'),
+		documents.map(document => JSON.stringify(document)).join('\n---\n'),
+	);
 	return folder;
 };
 
@@ -51,14 +55,31 @@ const readAll = async (trial: Trial): Promise<ReadonlyMap<string, JsonValue>> =>
 const isDocument = (document: Document | null): document is Document => document !== null;
 
 /** Makes release `api` with two revisions and lets the cases happen to it; gives the chart of revision 2. */
-export const makeCases = async (trial: Trial, {major, flags}: Mode['made'], cases: readonly Case[]): Promise<string> => {
-	const [first, second] = (['first', 'second'] as const).map(revision => writeChart(path.join(trial.home, revision), cases.map(one => one[revision]).filter(document => isDocument(document))));
+export const makeCases = async (
+	trial: Trial,
+	{major, flags}: Mode['made'],
+	cases: readonly Case[],
+): Promise<string> => {
+	const [first, second] = (['first', 'second'] as const).map(revision =>
+		writeChart(
+			path.join(trial.home, revision),
+			cases.map(one => one[revision]).filter(document => isDocument(document)),
+		),
+	);
 	await trial.helm(major, ['install', 'api', first!, ...flags]);
 	await trial.helm(major, ['upgrade', 'api', second!]);
 
 	const edits = Object.fromEntries(cases.filter(one => one.edits.length > 0).map(one => [subjectOf(one), one.edits]));
 	const editor = `${process.execPath} ${path.join(import.meta.dirname, 'editor.ts')}`;
-	await trial.kubectl(['edit', '-o', 'json', ...Object.keys(edits).map(key => key.replace(/^Gadget\//v, 'gadgets.outcomes.example.test/'))], {environment: {KUBE_EDITOR: editor, HELM_TRIAGE_EDITS: JSON.stringify(edits)}});
+	await trial.kubectl(
+		[
+			'edit',
+			'-o',
+			'json',
+			...Object.keys(edits).map(key => key.replace(/^Gadget\//v, 'gadgets.outcomes.example.test/')),
+		],
+		{environment: {KUBE_EDITOR: editor, HELM_TRIAGE_EDITS: JSON.stringify(edits)}},
+	);
 	for (const {act} of cases) {
 		await act?.(trial);
 	}
@@ -67,16 +88,21 @@ export const makeCases = async (trial: Trial, {major, flags}: Mode['made'], case
 };
 
 /** Makes the release, lets the cases happen, and writes: an upgrade with the chart of revision 2, or a rollback to 1. */
-export const run = async ({programs, kubeconfig}: {readonly programs: Programs; readonly kubeconfig: string}, mode: Mode, cases: readonly Case[], write: 'upgrade' | 'rollback'): Promise<Ran> => {
+export const run = async (
+	{programs, kubeconfig}: {readonly programs: Programs; readonly kubeconfig: string},
+	mode: Mode,
+	cases: readonly Case[],
+	write: 'upgrade' | 'rollback',
+): Promise<Ran> => {
 	const trial = await openTrial(programs, kubeconfig);
 	try {
 		const second = await makeCases(trial, mode.made, cases);
 		const before = await readAll(trial);
 		const arguments_ = write === 'upgrade' ? ['upgrade', 'api', second] : ['rollback', 'api', '1'];
-		const {exitCode, stderr} = await trial.helm(mode.next.major, [...arguments_, ...mode.next.flags], {mayFail: true});
-		return {
-			namespace: trial.namespace, before, after: await readAll(trial), parsed: exitCode === 0 ? '' : stderr,
-		};
+		const {exitCode, stderr} = await trial.helm(mode.next.major, [...arguments_, ...mode.next.flags], {
+			mayFail: true,
+		});
+		return {namespace: trial.namespace, before, after: await readAll(trial), parsed: exitCode === 0 ? '' : stderr};
 	} finally {
 		await trial.end();
 	}
@@ -85,7 +111,10 @@ export const run = async ({programs, kubeconfig}: {readonly programs: Programs; 
 /** Whether Helm's words name an object as the one that was refused. */
 export const isNamed = (said: string, key: string, namespace: string): boolean => {
 	const [kind, name] = key.split('/') as [string, string];
-	return said.includes(`cannot patch "${name}" with kind ${kind}: `) || new RegExp(String.raw`object ${namespace}/${RegExp.escape(name)} \S+, Kind=${kind}: `, 'v').test(said);
+	return (
+		said.includes(`cannot patch "${name}" with kind ${kind}: `) ||
+		new RegExp(String.raw`object ${namespace}/${RegExp.escape(name)} \S+, Kind=${kind}: `, 'v').test(said)
+	);
 };
 
 /** An object without what the server keeps of its own accord. */
@@ -95,6 +124,8 @@ export const essence = (live: JsonValue): JsonValue => {
 	}
 
 	const {metadata, status: _status, ...rest} = live;
-	const {labels = null, annotations = null} = isMapping(metadata ?? null) ? metadata as Readonly<Record<string, JsonValue>> : {};
+	const {labels = null, annotations = null} = isMapping(metadata ?? null)
+		? (metadata as Readonly<Record<string, JsonValue>>)
+		: {};
 	return {...rest, labels, annotations};
 };

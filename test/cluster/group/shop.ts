@@ -10,7 +10,7 @@ import {chart, until, type Major, type Trial} from '../harness/trial.ts';
 
 export const names = ['web', 'jobs', 'api', 'cache', 'db'] as const;
 
-export type Name = typeof names[number];
+export type Name = (typeof names)[number];
 
 type PrintedMember = {
 	readonly release: {readonly namespace: string; readonly name: string};
@@ -51,12 +51,20 @@ const helmRuns = ({home}: Trial, pid: number | undefined): boolean => {
 };
 
 /** Does something as soon as the journal shows something of this run. */
-export const atPoint = (trial: Trial, seen: (line: JournalLine) => boolean, act: () => Promise<void>): ProcessOptions => {
+export const atPoint = (
+	trial: Trial,
+	seen: (line: JournalLine) => boolean,
+	act: () => Promise<void>,
+): ProcessOptions => {
 	const start = journalOf(trial).length;
 	return {
 		onStart(child) {
 			const look = async (): Promise<void> => {
-				if (journalOf(trial).slice(start).some(line => seen(line))) {
+				if (
+					journalOf(trial)
+						.slice(start)
+						.some(line => seen(line))
+				) {
 					await act();
 				} else if (child.exitCode === null) {
 					setTimeout(() => {
@@ -71,12 +79,22 @@ export const atPoint = (trial: Trial, seen: (line: JournalLine) => boolean, act:
 };
 
 /** Signals the program as soon as its journal shows something of this run; with `whileHelm` not before Helm runs. */
-export const signalAt = (trial: Trial, signal: 'SIGKILL' | 'SIGINT', seen: (line: JournalLine) => boolean, whileHelm = false): ProcessOptions => {
+export const signalAt = (
+	trial: Trial,
+	signal: 'SIGKILL' | 'SIGINT',
+	seen: (line: JournalLine) => boolean,
+	whileHelm = false,
+): ProcessOptions => {
 	const start = journalOf(trial).length;
 	return {
 		onStart(child) {
 			const look = (): void => {
-				if (journalOf(trial).slice(start).some(line => seen(line)) && (!whileHelm || helmRuns(trial, child.pid))) {
+				if (
+					journalOf(trial)
+						.slice(start)
+						.some(line => seen(line)) &&
+					(!whileHelm || helmRuns(trial, child.pid))
+				) {
 					child.kill(signal);
 				} else if (child.exitCode === null) {
 					setTimeout(look, 5);
@@ -94,27 +112,43 @@ const settled = ['--wait', '--timeout=60s'];
 export const openShop = async (bundle: Built, trial: Trial, major: Major): Promise<Shop> => {
 	const {admin} = inject('cluster').kubeconfigs;
 	const other = `${trial.namespace}-copy`;
-	const namespaceOf = (name: string): string => name === 'api' ? other : trial.namespace;
+	const namespaceOf = (name: string): string => (name === 'api' ? other : trial.namespace);
 	const releaseOf = (name: string): string => `${namespaceOf(name)}/${name}`;
 	const config = path.join(trial.home, 'config.yaml');
 	writeFileSync(config, 'dependencies:\n');
-	for (const [name, needs] of [['api', ['db', 'cache']], ['web', ['api']], ['jobs', ['db']]] as const) {
+	for (const [name, needs] of [
+		['api', ['db', 'cache']],
+		['web', ['api']],
+		['jobs', ['db']],
+	] as const) {
 		appendFileSync(config, `  ${releaseOf(name)}: [${needs.map(need => releaseOf(need)).join(', ')}]\n`);
 	}
 
 	await trial.kubectl(['create', 'namespace', other]);
-	await Promise.all(names.map(async name => {
-		const options = {namespace: namespaceOf(name)};
-		await trial.helm(major, ['install', name, chart('web'), '--set=replicas=1', ...settled], options);
-		await trial.helm(major, ['upgrade', name, chart('web'), '--set=replicas=1,mode=unwanted', ...settled], options);
-	}));
-
-	const run: Shop['run'] = async (arguments_, options = {}) => runBundle(
-		bundle.cli,
-		[...arguments_, `--config=${config}`, `--kubeconfig=${admin}`, `--helm=${trial.program(major)}`],
-		{environment: {HOME: trial.home, XDG_STATE_HOME: trial.home}, ...options},
+	await Promise.all(
+		names.map(async name => {
+			const options = {namespace: namespaceOf(name)};
+			await trial.helm(major, ['install', name, chart('web'), '--set=replicas=1', ...settled], options);
+			await trial.helm(
+				major,
+				['upgrade', name, chart('web'), '--set=replicas=1,mode=unwanted', ...settled],
+				options,
+			);
+		}),
 	);
-	const quota = {apiVersion: 'v1', kind: 'ResourceQuota', metadata: {name: 'no-pods', namespace: other}, spec: {hard: {pods: '0'}}};
+
+	const run: Shop['run'] = async (arguments_, options = {}) =>
+		runBundle(
+			bundle.cli,
+			[...arguments_, `--config=${config}`, `--kubeconfig=${admin}`, `--helm=${trial.program(major)}`],
+			{environment: {HOME: trial.home, XDG_STATE_HOME: trial.home}, ...options},
+		);
+	const quota = {
+		apiVersion: 'v1',
+		kind: 'ResourceQuota',
+		metadata: {name: 'no-pods', namespace: other},
+		spec: {hard: {pods: '0'}},
+	};
 	return {
 		releaseOf,
 		namespaceOf,
@@ -124,18 +158,31 @@ export const openShop = async (bundle: Built, trial: Trial, major: Major): Promi
 			expect([0, 3], ended.stderr).toContain(ended.code);
 			return (JSON.parse(ended.stdout) as {plan: PrintedGroup}).plan;
 		},
-		act: async (arguments_, {confirm, digest}, options) => run(['group', ...arguments_, `--confirm=${confirm}`, `--digest=${digest}`, '-o', 'json'], options),
+		act: async (arguments_, {confirm, digest}, options) =>
+			run(['group', ...arguments_, `--confirm=${confirm}`, `--digest=${digest}`, '-o', 'json'], options),
 		async history(of, name) {
 			const revisions = await helmHistory(trial, of, name, {namespace: namespaceOf(name)});
-			return revisions.map(({revision, status, description}) => `${revision} ${status}: ${description.replace(/failed: .*/sv, 'failed')}`);
+			return revisions.map(
+				({revision, status, description}) =>
+					`${revision} ${status}: ${description.replace(/failed: .*/sv, 'failed')}`,
+			);
 		},
 		async upgrade(of, name, mode) {
-			await trial.helm(of, ['upgrade', name, chart('web'), `--set=replicas=1,mode=${mode}`, ...settled], {namespace: namespaceOf(name)});
+			await trial.helm(of, ['upgrade', name, chart('web'), `--set=replicas=1,mode=${mode}`, ...settled], {
+				namespace: namespaceOf(name),
+			});
 		},
 		async starve() {
 			await trial.kubectl(['apply', '-f', '-', `--namespace=${other}`], {input: JSON.stringify(quota)});
 			await until('the quota to hold', async () => {
-				const {stdout} = await trial.kubectl(['get', 'resourcequota', 'no-pods', '-o', 'jsonpath={.status.hard.pods}', `--namespace=${other}`]);
+				const {stdout} = await trial.kubectl([
+					'get',
+					'resourcequota',
+					'no-pods',
+					'-o',
+					'jsonpath={.status.hard.pods}',
+					`--namespace=${other}`,
+				]);
 				return stdout === '0';
 			});
 		},

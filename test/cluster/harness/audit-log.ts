@@ -7,7 +7,13 @@ export type AuditEvent = {
 	readonly verb: string;
 	readonly userAgent?: string;
 	readonly requestURI: string;
-	readonly objectRef?: {readonly resource?: string; readonly namespace?: string; readonly name?: string; readonly apiGroup?: string; readonly subresource?: string};
+	readonly objectRef?: {
+		readonly resource?: string;
+		readonly namespace?: string;
+		readonly name?: string;
+		readonly apiGroup?: string;
+		readonly subresource?: string;
+	};
 	readonly responseStatus?: {readonly code?: number};
 };
 
@@ -18,7 +24,12 @@ const wholeLines = async (auditLog: string, position: number): Promise<Buffer> =
 	const handle = await open(auditLog, 'r');
 	try {
 		const {size} = await handle.stat();
-		const {buffer, bytesRead} = await handle.read(Buffer.alloc(Math.max(size - position, 0)), 0, Math.max(size - position, 0), position);
+		const {buffer, bytesRead} = await handle.read(
+			Buffer.alloc(Math.max(size - position, 0)),
+			0,
+			Math.max(size - position, 0),
+			position,
+		);
 		return buffer.subarray(0, buffer.subarray(0, bytesRead).lastIndexOf(newline) + 1);
 	} finally {
 		await handle.close();
@@ -39,5 +50,9 @@ export const endOfLog = async (auditLog: string): Promise<number> => {
 /** What was asked since the log stood at a position. */
 export const eventsSince = async (auditLog: string, position: number): Promise<readonly AuditEvent[]> => {
 	const lines = await wholeLines(auditLog, position);
-	return lines.toString().split('\n').filter(line => line !== '').map(line => JSON.parse(line) as AuditEvent);
+	return lines
+		.toString()
+		.split('\n')
+		.filter(line => line !== '')
+		.map(line => JSON.parse(line) as AuditEvent);
 };

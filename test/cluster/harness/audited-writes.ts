@@ -14,7 +14,8 @@ const reviews: ReadonlySet<string | undefined> = new Set(['authorization.k8s.io'
 
 const isRead = ({verb}: AuditEvent): boolean => ['get', 'list', 'watch'].includes(verb);
 
-const isHarmless = ({requestURI, objectRef}: AuditEvent): boolean => new URL(requestURI, 'https://server').searchParams.get('dryRun') === 'All' || reviews.has(objectRef?.apiGroup);
+const isHarmless = ({requestURI, objectRef}: AuditEvent): boolean =>
+	new URL(requestURI, 'https://server').searchParams.get('dryRun') === 'All' || reviews.has(objectRef?.apiGroup);
 
 /**
 What was asked since the log stood at a position, by us and by the Helm that we run: in a namespace, and by us outside of any.
@@ -23,8 +24,11 @@ Controllers and simulated nodes write in the namespace too, whatever anybody ask
 */
 export const requestsSince = async (auditLog: string, position: number, namespace: string): Promise<Requests> => {
 	const all = await eventsSince(auditLog, position);
-	const events = all
-		.filter(({objectRef, userAgent = ''}) => (objectRef?.namespace === namespace && /^helm/iv.test(userAgent)) || (objectRef?.namespace === undefined && userAgent === 'helm-triage'));
+	const events = all.filter(
+		({objectRef, userAgent = ''}) =>
+			(objectRef?.namespace === namespace && /^helm/iv.test(userAgent)) ||
+			(objectRef?.namespace === undefined && userAgent === 'helm-triage'),
+	);
 	const others = events.filter(event => !isRead(event));
 	const words = (event: AuditEvent): string => `${event.verb} ${event.requestURI}`;
 	return {

@@ -9,13 +9,24 @@ import type {Trial} from './trial.ts';
 export const denyingWebhook = async (trial: Trial): Promise<{readonly url: string; readonly caBundle: string}> => {
 	const certificates = path.join(path.dirname(trial.kubeconfig), 'certs');
 	const cert = readFileSync(path.join(certificates, 'apiserver.crt'));
-	const server = https.createServer({cert, key: readFileSync(path.join(certificates, 'apiserver.key'))}, (request, response) => {
-		void (async () => {
-			const {request: {uid}} = JSON.parse(await text(request)) as {request: {uid: string}};
-			response.setHeader('content-type', 'application/json');
-			response.end(JSON.stringify({apiVersion: 'admission.k8s.io/v1', kind: 'AdmissionReview', response: {uid, allowed: false, status: {message: 'no change without a ticket'}}}));
-		})();
-	});
+	const server = https.createServer(
+		{cert, key: readFileSync(path.join(certificates, 'apiserver.key'))},
+		(request, response) => {
+			void (async () => {
+				const {
+					request: {uid},
+				} = JSON.parse(await text(request)) as {request: {uid: string}};
+				response.setHeader('content-type', 'application/json');
+				response.end(
+					JSON.stringify({
+						apiVersion: 'admission.k8s.io/v1',
+						kind: 'AdmissionReview',
+						response: {uid, allowed: false, status: {message: 'no change without a ticket'}},
+					}),
+				);
+			})();
+		},
+	);
 	await new Promise<void>(resolve => {
 		server.listen(0, '127.0.0.1', resolve);
 	});

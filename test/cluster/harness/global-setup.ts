@@ -24,9 +24,12 @@ declare module 'vitest' {
 
 const setup = async (project: TestProject): Promise<() => Promise<void> | void> => {
 	const own = process.env['HELM_TRIAGE_TEST_KUBECONFIG'] ?? '';
-	const programs = await ensureTools(line => {
-		process.stderr.write(`${line}\n`);
-	}, own === '' ? undefined : clientTools);
+	const programs = await ensureTools(
+		line => {
+			process.stderr.write(`${line}\n`);
+		},
+		own === '' ? undefined : clientTools,
+	);
 	const bundle = buildBundle();
 	project.provide('cli', bundle.cli);
 	if (own !== '') {

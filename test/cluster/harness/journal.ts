@@ -8,7 +8,10 @@ export type JournalLine = Readonly<Record<string, unknown>>;
 /** All whole lines, the oldest first; none where there is no journal yet. */
 export const journalOf = ({home}: Pick<Trial, 'home'>): readonly JournalLine[] => {
 	try {
-		return readFileSync(path.join(home, 'helm-triage', 'journal.jsonl'), 'utf8').split('\n').slice(0, -1).map(line => JSON.parse(line) as JournalLine);
+		return readFileSync(path.join(home, 'helm-triage', 'journal.jsonl'), 'utf8')
+			.split('\n')
+			.slice(0, -1)
+			.map(line => JSON.parse(line) as JournalLine);
 	} catch {
 		return [];
 	}

@@ -7,7 +7,10 @@ import {execa} from 'execa';
 /** Runs a program without the checkout's Node and tools, which `npm run` puts on PATH. */
 export const runAsUser = execa({
 	env: {
-		PATH: process.env['PATH']?.split(path.delimiter).filter(folder => !folder.includes('node_modules')).join(path.delimiter),
+		PATH: process.env['PATH']
+			?.split(path.delimiter)
+			.filter(folder => !folder.includes('node_modules'))
+			.join(path.delimiter),
 		npm_config_prefer_offline: 'true',
 	},
 });

@@ -24,11 +24,17 @@ export type Program = {
 /** The built program on a trial's cluster, namespace and home folder. */
 export const programOn = (bundle: Built, trial: Trial, major: Major, release: string): Program => {
 	const {admin} = inject('cluster').kubeconfigs;
-	const run: Program['run'] = async (arguments_, options = {}) => runBundle(
-		bundle.cli,
-		[...arguments_, `--kubeconfig=${admin}`, `--namespace=${trial.namespace}`, `--helm=${trial.program(major)}`],
-		{environment: {HOME: trial.home, XDG_STATE_HOME: trial.home}, ...options},
-	);
+	const run: Program['run'] = async (arguments_, options = {}) =>
+		runBundle(
+			bundle.cli,
+			[
+				...arguments_,
+				`--kubeconfig=${admin}`,
+				`--namespace=${trial.namespace}`,
+				`--helm=${trial.program(major)}`,
+			],
+			{environment: {HOME: trial.home, XDG_STATE_HOME: trial.home}, ...options},
+		);
 
 	return {
 		run,
@@ -39,7 +45,8 @@ export const programOn = (bundle: Built, trial: Trial, major: Major, release: st
 			expect(ended.code).toBe(plan.verdict === 'go' ? 0 : 3);
 			return plan;
 		},
-		act: async (arguments_, digest, options = {}) => run([...arguments_, `--confirm=${release}`, `--digest=${digest}`, '--watch-for=0'], options),
+		act: async (arguments_, digest, options = {}) =>
+			run([...arguments_, `--confirm=${release}`, `--digest=${digest}`, '--watch-for=0'], options),
 		async backups() {
 			const {stdout} = await run(['undo', '-o', 'json']);
 			const {backups} = JSON.parse(stdout) as {backups: ReadonlyArray<{id: string}>};

@@ -23,7 +23,9 @@ exec "$DISK_NODE" "$@"
 /** Whether a process here may have mounts of its own. */
 export const mayMount = (): boolean => {
 	try {
-		execFileSync('unshare', ['--map-root-user', '--mount', 'mount', '-t', 'tmpfs', 'tmpfs', '/mnt'], {stdio: 'ignore'});
+		execFileSync('unshare', ['--map-root-user', '--mount', 'mount', '-t', 'tmpfs', 'tmpfs', '/mnt'], {
+			stdio: 'ignore',
+		});
 		return true;
 	} catch {
 		return false;
@@ -53,7 +55,12 @@ export const smallDisk = (home: string, name: string, mount: string, journal = '
 		options: {
 			node,
 			environment: {
-				HOME: home, XDG_STATE_HOME: state, DISK_OPTIONS: mount, DISK_KEPT: kept, DISK_JOURNAL: earlier, DISK_NODE: process.execPath,
+				HOME: home,
+				XDG_STATE_HOME: state,
+				DISK_OPTIONS: mount,
+				DISK_KEPT: kept,
+				DISK_JOURNAL: earlier,
+				DISK_NODE: process.execPath,
 			},
 		},
 		async left() {

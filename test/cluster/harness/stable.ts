@@ -19,7 +19,7 @@ const uidPattern = /\b[\da-f]{8}-[\da-f]{4}-[\da-f]{4}-[\da-f]{4}-[\da-f]{12}\b/
 
 /** `serverTime` in milliseconds; `names` maps what the trial was called to what the recording calls it. */
 export const createStabiliser = (serverTime: number, names: Readonly<Record<string, string>>): Stabiliser => {
-	const shift = recordingEnds - (Math.floor(serverTime / 1000) * 1000);
+	const shift = recordingEnds - Math.floor(serverTime / 1000) * 1000;
 	const uids = new Map<string, string>();
 	const versions = new Map<string, string>();
 
@@ -32,11 +32,27 @@ export const createStabiliser = (serverTime: number, names: Readonly<Record<stri
 
 	const text = (input: string): string => {
 		let output = input
-			.replaceAll(timePattern, (_match, seconds: string, fraction = '') => `${moved(seconds)}${String(fraction)}Z`)
-			.replaceAll(displayPattern, (_match, day: string, clock: string, fraction = '') => `${moved(`${day}T${clock}`).replace('T', ' ')}${String(fraction)} +0000 UTC`)
-			.replaceAll(uidPattern, uid => counted(uids, uid, count => `00000000-0000-4000-8000-${String(count).padStart(12, '0')}`))
-			.replaceAll(/"(createdAt|modifiedAt)":"(\d+)"/gv, (_match, key: string, seconds: string) => `"${key}":"${Number(seconds) + (shift / 1000)}"`)
-			.replaceAll(/"resourceVersion":"(\d+)"/gv, (_match, value: string) => `"resourceVersion":"${counted(versions, value, count => String(1000 + count))}"`);
+			.replaceAll(
+				timePattern,
+				(_match, seconds: string, fraction = '') => `${moved(seconds)}${String(fraction)}Z`,
+			)
+			.replaceAll(
+				displayPattern,
+				(_match, day: string, clock: string, fraction = '') =>
+					`${moved(`${day}T${clock}`).replace('T', ' ')}${String(fraction)} +0000 UTC`,
+			)
+			.replaceAll(uidPattern, uid =>
+				counted(uids, uid, count => `00000000-0000-4000-8000-${String(count).padStart(12, '0')}`),
+			)
+			.replaceAll(
+				/"(createdAt|modifiedAt)":"(\d+)"/gv,
+				(_match, key: string, seconds: string) => `"${key}":"${Number(seconds) + shift / 1000}"`,
+			)
+			.replaceAll(
+				/"resourceVersion":"(\d+)"/gv,
+				(_match, value: string) =>
+					`"resourceVersion":"${counted(versions, value, count => String(1000 + count))}"`,
+			);
 		for (const [from, to] of Object.entries(names)) {
 			output = output.replaceAll(from, () => to);
 		}

@@ -3,7 +3,10 @@ import {openTrial, type Trial} from './trial.ts';
 
 /** A trial on the cluster that this test run has started. */
 export const startTrial = async (): Promise<Trial> => {
-	const {programs, kubeconfigs: {admin}} = inject('cluster');
+	const {
+		programs,
+		kubeconfigs: {admin},
+	} = inject('cluster');
 	return openTrial(programs, admin);
 };
 
@@ -22,4 +25,9 @@ export const inTrial = (test: (trial: Trial) => Promise<void>) => async (): Prom
 
 /** All cases in a full run; in a quick run, only the first case for each key. */
 export const sampleBy = <T>(cases: readonly T[], getKey: (testCase: T) => unknown): readonly T[] =>
-	inject('isQuickRun') ? Map.groupBy(cases, getKey).values().map(group => group[0]!).toArray() : cases;
+	inject('isQuickRun')
+		? Map.groupBy(cases, getKey)
+				.values()
+				.map(group => group[0]!)
+				.toArray()
+		: cases;

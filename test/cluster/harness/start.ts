@@ -32,37 +32,48 @@ export type RunningCluster = {
 	readonly stop: () => Promise<void>;
 };
 
-const freePort = async (): Promise<number> => new Promise((resolve, reject) => {
-	const server = createServer();
-	server.once('error', reject);
-	server.listen(0, '127.0.0.1', () => {
-		const address = server.address();
-		server.close(() => {
-			resolve(typeof address === 'object' && address !== null ? address.port : 0);
+const freePort = async (): Promise<number> =>
+	new Promise((resolve, reject) => {
+		const server = createServer();
+		server.once('error', reject);
+		server.listen(0, '127.0.0.1', () => {
+			const address = server.address();
+			server.close(() => {
+				resolve(typeof address === 'object' && address !== null ? address.port : 0);
+			});
 		});
 	});
-});
 
-const request = async (method: string, url: string, token: string, body?: unknown): Promise<number> => new Promise((resolve, reject) => {
-	// The certificate is the server's own and new at each start: only this loopback address is asked.
-	const call = https.request(url, {method, rejectUnauthorized: false, headers: {authorization: `Bearer ${token}`, 'content-type': 'application/json'}}, answer => {
-		answer.resume();
-		answer.on('end', () => {
-			resolve(answer.statusCode ?? 0);
-		});
+const request = async (method: string, url: string, token: string, body?: unknown): Promise<number> =>
+	new Promise((resolve, reject) => {
+		// The certificate is the server's own and new at each start: only this loopback address is asked.
+		const call = https.request(
+			url,
+			{
+				method,
+				rejectUnauthorized: false,
+				headers: {authorization: `Bearer ${token}`, 'content-type': 'application/json'},
+			},
+			answer => {
+				answer.resume();
+				answer.on('end', () => {
+					resolve(answer.statusCode ?? 0);
+				});
+			},
+		);
+		call.on('error', reject);
+		call.end(body === undefined ? undefined : JSON.stringify(body));
 	});
-	call.on('error', reject);
-	call.end(body === undefined ? undefined : JSON.stringify(body));
-});
 
-const kubeconfig = (server: string, authority: string, user: string, token: string): string => JSON.stringify({
-	apiVersion: 'v1',
-	kind: 'Config',
-	clusters: [{name: 'trial', cluster: {server, 'certificate-authority': authority}}],
-	users: [{name: user, user: {token}}],
-	contexts: [{name: 'trial', context: {cluster: 'trial', user}}],
-	'current-context': 'trial',
-});
+const kubeconfig = (server: string, authority: string, user: string, token: string): string =>
+	JSON.stringify({
+		apiVersion: 'v1',
+		kind: 'Config',
+		clusters: [{name: 'trial', cluster: {server, 'certificate-authority': authority}}],
+		users: [{name: user, user: {token}}],
+		contexts: [{name: 'trial', context: {cluster: 'trial', user}}],
+		'current-context': 'trial',
+	});
 
 const auditPolicy = {
 	apiVersion: 'audit.k8s.io/v1',
@@ -82,25 +93,47 @@ export const startCluster = async (programs: Programs): Promise<RunningCluster> 
 	await mkdir(file('log'), {mode: 0o700});
 	makeClients(folder);
 
-	const keys = generateKeyPairSync('rsa', {modulusLength: 2048, publicKeyEncoding: {type: 'spki', format: 'pem'}, privateKeyEncoding: {type: 'pkcs8', format: 'pem'}});
-	const tokens = Object.fromEntries(Object.keys(identities).map(name => [name, randomBytes(16).toString('hex')])) as Record<Identity, string>;
+	const keys = generateKeyPairSync('rsa', {
+		modulusLength: 2048,
+		publicKeyEncoding: {type: 'spki', format: 'pem'},
+		privateKeyEncoding: {type: 'pkcs8', format: 'pem'},
+	});
+	const tokens = Object.fromEntries(
+		Object.keys(identities).map(name => [name, randomBytes(16).toString('hex')]),
+	) as Record<Identity, string>;
 	const [port, etcdPort, peerPort, logPort] = await Promise.all([freePort(), freePort(), freePort(), freePort()]);
 	const server = `https://127.0.0.1:${port}`;
 	const authority = file('certs', 'apiserver.crt');
-	const kwokText = kwokConfiguration(file('pod.log')).map(document => JSON.stringify(document)).join('\n---\n');
+	const kwokText = kwokConfiguration(file('pod.log'))
+		.map(document => JSON.stringify(document))
+		.join('\n---\n');
 
 	await Promise.all([
 		writeFile(file('sa.key'), keys.privateKey, {mode: 0o600}),
 		writeFile(file('sa.pub'), keys.publicKey),
-		writeFile(file('tokens.csv'), Object.entries(identities).map(([name, group]) => `${tokens[name as Identity]},${name},${name}-uid,"${group}"\n`).join(''), {mode: 0o600}),
+		writeFile(
+			file('tokens.csv'),
+			Object.entries(identities)
+				.map(([name, group]) => `${tokens[name as Identity]},${name},${name}-uid,"${group}"\n`)
+				.join(''),
+			{mode: 0o600},
+		),
 		writeFile(file('audit.json'), JSON.stringify(auditPolicy)),
 		writeFile(file('pod.log'), logLines),
 		writeFile(file('kwok.yaml'), kwokText),
-		...Object.keys(identities).map(async name => writeFile(file(`${name}.kubeconfig`), kubeconfig(server, authority, name, tokens[name as Identity]), {mode: 0o600})),
+		...Object.keys(identities).map(async name =>
+			writeFile(file(`${name}.kubeconfig`), kubeconfig(server, authority, name, tokens[name as Identity]), {
+				mode: 0o600,
+			}),
+		),
 	]);
 	const admin = file('admin.kubeconfig');
 
-	const supervisor = spawn(process.execPath, [path.join(import.meta.dirname, 'supervisor.ts'), folder], {detached: true, stdio: ['pipe', 'pipe', 'ignore'], env: {...process.env, ...frugal}});
+	const supervisor = spawn(process.execPath, [path.join(import.meta.dirname, 'supervisor.ts'), folder], {
+		detached: true,
+		stdio: ['pipe', 'pipe', 'ignore'],
+		env: {...process.env, ...frugal},
+	});
 	supervisor.unref();
 	const exited = new Map<string, string>();
 	supervisor.stdout.setEncoding('utf8').on('data', (text: string) => {
@@ -109,23 +142,24 @@ export const startCluster = async (programs: Programs): Promise<RunningCluster> 
 		}
 	});
 	const order = (name: string, program: string, arguments_: readonly string[]): void => {
-		supervisor.stdin.write(`${JSON.stringify({
-			name, file: program, arguments: arguments_, log: file('log', `${name}.log`),
-		})}\n`);
+		supervisor.stdin.write(
+			`${JSON.stringify({name, file: program, arguments: arguments_, log: file('log', `${name}.log`)})}\n`,
+		);
 	};
 
-	const stop = async (): Promise<void> => new Promise(resolve => {
-		if (supervisor.exitCode !== null || supervisor.signalCode !== null) {
-			resolve();
-			return;
-		}
+	const stop = async (): Promise<void> =>
+		new Promise(resolve => {
+			if (supervisor.exitCode !== null || supervisor.signalCode !== null) {
+				resolve();
+				return;
+			}
 
-		supervisor.ref();
-		supervisor.once('exit', () => {
-			resolve();
+			supervisor.ref();
+			supervisor.once('exit', () => {
+				resolve();
+			});
+			supervisor.stdin.end();
 		});
-		supervisor.stdin.end();
-	});
 
 	order('etcd', programs.etcd, [
 		`--data-dir=${file('etcd')}`,
@@ -158,13 +192,15 @@ export const startCluster = async (programs: Programs): Promise<RunningCluster> 
 	]);
 
 	const patience = Date.now() + 60_000;
-	while (await request('GET', `${server}/readyz`, tokens.admin).catch(() => 0) !== 200) {
+	while ((await request('GET', `${server}/readyz`, tokens.admin).catch(() => 0)) !== 200) {
 		const failed = ['etcd', 'kube-apiserver'].find(name => exited.has(name));
 		if (failed !== undefined || Date.now() > patience) {
 			const name = failed ?? 'kube-apiserver';
 			const log = await readFile(file('log', `${name}.log`), 'utf8').catch(() => '');
 			await stop();
-			throw new Error(`The test cluster did not start: ${name} ${failed === undefined ? 'does not answer' : `ended (${exited.get(name)})`}.\n${log.slice(-2000)}`);
+			throw new Error(
+				`The test cluster did not start: ${name} ${failed === undefined ? 'does not answer' : `ended (${exited.get(name)})`}.\n${log.slice(-2000)}`,
+			);
 		}
 
 		await new Promise(resolve => {
@@ -203,7 +239,9 @@ export const startCluster = async (programs: Programs): Promise<RunningCluster> 
 	}
 
 	// Pods need this account before any can be made; its controller is what starts last.
-	while (await request('GET', `${server}/api/v1/namespaces/default/serviceaccounts/default`, tokens.admin) !== 200) {
+	while (
+		(await request('GET', `${server}/api/v1/namespaces/default/serviceaccounts/default`, tokens.admin)) !== 200
+	) {
 		if (Date.now() > patience) {
 			await stop();
 			throw new Error('The test cluster did not start: no controller made the account `default` within 60 s.');

@@ -10,7 +10,12 @@ import process from 'node:process';
 import {createInterface} from 'node:readline';
 import {clientsOf} from './clients.ts';
 
-type Order = {readonly name: string; readonly file: string; readonly arguments: readonly string[]; readonly log: string};
+type Order = {
+	readonly name: string;
+	readonly file: string;
+	readonly arguments: readonly string[];
+	readonly log: string;
+};
 
 const state = process.argv[2]!;
 const children: ChildProcess[] = [];

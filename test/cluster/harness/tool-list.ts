@@ -31,34 +31,72 @@ const kubernetes = {
 
 export const tools = [
 	{
-		id: 'helm3', module: 'helm3', package: 'helm.sh/helm/v3/cmd/helm', version: 'v3.22.0', file: 'helm', stamp: '-X helm.sh/helm/v3/internal/version.version=v3.22.0', ask: ['version', '--short'], alike: 'patch',
+		id: 'helm3',
+		module: 'helm3',
+		package: 'helm.sh/helm/v3/cmd/helm',
+		version: 'v3.22.0',
+		file: 'helm',
+		stamp: '-X helm.sh/helm/v3/internal/version.version=v3.22.0',
+		ask: ['version', '--short'],
+		alike: 'patch',
 	},
 	{
-		id: 'helm4', module: 'helm4', package: 'helm.sh/helm/v4/cmd/helm', version: 'v4.3.1', file: 'helm', stamp: '-X helm.sh/helm/v4/internal/version.version=v4.3.1', ask: ['version', '--short'], alike: 'patch',
+		id: 'helm4',
+		module: 'helm4',
+		package: 'helm.sh/helm/v4/cmd/helm',
+		version: 'v4.3.1',
+		file: 'helm',
+		stamp: '-X helm.sh/helm/v4/internal/version.version=v4.3.1',
+		ask: ['version', '--short'],
+		alike: 'patch',
 	},
 	{
-		id: 'etcd', module: 'etcd', package: 'go.etcd.io/etcd/server/v3', version: 'v3.7.3', file: 'etcd', stamp: '', ask: ['--version'], alike: 'major',
+		id: 'etcd',
+		module: 'etcd',
+		package: 'go.etcd.io/etcd/server/v3',
+		version: 'v3.7.3',
+		file: 'etcd',
+		stamp: '',
+		ask: ['--version'],
+		alike: 'major',
 	},
 	{
-		...kubernetes, id: 'kubectl', package: 'k8s.io/kubernetes/cmd/kubectl', file: 'kubectl', ask: ['version', '--client'],
+		...kubernetes,
+		id: 'kubectl',
+		package: 'k8s.io/kubernetes/cmd/kubectl',
+		file: 'kubectl',
+		ask: ['version', '--client'],
 	},
+	{...kubernetes, id: 'kube-apiserver', package: 'k8s.io/kubernetes/cmd/kube-apiserver', file: 'kube-apiserver'},
 	{
-		...kubernetes, id: 'kube-apiserver', package: 'k8s.io/kubernetes/cmd/kube-apiserver', file: 'kube-apiserver',
+		...kubernetes,
+		id: 'kube-controller-manager',
+		package: 'k8s.io/kubernetes/cmd/kube-controller-manager',
+		file: 'kube-controller-manager',
 	},
+	{...kubernetes, id: 'kube-scheduler', package: 'k8s.io/kubernetes/cmd/kube-scheduler', file: 'kube-scheduler'},
 	{
-		...kubernetes, id: 'kube-controller-manager', package: 'k8s.io/kubernetes/cmd/kube-controller-manager', file: 'kube-controller-manager',
-	},
-	{
-		...kubernetes, id: 'kube-scheduler', package: 'k8s.io/kubernetes/cmd/kube-scheduler', file: 'kube-scheduler',
-	},
-	{
-		id: 'kwok', module: 'kwok', package: 'sigs.k8s.io/kwok/cmd/kwok', version: 'v0.8.0', file: 'kwok', stamp: '', ask: ['--version'], alike: 'minor',
+		id: 'kwok',
+		module: 'kwok',
+		package: 'sigs.k8s.io/kwok/cmd/kwok',
+		version: 'v0.8.0',
+		file: 'kwok',
+		stamp: '',
+		ask: ['--version'],
+		alike: 'minor',
 	},
 ] as const satisfies readonly Tool[];
 
 /** A peer of our screens in benchmarks; no test needs it. */
 export const k9s: Tool = {
-	id: 'k9s', module: 'k9s', package: 'github.com/derailed/k9s', version: 'v0.50.16', file: 'k9s', stamp: '-X github.com/derailed/k9s/cmd.version=v0.50.16', ask: ['version', '--short'], alike: 'minor',
+	id: 'k9s',
+	module: 'k9s',
+	package: 'github.com/derailed/k9s',
+	version: 'v0.50.16',
+	file: 'k9s',
+	stamp: '-X github.com/derailed/k9s/cmd.version=v0.50.16',
+	ask: ['version', '--short'],
+	alike: 'minor',
 };
 
 export type ToolId = (typeof tools)[number]['id'];

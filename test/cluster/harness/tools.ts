@@ -8,9 +8,13 @@ import {execa} from 'execa';
 import {buildTool, modulesFolder, requireGo} from './build-tool.ts';
 import {tools, type Programs, type Tool, type ToolId} from './tool-list.ts';
 
-const cacheRoot = (): string => path.join(process.env['XDG_CACHE_HOME'] ?? path.join(os.homedir(), '.cache'), 'helm-triage', 'cluster');
+const cacheRoot = (): string =>
+	path.join(process.env['XDG_CACHE_HOME'] ?? path.join(os.homedir(), '.cache'), 'helm-triage', 'cluster');
 
-const isProgram = async (file: string): Promise<boolean> => access(file, constants.X_OK).then(() => true).catch(() => false);
+const isProgram = async (file: string): Promise<boolean> =>
+	access(file, constants.X_OK)
+		.then(() => true)
+		.catch(() => false);
 
 /** The cache is keyed by the pins' content, so that a changed pin builds anew and an unchanged one never. */
 const cachedPath = async (tool: Tool): Promise<string> => {
@@ -36,7 +40,7 @@ const foundElsewhere = async (tool: Tool): Promise<string | undefined> => {
 	const places = [process.env['KUBEBUILDER_ASSETS'], ...(process.env['PATH'] ?? '').split(path.delimiter)];
 	for (const place of new Set(places)) {
 		const file = path.join(place ?? '', tool.file);
-		if (place === undefined || place === '' || !await isProgram(file)) {
+		if (place === undefined || place === '' || !(await isProgram(file))) {
 			continue;
 		}
 
@@ -50,14 +54,15 @@ const foundElsewhere = async (tool: Tool): Promise<string | undefined> => {
 };
 
 /** A finished build is in the cache whole or not at all, and comes first: the tests know best what they built themselves. */
-const foundPath = async (tool: Tool, cached: string): Promise<string | undefined> => await isProgram(cached) ? cached : foundElsewhere(tool);
+const foundPath = async (tool: Tool, cached: string): Promise<string | undefined> =>
+	(await isProgram(cached)) ? cached : foundElsewhere(tool);
 
 /** Where a program is that nothing depends on; undefined where it is not. */
 export const findTool = async (tool: Tool): Promise<string | undefined> => foundPath(tool, await cachedPath(tool));
 
 /** Builds a program that nothing depends on, unless it is there. Errors: as `ensureTools`. */
 export const ensureTool = async (tool: Tool): Promise<void> => {
-	if (await findTool(tool) !== undefined) {
+	if ((await findTool(tool)) !== undefined) {
 		return;
 	}
 
@@ -73,7 +78,10 @@ Gives the path of every program, building what is missing of those that are want
 
 `say` gets one line a step. Errors: no Go that can build what is missing (one line with the command that mends it), a build that failed (with its own words).
 */
-export const ensureTools = async (say: (line: string) => void, wanted: readonly ToolId[] = tools.map(({id}) => id)): Promise<Programs> => {
+export const ensureTools = async (
+	say: (line: string) => void,
+	wanted: readonly ToolId[] = tools.map(({id}) => id),
+): Promise<Programs> => {
 	const paths: Partial<Record<ToolId, string>> = {};
 	const missing: Array<{readonly tool: (typeof tools)[number]; readonly target: string}> = [];
 	for (const tool of tools) {

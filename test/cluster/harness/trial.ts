@@ -16,7 +16,10 @@ export const majors: readonly Major[] = [3, 4];
 export type Ran = {readonly exitCode: number | null; readonly stdout: string; readonly stderr: string};
 
 /** A Helm under way; `kill` resolves when the process is gone. */
-export type Running = {readonly kill: (signal: 'SIGKILL' | 'SIGTERM' | 'SIGINT') => Promise<void>; readonly ended: Promise<unknown>};
+export type Running = {
+	readonly kill: (signal: 'SIGKILL' | 'SIGTERM' | 'SIGINT') => Promise<void>;
+	readonly ended: Promise<unknown>;
+};
 
 /** A Helm command that ended with another code than 0, and all that it said. */
 export type Refusal = {readonly command: string; readonly exitCode: number | null; readonly stderr: string};
@@ -51,8 +54,8 @@ export type Trial = {
 
 /** Waits until a condition holds, asking every 200 ms: the cluster's own work has no event that a test could wait for, and asking costs a process. */
 export const until = async (what: string, holds: () => Promise<boolean>, seconds = 60): Promise<void> => {
-	const patience = performance.now() + (seconds * 1000);
-	while (!await holds()) {
+	const patience = performance.now() + seconds * 1000;
+	while (!(await holds())) {
 		if (performance.now() > patience) {
 			throw new Error(`waited ${seconds} s for: ${what}`);
 		}
@@ -68,10 +71,15 @@ export const openTrial = async (programs: Programs, kubeconfig: string): Promise
 	const namespace = `trial-${randomBytes(4).toString('hex')}`;
 	const home = mkdtempSync(path.join(ownFolder(kubeconfig) ?? os.tmpdir(), 'helm-triage-home-'));
 	const environment = {...frugal, PATH: process.env['PATH'], HOME: home, KUBECONFIG: kubeconfig};
-	const program = (major: Major): string => major === 3 ? programs.helm3 : programs.helm4;
+	const program = (major: Major): string => (major === 3 ? programs.helm3 : programs.helm4);
 
 	const finish = async (file: string, arguments_: readonly string[], options: RunOptions): Promise<Ran> => {
-		const child = execa(file, [...arguments_], {env: {...environment, ...options.environment}, extendEnv: false, reject: false, ...(options.input !== undefined && {input: options.input})});
+		const child = execa(file, [...arguments_], {
+			env: {...environment, ...options.environment},
+			extendEnv: false,
+			reject: false,
+			...(options.input !== undefined && {input: options.input}),
+		});
 		const strikeOff = noteClient(kubeconfig, child.pid);
 		const result = await child;
 		strikeOff();
@@ -91,15 +99,30 @@ export const openTrial = async (programs: Programs, kubeconfig: string): Promise
 		home,
 		program,
 		async helm(major, arguments_, options = {}) {
-			const ran = await finish(program(major), [...arguments_, `--namespace=${options.namespace ?? namespace}`], options);
+			const ran = await finish(
+				program(major),
+				[...arguments_, `--namespace=${options.namespace ?? namespace}`],
+				options,
+			);
 			if (ran.exitCode !== 0) {
-				refusals.push({command: ['helm', ...arguments_.map(argument => path.isAbsolute(argument) ? path.basename(argument) : argument)].join(' '), exitCode: ran.exitCode, stderr: ran.stderr});
+				refusals.push({
+					command: [
+						'helm',
+						...arguments_.map(argument => (path.isAbsolute(argument) ? path.basename(argument) : argument)),
+					].join(' '),
+					exitCode: ran.exitCode,
+					stderr: ran.stderr,
+				});
 			}
 
 			return ran;
 		},
 		startHelm(major, arguments_) {
-			const child = execa(program(major), [...arguments_, `--namespace=${namespace}`], {env: environment, extendEnv: false, reject: false});
+			const child = execa(program(major), [...arguments_, `--namespace=${namespace}`], {
+				env: environment,
+				extendEnv: false,
+				reject: false,
+			});
 			void child.then(noteClient(kubeconfig, child.pid));
 			return {
 				async kill(signal) {
@@ -109,7 +132,8 @@ export const openTrial = async (programs: Programs, kubeconfig: string): Promise
 				ended: child,
 			};
 		},
-		kubectl: async (arguments_, options = {}) => finish(programs.kubectl, [`--namespace=${namespace}`, ...arguments_], options),
+		kubectl: async (arguments_, options = {}) =>
+			finish(programs.kubectl, [`--namespace=${namespace}`, ...arguments_], options),
 		forgetDiscovery: async () => rm(path.join(home, '.kube'), {recursive: true, force: true}),
 		refusals: () => refusals,
 		atEnd(undo) {
@@ -121,7 +145,10 @@ export const openTrial = async (programs: Programs, kubeconfig: string): Promise
 			}
 
 			await rm(home, {recursive: true, force: true});
-			await trial.kubectl(['delete', 'namespace', namespace, `${namespace}-copy`, '--ignore-not-found', '--wait=false'], {mayFail: true});
+			await trial.kubectl(
+				['delete', 'namespace', namespace, `${namespace}-copy`, '--ignore-not-found', '--wait=false'],
+				{mayFail: true},
+			);
 		},
 	};
 	await trial.kubectl(['create', 'namespace', namespace]);
@@ -138,6 +165,13 @@ export const apply = async (trial: Trial, ...objects: unknown[]): Promise<void> 
 
 /** The status label of a record; empty when there is none. */
 export const recordStatus = async (trial: Trial, release: string, revision: number): Promise<string> => {
-	const {stdout} = await trial.kubectl(['get', 'secret', `sh.helm.release.v1.${release}.v${revision}`, '--ignore-not-found', '-o', 'jsonpath={.metadata.labels.status}']);
+	const {stdout} = await trial.kubectl([
+		'get',
+		'secret',
+		`sh.helm.release.v1.${release}.v${revision}`,
+		'--ignore-not-found',
+		'-o',
+		'jsonpath={.metadata.labels.status}',
+	]);
 	return stdout;
 };

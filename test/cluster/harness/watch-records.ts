@@ -16,12 +16,12 @@ export type Write = {
 	readonly gzipHeader: string;
 };
 
-export type RecordWatch = {
-	readonly writes: () => readonly Write[];
-	readonly stop: () => void;
-};
+export type RecordWatch = {readonly writes: () => readonly Write[]; readonly stop: () => void};
 
-type Secret = {metadata: {labels: {status: string}; managedFields: ReadonlyArray<{manager: string}>}; data: {release: string}};
+type Secret = {
+	metadata: {labels: {status: string}; managedFields: ReadonlyArray<{manager: string}>};
+	data: {release: string};
+};
 type Body = {version: number; info: {status: string; description: string}; [key: string]: unknown};
 
 const writeOf = ({metadata: {labels, managedFields}, data}: Secret): Write => {
@@ -40,18 +40,35 @@ const writeOf = ({metadata: {labels, managedFields}, data}: Secret): Write => {
 
 /** Watches every write of the records of a release, until it is stopped. */
 export const watchRecords = (trial: Trial, kubectl: string, release: string): RecordWatch => {
-	const arguments_ = ['get', 'secrets', `--namespace=${trial.namespace}`, '-l', `owner=helm,name=${release}`, '--watch', '--output-watch-events', '--show-managed-fields', '-o', 'json'];
-	const child = spawn(kubectl, arguments_, {env: {PATH: process.env['PATH'], HOME: trial.home, KUBECONFIG: trial.kubeconfig}, stdio: ['ignore', 'pipe', 'ignore']});
+	const arguments_ = [
+		'get',
+		'secrets',
+		`--namespace=${trial.namespace}`,
+		'-l',
+		`owner=helm,name=${release}`,
+		'--watch',
+		'--output-watch-events',
+		'--show-managed-fields',
+		'-o',
+		'json',
+	];
+	const child = spawn(kubectl, arguments_, {
+		env: {PATH: process.env['PATH'], HOME: trial.home, KUBECONFIG: trial.kubeconfig},
+		stdio: ['ignore', 'pipe', 'ignore'],
+	});
 	let text = '';
 	child.stdout.setEncoding('utf8').on('data', (part: string) => {
 		text += part;
 	});
 	return {
 		// The last piece is empty or a line that is still coming.
-		writes: () => text.split('\n').slice(0, -1)
-			.map(line => JSON.parse(line) as {type: string; object: Secret})
-			.filter(({type}) => type !== 'DELETED')
-			.map(({object}) => writeOf(object)),
+		writes: () =>
+			text
+				.split('\n')
+				.slice(0, -1)
+				.map(line => JSON.parse(line) as {type: string; object: Secret})
+				.filter(({type}) => type !== 'DELETED')
+				.map(({object}) => writeOf(object)),
 		stop() {
 			child.kill();
 		},

@@ -22,10 +22,16 @@ export type Incident = {
 	readonly make: (trial: Trial, major: Major) => Promise<void>;
 };
 
-type Story = {readonly row: string; readonly story: readonly string[]} & Partial<Pick<Incident, 'situation' | 'majors' | 'quietMinutes' | 'bulky' | 'ownCluster'>>;
+type Story = {readonly row: string; readonly story: readonly string[]} & Partial<
+	Pick<Incident, 'situation' | 'majors' | 'quietMinutes' | 'bulky' | 'ownCluster'>
+>;
 
 /** An incident of a release called `api`, of both majors unless it says otherwise. */
-export const incident = (name: string, told: Story, make: (trial: Trial, major: Major, release: string) => Promise<void>): Incident => ({
+export const incident = (
+	name: string,
+	told: Story,
+	make: (trial: Trial, major: Major, release: string) => Promise<void>,
+): Incident => ({
 	name,
 	situation: told.row,
 	majors: [3, 4],

@@ -32,14 +32,18 @@ type Run = {
 };
 
 /** Runs Helm with the very command of a plan, and gives what it created and deleted beside hooks; `words` are Helm's where it failed, and empty where it went well. */
-export const runByHelm = async (trial: Trial, {major, session, plan, command}: Run): Promise<Audited & {readonly label: string}> => {
+export const runByHelm = async (
+	trial: Trial,
+	{major, session, plan, command}: Run,
+): Promise<Audited & {readonly label: string}> => {
 	const {auditLog} = inject('cluster');
 	const discovery = await session.cluster!.discover(never);
 	const position = await endOfLog(auditLog!);
 	const {exitCode, stderr} = await trial.helm(major, command.slice(1), {mayFail: true});
 	const planned = new Set(plan.objects.map(({address}) => address));
 	const hooks = plan.hooks.map(hook => hook.split(' ')[1]!);
-	const isHook = (address: string): boolean => hooks.some(hook => address.startsWith(hook.split('/')[0]!) && address.endsWith(`/${hook.split('/')[1]!}`));
+	const isHook = (address: string): boolean =>
+		hooks.some(hook => address.startsWith(hook.split('/')[0]!) && address.endsWith(`/${hook.split('/')[1]!}`));
 	const {created, deleted} = await auditedSince({
 		auditLog: auditLog!,
 		position,

@@ -29,21 +29,36 @@ const situation = (name: string, told: Told): Situation => ({
 
 const settled = ['--wait', '--timeout=60s'];
 
-const config = (name: string, data: Readonly<Record<string, string>>): unknown => ({apiVersion: 'v1', kind: 'ConfigMap', metadata: {name}, data});
+const config = (name: string, data: Readonly<Record<string, string>>): unknown => ({
+	apiVersion: 'v1',
+	kind: 'ConfigMap',
+	metadata: {name},
+	data,
+});
 
 /** The flag that gives chart `raw` its objects. */
 const objects = (...list: readonly unknown[]): string => `--set-json=objects=${JSON.stringify(list)}`;
 
 export const situations: readonly Situation[] = [
 	situation('a web app with new values', {
-		parsed: ({namespace}) => ({created: [], deleted: [], changed: [`ConfigMap/${namespace}/api-config`, `Deployment.apps/${namespace}/api`]}),
+		parsed: ({namespace}) => ({
+			created: [],
+			deleted: [],
+			changed: [`ConfigMap/${namespace}/api-config`, `Deployment.apps/${namespace}/api`],
+		}),
 		async make(trial, major) {
 			await trial.helm(major, ['install', 'api', chart('web'), ...settled]);
 			await trial.helm(major, ['upgrade', 'api', chart('web'), '--set=mode=green,replicas=3', ...settled]);
 		},
 	}),
 	situation('a web app that gains and loses scaling', {
-		parsed: ({namespace}) => ({created: [], deleted: [`HorizontalPodAutoscaler.autoscaling/${namespace}/api`, `PodDisruptionBudget.policy/${namespace}/api`]}),
+		parsed: ({namespace}) => ({
+			created: [],
+			deleted: [
+				`HorizontalPodAutoscaler.autoscaling/${namespace}/api`,
+				`PodDisruptionBudget.policy/${namespace}/api`,
+			],
+		}),
 		async make(trial, major) {
 			await trial.helm(major, ['install', 'api', chart('web'), ...settled]);
 			await trial.helm(major, ['upgrade', 'api', chart('web'), '--set=autoscaling=true,budget=true', ...settled]);
@@ -65,11 +80,22 @@ export const situations: readonly Situation[] = [
 			await defineWidgets(trial);
 			await trial.helm(major, ['install', 'api', chart('custom'), ...widgets(trial)]);
 			await trial.helm(major, ['upgrade', 'api', chart('custom'), ...widgets(trial)]);
-			await trial.kubectl(['patch', `widgets.${groupOf(trial)}`, 'api', '--type=merge', '-p', '{"spec":{"size":9}}']);
+			await trial.kubectl([
+				'patch',
+				`widgets.${groupOf(trial)}`,
+				'api',
+				'--type=merge',
+				'-p',
+				'{"spec":{"size":9}}',
+			]);
 		},
 	}),
 	situation('a custom resource with another size', {
-		parsed: ({namespace}) => ({created: [], deleted: [], changed: [`Widget.${namespace}.example.test/${namespace}/api`]}),
+		parsed: ({namespace}) => ({
+			created: [],
+			deleted: [],
+			changed: [`Widget.${namespace}.example.test/${namespace}/api`],
+		}),
 		async make(trial, major) {
 			await defineWidgets(trial);
 			await trial.helm(major, ['install', 'api', chart('custom'), ...widgets(trial)]);
@@ -84,7 +110,11 @@ export const situations: readonly Situation[] = [
 		},
 	}),
 	situation('a chart with a subchart', {
-		parsed: ({namespace}) => ({created: [], deleted: [], changed: [`ConfigMap/${namespace}/api-child`, `ConfigMap/${namespace}/api-parent`]}),
+		parsed: ({namespace}) => ({
+			created: [],
+			deleted: [],
+			changed: [`ConfigMap/${namespace}/api-child`, `ConfigMap/${namespace}/api-parent`],
+		}),
 		async make(trial, major) {
 			await trial.helm(major, ['install', 'api', chart('family')]);
 			await trial.helm(major, ['upgrade', 'api', chart('family'), '--set=mode=red,child.mode=yellow']);
@@ -97,30 +127,62 @@ export const situations: readonly Situation[] = [
 			changed: [`ConfigMap/${namespace}/api-config`],
 		}),
 		async make(trial, major) {
-			await trial.helm(major, ['install', 'api', chart('raw'), objects(config('one', {a: '1'}), config('two', {a: '1'}), config('same', {a: '1'}))]);
-			await trial.helm(major, ['upgrade', 'api', chart('raw'), objects(config('two', {a: '1'}), config('three', {a: '1'}), config('four', {a: '1'}), config('same', {a: '1'}))]);
+			await trial.helm(major, [
+				'install',
+				'api',
+				chart('raw'),
+				objects(config('one', {a: '1'}), config('two', {a: '1'}), config('same', {a: '1'})),
+			]);
+			await trial.helm(major, [
+				'upgrade',
+				'api',
+				chart('raw'),
+				objects(
+					config('two', {a: '1'}),
+					config('three', {a: '1'}),
+					config('four', {a: '1'}),
+					config('same', {a: '1'}),
+				),
+			]);
 			await trial.kubectl(['delete', 'configmap', 'two', 'four']);
 		},
 	}),
 	situation('dropped objects that somebody made anew, and one that somebody took', {
-		parsed: ({namespace}) => ({deleted: [`ConfigMap/${namespace}/three`], changed: [`ConfigMap/${namespace}/api-config`, `ConfigMap/${namespace}/one`]}),
+		parsed: ({namespace}) => ({
+			deleted: [`ConfigMap/${namespace}/three`],
+			changed: [`ConfigMap/${namespace}/api-config`, `ConfigMap/${namespace}/one`],
+		}),
 		codes: () => ['deletes-unmarked', 'takes-over'],
 		async make(trial, major) {
 			await trial.helm(major, ['install', 'api', chart('raw'), objects(config('one', {a: '1'}))]);
-			await trial.helm(major, ['upgrade', 'api', chart('raw'), objects(config('three', {a: '1'}), config('five', {a: '1'}))]);
+			await trial.helm(major, [
+				'upgrade',
+				'api',
+				chart('raw'),
+				objects(config('three', {a: '1'}), config('five', {a: '1'})),
+			]);
 			await trial.kubectl(['delete', 'configmap', 'three', 'five']);
 			await trial.kubectl(['create', 'configmap', 'three', '--from-literal=a=2']);
 			await trial.kubectl(['create', 'configmap', 'one', '--from-literal=b=2']);
 		},
 	}),
 	situation('fields set by hand', {
-		parsed: ({namespace}, major) => ({changed: major === 3 ? [`ConfigMap/${namespace}/api-config`, `Deployment.apps/${namespace}/api`] : []}),
-		codes: major => major === 3 ? [] : ['conflict', 'conflict'],
+		parsed: ({namespace}, major) => ({
+			changed: major === 3 ? [`ConfigMap/${namespace}/api-config`, `Deployment.apps/${namespace}/api`] : [],
+		}),
+		codes: major => (major === 3 ? [] : ['conflict', 'conflict']),
 		async make(trial, major) {
 			await trial.helm(major, ['install', 'api', chart('web'), ...settled]);
 			await trial.kubectl(['set', 'image', 'deployment/api', 'web=registry.example.test/web:hotfix']);
 			await trial.kubectl(['scale', 'deployment/api', '--replicas=5']);
-			await trial.kubectl(['patch', 'configmap', 'api-config', '--type=merge', '-p', '{"data":{"mode":"by-hand"}}']);
+			await trial.kubectl([
+				'patch',
+				'configmap',
+				'api-config',
+				'--type=merge',
+				'-p',
+				'{"data":{"mode":"by-hand"}}',
+			]);
 			await trial.kubectl(['label', 'service', 'api', 'team=payments']);
 		},
 	}),
@@ -131,16 +193,37 @@ export const situations: readonly Situation[] = [
 		async make(trial, major) {
 			await trial.helm(major, ['install', 'api', chart('web'), ...settled]);
 			await trial.kubectl(['set', 'image', 'deployment/api', 'web=registry.example.test/web:hotfix']);
-			await trial.kubectl(['patch', 'configmap', 'api-config', '--type=merge', '-p', '{"data":{"mode":"by-hand"}}']);
+			await trial.kubectl([
+				'patch',
+				'configmap',
+				'api-config',
+				'--type=merge',
+				'-p',
+				'{"data":{"mode":"by-hand"}}',
+			]);
 		},
 	}),
 	situation('a conflict beside a dropped object: the others are written, and nothing is deleted', {
 		majors: [4],
-		parsed: ({namespace}) => ({created: [`ConfigMap/${namespace}/one`], deleted: [], changed: [`ConfigMap/${namespace}/api-config`]}),
+		parsed: ({namespace}) => ({
+			created: [`ConfigMap/${namespace}/one`],
+			deleted: [],
+			changed: [`ConfigMap/${namespace}/api-config`],
+		}),
 		codes: () => ['conflict'],
 		async make(trial, major) {
-			await trial.helm(major, ['install', 'api', chart('raw'), objects(config('one', {a: '1'}), config('shared', {a: '1'}))]);
-			await trial.helm(major, ['upgrade', 'api', chart('raw'), objects(config('shared', {a: '1'}), config('three', {a: '1'}), config('four', {a: '1'}))]);
+			await trial.helm(major, [
+				'install',
+				'api',
+				chart('raw'),
+				objects(config('one', {a: '1'}), config('shared', {a: '1'})),
+			]);
+			await trial.helm(major, [
+				'upgrade',
+				'api',
+				chart('raw'),
+				objects(config('shared', {a: '1'}), config('three', {a: '1'}), config('four', {a: '1'})),
+			]);
 			await trial.kubectl(['patch', 'configmap', 'shared', '--type=merge', '-p', '{"data":{"a":"by-hand"}}']);
 		},
 	}),
@@ -151,13 +234,29 @@ export const situations: readonly Situation[] = [
 		codes: () => ['refused', 'refused', 'refused', 'takes-over', 'takes-over', 'takes-over'],
 		async make(trial, major) {
 			const storage = (size: string): unknown => ({
-				apiVersion: 'v1', kind: 'PersistentVolumeClaim', metadata: {name: 'data'}, spec: {accessModes: ['ReadWriteOnce'], storageClassName: size === '1Gi' ? 'slow' : 'fast', resources: {requests: {storage: size}}},
+				apiVersion: 'v1',
+				kind: 'PersistentVolumeClaim',
+				metadata: {name: 'data'},
+				spec: {
+					accessModes: ['ReadWriteOnce'],
+					storageClassName: size === '1Gi' ? 'slow' : 'fast',
+					resources: {requests: {storage: size}},
+				},
 			});
-			const sealed = (value: string): unknown => ({...config('sealed', {a: value}) as object, immutable: true});
+			const sealed = (value: string): unknown => ({...(config('sealed', {a: value}) as object), immutable: true});
 			const role = (name: string): unknown => ({
-				apiVersion: 'rbac.authorization.k8s.io/v1', kind: 'RoleBinding', metadata: {name: 'binding'}, roleRef: {apiGroup: 'rbac.authorization.k8s.io', kind: 'Role', name}, subjects: [],
+				apiVersion: 'rbac.authorization.k8s.io/v1',
+				kind: 'RoleBinding',
+				metadata: {name: 'binding'},
+				roleRef: {apiGroup: 'rbac.authorization.k8s.io', kind: 'Role', name},
+				subjects: [],
 			});
-			await trial.helm(major, ['install', 'api', chart('raw'), objects(storage('1Gi'), sealed('1'), role('one'))]);
+			await trial.helm(major, [
+				'install',
+				'api',
+				chart('raw'),
+				objects(storage('1Gi'), sealed('1'), role('one')),
+			]);
 			await trial.helm(major, ['upgrade', 'api', chart('raw'), objects(config('other', {a: '1'}))]);
 			await apply(trial, storage('2Gi'), sealed('2'), role('two'));
 		},

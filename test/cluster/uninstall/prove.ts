@@ -27,15 +27,19 @@ export type Proof = {
 export type Asked = {readonly release: string; readonly keepHistory?: boolean; readonly flags?: PolicyFlags};
 
 /** The plan of an uninstall with everything acknowledged that may be; null where there is no record. */
-export const rehearsed = async (trial: Trial, major: Major, {release, keepHistory = false, flags = {timeout: 20}}: Asked): Promise<UninstallPlan | null> => {
+export const rehearsed = async (
+	trial: Trial,
+	major: Major,
+	{release, keepHistory = false, flags = {timeout: 20}}: Asked,
+): Promise<UninstallPlan | null> => {
 	const session = await sessionFor(trial, major);
-	const result = await drainSteps(planUninstall(session, {
-		namespace: null,
-		name: release,
-		keepHistory,
-		acknowledge: [...acknowledgeableBlockerCodes],
-		flags,
-	}, never));
+	const result = await drainSteps(
+		planUninstall(
+			session,
+			{namespace: null, name: release, keepHistory, acknowledge: [...acknowledgeableBlockerCodes], flags},
+			never,
+		),
+	);
 	if (!result.ok && result.problem.code !== 'not-found') {
 		throw new Error(result.problem.message);
 	}
@@ -44,8 +48,18 @@ export const rehearsed = async (trial: Trial, major: Major, {release, keepHistor
 };
 
 const recordsOf = async (trial: Trial, release: string): Promise<readonly string[]> => {
-	const {stdout} = await trial.kubectl(['get', 'secret', '-l', `owner=helm,name=${release}`, '-o', 'jsonpath={.items[*].metadata.name}']);
-	return stdout.split(' ').filter(name => name !== '').toSorted();
+	const {stdout} = await trial.kubectl([
+		'get',
+		'secret',
+		'-l',
+		`owner=helm,name=${release}`,
+		'-o',
+		'jsonpath={.items[*].metadata.name}',
+	]);
+	return stdout
+		.split(' ')
+		.filter(name => name !== '')
+		.toSorted();
 };
 
 /** Rehearses, runs Helm with the very command of the plan unless a stop forbids it, and looks at what came of it. Null where there is nothing to uninstall. */
@@ -71,9 +85,7 @@ export const prove = async (trial: Trial, major: Major, asked: Asked): Promise<P
 	}
 
 	const session = await sessionFor(trial, major);
-	const {deleted, label: words} = await runByHelm(trial, {
-		major, session, plan, command,
-	});
+	const {deleted, label: words} = await runByHelm(trial, {major, session, plan, command});
 
 	return {
 		plan,

@@ -1,63 +1,141 @@
 import {describe, expect, it} from 'vitest';
-import {describeFieldManager, findFieldOwner, findReleaseManager, knownFieldManagers} from '../../../source/drift/managed-fields/managers.ts';
+import {
+	describeFieldManager,
+	findFieldOwner,
+	findReleaseManager,
+	knownFieldManagers,
+} from '../../../source/drift/managed-fields/managers.ts';
 import {readManagedFields} from '../../../source/drift/managed-fields/parse.ts';
 import {helmSdkFieldManagers} from '../../../source/release/history/writers.ts';
 import type {JsonValue} from '../../../source/shared/json.ts';
 
-type Part = readonly [manager: string, operation: 'Apply' | 'Update', fields: JsonValue, time?: string | null, subresource?: string];
+type Part = readonly [
+	manager: string,
+	operation: 'Apply' | 'Update',
+	fields: JsonValue,
+	time?: string | null,
+	subresource?: string,
+];
 
-const entriesOf = (parts: readonly Part[], rest: Readonly<Record<string, JsonValue>> = {}) => readManagedFields({
-	...rest,
-	metadata: {
-		managedFields: parts.map(([manager, operation, fieldsV1, time = '2026-11-02T10:00:00Z', subresource]) => ({
-			manager, operation, fieldsType: 'FieldsV1', fieldsV1, ...time !== null && {time}, ...subresource !== undefined && {subresource},
-		})),
-	},
+const entriesOf = (parts: readonly Part[], rest: Readonly<Record<string, JsonValue>> = {}) =>
+	readManagedFields({
+		...rest,
+		metadata: {
+			managedFields: parts.map(([manager, operation, fieldsV1, time = '2026-11-02T10:00:00Z', subresource]) => ({
+				manager,
+				operation,
+				fieldsType: 'FieldsV1',
+				fieldsV1,
+				...(time !== null && {time}),
+				...(subresource !== undefined && {subresource}),
+			})),
+		},
+	});
+
+const data = (...names: readonly string[]): JsonValue => ({
+	'f:data': Object.fromEntries(names.map(name => [`f:${name}`, {}])),
 });
-
-const data = (...names: readonly string[]): JsonValue => ({'f:data': Object.fromEntries(names.map(name => [`f:${name}`, {}]))});
 
 describe('findFieldOwner', () => {
 	it('names who holds the live value, in words', () => {
-		expect(findFieldOwner(entriesOf([['helm', 'Apply', data('b')], ['kubectl-edit', 'Update', data('a')]]), ['data', 'a'])).toEqual({
-			manager: 'kubectl-edit', operation: 'Update', subresource: null, time: '2026-11-02T10:00:00Z', label: 'kubectl edit',
+		expect(
+			findFieldOwner(
+				entriesOf([
+					['helm', 'Apply', data('b')],
+					['kubectl-edit', 'Update', data('a')],
+				]),
+				['data', 'a'],
+			),
+		).toEqual({
+			manager: 'kubectl-edit',
+			operation: 'Update',
+			subresource: null,
+			time: '2026-11-02T10:00:00Z',
+			label: 'kubectl edit',
 		});
 	});
 
 	it('gives null for what an entry does not say, and for words that nobody has', () => {
-		expect(findFieldOwner(entriesOf([['kubectl', 'Update', {'f:spec': {'f:replicas': {}}}, null, 'scale']]), ['spec', 'replicas'])).toEqual({
-			manager: 'kubectl', operation: 'Update', subresource: 'scale', time: null, label: 'kubectl scale',
+		expect(
+			findFieldOwner(entriesOf([['kubectl', 'Update', {'f:spec': {'f:replicas': {}}}, null, 'scale']]), [
+				'spec',
+				'replicas',
+			]),
+		).toEqual({manager: 'kubectl', operation: 'Update', subresource: 'scale', time: null, label: 'kubectl scale'});
+		expect(findFieldOwner(entriesOf([['ops-bot', 'Update', data('a')]]), ['data', 'a'])).toMatchObject({
+			manager: 'ops-bot',
+			label: null,
 		});
-		expect(findFieldOwner(entriesOf([['ops-bot', 'Update', data('a')]]), ['data', 'a'])).toMatchObject({manager: 'ops-bot', label: null});
 	});
 
 	it('of several holders names the one that updated, since whoever applies beside it agreed later', () => {
-		const entries = entriesOf([['ops', 'Apply', data('a'), '2026-11-02T12:00:00Z'], ['kubectl-edit', 'Update', data('a'), '2026-11-02T11:00:00Z']]);
+		const entries = entriesOf([
+			['ops', 'Apply', data('a'), '2026-11-02T12:00:00Z'],
+			['kubectl-edit', 'Update', data('a'), '2026-11-02T11:00:00Z'],
+		]);
 		expect(findFieldOwner(entries, ['data', 'a'])?.manager).toBe('kubectl-edit');
 	});
 
 	it('of several that apply names another before ours, and the newest', () => {
-		const entries = entriesOf([['helm', 'Apply', data('a'), '2026-11-02T13:00:00Z'], ['ops', 'Apply', data('a'), '2026-11-02T11:00:00Z'], ['dev', 'Apply', data('a'), '2026-11-02T12:00:00Z']]);
+		const entries = entriesOf([
+			['helm', 'Apply', data('a'), '2026-11-02T13:00:00Z'],
+			['ops', 'Apply', data('a'), '2026-11-02T11:00:00Z'],
+			['dev', 'Apply', data('a'), '2026-11-02T12:00:00Z'],
+		]);
 		expect(findFieldOwner(entries, ['data', 'a'])?.manager).toBe('dev');
 		expect(findFieldOwner(entries, ['data', 'a'], 'dev')?.manager).toBe('helm');
 	});
 
 	it('names who holds anything inside of an added item', () => {
 		const fields = {'f:spec': {'f:containers': {'k:{"name":"side"}': {'f:image': {}}}}};
-		expect(findFieldOwner(entriesOf([['kubectl-patch', 'Update', fields]]), ['spec', 'containers', {keys: [['name', 'side']]}])?.manager).toBe('kubectl-patch');
+		expect(
+			findFieldOwner(entriesOf([['kubectl-patch', 'Update', fields]]), [
+				'spec',
+				'containers',
+				{keys: [['name', 'side']]},
+			])?.manager,
+		).toBe('kubectl-patch');
 	});
 
 	it('suspects the newest other writer beside a field that was taken away, and says so', () => {
-		const entries = entriesOf([['helm', 'Apply', data('b')], ['ops', 'Update', data('c'), '2026-11-02T11:00:00Z'], ['kubectl-edit', 'Update', data('d'), '2026-11-02T12:00:00Z']]);
-		expect(findFieldOwner(entries, ['data', 'a'])).toMatchObject({manager: 'kubectl-edit', label: 'perhaps kubectl edit'});
-		expect(findFieldOwner(entriesOf([['ops', 'Update', data('c')]]), ['data', 'a'])).toMatchObject({manager: 'ops', label: 'perhaps ops'});
+		const entries = entriesOf([
+			['helm', 'Apply', data('b')],
+			['ops', 'Update', data('c'), '2026-11-02T11:00:00Z'],
+			['kubectl-edit', 'Update', data('d'), '2026-11-02T12:00:00Z'],
+		]);
+		expect(findFieldOwner(entries, ['data', 'a'])).toMatchObject({
+			manager: 'kubectl-edit',
+			label: 'perhaps kubectl edit',
+		});
+		expect(findFieldOwner(entriesOf([['ops', 'Update', data('c')]]), ['data', 'a'])).toMatchObject({
+			manager: 'ops',
+			label: 'perhaps ops',
+		});
 	});
 
 	it('suspects nobody who wrote before our last write, who writes the status, or who stands elsewhere', () => {
-		expect(findFieldOwner(entriesOf([['helm', 'Apply', data('b'), '2026-11-02T12:00:00Z'], ['ops', 'Update', data('c'), '2026-11-02T11:00:00Z']]), ['data', 'a'])).toBeNull();
+		expect(
+			findFieldOwner(
+				entriesOf([
+					['helm', 'Apply', data('b'), '2026-11-02T12:00:00Z'],
+					['ops', 'Update', data('c'), '2026-11-02T11:00:00Z'],
+				]),
+				['data', 'a'],
+			),
+		).toBeNull();
 		expect(findFieldOwner(entriesOf([['helm', 'Apply', data('b')]]), ['data', 'a'])).toBeNull();
-		expect(findFieldOwner(entriesOf([['helm', 'Apply', {'f:spec': {'f:b': {}}}], ['kubelet', 'Update', {'f:spec': {'f:c': {}}}, undefined, 'status']]), ['spec', 'a'])).toBeNull();
-		expect(findFieldOwner(entriesOf([['ops', 'Update', {'f:metadata': {'f:labels': {'f:x': {}}}}]]), ['data', 'a'])).toBeNull();
+		expect(
+			findFieldOwner(
+				entriesOf([
+					['helm', 'Apply', {'f:spec': {'f:b': {}}}],
+					['kubelet', 'Update', {'f:spec': {'f:c': {}}}, undefined, 'status'],
+				]),
+				['spec', 'a'],
+			),
+		).toBeNull();
+		expect(
+			findFieldOwner(entriesOf([['ops', 'Update', {'f:metadata': {'f:labels': {'f:x': {}}}}]]), ['data', 'a']),
+		).toBeNull();
 		expect(findFieldOwner([], ['data', 'a'])).toBeNull();
 		expect(findFieldOwner(entriesOf([['ops', 'Update', data('c')]]), [])).toBeNull();
 	});
@@ -65,30 +143,94 @@ describe('findFieldOwner', () => {
 	it('goes up to the nearest field that anybody holds', () => {
 		const entries = entriesOf([['ops', 'Update', {'f:spec': {'f:a': {'f:b': {'f:c': {}}}, 'f:z': {}}}]]);
 		expect(findFieldOwner(entries, ['spec', 'a', 'b', 'gone', 'deeper'])?.label).toBe('perhaps ops');
-		const held = entriesOf([['helm', 'Apply', {'f:spec': {'f:a': {'f:b': {}}}}], ['ops', 'Update', {'f:spec': {'f:z': {}}}]]);
+		const held = entriesOf([
+			['helm', 'Apply', {'f:spec': {'f:a': {'f:b': {}}}}],
+			['ops', 'Update', {'f:spec': {'f:z': {}}}],
+		]);
 		expect(findFieldOwner(held, ['spec', 'a', 'gone'])).toBeNull();
 	});
 
 	it('names who applied the text behind the data of a Secret', () => {
 		const text = {'f:stringData': {'f:a': {}}};
-		expect(findFieldOwner(entriesOf([['helm', 'Update', data('a')], ['ops', 'Apply', text, '2026-11-02T11:00:00Z']]), ['data', 'a'])?.manager).toBe('ops');
-		expect(findFieldOwner(entriesOf([['helm', 'Apply', text], ['kubectl-edit', 'Update', data('a')]]), ['data', 'a'])?.manager).toBe('kubectl-edit');
-		expect(findFieldOwner(entriesOf([['helm', 'Apply', text], ['kubectl-edit', 'Update', data('a')]]), ['stringData', 'a'])?.manager).toBe('kubectl-edit');
-		expect(findFieldOwner(entriesOf([['ops', 'Apply', text, '2026-11-02T09:00:00Z'], ['kubectl-edit', 'Update', data('a')]]), ['data', 'a'])?.manager).toBe('kubectl-edit');
+		expect(
+			findFieldOwner(
+				entriesOf([
+					['helm', 'Update', data('a')],
+					['ops', 'Apply', text, '2026-11-02T11:00:00Z'],
+				]),
+				['data', 'a'],
+			)?.manager,
+		).toBe('ops');
+		expect(
+			findFieldOwner(
+				entriesOf([
+					['helm', 'Apply', text],
+					['kubectl-edit', 'Update', data('a')],
+				]),
+				['data', 'a'],
+			)?.manager,
+		).toBe('kubectl-edit');
+		expect(
+			findFieldOwner(
+				entriesOf([
+					['helm', 'Apply', text],
+					['kubectl-edit', 'Update', data('a')],
+				]),
+				['stringData', 'a'],
+			)?.manager,
+		).toBe('kubectl-edit');
+		expect(
+			findFieldOwner(
+				entriesOf([
+					['ops', 'Apply', text, '2026-11-02T09:00:00Z'],
+					['kubectl-edit', 'Update', data('a')],
+				]),
+				['data', 'a'],
+			)?.manager,
+		).toBe('kubectl-edit');
 		expect(findFieldOwner(entriesOf([['helm', 'Apply', text]]), ['stringData', 'a'])?.manager).toBe('helm');
 	});
 });
 
 describe('findReleaseManager', () => {
-	const stored = [['data', 'a'], ['data', 'b'], ['data', 'c']];
+	const stored = [
+		['data', 'a'],
+		['data', 'b'],
+		['data', 'c'],
+	];
 
 	it('is helm wherever it has an entry', () => {
-		expect(findReleaseManager(entriesOf([['argocd-controller', 'Apply', data('a', 'b', 'c')], ['helm', 'Update', data('x')]]), stored)).toBe('helm');
+		expect(
+			findReleaseManager(
+				entriesOf([
+					['argocd-controller', 'Apply', data('a', 'b', 'c')],
+					['helm', 'Update', data('x')],
+				]),
+				stored,
+			),
+		).toBe('helm');
 	});
 
 	it('else is who holds most of what is stored, over all entries of a name', () => {
-		expect(findReleaseManager(entriesOf([['ops', 'Apply', data('a')], ['argocd-controller', 'Apply', data('a', 'b')]]), stored)).toBe('argocd-controller');
-		expect(findReleaseManager(entriesOf([['ops', 'Apply', data('a', 'b')], ['flux', 'Update', data('a')], ['flux', 'Apply', data('b', 'c')]]), stored)).toBe('flux');
+		expect(
+			findReleaseManager(
+				entriesOf([
+					['ops', 'Apply', data('a')],
+					['argocd-controller', 'Apply', data('a', 'b')],
+				]),
+				stored,
+			),
+		).toBe('argocd-controller');
+		expect(
+			findReleaseManager(
+				entriesOf([
+					['ops', 'Apply', data('a', 'b')],
+					['flux', 'Update', data('a')],
+					['flux', 'Apply', data('b', 'c')],
+				]),
+				stored,
+			),
+		).toBe('flux');
 	});
 
 	it('is null where nobody holds any, and never a writer of the status', () => {
@@ -122,7 +264,7 @@ describe('describeFieldManager', () => {
 		expect(describeFieldManager({manager, operation, subresource})).toBe(words);
 	});
 
-	it('knows each program that uses Helm\'s library', () => {
+	it("knows each program that uses Helm's library", () => {
 		for (const manager of Object.keys(helmSdkFieldManagers)) {
 			expect(describeFieldManager({manager, operation: 'Update', subresource: null})).not.toBeNull();
 		}

@@ -40,34 +40,61 @@ const set = (holder: JsonValue | undefined, [step, ...rest]: FieldPath, value: J
 
 const merged = (one: JsonValue, other: JsonValue): JsonValue => {
 	if (isMapping(one) && isMapping(other)) {
-		return {...one, ...Object.fromEntries(Object.entries(other).map(([key, value]) => [key, Object.hasOwn(one, key) ? merged(one[key]!, value) : value]))};
+		return {
+			...one,
+			...Object.fromEntries(
+				Object.entries(other).map(([key, value]) => [
+					key,
+					Object.hasOwn(one, key) ? merged(one[key]!, value) : value,
+				]),
+			),
+		};
 	}
 
 	return isList(one) && isList(other)
 		? Array.from({length: Math.max(one.length, other.length)}, (_, index) => {
-			const [first, second] = [one[index], other[index]];
-			return first === undefined || second === undefined ? first ?? second! : merged(first, second);
-		})
+				const [first, second] = [one[index], other[index]];
+				return first === undefined || second === undefined ? (first ?? second!) : merged(first, second);
+			})
 		: other;
 };
 
-const fieldsOf = ([step, ...rest]: FieldPath): JsonValue => step === undefined
-	? {}
-	: {[typeof step === 'string' ? `f:${step}` : `i:${JSON.stringify(step)}`]: fieldsOf(rest)};
+const fieldsOf = ([step, ...rest]: FieldPath): JsonValue =>
+	step === undefined ? {} : {[typeof step === 'string' ? `f:${step}` : `i:${JSON.stringify(step)}`]: fieldsOf(rest)};
 
 const entryOf = (heldBy: string, path: FieldPath): JsonValue => {
 	const [manager = '', operation = 'Update', subresource] = heldBy.split('/');
-	return {manager, operation, fieldsType: 'FieldsV1', fieldsV1: fieldsOf(path), ...subresource !== undefined && {subresource}};
+	return {
+		manager,
+		operation,
+		fieldsType: 'FieldsV1',
+		fieldsV1: fieldsOf(path),
+		...(subresource !== undefined && {subresource}),
+	};
 };
 
-const side = (base: Mapping, path: FieldPath, value: JsonValue | undefined): JsonValue => value === undefined ? base : set(base, path, value);
+const side = (base: Mapping, path: FieldPath, value: JsonValue | undefined): JsonValue =>
+	value === undefined ? base : set(base, path, value);
 
 /** The fold's reason; null where it has none. */
-export const ask = (fold: Normalizer, {of, at, stored, live, both = {}, desired = {}, lives = {}, heldBy, autoscaler}: Question): string | null => {
+export const ask = (
+	fold: Normalizer,
+	{of, at, stored, live, both = {}, desired = {}, lives = {}, heldBy, autoscaler}: Question,
+): string | null => {
 	const [apiVersion = '', kind = ''] = of.split(' ');
 	const head = {apiVersion, kind, metadata: {name: 'one', namespace: 'shop'}};
 	const base = merged(head, both);
-	const managed: Mapping = heldBy === undefined ? {} : {metadata: {managedFields: [{manager: 'helm', operation: 'Apply', fieldsType: 'FieldsV1', fieldsV1: {}}, entryOf(heldBy, at)]}};
+	const managed: Mapping =
+		heldBy === undefined
+			? {}
+			: {
+					metadata: {
+						managedFields: [
+							{manager: 'helm', operation: 'Apply', fieldsType: 'FieldsV1', fieldsV1: {}},
+							entryOf(heldBy, at),
+						],
+					},
+				};
 	const pair = {
 		desired: side(merged(base, desired) as Mapping, at, stored),
 		live: side(merged(merged(base, lives), managed) as Mapping, at, live),
@@ -75,10 +102,13 @@ export const ask = (fold: Normalizer, {of, at, stored, live, both = {}, desired 
 	return fold.reason(
 		{
 			path: at,
-			change: stored === undefined ? 'extra' : (live === undefined ? 'missing' : 'changed'),
+			change: stored === undefined ? 'extra' : live === undefined ? 'missing' : 'changed',
 			stored: stored ?? null,
 			live: live ?? null,
 		},
-		contextOf(pair, at, {scaledByAutoscaler: (askedKind, name) => autoscaler !== undefined && askedKind === kind && name === 'one' ? autoscaler : null}),
+		contextOf(pair, at, {
+			scaledByAutoscaler: (askedKind, name) =>
+				autoscaler !== undefined && askedKind === kind && name === 'one' ? autoscaler : null,
+		}),
 	);
 };

@@ -1,7 +1,12 @@
 /** The differences of two whole objects and what folds say of each, without the comparison's ideas of merge keys and owners: items of lists are met by position. */
 import {findReleaseManager} from '../../../source/drift/managed-fields/managers.ts';
 import {readManagedFields} from '../../../source/drift/managed-fields/parse.ts';
-import {emptyDriftClusterContext, type DriftClusterContext, type Normalizer, type NormalizerContext} from '../../../source/drift/normalize/types.ts';
+import {
+	emptyDriftClusterContext,
+	type DriftClusterContext,
+	type Normalizer,
+	type NormalizerContext,
+} from '../../../source/drift/normalize/types.ts';
 import type {FieldDifference} from '../../../source/drift/types.ts';
 import {getApiGroup} from '../../../source/kubernetes/resource-name.ts';
 import {lookupField, type FieldPath} from '../../../source/shared/field-path.ts';
@@ -10,16 +15,29 @@ import {isJsonEqual, isList, isMapping, type JsonValue} from '../../../source/sh
 /** An object as stored and as it lives. */
 export type Pair = {readonly desired: JsonValue; readonly live: JsonValue};
 
-const keysOf = (...values: readonly JsonValue[]): readonly string[] => [...new Set(values.flatMap(value => isMapping(value) ? Object.keys(value) : []))];
+const keysOf = (...values: readonly JsonValue[]): readonly string[] => [
+	...new Set(values.flatMap(value => (isMapping(value) ? Object.keys(value) : []))),
+];
 
-const child = (value: JsonValue, key: string | number): JsonValue | undefined => isMapping(value) && typeof key === 'string'
-	? (Object.hasOwn(value, key) ? value[key] : undefined)
-	: (isList(value) && typeof key === 'number' ? value[key] : undefined);
+const child = (value: JsonValue, key: string | number): JsonValue | undefined =>
+	isMapping(value) && typeof key === 'string'
+		? Object.hasOwn(value, key)
+			? value[key]
+			: undefined
+		: isList(value) && typeof key === 'number'
+			? value[key]
+			: undefined;
 
 /** Every difference, at the highest place where one side has nothing. */
-export const differencesOf = (stored: JsonValue | undefined, live: JsonValue | undefined, path: FieldPath = []): readonly FieldDifference[] => {
+export const differencesOf = (
+	stored: JsonValue | undefined,
+	live: JsonValue | undefined,
+	path: FieldPath = [],
+): readonly FieldDifference[] => {
 	if (stored === undefined || live === undefined) {
-		return stored === live ? [] : [{path, change: stored === undefined ? 'extra' : 'missing', stored: stored ?? null, live: live ?? null}];
+		return stored === live
+			? []
+			: [{path, change: stored === undefined ? 'extra' : 'missing', stored: stored ?? null, live: live ?? null}];
 	}
 
 	if (isMapping(stored) && isMapping(live)) {
@@ -27,7 +45,9 @@ export const differencesOf = (stored: JsonValue | undefined, live: JsonValue | u
 	}
 
 	if (isList(stored) && isList(live) && stored.length > 0 && live.length > 0) {
-		return Array.from({length: Math.max(stored.length, live.length)}, (_, index) => differencesOf(child(stored, index), child(live, index), [...path, index])).flat();
+		return Array.from({length: Math.max(stored.length, live.length)}, (_, index) =>
+			differencesOf(child(stored, index), child(live, index), [...path, index]),
+		).flat();
 	}
 
 	return isJsonEqual(stored, live) ? [] : [{path, change: 'changed', stored, live}];
@@ -39,7 +59,11 @@ const text = (object: JsonValue, key: string): string => {
 };
 
 /** What a fold is told about a difference. */
-export const contextOf = ({desired, live}: Pair, path: FieldPath, surroundings: DriftClusterContext = emptyDriftClusterContext): NormalizerContext => {
+export const contextOf = (
+	{desired, live}: Pair,
+	path: FieldPath,
+	surroundings: DriftClusterContext = emptyDriftClusterContext,
+): NormalizerContext => {
 	const managers = readManagedFields(live);
 	const above = path.slice(0, -1);
 	return {
@@ -50,7 +74,7 @@ export const contextOf = ({desired, live}: Pair, path: FieldPath, surroundings: 
 		live,
 		storedParent: lookupField(desired, above)?.value ?? null,
 		liveParent: lookupField(live, above)?.value ?? null,
-		shape: path.map(step => typeof step === 'string' ? step : '[]'),
+		shape: path.map(step => (typeof step === 'string' ? step : '[]')),
 		managers,
 		releaseManager: managers.length === 0 ? null : findReleaseManager(managers, []),
 		clusterContext: surroundings,
@@ -58,7 +82,12 @@ export const contextOf = ({desired, live}: Pair, path: FieldPath, surroundings: 
 };
 
 /** The first reason that folds give for a difference, with the fold's code; null where none does. */
-export const explain = (folds: readonly Normalizer[], pair: Pair, change: FieldDifference, surroundings?: DriftClusterContext): {readonly code: string; readonly reason: string} | null => {
+export const explain = (
+	folds: readonly Normalizer[],
+	pair: Pair,
+	change: FieldDifference,
+	surroundings?: DriftClusterContext,
+): {readonly code: string; readonly reason: string} | null => {
 	const context = contextOf(pair, change.path, surroundings);
 	for (const {code, reason} of folds) {
 		const words = reason(change, context);

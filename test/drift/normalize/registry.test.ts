@@ -12,7 +12,11 @@ import {differencesOf, explain, type Pair} from './differences.ts';
 const root = path.join(import.meta.dirname, '../../..');
 const recordings = path.join(root, 'fixtures', 'defaults');
 
-const pairsOf = (file: string): readonly Pair[] => readFileSync(path.join(recordings, file), 'utf8').trimEnd().split('\n').map(line => JSON.parse(line) as Pair);
+const pairsOf = (file: string): readonly Pair[] =>
+	readFileSync(path.join(recordings, file), 'utf8')
+		.trimEnd()
+		.split('\n')
+		.map(line => JSON.parse(line) as Pair);
 
 const files = readdirSync(recordings).filter(name => name.endsWith('.jsonl'));
 
@@ -35,18 +39,23 @@ describe('folds', () => {
 		const pair = {desired: {}, live: {}};
 		for (const {reason} of builtInNormalizers) {
 			for (const change of ['changed', 'missing', 'extra'] as const) {
-				expect(reason({path: ['a'], change, stored: 'a', live: 'b'}, {
-					group: '',
-					apiVersion: '',
-					kind: '',
-					...pair,
-					storedParent: null,
-					liveParent: null,
-					shape: ['a'],
-					managers: [],
-					releaseManager: null,
-					clusterContext: emptyDriftClusterContext,
-				})).toBeNull();
+				expect(
+					reason(
+						{path: ['a'], change, stored: 'a', live: 'b'},
+						{
+							group: '',
+							apiVersion: '',
+							kind: '',
+							...pair,
+							storedParent: null,
+							liveParent: null,
+							shape: ['a'],
+							managers: [],
+							releaseManager: null,
+							clusterContext: emptyDriftClusterContext,
+						},
+					),
+				).toBeNull();
 			}
 		}
 	});
@@ -56,9 +65,11 @@ describe.each(files)('what the API server made of %s', file => {
 	const pairs = pairsOf(file);
 
 	it('is all explained, field by field', () => {
-		const unexplained = pairs.flatMap(pair => differencesOf(pair.desired, pair.live)
-			.filter(change => explain(builtInNormalizers, pair, change) === null)
-			.map(({path: at}) => `${nameOf(pair)}: ${formatFieldPath(at)}`));
+		const unexplained = pairs.flatMap(pair =>
+			differencesOf(pair.desired, pair.live)
+				.filter(change => explain(builtInNormalizers, pair, change) === null)
+				.map(({path: at}) => `${nameOf(pair)}: ${formatFieldPath(at)}`),
+		);
 		expect(unexplained).toEqual([]);
 	});
 
@@ -81,14 +92,17 @@ type Step = string | number;
 const leavesOf = (value: JsonValue, at: readonly Step[] = []): ReadonlyArray<readonly [readonly Step[], JsonValue]> => {
 	const inside: ReadonlyArray<readonly [Step, JsonValue]> = Array.isArray(value)
 		? (value as readonly JsonValue[]).map((item, index) => [index, item] as const)
-		: (typeof value === 'object' && value !== null ? Object.entries(value) : []);
+		: typeof value === 'object' && value !== null
+			? Object.entries(value)
+			: [];
 	return inside.length === 0 ? [[at, value]] : inside.flatMap(([step, inner]) => leavesOf(inner, [...at, step]));
 };
 
 const get = (value: JsonValue | undefined, at: readonly Step[]): JsonValue | undefined => {
 	let here = value;
 	for (const step of at) {
-		here = typeof here === 'object' && here !== null ? (here as Readonly<Record<Step, JsonValue>>)[step] : undefined;
+		here =
+			typeof here === 'object' && here !== null ? (here as Readonly<Record<Step, JsonValue>>)[step] : undefined;
 	}
 
 	return here;
@@ -121,8 +135,11 @@ const another = (value: JsonValue): JsonValue => {
 	}
 };
 
-const isNamed = ([first, second]: readonly Step[]): boolean => first === 'apiVersion' || first === 'kind' || first === 'status'
-	|| (first === 'metadata' && ['name', 'namespace', 'creationTimestamp'].includes(String(second)));
+const isNamed = ([first, second]: readonly Step[]): boolean =>
+	first === 'apiVersion' ||
+	first === 'kind' ||
+	first === 'status' ||
+	(first === 'metadata' && ['name', 'namespace', 'creationTimestamp'].includes(String(second)));
 
 /** What others write, whatever is stored. */
 const owned: readonly RegExp[] = [
@@ -138,20 +155,33 @@ const owned: readonly RegExp[] = [
 ];
 
 /** Every stored leaf is changed in the live object, one at a time; those are told that a fold would hide. */
-const hiddenBy = (known: readonly Normalizer[], pairs: readonly Pair[]): readonly string[] => pairs.flatMap(pair => leavesOf(pair.desired)
-	.filter(([at]) => !isNamed(at) && typeof get(pair.live, at.slice(0, -1)) === 'object')
-	.flatMap(([at, stored]) => {
-		const value = another(get(pair.live, at) ?? stored);
-		const live = value === null || get(pair.live, at.slice(0, -1)) === null ? null : set(pair.live, at, value);
-		const change = live === null ? undefined : differencesOf(pair.desired, live).find(({path: where}) => formatFieldPath(where) === formatFieldPath(at));
-		return change === undefined || explain(known, {...pair, live: live!}, change) === null ? [] : [`${nameOf(pair)}: ${formatFieldPath(at)}`];
-	}));
+const hiddenBy = (known: readonly Normalizer[], pairs: readonly Pair[]): readonly string[] =>
+	pairs.flatMap(pair =>
+		leavesOf(pair.desired)
+			.filter(([at]) => !isNamed(at) && typeof get(pair.live, at.slice(0, -1)) === 'object')
+			.flatMap(([at, stored]) => {
+				const value = another(get(pair.live, at) ?? stored);
+				const live =
+					value === null || get(pair.live, at.slice(0, -1)) === null ? null : set(pair.live, at, value);
+				const change =
+					live === null
+						? undefined
+						: differencesOf(pair.desired, live).find(
+								({path: where}) => formatFieldPath(where) === formatFieldPath(at),
+							);
+				return change === undefined || explain(known, {...pair, live: live!}, change) === null
+					? []
+					: [`${nameOf(pair)}: ${formatFieldPath(at)}`];
+			}),
+	);
 
 describe.each(files)('a change in the live objects of %s', file => {
 	const pairs = pairsOf(file);
 
 	it('is folded nowhere', () => {
-		expect(hiddenBy(builtInNormalizers, pairs).filter(line => !owned.some(pattern => pattern.test(line)))).toEqual([]);
+		expect(hiddenBy(builtInNormalizers, pairs).filter(line => !owned.some(pattern => pattern.test(line)))).toEqual(
+			[],
+		);
 	});
 
 	it('is found where everything is folded', () => {

@@ -13,8 +13,14 @@ export type Holder = readonly [manager: string, operation: 'Apply' | 'Update', f
 export const liveOf = (document: Parts, holders: readonly Holder[]): JsonValue => ({
 	...document,
 	metadata: {
-		...isMapping(document['metadata'] ?? null) && document['metadata'] as Parts,
-		managedFields: holders.map(([manager, operation, fieldsV1, subresource = null]) => ({manager, operation, fieldsType: 'FieldsV1', fieldsV1, subresource})),
+		...(isMapping(document['metadata'] ?? null) && (document['metadata'] as Parts)),
+		managedFields: holders.map(([manager, operation, fieldsV1, subresource = null]) => ({
+			manager,
+			operation,
+			fieldsType: 'FieldsV1',
+			fieldsV1,
+			subresource,
+		})),
 	},
 });
 
@@ -28,25 +34,39 @@ type Options = Partial<Omit<PlannedApply, 'previous' | 'desired'>> & {
 };
 
 /** What the verdicts rest on, of an object that is stored and lives so. */
-export const contextOf = (stored: JsonValue, live: JsonValue, {typed = true, previous = stored, target = stored, releaseManager: ours = 'helm', method = 'csa', forced = false, migrates = false}: Options = {}): ApplyContext => ({
+export const contextOf = (
+	stored: JsonValue,
+	live: JsonValue,
+	{
+		typed = true,
+		previous = stored,
+		target = stored,
+		releaseManager: ours = 'helm',
+		method = 'csa',
+		forced = false,
+		migrates = false,
+	}: Options = {},
+): ApplyContext => ({
 	typed,
 	entries: readManagedFields(live),
 	releaseManager: ours,
 	live,
-	upgrade: {
-		method, forced, migrates, previous, desired: stored,
-	},
-	rollback: {
-		method, forced, migrates: true, previous: stored, desired: target, revision: 3,
-	},
+	upgrade: {method, forced, migrates, previous, desired: stored},
+	rollback: {method, forced, migrates: true, previous: stored, desired: target, revision: 3},
 });
 
 /** The verdicts on the difference at a path. */
 export const judge = (context: ApplyContext, ...path: FieldPath): ApplyPredictions => {
 	const [stored, live] = [lookupField(context.upgrade.desired, path), lookupField(context.live, path)];
-	return predictApplyOutcomes({
-		path, change: live === null ? 'missing' : (stored === null ? 'extra' : 'changed'), stored: stored?.value ?? null, live: live?.value ?? null,
-	}, context);
+	return predictApplyOutcomes(
+		{
+			path,
+			change: live === null ? 'missing' : stored === null ? 'extra' : 'changed',
+			stored: stored?.value ?? null,
+			live: live?.value ?? null,
+		},
+		context,
+	);
 };
 
 /** The two outcomes without their reasons. */

@@ -3,7 +3,18 @@ import {findGoType, findSchemaNode, hasSchemaField, readShapes} from '../../../s
 
 describe('findSchemaNode', () => {
 	it('goes through structs, lists and mappings', () => {
-		expect(findSchemaNode('apps', 'Deployment', ['spec', 'template', 'spec', 'containers', '[]', 'resources', 'limits', 'cpu'])).toEqual({
+		expect(
+			findSchemaNode('apps', 'Deployment', [
+				'spec',
+				'template',
+				'spec',
+				'containers',
+				'[]',
+				'resources',
+				'limits',
+				'cpu',
+			]),
+		).toEqual({
 			part: 'entry',
 			type: 'ResourceRequirements',
 			field: 'limits',
@@ -25,11 +36,23 @@ describe('findSchemaNode', () => {
 
 	it('goes through a schema in a schema', () => {
 		const schema = ['spec', 'versions', '[]', 'schema', 'openAPIV3Schema'];
-		expect(findSchemaNode('apiextensions.k8s.io', 'CustomResourceDefinition', [...schema, 'properties', 'spec', 'items', 'required'])).toMatchObject({type: 'JSONSchemaProps', field: 'required'});
+		expect(
+			findSchemaNode('apiextensions.k8s.io', 'CustomResourceDefinition', [
+				...schema,
+				'properties',
+				'spec',
+				'items',
+				'required',
+			]),
+		).toMatchObject({type: 'JSONSchemaProps', field: 'required'});
 	});
 
 	it('knows nothing but the metadata of a custom resource', () => {
-		expect(findSchemaNode('example.com', 'Widget', ['metadata', 'labels', 'a'])).toMatchObject({part: 'entry', type: 'ObjectMeta', field: 'labels'});
+		expect(findSchemaNode('example.com', 'Widget', ['metadata', 'labels', 'a'])).toMatchObject({
+			part: 'entry',
+			type: 'ObjectMeta',
+			field: 'labels',
+		});
 		expect(findSchemaNode('example.com', 'Widget', ['spec'])).toBeNull();
 		expect(findSchemaNode('example.com', 'Deployment', ['spec', 'replicas'])).toBeNull();
 	});
@@ -53,9 +76,17 @@ describe('findSchemaNode', () => {
 	});
 
 	it('tells types of one name apart', () => {
-		expect(findSchemaNode('', 'Endpoints', ['subsets', '[]', 'ports', '[]', 'name'])).toMatchObject({type: 'EndpointPort', shape: {pointer: false}});
-		expect(findSchemaNode('discovery.k8s.io', 'EndpointSlice', ['ports', '[]', 'name'])).toMatchObject({type: 'EndpointPort@discovery', shape: {pointer: true}});
-		expect(findSchemaNode('resource.k8s.io', 'ResourceClaim', ['spec', 'devices'])).toMatchObject({type: 'ResourceClaimSpec'});
+		expect(findSchemaNode('', 'Endpoints', ['subsets', '[]', 'ports', '[]', 'name'])).toMatchObject({
+			type: 'EndpointPort',
+			shape: {pointer: false},
+		});
+		expect(findSchemaNode('discovery.k8s.io', 'EndpointSlice', ['ports', '[]', 'name'])).toMatchObject({
+			type: 'EndpointPort@discovery',
+			shape: {pointer: true},
+		});
+		expect(findSchemaNode('resource.k8s.io', 'ResourceClaim', ['spec', 'devices'])).toMatchObject({
+			type: 'ResourceClaimSpec',
+		});
 	});
 });
 
@@ -69,7 +100,9 @@ describe('findGoType', () => {
 
 describe('readShapes', () => {
 	it('reads every form', () => {
-		const shapes = readShapes('A a~ b* c.C d*D e[] f[]F g{} h{}:bytes i:quantity j*:quantity k:intOrString\nC x-y~ $ref*');
+		const shapes = readShapes(
+			'A a~ b* c.C d*D e[] f[]F g{} h{}:bytes i:quantity j*:quantity k:intOrString\nC x-y~ $ref*',
+		);
 		expect(shapes.keys().toArray()).toEqual(['A', 'C']);
 		expect(Object.fromEntries(shapes.get('A')!)).toEqual({
 			a: {pointer: false, value: {form: 'scalar'}},

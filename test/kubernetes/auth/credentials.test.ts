@@ -6,7 +6,12 @@ import {fail, ok, type Result} from '../../../source/shared/result.ts';
 const never = new AbortController().signal;
 const credential = (token: string, expires: number | null = null): Credential => ({token, certificate: null, expires});
 
-type Asked = {readonly kept: CredentialCache; readonly asked: AbortSignal[]; readonly answer: (result: Result<Credential>) => void; readonly at: (time: number) => void};
+type Asked = {
+	readonly kept: CredentialCache;
+	readonly asked: AbortSignal[];
+	readonly answer: (result: Result<Credential>) => void;
+	readonly at: (time: number) => void;
+};
 
 /** A kept credential whose source answers by hand. */
 const held = (): Asked => {
@@ -25,10 +30,14 @@ const held = (): Asked => {
 
 			open = [];
 		},
-		kept: createCredentialCache(async signal => new Promise(resolve => {
-			asked.push(signal);
-			open.push(resolve);
-		}), () => time),
+		kept: createCredentialCache(
+			async signal =>
+				new Promise(resolve => {
+					asked.push(signal);
+					open.push(resolve);
+				}),
+			() => time,
+		),
 	};
 };
 

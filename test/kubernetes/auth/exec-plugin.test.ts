@@ -19,12 +19,8 @@ afterEach(() => {
 	folder.remove();
 });
 
-const credential = (status: unknown, more: Record<string, unknown> = {}): string => JSON.stringify({
-	apiVersion: version,
-	kind: 'ExecCredential',
-	status,
-	...more,
-});
+const credential = (status: unknown, more: Record<string, unknown> = {}): string =>
+	JSON.stringify({apiVersion: version, kind: 'ExecCredential', status, ...more});
 
 type Asking = {
 	readonly plugin: Partial<ExecPlugin>;
@@ -33,16 +29,28 @@ type Asking = {
 	readonly signal: AbortSignal;
 };
 
-const ask = async (lines: string, {plugin, cluster, terminal, signal = new AbortController().signal}: Partial<Asking> = {}): Promise<Result<Credential>> => fetchExecCredential(accessTo('https://api.test:6443', cluster), {
-	apiVersion: version,
-	command: folder.script('plugin', lines),
-	args: [],
-	env: [],
-	installHint: null,
-	provideClusterInfo: false,
-	interactiveMode: 'IfAvailable',
-	...plugin,
-}, {environment: {PATH: process.env['PATH'], INHERITED: 'yes'}, terminal: {stdinIsTerminal: false, stderr: () => undefined, ...terminal}, signal});
+const ask = async (
+	lines: string,
+	{plugin, cluster, terminal, signal = new AbortController().signal}: Partial<Asking> = {},
+): Promise<Result<Credential>> =>
+	fetchExecCredential(
+		accessTo('https://api.test:6443', cluster),
+		{
+			apiVersion: version,
+			command: folder.script('plugin', lines),
+			args: [],
+			env: [],
+			installHint: null,
+			provideClusterInfo: false,
+			interactiveMode: 'IfAvailable',
+			...plugin,
+		},
+		{
+			environment: {PATH: process.env['PATH'], INHERITED: 'yes'},
+			terminal: {stdinIsTerminal: false, stderr: () => undefined, ...terminal},
+			signal,
+		},
+	);
 
 const failure = async (...parameters: Parameters<typeof ask>): Promise<string> => {
 	const asked = await ask(...parameters);
@@ -51,15 +59,30 @@ const failure = async (...parameters: Parameters<typeof ask>): Promise<string> =
 
 describe('a credential plugin', () => {
 	it('gives a token with its end, or a certificate with its key', async () => {
-		expect(await ask(`echo '${credential({token: 't', expirationTimestamp: '2026-11-02T04:00:00Z'})}'`)).toEqual({ok: true, value: {token: 't', certificate: null, expires: Date.parse('2026-11-02T04:00:00Z')}});
-		expect(await ask(`echo '${credential({clientCertificateData: 'c', clientKeyData: 'k'})}'`)).toEqual({ok: true, value: {token: null, certificate: {cert: 'c', key: 'k'}, expires: null}});
+		expect(await ask(`echo '${credential({token: 't', expirationTimestamp: '2026-11-02T04:00:00Z'})}'`)).toEqual({
+			ok: true,
+			value: {token: 't', certificate: null, expires: Date.parse('2026-11-02T04:00:00Z')},
+		});
+		expect(await ask(`echo '${credential({clientCertificateData: 'c', clientKeyData: 'k'})}'`)).toEqual({
+			ok: true,
+			value: {token: null, certificate: {cert: 'c', key: 'k'}, expires: null},
+		});
 	});
 
 	it('gets its arguments, its variables over ours, and what the protocol promises; no input', async () => {
 		const seen = `${folder.path}/seen`;
-		await ask(`{ echo "$@"; echo "$INHERITED $OWN"; echo "$KUBERNETES_EXEC_INFO"; cat; } > '${seen}'\necho '${credential({token: 't'})}'`, {
-			plugin: {args: ['get-token', 'two words'], env: [{name: 'OWN', value: 'mine'}, {name: 'INHERITED', value: 'over'}]},
-		});
+		await ask(
+			`{ echo "$@"; echo "$INHERITED $OWN"; echo "$KUBERNETES_EXEC_INFO"; cat; } > '${seen}'\necho '${credential({token: 't'})}'`,
+			{
+				plugin: {
+					args: ['get-token', 'two words'],
+					env: [
+						{name: 'OWN', value: 'mine'},
+						{name: 'INHERITED', value: 'over'},
+					],
+				},
+			},
+		);
 		expect(readFileSync(seen, 'utf8').split('\n')).toEqual([
 			'get-token two words',
 			'over mine',
@@ -102,48 +125,88 @@ describe('a credential plugin', () => {
 		['malformed output', 'echo {hello', 'its output is neither JSON nor YAML'],
 		['plain text', 'echo hello', 'what it printed is no ExecCredential'],
 		['another kind', 'echo \'{"kind": "Secret"}\'', 'what it printed is no ExecCredential'],
-		['another version', `echo '${credential({token: 't'}, {apiVersion: 'client.authentication.k8s.io/v1beta1'})}'`, `it answered in client.authentication.k8s.io/v1beta1, and the kubeconfig asks for ${version}`],
+		[
+			'another version',
+			`echo '${credential({token: 't'}, {apiVersion: 'client.authentication.k8s.io/v1beta1'})}'`,
+			`it answered in client.authentication.k8s.io/v1beta1, and the kubeconfig asks for ${version}`,
+		],
 		['no status', `echo '${credential(null)}'`, 'it printed neither a token nor a certificate'],
-		['a certificate alone', `echo '${credential({clientCertificateData: 'c'})}'`, 'it printed a certificate or a key, not both'],
+		[
+			'a certificate alone',
+			`echo '${credential({clientCertificateData: 'c'})}'`,
+			'it printed a certificate or a key, not both',
+		],
 	])('that prints %s gives no credential', async (_name, lines, reason) => {
-		expect(await failure(lines)).toBe(`unauthorized: The credential plugin ${folder.path}/plugin gave no credential: ${reason}.`);
+		expect(await failure(lines)).toBe(
+			`unauthorized: The credential plugin ${folder.path}/plugin gave no credential: ${reason}.`,
+		);
 	});
 
 	it('that fails is quoted in full', async () => {
-		expect(await failure('echo "first" >&2; echo "Token is expired" >&2; exit 3')).toBe(`unauthorized: The credential plugin ${folder.path}/plugin failed (exit code 3): first\nToken is expired`);
-		expect(await failure('kill -9 $$')).toBe(`unauthorized: The credential plugin ${folder.path}/plugin failed (ended by SIGKILL).`);
+		expect(await failure('echo "first" >&2; echo "Token is expired" >&2; exit 3')).toBe(
+			`unauthorized: The credential plugin ${folder.path}/plugin failed (exit code 3): first\nToken is expired`,
+		);
+		expect(await failure('kill -9 $$')).toBe(
+			`unauthorized: The credential plugin ${folder.path}/plugin failed (ended by SIGKILL).`,
+		);
 	});
 
-	it('that is not installed is named, with the kubeconfig\'s own advice', async () => {
-		expect(await ask('', {plugin: {command: 'no-such-plugin', installHint: 'Install it from the portal.'}})).toMatchObject({
+	it("that is not installed is named, with the kubeconfig's own advice", async () => {
+		expect(
+			await ask('', {plugin: {command: 'no-such-plugin', installHint: 'Install it from the portal.'}}),
+		).toMatchObject({
 			ok: false,
-			problem: {code: 'kubeconfig-invalid', message: 'The credential plugin no-such-plugin of the kubeconfig cannot be started: it does not exist.', hint: 'Install it from the portal.'},
+			problem: {
+				code: 'kubeconfig-invalid',
+				message: 'The credential plugin no-such-plugin of the kubeconfig cannot be started: it does not exist.',
+				hint: 'Install it from the portal.',
+			},
 		});
 	});
 
 	it('may print YAML', async () => {
-		expect(await ask(`echo 'kind: ExecCredential\napiVersion: ${version}\nstatus:\n  token: t\n  expirationTimestamp: 2099-01-01T00:00:00Z'`)).toMatchObject({value: {token: 't', expires: Date.parse('2099-01-01')}});
+		expect(
+			await ask(
+				`echo 'kind: ExecCredential\napiVersion: ${version}\nstatus:\n  token: t\n  expirationTimestamp: 2099-01-01T00:00:00Z'`,
+			),
+		).toMatchObject({value: {token: 't', expires: Date.parse('2099-01-01')}});
 	});
 
 	it('shows a device code while it waits for the login', async () => {
 		const lines = `echo ABCD >&2; until [ -s '${folder.path}/code' ]; do sleep 0.05; done; echo '${credential({token: 't'})}'`;
-		expect(await ask(lines, {terminal: {stderr: text => folder.write('code', text)}})).toMatchObject({value: {token: 't'}});
+		expect(await ask(lines, {terminal: {stderr: text => folder.write('code', text)}})).toMatchObject({
+			value: {token: 't'},
+		});
 		expect(readFileSync(`${folder.path}/code`, 'utf8')).toBe('ABCD\n');
 	});
 
 	it('may leave a background child that keeps its output open', async () => {
-		expect(await ask(`while [ -d '${folder.path}' ]; do sleep 0.1; done & echo '${credential({token: 't'})}'`)).toMatchObject({value: {token: 't'}});
+		expect(
+			await ask(`while [ -d '${folder.path}' ]; do sleep 0.1; done & echo '${credential({token: 't'})}'`),
+		).toMatchObject({value: {token: 't'}});
 	});
 
-	it.each([['Never', false], ['IfAvailable', true], ['Always', true], [null, true]])('with interactiveMode %s in a terminal gets interactive=%s', async (interactiveMode, interactive) => {
-		expect(await failure('echo "$KUBERNETES_EXEC_INFO" >&2; exit 1', {plugin: {interactiveMode}, terminal: {stdinIsTerminal: true}})).toContain(`"interactive":${interactive}`);
+	it.each([
+		['Never', false],
+		['IfAvailable', true],
+		['Always', true],
+		[null, true],
+	])('with interactiveMode %s in a terminal gets interactive=%s', async (interactiveMode, interactive) => {
+		expect(
+			await failure('echo "$KUBERNETES_EXEC_INFO" >&2; exit 1', {
+				plugin: {interactiveMode},
+				terminal: {stdinIsTerminal: true},
+			}),
+		).toContain(`"interactive":${interactive}`);
 	});
 
 	it('is terminated when the login is cancelled', async () => {
 		const stopped = `${folder.path}/stopped`;
 		const stop = new AbortController();
 		const lines = `trap "touch '${stopped}'; exit" TERM; echo waiting >&2; while :; do sleep 0.05; done`;
-		expect(await failure(lines, {signal: stop.signal, terminal: {stderr: stop.abort.bind(stop)}})).toContain('interrupted: ');
+		expect(await failure(lines, {signal: stop.signal, terminal: {stderr: stop.abort.bind(stop)}})).toContain(
+			'interrupted: ',
+		);
 		await expect.poll(() => existsSync(stopped), {timeout: 5000}).toBe(true);
 	});
 
@@ -160,7 +223,11 @@ describe('a credential plugin', () => {
 
 	it.each([
 		['without a command', {command: null}, 'has no command'],
-		['of a version that kubectl no longer takes', {apiVersion: 'client.authentication.k8s.io/v1alpha1'}, 'is configured with apiVersion client.authentication.k8s.io/v1alpha1, which kubectl does not take either'],
+		[
+			'of a version that kubectl no longer takes',
+			{apiVersion: 'client.authentication.k8s.io/v1alpha1'},
+			'is configured with apiVersion client.authentication.k8s.io/v1alpha1, which kubectl does not take either',
+		],
 		['without a version', {apiVersion: null}, 'is configured with no apiVersion'],
 		['that insists on a terminal', {interactiveMode: 'Always'}, 'needs a terminal'],
 		['with an unknown interactiveMode', {interactiveMode: 'Sometimes'}, 'invalid interactiveMode'],

@@ -40,26 +40,44 @@ const serve = async (options: Partial<ApiServerOptions> = {}): Promise<ApiServer
 	return server;
 };
 
-const writeKubeconfig = ({url}: ApiServer, {user = {token: 'good'}, cluster, ca = root}: {user?: Fields; cluster?: Fields; ca?: Issued} = {}): string => folder.write('config', JSON.stringify({
-	clusters: [{name: 'c', cluster: {server: url, 'certificate-authority': folder.write('ca.crt', ca.cert), ...cluster}}],
-	users: [{name: 'u', user}],
-	contexts: [{name: 'x', context: {cluster: 'c', user: 'u'}}],
-	'current-context': 'x',
-}));
+const writeKubeconfig = (
+	{url}: ApiServer,
+	{user = {token: 'good'}, cluster, ca = root}: {user?: Fields; cluster?: Fields; ca?: Issued} = {},
+): string =>
+	folder.write(
+		'config',
+		JSON.stringify({
+			clusters: [
+				{
+					name: 'c',
+					cluster: {server: url, 'certificate-authority': folder.write('ca.crt', ca.cert), ...cluster},
+				},
+			],
+			users: [{name: 'u', user}],
+			contexts: [{name: 'x', context: {cluster: 'c', user: 'u'}}],
+			'current-context': 'x',
+		}),
+	);
 
-const open = async (kubeconfig: string, options: Partial<SessionOptions> = {}): Promise<Session> => composed({
-	kubeconfig,
-	helm: folder.script('helm', 'cat "$KUBECONFIG"'),
-	environment: {PATH: process.env['PATH'], HOME: folder.path},
-	...options,
-});
+const open = async (kubeconfig: string, options: Partial<SessionOptions> = {}): Promise<Session> =>
+	composed({
+		kubeconfig,
+		helm: folder.script('helm', 'cat "$KUBECONFIG"'),
+		environment: {PATH: process.env['PATH'], HOME: folder.path},
+		...options,
+	});
 
 const list = async ({store}: Session): Promise<unknown> => drain(store.list({namespace: 'shop', name: 'web'}, signal));
 
 const kubeconfigOfHelm = async ({helm}: Session): Promise<unknown> => json(Readable.from(helm!.run([], signal)));
 
 describe('TLS', () => {
-	it.each([{ca: root, ok: true}, {ca: intermediate, ok: true}, {ca: leaf, ok: true}, {ca: issue({name: 'unrelated', authority: true}), ok: false}])('with $ca.name as the CA connects: $ok', async ({ca, ok}) => {
+	it.each([
+		{ca: root, ok: true},
+		{ca: intermediate, ok: true},
+		{ca: leaf, ok: true},
+		{ca: issue({name: 'unrelated', authority: true}), ok: false},
+	])('with $ca.name as the CA connects: $ok', async ({ca, ok}) => {
 		expect(await list(await open(writeKubeconfig(await serve(), {ca})))).toMatchObject({ok});
 	});
 
@@ -67,16 +85,34 @@ describe('TLS', () => {
 		const server = await serve();
 		const proxy = await (scheme === 'socks5' ? startSocksProxy() : startHttpProxy(scheme === 'https' ? {tls} : {}));
 		onTestFinished(proxy.close);
-		const listAs = async (name: string): Promise<unknown> => list(await open(writeKubeconfig(server, {ca: intermediate, cluster: {'tls-server-name': name, 'proxy-url': scheme === 'direct' ? '' : `${scheme}://${proxy.host}`}})));
+		const listAs = async (name: string): Promise<unknown> =>
+			list(
+				await open(
+					writeKubeconfig(server, {
+						ca: intermediate,
+						cluster: {
+							'tls-server-name': name,
+							'proxy-url': scheme === 'direct' ? '' : `${scheme}://${proxy.host}`,
+						},
+					}),
+				),
+			);
 		expect(await listAs('192.0.2.1')).toMatchObject({ok: true});
-		expect(await listAs('192.0.2.2')).toMatchObject({problem: {message: expect.stringContaining('for another name') as string}});
+		expect(await listAs('192.0.2.2')).toMatchObject({
+			problem: {message: expect.stringContaining('for another name') as string},
+		});
 	});
 
-	it.each([['the cluster CA', root, true], ['itself', null, false]])('checks an HTTPS proxy signed by %s', async (_name, issuer, ok) => {
+	it.each([
+		['the cluster CA', root, true],
+		['itself', null, false],
+	])('checks an HTTPS proxy signed by %s', async (_name, issuer, ok) => {
 		const {cert, key} = issue({name: 'proxy', issuer, ips: ['127.0.0.1']});
 		const proxy = await startHttpProxy({tls: {cert, key}});
 		onTestFinished(proxy.close);
-		expect(await list(await open(writeKubeconfig(await serve(), {cluster: {'proxy-url': `https://${proxy.host}`}})))).toMatchObject({ok});
+		expect(
+			await list(await open(writeKubeconfig(await serve(), {cluster: {'proxy-url': `https://${proxy.host}`}}))),
+		).toMatchObject({ok});
 		expect(proxy.asked).toHaveLength(ok ? 1 : 0);
 	});
 });
@@ -114,7 +150,14 @@ describe('the kubeconfig', () => {
 		expect(await list(session)).toMatchObject({problem: {code: 'unauthorized'}});
 		expect(await session.cluster!.identity(signal)).toMatchObject({problem: {code: 'moved'}});
 		expect(await kubeconfigOfHelm(session)).toMatchObject({
-			clusters: [{cluster: {server: server.url, 'certificate-authority-data': Buffer.from(root.cert).toString('base64')}}],
+			clusters: [
+				{
+					cluster: {
+						server: server.url,
+						'certificate-authority-data': Buffer.from(root.cert).toString('base64'),
+					},
+				},
+			],
 			users: [{user: {token: 'expired'}}],
 		});
 	});
@@ -127,10 +170,19 @@ describe('the kubeconfig', () => {
 
 	it.each(['utf8', 'utf16le'] as const)('receives the OIDC tokens that Helm refreshed (%s)', async encoding => {
 		const idToken = `before.${Buffer.from('{"exp":9999999999}').toString('base64url')}.x`;
-		const file = writeKubeconfig(await serve(), {user: {'auth-provider': {name: 'oidc', config: {'id-token': idToken, 'refresh-token': 'before-refresh'}}}});
+		const file = writeKubeconfig(await serve(), {
+			user: {'auth-provider': {name: 'oidc', config: {'id-token': idToken, 'refresh-token': 'before-refresh'}}},
+		});
 		const text = `\u{FEFF}${readFileSync(file, 'utf8')}`;
 		writeFileSync(file, text, encoding);
-		await kubeconfigOfHelm(await open(file, {helm: folder.script('refreshing', 'text=$(sed s/before/after/g "$KUBECONFIG"); echo "$text" | tee "$KUBECONFIG"')}));
+		await kubeconfigOfHelm(
+			await open(file, {
+				helm: folder.script(
+					'refreshing',
+					'text=$(sed s/before/after/g "$KUBECONFIG"); echo "$text" | tee "$KUBECONFIG"',
+				),
+			}),
+		);
 		expect(readFileSync(file, encoding)).toBe(text.replaceAll('before', 'after'));
 	});
 });
@@ -151,8 +203,11 @@ describe('a session', () => {
 	});
 
 	it('borrows the terminal once when several requests need a new login', async () => {
-		const setToken = (token: string): string => folder.write('credential', JSON.stringify({apiVersion, kind: 'ExecCredential', status: {token}}));
-		const session = await open(writeKubeconfig(await serve(), {user: {exec: {apiVersion, command: 'cat', args: [setToken('revoked')]}}}));
+		const setToken = (token: string): string =>
+			folder.write('credential', JSON.stringify({apiVersion, kind: 'ExecCredential', status: {token}}));
+		const session = await open(
+			writeKubeconfig(await serve(), {user: {exec: {apiVersion, command: 'cat', args: [setToken('revoked')]}}}),
+		);
 		let logins = 0;
 		session.terminal!.borrow = async login => {
 			logins += 1;
@@ -160,33 +215,68 @@ describe('a session', () => {
 			return login();
 		};
 
-		expect(await Promise.all([list(session), list(session), list(session)])).toMatchObject([{ok: true}, {ok: true}, {ok: true}]);
+		expect(await Promise.all([list(session), list(session), list(session)])).toMatchObject([
+			{ok: true},
+			{ok: true},
+			{ok: true},
+		]);
 		expect(logins).toBe(1);
 	});
 
 	it.each([
 		[401, '{"message":"session expired: run tsh login"}'],
 		[403, 'device not trusted: run tsh login'],
-		[403, JSON.stringify({message: 'secrets is forbidden: User "a" cannot list resource "secrets" in API group "" at the cluster scope: run tsh login'})],
+		[
+			403,
+			JSON.stringify({
+				message:
+					'secrets is forbidden: User "a" cannot list resource "secrets" in API group "" at the cluster scope: run tsh login',
+			}),
+		],
 	])('quotes the server on %i %s', async (status, body) => {
 		const server = await serve({before: () => ({status, body})});
-		expect(await list(await open(writeKubeconfig(server)))).toMatchObject({problem: {message: expect.stringContaining('run tsh login') as string}});
+		expect(await list(await open(writeKubeconfig(server)))).toMatchObject({
+			problem: {message: expect.stringContaining('run tsh login') as string},
+		});
 	});
 
 	it('lists records from a server that only sends whole objects', async () => {
-		const items = [{metadata: {namespace: 'shop', name: 'sh.helm.release.v1.web.v1', labels: {owner: 'helm'}}, data: {release: ''}}];
-		const server = await serve({before: ({headers}) => ({status: headers.accept!.split(',').includes('application/json') ? 200 : 406, body: JSON.stringify({kind: 'SecretList', items})})});
-		expect(await list(await open(writeKubeconfig(server)))).toMatchObject({value: {objects: [{name: 'sh.helm.release.v1.web.v1'}]}});
+		const items = [
+			{
+				metadata: {namespace: 'shop', name: 'sh.helm.release.v1.web.v1', labels: {owner: 'helm'}},
+				data: {release: ''},
+			},
+		];
+		const server = await serve({
+			before: ({headers}) => ({
+				status: headers.accept!.split(',').includes('application/json') ? 200 : 406,
+				body: JSON.stringify({kind: 'SecretList', items}),
+			}),
+		});
+		expect(await list(await open(writeKubeconfig(server)))).toMatchObject({
+			value: {objects: [{name: 'sh.helm.release.v1.web.v1'}]},
+		});
 	});
 });
 
-describe.each(['', 'null', '{}', '<html>', '{"items":[],"groups":[],"resources":[]}', '{"items":[null],"groups":7,"resources":"x"}'])('discovery that answers %j', body => {
+describe.each([
+	'',
+	'null',
+	'{}',
+	'<html>',
+	'{"items":[],"groups":[],"resources":[]}',
+	'{"items":[null],"groups":7,"resources":"x"}',
+])('discovery that answers %j', body => {
 	it.each([
 		['/api', {problem: {code: 'server-error'}}],
 		['/apis', {problem: {code: 'server-error'}}],
 		['/apis/apps/v1', {value: {unavailableGroups: ['apps/v1']}}],
 	])('at %s is unknown, not removed', async (broken, expected) => {
-		const server = await serve({aggregated: false, groups: {'apps/v1': [{kind: 'Deployment', plural: 'deployments', namespaced: true}]}, before: ({path}) => path === broken ? {status: 200, body} : null});
+		const server = await serve({
+			aggregated: false,
+			groups: {'apps/v1': [{kind: 'Deployment', plural: 'deployments', namespaced: true}]},
+			before: ({path}) => (path === broken ? {status: 200, body} : null),
+		});
 		const {cluster} = await open(writeKubeconfig(server));
 		expect(await cluster!.discover(signal)).toMatchObject(expected);
 	});

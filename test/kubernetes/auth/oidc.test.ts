@@ -12,7 +12,8 @@ const authority = issue({name: 'authority', authority: true});
 const serving = issue({name: 'issuer', issuer: authority, ips: ['127.0.0.1']});
 
 /** An unsigned token that ends so many seconds from now: only the API server checks signatures. */
-const idToken = (seconds: number, subject = 'jane'): string => `${Buffer.from('{"alg":"none"}').toString('base64url')}.${Buffer.from(JSON.stringify({sub: subject, exp: Math.round(Date.now() / 1000) + seconds})).toString('base64url')}.signature`;
+const idToken = (seconds: number, subject = 'jane'): string =>
+	`${Buffer.from('{"alg":"none"}').toString('base64url')}.${Buffer.from(JSON.stringify({sub: subject, exp: Math.round(Date.now() / 1000) + seconds})).toString('base64url')}.signature`;
 
 type Reply = {readonly status: number; readonly body: unknown};
 
@@ -68,7 +69,9 @@ users:
         client-id: kubernetes
         idp-issuer-url: ${issuer}
         idp-certificate-authority-data: ${Buffer.from(authority.cert).toString('base64')}
-${Object.entries(more).map(([key, value]) => `        ${key}: ${value}\n`).join('')}`;
+${Object.entries(more)
+	.map(([key, value]) => `        ${key}: ${value}\n`)
+	.join('')}`;
 
 const providerOf = (text: string): AuthProvider => {
 	const file = folder.write('config', text);
@@ -76,7 +79,8 @@ const providerOf = (text: string): AuthProvider => {
 	return {...(parsed.ok ? parsed.value.users.get('jane')!.authProvider! : null)!, file};
 };
 
-const ask = async (provider: AuthProvider): ReturnType<typeof fetchOidcCredential> => fetchOidcCredential('jane', provider, {environment: {}, signal: new AbortController().signal});
+const ask = async (provider: AuthProvider): ReturnType<typeof fetchOidcCredential> =>
+	fetchOidcCredential('jane', provider, {environment: {}, signal: new AbortController().signal});
 
 describe('an OpenID Connect user', () => {
 	it('shows the token of the kubeconfig while it holds', async () => {
@@ -99,7 +103,11 @@ describe('an OpenID Connect user', () => {
 		const provider = providerOf(kubeconfig(before));
 		expect(await ask(provider)).toMatchObject({ok: true, value: {token: after}});
 		expect(readFileSync(provider.file!, 'utf8')).toBe(kubeconfig(after).replace('refresh-1', 'refresh-2'));
-		expect(Object.fromEntries(requests[0]!.form)).toEqual({grant_type: 'refresh_token', refresh_token: 'refresh-1', client_id: 'kubernetes'});
+		expect(Object.fromEntries(requests[0]!.form)).toEqual({
+			grant_type: 'refresh_token',
+			refresh_token: 'refresh-1',
+			client_id: 'kubernetes',
+		});
 		expect(requests[0]!.authorization).toBeNull();
 	});
 
@@ -112,8 +120,13 @@ describe('an OpenID Connect user', () => {
 	});
 
 	it('proves a client secret in the header, and in the form where the issuer wants it there', async () => {
-		reply = ({authorization}) => authorization === null ? {status: 200, body: {id_token: idToken(600)}} : {status: 401, body: {error: 'invalid_client'}};
-		expect(await ask(providerOf(kubeconfig(idToken(-600), {'client-secret': 's3:cret'})))).toMatchObject({ok: true});
+		reply = ({authorization}) =>
+			authorization === null
+				? {status: 200, body: {id_token: idToken(600)}}
+				: {status: 401, body: {error: 'invalid_client'}};
+		expect(await ask(providerOf(kubeconfig(idToken(-600), {'client-secret': 's3:cret'})))).toMatchObject({
+			ok: true,
+		});
 		expect(requests[0]!.authorization).toBe(`Basic ${Buffer.from('kubernetes:s3%3Acret').toString('base64')}`);
 		expect(requests[1]!.form.get('client_secret')).toBe('s3:cret');
 	});
@@ -137,7 +150,11 @@ describe('an OpenID Connect user', () => {
 	});
 
 	it.each([
-		['the issuer refuses', {status: 400, body: {error: 'invalid_grant'}}, /could not be renewed: the issuer https:\S+ refused \(invalid_grant\)\.$/v],
+		[
+			'the issuer refuses',
+			{status: 400, body: {error: 'invalid_grant'}},
+			/could not be renewed: the issuer https:\S+ refused \(invalid_grant\)\.$/v,
+		],
 		['the issuer gives no id-token', {status: 200, body: {}}, /gave no id-token\.$/v],
 	])('is unauthorized when %s', async (_name, answer, message) => {
 		reply = () => answer;
@@ -148,7 +165,13 @@ describe('an OpenID Connect user', () => {
 
 	it('is unauthorized when nothing can renew the token, or the new one could not be kept', async () => {
 		const bare = providerOf(kubeconfig(idToken(-600)).replace(/^ *refresh-token.*\n/mv, ''));
-		expect(await ask(bare)).toMatchObject({ok: false, problem: {code: 'unauthorized', message: 'The sign-in of user jane has expired, and the kubeconfig has no refresh-token to renew it.'}});
+		expect(await ask(bare)).toMatchObject({
+			ok: false,
+			problem: {
+				code: 'unauthorized',
+				message: 'The sign-in of user jane has expired, and the kubeconfig has no refresh-token to renew it.',
+			},
+		});
 		const gone = {...providerOf(kubeconfig(idToken(-600))), file: path.join(folder.path, 'gone')};
 		expect(await ask(gone)).toMatchObject({ok: false, problem: {code: 'unauthorized'}});
 		expect(requests).toEqual([]);
@@ -156,6 +179,12 @@ describe('an OpenID Connect user', () => {
 
 	it('says that the sign-in server cannot be reached', async () => {
 		const provider = providerOf(kubeconfig(idToken(-600)).replace(issuer, 'https://127.0.0.1:1/realm'));
-		expect(await ask(provider)).toMatchObject({ok: false, problem: {code: 'unreachable', message: 'Cannot reach the sign-in server at https://127.0.0.1:1: the connection was refused.'}});
+		expect(await ask(provider)).toMatchObject({
+			ok: false,
+			problem: {
+				code: 'unreachable',
+				message: 'Cannot reach the sign-in server at https://127.0.0.1:1: the connection was refused.',
+			},
+		});
 	});
 });

@@ -33,16 +33,26 @@ const connected = (...parameters: Parameters<typeof reach>): Connection => {
 	return connection;
 };
 
-const get = async (connection: Connection, path = '/api/v1/secrets', signal = never): ReturnType<Connection['get']> => connection.get(path, 'application/json', signal, null);
+const get = async (connection: Connection, path = '/api/v1/secrets', signal = never): ReturnType<Connection['get']> =>
+	connection.get(path, 'application/json', signal, null);
 
-const busy = (status: number, headers: Record<string, string> = {}): {status: number; body: string; headers: Record<string, string>} => ({status, body: '{}', headers});
+const busy = (
+	status: number,
+	headers: Record<string, string> = {},
+): {status: number; body: string; headers: Record<string, string>} => ({status, body: '{}', headers});
 
 describe('an answer', () => {
-	it('carries status, type, text and the server\'s time', async () => {
+	it("carries status, type, text and the server's time", async () => {
 		const server = await serve({now: () => Date.parse('2026-11-02T04:00:00Z')});
 		const answer = await get(connected(server.url), '/api/v1/namespaces/kube-system');
-		expect(answer).toMatchObject({ok: true, value: {status: 200, contentType: 'application/json', serverTime: Date.parse('2026-11-02T04:00:00Z')}});
-		expect(JSON.parse(answer.ok ? answer.value.text : '')).toMatchObject({kind: 'Namespace', metadata: {name: 'kube-system'}});
+		expect(answer).toMatchObject({
+			ok: true,
+			value: {status: 200, contentType: 'application/json', serverTime: Date.parse('2026-11-02T04:00:00Z')},
+		});
+		expect(JSON.parse(answer.ok ? answer.value.text : '')).toMatchObject({
+			kind: 'Namespace',
+			metadata: {name: 'kube-system'},
+		});
 	});
 
 	it('is a value whatever its status', async () => {
@@ -121,7 +131,7 @@ describe('an answer', () => {
 		expect(server.connections()).toBe(12);
 	});
 
-	it('is found below the server\'s own path', async () => {
+	it("is found below the server's own path", async () => {
 		const server = await serve();
 		await get(connected(`${server.url}/k8s/clusters/c-1`));
 		expect(server.requests[0]!.url).toBe('/k8s/clusters/c-1/api/v1/secrets');
@@ -136,29 +146,33 @@ describe('an answer', () => {
 			},
 		};
 		await get(connected(server.url, {options}), '/api/v1/namespaces/kube-system');
-		expect(traced).toEqual([{
-			method: 'GET',
-			url: `${server.url}/api/v1/namespaces/kube-system`,
-			status: 200,
-			ms: expect.any(Number) as number,
-			bytes: expect.any(Number) as number,
-		}]);
+		expect(traced).toEqual([
+			{
+				method: 'GET',
+				url: `${server.url}/api/v1/namespaces/kube-system`,
+				status: 200,
+				ms: expect.any(Number) as number,
+				bytes: expect.any(Number) as number,
+			},
+		]);
 	});
 });
 
 describe('what a request says of us', () => {
 	it('acts as another user, with groups, uid and extra fields', async () => {
 		const server = await serve();
-		await get(connected(server.url, {
-			user: {
-				impersonate: {
-					user: 'jane',
-					uid: '42',
-					groups: ['a', 'b'],
-					extra: {'scopes.example.com/x%y': ['one', 'two']},
+		await get(
+			connected(server.url, {
+				user: {
+					impersonate: {
+						user: 'jane',
+						uid: '42',
+						groups: ['a', 'b'],
+						extra: {'scopes.example.com/x%y': ['one', 'two']},
+					},
 				},
-			},
-		}));
+			}),
+		);
 		expect(server.requests[0]!.headers).toMatchObject({
 			'user-agent': 'helm-triage',
 			'impersonate-user': 'jane',
@@ -177,29 +191,35 @@ describe('what a request says of us', () => {
 
 describe('a busy server', () => {
 	it.each([429, 502, 503, 504])('is asked again after %i', async status => {
-		const server = await serve({before: (_request, index) => index < 2 ? busy(status) : null});
+		const server = await serve({before: (_request, index) => (index < 2 ? busy(status) : null)});
 		const waits: number[] = [];
-		const answer = await get(connected(server.url, {
-			options: {
-				async sleep(milliseconds) {
-					waits.push(milliseconds);
+		const answer = await get(
+			connected(server.url, {
+				options: {
+					async sleep(milliseconds) {
+						waits.push(milliseconds);
+					},
 				},
-			},
-		}));
+			}),
+		);
 		expect(answer).toMatchObject({ok: true, value: {status: 200}});
 		expect(waits).toEqual([250, 500]);
 	});
 
 	it('is given the time that it asks for, up to ten seconds', async () => {
-		const server = await serve({before: (_request, index) => index < 2 ? busy(500, {'retry-after': index === 0 ? '3' : '86400'}) : null});
+		const server = await serve({
+			before: (_request, index) => (index < 2 ? busy(500, {'retry-after': index === 0 ? '3' : '86400'}) : null),
+		});
 		const waits: number[] = [];
-		await get(connected(server.url, {
-			options: {
-				async sleep(milliseconds) {
-					waits.push(milliseconds);
+		await get(
+			connected(server.url, {
+				options: {
+					async sleep(milliseconds) {
+						waits.push(milliseconds);
+					},
 				},
-			},
-		}));
+			}),
+		);
 		expect(waits).toEqual([3000, 10_000]);
 	});
 
@@ -256,11 +276,20 @@ describe('a server that is not there', () => {
 	it('is named with its address', async () => {
 		const server = await startApiServer();
 		await server.close();
-		expect(await get(connected(server.url))).toMatchObject({ok: false, problem: {code: 'unreachable', message: `Cannot reach the cluster at ${server.url}: the connection was refused.`}});
+		expect(await get(connected(server.url))).toMatchObject({
+			ok: false,
+			problem: {
+				code: 'unreachable',
+				message: `Cannot reach the cluster at ${server.url}: the connection was refused.`,
+			},
+		});
 	});
 
 	it('is named when its name is not known', async () => {
-		expect(await get(connected('https://no-such-host.invalid'))).toMatchObject({ok: false, problem: {code: 'unreachable'}});
+		expect(await get(connected('https://no-such-host.invalid'))).toMatchObject({
+			ok: false,
+			problem: {code: 'unreachable'},
+		});
 	});
 
 	it('is given up after a time without a byte', async () => {
@@ -275,7 +304,10 @@ describe('a server that is not there', () => {
 		const url = await raw(socket => {
 			socket.write('HTTP/1.1 200 OK\r\ncontent-length: 100\r\n\r\n{');
 		});
-		expect(await get(connected(url, {options: {requestTimeout: 40}}))).toMatchObject({ok: false, problem: {code: 'timed-out'}});
+		expect(await get(connected(url, {options: {requestTimeout: 40}}))).toMatchObject({
+			ok: false,
+			problem: {code: 'timed-out'},
+		});
 	});
 
 	it('may be slow as long as bytes come', async () => {
@@ -290,7 +322,10 @@ describe('a server that is not there', () => {
 				}
 			}, 20);
 		});
-		expect(await get(connected(url, {options: {requestTimeout: 150}}))).toMatchObject({ok: true, value: {text: 'x'.repeat(10)}});
+		expect(await get(connected(url, {options: {requestTimeout: 150}}))).toMatchObject({
+			ok: true,
+			value: {text: 'x'.repeat(10)},
+		});
 	});
 
 	it('is left at once by a person who gives up', async () => {
@@ -298,7 +333,10 @@ describe('a server that is not there', () => {
 		const url = await raw(() => {
 			stop.abort();
 		});
-		expect(await get(connected(url), '/api', stop.signal)).toMatchObject({ok: false, problem: {code: 'interrupted', message: 'The request was stopped.'}});
+		expect(await get(connected(url), '/api', stop.signal)).toMatchObject({
+			ok: false,
+			problem: {code: 'interrupted', message: 'The request was stopped.'},
+		});
 	});
 
 	it('is named when it cuts the connection or speaks something else', async () => {
@@ -307,7 +345,10 @@ describe('a server that is not there', () => {
 				socket.destroy();
 			});
 		});
-		expect(await get(connected(cut))).toMatchObject({ok: false, problem: {code: 'unreachable', message: `Cannot reach the cluster at ${cut}: the connection was cut.`}});
+		expect(await get(connected(cut))).toMatchObject({
+			ok: false,
+			problem: {code: 'unreachable', message: `Cannot reach the cluster at ${cut}: the connection was cut.`},
+		});
 		const other = await raw(socket => {
 			socket.end('SSH-2.0-OpenSSH_9.2\r\n');
 		});
@@ -330,7 +371,9 @@ describe('a server that is not there', () => {
 				}
 			});
 		});
-		expect(await connected(url).write({method: 'DELETE', path: '/x', text: '{}'})).toMatchObject({problem: {code: 'unreachable'}});
+		expect(await connected(url).write({method: 'DELETE', path: '/x', text: '{}'})).toMatchObject({
+			problem: {code: 'unreachable'},
+		});
 		expect(requests).toBe(1);
 		expect(await get(connected(url))).toMatchObject({value: {text: '{}'}});
 	});
@@ -356,10 +399,30 @@ describe('a server that is not there', () => {
 
 describe('credentials that cannot be used', () => {
 	it.each([
-		['a missing authority', {caFile: '/missing/ca.crt'}, {}, 'Cannot read /missing/ca.crt, which the kubeconfig names: it does not exist.'],
-		['a missing certificate', {}, {certFile: '/missing/u.crt', keyFile: '/missing/u.key'}, 'Cannot read /missing/u.crt, which the kubeconfig names: it does not exist.'],
-		['a missing token file', {}, {tokenFile: '/missing/token'}, 'Cannot read the token file /missing/token: it does not exist.'],
-		['a certificate that is none', {}, {certData: 'bm9uZQ==', keyData: 'bm9uZQ=='}, /The credentials for https:\/\/127\.0\.0\.1:1 cannot be used: a certificate or key cannot be read/v],
+		[
+			'a missing authority',
+			{caFile: '/missing/ca.crt'},
+			{},
+			'Cannot read /missing/ca.crt, which the kubeconfig names: it does not exist.',
+		],
+		[
+			'a missing certificate',
+			{},
+			{certFile: '/missing/u.crt', keyFile: '/missing/u.key'},
+			'Cannot read /missing/u.crt, which the kubeconfig names: it does not exist.',
+		],
+		[
+			'a missing token file',
+			{},
+			{tokenFile: '/missing/token'},
+			'Cannot read the token file /missing/token: it does not exist.',
+		],
+		[
+			'a certificate that is none',
+			{},
+			{certData: 'bm9uZQ==', keyData: 'bm9uZQ=='},
+			/The credentials for https:\/\/127\.0\.0\.1:1 cannot be used: a certificate or key cannot be read/v,
+		],
 		['a token with a line break', {}, {token: 'a\nb'}, /the token holds a character that cannot be sent/v],
 	])('are a problem of the kubeconfig: %s', async (_name, cluster, user, message) => {
 		const answer = await get(connected('https://127.0.0.1:1', {cluster, user}));
@@ -368,19 +431,25 @@ describe('credentials that cannot be used', () => {
 	});
 
 	it('are refused before anything is asked when only an older kubectl could use them', () => {
-		expect(() => reach('https://127.0.0.1:1', {user: {authProvider: {name: 'gcp', config: {}, file: null}}})).toThrow(/signs in by the auth-provider "gcp", which kubectl and Helm no longer have/v);
+		expect(() =>
+			reach('https://127.0.0.1:1', {user: {authProvider: {name: 'gcp', config: {}, file: null}}}),
+		).toThrow(/signs in by the auth-provider "gcp", which kubectl and Helm no longer have/v);
 	});
 
 	it('are unauthorized when the token file is empty', async () => {
 		const folder = temporaryFolder();
 		ends.push(folder.remove);
-		expect(await get(connected('https://127.0.0.1:1', {user: {tokenFile: folder.write('token', '\n')}}))).toMatchObject({ok: false, problem: {code: 'unauthorized'}});
+		expect(
+			await get(connected('https://127.0.0.1:1', {user: {tokenFile: folder.write('token', '\n')}})),
+		).toMatchObject({ok: false, problem: {code: 'unauthorized'}});
 	});
 });
 
 describe('redirects', () => {
 	it('are followed on the same server, also out of its base path', async () => {
-		const server = await serve({before: (_request, index) => index === 0 ? busy(302, {location: '/api/v1/secrets?limit=1'}) : null});
+		const server = await serve({
+			before: (_request, index) => (index === 0 ? busy(302, {location: '/api/v1/secrets?limit=1'}) : null),
+		});
 		expect(await get(connected(`${server.url}/old`))).toMatchObject({value: {status: 200}});
 		expect(server.requests.map(({url}) => url)).toEqual(['/old/api/v1/secrets', '/api/v1/secrets?limit=1']);
 	});
@@ -399,7 +468,9 @@ describe('redirects', () => {
 	});
 
 	it('never turn a dry run into a write', async () => {
-		const server = await serve({before: (_request, index) => busy(307, {location: index === 0 ? '/b?dryRun=All' : '/c'})});
+		const server = await serve({
+			before: (_request, index) => busy(307, {location: index === 0 ? '/b?dryRun=All' : '/c'}),
+		});
 		await connected(server.url).dryRunApply('/a', {}, '{}', never);
 		expect(server.requests.map(({url}) => url)).toEqual(['/a?dryRun=All', '/b?dryRun=All']);
 	});

@@ -8,12 +8,7 @@ import {issue} from './certificates.ts';
 import {startHttpProxy, startSocksProxy, type TestProxy} from './proxies.ts';
 
 const authority = issue({name: 'authority', authority: true});
-const serving = issue({
-	name: 'server',
-	issuer: authority,
-	dns: ['kubernetes.test'],
-	ips: ['127.0.0.1'],
-});
+const serving = issue({name: 'server', issuer: authority, dns: ['kubernetes.test'], ips: ['127.0.0.1']});
 const client = issue({name: 'jane', issuer: authority});
 const base64 = (text: string): string => Buffer.from(text).toString('base64');
 const caData = base64(authority.cert);
@@ -28,14 +23,7 @@ beforeEach(async () => {
 	proxies = [];
 	connections = [];
 	plain = await startApiServer();
-	secure = await startApiServer({
-		tls: {
-			cert: serving.cert,
-			key: serving.key,
-			ca: authority.cert,
-			requestCert: true,
-		},
-	});
+	secure = await startApiServer({tls: {cert: serving.cert, key: serving.key, ca: authority.cert, requestCert: true}});
 });
 
 afterEach(async () => {
@@ -53,19 +41,26 @@ const started = async (starting: Promise<TestProxy>): Promise<TestProxy> => {
 	return proxy;
 };
 
-const connected = (server: string, cluster: Partial<KubeconfigCluster>, user: Partial<KubeconfigUser> = {}, options: NonNullable<Parameters<typeof reach>[1]>['options'] = {}): Connection => {
+const connected = (
+	server: string,
+	cluster: Partial<KubeconfigCluster>,
+	user: Partial<KubeconfigUser> = {},
+	options: NonNullable<Parameters<typeof reach>[1]>['options'] = {},
+): Connection => {
 	const connection = reach(server, {cluster, user, options});
 	connections.push(connection);
 	return connection;
 };
 
-const ask = async (connection: Connection, signal = new AbortController().signal): ReturnType<Connection['get']> => connection.get('/api', 'application/json', signal, null);
+const ask = async (connection: Connection, signal = new AbortController().signal): ReturnType<Connection['get']> =>
+	connection.get('/api', 'application/json', signal, null);
 const status = async (connection: Connection): Promise<unknown> => {
 	const answer = await ask(connection);
 	return answer.ok ? answer.value.status : messageOf(answer);
 };
 
-const messageOf = (answer: Result<unknown>): string => answer.ok ? '' : `${answer.problem.code}: ${answer.problem.message}`;
+const messageOf = (answer: Result<unknown>): string =>
+	answer.ok ? '' : `${answer.problem.code}: ${answer.problem.message}`;
 
 describe('through an HTTP proxy', () => {
 	it('a tunnel leads to an HTTPS server, with authority and client certificate, and stays open', async () => {
@@ -76,11 +71,30 @@ describe('through an HTTP proxy', () => {
 		expect(proxy.asked).toEqual([`CONNECT 127.0.0.1:${secure.port}`]);
 	});
 
-	it('the server\'s certificate is checked all the same', async () => {
+	it("the server's certificate is checked all the same", async () => {
 		const proxy = await started(startHttpProxy());
-		expect(await status(connected(secure.url, {caData: base64(issue({name: 'stranger', authority: true}).cert), proxyUrl: `http://${proxy.host}`}))).toContain(`through the proxy http://${proxy.host}: its certificate is not signed by`);
-		expect(await status(connected(secure.url, {caData, tlsServerName: 'other.test', proxyUrl: `http://${proxy.host}`}))).toContain('its certificate is for another name');
-		expect(await status(connected(secure.url, {caData, tlsServerName: 'kubernetes.test', proxyUrl: `http://${proxy.host}`}, certificate))).toBe(200);
+		expect(
+			await status(
+				connected(secure.url, {
+					caData: base64(issue({name: 'stranger', authority: true}).cert),
+					proxyUrl: `http://${proxy.host}`,
+				}),
+			),
+		).toContain(`through the proxy http://${proxy.host}: its certificate is not signed by`);
+		expect(
+			await status(
+				connected(secure.url, {caData, tlsServerName: 'other.test', proxyUrl: `http://${proxy.host}`}),
+			),
+		).toContain('its certificate is for another name');
+		expect(
+			await status(
+				connected(
+					secure.url,
+					{caData, tlsServerName: 'kubernetes.test', proxyUrl: `http://${proxy.host}`},
+					certificate,
+				),
+			),
+		).toBe(200);
 	});
 
 	it('a plain server is asked for by its whole address', async () => {
@@ -89,22 +103,30 @@ describe('through an HTTP proxy', () => {
 		expect(proxy.asked).toEqual([`GET ${plain.url}/api`]);
 	});
 
-	it('name and password of the proxy\'s address are given, and never shown', async () => {
+	it("name and password of the proxy's address are given, and never shown", async () => {
 		const proxy = await started(startHttpProxy({credentials: 'jane:s3cret'}));
-		expect(await status(connected(secure.url, {caData, proxyUrl: `http://jane:s3cret@${proxy.host}`}, certificate))).toBe(200);
+		expect(
+			await status(connected(secure.url, {caData, proxyUrl: `http://jane:s3cret@${proxy.host}`}, certificate)),
+		).toBe(200);
 		expect(await status(connected(plain.url, {proxyUrl: `http://jane:s3cret@${proxy.host}`}))).toBe(200);
 		const refused = await ask(connected(secure.url, {caData, proxyUrl: `http://jane:wrong-s3cret@${proxy.host}`}));
-		expect(messageOf(refused)).toBe(`unreachable: Cannot reach the cluster at ${secure.url}: the proxy http://${proxy.host} answered 407.`);
+		expect(messageOf(refused)).toBe(
+			`unreachable: Cannot reach the cluster at ${secure.url}: the proxy http://${proxy.host} answered 407.`,
+		);
 	});
 
-	it('a refusal is the proxy\'s own', async () => {
+	it("a refusal is the proxy's own", async () => {
 		const proxy = await started(startHttpProxy({refusal: 403}));
-		expect(await status(connected(secure.url, {caData, proxyUrl: `http://${proxy.host}`}))).toBe(`unreachable: Cannot reach the cluster at ${secure.url}: the proxy http://${proxy.host} answered 403.`);
+		expect(await status(connected(secure.url, {caData, proxyUrl: `http://${proxy.host}`}))).toBe(
+			`unreachable: Cannot reach the cluster at ${secure.url}: the proxy http://${proxy.host} answered 403.`,
+		);
 	});
 
 	it('a silent proxy is given up, and left at once by a person who gives up', async () => {
 		const proxy = await started(startHttpProxy({silent: true}));
-		expect(await status(connected(secure.url, {caData, proxyUrl: `http://${proxy.host}`}, {}, {requestTimeout: 50}))).toContain('timed-out: ');
+		expect(
+			await status(connected(secure.url, {caData, proxyUrl: `http://${proxy.host}`}, {}, {requestTimeout: 50})),
+		).toContain('timed-out: ');
 		const stop = new AbortController();
 		const asking = ask(connected(secure.url, {caData, proxyUrl: `http://${proxy.host}`}), stop.signal);
 		await expect.poll(() => proxy.asked.length).toBe(2);
@@ -115,7 +137,9 @@ describe('through an HTTP proxy', () => {
 	it('a proxy that is not there is named', async () => {
 		const proxy = await startHttpProxy();
 		proxy.close();
-		expect(await status(connected(secure.url, {caData, proxyUrl: `http://${proxy.host}`}))).toBe(`unreachable: Cannot reach the cluster at ${secure.url} through the proxy http://${proxy.host}: the connection was refused.`);
+		expect(await status(connected(secure.url, {caData, proxyUrl: `http://${proxy.host}`}))).toBe(
+			`unreachable: Cannot reach the cluster at ${secure.url} through the proxy http://${proxy.host}: the connection was refused.`,
+		);
 	});
 });
 
@@ -125,7 +149,15 @@ describe('through a SOCKS proxy', () => {
 		const connection = connected(secure.url, {caData, proxyUrl: `socks5://${proxy.host}`}, certificate);
 		expect(await status(connection)).toBe(200);
 		expect(await status(connection)).toBe(200);
-		expect(await status(connected(`https://kubernetes.test:${secure.port}`, {caData, proxyUrl: `socks5://${proxy.host}`}, certificate))).toBe(200);
+		expect(
+			await status(
+				connected(
+					`https://kubernetes.test:${secure.port}`,
+					{caData, proxyUrl: `socks5://${proxy.host}`},
+					certificate,
+				),
+			),
+		).toBe(200);
 		expect(proxy.asked).toEqual([`address 127.0.0.1:${secure.port}`, `name kubernetes.test:${secure.port}`]);
 	});
 
@@ -135,11 +167,13 @@ describe('through a SOCKS proxy', () => {
 	});
 });
 
-describe('through the environment\'s proxy', () => {
+describe("through the environment's proxy", () => {
 	it('a server that is not exempt is reached', async () => {
 		const proxy = await started(startSocksProxy());
 		const environment = {HTTPS_PROXY: `socks5://${proxy.host}`};
-		expect(await status(connected(`https://kubernetes.test:${secure.port}`, {caData}, certificate, {environment}))).toBe(200);
+		expect(
+			await status(connected(`https://kubernetes.test:${secure.port}`, {caData}, certificate, {environment})),
+		).toBe(200);
 		expect(await status(connected(secure.url, {caData}, certificate, {environment}))).toBe(200);
 		expect(proxy.asked).toEqual([`name kubernetes.test:${secure.port}`]);
 	});

@@ -10,7 +10,11 @@ export type TestProxy = {
 	readonly close: () => void;
 };
 
-const listen = async (server: net.Server, asked: readonly string[], sockets: ReadonlySet<Socket>): Promise<TestProxy> => {
+const listen = async (
+	server: net.Server,
+	asked: readonly string[],
+	sockets: ReadonlySet<Socket>,
+): Promise<TestProxy> => {
 	await new Promise<void>(resolve => {
 		server.listen(0, '127.0.0.1', resolve);
 	});
@@ -28,7 +32,10 @@ const listen = async (server: net.Server, asked: readonly string[], sockets: Rea
 };
 
 const join = (one: Socket, other: Socket): void => {
-	for (const [from, to] of [[one, other], [other, one]] as const) {
+	for (const [from, to] of [
+		[one, other],
+		[other, one],
+	] as const) {
 		from.on('error', () => {
 			to.destroy();
 		});
@@ -36,13 +43,25 @@ const join = (one: Socket, other: Socket): void => {
 	}
 };
 
-type ProxyWays = {readonly refusal?: number | null; readonly credentials?: string | null; readonly silent?: boolean; readonly tls?: https.ServerOptions};
+type ProxyWays = {
+	readonly refusal?: number | null;
+	readonly credentials?: string | null;
+	readonly silent?: boolean;
+	readonly tls?: https.ServerOptions;
+};
 
 /** An HTTP proxy: tunnels by CONNECT, and plain requests for whole addresses. `refusal` is a status it answers tunnels with; `credentials` what it wants. */
-export const startHttpProxy = async ({refusal = null, credentials = null, silent = false, tls}: ProxyWays = {}): Promise<TestProxy> => {
+export const startHttpProxy = async ({
+	refusal = null,
+	credentials = null,
+	silent = false,
+	tls,
+}: ProxyWays = {}): Promise<TestProxy> => {
 	const asked: string[] = [];
 	const sockets = new Set<Socket>();
-	const signedIn = ({headers}: IncomingMessage): boolean => credentials === null || headers['proxy-authorization'] === `Basic ${Buffer.from(credentials).toString('base64')}`;
+	const signedIn = ({headers}: IncomingMessage): boolean =>
+		credentials === null ||
+		headers['proxy-authorization'] === `Basic ${Buffer.from(credentials).toString('base64')}`;
 	const server = tls === undefined ? http.createServer() : https.createServer(tls);
 	server.on('request', (request: IncomingMessage, response: http.ServerResponse) => {
 		asked.push(`${request.method} ${request.url}`);
@@ -51,10 +70,12 @@ export const startHttpProxy = async ({refusal = null, credentials = null, silent
 			return;
 		}
 
-		request.pipe(http.request(request.url!, {method: request.method, headers: request.headers}, answer => {
-			response.writeHead(answer.statusCode!, answer.headers);
-			answer.pipe(response);
-		}));
+		request.pipe(
+			http.request(request.url!, {method: request.method, headers: request.headers}, answer => {
+				response.writeHead(answer.statusCode!, answer.headers);
+				answer.pipe(response);
+			}),
+		);
 	});
 	server.on('connection', (socket: Socket) => {
 		sockets.add(socket);
@@ -93,7 +114,9 @@ export const startSocksProxy = async (): Promise<TestProxy> => {
 			client.write(Buffer.from([5, 0]));
 			client.once('data', request => {
 				const isName = request[3] === 3;
-				const host = isName ? request.subarray(5, 5 + request[4]!).toString() : [...request.subarray(4, 8)].join('.');
+				const host = isName
+					? request.subarray(5, 5 + request[4]!).toString()
+					: [...request.subarray(4, 8)].join('.');
 				const port = request.readUInt16BE(isName ? 5 + request[4]! : 8);
 				asked.push(`${isName ? 'name' : 'address'} ${host}:${port}`);
 				const target = net.connect(port, '127.0.0.1', () => {

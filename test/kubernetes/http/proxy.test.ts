@@ -3,14 +3,18 @@ import {chooseProxy} from '../../../source/kubernetes/http/proxy.ts';
 
 const chosen = (server: string, environment: Record<string, string>, proxyUrl: string | null = null): string | null => {
 	const proxy = chooseProxy(server, proxyUrl, environment);
-	return proxy.ok ? proxy.value?.href ?? null : proxy.problem.code;
+	return proxy.ok ? (proxy.value?.href ?? null) : proxy.problem.code;
 };
 
 const overHttp = (host: string): string => `http://${host}`;
 
 describe('which proxy counts', () => {
 	it('takes the one of the scheme, upper case first, a bare host too', () => {
-		const environment = {HTTPS_PROXY: overHttp('secure.test:1'), https_proxy: 'https://lower.test', HTTP_PROXY: 'plain.test:3128'};
+		const environment = {
+			HTTPS_PROXY: overHttp('secure.test:1'),
+			https_proxy: 'https://lower.test',
+			HTTP_PROXY: 'plain.test:3128',
+		};
 		expect(chosen('https://api.test', environment)).toBe(overHttp('secure.test:1/'));
 		expect(chosen(overHttp('api.test'), environment)).toBe(overHttp('plain.test:3128/'));
 		expect(chosen('https://api.test', {https_proxy: 'socks5://lower.test:1080'})).toBe('socks5://lower.test:1080');
@@ -18,7 +22,9 @@ describe('which proxy counts', () => {
 	});
 
 	it('lets proxy-url stand above environment and exemptions', () => {
-		expect(chosen('https://api.test', {HTTPS_PROXY: 'https://other.test', NO_PROXY: '*'}, 'https://named.test')).toBe('https://named.test/');
+		expect(
+			chosen('https://api.test', {HTTPS_PROXY: 'https://other.test', NO_PROXY: '*'}, 'https://named.test'),
+		).toBe('https://named.test/');
 	});
 
 	it.each(['localhost', '127.0.0.1', '127.5.5.5', '[::1]'])('never asks a proxy for %s', host => {
@@ -46,7 +52,9 @@ describe('which proxy counts', () => {
 		['api.example.com', '', false],
 		['api.example.com', '10.0.0.0/99', false],
 	])('%s with NO_PROXY=%s is exempt: %s', (host, exempt, direct) => {
-		expect(chosen(`https://${host}`, {HTTPS_PROXY: 'https://proxy.test', NO_PROXY: exempt})).toBe(direct ? null : 'https://proxy.test/');
+		expect(chosen(`https://${host}`, {HTTPS_PROXY: 'https://proxy.test', NO_PROXY: exempt})).toBe(
+			direct ? null : 'https://proxy.test/',
+		);
 	});
 
 	it('refuses what is no proxy', () => {

@@ -29,10 +29,12 @@ beforeAll(async () => {
 		metafile: true,
 		logLevel: 'silent',
 		plugins: [slimKubernetesClient],
-		banner: {js: 'import {createRequire as $createRequire} from "node:module";const require=$createRequire(import.meta.url);'},
+		banner: {
+			js: 'import {createRequire as $createRequire} from "node:module";const require=$createRequire(import.meta.url);',
+		},
 	});
 	bytes = metafile.outputs[path.relative('', outfile)]!.bytes;
-	({connect} = await import(pathToFileURL(outfile).href) as {connect: typeof sourceConnect});
+	({connect} = (await import(pathToFileURL(outfile).href)) as {connect: typeof sourceConnect});
 });
 
 afterAll(() => {
@@ -49,25 +51,26 @@ describe('the connection, bundled without what it does not use', () => {
 		const serving = issue({name: 'server', issuer: authority, ips: ['127.0.0.1']});
 		const client = issue({name: 'jane', issuer: authority});
 		const server = await startApiServer({
-			tls: {
-				cert: serving.cert,
-				key: serving.key,
-				ca: authority.cert,
-				requestCert: true,
-			},
+			tls: {cert: serving.cert, key: serving.key, ca: authority.cert, requestCert: true},
 			tokens: {right: 'jane'},
 		});
 		const proxy = await startSocksProxy();
 		for (const proxyUrl of [null, `socks5://${proxy.host}`]) {
 			const connection = connect({
-				access: accessTo(server.url, {caData: base64(authority.cert), proxyUrl}, {token: 'right', certData: base64(client.cert), keyData: base64(client.key)}),
+				access: accessTo(
+					server.url,
+					{caData: base64(authority.cert), proxyUrl},
+					{token: 'right', certData: base64(client.cert), keyData: base64(client.key)},
+				),
 				requestTimeout: 10_000,
 				environment: {},
 				onExchange: null,
 				sleep: null,
 			});
 			expect(connection).toMatchObject({ok: true});
-			const answer = connection.ok ? await connection.value.get('/api', 'application/json', new AbortController().signal, null) : null;
+			const answer = connection.ok
+				? await connection.value.get('/api', 'application/json', new AbortController().signal, null)
+				: null;
 			expect(answer).toMatchObject({ok: true, value: {status: 200}});
 			if (connection.ok) {
 				connection.value.close();

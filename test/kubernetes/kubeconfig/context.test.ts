@@ -1,6 +1,10 @@
 import path from 'node:path';
 import {afterEach, beforeEach, describe, expect, it} from 'vitest';
-import {resolveKubernetesTarget, type ClusterSelectionFlags, type KubernetesTarget} from '../../../source/kubernetes/kubeconfig/context.ts';
+import {
+	resolveKubernetesTarget,
+	type ClusterSelectionFlags,
+	type KubernetesTarget,
+} from '../../../source/kubernetes/kubeconfig/context.ts';
 import {resolveKubeconfigSource} from '../../../source/kubernetes/kubeconfig/load.ts';
 import {temporaryFolder, type TemporaryFolder} from '../auth/temporary-folder.ts';
 
@@ -40,9 +44,17 @@ const noFlags: ClusterSelectionFlags = {
 	driver: null,
 };
 
-const resolve = (flags: Partial<ClusterSelectionFlags> = {}, environment: Record<string, string | undefined> = {}, account = '/nowhere'): ReturnType<typeof resolveKubernetesTarget> => resolveKubernetesTarget({...noFlags, ...flags}, environment, account);
+const resolve = (
+	flags: Partial<ClusterSelectionFlags> = {},
+	environment: Record<string, string | undefined> = {},
+	account = '/nowhere',
+): ReturnType<typeof resolveKubernetesTarget> => resolveKubernetesTarget({...noFlags, ...flags}, environment, account);
 
-const place = (flags: Partial<ClusterSelectionFlags> = {}, environment: Record<string, string | undefined> = {}, account = '/nowhere'): KubernetesTarget => {
+const place = (
+	flags: Partial<ClusterSelectionFlags> = {},
+	environment: Record<string, string | undefined> = {},
+	account = '/nowhere',
+): KubernetesTarget => {
 	const resolved = resolve(flags, environment, account);
 	if (!resolved.ok) {
 		throw new Error(resolved.problem.message);
@@ -63,14 +75,19 @@ describe('which kubeconfig counts', () => {
 
 	it('joins the files of KUBECONFIG, the first winning, and skips one that is missing', () => {
 		const shadow = folder.write('shadow', kubeconfig('two', 'https://shadow.test'));
-		const joined = place({context: 'two'}, {KUBECONFIG: ['/missing', one, '', two, shadow, one].join(path.delimiter)});
+		const joined = place(
+			{context: 'two'},
+			{KUBECONFIG: ['/missing', one, '', two, shadow, one].join(path.delimiter)},
+		);
 		expect(joined).toMatchObject({context: 'two', server: 'https://two.test', kubeconfigFiles: [one, two, shadow]});
 		expect(place({}, {KUBECONFIG: `${one}${path.delimiter}${two}`}).context).toBe('one');
 	});
 
 	it('looks in USERPROFILE on Windows only', () => {
 		const file = folder.write('.kube/config', '');
-		expect(resolveKubeconfigSource(null, {HOME: '/missing', USERPROFILE: folder.path}, 'win32').paths).toEqual([file]);
+		expect(resolveKubeconfigSource(null, {HOME: '/missing', USERPROFILE: folder.path}, 'win32').paths).toEqual([
+			file,
+		]);
 		expect(resolveKubeconfigSource(null, {USERPROFILE: folder.path}, 'linux').paths).toEqual([]);
 	});
 
@@ -81,16 +98,38 @@ describe('which kubeconfig counts', () => {
 	});
 
 	it.each([
-		['--kubeconfig', {kubeconfig: '/missing/config'}, {}, 'Cannot read the kubeconfig /missing/config: it does not exist.'],
-		['KUBECONFIG', {}, {KUBECONFIG: '/missing/a:/missing/b'}, 'There is no cluster to look at: KUBECONFIG names /missing/a, /missing/b, which do not exist, and this is no pod with a service account.'],
-		['the home folder', {}, {HOME: '/missing'}, 'There is no cluster to look at: /missing/.kube/config does not exist, KUBECONFIG is not set, and this is no pod with a service account.'],
-		['nothing', {}, {}, 'There is no cluster to look at: KUBECONFIG and HOME are not set, and this is no pod with a service account.'],
+		[
+			'--kubeconfig',
+			{kubeconfig: '/missing/config'},
+			{},
+			'Cannot read the kubeconfig /missing/config: it does not exist.',
+		],
+		[
+			'KUBECONFIG',
+			{},
+			{KUBECONFIG: '/missing/a:/missing/b'},
+			'There is no cluster to look at: KUBECONFIG names /missing/a, /missing/b, which do not exist, and this is no pod with a service account.',
+		],
+		[
+			'the home folder',
+			{},
+			{HOME: '/missing'},
+			'There is no cluster to look at: /missing/.kube/config does not exist, KUBECONFIG is not set, and this is no pod with a service account.',
+		],
+		[
+			'nothing',
+			{},
+			{},
+			'There is no cluster to look at: KUBECONFIG and HOME are not set, and this is no pod with a service account.',
+		],
 	])('says where it looked when %s leads nowhere', (_name, flags, environment, message) => {
 		expect(resolve(flags, environment)).toMatchObject({ok: false, problem: {code: 'kubeconfig-invalid', message}});
 	});
 
 	it('resolves paths in a kubeconfig against its folder, plugins named by a path too', () => {
-		const file = folder.write('deep/config', `
+		const file = folder.write(
+			'deep/config',
+			`
 clusters: [{name: c, cluster: {server: 'https://c.test', certificate-authority: ca.crt}}]
 users:
 - name: u
@@ -98,12 +137,20 @@ users:
 - {name: bare, user: {tokenFile: token, exec: {command: plugin}}}
 contexts: [{name: x, context: {cluster: c, user: u}}, {name: bare, context: {cluster: c, user: bare}}]
 current-context: x
-`);
+`,
+		);
 		const base = path.dirname(file);
 		const {access} = place({kubeconfig: file});
 		expect(access.cluster.caFile).toBe(path.join(base, 'ca.crt'));
-		expect(access.user).toMatchObject({certFile: path.join(base, 'certs/u.crt'), keyFile: '/absolute/u.key', exec: {command: path.join(base, 'bin/plugin')}});
-		expect(place({kubeconfig: file, context: 'bare'}).access.user).toMatchObject({tokenFile: path.join(base, 'token'), exec: {command: 'plugin'}});
+		expect(access.user).toMatchObject({
+			certFile: path.join(base, 'certs/u.crt'),
+			keyFile: '/absolute/u.key',
+			exec: {command: path.join(base, 'bin/plugin')},
+		});
+		expect(place({kubeconfig: file, context: 'bare'}).access.user).toMatchObject({
+			tokenFile: path.join(base, 'token'),
+			exec: {command: 'plugin'},
+		});
 	});
 
 	it.each([
@@ -132,41 +179,89 @@ describe('which context counts', () => {
 	it('names the contexts that there are when the chosen one is not among them', () => {
 		expect(resolve({context: 'three'}, {KUBECONFIG: `${one}${path.delimiter}${two}`})).toMatchObject({
 			ok: false,
-			problem: {code: 'kubeconfig-invalid', message: 'The kubeconfig has no context "three".', hint: 'It has one, two.'},
+			problem: {
+				code: 'kubeconfig-invalid',
+				message: 'The kubeconfig has no context "three".',
+				hint: 'It has one, two.',
+			},
 		});
 	});
 
 	it.each([
-		['no current-context', 'contexts: [{name: a, context: {}}]', 'No context is chosen: FILE has no current-context.'],
-		['a current-context that is not there', 'current-context: b', 'The kubeconfig\'s current-context is "b", and no context has that name.'],
-		['a cluster that is not there', 'current-context: a\ncontexts: [{name: a, context: {cluster: c}}]', 'Context a names the cluster "c", which no kubeconfig defines.'],
-		['a user that is not there', 'current-context: a\ncontexts: [{name: a, context: {cluster: c, user: u}}]\nclusters: [{name: c, cluster: {server: "https://x"}}]', 'Context a names the user "u", which no kubeconfig defines.'],
-		['no server', 'current-context: a\ncontexts: [{name: a, context: {cluster: c}}]\nclusters: [{name: c, cluster: {}}]', 'Context a leads to no server.'],
-		['a server of another kind', 'current-context: a\ncontexts: [{name: a, context: {cluster: c}}]\nclusters: [{name: c, cluster: {server: "ftp://x"}}]', 'The server address "ftp://x" starts with ftp:, and only https: and http: lead to a cluster.'],
+		[
+			'no current-context',
+			'contexts: [{name: a, context: {}}]',
+			'No context is chosen: FILE has no current-context.',
+		],
+		[
+			'a current-context that is not there',
+			'current-context: b',
+			'The kubeconfig\'s current-context is "b", and no context has that name.',
+		],
+		[
+			'a cluster that is not there',
+			'current-context: a\ncontexts: [{name: a, context: {cluster: c}}]',
+			'Context a names the cluster "c", which no kubeconfig defines.',
+		],
+		[
+			'a user that is not there',
+			'current-context: a\ncontexts: [{name: a, context: {cluster: c, user: u}}]\nclusters: [{name: c, cluster: {server: "https://x"}}]',
+			'Context a names the user "u", which no kubeconfig defines.',
+		],
+		[
+			'no server',
+			'current-context: a\ncontexts: [{name: a, context: {cluster: c}}]\nclusters: [{name: c, cluster: {}}]',
+			'Context a leads to no server.',
+		],
+		[
+			'a server of another kind',
+			'current-context: a\ncontexts: [{name: a, context: {cluster: c}}]\nclusters: [{name: c, cluster: {server: "ftp://x"}}]',
+			'The server address "ftp://x" starts with ftp:, and only https: and http: lead to a cluster.',
+		],
 	])('refuses %s', (_name, text, message) => {
 		const file = folder.write('bad', text);
-		expect(resolve({kubeconfig: file})).toMatchObject({ok: false, problem: {code: 'kubeconfig-invalid', message: message.split('FILE').join(file)}});
+		expect(resolve({kubeconfig: file})).toMatchObject({
+			ok: false,
+			problem: {code: 'kubeconfig-invalid', message: message.split('FILE').join(file)},
+		});
 	});
 
 	it.each([
 		['groups without a user', 'user: {as-groups: [a]}', /are to be impersonated, and no user/v],
 		['a token and a password', 'user: {token: a, password: b}', /a token and a username or password/v],
-		['a certificate without its key', 'user: {client-certificate-data: a}', /a client certificate is given, and no key/v],
-		['a plugin and an auth-provider', 'user: {exec: {command: a}, auth-provider: {name: oidc}}', /a credential plugin \(exec\) and an auth-provider/v],
+		[
+			'a certificate without its key',
+			'user: {client-certificate-data: a}',
+			/a client certificate is given, and no key/v,
+		],
+		[
+			'a plugin and an auth-provider',
+			'user: {exec: {command: a}, auth-provider: {name: oidc}}',
+			/a credential plugin \(exec\) and an auth-provider/v,
+		],
 	])('refuses %s, as client-go does', (_name, user, reason) => {
-		const file = folder.write('bad', `current-context: a\ncontexts: [{name: a, context: {cluster: c, user: u}}]\nclusters: [{name: c, cluster: {server: 'https://x'}}]\nusers: [{name: u, ${user}}]`);
+		const file = folder.write(
+			'bad',
+			`current-context: a\ncontexts: [{name: a, context: {cluster: c, user: u}}]\nclusters: [{name: c, cluster: {server: 'https://x'}}]\nusers: [{name: u, ${user}}]`,
+		);
 		const resolved = resolve({kubeconfig: file});
 		expect(resolved.ok ? '' : resolved.problem.message).toMatch(reason);
 	});
 
 	it('refuses an authority beside skip-verify', () => {
-		const file = folder.write('bad', 'current-context: a\ncontexts: [{name: a, context: {cluster: c}}]\nclusters: [{name: c, cluster: {server: "https://x", insecure-skip-tls-verify: true, certificate-authority: f}}]');
+		const file = folder.write(
+			'bad',
+			'current-context: a\ncontexts: [{name: a, context: {cluster: c}}]\nclusters: [{name: c, cluster: {server: "https://x", insecure-skip-tls-verify: true, certificate-authority: f}}]',
+		);
 		const resolved = resolve({kubeconfig: file});
 		expect(resolved.ok ? '' : resolved.problem.message).toMatch(/insecure-skip-tls-verify are both given/v);
 	});
 
 	it('takes a server without a scheme for plain HTTP, as client-go does', () => {
-		const file = folder.write('plain', 'current-context: a\ncontexts: [{name: a, context: {cluster: c}}]\nclusters: [{name: c, cluster: {server: "localhost:8001"}}]');
+		const file = folder.write(
+			'plain',
+			'current-context: a\ncontexts: [{name: a, context: {cluster: c}}]\nclusters: [{name: c, cluster: {server: "localhost:8001"}}]',
+		);
 		expect(place({kubeconfig: file})).toMatchObject({server: 'http://localhost:8001', user: null});
 	});
 
@@ -176,51 +271,97 @@ describe('which context counts', () => {
 	});
 });
 
-describe('what Helm\'s environment overrides', () => {
-	const access = (environment: Record<string, string>): KubernetesTarget['access'] => place({kubeconfig: one}, environment).access;
+describe("what Helm's environment overrides", () => {
+	const access = (environment: Record<string, string>): KubernetesTarget['access'] =>
+		place({kubeconfig: one}, environment).access;
 
 	it('takes another server before even the context, and with it drops the server name', () => {
-		expect(access({HELM_KUBEAPISERVER: 'https://other.test'})).toMatchObject({server: 'https://other.test', cluster: {tlsServerName: null, caData: 'Q0E='}});
-		expect(access({HELM_KUBEAPISERVER: 'https://other.test', HELM_KUBETLS_SERVER_NAME: 'name.test'}).cluster.tlsServerName).toBe('name.test');
+		expect(access({HELM_KUBEAPISERVER: 'https://other.test'})).toMatchObject({
+			server: 'https://other.test',
+			cluster: {tlsServerName: null, caData: 'Q0E='},
+		});
+		expect(
+			access({HELM_KUBEAPISERVER: 'https://other.test', HELM_KUBETLS_SERVER_NAME: 'name.test'}).cluster
+				.tlsServerName,
+		).toBe('name.test');
 	});
 
 	it('takes a token, a user and groups to act as', () => {
-		expect(access({HELM_KUBETOKEN: 't', HELM_KUBEASUSER: 'jane', HELM_KUBEASGROUPS: ' a,b, '}).user).toMatchObject({token: 't', impersonate: {user: 'jane', groups: ['a', 'b']}});
+		expect(access({HELM_KUBETOKEN: 't', HELM_KUBEASUSER: 'jane', HELM_KUBEASGROUPS: ' a,b, '}).user).toMatchObject({
+			token: 't',
+			impersonate: {user: 'jane', groups: ['a', 'b']},
+		});
 	});
 
-	it('lets a CA file or skip-verify replace both of the kubeconfig\'s', () => {
-		expect(access({HELM_KUBECAFILE: '/ca.crt'}).cluster).toMatchObject({caFile: '/ca.crt', caData: null, insecure: false});
-		expect(access({HELM_KUBEINSECURE_SKIP_TLS_VERIFY: 'T'}).cluster).toMatchObject({caFile: null, caData: null, insecure: true});
-		expect(access({HELM_KUBEINSECURE_SKIP_TLS_VERIFY: 'yes'}).cluster).toMatchObject({caData: 'Q0E=', insecure: false});
+	it("lets a CA file or skip-verify replace both of the kubeconfig's", () => {
+		expect(access({HELM_KUBECAFILE: '/ca.crt'}).cluster).toMatchObject({
+			caFile: '/ca.crt',
+			caData: null,
+			insecure: false,
+		});
+		expect(access({HELM_KUBEINSECURE_SKIP_TLS_VERIFY: 'T'}).cluster).toMatchObject({
+			caFile: null,
+			caData: null,
+			insecure: true,
+		});
+		expect(access({HELM_KUBEINSECURE_SKIP_TLS_VERIFY: 'yes'}).cluster).toMatchObject({
+			caData: 'Q0E=',
+			insecure: false,
+		});
 	});
 
 	it('needs no kubeconfig for a server and a token', () => {
-		expect(place({}, {HELM_KUBEAPISERVER: 'https://other.test', HELM_KUBETOKEN: 't'})).toMatchObject({context: null, server: 'https://other.test', namespace: 'default'});
+		expect(place({}, {HELM_KUBEAPISERVER: 'https://other.test', HELM_KUBETOKEN: 't'})).toMatchObject({
+			context: null,
+			server: 'https://other.test',
+			namespace: 'default',
+		});
 	});
 });
 
 describe('which namespace counts', () => {
-	it('looks at all namespaces, and up a name in the context\'s own', () => {
+	it("looks at all namespaces, and up a name in the context's own", () => {
 		expect(place({kubeconfig: one})).toMatchObject({namespace: 'payments', allNamespaces: true});
 		expect(place({kubeconfig: two})).toMatchObject({namespace: 'default', allNamespaces: true});
 	});
 
 	it('looks at one that is asked for, unless -A is given too', () => {
 		expect(place({kubeconfig: one, namespace: 'shop'})).toMatchObject({namespace: 'shop', allNamespaces: false});
-		expect(place({kubeconfig: one, namespace: 'payments'})).toMatchObject({namespace: 'payments', allNamespaces: false});
-		expect(place({kubeconfig: one, namespace: 'shop', allNamespaces: true})).toMatchObject({namespace: 'shop', allNamespaces: true});
+		expect(place({kubeconfig: one, namespace: 'payments'})).toMatchObject({
+			namespace: 'payments',
+			allNamespaces: false,
+		});
+		expect(place({kubeconfig: one, namespace: 'shop', allNamespaces: true})).toMatchObject({
+			namespace: 'shop',
+			allNamespaces: true,
+		});
 	});
 
-	it('takes HELM_NAMESPACE for a choice only where it differs from the context\'s own', () => {
-		expect(place({kubeconfig: one}, {HELM_NAMESPACE: 'payments'})).toMatchObject({namespace: 'payments', allNamespaces: true});
-		expect(place({kubeconfig: one}, {HELM_NAMESPACE: 'shop'})).toMatchObject({namespace: 'shop', allNamespaces: false});
-		expect(place({kubeconfig: two}, {HELM_NAMESPACE: 'default'})).toMatchObject({namespace: 'default', allNamespaces: true});
-		expect(place({kubeconfig: one, namespace: 'web'}, {HELM_NAMESPACE: 'shop'})).toMatchObject({namespace: 'web', allNamespaces: false});
+	it("takes HELM_NAMESPACE for a choice only where it differs from the context's own", () => {
+		expect(place({kubeconfig: one}, {HELM_NAMESPACE: 'payments'})).toMatchObject({
+			namespace: 'payments',
+			allNamespaces: true,
+		});
+		expect(place({kubeconfig: one}, {HELM_NAMESPACE: 'shop'})).toMatchObject({
+			namespace: 'shop',
+			allNamespaces: false,
+		});
+		expect(place({kubeconfig: two}, {HELM_NAMESPACE: 'default'})).toMatchObject({
+			namespace: 'default',
+			allNamespaces: true,
+		});
+		expect(place({kubeconfig: one, namespace: 'web'}, {HELM_NAMESPACE: 'shop'})).toMatchObject({
+			namespace: 'web',
+			allNamespaces: false,
+		});
 	});
 
 	it('refuses what cannot be a namespace', () => {
 		expect(resolve({kubeconfig: one, namespace: '../x'})).toMatchObject({ok: false, problem: {code: 'usage'}});
-		expect(resolve({kubeconfig: one}, {HELM_NAMESPACE: 'Shop'})).toMatchObject({ok: false, problem: {code: 'usage'}});
+		expect(resolve({kubeconfig: one}, {HELM_NAMESPACE: 'Shop'})).toMatchObject({
+			ok: false,
+			problem: {code: 'usage'},
+		});
 	});
 });
 
@@ -242,7 +383,9 @@ describe('which driver counts', () => {
 	it.each(['sql', 'memory', 'Secret', 'bogus'])('says in words that %s is out of reach', named => {
 		const resolved = resolve({kubeconfig: one}, {HELM_DRIVER: named});
 		expect(resolved).toMatchObject({ok: false, problem: {code: 'driver-unsupported'}});
-		expect(resolved.ok ? '' : resolved.problem.message).toContain(`HELM_DRIVER is ${['sql', 'memory'].includes(named) ? named : `"${named}"`}`);
+		expect(resolved.ok ? '' : resolved.problem.message).toContain(
+			`HELM_DRIVER is ${['sql', 'memory'].includes(named) ? named : `"${named}"`}`,
+		);
 	});
 });
 
@@ -262,13 +405,20 @@ describe('inside of a pod', () => {
 			access: {cluster: {caFile: path.join(account, 'ca.crt')}, user: {tokenFile: path.join(account, 'token')}},
 			helm: {arguments: []},
 		});
-		expect(place({}, {...pod, KUBERNETES_SERVICE_HOST: 'fd00::1', POD_NAMESPACE: 'named'}, account)).toMatchObject({server: 'https://[fd00::1]:443', namespace: 'named'});
+		expect(place({}, {...pod, KUBERNETES_SERVICE_HOST: 'fd00::1', POD_NAMESPACE: 'named'}, account)).toMatchObject({
+			server: 'https://[fd00::1]:443',
+			namespace: 'named',
+		});
 	});
 
 	it('uses the service account when the context only sets a namespace, and honours --as', () => {
 		const tokenFile = folder.write('account/token', 'pod-token');
 		const file = folder.write('partial', 'current-context: a\ncontexts: [{name: a, context: {namespace: shop}}]');
-		expect(place({kubeconfig: file, asUser: 'jane'}, pod, path.dirname(tokenFile))).toMatchObject({server: 'https://10.0.0.1:443', namespace: 'shop', access: {user: {tokenFile, impersonate: {user: 'jane'}}}});
+		expect(place({kubeconfig: file, asUser: 'jane'}, pod, path.dirname(tokenFile))).toMatchObject({
+			server: 'https://10.0.0.1:443',
+			namespace: 'shop',
+			access: {user: {tokenFile, impersonate: {user: 'jane'}}},
+		});
 	});
 
 	it('prefers a kubeconfig, and fills only a namespace that it leaves out', () => {
@@ -282,21 +432,24 @@ describe('inside of a pod', () => {
 
 describe('what pins Helm to the same cluster', () => {
 	it('gives back as flags what was in the environment, and takes it out there; the token stays', () => {
-		const {helm} = place({}, {
-			HOME: '/home/jane',
-			PATH: '/bin',
-			KUBECONFIG: `/missing${path.delimiter}${one}`,
-			HELM_KUBECONTEXT: 'one',
-			HELM_KUBEAPISERVER: 'https://other.test',
-			HELM_KUBETOKEN: 't',
-			HELM_KUBEASUSER: 'jane',
-			HELM_KUBEASGROUPS: 'a,b',
-			HELM_KUBECAFILE: '/ca.crt',
-			HELM_KUBETLS_SERVER_NAME: 'name.test',
-			HELM_NAMESPACE: 'shop',
-			HELM_DRIVER: 'secrets',
-			HELM_DEBUG: '1',
-		});
+		const {helm} = place(
+			{},
+			{
+				HOME: '/home/jane',
+				PATH: '/bin',
+				KUBECONFIG: `/missing${path.delimiter}${one}`,
+				HELM_KUBECONTEXT: 'one',
+				HELM_KUBEAPISERVER: 'https://other.test',
+				HELM_KUBETOKEN: 't',
+				HELM_KUBEASUSER: 'jane',
+				HELM_KUBEASGROUPS: 'a,b',
+				HELM_KUBECAFILE: '/ca.crt',
+				HELM_KUBETLS_SERVER_NAME: 'name.test',
+				HELM_NAMESPACE: 'shop',
+				HELM_DRIVER: 'secrets',
+				HELM_DEBUG: '1',
+			},
+		);
 		expect(helm.arguments).toEqual([
 			'--kube-context=one',
 			'--kube-apiserver=https://other.test',
@@ -318,7 +471,11 @@ describe('what pins Helm to the same cluster', () => {
 
 	it('names a kubeconfig that the person named, and never a token', () => {
 		const {helm} = place({kubeconfig: one}, {HELM_KUBETOKEN: 't', HELM_KUBEINSECURE_SKIP_TLS_VERIFY: 'true'});
-		expect(helm.arguments).toEqual([`--kubeconfig=${one}`, '--kube-context=one', '--kube-insecure-skip-tls-verify=true']);
+		expect(helm.arguments).toEqual([
+			`--kubeconfig=${one}`,
+			'--kube-context=one',
+			'--kube-insecure-skip-tls-verify=true',
+		]);
 		expect(helm.environment).toEqual({KUBECONFIG: one, HELM_KUBETOKEN: 't', HELM_DRIVER: 'secret'});
 	});
 });

@@ -14,27 +14,10 @@ import {reach} from '../reach.ts';
 
 const authority = issue({name: 'authority', authority: true});
 const stranger = issue({name: 'stranger', authority: true});
-const serving = issue({
-	name: 'server',
-	issuer: authority,
-	dns: ['kubernetes.test'],
-	ips: ['127.0.0.1'],
-});
+const serving = issue({name: 'server', issuer: authority, dns: ['kubernetes.test'], ips: ['127.0.0.1']});
 const named = issue({name: 'server', issuer: authority, dns: ['kubernetes.test']});
-const expired = issue({
-	name: 'server',
-	issuer: authority,
-	ips: ['127.0.0.1'],
-	from: -48,
-	to: -24,
-});
-const future = issue({
-	name: 'server',
-	issuer: authority,
-	ips: ['127.0.0.1'],
-	from: 24,
-	to: 48,
-});
+const expired = issue({name: 'server', issuer: authority, ips: ['127.0.0.1'], from: -48, to: -24});
+const future = issue({name: 'server', issuer: authority, ips: ['127.0.0.1'], from: 24, to: 48});
 const client = issue({name: 'jane', issuer: authority});
 
 const folder = temporaryFolder();
@@ -48,17 +31,17 @@ const servers: https.Server[] = [];
 
 /** A server that says who it took us for. */
 const serve = async ({cert, key}: {cert: string; key: string}): Promise<string> => {
-	const server = https.createServer({
-		cert,
-		key,
-		ca: authority.cert,
-		requestCert: true,
-		rejectUnauthorized: false,
-	}, (request, response) => {
-		const socket = request.socket as TLSSocket;
-		const seen: Seen = {client: socket.authorized ? String(socket.getPeerCertificate().subject.CN) : null, authorization: request.headers.authorization ?? null};
-		response.end(JSON.stringify(seen));
-	});
+	const server = https.createServer(
+		{cert, key, ca: authority.cert, requestCert: true, rejectUnauthorized: false},
+		(request, response) => {
+			const socket = request.socket as TLSSocket;
+			const seen: Seen = {
+				client: socket.authorized ? String(socket.getPeerCertificate().subject.CN) : null,
+				authorization: request.headers.authorization ?? null,
+			};
+			response.end(JSON.stringify(seen));
+		},
+	);
 	servers.push(server);
 	await new Promise<void>(resolve => {
 		server.listen(0, '127.0.0.1', resolve);
@@ -72,7 +55,12 @@ let futureUrl: string;
 let namedUrl: string;
 
 beforeAll(async () => {
-	[url, expiredUrl, futureUrl, namedUrl] = await Promise.all([serve(serving), serve(expired), serve(future), serve(named)]);
+	[url, expiredUrl, futureUrl, namedUrl] = await Promise.all([
+		serve(serving),
+		serve(expired),
+		serve(future),
+		serve(named),
+	]);
 });
 
 afterAll(() => {
@@ -83,14 +71,22 @@ afterAll(() => {
 	}
 });
 
-const ask = async (server: string, cluster: Partial<KubeconfigCluster>, user: Partial<KubeconfigUser> = {}): Promise<Result<ApiResponse>> => {
+const ask = async (
+	server: string,
+	cluster: Partial<KubeconfigCluster>,
+	user: Partial<KubeconfigUser> = {},
+): Promise<Result<ApiResponse>> => {
 	const connection = reach(server, {cluster, user});
 	const answer = await connection.get('/api', 'application/json', never, null);
 	connection.close();
 	return answer;
 };
 
-const seen = async (cluster: Partial<KubeconfigCluster>, user: Partial<KubeconfigUser> = {}, server = url): Promise<Seen> => {
+const seen = async (
+	cluster: Partial<KubeconfigCluster>,
+	user: Partial<KubeconfigUser> = {},
+	server = url,
+): Promise<Seen> => {
 	const answer = await ask(server, cluster, user);
 	if (!answer.ok) {
 		throw new Error(answer.problem.message);
@@ -104,8 +100,8 @@ const refused = async (cluster: Partial<KubeconfigCluster>, server = url): Promi
 	return answer.ok ? 'answered' : `${answer.problem.code}: ${answer.problem.message}`;
 };
 
-describe('the server\'s certificate', () => {
-	it('is checked against the kubeconfig\'s authority, as data or file, data first', async () => {
+describe("the server's certificate", () => {
+	it("is checked against the kubeconfig's authority, as data or file, data first", async () => {
 		const caFile = folder.write('ca.crt', authority.cert);
 		const wrongFile = folder.write('wrong.crt', stranger.cert);
 		expect(await seen({caData})).toEqual({client: null, authorization: null});
@@ -114,8 +110,12 @@ describe('the server\'s certificate', () => {
 	});
 
 	it('is refused when somebody else signed it', async () => {
-		expect(await refused({caData: base64(stranger.cert)})).toContain('unreachable: Cannot reach the cluster at https://127.0.0.1');
-		expect(await refused({caData: base64(stranger.cert)})).toContain('its certificate is not signed by the authority of the kubeconfig');
+		expect(await refused({caData: base64(stranger.cert)})).toContain(
+			'unreachable: Cannot reach the cluster at https://127.0.0.1',
+		);
+		expect(await refused({caData: base64(stranger.cert)})).toContain(
+			'its certificate is not signed by the authority of the kubeconfig',
+		);
 		expect(await refused({})).toContain('its certificate is not signed by the authority of the kubeconfig');
 	});
 
@@ -130,7 +130,10 @@ describe('the server\'s certificate', () => {
 	});
 
 	it('is checked for the TLS server name of the kubeconfig', async () => {
-		expect(await seen({caData, tlsServerName: 'kubernetes.test'}, {}, namedUrl)).toEqual({client: null, authorization: null});
+		expect(await seen({caData, tlsServerName: 'kubernetes.test'}, {}, namedUrl)).toEqual({
+			client: null,
+			authorization: null,
+		});
 		expect(await refused({caData, tlsServerName: 'other.test'})).toContain('its certificate is for another name');
 	});
 
@@ -139,9 +142,14 @@ describe('the server\'s certificate', () => {
 		const trusted = folder.write('trusted.crt', authority.cert);
 		const run = async (environment: Record<string, string>): Promise<string> => {
 			const printed = Promise.withResolvers<string>();
-			execFile(process.execPath, [script, url], {env: {PATH: process.env['PATH'], SSL_CERT_DIR: '/nonexistent', ...environment}}, (_error, stdout) => {
-				printed.resolve(stdout.trim());
-			});
+			execFile(
+				process.execPath,
+				[script, url],
+				{env: {PATH: process.env['PATH'], SSL_CERT_DIR: '/nonexistent', ...environment}},
+				(_error, stdout) => {
+					printed.resolve(stdout.trim());
+				},
+			);
 			return printed.promise;
 		};
 
@@ -162,7 +170,10 @@ describe('who we are', () => {
 
 	it('is told by a token, or a name and password', async () => {
 		expect(await seen({caData}, {token: 'abc'})).toEqual({client: null, authorization: 'Bearer abc'});
-		expect(await seen({caData}, {username: 'jane', password: 'pässword'})).toEqual({client: null, authorization: `Basic ${base64('jane:pässword')}`});
+		expect(await seen({caData}, {username: 'jane', password: 'pässword'})).toEqual({
+			client: null,
+			authorization: `Basic ${base64('jane:pässword')}`,
+		});
 	});
 
 	it('is told by a token file as it is now, which goes before a token', async () => {
@@ -177,21 +188,25 @@ describe('who we are', () => {
 		folder.write('token', 'second\n');
 		expect(await authorization()).toBe('Bearer second');
 		connection.close();
-		expect(await seen({caData}, {token: 'inline', tokenFile: '/missing'})).toEqual({client: null, authorization: 'Bearer inline'});
+		expect(await seen({caData}, {token: 'inline', tokenFile: '/missing'})).toEqual({
+			client: null,
+			authorization: 'Bearer inline',
+		});
 	});
 
 	it('is told by what a plugin prints, a certificate included, and a new one is used at once', async () => {
 		const other = issue({name: 'joan', issuer: authority});
-		const credential = (holder: typeof client, expires: string): string => JSON.stringify({
-			apiVersion: 'client.authentication.k8s.io/v1',
-			kind: 'ExecCredential',
-			status: {
-				token: `of-${holder.name}`,
-				clientCertificateData: holder.cert,
-				clientKeyData: holder.key,
-				expirationTimestamp: expires,
-			},
-		});
+		const credential = (holder: typeof client, expires: string): string =>
+			JSON.stringify({
+				apiVersion: 'client.authentication.k8s.io/v1',
+				kind: 'ExecCredential',
+				status: {
+					token: `of-${holder.name}`,
+					clientCertificateData: holder.cert,
+					clientKeyData: holder.key,
+					expirationTimestamp: expires,
+				},
+			});
 		const printed = folder.write('credential', credential(client, '2000-01-01T00:00:00Z'));
 		const command = folder.script('plugin', `cat '${printed}'`);
 		const connection = reach(url, {

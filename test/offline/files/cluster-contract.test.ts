@@ -14,14 +14,23 @@ const list = (items: readonly HeldObject[]): object => ({apiVersion: 'v1', kind:
 const ways: Readonly<Record<string, (objects: readonly HeldObject[]) => Readonly<Record<string, string>>>> = {
 	'one List as YAML': objects => ({'all.yaml': stringify(list(objects))}),
 	'one List as JSON': objects => ({'all.json': JSON.stringify(list(objects))}),
-	'a file for each object': objects => Object.fromEntries(objects.map((object, index) => [`${index}.yaml`, stringify(object)])),
+	'a file for each object': objects =>
+		Object.fromEntries(objects.map((object, index) => [`${index}.yaml`, stringify(object)])),
 	'documents behind each other': objects => ({'all.yaml': objects.map(object => stringify(object)).join('---\n')}),
-	'raw lists of one kind': objects => Object.fromEntries(Map.groupBy(objects, ({kind}) => kind).entries().map(([kind, items]) => [`${kind}.json`, JSON.stringify({
-		kind: `${kind}List`,
-		apiVersion: items[0]!.apiVersion,
-		metadata: {resourceVersion: '9000'},
-		items: items.map(({kind: _kind, apiVersion: _apiVersion, ...object}) => object),
-	})])),
+	'raw lists of one kind': objects =>
+		Object.fromEntries(
+			Map.groupBy(objects, ({kind}) => kind)
+				.entries()
+				.map(([kind, items]) => [
+					`${kind}.json`,
+					JSON.stringify({
+						kind: `${kind}List`,
+						apiVersion: items[0]!.apiVersion,
+						metadata: {resourceVersion: '9000'},
+						items: items.map(({kind: _kind, apiVersion: _apiVersion, ...object}) => object),
+					}),
+				]),
+		),
 };
 
 for (const [way, filesOf] of Object.entries(ways)) {

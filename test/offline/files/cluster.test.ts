@@ -33,17 +33,15 @@ const open = async (where = folder): Promise<Cluster> => {
 	return opened.value.cluster('shop');
 };
 
-const yaml = (kind: string, name: string, more = ''): string => `apiVersion: v1\nkind: ${kind}\nmetadata:\n  name: ${name}\n${more}`;
+const yaml = (kind: string, name: string, more = ''): string =>
+	`apiVersion: v1\nkind: ${kind}\nmetadata:\n  name: ${name}\n${more}`;
 
 /** What is found of a ConfigMap, or of another kind: the object, or the word for why not. */
 const found = async (cluster: Cluster, target: Readonly<Record<string, string | null>>): Promise<unknown> => {
-	const [answer] = await cluster.read([{
-		apiVersion: 'v1',
-		kind: 'ConfigMap',
-		namespace: 'shop',
-		name: 'a',
-		...target,
-	}], never);
+	const [answer] = await cluster.read(
+		[{apiVersion: 'v1', kind: 'ConfigMap', namespace: 'shop', name: 'a', ...target}],
+		never,
+	);
 	if (!answer!.ok) {
 		return answer!.problem.code;
 	}
@@ -62,7 +60,9 @@ describe('objects in files', () => {
 
 	it('are found where nobody knows whether their kind has namespaces', async () => {
 		await save({'issuer.yaml': 'apiVersion: cert-manager.io/v1\nkind: ClusterIssuer\nmetadata:\n  name: main\n'});
-		expect(await found(await open(), {apiVersion: 'cert-manager.io/v1', kind: 'ClusterIssuer', name: 'main'})).toMatchObject({metadata: {name: 'main'}});
+		expect(
+			await found(await open(), {apiVersion: 'cert-manager.io/v1', kind: 'ClusterIssuer', name: 'main'}),
+		).toMatchObject({metadata: {name: 'main'}});
 	});
 
 	it('of a cluster-scoped kind are found whatever namespace is asked for', async () => {
@@ -72,7 +72,8 @@ describe('objects in files', () => {
 	});
 
 	it('that stand in several files count in the version asked for, then as the newest', async () => {
-		const autoscaler = (version: string, resourceVersion: string): string => `apiVersion: autoscaling/${version}\nkind: HorizontalPodAutoscaler\nmetadata:\n  name: a\n  namespace: shop\n  resourceVersion: "${resourceVersion}"\n`;
+		const autoscaler = (version: string, resourceVersion: string): string =>
+			`apiVersion: autoscaling/${version}\nkind: HorizontalPodAutoscaler\nmetadata:\n  name: a\n  namespace: shop\n  resourceVersion: "${resourceVersion}"\n`;
 		await save({
 			'1.yaml': autoscaler('v1', '10'),
 			'2.yaml': autoscaler('v2', '9'),
@@ -81,17 +82,24 @@ describe('objects in files', () => {
 			'5.yaml': yaml('ConfigMap', 'a', '  namespace: other\n  resourceVersion: "99999999999999999999999"\n'),
 		});
 		const cluster = await open();
-		expect(await found(cluster, {apiVersion: 'autoscaling/v2', kind: 'HorizontalPodAutoscaler'})).toMatchObject({apiVersion: 'autoscaling/v2'});
-		expect(await found(cluster, {apiVersion: 'autoscaling/v2beta2', kind: 'HorizontalPodAutoscaler'})).toMatchObject({apiVersion: 'autoscaling/v1'});
+		expect(await found(cluster, {apiVersion: 'autoscaling/v2', kind: 'HorizontalPodAutoscaler'})).toMatchObject({
+			apiVersion: 'autoscaling/v2',
+		});
+		expect(
+			await found(cluster, {apiVersion: 'autoscaling/v2beta2', kind: 'HorizontalPodAutoscaler'}),
+		).toMatchObject({apiVersion: 'autoscaling/v1'});
 		expect(await found(cluster, {})).toMatchObject({metadata: {resourceVersion: '12345678901234567890'}});
-		const listed = await cluster.list({
-			apiVersion: 'v1',
-			kind: 'ConfigMap',
-			namespace: null,
-			labelSelector: null,
-			fieldSelector: null,
-			limit: null,
-		}, never);
+		const listed = await cluster.list(
+			{
+				apiVersion: 'v1',
+				kind: 'ConfigMap',
+				namespace: null,
+				labelSelector: null,
+				fieldSelector: null,
+				limit: null,
+			},
+			never,
+		);
 		expect(listed.ok && listed.value).toHaveLength(2);
 	});
 
@@ -107,11 +115,15 @@ describe('objects in files', () => {
 
 	it('are read from one file too', async () => {
 		await save({'all.yaml': `${yaml('ConfigMap', 'a')}---\n${yaml('ConfigMap', 'b')}`});
-		expect(await found(await open(path.join(folder, 'all.yaml')), {name: 'b'})).toMatchObject({metadata: {name: 'b'}});
+		expect(await found(await open(path.join(folder, 'all.yaml')), {name: 'b'})).toMatchObject({
+			metadata: {name: 'b'},
+		});
 	});
 
 	it('are no deeper than anybody can print', async () => {
-		await save({'a.json': `{"apiVersion":"v1","kind":"ConfigMap","metadata":{"name":"a"},"deep":${'['.repeat(5000)}${']'.repeat(5000)}}`});
+		await save({
+			'a.json': `{"apiVersion":"v1","kind":"ConfigMap","metadata":{"name":"a"},"deep":${'['.repeat(5000)}${']'.repeat(5000)}}`,
+		});
 		const value = await found(await open(), {});
 		expect(JSON.stringify(value).length).toBeLessThan(2000);
 	});
@@ -129,36 +141,53 @@ describe('what a folder cannot tell', () => {
 	it('is what an API server would do, serves or logged', async () => {
 		await save({'a.yaml': yaml('ConfigMap', 'a')});
 		const cluster = await open();
-		expect(await cluster.dryRunApply({object: {}, force: false, manager: 'helm'}, never)).toMatchObject({ok: false, problem: {code: 'usage', message: `${folder} was read from files: there is no API server to try an apply on.`}});
+		expect(await cluster.dryRunApply({object: {}, force: false, manager: 'helm'}, never)).toMatchObject({
+			ok: false,
+			problem: {
+				code: 'usage',
+				message: `${folder} was read from files: there is no API server to try an apply on.`,
+			},
+		});
 		expect(await cluster.discover(never)).toMatchObject({ok: false, problem: {code: 'not-found'}});
-		expect(await cluster.log({
-			namespace: 'shop',
-			pod: 'a',
-			container: 'a',
-			previous: false,
-			lines: 1,
-			bytes: 1,
-		}, never)).toMatchObject({ok: false, problem: {code: 'not-found'}});
-		expect(await cluster.list({
-			apiVersion: 'v1',
-			kind: 'Pod',
-			namespace: 'shop',
-			labelSelector: null,
-			fieldSelector: null,
-			limit: null,
-		}, never)).toMatchObject({ok: false, problem: {message: `${folder} holds no Pod of namespace shop, so nobody can tell what there is of that kind.`, hint: 'Save it there too: kubectl get pod -n shop -o yaml.'}});
+		expect(
+			await cluster.log(
+				{namespace: 'shop', pod: 'a', container: 'a', previous: false, lines: 1, bytes: 1},
+				never,
+			),
+		).toMatchObject({ok: false, problem: {code: 'not-found'}});
+		expect(
+			await cluster.list(
+				{
+					apiVersion: 'v1',
+					kind: 'Pod',
+					namespace: 'shop',
+					labelSelector: null,
+					fieldSelector: null,
+					limit: null,
+				},
+				never,
+			),
+		).toMatchObject({
+			ok: false,
+			problem: {
+				message: `${folder} holds no Pod of namespace shop, so nobody can tell what there is of that kind.`,
+				hint: 'Save it there too: kubectl get pod -n shop -o yaml.',
+			},
+		});
 	});
 
 	it('is anything by a selector that is none', async () => {
 		const cluster = await open();
-		for (const selectors of [{labelSelector: 'a=(b', fieldSelector: null}, {labelSelector: null, fieldSelector: 'a'}]) {
-			expect(await cluster.list({
-				apiVersion: 'v1',
-				kind: 'ConfigMap',
-				namespace: null,
-				limit: null,
-				...selectors,
-			}, never)).toMatchObject({ok: false, problem: {code: 'server-error'}});
+		for (const selectors of [
+			{labelSelector: 'a=(b', fieldSelector: null},
+			{labelSelector: null, fieldSelector: 'a'},
+		]) {
+			expect(
+				await cluster.list(
+					{apiVersion: 'v1', kind: 'ConfigMap', namespace: null, limit: null, ...selectors},
+					never,
+				),
+			).toMatchObject({ok: false, problem: {code: 'server-error'}});
 		}
 	});
 });

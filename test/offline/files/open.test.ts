@@ -21,14 +21,15 @@ afterEach(async () => {
 
 const never = new AbortController().signal;
 
-const jsonOf = (name: string, version: number): string => JSON.stringify({
-	name,
-	info: {status: 'deployed'},
-	chart: {metadata: {name, version: '1.0.0'}},
-	manifest: '',
-	version,
-	namespace: 'payments',
-});
+const jsonOf = (name: string, version: number): string =>
+	JSON.stringify({
+		name,
+		info: {status: 'deployed'},
+		chart: {metadata: {name, version: '1.0.0'}},
+		manifest: '',
+		version,
+		namespace: 'payments',
+	});
 
 const payloadOf = (name: string, version: number): string => {
 	const encoded = encodeRelease(jsonOf(name, version));
@@ -43,19 +44,19 @@ const secret = (name: string, version: number, odd: Odd = {}): unknown => ({
 	metadata: {
 		name: `sh.helm.release.v1.${name}.v${version}`,
 		namespace: 'payments',
-		labels: {
-			name,
-			owner: 'helm',
-			status: 'deployed',
-			version: String(version),
-		},
+		labels: {name, owner: 'helm', status: 'deployed', version: String(version)},
 		...odd,
 	},
 	type: 'helm.sh/release.v1',
 	data: {release: Buffer.from(payloadOf(name, version)).toString('base64')},
 });
 
-const configMap = {apiVersion: 'v1', kind: 'ConfigMap', metadata: {name: 'settings', namespace: 'payments', creationTimestamp: '2026-11-02T03:20:00Z'}, data: {a: 'b'}};
+const configMap = {
+	apiVersion: 'v1',
+	kind: 'ConfigMap',
+	metadata: {name: 'settings', namespace: 'payments', creationTimestamp: '2026-11-02T03:20:00Z'},
+	data: {a: 'b'},
+};
 
 const put = async (name: string, content: string | Uint8Array): Promise<string> => {
 	const file = path.join(folder, name);
@@ -95,11 +96,15 @@ const openedWith = async (name: string, content: string): Promise<OpenedDump> =>
 /** Opens a path, a new folder's without one, and lists it. */
 const listAll = async (where = folder): Promise<ReleaseRecordListing> => listed(await opened(where));
 
-const namesOf = ({objects}: ReleaseRecordListing): readonly string[] => objects.map(({name, origin}) => `${name} ${origin ?? ''}`);
+const namesOf = ({objects}: ReleaseRecordListing): readonly string[] =>
+	objects.map(({name, origin}) => `${name} ${origin ?? ''}`);
 
 describe('a folder', () => {
 	it('is read whole, whatever its files are: Lists, many documents, one object, names without extension', async () => {
-		await put('a/list.yaml', `apiVersion: v1\nkind: List\nitems:\n- ${json(secret('api', 1))}\n- ${json(configMap)}\n`);
+		await put(
+			'a/list.yaml',
+			`apiVersion: v1\nkind: List\nitems:\n- ${json(secret('api', 1))}\n- ${json(configMap)}\n`,
+		);
 		await put('a/b/documents.yml', `---\n${json(secret('api', 2))}\n---\n${json(secret('api', 3))}\n`);
 		await put('resources/secrets/namespaces/payments/sh.helm.release.v1.api.v4.json', json(secret('api', 4)));
 		await put('sh.helm.release.v1.api.v5', json(secret('api', 5)));
@@ -121,10 +126,12 @@ describe('a folder', () => {
 		await put('documents.yaml', `${json(secret('api', 2))}\n---\n${json(secret('web', 8))}\n`);
 		const directory = await opened();
 		const {objects} = await listed(directory);
-		const bodies = await Promise.all(objects.map(async object => {
-			const read = await directory.store.read(object, never);
-			return read.ok ? decodeRecord(read.value, {maxBytes: 1_000_000}).release?.json : null;
-		}));
+		const bodies = await Promise.all(
+			objects.map(async object => {
+				const read = await directory.store.read(object, never);
+				return read.ok ? decodeRecord(read.value, {maxBytes: 1_000_000}).release?.json : null;
+			}),
+		);
 		expect(bodies).toEqual([jsonOf('api', 2), jsonOf('web', 8), jsonOf('api', 1), jsonOf('web', 7)]);
 	});
 
@@ -133,34 +140,41 @@ describe('a folder', () => {
 		await put('notes.txt', json(secret('api', 1)));
 		await put('.hidden.yaml', json(secret('api', 2)));
 		await put('.git/config', '[core]\n');
-		await put('program', new Uint8Array([0x7F, 0x45, 0x4C, 0x46, 0, 0, 0, 0xFF]));
+		await put('program', new Uint8Array([0x7f, 0x45, 0x4c, 0x46, 0, 0, 0, 0xff]));
 		expect(await listAll()).toMatchObject({
 			objects: [{origin: 'notes.txt#1'}],
 			others: 0,
 			readErrors: [],
-			notes: ['Skipped hidden file .hidden.yaml.', 'Skipped (no Helm records or Kubernetes objects): program, readme.'],
+			notes: [
+				'Skipped hidden file .hidden.yaml.',
+				'Skipped (no Helm records or Kubernetes objects): program, readme.',
+			],
 		});
 	});
 
 	it('names what could not be read, and reads the rest', async () => {
 		await put('broken.yaml', `kind: [\n---\n${json(secret('api', 1))}\n`);
-		await put('archive.json', new Uint8Array([0x1F, 0x8B, 8, 0, 0, 0, 0, 0, 0xFF]));
+		await put('archive.json', new Uint8Array([0x1f, 0x8b, 8, 0, 0, 0, 0, 0, 0xff]));
 		await put('large.yaml', `a: ${'x'.repeat(2000)}`);
 		await symlink('nowhere.yaml', path.join(folder, 'dangling.yaml'));
 		const listing = await listed(await opened(folder, 2000));
 		expect(listing.objects.map(({name}) => name)).toEqual(['sh.helm.release.v1.api.v1']);
 		const messages = listing.readErrors.map(({message}) => message);
 		expect(messages).toHaveLength(4);
-		expect(messages).toEqual(expect.arrayContaining([
-			expect.stringMatching(/^broken\.yaml line [12]: /v) as string,
-			expect.stringContaining('archive.json cannot be decoded') as string,
-			expect.stringContaining('larger than 2000 bytes') as string,
-			expect.stringContaining('dangling.yaml: it does not exist') as string,
-		]));
+		expect(messages).toEqual(
+			expect.arrayContaining([
+				expect.stringMatching(/^broken\.yaml line [12]: /v) as string,
+				expect.stringContaining('archive.json cannot be decoded') as string,
+				expect.stringContaining('larger than 2000 bytes') as string,
+				expect.stringContaining('dangling.yaml: it does not exist') as string,
+			]),
+		);
 	});
 
 	it('names a few of very many broken files, and counts the others', async () => {
-		await Promise.all(Array.from({length: 50}, async (_, index) => put(`template-${index}.yaml`, 'kind: {{ .Values.kind }}{\n')));
+		await Promise.all(
+			Array.from({length: 50}, async (_, index) => put(`template-${index}.yaml`, 'kind: {{ .Values.kind }}{\n')),
+		);
 		await put('api.json', json(secret('api', 1)));
 		const {readErrors: unread} = await listAll();
 		expect(unread).toHaveLength(21);
@@ -173,7 +187,10 @@ describe('a folder', () => {
 		await mkdir(path.join(folder, 'shut'), {mode: 0});
 		await put('api.json', json(secret('api', 1)));
 		const {readErrors: unread} = await listAll();
-		expect(unread.map(({message}) => message)).toEqual([expect.stringContaining('closed.yaml') as string, expect.stringContaining('shut') as string]);
+		expect(unread.map(({message}) => message)).toEqual([
+			expect.stringContaining('closed.yaml') as string,
+			expect.stringContaining('shut') as string,
+		]);
 		await chmod(path.join(folder, 'shut'), 0o700);
 	});
 
@@ -186,14 +203,19 @@ describe('a folder', () => {
 		await symlink('loop.yaml', path.join(folder, 'loop.yaml'));
 		const listing = await listAll();
 		expect(listing.objects).toHaveLength(1);
-		expect(listing.readErrors.map(({message}) => message)).toEqual([expect.stringContaining('loop.yaml: its symbolic links lead in a circle') as string]);
+		expect(listing.readErrors.map(({message}) => message)).toEqual([
+			expect.stringContaining('loop.yaml: its symbolic links lead in a circle') as string,
+		]);
 	});
 
 	it('has an object twice that stands in two files', async () => {
 		await put('monday.yaml', json(secret('api', 1, {uid: '0b61c1d2-7f1e-4f0f-9d0d-000000000001'})));
 		await put('tuesday.yaml', json(secret('api', 1, {uid: '0b61c1d2-7f1e-4f0f-9d0d-000000000001'})));
 		const all = await listAll();
-		expect(namesOf(all)).toEqual(['sh.helm.release.v1.api.v1 monday.yaml#1', 'sh.helm.release.v1.api.v1 tuesday.yaml#1']);
+		expect(namesOf(all)).toEqual([
+			'sh.helm.release.v1.api.v1 monday.yaml#1',
+			'sh.helm.release.v1.api.v1 tuesday.yaml#1',
+		]);
 	});
 
 	it('reads a compressed dump and skips other compressed files', async () => {
@@ -226,9 +248,15 @@ describe('a folder', () => {
 		await put('api.yaml', json(secret('api', 2)));
 		await utimes(file, new Date(0), new Date(0));
 		await put('more.yaml', json(secret('api', 3)));
-		expect(await directory.store.read(before.objects[0]!, never)).toMatchObject({ok: false, problem: {code: 'not-found'}});
+		expect(await directory.store.read(before.objects[0]!, never)).toMatchObject({
+			ok: false,
+			problem: {code: 'not-found'},
+		});
 		const after = await listed(directory);
-		expect(namesOf(after)).toEqual(['sh.helm.release.v1.api.v2 api.yaml#1', 'sh.helm.release.v1.api.v3 more.yaml#1']);
+		expect(namesOf(after)).toEqual([
+			'sh.helm.release.v1.api.v2 api.yaml#1',
+			'sh.helm.release.v1.api.v3 more.yaml#1',
+		]);
 		await rm(path.join(folder, 'api.yaml'));
 		const {objects} = await listed(directory);
 		expect(objects).toHaveLength(1);
@@ -249,36 +277,55 @@ describe('the time of a folder', () => {
 	it('is the newest that the server wrote into any object', async () => {
 		await put('one.json', json(secret('api', 1, {creationTimestamp: '2026-11-02T03:00:00Z'})));
 		await put('other.json', json(configMap));
-		await put('certificate.json', json({
-			apiVersion: 'cert-manager.io/v1',
-			kind: 'Certificate',
-			metadata: {name: 'tls', creationTimestamp: '2026-01-01T00:00:00Z', managedFields: [{manager: 'controller', time: '2026-11-02T03:21:00Z'}, {manager: 'old'}]},
-			status: {notAfter: '2027-11-02T00:00:00Z'},
-		}));
-		expect(await listAll()).toMatchObject({serverTime: Date.parse('2026-11-02T03:21:00Z'), serverTimeIsFloor: true});
+		await put(
+			'certificate.json',
+			json({
+				apiVersion: 'cert-manager.io/v1',
+				kind: 'Certificate',
+				metadata: {
+					name: 'tls',
+					creationTimestamp: '2026-01-01T00:00:00Z',
+					managedFields: [{manager: 'controller', time: '2026-11-02T03:21:00Z'}, {manager: 'old'}],
+				},
+				status: {notAfter: '2027-11-02T00:00:00Z'},
+			}),
+		);
+		expect(await listAll()).toMatchObject({
+			serverTime: Date.parse('2026-11-02T03:21:00Z'),
+			serverTimeIsFloor: true,
+		});
 	});
 
-	it('is unknown where the server\'s marks were taken out', async () => {
+	it("is unknown where the server's marks were taken out", async () => {
 		await put('one.json', json(secret('api', 1)));
 		expect(await listAll()).toMatchObject({serverTime: null});
 	});
 });
 
 describe('a single file', () => {
-	it.each(['record.yaml', 'record.txt', 'record', 'sh.helm.release.v1.api.v1'])('is read whatever it is called: %s', async name => {
-		const directory = await openedWith(name, json(secret('api', 1)));
-		const listing = await listed(directory);
-		expect(listing.objects.map(object => object.name)).toEqual(['sh.helm.release.v1.api.v1']);
-		expect(directory.name).toBe(name);
-	});
+	it.each(['record.yaml', 'record.txt', 'record', 'sh.helm.release.v1.api.v1'])(
+		'is read whatever it is called: %s',
+		async name => {
+			const directory = await openedWith(name, json(secret('api', 1)));
+			const listing = await listed(directory);
+			expect(listing.objects.map(object => object.name)).toEqual(['sh.helm.release.v1.api.v1']);
+			expect(directory.name).toBe(name);
+		},
+	);
 
 	it('may hold one broken record and nothing else', async () => {
-		const cut = {...secret('crm', 9) as Record<string, unknown>, data: {release: Buffer.from(payloadOf('crm', 9).slice(0, 101)).toString('base64')}};
+		const cut = {
+			...(secret('crm', 9) as Record<string, unknown>),
+			data: {release: Buffer.from(payloadOf('crm', 9).slice(0, 101)).toString('base64')},
+		};
 		const directory = await openedWith('broken.yaml', json(cut));
 		const {objects, readErrors: unread} = await listed(directory);
 		expect(unread).toEqual([]);
 		const read = await directory.store.read(objects[0]!, never);
-		expect(read.ok && decodeRecord(read.value, {maxBytes: 1_000_000})).toMatchObject({ok: false, fault: {layer: 'base64'}});
+		expect(read.ok && decodeRecord(read.value, {maxBytes: 1_000_000})).toMatchObject({
+			ok: false,
+			fault: {layer: 'base64'},
+		});
 	});
 
 	it.each([
@@ -290,7 +337,9 @@ describe('a single file', () => {
 		const {objects} = await listed(directory);
 		expect(objects.map(({name}) => name)).toEqual(['sh.helm.release.v1.api.v3']);
 		const read = await directory.store.read(objects[0]!, never);
-		expect(read.ok && decodeRecord(read.value, {maxBytes: 1_000_000})).toMatchObject({release: {name: 'api', version: 3}});
+		expect(read.ok && decodeRecord(read.value, {maxBytes: 1_000_000})).toMatchObject({
+			release: {name: 'api', version: 3},
+		});
 	});
 
 	it('may be compressed', async () => {
@@ -317,7 +366,9 @@ describe('a single file', () => {
 
 describe('a path', () => {
 	it('that is missing is not found', async () => {
-		expect(await openDirectory(path.join(folder, 'nothing'), {readInput, maxFileBytes: 1, maxDecodedBytes: 1})).toMatchObject({ok: false, problem: {code: 'not-found'}});
+		expect(
+			await openDirectory(path.join(folder, 'nothing'), {readInput, maxFileBytes: 1, maxDecodedBytes: 1}),
+		).toMatchObject({ok: false, problem: {code: 'not-found'}});
 	});
 
 	it('of standard input is read once and listed as often as needed', async () => {
@@ -352,19 +403,8 @@ describe('a folder with scenario.json', () => {
 		clusterUid: '5d3e6a1a-8a0a-4f8f-8a43-0d6b1c5f4e21',
 		helmVersion: 'v4.3.1',
 		kubernetesVersion: 'v1.37.2',
-		kinds: [{
-			apiVersion: 'v1',
-			kind: 'ConfigMap',
-			plural: 'configmaps',
-			namespaced: true,
-		}],
-		logs: [{
-			namespace: 'payments',
-			pod: 'api-1',
-			container: 'api',
-			previous: true,
-			lines: ['starting', 'fatal'],
-		}],
+		kinds: [{apiVersion: 'v1', kind: 'ConfigMap', plural: 'configmaps', namespaced: true}],
+		logs: [{namespace: 'payments', pod: 'api-1', container: 'api', previous: true, lines: ['starting', 'fatal']}],
 		listed: [{apiVersion: 'apps/v1', kind: 'Deployment', namespaces: ['payments']}],
 	};
 
@@ -373,20 +413,20 @@ describe('a folder with scenario.json', () => {
 		await put('one.yaml', json(secret('api', 1)));
 		await put('other.yaml', json(configMap));
 		const directory = await opened();
-		expect(await listed(directory)).toMatchObject({serverTime: Date.parse(facts.serverTime), serverTimeIsFloor: true, others: 1});
+		expect(await listed(directory)).toMatchObject({
+			serverTime: Date.parse(facts.serverTime),
+			serverTimeIsFloor: true,
+			others: 1,
+		});
 		expect(directory.recording?.facts).toEqual({...facts, serverTime: Date.parse(facts.serverTime)});
 		expect(await directory.recording?.load(never)).toMatchObject({
 			ok: true,
 			value: {
 				name: 'demo',
 				records: [{object: {name: 'sh.helm.release.v1.api.v1'}}],
-				objects: [{
-					apiVersion: 'v1',
-					kind: 'ConfigMap',
-					namespace: 'payments',
-					name: 'settings',
-					value: configMap,
-				}],
+				objects: [
+					{apiVersion: 'v1', kind: 'ConfigMap', namespace: 'payments', name: 'settings', value: configMap},
+				],
 			},
 		});
 	});
@@ -402,17 +442,27 @@ describe('a folder with scenario.json', () => {
 		['no JSON', '{', 'is no JSON object'],
 		['no time', json({...facts, serverTime: 'yesterday'}), 'lacks serverTime'],
 		['no kinds', json({...facts, kinds: [{kind: 'ConfigMap'}]}), 'lacks kinds'],
-		['a list without its namespaces', json({...facts, listed: [{apiVersion: 'v1', kind: 'Secret'}]}), 'lacks listed'],
+		[
+			'a list without its namespaces',
+			json({...facts, listed: [{apiVersion: 'v1', kind: 'Secret'}]}),
+			'lacks listed',
+		],
 		['half a log', json({...facts, logs: [{pod: 'api-1'}]}), 'lacks logs'],
 	])('is refused with %s', async (_what, content, message) => {
 		await put('scenario.json', content);
-		expect(await openDirectory(folder, {readInput, maxFileBytes: 1, maxDecodedBytes: 1})).toMatchObject({ok: false, problem: {code: 'input-unreadable', message: expect.stringContaining(message) as string}});
+		expect(await openDirectory(folder, {readInput, maxFileBytes: 1, maxDecodedBytes: 1})).toMatchObject({
+			ok: false,
+			problem: {code: 'input-unreadable', message: expect.stringContaining(message) as string},
+		});
 	});
 
 	it('is not opened as a cluster while a part of it cannot be read', async () => {
 		await put('scenario.json', json(facts));
 		await put('broken.yaml', 'kind: [\n');
 		const {recording} = await opened();
-		expect(await recording?.load(never)).toMatchObject({ok: false, problem: {message: expect.stringContaining('broken.yaml') as string}});
+		expect(await recording?.load(never)).toMatchObject({
+			ok: false,
+			problem: {message: expect.stringContaining('broken.yaml') as string},
+		});
 	});
 });

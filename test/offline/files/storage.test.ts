@@ -9,7 +9,8 @@ const options = {readInput, maxFileBytes: 1_000_000, maxDecodedBytes: 1_000_000}
 
 ledgerStoreContract('directory', async objects => {
 	const folder = await mkdtemp(path.join(os.tmpdir(), 'records-'));
-	const fileOf = ({kind, metadata}: ApiObject): string => path.join(folder, `resources/${kind.toLowerCase()}s/namespaces`, metadata.namespace, `${metadata.name}.json`);
+	const fileOf = ({kind, metadata}: ApiObject): string =>
+		path.join(folder, `resources/${kind.toLowerCase()}s/namespaces`, metadata.namespace, `${metadata.name}.json`);
 	for (const object of objects) {
 		await mkdir(path.dirname(fileOf(object)), {recursive: true});
 		await writeFile(fileOf(object), JSON.stringify(object));

@@ -9,7 +9,7 @@ const never = new AbortController().signal;
 const options = {namespace: null, driver: null};
 
 describe('the clock', () => {
-	it('shows the recording\'s time and runs from there', async () => {
+	it("shows the recording's time and runs from there", async () => {
 		const base = stoppedClock(1_000_000);
 		const clock = createOffsetClock(emptyScenario.serverTime, base);
 		expect(clock.now()).toBe(emptyScenario.serverTime);
@@ -17,13 +17,15 @@ describe('the clock', () => {
 		expect(clock.now()).toBe(emptyScenario.serverTime + 1500);
 	});
 
-	it('is the server\'s, in whole seconds, and no lower bound', async () => {
+	it("is the server's, in whole seconds, and no lower bound", async () => {
 		const base = stoppedClock(0);
 		const {store, clock} = createMemoryBackend(emptyScenario, {...options, clock: base});
 		await clock.sleep(2900, never);
 		const steps = store.list({namespace: null, name: null}, never);
 		await steps.next();
-		expect(await steps.next()).toMatchObject({value: {value: {serverTime: emptyScenario.serverTime + 2000, serverTimeIsFloor: false}}});
+		expect(await steps.next()).toMatchObject({
+			value: {value: {serverTime: emptyScenario.serverTime + 2000, serverTimeIsFloor: false}},
+		});
 	});
 });
 
@@ -36,7 +38,11 @@ describe('the records of a cluster in memory', () => {
 		payload: 'H4sI',
 		manager: 'kubectl-patch',
 	} as const;
-	const held = () => createMemoryBackend({...emptyScenario, records: [recorded({revision: 1, status: 'deployed'})]}, {...options, clock: stoppedClock(0)}).records;
+	const held = () =>
+		createMemoryBackend(
+			{...emptyScenario, records: [recorded({revision: 1, status: 'deployed'})]},
+			{...options, clock: stoppedClock(0)},
+		).records;
 
 	it('get what the server adds, and keep what it does not change', () => {
 		const records = held();
@@ -49,12 +55,17 @@ describe('the records of a cluster in memory', () => {
 					uid: before!.object.uid,
 					createdAt: before!.object.createdAt,
 					labels: {name: 'api', owner: 'helm'},
-					writers: [{manager: 'Helm', time: '2026-10-01T08:01:00Z'}, {manager: 'kubectl-patch', time: '2026-11-02T04:00:00Z'}],
+					writers: [
+						{manager: 'Helm', time: '2026-10-01T08:01:00Z'},
+						{manager: 'kubectl-patch', time: '2026-11-02T04:00:00Z'},
+					],
 				},
 				payload: Buffer.from('H4sI').toString('base64'),
 			},
 		});
-		expect(Number(records.all()[0]!.object.resourceVersion)).toBeGreaterThan(Number(before!.object.resourceVersion));
+		expect(Number(records.all()[0]!.object.resourceVersion)).toBeGreaterThan(
+			Number(before!.object.resourceVersion),
+		);
 	});
 
 	it('answer 409 to a name that is taken, and to a write over another state', () => {
@@ -62,7 +73,10 @@ describe('the records of a cluster in memory', () => {
 		const {uid, resourceVersion} = records.all()[0]!.object;
 		expect(records.create(write)).toEqual({ok: false, status: 409});
 		expect(records.replace(write, {uid, resourceVersion: '1'})).toEqual({ok: false, status: 409});
-		expect(records.remove({...write, kind: 'Secret'}, {uid: 'another', resourceVersion: null})).toEqual({ok: false, status: 409});
+		expect(records.remove({...write, kind: 'Secret'}, {uid: 'another', resourceVersion: null})).toEqual({
+			ok: false,
+			status: 409,
+		});
 		expect(records.all()[0]!.object.resourceVersion).toBe(resourceVersion);
 		expect(records.replace(write, {uid, resourceVersion})).toMatchObject({ok: true});
 		expect(records.replace(write, {uid, resourceVersion})).toEqual({ok: false, status: 409});
@@ -78,7 +92,10 @@ describe('the records of a cluster in memory', () => {
 
 	it('are what they were in the recording until somebody writes', () => {
 		const record = recorded({revision: 1, status: 'deployed'});
-		const {records} = createMemoryBackend({...emptyScenario, records: [record]}, {...options, clock: stoppedClock(0)});
+		const {records} = createMemoryBackend(
+			{...emptyScenario, records: [record]},
+			{...options, clock: stoppedClock(0)},
+		);
 		expect(records.all()).toEqual([{...record, object: {...record.object, origin: null}}]);
 	});
 });
@@ -95,7 +112,10 @@ describe('the cluster', () => {
 				uid: emptyScenario.clusterUid,
 			},
 		});
-		expect(await cluster.discover(never)).toEqual({ok: true, value: {kinds: emptyScenario.kinds, unavailableGroups: []}});
+		expect(await cluster.discover(never)).toEqual({
+			ok: true,
+			value: {kinds: emptyScenario.kinds, unavailableGroups: []},
+		});
 		expect(await cluster.identity(AbortSignal.abort())).toMatchObject({ok: false, problem: {code: 'interrupted'}});
 	});
 
@@ -108,33 +128,33 @@ describe('the cluster', () => {
 			lines: ['starting', 'connecting', 'fatal: no database'],
 		};
 		const {cluster} = createMemoryBackend({...emptyScenario, logs: [log]}, {...options, clock: stoppedClock(0)});
-		const read = async (more: object) => cluster.log({
-			...log,
-			lines: 2,
-			bytes: 1000,
-			...more,
-		}, never);
+		const read = async (more: object) => cluster.log({...log, lines: 2, bytes: 1000, ...more}, never);
 		expect(await read({})).toEqual({ok: true, value: ['connecting', 'fatal: no database']});
 		expect(await read({bytes: 20})).toEqual({ok: true, value: ['fatal: no database']});
 		expect(await read({previous: false})).toEqual({ok: true, value: null});
-		expect(await cluster.log({...log, lines: 2, bytes: 2}, AbortSignal.abort())).toMatchObject({ok: false, problem: {code: 'interrupted'}});
+		expect(await cluster.log({...log, lines: 2, bytes: 2}, AbortSignal.abort())).toMatchObject({
+			ok: false,
+			problem: {code: 'interrupted'},
+		});
 	});
 
 	it('finds an object by group, kind, namespace and name, whatever version is asked for', async () => {
-		const objects = [{
-			apiVersion: 'apps/v1',
-			kind: 'Deployment',
-			namespace: 'payments',
-			name: 'api',
-			value: {
-				metadata: {
-					uid: 'one',
-					resourceVersion: '17',
-					labels: {a: 'b'},
-					managedFields: [{manager: 'helm', operation: 'Apply', time: '2026-11-01T00:00:00Z'}],
+		const objects = [
+			{
+				apiVersion: 'apps/v1',
+				kind: 'Deployment',
+				namespace: 'payments',
+				name: 'api',
+				value: {
+					metadata: {
+						uid: 'one',
+						resourceVersion: '17',
+						labels: {a: 'b'},
+						managedFields: [{manager: 'helm', operation: 'Apply', time: '2026-11-01T00:00:00Z'}],
+					},
 				},
 			},
-		}];
+		];
 		const {cluster} = createMemoryBackend({...emptyScenario, objects}, {...options, clock: stoppedClock(0)});
 		const target = {kind: 'Deployment', namespace: 'payments', name: 'api'};
 		expect(await cluster.getMetadata({...target, apiVersion: 'apps/v1beta2'}, never)).toEqual({
@@ -144,12 +164,7 @@ describe('the cluster', () => {
 				resourceVersion: '17',
 				labels: {a: 'b'},
 				annotations: {},
-				writers: [{
-					manager: 'helm',
-					operation: 'Apply',
-					subresource: null,
-					time: '2026-11-01T00:00:00Z',
-				}],
+				writers: [{manager: 'helm', operation: 'Apply', subresource: null, time: '2026-11-01T00:00:00Z'}],
 			},
 		});
 		expect(await cluster.getMetadata({...target, apiVersion: 'v1'}, never)).toEqual({ok: true, value: null});
@@ -173,9 +188,15 @@ describe('the file system', () => {
 		};
 		await files.journal(entry);
 		expect(files.journalled).toEqual([entry]);
-		expect(await files.backup('one', [{name: 'a.json', content: '{}'}])).toMatchObject({ok: true, value: expect.stringContaining('memory') as string});
+		expect(await files.backup('one', [{name: 'a.json', content: '{}'}])).toMatchObject({
+			ok: true,
+			value: expect.stringContaining('memory') as string,
+		});
 		expect(await files.backup('one', [])).toMatchObject({ok: false, problem: {code: 'state-unwritable'}});
 		expect(files.backups.get('one')?.get('a.json')).toBe('{}');
-		expect(await files.readInput('/etc/hostname', 100, never)).toMatchObject({ok: false, problem: {code: 'not-found'}});
+		expect(await files.readInput('/etc/hostname', 100, never)).toMatchObject({
+			ok: false,
+			problem: {code: 'not-found'},
+		});
 	});
 });

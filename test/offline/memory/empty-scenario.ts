@@ -11,24 +11,9 @@ export const emptyScenario: Scenario = {
 	helmVersion: 'v4.3.1',
 	kubernetesVersion: 'v1.37.2',
 	kinds: [
-		{
-			apiVersion: 'v1',
-			kind: 'ConfigMap',
-			plural: 'configmaps',
-			namespaced: true,
-		},
-		{
-			apiVersion: 'apps/v1',
-			kind: 'Deployment',
-			plural: 'deployments',
-			namespaced: true,
-		},
-		{
-			apiVersion: 'batch/v1',
-			kind: 'Job',
-			plural: 'jobs',
-			namespaced: true,
-		},
+		{apiVersion: 'v1', kind: 'ConfigMap', plural: 'configmaps', namespaced: true},
+		{apiVersion: 'apps/v1', kind: 'Deployment', plural: 'deployments', namespaced: true},
+		{apiVersion: 'batch/v1', kind: 'Job', plural: 'jobs', namespaced: true},
 	],
 	listed: [],
 	logs: [],

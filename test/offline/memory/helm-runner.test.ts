@@ -10,10 +10,11 @@ import {ledgerOf, run} from './run-helm.ts';
 
 const never = new AbortController().signal;
 
-const worldOf = (revisions: readonly RecordedRevision[], scenario: Partial<Scenario> = {}): MemoryBackend => createMemoryBackend(
-	{...emptyScenario, records: revisions.map(revision => recorded(revision)), ...scenario},
-	{clock: stoppedClock(0), namespace: null, driver: null},
-);
+const worldOf = (revisions: readonly RecordedRevision[], scenario: Partial<Scenario> = {}): MemoryBackend =>
+	createMemoryBackend(
+		{...emptyScenario, records: revisions.map(revision => recorded(revision)), ...scenario},
+		{clock: stoppedClock(0), namespace: null, driver: null},
+	);
 
 const bodyOf = ({records}: MemoryBackend, revision: number): Record<string, unknown> => {
 	const record = records.all().find(({object}) => object.name.endsWith(`.v${revision}`))!;
@@ -21,20 +22,15 @@ const bodyOf = ({records}: MemoryBackend, revision: number): Record<string, unkn
 };
 
 /** The command of a plan, without its program. */
-const planned = (to: number): readonly string[] => buildHelmRollbackCommand({
-	helm: {
-		path: 'helm',
-		version: 'v4.3.1',
-		major: 4,
-		minor: 3,
-		supported: true,
-	},
-	release: 'api',
-	namespace: 'payments',
-	context: 'test',
-	flags: ['--kube-context=test'],
-	to,
-}).slice(1);
+const planned = (to: number): readonly string[] =>
+	buildHelmRollbackCommand({
+		helm: {path: 'helm', version: 'v4.3.1', major: 4, minor: 3, supported: true},
+		release: 'api',
+		namespace: 'payments',
+		context: 'test',
+		flags: ['--kube-context=test'],
+		to,
+	}).slice(1);
 
 const cutOff: readonly RecordedRevision[] = [
 	{revision: 1, status: 'superseded'},
@@ -46,13 +42,7 @@ describe('finding Helm', () => {
 	it('gives the recorded version', async () => {
 		expect(await worldOf([]).helm!.find(never)).toEqual({
 			ok: true,
-			value: {
-				path: 'helm',
-				version: 'v4.3.1',
-				major: 4,
-				minor: 3,
-				supported: true,
-			},
+			value: {path: 'helm', version: 'v4.3.1', major: 4, minor: 3, supported: true},
 		});
 	});
 
@@ -61,7 +51,10 @@ describe('finding Helm', () => {
 	});
 
 	it('can also be asked of the program', async () => {
-		expect(await run(worldOf([]), ['version', '--template={{.Version}}'])).toMatchObject({exitCode: 0, lines: ['v4.3.1']});
+		expect(await run(worldOf([]), ['version', '--template={{.Version}}'])).toMatchObject({
+			exitCode: 0,
+			lines: ['v4.3.1'],
+		});
 	});
 });
 
@@ -106,7 +99,7 @@ describe('a rollback', () => {
 		});
 	});
 
-	it('gives the new record the server\'s marks, and Helm\'s name as its writer', async () => {
+	it("gives the new record the server's marks, and Helm's name as its writer", async () => {
 		const world = worldOf([{...cutOff[0]!, custom: {team: 'payments'}}, ...cutOff.slice(1)]);
 		await run(world, planned(1));
 		const {object} = world.records.all().find(({object: {name}}) => name.endsWith('.v4'))!;
@@ -115,7 +108,13 @@ describe('a rollback', () => {
 			name: 'sh.helm.release.v1.api.v4',
 			type: 'helm.sh/release.v1',
 			createdAt: '2026-11-02T04:00:00Z',
-			writers: [{manager: 'Helm', operation: 'Update', time: expect.stringMatching(/^2026-11-02T04:00:0\dZ$/v) as string}],
+			writers: [
+				{
+					manager: 'Helm',
+					operation: 'Update',
+					time: expect.stringMatching(/^2026-11-02T04:00:0\dZ$/v) as string,
+				},
+			],
 			labels: {
 				team: 'payments',
 				name: 'api',
@@ -134,16 +133,19 @@ describe('a rollback', () => {
 	it('can be followed: the pending record first, then the end', async () => {
 		const world = worldOf(cutOff);
 		const seen: Array<readonly string[]> = [];
-		const watched = createMemoryBackend({...emptyScenario, records: world.records.all()}, {
-			clock: {
-				now: () => 0,
-				async sleep() {
-					seen.push(ledgerOf(watched).slice(-1));
+		const watched = createMemoryBackend(
+			{...emptyScenario, records: world.records.all()},
+			{
+				clock: {
+					now: () => 0,
+					async sleep() {
+						seen.push(ledgerOf(watched).slice(-1));
+					},
 				},
+				namespace: null,
+				driver: null,
 			},
-			namespace: null,
-			driver: null,
-		});
+		);
 		await run(watched, planned(2));
 		expect(seen.length).toBeGreaterThan(1);
 		expect(new Set(seen.flat())).toEqual(new Set(['4 pending-rollback pending-rollback Rollback to 2']));
@@ -151,12 +153,15 @@ describe('a rollback', () => {
 	});
 
 	it('supersedes both of two deployed records', async () => {
-		const world = worldOf([{revision: 1, status: 'deployed'}, {revision: 2, status: 'deployed'}]);
+		const world = worldOf([
+			{revision: 1, status: 'deployed'},
+			{revision: 2, status: 'deployed'},
+		]);
 		await run(world, planned(1));
 		expect(ledgerOf(world).map(line => line.split(' ')[1])).toEqual(['superseded', 'superseded', 'deployed']);
 	});
 
-	it('runs the target\'s hooks and stores them as Helm does', async () => {
+	it("runs the target's hooks and stores them as Helm does", async () => {
 		const hook = (name: string, event: string, weight: number): unknown => ({
 			name,
 			kind: 'Job',
@@ -166,8 +171,16 @@ describe('a rollback', () => {
 			last_run: {phase: ''},
 			weight,
 		});
-		const hooks = [hook('late', 'pre-rollback', 5), hook('early', 'pre-rollback', -5), hook('after', 'post-rollback', 0), hook('never', 'pre-upgrade', 0)];
-		const world = worldOf([{revision: 1, status: 'superseded', hooks}, {revision: 2, status: 'deployed'}]);
+		const hooks = [
+			hook('late', 'pre-rollback', 5),
+			hook('early', 'pre-rollback', -5),
+			hook('after', 'post-rollback', 0),
+			hook('never', 'pre-upgrade', 0),
+		];
+		const world = worldOf([
+			{revision: 1, status: 'superseded', hooks},
+			{revision: 2, status: 'deployed'},
+		]);
 		await run(world, planned(1));
 		expect(bodyOf(world, 3)['hooks']).toMatchObject([
 			{name: 'late', last_run: {phase: 'Succeeded', started_at: '2026-11-02T04:00:02.000Z'}},
@@ -175,42 +188,58 @@ describe('a rollback', () => {
 			{name: 'after', last_run: {phase: 'Succeeded'}},
 			{name: 'never', last_run: {phase: ''}},
 		]);
-		const without = worldOf([{revision: 1, status: 'superseded', hooks}, {revision: 2, status: 'deployed'}]);
+		const without = worldOf([
+			{revision: 1, status: 'superseded', hooks},
+			{revision: 2, status: 'deployed'},
+		]);
 		await run(without, [...planned(1), '--no-hooks']);
 		expect(bodyOf(without, 3)['hooks']).toMatchObject(hooks.map(() => ({last_run: {phase: ''}})));
 	});
 
-	it('changes the live objects: the target\'s are there and marked, what it drops is gone unless it is kept', async () => {
-		const live = (name: string, annotations: Readonly<Record<string, string>> = {}): Scenario['objects'][number] => ({
+	it("changes the live objects: the target's are there and marked, what it drops is gone unless it is kept", async () => {
+		const live = (
+			name: string,
+			annotations: Readonly<Record<string, string>> = {},
+		): Scenario['objects'][number] => ({
 			apiVersion: 'v1',
 			kind: 'ConfigMap',
 			namespace: 'payments',
 			name,
 			value: {metadata: {uid: `uid-of-${name}`, resourceVersion: '7000', annotations}},
 		});
-		const world = worldOf([
-			{revision: 1, status: 'superseded', manifest: manifestOf('both', 'old')},
-			{revision: 2, status: 'deployed', manifest: manifestOf('both', 'new', 'kept')},
-		], {objects: [live('both'), live('new'), live('kept', {'helm.sh/resource-policy': 'keep'})]});
+		const world = worldOf(
+			[
+				{revision: 1, status: 'superseded', manifest: manifestOf('both', 'old')},
+				{revision: 2, status: 'deployed', manifest: manifestOf('both', 'new', 'kept')},
+			],
+			{objects: [live('both'), live('new'), live('kept', {'helm.sh/resource-policy': 'keep'})]},
+		);
 		await run(world, planned(1));
 		const look = async (name: string) => {
-			const found = await world.cluster.getMetadata({
-				apiVersion: 'v1',
-				kind: 'ConfigMap',
-				namespace: 'payments',
-				name,
-			}, never);
+			const found = await world.cluster.getMetadata(
+				{apiVersion: 'v1', kind: 'ConfigMap', namespace: 'payments', name},
+				never,
+			);
 			return found.ok ? found.value : null;
 		};
 
-		expect(await look('both')).toMatchObject({uid: 'uid-of-both', resourceVersion: expect.stringMatching(/^70\d\d$/v) as string, labels: {'app.kubernetes.io/managed-by': 'Helm'}});
-		expect(await look('old')).toMatchObject({annotations: {'meta.helm.sh/release-name': 'api', 'meta.helm.sh/release-namespace': 'payments'}});
+		expect(await look('both')).toMatchObject({
+			uid: 'uid-of-both',
+			resourceVersion: expect.stringMatching(/^70\d\d$/v) as string,
+			labels: {'app.kubernetes.io/managed-by': 'Helm'},
+		});
+		expect(await look('old')).toMatchObject({
+			annotations: {'meta.helm.sh/release-name': 'api', 'meta.helm.sh/release-namespace': 'payments'},
+		});
 		expect(await look('new')).toBeNull();
 		expect(await look('kept')).toMatchObject({uid: 'uid-of-kept', resourceVersion: '7000'});
 	});
 
 	it('finds records that are kept in ConfigMaps', async () => {
-		const world = worldOf([{revision: 1, status: 'superseded', configMap: true}, {revision: 2, status: 'deployed', configMap: true}]);
+		const world = worldOf([
+			{revision: 1, status: 'superseded', configMap: true},
+			{revision: 2, status: 'deployed', configMap: true},
+		]);
 		await run(world, planned(1));
 		expect(ledgerOf(world).at(-1)).toBe('3 deployed deployed Rollback to 1');
 		expect(world.records.all().map(({object}) => object.kind)).toEqual(['ConfigMap', 'ConfigMap', 'ConfigMap']);
@@ -218,7 +247,10 @@ describe('a rollback', () => {
 
 	it('writes nothing when it is a dry run', async () => {
 		const world = worldOf(cutOff);
-		expect(await run(world, [...planned(1), '--dry-run=server'])).toMatchObject({exitCode: 0, lines: ['Rollback was a success! Happy Helming!']});
+		expect(await run(world, [...planned(1), '--dry-run=server'])).toMatchObject({
+			exitCode: 0,
+			lines: ['Rollback was a success! Happy Helming!'],
+		});
 		expect(ledgerOf(world)).toHaveLength(3);
 	});
 });
@@ -226,17 +258,36 @@ describe('a rollback', () => {
 describe('a rollback by Helm 3', () => {
 	it('has no rollback_revision, and drops the apply method from every record that it writes', async () => {
 		const world = worldOf(cutOff, {helmVersion: 'v3.22.0'});
-		expect(await world.helm!.find(never)).toMatchObject({value: {version: 'v3.22.0', major: 3, minor: 22, supported: true}});
-		expect(await run(world, ['rollback', 'api', '1', '--namespace=payments', '--history-max=0', '--wait', '--timeout=5m0s'])).toMatchObject({exitCode: 0});
+		expect(await world.helm!.find(never)).toMatchObject({
+			value: {version: 'v3.22.0', major: 3, minor: 22, supported: true},
+		});
+		expect(
+			await run(world, [
+				'rollback',
+				'api',
+				'1',
+				'--namespace=payments',
+				'--history-max=0',
+				'--wait',
+				'--timeout=5m0s',
+			]),
+		).toMatchObject({exitCode: 0});
 		expect(ledgerOf(world).at(-1)).toBe('4 deployed deployed Rollback to 1');
 		expect(bodyOf(world, 4)).not.toHaveProperty('info.rollback_revision');
-		expect([1, 2, 3, 4].map(revision => bodyOf(world, revision)['apply_method'])).toEqual(['csa', undefined, 'ssa', undefined]);
+		expect([1, 2, 3, 4].map(revision => bodyOf(world, revision)['apply_method'])).toEqual([
+			'csa',
+			undefined,
+			'ssa',
+			undefined,
+		]);
 	});
 
 	it('refuses what Helm 4 alone knows', async () => {
 		const world = worldOf(cutOff, {helmVersion: 'v3.22.0'});
 		const watcher = await run(world, ['rollback', 'api', '1', '--wait=watcher']);
-		expect(watcher.lines).toEqual(['Error: invalid argument "watcher" for "--wait" flag: strconv.ParseBool: parsing "watcher": invalid syntax']);
+		expect(watcher.lines).toEqual([
+			'Error: invalid argument "watcher" for "--wait" flag: strconv.ParseBool: parsing "watcher": invalid syntax',
+		]);
 		const serverSide = await run(world, ['rollback', 'api', '1', '--server-side=true']);
 		expect(serverSide.lines).toEqual(['Error: unknown flag: --server-side']);
 	});
@@ -244,7 +295,11 @@ describe('a rollback by Helm 3', () => {
 
 describe('a rollback without our flags, as Helm has it', () => {
 	it('goes to the revision before the last, whatever that is', async () => {
-		const world = worldOf([...cutOff.slice(0, 2), {revision: 3, status: 'failed', description: 'Upgrade "api" failed: context deadline exceeded'}, {...cutOff[2]!, revision: 4}]);
+		const world = worldOf([
+			...cutOff.slice(0, 2),
+			{revision: 3, status: 'failed', description: 'Upgrade "api" failed: context deadline exceeded'},
+			{...cutOff[2]!, revision: 4},
+		]);
 		await run(world, ['rollback', 'api']);
 		expect(ledgerOf(world).at(-1)).toBe('5 deployed deployed Rollback to 3');
 	});
@@ -255,11 +310,20 @@ describe('a rollback without our flags, as Helm has it', () => {
 			...[2, 3, 4, 5, 6, 7, 8, 9].map(revision => ({revision, status: 'failed'})),
 		]);
 		await run(world, ['rollback', 'api', '1', '--history-max', '3']);
-		expect(ledgerOf(world).map(line => line.split(' ').slice(0, 2).join(' '))).toEqual(['1 superseded', '9 failed', '10 deployed']);
+		expect(ledgerOf(world).map(line => line.split(' ').slice(0, 2).join(' '))).toEqual([
+			'1 superseded',
+			'9 failed',
+			'10 deployed',
+		]);
 	});
 
 	it('keeps all with --history-max=0', async () => {
-		const world = worldOf([1, 2, 3, 4, 5, 6, 7, 8, 9].map(revision => ({revision, status: revision === 9 ? 'deployed' : 'superseded'})));
+		const world = worldOf(
+			[1, 2, 3, 4, 5, 6, 7, 8, 9].map(revision => ({
+				revision,
+				status: revision === 9 ? 'deployed' : 'superseded',
+			})),
+		);
 		await run(world, planned(1));
 		await run(world, planned(1));
 		expect(ledgerOf(world)).toHaveLength(11);
@@ -271,14 +335,26 @@ describe('a rollback that Helm refuses', () => {
 		['a release that is not there', ['rollback', 'web', '1', '--namespace=payments'], 'Error: release: not found'],
 		['another namespace', ['rollback', 'api', '1', '--namespace=shop'], 'Error: release: not found'],
 		['a revision that is not there', ['rollback', 'api', '9', '-n', 'payments'], 'Error: release has no 9 version'],
-		['a negative revision', ['rollback', 'api', '--namespace', 'payments', '--', '-1'], 'Error: invalid release revision'],
-		['a revision that is no number', ['rollback', 'api', 'one'], 'Error: could not convert revision to a number: strconv.Atoi: parsing "one": invalid syntax'],
-		['another context', ['rollback', 'api', '1', '--kube-context=prod'], 'Error: kubernetes cluster unreachable: context "prod" does not exist'],
+		[
+			'a negative revision',
+			['rollback', 'api', '--namespace', 'payments', '--', '-1'],
+			'Error: invalid release revision',
+		],
+		[
+			'a revision that is no number',
+			['rollback', 'api', 'one'],
+			'Error: could not convert revision to a number: strconv.Atoi: parsing "one": invalid syntax',
+		],
+		[
+			'another context',
+			['rollback', 'api', '1', '--kube-context=prod'],
+			'Error: kubernetes cluster unreachable: context "prod" does not exist',
+		],
 		['a name that is none', ['rollback', 'Api', '1'], 'Error: prepareRollback: Release name is invalid: Api'],
 		['no name', ['rollback'], 'Error: "helm rollback" requires at least 1 argument'],
 		['a flag that it does not have', ['rollback', 'api', '1', '--atomic'], 'Error: unknown flag: --atomic'],
 		['a flag without its value', ['rollback', 'api', '1', '--timeout'], 'Error: flag needs an argument: --timeout'],
-		['a short flag that it does not have', ['rollback', 'api', '-o'], 'Error: unknown shorthand flag: \'o\' in -o'],
+		['a short flag that it does not have', ['rollback', 'api', '-o'], "Error: unknown shorthand flag: 'o' in -o"],
 		['another command', ['upgrade', 'api'], 'Error: unknown command "upgrade" for "helm"'],
 	])('%s', async (_what, arguments_, line) => {
 		const world = worldOf(cutOff);
@@ -295,7 +371,10 @@ describe('a rollback that Helm refuses', () => {
 	});
 
 	it('a newest record that cannot be decoded: its number is taken', async () => {
-		const world = worldOf([{revision: 1, status: 'superseded'}, {revision: 2, status: 'deployed', cut: 61}]);
+		const world = worldOf([
+			{revision: 1, status: 'superseded'},
+			{revision: 2, status: 'deployed', cut: 61},
+		]);
 		const ran = await run(world, planned(1));
 		expect(ran).toMatchObject({exitCode: 1, lines: ['Error: release: already exists']});
 		expect(ledgerOf(world)).toHaveLength(2);
@@ -311,7 +390,13 @@ describe('a rollback that Helm refuses', () => {
 		['the last one', 2, 'current release'],
 	])('an API that is gone, in %s: the record stays pending-rollback', async (_which, gone, manifest) => {
 		const gadget = 'apiVersion: example.com/v1beta1\nkind: Gadget\nmetadata:\n  name: one\n';
-		const world = worldOf([1, 2].map(revision => ({revision, status: revision === 1 ? 'superseded' : 'deployed', ...(revision === gone && {manifest: gadget})})));
+		const world = worldOf(
+			[1, 2].map(revision => ({
+				revision,
+				status: revision === 1 ? 'superseded' : 'deployed',
+				...(revision === gone && {manifest: gadget}),
+			})),
+		);
 		const ran = await run(world, planned(1));
 		expect(ran).toMatchObject({
 			exitCode: 1,
@@ -320,24 +405,34 @@ describe('a rollback that Helm refuses', () => {
 				'ensure CRDs are installed first',
 			],
 		});
-		expect(ledgerOf(world).slice(1)).toEqual(['2 deployed deployed Upgrade complete', '3 pending-rollback pending-rollback Rollback to 1']);
+		expect(ledgerOf(world).slice(1)).toEqual([
+			'2 deployed deployed Upgrade complete',
+			'3 pending-rollback pending-rollback Rollback to 1',
+		]);
 	});
 });
 
 describe('an interruption', () => {
 	it('ends Helm by the signal and leaves the record pending-rollback', async () => {
 		const controller = new AbortController();
-		const world = createMemoryBackend({...emptyScenario, records: cutOff.map(revision => recorded(revision))}, {
-			clock: {
-				now: () => 0,
-				async sleep() {
-					controller.abort();
+		const world = createMemoryBackend(
+			{...emptyScenario, records: cutOff.map(revision => recorded(revision))},
+			{
+				clock: {
+					now: () => 0,
+					async sleep() {
+						controller.abort();
+					},
 				},
+				namespace: null,
+				driver: null,
 			},
-			namespace: null,
-			driver: null,
+		);
+		expect(await run(world, planned(1), controller.signal)).toMatchObject({
+			exitCode: null,
+			signal: 'SIGINT',
+			lines: [],
 		});
-		expect(await run(world, planned(1), controller.signal)).toMatchObject({exitCode: null, signal: 'SIGINT', lines: []});
 		expect(ledgerOf(world).at(-1)).toBe('4 pending-rollback pending-rollback Rollback to 1');
 	});
 });

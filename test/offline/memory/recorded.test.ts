@@ -13,7 +13,11 @@ import type {Release} from '../../../source/helm/types.ts';
 import {formatResourceAddress} from '../../../source/manifest/address.ts';
 import {resolveManifestObjects} from '../../../source/manifest/objects.ts';
 import {splitManifest} from '../../../source/manifest/split.ts';
-import {applyServerSideInMemory, patchClientSideInMemory, validateSimulatedUpdate} from '../../../source/offline/memory/apply.ts';
+import {
+	applyServerSideInMemory,
+	patchClientSideInMemory,
+	validateSimulatedUpdate,
+} from '../../../source/offline/memory/apply.ts';
 import {parseObjectDump} from '../../../source/release/input/read-objects.ts';
 import {decodeRecord} from '../../../source/release/record/decode-record.ts';
 import {formatFieldPath, lookupField, type FieldPath} from '../../../source/shared/field-path.ts';
@@ -29,50 +33,63 @@ const beyond = / (?:ControllerRevision|NetworkPolicy odd|Service odd\d-ip|Deploy
 const conflicting = / (?:ClusterRole least\d-agg|Deployment least\d-scaled)$/v;
 
 const written = [...healthyReleases, ...eachKind].filter(({live, name}) => live !== null && !beyond.test(name));
-const appliedBy = (operation: string) => written.filter(({live}) => readManagedFields(live).some(entry => entry.manager === 'helm' && entry.subresource === null && entry.operation === operation));
+const appliedBy = (operation: string) =>
+	written.filter(({live}) =>
+		readManagedFields(live).some(
+			entry => entry.manager === 'helm' && entry.subresource === null && entry.operation === operation,
+		),
+	);
 
 describe('applying what was applied last', () => {
-	it.each(appliedBy('Apply').filter(({name}) => !conflicting.test(name)))('changes nothing, times included: $name', ({desired, live}) => {
-		const answer = applyServerSideInMemory({
-			live,
-			previous: desired,
-			desired,
-			force: false,
-			migrates: false,
-			time,
-		});
-		expect(answer.ok && answer.value).toBe(live);
-	});
+	it.each(appliedBy('Apply').filter(({name}) => !conflicting.test(name)))(
+		'changes nothing, times included: $name',
+		({desired, live}) => {
+			const answer = applyServerSideInMemory({
+				live,
+				previous: desired,
+				desired,
+				force: false,
+				migrates: false,
+				time,
+			});
+			expect(answer.ok && answer.value).toBe(live);
+		},
+	);
 
-	it.each(appliedBy('Apply').filter(({name}) => conflicting.test(name)))('conflicts with whoever took a field since: $name', ({desired, live}) => {
-		expect(applyServerSideInMemory({
-			live,
-			previous: desired,
-			desired,
-			force: false,
-			migrates: false,
-			time,
-		})).toMatchObject({ok: false});
-	});
+	it.each(appliedBy('Apply').filter(({name}) => conflicting.test(name)))(
+		'conflicts with whoever took a field since: $name',
+		({desired, live}) => {
+			expect(
+				applyServerSideInMemory({live, previous: desired, desired, force: false, migrates: false, time}),
+			).toMatchObject({ok: false});
+		},
+	);
 
-	it.each(appliedBy('Update').filter(({name}) => !conflicting.test(name)))('changes nothing by a client-side patch: $name', ({desired, live}) => {
-		expect(patchClientSideInMemory({
-			live,
-			previous: desired,
-			desired,
-			time,
-		})).toBe(live);
-	});
+	it.each(appliedBy('Update').filter(({name}) => !conflicting.test(name)))(
+		'changes nothing by a client-side patch: $name',
+		({desired, live}) => {
+			expect(patchClientSideInMemory({live, previous: desired, desired, time})).toBe(live);
+		},
+	);
 });
 
 const scenarios = path.join(import.meta.dirname, '../../../fixtures/scenarios');
 
-type Case = {readonly name: string; readonly live: JsonValue; readonly desired: JsonValue; readonly previous: JsonValue; readonly revision: number; readonly apiVersion: string; readonly kind: string};
+type Case = {
+	readonly name: string;
+	readonly live: JsonValue;
+	readonly desired: JsonValue;
+	readonly previous: JsonValue;
+	readonly revision: number;
+	readonly apiVersion: string;
+	readonly kind: string;
+};
 
-const releasesIn = (scenario: string): readonly Release[] => parseObjectDump(readFileSync(path.join(scenarios, scenario, 'records.yaml'), 'utf8'), 'records.yaml').records
-	.map(record => decodeRecord(record, {maxBytes: 64 * 1024 * 1024}).release)
-	.filter(release => release !== null)
-	.toSorted((one, other) => (other.version ?? 0) - (one.version ?? 0));
+const releasesIn = (scenario: string): readonly Release[] =>
+	parseObjectDump(readFileSync(path.join(scenarios, scenario, 'records.yaml'), 'utf8'), 'records.yaml')
+		.records.map(record => decodeRecord(record, {maxBytes: 64 * 1024 * 1024}).release)
+		.filter(release => release !== null)
+		.toSorted((one, other) => (other.version ?? 0) - (one.version ?? 0));
 
 /** Each object of each revision of a recorded release, beside what is live. */
 const casesIn = (scenario: string): readonly Case[] => {
@@ -81,56 +98,65 @@ const casesIn = (scenario: string): readonly Case[] => {
 	}
 
 	const releases = releasesIn(scenario);
-	const live = new Map(parseObjectDump(readFileSync(path.join(scenarios, scenario, 'objects.yaml'), 'utf8'), 'objects.yaml').others.map(({apiVersion, kind, namespace, name, value}) => [
-		formatResourceAddress({
-			apiVersion: apiVersion!,
-			kind: kind!,
-			namespace,
-			name: name!,
-		}),
-		value as JsonValue,
-	]));
-	const objectsOf = ({manifest, name, namespace}: Release) => resolveManifestObjects(splitManifest(manifest), namespace!, null).map(object => ({
-		...object,
-		desired: buildDesiredObject(object.document.value, {release: name!, namespace: namespace!, namespaced: object.namespace !== null}),
-	}));
-	const previous = new Map(releases[0] === undefined ? [] : objectsOf(releases[0]).map(({address, desired}) => [address, desired]));
-	return releases.flatMap(release => objectsOf(release).filter(({address}) => live.has(address)).map(({address, apiVersion, kind, desired}) => ({
-		name: `${scenario} ${address} to ${release.version}`,
-		live: live.get(address)!,
-		desired,
-		previous: previous.get(address) ?? null,
-		revision: release.version!,
-		apiVersion,
-		kind,
-	})));
+	const live = new Map(
+		parseObjectDump(
+			readFileSync(path.join(scenarios, scenario, 'objects.yaml'), 'utf8'),
+			'objects.yaml',
+		).others.map(({apiVersion, kind, namespace, name, value}) => [
+			formatResourceAddress({apiVersion: apiVersion!, kind: kind!, namespace, name: name!}),
+			value as JsonValue,
+		]),
+	);
+	const objectsOf = ({manifest, name, namespace}: Release) =>
+		resolveManifestObjects(splitManifest(manifest), namespace!, null).map(object => ({
+			...object,
+			desired: buildDesiredObject(object.document.value, {
+				release: name!,
+				namespace: namespace!,
+				namespaced: object.namespace !== null,
+			}),
+		}));
+	const previous = new Map(
+		releases[0] === undefined ? [] : objectsOf(releases[0]).map(({address, desired}) => [address, desired]),
+	);
+	return releases.flatMap(release =>
+		objectsOf(release)
+			.filter(({address}) => live.has(address))
+			.map(({address, apiVersion, kind, desired}) => ({
+				name: `${scenario} ${address} to ${release.version}`,
+				live: live.get(address)!,
+				desired,
+				previous: previous.get(address) ?? null,
+				revision: release.version!,
+				apiVersion,
+				kind,
+			})),
+	);
 };
 
 const cases = readdirSync(scenarios).flatMap(scenario => casesIn(scenario));
 
-const comparisonOf = (desired: JsonValue, live: JsonValue): ReturnType<typeof compareObjects> => compareObjects({
-	desired,
-	live,
-	managers: readManagedFields(live),
-	normalizers: builtInNormalizers,
-	clusterContext: emptyDriftClusterContext,
-});
+const comparisonOf = (desired: JsonValue, live: JsonValue): ReturnType<typeof compareObjects> =>
+	compareObjects({
+		desired,
+		live,
+		managers: readManagedFields(live),
+		normalizers: builtInNormalizers,
+		clusterContext: emptyDriftClusterContext,
+	});
 
 /** What a write in memory leaves; null where it is refused. */
-const outcomeOf = ({live, desired, previous, apiVersion, kind}: Case, method: 'ssa' | 'csa', force: boolean): JsonValue => {
-	const sides = {
-		live,
-		previous,
-		desired,
-		time,
-	};
-	const answer = method === 'csa' ? {ok: true as const, value: patchClientSideInMemory(sides)} : applyServerSideInMemory({...sides, force, migrates: true});
-	const target = {
-		apiVersion,
-		kind,
-		namespace: null,
-		name: 'it',
-	};
+const outcomeOf = (
+	{live, desired, previous, apiVersion, kind}: Case,
+	method: 'ssa' | 'csa',
+	force: boolean,
+): JsonValue => {
+	const sides = {live, previous, desired, time};
+	const answer =
+		method === 'csa'
+			? {ok: true as const, value: patchClientSideInMemory(sides)}
+			: applyServerSideInMemory({...sides, force, migrates: true});
+	const target = {apiVersion, kind, namespace: null, name: 'it'};
 	return answer.ok && validateSimulatedUpdate(target, live, desired, answer.value) === null ? answer.value : null;
 };
 
@@ -140,18 +166,16 @@ const isSameAt = (before: JsonValue, after: JsonValue, at: FieldPath): boolean =
 };
 
 describe('a rollback of every recorded release to every revision', () => {
-	it.each([['ssa', false], ['ssa', true], ['csa', false]] as const)('does in memory what the verdicts say of it: %s, forced: %s', (method, forced) => {
+	it.each([
+		['ssa', false],
+		['ssa', true],
+		['csa', false],
+	] as const)('does in memory what the verdicts say of it: %s, forced: %s', (method, forced) => {
 		const told = new Map<string, number>();
 		const disagreements = cases.flatMap(one => {
 			const {live, desired, previous, revision, apiVersion, kind, name} = one;
 			const {changes, releaseManager: ours} = comparisonOf(desired, live);
-			const write = {
-				method,
-				forced,
-				migrates: true,
-				previous,
-				desired,
-			};
+			const write = {method, forced, migrates: true, previous, desired};
 			const judge = createApplyPredictor({
 				typed: isInHelmScheme(apiVersion, kind),
 				entries: readManagedFields(live),
@@ -163,7 +187,7 @@ describe('a rollback of every recorded release to every revision', () => {
 			const after = outcomeOf(one, method, forced);
 			return changes.flatMap(change => {
 				const {outcome} = judge(change).rollback;
-				const did = after === null ? 'fails' : (isSameAt(live, after, change.path) ? 'survives' : 'restored');
+				const did = after === null ? 'fails' : isSameAt(live, after, change.path) ? 'survives' : 'restored';
 				told.set(outcome, (told.get(outcome) ?? 0) + 1);
 				return outcome === did ? [] : [`${name} ${formatFieldPath(change.path)}: said ${outcome}, did ${did}`];
 			});
@@ -176,7 +200,9 @@ describe('a rollback of every recorded release to every revision', () => {
 	it('leaves no drift behind where it is not refused', () => {
 		const left = cases.flatMap(one => {
 			const after = outcomeOf(one, 'ssa', true);
-			return after === null ? [] : comparisonOf(one.desired, after).changes.map(change => `${one.name} ${formatFieldPath(change.path)}`);
+			return after === null
+				? []
+				: comparisonOf(one.desired, after).changes.map(change => `${one.name} ${formatFieldPath(change.path)}`);
 		});
 		expect(left).toEqual([]);
 	});

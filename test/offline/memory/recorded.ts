@@ -17,7 +17,13 @@ export type RecordedRevision = {
 };
 
 /** A manifest of ConfigMaps with these names. */
-export const manifestOf = (...names: readonly string[]): string => names.map(name => `---\n# Source: api/templates/${name}.yaml\napiVersion: v1\nkind: ConfigMap\nmetadata:\n  name: ${name}\n`).join('');
+export const manifestOf = (...names: readonly string[]): string =>
+	names
+		.map(
+			name =>
+				`---\n# Source: api/templates/${name}.yaml\napiVersion: v1\nkind: ConfigMap\nmetadata:\n  name: ${name}\n`,
+		)
+		.join('');
 
 const payloadOf = (text: string): string => {
 	const encoded = encodeRelease(text);
@@ -26,7 +32,15 @@ const payloadOf = (text: string): string => {
 
 /** The record of one revision of release `api` in namespace `payments`, as the API server shows it. */
 export const recorded = ({
-	revision, status, description = 'Upgrade complete', label = status, manifest = manifestOf(`from-${revision}`), hooks = [], custom = {}, cut, configMap = false,
+	revision,
+	status,
+	description = 'Upgrade complete',
+	label = status,
+	manifest = manifestOf(`from-${revision}`),
+	hooks = [],
+	custom = {},
+	cut,
+	configMap = false,
 }: RecordedRevision): StoredRecord => {
 	const body = {
 		name: 'api',

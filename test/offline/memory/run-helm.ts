@@ -9,7 +9,11 @@ export type Ran = HelmExit & {readonly lines: readonly string[]};
 const {signal: never} = new AbortController();
 
 /** Runs Helm to its end. Throws where it cannot be run. */
-export const run = async (world: MemoryBackend, arguments_: readonly string[], signal: AbortSignal = never): Promise<Ran> => {
+export const run = async (
+	world: MemoryBackend,
+	arguments_: readonly string[],
+	signal: AbortSignal = never,
+): Promise<Ran> => {
 	const steps = world.helm!.run(arguments_, signal);
 	const lines: string[] = [];
 	for (;;) {
@@ -28,7 +32,8 @@ export const run = async (world: MemoryBackend, arguments_: readonly string[], s
 };
 
 /** Each record as `revision label body description`. */
-export const ledgerOf = ({records}: MemoryBackend): readonly string[] => records.all().map(record => {
-	const {release} = decodeRecord(record, {maxBytes: 1_000_000});
-	return `${record.object.labels['version']} ${record.object.labels['status']} ${release?.status ?? 'unreadable'} ${release?.description ?? ''}`.trim();
-});
+export const ledgerOf = ({records}: MemoryBackend): readonly string[] =>
+	records.all().map(record => {
+		const {release} = decodeRecord(record, {maxBytes: 1_000_000});
+		return `${record.object.labels['version']} ${record.object.labels['status']} ${release?.status ?? 'unreadable'} ${release?.description ?? ''}`.trim();
+	});

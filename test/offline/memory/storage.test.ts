@@ -8,7 +8,10 @@ import {emptyScenario} from './empty-scenario.ts';
 
 ledgerStoreContract('memory', async objects => {
 	const {records} = parseObjectDump(JSON.stringify({apiVersion: 'v1', kind: 'List', items: objects}), 'objects');
-	const {store, records: held} = createMemoryBackend({...emptyScenario, records}, {clock: stoppedClock(0), namespace: null, driver: null});
+	const {store, records: held} = createMemoryBackend(
+		{...emptyScenario, records},
+		{clock: stoppedClock(0), namespace: null, driver: null},
+	);
 	return {
 		store,
 		async remove({kind, metadata}) {
@@ -22,13 +25,24 @@ ledgerStoreContract('memory', async objects => {
 
 ledgerWriterContract('memory', async (objects, driver) => {
 	const {records} = parseObjectDump(JSON.stringify({apiVersion: 'v1', kind: 'List', items: objects}), 'objects');
-	const {store, writer, records: held} = createMemoryBackend({...emptyScenario, records}, {clock: stoppedClock(0), namespace: null, driver: null});
+	const {
+		store,
+		writer,
+		records: held,
+	} = createMemoryBackend({...emptyScenario, records}, {clock: stoppedClock(0), namespace: null, driver: null});
 	return {
 		store,
 		writer,
 		async touch({kind, metadata, data}) {
 			const payload = driver === 'secret' ? Buffer.from(data['release']!, 'base64').toString() : data['release']!;
-			held.replace({driver, namespace: metadata.namespace, name: metadata.name, labels: metadata.labels, payload, manager: 'Helm'});
+			held.replace({
+				driver,
+				namespace: metadata.namespace,
+				name: metadata.name,
+				labels: metadata.labels,
+				payload,
+				manager: 'Helm',
+			});
 			if (held.get({kind, ...metadata}) === null) {
 				throw new Error('nothing to touch');
 			}

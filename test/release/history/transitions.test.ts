@@ -1,25 +1,44 @@
 import {describe, expect, it} from 'vitest';
 import {releaseStatuses} from '../../../source/release/history/status.ts';
-import {findReachableStatuses, getInitialTransition, isReachableRecordState, statusTransitions} from '../../../source/release/history/transitions.ts';
+import {
+	findReachableStatuses,
+	getInitialTransition,
+	isReachableRecordState,
+	statusTransitions,
+} from '../../../source/release/history/transitions.ts';
 
 describe('the table of transitions', () => {
 	it('reaches every status that Helm writes', () => {
-		expect(new Set(statusTransitions.map(({to}) => to))).toEqual(new Set([...releaseStatuses.filter(status => status !== 'unknown'), null]));
+		expect(new Set(statusTransitions.map(({to}) => to))).toEqual(
+			new Set([...releaseStatuses.filter(status => status !== 'unknown'), null]),
+		);
 	});
 
 	it('has each write once', () => {
-		const keys = statusTransitions.map(({operation, record, from, to, description}) => [operation, record, from, to, description].join(' '));
+		const keys = statusTransitions.map(({operation, record, from, to, description}) =>
+			[operation, record, from, to, description].join(' '),
+		);
 		expect(new Set(keys).size).toBe(keys.length);
 	});
 
 	it('lets an upgrade start over everything but a lock, and a rollback over that too', () => {
-		expect(getInitialTransition('upgrade')?.over).toEqual(['deployed', 'superseded', 'failed', 'uninstalling', 'uninstalled']);
+		expect(getInitialTransition('upgrade')?.over).toEqual([
+			'deployed',
+			'superseded',
+			'failed',
+			'uninstalling',
+			'uninstalled',
+		]);
 		expect(getInitialTransition('rollback')?.over).toContain('pending-upgrade');
 		expect(getInitialTransition('uninstall')).toBeNull();
 	});
 
 	it('never makes anything pending that was not', () => {
-		expect([...findReachableStatuses(['deployed', 'failed', 'superseded', 'uninstalled'])].filter(status => status.startsWith('pending'))).toEqual([]);
+		expect(
+			[...findReachableStatuses(['deployed', 'failed', 'superseded', 'uninstalled'])].filter(status =>
+				status.startsWith('pending'),
+			),
+		).toEqual([]);
 	});
 });
 

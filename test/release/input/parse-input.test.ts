@@ -7,24 +7,28 @@ import {stringify} from 'yaml';
 import {decodeInput, type DecodedInput} from '../../../source/session/decode-file.ts';
 import {inBase64, limits, payloadOf, releaseJson, releaseWith, secretValue} from '../record/make.ts';
 
-const decode = (input: string | Uint8Array, name = 'input'): DecodedInput => decodeInput(Buffer.from(input), {...limits, maxInputBytes: 1_000_000}, name);
-const bodiesOf = ({records}: DecodedInput): unknown[] => records.map(({release, fault}) => fault?.code ?? release?.json);
+const decode = (input: string | Uint8Array, name = 'input'): DecodedInput =>
+	decodeInput(Buffer.from(input), {...limits, maxInputBytes: 1_000_000}, name);
+const bodiesOf = ({records}: DecodedInput): unknown[] =>
+	records.map(({release, fault}) => fault?.code ?? release?.json);
 
-const tar = (files: Readonly<Record<string, string | Uint8Array>>): Buffer => Buffer.concat([
-	...Object.entries(files).flatMap(([name, content]) => {
-		const bytes = Buffer.from(content);
-		const header = Buffer.alloc(512);
-		header.write(name);
-		header.write(bytes.length.toString(8), 124);
-		header.write('ustar', 257);
-		return [header, bytes, Buffer.alloc((512 - (bytes.length % 512)) % 512)];
-	}),
-	Buffer.alloc(1024),
-]);
+const tar = (files: Readonly<Record<string, string | Uint8Array>>): Buffer =>
+	Buffer.concat([
+		...Object.entries(files).flatMap(([name, content]) => {
+			const bytes = Buffer.from(content);
+			const header = Buffer.alloc(512);
+			header.write(name);
+			header.write(bytes.length.toString(8), 124);
+			header.write('ustar', 257);
+			return [header, bytes, Buffer.alloc((512 - (bytes.length % 512)) % 512)];
+		}),
+		Buffer.alloc(1024),
+	]);
 
 const formats = {
 	yaml: (payload: string) => stringify(secretValue(payload)).trimEnd(),
-	list: (payload: string) => stringify({apiVersion: 'v1', items: [secretValue(payload)], kind: 'List'}, {indentSeq: false}).trimEnd(),
+	list: (payload: string) =>
+		stringify({apiVersion: 'v1', items: [secretValue(payload)], kind: 'List'}, {indentSeq: false}).trimEnd(),
 	json: (payload: string) => JSON.stringify(secretValue(payload), null, 4),
 	compact: (payload: string) => JSON.stringify(secretValue(payload)),
 	inner: (payload: string) => payload,
@@ -33,7 +37,13 @@ const formats = {
 };
 
 const wrappings: ReadonlyArray<[note: string, wrap: (text: string, width: number) => string]> = [
-	['line wrapping', (text, width) => text.replace(/(?:H4sI|SDRzS)[\w+\/=]+/v, payload => payload.match(new RegExp(`.{1,${width}}`, 'gv'))!.join('\n'))],
+	[
+		'line wrapping',
+		(text, width) =>
+			text.replace(/(?:H4sI|SDRzS)[\w+\/=]+/v, payload =>
+				payload.match(new RegExp(`.{1,${width}}`, 'gv'))!.join('\n'),
+			),
+	],
 	['warning or error lines', text => `Warning: use tokens\nW1102 08:00:00.1 1 gcp.go:1] deprecated: yes\n${text}`],
 	['shell prompts', text => `[ada@host ~]$ kubectl get secret -o yaml\n${text}\n$ `],
 	['indentation', text => text.replaceAll(/^/gmv, '    ')],
@@ -67,13 +77,15 @@ describe('pasted input', () => {
 
 	it('does not repair damage inside a well-formed object', () => {
 		expect(bodiesOf(decode(`$ kubectl\n${formats.yaml(`${payload}%`)}`))).toEqual(['bad-base64']);
-		expect(bodiesOf(decode(`kind: ConfigMap\ndata:\n  release: ${payload.slice(0, 80)}\n    ${payload.slice(80)}\n`))).toEqual(['bad-base64']);
+		expect(
+			bodiesOf(decode(`kind: ConfigMap\ndata:\n  release: ${payload.slice(0, 80)}\n    ${payload.slice(80)}\n`)),
+		).toEqual(['bad-base64']);
 	});
 
 	it('decodes any mix of wrappings to the same records', () => {
 		const output = fc.record({
 			json: fc.string().map(value => releaseWith({config: {value}})),
-			format: fc.constantFrom(...Object.keys(formats) as Array<keyof typeof formats>),
+			format: fc.constantFrom(...(Object.keys(formats) as Array<keyof typeof formats>)),
 			applied: fc.subarray(wrappings.map(([note]) => note)),
 			width: fc.integer({min: 20, max: 200}),
 		});
@@ -83,27 +95,49 @@ describe('pasted input', () => {
 			text => Buffer.from(`\u{FEFF}${text}`, 'utf16le'),
 			text => Buffer.from(`${text}\0`),
 		);
-		const containers = fc.shuffledSubarray<(bytes: Uint8Array) => Uint8Array>([file => gzipSync(file), file => tar({file}), file => zipSync({file})]);
-		fc.assert(fc.property(fc.array(output, {minLength: 1, maxLength: 3}), encoding, containers, (outputs, encode, packers) => {
-			const texts = outputs.map(({json, format, applied, width}) => wrappings
-				.filter(([note]) => applied.includes(note))
-				.reduce((text, [, wrap]) => wrap(text, width), formats[format](payloadOf(json))));
-			// Without a prompt before it, an indented output would be nested in the previous YAML.
-			const appended = texts.map((text, index) => outputs[index]!.applied.includes('indentation') ? `$ cat\n${text}` : text).join('\n');
-			const decoded = decode(packers.reduce((bytes, pack) => pack(bytes), encode(appended)));
-			expect(bodiesOf(decoded).toSorted()).toEqual(outputs.map(({json}) => json).toSorted());
-			expect(decoded).toMatchObject({faults: [], problems: [], others: 0});
-		}), {seed: 20_261_102, numRuns: 500});
+		const containers = fc.shuffledSubarray<(bytes: Uint8Array) => Uint8Array>([
+			file => gzipSync(file),
+			file => tar({file}),
+			file => zipSync({file}),
+		]);
+		fc.assert(
+			fc.property(
+				fc.array(output, {minLength: 1, maxLength: 3}),
+				encoding,
+				containers,
+				(outputs, encode, packers) => {
+					const texts = outputs.map(({json, format, applied, width}) =>
+						wrappings
+							.filter(([note]) => applied.includes(note))
+							.reduce((text, [, wrap]) => wrap(text, width), formats[format](payloadOf(json))),
+					);
+					// Without a prompt before it, an indented output would be nested in the previous YAML.
+					const appended = texts
+						.map((text, index) =>
+							outputs[index]!.applied.includes('indentation') ? `$ cat\n${text}` : text,
+						)
+						.join('\n');
+					const decoded = decode(packers.reduce((bytes, pack) => pack(bytes), encode(appended)));
+					expect(bodiesOf(decoded).toSorted()).toEqual(outputs.map(({json}) => json).toSorted());
+					expect(decoded).toMatchObject({faults: [], problems: [], others: 0});
+				},
+			),
+			{seed: 20_261_102, numRuns: 500},
+		);
 	});
 });
 
 describe('archives', () => {
 	it('reads each object of a Velero backup once and lists skipped files', () => {
-		const decoded = decode(gzipSync(tar({
-			'metadata/version': '1.1.0',
-			'resources/secrets/namespaces/shop/web.json': secret,
-			'resources/secrets/v1-preferredversion/namespaces/shop/web.json': secret,
-		})));
+		const decoded = decode(
+			gzipSync(
+				tar({
+					'metadata/version': '1.1.0',
+					'resources/secrets/namespaces/shop/web.json': secret,
+					'resources/secrets/v1-preferredversion/namespaces/shop/web.json': secret,
+				}),
+			),
+		);
 		expect(bodiesOf(decoded)).toEqual([releaseJson]);
 		expect(decoded.notes.join('\n')).toContain('metadata/version');
 	});
@@ -117,12 +151,18 @@ describe('archives', () => {
 	it.each<[string, Uint8Array, string]>([
 		['an oversized gzip file', gzipSync(Buffer.concat([large, large])), 'the limit for one input'],
 		['an oversized zip archive', zipSync({a: large, b: large}), 'the limit for one input'],
-		['entries that exceed the limit together', tar({a: gzipSync(large), b: gzipSync(large)}), 'the limit for one input'],
+		[
+			'entries that exceed the limit together',
+			tar({a: gzipSync(large), b: gzipSync(large)}),
+			'the limit for one input',
+		],
 		['deep nesting', gzipSync(gzipSync(gzipSync(gzipSync(gzipSync(secret))))), 'more than 4 layers'],
 		['a truncated tar archive', tar({secret}).subarray(0, 600), 'truncated'],
 		['a truncated zip archive', zipSync({secret: Buffer.from(secret)}).subarray(0, 100), 'truncated'],
 		['a truncated gzip file', gzipSync(secret).subarray(0, 100), 'truncated'],
 	])('rejects %s', (_name, bytes, message) => {
-		expect(decode(bytes, 'backup.tgz').problems).toMatchObject([{code: 'input-unreadable', message: expect.stringContaining(message) as string}]);
+		expect(decode(bytes, 'backup.tgz').problems).toMatchObject([
+			{code: 'input-unreadable', message: expect.stringContaining(message) as string},
+		]);
 	});
 });

@@ -14,7 +14,10 @@ describe('readObjects finds records', () => {
 	it.each<[string, string]>([
 		['YAML', stringify(secret)],
 		['YAML without line folding', stringify(secret, {lineWidth: 0})],
-		['YAML with the payload in a block', stringify(secret, {blockQuote: 'literal', defaultStringType: 'BLOCK_LITERAL'})],
+		[
+			'YAML with the payload in a block',
+			stringify(secret, {blockQuote: 'literal', defaultStringType: 'BLOCK_LITERAL'}),
+		],
 		['YAML in flow style', stringify(secret, {collectionStyle: 'flow'})],
 		['YAML of Windows', stringify(secret).replaceAll('\n', '\r\n')],
 		['YAML with a directive', `%YAML 1.2\n---\n${stringify(secret)}...\n`],
@@ -27,7 +30,13 @@ describe('readObjects finds records', () => {
 		const {records, others, faults} = read(text);
 		expect({others, faults}).toEqual({others: [], faults: []});
 		expect(records).toHaveLength(1);
-		expect(records[0]!.object).toMatchObject({kind: 'Secret', name: 'sh.helm.release.v1.web.v3', namespace: 'shop', type: 'helm.sh/release.v1', labels: {version: '3'}});
+		expect(records[0]!.object).toMatchObject({
+			kind: 'Secret',
+			name: 'sh.helm.release.v1.web.v3',
+			namespace: 'shop',
+			type: 'helm.sh/release.v1',
+			labels: {version: '3'},
+		});
 		expect(records[0]!.payload!.replaceAll(/\s/gv, '')).toBe(inBase64(payload));
 	});
 
@@ -40,7 +49,9 @@ describe('readObjects finds records', () => {
 			{kind: 'List', items: [{kind: 'List', items: [secret]}]},
 		]) {
 			for (const text of [stringify(list), JSON.stringify(list)]) {
-				expect(read(text).records).toMatchObject([{object: {kind: 'Secret', name: 'sh.helm.release.v1.web.v3'}, payload: inBase64(payload)}]);
+				expect(read(text).records).toMatchObject([
+					{object: {kind: 'Secret', name: 'sh.helm.release.v1.web.v3'}, payload: inBase64(payload)},
+				]);
 			}
 		}
 	});
@@ -48,12 +59,16 @@ describe('readObjects finds records', () => {
 	it('in ConfigMaps, by their kind, their list, or their payload', () => {
 		const map = {metadata: {name: 'sh.helm.release.v1.web.v3'}, data: {release: payload}};
 		for (const value of [{...map, kind: 'ConfigMap'}, {kind: 'ConfigMapList', items: [map]}, {items: [map]}]) {
-			expect(read(JSON.stringify(value)).records).toMatchObject([{object: {kind: 'ConfigMap', driver: 'configmap', type: null}, payload}]);
+			expect(read(JSON.stringify(value)).records).toMatchObject([
+				{object: {kind: 'ConfigMap', driver: 'configmap', type: null}, payload},
+			]);
 		}
 	});
 
 	it('with stringData, which has a layer less and wins', () => {
-		expect(read(JSON.stringify({...secret, data: {release: 'old'}, stringData: {release: payload}})).records).toMatchObject([{payload: inBase64(payload)}]);
+		expect(
+			read(JSON.stringify({...secret, data: {release: 'old'}, stringData: {release: payload}})).records,
+		).toMatchObject([{payload: inBase64(payload)}]);
 	});
 
 	it('that were renamed, relabelled or stripped', () => {
@@ -63,7 +78,9 @@ describe('readObjects finds records', () => {
 		expect(found({...bare, metadata: {name: 'sh.helm.release.v1.web.v3'}})).toBe(true);
 		expect(found({...bare, metadata: {name: 'sh.helm.release.v2.web.v3'}})).toBe(true);
 		expect(found({...bare, metadata: {name: 'copy'}, type: 'helm.sh/release.v2'})).toBe(true);
-		expect(found({...bare, metadata: {name: 'copy', labels: {Owner: 'Helm'}}, data: {release: inBase64(payload)}})).toBe(true);
+		expect(
+			found({...bare, metadata: {name: 'copy', labels: {Owner: 'Helm'}}, data: {release: inBase64(payload)}}),
+		).toBe(true);
 		expect(found({data: {release: inBase64(payload)}})).toBe(true);
 		expect(found({kind: 'PartialObjectMetadata', metadata: {name: 'sh.helm.release.v1.web.v3'}})).toBe(true);
 		expect(found({...bare, metadata: {name: 'zebu.v1', labels: {OWNER: 'TILLER'}}})).toBe(true);
@@ -73,15 +90,21 @@ describe('readObjects finds records', () => {
 	});
 
 	it('with numbers and booleans where texts belong', () => {
-		const text = 'apiVersion: v1\nkind: Secret\nmetadata:\n  name: sh.helm.release.v1.web.v3\n  labels: {owner: helm, version: 3, a: true, b: null}\n';
-		expect(read(text).records).toMatchObject([{object: {labels: {owner: 'helm', version: '3', a: 'true'}}, payload: null}]);
+		const text =
+			'apiVersion: v1\nkind: Secret\nmetadata:\n  name: sh.helm.release.v1.web.v3\n  labels: {owner: helm, version: 3, a: true, b: null}\n';
+		expect(read(text).records).toMatchObject([
+			{object: {labels: {owner: 'helm', version: '3', a: 'true'}}, payload: null},
+		]);
 	});
 });
 
 describe('readObjects tells where each record stands', () => {
 	it('by document and item', () => {
 		expect(origins(`${stringify(service)}---\n${stringify(secret)}`)).toEqual(['dump.yaml#2']);
-		expect(origins(JSON.stringify({items: [service, secret, secret]}))).toEqual(['dump.yaml#1/items[1]', 'dump.yaml#1/items[2]']);
+		expect(origins(JSON.stringify({items: [service, secret, secret]}))).toEqual([
+			'dump.yaml#1/items[1]',
+			'dump.yaml#1/items[2]',
+		]);
 		expect(origins(`${JSON.stringify(service)}\n${JSON.stringify(secret)}\n`)).toEqual(['dump.yaml#2']);
 		expect(origins(`kind: [\n---\n${stringify(secret)}`)).toEqual(['dump.yaml#2']);
 		expect(origins(JSON.stringify([secret]))).toEqual(['dump.yaml#1[0]']);
@@ -97,18 +120,27 @@ describe('readObjects tells where each record stands', () => {
 describe('readObjects gives the other objects', () => {
 	it('with what names them', () => {
 		expect(read(`${stringify(service)}---\nkind: Deployment\n`).others).toEqual([
-			{
-				apiVersion: 'v1', kind: 'Service', namespace: 'shop', name: 'web', value: service,
-			},
-			{
-				apiVersion: null, kind: 'Deployment', namespace: null, name: null, value: {kind: 'Deployment'},
-			},
+			{apiVersion: 'v1', kind: 'Service', namespace: 'shop', name: 'web', value: service},
+			{apiVersion: null, kind: 'Deployment', namespace: null, name: null, value: {kind: 'Deployment'}},
 		]);
-		expect(read(JSON.stringify({kind: 'DeploymentList', items: [{metadata: {name: 'a'}}]})).others).toMatchObject([{kind: 'Deployment', name: 'a'}]);
+		expect(read(JSON.stringify({kind: 'DeploymentList', items: [{metadata: {name: 'a'}}]})).others).toMatchObject([
+			{kind: 'Deployment', name: 'a'},
+		]);
 	});
 
 	it('and none for what is no object', () => {
-		for (const text of ['', '---\n---\n', '# a comment', 'a: 1', '[1, null, "a"]', '42', 'null', '{"a":{"kind":"b"}}', 'just words', 'data: 1']) {
+		for (const text of [
+			'',
+			'---\n---\n',
+			'# a comment',
+			'a: 1',
+			'[1, null, "a"]',
+			'42',
+			'null',
+			'{"a":{"kind":"b"}}',
+			'just words',
+			'data: 1',
+		]) {
 			expect(read(text)).toEqual({records: [], others: [], faults: []});
 		}
 	});
@@ -116,20 +148,26 @@ describe('readObjects gives the other objects', () => {
 
 describe('readObjects goes on after what is broken', () => {
 	it('by its line in the whole text', () => {
-		const {records, others, faults} = read(`${stringify(service)}---\nkind: a\n  b: c\n---\n${stringify(secret)}---\nkind:\n\tmetadata: x\n`);
+		const {records, others, faults} = read(
+			`${stringify(service)}---\nkind: a\n  b: c\n---\n${stringify(secret)}---\nkind:\n\tmetadata: x\n`,
+		);
 		expect({records: records.length, others: others.length}).toEqual({records: 1, others: 1});
 		expect(faults.map(({line}) => line)).toEqual([8, 7 + stringify(secret).split('\n').length + 4]);
 		expect(faults[0]!.message).toMatch(/^this is not YAML: /v);
 	});
 
 	it('in a stream of JSON', () => {
-		const {records, faults} = read(`${JSON.stringify(secret)}\n{"kind": oops}\n${JSON.stringify(secret, null, 2)}\n{"kind":"a"`);
+		const {records, faults} = read(
+			`${JSON.stringify(secret)}\n{"kind": oops}\n${JSON.stringify(secret, null, 2)}\n{"kind":"a"`,
+		);
 		expect(records).toHaveLength(2);
 		expect(faults.map(({line}) => line)).toEqual([2, 3 + JSON.stringify(secret, null, 2).split('\n').length]);
 	});
 
 	it('and names the record in it', () => {
-		expect(read(JSON.stringify(secret).slice(0, 200)).faults).toMatchObject([{line: 1, record: 'sh.helm.release.v1.web.v3', message: 'the JSON ends early'}]);
+		expect(read(JSON.stringify(secret).slice(0, 200)).faults).toMatchObject([
+			{line: 1, record: 'sh.helm.release.v1.web.v3', message: 'the JSON ends early'},
+		]);
 		expect(read(`${stringify(secret)}\tx: y`).faults).toMatchObject([{record: 'sh.helm.release.v1.web.v3'}]);
 	});
 
@@ -153,8 +191,13 @@ describe('readObjects stays in bounds', () => {
 	});
 
 	it('with a thousand records', () => {
-		const items = Array.from({length: 1000}, (_, index) => ({...secret, metadata: {name: `sh.helm.release.v1.web.v${index + 1}`}}));
-		expect(read(stringify({kind: 'List', items}, {lineWidth: 0, aliasDuplicateObjects: false})).records).toHaveLength(1000);
+		const items = Array.from({length: 1000}, (_, index) => ({
+			...secret,
+			metadata: {name: `sh.helm.release.v1.web.v${index + 1}`},
+		}));
+		expect(
+			read(stringify({kind: 'List', items}, {lineWidth: 0, aliasDuplicateObjects: false})).records,
+		).toHaveLength(1000);
 		expect(Buffer.byteLength(read(JSON.stringify({kind: 'List', items})).records[999]!.raw)).toBeGreaterThan(500);
 	});
 });

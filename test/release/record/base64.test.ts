@@ -5,7 +5,9 @@ import {decodeBase64} from '../../../source/release/record/base64.ts';
 
 const textOf = (input: string | Uint8Array): string => {
 	const decoded = decodeBase64(input);
-	return decoded.ok ? Buffer.from(decoded.bytes).toString('latin1') : `${decoded.fault.reason} ${decoded.fault.offset}`;
+	return decoded.ok
+		? Buffer.from(decoded.bytes).toString('latin1')
+		: `${decoded.fault.reason} ${decoded.fault.offset}`;
 };
 
 describe('decodeBase64 reads', () => {
@@ -25,13 +27,15 @@ describe('decodeBase64 reads', () => {
 	});
 
 	it('whatever an encoder writes, in lines of any width', () => {
-		fc.assert(fc.property(fc.uint8Array({maxLength: 200}), fc.integer({min: 1, max: 80}), (bytes, width) => {
-			const text = Buffer.from(bytes).toString('base64');
-			const wrapped = text.replaceAll(new RegExp(`.{${width}}`, 'gv'), '$&\r\n');
-			for (const input of [text, wrapped]) {
-				expect(textOf(input)).toBe(Buffer.from(bytes).toString('latin1'));
-			}
-		}));
+		fc.assert(
+			fc.property(fc.uint8Array({maxLength: 200}), fc.integer({min: 1, max: 80}), (bytes, width) => {
+				const text = Buffer.from(bytes).toString('base64');
+				const wrapped = text.replaceAll(new RegExp(`.{${width}}`, 'gv'), '$&\r\n');
+				for (const input of [text, wrapped]) {
+					expect(textOf(input)).toBe(Buffer.from(bytes).toString('latin1'));
+				}
+			}),
+		);
 	});
 });
 
@@ -66,10 +70,20 @@ describe('decodeBase64 refuses', () => {
 	});
 
 	it('nothing by throwing', () => {
-		fc.assert(fc.property(fc.string({unit: fc.constantFrom('A', 'b', '9', '+', '/', '=', '\n', '\r', ' ', '-', 'é', '\u{141}', '😀'), maxLength: 40}), text => {
-			const decoded = decodeBase64(text);
-			const isPlain = /^[+\/0-9A-Za-z]*={0,2}$/v.test(text.replaceAll(/[\n\r]/gv, '')) && text.replaceAll(/[\n\r]/gv, '').length % 4 === 0;
-			expect(decoded.ok).toBe(isPlain);
-		}));
+		fc.assert(
+			fc.property(
+				fc.string({
+					unit: fc.constantFrom('A', 'b', '9', '+', '/', '=', '\n', '\r', ' ', '-', 'é', '\u{141}', '😀'),
+					maxLength: 40,
+				}),
+				text => {
+					const decoded = decodeBase64(text);
+					const isPlain =
+						/^[+\/0-9A-Za-z]*={0,2}$/v.test(text.replaceAll(/[\n\r]/gv, '')) &&
+						text.replaceAll(/[\n\r]/gv, '').length % 4 === 0;
+					expect(decoded.ok).toBe(isPlain);
+				},
+			),
+		);
 	});
 });

@@ -5,7 +5,8 @@ import type {JsonValue} from '../../../source/shared/json.ts';
 
 type Table = Readonly<Record<string, JsonValue>>;
 
-const print = (chartValues: Table, config: Table, major: 3 | 4): string => JSON.stringify(computeReleaseValues({chartValues, config}, major));
+const print = (chartValues: Table, config: Table, major: 3 | 4): string =>
+	JSON.stringify(computeReleaseValues({chartValues, config}, major));
 
 // Both outputs are those of `helm get values --all -o json` of 3.22.0 and 4.3.1, of one release with this chart and these values
 it('is what both Helms print', () => {
@@ -26,19 +27,21 @@ it('is what both Helms print', () => {
 		gone: null,
 		scalar: {now: 'table'},
 		sub: {j: 2, k: null},
-		t: {
-			no: null, own: null, x: null, y: {new: 1, z: null},
-		},
+		t: {no: null, own: null, x: null, y: {new: 1, z: null}},
 		table: 7,
 	};
-	expect(print(chartValues, config, 3)).toBe('{"b":null,"big":12345678901234567000,"extra":null,"list":[1,null,{"a":null}],"scalar":{"now":"table"},"sub":{"enabled":true,"j":2},"t":{"no":null,"own":null,"y":{"n":null,"new":1}},"table":7}');
-	expect(print(chartValues, config, 4)).toBe('{"big":12345678901234567000,"extra":null,"list":[1,null,{"a":null}],"scalar":{"now":"table"},"sub":{"enabled":true,"j":2},"t":{"no":null,"own":null,"y":{"new":1}},"table":7}');
+	expect(print(chartValues, config, 3)).toBe(
+		'{"b":null,"big":12345678901234567000,"extra":null,"list":[1,null,{"a":null}],"scalar":{"now":"table"},"sub":{"enabled":true,"j":2},"t":{"no":null,"own":null,"y":{"n":null,"new":1}},"table":7}',
+	);
+	expect(print(chartValues, config, 4)).toBe(
+		'{"big":12345678901234567000,"extra":null,"list":[1,null,{"a":null}],"scalar":{"now":"table"},"sub":{"enabled":true,"j":2},"t":{"no":null,"own":null,"y":{"new":1}},"table":7}',
+	);
 });
 
 describe('computeReleaseValues', () => {
 	it.each<[string, Table, Table, string]>([
 		['defaults alone', {b: 1, a: {c: 2}}, {}, '{"a":{"c":2},"b":1}'],
-		['the user\'s alone', {}, {a: 1}, '{"a":1}'],
+		["the user's alone", {}, {a: 1}, '{"a":1}'],
 		['scalars of the user over scalars', {a: 1}, {a: 2}, '{"a":2}'],
 		['lists replaced, not merged', {a: [1, 2]}, {a: [3]}, '{"a":[3]}'],
 		['tables merged at every depth', {a: {b: {c: 1, d: 2}}}, {a: {b: {c: 3}}}, '{"a":{"b":{"c":3,"d":2}}}'],
@@ -60,12 +63,19 @@ describe('computeReleaseValues', () => {
 
 	it('changes neither of its inputs, and gives __proto__ no meaning', () => {
 		const table = fc.dictionary(fc.constantFrom('a', 'b', '__proto__', 'constructor'), fc.jsonValue({maxDepth: 3}));
-		fc.assert(fc.property(table, table, fc.constantFrom(3 as const, 4 as const), (chartValues, config, major) => {
-			const before = JSON.stringify([chartValues, config]);
-			const result = computeReleaseValues({chartValues: chartValues as Table, config: config as Table}, major);
-			expect(JSON.stringify([chartValues, config])).toBe(before);
-			expect(Object.getPrototypeOf(result)).toBe(Object.prototype);
-			expect(Object.keys(result).every(key => Object.hasOwn(chartValues, key) || Object.hasOwn(config, key))).toBe(true);
-		}));
+		fc.assert(
+			fc.property(table, table, fc.constantFrom(3 as const, 4 as const), (chartValues, config, major) => {
+				const before = JSON.stringify([chartValues, config]);
+				const result = computeReleaseValues(
+					{chartValues: chartValues as Table, config: config as Table},
+					major,
+				);
+				expect(JSON.stringify([chartValues, config])).toBe(before);
+				expect(Object.getPrototypeOf(result)).toBe(Object.prototype);
+				expect(
+					Object.keys(result).every(key => Object.hasOwn(chartValues, key) || Object.hasOwn(config, key)),
+				).toBe(true);
+			}),
+		);
 	});
 });

@@ -12,9 +12,21 @@ describe.each(decodeErrorCodes)('the fault %s', code => {
 });
 
 it('takes details into its words', () => {
-	expect(createDecodeError('bad-base64', {
-		offset: 7, detail: 'byte 7', lead: 'Quoted.', layer: 'outer-base64', helm: 'refuses', hint: 'Do this.',
-	})).toEqual({
-		code: 'bad-base64', message: 'The payload is not standard base64: byte 7.', layer: 'outer-base64', offset: 7, helm: 'refuses', hint: 'Quoted. Do this.',
+	expect(
+		createDecodeError('bad-base64', {
+			offset: 7,
+			detail: 'byte 7',
+			lead: 'Quoted.',
+			layer: 'outer-base64',
+			helm: 'refuses',
+			hint: 'Do this.',
+		}),
+	).toEqual({
+		code: 'bad-base64',
+		message: 'The payload is not standard base64: byte 7.',
+		layer: 'outer-base64',
+		offset: 7,
+		helm: 'refuses',
+		hint: 'Quoted. Do this.',
 	});
 });

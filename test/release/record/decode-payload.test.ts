@@ -20,16 +20,18 @@ describe('parseReleaseJson', () => {
 			chart: {name: 'web', version: '1.2.3', appVersion: '4.5.6'},
 			manifest: releaseValue.manifest,
 			notes: 'Enjoy.',
-			hooks: [{
-				name: 'migrate',
-				kind: 'Job',
-				path: 'web/templates/migrate.yaml',
-				manifest: 'kind: Job\n',
-				events: ['pre-upgrade', 'post-install'],
-				weight: -5,
-				deletePolicies: ['before-hook-creation'],
-				lastRun: {startedAt: '2026-11-30T02:00:01Z', completedAt: null, phase: 'Running'},
-			}],
+			hooks: [
+				{
+					name: 'migrate',
+					kind: 'Job',
+					path: 'web/templates/migrate.yaml',
+					manifest: 'kind: Job\n',
+					events: ['pre-upgrade', 'post-install'],
+					weight: -5,
+					deletePolicies: ['before-hook-creation'],
+					lastRun: {startedAt: '2026-11-30T02:00:01Z', completedAt: null, phase: 'Running'},
+				},
+			],
 			config: {replicas: 2},
 			chartValues: {replicas: 1},
 			json: releaseJson,
@@ -38,7 +40,11 @@ describe('parseReleaseJson', () => {
 
 	it('reads what Helm 4 adds', () => {
 		const {info} = releaseValue;
-		expect(parseReleaseJson(releaseWith({apply_method: 'ssa', info: {...info, rollback_revision: 2}, sequenced: true}))).toMatchObject({applyMethod: 'ssa', rollbackRevision: 2, sequenced: true});
+		expect(
+			parseReleaseJson(
+				releaseWith({apply_method: 'ssa', info: {...info, rollback_revision: 2}, sequenced: true}),
+			),
+		).toMatchObject({applyMethod: 'ssa', rollbackRevision: 2, sequenced: true});
 		expect(parseReleaseJson(releaseWith({sequencing_info: {enabled: true}}))).toMatchObject({sequenced: true});
 	});
 
@@ -94,9 +100,18 @@ describe('keys are matched as Go matches them', () => {
 	});
 
 	it('reads a second object on top of the first', () => {
-		expect(parseReleaseJson('{"info":{"status":"a","notes":"n"},"Info":{"status":"b"}}')).toMatchObject({status: 'b', notes: 'n'});
-		expect(parseReleaseJson('{"info":{"status":"a","notes":"n"},"info":null}')).toMatchObject({status: null, notes: null, hasInfo: false});
-		expect(parseReleaseJson('{"config":{"a":1,"b":{"c":1}},"CONFIG":{"b":{"d":2}}}')).toMatchObject({config: {a: 1, b: {d: 2}}});
+		expect(parseReleaseJson('{"info":{"status":"a","notes":"n"},"Info":{"status":"b"}}')).toMatchObject({
+			status: 'b',
+			notes: 'n',
+		});
+		expect(parseReleaseJson('{"info":{"status":"a","notes":"n"},"info":null}')).toMatchObject({
+			status: null,
+			notes: null,
+			hasInfo: false,
+		});
+		expect(parseReleaseJson('{"config":{"a":1,"b":{"c":1}},"CONFIG":{"b":{"d":2}}}')).toMatchObject({
+			config: {a: 1, b: {d: 2}},
+		});
 	});
 
 	it('keeps case below free maps', () => {
@@ -104,7 +119,9 @@ describe('keys are matched as Go matches them', () => {
 	});
 
 	it('gives keys such as __proto__ no meaning', () => {
-		const release = parseReleaseJson('{"__proto__":{"manifest":"x"},"config":{"__proto__":{"polluted":true}},"info":{"constructor":1,"status":"deployed"}}')!;
+		const release = parseReleaseJson(
+			'{"__proto__":{"manifest":"x"},"config":{"__proto__":{"polluted":true}},"info":{"constructor":1,"status":"deployed"}}',
+		)!;
 		expect(release.manifest).toBe('');
 		expect(Object.keys(release.config)).toEqual(['__proto__']);
 		expect('polluted' in {}).toBe(false);
@@ -112,7 +129,10 @@ describe('keys are matched as Go matches them', () => {
 	});
 
 	it('reads hooks whose keys have another case', () => {
-		expect(parseReleaseJson('{"hooks":[{"Name":"a","KIND":"Job","Last_Run":{"Phase":"Failed"}},null,{"name":"b"}]}')!.hooks).toMatchObject([{name: 'a', kind: 'Job', lastRun: {phase: 'Failed'}}, {name: 'b'}]);
+		expect(
+			parseReleaseJson('{"hooks":[{"Name":"a","KIND":"Job","Last_Run":{"Phase":"Failed"}},null,{"name":"b"}]}')!
+				.hooks,
+		).toMatchObject([{name: 'a', kind: 'Job', lastRun: {phase: 'Failed'}}, {name: 'b'}]);
 	});
 });
 

@@ -9,16 +9,22 @@ const failed = (json: string): string => rewriteJson(json, [{path: ['info', 'sta
 
 describe('rewriteJson', () => {
 	it('changes the values it is asked to, and no other byte', () => {
-		const json = ' { "name" : "web" ,\n"info":{"first_deployed":"2026-11-01T08:00:00.120+01:00","status":  "pending-upgrade" , "unknown":1.50e+3},"config":{"big":12345678901234567890,"a":-0,"b":1E2,"é":"\\u00e9\\/"},"version":7,"zzz":[ ] } \n';
-		expect(rewriteJson(json, [
-			{path: ['info', 'status'], value: 'failed'},
-			{path: ['version'], value: 8},
-		])).toBe(json.replace('"pending-upgrade"', '"failed"').replace('"version":7', '"version":8'));
+		const json =
+			' { "name" : "web" ,\n"info":{"first_deployed":"2026-11-01T08:00:00.120+01:00","status":  "pending-upgrade" , "unknown":1.50e+3},"config":{"big":12345678901234567890,"a":-0,"b":1E2,"é":"\\u00e9\\/"},"version":7,"zzz":[ ] } \n';
+		expect(
+			rewriteJson(json, [
+				{path: ['info', 'status'], value: 'failed'},
+				{path: ['version'], value: 8},
+			]),
+		).toBe(json.replace('"pending-upgrade"', '"failed"').replace('"version":7', '"version":8'));
 	});
 
 	it('escapes as Go does', () => {
-		expect(rewriteJson('{"info":{"description":""}}', [{path: ['info', 'description'], value: '<a> & "b" \u{2028}\u{2029} é\n'}]))
-			.toBe(String.raw`{"info":{"description":"\u003ca\u003e \u0026 \"b\" \u2028\u2029 é\n"}}`);
+		expect(
+			rewriteJson('{"info":{"description":""}}', [
+				{path: ['info', 'description'], value: '<a> & "b" \u{2028}\u{2029} é\n'},
+			]),
+		).toBe(String.raw`{"info":{"description":"\u003ca\u003e \u0026 \"b\" \u2028\u2029 é\n"}}`);
 	});
 
 	it('adds what is missing behind what is there', () => {
@@ -37,34 +43,58 @@ describe('rewriteJson', () => {
 		['{"info":{"status":"a","status":"b"}}', '{"info":{"status":"a","status":"failed"}}'],
 		// Helm 3 reads the last one in the text, Helm 4 the last one in byte order
 		['{"info":{"status":"a","Status":"b"}}', '{"info":{"status":"failed","Status":"failed"}}'],
-		['{"info":{"status":"a"},"info":{"notes":"n"}}', '{"info":{"status":"a"},"info":{"notes":"n","status":"failed"}}'],
+		[
+			'{"info":{"status":"a"},"info":{"notes":"n"}}',
+			'{"info":{"status":"a"},"info":{"notes":"n","status":"failed"}}',
+		],
 	])('changes the key that Helm reads: %s', (json, rewritten) => {
 		expect(failed(json)).toBe(rewritten);
 		expect(parseReleaseJson(rewritten)!.status).toBe('failed');
 	});
 
 	it('tells keys of values apart by their case', () => {
-		expect(rewriteJson('{"config":{"Tag":1,"tag":2}}', [{path: ['config', 'Tag'], value: 3}])).toBe('{"config":{"Tag":3,"tag":2}}');
-		expect(rewriteJson('{"config":{"Tag":1}}', [{path: ['config', 'tag'], value: 3}])).toBe('{"config":{"Tag":1,"tag":3}}');
-		expect(rewriteJson('{"config":{"a":1}}', [{path: ['config', '__proto__', 'b'], value: 3}])).toBe('{"config":{"a":1,"__proto__":{"b":3}}}');
+		expect(rewriteJson('{"config":{"Tag":1,"tag":2}}', [{path: ['config', 'Tag'], value: 3}])).toBe(
+			'{"config":{"Tag":3,"tag":2}}',
+		);
+		expect(rewriteJson('{"config":{"Tag":1}}', [{path: ['config', 'tag'], value: 3}])).toBe(
+			'{"config":{"Tag":1,"tag":3}}',
+		);
+		expect(rewriteJson('{"config":{"a":1}}', [{path: ['config', '__proto__', 'b'], value: 3}])).toBe(
+			'{"config":{"a":1,"__proto__":{"b":3}}}',
+		);
 	});
 
 	it('applies one change after the other', () => {
-		expect(rewriteJson('{}', [{path: ['info', 'status'], value: 'failed'}, {path: ['info', 'status'], value: 'deployed'}])).toBe('{"info":{"status":"deployed"}}');
+		expect(
+			rewriteJson('{}', [
+				{path: ['info', 'status'], value: 'failed'},
+				{path: ['info', 'status'], value: 'deployed'},
+			]),
+		).toBe('{"info":{"status":"deployed"}}');
 		expect(rewriteJson(releaseJson, [])).toBe(releaseJson);
 	});
 
 	it('takes values of any kind', () => {
 		const value: JsonValue = {a: [1, null, {b: '<'}]};
-		expect(rewriteJson('{"config":1}', [{path: ['config'], value}])).toBe(String.raw`{"config":{"a":[1,null,{"b":"\u003c"}]}}`);
+		expect(rewriteJson('{"config":1}', [{path: ['config'], value}])).toBe(
+			String.raw`{"config":{"a":[1,null,{"b":"\u003c"}]}}`,
+		);
 	});
 
 	it('changes an element of an array that is there', () => {
 		const json = '{"hooks":[{"name":"a","weight":1.0}, null ,{"Manifest":"old","zzz":1e2}]}';
-		expect(rewriteJson(json, [{path: ['hooks', '2', 'manifest'], value: 'new'}])).toBe(json.replace('"old"', '"new"'));
-		expect(rewriteJson(json, [{path: ['hooks', '0', 'manifest'], value: '<'}])).toBe(json.replace('1.0}', String.raw`1.0,"manifest":"\u003c"}`));
-		expect(rewriteJson(json, [{path: ['hooks', '1', 'manifest'], value: 'x'}])).toBe(json.replace('null', '{"manifest":"x"}'));
-		expect(rewriteJson(json, [{path: ['hooks', '0'], value: 7}])).toBe(json.replace('{"name":"a","weight":1.0}', '7'));
+		expect(rewriteJson(json, [{path: ['hooks', '2', 'manifest'], value: 'new'}])).toBe(
+			json.replace('"old"', '"new"'),
+		);
+		expect(rewriteJson(json, [{path: ['hooks', '0', 'manifest'], value: '<'}])).toBe(
+			json.replace('1.0}', String.raw`1.0,"manifest":"\u003c"}`),
+		);
+		expect(rewriteJson(json, [{path: ['hooks', '1', 'manifest'], value: 'x'}])).toBe(
+			json.replace('null', '{"manifest":"x"}'),
+		);
+		expect(rewriteJson(json, [{path: ['hooks', '0'], value: 7}])).toBe(
+			json.replace('{"name":"a","weight":1.0}', '7'),
+		);
 	});
 
 	it.each(['[]', '1', '', '{"a":}', '{"info":{"a":1}'])('throws for what is no JSON object: %j', json => {
@@ -74,12 +104,16 @@ describe('rewriteJson', () => {
 	it('leaves the rest alone in any document', () => {
 		const key = fc.constantFrom('name', 'config', 'zzz', 'info', 'a');
 		const document = fc.dictionary(key, fc.jsonValue({maxDepth: 3}));
-		fc.assert(fc.property(document, fc.constantFrom(0, 1, '\t'), fc.jsonValue({maxDepth: 1}), (value, indent, status) => {
-			const json = JSON.stringify(value, null, indent);
-			const {info} = value;
-			const kept = typeof info === 'object' && info !== null && !Array.isArray(info) ? info : {};
-			const expected = JSON.stringify({...value, info: {...kept, status}});
-			expect(JSON.parse(rewriteJson(json, [{path: ['info', 'status'], value: status as JsonValue}]))).toEqual(JSON.parse(expected));
-		}));
+		fc.assert(
+			fc.property(document, fc.constantFrom(0, 1, '\t'), fc.jsonValue({maxDepth: 1}), (value, indent, status) => {
+				const json = JSON.stringify(value, null, indent);
+				const {info} = value;
+				const kept = typeof info === 'object' && info !== null && !Array.isArray(info) ? info : {};
+				const expected = JSON.stringify({...value, info: {...kept, status}});
+				expect(JSON.parse(rewriteJson(json, [{path: ['info', 'status'], value: status as JsonValue}]))).toEqual(
+					JSON.parse(expected),
+				);
+			}),
+		);
 	});
 });

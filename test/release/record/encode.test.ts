@@ -22,7 +22,10 @@ describe('encodeRelease', () => {
 
 	it('keeps every character', () => {
 		const json = JSON.stringify({...releaseValue, manifest: 'é 😀 \u{2028} \u{0}'});
-		expect(decodeRecord(storedSecret(encode(json)), limits).release).toMatchObject({json, manifest: 'é 😀 \u{2028} \u{0}'});
+		expect(decodeRecord(storedSecret(encode(json)), limits).release).toMatchObject({
+			json,
+			manifest: 'é 😀 \u{2028} \u{0}',
+		});
 	});
 
 	it('refuses what no API server stores, and tells its size', () => {
@@ -41,23 +44,44 @@ describe('encodeRelease', () => {
 it('decode, encode, decode is the identity', () => {
 	const text = fc.string({unit: 'grapheme', maxLength: 30});
 	const values = fc.dictionary(text, fc.jsonValue({maxDepth: 3}), {maxKeys: 5});
-	const release = fc.record({
-		name: text,
-		info: fc.record({status: text, description: text, notes: text, first_deployed: fc.constantFrom('', '2026-01-01T00:00:00.5+02:00')}, {requiredKeys: []}),
-		chart: fc.record({metadata: fc.record({name: text, version: text}), values, templates: fc.array(fc.record({name: text, data: fc.base64String()}), {maxLength: 3})}),
-		config: values,
-		manifest: text,
-		hooks: fc.array(fc.record({name: text, kind: text, weight: fc.integer(), events: fc.array(text, {maxLength: 2})}), {maxLength: 2}),
-		version: fc.nat(),
-		namespace: text,
-		unknown: fc.jsonValue(),
-	}, {requiredKeys: ['info']});
-	fc.assert(fc.property(release, fc.constantFrom(0, 2, '\t'), (value, indent) => {
-		const json = JSON.stringify(value, null, indent);
-		const once = decodeRecord(storedSecret(encode(json)), limits);
-		expect(once).toMatchObject({ok: true, fault: null});
-		expect(once.release!.json).toBe(json);
-		const twice = decodeRecord(storedSecret(encode(once.release!.json)), limits);
-		expect(twice).toEqual(once);
-	}), {numRuns: 200});
+	const release = fc.record(
+		{
+			name: text,
+			info: fc.record(
+				{
+					status: text,
+					description: text,
+					notes: text,
+					first_deployed: fc.constantFrom('', '2026-01-01T00:00:00.5+02:00'),
+				},
+				{requiredKeys: []},
+			),
+			chart: fc.record({
+				metadata: fc.record({name: text, version: text}),
+				values,
+				templates: fc.array(fc.record({name: text, data: fc.base64String()}), {maxLength: 3}),
+			}),
+			config: values,
+			manifest: text,
+			hooks: fc.array(
+				fc.record({name: text, kind: text, weight: fc.integer(), events: fc.array(text, {maxLength: 2})}),
+				{maxLength: 2},
+			),
+			version: fc.nat(),
+			namespace: text,
+			unknown: fc.jsonValue(),
+		},
+		{requiredKeys: ['info']},
+	);
+	fc.assert(
+		fc.property(release, fc.constantFrom(0, 2, '\t'), (value, indent) => {
+			const json = JSON.stringify(value, null, indent);
+			const once = decodeRecord(storedSecret(encode(json)), limits);
+			expect(once).toMatchObject({ok: true, fault: null});
+			expect(once.release!.json).toBe(json);
+			const twice = decodeRecord(storedSecret(encode(once.release!.json)), limits);
+			expect(twice).toEqual(once);
+		}),
+		{numRuns: 200},
+	);
 });

@@ -13,7 +13,9 @@ import {limits} from './make.ts';
 
 const folder = path.join(import.meta.dirname, '../../../fixtures/records');
 
-const records = readdirSync(folder).flatMap(file => parseObjectDump(readFileSync(path.join(folder, file), 'utf8'), file).records).filter(record => decodeRecord(record, limits).ok);
+const records = readdirSync(folder)
+	.flatMap(file => parseObjectDump(readFileSync(path.join(folder, file), 'utf8'), file).records)
+	.filter(record => decodeRecord(record, limits).ok);
 
 type Damage = (bytes: Buffer) => Buffer;
 
@@ -25,11 +27,21 @@ const damage: fc.Arbitrary<Damage> = fc.oneof(
 		copy[at(copy, place)] = copy[at(copy, place)]! ^ (2 ** bit); // eslint-disable-line no-bitwise -- one bit of one byte
 		return copy;
 	}),
-	fc.double({min: 0, max: 1, noNaN: true}).map((place): Damage => bytes => bytes.subarray(0, at(bytes, place))),
-	fc.tuple(fc.double({min: 0, max: 1, noNaN: true}), fc.uint8Array({minLength: 1, maxLength: 12}))
-		.map(([place, inserted]): Damage => bytes => Buffer.concat([bytes.subarray(0, at(bytes, place)), inserted, bytes.subarray(at(bytes, place))])),
-	fc.tuple(fc.double({min: 0, max: 1, noNaN: true}), fc.integer({min: 1, max: 20}))
-		.map(([place, count]): Damage => bytes => Buffer.concat([bytes.subarray(0, at(bytes, place)), bytes.subarray(at(bytes, place) + count)])),
+	fc.double({min: 0, max: 1, noNaN: true}).map(
+		(place): Damage =>
+			bytes =>
+				bytes.subarray(0, at(bytes, place)),
+	),
+	fc.tuple(fc.double({min: 0, max: 1, noNaN: true}), fc.uint8Array({minLength: 1, maxLength: 12})).map(
+		([place, inserted]): Damage =>
+			bytes =>
+				Buffer.concat([bytes.subarray(0, at(bytes, place)), inserted, bytes.subarray(at(bytes, place))]),
+	),
+	fc.tuple(fc.double({min: 0, max: 1, noNaN: true}), fc.integer({min: 1, max: 20})).map(
+		([place, count]): Damage =>
+			bytes =>
+				Buffer.concat([bytes.subarray(0, at(bytes, place)), bytes.subarray(at(bytes, place) + count)]),
+	),
 );
 
 const layers = ['outer', 'base64', 'gzip', 'json'] as const;
@@ -47,24 +59,29 @@ const damaged = (record: StoredRecord, layer: (typeof layers)[number], change: D
 	}
 
 	const inner = Buffer.from(base64.toString(), 'base64');
-	const changed = layer === 'gzip' ? change(inner) : gzipSync(change(inner[0] === 0x1F ? gunzipSync(inner) : inner));
+	const changed = layer === 'gzip' ? change(inner) : gzipSync(change(inner[0] === 0x1f ? gunzipSync(inner) : inner));
 	return {...record, payload: Buffer.from(changed.toString('base64')).toString('base64')};
 };
 
 describe('damaged records', () => {
 	it.each(layers)('in layer %s', layer => {
-		fc.assert(fc.property(fc.constantFrom(...records), damage, (record, change) => {
-			const decoded = decodeRecord(damaged(record, layer, change), limits);
-			expect(decoded.release !== null || decoded.fault !== null).toBe(true);
-			if (decoded.fault === null) {
-				expect(decoded.ok).toBe(true);
-				expect(decoded.layers.every(({ok}) => ok)).toBe(true);
-			} else {
-				expect(decoded.fault.offset === null || decoded.fault.offset >= 0).toBe(true);
-				expect(decoded.layers.some(report => !report.ok && report.layer === decoded.fault!.layer)).toBe(true);
-			}
+		fc.assert(
+			fc.property(fc.constantFrom(...records), damage, (record, change) => {
+				const decoded = decodeRecord(damaged(record, layer, change), limits);
+				expect(decoded.release !== null || decoded.fault !== null).toBe(true);
+				if (decoded.fault === null) {
+					expect(decoded.ok).toBe(true);
+					expect(decoded.layers.every(({ok}) => ok)).toBe(true);
+				} else {
+					expect(decoded.fault.offset === null || decoded.fault.offset >= 0).toBe(true);
+					expect(decoded.layers.some(report => !report.ok && report.layer === decoded.fault!.layer)).toBe(
+						true,
+					);
+				}
 
-			expect(encodeRelease(decoded.release?.json ?? '').ok).toBe(true);
-		}), {numRuns: 300});
+				expect(encodeRelease(decoded.release?.json ?? '').ok).toBe(true);
+			}),
+			{numRuns: 300},
+		);
 	});
 });

@@ -27,16 +27,18 @@ export const releaseValue = {
 	},
 	config: {replicas: 2},
 	manifest: '---\n# Source: web/templates/web.yaml\napiVersion: v1\nkind: ConfigMap\nmetadata:\n  name: web\n',
-	hooks: [{
-		name: 'migrate',
-		kind: 'Job',
-		path: 'web/templates/migrate.yaml',
-		manifest: 'kind: Job\n',
-		events: ['pre-upgrade', 'post-install'],
-		last_run: {started_at: '2026-11-30T02:00:01Z', completed_at: '', phase: 'Running'},
-		weight: -5,
-		delete_policies: ['before-hook-creation'],
-	}],
+	hooks: [
+		{
+			name: 'migrate',
+			kind: 'Job',
+			path: 'web/templates/migrate.yaml',
+			manifest: 'kind: Job\n',
+			events: ['pre-upgrade', 'post-install'],
+			last_run: {started_at: '2026-11-30T02:00:01Z', completed_at: '', phase: 'Running'},
+			weight: -5,
+			delete_policies: ['before-hook-creation'],
+		},
+	],
 	version: 3,
 	namespace: 'shop',
 } as const;
@@ -44,7 +46,8 @@ export const releaseValue = {
 export const releaseJson = JSON.stringify(releaseValue);
 
 /** The JSON of the release with some of its top-level keys replaced. */
-export const releaseWith = (changes: Readonly<Record<string, unknown>>): string => JSON.stringify({...releaseValue, ...changes});
+export const releaseWith = (changes: Readonly<Record<string, unknown>>): string =>
+	JSON.stringify({...releaseValue, ...changes});
 
 /** Base64 of gzip of a text, as Helm stores it. */
 export const payloadOf = (json: string): string => gzipSync(json, {level: 9}).toString('base64');
@@ -59,9 +62,7 @@ export const storedObject = (changes: Partial<StoredObject> = {}): StoredObject 
 	uid: null,
 	resourceVersion: null,
 	type: 'helm.sh/release.v1',
-	labels: {
-		name: 'web', owner: 'helm', status: 'deployed', version: '3',
-	},
+	labels: {name: 'web', owner: 'helm', status: 'deployed', version: '3'},
 	annotations: {},
 	createdAt: null,
 	writers: [],
@@ -70,19 +71,24 @@ export const storedObject = (changes: Partial<StoredObject> = {}): StoredObject 
 });
 
 /** A stored Secret around base64(gzip(JSON)), the outer base64 added. */
-export const storedSecret = (payload: string, changes: Partial<StoredObject> = {}): StoredRecord => ({object: storedObject(changes), payload: inBase64(payload), raw: ''});
+export const storedSecret = (payload: string, changes: Partial<StoredObject> = {}): StoredRecord => ({
+	object: storedObject(changes),
+	payload: inBase64(payload),
+	raw: '',
+});
 
 /** A release Secret as the API prints it. */
-export const secretValue = (payload: string, metadata: Readonly<Record<string, JsonValue>> = {}): Readonly<Record<string, JsonValue>> => ({
+export const secretValue = (
+	payload: string,
+	metadata: Readonly<Record<string, JsonValue>> = {},
+): Readonly<Record<string, JsonValue>> => ({
 	apiVersion: 'v1',
 	kind: 'Secret',
 	type: 'helm.sh/release.v1',
 	metadata: {
 		name: 'sh.helm.release.v1.web.v3',
 		namespace: 'shop',
-		labels: {
-			name: 'web', owner: 'helm', status: 'deployed', version: '3',
-		},
+		labels: {name: 'web', owner: 'helm', status: 'deployed', version: '3'},
 		...metadata,
 	},
 	data: {release: inBase64(payload)},

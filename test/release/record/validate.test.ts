@@ -4,7 +4,8 @@ import {describe, expect, it} from 'vitest';
 import {scanReleaseJson} from '../../../source/release/record/validate.ts';
 import {releaseJson, releaseValue, releaseWith} from './make.ts';
 
-const read = (json: string | Uint8Array): ReturnType<typeof scanReleaseJson> => scanReleaseJson(Buffer.from(json as string));
+const read = (json: string | Uint8Array): ReturnType<typeof scanReleaseJson> =>
+	scanReleaseJson(Buffer.from(json as string));
 
 const syntax = (json: string): string => {
 	const fault = read(json).syntax;
@@ -24,7 +25,7 @@ describe('the syntax of JSON', () => {
 		['{"a":1,}', 'character 7'],
 		['{"a" 1}', 'character 5'],
 		['{a:1}', 'character 1'],
-		['{\'a\':1}', 'character 1'],
+		["{'a':1}", 'character 1'],
 		['[1,]', 'character 3'],
 		['[1 2]', 'character 3'],
 		['[}', 'character 1'],
@@ -46,25 +47,41 @@ describe('the syntax of JSON', () => {
 		expect(syntax(json)).toBe(fault);
 	});
 
-	it.each(['{}', ' \t\r\n[ ] ', String.raw`"\u00e9\ud800\/"`, '-0.5e-7', 'null', '[[],{},[{"a":[true,false,null]}]]', '{"__proto__":{"constructor":1}}', '"\u{2028}\u{7F}"'])('%j is read', json => {
+	it.each([
+		'{}',
+		' \t\r\n[ ] ',
+		String.raw`"\u00e9\ud800\/"`,
+		'-0.5e-7',
+		'null',
+		'[[],{},[{"a":[true,false,null]}]]',
+		'{"__proto__":{"constructor":1}}',
+		'"\u{2028}\u{7F}"',
+	])('%j is read', json => {
 		expect(syntax(json)).toBe('JSON');
 		expect(() => JSON.parse(json) as unknown).not.toThrow();
 	});
 
 	it('takes exactly what the platform takes, of any text', () => {
 		const character = fc.constantFrom(...'{}[]",:\\0123456789.eE+-truefalsn /b\n\t\u{1}é');
-		const mutated = fc.tuple(fc.nat(releaseJson.length), fc.nat(3), fc.string({unit: character, maxLength: 3}))
-			.map(([position, cut, insert]) => releaseJson.slice(0, position) + insert + releaseJson.slice(position + cut));
-		fc.assert(fc.property(fc.oneof(fc.json(), fc.string({unit: character, maxLength: 12}), mutated), json => {
-			let isJson = true;
-			try {
-				JSON.parse(json);
-			} catch {
-				isJson = false;
-			}
+		const mutated = fc
+			.tuple(fc.nat(releaseJson.length), fc.nat(3), fc.string({unit: character, maxLength: 3}))
+			.map(
+				([position, cut, insert]) =>
+					releaseJson.slice(0, position) + insert + releaseJson.slice(position + cut),
+			);
+		fc.assert(
+			fc.property(fc.oneof(fc.json(), fc.string({unit: character, maxLength: 12}), mutated), json => {
+				let isJson = true;
+				try {
+					JSON.parse(json);
+				} catch {
+					isJson = false;
+				}
 
-			expect(read(json).syntax === null).toBe(isJson);
-		}), {numRuns: 2000});
+				expect(read(json).syntax === null).toBe(isJson);
+			}),
+			{numRuns: 2000},
+		);
 	});
 
 	it('nests as deep as Go, and no deeper', () => {
@@ -80,7 +97,7 @@ describe('the syntax of JSON', () => {
 	});
 });
 
-describe('the types of Helm\'s fields', () => {
+describe("the types of Helm's fields", () => {
 	it('fit a release that Helm wrote', () => {
 		expect(read(releaseJson)).toMatchObject({syntax: null, field: null, top: 'object', unknownKeys: []});
 	});
@@ -139,13 +156,20 @@ describe('the types of Helm\'s fields', () => {
 		['-1E+400', 'config'],
 		['9'.repeat(310), 'config'],
 	])('a number that no float holds is refused in values: %s', (lexeme, path) => {
-		expect(read(releaseJson.replace('"config":{"replicas":2}', () => `"config":{"replicas":${lexeme}}`)).field).toMatchObject({path, since: 3});
+		expect(
+			read(releaseJson.replace('"config":{"replicas":2}', () => `"config":{"replicas":${lexeme}}`)).field,
+		).toMatchObject({path, since: 3});
 		expect(read(releaseJson.replace('{"name"', () => `{"unknown":${lexeme},"name"`)).field).toBeNull();
-		expect(read(releaseJson.replace('"info":{', () => `"info":{"unknown":${lexeme},`)).field).toMatchObject({path: 'info.unknown', since: 4});
+		expect(read(releaseJson.replace('"info":{', () => `"info":{"unknown":${lexeme},`)).field).toMatchObject({
+			path: 'info.unknown',
+			since: 4,
+		});
 	});
 
 	it.each([['1e2'], ['3.0'], ['9223372036854775808']])('version %s is no whole number to Go', lexeme => {
-		expect(read(releaseJson.replace('"version":3', () => `"version":${lexeme}`)).field).toMatchObject({path: 'version'});
+		expect(read(releaseJson.replace('"version":3', () => `"version":${lexeme}`)).field).toMatchObject({
+			path: 'version',
+		});
 	});
 
 	it('tells where the value stands', () => {
@@ -157,14 +181,40 @@ describe('the types of Helm\'s fields', () => {
 		const nulls = Object.fromEntries(Object.keys(releaseValue).map(key => [key, null]));
 		expect(read(JSON.stringify(nulls))).toMatchObject({syntax: null, field: null});
 		const nothing = Object.fromEntries(Object.keys(info).map(key => [key, null]));
-		expect(read(releaseWith({info: nothing, hooks: [null], chart: {templates: [null], metadata: null, schema: null, lock: null}})).field).toBeNull();
+		expect(
+			read(
+				releaseWith({
+					info: nothing,
+					hooks: [null],
+					chart: {templates: [null], metadata: null, schema: null, lock: null},
+				}),
+			).field,
+		).toBeNull();
 	});
 
-	it.each(['2026-11-30T02:00:00Z', '2026-11-30T02:00:00.123456789-05:30', '2024-02-29T23:59:59+24:00', '2026-11-30T2:00:00,5Z', '0001-01-01T00:00:00Z', ''])('the time %j is read', time => {
+	it.each([
+		'2026-11-30T02:00:00Z',
+		'2026-11-30T02:00:00.123456789-05:30',
+		'2024-02-29T23:59:59+24:00',
+		'2026-11-30T2:00:00,5Z',
+		'0001-01-01T00:00:00Z',
+		'',
+	])('the time %j is read', time => {
 		expect(read(releaseWith({info: {...info, last_deployed: time}})).field).toBeNull();
 	});
 
-	it.each(['2026-11-30', '2026-11-30T02:00:00', '2026-11-30 02:00:00Z', '2026-13-01T00:00:00Z', '2023-02-29T00:00:00Z', '2026-11-30T24:00:00Z', '2026-11-30T02:60:00Z', '2026-11-30t02:00:00z', ' 2026-11-30T02:00:00Z', '1796004000'])('the time %j is refused', time => {
+	it.each([
+		'2026-11-30',
+		'2026-11-30T02:00:00',
+		'2026-11-30 02:00:00Z',
+		'2026-13-01T00:00:00Z',
+		'2023-02-29T00:00:00Z',
+		'2026-11-30T24:00:00Z',
+		'2026-11-30T02:60:00Z',
+		'2026-11-30t02:00:00z',
+		' 2026-11-30T02:00:00Z',
+		'1796004000',
+	])('the time %j is refused', time => {
 		expect(read(releaseWith({info: {...info, last_deployed: time}})).field).not.toBeNull();
 	});
 });

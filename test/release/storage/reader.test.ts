@@ -30,12 +30,7 @@ const putRecord = (name: string, revision: number, status: string, namespace = '
 		metadata: {
 			namespace,
 			name: `sh.helm.release.v1.${name}.v${revision}`,
-			labels: {
-				owner: 'helm',
-				name,
-				status,
-				version: String(revision),
-			},
+			labels: {owner: 'helm', name, status, version: String(revision)},
 		},
 		data: {release: 'eA=='},
 	});
@@ -47,7 +42,10 @@ const serve = async (options: Partial<ApiServerOptions> = {}): Promise<ApiServer
 	return server;
 };
 
-type Drained = {readonly steps: ReadonlyArray<TaskUpdate<ReleaseRecordListing>>; readonly result: Result<ReleaseRecordListing>};
+type Drained = {
+	readonly steps: ReadonlyArray<TaskUpdate<ReleaseRecordListing>>;
+	readonly result: Result<ReleaseRecordListing>;
+};
 
 const drain = async (scope = everything, signal = never): Promise<Drained> => {
 	const store = createKubernetesReleaseStore(connection!, {driver: 'secret', namespace: 'payments'});
@@ -63,9 +61,16 @@ const drain = async (scope = everything, signal = never): Promise<Drained> => {
 	}
 };
 
-const namesOf = (listing: ReleaseRecordListing): string[] => listing.objects.map(({namespace, name, labels}) => `${namespace}/${name.replace('sh.helm.release.v1.', '')} ${labels['status']}`).toSorted();
-const found = ({result}: Drained): string[] => result.ok ? namesOf(result.value) : [result.problem.message];
-const partials = ({steps}: Drained): ReleaseRecordListing[] => steps.filter(step => step.kind === 'partial').map(({value}) => value);
+const namesOf = (listing: ReleaseRecordListing): string[] =>
+	listing.objects
+		.map(
+			({namespace, name, labels}) =>
+				`${namespace}/${name.replace('sh.helm.release.v1.', '')} ${labels['status']}`,
+		)
+		.toSorted();
+const found = ({result}: Drained): string[] => (result.ok ? namesOf(result.value) : [result.problem.message]);
+const partials = ({steps}: Drained): ReleaseRecordListing[] =>
+	steps.filter(step => step.kind === 'partial').map(({value}) => value);
 const selectors = (): Array<string | null> => server!.requests.map(({query}) => query.get('labelSelector'));
 
 describe('listing all records', () => {
@@ -77,11 +82,24 @@ describe('listing all records', () => {
 		putRecord('web', 2, 'failed', 'shop');
 		const drained = await drain();
 		expect(partials(drained).map(namesOf)).toEqual([['payments/api.v2 deployed', 'shop/web.v2 failed']]);
-		expect(found(drained)).toEqual(['payments/api.v1 superseded', 'payments/api.v2 deployed', 'payments/web.v1 superseded', 'shop/web.v2 failed']);
+		expect(found(drained)).toEqual([
+			'payments/api.v1 superseded',
+			'payments/api.v2 deployed',
+			'payments/web.v1 superseded',
+			'shop/web.v2 failed',
+		]);
 		expect(selectors()).toEqual(['owner=helm,status!=superseded', 'owner=helm,status=superseded']);
 		expect(server!.requests.map(({path, query, headers}) => [path, query.get('limit'), headers.accept])).toEqual([
-			['/api/v1/secrets', String(metadataPageSize), 'application/json;as=PartialObjectMetadataList;g=meta.k8s.io;v=v1,application/json'],
-			['/api/v1/secrets', String(metadataPageSize), 'application/json;as=PartialObjectMetadataList;g=meta.k8s.io;v=v1,application/json'],
+			[
+				'/api/v1/secrets',
+				String(metadataPageSize),
+				'application/json;as=PartialObjectMetadataList;g=meta.k8s.io;v=v1,application/json',
+			],
+			[
+				'/api/v1/secrets',
+				String(metadataPageSize),
+				'application/json;as=PartialObjectMetadataList;g=meta.k8s.io;v=v1,application/json',
+			],
 		]);
 	});
 
@@ -104,24 +122,48 @@ describe('listing all records', () => {
 	});
 
 	it('asks for the second list again when the server answers with an older state', async () => {
-		const stale: ApiReply = {status: 200, body: JSON.stringify({kind: 'PartialObjectMetadataList', metadata: {resourceVersion: '7'}, items: []})};
-		await serve({before: (_request, index) => index === 1 ? stale : null});
+		const stale: ApiReply = {
+			status: 200,
+			body: JSON.stringify({kind: 'PartialObjectMetadataList', metadata: {resourceVersion: '7'}, items: []}),
+		};
+		await serve({before: (_request, index) => (index === 1 ? stale : null)});
 		putRecord('api', 1, 'superseded');
 		expect(found(await drain())).toEqual(['payments/api.v1 superseded']);
-		expect(selectors()).toEqual(['owner=helm,status!=superseded', 'owner=helm,status=superseded', 'owner=helm,status=superseded']);
+		expect(selectors()).toEqual([
+			'owner=helm,status!=superseded',
+			'owner=helm,status=superseded',
+			'owner=helm,status=superseded',
+		]);
 	});
 
 	it('compares versions that are bigger than a number can be', async () => {
-		const at = (resourceVersion: string): ApiReply => ({status: 200, body: JSON.stringify({metadata: {resourceVersion}, items: []})});
+		const at = (resourceVersion: string): ApiReply => ({
+			status: 200,
+			body: JSON.stringify({metadata: {resourceVersion}, items: []}),
+		});
 		await serve({before: (_request, index) => at(index === 0 ? '90071992547409931' : '90071992547409930')});
 		await drain();
 		expect(selectors()).toHaveLength(3);
 	});
 
 	it('counts what is no object and goes on', async () => {
-		await serve({before: (_request, index) => index === 0 ? {status: 200, body: JSON.stringify({metadata: {resourceVersion: '1'}, items: [null, {metadata: {}}, {metadata: {name: 'a', namespace: 'b'}}]})} : null});
+		await serve({
+			before: (_request, index) =>
+				index === 0
+					? {
+							status: 200,
+							body: JSON.stringify({
+								metadata: {resourceVersion: '1'},
+								items: [null, {metadata: {}}, {metadata: {name: 'a', namespace: 'b'}}],
+							}),
+						}
+					: null,
+		});
 		const {result} = await drain();
-		expect(result).toMatchObject({ok: true, value: {others: 2, objects: [{name: 'a', namespace: 'b', kind: 'Secret', uid: null}]}});
+		expect(result).toMatchObject({
+			ok: true,
+			value: {others: 2, objects: [{name: 'a', namespace: 'b', kind: 'Secret', uid: null}]},
+		});
 	});
 
 	it('is stopped by the signal in the middle', async () => {
@@ -142,9 +184,12 @@ describe('listing all records', () => {
 
 	it('stops asking when nobody listens any more', async () => {
 		const open = Promise.withResolvers<null>();
-		await serve({before: async (_request, index) => index === 1 ? open.promise : null});
+		await serve({before: async (_request, index) => (index === 1 ? open.promise : null)});
 		putRecord('api', 1, 'deployed');
-		const walk = createKubernetesReleaseStore(connection!, {driver: 'secret', namespace: 'payments'}).list(everything, never);
+		const walk = createKubernetesReleaseStore(connection!, {driver: 'secret', namespace: 'payments'}).list(
+			everything,
+			never,
+		);
 		expect(await walk.next()).toMatchObject({done: false, value: {kind: 'partial'}});
 		await walk.return({ok: false, problem: {code: 'interrupted', message: '', hint: null}});
 		open.resolve(null);
@@ -154,9 +199,15 @@ describe('listing all records', () => {
 describe('pages', () => {
 	const pageOf = (names: readonly string[], token: string, version = '5'): ApiReply => ({
 		status: 200,
-		body: JSON.stringify({metadata: {resourceVersion: version, ...token !== '' && {continue: token}}, items: names.map(name => ({metadata: {name, namespace: 'a', uid: name}}))}),
+		body: JSON.stringify({
+			metadata: {resourceVersion: version, ...(token !== '' && {continue: token})},
+			items: names.map(name => ({metadata: {name, namespace: 'a', uid: name}})),
+		}),
 	});
-	const expired: ApiReply = {status: 410, body: '{"kind":"Status","reason":"Expired","message":"The provided continue parameter is too old"}'};
+	const expired: ApiReply = {
+		status: 410,
+		body: '{"kind":"Status","reason":"Expired","message":"The provided continue parameter is too old"}',
+	};
 	const empty = pageOf([], '');
 	const scope = {namespace: null, name: 'api'};
 
@@ -165,18 +216,19 @@ describe('pages', () => {
 		await serve({before: (_request, index) => pages[index]!});
 		const drained = await drain(scope);
 		expect(found(drained)).toHaveLength(4);
-		expect(drained.steps).toEqual([2, 3].map(done => ({
-			kind: 'progress',
-			what: 'records',
-			done,
-			total: null,
-		})));
+		expect(drained.steps).toEqual([2, 3].map(done => ({kind: 'progress', what: 'records', done, total: null})));
 		expect(server!.requests.map(({query}) => query.get('continue'))).toEqual([null, 'one', 'two']);
 	});
 
 	it('are found by a token wherever it stands in the answer', async () => {
-		const odd: ApiReply = {status: 200, body: JSON.stringify({items: [{metadata: {name: 'a', namespace: 'a', annotations: {x: '"metadata":{"continue":"wrong"}'}}}], metadata: {continue: 'right'}})};
-		await serve({before: (_request, index) => index === 0 ? odd : pageOf(['b'], '')});
+		const odd: ApiReply = {
+			status: 200,
+			body: JSON.stringify({
+				items: [{metadata: {name: 'a', namespace: 'a', annotations: {x: '"metadata":{"continue":"wrong"}'}}}],
+				metadata: {continue: 'right'},
+			}),
+		};
+		await serve({before: (_request, index) => (index === 0 ? odd : pageOf(['b'], ''))});
 		expect(found(await drain(scope))).toHaveLength(2);
 		expect(server!.requests.map(({query}) => query.get('continue'))).toEqual([null, 'right']);
 	});
@@ -189,26 +241,32 @@ describe('pages', () => {
 	});
 
 	it('are given up when tokens expire again and again', async () => {
-		await serve({before: (_request, index) => index % 2 === 0 ? pageOf(['a'], 'one') : expired});
+		await serve({before: (_request, index) => (index % 2 === 0 ? pageOf(['a'], 'one') : expired)});
 		const {result} = await drain(scope);
-		expect(result).toMatchObject({ok: false, problem: {code: 'server-error', message: expect.stringContaining('status 410') as string}});
+		expect(result).toMatchObject({
+			ok: false,
+			problem: {code: 'server-error', message: expect.stringContaining('status 410') as string},
+		});
 		expect(server!.requests).toHaveLength(6);
 	});
 
 	it('hold all that one state had', async () => {
-		await serve({before: ({query}) => query.get('labelSelector') === 'owner=helm,status=superseded' && query.get('limit') === String(metadataPageSize) ? null : empty});
+		await serve({
+			before: ({query}) =>
+				query.get('labelSelector') === 'owner=helm,status=superseded' &&
+				query.get('limit') === String(metadataPageSize)
+					? null
+					: empty,
+		});
 		for (let revision = 1; revision <= metadataPageSize + 3; revision += 1) {
 			putRecord('api', revision, 'superseded');
 		}
 
 		const drained = await drain();
 		expect(drained.result.ok ? drained.result.value.objects.length : drained.result).toBe(metadataPageSize + 3);
-		expect(drained.steps.filter(({kind}) => kind === 'progress')).toEqual([{
-			kind: 'progress',
-			what: 'records',
-			done: metadataPageSize,
-			total: null,
-		}]);
+		expect(drained.steps.filter(({kind}) => kind === 'progress')).toEqual([
+			{kind: 'progress', what: 'records', done: metadataPageSize, total: null},
+		]);
 	});
 });
 
@@ -218,7 +276,10 @@ describe('one release', () => {
 		putRecord('api', 1, 'superseded');
 		putRecord('api', 2, 'deployed');
 		putRecord('api', 1, 'deployed', 'shop');
-		expect(found(await drain({namespace: 'payments', name: 'api'}))).toEqual(['payments/api.v1 superseded', 'payments/api.v2 deployed']);
+		expect(found(await drain({namespace: 'payments', name: 'api'}))).toEqual([
+			'payments/api.v1 superseded',
+			'payments/api.v2 deployed',
+		]);
 		expect(found(await drain({namespace: null, name: 'api'}))).toHaveLength(3);
 		expect(selectors()).toEqual(['owner=helm,name=api', 'owner=helm,name=api']);
 	});
@@ -238,14 +299,23 @@ describe('rights', () => {
 		putRecord('web', 1, 'deployed', 'shop');
 		const drained = await drain();
 		expect(found(drained)).toEqual(['payments/api.v1 superseded', 'payments/api.v2 deployed']);
-		for (const listing of [...partials(drained), ...drained.result.ok ? [drained.result.value] : []]) {
+		for (const listing of [...partials(drained), ...(drained.result.ok ? [drained.result.value] : [])]) {
 			expect(listing).toMatchObject({
 				narrowedTo: 'payments',
-				readErrors: [{code: 'forbidden', message: 'Cannot list Secrets in all namespaces: user "admin" may not list secrets across the cluster. Only namespace payments was read.'}],
+				readErrors: [
+					{
+						code: 'forbidden',
+						message:
+							'Cannot list Secrets in all namespaces: user "admin" may not list secrets across the cluster. Only namespace payments was read.',
+					},
+				],
 			});
 		}
 
-		expect(found(await drain({namespace: null, name: 'api'}))).toEqual(['payments/api.v1 superseded', 'payments/api.v2 deployed']);
+		expect(found(await drain({namespace: null, name: 'api'}))).toEqual([
+			'payments/api.v1 superseded',
+			'payments/api.v2 deployed',
+		]);
 	});
 
 	it('that allow nothing are named with what is missing', async () => {
@@ -259,7 +329,13 @@ describe('rights', () => {
 			},
 		};
 		const {result: wide} = await drain();
-		expect(wide).toEqual({ok: false, problem: {...forbidden.problem, hint: `${forbidden.problem.hint} If you have access to one namespace only, name it with -n NAMESPACE.`}});
+		expect(wide).toEqual({
+			ok: false,
+			problem: {
+				...forbidden.problem,
+				hint: `${forbidden.problem.hint} If you have access to one namespace only, name it with -n NAMESPACE.`,
+			},
+		});
 		const {result: narrow} = await drain({namespace: 'payments', name: null});
 		expect(narrow).toEqual(forbidden);
 	});
@@ -271,7 +347,11 @@ describe('rights', () => {
 		const store = createKubernetesReleaseStore(connection!, {driver: 'secret', namespace: 'payments'});
 		expect(await store.read(result.ok ? result.value.objects[0]! : null!, never)).toMatchObject({
 			ok: false,
-			problem: {code: 'forbidden', message: 'Cannot get Secret sh.helm.release.v1.api.v1 in namespace payments: user "admin" may not get secrets there.'},
+			problem: {
+				code: 'forbidden',
+				message:
+					'Cannot get Secret sh.helm.release.v1.api.v1 in namespace payments: user "admin" may not get secrets there.',
+			},
 		});
 	});
 });
@@ -279,11 +359,31 @@ describe('rights', () => {
 describe('a server that fails', () => {
 	it.each([
 		['unauthorized', {status: 401, body: '{}'}, 'unauthorized', /does not accept your credentials/v],
-		['a sign-in page', {status: 200, body: '<html>', headers: {'content-type': 'text/html'}}, 'server-error', /does not send JSON \(text\/html\)/v],
-		['a redirect', {status: 302, body: '', headers: {location: 'https://login.test'}}, 'server-error', /sends us elsewhere \(status 302\)/v],
+		[
+			'a sign-in page',
+			{status: 200, body: '<html>', headers: {'content-type': 'text/html'}},
+			'server-error',
+			/does not send JSON \(text\/html\)/v,
+		],
+		[
+			'a redirect',
+			{status: 302, body: '', headers: {location: 'https://login.test'}},
+			'server-error',
+			/sends us elsewhere \(status 302\)/v,
+		],
 		['no such path', {status: 404, body: '404 page not found'}, 'server-error', /has no Secrets/v],
-		['an error of its own', {status: 500, body: '{"kind":"Status","message":"etcdserver: request timed out"}'}, 'server-error', /could not list Secrets in all namespaces \(status 500\): etcdserver: request timed out\./v],
-		['HTTPS', {status: 400, body: 'Client sent an HTTP request to an HTTPS server.\n'}, 'unreachable', /speaks HTTPS, and its address says http:/v],
+		[
+			'an error of its own',
+			{status: 500, body: '{"kind":"Status","message":"etcdserver: request timed out"}'},
+			'server-error',
+			/could not list Secrets in all namespaces \(status 500\): etcdserver: request timed out\./v,
+		],
+		[
+			'HTTPS',
+			{status: 400, body: 'Client sent an HTTP request to an HTTPS server.\n'},
+			'unreachable',
+			/speaks HTTPS, and its address says http:/v,
+		],
 	] as const)('with %s is told in words', async (_name, reply, code, message) => {
 		await serve({before: () => reply});
 		const {result} = await drain();
@@ -294,24 +394,31 @@ describe('a server that fails', () => {
 
 describe('reading a record', () => {
 	it('keeps the whole object byte for byte', async () => {
-		const raw = '{ "kind": "Secret",\n "metadata": {"name": "sh.helm.release.v1.api.v1", "namespace": "payments", "uid": "u", "resourceVersion": "12345678901234567890"},\n "data": {"release": "eA=="}, "é": 1.0}\n';
+		const raw =
+			'{ "kind": "Secret",\n "metadata": {"name": "sh.helm.release.v1.api.v1", "namespace": "payments", "uid": "u", "resourceVersion": "12345678901234567890"},\n "data": {"release": "eA=="}, "é": 1.0}\n';
 		await serve({before: () => ({status: 200, body: raw})});
 		const store = createKubernetesReleaseStore(connection!, {driver: 'secret', namespace: 'payments'});
-		const read = await store.read({
-			driver: 'secret',
-			kind: 'Secret',
-			namespace: 'payments',
-			name: 'sh.helm.release.v1.api.v1',
-			uid: 'u',
-			resourceVersion: '1',
-			type: null,
-			labels: {},
-			annotations: {},
-			createdAt: null,
-			writers: [],
-			origin: null,
-		}, never);
-		expect(read).toMatchObject({ok: true, value: {payload: 'eA==', raw, object: {resourceVersion: '12345678901234567890'}}});
+		const read = await store.read(
+			{
+				driver: 'secret',
+				kind: 'Secret',
+				namespace: 'payments',
+				name: 'sh.helm.release.v1.api.v1',
+				uid: 'u',
+				resourceVersion: '1',
+				type: null,
+				labels: {},
+				annotations: {},
+				createdAt: null,
+				writers: [],
+				origin: null,
+			},
+			never,
+		);
+		expect(read).toMatchObject({
+			ok: true,
+			value: {payload: 'eA==', raw, object: {resourceVersion: '12345678901234567890'}},
+		});
 		expect(server!.requests[0]!.url).toBe('/api/v1/namespaces/payments/secrets/sh.helm.release.v1.api.v1');
 	});
 });

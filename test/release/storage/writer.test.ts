@@ -44,7 +44,10 @@ describe('a write whose answer is not a plain yes or no', () => {
 		const connection = reach(server.url);
 		const store = createKubernetesReleaseStore(connection, {driver: 'configmap', namespace: 'payments'});
 		const writer = createKubernetesReleaseWriter(connection, store);
-		const read = await store.read({...object.metadata, kind: 'ConfigMap', namespace: 'payments', name: object.metadata.name} as never, new AbortController().signal);
+		const read = await store.read(
+			{...object.metadata, kind: 'ConfigMap', namespace: 'payments', name: object.metadata.name} as never,
+			new AbortController().signal,
+		);
 		if (!read.ok) {
 			throw new Error(read.problem.message);
 		}
@@ -82,21 +85,36 @@ describe('a write whose answer is not a plain yes or no', () => {
 
 	it('says that nothing was written when the server had not done it, and does not try again by itself', async () => {
 		const {writer, record, close, writes} = await opened({
-			before: ({method}) => method === 'GET' ? null : failure(500, 'InternalError', 'etcdserver: leader changed'),
+			before: ({method}) =>
+				method === 'GET' ? null : failure(500, 'InternalError', 'etcdserver: leader changed'),
 		});
 		const written = await writer.rewrite(record, content);
-		expect(written).toMatchObject({ok: false, problem: {code: 'server-error', message: expect.stringContaining('nothing was written') as string}});
+		expect(written).toMatchObject({
+			ok: false,
+			problem: {code: 'server-error', message: expect.stringContaining('nothing was written') as string},
+		});
 		const removed = await writer.remove(record.object);
-		expect(removed).toMatchObject({ok: false, problem: {code: 'server-error', message: expect.stringContaining('nothing was written') as string}});
+		expect(removed).toMatchObject({
+			ok: false,
+			problem: {code: 'server-error', message: expect.stringContaining('nothing was written') as string},
+		});
 		expect(writes()).toBe(2);
 		await close();
 	});
 
-	it.each(['<html>', '{"login": "here"}'])('takes %s with a good status for no word that the record went', async body => {
-		const {writer, record, close} = await opened({before: ({method}) => method === 'DELETE' ? {status: 200, body} : null});
-		expect(await writer.remove(record.object)).toMatchObject({ok: false, problem: {code: 'server-error', message: expect.stringContaining('nothing was written') as string}});
-		await close();
-	});
+	it.each(['<html>', '{"login": "here"}'])(
+		'takes %s with a good status for no word that the record went',
+		async body => {
+			const {writer, record, close} = await opened({
+				before: ({method}) => (method === 'DELETE' ? {status: 200, body} : null),
+			});
+			expect(await writer.remove(record.object)).toMatchObject({
+				ok: false,
+				problem: {code: 'server-error', message: expect.stringContaining('nothing was written') as string},
+			});
+			await close();
+		},
+	);
 
 	it('says that it does not know when the record cannot be read afterwards either', async () => {
 		let isDown = false;
@@ -107,7 +125,10 @@ describe('a write whose answer is not a plain yes or no', () => {
 			},
 		});
 		const written = await writer.rewrite(record, content);
-		expect(written).toMatchObject({ok: false, problem: {code: 'server-error', message: expect.stringContaining('is not known') as string}});
+		expect(written).toMatchObject({
+			ok: false,
+			problem: {code: 'server-error', message: expect.stringContaining('is not known') as string},
+		});
 		await close();
 	});
 
@@ -134,8 +155,15 @@ describe('a write whose answer is not a plain yes or no', () => {
 			server.remove('ConfigMap', 'payments', record.object.name);
 		}
 
-		const done = await {update: async () => writer.rewrite(record, content), delete: async () => writer.remove(record.object), create: async () => writer.restore(record)}[verb]();
-		expect(done).toMatchObject({ok: false, problem: {code: 'forbidden', hint: expect.stringContaining(`${verb} configmaps in payments`) as string}});
+		const done = await {
+			update: async () => writer.rewrite(record, content),
+			delete: async () => writer.remove(record.object),
+			create: async () => writer.restore(record),
+		}[verb]();
+		expect(done).toMatchObject({
+			ok: false,
+			problem: {code: 'forbidden', hint: expect.stringContaining(`${verb} configmaps in payments`) as string},
+		});
 		await close();
 	});
 });

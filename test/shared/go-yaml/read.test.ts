@@ -9,7 +9,7 @@ const value = (text: string): unknown => {
 	return read.ok ? read.value : `${read.message} (${read.offset})`;
 };
 
-describe('what Helm\'s reader refuses', () => {
+describe("what Helm's reader refuses", () => {
 	it.each([
 		['a: .inf\n', 'a value is infinite or no number, and JSON cannot hold it (3)'],
 		['a: &x [.nan]\n', 'a value is infinite or no number, and JSON cannot hold it (7)'],
@@ -53,15 +53,28 @@ describe('what Helm\'s reader refuses', () => {
 });
 
 describe('limits', () => {
-	const bomb = (rounds: string): string => ['a: &a [x,x,x,x,x,x,x,x,x]', ...[...rounds].map((name, index) => `${name}: &${name} [${Array.from({length: 9}, () => `*${`a${rounds}`[index]!}`).join(',')}]`)].join('\n');
+	const bomb = (rounds: string): string =>
+		[
+			'a: &a [x,x,x,x,x,x,x,x,x]',
+			...[...rounds].map(
+				(name, index) =>
+					`${name}: &${name} [${Array.from({length: 9}, () => `*${`a${rounds}`[index]!}`).join(',')}]`,
+			),
+		].join('\n');
 
-	it('of aliases are Helm\'s', () => {
+	it("of aliases are Helm's", () => {
 		expect(value(bomb('bc'))).toHaveProperty('c');
 		expect(value(bomb('bcdefghij'))).toContain('its aliases unfold to more than Helm reads');
 	});
 
 	it('of nesting end in a fault, not in a crash', () => {
-		for (const text of ['['.repeat(100_000), '{a: '.repeat(100_000), '- '.repeat(100_000), '? '.repeat(100_000), Array.from({length: 500}, (_, depth) => `${' '.repeat(depth)}a:\n`).join('')]) {
+		for (const text of [
+			'['.repeat(100_000),
+			'{a: '.repeat(100_000),
+			'- '.repeat(100_000),
+			'? '.repeat(100_000),
+			Array.from({length: 500}, (_, depth) => `${' '.repeat(depth)}a:\n`).join(''),
+		]) {
 			expect(value(text)).toContain('it is nested deeper than this tool reads');
 		}
 	});
@@ -72,7 +85,9 @@ describe('keys', () => {
 		const read = value('__proto__: {a: 1}\nconstructor: 2\n') as object;
 		expect(Object.keys(read)).toEqual(['__proto__', 'constructor']);
 		expect(Object.getPrototypeOf(read)).toBe(Object.prototype);
-		expect(value('a: &a {__proto__: 1}\nb: {<<: *a}\n')).toEqual(JSON.parse('{"a": {"__proto__": 1}, "b": {"__proto__": 1}}'));
+		expect(value('a: &a {__proto__: 1}\nb: {<<: *a}\n')).toEqual(
+			JSON.parse('{"a": {"__proto__": 1}, "b": {"__proto__": 1}}'),
+		);
 	});
 
 	it('that become one text are reported, merged ones too', () => {
@@ -108,36 +123,104 @@ describe('places', () => {
 const json = fc.letrec<{value: JsonValue}>(tie => ({
 	value: fc.oneof(
 		{maxDepth: 4},
-		fc.string({unit: 'grapheme', maxLength: 12}).map(text => text.replaceAll(/[\p{Control}\p{Noncharacter_Code_Point}\u{2028}\u{2029}\u{FEFF}]/gv, '')),
+		fc
+			.string({unit: 'grapheme', maxLength: 12})
+			.map(text => text.replaceAll(/[\p{Control}\p{Noncharacter_Code_Point}\u{2028}\u{2029}\u{FEFF}]/gv, '')),
 		fc.integer(),
-		fc.double({noDefaultInfinity: true, noNaN: true}).map(number => number === 0 ? 0 : number),
+		fc.double({noDefaultInfinity: true, noNaN: true}).map(number => (number === 0 ? 0 : number)),
 		fc.boolean(),
-		fc.constantFrom(null, 'yes', 'y', '0755', '~', '1e3', '<<', '2024-01-01', ' a', 'a: b', '# a', '- a', 'a\nb\n', '\n', '"', '\''),
+		fc.constantFrom(
+			null,
+			'yes',
+			'y',
+			'0755',
+			'~',
+			'1e3',
+			'<<',
+			'2024-01-01',
+			' a',
+			'a: b',
+			'# a',
+			'- a',
+			'a\nb\n',
+			'\n',
+			'"',
+			"'",
+		),
 		fc.array(tie('value'), {maxLength: 4}),
-		fc.dictionary(fc.constantFrom('a', 'b', 'yes', '1', 'k: v', '', '<<', 'x/y', 'long key'), tie('value'), {maxKeys: 4, noNullPrototype: true}),
+		fc.dictionary(fc.constantFrom('a', 'b', 'yes', '1', 'k: v', '', '<<', 'x/y', 'long key'), tie('value'), {
+			maxKeys: 4,
+			noNullPrototype: true,
+		}),
 	),
 })).value;
 
 describe('any value', () => {
 	it('comes back from its JSON, which is YAML too', () => {
-		fc.assert(fc.property(json, given => {
-			expect(value(JSON.stringify(given, null, 2) + '\n')).toEqual(given);
-		}), {numRuns: 500});
+		fc.assert(
+			fc.property(json, given => {
+				expect(value(JSON.stringify(given, null, 2) + '\n')).toEqual(given);
+			}),
+			{numRuns: 500},
+		);
 	});
 
 	it('comes back from what we print', () => {
-		fc.assert(fc.property(json.filter(given => !JSON.stringify(given).includes('<<')), given => {
-			expect(value(printYaml({root: given}))).toEqual({root: given});
-		}), {numRuns: 500});
+		fc.assert(
+			fc.property(
+				json.filter(given => !JSON.stringify(given).includes('<<')),
+				given => {
+					expect(value(printYaml({root: given}))).toEqual({root: given});
+				},
+			),
+			{numRuns: 500},
+		);
 	});
 
 	it('of any text is read or refused at a place inside of it', () => {
-		const piece = fc.oneof(fc.constantFrom('\n', '\n  ', '- ', '? ', ': ', ':', ',', '[', ']', '{', '}', '&a ', '*a', '!!int ', '! ', '"', '\'', '|\n', '>2\n', '#', '<<: ', '1', '.inf', '\r', '\u{2028}', '\t', '%YAML 1.1\n', '---\n', '...\n', '\\'), fc.string({maxLength: 4, unit: 'binary'}));
-		fc.assert(fc.property(fc.array(piece, {maxLength: 30}), pieces => {
-			const text = pieces.join('');
-			const read = parseHelmYaml(text, {withRanges: true});
-			const offsets = read.ok ? [read.start, ...read.rounded, ...read.ambiguous] : [read.offset];
-			expect(offsets.every(offset => offset >= 0 && offset <= text.length)).toBe(true);
-		}), {numRuns: 2000});
+		const piece = fc.oneof(
+			fc.constantFrom(
+				'\n',
+				'\n  ',
+				'- ',
+				'? ',
+				': ',
+				':',
+				',',
+				'[',
+				']',
+				'{',
+				'}',
+				'&a ',
+				'*a',
+				'!!int ',
+				'! ',
+				'"',
+				"'",
+				'|\n',
+				'>2\n',
+				'#',
+				'<<: ',
+				'1',
+				'.inf',
+				'\r',
+				'\u{2028}',
+				'\t',
+				'%YAML 1.1\n',
+				'---\n',
+				'...\n',
+				'\\',
+			),
+			fc.string({maxLength: 4, unit: 'binary'}),
+		);
+		fc.assert(
+			fc.property(fc.array(piece, {maxLength: 30}), pieces => {
+				const text = pieces.join('');
+				const read = parseHelmYaml(text, {withRanges: true});
+				const offsets = read.ok ? [read.start, ...read.rounded, ...read.ambiguous] : [read.offset];
+				expect(offsets.every(offset => offset >= 0 && offset <= text.length)).toBe(true);
+			}),
+			{numRuns: 2000},
+		);
 	});
 });

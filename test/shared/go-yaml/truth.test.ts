@@ -13,7 +13,7 @@ const read = (file: string): string => readFileSync(path.join(folder, file), 'ut
 /** A text, and the JSON that Helm's reader made of it; without JSON it refused the text. */
 type Row = readonly [text: string, json?: JsonValue];
 
-const minusZero = (_key: string, value: unknown): unknown => value === 0 ? 0 : value;
+const minusZero = (_key: string, value: unknown): unknown => (value === 0 ? 0 : value);
 const parse = <T>(text: string): T => JSON.parse(text, minusZero) as T;
 
 const scalars = parse<{readonly values: readonly Row[]; readonly keys: readonly Row[]}>(read('scalars.json'));
@@ -24,7 +24,9 @@ const expectSame = (rows: readonly Row[]): void => {
 	const mismatches = rows.flatMap(([text, ...json]) => {
 		const found = parseHelmYaml(text);
 		const seen = found.ok ? [found.value] : [];
-		return JSON.stringify(sorted(seen)) === JSON.stringify(sorted(json as JsonValue[])) ? [] : [{text, expected: json, found: seen}];
+		return JSON.stringify(sorted(seen)) === JSON.stringify(sorted(json as JsonValue[]))
+			? []
+			: [{text, expected: json, found: seen}];
 	});
 	expect(mismatches).toEqual([]);
 };
@@ -36,13 +38,21 @@ const sorted = (value: JsonValue): JsonValue => {
 	}
 
 	return typeof value === 'object' && value !== null
-		? Object.fromEntries(Object.entries(value).toSorted(([a], [b]) => a < b ? -1 : 1).map(([key, item]) => [key, sorted(item)]))
+		? Object.fromEntries(
+				Object.entries(value)
+					.toSorted(([a], [b]) => (a < b ? -1 : 1))
+					.map(([key, item]) => [key, sorted(item)]),
+			)
 		: value;
 };
 
-const digest = (value: JsonValue): string => createHash('sha256').update(JSON.stringify(sorted(value))).digest('hex').slice(0, 16);
+const digest = (value: JsonValue): string =>
+	createHash('sha256')
+		.update(JSON.stringify(sorted(value)))
+		.digest('hex')
+		.slice(0, 16);
 
-describe('Helm\'s reader of YAML and ours', () => {
+describe("Helm's reader of YAML and ours", () => {
 	it('type scalars alike', () => {
 		expect(scalars.values.length).toBeGreaterThan(600);
 		expectSame(scalars.values);

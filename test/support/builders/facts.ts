@@ -10,13 +10,9 @@ import {getLockActivity} from '../../../source/triage/evidence/lock.ts';
 import type {Facts} from '../../../source/triage/types.ts';
 import {start} from './record.ts';
 
-export const helm4: HelmBinary = {
-	path: 'helm', version: 'v4.3.1', major: 4, minor: 3, supported: true,
-};
+export const helm4: HelmBinary = {path: 'helm', version: 'v4.3.1', major: 4, minor: 3, supported: true};
 
-export const helm3: HelmBinary = {
-	path: 'helm', version: 'v3.22.0', major: 3, minor: 22, supported: true,
-};
+export const helm3: HelmBinary = {path: 'helm', version: 'v3.22.0', major: 3, minor: 22, supported: true};
 
 type FactsInput = Partial<Omit<Facts, 'release' | 'history' | 'lock' | 'now'>> & {
 	/** Seconds after the start; null where no time is known. */
@@ -26,20 +22,24 @@ type FactsInput = Partial<Omit<Facts, 'release' | 'history' | 'lock' | 'now'>> &
 /** Facts about a history; the lock is judged by the same time. */
 export const buildFacts = (history: History, {now = 3600, ...rest}: FactsInput = {}): Facts => {
 	const time = {
-		now: now === null ? null : start + (now * 1000),
+		now: now === null ? null : start + now * 1000,
 		nowIsFloor: rest.nowIsFloor ?? false,
 		staleAfter: rest.staleAfter ?? 900,
 		clientDead: rest.clientDead ?? null,
 	};
 	const live = {drift: rest.drift ?? notRequested, health: rest.health ?? notRequested};
-	const client = {samples: rest.samples ?? notRequested, runners: rest.runners ?? notRequested, localRun: rest.localRun ?? notRequested};
+	const client = {
+		samples: rest.samples ?? notRequested,
+		runners: rest.runners ?? notRequested,
+		localRun: rest.localRun ?? notRequested,
+	};
 	return Object.freeze({
 		release: history.release,
 		history,
 		lock: evaluateLock(history, {
-			...time, live: checkFullyApplied(history, {...live, apis: rest.apis ?? notRequested}), signs: getLockActivity({
-				history, now: time.now, ...live, ...client,
-			}),
+			...time,
+			live: checkFullyApplied(history, {...live, apis: rest.apis ?? notRequested}),
+			signs: getLockActivity({history, now: time.now, ...live, ...client}),
 		}),
 		owners: [],
 		helm: toKnown(helm4),
@@ -52,9 +52,10 @@ export const buildFacts = (history: History, {now = 3600, ...rest}: FactsInput =
 		...client,
 		log: notRequested,
 		elsewhere: notRequested,
-		policies: resolveAllPolicies({
-			context: 'eu', namespace: 'shop', name: history.release.name, isOwned: false,
-		}, emptyReleasePolicies),
+		policies: resolveAllPolicies(
+			{context: 'eu', namespace: 'shop', name: history.release.name, isOwned: false},
+			emptyReleasePolicies,
+		),
 		target: {context: 'eu', namespace: 'shop', flags: []},
 		connectionFlags: ['--context=eu'],
 		...rest,

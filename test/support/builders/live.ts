@@ -22,11 +22,23 @@ const healthOf = (status: HealthStatus): Health => ({
 	status,
 	reason: status === 'ready' ? null : '0 of 1 replicas are ready',
 	// `failed` has a pod in trouble, `progressing` none at all.
-	pods: status === 'failed'
-		? [{
-			name: 'web-abc', namespace: 'shop', phase: 'Running', status: 'failed', ready: false, restarts: 5, reason: 'container web crashes again and again (5 restarts)', container: 'web', started: true, previous: true,
-		}]
-		: [],
+	pods:
+		status === 'failed'
+			? [
+					{
+						name: 'web-abc',
+						namespace: 'shop',
+						phase: 'Running',
+						status: 'failed',
+						ready: false,
+						restarts: 5,
+						reason: 'container web crashes again and again (5 restarts)',
+						container: 'web',
+						started: true,
+						previous: true,
+					},
+				]
+			: [],
 	podCount: null,
 	events: [],
 	log: [],
@@ -40,7 +52,11 @@ export const handEdit = (outcome: DriftChange['next']['upgrade']['outcome']): Dr
 	stored: 'blue',
 	live: 'by-hand',
 	blame: {
-		manager: 'kubectl-patch', operation: 'Update', subresource: null, time: '2026-11-30T02:30:00Z', label: 'kubectl patch',
+		manager: 'kubectl-patch',
+		operation: 'Update',
+		subresource: null,
+		time: '2026-11-30T02:30:00Z',
+		label: 'kubectl patch',
 	},
 	next: {upgrade: {outcome, reason: 'Because.'}, rollback: {outcome, reason: 'Because.'}},
 });
@@ -70,27 +86,50 @@ export const buildObject = (words: ObjectWords, index: number, changes?: readonl
 };
 
 /** What was read of the objects of a revision. */
-export const liveOf = (revision: number, objects: readonly ObjectDrift[], others: LiveInput = {}, hooks: readonly LiveHook[] = []): Pick<Facts, 'drift' | 'health'> => ({
+export const liveOf = (
+	revision: number,
+	objects: readonly ObjectDrift[],
+	others: LiveInput = {},
+	hooks: readonly LiveHook[] = [],
+): Pick<Facts, 'drift' | 'health'> => ({
 	drift: toKnown({
 		report: {
-			release: {
-				namespace: 'shop', name: 'web', revision, driver: 'secret',
-			},
+			release: {namespace: 'shop', name: 'web', revision, driver: 'secret'},
 			method: 'local',
 			rulesFile: null,
 			rules: [],
 			objects,
 			summary: summarizeDrift(objects),
-			unknown: objects.filter(({state, why}) => state === 'unknown' && why === null).map(({address}) => ({what: address, verb: 'get Deployment'})),
+			unknown: objects
+				.filter(({state, why}) => state === 'unknown' && why === null)
+				.map(({address}) => ({what: address, verb: 'get Deployment'})),
 		},
-		scores: [computeMatchScore(revision, objects), ...Object.entries(others).map(([other, words]) => computeMatchScore(Number(other), words.map((word, index) => buildObject(word, index))))],
+		scores: [
+			computeMatchScore(revision, objects),
+			...Object.entries(others).map(([other, words]) =>
+				computeMatchScore(
+					Number(other),
+					words.map((word, index) => buildObject(word, index)),
+				),
+			),
+		],
 	}),
-	health: toKnown({objects: objects.flatMap(({address, kind, name, health}) => health === null ? [] : [{address, kind, name, health}]), hooks}),
+	health: toKnown({
+		objects: objects.flatMap(({address, kind, name, health}) =>
+			health === null ? [] : [{address, kind, name, health}],
+		),
+		hooks,
+	}),
 });
 
 /** The same from words alone. */
 export const buildLive = (input: LiveInput, hooks: readonly LiveHook[] = []): Pick<Facts, 'drift' | 'health'> => {
 	const newest = Math.max(...Object.keys(input).map(Number));
 	const {[newest]: own = [], ...others} = input;
-	return liveOf(newest, own.map((words, index) => buildObject(words, index)), others, hooks);
+	return liveOf(
+		newest,
+		own.map((words, index) => buildObject(words, index)),
+		others,
+		hooks,
+	);
 };

@@ -4,4 +4,6 @@ import {toKnown} from '../../../source/shared/result.ts';
 import type {Facts} from '../../../source/triage/types.ts';
 
 /** The facts of a log with this text. */
-export const buildLog = (text: string): Pick<Facts, 'log'> => ({log: toKnown({name: 'upgrade.log', faults: explainLog(text)})});
+export const buildLog = (text: string): Pick<Facts, 'log'> => ({
+	log: toKnown({name: 'upgrade.log', faults: explainLog(text)}),
+});

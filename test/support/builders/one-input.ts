@@ -7,7 +7,9 @@ const unused = async (): Promise<never> => {
 };
 
 /** Files that give this input, whatever is asked for. */
-export const oneInput = (input: Result<Uint8Array>): {readonly files: FileSystem; readonly asked: ReadonlyArray<{readonly path: string; readonly limit: number}>} => {
+export const oneInput = (
+	input: Result<Uint8Array>,
+): {readonly files: FileSystem; readonly asked: ReadonlyArray<{readonly path: string; readonly limit: number}>} => {
 	const asked: Array<{path: string; limit: number}> = [];
 	return {
 		asked,

@@ -2,6 +2,10 @@
 import {emptyReleasePolicies, type Policy, type PolicyFlags} from '../../../source/config/policy.ts';
 import {resolvePolicy} from '../../../source/config/resolve-policy.ts';
 
-export const policyOf = (flags: PolicyFlags): Policy => resolvePolicy('rollback', {
-	context: 'kind', namespace: 'shop', name: 'web', isOwned: false,
-}, emptyReleasePolicies, flags);
+export const policyOf = (flags: PolicyFlags): Policy =>
+	resolvePolicy(
+		'rollback',
+		{context: 'kind', namespace: 'shop', name: 'web', isOwned: false},
+		emptyReleasePolicies,
+		flags,
+	);

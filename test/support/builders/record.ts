@@ -1,6 +1,11 @@
 /** Releases for tests, in few words and through the real codec: what a test says of a record is what its body and labels hold. */
 import {Buffer} from 'node:buffer';
-import type {FieldManagerEntry, StorageDriver, StoredObject, StoredRecord} from '../../../source/kubernetes/object-metadata.ts';
+import type {
+	FieldManagerEntry,
+	StorageDriver,
+	StoredObject,
+	StoredRecord,
+} from '../../../source/kubernetes/object-metadata.ts';
 import {buildHistory as readHistory} from '../../../source/release/history/build.ts';
 import type {History, ReleaseRecord} from '../../../source/release/history/types.ts';
 import {decodeRecord} from '../../../source/release/record/decode-record.ts';
@@ -11,7 +16,7 @@ import type {JsonValue} from '../../../source/shared/json.ts';
 export const start = Date.parse('2026-11-30T02:00:00Z');
 
 /** RFC 3339 time, so many seconds after the start. */
-export const at = (seconds: number): string => new Date(start + (seconds * 1000)).toISOString().replace('.000Z', 'Z');
+export const at = (seconds: number): string => new Date(start + seconds * 1000).toISOString().replace('.000Z', 'Z');
 
 export type HookInput = {
 	readonly name: string;
@@ -71,9 +76,17 @@ const descriptions: Readonly<Record<string, string>> = {
 	uninstalled: 'Uninstallation complete',
 };
 
-const descriptionOf = ({revision, status = 'deployed', description}: RecordInput): string => description ?? descriptions[status] ?? (revision === 1 ? 'Install complete' : 'Upgrade complete');
+const descriptionOf = ({revision, status = 'deployed', description}: RecordInput): string =>
+	description ?? descriptions[status] ?? (revision === 1 ? 'Install complete' : 'Upgrade complete');
 
-const hookJson = ({name, kind = 'Job', events, phase = '', startedAt = '', completedAt = ''}: HookInput): JsonValue => ({
+const hookJson = ({
+	name,
+	kind = 'Job',
+	events,
+	phase = '',
+	startedAt = '',
+	completedAt = '',
+}: HookInput): JsonValue => ({
 	name,
 	kind,
 	path: `web/templates/${name}.yaml`,
@@ -89,47 +102,56 @@ const infoJson = (input: RecordInput): JsonValue => ({
 	deleted: '',
 	description: descriptionOf(input),
 	status: input.status ?? 'deployed',
-	...input.rollbackRevision !== undefined && {rollback_revision: input.rollbackRevision},
+	...(input.rollbackRevision !== undefined && {rollback_revision: input.rollbackRevision}),
 });
 
 /** The body's JSON as Helm writes it, with a manifest of its own for each revision. */
-export const releaseJson = (input: RecordInput): string => JSON.stringify({
-	name: input.name ?? 'web',
-	...input.withoutInfo !== true && {info: infoJson(input)},
-	chart: {
-		metadata: {
-			name: 'web', version: input.chartVersion ?? '0.1.0', appVersion: '1.0', ...input.chartAnnotations && {annotations: input.chartAnnotations},
+export const releaseJson = (input: RecordInput): string =>
+	JSON.stringify({
+		name: input.name ?? 'web',
+		...(input.withoutInfo !== true && {info: infoJson(input)}),
+		chart: {
+			metadata: {
+				name: 'web',
+				version: input.chartVersion ?? '0.1.0',
+				appVersion: '1.0',
+				...(input.chartAnnotations && {annotations: input.chartAnnotations}),
+			},
+			templates: [],
+			values: input.chartValues ?? {},
 		},
-		templates: [],
-		values: input.chartValues ?? {},
-	},
-	config: input.config ?? {},
-	manifest: input.manifest ?? `---\napiVersion: v1\nkind: ConfigMap\nmetadata:\n  name: web\ndata:\n  revision: "${input.revision}"\n`,
-	...input.hooks && {hooks: input.hooks.map(hook => hookJson(hook))},
-	version: input.revision,
-	namespace: input.namespace ?? 'shop',
-	...input.applyMethod !== undefined && {apply_method: input.applyMethod},
-});
+		config: input.config ?? {},
+		manifest:
+			input.manifest ??
+			`---\napiVersion: v1\nkind: ConfigMap\nmetadata:\n  name: web\ndata:\n  revision: "${input.revision}"\n`,
+		...(input.hooks && {hooks: input.hooks.map(hook => hookJson(hook))}),
+		version: input.revision,
+		namespace: input.namespace ?? 'shop',
+		...(input.applyMethod !== undefined && {apply_method: input.applyMethod}),
+	});
 
 const labelsOf = (input: RecordInput): Readonly<Record<string, string>> => {
-	const own = {name: input.name ?? 'web', owner: 'helm', status: input.status ?? 'deployed', version: String(input.revision)};
-	return Object.fromEntries(Object.entries({...own, ...input.labels}).filter((entry): entry is [string, string] => entry[1] !== null));
+	const own = {
+		name: input.name ?? 'web',
+		owner: 'helm',
+		status: input.status ?? 'deployed',
+		version: String(input.revision),
+	};
+	return Object.fromEntries(
+		Object.entries({...own, ...input.labels}).filter((entry): entry is [string, string] => entry[1] !== null),
+	);
 };
 
-const writersOf = ({created = 0, written, manager = 'Helm', writers = []}: RecordInput): readonly FieldManagerEntry[] => created === null
-	? []
-	: [{
-		manager,
-		operation: 'Update',
-		subresource: null,
-		time: at(written ?? created),
-	}, ...writers];
+const writersOf = ({created = 0, written, manager = 'Helm', writers = []}: RecordInput): readonly FieldManagerEntry[] =>
+	created === null
+		? []
+		: [{manager, operation: 'Update', subresource: null, time: at(written ?? created)}, ...writers];
 
 /** The storage object of a record. */
 export const buildObject = (input: RecordInput): StoredObject => {
 	const {created = 0, driver = 'secret'} = input;
 	const name = input.objectName ?? `sh.helm.release.v1.${input.name ?? 'web'}.v${input.revision}`;
-	const namespace = input.objectNamespace === undefined ? input.namespace ?? 'shop' : input.objectNamespace;
+	const namespace = input.objectNamespace === undefined ? (input.namespace ?? 'shop') : input.objectNamespace;
 	return {
 		driver,
 		kind: driver === 'configmap' ? 'ConfigMap' : 'Secret',
@@ -163,7 +185,15 @@ const payloadOf = (input: RecordInput, {kind}: StoredObject): string | null => {
 export const buildStored = (input: RecordInput): StoredRecord => {
 	const object = buildObject(input);
 	const payload = payloadOf(input, object);
-	return {object, payload, raw: JSON.stringify({kind: object.kind, metadata: {name: object.name, namespace: object.namespace}, data: {release: payload}})};
+	return {
+		object,
+		payload,
+		raw: JSON.stringify({
+			kind: object.kind,
+			metadata: {name: object.name, namespace: object.namespace},
+			data: {release: payload},
+		}),
+	};
 };
 
 /** A record with its body decoded. */
@@ -176,15 +206,19 @@ export const buildRecord = (input: RecordInput): ReleaseRecord => {
 export const buildUnread = (input: RecordInput): ReleaseRecord => ({object: buildObject(input), decoded: null});
 
 /** The history of one release, `web` in `shop` unless the first record says otherwise. */
-export const buildHistory = (...inputs: readonly RecordInput[]): History => historyOf(...inputs.map(input => buildRecord(input)));
+export const buildHistory = (...inputs: readonly RecordInput[]): History =>
+	historyOf(...inputs.map(input => buildRecord(input)));
 
 /** The same of records that are there already. */
 export const historyOf = (...records: readonly ReleaseRecord[]): History => {
 	const object = records[0]?.object;
-	return readHistory({
-		namespace: object?.namespace ?? 'shop',
-		name: object?.labels['name'] ?? 'web',
-		revision: null,
-		driver: object?.driver ?? 'secret',
-	}, records);
+	return readHistory(
+		{
+			namespace: object?.namespace ?? 'shop',
+			name: object?.labels['name'] ?? 'web',
+			revision: null,
+			driver: object?.driver ?? 'secret',
+		},
+		records,
+	);
 };

@@ -11,9 +11,7 @@ export const rewritten = (value: JsonValue, {manager, operation, time}: Write): 
 		metadata: {
 			...object.metadata,
 			resourceVersion: '999999',
-			managedFields: [{
-				manager, operation, apiVersion: 'v1', time, fieldsType: 'FieldsV1', fieldsV1: {},
-			}],
+			managedFields: [{manager, operation, apiVersion: 'v1', time, fieldsType: 'FieldsV1', fieldsV1: {}}],
 		},
 	};
 };

@@ -18,7 +18,9 @@ export type Seen = {
 	most: number;
 };
 
-export type SessionInput = Partial<Pick<Session, 'backend' | 'driver' | 'helm' | 'staleAfter' | 'clientDead' | 'location'>> & {
+export type SessionInput = Partial<
+	Pick<Session, 'backend' | 'driver' | 'helm' | 'staleAfter' | 'clientDead' | 'location'>
+> & {
 	/** What reading an object gives in place of its record. */
 	readonly refuse?: (object: StoredObject) => AppError | null;
 	readonly listing?: Partial<ReleaseRecordListing>;
@@ -26,17 +28,35 @@ export type SessionInput = Partial<Pick<Session, 'backend' | 'driver' | 'helm' |
 	readonly now?: number;
 };
 
-const storeOf = (records: readonly StoredRecord[], {refuse, listing, now = 3600}: SessionInput, seen: Seen): ReleaseStore => {
+const storeOf = (
+	records: readonly StoredRecord[],
+	{refuse, listing, now = 3600}: SessionInput,
+	seen: Seen,
+): ReleaseStore => {
 	let running = 0;
 	return {
-
-		async * list({namespace, name}): AsyncTask<ReleaseRecordListing> {
-			const objects = records.map(({object}) => object).filter(object => (namespace === null || object.namespace === namespace) && (name === null || object.labels['name'] === name));
+		async *list({namespace, name}): AsyncTask<ReleaseRecordListing> {
+			const objects = records
+				.map(({object}) => object)
+				.filter(
+					object =>
+						(namespace === null || object.namespace === namespace) &&
+						(name === null || object.labels['name'] === name),
+				);
 			const value: ReleaseRecordListing = {
-				objects, serverTime: start + (now * 1000), serverTimeIsFloor: false, narrowedTo: null, readErrors: [], others: 0, ...listing,
+				objects,
+				serverTime: start + now * 1000,
+				serverTimeIsFloor: false,
+				narrowedTo: null,
+				readErrors: [],
+				others: 0,
+				...listing,
 			};
 			yield {kind: 'progress', what: 'listing', done: 1, total: 2};
-			yield {kind: 'partial', value: {...value, objects: objects.filter(({labels}) => labels['status'] !== 'superseded')}};
+			yield {
+				kind: 'partial',
+				value: {...value, objects: objects.filter(({labels}) => labels['status'] !== 'superseded')},
+			};
 			return ok(value);
 		},
 		async read(object, signal): Promise<Result<StoredRecord>> {
@@ -53,7 +73,9 @@ const storeOf = (records: readonly StoredRecord[], {refuse, listing, now = 3600}
 
 			const problem = refuse?.(object) ?? null;
 			const record = records.find(candidate => candidate.object === object);
-			return problem === null && record !== undefined ? ok(record) : {ok: false, problem: problem ?? {code: 'not-found', message: 'gone', hint: null}};
+			return problem === null && record !== undefined
+				? ok(record)
+				: {ok: false, problem: problem ?? {code: 'not-found', message: 'gone', hint: null}};
 		},
 	};
 };
@@ -89,14 +111,22 @@ const noFiles: Session['files'] = {
 };
 
 /** A session of these records, and what it did. */
-export const buildSession = (records: readonly StoredRecord[], input: SessionInput = {}): {readonly session: Session; readonly seen: Seen} => {
+export const buildSession = (
+	records: readonly StoredRecord[],
+	input: SessionInput = {},
+): {readonly session: Session; readonly seen: Seen} => {
 	const seen: Seen = {reads: [], learned: [], most: 0};
 	return {
 		seen,
 		session: {
 			backend: input.backend ?? 'cluster',
 			location: input.location ?? {
-				context: 'eu', server: 'https://10.0.0.1', namespace: 'shop', allNamespaces: true, mark: null, helmFlags: [],
+				context: 'eu',
+				server: 'https://10.0.0.1',
+				namespace: 'shop',
+				allNamespaces: true,
+				mark: null,
+				helmFlags: [],
 			},
 			driver: input.driver === undefined ? 'secret' : input.driver,
 			store: storeOf(records, input, seen),
@@ -125,7 +155,9 @@ export const buildSession = (records: readonly StoredRecord[], input: SessionInp
 };
 
 /** Drives a use case to its end: its steps, and its result. */
-export const drain = async <T>(steps: AsyncTask<T>): Promise<{readonly steps: ReadonlyArray<TaskUpdate<T>>; readonly result: Result<T>}> => {
+export const drain = async <T>(
+	steps: AsyncTask<T>,
+): Promise<{readonly steps: ReadonlyArray<TaskUpdate<T>>; readonly result: Result<T>}> => {
 	const seen: Array<TaskUpdate<T>> = [];
 	for (;;) {
 		const step = await steps.next();

@@ -18,28 +18,41 @@ export type ApiObjects = {
 	readonly list: (place: ApiPlace, request: ApiRequest) => ApiReply;
 	readonly one: (place: ApiPlace, name: string, request: ApiRequest) => ApiReply;
 	/** Creates, replaces, patches (JSON patch) or deletes an object; 409 where its uid or resourceVersion is not the one that is named, 422 where a test of a patch fails. What has finalizers is only marked when it is deleted. */
-	readonly write: (verb: 'create' | 'update' | 'delete' | 'patch', place: ApiPlace, name: string | null, request: ApiRequest) => ApiReply;
+	readonly write: (
+		verb: 'create' | 'update' | 'delete' | 'patch',
+		place: ApiPlace,
+		name: string | null,
+		request: ApiRequest,
+	) => ApiReply;
 };
 
 const address = ({kind, metadata}: ApiObject): string => `${kind}/${metadata.namespace ?? ''}/${metadata.name}`;
 
 /** Objects by namespace and name, the order of keys in etcd. */
-const inOrder = (objects: Iterable<ApiObject>): ApiObject[] => [...objects].toSorted((one, other) => address(one) < address(other) ? -1 : 1);
+const inOrder = (objects: Iterable<ApiObject>): ApiObject[] =>
+	[...objects].toSorted((one, other) => (address(one) < address(other) ? -1 : 1));
 
-const metadataOnly = (object: ApiObject): object => ({kind: 'PartialObjectMetadata', apiVersion: 'meta.k8s.io/v1', metadata: object.metadata});
+const metadataOnly = (object: ApiObject): object => ({
+	kind: 'PartialObjectMetadata',
+	apiVersion: 'meta.k8s.io/v1',
+	metadata: object.metadata,
+});
 
 /** The items of lists carry no kind of their own, but metadata objects do. */
 const inList = ({kind: _kind, apiVersion: _apiVersion, ...object}: ApiObject): object => object;
 
 const isPartial = ({headers}: ApiRequest): boolean => String(headers.accept).includes('as=PartialObjectMetadata');
 
-const groupOf = (apiVersion: string): string => apiVersion.includes('/') ? apiVersion.split('/')[0]! : '';
+const groupOf = (apiVersion: string): string => (apiVersion.includes('/') ? apiVersion.split('/')[0]! : '');
 
-const withoutVersion = ({metadata: {resourceVersion: _, ...metadata}}: ApiObject): Omit<ApiObject['metadata'], 'resourceVersion'> => metadata;
+const withoutVersion = ({
+	metadata: {resourceVersion: _, ...metadata},
+}: ApiObject): Omit<ApiObject['metadata'], 'resourceVersion'> => metadata;
 
 type Guard = {readonly uid?: string; readonly resourceVersion?: string};
 
-const notFound = ({plural}: ApiKind, name: string): ApiReply => failure(404, 'NotFound', `${plural} "${name}" not found`, {name, kind: plural});
+const notFound = ({plural}: ApiKind, name: string): ApiReply =>
+	failure(404, 'NotFound', `${plural} "${name}" not found`, {name, kind: plural});
 
 /** An object store that numbers every write. `now` is the clock of creation times. */
 export const createApiObjects = (now: () => number): ApiObjects => {
@@ -56,7 +69,8 @@ export const createApiObjects = (now: () => number): ApiObjects => {
 			...object,
 			metadata: {
 				uid: objects.get(key)?.metadata.uid ?? randomUUID(),
-				creationTimestamp: objects.get(key)?.metadata.creationTimestamp ?? new Date(now()).toISOString().replace(/\.\d+/v, ''),
+				creationTimestamp:
+					objects.get(key)?.metadata.creationTimestamp ?? new Date(now()).toISOString().replace(/\.\d+/v, ''),
 				...object.metadata,
 				resourceVersion: given ?? String(version),
 			},
@@ -94,14 +108,23 @@ export const createApiObjects = (now: () => number): ApiObjects => {
 			const token = query.get('continue') ?? '';
 			const snapshot = token === '' ? null : snapshots.get(token);
 			if (snapshot === undefined) {
-				return failure(410, 'Expired', 'The provided continue parameter is too old to display a consistent list result.');
+				return failure(
+					410,
+					'Expired',
+					'The provided continue parameter is too old to display a consistent list result.',
+				);
 			}
 
-			const all = snapshot?.rest ?? inOrder(objects.values()).filter(object => object.kind === kind
-				&& groupOf(object.apiVersion!) === groupOf(apiVersion)
-				&& (namespace === null || object.metadata.namespace === namespace)
-				&& selects(query.get('labelSelector') ?? '', object.metadata.labels ?? {})
-				&& selectsFields(query.get('fieldSelector') ?? '', object));
+			const all =
+				snapshot?.rest ??
+				inOrder(objects.values()).filter(
+					object =>
+						object.kind === kind &&
+						groupOf(object.apiVersion!) === groupOf(apiVersion) &&
+						(namespace === null || object.metadata.namespace === namespace) &&
+						selects(query.get('labelSelector') ?? '', object.metadata.labels ?? {}) &&
+						selectsFields(query.get('fieldSelector') ?? '', object),
+				);
 			const state = snapshot?.version ?? version;
 			const limit = Number(query.get('limit') ?? 0);
 			const page = limit === 0 ? all : all.slice(0, limit);
@@ -114,8 +137,8 @@ export const createApiObjects = (now: () => number): ApiObjects => {
 			return json({
 				kind: isMetadata ? 'PartialObjectMetadataList' : `${kind}List`,
 				apiVersion: isMetadata ? 'meta.k8s.io/v1' : apiVersion,
-				metadata: {resourceVersion: String(state), ...next !== '' && {continue: next}},
-				items: page.map(object => isMetadata ? metadataOnly(object) : inList(object)),
+				metadata: {resourceVersion: String(state), ...(next !== '' && {continue: next})},
+				items: page.map(object => (isMetadata ? metadataOnly(object) : inList(object))),
 			});
 		},
 		one({resource, apiVersion, namespace}, name, request) {
@@ -145,8 +168,13 @@ export const createApiObjects = (now: () => number): ApiObjects => {
 					metadata: {
 						...metadata,
 						name: target,
-						...namespace !== null && {namespace},
-						managedFields: [...(metadata.managedFields ?? []).filter(other => (other as Partial<typeof entry>).manager !== entry.manager), entry],
+						...(namespace !== null && {namespace}),
+						managedFields: [
+							...(metadata.managedFields ?? []).filter(
+								other => (other as Partial<typeof entry>).manager !== entry.manager,
+							),
+							entry,
+						],
 					},
 				});
 			};
@@ -154,7 +182,10 @@ export const createApiObjects = (now: () => number): ApiObjects => {
 			if (verb === 'create') {
 				return held === undefined
 					? {...json(kept()), status: 201}
-					: failure(409, 'AlreadyExists', `${resource.plural} "${target}" already exists`, {name: target, kind: resource.plural});
+					: failure(409, 'AlreadyExists', `${resource.plural} "${target}" already exists`, {
+							name: target,
+							kind: resource.plural,
+						});
 			}
 
 			if (held === undefined) {
@@ -166,12 +197,28 @@ export const createApiObjects = (now: () => number): ApiObjects => {
 			}
 
 			const guard: Guard = (verb === 'delete' ? sent.preconditions : sent.metadata) ?? {};
-			if ((guard.uid ?? held.metadata.uid) !== held.metadata.uid || (guard.resourceVersion ?? held.metadata.resourceVersion) !== held.metadata.resourceVersion) {
-				return failure(409, 'Conflict', `Operation cannot be fulfilled on ${resource.plural} "${target}": the object has been modified; please apply your changes to the latest version and try again`, {name: target, kind: resource.plural});
+			if (
+				(guard.uid ?? held.metadata.uid) !== held.metadata.uid ||
+				(guard.resourceVersion ?? held.metadata.resourceVersion) !== held.metadata.resourceVersion
+			) {
+				return failure(
+					409,
+					'Conflict',
+					`Operation cannot be fulfilled on ${resource.plural} "${target}": the object has been modified; please apply your changes to the latest version and try again`,
+					{name: target, kind: resource.plural},
+				);
 			}
 
 			if (verb === 'delete' && (held.metadata.finalizers ?? []).length > 0) {
-				return json(put({...held, metadata: {...withoutVersion(held), deletionTimestamp: new Date(now()).toISOString().replace(/\.\d+/v, '')}}));
+				return json(
+					put({
+						...held,
+						metadata: {
+							...withoutVersion(held),
+							deletionTimestamp: new Date(now()).toISOString().replace(/\.\d+/v, ''),
+						},
+					}),
+				);
 			}
 
 			if (verb === 'delete') {

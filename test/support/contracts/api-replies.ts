@@ -16,4 +16,8 @@ export const failure = (code: number, reason: string, message: string, details: 
 });
 
 /** A good answer. */
-export const json = (value: unknown, type = 'application/json'): ApiReply => ({status: 200, body: JSON.stringify(value), headers: {'content-type': type}});
+export const json = (value: unknown, type = 'application/json'): ApiReply => ({
+	status: 200,
+	body: JSON.stringify(value),
+	headers: {'content-type': type},
+});

@@ -23,11 +23,22 @@ export type ApiServer = Pick<ApiObjects, 'put' | 'remove' | 'expireTokens'> & {
 	readonly close: () => Promise<void>;
 };
 
-const send = (request: IncomingMessage, response: ServerResponse, {status, body, headers}: ApiReply, time: number): void => {
+const send = (
+	request: IncomingMessage,
+	response: ServerResponse,
+	{status, body, headers}: ApiReply,
+	time: number,
+): void => {
 	// The real one packs answers over 128 KiB.
 	const packs = body.length > 128 * 1024 && (request.headers['accept-encoding'] ?? '').includes('gzip');
 	const bytes = packs ? zlib.gzipSync(body, {level: 1}) : Buffer.from(body);
-	response.writeHead(status, {'content-type': 'application/json', date: new Date(time).toUTCString(), ...headers, ...packs && {'content-encoding': 'gzip'}, 'content-length': bytes.length});
+	response.writeHead(status, {
+		'content-type': 'application/json',
+		date: new Date(time).toUTCString(),
+		...headers,
+		...(packs && {'content-encoding': 'gzip'}),
+		'content-length': bytes.length,
+	});
 	response.end(bytes);
 };
 
@@ -41,7 +52,8 @@ const defaults: ApiServerOptions = {
 	groups: {},
 };
 
-const objectPath = /^\/(?:api|apis\/(?<group>[^\/]+))\/(?<version>v[^\/]+)(?:\/namespaces\/(?<namespace>[^\/]+))?\/(?<plural>[a-z]+)(?:\/(?<name>[^\/]+))?(?<log>\/log)?$/v;
+const objectPath =
+	/^\/(?:api|apis\/(?<group>[^\/]+))\/(?<version>v[^\/]+)(?:\/namespaces\/(?<namespace>[^\/]+))?\/(?<plural>[a-z]+)(?:\/(?<name>[^\/]+))?(?<log>\/log)?$/v;
 
 const verbs: Readonly<Record<string, Right['verb']>> = {
 	PATCH: 'patch',
@@ -50,7 +62,8 @@ const verbs: Readonly<Record<string, Right['verb']>> = {
 	DELETE: 'delete',
 };
 
-const isWrite = (verb: Right['verb']): verb is 'create' | 'update' | 'delete' | 'patch' => ['create', 'update', 'delete', 'patch'].includes(verb);
+const isWrite = (verb: Right['verb']): verb is 'create' | 'update' | 'delete' | 'patch' =>
+	['create', 'update', 'delete', 'patch'].includes(verb);
 
 /** What a path is about; null for one that is about no objects. */
 const routeOf = ({path, method}: ApiRequest, groups: ApiServerOptions['groups']) => {
@@ -61,7 +74,7 @@ const routeOf = ({path, method}: ApiRequest, groups: ApiServerOptions['groups'])
 
 	const group = parts['group'] ?? '';
 	const apiVersion = group === '' ? 'v1' : `${group}/${parts['version']}`;
-	const kinds = group === '' ? coreKinds : groups[apiVersion] ?? [];
+	const kinds = group === '' ? coreKinds : (groups[apiVersion] ?? []);
 	const name = parts['name'] === undefined ? null : decodeURIComponent(parts['name']);
 	const verb: Right['verb'] = verbs[method] ?? (name === null ? 'list' : 'get');
 	return {
@@ -99,15 +112,15 @@ export const startApiServer = async (options: Partial<ApiServerOptions> = {}): P
 
 		const {group, apiVersion, resource, namespace, name, verb, isLog} = route;
 		const plural = `${resource.plural}${isLog ? '/log' : ''}`;
-		if (!may({
-			user: request.user,
-			verb,
-			resource: plural,
-			namespace,
-		})) {
+		if (!may({user: request.user, verb, resource: plural, namespace})) {
 			const kind = group === '' ? resource.plural : `${resource.plural}.${group}`;
 			const named = name === null ? kind : `${kind} "${name}"`;
-			return failure(403, 'Forbidden', `${named} is forbidden: User "${request.user}" cannot ${verb} resource "${plural}" in API group "${group}" ${namespace === null ? 'at the cluster scope' : `in the namespace "${namespace}"`}`, {name, kind: resource.plural});
+			return failure(
+				403,
+				'Forbidden',
+				`${named} is forbidden: User "${request.user}" cannot ${verb} resource "${plural}" in API group "${group}" ${namespace === null ? 'at the cluster scope' : `in the namespace "${namespace}"`}`,
+				{name, kind: resource.plural},
+			);
 		}
 
 		if ((verb === 'patch' && request.headers['content-type'] !== 'application/json-patch+json') || isLog) {
@@ -132,10 +145,10 @@ export const startApiServer = async (options: Partial<ApiServerOptions> = {}): P
 			query: url.searchParams,
 			headers: incoming.headers,
 			body: await text(incoming),
-			user: tokens === null ? 'admin' : tokens[token] ?? '',
+			user: tokens === null ? 'admin' : (tokens[token] ?? ''),
 		};
 		requests.push(request);
-		send(incoming, response, await before(request, requests.length - 1) ?? answer(request), now());
+		send(incoming, response, (await before(request, requests.length - 1)) ?? answer(request), now());
 	};
 
 	const listener = (incoming: IncomingMessage, response: ServerResponse): void => {

@@ -40,47 +40,24 @@ export type HoldObjects = (objects: readonly ApiObject[], driver: Exclude<Storag
 type Wanted = {readonly namespace: string; readonly name: string; readonly revision: number; readonly status: string};
 
 const wanted: readonly Wanted[] = [
-	{
-		namespace: 'payments',
-		name: 'api',
-		revision: 1,
-		status: 'superseded',
-	},
-	{
-		namespace: 'payments',
-		name: 'api',
-		revision: 2,
-		status: 'deployed',
-	},
-	{
-		namespace: 'payments',
-		name: 'api',
-		revision: 3,
-		status: 'pending-upgrade',
-	},
-	{
-		namespace: 'payments',
-		name: 'web',
-		revision: 1,
-		status: 'deployed',
-	},
-	{
-		namespace: 'shop',
-		name: 'api',
-		revision: 1,
-		status: 'failed',
-	},
+	{namespace: 'payments', name: 'api', revision: 1, status: 'superseded'},
+	{namespace: 'payments', name: 'api', revision: 2, status: 'deployed'},
+	{namespace: 'payments', name: 'api', revision: 3, status: 'pending-upgrade'},
+	{namespace: 'payments', name: 'web', revision: 1, status: 'deployed'},
+	{namespace: 'shop', name: 'api', revision: 1, status: 'failed'},
 ];
 
 const payloadOf = ({namespace, name, revision, status}: Wanted): string => {
-	const encoded = encodeRelease(JSON.stringify({
-		name,
-		info: {status, description: `revision ${revision}`},
-		chart: {metadata: {name, version: '1.0.0'}},
-		manifest: '',
-		version: revision,
-		namespace,
-	}));
+	const encoded = encodeRelease(
+		JSON.stringify({
+			name,
+			info: {status, description: `revision ${revision}`},
+			chart: {metadata: {name, version: '1.0.0'}},
+			manifest: '',
+			version: revision,
+			namespace,
+		}),
+	);
 	return encoded.ok ? encoded.payload : '';
 };
 
@@ -94,12 +71,7 @@ const objectOf = (driver: Exclude<StorageDriver, 'sql'>, index: number, one: Wan
 		uid: `0b61c1d2-7f1e-4f0f-9d0d-00000000000${index}`,
 		resourceVersion: String(500 + index),
 		creationTimestamp: `2026-11-02T03:0${index}:00Z`,
-		labels: {
-			name: one.name,
-			owner: 'helm',
-			status: one.status,
-			version: String(one.revision),
-		},
+		labels: {name: one.name, owner: 'helm', status: one.status, version: String(one.revision)},
 		managedFields: [
 			{
 				manager: 'Helm',
@@ -109,12 +81,7 @@ const objectOf = (driver: Exclude<StorageDriver, 'sql'>, index: number, one: Wan
 				fieldsType: 'FieldsV1',
 				fieldsV1: {'f:data': {}},
 			},
-			{
-				manager: 'kubectl',
-				operation: 'Update',
-				subresource: 'scale',
-				apiVersion: 'v1',
-			},
+			{manager: 'kubectl', operation: 'Update', subresource: 'scale', apiVersion: 'v1'},
 		],
 	},
 	data: {release: driver === 'secret' ? Buffer.from(payloadOf(one)).toString('base64') : payloadOf(one)},
@@ -122,7 +89,8 @@ const objectOf = (driver: Exclude<StorageDriver, 'sql'>, index: number, one: Wan
 });
 
 /** The objects that a held store has at the start. */
-export const heldObjects = (driver: Exclude<StorageDriver, 'sql'>): readonly ApiObject[] => wanted.map((one, index) => objectOf(driver, index, one));
+export const heldObjects = (driver: Exclude<StorageDriver, 'sql'>): readonly ApiObject[] =>
+	wanted.map((one, index) => objectOf(driver, index, one));
 
 const never = new AbortController().signal;
 
@@ -152,7 +120,8 @@ const listed = async (store: ReleaseStore, scope: ReleaseRecordFilter): Promise<
 	return result.value;
 };
 
-const placesOf = (objects: readonly StoredObject[]): readonly string[] => objects.map(({namespace, name}) => `${namespace ?? ''}/${name}`).toSorted();
+const placesOf = (objects: readonly StoredObject[]): readonly string[] =>
+	objects.map(({namespace, name}) => `${namespace ?? ''}/${name}`).toSorted();
 
 const everything: ReleaseRecordFilter = {namespace: null, name: null};
 
@@ -199,7 +168,11 @@ export const ledgerStoreContract = (adapter: string, hold: HoldObjects): void =>
 
 		it('lists those of one release, in one namespace or in all', async () => {
 			const inOne = await listed(held.store, {namespace: 'payments', name: 'api'});
-			expect(placesOf(inOne.objects)).toEqual(['payments/sh.helm.release.v1.api.v1', 'payments/sh.helm.release.v1.api.v2', 'payments/sh.helm.release.v1.api.v3']);
+			expect(placesOf(inOne.objects)).toEqual([
+				'payments/sh.helm.release.v1.api.v1',
+				'payments/sh.helm.release.v1.api.v2',
+				'payments/sh.helm.release.v1.api.v3',
+			]);
 			const inAll = await listed(held.store, {namespace: null, name: 'web'});
 			expect(placesOf(inAll.objects)).toEqual(['payments/sh.helm.release.v1.web.v1']);
 		});
@@ -214,7 +187,7 @@ export const ledgerStoreContract = (adapter: string, hold: HoldObjects): void =>
 			expect(nothing.objects).toEqual([]);
 		});
 
-		it('gives the server\'s metadata of each, as it was written', async () => {
+		it("gives the server's metadata of each, as it was written", async () => {
 			const {objects: found} = await listed(held.store, everything);
 			const {kind, metadata} = seen(objects[2]!);
 			const object = found.find(({uid}) => uid === metadata.uid);
@@ -239,7 +212,9 @@ export const ledgerStoreContract = (adapter: string, hold: HoldObjects): void =>
 
 		it('knows a time that is no earlier than the newest record', async () => {
 			const {serverTime} = await listed(held.store, everything);
-			const times = seen(objects.at(-1)!).metadata.managedFields.map(({time}) => typeof time === 'string' ? Date.parse(time) : 0);
+			const times = seen(objects.at(-1)!).metadata.managedFields.map(({time}) =>
+				typeof time === 'string' ? Date.parse(time) : 0,
+			);
 			expect(serverTime).toBeGreaterThanOrEqual(Math.max(...times));
 		});
 
@@ -252,11 +227,19 @@ export const ledgerStoreContract = (adapter: string, hold: HoldObjects): void =>
 			}
 		});
 
-		it('lists records with odd labels: without status and version, with more than Helm\'s', async () => {
-			const odd = {...first!, metadata: {...first!.metadata, labels: {name: 'api', owner: 'helm', 'team.example.com/owner': 'payments'}}};
+		it("lists records with odd labels: without status and version, with more than Helm's", async () => {
+			const odd = {
+				...first!,
+				metadata: {
+					...first!.metadata,
+					labels: {name: 'api', owner: 'helm', 'team.example.com/owner': 'payments'},
+				},
+			};
 			const store = await heldAgain([odd]);
 			const {objects: found} = await listed(store, {namespace: 'payments', name: 'api'});
-			expect(found.map(({labels}) => labels)).toEqual([{name: 'api', owner: 'helm', 'team.example.com/owner': 'payments'}]);
+			expect(found.map(({labels}) => labels)).toEqual([
+				{name: 'api', owner: 'helm', 'team.example.com/owner': 'payments'},
+			]);
 		});
 
 		it('finds a record by its label when its object is called otherwise', async () => {
@@ -269,16 +252,27 @@ export const ledgerStoreContract = (adapter: string, hold: HoldObjects): void =>
 		it('reads a record whole: the payload as the API shows it, and the object for a backup', async () => {
 			const {objects: found} = await listed(held.store, {namespace: 'payments', name: 'web'});
 			const read = await held.store.read(found[0]!, never);
-			expect(read).toMatchObject({ok: true, value: {object: {uid: seen(objects[3]!).metadata.uid}, payload: objects[3]!.data['release']}});
+			expect(read).toMatchObject({
+				ok: true,
+				value: {object: {uid: seen(objects[3]!).metadata.uid}, payload: objects[3]!.data['release']},
+			});
 			if (!read.ok) {
 				return;
 			}
 
-			expect(JSON.parse(read.value.raw)).toMatchObject({kind: objects[3]!.kind, metadata: {name: 'sh.helm.release.v1.web.v1'}, data: objects[3]!.data});
-			expect(decodeRecord(read.value, {maxBytes: 1_000_000})).toMatchObject({ok: true, release: {name: 'web', namespace: 'payments', version: 1}, mismatches: []});
+			expect(JSON.parse(read.value.raw)).toMatchObject({
+				kind: objects[3]!.kind,
+				metadata: {name: 'sh.helm.release.v1.web.v1'},
+				data: objects[3]!.data,
+			});
+			expect(decodeRecord(read.value, {maxBytes: 1_000_000})).toMatchObject({
+				ok: true,
+				release: {name: 'web', namespace: 'payments', version: 1},
+				mismatches: [],
+			});
 		});
 
-		it('reads a record without the payload\'s key', async () => {
+		it("reads a record without the payload's key", async () => {
 			const store = await heldAgain([{...first!, data: {}}]);
 			const {objects: found} = await listed(store, everything);
 			const read = await store.read(found[0]!, never);
@@ -297,7 +291,10 @@ export const ledgerStoreContract = (adapter: string, hold: HoldObjects): void =>
 			const {objects: found} = await listed(held.store, {namespace: 'payments', name: 'web'});
 			const {result} = await drain(held.store, everything, AbortSignal.abort());
 			expect(result).toMatchObject({ok: false, problem: {code: 'interrupted'}});
-			expect(await held.store.read(found[0]!, AbortSignal.abort())).toMatchObject({ok: false, problem: {code: 'interrupted'}});
+			expect(await held.store.read(found[0]!, AbortSignal.abort())).toMatchObject({
+				ok: false,
+				problem: {code: 'interrupted'},
+			});
 		});
 	});
 };

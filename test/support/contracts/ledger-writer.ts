@@ -25,13 +25,20 @@ const {signal} = new AbortController();
 export const ledgerWriterContract = (adapter: string, hold: HoldWriter): void => {
 	describe.each(['secret', 'configmap'] as const)(`${adapter}: a writer of %s records`, driver => {
 		const first = heldObjects(driver)[2]!;
-		const pending: ApiObject = {...first, metadata: {...first.metadata, annotations: {'backup.example.com/kept': 'yes'}, labels: {...first.metadata.labels, team: 'payments'}}};
+		const pending: ApiObject = {
+			...first,
+			metadata: {
+				...first.metadata,
+				annotations: {'backup.example.com/kept': 'yes'},
+				labels: {...first.metadata.labels, team: 'payments'},
+			},
+		};
 		let held: HeldWriter;
 		let record: StoredRecord;
 
 		const readAgain = async () => held.store.read(record.object, signal);
 
-		const payloadOf = (text: string): string => driver === 'secret' ? Buffer.from(text).toString('base64') : text;
+		const payloadOf = (text: string): string => (driver === 'secret' ? Buffer.from(text).toString('base64') : text);
 
 		const labels = {...pending.metadata.labels, status: 'failed'};
 
@@ -58,7 +65,18 @@ export const ledgerWriterContract = (adapter: string, hold: HoldWriter): void =>
 
 		it('writes payload and labels together, and leaves the rest', async () => {
 			const written = await held.writer.rewrite(record, {payload: payloadOf('bmV3'), labels});
-			expect(written).toMatchObject({ok: true, value: {payload: payloadOf('bmV3'), object: {labels, uid: record.object.uid, createdAt: record.object.createdAt, annotations: {'backup.example.com/kept': 'yes'}}}});
+			expect(written).toMatchObject({
+				ok: true,
+				value: {
+					payload: payloadOf('bmV3'),
+					object: {
+						labels,
+						uid: record.object.uid,
+						createdAt: record.object.createdAt,
+						annotations: {'backup.example.com/kept': 'yes'},
+					},
+				},
+			});
 			expect(written.ok && written.value.object.resourceVersion).not.toBe(record.object.resourceVersion);
 			const again = await readAgain();
 			expect(again.ok && again.value).toEqual(written.ok && written.value);
@@ -67,21 +85,46 @@ export const ledgerWriterContract = (adapter: string, hold: HoldWriter): void =>
 
 		it('puts back what it wrote, byte for byte', async () => {
 			const written = await held.writer.rewrite(record, {payload: payloadOf('bmV3'), labels});
-			const back = written.ok ? await held.writer.rewrite(written.value, {payload: record.payload!, labels: record.object.labels}) : written;
-			expect(back).toMatchObject({ok: true, value: {payload: record.payload, object: {labels: record.object.labels, annotations: record.object.annotations, type: record.object.type}}});
+			const back = written.ok
+				? await held.writer.rewrite(written.value, {payload: record.payload!, labels: record.object.labels})
+				: written;
+			expect(back).toMatchObject({
+				ok: true,
+				value: {
+					payload: record.payload,
+					object: {
+						labels: record.object.labels,
+						annotations: record.object.annotations,
+						type: record.object.type,
+					},
+				},
+			});
 		});
 
-		it.each(['rewrite', 'remove'] as const)('refuses to %s what was written since it was read, and changes nothing', async verb => {
-			await held.touch({...pending, metadata: {...pending.metadata, labels: {...pending.metadata.labels, touched: 'yes'}}});
-			const done = await (verb === 'rewrite' ? held.writer.rewrite(record, {payload: payloadOf('bmV3'), labels}) : held.writer.remove(record.object));
-			expect(done).toMatchObject({ok: false, problem: {code: 'moved'}});
-			const again = await readAgain();
-			expect(again).toMatchObject({ok: true, value: {payload: record.payload, object: {labels: {touched: 'yes', status: 'pending-upgrade'}}}});
-		});
+		it.each(['rewrite', 'remove'] as const)(
+			'refuses to %s what was written since it was read, and changes nothing',
+			async verb => {
+				await held.touch({
+					...pending,
+					metadata: {...pending.metadata, labels: {...pending.metadata.labels, touched: 'yes'}},
+				});
+				const done = await (verb === 'rewrite'
+					? held.writer.rewrite(record, {payload: payloadOf('bmV3'), labels})
+					: held.writer.remove(record.object));
+				expect(done).toMatchObject({ok: false, problem: {code: 'moved'}});
+				const again = await readAgain();
+				expect(again).toMatchObject({
+					ok: true,
+					value: {payload: record.payload, object: {labels: {touched: 'yes', status: 'pending-upgrade'}}},
+				});
+			},
+		);
 
 		it.each(['rewrite', 'remove'] as const)('refuses to %s what was deleted since it was read', async verb => {
 			await held.remove(pending);
-			const done = await (verb === 'rewrite' ? held.writer.rewrite(record, {payload: payloadOf('bmV3'), labels}) : held.writer.remove(record.object));
+			const done = await (verb === 'rewrite'
+				? held.writer.rewrite(record, {payload: payloadOf('bmV3'), labels})
+				: held.writer.remove(record.object));
 			expect(done).toMatchObject({ok: false, problem: {code: 'moved'}});
 			expect(await readAgain()).toMatchObject({ok: false, problem: {code: 'not-found'}});
 		});
@@ -93,15 +136,7 @@ export const ledgerWriterContract = (adapter: string, hold: HoldWriter): void =>
 			const {labels: was, annotations, type, name} = record.object;
 			expect(restored).toMatchObject({
 				ok: true,
-				value: {
-					payload: record.payload,
-					object: {
-						labels: was,
-						annotations,
-						type,
-						name,
-					},
-				},
+				value: {payload: record.payload, object: {labels: was, annotations, type, name}},
 			});
 			expect(restored.ok && restored.value.object.uid).not.toBe(record.object.uid);
 		});
@@ -113,29 +148,43 @@ export const ledgerWriterContract = (adapter: string, hold: HoldWriter): void =>
 			const payload = payloadOf('bmV3');
 			const made = await held.writer.restore({
 				object: {
-					...record.object, name, uid: null, resourceVersion: null, labels: newest, annotations: {}, createdAt: null, writers: [],
+					...record.object,
+					name,
+					uid: null,
+					resourceVersion: null,
+					labels: newest,
+					annotations: {},
+					createdAt: null,
+					writers: [],
 				},
 				payload,
 				raw: JSON.stringify({
-					apiVersion: 'v1', kind, ...type !== null && {type}, metadata: {name, namespace, labels: newest}, data: {release: payload},
+					apiVersion: 'v1',
+					kind,
+					...(type !== null && {type}),
+					metadata: {name, namespace, labels: newest},
+					data: {release: payload},
 				}),
 			});
 			expect(made).toMatchObject({
-				ok: true, value: {
-					payload, object: {
-						name, type, labels: newest, annotations: {},
-					},
-				},
+				ok: true,
+				value: {payload, object: {name, type, labels: newest, annotations: {}}},
 			});
 			expect(made.ok && made.value.object.uid).not.toBe(record.object.uid);
 			expect(made.ok && made.value.object.writers.map(({manager}) => manager)).toEqual(['helm-triage']);
-			expect(await readAgain()).toMatchObject({ok: true, value: {object: {uid: record.object.uid, resourceVersion: record.object.resourceVersion}}});
+			expect(await readAgain()).toMatchObject({
+				ok: true,
+				value: {object: {uid: record.object.uid, resourceVersion: record.object.resourceVersion}},
+			});
 		});
 
 		it('makes nothing anew where the name is taken', async () => {
 			expect(await held.writer.restore(record)).toMatchObject({ok: false, problem: {code: 'moved'}});
 			const again = await readAgain();
-			expect(again).toMatchObject({ok: true, value: {object: {uid: record.object.uid, resourceVersion: record.object.resourceVersion}}});
+			expect(again).toMatchObject({
+				ok: true,
+				value: {object: {uid: record.object.uid, resourceVersion: record.object.resourceVersion}},
+			});
 		});
 	});
 };

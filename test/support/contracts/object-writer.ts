@@ -25,7 +25,11 @@ type Wanted = readonly [keys: readonly string[], to: JsonValue];
 const {signal} = new AbortController();
 
 const entry = (manager: string, operation: string): Readonly<Record<string, JsonValue>> => ({
-	manager, operation, apiVersion: 'v1', fieldsType: 'FieldsV1', fieldsV1: {'f:data': {'f:color': {}}},
+	manager,
+	operation,
+	apiVersion: 'v1',
+	fieldsType: 'FieldsV1',
+	fieldsV1: {'f:data': {'f:color': {}}},
 });
 
 const settings: ApiObject = {
@@ -54,13 +58,15 @@ const held: ApiObject = {
 	},
 };
 
-const nameOf = ({kind, metadata}: ApiObject) => ({
-	apiVersion: 'v1', kind, namespace: 'shop', name: metadata.name,
-});
+const nameOf = ({kind, metadata}: ApiObject) => ({apiVersion: 'v1', kind, namespace: 'shop', name: metadata.name});
 
-const metadataOf = (value: JsonValue): Readonly<Record<string, JsonValue>> => isMapping(value) && isMapping(value['metadata']) ? value['metadata'] : {};
+const metadataOf = (value: JsonValue): Readonly<Record<string, JsonValue>> =>
+	isMapping(value) && isMapping(value['metadata']) ? value['metadata'] : {};
 
-const managersOf = (value: JsonValue): readonly JsonValue[] => (metadataOf(value)['managedFields'] as ReadonlyArray<Readonly<Record<string, JsonValue>>> | undefined ?? []).map(one => one['manager']!);
+const managersOf = (value: JsonValue): readonly JsonValue[] =>
+	((metadataOf(value)['managedFields'] as ReadonlyArray<Readonly<Record<string, JsonValue>>> | undefined) ?? []).map(
+		one => one['manager']!,
+	);
 
 /** Runs the suite on one kind of writer. */
 export const objectWriterContract = (adapter: string, hold: HoldObjects): void => {
@@ -77,7 +83,8 @@ export const objectWriterContract = (adapter: string, hold: HoldObjects): void =
 			return answer.value.found === 'here' ? answer.value.value : null;
 		};
 
-		const changes = (...wanted: readonly Wanted[]): readonly ObjectChange[] => wanted.map(([keys, to]) => buildFieldChange(live, keys, to)!);
+		const changes = (...wanted: readonly Wanted[]): readonly ObjectChange[] =>
+			wanted.map(([keys, to]) => buildFieldChange(live, keys, to)!);
 
 		const content = (...wanted: readonly Wanted[]) => ({changes: changes(...wanted), disowned: [], owned: []});
 
@@ -91,16 +98,23 @@ export const objectWriterContract = (adapter: string, hold: HoldObjects): void =
 		});
 
 		it('adds, changes and takes away fields, and leaves the rest', async () => {
-			const written = await world.objects.patch(live, content(
-				[['metadata', 'labels', 'app.kubernetes.io/managed-by'], 'Helm'],
-				[['metadata', 'annotations', 'meta.helm.sh/release-name'], 'web'],
-				[['metadata', 'labels', 'team'], null],
-				[['data', 'color'], 'blue'],
-			));
+			const written = await world.objects.patch(
+				live,
+				content(
+					[['metadata', 'labels', 'app.kubernetes.io/managed-by'], 'Helm'],
+					[['metadata', 'annotations', 'meta.helm.sh/release-name'], 'web'],
+					[['metadata', 'labels', 'team'], null],
+					[['data', 'color'], 'blue'],
+				),
+			);
 			expect(written).toMatchObject({
 				ok: true,
 				value: {
-					metadata: {uid: settings.metadata.uid, labels: {'app.kubernetes.io/managed-by': 'Helm'}, annotations: {'meta.helm.sh/release-name': 'web'}},
+					metadata: {
+						uid: settings.metadata.uid,
+						labels: {'app.kubernetes.io/managed-by': 'Helm'},
+						annotations: {'meta.helm.sh/release-name': 'web'},
+					},
 					data: {color: 'blue'},
 				},
 			});
@@ -113,38 +127,65 @@ export const objectWriterContract = (adapter: string, hold: HoldObjects): void =
 
 		it('takes a writer out of managedFields, and puts it back', async () => {
 			const disowned = [{manager: 'kubectl-client-side-apply', operation: 'Update'}];
-			const written = await world.objects.patch(live, {changes: changes([['metadata', 'labels', 'a'], 'b']), disowned, owned: []});
+			const written = await world.objects.patch(live, {
+				changes: changes([['metadata', 'labels', 'a'], 'b']),
+				disowned,
+				owned: [],
+			});
 			expect(written.ok && managersOf(written.value)).not.toContain('kubectl-client-side-apply');
 			expect(written.ok && managersOf(written.value)).toContain('somebody');
 			const now = await readAgain(settings);
-			const back = await world.objects.patch(now, {changes: [buildFieldChange(now, ['metadata', 'labels', 'a'], null)!], disowned: [{manager: 'helm-triage', operation: 'Update'}], owned: [entry('kubectl-client-side-apply', 'Update')]});
+			const back = await world.objects.patch(now, {
+				changes: [buildFieldChange(now, ['metadata', 'labels', 'a'], null)!],
+				disowned: [{manager: 'helm-triage', operation: 'Update'}],
+				owned: [entry('kubectl-client-side-apply', 'Update')],
+			});
 			expect(back.ok && managersOf(back.value)).toContain('kubectl-client-side-apply');
 			expect(metadataOf(await readAgain(settings))['labels']).toEqual({team: 'payments'});
 		});
 
 		it('can take all of managedFields away but its own entry', async () => {
-			const written = await world.objects.patch(live, {changes: changes([['metadata', 'labels', 'a'], 'b']), disowned: [{manager: 'kubectl-client-side-apply', operation: 'Update'}, {manager: 'somebody', operation: 'Update'}], owned: []});
+			const written = await world.objects.patch(live, {
+				changes: changes([['metadata', 'labels', 'a'], 'b']),
+				disowned: [
+					{manager: 'kubectl-client-side-apply', operation: 'Update'},
+					{manager: 'somebody', operation: 'Update'},
+				],
+				owned: [],
+			});
 			expect(written.ok && managersOf(written.value)).toEqual(['helm-triage']);
 		});
 
-		it.each(['patch', 'remove'] as const)('refuses to %s what was written since it was read, and changes nothing', async verb => {
-			const {resourceVersion: _, ...metadata} = settings.metadata;
-			await world.touch({...settings, metadata: {...metadata, labels: {team: 'payments', touched: 'yes'}}});
-			const done = await (verb === 'patch' ? world.objects.patch(live, content([['data', 'color'], 'blue'])) : world.objects.remove(live, 'Background'));
-			expect(done).toMatchObject({ok: false, problem: {code: 'moved'}});
-			expect(await readAgain(settings)).toMatchObject({metadata: {labels: {touched: 'yes'}}, data: {color: 'green'}});
-		});
+		it.each(['patch', 'remove'] as const)(
+			'refuses to %s what was written since it was read, and changes nothing',
+			async verb => {
+				const {resourceVersion: _, ...metadata} = settings.metadata;
+				await world.touch({...settings, metadata: {...metadata, labels: {team: 'payments', touched: 'yes'}}});
+				const done = await (verb === 'patch'
+					? world.objects.patch(live, content([['data', 'color'], 'blue']))
+					: world.objects.remove(live, 'Background'));
+				expect(done).toMatchObject({ok: false, problem: {code: 'moved'}});
+				expect(await readAgain(settings)).toMatchObject({
+					metadata: {labels: {touched: 'yes'}},
+					data: {color: 'green'},
+				});
+			},
+		);
 
 		it.each(['patch', 'remove'] as const)('refuses to %s what was deleted since it was read', async verb => {
 			await world.remove(settings);
-			const done = await (verb === 'patch' ? world.objects.patch(live, content([['data', 'color'], 'blue'])) : world.objects.remove(live, 'Background'));
+			const done = await (verb === 'patch'
+				? world.objects.patch(live, content([['data', 'color'], 'blue']))
+				: world.objects.remove(live, 'Background'));
 			expect(done).toMatchObject({ok: false, problem: {code: 'moved'}});
 			expect(await readAgain(settings)).toBe(null);
 		});
 
 		it('refuses what was planned from another old value', async () => {
 			const [change] = changes([['data', 'color'], 'blue']);
-			expect(await world.objects.patch(live, {changes: [{...change!, from: 'yellow'}], disowned: [], owned: []})).toMatchObject({ok: false, problem: {code: expect.stringMatching(/moved|server-error/v) as string}});
+			expect(
+				await world.objects.patch(live, {changes: [{...change!, from: 'yellow'}], disowned: [], owned: []}),
+			).toMatchObject({ok: false, problem: {code: expect.stringMatching(/moved|server-error/v) as string}});
 			expect(await readAgain(settings)).toMatchObject({data: {color: 'green'}});
 		});
 
@@ -158,7 +199,11 @@ export const objectWriterContract = (adapter: string, hold: HoldObjects): void =
 			expect(await world.objects.remove(before, 'Background')).toEqual({ok: true, value: null});
 			const leaving = await readAgain(held);
 			expect(metadataOf(leaving)['deletionTimestamp']).toMatch(/^\d{4}-/v);
-			const freed = await world.objects.patch(leaving, {changes: [buildFieldChange(leaving, ['metadata', 'finalizers'], null)!], disowned: [], owned: []});
+			const freed = await world.objects.patch(leaving, {
+				changes: [buildFieldChange(leaving, ['metadata', 'finalizers'], null)!],
+				disowned: [],
+				owned: [],
+			});
 			expect(freed).toMatchObject({ok: true});
 			expect(await readAgain(held)).toBe(null);
 		});

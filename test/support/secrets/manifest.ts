@@ -1,12 +1,22 @@
 import {planted} from './values.ts';
 
 const base64 = (text: string): string => Buffer.from(text).toString('base64');
-const indented = (text: string, by: number): string => text.split('\n').map(line => ' '.repeat(by) + line).join('\n');
+const indented = (text: string, by: number): string =>
+	text
+		.split('\n')
+		.map(line => ' '.repeat(by) + line)
+		.join('\n');
 
-const s = Object.fromEntries(Object.entries(planted).map(([id, {secret}]) => [id, secret])) as Readonly<Record<keyof typeof planted, string>>;
+const s = Object.fromEntries(Object.entries(planted).map(([id, {secret}]) => [id, secret])) as Readonly<
+	Record<keyof typeof planted, string>
+>;
 
 const secretFile = `[client]\nuser = app\npassword = ${s.dataFile}\n`;
-const dockerConfig = JSON.stringify({auths: {'registry.example.com': {username: 'puller', password: s.dataDocker, auth: base64(`puller:${s.dataDocker}`)}}});
+const dockerConfig = JSON.stringify({
+	auths: {
+		'registry.example.com': {username: 'puller', password: s.dataDocker, auth: base64(`puller:${s.dataDocker}`)},
+	},
+});
 
 const secrets = `---
 # Source: planted/templates/secret.yaml
@@ -229,7 +239,10 @@ export const plantedConfig = {
 	auth: {username: 'app', password: s.value1, existingSecret: ''},
 	users: [{name: 'ann', password: s.value2, roles: ['admin']}],
 	secrets: {LICENSE: s.value3},
-	env: [{name: 'LOG_LEVEL', value: 'debug'}, {name: 'API_KEY', value: s.value4}],
+	env: [
+		{name: 'LOG_LEVEL', value: 'debug'},
+		{name: 'API_KEY', value: s.value4},
+	],
 	image: {repository: 'registry.example.com/team/api', tag: '2.4.0'},
 };
 
@@ -250,8 +263,18 @@ export const plantedNotes = `Thank you for installing planted.
 3. Letters alone: ${s.dataLetters}. A number: ${s.data4}.
 `;
 
-const typeError = JSON.stringify(JSON.stringify({apiVersion: 'v1', data: {one: base64(s.data1), short: base64(s.dataShort), listed: base64(s.listed)}, kind: 'Secret', metadata: {name: 'planted-db'}}));
-const jobError = JSON.stringify({labels: {app: 'planted'}, Spec: {Containers: [{Name: 'migrate', Env: [{Name: 'DB_PASSWORD', Value: s.descriptionEnv, ValueFrom: null}]}]}});
+const typeError = JSON.stringify(
+	JSON.stringify({
+		apiVersion: 'v1',
+		data: {one: base64(s.data1), short: base64(s.dataShort), listed: base64(s.listed)},
+		kind: 'Secret',
+		metadata: {name: 'planted-db'},
+	}),
+);
+const jobError = JSON.stringify({
+	labels: {app: 'planted'},
+	Spec: {Containers: [{Name: 'migrate', Env: [{Name: 'DB_PASSWORD', Value: s.descriptionEnv, ValueFrom: null}]}]},
+});
 
 /** A description as a type error of client-side apply leaves it, with the whole Secret, and as a Job's error does, with its environment. */
 export const plantedDescription = `Upgrade "planted" failed: cannot patch "planted-db" with kind Secret:  "" is invalid: patch: Invalid value: ${typeError}: json: cannot unmarshal number into Go struct field Secret.data of type []uint8 && cannot patch "planted-migrate" with kind Job: Job.batch "planted-migrate" is invalid: spec.template: Invalid value: ${jobError}: field is immutable`;

@@ -1,21 +1,42 @@
 /** What kind of place or form a planted secret has. */
 export type PlantedKind =
-	| 'secret data' | 'stringData' | 'secret in a list' | 'secret in a hook' | 'last applied' | 'env literal' | 'config file' | 'connection string' | 'token' | 'private key'
-	| 'basic auth' | 'argument' | 'user values' | 'chart values' | 'notes' | 'description' | 'annotation' | 'comment' | 'base64' | 'hook output';
+	| 'secret data'
+	| 'stringData'
+	| 'secret in a list'
+	| 'secret in a hook'
+	| 'last applied'
+	| 'env literal'
+	| 'config file'
+	| 'connection string'
+	| 'token'
+	| 'private key'
+	| 'basic auth'
+	| 'argument'
+	| 'user values'
+	| 'chart values'
+	| 'notes'
+	| 'description'
+	| 'annotation'
+	| 'comment'
+	| 'base64'
+	| 'hook output';
 
 /** A secret that must never be shown, in plain or in base64. Every one is made up. */
-export type Planted = {
-	readonly id: string;
-	readonly kind: PlantedKind;
-	readonly secret: string;
-};
+export type Planted = {readonly id: string; readonly kind: PlantedKind; readonly secret: string};
 
 /** Tokens are put together here, so that no scanner of repositories takes them for real ones. */
 const glue = (...parts: readonly string[]): string => parts.join('');
 
 const base64 = (text: string): string => Buffer.from(text).toString('base64');
 
-const pem = (title: string, line: string): string => [`-----BEGIN ${title}-----`, `${line}aQ7xV0m2Kz9LrT4Yb6Nc8Wd1Ef3Gh5Jk`, `${line}Pq7Rs9Tu1Vw3Xy5Za7Bc9De1Fg3Hj5`, `${line}K9w==`, `-----END ${title}-----`].join('\n');
+const pem = (title: string, line: string): string =>
+	[
+		`-----BEGIN ${title}-----`,
+		`${line}aQ7xV0m2Kz9LrT4Yb6Nc8Wd1Ef3Gh5Jk`,
+		`${line}Pq7Rs9Tu1Vw3Xy5Za7Bc9De1Fg3Hj5`,
+		`${line}K9w==`,
+		`-----END ${title}-----`,
+	].join('\n');
 
 /** The planted secrets by the id that the planted release puts them in with. */
 export const planted = {
@@ -72,7 +93,10 @@ export const planted = {
 	azure: {kind: 'private key', secret: glue('dG9vTXVjaFN1', 'Z2FyMTIzNDU2Nzg5MA==')},
 	basicUrl: {kind: 'basic auth', secret: 'basic-url-pw-21'},
 	basicHeader: {kind: 'basic auth', secret: base64('prober:basic-header-pw-22')},
-	htpasswd: {kind: 'basic auth', secret: glue('$2y', '$10$', 'abcdefghijklmnopqrstuuW3x5y7z9A1B3C5D7E9F1G3H5I7J9K1L')},
+	htpasswd: {
+		kind: 'basic auth',
+		secret: glue('$2y', '$10$', 'abcdefghijklmnopqrstuuW3x5y7z9A1B3C5D7E9F1G3H5I7J9K1L'),
+	},
 	argument1: {kind: 'argument', secret: 'arg-equals-31'},
 	argument2: {kind: 'argument', secret: 'arg-follows-32'},
 	argument3: {kind: 'argument', secret: 'arg-in-shell-33'},
@@ -91,4 +115,8 @@ export const planted = {
 } as const satisfies Readonly<Record<string, Omit<Planted, 'id'>>>;
 
 /** All planted secrets. */
-export const plantedSecrets: readonly Planted[] = Object.entries(planted).map(([id, {kind, secret}]) => ({id, kind, secret}));
+export const plantedSecrets: readonly Planted[] = Object.entries(planted).map(([id, {kind, secret}]) => ({
+	id,
+	kind,
+	secret,
+}));

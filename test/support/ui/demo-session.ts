@@ -13,7 +13,9 @@ export type DemoSession = {readonly session: Session; readonly clock: ManualCloc
 const load = async (name: string): Promise<Scenario> => {
 	const folder = fileURLToPath(new URL(`../../../fixtures/scenarios/${name}`, import.meta.url));
 	const opened = await openDirectory(folder, {
-		readInput, maxFileBytes: 64 * 1024 * 1024, maxDecodedBytes: 64 * 1024 * 1024,
+		readInput,
+		maxFileBytes: 64 * 1024 * 1024,
+		maxDecodedBytes: 64 * 1024 * 1024,
 	});
 	if (!opened.ok || opened.value.recording === null) {
 		throw new Error(`${name} is no scenario`);
@@ -36,7 +38,11 @@ const loadOnce = async (name: string): Promise<Scenario> => {
 };
 
 /** A session on the demo's cluster, or another scenario's, in memory and afresh each time, on a clock that stands still. */
-export const demoSession = async (changes: Partial<Session> = {}, edit: (scenario: Scenario) => Scenario = scenario => scenario, name = 'demo'): Promise<DemoSession> => {
+export const demoSession = async (
+	changes: Partial<Session> = {},
+	edit: (scenario: Scenario) => Scenario = scenario => scenario,
+	name = 'demo',
+): Promise<DemoSession> => {
 	const scenario = edit(await loadOnce(name));
 	const clock = manualClock();
 	const memory = createMemoryBackend(scenario, {clock, namespace: null, driver: null});
@@ -46,7 +52,12 @@ export const demoSession = async (changes: Partial<Session> = {}, edit: (scenari
 		session: {
 			backend: 'demo',
 			location: {
-				context: scenario.context, server: scenario.server, namespace: scenario.namespace, allNamespaces: true, mark: 'DEMO', helmFlags: [],
+				context: scenario.context,
+				server: scenario.server,
+				namespace: scenario.namespace,
+				allNamespaces: true,
+				mark: 'DEMO',
+				helmFlags: [],
 			},
 			driver: null,
 			store: memory.store,

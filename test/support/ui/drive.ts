@@ -38,11 +38,16 @@ type Options = {
 const utf8 = {LANG: 'en_US.UTF-8', TERM: 'xterm-256color'};
 
 /** Opens the terminal UI on a session, in a terminal of its own. */
-export const open = (session: Session, {size = {columns: 80, rows: 24}, environment = utf8, signalGracePeriodMs: patience = 20_000}: Options = {}): Driver => {
+export const open = (
+	session: Session,
+	{size = {columns: 80, rows: 24}, environment = utf8, signalGracePeriodMs: patience = 20_000}: Options = {},
+): Driver => {
 	const terminal = virtualTerminal(size);
-	const running = startTui(session, {environment}, {
-		stdout: terminal.stdout, stdin: terminal.stdin, environment, maxFps: 1000,
-	});
+	const running = startTui(
+		session,
+		{environment},
+		{stdout: terminal.stdout, stdin: terminal.stdin, environment, maxFps: 1000},
+	);
 	const run = {over: false};
 	const ended = (async () => {
 		try {
@@ -56,32 +61,33 @@ export const open = (session: Session, {size = {columns: 80, rows: 24}, environm
 
 	const screen = (): string => terminal.rows().join('\n');
 
-	const until = async (what: string, holds: () => boolean): Promise<void> => new Promise((resolve, reject) => {
-		const finish = (): void => {
-			clearTimeout(timer);
-			release();
-		};
+	const until = async (what: string, holds: () => boolean): Promise<void> =>
+		new Promise((resolve, reject) => {
+			const finish = (): void => {
+				clearTimeout(timer);
+				release();
+			};
 
-		const check = (): void => {
-			if (!holds()) {
-				return;
-			}
+			const check = (): void => {
+				if (!holds()) {
+					return;
+				}
 
-			finish();
-			resolve();
-		};
+				finish();
+				resolve();
+			};
 
-		const timer = setTimeout(() => {
-			finish();
-			reject(new Error(`Waited for ${what}; the screen shows:\n${screen()}`));
-		}, patience);
-		const release = terminal.onDrawn(check);
-		ended.catch((error: unknown) => {
-			finish();
-			reject(error instanceof Error ? error : new Error(String(error)));
+			const timer = setTimeout(() => {
+				finish();
+				reject(new Error(`Waited for ${what}; the screen shows:\n${screen()}`));
+			}, patience);
+			const release = terminal.onDrawn(check);
+			ended.catch((error: unknown) => {
+				finish();
+				reject(error instanceof Error ? error : new Error(String(error)));
+			});
+			check();
 		});
-		check();
-	});
 
 	/** Waits until no frame came for a few turns of the event loop. */
 	const settle = async (): Promise<void> => {
@@ -104,10 +110,14 @@ export const open = (session: Session, {size = {columns: 80, rows: 24}, environm
 	return {
 		terminal,
 		async see(...words) {
-			await until(words.map(word => `"${word}"`).join(' and '), () => words.every(word => screen().includes(word)));
+			await until(words.map(word => `"${word}"`).join(' and '), () =>
+				words.every(word => screen().includes(word)),
+			);
 		},
 		async gone(...words) {
-			await until(`${words.map(word => `"${word}"`).join(' and ')} to go`, () => words.every(word => !screen().includes(word)));
+			await until(`${words.map(word => `"${word}"`).join(' and ')} to go`, () =>
+				words.every(word => !screen().includes(word)),
+			);
 		},
 		press(...verbs) {
 			for (const verb of verbs) {

@@ -22,23 +22,24 @@ export const manualClock = (start = 0): ManualClock => {
 	const sleepers = new Set<Sleeper>();
 	return {
 		now: () => now,
-		sleep: async (milliseconds, signal) => new Promise(resolve => {
-			const sleeper: Sleeper = {
-				until: now + milliseconds,
-				wake() {
-					sleepers.delete(sleeper);
-					signal.removeEventListener('abort', sleeper.wake);
+		sleep: async (milliseconds, signal) =>
+			new Promise(resolve => {
+				const sleeper: Sleeper = {
+					until: now + milliseconds,
+					wake() {
+						sleepers.delete(sleeper);
+						signal.removeEventListener('abort', sleeper.wake);
+						resolve();
+					},
+				};
+				if (signal.aborted) {
 					resolve();
-				},
-			};
-			if (signal.aborted) {
-				resolve();
-				return;
-			}
+					return;
+				}
 
-			sleepers.add(sleeper);
-			signal.addEventListener('abort', sleeper.wake, {once: true});
-		}),
+				sleepers.add(sleeper);
+				signal.addEventListener('abort', sleeper.wake, {once: true});
+			}),
 		async pass(milliseconds) {
 			const end = now + milliseconds;
 			for (;;) {

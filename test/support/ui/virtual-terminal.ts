@@ -27,24 +27,31 @@ const nothing = (): void => {
 export const virtualTerminal = (size: TerminalSize): VirtualTerminal => {
 	// A terminal driver turns each line feed into a return and a line feed, also in raw mode.
 	const terminal = new headless.Terminal({
-		cols: size.columns, rows: size.rows, allowProposedApi: true, scrollback: 0, convertEol: true,
+		cols: size.columns,
+		rows: size.rows,
+		allowProposedApi: true,
+		scrollback: 0,
+		convertEol: true,
 	});
 	const listeners = new Set<() => void>();
 	let written = '';
 	let raw = false;
 
-	const stdout = Object.assign(new Writable({
-		decodeStrings: false,
-		write(data: string, _encoding, done) {
-			written += data;
-			terminal.write(data, () => {
-				done();
-				for (const listener of listeners) {
-					listener();
-				}
-			});
-		},
-	}), {isTTY: true, columns: size.columns, rows: size.rows});
+	const stdout = Object.assign(
+		new Writable({
+			decodeStrings: false,
+			write(data: string, _encoding, done) {
+				written += data;
+				terminal.write(data, () => {
+					done();
+					for (const listener of listeners) {
+						listener();
+					}
+				});
+			},
+		}),
+		{isTTY: true, columns: size.columns, rows: size.rows},
+	);
 
 	const stdin = Object.assign(new Readable({read: nothing}), {
 		isTTY: true,
@@ -60,7 +67,10 @@ export const virtualTerminal = (size: TerminalSize): VirtualTerminal => {
 		stdin: stdin as unknown as NodeJS.ReadStream,
 		rows() {
 			const {active} = terminal.buffer;
-			return Array.from({length: terminal.rows}, (_, row) => active.getLine(active.baseY + row)?.translateToString(true) ?? '');
+			return Array.from(
+				{length: terminal.rows},
+				(_, row) => active.getLine(active.baseY + row)?.translateToString(true) ?? '',
+			);
 		},
 		written: () => written,
 		onDrawn(listener) {

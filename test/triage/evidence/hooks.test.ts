@@ -3,7 +3,10 @@ import {getLiveHookOutcome, getPostHookStatus} from '../../../source/triage/evid
 import type {LiveHook} from '../../../source/triage/types.ts';
 import {at, buildHistory, type HookInput} from '../../support/builders/record.ts';
 
-const job = (type: string | null) => ({kind: 'Job', status: {conditions: type === null ? [] : [{type, status: 'True'}]}});
+const job = (type: string | null) => ({
+	kind: 'Job',
+	status: {conditions: type === null ? [] : [{type, status: 'True'}]},
+});
 
 describe('getLiveHookOutcome', () => {
 	it.each([
@@ -24,14 +27,27 @@ describe('getLiveHookOutcome', () => {
 });
 
 const standing = (hook: Partial<HookInput>, outcome: LiveHook['outcome'] | null, created: number | null = 120) => {
-	const history = buildHistory({revision: 1}, {
-		revision: 2, status: 'pending-upgrade', created: 100, hooks: [{name: 'seed', events: ['post-upgrade'], ...hook}],
-	});
-	const live: readonly LiveHook[] = outcome === null
-		? []
-		: [{
-			kind: 'Job', name: 'seed', events: ['post-upgrade'], outcome, created: created === null ? null : Date.parse(at(created)),
-		}];
+	const history = buildHistory(
+		{revision: 1},
+		{
+			revision: 2,
+			status: 'pending-upgrade',
+			created: 100,
+			hooks: [{name: 'seed', events: ['post-upgrade'], ...hook}],
+		},
+	);
+	const live: readonly LiveHook[] =
+		outcome === null
+			? []
+			: [
+					{
+						kind: 'Job',
+						name: 'seed',
+						events: ['post-upgrade'],
+						outcome,
+						created: created === null ? null : Date.parse(at(created)),
+					},
+				];
 	return getPostHookStatus(history, history.revisions[0]!, live);
 };
 

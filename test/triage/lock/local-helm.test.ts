@@ -2,29 +2,46 @@ import {describe, expect, it} from 'vitest';
 import type {JournalEntry} from '../../../source/audit/journal-format.ts';
 import {describeUnfinishedHelmRun, findUnfinishedHelmRun} from '../../../source/triage/lock/local-helm.ts';
 
-const at = (seconds: number): string => new Date(Date.parse('2026-11-30T02:00:00Z') + (seconds * 1000)).toISOString();
+const at = (seconds: number): string => new Date(Date.parse('2026-11-30T02:00:00Z') + seconds * 1000).toISOString();
 
 const line = (seconds: number, step: string | null, result: string, digest = 'a'): JournalEntry => ({
-	time: at(seconds), context: 'eu', server: 'https://10.0.0.1', person: 'rita', release: 'shop/web', action: 'rollback', digest, step, result, reason: null,
+	time: at(seconds),
+	context: 'eu',
+	server: 'https://10.0.0.1',
+	person: 'rita',
+	release: 'shop/web',
+	action: 'rollback',
+	digest,
+	step,
+	result,
+	reason: null,
 });
 
 const now = Date.parse(at(120));
 
 const begun = [line(0, null, 'started'), line(1, 'backup', 'done'), line(2, 'run', 'started')];
 
-const helm = (seconds: number) => ({pid: 4711, started: Date.parse(at(seconds)), lastLine: 'waiting for Deployment/web'});
+const helm = (seconds: number) => ({
+	pid: 4711,
+	started: Date.parse(at(seconds)),
+	lastLine: 'waiting for Deployment/web',
+});
 
 describe('a run of ours without an end', () => {
 	it('is found with the Helm that still runs for it', () => {
 		const run = findUnfinishedHelmRun(begun, [helm(600), helm(3)], now);
 		expect(run).toMatchObject({person: 'rita', action: 'rollback', helm: {pid: 4711}});
-		expect(describeUnfinishedHelmRun(run!)).toBe('helm-triage began a rollback here 1 min ago (rita), and its Helm (process 4711) still runs on this machine: waiting for Deployment/web');
+		expect(describeUnfinishedHelmRun(run!)).toBe(
+			'helm-triage began a rollback here 1 min ago (rita), and its Helm (process 4711) still runs on this machine: waiting for Deployment/web',
+		);
 	});
 
 	it('is told without a Helm where none of that time runs any more', () => {
 		const run = findUnfinishedHelmRun(begun, [helm(600)], now);
 		expect(run?.helm).toBeNull();
-		expect(describeUnfinishedHelmRun(run!)).toBe('helm-triage began a rollback here 1 min ago (rita) and did not see its end; no Helm of it runs on this machine');
+		expect(describeUnfinishedHelmRun(run!)).toBe(
+			'helm-triage began a rollback here 1 min ago (rita) and did not see its end; no Helm of it runs on this machine',
+		);
 	});
 
 	it.each([
@@ -38,6 +55,12 @@ describe('a run of ours without an end', () => {
 	});
 
 	it('is the last one: an end of another plan is none of it', () => {
-		expect(findUnfinishedHelmRun([line(-100, 'run', 'started', 'b'), ...begun, line(60, 'run', 'exit 0', 'b')], [], now)).toMatchObject({started: Date.parse(at(2))});
+		expect(
+			findUnfinishedHelmRun(
+				[line(-100, 'run', 'started', 'b'), ...begun, line(60, 'run', 'exit 0', 'b')],
+				[],
+				now,
+			),
+		).toMatchObject({started: Date.parse(at(2))});
 	});
 });

@@ -1,7 +1,12 @@
 import {describe, expect, it} from 'vitest';
 import type {JsonValue} from '../../../source/shared/json.ts';
 import {describeRunnerPod} from '../../../source/triage/lock/activity.ts';
-import {commonRunnerNamespaces, findRunners, startedAfterRecord, type HelmClientQuery} from '../../../source/triage/lock/runner-pods.ts';
+import {
+	commonRunnerNamespaces,
+	findRunners,
+	startedAfterRecord,
+	type HelmClientQuery,
+} from '../../../source/triage/lock/runner-pods.ts';
 import {at, start} from '../../support/builders/record.ts';
 
 type PodInput = {
@@ -15,23 +20,35 @@ type PodInput = {
 	readonly ended?: number;
 };
 
-const pod = ({name = 'runner', labels = {}, annotations = {}, image = 'registry.example.test/job:1', command = [], started = 50, ended}: PodInput): JsonValue => ({
+const pod = ({
+	name = 'runner',
+	labels = {},
+	annotations = {},
+	image = 'registry.example.test/job:1',
+	command = [],
+	started = 50,
+	ended,
+}: PodInput): JsonValue => ({
 	apiVersion: 'v1',
 	kind: 'Pod',
-	metadata: {
-		name, namespace: 'ci', labels, annotations, creationTimestamp: at(started - 5),
-	},
+	metadata: {name, namespace: 'ci', labels, annotations, creationTimestamp: at(started - 5)},
 	spec: {containers: [{name: 'main', image, command}]},
 	status: {
 		phase: ended === undefined ? 'Running' : 'Failed',
 		startTime: at(started - 4),
-		containerStatuses: [{name: 'main', state: ended === undefined ? {running: {startedAt: at(started)}} : {terminated: {exitCode: 137, startedAt: at(started), finishedAt: at(ended)}}}],
+		containerStatuses: [
+			{
+				name: 'main',
+				state:
+					ended === undefined
+						? {running: {startedAt: at(started)}}
+						: {terminated: {exitCode: 137, startedAt: at(started), finishedAt: at(ended)}},
+			},
+		],
 	},
 });
 
-const sought: HelmClientQuery = {
-	release: 'web', namespace: 'shop', since: start + 100_000, writer: 'Helm',
-};
+const sought: HelmClientQuery = {release: 'web', namespace: 'shop', since: start + 100_000, writer: 'Helm'};
 
 const found = (input: PodInput, over: Partial<HelmClientQuery> = {}) => findRunners([pod(input)], {...sought, ...over});
 
@@ -54,9 +71,9 @@ describe('findRunners', () => {
 		['a pod that runs Helm', {command: ['sh', '-c', 'helm list -A']}],
 		['a pod that runs Helm', {image: 'alpine/helm:3.22.0'}],
 	] as const)('knows %s that ran while the record was made: %j', (words, input) => {
-		expect(found(input)).toMatchObject([{
-			label: words, namespace: 'ci', tie: 'time', state: 'running', started: start + 50_000, ended: null,
-		}]);
+		expect(found(input)).toMatchObject([
+			{label: words, namespace: 'ci', tie: 'time', state: 'running', started: start + 50_000, ended: null},
+		]);
 	});
 
 	it('leaves out any other pod, and what is no pod', () => {
@@ -78,7 +95,22 @@ describe('findRunners', () => {
 	it.each([
 		['by a command', {command: ['helm', 'upgrade', '--install', 'web', './chart']}],
 		['by a script', {command: ['sh', '-c', 'set -e; helm -n shop upgrade web ./chart --wait && echo done']}],
-		['behind flags with values', {command: ['helm', '--debug', 'upgrade', '--timeout', '5m', '--install', '--namespace=shop', 'web', './chart']}],
+		[
+			'behind flags with values',
+			{
+				command: [
+					'helm',
+					'--debug',
+					'upgrade',
+					'--timeout',
+					'5m',
+					'--install',
+					'--namespace=shop',
+					'web',
+					'./chart',
+				],
+			},
+		],
 		['by a quoted name', {command: ['sh', '-c', 'helm upgrade --install "web" ./chart']}],
 		['by a full path', {command: ['/usr/local/bin/helm', 'rollback', 'web', '3']}],
 		['by the label of k3s', {labels: {'helmcharts.helm.cattle.io/chart': 'web'}, name: 'helm-install-web-x'}],
@@ -88,9 +120,12 @@ describe('findRunners', () => {
 
 	it.each([
 		['another release', {command: ['helm', 'upgrade', 'web-2', './chart']}],
-		['a namespace of the release\'s name', {command: ['helm', 'upgrade', '-n', 'web', '--timeout', '5m', 'api', './web']}],
+		[
+			"a namespace of the release's name",
+			{command: ['helm', 'upgrade', '-n', 'web', '--timeout', '5m', 'api', './web']},
+		],
 		['another call in one script', {command: ['sh', '-c', 'helm upgrade other ./other; echo web']}],
-		['a chart of the release\'s name', {command: ['helm', 'template', 'web']}],
+		["a chart of the release's name", {command: ['helm', 'template', 'web']}],
 		['another chart of k3s', {labels: {'helmcharts.helm.cattle.io/chart': 'traefik'}}],
 	] as const)('does not tie one to the release that is about %s', (_, input) => {
 		expect(found(input)).toMatchObject([{tie: 'time'}]);
@@ -100,7 +135,7 @@ describe('findRunners', () => {
 		const flux = {labels: {app: 'helm-controller'}, started: 110};
 		expect(found(flux)).toEqual([]);
 		const [runner] = found(flux, {writer: 'helm-controller'});
-		expect(runner).toMatchObject({label: 'Flux\'s helm-controller', tie: 'writer', started: start + 110_000});
+		expect(runner).toMatchObject({label: "Flux's helm-controller", tie: 'writer', started: start + 110_000});
 		expect(startedAfterRecord(runner!, start + 100_000)).toBe(true);
 		expect(startedAfterRecord({started: start + 101_000}, start + 100_000)).toBe(false);
 		expect(startedAfterRecord({started: null}, start)).toBe(false);
@@ -108,15 +143,21 @@ describe('findRunners', () => {
 
 	it('takes a name for a text, whatever it holds', () => {
 		expect(found({command: ['helm', 'upgrade', 'w.b']}, {release: 'w.b'})).toMatchObject([{tie: 'release'}]);
-		expect(found({command: ['helm', 'upgrade', 'web-by-pod', './chart']}, {release: 'web-by-pod'})).toMatchObject([{tie: 'release'}]);
+		expect(found({command: ['helm', 'upgrade', 'web-by-pod', './chart']}, {release: 'web-by-pod'})).toMatchObject([
+			{tie: 'release'},
+		]);
 		expect(found({command: ['helm', 'upgrade', 'wxb']}, {release: 'w.b'})).toMatchObject([{tie: 'time'}]);
 		expect(found({command: ['helm', 'upgrade', 'x']}, {release: '(['})).toMatchObject([{tie: 'time'}]);
 	});
 
 	it('is told in words', () => {
 		const [runner] = found({...gitlab, ended: 160});
-		expect(describeRunnerPod(runner!, start + 220_000)).toBe('pod ci/runner (a GitLab runner) ran while the record was made, so that its client may have been in there; it ended, 1 min ago');
-		expect(describeRunnerPod({...runner!, state: 'running', tie: 'release', ended: null}, start + 110_000)).toBe('pod ci/runner (a GitLab runner) works on this release by its command; it has run for 1 min');
+		expect(describeRunnerPod(runner!, start + 220_000)).toBe(
+			'pod ci/runner (a GitLab runner) ran while the record was made, so that its client may have been in there; it ended, 1 min ago',
+		);
+		expect(describeRunnerPod({...runner!, state: 'running', tie: 'release', ended: null}, start + 110_000)).toBe(
+			'pod ci/runner (a GitLab runner) works on this release by its command; it has run for 1 min',
+		);
 	});
 });
 

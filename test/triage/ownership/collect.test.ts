@@ -20,13 +20,17 @@ describe('an object that a text names', () => {
 		expect(of('Deployment.other.example.test/payments/web')).toBe('other.example.test/v1 Deployment payments web');
 	});
 
-	it('without a namespace is the release\'s, and in none where the kind has none', () => {
+	it("without a namespace is the release's, and in none where the kind has none", () => {
 		expect(of('ConfigMap/web')).toBe('v1 ConfigMap shop web');
 		expect(of('ClusterRole.rbac.authorization.k8s.io/web')).toBe('rbac.authorization.k8s.io/v1 ClusterRole - web');
 		expect(of('ClusterRole/shop/web')).toBe('rbac.authorization.k8s.io/v1 ClusterRole - web');
 	});
 
 	it('is none of a kind that is not served, without a name, and with parts too many', () => {
-		expect(['Widget/shop/web', 'Deployment.nowhere/shop/web', 'ConfigMap', 'ConfigMap/', 'ConfigMap/a/b/c', ''].map(address => of(address))).toEqual(['none', 'none', 'none', 'none', 'none', 'none']);
+		expect(
+			['Widget/shop/web', 'Deployment.nowhere/shop/web', 'ConfigMap', 'ConfigMap/', 'ConfigMap/a/b/c', ''].map(
+				address => of(address),
+			),
+		).toEqual(['none', 'none', 'none', 'none', 'none', 'none']);
 	});
 });

@@ -3,24 +3,37 @@ import {describe, expect, it} from 'vitest';
 import {safeLiteral, type SafeText} from '../../../source/shared/safe-text.ts';
 import {renderHeader, renderHintBar, renderTabBar, type HeaderModel} from '../../../source/tui/components/bars.ts';
 import {Line, Lines, renderInputLine, renderPinnedLayout} from '../../../source/tui/components/lines.tsx';
-import {fitQualifiedName, gap, justifyLine, line, measurePieces, piece, truncatePieces, type LineSpec} from '../../../source/tui/components/span.ts';
+import {
+	fitQualifiedName,
+	gap,
+	justifyLine,
+	line,
+	measurePieces,
+	piece,
+	truncatePieces,
+	type LineSpec,
+} from '../../../source/tui/components/span.ts';
 import {renderTextPane} from '../../../source/tui/components/text-pane.tsx';
 import {getGlyphs} from '../../../source/tui/theme.ts';
 
 const glyphs = getGlyphs(true);
 const text = (raw: string): SafeText => raw as SafeText;
 const plain = ({pieces}: LineSpec): string => pieces.map(part => part.text).join('');
-const numbered = (count: number, name: string): LineSpec[] => Array.from({length: count}, (_, index) => line(piece(text(`${name} ${index}`))));
+const numbered = (count: number, name: string): LineSpec[] =>
+	Array.from({length: count}, (_, index) => line(piece(text(`${name} ${index}`))));
 
 describe('a line', () => {
 	it('is cut to its columns', () => {
-		const {lastFrame} = render(<Line spec={line(piece(text('payments/api is cut off')))} columns={12}/>);
+		const {lastFrame} = render(<Line spec={line(piece(text('payments/api is cut off')))} columns={12} />);
 		expect(lastFrame()).toBe('payments/ap…');
 	});
 
 	it('is as wide as the screen under the cursor', () => {
-		expect(truncatePieces([piece(text('ab')), piece(text('cdef'))], 4).map(part => part.text)).toEqual(['ab', 'c…']);
-		const {lastFrame} = render(<Line spec={{pieces: [piece(text('ab'))], selected: true}} columns={5}/>);
+		expect(truncatePieces([piece(text('ab')), piece(text('cdef'))], 4).map(part => part.text)).toEqual([
+			'ab',
+			'c…',
+		]);
+		const {lastFrame} = render(<Line spec={{pieces: [piece(text('ab'))], selected: true}} columns={5} />);
 		expect(lastFrame()).toMatch(/^ab {0,3}$/v);
 	});
 
@@ -33,18 +46,25 @@ describe('a line', () => {
 
 describe('a block of lines', () => {
 	it('is exactly as high as it is told', () => {
-		const {lastFrame} = render(<Lines lines={numbered(5, 'line')} columns={20} height={3}/>);
+		const {lastFrame} = render(<Lines lines={numbered(5, 'line')} columns={20} height={3} />);
 		expect(lastFrame()?.split('\n')).toHaveLength(3);
-		const few = render(<Lines lines={numbered(1, 'line')} columns={20} height={3}/>);
+		const few = render(<Lines lines={numbered(1, 'line')} columns={20} height={3} />);
 		expect(few.lastFrame()?.split('\n')).toHaveLength(3);
 	});
 });
 
 describe('a body with ends that stay', () => {
 	const middle = numbered(20, 'evidence').map((spec, index) => ({...spec, selected: index === 12}));
-	const lines = renderPinnedLayout({
-		top: [line(piece(safeLiteral('verdict')))], middle, bottom: [line(piece(safeLiteral('do not')))], focus: 12, spaced: true,
-	}, 8);
+	const lines = renderPinnedLayout(
+		{
+			top: [line(piece(safeLiteral('verdict')))],
+			middle,
+			bottom: [line(piece(safeLiteral('do not')))],
+			focus: 12,
+			spaced: true,
+		},
+		8,
+	);
 
 	it('keeps verdict and warning, and what the cursor is on', () => {
 		expect(lines).toHaveLength(8);
@@ -72,15 +92,18 @@ describe('the header', () => {
 		fresh: {text: text('read 2 s ago'), tone: 'quiet'},
 	};
 
-	it.each([160, 100, 80, 60, 40])('of %d columns has one full line that names the release and how fresh it is', columns => {
-		const shown = plain(renderHeader(model, columns, glyphs));
-		expect(measurePieces(renderHeader(model, columns, glyphs).pieces)).toBe(columns);
-		expect(shown).toContain('read-only');
-		expect(shown).toContain('read 2 s ago');
-		expect(shown).toContain('api');
-	});
+	it.each([160, 100, 80, 60, 40])(
+		'of %d columns has one full line that names the release and how fresh it is',
+		columns => {
+			const shown = plain(renderHeader(model, columns, glyphs));
+			expect(measurePieces(renderHeader(model, columns, glyphs).pieces)).toBe(columns);
+			expect(shown).toContain('read-only');
+			expect(shown).toContain('read 2 s ago');
+			expect(shown).toContain('api');
+		},
+	);
 
-	it('loses the middle of the crumbs before Helm\'s version', () => {
+	it("loses the middle of the crumbs before Helm's version", () => {
 		expect(plain(renderHeader(model, 120, glyphs))).toContain('…/prod-eu › payments › api');
 		expect(plain(renderHeader(model, 80, glyphs))).toMatch(/› … › api.*helm 4\.3\.1/v);
 		expect(plain(renderHeader(model, 64, glyphs))).not.toContain('helm');
@@ -123,9 +146,18 @@ describe('a qualified name', () => {
 
 describe('a line that is typed', () => {
 	it('loses its start when it is longer than its room, so that the caret stays', () => {
-		const shown = plain(renderInputLine({
-			prompt: safeLiteral('release:'), before: text('x'.repeat(60) + 'end'), after: safeLiteral(''), aside: safeLiteral('1 of 2'),
-		}, 40, glyphs));
+		const shown = plain(
+			renderInputLine(
+				{
+					prompt: safeLiteral('release:'),
+					before: text('x'.repeat(60) + 'end'),
+					after: safeLiteral(''),
+					aside: safeLiteral('1 of 2'),
+				},
+				40,
+				glyphs,
+			),
+		);
 		expect(shown).toHaveLength(40);
 		expect(shown).toContain('end▏');
 		expect(shown.trimEnd().endsWith('1 of 2')).toBe(true);
@@ -134,11 +166,20 @@ describe('a line that is typed', () => {
 
 describe('a text pane', () => {
 	const pane = {
-		lines: [text('key: a value that is long'), text('漢字 and more')], beside: null, left: 0, wrap: false, cursorAt: null, matchAt: 1, tones: null,
+		lines: [text('key: a value that is long'), text('漢字 and more')],
+		beside: null,
+		left: 0,
+		wrap: false,
+		cursorAt: null,
+		matchAt: 1,
+		tones: null,
 	};
 
 	it('cuts long lines, pans over them, and marks the match', () => {
-		expect(renderTextPane(pane, 15, 5, glyphs).map(spec => plain(spec))).toEqual(['  key: a valu…', '▸ 漢字 and mo…']);
+		expect(renderTextPane(pane, 15, 5, glyphs).map(spec => plain(spec))).toEqual([
+			'  key: a valu…',
+			'▸ 漢字 and mo…',
+		]);
 		expect(plain(renderTextPane({...pane, left: 5, matchAt: null}, 15, 5, glyphs)[0]!)).toBe('  a value tha…');
 	});
 
@@ -149,31 +190,49 @@ describe('a text pane', () => {
 	});
 
 	it('marks all rows of the line under the cursor', () => {
-		const rows = renderTextPane({
-			...pane, wrap: true, matchAt: null, cursorAt: 0,
-		}, 15, 5, glyphs);
-		expect(rows.map(spec => `${spec.selected === true ? 'inverse' : 'plain'} ${plain(spec)}`)).toEqual(['inverse ▸ key: a value', 'inverse   that is long', 'plain   漢字 and', 'plain   more']);
+		const rows = renderTextPane({...pane, wrap: true, matchAt: null, cursorAt: 0}, 15, 5, glyphs);
+		expect(rows.map(spec => `${spec.selected === true ? 'inverse' : 'plain'} ${plain(spec)}`)).toEqual([
+			'inverse ▸ key: a value',
+			'inverse   that is long',
+			'plain   漢字 and',
+			'plain   more',
+		]);
 	});
 
 	it('keeps the mark of a side while it pans', () => {
 		const sides = {
-			...pane, lines: [text('  - spec.replicas: 2'), text('    spec.replicas: 3')], matchAt: null, cursorAt: 1, left: 8,
+			...pane,
+			lines: [text('  - spec.replicas: 2'), text('    spec.replicas: 3')],
+			matchAt: null,
+			cursorAt: 1,
+			left: 8,
 		};
-		expect(renderTextPane(sides, 40, 5, glyphs).map(spec => plain(spec))).toEqual(['    - licas: 2', '▸   eplicas: 3']);
+		expect(renderTextPane(sides, 40, 5, glyphs).map(spec => plain(spec))).toEqual([
+			'    - licas: 2',
+			'▸   eplicas: 3',
+		]);
 	});
 
 	it('hangs the rows of a wrapped line below its words', () => {
-		expect(renderTextPane({
-			...pane, lines: [text('  - spec.replicas: 2 or more')], wrap: true, matchAt: null,
-		}, 24, 5, glyphs).map(spec => plain(spec))).toEqual(['    - spec.replicas: 2', '      or more']);
+		expect(
+			renderTextPane(
+				{...pane, lines: [text('  - spec.replicas: 2 or more')], wrap: true, matchAt: null},
+				24,
+				5,
+				glyphs,
+			).map(spec => plain(spec)),
+		).toEqual(['    - spec.replicas: 2', '      or more']);
 	});
 
 	it('puts two texts beside each other, row by row', () => {
 		const beside = {lines: [text('key: other'), text('字')], columns: 8};
-		expect(renderTextPane({...pane, beside, matchAt: null}, 22, 5, glyphs).map(spec => plain(spec))).toEqual(['  key: a … │ key: ot…', '  漢字 an… │ 字']);
-		expect(renderTextPane({
-			...pane, beside, wrap: true, matchAt: null,
-		}, 22, 5, glyphs).map(spec => plain(spec))).toEqual(['  key: a   │ key:', '  value    │ other', '  that is  │ ', '  long     │ ', '  漢字 and │ 字']);
+		expect(renderTextPane({...pane, beside, matchAt: null}, 22, 5, glyphs).map(spec => plain(spec))).toEqual([
+			'  key: a … │ key: ot…',
+			'  漢字 an… │ 字',
+		]);
+		expect(
+			renderTextPane({...pane, beside, wrap: true, matchAt: null}, 22, 5, glyphs).map(spec => plain(spec)),
+		).toEqual(['  key: a   │ key:', '  value    │ other', '  that is  │ ', '  long     │ ', '  漢字 and │ 字']);
 	});
 });
 

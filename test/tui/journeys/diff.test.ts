@@ -18,22 +18,39 @@ const history = async (scenario: string, size = usual): Promise<Driver> => {
 	return ui;
 };
 
-describe.each([{columns: 80, rows: 24}, {columns: 160, rows: 50}])('two revisions at $columns columns and $rows rows', size => {
+describe.each([
+	{columns: 80, rows: 24},
+	{columns: 160, rows: 50},
+])('two revisions at $columns columns and $rows rows', size => {
 	it('are marked one after the other, and told with images on top', async () => {
 		const release = await history('image-changed-helm4', size);
 		release.press('mark');
-		await release.see('▸*  2', '2 is marked. Mark another one to see what differs.', '* 2 is marked', 'space unmark');
+		await release.see(
+			'▸*  2',
+			'2 is marked. Mark another one to see what differs.',
+			'* 2 is marked',
+			'space unmark',
+		);
 		release.press('down');
 		await release.see('space diff with 2');
 		release.press('mark');
-		await release.see('1 against 2', 'Revision 1 (-) against 2 (+)', '4 objects: 1 differs, 3 equal; 3 differences; 2 values changed', '▸ Images', '- registry.example.test/web:1.8.0', '+ registry.example.test/web:gone', 'Values of the user', 'Deployment.apps/payments/api  differs');
+		await release.see(
+			'1 against 2',
+			'Revision 1 (-) against 2 (+)',
+			'4 objects: 1 differs, 3 equal; 3 differences; 2 values changed',
+			'▸ Images',
+			'- registry.example.test/web:1.8.0',
+			'+ registry.example.test/web:gone',
+			'Values of the user',
+			'Deployment.apps/payments/api  differs',
+		);
 		release.press('next');
 		await release.see('▸   + fate: pull');
 		release.press('filter');
 		release.type('checksum\r');
 		await release.see('match 1 of 2 for checksum');
 		release.press('all');
-		await release.see('Values, the chart\'s defaults included', 'u given values');
+		await release.see("Values, the chart's defaults included", 'u given values');
 		release.press('back');
 		await release.see('2 History', 'no anomalies', 'space mark');
 		await release.gone('is marked');

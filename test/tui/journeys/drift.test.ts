@@ -7,7 +7,10 @@ import {openInTest} from '../../support/ui/open-in-test.ts';
 
 const usual: TerminalSize = {columns: 100, rows: 40};
 
-const opened = async (scenario: string, {size = usual, ...changes}: Parameters<typeof demoSession>[0] & {readonly size?: TerminalSize} = {}): Promise<Driver> => {
+const opened = async (
+	scenario: string,
+	{size = usual, ...changes}: Parameters<typeof demoSession>[0] & {readonly size?: TerminalSize} = {},
+): Promise<Driver> => {
 	const {session} = await demoSession(changes, undefined, scenario);
 	const ui = openInTest(session, {size});
 	await ui.see('payments/api');
@@ -20,7 +23,15 @@ describe('the tab drift', () => {
 	it('names fields, writers and what the next writes do, and folds the rest', async () => {
 		const release = await opened('hand-edited-helm3');
 		release.press('tab-drift');
-		await release.see('Live against 1: 3 differ, ', '▲ ConfigMap/payments/api-config  differs: 1 field', '✔ Service/payments/api  equal: 8 folded', '- data.mode: blue', '+ data.mode: by-hand', 'kubectl scale, manager kubectl', 'next upgrade: put back.');
+		await release.see(
+			'Live against 1: 3 differ, ',
+			'▲ ConfigMap/payments/api-config  differs: 1 field',
+			'✔ Service/payments/api  equal: 8 folded',
+			'- data.mode: blue',
+			'+ data.mode: by-hand',
+			'kubectl scale, manager kubectl',
+			'next upgrade: put back.',
+		);
 		release.press('all');
 		await release.see('u fold all');
 		release.press('last');
@@ -62,7 +73,10 @@ describe('the tab drift', () => {
 	});
 });
 
-describe.each([{columns: 80, rows: 24}, {columns: 160, rows: 50}])('the tab drift at $columns columns and $rows rows', size => {
+describe.each([
+	{columns: 80, rows: 24},
+	{columns: 160, rows: 50},
+])('the tab drift at $columns columns and $rows rows', size => {
 	it('unfolds one object with the reason of each fold, and folds it again', async () => {
 		const release = await opened('hand-edited-helm4', {size});
 		release.press('tab-drift');
@@ -87,7 +101,11 @@ describe.each([{columns: 80, rows: 24}, {columns: 160, rows: 50}])('the tab drif
 		release.press('next', 'next');
 		await release.see('▸   - spec.replicas: 2');
 		release.press('yaml');
-		await release.see('Deployment.apps/payments/api: 2 fields differ', 'kind: Deployment', '>     app.kubernetes.io/managed-by: Helm');
+		await release.see(
+			'Deployment.apps/payments/api: 2 fields differ',
+			'kind: Deployment',
+			'>     app.kubernetes.io/managed-by: Helm',
+		);
 		release.press('next');
 		await release.see('▸ -   replicas: 2', '+   replicas: 5');
 		release.press('next');
@@ -125,7 +143,12 @@ describe('a whole object', () => {
 		release.press('tab-drift');
 		await release.see('▸ ▲ ConfigMap/payments/api-config');
 		release.press('yaml');
-		await release.see('- stored in 1 + live: differs · < stored in 1 > live: harmless', '-   mode: blue', '+   mode: by-hand', '>     app.kubernetes.io/managed-by: Helm');
+		await release.see(
+			'- stored in 1 + live: differs · < stored in 1 > live: harmless',
+			'-   mode: blue',
+			'+   mode: by-hand',
+			'>     app.kubernetes.io/managed-by: Helm',
+		);
 	});
 });
 

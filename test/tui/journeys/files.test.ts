@@ -25,8 +25,14 @@ const fileOf = async (name: string, ...records: readonly StoredRecord[]): Promis
 
 describe('a file', () => {
 	it('of one record is opened on that record', async () => {
-		const ui = openInTest(await composed({from: await fileOf('one.yaml', recordsOf('upgrade-timed-out-helm4')[1]!)}));
-		await ui.see('Record of revision 2, the only record', 'snapshot of one.yaml', 'Secret payments/sh.helm.release.v1.api.v2');
+		const ui = openInTest(
+			await composed({from: await fileOf('one.yaml', recordsOf('upgrade-timed-out-helm4')[1]!)}),
+		);
+		await ui.see(
+			'Record of revision 2, the only record',
+			'snapshot of one.yaml',
+			'Secret payments/sh.helm.release.v1.api.v2',
+		);
 		ui.press('back');
 		await ui.see('RELEASE', 'payments/api', 'failed');
 	});

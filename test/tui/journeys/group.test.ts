@@ -21,9 +21,9 @@ const demoWith = async (broken: ReadonlySet<string>): Promise<DemoSession> => {
 	const {helm} = demo.memory;
 	const failing: HelmRunner = {
 		...helm!,
-		async * run(arguments_, signal): AsyncGenerator<string, Result<HelmExit>, void> {
+		async *run(arguments_, signal): AsyncGenerator<string, Result<HelmExit>, void> {
 			if (!broken.has(arguments_[1]!)) {
-				return yield * helm!.run(arguments_, signal);
+				return yield* helm!.run(arguments_, signal);
 			}
 
 			yield 'Error: no connection to the database';
@@ -48,57 +48,88 @@ describe('several releases as one decision', () => {
 		await driver.see('5 marked');
 	};
 
-	it.each([[80, 24], [160, 50]])('goes from marks in the list to the end of all, at %ix%i', async (columns, rows) => {
-		const broken = new Set(['billing']);
-		const {session, clock, memory} = await demoWith(broken);
-		const ui = openInTest(session, {size: {columns, rows}});
-		await markAll(ui);
-		ui.press('rollback');
-		await ui.see('GO', 'demo › 5 releases in 4 namespaces: roll back', '1 search/indexer', '2 legacy/billing', '3 legacy/wiki', '4 shop/recommend', 'after search/indexer');
-		ui.press('open');
-		await ui.see('back to', 'helm rollback');
-		ui.press('back');
-		await ui.see('5 releases in 4 namespaces: roll back');
-		expect(memory.files.journalled).toEqual([]);
+	it.each([
+		[80, 24],
+		[160, 50],
+	])(
+		'goes from marks in the list to the end of all, at %ix%i',
+		async (columns, rows) => {
+			const broken = new Set(['billing']);
+			const {session, clock, memory} = await demoWith(broken);
+			const ui = openInTest(session, {size: {columns, rows}});
+			await markAll(ui);
+			ui.press('rollback');
+			await ui.see(
+				'GO',
+				'demo › 5 releases in 4 namespaces: roll back',
+				'1 search/indexer',
+				'2 legacy/billing',
+				'3 legacy/wiki',
+				'4 shop/recommend',
+				'after search/indexer',
+			);
+			ui.press('open');
+			await ui.see('back to', 'helm rollback');
+			ui.press('back');
+			await ui.see('5 releases in 4 namespaces: roll back');
+			expect(memory.files.journalled).toEqual([]);
 
-		ui.press('run');
-		await ui.see('Type how many there are, and where');
-		ui.type('5 releases\r');
-		await ui.see('Nothing was done.');
-		ui.type(' in 4 namespaces\r');
-		await ui.see('Rolling back 5 releases in 4 namespaces', 'search/indexer', 'is being rolled back', 'ctrl-c stops before the next release');
-		await clock.pass(60_000);
-		await ui.see('Rolled back 2 of 5 releases', 'failed: The rollback of billing', 'was not run, since it comes after legacy/billing', 'same group again');
+			ui.press('run');
+			await ui.see('Type how many there are, and where');
+			ui.type('5 releases\r');
+			await ui.see('Nothing was done.');
+			ui.type(' in 4 namespaces\r');
+			await ui.see(
+				'Rolling back 5 releases in 4 namespaces',
+				'search/indexer',
+				'is being rolled back',
+				'ctrl-c stops before the next release',
+			);
+			await clock.pass(60_000);
+			await ui.see(
+				'Rolled back 2 of 5 releases',
+				'failed: The rollback of billing',
+				'was not run, since it comes after legacy/billing',
+				'same group again',
+			);
 
-		broken.delete('billing');
-		ui.press('reload');
-		await ui.see('GO', '3 releases in legacy, payments and shop', 'nothing left', 'skipped', 'This goes on with the run');
-		ui.press('run');
-		await ui.see('Type how many');
-		ui.type('3 releases in legacy, payments and shop\r');
-		await ui.see('legacy/billing', 'is being rolled back');
-		ui.press('stop');
-		await ui.see('Stop before the next release?');
-		ui.type('stop\r');
-		await ui.see('It stops when the release that is being done');
-		await clock.pass(60_000);
-		await ui.see('Rolled back 1 of 3 releases', 'was not run: the group was stopped');
+			broken.delete('billing');
+			ui.press('reload');
+			await ui.see(
+				'GO',
+				'3 releases in legacy, payments and shop',
+				'nothing left',
+				'skipped',
+				'This goes on with the run',
+			);
+			ui.press('run');
+			await ui.see('Type how many');
+			ui.type('3 releases in legacy, payments and shop\r');
+			await ui.see('legacy/billing', 'is being rolled back');
+			ui.press('stop');
+			await ui.see('Stop before the next release?');
+			ui.type('stop\r');
+			await ui.see('It stops when the release that is being done');
+			await clock.pass(60_000);
+			await ui.see('Rolled back 1 of 3 releases', 'was not run: the group was stopped');
 
-		ui.press('reload');
-		await ui.see('GO', '2 releases in payments and shop');
-		ui.press('run');
-		await ui.see('Type how many');
-		ui.type('2 releases in payments and shop\r');
-		await clock.pass(120_000);
-		await ui.see('Rolled back 2 releases in payments and shop');
-		expect(memory.files.backups.size).toBe(6);
-		ui.press('reload');
-		await ui.see('nothing is left to do', 'nothing left', 'skipped');
-		ui.press('back');
-		await ui.see('5 marked');
-		ui.press('back');
-		await ui.gone('5 marked');
-	}, 60_000);
+			ui.press('reload');
+			await ui.see('GO', '2 releases in payments and shop');
+			ui.press('run');
+			await ui.see('Type how many');
+			ui.type('2 releases in payments and shop\r');
+			await clock.pass(120_000);
+			await ui.see('Rolled back 2 releases in payments and shop');
+			expect(memory.files.backups.size).toBe(6);
+			ui.press('reload');
+			await ui.see('nothing is left to do', 'nothing left', 'skipped');
+			ui.press('back');
+			await ui.see('5 marked');
+			ui.press('back');
+			await ui.gone('5 marked');
+		},
+		60_000,
+	);
 
 	it('acknowledges a stop for the one release that it is about, and takes in what depends on them', async () => {
 		const {session} = await demoWith(new Set());

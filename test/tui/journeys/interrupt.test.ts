@@ -31,7 +31,7 @@ describe('while Helm runs', () => {
 	});
 });
 
-describe('a person\'s word about a client', () => {
+describe("a person's word about a client", () => {
 	it('counts for the revision that it was given for, and for none that is written later', async () => {
 		const {session, clock} = await demoSession();
 		const ui = openInTest(session);
@@ -65,7 +65,12 @@ describe('a plan that the records moved away under', () => {
 		const record = memory.records.all().find(({object}) => object.name === 'sh.helm.release.v1.api.v2')!;
 		const {object, payload} = record;
 		memory.records.replace({
-			driver: 'secret', namespace: 'payments', name: object.name, labels: {...object.labels, touched: 'yes'}, payload: Buffer.from(payload!, 'base64').toString(), manager: 'kubectl',
+			driver: 'secret',
+			namespace: 'payments',
+			name: object.name,
+			labels: {...object.labels, touched: 'yes'},
+			payload: Buffer.from(payload!, 'base64').toString(),
+			manager: 'kubectl',
 		});
 		ui.type('rapi\r');
 		await ui.see('was not started', 'ctrl-r rehearse again');

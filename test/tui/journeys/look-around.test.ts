@@ -102,9 +102,11 @@ describe('reading what was found', () => {
 		await openRelease(release, 'payments/api');
 		await release.see('Roll back to 1');
 		release.press('copy');
-		await release.see('Sent to the terminal\'s clipboard: helm rollback api 1');
+		await release.see("Sent to the terminal's clipboard: helm rollback api 1");
 		const [encoded = ''] = (release.terminal.written().split(']52;c;')[1] ?? '').split('\u{7}');
-		expect(Buffer.from(encoded, 'base64').toString()).toMatch(/^helm rollback api 1 --kube-context=demo --namespace=payments .*--history-max=0/v);
+		expect(Buffer.from(encoded, 'base64').toString()).toMatch(
+			/^helm rollback api 1 --kube-context=demo --namespace=payments .*--history-max=0/v,
+		);
 	});
 
 	it('reads a page of the runbook and comes back to the same line', async () => {
@@ -123,7 +125,7 @@ describe('reading what was found', () => {
 });
 
 describe('a lock that may still be held', () => {
-	it('is lifted by a person\'s word, which has to have a reason', async () => {
+	it("is lifted by a person's word, which has to have a reason", async () => {
 		const release = await opened();
 		await openRelease(release, 'shop/cart');
 		await release.see('may still be running', 'K client is dead');

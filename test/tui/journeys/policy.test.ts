@@ -16,13 +16,18 @@ const openWith = async (text: string): Promise<Driver> => {
 
 describe('how a team wants Helm run', () => {
 	it('stands in the plan with the place of each setting, and in the command', async () => {
-		const driver = await openWith('release:\n  timeout: 10m\nreleases:\n  - match: {namespace: payments}\n    wait: {strategy: legacy}\n');
+		const driver = await openWith(
+			'release:\n  timeout: 10m\nreleases:\n  - match: {namespace: payments}\n    wait: {strategy: legacy}\n',
+		);
 		await openRelease(driver, 'payments/api');
 		await driver.see('Roll back to 1');
 		driver.press('open');
 		await driver.see('GO', '--wait=legacy --timeout=10m0s');
 		driver.press('last');
-		await driver.see('Helm runs with: timeout 10m 0s (config.yaml:2 release.timeout), wait legacy', '(entry 1, config.yaml:5), all records kept');
+		await driver.see(
+			'Helm runs with: timeout 10m 0s (config.yaml:2 release.timeout), wait legacy',
+			'(entry 1, config.yaml:5), all records kept',
+		);
 	});
 
 	it('does not apply to what Flux manages, and the plan says so', async () => {

@@ -5,16 +5,37 @@ import {openInTest} from '../../support/ui/open-in-test.ts';
 import {openRelease} from '../../support/ui/walk.ts';
 
 describe('repairing records', () => {
-	it.each([[80, 24], [160, 50]])('lists what can be repaired, plans it, and puts one revision deployed, at %ix%i', async (columns, rows) => {
+	it.each([
+		[80, 24],
+		[160, 50],
+	])('lists what can be repaired, plans it, and puts one revision deployed, at %ix%i', async (columns, rows) => {
 		const {session, clock, memory} = await demoSession();
-		const labels = (): readonly string[] => memory.records.all().flatMap(({object}) => object.labels['name'] === 'checkout' ? [`${object.labels['version']} ${object.labels['status']}`] : []).toSorted();
+		const labels = (): readonly string[] =>
+			memory.records
+				.all()
+				.flatMap(({object}) =>
+					object.labels['name'] === 'checkout'
+						? [`${object.labels['version']} ${object.labels['status']}`]
+						: [],
+				)
+				.toSorted();
 		const ui = openInTest(session, {size: {columns, rows}});
 		await openRelease(ui, 'shop/checkout');
 		await ui.see('say deployed at once');
 		ui.press('repair');
-		await ui.see('What can be repaired in the records of checkout', 'Leave 3 deployed', 'record 2 says deployed', 'helm-triage repair checkout --fix=deployed');
+		await ui.see(
+			'What can be repaired in the records of checkout',
+			'Leave 3 deployed',
+			'record 2 says deployed',
+			'helm-triage repair checkout --fix=deployed',
+		);
 		ui.press('open');
-		await ui.see('GO', 'repair: one deployed', 'no object is touched; 1 record written', 'metadata.labels.status: "deployed" to "superseded"');
+		await ui.see(
+			'GO',
+			'repair: one deployed',
+			'no object is touched; 1 record written',
+			'metadata.labels.status: "deployed" to "superseded"',
+		);
 		expect(labels()).toEqual(['1 superseded', '2 deployed', '3 deployed']);
 		ui.press('run');
 		ui.type('checkout\r');

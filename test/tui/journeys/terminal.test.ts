@@ -10,7 +10,12 @@ describe('the terminal', () => {
 		const ui = openInTest(session);
 		await openRelease(ui, 'payments/api');
 		await ui.see('Ways out');
-		for (const size of [{columns: 120, rows: 40}, {columns: 60, rows: 15}, {columns: 40, rows: 10}, {columns: 200, rows: 60}]) {
+		for (const size of [
+			{columns: 120, rows: 40},
+			{columns: 60, rows: 15},
+			{columns: 40, rows: 10},
+			{columns: 200, rows: 60},
+		]) {
 			ui.resize(size);
 			await ui.see('▸ Roll back to 1', 'esc back');
 			const frame = await ui.frame();
@@ -27,7 +32,12 @@ describe('the terminal', () => {
 		await openRelease(ui, 'shop/orders');
 		ui.press('tab-drift');
 		await ui.see('by-hand');
-		for (const size of [{columns: 80, rows: 50}, {columns: 80, rows: 24}, {columns: 70, rows: 30}, {columns: 100, rows: 12}]) {
+		for (const size of [
+			{columns: 80, rows: 50},
+			{columns: 80, rows: 24},
+			{columns: 70, rows: 30},
+			{columns: 100, rows: 12},
+		]) {
 			ui.resize(size);
 			await ui.see('by-hand', '? help');
 			const frame = await ui.frame();
@@ -74,8 +84,10 @@ describe('the terminal', () => {
 		const {session} = await demoSession();
 		// It ends by itself, with the error
 		const ui = open({
-			...session, redactor: {
-				...session.redactor, text() {
+			...session,
+			redactor: {
+				...session.redactor,
+				text() {
 					throw new Error('a bug in drawing');
 				},
 			},

@@ -6,14 +6,16 @@ import {demoSession} from '../../support/ui/demo-session.ts';
 import {openInTest} from '../../support/ui/open-in-test.ts';
 
 /** The demo's session with a store whose listings go through `change`. */
-const listingWith = async (change: (listing: ReleaseRecordListing) => ReturnType<typeof ok<ReleaseRecordListing>> | ReturnType<typeof fail>): Promise<Session> => {
+const listingWith = async (
+	change: (listing: ReleaseRecordListing) => ReturnType<typeof ok<ReleaseRecordListing>> | ReturnType<typeof fail>,
+): Promise<Session> => {
 	const {session} = await demoSession();
 	return {
 		...session,
 		store: {
 			...session.store,
-			async * list(scope, signal) {
-				const listed = yield * session.store.list(scope, signal);
+			async *list(scope, signal) {
+				const listed = yield* session.store.list(scope, signal);
 				return listed.ok ? change(listed.value) : listed;
 			},
 		},
@@ -23,14 +25,28 @@ const listingWith = async (change: (listing: ReleaseRecordListing) => ReturnType
 describe('a cluster that cannot be reached', () => {
 	it('is told in words with what to do, and tried again on ctrl-r', async () => {
 		let isDown = true;
-		const session = await listingWith(listing => isDown ? fail('unreachable', 'The API server at https://10.0.0.1 does not answer.', 'Check the VPN, then read again with ctrl-r.') : ok(listing));
+		const session = await listingWith(listing =>
+			isDown
+				? fail(
+						'unreachable',
+						'The API server at https://10.0.0.1 does not answer.',
+						'Check the VPN, then read again with ctrl-r.',
+					)
+				: ok(listing),
+		);
 		const {store} = session;
 		const ui = openInTest({
 			...session,
 			store: {
 				...store,
-				async * list(scope, signal) {
-					return isDown ? fail('unreachable', 'The API server at https://10.0.0.1 does not answer.', 'Check the VPN, then read again with ctrl-r.') : yield * store.list(scope, signal);
+				async *list(scope, signal) {
+					return isDown
+						? fail(
+								'unreachable',
+								'The API server at https://10.0.0.1 does not answer.',
+								'Check the VPN, then read again with ctrl-r.',
+							)
+						: yield* store.list(scope, signal);
 				},
 			},
 		});
@@ -42,7 +58,9 @@ describe('a cluster that cannot be reached', () => {
 
 	it('keeps what was read before, and says that it is old', async () => {
 		let isDown = false;
-		const ui = openInTest(await listingWith(listing => isDown ? fail('timed-out', 'No answer within 10 s.') : ok(listing)));
+		const ui = openInTest(
+			await listingWith(listing => (isDown ? fail('timed-out', 'No answer within 10 s.') : ok(listing))),
+		);
 		await ui.see('cut off, last good 1');
 		isDown = true;
 		ui.press('reload');
@@ -52,11 +70,17 @@ describe('a cluster that cannot be reached', () => {
 
 describe('what may not be read', () => {
 	it('is named above what may', async () => {
-		const ui = openInTest(await listingWith(listing => ok({
-			...listing,
-			narrowedTo: 'payments',
-			readErrors: [fail('forbidden', 'Cannot list Secrets in all namespaces: your user may not.').problem],
-		})));
+		const ui = openInTest(
+			await listingWith(listing =>
+				ok({
+					...listing,
+					narrowedTo: 'payments',
+					readErrors: [
+						fail('forbidden', 'Cannot list Secrets in all namespaces: your user may not.').problem,
+					],
+				}),
+			),
+		);
 		await ui.see('Cannot list Secrets in all namespaces', 'Only namespace payments is shown', 'payments/api');
 	});
 });

@@ -17,19 +17,30 @@ const marked = async (driver: Driver): Promise<void> => {
 	await driver.see('Ended the lock of api: mark failed', 'undo');
 };
 
-const statusOf = ({memory}: DemoSession, name: string): string | undefined => memory.records.all().find(({object}) => object.namespace === 'payments' && object.name === name)?.object.labels['status'];
+const statusOf = ({memory}: DemoSession, name: string): string | undefined =>
+	memory.records.all().find(({object}) => object.namespace === 'payments' && object.name === name)?.object.labels[
+		'status'
+	];
 
 const newest = 'sh.helm.release.v1.api.v2';
 
 describe('taking back what was written', () => {
-	it.each([[80, 24], [160, 50]])('goes from the result to the records as they were, at %ix%i', async (columns, rows) => {
+	it.each([
+		[80, 24],
+		[160, 50],
+	])('goes from the result to the records as they were, at %ix%i', async (columns, rows) => {
 		const demo = await demoSession();
 		const ui = openInTest(demo.session, {size: {columns, rows}});
 		await marked(ui);
 		expect(statusOf(demo, newest)).toBe('failed');
 		await demo.clock.pass(1000);
 		ui.press('undo');
-		await ui.see('GO', 'put back', 'It takes back what the unlock wrote', 'info.status: "failed" to "pending-upgrade"');
+		await ui.see(
+			'GO',
+			'put back',
+			'It takes back what the unlock wrote',
+			'info.status: "failed" to "pending-upgrade"',
+		);
 		ui.press('run');
 		await ui.see('Type the name of the release');
 		ui.type('api\r');
@@ -59,7 +70,13 @@ describe('taking back what was written', () => {
 		ui.press('back');
 		await ui.see('1 Decision', '2 failed');
 		ui.press('undo');
-		await ui.see('Saved before helm-triage changed api', 'unlock', 'succeeded', '1 write of ours', '2 records saved; then patch');
+		await ui.see(
+			'Saved before helm-triage changed api',
+			'unlock',
+			'succeeded',
+			'1 write of ours',
+			'2 records saved; then patch',
+		);
 		await demo.clock.pass(1000);
 		ui.press('open');
 		await ui.see('GO', 'put back');

@@ -8,7 +8,9 @@ import type {Driver} from '../../support/ui/drive.ts';
 import {openInTest} from '../../support/ui/open-in-test.ts';
 
 /** The demo's locked release, opened in a small terminal, once it is being watched. */
-const watchApi = async (changes: (demo: DemoSession) => Partial<Session> = () => ({})): Promise<{readonly demo: DemoSession; readonly driver: Driver}> => {
+const watchApi = async (
+	changes: (demo: DemoSession) => Partial<Session> = () => ({}),
+): Promise<{readonly demo: DemoSession; readonly driver: Driver}> => {
 	const demo = await demoSession({watchFor: 20});
 	const ui = openInTest({...demo.session, ...changes(demo)});
 	await ui.see('payments/api');
@@ -55,9 +57,21 @@ describe('a lock that is opened', () => {
 				...cluster!,
 				async read(targets, signal) {
 					const answers = await cluster!.read(targets, signal);
-					return answers.map((answer, index) => state.written && targets[index]!.kind === 'ConfigMap' && answer.ok && answer.value.found === 'here'
-						? ok({found: 'here', value: rewritten(answer.value.value, {manager: 'helm', operation: 'Apply', time: '2026-11-02T03:14:05Z'})} as const)
-						: answer);
+					return answers.map((answer, index) =>
+						state.written &&
+						targets[index]!.kind === 'ConfigMap' &&
+						answer.ok &&
+						answer.value.found === 'here'
+							? ok({
+									found: 'here',
+									value: rewritten(answer.value.value, {
+										manager: 'helm',
+										operation: 'Apply',
+										time: '2026-11-02T03:14:05Z',
+									}),
+								} as const)
+							: answer,
+					);
 				},
 			},
 		}));
@@ -76,7 +90,7 @@ describe('a lock that is opened', () => {
 		await driver.see('Watching whether anything moves, 20 s left');
 	});
 
-	it('is watched again after a person\'s word, which stands meanwhile', async () => {
+	it("is watched again after a person's word, which stands meanwhile", async () => {
 		const {demo, driver} = await watchApi();
 		driver.press('client-dead');
 		await driver.see('How do you know?');

@@ -3,12 +3,28 @@ import {describe, expect, it} from 'vitest';
 import {splitKeystrokes, type KeyFlags} from '../../../source/tui/keys/keystroke.ts';
 
 const flagNames: ReadonlyArray<keyof KeyFlags> = [
-	'upArrow', 'downArrow', 'leftArrow', 'rightArrow', 'pageDown', 'pageUp', 'home', 'end', 'return', 'escape', 'ctrl', 'shift', 'tab', 'backspace', 'delete', 'meta',
+	'upArrow',
+	'downArrow',
+	'leftArrow',
+	'rightArrow',
+	'pageDown',
+	'pageUp',
+	'home',
+	'end',
+	'return',
+	'escape',
+	'ctrl',
+	'shift',
+	'tab',
+	'backspace',
+	'delete',
+	'meta',
 ];
 
 const none = Object.fromEntries(flagNames.map(name => [name, false])) as KeyFlags;
 
-const names = (input: string, flags: Partial<KeyFlags> = {}): string[] => splitKeystrokes(input, {...none, ...flags}).map(({name}) => name);
+const names = (input: string, flags: Partial<KeyFlags> = {}): string[] =>
+	splitKeystrokes(input, {...none, ...flags}).map(({name}) => name);
 
 describe('a chunk of input', () => {
 	it('is as many keys as were pressed', () => {
@@ -41,21 +57,30 @@ describe('a chunk of input', () => {
 
 	it('means the same however it was cut into chunks', () => {
 		// Keys as a terminal sends them; letters of one code point, so that a cut never falls inside of a grapheme.
-		const keys = fc.array(fc.constantFrom('j', 'k', 'G', '/', ' ', '\t', '\r', '\u{4}', '\u{15}', '\u{7F}', 'ä', '漢'), {maxLength: 40});
-		fc.assert(fc.property(keys, fc.array(fc.nat(40), {maxLength: 8}), (pressed, cuts) => {
-			const text = pressed.join('');
-			const places = [0, ...cuts.map(cut => Math.min(cut, text.length)), text.length].toSorted((a, b) => a - b);
-			const chunks = places.slice(1).map((end, index) => text.slice(places[index], end));
-			const alone = pressed.flatMap(key => splitKeystrokes(key, none));
-			expect(chunks.flatMap(chunk => splitKeystrokes(chunk, none))).toEqual(alone);
-			expect(splitKeystrokes(text, none)).toEqual(alone);
-		}));
+		const keys = fc.array(
+			fc.constantFrom('j', 'k', 'G', '/', ' ', '\t', '\r', '\u{4}', '\u{15}', '\u{7F}', 'ä', '漢'),
+			{maxLength: 40},
+		);
+		fc.assert(
+			fc.property(keys, fc.array(fc.nat(40), {maxLength: 8}), (pressed, cuts) => {
+				const text = pressed.join('');
+				const places = [0, ...cuts.map(cut => Math.min(cut, text.length)), text.length].toSorted(
+					(a, b) => a - b,
+				);
+				const chunks = places.slice(1).map((end, index) => text.slice(places[index], end));
+				const alone = pressed.flatMap(key => splitKeystrokes(key, none));
+				expect(chunks.flatMap(chunk => splitKeystrokes(chunk, none))).toEqual(alone);
+				expect(splitKeystrokes(text, none)).toEqual(alone);
+			}),
+		);
 	});
 
 	it('never gives a control character as text', () => {
-		fc.assert(fc.property(fc.string({unit: 'binary', maxLength: 60}), input => {
-			const codes = splitKeystrokes(input, none).map(({text}) => text?.codePointAt(0) ?? 32);
-			expect(codes.filter(code => code < 32 || code === 127)).toEqual([]);
-		}));
+		fc.assert(
+			fc.property(fc.string({unit: 'binary', maxLength: 60}), input => {
+				const codes = splitKeystrokes(input, none).map(({text}) => text?.codePointAt(0) ?? 32);
+				expect(codes.filter(code => code < 32 || code === 127)).toEqual([]);
+			}),
+		);
 	});
 });

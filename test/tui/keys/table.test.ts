@@ -14,14 +14,27 @@ describe('the key table', () => {
 	});
 
 	it('lets no single key act: what is dangerous opens a plan or a question', () => {
-		expect(verbs.filter(verb => keyTable[verb].danger)).toEqual(['rollback', 'unlock', 'adopt', 'uninstall', 'keep-history', 'acknowledge', 'run', 'force']);
+		expect(verbs.filter(verb => keyTable[verb].danger)).toEqual([
+			'rollback',
+			'unlock',
+			'adopt',
+			'uninstall',
+			'keep-history',
+			'acknowledge',
+			'run',
+			'force',
+		]);
 	});
 });
 
 describe('bindings', () => {
 	it('are found by the name of a key', () => {
 		const bindings = [bind('down'), bind('open', {hint: 'go', unavailable: 'nothing is there'})];
-		expect(findBinding(bindings, 'enter')).toMatchObject({verb: 'open', hint: 'go', unavailable: 'nothing is there'});
+		expect(findBinding(bindings, 'enter')).toMatchObject({
+			verb: 'open',
+			hint: 'go',
+			unavailable: 'nothing is there',
+		});
 		expect(findBinding(bindings, 'down')?.hint).toBeNull();
 		expect(findBinding(bindings, 'x')).toBeNull();
 	});

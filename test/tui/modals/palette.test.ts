@@ -6,7 +6,7 @@ import {searchCommands} from '../../../source/tui/modals/palette.tsx';
 
 const bindings = [
 	bind('runbook', {label: 'read the runbook page'}),
-	bind('adopt', {label: 'make a live object this release\'s: show the plan'}),
+	bind('adopt', {label: "make a live object this release's: show the plan"}),
 	bind('repair', {label: 'what can be repaired in the records'}),
 	bind('rollback', {label: 'roll back: rehearse it and show the plan'}),
 ];

@@ -10,9 +10,7 @@ const objectOf = (name: string): StoredObject => ({
 	uid: `uid-of-${name}`,
 	resourceVersion: '1',
 	type: null,
-	labels: {
-		name, owner: 'helm', status: 'deployed', version: '1',
-	},
+	labels: {name, owner: 'helm', status: 'deployed', version: '1'},
 	annotations: {},
 	createdAt: '2026-11-30T01:00:00Z',
 	writers: [],

@@ -10,26 +10,28 @@ import {listingOf, rowOf} from './rows.ts';
 
 const ground: UiSettings = {
 	backend: 'cluster',
-	location: {
-		context: 'prod-eu', server: null, namespace: 'payments', allNamespaces: true, mark: null, helmFlags: [],
-	},
+	location: {context: 'prod-eu', server: null, namespace: 'payments', allNamespaces: true, mark: null, helmFlags: []},
 	readOnly: false,
 	staleAfter: 900,
 	notes: new Map(),
 };
 
-const fresh = (changes: Partial<UiSettings> = {}): RootState => createRootState({...ground, ...changes}, {columns: 80, rows: 24}, 1000);
+const fresh = (changes: Partial<UiSettings> = {}): RootState =>
+	createRootState({...ground, ...changes}, {columns: 80, rows: 24}, 1000);
 
 type Told = {readonly state: RootState; readonly commands: readonly RuntimeCommand[]};
 
-const told = (state: RootState, event: EffectEvent, owner = 'screen-0', now = 2000): Told => updateRoot(state, {
-	kind: 'effect', owner, event, now,
-});
+const told = (state: RootState, event: EffectEvent, owner = 'screen-0', now = 2000): Told =>
+	updateRoot(state, {kind: 'effect', owner, event, now});
 
 const press = (state: RootState, ...verbs: readonly KeyCommand[]): Told => {
 	let current: Told = {state, commands: []};
 	for (const verb of verbs) {
-		current = updateRoot(current.state, {kind: 'key', key: {name: keyOf(verb), text: null}, now: current.state.now});
+		current = updateRoot(current.state, {
+			kind: 'key',
+			key: {name: keyOf(verb), text: null},
+			now: current.state.now,
+		});
 	}
 
 	return current;
@@ -45,26 +47,48 @@ const type = (state: RootState, text: string): RootState => {
 };
 
 /** A list of releases that was read. */
-const listed = (changes: Partial<UiSettings> = {}): RootState => told(fresh(changes), {use: 'list-releases', key: 'list', report: {kind: 'ended', result: ok(listingOf([rowOf('api'), rowOf('web')]))}}).state;
+const listed = (changes: Partial<UiSettings> = {}): RootState =>
+	told(fresh(changes), {
+		use: 'list-releases',
+		key: 'list',
+		report: {kind: 'ended', result: ok(listingOf([rowOf('api'), rowOf('web')]))},
+	}).state;
 
 const kinds = (state: RootState): string[] => state.screens.map(layer => layer.state.kind);
 
 describe('the start', () => {
 	it('looks for Helm and reads the releases', () => {
 		const {commands} = updateRoot(fresh(), {kind: 'started', now: 1000});
-		expect(commands.map(command => command.kind === 'run' ? `${command.effect.owner} ${command.effect.use}` : command.kind)).toEqual(['root find-helm', 'screen-0 list-releases']);
+		expect(
+			commands.map(command =>
+				command.kind === 'run' ? `${command.effect.owner} ${command.effect.use}` : command.kind,
+			),
+		).toEqual(['root find-helm', 'screen-0 list-releases']);
 	});
 
-	it.each([[null, 'decision'], [2, 'history']])('opens a named release once, on top of the list (revision %s)', (revision, tab) => {
-		const started = updateRoot(fresh({backend: 'folder'}), {kind: 'started', now: 1000, release: {namespace: 'payments', name: 'api', revision}});
-		const {state} = told(started.state, {use: 'list-releases', key: 'list', report: {kind: 'ended', result: ok(listingOf([rowOf('api')]))}});
+	it.each([
+		[null, 'decision'],
+		[2, 'history'],
+	])('opens a named release once, on top of the list (revision %s)', (revision, tab) => {
+		const started = updateRoot(fresh({backend: 'folder'}), {
+			kind: 'started',
+			now: 1000,
+			release: {namespace: 'payments', name: 'api', revision},
+		});
+		const {state} = told(started.state, {
+			use: 'list-releases',
+			key: 'list',
+			report: {kind: 'ended', result: ok(listingOf([rowOf('api')]))},
+		});
 		expect(kinds(state)).toEqual(['releases', 'release']);
 		expect(getTopScreen(state).state).toMatchObject({release: {name: 'api'}, tab, requestedRevision: revision});
 	});
 
 	it('needs no Helm in a folder', () => {
 		const {commands} = updateRoot(fresh({backend: 'folder'}), {kind: 'started', now: 1000});
-		expect(commands.map(command => command.kind === 'run' ? command.effect.use : command.kind)).toEqual(['list-releases']);
+		expect(commands.map(command => (command.kind === 'run' ? command.effect.use : command.kind))).toEqual([
+			'list-releases',
+		]);
 	});
 });
 
@@ -93,13 +117,21 @@ describe('screens', () => {
 describe('the cursor of the list', () => {
 	it('stays on its release when rows move', () => {
 		const down = press(listed(), 'down').state;
-		const moved = told(down, {use: 'list-releases', key: 'list', report: {kind: 'ended', result: ok(listingOf([rowOf('aaa'), rowOf('api'), rowOf('web')]))}}).state;
+		const moved = told(down, {
+			use: 'list-releases',
+			key: 'list',
+			report: {kind: 'ended', result: ok(listingOf([rowOf('aaa'), rowOf('api'), rowOf('web')]))},
+		}).state;
 		const top = getTopScreen(moved).state;
 		expect(top.kind === 'releases' && top.rows[top.position.cursor]?.name).toBe('web');
 	});
 
 	it('keeps what was read when it cannot be read again', () => {
-		const failed = told(listed(), {use: 'list-releases', key: 'list', report: {kind: 'ended', result: fail('unreachable', 'The API server does not answer.')}}).state;
+		const failed = told(listed(), {
+			use: 'list-releases',
+			key: 'list',
+			report: {kind: 'ended', result: fail('unreachable', 'The API server does not answer.')},
+		}).state;
 		const top = getTopScreen(failed).state;
 		expect(top).toMatchObject({kind: 'releases', releases: {problem: {code: 'unreachable'}}});
 		expect(top.kind === 'releases' && top.rows).toHaveLength(2);
@@ -108,13 +140,21 @@ describe('the cursor of the list', () => {
 
 describe('bodies of rows', () => {
 	it('are asked for once: those on screen that labels alone told', () => {
-		const {state, commands} = told(fresh(), {use: 'list-releases', key: 'list', report: {kind: 'ended', result: ok(listingOf([rowOf('api'), rowOf('web')]))}});
+		const {state, commands} = told(fresh(), {
+			use: 'list-releases',
+			key: 'list',
+			report: {kind: 'ended', result: ok(listingOf([rowOf('api'), rowOf('web')]))},
+		});
 		expect(commands).toMatchObject([{kind: 'run', effect: {use: 'check-releases', mode: 'latest'}}]);
 		expect(press(state, 'down').commands).toEqual([]);
 	});
 
 	it('that cannot be read are not asked for again until the list is', () => {
-		const refused = told(listed(), {use: 'check-releases', key: 'check', report: {kind: 'ended', result: fail('timed-out', 'No answer.')}});
+		const refused = told(listed(), {
+			use: 'check-releases',
+			key: 'check',
+			report: {kind: 'ended', result: fail('timed-out', 'No answer.')},
+		});
 		expect(refused.commands).toEqual([]);
 		expect(press(refused.state, 'down').commands).toEqual([]);
 		expect(press(refused.state, 'reload').commands).toMatchObject([{kind: 'run', effect: {use: 'list-releases'}}]);
@@ -158,17 +198,23 @@ describe('modals', () => {
 describe('a read-only session', () => {
 	it('has no dangerous key, and each says why', () => {
 		const dangerous = getActiveBindings(listed({readOnly: true})).filter(({danger}) => danger);
-		expect(dangerous.map(({unavailable}) => unavailable)).toEqual(['this session is read-only: it was started with --read-only']);
+		expect(dangerous.map(({unavailable}) => unavailable)).toEqual([
+			'this session is read-only: it was started with --read-only',
+		]);
 		expect(press(listed({readOnly: true}), 'rollback').state.screens).toHaveLength(1);
 	});
 
 	it('of a folder may rehearse', () => {
-		expect(kinds(press(listed({readOnly: true, backend: 'folder'}), 'rollback').state)).toEqual(['releases', 'plan']);
+		expect(kinds(press(listed({readOnly: true, backend: 'folder'}), 'rollback').state)).toEqual([
+			'releases',
+			'plan',
+		]);
 	});
 });
 
 describe('the server method', () => {
-	const onDrift = (world: UiSettings['backend']): RootState => press(listed({backend: world}), 'open', 'tab-drift').state;
+	const onDrift = (world: UiSettings['backend']): RootState =>
+		press(listed({backend: world}), 'open', 'tab-drift').state;
 
 	it('asks a server where there is one', () => {
 		expect(getActiveBindings(onDrift('cluster')).find(({verb}) => verb === 'server')?.unavailable).toBeNull();
@@ -208,7 +254,11 @@ describe('a line about what happened', () => {
 
 describe('a folder of one release', () => {
 	it('is opened on it at once, on its record where there is one only', () => {
-		const {state} = told(fresh({backend: 'folder'}), {use: 'list-releases', key: 'list', report: {kind: 'ended', result: ok(listingOf([rowOf('api')]))}});
+		const {state} = told(fresh({backend: 'folder'}), {
+			use: 'list-releases',
+			key: 'list',
+			report: {kind: 'ended', result: ok(listingOf([rowOf('api')]))},
+		});
 		expect(getTopScreen(state).state).toMatchObject({kind: 'release', tab: 'record'});
 		expect(kinds(press(state, 'back').state)).toEqual(['releases']);
 	});
@@ -227,7 +277,26 @@ describe('updates', () => {
 			return value;
 		};
 
-		const verbs: readonly KeyCommand[] = ['down', 'sort', 'filter', 'open', 'help', 'back', 'palette', 'back', 'open', 'tab-history', 'machine', 'back', 'tab-record', 'wrap', 'back', 'rollback', 'back', 'reload'];
+		const verbs: readonly KeyCommand[] = [
+			'down',
+			'sort',
+			'filter',
+			'open',
+			'help',
+			'back',
+			'palette',
+			'back',
+			'open',
+			'tab-history',
+			'machine',
+			'back',
+			'tab-record',
+			'wrap',
+			'back',
+			'rollback',
+			'back',
+			'reload',
+		];
 		let state = freeze(listed());
 		for (const verb of verbs) {
 			state = freeze(press(state, verb).state);

@@ -15,9 +15,7 @@ const gate = (): Gate => {
 	return {open: resolve, opened: promise};
 };
 
-const helm: HelmBinary = {
-	path: 'helm', version: 'v4.3.1', major: 4, minor: 3, supported: true,
-};
+const helm: HelmBinary = {path: 'helm', version: 'v4.3.1', major: 4, minor: 3, supported: true};
 
 const nothing = (): void => {
 	// Reports are not part of the test.
@@ -28,23 +26,17 @@ A use case that gives one step of progress and ends as told.
 
 @yields Progress.
 */
-async function * working<T>(end: () => Promise<Result<T>>): AsyncTask<T> {
-	yield {
-		kind: 'progress', what: 'looking', done: 0, total: null,
-	};
+async function* working<T>(end: () => Promise<Result<T>>): AsyncTask<T> {
+	yield {kind: 'progress', what: 'looking', done: 0, total: null};
 	return end();
 }
 
 const plan: RollbackPlan = {
 	action: 'rollback',
-	release: {
-		namespace: 'payments', name: 'api', revision: 2, driver: 'secret',
-	},
+	release: {namespace: 'payments', name: 'api', revision: 2, driver: 'secret'},
 	from: 2,
 	to: 1,
-	cluster: {
-		context: 'prod-eu', server: null, namespace: 'payments', uid: null,
-	},
+	cluster: {context: 'prod-eu', server: null, namespace: 'payments', uid: null},
 	digest: '',
 	verdict: 'go',
 	reasons: [],
@@ -67,25 +59,41 @@ const unused = (): never => {
 };
 
 const table = (changes: Partial<EffectHandlers>): EffectHandlers => ({
-	'find-helm': unused, 'list-releases': unused, 'check-releases': unused, 'triage-release': unused, 'read-part': unused, 'read-drift': unused, 'read-object': unused, 'read-diff': unused, 'read-acts': unused, 'list-repairs': unused, 'list-backups': unused, planAction: unused, execute: unused, 'plan-group': unused, 'execute-group': unused, ...changes,
+	'find-helm': unused,
+	'list-releases': unused,
+	'check-releases': unused,
+	'triage-release': unused,
+	'read-part': unused,
+	'read-drift': unused,
+	'read-object': unused,
+	'read-diff': unused,
+	'read-acts': unused,
+	'list-repairs': unused,
+	'list-backups': unused,
+	planAction: unused,
+	execute: unused,
+	'plan-group': unused,
+	'execute-group': unused,
+	...changes,
 });
 
-const findHelm = (owner = 'a', key = 'helm'): Effect => ({
-	use: 'find-helm', owner, key, mode: 'latest', input: null,
-});
+const findHelm = (owner = 'a', key = 'helm'): Effect => ({use: 'find-helm', owner, key, mode: 'latest', input: null});
 
 const execute = (owner = 'a'): Effect => ({
-	use: 'execute', owner, key: 'run', mode: 'exclusive', input: {actionRequest: {kind: 'rollback', to: 1, force: false}, plan, clientDead: null},
+	use: 'execute',
+	owner,
+	key: 'run',
+	mode: 'exclusive',
+	input: {actionRequest: {kind: 'rollback', to: 1, force: false}, plan, clientDead: null},
 });
 
-const told = (events: readonly EffectEvent[]): string[] => events.map(({report}) => report.kind).filter(kind => kind !== 'step');
+const told = (events: readonly EffectEvent[]): string[] =>
+	events.map(({report}) => report.kind).filter(kind => kind !== 'step');
 
 describe('reads', () => {
 	it('tell their steps and their end', async () => {
 		const events: EffectEvent[] = [];
-		const runner = createEffectRunner(table({
-			'find-helm': () => working(async () => ok(helm)),
-		}), (_, event) => {
+		const runner = createEffectRunner(table({'find-helm': () => working(async () => ok(helm))}), (_, event) => {
 			events.push(event);
 		});
 		runner.run(findHelm());
@@ -97,36 +105,42 @@ describe('reads', () => {
 		const gates = [gate(), gate()];
 		const signals: AbortSignal[] = [];
 		const events: EffectEvent[] = [];
-		const runner = createEffectRunner(table({
-			'find-helm'(_, signal) {
-				signals.push(signal);
-				const index = signals.length - 1;
-				return working(async () => {
-					await gates[index]!.opened;
-					return ok({...helm, path: `helm ${index}`});
-				});
+		const runner = createEffectRunner(
+			table({
+				'find-helm'(_, signal) {
+					signals.push(signal);
+					const index = signals.length - 1;
+					return working(async () => {
+						await gates[index]!.opened;
+						return ok({...helm, path: `helm ${index}`});
+					});
+				},
+			}),
+			(_, event) => {
+				events.push(event);
 			},
-		}), (_, event) => {
-			events.push(event);
-		});
+		);
 		runner.run(findHelm());
 		runner.run(findHelm());
 		expect(signals.map(({aborted}) => aborted)).toEqual([true, false]);
 		gates[1]!.open();
 		gates[0]!.open();
 		await runner.idle();
-		const ends = events.flatMap(({report}) => report.kind === 'ended' ? [report.result] : []);
+		const ends = events.flatMap(({report}) => (report.kind === 'ended' ? [report.result] : []));
 		expect(ends).toEqual([ok({...helm, path: 'helm 1'})]);
 	});
 
 	it('do not touch those of another owner or key', () => {
 		const signals: AbortSignal[] = [];
-		const runner = createEffectRunner(table({
-			'find-helm'(_, signal) {
-				signals.push(signal);
-				return working<HelmBinary>(async () => gate().opened.then(() => ok(helm)));
-			},
-		}), nothing);
+		const runner = createEffectRunner(
+			table({
+				'find-helm'(_, signal) {
+					signals.push(signal);
+					return working<HelmBinary>(async () => gate().opened.then(() => ok(helm)));
+				},
+			}),
+			nothing,
+		);
 		runner.run(findHelm('a'));
 		runner.run(findHelm('b'));
 		runner.run(findHelm('a', 'other'));
@@ -137,31 +151,46 @@ describe('reads', () => {
 
 	it('that fail by our fault end with a problem that says so, not with the program', async () => {
 		const events: EffectEvent[] = [];
-		const runner = createEffectRunner(table({
-			'find-helm': () => working<HelmBinary>(async () => {
-				throw new TypeError('x is not a function');
+		const runner = createEffectRunner(
+			table({
+				'find-helm': () =>
+					working<HelmBinary>(async () => {
+						throw new TypeError('x is not a function');
+					}),
 			}),
-		}), (_, event) => {
-			events.push(event);
-		});
+			(_, event) => {
+				events.push(event);
+			},
+		);
 		runner.run(findHelm());
 		await runner.idle();
-		expect(events.at(-1)?.report).toMatchObject({kind: 'ended', result: {ok: false, problem: {code: 'bug', message: expect.stringContaining('TypeError: x is not a function') as string}}});
+		expect(events.at(-1)?.report).toMatchObject({
+			kind: 'ended',
+			result: {
+				ok: false,
+				problem: {code: 'bug', message: expect.stringContaining('TypeError: x is not a function') as string},
+			},
+		});
 	});
 });
 
 describe('writes', () => {
-	const writing = (opened: Promise<void>, events: EffectEvent[]) => createEffectRunner(table({
-		execute: (_, signal) => working<RollbackOutcome>(async () => {
-			await opened;
-			return fail(signal.aborted ? 'interrupted' : 'action-failed', 'It ended.');
-		}),
-	}), (owner, event) => {
-		events.push(event);
-		if (event.report.kind === 'refused') {
-			expect(owner).toBe('b');
-		}
-	});
+	const writing = (opened: Promise<void>, events: EffectEvent[]) =>
+		createEffectRunner(
+			table({
+				execute: (_, signal) =>
+					working<RollbackOutcome>(async () => {
+						await opened;
+						return fail(signal.aborted ? 'interrupted' : 'action-failed', 'It ended.');
+					}),
+			}),
+			(owner, event) => {
+				events.push(event);
+				if (event.report.kind === 'refused') {
+					expect(owner).toBe('b');
+				}
+			},
+		);
 
 	it('are refused while another one runs, with the reason', async () => {
 		const {open, opened} = gate();
@@ -169,7 +198,10 @@ describe('writes', () => {
 		const runner = writing(opened, events);
 		runner.run(execute('a'));
 		runner.run(execute('b'));
-		expect(events.at(-1)?.report).toMatchObject({kind: 'refused', problem: {message: expect.stringContaining('a plan is being carried out') as string}});
+		expect(events.at(-1)?.report).toMatchObject({
+			kind: 'refused',
+			problem: {message: expect.stringContaining('a plan is being carried out') as string},
+		});
 		open();
 		await runner.idle();
 		expect(told(events)).toEqual(['started', 'refused', 'ended']);
@@ -184,6 +216,9 @@ describe('writes', () => {
 		runner.stop('a', 'run', true);
 		open();
 		await runner.idle();
-		expect(events.at(-1)?.report).toMatchObject({kind: 'ended', result: {ok: false, problem: {code: 'interrupted'}}});
+		expect(events.at(-1)?.report).toMatchObject({
+			kind: 'ended',
+			result: {ok: false, problem: {code: 'interrupted'}},
+		});
 	});
 });

@@ -28,7 +28,11 @@ describe('the store', () => {
 	});
 
 	it('says nothing when nothing changed', () => {
-		const store = createStore<{readonly count: number}, string, never>({initial: {count: 0}, update: state => ({state, commands: []}), perform: nothing});
+		const store = createStore<{readonly count: number}, string, never>({
+			initial: {count: 0},
+			update: state => ({state, commands: []}),
+			perform: nothing,
+		});
 		let calls = 0;
 		store.subscribe(() => {
 			calls++;

@@ -28,7 +28,8 @@ const openDemo = async (): Promise<Session> => {
 
 describe('use cases on the worker thread', () => {
 	const release = {namespace: 'shop', name: 'recommend'};
-	const open = async (useCases: EffectHandlers) => valueOf(useCases['triage-release']({...release, clientDead: null, settle: false}, signal));
+	const open = async (useCases: EffectHandlers) =>
+		valueOf(useCases['triage-release']({...release, clientDead: null, settle: false}, signal));
 	let session: Session;
 	let worker: EffectHandlers;
 
@@ -44,7 +45,9 @@ describe('use cases on the worker thread', () => {
 			return [
 				drift.summary,
 				await valueOf(useCases['read-object']({object: drift.objects[0]!}, signal)),
-				await valueOf(useCases['read-part']({history, revision: history.revisions[0]!, part: 'manifest'}, signal)),
+				await valueOf(
+					useCases['read-part']({history, revision: history.revisions[0]!, part: 'manifest'}, signal),
+				),
 				await valueOf(useCases['read-diff']({history, before: 2, after: 4, all: true}, signal)),
 			];
 		};
@@ -60,17 +63,22 @@ describe('use cases on the worker thread', () => {
 
 	it('roll back through the services of the main thread', async () => {
 		const goal = {kind: 'rollback', to: 2, force: false} as const;
-		const plan = await valueOf(worker.planAction({release, actionRequest: goal, acknowledge: [], clientDead: null}, signal));
+		const plan = await valueOf(
+			worker.planAction({release, actionRequest: goal, acknowledge: [], clientDead: null}, signal),
+		);
 		await valueOf(worker.execute({actionRequest: goal, plan, clientDead: null}, signal));
 		const {history} = await open(createEffectHandlers(session));
 		expect(history.revisions.find(({revision}) => revision === 5)?.status).toBe('deployed');
 	});
 
-	it.each(['throw new Error("broken")', 'process.exit(1)'])('fail with a clear error if the worker dies: %s', async code => {
-		const broken = startWorker(await openDemo(), new URL(`data:text/javascript,${code}`));
-		await expect(open(broken)).rejects.toThrow('The worker thread stopped');
-		await expect(open(broken)).rejects.toThrow('Restart helm-triage');
-	});
+	it.each(['throw new Error("broken")', 'process.exit(1)'])(
+		'fail with a clear error if the worker dies: %s',
+		async code => {
+			const broken = startWorker(await openDemo(), new URL(`data:text/javascript,${code}`));
+			await expect(open(broken)).rejects.toThrow('The worker thread stopped');
+			await expect(open(broken)).rejects.toThrow('Restart helm-triage');
+		},
+	);
 });
 
 describe('thread channel', () => {
@@ -95,14 +103,14 @@ describe('thread channel', () => {
 			return [remote.text(text as string), secrets.map(secret => remote.fingerprint(secret)).toReversed()];
 		});
 		local.learn('correct-horse-9');
-		const [text, fingerprints] = await channel.call('learn', ['say correct-horse-9']) as [string, string[]];
+		const [text, fingerprints] = (await channel.call('learn', ['say correct-horse-9'])) as [string, string[]];
 		expect(text).toBe(`say ${local.fingerprint('correct-horse-9')}`);
 		expect(secrets.toReversed().map(secret => local.text(secret))).toEqual(fingerprints);
 	});
 
 	it('forwards cancellation and closes an abandoned generator', async () => {
 		let isClosed = false;
-		const {channel} = connect(async function * (remoteSignal) {
+		const {channel} = connect(async function* (remoteSignal) {
 			try {
 				for (;;) {
 					yield (remoteSignal as AbortSignal).aborted;

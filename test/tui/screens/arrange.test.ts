@@ -9,9 +9,17 @@ const row = rowOf('web');
 describe('a row whose body was read', () => {
 	it('moves in each order by what that order is made of', () => {
 		const changed = {...row, updated: '2026-11-30T01:30:00Z'};
-		expect([affectsSortOrder(row, changed, 'worst first', clock), affectsSortOrder(row, changed, 'newest first', clock), affectsSortOrder(row, changed, 'by name', clock)]).toEqual([false, true, false]);
+		expect([
+			affectsSortOrder(row, changed, 'worst first', clock),
+			affectsSortOrder(row, changed, 'newest first', clock),
+			affectsSortOrder(row, changed, 'by name', clock),
+		]).toEqual([false, true, false]);
 		const failed = {...row, status: 'failed'};
-		expect([affectsSortOrder(row, failed, 'worst first', clock), affectsSortOrder(row, failed, 'newest first', clock), affectsSortOrder(row, failed, 'by name', clock)]).toEqual([true, false, false]);
+		expect([
+			affectsSortOrder(row, failed, 'worst first', clock),
+			affectsSortOrder(row, failed, 'newest first', clock),
+			affectsSortOrder(row, failed, 'by name', clock),
+		]).toEqual([true, false, false]);
 	});
 
 	it('moves where its fault makes it worse', () => {

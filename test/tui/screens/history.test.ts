@@ -14,9 +14,7 @@ import {began, historyOf, type Told} from '../../actions/plan/release.ts';
 
 const surroundings: ScreenContext = {
 	backend: 'cluster',
-	location: {
-		context: 'kind', server: null, namespace: 'shop', allNamespaces: true, mark: null, helmFlags: [],
-	},
+	location: {context: 'kind', server: null, namespace: 'shop', allNamespaces: true, mark: null, helmFlags: []},
 	readOnly: false,
 	staleAfter: 900,
 	notes: new Map(),
@@ -30,11 +28,32 @@ const surroundings: ScreenContext = {
 const opened = async (...told: readonly Told[]): Promise<ReleaseState> => {
 	const history = historyOf(...told);
 	const loaded = {history, serverTime: began + 3_600_000, serverTimeIsFloor: false};
-	const facts = await gatherFacts({
-		helm: null, backend: 'cluster', location: surroundings.location, connectionFlags: [], staleAfter: 900, clientDead: null, config: defaultConfig,
-	}, loaded, new AbortController().signal);
+	const facts = await gatherFacts(
+		{
+			helm: null,
+			backend: 'cluster',
+			location: surroundings.location,
+			connectionFlags: [],
+			staleAfter: 900,
+			clientDead: null,
+			config: defaultConfig,
+		},
+		loaded,
+		new AbortController().signal,
+	);
 	const state = createReleaseState({namespace: 'shop', name: 'web'}, null, 'history');
-	return updateRelease(state, {kind: 'effect', event: {use: 'triage-release', key: 'open', report: {kind: 'ended', result: ok({...loaded, triage: triage(facts)})}}}, surroundings).state;
+	return updateRelease(
+		state,
+		{
+			kind: 'effect',
+			event: {
+				use: 'triage-release',
+				key: 'open',
+				report: {kind: 'ended', result: ok({...loaded, triage: triage(facts)})},
+			},
+		},
+		surroundings,
+	).state;
 };
 
 const rolledBack = [
@@ -62,8 +81,8 @@ const inWords = (row: HistoryModel['rows'][number]): string => {
 
 /** Something that was done from this machine, so many seconds after the first record. */
 const act = (seconds: number, changes: Partial<AuditEntry> = {}): AuditEntry => ({
-	began: new Date(began + (seconds * 1000)).toISOString(),
-	ended: new Date(began + (seconds * 1000) + 2000).toISOString(),
+	began: new Date(began + seconds * 1000).toISOString(),
+	ended: new Date(began + seconds * 1000 + 2000).toISOString(),
 	person: 'jo@example.test',
 	action: 'unlock',
 	digest: 'd1',
@@ -76,7 +95,12 @@ const act = (seconds: number, changes: Partial<AuditEntry> = {}): AuditEntry => 
 	...changes,
 });
 
-const withActs = (state: ReleaseState, ...acts: readonly AuditEntry[]): ReleaseState => updateRelease(state, {kind: 'effect', event: {use: 'read-acts', key: 'acts', report: {kind: 'ended', result: ok(acts)}}}, surroundings).state;
+const withActs = (state: ReleaseState, ...acts: readonly AuditEntry[]): ReleaseState =>
+	updateRelease(
+		state,
+		{kind: 'effect', event: {use: 'read-acts', key: 'acts', report: {kind: 'ended', result: ok(acts)}}},
+		surroundings,
+	).state;
 
 describe('the history', () => {
 	it('has what was done from this machine between the revisions, by when it ended', async () => {
@@ -100,11 +124,22 @@ describe('the history', () => {
 	});
 
 	it('has each act once, wherever the cursor is in a long history, and with records that say no time', async () => {
-		const many = await opened(...Array.from({length: 60}, (_, index) => ({revision: index + 1, status: index === 59 ? 'deployed' : 'superseded', at: index * 10})));
+		const many = await opened(
+			...Array.from({length: 60}, (_, index) => ({
+				revision: index + 1,
+				status: index === 59 ? 'deployed' : 'superseded',
+				at: index * 10,
+			})),
+		);
 		const seen = new Set<string>();
-		let state = withActs(many, ...Array.from({length: 60}, (_, index) => act((index * 10) + 1, {action: `act ${index}`})));
+		let state = withActs(
+			many,
+			...Array.from({length: 60}, (_, index) => act(index * 10 + 1, {action: `act ${index}`})),
+		);
 		for (let step = 0; step < 60; step++) {
-			const rows = selectHistory(state, surroundings)!.rows.flatMap(row => row.kind === 'act' ? [row.action] : []);
+			const rows = selectHistory(state, surroundings)!.rows.flatMap(row =>
+				row.kind === 'act' ? [row.action] : [],
+			);
 			expect(new Set(rows).size).toBe(rows.length);
 			for (const row of rows) {
 				seen.add(row);
@@ -121,12 +156,29 @@ describe('the history', () => {
 		const looked = updateRelease(state, {kind: 'verb', verb: 'tab-history'}, surroundings);
 		expect(looked.effects).toMatchObject([{use: 'read-acts', input: {namespace: 'shop', name: 'web'}}]);
 		expect(updateRelease(looked.state, {kind: 'verb', verb: 'tab-history'}, surroundings).effects).toEqual([]);
-		expect(updateRelease(withActs(looked.state), {kind: 'verb', verb: 'reload'}, surroundings).effects.map(({use}) => use)).toEqual(['triage-release', 'read-acts']);
+		expect(
+			updateRelease(withActs(looked.state), {kind: 'verb', verb: 'reload'}, surroundings).effects.map(
+				({use}) => use,
+			),
+		).toEqual(['triage-release', 'read-acts']);
 	});
 
 	it('says so where the journal cannot be read', async () => {
-		const {state} = updateRelease(await opened(...rolledBack), {kind: 'effect', event: {use: 'read-acts', key: 'acts', report: {kind: 'ended', result: fail('input-unreadable', 'The journal is a directory.')}}}, surroundings);
-		expect(selectHistory(state, surroundings)!.anomalies).toContain('What was done from this machine is not known: The journal is a directory.');
+		const {state} = updateRelease(
+			await opened(...rolledBack),
+			{
+				kind: 'effect',
+				event: {
+					use: 'read-acts',
+					key: 'acts',
+					report: {kind: 'ended', result: fail('input-unreadable', 'The journal is a directory.')},
+				},
+			},
+			surroundings,
+		);
+		expect(selectHistory(state, surroundings)!.anomalies).toContain(
+			'What was done from this machine is not known: The journal is a directory.',
+		);
 	});
 
 	it('hangs on a rail, with rollbacks marked, gaps named and scars told', async () => {
@@ -142,13 +194,30 @@ describe('the history', () => {
 	});
 
 	it('tells times by the server, and says of the chosen record all that it says of itself', async () => {
-		const history = selectHistory(await opened({revision: 1, status: 'failed', description: 'Release "web" failed: 1 error occurred:\n\t* job x failed'}), surroundings)!;
-		expect(history.rows[0]).toMatchObject({rail: '─', when: '59 min ago', what: '1 error occurred:\n\t* job x failed'});
+		const history = selectHistory(
+			await opened({
+				revision: 1,
+				status: 'failed',
+				description: 'Release "web" failed: 1 error occurred:\n\t* job x failed',
+			}),
+			surroundings,
+		)!;
+		expect(history.rows[0]).toMatchObject({
+			rail: '─',
+			when: '59 min ago',
+			what: '1 error occurred:\n\t* job x failed',
+		});
 		expect(history.detail).toContain('1: Release "web" failed: 1 error occurred');
 	});
 
 	it('shows a window around the cursor, however long it is', async () => {
-		const many = await opened(...Array.from({length: 200}, (_, index) => ({revision: index + 1, status: index === 199 ? 'deployed' : 'superseded', at: index})));
+		const many = await opened(
+			...Array.from({length: 200}, (_, index) => ({
+				revision: index + 1,
+				status: index === 199 ? 'deployed' : 'superseded',
+				at: index,
+			})),
+		);
 		const far = updateRelease(many, {kind: 'verb', verb: 'last'}, surroundings).state;
 		const history = selectHistory(far, surroundings)!;
 		expect(history.rows.length).toBeLessThan(50);
@@ -181,34 +250,64 @@ describe('the state machine', () => {
 	it('has lines that meet', () => {
 		const lines = drawStateDiagram({present: null, paths: []}).map(row => row.map(({text}) => text).join(''));
 		const corner = lines[0]!.indexOf('┐');
-		expect([lines[1]!.indexOf('┼'), lines[2]!.indexOf('┤'), lines[3]!.indexOf('└')]).toEqual([corner, corner, corner]);
+		expect([lines[1]!.indexOf('┼'), lines[2]!.indexOf('┤'), lines[3]!.indexOf('└')]).toEqual([
+			corner,
+			corner,
+			corner,
+		]);
 		expect(lines[2]!.indexOf('▴')).toBe(lines[3]!.indexOf('┘'));
-		expect(lines[1]!.slice(lines[2]!.indexOf('▴') - 5).trimStart().startsWith('superseded')).toBe(true);
+		expect(
+			lines[1]!
+				.slice(lines[2]!.indexOf('▴') - 5)
+				.trimStart()
+				.startsWith('superseded'),
+		).toBe(true);
 		expect(Math.max(...lines.map(({length}) => length))).toBeLessThanOrEqual(78);
 	});
 
 	it('says so where a record cannot be read', () => {
-		expect(inferReleaseTransitions(historyOf({revision: 2, status: 'deployed', broken: 'bm90IGEgcmVjb3Jk'})).paths[0]?.steps).toEqual(['unreadable']);
+		expect(
+			inferReleaseTransitions(historyOf({revision: 2, status: 'deployed', broken: 'bm90IGEgcmVjb3Jk'})).paths[0]
+				?.steps,
+		).toEqual(['unreadable']);
 	});
 });
 
 describe('the tabs', () => {
 	it('say what they wait for until the records were read', () => {
-		expect(selectRelease(createReleaseState({namespace: 'shop', name: 'web'}, null, 'values'), surroundings).body).toMatchObject({kind: 'said', title: 'Reading the records of web …'});
+		expect(
+			selectRelease(createReleaseState({namespace: 'shop', name: 'web'}, null, 'values'), surroundings).body,
+		).toMatchObject({kind: 'said', title: 'Reading the records of web …'});
 	});
 
 	it('show the record that the cursor of the history is on', async () => {
 		const state = await opened(...rolledBack);
 		const down = updateRelease(state, {kind: 'verb', verb: 'down'}, surroundings).state;
 		const record = updateRelease(down, {kind: 'verb', verb: 'tab-record'}, surroundings).state;
-		expect(selectRelease(record, surroundings).body).toMatchObject({kind: 'text', title: 'Record of revision 8, 1 before the newest'});
+		expect(selectRelease(record, surroundings).body).toMatchObject({
+			kind: 'text',
+			title: 'Record of revision 8, 1 before the newest',
+		});
 	});
 
 	it('never show the text of one revision under the title of another', async () => {
 		const state = await opened(...rolledBack);
 		const values = updateRelease(state, {kind: 'verb', verb: 'tab-values'}, surroundings);
-		expect(values.effects).toMatchObject([{use: 'read-part', key: 'values', input: {part: 'values', revision: {revision: 9}}}]);
-		const read = updateRelease(values.state, {kind: 'effect', event: {use: 'read-part', key: 'values', report: {kind: 'ended', result: ok({part: 'values', text: 'of: nine'})}}}, surroundings).state;
+		expect(values.effects).toMatchObject([
+			{use: 'read-part', key: 'values', input: {part: 'values', revision: {revision: 9}}},
+		]);
+		const read = updateRelease(
+			values.state,
+			{
+				kind: 'effect',
+				event: {
+					use: 'read-part',
+					key: 'values',
+					report: {kind: 'ended', result: ok({part: 'values', text: 'of: nine'})},
+				},
+			},
+			surroundings,
+		).state;
 		expect(selectRelease(read, surroundings).body).toMatchObject({kind: 'text', pane: {lines: ['of: nine']}});
 		const older = updateRelease(read, {kind: 'verb', verb: 'previous'}, surroundings);
 		expect(older.effects).toHaveLength(1);
@@ -217,9 +316,16 @@ describe('the tabs', () => {
 });
 
 it('selects the revision named on the command line once the history has loaded', async () => {
-	const {opened: {value}, release} = await opened(...rolledBack);
+	const {
+		opened: {value},
+		release,
+	} = await opened(...rolledBack);
 	const initial = {...createReleaseState(release, null, 'history'), requestedRevision: 7};
-	const {state} = updateRelease(initial, {kind: 'effect', event: {use: 'triage-release', key: 'open', report: {kind: 'ended', result: ok(value!)}}}, surroundings);
+	const {state} = updateRelease(
+		initial,
+		{kind: 'effect', event: {use: 'triage-release', key: 'open', report: {kind: 'ended', result: ok(value!)}}},
+		surroundings,
+	);
 	expect(getSelectedRevision(state)?.revision).toBe(7);
 	expect(state.requestedRevision).toBeNull();
 });

@@ -11,17 +11,41 @@ const row = (changes: Partial<ReleaseRow>): ReleaseRow => ({...rowOf('api'), ...
 
 describe('what the list says of a release', () => {
 	it.each([
-		[{status: 'deployed', description: 'Upgrade complete'}, {kind: 'fine', glyph: 'fine', what: ''}],
-		[{status: 'deployed', description: 'Rollback to 9'}, {kind: 'fine', what: 'Rollback to 9'}],
-		[{status: 'failed', description: 'Upgrade "api" failed: timed out'}, {kind: 'needs', glyph: 'broken', what: 'timed out'}],
-		[{status: 'failed', lastGood: 12}, {kind: 'needs', what: 'last good 12'}],
-		[{status: 'pending-upgrade', lastGood: 12}, {kind: 'needs', glyph: 'broken', what: 'cut off, last good 12'}],
-		[{status: 'pending-upgrade', created: '2026-11-30T01:58:00Z'}, {kind: 'running', glyph: 'progress', what: 'may be running, stale in 13m 0s'}],
+		[
+			{status: 'deployed', description: 'Upgrade complete'},
+			{kind: 'fine', glyph: 'fine', what: ''},
+		],
+		[
+			{status: 'deployed', description: 'Rollback to 9'},
+			{kind: 'fine', what: 'Rollback to 9'},
+		],
+		[
+			{status: 'failed', description: 'Upgrade "api" failed: timed out'},
+			{kind: 'needs', glyph: 'broken', what: 'timed out'},
+		],
+		[
+			{status: 'failed', lastGood: 12},
+			{kind: 'needs', what: 'last good 12'},
+		],
+		[
+			{status: 'pending-upgrade', lastGood: 12},
+			{kind: 'needs', glyph: 'broken', what: 'cut off, last good 12'},
+		],
+		[
+			{status: 'pending-upgrade', created: '2026-11-30T01:58:00Z'},
+			{kind: 'running', glyph: 'progress', what: 'may be running, stale in 13m 0s'},
+		],
 		[{status: 'uninstalling'}, {kind: 'needs', glyph: 'broken', what: 'the uninstall did not end'}],
 		[{status: 'uninstalled'}, {kind: 'gone', glyph: 'gone', what: 'history kept'}],
 		[{status: 'superseded'}, {kind: 'needs', glyph: 'attention', what: 'the newest record says superseded'}],
-		[{status: 'deployed', faults: [{code: 'several-deployed', message: 'revisions 1 and 2 say deployed'}]}, {kind: 'needs', glyph: 'attention', what: 'revisions 1 and 2 say deployed'}],
-		[{status: 'DEPLOYED', faults: [{code: 'helm2', message: 'a record of Helm 2'}]}, {kind: 'helm2', glyph: 'unreadable', status: 'deployed'}],
+		[
+			{status: 'deployed', faults: [{code: 'several-deployed', message: 'revisions 1 and 2 say deployed'}]},
+			{kind: 'needs', glyph: 'attention', what: 'revisions 1 and 2 say deployed'},
+		],
+		[
+			{status: 'DEPLOYED', faults: [{code: 'helm2', message: 'a record of Helm 2'}]},
+			{kind: 'helm2', glyph: 'unreadable', status: 'deployed'},
+		],
 	] satisfies ReadonlyArray<readonly [Partial<ReleaseRow>, object]>)('%j', (changes, expected) => {
 		expect(evaluateReleaseRow(row(changes), clock)).toMatchObject(expected);
 		expect(categorizeRelease(row(changes), clock)).toBe(evaluateReleaseRow(row(changes), clock).kind);
@@ -29,7 +53,10 @@ describe('what the list says of a release', () => {
 
 	it('does not call a lock cut off where no time decides it', () => {
 		const pending = row({status: 'pending-upgrade', created: '2026-11-30T01:58:00Z', lastGood: 3});
-		expect(evaluateReleaseRow(pending, {...clock, nowIsFloor: true})).toMatchObject({glyph: 'attention', what: 'cut off, or still runs, last good 3'});
+		expect(evaluateReleaseRow(pending, {...clock, nowIsFloor: true})).toMatchObject({
+			glyph: 'attention',
+			what: 'cut off, or still runs, last good 3',
+		});
 	});
 });
 

@@ -5,15 +5,17 @@ import {clampListPosition, moveCursor, moveScrollTop} from '../../../source/tui/
 describe('a list position', () => {
 	it('keeps the cursor on screen and the last page full', () => {
 		const anywhere = fc.record({cursor: fc.integer({min: -5, max: 60}), top: fc.integer({min: -5, max: 60})});
-		fc.assert(fc.property(anywhere, fc.nat(50), fc.integer({min: 1, max: 20}), (position, count, height) => {
-			const {cursor, top} = clampListPosition(position, count, height);
-			expect(cursor).toBeGreaterThanOrEqual(0);
-			expect(cursor).toBeLessThanOrEqual(Math.max(count - 1, 0));
-			expect(top).toBeGreaterThanOrEqual(0);
-			expect(top).toBeLessThanOrEqual(Math.max(count - height, 0));
-			expect(cursor - top).toBeLessThan(height);
-			expect(cursor).toBeGreaterThanOrEqual(Math.min(top, count));
-		}));
+		fc.assert(
+			fc.property(anywhere, fc.nat(50), fc.integer({min: 1, max: 20}), (position, count, height) => {
+				const {cursor, top} = clampListPosition(position, count, height);
+				expect(cursor).toBeGreaterThanOrEqual(0);
+				expect(cursor).toBeLessThanOrEqual(Math.max(count - 1, 0));
+				expect(top).toBeGreaterThanOrEqual(0);
+				expect(top).toBeLessThanOrEqual(Math.max(count - height, 0));
+				expect(cursor - top).toBeLessThan(height);
+				expect(cursor).toBeGreaterThanOrEqual(Math.min(top, count));
+			}),
+		);
 	});
 
 	it('moves by lines, pages and to the ends', () => {

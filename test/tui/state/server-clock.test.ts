@@ -3,7 +3,7 @@ import {estimateServerTime, getServerAgeSeconds} from '../../../source/tui/state
 
 const noon = Date.parse('2026-11-30T12:00:00Z');
 
-describe('the server\'s time', () => {
+describe("the server's time", () => {
 	it('is its last answer and what passed here since, whatever our clock says', () => {
 		const clock = {time: noon, floor: false, at: 5000};
 		expect(estimateServerTime(clock, 65_000)).toBe(noon + 60_000);

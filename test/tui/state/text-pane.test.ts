@@ -1,9 +1,20 @@
 import {describe, expect, it} from 'vitest';
-import {emptyPane, handlePaneCommand, revealNextLine, searchPane, selectPane, setPaneLines, setPaneText} from '../../../source/tui/state/text-pane.ts';
+import {
+	emptyPane,
+	handlePaneCommand,
+	revealNextLine,
+	searchPane,
+	selectPane,
+	setPaneLines,
+	setPaneText,
+} from '../../../source/tui/state/text-pane.ts';
 
 const room = {height: 10, columns: 40};
 
-const pane = setPaneText(emptyPane, Array.from({length: 30}, (_, index) => `line ${index}${index % 10 === 4 ? ' image' : ''}`).join('\n'));
+const pane = setPaneText(
+	emptyPane,
+	Array.from({length: 30}, (_, index) => `line ${index}${index % 10 === 4 ? ' image' : ''}`).join('\n'),
+);
 
 describe('a text pane', () => {
 	it('finds a text in any case of letters, and goes round its matches', () => {
@@ -18,7 +29,10 @@ describe('a text pane', () => {
 	});
 
 	it('says that nothing was found', () => {
-		expect(selectPane(searchPane(pane, 'absent', room), room)).toMatchObject({matchAt: null, where: 'no match for absent'});
+		expect(selectPane(searchPane(pane, 'absent', room), room)).toMatchObject({
+			matchAt: null,
+			where: 'no match for absent',
+		});
 		expect(handlePaneCommand(searchPane(pane, 'absent', room), 'next-match', room)!.match).toBeNull();
 	});
 
@@ -31,7 +45,13 @@ describe('a text pane', () => {
 	});
 
 	it('moves by what fits when lines are wrapped, and reaches the last line', () => {
-		const long = {...setPaneText(emptyPane, Array.from({length: 9}, (_, index) => `${index} ${'word '.repeat(20)}`).join('\n')), wrap: true};
+		const long = {
+			...setPaneText(
+				emptyPane,
+				Array.from({length: 9}, (_, index) => `${index} ${'word '.repeat(20)}`).join('\n'),
+			),
+			wrap: true,
+		};
 		// Each line takes up to four rows of forty columns.
 		expect(handlePaneCommand(long, 'page-down', room)!.top).toBe(1);
 		expect(handlePaneCommand(long, 'last', room)!.top).toBe(7);
@@ -53,7 +73,7 @@ describe('a text pane', () => {
 });
 
 describe('a text pane with a cursor', () => {
-	const lines = Array.from({length: 30}, (_, index) => index % 5 === 4 ? '' : `line ${index}`);
+	const lines = Array.from({length: 30}, (_, index) => (index % 5 === 4 ? '' : `line ${index}`));
 	const cursored = setPaneLines({...emptyPane, cursor: 0}, lines);
 
 	it('moves it line by line, over empty ones, and follows it', () => {
@@ -66,7 +86,10 @@ describe('a text pane with a cursor', () => {
 
 	it('reaches both ends by pages and at once', () => {
 		expect(handlePaneCommand(cursored, 'page-down', room)).toMatchObject({cursor: 10, top: 1});
-		expect(handlePaneCommand({...cursored, cursor: 12, top: 8}, 'page-up', room)).toMatchObject({cursor: 3, top: 3});
+		expect(handlePaneCommand({...cursored, cursor: 12, top: 8}, 'page-up', room)).toMatchObject({
+			cursor: 3,
+			top: 3,
+		});
 		// The last line is empty: the one before it is as far as it goes.
 		expect(selectPane(handlePaneCommand(cursored, 'last', room)!, room)).toMatchObject({top: 20, cursorAt: 9});
 		expect(handlePaneCommand({...cursored, cursor: 28, top: 20}, 'first', room)).toMatchObject({cursor: 0, top: 0});
@@ -76,7 +99,10 @@ describe('a text pane with a cursor', () => {
 		expect(revealNextLine(cursored, [2, 16], 1, room)).toMatchObject({cursor: 2, top: 0});
 		expect(revealNextLine({...cursored, cursor: 2}, [2, 16], 1, room)).toMatchObject({cursor: 16, top: 13});
 		expect(revealNextLine({...cursored, cursor: 16, top: 13}, [2, 16], 1, room)).toBeNull();
-		expect(revealNextLine({...cursored, cursor: 16, top: 13}, [2, 16], -1, room)).toMatchObject({cursor: 2, top: 0});
+		expect(revealNextLine({...cursored, cursor: 16, top: 13}, [2, 16], -1, room)).toMatchObject({
+			cursor: 2,
+			top: 0,
+		});
 	});
 
 	it('takes it to what is searched, and marks it once', () => {
@@ -86,7 +112,7 @@ describe('a text pane with a cursor', () => {
 	});
 
 	it('searches what stands beside the lines as well, and measures both', () => {
-		const beside = lines.map((_, index) => index === 7 ? 'other words '.repeat(8) : '');
+		const beside = lines.map((_, index) => (index === 7 ? 'other words '.repeat(8) : ''));
 		const two = setPaneLines({...emptyPane, cursor: 0, wrap: true}, lines, {beside});
 		expect(searchPane(two, 'OTHER', {height: 30, columns: 83}).cursor).toBe(7);
 		// The words take three rows, seven lines stand before them.

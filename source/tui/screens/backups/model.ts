@@ -10,7 +10,13 @@ import type {Intent} from '../../state/intent.ts';
 import {handleListCommand} from '../../state/list-actions.ts';
 import {applyEffectReport, notLoaded, type LoadState} from '../../state/loading.ts';
 import type {Tone} from '../../state/model.ts';
-import {getReleaseBreadcrumbs, nextState, type Screen, type ScreenEvent, type ScreenUpdate} from '../../state/screen.ts';
+import {
+	getReleaseBreadcrumbs,
+	nextState,
+	type Screen,
+	type ScreenEvent,
+	type ScreenUpdate,
+} from '../../state/screen.ts';
 import {clampListPosition, initialListPosition, moveCursor, type ListPosition} from '../../state/scroll.ts';
 import {createNotice, type NoticeModel} from '../../state/text-pane.ts';
 
@@ -25,7 +31,8 @@ type BackupsState = {
 /** Reserves rows for the headings and the details of the selected backup. */
 const getBackupListHeight = (height: number): number => Math.max(height - 7, 1);
 
-const getSelectedBackup = ({listed, position}: BackupsState): LocalBackup | null => listed.value?.[position.cursor] ?? null;
+const getSelectedBackup = ({listed, position}: BackupsState): LocalBackup | null =>
+	listed.value?.[position.cursor] ?? null;
 
 /** Returns null if the backup may be restorable. The undo plan makes the final check. */
 const getRestoreDisabledReason = ({plan}: LocalBackup): string | null => {
@@ -42,8 +49,16 @@ const getBackupsBindings = (state: BackupsState): readonly Binding[] => {
 	const disabledReason = backup === null ? noSelectionReason : getRestoreDisabledReason(backup);
 	return [
 		...navigationBindings,
-		bind('open', {hint: disabledReason === null ? 'preview' : false, label: 'plan to restore what helm-triage changed', unavailable: disabledReason}),
-		bind('copy', {hint: noSelectionReason === null ? 'copy ID' : false, label: 'copy the backup ID', unavailable: noSelectionReason}),
+		bind('open', {
+			hint: disabledReason === null ? 'preview' : false,
+			label: 'plan to restore what helm-triage changed',
+			unavailable: disabledReason,
+		}),
+		bind('copy', {
+			hint: noSelectionReason === null ? 'copy ID' : false,
+			label: 'copy the backup ID',
+			unavailable: noSelectionReason,
+		}),
 		bind('reload'),
 		bind('back', {hint: true}),
 	];
@@ -52,7 +67,10 @@ const getBackupsBindings = (state: BackupsState): readonly Binding[] => {
 type BackupsUpdate = ScreenUpdate<BackupsState>;
 
 const requestBackups = ({release}: BackupsState): EffectRequest => ({
-	use: 'list-backups', key: 'backups', mode: 'latest', input: {release},
+	use: 'list-backups',
+	key: 'backups',
+	mode: 'latest',
+	input: {release},
 });
 
 const openRestorePlan = (state: BackupsState): Intent | null => {
@@ -61,14 +79,21 @@ const openRestorePlan = (state: BackupsState): Intent | null => {
 	return backup === null || release === null || getRestoreDisabledReason(backup) !== null
 		? null
 		: {
-			kind: 'open-plan', release: {namespace: release.namespace, name: release.name}, actionRequest: {kind: 'undo', backup: backup.id}, clientDeadOverride: null,
-		};
+				kind: 'open-plan',
+				release: {namespace: release.namespace, name: release.name},
+				actionRequest: {kind: 'undo', backup: backup.id},
+				clientDeadOverride: null,
+			};
 };
 
 const handleBackupsCommand = (state: BackupsState, verb: KeyCommand, {height}: ScreenContext): BackupsUpdate => {
 	const moved = moveCursor(state.position, verb, state.listed.value?.length ?? 0, getBackupListHeight(height));
 	return moved === null
-		? handleListCommand(state, verb, {opens: openRestorePlan(state), text: getSelectedBackup(state)?.id ?? null, reading: requestBackups(state)})
+		? handleListCommand(state, verb, {
+				opens: openRestorePlan(state),
+				text: getSelectedBackup(state)?.id ?? null,
+				reading: requestBackups(state),
+			})
 		: nextState({...state, position: moved});
 };
 
@@ -87,8 +112,17 @@ const updateBackups = (state: BackupsState, event: ScreenEvent, context: ScreenC
 			// Keep the same backup selected if new ones were added.
 			const selectedId = getSelectedBackup(state)?.id ?? null;
 			const listed = applyEffectReport(state.listed, event.event.report, context.now);
-			const selectedIndex = selectedId === null ? -1 : listed.value?.findIndex(({id}) => id === selectedId) ?? -1;
-			return nextState({...state, listed, position: clampListPosition(selectedIndex === -1 ? state.position : {...state.position, cursor: selectedIndex}, listed.value?.length ?? 0, getBackupListHeight(context.height))});
+			const selectedIndex =
+				selectedId === null ? -1 : (listed.value?.findIndex(({id}) => id === selectedId) ?? -1);
+			return nextState({
+				...state,
+				listed,
+				position: clampListPosition(
+					selectedIndex === -1 ? state.position : {...state.position, cursor: selectedIndex},
+					listed.value?.length ?? 0,
+					getBackupListHeight(context.height),
+				),
+			});
 		}
 
 		case 'verb': {
@@ -96,7 +130,14 @@ const updateBackups = (state: BackupsState, event: ScreenEvent, context: ScreenC
 		}
 
 		case 'resized': {
-			return nextState({...state, position: clampListPosition(state.position, state.listed.value?.length ?? 0, getBackupListHeight(context.height))});
+			return nextState({
+				...state,
+				position: clampListPosition(
+					state.position,
+					state.listed.value?.length ?? 0,
+					getBackupListHeight(context.height),
+				),
+			});
 		}
 
 		case 'answer':
@@ -133,7 +174,8 @@ export type BackupsModel = {readonly kind: 'backups'; readonly body: BackupListM
 
 const unknownCell = '·';
 
-const getResultTone = (result: string | null): Tone => result === 'succeeded' ? 'fine' : (result === null ? 'attention' : 'bad');
+const getResultTone = (result: string | null): Tone =>
+	result === 'succeeded' ? 'fine' : result === null ? 'attention' : 'bad';
 
 const formatRestorability = (backup: LocalBackup): string => {
 	const {plan} = backup;
@@ -155,7 +197,7 @@ const toBackupRow = (backup: LocalBackup, now: number, current: boolean): Backup
 		when: act === null ? unknownCell : formatAge(Date.parse(act.began), now, 'sentence'),
 		release: plan === null ? unknownCell : `${plan.release.namespace}/${plan.release.name}`,
 		action: plan?.action ?? unknownCell,
-		ended: act === null ? unknownCell : act.result ?? 'interrupted',
+		ended: act === null ? unknownCell : (act.result ?? 'interrupted'),
 		tone: act === null ? 'quiet' : getResultTone(act.result),
 		restoreStatus: formatRestorability(backup),
 		open: getRestoreDisabledReason(backup) === null,
@@ -167,33 +209,58 @@ const ensureFinalPeriod = (text: string): string => `${text}${text.endsWith('.')
 
 const maxListedWrites = 3;
 
-const formatSavedWrites = ({writes}: SavedPlan): string => [
-	...writes.slice(0, maxListedWrites).map(({operation, object}) => `${operation} ${object}`),
-	...writes.length > maxListedWrites ? [formatCount(writes.length - maxListedWrites, 'more write')] : [],
-].join(', ');
+const formatSavedWrites = ({writes}: SavedPlan): string =>
+	[
+		...writes.slice(0, maxListedWrites).map(({operation, object}) => `${operation} ${object}`),
+		...(writes.length > maxListedWrites ? [formatCount(writes.length - maxListedWrites, 'more write')] : []),
+	].join(', ');
 
 const formatBackupDetails = (backup: LocalBackup): readonly string[] => {
 	const {id, act, records, plan} = backup;
 	const disabledReason = getRestoreDisabledReason(backup);
 	return [
-		`${id}: ${formatCount(records, 'record')} saved${plan === null || plan.writes.length === 0 ? '' : `; then ${formatSavedWrites(plan)}`}`,
-		act === null ? 'The local journal has no entry for this backup.' : `${act.began}${act.person === null ? '' : ` by ${act.person}`}: ${formatAuditResult(act)}${act.about === null ? '' : `, ${act.about}`}`,
-		disabledReason === null ? 'It can be restored only if the release records have not changed since the action.' : ensureFinalPeriod(`Cannot restore: ${disabledReason}`),
+		`${id}: ${formatCount(records, 'record')} ` +
+			`saved${plan === null || plan.writes.length === 0 ? '' : `; then ${formatSavedWrites(plan)}`}`,
+		act === null
+			? 'The local journal has no entry for this backup.'
+			: `${act.began}${act.person === null ? '' : ` by ${act.person}`}: ` +
+				`${formatAuditResult(act)}${act.about === null ? '' : `, ${act.about}`}`,
+		disabledReason === null
+			? 'It can be restored only if the release records have not changed since the action.'
+			: ensureFinalPeriod(`Cannot restore: ${disabledReason}`),
 	];
 };
 
-const formatBackupPosition = ({position}: BackupsState, count: number, rows: number): string => count <= rows ? formatCount(count, 'backup') : `${position.cursor + 1} of ${count} backups`;
+const formatBackupPosition = ({position}: BackupsState, count: number, rows: number): string =>
+	count <= rows ? formatCount(count, 'backup') : `${position.cursor + 1} of ${count} backups`;
 
 const selectBackups = (state: BackupsState, {now, height}: Pick<ScreenContext, 'now' | 'height'>): BackupsModel => {
-	const {listed: {value, problem}, release, position} = state;
+	const {
+		listed: {value, problem},
+		release,
+		position,
+	} = state;
 	if (value === null) {
-		return {kind: 'backups', body: problem === null ? createNotice('Loading backups …') : createNotice(problem.message, 'bad', problem.hint)};
+		return {
+			kind: 'backups',
+			body:
+				problem === null
+					? createNotice('Loading backups …')
+					: createNotice(problem.message, 'bad', problem.hint),
+		};
 	}
 
 	const scopeLabel = release?.name ?? 'any release in this cluster';
 
 	if (value.length === 0) {
-		return {kind: 'backups', body: createNotice(`Nothing to undo: helm-triage has not changed ${scopeLabel} from this machine.`, 'plain', 'Every action backs up the release records first. Those backups appear here.')};
+		return {
+			kind: 'backups',
+			body: createNotice(
+				`Nothing to undo: helm-triage has not changed ${scopeLabel} from this machine.`,
+				'plain',
+				'Every action backs up the release records first. Those backups appear here.',
+			),
+		};
 	}
 
 	const rows = getBackupListHeight(height);
@@ -205,19 +272,22 @@ const selectBackups = (state: BackupsState, {now, height}: Pick<ScreenContext, '
 			title: `Backups of ${release === null ? 'all releases in this cluster' : scopeLabel}`,
 			where: formatBackupPosition(state, value.length, rows),
 			many: release === null,
-			rows: value.slice(position.top, position.top + rows).map((backup, index) => toBackupRow(backup, now, position.top + index === position.cursor)),
+			rows: value
+				.slice(position.top, position.top + rows)
+				.map((backup, index) => toBackupRow(backup, now, position.top + index === position.cursor)),
 			detail: current === null ? [] : formatBackupDetails(current),
 		},
 	};
 };
 
 export const backupsScreen: Screen<BackupsState, BackupsModel, Pick<BackupsState, 'release'>> = {
-	open: ({release}) => ({
-		kind: 'backups', release, listed: notLoaded, position: initialListPosition,
-	}),
+	open: ({release}) => ({kind: 'backups', release, listed: notLoaded, position: initialListPosition}),
 	update: updateBackups,
 	select: selectBackups,
 	bindings: getBackupsBindings,
 	helpTitle: () => 'backups',
-	header: ({release, listed}) => ({crumbs: [...release === null ? [] : getReleaseBreadcrumbs(release), 'undo'], loading: listed}),
+	header: ({release, listed}) => ({
+		crumbs: [...(release === null ? [] : getReleaseBreadcrumbs(release)), 'undo'],
+		loading: listed,
+	}),
 };

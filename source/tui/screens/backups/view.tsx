@@ -2,7 +2,17 @@ import type {ReactElement} from 'react';
 import {safeLiteral} from '../../../shared/safe-text.ts';
 import {fitToWidth, getDisplayWidth} from '../../../shared/text-layout.ts';
 import {Lines, renderCursor, renderParagraph} from '../../components/lines.tsx';
-import {blankLine, gap, justifyLine, line, piece, type LineSpec, type SafeModel, type TextPiece, type ViewProperties} from '../../components/span.ts';
+import {
+	blankLine,
+	gap,
+	justifyLine,
+	line,
+	piece,
+	type LineSpec,
+	type SafeModel,
+	type TextPiece,
+	type ViewProperties,
+} from '../../components/span.ts';
 import {NoticeView} from '../../components/text-pane.tsx';
 import {useGlyphs, type Glyphs} from '../../theme.ts';
 import type {BackupListModel, BackupRowModel, BackupsModel} from './model.ts';
@@ -10,41 +20,84 @@ import type {BackupListModel, BackupRowModel, BackupsModel} from './model.ts';
 type SafeBackupRow = SafeModel<BackupRowModel>;
 
 const backupColumnTitles = {
-	when: safeLiteral('WHEN'), release: safeLiteral('RELEASE'), action: safeLiteral('ACTION'), ended: safeLiteral('RESULT'), restoreStatus: safeLiteral('RESTORABLE'),
+	when: safeLiteral('WHEN'),
+	release: safeLiteral('RELEASE'),
+	action: safeLiteral('ACTION'),
+	ended: safeLiteral('RESULT'),
+	restoreStatus: safeLiteral('RESTORABLE'),
 } as const;
 
 type BackupColumn = keyof typeof backupColumnTitles;
 
-const getBackupCellTone = (row: SafeBackupRow, column: BackupColumn): TextPiece['tone'] => column === 'ended' ? row.tone : (column === 'restoreStatus' && !row.open ? 'quiet' : 'plain');
+const getBackupCellTone = (row: SafeBackupRow, column: BackupColumn): TextPiece['tone'] =>
+	column === 'ended' ? row.tone : column === 'restoreStatus' && !row.open ? 'quiet' : 'plain';
 
 /** Pads every cell except the last to its column width. */
-const renderBackupCells = (columns: readonly BackupColumn[], widths: ReadonlyMap<BackupColumn, number>, cell: (column: BackupColumn) => TextPiece): TextPiece[] => columns.flatMap((column, index): TextPiece[] => {
-	const {text, tone} = cell(column);
-	return index === columns.length - 1 ? [piece(text, tone)] : [piece(fitToWidth(text, widths.get(column)!), tone), gap(2)];
-});
+const renderBackupCells = (
+	columns: readonly BackupColumn[],
+	widths: ReadonlyMap<BackupColumn, number>,
+	cell: (column: BackupColumn) => TextPiece,
+): TextPiece[] =>
+	columns.flatMap((column, index): TextPiece[] => {
+		const {text, tone} = cell(column);
+		return index === columns.length - 1
+			? [piece(text, tone)]
+			: [piece(fitToWidth(text, widths.get(column)!), tone), gap(2)];
+	});
 
 const renderBackupTable = (model: SafeModel<BackupListModel>, columns: number, glyphs: Glyphs): LineSpec[] => {
-	const visibleColumns: readonly BackupColumn[] = ['when', ...model.many ? ['release' as const] : [], 'action', 'ended', 'restoreStatus'];
-	const measureColumn = (column: BackupColumn): number => Math.min(Math.max(getDisplayWidth(backupColumnTitles[column]), ...model.rows.map(row => getDisplayWidth(row[column]))), Math.floor(columns * 0.35));
+	const visibleColumns: readonly BackupColumn[] = [
+		'when',
+		...(model.many ? ['release' as const] : []),
+		'action',
+		'ended',
+		'restoreStatus',
+	];
+	const measureColumn = (column: BackupColumn): number =>
+		Math.min(
+			Math.max(
+				getDisplayWidth(backupColumnTitles[column]),
+				...model.rows.map(row => getDisplayWidth(row[column])),
+			),
+			Math.floor(columns * 0.35),
+		);
 	const widths = new Map(visibleColumns.map(column => [column, measureColumn(column)]));
 	return [
-		line(gap(3), ...renderBackupCells(visibleColumns, widths, column => piece(backupColumnTitles[column], 'quiet'))),
+		line(
+			gap(3),
+			...renderBackupCells(visibleColumns, widths, column => piece(backupColumnTitles[column], 'quiet')),
+		),
 		...model.rows.map((row): LineSpec => ({
 			selected: row.current,
-			pieces: [...renderCursor(row.current, glyphs), ...renderBackupCells(visibleColumns, widths, column => piece(row[column], getBackupCellTone(row, column)))],
+			pieces: [
+				...renderCursor(row.current, glyphs),
+				...renderBackupCells(visibleColumns, widths, column =>
+					piece(row[column], getBackupCellTone(row, column)),
+				),
+			],
 		})),
 	];
 };
 
-const renderBackups = (model: SafeModel<BackupListModel>, columns: number, height: number, glyphs: Glyphs): LineSpec[] => {
-	const top = [justifyLine([gap(1), piece(model.title, 'strong')], [piece(model.where, 'quiet'), gap(1)], columns), ...renderBackupTable(model, columns, glyphs)];
+const renderBackups = (
+	model: SafeModel<BackupListModel>,
+	columns: number,
+	height: number,
+	glyphs: Glyphs,
+): LineSpec[] => {
+	const top = [
+		justifyLine([gap(1), piece(model.title, 'strong')], [piece(model.where, 'quiet'), gap(1)], columns),
+		...renderBackupTable(model, columns, glyphs),
+	];
 	const detail = model.detail.flatMap(text => renderParagraph(text, columns, {hanging: 3, tone: 'quiet'}));
 	return [...top, blankLine, ...detail].slice(0, height);
 };
 
 export const BackupsView = ({model: {body}, columns, height}: ViewProperties<BackupsModel>): ReactElement => {
 	const glyphs = useGlyphs();
-	return body.kind === 'said'
-		? <NoticeView model={body} columns={columns} height={height}/>
-		: <Lines lines={renderBackups(body, columns, height, glyphs)} columns={columns} height={height}/>;
+	return body.kind === 'said' ? (
+		<NoticeView model={body} columns={columns} height={height} />
+	) : (
+		<Lines lines={renderBackups(body, columns, height, glyphs)} columns={columns} height={height} />
+	);
 };

@@ -5,8 +5,24 @@ import type {DiffText, EffectRequest, ReleaseName} from '../../state/effect.ts';
 import type {ScreenContext} from '../../state/environment.ts';
 import {applyEffectReport, notLoaded, type LoadState} from '../../state/loading.ts';
 import {withTone} from '../../state/model.ts';
-import {getReleaseBreadcrumbs, nextState, type Screen, type ScreenEvent, type ScreenUpdate} from '../../state/screen.ts';
-import {createNotice, diffLineTones, emptyPane, handleTextScreenCommand, searchPane, selectPane, setPaneLines, type NoticeModel, type TextModel} from '../../state/text-pane.ts';
+import {
+	getReleaseBreadcrumbs,
+	nextState,
+	type Screen,
+	type ScreenEvent,
+	type ScreenUpdate,
+} from '../../state/screen.ts';
+import {
+	createNotice,
+	diffLineTones,
+	emptyPane,
+	handleTextScreenCommand,
+	searchPane,
+	selectPane,
+	setPaneLines,
+	type NoticeModel,
+	type TextModel,
+} from '../../state/text-pane.ts';
 import {getTextViewport, type TextPane} from '../../state/text-rows.ts';
 
 type DiffState = {
@@ -27,7 +43,15 @@ const getDiffLines = ({text: {value}, computed}: DiffState): readonly StyledLine
 		return [];
 	}
 
-	return value.lines.length > 0 ? value.lines : [{text: `No differences in chart, ${computed ? 'computed' : 'user-supplied'} values, manifest or hooks.`, role: 'good', change: false}];
+	return value.lines.length > 0
+		? value.lines
+		: [
+				{
+					text: `No differences in chart, ${computed ? 'computed' : 'user-supplied'} values, manifest or hooks.`,
+					role: 'good',
+					change: false,
+				},
+			];
 };
 
 const getDiffBindings = ({computed, text}: DiffState): readonly Binding[] => {
@@ -39,7 +63,11 @@ const getDiffBindings = ({computed, text}: DiffState): readonly Binding[] => {
 		bind('filter', {hint: 'search', label: 'search the text', unavailable}),
 		bind('next-match', {unavailable}),
 		bind('previous-match', {unavailable}),
-		bind('all', {hint: computed ? 'user values' : 'computed values', label: computed ? 'compare user-supplied values only' : 'compare computed values, including chart defaults', unavailable}),
+		bind('all', {
+			hint: computed ? 'user values' : 'computed values',
+			label: computed ? 'compare user-supplied values only' : 'compare computed values, including chart defaults',
+			unavailable,
+		}),
 		bind('wrap', {hint: true, unavailable}),
 		bind('left', {unavailable}),
 		bind('right', {unavailable}),
@@ -50,9 +78,10 @@ const getDiffBindings = ({computed, text}: DiffState): readonly Binding[] => {
 type DiffUpdate = ScreenUpdate<DiffState>;
 
 const requestDiff = ({history, before, after, computed}: DiffState): EffectRequest => ({
-	use: 'read-diff', key: 'diff', mode: 'latest', input: {
-		history, before, after, all: computed,
-	},
+	use: 'read-diff',
+	key: 'diff',
+	mode: 'latest',
+	input: {history, before, after, all: computed},
 });
 
 const handleDiffCommand = (state: DiffState, verb: KeyCommand, context: ScreenContext): DiffUpdate => {
@@ -76,7 +105,18 @@ const updateDiff = (state: DiffState, event: ScreenEvent, context: ScreenContext
 			}
 
 			const loaded = {...state, text: applyEffectReport(state.text, event.event.report, context.now)};
-			return nextState(loaded.text.value === state.text.value ? loaded : {...loaded, pane: setPaneLines(loaded.pane, getDiffLines(loaded).map(({text}) => text), {keep: true})});
+			return nextState(
+				loaded.text.value === state.text.value
+					? loaded
+					: {
+							...loaded,
+							pane: setPaneLines(
+								loaded.pane,
+								getDiffLines(loaded).map(({text}) => text),
+								{keep: true},
+							),
+						},
+			);
 		}
 
 		case 'filtered': {
@@ -96,10 +136,18 @@ const updateDiff = (state: DiffState, event: ScreenEvent, context: ScreenContext
 type DiffModel = {readonly kind: 'diff'; readonly body: TextModel | NoticeModel};
 
 const selectDiff = (state: DiffState, context: ScreenContext): DiffModel => {
-	const {before, after, text: {value, problem, progress, busy}, pane} = state;
+	const {
+		before,
+		after,
+		text: {value, problem, progress, busy},
+		pane,
+	} = state;
 	const progressLabel = `${progress?.what ?? 'comparing two revisions'} …`;
 	if (value === null) {
-		return {kind: 'diff', body: problem === null ? createNotice(progressLabel) : createNotice(problem.message, 'bad', problem.hint)};
+		return {
+			kind: 'diff',
+			body: problem === null ? createNotice(progressLabel) : createNotice(problem.message, 'bad', problem.hint),
+		};
 	}
 
 	const model = selectPane(pane, getTextViewport(context));
@@ -111,18 +159,31 @@ const selectDiff = (state: DiffState, context: ScreenContext): DiffModel => {
 			where: busy ? progressLabel : model.where,
 			aside: value.summary,
 			pane: model,
-			tones: getDiffLines(state).slice(model.top, model.top + model.lines.length).map(({role}) => diffLineTones[role]),
+			tones: getDiffLines(state)
+				.slice(model.top, model.top + model.lines.length)
+				.map(({role}) => diffLineTones[role]),
 		},
 	};
 };
 
 export const diffScreen: Screen<DiffState, DiffModel, Pick<DiffState, 'release' | 'history' | 'before' | 'after'>> = {
 	open: ({release, history, before, after}) => ({
-		kind: 'diff', release, history, before, after, computed: false, text: notLoaded, pane: {...emptyPane, wrap: true, cursor: 0},
+		kind: 'diff',
+		release,
+		history,
+		before,
+		after,
+		computed: false,
+		text: notLoaded,
+		pane: {...emptyPane, wrap: true, cursor: 0},
 	}),
 	update: updateDiff,
 	select: selectDiff,
 	bindings: getDiffBindings,
 	helpTitle: () => 'revision diff',
-	header: ({release, before, after, text}) => ({crumbs: getReleaseBreadcrumbs(release), title: withTone(`revision ${before} vs. ${after}`, 'accent'), loading: text}),
+	header: ({release, before, after, text}) => ({
+		crumbs: getReleaseBreadcrumbs(release),
+		title: withTone(`revision ${before} vs. ${after}`, 'accent'),
+		loading: text,
+	}),
 };

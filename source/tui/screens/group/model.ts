@@ -10,17 +10,40 @@ import {bind, navigationBindings, type Binding} from '../../keys/table.ts';
 import type {ScreenContext} from '../../state/environment.ts';
 import {withTone, type Glyph, type Tone} from '../../state/model.ts';
 import type {Screen} from '../../state/screen.ts';
-import {buildGoVerdict, getBlockerHint, getToggleBindings, hasStarted, initialFlow, selectPlanningNotice, selectPlanSummary, type PreflightVerdictModel} from '../plan/flow.ts';
+import {
+	buildGoVerdict,
+	getBlockerHint,
+	getToggleBindings,
+	hasStarted,
+	initialFlow,
+	selectPlanningNotice,
+	selectPlanSummary,
+	type PreflightVerdictModel,
+} from '../plan/flow.ts';
 import type {PlanLineModel, PlanModel, PlanPreviewModel} from '../plan/model.ts';
 import {getRunStatusStyle, type RunModel} from '../plan/progress.ts';
-import {findGroupBlockerToAcknowledge, getGroupBlockers, getGroupBusyReason, getGroupRunDisabledReason, getSelectedGroupLine, listGroupLines, updateGroup, type GroupLine, type GroupState} from './update.ts';
+import {
+	findGroupBlockerToAcknowledge,
+	getGroupBlockers,
+	getGroupBusyReason,
+	getGroupRunDisabledReason,
+	getSelectedGroupLine,
+	listGroupLines,
+	updateGroup,
+	type GroupLine,
+	type GroupState,
+} from './update.ts';
 
 const getGroupRunBindings = (state: GroupState): readonly Binding[] => {
 	const {busy, problem} = state.run;
 	const busyReason = getGroupBusyReason(state);
 	return [
-		...busy ? [bind('stop', {hint: state.stopping ? false : 'stop', label: 'stop before the next release'})] : [],
-		bind('reload', {hint: busy ? false : (problem === null ? 'replan' : 'resume'), label: 'replan the remaining releases', unavailable: busyReason}),
+		...(busy ? [bind('stop', {hint: state.stopping ? false : 'stop', label: 'stop before the next release'})] : []),
+		bind('reload', {
+			hint: busy ? false : problem === null ? 'replan' : 'resume',
+			label: 'replan the remaining releases',
+			unavailable: busyReason,
+		}),
 		bind('back', {hint: !busy, unavailable: busyReason}),
 	];
 };
@@ -36,11 +59,29 @@ const getGroupBindings = (state: GroupState): readonly Binding[] => {
 	const busy = state.plan.busy ? 'planning is in progress' : null;
 	return [
 		...navigationBindings,
-		bind('run', {hint: disabledReason === null, label: 'run the plan (asks for the release count and location)', unavailable: disabledReason}),
-		bind('open', {hint: 'open plan', label: 'open the plan for the selected release', unavailable: line === null || line.kind === 'note' || line.member.plan === null ? 'select a release that has a plan' : null}),
-		bind('acknowledge', {hint: blocker !== null, unavailable: blocker === null ? 'select a blocker that can be acknowledged' : null}),
+		bind('run', {
+			hint: disabledReason === null,
+			label: 'run the plan (asks for the release count and location)',
+			unavailable: disabledReason,
+		}),
+		bind('open', {
+			hint: 'open plan',
+			label: 'open the plan for the selected release',
+			unavailable:
+				line === null || line.kind === 'note' || line.member.plan === null
+					? 'select a release that has a plan'
+					: null,
+		}),
+		bind('acknowledge', {
+			hint: blocker !== null,
+			unavailable: blocker === null ? 'select a blocker that can be acknowledged' : null,
+		}),
 		...getToggleBindings(state, getGroupBlockers(state)),
-		bind('dependents', {hint: state.withDependents ? 'without dependents' : true, label: state.withDependents ? 'exclude dependent releases' : undefined, unavailable: busy}),
+		bind('dependents', {
+			hint: state.withDependents ? 'without dependents' : true,
+			label: state.withDependents ? 'exclude dependent releases' : undefined,
+			unavailable: busy,
+		}),
 		bind('reload', {hint: 'replan', label: 'refresh the plan'}),
 		bind('back', {hint: true}),
 	];
@@ -66,7 +107,10 @@ const formatMemberPhase = ({outcome}: MemberOutcome): string => {
 	return phase === 'check' ? ', verifying' : '';
 };
 
-const formatGroupRunTitle = ({plan, members}: GroupOutcome, {ended, failed}: {readonly ended: boolean; readonly failed: boolean}): string => {
+const formatGroupRunTitle = (
+	{plan, members}: GroupOutcome,
+	{ended, failed}: {readonly ended: boolean; readonly failed: boolean},
+): string => {
 	const scopeLabel = formatGroupScope(getRemainingMembers(plan).map(({release}) => release));
 	const {verb} = getGroupSupport(plan.action);
 	if (!ended) {
@@ -74,7 +118,9 @@ const formatGroupRunTitle = ({plan, members}: GroupOutcome, {ended, failed}: {re
 	}
 
 	const doneCount = members.filter(({state}) => state === 'done').length;
-	return failed ? `${capitalizeSentence(verb.past)} ${doneCount} of ${scopeLabel}` : `${capitalizeSentence(verb.past)} ${scopeLabel}`;
+	return failed
+		? `${capitalizeSentence(verb.past)} ${doneCount} of ${scopeLabel}`
+		: `${capitalizeSentence(verb.past)} ${scopeLabel}`;
 };
 
 const formatGroupRunFooter = (stopping: boolean, ended: boolean): string | null => {
@@ -82,7 +128,9 @@ const formatGroupRunFooter = (stopping: boolean, ended: boolean): string | null 
 		return null;
 	}
 
-	return stopping ? 'Stopping after the current release finishes.' : 'Press ctrl-c to stop after the current release finishes.';
+	return stopping
+		? 'Stopping after the current release finishes.'
+		: 'Press ctrl-c to stop after the current release finishes.';
 };
 
 const selectGroupRun = (state: GroupState, {now, height}: ScreenContext): RunModel => {
@@ -90,7 +138,9 @@ const selectGroupRun = (state: GroupState, {now, height}: ScreenContext): RunMod
 	const outcome = run.value ?? createInitialGroupOutcome(plan.value!);
 	const ended = !run.busy && (run.at !== null || run.problem !== null);
 	const failed = run.problem !== null;
-	const latestMember = outcome.members.find(({state: memberState}) => memberState === 'running') ?? outcome.members.findLast(({outcome: memberOutcome}) => memberOutcome !== null);
+	const latestMember =
+		outcome.members.find(({state: memberState}) => memberState === 'running') ??
+		outcome.members.findLast(({outcome: memberOutcome}) => memberOutcome !== null);
 	const neverRan = failed && run.value === null;
 	return {
 		kind: 'run',
@@ -102,10 +152,14 @@ const selectGroupRun = (state: GroupState, {now, height}: ScreenContext): RunMod
 		histories: [],
 		title: neverRan ? run.problem.message : formatGroupRunTitle(outcome, {ended, failed}),
 		took: formatDuration(((run.at ?? now) - (state.startedAt ?? now)) / 1000),
-		members: outcome.members.map(member => ({...memberStateStyles[member.state], release: member.release, text: `${describeMemberOutcome(member, outcome.plan.action)}${member.state === 'running' ? formatMemberPhase(member) : ''}`})),
+		members: outcome.members.map(member => ({
+			...memberStateStyles[member.state],
+			release: member.release,
+			text: `${describeMemberOutcome(member, outcome.plan.action)}${member.state === 'running' ? formatMemberPhase(member) : ''}`,
+		})),
 		output: latestMember?.outcome?.output.lines.slice(-height) ?? [],
 		outputTitle: latestMember === undefined ? 'Helm output' : `Helm output for ${latestMember.release}`,
-		hint: ended ? run.problem?.hint ?? null : null,
+		hint: ended ? (run.problem?.hint ?? null) : null,
 		foot: formatGroupRunFooter(state.stopping, ended),
 	};
 };
@@ -117,7 +171,9 @@ const getMemberVerdict = ({skip, reasons}: GroupMember): {readonly verdict: stri
 		return {verdict: 'skipped', tone: 'quiet'};
 	}
 
-	return getUnacknowledgedBlockers({reasons}).length > 0 ? {verdict: 'blocked', tone: 'bad'} : {verdict: 'go', tone: 'fine'};
+	return getUnacknowledgedBlockers({reasons}).length > 0
+		? {verdict: 'blocked', tone: 'bad'}
+		: {verdict: 'go', tone: 'fine'};
 };
 
 const toGroupLineModel = (line: GroupLine, plan: GroupPlan, current: boolean): PlanLineModel => {
@@ -126,14 +182,25 @@ const toGroupLineModel = (line: GroupLine, plan: GroupPlan, current: boolean): P
 			const {member, number} = line;
 			const {verdict, tone} = getMemberVerdict(member);
 			return {
-				kind: 'member', number: String(number), release: member.release, activity: describeMemberPlan(member, plan), verdict, tone, after: member.after.length === 0 ? '' : `after ${joinWithAnd(member.after)}`, current,
+				kind: 'member',
+				number: String(number),
+				release: member.release,
+				activity: describeMemberPlan(member, plan),
+				verdict,
+				tone,
+				after: member.after.length === 0 ? '' : `after ${joinWithAnd(member.after)}`,
+				current,
 			};
 		}
 
 		case 'reason': {
 			const {code, object, message, acknowledged} = line.reason;
 			return {
-				kind: 'member-reason', tone: acknowledged ? 'quiet' : 'bad', glyph: acknowledged ? 'attention' : 'broken', text: `${code}: ${object === null ? '' : `${object}: `}${message}${acknowledged ? ' (acknowledged)' : ''}`, current,
+				kind: 'member-reason',
+				tone: acknowledged ? 'quiet' : 'bad',
+				glyph: acknowledged ? 'attention' : 'broken',
+				text: `${code}: ${object === null ? '' : `${object}: `}${message}${acknowledged ? ' (acknowledged)' : ''}`,
+				current,
 			};
 		}
 
@@ -149,7 +216,14 @@ const formatGroupLineDetails = (line: GroupLine | undefined): readonly string[] 
 			const {release, skip, plan, named} = line.member;
 			const dependencyNote = named ? [] : ['Included because it depends on a marked release.'];
 			return skip === null
-				? [...dependencyNote, ...plan === null ? [] : [`${release}: ${summarizePlannedResources(plan.objects)}. Press Enter to open its plan.`]]
+				? [
+						...dependencyNote,
+						...(plan === null
+							? []
+							: [
+									`${release}: ${summarizePlannedResources(plan.objects)}. Press Enter to open its plan.`,
+								]),
+					]
 				: [...dependencyNote, `${release} is skipped: ${skip}.`];
 		}
 
@@ -172,7 +246,11 @@ const getGroupVerdict = (plan: GroupPlan): PreflightVerdictModel => {
 
 	if (plan.verdict === 'stop') {
 		const blockedCount = remaining.filter(({reasons}) => getUnacknowledgedBlockers({reasons}).length > 0).length;
-		return {glyph: 'broken', tone: 'bad', text: `STOP, ${blockedCount} of ${formatCount(remaining.length, 'release')} blocked`};
+		return {
+			glyph: 'broken',
+			tone: 'bad',
+			text: `STOP, ${blockedCount} of ${formatCount(remaining.length, 'release')} blocked`,
+		};
 	}
 
 	return buildGoVerdict(remaining.flatMap(({reasons}) => reasons).length, plan.unavailable);
@@ -186,7 +264,10 @@ const selectGroupPreview = (state: GroupState, plan: GroupPlan, {now}: ScreenCon
 		where: `${plan.where}: ${getGroupSupport(plan.action).verb.base}`,
 		counts: null,
 		lines: lines.map((line, index) => toGroupLineModel(line, plan, index === cursor)),
-		detail: [...plan.unavailable === null ? [] : [plan.unavailable.message], ...formatGroupLineDetails(lines[cursor])],
+		detail: [
+			...(plan.unavailable === null ? [] : [plan.unavailable.message]),
+			...formatGroupLineDetails(lines[cursor]),
+		],
 	};
 };
 
@@ -196,17 +277,34 @@ const selectGroupBody = (state: GroupState, context: ScreenContext): GroupModel[
 		return selectGroupRun(state, context);
 	}
 
-	return plan.problem !== null || plan.value === null ? selectPlanningNotice(plan) : selectGroupPreview(state, plan.value, context);
+	return plan.problem !== null || plan.value === null
+		? selectPlanningNotice(plan)
+		: selectGroupPreview(state, plan.value, context);
 };
 
-const selectGroup = (state: GroupState, context: ScreenContext): GroupModel => ({kind: 'group', body: selectGroupBody(state, context)});
+const selectGroup = (state: GroupState, context: ScreenContext): GroupModel => ({
+	kind: 'group',
+	body: selectGroupBody(state, context),
+});
 
 export const groupScreen: Screen<GroupState, GroupModel, Pick<GroupState, 'actionRequest' | 'releases'>> = {
-	open: ({actionRequest, releases}) => ({...initialFlow, kind: 'group', actionRequest, releases, withDependents: false, chosen: new Map(), stopping: false}),
+	open: ({actionRequest, releases}) => ({
+		...initialFlow,
+		kind: 'group',
+		actionRequest,
+		releases,
+		withDependents: false,
+		chosen: new Map(),
+		stopping: false,
+	}),
 	update: updateGroup,
 	select: selectGroup,
 	bindings: getGroupBindings,
-	helpTitle: ({startedAt}) => startedAt === null ? 'group plan' : 'group progress',
-	header: ({actionRequest, plan}) => ({crumbs: ['group'], title: withTone(`${getGroupSupport(actionRequest.kind).verb.base} a group`, 'accent'), loading: plan}),
+	helpTitle: ({startedAt}) => (startedAt === null ? 'group plan' : 'group progress'),
+	header: ({actionRequest, plan}) => ({
+		crumbs: ['group'],
+		title: withTone(`${getGroupSupport(actionRequest.kind).verb.base} a group`, 'accent'),
+		loading: plan,
+	}),
 	busyReason: getGroupBusyReason,
 };

@@ -8,7 +8,15 @@ import type {EffectEvent, EffectRequest, GroupPlanInput, ReleaseName} from '../.
 import {buildConfirmationSteps, type Question} from '../../state/intent.ts';
 import {applyEffectReport} from '../../state/loading.ts';
 import {nextState, withIntents, type ScreenUpdate} from '../../state/screen.ts';
-import {applyRunReport, createFlowUpdate, hasStarted, replan, restartFlow, type Flow, type FlowState} from '../plan/flow.ts';
+import {
+	applyRunReport,
+	createFlowUpdate,
+	hasStarted,
+	replan,
+	restartFlow,
+	type Flow,
+	type FlowState,
+} from '../plan/flow.ts';
 import {listForcedFields} from '../plan/update.ts';
 
 /** The state of an action that is planned and run on several releases together. */
@@ -37,24 +45,36 @@ export const listGroupLines = ({members, notes}: GroupPlan): readonly GroupLine[
 	...notes.map((note): GroupLine => ({kind: 'note', note})),
 ];
 
-export const getSelectedGroupLine = ({plan, cursor}: GroupState): GroupLine | null => plan.value === null ? null : listGroupLines(plan.value)[cursor] ?? null;
+export const getSelectedGroupLine = ({plan, cursor}: GroupState): GroupLine | null =>
+	plan.value === null ? null : (listGroupLines(plan.value)[cursor] ?? null);
 
 /** Returns the selected blocker, or the only blocker of the selected release that can still be acknowledged. */
-export const findGroupBlockerToAcknowledge = (state: GroupState): {readonly release: string; readonly code: string} | null => {
+export const findGroupBlockerToAcknowledge = (
+	state: GroupState,
+): {readonly release: string; readonly code: string} | null => {
 	const line = getSelectedGroupLine(state);
 	if (line === null || line.kind === 'note') {
 		return null;
 	}
 
-	const unacknowledged = line.member.reasons.filter(({acknowledge, acknowledged}) => acknowledge !== null && !acknowledged);
-	const selected = line.kind === 'reason' ? unacknowledged.find(reason => reason === line.reason) : (unacknowledged.length === 1 ? unacknowledged[0] : undefined);
+	const unacknowledged = line.member.reasons.filter(
+		({acknowledge, acknowledged}) => acknowledge !== null && !acknowledged,
+	);
+	const selected =
+		line.kind === 'reason'
+			? unacknowledged.find(reason => reason === line.reason)
+			: unacknowledged.length === 1
+				? unacknowledged[0]
+				: undefined;
 	return selected === undefined ? null : {release: line.member.release, code: selected.code};
 };
 
-export const getGroupBlockers = ({plan}: GroupState): readonly PlanBlocker[] => plan.value?.members.flatMap(({reasons}) => reasons) ?? [];
+export const getGroupBlockers = ({plan}: GroupState): readonly PlanBlocker[] =>
+	plan.value?.members.flatMap(({reasons}) => reasons) ?? [];
 
 /** Counts the fields that the group takes over from other field managers. */
-const countForcedFields = ({members}: GroupPlan): number => members.flatMap(({plan}) => plan === null ? [] : listForcedFields(plan)).length;
+const countForcedFields = ({members}: GroupPlan): number =>
+	members.flatMap(({plan}) => (plan === null ? [] : listForcedFields(plan))).length;
 
 export const getGroupRunDisabledReason = (state: GroupState): string | null => {
 	const plan = state.plan.value;
@@ -77,14 +97,22 @@ export const getGroupRunDisabledReason = (state: GroupState): string | null => {
 	return plan.verdict === 'stop' ? 'preflight failed; see the blockers under each release' : null;
 };
 
-export const getGroupBusyReason = ({run}: GroupState): string | null => run.busy ? 'the plan is running; press ctrl-c to stop after the current release' : null;
+export const getGroupBusyReason = ({run}: GroupState): string | null =>
+	run.busy ? 'the plan is running; press ctrl-c to stop after the current release' : null;
 
 type GroupUpdate = ScreenUpdate<GroupState>;
 
-const requestGroupPlan = ({actionRequest, releases, withDependents, acknowledged, chosen}: GroupState): EffectRequest => ({
-	use: 'plan-group', key: 'plan', mode: 'latest', input: {
-		request: actionRequest, releases, withDependents, chosen, acknowledge: acknowledged,
-	},
+const requestGroupPlan = ({
+	actionRequest,
+	releases,
+	withDependents,
+	acknowledged,
+	chosen,
+}: GroupState): EffectRequest => ({
+	use: 'plan-group',
+	key: 'plan',
+	mode: 'latest',
+	input: {request: actionRequest, releases, withDependents, chosen, acknowledge: acknowledged},
 });
 
 const buildGroupConfirmation = (plan: GroupPlan): Question => {
@@ -94,7 +122,9 @@ const buildGroupConfirmation = (plan: GroupPlan): Question => {
 		id: 'confirm',
 		title: `${where}: ${getGroupSupport(action).verb.base}`,
 		lines: [
-			...forcedFieldCount === 0 ? [] : [`Takes ownership of ${formatCount(forcedFieldCount, 'field')} from other field managers.`],
+			...(forcedFieldCount === 0
+				? []
+				: [`Takes ownership of ${formatCount(forcedFieldCount, 'field')} from other field managers.`]),
 			`${context === null ? '' : 'This context is protected: type its name first. '}To confirm, type: ${confirm}`,
 		],
 		steps: buildConfirmationSteps(context, owners, {prompt: 'releases:', expected: confirm}),
@@ -112,7 +142,11 @@ const acknowledgeGroupBlocker = (state: GroupState): GroupUpdate => {
 	const blocker = findGroupBlockerToAcknowledge(state);
 	return blocker === null
 		? nextState(state)
-		: replan(groupFlow, {...state, acknowledged: [...state.acknowledged, blocker]}, `Acknowledged ${blocker.code} for ${blocker.release}. Replanning.`);
+		: replan(
+				groupFlow,
+				{...state, acknowledged: [...state.acknowledged, blocker]},
+				`Acknowledged ${blocker.code} for ${blocker.release}. Replanning.`,
+			);
 };
 
 /** Opens the standalone plan for the selected release. */
@@ -122,7 +156,10 @@ const openMemberPlan = (state: GroupState): GroupUpdate => {
 		return nextState(state);
 	}
 
-	const {reference: {namespace, name}, to} = line.member;
+	const {
+		reference: {namespace, name},
+		to,
+	} = line.member;
 	return withIntents(state, {
 		kind: 'open-plan',
 		release: {namespace, name},
@@ -143,7 +180,13 @@ const handleGroupCommand = (state: GroupState, verb: KeyCommand): GroupUpdate =>
 
 		case 'dependents': {
 			const toggled = {...state, withDependents: !state.withDependents};
-			return restartFlow(groupFlow, toggled, toggled.withDependents ? 'Replanning with dependent releases.' : 'Replanning without dependent releases.');
+			return restartFlow(
+				groupFlow,
+				toggled,
+				toggled.withDependents
+					? 'Replanning with dependent releases.'
+					: 'Replanning without dependent releases.',
+			);
 		}
 
 		case 'stop': {
@@ -157,25 +200,45 @@ const handleGroupCommand = (state: GroupState, verb: KeyCommand): GroupUpdate =>
 };
 
 /** Selects the first unacknowledged blocker, or else the first release. */
-const getInitialGroupCursor = (plan: GroupPlan): number => Math.max(listGroupLines(plan).findIndex(line => line.kind === 'reason' && !line.reason.acknowledged), 0);
+const getInitialGroupCursor = (plan: GroupPlan): number =>
+	Math.max(
+		listGroupLines(plan).findIndex(line => line.kind === 'reason' && !line.reason.acknowledged),
+		0,
+	);
 
 /** Records the target revision of each release that does not have one yet. */
-const pinTargetRevisions = (chosen: GroupState['chosen'], plan: GroupPlan | null): GroupState['chosen'] => new Map([
-	...(plan?.members ?? []).flatMap(({release, to}) => to === null ? [] : [[release, to] as const]),
-	...chosen,
-]);
+const pinTargetRevisions = (chosen: GroupState['chosen'], plan: GroupPlan | null): GroupState['chosen'] =>
+	new Map([
+		...(plan?.members ?? []).flatMap(({release, to}) => (to === null ? [] : [[release, to] as const])),
+		...chosen,
+	]);
 
-const listMemberNames = ({members}: GroupPlan): readonly ReleaseName[] => members.map(({reference: {namespace, name}}) => ({namespace, name}));
+const listMemberNames = ({members}: GroupPlan): readonly ReleaseName[] =>
+	members.map(({reference: {namespace, name}}) => ({namespace, name}));
 
 const handleGroupEffect = (state: GroupState, event: EffectEvent, now: number): GroupUpdate => {
 	switch (event.use) {
 		case 'plan-group': {
 			const plan = applyEffectReport(state.plan, event.report, now);
-			return nextState({...state, plan, stopping: false, chosen: pinTargetRevisions(state.chosen, plan.value), cursor: plan.value !== null && plan.value !== state.plan.value ? getInitialGroupCursor(plan.value) : state.cursor});
+			return nextState({
+				...state,
+				plan,
+				stopping: false,
+				chosen: pinTargetRevisions(state.chosen, plan.value),
+				cursor:
+					plan.value !== null && plan.value !== state.plan.value
+						? getInitialGroupCursor(plan.value)
+						: state.cursor,
+			});
 		}
 
 		case 'execute-group': {
-			return applyRunReport(state, event.report, now, state.plan.value === null ? [] : listMemberNames(state.plan.value));
+			return applyRunReport(
+				state,
+				event.report,
+				now,
+				state.plan.value === null ? [] : listMemberNames(state.plan.value),
+			);
 		}
 
 		default: {
@@ -202,7 +265,13 @@ const groupFlow: Flow<GroupState, GroupPlan> = {
 			}
 
 			case 'answer': {
-				return event.question === 'stop' ? withIntents({...state, stopping: true}, {kind: 'stop', key: 'run'}, {kind: 'flash', tone: 'said', text: 'No more releases will be started.'}) : nextState(state);
+				return event.question === 'stop'
+					? withIntents(
+							{...state, stopping: true},
+							{kind: 'stop', key: 'run'},
+							{kind: 'flash', tone: 'said', text: 'No more releases will be started.'},
+						)
+					: nextState(state);
 			}
 
 			case 'changed': {

@@ -6,8 +6,25 @@ import type {ReleaseName, ResourceYaml} from '../../state/effect.ts';
 import type {ScreenContext} from '../../state/environment.ts';
 import {applyEffectReport, notLoaded, type LoadState} from '../../state/loading.ts';
 import type {Tone} from '../../state/model.ts';
-import {getReleaseBreadcrumbs, nextState, type Screen, type ScreenEvent, type ScreenUpdate} from '../../state/screen.ts';
-import {createNotice, diffLineTones, emptyPane, handleTextScreenCommand, revealLine, searchPane, selectPane, setPaneLines, type NoticeModel, type TextModel} from '../../state/text-pane.ts';
+import {
+	getReleaseBreadcrumbs,
+	nextState,
+	type Screen,
+	type ScreenEvent,
+	type ScreenUpdate,
+} from '../../state/screen.ts';
+import {
+	createNotice,
+	diffLineTones,
+	emptyPane,
+	handleTextScreenCommand,
+	revealLine,
+	searchPane,
+	selectPane,
+	setPaneLines,
+	type NoticeModel,
+	type TextModel,
+} from '../../state/text-pane.ts';
 import {getSplitPaneWidth, getTextViewport, type TextPane} from '../../state/text-rows.ts';
 
 /** A line of the YAML diff. `beside` is the live side in the split layout and null in the unified layout. */
@@ -22,20 +39,27 @@ type YamlLine = {
 };
 
 const yamlDiffMarkers = {
-	same: {stored: '  ', live: '  '}, differs: {stored: '- ', live: '+ '}, harmless: {stored: '< ', live: '> '},
+	same: {stored: '  ', live: '  '},
+	differs: {stored: '- ', live: '+ '},
+	harmless: {stored: '< ', live: '> '},
 } as const;
 
-const prefixDiffMarker = (row: SideBySideRow, side: 'stored' | 'live'): string | null => row[side] === null ? null : yamlDiffMarkers[row.mark][side] + row[side];
+const prefixDiffMarker = (row: SideBySideRow, side: 'stored' | 'live'): string | null =>
+	row[side] === null ? null : yamlDiffMarkers[row.mark][side] + row[side];
 
 const yamlDiffTones = {
-	same: {stored: 'plain', live: 'plain'}, differs: {stored: diffLineTones.before, live: diffLineTones.after}, harmless: {stored: 'quiet', live: 'quiet'},
+	same: {stored: 'plain', live: 'plain'},
+	differs: {stored: diffLineTones.before, live: diffLineTones.after},
+	harmless: {stored: 'quiet', live: 'quiet'},
 } as const;
 
 /**
  * Groups consecutive rows with the same diff marker, so that the unified layout can list stored lines before live
  * lines.
  */
-const groupIntoHunks = (rows: readonly SideBySideRow[]): ReadonlyArray<{readonly first: number; readonly rows: readonly SideBySideRow[]}> => {
+const groupIntoHunks = (
+	rows: readonly SideBySideRow[],
+): ReadonlyArray<{readonly first: number; readonly rows: readonly SideBySideRow[]}> => {
 	const groups: Array<{readonly first: number; readonly rows: SideBySideRow[]}> = [];
 	for (const [index, row] of rows.entries()) {
 		if (index > 0 && rows[index - 1]!.mark === row.mark) {
@@ -49,23 +73,30 @@ const groupIntoHunks = (rows: readonly SideBySideRow[]): ReadonlyArray<{readonly
 };
 
 const toUnifiedLines = (rows: readonly SideBySideRow[], first: number): readonly YamlLine[] => {
-	const side = (name: 'stored' | 'live'): readonly YamlLine[] => rows.flatMap((row, index) => {
-		const text = prefixDiffMarker(row, name);
-		return text === null
-			? []
-			: [{
-				text, beside: null, tone: yamlDiffTones[row.mark][name], change: false, row: first + index,
-			}];
-	});
+	const side = (name: 'stored' | 'live'): readonly YamlLine[] =>
+		rows.flatMap((row, index) => {
+			const text = prefixDiffMarker(row, name);
+			return text === null
+				? []
+				: [{text, beside: null, tone: yamlDiffTones[row.mark][name], change: false, row: first + index}];
+		});
 	const lines = rows[0]!.mark === 'same' ? side('stored') : [...side('stored'), ...side('live')];
 	return rows[0]!.mark === 'differs' ? lines.map((line, index) => ({...line, change: index === 0})) : lines;
 };
 
-const toSplitLines = (rows: readonly SideBySideRow[], first: number): readonly YamlLine[] => rows.map((row, index) => ({
-	text: prefixDiffMarker(row, 'stored') ?? '', beside: prefixDiffMarker(row, 'live') ?? '', tone: yamlDiffTones[row.mark].live, change: row.mark === 'differs' && index === 0, row: first + index,
-}));
+const toSplitLines = (rows: readonly SideBySideRow[], first: number): readonly YamlLine[] =>
+	rows.map((row, index) => ({
+		text: prefixDiffMarker(row, 'stored') ?? '',
+		beside: prefixDiffMarker(row, 'live') ?? '',
+		tone: yamlDiffTones[row.mark].live,
+		change: row.mark === 'differs' && index === 0,
+		row: first + index,
+	}));
 
-const buildYamlLines = (rows: readonly SideBySideRow[], isSplit: boolean): readonly YamlLine[] => groupIntoHunks(rows).flatMap(group => isSplit ? toSplitLines(group.rows, group.first) : toUnifiedLines(group.rows, group.first));
+const buildYamlLines = (rows: readonly SideBySideRow[], isSplit: boolean): readonly YamlLine[] =>
+	groupIntoHunks(rows).flatMap(group =>
+		isSplit ? toSplitLines(group.rows, group.first) : toUnifiedLines(group.rows, group.first),
+	);
 
 /** The state of the screen that compares the stored and live YAML of one resource. */
 type ResourceScreenState = {
@@ -103,16 +134,35 @@ const layoutYamlDiff = (state: ResourceScreenState, context: ScreenContext): Res
 	const isSplit = fitsSplitView(context);
 	const lines = buildYamlLines(state.text.value?.rows ?? [], isSplit);
 	const row = state.lines[state.pane.cursor ?? 0]?.row ?? 0;
-	const pane: TextPane = setPaneLines(state.pane, lines.map(({text}) => text), {keep: true, beside: isSplit ? lines.map(line => line.beside ?? '') : null});
-	return {...state, lines, pane: revealLine(pane, Math.max(lines.findIndex(line => line.row >= row), 0), getTextViewport(context))};
+	const pane: TextPane = setPaneLines(
+		state.pane,
+		lines.map(({text}) => text),
+		{keep: true, beside: isSplit ? lines.map(line => line.beside ?? '') : null},
+	);
+	return {
+		...state,
+		lines,
+		pane: revealLine(
+			pane,
+			Math.max(
+				lines.findIndex(line => line.row >= row),
+				0,
+			),
+			getTextViewport(context),
+		),
+	};
 };
 
-const updateResourceScreen = (state: ResourceScreenState, event: ScreenEvent, context: ScreenContext): ResourceUpdate => {
+const updateResourceScreen = (
+	state: ResourceScreenState,
+	event: ScreenEvent,
+	context: ScreenContext,
+): ResourceUpdate => {
 	switch (event.kind) {
 		case 'opened': {
-			return nextState(state, [{
-				use: 'read-object', key: 'object', mode: 'latest', input: {object: state.object},
-			}]);
+			return nextState(state, [
+				{use: 'read-object', key: 'object', mode: 'latest', input: {object: state.object}},
+			]);
 		}
 
 		case 'effect': {
@@ -146,21 +196,35 @@ type ResourceScreenModel = {readonly kind: 'object'; readonly body: TextModel | 
 
 const formatResourceTitle = ({object: {state, changes, address}}: ResourceScreenState): string => {
 	const fields = changes.filter(({path}) => path.length > 0).length;
-	return `${address}: ${fields === 0 ? (state === 'equal' ? 'no drift' : state) : `${formatCount(fields, 'field')} ${fields === 1 ? 'differs' : 'differ'}`}`;
+	return (
+		`${address}: ` +
+		`${fields === 0 ? (state === 'equal' ? 'no drift' : state) : `${formatCount(fields, 'field')} ${fields === 1 ? 'differs' : 'differ'}`}`
+	);
 };
 
 const formatYamlLegend = ({revision}: ResourceScreenState, context: ScreenContext): string => {
 	const stored = revision === null ? 'stored' : `revision ${revision}`;
 	return fitsSplitView(context)
-		// Pad the left legend to the width of the left pane.
-		? `${` ${stored}: - differs, < ignored`.padEnd(getSplitPaneWidth(getTextViewport(context).columns) + 4)}live, without managedFields: + differs, > ignored`
+		? // Pad the left legend to the width of the left pane.
+			`${` ${stored}: - differs, < ignored`.padEnd(getSplitPaneWidth(getTextViewport(context).columns) + 4)}live, ` +
+				'without managedFields: + differs, > ignored'
 		: `- ${stored} + live: differs · < ${stored} > live: ignored`;
 };
 
 const selectResourceScreen = (state: ResourceScreenState, context: ScreenContext): ResourceScreenModel => {
-	const {text: {value, problem}, lines, pane} = state;
+	const {
+		text: {value, problem},
+		lines,
+		pane,
+	} = state;
 	if (value === null) {
-		return {kind: 'object', body: problem === null ? createNotice('Formatting the resource …') : createNotice(problem.message, 'bad', problem.hint)};
+		return {
+			kind: 'object',
+			body:
+				problem === null
+					? createNotice('Formatting the resource …')
+					: createNotice(problem.message, 'bad', problem.hint),
+		};
 	}
 
 	const model = selectPane(pane, getTextViewport(context));
@@ -177,9 +241,19 @@ const selectResourceScreen = (state: ResourceScreenState, context: ScreenContext
 	};
 };
 
-export const resourceScreen: Screen<ResourceScreenState, ResourceScreenModel, Pick<ResourceScreenState, 'release' | 'revision' | 'object'>> = {
+export const resourceScreen: Screen<
+	ResourceScreenState,
+	ResourceScreenModel,
+	Pick<ResourceScreenState, 'release' | 'revision' | 'object'>
+> = {
 	open: ({release, revision, object}) => ({
-		kind: 'object', release, revision, object, text: notLoaded, lines: [], pane: {...emptyPane, wrap: true, cursor: 0},
+		kind: 'object',
+		release,
+		revision,
+		object,
+		text: notLoaded,
+		lines: [],
+		pane: {...emptyPane, wrap: true, cursor: 0},
 	}),
 	update: updateResourceScreen,
 	select: selectResourceScreen,

@@ -41,36 +41,57 @@ export const initialFlow = {acknowledged: [], plan: notLoaded, cursor: 0, run: n
 
 export const hasStarted = ({startedAt}: FlowState): boolean => startedAt !== null;
 
-const getActionToggles = ({actionRequest}: FlowState, blockers: readonly PlanBlocker[]): readonly Toggle[] => getAction(actionRequest.kind).toggles?.(actionRequest, blockers) ?? [];
+const getActionToggles = ({actionRequest}: FlowState, blockers: readonly PlanBlocker[]): readonly Toggle[] =>
+	getAction(actionRequest.kind).toggles?.(actionRequest, blockers) ?? [];
 
-export const getToggleBindings = (state: FlowState, blockers: readonly PlanBlocker[]): readonly Binding[] => getActionToggles(state, blockers).map(({verb, hint, label, unavailable = null}) => bind(verb, {
-	hint: unavailable === null && hint,
-	label,
-	unavailable: unavailable ?? (state.plan.busy ? 'planning is in progress' : null),
-}));
+export const getToggleBindings = (state: FlowState, blockers: readonly PlanBlocker[]): readonly Binding[] =>
+	getActionToggles(state, blockers).map(({verb, hint, label, unavailable = null}) =>
+		bind(verb, {
+			hint: unavailable === null && hint,
+			label,
+			unavailable: unavailable ?? (state.plan.busy ? 'planning is in progress' : null),
+		}),
+	);
 
-export const replan = <S extends FlowState<P>, P>(flow: Flow<S, P>, state: S, message?: string): ScreenUpdate<S> => nextState(state, [flow.plan(state)], message === undefined ? [] : [{kind: 'flash', tone: 'said', text: message}]);
+export const replan = <S extends FlowState<P>, P>(flow: Flow<S, P>, state: S, message?: string): ScreenUpdate<S> =>
+	nextState(state, [flow.plan(state)], message === undefined ? [] : [{kind: 'flash', tone: 'said', text: message}]);
 
 /** Starts over with a new plan. Acknowledgements applied to the previous plan, so they are dropped. */
-export const restartFlow = <S extends FlowState<P>, P>(flow: Flow<S, P>, state: S, message?: string): ScreenUpdate<S> => replan(flow, {...state, acknowledged: [], run: notLoaded, startedAt: null}, message);
+export const restartFlow = <S extends FlowState<P>, P>(flow: Flow<S, P>, state: S, message?: string): ScreenUpdate<S> =>
+	replan(flow, {...state, acknowledged: [], run: notLoaded, startedAt: null}, message);
 
-export const askToConfirm = <S extends FlowState<P>, P>(flow: Flow<S, P>, state: S): ScreenUpdate<S> => state.plan.value === null || flow.whyNotRun(state) !== null
-	? nextState(state)
-	: withIntents(state, {kind: 'ask', question: flow.confirmation(state.plan.value, state.actionRequest)});
+export const askToConfirm = <S extends FlowState<P>, P>(flow: Flow<S, P>, state: S): ScreenUpdate<S> =>
+	state.plan.value === null || flow.whyNotRun(state) !== null
+		? nextState(state)
+		: withIntents(state, {kind: 'ask', question: flow.confirmation(state.plan.value, state.actionRequest)});
 
 /**
  * Applies a run event to the screen. A rejected run returns to the plan; a finished run marks `releases` as changed.
  */
-export const applyRunReport = <T, S extends FlowState<unknown, T>>(state: S, report: EffectReport<T>, now: number, releases: readonly ReleaseName[]): ScreenUpdate<S> => {
+export const applyRunReport = <T, S extends FlowState<unknown, T>>(
+	state: S,
+	report: EffectReport<T>,
+	now: number,
+	releases: readonly ReleaseName[],
+): ScreenUpdate<S> => {
 	if (report.kind === 'refused') {
 		return withIntents({...state, startedAt: null}, {kind: 'flash', tone: 'wrong', text: report.problem.message});
 	}
 
 	const changed = report.kind === 'ended' || report.kind === 'stopped' ? releases : [];
-	return nextState({...state, run: applyEffectReport(state.run, report, now)}, [], changed.map(release => ({kind: 'changed', release})));
+	return nextState(
+		{...state, run: applyEffectReport(state.run, report, now)},
+		[],
+		changed.map(release => ({kind: 'changed', release})),
+	);
 };
 
-const handleFlowCommand = <S extends FlowState<P>, P>(flow: Flow<S, P>, state: S, verb: KeyCommand, {height, now}: ScreenContext): ScreenUpdate<S> => {
+const handleFlowCommand = <S extends FlowState<P>, P>(
+	flow: Flow<S, P>,
+	state: S,
+	verb: KeyCommand,
+	{height, now}: ScreenContext,
+): ScreenUpdate<S> => {
 	const lineCount = state.plan.value === null ? 0 : flow.lines(state.plan.value).length;
 	const moved = moveCursor({cursor: state.cursor, top: 0}, verb, lineCount, Math.max(height - 6, 1));
 	if (moved !== null) {
@@ -92,30 +113,43 @@ const handleFlowCommand = <S extends FlowState<P>, P>(flow: Flow<S, P>, state: S
 
 		default: {
 			const toggle = getActionToggles(state, flow.blockers(state)).find(candidate => candidate.verb === verb);
-			return toggle === undefined ? flow.onEvent(state, {kind: 'verb', verb}, now) : restartFlow(flow, {...state, actionRequest: toggle.request}, toggle.message);
+			return toggle === undefined
+				? flow.onEvent(state, {kind: 'verb', verb}, now)
+				: restartFlow(flow, {...state, actionRequest: toggle.request}, toggle.message);
 		}
 	}
 };
 
-export const createFlowUpdate = <S extends FlowState<P>, P>(flow: Flow<S, P>) => (state: S, event: ScreenEvent, context: ScreenContext): ScreenUpdate<S> => {
-	if (event.kind === 'opened') {
-		return replan(flow, state);
-	}
+export const createFlowUpdate =
+	<S extends FlowState<P>, P>(flow: Flow<S, P>) =>
+	(state: S, event: ScreenEvent, context: ScreenContext): ScreenUpdate<S> => {
+		if (event.kind === 'opened') {
+			return replan(flow, state);
+		}
 
-	if (event.kind === 'answer' && event.question === 'confirm') {
-		const plan = state.plan.value;
-		return plan === null || hasStarted(state) ? nextState(state) : nextState({...state, startedAt: context.now}, [flow.execute(state, plan)]);
-	}
+		if (event.kind === 'answer' && event.question === 'confirm') {
+			const plan = state.plan.value;
+			return plan === null || hasStarted(state)
+				? nextState(state)
+				: nextState({...state, startedAt: context.now}, [flow.execute(state, plan)]);
+		}
 
-	return event.kind === 'verb' ? handleFlowCommand(flow, state, event.verb, context) : flow.onEvent(state, event, context.now);
-};
+		return event.kind === 'verb'
+			? handleFlowCommand(flow, state, event.verb, context)
+			: flow.onEvent(state, event, context.now);
+	};
 
 export type PreflightVerdictModel = {readonly glyph: Glyph; readonly tone: Tone; readonly text: string};
 
 /** Builds the verdict for a plan with no remaining blockers. */
-export const buildGoVerdict = (acknowledged: number, unavailable: PlanBlocker | null): PreflightVerdictModel => unavailable === null
-	? {glyph: 'fine', tone: 'fine', text: acknowledged === 0 ? 'GO' : `GO, with ${formatSafeCount(acknowledged, 'acknowledged blocker')}`}
-	: {glyph: 'attention', tone: 'attention', text: 'GO, but preview only'};
+export const buildGoVerdict = (acknowledged: number, unavailable: PlanBlocker | null): PreflightVerdictModel =>
+	unavailable === null
+		? {
+				glyph: 'fine',
+				tone: 'fine',
+				text: acknowledged === 0 ? 'GO' : `GO, with ${formatSafeCount(acknowledged, 'acknowledged blocker')}`,
+			}
+		: {glyph: 'attention', tone: 'attention', text: 'GO, but preview only'};
 
 /** The summary shared by single-release plans and group plans. */
 export type PlanSummaryModel = {
@@ -128,7 +162,12 @@ export type PlanSummaryModel = {
 	readonly busy: string | null;
 };
 
-export const selectPlanSummary = ({at, busy}: LoadState<unknown>, digest: string, {glyph, tone, text}: PreflightVerdictModel, now: number): PlanSummaryModel => ({
+export const selectPlanSummary = (
+	{at, busy}: LoadState<unknown>,
+	digest: string,
+	{glyph, tone, text}: PreflightVerdictModel,
+	now: number,
+): PlanSummaryModel => ({
 	kind: 'planned',
 	glyph,
 	tone,
@@ -138,14 +177,21 @@ export const selectPlanSummary = ({at, busy}: LoadState<unknown>, digest: string
 });
 
 /** Returns the notice to display while planning is in progress or after it has failed. */
-export const selectPlanningNotice = ({problem, progress}: LoadState<unknown>): NoticeModel => problem === null
-	? createNotice(`${progress?.what ?? 'Running preflight checks'} …`, 'quiet', 'Planning does not change the cluster.')
-	: createNotice(problem.message, 'bad', problem.hint);
+export const selectPlanningNotice = ({problem, progress}: LoadState<unknown>): NoticeModel =>
+	problem === null
+		? createNotice(
+				`${progress?.what ?? 'Running preflight checks'} …`,
+				'quiet',
+				'Planning does not change the cluster.',
+			)
+		: createNotice(problem.message, 'bad', problem.hint);
 
 export const getBlockerHint = ({acknowledge, acknowledged}: PlanBlocker): string => {
 	if (acknowledged) {
 		return 'You acknowledged this blocker.';
 	}
 
-	return acknowledge === null ? 'This blocker cannot be acknowledged. Fix its cause, then press ctrl-r.' : 'Press a to acknowledge this blocker and replan.';
+	return acknowledge === null
+		? 'This blocker cannot be acknowledged. Fix its cause, then press ctrl-r.'
+		: 'Press a to acknowledge this blocker and replan.';
 };

@@ -10,11 +10,36 @@ import type {ScreenContext} from '../../state/environment.ts';
 import {withTone, type Glyph, type Tone} from '../../state/model.ts';
 import {getReleaseBreadcrumbs, type Screen} from '../../state/screen.ts';
 import type {NoticeModel} from '../../state/text-pane.ts';
-import {buildGoVerdict, getBlockerHint, getToggleBindings, hasStarted, initialFlow, selectPlanningNotice, selectPlanSummary, type PlanSummaryModel, type PreflightVerdictModel} from './flow.ts';
+import {
+	buildGoVerdict,
+	getBlockerHint,
+	getToggleBindings,
+	hasStarted,
+	initialFlow,
+	selectPlanningNotice,
+	selectPlanSummary,
+	type PlanSummaryModel,
+	type PreflightVerdictModel,
+} from './flow.ts';
 import {selectRun, type RunModel} from './progress.ts';
-import {findBlockerToAcknowledge, getPlanBlockers, getPlanBusyReason, getRunDisabledReason, getSelectedPlanLine, getUndoBackupId, isApplyStep, listForcedFields, listPlanLines, runsHelm, updatePlan, type PlanLine, type PlanState} from './update.ts';
+import {
+	findBlockerToAcknowledge,
+	getPlanBlockers,
+	getPlanBusyReason,
+	getRunDisabledReason,
+	getSelectedPlanLine,
+	getUndoBackupId,
+	isApplyStep,
+	listForcedFields,
+	listPlanLines,
+	runsHelm,
+	updatePlan,
+	type PlanLine,
+	type PlanState,
+} from './update.ts';
 
-const hasCopyableCommand = ({plan}: PlanState): boolean => plan.value?.steps.some(({command}) => command !== null) === true;
+const hasCopyableCommand = ({plan}: PlanState): boolean =>
+	plan.value?.steps.some(({command}) => command !== null) === true;
 
 const getRunBindings = (state: PlanState): readonly Binding[] => {
 	const {busy, value} = state.run;
@@ -24,9 +49,29 @@ const getRunBindings = (state: PlanState): readonly Binding[] => {
 	const backupId = getUndoBackupId(state);
 	return [
 		bind('skip-watch', {hint: isWatching, unavailable: isWatching ? null : 'no watch is in progress'}),
-		...busy ? [bind('stop', {hint: isWatching ? false : 'interrupt', label: isWatching ? 'stop watching the release records' : (usesHelm ? 'interrupt Helm' : 'cancel before the first write')})] : [],
+		...(busy
+			? [
+					bind('stop', {
+						hint: isWatching ? false : 'interrupt',
+						label: isWatching
+							? 'stop watching the release records'
+							: usesHelm
+								? 'interrupt Helm'
+								: 'cancel before the first write',
+					}),
+				]
+			: []),
 		bind('reload', {hint: busy ? false : 'replan', label: 'refresh the plan', unavailable: busyReason}),
-		bind('undo', {hint: backupId !== null, label: 'plan an undo of this action', unavailable: backupId === null ? (usesHelm ? 'Helm applied this change; use an upgrade or rollback instead' : 'there are no changes to undo') : null}),
+		bind('undo', {
+			hint: backupId !== null,
+			label: 'plan an undo of this action',
+			unavailable:
+				backupId === null
+					? usesHelm
+						? 'Helm applied this change; use an upgrade or rollback instead'
+						: 'there are no changes to undo'
+					: null,
+		}),
 		bind('back', {hint: !busy, unavailable: busyReason}),
 	];
 };
@@ -38,28 +83,80 @@ const getPlanBindings = (state: PlanState): readonly Binding[] => {
 
 	const disabledReason = getRunDisabledReason(state);
 	const blocker = findBlockerToAcknowledge(state);
-	const isLocked = state.plan.value?.reasons.some(({code, acknowledged}) => code === 'lock-not-stale' && !acknowledged) === true;
+	const isLocked =
+		state.plan.value?.reasons.some(({code, acknowledged}) => code === 'lock-not-stale' && !acknowledged) === true;
 	const line = getSelectedPlanLine(state);
 	return [
 		...navigationBindings,
 		bind('run', {hint: disabledReason === null, unavailable: disabledReason}),
-		bind('open', {label: 'run the plan from its main step', unavailable: line?.kind === 'step' && isApplyStep(line.step) ? disabledReason : 'select the step that applies the change'}),
-		bind('acknowledge', {hint: blocker !== null, unavailable: blocker === null ? 'select a blocker that can be acknowledged' : null}),
+		bind('open', {
+			label: 'run the plan from its main step',
+			unavailable:
+				line?.kind === 'step' && isApplyStep(line.step)
+					? disabledReason
+					: 'select the step that applies the change',
+		}),
+		bind('acknowledge', {
+			hint: blocker !== null,
+			unavailable: blocker === null ? 'select a blocker that can be acknowledged' : null,
+		}),
 		...getToggleBindings(state, getPlanBlockers(state)),
-		bind('client-dead', {hint: isLocked, unavailable: isLocked ? null : 'the plan is not blocked by a pending operation'}),
-		bind('copy', {hint: hasCopyableCommand(state), unavailable: hasCopyableCommand(state) ? null : 'there is no command to copy'}),
+		bind('client-dead', {
+			hint: isLocked,
+			unavailable: isLocked ? null : 'the plan is not blocked by a pending operation',
+		}),
+		bind('copy', {
+			hint: hasCopyableCommand(state),
+			unavailable: hasCopyableCommand(state) ? null : 'there is no command to copy',
+		}),
 		bind('reload', {hint: 'replan', label: 'refresh the plan'}),
 		bind('back', {hint: true}),
 	];
 };
 
 export type PlanLineModel =
-	| {readonly kind: 'member'; readonly number: string; readonly release: string; readonly activity: string; readonly verdict: string; readonly tone: Tone; readonly after: string; readonly current: boolean}
-	| {readonly kind: 'member-reason'; readonly tone: Tone; readonly glyph: Glyph; readonly text: string; readonly current: boolean}
-	| {readonly kind: 'reason'; readonly tone: Tone; readonly mark: string; readonly text: string; readonly object: string | null; readonly current: boolean}
-	| {readonly kind: 'object'; readonly tone: Tone; readonly change: string; readonly address: string; readonly why: string; readonly current: boolean}
+	| {
+			readonly kind: 'member';
+			readonly number: string;
+			readonly release: string;
+			readonly activity: string;
+			readonly verdict: string;
+			readonly tone: Tone;
+			readonly after: string;
+			readonly current: boolean;
+	  }
+	| {
+			readonly kind: 'member-reason';
+			readonly tone: Tone;
+			readonly glyph: Glyph;
+			readonly text: string;
+			readonly current: boolean;
+	  }
+	| {
+			readonly kind: 'reason';
+			readonly tone: Tone;
+			readonly mark: string;
+			readonly text: string;
+			readonly object: string | null;
+			readonly current: boolean;
+	  }
+	| {
+			readonly kind: 'object';
+			readonly tone: Tone;
+			readonly change: string;
+			readonly address: string;
+			readonly why: string;
+			readonly current: boolean;
+	  }
 	| {readonly kind: 'field' | 'write'; readonly tone: Tone; readonly text: string; readonly current: boolean}
-	| {readonly kind: 'step'; readonly tone: Tone; readonly number: string; readonly title: string; readonly command: string | null; readonly current: boolean}
+	| {
+			readonly kind: 'step';
+			readonly tone: Tone;
+			readonly number: string;
+			readonly title: string;
+			readonly command: string | null;
+			readonly current: boolean;
+	  }
 	| {readonly kind: 'note'; readonly text: string; readonly current: boolean};
 
 export type PlanPreviewModel = PlanSummaryModel & {
@@ -86,7 +183,14 @@ const rejectedChangeStyle = {label: 'rejected', tone: 'bad'} as const;
 
 /** Old and new values avoid red and green, which would suggest bad and good. Their markers distinguish them. */
 const fieldTones: Readonly<Record<LineStyle, Tone>> = {
-	good: 'fine', attention: 'attention', bad: 'bad', quiet: 'quiet', strong: 'strong', before: 'progress', after: 'accent', plain: 'plain',
+	good: 'fine',
+	attention: 'attention',
+	bad: 'bad',
+	quiet: 'quiet',
+	strong: 'strong',
+	before: 'progress',
+	after: 'accent',
+	plain: 'plain',
 };
 
 const toPlanLineModel = (line: PlanLine, current: boolean): PlanLineModel => {
@@ -94,23 +198,24 @@ const toPlanLineModel = (line: PlanLine, current: boolean): PlanLineModel => {
 		case 'reason': {
 			const {acknowledged, code, message, object} = line.reason;
 			return {
-				kind: 'reason', tone: acknowledged ? 'quiet' : 'bad', mark: acknowledged ? 'acknowledged' : 'blocker', text: `${code}: ${object === null ? '' : `${object}: `}${message}`, object, current,
+				kind: 'reason',
+				tone: acknowledged ? 'quiet' : 'bad',
+				mark: acknowledged ? 'acknowledged' : 'blocker',
+				text: `${code}: ${object === null ? '' : `${object}: `}${message}`,
+				object,
+				current,
 			};
 		}
 
 		case 'object': {
 			const {change, address, why, refusal} = line.object;
 			const {label: word, tone} = refusal === null ? resourceChangeStyles[change] : rejectedChangeStyle;
-			return {
-				kind: 'object', tone, change: word, address, why, current,
-			};
+			return {kind: 'object', tone, change: word, address, why, current};
 		}
 
 		case 'field':
 		case 'write': {
-			return {
-				kind: line.kind, tone: fieldTones[line.line.role], text: line.line.text, current,
-			};
+			return {kind: line.kind, tone: fieldTones[line.line.role], text: line.line.text, current};
 		}
 
 		case 'note': {
@@ -120,7 +225,12 @@ const toPlanLineModel = (line: PlanLine, current: boolean): PlanLineModel => {
 		case 'step': {
 			const {title, command} = line.step;
 			return {
-				kind: 'step', tone: 'plain', number: String(line.number), title, command: command === null ? null : quoteCommand(command), current,
+				kind: 'step',
+				tone: 'plain',
+				number: String(line.number),
+				title,
+				command: command === null ? null : quoteCommand(command),
+				current,
 			};
 		}
 	}
@@ -134,7 +244,11 @@ const formatPlanLineDetails = (line: PlanLine | undefined): readonly string[] =>
 
 		case 'object': {
 			const {address, why, owner, refusal} = line.object;
-			return [`${address}: ${why}`, ...refusal === null ? [] : [refusal.message], ...owner === null ? [] : [`owned by ${owner}`]];
+			return [
+				`${address}: ${why}`,
+				...(refusal === null ? [] : [refusal.message]),
+				...(owner === null ? [] : [`owned by ${owner}`]),
+			];
 		}
 
 		case 'step': {
@@ -157,25 +271,35 @@ const formatPlanLineDetails = (line: PlanLine | undefined): readonly string[] =>
 const formatPlanCounts = (plan: Plan): string => {
 	const {objects, hooks, prunes, policy, steps} = plan;
 	if (policy === null) {
-		const written = steps.flatMap(({patch}) => patch === null ? [] : [patch.subject]);
+		const written = steps.flatMap(({patch}) => (patch === null ? [] : [patch.subject]));
 		const resourceCount = written.filter(subject => subject === 'object').length;
-		return `${resourceCount === 0 ? 'no resources changed' : `${formatCount(resourceCount, 'live resource')} changed`}; ${formatSafeCount(written.length - resourceCount, 'release record')} written`;
+		return (
+			`${resourceCount === 0 ? 'no resources changed' : `${formatCount(resourceCount, 'live resource')} changed`}; ` +
+			`${formatSafeCount(written.length - resourceCount, 'release record')} written`
+		);
 	}
 
 	const forcedFieldCount = listForcedFields(plan).length;
 	return [
 		summarizePlannedResources(objects),
-		...forcedFieldCount === 0 ? [] : [`${formatCount(forcedFieldCount, 'field conflict')} forced`],
+		...(forcedFieldCount === 0 ? [] : [`${formatCount(forcedFieldCount, 'field conflict')} forced`]),
 		`hooks: ${hooks.length === 0 ? 'none' : hooks.join(', ')}`,
-		...prunes.length === 0 ? [] : [`${formatSafeCount(prunes.length, 'record')} deleted`],
+		...(prunes.length === 0 ? [] : [`${formatSafeCount(prunes.length, 'record')} deleted`]),
 	].join(' '.repeat(3));
 };
 
-const getPlanVerdict = ({verdict, reasons, unavailable}: Plan): PreflightVerdictModel => verdict === 'stop'
-	? {glyph: 'broken', tone: 'bad', text: `STOP, ${formatSafeCount(reasons.filter(({acknowledged}) => !acknowledged).length, 'blocker')}`}
-	: buildGoVerdict(reasons.length, unavailable);
+const getPlanVerdict = ({verdict, reasons, unavailable}: Plan): PreflightVerdictModel =>
+	verdict === 'stop'
+		? {
+				glyph: 'broken',
+				tone: 'bad',
+				text: `STOP, ${formatSafeCount(reasons.filter(({acknowledged}) => !acknowledged).length, 'blocker')}`,
+			}
+		: buildGoVerdict(reasons.length, unavailable);
 
-const formatPlanHeading = (actionRequest: ActionRequest, plan: Plan): string => getAction(actionRequest.kind).describePlan(plan).heading ?? `${describeRequest(actionRequest, plan.release.name, plan).label}${plan.from === null ? '' : `: revision ${plan.from}`}`;
+const formatPlanHeading = (actionRequest: ActionRequest, plan: Plan): string =>
+	getAction(actionRequest.kind).describePlan(plan).heading ??
+	`${describeRequest(actionRequest, plan.release.name, plan).label}${plan.from === null ? '' : `: revision ${plan.from}`}`;
 
 const selectPlanPreview = (state: PlanState, plan: FormattedPlan, {now}: ScreenContext): PlanPreviewModel => {
 	const lines = listPlanLines(plan);
@@ -195,17 +319,36 @@ const selectPlanBody = (state: PlanState, context: ScreenContext): PlanModel['bo
 		return selectRun(state, context);
 	}
 
-	return plan.problem !== null || plan.value === null ? selectPlanningNotice(plan) : selectPlanPreview(state, plan.value, context);
+	return plan.problem !== null || plan.value === null
+		? selectPlanningNotice(plan)
+		: selectPlanPreview(state, plan.value, context);
 };
 
-const selectPlan = (state: PlanState, context: ScreenContext): PlanModel => ({kind: 'plan', body: selectPlanBody(state, context)});
+const selectPlan = (state: PlanState, context: ScreenContext): PlanModel => ({
+	kind: 'plan',
+	body: selectPlanBody(state, context),
+});
 
-export const planScreen: Screen<PlanState, PlanModel, Pick<PlanState, 'release' | 'actionRequest' | 'clientDeadOverride'>> = {
-	open: ({release, actionRequest, clientDeadOverride: word}) => ({...initialFlow, kind: 'plan', release, actionRequest, clientDeadOverride: word}),
+export const planScreen: Screen<
+	PlanState,
+	PlanModel,
+	Pick<PlanState, 'release' | 'actionRequest' | 'clientDeadOverride'>
+> = {
+	open: ({release, actionRequest, clientDeadOverride: word}) => ({
+		...initialFlow,
+		kind: 'plan',
+		release,
+		actionRequest,
+		clientDeadOverride: word,
+	}),
 	update: updatePlan,
 	select: selectPlan,
 	bindings: getPlanBindings,
-	helpTitle: ({startedAt}) => startedAt === null ? 'plan' : 'action progress',
-	header: ({release, actionRequest, plan}) => ({crumbs: getReleaseBreadcrumbs(release), title: withTone(describeRequest(actionRequest, release.name, plan.value).label, 'accent'), loading: plan}),
+	helpTitle: ({startedAt}) => (startedAt === null ? 'plan' : 'action progress'),
+	header: ({release, actionRequest, plan}) => ({
+		crumbs: getReleaseBreadcrumbs(release),
+		title: withTone(describeRequest(actionRequest, release.name, plan.value).label, 'accent'),
+		loading: plan,
+	}),
 	busyReason: getPlanBusyReason,
 };

@@ -20,7 +20,12 @@ export type RunModel = {
 	readonly ended: boolean;
 	readonly phases: readonly PhaseModel[];
 	/** A group lists its releases instead of phases. */
-	readonly members: ReadonlyArray<{readonly glyph: Glyph | null; readonly tone: Tone; readonly release: string; readonly text: string}>;
+	readonly members: ReadonlyArray<{
+		readonly glyph: Glyph | null;
+		readonly tone: Tone;
+		readonly release: string;
+		readonly text: string;
+	}>;
 	/** The last lines of Helm's output. */
 	readonly output: readonly string[];
 	readonly outputTitle: string;
@@ -39,9 +44,17 @@ export type RunModel = {
 
 type RunPhase = HelmPhase | WritePhase;
 
-const listRunPhases = (plan: Plan | null): readonly RunPhase[] => ['verify', 'backup', runsHelm(plan) ? 'run' : 'write', 'check', 'watch', 'done'];
+const listRunPhases = (plan: Plan | null): readonly RunPhase[] => [
+	'verify',
+	'backup',
+	runsHelm(plan) ? 'run' : 'write',
+	'check',
+	'watch',
+	'done',
+];
 
-const isHelmOutcome = (outcome: ActionOutcome): outcome is Extract<ActionOutcome, {readonly output: unknown}> => 'output' in outcome;
+const isHelmOutcome = (outcome: ActionOutcome): outcome is Extract<ActionOutcome, {readonly output: unknown}> =>
+	'output' in outcome;
 
 const phaseLabels: Readonly<Record<RunPhase, {readonly text: string; readonly short: string}>> = {
 	verify: {text: 'verify that the plan is still current', short: 'verify'},
@@ -58,7 +71,7 @@ const formatPhaseDetail = (name: RunPhase, outcome: ActionOutcome | null): strin
 		return `: ${outcome.backup}`;
 	}
 
-	const watch = name === 'watch' ? outcome?.watch ?? null : null;
+	const watch = name === 'watch' ? (outcome?.watch ?? null) : null;
 	if (watch === null) {
 		return '';
 	}
@@ -84,31 +97,47 @@ const findFailedPhase = (outcome: ActionOutcome | null): RunPhase => {
 	return outcome.exitCode === 0 ? (outcome.watch === null ? 'check' : 'watch') : 'run';
 };
 
-const selectPhases = (plan: Plan | null, outcome: ActionOutcome | null, {ended, failed}: RunStatus): readonly PhaseModel[] => {
+const selectPhases = (
+	plan: Plan | null,
+	outcome: ActionOutcome | null,
+	{ended, failed}: RunStatus,
+): readonly PhaseModel[] => {
 	const order = listRunPhases(plan);
-	const phase = failed ? findFailedPhase(outcome) : outcome?.phase ?? 'verify';
+	const phase = failed ? findFailedPhase(outcome) : (outcome?.phase ?? 'verify');
 	const currentIndex = order.indexOf(phase);
 	const hasWatchStep = plan?.steps.some(({id}) => id === 'watch') === true;
-	return order.filter(name => name !== 'done' && (name !== 'watch' || hasWatchStep)).map((name): PhaseModel => {
-		const index = order.indexOf(name);
-		const {text, short} = name === 'run' && plan !== null ? {...phaseLabels[name], text: describeHelmRun(plan).step} : phaseLabels[name];
-		const labels = {text: `${text}${formatPhaseDetail(name, outcome)}`, short: `${short}${name === 'watch' && outcome?.watch?.skipped === true ? ' skipped' : ''}`};
-		if (index < currentIndex) {
-			return {glyph: 'fine', tone: 'fine', ...labels};
-		}
+	return order
+		.filter(name => name !== 'done' && (name !== 'watch' || hasWatchStep))
+		.map((name): PhaseModel => {
+			const index = order.indexOf(name);
+			const {text, short} =
+				name === 'run' && plan !== null
+					? {...phaseLabels[name], text: describeHelmRun(plan).step}
+					: phaseLabels[name];
+			const labels = {
+				text: `${text}${formatPhaseDetail(name, outcome)}`,
+				short: `${short}${name === 'watch' && outcome?.watch?.skipped === true ? ' skipped' : ''}`,
+			};
+			if (index < currentIndex) {
+				return {glyph: 'fine', tone: 'fine', ...labels};
+			}
 
-		if (index > currentIndex) {
-			return {glyph: null, tone: 'quiet', ...labels};
-		}
+			if (index > currentIndex) {
+				return {glyph: null, tone: 'quiet', ...labels};
+			}
 
-		return ended ? {glyph: failed ? 'broken' : 'fine', tone: failed ? 'bad' : 'fine', ...labels} : {glyph: 'progress', tone: 'progress', ...labels};
-	});
+			return ended
+				? {glyph: failed ? 'broken' : 'fine', tone: failed ? 'bad' : 'fine', ...labels}
+				: {glyph: 'progress', tone: 'progress', ...labels};
+		});
 };
 
-const formatRevisionStatus = ({revision, status, fault}: Revision): string => `${revision ?? '·'} ${fault === null ? status ?? '·' : 'unreadable'}`;
+const formatRevisionStatus = ({revision, status, fault}: Revision): string =>
+	`${revision ?? '·'} ${fault === null ? (status ?? '·') : 'unreadable'}`;
 
 /** Indexes by storage object name, because two records can claim the same revision number. */
-const indexRecordsByName = ({revisions}: History): ReadonlyMap<string, Revision> => new Map(revisions.map(revision => [revision.record.object.name, revision]));
+const indexRecordsByName = ({revisions}: History): ReadonlyMap<string, Revision> =>
+	new Map(revisions.map(revision => [revision.record.object.name, revision]));
 
 /** Pairs each record before the action with the same record after it, including added and deleted records. */
 const compareHistories = ({before, after}: ActionOutcome): RunModel['histories'] => {
@@ -117,26 +146,37 @@ const compareHistories = ({before, after}: ActionOutcome): RunModel['histories']
 	}
 
 	const [oldRecords, now] = [indexRecordsByName(before), indexRecordsByName(after)];
-	const all = new Map([...oldRecords, ...now]).values().toArray().toSorted((a, b) => (b.revision ?? -1) - (a.revision ?? -1));
+	const all = new Map([...oldRecords, ...now])
+		.values()
+		.toArray()
+		.toSorted((a, b) => (b.revision ?? -1) - (a.revision ?? -1));
 	return all.map(({record}) => {
 		const {name} = record.object;
 		const [oldRevision, newRevision] = [oldRecords.get(name), now.get(name)];
-		const [oldLabel, newLabel] = [oldRevision === undefined ? '' : formatRevisionStatus(oldRevision), newRevision === undefined ? 'deleted' : formatRevisionStatus(newRevision)];
+		const [oldLabel, newLabel] = [
+			oldRevision === undefined ? '' : formatRevisionStatus(oldRevision),
+			newRevision === undefined ? 'deleted' : formatRevisionStatus(newRevision),
+		];
 		return {before: oldLabel, after: newLabel, fresh: oldLabel !== newLabel};
 	});
 };
 
 /** Whether the run failed before making any change. */
-const failedBeforeStart = ({run: {problem, value}}: PlanState): boolean => problem !== null && (value === null || value.phase === 'verify' || value.phase === 'backup');
+const failedBeforeStart = ({run: {problem, value}}: PlanState): boolean =>
+	problem !== null && (value === null || value.phase === 'verify' || value.phase === 'backup');
 
 const formatRunTitle = (state: PlanState, {ended, failed}: RunStatus): string => {
-	const {release: {name}, plan, actionRequest} = state;
+	const {
+		release: {name},
+		plan,
+		actionRequest,
+	} = state;
 	const title = describeRequest(actionRequest, name, plan.value);
 	if (!ended) {
 		return title.running;
 	}
 
-	return failedBeforeStart(state) ? title.notStarted : (failed ? title.failed : title.done);
+	return failedBeforeStart(state) ? title.notStarted : failed ? title.failed : title.done;
 };
 
 const getRunStatus = ({run}: PlanState): RunStatus => ({
@@ -153,7 +193,9 @@ const formatRunFooter = (plan: Plan | null, outcome: ActionOutcome | null, {ende
 		return describeWatch(outcome);
 	}
 
-	return runsHelm(plan) ? `Interrupting Helm would leave the release ${describeHelmRun(plan).interruptedState}.` : null;
+	return runsHelm(plan)
+		? `Interrupting Helm would leave the release ${describeHelmRun(plan).interruptedState}.`
+		: null;
 };
 
 export const getRunStatusStyle = ({ended, failed}: RunStatus): {readonly glyph: Glyph; readonly tone: Tone} => {
@@ -165,7 +207,10 @@ export const getRunStatusStyle = ({ended, failed}: RunStatus): {readonly glyph: 
 };
 
 export const selectRun = (state: PlanState, {now, height}: ScreenContext): RunModel => {
-	const {run, plan: {value: plan}} = state;
+	const {
+		run,
+		plan: {value: plan},
+	} = state;
 	const outcome = run.value;
 	const status = getRunStatus(state);
 	const {lines, total} = outcome !== null && isHelmOutcome(outcome) ? outcome.output : {lines: [], total: 0};

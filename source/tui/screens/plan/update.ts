@@ -9,7 +9,14 @@ import {formatCount, joinWithAnd} from '../../../shared/format.ts';
 import {createStyledLine, type StyledLine} from '../../../shared/styled-line.ts';
 import type {KeyCommand} from '../../keys/table.ts';
 import type {EffectEvent, EffectRequest, ReleaseName} from '../../state/effect.ts';
-import {buildConfirmationSteps, buildLockOverridePrompt, copyToClipboard, formatExpiredOverride, type LockOverride, type Question} from '../../state/intent.ts';
+import {
+	buildConfirmationSteps,
+	buildLockOverridePrompt,
+	copyToClipboard,
+	formatExpiredOverride,
+	type LockOverride,
+	type Question,
+} from '../../state/intent.ts';
 import {applyEffectReport} from '../../state/loading.ts';
 import {nextState, withIntents, type ScreenUpdate} from '../../state/screen.ts';
 import {applyRunReport, askToConfirm, createFlowUpdate, hasStarted, replan, type Flow, type FlowState} from './flow.ts';
@@ -30,43 +37,66 @@ export type PlanLine =
 	| {readonly kind: 'note'; readonly note: string};
 
 /** Lists the changes of a direct write: one line per field, or a line diff for a manifest. */
-const listPatchLines = ({patch}: PlanStep, lines: FormattedPlan['formatted']): readonly PlanLine[] => patch === null
-	? []
-	: [
-		{kind: 'write', line: createStyledLine(`${patch.operation} ${patch.object}`, 'quiet')},
-		...patch.changes.flatMap(change => {
-			const {path, from, to} = change;
-			return (lines[getManifestDiffKey(patch, change)] ?? [createStyledLine(`${path}: ${JSON.stringify(from)} to ${JSON.stringify(to)}`)]).map((line): PlanLine => ({kind: 'write', line}));
-		}),
-	];
+const listPatchLines = ({patch}: PlanStep, lines: FormattedPlan['formatted']): readonly PlanLine[] =>
+	patch === null
+		? []
+		: [
+				{kind: 'write', line: createStyledLine(`${patch.operation} ${patch.object}`, 'quiet')},
+				...patch.changes.flatMap(change => {
+					const {path, from, to} = change;
+					return (
+						lines[getManifestDiffKey(patch, change)] ?? [
+							createStyledLine(`${path}: ${JSON.stringify(from)} to ${JSON.stringify(to)}`),
+						]
+					).map((line): PlanLine => ({kind: 'write', line}));
+				}),
+			];
 
 /** Whether the step applies the change, either by running Helm or as the first direct write. */
 export const isApplyStep = ({id}: PlanStep): boolean => id === 'run' || id === 'write';
 
 /** Lists the lines in display order: blockers, resource changes, steps and notes. Unchanged resources are omitted. */
 export const listPlanLines = ({
-	reasons, objects, formatted: lines, steps, notes, unavailable, policy, method, action,
+	reasons,
+	objects,
+	formatted: lines,
+	steps,
+	notes,
+	unavailable,
+	policy,
+	method,
+	action,
 }: FormattedPlan): readonly PlanLine[] => [
-	...unavailable === null ? [] : [{kind: 'reason' as const, reason: unavailable}],
+	...(unavailable === null ? [] : [{kind: 'reason' as const, reason: unavailable}]),
 	...reasons.map(reason => ({kind: 'reason' as const, reason})),
-	...objects.filter(({change, fields}) => change !== 'same' || fields.length > 0).flatMap(object => [
-		{kind: 'object' as const, object},
-		...(lines[object.address] ?? []).map(line => ({kind: 'field' as const, line})),
+	...objects
+		.filter(({change, fields}) => change !== 'same' || fields.length > 0)
+		.flatMap(object => [
+			{kind: 'object' as const, object},
+			...(lines[object.address] ?? []).map(line => ({kind: 'field' as const, line})),
+		]),
+	...steps.flatMap((step, index): readonly PlanLine[] => [
+		{kind: 'step', step, number: index + 1},
+		...listPatchLines(step, lines),
 	]),
-	...steps.flatMap((step, index): readonly PlanLine[] => [{kind: 'step', step, number: index + 1}, ...listPatchLines(step, lines)]),
-	...policy === null ? [] : [{kind: 'note' as const, note: `Helm runs with: ${formatPlanPolicy(policy, {method, action})}.`}],
+	...(policy === null
+		? []
+		: [{kind: 'note' as const, note: `Helm runs with: ${formatPlanPolicy(policy, {method, action})}.`}]),
 	...notes.map(note => ({kind: 'note' as const, note})),
 ];
 
 /** False for plans that write to the Kubernetes API directly. */
-export const runsHelm = (plan: Pick<Plan, 'steps'> | null): boolean => plan?.steps.some(({id}) => id === 'run') === true;
+export const runsHelm = (plan: Pick<Plan, 'steps'> | null): boolean =>
+	plan?.steps.some(({id}) => id === 'run') === true;
 
 export const getPlanBusyReason = ({run, plan}: PlanState): string | null => {
 	if (!run.busy) {
 		return null;
 	}
 
-	return runsHelm(plan.value) ? 'Helm is running; press ctrl-c to interrupt it' : 'the plan is running and will finish shortly';
+	return runsHelm(plan.value)
+		? 'Helm is running; press ctrl-c to interrupt it'
+		: 'the plan is running and will finish shortly';
 };
 
 /** Returns null if the run made no changes that can be undone. */
@@ -76,16 +106,22 @@ export const getUndoBackupId = ({run: {value, busy}}: PlanState): string | null 
 	}
 
 	// Release records deleted by `helm uninstall` can also be restored.
-	const isUndoable = 'written' in value ? value.written.length > 0 : value.plan.action === 'uninstall' && value.plan.prunes.length > 0 && value.after !== null;
+	const isUndoable =
+		'written' in value
+			? value.written.length > 0
+			: value.plan.action === 'uninstall' && value.plan.prunes.length > 0 && value.after !== null;
 	return isUndoable ? value.backupId : null;
 };
 
-export const getSelectedPlanLine = (state: PlanState): PlanLine | null => state.plan.value === null ? null : listPlanLines(state.plan.value)[state.cursor] ?? null;
+export const getSelectedPlanLine = (state: PlanState): PlanLine | null =>
+	state.plan.value === null ? null : (listPlanLines(state.plan.value)[state.cursor] ?? null);
 
 /** Returns the selected blocker, or the only one that can still be acknowledged. */
 export const findBlockerToAcknowledge = (state: PlanState): PlanBlocker | null => {
 	const line = getSelectedPlanLine(state);
-	const unacknowledged = getPlanBlockers(state).filter(({acknowledge, acknowledged}) => acknowledge !== null && !acknowledged);
+	const unacknowledged = getPlanBlockers(state).filter(
+		({acknowledge, acknowledged}) => acknowledge !== null && !acknowledged,
+	);
 	if (line?.kind === 'reason' && unacknowledged.includes(line.reason)) {
 		return line.reason;
 	}
@@ -113,22 +149,28 @@ export const getRunDisabledReason = (state: PlanState): string | null => {
 };
 
 /** Lists the fields that `--force-conflicts` takes from other field managers. */
-export const listForcedFields = ({objects}: Pick<Plan, 'objects'>): readonly PlannedField[] => objects.flatMap(({fields}) => fields.filter(({taken}) => taken));
+export const listForcedFields = ({objects}: Pick<Plan, 'objects'>): readonly PlannedField[] =>
+	objects.flatMap(({fields}) => fields.filter(({taken}) => taken));
 
 type PlanUpdate = ScreenUpdate<PlanState>;
 
 const requestPlan = ({release, actionRequest, acknowledged, clientDeadOverride: word}: PlanState): EffectRequest => ({
-	use: 'planAction', key: 'plan', mode: 'latest', input: {
-		release, actionRequest, acknowledge: acknowledged, clientDead: word?.reason ?? null,
-	},
+	use: 'planAction',
+	key: 'plan',
+	mode: 'latest',
+	input: {release, actionRequest, acknowledge: acknowledged, clientDead: word?.reason ?? null},
 });
 
-const formatFieldManager = ({owner}: PlannedField): string => owner?.label ?? owner?.manager ?? 'an unknown field manager';
+const formatFieldManager = ({owner}: PlannedField): string =>
+	owner?.label ?? owner?.manager ?? 'an unknown field manager';
 
 /** Describes the fields that `--force-conflicts` takes from other field managers. Returns null if there are none. */
 const describeForcedFields = (plan: Pick<Plan, 'objects'>): string | null => {
 	const forcedFields = listForcedFields(plan);
-	return forcedFields.length === 0 ? null : `Takes ownership of ${formatCount(forcedFields.length, 'field')} from ${joinWithAnd([...new Set(forcedFields.map(field => formatFieldManager(field)))])}.`;
+	return forcedFields.length === 0
+		? null
+		: `Takes ownership of ${formatCount(forcedFields.length, 'field')} from ` +
+				`${joinWithAnd([...new Set(forcedFields.map(field => formatFieldManager(field)))])}.`;
 };
 
 const buildPlanConfirmation = (plan: Plan, actionRequest: ActionRequest): Question => {
@@ -139,8 +181,10 @@ const buildPlanConfirmation = (plan: Plan, actionRequest: ActionRequest): Questi
 		id: 'confirm',
 		title: `${where}: ${describeRequest(actionRequest, release.name, plan).label}`,
 		lines: [
-			...forcedFields === null ? [] : [forcedFields],
-			context === null ? 'Type the release name to confirm.' : 'This context is protected: type its name, then the release name.',
+			...(forcedFields === null ? [] : [forcedFields]),
+			context === null
+				? 'Type the release name to confirm.'
+				: 'This context is protected: type its name, then the release name.',
 		],
 		steps: buildConfirmationSteps(context, listOwnersToConfirm(plan), {prompt: 'release:', expected: release.name}),
 	};
@@ -149,7 +193,10 @@ const buildPlanConfirmation = (plan: Plan, actionRequest: ActionRequest): Questi
 const buildInterruptPrompt = (plan: Plan): Question => ({
 	id: 'interrupt',
 	title: 'Interrupt Helm?',
-	lines: [`Helm will not finish: ${describeHelmRun(plan).interruptedDetail}.`, 'Helm keeps running until you confirm. Press Escape to dismiss.'],
+	lines: [
+		`Helm will not finish: ${describeHelmRun(plan).interruptedDetail}.`,
+		'Helm keeps running until you confirm. Press Escape to dismiss.',
+	],
 	steps: [{prompt: 'Type interrupt:', expected: 'interrupt'}],
 });
 
@@ -157,12 +204,18 @@ const acknowledgeBlocker = (state: PlanState): PlanUpdate => {
 	const code = findBlockerToAcknowledge(state)?.acknowledge ?? null;
 	return code === null
 		? nextState(state)
-		: replan(planFlow, {...state, acknowledged: [...state.acknowledged, code]}, `Acknowledged ${code}. Replanning.`);
+		: replan(
+				planFlow,
+				{...state, acknowledged: [...state.acknowledged, code]},
+				`Acknowledged ${code}. Replanning.`,
+			);
 };
 
 const promptForLockOverride = (state: PlanState): PlanUpdate => {
 	const revision = state.plan.value?.from ?? null;
-	return revision === null ? nextState(state) : withIntents(state, {kind: 'ask', question: buildLockOverridePrompt(state.release.name, revision)});
+	return revision === null
+		? nextState(state)
+		: withIntents(state, {kind: 'ask', question: buildLockOverridePrompt(state.release.name, revision)});
 };
 
 const copyPlanCommand = (state: PlanState): PlanUpdate => {
@@ -176,7 +229,12 @@ const copyPlanCommand = (state: PlanState): PlanUpdate => {
  */
 const stopRun = (state: PlanState): PlanUpdate => {
 	const plan = state.plan.value;
-	return withIntents(state, plan === null || state.run.value?.phase === 'watch' || !runsHelm(plan) ? {kind: 'stop', key: 'run'} : {kind: 'ask', question: buildInterruptPrompt(plan)});
+	return withIntents(
+		state,
+		plan === null || state.run.value?.phase === 'watch' || !runsHelm(plan)
+			? {kind: 'stop', key: 'run'}
+			: {kind: 'ask', question: buildInterruptPrompt(plan)},
+	);
 };
 
 const handlePlanCommand = (state: PlanState, verb: KeyCommand): PlanUpdate => {
@@ -207,8 +265,11 @@ const handlePlanCommand = (state: PlanState, verb: KeyCommand): PlanUpdate => {
 			return backup === null
 				? nextState(state)
 				: withIntents(state, {
-					kind: 'open-plan', release: state.release, actionRequest: {kind: 'undo', backup}, clientDeadOverride: null,
-				});
+						kind: 'open-plan',
+						release: state.release,
+						actionRequest: {kind: 'undo', backup},
+						clientDeadOverride: null,
+					});
 		}
 
 		case 'copy': {
@@ -233,9 +294,23 @@ const handlePlanEffect = (state: PlanState, event: EffectEvent, now: number): Pl
 	switch (event.use) {
 		case 'planAction': {
 			const plan = applyEffectReport(state.plan, event.report, now);
-			return state.clientDeadOverride !== null && plan.value !== null && plan.value.from !== state.clientDeadOverride.revision
-				? {...replan(planFlow, {...state, clientDeadOverride: null}), intents: [{kind: 'flash', tone: 'wrong', text: formatExpiredOverride(state.clientDeadOverride)}]}
-				: nextState({...state, plan, cursor: plan.value !== null && plan.value !== state.plan.value ? getInitialPlanCursor(plan.value) : state.cursor});
+			return state.clientDeadOverride !== null &&
+				plan.value !== null &&
+				plan.value.from !== state.clientDeadOverride.revision
+				? {
+						...replan(planFlow, {...state, clientDeadOverride: null}),
+						intents: [
+							{kind: 'flash', tone: 'wrong', text: formatExpiredOverride(state.clientDeadOverride)},
+						],
+					}
+				: nextState({
+						...state,
+						plan,
+						cursor:
+							plan.value !== null && plan.value !== state.plan.value
+								? getInitialPlanCursor(plan.value)
+								: state.cursor,
+					});
 		}
 
 		case 'execute': {
@@ -250,7 +325,12 @@ const handlePlanEffect = (state: PlanState, event: EffectEvent, now: number): Pl
 
 const planFlow: Flow<PlanState, FormattedPlan> = {
 	plan: requestPlan,
-	execute: ({actionRequest, clientDeadOverride: word}, plan) => ({use: 'execute', key: 'run', mode: 'exclusive', input: {actionRequest, plan, clientDead: word?.reason ?? null}}),
+	execute: ({actionRequest, clientDeadOverride: word}, plan) => ({
+		use: 'execute',
+		key: 'run',
+		mode: 'exclusive',
+		input: {actionRequest, plan, clientDead: word?.reason ?? null},
+	}),
 	lines: listPlanLines,
 	blockers: getPlanBlockers,
 	whyNotRun: getRunDisabledReason,
@@ -268,10 +348,15 @@ const planFlow: Flow<PlanState, FormattedPlan> = {
 			case 'answer': {
 				if (event.question === 'client-dead') {
 					const revision = state.plan.value?.from ?? null;
-					return replan(planFlow, {...state, clientDeadOverride: revision === null ? null : {revision, reason: event.texts[0] ?? ''}});
+					return replan(planFlow, {
+						...state,
+						clientDeadOverride: revision === null ? null : {revision, reason: event.texts[0] ?? ''},
+					});
 				}
 
-				return event.question === 'interrupt' ? withIntents(state, {kind: 'stop', key: 'run'}) : nextState(state);
+				return event.question === 'interrupt'
+					? withIntents(state, {kind: 'stop', key: 'run'})
+					: nextState(state);
 			}
 
 			default: {

@@ -3,36 +3,78 @@ import {bind, navigationBindings, type Binding} from '../../keys/table.ts';
 import type {ReleaseTab} from '../../state/intent.ts';
 import {getResourceBlocks, getSelectedBlock, isBlockExpanded} from './drift.ts';
 import {getPreviousRevisionNumber} from './navigation.ts';
-import {getLoadedRevisions, getSelectedRevision, isDriftTab, isRecordPartTab, isWatchingLock, type DriftTabName, type ReleaseState} from './state.ts';
-import {findSuggestedAction, getActiveOption, getSelectedFinding, getSelectedTriageLine, optionToActionRequest, type TriageLine} from './triage/model.ts';
+import {
+	getLoadedRevisions,
+	getSelectedRevision,
+	isDriftTab,
+	isRecordPartTab,
+	isWatchingLock,
+	type DriftTabName,
+	type ReleaseState,
+} from './state.ts';
+import {
+	findSuggestedAction,
+	getActiveOption,
+	getSelectedFinding,
+	getSelectedTriageLine,
+	optionToActionRequest,
+	type TriageLine,
+} from './triage/model.ts';
 
 const tabBindings: readonly Binding[] = [
-	bind('next-tab'), bind('previous-tab'), bind('tab-decision'), bind('tab-history'), bind('tab-drift'), bind('tab-live'), bind('tab-values'), bind('tab-manifest'), bind('tab-hooks'), bind('tab-record'),
+	bind('next-tab'),
+	bind('previous-tab'),
+	bind('tab-decision'),
+	bind('tab-history'),
+	bind('tab-drift'),
+	bind('tab-live'),
+	bind('tab-values'),
+	bind('tab-manifest'),
+	bind('tab-hooks'),
+	bind('tab-record'),
 ];
 
-const getLoadingReason = ({opened}: ReleaseState): string | null => opened.value === null ? 'the release is still loading' : null;
+const getLoadingReason = ({opened}: ReleaseState): string | null =>
+	opened.value === null ? 'the release is still loading' : null;
 
 /** Rollback and undo are left out: each tab binds them with its own hints. */
-const getActionBindings = (state: ReleaseState): readonly Binding[] => listActions().filter(({name}) => name !== 'rollback' && name !== 'undo').map(action => {
-	const {opens} = action.key;
-	const notSuggested = opens.kind === 'suggestion' && findSuggestedAction(state, action.name) === null ? opens.unavailable : null;
-	return bind(action, {unavailable: opens.kind === 'screen' ? null : getLoadingReason(state) ?? notSuggested});
-});
+const getActionBindings = (state: ReleaseState): readonly Binding[] =>
+	listActions()
+		.filter(({name}) => name !== 'rollback' && name !== 'undo')
+		.map(action => {
+			const {opens} = action.key;
+			const notSuggested =
+				opens.kind === 'suggestion' && findSuggestedAction(state, action.name) === null
+					? opens.unavailable
+					: null;
+			return bind(action, {
+				unavailable: opens.kind === 'screen' ? null : (getLoadingReason(state) ?? notSuggested),
+			});
+		});
 
-const bindRollback = (state: ReleaseState, hint: boolean | string): Binding => bind('rollback', {hint, unavailable: getLoadingReason(state)});
+const bindRollback = (state: ReleaseState, hint: boolean | string): Binding =>
+	bind('rollback', {hint, unavailable: getLoadingReason(state)});
 
 const bindLockOverride = (state: ReleaseState): Binding => {
 	const lock = state.opened.value?.triage.lock ?? null;
 	return bind('client-dead', {
-		hint: (lock !== null && lock.verdict !== 'none' && lock.verdict !== 'stale'),
-		unavailable: lock === null ? 'the latest revision is not pending' : (state.clientDeadOverride === null ? null : 'you already confirmed this'),
+		hint: lock !== null && lock.verdict !== 'none' && lock.verdict !== 'stale',
+		unavailable:
+			lock === null
+				? 'the latest revision is not pending'
+				: state.clientDeadOverride === null
+					? null
+					: 'you already confirmed this',
 	});
 };
 
 /** Skipping the watch keeps the preliminary diagnosis. */
 const bindSkipWatch = (state: ReleaseState): Binding => {
 	const isWatchActive = isWatchingLock(state);
-	return bind('skip-watch', {hint: isWatchActive ? 'skip' : false, unavailable: isWatchActive ? null : 'no watch is in progress'});
+	return bind('skip-watch', {
+		hint: isWatchActive ? 'skip' : false,
+		unavailable: isWatchActive ? null : 'no watch is in progress',
+	});
 };
 
 /** Binds Enter for the selected line of the Triage tab. */
@@ -44,7 +86,11 @@ const bindTriageEnter = (line: TriageLine | null, release: ReleaseState['release
 
 		case 'evidence': {
 			const {seen: isSeen} = line.evidence;
-			return bind('open', {hint: isSeen ? 'record' : false, label: 'open the release record with this evidence', unavailable: isSeen ? null : 'this item has no evidence to open'});
+			return bind('open', {
+				hint: isSeen ? 'record' : false,
+				label: 'open the release record with this evidence',
+				unavailable: isSeen ? null : 'this item has no evidence to open',
+			});
 		}
 
 		case 'finding': {
@@ -53,8 +99,15 @@ const bindTriageEnter = (line: TriageLine | null, release: ReleaseState['release
 
 		case 'option': {
 			const hasPlan = optionToActionRequest(line.option, release) !== null;
-			const unavailable = line.option.needs === null ? 'this option is manual; press y to copy its command, if any' : `this option requires ${line.option.needs}`;
-			return bind('open', {hint: hasPlan ? 'preview' : false, label: 'preview the plan for this option', unavailable: hasPlan ? null : unavailable});
+			const unavailable =
+				line.option.needs === null
+					? 'this option is manual; press y to copy its command, if any'
+					: `this option requires ${line.option.needs}`;
+			return bind('open', {
+				hint: hasPlan ? 'preview' : false,
+				label: 'preview the plan for this option',
+				unavailable: hasPlan ? null : unavailable,
+			});
 		}
 	}
 };
@@ -64,12 +117,20 @@ const getTriageBindings = (state: ReleaseState): readonly Binding[] => {
 	const finding = getSelectedFinding(state);
 	const option = getActiveOption(state);
 	const command = option?.command ?? null;
-	const singleItemReason = (state.opened.value?.triage.findings.length ?? 0) > 1 ? null : 'there are no other findings';
+	const singleItemReason =
+		(state.opened.value?.triage.findings.length ?? 0) > 1 ? null : 'there are no other findings';
 	const noFindingReason = finding === null ? 'there are no findings' : null;
 	return [
 		bindTriageEnter(line, state.release),
-		bind('copy', {hint: command !== null, unavailable: command === null ? option?.needs ?? 'there is no command to copy' : null}),
-		bind('next', {hint: singleItemReason === null ? 'next finding' : false, label: 'next finding', unavailable: singleItemReason}),
+		bind('copy', {
+			hint: command !== null,
+			unavailable: command === null ? (option?.needs ?? 'there is no command to copy') : null,
+		}),
+		bind('next', {
+			hint: singleItemReason === null ? 'next finding' : false,
+			label: 'next finding',
+			unavailable: singleItemReason,
+		}),
 		bind('previous', {label: 'previous finding', unavailable: singleItemReason}),
 		bindLockOverride(state),
 		bindSkipWatch(state),
@@ -87,13 +148,34 @@ const getHistoryBindings = (state: ReleaseState): readonly Binding[] => {
 	const singleItemReason = getLoadedRevisions(state).length < 2 ? 'there is only one revision' : null;
 	const previousRevision = getPreviousRevisionNumber(state);
 	return [
-		bind('open', {hint: 'record', label: 'open the release record of this revision', unavailable: getSelectedRevision(state) === null ? 'no revision is selected' : null}),
+		bind('open', {
+			hint: 'record',
+			label: 'open the release record of this revision',
+			unavailable: getSelectedRevision(state) === null ? 'no revision is selected' : null,
+		}),
 		bind('mark', {
-			hint: state.marked === null ? true : (state.marked === selectedRevision ? 'unmark' : `diff rev ${state.marked}`),
-			label: state.marked === null ? 'mark this revision for comparison' : (state.marked === selectedRevision ? 'unmark this revision' : `compare with revision ${state.marked}`),
+			hint:
+				state.marked === null
+					? true
+					: state.marked === selectedRevision
+						? 'unmark'
+						: `diff rev ${state.marked}`,
+			label:
+				state.marked === null
+					? 'mark this revision for comparison'
+					: state.marked === selectedRevision
+						? 'unmark this revision'
+						: `compare with revision ${state.marked}`,
 			unavailable: singleItemReason ?? noRevisionReason,
 		}),
-		bind('diff', {hint: previousRevision === null ? true : `diff rev ${previousRevision}`, label: previousRevision === null ? 'compare with the previous revision' : `compare with revision ${previousRevision}`, unavailable: noRevisionReason ?? (previousRevision === null ? 'the history has no older revision' : null)}),
+		bind('diff', {
+			hint: previousRevision === null ? true : `diff rev ${previousRevision}`,
+			label:
+				previousRevision === null
+					? 'compare with the previous revision'
+					: `compare with revision ${previousRevision}`,
+			unavailable: noRevisionReason ?? (previousRevision === null ? 'the history has no older revision' : null),
+		}),
 		bindRollback(state, state.history.cursor === 0 ? true : 'roll back here'),
 		bindUndo(state.acts.value?.some(({backupId}) => backupId !== null) === true),
 		bind('machine', {hint: true}),
@@ -112,7 +194,16 @@ const getTextTabBindings = (state: ReleaseState, tab: ReleaseTab): readonly Bind
 		bind('wrap', {hint: true}),
 		bind('left'),
 		bind('right'),
-		...tab === 'values' ? [bind('all', {hint: state.computed ? 'user values' : true, label: state.computed ? 'show user-supplied values only' : 'show computed values, including chart defaults'})] : [],
+		...(tab === 'values'
+			? [
+					bind('all', {
+						hint: state.computed ? 'user values' : true,
+						label: state.computed
+							? 'show user-supplied values only'
+							: 'show computed values, including chart defaults',
+					}),
+				]
+			: []),
 		bindRollback(state, false),
 	];
 };
@@ -129,14 +220,27 @@ const getDriftBindings = (state: ReleaseState, tab: DriftTabName): readonly Bind
 	return [
 		bind('next', {hint: 'next', label: `next ${jumpTargetLabel}`}),
 		bind('previous', {label: `previous ${jumpTargetLabel}`}),
-		bind('fold', {hint: isExpanded ? 'collapse' : true, label: `${isExpanded ? 'collapse' : 'expand'} ${hiddenItemsLabel} in this resource`, unavailable: noSelectionReason ?? nothingHiddenReason}),
-		bind('all', {hint: view.all ? 'collapse all' : 'expand all', label: `${view.all ? 'collapse' : 'expand'} ${hiddenItemsLabel} in all resources`, unavailable: getResourceBlocks(state, tab).some(({hidden}) => hidden.length > 0) ? null : 'there is nothing to expand'}),
+		bind('fold', {
+			hint: isExpanded ? 'collapse' : true,
+			label: `${isExpanded ? 'collapse' : 'expand'} ${hiddenItemsLabel} in this resource`,
+			unavailable: noSelectionReason ?? nothingHiddenReason,
+		}),
+		bind('all', {
+			hint: view.all ? 'collapse all' : 'expand all',
+			label: `${view.all ? 'collapse' : 'expand'} ${hiddenItemsLabel} in all resources`,
+			unavailable: getResourceBlocks(state, tab).some(({hidden}) => hidden.length > 0)
+				? null
+				: 'there is nothing to expand',
+		}),
 		bind('yaml', {hint: true, unavailable: noSelectionReason}),
 		bind('open', {label: 'open the resource YAML', unavailable: noSelectionReason}),
 		bind('filter', {hint: 'search', label: 'search the text'}),
 		bind('next-match'),
 		bind('previous-match'),
-		bind('server', {hint: server ? 'local diff' : true, label: server ? 'compare locally' : 'compare using a server-side dry run'}),
+		bind('server', {
+			hint: server ? 'local diff' : true,
+			label: server ? 'compare locally' : 'compare using a server-side dry run',
+		}),
 		bind('wrap', {hint: true}),
 		bind('left'),
 		bind('right'),
@@ -146,12 +250,12 @@ const getDriftBindings = (state: ReleaseState, tab: DriftTabName): readonly Bind
 
 export const getReleaseBindings = (state: ReleaseState): readonly Binding[] => [
 	...navigationBindings,
-	...state.tab === 'decision' ? getTriageBindings(state) : [],
-	...state.tab === 'history' ? getHistoryBindings(state) : [],
-	...isDriftTab(state.tab) ? getDriftBindings(state, state.tab) : [],
-	...isRecordPartTab(state.tab) || state.tab === 'record' ? getTextTabBindings(state, state.tab) : [],
+	...(state.tab === 'decision' ? getTriageBindings(state) : []),
+	...(state.tab === 'history' ? getHistoryBindings(state) : []),
+	...(isDriftTab(state.tab) ? getDriftBindings(state, state.tab) : []),
+	...(isRecordPartTab(state.tab) || state.tab === 'record' ? getTextTabBindings(state, state.tab) : []),
 	...getActionBindings(state),
-	...state.tab === 'history' ? [] : [bindUndo(false)],
+	...(state.tab === 'history' ? [] : [bindUndo(false)]),
 	bind('reload'),
 	...tabBindings,
 	bind('back', {hint: true}),

@@ -5,9 +5,25 @@ import type {DriftText, EffectEvent, IndexedResourceBlock} from '../../state/eff
 import type {ScreenContext} from '../../state/environment.ts';
 import {applyEffectReport, notLoaded} from '../../state/loading.ts';
 import {nextState, withIntents, type ScreenUpdate} from '../../state/screen.ts';
-import {createNotice, diffLineTones, handlePaneCommand, jumpToChange, revealLine, selectPane, setPaneLines, type NoticeModel, type TextModel} from '../../state/text-pane.ts';
+import {
+	createNotice,
+	diffLineTones,
+	handlePaneCommand,
+	jumpToChange,
+	revealLine,
+	selectPane,
+	setPaneLines,
+	type NoticeModel,
+	type TextModel,
+} from '../../state/text-pane.ts';
 import {getTextViewport} from '../../state/text-rows.ts';
-import {getSelectedRevision, type DriftTabName, type ReleaseState, type ResourceBlockLine, type ResourceListState} from './state.ts';
+import {
+	getSelectedRevision,
+	type DriftTabName,
+	type ReleaseState,
+	type ResourceBlockLine,
+	type ResourceListState,
+} from './state.ts';
 
 const resourceStatusMarkers: Readonly<Partial<Record<LineStyle, string>>> = {good: '✔', attention: '▲', bad: '✖'};
 
@@ -16,11 +32,21 @@ const emptyDriftMessages: Readonly<Record<DriftTabName, string>> = {
 	live: 'The stored manifest has no resources.',
 };
 
-export const isBlockExpanded = ({all, toggled: turned}: Pick<ResourceListState, 'all' | 'toggled'>, {address}: IndexedResourceBlock): boolean => all !== turned.includes(address);
+export const isBlockExpanded = (
+	{all, toggled: turned}: Pick<ResourceListState, 'all' | 'toggled'>,
+	{address}: IndexedResourceBlock,
+): boolean => all !== turned.includes(address);
 
-const formatBlockHeading = ({address, label: word, counts, role, change}: IndexedResourceBlock): StyledLine => ({text: `${resourceStatusMarkers[role] ?? '◆'} ${address}  ${word}${counts === '' ? '' : `: ${counts}`}`, role, change});
+const formatBlockHeading = ({address, label: word, counts, role, change}: IndexedResourceBlock): StyledLine => ({
+	text: `${resourceStatusMarkers[role] ?? '◆'} ${address}  ${word}${counts === '' ? '' : `: ${counts}`}`,
+	role,
+	change,
+});
 
-const flattenResourceBlocks = (blocks: readonly IndexedResourceBlock[], view: ResourceListState): readonly ResourceBlockLine[] => {
+const flattenResourceBlocks = (
+	blocks: readonly IndexedResourceBlock[],
+	view: ResourceListState,
+): readonly ResourceBlockLine[] => {
 	let wasMultiline = false;
 	return blocks.flatMap((block, index) => {
 		// Jumping to the next difference skips ignored differences.
@@ -30,46 +56,83 @@ const flattenResourceBlocks = (blocks: readonly IndexedResourceBlock[], view: Re
 		const needsSeparator = index > 0 && (wasMultiline || bodyLines.length > 0);
 		wasMultiline = bodyLines.length > 0;
 		return [
-			...needsSeparator ? [{text: '', role: 'plain', change: false, block: null} as const] : [],
+			...(needsSeparator ? [{text: '', role: 'plain', change: false, block: null} as const] : []),
 			...[formatBlockHeading(block), ...bodyLines].map(line => ({...line, block: index})),
 		];
 	});
 };
 
-export const getResourceBlocks = ({comparison}: ReleaseState, tab: DriftTabName): readonly IndexedResourceBlock[] => comparison.text.value?.[tab] ?? [];
+export const getResourceBlocks = ({comparison}: ReleaseState, tab: DriftTabName): readonly IndexedResourceBlock[] =>
+	comparison.text.value?.[tab] ?? [];
 
 /**
  * Builds the lines of the Drift or Live tab: resources, unused ignore rules and read errors, plus a message if there is
  * nothing to report.
  */
-const buildDriftTabLines = (value: DriftText, tab: DriftTabName, view: ResourceListState): readonly ResourceBlockLine[] => {
+const buildDriftTabLines = (
+	value: DriftText,
+	tab: DriftTabName,
+	view: ResourceListState,
+): readonly ResourceBlockLine[] => {
 	const toStandaloneLine = (line: StyledLine): ResourceBlockLine => ({...line, block: null});
-	const {summary: {differs, missing, foreign, unlisted, unknown}} = value;
-	const isInSync = tab === 'drift' && value.readErrors.length === 0 && differs + missing + foreign + unlisted + unknown === 0;
-	const noticeLines = isInSync || value[tab].length === 0 ? [{text: emptyDriftMessages[tab], role: 'good', change: false} as const] : [];
-	const parts = [noticeLines.map(line => toStandaloneLine(line)), flattenResourceBlocks(value[tab], view), (tab === 'drift' ? value.rules : []).map(line => toStandaloneLine(line)), value.readErrors.map(line => toStandaloneLine(line))].filter(lines => lines.length > 0);
-	return parts.flatMap((lines, index) => index === 0 ? lines : [toStandaloneLine({text: '', role: 'plain', change: false}), ...lines]);
+	const {
+		summary: {differs, missing, foreign, unlisted, unknown},
+	} = value;
+	const isInSync =
+		tab === 'drift' && value.readErrors.length === 0 && differs + missing + foreign + unlisted + unknown === 0;
+	const noticeLines =
+		isInSync || value[tab].length === 0
+			? [{text: emptyDriftMessages[tab], role: 'good', change: false} as const]
+			: [];
+	const parts = [
+		noticeLines.map(line => toStandaloneLine(line)),
+		flattenResourceBlocks(value[tab], view),
+		(tab === 'drift' ? value.rules : []).map(line => toStandaloneLine(line)),
+		value.readErrors.map(line => toStandaloneLine(line)),
+	].filter(lines => lines.length > 0);
+	return parts.flatMap((lines, index) =>
+		index === 0 ? lines : [toStandaloneLine({text: '', role: 'plain', change: false}), ...lines],
+	);
 };
 
 export const getSelectedBlock = (state: ReleaseState, tab: DriftTabName): IndexedResourceBlock | null => {
-	const {pane: {cursor}, lines} = state.comparison[tab];
+	const {
+		pane: {cursor},
+		lines,
+	} = state.comparison[tab];
 	const blockIndex = lines[cursor ?? 0]?.block ?? null;
-	return blockIndex === null ? null : getResourceBlocks(state, tab)[blockIndex] ?? null;
+	return blockIndex === null ? null : (getResourceBlocks(state, tab)[blockIndex] ?? null);
 };
 
 type DriftUpdate = ScreenUpdate<ReleaseState>;
 
-const setDriftView = (state: ReleaseState, tab: DriftTabName, view: ResourceListState): ReleaseState => ({...state, comparison: {...state.comparison, [tab]: view}});
+const setDriftView = (state: ReleaseState, tab: DriftTabName, view: ResourceListState): ReleaseState => ({
+	...state,
+	comparison: {...state.comparison, [tab]: view},
+});
 
 /** Rebuilds the lines of a tab. `keep` preserves the scroll position. */
-const rebuildDriftLines = (state: ReleaseState, tab: DriftTabName, view: ResourceListState, keep: boolean): ReleaseState => {
+const rebuildDriftLines = (
+	state: ReleaseState,
+	tab: DriftTabName,
+	view: ResourceListState,
+	keep: boolean,
+): ReleaseState => {
 	const {value} = state.comparison.text;
 	if (value === null) {
 		return state;
 	}
 
 	const lines = buildDriftTabLines(value, tab, view);
-	return setDriftView(state, tab, {...view, lines, pane: setPaneLines(view.pane, lines.map(({text}) => text), {keep})});
+	return setDriftView(state, tab, {
+		...view,
+		lines,
+		pane: setPaneLines(
+			view.pane,
+			lines.map(({text}) => text),
+			{keep},
+		),
+	});
 };
 
 /**
@@ -83,34 +146,57 @@ export const ensureDriftCheck = (state: ReleaseState, force = false): DriftUpdat
 	}
 
 	const {comparison} = state;
-	const revision = state.history.cursor === 0 ? null : getSelectedRevision(state)?.revision ?? null;
+	const revision = state.history.cursor === 0 ? null : (getSelectedRevision(state)?.revision ?? null);
 	const cacheKey = `${revision ?? 'deployed'} ${comparison.server ? 'server' : 'local'}`;
 	if (comparison.of === cacheKey && !force) {
 		return nextState(state);
 	}
 
 	const text = comparison.of === cacheKey ? comparison.text : notLoaded;
-	return nextState({...state, comparison: {...comparison, of: cacheKey, text}}, [{
-		use: 'read-drift', key: 'drift', mode: 'latest', input: {history, revision, server: comparison.server},
-	}]);
+	return nextState({...state, comparison: {...comparison, of: cacheKey, text}}, [
+		{use: 'read-drift', key: 'drift', mode: 'latest', input: {history, revision, server: comparison.server}},
+	]);
 };
 
 /** Keeps the cursor on the same line, or moves it to the resource heading if that line was collapsed. */
-const applyExpansion = (state: ReleaseState, tab: DriftTabName, view: ResourceListState, context: ScreenContext): ReleaseState => {
-	const {pane: {cursor}, lines} = state.comparison[tab];
+const applyExpansion = (
+	state: ReleaseState,
+	tab: DriftTabName,
+	view: ResourceListState,
+	context: ScreenContext,
+): ReleaseState => {
+	const {
+		pane: {cursor},
+		lines,
+	} = state.comparison[tab];
 	const selectedLine = lines[cursor ?? 0];
 	const rebuilt = rebuildDriftLines(state, tab, view, true);
 	const rebuiltView = rebuilt.comparison[tab];
-	const blockLineIndexes = rebuiltView.lines.flatMap((line, index) => line.block === (selectedLine?.block ?? null) ? [index] : []);
-	const lineIndex = blockLineIndexes.find(index => rebuiltView.lines[index]!.text === selectedLine?.text) ?? blockLineIndexes[0] ?? 0;
-	return setDriftView(rebuilt, tab, {...rebuiltView, pane: revealLine(rebuiltView.pane, lineIndex, getTextViewport(context))});
+	const blockLineIndexes = rebuiltView.lines.flatMap((line, index) =>
+		line.block === (selectedLine?.block ?? null) ? [index] : [],
+	);
+	const lineIndex =
+		blockLineIndexes.find(index => rebuiltView.lines[index]!.text === selectedLine?.text) ??
+		blockLineIndexes[0] ??
+		0;
+	return setDriftView(rebuilt, tab, {
+		...rebuiltView,
+		pane: revealLine(rebuiltView.pane, lineIndex, getTextViewport(context)),
+	});
 };
 
 const toggleSelectedBlock = (state: ReleaseState, tab: DriftTabName, context: ScreenContext): ReleaseState => {
 	const view = state.comparison[tab];
 	const address = getSelectedBlock(state, tab)?.address ?? null;
 	const toggled = view.toggled.filter(other => other !== address);
-	return address === null ? state : applyExpansion(state, tab, {...view, toggled: toggled.length < view.toggled.length ? toggled : [...toggled, address]}, context);
+	return address === null
+		? state
+		: applyExpansion(
+				state,
+				tab,
+				{...view, toggled: toggled.length < view.toggled.length ? toggled : [...toggled, address]},
+				context,
+			);
 };
 
 const openSelectedResource = (state: ReleaseState, tab: DriftTabName): DriftUpdate => {
@@ -118,21 +204,30 @@ const openSelectedResource = (state: ReleaseState, tab: DriftTabName): DriftUpda
 	const object = value?.objects[getSelectedBlock(state, tab)?.object ?? -1];
 	return value === null || object === undefined
 		? nextState(state)
-		: withIntents(state, {
-			kind: 'open-object', release: state.release, revision: value.release.revision, object,
-		});
+		: withIntents(state, {kind: 'open-object', release: state.release, revision: value.release.revision, object});
 };
 
 /** Returns null if the Drift and Live tabs do not handle the command. */
-export const handleDriftCommand = (state: ReleaseState, tab: DriftTabName, verb: KeyCommand, context: ScreenContext): DriftUpdate | null => {
+export const handleDriftCommand = (
+	state: ReleaseState,
+	tab: DriftTabName,
+	verb: KeyCommand,
+	context: ScreenContext,
+): DriftUpdate | null => {
 	const {comparison} = state;
 	const view = comparison[tab];
 	const viewport = getTextViewport(context);
 	switch (verb) {
 		case 'next':
 		case 'previous': {
-			const {pane, intents} = jumpToChange(view.pane, view.lines, {verb, what: tab === 'drift' ? 'difference' : 'unhealthy resource', room: viewport});
-			return pane === null ? withIntents(state, ...intents) : nextState(setDriftView(state, tab, {...view, pane}));
+			const {pane, intents} = jumpToChange(view.pane, view.lines, {
+				verb,
+				what: tab === 'drift' ? 'difference' : 'unhealthy resource',
+				room: viewport,
+			});
+			return pane === null
+				? withIntents(state, ...intents)
+				: nextState(setDriftView(state, tab, {...view, pane}));
 		}
 
 		case 'fold': {
@@ -163,7 +258,11 @@ export const handleDriftCommand = (state: ReleaseState, tab: DriftTabName, verb:
 	}
 };
 
-export const handleDriftEffect = (state: ReleaseState, event: Extract<EffectEvent, {use: 'read-drift'}>, now: number): ReleaseState => {
+export const handleDriftEffect = (
+	state: ReleaseState,
+	event: Extract<EffectEvent, {use: 'read-drift'}>,
+	now: number,
+): ReleaseState => {
 	const {comparison} = state;
 	const text = applyEffectReport(comparison.text, event.report, now);
 	const loaded = {...state, comparison: {...comparison, text}};
@@ -176,14 +275,21 @@ export const handleDriftEffect = (state: ReleaseState, event: Extract<EffectEven
 	return rebuildDriftLines(drift, 'live', comparison.live, keep);
 };
 
-const formatDriftTitle = ({release, server, summary, ready}: DriftText, tab: DriftTabName): string => tab === 'live'
-	? ready
-	: `Live vs. revision ${release.revision ?? '·'}${server ? ' (server-side)' : ''}: ${formatDriftCounts(summary)}`;
+const formatDriftTitle = ({release, server, summary, ready}: DriftText, tab: DriftTabName): string =>
+	tab === 'live'
+		? ready
+		: `Live vs. revision ${release.revision ?? '·'}${server ? ' (server-side)' : ''}: ${formatDriftCounts(summary)}`;
 
-export const selectDrift = (state: ReleaseState, tab: DriftTabName, context: ScreenContext): TextModel | NoticeModel => {
+export const selectDrift = (
+	state: ReleaseState,
+	tab: DriftTabName,
+	context: ScreenContext,
+): TextModel | NoticeModel => {
 	const {value, problem, progress, busy} = state.comparison.text;
 	if (value === null) {
-		return problem === null ? createNotice(`Checking live resources: ${progress?.what ?? 'starting'} …`) : createNotice(problem.message, 'bad', problem.hint);
+		return problem === null
+			? createNotice(`Checking live resources: ${progress?.what ?? 'starting'} …`)
+			: createNotice(problem.message, 'bad', problem.hint);
 	}
 
 	const viewport = getTextViewport(context);

@@ -8,7 +8,14 @@ import {getReleaseBindings} from './bindings.ts';
 import {selectDrift} from './drift.ts';
 import {selectHistory, type HistoryModel} from './history/model.ts';
 import {buildRecordTabLines} from './record.ts';
-import {createReleaseState, getLoadedRevisions, getSelectedRevision, isRecordPartTab, type RecordPartTabName, type ReleaseState} from './state.ts';
+import {
+	createReleaseState,
+	getLoadedRevisions,
+	getSelectedRevision,
+	isRecordPartTab,
+	type RecordPartTabName,
+	type ReleaseState,
+} from './state.ts';
 import {selectTriage, type TriageModel} from './triage/model.ts';
 import {updateRelease} from './update.ts';
 
@@ -18,26 +25,49 @@ export type ReleaseModel = {
 };
 
 const tabLabels: Readonly<Record<ReleaseTab, string>> = {
-	decision: 'Triage', history: 'History', drift: 'Drift', live: 'Live', values: 'Values', manifest: 'Manifest', hooks: 'Hooks', record: 'Record',
+	decision: 'Triage',
+	history: 'History',
+	drift: 'Drift',
+	live: 'Live',
+	values: 'Values',
+	manifest: 'Manifest',
+	hooks: 'Hooks',
+	record: 'Record',
 };
 
-const selectTabs = (state: ReleaseState): readonly TabLabel[] => releaseTabs.map(tab => ({digit: tabDigits[tab], label: tabLabels[tab], current: tab === state.tab}));
+const selectTabs = (state: ReleaseState): readonly TabLabel[] =>
+	releaseTabs.map(tab => ({digit: tabDigits[tab], label: tabLabels[tab], current: tab === state.tab}));
 
 const selectLoadingNotice = (state: ReleaseState): NoticeModel => {
 	const {problem} = state.opened;
-	return problem === null ? createNotice(`Loading release ${state.release.name} …`) : createNotice(problem.message, 'bad', problem.hint);
+	return problem === null
+		? createNotice(`Loading release ${state.release.name} …`)
+		: createNotice(problem.message, 'bad', problem.hint);
 };
 
 const describeSelectedRevision = (state: ReleaseState): string => {
 	const revision = getSelectedRevision(state);
 	const count = getLoadedRevisions(state).length;
-	const position = state.history.cursor === 0 ? (count === 1 ? 'only revision' : 'latest') : `${state.history.cursor} before latest`;
+	const position =
+		state.history.cursor === 0
+			? count === 1
+				? 'only revision'
+				: 'latest'
+			: `${state.history.cursor} before latest`;
 	return `revision ${revision?.revision ?? '·'} (${position})`;
 };
 
-const recordPartTitles: Readonly<Record<RecordPartTabName, string>> = {values: 'Values', manifest: 'Manifest', hooks: 'Hooks'};
+const recordPartTitles: Readonly<Record<RecordPartTabName, string>> = {
+	values: 'Values',
+	manifest: 'Manifest',
+	hooks: 'Hooks',
+};
 
-const selectRecordPartTab = (state: ReleaseState, tab: RecordPartTabName, context: ScreenContext): ReleaseModel['body'] => {
+const selectRecordPartTab = (
+	state: ReleaseState,
+	tab: RecordPartTabName,
+	context: ScreenContext,
+): ReleaseModel['body'] => {
 	const {text, pane} = state[tab];
 	if (getSelectedRevision(state) === null) {
 		return createNotice('This release has no release records.', 'attention');
@@ -55,7 +85,12 @@ const selectRecordPartTab = (state: ReleaseState, tab: RecordPartTabName, contex
 	const titleSuffix = tab === 'values' ? (state.computed ? ': chart defaults included' : ': user-supplied') : '';
 	const model = selectPane(pane, getTextViewport(context));
 	return {
-		kind: 'text', title: `${title} of ${describeSelectedRevision(state)}${titleSuffix}`, where: text.busy ? 'loading …' : model.where, aside: null, pane: model, tones: null,
+		kind: 'text',
+		title: `${title} of ${describeSelectedRevision(state)}${titleSuffix}`,
+		where: text.busy ? 'loading …' : model.where,
+		aside: null,
+		pane: model,
+		tones: null,
 	};
 };
 
@@ -68,7 +103,14 @@ const selectRecordTab = (state: ReleaseState, context: ScreenContext): ReleaseMo
 	const viewport = getTextViewport(context);
 	const model = selectPane(state.record, viewport);
 	return {
-		kind: 'text', title: `Record of ${describeSelectedRevision(state)}`, where: model.where, aside: null, pane: model, tones: buildRecordTabLines(revision).slice(model.top, model.top + viewport.height).map(({tone}) => tone),
+		kind: 'text',
+		title: `Record of ${describeSelectedRevision(state)}`,
+		where: model.where,
+		aside: null,
+		pane: model,
+		tones: buildRecordTabLines(revision)
+			.slice(model.top, model.top + viewport.height)
+			.map(({tone}) => tone),
 	};
 };
 
@@ -96,17 +138,32 @@ export const selectRelease = (state: ReleaseState, context: ScreenContext): Rele
 		}
 
 		default: {
-			return {kind: 'release', body: isRecordPartTab(state.tab) ? selectRecordPartTab(state, state.tab, context) : selectLoadingNotice(state)};
+			return {
+				kind: 'release',
+				body: isRecordPartTab(state.tab)
+					? selectRecordPartTab(state, state.tab, context)
+					: selectLoadingNotice(state),
+			};
 		}
 	}
 };
 
 const releaseStatusTones: Readonly<Record<string, Tone>> = {
-	deployed: 'fine', failed: 'bad', 'pending-install': 'bad', 'pending-upgrade': 'bad', 'pending-rollback': 'bad', uninstalling: 'bad', uninstalled: 'gone', unreadable: 'odd',
+	deployed: 'fine',
+	failed: 'bad',
+	'pending-install': 'bad',
+	'pending-upgrade': 'bad',
+	'pending-rollback': 'bad',
+	uninstalling: 'bad',
+	uninstalled: 'gone',
+	unreadable: 'odd',
 };
 
 /** Falls back to the data from the release list until the history has loaded. */
-const getLatestRevisionStatus = ({opened, row}: ReleaseState): {readonly revision: number | null; readonly status: string | null} => {
+const getLatestRevisionStatus = ({
+	opened,
+	row,
+}: ReleaseState): {readonly revision: number | null; readonly status: string | null} => {
 	const [newest] = opened.value?.history.revisions ?? [];
 	return newest === undefined
 		? {revision: row?.revision ?? null, status: row?.status ?? null}
@@ -115,15 +172,31 @@ const getLatestRevisionStatus = ({opened, row}: ReleaseState): {readonly revisio
 
 const selectReleaseTitle = (state: ReleaseState): TonedText | null => {
 	const {revision, status} = getLatestRevisionStatus(state);
-	return revision === null && status === null ? null : withTone(`revision ${revision ?? '·'}${status === null ? '' : `, ${status}`}`, releaseStatusTones[status ?? ''] ?? 'plain');
+	return revision === null && status === null
+		? null
+		: withTone(
+				`revision ${revision ?? '·'}${status === null ? '' : `, ${status}`}`,
+				releaseStatusTones[status ?? ''] ?? 'plain',
+			);
 };
 
-export const releaseScreen: Screen<ReleaseState, ReleaseModel, Pick<ReleaseState, 'release' | 'row' | 'tab'> & {readonly revision?: number | null}> = {
-	open: ({release, row, tab, revision = null}) => ({...createReleaseState(release, row, tab), requestedRevision: revision}),
+export const releaseScreen: Screen<
+	ReleaseState,
+	ReleaseModel,
+	Pick<ReleaseState, 'release' | 'row' | 'tab'> & {readonly revision?: number | null}
+> = {
+	open: ({release, row, tab, revision = null}) => ({
+		...createReleaseState(release, row, tab),
+		requestedRevision: revision,
+	}),
 	update: updateRelease,
 	select: selectRelease,
 	bindings: getReleaseBindings,
 	helpTitle: ({tab}) => `${tabLabels[tab]} tab`,
-	header: state => ({crumbs: getReleaseBreadcrumbs(state.release), title: selectReleaseTitle(state), loading: state.opened}),
+	header: state => ({
+		crumbs: getReleaseBreadcrumbs(state.release),
+		title: selectReleaseTitle(state),
+		loading: state.opened,
+	}),
 	tabs: selectTabs,
 };

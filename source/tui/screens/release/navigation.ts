@@ -9,25 +9,44 @@ import {clampListPosition} from '../../state/scroll.ts';
 import {setPaneText} from '../../state/text-pane.ts';
 import {ensureDriftCheck} from './drift.ts';
 import {buildRecordTabLines} from './record.ts';
-import {getHistoryPageSize, getLoadedRevisions, getSelectedRevision, getTabRecordPart, isDriftTab, isRecordPartTab, type ReleaseState} from './state.ts';
+import {
+	getHistoryPageSize,
+	getLoadedRevisions,
+	getSelectedRevision,
+	getTabRecordPart,
+	isDriftTab,
+	isRecordPartTab,
+	type ReleaseState,
+} from './state.ts';
 
 type NavigationUpdate = ScreenUpdate<ReleaseState>;
 
 export const requestTriage = (state: ReleaseState): EffectRequest => ({
-	use: 'triage-release', key: 'open', mode: 'latest', input: {...state.release, clientDead: state.clientDeadOverride?.reason ?? null, settle: false},
+	use: 'triage-release',
+	key: 'open',
+	mode: 'latest',
+	input: {...state.release, clientDead: state.clientDeadOverride?.reason ?? null, settle: false},
 });
 
 const requestAuditEntries = ({release}: ReleaseState): EffectRequest => ({
-	use: 'read-acts', key: 'acts', mode: 'latest', input: release,
+	use: 'read-acts',
+	key: 'acts',
+	mode: 'latest',
+	input: release,
 });
 
 /** Reloads the release, and the journal if it was already loaded. */
-export const requestReleaseRefresh = (state: ReleaseState): readonly EffectRequest[] => [requestTriage(state), ...state.acts.value === null ? [] : [requestAuditEntries(state)]];
+export const requestReleaseRefresh = (state: ReleaseState): readonly EffectRequest[] => [
+	requestTriage(state),
+	...(state.acts.value === null ? [] : [requestAuditEntries(state)]),
+];
 
 /** Loads the journal the first time the History tab is opened. */
 const ensureAuditEntries = (state: ReleaseState): NavigationUpdate => {
 	const {value, busy, problem} = state.acts;
-	return value === null && !busy && problem === null ? nextState({...state, acts: {...state.acts, busy: true}}, [requestAuditEntries(state)]) : nextState(state);
+	return value === null && !busy && problem === null
+		? nextState({...state, acts: {...state.acts, busy: true}}, [requestAuditEntries(state)])
+		: nextState(state);
 };
 
 /** Loads the text of the active tab if the selected revision or record part has changed. */
@@ -46,14 +65,25 @@ const ensureRecordPart = (state: ReleaseState): NavigationUpdate => {
 	}
 
 	// Clear the old text so that it does not appear under the new revision's title while loading.
-	return nextState({...state, [tab]: {...state[tab], of: cacheKey, text: notLoaded}}, [{
-		use: 'read-part', key: tab, mode: 'latest', input: {history, revision, part},
-	}]);
+	return nextState({...state, [tab]: {...state[tab], of: cacheKey, text: notLoaded}}, [
+		{use: 'read-part', key: tab, mode: 'latest', input: {history, revision, part}},
+	]);
 };
 
 const syncRecordTab = (state: ReleaseState): ReleaseState => {
 	const revision = getSelectedRevision(state);
-	return state.tab === 'record' && revision !== null ? {...state, record: setPaneText(state.record, buildRecordTabLines(revision).map(({text}) => text).join('\n'), true)} : state;
+	return state.tab === 'record' && revision !== null
+		? {
+				...state,
+				record: setPaneText(
+					state.record,
+					buildRecordTabLines(revision)
+						.map(({text}) => text)
+						.join('\n'),
+					true,
+				),
+			}
+		: state;
 };
 
 export const loadActiveTab = (state: ReleaseState): NavigationUpdate => {
@@ -66,33 +96,50 @@ export const loadActiveTab = (state: ReleaseState): NavigationUpdate => {
 
 /** Selects a revision by its index in the history. The selection applies to all tabs. */
 export const goToRevision = (state: ReleaseState, cursor: number, context: ScreenContext): NavigationUpdate => {
-	const history = clampListPosition({...state.history, cursor}, getLoadedRevisions(state).length, getHistoryPageSize(context));
+	const history = clampListPosition(
+		{...state.history, cursor},
+		getLoadedRevisions(state).length,
+		getHistoryPageSize(context),
+	);
 	const selected = {...state, history};
-	return loadActiveTab(history.cursor === state.history.cursor ? selected : {...selected, record: {...state.record, top: 0, left: 0}});
+	return loadActiveTab(
+		history.cursor === state.history.cursor ? selected : {...selected, record: {...state.record, top: 0, left: 0}},
+	);
 };
 
 export const openTab = (state: ReleaseState, tab: ReleaseTab): NavigationUpdate => loadActiveTab({...state, tab});
 
 /** Opens the Record tab and selects the given revision if it exists. */
 export const openRecord = (state: ReleaseState, revision: number | null, context: ScreenContext): NavigationUpdate => {
-	const index = revision === null ? -1 : getLoadedRevisions(state).findIndex(candidate => candidate.revision === revision);
+	const index =
+		revision === null ? -1 : getLoadedRevisions(state).findIndex(candidate => candidate.revision === revision);
 	return index === -1 ? openTab(state, 'record') : goToRevision({...state, tab: 'record'}, index, context);
 };
 
 export const openPlan = (state: ReleaseState, actionRequest: ActionRequest): Intent => ({
-	kind: 'open-plan', release: state.release, actionRequest, clientDeadOverride: state.clientDeadOverride,
+	kind: 'open-plan',
+	release: state.release,
+	actionRequest,
+	clientDeadOverride: state.clientDeadOverride,
 });
 
 /** Returns the highest revision number below the selected one, or null if there is none. */
 export const getPreviousRevisionNumber = (state: ReleaseState): number | null => {
 	const selected = getSelectedRevision(state)?.revision ?? null;
-	const olderRevisions = getLoadedRevisions(state).flatMap(({revision}) => revision !== null && selected !== null && revision < selected ? [revision] : []);
+	const olderRevisions = getLoadedRevisions(state).flatMap(({revision}) =>
+		revision !== null && selected !== null && revision < selected ? [revision] : [],
+	);
 	return olderRevisions.length === 0 ? null : Math.max(...olderRevisions);
 };
 
 /** Returns null if the history has not loaded yet. */
-export const openDiff = (state: ReleaseState, first: number, second: number): Intent | null => state.opened.value === null
-	? null
-	: {
-		kind: 'open-diff', release: state.release, history: state.opened.value.history, before: Math.min(first, second), after: Math.max(first, second),
-	};
+export const openDiff = (state: ReleaseState, first: number, second: number): Intent | null =>
+	state.opened.value === null
+		? null
+		: {
+				kind: 'open-diff',
+				release: state.release,
+				history: state.opened.value.history,
+				before: Math.min(first, second),
+				after: Math.max(first, second),
+			};

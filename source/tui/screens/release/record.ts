@@ -4,7 +4,8 @@ import {formatBytes, formatPercent} from '../../../shared/format.ts';
 import {withTone, type TonedText} from '../../state/model.ts';
 
 const padFieldLabel = (name: string): string => name.padEnd(16);
-const formatRecordField = (name: string, value: string | number | null): TonedText => value === null ? withTone(`${padFieldLabel(name)}·`, 'quiet') : withTone(`${padFieldLabel(name)}${value}`);
+const formatRecordField = (name: string, value: string | number | null): TonedText =>
+	value === null ? withTone(`${padFieldLabel(name)}·`, 'quiet') : withTone(`${padFieldLabel(name)}${value}`);
 const formatRecordHeading = (text: string): readonly TonedText[] => [withTone(''), withTone(text, 'strong')];
 
 const helmReactionMessages: Readonly<Record<HelmDecodeBehavior, string>> = {
@@ -23,13 +24,20 @@ const formatDecodeError = ({message, layer, offset, helm, hint}: DecodeError): r
 ];
 
 const formatStorageObject = ({record: {object}, created}: Revision): readonly TonedText[] => [
-	formatRecordField('object', `${object.kind} ${object.namespace === null ? '' : `${object.namespace}/`}${object.name}`),
-	...object.origin === null ? [] : [formatRecordField('read from', object.origin)],
+	formatRecordField(
+		'object',
+		`${object.kind} ${object.namespace === null ? '' : `${object.namespace}/`}${object.name}`,
+	),
+	...(object.origin === null ? [] : [formatRecordField('read from', object.origin)]),
 	formatRecordField('uid', object.uid),
 	formatRecordField('resourceVersion', object.resourceVersion),
 	formatRecordField('created', created),
-	...Object.entries(object.labels).map(([name, value], index) => formatRecordField(index === 0 ? 'labels' : '', `${name}=${value}`)),
-	...object.writers.map(({manager, operation, time}) => formatRecordField('written by', `${manager}, ${operation}, ${time ?? 'time unknown'}`)),
+	...Object.entries(object.labels).map(([name, value], index) =>
+		formatRecordField(index === 0 ? 'labels' : '', `${name}=${value}`),
+	),
+	...object.writers.map(({manager, operation, time}) =>
+		formatRecordField('written by', `${manager}, ${operation}, ${time ?? 'time unknown'}`),
+	),
 ];
 
 const applyMethodLabels: Readonly<Record<string, string>> = {ssa: 'server-side (ssa)', csa: 'client-side (csa)'};
@@ -37,28 +45,54 @@ const applyMethodLabels: Readonly<Record<string, string>> = {ssa: 'server-side (
 const formatRecordBody = ({record: {decoded}}: Revision): readonly TonedText[] => {
 	const release = decoded?.release ?? null;
 	if (release === null) {
-		return decoded?.helm2 ? [...formatRecordHeading('Body'), withTone('Helm 2 records are not decoded. The name, revision and status come from the labels.')] : [];
+		return decoded?.helm2
+			? [
+					...formatRecordHeading('Body'),
+					withTone('Helm 2 records are not decoded. The name, revision and status come from the labels.'),
+				]
+			: [];
 	}
 
 	const {chart} = release;
 	return [
 		...formatRecordHeading('Body'),
-		formatRecordField('release', `${release.name ?? '·'} in ${release.namespace ?? '·'}, revision ${release.version ?? '·'}`),
+		formatRecordField(
+			'release',
+			`${release.name ?? '·'} in ${release.namespace ?? '·'}, revision ${release.version ?? '·'}`,
+		),
 		formatRecordField('status', release.status),
 		formatRecordField('description', release.description),
-		formatRecordField('chart', `${chart.name ?? '·'} ${chart.version ?? '·'}, app version ${chart.appVersion ?? '·'}`),
+		formatRecordField(
+			'chart',
+			`${chart.name ?? '·'} ${chart.version ?? '·'}, app version ${chart.appVersion ?? '·'}`,
+		),
 		formatRecordField('first deployed', release.firstDeployed),
 		formatRecordField('last deployed', release.lastDeployed),
-		...release.deleted === null || release.deleted === '' ? [] : [formatRecordField('deleted', release.deleted)],
-		...release.rollbackRevision === null ? [] : [formatRecordField('rollback to', release.rollbackRevision)],
-		formatRecordField('apply method', release.applyMethod === null ? 'client-side (as in Helm 3)' : applyMethodLabels[release.applyMethod] ?? release.applyMethod),
+		...(release.deleted === null || release.deleted === '' ? [] : [formatRecordField('deleted', release.deleted)]),
+		...(release.rollbackRevision === null ? [] : [formatRecordField('rollback to', release.rollbackRevision)]),
+		formatRecordField(
+			'apply method',
+			release.applyMethod === null
+				? 'client-side (as in Helm 3)'
+				: (applyMethodLabels[release.applyMethod] ?? release.applyMethod),
+		),
 		formatRecordField('hooks', release.hooks.length),
 	];
 };
 
-const formatEncodingLayers = ({record: {decoded}}: Revision): readonly TonedText[] => decoded === null || decoded.layers.length === 0
-	? []
-	: [...formatRecordHeading('Encoding layers (outermost first)'), ...decoded.layers.map(({layer, ok, bytes: size}) => withTone(`${padFieldLabel(layer)}${ok ? 'ok' : 'broken'}${size === null ? '' : `${ok ? ' '.repeat(5) : ' '}${formatBytes(size)}`}`, ok ? 'plain' : 'bad'))];
+const formatEncodingLayers = ({record: {decoded}}: Revision): readonly TonedText[] =>
+	decoded === null || decoded.layers.length === 0
+		? []
+		: [
+				...formatRecordHeading('Encoding layers (outermost first)'),
+				...decoded.layers.map(({layer, ok, bytes: size}) =>
+					withTone(
+						`${padFieldLabel(layer)}${ok ? 'ok' : 'broken'}` +
+							`${size === null ? '' : `${ok ? ' '.repeat(5) : ' '}${formatBytes(size)}`}`,
+						ok ? 'plain' : 'bad',
+					),
+				),
+			];
 
 /** The API server's size limit for the data of a Secret or ConfigMap. */
 const maxRecordBytes = 1_048_576;
@@ -69,22 +103,41 @@ const formatRecordSizes = ({record: {decoded}}: Revision): readonly TonedText[] 
 		return [];
 	}
 
-	const nonEmptyParts = Object.entries(parts).filter(([, size]) => size > 0).toSorted(([, a], [, b]) => b - a);
+	const nonEmptyParts = Object.entries(parts)
+		.filter(([, size]) => size > 0)
+		.toSorted(([, a], [, b]) => b - a);
 	return [
 		...formatRecordHeading('Size'),
-		formatRecordField('stored', `${formatBytes(payload)}, ${formatPercent(payload, maxRecordBytes)} of the 1 MiB limit`),
-		...json === null ? [] : [formatRecordField('uncompressed', formatBytes(json))],
-		...nonEmptyParts.map(([part, size]) => formatRecordField(`  ${part}`, `${formatBytes(size).padStart(9)}  ${formatPercent(size, json ?? size).padStart(5)}`)),
+		formatRecordField(
+			'stored',
+			`${formatBytes(payload)}, ${formatPercent(payload, maxRecordBytes)} of the 1 MiB limit`,
+		),
+		...(json === null ? [] : [formatRecordField('uncompressed', formatBytes(json))]),
+		...nonEmptyParts.map(([part, size]) =>
+			formatRecordField(
+				`  ${part}`,
+				`${formatBytes(size).padStart(9)}  ${formatPercent(size, json ?? size).padStart(5)}`,
+			),
+		),
 	];
 };
 
-const formatRecordMismatches = ({mismatches}: Revision): readonly TonedText[] => mismatches.length === 0
-	? []
-	: [...formatRecordHeading('Mismatches between the body, labels and storage object'), ...mismatches.map(({field, body, label: labelValue, object}) => withTone(`${padFieldLabel(field)}body ${body ?? '·'}, label ${labelValue ?? '·'}, object ${object ?? '·'}`, 'attention'))];
+const formatRecordMismatches = ({mismatches}: Revision): readonly TonedText[] =>
+	mismatches.length === 0
+		? []
+		: [
+				...formatRecordHeading('Mismatches between the body, labels and storage object'),
+				...mismatches.map(({field, body, label: labelValue, object}) =>
+					withTone(
+						`${padFieldLabel(field)}body ${body ?? '·'}, label ${labelValue ?? '·'}, object ${object ?? '·'}`,
+						'attention',
+					),
+				),
+			];
 
 /** Builds the lines of the Record tab, starting with any decode error. */
 export const buildRecordTabLines = (revision: Revision): readonly TonedText[] => [
-	...revision.fault === null ? [] : [...formatDecodeError(revision.fault), withTone('')],
+	...(revision.fault === null ? [] : [...formatDecodeError(revision.fault), withTone('')]),
 	...formatStorageObject(revision),
 	...formatRecordMismatches(revision),
 	...formatRecordBody(revision),

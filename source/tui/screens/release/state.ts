@@ -11,7 +11,11 @@ import {emptyPane} from '../../state/text-pane.ts';
 import type {TextPane} from '../../state/text-rows.ts';
 
 /** The state of the Values, Manifest or Hooks tab. `of` identifies the revision and part that were loaded. */
-type RecordPartTabState = {readonly text: LoadState<RecordPartText>; readonly of: string | null; readonly pane: TextPane};
+type RecordPartTabState = {
+	readonly text: LoadState<RecordPartText>;
+	readonly of: string | null;
+	readonly pane: TextPane;
+};
 
 export type ReleaseState = {
 	readonly kind: 'release';
@@ -68,15 +72,39 @@ const emptyRecordPartTab: RecordPartTabState = {text: notLoaded, of: null, pane:
 const emptyWrappedPane: TextPane = {...emptyPane, wrap: true};
 
 const emptyResourceList: ResourceListState = {
-	pane: {...emptyWrappedPane, cursor: 0}, lines: [], all: false, toggled: [],
+	pane: {...emptyWrappedPane, cursor: 0},
+	lines: [],
+	all: false,
+	toggled: [],
 };
 
 const emptyDriftTabs: DriftTabsState = {
-	text: notLoaded, of: null, server: false, drift: emptyResourceList, live: emptyResourceList,
+	text: notLoaded,
+	of: null,
+	server: false,
+	drift: emptyResourceList,
+	live: emptyResourceList,
 };
 
 export const createReleaseState = (release: ReleaseName, row: ReleaseRow | null, tab: ReleaseTab): ReleaseState => ({
-	kind: 'release', release, row, tab, requestedRevision: null, opened: notLoaded, clientDeadOverride: null, finding: 0, line: null, history: initialListPosition, marked: null, acts: notLoaded, computed: false, values: emptyRecordPartTab, manifest: emptyRecordPartTab, hooks: emptyRecordPartTab, record: {...emptyPane, wrap: true}, comparison: emptyDriftTabs,
+	kind: 'release',
+	release,
+	row,
+	tab,
+	requestedRevision: null,
+	opened: notLoaded,
+	clientDeadOverride: null,
+	finding: 0,
+	line: null,
+	history: initialListPosition,
+	marked: null,
+	acts: notLoaded,
+	computed: false,
+	values: emptyRecordPartTab,
+	manifest: emptyRecordPartTab,
+	hooks: emptyRecordPartTab,
+	record: {...emptyPane, wrap: true},
+	comparison: emptyDriftTabs,
 });
 
 export type RecordPartTabName = 'values' | 'manifest' | 'hooks';
@@ -85,17 +113,22 @@ export type DriftTabName = 'drift' | 'live';
 
 export const isDriftTab = (tab: ReleaseTab): tab is DriftTabName => tab === 'drift' || tab === 'live';
 
-export const isRecordPartTab = (tab: ReleaseTab): tab is RecordPartTabName => ['values', 'manifest', 'hooks'].includes(tab);
+export const isRecordPartTab = (tab: ReleaseTab): tab is RecordPartTabName =>
+	['values', 'manifest', 'hooks'].includes(tab);
 
-export const getTabRecordPart = (state: ReleaseState, tab: RecordPartTabName): RecordPartName => tab === 'values' && state.computed ? 'all-values' : tab;
+export const getTabRecordPart = (state: ReleaseState, tab: RecordPartTabName): RecordPartName =>
+	tab === 'values' && state.computed ? 'all-values' : tab;
 
 /** Whether a pending release is being watched. The preliminary diagnosis is displayed until the watch ends. */
-export const isWatchingLock = ({opened}: Pick<ReleaseState, 'opened'>): boolean => opened.busy && opened.value !== null && opened.progress?.what.startsWith(lockWatchProgressPrefix) === true;
+export const isWatchingLock = ({opened}: Pick<ReleaseState, 'opened'>): boolean =>
+	opened.busy && opened.value !== null && opened.progress?.what.startsWith(lockWatchProgressPrefix) === true;
 
 /** Returns the revisions, newest first, or an empty list until they have loaded. */
-export const getLoadedRevisions = (state: ReleaseState): readonly Revision[] => state.opened.value?.history.revisions ?? [];
+export const getLoadedRevisions = (state: ReleaseState): readonly Revision[] =>
+	state.opened.value?.history.revisions ?? [];
 
-export const getSelectedRevision = (state: ReleaseState): Revision | null => getLoadedRevisions(state)[state.history.cursor] ?? null;
+export const getSelectedRevision = (state: ReleaseState): Revision | null =>
+	getLoadedRevisions(state)[state.history.cursor] ?? null;
 
 /** The terminal width at which the state diagram fits beside the history. */
 export const minColumnsForDiagram = 150;

@@ -12,11 +12,24 @@ import {getTextViewport, type TextPane} from '../../state/text-rows.ts';
 import {handleDriftCommand, handleDriftEffect} from './drift.ts';
 import {handleHistoryCommand} from './history/model.ts';
 import {goToRevision, loadActiveTab, openPlan, openTab, requestReleaseRefresh, requestTriage} from './navigation.ts';
-import {getHistoryPageSize, getLoadedRevisions, getSelectedRevision, isDriftTab, isRecordPartTab, isWatchingLock, type RecordPartTabName, type ReleaseState} from './state.ts';
+import {
+	getHistoryPageSize,
+	getLoadedRevisions,
+	getSelectedRevision,
+	isDriftTab,
+	isRecordPartTab,
+	isWatchingLock,
+	type RecordPartTabName,
+	type ReleaseState,
+} from './state.ts';
 import {findSuggestedAction, handleTriageCommand} from './triage/model.ts';
 
 /** Opens the plan for the answer to an action's prompt. Returns null for other questions. */
-const handleActionAnswer = (state: ReleaseState, question: string, answer: string): ScreenUpdate<ReleaseState> | null => {
+const handleActionAnswer = (
+	state: ReleaseState,
+	question: string,
+	answer: string,
+): ScreenUpdate<ReleaseState> | null => {
 	const action = findAction(question);
 	if (action === null) {
 		return null;
@@ -24,7 +37,11 @@ const handleActionAnswer = (state: ReleaseState, question: string, answer: strin
 
 	const request = parsePositionals(action, answer.match(/\S+/gv) ?? []);
 	if (!request.ok) {
-		return withIntents(state, {kind: 'flash', tone: 'wrong', text: `${request.problem.message} ${request.problem.hint ?? ''}`.trim()});
+		return withIntents(state, {
+			kind: 'flash',
+			tone: 'wrong',
+			text: `${request.problem.message} ${request.problem.hint ?? ''}`.trim(),
+		});
 	}
 
 	return request.value === null ? nextState(state) : withIntents(state, openPlan(state, request.value));
@@ -48,7 +65,15 @@ const handleActionCommand = (state: ReleaseState, verb: KeyCommand): ScreenUpdat
 	}
 
 	return opens.kind === 'prompt'
-		? withIntents(state, {kind: 'ask', question: {id: verb, title: opens.title(release.name), lines: [opens.help], steps: [{prompt: opens.prompt, expected: null}]}})
+		? withIntents(state, {
+				kind: 'ask',
+				question: {
+					id: verb,
+					title: opens.title(release.name),
+					lines: [opens.help],
+					steps: [{prompt: opens.prompt, expected: null}],
+				},
+			})
 		: nextState(state);
 };
 
@@ -99,20 +124,37 @@ const handleTextTabCommand = (state: ReleaseState, verb: KeyCommand, context: Sc
 	return moved === null ? null : nextState(setActivePane(state, moved));
 };
 
-const handleRecordPartEffect = (state: ReleaseState, tab: RecordPartTabName, event: Extract<EffectEvent, {use: 'read-part'}>, now: number): ReleaseState => {
+const handleRecordPartEffect = (
+	state: ReleaseState,
+	tab: RecordPartTabName,
+	event: Extract<EffectEvent, {use: 'read-part'}>,
+	now: number,
+): ReleaseState => {
 	const before = state[tab];
 	const text = applyEffectReport(before.text, event.report, now);
-	const pane = text.value === null || text.value === before.text.value ? before.pane : setPaneText(before.pane, text.value.text, true);
+	const pane =
+		text.value === null || text.value === before.text.value
+			? before.pane
+			: setPaneText(before.pane, text.value.text, true);
 	return {...state, [tab]: {...before, text, pane}};
 };
 
 const promptForLockOverride = (state: ReleaseState): ReleaseUpdate => {
 	const revision = state.opened.value?.triage.lock?.revision ?? null;
-	return revision === null ? nextState(state) : withIntents(state, {kind: 'ask', question: buildLockOverridePrompt(state.release.name, revision)});
+	return revision === null
+		? nextState(state)
+		: withIntents(state, {kind: 'ask', question: buildLockOverridePrompt(state.release.name, revision)});
 };
 
 const tabsByCommand: Readonly<Partial<Record<KeyCommand, ReleaseTab>>> = {
-	'tab-decision': 'decision', 'tab-history': 'history', 'tab-drift': 'drift', 'tab-live': 'live', 'tab-values': 'values', 'tab-manifest': 'manifest', 'tab-hooks': 'hooks', 'tab-record': 'record',
+	'tab-decision': 'decision',
+	'tab-history': 'history',
+	'tab-drift': 'drift',
+	'tab-live': 'live',
+	'tab-values': 'values',
+	'tab-manifest': 'manifest',
+	'tab-hooks': 'hooks',
+	'tab-record': 'record',
 };
 
 /** Returns null if the active tab does not handle the command. */
@@ -145,7 +187,10 @@ const handleReleaseCommand = (state: ReleaseState, verb: KeyCommand, context: Sc
 
 	if (verb === 'next-tab' || verb === 'previous-tab') {
 		const {length} = releaseTabs;
-		return openTab(state, releaseTabs[(releaseTabs.indexOf(state.tab) + (verb === 'next-tab' ? 1 : -1) + length) % length]!);
+		return openTab(
+			state,
+			releaseTabs[(releaseTabs.indexOf(state.tab) + (verb === 'next-tab' ? 1 : -1) + length) % length]!,
+		);
 	}
 
 	const handled = handleTabCommand(state, verb, context) ?? handleActionCommand(state, verb);
@@ -164,7 +209,9 @@ const handleReleaseCommand = (state: ReleaseState, verb: KeyCommand, context: Sc
 
 		case 'filter': {
 			const pane = getActivePane(state);
-			return pane === null ? nextState(state) : withIntents(state, {kind: 'filter', text: pane.query, prompt: '/'});
+			return pane === null
+				? nextState(state)
+				: withIntents(state, {kind: 'filter', text: pane.query, prompt: '/'});
 		}
 
 		case 'reload': {
@@ -181,21 +228,37 @@ const handleReleaseCommand = (state: ReleaseState, verb: KeyCommand, context: Sc
 	}
 };
 
-const handleTriageEffect = (state: ReleaseState, event: Extract<EffectEvent, {use: 'triage-release'}>, context: ScreenContext): ReleaseUpdate => {
-	const selectedRevision = state.history.cursor === 0 ? state.requestedRevision : getSelectedRevision(state)?.revision ?? null;
+const handleTriageEffect = (
+	state: ReleaseState,
+	event: Extract<EffectEvent, {use: 'triage-release'}>,
+	context: ScreenContext,
+): ReleaseUpdate => {
+	const selectedRevision =
+		state.history.cursor === 0 ? state.requestedRevision : (getSelectedRevision(state)?.revision ?? null);
 	const opened = applyEffectReport(state.opened, event.report, context.now);
 	const lock = opened.value?.triage.lock ?? null;
 	if (state.clientDeadOverride !== null && lock !== null && lock.revision !== state.clientDeadOverride.revision) {
 		const withoutOverride = {...state, clientDeadOverride: null};
-		return nextState(withoutOverride, [requestTriage(withoutOverride)], [{kind: 'flash', tone: 'said', text: formatExpiredOverride(state.clientDeadOverride)}]);
+		return nextState(
+			withoutOverride,
+			[requestTriage(withoutOverride)],
+			[{kind: 'flash', tone: 'said', text: formatExpiredOverride(state.clientDeadOverride)}],
+		);
 	}
 
-	const loaded = {...state, opened, finding: Math.min(state.finding, Math.max((opened.value?.triage.findings.length ?? 0) - 1, 0))};
+	const loaded = {
+		...state,
+		opened,
+		finding: Math.min(state.finding, Math.max((opened.value?.triage.findings.length ?? 0) - 1, 0)),
+	};
 	if (opened.value === state.opened.value) {
 		return nextState(loaded);
 	}
 
-	const index = selectedRevision === null ? 0 : opened.value?.history.revisions.findIndex(({revision}) => revision === selectedRevision) ?? 0;
+	const index =
+		selectedRevision === null
+			? 0
+			: (opened.value?.history.revisions.findIndex(({revision}) => revision === selectedRevision) ?? 0);
 	return goToRevision({...loaded, requestedRevision: null}, Math.max(index, 0), context);
 };
 
@@ -215,7 +278,11 @@ const handleReleaseEffect = (state: ReleaseState, event: EffectEvent, context: S
 
 		case 'read-part': {
 			const tab = releaseTabs.find(name => name === event.key);
-			return nextState(tab !== undefined && isRecordPartTab(tab) ? handleRecordPartEffect(state, tab, event, context.now) : state);
+			return nextState(
+				tab !== undefined && isRecordPartTab(tab)
+					? handleRecordPartEffect(state, tab, event, context.now)
+					: state,
+			);
 		}
 
 		default: {
@@ -250,8 +317,14 @@ export const updateRelease = (state: ReleaseState, event: ScreenEvent, context: 
 
 			const revision = state.opened.value?.triage.lock?.revision ?? null;
 			const [reason = ''] = event.texts;
-			const withOverride = {...state, clientDeadOverride: revision === null ? null : {revision, reason}, line: null};
-			return event.question === 'client-dead' ? nextState(withOverride, [requestTriage(withOverride)]) : nextState(state);
+			const withOverride = {
+				...state,
+				clientDeadOverride: revision === null ? null : {revision, reason},
+				line: null,
+			};
+			return event.question === 'client-dead'
+				? nextState(withOverride, [requestTriage(withOverride)])
+				: nextState(state);
 		}
 
 		case 'filtered': {
@@ -259,7 +332,14 @@ export const updateRelease = (state: ReleaseState, event: ScreenEvent, context: 
 		}
 
 		case 'resized': {
-			return nextState({...state, history: clampListPosition(state.history, getLoadedRevisions(state).length, getHistoryPageSize(context))});
+			return nextState({
+				...state,
+				history: clampListPosition(
+					state.history,
+					getLoadedRevisions(state).length,
+					getHistoryPageSize(context),
+				),
+			});
 		}
 	}
 };

@@ -8,19 +8,19 @@ import {TriageView} from './triage/view.tsx';
 export const ReleaseView = ({model: {body}, columns, height}: ViewProperties<ReleaseModel>): ReactElement => {
 	switch (body.kind) {
 		case 'decision': {
-			return <TriageView model={body} columns={columns} height={height}/>;
+			return <TriageView model={body} columns={columns} height={height} />;
 		}
 
 		case 'history': {
-			return <HistoryView model={body} columns={columns} height={height}/>;
+			return <HistoryView model={body} columns={columns} height={height} />;
 		}
 
 		case 'text': {
-			return <TextView model={body} columns={columns} height={height}/>;
+			return <TextView model={body} columns={columns} height={height} />;
 		}
 
 		case 'said': {
-			return <NoticeView model={body} columns={columns} height={height}/>;
+			return <NoticeView model={body} columns={columns} height={height} />;
 		}
 	}
 };

@@ -9,7 +9,14 @@ import {tonesByGlyph, withTone, type Glyph, type Tone, type TonedText} from '../
 import type {Screen} from '../../state/screen.ts';
 import {clampListPosition} from '../../state/scroll.ts';
 import {categorizeRelease, evaluateReleaseRow, type ReleaseCategory} from './row-status.ts';
-import {canShowPreview, getListWarnings, getReleaseListHeight, getReleaseRowKey, initialReleases, type ReleasesState} from './state.ts';
+import {
+	canShowPreview,
+	getListWarnings,
+	getReleaseListHeight,
+	getReleaseRowKey,
+	initialReleases,
+	type ReleasesState,
+} from './state.ts';
 import {getListingClock, updateReleases} from './update.ts';
 
 const getReleaseListBindings = (state: ReleasesState): readonly Binding[] => {
@@ -22,12 +29,27 @@ const getReleaseListBindings = (state: ReleasesState): readonly Binding[] => {
 		bind('filter', {hint: 'filter', label: 'filter the releases'}),
 		bind('sort', {hint: hasMarked ? false : 'sort', label: 'sort: worst first, newest first, by name'}),
 		bind('mark', {hint: 'mark', label: 'mark the release for a group action', unavailable: noSelectionReason}),
-		...hasMarked
-			? listGroupActions().map(action => bind(action, {hint: `${action.group.verb.base} ${state.marked.size}`, label: `${action.group.verb.base} the marked releases (opens a plan)`}))
-			: [bind('rollback', {hint: true, label: 'roll back the release (opens a plan)', unavailable: noSelectionReason})],
+		...(hasMarked
+			? listGroupActions().map(action =>
+					bind(action, {
+						hint: `${action.group.verb.base} ${state.marked.size}`,
+						label: `${action.group.verb.base} the marked releases (opens a plan)`,
+					}),
+				)
+			: [
+					bind('rollback', {
+						hint: true,
+						label: 'roll back the release (opens a plan)',
+						unavailable: noSelectionReason,
+					}),
+				]),
 		bind('undo', {label: 'list and restore backups for this cluster'}),
 		bind('reload', {hint: state.releases.problem === null ? false : 'retry'}),
-		bind('back', {hint: state.filter === '' ? (hasMarked ? 'unmark all' : false) : 'clear filter', label: state.filter === '' && hasMarked ? 'unmark all releases' : 'clear the filter', unavailable: state.filter === '' ? backDisabledReason : null}),
+		bind('back', {
+			hint: state.filter === '' ? (hasMarked ? 'unmark all' : false) : 'clear filter',
+			label: state.filter === '' && hasMarked ? 'unmark all releases' : 'clear the filter',
+			unavailable: state.filter === '' ? backDisabledReason : null,
+		}),
 	];
 };
 
@@ -45,7 +67,14 @@ type PreviewModel = {
 };
 
 const createPreviewNotice = (title: string, tone: Tone): PreviewModel => ({
-	glyph: null, tone, title, confidence: null, meaning: null, about: null, recommended: null, avoid: null,
+	glyph: null,
+	tone,
+	title,
+	confidence: null,
+	meaning: null,
+	about: null,
+	recommended: null,
+	avoid: null,
 });
 
 const previewSeverityGlyphs = {critical: 'broken', warning: 'attention', info: 'fine'} as const;
@@ -57,9 +86,9 @@ const formatChartSummary = (newest: Revision | undefined): string | null => {
 
 	const {chart, chartVersion, appVersion, writer} = newest;
 	const parts = [
-		...chart === null ? [] : [`chart ${chart}${chartVersion === null ? '' : `-${chartVersion}`}`],
-		...appVersion === null ? [] : [`app ${appVersion}`],
-		...writer === null ? [] : [`written by ${writer}`],
+		...(chart === null ? [] : [`chart ${chart}${chartVersion === null ? '' : `-${chartVersion}`}`]),
+		...(appVersion === null ? [] : [`app ${appVersion}`]),
+		...(writer === null ? [] : [`written by ${writer}`]),
 	];
 	return parts.length === 0 ? null : parts.join(', ');
 };
@@ -69,7 +98,9 @@ const selectPreview = (preview: ReleasesState['preview']): PreviewModel => {
 	const triage = opened?.value?.triage ?? null;
 	if (triage === null) {
 		const problem = opened?.problem ?? null;
-		return problem === null ? createPreviewNotice('Loading …', 'quiet') : createPreviewNotice(problem.message, 'attention');
+		return problem === null
+			? createPreviewNotice('Loading …', 'quiet')
+			: createPreviewNotice(problem.message, 'attention');
 	}
 
 	const about = formatChartSummary(opened?.value?.history.revisions[0]);
@@ -124,7 +155,12 @@ export type ReleasesModel = {
 	readonly preview: PreviewModel | null;
 };
 
-const toReleaseRowModel = (row: ReleaseRow, clock: ServerClock, {now, staleAfter}: ScreenContext, {current, marked}: Pick<ReleaseRowModel, 'current' | 'marked'>): ReleaseRowModel => {
+const toReleaseRowModel = (
+	row: ReleaseRow,
+	clock: ServerClock,
+	{now, staleAfter}: ScreenContext,
+	{current, marked}: Pick<ReleaseRowModel, 'current' | 'marked'>,
+): ReleaseRowModel => {
 	const verdict = evaluateReleaseRow(row, toLockClock(clock, now, staleAfter));
 	const unchecked = row.newest.decoded === null;
 	const age = getServerAgeSeconds(row.updated ?? row.created, clock, now);
@@ -139,16 +175,21 @@ const toReleaseRowModel = (row: ReleaseRow, clock: ServerClock, {now, staleAfter
 		chart: row.chart === null ? '·' : `${row.chart}${row.chartVersion === null ? '' : `-${row.chartVersion}`}`,
 		app: row.appVersion ?? '·',
 		writer: row.writer ?? '·',
-		what: [verdict.what, ...unchecked ? ['from labels'] : []].filter(part => part !== '').join(' · '),
+		what: [verdict.what, ...(unchecked ? ['from labels'] : [])].filter(part => part !== '').join(' · '),
 		unchecked,
 		current,
 		marked,
 	};
 };
 
-const formatSummaryCount = (number: number, text: string, tone: Tone): readonly TonedText[] => number === 0 ? [] : [withTone(`${formatInteger(number)} ${text}`, tone)];
+const formatSummaryCount = (number: number, text: string, tone: Tone): readonly TonedText[] =>
+	number === 0 ? [] : [withTone(`${formatInteger(number)} ${text}`, tone)];
 
-type ReleaseListCounts = {readonly timeBucket: number; readonly kinds: Readonly<Partial<Record<ReleaseCategory, number>>>; readonly widest: number};
+type ReleaseListCounts = {
+	readonly timeBucket: number;
+	readonly kinds: Readonly<Partial<Record<ReleaseCategory, number>>>;
+	readonly widest: number;
+};
 
 /**
  * Avoids recounting thousands of rows on each key press. Entries expire within ten seconds because a pending release
@@ -171,25 +212,37 @@ const countReleases = ({rows, order}: ReleasesState, clock: LockClock): ReleaseL
 		widest = Math.max(widest, (row.namespace ?? '').length + row.name.length + 1);
 	}
 
-	const counts = {
-		timeBucket: ten, kinds, widest,
-	};
+	const counts = {timeBucket: ten, kinds, widest};
 	releaseCountsCache.set(order, counts);
 	return counts;
 };
 
-const selectListSummary = ({rows}: ReleasesState, {kinds}: ReleaseListCounts, {size}: ScreenContext): readonly TonedText[] => {
+const selectListSummary = (
+	{rows}: ReleasesState,
+	{kinds}: ReleaseListCounts,
+	{size}: ScreenContext,
+): readonly TonedText[] => {
 	const attentionCount = kinds.needs ?? 0;
 	const sourceSuffix = size.columns < 100 ? '' : ' (per release records)';
 	return rows.length === 0
 		? []
 		: [
-			...attentionCount === 0 ? [withTone('none need attention', 'fine')] : formatSummaryCount(attentionCount, `${pluralize(attentionCount, 'needs', 'need')} attention`, 'bad'),
-			...formatSummaryCount(kinds.running ?? 0, 'may be in progress', 'progress'),
-			...formatSummaryCount(kinds.fine ?? 0, `deployed${rows.some(row => row.newest.decoded === null) ? ' (per labels)' : sourceSuffix}`, 'plain'),
-			...formatSummaryCount(kinds.helm2 ?? 0, 'from Helm 2', 'odd'),
-			...formatSummaryCount(kinds.gone ?? 0, 'uninstalled', 'quiet'),
-		];
+				...(attentionCount === 0
+					? [withTone('none need attention', 'fine')]
+					: formatSummaryCount(
+							attentionCount,
+							`${pluralize(attentionCount, 'needs', 'need')} attention`,
+							'bad',
+						)),
+				...formatSummaryCount(kinds.running ?? 0, 'may be in progress', 'progress'),
+				...formatSummaryCount(
+					kinds.fine ?? 0,
+					`deployed${rows.some(row => row.newest.decoded === null) ? ' (per labels)' : sourceSuffix}`,
+					'plain',
+				),
+				...formatSummaryCount(kinds.helm2 ?? 0, 'from Helm 2', 'odd'),
+				...formatSummaryCount(kinds.gone ?? 0, 'uninstalled', 'quiet'),
+			];
 };
 
 const selectEmptyNotice = (state: ReleasesState, {location, backend}: ScreenContext): ReleasesModel['empty'] => {
@@ -210,32 +263,51 @@ const selectEmptyNotice = (state: ReleasesState, {location, backend}: ScreenCont
 		return {title: `No release matches ${state.filter}.`, hint: 'Press Escape to clear the filter.', tone: 'plain'};
 	}
 
-	const scopeLabel = backend === 'folder' ? 'here' : (location.allNamespaces ? 'in any namespace that you can access' : `in namespace ${location.namespace}`);
-	return {title: `No Helm releases found ${scopeLabel}.`, hint: value.listing.others === 0 ? null : `Found ${formatInteger(value.listing.others)} other ${pluralize(value.listing.others, 'resource')}.`, tone: 'plain'};
+	const scopeLabel =
+		backend === 'folder'
+			? 'here'
+			: location.allNamespaces
+				? 'in any namespace that you can access'
+				: `in namespace ${location.namespace}`;
+	return {
+		title: `No Helm releases found ${scopeLabel}.`,
+		hint:
+			value.listing.others === 0
+				? null
+				: `Found ${formatInteger(value.listing.others)} other ${pluralize(value.listing.others, 'resource')}.`,
+		tone: 'plain',
+	};
 };
 
 /** Builds models for the visible rows only. */
 const selectReleases = (state: ReleasesState, context: ScreenContext): ReleasesModel => {
-	const {
-		height, size, now, staleAfter,
-	} = context;
+	const {height, size, now, staleAfter} = context;
 	const clock = getListingClock(state, now);
 	const rows = getReleaseListHeight(state, height);
 	const {cursor, top} = clampListPosition(state.position, state.rows.length, rows);
 	const counts = countReleases(state, toLockClock(clock, now, staleAfter));
 	const total = state.sorted.length;
 	const aside = [
-		...state.marked.size === 0 ? [] : [`${formatInteger(state.marked.size)} marked`],
-		...state.filter === '' ? [] : [`/ ${state.filter}: ${formatInteger(state.rows.length)} of ${formatInteger(total)}`],
-		...state.sort === 'worst first' ? [] : [state.sort],
-		...state.rows.length > rows ? [`${formatInteger(cursor + 1)} of ${formatInteger(state.rows.length)}`] : [],
+		...(state.marked.size === 0 ? [] : [`${formatInteger(state.marked.size)} marked`]),
+		...(state.filter === ''
+			? []
+			: [`/ ${state.filter}: ${formatInteger(state.rows.length)} of ${formatInteger(total)}`]),
+		...(state.sort === 'worst first' ? [] : [state.sort]),
+		...(state.rows.length > rows ? [`${formatInteger(cursor + 1)} of ${formatInteger(state.rows.length)}`] : []),
 	].join(' '.repeat(3));
 	return {
 		kind: 'releases',
 		summary: selectListSummary(state, counts, context),
 		aside: aside === '' ? null : aside,
 		notices: getListWarnings(state),
-		rows: state.rows.slice(top, top + rows).map((row, index) => toReleaseRowModel(row, clock, context, {current: top + index === cursor, marked: state.marked.has(getReleaseRowKey(row))})),
+		rows: state.rows
+			.slice(top, top + rows)
+			.map((row, index) =>
+				toReleaseRowModel(row, clock, context, {
+					current: top + index === cursor,
+					marked: state.marked.has(getReleaseRowKey(row)),
+				}),
+			),
 		widest: counts.widest,
 		empty: selectEmptyNotice(state, context),
 		preview: canShowPreview(size) && state.rows.length > 0 ? selectPreview(state.preview) : null,
@@ -248,5 +320,8 @@ export const releasesScreen: Screen<ReleasesState, ReleasesModel, unknown> = {
 	select: selectReleases,
 	bindings: getReleaseListBindings,
 	helpTitle: () => 'release list',
-	header: ({releases}, {backend, location}) => ({crumbs: backend === 'folder' ? [] : [location.allNamespaces ? 'all namespaces' : location.namespace], loading: releases}),
+	header: ({releases}, {backend, location}) => ({
+		crumbs: backend === 'folder' ? [] : [location.allNamespaces ? 'all namespaces' : location.namespace],
+		loading: releases,
+	}),
 };

@@ -8,22 +8,38 @@ import type {Glyph} from '../../state/model.ts';
 /** The category of a release in the summary line. `needs` means that it needs attention. */
 export type ReleaseCategory = 'needs' | 'running' | 'fine' | 'gone' | 'helm2';
 
-type ReleaseRowStatus = {readonly kind: ReleaseCategory; readonly glyph: Glyph; readonly status: string; readonly what: string};
+type ReleaseRowStatus = {
+	readonly kind: ReleaseCategory;
+	readonly glyph: Glyph;
+	readonly status: string;
+	readonly what: string;
+};
 
 /** Default descriptions in Helm 3 and 4 that add nothing to the status. */
-const defaultHelmDescriptions = new Set(['Install complete', 'Upgrade complete', 'Preparing upgrade', 'Initial install underway', 'Uninstallation complete', 'Deletion in progress (or silently failed)']);
+const defaultHelmDescriptions = new Set([
+	'Install complete',
+	'Upgrade complete',
+	'Preparing upgrade',
+	'Initial install underway',
+	'Uninstallation complete',
+	'Deletion in progress (or silently failed)',
+]);
 
 /** Removes text that only repeats the release name and status. */
-const shortenDescription = (description: string | null): string => description === null || defaultHelmDescriptions.has(description)
-	? ''
-	: description.replace(/^(?:Release|Upgrade|Rollback) "[^"]*" failed: /v, '').trim();
+const shortenDescription = (description: string | null): string =>
+	description === null || defaultHelmDescriptions.has(description)
+		? ''
+		: description.replace(/^(?:Release|Upgrade|Rollback) "[^"]*" failed: /v, '').trim();
 
 const formatTimeUntilStale = ({created}: ReleaseRow, {now, staleAfter}: LockClock): string => {
 	const since = parseTimestamp(created);
-	return since === null || now === null ? '' : `, stale in ${formatDuration(getStaleThresholdSeconds(staleAfter) - ((now - since) / 1000))}`;
+	return since === null || now === null
+		? ''
+		: `, stale in ${formatDuration(getStaleThresholdSeconds(staleAfter) - (now - since) / 1000)}`;
 };
 
-const formatLastGoodRevision = ({lastGood}: ReleaseRow): string => lastGood === null ? '' : `last good rev ${lastGood}`;
+const formatLastGoodRevision = ({lastGood}: ReleaseRow): string =>
+	lastGood === null ? '' : `last good rev ${lastGood}`;
 
 const joinNonEmpty = (...parts: readonly string[]): string => parts.filter(part => part !== '').join(', ');
 
@@ -32,7 +48,10 @@ const evaluateBrokenRelease = (row: ReleaseRow, clock: LockClock): ReleaseRowSta
 	const decodeError = row.newest.decoded?.fault ?? null;
 	if (decodeError !== null) {
 		return {
-			kind: 'needs', glyph: 'unreadable', status: row.newest.decoded?.ok === true ? status : 'unreadable', what: decodeError.message,
+			kind: 'needs',
+			glyph: 'unreadable',
+			status: row.newest.decoded?.ok === true ? status : 'unreadable',
+			what: decodeError.message,
 		};
 	}
 
@@ -40,31 +59,45 @@ const evaluateBrokenRelease = (row: ReleaseRow, clock: LockClock): ReleaseRowSta
 	if (isPending(status)) {
 		const isStale = exceedsStaleThreshold(parseTimestamp(row.created), clock) === true;
 		return {
-			kind: 'needs', glyph: isStale ? 'broken' : 'attention', status, what: joinNonEmpty(isStale ? 'interrupted' : 'interrupted or still running', formatLastGoodRevision(row)),
+			kind: 'needs',
+			glyph: isStale ? 'broken' : 'attention',
+			status,
+			what: joinNonEmpty(isStale ? 'interrupted' : 'interrupted or still running', formatLastGoodRevision(row)),
 		};
 	}
 
 	if (status === 'failed') {
 		return {
-			kind: 'needs', glyph: 'broken', status, what: description === '' ? formatLastGoodRevision(row) : description,
+			kind: 'needs',
+			glyph: 'broken',
+			status,
+			what: description === '' ? formatLastGoodRevision(row) : description,
 		};
 	}
 
 	const [firstError] = row.faults;
-	const what = firstError?.message ?? (status === 'uninstalling' ? 'uninstall did not finish' : (description === '' ? `latest revision is ${status}` : description));
-	return {
-		kind: 'needs', glyph: status === 'uninstalling' ? 'broken' : 'attention', status, what,
-	};
+	const what =
+		firstError?.message ??
+		(status === 'uninstalling'
+			? 'uninstall did not finish'
+			: description === ''
+				? `latest revision is ${status}`
+				: description);
+	return {kind: 'needs', glyph: status === 'uninstalling' ? 'broken' : 'attention', status, what};
 };
 
 const isHelm2 = ({faults}: ReleaseRow): boolean => faults.some(({code}) => code === 'helm2');
 
 const categoriesByUrgency: Readonly<Record<Urgency, ReleaseCategory>> = {
-	broken: 'needs', running: 'running', fine: 'fine', gone: 'gone',
+	broken: 'needs',
+	running: 'running',
+	fine: 'fine',
+	gone: 'gone',
 };
 
 /** Categorizes a release without formatting any text, because this runs for thousands of rows. */
-export const categorizeRelease = (row: ReleaseRow, clock: LockClock): ReleaseCategory => isHelm2(row) ? 'helm2' : categoriesByUrgency[getReleaseUrgency(row, clock)];
+export const categorizeRelease = (row: ReleaseRow, clock: LockClock): ReleaseCategory =>
+	isHelm2(row) ? 'helm2' : categoriesByUrgency[getReleaseUrgency(row, clock)];
 
 /**
  * Evaluates a release from its latest record, that record's age on the server clock, and decode errors. It does not
@@ -73,9 +106,7 @@ export const categorizeRelease = (row: ReleaseRow, clock: LockClock): ReleaseCat
 export const evaluateReleaseRow = (row: ReleaseRow, clock: LockClock): ReleaseRowStatus => {
 	const status = row.status ?? '·';
 	if (isHelm2(row)) {
-		return {
-			kind: 'helm2', glyph: 'unreadable', status: status.toLowerCase(), what: row.faults[0]!.message,
-		};
+		return {kind: 'helm2', glyph: 'unreadable', status: status.toLowerCase(), what: row.faults[0]!.message};
 	}
 
 	switch (getReleaseUrgency(row, clock)) {
@@ -85,20 +116,22 @@ export const evaluateReleaseRow = (row: ReleaseRow, clock: LockClock): ReleaseRo
 
 		case 'running': {
 			return {
-				kind: 'running', glyph: 'progress', status, what: status === 'uninstalling' ? 'may be in progress' : `may be in progress${formatTimeUntilStale(row, clock)}`,
+				kind: 'running',
+				glyph: 'progress',
+				status,
+				what:
+					status === 'uninstalling'
+						? 'may be in progress'
+						: `may be in progress${formatTimeUntilStale(row, clock)}`,
 			};
 		}
 
 		case 'gone': {
-			return {
-				kind: 'gone', glyph: 'gone', status, what: 'history kept',
-			};
+			return {kind: 'gone', glyph: 'gone', status, what: 'history kept'};
 		}
 
 		case 'fine': {
-			return {
-				kind: 'fine', glyph: 'fine', status, what: shortenDescription(row.description),
-			};
+			return {kind: 'fine', glyph: 'fine', status, what: shortenDescription(row.description)};
 		}
 	}
 };

@@ -1,5 +1,10 @@
 import {getRecordCacheKey} from '../../../kubernetes/object-metadata.ts';
-import {getReleaseSearchText, getReleaseUrgency, sortByUrgency, splitFilterTerms} from '../../../release/history/summaries.ts';
+import {
+	getReleaseSearchText,
+	getReleaseUrgency,
+	sortByUrgency,
+	splitFilterTerms,
+} from '../../../release/history/summaries.ts';
 import type {LockClock} from '../../../release/history/timeout.ts';
 import type {ReleaseRow} from '../../../release/history/types.ts';
 import type {LoadedRelease, LoadedReleaseList, ReleaseName} from '../../state/effect.ts';
@@ -10,7 +15,7 @@ import {initialListPosition, type ListPosition} from '../../state/scroll.ts';
 /** The first sort order is the default. */
 export const releaseSortOrders = ['worst first', 'newest first', 'by name'] as const;
 
-type ReleaseSortOrder = typeof releaseSortOrders[number];
+type ReleaseSortOrder = (typeof releaseSortOrders)[number];
 
 export type ReleasesState = {
 	readonly kind: 'releases';
@@ -39,11 +44,24 @@ export type ReleasesState = {
 };
 
 export const initialReleases: ReleasesState = {
-	kind: 'releases', releases: notLoaded, asked: new Map(), refused: new Set(), sorted: [], order: {sort: 'worst first', filter: ''}, rows: [], filter: '', sort: 'worst first', position: initialListPosition, marked: new Map(), preview: null, landed: false,
+	kind: 'releases',
+	releases: notLoaded,
+	asked: new Map(),
+	refused: new Set(),
+	sorted: [],
+	order: {sort: 'worst first', filter: ''},
+	rows: [],
+	filter: '',
+	sort: 'worst first',
+	position: initialListPosition,
+	marked: new Map(),
+	preview: null,
+	landed: false,
 };
 
 /** Identifies a release across refreshes and re-sorting. */
-export const getReleaseRowKey = ({namespace, name, driver}: ReleaseRow): string => `${driver}/${namespace ?? ''}/${name}`;
+export const getReleaseRowKey = ({namespace, name, driver}: ReleaseRow): string =>
+	`${driver}/${namespace ?? ''}/${name}`;
 
 /** Returns a key that changes whenever the latest release record changes. */
 export const getLatestRecordKey = (row: ReleaseRow): string => getRecordCacheKey(row.newest.object);
@@ -57,9 +75,13 @@ export const getListWarnings = ({releases}: ReleasesState): readonly string[] =>
 	const listing = releases.value?.listing ?? null;
 	const fallbackNamespace = listing?.narrowedTo ?? null;
 	const warnings = [
-		...releases.problem !== null && releases.value !== null ? [`Refresh failed: ${releases.problem.message}`] : [],
-		...listing === null ? [] : listing.readErrors.map(({message}) => message),
-		...fallbackNamespace === null ? [] : [`Showing only namespace ${fallbackNamespace}: no permission to list all namespaces.`],
+		...(releases.problem !== null && releases.value !== null
+			? [`Refresh failed: ${releases.problem.message}`]
+			: []),
+		...(listing === null ? [] : listing.readErrors.map(({message}) => message)),
+		...(fallbackNamespace === null
+			? []
+			: [`Showing only namespace ${fallbackNamespace}: no permission to list all namespaces.`]),
 	];
 	return warnings.length > 2 ? [warnings[0]!, `${warnings.length - 1} more read errors.`] : warnings;
 };
@@ -67,18 +89,24 @@ export const getListWarnings = ({releases}: ReleasesState): readonly string[] =>
 /** Counts the summary line, the warnings and the column headings. */
 const getListHeaderHeight = (state: ReleasesState): number => 2 + getListWarnings(state).length;
 
-export const getReleaseListHeight = (state: ReleasesState, height: number): number => Math.max(height - getListHeaderHeight(state), 1);
+export const getReleaseListHeight = (state: ReleasesState, height: number): number =>
+	Math.max(height - getListHeaderHeight(state), 1);
 
 const compareText = (a: string, b: string): number => Number(a > b) - Number(a < b);
 
-const compareRowsByName = (a: ReleaseRow, b: ReleaseRow): number => compareText(`${a.namespace ?? ''}/${a.name}`, `${b.namespace ?? ''}/${b.name}`);
+const compareRowsByName = (a: ReleaseRow, b: ReleaseRow): number =>
+	compareText(`${a.namespace ?? ''}/${a.name}`, `${b.namespace ?? ''}/${b.name}`);
 
 const compareRowsByAge = (a: ReleaseRow, b: ReleaseRow): number => {
 	const difference = compareText(b.updated ?? b.created ?? '', a.updated ?? a.created ?? '');
 	return difference === 0 ? compareRowsByName(a, b) : difference;
 };
 
-export const sortReleaseRows = (rows: readonly ReleaseRow[], sort: ReleaseSortOrder, clock: LockClock): readonly ReleaseRow[] => {
+export const sortReleaseRows = (
+	rows: readonly ReleaseRow[],
+	sort: ReleaseSortOrder,
+	clock: LockClock,
+): readonly ReleaseRow[] => {
 	switch (sort) {
 		case 'worst first': {
 			return sortByUrgency(rows, clock);
@@ -95,10 +123,17 @@ export const sortReleaseRows = (rows: readonly ReleaseRow[], sort: ReleaseSortOr
 };
 
 /** Avoids re-sorting thousands of rows when a decoded record only confirms its labels. */
-export const affectsSortOrder = (before: ReleaseRow, after: ReleaseRow, sort: ReleaseSortOrder, clock: LockClock): boolean => {
+export const affectsSortOrder = (
+	before: ReleaseRow,
+	after: ReleaseRow,
+	sort: ReleaseSortOrder,
+	clock: LockClock,
+): boolean => {
 	switch (sort) {
 		case 'worst first': {
-			return before.status !== after.status || getReleaseUrgency(before, clock) !== getReleaseUrgency(after, clock);
+			return (
+				before.status !== after.status || getReleaseUrgency(before, clock) !== getReleaseUrgency(after, clock)
+			);
 		}
 
 		case 'newest first': {

@@ -3,7 +3,17 @@ import type {ReactElement} from 'react';
 import {safeLiteral, safeText, type SafeText} from '../../../shared/safe-text.ts';
 import {fitToWidth, getDisplayWidth} from '../../../shared/text-layout.ts';
 import {dividerWidth, Lines, PaneDivider, renderParagraph} from '../../components/lines.tsx';
-import {blankLine, fitQualifiedName, gap, justifyLine, line, piece, type LineSpec, type SafeModel, type TextPiece} from '../../components/span.ts';
+import {
+	blankLine,
+	fitQualifiedName,
+	gap,
+	justifyLine,
+	line,
+	piece,
+	type LineSpec,
+	type SafeModel,
+	type TextPiece,
+} from '../../components/span.ts';
 import {useGlyphs, type Glyphs} from '../../theme.ts';
 import type {ReleasesModel} from './model.ts';
 
@@ -23,7 +33,9 @@ type ReleaseColumnWidths = {
 };
 
 /** The widest cell of each column among the visible rows. `release` is measured across all rows. */
-export type ReleaseContentWidths = Readonly<Record<'status' | 'release' | 'revision' | 'age' | 'chart' | 'app' | 'writer', number>>;
+export type ReleaseContentWidths = Readonly<
+	Record<'status' | 'release' | 'revision' | 'age' | 'chart' | 'app' | 'writer', number>
+>;
 
 const clamp = (value: number, low: number, high: number): number => Math.max(low, Math.min(value, high));
 
@@ -40,7 +52,10 @@ type ReleaseTableLayout = {
 };
 
 /** Allocates the column widths. The details column takes priority over chart, app and writer. */
-export const allocateReleaseColumns = ({columns, mark: glyphWidth, besidePreview}: ReleaseTableLayout, contentWidths: ReleaseContentWidths): ReleaseColumnWidths => {
+export const allocateReleaseColumns = (
+	{columns, mark: glyphWidth, besidePreview}: ReleaseTableLayout,
+	contentWidths: ReleaseContentWidths,
+): ReleaseColumnWidths => {
 	const isNarrow = columns < 100;
 	const gap = isNarrow ? 1 : 2;
 	const status = clamp(contentWidths.status, 6, columns < 60 ? 12 : 16) + (isNarrow && columns >= 60 ? 1 : 0);
@@ -50,7 +65,7 @@ export const allocateReleaseColumns = ({columns, mark: glyphWidth, besidePreview
 	const maxWidths = besidePreview ? maxWidthsWithPreview : maxWidthsWithoutPreview;
 	const minDetailsWidth = besidePreview ? minDetailsWidths.besidePreview : minDetailsWidths.alone;
 	// The cursor gutter takes three columns and the last gap takes two.
-	let availableColumns = columns - 3 - glyphWidth - 1 - status - release - revision - age - (3 * gap) - 2;
+	let availableColumns = columns - 3 - glyphWidth - 1 - status - release - revision - age - 3 * gap - 2;
 	let isFull = isNarrow;
 	const allocateColumn = (column: keyof typeof maxWidthsWithPreview): number | null => {
 		const width = clamp(contentWidths[column], 5, maxWidths[column]);
@@ -64,7 +79,14 @@ export const allocateReleaseColumns = ({columns, mark: glyphWidth, besidePreview
 	};
 
 	return {
-		gap, status, release, revision, age, chart: allocateColumn('chart'), app: allocateColumn('app'), writer: allocateColumn('writer'),
+		gap,
+		status,
+		release,
+		revision,
+		age,
+		chart: allocateColumn('chart'),
+		app: allocateColumn('app'),
+		writer: allocateColumn('writer'),
 	};
 };
 
@@ -73,7 +95,8 @@ type ReleasesViewProperties = {readonly model: SafeReleasesModel; readonly colum
 
 const renderReleaseTableHeader = (widths: ReleaseColumnWidths, {statusWidth}: Glyphs): LineSpec => {
 	const columnGap = gap(widths.gap);
-	const title = (text: SafeText, columns: number | null, align: 'left' | 'right' = 'left'): TextPiece[] => columns === null ? [] : [piece(fitToWidth(text, columns, align), 'quiet'), columnGap];
+	const title = (text: SafeText, columns: number | null, align: 'left' | 'right' = 'left'): TextPiece[] =>
+		columns === null ? [] : [piece(fitToWidth(text, columns, align), 'quiet'), columnGap];
 	return line(
 		gap(3),
 		...title(safeLiteral('STATUS'), widths.status + statusWidth + 1),
@@ -88,10 +111,15 @@ const renderReleaseTableHeader = (widths: ReleaseColumnWidths, {statusWidth}: Gl
 	);
 };
 
-const renderReleaseRow = (row: SafeReleasesModel['rows'][number], widths: ReleaseColumnWidths, glyphs: Glyphs): LineSpec => {
+const renderReleaseRow = (
+	row: SafeReleasesModel['rows'][number],
+	widths: ReleaseColumnWidths,
+	glyphs: Glyphs,
+): LineSpec => {
 	const isMuted = row.glyph === 'fine' || row.unchecked;
 	const columnGap = gap(widths.gap);
-	const renderOptionalCell = (text: SafeText, columns: number | null): TextPiece[] => columns === null ? [] : [piece(fitToWidth(text, columns), 'quiet'), columnGap];
+	const renderOptionalCell = (text: SafeText, columns: number | null): TextPiece[] =>
+		columns === null ? [] : [piece(fitToWidth(text, columns), 'quiet'), columnGap];
 	return {
 		selected: row.current,
 		pieces: [
@@ -116,40 +144,68 @@ const renderReleaseRow = (row: SafeReleasesModel['rows'][number], widths: Releas
 	};
 };
 
-const renderListSummary = ({summary, aside}: SafeReleasesModel, columns: number, {separator}: Glyphs): LineSpec => justifyLine([
-	gap(1),
-	...summary.flatMap(({text, tone}, index) => [...index === 0 ? [] : [piece(safeText` ${separator} `, 'quiet')], piece(text, tone)]),
-], aside === null ? [] : [piece(aside, 'quiet'), gap(1)], columns);
+const renderListSummary = ({summary, aside}: SafeReleasesModel, columns: number, {separator}: Glyphs): LineSpec =>
+	justifyLine(
+		[
+			gap(1),
+			...summary.flatMap(({text, tone}, index) => [
+				...(index === 0 ? [] : [piece(safeText` ${separator} `, 'quiet')]),
+				piece(text, tone),
+			]),
+		],
+		aside === null ? [] : [piece(aside, 'quiet'), gap(1)],
+		columns,
+	);
 
-const renderEmptyNotice = ({title, hint, tone}: NonNullable<SafeReleasesModel['empty']>, columns: number): LineSpec[] => [
-	...renderParagraph(title, columns, {tone}),
-	...hint === null ? [] : renderParagraph(hint, columns),
-];
+const renderEmptyNotice = (
+	{title, hint, tone}: NonNullable<SafeReleasesModel['empty']>,
+	columns: number,
+): LineSpec[] => [...renderParagraph(title, columns, {tone}), ...(hint === null ? [] : renderParagraph(hint, columns))];
 
 const renderReleaseList = (model: SafeReleasesModel, columns: number, glyphs: Glyphs): LineSpec[] => {
-	const measureColumn = (key: 'status' | 'revision' | 'age' | 'chart' | 'app' | 'writer'): number => Math.max(0, ...model.rows.map(row => getDisplayWidth(row[key])));
-	const widths = allocateReleaseColumns({columns, mark: glyphs.statusWidth, besidePreview: model.preview !== null}, {
-		status: measureColumn('status'), release: model.widest, revision: measureColumn('revision'), age: measureColumn('age'), chart: measureColumn('chart'), app: measureColumn('app'), writer: measureColumn('writer'),
-	});
-	const notices = model.notices.map(text => line(gap(1), piece(glyphs.status.attention, 'attention'), gap(1), piece(text, 'attention')));
+	const measureColumn = (key: 'status' | 'revision' | 'age' | 'chart' | 'app' | 'writer'): number =>
+		Math.max(0, ...model.rows.map(row => getDisplayWidth(row[key])));
+	const widths = allocateReleaseColumns(
+		{columns, mark: glyphs.statusWidth, besidePreview: model.preview !== null},
+		{
+			status: measureColumn('status'),
+			release: model.widest,
+			revision: measureColumn('revision'),
+			age: measureColumn('age'),
+			chart: measureColumn('chart'),
+			app: measureColumn('app'),
+			writer: measureColumn('writer'),
+		},
+	);
+	const notices = model.notices.map(text =>
+		line(gap(1), piece(glyphs.status.attention, 'attention'), gap(1), piece(text, 'attention')),
+	);
 	const rows = model.rows.map(row => renderReleaseRow(row, widths, glyphs));
 	return model.empty === null
 		? [renderListSummary(model, columns, glyphs), ...notices, renderReleaseTableHeader(widths, glyphs), ...rows]
 		: [...notices, blankLine, ...renderEmptyNotice(model.empty, columns)];
 };
 
-const renderReleasePreview = (preview: NonNullable<SafeReleasesModel['preview']>, columns: number, glyphs: Glyphs): LineSpec[] => {
-	const {
-		glyph, tone, title, confidence, meaning, about, recommended, avoid,
-	} = preview;
+const renderReleasePreview = (
+	preview: NonNullable<SafeReleasesModel['preview']>,
+	columns: number,
+	glyphs: Glyphs,
+): LineSpec[] => {
+	const {glyph, tone, title, confidence, meaning, about, recommended, avoid} = preview;
 	const headline = glyph === null ? title : safeText`${glyphs.status[glyph]} ${title}`;
 	return [
 		...renderParagraph(headline, columns, {tone}),
-		...confidence === null ? [] : [line(gap(1), piece(confidence, 'quiet'))],
-		...meaning === null ? [] : [blankLine, ...renderParagraph(meaning, columns)],
-		...about === null ? [] : [blankLine, ...renderParagraph(about, columns, {tone: 'quiet'})],
-		...recommended === null ? [] : [blankLine, line(gap(1), piece(safeLiteral('Recommended'), 'strong')), ...renderParagraph(recommended, columns)],
-		...avoid === null ? [] : [blankLine, ...renderParagraph(avoid, columns, {tone: 'attention'})],
+		...(confidence === null ? [] : [line(gap(1), piece(confidence, 'quiet'))]),
+		...(meaning === null ? [] : [blankLine, ...renderParagraph(meaning, columns)]),
+		...(about === null ? [] : [blankLine, ...renderParagraph(about, columns, {tone: 'quiet'})]),
+		...(recommended === null
+			? []
+			: [
+					blankLine,
+					line(gap(1), piece(safeLiteral('Recommended'), 'strong')),
+					...renderParagraph(recommended, columns),
+				]),
+		...(avoid === null ? [] : [blankLine, ...renderParagraph(avoid, columns, {tone: 'attention'})]),
 	];
 };
 
@@ -157,15 +213,19 @@ const renderReleasePreview = (preview: NonNullable<SafeReleasesModel['preview']>
 export const ReleasesView = ({model, columns, height}: ReleasesViewProperties): ReactElement => {
 	const glyphs = useGlyphs();
 	if (model.preview === null) {
-		return <Lines lines={renderReleaseList(model, columns, glyphs)} columns={columns} height={height}/>;
+		return <Lines lines={renderReleaseList(model, columns, glyphs)} columns={columns} height={height} />;
 	}
 
 	const listWidth = columns - previewWidth - dividerWidth;
 	return (
 		<Box>
-			<Lines lines={renderReleaseList(model, listWidth, glyphs)} columns={listWidth} height={height}/>
-			<PaneDivider height={height}/>
-			<Lines lines={renderReleasePreview(model.preview, previewWidth, glyphs)} columns={previewWidth} height={height}/>
+			<Lines lines={renderReleaseList(model, listWidth, glyphs)} columns={listWidth} height={height} />
+			<PaneDivider height={height} />
+			<Lines
+				lines={renderReleasePreview(model.preview, previewWidth, glyphs)}
+				columns={previewWidth}
+				height={height}
+			/>
 		</Box>
 	);
 };

@@ -9,7 +9,13 @@ import type {Intent, LockOverride} from '../../state/intent.ts';
 import {handleListCommand} from '../../state/list-actions.ts';
 import {applyEffectReport, notLoaded, type LoadState} from '../../state/loading.ts';
 import type {Tone} from '../../state/model.ts';
-import {getReleaseBreadcrumbs, nextState, type Screen, type ScreenEvent, type ScreenUpdate} from '../../state/screen.ts';
+import {
+	getReleaseBreadcrumbs,
+	nextState,
+	type Screen,
+	type ScreenEvent,
+	type ScreenUpdate,
+} from '../../state/screen.ts';
 import {moveCursor} from '../../state/scroll.ts';
 import {createNotice, type NoticeModel} from '../../state/text-pane.ts';
 
@@ -24,19 +30,28 @@ type RepairsState = {
 const getSelectedRepair = ({offers, cursor}: RepairsState): RepairSuggestion | null => offers.value?.[cursor] ?? null;
 
 /** Returns null if the repair needs more input from the user. */
-const repairToActionRequest = ({command}: RepairSuggestion, release: ReleaseName): ActionRequest | null => command === null ? null : parseSuggestedCommand(command, release);
+const repairToActionRequest = ({command}: RepairSuggestion, release: ReleaseName): ActionRequest | null =>
+	command === null ? null : parseSuggestedCommand(command, release);
 
-const formatRepairCommand = ({command}: RepairSuggestion): string | null => command === null ? null : quoteCommand(command);
+const formatRepairCommand = ({command}: RepairSuggestion): string | null =>
+	command === null ? null : quoteCommand(command);
 
 const getRepairsBindings = (state: RepairsState): readonly Binding[] => {
 	const repair = getSelectedRepair(state);
-	const disabledReason = repair === null
-		? 'no repair is selected'
-		: (repairToActionRequest(repair, state.release) === null ? `this repair requires ${repair.needs ?? 'more input'}` : null);
+	const disabledReason =
+		repair === null
+			? 'no repair is selected'
+			: repairToActionRequest(repair, state.release) === null
+				? `this repair requires ${repair.needs ?? 'more input'}`
+				: null;
 	const hasCommand = repair !== null && repair.command !== null;
 	return [
 		...navigationBindings,
-		bind('open', {hint: disabledReason === null ? 'preview' : false, label: 'preview the plan for this repair', unavailable: disabledReason}),
+		bind('open', {
+			hint: disabledReason === null ? 'preview' : false,
+			label: 'preview the plan for this repair',
+			unavailable: disabledReason,
+		}),
 		bind('copy', {hint: hasCommand, unavailable: hasCommand ? null : 'there is no command to copy'}),
 		bind('reload'),
 		bind('back', {hint: true}),
@@ -46,7 +61,10 @@ const getRepairsBindings = (state: RepairsState): readonly Binding[] => {
 type RepairsUpdate = ScreenUpdate<RepairsState>;
 
 const requestRepairs = ({release, clientDeadOverride: word}: RepairsState): EffectRequest => ({
-	use: 'list-repairs', key: 'repairs', mode: 'latest', input: {...release, clientDead: word?.reason ?? null},
+	use: 'list-repairs',
+	key: 'repairs',
+	mode: 'latest',
+	input: {...release, clientDead: word?.reason ?? null},
 });
 
 const openRepairPlan = (state: RepairsState): Intent | null => {
@@ -54,16 +72,18 @@ const openRepairPlan = (state: RepairsState): Intent | null => {
 	const actionRequest = repair === null ? null : repairToActionRequest(repair, state.release);
 	return actionRequest === null
 		? null
-		: {
-			kind: 'open-plan', release: state.release, actionRequest, clientDeadOverride: state.clientDeadOverride,
-		};
+		: {kind: 'open-plan', release: state.release, actionRequest, clientDeadOverride: state.clientDeadOverride};
 };
 
 const handleRepairsCommand = (state: RepairsState, verb: KeyCommand, {height}: ScreenContext): RepairsUpdate => {
 	const moved = moveCursor({cursor: state.cursor, top: 0}, verb, state.offers.value?.length ?? 0, height);
 	const repair = getSelectedRepair(state);
 	return moved === null
-		? handleListCommand(state, verb, {opens: openRepairPlan(state), text: repair === null ? null : formatRepairCommand(repair), reading: requestRepairs(state)})
+		? handleListCommand(state, verb, {
+				opens: openRepairPlan(state),
+				text: repair === null ? null : formatRepairCommand(repair),
+				reading: requestRepairs(state),
+			})
 		: nextState({...state, cursor: moved.cursor});
 };
 
@@ -80,7 +100,11 @@ const updateRepairs = (state: RepairsState, event: ScreenEvent, context: ScreenC
 			}
 
 			const offers = applyEffectReport(state.offers, event.event.report, context.now);
-			return nextState({...state, offers, cursor: Math.min(state.cursor, Math.max((offers.value?.length ?? 0) - 1, 0))});
+			return nextState({
+				...state,
+				offers,
+				cursor: Math.min(state.cursor, Math.max((offers.value?.length ?? 0) - 1, 0)),
+			});
 		}
 
 		case 'verb': {
@@ -106,7 +130,11 @@ export type RepairRowModel = {
 	readonly current: boolean;
 };
 
-export type RepairListModel = {readonly kind: 'offers'; readonly title: string; readonly offers: readonly RepairRowModel[]};
+export type RepairListModel = {
+	readonly kind: 'offers';
+	readonly title: string;
+	readonly offers: readonly RepairRowModel[];
+};
 
 export type RepairsModel = {readonly kind: 'repairs'; readonly body: RepairListModel | NoticeModel};
 
@@ -119,7 +147,11 @@ const toRepairRow = (repair: RepairSuggestion, current: boolean): RepairRowModel
 		fix,
 		risk,
 		tone: repairRiskTones[risk],
-		detail: [...evidence.map(text => `evidence: ${text}`), effect, ...needs === null ? [] : [`requires: ${needs}`]],
+		detail: [
+			...evidence.map(text => `evidence: ${text}`),
+			effect,
+			...(needs === null ? [] : [`requires: ${needs}`]),
+		],
 		command: formatRepairCommand(repair),
 		current,
 	};
@@ -127,18 +159,37 @@ const toRepairRow = (repair: RepairSuggestion, current: boolean): RepairRowModel
 
 const selectRepairs = ({offers: {value, problem, progress}, release: {name}, cursor}: RepairsState): RepairsModel => {
 	if (value === null) {
-		return {kind: 'repairs', body: problem === null ? createNotice(`${progress?.what ?? 'reading release records'} …`) : createNotice(problem.message, 'bad', problem.hint)};
+		return {
+			kind: 'repairs',
+			body:
+				problem === null
+					? createNotice(`${progress?.what ?? 'reading release records'} …`)
+					: createNotice(problem.message, 'bad', problem.hint),
+		};
 	}
 
-	const body = value.length === 0
-		? createNotice(`No repairs are available for the release records of ${name}.`, 'plain', 'See the Triage tab for a diagnosis (press Escape, then 1).')
-		: {kind: 'offers', title: `Available repairs for ${name}`, offers: value.map((repair, index) => toRepairRow(repair, index === cursor))} as const;
+	const body =
+		value.length === 0
+			? createNotice(
+					`No repairs are available for the release records of ${name}.`,
+					'plain',
+					'See the Triage tab for a diagnosis (press Escape, then 1).',
+				)
+			: ({
+					kind: 'offers',
+					title: `Available repairs for ${name}`,
+					offers: value.map((repair, index) => toRepairRow(repair, index === cursor)),
+				} as const);
 	return {kind: 'repairs', body};
 };
 
 export const repairsScreen: Screen<RepairsState, RepairsModel, Pick<RepairsState, 'release' | 'clientDeadOverride'>> = {
 	open: ({release, clientDeadOverride: word}) => ({
-		kind: 'repairs', release, clientDeadOverride: word, offers: notLoaded, cursor: 0,
+		kind: 'repairs',
+		release,
+		clientDeadOverride: word,
+		offers: notLoaded,
+		cursor: 0,
 	}),
 	update: updateRepairs,
 	select: selectRepairs,

@@ -1,31 +1,68 @@
 import type {ReactElement} from 'react';
 import {safeLiteral} from '../../../shared/safe-text.ts';
 import {Lines, renderCursor, renderParagraph, renderPinnedLayout} from '../../components/lines.tsx';
-import {blankLine, clampToReadableWidth, gap, justifyLine, piece, type LineSpec, type SafeModel, type ViewProperties} from '../../components/span.ts';
+import {
+	blankLine,
+	clampToReadableWidth,
+	gap,
+	justifyLine,
+	piece,
+	type LineSpec,
+	type SafeModel,
+	type ViewProperties,
+} from '../../components/span.ts';
 import {NoticeView} from '../../components/text-pane.tsx';
 import {useGlyphs, type Glyphs} from '../../theme.ts';
 import type {RepairListModel, RepairRowModel, RepairsModel} from './model.ts';
 
 /** Only the selected repair shows its details and command. */
-const renderRepair = ({title, risk, tone, detail, command, current}: SafeModel<RepairRowModel>, columns: number, glyphs: Glyphs): LineSpec[] => [
+const renderRepair = (
+	{title, risk, tone, detail, command, current}: SafeModel<RepairRowModel>,
+	columns: number,
+	glyphs: Glyphs,
+): LineSpec[] => [
 	{
-		...justifyLine([...renderCursor(current, glyphs), piece(title, 'strong')], [piece(risk, tone), gap(1)], columns),
+		...justifyLine(
+			[...renderCursor(current, glyphs), piece(title, 'strong')],
+			[piece(risk, tone), gap(1)],
+			columns,
+		),
 		selected: current,
 	},
-	...current ? detail.flatMap(text => renderParagraph(text, columns, {indent: 5, hanging: 7, tone: 'quiet'})) : [],
-	...current && command !== null ? renderParagraph(command, columns, {indent: 5, hanging: 7, tone: 'accent'}) : [],
+	...(current ? detail.flatMap(text => renderParagraph(text, columns, {indent: 5, hanging: 7, tone: 'quiet'})) : []),
+	...(current && command !== null ? renderParagraph(command, columns, {indent: 5, hanging: 7, tone: 'accent'}) : []),
 ];
 
-const renderRepairList = ({title, offers}: SafeModel<RepairListModel>, columns: number, height: number, glyphs: Glyphs): LineSpec[] => {
+const renderRepairList = (
+	{title, offers}: SafeModel<RepairListModel>,
+	columns: number,
+	height: number,
+	glyphs: Glyphs,
+): LineSpec[] => {
 	const middle = offers.flatMap(repair => renderRepair(repair, columns, glyphs));
-	return renderPinnedLayout({
-		top: [justifyLine([gap(1), piece(title, 'strong')], [piece(safeLiteral('Risk'), 'quiet'), gap(1)], columns), ...height > 14 ? [blankLine] : []], middle, bottom: [], spaced: false,
-	}, height);
+	return renderPinnedLayout(
+		{
+			top: [
+				justifyLine([gap(1), piece(title, 'strong')], [piece(safeLiteral('Risk'), 'quiet'), gap(1)], columns),
+				...(height > 14 ? [blankLine] : []),
+			],
+			middle,
+			bottom: [],
+			spaced: false,
+		},
+		height,
+	);
 };
 
 export const RepairsView = ({model: {body}, columns, height}: ViewProperties<RepairsModel>): ReactElement => {
 	const glyphs = useGlyphs();
-	return body.kind === 'said'
-		? <NoticeView model={body} columns={columns} height={height}/>
-		: <Lines lines={renderRepairList(body, clampToReadableWidth(columns), height, glyphs)} columns={columns} height={height}/>;
+	return body.kind === 'said' ? (
+		<NoticeView model={body} columns={columns} height={height} />
+	) : (
+		<Lines
+			lines={renderRepairList(body, clampToReadableWidth(columns), height, glyphs)}
+			columns={columns}
+			height={height}
+		/>
+	);
 };

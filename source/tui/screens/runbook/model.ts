@@ -5,10 +5,21 @@ import {bind, navigationBindings, type Binding} from '../../keys/table.ts';
 import type {ScreenContext} from '../../state/environment.ts';
 import {withTone, type Tone, type TonedText} from '../../state/model.ts';
 import {nextState, withIntents, type Screen, type ScreenEvent, type ScreenUpdate} from '../../state/screen.ts';
-import {emptyPane, handlePaneCommand, searchPane, selectPane, setPaneText, type PaneModel} from '../../state/text-pane.ts';
+import {
+	emptyPane,
+	handlePaneCommand,
+	searchPane,
+	selectPane,
+	setPaneText,
+	type PaneModel,
+} from '../../state/text-pane.ts';
 import type {TextPane, Viewport} from '../../state/text-rows.ts';
 
-const buildRunbookSection = (title: string, ...texts: readonly string[]): readonly TonedText[] => [withTone(''), withTone(title, 'strong'), ...texts.map(text => withTone(text))];
+const buildRunbookSection = (title: string, ...texts: readonly string[]): readonly TonedText[] => [
+	withTone(''),
+	withTone(title, 'strong'),
+	...texts.map(text => withTone(text)),
+];
 
 const getRuleTitle = (id: RuleId): string => runbookRules.find(rule => rule.id === id)?.title ?? id;
 
@@ -21,7 +32,7 @@ const buildRunbookLines = (id: RuleId, note: TeamNote | null): readonly TonedTex
 	const {meaning, impact, evidence, safe, dangerous, sources} = rule.page;
 	return [
 		withTone(rule.id, 'quiet'),
-		...note === null ? [] : buildRunbookSection('Team notes', ...getTeamNoteLines(note)),
+		...(note === null ? [] : buildRunbookSection('Team notes', ...getTeamNoteLines(note))),
 		...buildRunbookSection('Meaning', meaning),
 		...buildRunbookSection('Impact', impact),
 		...buildRunbookSection('Evidence', evidence),
@@ -31,15 +42,33 @@ const buildRunbookLines = (id: RuleId, note: TeamNote | null): readonly TonedTex
 	];
 };
 
-type RunbookState = {readonly kind: 'page'; readonly row: RuleId; readonly note: TeamNote | null; readonly pane: TextPane};
+type RunbookState = {
+	readonly kind: 'page';
+	readonly row: RuleId;
+	readonly note: TeamNote | null;
+	readonly pane: TextPane;
+};
 
-const createRunbookState = (rule: RuleId, note: TeamNote | null): RunbookState => ({kind: 'page', row: rule, note, pane: setPaneText({...emptyPane, wrap: true}, buildRunbookLines(rule, note).map(({text}) => text).join('\n'))});
+const createRunbookState = (rule: RuleId, note: TeamNote | null): RunbookState => ({
+	kind: 'page',
+	row: rule,
+	note,
+	pane: setPaneText(
+		{...emptyPane, wrap: true},
+		buildRunbookLines(rule, note)
+			.map(({text}) => text)
+			.join('\n'),
+	),
+});
 
 /** Longer lines are hard to read. */
 const maxRunbookColumns = 120;
 
 /** Reserves two rows for the title and three columns for the margins. */
-const getRunbookViewport = ({height, size}: ScreenContext): Viewport => ({height: Math.max(height - 2, 1), columns: Math.min(size.columns, maxRunbookColumns) - 3});
+const getRunbookViewport = ({height, size}: ScreenContext): Viewport => ({
+	height: Math.max(height - 2, 1),
+	columns: Math.min(size.columns, maxRunbookColumns) - 3,
+});
 
 const runbookBindings: readonly Binding[] = [
 	...navigationBindings,
@@ -76,12 +105,24 @@ const updateRunbook = (state: RunbookState, event: ScreenEvent, context: ScreenC
 	}
 };
 
-export type RunbookModel = {readonly kind: 'page'; readonly title: string; readonly where: string; readonly pane: PaneModel; readonly tones: readonly Tone[]};
+export type RunbookModel = {
+	readonly kind: 'page';
+	readonly title: string;
+	readonly where: string;
+	readonly pane: PaneModel;
+	readonly tones: readonly Tone[];
+};
 
 const selectRunbook = ({row: rule, note, pane}: RunbookState, context: ScreenContext): RunbookModel => {
 	const model = selectPane(pane, getRunbookViewport(context));
 	return {
-		kind: 'page', title: getRuleTitle(rule), where: model.where, pane: model, tones: buildRunbookLines(rule, note).slice(model.top, model.top + model.lines.length).map(({tone}) => tone),
+		kind: 'page',
+		title: getRuleTitle(rule),
+		where: model.where,
+		pane: model,
+		tones: buildRunbookLines(rule, note)
+			.slice(model.top, model.top + model.lines.length)
+			.map(({tone}) => tone),
 	};
 };
 

@@ -7,9 +7,20 @@ import {estimateServerTime, type ScreenContext} from '../../../state/environment
 import {withTone, type Tone, type TonedText} from '../../../state/model.ts';
 import {nextState, withIntents, type ScreenUpdate} from '../../../state/screen.ts';
 import {moveCursor} from '../../../state/scroll.ts';
-import {drawStateDiagram, formatTransitions, inferReleaseTransitions, type TransitionLine} from '../../../state/state-machine.ts';
+import {
+	drawStateDiagram,
+	formatTransitions,
+	inferReleaseTransitions,
+	type TransitionLine,
+} from '../../../state/state-machine.ts';
 import {getPreviousRevisionNumber, goToRevision, openDiff, openPlan, openTab} from '../navigation.ts';
-import {getHistoryPageSize, getLoadedRevisions, getSelectedRevision, minColumnsForDiagram, type ReleaseState} from '../state.ts';
+import {
+	getHistoryPageSize,
+	getLoadedRevisions,
+	getSelectedRevision,
+	minColumnsForDiagram,
+	type ReleaseState,
+} from '../state.ts';
 
 /** An action from the local journal, displayed between the revisions. */
 export type AuditRowModel = {
@@ -43,7 +54,9 @@ const toAuditRow = (entry: AuditEntry, now: number): AuditRowModel => {
 		action: entry.action,
 		when: formatAge(began, now, 'sentence'),
 		took: formatDuration(began === null || ended === null ? null : (ended - began) / 1000),
-		what: [formatAuditResult(entry), entry.person === null ? null : `by ${entry.person}`, entry.about].filter(part => part !== null && part !== '').join(', '),
+		what: [formatAuditResult(entry), entry.person === null ? null : `by ${entry.person}`, entry.about]
+			.filter(part => part !== null && part !== '')
+			.join(', '),
 		tone: getAuditEntryTone(entry),
 	};
 };
@@ -61,10 +74,16 @@ const getRevisionTimes = (revisions: ReadonlyArray<{readonly created: string | n
 };
 
 /** Returns the actions that ended at or after `since` and before `before`, newest first. */
-const findAuditEntriesBetween = (auditEntries: readonly AuditEntry[], {before, since}: {readonly before: number; readonly since: number}): readonly AuditEntry[] => auditEntries.filter(({ended, began}) => {
-	const timestamp = parseTimestampMs(ended ?? began) ?? -Infinity;
-	return timestamp < before && timestamp >= since;
-}).toReversed();
+const findAuditEntriesBetween = (
+	auditEntries: readonly AuditEntry[],
+	{before, since}: {readonly before: number; readonly since: number},
+): readonly AuditEntry[] =>
+	auditEntries
+		.filter(({ended, began}) => {
+			const timestamp = parseTimestampMs(ended ?? began) ?? -Infinity;
+			return timestamp < before && timestamp >= since;
+		})
+		.toReversed();
 
 type HistoryUpdate = ScreenUpdate<ReleaseState>;
 
@@ -77,7 +96,17 @@ const toggleRevisionMark = (state: ReleaseState): HistoryUpdate => {
 
 	const diff = state.marked === null ? null : openDiff(state, state.marked, selected);
 	return diff === null
-		? {state: {...state, marked: selected}, effects: [], intents: [{kind: 'flash', tone: 'said', text: `Marked revision ${selected}. Mark another revision to compare them.`}]}
+		? {
+				state: {...state, marked: selected},
+				effects: [],
+				intents: [
+					{
+						kind: 'flash',
+						tone: 'said',
+						text: `Marked revision ${selected}. Mark another revision to compare them.`,
+					},
+				],
+			}
 		: withIntents({...state, marked: null}, diff);
 };
 
@@ -88,7 +117,11 @@ const diffWithPrevious = (state: ReleaseState): HistoryUpdate => {
 };
 
 /** Returns null if the History tab does not handle the command. */
-export const handleHistoryCommand = (state: ReleaseState, verb: KeyCommand, context: ScreenContext): HistoryUpdate | null => {
+export const handleHistoryCommand = (
+	state: ReleaseState,
+	verb: KeyCommand,
+	context: ScreenContext,
+): HistoryUpdate | null => {
 	const moved = moveCursor(state.history, verb, getLoadedRevisions(state).length, getHistoryPageSize(context));
 	if (moved !== null) {
 		return goToRevision({...state, history: moved}, moved.cursor, context);
@@ -108,12 +141,21 @@ export const handleHistoryCommand = (state: ReleaseState, verb: KeyCommand, cont
 		}
 
 		case 'machine': {
-			return state.opened.value === null ? nextState(state) : withIntents(state, {kind: 'machine', use: inferReleaseTransitions(state.opened.value.history)});
+			return state.opened.value === null
+				? nextState(state)
+				: withIntents(state, {kind: 'machine', use: inferReleaseTransitions(state.opened.value.history)});
 		}
 
 		case 'rollback': {
 			// Roll back to the selected revision, or to the recommended one if the latest is selected.
-			return withIntents(state, openPlan(state, {kind: 'rollback', to: state.history.cursor === 0 ? null : getSelectedRevision(state)?.revision ?? null, force: false}));
+			return withIntents(
+				state,
+				openPlan(state, {
+					kind: 'rollback',
+					to: state.history.cursor === 0 ? null : (getSelectedRevision(state)?.revision ?? null),
+					force: false,
+				}),
+			);
 		}
 
 		default: {
@@ -153,20 +195,38 @@ export type HistoryModel = {
 	readonly summary: readonly TonedText[];
 	readonly anomalies: readonly string[];
 	/** The state diagram, or null if the terminal is too narrow. */
-	readonly machine: {readonly drawing: ReadonlyArray<readonly TonedText[]>; readonly paths: readonly TransitionLine[]} | null;
+	readonly machine: {
+		readonly drawing: ReadonlyArray<readonly TonedText[]>;
+		readonly paths: readonly TransitionLine[];
+	} | null;
 };
 
 const revisionStatusTones: Readonly<Record<string, Tone>> = {
-	deployed: 'fine', failed: 'bad', 'pending-install': 'bad', 'pending-upgrade': 'bad', 'pending-rollback': 'bad', uninstalling: 'bad', uninstalled: 'gone', superseded: 'quiet',
+	deployed: 'fine',
+	failed: 'bad',
+	'pending-install': 'bad',
+	'pending-upgrade': 'bad',
+	'pending-rollback': 'bad',
+	uninstalling: 'bad',
+	uninstalled: 'gone',
+	superseded: 'quiet',
 };
 
 const timelineGlyphs: Readonly<Record<TimelineNode, string>> = {
-	newest: '┬', between: '┼', oldest: '┴', rollback: '╪', only: '─',
+	newest: '┬',
+	between: '┼',
+	oldest: '┴',
+	rollback: '╪',
+	only: '─',
 };
 
 const getTimelineNode = ({description, record}: Revision, index: number, count: number): TimelineNode => {
 	const {kind} = parseDescription(description);
-	if (kind === 'rollback-to' || kind === 'rollback-failed' || (record.decoded?.release?.rollbackRevision ?? null) !== null) {
+	if (
+		kind === 'rollback-to' ||
+		kind === 'rollback-failed' ||
+		(record.decoded?.release?.rollbackRevision ?? null) !== null
+	) {
 		return 'rollback';
 	}
 
@@ -174,10 +234,11 @@ const getTimelineNode = ({description, record}: Revision, index: number, count: 
 		return 'only';
 	}
 
-	return index === 0 ? 'newest' : (index === count - 1 ? 'oldest' : 'between');
+	return index === 0 ? 'newest' : index === count - 1 ? 'oldest' : 'between';
 };
 
-const stripFailurePrefix = (text: string): string => text.replace(/^(?:Release|Upgrade|Rollback) "[^"]*" failed: /v, '').trim();
+const stripFailurePrefix = (text: string): string =>
+	text.replace(/^(?:Release|Upgrade|Rollback) "[^"]*" failed: /v, '').trim();
 
 const summarizeRevision = ({scar, fault, description, mismatches}: Revision): string => {
 	if (scar !== null) {
@@ -189,13 +250,23 @@ const summarizeRevision = ({scar, fault, description, mismatches}: Revision): st
 	}
 
 	const message = stripFailurePrefix(description ?? '');
-	return mismatches.length === 0 ? message : [`${mismatches.map(({field}) => field).join(' and ')} differs from its label`, message].filter(part => part !== '').join(' · ');
+	return mismatches.length === 0
+		? message
+		: [`${mismatches.map(({field}) => field).join(' and ')} differs from its label`, message]
+				.filter(part => part !== '')
+				.join(' · ');
 };
 
-type RevisionRowContext = {readonly index: number; readonly count: number; readonly now: number | null; readonly current: boolean; readonly marked: number | null};
+type RevisionRowContext = {
+	readonly index: number;
+	readonly count: number;
+	readonly now: number | null;
+	readonly current: boolean;
+	readonly marked: number | null;
+};
 
 const toRevisionRow = (revision: Revision, {index, count, now, current, marked}: RevisionRowContext): RevisionModel => {
-	const status = revision.fault === null ? revision.status ?? '·' : 'unreadable';
+	const status = revision.fault === null ? (revision.status ?? '·') : 'unreadable';
 	const created = revision.created === null ? NaN : Date.parse(revision.created);
 	const isAbandoned = revision.scar !== null;
 	return {
@@ -203,10 +274,13 @@ const toRevisionRow = (revision: Revision, {index, count, now, current, marked}:
 		revision: revision.revision === null ? '·' : String(revision.revision),
 		rail: timelineGlyphs[getTimelineNode(revision, index, count)],
 		status,
-		tone: revision.fault === null ? (isAbandoned ? 'quiet' : revisionStatusTones[status] ?? 'plain') : 'odd',
+		tone: revision.fault === null ? (isAbandoned ? 'quiet' : (revisionStatusTones[status] ?? 'plain')) : 'odd',
 		when: now === null || Number.isNaN(created) ? '·' : formatAge(created, now, 'sentence'),
 		took: formatDuration(revision.took),
-		chart: revision.chart === null ? '·' : `${revision.chart}${revision.chartVersion === null ? '' : `-${revision.chartVersion}`}`,
+		chart:
+			revision.chart === null
+				? '·'
+				: `${revision.chart}${revision.chartVersion === null ? '' : `-${revision.chartVersion}`}`,
 		app: revision.appVersion ?? '·',
 		writer: revision.writer ?? '·',
 		what: summarizeRevision(revision),
@@ -215,7 +289,8 @@ const toRevisionRow = (revision: Revision, {index, count, now, current, marked}:
 	};
 };
 
-const formatRevisionRange = (low: number, high: number): string => low === high ? `revision ${low}` : `revisions ${low} to ${high}`;
+const formatRevisionRange = (low: number, high: number): string =>
+	low === high ? `revision ${low}` : `revisions ${low} to ${high}`;
 
 /** Describes the revision numbers missing between two adjacent records. */
 const findRevisionGap = (upper: number | null, lower: number | null): RevisionGapModel | null => {
@@ -229,21 +304,41 @@ const findRevisionGap = (upper: number | null, lower: number | null): RevisionGa
 
 const selectHistorySummary = (state: ReleaseState): readonly TonedText[] => {
 	const loadedRelease = state.opened.value!;
-	const {history, triage: {target}} = loadedRelease;
-	const lastGood = history.revisions.find(({completed, status}) => completed === true && status === 'deployed')?.revision ?? target.revision;
+	const {
+		history,
+		triage: {target},
+	} = loadedRelease;
+	const lastGood =
+		history.revisions.find(({completed, status}) => completed === true && status === 'deployed')?.revision ??
+		target.revision;
 	const count = history.anomalies.length;
 	return [
-		lastGood === null ? withTone('no successful revision', 'attention') : withTone(`last good revision: ${lastGood}`, 'fine'),
-		...target.revision === null || target.revision === lastGood ? [] : [withTone(`rollback target: revision ${target.revision}`)],
-		...state.marked === null ? [] : [withTone(`* revision ${state.marked} marked`, 'accent')],
-		count === 0 ? withTone('no anomalies', 'quiet') : withTone(count === 1 ? '1 anomaly' : `${count} anomalies`, 'attention'),
+		lastGood === null
+			? withTone('no successful revision', 'attention')
+			: withTone(`last good revision: ${lastGood}`, 'fine'),
+		...(target.revision === null || target.revision === lastGood
+			? []
+			: [withTone(`rollback target: revision ${target.revision}`)]),
+		...(state.marked === null ? [] : [withTone(`* revision ${state.marked} marked`, 'accent')]),
+		count === 0
+			? withTone('no anomalies', 'quiet')
+			: withTone(count === 1 ? '1 anomaly' : `${count} anomalies`, 'attention'),
 	];
 };
 
-const formatRevisionDetails = ({revision, description, fault, completed}: Revision, skippedTargets: ReadonlyArray<{readonly revision: number; readonly why: string}>): string | null => {
+const formatRevisionDetails = (
+	{revision, description, fault, completed}: Revision,
+	skippedTargets: ReadonlyArray<{readonly revision: number; readonly why: string}>,
+): string | null => {
 	const skipReason = skippedTargets.find(other => other.revision === revision)?.why ?? null;
 	const message = fault === null ? (description ?? '') : fault.message;
-	const parts = [message.trim(), ...skipReason === null ? [] : [`not a rollback target: ${skipReason}`], ...completed === null && skipReason === null && fault === null && message !== '' ? ['unknown whether it completed'] : []].filter(part => part !== '');
+	const parts = [
+		message.trim(),
+		...(skipReason === null ? [] : [`not a rollback target: ${skipReason}`]),
+		...(completed === null && skipReason === null && fault === null && message !== ''
+			? ['unknown whether it completed']
+			: []),
+	].filter(part => part !== '');
 	return parts.length === 0 ? null : `Revision ${revision ?? '·'}: ${parts.join(' · ')}`;
 };
 
@@ -255,22 +350,32 @@ export const selectHistory = (state: ReleaseState, {size, now, height}: ScreenCo
 	}
 
 	const revisions = getLoadedRevisions(state);
-	const time = estimateServerTime({time: loadedRelease.serverTime, floor: loadedRelease.serverTimeIsFloor, at: state.opened.at ?? now}, now);
+	const time = estimateServerTime(
+		{time: loadedRelease.serverTime, floor: loadedRelease.serverTimeIsFloor, at: state.opened.at ?? now},
+		now,
+	);
 	const cursor = Math.min(state.history.cursor, Math.max(revisions.length - 1, 0));
 	// Build only the rows within one screen of the cursor, so that long histories stay fast.
 	const from = Math.max(cursor - height, 0);
 	const rows: Array<RevisionModel | RevisionGapModel | AuditRowModel> = [];
 	const auditEntries = state.acts.value ?? [];
 	const times = auditEntries.length === 0 ? [] : getRevisionTimes(revisions);
-	const getAuditRows = (before: number, since: number): readonly AuditRowModel[] => findAuditEntriesBetween(auditEntries, {before, since}).map(entry => toAuditRow(entry, now));
+	const getAuditRows = (before: number, since: number): readonly AuditRowModel[] =>
+		findAuditEntriesBetween(auditEntries, {before, since}).map(entry => toAuditRow(entry, now));
 	let focus = 0;
 	for (const [offset, revision] of revisions.slice(from, cursor + height + 1).entries()) {
 		const index = from + offset;
 		rows.push(...getAuditRows(times[index - 1] ?? Infinity, times[index] ?? Infinity));
 		focus = index === cursor ? rows.length : focus;
-		rows.push(toRevisionRow(revision, {
-			index, count: revisions.length, now: time, current: index === cursor, marked: state.marked,
-		}));
+		rows.push(
+			toRevisionRow(revision, {
+				index,
+				count: revisions.length,
+				now: time,
+				current: index === cursor,
+				marked: state.marked,
+			}),
+		);
 		const gap = findRevisionGap(revision.revision, revisions[index + 1]?.revision ?? null);
 		if (gap !== null) {
 			rows.push(gap);
@@ -289,7 +394,13 @@ export const selectHistory = (state: ReleaseState, {size, now, height}: ScreenCo
 		focus,
 		detail: current === undefined ? null : formatRevisionDetails(current, loadedRelease.triage.target.passedOver),
 		summary: selectHistorySummary(state),
-		anomalies: [...loadedRelease.history.anomalies.map(({message}) => message), ...state.acts.problem === null ? [] : [`Cannot read the local journal: ${state.acts.problem.message}`]],
-		machine: size.columns >= minColumnsForDiagram ? {drawing: drawStateDiagram(transitions), paths: formatTransitions(transitions).slice(0, height)} : null,
+		anomalies: [
+			...loadedRelease.history.anomalies.map(({message}) => message),
+			...(state.acts.problem === null ? [] : [`Cannot read the local journal: ${state.acts.problem.message}`]),
+		],
+		machine:
+			size.columns >= minColumnsForDiagram
+				? {drawing: drawStateDiagram(transitions), paths: formatTransitions(transitions).slice(0, height)}
+				: null,
 	};
 };

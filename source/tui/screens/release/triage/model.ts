@@ -23,14 +23,19 @@ export type TriageLine =
 	| {readonly kind: 'finding'; readonly index: number; readonly title: string}
 	| {readonly kind: 'option'; readonly option: Option; readonly best: boolean};
 
-export const getSelectedFinding = (state: ReleaseState): Finding | null => state.opened.value?.triage.findings[state.finding] ?? null;
+export const getSelectedFinding = (state: ReleaseState): Finding | null =>
+	state.opened.value?.triage.findings[state.finding] ?? null;
 
 /** Lists the checks that could not be made. They apply to all findings but are displayed only with the first. */
-const listMissingEvidence = (state: ReleaseState): readonly Evidence[] => state.finding === 0
-	? (state.opened.value?.triage.unknown ?? []).map(({what, verb}) => ({
-		what, where: verb === null ? 'not read' : `needs permission to ${verb}`, seen: false, revision: null,
-	}))
-	: [];
+const listMissingEvidence = (state: ReleaseState): readonly Evidence[] =>
+	state.finding === 0
+		? (state.opened.value?.triage.unknown ?? []).map(({what, verb}) => ({
+				what,
+				where: verb === null ? 'not read' : `needs permission to ${verb}`,
+				seen: false,
+				revision: null,
+			}))
+		: [];
 
 /** Lists the selectable lines in display order: evidence, unchecked items, other findings and options. */
 const listTriageLines = (state: ReleaseState): readonly TriageLine[] => {
@@ -45,7 +50,9 @@ const listTriageLines = (state: ReleaseState): readonly TriageLine[] => {
 	const unchecked = [...evidence.filter(item => !item.seen), ...listMissingEvidence(state)];
 	return [
 		...[...observed, ...unchecked].map(item => ({kind: 'evidence' as const, evidence: item})),
-		...findings.flatMap(({title}, index) => index === state.finding ? [] : [{kind: 'finding' as const, index, title}]),
+		...findings.flatMap(({title}, index) =>
+			index === state.finding ? [] : [{kind: 'finding' as const, index, title}],
+		),
 		...options.map(option => ({kind: 'option' as const, option, best: option.id === recommended})),
 	];
 };
@@ -57,13 +64,16 @@ const getTriageCursor = (state: ReleaseState): number => {
 	return Math.min(state.line ?? Math.max(recommendedIndex, 0), Math.max(lines.length - 1, 0));
 };
 
-export const getSelectedTriageLine = (state: ReleaseState): TriageLine | null => listTriageLines(state)[getTriageCursor(state)] ?? null;
+export const getSelectedTriageLine = (state: ReleaseState): TriageLine | null =>
+	listTriageLines(state)[getTriageCursor(state)] ?? null;
 
 /** Returns the selected option, or else the recommended one. */
 export const getActiveOption = (state: ReleaseState): Option | null => {
 	const line = getSelectedTriageLine(state);
 	const finding = getSelectedFinding(state);
-	return line?.kind === 'option' ? line.option : finding?.options.find(({id}) => id === finding.recommended) ?? null;
+	return line?.kind === 'option'
+		? line.option
+		: (finding?.options.find(({id}) => id === finding.recommended) ?? null);
 };
 
 /**
@@ -73,11 +83,15 @@ export const getActiveOption = (state: ReleaseState): Option | null => {
 export const findSuggestedAction = (state: ReleaseState, kind: string): ActionRequest | null => {
 	const line = getSelectedTriageLine(state);
 	const findings = state.opened.value?.triage.findings ?? [];
-	return [
-		...line?.kind === 'option' ? [line.option] : [],
-		...getSelectedFinding(state)?.options ?? [],
-		...findings.flatMap(({options}) => options),
-	].map(option => optionToActionRequest(option, state.release)).find(actionRequest => actionRequest?.kind === kind) ?? null;
+	return (
+		[
+			...(line?.kind === 'option' ? [line.option] : []),
+			...(getSelectedFinding(state)?.options ?? []),
+			...findings.flatMap(({options}) => options),
+		]
+			.map(option => optionToActionRequest(option, state.release))
+			.find(actionRequest => actionRequest?.kind === kind) ?? null
+	);
 };
 
 /** Returns null for a manual option, or for one that has no command because it cannot run right now. */
@@ -115,11 +129,17 @@ const openSelectedTriageLine = (state: ReleaseState, context: ScreenContext): Tr
 
 const cycleFinding = (state: ReleaseState, offset: number): TriageUpdate => {
 	const {length} = state.opened.value?.triage.findings ?? [];
-	return nextState(length === 0 ? state : {...state, finding: (state.finding + offset + length) % length, line: null});
+	return nextState(
+		length === 0 ? state : {...state, finding: (state.finding + offset + length) % length, line: null},
+	);
 };
 
 /** Returns null if the Triage tab does not handle the command. */
-export const handleTriageCommand = (state: ReleaseState, verb: KeyCommand, context: ScreenContext): TriageUpdate | null => {
+export const handleTriageCommand = (
+	state: ReleaseState,
+	verb: KeyCommand,
+	context: ScreenContext,
+): TriageUpdate | null => {
 	const lines = listTriageLines(state);
 	const moved = moveCursor({cursor: getTriageCursor(state), top: 0}, verb, lines.length, context.height);
 	if (moved !== null) {
@@ -138,7 +158,11 @@ export const handleTriageCommand = (state: ReleaseState, verb: KeyCommand, conte
 		}
 
 		case 'evidence': {
-			return openRecord(state, getSelectedFinding(state)?.evidence.find(({seen}) => seen)?.revision ?? null, context);
+			return openRecord(
+				state,
+				getSelectedFinding(state)?.evidence.find(({seen}) => seen)?.revision ?? null,
+				context,
+			);
 		}
 
 		case 'runbook': {
@@ -193,14 +217,23 @@ export type TriageModel = {
 	readonly others: ReadonlyArray<{readonly title: string; readonly current: boolean}>;
 };
 
-const confidenceLabels: Readonly<Record<Confidence, string>> = {certain: 'certain', likely: 'likely', 'cannot-tell': 'uncertain'};
+const confidenceLabels: Readonly<Record<Confidence, string>> = {
+	certain: 'certain',
+	likely: 'likely',
+	'cannot-tell': 'uncertain',
+};
 const severityGlyphs = {critical: 'broken', warning: 'attention'} as const;
 const riskTones = {low: 'fine', medium: 'attention', high: 'bad'} as const;
 
 const toEvidenceModel = ({what, where}: Evidence, current: boolean): EvidenceModel => ({what, where, current});
 
 const toOptionModel = (option: Option, best: boolean, current: boolean): OptionModel => ({
-	title: option.title, about: option.command === null && option.needs !== null ? option.needs : option.effect, risk: option.risk, tone: riskTones[option.risk], best, current,
+	title: option.title,
+	about: option.command === null && option.needs !== null ? option.needs : option.effect,
+	risk: option.risk,
+	tone: riskTones[option.risk],
+	best,
+	current,
 });
 
 /** An informational finding takes its icon from the release state: in progress, uninstalled or healthy. */
@@ -216,7 +249,12 @@ const getFindingGlyph = ({severity, confidence}: Finding, {triage, history}: Loa
 	return history.revisions[0]?.status === 'uninstalled' ? 'gone' : 'fine';
 };
 
-const selectUncheckedItems = ({triage}: LoadedRelease): readonly EvidenceModel[] => triage.unknown.map(({what, verb}) => ({what, where: verb === null ? 'not read' : `needs permission to ${verb}`, current: false}));
+const selectUncheckedItems = ({triage}: LoadedRelease): readonly EvidenceModel[] =>
+	triage.unknown.map(({what, verb}) => ({
+		what,
+		where: verb === null ? 'not read' : `needs permission to ${verb}`,
+		current: false,
+	}));
 
 const describeLastChange = ({history, serverTime}: LoadedRelease): string | null => {
 	const [newest] = history.revisions;
@@ -225,20 +263,34 @@ const describeLastChange = ({history, serverTime}: LoadedRelease): string | null
 	}
 
 	const {revision, created, description, writer, chart, chartVersion} = newest;
-	const what = [description, chart === null ? null : `chart ${chart}${chartVersion === null ? '' : ` ${chartVersion}`}`].filter(part => part !== null && part !== '').join(', ');
-	return `Last change: revision ${revision ?? '·'}, ${formatAge(Date.parse(created), serverTime, 'sentence')}${writer === null ? '' : `, by ${writer}`}${what === '' ? '' : `: ${what}`}.`;
+	const what = [
+		description,
+		chart === null ? null : `chart ${chart}${chartVersion === null ? '' : ` ${chartVersion}`}`,
+	]
+		.filter(part => part !== null && part !== '')
+		.join(', ');
+	return (
+		`Last change: revision ${revision ?? '·'}, ${formatAge(Date.parse(created), serverTime, 'sentence')}` +
+		`${writer === null ? '' : `, by ${writer}`}${what === '' ? '' : `: ${what}`}.`
+	);
 };
 
 const selectHealthyTriage = (loadedRelease: LoadedRelease): TriageModel => {
 	const {last, deployed} = loadedRelease.history.believed;
 	const liveSummary = formatLiveSummary(loadedRelease.triage);
-	const sentences = [liveSummary === null ? null : `${liveSummary}.`, describeLastChange(loadedRelease)].filter(part => part !== null);
-	const recordsSummary = loadedRelease.history.revisions.length === 1 ? 'the release record is valid' : 'the release records are valid';
+	const sentences = [liveSummary === null ? null : `${liveSummary}.`, describeLastChange(loadedRelease)].filter(
+		part => part !== null,
+	);
+	const recordsSummary =
+		loadedRelease.history.revisions.length === 1 ? 'the release record is valid' : 'the release records are valid';
 	return {
 		kind: 'decision',
 		glyph: 'fine',
 		tone: 'fine',
-		title: last !== null && last === deployed ? `Nothing to do. Revision ${last} is deployed and ${recordsSummary}.` : `Nothing to do: ${recordsSummary}.`,
+		title:
+			last !== null && last === deployed
+				? `Nothing to do. Revision ${last} is deployed and ${recordsSummary}.`
+				: `Nothing to do: ${recordsSummary}.`,
 		confidence: null,
 		meaning: sentences.length === 0 ? null : sentences.join(' '),
 		watch: null,
@@ -269,7 +321,11 @@ export const selectTriage = (state: ReleaseState, {notes}: Pick<ScreenContext, '
 
 	const lines = listTriageLines(state);
 	const cursor = getTriageCursor(state);
-	const evidence = lines.flatMap((line, index) => line.kind === 'evidence' ? [{...toEvidenceModel(line.evidence, index === cursor), seen: line.evidence.seen}] : []);
+	const evidence = lines.flatMap((line, index) =>
+		line.kind === 'evidence'
+			? [{...toEvidenceModel(line.evidence, index === cursor), seen: line.evidence.seen}]
+			: [],
+	);
 	const current = lines[cursor];
 	const selectedOption = current?.kind === 'option' ? current.option : null;
 	const glyph = getFindingGlyph(finding, loadedRelease);
@@ -285,11 +341,25 @@ export const selectTriage = (state: ReleaseState, {notes}: Pick<ScreenContext, '
 		team: note === null ? [] : getTeamNoteLines(note),
 		seen: evidence.filter(({seen}) => seen),
 		notSeen: evidence.filter(({seen}) => !seen),
-		options: lines.flatMap((line, index) => line.kind === 'option' ? [toOptionModel(line.option, line.best, index === cursor)] : []),
-		detail: selectedOption === null ? [] : [...selectedOption.needs === null ? [] : [`Requires ${selectedOption.needs}.`], selectedOption.effect, `Undo: ${selectedOption.undo}`],
+		options: lines.flatMap((line, index) =>
+			line.kind === 'option' ? [toOptionModel(line.option, line.best, index === cursor)] : [],
+		),
+		detail:
+			selectedOption === null
+				? []
+				: [
+						...(selectedOption.needs === null ? [] : [`Requires ${selectedOption.needs}.`]),
+						selectedOption.effect,
+						`Undo: ${selectedOption.undo}`,
+					],
 		command: selectedOption?.command ?? null,
 		avoid: finding.avoid,
-		of: findings.length > 1 ? `${state.finding + 1} of ${findings.length} ${pluralize(findings.length, 'finding')}` : null,
-		others: lines.flatMap((line, index) => line.kind === 'finding' ? [{title: line.title, current: index === cursor}] : []),
+		of:
+			findings.length > 1
+				? `${state.finding + 1} of ${findings.length} ${pluralize(findings.length, 'finding')}`
+				: null,
+		others: lines.flatMap((line, index) =>
+			line.kind === 'finding' ? [{title: line.title, current: index === cursor}] : [],
+		),
 	};
 };
