@@ -18,7 +18,7 @@ export const main = async (argv: readonly string[], host: Host = createProcessHo
 		import('./registry.ts'),
 		import('../startup/session.ts'),
 		import('../startup/local.ts'),
-		import('../startup/config.ts'),
+		import('../startup/parse-config.ts'),
 	]);
 	return runWithAllCommands(argv, host, {
 		compose: createSession,

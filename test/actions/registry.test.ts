@@ -20,9 +20,9 @@ import {keyTable} from '../../source/tui/keys/table.ts';
 import {sessionWith} from '../cli/command-line.ts';
 import {createHost} from '../cli/host.ts';
 import {oneWorld} from '../cli/one-world.ts';
-import {shopWorld} from '../shared/group-world.ts';
 import {demoSession} from '../support/ui/demo-session.ts';
 import {openInTest} from '../support/ui/open-in-test.ts';
+import {shopWorld} from './group/setup.ts';
 
 /** Sets the description of the deployed revision. */
 const annotate: Action<{readonly kind: 'annotate'; readonly text: string}> = {

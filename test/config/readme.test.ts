@@ -3,7 +3,7 @@ import {readFileSync} from 'node:fs';
 import path from 'node:path';
 import {describe, expect, it} from 'vitest';
 import {configKeysBySection} from '../../source/config/read-values.ts';
-import {parseConfigBytes} from '../../source/startup/config.ts';
+import {parseConfigBytes} from '../../source/startup/parse-config.ts';
 
 const readme = readFileSync(path.join(import.meta.dirname, '../../readme.md'), 'utf8');
 const section = /\n## Configuration file\n(?<text>.+?)\n## /sv.exec(readme)!.groups!['text']!;

@@ -5,7 +5,7 @@ import type {Cluster} from '../../source/kubernetes/types.ts';
 import type {JsonValue} from '../../source/shared/json.ts';
 import {fail, ok} from '../../source/shared/result.ts';
 import {marks, objectOf, type Told} from '../actions/plan/release.ts';
-import {planOf, worldOf, type RollbackWorld} from '../shared/rollback-world.ts';
+import {planOf, worldOf, type RollbackWorld} from '../actions/rollback/setup.ts';
 
 const manifest = (image: string): string =>
 	objectOf(

@@ -1,5 +1,5 @@
 import {describe, expect, it} from 'vitest';
-import {parseConfigBytes} from '../../source/startup/config.ts';
+import {parseConfigBytes} from '../../source/startup/parse-config.ts';
 import {runbookRules} from '../../source/triage/rules/registry.ts';
 
 const bytes = (text: string) => new TextEncoder().encode(text);

@@ -2,8 +2,8 @@ import {describe, expect, it} from 'vitest';
 import type {RollbackOutcome} from '../../../source/actions/execute/helm-outcome.ts';
 import type {HelmExit, HelmRunner} from '../../../source/helm/types.ts';
 import {fail, ok, type Result} from '../../../source/shared/result.ts';
-import {execute, ledgerOf, planOf, worldOf, writeAs, type RollbackWorld} from '../../shared/rollback-world.ts';
 import {configMaps, hookOf, marks, recordOf, type Told} from '../plan/release.ts';
+import {execute, ledgerOf, planOf, worldOf, writeAs, type RollbackWorld} from './setup.ts';
 
 const stuck: readonly Told[] = [
 	{revision: 1, status: 'superseded', manifest: configMaps('web', 'old')},

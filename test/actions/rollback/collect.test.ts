@@ -1,7 +1,7 @@
 import {describe, expect, it} from 'vitest';
 import {fail, ok} from '../../../source/shared/result.ts';
-import {planOf, rehearse, worldOf, writeAs} from '../../shared/rollback-world.ts';
 import {configMaps, hookOf, objectOf, type Told} from '../plan/release.ts';
+import {planOf, rehearse, worldOf, writeAs} from './setup.ts';
 
 const stuck: readonly Told[] = [
 	{revision: 1, status: 'superseded'},

@@ -6,7 +6,7 @@ import type {WriteOutcome} from '../../../source/actions/writes/outcome.ts';
 import type {UnlockStrategy} from '../../../source/helm/command.ts';
 import type {Session} from '../../../source/session/types.ts';
 import {drainSteps} from '../../../source/shared/progress.ts';
-import {execute, planOf, worldOf, writeAs, type RollbackWorld} from '../../shared/rollback-world.ts';
+import {execute, planOf, worldOf, writeAs, type RollbackWorld} from '../rollback/setup.ts';
 import {live, stuck, valueIn} from '../writes/writes-world.ts';
 
 const {signal} = new AbortController();

@@ -3,8 +3,8 @@ import {describe, expect, it} from 'vitest';
 import {listBackupSummaries} from '../../../source/actions/undo/backups.ts';
 import type {Session} from '../../../source/session/types.ts';
 import {fail} from '../../../source/shared/result.ts';
-import {worldOf, type RollbackWorld} from '../../shared/rollback-world.ts';
 import {hookOf} from '../plan/release.ts';
+import {worldOf, type RollbackWorld} from '../rollback/setup.ts';
 import {confirmRepair, plainChoice} from '../writes/repair-world.ts';
 import {live, valueIn} from '../writes/writes-world.ts';
 

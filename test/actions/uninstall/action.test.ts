@@ -3,8 +3,8 @@ import {describe, expect, it} from 'vitest';
 import type {HelmExit, HelmRunner} from '../../../source/helm/types.ts';
 import {decodeRecord} from '../../../source/release/record/decode-record.ts';
 import {fail, type Result} from '../../../source/shared/result.ts';
-import {execute, ledgerOf, planOf, worldOf, writeAs, type RollbackWorld} from '../../shared/rollback-world.ts';
 import {configMaps, hookOf, objectOf, type Told} from '../plan/release.ts';
+import {execute, ledgerOf, planOf, worldOf, writeAs, type RollbackWorld} from '../rollback/setup.ts';
 import {
 	backPlan,
 	bringBack,

@@ -4,9 +4,9 @@ import {createMemoryBackend} from '../../../source/offline/memory/backend.ts';
 import type {Session} from '../../../source/session/types.ts';
 import type {JsonValue} from '../../../source/shared/json.ts';
 import {fail} from '../../../source/shared/result.ts';
-import {bareScenario, worldOf} from '../../shared/rollback-world.ts';
 import {stoppedClock} from '../../support/contracts/stopped-clock.ts';
 import {hookOf, marks, objectOf, recordOf, type Told} from '../plan/release.ts';
+import {bareScenario, worldOf} from '../rollback/setup.ts';
 import {codes, rehearse} from '../writes/uninstall-world.ts';
 import {valueIn} from '../writes/writes-world.ts';
 

@@ -7,9 +7,9 @@ import {decodeRecord} from '../../../source/release/record/decode-record.ts';
 import type {Session} from '../../../source/session/types.ts';
 import {drainSteps} from '../../../source/shared/progress.ts';
 import {fail, type Result} from '../../../source/shared/result.ts';
-import {worldOf, writeAs, type RollbackWorld} from '../../shared/rollback-world.ts';
 import {drain} from '../../support/builders/session.ts';
 import type {Told} from '../plan/release.ts';
+import {worldOf, writeAs, type RollbackWorld} from '../rollback/setup.ts';
 import {live, stuck, valueIn} from '../writes/writes-world.ts';
 
 const {signal: never} = new AbortController();

@@ -7,8 +7,8 @@ import type {Session} from '../../../source/session/types.ts';
 import type {JsonValue} from '../../../source/shared/json.ts';
 import {drainSteps} from '../../../source/shared/progress.ts';
 import type {Result} from '../../../source/shared/result.ts';
-import {worldOf, type RollbackWorld} from '../../shared/rollback-world.ts';
 import {configMaps, marks, type Told} from '../plan/release.ts';
+import {worldOf, type RollbackWorld} from '../rollback/setup.ts';
 
 const {signal} = new AbortController();
 

@@ -2,7 +2,7 @@
 import {expect} from 'vitest';
 import type {WriteOutcome} from '../../../source/actions/writes/outcome.ts';
 import type {Result} from '../../../source/shared/result.ts';
-import type {RollbackWorld} from '../../shared/rollback-world.ts';
+import type {RollbackWorld} from '../rollback/setup.ts';
 import {interpose, type PortCall} from './interposed.ts';
 import {contentsOf, type Confirmed} from './writes-world.ts';
 

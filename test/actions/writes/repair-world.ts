@@ -5,8 +5,8 @@ import {decodeRecord} from '../../../source/release/record/decode-record.ts';
 import type {Session} from '../../../source/session/types.ts';
 import {drainSteps} from '../../../source/shared/progress.ts';
 import type {RepairOptions} from '../../../source/triage/repairs/offer.ts';
-import {worldOf, type RollbackWorld} from '../../shared/rollback-world.ts';
 import {configMaps, hookOf, marks, objectOf, type Told} from '../plan/release.ts';
+import {worldOf, type RollbackWorld} from '../rollback/setup.ts';
 import {live, valueIn, type Confirmed} from './writes-world.ts';
 
 const {signal} = new AbortController();

@@ -10,11 +10,11 @@ import {createKubernetesReleaseWriter} from '../../../source/release/storage/wri
 import type {Session} from '../../../source/session/types.ts';
 import {createFileSystem} from '../../../source/startup/local.ts';
 import {reach} from '../../kubernetes/reach.ts';
-import {worldOf} from '../../shared/rollback-world.ts';
 import {answerToReview, everything} from '../../support/contracts/api-reviews.ts';
 import {startApiServer, type ApiServer} from '../../support/contracts/api-server.ts';
 import type {ApiObject, ApiReply, ApiRequest, ApiServerOptions} from '../../support/contracts/api-types.ts';
 import {began, marks, recordOf, type Told} from '../plan/release.ts';
+import {worldOf} from '../rollback/setup.ts';
 import {stuck} from './writes-world.ts';
 
 export type ServedWorld = {

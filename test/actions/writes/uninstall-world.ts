@@ -8,8 +8,8 @@ import type {CancelUninstallPlan, UninstallOutcome, UninstallPlan} from '../../.
 import type {WriteOutcome} from '../../../source/actions/writes/outcome.ts';
 import type {Session} from '../../../source/session/types.ts';
 import type {Result} from '../../../source/shared/result.ts';
-import {drained, type Drained, type RollbackWorld} from '../../shared/rollback-world.ts';
 import {configMaps, marks, type Told} from '../plan/release.ts';
+import {drained, type Drained, type RollbackWorld} from '../rollback/setup.ts';
 import {valueIn, type Confirmed} from './writes-world.ts';
 
 const never = new AbortController().signal;

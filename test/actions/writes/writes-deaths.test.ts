@@ -8,7 +8,7 @@ import {loadHistory} from '../../../source/session/load-history.ts';
 import type {Session} from '../../../source/session/types.ts';
 import {drainSteps} from '../../../source/shared/progress.ts';
 import {triageRelease} from '../../../source/triage/collect.ts';
-import {worldOf, type RollbackWorld} from '../../shared/rollback-world.ts';
+import {worldOf, type RollbackWorld} from '../rollback/setup.ts';
 import {callsToTry, death, interpose} from './interposed.ts';
 import {confirmRepair, objectRepairs, objectsOf, repairCases, repairWorld, timelessOf} from './repair-world.ts';
 import {confirmBringBack, planIn, running, stuck, taken} from './uninstall-world.ts';

@@ -2,7 +2,7 @@
 import {beforeAll, describe, expect, it} from 'vitest';
 import type {ObjectName} from '../../../source/kubernetes/resource-name.ts';
 import type {JsonValue} from '../../../source/shared/json.ts';
-import {writeAs, type RollbackWorld} from '../../shared/rollback-world.ts';
+import {writeAs, type RollbackWorld} from '../rollback/setup.ts';
 import {callsToTry} from './interposed.ts';
 import {callsOf, race, type Case, type Stranger} from './race.ts';
 import {confirmRepair, objectRepairs} from './repair-world.ts';

@@ -2,7 +2,7 @@
 import {beforeAll, describe, expect, it} from 'vitest';
 import type {UnlockStrategy} from '../../../source/helm/command.ts';
 import type {JsonValue} from '../../../source/shared/json.ts';
-import {worldOf, writeAs, type RollbackWorld} from '../../shared/rollback-world.ts';
+import {worldOf, writeAs, type RollbackWorld} from '../rollback/setup.ts';
 import {ownedBy} from './adopt-world.ts';
 import {callsToTry} from './interposed.ts';
 import {callsOf, race, type Case, type Stranger} from './race.ts';

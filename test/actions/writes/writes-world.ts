@@ -8,8 +8,8 @@ import type {Session} from '../../../source/session/types.ts';
 import {isList, isMapping, type JsonValue} from '../../../source/shared/json.ts';
 import {drainSteps} from '../../../source/shared/progress.ts';
 import type {Result} from '../../../source/shared/result.ts';
-import {worldOf, type RollbackWorld} from '../../shared/rollback-world.ts';
 import {configMaps, marks, type Told} from '../plan/release.ts';
+import {worldOf, type RollbackWorld} from '../rollback/setup.ts';
 import {adoptWorld, confirmAdopt, heldBy, owned} from './adopt-world.ts';
 
 export const stuck: readonly Told[] = [

@@ -1,8 +1,8 @@
 /** `adopt` from the command line, on a cluster in memory: what is printed, what is asked, what is written, and how it exits. */
 import {describe, expect, it} from 'vitest';
 import {configMaps} from '../../actions/plan/release.ts';
+import type {RollbackWorld} from '../../actions/rollback/setup.ts';
 import {adoptWorld, heldBy, liveIn, otherRelease, owned, ownedBy, web} from '../../actions/writes/adopt-world.ts';
-import type {RollbackWorld} from '../../shared/rollback-world.ts';
 import {cli, confirmed, planOf} from '../command-line.ts';
 
 const free = {name: 'free', metadata: {managedFields: [heldBy('kubectl-create')]}, rest: {data: {a: '1'}}};

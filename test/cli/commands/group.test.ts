@@ -3,7 +3,7 @@ import {describe, expect, it} from 'vitest';
 import {runWithAllCommands} from '../../../source/cli/registry.ts';
 import type {Session} from '../../../source/session/types.ts';
 import {ok} from '../../../source/shared/result.ts';
-import {newestOf, shopWorld, type GroupWorld} from '../../shared/group-world.ts';
+import {newestOf, shopWorld, type GroupWorld} from '../../actions/group/setup.ts';
 import {sessionWith} from '../command-line.ts';
 import {createHost, type HostOptions} from '../host.ts';
 import {oneWorld} from '../one-world.ts';

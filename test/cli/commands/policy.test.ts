@@ -1,9 +1,9 @@
 /** The config file's policy in plans and verdicts: what is shown, where it is from, and what Helm is run with. */
 import {describe, expect, it} from 'vitest';
 import type {Config} from '../../../source/config/types.ts';
-import {parseConfigBytes} from '../../../source/startup/config.ts';
+import {parseConfigBytes} from '../../../source/startup/parse-config.ts';
 import {configMaps, type Told} from '../../actions/plan/release.ts';
-import {worldOf} from '../../shared/rollback-world.ts';
+import {worldOf} from '../../actions/rollback/setup.ts';
 import {cli as cliOn} from '../command-line.ts';
 
 const failed: readonly Told[] = [

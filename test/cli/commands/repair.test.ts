@@ -2,8 +2,8 @@
 import {describe, expect, it} from 'vitest';
 import {decodeRecord} from '../../../source/release/record/decode-record.ts';
 import {configMaps, hookOf, marks, objectOf, type Told} from '../../actions/plan/release.ts';
+import {worldOf, writeAs, type RollbackWorld} from '../../actions/rollback/setup.ts';
 import {live} from '../../actions/writes/writes-world.ts';
-import {worldOf, writeAs, type RollbackWorld} from '../../shared/rollback-world.ts';
 import {cli, confirmed, planOf as planOfLine, type PrintedPlan} from '../command-line.ts';
 
 const planOf = async (line: readonly string[], world: RollbackWorld): Promise<PrintedPlan> =>

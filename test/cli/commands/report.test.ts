@@ -2,8 +2,8 @@
 import {describe, expect, it} from 'vitest';
 import {ok} from '../../../source/shared/result.ts';
 import {configMaps} from '../../actions/plan/release.ts';
+import {worldOf, type RollbackWorld} from '../../actions/rollback/setup.ts';
 import {confirmUnlock, stuck, valueIn, worldFor} from '../../actions/writes/writes-world.ts';
-import {worldOf, type RollbackWorld} from '../../shared/rollback-world.ts';
 import {cli} from '../command-line.ts';
 
 const {signal} = new AbortController();

@@ -4,7 +4,7 @@ import {runWithAllCommands} from '../../../source/cli/registry.ts';
 import type {Session} from '../../../source/session/types.ts';
 import {ok} from '../../../source/shared/result.ts';
 import {configMaps, marks, objectOf, type Told} from '../../actions/plan/release.ts';
-import {ledgerOf, worldOf, type RollbackWorld} from '../../shared/rollback-world.ts';
+import {ledgerOf, worldOf, type RollbackWorld} from '../../actions/rollback/setup.ts';
 import {cli as cliOn} from '../command-line.ts';
 import {createHost, type HostOptions} from '../host.ts';
 import {oneWorld} from '../one-world.ts';

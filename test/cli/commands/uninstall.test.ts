@@ -1,8 +1,8 @@
 /** `uninstall` from the command line, on a cluster in memory: what is printed, what is asked, and how it exits. */
 import {describe, expect, it} from 'vitest';
+import {ledgerOf, worldOf} from '../../actions/rollback/setup.ts';
 import {held, namesIn, running, stuck} from '../../actions/writes/uninstall-world.ts';
 import {live} from '../../actions/writes/writes-world.ts';
-import {ledgerOf, worldOf} from '../../shared/rollback-world.ts';
 import {cli, confirmed, planOf} from '../command-line.ts';
 
 const whole = () => worldOf(running, {live: live('web', 'more')});

@@ -1,7 +1,7 @@
 /** `unlock` and `undo` from the command line, on a cluster in memory: what is printed, what is asked, and how they exit. */
 import {describe, expect, it} from 'vitest';
+import {ledgerOf, worldOf, writeAs} from '../../actions/rollback/setup.ts';
 import {live, stuck} from '../../actions/writes/writes-world.ts';
-import {ledgerOf, worldOf, writeAs} from '../../shared/rollback-world.ts';
 import {cli, confirmed, planOf} from '../command-line.ts';
 
 describe('unlock', () => {

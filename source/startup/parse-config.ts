@@ -51,7 +51,7 @@ export const loadConfig = async (
 			: toConfigError(result.problem, explicit !== null);
 	}
 
-	const {parseConfigBytes: configOf} = await import('./config.ts');
+	const {parseConfigBytes: configOf} = await import('./parse-config.ts');
 	return configOf(result.value, file);
 };
 

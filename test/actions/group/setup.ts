@@ -1,17 +1,17 @@
 /** Five releases of a shop in a cluster in memory, of which some need others, for tests of groups. */
 import {Buffer} from 'node:buffer';
-import {planGroup, type GroupInput} from '../../source/actions/group/collect.ts';
-import {executeGroup} from '../../source/actions/group/execute.ts';
-import type {GroupOutcome, GroupPlan} from '../../source/actions/group/types.ts';
-import {defaultConfig, type Dependencies} from '../../source/config/types.ts';
-import type {HelmExit, HelmRunner} from '../../source/helm/types.ts';
-import type {StoredRecord} from '../../source/kubernetes/object-metadata.ts';
-import {createMemoryBackend, type MemoryBackend} from '../../source/offline/memory/backend.ts';
-import type {Session} from '../../source/session/types.ts';
-import {ok, type Result} from '../../source/shared/result.ts';
-import {configMaps, recordOf, type Told} from '../actions/plan/release.ts';
-import {stoppedClock} from '../support/contracts/stopped-clock.ts';
-import {bareScenario, drained, worldOf, type Drained} from './rollback-world.ts';
+import {planGroup, type GroupInput} from '../../../source/actions/group/collect.ts';
+import {executeGroup} from '../../../source/actions/group/execute.ts';
+import type {GroupOutcome, GroupPlan} from '../../../source/actions/group/types.ts';
+import {defaultConfig, type Dependencies} from '../../../source/config/types.ts';
+import type {HelmExit, HelmRunner} from '../../../source/helm/types.ts';
+import type {StoredRecord} from '../../../source/kubernetes/object-metadata.ts';
+import {createMemoryBackend, type MemoryBackend} from '../../../source/offline/memory/backend.ts';
+import type {Session} from '../../../source/session/types.ts';
+import {ok, type Result} from '../../../source/shared/result.ts';
+import {stoppedClock} from '../../support/contracts/stopped-clock.ts';
+import {configMaps, recordOf, type Told} from '../plan/release.ts';
+import {bareScenario, drained, worldOf, type Drained} from '../rollback/setup.ts';
 
 /** What the shop's releases need. */
 export const shopNeeds: Dependencies = new Map([

@@ -1,9 +1,9 @@
 import {describe, expect, it} from 'vitest';
-import {planUninstall} from '../../source/actions/uninstall/collect.ts';
-import {noDependencies} from '../../source/config/types.ts';
-import {drainSteps} from '../../source/shared/progress.ts';
-import {fail} from '../../source/shared/result.ts';
-import {configMaps} from '../actions/plan/release.ts';
+import {planUninstall} from '../../../source/actions/uninstall/collect.ts';
+import {noDependencies} from '../../../source/config/types.ts';
+import {drainSteps} from '../../../source/shared/progress.ts';
+import {fail} from '../../../source/shared/result.ts';
+import {configMaps} from '../plan/release.ts';
 import {
 	failing,
 	groupOf,
@@ -17,7 +17,7 @@ import {
 	statesOf,
 	writeRecord,
 	type GroupWorld,
-} from './group-world.ts';
+} from './setup.ts';
 
 const problemOf = ({result}: Awaited<ReturnType<typeof runAll>> | Awaited<ReturnType<typeof rehearseAll>>) =>
 	result.ok ? null : result.problem;

@@ -3,7 +3,7 @@ import {readdirSync, readFileSync} from 'node:fs';
 import path from 'node:path';
 import {describe, expect, it} from 'vitest';
 import {formatFieldPath} from '../../source/shared/field-path.ts';
-import {compared, told, yaml} from '../drift/told.ts';
+import {compared, told, yaml} from './told.ts';
 
 const folder = path.join(import.meta.dirname, '../../fixtures/pairs');
 

@@ -1,20 +1,20 @@
 /** Plans that Helm carries out, with our process killed, a port that fails, or somebody else at work at every call that they make. */
 import {beforeAll, describe, expect, it} from 'vitest';
-import type {HelmOutcome} from '../../source/actions/execute/helm-outcome.ts';
-import type {Plan} from '../../source/actions/plan/types.ts';
-import {executeRollback} from '../../source/actions/rollback/action.ts';
-import {planRollback} from '../../source/actions/rollback/collect.ts';
-import {listBackupSummaries} from '../../source/actions/undo/backups.ts';
-import {executeUninstall} from '../../source/actions/uninstall/action.ts';
-import type {Session} from '../../source/session/types.ts';
-import {drainSteps} from '../../source/shared/progress.ts';
-import {fail, type Result} from '../../source/shared/result.ts';
-import {triageRelease} from '../../source/triage/collect.ts';
-import {configMaps, type Told} from '../actions/plan/release.ts';
-import {callsToTry, death, interpose} from '../actions/writes/interposed.ts';
-import {namesIn, rehearse, running} from '../actions/writes/uninstall-world.ts';
-import {live, valueIn} from '../actions/writes/writes-world.ts';
-import {ledgerOf, worldOf, writeAs, type RollbackWorld} from './rollback-world.ts';
+import type {HelmOutcome} from '../../../source/actions/execute/helm-outcome.ts';
+import type {Plan} from '../../../source/actions/plan/types.ts';
+import {executeRollback} from '../../../source/actions/rollback/action.ts';
+import {planRollback} from '../../../source/actions/rollback/collect.ts';
+import {listBackupSummaries} from '../../../source/actions/undo/backups.ts';
+import {executeUninstall} from '../../../source/actions/uninstall/action.ts';
+import type {Session} from '../../../source/session/types.ts';
+import {drainSteps} from '../../../source/shared/progress.ts';
+import {fail, type Result} from '../../../source/shared/result.ts';
+import {triageRelease} from '../../../source/triage/collect.ts';
+import {configMaps, type Told} from '../plan/release.ts';
+import {ledgerOf, worldOf, writeAs, type RollbackWorld} from '../rollback/setup.ts';
+import {callsToTry, death, interpose} from '../writes/interposed.ts';
+import {namesIn, rehearse, running} from '../writes/uninstall-world.ts';
+import {live, valueIn} from '../writes/writes-world.ts';
 
 const {signal} = new AbortController();
 

@@ -1,14 +1,14 @@
 /** The rights that the writes of a plan take are asked for with the plan, so that nobody starts what the server will refuse. */
 import {describe, expect, it} from 'vitest';
-import type {Plan} from '../../source/actions/plan/types.ts';
-import {planUndo} from '../../source/actions/undo/action.ts';
-import {planCancelUninstall} from '../../source/actions/uninstall/collect.ts';
-import {planUnlock} from '../../source/actions/unlock/action.ts';
-import type {Session} from '../../source/session/types.ts';
-import {drainSteps} from '../../source/shared/progress.ts';
-import {stuck} from '../actions/writes/uninstall-world.ts';
-import {confirmUnlock, live, valueIn, worldFor} from '../actions/writes/writes-world.ts';
-import {worldOf, type RollbackWorld} from './rollback-world.ts';
+import type {Plan} from '../../../source/actions/plan/types.ts';
+import {planUndo} from '../../../source/actions/undo/action.ts';
+import {planCancelUninstall} from '../../../source/actions/uninstall/collect.ts';
+import {planUnlock} from '../../../source/actions/unlock/action.ts';
+import type {Session} from '../../../source/session/types.ts';
+import {drainSteps} from '../../../source/shared/progress.ts';
+import {worldOf, type RollbackWorld} from '../rollback/setup.ts';
+import {stuck} from '../writes/uninstall-world.ts';
+import {confirmUnlock, live, valueIn, worldFor} from '../writes/writes-world.ts';
 
 const {signal} = new AbortController();
 const release = {namespace: 'shop', name: 'web', acknowledge: []};

@@ -1,19 +1,19 @@
 /** One release of a cluster in memory, with a session on it, for tests of rollbacks. */
 import {Buffer} from 'node:buffer';
-import type {RollbackOutcome} from '../../source/actions/execute/helm-outcome.ts';
-import type {RollbackPlan} from '../../source/actions/plan/types.ts';
-import {executeRollback} from '../../source/actions/rollback/action.ts';
-import {planRollback, type RollbackInput} from '../../source/actions/rollback/collect.ts';
-import {defaultConfig} from '../../source/config/types.ts';
-import {createMemoryBackend, type MemoryBackend} from '../../source/offline/memory/backend.ts';
-import type {Scenario, ScenarioLog} from '../../source/offline/scenario.ts';
-import {createRedactor} from '../../source/redact/redactor.ts';
-import type {Session} from '../../source/session/types.ts';
-import type {JsonValue} from '../../source/shared/json.ts';
-import type {AsyncTask} from '../../source/shared/progress.ts';
-import type {Result} from '../../source/shared/result.ts';
-import {began, kinds, recordOf, type Told} from '../actions/plan/release.ts';
-import {stoppedClock, type StoppedClock} from '../support/contracts/stopped-clock.ts';
+import type {RollbackOutcome} from '../../../source/actions/execute/helm-outcome.ts';
+import type {RollbackPlan} from '../../../source/actions/plan/types.ts';
+import {executeRollback} from '../../../source/actions/rollback/action.ts';
+import {planRollback, type RollbackInput} from '../../../source/actions/rollback/collect.ts';
+import {defaultConfig} from '../../../source/config/types.ts';
+import {createMemoryBackend, type MemoryBackend} from '../../../source/offline/memory/backend.ts';
+import type {Scenario, ScenarioLog} from '../../../source/offline/scenario.ts';
+import {createRedactor} from '../../../source/redact/redactor.ts';
+import type {Session} from '../../../source/session/types.ts';
+import type {JsonValue} from '../../../source/shared/json.ts';
+import type {AsyncTask} from '../../../source/shared/progress.ts';
+import type {Result} from '../../../source/shared/result.ts';
+import {stoppedClock, type StoppedClock} from '../../support/contracts/stopped-clock.ts';
+import {began, kinds, recordOf, type Told} from '../plan/release.ts';
 
 export type RollbackWorld = {readonly session: Session; readonly memory: MemoryBackend; readonly clock: StoppedClock};
 

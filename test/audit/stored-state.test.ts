@@ -14,8 +14,8 @@ import {drainSteps} from '../../source/shared/progress.ts';
 import {createFileSystem} from '../../source/startup/local.ts';
 import {triageAndWatchLock} from '../../source/triage/watch.ts';
 import type {Told} from '../actions/plan/release.ts';
+import {planOf, worldOf, writeAs} from '../actions/rollback/setup.ts';
 import {confirmUnlock, live, stuck, valueIn} from '../actions/writes/writes-world.ts';
-import {planOf, worldOf, writeAs} from './rollback-world.ts';
 
 const {signal} = new AbortController();
 const deployed = [{...stuck[0]!, manifest: stuck[1]!.manifest!}, stuck[1]!];

@@ -5,8 +5,8 @@ import {planUninstall} from '../../source/actions/uninstall/collect.ts';
 import {createReleaseReport} from '../../source/report/collect.ts';
 import type {Session} from '../../source/session/types.ts';
 import {drainSteps} from '../../source/shared/progress.ts';
-import {confirmUnlock, live, stuck, valueIn, worldFor} from '../actions/writes/writes-world.ts';
-import {execute, planOf, worldOf, writeAs} from './rollback-world.ts';
+import {execute, planOf, worldOf, writeAs} from './rollback/setup.ts';
+import {confirmUnlock, live, stuck, valueIn, worldFor} from './writes/writes-world.ts';
 
 const {signal} = new AbortController();
 const release = {namespace: 'shop', name: 'web'};

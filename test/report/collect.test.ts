@@ -3,8 +3,8 @@ import {createReleaseReport} from '../../source/report/collect.ts';
 import {readReleaseJournal} from '../../source/session/journal.ts';
 import type {Session} from '../../source/session/types.ts';
 import {drainSteps} from '../../source/shared/progress.ts';
+import {execute, planOf, worldOf} from '../actions/rollback/setup.ts';
 import {confirmUndo, confirmUnlock, stuck, valueIn, worldFor} from '../actions/writes/writes-world.ts';
-import {execute, planOf, worldOf} from './rollback-world.ts';
 
 const {signal} = new AbortController();
 
