@@ -249,6 +249,8 @@ const createHealthSecretScanner = (
 /** Health by resource address, and the data that could not be read. */
 export type HealthInspection = {
 	readonly health: ReadonlyMap<string, Health>;
+	/** The pods, pod owners and events that were read in a namespace. */
+	readonly getRelated: RelatedResourcesResult['of'];
 	readonly readErrors: readonly ReadFailure[];
 };
 
@@ -355,6 +357,7 @@ export async function* inspectHealth(
 				] as const;
 			}),
 		),
+		getRelated: related.of,
 		readErrors: [...related.readErrors, ...readErrors],
 	});
 }

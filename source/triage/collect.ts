@@ -2,6 +2,7 @@ import {resolveAllPolicies} from '../config/resolve-policy.ts';
 import {inspectDriftFromHistory} from '../drift/collect.ts';
 import {computeMatchScore} from '../drift/match-score.ts';
 import type {DriftReport} from '../drift/types.ts';
+import type {HealthTarget} from '../health/collect.ts';
 import type {HelmBinary} from '../helm/types.ts';
 import type {Cluster} from '../kubernetes/types.ts';
 import {buildHistory} from '../release/history/build.ts';
@@ -24,6 +25,7 @@ import {readStoredManifest} from '../session/stored-objects.ts';
 import type {CachedSession, Session} from '../session/types.ts';
 import {drainSteps, forwardProgress, type AsyncTask, type TaskUpdate} from '../shared/progress.ts';
 import {fail, notRequested, ok, toKnown, toUnknown, type MaybeKnown} from '../shared/result.ts';
+import {readWorkloads} from './causes/read-workloads.ts';
 import {
 	readOrphanedResources,
 	readRelatedClusterFacts,
@@ -103,11 +105,11 @@ const readLiveHooks = async (
 	cluster: Cluster,
 	history: History,
 	signal: AbortSignal,
-): Promise<readonly LiveHook[]> => {
+): Promise<{readonly hooks: readonly LiveHook[]; readonly targets: readonly HealthTarget[]}> => {
 	const last = getLastRevision(history);
 	const release = last?.record.decoded?.release ?? null;
 	if (release === null || release.hooks.length === 0) {
-		return [];
+		return {hooks: [], targets: []};
 	}
 
 	const discovery = await cluster.discover(signal);
@@ -122,12 +124,15 @@ const readLiveHooks = async (
 	);
 	const results = await cluster.read(hooks, signal);
 	const liveHooks: LiveHook[] = [];
-	for (const [index, {kind, name}] of hooks.entries()) {
+	const targets: HealthTarget[] = [];
+	for (const [index, resource] of hooks.entries()) {
+		const {kind, name} = resource;
 		const result = results[index]!;
 		const found = result.ok ? result.value : null;
 		const live = found?.found === 'here' ? found.value : null;
 		if (live !== null) {
 			session.redactor.learnJson(live);
+			targets.push({...resource, live});
 		}
 
 		liveHooks.push({
@@ -139,7 +144,7 @@ const readLiveHooks = async (
 		});
 	}
 
-	return liveHooks;
+	return {hooks: liveHooks, targets};
 };
 
 /**
@@ -188,10 +193,9 @@ async function* readLiveFacts(
 	const objects = report.objects.flatMap(({address, kind, name, health, state}) =>
 		health === null || state === 'unlisted' ? [] : [{address, kind, name, health}],
 	);
-	return ok({
-		drift: toKnown({report, scores}),
-		health: toKnown({objects, hooks: await readLiveHooks(session, session.cluster, history, signal)}),
-	});
+	const {hooks, targets} = await readLiveHooks(session, session.cluster, history, signal);
+	const workloads = await readWorkloads(session, report.objects, targets, signal);
+	return ok({drift: toKnown({report, scores}), health: toKnown({objects, hooks, workloads})});
 }
 
 type FactCollectionSession = Pick<

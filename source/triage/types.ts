@@ -10,6 +10,7 @@ import type {Recommendation} from '../release/history/rollback-target.ts';
 import type {History, Lock, LockVerdict, ReleaseReference} from '../release/history/types.ts';
 import type {SameNameRelease} from '../session/find-release.ts';
 import type {MaybeKnown} from '../shared/result.ts';
+import type {Workload} from './causes/types.ts';
 import type {ClusterContext} from './cluster/conditions.ts';
 import type {UnfinishedHelmRun} from './lock/local-helm.ts';
 import type {RunnerSearchResult, SampleComparison} from './lock/types.ts';
@@ -37,7 +38,10 @@ export type OptionId =
 	| 'upgrade'
 	| 'uninstall'
 	| 'adopt'
-	| 'repair';
+	| 'repair'
+	| 'delete-pod'
+	| 'restart'
+	| 'fix';
 
 /** A remediation. `command` is a ready-to-run shell line. If it is null, `needs` describes what is missing. */
 export type Option = {
@@ -77,6 +81,7 @@ export type LiveHealth = {
 		readonly health: Health;
 	}>;
 	readonly hooks: readonly LiveHook[];
+	readonly workloads?: readonly Workload[];
 };
 
 /**

@@ -1,0 +1,63 @@
+import type {Confidence, RuleId} from '../../explain/types.ts';
+import type {EventRecord, Health} from '../../health/types.ts';
+import type {ApiObject} from '../../shared/json.ts';
+import type {Evidence, Facts, Option} from '../types.ts';
+
+export type ResourceReference = {readonly kind: string; readonly namespace: string | null; readonly name: string};
+
+/** A resource or hook of the latest revision that runs pods. */
+export type Workload = ResourceReference & {
+	readonly isHook: boolean;
+	readonly live: ApiObject;
+	readonly health: Health;
+	/** Complete pod objects, or null if pods could not be listed. */
+	readonly pods: readonly ApiObject[] | null;
+	/** The ReplicaSets or Jobs through which the workload owns its pods. */
+	readonly podOwners: readonly ApiObject[];
+	/** All warning events in the workload's namespace, newest first. */
+	readonly events: readonly EventRecord[];
+};
+
+/** The effect on users, most severe first. `blocked` means that deploys fail or do not take effect. */
+export const impactLevels = ['outage', 'degraded', 'blocked', 'risk', 'info'] as const;
+
+export type Impact = {readonly level: (typeof impactLevels)[number]; readonly summary: string};
+
+/** Fields that can produce a cause. Only changes to these fields, or to their resource's existence, are blamed. */
+export type Suspect = {
+	readonly resource: ResourceReference;
+	/** Matches formatted paths such as `spec.template.spec.containers[name=api].image`. Omit to match every field. */
+	readonly path?: RegExp;
+};
+
+/** A root cause as reported by a detector. The blamed changes and the rollback option are derived from it. */
+export type Cause = {
+	/** A stable identifier that appears in JSON output, such as `oom-killed`. */
+	readonly code: string;
+	/** The rule that reports the cause, unless a finding about the failed operation already covers it. */
+	readonly rule: RuleId;
+	readonly resource: ResourceReference;
+	/** The reason as Kubernetes prints it, such as `ImagePullBackOff`. */
+	readonly reason: string | null;
+	/** The headline, without a final period: `Service/web selects no pods`. */
+	readonly summary: string;
+	readonly confidence: Confidence;
+	readonly impact: Impact;
+	readonly evidence: readonly Evidence[];
+	/** Leave empty if a rollback cannot help. */
+	readonly suspects: readonly Suspect[];
+	/** Specific fixes, best first. The first is recommended unless a rollback undoes the cause. */
+	readonly fixes: readonly Option[];
+	/** Recommends the first fix even if a rollback would undo the cause. */
+	readonly prefersFix?: boolean;
+	/** When the problem began, in milliseconds since the epoch. Later changes are not blamed. */
+	readonly since?: number | null;
+	/** Workloads that fail because of this cause. Their pod failures become its evidence. */
+	readonly explains?: readonly ResourceReference[];
+	/** Rules whose findings are symptoms of this cause. Such a finding keeps its rule ID and reports the cause. */
+	readonly symptoms?: readonly RuleId[];
+	readonly avoid?: readonly string[];
+};
+
+/** Finds root causes in collected facts. It returns nothing if the facts it needs are unknown. */
+export type Detector = (facts: Facts) => readonly Cause[];
