@@ -1,4 +1,3 @@
-/** The readme is true: its tables and transcripts are what the product says now, and every file that it shows or links is there. */
 import {execFileSync} from 'node:child_process';
 import {existsSync, mkdtempSync, readdirSync, readFileSync, rmSync} from 'node:fs';
 import os from 'node:os';
@@ -8,14 +7,15 @@ import {describe, expect, it} from 'vitest';
 import {buildBundle} from './cli/bundle.ts';
 
 const root = path.join(import.meta.dirname, '..');
-const readme = readFileSync(path.join(root, 'readme.md'), 'utf8');
+const read = (file: string) => readFileSync(path.join(root, file), 'utf8');
+const pages = ['readme.md', ...readdirSync(path.join(root, 'docs')).map(name => `docs/${name}`)];
 
-describe('the readme', () => {
-	it('holds the tables and transcripts that the product makes', () => {
+describe('documentation', () => {
+	it('has up-to-date generated tables and examples', () => {
 		const bundle = buildBundle();
 		try {
 			expect(() =>
-				execFileSync(process.execPath, ['scripts/readme.ts', '--check', '--cli', bundle.cli], {
+				execFileSync(process.execPath, ['scripts/docs.ts', '--check', '--cli', bundle.cli], {
 					cwd: root,
 					stdio: 'pipe',
 				}),
@@ -25,7 +25,7 @@ describe('the readme', () => {
 		}
 	});
 
-	it('shows pictures that the terminal UI draws', () => {
+	it('has up-to-date screenshots', () => {
 		const folder = mkdtempSync(path.join(os.tmpdir(), 'helm-triage-pictures-'));
 		try {
 			execFileSync(process.execPath, ['scripts/pictures.ts', folder], {cwd: root, stdio: 'pipe'});
@@ -35,7 +35,7 @@ describe('the readme', () => {
 				expect(
 					readFileSync(path.join(folder, name), 'utf8') ===
 						readFileSync(path.join(root, 'media', name), 'utf8'),
-					`media/${name} is old: run npm run pictures`,
+					`media/${name} is out of date: run npm run pictures`,
 				).toBe(true);
 			}
 		} finally {
@@ -43,20 +43,19 @@ describe('the readme', () => {
 		}
 	});
 
-	it('links only to files that are there', () => {
-		const links = Array.from(readme.matchAll(/\]\(([^\)]+)\)/gv), ([, target]) => target!).filter(
-			target => !target.startsWith('http'),
-		);
-		expect(links.filter(target => !existsSync(path.join(root, target)))).toEqual([]);
-		expect(links.length).toBeGreaterThan(4);
+	it.each(pages)('%s links only to files that exist', page => {
+		const links = Array.from(read(page).matchAll(/\]\((?!http)([^\)#]+)/gv), ([, target]) => target!);
+		expect(links.filter(target => !existsSync(path.join(root, path.dirname(page), target)))).toEqual([]);
 	});
 
-	it('names only npm scripts that are there', () => {
-		const {scripts} = JSON.parse(readFileSync(path.join(root, 'package.json'), 'utf8')) as {
-			scripts: Record<string, string>;
-		};
-		const named = Array.from(readme.matchAll(/npm (?:run )?([:a-z]+)/gv), ([, name]) => name!).filter(
-			name => !['ci', 'run'].includes(name),
+	it('lists every page in the readme', () => {
+		expect(pages.slice(1).filter(page => !read('readme.md').includes(`(${page})`))).toEqual([]);
+	});
+
+	it('names only npm scripts that exist', () => {
+		const {scripts} = JSON.parse(read('package.json')) as {scripts: Record<string, string>};
+		const named = pages.flatMap(page =>
+			Array.from(read(page).matchAll(/npm run ([a-z][:a-z\-]+)/gv), ([, name]) => name!),
 		);
 		expect(named.filter(name => !Object.hasOwn(scripts, name))).toEqual([]);
 		expect(named).toContain('demo');

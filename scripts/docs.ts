@@ -1,12 +1,12 @@
 /**
- * Generates the marked sections of the readme from the program's registries and its output on the demo.
- * `npm run readme` writes them. `npm run readme -- --check`, which the tests run, fails if they are out of date.
+ * Generates the marked sections of the docs from the program's registries and its output on the demo.
+ * `npm run docs` writes them. `npm run docs -- --check`, which the tests run, fails if they are out of date.
  */
 import {execFileSync} from 'node:child_process';
-import {readFileSync, writeFileSync} from 'node:fs';
+import {readdirSync, readFileSync, writeFileSync} from 'node:fs';
 import process from 'node:process';
 import {loadCommands} from '../source/cli/command.ts';
-import {commands as registry} from '../source/cli/registry.ts';
+import {allCommands} from '../source/cli/registry.ts';
 import {exitCodes} from '../source/cli/usage.ts';
 import {formatMarkdownTable, formatRuleIndexMarkdown} from '../source/triage/markdown.ts';
 import {runbookRules} from '../source/triage/rules/registry.ts';
@@ -36,7 +36,7 @@ const captureConsoleBlock = (arguments_: readonly string[]): string => {
 
 const formatKeyName = (name: string): string => formatInlineCode(name === ' ' ? 'space' : name);
 
-const commands = await loadCommands(registry);
+const commands = await loadCommands(allCommands);
 
 const sections: Readonly<Record<string, () => string>> = {
 	commands: () =>
@@ -69,27 +69,24 @@ const sections: Readonly<Record<string, () => string>> = {
 	plan: () => captureConsoleBlock(['rollback', 'payments/api', '--dry-run', '--demo']),
 };
 
-const file = 'readme.md';
-const before = readFileSync(file, 'utf8');
-let after = before;
-for (const [name, render] of Object.entries(sections)) {
-	const pattern = new RegExp(`(<!-- ${name} -->\n)[\\s\\S]*?(<!-- end -->)`, 'v');
-	if (!pattern.test(after)) {
-		throw new Error(`readme.md has no section between <!-- ${name} --> and <!-- end -->.`);
-	}
-
-	const text = render();
-	after = after.replace(pattern, (_match, begin: string, end: string) => `${begin}${text}\n${end}`);
-}
-
 /** Ages in seconds are not compared, because the demo clock advances while a command runs. */
 const maskSeconds = (text: string): string => text.replaceAll(/\b\d{1,4} ?s\b/gv, 'N s');
 
-if (process.argv.includes('--check')) {
-	if (maskSeconds(after) !== maskSeconds(before)) {
-		process.stderr.write('readme.md is out of date. Run `npm run readme`.\n');
+for (const file of ['readme.md', ...readdirSync('docs').map(name => `docs/${name}`)]) {
+	const before = readFileSync(file, 'utf8');
+	const after = before.replaceAll(/<!-- (\w+) -->\n.*?<!-- end -->/gsv, (_match, name: string) => {
+		const render = sections[name];
+		if (render === undefined) {
+			throw new Error(`${file}: unknown section "${name}". Use one of: ${Object.keys(sections).join(', ')}.`);
+		}
+
+		return `<!-- ${name} -->\n${render()}\n<!-- end -->`;
+	});
+
+	if (!process.argv.includes('--check')) {
+		writeFileSync(file, after);
+	} else if (maskSeconds(after) !== maskSeconds(before)) {
+		process.stderr.write(`${file} is out of date. Run \`npm run docs\`.\n`);
 		process.exitCode = 1;
 	}
-} else {
-	writeFileSync(file, after);
 }
