@@ -10,7 +10,7 @@ const headers = {
 	accept: 'application/json;as=PartialObjectMetadataList;g=meta.k8s.io;v=v1',
 };
 
-const get = selector =>
+const get = async selector =>
 	new Promise((resolve, reject) => {
 		const call = https.get(
 			`${server}/api/v1/secrets?labelSelector=${encodeURIComponent(selector)}`,

@@ -18,15 +18,15 @@ export const main = async (argv: readonly string[], host: Host = createProcessHo
 		import('./registry.ts'),
 		import('../startup/session.ts'),
 		import('../startup/local.ts'),
-		import('../startup/parse-config.ts'),
+		import('../startup/config.ts'),
 	]);
 	return runWithAllCommands(argv, host, {
 		compose: createSession,
 		composeLocal: createLocalSession,
 		composeConfig: loadStandaloneConfig,
 		async startInterface(session, options) {
-			const {startTui: start} = await import('../tui/start.tsx');
-			return start(session, options);
+			const {startTui} = await import('../tui/start.tsx');
+			return startTui(session, options);
 		},
 	});
 };

@@ -15,14 +15,14 @@ export const createActionCommands = (): CommandRegistry => ({
 		listActions().map(action => [
 			action.name,
 			async () => {
-				const {createActionCommand: actionCommand} = await import('./actions/command.ts');
-				return actionCommand(action);
+				const {createActionCommand} = await import('./actions/command.ts');
+				return createActionCommand(action);
 			},
 		]),
 	),
 	async group() {
-		const {createGroupCommand: groupCommand} = await import('./commands/group.ts');
-		return groupCommand();
+		const {createGroupCommand} = await import('./commands/group.ts');
+		return createGroupCommand();
 	},
 });
 
@@ -41,12 +41,12 @@ export const commands: CommandRegistry = {
 		return showCommand;
 	},
 	async diff() {
-		const {diffCommand: diff} = await import('./commands/diff.ts');
-		return diff;
+		const {diffCommand} = await import('./commands/diff.ts');
+		return diffCommand;
 	},
 	async drift() {
-		const {driftCommand: drift} = await import('./commands/drift.ts');
-		return drift;
+		const {driftCommand} = await import('./commands/drift.ts');
+		return driftCommand;
 	},
 	async triage() {
 		const {triage} = await import('./commands/triage.ts');
@@ -54,20 +54,20 @@ export const commands: CommandRegistry = {
 	},
 	...createActionCommands(),
 	async report() {
-		const {reportCommand: report} = await import('./commands/report.ts');
-		return report;
+		const {reportCommand} = await import('./commands/report.ts');
+		return reportCommand;
 	},
 	async explain() {
-		const {explainCommand: explain} = await import('./commands/explain.ts');
-		return explain;
+		const {explainCommand} = await import('./commands/explain.ts');
+		return explainCommand;
 	},
 	async decode() {
-		const {decodeCommand: decode} = await import('./commands/decode.ts');
-		return decode;
+		const {decodeCommand} = await import('./commands/decode.ts');
+		return decodeCommand;
 	},
 	async runbook() {
-		const {runbookCommand: runbook} = await import('./commands/runbook.ts');
-		return runbook;
+		const {runbookCommand} = await import('./commands/runbook.ts');
+		return runbookCommand;
 	},
 };
 
@@ -79,8 +79,8 @@ export const allCommands: CommandRegistry = {
 		return status;
 	},
 	async get() {
-		const {getCommand: get} = await import('./commands/show.ts');
-		return get;
+		const {getCommand} = await import('./commands/show.ts');
+		return getCommand;
 	},
 	async completion() {
 		const {completion} = await import('./commands/completion.ts');

@@ -422,7 +422,7 @@ export const validateWaitSettings = (policies: ReleasePolicies, source: ConfigSo
 			jobs.at,
 			`${jobs.key} requires the wait strategy watcher or legacy, but ${wait.key} on line ${wait.line} ` +
 				`sets hookOnly for ${operation === 'upgrade' ? 'upgrades' : 'rollbacks'}` +
-				`${matchingEntry === null ? '' : ` matching releases[${matchingEntry.number - 1}]`}`,
+				(matchingEntry === null ? '' : ` matching releases[${matchingEntry.number - 1}]`),
 		);
 	}
 };

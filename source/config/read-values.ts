@@ -393,6 +393,6 @@ export const createEnumReader =
 		return source.fault(
 			field.at,
 			`${field.name} is ${JSON.stringify(value)}; expected ${expected}` +
-				`${suggestion === null ? '' : `. Did you mean ${suggestion}?`}`,
+				(suggestion === null ? '' : `. Did you mean ${suggestion}?`),
 		);
 	};

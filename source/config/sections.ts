@@ -213,7 +213,9 @@ export const readRunbookSection: ConfigReader<TeamNotes> = (field, source) => {
 			source.fault(
 				keyAt,
 				`unknown runbook rule ${JSON.stringify(key)}. ` +
-					`${suggestion === null ? 'Run `helm-triage runbook` to list the rules' : `Did you mean ${suggestion}?`}`,
+					(suggestion === null
+						? 'Run `helm-triage runbook` to list the rules'
+						: `Did you mean ${suggestion}?`),
 			);
 			continue;
 		}

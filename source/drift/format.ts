@@ -34,7 +34,7 @@ const formatUnusedRule = ({number, line, paths, idle: unused}: IgnoreRuleUsage):
 	createStyledLine(
 		`  rule ${number}, line ${line} ` +
 			`(${paths.map(path => (path === '' ? 'entire resource' : path)).join(', ')}): ` +
-			`${unused === null ? '' : unusedRuleMessages[unused]}`,
+			(unused === null ? '' : unusedRuleMessages[unused]),
 		unused === 'no-field' ? 'attention' : 'quiet',
 	);
 
@@ -151,7 +151,9 @@ const isFailedOrProgressing = ({health}: Pick<ObjectDrift, 'health'>): boolean =
 const formatPodLine = ({name, restarts, reason}: PodHealth): StyledLine =>
 	createStyledLine(
 		`    pod ${name}: ${reason ?? 'ready'}` +
-			`${restarts === 0 || (reason ?? '').includes(formatCount(restarts, 'restart')) ? '' : `, ${formatCount(restarts, 'restart')}`}`,
+			(restarts === 0 || (reason ?? '').includes(formatCount(restarts, 'restart'))
+				? ''
+				: `, ${formatCount(restarts, 'restart')}`),
 	);
 
 /** Formats the pods that are not ready, the warning events and the end of a failing container's log. */

@@ -236,7 +236,12 @@ const evaluateWaitingContainer = (
 			isDefinite: image.isDefinite,
 			reason:
 				`${title} ` +
-				`${describeImagePullFailure(name, getStringField(spec, 'image') ?? getStringField(status, 'image') ?? '', waiting, events)}`,
+				describeImagePullFailure(
+					name,
+					getStringField(spec, 'image') ?? getStringField(status, 'image') ?? '',
+					waiting,
+					events,
+				),
 		};
 	}
 
@@ -290,7 +295,7 @@ const evaluateRunningContainer = (context: ContainerContext, lastTermination: Ap
 		lastTermination === null
 			? null
 			: `it restarted ${restarts === 1 ? 'once' : `${restarts} times`}, and the previous run ` +
-				`${describeTermination(lastTermination, spec)}`;
+				describeTermination(lastTermination, spec);
 	const common = {container: name, started: true, isDefinite: false};
 
 	if (status['ready'] === true) {

@@ -48,7 +48,7 @@ const buildInsertEdit = ({text}: YamlSource, first: YamlRange, key: string, valu
 	const {start} = first;
 	const pair =
 		`${isFlowMappingStart(text, start) ? JSON.stringify(key) : writeScalar(key, '')}: ` +
-		`${isMapping(value) || isList(value) ? JSON.stringify(value) : writeScalar(value, '')}`;
+		(isMapping(value) || isList(value) ? JSON.stringify(value) : writeScalar(value, ''));
 	if (isFlowMappingStart(text, start)) {
 		return {start, end: start, text: `${pair}, `};
 	}

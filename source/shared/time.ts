@@ -141,7 +141,7 @@ export const formatLocalTime = (milliseconds: number, offsetMinutes: number): Sa
 
 	const padTwoDigits = (value: number): string => String(Math.trunc(Math.abs(value))).padStart(2, '0');
 	return (`${date.toISOString().slice(11, 16)} ${offsetMinutes < 0 ? '-' : '+'}${padTwoDigits(offsetMinutes / 60)}` +
-		`${padTwoDigits(offsetMinutes % 60)}`) as SafeText;
+		padTwoDigits(offsetMinutes % 60)) as SafeText;
 };
 
 /** Formats a local date and time as `2026-11-02 03:12 +0100`. */

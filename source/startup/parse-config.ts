@@ -1,63 +1,10 @@
-/** Config loading is a separate module so that `decode`, which needs no config, starts faster. */
 import {isUtf8} from 'node:buffer';
 import {parseConfig} from '../config/parse.ts';
 import {failWithConfigErrors} from '../config/source.ts';
-import {defaultConfig, type Config} from '../config/types.ts';
 import {decodeTextFile} from '../shared/read-input.ts';
-import {fail, ok, type AppError, type Result} from '../shared/result.ts';
-import type {SessionOptions} from '../shared/session-options.ts';
 import {runbookRules} from '../triage/rules/registry.ts';
-import {createLocalServices, type LocalServices} from './local.ts';
-
-/** Even a large team's config file is only a few kilobytes. */
-const maxConfigBytes = 256 * 1024;
-
-/** Reports every read error other than an interruption as `config-invalid`. */
-const toConfigError = ({code, message}: AppError, explicit: boolean): Result<Config> =>
-	code === 'interrupted'
-		? fail(code, message)
-		: fail(
-				'config-invalid',
-				message,
-				explicit
-					? 'Pass another file to --config, or remove the flag.'
-					: 'This is the default config file. Fix it, remove it, or choose another with --config.',
-			);
-
-/**
- * Loads the `--config` file, or the default XDG config file if it exists. The demo ignores the default file, so that it
- * behaves the same everywhere.
- * Returns `config-invalid` if the file is unreadable, was requested but is missing, or has errors (reported with line
- * and column).
- */
-export const loadConfig = async (
-	options: Pick<SessionOptions, 'config' | 'demo'>,
-	{files, configFile}: Pick<LocalServices, 'files' | 'configFile'>,
-): Promise<Result<Config>> => {
-	const {config: explicit, demo} = options;
-	if (explicit === null && demo) {
-		return ok(defaultConfig);
-	}
-
-	if (explicit === '-') {
-		return fail('config-invalid', 'The config file cannot be standard input.', 'Pass a file path to --config.');
-	}
-
-	const file = explicit ?? configFile;
-	const result = await files.readInput(file, maxConfigBytes, new AbortController().signal);
-	if (!result.ok) {
-		return explicit === null && result.problem.code === 'not-found'
-			? ok(defaultConfig)
-			: toConfigError(result.problem, explicit !== null);
-	}
-
-	const {parseConfigBytes: configOf} = await import('./parse-config.ts');
-	return configOf(result.value, file);
-};
-
-/** Loads the config for commands that need no backend. Error: `config-invalid`. */
-export const loadStandaloneConfig = async (options: SessionOptions): Promise<Result<Config>> =>
-	loadConfig(options, createLocalServices(options));
+import type {Config} from '../config/types.ts';
+import {ok, type Result} from '../shared/result.ts';
 
 /** Locates the first U+FFFD, which the decoder substitutes for invalid UTF-8. */
 const locateInvalidUtf8 = (text: string): {readonly line: number; readonly column: number} => {

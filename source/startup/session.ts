@@ -5,7 +5,7 @@ import type {Clock} from '../shared/clock.ts';
 import {fail, ok, type Result} from '../shared/result.ts';
 import type {SessionOptions} from '../shared/session-options.ts';
 import {createLocalServices, type Backend, type LocalServices} from './local.ts';
-import {loadConfig} from './parse-config.ts';
+import {loadConfig} from './config.ts';
 
 const addTracing = async (services: LocalServices, options: SessionOptions): Promise<Result<LocalServices>> => {
 	if (options.trace === null) {
@@ -81,8 +81,8 @@ const createBackend = async (options: SessionOptions, services: LocalServices): 
 		return options.from === null ? demoWorld(options, services) : folderWorld(options.from, options, services);
 	}
 
-	const {createClusterBackend: clusterWorld} = await import('./cluster.ts');
-	return clusterWorld(options, services);
+	const {createClusterBackend} = await import('./cluster.ts');
+	return createClusterBackend(options, services);
 };
 
 /**
@@ -121,8 +121,8 @@ export const openScenario = async (path: string, options: SessionOptions, clock:
 		return config;
 	}
 
-	const {createScenarioBackend: liveScenario} = await import('./offline.ts');
-	const live = await liveScenario(path, options, {...services, clock});
+	const {createScenarioBackend} = await import('./offline.ts');
+	const live = await createScenarioBackend(path, options, {...services, clock});
 	return live.ok
 		? ok({
 				session: await assembleSession(live.value.backend, options, services, config.value),

@@ -63,7 +63,9 @@ export const traceStore = (store: ReleaseStore, trace: Trace): ReleaseStore => (
 				({objects, narrowedTo, readErrors: unread}) =>
 					`${objects.length} ` +
 					`records${narrowedTo === null ? '' : `, limited to namespace ${narrowedTo}`}` +
-					`${unread.length === 0 ? '' : `, ${unread.length} read errors: ${unread.map(({message}) => message).join(' ')}`}`,
+					(unread.length === 0
+						? ''
+						: `, ${unread.length} read errors: ${unread.map(({message}) => message).join(' ')}`),
 			),
 		);
 		return result;

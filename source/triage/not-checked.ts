@@ -50,7 +50,7 @@ const listPermissionGaps = ({permissions}: Pick<Facts, 'permissions'>): readonly
 					{
 						what:
 							`whether you can complete a rollback: you cannot ${writes.slice(0, 6).join(', ')}` +
-							`${writes.length > 6 ? ` and ${writes.length - 6} more` : ''}`,
+							(writes.length > 6 ? ` and ${writes.length - 6} more` : ''),
 						verb: writes[0]!,
 					},
 				]),

@@ -12,8 +12,8 @@ const workerEntryUrl = new URL(import.meta.url.endsWith('.js') ? '../worker.js' 
 
 /** Tests that supply a terminal also control the clock, which a worker thread could not follow. */
 const loadInProcessUseCases = async (session: Session): Promise<EffectHandlers> => {
-	const {createEffectHandlers: usesOf} = await import('./runtime/effects.ts');
-	return usesOf(session);
+	const {createEffectHandlers} = await import('./runtime/effects.ts');
+	return createEffectHandlers(session);
 };
 
 /**
@@ -39,8 +39,8 @@ export const startTui = async (
 	// Started first, so that the worker loads while Ink does.
 	const useCases =
 		terminal === undefined ? startWorker(session, workerEntryUrl) : await loadInProcessUseCases(session);
-	const {runTui: run} = await import('./run.tsx');
-	return run(
+	const {runTui} = await import('./run.tsx');
+	return runTui(
 		session,
 		terminal ?? {stdout: process.stdout, stdin: process.stdin, environment, maxFps: 120},
 		useCases,

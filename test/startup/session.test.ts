@@ -9,7 +9,7 @@ import type {Session} from '../../source/session/types.ts';
 import type {JsonValue} from '../../source/shared/json.ts';
 import type {SessionOptions} from '../../source/shared/session-options.ts';
 import {createLocalSession} from '../../source/startup/local.ts';
-import {loadStandaloneConfig} from '../../source/startup/parse-config.ts';
+import {loadStandaloneConfig} from '../../source/startup/config.ts';
 import {createSession} from '../../source/startup/session.ts';
 import {valueOf} from '../scenarios/value-of.ts';
 import {composed as composedWith, sessionOptions} from '../support/builders/session-options.ts';

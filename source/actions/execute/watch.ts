@@ -98,7 +98,7 @@ export const createLateWriteError = (
 	code: 'action-failed',
 	message:
 		`${completed}, but another client is changing this release: ` +
-		`${lateWrites.map(({what}) => what).join(' ')}` +
+		lateWrites.map(({what}) => what).join(' ') +
 		`${needsLateWriteWatch(plan) ? ' The client that held the lock may still be running.' : ''}`,
 	hint:
 		`Make sure that the other client has exited, then run \`helm-triage triage ` +

@@ -107,8 +107,8 @@ export const getGroupError = (outcome: GroupOutcome): AppError | null => {
 		code,
 		message: [
 			`${doneCount} of ${formatCount(members.length, 'release')} ${doneCount === 1 ? 'is' : 'are'} ` +
-				`${getGroupSupport(action).verb.past}` +
-				`${failed.length === 0 ? '' : `; ${joinWithAnd(failed)} ${failed.length === 1 ? 'is' : 'are'} not`}` +
+				getGroupSupport(action).verb.past +
+				(failed.length === 0 ? '' : `; ${joinWithAnd(failed)} ${failed.length === 1 ? 'is' : 'are'} not`) +
 				`${notRunCount === 0 ? '' : `; ${notRunCount} ${notRunCount === 1 ? 'was' : 'were'} not run`}.`,
 			...describeGroupOutcome({
 				...outcome,

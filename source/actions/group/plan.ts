@@ -19,7 +19,9 @@ export const formatGroupScope = (releases: readonly string[]): string => {
 	const namespaces = [...new Set(releases.map(release => getReleaseNamespace(release)))].toSorted();
 	return (
 		`${formatCount(releases.length, 'release')} in ` +
-		`${namespaces.length > maxListedNamespaces ? formatCount(namespaces.length, 'namespace') : joinWithAnd(namespaces)}`
+		(namespaces.length > maxListedNamespaces
+			? formatCount(namespaces.length, 'namespace')
+			: joinWithAnd(namespaces))
 	);
 };
 

@@ -116,7 +116,7 @@ function formatPlannedField(field: PlannedField, redacted: DriftRedactors): read
 		...(live === null && desired === null ? [createStyledLine(`    ${name}`, 'plain', true)] : []),
 		createStyledLine(
 			`      ${getFieldOutcomeLabel(field)}${isForced ? ' by force' : ''}` +
-				`${owner === null ? '' : `; owned by ${formatFieldOwner(owner)}`}`,
+				(owner === null ? '' : `; owned by ${formatFieldOwner(owner)}`),
 			outcome === 'restored' && !isForced ? 'quiet' : 'attention',
 		),
 		...(outcome === 'restored' ? [] : [createStyledLine(`      ${reason}`, 'quiet')]),

@@ -28,7 +28,7 @@ export const checkActiveLock = ({lock, clientDead}: Pick<RollbackFacts, 'lock' |
 			code: 'lock-not-stale',
 			message:
 				`Revision ${lock.revision} locks the release, and ${lockVerdictMessages[lock.verdict]}.` +
-				`${lock.reasons.map(reason => ` ${reason}`).join('')}` +
+				lock.reasons.map(reason => ` ${reason}`).join('') +
 				`${lock.reasons.some(reason => reason.includes('--client-dead')) ? '' : ' If you know that the client has stopped, pass --client-dead REASON.'}`,
 			object: null,
 		},
@@ -167,7 +167,7 @@ export const checkHelmSupported = ({
 				code,
 				message:
 					`${helmError?.message ?? 'Helm was not found.'} The command can be previewed but not run.` +
-					`${helmError?.hint === undefined || helmError.hint === null ? '' : ` ${helmError.hint}`}`,
+					(helmError?.hint === undefined || helmError.hint === null ? '' : ` ${helmError.hint}`),
 				object: null,
 				isFatal: true,
 			},

@@ -67,7 +67,10 @@ export const checkKindsServed = (
 								message:
 									`The API server does not serve ${object} (${where}, line ${line}). ` +
 									`${effect}.` +
-									`${formatMigrationHint(group, `${release.namespace ?? cluster.namespace}/${release.name}`)}`,
+									formatMigrationHint(
+										group,
+										`${release.namespace ?? cluster.namespace}/${release.name}`,
+									),
 								object,
 							},
 				];

@@ -207,7 +207,9 @@ export const pruneHistoryFix: Fix = {
 						'The release has ' +
 							`${formatCount(getRevisionsVisibleToHelm(facts.history).length, 'revision')}, and none ` +
 							`can be pruned with a limit of ${choice.limit}.` +
-							`${protectedRevisions.length === 0 ? '' : ` Always kept: ${protectedRevisions.map(({revision, why}) => `revision ${revision.revision} (${why})`).join(', ')}.`}`,
+							(protectedRevisions.length === 0
+								? ''
+								: ` Always kept: ${protectedRevisions.map(({revision, why}) => `revision ${revision.revision} (${why})`).join(', ')}.`),
 					),
 				)
 			: {

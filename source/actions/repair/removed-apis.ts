@@ -172,7 +172,9 @@ const buildMigrationNotes = ({revision, moves: migrations}: MigratedRecord): rea
 		return to === null
 			? `${formatRepairRecordLabel(revision)}: ${object} (${apiVersion}) is removed from the manifest.`
 			: `${formatRepairRecordLabel(revision)}: ${object} is migrated from ${apiVersion} to ${to}.` +
-					`${isRemovedBuiltInApi(migration) ? '' : ` Check in the ${kind} CRD that both versions have the same fields.`}`;
+					(isRemovedBuiltInApi(migration)
+						? ''
+						: ` Check in the ${kind} CRD that both versions have the same fields.`);
 	});
 
 /** Returns the revision given with `--record`, or those that Helm's next operation loads. */
@@ -418,7 +420,7 @@ export const removedApisFix: Fix = {
 								`The cluster no longer serves ${apiVersion} ${kind}; ` +
 								`${successor === null ? 'it has no replacement' : `${successor.apiVersion} replaces it`}; ` +
 								`used in ${revisions.length === 1 ? 'revision' : 'revisions'} ` +
-								`${joinWithAnd(revisions.map(String))}`,
+								joinWithAnd(revisions.map(String)),
 						),
 						effect: createsRevision
 							? `Revision ${deployedNumber} is superseded by a migrated copy, revision ` +

@@ -129,7 +129,7 @@ const describePrunedRevisions = ({history, policy, to}: RollbackFacts): readonly
 		: [
 				`--history-max=${policy.historyMax.value} deletes ` +
 					`${pruned.length === 1 ? 'revision' : 'revisions'} ` +
-					`${formatTruncatedList(pruned.map(({revision}) => String(revision ?? '?')))}` +
+					formatTruncatedList(pruned.map(({revision}) => String(revision ?? '?'))) +
 					`${pruned.some(({revision}) => revision === to) ? ', including the rollback target,' : ''} ` +
 					'before anything is applied.',
 			];

@@ -187,7 +187,7 @@ const describePartialRollback = (
 				? 'No other resources would be applied'
 				: `The other ${formatCount(others, 'resource')} would still be applied`;
 	return (
-		`${impact}` +
+		impact +
 		`${dropped === 0 ? '' : `, and ${formatCount(dropped, 'obsolete resource')} would not be deleted`}. ` +
 		`The new revision would be marked failed and ${last === null ? 'the previous one' : `revision ${last}`} ` +
 		`superseded${noDeployed ? ', leaving no deployed revision' : ''}.`
@@ -207,8 +207,8 @@ const checkRejectedResources: RollbackCheck = (facts, _changes, objects) =>
 						code: object.refusal.code,
 						message:
 							`${object.refusal.message.replace(/(?<![!.?])$/v, '.')} ` +
-							`${describePartialRollback(facts, objects, object)}` +
-							`${object.refusal.code === 'conflict' ? getForceConflictsHint(facts) : ''}`,
+							describePartialRollback(facts, objects, object) +
+							(object.refusal.code === 'conflict' ? getForceConflictsHint(facts) : ''),
 						object: object.address,
 					},
 				],

@@ -215,7 +215,7 @@ const predictLiveDeletion = (facts: UninstallFacts, live: JsonValue): DeletionPr
 			deletion === null
 				? `in revision ${getRevisionToUninstall(facts)?.revision ?? '?'}`
 				: `terminating since ${deletion.since}` +
-					`${deletion.finalizers.length === 0 ? '' : `, waiting for ${deletion.finalizers.join(', ')}`}`,
+					(deletion.finalizers.length === 0 ? '' : `, waiting for ${deletion.finalizers.join(', ')}`),
 	};
 };
 

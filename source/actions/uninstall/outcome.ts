@@ -105,7 +105,9 @@ const describeRemainingResource = ({address, deletedAt, finalizers}: RemainingRe
 	deletedAt === null
 		? `${address} still exists and is not being deleted.`
 		: `${address} has been terminating since ${deletedAt}` +
-			`${finalizers.length === 0 ? '.' : `, waiting for finalizer${finalizers.length === 1 ? '' : 's'} ${joinWithAnd(finalizers)}.`}`;
+			(finalizers.length === 0
+				? '.'
+				: `, waiting for finalizer${finalizers.length === 1 ? '' : 's'} ${joinWithAnd(finalizers)}.`);
 
 const maxListedLeftovers = 10;
 
@@ -122,7 +124,7 @@ const describeRetainedResources = ({objects}: UninstallPlan): readonly string[] 
 		? []
 		: [
 				`${kept.length === 1 ? 'One resource was kept' : `${kept.length} resources were kept`}: ` +
-					`${kept.slice(0, maxListedLeftovers).join(', ')}` +
+					kept.slice(0, maxListedLeftovers).join(', ') +
 					`${kept.length > maxListedLeftovers ? ' …' : ''}.`,
 			];
 };

@@ -243,7 +243,9 @@ const buildUninstallSteps = (
 		createCheckStep(
 			'check that ' +
 				`${keepHistory ? 'the latest revision is uninstalled' : 'the release records are deleted'}` +
-				`${deletedCount === 0 ? '' : ` and ${deletedCount === 1 ? 'the resource is' : `all ${deletedCount} resources are`} gone`}`,
+				(deletedCount === 0
+					? ''
+					: ` and ${deletedCount === 1 ? 'the resource is' : `all ${deletedCount} resources are`} gone`),
 			'Helm has exited',
 		),
 		...(facts.lock === null || facts.lock.verdict === 'none' ? [] : [watchStep]),

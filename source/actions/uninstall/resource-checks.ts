@@ -142,7 +142,7 @@ export const checkUnownedUninstallDeletions = (
 								message:
 									`Helm ${facts.helm?.version ?? '3'} will delete this resource although it has ` +
 									'no ownership metadata: it was recreated outside Helm or never managed by it. ' +
-									`${storedKeepPolicyHint}`,
+									storedKeepPolicyHint,
 								object: address,
 							}
 						: {
@@ -150,7 +150,7 @@ export const checkUnownedUninstallDeletions = (
 								message:
 									`Helm ${facts.helm?.version ?? '3'} will delete this resource although it now ` +
 									`belongs to release ${owner}. Helm 4.3 and later leave it. ` +
-									`${storedKeepPolicyHint}`,
+									storedKeepPolicyHint,
 								object: address,
 							},
 				);

@@ -63,7 +63,7 @@ const findCancelUninstallBlockers = (facts: UninstallFacts, last: Revision | nul
 						message:
 							`${formatCount(unavailable.length, 'resource')} of revision ${last.revision} ` +
 							`${unavailable.length === 1 ? 'is' : 'are'} unavailable: ` +
-							`${unavailable.slice(0, maxListedUnavailableResources).join('; ')}` +
+							unavailable.slice(0, maxListedUnavailableResources).join('; ') +
 							`${unavailable.length > maxListedUnavailableResources ? ` and ${unavailable.length - maxListedUnavailableResources} more` : ''}. ` +
 							`Recreate missing resources with \`helm-triage rollback ${name} ${last.revision}\`; ` +
 							'data in deleted PVCs is not recovered.',

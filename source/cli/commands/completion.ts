@@ -195,8 +195,8 @@ const completeArgument = async (placeholder: string, request: CompletionRequest)
 		}
 
 		case 'RULE': {
-			const {runbookRules: rows} = await import('../../triage/rules/registry.ts');
-			return rows.map(({id}) => id);
+			const {runbookRules} = await import('../../triage/rules/registry.ts');
+			return runbookRules.map(({id}) => id);
 		}
 
 		default: {

@@ -156,7 +156,7 @@ const createForbiddenError = (requestInfo: ApiRequestInfo, message: string | nul
 		'forbidden',
 		`Cannot ${requestInfo.verb} ${describeRequestTarget(requestInfo)}: ` +
 			`${subject} lacks permission to ${requestInfo.verb} ${requestInfo.resource}${scope}.` +
-			`${plainRbacDenialPattern.test(message ?? '') ? '' : quoteServerMessage(message)}`,
+			(plainRbacDenialPattern.test(message ?? '') ? '' : quoteServerMessage(message)),
 		user === 'system:anonymous'
 			? "The server did not recognize any credentials. Sign in, or check the context's user."
 			: `Request RBAC permission to ${permission}, or choose another context with ` +

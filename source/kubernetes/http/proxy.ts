@@ -13,7 +13,9 @@ const buildProxyAuthHeaders = (proxy: URL): Readonly<Record<string, string>> =>
 		: {
 				'proxy-authorization':
 					'Basic ' +
-					`${Buffer.from(`${decodeURIComponent(proxy.username)}:${decodeURIComponent(proxy.password)}`).toString('base64')}`,
+					Buffer.from(`${decodeURIComponent(proxy.username)}:${decodeURIComponent(proxy.password)}`).toString(
+						'base64',
+					),
 			};
 
 type Environment = Readonly<Record<string, string | undefined>>;

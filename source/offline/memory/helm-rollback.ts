@@ -71,7 +71,7 @@ const applyManifestResource = (
 			ok: false,
 			error:
 				`conflict occurred while applying object ${formatHelmResourceName(object)}: ` +
-				`${formatApplyConflictMessage(toApplyConflicts(result.conflicts))}`,
+				formatApplyConflictMessage(toApplyConflicts(result.conflicts)),
 		};
 	}
 

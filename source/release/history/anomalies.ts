@@ -247,7 +247,7 @@ const findRecordsNearSizeLimit = (summaries: readonly RecordSummary[]): readonly
 				`near the record size limit of ${maxRecordBytes} bytes: ` +
 				`${formatRecordLabel(largest.revision, largest.record.object.name)} uses ` +
 				`${percentUsed}%${percentUsed >= 100 * sizeWarningRatios[0]! ? ', and the next one may not fit' : ''}.` +
-				`${parts === '' ? '' : ` Largest parts: ${parts}.`}`,
+				(parts === '' ? '' : ` Largest parts: ${parts}.`),
 		},
 	];
 };

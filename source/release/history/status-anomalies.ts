@@ -350,7 +350,7 @@ export const findLabelMismatches = (summaries: readonly RecordSummary[]): readon
 						revisions: getRevisionNumbers([summary]),
 						message:
 							`${subject}: ${mismatches.map(describeRecordMismatch).join('; ')}.` +
-							`${describeMismatchImpact(new Set(mismatches.map(({field}) => field)))}`,
+							describeMismatchImpact(new Set(mismatches.map(({field}) => field))),
 					},
 				];
 	});

@@ -253,8 +253,7 @@ const isKeyTooLong = (scan: ScannerState, {offset}: PossibleKey): boolean => {
 	const distance = scan.position - offset;
 	return (
 		distance > maxImplicitKeyLength &&
-		(distance > 2 * maxImplicitKeyLength ||
-			[...scan.text.slice(offset, scan.position)].length > maxImplicitKeyLength)
+		(distance > 2 * maxImplicitKeyLength || scan.text.slice(offset, scan.position).length > maxImplicitKeyLength)
 	);
 };
 

@@ -56,7 +56,9 @@ export const getUnavailableWebhooks = ({clusterContext}: ClusterContextFacts): r
 
 export const describeTermination = ({since, finalizers}: PendingDeletion): string =>
 	`terminating since ${since}` +
-	`${finalizers.length === 0 ? ', with no finalizers' : `, blocked by ${joinWithAnd(finalizers.map(name => `finalizer ${name}`))}`}`;
+	(finalizers.length === 0
+		? ', with no finalizers'
+		: `, blocked by ${joinWithAnd(finalizers.map(name => `finalizer ${name}`))}`);
 
 /** Reports the finalizers and conditions that keep a namespace terminating. */
 export const buildNamespaceEvidence = ({name, deletion, conditions}: NamespaceState): readonly Evidence[] => [

@@ -133,7 +133,7 @@ export const buildUnreadyEvidence = (facts: Pick<Facts, 'health'>): readonly Evi
 				createEvidence(
 					`${formatKindAndName(object)} is ` +
 						`${object.health.status === 'failed' ? 'failing' : 'not ready'}: ` +
-						`${describeUnreadyReason(object)}`,
+						describeUnreadyReason(object),
 					object.address,
 				),
 			),
@@ -293,7 +293,7 @@ export const formatLiveSummary = ({live}: Pick<Triage, 'live'>): string | null =
 	const defaults = folded === 0 ? '' : ` (${folded} ${folded === 1 ? 'default' : 'defaults'} ignored)`;
 	return (
 		`${ready} of ${objects} ${objects === 1 ? 'resource' : 'resources'} ready, ` +
-		`${differs === 0 ? `no drift${defaults}` : `${differs} drifted`}` +
-		`${added === 0 ? '' : `, ${added} added outside Helm (see drift --all)`}`
+		(differs === 0 ? `no drift${defaults}` : `${differs} drifted`) +
+		(added === 0 ? '' : `, ${added} added outside Helm (see drift --all)`)
 	);
 };

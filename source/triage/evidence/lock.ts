@@ -102,7 +102,7 @@ const buildClientPodEvidence = ({runners, now}: Facts, createdAtMs: number | nul
 			.slice(0, maxListedClientEvidence)
 			.map(runner =>
 				createEvidence(
-					`${describeRunnerPod(runner, now)}` +
+					describeRunnerPod(runner, now) +
 						`${runner.tie === 'writer' && createdAtMs !== null && startedAfterRecord(runner, createdAtMs) ? ', after the record was created' : ''}`,
 					'pods',
 				),
@@ -149,8 +149,10 @@ const buildLastWriteEvidence = (facts: Facts, createdAtMs: number | null): reado
 	return [
 		createEvidence(
 			`${newest.manager} last updated a resource ` +
-				`${elapsedSeconds === 0 ? 'right after the record was created' : `${formatShortDuration(elapsedSeconds, 'sentence')} after the record was created`}` +
-				`${facts.now === null ? '' : `, ${formatAge(newest.at, facts.now, 'sentence')}`}`,
+				(elapsedSeconds === 0
+					? 'right after the record was created'
+					: `${formatShortDuration(elapsedSeconds, 'sentence')} after the record was created`) +
+				(facts.now === null ? '' : `, ${formatAge(newest.at, facts.now, 'sentence')}`),
 			newest.what,
 		),
 	];

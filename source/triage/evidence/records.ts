@@ -92,8 +92,8 @@ export const buildWriterEvidence = (revision: Revision): readonly Evidence[] =>
 const maxListedLocations = 5;
 
 const formatReleaseLocation = ({namespace, driver}: SameNameRelease): string =>
-	`${namespace === null ? 'no namespace' : `namespace ${namespace}`}` +
-	`${driver === 'secret' ? '' : ` as ${driver === 'configmap' ? 'ConfigMaps' : driver}`}`;
+	(namespace === null ? 'no namespace' : `namespace ${namespace}`) +
+	(driver === 'secret' ? '' : ` as ${driver === 'configmap' ? 'ConfigMaps' : driver}`);
 
 /** Returns releases of the same name in other namespaces or storage drivers. Empty if that was not checked. */
 export const getSameNameReleases = ({elsewhere}: Pick<Facts, 'elsewhere'>): readonly SameNameRelease[] =>
@@ -133,7 +133,9 @@ export const buildSameNameEvidence = (facts: Pick<Facts, 'elsewhere' | 'release'
 				.map(found =>
 					createEvidence(
 						`release ${release.name} exists in ${formatReleaseLocation(found)}` +
-							`${found.revision === null ? '' : `: revision ${found.revision}, ${found.status ?? 'no status'}`}`,
+							(found.revision === null
+								? ''
+								: `: revision ${found.revision}, ${found.status ?? 'no status'}`),
 						where,
 					),
 				);

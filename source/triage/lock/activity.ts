@@ -198,7 +198,9 @@ export const describeRunnerPod = (
 	return state === 'running'
 		? `${podLabel} ${matchDescriptions[matchReason]}; ` +
 				'it ' +
-				`${started === null || now === null ? 'is running' : `has been running for ${formatShortDuration((now - started) / 1000, 'sentence')}`}`
+				(started === null || now === null
+					? 'is running'
+					: `has been running for ${formatShortDuration((now - started) / 1000, 'sentence')}`)
 		: `${podLabel} ${matchDescriptions[matchReason]}; it terminated${formatAgeSuffix(ended, now)}`;
 };
 

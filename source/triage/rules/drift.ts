@@ -51,7 +51,7 @@ const formatChangeAuthor = ({blame}: DriftChange): string => {
 const buildFieldDriftEvidence = (object: ObjectDrift, change: DriftChange): Evidence => ({
 	what:
 		`${[`${formatKindAndName(object)} ${formatFieldPath(change.path)}`, change.change, formatChangeAuthor(change)].filter(part => part !== '').join(' ')}: ` +
-		`${upgradeOutcomeLabels[change.next.upgrade.outcome]}`,
+		upgradeOutcomeLabels[change.next.upgrade.outcome],
 	where: object.address,
 	seen: true,
 	revision: null,

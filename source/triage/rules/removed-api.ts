@@ -40,7 +40,9 @@ const buildRemovedApiEvidence = (removed: RemovedApi): readonly Evidence[] => [
 	{
 		what:
 			`used by ${formatRevisionList(removed.revisions)}` +
-			`${removed.objects.length === 0 ? '' : `: ${joinWithAnd(removed.objects.slice(0, 3))}${removed.objects.length > 3 ? ` and ${removed.objects.length - 3} more` : ''}`}`,
+			(removed.objects.length === 0
+				? ''
+				: `: ${joinWithAnd(removed.objects.slice(0, 3))}${removed.objects.length > 3 ? ` and ${removed.objects.length - 3} more` : ''}`),
 		where: `record ${removed.revisions[0]}`,
 		seen: true,
 		revision: removed.revisions[0] ?? null,
@@ -70,7 +72,11 @@ const buildApiUpgradeOption = (removed: readonly RemovedApi[]): Option => ({
 	...buildUpgradeOption('The next revision uses only APIs that the cluster serves.'),
 	needs:
 		'your chart and values, with ' +
-		`${joinWithAnd(removed.map(api => (api.successor === null ? `no ${api.kind}` : `${api.kind} in ${api.successor.apiVersion}`)))}`,
+		joinWithAnd(
+			removed.map(api =>
+				api.successor === null ? `no ${api.kind}` : `${api.kind} in ${api.successor.apiVersion}`,
+			),
+		),
 });
 
 const buildReinstallCrdOptions = (removed: readonly RemovedApi[]): readonly Option[] => {
@@ -130,7 +136,9 @@ const checkRollbackTargetApis = (facts: Facts, last: Revision): Finding | null =
 				title: `A rollback to revision ${to} would hang: ${formatApiKind(removed[0]!)} is no longer served.`,
 				meaning:
 					`Revision ${last.revision} is not affected. ` +
-					`${alternative === null ? 'No older revision is a usable rollback target.' : `Revision ${alternative} is the latest usable rollback target.`}`,
+					(alternative === null
+						? 'No older revision is a usable rollback target.'
+						: `Revision ${alternative} is the latest usable rollback target.`),
 				evidence: removed.slice(0, maxListedApis).flatMap(api => buildRemovedApiEvidence(api)),
 				options: [],
 				recommended: null,

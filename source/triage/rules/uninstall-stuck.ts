@@ -107,7 +107,9 @@ const evaluateUninstallStuck = (facts: Facts): Finding | null => {
 			createRecordEvidence(
 				last,
 				'uninstalling, last updated ' +
-					`${age === null ? 'at an unknown time' : `${formatShortDuration(age, 'sentence')} ago by the server's clock`}`,
+					(age === null
+						? 'at an unknown time'
+						: `${formatShortDuration(age, 'sentence')} ago by the server's clock`),
 			),
 			...(facts.clientDead === null
 				? []

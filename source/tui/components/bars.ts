@@ -93,7 +93,7 @@ export const renderHorizontalRule = (columns: number, {rule}: Glyphs): LineSpec 
 /** A key and its short label in the hint bar. */
 type HintModel = {readonly key: SafeText; readonly label: SafeText};
 
-const renderHint = ({key, label: label}: HintModel): TextPiece[] => [
+const renderHint = ({key, label}: HintModel): TextPiece[] => [
 	piece(key, 'accent'),
 	piece(safeLiteral(' ')),
 	piece(label, 'quiet'),

@@ -162,7 +162,9 @@ const formatHook = ({name, kind, events, weight, deletePolicies: policies, lastR
 		`# ${kind}/${name}`,
 		`# events: ${events.join(', ')}; weight: ${weight}${policies.length === 0 ? '' : `; delete policy: ${policies.join(', ')}`}`,
 		'# last run: ' +
-			`${lastRun.phase === '' ? 'none recorded' : `${lastRun.phase}${lastRun.startedAt === null ? '' : `, started ${lastRun.startedAt}`}${lastRun.completedAt === null ? '' : `, completed ${lastRun.completedAt}`}`}`,
+			(lastRun.phase === ''
+				? 'none recorded'
+				: `${lastRun.phase}${lastRun.startedAt === null ? '' : `, started ${lastRun.startedAt}`}${lastRun.completedAt === null ? '' : `, completed ${lastRun.completedAt}`}`),
 		manifest.trim(),
 	].join('\n');
 

@@ -46,7 +46,7 @@ const toInternalError = (use: EffectName, error: unknown): Result<never> =>
 	fail(
 		'bug',
 		`Internal error while ${effectDescriptions[use]}: ` +
-			`${error instanceof Error ? `${error.name}: ${error.message}` : String(error)}`,
+			(error instanceof Error ? `${error.name}: ${error.message}` : String(error)),
 		'Other features still work. Reproduce the error with --trace FILE and attach that file to a bug report.',
 	);
 

@@ -32,7 +32,7 @@ export const buildClipboardSequence = (
 	const sequence = `${escapeCharacter}]52;c;${encoded}${bellCharacter}`;
 	if ((environment['TMUX'] ?? '') !== '') {
 		return (
-			`${sequence}` +
+			sequence +
 			`${escapeCharacter}Ptmux;${sequence.replaceAll(escapeCharacter, () => escapeCharacter + escapeCharacter)}` +
 			`${escapeCharacter}\\`
 		);

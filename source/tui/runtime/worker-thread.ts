@@ -59,7 +59,7 @@ export const startWorker = (session: Session, entry: URL): EffectHandlers => {
 	const worker = new Worker(entry, {workerData});
 	const channel = openChannel(worker, {
 		redactor: redactor.sync,
-		resolve: name => methods.get(name as `${ServiceName}.${string}`)!,
+		resolve: name => methods.get(name)!,
 		onBusy(isBusy) {
 			worker[isBusy ? 'ref' : 'unref']();
 		},

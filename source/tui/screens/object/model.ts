@@ -198,7 +198,11 @@ const formatResourceTitle = ({object: {state, changes, address}}: ResourceScreen
 	const fields = changes.filter(({path}) => path.length > 0).length;
 	return (
 		`${address}: ` +
-		`${fields === 0 ? (state === 'equal' ? 'no drift' : state) : `${formatCount(fields, 'field')} ${fields === 1 ? 'differs' : 'differ'}`}`
+		(fields === 0
+			? state === 'equal'
+				? 'no drift'
+				: state
+			: `${formatCount(fields, 'field')} ${fields === 1 ? 'differs' : 'differ'}`)
 	);
 };
 

@@ -88,7 +88,7 @@ const formatEncodingLayers = ({record: {decoded}}: Revision): readonly TonedText
 				...decoded.layers.map(({layer, ok, bytes: size}) =>
 					withTone(
 						`${padFieldLabel(layer)}${ok ? 'ok' : 'broken'}` +
-							`${size === null ? '' : `${ok ? ' '.repeat(5) : ' '}${formatBytes(size)}`}`,
+							(size === null ? '' : `${ok ? ' '.repeat(5) : ' '}${formatBytes(size)}`),
 						ok ? 'plain' : 'bad',
 					),
 				),
