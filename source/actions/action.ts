@@ -138,6 +138,6 @@ export const describeWatch = (outcome: ActionOutcome): string => {
 	const summary = 'output' in outcome ? 'Helm has exited.' : 'The release records were updated.';
 	return (
 		`${summary} Watching for a late write by the old client.` +
-		`${isUnlocked ? ' The release is no longer locked; you can deploy now.' : ''}`
+		(isUnlocked ? ' The release is no longer locked; you can deploy now.' : '')
 	);
 };

@@ -48,8 +48,8 @@ export const appendJournal = async (folder: string, entry: JournalEntry): Promis
 	try {
 		handle = await open(file, 'a+', 0o600);
 		const {size, mode} = await handle.stat();
+		// eslint-disable-next-line no-bitwise
 		if ((mode & 0o077) !== 0) {
-			// eslint-disable-line no-bitwise
 			await handle.chmod(0o600);
 		}
 

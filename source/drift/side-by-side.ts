@@ -177,11 +177,10 @@ function* renderLeafRows(
 	const [storedSide, liveSide] = [stored, live].map(value =>
 		value === undefined ? [] : formatLeafLines(value, name, indent),
 	) as [readonly string[], readonly string[]];
-	if (mark !== null && stored !== undefined && live !== undefined && isJsonEqual(stored, live)) {
-		yield* storedSide.map((text): SideBySideRow => ({stored: text, live: text, mark: 'same'}));
-	} else {
-		yield* alignLines(storedSide, liveSide, mark ?? 'differs');
-	}
+	const isSame = mark !== null && stored !== undefined && live !== undefined && isJsonEqual(stored, live);
+	yield* isSame
+		? storedSide.map((text): SideBySideRow => ({stored: text, live: text, mark: 'same'}))
+		: alignLines(storedSide, liveSide, mark ?? 'differs');
 }
 
 function* renderNodeRows(input: SideBySideNode, differences: DriftedPaths): Generator<SideBySideRow> {

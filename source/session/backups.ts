@@ -21,7 +21,7 @@ export const backupFormat = 'helm-triage/backup/v1';
 export const getResourceBackupPath = (address: string): string => {
 	const name = address.replaceAll('/', '%');
 	return (
-		`${backupResourceFolder}` +
+		backupResourceFolder +
 		`${Buffer.byteLength(name) <= 200 ? name : `${name.slice(0, 150)}%${createHash('sha256').update(name).digest('hex').slice(0, 16)}`}.json`
 	);
 };

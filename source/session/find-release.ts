@@ -200,11 +200,8 @@ const findSimilarReleases = (
 			({name}) =>
 				name !== '' && (name.split('-').includes(lowercase) || suggestClosestMatch(lowercase, [name]) !== null),
 		)
-		.toSorted(
-			(a, b) =>
-				Number(b.namespace === currentNamespace) - Number(a.namespace === currentNamespace) ||
-				Math.abs(a.name.length - typed.length) - Math.abs(b.name.length - typed.length),
-		);
+		.toSorted((a, b) => Math.abs(a.name.length - typed.length) - Math.abs(b.name.length - typed.length))
+		.toSorted((a, b) => Number(b.namespace === currentNamespace) - Number(a.namespace === currentNamespace));
 	return [...new Set(matches.map(({namespace, name}) => (namespace === null ? name : `${namespace}/${name}`)))].slice(
 		0,
 		maxSuggestedReleases,

@@ -24,7 +24,7 @@ const matchesWildcardPattern = (pattern: string, name: string): boolean => {
 		}
 	}
 
-	return pattern.slice(patternIndex).every(character => character === '*');
+	return [...pattern.slice(patternIndex)].every(character => character === '*');
 };
 
 export const createGlob = (text: string): Glob => ({text});

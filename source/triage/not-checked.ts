@@ -67,7 +67,7 @@ const reportUnsavedResources = ({drift}: Pick<Facts, 'drift'>): readonly Uncheck
 					what:
 						`the live state of ${formatResourceList(unsavedResources)}: ` +
 						'the input has no resources of ' +
-						`${unsavedResources.length === 1 ? 'that kind' : 'those kinds'}`,
+						(unsavedResources.length === 1 ? 'that kind' : 'those kinds'),
 					verb: null,
 				},
 			];

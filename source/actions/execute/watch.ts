@@ -99,7 +99,7 @@ export const createLateWriteError = (
 	message:
 		`${completed}, but another client is changing this release: ` +
 		lateWrites.map(({what}) => what).join(' ') +
-		`${needsLateWriteWatch(plan) ? ' The client that held the lock may still be running.' : ''}`,
+		(needsLateWriteWatch(plan) ? ' The client that held the lock may still be running.' : ''),
 	hint:
 		`Make sure that the other client has exited, then run \`helm-triage triage ` +
 		`${plan.release.namespace ?? plan.cluster.namespace}/${plan.release.name}\`.`,

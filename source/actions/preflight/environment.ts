@@ -29,7 +29,9 @@ export const checkActiveLock = ({lock, clientDead}: Pick<RollbackFacts, 'lock' |
 			message:
 				`Revision ${lock.revision} locks the release, and ${lockVerdictMessages[lock.verdict]}.` +
 				lock.reasons.map(reason => ` ${reason}`).join('') +
-				`${lock.reasons.some(reason => reason.includes('--client-dead')) ? '' : ' If you know that the client has stopped, pass --client-dead REASON.'}`,
+				(lock.reasons.some(reason => reason.includes('--client-dead'))
+					? ''
+					: ' If you know that the client has stopped, pass --client-dead REASON.'),
 			object: null,
 		},
 	];

@@ -242,7 +242,7 @@ const buildUninstallSteps = (
 		},
 		createCheckStep(
 			'check that ' +
-				`${keepHistory ? 'the latest revision is uninstalled' : 'the release records are deleted'}` +
+				(keepHistory ? 'the latest revision is uninstalled' : 'the release records are deleted') +
 				(deletedCount === 0
 					? ''
 					: ` and ${deletedCount === 1 ? 'the resource is' : `all ${deletedCount} resources are`} gone`),

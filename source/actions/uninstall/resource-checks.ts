@@ -58,7 +58,7 @@ const describeNamespaceImpact = ({releasesIn, cluster}: UninstallFacts, address:
 	return (
 		'everything in it is deleted ' +
 		`too${others.length === 0 ? '' : `, including release${others.length === 1 ? '' : 's'} ${joinWithAnd(others)}`}` +
-		`${name === cluster.namespace ? ', along with the records of this release' : ''}`
+		(name === cluster.namespace ? ', along with the records of this release' : '')
 	);
 };
 
@@ -176,7 +176,7 @@ export const checkUninstallResourcesReadable = (
 						code: 'object-unread',
 						message:
 							`${found.why === 'forbidden' ? `You lack permission to ${found.verb ?? 'read it'}, so the resource's owner and finalizers are unknown.` : 'The resource could not be read, so its owner and finalizers are unknown.'} ` +
-							`${impact}`,
+							impact,
 						object: address,
 					},
 				];

@@ -99,12 +99,16 @@ const runCredentialPlugin = async ({
 			outcome.resolve({end: 'too-much-output'});
 		}
 	});
-	child.once('exit', async (code, exitSignal) => {
+	const onExit = async (code: number | null, exitSignal: NodeJS.Signals | null): Promise<void> => {
 		await Promise.race([subprocess, delay(outputDrainMs, undefined, {ref: false})]);
 		await nextTurn();
 		outcome.resolve(
 			exitSignal === 'SIGINT' ? {end: 'aborted'} : {end: 'exited', code, signal: exitSignal, stdout, stderr},
 		);
+	};
+
+	child.once('exit', (code, exitSignal) => {
+		void onExit(code, exitSignal);
 	});
 	signal.addEventListener('abort', abort);
 	// Ctrl-C at a prompt cancels the login, not the whole UI.

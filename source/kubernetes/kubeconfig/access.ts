@@ -77,8 +77,8 @@ export type ClusterAccess = {
 	readonly username: string | null;
 };
 
-const trimTrailingSlashes = (path: string): string =>
-	path.endsWith('/') ? trimTrailingSlashes(path.slice(0, -1)) : path;
+const trimTrailingSlashes = (urlPath: string): string =>
+	urlPath.endsWith('/') ? trimTrailingSlashes(urlPath.slice(0, -1)) : urlPath;
 
 /** An address without a scheme defaults to HTTP, as in client-go (`rest/url_utils.go`). */
 const parseServerAddress = (server: string): Result<string> => {

@@ -259,14 +259,17 @@ const walkSingleFile = async function* (file: DumpFile): AsyncGenerator<WalkEntr
 	yield {kind: 'file', file};
 };
 
-const createFileSource = (path: string, {readInput, maxFileBytes, maxDecodedBytes}: DumpSourceOptions): DumpSource => ({
-	label: path,
+const createFileSource = (
+	inputPath: string,
+	{readInput, maxFileBytes, maxDecodedBytes}: DumpSourceOptions,
+): DumpSource => ({
+	label: inputPath,
 	folder: null,
 	async *find() {
-		yield {kind: 'file', file: describeFile(path, path, await stat(path))};
+		yield {kind: 'file', file: describeFile(inputPath, inputPath, await stat(inputPath))};
 	},
 	async parse({name}, signal) {
-		const bytes = await readInput(path, maxFileBytes, signal);
+		const bytes = await readInput(inputPath, maxFileBytes, signal);
 		return bytes.ok
 			? ok(
 					parseFile(
@@ -281,13 +284,13 @@ const createFileSource = (path: string, {readInput, maxFileBytes, maxDecodedByte
 
 /** Reads on first use and caches the result, because standard input and pipes cannot be read twice. */
 const createStreamSource = (
-	path: string,
+	inputPath: string,
 	{readInput, maxFileBytes, maxDecodedBytes}: DumpSourceOptions,
 ): DumpSource => {
-	const label = path === '-' ? 'standard input' : path;
-	const file: DumpFile = {path, name: label, size: 0, stamp: 'read once', expectsObjects: true};
+	const label = inputPath === '-' ? 'standard input' : inputPath;
+	const file: DumpFile = {path: inputPath, name: label, size: 0, stamp: 'read once', expectsObjects: true};
 	const readOnce = async (signal: AbortSignal): Promise<Result<ParsedFile>> => {
-		const bytes = await readInput(path, maxFileBytes, signal);
+		const bytes = await readInput(inputPath, maxFileBytes, signal);
 		return bytes.ok
 			? ok(parseFile(bytes.value, file, {maxBytes: maxDecodedBytes, maxInputBytes: maxFileBytes}))
 			: bytes;
@@ -306,23 +309,23 @@ const createStreamSource = (
 };
 
 /** Chooses the source type for a path. Errors: `not-found`, `input-unreadable`. */
-export const openDumpSource = async (path: string, options: DumpSourceOptions): Promise<Result<DumpSource>> => {
-	if (path === '-') {
-		return ok(createStreamSource(path, options));
+export const openDumpSource = async (inputPath: string, options: DumpSourceOptions): Promise<Result<DumpSource>> => {
+	if (inputPath === '-') {
+		return ok(createStreamSource(inputPath, options));
 	}
 
 	try {
-		const stats = await stat(path);
+		const stats = await stat(inputPath);
 		return stats.isDirectory()
-			? ok(createFolderSource(path, options))
-			: ok(stats.isFile() ? createFileSource(path, options) : createStreamSource(path, options));
+			? ok(createFolderSource(inputPath, options))
+			: ok(stats.isFile() ? createFileSource(inputPath, options) : createStreamSource(inputPath, options));
 	} catch (error) {
 		return getFileErrorCode(error) === 'ENOENT'
 			? fail(
 					'not-found',
-					`No such file or directory: ${path}.`,
+					`No such file or directory: ${inputPath}.`,
 					'Check the path, or use - to read standard input.',
 				)
-			: fail('input-unreadable', `Cannot open ${path}: ${describeFileError(error)}.`);
+			: fail('input-unreadable', `Cannot open ${inputPath}: ${describeFileError(error)}.`);
 	}
 };

@@ -140,7 +140,8 @@ const continuesPayload = ({last, trailing, format}: OpenSection, line: InputLine
 
 function* readLines(input: string, stripped: Set<string>): Generator<InputLine> {
 	for (let start = 0, number = 1; start < input.length; number++) {
-		const end = input.indexOf('\n', start) + 1 || input.length;
+		const newline = input.indexOf('\n', start);
+		const end = newline === -1 ? input.length : newline + 1;
 		let text = input.slice(start, end);
 		start = end;
 		if (text.includes('\u{1B}')) {

@@ -165,7 +165,7 @@ const createFieldDecodeError = ({path, expected, found, offset, since}: FieldTyp
 		offset,
 		detail:
 			`\`${path}\` must be ${expected} but is ${found}` +
-			`${since === 4 ? '. Helm 4 rejects the record; Helm 3 ignores this field and reads it' : ''}`,
+			(since === 4 ? '. Helm 4 rejects the record; Helm 3 ignores this field and reads it' : ''),
 	});
 
 const findReleaseDecodeError = (bytes: Uint8Array, scan: ReleaseJsonScan, hasInfo: boolean): DecodeError | null => {

@@ -253,7 +253,8 @@ const isKeyTooLong = (scan: ScannerState, {offset}: PossibleKey): boolean => {
 	const distance = scan.position - offset;
 	return (
 		distance > maxImplicitKeyLength &&
-		(distance > 2 * maxImplicitKeyLength || scan.text.slice(offset, scan.position).length > maxImplicitKeyLength)
+		(distance > 2 * maxImplicitKeyLength ||
+			[...scan.text.slice(offset, scan.position)].length > maxImplicitKeyLength)
 	);
 };
 

@@ -31,7 +31,7 @@ const clusterRejectionPatterns: ReadonlyArray<readonly [RegExp, string, string]>
 	[/no matches for kind|crds? /iv, 'the cluster does not serve a kind', 'the missing CRDs installed'],
 ];
 
-/** Maps an error message to its cause (`block`) and fix (`mend`). Returns null if it is not a cluster rejection. */
+/** Maps an error message to its cause (`block`) and fix (`remedy`). Returns null if it is not a cluster rejection. */
 export const classifyClusterRejection = (text: string): {readonly block: string; readonly remedy: string} | null => {
 	const found = clusterRejectionPatterns.find(([pattern]) => pattern.test(text));
 	return found === undefined ? null : {block: found[1], remedy: found[2]};
@@ -77,7 +77,7 @@ export const buildQuotaEvidence = ({quota, resource, used, hard}: ExhaustedQuota
 export const buildWebhookEvidence = ({configuration, webhook, service, why, kinds}: UnavailableWebhook): Evidence =>
 	createEvidence(
 		`webhook ${webhook} is required for ${joinWithAnd(kinds.slice(0, 5))}, but its Service ${service} ` +
-			`${why === 'no-service' ? 'does not exist' : 'has no ready endpoints'}`,
+			(why === 'no-service' ? 'does not exist' : 'has no ready endpoints'),
 		configuration,
 	);
 

@@ -206,7 +206,9 @@ export const buildHookEvidence = (
 			.map(({kind, name, outcome, created: hookCreatedAt}) =>
 				createEvidence(
 					`hook ${kind}/${name} ${hookOutcomeLabels[outcome] ?? outcome}` +
-						`${hookCreatedAt !== null && created !== null && hookCreatedAt < created ? ' (from an earlier run)' : ''}`,
+						(hookCreatedAt !== null && created !== null && hookCreatedAt < created
+							? ' (from an earlier run)'
+							: ''),
 					'live hooks',
 				),
 			),

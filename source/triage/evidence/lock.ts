@@ -103,7 +103,9 @@ const buildClientPodEvidence = ({runners, now}: Facts, createdAtMs: number | nul
 			.map(runner =>
 				createEvidence(
 					describeRunnerPod(runner, now) +
-						`${runner.tie === 'writer' && createdAtMs !== null && startedAfterRecord(runner, createdAtMs) ? ', after the record was created' : ''}`,
+						(runner.tie === 'writer' && createdAtMs !== null && startedAfterRecord(runner, createdAtMs)
+							? ', after the record was created'
+							: ''),
 					'pods',
 				),
 			),

@@ -54,7 +54,7 @@ export const checkCompletion = (facts: Facts, pending: Revision): CompletionChec
 		canComplete: 'unproven',
 		why:
 			`proof that revision ${pending.revision} is fully applied and ready; ` +
-			`${score === null ? 'its resources were not checked' : 'some resources could not be read'}`,
+			(score === null ? 'its resources were not checked' : 'some resources could not be read'),
 	};
 };
 

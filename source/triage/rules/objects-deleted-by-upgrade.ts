@@ -97,7 +97,9 @@ const evaluateObjectsDeletedByUpgrade = (facts: Facts): Finding | null => {
 				? 'Kept resources stay in the cluster, but Helm no longer manages them.'
 				: `Helm deletes resources that are in revision ${lastGoodRevision} but not in revision ` +
 					`${revision.revision}.` +
-					`${withDataLoss.length === 0 ? '' : ' Their data is lost too, unless the underlying volume is retained.'}`,
+					(withDataLoss.length === 0
+						? ''
+						: ' Their data is lost too, unless the underlying volume is retained.'),
 		evidence: [
 			...buildDeletedResourceEvidence(
 				history,

@@ -84,7 +84,14 @@ const buildInProgressFinding = (facts: Facts, operation: RunningOperation): Find
 			createRecordEvidence(
 				revision,
 				'considered stale after ' +
-					`${formatShortDuration(getStaleThresholdSeconds(facts.staleAfter, estimateEffectiveTimeout(facts.history, getLockPolicyTimeout(facts.policies, facts.history)).seconds), 'sentence')}`,
+					formatShortDuration(
+						getStaleThresholdSeconds(
+							facts.staleAfter,
+							estimateEffectiveTimeout(facts.history, getLockPolicyTimeout(facts.policies, facts.history))
+								.seconds,
+						),
+						'sentence',
+					),
 			),
 			...buildWriterEvidence(revision),
 			...(isUninstall ? [] : [...buildLiveEvidence(facts), ...buildHookEvidence(facts, revision)]),

@@ -99,7 +99,9 @@ const buildKeepPolicyOption = (facts: Facts, foreignOwned: readonly OwnedObject[
 		effect:
 			`Uninstalling this release then keeps ${objects}, with any Helm version. ` +
 			'Live resources do not change.' +
-			`${isKept ? '' : ' To prevent deletion by an upgrade or rollback, also annotate the live resource with exactly helm.sh/resource-policy: keep.'}`,
+			(isKept
+				? ''
+				: ' To prevent deletion by an upgrade or rollback, also annotate the live resource with exactly helm.sh/resource-policy: keep.'),
 		revision: last?.revision ?? null,
 		needs:
 			unprotected.length === 0

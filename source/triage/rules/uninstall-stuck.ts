@@ -33,8 +33,8 @@ const buildUninstallProgressEvidence = (facts: Facts): readonly Evidence[] => {
 	return [
 		createEvidence(
 			`${remaining.length} of ${stored.length} resources still ` +
-				`${remaining.length === 1 ? 'exists' : 'exist'}` +
-				`${findTerminatingResources(facts).length === 0 ? ', and none is being deleted' : ''}`,
+				(remaining.length === 1 ? 'exists' : 'exist') +
+				(findTerminatingResources(facts).length === 0 ? ', and none is being deleted' : ''),
 			'live resources',
 		),
 		...buildTerminatingEvidence(facts),
@@ -100,7 +100,9 @@ const evaluateUninstallStuck = (facts: Facts): Finding | null => {
 			hooks.length > 0
 				? (
 						'A pre-delete hook did not finish, so the resources may all still exist. ' +
-						`${getDeployedRevision(history) === null ? 'Helm rejects upgrades because there is no deployed revision.' : ''}`
+						(getDeployedRevision(history) === null
+							? 'Helm rejects upgrades because there is no deployed revision.'
+							: '')
 					).trim()
 				: 'Some resources were deleted and others may remain. First decide whether to remove or restore the release.',
 		evidence: [

@@ -53,7 +53,7 @@ export const renderInputLine = (
 type LineProperties = {readonly spec: LineSpec; readonly columns: number};
 
 const arePiecesEqual = (a: readonly TextPiece[], b: readonly TextPiece[]): boolean =>
-	a.length === b.length && a.every((piece, index) => piece.text === b[index]!.text && piece.tone === b[index]!.tone);
+	a.length === b.length && a.every((span, index) => span.text === b[index]!.text && span.tone === b[index]!.tone);
 
 /** Each line is a single memoized `Text`, so a key press re-renders only changed lines and needs no per-cell layout. */
 export const Line = memo(

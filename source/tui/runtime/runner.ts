@@ -74,8 +74,8 @@ export const createEffectRunner = (
 		emit(effect, {kind: 'started'});
 		try {
 			// TypeScript cannot correlate the handler with its input type when the effect name is a union.
-			const use = handlers[effect.use] as (input: unknown, signal: AbortSignal) => AsyncTask<never>;
-			const steps = use(effect.input, signal);
+			const runEffect = handlers[effect.use] as (input: unknown, signal: AbortSignal) => AsyncTask<never>;
+			const steps = runEffect(effect.input, signal);
 			for (;;) {
 				const step = await steps.next();
 				if (!isActive()) {

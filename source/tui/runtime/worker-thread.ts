@@ -89,6 +89,7 @@ export const serveUseCases = (
 	});
 	const remoteMethod =
 		(name: string): RemoteFunction =>
+		// eslint-disable-next-line typescript/promise-function-async -- a stream must not be wrapped in a promise
 		(...parameters) =>
 			channel[specialMethods[name] === 'stream' ? 'stream' : 'call'](name, parameters);
 	const services = Object.fromEntries(

@@ -57,7 +57,7 @@ export const allocateReleaseColumns = (
 	contentWidths: ReleaseContentWidths,
 ): ReleaseColumnWidths => {
 	const isNarrow = columns < 100;
-	const gap = isNarrow ? 1 : 2;
+	const gapWidth = isNarrow ? 1 : 2;
 	const status = clamp(contentWidths.status, 6, columns < 60 ? 12 : 16) + (isNarrow && columns >= 60 ? 1 : 0);
 	const release = clamp(contentWidths.release, 10, Math.floor(columns * (isNarrow ? 0.3 : 0.32)));
 	const revision = clamp(contentWidths.revision, 3, 5);
@@ -65,21 +65,21 @@ export const allocateReleaseColumns = (
 	const maxWidths = besidePreview ? maxWidthsWithPreview : maxWidthsWithoutPreview;
 	const minDetailsWidth = besidePreview ? minDetailsWidths.besidePreview : minDetailsWidths.alone;
 	// The cursor gutter takes three columns and the last gap takes two.
-	let availableColumns = columns - 3 - glyphWidth - 1 - status - release - revision - age - 3 * gap - 2;
+	let availableColumns = columns - 3 - glyphWidth - 1 - status - release - revision - age - 3 * gapWidth - 2;
 	let isFull = isNarrow;
 	const allocateColumn = (column: keyof typeof maxWidthsWithPreview): number | null => {
 		const width = clamp(contentWidths[column], 5, maxWidths[column]);
-		isFull ||= availableColumns - width - gap < minDetailsWidth;
+		isFull ||= availableColumns - width - gapWidth < minDetailsWidth;
 		if (isFull) {
 			return null;
 		}
 
-		availableColumns -= width + gap;
+		availableColumns -= width + gapWidth;
 		return width;
 	};
 
 	return {
-		gap,
+		gap: gapWidth,
 		status,
 		release,
 		revision,
