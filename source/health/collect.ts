@@ -57,7 +57,7 @@ const relatedResourceKinds: Readonly<
 };
 
 /** Limits the cost of reading a namespace during an event storm. */
-const maxEventsPerNamespace = 5000;
+export const maxEventsPerNamespace = 5000;
 
 const buildRelatedQuery = (resourceType: RelatedResourceType, namespace: string | null): RelatedResourceQuery => {
 	const {title, verb, apiVersion, kind} = relatedResourceKinds[resourceType];

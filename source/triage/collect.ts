@@ -39,6 +39,7 @@ import {checkFullyApplied} from './evidence/live.ts';
 import {getLockActivity} from './evidence/lock.ts';
 import {findLocalHelmRun, readRunners} from './lock/collect.ts';
 import {findExternalOwners} from './ownership/gitops.ts';
+import {readRelatedResources} from './resources/collect.ts';
 import type {Facts, LiveHook, LogFacts, Triage} from './types.ts';
 
 /**
@@ -395,7 +396,10 @@ export async function* collectReleaseFacts(
 			localRun: await findLocalHelmRun(cachedSession, loaded.value.history),
 		},
 	});
-	return signal.aborted ? failTriageInterrupted(query) : ok({...loaded.value, facts});
+	const related = await readRelatedResources(cachedSession, facts, signal);
+	return signal.aborted
+		? failTriageInterrupted(query)
+		: ok({...loaded.value, facts: Object.freeze({...facts, related})});
 }
 
 const failTriageInterrupted = ({name}: ReleaseQuery): ReturnType<typeof fail> =>

@@ -19,7 +19,7 @@ import {findBlockingRecord, findRecordToRemove, getLastRevision} from '../releas
 import type {Revision} from '../release/history/types.ts';
 import type {Facts, Option, Risk} from './types.ts';
 
-type OptionCommand = Pick<Option, 'command' | 'needs'>;
+export type OptionCommand = Pick<Option, 'command' | 'needs'>;
 
 /**
  * Builds a Helm command, or explains why there is none. Offline input has no cluster, so access becomes a prerequisite.
@@ -46,6 +46,38 @@ const suggestHelmCommand = (
 				needs: `access to the cluster these records came from${command === null ? '' : `; then run: ${command}`}`,
 			}
 		: {command, needs: invalidReason === null ? null : `names that are safe to use in a command: ${invalidReason}`};
+};
+
+/** Other connection flags differ from Helm's only by the `kube-` prefix. */
+const kubectlFlagNames: Readonly<Record<string, string>> = {
+	apiserver: 'server',
+	'as-user': 'as',
+	'ca-file': 'certificate-authority',
+};
+
+/** Builds a kubectl command for the cluster that was read. Pass a null namespace for cluster-scoped resources. */
+export const buildKubectlCommand = (
+	{target, release}: Facts,
+	commandArguments: readonly string[],
+	namespace: string | null = target?.namespace ?? release.namespace,
+): OptionCommand => {
+	const context = target?.context ?? null;
+	const flags = [...(context === null ? [] : [`--kube-context=${context}`]), ...(target?.flags ?? [])].map(flag =>
+		flag.replace(/^--kube-([^=]+)/v, (_match, name: string) => `--${kubectlFlagNames[name] ?? name}`),
+	);
+	const parts = [
+		'kubectl',
+		...commandArguments,
+		...(namespace === null ? [] : [`--namespace=${namespace}`]),
+		...new Set(flags),
+	];
+	if (parts.some(part => hasControlCharacters(part))) {
+		return {command: null, needs: 'names that are safe to use in a command: one contains a control character'};
+	}
+
+	return target === null
+		? {command: null, needs: `access to the cluster these records came from; then run: ${quoteCommand(parts)}`}
+		: {command: quoteCommand(parts), needs: null};
 };
 
 /** Describes the record that must be removed before Helm can write the next revision, if there is one. */
@@ -120,7 +152,7 @@ export const buildWaitOption = (needs: string, effect: string): Option => ({
  * Builds a helm-triage command, or explains why there is none. For offline input, `shortCommand` tells the user what to
  * run against the cluster.
  */
-const suggestTriageCommand = (
+export const suggestTriageCommand = (
 	{target, release: {name}, connectionFlags}: Facts,
 	shortCommand: string,
 	build: (location: TriageCommandTarget) => readonly string[],

@@ -12,6 +12,7 @@ import type {SameNameRelease} from '../session/find-release.ts';
 import type {MaybeKnown} from '../shared/result.ts';
 import type {Workload} from './causes/types.ts';
 import type {ClusterContext} from './cluster/conditions.ts';
+import type {RelatedResources} from './resources/types.ts';
 import type {UnfinishedHelmRun} from './lock/local-helm.ts';
 import type {RunnerSearchResult, SampleComparison} from './lock/types.ts';
 import type {ExternalOwner, OwnedObject, ReleaseAnnotatedResource} from './ownership/owner.ts';
@@ -107,6 +108,8 @@ export type Facts = {
 	readonly helm: MaybeKnown<HelmBinary>;
 	readonly drift: MaybeKnown<LiveDrift>;
 	readonly health: MaybeKnown<LiveHealth>;
+	/** Collected only together with live resources. */
+	readonly related?: RelatedResources | null;
 	/** The live owners of the resources in the latest revision, the deployed revision and the rollback target. */
 	readonly ownership: MaybeKnown<readonly OwnedObject[]>;
 	/** The APIs in stored manifests that the cluster no longer serves. */

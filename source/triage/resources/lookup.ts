@@ -1,0 +1,90 @@
+import type {ObjectDrift} from '../../drift/types.ts';
+import type {EventRecord} from '../../health/types.ts';
+import type {ObjectName} from '../../kubernetes/resource-name.ts';
+import {formatResourceAddress} from '../../manifest/address.ts';
+import type {ManifestObject} from '../../manifest/objects.ts';
+import {getRevisionsVisibleToHelm} from '../../release/history/revisions.ts';
+import type {History, Revision} from '../../release/history/types.ts';
+import {isApiObject, type ApiObject} from '../../shared/json.ts';
+import {parseTimestamp} from '../../shared/time.ts';
+import type {Facts} from '../types.ts';
+import {textAt, timeAt} from './fields.ts';
+import type {LiveResource} from './references.ts';
+
+/** A resource of the latest revision that exists in the cluster. */
+export type ReleaseResource = Omit<ObjectDrift, 'live'> & LiveResource & {readonly desired: ApiObject};
+
+export const listManifestResources = ({drift}: Facts): readonly ObjectDrift[] =>
+	drift.known ? drift.value.report.objects.filter(({document}) => document !== null) : [];
+
+export const listReleaseResources = (facts: Facts, ...kinds: readonly string[]): readonly ReleaseResource[] =>
+	listManifestResources(facts).flatMap(resource => {
+		const {live, kind, document, state} = resource;
+		return (kinds.length === 0 || kinds.includes(kind)) &&
+			state !== 'foreign' &&
+			isApiObject(live) &&
+			isApiObject(document?.value)
+			? [{...resource, live, desired: document.value}]
+			: [];
+	});
+
+/** Returns null if the resource does not exist, and undefined if that is unknown. */
+export const findLive = ({related}: Facts, target: ObjectName): ApiObject | null | undefined =>
+	related?.objects.get(formatResourceAddress(target));
+
+export const buildListKey = (kind: string, namespace: string | null): string => `${kind}/${namespace ?? ''}`;
+
+/** Returns undefined if the kind was not listed. */
+export const listLive = (
+	{related}: Facts,
+	kind: string,
+	namespace: string | null = null,
+): readonly ApiObject[] | undefined => related?.lists.get(buildListKey(kind, namespace));
+
+/** Lists a resource's warning events, newest first. */
+export const listWarnings = ({related}: Facts, {kind, namespace, name, live}: LiveResource): readonly EventRecord[] =>
+	(related?.events ?? []).filter(
+		({about}) =>
+			about.kind === kind &&
+			about.name === name &&
+			about.namespace === namespace &&
+			(about.uid === null || about.uid === textAt(live, 'metadata.uid')),
+	);
+
+/** Returns the last successful revision before the latest one. */
+export const getPreviousRevision = (history: History): Revision | undefined =>
+	getRevisionsVisibleToHelm(history).find(({completed}, index) => index > 0 && completed !== false);
+
+/**
+ * Lists the revisions whose resources may have been live at a time, newest first. A failed revision may not have been
+ * applied, so the list continues to the last successful one. The oldest revision stands in for pruned ones.
+ */
+export function listRevisionsLiveAt(history: History, time: number): readonly Revision[] {
+	const revisions = getRevisionsVisibleToHelm(history);
+	const earlier = revisions.slice(revisions.findIndex(({created}) => (parseTimestamp(created) ?? 0) <= time));
+	const successful = earlier.findIndex(({completed}) => completed !== false);
+	return successful === -1 ? earlier : earlier.slice(0, successful + 1);
+}
+
+export const listStored = ({related}: Facts, revision: Revision | undefined): readonly ManifestObject[] =>
+	related?.manifests.get(revision?.revision ?? 0) ?? [];
+
+/** Finds a resource in an earlier manifest, by default that of the last successful revision. */
+export function findStored(
+	facts: Facts,
+	{kind, namespace, name}: Omit<ObjectName, 'apiVersion'>,
+	revision = getPreviousRevision(facts.history),
+): ApiObject | null {
+	const value = listStored(facts, revision).find(
+		stored => stored.kind === kind && stored.name === name && stored.namespace === namespace,
+	)?.document.value;
+	return isApiObject(value) ? value : null;
+}
+
+const provisioningGracePeriodMs = 5 * 60_000;
+
+/** Whether controllers have had time to act on a new resource, or Helm has already given up waiting. */
+export const isPastGracePeriod = ({now, history}: Facts, live: ApiObject): boolean =>
+	history.revisions[0]?.status === 'failed' ||
+	now === null ||
+	now - (timeAt(live, 'metadata.creationTimestamp') ?? 0) > provisioningGracePeriodMs;
