@@ -16,7 +16,7 @@ describe('createDuplicateWarnings', () => {
 			{
 				code: 'duplicate-env',
 				message:
-					'spec.containers[name=web].env holds LEVEL more than once, of which the last one counts. Server-side apply refuses such a list (duplicate entries for key), and a client-side patch may lose one of them.',
+					'spec.containers[name=web].env contains LEVEL more than once (the last value wins). Server-side apply rejects this (duplicate entries for key), and client-side apply may drop one of the entries.',
 			},
 		]);
 	});
@@ -33,7 +33,7 @@ describe('createDuplicateWarnings', () => {
 describe('createLeftBehindWarning', () => {
 	it('says what either kind of write does', () => {
 		expect(createLeftBehindWarning(['spec', 'type'], 'helm').message).toBe(
-			'spec.type stands in no stored manifest, but helm set it before. A client-side write leaves it as it is, a server-side one puts the default back.',
+			'spec.type was set by helm but is no longer in the manifest. Client-side apply keeps the value; server-side apply resets it to the default.',
 		);
 	});
 });
@@ -49,7 +49,7 @@ describe('findResourceWarnings', () => {
 			{
 				code: 'terminating',
 				message:
-					'The live object is being deleted since 2026-11-02T03:14:09Z and is gone as soon as its finalizers are.',
+					'The live resource has been terminating since 2026-11-02T03:14:09Z and will be deleted once its finalizers are removed.',
 			},
 		]);
 	});
@@ -59,7 +59,7 @@ describe('findResourceWarnings', () => {
 			{
 				code: 'other-version',
 				message:
-					'The manifest says policy/v1beta1, the live object was read as policy/v1: fields may differ only because the versions do.',
+					'The manifest uses policy/v1beta1, but the live resource was read as policy/v1. Some differences may be due to the API version.',
 			},
 		]);
 	});
@@ -111,8 +111,7 @@ describe('an object on which nothing differs, held by others', () => {
 		expect(createApplyFailureWarnings({upgrade: fails, rollback: restored})).toEqual([
 			{
 				code: 'upgrade-fails',
-				message:
-					'Nothing differs in meaning, and the next upgrade fails at this object all the same. Held by other.',
+				message: 'This resource has no drift, but the next upgrade will fail on it. Held by other.',
 			},
 		]);
 		expect(createApplyFailureWarnings({upgrade: restored, rollback: fails}).map(({code}) => code)).toEqual([

@@ -97,8 +97,8 @@ describe('what differs', () => {
 			'Deployment.apps/shop/web  differs',
 			'  - spec.replicas: 3',
 			'  + spec.replicas: 6',
-			'      kubectl scale, manager kubectl, Update, subresource scale',
-			'      next upgrade: put back. Because.',
+			'      kubectl scale, field manager kubectl, Update, subresource scale',
+			'      next upgrade: reverted. Because.',
 			'      rollback: unknown. There is none.',
 		]);
 	});
@@ -106,7 +106,7 @@ describe('what differs', () => {
 	it('unfolds what is harmless and what others added', () => {
 		expect(texts(formatDriftReport(reportOf([edited]), redactor, true)).slice(-4)).toEqual([
 			'  + spec.revisionHistoryLimit: 10',
-			'      folded: the API fills it in',
+			'      ignored: the API fills it in',
 			'  + metadata.labels.team: blue',
 			'      added by painter, Update',
 		]);
@@ -124,10 +124,10 @@ describe('what differs', () => {
 		).toEqual([
 			'Service/shop/web  missing',
 			'  It is stored, and there is no such object.',
-			'      next upgrade: put back. Because.',
+			'      next upgrade: reverted. Because.',
 			'      rollback: unknown. There is none.',
 			'',
-			'Not known',
+			'Not checked',
 			'  Secrets: you may not read them (list Secret)',
 		]);
 	});
@@ -147,10 +147,10 @@ describe('what differs', () => {
 	it('is counted', () => {
 		const {summary} = reportOf([object, edited, missing]);
 		expect(formatDriftSummary(summary)).toBe(
-			'3 objects: 1 equal, 1 differs, 1 missing; 2 differences; 1 folded; 1 added by others',
+			'3 resources: 1 equal, 1 differs, 1 missing; 2 differences; 1 ignored; 1 added by others',
 		);
-		expect(formatDriftCounts(summary)).toBe('2 differ, 1 folded, 1 by others');
-		expect(formatDriftCounts(reportOf([object]).summary)).toBe('nothing differs');
+		expect(formatDriftCounts(summary)).toBe('2 differences, 1 ignored, 1 added by others');
+		expect(formatDriftCounts(reportOf([object]).summary)).toBe('no drift');
 	});
 });
 
@@ -159,13 +159,13 @@ describe('an object as a block', () => {
 		const block = buildDriftSection(edited, redactor, true);
 		expect(block).toMatchObject({
 			address: 'Deployment.apps/shop/web',
-			clientDeadOverride: 'differs',
-			counts: '1 field, 1 folded, 1 by others',
+			label: 'differs',
+			counts: '1 field, 1 ignored, 1 added by others',
 			change: false,
 		});
 		expect(texts(block.hidden)).toEqual([
 			'  + spec.revisionHistoryLimit: 10',
-			'      folded: the API fills it in',
+			'      ignored: the API fills it in',
 			'  + metadata.labels.team: blue',
 			'      added by painter, Update',
 		]);
@@ -183,7 +183,7 @@ describe('an object as a block', () => {
 		]);
 		expect(sortSectionsByAttention(blocks).map(({counts}) => counts)).toEqual([
 			'',
-			'1 field, 1 folded, 1 by others',
+			'1 field, 1 ignored, 1 added by others',
 			'',
 			'',
 		]);
@@ -259,14 +259,14 @@ describe('how the objects do', () => {
 				],
 			},
 		});
-		expect(counts).toBe('1 pod not ready, 3 other pods folded');
+		expect(counts).toBe('1 pod not ready, 3 other pods hidden');
 		expect(texts(body)).toEqual(['  its pods crash', '    pod web-0: container web crashes (2 restarts)']);
-		expect(texts(hidden)).toEqual(['    pod web-1: ready, 1 restart', '    and 2 pods that were not looked at']);
+		expect(texts(hidden)).toEqual(['    pod web-1: ready, 1 restart', '    and 2 more pods (not checked)']);
 	});
 
 	it('is counted', () => {
 		expect(formatReadyCount(reportOf([{...object, health: {...health, status: 'ready'}}, missing]))).toBe(
-			'1 of 2 objects ready, 1 missing',
+			'1 of 2 resources ready, 1 missing',
 		);
 	});
 });

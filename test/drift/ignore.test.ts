@@ -67,10 +67,10 @@ describe("the fold of a team's rules", () => {
 		expect(told.changes).toEqual([]);
 		expect(told.extras).toEqual([]);
 		expect(told.ignored.toSorted()).toEqual([
-			'metadata.labels.added by rule 2 in config.yaml:1',
-			'spec.parts[1].image by rule 1 in config.yaml:1',
-			'spec.parts[2] by rule 1 in config.yaml:1',
-			'spec.size by rule 1 in config.yaml:1',
+			'metadata.labels.added matches rule 2 in config.yaml:1',
+			'spec.parts[1].image matches rule 1 in config.yaml:1',
+			'spec.parts[2] matches rule 1 in config.yaml:1',
+			'spec.size matches rule 1 in config.yaml:1',
 		]);
 	});
 
@@ -83,8 +83,8 @@ describe("the fold of a team's rules", () => {
 	it('folds by the server method too', () => {
 		const told = toldBy(compareWithDryRun(sidesWith('{paths: [/spec/size, "spec.parts[name=b]"]}'), stored));
 		expect(told.ignored.toSorted()).toEqual([
-			'spec.parts[1].image by rule 1 in config.yaml:1',
-			'spec.size by rule 1 in config.yaml:1',
+			'spec.parts[1].image matches rule 1 in config.yaml:1',
+			'spec.size matches rule 1 in config.yaml:1',
 		]);
 		expect(told.changes).not.toContain('spec.size');
 	});

@@ -52,17 +52,17 @@ describe("a live object's owner", () => {
 
 	it('is another release by either', () => {
 		expect(describeForeignOwner(marked('other', 'shop'), mine, 'helm')).toBe(
-			'The live object carries the marks of release shop/other.',
+			'The live resource is owned by release shop/other.',
 		);
 		expect(describeForeignOwner(marked('web', 'other'), mine, 'helm')).toBe(
-			'The live object carries the marks of release other/web.',
+			'The live resource is owned by release other/web.',
 		);
 	});
 
 	it('is whoever made it by hand, where it has no marks', () => {
 		const none = {managedBy: null, release: null, namespace: null};
 		expect(describeForeignOwner(none, mine, 'kubectl-create')).toBe(
-			"The live object carries none of Helm's marks: kubectl-create made it.",
+			'The live resource has no Helm ownership metadata. It was created by kubectl-create.',
 		);
 		expect([null, 'helm', 'argocd-controller'].map(ours => describeForeignOwner(none, mine, ours))).toEqual([
 			null,

@@ -276,8 +276,7 @@ describe('looking at an object', () => {
 			ok: false,
 			problem: {
 				code: 'server-error',
-				message:
-					'The API metrics.k8s.io/v1beta1 does not answer, so nothing of kind PodMetrics can be looked at.',
+				message: 'The API metrics.k8s.io/v1beta1 is unavailable, so PodMetrics resources cannot be read.',
 			},
 		});
 	});
@@ -290,7 +289,8 @@ describe('looking at an object', () => {
 			ok: false,
 			problem: {
 				code: 'forbidden',
-				message: 'Cannot get ConfigMap x in namespace payments: user "admin" may not get configmaps there.',
+				message:
+					'Cannot get ConfigMap x in namespace payments: user "admin" lacks permission to get configmaps in that namespace.',
 			},
 		});
 	});
@@ -397,7 +397,7 @@ describe('a log that may not or cannot be read', () => {
 			problem: {
 				code: 'forbidden',
 				message:
-					'Cannot get the log of pod api-1, container api in namespace shop: user "admin" may not get pods/log there.',
+					'Cannot get logs for pod api-1, container api in namespace shop: user "admin" lacks permission to get pods/log in that namespace.',
 			},
 		});
 	});

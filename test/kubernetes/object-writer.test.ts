@@ -193,7 +193,7 @@ describe('a write to a live object whose answer is not a plain yes or no', () =>
 		});
 		expect(await patch()).toMatchObject({
 			ok: false,
-			problem: {code: 'server-error', message: expect.stringContaining('is not known') as string},
+			problem: {code: 'server-error', message: expect.stringContaining('Cannot determine whether') as string},
 		});
 		await close();
 	});

@@ -143,8 +143,8 @@ describe('what may not or cannot be read', () => {
 		expect(answers.at(-1)).toMatchObject({
 			problem: {
 				message:
-					'Cannot get Deployment api in namespace shop: user "admin" may not get deployments.apps there.',
-				hint: 'Ask for the right to get deployments.apps in shop, or choose another context with --context.',
+					'Cannot get Deployment api in namespace shop: user "admin" lacks permission to get deployments.apps in that namespace.',
+				hint: 'Request RBAC permission to get deployments.apps in shop, or choose another context with --context.',
 			},
 		});
 	});
@@ -342,7 +342,8 @@ describe('listing', () => {
 			ok: false,
 			problem: {
 				code: 'forbidden',
-				message: 'Cannot list deployments in namespace shop: user "admin" may not list deployments.apps there.',
+				message:
+					'Cannot list deployments in namespace shop: user "admin" lacks permission to list deployments.apps in that namespace.',
 			},
 		});
 	});

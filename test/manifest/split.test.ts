@@ -305,7 +305,7 @@ describe('values', () => {
 			apiVersion: 'v1',
 			kind: 'ConfigMap',
 			metadata: {name: 'a'},
-			data: {mode: 493, true: true, size: 1000, isSet: false},
+			data: {mode: 493, true: true, size: 1000, yes: false},
 			list: [1000, null, '22:22', '2024-02-29'],
 		});
 	});
@@ -378,33 +378,33 @@ describe('faults', () => {
 		[
 			'metadata: {name: a, labels: {a: yes}}',
 			'bad-metadata',
-			'metadata.labels.a is not text: without quotes, YAML 1.1 reads y, n, on, off and digits as something else.',
+			'metadata.labels.a must be a string: quote it, because YAML 1.1 parses y, n, on, off and digits as booleans or numbers.',
 		],
-		['metadata: {name: a, annotations: [b]}', 'bad-metadata', 'metadata.annotations is not a mapping of texts.'],
-		['metadata: {name: a, finalizers: b}', 'bad-metadata', 'metadata.finalizers is not a list.'],
+		['metadata: {name: a, annotations: [b]}', 'bad-metadata', 'metadata.annotations must be a map of strings.'],
+		['metadata: {name: a, finalizers: b}', 'bad-metadata', 'metadata.finalizers must be a list.'],
 		[
 			'metadata: {name: a, ownerReferences: [{controller: 1}]}',
 			'bad-metadata',
-			'metadata.ownerReferences[0].controller is not true or false.',
+			'metadata.ownerReferences[0].controller must be true or false.',
 		],
 		[
 			'metadata: {name: a, creationTimestamp: 2024-01-01}',
 			'bad-metadata',
-			'metadata.creationTimestamp is not a time such as 2026-01-31T12:00:00Z.',
+			'metadata.creationTimestamp must be a timestamp such as 2026-01-31T12:00:00Z.',
 		],
-		['metadata: {name: a, generation: 1.5}', 'bad-metadata', 'metadata.generation is not a whole number.'],
-		['metadata: a', 'bad-metadata', 'metadata is not a mapping.'],
+		['metadata: {name: a, generation: 1.5}', 'bad-metadata', 'metadata.generation must be an integer.'],
+		['metadata: a', 'bad-metadata', 'metadata must be a mapping.'],
 		[
 			'metadata: {name: 3}',
 			'bad-name',
-			'The name or namespace is not text: without quotes, YAML 1.1 reads y, n, on, off and digits as something else.',
+			'The name or namespace must be a string: quote it, because YAML 1.1 parses y, n, on, off and digits as booleans or numbers.',
 		],
 		[
 			'metadata: {name: a, namespace: on}',
 			'bad-name',
-			'The name or namespace is not text: without quotes, YAML 1.1 reads y, n, on, off and digits as something else.',
+			'The name or namespace must be a string: quote it, because YAML 1.1 parses y, n, on, off and digits as booleans or numbers.',
 		],
-		['metadata: {labels: {}}', 'no-name', 'The object has no name.'],
+		['metadata: {labels: {}}', 'no-name', 'The resource has no name.'],
 	])('of metadata are those that keep Helm from building: %s', (metadata, code, message) => {
 		expect(splitManifest(`apiVersion: v1\nkind: Pod\n${metadata}\n`)).toMatchObject([
 			{content: 'faulty', faults: [{code, message}]},

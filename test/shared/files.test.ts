@@ -28,7 +28,7 @@ describe('a file that a person asks for', () => {
 		await writeFile(file, 'mine');
 		expect(await saveFile(file, 'a: 1\n', false)).toMatchObject({
 			ok: false,
-			problem: {code: 'usage', message: `${file} exists already, and is not overwritten.`},
+			problem: {code: 'usage', message: `${file} already exists and was not overwritten.`},
 		});
 		await symlink(path.join(folder, 'nowhere'), path.join(folder, 'link'));
 		expect(await saveFile(path.join(folder, 'link'), 'a: 1\n', false)).toMatchObject({
@@ -57,7 +57,10 @@ describe('a file that a person asks for', () => {
 		await mkdir(path.join(folder, 'sub'));
 		expect(await saveFile(path.join(folder, 'sub'), 'a', true)).toMatchObject({
 			ok: false,
-			problem: {code: 'usage', message: `${path.join(folder, 'sub')} is no file that can be replaced.`},
+			problem: {
+				code: 'usage',
+				message: `Cannot overwrite ${path.join(folder, 'sub')}: it is not a regular file.`,
+			},
 		});
 		expect(await saveFile(path.join(folder, 'none', 'values.yaml'), 'a', false)).toMatchObject({
 			ok: false,

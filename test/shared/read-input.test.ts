@@ -38,7 +38,7 @@ describe('a file', () => {
 	it('that is a folder is a wrong use', async () => {
 		expect(await read('.')).toMatchObject({
 			ok: false,
-			problem: {code: 'usage', message: expect.stringContaining('is a folder') as string},
+			problem: {code: 'usage', message: expect.stringContaining('is a directory') as string},
 		});
 	});
 
@@ -46,7 +46,7 @@ describe('a file', () => {
 		expect(await read('nothing')).toMatchObject({ok: false, problem: {code: 'not-found'}});
 		expect(await read('ten/below')).toMatchObject({
 			ok: false,
-			problem: {code: 'input-unreadable', message: expect.stringContaining('no folder') as string},
+			problem: {code: 'input-unreadable', message: expect.stringContaining('not a directory') as string},
 		});
 	});
 

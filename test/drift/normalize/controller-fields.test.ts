@@ -19,7 +19,7 @@ it.each<[string, Question]>([
 	['a part of a rule', {of, at: ['rules', 0, 'verbs', 0], both: rule, stored: 'get', live: 'list'}],
 ])('folds %s', (_, question) => {
 	expect(ask(aggregatedRulesNormalizer, question)).toBe(
-		'a controller fills in the rules of a ClusterRole that aggregates others',
+		'a controller manages the rules of an aggregated ClusterRole',
 	);
 });
 
@@ -147,7 +147,7 @@ it.each<[string, Question]>([
 	],
 	['of an API', {of: 'apiregistration.k8s.io/v1 APIService', at: ['spec', 'caBundle'], live: 'Q0E='}],
 ])('folds %s', (_, question) => {
-	expect(ask(caBundleNormalizer, question)).toBe('the certificate of the authority is filled in at run time');
+	expect(ask(caBundleNormalizer, question)).toBe('the CA bundle is injected at runtime');
 });
 
 it.each<[string, Question]>([
@@ -195,7 +195,7 @@ it.each<[string, Question]>([
 		},
 	],
 ])('folds %s', (_, question) => {
-	expect(ask(controllerAnnotationsNormalizer, question)).toBe('a controller of Kubernetes keeps a note here');
+	expect(ask(controllerAnnotationsNormalizer, question)).toBe('a Kubernetes controller manages this annotation');
 });
 
 it.each<[string, Question]>([
@@ -230,7 +230,7 @@ const name = 'kubectl.kubernetes.io/last-applied-configuration';
 
 it('folds the note of kubectl', () => {
 	expect(ask(lastAppliedNormalizer, {of: 'v1 Service', at: ['metadata', 'annotations', name], live: '{}'})).toBe(
-		'kubectl apply keeps its own note of what it applied',
+		'kubectl apply manages this annotation',
 	);
 });
 
@@ -294,7 +294,7 @@ it.each<[string, Question]>([
 	],
 	['its mount', {of: podAdmissionOf, at: ['spec', 'containers', 0, 'volumeMounts', 0], live: mount}],
 ])('folds %s', (_, question) => {
-	expect(ask(podAdmissionNormalizer, question)).toBe('the cluster puts this into each Pod that it admits');
+	expect(ask(podAdmissionNormalizer, question)).toBe('an admission controller adds this to every Pod');
 });
 
 it.each<[string, Question]>([
@@ -366,7 +366,7 @@ it.each<[string, Question]>([
 		{of: 'v1 Secret', at: ['metadata', 'annotations', 'kubernetes.io/service-account.uid'], both: token, live: 'u'},
 	],
 ])('folds %s', (_, question) => {
-	expect(ask(tokenSecretsNormalizer, question)).toBe('a controller writes the tokens of service accounts');
+	expect(ask(tokenSecretsNormalizer, question)).toBe('a controller manages service account tokens');
 });
 
 it.each<[string, Question]>([

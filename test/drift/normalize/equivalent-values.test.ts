@@ -24,7 +24,7 @@ it.each<[string, Question]>([
 		{of: 'apiregistration.k8s.io/v1 APIService', at: ['spec', 'caBundle'], stored: 'dGV4\ndA==', live: 'dGV4dA=='},
 	],
 ])('folds %s', (_, question) => {
-	expect(ask(base64Normalizer, question)).toBe('the same bytes, with other line breaks in the base64');
+	expect(ask(base64Normalizer, question)).toBe('the base64 values differ only in line breaks');
 });
 
 it.each<[string, Question]>([
@@ -68,15 +68,15 @@ it.each<[string, Question]>([
 	],
 	['the metadata of a custom resource', {of: 'example.com/v1 Widget', at: ['metadata', 'annotations'], stored: {}}],
 ])('folds %s', (_, question) => {
-	expect(ask(emptyValueNormalizer, question)).toMatch(/^the API server does not tell .* from none here$/v);
+	expect(ask(emptyValueNormalizer, question)).toMatch(/^the API server treats .* the same as an omitted field$/v);
 });
 
 it('folds null in a mapping of texts', () => {
 	expect(ask(emptyValueNormalizer, {of: 'v1 ConfigMap', at: ['data', 'a'], stored: null, live: ''})).toBe(
-		'null is stored as an empty text here',
+		'the API server stores null as an empty string in this field',
 	);
 	expect(ask(emptyValueNormalizer, {of: 'v1 Secret', at: ['data', 'a'], stored: null, live: ''})).toBe(
-		'null is stored as an empty text here',
+		'the API server stores null as an empty string in this field',
 	);
 });
 
@@ -137,7 +137,7 @@ it.each<[string, Question]>([
 		},
 	],
 ])('folds %s', (_, question) => {
-	expect(ask(intOrStringNormalizer, question)).toMatch(/with and without quotes/v);
+	expect(ask(intOrStringNormalizer, question)).toMatch(/with or without quotes/v);
 });
 
 it.each<[string, Question]>([
@@ -180,7 +180,7 @@ it.each<[string, Question]>([
 	['a slice of endpoints', {of: 'discovery.k8s.io/v1 EndpointSlice', at: ['ports', 0, 'protocol'], live: 'TCP'}],
 	['an empty one', {of: 'v1 Service', at: ['spec', 'ports', 0, 'protocol'], stored: '', live: 'TCP'}],
 ])('folds TCP of %s', (_, question) => {
-	expect(ask(protocolNormalizer, question)).toBe('a port is one of TCP where no protocol is stored');
+	expect(ask(protocolNormalizer, question)).toBe('the port protocol defaults to TCP');
 });
 
 it.each<[string, Question]>([
@@ -285,7 +285,7 @@ it('says both writings', () => {
 		'0.1 and 100m are the same quantity',
 	);
 	expect(ask(quantityNormalizer, {of: 'apps/v1 Deployment', at: limit, stored: '100.5m', live: '101m'})).toBe(
-		'the API server rounds 100.5m up to 101m, since it keeps thousandths',
+		'the API server rounds 100.5m up to 101m (precision is limited to 1m)',
 	);
 });
 
@@ -303,7 +303,7 @@ it.each<[string, Question]>([
 	['what it wins over', {of, at: ['data', 'a'], ...arrived, stored: 'bG9zZXM=', live: 'dGV4dA=='}],
 	['an empty one', {of, at: ['stringData'], stored: {}}],
 ])('folds %s', (_, question) => {
-	expect(ask(stringDataNormalizer, question)).toBe('the API server keeps stringData as data, in base64');
+	expect(ask(stringDataNormalizer, question)).toBe('the API server stores stringData as base64-encoded data');
 });
 
 it.each<[string, Question]>([

@@ -1,9 +1,12 @@
-import {existsSync, readdirSync, readFileSync} from 'node:fs';
+import {readdirSync, readFileSync} from 'node:fs';
 import path from 'node:path';
 import {describe, expect, it} from 'vitest';
 import {compareObjects} from '../../../source/drift/compare.ts';
 import {readManagedFields} from '../../../source/drift/managed-fields/parse.ts';
+import * as controllerFields from '../../../source/drift/normalize/controller-fields.ts';
+import * as equivalentValues from '../../../source/drift/normalize/equivalent-values.ts';
 import {builtInNormalizers} from '../../../source/drift/normalize/registry.ts';
+import * as serverFields from '../../../source/drift/normalize/server-fields.ts';
 import {emptyDriftClusterContext, type Normalizer} from '../../../source/drift/normalize/types.ts';
 import {formatFieldPath} from '../../../source/shared/field-path.ts';
 import type {JsonValue} from '../../../source/shared/json.ts';
@@ -26,9 +29,15 @@ const nameOf = ({desired}: Pair): string => {
 };
 
 describe('folds', () => {
-	it.each(builtInNormalizers.map(({code}) => [code]))('%s is a file with a test', code => {
-		expect(existsSync(path.join(root, 'source', 'core', 'drift', 'folds', `${code}.ts`))).toBe(true);
-		expect(existsSync(path.join(import.meta.dirname, `${code}.test.ts`))).toBe(true);
+	const tests = readdirSync(import.meta.dirname)
+		.map(file => readFileSync(path.join(import.meta.dirname, file), 'utf8'))
+		.join('\n');
+	const exported = Object.entries({...controllerFields, ...equivalentValues, ...serverFields});
+
+	it.each(builtInNormalizers)('exports and tests the $code normalizer', normalizer => {
+		const [name] = exported.find(([, value]) => value === normalizer) ?? [];
+		expect(name).toBeDefined();
+		expect(tests).toContain(`(${name},`);
 	});
 
 	it('have codes of their own', () => {

@@ -291,7 +291,9 @@ it.each<[string, Question]>([
 		},
 	],
 ])('folds %s', (_, question) => {
-	expect(ask(apiDefaultNormalizer, question)).toBe('the API server fills this in where nothing is stored');
+	expect(ask(apiDefaultNormalizer, question)).toBe(
+		'the API server sets this default when the manifest omits the field',
+	);
 });
 
 it.each<[string, Question]>([

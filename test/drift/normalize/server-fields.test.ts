@@ -66,7 +66,7 @@ it.each<[string, Question]>([
 	['the guard of a namespace', {of: 'v1 Namespace', at: ['spec'], live: {finalizers: ['kubernetes']}}],
 	['the node of a Pod', {of: 'v1 Pod', at: ['spec', 'nodeName'], live: 'node-1'}],
 ])('folds %s', (_, question) => {
-	expect(ask(allocatedValueNormalizer, question)).toBe('the cluster allots this to each object');
+	expect(ask(allocatedValueNormalizer, question)).toBe('the cluster assigns this value');
 });
 
 it.each<[string, Question]>([
@@ -161,7 +161,7 @@ it('blames nobody for what the server filled in beside the edit of a person', ()
 				},
 			},
 		}),
-	).toBe('the cluster allots this to each object');
+	).toBe('the cluster assigns this value');
 });
 
 const of = 'apps/v1 StatefulSet';
@@ -233,7 +233,9 @@ it.each<[string, Question]>([
 	['details of no affinity', {of: 'v1 Service', at, stored, both: {spec: {sessionAffinity: 'None'}}}],
 	['details alone', {of: 'v1 Service', at, stored}],
 ])('folds %s', (_, question) => {
-	expect(ask(sessionAffinityNormalizer, question)).toBe('a Service without session affinity keeps no details of one');
+	expect(ask(sessionAffinityNormalizer, question)).toBe(
+		'the API server drops sessionAffinityConfig unless sessionAffinity is ClientIP',
+	);
 });
 
 it.each<[string, Question]>([
@@ -267,7 +269,7 @@ it.each<[string, Question]>([
 	],
 	['one that is left out', {of: 'example.com/v1 Widget', at: ['status'], stored: {phase: 'New'}}],
 ])('folds %s', (_, question) => {
-	expect(ask(statusNormalizer, question)).toBe('controllers write the status, a manifest cannot');
+	expect(ask(statusNormalizer, question)).toBe('the status is set by controllers, not by the manifest');
 });
 
 it.each<[string, Question]>([
@@ -290,9 +292,7 @@ it.each<[string, Question]>([
 		{of: 'example.com/v1 Widget', at: ['metadata', 'team'], stored: 'a'},
 	],
 ])('folds %s', (_, question) => {
-	expect(ask(unknownFieldNormalizer, question)).toMatch(
-		/^a \w+ has no such field, so the API server leaves it out$/v,
-	);
+	expect(ask(unknownFieldNormalizer, question)).toMatch(/^\w+ has no such field, so the API server drops it$/v);
 });
 
 it.each<[string, Question]>([

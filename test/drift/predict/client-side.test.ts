@@ -21,7 +21,7 @@ describe('a client-side patch of a kind that Helm knows', () => {
 	it('puts stored fields back, changed or deleted, whoever holds them', () => {
 		expect(judge(context, 'data', 'a').upgrade).toEqual({
 			outcome: 'restored',
-			reason: 'Helm compares with the live object and writes its own value.',
+			reason: "Helm's three-way merge restores the manifest value.",
 		});
 		expect(words(judge(context, 'data', 'b'))).toBe('restored restored');
 	});
@@ -29,7 +29,7 @@ describe('a client-side patch of a kind that Helm knows', () => {
 	it('leaves what others add', () => {
 		expect(judge(context, 'data', 'c').upgrade).toEqual({
 			outcome: 'survives',
-			reason: 'Helm does not write it, and a client-side patch leaves what others add.',
+			reason: 'Helm does not set this field, and client-side apply keeps fields added by others.',
 		});
 	});
 
@@ -41,7 +41,7 @@ describe('a client-side patch of a kind that Helm knows', () => {
 		expect(back({a: 'by hand'})).toEqual({outcome: 'survives', reason: 'Revision 3 has the live value.'});
 		expect(back({b: '2'})).toEqual({
 			outcome: 'restored',
-			reason: 'The manifest before has it and the new one does not, so Helm removes it.',
+			reason: 'The field is in the previous manifest but not the new one, so Helm removes it.',
 		});
 		expect(
 			judge(contextOf(stored, liveOf(config({a: '1'}), []), {target: config({a: '1'})}), 'data', 'b').rollback,
@@ -142,7 +142,7 @@ describe('a client-side patch of any other kind', () => {
 	it('lets a hand edit survive, changed, deleted or added', () => {
 		expect(judge(context, 'spec', 'color').upgrade).toEqual({
 			outcome: 'survives',
-			reason: 'Helm does not know this kind: it sends only what differs between two manifests, and they agree here.',
+			reason: 'For this kind, Helm patches only fields that change between the old and new manifests, and this one does not.',
 		});
 		expect(words(judge(context, 'spec', 'box'))).toBe('survives survives');
 		expect(words(judge(context, 'spec', 'box', 'x'))).toBe('survives survives');
@@ -158,7 +158,7 @@ describe('a client-side patch of any other kind', () => {
 		});
 		expect(judge(previous, 'spec', 'color').upgrade).toEqual({
 			outcome: 'restored',
-			reason: 'The two manifests differ here, so Helm sends this field.',
+			reason: 'The old and new manifests differ here, so Helm patches this field.',
 		});
 	});
 

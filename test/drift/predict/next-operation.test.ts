@@ -14,12 +14,12 @@ describe.each(['csa', 'ssa'] as const)('a write by %s', method => {
 		const missing = contextOf(config({a: '1'}), null, {method});
 		expect(judge(missing).upgrade).toEqual({
 			outcome: 'restored',
-			reason: 'Helm finds no such object and creates it.',
+			reason: 'The resource is missing, so Helm creates it.',
 		});
 		expect(words(judge(missing))).toBe('restored restored');
 		expect(judge(contextOf(config({a: '1'}), null, {method, target: null})).rollback).toEqual({
 			outcome: 'survives',
-			reason: 'Revision 3 lists no such object.',
+			reason: 'Revision 3 has no such resource.',
 		});
 	});
 
@@ -27,7 +27,7 @@ describe.each(['csa', 'ssa'] as const)('a write by %s', method => {
 		const leaked = contextOf(null, liveOf(config({a: '1'}), held), {method});
 		expect(judge(leaked).upgrade).toEqual({
 			outcome: 'survives',
-			reason: 'No manifest that Helm compares lists this object, so Helm leaves it alone.',
+			reason: 'The resource is in neither the old nor the new manifest, so Helm leaves it alone.',
 		});
 		expect(words(judge(leaked))).toBe('survives survives');
 	});
@@ -36,10 +36,13 @@ describe.each(['csa', 'ssa'] as const)('a write by %s', method => {
 		const leaked = contextOf(null, liveOf(config({a: '9'}), held), {method, target: config({a: '1'})});
 		expect(judge(leaked).rollback).toEqual(
 			method === 'csa'
-				? {outcome: 'restored', reason: 'Revision 3 lists it, so it is part of the release again.'}
+				? {
+						outcome: 'restored',
+						reason: 'Revision 3 includes the resource, so it becomes part of the release again.',
+					}
 				: {
 						outcome: 'fails',
-						reason: 'The server refuses the whole object with a conflict: data.a is held by kubectl create (kubectl-create).',
+						reason: 'Server-side apply fails for the whole resource with a conflict: data.a is owned by kubectl create (kubectl-create).',
 					},
 		);
 	});
@@ -60,7 +63,7 @@ describe.each(['csa', 'ssa'] as const)('a write by %s', method => {
 			).rollback;
 		expect(back(null)).toEqual({
 			outcome: 'restored',
-			reason: 'Revision 3 lists no such object, so Helm deletes it once all else could be written.',
+			reason: 'Revision 3 has no such resource, so Helm deletes it after applying the others.',
 		});
 		expect(back('keep').outcome).toBe('survives');
 		expect(back(' keep').outcome).toBe('restored');
@@ -75,7 +78,7 @@ describe.each(['csa', 'ssa'] as const)('a write by %s', method => {
 		);
 		expect(judge(foreign, 'data', 'a').upgrade).toEqual({
 			outcome: 'fails',
-			reason: 'The deployed revision does not list this object and it does not carry the marks of this release: Helm refuses the upgrade before it starts.',
+			reason: "The resource is not in the deployed revision and lacks this release's ownership metadata, so Helm rejects the upgrade before it starts.",
 		});
 		expect(judge(foreign, 'data', 'a').rollback.outcome).toBe('restored');
 		const listed = contextOf(

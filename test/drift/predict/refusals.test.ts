@@ -69,7 +69,7 @@ describe('a write is refused', () => {
 		const variable = [...container, 'env', {keys: [['name', 'A']] as const}] as const;
 		expect(both(env({value: 'x'}), env({valueFrom: {fieldRef: {}}}), ...variable, 'value')).toEqual({
 			outcomes: 'fails fails',
-			reason: 'Helm would put its value beside the live valueFrom of spec.template.spec.containers[name=web].env[name=A], and the API takes one of them alone.',
+			reason: 'Helm would set value and keep the live valueFrom in spec.template.spec.containers[name=web].env[name=A], but they are mutually exclusive.',
 		});
 		expect(
 			both(
@@ -167,7 +167,7 @@ describe('a write is refused', () => {
 			both(resources({}, {memory: '64Mi'}), resources({memory: '100Mi'}, {memory: '128Mi'}), ...limit),
 		).toEqual({
 			outcomes: 'fails fails',
-			reason: 'Afterwards spec.template.spec.containers[name=web] would request more memory than its limit, which the API refuses.',
+			reason: 'spec.template.spec.containers[name=web] would request more memory than its limit, which the API server rejects.',
 		});
 		expect(
 			both(resources({}, {memory: '64Mi'}), resources({memory: '65536Ki'}, {memory: '128Mi'}), ...limit).outcomes,
@@ -207,7 +207,7 @@ describe('a write is refused', () => {
 		);
 		expect(still).toEqual({
 			outcomes: 'fails fails',
-			reason: 'Afterwards maxSurge and maxUnavailable would both be zero, which the API refuses.',
+			reason: 'maxSurge and maxUnavailable would both be zero, which the API server rejects.',
 		});
 	});
 
@@ -215,7 +215,7 @@ describe('a write is refused', () => {
 		const hpa = (spec: Parts): Parts => object('HorizontalPodAutoscaler', spec);
 		expect(both(hpa({maxReplicas: 3}), hpa({minReplicas: 4, maxReplicas: 9}), 'spec', 'maxReplicas')).toEqual({
 			outcomes: 'fails fails',
-			reason: 'Afterwards minReplicas would be 4 and maxReplicas 3, which the API refuses.',
+			reason: 'minReplicas (4) would exceed maxReplicas (3), which the API server rejects.',
 		});
 		expect(both(hpa({maxReplicas: 5}), hpa({minReplicas: 4, maxReplicas: 9}), 'spec', 'maxReplicas').outcomes).toBe(
 			'restored restored',

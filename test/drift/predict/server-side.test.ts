@@ -23,11 +23,11 @@ describe('a server-side apply', () => {
 		);
 		expect(judge(context, 'data', 'a').upgrade).toEqual({
 			outcome: 'fails',
-			reason: 'Held by kubectl edit (kubectl-edit): the server refuses the object with a conflict.',
+			reason: 'Owned by kubectl edit (kubectl-edit), so server-side apply fails with a conflict.',
 		});
 		expect(judge(context, 'data', 'c').upgrade).toEqual({
 			outcome: 'fails',
-			reason: 'The server refuses the whole object with a conflict: data.a is held by kubectl edit (kubectl-edit).',
+			reason: 'Server-side apply fails for the whole resource with a conflict: data.a is owned by kubectl edit (kubectl-edit).',
 		});
 		expect(words(judge(context, 'data', 'a'))).toBe('fails fails');
 	});
@@ -36,7 +36,7 @@ describe('a server-side apply', () => {
 		const context = contextOf(stored, liveOf(config({a: '1'}), [holds('helm', 'Apply', 'a')]), server);
 		expect(judge(context, 'data', 'b').upgrade).toEqual({
 			outcome: 'restored',
-			reason: 'No other writer holds this field, so Helm applies its own value.',
+			reason: 'No other field manager owns this field, so Helm applies its value.',
 		});
 	});
 
@@ -54,10 +54,10 @@ describe('a server-side apply', () => {
 				'replicas',
 			).upgrade.reason;
 		expect(reason('kube-controller-manager', 'scale')).toBe(
-			'Held by a HorizontalPodAutoscaler (kube-controller-manager): the server refuses the object with a conflict.',
+			'Owned by a HorizontalPodAutoscaler (kube-controller-manager), so server-side apply fails with a conflict.',
 		);
-		expect(reason('ops')).toBe('Held by ops: the server refuses the object with a conflict.');
-		expect(reason('')).toBe('Held by a writer without a name: the server refuses the object with a conflict.');
+		expect(reason('ops')).toBe('Owned by ops, so server-side apply fails with a conflict.');
+		expect(reason('')).toBe('Owned by an unnamed field manager, so server-side apply fails with a conflict.');
 	});
 
 	it('takes the field with --force-conflicts', () => {
@@ -71,11 +71,11 @@ describe('a server-side apply', () => {
 		);
 		expect(judge(context, 'data', 'a').upgrade).toEqual({
 			outcome: 'restored',
-			reason: 'With --force-conflicts, Helm takes the field from kubectl edit (kubectl-edit).',
+			reason: 'With --force-conflicts, Helm takes ownership of the field from kubectl edit (kubectl-edit).',
 		});
 		expect(judge(context, 'data', 'c').upgrade).toEqual({
 			outcome: 'survives',
-			reason: 'Held by kubectl edit (kubectl-edit), and Helm does not write it.',
+			reason: 'Owned by kubectl edit (kubectl-edit), and Helm does not set it.',
 		});
 	});
 
@@ -176,7 +176,7 @@ describe('a server-side apply', () => {
 				'selector',
 				'zone',
 			).upgrade,
-		).toEqual({outcome: 'restored', reason: 'Helm writes what is around this field as one piece, without it.'});
+		).toEqual({outcome: 'restored', reason: 'Helm replaces the entire parent value, which removes this field.'});
 		const list = (items: readonly string[]): Parts => ({
 			apiVersion: 'example.test/v1',
 			kind: 'Gadget',
@@ -234,7 +234,7 @@ describe('a server-side apply', () => {
 		const one = contextOf(stored, liveOf(extra, [holds('helm', 'Apply', 'a', 'b', 'c')]), server);
 		expect(judge(one, 'data', 'c').upgrade).toEqual({
 			outcome: 'restored',
-			reason: 'Helm put it there and no longer wants it, so the apply removes it.',
+			reason: 'Helm owns this field and it is no longer in the manifest, so Helm removes it.',
 		});
 		expect(
 			words(
@@ -251,7 +251,7 @@ describe('a server-side apply', () => {
 		).toBe('survives survives');
 		expect(
 			judge(contextOf(stored, liveOf(extra, [holds('helm', 'Apply', 'a', 'b')]), server), 'data', 'c').upgrade,
-		).toEqual({outcome: 'survives', reason: 'Helm neither holds nor writes it.'});
+		).toEqual({outcome: 'survives', reason: 'Helm neither owns nor sets this field.'});
 	});
 
 	it("counts Helm's client-side claims as its own only once it takes them over", () => {
@@ -281,7 +281,7 @@ describe('a server-side apply', () => {
 		const blind = contextOf(stored, config({a: '9', c: '3'}), server);
 		expect(judge(blind, 'data', 'a').upgrade).toEqual({
 			outcome: 'unknown',
-			reason: 'The live object was read without managedFields, so who holds this field is not known.',
+			reason: 'The live resource has no managedFields, so the owner of this field is unknown.',
 		});
 		const forced = contextOf(stored, config({a: '9', c: '3'}), {...server, forced: true});
 		expect(words(judge(forced, 'data', 'a'))).toBe('restored restored');
@@ -295,7 +295,7 @@ describe('a write whose method is not known', () => {
 		const open = contextOf(stored, live, {method: null});
 		expect(judge(open, 'data', 'a').upgrade).toEqual({
 			outcome: 'unknown',
-			reason: 'No Helm was found. By Helm 4: fails. By Helm 3: restored.',
+			reason: 'No Helm binary was found, and the result depends on the version. Helm 4: fails. Helm 3: restored.',
 		});
 		const calm = contextOf(
 			stored,
@@ -308,6 +308,6 @@ describe('a write whose method is not known', () => {
 
 	it('knows of no rollback where there is no revision to go back to', () => {
 		const {rollback} = judge({...contextOf(stored, live), rollback: null}, 'data', 'a');
-		expect(rollback).toEqual({outcome: 'unknown', reason: 'There is no revision to go back to.'});
+		expect(rollback).toEqual({outcome: 'unknown', reason: 'There is no revision to roll back to.'});
 	});
 });

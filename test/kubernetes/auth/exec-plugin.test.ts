@@ -123,12 +123,12 @@ describe('a credential plugin', () => {
 	it.each([
 		['nothing', 'true', 'it printed nothing'],
 		['malformed output', 'echo {hello', 'its output is neither JSON nor YAML'],
-		['plain text', 'echo hello', 'what it printed is no ExecCredential'],
-		['another kind', 'echo \'{"kind": "Secret"}\'', 'what it printed is no ExecCredential'],
+		['plain text', 'echo hello', 'its output is not an ExecCredential'],
+		['another kind', 'echo \'{"kind": "Secret"}\'', 'its output is not an ExecCredential'],
 		[
 			'another version',
 			`echo '${credential({token: 't'}, {apiVersion: 'client.authentication.k8s.io/v1beta1'})}'`,
-			`it answered in client.authentication.k8s.io/v1beta1, and the kubeconfig asks for ${version}`,
+			`it returned apiVersion client.authentication.k8s.io/v1beta1, but the kubeconfig specifies ${version}`,
 		],
 		['no status', `echo '${credential(null)}'`, 'it printed neither a token nor a certificate'],
 		[
@@ -138,7 +138,7 @@ describe('a credential plugin', () => {
 		],
 	])('that prints %s gives no credential', async (_name, lines, reason) => {
 		expect(await failure(lines)).toBe(
-			`unauthorized: The credential plugin ${folder.path}/plugin gave no credential: ${reason}.`,
+			`unauthorized: The credential plugin ${folder.path}/plugin returned no credential: ${reason}.`,
 		);
 	});
 
@@ -147,7 +147,7 @@ describe('a credential plugin', () => {
 			`unauthorized: The credential plugin ${folder.path}/plugin failed (exit code 3): first\nToken is expired`,
 		);
 		expect(await failure('kill -9 $$')).toBe(
-			`unauthorized: The credential plugin ${folder.path}/plugin failed (ended by SIGKILL).`,
+			`unauthorized: The credential plugin ${folder.path}/plugin failed (terminated by SIGKILL).`,
 		);
 	});
 
@@ -158,7 +158,7 @@ describe('a credential plugin', () => {
 			ok: false,
 			problem: {
 				code: 'kubeconfig-invalid',
-				message: 'The credential plugin no-such-plugin of the kubeconfig cannot be started: it does not exist.',
+				message: "Cannot start the kubeconfig's credential plugin no-such-plugin: it does not exist.",
 				hint: 'Install it from the portal.',
 			},
 		});
@@ -226,7 +226,7 @@ describe('a credential plugin', () => {
 		[
 			'of a version that kubectl no longer takes',
 			{apiVersion: 'client.authentication.k8s.io/v1alpha1'},
-			'is configured with apiVersion client.authentication.k8s.io/v1alpha1, which kubectl does not take either',
+			'is configured with apiVersion client.authentication.k8s.io/v1alpha1, which kubectl also rejects',
 		],
 		['without a version', {apiVersion: null}, 'is configured with no apiVersion'],
 		['that insists on a terminal', {interactiveMode: 'Always'}, 'needs a terminal'],

@@ -99,7 +99,7 @@ describe('TLS', () => {
 			);
 		expect(await listAs('192.0.2.1')).toMatchObject({ok: true});
 		expect(await listAs('192.0.2.2')).toMatchObject({
-			problem: {message: expect.stringContaining('for another name') as string},
+			problem: {message: expect.stringContaining('does not match the host name') as string},
 		});
 	});
 

@@ -153,9 +153,9 @@ describe('an OpenID Connect user', () => {
 		[
 			'the issuer refuses',
 			{status: 400, body: {error: 'invalid_grant'}},
-			/could not be renewed: the issuer https:\S+ refused \(invalid_grant\)\.$/v,
+			/Cannot refresh the OIDC token for user jane: the issuer https:\S+ rejected the request \(invalid_grant\)\.$/v,
 		],
-		['the issuer gives no id-token', {status: 200, body: {}}, /gave no id-token\.$/v],
+		['the issuer gives no id-token', {status: 200, body: {}}, /returned no id-token\.$/v],
 	])('is unauthorized when %s', async (_name, answer, message) => {
 		reply = () => answer;
 		const asked = await ask(providerOf(kubeconfig(idToken(-600))));
@@ -169,7 +169,8 @@ describe('an OpenID Connect user', () => {
 			ok: false,
 			problem: {
 				code: 'unauthorized',
-				message: 'The sign-in of user jane has expired, and the kubeconfig has no refresh-token to renew it.',
+				message:
+					'The OIDC token for user jane has expired, and the kubeconfig has no refresh-token to renew it.',
 			},
 		});
 		const gone = {...providerOf(kubeconfig(idToken(-600))), file: path.join(folder.path, 'gone')};
@@ -177,13 +178,14 @@ describe('an OpenID Connect user', () => {
 		expect(requests).toEqual([]);
 	});
 
-	it('says that the sign-in server cannot be reached', async () => {
-		const provider = providerOf(kubeconfig(idToken(-600)).replace(issuer, 'https://127.0.0.1:1/realm'));
+	it('says that the OIDC issuer cannot be reached', async () => {
+		await server[Symbol.asyncDispose]();
+		const provider = providerOf(kubeconfig(idToken(-600)));
 		expect(await ask(provider)).toMatchObject({
 			ok: false,
 			problem: {
 				code: 'unreachable',
-				message: 'Cannot reach the sign-in server at https://127.0.0.1:1: the connection was refused.',
+				message: `Cannot reach the OIDC issuer at ${new URL(issuer).origin}: the connection was refused.`,
 			},
 		});
 	});

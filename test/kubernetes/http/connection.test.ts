@@ -296,7 +296,7 @@ describe('a server that is not there', () => {
 		const url = await raw(() => undefined);
 		expect(await get(connected(url, {options: {requestTimeout: 40}}))).toMatchObject({
 			ok: false,
-			problem: {code: 'timed-out', message: `The cluster at ${url} sent nothing for 0.04 s.`},
+			problem: {code: 'timed-out', message: `The cluster at ${url} did not respond for 0.04 s.`},
 		});
 	});
 
@@ -335,7 +335,7 @@ describe('a server that is not there', () => {
 		});
 		expect(await get(connected(url), '/api', stop.signal)).toMatchObject({
 			ok: false,
-			problem: {code: 'interrupted', message: 'The request was stopped.'},
+			problem: {code: 'interrupted', message: 'The request was interrupted.'},
 		});
 	});
 
@@ -347,7 +347,7 @@ describe('a server that is not there', () => {
 		});
 		expect(await get(connected(cut))).toMatchObject({
 			ok: false,
-			problem: {code: 'unreachable', message: `Cannot reach the cluster at ${cut}: the connection was cut.`},
+			problem: {code: 'unreachable', message: `Cannot reach the cluster at ${cut}: the connection was reset.`},
 		});
 		const other = await raw(socket => {
 			socket.end('SSH-2.0-OpenSSH_9.2\r\n');
@@ -398,18 +398,25 @@ describe('a server that is not there', () => {
 });
 
 describe('credentials that cannot be used', () => {
+	let url: string;
+
+	beforeEach(async () => {
+		const server = await serve();
+		url = server.url.replace('http:', 'https:');
+	});
+
 	it.each([
 		[
 			'a missing authority',
 			{caFile: '/missing/ca.crt'},
 			{},
-			'Cannot read /missing/ca.crt, which the kubeconfig names: it does not exist.',
+			'Cannot read /missing/ca.crt, referenced by the kubeconfig: it does not exist.',
 		],
 		[
 			'a missing certificate',
 			{},
 			{certFile: '/missing/u.crt', keyFile: '/missing/u.key'},
-			'Cannot read /missing/u.crt, which the kubeconfig names: it does not exist.',
+			'Cannot read /missing/u.crt, referenced by the kubeconfig: it does not exist.',
 		],
 		[
 			'a missing token file',
@@ -421,27 +428,28 @@ describe('credentials that cannot be used', () => {
 			'a certificate that is none',
 			{},
 			{certData: 'bm9uZQ==', keyData: 'bm9uZQ=='},
-			/The credentials for https:\/\/127\.0\.0\.1:1 cannot be used: a certificate or key cannot be read/v,
+			/The credentials for https:\/\/127\.0\.0\.1:\d+ cannot be used: a certificate or key cannot be read/v,
 		],
-		['a token with a line break', {}, {token: 'a\nb'}, /the token holds a character that cannot be sent/v],
+		['a token with a line break', {}, {token: 'a\nb'}, /the token contains an invalid character/v],
 	])('are a problem of the kubeconfig: %s', async (_name, cluster, user, message) => {
-		const answer = await get(connected('https://127.0.0.1:1', {cluster, user}));
+		const answer = await get(connected(url, {cluster, user}));
 		expect(answer).toMatchObject({ok: false, problem: {code: 'kubeconfig-invalid'}});
 		expect(answer.ok ? '' : answer.problem.message).toMatch(message);
 	});
 
 	it('are refused before anything is asked when only an older kubectl could use them', () => {
-		expect(() =>
-			reach('https://127.0.0.1:1', {user: {authProvider: {name: 'gcp', config: {}, file: null}}}),
-		).toThrow(/signs in by the auth-provider "gcp", which kubectl and Helm no longer have/v);
+		expect(() => reach(url, {user: {authProvider: {name: 'gcp', config: {}, file: null}}})).toThrow(
+			/uses the auth-provider "gcp", which kubectl and Helm no longer support/v,
+		);
 	});
 
 	it('are unauthorized when the token file is empty', async () => {
 		const folder = temporaryFolder();
 		ends.push(folder.remove);
-		expect(
-			await get(connected('https://127.0.0.1:1', {user: {tokenFile: folder.write('token', '\n')}})),
-		).toMatchObject({ok: false, problem: {code: 'unauthorized'}});
+		expect(await get(connected(url, {user: {tokenFile: folder.write('token', '\n')}}))).toMatchObject({
+			ok: false,
+			problem: {code: 'unauthorized'},
+		});
 	});
 });
 

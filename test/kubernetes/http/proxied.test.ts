@@ -85,7 +85,7 @@ describe('through an HTTP proxy', () => {
 			await status(
 				connected(secure.url, {caData, tlsServerName: 'other.test', proxyUrl: `http://${proxy.host}`}),
 			),
-		).toContain('its certificate is for another name');
+		).toContain('its certificate does not match the host name');
 		expect(
 			await status(
 				connected(
@@ -111,14 +111,14 @@ describe('through an HTTP proxy', () => {
 		expect(await status(connected(plain.url, {proxyUrl: `http://jane:s3cret@${proxy.host}`}))).toBe(200);
 		const refused = await ask(connected(secure.url, {caData, proxyUrl: `http://jane:wrong-s3cret@${proxy.host}`}));
 		expect(messageOf(refused)).toBe(
-			`unreachable: Cannot reach the cluster at ${secure.url}: the proxy http://${proxy.host} answered 407.`,
+			`unreachable: Cannot reach the cluster at ${secure.url}: the proxy http://${proxy.host} returned status 407.`,
 		);
 	});
 
 	it("a refusal is the proxy's own", async () => {
 		const proxy = await started(startHttpProxy({refusal: 403}));
 		expect(await status(connected(secure.url, {caData, proxyUrl: `http://${proxy.host}`}))).toBe(
-			`unreachable: Cannot reach the cluster at ${secure.url}: the proxy http://${proxy.host} answered 403.`,
+			`unreachable: Cannot reach the cluster at ${secure.url}: the proxy http://${proxy.host} returned status 403.`,
 		);
 	});
 

@@ -108,19 +108,19 @@ describe('which kubeconfig counts', () => {
 			'KUBECONFIG',
 			{},
 			{KUBECONFIG: '/missing/a:/missing/b'},
-			'There is no cluster to look at: KUBECONFIG names /missing/a, /missing/b, which do not exist, and this is no pod with a service account.',
+			'No cluster is configured: KUBECONFIG points to /missing/a, /missing/b, which do not exist, and no in-cluster service account was found.',
 		],
 		[
 			'the home folder',
 			{},
 			{HOME: '/missing'},
-			'There is no cluster to look at: /missing/.kube/config does not exist, KUBECONFIG is not set, and this is no pod with a service account.',
+			'No cluster is configured: /missing/.kube/config does not exist, KUBECONFIG is not set, and no in-cluster service account was found.',
 		],
 		[
 			'nothing',
 			{},
 			{},
-			'There is no cluster to look at: KUBECONFIG and HOME are not set, and this is no pod with a service account.',
+			'No cluster is configured: KUBECONFIG and HOME are not set, and no in-cluster service account was found.',
 		],
 	])('says where it looked when %s leads nowhere', (_name, flags, environment, message) => {
 		expect(resolve(flags, environment)).toMatchObject({ok: false, problem: {code: 'kubeconfig-invalid', message}});
@@ -154,11 +154,11 @@ current-context: x
 	});
 
 	it.each([
-		['no YAML', 'clusters: [', /it is no YAML: .* \(line 1\)/v],
-		['another kind of object', 'kind: Secret', /it holds a Secret and no kubeconfig/v],
-		['a list', '- a', /it holds no kubeconfig/v],
-		['a name that stands twice', 'users: [{name: a}, {name: a}]', /its users name "a" twice/v],
-		['clusters that are no list', 'clusters: {a: b}', /its clusters are no list/v],
+		['no YAML', 'clusters: [', /invalid YAML: .* \(line 1\)/v],
+		['another kind of object', 'kind: Secret', /expected kind Config, found Secret/v],
+		['a list', '- a', /expected a YAML mapping/v],
+		['a name that stands twice', 'users: [{name: a}, {name: a}]', /duplicate name "a" in users/v],
+		['clusters that are no list', 'clusters: {a: b}', /"clusters" must be a list/v],
 	])('refuses %s with the file and the reason', (_name, text, reason) => {
 		const file = folder.write('bad', text);
 		const resolved = resolve({}, {KUBECONFIG: file});
@@ -182,7 +182,7 @@ describe('which context counts', () => {
 			problem: {
 				code: 'kubeconfig-invalid',
 				message: 'The kubeconfig has no context "three".',
-				hint: 'It has one, two.',
+				hint: 'Available contexts: one, two.',
 			},
 		});
 	});
@@ -191,32 +191,32 @@ describe('which context counts', () => {
 		[
 			'no current-context',
 			'contexts: [{name: a, context: {}}]',
-			'No context is chosen: FILE has no current-context.',
+			'No context is selected: FILE has no current-context.',
 		],
 		[
 			'a current-context that is not there',
 			'current-context: b',
-			'The kubeconfig\'s current-context is "b", and no context has that name.',
+			'The kubeconfig\'s current-context "b" does not exist.',
 		],
 		[
 			'a cluster that is not there',
 			'current-context: a\ncontexts: [{name: a, context: {cluster: c}}]',
-			'Context a names the cluster "c", which no kubeconfig defines.',
+			'Context a refers to cluster "c", which no kubeconfig defines.',
 		],
 		[
 			'a user that is not there',
 			'current-context: a\ncontexts: [{name: a, context: {cluster: c, user: u}}]\nclusters: [{name: c, cluster: {server: "https://x"}}]',
-			'Context a names the user "u", which no kubeconfig defines.',
+			'Context a refers to user "u", which no kubeconfig defines.',
 		],
 		[
 			'no server',
 			'current-context: a\ncontexts: [{name: a, context: {cluster: c}}]\nclusters: [{name: c, cluster: {}}]',
-			'Context a leads to no server.',
+			'Context a has no server address.',
 		],
 		[
 			'a server of another kind',
 			'current-context: a\ncontexts: [{name: a, context: {cluster: c}}]\nclusters: [{name: c, cluster: {server: "ftp://x"}}]',
-			'The server address "ftp://x" starts with ftp:, and only https: and http: lead to a cluster.',
+			'The server address "ftp://x" starts with ftp:, but only https: and http: are supported.',
 		],
 	])('refuses %s', (_name, text, message) => {
 		const file = folder.write('bad', text);
@@ -227,13 +227,9 @@ describe('which context counts', () => {
 	});
 
 	it.each([
-		['groups without a user', 'user: {as-groups: [a]}', /are to be impersonated, and no user/v],
+		['groups without a user', 'user: {as-groups: [a]}', /requires impersonating a user/v],
 		['a token and a password', 'user: {token: a, password: b}', /a token and a username or password/v],
-		[
-			'a certificate without its key',
-			'user: {client-certificate-data: a}',
-			/a client certificate is given, and no key/v,
-		],
+		['a certificate without its key', 'user: {client-certificate-data: a}', /the client certificate has no key/v],
 		[
 			'a plugin and an auth-provider',
 			'user: {exec: {command: a}, auth-provider: {name: oidc}}',
@@ -254,7 +250,7 @@ describe('which context counts', () => {
 			'current-context: a\ncontexts: [{name: a, context: {cluster: c}}]\nclusters: [{name: c, cluster: {server: "https://x", insecure-skip-tls-verify: true, certificate-authority: f}}]',
 		);
 		const resolved = resolve({kubeconfig: file});
-		expect(resolved.ok ? '' : resolved.problem.message).toMatch(/insecure-skip-tls-verify are both given/v);
+		expect(resolved.ok ? '' : resolved.problem.message).toMatch(/insecure-skip-tls-verify are both set/v);
 	});
 
 	it('takes a server without a scheme for plain HTTP, as client-go does', () => {

@@ -114,9 +114,9 @@ describe("the server's certificate", () => {
 			'unreachable: Cannot reach the cluster at https://127.0.0.1',
 		);
 		expect(await refused({caData: base64(stranger.cert)})).toContain(
-			'its certificate is not signed by the authority of the kubeconfig',
+			'its certificate is not signed by the CA in the kubeconfig',
 		);
-		expect(await refused({})).toContain('its certificate is not signed by the authority of the kubeconfig');
+		expect(await refused({})).toContain('its certificate is not signed by the CA in the kubeconfig');
 	});
 
 	it('is not checked where the kubeconfig says so, with or without a user', async () => {
@@ -126,7 +126,7 @@ describe("the server's certificate", () => {
 	it('is refused when it is too old, too young or for another name', async () => {
 		expect(await refused({caData}, expiredUrl)).toContain('its certificate has expired');
 		expect(await refused({caData}, futureUrl)).toContain('its certificate is not valid yet');
-		expect(await refused({caData}, namedUrl)).toContain('its certificate is for another name');
+		expect(await refused({caData}, namedUrl)).toContain('its certificate does not match the host name');
 	});
 
 	it('is checked for the TLS server name of the kubeconfig', async () => {
@@ -134,7 +134,9 @@ describe("the server's certificate", () => {
 			client: null,
 			authorization: null,
 		});
-		expect(await refused({caData, tlsServerName: 'other.test'})).toContain('its certificate is for another name');
+		expect(await refused({caData, tlsServerName: 'other.test'})).toContain(
+			'its certificate does not match the host name',
+		);
 	});
 
 	it('may be signed by an authority of this machine where the kubeconfig names none', async () => {

@@ -145,7 +145,7 @@ describe('what a folder cannot tell', () => {
 			ok: false,
 			problem: {
 				code: 'usage',
-				message: `${folder} was read from files: there is no API server to try an apply on.`,
+				message: `${folder} was read from files, so a server-side dry run is not possible.`,
 			},
 		});
 		expect(await cluster.discover(never)).toMatchObject({ok: false, problem: {code: 'not-found'}});
@@ -170,8 +170,8 @@ describe('what a folder cannot tell', () => {
 		).toMatchObject({
 			ok: false,
 			problem: {
-				message: `${folder} holds no Pod of namespace shop, so nobody can tell what there is of that kind.`,
-				hint: 'Save it there too: kubectl get pod -n shop -o yaml.',
+				message: `${folder} contains no Pod resources in namespace shop, so their state is unknown.`,
+				hint: 'Add them to the dump: kubectl get pod -n shop -o yaml.',
 			},
 		});
 	});

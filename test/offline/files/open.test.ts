@@ -204,7 +204,7 @@ describe('a folder', () => {
 		const listing = await listAll();
 		expect(listing.objects).toHaveLength(1);
 		expect(listing.readErrors.map(({message}) => message)).toEqual([
-			expect.stringContaining('loop.yaml: its symbolic links lead in a circle') as string,
+			expect.stringContaining('loop.yaml: too many levels of symbolic links') as string,
 		]);
 	});
 
@@ -439,15 +439,15 @@ describe('a folder with scenario.json', () => {
 	});
 
 	it.each([
-		['no JSON', '{', 'is no JSON object'],
-		['no time', json({...facts, serverTime: 'yesterday'}), 'lacks serverTime'],
-		['no kinds', json({...facts, kinds: [{kind: 'ConfigMap'}]}), 'lacks kinds'],
+		['no JSON', '{', 'is not a JSON object'],
+		['no time', json({...facts, serverTime: 'yesterday'}), 'missing or invalid fields: serverTime'],
+		['no kinds', json({...facts, kinds: [{kind: 'ConfigMap'}]}), 'missing or invalid fields: kinds'],
 		[
 			'a list without its namespaces',
 			json({...facts, listed: [{apiVersion: 'v1', kind: 'Secret'}]}),
-			'lacks listed',
+			'missing or invalid fields: listed',
 		],
-		['half a log', json({...facts, logs: [{pod: 'api-1'}]}), 'lacks logs'],
+		['half a log', json({...facts, logs: [{pod: 'api-1'}]}), 'missing or invalid fields: logs'],
 	])('is refused with %s', async (_what, content, message) => {
 		await put('scenario.json', content);
 		expect(await openDirectory(folder, {readInput, maxFileBytes: 1, maxDecodedBytes: 1})).toMatchObject({

@@ -264,14 +264,14 @@ describe('a client-side patch', () => {
 			metadata: {name: 'w'},
 			spec,
 		});
-		const live = widget({size: 9, colour: 'blue', parts: ['a', 'b', 'mine'], added: true});
-		const before = widget({size: 1, colour: 'red', parts: ['a', 'b'], gone: 1});
+		const live = widget({size: 9, color: 'blue', parts: ['a', 'b', 'mine'], added: true});
+		const before = widget({size: 1, color: 'red', parts: ['a', 'b'], gone: 1});
 		expect(patch(live, before, before)).toBe(live);
 		expect(
 			patch(
 				{...live, spec: {...(live['spec'] as Mapping), gone: 1}},
 				before,
-				widget({size: 1, colour: 'green', parts: ['a']}),
+				widget({size: 1, color: 'green', parts: ['a']}),
 			)['spec'],
 		).toEqual({size: 9, color: 'green', parts: ['a'], added: true});
 		expect(patch(live, before, widget({...(before['spec'] as Mapping), nested: {deep: 1}}))['spec']).toMatchObject({

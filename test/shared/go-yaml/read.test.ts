@@ -11,41 +11,41 @@ const value = (text: string): unknown => {
 
 describe("what Helm's reader refuses", () => {
 	it.each([
-		['a: .inf\n', 'a value is infinite or no number, and JSON cannot hold it (3)'],
-		['a: &x [.nan]\n', 'a value is infinite or no number, and JSON cannot hold it (7)'],
-		['~: a\n', 'a key is empty, a collection or too big a number (0)'],
-		['[a]: b\n', 'a key is empty, a collection or too big a number (0)'],
-		['18446744073709551615: a\n', 'a key is empty, a collection or too big a number (0)'],
-		['a: *b\n', 'an alias names an anchor that is not there (3)'],
-		['a: &b [*b]\n', 'an alias stands inside of its own anchor (7)'],
+		['a: .inf\n', 'infinity and NaN cannot be converted to JSON (3)'],
+		['a: &x [.nan]\n', 'infinity and NaN cannot be converted to JSON (7)'],
+		['~: a\n', 'a mapping key cannot be null, a collection or an integer larger than int64 (0)'],
+		['[a]: b\n', 'a mapping key cannot be null, a collection or an integer larger than int64 (0)'],
+		['18446744073709551615: a\n', 'a mapping key cannot be null, a collection or an integer larger than int64 (0)'],
+		['a: *b\n', 'an alias refers to an unknown anchor (3)'],
+		['a: &b [*b]\n', 'an anchor contains an alias to itself (7)'],
 		['<<: [a]\n', 'a merge key needs a mapping or a list of mappings (0)'],
-		['a: !!int b\n', 'a value is not what its tag says (9)'],
-		['a: !x!y b\n', 'a tag has a prefix that nothing declares (3)'],
-		['%YAML 1.2\n---\na: b\n', 'it asks for another version of YAML than 1.1 (0)'],
-		['%YAML 1.1\n%YAML 1.1\n---\na: b\n', 'it names its version of YAML twice (10)'],
-		['%YAML 1.1\na: b\n', 'a document mark is missing behind a line that starts with % (10)'],
-		['%a\n', 'a line that starts with % is no directive of YAML (0)'],
-		['a: b\u{0}\n', 'it holds a control character (4)'],
-		['a: "\\q"\n', 'a text in double quotes holds an escape that YAML 1.1 does not know (4)'],
-		['a: "b\n', 'a quoted text has no end (3)'],
-		['a: "b\n--- \n"\n', 'a quoted text is cut by a document mark (3)'],
-		['a: |\n \tb\n', 'a tab stands where spaces must indent a block of text (6)'],
-		['a: |9x\n', 'the line that opens a block of text holds something else too (5)'],
-		['\ta: b\n', 'a tab stands where spaces must indent (0)'],
-		['a:\n  b\n\tc\n', 'a tab stands where spaces must indent (7)'],
-		['a: @b\n', 'a character stands here that begins nothing in YAML (3)'],
+		['a: !!int b\n', 'a value does not match the type of its tag (9)'],
+		['a: !x!y b\n', 'a tag uses an undeclared handle (3)'],
+		['%YAML 1.2\n---\na: b\n', 'only YAML version 1.1 is supported (0)'],
+		['%YAML 1.1\n%YAML 1.1\n---\na: b\n', 'duplicate %YAML directive (10)'],
+		['%YAML 1.1\na: b\n', 'expected --- after a % directive (10)'],
+		['%a\n', 'a line starts with % but is not a valid YAML directive (0)'],
+		['a: b\u{0}\n', 'control characters are not allowed (4)'],
+		['a: "\\q"\n', 'a double-quoted string contains an escape that is invalid in YAML 1.1 (4)'],
+		['a: "b\n', 'unterminated quoted string (3)'],
+		['a: "b\n--- \n"\n', 'unexpected document marker inside a quoted string (3)'],
+		['a: |\n \tb\n', 'a block scalar is indented with a tab instead of spaces (6)'],
+		['a: |9x\n', 'invalid block scalar header (5)'],
+		['\ta: b\n', 'a line is indented with a tab instead of spaces (0)'],
+		['a:\n  b\n\tc\n', 'a line is indented with a tab instead of spaces (7)'],
+		['a: @b\n', 'found a character that cannot start any YAML token (3)'],
 		['a: b\nc\n', 'a key is not followed by a colon (5)'],
-		['a: b: c\n', 'a second colon stands in a line, or a value where none may begin (4)'],
-		['a: - b\n', 'an item of a list stands where none may begin (3)'],
-		['a: ? b\n', 'a key stands where none may begin (3)'],
-		['- a\nb: c\n', 'something stands where an item of a list is due (4)'],
-		['a: 1\n- b\n', 'something stands where a key is due (5)'],
+		['a: b: c\n', 'a mapping value is not allowed here; check for an extra colon (4)'],
+		['a: - b\n', 'a list item is not allowed here (3)'],
+		['a: ? b\n', 'a mapping key is not allowed here (3)'],
+		['- a\nb: c\n', 'expected a list item (4)'],
+		['a: 1\n- b\n', 'expected a mapping key (5)'],
 		['a: ["b" c]\n', 'a comma or a closing bracket is missing (8)'],
-		['a: [b\n', 'a bracket is never closed (6)'],
-		['a: {b: \n', 'a bracket is never closed (8)'],
-		['a: & b\n', 'an anchor has no name of letters and digits (3)'],
-		['a: * b\n', 'an alias has no name of letters and digits (3)'],
-		['a: !<> b\n', 'a tag is not written as YAML 1.1 wants it (3)'],
+		['a: [b\n', 'unclosed bracket (6)'],
+		['a: {b: \n', 'unclosed bracket (8)'],
+		['a: & b\n', 'an anchor name must be alphanumeric (3)'],
+		['a: * b\n', 'an alias name must be alphanumeric (3)'],
+		['a: !<> b\n', 'invalid YAML 1.1 tag syntax (3)'],
 		['...\n', 'a value is missing (0)'],
 	])('%j', (text, message) => {
 		expect(value(text)).toBe(message);
@@ -64,7 +64,7 @@ describe('limits', () => {
 
 	it("of aliases are Helm's", () => {
 		expect(value(bomb('bc'))).toHaveProperty('c');
-		expect(value(bomb('bcdefghij'))).toContain('its aliases unfold to more than Helm reads');
+		expect(value(bomb('bcdefghij'))).toContain("alias expansion exceeds Helm's limit");
 	});
 
 	it('of nesting end in a fault, not in a crash', () => {
@@ -75,7 +75,7 @@ describe('limits', () => {
 			'? '.repeat(100_000),
 			Array.from({length: 500}, (_, depth) => `${' '.repeat(depth)}a:\n`).join(''),
 		]) {
-			expect(value(text)).toContain('it is nested deeper than this tool reads');
+			expect(value(text)).toContain('the maximum nesting depth was exceeded');
 		}
 	});
 });
