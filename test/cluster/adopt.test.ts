@@ -1,4 +1,3 @@
-/** Adopts real objects, however they were made, through the command line, and has both Helms upgrade them; moves one from another release, and lets one go. */
 import {writeFile} from 'node:fs/promises';
 import path from 'node:path';
 import {describe, expect, inject, it} from 'vitest';
@@ -53,14 +52,14 @@ const raw = async (
 	{objects, mayFail = false}: {readonly objects: readonly unknown[]; readonly mayFail?: boolean},
 ) => trial.helm(major, [...line, chart('raw'), '--values=-'], {input: JSON.stringify({objects}), mayFail});
 
-/** Helm with exactly these objects in the chart. */
+/** Installs a chart that renders these resources. */
 const install = async (trial: Trial, major: Major, objects: readonly unknown[], name = release) =>
 	raw(trial, major, ['install', name], {objects});
 
 const upgrade = async (trial: Trial, major: Major, objects: readonly unknown[], name = release) =>
 	raw(trial, major, ['upgrade', name], {objects});
 
-/** What Helm says of an upgrade that it refuses. */
+/** Runs an upgrade that must fail and returns Helm's stderr. */
 const refusedUpgrade = async (trial: Trial, major: Major, objects: readonly unknown[]): Promise<string> => {
 	const {stderr, exitCode} = await raw(trial, major, ['upgrade', release], {objects, mayFail: true});
 	expect(exitCode).not.toBe(0);
@@ -98,7 +97,10 @@ const live = async (trial: Trial, kind: string, name: string): Promise<Live | nu
 	return stdout === '' ? null : (JSON.parse(stdout) as Live);
 };
 
-/** An object as it is without what controllers write, and who holds its fields. A value that was put back is held by whoever put it back. */
+/**
+ * Drops the fields that controllers write. Also ignores the helm-triage field manager, because an undo owns the values
+ * it restores.
+ */
 const content = (object: Live | null): unknown => {
 	const {metadata = null, status: _, ...rest} = (object ?? {}) as Json & {readonly metadata?: Json | null};
 	const {resourceVersion: _version, generation: _generation, managedFields = [], ...kept} = metadata ?? {};
@@ -128,17 +130,16 @@ const frontOf = async (trial: Trial) => {
 	};
 };
 
-/** Both objects as they are. */
 const both = async (trial: Trial): Promise<ReadonlyArray<Live | null>> =>
 	Promise.all([live(trial, 'deployment', 'front'), live(trial, 'configmap', 'settings')]);
 
-/** Whose fields an object has, without what controllers write beside its status. */
+/** Excludes controllers and managers of subresources. */
 const managersOf = (object: Live | null): readonly string[] =>
 	(object?.metadata.managedFields ?? [])
 		.filter(({subresource, manager}) => subresource === undefined && manager !== 'kube-controller-manager')
 		.map(({manager}) => manager);
 
-/** Adopted is adopted: the marks, our hold on them, and nothing else. */
+/** Expects that only the ownership metadata and the field managers changed. */
 const isAdopted = (object: Live | null, before: Live | null | undefined): void => {
 	expect([object?.metadata.uid, object?.spec, object?.data]).toEqual([
 		before?.metadata.uid,
@@ -152,7 +153,6 @@ const isAdopted = (object: Live | null, before: Live | null | undefined): void =
 const ownerOf = (object: Live | null): string | undefined =>
 	object?.metadata.annotations?.['meta.helm.sh/release-name'];
 
-/** Plans, confirms and runs. */
 const run = async ({plan, act}: Program, line: readonly string[]): Promise<void> => {
 	const {digest, reasons} = await plan(line);
 	expect(reasons).toEqual([]);
@@ -169,7 +169,7 @@ type Maker = {readonly by: string; readonly make: (trial: Trial) => Promise<unkn
 
 const made = text(deployment('nginx:1', 1, {team: 'mine'}), settings({color: 'green', more: 'mine'}));
 
-/** Every way in which people make what a chart is to take later. */
+/** Ways to create resources that no release owns. */
 const makers: readonly Maker[] = [
 	{by: 'kubectl apply', make: async trial => trial.kubectl(['apply', '-f', '-'], {input: made})},
 	{
@@ -178,7 +178,7 @@ const makers: readonly Maker[] = [
 	},
 	{by: 'kubectl create', make: async trial => trial.kubectl(['create', '-f', '-'], {input: made})},
 	...majors.map((major): Maker => ({
-		by: `a release of Helm ${major} that is gone`,
+		by: `an uninstalled Helm ${major} release`,
 		async make(trial) {
 			const kept = {'helm.sh/resource-policy': 'keep'};
 			const front = deployment('nginx:1', 1, {team: 'mine'});
@@ -198,17 +198,17 @@ const makers: readonly Maker[] = [
 
 const wanted = [deployment('nginx:2', 2), settings({color: 'blue'})];
 
-describe.concurrent.each(majors)('objects that nobody owns, and a release of Helm %i', major => {
+describe.concurrent.each(majors)('adopt with Helm %i', major => {
 	const other: Major = major === 3 ? 4 : 3;
 
 	it.for(sampleBy(makers, ({by}) => by.startsWith('kubectl')))(
-		'made by $by are adopted, put back, adopted again, and both Helms upgrade them',
+		'adopts resources created by $by, supports undo, and lets Helm 3 and 4 upgrade them',
 		async ({make}) => {
 			await inTrial(async trial => {
 				const program = programOn(bundle, trial, major, release);
 				await install(trial, major, []);
 				await make(trial);
-				await until('the deployment to be looked at', async () => {
+				await until('the Deployment controller to set a revision', async () => {
 					const {rolled} = await frontOf(trial);
 					return rolled === '1';
 				});
@@ -229,7 +229,7 @@ describe.concurrent.each(majors)('objects that nobody owns, and a release of Hel
 
 				await run(program, adopt);
 				await upgrade(trial, major, wanted);
-				// What a person had put there and the chart does not name stays, by both Helms
+				// Helm keeps manually added fields that the chart does not set.
 				expect(await frontOf(trial)).toMatchObject({replicas: 2, image: 'nginx:2', team: 'mine'});
 				expect(await dataOf(trial)).toEqual({color: 'blue', more: 'mine'});
 
@@ -249,7 +249,7 @@ describe.concurrent.each(majors)('objects that nobody owns, and a release of Hel
 		},
 	);
 
-	it('are found in what helm template prints, and in what a refused upgrade said', async () => {
+	it('finds the resources to adopt in helm template output and in a failed upgrade log', async () => {
 		await inTrial(async trial => {
 			const program = programOn(bundle, trial, major, release);
 			await install(trial, major, []);
@@ -274,7 +274,7 @@ describe.concurrent.each(majors)('objects that nobody owns, and a release of Hel
 		})();
 	});
 
-	it('a claim is adopted with --keep alone, and outlives an upgrade whose chart drops it', async () => {
+	it('requires --keep for a PVC, which then survives removal from the chart', async () => {
 		await inTrial(async trial => {
 			const program = programOn(bundle, trial, major, release);
 			await install(trial, major, []);
@@ -288,11 +288,11 @@ describe.concurrent.each(majors)('objects that nobody owns, and a release of Hel
 		})();
 	});
 
-	it('what a controller made is refused', async () => {
+	it('rejects a resource owned by a controller', async () => {
 		await inTrial(async trial => {
 			const program = programOn(bundle, trial, major, release);
 			await install(trial, major, [deployment('nginx:1', 1)]);
-			await until('its ReplicaSet', async () => {
+			await until('the ReplicaSet to be created', async () => {
 				const found = await trial.kubectl(['get', 'rs', '-o', 'name']);
 				return found.stdout !== '';
 			});
@@ -301,7 +301,7 @@ describe.concurrent.each(majors)('objects that nobody owns, and a release of Hel
 		})();
 	});
 
-	it('one of another release is refused, and moved by the steps that the plan says, unharmed', async () => {
+	it('adopts a resource from another release only after that release gives it up', async () => {
 		await inTrial(async trial => {
 			const program = programOn(bundle, trial, major, release);
 			const old = programOn(bundle, trial, major, 'old');
@@ -330,7 +330,7 @@ describe.concurrent.each(majors)('objects that nobody owns, and a release of Hel
 		})();
 	});
 
-	it('what is let go outlives its release', async () => {
+	it('removes ownership metadata with --let-go, so that the resource survives an uninstall', async () => {
 		await inTrial(async trial => {
 			const program = programOn(bundle, trial, major, release);
 			await install(trial, major, [settings({color: 'green'}, {'helm.sh/resource-policy': 'keep'})]);
@@ -352,8 +352,8 @@ describe.concurrent.each(majors)('objects that nobody owns, and a release of Hel
 	});
 });
 
-describe("why the hold of people's tools is taken", () => {
-	it('marks alone, put there by hand, leave an upgrade of Helm 4 with a conflict', async () => {
+describe('manual adoption', () => {
+	it('causes a Helm 4 apply conflict while kubectl still manages the fields', async () => {
 		await inTrial(async trial => {
 			await install(trial, 4, []);
 			await trial.kubectl(['apply', '-f', '-'], {input: made});
@@ -373,8 +373,8 @@ describe("why the hold of people's tools is taken", () => {
 	});
 });
 
-describe.skipIf(!isOwnCluster())('what only shows', () => {
-	it('writes nothing: a plan to adopt, one that is refused, one to let go, and one to put back', async () => {
+describe.skipIf(!isOwnCluster())('adopt --dry-run', () => {
+	it('writes nothing when planning an adoption, a blocked adoption, --let-go or an undo', async () => {
 		await inTrial(async trial => {
 			const {auditLog} = inject('cluster');
 			const program = programOn(bundle, trial, 4, release);

@@ -1,4 +1,4 @@
-/** `list`, `history` and `show` of our command line against `helm list`, `helm history` and `helm get` of both majors, on every incident. */
+/** Compares `list`, `history` and `show` with `helm list`, `helm history` and `helm get` for every incident. */
 import {readFile} from 'node:fs/promises';
 import path from 'node:path';
 import process from 'node:process';
@@ -36,14 +36,14 @@ type Rows = {
 };
 
 type Both = {
-	/** What we print. */
-	readonly releaseManager: (...arguments_: string[]) => Promise<string>;
-	/** What Helm prints; empty when it fails. */
+	/** Returns the stdout of helm-triage. */
+	readonly helmTriage: (...arguments_: string[]) => Promise<string>;
+	/** Returns the stdout of Helm, or an empty string if it fails. */
 	readonly helm: (...arguments_: string[]) => Promise<string>;
 };
 
 const bothOn = (trial: Trial, major: Major): Both => ({
-	async releaseManager(...arguments_) {
+	async helmTriage(...arguments_) {
 		const {admin} = inject('cluster').kubeconfigs;
 		const {stdout} = await runCli(
 			[
@@ -62,18 +62,18 @@ const bothOn = (trial: Trial, major: Major): Both => ({
 	},
 });
 
-/** Every text of ours is free of control characters: a tab is two spaces. */
+/** helm-triage prints a tab as two spaces. */
 const printed = (text: string): string => text.replaceAll('\t', '  ');
 
-const showsManifest = async ({releaseManager: ours, helm}: Both, release: string, revision: number): Promise<void> => {
-	const manifest = await ours('show', `${release}@${revision}`, 'manifest', '--reveal');
+const showsManifest = async ({helmTriage, helm}: Both, release: string, revision: number): Promise<void> => {
+	const manifest = await helmTriage('show', `${release}@${revision}`, 'manifest', '--reveal');
 	const theirs = await helm('get', 'manifest', release, `--revision=${revision}`);
 	expect(manifest.trim()).toBe(theirs.trim());
 };
 
-const showsValues = async ({releaseManager: ours, helm}: Both, release: string, revision: number): Promise<void> => {
+const showsValues = async ({helmTriage, helm}: Both, release: string, revision: number): Promise<void> => {
 	for (const all of [[], ['--all']]) {
-		const values = await ours('show', `${release}@${revision}`, 'values', ...all, '--reveal', '-o', 'json');
+		const values = await helmTriage('show', `${release}@${revision}`, 'values', ...all, '--reveal', '-o', 'json');
 		const theirs = await helm('get', 'values', release, ...all, `--revision=${revision}`, '-o', 'json');
 		expect(JSON.parse(values)).toMatchObject({value: (JSON.parse(theirs) as unknown) ?? {}});
 	}
@@ -81,15 +81,15 @@ const showsValues = async ({releaseManager: ours, helm}: Both, release: string, 
 
 const agreesOn = async (trial: Trial, major: Major, release: string): Promise<void> => {
 	const both = bothOn(trial, major);
-	const {releaseManager: ours, helm} = both;
+	const {helmTriage, helm} = both;
 	const theirText = await helm('history', release, '-o', 'json', '--max=1000');
 	if (theirText === '') {
-		expect(await ours('history', release, '-o', 'json')).toBe('');
+		expect(await helmTriage('history', release, '-o', 'json')).toBe('');
 		return;
 	}
 
 	const theirs = JSON.parse(theirText) as readonly HelmRevision[];
-	const {revisions, believed} = JSON.parse(await ours('history', release, '-o', 'json')) as {
+	const {revisions, believed} = JSON.parse(await helmTriage('history', release, '-o', 'json')) as {
 		revisions: readonly OurRevision[];
 		believed: {last: number};
 	};
@@ -111,23 +111,23 @@ const agreesOn = async (trial: Trial, major: Major, release: string): Promise<vo
 	);
 	expect(believed.last).toBe(theirs.at(-1)?.revision);
 
-	// What Helm hides is there too: as many revisions as records, the broken ones with their fault.
+	// Unlike Helm, helm-triage also lists records that cannot be decoded.
 	const {stdout: secrets} = await trial.kubectl(['get', 'secrets', '-l', `owner=helm,name=${release}`, '-o', 'name']);
 	expect(revisions).toHaveLength(secrets.trim().split('\n').length);
 
 	const listed = await helm('list', ...(major === 3 ? ['--all'] : []), '--filter', `^${release}$`, '-o', 'json');
-	const {releases} = JSON.parse(await ours('list', '--check', '-o', 'json')) as Rows;
+	const {releases} = JSON.parse(await helmTriage('list', '--check', '-o', 'json')) as Rows;
 	const row = releases.find(({name}) => name === release)!;
 	for (const {revision, status} of JSON.parse(listed) as ReadonlyArray<{revision: string; status: string}>) {
 		if (row.faults.length === 0) {
 			expect({revision: String(row.revision), status: row.status}).toEqual({revision, status});
 		} else {
-			// Helm skips the broken record, and shows an older one as the last.
+			// Helm skips the corrupt record and reports an older revision as the latest.
 			expect(row.revision).toBeGreaterThanOrEqual(Number(revision));
 		}
 	}
 
-	// The oldest and the newest stand for all: each record is read alike.
+	// All records are decoded the same way, so checking the oldest and newest is enough.
 	const [newest, ...older] = new Set([readable.at(-1)!, readable[0]!]);
 	await showsValues(both, release, newest!.revision!);
 	for (const {revision} of [newest!, ...older]) {
@@ -135,7 +135,7 @@ const agreesOn = async (trial: Trial, major: Major, release: string): Promise<vo
 	}
 };
 
-/** Helm does today what it did when the incident was recorded: the same revisions in the same states. */
+/** Verifies that Helm still produces the revisions and statuses in the recorded scenario. */
 const isAsRecorded = async (trial: Trial, major: Major, {name, release, bulky}: Incident): Promise<void> => {
 	if (bulky) {
 		return;
@@ -158,10 +158,10 @@ const isAsRecorded = async (trial: Trial, major: Major, {name, release, bulky}: 
 	);
 };
 
-describe('what we read of an incident is what Helm reads, and what Helm hides', () => {
-	it.concurrent.for(cases)('$name', async ({incident, major}, {skip}) => {
+describe('list, history and show', () => {
+	it.concurrent.for(cases)('match the output of Helm: $name', async ({incident, major}, {skip}) => {
 		const {make, ownCluster} = incident;
-		skip(ownCluster && !isOwnCluster(), "only the tests' own cluster can be brought into it");
+		skip(ownCluster && !isOwnCluster(), 'requires the built-in test cluster');
 		const trial = await startTrial();
 		try {
 			await make(trial, major);
@@ -174,19 +174,19 @@ describe('what we read of an incident is what Helm reads, and what Helm hides', 
 });
 
 describe.each(majors)('Helm %i', major => {
-	it('gets the hooks, notes and metadata that we show', async () => {
+	it('prints the same hooks, notes and metadata as helm-triage show', async () => {
 		const trial = await startTrial();
 		try {
-			const {releaseManager: ours, helm} = bothOn(trial, major);
+			const {helmTriage, helm} = bothOn(trial, major);
 			await trial.helm(major, ['install', 'hooked', chart('hooks'), '--timeout=60s']);
 			await trial.helm(major, ['install', 'noted', chart('web'), '--labels=team=payments']);
-			const hooks = await ours('show', 'hooked', 'hooks', '--reveal');
+			const hooks = await helmTriage('show', 'hooked', 'hooks', '--reveal');
 			const theirHooks = await helm('get', 'hooks', 'hooked');
-			// Helm 4 keeps an empty line at the end of each.
+			// Helm 4 prints a blank line after each hook.
 			expect(hooks.trim()).toBe(theirHooks.trim().replaceAll('\n\n---', '\n---'));
-			const notes = await ours('show', 'noted', 'notes');
+			const notes = await helmTriage('show', 'noted', 'notes');
 			expect(await helm('get', 'notes', 'noted')).toContain(notes.trim());
-			const metadataText = await ours('show', 'noted', 'metadata', '-o', 'json');
+			const metadataText = await helmTriage('show', 'noted', 'metadata', '-o', 'json');
 			const theirMetadata = await helm('get', 'metadata', 'noted', '-o', 'json');
 			const {value} = JSON.parse(metadataText) as {
 				value: {

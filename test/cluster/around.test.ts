@@ -1,4 +1,3 @@
-/** What stands around a release on a real API server: what a restricted person may do, a namespace that cannot go, a webhook that nobody answers for, objects that nobody's record lists. */
 import {afterAll, beforeAll, describe, expect, inject, it} from 'vitest';
 import {createCachedSession} from '../../source/session/cache.ts';
 import {loadHistory} from '../../source/session/load-history.ts';
@@ -38,9 +37,9 @@ const surroundings = async (): Promise<Facts['clusterContext']> => {
 
 const rbac = 'rbac.authorization.k8s.io';
 
-describe('around a release', () => {
+describe('cluster context', () => {
 	it.runIf(isOwnCluster())(
-		'a person with few rights gets the verdict that these allow, what is missing, and the Role for it',
+		'lists the permissions that a restricted user lacks and prints a Role that grants them',
 		async () => {
 			await apply(
 				trial,
@@ -64,7 +63,7 @@ describe('around a release', () => {
 			);
 			const {nobody} = inject('cluster').kubeconfigs;
 			const session = await sessionOn(nobody!, {namespace: trial.namespace});
-			await until('the rights to hold', async () => {
+			await until('the RoleBinding to take effect', async () => {
 				const answer = await session.cluster!.checkAccess(
 					[{verb: 'list', group: '', resource: 'events', namespace: trial.namespace}],
 					signal,
@@ -75,7 +74,7 @@ describe('around a release', () => {
 			const found = findings.find(({row}) => row === 'forbidden');
 			expect(found).toMatchObject({
 				severity: 'info',
-				title: `You may not list pods in ${trial.namespace}, and 1 more right is missing.`,
+				title: `You cannot list pods in ${trial.namespace}, and 1 more permission is missing.`,
 			});
 			expect(found?.options[0]?.needs).toContain(
 				'"rules":[{"apiGroups":[""],"resources":["pods"],"verbs":["list"]},{"apiGroups":[""],"resources":["pods/log"],"verbs":["get"]}]',
@@ -93,99 +92,93 @@ describe('around a release', () => {
 			);
 			expect(verbs).not.toContain('list secrets');
 			expect(verbs).not.toContain('get deployments.apps');
-			// The Role that was printed is one that the API server takes.
+			// The API server must accept the printed Role.
 			const role = /\{"apiVersion".*\}\}?/v.exec(found?.options[0]?.needs ?? '')?.[0] ?? '';
 			await trial.kubectl(['apply', '-f', '-', '--dry-run=server'], {input: role});
 		},
 	);
 
-	it.runIf(isOwnCluster())('an administrator lacks no right, and the surroundings are calm', async () => {
+	it.runIf(isOwnCluster())('reports no missing permissions or cluster problems for an administrator', async () => {
 		const {unknown, findings} = await verdict(trial.kubeconfig, 'api');
 		expect(unknown.filter(({verb}) => verb !== null)).toEqual([]);
 		expect(findings.filter(({row}) => row === 'forbidden' || row === 'cluster-blocks')).toEqual([]);
 	});
 
-	it.runIf(isOwnCluster())(
-		'a webhook whose service has nothing behind it is seen before anything fails',
-		async () => {
-			await trial.kubectl(['label', 'namespace', trial.namespace, `guarded=${trial.namespace}`]);
-			await apply(
-				trial,
-				{
-					apiVersion: 'v1',
-					kind: 'Service',
-					metadata: {name: 'guard', namespace: trial.namespace},
-					spec: {selector: {app: 'guard'}, ports: [{port: 443}]},
-				},
-				{
-					apiVersion: 'admissionregistration.k8s.io/v1',
-					kind: 'ValidatingWebhookConfiguration',
-					metadata: {name: trial.namespace},
-					webhooks: [
-						{
-							name: 'guard.example.test',
-							admissionReviewVersions: ['v1'],
-							sideEffects: 'None',
-							clientConfig: {service: {namespace: trial.namespace, name: 'guard', path: '/'}},
-							namespaceSelector: {matchLabels: {guarded: trial.namespace}},
-							rules: [
-								{
-									apiGroups: ['apps'],
-									apiVersions: ['v1'],
-									operations: ['CREATE', 'UPDATE'],
-									resources: ['deployments'],
-								},
-							],
-						},
-					],
-				},
-			);
-			trial.atEnd(async () =>
-				trial.kubectl(['delete', 'validatingwebhookconfiguration', trial.namespace, '--ignore-not-found']),
-			);
-			expect(await surroundings()).toMatchObject({
-				known: true,
-				value: {
-					webhooks: {
-						known: true,
-						value: [
+	it.runIf(isOwnCluster())('warns about a webhook whose Service has no endpoints', async () => {
+		await trial.kubectl(['label', 'namespace', trial.namespace, `guarded=${trial.namespace}`]);
+		await apply(
+			trial,
+			{
+				apiVersion: 'v1',
+				kind: 'Service',
+				metadata: {name: 'guard', namespace: trial.namespace},
+				spec: {selector: {app: 'guard'}, ports: [{port: 443}]},
+			},
+			{
+				apiVersion: 'admissionregistration.k8s.io/v1',
+				kind: 'ValidatingWebhookConfiguration',
+				metadata: {name: trial.namespace},
+				webhooks: [
+					{
+						name: 'guard.example.test',
+						admissionReviewVersions: ['v1'],
+						sideEffects: 'None',
+						clientConfig: {service: {namespace: trial.namespace, name: 'guard', path: '/'}},
+						namespaceSelector: {matchLabels: {guarded: trial.namespace}},
+						rules: [
 							{
-								configuration: `ValidatingWebhookConfiguration/${trial.namespace}`,
-								service: `${trial.namespace}/guard`,
-								why: 'no-endpoints',
-								kinds: ['Deployment'],
+								apiGroups: ['apps'],
+								apiVersions: ['v1'],
+								operations: ['CREATE', 'UPDATE'],
+								resources: ['deployments'],
 							},
 						],
 					},
+				],
+			},
+		);
+		trial.atEnd(async () =>
+			trial.kubectl(['delete', 'validatingwebhookconfiguration', trial.namespace, '--ignore-not-found']),
+		);
+		expect(await surroundings()).toMatchObject({
+			known: true,
+			value: {
+				webhooks: {
+					known: true,
+					value: [
+						{
+							configuration: `ValidatingWebhookConfiguration/${trial.namespace}`,
+							service: `${trial.namespace}/guard`,
+							why: 'no-endpoints',
+							kinds: ['Deployment'],
+						},
+					],
 				},
-			});
-			const {findings} = await verdict(trial.kubeconfig, 'api');
-			expect(findings[0]).toMatchObject({row: 'cluster-blocks', severity: 'warning'});
-			await trial.kubectl(['delete', 'validatingwebhookconfiguration', trial.namespace]);
-			expect(await surroundings()).toMatchObject({known: true, value: {webhooks: {known: true, value: []}}});
-		},
-	);
+			},
+		});
+		const {findings} = await verdict(trial.kubeconfig, 'api');
+		expect(findings[0]).toMatchObject({row: 'cluster-blocks', severity: 'warning'});
+		await trial.kubectl(['delete', 'validatingwebhookconfiguration', trial.namespace]);
+		expect(await surroundings()).toMatchObject({known: true, value: {webhooks: {known: true, value: []}}});
+	});
 
-	it.runIf(isOwnCluster())(
-		'objects without a record are found among all that is served, custom resources too',
-		async () => {
-			await trial.helm(3, ['install', 'lost', chart('web')]);
-			await trial.kubectl(['delete', 'secret', '-l', 'owner=helm,name=lost']);
-			const {findings, release} = await verdict(trial.kubeconfig, 'lost');
-			expect(findings[0]).toMatchObject({
-				row: 'history-hole',
-				recommended: 'upgrade',
-				title: 'No record of lost is left, and 4 objects carry its marks.',
-			});
-			expect(release).toEqual({namespace: trial.namespace, name: 'lost', revision: null, driver: 'secret'});
-			// The way that is recommended works.
-			await trial.helm(3, ['upgrade', '--install', 'lost', chart('web')]);
-			const again = await verdict(trial.kubeconfig, 'lost');
-			expect(again.findings.filter(({row}) => row === 'history-hole' || row === 'stolen-object')).toEqual([]);
-		},
-	);
+	it.runIf(isOwnCluster())('finds the resources of a release whose records were deleted', async () => {
+		await trial.helm(3, ['install', 'lost', chart('web')]);
+		await trial.kubectl(['delete', 'secret', '-l', 'owner=helm,name=lost']);
+		const {findings, release} = await verdict(trial.kubeconfig, 'lost');
+		expect(findings[0]).toMatchObject({
+			row: 'history-hole',
+			recommended: 'upgrade',
+			title: 'lost has no release records, but 4 of its resources still exist.',
+		});
+		expect(release).toEqual({namespace: trial.namespace, name: 'lost', revision: null, driver: 'secret'});
+		// The recommended fix resolves the finding.
+		await trial.helm(3, ['upgrade', '--install', 'lost', chart('web')]);
+		const again = await verdict(trial.kubeconfig, 'lost');
+		expect(again.findings.filter(({row}) => row === 'history-hole' || row === 'stolen-object')).toEqual([]);
+	});
 
-	it.runIf(isOwnCluster())('a namespace that cannot go says what holds it', async () => {
+	it.runIf(isOwnCluster())('names the finalizer that keeps a namespace terminating', async () => {
 		const namespace = `${trial.namespace}-copy`;
 		await trial.kubectl(['create', 'namespace', namespace]);
 		await trial.helm(4, ['install', 'held', chart('web')], {namespace});
@@ -210,7 +203,7 @@ describe('around a release', () => {
 		trial.atEnd(async () => hold('null'));
 
 		await trial.kubectl(['delete', 'namespace', namespace, '--wait=false']);
-		await until('the namespace to say what holds it', async () => {
+		await until('the namespace to report remaining finalizers', async () => {
 			const {stdout} = await trial.kubectl([
 				'get',
 				'namespace',
@@ -226,12 +219,12 @@ describe('around a release', () => {
 			row: 'cluster-blocks',
 			confidence: 'certain',
 			recommended: 'wait',
-			title: `Namespace ${namespace} is being deleted, and the release with it.`,
+			title: `Namespace ${namespace} is being deleted, along with the release.`,
 		});
 		const evidence = first?.evidence.map(({what}) => what).join('\n');
 		expect(evidence).toMatch(/NamespaceFinalizersRemaining: .*example\.test\/guard/v);
 		expect(evidence).toMatch(
-			/ConfigMap\/held-config is being deleted since .*, held by finalizer example\.test\/guard/v,
+			/ConfigMap\/held-config is terminating since .*, blocked by finalizer example\.test\/guard/v,
 		);
 	});
 });

@@ -1,4 +1,4 @@
-/** Nothing is read from one cluster and written to another, however a cluster is chosen, and whatever becomes of the kubeconfig meanwhile. */
+/** An action must write to the cluster it read from, however that cluster is selected. */
 import {mkdir} from 'node:fs/promises';
 import path from 'node:path';
 import process from 'node:process';
@@ -13,28 +13,28 @@ import {askedSince, ends, newestRevision, openTwoClusters, type Name, type TwoCl
 import {built} from './harness/built.ts';
 import {majors, until} from './harness/trial.ts';
 
-/** A way of choosing: its environment and flags, and where it leads. `flags` are ours; `helmFlags` say the same to Helm. */
+/** A way to select a cluster, and the expected target. `helmFlags` is the Helm equivalent of `flags`. */
 type Way = {
 	readonly environment: Readonly<Record<string, string>>;
 	readonly flags: readonly string[];
 	readonly helmFlags: readonly string[];
 	readonly cluster: Name;
-	readonly beside: boolean;
+	readonly secondNamespace: boolean;
 };
 
 type MakeWay = (clusters: TwoClusters, both: {readonly one: string; readonly two: string}) => Promise<Partial<Way>>;
 
-/** `both.one` and `both.two` are kubeconfigs with both contexts; their current context is in their name. */
+/** Both kubeconfigs have both contexts. Each is named after its current context. */
 const ways: ReadonlyArray<readonly [string, MakeWay]> = [
 	['KUBECONFIG and its current context', async (_, both) => ({environment: {KUBECONFIG: both.two}, cluster: 'two'})],
 	[
-		'the current context of the first of several files',
+		'the first current context among several KUBECONFIG files',
 		async (clusters, both) => {
 			const silent = await clusters.kubeconfig('silent', null, {contexts: ['one']});
 			return {environment: {KUBECONFIG: [silent, both.two, both.one].join(path.delimiter)}, cluster: 'two'};
 		},
 	],
-	['the file in the home folder', async () => ({environment: {}, cluster: 'two'})],
+	['~/.kube/config', async () => ({environment: {}, cluster: 'two'})],
 	[
 		'--kubeconfig over KUBECONFIG',
 		async (_, both) => ({
@@ -84,7 +84,7 @@ const ways: ReadonlyArray<readonly [string, MakeWay]> = [
 		}),
 	],
 	[
-		'HELM_KUBEAPISERVER without its certificate',
+		'HELM_KUBEAPISERVER without TLS verification',
 		async ({sides: {two}}, both) => ({
 			environment: {
 				KUBECONFIG: both.one,
@@ -96,7 +96,7 @@ const ways: ReadonlyArray<readonly [string, MakeWay]> = [
 		}),
 	],
 	[
-		'HELM_KUBEAPISERVER with the name in its certificate',
+		'HELM_KUBEAPISERVER with HELM_KUBETLS_SERVER_NAME',
 		async ({sides: {two}}, both) => ({
 			environment: {
 				KUBECONFIG: both.one,
@@ -109,7 +109,7 @@ const ways: ReadonlyArray<readonly [string, MakeWay]> = [
 		}),
 	],
 	[
-		'HELM_KUBEASUSER and HELM_KUBEASGROUPS beside a context',
+		'HELM_KUBEASUSER and HELM_KUBEASGROUPS with a context',
 		async (_, both) => ({
 			environment: {KUBECONFIG: both.two, HELM_KUBEASUSER: 'somebody', HELM_KUBEASGROUPS: 'system:masters'},
 			cluster: 'two',
@@ -118,22 +118,22 @@ const ways: ReadonlyArray<readonly [string, MakeWay]> = [
 	[
 		'the namespace of the context',
 		async clusters => {
-			const file = await clusters.kubeconfig('elsewhere', 'two', {namespace: clusters.beside});
-			return {environment: {KUBECONFIG: file}, cluster: 'two', beside: true};
+			const file = await clusters.kubeconfig('elsewhere', 'two', {namespace: clusters.secondNamespace});
+			return {environment: {KUBECONFIG: file}, cluster: 'two', secondNamespace: true};
 		},
 	],
 	[
 		'HELM_NAMESPACE over the namespace of the context',
-		async ({beside}, both) => ({
-			environment: {KUBECONFIG: both.two, HELM_NAMESPACE: beside},
+		async ({secondNamespace}, both) => ({
+			environment: {KUBECONFIG: both.two, HELM_NAMESPACE: secondNamespace},
 			cluster: 'two',
-			beside: true,
+			secondNamespace: true,
 		}),
 	],
 	[
 		'-n over HELM_NAMESPACE',
-		async ({namespace, beside}, both) => ({
-			environment: {KUBECONFIG: both.two, HELM_NAMESPACE: beside},
+		async ({namespace, secondNamespace}, both) => ({
+			environment: {KUBECONFIG: both.two, HELM_NAMESPACE: secondNamespace},
 			flags: ['-n', namespace],
 			helmFlags: ['-n', namespace],
 			cluster: 'two',
@@ -165,23 +165,23 @@ describe.each(majors)('with Helm %i and the same release in two clusters', major
 		const {
 			sides: {one, two},
 			namespace,
-			beside,
+			secondNamespace,
 		} = clusters;
 		return {
 			one: await newestRevision(one, namespace),
-			'one beside': await newestRevision(one, beside),
+			'one secondNamespace': await newestRevision(one, secondNamespace),
 			two: await newestRevision(two, namespace),
-			'two beside': await newestRevision(two, beside),
+			'two secondNamespace': await newestRevision(two, secondNamespace),
 		};
 	};
 
-	it.each(ways)('plans and runs where Helm itself would work: %s', async (_name, make) => {
+	it.each(ways)('selects the same cluster and namespace as Helm: %s', async (_name, make) => {
 		const {
 			environment = {},
 			flags = [],
 			helmFlags = [],
 			cluster = 'one',
-			beside = false,
+			secondNamespace = false,
 		} = await make(clusters, both);
 		const other = cluster === 'one' ? 'two' : 'one';
 		const program = clusters.sides.one.trial.program(major);
@@ -194,7 +194,7 @@ describe.each(majors)('with Helm %i and the same release in two clusters', major
 			env: {PATH: process.env['PATH'], HOME: home, ...environment},
 			extendEnv: false,
 		});
-		// The server answers first and writes its log then
+		// The API server writes the audit event after it responds.
 		await until('the request in the audit log', async () => {
 			const asked = await askedSince(clusters, cluster, beforeHelm[cluster]);
 			return asked.length > 0;
@@ -212,19 +212,19 @@ describe.each(majors)('with Helm %i and the same release in two clusters', major
 				reasons: ReadonlyArray<{acknowledge: string | null}>;
 			};
 		};
-		expect(plan.cluster.namespace).toBe(beside ? clusters.beside : clusters.namespace);
+		expect(plan.cluster.namespace).toBe(secondNamespace ? clusters.secondNamespace : clusters.namespace);
 
 		const acknowledged = plan.reasons.flatMap(({acknowledge}) =>
 			acknowledge === null ? [] : [`--acknowledge=${acknowledge}`],
 		);
 		const done = await run(...acknowledged, '--confirm=web', `--digest=${plan.digest}`);
 		expect(done.code, done.stderr).toBe(0);
-		const changed = beside ? `${cluster} beside` : cluster;
+		const changed = secondNamespace ? `${cluster} secondNamespace` : cluster;
 		expect(await revisions()).toEqual({...before, [changed]: before[changed]! + 1});
 		expect(await askedSince(clusters, other, start[other])).toEqual([]);
 	});
 
-	/** A plan in a session of its own, whose kubeconfig then changes. */
+	/** Plans a rollback in a new session and returns a function that executes it. */
 	const plannedOn = async (file: string) => {
 		const session = await composed({
 			helm: clusters.sides.one.trial.program(major),
@@ -249,7 +249,7 @@ describe.each(majors)('with Helm %i and the same release in two clusters', major
 		return async () => drain(executeRollback(session, {plan: rehearsed.value}, signal));
 	};
 
-	it('goes on where the plan was made when the current context changes meanwhile', async () => {
+	it('runs on the planned cluster when the current context changes after planning', async () => {
 		const file = await clusters.kubeconfig('changing', 'one');
 		const execute = await plannedOn(file);
 		await clusters.kubeconfig('changing', 'two');
@@ -260,10 +260,10 @@ describe.each(majors)('with Helm %i and the same release in two clusters', major
 		expect(await askedSince(clusters, 'two', start.two)).toEqual([]);
 	});
 
-	it('refuses the plan when its context leads to another cluster meanwhile', async () => {
+	it('rejects the plan when its context now points to another cluster', async () => {
 		const file = await clusters.kubeconfig('redirected', 'one');
 		const execute = await plannedOn(file);
-		await clusters.kubeconfig('redirected', 'one', {leads: {one: 'two'}});
+		await clusters.kubeconfig('redirected', 'one', {redirects: {one: 'two'}});
 		const before = await revisions();
 		const start = await ends(clusters);
 		expect(await execute()).toMatchObject({
@@ -274,7 +274,7 @@ describe.each(majors)('with Helm %i and the same release in two clusters', major
 		expect(await askedSince(clusters, 'two', start.two)).toEqual([]);
 	});
 
-	it('refuses the plan when its context is gone meanwhile', async () => {
+	it('rejects the plan when its context has been deleted', async () => {
 		const file = await clusters.kubeconfig('gone', 'one');
 		const execute = await plannedOn(file);
 		await clusters.kubeconfig('gone', 'two', {contexts: ['two']});

@@ -1,4 +1,4 @@
-/** What acts when the disk under the state folder is full, runs full in the middle, or may not be written to: real disks, a real cluster, and the real Helm. */
+/** Runs actions while the state directory is on a full or read-only file system. */
 import {readdirSync, readFileSync} from 'node:fs';
 import path from 'node:path';
 import {describe, expect, it} from 'vitest';
@@ -15,7 +15,7 @@ import {incidents} from './incidents/all.ts';
 const bundle = built();
 const release = 'api';
 
-/** A page of a disk in memory: the smallest file takes one. KiB. */
+/** The smallest file on a tmpfs takes one page. */
 const page = 4;
 
 type Acting = {
@@ -29,7 +29,7 @@ const web = ['--set=mode=green', '--history-max=0'];
 
 const actions: readonly Acting[] = [
 	{
-		what: 'an unlock of two writes',
+		what: 'an unlock that updates two records',
 		async make(trial, major) {
 			await incidents.find(({name}) => name === 'lost-final-write')!.make(trial, major);
 			await trial.kubectl(['rollout', 'status', `deployment/${release}`, '--timeout=60s']);
@@ -65,7 +65,6 @@ type Records = ReadonlyMap<string, Snapshot>;
 const contents = (records: Records): ReadonlyMap<string, unknown> =>
 	new Map(records.entries().map(([name, record]) => [name, contentOf(record)]));
 
-/** Every record as the backup on the disk holds it. */
 const saved = (folder: string): ReadonlySet<string> => {
 	const backups = path.join(folder, 'helm-triage', 'backups');
 	const files = readdirSync(backups, {recursive: true, encoding: 'utf8'}).filter(name => name.endsWith('.json'));
@@ -79,7 +78,7 @@ const saved = (folder: string): ReadonlySet<string> => {
 	);
 };
 
-/** What holds after each run that could not write all that it wanted to write down. */
+/** Checks the invariants that apply even if the disk filled up during the action. */
 const holds = (
 	before: Records,
 	after: Records,
@@ -94,7 +93,7 @@ const holds = (
 		.toArray();
 	const lines = journalOf({home: folder});
 	if (changed.length > 0 || after.size > before.size) {
-		// Nothing is written before all of it is saved and what follows is written down
+		// The backup and the journal entry must precede any write to the cluster.
 		const kept = saved(folder);
 		for (const [name, record] of before) {
 			expect(kept).toContain(`${name} ${record.data!['release']!}`);
@@ -113,23 +112,23 @@ const holds = (
 	}
 };
 
-/** A journal of one line that leaves so many bytes of its first page. */
+/** Builds a one-line journal that leaves `left` bytes free in its first page. */
 const journalWith = (line: JournalLine, left: number): string => {
 	const padded = (pad: number): string =>
 		`${JSON.stringify({...line, action: 'rollback', person: 'x'.repeat(pad)})}\n`;
 	return padded(page * 1024 - left - Buffer.byteLength(padded(0)));
 };
 
-describe.skipIf(!mayMount()).concurrent.each(majors)('on a disk of a few kilobytes, with Helm %i', major => {
+describe.skipIf(!mayMount()).concurrent.each(majors)('state directory on a tiny disk, with Helm %i', major => {
 	it.for(actions)(
-		'$what is refused or is written down, whatever the room',
+		'runs $what only if its backup and journal entry fit',
 		{timeout: 600_000},
 		async ({make, line, byHelm}) => {
 			await inTrial(async trial => {
 				await make(trial, major);
 				const {plan, act} = programOn(bundle, trial, major, release);
 
-				/** Acts once on such a disk, and gives the lines of its journal that the run itself wrote. */
+				/** Runs the action on a new disk and returns the journal lines it added. */
 				const once = async (
 					name: string,
 					size: number,
@@ -158,13 +157,13 @@ describe.skipIf(!mayMount()).concurrent.each(majors)('on a disk of a few kilobyt
 					last = await once(`of-${size}`, size);
 				}
 
-				// Some did not fit
+				// Confirms that the smallest disks were too small.
 				expect(size).toBeGreaterThan(2 * page);
 				if (byHelm) {
 					return;
 				}
 
-				// All but the end of the journal fits, which comes sooner each time
+				// Leave less and less space for the journal, so that it fills up at different steps.
 				const most = last.lines.length;
 				const written = new Set<number>();
 				for (let left = 2800; left > 0; left -= 200) {
@@ -179,7 +178,7 @@ describe.skipIf(!mayMount()).concurrent.each(majors)('on a disk of a few kilobyt
 		},
 	);
 
-	it.for(actions)('$what is refused where nothing can be written, and nothing changes', async ({make, line}) => {
+	it.for(actions)('rejects $what on a read-only disk and changes nothing', async ({make, line}) => {
 		await inTrial(async trial => {
 			await make(trial, major);
 			const before = await snapshots(trial, release);

@@ -1,4 +1,4 @@
-/** What the product says of Helm's next write, proved by doing it: each difference, each method, on the real binaries. */
+/** Compares the predicted effect of the next upgrade or rollback on each drifted field with what Helm really does. */
 import {beforeAll, describe, expect, inject, it} from 'vitest';
 import {findFieldOwner, findReleaseManager} from '../../source/drift/managed-fields/managers.ts';
 import {readManagedFields} from '../../source/drift/managed-fields/parse.ts';
@@ -32,20 +32,19 @@ const modes: readonly Mode[] = [
 		next: {major: 4, flags: ['--force-conflicts']},
 	},
 	{
-		name: 'Helm 3 on what Helm 4 applied server-side',
+		name: 'Helm 3 after a Helm 4 server-side apply',
 		writes: ['upgrade'],
 		made: {major: 4, flags: []},
 		next: {major: 3, flags: []},
 	},
 	{
-		name: 'Helm 4, server-side, on what Helm 3 wrote',
+		name: 'Helm 4, server-side, after Helm 3',
 		writes: both,
 		made: {major: 3, flags: []},
 		next: {major: 4, flags: ['--server-side=true']},
 	},
 ];
 
-/** What Helm applies: the document with what it adds. */
 const marked = (document: Document, namespace: string): Document => ({
 	...document,
 	metadata: {
@@ -101,7 +100,7 @@ const contextOf = (mode: Mode, {first, second}: Case, live: JsonValue, namespace
 
 const observed = (ran: Ran, key: string, {path}: Looked): ApplyOutcomeStatus => {
 	const [before, after] = [ran.before.get(key) ?? null, ran.after.get(key) ?? null];
-	if (isNamed(ran.parsed, key, ran.namespace)) {
+	if (isNamed(ran.stderr, key, ran.namespace)) {
 		return 'fails';
 	}
 
@@ -114,7 +113,7 @@ const observed = (ran: Ran, key: string, {path}: Looked): ApplyOutcomeStatus => 
 		: 'restored';
 };
 
-/** Whether what was put back is what the write wants: the value of its manifest, or nothing. */
+/** Whether a reverted field now matches the applied manifest. */
 const isAsWanted = (ran: Ran, key: string, {path}: Looked, desired: JsonValue): boolean => {
 	const [want, have] = [lookupField(encodeStringData(desired), path), lookupField(ran.after.get(key) ?? null, path)];
 	return (want?.value ?? null) === null
@@ -122,14 +121,14 @@ const isAsWanted = (ran: Ran, key: string, {path}: Looked, desired: JsonValue): 
 		: have !== null && isJsonSuperset(have.value, want!.value);
 };
 
-/** Every difference of a run, with what was said and what came of it. */
+/** Returns the predicted and actual outcome of every difference. */
 const compare = (mode: Mode, ran: Ran, some: readonly Case[], write: 'upgrade' | 'rollback') =>
 	some.flatMap(one => {
 		const key = subjectOf(one);
 		const live = ran.before.get(key) ?? null;
 		const context = contextOf(mode, one, live, ran.namespace);
 		const judge = createApplyPredictor(context);
-		return one.searched.map(looked => {
+		return one.differences.map(looked => {
 			const [stored, now] = [lookupField(one.second, looked.path), lookupField(live, looked.path)];
 			const verdict = judge({
 				path: looked.path,
@@ -137,16 +136,16 @@ const compare = (mode: Mode, ran: Ran, some: readonly Case[], write: 'upgrade' |
 				stored: stored?.value ?? null,
 				live: now?.value ?? null,
 			})[write];
-			const seen = observed(ran, key, looked);
+			const actual = observed(ran, key, looked);
 			const blame = findFieldOwner(context.entries, looked.path, context.releaseManager);
 			return {
 				what: `${key} ${formatFieldPath(looked.path)}`,
-				parsed: verdict.outcome,
-				seen,
+				predicted: verdict.outcome,
+				actual,
 				reason: verdict.reason,
 				blame: blame?.manager ?? null,
 				expected: looked.manager,
-				isWanted: seen !== 'restored' || isAsWanted(ran, key, looked, context[write]!.desired),
+				isWanted: actual !== 'restored' || isAsWanted(ran, key, looked, context[write]!.desired),
 				isThere:
 					looked.path.length === 0 ||
 					(looked.change === 'missing'
@@ -174,8 +173,8 @@ describe.each(modes)('$name', mode => {
 		await trial.end();
 	});
 
-	it.each(mode.writes)('does by the next %s what was said of each difference', async write => {
-		// A run in which anything is refused deletes nothing, so what revision 1 lacks has a run of its own
+	it.each(mode.writes)('predicts what the next %s does to each drifted field', async write => {
+		// Helm deletes nothing once any resource is rejected, so resources missing from revision 1 need a separate run.
 		const groups =
 			write === 'upgrade'
 				? [cases]
@@ -190,7 +189,7 @@ describe.each(modes)('$name', mode => {
 		);
 		const compared = runs.flat();
 		expect(compared.filter(({isThere}) => !isThere)).toEqual([]);
-		expect(compared.filter(({parsed: said, seen}) => said !== seen)).toEqual([]);
+		expect(compared.filter(({predicted, actual}) => predicted !== actual)).toEqual([]);
 		expect(compared.filter(({isWanted}) => !isWanted)).toEqual([]);
 		expect(compared.filter(({blame, expected}) => expected !== '*' && blame !== expected)).toEqual([]);
 		expect(compared.every(({reason}) => reason.endsWith('.'))).toBe(true);

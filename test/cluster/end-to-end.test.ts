@@ -35,7 +35,7 @@ const writeKubeconfig = async (trial: Trial): Promise<string> => {
 	return file;
 };
 
-/** Starts a command in a tmux server of its own, which ends with the trial. */
+/** Starts a command in a dedicated tmux server, which is stopped when the test ends. */
 const openTerminal = async (trial: Trial, command: readonly string[]) => {
 	const env = {HOME: trial.home, XDG_STATE_HOME: trial.home, XDG_CONFIG_HOME: trial.home};
 	const tmux = async (...arguments_: string[]): Promise<string> => {
@@ -50,9 +50,9 @@ const openTerminal = async (trial: Trial, command: readonly string[]) => {
 		'new-session',
 		'-d',
 		'-x',
-		'140',
+		'80',
 		'-y',
-		'50',
+		'24',
 		'sh',
 		'-c',
 		'"$@"; echo "exit code $?"; read -r _',
@@ -98,22 +98,25 @@ describe.runIf(isOwnCluster())('a copy installed from the tarball', () => {
 				`--kubeconfig=${await writeKubeconfig(trial)}`,
 				`--namespace=${trial.namespace}`,
 				`--helm=${trial.program(major)}`,
-				'--client-dead=killed by the test',
 			]);
 
 			await waitFor('Password:');
 			await press('sesame', 'Enter');
 			await waitFor(/pending-upgrade.*web/v);
 			await press('Enter');
-			await waitFor(/2 History.*Roll back to/sv);
+			await waitFor('may still be running');
+			await press('K');
+			await waitFor('Is the Helm client that wrote revision 2');
+			await press('killed by the test', 'Enter');
+			await waitFor(/2 History.*Roll back to revision 1/sv);
 			await press('Enter');
 			await waitFor('GO');
 			await press('r');
-			await waitFor('Type the name of the release');
+			await waitFor('Type the release name');
 			await press('web', 'Enter');
-			await waitFor('Helm has ended');
+			await waitFor('Helm has exited');
 			await press('S');
-			await waitFor('Rolled web back');
+			await waitFor('Rolled back web to revision 1');
 
 			await trial.helm(major, ['upgrade', 'web', chart('web'), '--set=mode=yellow', '--wait', '--timeout=60s']);
 			expect(await helmHistory(trial, major, 'web')).toMatchObject([

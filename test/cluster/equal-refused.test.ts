@@ -1,4 +1,4 @@
-/** Objects on which nothing differs in meaning, and which Helm's server-side apply refuses all the same: `drift` says so by both methods, and the real upgrade and rollback fail at exactly these. */
+/** Server-side apply can conflict on a resource that has not drifted, if another manager owns an equivalent value. */
 import {mkdir, writeFile} from 'node:fs/promises';
 import path from 'node:path';
 import process from 'node:process';
@@ -15,40 +15,40 @@ const workload = (cpu: unknown) => ({
 	},
 });
 
-/** Each as the chart writes it and as another manager applies it, and whether Helm's upgrade is refused then. */
+/** Each resource as the chart renders it and as another field manager applies it, and whether that conflicts. */
 const objects = [
 	{
 		apiVersion: 'apps/v1',
 		kind: 'Deployment',
-		ownRelease: {spec: {replicas: 0, ...workload(0.1)}},
+		rendered: {spec: {replicas: 0, ...workload(0.1)}},
 		theirs: {spec: workload('100m')},
 		refused: true,
 	},
 	{
 		apiVersion: 'v1',
 		kind: 'PersistentVolumeClaim',
-		ownRelease: {spec: {accessModes: ['ReadWriteOnce'], resources: {requests: {storage: '1024Mi'}}}},
+		rendered: {spec: {accessModes: ['ReadWriteOnce'], resources: {requests: {storage: '1024Mi'}}}},
 		theirs: {spec: {accessModes: ['ReadWriteOnce'], resources: {requests: {storage: '1Gi'}}}},
 		refused: true,
 	},
 	{
 		apiVersion: 'networking.k8s.io/v1',
 		kind: 'NetworkPolicy',
-		ownRelease: {spec: {podSelector: {}, ingress: [{ports: [{port: 80}]}]}},
+		rendered: {spec: {podSelector: {}, ingress: [{ports: [{port: 80}]}]}},
 		theirs: {spec: {podSelector: {}, ingress: [{ports: [{port: 80, protocol: 'TCP'}]}]}},
 		refused: true,
 	},
 	{
 		apiVersion: 'v1',
 		kind: 'Service',
-		ownRelease: {spec: {selector: {app: 'api'}, ports: [{port: 80}]}},
+		rendered: {spec: {selector: {app: 'api'}, ports: [{port: 80}]}},
 		theirs: {spec: {selector: {app: 'api'}}},
 		refused: false,
 	},
 	{
 		apiVersion: 'v1',
 		kind: 'Secret',
-		ownRelease: {stringData: {user: 'hello'}},
+		rendered: {stringData: {user: 'hello'}},
 		theirs: {data: {user: 'aGVsbG8='}},
 		refused: false,
 	},
@@ -91,7 +91,7 @@ const warned = async (
 };
 
 it(
-	'an equal object that another manager holds in other letters',
+	'predicts apply conflicts when another field manager owns an equal value in a different notation',
 	inTrial(async trial => {
 		const folder = path.join(trial.home, 'equal');
 		await mkdir(path.join(folder, 'templates'), {recursive: true});
@@ -99,8 +99,8 @@ it(
 		await writeFile(
 			path.join(folder, 'templates', 'all.yaml'),
 			objects
-				.map(({apiVersion, kind, ownRelease: mine}) =>
-					JSON.stringify({apiVersion, kind, metadata: {name: 'api'}, ...mine}),
+				.map(({apiVersion, kind, rendered}) =>
+					JSON.stringify({apiVersion, kind, metadata: {name: 'api'}, ...rendered}),
 				)
 				.join('\n---\n'),
 		);

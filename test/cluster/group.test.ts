@@ -1,4 +1,4 @@
-/** Several releases as one decision on a real cluster: rehearsed, run with a failure in the middle, stopped, gone on with, killed in between, and uninstalled the other way round. */
+/** These tests share five releases and run in order: each starts from the state that the previous one left. */
 import {afterAll, beforeAll, describe, expect, inject, it} from 'vitest';
 import {atPoint, names, openShop, signalAt, type Name, type Shop} from './group/shop.ts';
 import {endOfLog} from './harness/audit-log.ts';
@@ -19,7 +19,6 @@ type Ends = {
 	};
 };
 
-/** What became of each release, in the order of the group. */
 const statesIn = (stdout: string): ReadonlyArray<readonly [string, string]> =>
 	(JSON.parse(stdout) as Ends).outcome.releases.map(({release: {name}, state}) => [name, state] as const);
 
@@ -28,7 +27,7 @@ const rolledBack = ['1 superseded: Install complete', '2 superseded: Upgrade com
 
 const bundle = built();
 
-describe.each(majors)('with Helm %i, a group of five releases', major => {
+describe.each(majors)('group of five releases with Helm %i', major => {
 	let trial: Trial;
 	let shop: Shop;
 	let rollback: readonly string[];
@@ -49,7 +48,7 @@ describe.each(majors)('with Helm %i, a group of five releases', major => {
 		}
 	};
 
-	it('is rehearsed in its order, and nothing is stored', async () => {
+	it('plans a rollback in dependency order without writing anything', async () => {
 		const auditLog = inject('cluster').auditLog!;
 		const position = await endOfLog(auditLog);
 		const plan = await shop.plan(rollback);
@@ -75,8 +74,8 @@ describe.each(majors)('with Helm %i, a group of five releases', major => {
 		await histories({web: unwanted, jobs: unwanted, api: unwanted, cache: unwanted, db: unwanted});
 	});
 
-	it('is run up to the one that fails, which blocks what comes after it', async () => {
-		await shop.starve();
+	it('blocks the dependents of a release that fails', async () => {
+		await shop.blockPods();
 		const ended = await shop.act(rollback, await shop.plan(rollback));
 		expect(ended.code, ended.stderr).toBe(9);
 		expect(statesIn(ended.stdout)).toEqual([
@@ -86,7 +85,9 @@ describe.each(majors)('with Helm %i, a group of five releases', major => {
 			['api', 'failed'],
 			['web', 'blocked'],
 		]);
-		expect(ended.stderr).toContain(`web was not run, since it comes after ${shop.releaseOf('api')}, which failed`);
+		expect(ended.stderr).toContain(
+			`web was not run because it must run after ${shop.releaseOf('api')}, which failed`,
+		);
 		await histories({
 			web: unwanted,
 			jobs: rolledBack,
@@ -96,14 +97,14 @@ describe.each(majors)('with Helm %i, a group of five releases', major => {
 		});
 	});
 
-	it('goes on with what is left, and is stopped before the last', async () => {
-		await shop.feed();
+	it('resumes with the remaining releases and stops after the current one on SIGINT', async () => {
+		await shop.unblockPods();
 		const plan = await shop.plan(rollback);
 		expect(plan.resumes).not.toBeNull();
 		expect(plan.releases.map(({release: {name}, to, skip}) => [name, to, skip])).toEqual([
-			['cache', 1, 'revision 3 is a rollback to 1 already, and deployed'],
-			['db', 1, 'revision 3 is a rollback to 1 already, and deployed'],
-			['jobs', 1, 'revision 3 is a rollback to 1 already, and deployed'],
+			['cache', 1, 'revision 3 is already a deployed rollback to revision 1'],
+			['db', 1, 'revision 3 is already a deployed rollback to revision 1'],
+			['jobs', 1, 'revision 3 is already a deployed rollback to revision 1'],
 			['api', 1, null],
 			['web', 1, null],
 		]);
@@ -121,7 +122,7 @@ describe.each(majors)('with Helm %i, a group of five releases', major => {
 		expect(await shop.history(major, 'web')).toEqual(unwanted);
 	});
 
-	it('does the last when it is run once more, and then has nothing left to do', async () => {
+	it('finishes the last release on the next run, then skips all of them', async () => {
 		const plan = await shop.plan(rollback);
 		expect(plan.confirm).toBe(`1 release in ${trial.namespace}`);
 		const ended = await shop.act(rollback, plan);
@@ -131,7 +132,7 @@ describe.each(majors)('with Helm %i, a group of five releases', major => {
 		expect(again.releases.every(({skip}) => skip !== null)).toBe(true);
 	});
 
-	it('is upgraded by both Helms afterwards', async () => {
+	it('leaves releases that Helm 3 and 4 can upgrade', async () => {
 		for (const name of names) {
 			await shop.upgrade(name === 'jobs' || name === 'api' ? (major === 3 ? 4 : 3) : major, name, 'unwanted');
 			expect(await shop.history(major, name)).toContain(`${name === 'api' ? 5 : 4} deployed: Upgrade complete`);
@@ -142,8 +143,8 @@ describe.each(majors)('with Helm %i, a group of five releases', major => {
 		}
 	});
 
-	it('survives being killed between two releases, and while Helm runs, and nothing is rolled back twice', async () => {
-		// Helm 4 upgraded these two: what a rollback by Helm 3 drops for good is accepted for each of them
+	it('resumes after SIGKILL without rolling back any release twice', async () => {
+		// Helm 4 upgraded these two, so a Helm 3 rollback must acknowledge that it drops the apply method.
 		const again = [
 			...rollback,
 			...(major === 3
@@ -173,8 +174,8 @@ describe.each(majors)('with Helm %i, a group of five releases', major => {
 			),
 		);
 		expect(within.signal).toBe('SIGKILL');
-		// Helm lives in a session of its own, and brings db to its end.
-		await until('Helm to end', async () => (await recordStatus(trial, 'db', 5)) === 'deployed');
+		// Helm runs detached and finishes the rollback of db.
+		await until('Helm to finish', async () => (await recordStatus(trial, 'db', 5)) === 'deployed');
 		const third = await shop.plan(again);
 		expect(third.releases.map(({release: {name}, skip}) => [name, skip === null])).toEqual([
 			['cache', false],
@@ -192,7 +193,7 @@ describe.each(majors)('with Helm %i, a group of five releases', major => {
 		}
 	});
 
-	it('does not run one that somebody wrote to meanwhile, and does the others', async () => {
+	it('skips a release that changed after planning and rolls back the others', async () => {
 		const same = await shop.plan(rollback);
 		expect(same.releases.every(({skip}) => skip !== null)).toBe(true);
 		const elsewhere = [
@@ -224,13 +225,13 @@ describe.each(majors)('with Helm %i, a group of five releases', major => {
 			['api', 'done'],
 			['web', 'moved'],
 		]);
-		expect(ended.stderr).toContain('sh.helm.release.v1.web.v5 was written.');
+		expect(ended.stderr).toContain('sh.helm.release.v1.web.v5 was modified.');
 		expect(await shop.history(major, 'web')).toHaveLength(5);
 		const left = await shop.plan(again);
 		expect(left.confirm).toBe(`1 release in ${trial.namespace}`);
 	});
 
-	it('is not uninstalled without those that need it, and goes the other way round with them', async () => {
+	it('blocks uninstalling a dependency alone, and uninstalls its dependents first', async () => {
 		const alone = await shop.plan(['uninstall', shop.releaseOf('db')]);
 		expect(alone).toMatchObject({
 			verdict: 'stop',

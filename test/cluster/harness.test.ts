@@ -1,4 +1,3 @@
-/** The harness itself: it finds programs or says what is missing, starts a cluster, and leaves nothing behind, however it ends. */
 import {spawn, type ChildProcess} from 'node:child_process';
 import {existsSync, readFileSync} from 'node:fs';
 import {mkdtemp, rm} from 'node:fs/promises';
@@ -25,7 +24,7 @@ afterEach(async () => {
 	await rm(scratch, {recursive: true});
 });
 
-describe.runIf(isOwnCluster())('a program on the machine', () => {
+describe.runIf(isOwnCluster())('test binaries', () => {
 	it.each([
 		['v3.22.0', 'patch', 'v3.22.0+g1234567', true],
 		['v3.22.0', 'patch', 'v3.22.1', false],
@@ -36,11 +35,11 @@ describe.runIf(isOwnCluster())('a program on the machine', () => {
 		['v3.7.3', 'major', 'etcd Version: 3.6.4\nGo Version: go1.24.5', true],
 		['v0.8.0', 'minor', 'kwok version v0.8.2 go1.26.8 (linux/amd64)', true],
 		['v0.8.0', 'minor', 'something else', false],
-	] as const)('pinned at %s serves by its %s version: %j is %s', (version, alike, text, expected) => {
+	] as const)('compares the pinned %s by %s version: %j is %s', (version, alike, text, expected) => {
 		expect(serves({version, alike}, text)).toBe(expected);
 	});
 
-	it('is used from PATH and KUBEBUILDER_ASSETS, and nothing is built', async () => {
+	it('uses binaries from PATH and KUBEBUILDER_ASSETS without building', async () => {
 		const {programs} = inject('cluster');
 		const {'kube-apiserver': assets, ...others} = programs;
 		const {exitCode, stderr} = await execa(process.execPath, [script, '--build'], {
@@ -62,7 +61,7 @@ describe.runIf(isOwnCluster())('a program on the machine', () => {
 		});
 	});
 
-	it('that is missing is named in one line with the command that mends it', async () => {
+	it('lists missing binaries and explains how to install Go', async () => {
 		const {helm3, kwok} = inject('cluster').programs;
 		const {exitCode, stderr} = await execa(process.execPath, [script, '--build'], {
 			env: {HOME: scratch, PATH: [helm3, kwok].map(file => path.dirname(file)).join(path.delimiter)},
@@ -96,7 +95,7 @@ const isAlive = (pid: number): boolean => {
 	}
 };
 
-/** Processes that were started with the cluster's folder among their arguments. */
+/** Finds processes whose arguments include the cluster directory. */
 const processesOf = async (folder: string): Promise<readonly number[]> => {
 	const {stdout} = await execa('ps', ['-axww', '-o', 'pid=,args=']);
 	return stdout
@@ -105,7 +104,7 @@ const processesOf = async (folder: string): Promise<readonly number[]> => {
 		.map(line => Number(line.trim().split(' ')[0]));
 };
 
-describe.runIf(isOwnCluster())('the cluster', () => {
+describe.runIf(isOwnCluster())('test cluster', () => {
 	let child: ChildProcess;
 
 	it.each(['SIGKILL', 'SIGINT', 'SIGTERM'] as const)(
@@ -123,13 +122,17 @@ describe.runIf(isOwnCluster())('the cluster', () => {
 			expect(await answers(port)).toBe(true);
 			const members = await processesOf(folder);
 			expect(members.length).toBeGreaterThanOrEqual(6);
-			// As a Helm that a killed test had under way.
+			// Stands in for a Helm process left behind by a killed test.
 			const client = spawn('sleep', ['600'], {stdio: 'ignore'});
 			noteClient(kubeconfig, client.pid);
 			const pids = [...members, client.pid!];
 
 			child.kill(signal);
-			await until('all of it to be gone', async () => !pids.some(pid => isAlive(pid)) && !existsSync(folder), 20);
+			await until(
+				'the processes and files to be removed',
+				async () => !pids.some(pid => isAlive(pid)) && !existsSync(folder),
+				20,
+			);
 			expect(await answers(port)).toBe(false);
 		},
 	);

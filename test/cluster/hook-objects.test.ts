@@ -1,4 +1,4 @@
-/** Objects of earlier runs in the way of the hooks of a rollback or an uninstall: what the plan says of them, and what the real Helm then does. */
+/** Compares the plan's blockers with Helm's behavior when a hook resource from an earlier run still exists. */
 import {describe, expect, it} from 'vitest';
 import {planUninstall} from '../../source/actions/uninstall/collect.ts';
 import {drainSteps} from '../../source/shared/progress.ts';
@@ -22,7 +22,7 @@ const modes: readonly Mode[] = [
 
 type HookChoice = {readonly events?: string; readonly policy?: string; readonly fate?: string; readonly image?: string};
 
-/** A Job that is a hook, with a delete policy that takes nothing away before it runs. */
+/** A hook Job without the `before-hook-creation` delete policy. */
 const job = ({events = 'pre-rollback', policy = 'hook-failed', fate, image = '1'}: HookChoice): unknown => ({
 	apiVersion: 'batch/v1',
 	kind: 'Job',
@@ -51,7 +51,7 @@ const config = {
 
 const objects = (hook: unknown): string => `--set-json=objects=${JSON.stringify([hook])}`;
 
-/** Two revisions with these hooks. */
+/** Creates two revisions with the given hooks. */
 const make = async (trial: Trial, {major, flags}: Mode, first: unknown, second = first): Promise<void> => {
 	await trial.helm(major, ['install', 'api', chart('raw'), ...flags, objects(first)]);
 	await trial.helm(major, ['upgrade', 'api', chart('raw'), ...flags, objects(second), '--set=turn=2']);
@@ -80,7 +80,7 @@ const statusOf = async (trial: Trial, {major}: Mode): Promise<string> => {
 	return history.at(-1)!.status;
 };
 
-/** Something of the Job, by its JSON path. */
+/** Reads a field of the Job by JSONPath. */
 const readJob = async (trial: Trial, path: string): Promise<string> => {
 	const {stdout} = await trial.kubectl(['get', 'job', 'migrate', '-o', `jsonpath={${path}}`]);
 	return stdout;
@@ -99,8 +99,8 @@ const inTrial = async (work: (trial: Trial) => Promise<void>): Promise<void> => 
 	}
 };
 
-describe.concurrent.each(modes)('an object in the way of a hook, $name', mode => {
-	it('that is a complete Job makes the hook fail client-side, and counts as its run server-side', async () => {
+describe.concurrent.each(modes)('existing rollback hook resource, $name', mode => {
+	it('predicts that a completed Job fails the hook client-side and is reused server-side', async () => {
 		await inTrial(async trial => {
 			await make(trial, mode, job({}));
 			expect(await codes(trial, mode, 1)).toEqual([]);
@@ -117,7 +117,7 @@ describe.concurrent.each(modes)('an object in the way of a hook, $name', mode =>
 		});
 	});
 
-	it('that is a failed Job, a Job of another template or of somebody else makes it fail', async () => {
+	it('predicts a hook failure if the Job failed, has another template or was created manually', async () => {
 		await inTrial(async trial => {
 			await make(trial, mode, job({policy: 'hook-succeeded', fate: 'fail'}));
 			expect(await back(trial, mode, 1)).toMatchObject({exitCode: 1});
@@ -137,14 +137,14 @@ describe.concurrent.each(modes)('an object in the way of a hook, $name', mode =>
 			await trial.kubectl(['create', 'job', 'migrate', '--image=registry.example.test/other:1']);
 			expect(await codes(trial, mode, 2)).toEqual([`hook-object-fails ${ours(trial)}`]);
 			expect(await back(trial, mode, 2)).toMatchObject({exitCode: 1});
-			// Without the object the hook runs, and nothing is said.
+			// Once the Job is deleted, there is no blocker and the hook runs.
 			await trial.kubectl(['delete', 'job', 'migrate']);
 			expect(await codes(trial, mode, 2)).toEqual([]);
 			expect(await back(trial, mode, 2)).toMatchObject({exitCode: 0});
 		});
 	});
 
-	it('of another kind makes it fail client-side alone', async () => {
+	it('predicts that an existing ConfigMap fails the hook only with client-side apply', async () => {
 		await inTrial(async trial => {
 			await make(trial, mode, config);
 			expect(await back(trial, mode, 1)).toMatchObject({exitCode: 0});
@@ -155,7 +155,7 @@ describe.concurrent.each(modes)('an object in the way of a hook, $name', mode =>
 		});
 	});
 
-	it('is the one of its own first run, where it runs before and after', async () => {
+	it('detects a hook that collides with itself by running both before and after the rollback', async () => {
 		await inTrial(async trial => {
 			await make(trial, mode, job({events: 'pre-rollback,post-rollback'}));
 			expect(await codes(trial, mode, 1)).toEqual([
@@ -167,7 +167,7 @@ describe.concurrent.each(modes)('an object in the way of a hook, $name', mode =>
 	});
 });
 
-describe.concurrent.each(majors)('an object in the way of a hook of an uninstall, Helm %i', major => {
+describe.concurrent.each(majors)('existing uninstall hook resource, Helm %i', major => {
 	const codesOfUninstall = async (trial: Trial): Promise<readonly string[]> => {
 		const session = await sessionFor(trial, major);
 		const plan = await drainSteps(
@@ -183,7 +183,7 @@ describe.concurrent.each(majors)('an object in the way of a hook of an uninstall
 	const uninstall = async (trial: Trial): Promise<{readonly exitCode: number | null; readonly stderr: string}> =>
 		trial.helm(major, ['uninstall', 'api', '--keep-history', '--timeout=20s'], {mayFail: true});
 
-	it('that is a complete Job makes it fail with Helm 3, and counts as its run with Helm 4', async () => {
+	it('predicts that a completed Job fails the hook in Helm 3 and is reused in Helm 4', async () => {
 		await inTrial(async trial => {
 			await trial.helm(major, ['install', 'api', chart('raw'), objects(job({events: 'pre-delete'}))]);
 			expect(await codesOfUninstall(trial)).toEqual([]);
@@ -201,7 +201,7 @@ describe.concurrent.each(majors)('an object in the way of a hook of an uninstall
 		});
 	});
 
-	it('that is a failed Job makes it fail', async () => {
+	it('predicts that a failed Job fails the uninstall', async () => {
 		await inTrial(async trial => {
 			await trial.helm(major, [
 				'install',
@@ -220,7 +220,7 @@ describe.concurrent.each(majors)('an object in the way of a hook of an uninstall
 		});
 	});
 
-	it('at its end makes it fail when all is deleted', async () => {
+	it('predicts that a post-delete hook fails after the resources are deleted', async () => {
 		await inTrial(async trial => {
 			await trial.helm(major, [
 				'install',

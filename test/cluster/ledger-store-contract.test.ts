@@ -1,4 +1,4 @@
-/** The contracts of every store and every writer of records, held by ours on a real API server. It has a cluster to itself, since it lists the records of all namespaces. */
+/** Runs the release storage contracts on a dedicated API server, because they list records in all namespaces. */
 import {execa} from 'execa';
 import {afterAll, beforeAll, describe, inject} from 'vitest';
 import {ledgerStoreContract, type ApiObject} from '../support/contracts/ledger-store.ts';
@@ -18,7 +18,7 @@ const kubectl = async (arguments_: readonly string[], input = ''): Promise<strin
 	return stdout;
 };
 
-/** What may be said of an object that is to be created: the rest is the server's. */
+/** Keeps only the metadata that a client may set on creation. */
 const wantedOf = ({metadata: {name, namespace, labels, annotations}, ...object}: ApiObject): unknown => ({
 	...object,
 	metadata: {name, namespace, labels, annotations},
@@ -26,7 +26,7 @@ const wantedOf = ({metadata: {name, namespace, labels, annotations}, ...object}:
 
 const keyOf = ({metadata: {namespace, name}}: ApiObject): string => `${namespace}/${name}`;
 
-describe.runIf(isOwnCluster())('in a cluster of its own', () => {
+describe.runIf(isOwnCluster())('on a dedicated cluster', () => {
 	beforeAll(async () => {
 		cluster = await startCluster(inject('cluster').programs);
 		await Promise.all(['payments', 'shop'].map(async namespace => kubectl(['create', 'namespace', namespace])));

@@ -1,4 +1,3 @@
-/** Live objects of a real API server: read, listed, tried and logged by the product's own session. */
 import {afterAll, beforeAll, describe, expect, inject, it} from 'vitest';
 import type {ObjectName} from '../../source/kubernetes/resource-name.ts';
 import type {Cluster, DryRunApplyResult} from '../../source/kubernetes/types.ts';
@@ -96,8 +95,8 @@ afterAll(async () => {
 	await trial.end();
 });
 
-describe('reading', () => {
-	it('gives what kubectl gives, by a list and one by one, and what is absent', async () => {
+describe('reading resources', () => {
+	it('returns the same resources as kubectl and reports missing ones', async () => {
 		const targets = [
 			...names.map(name => configMap(name)),
 			configMap('gone'),
@@ -117,7 +116,7 @@ describe('reading', () => {
 		expect(answers[7]).toEqual({ok: true, value: {found: 'here', value: JSON.parse(stdout) as unknown}});
 	});
 
-	it('lists by labels and fields', async () => {
+	it('lists by label and field selectors', async () => {
 		expect(await list('ConfigMap', {labelSelector: 'half in (first)'})).toHaveLength(6);
 		expect(await list('ConfigMap', {labelSelector: 'half', fieldSelector: 'metadata.name=part-3'})).toMatchObject([
 			{apiVersion: 'v1', kind: 'ConfigMap', metadata: {name: 'part-3'}, data: {size: '3'}},
@@ -125,8 +124,8 @@ describe('reading', () => {
 	});
 });
 
-describe("a dry run of Helm's apply", () => {
-	it('gives the object with what the server fills in, and changes nothing', async () => {
+describe('server-side apply dry run', () => {
+	it('returns the resource with server defaults and changes nothing', async () => {
 		const [before] = await cluster.read([deployment], never);
 		expect(await tried({...stored, spec: {...stored.spec, replicas: 0}})).toMatchObject({
 			kind: 'applied',
@@ -147,7 +146,7 @@ describe("a dry run of Helm's apply", () => {
 		});
 	});
 
-	it('conflicts with whoever took a field, as often as is asked', async () => {
+	it('reports conflicts with other field managers unless forced', async () => {
 		await trial.kubectl(['scale', 'deployment', 'api', '--replicas=2']);
 		await trial.kubectl(['set', 'image', 'deployment/api', 'api=registry.example.test/api:2']);
 		expect(await tried(stored)).toMatchObject({
@@ -167,7 +166,7 @@ describe("a dry run of Helm's apply", () => {
 		expect(stdout).toBe('2');
 	});
 
-	it('is refused with a word for why', async () => {
+	it('classifies a rejection as invalid or not found', async () => {
 		await trial.kubectl([
 			'patch',
 			'service',
@@ -191,9 +190,9 @@ describe("a dry run of Helm's apply", () => {
 	});
 });
 
-describe('the log of a container', () => {
-	it('is read from its end, and is none before the container ran', async () => {
-		await until('a pod that runs', async () => {
+describe('container logs', () => {
+	it('returns the last lines, or null for an unknown pod or container', async () => {
+		await until('the pod to run', async () => {
 			const {stdout} = await trial.kubectl(['get', 'pod', 'talker', '-o', 'jsonpath={.status.phase}']);
 			return stdout === 'Running';
 		});
@@ -212,8 +211,8 @@ describe('the log of a container', () => {
 	});
 });
 
-describe.runIf(isOwnCluster())('somebody without rights', () => {
-	it('is told which, and gets what may be read', async () => {
+describe.runIf(isOwnCluster())('restricted user', () => {
+	it('returns the readable resources and names the missing permissions', async () => {
 		const mine = {apiVersion: 'rbac.authorization.k8s.io/v1'};
 		await trial.kubectl(['apply', '-f', '-'], {
 			input: JSON.stringify({
@@ -237,7 +236,7 @@ describe.runIf(isOwnCluster())('somebody without rights', () => {
 			}),
 		});
 		const weak = await clusterOf(inject('cluster').kubeconfigs.nobody!);
-		await until('the rights to hold', async () => {
+		await until('the RoleBinding to take effect', async () => {
 			const [answer] = await weak.read([configMap('part-1')], never);
 			return answer!.ok;
 		});

@@ -1,4 +1,4 @@
-/** What the real Helm leaves behind when it is killed, and what is said of it and of a client that lives, while the cluster runs. */
+/** Triage of pending releases whose Helm process was killed or is still running. */
 import {afterAll, beforeAll, describe, expect, it} from 'vitest';
 import type {Session} from '../../source/session/types.ts';
 import type {Triage} from '../../source/triage/types.ts';
@@ -12,15 +12,15 @@ import {operationIncidents} from './incidents/operations.ts';
 
 const {signal} = new AbortController();
 
-/** Half an hour, in milliseconds: longer than any lock of a test may last before it counts as cut off. */
+/** Long enough for any lock in these tests to count as stale. */
 const halfAnHour = 30 * 60 * 1000;
 
 type Judged = {
-	/** Whether the server's clock is put forward by half an hour, as nobody can wait that long. */
+	/** Advances the server clock by half an hour. */
 	readonly old?: boolean;
-	/** Seconds for which the lock is watched. */
+	/** How long to watch the lock, in seconds. */
 	readonly watchFor?: number;
-	/** What happens while it is watched. */
+	/** Runs while the lock is being watched. */
 	readonly meanwhile?: () => Promise<void>;
 };
 
@@ -44,7 +44,6 @@ const later = (session: Session, milliseconds: number): Session => ({
 	},
 });
 
-/** Judges a release as the command does. */
 const judge = async (
 	trial: Trial,
 	name: string,
@@ -84,7 +83,7 @@ const jobStands = async (trial: Trial, name: string): Promise<boolean> => {
 	return exitCode === 0;
 };
 
-/** Lets the pod of a Job end well, which runs without an end of its own. */
+/** Marks the running pod of a Job as succeeded. */
 const finishJob = async (trial: Trial, name: string): Promise<void> => {
 	const podOf = async (): Promise<string> => {
 		const {stdout} = await trial.kubectl([
@@ -109,7 +108,7 @@ const finishJob = async (trial: Trial, name: string): Promise<void> => {
 	]);
 };
 
-describe.each(majors)('Helm %i, killed', major => {
+describe.each(majors)('triage after Helm %i is killed', major => {
 	let trial: Trial;
 
 	beforeAll(async () => {
@@ -120,7 +119,7 @@ describe.each(majors)('Helm %i, killed', major => {
 		await trial.end();
 	});
 
-	it('in an upgrade leaves pending-upgrade above the deployed revision, and refuses the next upgrade', async () => {
+	it('recommends a rollback once a pending upgrade is stale', async () => {
 		await killedUpgrade(trial, major, 'upgraded');
 		expect(await recordStatus(trial, 'upgraded', 1)).toBe('deployed');
 		expect(await recordStatus(trial, 'upgraded', 2)).toBe('pending-upgrade');
@@ -142,7 +141,7 @@ describe.each(majors)('Helm %i, killed', major => {
 			findings: [{row: 'stale-upgrade-lock', confidence: 'likely'}],
 		});
 		expect(told(old)).toMatch(
-			/4 of 4 objects already equal 2[\s\S]*nothing moved in 3 s[\s\S]*last wrote an object/v,
+			/4 of 4 resources already match revision 2[\s\S]*no changes to .* in 3 s[\s\S]*last updated a resource/v,
 		);
 		expect(old.match.map(({revision, status}) => [revision, status])).toEqual([
 			[2, 'pending-upgrade'],
@@ -151,7 +150,7 @@ describe.each(majors)('Helm %i, killed', major => {
 		expect(await judge(trial, 'upgraded', {old: true})).toMatchObject({lock: {revision: 2, verdict: 'stale'}});
 	});
 
-	it("in an upgrade's hook leaves nothing applied, and is marked failed", async () => {
+	it('recommends marking the revision failed if Helm was killed in a pre-upgrade hook', async () => {
 		await killedInHook(trial, major, 'hooked');
 		const old = await judge(trial, 'hooked', {old: true});
 		expect(old).toMatchObject({
@@ -160,10 +159,10 @@ describe.each(majors)('Helm %i, killed', major => {
 			findings: [{row: 'stale-upgrade-lock'}],
 		});
 		expect(old.findings[0]?.options.find(({id}) => id === 'rollback')?.risk).toBe('high');
-		expect(told(old)).toMatch(/hook Job\/hooked-pre-upgrade still runs/v);
+		expect(told(old)).toMatch(/hook Job\/hooked-pre-upgrade is still running/v);
 	});
 
-	it('in an install leaves pending-install', async () => {
+	it('recommends marking a stale pending-install failed', async () => {
 		await killedInstall(trial, major, 'installed');
 		expect(await recordStatus(trial, 'installed', 1)).toBe('pending-install');
 		expect(await judge(trial, 'installed')).toMatchObject({
@@ -178,7 +177,7 @@ describe.each(majors)('Helm %i, killed', major => {
 		});
 	});
 
-	it('in a rollback leaves pending-rollback', async () => {
+	it('recommends repeating a stale pending-rollback', async () => {
 		await killedRollback(trial, major, 'rolled');
 		expect(await recordStatus(trial, 'rolled', 2)).toBe('deployed');
 		expect(await recordStatus(trial, 'rolled', 3)).toBe('pending-rollback');
@@ -194,7 +193,7 @@ describe.each(majors)('Helm %i, killed', major => {
 		});
 	});
 
-	it('from a pod that works on the release is held as long as that runs, and cut off for certain once it has ended', async () => {
+	it('treats the lock as held while a Helm pod runs, and as stale once that pod terminates', async () => {
 		const state = {
 			name: 'helm',
 			ready: false,
@@ -221,9 +220,7 @@ describe.each(majors)('Helm %i, killed', major => {
 		await killedUpgrade(trial, major, 'deployed-by-pod');
 		const running = await judge(trial, 'deployed-by-pod', {old: true});
 		expect(running).toMatchObject({verdict: 'held', recommended: null, findings: [{row: 'operation-in-progress'}]});
-		expect(told(running)).toContain(
-			`pod ${trial.namespace}/deployer (a pod that runs Helm) works on this release by its command`,
-		);
+		expect(told(running)).toContain(`pod ${trial.namespace}/deployer (a pod that runs Helm) targets this release`);
 
 		const {stdout: created} = await trial.kubectl([
 			'get',
@@ -263,7 +260,7 @@ describe.each(majors)('Helm %i, killed', major => {
 	});
 });
 
-describe.each(majors)('Helm %i, alive', major => {
+describe.each(majors)('triage while Helm %i is running', major => {
 	let trial: Trial;
 
 	beforeAll(async () => {
@@ -274,7 +271,7 @@ describe.each(majors)('Helm %i, alive', major => {
 		await trial.end();
 	});
 
-	it('and waiting writes nothing: it is held while it is young, and quiet is never proof of its end', async () => {
+	it('never treats inactivity as proof that a waiting Helm has died', async () => {
 		await trial.helm(major, ['install', 'waiting', chart('web'), '--wait', '--timeout=60s']);
 		const running = trial.startHelm(major, [
 			'upgrade',
@@ -305,7 +302,7 @@ describe.each(majors)('Helm %i, alive', major => {
 		await running.kill('SIGKILL');
 	});
 
-	it('and writing while it is watched is held at any age, and its lock is none once it has finished', async () => {
+	it('treats a lock of any age as held while Helm writes resources', async () => {
 		await trial.helm(major, ['install', 'writing', chart('hooks'), '--timeout=60s']);
 		const running = trial.startHelm(major, [
 			'upgrade',
@@ -334,7 +331,7 @@ describe.each(majors)('Helm %i, alive', major => {
 			recommended: null,
 			findings: [{row: 'operation-in-progress', confidence: 'certain'}],
 		});
-		expect(told(held)).toMatch(/(?:helm|Helm) (?:wrote|made) /v);
+		expect(told(held)).toMatch(/(?:helm|Helm) (?:updated|created) /v);
 
 		await finishJob(trial, 'writing-post-upgrade');
 		await running.ended;
@@ -343,7 +340,7 @@ describe.each(majors)('Helm %i, alive', major => {
 		expect(finished.findings.filter(({severity}) => severity !== 'info')).toEqual([]);
 	});
 
-	it('that may not write its record leaves everything done but that', async () => {
+	it('detects an upgrade that finished but could not update its record', async () => {
 		await operationIncidents.find(({name}) => name === 'lost-final-write')!.make(trial, major);
 		expect(await judge(trial, 'api', {old: true, watchFor: 3})).toMatchObject({
 			verdict: 'final-write-lost',
@@ -358,8 +355,8 @@ describe.each(majors)('Helm %i, alive', major => {
 	});
 });
 
-describe.each(majors)('Helm %i, alive under a rollback', major => {
-	it('and ending well later leaves two deployed records, and no lock', async () => {
+describe.each(majors)('rollback during a running Helm %i upgrade', major => {
+	it('leaves two deployed revisions and no lock when the upgrade later succeeds', async () => {
 		const trial = await startTrial();
 		try {
 			await lockIncidents.find(({name}) => name === 'two-clients')!.make(trial, major);

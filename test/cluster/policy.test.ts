@@ -1,4 +1,4 @@
-/** What each key of the config file's policy makes the real Helm do, of both majors, through the command line. */
+/** Verifies the effect of each policy key in the config file on Helm 3 and 4. */
 import {writeFile} from 'node:fs/promises';
 import path from 'node:path';
 import {describe, expect, it} from 'vitest';
@@ -25,7 +25,7 @@ type Rolled = {
 	readonly plan: Plan;
 	readonly command: string;
 	readonly ended: Ended;
-	/** Seconds from confirmation to end. */
+	/** Execution time in seconds. */
 	readonly took: number;
 };
 
@@ -37,7 +37,7 @@ const configFile = async (trial: Trial, config: string): Promise<string> => {
 
 type Asked = {readonly config: string; readonly to?: number; readonly flags?: readonly string[]};
 
-/** Rolls back as a script does: the plan, then the run that is held to it. */
+/** Plans a rollback and executes it with the plan's digest. */
 const roll = async (trial: Trial, major: Major, {config, to = 1, flags = []}: Asked): Promise<Rolled> => {
 	const program = programOn(bundle, trial, major, release);
 	const line = ['rollback', release, String(to), await configFile(trial, config), ...flags];
@@ -63,13 +63,13 @@ const upgrade = async (trial: Trial, major: Major, name: Chart, ...flags: readon
 	await trial.helm(major, ['upgrade', release, chart(name), ...flags]);
 };
 
-/** Revision 1 never gets ready, revision 2 is. */
+/** Revision 1 never becomes ready; revision 2 does. */
 const unreadyThenReady = async (trial: Trial, major: Major): Promise<void> => {
 	await install(trial, major, 'web', '--set=fate=unready');
 	await upgrade(trial, major, 'web', '--set=fate=', '--wait', '--timeout=60s');
 };
 
-/** Installs the first of several lists of objects, and upgrades to the others. */
+/** Creates one revision for each list of resources. */
 const raw = async (trial: Trial, major: Major, ...revisions: ReadonlyArray<readonly unknown[]>): Promise<void> => {
 	const values = path.join(trial.home, 'values.yaml');
 	for (const [index, objects] of revisions.entries()) {
@@ -85,7 +85,7 @@ const configMap = (name: string, value = 'a'): unknown => ({
 	data: {value},
 });
 
-/** A Job of the chart's own that never ends. */
+/** A regular Job, not a hook, that never completes. */
 const job = {
 	apiVersion: 'batch/v1',
 	kind: 'Job',
@@ -103,17 +103,16 @@ const names = async (trial: Trial, kind: string): Promise<readonly string[]> => 
 	return stdout.split(' ').filter(name => name !== '');
 };
 
-/** Both majors take the ledger as it is afterwards. */
 const isAccepted = async (trial: Trial): Promise<void> => {
 	for (const major of majors) {
 		await trial.helm(major, ['history', release]);
 	}
 };
 
-// Most of each test is waiting, and each has a namespace of its own.
-describe.concurrent.each(majors)('with Helm %i, the policy of a rollback', major => {
+// These tests mostly wait and use separate namespaces, so they can run concurrently.
+describe.concurrent.each(majors)('rollback policy with Helm %i', major => {
 	it(
-		'ends a wait by its timeout, and the error names the setting',
+		'applies the timeout and names the setting in the error',
 		inTrial(async trial => {
 			await unreadyThenReady(trial, major);
 			const {command, ended, took} = await roll(trial, major, {
@@ -122,7 +121,7 @@ describe.concurrent.each(majors)('with Helm %i, the policy of a rollback', major
 			expect(command).toContain('--timeout=0m3s');
 			expect(ended.code).toBe(9);
 			expect(ended.stderr.replaceAll(/\s+/gv, ' ')).toContain(
-				'The timeout 0m3s from team.yaml:3 release.timeout ran out',
+				'The timeout of 0m3s from team.yaml:3 release.timeout expired',
 			);
 			expect(took).toBeLessThan(60);
 			expect(await recordStatus(trial, release, 3)).toBe('failed');
@@ -131,7 +130,7 @@ describe.concurrent.each(majors)('with Helm %i, the policy of a rollback', major
 	);
 
 	it(
-		'is warned of a timeout of zero, which each major takes in its own way',
+		'warns about a zero timeout, which Helm 3 and 4 treat differently',
 		inTrial(async trial => {
 			await install(trial, major, 'web', '--wait', '--timeout=60s');
 			await upgrade(trial, major, 'web', '--set=mode=green', '--wait', '--timeout=60s');
@@ -143,7 +142,7 @@ describe.concurrent.each(majors)('with Helm %i, the policy of a rollback', major
 	);
 
 	it(
-		'of a timeout of zero makes a hook that does not end last 30 s, or for ever',
+		'waits for a stuck hook for 30 s (Helm 4) or indefinitely (Helm 3) with a zero timeout',
 		inTrial(async trial => {
 			await install(trial, major, 'hooks', '--set=fates.pre-rollback=unready');
 			await upgrade(trial, major, 'hooks', '--set=mode=green');
@@ -153,10 +152,7 @@ describe.concurrent.each(majors)('with Helm %i, the policy of a rollback', major
 			void running.ended.then(() => {
 				hasEnded = true;
 			});
-			await until(
-				'the hook to be waited for longer than Helm 4 does',
-				async () => hasEnded || performance.now() - begun > 45_000,
-			);
+			await until('Helm to exit or 45 s to pass', async () => hasEnded || performance.now() - begun > 45_000);
 			expect(hasEnded).toBe(major === 4);
 			await running.kill('SIGKILL');
 			expect(await recordStatus(trial, release, 3)).toBe('pending-rollback');
@@ -164,7 +160,7 @@ describe.concurrent.each(majors)('with Helm %i, the policy of a rollback', major
 	);
 
 	it(
-		"leaves the chart's hooks out, or runs them where a flag says so",
+		'skips chart hooks unless a flag overrides the policy',
 		inTrial(async trial => {
 			await install(trial, major, 'hooks');
 			await upgrade(trial, major, 'hooks', '--set=mode=green');
@@ -182,7 +178,7 @@ describe.concurrent.each(majors)('with Helm %i, the policy of a rollback', major
 	);
 
 	it(
-		'waits for nothing but hooks by the strategy hookOnly',
+		'waits only for hooks with the hookOnly strategy',
 		inTrial(async trial => {
 			await unreadyThenReady(trial, major);
 			const {command, ended} = await roll(trial, major, {
@@ -195,7 +191,7 @@ describe.concurrent.each(majors)('with Helm %i, the policy of a rollback', major
 	);
 
 	it(
-		'waits as watcher and legacy do: for a Service whose load balancer has no address Helm 4 alone tells them apart',
+		'waits for a LoadBalancer address, except with the Helm 4 watcher strategy',
 		inTrial(async trial => {
 			const balanced = {
 				apiVersion: 'v1',
@@ -209,9 +205,9 @@ describe.concurrent.each(majors)('with Helm %i, the policy of a rollback', major
 			});
 			expect(watched.command).toContain(major === 3 ? '--wait ' : '--wait=watcher');
 			expect(watched.ended.code, watched.ended.stderr).toBe(major === 3 ? 9 : 0);
-			expect(watched.plan.notes.some(note => note.startsWith('Helm 3 has no wait strategy watcher'))).toBe(
-				major === 3,
-			);
+			expect(
+				watched.plan.notes.some(note => note.startsWith('Helm 3 does not support the watcher wait strategy')),
+			).toBe(major === 3);
 			const polled = await roll(trial, major, {
 				config: 'release: {timeout: 4s, wait: {strategy: legacy}}',
 				to: 2,
@@ -222,7 +218,7 @@ describe.concurrent.each(majors)('with Helm %i, the policy of a rollback', major
 		}),
 	);
 
-	it.each(['watcher', 'legacy'])('waits for Jobs by %s only where it says so', async strategy =>
+	it.each(['watcher', 'legacy'])('waits for Jobs with the %s strategy only if wait.jobs is set', async strategy =>
 		inTrial(async trial => {
 			await raw(trial, major, [job], [job, configMap('more')]);
 			const without = await roll(trial, major, {
@@ -239,7 +235,7 @@ describe.concurrent.each(majors)('with Helm %i, the policy of a rollback', major
 	);
 
 	it(
-		'drops a wait for Jobs where a flag takes the wait away, and says so',
+		'warns that --wait=hookOnly disables wait.jobs',
 		inTrial(async trial => {
 			await unreadyThenReady(trial, major);
 			const {plan, command, ended} = await roll(trial, major, {
@@ -247,7 +243,7 @@ describe.concurrent.each(majors)('with Helm %i, the policy of a rollback', major
 				flags: ['--wait=hookOnly'],
 			});
 			expect(plan.notes.join('\n')).toContain(
-				'Jobs are not waited for, although team.yaml:1 release.wait.jobs says so',
+				'Helm will not wait for Jobs as requested by team.yaml:1 release.wait.jobs',
 			);
 			expect(command).not.toContain('--wait');
 			expect(ended.code, ended.stderr).toBe(0);
@@ -255,7 +251,7 @@ describe.concurrent.each(majors)('with Helm %i, the policy of a rollback', major
 	);
 
 	it(
-		'keeps so many records, those that the plan names going, and all of them for zero',
+		'prunes the records listed in the plan, and none if history.max is 0',
 		inTrial(async trial => {
 			await install(trial, major, 'web');
 			for (const mode of ['green', 'red', 'yellow']) {
@@ -280,7 +276,7 @@ describe.concurrent.each(majors)('with Helm %i, the policy of a rollback', major
 	);
 
 	it(
-		'leaves what it created where a wait ran out, whatever cleanup_on_failure says',
+		'keeps new resources after a timeout, even with cleanup_on_failure',
 		inTrial(async trial => {
 			await install(trial, major, 'web', '--set=fate=unready,budget=true');
 			await upgrade(trial, major, 'web', '--reset-values', '--wait', '--timeout=60s');
@@ -293,42 +289,38 @@ describe.concurrent.each(majors)('with Helm %i, the policy of a rollback', major
 		}),
 	);
 
-	it.each([true, false])(
-		'deletes what it created before an apply that failed, where cleanup_on_failure is %s',
-		async cleanup =>
-			inTrial(async trial => {
-				await raw(trial, major, [configMap('aa'), configMap('bb')], []);
-				// Room for one of the two: each passes its dry run, and the second of them is refused.
-				const {length} = await names(trial, 'configmaps');
-				await apply(trial, {
-					apiVersion: 'v1',
-					kind: 'ResourceQuota',
-					metadata: {name: 'small'},
-					spec: {hard: {configmaps: String(length + 1)}},
-				});
-				await until('the quota to count', async () => {
-					const {stdout} = await trial.kubectl([
-						'get',
-						'resourcequota',
-						'small',
-						'-o',
-						'jsonpath={.status.used.configmaps}',
-					]);
-					return stdout === String(length);
-				});
-				const {ended} = await roll(trial, major, {
-					config: `release: {rollback: {cleanup_on_failure: ${cleanup}}}`,
-				});
-				expect(ended.code).toBe(9);
-				expect(await recordStatus(trial, release, 3)).toBe('failed');
-				const left = await names(trial, 'configmaps');
-				expect(left.filter(name => ['aa', 'bb'].includes(name))).toHaveLength(cleanup ? 0 : 1);
-				await isAccepted(trial);
-			})(),
+	it.each([true, false])('honors cleanup_on_failure: %s after a failed apply', async cleanup =>
+		inTrial(async trial => {
+			await raw(trial, major, [configMap('aa'), configMap('bb')], []);
+			// The quota allows one more ConfigMap, so both pass the dry run but the second is rejected.
+			const {length} = await names(trial, 'configmaps');
+			await apply(trial, {
+				apiVersion: 'v1',
+				kind: 'ResourceQuota',
+				metadata: {name: 'small'},
+				spec: {hard: {configmaps: String(length + 1)}},
+			});
+			await until('the quota usage to be updated', async () => {
+				const {stdout} = await trial.kubectl([
+					'get',
+					'resourcequota',
+					'small',
+					'-o',
+					'jsonpath={.status.used.configmaps}',
+				]);
+				return stdout === String(length);
+			});
+			const {ended} = await roll(trial, major, {config: `release: {rollback: {cleanup_on_failure: ${cleanup}}}`});
+			expect(ended.code).toBe(9);
+			expect(await recordStatus(trial, release, 3)).toBe('failed');
+			const left = await names(trial, 'configmaps');
+			expect(left.filter(name => ['aa', 'bb'].includes(name))).toHaveLength(cleanup ? 0 : 1);
+			await isAccepted(trial);
+		})(),
 	);
 });
 
-describe.concurrent.each(majors)('with Helm %i, the policy of an uninstall', major => {
+describe.concurrent.each(majors)('uninstall policy with Helm %i', major => {
 	const takeAway = async (
 		trial: Trial,
 		config: string,
@@ -344,7 +336,7 @@ describe.concurrent.each(majors)('with Helm %i, the policy of an uninstall', maj
 		};
 	};
 
-	it.each([true, false])("runs the chart's hooks where chart_hooks is %s", async runs =>
+	it.each([true, false])('honors chart_hooks: %s', async runs =>
 		inTrial(async trial => {
 			await install(trial, major, 'hooks');
 			const {ended} = await takeAway(
@@ -357,11 +349,11 @@ describe.concurrent.each(majors)('with Helm %i, the policy of an uninstall', maj
 		})(),
 	);
 
-	/** Nobody handles its finalizer. */
+	/** No controller handles this finalizer. */
 	const held = {apiVersion: 'v1', kind: 'ConfigMap', metadata: {name: 'held', finalizers: ['example.test/nobody']}};
 
 	it.each(['watcher', 'legacy', 'hookOnly'])(
-		'waits by %s, and where it waits names the timeout that ran out',
+		'applies the %s wait strategy and names the timeout if it expires',
 		async strategy =>
 			inTrial(async trial => {
 				await raw(trial, major, [held]);
@@ -374,7 +366,7 @@ describe.concurrent.each(majors)('with Helm %i, the policy of an uninstall', maj
 					expect(command).toContain('--timeout=0m3s');
 					expect(command.includes('--wait')).toBe(strategy !== 'hookOnly');
 					expect(
-						ended.stderr.includes('The timeout 0m3s from team.yaml:5 release.uninstall.timeout ran out'),
+						ended.stderr.includes('The timeout of 0m3s from team.yaml:5 release.uninstall.timeout expired'),
 					).toBe(strategy !== 'hookOnly');
 					expect(ended.code, ended.stderr).toBe(strategy === 'hookOnly' ? 0 : 9);
 				} finally {
@@ -390,8 +382,8 @@ describe.concurrent.each(majors)('with Helm %i, the policy of an uninstall', maj
 	);
 });
 
-describe.concurrent.each(majors)('with Helm %i, the policy of an upgrade', major => {
-	/** The flags that the policy adds, as the verdict suggests them. */
+describe.concurrent.each(majors)('upgrade policy with Helm %i', major => {
+	/** Returns the policy flags in the upgrade that triage suggests. */
 	const suggested = async (
 		trial: Trial,
 		config: string,
@@ -419,7 +411,7 @@ describe.concurrent.each(majors)('with Helm %i, the policy of an upgrade', major
 	};
 
 	it(
-		'rolls a failed one back, as it is suggested',
+		'suggests flags that roll back a failed upgrade',
 		inTrial(async trial => {
 			await failedUpgrade(trial);
 			const {flags} = await suggested(trial, 'release:\n  timeout: 4s\n  upgrade: {on_failure: rollback}\n');
@@ -436,7 +428,7 @@ describe.concurrent.each(majors)('with Helm %i, the policy of an upgrade', major
 	);
 
 	it(
-		'keeps a failed one',
+		'suggests flags that keep a failed revision and clean up its new resources',
 		inTrial(async trial => {
 			await failedUpgrade(trial);
 			const {flags} = await suggested(
@@ -462,7 +454,7 @@ describe.concurrent.each(majors)('with Helm %i, the policy of an upgrade', major
 	);
 
 	it(
-		"leaves the chart's hooks out, as it is suggested",
+		'suggests --no-hooks when chart hooks are disabled',
 		inTrial(async trial => {
 			await install(trial, major, 'hooks');
 			await trial.helm(major, ['upgrade', release, chart('hooks'), '--set=fates.pre-upgrade=fail'], {
@@ -476,7 +468,7 @@ describe.concurrent.each(majors)('with Helm %i, the policy of an upgrade', major
 	);
 
 	it(
-		'waits for Jobs, as it is suggested',
+		'suggests flags that wait for Jobs',
 		inTrial(async trial => {
 			await raw(trial, major, [job]);
 			const again = [
@@ -496,14 +488,14 @@ describe.concurrent.each(majors)('with Helm %i, the policy of an upgrade', major
 	);
 
 	it(
-		'is told that Helm waits where it is to roll back, although the strategy says not to',
+		'warns that on_failure: rollback makes Helm wait despite hookOnly',
 		inTrial(async trial => {
 			await failedUpgrade(trial);
 			const {needs, flags} = await suggested(
 				trial,
 				'release:\n  timeout: 4s\n  wait: {strategy: hookOnly}\n  upgrade: {on_failure: rollback}\n',
 			);
-			expect(needs).toContain('makes Helm wait all the same');
+			expect(needs).toContain(`makes Helm wait (${major === 3 ? '--wait' : 'watcher'}) even though`);
 			const ran = await trial.helm(
 				major,
 				['upgrade', release, chart('web'), '--set=fate=unready,mode=green', ...flags],

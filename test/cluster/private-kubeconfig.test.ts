@@ -1,4 +1,4 @@
-/** Helm acts on the cluster that the plan was read from, with the session's login, whenever the kubeconfig is replaced. */
+/** Helm must use the planned cluster and the session's credentials, even if the kubeconfig is replaced. */
 import {copyFile, readdir, readFile, writeFile} from 'node:fs/promises';
 import path from 'node:path';
 import process from 'node:process';
@@ -23,7 +23,7 @@ let replacement: string;
 
 beforeAll(async () => {
 	clusters = await openTwoClusters();
-	replacement = await clusters.kubeconfig('replacement', 'one', {leads: {one: 'two'}});
+	replacement = await clusters.kubeconfig('replacement', 'one', {redirects: {one: 'two'}});
 });
 
 afterAll(async () => {
@@ -74,7 +74,7 @@ describe.each(majors)('with Helm %i and the same release in two clusters', major
 		}
 	});
 
-	/** `beforeHelm` is a shell command that runs after every check of ours, just before the real Helm. */
+	/** `beforeHelm` is a shell command that runs after all preflight checks, just before the real Helm. */
 	const open = async (kubeconfig: string, beforeHelm = 'true'): Promise<Session> =>
 		composed({
 			kubeconfig,
@@ -129,7 +129,7 @@ describe.each(majors)('with Helm %i and the same release in two clusters', major
 		['rollback', rollback],
 		['uninstall', uninstall],
 	])('%s', (name, act) => {
-		it.each(['before', 'after'])('is refused when the kubeconfig is replaced %s the plan', async when => {
+		it.each(['before', 'after'])('is rejected when the kubeconfig is replaced %s planning', async when => {
 			const file = await clusters.kubeconfig('config', 'one');
 			const session = await open(file);
 			const replace = async (): Promise<void> => copyFile(replacement, file);

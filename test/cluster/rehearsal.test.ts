@@ -1,4 +1,4 @@
-/** What a rehearsal says of a rollback, proved by doing it: what is created and deleted by the API server's audit log, what is changed by the objects themselves. */
+/** Compares rollback plans with what Helm then creates, deletes and changes. */
 import {beforeAll, describe, expect, inject, it} from 'vitest';
 import {gadgetDefinition, otherCases} from './drift-outcomes/cases-others.ts';
 import {plainCases} from './drift-outcomes/cases-plain.ts';
@@ -11,7 +11,7 @@ import {restrict} from './incidents/around.ts';
 import {prove, rehearsed, sessionFor, type Proof} from './rehearsal/prove.ts';
 import {situations} from './rehearsal/situations.ts';
 
-/** Long enough for hooks and patches, and no wait for pods that never get ready. */
+/** Waits for hooks but not for pods, some of which never become ready. */
 const quick = {wait: 'hookOnly', timeout: 20} as const;
 
 const inTrial = async <T>(work: (trial: Trial) => Promise<T>): Promise<T> => {
@@ -23,21 +23,21 @@ const inTrial = async <T>(work: (trial: Trial) => Promise<T>): Promise<T> => {
 	}
 };
 
-const holds = ({plan, parsed: said, seen, label: words}: Proof): void => {
+const holds = ({plan, predicted, actual, stderr}: Proof): void => {
 	const refused = plan.objects.filter(({refusal}) => refusal !== null);
-	expect(seen).toEqual(said);
-	expect({failed: words !== '', label: words}).toMatchObject({failed: refused.length > 0});
+	expect(actual).toEqual(predicted);
+	expect({failed: stderr !== '', stderr}).toMatchObject({failed: refused.length > 0});
 	for (const {address} of refused) {
-		expect(words).toContain(address.split('/').at(-1));
+		expect(stderr).toContain(address.split('/').at(-1));
 	}
 };
 
-describe.skipIf(!isOwnCluster())('the lists of a rehearsal', () => {
+describe.skipIf(!isOwnCluster())('rollback plan', () => {
 	it.concurrent.for(
 		situations.flatMap(situation =>
 			situation.majors.map(major => ({name: `${situation.name}, Helm ${major}`, situation, major})),
 		),
-	)('are what happens: $name', async ({situation, major}) => {
+	)('predicts the changes Helm makes: $name', async ({situation, major}) => {
 		await inTrial(async trial => {
 			await situation.make(trial, major);
 			const proof = await prove(trial, major, {
@@ -45,16 +45,16 @@ describe.skipIf(!isOwnCluster())('the lists of a rehearsal', () => {
 				to: situation.to,
 				flags: {...quick, ...situation.flags(major)},
 			});
-			expect(proof!.stopped).toEqual([]);
+			expect(proof!.blockers).toEqual([]);
 			expect(proof!.plan.reasons.map(({code}) => code).toSorted()).toEqual(situation.codes(major).toSorted());
-			expect(proof!.parsed).toMatchObject(situation.parsed(trial, major));
+			expect(proof!.predicted).toMatchObject(situation.predicted(trial, major));
 			holds(proof!);
 		});
 	});
 });
 
-describe.each(majors)('a right to delete that is missing, with Helm %i', major => {
-	it('is found before Helm finds it, and is what Helm then meets', async () => {
+describe.each(majors)('rollback plan with Helm %i', major => {
+	it('predicts the effect of a missing delete permission', async () => {
 		await inTrial(async trial => {
 			await restrict(trial, [
 				{apiGroups: [''], resources: ['secrets'], verbs: ['*']},
@@ -91,10 +91,10 @@ const modes: readonly Made[] = [
 	{name: 'Helm 4, client-side', major: 4, flags: ['--server-side=false'], next: 4, forced: false},
 	{name: 'Helm 4, server-side', major: 4, flags: [], next: 4, forced: false},
 	{name: 'Helm 4, server-side, forced', major: 4, flags: [], next: 4, forced: true},
-	{name: 'Helm 4 on what Helm 3 wrote', major: 3, flags: [], next: 4, forced: false},
+	{name: 'Helm 4 after Helm 3', major: 3, flags: [], next: 4, forced: false},
 ];
 
-describe.skipIf(!isOwnCluster())('the lists of a rehearsal, where every field was edited by hand', () => {
+describe.skipIf(!isOwnCluster())('rollback plan after extensive manual edits', () => {
 	beforeAll(async () => {
 		const {
 			programs,
@@ -111,7 +111,7 @@ describe.skipIf(!isOwnCluster())('the lists of a rehearsal, where every field wa
 		await trial.end();
 	});
 
-	it.for(modes)('are what happens: $name', async made => {
+	it.for(modes)('predicts the changes Helm makes: $name', async made => {
 		await inTrial(async trial => {
 			await makeCases(trial, made, cases);
 			const proof = await prove(trial, made.next, {
@@ -119,28 +119,28 @@ describe.skipIf(!isOwnCluster())('the lists of a rehearsal, where every field wa
 				to: 1,
 				flags: {...quick, forceConflicts: made.forced},
 			});
-			expect(proof!.stopped).toEqual([]);
-			expect(proof!.seen).toEqual(proof!.parsed);
+			expect(proof!.blockers).toEqual([]);
+			expect(proof!.actual).toEqual(proof!.predicted);
 			expect(proof!.plan.objects.some(({refusal}) => refusal !== null)).toBe(true);
-			expect(proof!.label).not.toBe('');
+			expect(proof!.stderr).not.toBe('');
 		});
 	});
 });
 
-describe.skipIf(!isOwnCluster())('the lists of a rehearsal after an incident', () => {
+describe.skipIf(!isOwnCluster())('rollback plan after an incident', () => {
 	it.concurrent.for(
 		incidents.flatMap(incident =>
 			incident.majors.map(major => ({name: `${incident.name}, Helm ${major}`, incident, major})),
 		),
-	)('are what happens: $name', {timeout: 400_000}, async ({incident, major}) => {
+	)('predicts the changes Helm makes: $name', {timeout: 400_000}, async ({incident, major}) => {
 		await inTrial(async trial => {
 			await incident.make(trial, major);
-			// A hook of the target that failed fails again, as the plan says
+			// The target's hook would fail again, as the plan warns.
 			const flags = {...quick, noHooks: incident.name === 'rollback-hook-failed'};
 			const proof = await prove(trial, major, {release: incident.release, to: null, flags});
-			const stopped = proof?.stopped ?? ['nothing to go back to'];
-			if (stopped.length > 0) {
-				expect(proof?.seen ?? null).toBeNull();
+			const blockers = proof?.blockers ?? ['no rollback target'];
+			if (blockers.length > 0) {
+				expect(proof?.actual ?? null).toBeNull();
 				return;
 			}
 

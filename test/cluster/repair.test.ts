@@ -1,4 +1,3 @@
-/** Repairs the records of real incidents by the way that triage recommends, through the command line, puts them back and repairs them again, and has both Helms work on what was written. */
 import {describe, expect, inject, it} from 'vitest';
 import {toGoJson} from '../../source/release/record/edit-json.ts';
 import {endOfLog} from './harness/audit-log.ts';
@@ -24,17 +23,17 @@ const make = async (name: string, trial: Trial, major: Major): Promise<void> => 
 
 type Records = ReadonlyMap<string, Snapshot>;
 
-/** What a record is to be afterwards, by its body and its labels before. */
+/** The expected changes to a record's body and labels. */
 type Wanted = {readonly body: (body: string) => string; readonly labels: Readonly<Record<string, string>>};
 
 type Case = {
 	readonly incident: string;
 	readonly fix: readonly string[];
-	/** Whether triage recommends just this. */
+	/** Whether triage recommends exactly this repair. */
 	readonly recommended: boolean;
-	/** Records that are written, by revision; null for one that goes. */
+	/** Changed records by revision. Null means deleted. */
 	readonly changes: (trial: Trial, before: Records) => Readonly<Record<number, Wanted | null>>;
-	/** What both Helms upgrade with. */
+	/** Arguments for the follow-up `helm upgrade`. */
 	readonly upgrade: (trial: Trial, one: Major, maker: Major) => readonly string[];
 };
 
@@ -56,7 +55,7 @@ const custom = (trial: Trial): readonly string[] => [
 
 const manifestOf = (body: string): string => (JSON.parse(body) as {manifest: string}).manifest;
 
-/** The body with another manifest, and not one byte else. */
+/** Replaces the manifest, preserving every other byte. */
 const withManifest = (body: string, change: (manifest: string) => string): string => {
 	const manifest = manifestOf(body);
 	return body.replace(`"manifest":${toGoJson(manifest)}`, () => `"manifest":${toGoJson(change(manifest))}`);
@@ -116,7 +115,7 @@ const cases: readonly Case[] = [
 		incident: 'stolen-object',
 		fix: ['--fix=keep', `--object=ConfigMap/${release}-config`],
 		recommended: false,
-		// Server-side, the hand that took the object still holds its annotation
+		// With server-side apply, kubectl still manages the annotation that it changed.
 		upgrade: (_, one, maker) => [...web(), ...(one === 4 && maker === 4 ? ['--force-conflicts'] : [])],
 		changes: () => ({
 			2: {
@@ -157,7 +156,7 @@ const holdsChanges = (before: Records, after: Records, changes: Readonly<Record<
 	for (const [name, record] of after) {
 		const wanted = changed.get(name);
 		if (wanted === undefined || wanted === null) {
-			// Not one byte, its resourceVersion included
+			// Unchanged, including its resourceVersion.
 			expect(record).toEqual(before.get(name));
 		} else {
 			contentIs(record, before.get(name)!, wanted);
@@ -165,7 +164,7 @@ const holdsChanges = (before: Records, after: Records, changes: Readonly<Record<
 	}
 };
 
-/** Both Helms list every record, and upgrade on top of them; in the end one revision is deployed, the newest. */
+/** Expects Helm 3 and 4 to list every record and upgrade the release, leaving only the latest revision deployed. */
 const helmsGoOn = async (trial: Trial, major: Major, upgrade: (one: Major) => readonly string[]): Promise<void> => {
 	const other: Major = major === 3 ? 4 : 3;
 	const records = await snapshots(trial, release);
@@ -184,9 +183,9 @@ const helmsGoOn = async (trial: Trial, major: Major, upgrade: (one: Major) => re
 		]);
 	}
 
-	const told = await helmHistory(trial, other, release);
-	expect(told.filter(({status: word}) => word === 'deployed').map(({revision}) => revision)).toEqual([
-		told.at(-1)!.revision,
+	const history = await helmHistory(trial, other, release);
+	expect(history.filter(({status: word}) => word === 'deployed').map(({revision}) => revision)).toEqual([
+		history.at(-1)!.revision,
 	]);
 };
 
@@ -211,9 +210,9 @@ const putBack = async ({program, before}: Acted, trial: Trial): Promise<void> =>
 
 const dead = '--client-dead=this test ended it';
 
-describe.concurrent.each(majors)('records of Helm %i', major => {
+describe.concurrent.each(majors)('repair of Helm %i release records', major => {
 	it.for(sampleBy(cases, ({fix}) => fix[0]))(
-		'$incident is repaired by $fix, put back, repaired again, and both Helms go on',
+		'repairs $incident with $fix, supports undo, and lets Helm 3 and 4 upgrade',
 		async told => {
 			await inTrial(async trial => {
 				await make(told.incident, trial, major);
@@ -221,7 +220,7 @@ describe.concurrent.each(majors)('records of Helm %i', major => {
 				const before = await snapshots(trial, release);
 				const line = ['repair', release, ...told.fix, dead];
 				if (told.recommended) {
-					// Pods that are still to become ready are what triage speaks of first
+					// Triage would otherwise report the unready pods first.
 					await trial.kubectl(['rollout', 'status', `deployment/${release}`, '--timeout=60s']);
 					const {stdout} = await program.run(['triage', release, '-o', 'json']);
 					const {recommended} = JSON.parse(stdout) as {
@@ -248,7 +247,7 @@ describe.concurrent.each(majors)('records of Helm %i', major => {
 		},
 	);
 
-	it('a stored API that is gone is mapped in a new revision, as triage recommends, and both Helms go on', async () => {
+	it('migrates a removed API in a new revision, as triage recommends', async () => {
 		await inTrial(async trial => {
 			await make('removed-api-unnoticed', trial, major);
 			const program = programOn(bundle, trial, major, release);
@@ -293,13 +292,13 @@ describe.concurrent.each(majors)('records of Helm %i', major => {
 			await putBack({program, before}, trial);
 			await actOn({program}, line);
 			await trial.forgetDiscovery();
-			const told = await helmHistory(trial, major, release);
-			expect(told.map(({status: word}) => word)).toEqual(['superseded', 'deployed']);
+			const history = await helmHistory(trial, major, release);
+			expect(history.map(({status: word}) => word)).toEqual(['superseded', 'deployed']);
 			await helmsGoOn(trial, major, () => custom(trial));
 		})();
 	});
 
-	it('a rollback that hangs on a gone API is freed as triage recommends, and the older revision can be gone back to once it is mapped', async () => {
+	it('unlocks a rollback stuck on a removed API and migrates its target revision', async () => {
 		await inTrial(async trial => {
 			await make('removed-api', trial, major);
 			const program = programOn(bundle, trial, major, release);
@@ -317,7 +316,7 @@ describe.concurrent.each(majors)('records of Helm %i', major => {
 		})();
 	});
 
-	it('a gone API that stands in a hook alone stops a rollback to it, which says how it is mapped, and then goes through', async () => {
+	it('suggests a working repair when a removed API in a hook blocks a rollback', async () => {
 		await inTrial(async trial => {
 			await defineWidgets(trial);
 			const withHook = (version: string): string =>
@@ -348,7 +347,7 @@ describe.concurrent.each(majors)('records of Helm %i', major => {
 		})();
 	});
 
-	it('a record that was copied into another namespace is set aside there, and its original is unharmed', async () => {
+	it('deletes a record copied to another namespace without changing the original', async () => {
 		await inTrial(async trial => {
 			await make('record-moved', trial, major);
 			const before = await snapshots(trial, release);
@@ -366,7 +365,7 @@ describe.concurrent.each(majors)('records of Helm %i', major => {
 		})();
 	});
 
-	it('an object of another release that is kept in the stored manifest outlives an uninstall', async () => {
+	it('protects a resource owned by another release from an uninstall', async () => {
 		await inTrial(async trial => {
 			await make('taken-by-release', trial, major);
 			const program = programOn(bundle, trial, major, release);
@@ -386,8 +385,8 @@ describe.concurrent.each(majors)('records of Helm %i', major => {
 	});
 });
 
-describe.concurrent.each(majors)('live objects of Helm %i', major => {
-	it("a hook's Job that was left behind is deleted once it has ended, its log saved, and the hook runs again", async () => {
+describe.concurrent.each(majors)('repair of live resources with Helm %i', major => {
+	it('deletes a leftover hook Job so that the hook can run again', async () => {
 		await inTrial(async trial => {
 			await make('hook-leftover', trial, major);
 			const program = programOn(bundle, trial, major, release);
@@ -422,7 +421,7 @@ describe.concurrent.each(majors)('live objects of Helm %i', major => {
 		})();
 	});
 
-	it('an object that hangs on a finalizer goes once that is taken off, by a word that its controller is gone', async () => {
+	it('removes a finalizer once the user acknowledges that no controller was found', async () => {
 		await inTrial(async trial => {
 			await make('uninstall-finalizer', trial, major);
 			const program = programOn(bundle, trial, major, release);
@@ -443,7 +442,7 @@ describe.concurrent.each(majors)('live objects of Helm %i', major => {
 		})();
 	});
 
-	it('a finalizer whose controller runs is left alone, and taken off once it is shown gone', async () => {
+	it('removes a finalizer only after its controller has stopped', async () => {
 		await inTrial(async trial => {
 			const domain = `${trial.namespace}.example.org`;
 			const labels = {app: 'keeper', owner: domain};
@@ -503,9 +502,7 @@ describe.concurrent.each(majors)('live objects of Helm %i', major => {
 			});
 			const shown = await program.run([...line, '--dry-run']);
 			expect(shown.code, shown.stderr).toBe(0);
-			expect(shown.stdout.replaceAll(/\s+/gv, ' ')).toContain(
-				'has no ready pod, and none is wanted. To bring it back is better',
-			);
+			expect(shown.stdout.replaceAll(/\s+/gv, ' ')).toContain('is scaled to zero. Restoring it is safer');
 			await actOn({program}, line);
 			const now = await trial.kubectl([
 				'get',
@@ -520,8 +517,8 @@ describe.concurrent.each(majors)('live objects of Helm %i', major => {
 	});
 });
 
-describe.skipIf(!isOwnCluster())('a repair that is only shown', () => {
-	it.concurrent("leaves nothing but reads, dry runs and reviews in the API server's audit log", async () => {
+describe.skipIf(!isOwnCluster())('repair --dry-run', () => {
+	it.concurrent('sends only reads, dry runs and access reviews to the API server', async () => {
 		await inTrial(async trial => {
 			await make('removed-api-unnoticed', trial, 4);
 			const {run} = programOn(bundle, trial, 4, release);

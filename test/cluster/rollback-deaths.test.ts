@@ -1,4 +1,3 @@
-/** The program is killed, or loses its terminal, at several points of a rollback that Helm carries out, on a real cluster. */
 import {afterAll, beforeAll, describe, expect, it} from 'vitest';
 import {built} from './harness/built.ts';
 import {endAt, hasEnded, isBegun, isSaved, step, type Point} from './harness/end-at.ts';
@@ -13,15 +12,15 @@ const release = 'shop';
 const rollback = ['rollback', release, '1'];
 
 const points: readonly Point[] = [
-	{when: 'the act is begun', signal: 'SIGKILL', seen: line => line['step'] === null && line['result'] === 'started'},
-	{when: 'the records are saved', signal: 'SIGKILL', seen: step('backup', 'done')},
+	{when: 'the action starts', signal: 'SIGKILL', seen: line => line['step'] === null && line['result'] === 'started'},
+	{when: 'the backup is written', signal: 'SIGKILL', seen: step('backup', 'done')},
 	{when: 'Helm is about to start', signal: 'SIGKILL', seen: step('run', 'started')},
-	{when: 'Helm is about to start, with its terminal', signal: 'SIGHUP', seen: step('run', 'started')},
-	{when: 'Helm has ended', signal: 'SIGKILL', seen: step('run', 'exit 0')},
-	{when: 'Helm has ended, with its terminal', signal: 'SIGHUP', seen: step('run', 'exit 0')},
+	{when: 'Helm is about to start', signal: 'SIGHUP', seen: step('run', 'started')},
+	{when: 'Helm has exited', signal: 'SIGKILL', seen: step('run', 'exit 0')},
+	{when: 'Helm has exited', signal: 'SIGHUP', seen: step('run', 'exit 0')},
 ];
 
-describe.each(majors)('with Helm %i, the program is ended', major => {
+describe.each(majors)('interrupted rollback with Helm %i', major => {
 	let trial: Trial;
 	let program: Program;
 
@@ -40,13 +39,13 @@ describe.each(majors)('with Helm %i, the program is ended', major => {
 		return history.at(-1)!;
 	};
 
-	/** Whether a Helm of ours is said to run still: the judgement finds it by the journal. */
+	/** Triage finds a Helm process started by helm-triage through the journal. */
 	const isRunning = async (): Promise<boolean> => {
 		const {stdout} = await program.run(['triage', release, '-o', 'json']);
 		return (JSON.parse(stdout) as {verdict: string}).verdict === 'held';
 	};
 
-	it.for(points)('when $when: Helm goes on, nothing is lost, and what follows works', async point => {
+	it.for(points)('recovers from $signal when $when', async point => {
 		await trial.helm(major, [
 			'upgrade',
 			release,
@@ -61,7 +60,7 @@ describe.each(majors)('with Helm %i, the program is ended', major => {
 		const {ended, lines} = await endAt(program, trial.home, point, {arguments: rollback, release});
 		expect(ended.signal ?? ended.code).not.toBe(0);
 
-		await until('Helm to have ended', async () => !(await isRunning()));
+		await until('Helm to exit', async () => !(await isRunning()));
 		const after = await newest();
 		expect(after.status).toBe('deployed');
 		expect(isBegun(lines) || after.revision === revision).toBe(true);

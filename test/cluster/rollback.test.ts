@@ -1,4 +1,3 @@
-/** The main job on a real cluster: a release whose upgrade was killed is found, opened, explained and rolled back, and Helm works again. */
 import process from 'node:process';
 import {afterAll, beforeAll, describe, expect, inject, it} from 'vitest';
 import type {Ended} from '../cli/bundle.ts';
@@ -13,7 +12,7 @@ import {killedUpgrade} from './incidents/locks.ts';
 
 const bundle = built();
 
-describe.concurrent.each(majors)('with Helm %i, a release whose upgrade was killed', major => {
+describe.concurrent.each(majors)('killed upgrade with Helm %i', major => {
 	let trial: Trial;
 
 	beforeAll(async () => {
@@ -37,7 +36,7 @@ describe.concurrent.each(majors)('with Helm %i, a release whose upgrade was kill
 		]);
 	};
 
-	it('is found, opened, explained and rolled back from the terminal UI', async () => {
+	it('diagnoses and rolls back the release in the terminal UI', async () => {
 		const {admin} = inject('cluster').kubeconfigs;
 		const session = await sessionOn(admin, {
 			namespace: trial.namespace,
@@ -46,25 +45,25 @@ describe.concurrent.each(majors)('with Helm %i, a release whose upgrade was kill
 		});
 		const ui = open(session, {signalGracePeriodMs: 120_000});
 		try {
-			await ui.see('screen', 'pending-upgrade', 'may be running');
+			await ui.see('screen', 'pending-upgrade', 'may be in progress');
 			ui.press('filter');
 			ui.type('screen\r');
 			await ui.see('1 of 2');
 			ui.press('open');
 			await ui.see('may still be running');
-			// Seconds old: only a person's word that the client is dead lifts the waiting time.
+			// The lock is only seconds old, so it counts as held until the user confirms that Helm is dead.
 			ui.press('client-dead');
-			await ui.see('client is dead');
+			await ui.see('Is the Helm client that wrote revision 2');
 			ui.type('it was killed by this test\r');
-			await ui.see('The upgrade to 2 was cut off', 'Roll back to 1', 'certain');
+			await ui.see('Upgrade to revision 2 was interrupted', 'Roll back to revision 1', 'certain');
 			ui.press('open');
-			await ui.see('GO', 'back to 1', '2 roll back to 1');
+			await ui.see('GO', 'to revision 1', '2 roll back to revision 1');
 			ui.press('run');
-			await ui.see('Type the name of the release');
+			await ui.see('Type the release name');
 			ui.type('screen\r');
-			await ui.see('Helm has ended');
+			await ui.see('Helm has exited');
 			ui.press('skip-watch');
-			await ui.see('Rolled screen back to 1', '3 deployed');
+			await ui.see('Rolled back screen to revision 1', '3 deployed');
 			expect(await recordStatus(trial, 'screen', 3)).toBe('deployed');
 		} finally {
 			await ui.close();
@@ -73,7 +72,7 @@ describe.concurrent.each(majors)('with Helm %i, a release whose upgrade was kill
 		await upgradeWorks('screen');
 	});
 
-	it('is explained and rolled back from the command line, held to the plan that was shown', async () => {
+	it('diagnoses and rolls back the release from the command line, and rejects a stale digest', async () => {
 		const program = programOn(bundle, trial, major, 'command');
 		const run = async (...arguments_: string[]): Promise<Ended> => program.run(arguments_);
 

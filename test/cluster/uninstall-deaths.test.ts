@@ -1,4 +1,3 @@
-/** The program is killed, or loses its terminal, at several points of an uninstall that Helm carries out, on a real cluster. */
 import {readdirSync, readFileSync} from 'node:fs';
 import {describe, expect, it} from 'vitest';
 import {built} from './harness/built.ts';
@@ -12,14 +11,14 @@ const release = 'shop';
 const uninstall = ['uninstall', release];
 
 const points: readonly Point[] = [
-	{when: 'the act is begun', signal: 'SIGKILL', seen: line => line['step'] === null && line['result'] === 'started'},
-	{when: 'the records are saved', signal: 'SIGKILL', seen: step('backup', 'done')},
+	{when: 'the action starts', signal: 'SIGKILL', seen: line => line['step'] === null && line['result'] === 'started'},
+	{when: 'the backup is written', signal: 'SIGKILL', seen: step('backup', 'done')},
 	{when: 'Helm is about to start', signal: 'SIGKILL', seen: step('run', 'started')},
-	{when: 'Helm is about to start, with its terminal', signal: 'SIGHUP', seen: step('run', 'started')},
-	{when: 'Helm has ended', signal: 'SIGKILL', seen: step('run', 'exit 0')},
+	{when: 'Helm is about to start', signal: 'SIGHUP', seen: step('run', 'started')},
+	{when: 'Helm has exited', signal: 'SIGKILL', seen: step('run', 'exit 0')},
 ];
 
-/** Whether a Helm works in the trial's namespace: by the command lines of this machine's processes. */
+/** Whether a local Helm process is running for the test's namespace. */
 const isRunning = ({namespace, program}: Trial): boolean =>
 	readdirSync('/proc')
 		.filter(name => /^\d+$/v.test(name))
@@ -28,15 +27,15 @@ const isRunning = ({namespace, program}: Trial): boolean =>
 				const line = readFileSync(`/proc/${name}/cmdline`, 'utf8').split('\0');
 				return line.includes(`--namespace=${namespace}`) && [program(3), program(4)].includes(line[0]!);
 			} catch {
-				// It has ended meanwhile
+				// The process has exited.
 				return false;
 			}
 		});
 
 const bundle = built();
 
-describe.concurrent.each(majors)('with Helm %i, the program is ended', major => {
-	it.for(points)('when $when: Helm goes on, nothing is lost, and what follows works', async point => {
+describe.concurrent.each(majors)('interrupted uninstall with Helm %i', major => {
+	it.for(points)('recovers from $signal when $when', async point => {
 		await inTrial(async trial => {
 			await trial.helm(major, [
 				'install',
@@ -50,13 +49,13 @@ describe.concurrent.each(majors)('with Helm %i, the program is ended', major => 
 			const {ended, lines} = await endAt(program, trial.home, point, {arguments: uninstall, release});
 			expect(ended.signal ?? ended.code).not.toBe(0);
 
-			// A Helm that was started goes on in a session of its own, through the slow hook to its end
+			// Once started, Helm runs detached and finishes the uninstall.
 			const isGone = async (): Promise<boolean> => {
 				const left = await snapshots(trial, release);
 				return left.size === 0;
 			};
 
-			await until('Helm to have ended', async () => !isRunning(trial));
+			await until('Helm to exit', async () => !isRunning(trial));
 			const went = await isGone();
 			expect(went || !hasEnded(lines)).toBe(true);
 			expect(went && !isBegun(lines)).toBe(false);

@@ -1,4 +1,3 @@
-/** Uninstalls on a real cluster: what a rehearsal says is what Helm does, by the audit log; and what was stuck, kept or taken back is taken by both Helms. */
 import {describe, expect, inject, it} from 'vitest';
 import {planUninstall} from '../../source/actions/uninstall/collect.ts';
 import {drainSteps} from '../../source/shared/progress.ts';
@@ -29,14 +28,14 @@ const endsWith = (addresses: readonly string[], ends: readonly string[]): void =
 	}
 };
 
-/** What was said is what was seen, and the records are gone but for those that Helm cannot read. */
-const holds = ({parsed: said, seen, records, label: words}: Proof): void => {
-	expect(seen, words).toEqual(said);
-	expect(words).toBe('');
-	expect(records.left.filter(name => records.parsed.includes(name))).toEqual([]);
+/** Expects Helm to have deleted exactly the predicted resources, and every record that the plan lists. */
+const holds = ({predicted, actual, records, stderr}: Proof): void => {
+	expect(actual, stderr).toEqual(predicted);
+	expect(stderr).toBe('');
+	expect(records.left.filter(name => records.predicted.includes(name))).toEqual([]);
 };
 
-describe.skipIf(!isOwnCluster())('the list of a rehearsal', () => {
+describe.skipIf(!isOwnCluster())('uninstall plan', () => {
 	it.concurrent.for(
 		sampleBy(
 			situations.flatMap(situation =>
@@ -44,22 +43,22 @@ describe.skipIf(!isOwnCluster())('the list of a rehearsal', () => {
 			),
 			({major}) => major,
 		),
-	)('is what Helm deletes: $name', async ({situation, major}) => {
+	)('predicts what Helm deletes: $name', async ({situation, major}) => {
 		await inTrial(async trial => {
 			await situation.make(trial, major);
 			const proof = await prove(trial, major, {release, flags: situation.flags});
 			expect(proof!.plan.reasons.map(({code}) => code).toSorted()).toEqual(situation.codes(major).toSorted());
-			endsWith(proof!.parsed, situation.goes(major));
+			endsWith(proof!.predicted, situation.deleted(major));
 			endsWith(
 				proof!.plan.objects.filter(({change}) => change === 'keep').map(({address}) => address),
-				situation.stays(major),
+				situation.kept(major),
 			);
 			for (const note of situation.notes) {
 				expect(proof!.plan.notes.join('\n')).toContain(note);
 			}
 
-			if (proof!.stopped.length > 0) {
-				// An older Helm that takes what is another's: the list is proved all the same
+			if (proof!.blockers.length > 0) {
+				// The plan is blocked because Helm 3 deletes another release's resource. Verify that it really does.
 				const command = proof!.plan.steps.find(({id}) => id === 'run')!.command!;
 				await trial.helm(major, command.slice(1));
 				const {stdout} = await trial.kubectl(['get', 'configmap', 'taken', '--ignore-not-found', '-o', 'name']);
@@ -78,10 +77,10 @@ describe.skipIf(!isOwnCluster())('the list of a rehearsal', () => {
 			),
 			({major}) => major,
 		),
-	)('is what Helm deletes after an incident: $name', {timeout: 400_000}, async ({incident, major}) => {
+	)('predicts what Helm deletes after an incident: $name', {timeout: 400_000}, async ({incident, major}) => {
 		await inTrial(async trial => {
 			await incident.make(trial, major);
-			// A hook that failed fails again, as the plan says
+			// A failed hook would fail again, as the plan warns.
 			const proof = await prove(trial, major, {
 				release: incident.release,
 				flags: {
@@ -89,8 +88,8 @@ describe.skipIf(!isOwnCluster())('the list of a rehearsal', () => {
 					noHooks: incident.name === 'uninstall-hook-failed' || incident.name === 'terminating-namespace',
 				},
 			});
-			if (proof === null || proof.stopped.length > 0) {
-				expect(proof?.seen ?? null).toBeNull();
+			if (proof === null || proof.blockers.length > 0) {
+				expect(proof?.actual ?? null).toBeNull();
 				return;
 			}
 
@@ -99,10 +98,10 @@ describe.skipIf(!isOwnCluster())('the list of a rehearsal', () => {
 	});
 });
 
-describe.concurrent.each(majors)('with Helm %i', major => {
+describe.concurrent.each(majors)('uninstall with Helm %i', major => {
 	const other: Major = major === 3 ? 4 : 3;
 
-	/** Both Helms read every record, and take an upgrade. */
+	/** Expects Helm 3 and 4 to read the history and upgrade the release. */
 	const helmsGoOn = async (trial: Trial, name: string): Promise<void> => {
 		for (const one of [major, other]) {
 			const history = await helmHistory(trial, one, release);
@@ -122,7 +121,7 @@ describe.concurrent.each(majors)('with Helm %i', major => {
 		expect((JSON.parse(stdout) as {info: {status: string}}).info.status).toBe('deployed');
 	};
 
-	it('a right to delete that is missing is found before Helm finds it, and is what Helm then meets', async () => {
+	it('predicts a failure caused by a missing delete permission', async () => {
 		await inTrial(async trial => {
 			await cannotDelete(trial);
 			await trial.helm(major, ['install', release, chart('keep'), '--set=kept=false']);
@@ -149,11 +148,11 @@ describe.concurrent.each(majors)('with Helm %i', major => {
 		})();
 	});
 
-	it('a kind that is gone is a stop, and what Helm would have done is what it says', async () => {
+	it('predicts a failure caused by a removed API', async () => {
 		await inTrial(async trial => {
 			await incidents.find(({name}) => name === 'removed-api-unnoticed')!.make(trial, major);
 			const proof = await prove(trial, major, {release});
-			expect(proof!.stopped).toContain('kind-not-served');
+			expect(proof!.blockers).toContain('kind-not-served');
 			const {exitCode, stderr} = await trial.helm(
 				major,
 				proof!.plan.steps.find(({id}) => id === 'run')!.command!.slice(1),
@@ -167,7 +166,7 @@ describe.concurrent.each(majors)('with Helm %i', major => {
 		})();
 	});
 
-	it('the program takes a release away, its records come back by an undo, its objects by a rollback, and both Helms go on', async () => {
+	it('uninstalls a release, then restores its records with undo and its resources with a rollback', async () => {
 		await inTrial(async trial => {
 			await trial.helm(major, ['install', release, chart('web')]);
 			await trial.helm(major, ['upgrade', release, chart('web'), '--set=mode=green']);
@@ -177,7 +176,7 @@ describe.concurrent.each(majors)('with Helm %i', major => {
 			expect(planned.reasons).toEqual([]);
 			const done = await act(['uninstall', release], planned.digest);
 			expect(done.code, done.stderr).toBe(0);
-			expect(done.stdout).toContain(`Helm reads no record of ${release} now.`);
+			expect(done.stdout).toContain(`Helm no longer finds any record of ${release}.`);
 			const gone = await snapshots(trial, release);
 			expect(gone.size).toBe(0);
 
@@ -215,7 +214,7 @@ describe.concurrent.each(majors)('with Helm %i', major => {
 		})();
 	});
 
-	it('the history that was kept takes a rollback, and both Helms go on', async () => {
+	it('allows a rollback after --keep-history', async () => {
 		await inTrial(async trial => {
 			await trial.helm(major, ['install', release, chart('web')]);
 			const {plan, act} = programOn(bundle, trial, major, release);
@@ -235,7 +234,7 @@ describe.concurrent.each(majors)('with Helm %i', major => {
 		})();
 	});
 
-	it('an object that a finalizer holds is named, accepted or not', async () => {
+	it('reports a resource with a finalizer before and after the uninstall', async () => {
 		await inTrial(async trial => {
 			await trial.helm(major, ['install', release, chart('web')]);
 			await guard(trial, 'configmap', `${release}-config`);
@@ -247,14 +246,14 @@ describe.concurrent.each(majors)('with Helm %i', major => {
 			const done = await act(accepted, digest);
 			expect(done.code, done.stderr).toBe(0);
 			expect(done.stdout.replaceAll(/\s+/gv, ' ')).toMatch(
-				/ConfigMap\/\S+\/api-config is being deleted since \S+ and waits for the finalizer example\.test\/guard\./v,
+				/ConfigMap\/\S+\/api-config has been terminating since \S+, waiting for finalizer example\.test\/guard\./v,
 			);
 			const judged = await run(['triage', release]);
 			expect(judged.stdout).toContain('uninstall-stuck');
 		})();
 	});
 
-	it('a hook that fails leaves it uninstalling; it is brought back, and both Helms go on', async () => {
+	it('restores a release with --bring-back after its pre-delete hook fails', async () => {
 		await inTrial(async trial => {
 			await trial.helm(major, [
 				'install',
@@ -296,7 +295,7 @@ describe.concurrent.each(majors)('with Helm %i', major => {
 		})();
 	});
 
-	it('one that got stuck at a hook goes without hooks, and the name is free', async () => {
+	it('finishes a stuck uninstall with --no-hooks and frees the release name', async () => {
 		await inTrial(async trial => {
 			await incidents.find(({name}) => name === 'uninstall-hook-failed')!.make(trial, major);
 			const {plan, act} = programOn(bundle, trial, major, release);
@@ -309,7 +308,7 @@ describe.concurrent.each(majors)('with Helm %i', major => {
 		})();
 	});
 
-	it('one that was killed half way is not brought back by its record; a rollback makes anew what is gone, or it goes on', async () => {
+	it('rejects --bring-back after a partial uninstall, but allows a rollback or another uninstall', async () => {
 		await inTrial(async trial => {
 			await incidents.find(({name}) => name === 'uninstall-killed')!.make(trial, major);
 			const {plan, act, run} = programOn(bundle, trial, major, release);
@@ -355,8 +354,8 @@ describe.concurrent.each(majors)('with Helm %i', major => {
 	});
 });
 
-describe.skipIf(!isOwnCluster())('what only shows', () => {
-	it.concurrent("leaves nothing but reads and reviews in the API server's audit log", async () => {
+describe.skipIf(!isOwnCluster())('uninstall --dry-run', () => {
+	it.concurrent('sends only reads and access reviews to the API server', async () => {
 		await inTrial(async trial => {
 			const {auditLog} = inject('cluster');
 			await incidents.find(({name}) => name === 'uninstall-hook-failed')!.make(trial, 4);

@@ -1,4 +1,4 @@
-/** The program is killed, or loses its terminal, at several points of a plan of two writes, on a real cluster. */
+/** Interrupts an unlock that updates two records at each of its steps. */
 import {afterAll, beforeAll, describe, expect, it} from 'vitest';
 import {built} from './harness/built.ts';
 import {endAt, step, type Point} from './harness/end-at.ts';
@@ -13,12 +13,12 @@ const release = 'api';
 const unlock = ['unlock', release, '--to', 'deployed', '--client-dead=this test ended it'];
 
 const points: readonly Point[] = [
-	{when: 'the act is begun', signal: 'SIGKILL', seen: line => line['step'] === null && line['result'] === 'started'},
-	{when: 'the records are saved', signal: 'SIGKILL', seen: step('backup', 'done')},
-	{when: 'the first write is begun', signal: 'SIGKILL', seen: step('write', 'started')},
+	{when: 'the action starts', signal: 'SIGKILL', seen: line => line['step'] === null && line['result'] === 'started'},
+	{when: 'the backup is written', signal: 'SIGKILL', seen: step('backup', 'done')},
+	{when: 'the first write starts', signal: 'SIGKILL', seen: step('write', 'started')},
 	{when: 'the first write is done', signal: 'SIGKILL', seen: step('write', 'done')},
 	{
-		when: 'the second write is begun',
+		when: 'the second write starts',
 		signal: 'SIGKILL',
 		seen: (line, count) => step('write', 'started')(line, count) && count > 4,
 	},
@@ -27,11 +27,11 @@ const points: readonly Point[] = [
 		signal: 'SIGKILL',
 		seen: (line, count) => step('write', 'done')(line, count) && count > 5,
 	},
-	{when: 'the first write is begun, with its terminal', signal: 'SIGHUP', seen: step('write', 'started')},
-	{when: 'the first write is done, with its terminal', signal: 'SIGHUP', seen: step('write', 'done')},
+	{when: 'the first write starts', signal: 'SIGHUP', seen: step('write', 'started')},
+	{when: 'the first write is done', signal: 'SIGHUP', seen: step('write', 'done')},
 ];
 
-describe.each(majors)('with Helm %i, the program is ended', major => {
+describe.each(majors)('interrupted unlock with Helm %i', major => {
 	let trial: Trial;
 	let program: Program;
 	let locked: ReadonlyMap<string, Snapshot>;
@@ -48,7 +48,7 @@ describe.each(majors)('with Helm %i, the program is ended', major => {
 		await trial.end();
 	});
 
-	it.for(points)('when $when: the ledger is readable, the backup is there, and what follows works', async point => {
+	it.for(points)('recovers from $signal when $when', async point => {
 		await resetTo(trial, release, locked);
 		const before = await snapshots(trial, release);
 		const known = new Set(await program.backups());

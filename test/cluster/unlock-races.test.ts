@@ -1,4 +1,7 @@
-/** A real Helm, kubectl, or another helm-triage writes between preview and action, and between our read and our write. Twenty runs; `HELM_TRIAGE_RACES` gives another number. */
+/**
+ * Helm, kubectl or another helm-triage writes to the release during an unlock. `HELM_TRIAGE_RACES` sets the number of
+ * runs.
+ */
 import process from 'node:process';
 import {afterAll, beforeAll, describe, expect, it} from 'vitest';
 import {executeUnlock, planUnlock} from '../../source/actions/unlock/action.ts';
@@ -21,7 +24,6 @@ const runs = Number(process.env['HELM_TRIAGE_RACES'] ?? 20);
 
 const {signal} = new AbortController();
 
-/** Time passes at once: what is watched for a minute is not waited for. */
 const impatient = (session: Session): Session => ({
 	...session,
 	clock: {...session.clock, sleep: async () => undefined},
@@ -49,7 +51,7 @@ const strangers: readonly Stranger[] = [
 		does: 'Helm rolls back',
 		write: async (trial, major) =>
 			trial.helm(major, ['rollback', release, '1', '--history-max=0'], {mayFail: true}),
-		// The records are put back by themselves, the objects by Helm
+		// Each run resets only the records, so Helm has to restore the resources.
 		remedy: async (trial, major) =>
 			trial.helm(major, ['upgrade', release, chart('web'), '--set=mode=green', '--wait', '--timeout=60s']),
 	},
@@ -83,7 +85,7 @@ const strangers: readonly Stranger[] = [
 
 const ways: readonly UnlockStrategy[] = ['deployed', 'failed'];
 
-describe.each([3, 4] as const)('with Helm %i', major => {
+describe.each([3, 4] as const)('unlock with Helm %i', major => {
 	let trial: Trial;
 	let locked: ReadonlyMap<string, Snapshot>;
 
@@ -98,7 +100,7 @@ describe.each([3, 4] as const)('with Helm %i', major => {
 		await trial.end();
 	});
 
-	/** The calls of a plan that nobody disturbs. */
+	/** Lists the calls that an undisturbed unlock makes. */
 	const callsOf = async (way: UnlockStrategy): Promise<readonly string[]> => {
 		await resetTo(trial, release, locked);
 		const session = impatient(await sessionFor(trial, major));
@@ -116,7 +118,7 @@ describe.each([3, 4] as const)('with Helm %i', major => {
 		return names;
 	};
 
-	/** One run: a stranger writes before a call of ours that is another one each time, up to the last write. */
+	/** Injects a concurrent write before one call, chosen by `index`, up to the unlock's last write. */
 	const race = async (index: number, way: UnlockStrategy, names: readonly string[]): Promise<void> => {
 		const stranger = strangers[index % strangers.length]!;
 		const at = (index * 7) % (names.lastIndexOf('rewrite') + 1);
@@ -163,7 +165,7 @@ describe.each([3, 4] as const)('with Helm %i', major => {
 	};
 
 	it(
-		`nothing that somebody else writes is lost, in ${Math.ceil(runs / 2)} runs`,
+		`never overwrites a concurrent write in ${Math.ceil(runs / 2)} runs`,
 		{timeout: 60_000 + runs * 30_000},
 		async () => {
 			const calls = new Map<UnlockStrategy, readonly string[]>();

@@ -1,4 +1,3 @@
-/** Ends real locks by each of the ways that write records alone, through the command line, and has both Helms work on what was written. */
 import {describe, expect, inject, it} from 'vitest';
 import {endOfLog} from './harness/audit-log.ts';
 import {requestsSince} from './harness/audited-writes.ts';
@@ -15,13 +14,13 @@ const bundle = built();
 
 type Way = 'failed' | 'deployed' | 'aside';
 
-/** What a record is to be afterwards; null for gone, and for a description that stays. */
+/** Null if the record is deleted. A null description means that it is unchanged. */
 type Wanted = {readonly status: string; readonly description: string | null} | null;
 
 type Case = {
 	readonly incident: string;
 	readonly strategy: Way;
-	/** By revision: those that change. */
+	/** Changed records by revision. */
 	readonly changes: Readonly<Record<number, Wanted>>;
 };
 
@@ -50,7 +49,7 @@ const cases: readonly Case[] = [
 const release = 'api';
 const dead = '--client-dead=this test ended it';
 
-/** A rollback by somebody who may create records and not change them: all is applied, the record stays pending. */
+/** Rolls back as a user who can create but not update records, which leaves the applied revision pending. */
 const lostRollback = async (trial: Trial, major: Major): Promise<void> => {
 	await trial.helm(major, ['install', release, chart('web'), '--wait', '--timeout=60s']);
 	await trial.helm(major, ['upgrade', release, chart('web'), '--set=mode=green', '--wait', '--timeout=60s']);
@@ -89,7 +88,7 @@ const holdsChanges = (
 		const was = before.get(name)!;
 		const wanted = changed.get(name);
 		if (wanted === undefined || wanted === null) {
-			// Not one byte, its resourceVersion included
+			// Unchanged, including its resourceVersion.
 			expect(record).toEqual(was);
 			continue;
 		}
@@ -109,7 +108,7 @@ const holdsChanges = (
 	}
 };
 
-/** Both Helms read every record that we wrote, take an upgrade, and say what was to be expected. */
+/** Expects Helm 3 and 4 to read the rewritten records and upgrade the release. */
 const helmsGoOn = async (
 	trial: Trial,
 	major: Major,
@@ -128,14 +127,14 @@ const helmsGoOn = async (
 	const named = chart(isHooks ? 'hooks' : 'web');
 	for (const one of [major, other]) {
 		const history = await helmHistory(trial, one, release);
-		const told = Object.entries(changes).map(([revision, wanted]) => ({revision: Number(revision), wanted}));
-		for (const {revision, wanted} of told) {
+		const entries = Object.entries(changes).map(([revision, wanted]) => ({revision: Number(revision), wanted}));
+		for (const {revision, wanted} of entries) {
 			const row = history.find(found => found.revision === revision);
 			expect(row?.status ?? null).toBe(wanted?.status ?? null);
 			expect(row?.description).toBe(wanted?.description ?? row?.description);
 		}
 
-		const standing = told.filter(({wanted}) => wanted !== null);
+		const standing = entries.filter(({wanted}) => wanted !== null);
 		for (const {revision} of standing) {
 			const {manifest} = JSON.parse(bodyOf(before.get(nameOf(revision))!)) as {manifest: string};
 			const got = await trial.helm(one, ['get', 'manifest', release, `--revision=${revision}`]);
@@ -147,7 +146,7 @@ const helmsGoOn = async (
 	}
 
 	for (const one of [major, other]) {
-		// Without a wait: what only the cut revision added stays live under a client-side apply, unready pods among it
+		// No --wait: client-side apply keeps the interrupted revision's annotation, so the pods stay unready.
 		await trial.helm(one, [
 			'upgrade',
 			release,
@@ -166,14 +165,14 @@ const helmsGoOn = async (
 	expect(statuses.filter(status => status.startsWith('pending'))).toEqual([]);
 };
 
-describe.concurrent.each(majors)('a lock of Helm %i', major => {
+describe.concurrent.each(majors)('unlock with Helm %i', major => {
 	it.for(sampleBy(cases, ({strategy: way}) => way))(
-		'$incident is ended by --to $way, put back, ended again, and both Helms go on',
+		'unlocks $incident with --to $strategy, supports undo, and lets Helm 3 and 4 upgrade',
 		async told => {
 			await inTrial(async trial => {
 				await make(told.incident, trial, major);
 				if (told.strategy === 'deployed') {
-					// Complete is only what is live and ready
+					// A revision can be marked deployed only once its resources are ready.
 					await trial.kubectl(['rollout', 'status', `deployment/${release}`, '--timeout=60s']);
 				}
 
@@ -216,15 +215,17 @@ describe.concurrent.each(majors)('a lock of Helm %i', major => {
 	);
 });
 
-describe.concurrent.each(majors)('after a lock of Helm %i was marked failed', major => {
-	it('what the cut revision alone has added stays under a client-side apply, as the plan says, and goes under a server-side one', async () => {
+describe.concurrent.each(majors)('unlock --to failed with Helm %i', major => {
+	it('warns that client-side apply keeps fields added by the interrupted revision', async () => {
 		await inTrial(async trial => {
 			await make('upgrade-killed', trial, major);
 			const {run, act} = programOn(bundle, trial, major, release);
 			const unlock = ['unlock', release, '--to', 'failed', dead];
 			const shown = await run([...unlock, '--dry-run', '-o', 'json']);
 			const {plan} = JSON.parse(shown.stdout) as {plan: {digest: string; notes: readonly string[]}};
-			expect(plan.notes.some(note => note.includes('leaves what revision 2 alone has added'))).toBe(major === 3);
+			expect(
+				plan.notes.some(note => note.includes('fields added only by revision 2 stay on live resources')),
+			).toBe(major === 3);
 			const done = await act(unlock, plan.digest);
 			expect(done.code, done.stderr).toBe(0);
 			await trial.helm(major, ['upgrade', release, chart('web'), '--reset-values']);
@@ -240,7 +241,7 @@ describe.concurrent.each(majors)('after a lock of Helm %i was marked failed', ma
 	});
 });
 
-describe.skipIf(!isOwnCluster())('what only shows', () => {
+describe.skipIf(!isOwnCluster())('read-only commands', () => {
 	const asked = async (trial: Trial, ...commands: ReadonlyArray<readonly string[]>) => {
 		const {auditLog} = inject('cluster');
 		const {run} = programOn(bundle, trial, 4, release);
@@ -258,7 +259,7 @@ describe.skipIf(!isOwnCluster())('what only shows', () => {
 		return found;
 	};
 
-	it.concurrent("leaves nothing but reads, dry runs and reviews in the API server's audit log", async () => {
+	it.concurrent('send only reads, dry runs and access reviews to the API server', async () => {
 		await inTrial(async trial => {
 			await make('upgrade-killed', trial, 4);
 			const seen = await asked(
@@ -289,7 +290,7 @@ describe.skipIf(!isOwnCluster())('what only shows', () => {
 			const position = await endOfLog(inject('cluster').auditLog!);
 			const done = await act(unlock, digest);
 			expect(done.code, done.stderr).toBe(0);
-			// That the log would show it if something were written
+			// Confirms that the audit log does show real writes.
 			const {writes} = await requestsSince(inject('cluster').auditLog!, position, trial.namespace);
 			expect(writes).toEqual([
 				`update /api/v1/namespaces/${trial.namespace}/secrets/${nameOf(2)}?fieldManager=helm-triage`,
@@ -302,11 +303,11 @@ describe.skipIf(!isOwnCluster())('what only shows', () => {
 			const {journal} = JSON.parse(history.stdout) as {
 				journal: ReadonlyArray<{person: string; action: string; result: string}>;
 			};
-			// As the cluster knows them: the user of the test's kubeconfig
+			// The journal records the user name that the cluster reports.
 			expect(new Set(journal.map(({person}) => person))).toEqual(new Set(['admin']));
 			expect(journal.at(-1)).toMatchObject({action: 'unlock', result: 'succeeded'});
 			const written = await run(['report', release]);
-			expect(written.stdout).toContain('### What was seen before');
+			expect(written.stdout).toContain('### Findings before the action');
 			expect(written.stdout).toContain('| 2 | failed | Marked failed by helm-triage, was pending-upgrade |');
 		})();
 	});

@@ -1,4 +1,4 @@
-/** Two real clusters that hold the same namespace and the same release, so that only the choice of a cluster tells them apart. */
+/** Two real clusters with identical namespaces and releases. */
 import {readFile, writeFile} from 'node:fs/promises';
 import path from 'node:path';
 import {inject} from 'vitest';
@@ -8,33 +8,34 @@ import {chart, openTrial, type Major, type Trial} from '../harness/trial.ts';
 
 export type Name = 'one' | 'two';
 
-/** One of the two. */
 export type Side = {
 	readonly server: string;
 	readonly token: string;
 	/** Path of the server's certificate authority. */
 	readonly authority: string;
 	readonly auditLog: string;
-	/** Runs kubectl there, in the shared namespace unless another is named. */
 	readonly trial: Trial;
 };
 
 type KubeconfigOptions = {
-	readonly leads?: Readonly<Partial<Record<Name, Name>>>;
+	readonly redirects?: Readonly<Partial<Record<Name, Name>>>;
 	readonly contexts?: readonly Name[];
-	/** Of every context; else the shared one. */
+	/** The namespace of every context. Defaults to the shared namespace. */
 	readonly namespace?: string;
 };
 
 export type TwoClusters = {
 	readonly sides: Readonly<Record<Name, Side>>;
-	/** In both clusters. */
+	/** Exists in both clusters. */
 	readonly namespace: string;
-	/** In both clusters, beside it, with a release of the same name. */
-	readonly beside: string;
-	/** Writes a kubeconfig with the context `one` and `two`, each leading to the cluster of that name unless `leads` says otherwise, and gives its path. */
+	/** A second namespace in both clusters, with a release of the same name. */
+	readonly secondNamespace: string;
+	/**
+	 * Writes a kubeconfig with the contexts `one` and `two` and returns its path. Each context points to the cluster of
+	 * the same name unless `redirects` overrides it.
+	 */
 	readonly kubeconfig: (file: string, current: Name | null, options?: KubeconfigOptions) => Promise<string>;
-	/** Makes the release `web` of two revisions in both clusters and both namespaces. */
+	/** Creates the release `web` with two revisions in both clusters and both namespaces. */
 	readonly install: (major: Major) => Promise<void>;
 	readonly end: () => Promise<void>;
 };
@@ -52,20 +53,20 @@ const sideOf = async (kubeconfig: string, auditLog: string, trial: Trial): Promi
 	return {server, token: users[0]!.user.token, authority, auditLog, trial};
 };
 
-/** Starts the second cluster beside the one of the test run. Errors: those of `startCluster`; a cluster of somebody's own, which has no audit log. */
+/** Starts a second cluster. Throws if the run uses an external cluster, which has no audit log. */
 export const openTwoClusters = async (): Promise<TwoClusters> => {
 	const {programs, kubeconfigs, auditLog} = inject('cluster');
 	if (auditLog === null) {
-		throw new Error('This test reads the audit logs of two clusters of its own.');
+		throw new Error('This test needs the audit log of the built-in test cluster.');
 	}
 
 	const second = await startCluster(programs);
 	const one = await openTrial(programs, kubeconfigs.admin);
 	const two = await openTrial(programs, second.kubeconfigs.admin);
 	const {namespace} = one;
-	const beside = `${namespace}-copy`;
-	await one.kubectl(['create', 'namespace', beside]);
-	for (const name of [namespace, beside]) {
+	const secondNamespace = `${namespace}-copy`;
+	await one.kubectl(['create', 'namespace', secondNamespace]);
+	for (const name of [namespace, secondNamespace]) {
 		await two.kubectl(['create', 'namespace', name]);
 	}
 
@@ -76,11 +77,11 @@ export const openTwoClusters = async (): Promise<TwoClusters> => {
 	return {
 		sides,
 		namespace,
-		beside,
+		secondNamespace,
 		async kubeconfig(
 			file,
 			current,
-			{leads = {}, contexts = ['one', 'two'], namespace: chosen = namespace}: KubeconfigOptions = {},
+			{redirects = {}, contexts = ['one', 'two'], namespace: chosen = namespace}: KubeconfigOptions = {},
 		) {
 			const written = path.join(one.home, file);
 			await writeFile(
@@ -89,10 +90,10 @@ export const openTwoClusters = async (): Promise<TwoClusters> => {
 					apiVersion: 'v1',
 					kind: 'Config',
 					clusters: contexts.map(name => {
-						const {server, authority} = sides[leads[name] ?? name];
+						const {server, authority} = sides[redirects[name] ?? name];
 						return {name, cluster: {server, 'certificate-authority': authority}};
 					}),
-					users: contexts.map(name => ({name, user: {token: sides[leads[name] ?? name].token}})),
+					users: contexts.map(name => ({name, user: {token: sides[redirects[name] ?? name].token}})),
 					contexts: contexts.map(name => ({name, context: {cluster: name, user: name, namespace: chosen}})),
 					...(current !== null && {'current-context': current}),
 				}),
@@ -102,7 +103,7 @@ export const openTwoClusters = async (): Promise<TwoClusters> => {
 		},
 		async install(major) {
 			for (const {trial} of Object.values(sides)) {
-				for (const place of [namespace, beside]) {
+				for (const place of [namespace, secondNamespace]) {
 					await trial.helm(major, ['install', 'web', chart('raw')], {namespace: place});
 					await trial.helm(
 						major,
@@ -125,9 +126,12 @@ export const openTwoClusters = async (): Promise<TwoClusters> => {
 	};
 };
 
-/** What Helm and we asked one cluster since a position of its audit log, verb and address, in the namespaces of this test: others use the first cluster too. */
+/**
+ * Lists the requests of Helm and helm-triage after an audit log offset. Other tests share the first cluster, so only
+ * this test's namespaces count.
+ */
 export const askedSince = async (
-	{sides, namespace, beside}: TwoClusters,
+	{sides, namespace, secondNamespace}: TwoClusters,
 	name: Name,
 	position: number,
 ): Promise<readonly string[]> => {
@@ -135,18 +139,16 @@ export const askedSince = async (
 	return events
 		.filter(
 			({userAgent = '', objectRef}) =>
-				/^helm/iv.test(userAgent) && [namespace, beside].includes(objectRef?.namespace ?? ''),
+				/^helm/iv.test(userAgent) && [namespace, secondNamespace].includes(objectRef?.namespace ?? ''),
 		)
 		.map(({verb, requestURI}) => `${verb} ${requestURI}`);
 };
 
-/** Where the audit logs of both clusters end now. */
 export const ends = async ({sides: {one, two}}: TwoClusters): Promise<Readonly<Record<Name, number>>> => ({
 	one: await endOfLog(one.auditLog),
 	two: await endOfLog(two.auditLog),
 });
 
-/** The newest revision of the release in one cluster and namespace, by the records themselves. */
 export const newestRevision = async ({trial}: Side, namespace: string): Promise<number> => {
 	const {stdout} = await trial.kubectl([
 		'get',

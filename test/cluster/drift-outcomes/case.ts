@@ -9,28 +9,27 @@ export type Document = Readonly<Record<string, JsonValue>> & {
 	readonly metadata: Readonly<Record<string, JsonValue>> & {readonly name: string};
 };
 
-/** A difference that is looked at, and the manager that must be blamed for it. */
+/** A difference to check, and the field manager it must be attributed to. */
 export type Looked = {
 	readonly path: FieldPath;
 	readonly change: DriftChangeType;
-	/** Null where a field was taken away, which leaves no trace. */
+	/** Null for a removed field, which leaves no trace in managedFields. */
 	readonly manager: string | null;
 };
 
-/** One object, what somebody does to it after two revisions, and the differences that this makes. */
+/** A resource, the manual change made to it after revision 2, and the resulting differences. */
 export type Case = {
-	/** As revision 1 stores it; null where it does not. */
+	/** The manifest in revision 1, if any. */
 	readonly first: Document | null;
-	/** As revision 2 stores it. */
+	/** The manifest in revision 2, if any. */
 	readonly second: Document | null;
-	/** Done together with those of all other cases by one `kubectl edit`. */
+	/** Applied together with the edits of all other cases in one `kubectl edit`. */
 	readonly edits: readonly Edit[];
-	/** Done by anything else. */
+	/** A change made by any other means. */
 	readonly act: ((trial: Trial) => Promise<void>) | null;
-	readonly searched: readonly Looked[];
+	readonly differences: readonly Looked[];
 };
 
-/** A document out of its kind, its name, and the rest, metadata included. */
 export const object = (
 	apiVersion: string,
 	kind: string,
@@ -38,7 +37,6 @@ export const object = (
 	{metadata = null, ...rest}: Readonly<Record<string, JsonValue>>,
 ): Document => ({apiVersion, kind, metadata: {...(isMapping(metadata) && metadata), name}, ...rest});
 
-/** What a case does by `kubectl edit`: every edited field is looked at. */
 const lookedOf = (document: Document, edits: readonly Edit[]): readonly Looked[] =>
 	edits.map(([path, ...values]) => ({
 		path: path as FieldPath,
@@ -47,33 +45,32 @@ const lookedOf = (document: Document, edits: readonly Edit[]): readonly Looked[]
 		manager: values.length === 0 ? null : 'kubectl-edit',
 	}));
 
-/** An object that is edited by hand; each edit is a difference that is looked at, unless `looked` says which. */
+/** A case that uses `kubectl edit`. By default, each edit is one expected difference. */
 export const edited = (
 	second: Document,
 	edits: readonly Edit[],
-	more: {readonly first?: Document | null; readonly searched?: readonly Looked[]} = {},
+	more: {readonly first?: Document | null; readonly differences?: readonly Looked[]} = {},
 ): Case => ({
 	first: more.first === undefined ? second : more.first,
 	second,
 	edits,
 	act: null,
-	searched: more.searched ?? lookedOf(second, edits),
+	differences: more.differences ?? lookedOf(second, edits),
 });
 
-/** An object to which something else happens. */
+/** A case that changes the resource with custom commands. */
 export const acted = (
 	second: Document | null,
 	act: (trial: Trial) => Promise<void>,
 	looked: readonly Looked[],
 	more: {readonly first?: Document | null} = {},
-): Case => ({first: more.first === undefined ? second : more.first, second, edits: [], act, searched: looked});
+): Case => ({first: more.first === undefined ? second : more.first, second, edits: [], act, differences: looked});
 
-/** A step to the list's item of a name. */
+/** A path segment that selects a list item by name. */
 export const named = (name: string): {readonly keys: ReadonlyArray<readonly [string, string]>} => ({
 	keys: [['name', name]],
 });
 
-/** A difference to look at. */
 export const look = (change: DriftChangeType, manager: string | null, ...path: FieldPath): Looked => ({
 	path,
 	change,

@@ -1,10 +1,10 @@
-/** Services, autoscalers, budgets, roles, routes, claims and a custom resource. */
+/** Drift cases for Services, HPAs, PDBs, RBAC, Ingresses, PVCs and a custom resource. */
 import type {JsonValue} from '../../../source/shared/json.ts';
 import {acted, edited, look, named, object, type Case, type Document} from './case.ts';
 
 type Parts = Readonly<Record<string, JsonValue>>;
 
-/** A custom resource that the apply knows nothing of but that it is one; made once for all trials. */
+/** A CRD with a schemaless spec, shared by all tests. */
 export const gadgetDefinition = {
 	apiVersion: 'apiextensions.k8s.io/v1',
 	kind: 'CustomResourceDefinition',
@@ -69,7 +69,7 @@ export const otherCases: readonly Case[] = [
 			[['spec', 'sessionAffinity'], 'ClientIP'],
 		],
 		{
-			searched: [
+			differences: [
 				look('changed', 'kubectl-edit', 'spec', 'type'),
 				look('changed', 'kubectl-edit', 'spec', 'selector', 'app'),
 				look('changed', 'kubectl-edit', 'spec', 'ports', port(80), 'targetPort'),
@@ -79,7 +79,7 @@ export const otherCases: readonly Case[] = [
 	),
 	edited(service('svc-selector', {}), [[['spec', 'selector', 'zone'], 'a']]),
 	edited(service('svc-port', {}), [[['spec', 'ports', 0, 'port'], 81]], {
-		searched: [
+		differences: [
 			look('missing', '*', 'spec', 'ports', port(80)),
 			look('extra', 'kubectl-edit', 'spec', 'ports', port(81)),
 		],
@@ -93,7 +93,7 @@ export const otherCases: readonly Case[] = [
 		}),
 		[[['spec', 'ports', {keys: [['name', 'http']]}, 'port'], 81]],
 		{
-			searched: [
+			differences: [
 				look('missing', '*', 'spec', 'ports', port(80)),
 				look('extra', 'kubectl-edit', 'spec', 'ports', port(81)),
 			],
@@ -103,7 +103,7 @@ export const otherCases: readonly Case[] = [
 		service('svc-other-port', {ports: [{name: 'http', port: 80}]}),
 		[[['spec', 'ports', 0], {name: 'web', port: 81, protocol: 'TCP'}]],
 		{
-			searched: [
+			differences: [
 				look('missing', '*', 'spec', 'ports', port(80)),
 				look('extra', 'kubectl-edit', 'spec', 'ports', port(81)),
 			],
@@ -141,11 +141,11 @@ export const otherCases: readonly Case[] = [
 			[['spec', 'minReplicas'], 4],
 			[['spec', 'maxReplicas'], 10],
 		],
-		{searched: [look('changed', 'kubectl-edit', 'spec', 'maxReplicas')]},
+		{differences: [look('changed', 'kubectl-edit', 'spec', 'maxReplicas')]},
 	),
 	edited(budget('budget-edited'), [[['spec', 'minAvailable'], 2]]),
 	edited(budget('budget-swapped'), [[['spec', 'minAvailable']], [['spec', 'maxUnavailable'], 1]], {
-		searched: [look('missing', 'kubectl-edit', 'spec', 'minAvailable')],
+		differences: [look('missing', 'kubectl-edit', 'spec', 'minAvailable')],
 	}),
 
 	edited(
@@ -155,7 +155,7 @@ export const otherCases: readonly Case[] = [
 		}),
 		[[['automountServiceAccountToken'], true], [['metadata', 'annotations', 'role']]],
 		{
-			searched: [
+			differences: [
 				look('changed', 'kubectl-edit', 'automountServiceAccountToken'),
 				look('missing', null, 'metadata', 'annotations', 'role'),
 			],
@@ -208,7 +208,7 @@ export const otherCases: readonly Case[] = [
 			[['spec', 'tls']],
 		],
 		{
-			searched: [
+			differences: [
 				look('changed', 'kubectl-edit', 'spec', 'ingressClassName'),
 				look('changed', 'kubectl-edit', 'spec', 'rules', 0, 'host'),
 				look(
@@ -261,7 +261,7 @@ export const otherCases: readonly Case[] = [
 		],
 	),
 
-	// A custom resource whose two revisions differ in its size, and by a list as a whole
+	// The two revisions of this custom resource differ in a scalar and in a list.
 	edited(
 		gadget('gadget', {size: 2, color: 'red', gone: 'x', list: ['a'], items: [{name: 'one', value: 1}]}),
 		[
@@ -274,7 +274,7 @@ export const otherCases: readonly Case[] = [
 		],
 		{
 			first: gadget('gadget', {size: 1, color: 'red', gone: 'x', list: ['z'], items: [{name: 'one', value: 1}]}),
-			searched: [
+			differences: [
 				look('changed', 'kubectl-edit', 'spec', 'color'),
 				look('changed', 'kubectl-edit', 'spec', 'size'),
 				look('missing', 'kubectl-edit', 'spec', 'gone'),
@@ -286,7 +286,7 @@ export const otherCases: readonly Case[] = [
 	),
 	edited(gadget('gadget-null', {size: 1, color: null}), [[['spec', 'color'], 'green']]),
 	edited(gadget('gadget-emptied', {box: {a: 1}}), [[['spec', 'box'], {}]], {
-		searched: [look('missing', '*', 'spec', 'box', 'a')],
+		differences: [look('missing', '*', 'spec', 'box', 'a')],
 	}),
 	edited(gadget('gadget-deleted-field', {color: 'red', size: 1}), [[['spec', 'size']]]),
 	edited(gadget('gadget-is-new', {color: 'red'}), [[['spec', 'color'], 'green']], {first: null}),

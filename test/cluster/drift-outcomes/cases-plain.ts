@@ -1,4 +1,4 @@
-/** ConfigMaps, Secrets and whole objects: every way in which a field or an object comes to differ. */
+/** Drift cases for ConfigMaps and Secrets, including missing and extra resources. */
 import type {JsonValue} from '../../../source/shared/json.ts';
 import {apply} from '../harness/trial.ts';
 import {acted, edited, look, object, type Case, type Document} from './case.ts';
@@ -36,7 +36,7 @@ export const plainCases: readonly Case[] = [
 		[[['data', 'a'], 'by hand'], [['data', 'b']], [['data', 'd'], 'added'], [['metadata', 'labels', 'team'], 'a']],
 		{
 			first: config('cm-edited', {a: '1', b: '2', c: 'old'}),
-			searched: [
+			differences: [
 				look('changed', 'kubectl-edit', 'data', 'a'),
 				look('missing', 'kubectl-edit', 'data', 'b'),
 				look('extra', 'kubectl-edit', 'data', 'd'),
@@ -64,7 +64,7 @@ export const plainCases: readonly Case[] = [
 		async trial => serverSide(trial, 'ops', config('cm-taken-by-other', {a: 'theirs'}), '--force-conflicts'),
 		[look('changed', 'ops', 'data', 'a')],
 	),
-	// The other agrees with revision 2, not with revision 1
+	// The other field manager applies the value from revision 2, which differs from revision 1.
 	acted(
 		config('cm-shared', {a: 'new', b: '2'}),
 		async trial => {
@@ -127,7 +127,7 @@ export const plainCases: readonly Case[] = [
 		},
 		[look('changed', 'kubectl-create', 'data', 'a')],
 	),
-	// A label that Helm once applied and does not want any more
+	// A label that Helm applied earlier and that is no longer in the manifest.
 	acted(
 		config('cm-own-label'),
 		async trial => {
@@ -174,7 +174,7 @@ export const plainCases: readonly Case[] = [
 	),
 
 	edited(secret('secret-data', {data: {a: 'b25l', b: 'dHdv'}}), [[['data', 'a'], 'dGhyZWU='], [['data', 'b']]], {
-		searched: [look('changed', 'kubectl-edit', 'data', 'a'), look('missing', 'kubectl-edit', 'data', 'b')],
+		differences: [look('changed', 'kubectl-edit', 'data', 'a'), look('missing', 'kubectl-edit', 'data', 'b')],
 	}),
 	edited(secret('secret-text', {stringData: {a: 'one'}}), [[['data', 'a'], 'dHdv']]),
 	acted(

@@ -1,4 +1,4 @@
-/** Deployments, StatefulSets, DaemonSets and CronJobs: fields by fields, and the ways in which putting them back is refused. */
+/** Drift cases for Deployments, StatefulSets, DaemonSets, Jobs and CronJobs. */
 import type {JsonValue} from '../../../source/shared/json.ts';
 import {until, type Trial} from '../harness/trial.ts';
 import {acted, edited, look, named, object, type Case, type Document} from './case.ts';
@@ -86,7 +86,7 @@ export const workloadCases: readonly Case[] = [
 		],
 		{
 			first: full('every-field', '1.7.0'),
-			searched: [
+			differences: [
 				look('changed', 'kubectl-edit', 'spec', 'replicas'),
 				look('changed', 'kubectl-edit', 'spec', 'minReadySeconds'),
 				look('changed', 'kubectl-edit', 'spec', 'revisionHistoryLimit'),
@@ -136,46 +136,46 @@ export const workloadCases: readonly Case[] = [
 	edited(
 		deployment('limits-deleted', {resources: {limits: {memory: '64Mi'}}}),
 		[[[...container, 'resources', 'limits']], [[...container, 'resources', 'requests']]],
-		{searched: [look('missing', null, ...container, 'resources', 'limits', 'memory')]},
+		{differences: [look('missing', null, ...container, 'resources', 'limits', 'memory')]},
 	),
 	edited(deployment('argument-added', {args: ['--a']}), [[[...container, 'args', 1], '--b']]),
 	edited(deployment('selector-added', {}, {nodeSelector: {disk: 'ssd'}}), [
 		[[...inPod, 'nodeSelector', 'zone'], 'a'],
 	]),
-	// A null in the manifest says that the field is not to be there
+	// A null in the manifest means that the field must be absent.
 	edited(deployment('null-piece', {}, {nodeSelector: null}), [[[...inPod, 'nodeSelector'], {disk: 'ssd'}]], {
-		searched: [look('extra', 'kubectl-edit', ...inPod, 'nodeSelector', 'disk')],
+		differences: [look('extra', 'kubectl-edit', ...inPod, 'nodeSelector', 'disk')],
 	}),
 	edited(deployment('null-parts', {resources: null}), [[[...container, 'resources'], {limits: {memory: '64Mi'}}]], {
-		searched: [look('extra', 'kubectl-edit', ...container, 'resources', 'limits', 'memory')],
+		differences: [look('extra', 'kubectl-edit', ...container, 'resources', 'limits', 'memory')],
 	}),
 	edited(deployment('null-value', {workingDir: null}), [[[...container, 'workingDir'], '/tmp']]),
 	edited(deployment('container-renamed', {ports: [{containerPort: 8080}]}), [[[...container, 'name'], 'other']], {
-		searched: [
+		differences: [
 			look('missing', '*', ...container),
 			look('extra', 'kubectl-edit', ...inPod, 'containers', named('other')),
 		],
 	}),
-	// Ways of putting back that the API refuses, each method in its own way
+	// Depending on the apply method, reverting these changes produces a resource that the API server rejects.
 	edited(
 		deployment('strategy-swapped', {}, {}, {strategy: {type: 'Recreate'}}),
 		[[['spec', 'strategy'], {type: 'RollingUpdate'}]],
-		{searched: [look('changed', 'kubectl-edit', 'spec', 'strategy', 'type')]},
+		{differences: [look('changed', 'kubectl-edit', 'spec', 'strategy', 'type')]},
 	),
 	edited(
 		deployment('volume-swapped', {}, {volumes: [{name: 'v', configMap: {name: 'cm-shared'}}]}),
 		[[[...inPod, 'volumes', named('v')], {name: 'v', emptyDir: {}}]],
-		{searched: [look('missing', 'kubectl-edit', ...inPod, 'volumes', named('v'), 'configMap')]},
+		{differences: [look('missing', 'kubectl-edit', ...inPod, 'volumes', named('v'), 'configMap')]},
 	),
 	edited(
 		deployment('env-swapped', {env: [{name: 'A', value: 'b'}]}),
 		[[[...container, 'env', named('A')], {name: 'A', valueFrom: {fieldRef: {fieldPath: 'metadata.name'}}}]],
-		{searched: [look('missing', 'kubectl-edit', ...container, 'env', named('A'), 'value')]},
+		{differences: [look('missing', 'kubectl-edit', ...container, 'env', named('A'), 'value')]},
 	),
 	edited(
 		deployment('probe-swapped', {livenessProbe: {httpGet: {path: '/', port: 80}}}),
 		[[[...container, 'livenessProbe', 'httpGet']], [[...container, 'livenessProbe', 'tcpSocket'], {port: 80}]],
-		{searched: [look('missing', 'kubectl-edit', ...container, 'livenessProbe', 'httpGet')]},
+		{differences: [look('missing', 'kubectl-edit', ...container, 'livenessProbe', 'httpGet')]},
 	),
 	edited(
 		deployment('standstill', {}, {}, {strategy: {type: 'RollingUpdate', rollingUpdate: {maxUnavailable: 0}}}),
@@ -183,12 +183,12 @@ export const workloadCases: readonly Case[] = [
 			[['spec', 'strategy', 'rollingUpdate', 'maxUnavailable'], 1],
 			[['spec', 'strategy', 'rollingUpdate', 'maxSurge'], 0],
 		],
-		{searched: [look('changed', 'kubectl-edit', 'spec', 'strategy', 'rollingUpdate', 'maxUnavailable')]},
+		{differences: [look('changed', 'kubectl-edit', 'spec', 'strategy', 'rollingUpdate', 'maxUnavailable')]},
 	),
 	edited(
 		deployment('request-above-limit', {resources: {limits: {memory: '64Mi'}}}),
 		[[[...container, 'resources'], {limits: {memory: '128Mi'}, requests: {memory: '100Mi'}}]],
-		{searched: [look('changed', 'kubectl-edit', ...container, 'resources', 'limits', 'memory')]},
+		{differences: [look('changed', 'kubectl-edit', ...container, 'resources', 'limits', 'memory')]},
 	),
 	acted(
 		deployment('made-anew'),
@@ -255,7 +255,7 @@ export const workloadCases: readonly Case[] = [
 			),
 		],
 	),
-	// Canonical quantities: the same amount, and a conflict all the same
+	// Equal quantities in different notations still cause a conflict.
 	acted(
 		deployment('quantity', {args: ['--a'], resources: {limits: {cpu: '0.1'}}}),
 		async trial => {
@@ -298,7 +298,7 @@ export const workloadCases: readonly Case[] = [
 	edited(
 		workload('StatefulSet', 'set-swapped', {serviceName: 'set', updateStrategy: {type: 'OnDelete'}}),
 		[[['spec', 'updateStrategy'], {type: 'RollingUpdate'}]],
-		{searched: [look('changed', 'kubectl-edit', 'spec', 'updateStrategy', 'type')]},
+		{differences: [look('changed', 'kubectl-edit', 'spec', 'updateStrategy', 'type')]},
 	),
 	edited(workload('DaemonSet', 'daemon', {minReadySeconds: 1}), [
 		[[...container, 'image'], 'registry.example.test/web:hotfix'],
@@ -359,7 +359,7 @@ export const workloadCases: readonly Case[] = [
 	),
 ];
 
-/** Lets a real autoscaler raise the replicas to its minimum, which needs no metrics, and takes it away before it does so again. */
+/** Lets an HPA scale the Deployment to its minimum, which needs no metrics, then deletes the HPA. */
 const autoscale = async (trial: Trial, name: string): Promise<void> => {
 	await trial.kubectl(['create', '-f', '-'], {
 		input: JSON.stringify(

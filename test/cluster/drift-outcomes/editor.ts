@@ -1,11 +1,11 @@
-/** What `kubectl edit` starts as the editor: makes the changes that `HELM_TRIAGE_EDITS` lists, by object, in the JSON file that it is given. */
+/** An editor for `kubectl edit` that applies the edits in `HELM_TRIAGE_EDITS` to the given JSON file. */
 import {readFileSync, writeFileSync} from 'node:fs';
 import process from 'node:process';
 
 type Json = Record<string, unknown>;
 type Step = string | number | {readonly keys: ReadonlyArray<readonly [string, unknown]>};
 
-/** A path and the value to set there; without a value the field is taken away. */
+/** A path and its new value. Without a value, the field is removed. */
 export type Edit = readonly [path: readonly Step[], value?: unknown];
 
 const positionIn = (list: readonly Json[], step: Step): string | number =>

@@ -1,4 +1,3 @@
-/** One release with many objects, two revisions, everything that people do to it, then one write of Helm: what was before, and what is after. */
 import {mkdirSync, writeFileSync} from 'node:fs';
 import path from 'node:path';
 import process from 'node:process';
@@ -7,13 +6,13 @@ import type {Programs} from '../harness/tool-list.ts';
 import {openTrial, type Major, type Trial} from '../harness/trial.ts';
 import type {Case, Document} from './case.ts';
 
-/** How a release is made and how it is written next. */
+/** How a release is created, and how it is then upgraded or rolled back. */
 export type Mode = {
 	readonly name: string;
 	readonly writes: ReadonlyArray<'upgrade' | 'rollback'>;
-	/** Who installs and upgrades to revision 2, and with which flags. */
+	/** The Helm version and flags that create revisions 1 and 2. */
 	readonly made: {readonly major: Major; readonly flags: readonly string[]};
-	/** Who does the write that is judged. */
+	/** The Helm version and flags for the operation under test. */
 	readonly next: {readonly major: Major; readonly flags: readonly string[]};
 };
 
@@ -21,8 +20,8 @@ export type Ran = {
 	readonly namespace: string;
 	readonly before: ReadonlyMap<string, JsonValue>;
 	readonly after: ReadonlyMap<string, JsonValue>;
-	/** What Helm said on stderr; empty where it went well. */
-	readonly parsed: string;
+	/** Helm's stderr, or an empty string on success. */
+	readonly stderr: string;
 };
 
 const kinds =
@@ -30,7 +29,7 @@ const kinds =
 
 export const keyOf = (document: Document): string => `${document.kind}/${document.metadata.name}`;
 
-/** The object that a case is about, by whichever revision has it; a case without one names what its deed makes. */
+/** The only case without a manifest creates `cm-unlisted` itself. */
 export const subjectOf = (one: Case): string => {
 	const document = one.second ?? one.first;
 	return document === null ? 'ConfigMap/cm-unlisted' : keyOf(document);
@@ -54,7 +53,7 @@ const readAll = async (trial: Trial): Promise<ReadonlyMap<string, JsonValue>> =>
 
 const isDocument = (document: Document | null): document is Document => document !== null;
 
-/** Makes release `api` with two revisions and lets the cases happen to it; gives the chart of revision 2. */
+/** Creates the release `api` with two revisions and applies the drift cases. Returns the chart of revision 2. */
 export const makeCases = async (
 	trial: Trial,
 	{major, flags}: Mode['made'],
@@ -87,7 +86,7 @@ export const makeCases = async (
 	return second!;
 };
 
-/** Makes the release, lets the cases happen, and writes: an upgrade with the chart of revision 2, or a rollback to 1. */
+/** Creates the drifted release, then upgrades it with the same chart or rolls it back to revision 1. */
 export const run = async (
 	{programs, kubeconfig}: {readonly programs: Programs; readonly kubeconfig: string},
 	mode: Mode,
@@ -102,22 +101,21 @@ export const run = async (
 		const {exitCode, stderr} = await trial.helm(mode.next.major, [...arguments_, ...mode.next.flags], {
 			mayFail: true,
 		});
-		return {namespace: trial.namespace, before, after: await readAll(trial), parsed: exitCode === 0 ? '' : stderr};
+		return {namespace: trial.namespace, before, after: await readAll(trial), stderr: exitCode === 0 ? '' : stderr};
 	} finally {
 		await trial.end();
 	}
 };
 
-/** Whether Helm's words name an object as the one that was refused. */
-export const isNamed = (said: string, key: string, namespace: string): boolean => {
+export const isNamed = (stderr: string, key: string, namespace: string): boolean => {
 	const [kind, name] = key.split('/') as [string, string];
 	return (
-		said.includes(`cannot patch "${name}" with kind ${kind}: `) ||
-		new RegExp(String.raw`object ${namespace}/${RegExp.escape(name)} \S+, Kind=${kind}: `, 'v').test(said)
+		stderr.includes(`cannot patch "${name}" with kind ${kind}: `) ||
+		new RegExp(String.raw`object ${namespace}/${RegExp.escape(name)} \S+, Kind=${kind}: `, 'v').test(stderr)
 	);
 };
 
-/** An object without what the server keeps of its own accord. */
+/** Drops the status and server-managed metadata. */
 export const essence = (live: JsonValue): JsonValue => {
 	if (!isMapping(live)) {
 		return live;

@@ -1,4 +1,4 @@
-/** Which record Helm believes: what locks, what a rollback goes to, what is pruned, what is read where a record is broken. */
+/** How Helm interprets release history: locks, rollback targets, pruning and corrupt records. */
 import {gzipSync} from 'node:zlib';
 import {describe, expect, it} from 'vitest';
 import {inTrial} from '../harness/start-trial.ts';
@@ -27,7 +27,7 @@ const setPayload = async (trial: Trial, revision: number, payload: string): Prom
 
 describe.concurrent.each(majors)('Helm %i', major => {
 	it(
-		"is locked by the newest record's body, for upgrades alone, and a rollback leaves a scar",
+		'blocks upgrades but not rollbacks while the latest record is pending, whatever its status label',
 		inTrial(async trial => {
 			await killedUpgrade(trial, major, 'api');
 			await trial.kubectl(['label', 'secret', 'sh.helm.release.v1.api.v2', 'status=failed', '--overwrite']);
@@ -52,7 +52,7 @@ describe.concurrent.each(majors)('Helm %i', major => {
 	);
 
 	it(
-		'refuses an install over a lock, also with --replace, and lets an uninstall pass',
+		'rejects an install over a pending release, even with --replace, but allows an uninstall',
 		inTrial(async trial => {
 			await killedUpgrade(trial, major, 'api');
 			for (const replace of [[], ['--replace']]) {
@@ -66,7 +66,7 @@ describe.concurrent.each(majors)('Helm %i', major => {
 	);
 
 	it(
-		'supersedes every deployed record in a rollback, the highest alone in an upgrade',
+		'supersedes every deployed revision in a rollback, but only the latest in an upgrade',
 		inTrial(async trial => {
 			await revisions(trial, major, 'api', 3);
 			await trial.kubectl(['label', 'secret', 'sh.helm.release.v1.api.v1', 'status=deployed', '--overwrite']);
@@ -84,7 +84,7 @@ describe.concurrent.each(majors)('Helm %i', major => {
 	);
 
 	it(
-		'goes back by one revision where none is named, be it the failed one',
+		'rolls back to the previous revision by default, even if it failed',
 		inTrial(async trial => {
 			await trial.helm(major, ['install', 'api', chart('web')]);
 			for (const replicas of [2, 3]) {
@@ -112,7 +112,7 @@ describe.concurrent.each(majors)('Helm %i', major => {
 	);
 
 	it(
-		'says which revision it lacks, and has none before a single one',
+		'rejects a rollback to a revision that does not exist',
 		inTrial(async trial => {
 			await revisions(trial, major, 'api', 1);
 			for (const [target, words] of [
@@ -126,7 +126,7 @@ describe.concurrent.each(majors)('Helm %i', major => {
 	);
 
 	it(
-		'prunes to ten by default before it writes, the oldest first, and keeps all with --history-max=0',
+		'prunes history to ten revisions by default and keeps all with --history-max=0',
 		inTrial(async trial => {
 			await revisions(trial, major, 'api', 12);
 			await trial.helm(major, ['rollback', 'api', '11', '--history-max=0']);
@@ -149,7 +149,7 @@ describe.concurrent.each(majors)('Helm %i', major => {
 	);
 
 	it(
-		'says that the release exists where its newest record cannot be read, and reads the older one',
+		'fails with "already exists" and hides the latest revision when its record is corrupt',
 		inTrial(async trial => {
 			await revisions(trial, major, 'api', 2);
 			await setPayload(trial, 2, 'H4sI');
@@ -167,13 +167,13 @@ describe.concurrent.each(majors)('Helm %i', major => {
 				1,
 			]);
 			const got = await trial.helm(major, ['get', 'manifest', 'api', '--revision=2'], {mayFail: true});
-			// Helm 3 panics there, and a Go program that panics ends with 2.
+			// Helm 3 panics here, and a Go panic exits with 2.
 			expect(got.exitCode).toBe(major === 3 ? 2 : 1);
 		}),
 	);
 
 	it(
-		'says nothing, and ends well, where no record of a name can be read',
+		'prints an empty history and exits 0 when every record is corrupt',
 		inTrial(async trial => {
 			await revisions(trial, major, 'api', 1);
 			await setPayload(trial, 1, '!!!');
@@ -185,7 +185,7 @@ describe.concurrent.each(majors)('Helm %i', major => {
 	);
 
 	it(
-		'reads a record that is plain JSON',
+		'reads an uncompressed release record',
 		inTrial(async trial => {
 			await revisions(trial, major, 'api', 1);
 			await setPayload(
@@ -207,7 +207,7 @@ describe.concurrent.each(majors)('Helm %i', major => {
 	);
 
 	it(
-		'lists nothing of a whole namespace where one record lacks its info',
+		'panics in helm list when a record has no info field',
 		inTrial(async trial => {
 			await revisions(trial, major, 'api', 1);
 			await trial.helm(major, ['install', 'other', chart('keep')]);

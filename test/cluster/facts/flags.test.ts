@@ -1,11 +1,11 @@
-/** Which flags each major has, and what it says to the other's: no command that we print may be refused. */
+/** The flags that each Helm major version accepts. Every command that helm-triage prints must be valid. */
 import {describe, expect, it} from 'vitest';
 import {inTrial} from '../harness/start-trial.ts';
 import {chart, majors, type Major} from '../harness/trial.ts';
 
 type Sides = {readonly both: readonly string[]; readonly 3: readonly string[]; readonly 4: readonly string[]};
 
-/** Flags of their own that commands have beside Helm's global ones. */
+/** Command-specific flags, excluding global ones. */
 const matrix: Readonly<Record<string, Sides>> = {
 	rollback: {
 		both: ['cleanup-on-fail', 'dry-run', 'history-max', 'no-hooks', 'timeout', 'wait', 'wait-for-jobs'],
@@ -59,24 +59,21 @@ const matrix: Readonly<Record<string, Sides>> = {
 const other = (major: Major): Major => (major === 3 ? 4 : 3);
 
 describe.concurrent.each(majors)('Helm %i', major => {
-	it.each(Object.keys(matrix))(
-		"has the flags of %s that it is said to have, and not the other major's",
-		async command => {
-			await inTrial(async trial => {
-				const {stdout} = await trial.helm(major, [command, '--help']);
-				const flags = new Set(
-					Array.from(stdout.matchAll(/--(?<name>[a-z][\-a-z]*)/gv), ({groups}) => groups!['name']!),
-				);
-				const sides = matrix[command]!;
-				const foreign = sides[other(major)];
-				expect([...sides.both, ...sides[major]].filter(name => !flags.has(name))).toEqual([]);
-				expect(foreign.filter(name => flags.has(name))).toEqual([]);
-			})();
-		},
-	);
+	it.each(Object.keys(matrix))('lists the expected flags for helm %s', async command => {
+		await inTrial(async trial => {
+			const {stdout} = await trial.helm(major, [command, '--help']);
+			const flags = new Set(
+				Array.from(stdout.matchAll(/--(?<name>[a-z][\-a-z]*)/gv), ({groups}) => groups!['name']!),
+			);
+			const sides = matrix[command]!;
+			const foreign = sides[other(major)];
+			expect([...sides.both, ...sides[major]].filter(name => !flags.has(name))).toEqual([]);
+			expect(foreign.filter(name => flags.has(name))).toEqual([]);
+		})();
+	});
 
 	it(
-		'takes the portable form of a rollback',
+		'accepts the rollback flags common to Helm 3 and 4',
 		inTrial(async trial => {
 			await trial.helm(major, ['install', 'api', chart('keep')]);
 			await trial.helm(major, ['upgrade', 'api', chart('keep'), '--set=mode=green']);
@@ -124,8 +121,8 @@ const refusals: ReadonlyArray<readonly [Major, string, string]> = [
 	],
 ];
 
-describe.concurrent('the wrong flags', () => {
-	it.each(refusals)('Helm %i %s: %s', async (major, command, words) => {
+describe.concurrent('invalid flags', () => {
+	it.each(refusals)('Helm %i rejects "%s" with: %s', async (major, command, words) => {
 		await inTrial(async trial => {
 			await trial.helm(major, ['install', 'api', chart('keep')]);
 			const {exitCode, stderr} = await trial.helm(major, command.split(' '), {mayFail: true});
@@ -144,26 +141,23 @@ describe.concurrent('the wrong flags', () => {
 			'--force-replace --server-side=true',
 			'invalid operation: cannot use server-side apply and force replace together',
 		],
-	])(
-		'Helm 4 finds out that %s clash after it has written, and a rollback leaves none deployed',
-		async (flags, words) => {
-			await inTrial(async trial => {
-				await trial.helm(4, ['install', 'api', chart('keep')]);
-				await trial.helm(4, ['upgrade', 'api', chart('keep'), '--set=mode=green']);
-				const {stderr} = await trial.helm(4, ['rollback', 'api', '1', ...flags.split(' ')], {mayFail: true});
-				expect(stderr).toContain(words);
-				const {stdout} = await trial.helm(4, ['history', 'api', '-o', 'json']);
-				expect(JSON.parse(stdout)).toMatchObject([
-					{status: 'superseded'},
-					{status: 'superseded'},
-					{status: 'failed'},
-				]);
-			})();
-		},
-	);
+	])('Helm 4 rejects %s only after creating a revision, leaving none deployed', async (flags, words) => {
+		await inTrial(async trial => {
+			await trial.helm(4, ['install', 'api', chart('keep')]);
+			await trial.helm(4, ['upgrade', 'api', chart('keep'), '--set=mode=green']);
+			const {stderr} = await trial.helm(4, ['rollback', 'api', '1', ...flags.split(' ')], {mayFail: true});
+			expect(stderr).toContain(words);
+			const {stdout} = await trial.helm(4, ['history', 'api', '-o', 'json']);
+			expect(JSON.parse(stdout)).toMatchObject([
+				{status: 'superseded'},
+				{status: 'superseded'},
+				{status: 'failed'},
+			]);
+		})();
+	});
 
 	it(
-		'Helm 4 counts a description of 256 characters at most',
+		'Helm 4 limits a description to 256 characters',
 		inTrial(async trial => {
 			await trial.helm(4, ['install', 'api', chart('keep')]);
 			const {stderr} = await trial.helm(4, ['rollback', 'api', '1', `--description=${'x'.repeat(257)}`], {

@@ -1,4 +1,4 @@
-/** What Helm's commands print for programs: keys, types and defaults of the JSON that scripts and our own reading rely on. */
+/** The keys, types and defaults of Helm's JSON output. */
 import {describe, expect, it} from 'vitest';
 import {inTrial} from '../harness/start-trial.ts';
 import {chart, majors, type Major, type Trial} from '../harness/trial.ts';
@@ -15,7 +15,7 @@ const keysOf = (value: unknown): readonly string[] => Object.keys(value as objec
 
 describe.concurrent.each(majors)('Helm %i', major => {
 	it(
-		'prints a list, a history and metadata of these keys and types',
+		'prints the expected JSON for list, history and get metadata',
 		inTrial(async trial => {
 			await revisions(trial, major, 'api', 2);
 			await trial.helm(major, ['rollback', 'api', '1']);
@@ -58,7 +58,7 @@ describe.concurrent.each(majors)('Helm %i', major => {
 	);
 
 	it(
-		'prints a status without the chart, with the objects in Helm 4 alone',
+		'omits the chart from the status, and includes resources only in Helm 4',
 		inTrial(async trial => {
 			await revisions(trial, major, 'api', 1);
 			const status = (await jsonOf(trial, major, 'status', 'api')) as Value & {readonly info: Value};
@@ -86,7 +86,7 @@ describe.concurrent.each(majors)('Helm %i', major => {
 	);
 
 	it(
-		'prints null where nobody gave values, and the computed ones with --all',
+		'prints null without user-supplied values, and computed values with --all',
 		inTrial(async trial => {
 			await trial.helm(major, ['install', 'api', chart('keep')]);
 			expect(await jsonOf(trial, major, 'get', 'values', 'api')).toBeNull();
@@ -95,7 +95,7 @@ describe.concurrent.each(majors)('Helm %i', major => {
 	);
 
 	it(
-		'prints an empty list where there is nothing, be the namespace missing too',
+		'prints an empty list for an empty or missing namespace',
 		inTrial(async trial => {
 			expect(await jsonOf(trial, major, 'list')).toEqual([]);
 			const {stdout, exitCode} = await trial.helm(major, ['list', '-o', 'json'], {
@@ -106,7 +106,7 @@ describe.concurrent.each(majors)('Helm %i', major => {
 	);
 
 	it(
-		'shows locked releases in its list by default in Helm 4 alone',
+		'lists uninstalled releases by default only in Helm 4',
 		inTrial(async trial => {
 			await trial.helm(major, ['install', 'well', chart('keep')]);
 			await trial.helm(major, ['install', 'gone', chart('keep')]);
@@ -117,7 +117,7 @@ describe.concurrent.each(majors)('Helm %i', major => {
 	);
 
 	it(
-		'tells its version by a template, and fails even at that with an unknown driver',
+		'prints its version from a template, unless the storage driver is unknown',
 		inTrial(async trial => {
 			const {stdout} = await trial.helm(major, ['version', '--template={{.Version}}']);
 			expect(stdout).toMatch(major === 4 ? /^v4\.3\.\d+$/v : /^v3\.22\.\d+$/v);
@@ -134,7 +134,7 @@ describe.concurrent.each(majors)('Helm %i', major => {
 	);
 
 	it(
-		'keeps records in ConfigMaps by the same names and labels, the payload in the clear of one layer',
+		'stores ConfigMap records with the same names and labels and one base64 layer',
 		inTrial(async trial => {
 			const environment = {HELM_DRIVER: 'configmap'};
 			await trial.helm(major, ['install', 'api', chart('keep')], {environment});
@@ -151,7 +151,7 @@ describe.concurrent.each(majors)('Helm %i', major => {
 	);
 
 	it(
-		'stores what helm test found by itself',
+		'stores the result of helm test in the release record',
 		inTrial(async trial => {
 			await trial.helm(major, ['install', 'api', chart('hooks'), '--set=fates.test=fail', '--timeout=60s']);
 			const ran = await trial.helm(major, ['test', 'api', '--timeout=30s'], {mayFail: true});

@@ -1,11 +1,13 @@
-/** How both majors load and run one legacy plugin file, which is how our own is installed. */
+/** How Helm loads and runs a plugin in the legacy format, which helm-triage uses. */
 import {mkdirSync, writeFileSync} from 'node:fs';
 import path from 'node:path';
 import {describe, expect, it} from 'vitest';
 import {inTrial} from '../harness/start-trial.ts';
 import {majors, type Trial} from '../harness/trial.ts';
 
-/** Writes a plugin that prints its arguments and its environment and ends with 7, and gives the environment in which Helm finds it. */
+/**
+ * Writes a plugin that prints its arguments and environment and exits with 7. Returns the environment that loads it.
+ */
 const plugin = (trial: Trial, name: string, more = ''): Readonly<Record<string, string>> => {
 	const folder = path.join(trial.home, 'plugins', name);
 	mkdirSync(folder, {recursive: true});
@@ -31,7 +33,7 @@ const readEnvironment = (stdout: string): Readonly<Record<string, string>> =>
 
 describe.concurrent.each(majors)('Helm %i', major => {
 	it(
-		'runs it with its arguments, and passes its exit code on with a line of its own',
+		'passes arguments to a plugin and propagates its exit code',
 		inTrial(async trial => {
 			const {stdout, stderr, exitCode} = await trial.helm(major, ['probe', '-A', '-o', 'json', '--help'], {
 				mayFail: true,
@@ -44,7 +46,7 @@ describe.concurrent.each(majors)('Helm %i', major => {
 	);
 
 	it(
-		'gives it the environment that we read',
+		'passes connection settings to a plugin as environment variables',
 		inTrial(async trial => {
 			const {stdout} = await trial.helm(major, ['probe'], {mayFail: true, environment: plugin(trial, 'probe')});
 			const environment = readEnvironment(stdout);
@@ -63,7 +65,7 @@ describe.concurrent.each(majors)('Helm %i', major => {
 	);
 
 	it(
-		'takes its global flags at any place, even after --',
+		'removes global flags from plugin arguments, even after --',
 		inTrial(async trial => {
 			const {stdout} = await trial.helm(
 				major,
@@ -76,7 +78,7 @@ describe.concurrent.each(majors)('Helm %i', major => {
 	);
 
 	it(
-		'knows no plugin with HELM_NO_PLUGINS',
+		'loads no plugins with HELM_NO_PLUGINS',
 		inTrial(async trial => {
 			const {stderr, exitCode} = await trial.helm(major, ['probe'], {
 				mayFail: true,
@@ -90,7 +92,7 @@ describe.concurrent.each(majors)('Helm %i', major => {
 	);
 
 	it(
-		'minds a key that it does not know: Helm 3 loads no plugin at all, Helm 4 this one too',
+		'skips an invalid plugin in Helm 4, and all plugins in Helm 3',
 		inTrial(async trial => {
 			const environment = plugin(trial, 'probe');
 			plugin(trial, 'odd', 'apiVersion: legacy\n');

@@ -1,4 +1,4 @@
-/** What a write of Helm does to what stands in a record: what one major loses of the other's, labels, unknown keys. */
+/** What Helm preserves and drops when it rewrites a release record. */
 import {gunzipSync, gzipSync} from 'node:zlib';
 import {describe, expect, it} from 'vitest';
 import {inTrial} from '../harness/start-trial.ts';
@@ -28,9 +28,9 @@ const bodyOf = async (trial: Trial, revision: number): Promise<Body> => {
 	) as Body;
 };
 
-describe.concurrent('Helm 3 on a release of Helm 4', () => {
+describe.concurrent('Helm 3 on a Helm 4 release', () => {
 	it(
-		'drops the apply method, from the record that it supersedes too, and the next Helm 4 applies client-side',
+		'drops apply_method from both records, so that Helm 4 then applies client-side',
 		inTrial(async trial => {
 			const {writes} = await writesOf(trial, 5, async () => {
 				await trial.helm(4, ['install', 'api', chart('web')]);
@@ -48,7 +48,7 @@ describe.concurrent('Helm 3 on a release of Helm 4', () => {
 	);
 
 	it(
-		'rewrites the deployed record without it even when its upgrade fails',
+		'drops apply_method from the deployed record even when the upgrade fails',
 		inTrial(async trial => {
 			await trial.helm(4, ['install', 'api', chart('web')]);
 			expect(await bodyOf(trial, 1)).toMatchObject({
@@ -66,7 +66,7 @@ describe.concurrent('Helm 3 on a release of Helm 4', () => {
 	);
 
 	it(
-		'loses what a rollback went to',
+		'drops rollback_revision',
 		inTrial(async trial => {
 			await trial.helm(4, ['install', 'api', chart('web')]);
 			await trial.helm(4, ['upgrade', 'api', chart('web'), '--set=mode=green']);
@@ -81,7 +81,7 @@ describe.concurrent('Helm 3 on a release of Helm 4', () => {
 
 describe.concurrent.each(majors)('Helm %i', major => {
 	it(
-		'rewrites the record of its own major as it was, when its upgrade fails',
+		'leaves the deployed record unchanged when an upgrade fails',
 		inTrial(async trial => {
 			await trial.helm(major, ['install', 'api', chart('web')]);
 			const before = await secretOf(trial, 1);
@@ -92,7 +92,7 @@ describe.concurrent.each(majors)('Helm %i', major => {
 	);
 
 	it(
-		'drops keys that it does not know, and annotations of the record, with its next write',
+		'drops unknown keys and annotations when it rewrites a record',
 		inTrial(async trial => {
 			await trial.helm(major, ['install', 'api', chart('web')]);
 			const body = await bodyOf(trial, 1);
@@ -119,7 +119,7 @@ describe.concurrent.each(majors)('Helm %i', major => {
 	);
 
 	it(
-		"keeps a person's labels over an upgrade, takes those of the target in a rollback, and refuses its own",
+		'merges custom labels on upgrade, restores them on rollback and rejects reserved names',
 		inTrial(async trial => {
 			await trial.helm(major, ['install', 'api', chart('web'), '--labels=team=payments,tier=one']);
 			await trial.helm(major, ['upgrade', 'api', chart('web'), '--labels=tier=null,stage=prod']);
@@ -143,7 +143,7 @@ describe.concurrent.each(majors)('Helm %i', major => {
 	);
 
 	it(
-		'writes createdAt at first, and modifiedAt in its place at the first change',
+		'replaces the createdAt label with modifiedAt on the first update',
 		inTrial(async trial => {
 			await trial.helm(major, ['install', 'api', chart('web'), '--set=fate=unready', '--wait', '--timeout=1ms'], {
 				mayFail: true,
@@ -159,7 +159,7 @@ describe.concurrent.each(majors)('Helm %i', major => {
 	);
 
 	it(
-		'keeps user values of the deployed revision where an upgrade gives none, and loses the rest where it gives one',
+		'reuses user-supplied values only when an upgrade passes none',
 		inTrial(async trial => {
 			const values = async (): Promise<unknown> => {
 				const {stdout} = await trial.helm(major, ['get', 'values', 'api', '-o', 'json']);
@@ -177,7 +177,7 @@ describe.concurrent.each(majors)('Helm %i', major => {
 	);
 
 	it(
-		"stores the target's hooks with their old runs in a rollback",
+		'copies the previous hook results of the target into a rollback revision',
 		inTrial(async trial => {
 			await trial.helm(major, ['install', 'api', chart('hooks'), '--timeout=60s']);
 			await trial.helm(major, ['upgrade', 'api', chart('hooks'), '--set=mode=green', '--timeout=60s']);

@@ -4,7 +4,7 @@ import {watchRecords, type Write} from '../harness/watch-records.ts';
 
 const tell = ({revision, status, description}: Write): string => `${revision} ${status}: ${description}`;
 
-/** Runs it under a watch on the records of `api`, and gives the writes once as many came as are told, as told: `REVISION STATUS: DESCRIPTION`, the description to its first line. */
+/** Watches the records of `api` while `run` executes, and waits for `count` writes. */
 export const writesOf = async (
 	trial: Trial,
 	count: number,
@@ -12,7 +12,7 @@ export const writesOf = async (
 ): Promise<{readonly formatted: readonly string[]; readonly writes: readonly Write[]}> => {
 	const watch = watchRecords(trial, inject('cluster').programs.kubectl, 'api');
 	try {
-		// A first write before the watch stands would be seen as the last one alone.
+		// Gives the watch time to start. It would report earlier writes as a single event.
 		await trial.kubectl(['get', 'secrets']);
 		await run();
 		await until(

@@ -1,4 +1,4 @@
-/** Every write of a record, body and label together, in the order in which the API server sees them. */
+/** The order in which Helm writes release records, as seen by the API server. */
 import {describe, expect, it} from 'vitest';
 import {inTrial} from '../harness/start-trial.ts';
 import {chart, majors, recordStatus, until} from '../harness/trial.ts';
@@ -6,9 +6,9 @@ import {writesOf} from './seen-writes.ts';
 
 const settled = ['--wait', '--timeout=60s'];
 
-describe.concurrent.each(majors)('Helm %i writes', major => {
+describe.concurrent.each(majors)('Helm %i', major => {
 	it(
-		'an install, an upgrade, a rollback and an uninstall step by step',
+		'records each status change of an install, upgrade, rollback and uninstall',
 		inTrial(async trial => {
 			const {formatted: told, writes} = await writesOf(trial, 10, async () => {
 				await trial.helm(major, ['install', 'api', chart('web'), ...settled]);
@@ -46,7 +46,7 @@ describe.concurrent.each(majors)('Helm %i writes', major => {
 	);
 
 	it(
-		'a failed upgrade into its own record alone',
+		'changes only the new revision when an upgrade fails',
 		inTrial(async trial => {
 			await trial.helm(major, ['install', 'api', chart('web')]);
 			const {formatted: told} = await writesOf(trial, 3, async () => {
@@ -63,7 +63,7 @@ describe.concurrent.each(majors)('Helm %i writes', major => {
 	);
 
 	it(
-		'a rollback that fails to apply: the last becomes superseded whatever it was, and none is deployed',
+		'leaves no deployed revision when a rollback fails to apply',
 		inTrial(async trial => {
 			await trial.helm(major, ['install', 'api', chart('web')]);
 			await trial.kubectl(['delete', 'deployment', 'api', '--wait']);
@@ -82,7 +82,7 @@ describe.concurrent.each(majors)('Helm %i writes', major => {
 	);
 
 	it(
-		'a rollback that waits in vain: the last stays deployed',
+		'keeps the previous revision deployed when a rollback times out',
 		inTrial(async trial => {
 			await trial.helm(major, ['install', 'api', chart('web'), '--set=fate=unready']);
 			await trial.helm(major, ['upgrade', 'api', chart('web'), '--set=fate=', ...settled]);
@@ -100,7 +100,7 @@ describe.concurrent.each(majors)('Helm %i writes', major => {
 	);
 
 	it(
-		'a failed install that is to be undone as pending, uninstalling, gone, and never as failed',
+		'uninstalls a failed atomic install without marking it failed',
 		inTrial(async trial => {
 			const {formatted: told} = await writesOf(trial, 2, async () => {
 				await trial.helm(
@@ -125,7 +125,7 @@ describe.concurrent.each(majors)('Helm %i writes', major => {
 	);
 
 	it(
-		'that a hook runs before it runs it, and how it ended with the next write',
+		'records a hook as Running before it starts, and its result in the next write',
 		inTrial(async trial => {
 			const {writes} = await writesOf(trial, 4, async () => {
 				await trial.helm(major, ['install', 'api', chart('hooks'), '--timeout=60s']);
@@ -146,7 +146,7 @@ describe.concurrent.each(majors)('Helm %i writes', major => {
 	);
 
 	it(
-		'failed when an upgrade gets SIGTERM, and nothing when a rollback does',
+		'marks an upgrade failed on SIGTERM, but leaves a rollback pending',
 		inTrial(async trial => {
 			await trial.helm(major, ['install', 'api', chart('web'), '--set=fate=unready']);
 			await trial.helm(major, ['upgrade', 'api', chart('web'), '--set=fate=', ...settled]);
@@ -176,7 +176,7 @@ describe.concurrent.each(majors)('Helm %i writes', major => {
 	);
 
 	it(
-		'over an uninstalled name by --replace alone, and goes on counting',
+		'reuses an uninstalled name only with --replace, and continues its history',
 		inTrial(async trial => {
 			await trial.helm(major, ['install', 'api', chart('web')]);
 			await trial.helm(major, ['uninstall', 'api', '--keep-history']);

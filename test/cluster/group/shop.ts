@@ -1,4 +1,7 @@
-/** Five releases of a shop on a real cluster, of which some need others: each was upgraded to something that nobody wants. One of them lies in another namespace, where it can be kept from starting pods. */
+/**
+ * Five interdependent releases, each with a bad upgrade. `api` is in a second namespace, where a quota can block its
+ * pods.
+ */
 import {appendFileSync, readdirSync, writeFileSync} from 'node:fs';
 import path from 'node:path';
 import {expect, inject} from 'vitest';
@@ -19,7 +22,7 @@ type PrintedMember = {
 	readonly reasons: ReadonlyArray<{readonly code: string}>;
 };
 
-/** What `group --dry-run -o json` prints of a plan. */
+/** The plan printed by `group --dry-run -o json`. */
 export type PrintedGroup = {
 	readonly digest: string;
 	readonly verdict: string;
@@ -29,28 +32,28 @@ export type PrintedGroup = {
 };
 
 export type Shop = {
-	/** A release as the command line names it. */
+	/** Returns `NAMESPACE/NAME`. */
 	readonly releaseOf: (name: string) => string;
 	readonly namespaceOf: (name: string) => string;
 	readonly run: (arguments_: readonly string[], options?: ProcessOptions) => Promise<Ended>;
 	readonly plan: (arguments_: readonly string[]) => Promise<PrintedGroup>;
-	/** Runs a group as it was shown. */
+	/** Confirms and executes a plan. */
 	readonly act: (arguments_: readonly string[], plan: PrintedGroup, options?: ProcessOptions) => Promise<Ended>;
-	/** Status and description of every revision, as the Helm of a major lists them. */
+	/** The status and description of each revision, from `helm history`. */
 	readonly history: (major: Major, name: string) => Promise<readonly string[]>;
 	readonly upgrade: (major: Major, name: string, mode: string) => Promise<void>;
-	/** Forbids or allows new pods of `api`. */
-	readonly starve: () => Promise<void>;
-	readonly feed: () => Promise<void>;
+	/** Adds a quota that rejects new `api` pods. */
+	readonly blockPods: () => Promise<void>;
+	readonly unblockPods: () => Promise<void>;
 };
 
-/** Whether Helm runs for the program: its output file is named for another process than the program then. */
+/** Once Helm has started, its output file is named after Helm's process ID instead of the CLI's. */
 const helmRuns = ({home}: Trial, pid: number | undefined): boolean => {
 	const files = readdirSync(path.join(home, 'helm-triage', 'helm'));
 	return files.some(file => file.endsWith('.raw') && !file.endsWith(`-${pid ?? 0}.raw`));
 };
 
-/** Does something as soon as the journal shows something of this run. */
+/** Calls `act` as soon as this run writes a matching journal line. */
 export const atPoint = (
 	trial: Trial,
 	seen: (line: JournalLine) => boolean,
@@ -78,7 +81,7 @@ export const atPoint = (
 	};
 };
 
-/** Signals the program as soon as its journal shows something of this run; with `whileHelm` not before Helm runs. */
+/** Signals the CLI as soon as it writes a matching journal line. With `whileHelm`, also waits for Helm to start. */
 export const signalAt = (
 	trial: Trial,
 	signal: 'SIGKILL' | 'SIGINT',
@@ -108,7 +111,6 @@ export const signalAt = (
 
 const settled = ['--wait', '--timeout=60s'];
 
-/** Makes the shop with a Helm, and gives what a test does with it. */
 export const openShop = async (bundle: Built, trial: Trial, major: Major): Promise<Shop> => {
 	const {admin} = inject('cluster').kubeconfigs;
 	const other = `${trial.namespace}-copy`;
@@ -172,9 +174,9 @@ export const openShop = async (bundle: Built, trial: Trial, major: Major): Promi
 				namespace: namespaceOf(name),
 			});
 		},
-		async starve() {
+		async blockPods() {
 			await trial.kubectl(['apply', '-f', '-', `--namespace=${other}`], {input: JSON.stringify(quota)});
-			await until('the quota to hold', async () => {
+			await until('the quota to take effect', async () => {
 				const {stdout} = await trial.kubectl([
 					'get',
 					'resourcequota',
@@ -186,7 +188,7 @@ export const openShop = async (bundle: Built, trial: Trial, major: Major): Promi
 				return stdout === '0';
 			});
 		},
-		async feed() {
+		async unblockPods() {
 			await trial.kubectl(['delete', 'resourcequota', 'no-pods', `--namespace=${other}`]);
 		},
 	};

@@ -1,8 +1,7 @@
-/** The API server's own account of what was asked of it: one JSON object a line, written while others read. */
+/** Reads the API server's audit log (JSON lines) while it is being written. */
 import {Buffer} from 'node:buffer';
 import {open, stat} from 'node:fs/promises';
 
-/** What a test looks at of a request. */
 export type AuditEvent = {
 	readonly verb: string;
 	readonly userAgent?: string;
@@ -19,7 +18,7 @@ export type AuditEvent = {
 
 const newline = Buffer.from('\n');
 
-/** Whole lines from a position on: the server may be in the middle of one. */
+/** Omits a trailing partial line, which the server may still be writing. */
 const wholeLines = async (auditLog: string, position: number): Promise<Buffer> => {
 	const handle = await open(auditLog, 'r');
 	try {
@@ -36,10 +35,9 @@ const wholeLines = async (auditLog: string, position: number): Promise<Buffer> =
 	}
 };
 
-/** Bytes that a line may have: enough to find the end of the one before the last. */
 const tail = 1024 * 1024;
 
-/** Where the log ends now, behind its last whole line. */
+/** Returns the offset after the last complete line. */
 export const endOfLog = async (auditLog: string): Promise<number> => {
 	const {size} = await stat(auditLog);
 	const from = Math.max(size - tail, 0);
@@ -47,7 +45,6 @@ export const endOfLog = async (auditLog: string): Promise<number> => {
 	return from + length;
 };
 
-/** What was asked since the log stood at a position. */
 export const eventsSince = async (auditLog: string, position: number): Promise<readonly AuditEvent[]> => {
 	const lines = await wholeLines(auditLog, position);
 	return lines

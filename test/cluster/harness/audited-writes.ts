@@ -1,12 +1,11 @@
-/** Whether a command that only shows something wrote anything, by the API server's own audit log. */
 import {eventsSince, type AuditEvent} from './audit-log.ts';
 
 export type Requests = {
-	/** How many requests were made at all. */
+	/** The total number of requests. */
 	readonly count: number;
-	/** Verbs and addresses of those that store something. */
+	/** The verb and URI of each request that stores something. */
 	readonly writes: readonly string[];
-	/** Verbs and addresses of dry runs and of reviews, which store nothing. */
+	/** The verb and URI of each dry run and access review. */
 	readonly harmless: readonly string[];
 };
 
@@ -18,10 +17,9 @@ const isHarmless = ({requestURI, objectRef}: AuditEvent): boolean =>
 	new URL(requestURI, 'https://server').searchParams.get('dryRun') === 'All' || reviews.has(objectRef?.apiGroup);
 
 /**
-What was asked since the log stood at a position, by us and by the Helm that we run: in a namespace, and by us outside of any.
-
-Controllers and simulated nodes write in the namespace too, whatever anybody asks for.
-*/
+ * Summarizes the requests of Helm and helm-triage in a namespace, and the cluster-scoped requests of helm-triage, after
+ * an audit log offset. Ignores controllers and simulated nodes.
+ */
 export const requestsSince = async (auditLog: string, position: number, namespace: string): Promise<Requests> => {
 	const all = await eventsSince(auditLog, position);
 	const events = all.filter(

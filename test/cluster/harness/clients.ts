@@ -1,22 +1,21 @@
-/** Which processes of the tests run against a cluster of theirs, kept as empty files named by process id, so that they can be ended when the tests are dead. */
+/** Tracks client processes as empty files named by process ID, so that they can be killed if the test process dies. */
 import {existsSync, mkdirSync, rmSync, writeFileSync} from 'node:fs';
 import {readdir} from 'node:fs/promises';
 import path from 'node:path';
 
 const folderIn = (clusterFolder: string): string => path.join(clusterFolder, 'clients');
 
-/** Makes the folder in which clients are noted. */
 export const makeClients = (clusterFolder: string): void => {
 	mkdirSync(folderIn(clusterFolder), {mode: 0o700});
 };
 
-/** The folder of the tests' own cluster, which goes away with it, whatever happens; null for the kubeconfig of somebody else's. */
+/** Returns the temporary directory of the built-in test cluster, or null for an external cluster. */
 export const ownFolder = (kubeconfig: string): string | null => {
 	const folder = path.dirname(kubeconfig);
 	return existsSync(folderIn(folder)) ? folder : null;
 };
 
-/** Notes a process that talks to the cluster whose kubeconfig this is, and gives what strikes it off. Nothing is noted for a cluster of somebody's own. */
+/** Registers a client process and returns a function that unregisters it. Does nothing for an external cluster. */
 export const noteClient = (kubeconfig: string, pid: number | undefined): (() => void) => {
 	const folder = ownFolder(kubeconfig);
 	if (pid === undefined || folder === null) {
@@ -30,7 +29,6 @@ export const noteClient = (kubeconfig: string, pid: number | undefined): (() => 
 	};
 };
 
-/** Process ids of those that still run as far as is known. */
 export const clientsOf = async (clusterFolder: string): Promise<readonly number[]> => {
 	const names = await readdir(folderIn(clusterFolder)).catch(() => []);
 	return names.map(Number).filter(pid => pid > 1);

@@ -5,7 +5,10 @@ import path from 'node:path';
 import {text} from 'node:stream/consumers';
 import type {Trial} from './trial.ts';
 
-/** Serves an admission webhook that denies whatever it is asked, with the API server's own certificate, which holds for all of loopback. Gives what a webhook configuration names it by; it ends with the trial. */
+/**
+ * Serves an admission webhook that denies every request until the test ends, and returns its `clientConfig`. It reuses
+ * the API server's certificate, which is valid for loopback.
+ */
 export const denyingWebhook = async (trial: Trial): Promise<{readonly url: string; readonly caBundle: string}> => {
 	const certificates = path.join(path.dirname(trial.kubeconfig), 'certs');
 	const cert = readFileSync(path.join(certificates, 'apiserver.crt'));

@@ -1,2 +1,2 @@
-/** Has Go programs collect garbage a fourth as often: the suite's time is CPU, of which a Helm upgrade then takes 0.25 s and not 0.32, and memory is there. */
+/** Trades memory for CPU, which limits this suite: a Helm upgrade takes 0.25 s instead of 0.32 s. */
 export const frugal = {GOGC: '400'} as const;

@@ -1,4 +1,4 @@
-/** Brings one cluster for all test files of a run, and ends it after them. `HELM_TRIAGE_TEST_KUBECONFIG` names another cluster to use instead. */
+/** Starts one cluster for the whole test run. Set `HELM_TRIAGE_TEST_KUBECONFIG` to use an external cluster instead. */
 import process from 'node:process';
 import type {TestProject} from 'vitest/node';
 import {buildBundle} from '../../cli/bundle.ts';
@@ -9,7 +9,7 @@ import {clientTools, ensureTools} from './tools.ts';
 export type ProvidedCluster = {
 	readonly programs: Programs;
 	readonly kubeconfigs: {readonly admin: string; readonly reader: string | null; readonly nobody: string | null};
-	/** Null on a cluster of somebody's own. */
+	/** Null for an external cluster. */
 	readonly auditLog: string | null;
 };
 

@@ -1,9 +1,8 @@
-/** What Helm itself lists of a release. */
 import type {Major, Trial} from './trial.ts';
 
 export type HelmRevision = {readonly revision: number; readonly status: string; readonly description: string};
 
-/** Every revision that the Helm of a major can read, the oldest first. `namespace`: another than the trial's own. */
+/** Runs `helm history`, which lists the oldest revision first. */
 export const helmHistory = async (
 	trial: Trial,
 	major: Major,

@@ -1,10 +1,9 @@
-/** The product as a person or a script calls it, on a trial. */
 import {expect, inject} from 'vitest';
 import {runBundle, type Ended, type ProcessOptions} from '../../cli/bundle.ts';
 import type {Built} from './built.ts';
 import type {Major, Trial} from './trial.ts';
 
-/** What `--dry-run -o json` prints. */
+/** The plan printed by `--dry-run -o json`. */
 export type PrintedPlan = {
 	readonly digest: string;
 	readonly verdict: 'go' | 'stop';
@@ -13,15 +12,15 @@ export type PrintedPlan = {
 
 export type Program = {
 	readonly run: (arguments_: readonly string[], options?: ProcessOptions) => Promise<Ended>;
-	/** Only shows a plan. */
+	/** Runs the command with `--dry-run`. */
 	readonly plan: (arguments_: readonly string[]) => Promise<PrintedPlan>;
-	/** Runs the plan as it was shown, without watching the records afterwards. */
+	/** Confirms and executes a plan, without watching the records afterward. */
 	readonly act: (arguments_: readonly string[], digest: string, options?: ProcessOptions) => Promise<Ended>;
-	/** The ids of the backups, the newest first. */
+	/** Lists backup IDs, newest first. */
 	readonly backups: () => Promise<readonly string[]>;
 };
 
-/** The built program on a trial's cluster, namespace and home folder. */
+/** Runs the bundled CLI with a test's cluster, namespace and home directory. */
 export const programOn = (bundle: Built, trial: Trial, major: Major, release: string): Program => {
 	const {admin} = inject('cluster').kubeconfigs;
 	const run: Program['run'] = async (arguments_, options = {}) =>

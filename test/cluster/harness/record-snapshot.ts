@@ -1,4 +1,4 @@
-/** Helm's records as the API server holds them, byte for byte, to be compared before and after a write. */
+/** Exact copies of release records, for comparison before and after a write. */
 import {gunzipSync} from 'node:zlib';
 import type {Trial} from './trial.ts';
 
@@ -13,7 +13,6 @@ type Metadata = {
 	readonly [key: string]: unknown;
 };
 
-/** One record whole. */
 export type Snapshot = {
 	readonly metadata: Metadata;
 	readonly type: string;
@@ -21,7 +20,7 @@ export type Snapshot = {
 	readonly [key: string]: unknown;
 };
 
-/** All records of a release by name. */
+/** Returns all records of a release, keyed by Secret name. */
 export const snapshots = async (trial: Trial, release: string): Promise<ReadonlyMap<string, Snapshot>> => {
 	const {stdout} = await trial.kubectl([
 		'get',
@@ -36,30 +35,30 @@ export const snapshots = async (trial: Trial, release: string): Promise<Readonly
 	return new Map(items.map(item => [item.metadata.name, item]));
 };
 
-/** The JSON text inside of a record, exactly as it was packed. */
+/** Returns the decompressed JSON text, unparsed. */
 export const bodyOf = ({data}: Snapshot): string =>
 	gunzipSync(Buffer.from(Buffer.from(data!['release']!, 'base64').toString(), 'base64')).toString();
 
-/** All of a record but what every write of whatever kind changes by itself: the state's number and the list of writers. */
+/** Drops resourceVersion and managedFields, which every write changes. */
 export const contentOf = ({metadata: {resourceVersion, managedFields, ...metadata}, ...rest}: Snapshot): unknown => ({
 	...rest,
 	metadata,
 });
 
-/** Content that also a record made anew has: uid and creation time are new then. */
+/** Also drops uid and creationTimestamp, which change when a record is recreated. */
 export const savedContentOf = ({
 	metadata: {resourceVersion, managedFields, uid, creationTimestamp, ...metadata},
 	...rest
 }: Snapshot): unknown => ({...rest, metadata});
 
-/** A body's text with another status and description in its `info`, and not one byte else. */
+/** Replaces the status and description in `info`, preserving every other byte. */
 export const rewritten = (
 	body: string,
 	{status, description}: {readonly status: string; readonly description: string | null},
 ): string => {
 	const start = body.indexOf('"info":{');
 	const head = body.slice(0, start);
-	// `info` ends before the chart, and its notes hold neither key with a quote in front that is not escaped.
+	// The first match is the right one: `info` precedes the chart, and quotes in its notes are escaped.
 	const told =
 		description === null
 			? body.slice(start)
@@ -69,7 +68,7 @@ export const rewritten = (
 	return `${head}${told.replace(/"status":"[\-a-z]+"/v, () => `"status":"${status}"`)}`;
 };
 
-/** Puts all records of a release back to a snapshot: made anew, so that they have other uids and a young lock. */
+/** Recreates all records from a snapshot, which gives them new UIDs and creation times. */
 export const resetTo = async (trial: Trial, release: string, records: ReadonlyMap<string, Snapshot>): Promise<void> => {
 	await trial.kubectl(['delete', 'secrets', '-l', `owner=helm,name=${release}`]);
 	const items = records

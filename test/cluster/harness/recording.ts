@@ -1,4 +1,4 @@
-/** Writes what a trial left behind as a scenario: records, live objects, discovery, what Helm itself says of it. */
+/** Records an incident as a scenario: release records, live resources, API discovery and Helm's output. */
 import {mkdir, rm, writeFile} from 'node:fs/promises';
 import path from 'node:path';
 import {stringify} from 'yaml';
@@ -17,7 +17,7 @@ type Item = {
 	data?: Record<string, string>;
 };
 
-/** Everything that is worth comparing or explaining later; what every namespace has by itself is left out. */
+/** The namespaced resource types to record. */
 const liveKinds = [
 	'deployments',
 	'statefulsets',
@@ -35,11 +35,11 @@ const liveKinds = [
 	'rolebindings',
 ];
 
-/** The same in one request; null where it did not answer for all of them. */
+/** Returns null if any type could not be listed. */
 const liveItems = async (trial: Trial, ...flags: readonly string[]): Promise<readonly Item[] | null> =>
 	answered(trial, [liveKinds.join(','), ...flags]);
 
-/** What stands outside of namespaces and may be the trial's: those whose name holds the name of its namespace are. */
+/** Cluster-scoped resources are recorded if their name contains the test's namespace. */
 const outsideKinds = [
 	'customresourcedefinitions',
 	'validatingwebhookconfigurations',
@@ -59,7 +59,7 @@ const answered = async (trial: Trial, arguments_: readonly string[]): Promise<re
 const items = async (trial: Trial, arguments_: readonly string[]): Promise<readonly Item[]> =>
 	(await answered(trial, arguments_)) ?? [];
 
-/** What of the recorded kinds was listed whole, for `scenario.json`. */
+/** Returns the kinds that were listed completely, for `scenario.json`. */
 const listedIn = (kinds: readonly ServedKind[], namespaces: readonly string[]): readonly FullyRecordedKind[] =>
 	namespaces.length === 0
 		? []
@@ -76,7 +76,7 @@ const isOwn = (item: Item): boolean => {
 	return !isOfEveryNamespace && !isRecord(item);
 };
 
-/** Records first and by revision, so that identifiers are counted in an order that does not change. */
+/** Sorts by resourceVersion, so that identifiers are numbered in a stable order. */
 const byAge = (one: Item, other: Item): number =>
 	Number(one.metadata.resourceVersion) - Number(other.metadata.resourceVersion);
 
@@ -87,7 +87,7 @@ export type Recorded = {
 	readonly versions: {readonly helm: string; readonly kubernetes: string};
 };
 
-/** Writes `folder` anew: `scenario.json`, `records.yaml`, `objects.yaml`, `events.yaml`, `story.md`, `expected.json`. */
+/** Replaces `folder` with a new recording. */
 export const writeRecording = async (
 	trial: Trial,
 	incident: Incident,
@@ -157,7 +157,7 @@ export const writeRecording = async (
 		return JSON.parse(text);
 	};
 
-	// What is asked for below is not part of the story.
+	// Capture failures now, because the Helm commands below are not part of the incident.
 	const refused = trial
 		.refusals()
 		.map(({command, exitCode, stderr}) => ({command: stable.text(command), exitCode, stderr: stable.text(stderr)}));

@@ -1,4 +1,4 @@
-/** A disk of a given size, or one that nobody may write to, under the program's state folder: a real one, in a mount namespace of the process alone. */
+/** Mounts a small or read-only tmpfs as the CLI's state directory, in a private mount namespace. */
 import {execFileSync} from 'node:child_process';
 import {chmodSync, existsSync, mkdirSync, writeFileSync} from 'node:fs';
 import path from 'node:path';
@@ -6,7 +6,7 @@ import process from 'node:process';
 import type {ProcessOptions} from '../../cli/bundle.ts';
 import {until} from './trial.ts';
 
-/** Mounts the disk, has what is on it copied out once the program has ended, and becomes the program. Helm, which may outlive it, keeps the disk. */
+/** Mounts the tmpfs, arranges for its contents to be copied after the CLI exits, and then execs the CLI. */
 const script = `#!/bin/sh
 if [ -z "$HELM_TRIAGE_IN_DISK" ]; then
 	HELM_TRIAGE_IN_DISK=1 exec unshare --map-root-user --mount "$0" "$@"
@@ -20,7 +20,7 @@ fi
 exec "$DISK_NODE" "$@"
 `;
 
-/** Whether a process here may have mounts of its own. */
+/** Whether this machine allows private mount namespaces. */
 export const mayMount = (): boolean => {
 	try {
 		execFileSync('unshare', ['--map-root-user', '--mount', 'mount', '-t', 'tmpfs', 'tmpfs', '/mnt'], {
@@ -33,13 +33,15 @@ export const mayMount = (): boolean => {
 };
 
 export type SmallDisk = {
-	/** How the program is started on it. */
+	/** Options that start the CLI on this disk. */
 	readonly options: ProcessOptions & {readonly environment: Readonly<Record<string, string>>};
-	/** Waits for what the program left on it, and gives the folder of a copy. */
+	/** Waits until the disk's contents are copied and returns the directory of the copy. */
 	readonly left: () => Promise<string>;
 };
 
-/** A disk for one run of the program; `mount` is as tmpfs takes it: `size=8k`, `ro`. `journal` is what earlier acts have written. */
+/**
+ * Creates a disk for one run. `mount` is a tmpfs option such as `size=8k` or `ro`; `journal` is the initial journal.
+ */
 export const smallDisk = (home: string, name: string, mount: string, journal = ''): SmallDisk => {
 	const folder = path.join(home, `disk-${name}`);
 	const state = path.join(folder, 'state');
@@ -64,7 +66,7 @@ export const smallDisk = (home: string, name: string, mount: string, journal = '
 			},
 		},
 		async left() {
-			await until('what is on the disk to be copied', async () => existsSync(`${kept}.whole`));
+			await until('the disk contents to be copied', async () => existsSync(`${kept}.whole`));
 			return kept;
 		},
 	};

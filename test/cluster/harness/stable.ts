@@ -1,23 +1,23 @@
-/** Makes a recording say the same whenever it is made: times moved to one day, identifiers counted, names of the trial replaced. */
+/** Makes recordings reproducible by shifting timestamps, numbering identifiers and replacing generated names. */
 import {gunzipSync} from 'node:zlib';
 import {encodeRelease} from '../../../source/release/record/encode.ts';
 
-/** The moment that every recording ends at. */
+/** Every recording is shifted to end at this time. */
 export const recordingEnds = Date.parse('2026-11-02T03:14:09Z');
 
 type Stabiliser = {
-	/** Replaces what is accidental in any text: JSON of objects and bodies alike. */
+	/** Normalizes any text, including resource and release JSON. */
 	readonly text: (text: string) => string;
-	/** The same inside of a record's payload, which is packed anew where it can be unpacked. */
+	/** Normalizes the contents of a record payload, if it can be decoded. */
 	readonly payload: (payload: string) => string;
 };
 
 const timePattern = /\b(\d{4}-\d\d-\d\dT\d\d:\d\d:\d\d)(\.\d+)?Z/gv;
-/** As `helm list` prints a time. */
+/** The time format of `helm list`. */
 const displayPattern = /\b(\d{4}-\d\d-\d\d) (\d\d:\d\d:\d\d)(\.\d+)? \+0000 UTC\b/gv;
 const uidPattern = /\b[\da-f]{8}-[\da-f]{4}-[\da-f]{4}-[\da-f]{4}-[\da-f]{12}\b/gv;
 
-/** `serverTime` in milliseconds; `names` maps what the trial was called to what the recording calls it. */
+/** `serverTime` is in milliseconds. `names` maps generated names to their replacements. */
 export const createStabiliser = (serverTime: number, names: Readonly<Record<string, string>>): Stabiliser => {
 	const shift = recordingEnds - Math.floor(serverTime / 1000) * 1000;
 	const uids = new Map<string, string>();
@@ -67,7 +67,7 @@ export const createStabiliser = (serverTime: number, names: Readonly<Record<stri
 				const encoded = encodeRelease(text(gunzipSync(Buffer.from(payload, 'base64')).toString()));
 				return encoded.ok ? encoded.payload : payload;
 			} catch {
-				// A record that is broken on purpose stays as it is.
+				// Deliberately corrupt records are left unchanged.
 				return payload;
 			}
 		},

@@ -1,14 +1,18 @@
 /**
-What the simulated nodes do with pods and nodes, as configuration of kwok, which has no stages of its own.
-
-A pod's annotation `fate` decides: none becomes ready (or completes, as a Job's pod), `unready` runs without ever being ready, `slow` is ready (or completes) after three seconds, `crash` restarts, `pull` cannot pull its image, `fail` ends with exit code 1. The shape follows kwok's `Stage` API (v1alpha1).
-*/
+ * kwok stages (v1alpha1) that simulate nodes and pods. A pod's `fate` annotation selects its behavior:
+ * - none: becomes ready, or completes if it belongs to a Job
+ * - `slow`: the same, after three seconds
+ * - `unready`: runs but never becomes ready
+ * - `crash`: CrashLoopBackOff
+ * - `pull`: ImagePullBackOff
+ * - `fail`: exits with code 1
+ */
 
 type Fate = {
 	readonly name: string;
 	/** The annotation's value; null for pods that have none. */
 	readonly fate: string | null;
-	/** Whether it is for pods of Jobs alone (true), for others alone (false), or for both (null). */
+	/** True matches only Job pods, false only other pods, and null both. */
 	readonly job: boolean | null;
 	readonly phase: string;
 	readonly ready: boolean;
@@ -141,7 +145,7 @@ const nodeStatus = [
 	'phase: Running',
 ].join('\n');
 
-/** All configuration of kwok as JSON documents: stages, and one log file for every container. */
+/** Returns the kwok stages, and a rule that serves `logFile` as the log of every container. */
 export const kwokConfiguration = (logFile: string): readonly unknown[] => [
 	stage('node-ready', 'Node', {
 		when: [{key: readyCondition, operator: 'NotIn', values: ['True']}],

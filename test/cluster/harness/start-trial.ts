@@ -1,7 +1,7 @@
 import {inject} from 'vitest';
 import {openTrial, type Trial} from './trial.ts';
 
-/** A trial on the cluster that this test run has started. */
+/** Creates an isolated namespace and home directory for a test. */
 export const startTrial = async (): Promise<Trial> => {
 	const {
 		programs,
@@ -10,10 +10,10 @@ export const startTrial = async (): Promise<Trial> => {
 	return openTrial(programs, admin);
 };
 
-/** Whether the tests have a cluster of their own, which they may do anything to; read where tests are collected. */
+/** Whether the run uses the built-in, disposable cluster rather than an external one. */
 export const isOwnCluster = (): boolean => inject('cluster').auditLog !== null;
 
-/** Runs a test in a trial of its own, which ends however the test does. */
+/** Runs a test in a new namespace and always cleans up afterward. */
 export const inTrial = (test: (trial: Trial) => Promise<void>) => async (): Promise<void> => {
 	const trial = await startTrial();
 	try {

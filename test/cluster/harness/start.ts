@@ -1,8 +1,10 @@
 /**
-A real control plane on loopback: etcd, kube-apiserver, kube-controller-manager, kube-scheduler, and nodes and pods simulated by kwok.
-
-Flags and traps were found by trying: the API server makes its own serving certificate, which the kubeconfig names as authority; tokens give identities without certificates; nodes need leases, or their controller calls them lost after 40 s.
-*/
+ * Runs a real control plane on loopback: etcd, kube-apiserver, kube-controller-manager and kube-scheduler, with nodes
+ * and pods simulated by kwok.
+ *
+ * The API server generates its serving certificate, which kubeconfigs use as their CA. Users have static tokens. Nodes
+ * need leases, or the node controller considers them lost after 40 s.
+ */
 import {spawn} from 'node:child_process';
 import {generateKeyPairSync, randomBytes} from 'node:crypto';
 import {mkdir, mkdtemp, readFile, writeFile} from 'node:fs/promises';
@@ -16,7 +18,7 @@ import {frugal} from './frugal.ts';
 import {kwokConfiguration, simulatedNode} from './stages.ts';
 import type {Programs} from './tool-list.ts';
 
-/** Who the tests may be: `admin` may all, `reader` and `nobody` only what a test's own roles give them. */
+/** Users and their groups. `reader` and `nobody` have only the permissions that a test grants them. */
 const identities = {admin: 'system:masters', reader: 'readers', nobody: 'nobodies'} as const;
 export type Identity = keyof typeof identities;
 
@@ -25,9 +27,9 @@ export type RunningCluster = {
 	/** Paths of kubeconfig files. */
 	readonly kubeconfigs: Readonly<Record<Identity, string>>;
 	readonly server: string;
-	/** JSON lines of every request of our identities, bodies left out. */
+	/** Path of the audit log, which has the metadata of every request by the test users. */
 	readonly auditLog: string;
-	/** The folder that goes away with the cluster. */
+	/** A temporary directory that is deleted when the cluster stops. */
 	readonly folder: string;
 	readonly stop: () => Promise<void>;
 };
@@ -46,7 +48,7 @@ const freePort = async (): Promise<number> =>
 
 const request = async (method: string, url: string, token: string, body?: unknown): Promise<number> =>
 	new Promise((resolve, reject) => {
-		// The certificate is the server's own and new at each start: only this loopback address is asked.
+		// The certificate is self-signed at each start, and requests only go to loopback.
 		const call = https.request(
 			url,
 			{
@@ -86,7 +88,7 @@ const logLines = ['starting', 'connecting to db.example.test:5432', 'fatal: cann
 	.map((text, index) => `2026-01-01T10:00:0${index}.000000000Z stderr F ${text}\n`)
 	.join('');
 
-/** Starts a cluster and resolves when it serves. Errors: a program that ended at once (with the end of its log), no answer within 60 s. */
+/** Starts a cluster and waits until it is ready. Throws if a component exits or startup takes more than 60 s. */
 export const startCluster = async (programs: Programs): Promise<RunningCluster> => {
 	const folder = await mkdtemp(path.join(os.tmpdir(), 'helm-triage-cluster-'));
 	const file = (...names: string[]): string => path.join(folder, ...names);
@@ -187,7 +189,7 @@ export const startCluster = async (programs: Programs): Promise<RunningCluster> 
 		'--endpoint-reconciler-type=none',
 		`--audit-policy-file=${file('audit.json')}`,
 		`--audit-log-path=${file('log', 'audit.log')}`,
-		// Megabytes: at 100, the default, it would begin a new file in the middle of a suite.
+		// In megabytes. The default of 100 would rotate the log during a test run.
 		'--audit-log-maxsize=10000',
 	]);
 
@@ -238,13 +240,13 @@ export const startCluster = async (programs: Programs): Promise<RunningCluster> 
 		await request('POST', `${server}/api/v1/nodes`, tokens.admin, simulatedNode(name, logPort));
 	}
 
-	// Pods need this account before any can be made; its controller is what starts last.
+	// Pods need the default ServiceAccount, and its controller is the last to start.
 	while (
 		(await request('GET', `${server}/api/v1/namespaces/default/serviceaccounts/default`, tokens.admin)) !== 200
 	) {
 		if (Date.now() > patience) {
 			await stop();
-			throw new Error('The test cluster did not start: no controller made the account `default` within 60 s.');
+			throw new Error('The test cluster did not start: the default ServiceAccount was not created within 60 s.');
 		}
 
 		await new Promise(resolve => {

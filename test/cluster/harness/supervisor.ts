@@ -1,8 +1,7 @@
 /**
-Holds the cluster's processes: it starts what it is told on standard input and ends all of it when that input ends.
-
-The tests' process may crash or be killed; then its end of the pipe closes, and nothing of the cluster stays behind. Helms that the tests have under way end with it. It runs in a session of its own, so that Ctrl-C reaches the tests first.
-*/
+ * Starts the cluster processes requested on stdin. When stdin closes, stops them and any registered clients, so that
+ * nothing is left behind even if the test process is killed. Runs detached, so that Ctrl-C reaches the tests first.
+ */
 import {spawn, type ChildProcess} from 'node:child_process';
 import {openSync} from 'node:fs';
 import {rm} from 'node:fs/promises';
@@ -22,17 +21,17 @@ const children: ChildProcess[] = [];
 
 const isAlive = (child: ChildProcess): boolean => child.exitCode === null && child.signalCode === null;
 
-/** A Helm or kubectl that the tests started and that outlived them; it may be gone since. */
+/** Kills a Helm or kubectl process that outlived the tests. */
 const killClient = (pid: number): void => {
 	try {
 		process.kill(pid, 'SIGKILL');
 	} catch {
-		// It has ended by itself.
+		// The process has already exited.
 	}
 };
 
 const end = async (): Promise<never> => {
-	// The last started ends first: controllers before the API server, the API server before its store.
+	// Stop in reverse order: controllers, then the API server, then etcd.
 	for (const child of children.toReversed()) {
 		child.kill('SIGTERM');
 	}
@@ -63,7 +62,7 @@ for (const signal of ['SIGTERM', 'SIGINT', 'SIGHUP'] as const) {
 	});
 }
 
-// Nobody reads any more once the tests are dead: what is told then goes nowhere, and the ending goes on.
+// Writing fails once the test process has died, which must not abort the cleanup.
 process.stdout.on('error', () => undefined);
 
 const orders = createInterface({input: process.stdin});

@@ -1,23 +1,25 @@
 /**
-The programs that the cluster tests run, as pinned Go modules.
-
-One module a program family: a shared module would move Helm's dependencies to other versions. Both Helms are called `helm`, each in a folder of its own, since the field manager of Helm 4 is the base name of its program.
-*/
+ * The binaries that the cluster tests run, pinned as Go modules.
+ *
+ * Each project has a separate module, because a shared one would change Helm's dependency versions. Both Helm binaries
+ * are named `helm`, because Helm 4 uses its file name as the field manager.
+ */
 
 export type Tool = {
-	/** How the tests name it. */
 	readonly id: string;
-	/** The folder below `test/cluster/tools` with the pins. */
+	/** The Go module's directory in `test/cluster/tools`. */
 	readonly module: string;
 	readonly package: string;
 	readonly version: string;
-	/** What the built file is called. */
+	/** The name of the built binary. */
 	readonly file: string;
 	/** Linker flags that stamp the version: without them Helm 4 reports no release version. */
 	readonly stamp: string;
-	/** Arguments that make the program print a text that holds its version. */
+	/** Arguments that print the version. */
 	readonly ask: readonly string[];
-	/** How alike a program that is found on the machine must be: what the tests hold about Helm was seen on the very version, the cluster is a stage for it. */
+	/**
+	 * How closely an installed binary must match `version`. Helm must match exactly, because tests assert its behavior.
+	 */
 	readonly alike: 'major' | 'minor' | 'patch';
 };
 
@@ -87,7 +89,7 @@ export const tools = [
 	},
 ] as const satisfies readonly Tool[];
 
-/** A peer of our screens in benchmarks; no test needs it. */
+/** Used only for comparison in benchmarks. */
 export const k9s: Tool = {
 	id: 'k9s',
 	module: 'k9s',
@@ -101,5 +103,5 @@ export const k9s: Tool = {
 
 export type ToolId = (typeof tools)[number]['id'];
 
-/** Paths of the programs by their ids. */
+/** Binary paths by tool ID. */
 export type Programs = Readonly<Record<ToolId, string>>;

@@ -1,4 +1,4 @@
-/** Finds the programs of the cluster tests, and builds those that the machine does not have, once, into a cache outside of the repository. */
+/** Finds the binaries for the cluster tests, and builds missing ones into a cache outside the repository. */
 import {createHash} from 'node:crypto';
 import {access, constants, readFile} from 'node:fs/promises';
 import os from 'node:os';
@@ -16,7 +16,7 @@ const isProgram = async (file: string): Promise<boolean> =>
 		.then(() => true)
 		.catch(() => false);
 
-/** The cache is keyed by the pins' content, so that a changed pin builds anew and an unchanged one never. */
+/** The cache key includes go.mod and go.sum, so a binary is rebuilt only when its pins change. */
 const cachedPath = async (tool: Tool): Promise<string> => {
 	const hash = createHash('sha256');
 	for (const name of ['go.mod', 'go.sum']) {
@@ -29,7 +29,7 @@ const cachedPath = async (tool: Tool): Promise<string> => {
 
 const kept = {major: 1, minor: 2, patch: 3} as const;
 
-/** Whether a text in which a program tells its version tells one that serves: the first version in it counts. */
+/** Whether the first version number in `text` is close enough to the pinned version. */
 export const serves = ({version, alike}: Pick<Tool, 'version' | 'alike'>, text: string): boolean => {
 	const told = /\b(?<numbers>\d+(?:\.\d+){2})(?<rest>[\w\-.]*)/v.exec(text.replaceAll('v', ' '))?.groups;
 	const first = (numbers: string): string => numbers.split('.').slice(0, kept[alike]).join('.');
@@ -53,14 +53,14 @@ const foundElsewhere = async (tool: Tool): Promise<string | undefined> => {
 	return undefined;
 };
 
-/** A finished build is in the cache whole or not at all, and comes first: the tests know best what they built themselves. */
+/** Prefers the cached build, which has exactly the pinned version. */
 const foundPath = async (tool: Tool, cached: string): Promise<string | undefined> =>
 	(await isProgram(cached)) ? cached : foundElsewhere(tool);
 
-/** Where a program is that nothing depends on; undefined where it is not. */
+/** Returns the path of an optional tool, if it is available. */
 export const findTool = async (tool: Tool): Promise<string | undefined> => foundPath(tool, await cachedPath(tool));
 
-/** Builds a program that nothing depends on, unless it is there. Errors: as `ensureTools`. */
+/** Builds an optional tool unless it is already available. */
 export const ensureTool = async (tool: Tool): Promise<void> => {
 	if ((await findTool(tool)) !== undefined) {
 		return;
@@ -70,14 +70,13 @@ export const ensureTool = async (tool: Tool): Promise<void> => {
 	await buildTool(tool, await cachedPath(tool));
 };
 
-/** What a cluster of somebody's own leaves to find: the programs that talk to it. */
+/** The only binaries needed with an external cluster. */
 export const clientTools: readonly ToolId[] = ['helm3', 'helm4', 'kubectl'];
 
 /**
-Gives the path of every program, building what is missing of those that are wanted; the path of another one may lead nowhere.
-
-`say` gets one line a step. Errors: no Go that can build what is missing (one line with the command that mends it), a build that failed (with its own words).
-*/
+ * Returns the path of every binary and builds any `wanted` ones that are missing. Other paths may not exist. Throws if
+ * Go is unavailable or a build fails.
+ */
 export const ensureTools = async (
 	say: (line: string) => void,
 	wanted: readonly ToolId[] = tools.map(({id}) => id),

@@ -1,4 +1,4 @@
-/** What a cluster test works with: the two Helms, kubectl, and a namespace of its own. */
+/** A trial is one test's sandbox: a namespace and a home directory, with Helm 3, Helm 4 and kubectl bound to them. */
 import {randomBytes} from 'node:crypto';
 import {mkdtempSync} from 'node:fs';
 import {rm} from 'node:fs/promises';
@@ -15,20 +15,19 @@ export const majors: readonly Major[] = [3, 4];
 
 export type Ran = {readonly exitCode: number | null; readonly stdout: string; readonly stderr: string};
 
-/** A Helm under way; `kill` resolves when the process is gone. */
+/** A running Helm process. `kill` resolves once it has exited. */
 export type Running = {
 	readonly kill: (signal: 'SIGKILL' | 'SIGTERM' | 'SIGINT') => Promise<void>;
 	readonly ended: Promise<unknown>;
 };
 
-/** A Helm command that ended with another code than 0, and all that it said. */
 export type Refusal = {readonly command: string; readonly exitCode: number | null; readonly stderr: string};
 
 type RunOptions = {
 	readonly mayFail?: boolean;
 	readonly input?: string;
 	readonly environment?: Readonly<Record<string, string>>;
-	/** Another namespace than the trial's own. */
+	/** Overrides the test's namespace. */
 	readonly namespace?: string;
 };
 
@@ -36,23 +35,23 @@ export type Trial = {
 	readonly kubeconfig: string;
 	readonly namespace: string;
 	readonly home: string;
-	/** The program of a major. */
+	/** Returns the path of a Helm binary. */
 	readonly program: (major: Major) => string;
-	/** Runs Helm to its end and throws with its words when it fails, unless `mayFail`. */
+	/** Runs Helm. Throws with its output on failure, unless `mayFail` is set. */
 	readonly helm: (major: Major, arguments_: readonly string[], options?: RunOptions) => Promise<Ran>;
-	/** Starts Helm and gives what kills it and waits for its end. */
+	/** Starts Helm in the background. */
 	readonly startHelm: (major: Major, arguments_: readonly string[]) => Running;
 	readonly kubectl: (arguments_: readonly string[], options?: RunOptions) => Promise<Ran>;
-	/** Takes Helm's discovery cache away, which it keeps below the home folder for minutes. */
+	/** Deletes Helm's API discovery cache. */
 	readonly forgetDiscovery: () => Promise<void>;
 	/** The Helm commands that failed so far. */
 	readonly refusals: () => readonly Refusal[];
-	/** Has something outside of the namespace taken away at the end, last first. */
+	/** Registers a cleanup function. They run in reverse order. */
 	readonly atEnd: (undo: () => Promise<unknown>) => void;
 	readonly end: () => Promise<void>;
 };
 
-/** Waits until a condition holds, asking every 200 ms: the cluster's own work has no event that a test could wait for, and asking costs a process. */
+/** Polls a condition every 200 ms. Each check usually starts a process, so polling faster would be expensive. */
 export const until = async (what: string, holds: () => Promise<boolean>, seconds = 60): Promise<void> => {
 	const patience = performance.now() + seconds * 1000;
 	while (!(await holds())) {
@@ -66,7 +65,7 @@ export const until = async (what: string, holds: () => Promise<boolean>, seconds
 	}
 };
 
-/** Makes a namespace of its own and the tools pinned to it. Each trial has a home of its own, since Helm keeps a discovery cache there for minutes. */
+/** Each test gets a separate home directory, because Helm caches API discovery there. */
 export const openTrial = async (programs: Programs, kubeconfig: string): Promise<Trial> => {
 	const namespace = `trial-${randomBytes(4).toString('hex')}`;
 	const home = mkdtempSync(path.join(ownFolder(kubeconfig) ?? os.tmpdir(), 'helm-triage-home-'));
@@ -155,15 +154,15 @@ export const openTrial = async (programs: Programs, kubeconfig: string): Promise
 	return trial;
 };
 
-/** The folder of a chart of ours. */
+/** Returns the path of a fixture chart. */
 export const chart = (name: string): string => path.join(import.meta.dirname, '../../../fixtures/charts', name);
 
-/** Applies objects as kubectl does. */
+/** Runs `kubectl apply`. */
 export const apply = async (trial: Trial, ...objects: unknown[]): Promise<void> => {
 	await trial.kubectl(['apply', '-f', '-'], {input: objects.map(object => JSON.stringify(object)).join('\n---\n')});
 };
 
-/** The status label of a record; empty when there is none. */
+/** Returns a record's status label, or an empty string if the record does not exist. */
 export const recordStatus = async (trial: Trial, release: string, revision: number): Promise<string> => {
 	const {stdout} = await trial.kubectl([
 		'get',

@@ -6,7 +6,7 @@ import type {Trial} from './trial.ts';
 /** One write of a record as the API server saw it. */
 export type Write = {
 	readonly revision: number;
-	/** Body and label, which every write of Helm changes together. */
+	/** The status in the record body. `label` is the status label, which Helm updates in the same write. */
 	readonly status: string;
 	readonly label: string;
 	readonly description: string;
@@ -61,7 +61,7 @@ export const watchRecords = (trial: Trial, kubectl: string, release: string): Re
 		text += part;
 	});
 	return {
-		// The last piece is empty or a line that is still coming.
+		// The last element is empty or an incomplete line.
 		writes: () =>
 			text
 				.split('\n')

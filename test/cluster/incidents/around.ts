@@ -1,9 +1,9 @@
-/** What incidents need around a release: finalizers, definitions of custom resources, volumes, webhooks. All of it goes away at the end of the trial. */
+/** Sets up finalizers, CRDs, volumes, webhooks and RBAC for incidents. Everything is removed when the test ends. */
 import {cpSync, readFileSync, writeFileSync} from 'node:fs';
 import path from 'node:path';
 import {apply, chart, until, type Trial} from '../harness/trial.ts';
 
-/** Puts a finalizer on an object that no controller will ever take away, until the trial ends. */
+/** Adds a finalizer that no controller handles. */
 export const guard = async (trial: Trial, kind: string, name: string): Promise<void> => {
 	await trial.kubectl([
 		'patch',
@@ -18,7 +18,7 @@ export const guard = async (trial: Trial, kind: string, name: string): Promise<v
 	);
 };
 
-/** Creates objects outside of any namespace and deletes them at the end. */
+/** Creates cluster-scoped resources and deletes them when the test ends. */
 export const applyOutside = async (
 	trial: Trial,
 	...objects: ReadonlyArray<{
@@ -39,7 +39,7 @@ export const applyOutside = async (
 	await apply(trial, ...objects);
 };
 
-/** The API group of the trial's own custom resource. */
+/** Each test has a separate API group, because CRDs are cluster-scoped. */
 export const groupOf = (trial: Trial): string => `${trial.namespace}.example.test`;
 
 const takesWidgets = async (trial: Trial, version: string): Promise<boolean> => {
@@ -47,7 +47,7 @@ const takesWidgets = async (trial: Trial, version: string): Promise<boolean> => 
 	return exitCode === 0;
 };
 
-/** Defines the widgets of chart `custom` in the trial's own group, served as v1 and v1beta1. */
+/** Creates the Widget CRD of the `custom` chart, served as v1 and v1beta1. */
 export const defineWidgets = async (trial: Trial): Promise<void> => {
 	const name = `widgets.${groupOf(trial)}`;
 	trial.atEnd(async () =>
@@ -64,13 +64,13 @@ export const defineWidgets = async (trial: Trial): Promise<void> => {
 	await trial.forgetDiscovery();
 };
 
-/** The flags that make chart `custom` use them. */
+/** Flags that make the `custom` chart use this test's CRD. */
 export const widgets = (trial: Trial, values = ''): readonly string[] => [
 	'--skip-crds',
 	`--set=group=${groupOf(trial)}${values === '' ? '' : `,${values}`}`,
 ];
 
-/** Stops serving v1beta1 of the widgets, as a cluster upgrade does. A warm discovery cache would let Helm believe in it still, and it is taken away too. */
+/** Stops serving v1beta1 Widgets, as a cluster upgrade would, and clears Helm's discovery cache. */
 export const removeBeta = async (trial: Trial): Promise<void> => {
 	await trial.kubectl([
 		'patch',
@@ -84,7 +84,7 @@ export const removeBeta = async (trial: Trial): Promise<void> => {
 	await trial.forgetDiscovery();
 };
 
-/** Volumes for claims of the trial, bound to them by name. */
+/** Creates a PersistentVolume reserved for each named PVC. */
 export const volumesFor = async (trial: Trial, ...claims: readonly string[]): Promise<void> => {
 	await applyOutside(
 		trial,
@@ -102,7 +102,7 @@ export const volumesFor = async (trial: Trial, ...claims: readonly string[]): Pr
 	);
 };
 
-/** A webhook of this namespace's ConfigMaps, asked at every update. */
+/** Registers a validating webhook for ConfigMap updates in the test's namespace. */
 export const guardWithWebhook = async (trial: Trial, clientConfig: unknown): Promise<void> => {
 	await trial.kubectl(['label', 'namespace', trial.namespace, `guarded=${trial.namespace}`]);
 	await applyOutside(trial, {
@@ -123,7 +123,7 @@ export const guardWithWebhook = async (trial: Trial, clientConfig: unknown): Pro
 	});
 };
 
-/** A user who may do only this; the name to act as is `half-blind`. */
+/** Grants the user `half-blind` only these RBAC rules. */
 export const restrict = async (trial: Trial, rules: readonly unknown[]): Promise<void> => {
 	await apply(
 		trial,
@@ -138,7 +138,7 @@ export const restrict = async (trial: Trial, rules: readonly unknown[]): Promise
 	);
 };
 
-/** A copy of a chart in another version, one of its files changed. */
+/** Copies a chart, bumps its version and edits one file. */
 export const nextChart = (trial: Trial, name: string, file: string, change: (text: string) => string): string => {
 	const folder = path.join(trial.home, name);
 	cpSync(chart(name), folder, {recursive: true});

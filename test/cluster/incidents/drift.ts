@@ -1,4 +1,4 @@
-/** Live objects that are not what Helm stored, or not well. */
+/** Incidents in which live resources differ from the manifest or are unhealthy. */
 import {chart, until} from '../harness/trial.ts';
 import {defineWidgets, groupOf, nextChart, volumesFor, widgets} from './around.ts';
 import {incident, type Incident} from './incident.ts';
@@ -59,7 +59,7 @@ export const driftIncidents: readonly Incident[] = [
 				'install a custom resource, client-side',
 				'upgrade that changes nothing',
 				'change a field of it by hand',
-				'rollback to 1: a success that leaves the field as it is',
+				'roll back to revision 1: succeeds but does not revert the field',
 			],
 		},
 		async (trial, major, release) => {
@@ -120,10 +120,7 @@ export const driftIncidents: readonly Incident[] = [
 	),
 	incident(
 		'object-invalid',
-		{
-			row: 'object-invalid',
-			story: ['install', 'upgrade to a manifest with an object that the API server calls invalid'],
-		},
+		{row: 'object-invalid', story: ['install', 'upgrade to a manifest with an invalid resource']},
 		async (trial, major, release) => {
 			await trial.helm(major, ['install', release, chart('raw')]);
 			const service = {
@@ -193,10 +190,7 @@ export const driftIncidents: readonly Incident[] = [
 		'claim-dropped',
 		{
 			row: 'objects-deleted-by-upgrade',
-			story: [
-				'install with a claim of the chart itself, bound to a volume',
-				'upgrade that drops the claim: it is gone, and its data with it',
-			],
+			story: ['install a chart with a bound PVC', 'upgrade that deletes the PVC and its data'],
 		},
 		async (trial, major, release) => {
 			await volumesFor(trial, `data-${release}-0`, `${release}-archive`);
@@ -217,7 +211,10 @@ export const driftIncidents: readonly Incident[] = [
 	),
 	incident(
 		'claim-template-changed',
-		{row: 'immutable-field', story: ['install a stateful application', 'upgrade that wants larger claims']},
+		{
+			row: 'immutable-field',
+			story: ['install a stateful application', 'upgrade that increases the size in volumeClaimTemplates'],
+		},
 		async (trial, major, release) => {
 			await volumesFor(trial, `data-${release}-0`);
 			await trial.helm(major, ['install', release, chart('store'), '--set=claim=false', ...settled]);
@@ -232,8 +229,8 @@ export const driftIncidents: readonly Incident[] = [
 			row: 'drift',
 			story: [
 				'install',
-				'upgrade that adds an object, and fails since it waits too short',
-				'upgrade without that object: it stays, since the deployed manifest that Helm compares with never had it',
+				'upgrade that adds a resource and times out',
+				'upgrade without that resource: it is orphaned, because the deployed manifest never had it',
 			],
 		},
 		async (trial, major, release) => {

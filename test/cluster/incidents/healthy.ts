@@ -1,4 +1,4 @@
-/** Releases that are well: whatever is said of them beyond a remark is a false alarm. */
+/** Healthy releases, for which any finding above `info` is a false positive. */
 import {chart, until, type Trial} from '../harness/trial.ts';
 import {defineWidgets, volumesFor, widgets} from './around.ts';
 import {incident, type Incident} from './incident.ts';
@@ -39,7 +39,7 @@ export const healthyReleases: readonly Incident[] = [
 			row: 'none',
 			story: [
 				'install with an autoscaler and a disruption budget, without a number of replicas',
-				'the autoscaler raises it to its least',
+				'the autoscaler scales to minReplicas',
 			],
 		},
 		async (trial, major, release) => {
@@ -55,7 +55,7 @@ export const healthyReleases: readonly Incident[] = [
 	),
 	incident(
 		'healthy-store',
-		{row: 'none', story: ['volumes for its claims', 'install a stateful application with claims', 'all is ready']},
+		{row: 'none', story: ['create PersistentVolumes', 'install a stateful application with PVCs', 'all is ready']},
 		async (trial, major, release) => {
 			await volumesFor(trial, `data-${release}-0`, `${release}-archive`);
 			await trial.helm(major, ['install', release, chart('store'), ...settled]);
@@ -89,7 +89,7 @@ export const healthyReleases: readonly Incident[] = [
 	),
 	incident(
 		'healthy-keep',
-		{row: 'none', story: ['install an object that Helm is told to keep']},
+		{row: 'none', story: ['install a resource with helm.sh/resource-policy: keep']},
 		async (trial, major, release) => {
 			await trial.helm(major, ['install', release, chart('keep')]);
 		},
@@ -101,7 +101,7 @@ export const healthyReleases: readonly Incident[] = [
 			row: 'none',
 			story: [
 				'install',
-				'upgrade that is to be rolled back when it fails, to pods that never get ready: 3 is deployed, with what 1 holds',
+				'atomic upgrade to pods that never get ready: Helm rolls back to revision 1 as revision 3',
 			],
 		},
 		async (trial, major, release) => {

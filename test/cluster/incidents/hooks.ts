@@ -1,4 +1,4 @@
-/** Hooks that fail, hang, or stand in the way of the next run. */
+/** Incidents in which a hook fails, times out or blocks the next run. */
 import {chart} from '../harness/trial.ts';
 import {incident, type Incident} from './incident.ts';
 
@@ -71,13 +71,7 @@ export const hookIncidents: readonly Incident[] = [
 	),
 	incident(
 		'hook-timed-out',
-		{
-			row: 'hook-failed',
-			story: [
-				'install',
-				'upgrade whose pre-upgrade hook takes longer than the timeout, and ends well afterwards',
-			],
-		},
+		{row: 'hook-failed', story: ['install', 'upgrade whose pre-upgrade hook times out but later succeeds']},
 		async (trial, major, release) => {
 			await trial.helm(major, ['install', release, chart('hooks'), '--timeout=60s']);
 			await trial.helm(
@@ -93,9 +87,9 @@ export const hookIncidents: readonly Incident[] = [
 		{
 			row: 'hook-leftover',
 			story: [
-				'install with hooks that Helm is to delete only when they succeed',
+				'install with hooks that have the hook-succeeded delete policy',
 				'upgrade whose pre-upgrade hook fails and stays',
-				'upgrade that is right again: the leftover Job stands in its way',
+				'upgrade with a fixed hook: blocked by the leftover Job',
 			],
 		},
 		async (trial, major, release) => {

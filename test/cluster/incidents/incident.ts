@@ -1,23 +1,25 @@
 import type {Major, Trial} from '../harness/trial.ts';
 
-/** A situation of the runbook, produced by real Helm commands, kills and edits. */
+/** A runbook situation, reproduced with real Helm and kubectl commands. */
 export type Incident = {
-	/** Kebab-case; the scenario recorded from it has this name, with the major behind it. */
+	/** In kebab case. The recorded scenario is named `NAME-helmMAJOR`. */
 	readonly name: string;
-	/** The runbook row that it is an example of; `none` for a release that is well. */
+	/** The ID of the rule that the incident illustrates, or `none` for a healthy release. */
 	readonly situation: string;
-	/** The row that a look at what was left behind finds first. `none` where a failure leaves no trace but Helm's words, or where nothing is wrong any more. */
+	/**
+	 * The rule that triage should report first. `none` if the failure leaves no trace in the cluster or is resolved.
+	 */
 	readonly row: string;
-	/** The majors that can get into it. */
+	/** The Helm major versions that can reproduce it. */
 	readonly majors: readonly Major[];
 	readonly release: string;
-	/** What is done, in words, step by step. */
+	/** The steps, as written to `story.md`. */
 	readonly story: readonly string[];
-	/** Minutes that the recording lets pass after it, so that a lock is old enough to be judged. */
+	/** How far the recording advances the clock, so that a lock counts as stale. */
 	readonly quietMinutes: number;
-	/** Whether its recording would be megabytes: then it is produced by the tests alone. */
+	/** Whether the incident is too large to record as a fixture. */
 	readonly bulky: boolean;
-	/** Whether only the tests' own cluster can be brought into it. */
+	/** Whether it requires the built-in test cluster. */
 	readonly ownCluster: boolean;
 	readonly make: (trial: Trial, major: Major) => Promise<void>;
 };
@@ -26,7 +28,7 @@ type Story = {readonly row: string; readonly story: readonly string[]} & Partial
 	Pick<Incident, 'situation' | 'majors' | 'quietMinutes' | 'bulky' | 'ownCluster'>
 >;
 
-/** An incident of a release called `api`, of both majors unless it says otherwise. */
+/** Defines an incident for a release named `api`, by default for Helm 3 and 4. */
 export const incident = (
 	name: string,
 	told: Story,

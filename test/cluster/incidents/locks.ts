@@ -1,9 +1,9 @@
-/** Locks as they come about: real Helm commands, killed in the middle. */
+/** Incidents in which Helm is killed during an operation. */
 import {chart, recordStatus, until, type Major, type Trial} from '../harness/trial.ts';
 import {guard, volumesFor} from './around.ts';
 import {incident, type Incident} from './incident.ts';
 
-/** What the simulated pods of the release's Deployment are told to do; empty before it is there. */
+/** Returns the pod template's `fate` annotation, or an empty string if the Deployment does not exist yet. */
 const fateOf = async (trial: Trial, release: string): Promise<string> => {
 	const {stdout} = await trial.kubectl([
 		'get',
@@ -23,19 +23,19 @@ type Cut = {
 	readonly status: string;
 };
 
-/** Starts a Helm command that waits for what never gets ready, and kills it once its record stands there with this status. */
+/** Starts a Helm command that waits for unready pods, and kills it once its manifest is applied. */
 const killOnce = async (trial: Trial, major: Major, run: Cut): Promise<void> => {
 	const running = trial.startHelm(major, run.arguments);
 	await until(
 		`${run.release}.v${run.revision} ${run.status}`,
 		async () => (await recordStatus(trial, run.release, run.revision)) === run.status,
 	);
-	// The record is written before anything is applied; the Deployment's new annotation shows that the apply is through.
+	// Helm writes the record first, so also wait for the Deployment to change.
 	await until('the pods to be unready', async () => (await fateOf(trial, run.release)) === 'unready');
 	await running.kill('SIGKILL');
 };
 
-/** Revision 1 deployed, revision 2 cut off by SIGKILL after everything was applied: `pending-upgrade`. */
+/** Leaves revision 1 deployed, and revision 2 fully applied but `pending-upgrade`. */
 export const killedUpgrade = async (trial: Trial, major: Major, release: string): Promise<void> => {
 	await trial.helm(major, ['install', release, chart('web'), '--wait', '--timeout=60s']);
 	await killOnce(trial, major, {
@@ -46,7 +46,7 @@ export const killedUpgrade = async (trial: Trial, major: Major, release: string)
 	});
 };
 
-/** Revision 1 cut off by SIGKILL: `pending-install`. */
+/** Leaves revision 1 `pending-install`. */
 export const killedInstall = async (trial: Trial, major: Major, release: string): Promise<void> => {
 	await killOnce(trial, major, {
 		arguments: ['install', release, chart('web'), '--set=fate=unready', '--wait', '--timeout=5m'],
@@ -56,7 +56,7 @@ export const killedInstall = async (trial: Trial, major: Major, release: string)
 	});
 };
 
-/** 1 and 2 deployed, where 1 never gets ready; a rollback to 1 cut off by SIGKILL: 3 is `pending-rollback`. */
+/** Leaves revision 2 deployed and revision 3, a rollback to revision 1, `pending-rollback`. */
 export const killedRollback = async (trial: Trial, major: Major, release: string): Promise<void> => {
 	await trial.helm(major, ['install', release, chart('web'), '--set=fate=unready']);
 	await trial.helm(major, ['upgrade', release, chart('web'), '--set=fate=', '--wait', '--timeout=60s']);
@@ -68,7 +68,7 @@ export const killedRollback = async (trial: Trial, major: Major, release: string
 	});
 };
 
-/** Revision 1 deployed, revision 2 cut off by SIGKILL while its pre-upgrade hook runs: nothing of it is applied. */
+/** Kills the upgrade to revision 2 during its pre-upgrade hook, before anything is applied. */
 export const killedInHook = async (trial: Trial, major: Major, release: string): Promise<void> => {
 	await trial.helm(major, ['install', release, chart('hooks'), '--timeout=60s']);
 	const running = trial.startHelm(major, [
@@ -96,7 +96,7 @@ export const lockIncidents: readonly Incident[] = [
 	),
 	incident(
 		'upgrade-under-way',
-		{row: 'operation-in-progress', story: ['install', 'upgrade --wait that is still at work'], quietMinutes: 0},
+		{row: 'operation-in-progress', story: ['install', 'upgrade --wait that is still running'], quietMinutes: 0},
 		async (trial, major, release) => killedUpgrade(trial, major, release),
 	),
 	incident(
@@ -112,7 +112,7 @@ export const lockIncidents: readonly Incident[] = [
 		{
 			row: 'first-install-stuck',
 			story: [
-				'install --wait of a stateful application whose pod never gets ready, killed: an uninstall would delete a claim of the chart',
+				'install --wait of a stateful application that never gets ready, killed: an uninstall would delete its PVC',
 			],
 		},
 		async (trial, major, release) => {
@@ -223,7 +223,7 @@ export const lockIncidents: readonly Incident[] = [
 			story: [
 				'install',
 				'upgrade killed',
-				'rollback to 1: record 2 stays pending-upgrade for good, a scar and no lock',
+				'roll back to revision 1: revision 2 stays pending-upgrade but no longer blocks upgrades',
 			],
 		},
 		async (trial, major, release) => {
@@ -239,7 +239,7 @@ export const lockIncidents: readonly Incident[] = [
 				'install',
 				'upgrade --wait under way',
 				'rollback to 1 meanwhile',
-				'the upgrade ends well later: two records say deployed',
+				'the upgrade later succeeds: two revisions are deployed',
 			],
 		},
 		async (trial, major, release) => {

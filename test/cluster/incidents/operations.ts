@@ -4,7 +4,7 @@ import {defineWidgets, removeBeta, restrict, widgets} from './around.ts';
 import {incident, type Incident} from './incident.ts';
 import {revisions} from './records.ts';
 
-/** A revision that fails because what it waits for never gets ready. */
+/** Flags that make an upgrade time out waiting for pods. */
 const timedOut = ['--set=fate=unready,mode=green', '--wait', '--timeout=3s'];
 
 export const operationIncidents: readonly Incident[] = [
@@ -61,7 +61,7 @@ export const operationIncidents: readonly Incident[] = [
 			story: [
 				'install',
 				'upgrade that changes the selector: fails',
-				'rollback to 2, the failed one: fails alike, and 2 reads superseded now',
+				'roll back to failed revision 2: fails too and marks revision 2 superseded',
 			],
 		},
 		async (trial, major, release) => {
@@ -76,7 +76,7 @@ export const operationIncidents: readonly Incident[] = [
 			row: 'immutable-field',
 			story: [
 				'install',
-				'delete the Deployment and make it anew with another selector',
+				'recreate the Deployment with another selector',
 				'upgrade that takes it over',
 				'rollback to 1: its selector is refused',
 			],
@@ -167,7 +167,7 @@ export const operationIncidents: readonly Incident[] = [
 			story: [
 				'install a custom resource in version v1beta1',
 				'upgrade to v1',
-				'the definition stops serving v1beta1',
+				'the CRD stops serving v1beta1',
 				'rollback to 1: stays pending-rollback',
 			],
 		},
@@ -185,7 +185,7 @@ export const operationIncidents: readonly Incident[] = [
 			row: 'removed-api',
 			story: [
 				'install a custom resource in version v1beta1',
-				'the definition stops serving v1beta1, and nobody ran Helm since',
+				'the CRD stops serving v1beta1, and Helm has not run since',
 			],
 		},
 		async (trial, major, release) => {

@@ -1,4 +1,4 @@
-/** Several hands on one release: other releases, other majors, GitOps, people who lack a right. */
+/** Incidents that involve other releases, mixed Helm versions, GitOps controllers or missing permissions. */
 import {chart} from '../harness/trial.ts';
 import {restrict} from './around.ts';
 import {incident, type Incident} from './incident.ts';

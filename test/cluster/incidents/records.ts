@@ -1,4 +1,4 @@
-/** Records that somebody changed, cut, lost or moved. */
+/** Incidents with edited, truncated, deleted or copied release records. */
 import {gunzipSync, gzipSync} from 'node:zlib';
 import {chart, until, type Major, type Trial} from '../harness/trial.ts';
 import {incident, type Incident} from './incident.ts';
@@ -27,7 +27,7 @@ const decode = (text: string): Buffer => Buffer.from(text, 'base64');
 const encode = (bytes: Uint8Array | string): string => Buffer.from(bytes).toString('base64');
 const payloadOf = (secret: RecordSecret): string => decode(secret.data.release).toString();
 
-// Plain JSON parsing is enough here: what the tests' charts hold survives it.
+// The fixture charts contain nothing that JSON.parse would alter.
 const unpack = (secret: RecordSecret): Body => {
 	const json = gunzipSync(decode(payloadOf(secret))).toString();
 	return JSON.parse(json) as Body;
@@ -53,7 +53,7 @@ const deleteRecord = async (trial: Trial, release: string, revision: number): Pr
 	await trial.kubectl(['delete', 'secret', recordName(release, revision)]);
 };
 
-/** Installs and upgrades `web` so often that so many revisions exist. */
+/** Installs the `web` chart and upgrades it until there are `count` revisions. */
 export const revisions = async (trial: Trial, major: Major, release: string, count: number): Promise<void> => {
 	await trial.helm(major, ['install', release, chart('web'), '--set=mode=mode-1']);
 	for (let revision = 2; revision <= count; revision++) {
@@ -61,10 +61,9 @@ export const revisions = async (trial: Trial, major: Major, release: string, cou
 	}
 };
 
-/** Writes a copy of a record's payload cut short, as a lost connection or a full store leaves it. */
 const cutRecord = async (trial: Trial, release: string, revision: number): Promise<void> => {
 	const payload = payloadOf(await readRecord(trial, release, revision));
-	// One character more than whole groups of four: no base64 ends like that.
+	// Valid base64 never has a length of 4n + 1.
 	const length = Math.floor(payload.length * 0.15) * 4 + 1;
 	await patchRecord(trial, release, revision, {data: {release: encode(payload.slice(0, length))}});
 };
@@ -100,7 +99,7 @@ export const recordIncidents: readonly Incident[] = [
 	),
 	incident(
 		'newest-cut',
-		{row: 'corrupt-record', story: ['install', 'upgrade', 'cut the payload of record 2 short']},
+		{row: 'corrupt-record', story: ['install', 'upgrade', 'truncate the payload of record 2']},
 		async (trial, major, release) => {
 			await revisions(trial, major, release, 2);
 			await cutRecord(trial, release, 2);
@@ -121,7 +120,7 @@ export const recordIncidents: readonly Incident[] = [
 			story: [
 				'install',
 				'upgrade',
-				'flip one byte in the middle of the packed body of record 2: base64 is right, the checksum is not',
+				'flip one byte in the compressed body of record 2: valid base64, wrong checksum',
 			],
 		},
 		async (trial, major, release) => {
@@ -134,7 +133,7 @@ export const recordIncidents: readonly Incident[] = [
 	),
 	incident(
 		'older-cut',
-		{row: 'corrupt-record', story: ['three revisions', 'cut the payload of record 1 short']},
+		{row: 'corrupt-record', story: ['three revisions', 'truncate the payload of record 1']},
 		async (trial, major, release) => {
 			await revisions(trial, major, release, 3);
 			await cutRecord(trial, release, 1);

@@ -1,10 +1,10 @@
-/** Commands that Helm refuses before it writes a record: what is left behind is its words. */
+/** Incidents in which Helm fails before it writes a record, so that only its error message remains. */
 import {apply, chart} from '../harness/trial.ts';
 import {incident, type Incident} from './incident.ts';
 import {revisions} from './records.ts';
 
 const shared = {apiVersion: 'v1', kind: 'ConfigMap', metadata: {name: 'shared'}, data: {owner: 'whoever applied last'}};
-/** The flag that gives chart `raw` its objects. */
+/** Builds the flag that makes the `raw` chart render these resources. */
 export const objects = (...all: readonly unknown[]): string => `--set-json=objects=${JSON.stringify(all)}`;
 
 export const refusalIncidents: readonly Incident[] = [
@@ -13,7 +13,7 @@ export const refusalIncidents: readonly Incident[] = [
 		{
 			row: 'ownership-refused',
 			story: [
-				"a ConfigMap that nobody's Helm made, under a name that `api` will want",
+				'create a ConfigMap with kubectl, with a name that `api` also uses',
 				'install `api`: refused, no record',
 			],
 		},
@@ -54,7 +54,7 @@ export const refusalIncidents: readonly Incident[] = [
 			row: 'none',
 			story: [
 				'install',
-				'upgrade to a manifest with a custom resource whose definition is not there: refused, no record of it',
+				'upgrade to a manifest with a custom resource whose CRD is missing: rejected without a new revision',
 			],
 		},
 		async (trial, major, release) => {
@@ -120,7 +120,7 @@ export const refusalIncidents: readonly Incident[] = [
 			row: 'history-hole',
 			story: [
 				'install',
-				'delete its only record: its objects stay, with its marks',
+				'delete its only record: the resources keep their ownership metadata',
 				'upgrade: no release of that name',
 			],
 		},

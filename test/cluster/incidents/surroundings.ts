@@ -1,4 +1,4 @@
-/** What stands in the way around a release: its namespace, webhooks, finalizers, sizes, other writers. */
+/** Incidents caused by the cluster: namespaces, admission control, finalizers and size limits. */
 import {denyingWebhook} from '../harness/denying-webhook.ts';
 import {apply, chart, until} from '../harness/trial.ts';
 import {applyOutside, guard, guardWithWebhook} from './around.ts';
@@ -111,7 +111,7 @@ export const surroundingIncidents: readonly Incident[] = [
 					},
 				},
 			);
-			// The API server takes up a new policy a moment later.
+			// A new policy takes a moment to become active.
 			await until('the policy to be in force', async () => {
 				const {exitCode} = await trial.kubectl(
 					[
@@ -137,7 +137,7 @@ export const surroundingIncidents: readonly Incident[] = [
 			story: [
 				'install',
 				'upgrade killed',
-				'the Deployment made anew with another selector',
+				'recreate the Deployment with another selector',
 				'rollback to 1: its selector is refused',
 			],
 		},
@@ -195,7 +195,7 @@ export const surroundingIncidents: readonly Incident[] = [
 		async (trial, major, release) => {
 			await revisions(trial, major, release, 1);
 			await guard(trial, 'configmap', `${release}-config`);
-			// Else the namespace takes the record away within the second.
+			// Otherwise the namespace controller deletes the record immediately.
 			await guard(trial, 'secret', `sh.helm.release.v1.${release}.v1`);
 			await trial.kubectl(['delete', 'namespace', trial.namespace, '--wait=false']);
 			await until('the namespace to terminate', async () => {

@@ -1,16 +1,15 @@
-/** What Helm created, deleted and wrote, by the API server's own audit log. */
 import {getApiGroup} from '../../../source/kubernetes/resource-name.ts';
 import type {ServedKind} from '../../../source/kubernetes/types.ts';
 import {formatResourceAddress} from '../../../source/manifest/address.ts';
 import {eventsSince, type AuditEvent} from '../harness/audit-log.ts';
 
-/** Addresses of the objects that were created and deleted, in order; those of Helm's own records are left out. */
+/** Addresses of the created and deleted resources, in order, excluding release records. */
 export type Audited = {readonly created: readonly string[]; readonly deleted: readonly string[]};
 
 const isRecord = ({objectRef}: AuditEvent): boolean =>
 	objectRef?.resource === 'secrets' && objectRef.name?.startsWith('sh.helm.release.v1.') === true;
 
-/** What the product itself asked of a namespace since a position: how much, and which of it stores anything. None of that may be there after a rehearsal. */
+/** Counts helm-triage's requests in a namespace after an audit log offset, and lists those that store something. */
 export const askedSince = async (
 	auditLog: string,
 	position: number,
@@ -46,15 +45,14 @@ type Looked = {
 	readonly position: number;
 	readonly namespace: string;
 	readonly kinds: readonly ServedKind[];
-	/** Whether an object outside of any namespace is the release's. */
+	/** Whether a cluster-scoped resource belongs to the release. */
 	readonly isOurs: (address: string) => boolean;
 };
 
 /**
-What Helm did since the log stood at a position, to objects of a namespace and to those outside of any that `isOurs` knows.
-
-A creation is answered with 201, whether it was asked for as one (POST) or as a server-side apply (PATCH); a dry run stores nothing and does not count.
-*/
+ * Lists the resources that Helm created and deleted after an audit log offset, ignoring dry runs. A creation returns
+ * 201 for both POST and server-side apply.
+ */
 export const auditedSince = async ({auditLog, position, namespace, kinds, isOurs}: Looked): Promise<Audited> => {
 	const all = await eventsSince(auditLog, position);
 	const events = all

@@ -1,4 +1,3 @@
-/** Rehearses a rollback by the product, lets the real Helm do it, and compares what was said with what came of it. */
 import process from 'node:process';
 import type {RollbackPlan} from '../../../source/actions/plan/types.ts';
 import {acknowledgeableBlockerCodes} from '../../../source/actions/preflight/blocker.ts';
@@ -13,7 +12,7 @@ import {runByHelm, sorted, storingNothing} from './proved.ts';
 
 const never = new AbortController().signal;
 
-/** What was said of a rollback beside what came of it: addresses, in the order of the alphabet. */
+/** Sorted resource addresses. */
 export type Lists = {
 	readonly created: readonly string[];
 	readonly deleted: readonly string[];
@@ -22,18 +21,18 @@ export type Lists = {
 
 export type Proof = {
 	readonly plan: RollbackPlan;
-	/** Codes of stops that nothing lifts, beside refusals: then Helm was not run. */
-	readonly stopped: readonly string[];
-	readonly parsed: Lists;
-	/** Null where Helm was not run. */
-	readonly seen: Lists | null;
-	/** Helm's words where it failed; empty where it went well. */
-	readonly label: string;
+	/** Codes of the blockers that prevented running Helm. Predicted API rejections do not prevent it. */
+	readonly blockers: readonly string[];
+	readonly predicted: Lists;
+	/** Null if Helm was not run. */
+	readonly actual: Lists | null;
+	/** Helm's stderr, or an empty string on success. */
+	readonly stderr: string;
 };
 
 export type Asked = {readonly release: string; readonly to: number | null; readonly flags: PolicyFlags};
 
-/** The product's session on a trial, by somebody who knows that every client is dead. */
+/** Opens a session with `--client-dead` set. */
 export const sessionFor = async (
 	trial: Trial,
 	major: Major,
@@ -46,10 +45,10 @@ export const sessionFor = async (
 		environment: {PATH: process.env['PATH'], HOME: trial.home, XDG_STATE_HOME: trial.home, ...environment},
 	});
 
-/** What stands for no rollback at all: nothing can be recommended, or the release is not there, or not in this namespace. */
+/** Error codes that mean there is no release or no rollback target. */
 const nothing: ReadonlySet<string> = new Set(['plan-stopped', 'no-records', 'not-found']);
 
-/** The plan of a rollback with everything acknowledged that may be; null where there is none to make. */
+/** Plans a rollback with every possible acknowledgment. Returns null if there is nothing to roll back to. */
 export const rehearsed = async (session: Session, {release, to, flags}: Asked): Promise<RollbackPlan | null> => {
 	const steps = planRollback(
 		session,
@@ -76,11 +75,11 @@ const saidBy = ({objects}: RollbackPlan): Lists => {
 		sorted(
 			objects.filter(object => object.change === change && object.refusal === null).map(({address}) => address),
 		);
-	// Dropped objects stay where anything is refused
+	// Helm deletes nothing once any resource is rejected.
 	return {created: addresses('create'), deleted: isRefused ? [] : addresses('delete'), changed: addresses('patch')};
 };
 
-/** Without the number that the Deployment controller keeps as an annotation: it comes some time after a change, be it Helm's or one before. */
+/** The Deployment controller updates this annotation asynchronously, so it cannot be attributed to Helm. */
 const withoutCount = (content: JsonValue): JsonValue => {
 	if (!isMapping(content) || !isMapping(content['annotations'] ?? null)) {
 		return content;
@@ -107,7 +106,9 @@ const contents = async (session: Session, {objects}: RollbackPlan): Promise<Read
 	);
 };
 
-/** Rehearses, runs Helm with the very command of the plan unless a stop forbids it, and looks at what came of it. Null where there is no plan to make. */
+/**
+ * Plans a rollback, runs the plan's Helm command unless it is blocked, and returns the predicted and actual changes.
+ */
 export const prove = async (trial: Trial, major: Major, asked: Asked): Promise<Proof | null> => {
 	const session = await sessionFor(trial, major);
 	const plan = await storingNothing(trial, async () => rehearsed(session, asked));
@@ -115,24 +116,24 @@ export const prove = async (trial: Trial, major: Major, asked: Asked): Promise<P
 		return null;
 	}
 
-	const stopped = plan.reasons
+	const blockers = plan.reasons
 		.filter(({acknowledged, code}) => !acknowledged && !refusals.has(code))
 		.map(({code}) => code);
-	const said = saidBy(plan);
+	const predicted = saidBy(plan);
 	const command = plan.steps.find(({id}) => id === 'run')?.command ?? null;
-	if (stopped.length > 0 || command === null) {
-		return {plan, stopped, parsed: said, seen: null, label: ''};
+	if (blockers.length > 0 || command === null) {
+		return {plan, blockers, predicted, actual: null, stderr: ''};
 	}
 
 	const before = await contents(session, plan);
-	const {created, deleted, label: words} = await runByHelm(trial, {major, session, plan, command});
+	const {created, deleted, stderr} = await runByHelm(trial, {major, session, plan, command});
 
 	const after = await contents(session, plan);
 	return {
 		plan,
-		stopped,
-		parsed: said,
-		seen: {
+		blockers,
+		predicted,
+		actual: {
 			created,
 			deleted,
 			changed: sorted(
@@ -141,6 +142,6 @@ export const prove = async (trial: Trial, major: Major, asked: Asked): Promise<P
 					.map(([address]) => address),
 			),
 		},
-		label: words,
+		stderr,
 	};
 };

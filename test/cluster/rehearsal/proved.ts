@@ -1,4 +1,3 @@
-/** The two halves of a proof of a plan that Helm carries out: the rehearsal stores nothing, and the real Helm does what was said. */
 import {inject} from 'vitest';
 import type {Session} from '../../../source/session/types.ts';
 import {endOfLog} from '../harness/audit-log.ts';
@@ -7,35 +6,35 @@ import {askedSince, auditedSince, type Audited} from './audited.ts';
 
 const never = new AbortController().signal;
 
-/** What a rehearsal gives. Throws where it asked the API server nothing, or stored anything. */
+/** Returns the plan. Throws if planning made no API requests or wrote anything. */
 export const storingNothing = async <T>({namespace}: Trial, rehearse: () => Promise<T>): Promise<T> => {
 	const {auditLog} = inject('cluster');
 	const begun = await endOfLog(auditLog!);
 	const plan = await rehearse();
 	const {requests, writes} = await askedSince(auditLog!, begun, namespace);
 	if (requests === 0 || writes.length > 0) {
-		throw new Error(`A rehearsal asked ${requests} times, and wrote: ${writes.join(', ')}`);
+		throw new Error(`Planning made ${requests} requests, with these writes: ${writes.join(', ')}`);
 	}
 
 	return plan;
 };
 
-/** Addresses, in the order of the alphabet. */
 export const sorted = (addresses: readonly string[]): readonly string[] => [...new Set(addresses)].toSorted();
 
 type Run = {
 	readonly major: Major;
 	readonly session: Session;
 	readonly plan: {readonly objects: ReadonlyArray<{readonly address: string}>; readonly hooks: readonly string[]};
-	/** The command of the plan. */
 	readonly command: readonly string[];
 };
 
-/** Runs Helm with the very command of a plan, and gives what it created and deleted beside hooks; `words` are Helm's where it failed, and empty where it went well. */
+/**
+ * Runs a plan's Helm command. Returns the resources it created and deleted, excluding hooks, and its stderr on failure.
+ */
 export const runByHelm = async (
 	trial: Trial,
 	{major, session, plan, command}: Run,
-): Promise<Audited & {readonly label: string}> => {
+): Promise<Audited & {readonly stderr: string}> => {
 	const {auditLog} = inject('cluster');
 	const discovery = await session.cluster!.discover(never);
 	const position = await endOfLog(auditLog!);
@@ -54,6 +53,6 @@ export const runByHelm = async (
 	return {
 		created: sorted(created.filter(address => !isHook(address))),
 		deleted: sorted(deleted.filter(address => !isHook(address))),
-		label: exitCode === 0 ? '' : stderr,
+		stderr: exitCode === 0 ? '' : stderr,
 	};
 };

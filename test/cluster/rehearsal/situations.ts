@@ -1,4 +1,4 @@
-/** Releases to roll back, each with what the rehearsal must find. */
+/** Releases to roll back, each with its expected plan. */
 import type {PolicyFlags} from '../../../source/config/policy.ts';
 import {apply, chart, majors, type Major, type Trial} from '../harness/trial.ts';
 import {defineWidgets, groupOf, volumesFor, widgets} from '../incidents/around.ts';
@@ -9,14 +9,14 @@ export type Situation = {
 	readonly majors: readonly Major[];
 	readonly to: number;
 	readonly flags: (major: Major) => PolicyFlags;
-	/** Codes of the reasons, acknowledged ones too. */
+	/** Expected blocker codes, including acknowledged ones. */
 	readonly codes: (major: Major) => readonly string[];
-	/** What the rehearsal says at least. */
-	readonly parsed: (trial: Trial, major: Major) => Partial<Lists>;
+	/** The lists of changes to check in the plan. */
+	readonly predicted: (trial: Trial, major: Major) => Partial<Lists>;
 	readonly make: (trial: Trial, major: Major) => Promise<void>;
 };
 
-type Told = Pick<Situation, 'parsed' | 'make'> & Partial<Situation>;
+type Told = Pick<Situation, 'predicted' | 'make'> & Partial<Situation>;
 
 const situation = (name: string, told: Told): Situation => ({
 	name,
@@ -36,12 +36,12 @@ const config = (name: string, data: Readonly<Record<string, string>>): unknown =
 	data,
 });
 
-/** The flag that gives chart `raw` its objects. */
+/** Builds the flag that makes the `raw` chart render these resources. */
 const objects = (...list: readonly unknown[]): string => `--set-json=objects=${JSON.stringify(list)}`;
 
 export const situations: readonly Situation[] = [
 	situation('a web app with new values', {
-		parsed: ({namespace}) => ({
+		predicted: ({namespace}) => ({
 			created: [],
 			deleted: [],
 			changed: [`ConfigMap/${namespace}/api-config`, `Deployment.apps/${namespace}/api`],
@@ -51,8 +51,8 @@ export const situations: readonly Situation[] = [
 			await trial.helm(major, ['upgrade', 'api', chart('web'), '--set=mode=green,replicas=3', ...settled]);
 		},
 	}),
-	situation('a web app that gains and loses scaling', {
-		parsed: ({namespace}) => ({
+	situation('a web app with a new HPA and PDB', {
+		predicted: ({namespace}) => ({
 			created: [],
 			deleted: [
 				`HorizontalPodAutoscaler.autoscaling/${namespace}/api`,
@@ -65,15 +65,15 @@ export const situations: readonly Situation[] = [
 		},
 	}),
 	situation('a stateful application that was scaled', {
-		parsed: ({namespace}) => ({created: [], deleted: [], changed: [`StatefulSet.apps/${namespace}/api`]}),
+		predicted: ({namespace}) => ({created: [], deleted: [], changed: [`StatefulSet.apps/${namespace}/api`]}),
 		async make(trial, major) {
 			await volumesFor(trial, 'data-api-0', 'data-api-1', 'api-archive');
 			await trial.helm(major, ['install', 'api', chart('store')]);
 			await trial.helm(major, ['upgrade', 'api', chart('store'), '--set=replicas=2']);
 		},
 	}),
-	situation('a custom resource that was edited by hand where the revisions agree', {
-		parsed: () => ({created: [], deleted: [], changed: []}),
+	situation('a manually edited custom resource that is the same in both revisions', {
+		predicted: () => ({created: [], deleted: [], changed: []}),
 		codes: () => ['same-manifest'],
 		majors: [3],
 		async make(trial, major) {
@@ -91,7 +91,7 @@ export const situations: readonly Situation[] = [
 		},
 	}),
 	situation('a custom resource with another size', {
-		parsed: ({namespace}) => ({
+		predicted: ({namespace}) => ({
 			created: [],
 			deleted: [],
 			changed: [`Widget.${namespace}.example.test/${namespace}/api`],
@@ -102,15 +102,15 @@ export const situations: readonly Situation[] = [
 			await trial.helm(major, ['upgrade', 'api', chart('custom'), ...widgets(trial, 'size=4')]);
 		},
 	}),
-	situation('an object that is kept and one that is not', {
-		parsed: ({namespace}) => ({created: [], deleted: [], changed: [`ConfigMap/${namespace}/api-plain`]}),
+	situation('resources with and without the keep policy', {
+		predicted: ({namespace}) => ({created: [], deleted: [], changed: [`ConfigMap/${namespace}/api-plain`]}),
 		async make(trial, major) {
 			await trial.helm(major, ['install', 'api', chart('keep'), '--set=kept=false']);
 			await trial.helm(major, ['upgrade', 'api', chart('keep'), '--set=kept=true,mode=green']);
 		},
 	}),
 	situation('a chart with a subchart', {
-		parsed: ({namespace}) => ({
+		predicted: ({namespace}) => ({
 			created: [],
 			deleted: [],
 			changed: [`ConfigMap/${namespace}/api-child`, `ConfigMap/${namespace}/api-parent`],
@@ -120,8 +120,8 @@ export const situations: readonly Situation[] = [
 			await trial.helm(major, ['upgrade', 'api', chart('family'), '--set=mode=red,child.mode=yellow']);
 		},
 	}),
-	situation('dropped and added objects, one of them gone', {
-		parsed: ({namespace}) => ({
+	situation('added, removed and manually deleted resources', {
+		predicted: ({namespace}) => ({
 			created: [`ConfigMap/${namespace}/one`, `ConfigMap/${namespace}/two`],
 			deleted: [`ConfigMap/${namespace}/three`],
 			changed: [`ConfigMap/${namespace}/api-config`],
@@ -147,8 +147,8 @@ export const situations: readonly Situation[] = [
 			await trial.kubectl(['delete', 'configmap', 'two', 'four']);
 		},
 	}),
-	situation('dropped objects that somebody made anew, and one that somebody took', {
-		parsed: ({namespace}) => ({
+	situation('resources recreated outside Helm', {
+		predicted: ({namespace}) => ({
 			deleted: [`ConfigMap/${namespace}/three`],
 			changed: [`ConfigMap/${namespace}/api-config`, `ConfigMap/${namespace}/one`],
 		}),
@@ -166,8 +166,8 @@ export const situations: readonly Situation[] = [
 			await trial.kubectl(['create', 'configmap', 'one', '--from-literal=b=2']);
 		},
 	}),
-	situation('fields set by hand', {
-		parsed: ({namespace}, major) => ({
+	situation('manually edited fields', {
+		predicted: ({namespace}, major) => ({
 			changed: major === 3 ? [`ConfigMap/${namespace}/api-config`, `Deployment.apps/${namespace}/api`] : [],
 		}),
 		codes: major => (major === 3 ? [] : ['conflict', 'conflict']),
@@ -186,10 +186,12 @@ export const situations: readonly Situation[] = [
 			await trial.kubectl(['label', 'service', 'api', 'team=payments']);
 		},
 	}),
-	situation('fields set by hand, taken by force', {
+	situation('manually edited fields, with --force-conflicts', {
 		majors: [4],
 		flags: () => ({forceConflicts: true}),
-		parsed: ({namespace}) => ({changed: [`ConfigMap/${namespace}/api-config`, `Deployment.apps/${namespace}/api`]}),
+		predicted: ({namespace}) => ({
+			changed: [`ConfigMap/${namespace}/api-config`, `Deployment.apps/${namespace}/api`],
+		}),
 		async make(trial, major) {
 			await trial.helm(major, ['install', 'api', chart('web'), ...settled]);
 			await trial.kubectl(['set', 'image', 'deployment/api', 'web=registry.example.test/web:hotfix']);
@@ -203,9 +205,9 @@ export const situations: readonly Situation[] = [
 			]);
 		},
 	}),
-	situation('a conflict beside a dropped object: the others are written, and nothing is deleted', {
+	situation('a conflict that prevents deletions but not other writes', {
 		majors: [4],
-		parsed: ({namespace}) => ({
+		predicted: ({namespace}) => ({
 			created: [`ConfigMap/${namespace}/one`],
 			deleted: [],
 			changed: [`ConfigMap/${namespace}/api-config`],
@@ -227,9 +229,9 @@ export const situations: readonly Situation[] = [
 			await trial.kubectl(['patch', 'configmap', 'shared', '--type=merge', '-p', '{"data":{"a":"by-hand"}}']);
 		},
 	}),
-	situation('a field that nobody may change', {
-		parsed: ({namespace}) => ({created: [], deleted: [], changed: [`ConfigMap/${namespace}/api-config`]}),
-		// Without force Helm 4 meets conflicts before it is refused
+	situation('immutable fields', {
+		predicted: ({namespace}) => ({created: [], deleted: [], changed: [`ConfigMap/${namespace}/api-config`]}),
+		// Without --force-conflicts, Helm 4 reports conflicts before validation errors.
 		flags: major => ({forceConflicts: major === 4}),
 		codes: () => ['refused', 'refused', 'refused', 'takes-over', 'takes-over', 'takes-over'],
 		async make(trial, major) {
@@ -262,7 +264,7 @@ export const situations: readonly Situation[] = [
 		},
 	}),
 	situation('replicas that an autoscaler raised', {
-		parsed: ({namespace}) => ({changed: [`Deployment.apps/${namespace}/api`]}),
+		predicted: ({namespace}) => ({changed: [`Deployment.apps/${namespace}/api`]}),
 		majors: [3],
 		codes: () => ['autoscaled'],
 		async make(trial, major) {
@@ -272,8 +274,8 @@ export const situations: readonly Situation[] = [
 			await trial.kubectl(['wait', '--for=jsonpath={.spec.replicas}=2', 'deployment/api', '--timeout=60s']);
 		},
 	}),
-	situation('another selector', {
-		parsed: ({namespace}) => ({created: [], deleted: [], changed: [`ConfigMap/${namespace}/api-config`]}),
+	situation('a changed selector', {
+		predicted: ({namespace}) => ({created: [], deleted: [], changed: [`ConfigMap/${namespace}/api-config`]}),
 		codes: () => ['refused'],
 		async make(trial, major) {
 			await trial.helm(major, ['install', 'api', chart('web')]);

@@ -1,4 +1,3 @@
-/** Rehearses an uninstall by the product, lets the real Helm do it, and compares what was said with what the API server's audit log shows. */
 import {acknowledgeableBlockerCodes} from '../../../source/actions/preflight/blocker.ts';
 import {planUninstall} from '../../../source/actions/uninstall/collect.ts';
 import type {UninstallPlan} from '../../../source/actions/uninstall/types.ts';
@@ -12,21 +11,21 @@ const never = new AbortController().signal;
 
 export type Proof = {
 	readonly plan: UninstallPlan;
-	/** Codes of stops that nothing lifts: then Helm was not run. */
-	readonly stopped: readonly string[];
-	/** Addresses of what was said to be deleted, in the order of the alphabet. */
-	readonly parsed: readonly string[];
-	/** Addresses of what Helm deleted; null where it was not run. */
-	readonly seen: readonly string[] | null;
-	/** Records that were said to go, and those that are still there. */
-	readonly records: {readonly parsed: readonly string[]; readonly left: readonly string[]};
-	/** Helm's words where it failed; empty where it went well. */
-	readonly label: string;
+	/** Codes of the blockers that prevented running Helm. */
+	readonly blockers: readonly string[];
+	/** Sorted addresses of the resources that the plan deletes. */
+	readonly predicted: readonly string[];
+	/** Addresses of the resources that Helm deleted, or null if it was not run. */
+	readonly actual: readonly string[] | null;
+	/** The records that the plan deletes, and those that remain afterward. */
+	readonly records: {readonly predicted: readonly string[]; readonly left: readonly string[]};
+	/** Helm's stderr, or an empty string on success. */
+	readonly stderr: string;
 };
 
 export type Asked = {readonly release: string; readonly keepHistory?: boolean; readonly flags?: PolicyFlags};
 
-/** The plan of an uninstall with everything acknowledged that may be; null where there is no record. */
+/** Plans an uninstall with every possible acknowledgment. Returns null if the release does not exist. */
 export const rehearsed = async (
 	trial: Trial,
 	major: Major,
@@ -62,37 +61,40 @@ const recordsOf = async (trial: Trial, release: string): Promise<readonly string
 		.toSorted();
 };
 
-/** Rehearses, runs Helm with the very command of the plan unless a stop forbids it, and looks at what came of it. Null where there is nothing to uninstall. */
+/**
+ * Plans an uninstall, runs the plan's Helm command unless it is blocked, and returns the predicted and actual
+ * deletions.
+ */
 export const prove = async (trial: Trial, major: Major, asked: Asked): Promise<Proof | null> => {
 	const plan = await storingNothing(trial, async () => rehearsed(trial, major, asked));
 	if (plan === null) {
 		return null;
 	}
 
-	const stopped = plan.reasons.filter(({acknowledged}) => !acknowledged).map(({code}) => code);
-	const said = sorted(plan.objects.filter(({change}) => change === 'delete').map(({address}) => address));
+	const blockers = plan.reasons.filter(({acknowledged}) => !acknowledged).map(({code}) => code);
+	const predicted = sorted(plan.objects.filter(({change}) => change === 'delete').map(({address}) => address));
 	const going = plan.prunes.map(({name}) => name).toSorted();
 	const command = plan.steps.find(({id}) => id === 'run')?.command ?? null;
-	if (stopped.length > 0 || command === null) {
+	if (blockers.length > 0 || command === null) {
 		return {
 			plan,
-			stopped,
-			parsed: said,
-			seen: null,
-			records: {parsed: going, left: await recordsOf(trial, asked.release)},
-			label: '',
+			blockers,
+			predicted,
+			actual: null,
+			records: {predicted: going, left: await recordsOf(trial, asked.release)},
+			stderr: '',
 		};
 	}
 
 	const session = await sessionFor(trial, major);
-	const {deleted, label: words} = await runByHelm(trial, {major, session, plan, command});
+	const {deleted, stderr} = await runByHelm(trial, {major, session, plan, command});
 
 	return {
 		plan,
-		stopped,
-		parsed: said,
-		seen: deleted,
-		records: {parsed: going, left: await recordsOf(trial, asked.release)},
-		label: words,
+		blockers,
+		predicted,
+		actual: deleted,
+		records: {predicted: going, left: await recordsOf(trial, asked.release)},
+		stderr,
 	};
 };

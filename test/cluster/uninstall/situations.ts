@@ -1,4 +1,4 @@
-/** Releases to take away, each with what the rehearsal must find. */
+/** Releases to uninstall, each with its expected plan. */
 import type {PolicyFlags} from '../../../source/config/policy.ts';
 import {apply, chart, majors, type Major, type Trial} from '../harness/trial.ts';
 import {applyOutside, defineWidgets, guard, restrict, volumesFor, widgets} from '../incidents/around.ts';
@@ -6,13 +6,13 @@ import {applyOutside, defineWidgets, guard, restrict, volumesFor, widgets} from 
 export type Situation = {
 	readonly name: string;
 	readonly majors: readonly Major[];
-	/** Codes of the reasons, acknowledged ones too. */
+	/** Expected blocker codes, including acknowledged ones. */
 	readonly codes: (major: Major) => readonly string[];
-	/** Objects that are said to be deleted, and to stay, by the ends of their addresses. */
-	readonly goes: (major: Major) => readonly string[];
-	readonly stays: (major: Major) => readonly string[];
+	/** Address suffixes of the resources that the plan must delete and keep. */
+	readonly deleted: (major: Major) => readonly string[];
+	readonly kept: (major: Major) => readonly string[];
 	readonly flags: PolicyFlags;
-	/** A part of the notes. */
+	/** Substrings expected in the plan's notes. */
 	readonly notes: readonly string[];
 	readonly make: (trial: Trial, major: Major) => Promise<void>;
 };
@@ -23,8 +23,8 @@ const situation = (name: string, told: Told): Situation => ({
 	name,
 	majors,
 	codes: () => [],
-	goes: () => [],
-	stays: () => [],
+	deleted: () => [],
+	kept: () => [],
 	notes: [],
 	flags: {timeout: 20},
 	...told,
@@ -40,7 +40,7 @@ const objects = (...list: readonly unknown[]): string => `--set-json=objects=${J
 
 const keep = (value: string) => ({'helm.sh/resource-policy': value});
 
-/** A claim's volume that goes with it, bound by name. */
+/** Creates a PersistentVolume with the Delete reclaim policy, reserved for a PVC. */
 const volumeThatGoes = async (trial: Trial, claim: string): Promise<void> =>
 	applyOutside(trial, {
 		apiVersion: 'v1',
@@ -56,19 +56,19 @@ const volumeThatGoes = async (trial: Trial, claim: string): Promise<void> =>
 	});
 
 export const situations: readonly Situation[] = [
-	situation('a web app, with a wait', {
+	situation('a web app, with --wait', {
 		flags: {timeout: 60, wait: 'watcher'},
-		notes: ['Helm waits until all is gone.'],
-		goes: () => ['/api', '/api', '/api-config'],
+		notes: ['Helm waits until all resources are deleted.'],
+		deleted: () => ['/api', '/api', '/api-config'],
 		async make(trial, major) {
 			await trial.helm(major, ['install', 'api', chart('web')]);
 			await trial.helm(major, ['upgrade', 'api', chart('web'), '--set=autoscaling=true,budget=true']);
 		},
 	}),
-	situation('objects with policies, in all their spellings, and lists', {
-		goes: () => ['/item', '/plain'],
-		stays: () => ['/kept', '/loud', '/other', '/whole'],
-		notes: ['/item go all the same'],
+	situation('variants of helm.sh/resource-policy, including in Lists', {
+		deleted: () => ['/item', '/plain'],
+		kept: () => ['/kept', '/loud', '/other', '/whole'],
+		notes: ['/item will still be deleted'],
 		async make(trial, major) {
 			await trial.helm(major, [
 				'install',
@@ -86,22 +86,22 @@ export const situations: readonly Situation[] = [
 			await trial.kubectl(['annotate', 'configmap', 'plain', 'helm.sh/resource-policy=keep']);
 		},
 	}),
-	situation('a chart of its own kind, whose definition stays', {
-		goes: () => ['/api'],
+	situation('a custom resource whose CRD remains', {
+		deleted: () => ['/api'],
 		async make(trial, major) {
 			await defineWidgets(trial);
 			await trial.helm(major, ['install', 'api', chart('custom'), ...widgets(trial, 'version=v1')]);
 		},
 	}),
-	situation('a family of charts', {
+	situation('a chart with a subchart', {
 		async make(trial, major) {
 			await trial.helm(major, ['install', 'api', chart('family')]);
 		},
 	}),
-	situation('a store whose claim goes and whose volumes stay', {
+	situation('a PVC whose volume is retained', {
 		codes: () => ['loses-claim'],
-		goes: () => ['PersistentVolumeClaim/api-archive', '/api', '/api'],
-		notes: ["1 claim made by a StatefulSet's template stays, with the data"],
+		deleted: () => ['PersistentVolumeClaim/api-archive', '/api', '/api'],
+		notes: ['1 PVC from StatefulSet volumeClaimTemplates remains with its data'],
 		async make(trial, major) {
 			await volumesFor(trial, 'api-archive', 'data-api-0');
 			await trial.helm(major, [
@@ -114,7 +114,7 @@ export const situations: readonly Situation[] = [
 			]);
 		},
 	}),
-	situation('a store whose volume goes too', {
+	situation('a PVC whose volume is deleted', {
 		codes: () => ['loses-claim'],
 		async make(trial, major) {
 			await volumeThatGoes(trial, 'api-archive');
@@ -129,7 +129,7 @@ export const situations: readonly Situation[] = [
 			]);
 		},
 	}),
-	situation('a store that takes its claims along', {
+	situation('a StatefulSet that deletes its PVCs', {
 		codes: () => ['loses-claim'],
 		async make(trial, major) {
 			await volumesFor(trial, 'data-api-0');
@@ -151,10 +151,10 @@ export const situations: readonly Situation[] = [
 			]);
 		},
 	}),
-	situation('objects of which some belong to others', {
+	situation('resources that the release no longer owns', {
 		codes: major => (major === 3 ? ['deletes-foreign', 'deletes-unmarked'] : []),
-		goes: major => (major === 3 ? ['/mine', '/taken', '/unmarked'] : ['/mine']),
-		stays: major => (major === 3 ? [] : ['/taken', '/unmarked']),
+		deleted: major => (major === 3 ? ['/mine', '/taken', '/unmarked'] : ['/mine']),
+		kept: major => (major === 3 ? [] : ['/taken', '/unmarked']),
 		async make(trial, major) {
 			await trial.helm(major, [
 				'install',
@@ -172,23 +172,23 @@ export const situations: readonly Situation[] = [
 			]);
 		},
 	}),
-	situation("an object without Helm's label alone", {
-		goes: major => (major === 3 ? ['/mine'] : []),
-		stays: major => (major === 3 ? [] : ['/mine']),
+	situation('a resource with a changed managed-by label', {
+		deleted: major => (major === 3 ? ['/mine'] : []),
+		kept: major => (major === 3 ? [] : ['/mine']),
 		async make(trial, major) {
 			await trial.helm(major, ['install', 'api', chart('raw'), objects(config('mine'))]);
 			await trial.kubectl(['label', 'configmap', 'mine', 'app.kubernetes.io/managed-by=somebody', '--overwrite']);
 		},
 	}),
-	situation('an object that a finalizer holds', {
+	situation('a resource with an unhandled finalizer', {
 		codes: () => ['finalizer-may-hang'],
 		async make(trial, major) {
 			await trial.helm(major, ['install', 'api', chart('web')]);
 			await guard(trial, 'configmap', 'api-config');
 		},
 	}),
-	situation('an object whose finalizer something running looks like handling', {
-		notes: ['looks like its controller, and runs.'],
+	situation('a finalizer whose likely controller is running', {
+		notes: ['operator, is running.'],
 		async make(trial, major) {
 			const domain = `${trial.namespace}.guards.test`;
 			await trial.helm(major, ['install', 'api', chart('raw'), objects(config('mine'))]);
@@ -220,17 +220,17 @@ export const situations: readonly Situation[] = [
 				),
 			);
 		},
-		goes: () => ['/mine'],
+		deleted: () => ['/mine'],
 	}),
-	situation('objects that are gone already', {
+	situation('resources that are already deleted', {
 		async make(trial, major) {
 			await trial.helm(major, ['install', 'api', chart('raw'), objects(config('mine'), config('gone'))]);
 			await trial.kubectl(['delete', 'configmap', 'gone']);
 		},
-		goes: () => ['/mine'],
+		deleted: () => ['/mine'],
 	}),
-	situation('a failed upgrade whose new objects are there', {
-		goes: () => ['/both', '/new'],
+	situation('a failed upgrade that created new resources', {
+		deleted: () => ['/both', '/new'],
 		async make(trial, major) {
 			await trial.helm(major, ['install', 'api', chart('raw'), objects(config('both'), config('old'))]);
 			await trial.helm(
@@ -249,11 +249,11 @@ export const situations: readonly Situation[] = [
 				{mayFail: true},
 			);
 		},
-		notes: ['What only revision 1 lists, the deployed one, stays without an owner.'],
+		notes: ['Resources that are only in deployed revision 1 are orphaned.'],
 	}),
-	situation('hooks that run and stay', {
-		goes: () => ['/api-config'],
-		notes: ['objects of hooks stay'],
+	situation('hook resources that remain', {
+		deleted: () => ['/api-config'],
+		notes: ['hook resources remain'],
 		async make(trial, major) {
 			await trial.helm(major, ['install', 'api', chart('hooks'), '--timeout=60s']);
 		},
@@ -263,11 +263,11 @@ export const situations: readonly Situation[] = [
 			await apply(trial, {apiVersion: 'v1', kind: 'Namespace', metadata: {name: `${trial.namespace}-copy`}});
 			await trial.helm(major, ['install', 'api', chart('raw'), objects(config('mine'))]);
 		},
-		goes: () => ['/mine'],
+		deleted: () => ['/mine'],
 	}),
 ];
 
-/** Somebody who may read everything of the release and delete no ConfigMap. */
+/** Creates a user who can read the release but cannot delete ConfigMaps. */
 export const cannotDelete = async (trial: Trial): Promise<void> =>
 	restrict(trial, [
 		{apiGroups: [''], resources: ['secrets'], verbs: ['*']},
