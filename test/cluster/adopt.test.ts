@@ -6,7 +6,7 @@ import {requestsSince} from './harness/audited-writes.ts';
 import {built} from './harness/built.ts';
 import {helmHistory} from './harness/helm-history.ts';
 import {programOn, type Program} from './harness/program.ts';
-import {inTrial, isOwnCluster, sampleBy} from './harness/start-trial.ts';
+import {inTrial, isFullRun, isOwnCluster, sample} from './harness/start-trial.ts';
 import {chart, majors, until, type Major, type Trial} from './harness/trial.ts';
 
 const bundle = built();
@@ -201,7 +201,7 @@ const wanted = [deployment('nginx:2', 2), settings({color: 'blue'})];
 describe.concurrent.each(majors)('adopt with Helm %i', major => {
 	const other: Major = major === 3 ? 4 : 3;
 
-	it.for(sampleBy(makers, ({by}) => by.startsWith('kubectl')))(
+	it.for(sample(makers))(
 		'adopts resources created by $by, supports undo, and lets Helm 3 and 4 upgrade them',
 		async ({make}) => {
 			await inTrial(async trial => {
@@ -249,32 +249,37 @@ describe.concurrent.each(majors)('adopt with Helm %i', major => {
 		},
 	);
 
-	it('finds the resources to adopt in helm template output and in a failed upgrade log', async () => {
-		await inTrial(async trial => {
-			const program = programOn(bundle, trial, major, release);
-			await install(trial, major, []);
-			await trial.kubectl(['apply', '-f', '-'], {input: made});
-			const refused = await refusedUpgrade(trial, major, wanted);
-			const log = path.join(trial.home, 'log.txt');
-			await writeFile(log, refused);
-			const byLog = await program.run(['adopt', release, `--log=${log}`, '--dry-run', '-o', 'json']);
-			expect(byLog.code, byLog.stderr).toBe(0);
-			expect(
-				(JSON.parse(byLog.stdout) as {readonly plan: {readonly objects: readonly unknown[]}}).plan.objects,
-			).toHaveLength(1);
+	it.runIf(isFullRun())(
+		'finds the resources to adopt in helm template output and in a failed upgrade log',
+		async () => {
+			await inTrial(async trial => {
+				const program = programOn(bundle, trial, major, release);
+				await install(trial, major, []);
+				await trial.kubectl(['apply', '-f', '-'], {input: made});
+				const refused = await refusedUpgrade(trial, major, wanted);
+				const log = path.join(trial.home, 'log.txt');
+				await writeFile(log, refused);
+				const byLog = await program.run(['adopt', release, `--log=${log}`, '--dry-run', '-o', 'json']);
+				expect(byLog.code, byLog.stderr).toBe(0);
+				expect(
+					(JSON.parse(byLog.stdout) as {readonly plan: {readonly objects: readonly unknown[]}}).plan.objects,
+				).toHaveLength(1);
 
-			const manifest = path.join(trial.home, 'manifest.yaml');
-			const {stdout} = await trial.helm(major, ['template', release, chart('raw'), '--values=-'], {
-				input: JSON.stringify({objects: wanted}),
-			});
-			await writeFile(manifest, stdout);
-			await run(program, ['adopt', release, `--manifest=${manifest}`]);
-			await upgrade(trial, major, wanted);
-			expect(await codesOf(program, ['adopt', release, `--manifest=${manifest}`])).toEqual(['nothing-to-adopt']);
-		})();
-	});
+				const manifest = path.join(trial.home, 'manifest.yaml');
+				const {stdout} = await trial.helm(major, ['template', release, chart('raw'), '--values=-'], {
+					input: JSON.stringify({objects: wanted}),
+				});
+				await writeFile(manifest, stdout);
+				await run(program, ['adopt', release, `--manifest=${manifest}`]);
+				await upgrade(trial, major, wanted);
+				expect(await codesOf(program, ['adopt', release, `--manifest=${manifest}`])).toEqual([
+					'nothing-to-adopt',
+				]);
+			})();
+		},
+	);
 
-	it('requires --keep for a PVC, which then survives removal from the chart', async () => {
+	it.runIf(isFullRun())('requires --keep for a PVC, which then survives removal from the chart', async () => {
 		await inTrial(async trial => {
 			const program = programOn(bundle, trial, major, release);
 			await install(trial, major, []);
@@ -288,7 +293,7 @@ describe.concurrent.each(majors)('adopt with Helm %i', major => {
 		})();
 	});
 
-	it('rejects a resource owned by a controller', async () => {
+	it.runIf(isFullRun())('rejects a resource owned by a controller', async () => {
 		await inTrial(async trial => {
 			const program = programOn(bundle, trial, major, release);
 			await install(trial, major, [deployment('nginx:1', 1)]);
@@ -301,7 +306,7 @@ describe.concurrent.each(majors)('adopt with Helm %i', major => {
 		})();
 	});
 
-	it('adopts a resource from another release only after that release gives it up', async () => {
+	it.runIf(isFullRun())('adopts a resource from another release only after that release gives it up', async () => {
 		await inTrial(async trial => {
 			const program = programOn(bundle, trial, major, release);
 			const old = programOn(bundle, trial, major, 'old');
@@ -330,30 +335,33 @@ describe.concurrent.each(majors)('adopt with Helm %i', major => {
 		})();
 	});
 
-	it('removes ownership metadata with --let-go, so that the resource survives an uninstall', async () => {
-		await inTrial(async trial => {
-			const program = programOn(bundle, trial, major, release);
-			await install(trial, major, [settings({color: 'green'}, {'helm.sh/resource-policy': 'keep'})]);
-			await upgrade(trial, major, []);
-			const before = await live(trial, 'configmap', 'settings');
-			expect(ownerOf(before)).toBe(release);
-			await run(program, ['adopt', release, 'ConfigMap/settings', '--let-go']);
-			const free = await live(trial, 'configmap', 'settings');
-			expect([ownerOf(free), free?.metadata.labels?.['app.kubernetes.io/managed-by'], free?.data]).toEqual([
-				undefined,
-				undefined,
-				{color: 'green'},
-			]);
-			const refused = await refusedUpgrade(trial, major, [settings({color: 'blue'})]);
-			expect(refused).toContain('invalid ownership metadata');
-			await trial.helm(major, ['uninstall', release]);
-			expect(await uidOf(trial, 'configmap', 'settings')).toBe(before?.metadata.uid);
-		})();
-	});
+	it.runIf(isFullRun())(
+		'removes ownership metadata with --let-go, so that the resource survives an uninstall',
+		async () => {
+			await inTrial(async trial => {
+				const program = programOn(bundle, trial, major, release);
+				await install(trial, major, [settings({color: 'green'}, {'helm.sh/resource-policy': 'keep'})]);
+				await upgrade(trial, major, []);
+				const before = await live(trial, 'configmap', 'settings');
+				expect(ownerOf(before)).toBe(release);
+				await run(program, ['adopt', release, 'ConfigMap/settings', '--let-go']);
+				const free = await live(trial, 'configmap', 'settings');
+				expect([ownerOf(free), free?.metadata.labels?.['app.kubernetes.io/managed-by'], free?.data]).toEqual([
+					undefined,
+					undefined,
+					{color: 'green'},
+				]);
+				const refused = await refusedUpgrade(trial, major, [settings({color: 'blue'})]);
+				expect(refused).toContain('invalid ownership metadata');
+				await trial.helm(major, ['uninstall', release]);
+				expect(await uidOf(trial, 'configmap', 'settings')).toBe(before?.metadata.uid);
+			})();
+		},
+	);
 });
 
 describe('manual adoption', () => {
-	it('causes a Helm 4 apply conflict while kubectl still manages the fields', async () => {
+	it.runIf(isFullRun())('causes a Helm 4 apply conflict while kubectl still manages the fields', async () => {
 		await inTrial(async trial => {
 			await install(trial, 4, []);
 			await trial.kubectl(['apply', '-f', '-'], {input: made});
@@ -373,7 +381,7 @@ describe('manual adoption', () => {
 	});
 });
 
-describe.skipIf(!isOwnCluster())('adopt --dry-run', () => {
+describe.runIf(isOwnCluster() && isFullRun())('adopt --dry-run', () => {
 	it('writes nothing when planning an adoption, a blocked adoption, --let-go or an undo', async () => {
 		await inTrial(async trial => {
 			const {auditLog} = inject('cluster');

@@ -11,6 +11,7 @@ import {drain} from '../scenarios/drain.ts';
 import {composed} from '../support/builders/session-options.ts';
 import {askedSince, ends, newestRevision, openTwoClusters, type Name, type TwoClusters} from './chosen/two-clusters.ts';
 import {built} from './harness/built.ts';
+import {sample} from './harness/start-trial.ts';
 import {majors, until} from './harness/trial.ts';
 
 /** A way to select a cluster, and the expected target. `helmFlags` is the Helm equivalent of `flags`. */
@@ -175,7 +176,7 @@ describe.each(majors)('with Helm %i and the same release in two clusters', major
 		};
 	};
 
-	it.each(ways)('selects the same cluster and namespace as Helm: %s', async (_name, make) => {
+	it.each(sample(ways))('selects the same cluster and namespace as Helm: %s', async (_name, make) => {
 		const {
 			environment = {},
 			flags = [],

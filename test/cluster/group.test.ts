@@ -5,7 +5,7 @@ import {endOfLog} from './harness/audit-log.ts';
 import {requestsSince} from './harness/audited-writes.ts';
 import {built} from './harness/built.ts';
 import {journalOf} from './harness/journal.ts';
-import {startTrial} from './harness/start-trial.ts';
+import {isFullRun, startTrial} from './harness/start-trial.ts';
 import {majors, recordStatus, until, type Trial} from './harness/trial.ts';
 
 type Ends = {
@@ -97,7 +97,7 @@ describe.each(majors)('group of five releases with Helm %i', major => {
 		});
 	});
 
-	it('resumes with the remaining releases and stops after the current one on SIGINT', async () => {
+	it.runIf(isFullRun())('resumes with the remaining releases and stops after the current one on SIGINT', async () => {
 		await shop.unblockPods();
 		const plan = await shop.plan(rollback);
 		expect(plan.resumes).not.toBeNull();
@@ -122,7 +122,7 @@ describe.each(majors)('group of five releases with Helm %i', major => {
 		expect(await shop.history(major, 'web')).toEqual(unwanted);
 	});
 
-	it('finishes the last release on the next run, then skips all of them', async () => {
+	it.runIf(isFullRun())('finishes the last release on the next run, then skips all of them', async () => {
 		const plan = await shop.plan(rollback);
 		expect(plan.confirm).toBe(`1 release in ${trial.namespace}`);
 		const ended = await shop.act(rollback, plan);
@@ -132,7 +132,7 @@ describe.each(majors)('group of five releases with Helm %i', major => {
 		expect(again.releases.every(({skip}) => skip !== null)).toBe(true);
 	});
 
-	it('leaves releases that Helm 3 and 4 can upgrade', async () => {
+	it.runIf(isFullRun())('leaves releases that Helm 3 and 4 can upgrade', async () => {
 		for (const name of names) {
 			await shop.upgrade(name === 'jobs' || name === 'api' ? (major === 3 ? 4 : 3) : major, name, 'unwanted');
 			expect(await shop.history(major, name)).toContain(`${name === 'api' ? 5 : 4} deployed: Upgrade complete`);
@@ -143,7 +143,7 @@ describe.each(majors)('group of five releases with Helm %i', major => {
 		}
 	});
 
-	it('resumes after SIGKILL without rolling back any release twice', async () => {
+	it.runIf(isFullRun())('resumes after SIGKILL without rolling back any release twice', async () => {
 		// Helm 4 upgraded these two, so a Helm 3 rollback must acknowledge that it drops the apply method.
 		const again = [
 			...rollback,
@@ -193,7 +193,7 @@ describe.each(majors)('group of five releases with Helm %i', major => {
 		}
 	});
 
-	it('skips a release that changed after planning and rolls back the others', async () => {
+	it.runIf(isFullRun())('skips a release that changed after planning and rolls back the others', async () => {
 		const same = await shop.plan(rollback);
 		expect(same.releases.every(({skip}) => skip !== null)).toBe(true);
 		const elsewhere = [
@@ -231,7 +231,7 @@ describe.each(majors)('group of five releases with Helm %i', major => {
 		expect(left.confirm).toBe(`1 release in ${trial.namespace}`);
 	});
 
-	it('blocks uninstalling a dependency alone, and uninstalls its dependents first', async () => {
+	it.runIf(isFullRun())('blocks uninstalling a dependency alone, and uninstalls its dependents first', async () => {
 		const alone = await shop.plan(['uninstall', shop.releaseOf('db')]);
 		expect(alone).toMatchObject({
 			verdict: 'stop',

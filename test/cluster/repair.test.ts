@@ -6,7 +6,7 @@ import {built} from './harness/built.ts';
 import {helmHistory} from './harness/helm-history.ts';
 import {programOn, type Program} from './harness/program.ts';
 import {bodyOf, contentOf, savedContentOf, snapshots, type Snapshot} from './harness/record-snapshot.ts';
-import {inTrial, isOwnCluster, sampleBy} from './harness/start-trial.ts';
+import {inTrial, isFullRun, isOwnCluster} from './harness/start-trial.ts';
 import {apply, chart, majors, until, type Major, type Trial} from './harness/trial.ts';
 import {incidents} from './incidents/all.ts';
 import {defineWidgets, groupOf, removeBeta, widgets} from './incidents/around.ts';
@@ -211,7 +211,7 @@ const putBack = async ({program, before}: Acted, trial: Trial): Promise<void> =>
 const dead = '--client-dead=this test ended it';
 
 describe.concurrent.each(majors)('repair of Helm %i release records', major => {
-	it.for(sampleBy(cases, ({fix}) => fix[0]))(
+	it.runIf(isFullRun()).for(cases)(
 		'repairs $incident with $fix, supports undo, and lets Helm 3 and 4 upgrade',
 		async told => {
 			await inTrial(async trial => {
@@ -298,7 +298,7 @@ describe.concurrent.each(majors)('repair of Helm %i release records', major => {
 		})();
 	});
 
-	it('unlocks a rollback stuck on a removed API and migrates its target revision', async () => {
+	it.runIf(isFullRun())('unlocks a rollback stuck on a removed API and migrates its target revision', async () => {
 		await inTrial(async trial => {
 			await make('removed-api', trial, major);
 			const program = programOn(bundle, trial, major, release);
@@ -316,7 +316,7 @@ describe.concurrent.each(majors)('repair of Helm %i release records', major => {
 		})();
 	});
 
-	it('suggests a working repair when a removed API in a hook blocks a rollback', async () => {
+	it.runIf(isFullRun())('suggests a working repair when a removed API in a hook blocks a rollback', async () => {
 		await inTrial(async trial => {
 			await defineWidgets(trial);
 			const withHook = (version: string): string =>
@@ -347,7 +347,7 @@ describe.concurrent.each(majors)('repair of Helm %i release records', major => {
 		})();
 	});
 
-	it('deletes a record copied to another namespace without changing the original', async () => {
+	it.runIf(isFullRun())('deletes a record copied to another namespace without changing the original', async () => {
 		await inTrial(async trial => {
 			await make('record-moved', trial, major);
 			const before = await snapshots(trial, release);
@@ -365,7 +365,7 @@ describe.concurrent.each(majors)('repair of Helm %i release records', major => {
 		})();
 	});
 
-	it('protects a resource owned by another release from an uninstall', async () => {
+	it.runIf(isFullRun())('protects a resource owned by another release from an uninstall', async () => {
 		await inTrial(async trial => {
 			await make('taken-by-release', trial, major);
 			const program = programOn(bundle, trial, major, release);
@@ -386,7 +386,7 @@ describe.concurrent.each(majors)('repair of Helm %i release records', major => {
 });
 
 describe.concurrent.each(majors)('repair of live resources with Helm %i', major => {
-	it('deletes a leftover hook Job so that the hook can run again', async () => {
+	it.runIf(isFullRun())('deletes a leftover hook Job so that the hook can run again', async () => {
 		await inTrial(async trial => {
 			await make('hook-leftover', trial, major);
 			const program = programOn(bundle, trial, major, release);
@@ -421,7 +421,7 @@ describe.concurrent.each(majors)('repair of live resources with Helm %i', major 
 		})();
 	});
 
-	it('removes a finalizer once the user acknowledges that no controller was found', async () => {
+	it.runIf(isFullRun())('removes a finalizer once the user acknowledges that no controller was found', async () => {
 		await inTrial(async trial => {
 			await make('uninstall-finalizer', trial, major);
 			const program = programOn(bundle, trial, major, release);
@@ -442,7 +442,7 @@ describe.concurrent.each(majors)('repair of live resources with Helm %i', major 
 		})();
 	});
 
-	it('removes a finalizer only after its controller has stopped', async () => {
+	it.runIf(isFullRun())('removes a finalizer only after its controller has stopped', async () => {
 		await inTrial(async trial => {
 			const domain = `${trial.namespace}.example.org`;
 			const labels = {app: 'keeper', owner: domain};
@@ -517,7 +517,7 @@ describe.concurrent.each(majors)('repair of live resources with Helm %i', major 
 	});
 });
 
-describe.skipIf(!isOwnCluster())('repair --dry-run', () => {
+describe.runIf(isOwnCluster() && isFullRun())('repair --dry-run', () => {
 	it.concurrent('sends only reads, dry runs and access reviews to the API server', async () => {
 		await inTrial(async trial => {
 			await make('removed-api-unnoticed', trial, 4);

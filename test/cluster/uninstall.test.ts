@@ -7,7 +7,7 @@ import {built} from './harness/built.ts';
 import {helmHistory} from './harness/helm-history.ts';
 import {programOn} from './harness/program.ts';
 import {bodyOf, snapshots} from './harness/record-snapshot.ts';
-import {inTrial, isOwnCluster, sampleBy} from './harness/start-trial.ts';
+import {inTrial, isFullRun, isOwnCluster} from './harness/start-trial.ts';
 import {chart, majors, recordStatus, until, type Major, type Trial} from './harness/trial.ts';
 import {incidents} from './incidents/all.ts';
 import {guard} from './incidents/around.ts';
@@ -35,13 +35,10 @@ const holds = ({predicted, actual, records, stderr}: Proof): void => {
 	expect(records.left.filter(name => records.predicted.includes(name))).toEqual([]);
 };
 
-describe.skipIf(!isOwnCluster())('uninstall plan', () => {
+describe.runIf(isOwnCluster() && isFullRun())('uninstall plan', () => {
 	it.concurrent.for(
-		sampleBy(
-			situations.flatMap(situation =>
-				situation.majors.map(major => ({name: `${situation.name}, Helm ${major}`, situation, major})),
-			),
-			({major}) => major,
+		situations.flatMap(situation =>
+			situation.majors.map(major => ({name: `${situation.name}, Helm ${major}`, situation, major})),
 		),
 	)('predicts what Helm deletes: $name', async ({situation, major}) => {
 		await inTrial(async trial => {
@@ -71,11 +68,8 @@ describe.skipIf(!isOwnCluster())('uninstall plan', () => {
 	});
 
 	it.concurrent.for(
-		sampleBy(
-			incidents.flatMap(incident =>
-				incident.majors.map(major => ({name: `${incident.name}, Helm ${major}`, incident, major})),
-			),
-			({major}) => major,
+		incidents.flatMap(incident =>
+			incident.majors.map(major => ({name: `${incident.name}, Helm ${major}`, incident, major})),
 		),
 	)('predicts what Helm deletes after an incident: $name', {timeout: 400_000}, async ({incident, major}) => {
 		await inTrial(async trial => {
@@ -121,7 +115,7 @@ describe.concurrent.each(majors)('uninstall with Helm %i', major => {
 		expect((JSON.parse(stdout) as {info: {status: string}}).info.status).toBe('deployed');
 	};
 
-	it('predicts a failure caused by a missing delete permission', async () => {
+	it.runIf(isFullRun())('predicts a failure caused by a missing delete permission', async () => {
 		await inTrial(async trial => {
 			await cannotDelete(trial);
 			await trial.helm(major, ['install', release, chart('keep'), '--set=kept=false']);
@@ -148,7 +142,7 @@ describe.concurrent.each(majors)('uninstall with Helm %i', major => {
 		})();
 	});
 
-	it('predicts a failure caused by a removed API', async () => {
+	it.runIf(isFullRun())('predicts a failure caused by a removed API', async () => {
 		await inTrial(async trial => {
 			await incidents.find(({name}) => name === 'removed-api-unnoticed')!.make(trial, major);
 			const proof = await prove(trial, major, {release});
@@ -214,7 +208,7 @@ describe.concurrent.each(majors)('uninstall with Helm %i', major => {
 		})();
 	});
 
-	it('allows a rollback after --keep-history', async () => {
+	it.runIf(isFullRun())('allows a rollback after --keep-history', async () => {
 		await inTrial(async trial => {
 			await trial.helm(major, ['install', release, chart('web')]);
 			const {plan, act} = programOn(bundle, trial, major, release);
@@ -234,7 +228,7 @@ describe.concurrent.each(majors)('uninstall with Helm %i', major => {
 		})();
 	});
 
-	it('reports a resource with a finalizer before and after the uninstall', async () => {
+	it.runIf(isFullRun())('reports a resource with a finalizer before and after the uninstall', async () => {
 		await inTrial(async trial => {
 			await trial.helm(major, ['install', release, chart('web')]);
 			await guard(trial, 'configmap', `${release}-config`);
@@ -253,7 +247,7 @@ describe.concurrent.each(majors)('uninstall with Helm %i', major => {
 		})();
 	});
 
-	it('restores a release with --bring-back after its pre-delete hook fails', async () => {
+	it.runIf(isFullRun())('restores a release with --bring-back after its pre-delete hook fails', async () => {
 		await inTrial(async trial => {
 			await trial.helm(major, [
 				'install',
@@ -295,7 +289,7 @@ describe.concurrent.each(majors)('uninstall with Helm %i', major => {
 		})();
 	});
 
-	it('finishes a stuck uninstall with --no-hooks and frees the release name', async () => {
+	it.runIf(isFullRun())('finishes a stuck uninstall with --no-hooks and frees the release name', async () => {
 		await inTrial(async trial => {
 			await incidents.find(({name}) => name === 'uninstall-hook-failed')!.make(trial, major);
 			const {plan, act} = programOn(bundle, trial, major, release);
@@ -308,53 +302,56 @@ describe.concurrent.each(majors)('uninstall with Helm %i', major => {
 		})();
 	});
 
-	it('rejects --bring-back after a partial uninstall, but allows a rollback or another uninstall', async () => {
-		await inTrial(async trial => {
-			await incidents.find(({name}) => name === 'uninstall-killed')!.make(trial, major);
-			const {plan, act, run} = programOn(bundle, trial, major, release);
-			const judged = await run(['triage', release, '--client-dead=this test ended it', '-o', 'json']);
-			expect(JSON.parse(judged.stdout)).toMatchObject({
-				recommended: {id: 'wait', needs: expect.stringContaining('example.test/guard') as string},
-			});
-			const dead = '--client-dead=this test ended it';
-			const back = await plan(['uninstall', release, '--bring-back', dead]);
-			expect(back.reasons.map(({code}) => code)).toEqual(['objects-gone']);
-			expect(back.reasons[0]!.message).toContain(`helm-triage rollback ${trial.namespace}/${release} 1`);
-			await trial.kubectl([
-				'patch',
-				'configmap',
-				`${release}-config`,
-				'--type=merge',
-				'-p',
-				'{"metadata":{"finalizers":null}}',
-			]);
-			const session = await sessionFor(trial, major);
-			const rollback = await rehearsed(session, {release, to: 1, flags: {wait: 'hookOnly'}});
-			expect(rollback!.verdict).toBe('go');
-			await until('the ConfigMap to be gone', async () => {
-				const {stdout} = await trial.kubectl([
-					'get',
+	it.runIf(isFullRun())(
+		'rejects --bring-back after a partial uninstall, but allows a rollback or another uninstall',
+		async () => {
+			await inTrial(async trial => {
+				await incidents.find(({name}) => name === 'uninstall-killed')!.make(trial, major);
+				const {plan, act, run} = programOn(bundle, trial, major, release);
+				const judged = await run(['triage', release, '--client-dead=this test ended it', '-o', 'json']);
+				expect(JSON.parse(judged.stdout)).toMatchObject({
+					recommended: {id: 'wait', needs: expect.stringContaining('example.test/guard') as string},
+				});
+				const dead = '--client-dead=this test ended it';
+				const back = await plan(['uninstall', release, '--bring-back', dead]);
+				expect(back.reasons.map(({code}) => code)).toEqual(['objects-gone']);
+				expect(back.reasons[0]!.message).toContain(`helm-triage rollback ${trial.namespace}/${release} 1`);
+				await trial.kubectl([
+					'patch',
 					'configmap',
 					`${release}-config`,
-					'--ignore-not-found',
-					'-o',
-					'name',
+					'--type=merge',
+					'-p',
+					'{"metadata":{"finalizers":null}}',
 				]);
-				return stdout === '';
-			});
-			const asked = ['uninstall', release, dead];
-			const planned = await plan(asked);
-			expect(planned.reasons).toEqual([]);
-			const done = await act(asked, planned.digest);
-			expect(done.code, done.stderr).toBe(0);
-			const records = await snapshots(trial, release);
-			expect(records.size).toBe(0);
-			await trial.helm(other, ['install', release, chart('web')]);
-		})();
-	});
+				const session = await sessionFor(trial, major);
+				const rollback = await rehearsed(session, {release, to: 1, flags: {wait: 'hookOnly'}});
+				expect(rollback!.verdict).toBe('go');
+				await until('the ConfigMap to be gone', async () => {
+					const {stdout} = await trial.kubectl([
+						'get',
+						'configmap',
+						`${release}-config`,
+						'--ignore-not-found',
+						'-o',
+						'name',
+					]);
+					return stdout === '';
+				});
+				const asked = ['uninstall', release, dead];
+				const planned = await plan(asked);
+				expect(planned.reasons).toEqual([]);
+				const done = await act(asked, planned.digest);
+				expect(done.code, done.stderr).toBe(0);
+				const records = await snapshots(trial, release);
+				expect(records.size).toBe(0);
+				await trial.helm(other, ['install', release, chart('web')]);
+			})();
+		},
+	);
 });
 
-describe.skipIf(!isOwnCluster())('uninstall --dry-run', () => {
+describe.runIf(isOwnCluster() && isFullRun())('uninstall --dry-run', () => {
 	it.concurrent('sends only reads and access reviews to the API server', async () => {
 		await inTrial(async trial => {
 			const {auditLog} = inject('cluster');

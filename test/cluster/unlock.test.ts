@@ -5,7 +5,7 @@ import {built} from './harness/built.ts';
 import {helmHistory} from './harness/helm-history.ts';
 import {programOn} from './harness/program.ts';
 import {bodyOf, contentOf, rewritten, savedContentOf, snapshots, type Snapshot} from './harness/record-snapshot.ts';
-import {inTrial, isOwnCluster, sampleBy} from './harness/start-trial.ts';
+import {inTrial, isFullRun, isOwnCluster, sample} from './harness/start-trial.ts';
 import {chart, majors, recordStatus, until, type Major, type Trial} from './harness/trial.ts';
 import {incidents} from './incidents/all.ts';
 import {restrict} from './incidents/around.ts';
@@ -166,7 +166,7 @@ const helmsGoOn = async (
 };
 
 describe.concurrent.each(majors)('unlock with Helm %i', major => {
-	it.for(sampleBy(cases, ({strategy: way}) => way))(
+	it.for(sample(cases))(
 		'unlocks $incident with --to $strategy, supports undo, and lets Helm 3 and 4 upgrade',
 		async told => {
 			await inTrial(async trial => {
@@ -216,7 +216,7 @@ describe.concurrent.each(majors)('unlock with Helm %i', major => {
 });
 
 describe.concurrent.each(majors)('unlock --to failed with Helm %i', major => {
-	it('warns that client-side apply keeps fields added by the interrupted revision', async () => {
+	it.runIf(isFullRun())('warns that client-side apply keeps fields added by the interrupted revision', async () => {
 		await inTrial(async trial => {
 			await make('upgrade-killed', trial, major);
 			const {run, act} = programOn(bundle, trial, major, release);

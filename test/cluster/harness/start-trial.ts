@@ -23,11 +23,8 @@ export const inTrial = (test: (trial: Trial) => Promise<void>) => async (): Prom
 	}
 };
 
-/** All cases in a full run; in a quick run, only the first case for each key. */
-export const sampleBy = <T>(cases: readonly T[], getKey: (testCase: T) => unknown): readonly T[] =>
-	inject('isQuickRun')
-		? Map.groupBy(cases, getKey)
-				.values()
-				.map(group => group[0]!)
-				.toArray()
-		: cases;
+/** False with `--mode quick`, which keeps about one test for each action and Helm major version. */
+export const isFullRun = (): boolean => !inject('isQuickRun');
+
+/** All cases in a full run; only the first in a quick run. */
+export const sample = <T>(cases: readonly T[]): readonly T[] => (isFullRun() ? cases : cases.slice(0, 1));
