@@ -250,7 +250,7 @@ describe.runIf(isOwnCluster())('restricted user', () => {
 		]);
 		expect(answers.at(-1)).toMatchObject({
 			problem: {
-				message: `Cannot get Deployment api in namespace ${trial.namespace}: user "nobody" may not get deployments.apps there.`,
+				message: `Cannot get Deployment api in namespace ${trial.namespace}: user "nobody" lacks permission to get deployments.apps in that namespace.`,
 			},
 		});
 		expect(await weak.dryRunApply({object: stored, force: false, manager: 'helm'}, never)).toMatchObject({

@@ -188,7 +188,7 @@ export const situations: readonly Situation[] = [
 		},
 	}),
 	situation('a finalizer whose likely controller is running', {
-		notes: ['operator, is running.'],
+		notes: ['/operator (1 ready), is running.'],
 		async make(trial, major) {
 			const domain = `${trial.namespace}.guards.test`;
 			await trial.helm(major, ['install', 'api', chart('raw'), objects(config('mine'))]);
