@@ -17,8 +17,8 @@ const release = {namespace: 'payments', name: 'api'};
 
 const place = {release: 'api', namespace: 'payments', connectionFlags: ['--context=prod eu']};
 
-describe('the request for a suggested command', () => {
-	it.each(['failed', 'deployed', 'aside'] as const)('is the way that ends a lock: %s', way => {
+describe('parseSuggestedCommand', () => {
+	it.each(['failed', 'deployed', 'aside'] as const)('parses unlock --to %s', way => {
 		expect(parseSuggestedCommand(quoteCommand(buildUnlockCommand({...place, strategy: way})), release)).toEqual({
 			kind: 'unlock',
 			strategy: way,
@@ -30,7 +30,7 @@ describe('the request for a suggested command', () => {
 		[['--keep-history'], {kind: 'uninstall', keepHistory: true, bringBack: false, flags: {}}],
 		[['--no-hooks'], {kind: 'uninstall', keepHistory: false, bringBack: false, flags: {noHooks: true}}],
 		[['--bring-back'], {kind: 'uninstall', keepHistory: false, bringBack: true, flags: {}}],
-	] as const)('is an uninstall with its flags: %j', (more, goal) => {
+	] as const)('parses an uninstall with flags %j', (more, goal) => {
 		expect(parseSuggestedCommand(buildTriageUninstallCommand({...place, more}), release)).toEqual(goal);
 	});
 
@@ -45,7 +45,7 @@ describe('the request for a suggested command', () => {
 		],
 		['aside', ['--record=sh.helm.release.v1.api.v3'], {record: 'sh.helm.release.v1.api.v3'}],
 		['prune', ['--keep=10'], {limit: 10}],
-	] as const)('is a repair with what it needs to know: %s %j', (fix, more, choice) => {
+	] as const)('parses repair --fix %s with flags %j', (fix, more, choice) => {
 		expect(parseSuggestedCommand(quoteCommand(buildRepairCommand({...place, fix, more})), release)).toEqual({
 			kind: 'repair',
 			choice: {
@@ -65,7 +65,7 @@ describe('the request for a suggested command', () => {
 		[[], {direction: 'adopt', keep: false}],
 		[['--keep'], {direction: 'adopt', keep: true}],
 		[['--let-go'], {direction: 'let-go', keep: false}],
-	] as const)('is an adoption of the objects that it names: %j', (flags, choice) => {
+	] as const)('parses the resources of an adopt command with flags %j', (flags, choice) => {
 		expect(
 			parseSuggestedCommand(
 				quoteCommand(
@@ -82,7 +82,7 @@ describe('the request for a suggested command', () => {
 		});
 	});
 
-	it('is none for what is about another release', () => {
+	it('returns null for a command about another release', () => {
 		const command = buildUnlockCommand({...place, strategy: 'failed'});
 		expect(parseSuggestedCommand(command, {namespace: 'payments', name: 'web'})).toBeNull();
 		expect(parseSuggestedCommand(command, {namespace: 'shop', name: 'api'})).toBeNull();
@@ -106,7 +106,7 @@ describe('the request for a suggested command', () => {
 		'helm-triage constructor api',
 		'kubectl delete job migrate; helm-triage unlock api --to=failed',
 		'',
-	])('is none for what plans nothing: %s', command => {
+	])('returns null for a command that cannot be planned: %s', command => {
 		expect(parseSuggestedCommand(command, release)).toBeNull();
 	});
 });
@@ -115,8 +115,8 @@ const scenarios = readdirSync(path.join(import.meta.dirname, '../../fixtures/sce
 	name => name !== 'demo',
 );
 
-describe('a way out of a recorded incident', () => {
-	it.each(scenarios)('opens its plan wherever it is one of our commands: %s', async name => {
+describe('suggested commands in recorded incidents', () => {
+	it.each(scenarios)('parses every helm-triage command suggested for %s', async name => {
 		const {session, memory} = await demoSession({}, scenario => scenario, name);
 		const [first] = memory.records.all();
 		const names = new Set(memory.records.all().map(({object: {labels}}) => labels['name'] ?? labels['NAME'] ?? ''));

@@ -6,8 +6,8 @@ import {planOf} from './uninstall/facts.ts';
 
 const history = historyOf({revision: 1, status: 'superseded'}, {revision: 2, status: 'failed'});
 
-describe('what Helm is doing', () => {
-	it('is said with what an interruption leaves, by the action', () => {
+describe('describeHelmRun', () => {
+	it('describes the progress and the interrupted state of a rollback and an uninstall', () => {
 		const rollback = buildRollbackPlan(factsOf(history, 1));
 		expect([describeHelmRun(rollback).progress, describeHelmRun(rollback).interruptedState]).toEqual([
 			'Helm is rolling web back to 1',

@@ -95,7 +95,7 @@ describe('the watch after an unlock', () => {
 		expect(facts).toContain('A new deploy created revision 4 (pending-upgrade) after this action.');
 	});
 
-	it.each([0, 2, 7])('lasts as long as --watch-for %is says, without changing the digest', async watchFor => {
+	it.each([0, 2, 7])('watches for the duration of --watch-for %is without changing the digest', async watchFor => {
 		const {session} = worldFor('failed');
 		const unlock = await confirmUnlock(session, 'failed');
 		const start = session.clock.now();

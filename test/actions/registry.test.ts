@@ -259,7 +259,7 @@ describe('a newly registered action', () => {
 });
 
 describe('the revision of a rollback', () => {
-	it.each([['db@1'], ['db', '--revision', '1'], ['db@1', '1']])('can be given as %s %s', async (...target) => {
+	it.each([['db@1'], ['db', '--revision', '1'], ['db@1', '1']])('accepts the target revision as %s %s', async (...target) => {
 		const {session} = shopWorld();
 		expect(await digestOf(session, 'rollback', ...target)).toBe(await digestOf(session, 'rollback', 'db', '1'));
 	});
@@ -267,7 +267,7 @@ describe('the revision of a rollback', () => {
 	it.each([
 		['db@1', '2'],
 		['db', '2', '--revision=1'],
-	])('must not be ambiguous: %s %s', async (...target) => {
+	])('rejects conflicting target revisions: %s %s', async (...target) => {
 		const {code, stderr} = await cli(shopWorld().session, 'rollback', ...target, '--dry-run');
 		expect(code).toBe(2);
 		expect(stderr).toContain('Two different revisions were given: 1 and 2.');

@@ -25,8 +25,8 @@ const unlock: readonly JournalEntry[] = [
 	entry(5, {result: 'succeeded'}),
 ];
 
-describe('acts of a journal', () => {
-	it('are put together from their lines, with the word on a dead client', () => {
+describe('buildAuditEntries', () => {
+	it('groups journal lines into one entry that includes the --client-dead reason', () => {
 		expect(buildAuditEntries(unlock)).toEqual([
 			{
 				began: '2026-11-02T03:00:01.000Z',
@@ -58,7 +58,7 @@ describe('acts of a journal', () => {
 		]);
 	});
 
-	it('have no end where none was written, also when the same plan is begun again', () => {
+	it('leaves an interrupted action unfinished when the same plan is run again', () => {
 		const acts = buildAuditEntries([...unlock.slice(0, 4), entry(9, {}), entry(10, {result: 'succeeded'})]);
 		expect(
 			acts.map(({began, ended, result}) => [began.slice(17, 19), ended?.slice(17, 19) ?? null, result]),
@@ -68,7 +68,7 @@ describe('acts of a journal', () => {
 		]);
 	});
 
-	it('of two that ran at the same time are kept apart by their digests', () => {
+	it('separates concurrent actions by digest', () => {
 		const acts = buildAuditEntries([
 			entry(1, {}),
 			entry(2, {digest: 'd2', action: 'undo'}),
@@ -81,7 +81,7 @@ describe('acts of a journal', () => {
 		]);
 	});
 
-	it('are single lines where the journal has no more of them', () => {
+	it('turns a standalone journal line into an entry', () => {
 		expect(
 			buildAuditEntries([
 				entry(1, {action: 'reveal', digest: null, step: 'values of revision 2', result: 'shown'}),
@@ -100,7 +100,7 @@ describe('acts of a journal', () => {
 		]);
 	});
 
-	it('name the backup by the last part of its folder, on Windows too', () => {
+	it('extracts the backup ID from a Windows path', () => {
 		expect(
 			buildAuditEntries([
 				entry(1, {}),
@@ -110,18 +110,18 @@ describe('acts of a journal', () => {
 	});
 });
 
-describe('entries of a release', () => {
+describe('filterJournalEntries', () => {
 	const scope = {context: 'kind', server: 'https://127.0.0.1:6443', namespace: 'shop', name: 'web'};
 
 	it.each<readonly [string, Partial<JournalEntry>, boolean]>([
-		['of the same server', {context: 'another name of it'}, true],
-		['of another server behind the same context', {server: 'https://10.0.0.1:6443'}, false],
-		['without a server, of the same context', {server: null}, true],
-		['without a server, of another context', {server: null, context: 'prod'}, false],
-		['without server and context', {server: null, context: null}, false],
-		['of another namespace', {release: 'other/web'}, false],
-		['of another release', {release: 'shop/web2'}, false],
-		['of none', {release: null}, false],
+		['includes the same server under another context name', {context: 'another name of it'}, true],
+		['excludes another server with the same context name', {server: 'https://10.0.0.1:6443'}, false],
+		['includes the same context when the server is unknown', {server: null}, true],
+		['excludes another context when the server is unknown', {server: null, context: 'prod'}, false],
+		['excludes an entry without a server or context', {server: null, context: null}, false],
+		['excludes another namespace', {release: 'other/web'}, false],
+		['excludes another release', {release: 'shop/web2'}, false],
+		['excludes an entry without a release', {release: null}, false],
 	])('%s: %j', (_, more, isOurs) => {
 		expect(filterJournalEntries([entry(1, more)], scope)).toHaveLength(isOurs ? 1 : 0);
 	});

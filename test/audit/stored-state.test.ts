@@ -80,7 +80,7 @@ describe('stored formats', () => {
 	});
 });
 
-describe('a rollback whose helm-triage was killed', () => {
+describe('a rollback whose helm-triage process was killed', () => {
 	const exitedPid = spawnSync(process.execPath, ['--version']).pid;
 
 	const loseRun = (
@@ -131,7 +131,7 @@ describe('a rollback whose helm-triage was killed', () => {
 			'Helm reported: Rollback was a success! Happy Helming!',
 		],
 		['interrupted', '', 'warning', 'Helm printed no result. It may have been killed.'],
-	])('is settled once as %s', async (result, output, severity, meaning) => {
+	])('journals the recovered result once as %s', async (result, output, severity, meaning) => {
 		const {session, results} = loseRun(output);
 		const first = await findings(session);
 		expect(first[0]).toMatchObject({row: 'unattended-action', severity, meaning});
@@ -139,7 +139,7 @@ describe('a rollback whose helm-triage was killed', () => {
 		expect(results()).toEqual(['started', 'started', 'recovered', result]);
 	});
 
-	it('has its log and its journal entry redacted', async () => {
+	it('redacts secrets in the Helm log and the journal', async () => {
 		const {session, logs, journal} = loseRun('Error: cannot reach postgres://app:hunter2secret@db/app\n');
 		await findings(session);
 		expect(readdirSync(logs)).toEqual([expect.stringMatching(/\.log$/v)]);
@@ -149,14 +149,14 @@ describe('a rollback whose helm-triage was killed', () => {
 		}
 	});
 
-	it('is no longer a finding after the next deploy', async () => {
+	it('clears the finding after the next deploy', async () => {
 		const world = loseRun('Error: cluster unreachable\n');
 		writeAs(world, 'Helm', {...stuck[1]!, status: 'superseded'});
 		writeAs(world, 'Helm', {...stuck[2]!, status: 'deployed'});
 		expect(await findings(world.session)).toEqual([]);
 	});
 
-	it('is not journalled by a dry run or a read-only session', async () => {
+	it('does not update the journal in a dry run or read-only session', async () => {
 		const world = loseRun('Error: cluster unreachable\n');
 		await planOf(world, {to: 1});
 		expect(await findings({...world.session, readOnly: true})).toContainEqual(
@@ -169,7 +169,7 @@ describe('a rollback whose helm-triage was killed', () => {
 		['helm-triage is running', {pid: process.ppid}],
 		['Helm is running', {helmPid: process.ppid}],
 		['it ran on another machine', {host: 'other.example.test'}],
-	])('stays open if %s', async (_, options) => {
+	])('leaves the journal entry open if %s', async (_, options) => {
 		const {session, results} = loseRun('', options);
 		await findings(session);
 		expect(results()).toEqual(['started', 'started']);

@@ -24,11 +24,11 @@ describe('quoteCommand', () => {
 		[['helm', "--kube-context=it's"], String.raw`helm --kube-context='it'\''s'`],
 		[['helm', '--kube-context='], 'helm --kube-context='],
 		[['a b', '~', 'A=b', ''], "'a b' '~' 'A=b' ''"],
-	])('writes %j as one line', (command, line) => {
+	])('quotes %j as a shell command', (command, line) => {
 		expect(quoteCommand(command)).toBe(line);
 	});
 
-	it('is read back as the same list by a shell, whatever the words', () => {
+	it('round-trips arbitrary arguments through a real shell', () => {
 		const word = fc.string({
 			unit: fc.constantFrom(
 				'a',
@@ -65,13 +65,13 @@ describe('quoteCommand', () => {
 		);
 	});
 
-	it('refuses a line break as a bug', () => {
+	it('throws on an argument with a line break', () => {
 		expect(() => quoteCommand(['helm', 'a\nb'])).toThrow(TypeError);
 	});
 });
 
 describe('buildHelmRollbackCommand', () => {
-	it('is right for the Helm found, and portable for none', () => {
+	it('uses the --wait syntax of the detected Helm, or the portable form without one', () => {
 		expect(buildHelmRollbackCommand({...target, helm: helm4, to: 3})).toEqual([
 			'helm',
 			'rollback',
@@ -87,7 +87,7 @@ describe('buildHelmRollbackCommand', () => {
 		expect(buildHelmRollbackCommand({...target, helm: null, to: 3})).toContain('--wait');
 	});
 
-	it('leaves out a context that does not exist, and names context and namespace once', () => {
+	it('omits an unset context and drops duplicate context and namespace flags', () => {
 		expect(
 			buildHelmRollbackCommand({
 				...target,
@@ -111,7 +111,7 @@ describe('buildHelmRollbackCommand', () => {
 });
 
 describe('buildRecoverValuesCommand', () => {
-	it('names the revision, the file and the place', () => {
+	it('includes the revision, output file and connection flags', () => {
 		expect(
 			buildRecoverValuesCommand({
 				release: 'web',
@@ -131,7 +131,7 @@ describe('buildRecoverValuesCommand', () => {
 		]);
 	});
 
-	it('is not made with names that a shell could read otherwise', () => {
+	it('rejects control characters and invalid release names', () => {
 		expect(
 			validateTriageCommandTarget({release: 'web', namespace: 'shop', connectionFlags: ['--from=/dumps/a b']}),
 		).toBeNull();
@@ -147,7 +147,7 @@ describe('buildRecoverValuesCommand', () => {
 describe('buildHelmUninstallCommand', () => {
 	const policy = policyDefaultsByOperation.uninstall;
 
-	it('does not wait, and skips hooks and keeps the history only when told', () => {
+	it('omits --wait, --no-hooks and --keep-history by default', () => {
 		expect(buildHelmUninstallCommand({...target, helm: helm4, policy, keepHistory: false})).toEqual([
 			'helm',
 			'uninstall',
@@ -166,7 +166,7 @@ describe('buildHelmUninstallCommand', () => {
 		).toEqual(['--no-hooks', '--keep-history', '--timeout=5m0s']);
 	});
 
-	it('waits as the Helm that was found knows it', () => {
+	it('uses the --wait syntax of the detected Helm version', () => {
 		expect(
 			buildHelmUninstallCommand({
 				...target,
@@ -187,7 +187,7 @@ describe('buildHelmUninstallCommand', () => {
 });
 
 describe('buildTriageUninstallCommand', () => {
-	it('is ours, at the same place', () => {
+	it('builds a helm-triage command with the same connection flags', () => {
 		expect(
 			buildTriageUninstallCommand({
 				release: 'web',
@@ -206,7 +206,7 @@ describe('validateCommandTarget', () => {
 		{context: 'arn:aws:eks:eu-1:1:cluster/x'},
 		{context: '--odd name'},
 		{context: null},
-	])('lets %j through', over => {
+	])('accepts the target %j', over => {
 		expect(validateCommandTarget({...target, ...over})).toBeNull();
 	});
 
@@ -221,13 +221,13 @@ describe('validateCommandTarget', () => {
 		{namespace: ''},
 		{context: ''},
 		{context: 'a\nb'},
-	])('stops %j', over => {
+	])('rejects the target %j', over => {
 		expect(validateCommandTarget({...target, ...over})).not.toBeNull();
 	});
 });
 
-describe('splitting a command', () => {
-	it('gives back the arguments of every line that was made by quoting', () => {
+describe('splitCommand', () => {
+	it('reverses quoteCommand for arbitrary arguments', () => {
 		fastCheckFc.assert(
 			fastCheckFc.property(
 				fastCheckFc.array(
@@ -255,7 +255,7 @@ describe('splitting a command', () => {
 	});
 
 	it.each(['a | b', 'a; b', 'a $(b)', 'a > b', '"a b"', "a 'b", 'a &&  b', 'a *', 'a `b`', 'a \\'])(
-		'takes no line that a shell reads otherwise: %s',
+		'rejects unsupported shell syntax: %s',
 		line => {
 			expect(splitCommand(line)).toBeNull();
 		},

@@ -1,4 +1,4 @@
-/** The runner on tiny real programs: what they print, how they end, and what happens to their output. */
+/** Tests the Helm runner against small shell scripts that stand in for the binary. */
 import {spawn} from 'node:child_process';
 import {chmodSync, mkdirSync, mkdtempSync, readdirSync, readFileSync, rmSync, writeFileSync} from 'node:fs';
 import os from 'node:os';
@@ -87,7 +87,7 @@ const until = async (condition: () => boolean): Promise<void> =>
 const isGone = (pid: number): boolean => {
 	try {
 		process.kill(pid, 0);
-		// A dead child of a dead parent may wait for whoever adopts it.
+		// An orphaned process stays a zombie until its new parent reaps it.
 		return /^State:\s+Z/mv.test(readFileSync(`/proc/${pid}/status`, 'utf8'));
 	} catch {
 		return true;
@@ -95,7 +95,7 @@ const isGone = (pid: number): boolean => {
 };
 
 describe('finding Helm', () => {
-	it('takes the one in PATH and calls it by its name', async () => {
+	it('finds helm in PATH', async () => {
 		program('printf v3.22.0+g1a2b3c4');
 		expect(await find()).toEqual({
 			ok: true,
@@ -103,7 +103,7 @@ describe('finding Helm', () => {
 		});
 	});
 
-	it('takes what --helm names before anything else, by path or by name', async () => {
+	it('prefers the path or name given by --helm', async () => {
 		program('printf v3.22.0');
 		const file = program('printf v4.3.1', 'other/helm');
 		program('printf v4.0.5', 'helm4');
@@ -113,7 +113,7 @@ describe('finding Helm', () => {
 		expect(await find({...base(), helm: 'helm4'})).toMatchObject({value: {path: 'helm4', supported: true}});
 	});
 
-	it('never takes another one when --helm leads nowhere', async () => {
+	it('does not fall back to PATH when --helm is invalid', async () => {
 		program('printf v3.22.0');
 		expect(await find({...base(), helm: path.join(folder, 'none')})).toMatchObject({
 			ok: false,
@@ -122,7 +122,7 @@ describe('finding Helm', () => {
 		expect(await find({...base(), helm: folder})).toMatchObject({ok: false, problem: {code: 'helm-missing'}});
 	});
 
-	it('takes HELM_BIN as a plugin, be it relative or a bare name, and PATH where it leads nowhere', async () => {
+	it('uses HELM_BIN and falls back to PATH when it does not exist', async () => {
 		program('printf v3.22.0');
 		const file = program('printf v4.3.1', 'other/helm');
 		const versionWith = async (bin: string): Promise<unknown> =>
@@ -133,7 +133,7 @@ describe('finding Helm', () => {
 		expect(await versionWith('/gone/helm')).toMatchObject({value: {version: 'v3.22.0'}});
 	});
 
-	it('says so when there is none', async () => {
+	it('reports a missing Helm binary', async () => {
 		const result = await find({...base(), environment: {PATH: folder}});
 		expect(result).toMatchObject({
 			ok: false,
@@ -141,7 +141,7 @@ describe('finding Helm', () => {
 		});
 	});
 
-	it('asks without the driver and without plugins, and with nothing of our own environment', async () => {
+	it('checks the version without HELM_DRIVER, plugins or inherited environment variables', async () => {
 		program(
 			String.raw`! env | grep -q "^HELM_DRIVER=\|^VITEST=" && [ "$HELM_NO_PLUGINS" = 1 ] && [ "$*" = "version --template {{.Version}}" ] && printf v4.3.1`,
 		);
@@ -152,14 +152,14 @@ describe('finding Helm', () => {
 		['echo nonsense', 'named no version'],
 		['exit 3', 'ended with code 3'],
 		['printf "Error: v3"; exit 1', 'ended with code 1'],
-	])('refuses one that answers %j', async (text, words) => {
+	])('rejects a binary whose version command runs %j', async (text, words) => {
 		program(text);
 		const result = await find();
 		expect(result).toMatchObject({ok: false, problem: {code: 'helm-unsupported'}});
 		expect((result as {problem: {message: string}}).problem.message).toContain(words);
 	});
 
-	it('asks once', async () => {
+	it('caches the version check', async () => {
 		program(`echo >> ${folder}/asked; printf v3.22.0`);
 		const runner = createHelmRunner(base());
 		const first = await runner.find(never);
@@ -167,7 +167,7 @@ describe('finding Helm', () => {
 		expect(readFileSync(path.join(folder, 'asked'), 'utf8')).toBe('\n');
 	});
 
-	it('stops asking when it is interrupted', async () => {
+	it('cancels the version check when interrupted', async () => {
 		program('echo > $0.started; exec sleep 600');
 		const controller = new AbortController();
 		const asked = find(base(), controller.signal);
@@ -177,8 +177,8 @@ describe('finding Helm', () => {
 	});
 });
 
-describe('versions', () => {
-	it('are read in every form that Helm prints', () => {
+describe('Helm versions', () => {
+	it('parses every version format that Helm prints', () => {
 		expect(
 			[
 				'v4.2.4',
@@ -195,7 +195,7 @@ describe('versions', () => {
 		expect(['', 'vast', 'v4', '3.22.0'].map(text => parseHelmVersion(text))).toEqual([null, null, null, null]);
 	});
 
-	it('are supported from 3.14 and from 4.0', () => {
+	it('supports Helm 3.14 or later and Helm 4', () => {
 		expect(
 			['v3.13.3', 'v3.14.0', 'v4.0.0', 'v4.1.0', 'v2.17.0', 'v5.0.0'].map(text =>
 				isSupportedHelmVersion(parseHelmVersion(text)!),
@@ -205,7 +205,7 @@ describe('versions', () => {
 });
 
 describe('running Helm', () => {
-	it('gives its output line by line, both streams, and how it ended', async () => {
+	it('streams stdout and stderr line by line and returns the exit code', async () => {
 		program(String.raw`echo one; echo two >&2; printf "three\r\nlast without end"; exit 7`);
 		const {lines, result} = await run({label: ['rollback', 'web', '3']});
 		expect(lines).toEqual(['one', 'two', 'three', 'last without end']);
@@ -216,7 +216,7 @@ describe('running Helm', () => {
 		});
 	});
 
-	it('passes arguments as they are, and exactly the environment that it was given', async () => {
+	it('passes arguments verbatim and only the configured environment', async () => {
 		program(
 			String.raw`for word in "$@"; do echo "<$word>"; done; echo "$HELM_DRIVER"; env | grep "^VITEST=\|^HOME="`,
 		);
@@ -230,13 +230,13 @@ describe('running Helm', () => {
 		]);
 	});
 
-	it('gives it no input', async () => {
+	it('gives Helm no standard input', async () => {
 		program('read word || echo "no input"');
 		const {lines} = await run();
 		expect(lines).toEqual(['no input']);
 	});
 
-	it('keeps the output to its owner, raw while it runs and redacted afterwards', async () => {
+	it('stores output with mode 0600 and redacts it after Helm exits', async () => {
 		program(`echo "password hunter2secret"; while [ ! -e ${folder}/go ]; do sleep 0.01; done`);
 		const options = base();
 		const {lines, result} = await run({
@@ -256,7 +256,7 @@ describe('running Helm', () => {
 		expect(modeOf(outputFile!)).toBe('600');
 	});
 
-	it('stays in bounded memory with huge output and lines without end', async () => {
+	it('limits buffered output and splits very long lines', async () => {
 		program(
 			String.raw`i=0; while [ $i -lt 20 ]; do head -c 200000 /dev/zero | tr "\0" x; i=$((i+1)); done; echo; yes hunter2secret | head -n 200000`,
 		);
@@ -271,7 +271,7 @@ describe('running Helm', () => {
 		expect(kept.match(/⟨#3fa9⟩/gv)).toHaveLength(200_000);
 	});
 
-	it('keeps characters whole that two reads cut', async () => {
+	it('decodes UTF-8 characters split across reads', async () => {
 		program(
 			String.raw`i=0; while [ $i -lt 40 ]; do printf "\342\202"; sleep 0.01; printf "\254"; i=$((i+1)); done`,
 		);
@@ -279,7 +279,7 @@ describe('running Helm', () => {
 		expect(lines).toEqual(['€'.repeat(40)]);
 	});
 
-	it('interrupts it as a terminal would, and then more firmly', async () => {
+	it('sends SIGINT first when interrupted', async () => {
 		program('trap "echo interrupted; exit 130" INT; echo ready; while :; do sleep 0.01; done');
 		const controller = new AbortController();
 		const polite = await run({
@@ -295,7 +295,7 @@ describe('running Helm', () => {
 	it.each([
 		['INT', 'SIGTERM'],
 		['INT TERM', 'SIGKILL'],
-	])('ends one that ignores %s by %s, with what it started', async (ignored, signal) => {
+	])('ends a process group that ignores %s with %s', async (ignored, signal) => {
 		program(`trap "" ${ignored}; echo ready; sh -c 'echo child $$; while :; do sleep 0.01; done'`);
 		const controller = new AbortController();
 		const {lines, result} = await run({
@@ -312,7 +312,7 @@ describe('running Helm', () => {
 		await until(() => isGone(child));
 	});
 
-	it('is interrupted at once when that was asked for before it began', async () => {
+	it('interrupts Helm immediately when the signal is already aborted', async () => {
 		program('trap "exit 130" INT; while :; do sleep 0.01; done');
 		const {result} = await run({signal: AbortSignal.abort()});
 		const {exitCode, signal} = exitOf(result);
@@ -320,7 +320,7 @@ describe('running Helm', () => {
 		expect(['130', 'SIGINT']).toContain(String(exitCode ?? signal));
 	});
 
-	it('leaves it running when nobody reads any more, and redacts its output at the next start', async () => {
+	it('leaves Helm running when the reader stops and redacts its output at the next start', async () => {
 		program(
 			`[ "$1" = version ] && { printf v4.3.1; exit; }; echo "started $$ hunter2secret"; while [ ! -e ${folder}/go ]; do sleep 0.01; done; echo ended > ${folder}/ended`,
 		);
@@ -344,7 +344,7 @@ describe('running Helm', () => {
 		writeFileSync(path.join(folder, 'go'), '');
 		await until(() => readdirSync(folder).includes('ended'));
 		await until(() => isGone(pid));
-		// A busy machine shows the program's session for a moment after its end: the next start finds the file then.
+		// On a busy machine the process can remain visible briefly after it exits, so retry.
 		for (let start = 0; start < 100 && outputs()[0]!.endsWith('.raw'); start++) {
 			await find(options);
 		}
@@ -355,7 +355,7 @@ describe('running Helm', () => {
 		expect(readFileSync(path.join(options.outputFolder, file!), 'utf8')).toBe(`started ${pid} ⟨#3fa9⟩\n`);
 	});
 
-	it('outlives the process that started it, and its kubeconfig is still removed', async () => {
+	it('keeps Helm running when its parent is killed and still removes the kubeconfig', async () => {
 		program(
 			`echo begin; while [ ! -e ${folder}/go ]; do sleep 0.01; done; echo end; echo end >&2; echo done > ${folder}/done`,
 		);
@@ -388,7 +388,7 @@ for await (const line of createHelmRunner({...${options}, redact: text => text, 
 		expect(readFileSync(path.join(outputFolder, file!), 'utf8')).toBe('begin\nend\nend\n');
 	});
 
-	it('is a Problem when it cannot be started or its output cannot be kept', async () => {
+	it('fails when Helm cannot be started or its output cannot be stored', async () => {
 		const {result: missing} = await run({options: {...base(), environment: {PATH: folder}}});
 		expect(missing).toMatchObject({ok: false, problem: {code: 'helm-missing'}});
 		const file = program('exit 0');
@@ -417,7 +417,7 @@ describe('the private kubeconfig', () => {
 		expect(kubeconfigs()).toEqual([]);
 	});
 
-	it('is swept up after a power failure', async () => {
+	it('removes a kubeconfig left behind by a power failure', async () => {
 		program('echo v4.3.1');
 		mkdirSync(base().outputFolder, {recursive: true});
 		writeFileSync(path.join(base().outputFolder, '20260101T000000Z-0-abc.kubeconfig'), '');

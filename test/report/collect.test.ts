@@ -11,8 +11,8 @@ const {signal} = new AbortController();
 const reported = async (session: Session) =>
 	valueIn(await drainSteps(createReleaseReport(session, {namespace: 'shop', name: 'web'}, signal)));
 
-describe('a report', () => {
-	it('tells what was seen before each act, what was decided and run, and how it is now', async () => {
+describe('createReleaseReport', () => {
+	it('includes each action, the diagnosis before it and the current state', async () => {
 		const {session} = worldFor('failed');
 		const unlock = await confirmUnlock(session, 'failed');
 		const {backupId} = valueIn(await unlock.run(session));
@@ -53,7 +53,7 @@ describe('a report', () => {
 		expect(report.left[0]?.command).not.toBeNull();
 	});
 
-	it('holds the command that Helm was run with, the revision and those passed over', async () => {
+	it('includes the Helm command and target revision of a rollback', async () => {
 		const world = worldOf(stuck);
 		const plan = await planOf(world);
 		const {result} = await execute(world, plan);
@@ -69,7 +69,7 @@ describe('a report', () => {
 		expect(left).toEqual([]);
 	});
 
-	it('names an act that was cut off', async () => {
+	it('lists an interrupted action as a follow-up task', async () => {
 		const world = worldFor('failed');
 		const unlock = await confirmUnlock(world.session, 'failed');
 		const files: Session['files'] = {
@@ -91,7 +91,7 @@ describe('a report', () => {
 		});
 	});
 
-	it('says what it can where the backup is gone or was changed', async () => {
+	it('still reports an action whose backup is corrupt', async () => {
 		const world = worldFor('failed');
 		const unlock = await confirmUnlock(world.session, 'failed');
 		valueIn(await unlock.run(world.session));
@@ -110,11 +110,11 @@ describe('a report', () => {
 		});
 	});
 
-	it('is the verdict alone where nothing was done', async () => {
+	it('contains only the current diagnosis when no action was run', async () => {
 		expect(await reported(worldFor('failed').session)).toMatchObject({acts: [], older: 0, now: {verdict: 'stale'}});
 	});
 
-	it('of a release that is not there is a problem', async () => {
+	it('fails for a release that does not exist', async () => {
 		expect(
 			await drainSteps(
 				createReleaseReport(worldFor('failed').session, {namespace: 'shop', name: 'other'}, signal),
@@ -123,7 +123,7 @@ describe('a report', () => {
 	});
 });
 
-describe('the person in the journal', () => {
+describe('the user recorded in the journal', () => {
 	const people = async (whoAmI: NonNullable<Session['cluster']>['whoAmI']) => {
 		const world = worldFor('failed');
 		let asked = 0;
@@ -143,14 +143,14 @@ describe('the person in the journal', () => {
 		return {people: [...new Set(entries.map(({person}) => person))], asked};
 	};
 
-	it('is whom the cluster knows, asked once', async () => {
+	it('records the Kubernetes username and looks it up once', async () => {
 		expect(await people(async () => ({ok: true, value: 'oidc:jo@example.test'}))).toEqual({
 			people: ['oidc:jo@example.test'],
 			asked: 1,
 		});
 	});
 
-	it('is left to the operating system where the cluster does not say, and nothing stops for it', async () => {
+	it('continues without a Kubernetes username when the lookup is unavailable', async () => {
 		expect(await people(async () => ({ok: true, value: null}))).toEqual({people: [null], asked: 1});
 		expect(
 			await people(async () => ({ok: false, problem: {code: 'forbidden', message: 'No.', hint: null}})),

@@ -38,8 +38,8 @@ const record = {name: 'sh.helm.release.v1.web.v1.json', content: raw};
 
 const saved = {name: getResourceBackupPath('ConfigMap/shop/web'), content: '{"kind": "ConfigMap"}'};
 
-describe('a backup that is read back', () => {
-	it('of an older version had records alone, and did not say so', () => {
+describe('parseBackup', () => {
+	it('treats writes without a subject in older backups as record writes', () => {
 		expect(parseBackup('id', [plan(toRecord), record])).toMatchObject({
 			ok: true,
 			value: {
@@ -49,7 +49,7 @@ describe('a backup that is read back', () => {
 		});
 	});
 
-	it('has live objects beside its records', () => {
+	it('reads live resources alongside release records', () => {
 		const read = parseBackup('id', [plan(toObject), record, saved]);
 		expect(read).toMatchObject({ok: true, value: {plan: {writes: [toObject]}, records: {length: 1}}});
 		expect(read.ok && read.value.objects.get('ConfigMap/shop/web')).toEqual({kind: 'ConfigMap'});
@@ -57,13 +57,13 @@ describe('a backup that is read back', () => {
 	});
 
 	it.each<readonly [what: string, files: ReadonlyArray<{readonly name: string; readonly content: string}>]>([
-		['an object that is gone', [plan(toObject), record]],
-		['an object that is no JSON any more', [plan(toObject), record, {...saved, content: '{'}]],
+		['a missing resource file', [plan(toObject), record]],
+		['a resource file that is not JSON', [plan(toObject), record, {...saved, content: '{'}]],
 		['a write without its target', [plan({...toObject, target: null}), record, saved]],
-		['a write without a place', [plan({...toObject, changes: [change]}), record, saved]],
-		['a write to something else', [plan({...toObject, subject: 'thing'}), record, saved]],
-		['a write without the writers that it let go', [plan({...toObject, disowned: [{}]}), record, saved]],
-	])('is refused with %s', (_what, files) => {
+		['a change without a JSON pointer', [plan({...toObject, changes: [change]}), record, saved]],
+		['an unknown write subject', [plan({...toObject, subject: 'thing'}), record, saved]],
+		['a malformed field manager entry', [plan({...toObject, disowned: [{}]}), record, saved]],
+	])('rejects a backup with %s', (_what, files) => {
 		expect(parseBackup('id', files)).toMatchObject({ok: false, problem: {code: 'input-unreadable'}});
 	});
 });

@@ -28,29 +28,29 @@ const wrap = (text: string, newline = '\n'): string => text.replaceAll(/.{76}/gv
 
 describe('a bare payload', () => {
 	it.each<[string, string | Uint8Array, string]>([
-		['as a Secret shows it', outer, 'outer-base64 base64 gzip json release'],
-		['as a ConfigMap shows it', payload, 'base64 gzip json release'],
+		['from a Secret', outer, 'outer-base64 base64 gzip json release'],
+		['from a ConfigMap', payload, 'base64 gzip json release'],
 		['as gzip', gzipped, 'gzip json release'],
 		['as JSON', releaseJson, 'json release'],
-		['as JSON, printed for people', JSON.stringify(JSON.parse(releaseJson), null, 2), 'json release'],
-		['with a line break behind it', `${outer}\n`, 'outer-base64 base64 gzip json release'],
-		['in lines, as base64 prints it', wrap(outer), 'outer-base64 base64 gzip json release'],
-		['in lines of Windows', wrap(payload, '\r\n'), 'base64 gzip json release'],
+		['as pretty-printed JSON', JSON.stringify(JSON.parse(releaseJson), null, 2), 'json release'],
+		['with a trailing newline', `${outer}\n`, 'outer-base64 base64 gzip json release'],
+		['wrapped at 76 columns', wrap(outer), 'outer-base64 base64 gzip json release'],
+		['wrapped with CRLF', wrap(payload, '\r\n'), 'base64 gzip json release'],
 		['in quotes', `"${outer}"\n`, 'outer-base64 base64 gzip json release'],
 		['in single quotes', `'${payload}'`, 'base64 gzip json release'],
 		['in quotes with a comma', `  "${outer}",\n`, 'outer-base64 base64 gzip json release'],
-		['with its key, out of a YAML file', `  release: ${outer}\n`, 'outer-base64 base64 gzip json release'],
-		['with its key, out of JSON', `"release": "${outer}",`, 'outer-base64 base64 gzip json release'],
+		['with its YAML key', `  release: ${outer}\n`, 'outer-base64 base64 gzip json release'],
+		['with its JSON key', `"release": "${outer}",`, 'outer-base64 base64 gzip json release'],
 		['as kubectl prints .data', `{"release":"${outer}"}`, 'outer-base64 base64 gzip json release'],
 		['with a byte order mark', `\u{FEFF}${outer}`, 'outer-base64 base64 gzip json release'],
 		['without gzip', inBase64(releaseJson), 'base64 json release'],
-		['without gzip, twice in base64', inBase64(inBase64(releaseJson)), 'outer-base64 base64 json release'],
+		['base64-encoded twice without gzip', inBase64(inBase64(releaseJson)), 'outer-base64 base64 json release'],
 		[
-			'without gzip, printed for people',
+			'pretty-printed without gzip',
 			inBase64(JSON.stringify(JSON.parse(releaseJson), null, 2)),
 			'base64 json release',
 		],
-	])('%s', (_how, input, layers) => {
+	])('decodes a payload %s', (_how, input, layers) => {
 		const decoded = decode(input);
 		expect(decoded).toMatchObject({
 			kind: 'payload',
@@ -69,7 +69,7 @@ describe('a bare payload', () => {
 		expect(decoded.records[0]!.layers.map(({layer}) => layer).join(' ')).toBe(layers);
 	});
 
-	it('stands in a Secret made up for it', () => {
+	it('wraps the payload in a synthetic Secret', () => {
 		for (const input of [outer, payload, gzipped, releaseJson]) {
 			const {stored} = decode(input);
 			expect(stored).toHaveLength(1);
@@ -88,32 +88,32 @@ describe('a bare payload', () => {
 		}
 	});
 
-	it('that is damaged may be a bad copy of a whole record', () => {
+	it('suggests comparing a damaged payload with the record in the cluster', () => {
 		expect(decode(payload.slice(0, 101)).records[0]!.fault!.hint).toMatch(
 			/^First see whether the record in the cluster is the same/v,
 		);
 	});
 
-	it('may come with others, as kubectl prints them', () => {
+	it('decodes several payloads separated by whitespace', () => {
 		expect(decode(`${outer} ${outer}`).records.map(({ok}) => ok)).toEqual([true, true]);
 		expect(decode(`${payload}\n${payload}\n${payload}\n`).records).toHaveLength(3);
 	});
 
 	it.each<[string, string | Uint8Array, string]>([
-		['cut in its outer base64', outer.slice(0, 101), 'truncated-base64 outer-base64'],
-		['cut between groups', outer.slice(0, 136), 'truncated-base64 base64'],
-		['cut in its gzip', payload.slice(0, 100), 'truncated-gzip gzip'],
-		['cut as gzip', gzipped.subarray(0, 50), 'truncated-gzip gzip'],
-		['without its padding', `${payload.slice(0, 40)}YQ`, 'truncated-base64 base64'],
-		['with blanks in it', `${outer.slice(0, 40)} ${outer.slice(40)}`, 'bad-base64 outer-base64'],
-		['with a tab in it', `${payload.slice(0, 40)}\t${payload.slice(40)}`, 'bad-base64 base64'],
-		['of the alphabet for URLs', `${payload.slice(0, 40)}-_${payload.slice(42)}`, 'bad-base64 base64'],
-		['that holds no release', payloadOf('[]'), 'not-a-release release'],
-		['that holds no JSON', inBase64(payloadOf('helm-test\n')), 'bad-json json'],
-		['of JSON that is cut', releaseJson.slice(0, -40), 'bad-json json'],
-		['of JSON in base64 that is cut', inBase64(releaseJson).slice(0, -42), 'truncated-base64 base64'],
-		['as zlib', inBase64(Buffer.concat([Buffer.of(0x78, 0x9c), Buffer.alloc(40, 7)])), 'bad-json json'],
-	])('%s has a fault at its layer', (_how, input, expected) => {
+		['truncated outer base64', outer.slice(0, 101), 'truncated-base64 outer-base64'],
+		['truncation at a base64 group boundary', outer.slice(0, 136), 'truncated-base64 base64'],
+		['truncated gzip inside base64', payload.slice(0, 100), 'truncated-gzip gzip'],
+		['truncated raw gzip', gzipped.subarray(0, 50), 'truncated-gzip gzip'],
+		['missing base64 padding', `${payload.slice(0, 40)}YQ`, 'truncated-base64 base64'],
+		['a space in base64', `${outer.slice(0, 40)} ${outer.slice(40)}`, 'bad-base64 outer-base64'],
+		['a tab in base64', `${payload.slice(0, 40)}\t${payload.slice(40)}`, 'bad-base64 base64'],
+		['URL-safe base64', `${payload.slice(0, 40)}-_${payload.slice(42)}`, 'bad-base64 base64'],
+		['JSON that is not a release', payloadOf('[]'), 'not-a-release release'],
+		['content that is not JSON', inBase64(payloadOf('helm-test\n')), 'bad-json json'],
+		['truncated JSON', releaseJson.slice(0, -40), 'bad-json json'],
+		['truncated base64-encoded JSON', inBase64(releaseJson).slice(0, -42), 'truncated-base64 base64'],
+		['zlib compression', inBase64(Buffer.concat([Buffer.of(0x78, 0x9c), Buffer.alloc(40, 7)])), 'bad-json json'],
+	])('reports the failing layer for %s', (_how, input, expected) => {
 		const {kind, records} = decode(input);
 		expect(kind).toBe('payload');
 		const [{fault} = {fault: null}] = records;
@@ -121,11 +121,11 @@ describe('a bare payload', () => {
 	});
 });
 
-describe('objects', () => {
+describe('Kubernetes resource dumps', () => {
 	const others =
 		'kind: Service\napiVersion: v1\nmetadata: {name: a}\n---\nkind: Deployment\napiVersion: apps/v1\nmetadata:\n  name: b\n';
 
-	it('among unrelated ones are found, the rest is counted', () => {
+	it('finds release records and counts unrelated resources', () => {
 		const decoded = decode(
 			`${others}---\n${secret}\n---\n# nothing\n---\nkind: [broken\n---\nkind: ConfigMap\napiVersion: v1\nmetadata: {name: c}\ndata: {release: stable}\n---\n${secret}`,
 		);
@@ -134,7 +134,7 @@ describe('objects', () => {
 		expect(decoded.faults).toMatchObject([{line: 14, record: null}]);
 	});
 
-	it('in a compressed dump are found', () => {
+	it('finds release records in a gzipped dump', () => {
 		expect(decode(gzipSync(`---\n${secret}\n---\n${others}`))).toMatchObject({
 			kind: 'objects',
 			others: 2,
@@ -142,14 +142,14 @@ describe('objects', () => {
 		});
 	});
 
-	it('in UTF-16, as PowerShell writes it, are found', () => {
+	it('finds release records in UTF-16 output from PowerShell', () => {
 		const little = Buffer.from(`\u{FEFF}${secret}`, 'utf16le');
 		expect(decode(little)).toMatchObject({kind: 'objects', records: [{ok: true}]});
 		expect(decode(Buffer.from(little).swap16())).toMatchObject({records: [{ok: true}]});
 		expect(decode(Buffer.from(secret, 'utf16le'))).toMatchObject({records: [{ok: true}]});
 	});
 
-	it('whose text is broken are named, when it names a record', () => {
+	it('reports the name of a record whose document is malformed', () => {
 		const decoded = decode(`${others}---\n${secret.slice(0, -20)}`);
 		expect(decoded).toMatchObject({
 			kind: 'objects',
@@ -161,7 +161,7 @@ describe('objects', () => {
 		]);
 	});
 
-	it('that lost all but their data are records still', () => {
+	it('recognizes a truncated record that has only its data field', () => {
 		const cut = `apiVersion: v1\ndata:\n  release: ${outer.slice(0, 200)}`;
 		expect(decode(cut).records).toMatchObject([
 			{
@@ -173,29 +173,29 @@ describe('objects', () => {
 	});
 });
 
-describe('an input that holds no record', () => {
+describe('input without release records', () => {
 	it.each<[string, string | Uint8Array, DecodedInput['kind'], number]>([
 		['an empty file', '', 'empty', 0],
 		['blanks', ' \n\t\n', 'empty', 0],
-		['a text', 'Release "web" failed: context deadline exceeded\n', 'text', 0],
-		['a word', 'H4sI is how gzip begins in base64', 'text', 0],
+		['plain text', 'Release "web" failed: context deadline exceeded\n', 'text', 0],
+		['text that starts with H4sI', 'H4sI is how gzip begins in base64', 'text', 0],
 		['a word in base64', 'aGVsbG8=', 'text', 0],
 		['a token', 'eyJhbGciOiJIUzI1NiJ9.eyJzdWIiOiIxIn0.c2lnbmF0dXJl', 'text', 0],
 		['a values file', 'replicas: 1\nimage:\n  tag: "1"\n', 'text', 0],
 		[
-			'what helm get all prints',
+			'helm get all output',
 			'NAME: web\nSTATUS: deployed\nUSER-SUPPLIED VALUES:\na: 1\n\nMANIFEST:\n---\n# Source: a\nkind: ConfigMap\napiVersion: v1\nmetadata:\n  name: a\n',
 			'objects',
 			1,
 		],
 		[
-			'what helm list -o json prints',
+			'helm list -o json output',
 			'[{"name":"web","namespace":"shop","revision":"3","status":"deployed","chart":"web-1.2.3"}]',
 			'text',
 			0,
 		],
 		[
-			'what helm get metadata -o json prints',
+			'helm get metadata -o json output',
 			'{"name":"web","chart":"web","version":"1.2.3","revision":3,"status":"deployed"}',
 			'text',
 			0,
@@ -224,8 +224,8 @@ describe('an input that holds no record', () => {
 			'binary',
 			0,
 		],
-		['bytes that are no text', Buffer.from([0xc3, 0x28, 0x02, 0xff]), 'binary', 0],
-	])('%s', (_what, input, kind, count) => {
+		['invalid UTF-8', Buffer.from([0xc3, 0x28, 0x02, 0xff]), 'binary', 0],
+	])('finds no records in %s', (_what, input, kind, count) => {
 		expect(decode(input)).toMatchObject({kind, records: [], stored: [], others: count});
 	});
 
@@ -240,30 +240,30 @@ describe('an input that holds no record', () => {
 				});
 			},
 		],
-		['one letter', () => Buffer.alloc(10_000_000, 'A')],
+		['one repeated letter', () => Buffer.alloc(10_000_000, 'A')],
 		['brackets', () => Buffer.alloc(10_000_000, '{')],
 		['brackets in YAML', () => Buffer.concat([Buffer.from('kind: '), Buffer.alloc(2_000_000, '[')])],
-		['blanks in a key', () => Buffer.concat([Buffer.from('kind'), Buffer.alloc(2_000_000, ' '), Buffer.from(':')])],
+		['spaces in a key', () => Buffer.concat([Buffer.from('kind'), Buffer.alloc(2_000_000, ' '), Buffer.from(':')])],
 		[
-			'aliases of aliases',
+			'nested YAML aliases',
 			() =>
 				Buffer.from(
 					`kind: a\na: &a [1,2,3,4,5,6,7,8,9]\n${Array.from({length: 9}, (_, index) => `${'bcdefghij'[index]!}: &${'bcdefghij'[index]!} [${Array.from({length: 9}, () => `*${'abcdefghi'[index]!}`).join(',')}]`).join('\n')}`,
 				),
 		],
 		[
-			'levels of YAML',
+			'deeply nested YAML',
 			() =>
 				Buffer.from(
 					`kind:\n${Array.from({length: 2000}, (_, index) => `${' '.repeat(index + 1)}a:`).join('\n')}`,
 				),
 		],
-	])('%s without end, in no time to speak of', (_what, make) => {
+	])('handles pathological input: %s', (_what, make) => {
 		expect(decode(make()).records).toEqual([]);
 	});
 });
 
-it('never throws, whatever it is given', () => {
+it('never throws on arbitrary input', () => {
 	const start = fc.constantFrom(
 		'',
 		outer,
@@ -293,7 +293,7 @@ it('never throws, whatever it is given', () => {
 });
 
 const {signal} = new AbortController();
-/** A session of one input, and what its redactor learned. */
+/** Creates a session with one input file and records the releases passed to its redactor. */
 const sessionOf = (input: Result<Uint8Array>) => {
 	const learned: Release[] = [];
 	const {files, asked} = oneInput(input);
@@ -314,7 +314,7 @@ const described = (description: string): Uint8Array =>
 	Buffer.from(releaseText({info: {status: 'failed', description}}));
 
 describe('decodeFile', () => {
-	it('reads the file that is named, up to a limit, and says what it does', async () => {
+	it('reads the file with a size limit and reports progress', async () => {
 		const {session, asked} = sessionOf(ok(described('Upgrade complete')));
 		const {steps, result} = await drain(decodeFile(session, {path: 'api.yaml'}, signal));
 		expect(asked).toEqual([{path: 'api.yaml', limit: maxDecodeInputBytes}]);
@@ -325,7 +325,7 @@ describe('decodeFile', () => {
 		expect(result).toMatchObject({ok: true, value: {kind: 'payload', others: 0, records: [{ok: true}]}});
 	});
 
-	it('passes the problem of reading on', async () => {
+	it('returns the error when the file cannot be read', async () => {
 		const problem = fail('not-found', 'There is no file.');
 		const {result} = await drain(decodeFile(sessionOf(problem).session, {path: '-'}, signal));
 		expect(result).toEqual(problem);
@@ -338,7 +338,7 @@ describe('decodeFile', () => {
 		['Upgrade "api" failed: cannot patch "api" with kind Secret', 1],
 		['done by ada', 1],
 	])(
-		'among several records, learns the secrets of a release whose description is %j: %d',
+		'registers secrets for redaction only if description %j may contain them (%d)',
 		async (description, count) => {
 			const {session, learned} = sessionOf(
 				ok(Buffer.concat([described(description), Buffer.from('\n'), described('Install complete')])),

@@ -27,7 +27,7 @@ const found = async (listing: Partial<ReleaseRecordListing> = {}, stored = recor
 };
 
 describe('findSameNameReleases', () => {
-	it('finds the newest record of the name in each other place', async () => {
+	it('finds the latest revision in each other namespace and storage driver', async () => {
 		expect(await found()).toEqual({
 			known: true,
 			value: [
@@ -37,7 +37,7 @@ describe('findSameNameReleases', () => {
 		});
 	});
 
-	it('knows that there is none only where all could be read', async () => {
+	it('reports no matches only when every namespace could be searched', async () => {
 		expect(await found({}, [])).toEqual({known: true, value: []});
 		expect(await found({narrowedTo: 'shop'}, [])).toMatchObject({
 			known: false,
@@ -49,7 +49,7 @@ describe('findSameNameReleases', () => {
 		});
 	});
 
-	it('knows what it found all the same', async () => {
+	it('returns the matches of a partial search', async () => {
 		expect(await found({narrowedTo: 'staging'})).toMatchObject({known: true});
 	});
 });

@@ -12,7 +12,7 @@ const list = async (records: readonly StoredRecord[], check: boolean, input: Ses
 	return {...(await drain(listReleases(session, {namespace: null, check}, signal))), seen, session};
 };
 
-/** Of release `api` somebody has set the status label of the deployed revision to failed. */
+/** The status label of the deployed revision of `api` was manually changed to failed. */
 const fleet = [
 	...stored(
 		{name: 'fine', revision: 1, status: 'superseded'},
@@ -24,7 +24,7 @@ const fleet = [
 ];
 
 describe('listReleases', () => {
-	it('reads no body, shows the first rows before it is complete, worst first', async () => {
+	it('streams rows from labels without reading payloads, failed releases first', async () => {
 		const {steps, result, seen} = await list(fleet, false);
 		const partial = steps.find(step => step.kind === 'partial');
 		expect(partial?.value.rows.map(({name, revisions}) => [name, revisions])).toEqual([
@@ -43,7 +43,7 @@ describe('listReleases', () => {
 		expect(seen.reads).toEqual([]);
 	});
 
-	it('reads the newest body of each release when it checks, and learns it', async () => {
+	it('reads the latest payload of each release when checking and registers its secrets', async () => {
 		const {result, seen} = await list(fleet, true);
 		expect(
 			result.ok &&
@@ -62,20 +62,20 @@ describe('listReleases', () => {
 		expect(new Set(seen.learned)).toEqual(new Set(['api', 'broken', 'fine']));
 	});
 
-	it('reads the next one too, where a body says a lower revision than its label', async () => {
+	it('reads the next record when a payload has a lower revision than its label', async () => {
 		const {result, seen} = await list(stored({revision: 3}, {revision: 1, labels: {version: '9'}}), true);
 		expect(result.ok && result.value.rows[0]).toMatchObject({revision: 3, source: 'record'});
 		expect(seen.reads).toHaveLength(2);
 	});
 
-	it('shows what this session decoded before', async () => {
+	it('reuses records that the session has already decoded', async () => {
 		const {session} = buildSession(fleet);
 		await drain(listReleases(session, {namespace: null, check: true}, signal));
 		const {result} = await drain(listReleases(session, {namespace: null, check: false}, signal));
 		expect(result.ok && result.value.rows.every(({source}) => source === 'record')).toBe(true);
 	});
 
-	it('reads at most sixteen at a time', async () => {
+	it('reads at most 16 records concurrently', async () => {
 		const {seen} = await list(
 			stored(...Array.from({length: 60}, (_, index) => ({name: `r${index}`, revision: 1}))),
 			true,
@@ -84,7 +84,7 @@ describe('listReleases', () => {
 		expect(seen.most).toBe(16);
 	});
 
-	it('keeps rows by their labels where bodies may not be read, and says so once', async () => {
+	it('falls back to labels when reading payloads is forbidden and reports it once', async () => {
 		const {result} = await list(fleet, true, {
 			refuse: () => ({code: 'forbidden', message: 'You may not get secrets.', hint: null}),
 		});
@@ -94,7 +94,7 @@ describe('listReleases', () => {
 		]);
 	});
 
-	it('leaves out a release whose only record vanished, and shows an unreadable one with its fault', async () => {
+	it('omits a release deleted during the listing and shows decode errors', async () => {
 		const {result} = await list(
 			stored({name: 'gone', revision: 1}, {name: 'cut', revision: 2, payload: 'SDRzS'}),
 			true,

@@ -23,8 +23,8 @@ const over = (session: Session, cluster: Partial<Cluster>): Session => ({
 	cluster: {...session.cluster!, ...cluster},
 });
 
-describe('live facts', () => {
-	it('are read only where they are asked for', async () => {
+describe('live resources during triage', () => {
+	it('reads no live resources unless requested', async () => {
 		const session = over(await open('lost-final-write-helm4'), {
 			async read() {
 				throw new Error('Nothing is read here');
@@ -33,7 +33,7 @@ describe('live facts', () => {
 		expect(await triage(session, false)).toMatchObject({verdict: 'stale', live: null});
 	});
 
-	it('that may not be read leave a stale lock undecided, and name the verb', async () => {
+	it('leaves the lock undecided and names the missing permission when reads are forbidden', async () => {
 		const session = over(await open('lost-final-write-helm4'), {
 			read: async targets => targets.map(() => fail('forbidden', 'You may not get it.')),
 		});
@@ -46,7 +46,7 @@ describe('live facts', () => {
 		expect(found.unknown.map(({verb}) => verb)).toContain('get Deployment');
 	});
 
-	it('that fail as a whole stop no verdict', async () => {
+	it('completes triage when API discovery fails', async () => {
 		const session = over(await open('hand-edited-helm4'), {
 			discover: async () => fail('unreachable', 'The server does not answer.'),
 		});
@@ -57,7 +57,7 @@ describe('live facts', () => {
 		);
 	});
 
-	it('of a folder that holds records alone were not asked for', async () => {
+	it('diagnoses from records alone when a snapshot has no live resources', async () => {
 		const session = over(await open('lost-final-write-helm4'), {
 			read: async targets => targets.map(() => ({ok: true, value: {found: 'unseen'}}) as const),
 			list: async () => fail('not-found', 'It holds none.'),
@@ -65,7 +65,7 @@ describe('live facts', () => {
 		expect(await triage(session)).toMatchObject({verdict: 'stale', live: null, recommended: {id: 'rollback'}});
 	});
 
-	it('cost one reading of each object, however many revisions are compared', async () => {
+	it('reads each resource once when comparing several revisions', async () => {
 		const session = await open('lost-final-write-helm4');
 		const names: string[] = [];
 		await triage(
@@ -81,8 +81,8 @@ describe('live facts', () => {
 	});
 });
 
-describe('a recording', () => {
-	it('says of an object that it is missing where every object of its kind was listed, though none is held', async () => {
+describe('a recorded cluster', () => {
+	it('reports a resource as missing when its kind was recorded with no items', async () => {
 		const report = await valueOf(
 			inspectDrift(
 				await open('object-deleted-by-hand-helm4'),
@@ -98,7 +98,7 @@ describe('a recording', () => {
 });
 
 describe('createCachedCluster', () => {
-	it('asks for each list once, and gives the same answer again', async () => {
+	it('caches equivalent list queries', async () => {
 		const session = await open('healthy-web-helm4');
 		let asked = 0;
 		const cluster = createCachedCluster({
@@ -124,8 +124,8 @@ describe('createCachedCluster', () => {
 	});
 });
 
-describe('a look', () => {
-	it('asks for Helm once, however many revisions are compared', async () => {
+describe('createCachedSession', () => {
+	it('looks up Helm once when comparing several revisions', async () => {
 		const session = await open('upgrade-timed-out-helm4');
 		let asked = 0;
 		const helm: HelmRunner = {
@@ -143,7 +143,7 @@ describe('a look', () => {
 		expect(asked).toBe(1);
 	});
 
-	it('reads the same manifest once', async () => {
+	it('parses each manifest once', async () => {
 		const look = createCachedSession(await open('healthy-web-helm4'));
 		const manifest = 'apiVersion: v1\nkind: ConfigMap\nmetadata:\n  name: web\n';
 		expect(await look.documents(manifest, signal)).toBe(await look.documents(manifest, signal));

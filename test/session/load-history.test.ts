@@ -17,7 +17,6 @@ const load = async (
 	return {...(await drain(loadHistory(session, query, signal))), seen, session};
 };
 
-/** Only the result of loading. */
 const loaded = async (...input: Parameters<typeof load>) => {
 	const {result} = await load(...input);
 	return result;
@@ -28,7 +27,7 @@ const two = recordsOf('healthy-web-helm4');
 const api = {namespace: 'payments', name: 'api'};
 
 describe('loadHistory', () => {
-	it('reads every body once, after the labels gave a first history', async () => {
+	it('yields a history from labels first, then reads each payload once', async () => {
 		const {steps, result, seen} = await load(two, api);
 		const partial = steps.find(step => step.kind === 'partial');
 		expect(partial?.value.history).toMatchObject({complete: false, believed: {last: 2, deployed: 2}});
@@ -49,7 +48,7 @@ describe('loadHistory', () => {
 		});
 	});
 
-	it('hands every release to the redactor before it gives it away', async () => {
+	it('registers secrets for redaction before returning any payload', async () => {
 		const {session, seen} = buildSession(two);
 		for await (const step of loadHistory(session, api, signal)) {
 			expect(step.kind === 'partial' && step.value.history.complete).toBe(false);
@@ -58,7 +57,7 @@ describe('loadHistory', () => {
 		expect(seen.learned).toEqual(['api', 'api']);
 	});
 
-	it('does not read again what this session decoded in the same state', async () => {
+	it('does not reread unchanged records', async () => {
 		const {session, seen} = buildSession(two);
 		await drain(loadHistory(session, api, signal));
 		const again = await drain(loadHistory(session, api, signal));
@@ -66,7 +65,7 @@ describe('loadHistory', () => {
 		expect(again.result).toMatchObject({ok: true, value: {history: {complete: true}}});
 	});
 
-	it('reads at most eight at a time', async () => {
+	it('reads at most eight records concurrently', async () => {
 		const {seen, result} = await load(
 			stored(
 				...Array.from({length: 30}, (_, index) => ({
@@ -80,19 +79,19 @@ describe('loadHistory', () => {
 		expect(seen.most).toBe(8);
 	});
 
-	it('leaves out a record that vanished meanwhile', async () => {
+	it('omits a record that was deleted after the listing', async () => {
 		const {result} = await load(two, api, {
 			refuse: ({name}) => (name.endsWith('v1') ? {code: 'not-found', message: 'gone', hint: null} : null),
 		});
 		expect(result.ok && result.value.history.revisions.map(({revision}) => revision)).toEqual([2]);
 	});
 
-	it('shows by its labels what may not be read', async () => {
+	it('falls back to labels when reading payloads is forbidden', async () => {
 		const {result} = await load(two, api, {refuse: () => forbidden});
 		expect(result).toMatchObject({ok: true, value: {history: {complete: false, believed: {last: 2, deployed: 2}}}});
 	});
 
-	it('ends on any other problem, and starts no further reads', async () => {
+	it('fails and starts no further reads when the cluster is unreachable', async () => {
 		const many = stored(...Array.from({length: 30}, (_, index) => ({revision: index + 1})));
 		const {result, seen} = await load(
 			many,
@@ -115,8 +114,8 @@ describe('loadHistory', () => {
 	});
 });
 
-describe('a name', () => {
-	it('without a namespace is looked for where the session stands', async () => {
+describe('release name lookup', () => {
+	it("defaults to the session's namespace", async () => {
 		const place = {
 			context: 'eu',
 			server: null,
@@ -131,7 +130,7 @@ describe('a name', () => {
 		});
 	});
 
-	it('that is not there is told with the namespaces that have it', async () => {
+	it('suggests other namespaces that have a release with the name', async () => {
 		const {result} = await load(stored({revision: 1, namespace: 'staging'}, {revision: 1, namespace: 'live'}), {
 			namespace: 'shop',
 			name: 'web',
@@ -153,7 +152,7 @@ describe('a name', () => {
 		});
 	});
 
-	it('that is nowhere is told as such, and only where all was read', async () => {
+	it('reports a release as missing everywhere only when all namespaces were searched', async () => {
 		expect(await loaded([], {namespace: null, name: 'web'})).toMatchObject({
 			problem: {code: 'not-found', message: 'There is no release web, in namespace shop or any other.'},
 		});
@@ -167,14 +166,14 @@ describe('a name', () => {
 		});
 	});
 
-	it('in a namespace that may not be read is no missing release', async () => {
+	it('reports a forbidden namespace instead of a missing release', async () => {
 		expect(await loaded([], {namespace: null, name: 'web'}, {listing: {readErrors: [forbidden]}})).toEqual({
 			ok: false,
 			problem: forbidden,
 		});
 	});
 
-	it('in a folder is found wherever one namespace alone has it, also without any', async () => {
+	it('finds a uniquely named release in a directory without a namespace argument', async () => {
 		const elsewhere = stored({revision: 1, namespace: 'payments'});
 		expect(await loaded(elsewhere, {namespace: null, name: 'web'}, {backend: 'folder'})).toMatchObject({
 			ok: true,
@@ -192,7 +191,7 @@ describe('a name', () => {
 		).toMatchObject({ok: true, value: {history: {release: {namespace: 'shop'}}}});
 	});
 
-	it('of two kinds of storage in a folder is that of the Secrets', async () => {
+	it('prefers Secrets when a directory has records from both storage drivers', async () => {
 		const {result} = await load(
 			stored({revision: 1, driver: 'configmap'}, {revision: 4}),
 			{namespace: 'shop', name: 'web'},

@@ -1,4 +1,4 @@
-/** What a rehearsal asks of a cluster beyond the records, and what it makes of answers that say little. */
+/** Tests the cluster queries that preflight makes and how it handles incomplete responses. */
 import {describe, expect, it} from 'vitest';
 import type {RollbackPlan} from '../../source/actions/plan/types.ts';
 import type {Cluster} from '../../source/kubernetes/types.ts';
@@ -58,13 +58,13 @@ const plannedWith = async (world: RollbackWorld, changes: Partial<Cluster>): Pro
 
 const codes = ({reasons}: RollbackPlan): readonly string[] => reasons.map(({code}) => code);
 
-describe('dry runs of a rehearsal', () => {
-	it("tell a conflict by the server's own word, and none with what Helm itself once wrote client-side", async () => {
+describe('preflight dry runs', () => {
+	it("reports field manager conflicts except those with Helm's own client-side writes", async () => {
 		expect(codes(await plannedWith(running('ssa', 'kubectl-set'), {}))).toEqual(['conflict']);
 		expect(codes(await plannedWith(running('ssa', 'helm'), {}))).toEqual([]);
 	});
 
-	it('are asked without force first, and with it only where something conflicts', async () => {
+	it('retries with force only after a conflict', async () => {
 		for (const [manager, expected] of [
 			['kubectl-set', [false, true]],
 			['somebody', [false]],
@@ -84,7 +84,7 @@ describe('dry runs of a rehearsal', () => {
 		}
 	});
 
-	it('that are not allowed say that Helm may not write either', async () => {
+	it('treats a forbidden dry run as a missing write permission', async () => {
 		const plan = await plannedWith(running('ssa', 'helm'), {
 			dryRunApply: async () =>
 				ok({
@@ -106,7 +106,7 @@ describe('dry runs of a rehearsal', () => {
 		});
 	});
 
-	it('that a webhook forbids, or that get no answer, are named as not tried', async () => {
+	it('notes dry runs that time out or that a webhook does not support', async () => {
 		const forbidden = await plannedWith(running('csa', 'helm'), {
 			dryRunApply: async () =>
 				ok({
@@ -126,7 +126,7 @@ describe('dry runs of a rehearsal', () => {
 		expect(silent.notes.join('\n')).toContain('No answer within 10 s.');
 	});
 
-	it('are asked client-side about what changes alone', async () => {
+	it('skips unchanged resources with client-side apply', async () => {
 		const world = worldOf(
 			[
 				{revision: 1, status: 'superseded', manifest: manifest('web:2')},
@@ -153,8 +153,8 @@ describe('dry runs of a rehearsal', () => {
 	});
 });
 
-describe('rights', () => {
-	it('that Helm needs and the person lacks are asked for by kind, and stop', async () => {
+describe('preflight permission checks', () => {
+	it('checks permissions per kind and blocks only on an explicit denial', async () => {
 		const asked: string[] = [];
 		const world = worldOf(
 			[
@@ -171,7 +171,7 @@ describe('rights', () => {
 				);
 			},
 		});
-		// What judging the release asks comes before
+		// The earlier access checks come from triage.
 		expect(asked.slice(-4)).toEqual([
 			'create secrets shop',
 			'update secrets shop',
@@ -183,8 +183,8 @@ describe('rights', () => {
 	});
 });
 
-describe('what runs in the namespace', () => {
-	it('is not known where pods may not be listed, and no image is called gone', async () => {
+describe('related workloads', () => {
+	it('reports image usage as unknown when listing pods is forbidden', async () => {
 		const world = running('csa', 'helm');
 		const {cluster} = world.session;
 		const plan = await plannedWith(world, {
@@ -196,7 +196,7 @@ describe('what runs in the namespace', () => {
 		expect(seen.images).toEqual([{image: 'web:1', seen: 'nowhere'}]);
 	});
 
-	it('names the autoscaler that scales an object', async () => {
+	it('names the HorizontalPodAutoscaler that scales a workload', async () => {
 		const scaled = (replicas: number): string =>
 			objectOf('apps/v1', 'Deployment', 'web', `spec: {replicas: ${replicas}}\n`);
 		const world = worldOf(

@@ -31,7 +31,7 @@ const recover = async (changes: Partial<RecoverValuesInput> = {}, scenario = 'va
 };
 
 describe('recovering the values of a revision', () => {
-	it('writes what the user had given, in the clear, as YAML that reads back', async () => {
+	it('writes the user-supplied values as unredacted YAML', async () => {
 		const {result, memory} = await recover();
 		expect(result).toMatchObject({
 			ok: true,
@@ -49,7 +49,7 @@ describe('recovering the values of a revision', () => {
 		});
 	});
 
-	it('is journalled before and after, without a value', async () => {
+	it('journals the start and the result without any values', async () => {
 		const {memory} = await recover();
 		expect(memory.files.journalled).toMatchObject([
 			{
@@ -72,7 +72,7 @@ describe('recovering the values of a revision', () => {
 		expect(JSON.stringify(memory.files.journalled)).not.toMatch(/green|not-a-real/v);
 	});
 
-	it('never overwrites unasked, and says in the journal that nothing was written', async () => {
+	it('overwrites an existing file only on request and journals the refusal', async () => {
 		const {session, memory} = await recover();
 		const again = async (overwrite: boolean) => {
 			const {result} = await drain(recoverValues(session, {...input, revision: 2, overwrite}, never));
@@ -86,7 +86,7 @@ describe('recovering the values of a revision', () => {
 		expect(memory.files.saved.get('values-1.yaml')).not.toContain('green');
 	});
 
-	it('writes nothing where the journal cannot be written', async () => {
+	it('writes nothing when the journal cannot be written', async () => {
 		const {session, memory} = await demoSession({}, undefined, 'values-lost-helm3');
 		const files = {...session.files, journal: async () => fail('state-unwritable', 'The disk is full.')};
 		const {result} = await drain(recoverValues({...session, files}, input, never));
@@ -94,7 +94,7 @@ describe('recovering the values of a revision', () => {
 		expect(memory.files.saved.size).toBe(0);
 	});
 
-	it('says what is not there', async () => {
+	it('fails for a revision that does not exist', async () => {
 		const {result, memory} = await recover({revision: 9});
 		expect(result).toMatchObject({ok: false, problem: {code: 'not-found'}});
 		expect(memory.files.journalled).toEqual([]);
@@ -121,8 +121,8 @@ const show = async (records: readonly StoredRecord[], input: Partial<ShowInput>,
 /** An install and an upgrade. */
 const two = recordsOf('healthy-web-helm4');
 
-describe('which record is shown', () => {
-	it('the last one for Helm, without a revision', async () => {
+describe('revision selection', () => {
+	it('defaults to the latest revision', async () => {
 		const {result, steps} = await show(two, {part: 'metadata'});
 		expect(result).toMatchObject({
 			ok: true,
@@ -136,7 +136,7 @@ describe('which record is shown', () => {
 		expect(steps.every(({kind}) => kind === 'progress')).toBe(true);
 	});
 
-	it('the one that is named', async () => {
+	it('shows the requested revision', async () => {
 		const {result} = await show(two, {part: 'metadata', revision: 1});
 		expect(result).toMatchObject({
 			ok: true,
@@ -144,7 +144,7 @@ describe('which record is shown', () => {
 		});
 	});
 
-	it('none that is not there, and the others are named', async () => {
+	it('lists the available revisions when the requested one does not exist', async () => {
 		const {result} = await show(two, {revision: 7});
 		expect(result).toEqual({
 			ok: false,
@@ -152,7 +152,7 @@ describe('which record is shown', () => {
 		});
 	});
 
-	it('none that may not be read, which is no fault of the record', async () => {
+	it('reports a permission error for a forbidden record', async () => {
 		const {result} = await show(
 			two,
 			{revision: 2},
@@ -162,8 +162,8 @@ describe('which record is shown', () => {
 	});
 });
 
-describe('each part', () => {
-	it.each(['values', 'manifest', 'hooks', 'notes', 'metadata', 'record'] as const)('%s can be shown', async part => {
+describe('release parts', () => {
+	it.each(['values', 'manifest', 'hooks', 'notes', 'metadata', 'record'] as const)('shows the %s of a release', async part => {
 		const {result} = await show(two, {part});
 		expect(result).toMatchObject({ok: true, value: {part}});
 	});
@@ -186,16 +186,16 @@ describe('the contents of a manifest', () => {
 		emptyDocuments: 1,
 	});
 
-	it('are its objects, its faulty documents among them', async () => {
+	it('lists resources and invalid documents', async () => {
 		expect(await contents({})).toMatchObject(found('Gadget.example.com/payments/a'));
 	});
 
-	it('come only where they are asked for, and of a manifest', async () => {
+	it('lists contents only on request and only for a manifest', async () => {
 		expect(await contents({}, {contents: false})).toBeNull();
 		expect(await contents({}, {part: 'notes'})).toBeNull();
 	});
 
-	it('have their addresses from the cluster where it answers', async () => {
+	it('uses API discovery, when available, to identify cluster-scoped resources', async () => {
 		const {session} = buildSession([odd]);
 		const address = async (
 			discovered: Awaited<ReturnType<Cluster['discover']>>,

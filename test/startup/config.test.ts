@@ -9,8 +9,8 @@ const messageOf = (content: Uint8Array): string => {
 	return config.ok ? '' : `${config.problem.code}: ${config.problem.message}`;
 };
 
-describe('the bytes of a config file', () => {
-	it('may name every row of the runbook', () => {
+describe('parseConfigBytes', () => {
+	it('accepts a note for every runbook rule', () => {
 		const config = parseConfigBytes(
 			bytes(['runbook:', ...runbookRules.map(({id}) => `  ${id}: {note: ours}`)].join('\n')),
 			'config.yaml',
@@ -18,21 +18,21 @@ describe('the bytes of a config file', () => {
 		expect(config.ok && config.value.runbook.keys().toArray()).toEqual(runbookRules.map(({id}) => id));
 	});
 
-	it('are read as Windows writes them', () => {
+	it('reads UTF-16 and UTF-8 with a byte order mark', () => {
 		const utf16 = Buffer.concat([Buffer.from([0xff, 0xfe]), Buffer.from('protected: {contexts: [eu]}', 'utf16le')]);
 		const config = parseConfigBytes(utf16, 'config.yaml');
 		expect(config.ok && config.value.protection.also.contexts.map(({text}) => text)).toEqual(['eu']);
 		expect(parseConfigBytes(bytes('\u{FEFF}drift: {}'), 'config.yaml').ok).toBe(true);
 	});
 
-	it('that are no text are told, with the place where that begins', () => {
+	it('rejects binary data and invalid UTF-8 with the line and column', () => {
 		expect(messageOf(new Uint8Array([0, 1, 2]))).toBe('config-invalid: /etc/config.yaml:1:1: this is no text');
 		expect(messageOf(Buffer.from('# fine\n# caf\u{E9}', 'latin1'))).toBe(
 			'config-invalid: /etc/config.yaml:2:6: this is no UTF-8 text',
 		);
 	});
 
-	it('give all their faults at once, each on its line', () => {
+	it('reports up to 20 errors at once, one per line', () => {
 		expect(messageOf(bytes('drift: 1'))).toBe(
 			'config-invalid: /etc/config.yaml:1:8: drift is the number 1; it has to be a mapping',
 		);

@@ -43,26 +43,26 @@ const namesIn = async (folder: string): Promise<string[]> => {
 	return names.toSorted();
 };
 
-describe('the state folder', () => {
+describe('the state directory', () => {
 	it('follows XDG_STATE_HOME when it is absolute', () => {
 		expect(getStateDirectory({XDG_STATE_HOME: '/var/state', HOME: '/home/kim'})).toBe('/var/state/helm-triage');
 	});
 
 	it.each([undefined, '', 'state', './state'])(
-		'is below the home folder when XDG_STATE_HOME is %j',
+		'defaults to ~/.local/state when XDG_STATE_HOME is %j',
 		XDG_STATE_HOME => {
 			expect(getStateDirectory({XDG_STATE_HOME, HOME: '/home/kim'})).toBe('/home/kim/.local/state/helm-triage');
 		},
 	);
 
-	it('is not made before something is written', async () => {
+	it('creates no directory until the first write', async () => {
 		createFileSystem({HOME: home});
 		expect(await readdir(home)).toEqual([]);
 	});
 });
 
 describe('the journal', () => {
-	it('gets one line an entry, in a file of its owner alone', async () => {
+	it('appends one line per entry to a file with mode 0600', async () => {
 		const files = createFileSystem({HOME: home});
 		expect(await files.journal(entry)).toEqual({ok: true, value: null});
 		expect(await files.journal({...entry, result: 'ended'})).toEqual({ok: true, value: null});
@@ -77,14 +77,14 @@ describe('the journal', () => {
 		expect(modeOf(path.dirname(file))).toBe('700');
 	});
 
-	it('names the user of the operating system where an entry names nobody', async () => {
+	it('defaults to the operating system username', async () => {
 		const files = createFileSystem({HOME: home});
 		await files.journal({...entry, person: null});
 		const text = await readFile(path.join(getStateDirectory({HOME: home}), 'journal.jsonl'), 'utf8');
 		expect((JSON.parse(text) as JournalEntry).person).toBe(os.userInfo().username);
 	});
 
-	it('does not glue a line to one that a crash cut off', async () => {
+	it('starts a new line after one truncated by a crash', async () => {
 		const files = createFileSystem({HOME: home});
 		const folder = getStateDirectory({HOME: home});
 		await mkdir(folder, {recursive: true});
@@ -97,7 +97,7 @@ describe('the journal', () => {
 });
 
 describe('a backup', () => {
-	it('is a new folder with each file byte for byte', async () => {
+	it('writes each file byte for byte to a new private directory', async () => {
 		const files = createFileSystem({HOME: home});
 		const content = '{"kind":"Secret","data":{"release":"SDRz"}}\u{FEFF}ä\n';
 		const written = await files.backup('20261102T031409Z-payments-api', [
@@ -112,7 +112,7 @@ describe('a backup', () => {
 		expect(await namesIn(folder)).toEqual(['sh.helm.release.v1.api.v13.json', 'sh.helm.release.v1.api.v14.json']);
 	});
 
-	it('refuses to overwrite one, and leaves that one whole', async () => {
+	it('does not overwrite an existing backup', async () => {
 		const files = createFileSystem({HOME: home});
 		const first = await files.backup('one', [{name: 'a.json', content: 'first'}]);
 		const second = await files.backup('one', [{name: 'a.json', content: 'second'}]);
@@ -123,7 +123,7 @@ describe('a backup', () => {
 		expect(await readFile(path.join(first.ok ? first.value : '', 'a.json'), 'utf8')).toBe('first');
 	});
 
-	it('leaves nothing half written', async () => {
+	it('removes a partial backup after a failure', async () => {
 		const files = createFileSystem({HOME: home});
 		const twice = await files.backup('one', [
 			{name: 'a.json', content: 'a'},
@@ -146,7 +146,7 @@ describe('a backup', () => {
 		'/objects/a',
 		String.raw`a\b`,
 		'a\0b',
-	])('refuses the name %j', async name => {
+	])('rejects the unsafe name %j', async name => {
 		const files = createFileSystem({HOME: home});
 		expect(await files.backup('one', [{name, content: ''}])).toMatchObject({
 			ok: false,
@@ -157,8 +157,8 @@ describe('a backup', () => {
 	});
 });
 
-describe('the live objects of a backup', () => {
-	it('lie in a folder of their own, readable by nobody else, and are read with the rest', async () => {
+describe('resources in a backup', () => {
+	it('stores resources in a private subdirectory and reads them back', async () => {
 		const files = createFileSystem({HOME: home});
 		const saved = await files.backup('one', [
 			{name: 'objects/Deployment.apps%shop%web.json', content: '{}'},
@@ -179,8 +179,8 @@ describe('the live objects of a backup', () => {
 	});
 });
 
-describe('what was written before', () => {
-	it('is listed with the newest backup first, and read byte for byte in the order of names', async () => {
+describe('reading stored state', () => {
+	it('lists backups newest first and reads their files in name order', async () => {
 		const files = createFileSystem({HOME: home});
 		await files.backup('20261102T031409-000-payments-api', [
 			{name: 'b.json', content: 'ä\n'},
@@ -200,20 +200,20 @@ describe('what was written before', () => {
 		});
 	});
 
-	it('is nothing where nothing was ever written, and makes no folder', async () => {
+	it('returns empty results without creating the state directory', async () => {
 		const files = createFileSystem({HOME: home});
 		expect(await files.listBackups()).toEqual({ok: true, value: []});
 		expect(await files.readJournal()).toEqual({ok: true, value: {entries: [], unreadable: 0}});
 		expect(await namesIn(home)).toEqual([]);
 	});
 
-	it.each(['nobody', '..', '../../etc', ''])('has no backup %j', async id => {
+	it.each(['nobody', '..', '../../etc', ''])('returns not-found for backup ID %j', async id => {
 		const files = createFileSystem({HOME: home});
 		await files.backup('one', []);
 		expect(await files.readBackup(id)).toMatchObject({ok: false, problem: {code: 'not-found'}});
 	});
 
-	it('gives the journal back, and counts lines that a crash cut off', async () => {
+	it('reads the journal and counts malformed lines', async () => {
 		const files = createFileSystem({HOME: home});
 		await files.journal(entry);
 		await writeFile(
@@ -234,7 +234,7 @@ describe('what was written before', () => {
 		});
 	});
 
-	it('says why a journal cannot be read', async () => {
+	it('reports why the journal cannot be read', async () => {
 		const files = createFileSystem({HOME: home});
 		await mkdir(path.join(getStateDirectory({HOME: home}), 'journal.jsonl'), {recursive: true});
 		expect(await files.readJournal()).toMatchObject({
@@ -244,8 +244,8 @@ describe('what was written before', () => {
 	});
 });
 
-describe('a state folder that cannot be written', () => {
-	it('says where and why when a part of its path is a file', async () => {
+describe('an unwritable state directory', () => {
+	it('reports a path component that is not a directory', async () => {
 		await writeFile(path.join(home, 'file'), '');
 		const files = createFileSystem({XDG_STATE_HOME: path.join(home, 'file')});
 		const problem = {
@@ -257,8 +257,8 @@ describe('a state folder that cannot be written', () => {
 		expect(await files.backup('one', [])).toMatchObject({ok: false, problem: {code: 'state-unwritable'}});
 	});
 
-	// Root may write everywhere, so the rights of a folder say nothing there.
-	it.skipIf(process.getuid?.() === 0)('says so when the home folder is read-only', async () => {
+	// Directory permissions do not apply to root.
+	it.skipIf(process.getuid?.() === 0)('reports a read-only home directory', async () => {
 		await chmod(home, 0o500);
 		expect(await createFileSystem({HOME: home}).journal(entry)).toMatchObject({
 			ok: false,
@@ -267,7 +267,7 @@ describe('a state folder that cannot be written', () => {
 		await chmod(home, 0o700);
 	});
 
-	it.skipIf(process.platform !== 'linux')('says so when the disk is full', async () => {
+	it.skipIf(process.platform !== 'linux')('reports a full disk', async () => {
 		const folder = getStateDirectory({HOME: home});
 		await mkdir(folder, {recursive: true});
 		await symlink('/dev/full', path.join(folder, 'journal.jsonl'));

@@ -36,8 +36,8 @@ const namesIn = async (session: Session): Promise<readonly string[]> => {
 	return rows.map(({namespace, name}) => `${namespace}/${name}`);
 };
 
-describe('the demo', () => {
-	it("is a cluster of its own, marked in every header, whose clock starts at the recording's time", async () => {
+describe('a demo session', () => {
+	it('opens a simulated cluster marked DEMO with its clock at the recording time', async () => {
 		const session = await composed({demo: true});
 		expect(session).toMatchObject({
 			backend: 'demo',
@@ -57,7 +57,7 @@ describe('the demo', () => {
 		expect(await session.helm!.find(never)).toMatchObject({ok: true, value: {version: 'v4.3.1', supported: true}});
 	});
 
-	it('leaves nothing on disk, and reads what is there', async () => {
+	it('reads input files but writes nothing to disk', async () => {
 		const {files} = await composed({demo: true});
 		expect(await files.backup('one', [{name: 'a', content: 'b'}])).toMatchObject({ok: true});
 		expect(await readdir(home)).toEqual([]);
@@ -89,20 +89,20 @@ describe('the demo', () => {
 		expect(all.location).toMatchObject({namespace: 'shop', allNamespaces: true});
 	});
 
-	it('has the same fingerprints in every run', async () => {
+	it('uses the same secret fingerprints in every run', async () => {
 		const one = await composed({demo: true});
 		const other = await composed({demo: true});
 		expect(one.redactor.fingerprint('orange')).toBe(other.redactor.fingerprint('orange'));
 	});
 
-	it('does not look at HELM_DRIVER, which speaks of a cluster', async () => {
+	it('ignores HELM_DRIVER', async () => {
 		const session = await composed({demo: true, environment: {HOME: home, HELM_DRIVER: 'sql'}});
 		expect(session.driver).toBeNull();
 	});
 });
 
-describe('a folder', () => {
-	it('can be looked at and not acted on', async () => {
+describe('a session opened with --from', () => {
+	it('opens a directory read-only', async () => {
 		await writeFile(path.join(home, 'nothing.yaml'), '');
 		const session = await composed({from: home});
 		expect(session).toMatchObject({
@@ -119,7 +119,7 @@ describe('a folder', () => {
 		});
 	});
 
-	it('that is a recorded cluster knows its cluster too', async () => {
+	it('provides the cluster identity and API discovery of a snapshot', async () => {
 		const session = await composed({from: demoFolder, namespace: 'shop'});
 		expect(session).toMatchObject({
 			backend: 'folder',
@@ -141,7 +141,7 @@ describe('a folder', () => {
 		expect(await namesIn(both)).toHaveLength(23);
 	});
 
-	it('may be a file with one broken record', async () => {
+	it('opens a single file with a corrupt release record', async () => {
 		const session = await composed({
 			from: path.join(demoFolder, 'resources/secrets/namespaces/legacy/sh.helm.release.v1.crm.v2.json'),
 		});
@@ -151,29 +151,29 @@ describe('a folder', () => {
 		]);
 	});
 
-	it('has fingerprints of its own in every run', async () => {
+	it('uses different secret fingerprints in every run', async () => {
 		const one = await composed({from: home});
 		const other = await composed({from: home});
 		expect(one.redactor.fingerprint('orange')).not.toBe(other.redactor.fingerprint('orange'));
 	});
 });
 
-describe('what cannot be opened', () => {
+describe('invalid session options', () => {
 	it.each([
-		['both worlds at once', {demo: true, from: '.'}, 'usage'],
-		['a path that is not there', {from: '/nowhere/at/all'}, 'not-found'],
-		['a driver outside of the cluster', {demo: true, driver: 'sql'}, 'driver-unsupported'],
-		['a driver that nobody knows', {from: '.', driver: 'Secret'}, 'driver-unsupported'],
-		['a trace that cannot be written', {demo: true, trace: '/nowhere/at/all/trace'}, 'usage'],
+		['--demo together with --from', {demo: true, from: '.'}, 'usage'],
+		['a --from path that does not exist', {from: '/nowhere/at/all'}, 'not-found'],
+		['the SQL storage driver', {demo: true, driver: 'sql'}, 'driver-unsupported'],
+		['an unknown storage driver', {from: '.', driver: 'Secret'}, 'driver-unsupported'],
+		['an unwritable trace file', {demo: true, trace: '/nowhere/at/all/trace'}, 'usage'],
 		['a cluster without a kubeconfig', {}, 'kubeconfig-invalid'],
-		['a kubeconfig that is not there', {kubeconfig: '/nowhere/at/all'}, 'kubeconfig-invalid'],
-	] as const)('%s', async (_what, options, code) => {
+		['a kubeconfig that does not exist', {kubeconfig: '/nowhere/at/all'}, 'kubeconfig-invalid'],
+	] as const)('rejects %s', async (_what, options, code) => {
 		expect(await createSession(optionsWith(options))).toMatchObject({ok: false, problem: {code}});
 	});
 });
 
-describe('a cluster', () => {
-	it('is opened without asking it anything', async () => {
+describe('a cluster session', () => {
+	it('opens without contacting the API server', async () => {
 		const kubeconfig = path.join(home, 'config');
 		await writeFile(
 			kubeconfig,
@@ -203,8 +203,8 @@ describe('a cluster', () => {
 	});
 });
 
-describe('the trace', () => {
-	it('has a line for each question and its answer, without secrets', async () => {
+describe('--trace', () => {
+	it('logs each request and response with secrets redacted', async () => {
 		const file = path.join(home, 'trace.jsonl');
 		const session = await composed({demo: true, trace: file});
 		session.redactor.learn('orange-tractor-91');
@@ -276,7 +276,7 @@ describe('the trace', () => {
 		expect(text).not.toContain('orange-tractor-91');
 	});
 
-	it('has a line for each write of an object or a record and its end: what was written, never a value', async () => {
+	it('logs the target and result of each write but never its values', async () => {
 		const file = path.join(home, 'trace.jsonl');
 		const {cluster, objects, store, writer} = await composed({demo: true, trace: file});
 		const target = {apiVersion: 'apps/v1', kind: 'Deployment', namespace: 'payments', name: 'api'};
@@ -332,8 +332,8 @@ describe('the trace', () => {
 	});
 });
 
-describe('what needs no world', () => {
-	it('gets files and a redactor', async () => {
+describe('createLocalSession', () => {
+	it('provides file access and a redactor without a cluster', async () => {
 		const local = await createLocalSession(optionsWith({maxDecodedBytes: 7}));
 		expect(local.maxDecodedBytes).toBe(7);
 		expect(local.redactor.text('plain')).toBe('plain');
@@ -351,7 +351,7 @@ describe('the config file', () => {
 
 	const configOf = async (options: Partial<SessionOptions>) => loadStandaloneConfig(optionsWith(options));
 
-	it('is the one that is named, else that of the XDG config folder, else that below the home folder', async () => {
+	it('prefers --config, then XDG_CONFIG_HOME, then ~/.config', async () => {
 		const named = await write('named.yaml', 'protected: {contexts: [named]}');
 		await write('xdg/helm-triage/config.yaml', 'protected: {contexts: [xdg]}');
 		await write('.config/helm-triage/config.yaml', 'protected: {contexts: [home]}');
@@ -370,7 +370,7 @@ describe('the config file', () => {
 		expect(config.file).toBe(named);
 	});
 
-	it('may be missing where none is named, and must be there where one is', async () => {
+	it('allows a missing default file but rejects an unreadable --config', async () => {
 		const environment = {XDG_CONFIG_HOME: path.join(home, 'none')};
 		expect(await configOf({environment})).toEqual({ok: true, value: defaultConfig});
 		expect(await configOf({environment, config: path.join(home, 'none.yaml')})).toMatchObject({
@@ -391,7 +391,7 @@ describe('the config file', () => {
 		});
 	});
 
-	it('that has a fault stops every world before it is opened', async () => {
+	it('rejects an invalid config before opening any backend', async () => {
 		const config = await write('wrong.yaml', 'drift: {ignore: 1}');
 		for (const options of [{demo: true}, {from: path.join(home, 'nothing')}, {}]) {
 			expect(await createSession(optionsWith({config, ...options}))).toMatchObject({
@@ -405,16 +405,16 @@ describe('the config file', () => {
 	});
 });
 
-describe('another run of helm-triage', () => {
-	it('is told to look at the same place', async () => {
+describe('connection flags', () => {
+	it('carries --demo and --from into suggested commands', async () => {
 		const [demo, folder] = await Promise.all([composed({demo: true}), composed({from: demoFolder})]);
 		expect(demo.connectionFlags).toEqual(['--demo']);
 		expect(folder.connectionFlags).toEqual([`--from=${demoFolder}`]);
 	});
 });
 
-describe('a name that a Secret holds too', () => {
-	it('stays readable where it is the context, a namespace or a release', async () => {
+describe('names that also appear in a Secret', () => {
+	it('does not redact context, namespace or release names', async () => {
 		const session = await composed({demo: true});
 		const {redactor, location: place} = session;
 		await valueOf(listReleases(session, {namespace: null, check: false}, never));

@@ -1,4 +1,3 @@
-/** What the plan of an adoption, or of letting go, says of each kind of object. */
 import {describe, expect, it} from 'vitest';
 import type {AdoptPlan} from '../../../source/actions/adopt/types.ts';
 import {configMaps, objectOf} from '../plan/release.ts';
@@ -24,8 +23,8 @@ const planFor = async (object: LivePart, asked: Partial<Asked> = {}, told = web)
 	return adoptPlanOf(adoptWorld([object], told), {objects: [`${kind}/${object.name}`], ...asked});
 };
 
-describe('an object that nobody owns', () => {
-	it('gets the label and the two annotations, each held to what stands there', async () => {
+describe('adopting an unowned resource', () => {
+	it('adds the ownership label and annotations, guarded by their current values', async () => {
 		const plan = await planFor(free);
 		expect(plan).toMatchObject({
 			action: 'adopt',
@@ -56,14 +55,14 @@ describe('an object that nobody owns', () => {
 		expect(plan.objects[0]!.fields).toHaveLength(3);
 	});
 
-	it('says that an uninstall and a manifest without it delete it from then on', async () => {
+	it('warns that a later uninstall, rollback or upgrade can delete the resource', async () => {
 		const {notes} = await planFor(free);
 		expect(notes.join('\n')).toMatch(
 			/uninstall deletes it, and so does a rollback or an upgrade to a manifest without it/v,
 		);
 	});
 
-	it("takes the hold of people's tools and of Helm from its fields, and nobody else's", async () => {
+	it('removes only the kubectl and Helm field managers', async () => {
 		const managedFields = [
 			heldBy('kubectl-client-side-apply'),
 			heldBy('kubectl', 'Apply'),
@@ -87,7 +86,7 @@ describe('an object that nobody owns', () => {
 		);
 	});
 
-	it('is found by every way to write it', async () => {
+	it('accepts kind names, plurals, short names and API groups', async () => {
 		const world = adoptWorld([free, {...free, name: 'front', apiVersion: 'apps/v1', kind: 'Deployment'}]);
 		for (const text of [
 			'Deployment.apps/front',
@@ -106,7 +105,7 @@ describe('an object that nobody owns', () => {
 		expect(both.objects).toHaveLength(1);
 	});
 
-	it('has a digest that a status does not change, and a mark does', async () => {
+	it('changes the digest for a new ownership label but not for a status update', async () => {
 		const world = adoptWorld([free]);
 		const first = await adoptPlanOf(world, {objects: ['cm/free']});
 		const target = {apiVersion: 'v1', kind: 'ConfigMap', namespace: 'shop', name: 'free'};
@@ -123,8 +122,8 @@ describe('an object that nobody owns', () => {
 	});
 });
 
-describe('an object that somebody owns', () => {
-	it('is refused where another release has it and lists it, with the steps by which it is moved', async () => {
+describe('adopting a resource that has an owner', () => {
+	it("blocks a resource in another release's manifest and explains how to move it", async () => {
 		const plan = await planFor({...free, metadata: ownedBy('other')}, {}, [
 			...web,
 			otherRelease('other', configMaps('free')),
@@ -147,7 +146,7 @@ describe('an object that somebody owns', () => {
 		);
 	});
 
-	it('is refused where the other release no longer lists it, with a shorter way', async () => {
+	it('suggests --let-go first when the owning release no longer lists the resource', async () => {
 		const plan = await planFor({...free, metadata: ownedBy('other')}, {}, [
 			...web,
 			otherRelease('other', configMaps('else')),
@@ -156,7 +155,7 @@ describe('an object that somebody owns', () => {
 		expect(plan.notes[0]).toMatch(/\(1\) `helm-triage adopt other ConfigMap\/shop\/free --let-go/v);
 	});
 
-	it('is refused where another release lists it without its marks', async () => {
+	it("blocks a resource in another release's manifest even without ownership metadata", async () => {
 		const plan = await planFor(free, {}, [...web, otherRelease('other', configMaps('free'))]);
 		expect(plan.reasons).toMatchObject([
 			{
@@ -166,7 +165,7 @@ describe('an object that somebody owns', () => {
 		]);
 	});
 
-	it('is refused where it lies in no namespace and a release of another one lists it', async () => {
+	it('blocks a cluster-scoped resource listed by a release in another namespace', async () => {
 		const far = {
 			...otherRelease('far', '---\napiVersion: v1\nkind: Namespace\nmetadata:\n  name: shop-data\n'),
 			namespace: 'else',
@@ -187,7 +186,7 @@ describe('an object that somebody owns', () => {
 		]);
 	});
 
-	it('is adopted where the release of its marks is gone, or uninstalled with its history kept', async () => {
+	it('adopts a resource whose release was uninstalled, with or without --keep-history', async () => {
 		const gone = await planFor({...free, metadata: ownedBy('other')});
 		expect(gone).toMatchObject({
 			verdict: 'go',
@@ -202,7 +201,7 @@ describe('an object that somebody owns', () => {
 		expect(uninstalled.notes.join('\n')).toContain('a rollback of that one takes it back');
 	});
 
-	it('is refused where a controller made it or a tool manages it, whatever marks were copied onto it', async () => {
+	it('blocks a resource managed by a controller or Argo CD, even with Helm ownership metadata', async () => {
 		const ownerReferences = [{kind: 'Deployment', name: 'front', uid: 'x', controller: true}];
 		const made: ReadonlyArray<NonNullable<LivePart['metadata']>> = [
 			{ownerReferences},
@@ -219,7 +218,7 @@ describe('an object that somebody owns', () => {
 		}
 	});
 
-	it('asks where its label names somebody else', async () => {
+	it('requires acknowledgment when the managed-by label names another tool', async () => {
 		const metadata = {labels: {'app.kubernetes.io/managed-by': 'Kustomize'}};
 		expect(await planFor({...free, metadata})).toMatchObject({
 			verdict: 'stop',
@@ -230,7 +229,7 @@ describe('an object that somebody owns', () => {
 		expect(accepted.steps[1]!.patch!.changes[0]).toMatchObject({from: 'Kustomize', to: 'Helm'});
 	});
 
-	it("has nothing to adopt where it is the release's already", async () => {
+	it('reports nothing to adopt when the release already owns the resource', async () => {
 		expect(await planFor({name: 'ours', metadata: owned})).toMatchObject({
 			verdict: 'stop',
 			reasons: [{code: 'nothing-to-adopt'}],
@@ -240,27 +239,27 @@ describe('an object that somebody owns', () => {
 	});
 });
 
-describe('what cannot be adopted', () => {
+describe('adoption restrictions', () => {
 	it.each<readonly [what: string, object: LivePart, code: string]>([
 		[
-			'one that is being deleted',
+			'a terminating resource',
 			{...free, metadata: {deletionTimestamp: '2026-11-02T03:50:00Z', finalizers: ['a/b']}},
 			'object-leaving',
 		],
-		["a hook's", {...free, metadata: {annotations: {'helm.sh/hook': 'pre-upgrade'}}}, 'not-adoptable'],
+		['a hook resource', {...free, metadata: {annotations: {'helm.sh/hook': 'pre-upgrade'}}}, 'not-adoptable'],
 		[
-			"one of Helm's records",
+			'a Helm release record',
 			{name: 'sh.helm.release.v1.x.v1', kind: 'Secret', rest: {type: 'helm.sh/release.v1'}},
 			'not-adoptable',
 		],
-		['a claim without --keep', {name: 'data', kind: 'PersistentVolumeClaim'}, 'keep-needed'],
-	])('%s', async (_what, object, code) => {
+		['a PVC without --keep', {name: 'data', kind: 'PersistentVolumeClaim'}, 'keep-needed'],
+	])('blocks adoption of %s', async (_what, object, code) => {
 		const plan = await planFor(object);
 		expect(plan).toMatchObject({verdict: 'stop', steps: []});
 		expect(plan.reasons).toMatchObject([{code, acknowledge: null}]);
 	});
 
-	it('is named one by one, as it was written', async () => {
+	it('reports each missing resource and unknown kind separately', async () => {
 		const plan = await adoptPlanOf(adoptWorld([free]), {
 			objects: ['cm/free', 'cm/nothing', 'thing/x', 'pv/shop/x'],
 		});
@@ -272,7 +271,7 @@ describe('what cannot be adopted', () => {
 		]);
 	});
 
-	it('a claim with --keep gets the policy too, and the plan says what it does not do', async () => {
+	it('adds the keep policy to a PVC with --keep and warns that an uninstall ignores it', async () => {
 		const plan = await planFor({name: 'data', kind: 'PersistentVolumeClaim'}, {keep: true});
 		expect(plan.verdict).toBe('go');
 		expect(plan.steps[1]!.patch!.changes.at(-1)).toMatchObject({
@@ -285,7 +284,7 @@ describe('what cannot be adopted', () => {
 		);
 	});
 
-	it("--keep on what is the release's already does only that", async () => {
+	it('adds only the keep policy when the release already owns the resource', async () => {
 		const plan = await planFor({name: 'ours', metadata: owned}, {keep: true});
 		expect(plan.steps[1]).toMatchObject({
 			title: 'mark ConfigMap/shop/ours',
@@ -294,8 +293,8 @@ describe('what cannot be adopted', () => {
 	});
 });
 
-describe('what speaks against the whole', () => {
-	it('a release that is not there is asked about, and so is one whose name is elsewhere', async () => {
+describe('adoption preflight', () => {
+	it('requires acknowledgment when the release does not exist', async () => {
 		const plan = await planFor(free, {name: 'new'});
 		expect(plan.reasons).toMatchObject([{code: 'release-missing', acknowledge: 'release-missing'}]);
 		expect(await planFor(free, {name: 'new', acknowledge: ['release-missing']})).toMatchObject({
@@ -304,12 +303,12 @@ describe('what speaks against the whole', () => {
 		});
 	});
 
-	it('a lock whose client may live', async () => {
+	it('blocks while a pending upgrade may still be running', async () => {
 		const plan = await planFor(free, {}, [...web, {revision: 3, status: 'pending-upgrade', at: 3590}]);
 		expect(codes(plan)).toContain('lock-not-stale');
 	});
 
-	it('a right that is missing, found out before', async () => {
+	it('blocks when the user lacks permission to patch the resource', async () => {
 		const world = adoptWorld([free]);
 		const cluster = {
 			...world.session.cluster!,
@@ -328,7 +327,7 @@ describe('what speaks against the whole', () => {
 		]);
 	});
 
-	it('releases that cannot be read, since one of them may list it', async () => {
+	it('blocks when another release that may list the resource cannot be read', async () => {
 		const world = adoptWorld([free], [...web, {...otherRelease('other', configMaps('x'))}]);
 		const {store} = world.session;
 		const blind = {
@@ -345,8 +344,8 @@ describe('what speaks against the whole', () => {
 	});
 });
 
-describe('objects of a file', () => {
-	it('of a manifest: those that are there, without hooks and crds/', async () => {
+describe('adopting from a manifest or log', () => {
+	it('adopts the existing resources of a manifest, skipping hooks and crds/', async () => {
 		const hook =
 			'---\n# Source: web/templates/hook.yaml\napiVersion: v1\nkind: ConfigMap\nmetadata:\n  name: hook\n  annotations:\n    helm.sh/hook: pre-install\n';
 		const definition =
@@ -366,7 +365,7 @@ describe('objects of a file', () => {
 		);
 	});
 
-	it('of a manifest get the policy to keep them where they hold data, and the others do not', async () => {
+	it('applies --keep only to the manifest resources that store data', async () => {
 		const manifest = `${configMaps('free')}${objectOf('v1', 'PersistentVolumeClaim', 'data')}`;
 		const world = adoptWorld([free, {name: 'data', kind: 'PersistentVolumeClaim'}]);
 		expect(codes(await adoptPlanOf(world, {manifest}))).toEqual(['keep-needed']);
@@ -378,7 +377,7 @@ describe('objects of a file', () => {
 		['', 'holds no object'],
 		[objectOf('v1', 'ConfigMap', 'y', 'data: [\n'), 'is no manifest that Helm could apply'],
 		['\0\0\0', 'is binary'],
-	])('of a manifest that is none %#', async (manifest, words) => {
+	])('rejects an empty, malformed or binary manifest (case %#)', async (manifest, words) => {
 		expect(await confirmAdopt(adoptWorld([free]).session, {manifest})).toMatchObject({
 			ok: false,
 			problem: {code: 'input-unreadable', message: expect.stringContaining(words) as string},
@@ -388,14 +387,14 @@ describe('objects of a file', () => {
 	const refusal = (release: string) =>
 		`Error: UPGRADE FAILED: Unable to continue with update: ConfigMap "free" in namespace "shop" exists and cannot be imported into the current release: invalid ownership metadata; label validation error: missing key "app.kubernetes.io/managed-by": must be set to "Helm"; annotation validation error: missing key "meta.helm.sh/release-name": must be set to "${release}"; annotation validation error: missing key "meta.helm.sh/release-namespace": must be set to "shop"\n`;
 
-	it('of a log: those that Helm refused', async () => {
+	it("adopts the resources named in Helm's ownership error", async () => {
 		expect(await adoptPlanOf(adoptWorld([free]), {log: refusal('web')})).toMatchObject({
 			verdict: 'go',
 			objects: [{address: 'ConfigMap/shop/free', change: 'patch'}],
 		});
 	});
 
-	it('of a log that is about another release, or about something else', async () => {
+	it('rejects a log about another release or an unrelated error', async () => {
 		expect(await confirmAdopt(adoptWorld([free]).session, {log: refusal('shop-web')})).toMatchObject({
 			ok: false,
 			problem: {code: 'usage', message: 'The log is about release shop-web, not web.'},
@@ -408,8 +407,8 @@ describe('objects of a file', () => {
 	});
 });
 
-describe('letting go', () => {
-	it('takes the marks off while no revision lists the object', async () => {
+describe('adopt --let-go', () => {
+	it('removes the ownership metadata of a resource that no revision lists', async () => {
 		const plan = await planFor({name: 'left', metadata: owned}, {letGo: true});
 		expect(plan).toMatchObject({action: 'let-go', verdict: 'go', objects: [{change: 'patch', owner: 'shop/web'}]});
 		expect(plan.steps[1]!.patch!.changes.map(({from, to}) => [from, to])).toEqual([
@@ -419,7 +418,7 @@ describe('letting go', () => {
 		]);
 	});
 
-	it('stops while a revision lists it, and says what the next upgrade does', async () => {
+	it('blocks while a revision lists the resource and explains what the next upgrade does', async () => {
 		const plan = await planFor({name: 'nothing'}, {letGo: true, objects: ['cm/mine']});
 		expect(plan.reasons).toMatchObject([
 			{
@@ -438,7 +437,7 @@ describe('letting go', () => {
 		expect(kept.reasons[0]!.message).toContain('leaves it, by the policy to keep it');
 	});
 
-	it("refuses what is another release's, and has nothing to do where it carries no marks", async () => {
+	it('blocks a resource that is unowned or owned by another release', async () => {
 		expect(codes(await planFor({...free, metadata: ownedBy('other')}, {letGo: true}))).toEqual(['not-ours']);
 		expect(codes(await planFor(free, {letGo: true}))).toEqual(['nothing-to-adopt']);
 	});

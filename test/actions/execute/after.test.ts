@@ -1,4 +1,3 @@
-/** What is said about records and errors while a rollback runs and when it has ended. */
 import {describe, expect, it} from 'vitest';
 import {
 	findConcurrentlyCompletedOperations,
@@ -52,21 +51,21 @@ const outcome = (changes: Partial<RollbackOutcome>): RollbackOutcome => ({
 	...changes,
 });
 
-describe('what moved', () => {
+describe('stale plan detection', () => {
 	const one = {name: 'a', uid: 'u', resourceVersion: '1', revision: 1};
 
-	it('is nothing when every record is as it was', () => {
+	it('reports no changes when the release records are unchanged', () => {
 		expect(diffPinnedRecords([one], [{...one}])).toEqual([]);
 	});
 
-	it('is named record by record', () => {
+	it('reports each updated, recreated, deleted or new release record', () => {
 		expect(diffPinnedRecords([one], [{...one, resourceVersion: '2'}])).toEqual(['a was written.']);
 		expect(diffPinnedRecords([one], [{...one, uid: 'v'}])).toEqual(['a was deleted and made anew.']);
 		expect(diffPinnedRecords([one], [])).toEqual(['a is gone.']);
 		expect(diffPinnedRecords([], [one])).toEqual(['a is new.']);
 	});
 
-	it('is objects and command of a plan that was made anew', () => {
+	it('reports resource and command differences between two plans', () => {
 		expect(diffPlans(plan, plan)).toEqual([]);
 		const others = buildRollbackPlan(
 			factsOf(before, 1, {
@@ -80,15 +79,15 @@ describe('what moved', () => {
 		]);
 	});
 
-	it('is the cluster as well', () => {
+	it('reports a changed server, context or cluster UID', () => {
 		const {cluster} = plan;
 		expect(diffClusterIdentity(cluster, {...cluster, namespace: 'other'})).toEqual([]);
 		expect(diffClusterIdentity(cluster, {...cluster, server: 'https://b', context: 'b', uid: 'b'})).toHaveLength(3);
 	});
 });
 
-describe("Helm's error", () => {
-	it('is its last Error line and what follows', () => {
+describe('extractHelmError', () => {
+	it('returns the output from the last Error line onward', () => {
 		expect(
 			extractHelmError(
 				'level=WARN msg="x"\nError: release web failed: resource Deployment/shop/web not ready. status: InProgress\ncontext deadline exceeded\n',
@@ -98,18 +97,18 @@ describe("Helm's error", () => {
 		);
 	});
 
-	it('is the last lines when no line says Error, as with a panic, and null when there is nothing', () => {
+	it('falls back to the last lines of output, or null when there is none', () => {
 		expect(extractHelmError('1\n2\n3\n4\n5\n6\n7')).toBe('3\n4\n5\n6\n7');
 		expect(extractHelmError('\n')).toBeNull();
 	});
 
-	it('is bounded', () => {
+	it('truncates a long error to 20 lines', () => {
 		expect(extractHelmError(`Error: ${'x\n'.repeat(1000)}`)!.split('\n')).toHaveLength(20);
 	});
 });
 
-describe('whose a new revision is', () => {
-	it('is told by its text or the revision that Helm 4.3 stores', () => {
+describe('concurrent writes during a rollback', () => {
+	it('identifies the rollback revision by its description or rollback_revision', () => {
 		expect(findRollbackRevision(plan, after(done))?.revision).toBe(3);
 		expect(
 			findRollbackRevision(plan, after({revision: 3, status: 'failed', description: 'Rollback "web" failed: x'}))
@@ -130,7 +129,7 @@ describe('whose a new revision is', () => {
 		expect(findRollbackRevision(plan, before)).toBeNull();
 	});
 
-	it('names revisions of others and records that are gone', () => {
+	it('reports revisions that another client created or deleted', () => {
 		expect(findWritesDuringRollback(plan, after(done))).toEqual([]);
 		expect(
 			findWritesDuringRollback(plan, after({revision: 3, status: 'failed'}, {...done, revision: 4})),
@@ -138,7 +137,7 @@ describe('whose a new revision is', () => {
 		expect(findWritesDuringRollback(plan, historyOf(stuck[1]!, done))).toMatchObject([
 			{revision: 1, what: 'The record of revision 1 was deleted meanwhile.'},
 		]);
-		// By a limit to the history, as the plan says
+		// Deletions planned through --history-max are expected.
 		const pruning = {
 			...plan,
 			prunes: [{name: plan.records.find(({revision}) => revision === 1)!.name, revision: 1, status: 'deployed'}],
@@ -146,7 +145,7 @@ describe('whose a new revision is', () => {
 		expect(findWritesDuringRollback(pruning, historyOf(stuck[1]!, done))).toEqual([]);
 	});
 
-	it('is not ours where an older record got a status that no rollback gives', () => {
+	it('reports a status change that a rollback never makes', () => {
 		expect(findConcurrentStatusChanges(before, after(done))).toEqual([]);
 		expect(
 			findConcurrentStatusChanges(
@@ -161,7 +160,7 @@ describe('whose a new revision is', () => {
 		]);
 	});
 
-	it('is not ours either where a lock was ended and superseded; after a rollback that failed that is its own doing', () => {
+	it('reports a pending revision that became superseded, unless the rollback failed', () => {
 		const ended: Told = {...stuck[1]!, status: 'superseded'};
 		expect(findConcurrentlyCompletedOperations(plan, before, after(done))).toEqual([]);
 		expect(
@@ -180,7 +179,7 @@ describe('whose a new revision is', () => {
 		).toEqual([]);
 	});
 
-	it("is seen at Helm's first write by number and label", () => {
+	it("detects a concurrent write from the labels at Helm's first write", () => {
 		const seen = (...fresh: ReadonlyArray<readonly [number, string]>): ObservedRecord[] => [
 			...plan.records.map(record => ({...record, status: 'x'})),
 			...fresh.map(([revision, status]) => ({
@@ -200,10 +199,10 @@ describe('whose a new revision is', () => {
 	});
 });
 
-describe('late writes', () => {
+describe('findLateWrites', () => {
 	const settled: readonly ObservedRecord[] = plan.records.map(record => ({...record, status: 'pending-upgrade'}));
 
-	it('are told with what became of what', () => {
+	it('reports records that were updated, created or deleted after the action', () => {
 		expect(findLateWrites(settled, settled)).toEqual([]);
 		expect(
 			findLateWrites(
@@ -222,15 +221,15 @@ describe('late writes', () => {
 	});
 });
 
-describe('an end', () => {
-	it('is good when the newest is deployed and is this rollback', () => {
+describe('rollback outcome', () => {
+	it('succeeds only when the rollback revision is the latest and is deployed', () => {
 		expect(didRollbackSucceed(outcome({}))).toBe(true);
 		expect(didRollbackSucceed(outcome({after: after({...done, status: 'pending-rollback'})}))).toBe(false);
 		expect(didRollbackSucceed(outcome({after: after(done, {revision: 4, status: 'pending-upgrade'})}))).toBe(false);
 		expect(didRollbackSucceed(outcome({after: null}))).toBe(false);
 	});
 
-	it('says what is true, what others did, and where the records are', () => {
+	it('reports the latest revision, concurrent writes and the backup path on success', () => {
 		expect(describeRollbackSuccess(outcome({strangers: [{revision: 9, what: 'Somebody.'}]}))).toEqual([
 			'The newest record is revision 3, deployed.',
 			expect.stringContaining('rollback to 1') as string,
@@ -239,7 +238,7 @@ describe('an end', () => {
 		]);
 	});
 
-	it("that is bad holds Helm's own error and the state of the records", () => {
+	it("reports Helm's error and the release status on failure", () => {
 		const failed = outcome({
 			exitCode: 1,
 			output: {lines: ['Error: cannot patch "web"'], total: 1},
@@ -254,7 +253,7 @@ describe('an end', () => {
 		expect(formatRollbackFailureHint(failed)).toContain('helm-triage triage shop/web');
 	});
 
-	it('of an interrupted Helm names the lock that it left', () => {
+	it('reports the pending-rollback revision left by an interrupted Helm', () => {
 		expect(
 			describeRollbackFailure(
 				outcome({exitCode: null, signal: 'SIGINT', after: after({...done, status: 'pending-rollback'})}),
@@ -264,7 +263,7 @@ describe('an end', () => {
 		);
 	});
 
-	it('says when Helm wrote nothing, or the records could not be read', () => {
+	it('reports when Helm created no revision or the records are unreadable', () => {
 		expect(formatRollbackFailureHint(outcome({exitCode: 1, after: before}))).toContain('Helm wrote no revision');
 		expect(describeRollbackFailure(outcome({exitCode: 1, after: null}))).toContain('could not be read');
 		expect(describeCurrentReleaseState(historyOf())).toEqual(['Helm reads no record of this release now.']);

@@ -1,4 +1,4 @@
-/** Plans that Helm carries out, with our process killed, a port that fails, or somebody else at work at every call that they make. */
+/** Injects a crash, an I/O failure or a concurrent write at the I/O calls of each action that runs Helm. */
 import {beforeAll, describe, expect, it} from 'vitest';
 import type {HelmOutcome} from '../../../source/actions/execute/helm-outcome.ts';
 import type {Plan} from '../../../source/actions/plan/types.ts';
@@ -24,7 +24,7 @@ type Case = {
 	readonly plan: string;
 	readonly formatted: readonly Told[];
 	readonly confirm: (session: Session) => Promise<{readonly plan: Plan; readonly run: Run}>;
-	/** The records and objects when all went well. */
+	/** The release records and resource names after a successful run. */
 	readonly wanted: readonly [readonly string[], readonly string[]];
 };
 
@@ -71,7 +71,7 @@ const begin = ({formatted: told}: Case): RollbackWorld => worldOf(told, {live: l
 
 const stateOf = (world: RollbackWorld): Case['wanted'] => [ledgerOf(world), namesIn(world)];
 
-/** Counts the runs of Helm, and writes their place among the calls down. */
+/** Wraps a session to count how often Helm is started. */
 const watched = (session: Session): {readonly session: Session; readonly started: () => number} => {
 	let started = 0;
 	return {
@@ -114,7 +114,7 @@ describe.each(cases)('$plan', {timeout: 120_000}, told => {
 	});
 
 	it.each(['before', 'after'] as const)(
-		'killed %s any call: what was saved is there, and the same act again ends it',
+		'keeps the backup and succeeds on retry after a crash %s any I/O call',
 		async moment => {
 			for (const index of callsToTry(calls)) {
 				const world = begin(told);
@@ -137,7 +137,7 @@ describe.each(cases)('$plan', {timeout: 120_000}, told => {
 				if (started() === 0) {
 					expect({index, state: stateOf(world)}).toEqual({index, state: start});
 				} else {
-					// Helm had all saved before it was started
+					// The backup is complete before Helm starts.
 					const [backup] = valueIn(await listBackupSummaries(next));
 					expect(backup).toMatchObject({records: told.formatted.length});
 				}
@@ -160,7 +160,7 @@ describe.each(cases)('$plan', {timeout: 120_000}, told => {
 		},
 	);
 
-	it('beside somebody who writes at any call before Helm is started: nothing is run, or what they wrote is named', async () => {
+	it('aborts or reports a concurrent write made before Helm starts', async () => {
 		for (const index of callsToTry(calls)) {
 			const world = begin(told);
 			const {run} = await told.confirm(world.session);
@@ -186,7 +186,7 @@ describe.each(cases)('$plan', {timeout: 120_000}, told => {
 				continue;
 			}
 
-			// Between the last look and the start of Helm nothing can be fenced: then the stranger is named
+			// A write between the last check and the start of Helm cannot be prevented, only reported.
 			expect({index, ok: result.ok}).toEqual({
 				index,
 				ok: started() === 1 && told.plan === 'rollback' ? result.ok : false,
@@ -221,7 +221,7 @@ describe.each(cases)('$plan', {timeout: 120_000}, told => {
 	};
 
 	it.each([0, 1, 2])(
-		'with a journal that is full after %i lines: Helm is not started without a line about it',
+		'does not start Helm when the disk fills up after %i journal lines',
 		async lines => {
 			const world = begin(told);
 			const start = stateOf(world);
@@ -235,7 +235,7 @@ describe.each(cases)('$plan', {timeout: 120_000}, told => {
 		},
 	);
 
-	it('without a place for the backup: nothing is run', async () => {
+	it('does not start Helm when the backup cannot be written', async () => {
 		const world = begin(told);
 		const {run} = await told.confirm(world.session);
 		const {session, started} = watched(world.session);
@@ -248,7 +248,7 @@ describe.each(cases)('$plan', {timeout: 120_000}, told => {
 		expect(started()).toBe(0);
 	});
 
-	it('with records that cannot be read any more once Helm has ended: that is said, and no success is claimed', async () => {
+	it('fails when the release records cannot be read after Helm exits', async () => {
 		const world = begin(told);
 		const {run} = await told.confirm(world.session);
 		const {session, started} = watched(world.session);
@@ -273,8 +273,8 @@ describe.each(cases)('$plan', {timeout: 120_000}, told => {
 	});
 });
 
-describe('an uninstall whose objects cannot be read once Helm has ended', () => {
-	it('claims nothing of them', async () => {
+describe('uninstall verification', () => {
+	it('does not report unreadable resources as deleted', async () => {
 		const world = worldOf(running, {live: live('web', 'more')});
 		const {run} = await uninstalling(false)(world.session);
 		const {session, started} = watched(world.session);

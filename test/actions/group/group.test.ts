@@ -22,8 +22,8 @@ import {
 const problemOf = ({result}: Awaited<ReturnType<typeof runAll>> | Awaited<ReturnType<typeof rehearseAll>>) =>
 	result.ok ? null : result.problem;
 
-describe('the rehearsal of a group', () => {
-	it('puts releases in order, and makes one decision of their plans', async () => {
+describe('planGroup', () => {
+	it('combines the plans of all releases in dependency order', async () => {
 		const world = shopWorld();
 		const plan = await groupOf(world);
 		expect(plan.members.map(({release, after, from, to, named}) => ({release, after, from, to, named}))).toEqual(
@@ -50,7 +50,7 @@ describe('the rehearsal of a group', () => {
 		expect(plan.members.every(({plan: own}) => own?.verdict === 'go')).toBe(true);
 	});
 
-	it('stores nothing', async () => {
+	it('writes no records, journal entries or backups', async () => {
 		const world = shopWorld();
 		const before = JSON.stringify(world.memory.records.all());
 		await groupOf(world);
@@ -59,7 +59,7 @@ describe('the rehearsal of a group', () => {
 		expect(world.memory.files.backups.size).toBe(0);
 	});
 
-	it('has the same digest for the same decision, and another one for any other', async () => {
+	it('changes the digest only when the releases, targets or order change', async () => {
 		const world = shopWorld();
 		const {digest} = await groupOf(world);
 		await expect(groupOf(world)).resolves.toMatchObject({digest});
@@ -73,8 +73,8 @@ describe('the rehearsal of a group', () => {
 		expect(new Set([digest, ...others.map(other => other.digest)]).size).toBe(4);
 	});
 
-	it("stops where one release stops, with that one's reasons, which are acknowledged for it alone", async () => {
-		// The rollback of the newest to itself has the same manifest, which a person may accept
+	it('blocks the group until a blocker is acknowledged for the affected release', async () => {
+		// Rolling back to the latest revision raises a blocker that the user can acknowledge.
 		const releases = shopNames.map(name => ({namespace: null, name, to: name === 'api' ? 3 : null}));
 		const world = shopWorld();
 		const stopped = await groupOf(world, {releases});
@@ -95,7 +95,7 @@ describe('the rehearsal of a group', () => {
 		expect(accepted.digest).toBe(stopped.digest);
 	});
 
-	it("tells a release that has no revision to go to with the others' reasons", async () => {
+	it('blocks the group when a release has no rollback target', async () => {
 		const records = shopNames.flatMap(name =>
 			name === 'api'
 				? [recordFor(name, {revision: 1, status: 'failed', description: 'Release "api" failed: timed out'})]
@@ -110,7 +110,7 @@ describe('the rehearsal of a group', () => {
 		});
 	});
 
-	it('refuses one that is named twice, one that is not there, and an acknowledgement of none of them', async () => {
+	it('rejects duplicate releases, missing releases and acknowledgments outside the group', async () => {
 		const world = shopWorld();
 		expect(
 			problemOf(
@@ -137,7 +137,7 @@ describe('the rehearsal of a group', () => {
 		).toMatchObject({code: 'usage', message: '--acknowledge names shop/dbs, which is not in this group.'});
 	});
 
-	it('takes in what depends on a release, where it is asked to', async () => {
+	it('includes dependent releases with --with-dependents', async () => {
 		const world = shopWorld({records: ['api', 'db', 'jobs'].flatMap(name => failing(name))});
 		const releases = [{namespace: null, name: 'db', to: null}];
 		await expect(groupOf(world, {releases})).resolves.toMatchObject({members: [{release: 'shop/db'}]});
@@ -153,7 +153,7 @@ describe('the rehearsal of a group', () => {
 		expect(plan.notes).toContain('shop/api needs shop/cache, which is not in this group and stays as it is.');
 	});
 
-	it('skips what is where it is to go already', async () => {
+	it('skips a release that is already rolled back to the target', async () => {
 		const records = shopNames.flatMap(name =>
 			name === 'db'
 				? [
@@ -177,7 +177,7 @@ describe('the rehearsal of a group', () => {
 		expect(plan.confirm).toBe('4 releases in shop');
 	});
 
-	it('names the context that is to be typed where one of them is protected', async () => {
+	it('requires typing the context name when a namespace is protected', async () => {
 		await expect(groupOf(shopWorld())).resolves.toMatchObject({context: null});
 		const world = shopWorld();
 		const {config} = world.session;
@@ -197,15 +197,15 @@ describe('the rehearsal of a group', () => {
 		await expect(groupOf(guarded)).resolves.toMatchObject({context: 'kind'});
 	});
 
-	it('says why a session may not run it', async () => {
+	it('marks the plan unavailable in a read-only session', async () => {
 		await expect(groupOf(shopWorld({session: {readOnly: true}}))).resolves.toMatchObject({
 			unavailable: {code: 'read-only'},
 		});
 	});
 });
 
-describe('a group that is run', () => {
-	it('does one after the other, each with its own backup and journal', async () => {
+describe('executeGroup', () => {
+	it('rolls back releases in order, each with its own backup and journal entries', async () => {
 		const order: string[] = [];
 		const world = shopWorld({
 			before(name) {
@@ -243,7 +243,7 @@ describe('a group that is run', () => {
 		}
 	});
 
-	it('has one that fails block those that come after it, and goes on with the others', async () => {
+	it('skips the dependents of a failed release and continues with the others', async () => {
 		const broken = new Set(['db']);
 		const world = shopWorld({broken});
 		const run = await runAll(world, await groupOf(world));
@@ -269,7 +269,7 @@ describe('a group that is run', () => {
 		).toMatchObject({result: 'blocked', reason: 'it comes after shop/api, which was not done'});
 	});
 
-	it('goes on with what is left when it is run again after a failure', async () => {
+	it('resumes with the remaining releases after a failure', async () => {
 		const broken = new Set(['api']);
 		const world = shopWorld({broken});
 		await runAll(world, await groupOf(world));
@@ -300,7 +300,7 @@ describe('a group that is run', () => {
 		expect(after.notes).toContainEqual(
 			expect.stringMatching(/^The run that began at .* did all of it\. Name revisions/v),
 		);
-		// Whatever somebody else writes makes the next one a decision of its own again
+		// A write by another client makes the next plan start afresh instead of resuming.
 		writeRecord(
 			world,
 			recordFor('web', {revision: 5, status: 'deployed', manifest: configMaps('web', 'web-more')}),
@@ -310,7 +310,7 @@ describe('a group that is run', () => {
 		expect(members.find(({release}) => release === 'shop/web')).toMatchObject({skip: null, from: 5, to: 4});
 	});
 
-	it('stops between two releases, never within one, and goes on later', async () => {
+	it('finishes the current release when interrupted and resumes later', async () => {
 		const stop = new AbortController();
 		let signals = 0;
 		const world = shopWorld({
@@ -342,7 +342,7 @@ describe('a group that is run', () => {
 		}
 	});
 
-	it('runs nothing at all when one of them moved before the first', async () => {
+	it('runs nothing when any release changed since planning', async () => {
 		const world = shopWorld();
 		const plan = await groupOf(world);
 		world.memory.records.remove(failing('web')[0]!.object);
@@ -355,7 +355,7 @@ describe('a group that is run', () => {
 		expect(world.memory.files.journalled).toEqual([]);
 	});
 
-	it('does not run one that moved meanwhile, nor what comes after it', async () => {
+	it('skips a release that changes during the run, along with its dependents', async () => {
 		const world = shopWorld({
 			before(name, {memory}) {
 				if (name === 'db') {
@@ -375,7 +375,7 @@ describe('a group that is run', () => {
 		expect(newestOf(world, 'api')).toBe('3 failed');
 	});
 
-	it('chooses anew where somebody else wrote between two runs', async () => {
+	it('replans a release that another client upgraded between runs', async () => {
 		const broken = new Set(['api']);
 		const world = shopWorld({broken});
 		await runAll(world, await groupOf(world));
@@ -388,7 +388,7 @@ describe('a group that is run', () => {
 		expect(members.find(({release}) => release === 'shop/web')).toMatchObject({from: 4, to: 2, skip: null});
 	});
 
-	it('refuses a plan that stops, and one of a session that may not run it', async () => {
+	it('rejects a blocked plan or a read-only session', async () => {
 		const world = shopWorld();
 		const stopped = await groupOf(world, {
 			releases: shopNames.map(name => ({namespace: null, name, to: name === 'api' ? 3 : null})),
@@ -400,10 +400,10 @@ describe('a group that is run', () => {
 	});
 });
 
-describe('a group that is uninstalled', () => {
+describe('group uninstall', () => {
 	const uninstall = {request: {kind: 'uninstall', keepHistory: false, bringBack: false, flags: {}}} as const;
 
-	it('begins with what needs others, and leaves no record', async () => {
+	it('uninstalls dependents first and deletes all release records', async () => {
 		const order: string[] = [];
 		const world = shopWorld({
 			before(name) {
@@ -422,7 +422,7 @@ describe('a group that is uninstalled', () => {
 		expect(world.memory.files.backups.size).toBe(5);
 	});
 
-	it('goes on with what is left, though dependents that it took in are gone by then', async () => {
+	it('resumes an interrupted run whose dependents are already uninstalled', async () => {
 		const stop = new AbortController();
 		const world = shopWorld({
 			before(name) {
@@ -448,7 +448,7 @@ describe('a group that is uninstalled', () => {
 		expect(world.memory.records.all()).toEqual([]);
 	});
 
-	it('stops for a release that others need, unless they go too or it is accepted', async () => {
+	it('blocks a release with dependents unless they are included or acknowledged', async () => {
 		const world = shopWorld();
 		const asked = {...uninstall, releases: [{namespace: null, name: 'db', to: null}]};
 		await expect(groupOf(world, asked)).resolves.toMatchObject({
@@ -475,8 +475,8 @@ describe('a group that is uninstalled', () => {
 	});
 });
 
-describe('a single release that others of a group need', () => {
-	it('is not uninstalled alone, unless that is accepted', async () => {
+describe('uninstalling a single release', () => {
+	it('requires acknowledgment when other releases depend on it', async () => {
 		const {session} = shopWorld();
 		const {signal} = new AbortController();
 		const alone = {namespace: null, name: 'db', keepHistory: false, flags: {}};
@@ -500,8 +500,8 @@ describe('a single release that others of a group need', () => {
 	});
 });
 
-describe('trouble that any release would meet', () => {
-	it('ends the group: nothing further is begun, also what depends on nothing', async () => {
+describe('group-wide failures', () => {
+	it('starts no further releases once the cluster is unreachable', async () => {
 		let isAway = false;
 		const world = shopWorld({
 			dependencies: noDependencies,
@@ -530,7 +530,7 @@ describe('trouble that any release would meet', () => {
 		expect(again.confirm).toBe('4 releases in shop');
 	});
 
-	it('is a journal that cannot be written: nothing is begun', async () => {
+	it('runs nothing when the journal cannot be written', async () => {
 		const world = shopWorld();
 		const {files} = world.session;
 		const full: GroupWorld = {
@@ -545,7 +545,7 @@ describe('trouble that any release would meet', () => {
 		expect(newestOf(world, 'db')).toBe('3 failed');
 	});
 
-	it('is told where the journal cannot be read, since an earlier run is not known then', async () => {
+	it('warns that earlier runs are unknown when the journal cannot be read', async () => {
 		const world = shopWorld();
 		const {files} = world.session;
 		const deaf: GroupWorld = {

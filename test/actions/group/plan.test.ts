@@ -53,20 +53,20 @@ const outcomeOf = (states: Readonly<Record<string, MemberState>>, stopping = fal
 	return {...outcome, stopping, phase: 'done'};
 };
 
-describe('what is typed to confirm a group', () => {
+describe('group confirmation text', () => {
 	it.each([
 		[['shop/a'], '1 release in shop'],
 		[['shop/a', 'shop/b', 'shop/c'], '3 releases in shop'],
 		[['shop/a', 'pay/b'], '2 releases in pay and shop'],
 		[['c/a', 'b/a', 'a/a', 'a/b'], '4 releases in a, b and c'],
 		[['d/a', 'c/a', 'b/a', 'a/a', 'a/b'], '5 releases in 4 namespaces'],
-	])('%j', (releases, words) => {
+	])('summarizes %j as "%s"', (releases, words) => {
 		expect(formatGroupScope(releases)).toBe(words);
 	});
 });
 
-describe('the digest of a group', () => {
-	it('is about order, what comes after what, and what is skipped', () => {
+describe('group digest', () => {
+	it('covers the action, order, dependencies and skipped releases', () => {
 		const [db, api] = [memberOf('shop/db'), memberOf('shop/api')];
 		const digests = [
 			planOf(db, api),
@@ -81,7 +81,7 @@ describe('the digest of a group', () => {
 	});
 });
 
-describe('a release whose turn it is', () => {
+describe('group member state', () => {
 	it.each([
 		['failed', true],
 		['moved', true],
@@ -89,11 +89,11 @@ describe('a release whose turn it is', () => {
 		['not-run', true],
 		['done', false],
 		['skipped', false],
-	] as const)('after one that is %s: blocked is %s', (state, blocked) => {
+	] as const)('decides whether a %s dependency blocks a release: %s', (state, blocked) => {
 		expect(findMemberBlockReason(three.members[1]!, outcomeOf({'shop/db': state})) !== null).toBe(blocked);
 	});
 
-	it('ends as its problem says', () => {
+	it('maps each error code to a member state', () => {
 		expect(buildFinalMemberOutcome(null, null).state).toBe('done');
 		expect(buildFinalMemberOutcome(fail('action-failed', 'x').problem, null).state).toBe('failed');
 		expect(buildFinalMemberOutcome(fail('moved', 'x').problem, null).state).toBe('moved');
@@ -105,7 +105,7 @@ describe('a release whose turn it is', () => {
 		});
 	});
 
-	it('ends the group where any other would meet the same trouble', () => {
+	it('aborts the group only for errors that would affect every release', () => {
 		expect(shouldAbortGroup(fail('unreachable', 'x').problem)).toBe(true);
 		expect(shouldAbortGroup(fail('state-unwritable', 'x').problem)).toBe(true);
 		expect(shouldAbortGroup(fail('action-failed', 'x').problem)).toBe(false);
@@ -114,7 +114,7 @@ describe('a release whose turn it is', () => {
 	});
 });
 
-describe('the end of a group', () => {
+describe('getGroupError', () => {
 	const all = {'shop/db': 'done', 'shop/api': 'done', 'shop/web': 'done'} as const;
 
 	it.each([
@@ -125,11 +125,11 @@ describe('the end of a group', () => {
 		[{...all, 'shop/api': 'failed', 'shop/web': 'moved'}, true, 'action-failed'],
 		[{...all, 'shop/api': 'moved', 'shop/web': 'blocked'}, false, 'moved'],
 		[{...all, 'shop/web': 'not-run'}, true, 'interrupted'],
-	] as const)('%j, stopped %s: %s', (states, stopping, code) => {
+	] as const)('maps member states %j (interrupted: %s) to error code %s', (states, stopping, code) => {
 		expect(getGroupError(outcomeOf(states, stopping))?.code ?? null).toBe(code);
 	});
 
-	it('has the problem that kept one from being run, where nothing failed', () => {
+	it('returns the error that prevented a release from running when none failed', () => {
 		const {problem} = fail('unreachable', 'The cluster does not answer.');
 		const outcome = updateMemberOutcome(outcomeOf({...all, 'shop/web': 'not-run'}), 'shop/api', {
 			...buildFinalMemberOutcome(problem, null),
@@ -160,14 +160,14 @@ const dependenciesOf = (pairs: ReadonlyArray<readonly [number, number]>): Depend
 	);
 };
 
-/** A need of a release is always one of a smaller number, which cannot go in a circle. */
+/** Each release depends only on releases with lower numbers, so the graph has no cycles. */
 const withoutCircle = fc.array(fc.tuple(fc.nat(7), fc.nat(7)), {maxLength: 20}).map(pairs => dependenciesOf(pairs));
 
 const names = (ordered: ReturnType<typeof sortReleasesByDependencies>): readonly string[] =>
 	ordered.map(({release}) => release);
 
-describe('what a release needs', () => {
-	it('is what its needs need too', () => {
+describe('release dependencies', () => {
+	it('finds transitive dependencies', () => {
 		expect([...findTransitiveDependencies('shop/web', shop)].toSorted()).toEqual([
 			'shop/api',
 			'shop/cache',
@@ -176,7 +176,7 @@ describe('what a release needs', () => {
 		expect([...findTransitiveDependencies('shop/db', shop)]).toEqual([]);
 	});
 
-	it('is seen from the other side as its dependents', () => {
+	it('finds transitive dependents', () => {
 		expect([...findTransitiveDependents('shop/db', shop)].toSorted()).toEqual([
 			'shop/api',
 			'shop/jobs',
@@ -185,7 +185,7 @@ describe('what a release needs', () => {
 		expect([...findTransitiveDependents('shop/web', shop)]).toEqual([]);
 	});
 
-	it('never goes in a circle, however long it is', () => {
+	it('detects a cycle at the end of a long dependency chain', () => {
 		const chain = new Map(Array.from({length: 500}, (_, index) => [`a/n${index}`, [`a/n${index + 1}`]]));
 		expect(findGraphCycles(chain)).toEqual([]);
 		expect(findGraphCycles(new Map([...chain, ['a/n500', ['a/n498']]]))).toEqual([
@@ -194,8 +194,8 @@ describe('what a release needs', () => {
 	});
 });
 
-describe('the order of a group', () => {
-	it('is what others need first for a rollback, with what each comes after', () => {
+describe('sortReleasesByDependencies', () => {
+	it('puts dependencies first for a rollback', () => {
 		expect(sortReleasesByDependencies(['shop/web', 'shop/jobs', 'shop/api', 'shop/db'], shop, 'rollback')).toEqual([
 			{release: 'shop/db', after: []},
 			{release: 'shop/jobs', after: ['shop/db']},
@@ -204,7 +204,7 @@ describe('the order of a group', () => {
 		]);
 	});
 
-	it('is the other way round for an uninstall', () => {
+	it('puts dependents first for an uninstall', () => {
 		expect(sortReleasesByDependencies(['shop/db', 'shop/api', 'shop/web'], shop, 'uninstall')).toEqual([
 			{release: 'shop/web', after: []},
 			{release: 'shop/api', after: ['shop/web']},
@@ -212,14 +212,14 @@ describe('the order of a group', () => {
 		]);
 	});
 
-	it('holds through a release that is not in the group', () => {
+	it('follows dependencies through a release outside the group', () => {
 		expect(names(sortReleasesByDependencies(['shop/web', 'shop/db'], shop, 'rollback'))).toEqual([
 			'shop/db',
 			'shop/web',
 		]);
 	});
 
-	it('is that of the command line where nothing needs anything', () => {
+	it('keeps the command-line order of independent releases', () => {
 		expect(names(sortReleasesByDependencies(['b/b', 'a/a', 'c/c'], noDependencies, 'rollback'))).toEqual([
 			'b/b',
 			'a/a',
@@ -232,7 +232,7 @@ describe('the order of a group', () => {
 		]);
 	});
 
-	it('has every release once and after those that it comes after, whatever needs what', () => {
+	it('produces a topological order for any acyclic dependency graph', () => {
 		fc.assert(
 			fc.property(
 				withoutCircle,

@@ -35,8 +35,8 @@ const line = (
 const begun = [line('shop/db', 'started', 'from 3 to 1; 1 of 2'), line('shop/api', 'started', 'from 5 to 4; 2 of 2')];
 const both = {action: 'rollback', releases: ['shop/api', 'shop/db'], absent: []} as const;
 
-describe('the last run of a group', () => {
-	it('is the one of exactly these releases, with what was chosen for each and how it ended', () => {
+describe('findPreviousGroupRun', () => {
+	it('returns the target and result of each release in the matching run', () => {
 		const run = findPreviousGroupRun(
 			[...begun, line('shop/db', 'succeeded', null), line('shop/api', 'failed', 'timed out')],
 			both,
@@ -52,23 +52,23 @@ describe('the last run of a group', () => {
 		});
 	});
 
-	it('was cut off where no end was written', () => {
+	it('returns no result for a release whose run was interrupted', () => {
 		expect(
 			findPreviousGroupRun([...begun, line('shop/db', 'succeeded', null)], both, place)?.members.get('shop/api'),
 		).toEqual({from: 5, to: 4, ended: null});
 	});
 
 	it.each([
-		['nothing was run', []],
-		['it had another release', [...begun, line('shop/web', 'started', 'from 2 to 1; 3 of 3')]],
+		['the journal is empty', []],
+		['the run included another release', [...begun, line('shop/web', 'started', 'from 2 to 1; 3 of 3')]],
 		[
-			'one of them was in another run since',
+			'a release was part of a later run',
 			[...begun, line('shop/db', 'started', 'from 4 to 2; 1 of 1', {digest: 'second'})],
 		],
-		['it was another action', begun.map(entry => ({...entry, action: 'group-uninstall'}))],
-		['it was of another cluster', begun.map(entry => ({...entry, server: 'https://10.0.0.1', context: 'other'}))],
-		['it was of single releases', begun.map(entry => ({...entry, action: 'rollback'}))],
-	])('is none where %s', (_, entries) => {
+		['the run was for another action', begun.map(entry => ({...entry, action: 'group-uninstall'}))],
+		['the run was on another cluster', begun.map(entry => ({...entry, server: 'https://10.0.0.1', context: 'other'}))],
+		['the releases were rolled back individually', begun.map(entry => ({...entry, action: 'rollback'}))],
+	])('finds no previous run when %s', (_, entries) => {
 		expect(findPreviousGroupRun(entries, both, place)).toBeNull();
 	});
 
@@ -82,16 +82,16 @@ describe('the last run of a group', () => {
 				line('shop/api', 'succeeded', null, {digest: 'x'}),
 			],
 		],
-	])('is complete where all was %s', (_, entries) => {
+	])('marks a run complete when every release is %s', (_, entries) => {
 		expect(findPreviousGroupRun(entries, both, place)?.complete).toBe(true);
 	});
 
-	it('is the last one of several', () => {
+	it('returns the latest of several runs', () => {
 		const later = begun.map(entry => ({...entry, digest: 'second', time: '2026-11-02T04:00:00Z'}));
 		expect(findPreviousGroupRun([...begun, ...later], both, place)?.began).toBe('2026-11-02T04:00:00Z');
 	});
 
-	it('takes in dependents that it had and that are gone, and no others', () => {
+	it('includes uninstalled dependents only if they were part of the run', () => {
 		const uninstalls = begun.map(entry => ({...entry, action: 'group-uninstall', reason: 'from 3; 1 of 2'}));
 		const run = findPreviousGroupRun(
 			uninstalls,
@@ -101,7 +101,7 @@ describe('the last run of a group', () => {
 		expect(run?.members.keys().toArray()).toEqual(['shop/db', 'shop/api']);
 	});
 
-	it('is read from the words that it was written with', () => {
+	it('parses the journal text written by formatMemberJournalReason', () => {
 		const member = {release: 'shop/db', from: null, to: 12};
 		const words = formatMemberJournalReason(member, {members: [member]});
 		expect(words).toBe('from unknown to 12; 1 of 1');
@@ -114,7 +114,7 @@ describe('the last run of a group', () => {
 	});
 });
 
-describe('what is done already', () => {
+describe('resuming a group', () => {
 	const rolledBack = historyOf(
 		{revision: 1, status: 'superseded'},
 		{revision: 2, status: 'superseded'},
@@ -138,7 +138,7 @@ describe('what is done already', () => {
 		...changes,
 	});
 
-	it('is a rollback to the same revision, or that revision itself, as long as it is deployed', () => {
+	it('skips a release that is already deployed at the target revision', () => {
 		expect(getRollbackSkipReason(rolledBack, 1)).toBe('revision 3 is a rollback to 1 already, and deployed');
 		expect(getRollbackSkipReason(rolledBack, 3)).toBe('revision 3 is its newest, and deployed');
 		expect(getRollbackSkipReason(rolledBack, 2)).toBeNull();
@@ -146,7 +146,7 @@ describe('what is done already', () => {
 		expect(getRollbackSkipReason(upgraded, 1)).toBeNull();
 	});
 
-	it('leaves an earlier choice standing until somebody else writes', () => {
+	it('reuses the previous target until another client creates a revision', () => {
 		expect(getPreviousRollbackTarget(rolledBack, past())).toBe(1);
 		expect(getPreviousRollbackTarget(failed, past({ended: 'failed'}))).toBe(1);
 		expect(
@@ -165,7 +165,7 @@ describe('what is done already', () => {
 		expect(getPreviousRollbackTarget(rolledBack, past({to: null}))).toBeNull();
 	});
 
-	it('counts as long as it left something, or nothing was written since', () => {
+	it('reuses a previous run if it is incomplete or the releases are unchanged', () => {
 		const members = new Map([['shop/web', past()]]);
 		const run = {began: '2026-11-02T03:00:00Z', members, complete: true};
 		expect(isPreviousRunApplicable(run, [{release: 'shop/web', history: rolledBack, to: null}], 'rollback')).toBe(
@@ -191,7 +191,7 @@ describe('what is done already', () => {
 		expect(isPreviousRunApplicable(run, [{release: 'shop/web', history: null, to: null}], 'uninstall')).toBe(true);
 	});
 
-	it('is an uninstall of which no record is left, or the history alone', () => {
+	it('skips a release that the previous run uninstalled, with or without --keep-history', () => {
 		const began = '2026-11-02T03:00:00Z';
 		expect(getUninstallSkipReason(null, past({ended: null}), began)).toContain('there is no record of it any more');
 		const kept = historyOf({revision: 1, status: 'uninstalled'});

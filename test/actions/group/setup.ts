@@ -1,4 +1,4 @@
-/** Five releases of a shop in a cluster in memory, of which some need others, for tests of groups. */
+/** An in-memory cluster with five interdependent releases, for testing group actions. */
 import {Buffer} from 'node:buffer';
 import {planGroup, type GroupInput} from '../../../source/actions/group/collect.ts';
 import {executeGroup} from '../../../source/actions/group/execute.ts';
@@ -13,7 +13,6 @@ import {stoppedClock} from '../../support/contracts/stopped-clock.ts';
 import {configMaps, recordOf, type Told} from '../plan/release.ts';
 import {bareScenario, drained, worldOf, type Drained} from '../rollback/setup.ts';
 
-/** What the shop's releases need. */
 export const shopNeeds: Dependencies = new Map([
 	['shop/api', ['shop/db', 'shop/cache']],
 	['shop/web', ['shop/api']],
@@ -22,10 +21,10 @@ export const shopNeeds: Dependencies = new Map([
 
 export const shopNames = ['web', 'jobs', 'api', 'cache', 'db'] as const;
 
-/** The order in which they are rolled back: what others need first. */
+/** The rollback order: dependencies first. */
 export const shopOrder = ['shop/cache', 'shop/db', 'shop/jobs', 'shop/api', 'shop/web'];
 
-/** A record of any release, with uids of its own. */
+/** Builds a record for the named release, with a UID that is unique across releases. */
 export const recordFor = (name: string, told: Told): StoredRecord => {
 	const {object, payload} = recordOf({
 		...told,
@@ -48,7 +47,7 @@ export const recordFor = (name: string, told: Told): StoredRecord => {
 	};
 };
 
-/** A release that failed its last upgrade, with one that completed before it. */
+/** Builds a history whose latest upgrade failed after a successful one. */
 export const failing = (name: string): readonly StoredRecord[] => [
 	recordFor(name, {revision: 1, status: 'superseded', manifest: configMaps(`${name}-old`)}),
 	recordFor(name, {revision: 2, status: 'deployed', manifest: configMaps(name)}),
@@ -61,7 +60,7 @@ type Options = {
 	readonly records?: readonly StoredRecord[];
 	readonly dependencies?: Dependencies;
 	readonly session?: Partial<Session>;
-	/** Releases whose rollback Helm begins and fails at, until they are taken out. */
+	/** Releases whose Helm rollback fails for as long as they are in this set. */
 	readonly broken?: ReadonlySet<string>;
 	/** Called before Helm is run for a release. */
 	readonly before?: (name: string, world: GroupWorld) => void;
@@ -79,7 +78,7 @@ export const writeRecord = ({memory}: GroupWorld, {object, payload}: StoredRecor
 	});
 };
 
-/** What Helm writes of a rollback that fails. */
+/** Writes the record that Helm leaves after a failed rollback. */
 const writeFailure = (world: GroupWorld, name: string): void => {
 	const revision = world.memory.records.all().filter(({object}) => object.labels['name'] === name).length + 1;
 	writeRecord(
@@ -92,7 +91,7 @@ const writeFailure = (world: GroupWorld, name: string): void => {
 	);
 };
 
-/** A cluster with the shop in it, one hour after its first records. */
+/** Creates the cluster with its clock one hour after the first release record. */
 export const shopWorld = ({
 	records = shopNames.flatMap(name => failing(name)),
 	dependencies = shopNeeds,
@@ -149,7 +148,7 @@ export const rehearseAll = async (
 	input: Partial<GroupInput> = {},
 ): Promise<Drained<GroupPlan>> => drained(planGroup(session, inputOf(input), never));
 
-/** The plan of a group whose rehearsal must have ended well. */
+/** Plans a group action and throws if planning fails. */
 export const groupOf = async (world: GroupWorld, input: Partial<GroupInput> = {}): Promise<GroupPlan> => {
 	const {result} = await rehearseAll(world, input);
 	if (!result.ok) {
@@ -159,18 +158,17 @@ export const groupOf = async (world: GroupWorld, input: Partial<GroupInput> = {}
 	return result.value;
 };
 
-/** Runs a group to its end. */
 export const runAll = async (
 	{session}: GroupWorld,
 	plan: GroupPlan,
 	signal: AbortSignal = never,
 ): Promise<Drained<GroupOutcome>> => drained(executeGroup(session, {plan}, signal));
 
-/** What became of each release, by the last that was seen. */
+/** Returns the last reported state of each release. */
 export const statesOf = ({partials}: Drained<GroupOutcome>): Readonly<Record<string, string>> =>
 	Object.fromEntries(partials.at(-1)!.members.map(({release, state}) => [release, state]));
 
-/** The newest revision of a release with its status, by its label. */
+/** Returns the latest revision of a release as `REVISION STATUS`, read from its labels. */
 export const newestOf = ({memory}: GroupWorld, name: string): string =>
 	memory.records
 		.all()

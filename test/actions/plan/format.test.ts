@@ -13,8 +13,8 @@ const secret = (apiVersion: string): string =>
 
 const change = {path: 'manifest', from: secret('v1beta1'), to: secret('v1')};
 
-describe('a changed manifest', () => {
-	it('is told line by line, its Secrets hidden', () => {
+describe('formatting a manifest change', () => {
+	it('shows a line diff with Secret data redacted', () => {
 		const lines = formatManifestChange(change, redactor)!.map(({text}) => text);
 		expect(lines.slice(0, 4)).toEqual([
 			'manifest:',
@@ -27,7 +27,7 @@ describe('a changed manifest', () => {
 		expect(JSON.stringify(redactPlannedChange(change, redactor))).not.toContain('aHVudGVyMg');
 	});
 
-	it('is no matter of the journal but for its size', () => {
+	it('summarizes a manifest by its size for the journal', () => {
 		expect(summarizePlannedChange(change, redactor)).toBe(
 			`manifest: ${change.from.length} characters to ${change.to.length}`,
 		);
@@ -36,7 +36,7 @@ describe('a changed manifest', () => {
 		);
 	});
 
-	it('is counted where it is too different', () => {
+	it('shows only line counts when the diff is too large', () => {
 		const text = (word: string): string =>
 			Array.from({length: 1500}, (_, index) => `${word}${index}: ${word}\n`).join('');
 		expect(
@@ -46,7 +46,7 @@ describe('a changed manifest', () => {
 		).toEqual(['manifest: 1500 lines before, 1500 lines after, too different to show line by line']);
 	});
 
-	it('is told of manifests alone', () => {
+	it('returns no diff for other fields or a new manifest', () => {
 		expect(formatManifestChange({path: 'info.status', from: 'a', to: 'b'}, redactor)).toBeNull();
 		expect(formatManifestChange({path: 'manifest', from: null, to: 'b'}, redactor)).toBeNull();
 		expect(redactPlannedChange({path: 'info.status', from: 'a', to: 'b'}, redactor)).toMatchObject({

@@ -1,4 +1,4 @@
-/** What a rehearsal says of objects that are there: fields, refusals, autoscalers, images, records that go. */
+/** Tests how a rollback plan accounts for live resources: field changes, rejections, autoscalers and images. */
 import {describe, expect, it} from 'vitest';
 import {formatPlanPolicy} from '../../../source/actions/plan/policy.ts';
 import type {PlannedObject, RollbackPlan} from '../../../source/actions/plan/types.ts';
@@ -38,7 +38,7 @@ const entry = (
 	...(subresource !== null && {subresource}),
 });
 
-/** A live Deployment of the release, its number of replicas held by this entry. */
+/** Builds a live Deployment of the release with the given managedFields entries. */
 const running = (replicas: number, image: string, ...managedFields: readonly JsonValue[]) =>
 	liveAt(address, undefined, {
 		metadata: {managedFields},
@@ -86,8 +86,8 @@ const live = (replicas: number, ...managed: readonly JsonValue[]): Changes => ({
 	live: new Map([running(replicas, 'registry.example.test/web:2', ...managed), liveAt('ConfigMap/shop/dropped')]),
 });
 
-describe('the fields of an object that is there', () => {
-	it('are those that the write changes, with what stands there, what is wanted, and who holds it', () => {
+describe('planned field changes', () => {
+	it('lists each changed field with its live value, target value and field manager', () => {
 		const plan = planOf(told(undefined), live(2, entry('helm', 'Update', imagePath)));
 		expect(fieldsOf(plan)).toEqual([`${image} restored`]);
 		expect(objectIn(plan)).toMatchObject({change: 'patch', owner: 'shop/web', uid: 'uid of web', refusal: null});
@@ -95,12 +95,12 @@ describe('the fields of an object that is there', () => {
 		expect(plan).toMatchObject({verdict: 'go', method: 'csa'});
 	});
 
-	it('are none where the live object is as it is wanted, whatever the newest manifest says', () => {
+	it('lists no changes when the live resource already matches the target', () => {
 		const plan = planOf(told(undefined), {live: new Map([running(2, 'registry.example.test/web:1')])});
 		expect(objectIn(plan)).toMatchObject({change: 'same', fields: []});
 	});
 
-	it('fold what means the same, and never what somebody else set', () => {
+	it('warns before overwriting a field set outside Helm', () => {
 		const {live: objects} = live(
 			5,
 			entry('kube-controller-manager', 'Update', {'f:spec': {'f:replicas': {}}}, 'scale'),
@@ -112,7 +112,7 @@ describe('the fields of an object that is there', () => {
 		);
 	});
 
-	it('that the API server itself takes for the same are none', () => {
+	it('omits fields that a server-side dry run leaves unchanged', () => {
 		const answer: DryRunResult = {
 			kind: 'applied',
 			value: {spec: {template: {spec: {containers: [{name: 'web', image: 'registry.example.test/web:2'}]}}}},
@@ -123,7 +123,7 @@ describe('the fields of an object that is there', () => {
 		});
 	});
 
-	it('of a custom resource survive where the two revisions agree', () => {
+	it('warns that drift in a custom resource remains when both revisions agree', () => {
 		const widget = objectOf('example.test/v1', 'Widget', 'web', 'spec: {size: 3}\n');
 		const plan = planOf(
 			[
@@ -142,10 +142,10 @@ describe('the fields of an object that is there', () => {
 	});
 });
 
-describe('an object that is refused', () => {
+describe('resources that the API server would reject', () => {
 	const byHand = entry('kubectl-set', 'Update', imagePath);
 
-	it("by a conflict stops for good, says what is left half done, and keeps the others' lists", () => {
+	it('blocks on a field manager conflict and describes the partial rollback', () => {
 		const plan = planOf(told('ssa'), live(2, byHand));
 		expect(plan.reasons).toMatchObject([{code: 'conflict', object: address, acknowledge: null}]);
 		expect(plan.reasons[0]!.message).toContain(
@@ -158,7 +158,7 @@ describe('an object that is refused', () => {
 		expect(plan.steps[1]!.effect).toBe('Helm writes revision 3, fails at 1 object');
 	});
 
-	it('by a conflict is written with --force-conflicts, and each field that is taken is named', () => {
+	it('lists each field that --force-conflicts takes over', () => {
 		const plan = planOf(told('ssa'), {...live(2, byHand), policy: policyOf({forceConflicts: true})});
 		expect(plan.verdict).toBe('go');
 		expect(objectIn(plan).fields).toMatchObject([{outcome: 'restored', taken: true}]);
@@ -168,7 +168,7 @@ describe('an object that is refused', () => {
 		expect(plan.steps[1]!.command).toContain('--force-conflicts');
 	});
 
-	it('is none where the API server says that it takes it', () => {
+	it("does not block when the dry run conflicts only with Helm's own field manager", () => {
 		const answer: DryRunResult = {
 			kind: 'applied',
 			value: {},
@@ -179,13 +179,13 @@ describe('an object that is refused', () => {
 		);
 	});
 
-	it('by force on a client-side rollback stops: Helm finds the clash after it has written', () => {
+	it('blocks --force-conflicts with client-side apply', () => {
 		expect(codes(planOf(told('csa'), {...live(2), policy: policyOf({forceConflicts: true})}))).toEqual([
 			'force-not-server-side',
 		]);
 	});
 
-	it('by a field that nobody may change stops', () => {
+	it('blocks a change to an immutable field', () => {
 		const records: readonly Told[] = [
 			{revision: 1, status: 'superseded', manifest: deployment(2)},
 			{revision: 2, status: 'failed', manifest: deployment(2)},
@@ -200,7 +200,7 @@ describe('an object that is refused', () => {
 		expect(codes(planOf(records, {live: new Map([[address, toKnown(other)]])}))).toEqual(['refused']);
 	});
 
-	it("by the API server's own word stops with it", () => {
+	it("blocks with the API server's message when the dry run is rejected", () => {
 		const answer: DryRunResult = {
 			kind: 'refused',
 			code: 'invalid',
@@ -213,7 +213,7 @@ describe('an object that is refused', () => {
 		]);
 	});
 
-	it('on its creation stops Helm there', () => {
+	it('warns that Helm stops at a resource it cannot create', () => {
 		const answer: DryRunResult = {kind: 'refused', code: 'forbidden', message: 'exceeded quota: small', verb: null};
 		const records: readonly Told[] = [
 			{revision: 1, status: 'superseded', manifest: configMaps('web')},
@@ -230,7 +230,7 @@ describe('an object that is refused', () => {
 	});
 });
 
-describe('what a refused dry run says', () => {
+describe('inferRejectionFromDryRun', () => {
 	const refused = (
 		code: Extract<DryRunResult, {kind: 'refused'}>['code'],
 		message: string,
@@ -238,76 +238,76 @@ describe('what a refused dry run says', () => {
 	): DryRunResult => ({kind: 'refused', code, message, verb});
 
 	it.each([
-		['a missing right, server-side', refused('forbidden', 'no', 'patch configmaps'), 'ssa', true, 'may-not-write'],
+		['reports a missing patch permission with server-side apply', refused('forbidden', 'no', 'patch configmaps'), 'ssa', true, 'may-not-write'],
 		[
-			'a missing right, of a patch client-side',
+			'reports a missing patch permission with client-side apply',
 			refused('forbidden', 'no', 'patch configmaps'),
 			'csa',
 			true,
 			'may-not-write',
 		],
 		[
-			'a missing right to patch where Helm 3 creates',
+			'ignores a missing patch permission for a client-side create',
 			refused('forbidden', 'no', 'patch configmaps'),
 			'csa',
 			false,
 			null,
 		],
-		['a policy', refused('forbidden', 'denied the request'), 'csa', true, 'refused'],
+		['reports an admission denial', refused('forbidden', 'denied the request'), 'csa', true, 'refused'],
 		[
-			'an immutable field, client-side',
+			'reports an immutable field with client-side apply',
 			refused('invalid', 'spec.selector: Invalid value: {}: field is immutable'),
 			'csa',
 			true,
 			'refused',
 		],
 		[
-			'an invalid object that a client-side patch may not make',
+			'ignores a validation error that a client-side patch may avoid',
 			refused('invalid', 'may not specify more than 1 volume type'),
 			'csa',
 			true,
 			null,
 		],
-		['the same server-side', refused('invalid', 'may not specify more than 1 volume type'), 'ssa', true, 'refused'],
+		['reports a validation error with server-side apply', refused('invalid', 'may not specify more than 1 volume type'), 'ssa', true, 'refused'],
 		[
-			'an invalid object that is created',
+			'reports an invalid new resource',
 			refused('invalid', 'Service "a" is invalid: spec.ports: Required value'),
 			'csa',
 			false,
 			'refused',
 		],
 		[
-			'an unknown field, which Helm 3 passes',
+			'ignores an unknown field with client-side apply',
 			refused('invalid', 'failed to create typed patch object: field not declared in schema'),
 			'csa',
 			false,
 			null,
 		],
-		['a missing namespace, server-side', refused('not-found', 'namespaces "x" not found'), 'ssa', false, 'refused'],
+		['reports a missing namespace with server-side apply', refused('not-found', 'namespaces "x" not found'), 'ssa', false, 'refused'],
 		[
-			'nothing of a kind that is not served, which stops by itself',
+			'ignores an unserved kind, which has its own blocker',
 			refused('not-found', 'no matches for kind "Gadget" in version "a/v1"'),
 			'ssa',
 			false,
 			null,
 		],
 		[
-			'nothing, where a webhook forbids dry runs',
+			'ignores a webhook that does not support dry runs',
 			refused('dry-run-forbidden', 'does not support dry run'),
 			'ssa',
 			true,
 			null,
 		],
-		['nothing, where nobody asked', {kind: 'not-tried', why: 'no server'} as const, 'ssa', true, null],
-	] as const)('is %s', (...[, tried, method, exists, code]) => {
+		['ignores a dry run that was not attempted', {kind: 'not-tried', why: 'no server'} as const, 'ssa', true, null],
+	] as const)('%s', (...[, tried, method, exists, code]) => {
 		expect(inferRejectionFromDryRun(tried, method, exists)?.code ?? null).toBe(code);
 	});
 });
 
-describe('an autoscaler', () => {
+describe('autoscaled workloads', () => {
 	const scaled = entry('kube-controller-manager', 'Update', {'f:spec': {'f:replicas': {}}}, 'scale');
 
-	it('that raised the replicas stops until acknowledged, known by its object or by who wrote', () => {
+	it('requires acknowledgment to reduce replicas that an autoscaler added', () => {
 		const surroundings = {scaledByAutoscaler: () => 'HorizontalPodAutoscaler web'};
 		const message = expect.stringContaining(
 			'HorizontalPodAutoscaler web has raised it to 6 replicas; Helm sets 2',
@@ -319,7 +319,7 @@ describe('an autoscaler', () => {
 		expect(planOf(told(undefined), {...live(6, scaled), acknowledge: ['autoscaled']}).verdict).toBe('go');
 	});
 
-	it('that lowered them, or a person, stops nothing', () => {
+	it('does not block after a scale-down or manual scaling', () => {
 		expect(codes(planOf(told(undefined), live(1, scaled)))).toEqual([]);
 		expect(
 			codes(
@@ -329,8 +329,8 @@ describe('an autoscaler', () => {
 	});
 });
 
-describe('whose an object is', () => {
-	it('is asked before it is deleted or written over', () => {
+describe('resource ownership', () => {
+	it('blocks deleting or overwriting a resource without ownership metadata', () => {
 		const unmarked = liveAt('ConfigMap/shop/dropped', {});
 		expect(
 			codes(planOf(told(undefined), {live: new Map([running(2, 'registry.example.test/web:1'), unmarked])})),
@@ -344,7 +344,7 @@ describe('whose an object is', () => {
 		).toEqual(['takes-over']);
 	});
 
-	it('is not asked of what could not be read: that stops by itself', () => {
+	it('reports only the read error for an unreadable resource', () => {
 		const unread = {known: false, why: 'forbidden', verb: 'get Deployment'} as const;
 		const plan = planOf(told(undefined), {live: new Map([[address, unread], liveAt('ConfigMap/shop/dropped')])});
 		expect(plan.reasons).toMatchObject([
@@ -358,7 +358,7 @@ describe('whose an object is', () => {
 	});
 });
 
-describe('a hook of the target', () => {
+describe('rollback hooks', () => {
 	const hooks = [
 		hookOf('check', 'pre-rollback', {lastRun: {started_at: '2026-11-02T03:02:00Z', phase: 'Running'}}),
 		hookOf('after', 'post-rollback'),
@@ -369,7 +369,7 @@ describe('a hook of the target', () => {
 		{revision: 3, status: 'pending-rollback', hooks},
 	];
 
-	it('that the last rollback to it got stuck in stops until acknowledged, and not where hooks are left out', () => {
+	it('blocks on a hook that stalled the previous rollback, unless --no-hooks is set', () => {
 		const reason = planOf(stuck, {}).reasons.find(({code}) => code === 'hook-failed-before');
 		expect(reason).toMatchObject({
 			object: 'Job/check',
@@ -383,14 +383,14 @@ describe('a hook of the target', () => {
 	});
 });
 
-describe('rights that are missing', () => {
+describe('missing RBAC permissions', () => {
 	const helm3 = {path: 'helm', version: 'v3.22.0', major: 3, minor: 22, supported: true};
 	const denied = (verb: 'create' | 'update' | 'delete', of: string | null): Changes => ({
 		...live(2),
 		denied: [{verb, address: of}],
 	});
 
-	it('on records stop: Helm does nothing, or leaves a lock', () => {
+	it('blocks when the user cannot create or update release records', () => {
 		expect(planOf(told(undefined), denied('create', null)).reasons).toMatchObject([
 			{code: 'may-not-write', acknowledge: null, message: expect.stringContaining('does nothing') as string},
 		]);
@@ -399,7 +399,7 @@ describe('rights that are missing', () => {
 		]);
 	});
 
-	it('to delete what is dropped stop Helm 4, and leave the object behind with Helm 3', () => {
+	it('blocks on a missing delete permission, which can be acknowledged with Helm 3', () => {
 		const dropped = denied('delete', 'ConfigMap/shop/dropped');
 		expect(planOf(told(undefined), dropped).reasons).toMatchObject([
 			{code: 'may-not-write', object: 'ConfigMap/shop/dropped'},
@@ -409,7 +409,7 @@ describe('rights that are missing', () => {
 		]);
 	});
 
-	it('to create what is not there stop', () => {
+	it('blocks when the user cannot create a missing resource', () => {
 		const records: readonly Told[] = [
 			{revision: 1, status: 'superseded', manifest: configMaps('web')},
 			{revision: 2, status: 'failed'},
@@ -424,8 +424,8 @@ describe('rights that are missing', () => {
 	});
 });
 
-describe('images of the target', () => {
-	it('are looked for in pods and ReplicaSets, and one that is nowhere is noted', () => {
+describe('images of the target revision', () => {
+	it('warns about an image that no pod or ReplicaSet uses', () => {
 		const seen = (pods: readonly string[], replicaSets: readonly string[], whole = true): RollbackPlan =>
 			planOf(told(undefined), {
 				...live(2),
@@ -442,22 +442,22 @@ describe('images of the target', () => {
 	});
 });
 
-describe('records that go', () => {
+describe('history pruning', () => {
 	const history = historyOf(
 		...[1, 2, 3, 4].map((revision): Told => ({revision, status: revision === 1 ? 'deployed' : 'failed'})),
 	);
 
-	it('are none unless there is a limit', () => {
+	it('prunes nothing while the history is within the limit', () => {
 		expect(predictPrunedRecords(history, 0)).toEqual([]);
 		expect(predictPrunedRecords(history, 5)).toEqual([]);
 	});
 
-	it('are the oldest, whatever their status, and never the newest deployed one', () => {
+	it('prunes the oldest revisions but never the latest deployed one', () => {
 		expect(predictPrunedRecords(history, 4).map(({revision}) => revision)).toEqual([2]);
 		expect(predictPrunedRecords(history, 2).map(({revision}) => revision)).toEqual([2, 3, 4]);
 	});
 
-	it('are told, the target above all', () => {
+	it('warns when --history-max deletes the rollback target', () => {
 		const {notes, prunes} = planOf(
 			[
 				{revision: 1, status: 'superseded'},
@@ -472,8 +472,8 @@ describe('records that go', () => {
 	});
 });
 
-describe('the policy', () => {
-	it('is what is built in, and what flags say in its place, each with its source', () => {
+describe('rollback policy', () => {
+	it('overrides defaults with flags and shows the source of each value', () => {
 		const policy = policyOf({timeout: 60, historyMax: 0});
 		expect(policy).toMatchObject({
 			timeout: {value: 60, source: {kind: 'flag', name: '--timeout'}},
@@ -495,7 +495,7 @@ describe('the policy', () => {
 	});
 });
 
-describe('a digest', () => {
+describe('plan digest', () => {
 	const digestOf = (changes: Changes): string => {
 		const {digest} = planOf(told(undefined), changes);
 		return digest;
@@ -508,7 +508,7 @@ describe('a digest', () => {
 		]),
 	});
 
-	it('holds the live value of exactly the fields that the plan changes, and the uid of what it touches', () => {
+	it('covers resource UIDs and only the live fields that the plan changes', () => {
 		const digest = digestOf(live(2));
 		expect(
 			digestOf({live: new Map([running(2, 'registry.example.test/web:3'), liveAt('ConfigMap/shop/dropped')])}),

@@ -1,4 +1,4 @@
-/** Small releases for tests of plans: what a person would write down of a history, made into real records and read back. */
+/** Builds real release records, histories and rollback facts from short revision specs. */
 import {Buffer} from 'node:buffer';
 import {gzipSync} from 'node:zlib';
 import {isRollbackHook} from '../../../source/actions/plan/hooks.ts';
@@ -16,7 +16,7 @@ import type {JsonValue} from '../../../source/shared/json.ts';
 import {notRequested, toKnown, type MaybeKnown} from '../../../source/shared/result.ts';
 import {policyOf} from '../../support/builders/policy.ts';
 
-/** One revision as it is told; what is left out is what Helm would have written. */
+/** Describes one revision. Omitted fields default to what Helm would write. */
 export type Told = {
 	readonly revision: number;
 	readonly status: string;
@@ -24,7 +24,7 @@ export type Told = {
 	readonly description?: string;
 	readonly hooks?: readonly unknown[];
 	readonly applyMethod?: string;
-	/** Merged into the body last. */
+	/** Overrides top-level fields of the release payload. */
 	readonly body?: Readonly<Record<string, unknown>>;
 	/** Seconds after the first record. */
 	readonly at?: number;
@@ -55,7 +55,7 @@ const payloadOf = (body: unknown): string => {
 	return Buffer.from(inner).toString('base64');
 };
 
-/** The record of one revision of release `web` in namespace `shop`. */
+/** Builds a release record, by default for release `web` in namespace `shop`. */
 export const recordOf = (told: Told): StoredRecord => {
 	const {
 		revision,
@@ -118,7 +118,7 @@ export const configMaps = (...names: readonly string[]): string =>
 		)
 		.join('');
 
-/** One object of a manifest. */
+/** Builds one manifest document. */
 export const objectOf = (apiVersion: string, kind: string, name: string, rest = ''): string =>
 	`---\n# Source: web/templates/${name}.yaml\napiVersion: ${apiVersion}\nkind: ${kind}\nmetadata:\n  name: ${name}\n${rest}`;
 
@@ -126,10 +126,10 @@ type Parts = Readonly<Record<string, JsonValue>>;
 
 type LiveParts = Parts & {readonly metadata?: Parts};
 
-/** Helm's marks of release `web`. */
+/** Helm's ownership annotations for release `web`. */
 export const marks = {'meta.helm.sh/release-name': 'web', 'meta.helm.sh/release-namespace': 'shop'};
 
-/** A live object at its address, as `ConfigMap/shop/web` or `Deployment.apps/shop/web`: with these annotations, and what else is given. */
+/** Builds a map entry for a live resource at an address such as `Deployment.apps/shop/web`. */
 export const liveAt = (
 	address: string,
 	annotations: Readonly<Record<string, string>> = marks,
@@ -156,7 +156,7 @@ export const liveAt = (
 	];
 };
 
-/** Nothing is there. */
+/** Builds a map entry for a resource that does not exist. */
 export const absentAt = (address: string): readonly [string, MaybeKnown<JsonValue>] => [address, toKnown(null)];
 
 /** A hook as Helm stores it. */
@@ -190,7 +190,7 @@ export const historyOf = (...told: readonly Told[]): History =>
 			.map(record => ({object: record.object, decoded: decodeRecord(record, {maxBytes: 1_000_000})})),
 	);
 
-/** What a cluster of today serves. */
+/** The kinds that the test cluster serves. */
 export const kinds = [
 	...['ConfigMap', 'Secret', 'Service', 'PersistentVolumeClaim'].map(kind => ({
 		apiVersion: 'v1',
@@ -203,10 +203,9 @@ export const kinds = [
 	{apiVersion: 'apiextensions.k8s.io/v1', kind: 'CustomResourceDefinition', namespaced: false},
 ];
 
-/** What a test says of the world around a history. */
 export type Changes = Partial<Omit<RollbackFacts, 'history' | 'to' | 'current' | 'target' | 'hooks'>>;
 
-/** Facts of a healthy world around a history: Helm 4.3.1, fresh discovery, one hour later. */
+/** Builds facts for a healthy cluster with Helm 4.3.1, one hour after the first release record. */
 export const factsOf = (history: History, to: number, changes: Changes = {}): RollbackFacts => {
 	const now = began + 3_600_000;
 	const clientDead = changes.clientDead ?? null;

@@ -25,28 +25,28 @@ const seen: SavedDiagnosis = {
 	target: {revision: 2, why: 'the newest that completed', passedOver: [{revision: 3, why: 'it never completed'}]},
 };
 
-describe('what was seen', () => {
-	it('is read back as it was written', () => {
+describe('saved diagnosis', () => {
+	it('round-trips through serialization', () => {
 		expect(parseSavedDiagnosis(serializeSavedDiagnosis(seen))).toEqual(seen);
 	});
 
 	it.each([
 		['', 'nothing'],
-		['{', 'what is cut off'],
+		['{', 'truncated JSON'],
 		['[]', 'a list'],
 		[JSON.stringify({...seen, findings: null}), 'no findings'],
-		[JSON.stringify({...seen, findings: [{}]}), 'a finding without words'],
+		[JSON.stringify({...seen, findings: [{}]}), 'an empty finding'],
 		[
 			JSON.stringify({...seen, findings: [{...seen.findings[0], evidence: [{what: 'a', where: 'b'}]}]}),
-			'evidence that does not say whether it was seen',
+			'evidence without the seen field',
 		],
-		[JSON.stringify({...seen, target: {revision: '2', why: '', passedOver: []}}), 'a target that is no number'],
-		[JSON.stringify({...seen, recommended: {title: 'x', command: 1, needs: null}}), 'a command that is no text'],
-	])('is nothing where the file holds %s (%s)', text => {
+		[JSON.stringify({...seen, target: {revision: '2', why: '', passedOver: []}}), 'a non-numeric target revision'],
+		[JSON.stringify({...seen, recommended: {title: 'x', command: 1, needs: null}}), 'a non-string command'],
+	])('rejects the malformed content %s (%s)', text => {
 		expect(parseSavedDiagnosis(text)).toBeNull();
 	});
 
-	it('never fails, whatever the file holds', () => {
+	it('never throws on arbitrary JSON', () => {
 		fc.assert(
 			fc.property(fc.jsonValue(), value => {
 				const read = parseSavedDiagnosis(JSON.stringify(value));
@@ -71,8 +71,8 @@ const cut = buildAuditEntries([
 	},
 ]);
 
-describe('what is left to do', () => {
-	it('begins with an act that has no end, then what is recommended, then the tool that was paused', () => {
+describe('listFollowUpTasks', () => {
+	it('lists an unfinished action, then the recommendation, then resuming Flux', () => {
 		expect(
 			listFollowUpTasks(seen, [{tool: 'flux', mark: 'helm.toolkit.fluxcd.io/name', where: 'record 3'}], cut),
 		).toEqual([
@@ -88,7 +88,7 @@ describe('what is left to do', () => {
 		]);
 	});
 
-	it('does not name a run of a group that was cut off and gone on with', () => {
+	it('omits an interrupted group run that was later resumed', () => {
 		const [first] = cut;
 		const group = {...first!, action: 'group-rollback'};
 		const tell = (acts: typeof cut): readonly string[] =>
@@ -100,7 +100,7 @@ describe('what is left to do', () => {
 		]);
 	});
 
-	it('is to decide where nothing could be recommended, and nothing of what is only told', () => {
+	it('asks for a decision when there is no recommendation, ignoring info findings', () => {
 		const [finding] = seen.findings;
 		expect(
 			listFollowUpTasks(
@@ -111,7 +111,7 @@ describe('what is left to do', () => {
 		).toEqual([{what: 'Decide: The upgrade to 3 was cut off.', command: null}]);
 	});
 
-	it('names no owner to resume where nothing was done', () => {
+	it('does not suggest resuming a GitOps tool when no action was run', () => {
 		expect(
 			listFollowUpTasks(
 				{...seen, recommended: null, findings: []},

@@ -1,4 +1,4 @@
-/** One test a stop: what raises it, what does not, and whether it may be acknowledged. */
+/** Tests what raises each rollback blocker and whether it can be acknowledged. */
 import {describe, expect, it} from 'vitest';
 import {listOwnersToConfirm} from '../../../source/actions/plan/build.ts';
 import type {Plan} from '../../../source/actions/plan/types.ts';
@@ -42,12 +42,12 @@ const dropping = (object: string): readonly Told[] => [
 	{revision: 2, status: 'deployed', manifest: configMaps('web') + object},
 ];
 
-describe('a rollback without anything against it', () => {
-	it('goes', () => {
+describe('a rollback without blockers', () => {
+	it('allows a rollback from a stale pending-upgrade', () => {
 		expect(planOf(stuck, 2)).toMatchObject({verdict: 'go', reasons: []});
 	});
 
-	it('goes from every other state that Helm can roll back from', () => {
+	it('allows a rollback from failed, pending-rollback and uninstalled', () => {
 		expect(
 			stops(
 				[
@@ -78,8 +78,8 @@ describe('a rollback without anything against it', () => {
 	});
 });
 
-describe('names', () => {
-	it('that Helm refuses stop, and no command is made', () => {
+describe('name validation', () => {
+	it('blocks an invalid release name and builds no command', () => {
 		const plan = planOf(stuck, 2, {
 			release: {namespace: 'shop', name: '--kube-token=x', revision: 3, driver: 'secret'},
 		});
@@ -87,31 +87,31 @@ describe('names', () => {
 		expect(plan.steps.find(({id}) => id === 'run')!.command).toBeNull();
 	});
 
-	it('of a context or a flag with a line break stop', () => {
+	it('blocks a context or flag that contains a control character', () => {
 		const {cluster} = factsOf(historyOf(...stuck), 2);
 		expect(stops(stuck, 2, {cluster: {...cluster, context: 'a\nb'}})).toEqual(['bad-name']);
 		expect(stops(stuck, 2, {helmFlags: ['--kubeconfig=a\u{1B}b']})).toEqual(['bad-name']);
 	});
 });
 
-describe('the target', () => {
-	it('must be there', () => {
+describe('target revision', () => {
+	it('blocks a target revision that does not exist', () => {
 		expect(stops(stuck, 7)).toContain('target-missing');
 	});
 
-	it('must be readable for Helm', () => {
+	it('blocks a target revision that Helm cannot decode', () => {
 		expect(
 			stops([{revision: 1, status: 'superseded', broken: 'bm90IGEgcmVsZWFzZQ=='}, ...stuck.slice(1)], 1),
 		).toContain('target-undecodable');
 	});
 
-	it('must have info, or Helm crashes', () => {
+	it('blocks a target without an info field, which would crash Helm', () => {
 		expect(stops([{revision: 1, status: 'superseded', body: {info: undefined}}, ...stuck.slice(1)], 1)).toContain(
 			'record-without-info',
 		);
 	});
 
-	it('should have completed, by status and description', () => {
+	it('blocks a target whose status or description shows that it never succeeded', () => {
 		expect(stops([{revision: 1, status: 'failed'}, ...stuck.slice(1)], 1)).toEqual(['target-not-completed']);
 		expect(
 			stops(
@@ -125,12 +125,12 @@ describe('the target', () => {
 		expect(stops(stuck, 3)).toEqual(['target-not-completed']);
 	});
 
-	it('may be the one that ran until the uninstall', () => {
+	it('allows an uninstalled or uninstalling revision as the target', () => {
 		expect(stops([{revision: 1, status: 'uninstalled'}], 1)).toEqual([]);
 		expect(stops([{revision: 1, status: 'uninstalling', at: 0}], 1)).toEqual([]);
 	});
 
-	it('should differ from what is deployed', () => {
+	it('blocks a target with the same manifest as the deployed revision', () => {
 		const same: readonly Told[] = [
 			{revision: 1, status: 'superseded'},
 			{revision: 2, status: 'deployed'},
@@ -139,7 +139,7 @@ describe('the target', () => {
 		expect(stops(same, 2)).toEqual(['same-manifest']);
 	});
 
-	it('may be the same as what failed or was cut off: the rollback then ends that state', () => {
+	it('allows an identical manifest when the latest revision is failed or pending', () => {
 		expect(
 			stops(
 				[
@@ -161,42 +161,42 @@ describe('the target', () => {
 	});
 });
 
-describe('the newest record', () => {
-	it('must be readable for Helm', () => {
+describe('undecodable records', () => {
+	it('blocks when Helm cannot decode the latest revision', () => {
 		expect(stops([...stuck, {revision: 4, status: 'deployed', broken: 'AAAA'}], 2)).toContain('newest-undecodable');
 	});
 
-	it('may have unreadable ones below it, which are named', () => {
+	it('only warns about an undecodable older revision', () => {
 		const plan = planOf([{revision: 1, status: 'superseded', broken: 'AAAA'}, ...stuck.slice(1)], 2);
 		expect(plan.verdict).toBe('go');
 		expect(plan.notes.join('\n')).toContain('sh.helm.release.v1.web.v1');
 	});
 });
 
-describe('a record that is elsewhere', () => {
+describe('misplaced records', () => {
 	it.each([
 		['namespace', {revision: 1, status: 'superseded', body: {namespace: 'other'}}],
 		['name', {revision: 1, status: 'superseded', body: {name: 'other'}}],
 		['revision', {revision: 1, status: 'superseded', body: {version: 9}}],
-	] satisfies ReadonlyArray<[string, Told]>)('by its %s stops', (_, told) => {
+	] satisfies ReadonlyArray<[string, Told]>)('blocks a record whose payload has a different %s', (_, told) => {
 		expect(stops([told, ...stuck.slice(1)], 2)).toContain('record-elsewhere');
 	});
 });
 
-describe('a lock', () => {
+describe('pending revisions', () => {
 	const held: Changes = {lock: {revision: 3, verdict: 'held', since: null, reasons: ['It was created 12 s ago.']}};
 
-	it.each(['held', 'cannot-tell', 'final-write-lost'] as const)('that is %s stops', verdict => {
+	it.each(['held', 'cannot-tell', 'final-write-lost'] as const)('blocks when the lock verdict is %s', verdict => {
 		const plan = planOf(stuck, 2, {lock: {...held.lock!, verdict}});
 		expect(codesOf(plan)).toEqual(['lock-not-stale']);
 		expect(plan.reasons[0]).toMatchObject({acknowledge: null, acknowledged: false});
 	});
 
-	it('blocks despite --client-dead while its client is seen alive', () => {
+	it('blocks despite --client-dead when the Helm client is known to be running', () => {
 		expect(stops(stuck, 2, {...held, clientDead: 'my ssh died'})).toEqual(['lock-not-stale']);
 	});
 
-	it("is lifted by a person's word alone, which the plan repeats", () => {
+	it('overrides the lock with --client-dead but not with --acknowledge', () => {
 		expect(stops(stuck, 2, {...held, acknowledge: ['lock-not-stale']})).toEqual(['lock-not-stale']);
 		const plan = planOf(stuck, 2, {
 			lock: {...held.lock!, verdict: 'cannot-tell'},
@@ -206,20 +206,20 @@ describe('a lock', () => {
 		expect(plan.notes.join('\n')).toContain('the runner was evicted');
 	});
 
-	it('is judged by age', () => {
+	it('blocks a recent pending revision unless --client-dead is set', () => {
 		const young = [...stuck.slice(0, 2), {...stuck[2]!, at: 3590}];
 		expect(stops(young, 2)).toEqual(['lock-not-stale']);
 		expect(stops(young, 2, {clientDead: 'it was me'})).toEqual([]);
 	});
 });
 
-describe('an uninstall under way', () => {
+describe('an uninstall in progress', () => {
 	const uninstalling = (at: number): readonly Told[] => [
 		{revision: 1, status: 'superseded', manifest: configMaps('other')},
 		{revision: 2, status: 'uninstalling', at},
 	];
 
-	it('stops while it is young', () => {
+	it('blocks while the uninstall may still be running', () => {
 		expect(stops(uninstalling(3595), 1)).toEqual(['uninstall-may-run']);
 		expect(stops(uninstalling(100), 1)).toEqual([]);
 		expect(stops(uninstalling(100), 1, {now: null})).toEqual(['uninstall-may-run']);
@@ -227,13 +227,13 @@ describe('an uninstall under way', () => {
 	});
 });
 
-describe('an owner', () => {
+describe('releases managed by another tool', () => {
 	const owners = [
 		{tool: 'flux', mark: 'helm.toolkit.fluxcd.io/name', where: 'record 3'},
 		{tool: 'terraform', mark: 'written by terraform-provider-helm', where: 'record 3'},
 	] as const;
 
-	it('stops, each by itself, and says how it is paused', () => {
+	it('raises one blocker per tool and explains how to pause it', () => {
 		const plan = planOf(stuck, 2, {owners});
 		expect(plan).toMatchObject({
 			verdict: 'stop',
@@ -250,7 +250,7 @@ describe('an owner', () => {
 		expect(listOwnersToConfirm(plan)).toEqual([]);
 	});
 
-	it('goes on when it was paused and acknowledged: its name is typed then, and the last thing said is how to let it go on', () => {
+	it('asks to confirm each acknowledged tool and explains how to resume it', () => {
 		const plan = planOf(stuck, 2, {owners, acknowledge: ['owned-elsewhere']});
 		expect(plan.verdict).toBe('go');
 		expect(listOwnersToConfirm(plan)).toEqual(['flux', 'terraform']);
@@ -261,10 +261,10 @@ describe('an owner', () => {
 	});
 });
 
-describe('kinds', () => {
+describe('API availability', () => {
 	const widget = objectOf('example.com/v1', 'Widget', 'w');
 
-	it('that are not served stop, in the newest manifest as in the target', () => {
+	it('blocks an unserved kind in the latest or the target manifest', () => {
 		expect(stops(dropping(widget), 1)).toEqual(['kind-not-served']);
 		expect(
 			stops(
@@ -277,7 +277,7 @@ describe('kinds', () => {
 		).toEqual(['kind-not-served']);
 	});
 
-	it('are told once each, with where they stand', () => {
+	it('reports each unserved kind once, with its revision and line', () => {
 		const plan = planOf(
 			[
 				{revision: 1, status: 'superseded', manifest: widget},
@@ -289,11 +289,11 @@ describe('kinds', () => {
 		expect(plan.reasons[0]!.message).toContain('newest revision (2), line 3');
 	});
 
-	it('are their version too', () => {
+	it('blocks a removed API version of a served kind', () => {
 		expect(stops(dropping(objectOf('apps/v1beta1', 'Deployment', 'w')), 1)).toEqual(['kind-not-served']);
 	});
 
-	it("of the target's rollback hooks count, those of other hooks do not", () => {
+	it('checks the API versions of rollback hooks but not of other hooks', () => {
 		const hooks = [
 			hookOf('a', 'pre-rollback', {apiVersion: 'batch/v1beta1'}),
 			hookOf('b', 'pre-upgrade', {apiVersion: 'batch/v2alpha1'}),
@@ -309,20 +309,20 @@ describe('kinds', () => {
 		]);
 	});
 
-	it('of a group that did not answer stop with other words', () => {
+	it('distinguishes an unavailable API group from an unserved kind', () => {
 		expect(
 			stops(dropping(widget), 1, {served: toKnown({kinds: [], unavailableGroups: ['example.com/v1', 'v1']})}),
 		).toEqual(['kind-unanswered', 'kind-unanswered']);
 	});
 
-	it('that nobody could ask for stop, except for files', () => {
+	it('blocks when API discovery fails, but only warns when working from files', () => {
 		expect(stops(stuck, 2, {served: {known: false, why: 'failed'}})).toEqual(['discovery-failed']);
 		expect(planOf(stuck, 2, {served: notRequested, backend: 'folder'}).notes.join('\n')).toContain('Not checked');
 	});
 });
 
-describe('a document that Helm cannot build', () => {
-	it('stops in either manifest', () => {
+describe('invalid manifests', () => {
+	it('blocks an invalid document in the latest or the target manifest', () => {
 		expect(stops(dropping('---\n# Source: web/templates/bad.yaml\nkind: [\n'), 1)).toEqual(['manifest-unreadable']);
 		expect(
 			stops(
@@ -349,39 +349,39 @@ describe('a document that Helm cannot build', () => {
 	});
 });
 
-describe('dropped objects', () => {
+describe('resources that the rollback deletes', () => {
 	const claim = objectOf('v1', 'PersistentVolumeClaim', 'data');
 	const address = 'PersistentVolumeClaim/shop/data';
 
 	it.each([
-		['a claim', claim, address],
+		['a PVC', claim, address],
 		['a namespace', objectOf('v1', 'Namespace', 'data'), 'Namespace/data'],
 		[
 			'a CRD',
 			objectOf('apiextensions.k8s.io/v1', 'CustomResourceDefinition', 'widgets.example.com'),
 			'CustomResourceDefinition.apiextensions.k8s.io/widgets.example.com',
 		],
-	])('that are %s stop, seen or not', (_, manifest, object) => {
+	])('blocks deleting %s, whether or not the live resource was read', (_, manifest, object) => {
 		expect(planOf(dropping(manifest), 1).reasons).toMatchObject([
 			{code: 'deletes-data', object, acknowledge: null},
 		]);
 		expect(planOf(dropping(manifest), 1, live(object, {})).reasons).toMatchObject([{code: 'deletes-data', object}]);
 	});
 
-	it('that the live annotation keeps exactly do not stop', () => {
+	it('honors a live resource policy only when it is exactly "keep"', () => {
 		expect(stops(dropping(claim), 1, live(address, {'helm.sh/resource-policy': 'keep'}))).toEqual([]);
 		expect(stops(dropping(claim), 1, live(address, {'helm.sh/resource-policy': ' Keep '}))).toEqual([
 			'deletes-data',
 		]);
 	});
 
-	it('that the manifest alone keeps stop: Helm looks at the live object', () => {
+	it('ignores a keep policy that is only in the manifest, as Helm does', () => {
 		expect(
 			stops(dropping(`${claim}  annotations:\n    helm.sh/resource-policy: keep\n`), 1, live(address, {})),
 		).toEqual(['deletes-data']);
 	});
 
-	it('that are not there may be acknowledged', () => {
+	it('allows acknowledging the deletion of a PVC that no longer exists', () => {
 		expect(planOf(dropping(claim), 1, live(address, null)).reasons).toMatchObject([
 			{code: 'deletes-data-absent', acknowledge: 'deletes-data-absent'},
 		]);
@@ -390,7 +390,7 @@ describe('dropped objects', () => {
 		);
 	});
 
-	it('that are in the target are no loss', () => {
+	it('does not block a PVC that the target revision also has', () => {
 		expect(
 			stops(
 				[
@@ -402,7 +402,7 @@ describe('dropped objects', () => {
 		).toEqual([]);
 	});
 
-	it('that belong to another release now stop', () => {
+	it('blocks deleting a resource that another release now owns', () => {
 		const marks = {'meta.helm.sh/release-name': 'api', 'meta.helm.sh/release-namespace': 'shop'};
 		const told = dropping(configMaps('extra'));
 		expect(stops(told, 1, live('ConfigMap/shop/extra', marks))).toEqual(['deletes-foreign']);
@@ -423,8 +423,8 @@ describe('dropped objects', () => {
 	});
 });
 
-describe('objects that the target brings back', () => {
-	it('and that belong to another release now are a stop to acknowledge', () => {
+describe('resources that the rollback restores', () => {
+	it('requires acknowledgment to take over a resource of another release', () => {
 		const told: readonly Told[] = [
 			{revision: 1, status: 'superseded', manifest: configMaps('web', 'old')},
 			{revision: 2, status: 'deployed'},
@@ -437,10 +437,10 @@ describe('objects that the target brings back', () => {
 	});
 });
 
-describe('Helm', () => {
+describe('Helm version', () => {
 	const helm3 = {path: 'helm', version: 'v3.22.0', major: 3, minor: 22, supported: true};
 
-	it('3 on a record of Helm 4 stops until acknowledged', () => {
+	it('requires acknowledgment to use Helm 3 on a release applied by Helm 4', () => {
 		const told = stuck.map(one => ({...one, applyMethod: 'ssa'}));
 		expect(planOf(told, 2, {helm: helm3})).toMatchObject({
 			verdict: 'stop',
@@ -454,13 +454,13 @@ describe('Helm', () => {
 		expect(stops(stuck, 2, {helm: helm3})).toEqual([]);
 	});
 
-	it('of any release on a record applied in sequence stops until acknowledged', () => {
+	it('blocks a rollback of a release that uses resource sequencing', () => {
 		expect(stops([...stuck.slice(0, 2), {...stuck[2]!, body: {sequenced: true}}], 2)).toEqual([
 			'helm-drops-sequence',
 		]);
 	});
 
-	it('that is missing or unknown stops, and the command is still shown', () => {
+	it('blocks when Helm is missing or unsupported but still shows the command', () => {
 		const plan = planOf(stuck, 2, {
 			helm: null,
 			helmProblem: {code: 'helm-missing', message: 'No Helm was found in PATH.', hint: null},
@@ -488,7 +488,7 @@ describe('Helm', () => {
 		).toEqual(['helm-unsupported']);
 	});
 
-	it('can be acknowledged when it is old, but not when it is Helm 2 or has no version', () => {
+	it('allows acknowledging an old Helm 3, but not Helm 2 or an unknown version', () => {
 		const acknowledge = ['helm-unsupported'];
 		expect(
 			planOf(stuck, 2, {acknowledge, helm: {...helm3, version: 'v3.13.3', minor: 13, supported: false}}).verdict,
@@ -509,7 +509,7 @@ describe('Helm', () => {
 		[0, true],
 		[1, true],
 		[2, false],
-	])('4.%i blocks an apiVersion change: %s', (minor, isBlocked) => {
+	])('blocks an apiVersion change with Helm 4.%i: %s', (minor, isBlocked) => {
 		const history: readonly Told[] = [
 			{revision: 1, status: 'superseded', manifest: objectOf('autoscaling/v1', 'HorizontalPodAutoscaler', 'web')},
 			{revision: 2, status: 'deployed', manifest: objectOf('autoscaling/v2', 'HorizontalPodAutoscaler', 'web')},
@@ -521,13 +521,13 @@ describe('Helm', () => {
 		).toBe(isBlocked);
 	});
 
-	it('is not looked for in files', () => {
+	it('does not require Helm when working from files', () => {
 		expect(stops(stuck, 2, {helm: null, backend: 'folder', served: notRequested})).toEqual([]);
 	});
 });
 
-describe('acknowledging', () => {
-	it('lifts what it names and nothing else', () => {
+describe('--acknowledge', () => {
+	it('clears only the named blockers', () => {
 		const told = [
 			{revision: 1, status: 'failed', manifest: configMaps('web')},
 			{revision: 2, status: 'deployed', body: {sequenced: true}},
@@ -539,13 +539,13 @@ describe('acknowledging', () => {
 		).toBe('go');
 	});
 
-	it('is offered for known codes alone', () => {
+	it('offers only known blocker codes', () => {
 		expect([...acknowledgeableBlockerCodes].every(code => blockerCodes.includes(code))).toBe(true);
 	});
 });
 
-describe('a body that was not read', () => {
-	it('stops where it matters', () => {
+describe('unread release records', () => {
+	it('blocks when the required record payloads were not read', () => {
 		const history = historyOf(...stuck);
 		const unread = {
 			...history,

@@ -38,7 +38,7 @@ const there = (
 	at = address,
 ): ReadonlyMap<string, LiveHookResource> => new Map([[at, {live: toKnown(live), dryRunResult: tried}]]);
 
-/** The plan of going back to revision 1, whose hook this is. */
+/** Plans a rollback to revision 1, which has the given hook. */
 const planOf = (choice: HookChoice, applyMethod: 'ssa' | 'csa', changes: Changes = {}): RollbackPlan =>
 	buildRollbackPlan(
 		factsOf(
@@ -61,8 +61,8 @@ const messageOf = ({reasons}: RollbackPlan): string | undefined =>
 
 const applied: DryRunResult = {kind: 'applied', value: null, conflicts: []};
 
-describe('an object of an earlier run of a hook', () => {
-	it('makes the hook fail where Helm applies client-side, of whatever kind it is', () => {
+describe('leftover hook resources', () => {
+	it('predicts a hook failure for any kind with client-side apply', () => {
 		const plan = planOf({}, 'csa', {hookObjects: there(ended('Complete'))});
 		expect(codesOf(plan)).toEqual([`hook-object-fails ${address}`]);
 		expect(plan.verdict).toBe('stop');
@@ -76,7 +76,7 @@ describe('an object of an earlier run of a hook', () => {
 		).toEqual(['hook-object-fails ConfigMap/shop/migrate']);
 	});
 
-	it('counts as a run that never was where Helm applies server-side and the Job is complete', () => {
+	it('warns that server-side apply does not rerun a completed Job', () => {
 		const plan = planOf({}, 'ssa', {hookObjects: there(ended('Complete'), applied)});
 		expect(codesOf(plan)).toEqual([`hook-object-exists ${address}`]);
 		expect(messageOf(plan)).toContain('counts the hook as succeeded');
@@ -91,15 +91,15 @@ describe('an object of an earlier run of a hook', () => {
 
 	it.each<readonly [string, JsonValue, DryRunResult, string]>([
 		['failed', ended('Failed'), applied, 'hook-object-fails'],
-		['still at work', job({active: 1}), applied, 'hook-object-exists'],
+		['still running', job({active: 1}), applied, 'hook-object-exists'],
 		[
-			'of another template',
+			'based on another template',
 			ended('Complete'),
 			{kind: 'refused', code: 'invalid', message: 'spec.template: field is immutable', verb: null},
 			'hook-object-fails',
 		],
 		[
-			'of somebody else',
+			'owned by another field manager',
 			ended('Complete'),
 			{
 				kind: 'applied',
@@ -108,11 +108,11 @@ describe('an object of an earlier run of a hook', () => {
 			},
 			'hook-object-fails',
 		],
-	])('that is %s is told as what it is where Helm applies server-side', (_, live, tried, code) => {
+	])('blocks server-side apply when the leftover Job is %s', (_, live, tried, code) => {
 		expect(codesOf(planOf({}, 'ssa', {hookObjects: there(live, tried)}))).toEqual([`${code} ${address}`]);
 	});
 
-	it('is no matter where it is not there, where the policy takes it away, where hooks are left out, or where Helm need not wait for it', () => {
+	it('does not block when the hook resource is absent, deleted first, skipped or not awaited', () => {
 		const live = there(ended('Complete'), applied);
 		expect(codesOf(planOf({}, 'csa', {hookObjects: there(null)}))).toEqual([]);
 		expect(codesOf(planOf({}, 'csa'))).toEqual([]);
@@ -131,7 +131,7 @@ describe('an object of an earlier run of a hook', () => {
 		).toEqual([]);
 	});
 
-	it('is left by the hook itself where it runs before and after', () => {
+	it('detects a hook that collides with itself by running both pre- and post-rollback', () => {
 		const both = {events: ['pre-rollback', 'post-rollback']};
 		const nothing = {hookObjects: there(null)};
 		const plan = planOf(both, 'csa', nothing);
@@ -139,13 +139,13 @@ describe('an object of an earlier run of a hook', () => {
 		expect(messageOf(plan)).toContain('all is applied by then');
 		expect(codesOf(planOf(both, 'ssa', nothing))).toEqual([`hook-object-exists ${address}`]);
 		expect(codesOf(planOf({...both, policies: ['hook-succeeded']}, 'csa', nothing))).toEqual([]);
-		// One that is in the way of the first run is told once.
+		// A resource that already blocks the first run is reported only once.
 		expect(codesOf(planOf(both, 'csa', {hookObjects: there(ended('Complete'))}))).toEqual([
 			`hook-object-fails ${address}`,
 		]);
 	});
 
-	it('that may not be read is never taken for one that is not there', () => {
+	it('does not treat an unreadable hook resource as absent', () => {
 		const unread: MaybeKnown<JsonValue> = {known: false, why: 'forbidden', verb: 'get Job'};
 		expect(
 			codesOf(planOf({}, 'ssa', {hookObjects: new Map([[address, {live: unread, dryRunResult: null}]])})),

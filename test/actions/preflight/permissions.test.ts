@@ -1,4 +1,4 @@
-/** The rights that the writes of a plan take are asked for with the plan, so that nobody starts what the server will refuse. */
+/** Planning checks RBAC permissions so that an action does not start and then fail partway. */
 import {describe, expect, it} from 'vitest';
 import type {Plan} from '../../../source/actions/plan/types.ts';
 import {planUndo} from '../../../source/actions/undo/action.ts';
@@ -20,7 +20,7 @@ type Case = {
 	readonly takes: readonly string[];
 };
 
-/** A release whose lock was ended, and the backup of that. */
+/** Creates a release that has been unlocked, which leaves a backup to undo. */
 const ended = async (): Promise<RollbackWorld> => {
 	const world = worldFor('failed');
 	const {run} = await confirmUnlock(world.session, 'failed');
@@ -35,35 +35,35 @@ const newestBackup = async ({files}: Session): Promise<string> => {
 
 const cases: readonly Case[] = [
 	{
-		plan: 'marking a lock failed',
+		plan: 'unlock --to failed',
 		make: async () => worldFor('failed'),
 		planAction: async session =>
 			valueIn(await drainSteps(planUnlock(session, {...release, strategy: 'failed'}, signal))),
 		takes: ['update secrets'],
 	},
 	{
-		plan: 'setting a lock aside',
+		plan: 'unlock --to aside',
 		make: async () => worldFor('aside'),
 		planAction: async session =>
 			valueIn(await drainSteps(planUnlock(session, {...release, strategy: 'aside'}, signal))),
 		takes: ['delete secrets'],
 	},
 	{
-		plan: 'an undo',
+		plan: 'undo',
 		make: ended,
 		planAction: async session =>
 			valueIn(await drainSteps(planUndo(session, {id: await newestBackup(session), acknowledge: []}, signal))),
 		takes: ['update secrets'],
 	},
 	{
-		plan: 'bringing an uninstall back',
+		plan: 'uninstall --bring-back',
 		make: async () => worldOf(stuck, {live: live('web', 'more')}),
 		planAction: async session => valueIn(await drainSteps(planCancelUninstall(session, release, signal))),
 		takes: ['update secrets'],
 	},
 ];
 
-/** The session as it is for somebody who lacks rights; what was asked comes along. */
+/** Wraps a session to deny the given permissions and record every access check. */
 const without = (
 	session: Session,
 	denied: readonly string[],
@@ -86,14 +86,14 @@ const without = (
 };
 
 describe.each(cases)('$plan', ({make, planAction: rehearse, takes}) => {
-	it('stops where a right that it takes is missing', async () => {
+	it('blocks when a required permission is missing', async () => {
 		const {session} = await make();
 		const plan = await rehearse(without(session, takes).session);
 		expect(plan.reasons.map(({code}) => code)).toContain('may-not-write');
 		expect(plan.verdict).toBe('stop');
 	});
 
-	it('asks for nothing that it does not take', async () => {
+	it('checks the required permissions and passes when they are granted', async () => {
 		const {session} = await make();
 		const {session: asking, asked} = without(session, []);
 		const plan = await rehearse(asking);

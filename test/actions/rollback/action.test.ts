@@ -21,7 +21,7 @@ const valueOf = (result: Result<RollbackOutcome>): RollbackOutcome => {
 	return result.value;
 };
 
-/** The world with another Helm, which does what `act` does and ends as it says. */
+/** Replaces the fixture's Helm runner. */
 const withHelm = (
 	world: RollbackWorld,
 	act: (arguments_: readonly string[], signal: AbortSignal) => AsyncGenerator<string, Result<HelmExit>, void>,
@@ -33,8 +33,8 @@ const withHelm = (
 const exit = (exitCode: number | null, signal: string | null = null): Result<HelmExit> =>
 	ok({exitCode, signal, output: '', outputFile: '/state/runs/x.log'});
 
-describe('a rollback of a stuck release', () => {
-	it('saves, runs, checks and watches, and Helm can go on', async () => {
+describe('rolling back a stuck release', () => {
+	it('backs up, runs Helm, verifies the result and watches for late writes', async () => {
 		const world = worldOf(stuck);
 		const {result, partials} = await execute(world, await planOf(world));
 		const outcome = valueOf(result);
@@ -62,7 +62,7 @@ describe('a rollback of a stuck release', () => {
 		expect(outcome.facts[0]).toBe('The newest record is revision 4, deployed.');
 	});
 
-	it('saves every record byte for byte before anything is run', async () => {
+	it('backs up every release record byte for byte before running Helm', async () => {
 		const world = worldOf(stuck);
 		const before = world.memory.records.all().map(({object, raw}) => [`${object.name}.json`, raw] as const);
 		await execute(world, await planOf(world));
@@ -74,7 +74,7 @@ describe('a rollback of a stuck release', () => {
 		expect(JSON.parse(plan!)).toMatchObject({action: 'rollback', writes: []});
 	});
 
-	it('writes down every step, with the digest, and the word that a client is dead', async () => {
+	it('journals every step with the digest and the --client-dead reason', async () => {
 		const world = worldOf([stuck[0]!, stuck[1]!, {...stuck[2]!, at: 3590}], {
 			session: {clientDead: 'the runner was evicted'},
 		});
@@ -102,7 +102,7 @@ describe('a rollback of a stuck release', () => {
 		expect(lines[0]!.reason).toBe('the runner was evicted');
 	});
 
-	it('runs exactly the command that was shown, without the program', async () => {
+	it('runs Helm with exactly the arguments in the plan', async () => {
 		const world = worldOf(stuck);
 		const plan = await planOf(world);
 		const seen: Array<readonly string[]> = [];
@@ -114,14 +114,14 @@ describe('a rollback of a stuck release', () => {
 		expect(seen).toEqual([plan.steps.find(({id}) => id === 'run')!.command!.slice(1)]);
 	});
 
-	it('does not watch when there was no lock', async () => {
+	it('skips the watch when no revision was pending', async () => {
 		const world = worldOf(failed);
 		const {result} = await execute(world, await planOf(world));
 		expect(valueOf(result)).toMatchObject({watch: null, phase: 'done'});
 	});
 });
 
-describe('a plan that moved', () => {
+describe('stale plans', () => {
 	const moves: ReadonlyArray<[string, (world: RollbackWorld) => void]> = [
 		[
 			'a new revision',
@@ -130,19 +130,19 @@ describe('a plan that moved', () => {
 			},
 		],
 		[
-			'a record that was written again',
+			'an updated record',
 			world => {
 				writeAs(world, 'kubectl-edit', stuck[0]!);
 			},
 		],
 		[
-			'a record that is gone',
+			'a deleted record',
 			world => {
 				world.memory.records.remove(recordOf(stuck[0]!).object);
 			},
 		],
 		[
-			'a record that was made anew',
+			'a recreated record',
 			world => {
 				world.memory.records.remove(recordOf(stuck[0]!).object);
 				writeAs(world, 'Helm', stuck[0]!);
@@ -150,7 +150,7 @@ describe('a plan that moved', () => {
 		],
 	];
 
-	it.each(moves)('by %s is refused, and nothing is run or saved', async (_, move) => {
+	it.each(moves)('rejects a plan made stale by %s and writes nothing', async (_, move) => {
 		const world = worldOf(stuck);
 		const plan = await planOf(world);
 		move(world);
@@ -161,7 +161,7 @@ describe('a plan that moved', () => {
 		expect(world.memory.files.backups.size).toBe(0);
 	});
 
-	it('while the records are saved is refused before Helm starts', async () => {
+	it('does not start Helm when a revision appears during the backup', async () => {
 		const world = worldOf(stuck);
 		const plan = await planOf(world);
 		const {result} = await execute(world, plan, {
@@ -177,7 +177,7 @@ describe('a plan that moved', () => {
 		expect(world.memory.files.journalled.at(-1)).toMatchObject({step: null, result: 'not run', reason: 'moved'});
 	});
 
-	it('by an object that is kept now is refused', async () => {
+	it('rejects the plan when a kept resource has since been deleted', async () => {
 		const world = worldOf(stuck, {
 			live: [
 				{
@@ -207,7 +207,7 @@ describe('a plan that moved', () => {
 		});
 	});
 
-	it('by a field that the plan changes is refused, with the field named; by any other it is not', async () => {
+	it('rejects the plan when a planned field or UID changed, but ignores other fields', async () => {
 		const told: readonly Told[] = [
 			{revision: 1, status: 'superseded', manifest: `${configMaps('web')}data: {mode: blue}\n`},
 			{revision: 2, status: 'failed', manifest: configMaps('web')},
@@ -276,7 +276,7 @@ describe('a plan that moved', () => {
 		expect(beside.ok).toBe(true);
 	});
 
-	it('by a kind that is gone now is stopped', async () => {
+	it('blocks when a kind is no longer served', async () => {
 		const world = worldOf(stuck);
 		const plan = await planOf(world);
 		const {cluster} = world.session;
@@ -292,7 +292,7 @@ describe('a plan that moved', () => {
 		expect(ledgerOf(world)).toHaveLength(3);
 	});
 
-	it('to another cluster is refused', async () => {
+	it('rejects a plan made for another cluster', async () => {
 		const world = worldOf(stuck);
 		const plan = await planOf(world);
 		const {cluster} = world.session;
@@ -305,8 +305,8 @@ describe('a plan that moved', () => {
 	});
 });
 
-describe('a plan that may not run', () => {
-	it('is refused in a session that is read-only or of files', async () => {
+describe('plans that cannot run', () => {
+	it('rejects a plan in a read-only or offline session', async () => {
 		const world = worldOf(stuck);
 		const plan = await planOf(world);
 		for (const change of [{readOnly: true}, {backend: 'folder' as const}]) {
@@ -317,14 +317,14 @@ describe('a plan that may not run', () => {
 		expect(ledgerOf(world)).toHaveLength(3);
 	});
 
-	it('is refused while a reason stands', async () => {
+	it('rejects a plan with an unacknowledged blocker', async () => {
 		const world = worldOf([stuck[0]!, stuck[1]!, {...stuck[2]!, at: 3590}]);
 		const {result} = await execute(world, await planOf(world));
 		expect(result).toMatchObject({ok: false, problem: {code: 'plan-stopped'}});
 		expect(world.memory.files.journalled).toEqual([]);
 	});
 
-	it('is refused when journal or backup cannot be written', async () => {
+	it('changes nothing when the journal or backup cannot be written', async () => {
 		const world = worldOf(stuck);
 		const plan = await planOf(world);
 		const unwritable = async () => fail('state-unwritable', 'The disk is full.');
@@ -340,8 +340,8 @@ describe('a plan that may not run', () => {
 	});
 });
 
-describe('a Helm that fails', () => {
-	it('is told with its own error, the state of the records and what to do; the last partial value has history before and after', async () => {
+describe('Helm failures', () => {
+	it("reports Helm's error, the next step and the history before and after", async () => {
 		const world = withHelm(worldOf(failed), async function* () {
 			writeAs(world, 'Helm', {
 				revision: 4,
@@ -373,7 +373,7 @@ describe('a Helm that fails', () => {
 		expect(world.memory.files.journalled.at(-1)).toMatchObject({step: null, result: 'failed'});
 	});
 
-	it('is told when it says success and the records do not', async () => {
+	it('fails when Helm reports success but creates no revision', async () => {
 		const world = withHelm(worldOf(failed), async function* () {
 			yield 'Rollback was a success! Happy Helming!';
 			return exit(0);
@@ -394,7 +394,7 @@ describe('a Helm that fails', () => {
 		expect(JSON.stringify(world.memory.files.journalled)).not.toContain('hunter2secret');
 	});
 
-	it('that cannot be started changes nothing and says so', async () => {
+	it('returns helm-missing when Helm cannot be started', async () => {
 		const world = withHelm(worldOf(failed), async function* () {
 			// eslint-disable-line require-yield
 			return fail('helm-missing', 'No Helm was found in PATH.');
@@ -404,8 +404,8 @@ describe('a Helm that fails', () => {
 	});
 });
 
-describe('an interruption', () => {
-	it('before Helm has started runs nothing', async () => {
+describe('interruption', () => {
+	it('runs nothing when interrupted before Helm starts', async () => {
 		const world = worldOf(stuck);
 		const plan = await planOf(world);
 		const controller = new AbortController();
@@ -419,7 +419,7 @@ describe('an interruption', () => {
 		expect(ledgerOf(world)).toEqual(['1 superseded', '2 deployed', '3 pending-upgrade']);
 	});
 
-	it('of Helm is told with the lock that it leaves', async () => {
+	it('reports the pending-rollback revision when Helm is interrupted', async () => {
 		const world = worldOf(stuck);
 		const plan = await planOf(world);
 		const controller = new AbortController();
@@ -442,7 +442,7 @@ describe('an interruption', () => {
 		expect(world.memory.files.journalled.at(-1)).toMatchObject({result: 'interrupted'});
 	});
 
-	it('of the watch skips it, and the rollback is done', async () => {
+	it('still succeeds when only the final watch is interrupted', async () => {
 		const world = worldOf(stuck);
 		const plan = await planOf(world);
 		const controller = new AbortController();
@@ -458,8 +458,8 @@ describe('an interruption', () => {
 	});
 });
 
-describe('somebody else', () => {
-	it("who writes between the last look and Helm's first write is named while Helm runs", async () => {
+describe('concurrent writes', () => {
+	it("reports a revision created just before Helm's first write", async () => {
 		const world = withHelm(worldOf(failed), async function* () {
 			writeAs(world, 'Helm', {revision: 4, status: 'failed'});
 			writeAs(world, 'Helm', {revision: 5, status: 'pending-rollback', description: 'Rollback to 2'});
@@ -481,7 +481,7 @@ describe('somebody else', () => {
 		expect(outcome.facts.join('\n')).toContain('Somebody else wrote revision 4');
 	});
 
-	it('whose client ended well because of the rollback is named: two records are deployed then', async () => {
+	it('fails when the pending upgrade completes during the rollback', async () => {
 		const world = worldOf(stuck);
 		const plan = await planOf(world);
 		const {helm} = world.session;
@@ -503,7 +503,7 @@ describe('somebody else', () => {
 		expect(partials.at(-1)).toMatchObject({phase: 'done', watch: null, strangers: [{revision: 3}]});
 	});
 
-	it('whose client was not dead is named by its late write', async () => {
+	it('fails when the pending upgrade completes during the watch', async () => {
 		const world = worldOf(stuck);
 		const plan = await planOf(world);
 		let written = false;
@@ -531,8 +531,8 @@ describe('somebody else', () => {
 	});
 });
 
-describe('output of Helm', () => {
-	it('is kept by its last lines, and counted whole', async () => {
+describe('Helm output', () => {
+	it('keeps the last 200 lines and the total line count', async () => {
 		const world = withHelm(worldOf(failed), async function* () {
 			for (let line = 1; line <= 1000; line++) {
 				yield `line ${line}`;
@@ -547,7 +547,7 @@ describe('output of Helm', () => {
 		expect(output.lines.at(-1)).toBe('line 1000');
 	});
 
-	it('of a rollback whose hooks run ends well too', async () => {
+	it('completes a rollback that runs hooks', async () => {
 		const world = worldOf([stuck[0]!, {...stuck[1]!, hooks: [hookOf('check', 'pre-rollback')]}, stuck[2]!]);
 		const {result} = await execute(world, await planOf(world));
 		expect(valueOf(result).after!.revisions[0]!.record.decoded!.release!.hooks[0]!.lastRun.phase).toBe('Succeeded');

@@ -9,14 +9,14 @@ const stuck: readonly Told[] = [
 	{revision: 3, status: 'pending-upgrade', manifest: configMaps('web', 'new')},
 ];
 
-describe('rehearsing a rollback', () => {
-	it('takes the recommended revision, never simply the one before', async () => {
+describe('planRollback', () => {
+	it('defaults to the recommended revision instead of the previous one', async () => {
 		const plan = await planOf(worldOf(stuck));
 		expect(plan).toMatchObject({verdict: 'go', from: 3, to: 1, reasons: [], where: 'kind › shop › web'});
 		expect(plan.notes[0]).toContain('Revision 1 was chosen');
 	});
 
-	it('takes the revision that is named, and says what speaks against it', async () => {
+	it('uses the requested revision and reports its blockers', async () => {
 		expect(await planOf(worldOf(stuck), {to: 2})).toMatchObject({
 			verdict: 'stop',
 			to: 2,
@@ -31,12 +31,12 @@ describe('rehearsing a rollback', () => {
 		});
 	});
 
-	it('is a Problem when nothing can be recommended and nothing was named', async () => {
+	it('fails when no revision is given and none can be recommended', async () => {
 		const {result} = await rehearse(worldOf([{revision: 1, status: 'pending-install'}]));
 		expect(result).toMatchObject({ok: false, problem: {code: 'plan-stopped'}});
 	});
 
-	it('reads the live objects of both manifests, each once', async () => {
+	it('reads each live resource of both manifests once', async () => {
 		const world = worldOf(stuck, {
 			live: [
 				{
@@ -67,7 +67,7 @@ describe('rehearsing a rollback', () => {
 		]);
 	});
 
-	it('never takes an object that may not be read for one that is not there', async () => {
+	it('does not treat a forbidden resource as absent', async () => {
 		const claims: readonly Told[] = [
 			{revision: 1, status: 'superseded'},
 			{
@@ -94,7 +94,7 @@ describe('rehearsing a rollback', () => {
 		]);
 	});
 
-	it('asks the API server afresh', async () => {
+	it('uses fresh API discovery', async () => {
 		const world = worldOf(stuck);
 		const session = {
 			...world.session,
@@ -111,11 +111,11 @@ describe('rehearsing a rollback', () => {
 			cluster: {...world.session.cluster!, discover: async () => fail('server-error', 'It broke.')},
 		};
 		const {reasons} = await planOf({...world, session: blind});
-		// Without discovery nobody can tell what is live either, and the lock stays undecided.
+		// Without discovery, live resources cannot be read either, so the lock cannot be confirmed stale.
 		expect(reasons.map(({code}) => code)).toEqual(['lock-not-stale', 'discovery-failed']);
 	});
 
-	it('needs to know which cluster it is', async () => {
+	it('fails when the cluster cannot be identified', async () => {
 		const world = worldOf(stuck);
 		const session = {
 			...world.session,
@@ -125,7 +125,7 @@ describe('rehearsing a rollback', () => {
 		expect(result).toMatchObject({ok: false, problem: {code: 'unreachable'}});
 	});
 
-	it('goes on without a Helm, which becomes a reason with its own words', async () => {
+	it('reports a missing Helm binary as a blocker', async () => {
 		const world = worldOf(stuck);
 		const session = {
 			...world.session,
@@ -141,7 +141,7 @@ describe('rehearsing a rollback', () => {
 		expect(plan.steps[1]!.command?.[0]).toBe('helm');
 	});
 
-	it('stops at a lock that may be held, unless a person says that its client is dead', async () => {
+	it('blocks on a recent pending revision unless --client-dead is set', async () => {
 		const young = [...stuck.slice(0, 2), {...stuck[2]!, at: 3590}];
 		expect(await planOf(worldOf(young))).toMatchObject({
 			verdict: 'stop',
@@ -150,7 +150,7 @@ describe('rehearsing a rollback', () => {
 		expect(await planOf(worldOf(young, {session: {clientDead: 'I killed it'}}))).toMatchObject({verdict: 'go'});
 	});
 
-	it('stops where somebody else manages the release', async () => {
+	it('blocks a release managed by Flux', async () => {
 		const {reasons} = await planOf(
 			worldOf([stuck[0]!, stuck[1]!, {...stuck[2]!, labels: {'helm.toolkit.fluxcd.io/name': 'web'}}]),
 		);
@@ -164,7 +164,7 @@ describe('rehearsing a rollback', () => {
 		expect(hooks).toEqual(['post-rollback Job/check']);
 	});
 
-	it('works on files, and says that it cannot run and what it did not check', async () => {
+	it('builds a preview-only plan from files and lists what was not checked', async () => {
 		const world = worldOf(stuck);
 		const plan = await planOf({
 			...world,
@@ -174,7 +174,7 @@ describe('rehearsing a rollback', () => {
 		expect(plan.notes.join('\n')).toContain('Not checked');
 	});
 
-	it('gives the same digest to two rehearsals of the same state, and another one after a write', async () => {
+	it('keeps the same digest until a release record changes', async () => {
 		const world = worldOf(stuck);
 		const {digest} = await planOf(world);
 		expect(await planOf(world)).toMatchObject({digest});
@@ -188,7 +188,7 @@ describe('rehearsing a rollback', () => {
 		expect(result).toMatchObject({ok: false, problem: {code: 'interrupted'}});
 	});
 
-	it('says what it does', async () => {
+	it('reports progress', async () => {
 		const {progress} = await rehearse(worldOf(stuck));
 		expect(progress.join(', ')).toContain('asking the API server what it serves');
 	});

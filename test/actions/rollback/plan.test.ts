@@ -31,8 +31,8 @@ const planOf = (to: number, changes?: Changes, records: readonly Told[] = told):
 	return buildRollbackPlan(factsOf(history, to, changes));
 };
 
-describe('the objects of a plan', () => {
-	it('are told with what happens to each, the drastic first', () => {
+describe('planned resources', () => {
+	it('lists the change to each resource, deletions first', () => {
 		const live = new Map([
 			liveAt('ConfigMap/shop/kept', {...marks, 'helm.sh/resource-policy': 'keep'}),
 			absentAt('ConfigMap/shop/gone'),
@@ -47,7 +47,7 @@ describe('the objects of a plan', () => {
 		]);
 	});
 
-	it('that only the target holds are created, or overwritten where they are', () => {
+	it('creates a resource that only the target has, or patches it if it exists', () => {
 		const created = (changes?: Changes): unknown =>
 			planOf(1, changes).objects.find(({address}) => address === 'ConfigMap/shop/old');
 		expect(created()).toMatchObject({change: 'create'});
@@ -55,7 +55,7 @@ describe('the objects of a plan', () => {
 		expect(created({live: new Map([absentAt('ConfigMap/shop/old')])})).toMatchObject({change: 'create'});
 	});
 
-	it('are the same object in another API version', () => {
+	it('matches a resource across API versions', () => {
 		const records: readonly Told[] = [
 			{revision: 1, status: 'superseded', manifest: objectOf('autoscaling/v1', 'HorizontalPodAutoscaler', 'web')},
 			{revision: 2, status: 'deployed', manifest: objectOf('autoscaling/v2', 'HorizontalPodAutoscaler', 'web')},
@@ -65,7 +65,7 @@ describe('the objects of a plan', () => {
 		]);
 	});
 
-	it('of a release that was uninstalled are created again, and unknown where the uninstall did not end', () => {
+	it('recreates resources after an uninstall and marks them unknown after a partial one', () => {
 		const records = (status: string): readonly Told[] => [
 			{revision: 1, status: 'superseded'},
 			{revision: 2, status},
@@ -78,7 +78,7 @@ describe('the objects of a plan', () => {
 		]);
 	});
 
-	it('that could not be looked at are told as deleted, with that said', () => {
+	it('plans to delete an unreadable resource and notes that it was not checked', () => {
 		expect(
 			planOf(2, {
 				live: new Map([['ConfigMap/shop/new', {known: false, why: 'forbidden', verb: 'get ConfigMap'}]]),
@@ -87,8 +87,8 @@ describe('the objects of a plan', () => {
 	});
 });
 
-describe('the hooks of a plan', () => {
-	it('are those of the target that a rollback runs, in run order', () => {
+describe('planned hooks', () => {
+	it("lists the target's rollback hooks in execution order", () => {
 		const hooks = [
 			hookOf('zebra', 'post-rollback'),
 			hookOf('b', 'pre-rollback'),
@@ -104,7 +104,7 @@ describe('the hooks of a plan', () => {
 		]);
 	});
 
-	it('that ran since are named: a rollback does not take back what they did', () => {
+	it('warns about hooks that ran after the target revision', () => {
 		const hooks = [
 			hookOf('migrate', 'pre-upgrade', {lastRun: {started_at: '2026-11-02T03:03:00Z', phase: 'Running'}}),
 			hookOf('idle', 'pre-upgrade'),
@@ -115,13 +115,13 @@ describe('the hooks of a plan', () => {
 	});
 });
 
-describe('the steps of a plan', () => {
-	it('save, run, check, and watch after a lock', () => {
+describe('plan steps', () => {
+	it('adds a watch step only when a revision is pending', () => {
 		expect(planOf(2).steps.map(({id}) => id)).toEqual(['backup', 'run', 'check', 'watch']);
 		expect(planOf(1, {}, told.slice(0, 2)).steps.map(({id}) => id)).toEqual(['backup', 'run', 'check']);
 	});
 
-	it('name the exact command with context, namespace and every other choice of a cluster', () => {
+	it('shows the exact Helm command with all connection flags', () => {
 		const helm = {path: '/opt/helm 4/helm', version: 'v4.3.1', major: 4, minor: 3, supported: true};
 		expect(
 			planOf(2, {helm, helmFlags: ['--kubeconfig=/tmp/k', '--kube-context=kind', '--kube-as-user=ann']}).steps[1]!
@@ -141,7 +141,7 @@ describe('the steps of a plan', () => {
 		]);
 	});
 
-	it('each say what they do, need and leave', () => {
+	it('describes the effect, precondition and reversal of each step', () => {
 		for (const {title, effect, precondition, reverse} of planOf(2).steps) {
 			expect([title, effect, precondition, reverse].every(text => text.length > 10)).toBe(true);
 		}
@@ -150,20 +150,20 @@ describe('the steps of a plan', () => {
 	});
 });
 
-describe('a digest', () => {
+describe('plan digest', () => {
 	const {digest} = planOf(2);
 
-	it('is a SHA-256', () => {
+	it('is a hex-encoded SHA-256 hash', () => {
 		expect(digest).toMatch(/^[0-9a-f]{64}$/v);
 	});
 
-	it('is equal for the same decision, whoever acknowledges what and when', () => {
+	it('ignores acknowledgments, the time and read-only mode', () => {
 		expect(planOf(2, {acknowledge: ['same-manifest'], now: 0, readOnly: true, clientDead: 'it is'}).digest).toBe(
 			digest,
 		);
 	});
 
-	it('differs when cluster, records, command or objects differ', () => {
+	it('changes with the cluster, records, command or resources', () => {
 		const {cluster} = factsOf(historyOf(...told), 2);
 		const others = [
 			planOf(1),
@@ -176,7 +176,7 @@ describe('a digest', () => {
 		expect(new Set([digest, ...others.map(plan => plan.digest)]).size).toBe(others.length + 1);
 	});
 
-	it("follows each record's resourceVersion and uid", () => {
+	it("changes with each record's resourceVersion and UID", () => {
 		const history = historyOf(...told);
 		const digestWith = (change: {readonly uid?: string; readonly resourceVersion?: string}): string => {
 			const revisions = history.revisions.map((revision, index) =>
@@ -191,7 +191,7 @@ describe('a digest', () => {
 		expect(digestWith({})).toBe(digest);
 	});
 
-	it('may be given by its first sixteen characters and no fewer', () => {
+	it('accepts a digest prefix of at least 16 characters', () => {
 		expect(matchesDigest(digest, digest)).toBe(true);
 		expect(matchesDigest(digest.slice(0, 16), digest)).toBe(true);
 		expect(matchesDigest(digest.slice(0, 16).toUpperCase(), digest)).toBe(true);
@@ -201,8 +201,8 @@ describe('a digest', () => {
 	});
 });
 
-describe('protection', () => {
-	it('goes by words that begin or end with prod, prd or live', () => {
+describe('production protection', () => {
+	it('matches names with a word that starts or ends with prod, prd or live', () => {
 		expect(
 			[
 				'prod',
@@ -224,7 +224,7 @@ describe('protection', () => {
 		).toEqual([]);
 	});
 
-	it('holds for the context and for the namespace', () => {
+	it('checks both the context and the namespace', () => {
 		const {cluster} = factsOf(historyOf(...told), 2);
 		expect(planOf(2).protectedContext).toBe(false);
 		expect(planOf(2, {cluster: {...cluster, context: 'prod-eu'}}).protectedContext).toBe(true);
@@ -232,20 +232,20 @@ describe('protection', () => {
 	});
 });
 
-describe('a plan', () => {
-	it('says where it acts', () => {
+describe('plan summary', () => {
+	it('shows the context or server, namespace and release', () => {
 		const {cluster} = factsOf(historyOf(...told), 2);
 		expect(planOf(2).where).toBe('kind › shop › web');
 		expect(planOf(2, {cluster: {...cluster, context: null}}).where).toBe('https://127.0.0.1:6443 › shop › web');
 	});
 
-	it('says why this session may not run it, apart from its verdict', () => {
+	it('marks the plan unavailable in a read-only or offline session', () => {
 		expect(planOf(2)).toMatchObject({verdict: 'go', unavailable: null});
 		expect(planOf(2, {readOnly: true})).toMatchObject({verdict: 'go', unavailable: {code: 'read-only'}});
 		expect(planOf(2, {backend: 'folder'})).toMatchObject({unavailable: {code: 'folder'}});
 	});
 
-	it('says how its revision was chosen', () => {
+	it('explains why the target revision was chosen', () => {
 		expect(
 			planOf(2, {
 				recommendation: {
@@ -257,12 +257,12 @@ describe('a plan', () => {
 		).toBe('Revision 2 was chosen: the newest that completed. Passed over: 3 (it was cut off).');
 	});
 
-	it('says what stands for a cluster whose uid may not be read', () => {
+	it('warns when the cluster UID cannot be read', () => {
 		const {cluster} = factsOf(historyOf(...told), 2);
 		expect(planOf(2, {cluster: {...cluster, uid: null}}).notes.join('\n')).toContain('kube-system');
 	});
 
-	it('names objects that the server names, and several deployed revisions', () => {
+	it('warns about generateName resources and multiple deployed revisions', () => {
 		const generated = '---\napiVersion: batch/v1\nkind: Job\nmetadata:\n  generateName: run-\n';
 		const notes = planOf(1, {}, [
 			{revision: 1, status: 'deployed', manifest: generated},

@@ -1,4 +1,4 @@
-/** One release of a cluster in memory, with a session on it, for tests of rollbacks. */
+/** An in-memory cluster with one release and a session, for testing actions. */
 import {Buffer} from 'node:buffer';
 import type {RollbackOutcome} from '../../../source/actions/execute/helm-outcome.ts';
 import type {RollbackPlan} from '../../../source/actions/plan/types.ts';
@@ -32,7 +32,7 @@ type Options = {
 	readonly session?: Partial<Session>;
 };
 
-/** A scenario with nothing in its cluster, one hour after the first record, with Helm 4.3.1. */
+/** An empty cluster with Helm 4.3.1, one hour after the first release record. */
 export const bareScenario: Scenario = {
 	name: 'test',
 	serverTime: began + 3_600_000,
@@ -49,7 +49,7 @@ export const bareScenario: Scenario = {
 	objects: [],
 };
 
-/** A cluster one hour after the first record, with Helm 4.3.1. */
+/** Creates an in-memory cluster with the given revisions and live resources. */
 export const worldOf = (
 	told: readonly Told[],
 	{live = [], logs = [], helmVersion = 'v4.3.1', session = {}}: Options = {},
@@ -112,7 +112,7 @@ export type Drained<T> = {
 	readonly progress: readonly string[];
 };
 
-/** Runs a use case to its end; `seen` is called with each partial value as it comes. */
+/** Runs a task to completion and passes each partial result to the callback. */
 export const drained = async <T>(steps: AsyncTask<T>, seen?: (value: T) => void): Promise<Drained<T>> => {
 	const partials: T[] = [];
 	const progress: string[] = [];
@@ -143,7 +143,7 @@ export const rehearse = async (
 		planRollback(session, {namespace: null, name: 'web', to: null, acknowledge: [], flags: {}, ...input}, signal),
 	);
 
-/** The plan of a rehearsal that must have ended well. */
+/** Plans a rollback and throws if planning fails. */
 export const planOf = async (world: RollbackWorld, input: Partial<RollbackInput> = {}): Promise<RollbackPlan> => {
 	const {result} = await rehearse(world, input);
 	if (!result.ok) {
@@ -155,14 +155,13 @@ export const planOf = async (world: RollbackWorld, input: Partial<RollbackInput>
 
 type Watching = {readonly signal?: AbortSignal; readonly seen?: (value: RollbackOutcome) => void};
 
-/** Runs a plan to its end. */
 export const execute = async (
 	{session}: RollbackWorld,
 	plan: RollbackPlan,
 	{signal = never, seen}: Watching = {},
 ): Promise<Drained<RollbackOutcome>> => drained(executeRollback(session, {plan}, signal), seen);
 
-/** Somebody else writes a revision: over the record that is there, or a new one. */
+/** Creates or replaces a release record as another client would. */
 export const writeAs = ({memory}: RollbackWorld, manager: string, told: Told): void => {
 	const {object, payload} = recordOf(told);
 	const write = {
@@ -180,7 +179,7 @@ export const writeAs = ({memory}: RollbackWorld, manager: string, told: Told): v
 	}
 };
 
-/** Each record as `revision status`, by its labels. */
+/** Returns each record as `REVISION STATUS`, read from its labels. */
 export const ledgerOf = ({memory}: RollbackWorld): readonly string[] =>
 	memory.records
 		.all()

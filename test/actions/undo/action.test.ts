@@ -13,7 +13,7 @@ const {signal} = new AbortController();
 
 const release = {namespace: 'shop', name: 'web', acknowledge: []};
 
-/** Ends the lock, and gives the id of the backup. */
+/** Unlocks the release and returns the backup ID. */
 const unlocked = async ({session}: RollbackWorld, way: UnlockStrategy): Promise<string> => {
 	const plan = valueIn(await drainSteps(planUnlock(session, {...release, strategy: way}, signal)));
 	const {backupId} = valueIn(await drainSteps(executeUnlock(session, {plan, strategy: way}, signal)));
@@ -43,7 +43,7 @@ describe('undo', () => {
 		{strategy: 'failed', objects: []},
 		{strategy: 'deployed', objects: ['web', 'new']},
 		{strategy: 'aside', objects: ['web']},
-	])('puts back what "$way" wrote, byte for byte', async ({strategy: way, objects}) => {
+	])('restores the records byte for byte after unlock --to $strategy', async ({strategy: way, objects}) => {
 		const world = worldOf(stuck, {live: live(...objects)});
 		const before = contents(world);
 		const id = await unlocked(world, way);
@@ -55,7 +55,7 @@ describe('undo', () => {
 		expect(contents(world)).toEqual(before);
 	});
 
-	it('takes the writes back in the opposite order', async () => {
+	it('reverts writes in reverse order', async () => {
 		const world = worldOf(stuck, {live: live('web', 'new')});
 		const plan = await planned(world.session, await unlocked(world, 'deployed'));
 		expect(plan.steps.map(({id, title}) => `${id} ${title}`)).toEqual([
@@ -66,7 +66,7 @@ describe('undo', () => {
 		]);
 	});
 
-	it('stops under a newer revision', async () => {
+	it('blocks when a newer revision exists', async () => {
 		const world = worldOf(stuck);
 		const id = await unlocked(world, 'failed');
 		writeAs(world, 'Helm', {revision: 4, status: 'deployed'});
@@ -76,7 +76,7 @@ describe('undo', () => {
 		});
 	});
 
-	it('stops where somebody has written the record since', async () => {
+	it('blocks when the record has changed since the action', async () => {
 		const world = worldOf(stuck);
 		const id = await unlocked(world, 'failed');
 		writeAs(world, 'Helm', {...stuck[2]!, status: 'deployed'});
@@ -86,7 +86,7 @@ describe('undo', () => {
 		});
 	});
 
-	it('stops where a record that was set aside is there again', async () => {
+	it('blocks when a deleted record has been recreated', async () => {
 		const world = worldOf(stuck, {live: live('web')});
 		const id = await unlocked(world, 'aside');
 		writeAs(world, 'Helm', {...stuck[2]!, status: 'failed'});
@@ -97,7 +97,7 @@ describe('undo', () => {
 	});
 
 	it.each<UnlockStrategy>(['failed', 'aside'])(
-		'says that there is nothing to put back when all is as it was before "%s"',
+		'reports nothing to undo when unlock --to %s is already undone',
 		async way => {
 			const world = worldOf(stuck, {live: live('web')});
 			const id = await unlocked(world, way);
@@ -109,7 +109,7 @@ describe('undo', () => {
 		},
 	);
 
-	it('says of a rollback that nothing takes back what Helm applied', async () => {
+	it('blocks undoing a rollback that Helm applied', async () => {
 		const world = worldOf(stuck);
 		await execute(world, await planOf(world));
 		const [id] = valueIn(await world.session.files.listBackups());
@@ -122,7 +122,7 @@ describe('undo', () => {
 		});
 	});
 
-	it('stops on another cluster, also one behind the same address', async () => {
+	it('blocks on a different cluster even at the same server address', async () => {
 		const world = worldOf(stuck);
 		const id = await unlocked(world, 'failed');
 		const cluster = {
@@ -138,11 +138,11 @@ describe('undo', () => {
 		});
 	});
 
-	it('takes back the part of a plan that was done before it was cut off', async () => {
+	it('reverts only the completed writes of an interrupted action', async () => {
 		const world = worldOf(stuck, {live: live('web', 'new')});
 		const before = contents(world);
 		const id = await unlocked(world, 'deployed');
-		// As if the second write had never been done.
+		// Simulate an interruption before the second write.
 		const second = world.memory.records.get({
 			kind: 'Secret',
 			namespace: 'shop',
@@ -158,7 +158,7 @@ describe('undo', () => {
 		expect(contents(world)).toEqual(before);
 	});
 
-	it('is refused with what moved between plan and run', async () => {
+	it('rejects the plan when a record changed since planning', async () => {
 		const world = worldOf(stuck);
 		const id = await unlocked(world, 'failed');
 		const plan = await planned(world.session, id);
@@ -169,7 +169,7 @@ describe('undo', () => {
 		});
 	});
 
-	it('says what is wrong with a backup that is not there, or not whole', async () => {
+	it('rejects a missing or incomplete backup', async () => {
 		const {session} = worldOf(stuck);
 		expect(await drainSteps(planUndo(session, {id: 'none', acknowledge: []}, signal))).toMatchObject({
 			ok: false,
@@ -182,7 +182,7 @@ describe('undo', () => {
 		});
 	});
 
-	it('can be taken back in turn, for a record that was written', async () => {
+	it('can undo an earlier undo of a record update', async () => {
 		const world = worldOf(stuck);
 		const id = await unlocked(world, 'failed');
 		const after = contents(world);

@@ -71,8 +71,8 @@ const idsOf = async (
 		: [read.problem.code];
 };
 
-describe('own backups', () => {
-	it('are those of one release of this cluster, with what the journal says of each; an unreadable one is told by its id', async () => {
+describe('listLocalBackups', () => {
+	it('lists the backups of one release with their journal results, including unreadable backups', async () => {
 		const expected = ['20261102T030400-000-shop-web', '20261102T030000-000-shop-web succeeded'];
 		expect(await idsOf({files: await world(), location: place}, {namespace: 'shop', name: 'web'})).toEqual(
 			expected,
@@ -80,7 +80,7 @@ describe('own backups', () => {
 		expect(await idsOf({files: await world(), location: place}, {namespace: null, name: 'web'})).toEqual(expected);
 	});
 
-	it('are those of all releases of this cluster where none is named', async () => {
+	it('lists all backups of this cluster when no release is given', async () => {
 		expect(await idsOf({files: await world(), location: place}, null)).toEqual([
 			'20261102T030400-000-shop-web',
 			'20261102T030300-000-other-web',
@@ -89,7 +89,7 @@ describe('own backups', () => {
 		]);
 	});
 
-	it('are there without the journal, too, and say so when their folder cannot be read', async () => {
+	it('tolerates an unreadable journal but reports an unreadable backup directory', async () => {
 		const files = await world();
 		const broken = {...files, readJournal: async () => fail('input-unreadable', 'The journal is a directory.')};
 		expect(await idsOf({files: broken, location: place}, {namespace: 'shop', name: 'web'})).toEqual([

@@ -1,4 +1,4 @@
-/** The log of a Job that a hook left behind goes with its pods: it is in the backup before the Job is deleted. */
+/** Deleting a hook Job also deletes its pods and their logs, so the logs are backed up first. */
 import {describe, expect, it} from 'vitest';
 import {listBackupSummaries} from '../../../source/actions/undo/backups.ts';
 import type {Session} from '../../../source/session/types.ts';
@@ -26,7 +26,7 @@ const pod = (name: string, job: string) => ({
 	rest: {spec: {initContainers: [{name: 'wait'}], containers: [{name: 'seed'}]}},
 });
 
-/** A Job of a hook with two pods, and a pod of another Job. */
+/** Creates a hook Job with two pods, plus a pod of an unrelated Job. */
 const worldWithLogs = (): RollbackWorld =>
 	worldOf([{revision: 1, status: 'deployed', hooks: [hookOf('seed', 'pre-upgrade')]}], {
 		live: [
@@ -69,8 +69,8 @@ const logsIn = async ({memory}: RollbackWorld, id: string): Promise<Readonly<Rec
 	);
 };
 
-describe('the log of a Job that a hook left behind', () => {
-	it('is in the backup, each container of each pod, before the Job is deleted', async () => {
+describe('logs of a leftover hook Job', () => {
+	it('backs up the logs of every container before deleting the Job', async () => {
 		const world = worldWithLogs();
 		const {session, memory} = world;
 		const repair = await confirmRepair(session, choice);
@@ -89,7 +89,7 @@ describe('the log of a Job that a hook left behind', () => {
 		expect(await logsIn(world, backupId!)).toEqual(saved);
 	});
 
-	it('that can be read no more by then keeps the Job: nothing is saved or deleted', async () => {
+	it('keeps the Job when its logs become unreadable after planning', async () => {
 		const world = worldWithLogs();
 		const {session, memory} = world;
 		const repair = await confirmRepair(session, choice);
@@ -112,7 +112,7 @@ describe('the log of a Job that a hook left behind', () => {
 		expect(memory.files.backups.size).toBe(0);
 	});
 
-	it('that the node threw away is no reason to stop', async () => {
+	it('deletes the Job when the node has already discarded its logs', async () => {
 		const world = worldWithLogs();
 		const {session, memory} = world;
 		const none: Session = {...session, cluster: {...memory.cluster, log: async () => ({ok: true, value: null})}};

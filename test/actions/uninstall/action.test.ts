@@ -1,4 +1,3 @@
-/** An uninstall in a cluster in memory: what is done, what is looked at, what is left, and how it is taken back. */
 import {describe, expect, it} from 'vitest';
 import type {HelmExit, HelmRunner} from '../../../source/helm/types.ts';
 import {decodeRecord} from '../../../source/release/record/decode-record.ts';
@@ -26,14 +25,14 @@ const never = new AbortController().signal;
 const there = live('web', 'more');
 const guarded = [held('web', 'example.test/guard'), ...live('more')];
 
-/** Rolls back to the end. */
+/** Runs a rollback and throws if it fails. */
 const rolledBack = async (world: RollbackWorld, plan: Awaited<ReturnType<typeof planOf>>): Promise<void> => {
 	await world.session.clock.sleep(1000, never);
 	const {result} = await execute(world, plan);
 	valueIn(result);
 };
 
-/** The world with another Helm, which does what `act` does. */
+/** Replaces the fixture's Helm runner. */
 const withHelm = (
 	world: RollbackWorld,
 	act: (arguments_: readonly string[], signal: AbortSignal) => AsyncGenerator<string, Result<HelmExit>, void>,
@@ -42,8 +41,8 @@ const withHelm = (
 	return {...world, session: {...world.session, helm}};
 };
 
-describe('an uninstall', () => {
-	it('saves, runs, looks until all is gone, and leaves nothing', async () => {
+describe('executeUninstall', () => {
+	it('backs up, runs Helm and verifies that everything is deleted', async () => {
 		const world = worldOf(running, {live: there});
 		const {result, partials} = await take(world, await planIn(world));
 		expect(valueIn(result)).toMatchObject({
@@ -63,7 +62,7 @@ describe('an uninstall', () => {
 		expect(new Set(partials.map(({phase}) => phase))).toEqual(new Set(['backup', 'run', 'check']));
 	});
 
-	it('saves every record byte for byte before, and writes down every step', async () => {
+	it('backs up every release record byte for byte and journals every step', async () => {
 		const world = worldOf(running, {live: there});
 		const before = world.memory.records.all().map(({object, raw}) => [`${object.name}.json`, raw] as const);
 		const plan = await planIn(world);
@@ -82,7 +81,7 @@ describe('an uninstall', () => {
 		expect(lines.every(({digest}) => digest === plan.digest)).toBe(true);
 	});
 
-	it('keeps the history where that was chosen, and a rollback brings all back', async () => {
+	it('keeps the records with --keep-history so that a rollback restores the release', async () => {
 		const world = worldOf(running, {live: there});
 		const {result} = await take(world, await planIn(world, {keepHistory: true}));
 		expect(valueIn(result).facts[0]).toBe('Revision 2 is uninstalled, and the records are kept.');
@@ -94,14 +93,14 @@ describe('an uninstall', () => {
 		]);
 	});
 
-	it('deletes the records alone of what was uninstalled before', async () => {
+	it('deletes only the records of an already uninstalled release', async () => {
 		const world = worldOf([running[0]!, {...running[1]!, status: 'uninstalled'}], {live: there});
 		const {result} = await take(world, await planIn(world));
 		expect(valueIn(result).left).toEqual([]);
 		expect([ledgerOf(world), namesIn(world)]).toEqual([[], ['more', 'web']]);
 	});
 
-	it("leaves what is kept and what is another's, and says so", async () => {
+	it('leaves and reports resources with a keep policy or another owner', async () => {
 		const manifest = `${configMaps('web', 'taken')}${objectOf('v1', 'ConfigMap', 'kept', '  annotations:\n    helm.sh/resource-policy: keep\n')}`;
 		const [other] = live('taken');
 		const world = worldOf([{revision: 1, status: 'deployed', manifest}], {
@@ -122,7 +121,7 @@ describe('an uninstall', () => {
 		expect(valueIn(result).output.lines).toContain('[ConfigMap] kept');
 	});
 
-	it.each([false, true])('runs its hooks unless they are left out: %j', async noHooks => {
+	it.each([false, true])('runs delete hooks unless --no-hooks is set (%j)', async noHooks => {
 		const told: Told = {
 			revision: 1,
 			status: 'deployed',
@@ -139,8 +138,8 @@ describe('an uninstall', () => {
 	});
 });
 
-describe('an object that something holds', () => {
-	it('stops the plan until somebody accepts it, and is named when Helm has ended', async () => {
+describe('resources with finalizers', () => {
+	it('requires acknowledgment of a finalizer and reports the terminating resource', async () => {
 		const world = worldOf(running, {live: guarded});
 		const plan = await planIn(world);
 		expect([codes(plan), plan.verdict]).toEqual([['finalizer-may-hang'], 'stop']);
@@ -158,7 +157,7 @@ describe('an object that something holds', () => {
 		expect([ledgerOf(world), namesIn(world)]).toEqual([[], ['web']]);
 	});
 
-	it('that got its finalizer after the preview is a stop, and nothing is run', async () => {
+	it('runs nothing when a finalizer was added after planning', async () => {
 		const world = worldOf(running, {live: there});
 		const plan = await planIn(world);
 		const {memory} = world;
@@ -169,7 +168,7 @@ describe('an object that something holds', () => {
 		expect(ledgerOf(world)).toEqual(['1 superseded', '2 deployed']);
 	});
 
-	it('is waited for a minute where nobody knew, and then it is a failure', async () => {
+	it('fails after waiting a minute for an unexpected finalizer', async () => {
 		const world = worldOf(running, {live: there});
 		const plan = await planIn(world);
 		const late = withHelm(world, async function* (arguments_, signal) {
@@ -196,7 +195,7 @@ describe('an object that something holds', () => {
 		expect(partials.at(-1)).toMatchObject({phase: 'done', left: [{address: 'ConfigMap/shop/web'}]});
 	});
 
-	it('is waited for no longer than somebody wants', async () => {
+	it('stops waiting for deletion when interrupted', async () => {
 		const world = worldOf(running, {live: there});
 		const plan = await planIn(world);
 		const stop = new AbortController();
@@ -222,7 +221,7 @@ describe('an object that something holds', () => {
 	});
 });
 
-describe('a plan that moved', () => {
+describe('stale plans', () => {
 	const moves: ReadonlyArray<[string, (world: RollbackWorld) => void]> = [
 		[
 			'a new revision',
@@ -231,14 +230,14 @@ describe('a plan that moved', () => {
 			},
 		],
 		[
-			'an object that is gone',
+			'a deleted resource',
 			({memory}) => {
 				memory.live.remove({apiVersion: 'v1', kind: 'ConfigMap', namespace: 'shop', name: 'web'});
 			},
 		],
 	];
 
-	it.each(moves)('by %s is refused, and nothing is run or saved', async (_, move) => {
+	it.each(moves)('rejects a plan made stale by %s and writes nothing', async (_, move) => {
 		const world = worldOf(running, {live: there});
 		const plan = await planIn(world);
 		move(world);
@@ -248,8 +247,8 @@ describe('a plan that moved', () => {
 	});
 });
 
-describe('somebody else', () => {
-	it('who installs under the name while Helm runs is named, and it is no success', async () => {
+describe('concurrent writes', () => {
+	it('fails when another client reinstalls the release while Helm runs', async () => {
 		const world = worldOf(running, {live: there});
 		const plan = await planIn(world);
 		const raced = withHelm(world, async function* (arguments_, signal) {
@@ -266,7 +265,7 @@ describe('somebody else', () => {
 		});
 	});
 
-	it('who held the lock and ends late is named', async () => {
+	it('fails when a pending upgrade completes after the uninstall', async () => {
 		const told: readonly Told[] = [running[0]!, {...running[1]!, status: 'pending-upgrade'}];
 		const world = worldOf(told, {live: there, session: {clientDead: 'the runner was evicted'}});
 		const plan = await planIn(world);
@@ -294,10 +293,10 @@ describe('somebody else', () => {
 	});
 });
 
-describe('an uninstall that Helm does not end', () => {
+describe('incomplete uninstalls', () => {
 	const manifest = `${configMaps('web')}${objectOf('gone.test/v1', 'Thing', 'one')}`;
 
-	it('because a kind is gone is a stop, and what Helm would do is what it says', async () => {
+	it('blocks an unserved kind, which would leave the release uninstalling', async () => {
 		const world = worldOf([{revision: 1, status: 'deployed', manifest}], {live: live('web')});
 		const plan = await planIn(world);
 		expect(codes(plan)).toContain('kind-not-served');
@@ -315,7 +314,7 @@ describe('an uninstall that Helm does not end', () => {
 		]);
 	});
 
-	it('interrupted, leaves uninstalling, and the same command goes on', async () => {
+	it('finishes an interrupted uninstall when run again', async () => {
 		const world = worldOf(running, {live: there});
 		const stop = new AbortController();
 		const {result} = await take(world, await planIn(world), {
@@ -336,7 +335,7 @@ describe('an uninstall that Helm does not end', () => {
 		expect([ledgerOf(world), namesIn(world)]).toEqual([[], []]);
 	});
 
-	it('without a Helm, in a read-only session, or without records is refused before', async () => {
+	it('does not start without Helm or release records, or when read-only or interrupted', async () => {
 		const none = worldOf(running, {live: there, helmVersion: null});
 		expect(codes(await planIn(none))).toEqual(['helm-missing']);
 		const readOnly = worldOf(running, {live: there, session: {readOnly: true}});
@@ -356,8 +355,8 @@ describe('an uninstall that Helm does not end', () => {
 	});
 });
 
-describe('the records afterwards', () => {
-	it('are put back by an undo, without the objects, which a rollback makes anew', async () => {
+describe('undoing an uninstall', () => {
+	it('restores the release records so that a rollback can recreate the resources', async () => {
 		const world = worldOf(running, {live: there});
 		const {backupId} = valueIn(await taken(world, await planIn(world)));
 		const undo = await undoPlan(world, backupId!);
@@ -373,7 +372,7 @@ describe('the records afterwards', () => {
 		]);
 	});
 
-	it('are not put back over a release that somebody installed since', async () => {
+	it('does not overwrite a release that has since been reinstalled', async () => {
 		const world = worldOf(running, {live: there});
 		const {backupId} = valueIn(await taken(world, await planIn(world)));
 		writeAs(world, 'Helm', {revision: 1, status: 'deployed'});
@@ -382,8 +381,8 @@ describe('the records afterwards', () => {
 	});
 });
 
-describe('bringing one back that did not end', () => {
-	it('marks it deployed where all is there, and an undo takes that back', async () => {
+describe('uninstall --bring-back', () => {
+	it('marks the release deployed when all resources exist, and can be undone', async () => {
 		const world = worldOf(stuck, {live: there});
 		const {written, backupId} = valueIn(await bringBack(world, await backPlan(world)));
 		expect(written).toEqual(['mark revision 2 deployed, in body and label']);
@@ -392,7 +391,7 @@ describe('bringing one back that did not end', () => {
 		expect(ledgerOf(world)).toEqual(['1 superseded', '2 uninstalling']);
 	});
 
-	it('is refused where something is missing', async () => {
+	it('blocks when a resource is missing', async () => {
 		const world = worldOf(stuck, {live: live('web')});
 		expect(codes(await backPlan(world))).toEqual(['objects-gone']);
 		expect(await bringBack(world, await backPlan(world))).toMatchObject({
@@ -401,7 +400,7 @@ describe('bringing one back that did not end', () => {
 		});
 	});
 
-	it('is refused where something went after the preview', async () => {
+	it('blocks when a resource was deleted after planning', async () => {
 		const world = worldOf(stuck, {live: there});
 		const plan = await backPlan(world);
 		world.memory.live.remove({apiVersion: 'v1', kind: 'ConfigMap', namespace: 'shop', name: 'web'});
@@ -410,8 +409,8 @@ describe('bringing one back that did not end', () => {
 	});
 });
 
-describe('a Helm that cannot be started', () => {
-	it('is a problem, and nothing was deleted', async () => {
+describe('Helm startup failure', () => {
+	it('returns helm-missing and deletes nothing', async () => {
 		const world = worldOf(running, {live: there});
 		const plan = await planIn(world);
 		// eslint-disable-next-line require-yield -- it ends before it prints anything

@@ -1,4 +1,4 @@
-/** What a rehearsal of an uninstall reads beyond the release's own objects, on a cluster in memory. */
+/** Tests the related resources and permissions that uninstall planning reads from the cluster. */
 import {describe, expect, it} from 'vitest';
 import {createMemoryBackend} from '../../../source/offline/memory/backend.ts';
 import type {Session} from '../../../source/session/types.ts';
@@ -92,16 +92,16 @@ const withClaim: readonly Told[] = [
 	{revision: 1, status: 'deployed', manifest: objectOf('v1', 'PersistentVolumeClaim', 'data')},
 ];
 
-describe('a rehearsal of an uninstall', () => {
+describe('planUninstall', () => {
 	it.each([
 		['Delete', 'and the data with the volume'],
 		['Retain', 'and the data stay'],
-	])('reads what becomes of the volume behind a claim: %s', async (policy, words) => {
+	])("reports the effect of reclaim policy %s on a PVC's data", async (policy, words) => {
 		const plan = await planIn(sessionOf(withClaim, [claim, volume(policy)]));
 		expect([codes(plan), plan.reasons[0]?.message.includes(words)]).toEqual([['loses-claim'], true]);
 	});
 
-	it('says so where the volume may not be read', async () => {
+	it('warns when the PersistentVolume cannot be read', async () => {
 		const session = sessionOf(withClaim, [claim, volume('Delete')]);
 		const {cluster} = session;
 		const plan = await planIn({
@@ -121,7 +121,7 @@ describe('a rehearsal of an uninstall', () => {
 		expect(plan.reasons[0]?.message).toContain('whether its volume pv-1 and the data stay could not be read');
 	});
 
-	it('counts what goes with a definition, and names the releases in a namespace', async () => {
+	it('counts the custom resources of a CRD and lists the releases in a namespace', async () => {
 		const manifest = `${objectOf('apiextensions.k8s.io/v1', 'CustomResourceDefinition', 'widgets.unin.test')}${objectOf('v1', 'Namespace', 'side')}`;
 		const widget = (name: string): Live => ({apiVersion: 'unin.test/v1', kind: 'Widget', name, namespace: 'shop'});
 		const plan = await planIn(
@@ -164,7 +164,7 @@ describe('a rehearsal of an uninstall', () => {
 		expect(plan.reasons[1]?.message).toContain('the release cart among it');
 	});
 
-	it('looks for what handles a finalizer, among all workloads of the cluster', async () => {
+	it("searches all namespaces for a finalizer's controller", async () => {
 		const manifest = objectOf('v1', 'ConfigMap', 'web');
 		const held: Live = {
 			apiVersion: 'v1',
@@ -195,7 +195,7 @@ describe('a rehearsal of an uninstall', () => {
 		expect(none.reasons[0]?.message).toContain('No workload of the cluster looks like its controller.');
 	});
 
-	it('asks for the rights that it takes, each once, and that of hooks to be created', async () => {
+	it('checks each required permission once, including creating hook resources', async () => {
 		const told: readonly Told[] = [
 			{
 				revision: 1,

@@ -1,4 +1,4 @@
-/** Facts of an uninstall for tests: a healthy world around a history, with Helm 4.3.1 and fresh discovery, one hour later. */
+/** Builds uninstall facts for a healthy cluster with Helm 4.3.1, one hour after the first release record. */
 import type {RemainingResource} from '../../../source/actions/execute/helm-outcome.ts';
 import {buildUninstallPlan} from '../../../source/actions/uninstall/plan.ts';
 import {
@@ -20,7 +20,7 @@ export const helm3 = {path: 'helm', version: 'v3.22.0', major: 3, minor: 22, sup
 
 export const helm4 = {path: 'helm', version: 'v4.3.1', major: 4, minor: 3, supported: true} as const;
 
-/** The policy of an uninstall by flags alone. */
+/** Resolves the uninstall policy from flags, without a config file. */
 export const policyOf = (flags: PolicyFlags): UninstallFacts['policy'] =>
 	resolvePolicy(
 		'uninstall',
@@ -35,7 +35,6 @@ export const served = [
 	{apiVersion: 'example.test/v1', kind: 'Widget', namespaced: true},
 ];
 
-/** What a test says of the world around a history. */
 export type Changes = Partial<Omit<UninstallFacts, 'history' | 'documents' | 'hooks'>>;
 
 export const factsOf = (history: History, changes: Changes = {}): UninstallFacts => {
@@ -81,15 +80,15 @@ export const factsOf = (history: History, changes: Changes = {}): UninstallFacts
 export const planOf = (history: History, changes: Changes = {}): UninstallPlan =>
 	buildUninstallPlan(factsOf(history, changes));
 
-/** Each reason as `code object`. */
+/** Formats each blocker as `CODE RESOURCE`. */
 export const codesOf = ({reasons}: Pick<UninstallPlan, 'reasons'>): readonly string[] =>
 	reasons.map(({code, object}) => (object === null ? code : `${code} ${object}`));
 
-/** Each object as `change address`. */
+/** Formats each planned change as `CHANGE ADDRESS`. */
 export const changesOf = ({objects}: UninstallPlan): readonly string[] =>
 	objects.map(({change, address}) => `${change} ${address}`);
 
-/** How an uninstall ended, as far as a test says otherwise: Helm ended well, the records are gone, and so is all else. */
+/** Builds an outcome. By default, Helm succeeded and all records and resources were deleted. */
 export const outcomeOf = (
 	plan: UninstallPlan,
 	before: History,

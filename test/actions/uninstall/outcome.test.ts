@@ -1,4 +1,3 @@
-/** How an uninstall is judged while it runs and when it has ended. */
 import {describe, expect, it} from 'vitest';
 import {shouldWaitForDeletion, uninstallEvaluator} from '../../../source/actions/uninstall/outcome.ts';
 import {configMaps, historyOf, liveAt, marks} from '../plan/release.ts';
@@ -24,8 +23,8 @@ const {
 const seen = plan.records.map(record => ({...record, status: 'superseded'}));
 const guard = leftAt('ConfigMap/shop/web', ['example.test/guard']);
 
-describe('the first write', () => {
-	it("is Helm's when the newest record becomes uninstalling, or goes", () => {
+describe('first record change during an uninstall', () => {
+	it('attributes an uninstalling or deleted record to Helm', () => {
 		expect(
 			atFirstWrite(
 				plan,
@@ -37,7 +36,7 @@ describe('the first write', () => {
 		expect(atFirstWrite(plan, [])).toEqual([]);
 	});
 
-	it("is somebody else's when a revision is new, or becomes what no uninstall writes", () => {
+	it('attributes a new revision or an unexpected status to another client', () => {
 		const fresh = {
 			name: 'sh.helm.release.v1.web.v3',
 			uid: 'u',
@@ -55,8 +54,8 @@ describe('the first write', () => {
 	});
 });
 
-describe('a good end', () => {
-	it('is no record, and no object', () => {
+describe('successful uninstall', () => {
+	it('succeeds when no records or resources remain', () => {
 		const outcome = outcomeOf(plan, before);
 		expect(hasSucceeded(outcome)).toBe(true);
 		expect(goodEnd(outcome)).toEqual([
@@ -66,7 +65,7 @@ describe('a good end', () => {
 		]);
 	});
 
-	it('is the newest uninstalled where the history is kept', () => {
+	it('expects the latest revision to be uninstalled with --keep-history', () => {
 		const kept = planOf(before, {live, keepHistory: true});
 		const after = historyOf({revision: 1, status: 'superseded'}, {revision: 2, status: 'uninstalled'});
 		expect(hasSucceeded(outcomeOf(kept, before, {after}))).toBe(true);
@@ -76,7 +75,7 @@ describe('a good end', () => {
 		);
 	});
 
-	it('leaves records that Helm cannot read', () => {
+	it('ignores remaining records that Helm cannot decode', () => {
 		const broken = historyOf(
 			{revision: 1, status: 'superseded', broken: 'H4sI'},
 			{revision: 2, status: 'deployed'},
@@ -90,7 +89,7 @@ describe('a good end', () => {
 		).toBe(true);
 	});
 
-	it('is also one in which an object hangs that somebody has accepted to hang, and names it', () => {
+	it('succeeds and reports a terminating resource whose finalizer was acknowledged', () => {
 		const outcome = outcomeOf(accepted, before, {left: [guard]});
 		expect(hasSucceeded(outcome)).toBe(true);
 		expect(goodEnd(outcome)[1]).toBe('The object is still there.');
@@ -105,8 +104,8 @@ describe('a good end', () => {
 	});
 });
 
-describe('a bad end', () => {
-	it('is an object that is still there although Helm ended well', () => {
+describe('failed uninstall', () => {
+	it('fails when a resource remains although Helm reported success', () => {
 		const outcome = outcomeOf(plan, before, {left: [guard]});
 		expect(hasSucceeded(outcome)).toBe(false);
 		expect(badEnd(outcome).split('\n')).toEqual([
@@ -118,7 +117,7 @@ describe('a bad end', () => {
 		expect(afterBadEnd(outcome)).toContain('Helm will not try again');
 	});
 
-	it('is a hook that failed after all was deleted, where nothing is left to do again', () => {
+	it('reports that the release was removed when only a post-delete hook failed', () => {
 		const outcome = outcomeOf(plan, before, {
 			exitCode: 1,
 			output: {lines: ['Error: uninstallation completed with 1 error(s): job after failed'], total: 1},
@@ -132,7 +131,7 @@ describe('a bad end', () => {
 		expect(afterBadEnd(outcome)).toContain('Nothing of it is left; only what the error names is not done.');
 	});
 
-	it('is an accepted one that nobody deletes', () => {
+	it('fails when an acknowledged resource is not terminating', () => {
 		expect(
 			hasSucceeded(
 				outcomeOf(accepted, before, {left: [leftAt('ConfigMap/shop/web', ['example.test/guard'], null)]}),
@@ -140,7 +139,7 @@ describe('a bad end', () => {
 		).toBe(false);
 	});
 
-	it("tells Helm's error, and both ways on from uninstalling", () => {
+	it("reports Helm's error and how to cancel the uninstall", () => {
 		const after = historyOf({revision: 1, status: 'superseded'}, {revision: 2, status: 'uninstalling'});
 		const outcome = outcomeOf(plan, before, {
 			after,
@@ -156,7 +155,7 @@ describe('a bad end', () => {
 		);
 	});
 
-	it('is a record that stays, a signal, and records that nobody could read', () => {
+	it('describes remaining records, a signal and unreadable records', () => {
 		expect(badEnd(outcomeOf(plan, before, {after: before}))).toContain('but the records do not');
 		expect(badEnd(outcomeOf(plan, before, {exitCode: null, signal: 'SIGINT', after: null}))).toBe(
 			'The uninstall of web failed: Helm was ended by SIGINT and printed nothing.\nThe records could not be read afterwards.\nThe object is gone.',
@@ -164,8 +163,8 @@ describe('a bad end', () => {
 	});
 });
 
-describe('somebody else', () => {
-	it('who wrote a revision meanwhile is named, and makes it no success', () => {
+describe('concurrent writes', () => {
+	it('fails and reports a revision created by another client', () => {
 		const after = historyOf({revision: 3, status: 'deployed'});
 		expect(afterwards(plan, before, after).strangers).toEqual([
 			{revision: 3, what: 'Somebody else wrote revision 3 meanwhile (deployed: Upgrade complete).'},
@@ -173,7 +172,7 @@ describe('somebody else', () => {
 		expect(hasSucceeded(outcomeOf(plan, before, {after}))).toBe(false);
 	});
 
-	it('whose operation ended meanwhile is alive', () => {
+	it('detects a pending operation that completed during the uninstall', () => {
 		const locked = historyOf({revision: 1, status: 'pending-upgrade'});
 		const after = historyOf({revision: 1, status: 'deployed'});
 		expect(alive(outcomeOf(planOf(locked, {live}), locked, {after})).map(({revision}) => revision)).toEqual([1]);

@@ -1,4 +1,3 @@
-/** What a chart and its live objects say of what an uninstall leaves or takes along. */
 import {Buffer} from 'node:buffer';
 import {describe, expect, it} from 'vitest';
 import {listThirdPartyFinalizers} from '../../../source/actions/preflight/finalizer-controller.ts';
@@ -10,8 +9,8 @@ const definition = (name: string): string =>
 const fileOf = (name: string, text: string) => ({name, data: Buffer.from(text).toString('base64')});
 const bodyOf = (chart: unknown) => ({json: JSON.stringify({name: 'web', chart})});
 
-describe('the definitions of a chart', () => {
-	it('stand among its files below crds/, several in a file, each once', () => {
+describe('listChartCrds', () => {
+	it('lists each CRD under crds/ once, including multi-document files', () => {
 		expect(
 			listChartCrds(
 				bodyOf({
@@ -26,7 +25,7 @@ describe('the definitions of a chart', () => {
 		).toEqual(['one.test', 'two.test']);
 	});
 
-	it('are none where there are no files, or files that are none', () => {
+	it('returns no CRDs when the chart files are missing or malformed', () => {
 		expect(listChartCrds(bodyOf({}))).toEqual([]);
 		expect(listChartCrds(bodyOf(null))).toEqual([]);
 		expect(listChartCrds(bodyOf({files: 'crds/'}))).toEqual([]);
@@ -34,7 +33,7 @@ describe('the definitions of a chart', () => {
 	});
 });
 
-describe('the claims of a StatefulSet', () => {
+describe('findStatefulSetPvcs', () => {
 	const maker = {address: 'StatefulSet.apps/shop/db', namespace: 'shop', name: 'db'};
 	const live = (policy: Readonly<Record<string, JsonValue>> = {}): JsonValue => ({
 		spec: {volumeClaimTemplates: [{metadata: {name: 'data'}}, {metadata: {name: 'wal'}}, null], ...policy},
@@ -43,7 +42,7 @@ describe('the claims of a StatefulSet', () => {
 		metadata: {name},
 	}));
 
-	it('are those of its templates and its name, with a number', () => {
+	it('matches PVCs by template name, StatefulSet name and ordinal', () => {
 		expect(
 			findStatefulSetPvcs(maker, live(), [...claims, null, 'x']).map(({address, deleted}) => [address, deleted]),
 		).toEqual([
@@ -53,7 +52,7 @@ describe('the claims of a StatefulSet', () => {
 		]);
 	});
 
-	it('go with it where it says so, when it is deleted and not when it is scaled', () => {
+	it('predicts PVC deletion from whenDeleted but not from whenScaled', () => {
 		expect(
 			findStatefulSetPvcs(
 				maker,
@@ -70,13 +69,13 @@ describe('the claims of a StatefulSet', () => {
 		).toBe(false);
 	});
 
-	it('are none of an object that was not seen', () => {
+	it('returns no PVCs when the StatefulSet was not read', () => {
 		expect(findStatefulSetPvcs(maker, null, claims)).toEqual([]);
 	});
 });
 
-describe('finalizers', () => {
-	it('count where somebody beside the control plane handles them, with who set them', () => {
+describe('listThirdPartyFinalizers', () => {
+	it('lists finalizers with their field managers, excluding built-in ones', () => {
 		const metadata = {
 			finalizers: ['kubernetes.io/pv-protection', 'a.test/one', 7, 'b.test/two'],
 			managedFields: [

@@ -1,4 +1,3 @@
-/** What an uninstall is planned to do: what goes, what stays, what stops it and what is said of it. */
 import {describe, expect, it} from 'vitest';
 import {buildUninstallPlan} from '../../../source/actions/uninstall/plan.ts';
 import {toKnown} from '../../../source/shared/result.ts';
@@ -14,8 +13,8 @@ const reasonOf = (plan: ReturnType<typeof planOf>, code: string): string =>
 	plan.reasons.find(reason => reason.code === code)?.message ?? '';
 const foreign = {'meta.helm.sh/release-name': 'other', 'meta.helm.sh/release-namespace': 'shop'};
 
-describe('what goes', () => {
-	it('is what the newest revision lists that Helm reads, and all records', () => {
+describe('deleted resources', () => {
+	it('deletes the resources of the latest revision and all release records', () => {
 		const history = historyOf(
 			{revision: 1, status: 'deployed', manifest: configMaps('old')},
 			{revision: 2, status: 'failed', manifest: configMaps('web', 'new')},
@@ -27,7 +26,7 @@ describe('what goes', () => {
 		expect([plan.verdict, plan.from, plan.to, plan.method]).toEqual(['go', 2, null, null]);
 	});
 
-	it('is nothing but records where the release was uninstalled before', () => {
+	it('deletes only the records of an already uninstalled release', () => {
 		const history = historyOf({revision: 1, status: 'uninstalled', hooks: [hookOf('bye', 'pre-delete')]});
 		const plan = planOf(history, {live: new Map([liveAt('ConfigMap/shop/web')])});
 		expect([plan.objects, plan.hooks, plan.verdict]).toEqual([[], [], 'go']);
@@ -35,7 +34,7 @@ describe('what goes', () => {
 		expect(codesOf(planOf(history, {keepHistory: true}))).toEqual(['already-uninstalled']);
 	});
 
-	it('goes by a command that pins the place and does not wait, and keeps the records where that is asked for', () => {
+	it('builds a Helm command with the context, namespace and requested flags', () => {
 		const command = (changes: Parameters<typeof planOf>[1]): readonly string[] =>
 			planOf(deployed(), changes).steps[1]?.command ?? [];
 		expect(command({})).toEqual([
@@ -60,7 +59,7 @@ describe('what goes', () => {
 		expect(planOf(deployed(), {keepHistory: true}).prunes).toEqual([]);
 	});
 
-	it('says what an undo is worth, with the history and without', () => {
+	it('explains how to recover with and without --keep-history', () => {
 		expect(planOf(deployed()).steps[1]?.reverse).toContain('helm-triage undo puts them back');
 		expect(planOf(deployed(), {keepHistory: true}).steps[1]?.reverse).toContain(
 			'a rollback to 2 makes the objects anew',
@@ -68,19 +67,19 @@ describe('what goes', () => {
 	});
 });
 
-describe('what stays', () => {
-	it.each(['keep', ' Keep ', 'KEEP'])('is what the stored manifest keeps: %j', policy => {
+describe('kept resources', () => {
+	it.each(['keep', ' Keep ', 'KEEP'])('keeps a resource whose stored resource policy is %j', policy => {
 		const plan = planOf(deployed(kept(policy)), {live: new Map([liveAt('ConfigMap/shop/kept')])});
 		expect(changesOf(plan)).toEqual(['keep ConfigMap/shop/kept']);
 	});
 
-	it('is also what has another policy, of which Helm does not say a word', () => {
+	it('keeps a resource with an unknown resource policy, as Helm silently does', () => {
 		const plan = planOf(deployed(kept('retain')), {live: new Map([liveAt('ConfigMap/shop/kept')])});
 		expect(changesOf(plan)).toEqual(['keep ConfigMap/shop/kept']);
 		expect(plan.objects[0]?.why).toContain('does not say so');
 	});
 
-	it('is not what the live annotation alone keeps', () => {
+	it('ignores a keep policy that is only on the live resource', () => {
 		const plan = planOf(deployed(), {
 			live: new Map([liveAt('ConfigMap/shop/web', {...marks, 'helm.sh/resource-policy': 'keep'})]),
 		});
@@ -88,7 +87,7 @@ describe('what stays', () => {
 		expect(plan.notes.join(' ')).toContain('does not count for an uninstall');
 	});
 
-	it("is not an item of a list that asks for it: the list's own policy counts", () => {
+	it('uses the resource policy of a List instead of its items', () => {
 		const list =
 			'---\napiVersion: v1\nkind: List\nitems:\n- apiVersion: v1\n  kind: ConfigMap\n  metadata:\n    name: item\n    annotations:\n      helm.sh/resource-policy: keep\n';
 		expect(changesOf(planOf(deployed(list), {live: new Map([liveAt('ConfigMap/shop/item')])}))).toEqual([
@@ -103,7 +102,7 @@ describe('what stays', () => {
 		]);
 	});
 
-	it('is named: definitions of crds/, claims of templates, objects of hooks', () => {
+	it('lists the CRDs, StatefulSet PVCs and hook resources that remain', () => {
 		const manifest = objectOf('apps/v1', 'StatefulSet', 'db');
 		const history = historyOf({
 			revision: 1,
@@ -139,10 +138,10 @@ describe('what stays', () => {
 	});
 });
 
-describe('objects of others', () => {
+describe('resources that the release does not own', () => {
 	const live = new Map([liveAt('ConfigMap/shop/web', foreign)]);
 
-	it('go by an older Helm, which is a stop that nothing lifts', () => {
+	it("always blocks when Helm 3 would delete another release's resource", () => {
 		const plan = planOf(deployed(), {helm: helm3, live, acknowledge: ['deletes-foreign']});
 		expect([changesOf(plan), codesOf(plan), plan.verdict]).toEqual([
 			['delete ConfigMap/shop/web'],
@@ -154,13 +153,13 @@ describe('objects of others', () => {
 		);
 	});
 
-	it('stay by Helm 4.3, and by none before', () => {
+	it("keeps another release's resource only with Helm 4.3 or later", () => {
 		expect(changesOf(planOf(deployed(), {live}))).toEqual(['keep ConfigMap/shop/web']);
 		const older = {path: 'helm', version: 'v4.2.0', major: 4, minor: 2, supported: true};
 		expect(changesOf(planOf(deployed(), {live, helm: older}))).toEqual(['delete ConfigMap/shop/web']);
 	});
 
-	it('are also those that carry half of the marks, for Helm 4.3', () => {
+	it('keeps a resource with incomplete ownership metadata with Helm 4.3', () => {
 		const half = new Map([
 			liveAt('ConfigMap/shop/web', marks, {metadata: {labels: {'app.kubernetes.io/managed-by': 'somebody'}}}),
 		]);
@@ -171,7 +170,7 @@ describe('objects of others', () => {
 		});
 	});
 
-	it('that carry no mark at all may be accepted', () => {
+	it('allows acknowledging the deletion of a resource without ownership annotations', () => {
 		const plan = planOf(deployed(), {
 			helm: helm3,
 			live: new Map([liveAt('ConfigMap/shop/web', {})]),
@@ -181,7 +180,7 @@ describe('objects of others', () => {
 	});
 });
 
-describe('data that goes', () => {
+describe('data loss', () => {
 	const live = new Map([liveAt('PersistentVolumeClaim/shop/data')]);
 	const message = (volume: {readonly name: string; readonly reclaim: string | null} | null): string =>
 		reasonOf(
@@ -189,7 +188,7 @@ describe('data that goes', () => {
 			'loses-claim',
 		);
 
-	it('stops until it is acknowledged, and says what becomes of the volume', () => {
+	it('requires acknowledgment to delete a PVC and explains its reclaim policy', () => {
 		expect(message({name: 'pv-1', reclaim: 'Delete'})).toContain(
 			'its volume pv-1 is deleted with it (reclaim policy Delete), and the data with the volume',
 		);
@@ -203,7 +202,7 @@ describe('data that goes', () => {
 		expect(planOf(deployed(claim), {live, acknowledge: ['loses-claim']}).verdict).toBe('go');
 	});
 
-	it('is also what a StatefulSet takes along', () => {
+	it('blocks when deleting a StatefulSet also deletes its PVCs', () => {
 		const plan = planOf(deployed(objectOf('apps/v1', 'StatefulSet', 'db')), {
 			live: new Map([liveAt('StatefulSet.apps/shop/db')]),
 			statefulSetPvcs: toKnown([
@@ -217,7 +216,7 @@ describe('data that goes', () => {
 		expect(codesOf(plan)).toEqual(['loses-claim PersistentVolumeClaim/shop/data-db-0']);
 	});
 
-	it('is a namespace with all in it, and a definition with all objects of its kind', () => {
+	it('blocks deleting a namespace or CRD and lists what is deleted with it', () => {
 		const manifest = `${objectOf('v1', 'Namespace', 'shop')}${objectOf('apiextensions.k8s.io/v1', 'CustomResourceDefinition', 'widgets.example.test')}`;
 		const plan = planOf(deployed(manifest), {
 			live: new Map([
@@ -238,11 +237,11 @@ describe('data that goes', () => {
 	});
 });
 
-describe('what will hang', () => {
+describe('finalizers', () => {
 	const held = (finalizers: readonly string[], more = {}) =>
 		new Map([liveAt('ConfigMap/shop/web', marks, {metadata: {finalizers, ...more}})]);
 
-	it('is an object with a finalizer of somebody else, with who set it', () => {
+	it('blocks on a third-party finalizer and names its field manager', () => {
 		const plan = planOf(deployed(), {
 			live: held(['example.test/guard'], {
 				managedFields: [
@@ -260,13 +259,13 @@ describe('what will hang', () => {
 		);
 	});
 
-	it("is none with the control plane's own", () => {
+	it('ignores built-in Kubernetes finalizers', () => {
 		expect(
 			codesOf(planOf(deployed(), {live: held(['kubernetes.io/pvc-protection', 'foregroundDeletion'])})),
 		).toEqual([]);
 	});
 
-	it('names the workloads that go with it, which may be what handles it', () => {
+	it('lists workloads of the release that may handle the finalizer', () => {
 		const plan = planOf(deployed(`${configMaps('web')}${objectOf('apps/v1', 'Deployment', 'operator')}`), {
 			live: new Map([...held(['example.test/guard']), liveAt('Deployment.apps/shop/operator')]),
 		});
@@ -281,7 +280,7 @@ describe('what will hang', () => {
 		expect(reasonOf(custom, 'finalizer-may-hang')).toContain("this release's own Deployment/operator before it");
 	});
 
-	it('says what looks like its controller, and is none where that runs and stays', () => {
+	it("blocks unless the finalizer's controller is running outside the release", () => {
 		const key = 'ConfigMap/shop/web example.test/guard';
 		const seen = (ready: number, unread = false, workload = 'Deployment/ops/guard') =>
 			new Map([[key, {found: ready < 0 ? [] : [{workload, ready, wanted: 1}], isUnreadable: unread}]]);
@@ -305,7 +304,7 @@ describe('what will hang', () => {
 		);
 	});
 
-	it('says since when one is being deleted already', () => {
+	it('reports when a resource started terminating', () => {
 		const plan = planOf(deployed(), {
 			live: held(['example.test/guard'], {deletionTimestamp: '2026-11-02T03:30:00Z'}),
 		});
@@ -315,14 +314,14 @@ describe('what will hang', () => {
 	});
 });
 
-describe('what Helm cannot do', () => {
-	it('is a manifest with a kind that is not served: nothing is deleted', () => {
+describe('uninstall blockers', () => {
+	it('blocks a manifest with an unserved kind', () => {
 		const plan = planOf(deployed(objectOf('gone.test/v1', 'Thing', 'one')));
 		expect(codesOf(plan)).toEqual(['kind-not-served gone.test/v1 Thing']);
 		expect(reasonOf(plan, 'kind-not-served')).toContain('leaves the release uninstalling');
 	});
 
-	it('is no kind of what is kept: that is not built', () => {
+	it('ignores an unserved kind on a resource with a keep policy', () => {
 		const manifest = objectOf(
 			'gone.test/v1',
 			'Thing',
@@ -332,7 +331,7 @@ describe('what Helm cannot do', () => {
 		expect(codesOf(planOf(deployed(manifest)))).toEqual([]);
 	});
 
-	it('is a group that did not answer, and discovery that failed', () => {
+	it('blocks when an API group is unavailable or discovery fails', () => {
 		expect(
 			codesOf(
 				planOf(deployed(objectOf('gone.test/v1', 'Thing', 'one')), {
@@ -350,13 +349,13 @@ describe('what Helm cannot do', () => {
 		).toEqual(['discovery-failed']);
 	});
 
-	it('is a document that it cannot read', () => {
+	it('blocks an invalid manifest', () => {
 		expect(codesOf(planOf(deployed('---\napiVersion: v1\nkind: ConfigMap\nmetadata: [\n')))).toContain(
 			'manifest-unreadable',
 		);
 	});
 
-	it('is a newest record that it cannot read', () => {
+	it('blocks when Helm cannot decode the latest revision', () => {
 		expect(
 			codesOf(
 				planOf(
@@ -366,11 +365,11 @@ describe('what Helm cannot do', () => {
 		).toContain('newest-undecodable sh.helm.release.v1.web.v2');
 	});
 
-	it('is a release of which no record is one for it', () => {
+	it('blocks a release with no records', () => {
 		expect(codesOf(planOf(historyOf()))).toEqual(['target-missing']);
 	});
 
-	it('is what other releases need it for by the config file, until that is accepted', () => {
+	it('requires acknowledgment when the config file lists dependent releases', () => {
 		const live = new Map([liveAt('ConfigMap/shop/web')]);
 		const dependents = [{release: 'shop/api', seen: true}];
 		expect(planOf(deployed(), {live, dependents})).toMatchObject({
@@ -392,7 +391,7 @@ describe('what Helm cannot do', () => {
 		expect(reason?.message).toContain('Whether pay/web is there could not be read.');
 	});
 
-	it('is what the person may not do', () => {
+	it('blocks when a required RBAC permission is missing', () => {
 		const live = new Map([liveAt('ConfigMap/shop/web')]);
 		expect(codesOf(planOf(deployed(), {live, denied: [{verb: 'delete', address: 'ConfigMap/shop/web'}]}))).toEqual([
 			'may-not-write ConfigMap/shop/web',
@@ -406,7 +405,7 @@ describe('what Helm cannot do', () => {
 		).toEqual(['may-not-write']);
 	});
 
-	it('is what it may not read, which it leaves or deletes by its major', () => {
+	it('explains how Helm 3 and Helm 4 treat an unreadable resource', () => {
 		const live = new Map([
 			['ConfigMap/shop/web', {known: false, why: 'forbidden', verb: 'get configmaps'} as const],
 		]);
@@ -416,14 +415,14 @@ describe('what Helm cannot do', () => {
 		expect(reasonOf(planOf(deployed(), {live, helm: helm3}), 'object-unread')).toContain('deletes it by its name');
 	});
 
-	it('is a record without info', () => {
+	it('blocks a release record without an info field', () => {
 		expect(
 			codesOf(planOf(historyOf({revision: 1, status: 'deployed', body: {info: null}}), {live: new Map()})),
 		).toContain('record-without-info sh.helm.release.v1.web.v1');
 	});
 });
 
-describe('hooks', () => {
+describe('delete hooks', () => {
 	const hooks = [hookOf('after', 'post-delete'), hookOf('before', 'pre-delete')];
 	const history = historyOf({revision: 1, status: 'deployed', hooks});
 	const live = new Map([
@@ -432,14 +431,14 @@ describe('hooks', () => {
 		absentAt('Job.batch/shop/before'),
 	]);
 
-	it('run before and after, and are left out where that is asked for', () => {
+	it('lists pre-delete and post-delete hooks unless --no-hooks is set', () => {
 		expect(planOf(history, {live}).hooks).toEqual(['pre-delete Job/before', 'post-delete Job/after']);
 		const without = planOf(history, {live, policy: policyOf({noHooks: true})});
 		expect(without.hooks).toEqual([]);
 		expect(without.notes.join(' ')).toContain('Left out by --no-hooks: Job/after and Job/before.');
 	});
 
-	it('that the last uninstall got stuck at fail again', () => {
+	it('blocks on a hook that stalled the previous uninstall', () => {
 		const stuck = historyOf({
 			revision: 1,
 			status: 'uninstalling',
@@ -449,7 +448,7 @@ describe('hooks', () => {
 		expect(codesOf(planOf(stuck, {live, policy: policyOf({noHooks: true})}))).toEqual([]);
 	});
 
-	it('find their objects of an earlier run, which only some policies take away first', () => {
+	it('blocks on a leftover hook resource unless its delete policy removes it first', () => {
 		const there = new Map([...live, liveAt('Job.batch/shop/before')]);
 		const with_ = (policies: readonly string[], changes: Changes = {}) =>
 			planOf(
@@ -486,7 +485,7 @@ describe('hooks', () => {
 		expect(codesOf(with_([]))).toEqual([]);
 	});
 
-	it('cannot be created in a namespace that goes', () => {
+	it('blocks hooks in a terminating namespace', () => {
 		const home = toKnown({
 			name: 'shop',
 			phase: 'Terminating',
@@ -498,10 +497,10 @@ describe('hooks', () => {
 	});
 });
 
-describe('who else works on it', () => {
+describe('other clients', () => {
 	const live = new Map([liveAt('ConfigMap/shop/web')]);
 
-	it('stops at a lock that is not stale, at a young uninstall and at an owner', () => {
+	it('blocks on a recent pending upgrade, a recent uninstall or a GitOps owner', () => {
 		expect(codesOf(planOf(historyOf({revision: 1, status: 'pending-upgrade', at: 3590}), {live}))).toEqual([
 			'lock-not-stale',
 		]);
@@ -513,7 +512,7 @@ describe('who else works on it', () => {
 		]);
 	});
 
-	it('watches the records afterwards where there was a lock', () => {
+	it('adds a watch step only when a revision is pending', () => {
 		expect(
 			planOf(historyOf({revision: 1, status: 'pending-upgrade'}), {live, clientDead: 'it is'}).steps.map(
 				({id}) => id,
@@ -523,8 +522,8 @@ describe('who else works on it', () => {
 	});
 });
 
-describe('the digest', () => {
-	it('covers what goes, with its uid, and how', () => {
+describe('plan digest', () => {
+	it('covers the deleted resources, their UIDs and the Helm flags', () => {
 		const digest = (changes: Parameters<typeof planOf>[1]): string => planOf(deployed(), changes).digest;
 		const live = new Map([liveAt('ConfigMap/shop/web')]);
 		const anew = new Map([liveAt('ConfigMap/shop/web', marks, {metadata: {uid: 'another'}})]);
@@ -540,8 +539,8 @@ describe('the digest', () => {
 	});
 });
 
-describe('a plan from files', () => {
-	it('says what the manifest says, and runs nothing', () => {
+describe('planning from files', () => {
+	it('builds a preview-only plan from the stored manifest', () => {
 		const plan = buildUninstallPlan(
 			factsOf(deployed(), {backend: 'folder', served: {known: false, why: 'not-asked'}, helm: null}),
 		);

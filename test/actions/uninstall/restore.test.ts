@@ -1,4 +1,3 @@
-/** Taking back an uninstall that did not end: only where nothing is missing, by a write to the newest record. */
 import {describe, expect, it} from 'vitest';
 import {buildCancelUninstallPlan} from '../../../source/actions/uninstall/restore.ts';
 import {isUninstallPlan} from '../../../source/actions/uninstall/types.ts';
@@ -23,8 +22,8 @@ const stuck: Told = {
 const planOf = (told: readonly Told[], changes: Changes = {}) =>
 	buildCancelUninstallPlan(factsOf(historyOf(...told), {live, ...changes}));
 
-describe('bringing back', () => {
-	it('writes body and label of the newest record, and takes the time of the deletion away', () => {
+describe('buildCancelUninstallPlan', () => {
+	it('marks the latest revision deployed and clears its deletion time', () => {
 		const plan = planOf([{revision: 1, status: 'superseded'}, stuck]);
 		expect([plan.verdict, plan.action, isUninstallPlan(plan), plan.steps.map(({id}) => id)]).toEqual([
 			'go',
@@ -49,7 +48,7 @@ describe('bringing back', () => {
 		});
 	});
 
-	it('marks it failed where an older record is deployed, so that one alone is', () => {
+	it('marks the latest revision failed when an older one is deployed', () => {
 		const changes = planOf([{revision: 1, status: 'deployed'}, stuck]).steps[1]?.patch?.changes;
 		expect(changes?.map(({to}) => to)).toEqual([
 			'failed',
@@ -59,7 +58,7 @@ describe('bringing back', () => {
 		]);
 	});
 
-	it('stops where an object is missing, going, or unseen, and names the rollback', () => {
+	it('blocks and suggests a rollback when a resource is missing, terminating or unreadable', () => {
 		const [web] = liveAt('ConfigMap/shop/web');
 		const message = (changed: readonly [string, unknown]) =>
 			planOf([stuck], {live: new Map([...live, changed as [string, never]])}).reasons;
@@ -77,7 +76,7 @@ describe('bringing back', () => {
 		expect(message([web, {known: false, why: 'failed'}])[0]?.message).toContain('could not be read');
 	});
 
-	it('stops where there is no uninstall, or it may still run, or somebody else manages the release', () => {
+	it('blocks when there is no uninstall, it may still be running or Flux manages the release', () => {
 		expect(codesOf(planOf([{revision: 1, status: 'deployed'}]))).toEqual([
 			'not-uninstalling sh.helm.release.v1.web.v1',
 		]);
@@ -88,7 +87,7 @@ describe('bringing back', () => {
 		]);
 	});
 
-	it('names what another release has taken meanwhile', () => {
+	it('lists resources that another release now owns', () => {
 		const plan = planOf([stuck], {
 			live: new Map([
 				...live,

@@ -45,8 +45,8 @@ const bodies = ({memory}: RollbackWorld) =>
 		})
 		.toSorted((a, b) => (a.revision ?? 0) - (b.revision ?? 0));
 
-describe('marking a lock failed', () => {
-	it('changes body and label of the newest record together, and no other record', async () => {
+describe('unlock --to failed', () => {
+	it('updates the payload and label of the latest record only', async () => {
 		const world = worldOf(stuck);
 		const before = world.memory.records.all();
 		const made = await plan(world.session, 'failed');
@@ -74,7 +74,7 @@ describe('marking a lock failed', () => {
 		expect(after.filter((record, index) => record === before[index])).toHaveLength(2);
 	});
 
-	it('changes nothing else in the body', async () => {
+	it('changes only the status and description in the payload', async () => {
 		const world = worldOf(stuck);
 		const jsonOf = () =>
 			decodeRecord(
@@ -90,7 +90,7 @@ describe('marking a lock failed', () => {
 		);
 	});
 
-	it('saves every record and the plan before, and journals each step without values of others', async () => {
+	it('backs up every record and the plan, and journals each step', async () => {
 		const world = worldOf(stuck);
 		const before = world.memory.records.all().map(({object, raw}) => [`${object.name}.json`, raw] as const);
 		const made = await plan(world.session, 'failed');
@@ -114,7 +114,7 @@ describe('marking a lock failed', () => {
 		]);
 	});
 
-	it('stops at a young lock, and goes on by the word that its client is dead', async () => {
+	it('blocks on a recent pending revision unless --client-dead is set', async () => {
 		const young: readonly Told[] = [stuck[0]!, stuck[1]!, {...stuck[2]!, at: 3590}];
 		const held = await plan(worldOf(young).session, 'failed');
 		expect(held).toMatchObject({verdict: 'stop', reasons: [{code: 'lock-not-stale', acknowledge: null}]});
@@ -131,7 +131,7 @@ describe('marking a lock failed', () => {
 		});
 	});
 
-	it('says what stays live where the next upgrade is applied client-side', async () => {
+	it('warns about fields that the next client-side upgrade leaves behind', async () => {
 		const note = expect.stringContaining(
 			'compares with revision 2. Applied client-side, as Helm 3 does, it leaves what revision 3 alone has added',
 		) as string;
@@ -141,14 +141,14 @@ describe('marking a lock failed', () => {
 		expect(await plan(worldOf(stuck, {live: live('web', 'new')}).session, 'deployed')).toMatchObject({notes: []});
 	});
 
-	it('stops where there is no lock', async () => {
+	it('blocks when no revision is pending', async () => {
 		expect(await plan(worldOf([stuck[0]!, stuck[1]!]).session, 'failed')).toMatchObject({
 			verdict: 'stop',
 			reasons: [{code: 'no-lock'}],
 		});
 	});
 
-	it('is refused with what moved when a record was written since the preview, and writes nothing', async () => {
+	it('rejects a stale plan, names the changed record and writes nothing', async () => {
 		const world = worldOf(stuck);
 		const made = await plan(world.session, 'failed');
 		writeAs(world, 'Helm', {...stuck[2]!, status: 'deployed'});
@@ -179,7 +179,7 @@ describe('marking a lock failed', () => {
 		expect(result).toMatchObject({ok: false, problem: {code: 'read-only'}});
 	});
 
-	it('is not begun when it is interrupted before the first write', async () => {
+	it('changes nothing when interrupted before the first write', async () => {
 		const world = worldOf(stuck);
 		const made = await plan(world.session, 'failed');
 		const stop = new AbortController();
@@ -195,7 +195,7 @@ describe('marking a lock failed', () => {
 		expect(bodies(world).at(-1)).toMatchObject({body: 'pending-upgrade'});
 	});
 
-	it('names a client that was alive after all', async () => {
+	it('fails when the original Helm client writes after the unlock', async () => {
 		const world = worldOf(stuck);
 		const made = await plan(world.session, 'failed');
 		const session: Session = {
@@ -220,8 +220,8 @@ describe('marking a lock failed', () => {
 	});
 });
 
-describe('completing a lock', () => {
-	it('is stopped while not everything of the pending revision is live', async () => {
+describe('unlock --to deployed', () => {
+	it('blocks unless the pending revision is fully applied', async () => {
 		const world = worldOf(stuck, {live: live('web')});
 		expect(await plan(world.session, 'deployed')).toMatchObject({
 			verdict: 'stop',
@@ -234,7 +234,7 @@ describe('completing a lock', () => {
 		});
 	});
 
-	it('makes the new one deployed first and the old one superseded after it', async () => {
+	it('marks the pending revision deployed before superseding the previous one', async () => {
 		const world = worldOf(stuck, {live: live('web', 'new')});
 		const made = await plan(world.session, 'deployed');
 		expect(made).toMatchObject({verdict: 'go', reasons: []});
@@ -252,7 +252,7 @@ describe('completing a lock', () => {
 		]);
 	});
 
-	it('finishes what was cut off between its two writes, and is no way for a release that Helm deployed', async () => {
+	it('resumes an interrupted unlock but rejects a revision that Helm deployed', async () => {
 		const world = worldOf(stuck, {live: live('web', 'new')});
 		const {writer} = world.session;
 		let writes = 0;
@@ -292,7 +292,7 @@ describe('completing a lock', () => {
 		expect(await plan(byHelm.session, 'deployed')).toMatchObject({verdict: 'stop', reasons: [{code: 'no-lock'}]});
 	});
 
-	it('says what was done and how to take it back when the second write fails', async () => {
+	it('reports the completed write and the undo command when the second write fails', async () => {
 		const world = worldOf(stuck, {live: live('web', 'new')});
 		const made = await plan(world.session, 'deployed');
 		let writes = 0;
@@ -326,8 +326,8 @@ describe('completing a lock', () => {
 	});
 });
 
-describe('setting a record aside', () => {
-	it('takes it away where no live object carries anything of it', async () => {
+describe('unlock --to aside', () => {
+	it('deletes the pending record when none of its changes were applied', async () => {
 		const world = worldOf(stuck, {live: live('web')});
 		const made = await plan(world.session, 'aside');
 		expect(made).toMatchObject({
@@ -344,7 +344,7 @@ describe('setting a record aside', () => {
 		expect(bodies(world).map(({revision}) => revision)).toEqual([1, 2]);
 	});
 
-	it('is stopped where a live object carries something of it', async () => {
+	it('blocks when the pending revision is partly applied', async () => {
 		const world = worldOf(stuck, {live: live('web', 'new')});
 		expect(await plan(world.session, 'aside')).toMatchObject({
 			verdict: 'stop',
@@ -352,7 +352,7 @@ describe('setting a record aside', () => {
 		});
 	});
 
-	it('takes away a record that Helm cannot read, and Helm goes on', async () => {
+	it('deletes a record that Helm cannot decode', async () => {
 		const world = worldOf([stuck[0]!, stuck[1]!, {...stuck[2]!, broken: 'YnJva2Vu'}], {live: live('web')});
 		const made = await plan(world.session, 'aside');
 		expect(made.verdict).toBe('go');

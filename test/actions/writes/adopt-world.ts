@@ -1,4 +1,4 @@
-/** A release and objects beside it, in a cluster in memory, for tests of adopting and letting go. */
+/** An in-memory cluster with a release and extra resources, for testing adoption. */
 import {executeAdopt, planAdopt} from '../../../source/actions/adopt/action.ts';
 import {readAdoptSources} from '../../../source/actions/adopt/sources.ts';
 import type {AdoptPlan} from '../../../source/actions/adopt/types.ts';
@@ -12,15 +12,15 @@ import {worldOf, type RollbackWorld} from '../rollback/setup.ts';
 
 const {signal} = new AbortController();
 
-/** Release `web`, deployed, whose manifest lists ConfigMap `web` and, in its deployed revision, `mine`. */
+/** Release `web`. Both revisions list ConfigMap `web`; the deployed one also lists `mine`. */
 export const web: readonly Told[] = [
 	{revision: 1, status: 'superseded', manifest: configMaps('web')},
 	{revision: 2, status: 'deployed', manifest: configMaps('web', 'mine')},
 ];
 
-/** One record of another release of the namespace. */
+/** Describes a revision of another release in the same namespace. */
 export const otherRelease = (name: string, manifest: string, status = 'deployed'): Told => ({
-	// Its uid is made of its number, which must be no other record's.
+	// The UID is derived from the revision number, so the number must be unique.
 	revision: 7,
 	status,
 	manifest,
@@ -37,7 +37,7 @@ export type LivePart = {
 	readonly rest?: Readonly<Record<string, JsonValue>>;
 };
 
-/** An entry of `managedFields` that holds `data.a`. */
+/** Builds a `managedFields` entry that owns `data.a`. */
 export const heldBy = (
 	manager: string,
 	operation: 'Apply' | 'Update' = 'Update',
@@ -53,13 +53,13 @@ export const heldBy = (
 
 export const owned = {annotations: marks, labels: {'app.kubernetes.io/managed-by': 'Helm'}};
 
-/** The same marks for another release of the namespace. */
+/** Builds Helm ownership metadata for the named release. */
 export const ownedBy = (name: string, namespace = 'shop') => ({
 	annotations: {'meta.helm.sh/release-name': name, 'meta.helm.sh/release-namespace': namespace},
 	labels: {'app.kubernetes.io/managed-by': 'Helm'},
 });
 
-/** A cluster with these records, the objects of release `web`, and these objects. */
+/** Creates a cluster with the resources of release `web` plus the given ones. */
 export const adoptWorld = (objects: readonly LivePart[], told: readonly Told[] = web): RollbackWorld =>
 	worldOf(told, {
 		live: [
@@ -81,7 +81,7 @@ export type Asked = {
 
 const bytes = (text: string): Uint8Array => new TextEncoder().encode(text);
 
-/** The session with files to read: `manifest` and `log` are texts. */
+/** Wraps a session to serve the `manifest` and `log` strings as input files. */
 const withFiles = (session: Session, {manifest, log}: Asked): Session => ({
 	...session,
 	files: {
@@ -105,7 +105,7 @@ const sourcesOf = async (session: Session, {name = 'web', objects = [], manifest
 		),
 	);
 
-/** A plan as it was made, and what runs it in a session. */
+/** An adoption plan and a function that runs it. */
 export type ConfirmedAdoption = {
 	readonly plan: AdoptPlan;
 	readonly run: (session: Session) => Promise<Result<WriteOutcome>>;
@@ -133,7 +133,7 @@ export const confirmAdopt = async (session: Session, asked: Asked): Promise<Resu
 		: plan;
 };
 
-/** The plan alone; throws where none can be made. */
+/** Plans an adoption and throws if planning fails. */
 export const adoptPlanOf = async (world: RollbackWorld, asked: Asked): Promise<AdoptPlan> => {
 	const confirmed = await confirmAdopt(world.session, asked);
 	if (!confirmed.ok) {
@@ -143,7 +143,7 @@ export const adoptPlanOf = async (world: RollbackWorld, asked: Asked): Promise<A
 	return confirmed.value.plan;
 };
 
-/** A live object of the world as it is now. */
+/** Returns the current state of a live resource. */
 export const liveIn = (
 	{memory}: RollbackWorld,
 	name: string,

@@ -1,4 +1,4 @@
-/** What an API server answers in place of what a plan of our own writes hopes for, and what came of it, for tests. */
+/** Helpers that inject API server failures into writes. */
 import {loadHistory} from '../../../source/session/load-history.ts';
 import type {Session} from '../../../source/session/types.ts';
 import {drainSteps} from '../../../source/shared/progress.ts';
@@ -9,13 +9,13 @@ import {valueIn} from './writes-world.ts';
 
 const {signal} = new AbortController();
 
-/** The same session so many minutes later: two backups of one moment would have one name. */
+/** Shifts the session's clock forward. Backups are named after the time, so two at the same instant would collide. */
 export const later = (session: Session, minutes: number): Session => ({
 	...session,
 	clock: {...session.clock, now: () => session.clock.now() + minutes * 60_000},
 });
 
-/** Status in body and label of every revision, newest first. */
+/** Returns `PAYLOAD_STATUS/LABEL_STATUS` for every revision, newest first. */
 export const statuses = async (session: Session): Promise<readonly string[]> => {
 	const {history} = valueIn(
 		await drainSteps(loadHistory({...session, cache: new Map()}, {namespace: 'shop', name: 'web'}, signal)),
@@ -28,7 +28,10 @@ export const statuses = async (session: Session): Promise<readonly string[]> => 
 
 type Replying = (request: ApiRequest) => ApiReply | null;
 
-/** Answers the request of this method and number, from 1, and all with that method that follow, and whatever `after` says of others that follow it. */
+/**
+ * Uses `reply` from the nth request with this method onward (counting from 1), and `after` for later requests with
+ * other methods.
+ */
 export const atRequest = (method: string, number: number, reply: Replying, after: Replying = () => null): Replying => {
 	let seen = 0;
 	return request => {
@@ -41,11 +44,11 @@ export const atRequest = (method: string, number: number, reply: Replying, after
 	};
 };
 
-/** Answers the write of a record, by its number, as `atRequest` does. */
+/** Like `atRequest`, for updates of release records. */
 export const atWrite = (number: number, reply: Replying, after?: Replying): Replying =>
 	atRequest('PUT', number, reply, after);
 
-/** Does what is asked for once, and loses the answer. `asked` counts how often it was asked for. */
+/** Applies the first request but responds with a timeout. `asked` returns the number of requests. */
 export const answerLost = (
 	does: (request: ApiRequest) => void,
 ): {readonly reply: Replying; readonly asked: () => number} => {
@@ -64,7 +67,7 @@ export const answerLost = (
 	};
 };
 
-/** Does what a PUT asks a server for. */
+/** Returns a handler that stores the body of a PUT request on the server. */
 export const storing =
 	(server: ApiServer) =>
 	({body}: ApiRequest): void => {
@@ -75,41 +78,40 @@ export const storing =
 		server.put({...sent, metadata});
 	};
 
-/** The token is good no longer. */
+/** The response to an expired token. */
 export const unauthorized = (): ApiReply => failure(401, 'Unauthorized', 'Unauthorized');
 
-/** What happens at a write, and the problem it is where nothing was written before it. */
 export type Fault = {
 	readonly what: string;
 	readonly script: (number: number) => (request: ApiRequest) => ApiReply | null;
-	/** What it is when nothing was written before it. */
+	/** The expected error code when the first write fails. */
 	readonly code: string;
 };
 
-/** What happens at the write of a record. */
+/** Failures to inject when a release record is updated. */
 export const faults: readonly Fault[] = [
 	{
-		what: 'somebody else was faster (409)',
+		what: 'a write conflict (409)',
 		script: number => atWrite(number, () => failure(409, 'Conflict', 'the object has been modified')),
 		code: 'moved',
 	},
 	{
-		what: 'the record is gone (404)',
+		what: 'a deleted record (404)',
 		script: number => atWrite(number, () => failure(404, 'NotFound', 'secrets "x" not found')),
 		code: 'moved',
 	},
 	{
-		what: 'the server stays too busy (429)',
+		what: 'persistent throttling (429)',
 		script: number => atWrite(number, () => failure(429, 'TooManyRequests', 'try again later')),
 		code: 'server-error',
 	},
 	{
-		what: 'the server fails (500)',
+		what: 'a server error (500)',
 		script: number => atWrite(number, () => failure(500, 'InternalError', 'etcdserver: leader changed')),
 		code: 'server-error',
 	},
 	{
-		what: 'a quota or webhook forbids it (403)',
+		what: 'a permission denial (403)',
 		script: number =>
 			atWrite(number, () =>
 				failure(403, 'Forbidden', 'secrets "x" is forbidden: User "jo" cannot update resource "secrets"'),
@@ -117,17 +119,17 @@ export const faults: readonly Fault[] = [
 		code: 'forbidden',
 	},
 	{
-		what: 'the token expires there',
+		what: 'an expired token (401)',
 		script: number => atWrite(number, unauthorized, unauthorized),
 		code: 'unauthorized',
 	},
 	{
-		what: 'the server refuses the object (422)',
+		what: 'a validation error (422)',
 		script: number => atWrite(number, () => failure(422, 'Invalid', 'Secret "x" is invalid')),
 		code: 'server-error',
 	},
 	{
-		what: 'something else answers',
+		what: 'an HTML response',
 		script: number =>
 			atWrite(number, () => ({status: 200, body: '<html>', headers: {'content-type': 'text/html'}})),
 		code: 'server-error',

@@ -1,21 +1,20 @@
-/** A session in which something happens at a chosen call of a port: somebody else writes, or our process dies. */
+/** Intercepts a session's I/O calls so that tests can inject a concurrent write or a crash. */
 import type {Session} from '../../../source/session/types.ts';
 
-/** One call that touches the outside: which, and the how-manieth of all. */
+/** An I/O call and its position among all calls, counting from 0. */
 export type PortCall = {readonly name: string; readonly index: number};
 
-/** What is done before and after a call. */
 export type Interposed = {
 	readonly before: (call: PortCall) => Promise<void> | void;
 	readonly after: (call: PortCall) => Promise<void> | void;
 };
 
-/** What stands for the death of the process: nothing of ours goes on after it. */
+/** Thrown to simulate the process being killed. */
 export const death = new Error('killed');
 
 type Calls = {readonly session: Session};
 
-/** Wraps every port that a plan of our own writes uses. */
+/** Wraps the I/O methods that actions use with `before` and `after` callbacks. */
 export const interpose = (session: Session, {before, after}: Interposed): Calls => {
 	let index = 0;
 	const around =
@@ -68,6 +67,6 @@ export const interpose = (session: Session, {before, after}: Interposed): Calls 
 	};
 };
 
-/** Numbers of the calls at which something is tried: all from the backup on, and every fifth of the many reads before it, of which nothing is written. */
+/** Selects the call indexes to test: every call from the backup onward, and every fifth of the reads before it. */
 export const callsToTry = (names: readonly string[]): readonly number[] =>
 	names.flatMap((_, index) => (index >= names.indexOf('backup') - 1 || index % 5 === 0 ? [index] : []));

@@ -28,8 +28,8 @@ const managed = (...managers: readonly string[]): JsonValue => ({
 	},
 });
 
-describe('the change of a field', () => {
-	it('is from what stands there, and none where it is so already', () => {
+describe('buildFieldChange', () => {
+	it('records the current value, or returns null when nothing changes', () => {
 		expect(buildFieldChange(live, ['metadata', 'labels', 'a/b'], 'x')).toEqual({
 			path: 'metadata.labels["a/b"]',
 			pointer: '/metadata/labels/a~1b',
@@ -42,14 +42,14 @@ describe('the change of a field', () => {
 	});
 });
 
-describe('the JSON patch of a write', () => {
+describe('buildJsonPatch', () => {
 	const content = (...changes: ReadonlyArray<ReturnType<typeof buildFieldChange>>) => ({
 		changes: changes.map(change => change!),
 		disowned: [],
 		owned: [],
 	});
 
-	it('tests uid, resourceVersion and each old value first', () => {
+	it('tests the UID, resourceVersion and old values before writing', () => {
 		const patch = buildJsonPatch(
 			live,
 			content(
@@ -66,7 +66,7 @@ describe('the JSON patch of a write', () => {
 		expect(applyJsonPatch(live, patch)).toMatchObject({ok: true, value: {data: {a: '2'}, metadata: {labels: {}}}});
 	});
 
-	it('makes the mappings that are not there yet, each once', () => {
+	it('creates each missing parent map once', () => {
 		const patch = buildJsonPatch(
 			live,
 			content(
@@ -81,7 +81,7 @@ describe('the JSON patch of a write', () => {
 		});
 	});
 
-	it('never leaves managedFields empty, which would make the server forget who wrote what', () => {
+	it('never empties managedFields, which would reset field ownership', () => {
 		const object = managed('kubectl');
 		const change = buildFieldChange(object, ['metadata', 'labels', 'a'], 'b')!;
 		const patched = applyJsonPatch(
@@ -108,14 +108,14 @@ describe('the JSON patch of a write', () => {
 		});
 	});
 
-	it('leaves managedFields alone where nothing of it changes', () => {
+	it('does not patch managedFields when no field manager changes', () => {
 		const object = managed('kubectl');
 		expect(
 			buildJsonPatch(object, content(buildFieldChange(object, ['data', 'a'], '2'))).map(({path}) => path),
 		).not.toContain('/metadata/managedFields');
 	});
 
-	it('leaves the entries of subresources', () => {
+	it('preserves the managedFields entries of subresources', () => {
 		const scale = {manager: 'kubectl', operation: 'Update', subresource: 'scale', fieldsV1: {}};
 		const object = {
 			...live,
@@ -133,8 +133,8 @@ describe('the JSON patch of a write', () => {
 	});
 });
 
-describe('an object that is written', () => {
-	it('is held to uid and resourceVersion, or cannot be written', () => {
+describe('resource writes', () => {
+	it('requires a UID and resourceVersion', () => {
 		expect(pinResource(name, live)).toEqual({...name, uid: 'u', resourceVersion: '7'});
 		expect(pinResource(name, {...live, metadata: {name: 'web'}})).toBeNull();
 		expect(buildResourceDeletion(pinResource(name, live)!, 'Background')).toMatchObject({
@@ -145,14 +145,14 @@ describe('an object that is written', () => {
 		});
 	});
 
-	it('stands as it was written, as it was before, or in some other way', () => {
+	it('detects whether a patch is applied, not applied or overwritten', () => {
 		const patch = buildResourcePatch(pinResource(name, live)!, [buildFieldChange(live, ['data', 'a'], '2')!]);
 		expect(getPatchState(live, patch)).toBe('as-before');
 		expect(getPatchState({...live, data: {a: '2'}}, patch)).toBe('as-written');
 		expect(getPatchState({...live, data: {}}, patch)).toBe('other');
 	});
 
-	it('is the same while controllers write its status', () => {
+	it('ignores status updates when comparing resources', () => {
 		const later = {
 			...live,
 			status: {ready: 1},
@@ -162,7 +162,7 @@ describe('an object that is written', () => {
 		expect(stripVolatileFields({...live, data: {}})).not.toEqual(stripVolatileFields(live));
 	});
 
-	it('has a file in the backup that a disk can name', () => {
+	it('gives each resource a valid, unique backup file name', () => {
 		expect(getResourceBackupPath('Deployment.apps/shop/web')).toBe('objects/Deployment.apps%shop%web.json');
 		const long = getResourceBackupPath(`CustomResourceDefinition.apiextensions.k8s.io/${'x'.repeat(250)}`);
 		expect(long.length).toBeLessThan(220);

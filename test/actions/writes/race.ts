@@ -1,4 +1,4 @@
-/** A plan of our own writes that somebody else gets in the way of, at a chosen call. */
+/** Runs an action while another client writes at a chosen I/O call. */
 import {expect} from 'vitest';
 import type {WriteOutcome} from '../../../source/actions/writes/outcome.ts';
 import type {Result} from '../../../source/shared/result.ts';
@@ -6,10 +6,9 @@ import type {RollbackWorld} from '../rollback/setup.ts';
 import {interpose, type PortCall} from './interposed.ts';
 import {contentsOf, type Confirmed} from './writes-world.ts';
 
-/** Somebody else, and what they write. */
 export type Stranger = {readonly does: string; readonly write: (world: RollbackWorld) => void};
 
-/** A plan, and a world in which it was just confirmed. */
+/** An action name and a function that sets up its cluster and plan. */
 export type Case = {
 	readonly plan: string;
 	readonly make: () => Promise<{readonly backend: RollbackWorld; readonly confirmed: Confirmed}>;
@@ -17,17 +16,16 @@ export type Case = {
 
 type Contents = ReturnType<typeof contentsOf>;
 
-/** How a plan ended that a stranger got in the way of. */
 export type Raced = {
 	readonly result: Result<WriteOutcome>;
 	readonly backend: RollbackWorld;
-	/** The records right before the stranger wrote, and right after. */
+	/** The cluster contents just before the concurrent write; `written` has them just after it. */
 	readonly before: Contents;
 	readonly written: Contents;
 	readonly at: PortCall | null;
 };
 
-/** Runs a plan with a stranger that writes before the call of this number. */
+/** Runs a plan and makes the concurrent write just before the call at `index`. */
 export const race = async ({make}: Case, stranger: Stranger, index: number): Promise<Raced> => {
 	const {backend: world, confirmed} = await make();
 	let before = contentsOf(world);
@@ -50,7 +48,7 @@ export const race = async ({make}: Case, stranger: Stranger, index: number): Pro
 	return {result, backend: world, written, before, at};
 };
 
-/** The names of the calls of a plan that nobody gets in the way of. */
+/** Returns the names of the I/O calls in an undisturbed run. */
 export const callsOf = async ({make}: Case): Promise<readonly string[]> => {
 	const {backend: world, confirmed} = await make();
 	const names: string[] = [];

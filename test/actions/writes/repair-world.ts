@@ -1,4 +1,4 @@
-/** Releases whose records want repair, in a cluster in memory, for tests of what comes between the writes. */
+/** In-memory releases that need repair, for the crash, fault and race tests. */
 import {executeRepair} from '../../../source/actions/repair/action.ts';
 import {planRepair} from '../../../source/actions/repair/collect.ts';
 import {decodeRecord} from '../../../source/release/record/decode-record.ts';
@@ -11,7 +11,6 @@ import {live, valueIn, type Confirmed} from './writes-world.ts';
 
 const {signal} = new AbortController();
 
-/** A repair that says nothing but its code. */
 export const plainChoice: Omit<RepairOptions, 'fix'> = {
 	record: null,
 	believe: null,
@@ -21,7 +20,7 @@ export const plainChoice: Omit<RepairOptions, 'fix'> = {
 	finalizer: null,
 };
 
-/** A release and the repair that it wants. `isClean`: whether every record of it can be read, and agrees with itself, before and after. */
+/** A release and its repair. `isClean` means that every record decodes and matches its labels, before and after. */
 export type RepairCase = {
 	readonly plan: string;
 	readonly formatted: readonly Told[];
@@ -37,7 +36,7 @@ const three = (status: string, manifest = configMaps('web')): readonly Told[] =>
 	{revision: 3, status: 'deployed', manifest},
 ];
 
-/** One of each kind of repair of records. */
+/** One case for each repair of release records. */
 export const repairCases: readonly RepairCase[] = [
 	{
 		plan: 'repair --fix labels',
@@ -97,7 +96,7 @@ export const repairCases: readonly RepairCase[] = [
 
 const metadata = {uid: 'uid of it', resourceVersion: '7'};
 
-/** Repairs of live objects: a Job that a hook left behind, and a finalizer whose controller has no ready pod. Neither is taken back. */
+/** Repairs of live resources: a leftover hook Job and a finalizer whose controller is down. Neither can be undone. */
 export const objectRepairs: ReadonlyArray<{
 	readonly plan: string;
 	readonly choice: RepairOptions;
@@ -149,7 +148,7 @@ export const objectRepairs: ReadonlyArray<{
 	},
 ];
 
-/** The live objects that are there, with their finalizers. */
+/** Lists the live resources with their finalizers. */
 export const objectsOf = ({memory}: RollbackWorld): readonly string[] =>
 	memory.live
 		.all()
@@ -160,10 +159,10 @@ export const objectsOf = ({memory}: RollbackWorld): readonly string[] =>
 			]),
 		);
 
-/** The world of a case, with the objects of its deployed revision live. */
+/** Creates a cluster with the case's records and the resources of its deployed revision. */
 export const repairWorld = ({formatted: told}: RepairCase): RollbackWorld => worldOf(told, {live: live('web')});
 
-/** Confirms a repair of the records as they are now. */
+/** Plans a repair and returns a function that runs it. */
 export const confirmRepair = async (session: Session, choice: RepairOptions): Promise<Confirmed> => {
 	const plan = valueIn(
 		await drainSteps(planRepair(session, {namespace: 'shop', name: 'web', choice, acknowledge: []}, signal)),
@@ -174,7 +173,7 @@ export const confirmRepair = async (session: Session, choice: RepairOptions): Pr
 const timeless = (key: string, value: unknown): unknown =>
 	['payload', 'createdAt', 'modifiedAt'].includes(key) ? undefined : value;
 
-/** What every record holds, without the times of the writing that a new revision gets. */
+/** Returns the contents of every record without the timestamps that differ between runs. */
 export const timelessOf = ({memory}: RollbackWorld): Readonly<Record<string, string>> =>
 	Object.fromEntries(
 		memory.records.all().map(record => {

@@ -1,4 +1,4 @@
-/** A lock on a server in memory, reached over HTTP as a cluster is, with the state folder on disk: for tests of answers that are not what a plan hopes for. */
+/** A release on a local HTTP API server with a real state directory, for testing error responses. */
 import {mkdtemp, rm} from 'node:fs/promises';
 import {tmpdir} from 'node:os';
 import path from 'node:path';
@@ -22,14 +22,17 @@ export type ServedWorld = {
 	readonly server: ApiServer;
 	/** The state folder's parent, as XDG_STATE_HOME. */
 	readonly home: string;
-	/** Sees every request first from now on; null for the server's own answers. */
+	/** Intercepts all further requests. Pass null to restore the server's normal responses. */
 	readonly script: (before: ((request: ApiRequest) => ApiReply | null) | null) => void;
 	readonly close: () => Promise<void>;
 };
 
 const iso = (seconds: number): string => new Date(began + seconds * 1000).toISOString().replace('.000', '');
 
-/** Records on the server, an hour old; without others: revision 3 pending and whole live, 2 deployed, 1 superseded. `groups`: what it serves beyond the core. */
+/**
+ * Starts a server with hour-old release records. By default, revision 3 is pending and fully applied. `groups` adds API
+ * groups besides the core group.
+ */
 export const servedWorld = async (
 	records: readonly Told[] = stuck,
 	groups: ApiServerOptions['groups'] = {},

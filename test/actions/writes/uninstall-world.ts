@@ -1,4 +1,4 @@
-/** Releases in a cluster in memory that are taken away, and the plans of it, for tests. */
+/** Helpers that plan, run, cancel and undo uninstalls on an in-memory cluster. */
 import type {Plan} from '../../../source/actions/plan/types.ts';
 import {executeUndo, planUndo} from '../../../source/actions/undo/action.ts';
 import type {UndoPlan} from '../../../source/actions/undo/plan.ts';
@@ -14,16 +14,15 @@ import {valueIn, type Confirmed} from './writes-world.ts';
 
 const never = new AbortController().signal;
 
-/** Two ConfigMaps, deployed. */
+/** A deployed release with two ConfigMaps. */
 export const running: readonly Told[] = [
 	{revision: 1, status: 'superseded', manifest: configMaps('web')},
 	{revision: 2, status: 'deployed', manifest: configMaps('web', 'more')},
 ];
 
-/** An uninstall that broke off before anything was deleted. */
+/** An uninstall that was interrupted before anything was deleted. */
 export const stuck: readonly Told[] = [running[0]!, {...running[1]!, status: 'uninstalling'}];
 
-/** A ConfigMap of the release that a finalizer holds. */
 export const held = (name: string, ...finalizers: readonly string[]) => ({
 	apiVersion: 'v1',
 	kind: 'ConfigMap',
@@ -31,7 +30,7 @@ export const held = (name: string, ...finalizers: readonly string[]) => ({
 	metadata: {annotations: marks, labels: {'app.kubernetes.io/managed-by': 'Helm'}, finalizers},
 });
 
-/** Rehearses; everything that is not said is as a person would have it who says nothing. */
+/** Plans an uninstall. Omitted options use the command-line defaults. */
 export const rehearse = async (
 	session: Session,
 	input: Partial<UninstallInput> = {},
@@ -45,7 +44,7 @@ export const rehearse = async (
 		),
 	);
 
-/** The plan of a rehearsal that must have ended well. */
+/** Plans an uninstall and throws if planning fails. */
 export const planIn = async ({session}: RollbackWorld, input: Partial<UninstallInput> = {}): Promise<UninstallPlan> => {
 	const {result} = await rehearse(session, input);
 	return valueIn(result);
@@ -53,14 +52,12 @@ export const planIn = async ({session}: RollbackWorld, input: Partial<UninstallI
 
 type Watching = {readonly signal?: AbortSignal; readonly seen?: (value: UninstallOutcome) => void};
 
-/** Runs a plan to its end. */
 export const take = async (
 	{session}: RollbackWorld,
 	plan: UninstallPlan,
 	{signal = never, seen}: Watching = {},
 ): Promise<Drained<UninstallOutcome>> => drained(executeUninstall(session, {plan}, signal), seen);
 
-/** How running a plan ended. */
 export const taken = async (
 	world: RollbackWorld,
 	plan: UninstallPlan,
@@ -70,7 +67,6 @@ export const taken = async (
 	return result;
 };
 
-/** The plan that takes an uninstall back. */
 export const backPlan = async (
 	{session}: RollbackWorld,
 	acknowledge: readonly string[] = [],
@@ -79,13 +75,12 @@ export const backPlan = async (
 	return valueIn(result);
 };
 
-/** How taking it back ended. */
 export const bringBack = async ({session}: RollbackWorld, plan: CancelUninstallPlan): Promise<Result<WriteOutcome>> => {
 	const {result} = await drained(executeCancelUninstall(session, {plan}, never));
 	return result;
 };
 
-/** Confirms to take an uninstall back. */
+/** Plans `uninstall --bring-back` and returns a function that runs it. */
 export const confirmBringBack = async (session: Session): Promise<Confirmed> => {
 	const {result} = await drained(
 		planCancelUninstall(session, {namespace: 'shop', name: 'web', acknowledge: []}, never),
@@ -99,20 +94,18 @@ export const confirmBringBack = async (session: Session): Promise<Confirmed> => 
 	};
 };
 
-/** The plan that puts a backup back, some time later: a backup of its own must not have the same name. */
+/** Plans an undo after advancing the clock, so that its own backup gets a different name. */
 export const undoPlan = async ({session}: RollbackWorld, id: string): Promise<UndoPlan> => {
 	await session.clock.sleep(1_000_000, never);
 	const {result} = await drained(planUndo(session, {id, acknowledge: []}, never));
 	return valueIn(result);
 };
 
-/** Puts a backup back. */
 export const undone = async ({session}: RollbackWorld, id: string, plan: UndoPlan): Promise<WriteOutcome> => {
 	const {result} = await drained(executeUndo(session, {id, plan}, never));
 	return valueIn(result);
 };
 
-/** The names of the ConfigMaps that are there. */
 export const namesIn = ({memory}: RollbackWorld): readonly string[] =>
 	memory.live
 		.all()
@@ -120,5 +113,4 @@ export const namesIn = ({memory}: RollbackWorld): readonly string[] =>
 		.map(({name}) => name)
 		.toSorted();
 
-/** The codes of a plan's reasons. */
 export const codes = ({reasons}: Pick<Plan, 'reasons'>): readonly string[] => reasons.map(({code}) => code);

@@ -1,4 +1,4 @@
-/** Our process is killed at every call of every plan of our own writes: before it, and after it was done and never answered. */
+/** Simulates a crash before and after the I/O calls of every action that writes to the cluster directly. */
 import {isDeepStrictEqual} from 'node:util';
 import {beforeAll, describe, expect, it} from 'vitest';
 import {planUndo} from '../../../source/actions/undo/action.ts';
@@ -30,29 +30,31 @@ const {signal} = new AbortController();
 type Begun = {
 	readonly backend: RollbackWorld;
 	readonly confirmed: Confirmed;
-	/** Plans the whole act anew from the state that was left. */
+	/** Plans the action again from the state that the crash left. */
 	readonly replan: (session: Session) => Promise<Confirmed>;
 };
 
-/** Marks of two objects: adopted, or let go. */
 const adoptions: ReadonlyArray<{readonly plan: string; readonly letGo: boolean}> = [
 	{plan: 'adopt', letGo: false},
 	{plan: 'adopt --let-go', letGo: true},
 ];
 
-/** `undoable`: a record that an undo made anew is not taken away again by another undo; the unlock is. `isClean`: whether all records can be read and agree with themselves, which a repair has yet to bring about. */
+/**
+ * `undoable` is false when undo cannot revert the action, as with a record that an undo recreated. `isClean` means that
+ * every record decodes and matches its labels.
+ */
 type Case = {
 	readonly plan: string;
 	readonly undoable: boolean;
 	readonly isClean?: boolean;
-	/** What is compared, where not all of it: a new revision has times of its own. */
+	/** Selects the state to compare, for example to leave out the timestamps of a new revision. */
 	readonly contents?: (world: RollbackWorld) => unknown;
 	readonly begin: () => Promise<Begun>;
 };
 
 const ways: readonly UnlockStrategy[] = ['failed', 'deployed', 'aside'];
 
-/** A record that was made anew has a new creation time, so that its lock is young again. */
+/** Advances past the stale threshold, because a recreated pending record has a new creation time. */
 const later = async ({session}: RollbackWorld): Promise<void> => session.clock.sleep(1_200_000, signal);
 
 const cases: readonly Case[] = [
@@ -85,7 +87,7 @@ const cases: readonly Case[] = [
 	})),
 ];
 
-/** Taking an uninstall back, where an older revision is deployed, and putting the records of one back that Helm has ended. */
+/** Canceling and undoing an uninstall, and the adoption actions. */
 const uninstalls: readonly Case[] = [
 	{
 		plan: 'uninstall --bring-back',
@@ -138,7 +140,7 @@ const uninstalls: readonly Case[] = [
 	},
 ];
 
-/** Each kind of repair of records, and the way back from one that writes a new revision. */
+/** Every repair, plus the undo of one that creates a revision. */
 const repairs: readonly Case[] = [
 	...repairCases.map((told): Case => ({
 		plan: told.plan,
@@ -196,7 +198,7 @@ const kill = (index: number, moment: 'before' | 'after') => {
 	return {before: moment === 'before' ? dying : () => undefined, after: moment === 'after' ? dying : () => undefined};
 };
 
-/** What the next start of the program finds, in a session of its own. */
+/** Simulates a restart by clearing the session cache. */
 const restarted = ({session}: RollbackWorld): Session => ({...session, cache: new Map()});
 
 const isReadable = async (session: Session, {memory}: RollbackWorld, isClean: boolean): Promise<void> => {
@@ -216,7 +218,7 @@ const isReadable = async (session: Session, {memory}: RollbackWorld, isClean: bo
 };
 
 describe.each([...cases, ...uninstalls, ...repairs])(
-	'the process is killed while $plan runs',
+	'crash during $plan',
 	{timeout: 120_000},
 	({begin, undoable, isClean = true, contents = contentsOf}) => {
 		let calls: readonly number[];
@@ -237,7 +239,7 @@ describe.each([...cases, ...uninstalls, ...repairs])(
 		});
 
 		it.each(['before', 'after'] as const)(
-			'%s any call: the ledger is readable, the backup is there, and undo or the same act again works',
+			'recovers by undo or retry after a crash %s any I/O call',
 			async moment => {
 				for (const index of calls) {
 					const {backend: world, confirmed, replan: again} = await begin();
@@ -251,7 +253,7 @@ describe.each([...cases, ...uninstalls, ...repairs])(
 					await isReadable(next, world, isClean);
 					const left = contents(world);
 					if (JSON.stringify(left) !== JSON.stringify(start)) {
-						// Something was written: then everything was saved before
+						// Any write must have been preceded by a complete backup.
 						expect(world.memory.files.backups.size).toBe(backups + 1);
 						const [newest] = valueIn(await listBackupSummaries(next));
 						expect(newest?.plan).not.toBeNull();

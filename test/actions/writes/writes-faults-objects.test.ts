@@ -1,4 +1,4 @@
-/** What a repair of a live object does when the API server, the connection, the token or the disk fails at its write. */
+/** Tests repairs of live resources against API server, connection, token and disk failures. */
 import {afterEach, beforeEach, describe, expect, it} from 'vitest';
 import {listBackupSummaries} from '../../../source/actions/undo/backups.ts';
 import type {Session} from '../../../source/session/types.ts';
@@ -30,7 +30,7 @@ type Case = {
 	readonly method: 'DELETE' | 'PATCH';
 	readonly objects: readonly ApiObject[];
 	readonly saved: string;
-	/** What is left of the object when it is written. */
+	/** The finalizers that remain after the repair, or null if it deletes the resource. */
 	readonly done: readonly string[] | null;
 };
 
@@ -83,11 +83,11 @@ const cases: readonly Case[] = [
 	},
 ];
 
-it('every repair of a live object is tried', () => {
+it('covers every repair of a live resource', () => {
 	expect(cases.map(({plan}) => plan).toSorted()).toEqual(objectRepairs.map(({plan}) => plan).toSorted());
 });
 
-describe.each(cases)('at the one write of $plan', ({choice, records, method, objects, saved, done}) => {
+describe.each(cases)('write failures during $plan', ({choice, records, method, objects, saved, done}) => {
 	let world: ServedWorld;
 
 	beforeEach(async () => {
@@ -109,7 +109,7 @@ describe.each(cases)('at the one write of $plan', ({choice, records, method, obj
 		},
 	] = objects as readonly [ApiObject];
 
-	/** The finalizers of the object; null where it is gone. */
+	/** Returns the resource's finalizers, or null if it no longer exists. */
 	const left = async (): Promise<unknown> => {
 		const [answer] = await world.session.cluster!.read(
 			[{apiVersion: apiVersion!, kind, namespace: 'shop', name}],
@@ -122,7 +122,7 @@ describe.each(cases)('at the one write of $plan', ({choice, records, method, obj
 		return found === 'here' ? (value?.metadata.finalizers ?? []) : null;
 	};
 
-	/** Answers the write, and whatever `after` says of all that follows it. */
+	/** Responds to the write with `reply` and to later requests with `after`. */
 	const atIt = (reply: (request: ApiRequest) => ApiReply | null, after?: (request: ApiRequest) => ApiReply | null) =>
 		atRequest(method, 1, reply, after);
 
@@ -135,26 +135,26 @@ describe.each(cases)('at the one write of $plan', ({choice, records, method, obj
 		]
 	>([
 		[
-			'somebody else was faster (409)',
+			'a write conflict (409)',
 			() => failure(409, 'Conflict', 'the object has been modified'),
 			undefined,
 			'moved',
 		],
-		['the object is gone (404)', () => failure(404, 'NotFound', 'configmaps "x" not found'), undefined, 'moved'],
+		['a deleted resource (404)', () => failure(404, 'NotFound', 'configmaps "x" not found'), undefined, 'moved'],
 		[
-			'the server stays too busy (429)',
+			'persistent throttling (429)',
 			() => failure(429, 'TooManyRequests', 'try again later'),
 			undefined,
 			'server-error',
 		],
 		[
-			'the server fails (500)',
+			'a server error (500)',
 			() => failure(500, 'InternalError', 'etcdserver: leader changed'),
 			undefined,
 			'server-error',
 		],
 		[
-			'a right is missing after all (403)',
+			'a permission denial (403)',
 			() =>
 				failure(
 					403,
@@ -165,25 +165,25 @@ describe.each(cases)('at the one write of $plan', ({choice, records, method, obj
 			'forbidden',
 		],
 		[
-			'a webhook says no (403)',
+			'a webhook denial (403)',
 			() => failure(403, 'Forbidden', 'admission webhook "w" denied the request: no'),
 			undefined,
 			'server-error',
 		],
 		[
-			'the server refuses it (422)',
+			'a validation error (422)',
 			() => failure(422, 'Invalid', 'Thing "x" is invalid'),
 			undefined,
 			'server-error',
 		],
-		['the token expires there', unauthorized, unauthorized, 'unauthorized'],
+		['an expired token (401)', unauthorized, unauthorized, 'unauthorized'],
 		[
-			'something else answers',
+			'an HTML response',
 			() => ({status: 200, body: '<html>', headers: {'content-type': 'text/html'}}),
 			undefined,
 			'server-error',
 		],
-	])('%s: a clear problem, nothing lost, and a way on', async (_what, reply, after, code) => {
+	])('reports %s, keeps the backup and succeeds on retry', async (_what, reply, after, code) => {
 		const {session} = world;
 		const repair = await confirmRepair(session, choice);
 		world.script(atIt(reply, after));
@@ -208,7 +208,7 @@ describe.each(cases)('at the one write of $plan', ({choice, records, method, obj
 		expect(await left()).toEqual(done);
 	});
 
-	it('the answer is lost, and the write was done: it counts, and all ends well', async () => {
+	it('succeeds when the write is applied but its response is lost', async () => {
 		const {session, server} = world;
 		const repair = await confirmRepair(session, choice);
 		const lost = answerLost(() => {
@@ -225,7 +225,7 @@ describe.each(cases)('at the one write of $plan', ({choice, records, method, obj
 		expect(await left()).toEqual(done);
 	});
 
-	it('the server goes away for good: what is not known is said so, with the backup', async () => {
+	it('reports an unknown outcome and keeps the backup when the server shuts down', async () => {
 		const {session, server} = world;
 		const repair = await confirmRepair(session, choice);
 		world.script(
@@ -244,7 +244,7 @@ describe.each(cases)('at the one write of $plan', ({choice, records, method, obj
 		expect(valueIn(await listBackupSummaries(session))[0]).toMatchObject({records: 1});
 	});
 
-	it('the disk is full when records and object are to be saved: nothing is written', async () => {
+	it('writes nothing when the disk is too full for the backup', async () => {
 		const {session, server} = world;
 		const repair = await confirmRepair(session, choice);
 		const files: Session['files'] = {

@@ -1,4 +1,4 @@
-/** What taking an uninstall back does when the API server, the connection, the token or the disk fails at its one write. */
+/** Tests `uninstall --bring-back` against API server, connection, token and disk failures. */
 import {afterEach, beforeEach, describe, expect, it} from 'vitest';
 import {listBackupSummaries} from '../../../source/actions/undo/backups.ts';
 import type {Session} from '../../../source/session/types.ts';
@@ -25,14 +25,14 @@ const endings: readonly Ending[] = [
 		done: ['deployed/deployed', 'superseded/superseded'],
 	},
 	{
-		ending: 'failed, below an older one that is deployed',
+		ending: 'failed',
 		records: [stuck[1]!, {...stuck[2]!, status: 'uninstalling'}],
 		untouched: ['uninstalling/uninstalling', 'deployed/deployed'],
 		done: ['failed/failed', 'deployed/deployed'],
 	},
 ];
 
-describe.each(endings)('an uninstall that is taken back, and becomes $ending', ({records, untouched, done}) => {
+describe.each(endings)('write failures while uninstall --bring-back marks a revision $ending', ({records, untouched, done}) => {
 	let world: ServedWorld;
 
 	beforeEach(async () => {
@@ -43,7 +43,7 @@ describe.each(endings)('an uninstall that is taken back, and becomes $ending', (
 		await world.close();
 	});
 
-	it.each(faults)('$what: a clear problem, nothing lost, and a way on', async ({script, code}) => {
+	it.each(faults)('reports $what, keeps the backup and succeeds on retry', async ({script, code}) => {
 		const {session} = world;
 		const bringBack = await confirmBringBack(session);
 		world.script(script(1));
@@ -67,7 +67,7 @@ describe.each(endings)('an uninstall that is taken back, and becomes $ending', (
 		expect(await statuses(session)).toEqual(untouched);
 	});
 
-	it('the answer is lost, and the write was done: it counts, and all ends well', async () => {
+	it('succeeds when the write is applied but its response is lost', async () => {
 		const {session, server} = world;
 		const bringBack = await confirmBringBack(session);
 		const lost = answerLost(storing(server));
@@ -77,7 +77,7 @@ describe.each(endings)('an uninstall that is taken back, and becomes $ending', (
 		expect(await statuses(session)).toEqual(done);
 	});
 
-	it('the server goes away for good: what is not known is said so, with the backup', async () => {
+	it('reports an unknown outcome and keeps the backup when the server shuts down', async () => {
 		const {session, server} = world;
 		const bringBack = await confirmBringBack(session);
 		world.script(
@@ -96,7 +96,7 @@ describe.each(endings)('an uninstall that is taken back, and becomes $ending', (
 		expect(valueIn(await listBackupSummaries(session))[0]).toMatchObject({records: 2});
 	});
 
-	it('the disk is full when the records are to be saved: nothing is written', async () => {
+	it('writes nothing when the disk is too full for the backup', async () => {
 		const bringBack = await confirmBringBack(world.session);
 		const session: Session = {
 			...world.session,

@@ -1,4 +1,4 @@
-/** What a plan of two writes does when the API server, the connection, the token or the disk fails at one of them. */
+/** Tests plans with two writes against API server, connection, token and disk failures at either write. */
 import {afterEach, beforeEach, describe, expect, it} from 'vitest';
 import {listBackupSummaries} from '../../../source/actions/undo/backups.ts';
 import {readHelmOwnership} from '../../../source/drift/desired.ts';
@@ -34,8 +34,8 @@ const untouched = ['pending-upgrade/pending-upgrade', 'deployed/deployed', 'supe
 const half = ['deployed/deployed', 'deployed/deployed', 'superseded/superseded'];
 const done = ['deployed/deployed', 'superseded/superseded', 'superseded/superseded'];
 
-describe.each([1, 2])('at write %i of 2', number => {
-	it.each(faults)('$what: a clear problem, nothing lost, and a way on', async ({script, code}) => {
+describe.each([1, 2])('failures at record write %i of 2', number => {
+	it.each(faults)('reports $what, keeps the backup and succeeds on retry', async ({script, code}) => {
 		const {session} = world;
 		const unlock = await confirmUnlock(session, 'deployed');
 		world.script(script(number));
@@ -67,7 +67,7 @@ describe.each([1, 2])('at write %i of 2', number => {
 		expect(await statuses(session)).toEqual(done);
 	});
 
-	it('the server is too busy once (429): the write is sent again, and all ends well', async () => {
+	it('retries a write that is throttled once (429)', async () => {
 		const {session} = world;
 		const unlock = await confirmUnlock(session, 'deployed');
 		let refused = false;
@@ -86,7 +86,7 @@ describe.each([1, 2])('at write %i of 2', number => {
 		expect(await statuses(session)).toEqual(done);
 	});
 
-	it('the answer is lost, and the write was done: it counts, and all ends well', async () => {
+	it('succeeds when the write is applied but its response is lost', async () => {
 		const {session, server} = world;
 		const unlock = await confirmUnlock(session, 'deployed');
 		world.script(atWrite(number, answerLost(storing(server)).reply));
@@ -94,7 +94,7 @@ describe.each([1, 2])('at write %i of 2', number => {
 		expect(await statuses(session)).toEqual(done);
 	});
 
-	it('the server goes away for good: what is not known is said so, with the backup', async () => {
+	it('reports an unknown outcome and keeps the backup when the server shuts down', async () => {
 		const {session, server} = world;
 		const unlock = await confirmUnlock(session, 'deployed');
 		world.script(
@@ -117,7 +117,7 @@ describe.each([1, 2])('at write %i of 2', number => {
 		expect(read.filter(({name}) => !name.startsWith('_'))).toHaveLength(3);
 	});
 
-	it('the token expires before it, where the records are read again: nothing more is written', async () => {
+	it('stops writing when the token expires while the records are rechecked', async () => {
 		const {session} = world;
 		const unlock = await confirmUnlock(session, 'deployed');
 		let writes = 0;
@@ -143,8 +143,8 @@ describe.each([1, 2])('at write %i of 2', number => {
 
 const full = fail('state-unwritable', 'Cannot write the journal: no space left on device.', 'Nothing was changed.');
 
-describe('the disk', () => {
-	/** Fails from the line of the journal of this number on. */
+describe('disk failures', () => {
+	/** Wraps a session so that journal writes fail after the given number of lines. */
 	const journalUntil = (session: Session, lines: number): Session => {
 		let written = 0;
 		return {
@@ -159,7 +159,7 @@ describe('the disk', () => {
 		};
 	};
 
-	it('is full when the act is to be written down: nothing is saved or written', async () => {
+	it('writes nothing when the first journal entry fails', async () => {
 		const unlock = await confirmUnlock(world.session, 'deployed');
 		expect(await unlock.run(journalUntil(world.session, 0))).toMatchObject({
 			ok: false,
@@ -169,7 +169,7 @@ describe('the disk', () => {
 		expect(valueIn(await listBackupSummaries(world.session))).toEqual([]);
 	});
 
-	it('is full when the records are to be saved: nothing is written, and no half backup is left', async () => {
+	it('writes nothing when the disk is too full for the backup', async () => {
 		const unlock = await confirmUnlock(world.session, 'deployed');
 		const session: Session = {...world.session, files: {...world.session.files, backup: async () => full}};
 		expect(await unlock.run(session)).toMatchObject({ok: false, problem: {code: 'state-unwritable'}});
@@ -177,7 +177,7 @@ describe('the disk', () => {
 	});
 
 	it.each([1, 2, 3, 4])(
-		'is full after %i lines of the journal: no write is done that is not written down before',
+		'makes no unjournaled write when the disk fills up after %i journal lines',
 		async lines => {
 			const unlock = await confirmUnlock(world.session, 'deployed');
 			const result = await unlock.run(journalUntil(world.session, lines));
@@ -194,7 +194,7 @@ describe('the disk', () => {
 		},
 	);
 
-	it('is full when all is done: that is said, and the writes stand', async () => {
+	it('keeps the writes and warns when the final journal entry fails', async () => {
 		const unlock = await confirmUnlock(world.session, 'deployed');
 		const result = await unlock.run(journalUntil(world.session, 6));
 		expect(result.ok ? result.value.facts.at(-1) : '').toBe(
@@ -203,7 +203,7 @@ describe('the disk', () => {
 		expect(await statuses(world.session)).toEqual(done);
 	});
 
-	it('has a state folder that nobody can write: a clear problem, and nothing is written', async () => {
+	it('reports an unwritable state directory and writes nothing', async () => {
 		const files = createFileSystem({HOME: world.home, XDG_STATE_HOME: '/dev/null/state'});
 		const unlock = await confirmUnlock(world.session, 'deployed');
 		expect(await unlock.run({...world.session, files})).toMatchObject({
@@ -215,7 +215,7 @@ describe('the disk', () => {
 });
 
 describe('a backup on disk', () => {
-	it('holds every record whole, and puts them back', async () => {
+	it('contains every release record and can be restored', async () => {
 		const {session} = world;
 		const unlock = await confirmUnlock(session, 'deployed');
 		valueIn(await unlock.run(session));
@@ -233,13 +233,13 @@ describe('a backup on disk', () => {
 	});
 });
 
-describe.each([1, 2])('at patch %i of 2 live objects', number => {
+describe.each([1, 2])('failures at resource patch %i of 2', number => {
 	const atPatch = (
 		reply: (request: ApiRequest) => ApiReply | null,
 		after?: (request: ApiRequest) => ApiReply | null,
 	) => atRequest('PATCH', number, reply, after);
 
-	/** Whose each object is by its marks. */
+	/** Returns the release named in each resource's ownership metadata. */
 	const owners = async (): Promise<readonly unknown[]> => {
 		const answers = await world.session.cluster!.read(
 			['one', 'two'].map(name => ({apiVersion: 'v1', kind: 'ConfigMap', namespace: 'shop', name})),
@@ -259,7 +259,7 @@ describe.each([1, 2])('at patch %i of 2 live objects', number => {
 			});
 		}
 
-		// The lock of this world is ended by a word
+		// The release has a pending revision, which --client-dead overrides.
 		const session: Session = {...world.session, clientDead: 'its client is gone'};
 		return {session, adoption: await confirmAdoption(session, false)};
 	};
@@ -273,20 +273,20 @@ describe.each([1, 2])('at patch %i of 2 live objects', number => {
 		]
 	>([
 		[
-			'somebody else was faster (409)',
+			'a write conflict (409)',
 			() => failure(409, 'Conflict', 'the object has been modified'),
 			undefined,
 			'moved',
 		],
-		['the object is gone (404)', () => failure(404, 'NotFound', 'configmaps "x" not found'), undefined, 'moved'],
+		['a deleted resource (404)', () => failure(404, 'NotFound', 'configmaps "x" not found'), undefined, 'moved'],
 		[
-			'the server fails (500)',
+			'a server error (500)',
 			() => failure(500, 'InternalError', 'etcdserver: leader changed'),
 			undefined,
 			'server-error',
 		],
 		[
-			'a right is missing after all (403)',
+			'a permission denial (403)',
 			() =>
 				failure(
 					403,
@@ -297,25 +297,25 @@ describe.each([1, 2])('at patch %i of 2 live objects', number => {
 			'forbidden',
 		],
 		[
-			'a webhook says no (403)',
+			'a webhook denial (403)',
 			() => failure(403, 'Forbidden', 'admission webhook "w" denied the request: no'),
 			undefined,
 			'server-error',
 		],
 		[
-			'the server refuses the object (422)',
+			'a validation error (422)',
 			() => failure(422, 'Invalid', 'ConfigMap "x" is invalid'),
 			undefined,
 			'server-error',
 		],
-		['the token expires there', unauthorized, unauthorized, 'unauthorized'],
+		['an expired token (401)', unauthorized, unauthorized, 'unauthorized'],
 		[
-			'something else answers',
+			'an HTML response',
 			() => ({status: 200, body: '<html>', headers: {'content-type': 'text/html'}}),
 			undefined,
 			'server-error',
 		],
-	])('%s: a clear problem, nothing lost, and a way on', async (_what, reply, after, code) => {
+	])('reports %s, keeps the backup and succeeds on retry', async (_what, reply, after, code) => {
 		const {session, adoption} = await before();
 		world.script(atPatch(reply, after));
 		const result = await adoption.run(session);
@@ -347,7 +347,7 @@ describe.each([1, 2])('at patch %i of 2 live objects', number => {
 		expect(await owners()).toEqual(['web', 'web']);
 	});
 
-	it('the answer is lost, and the patch was done: it counts, and all ends well', async () => {
+	it('succeeds when the patch is applied but its response is lost', async () => {
 		const {session, adoption} = await before();
 		const lost = answerLost(({path, body}) => {
 			const name = path.split('/').at(-1)!;
@@ -365,7 +365,7 @@ describe.each([1, 2])('at patch %i of 2 live objects', number => {
 		expect(await owners()).toEqual(['web', 'web']);
 	});
 
-	it('the status of the object is written in between: the patch is made anew, and all ends well', async () => {
+	it('retries the patch after a concurrent status update', async () => {
 		const {session, adoption} = await before();
 		let isTouched = false;
 		world.script(
@@ -392,7 +392,7 @@ describe.each([1, 2])('at patch %i of 2 live objects', number => {
 		expect(await owners()).toEqual(['web', 'web']);
 	});
 
-	it('a right that is missing is found out before anything is written', async () => {
+	it('detects a missing permission before writing anything', async () => {
 		const {session} = await before();
 		world.script(request =>
 			answerToReview(request, {
@@ -409,7 +409,7 @@ describe.each([1, 2])('at patch %i of 2 live objects', number => {
 	});
 });
 
-describe('at the making of a new revision', () => {
+describe('failures while creating a revision', () => {
 	let mapped: ServedWorld;
 
 	beforeEach(async () => {
@@ -431,9 +431,9 @@ describe('at the making of a new revision', () => {
 	const after = ['deployed/deployed', 'superseded/superseded', 'superseded/superseded'];
 
 	it.each<readonly [what: string, reply: () => ApiReply, code: string]>([
-		['the name is taken by then (409)', () => failure(409, 'AlreadyExists', 'secrets "x" already exists'), 'moved'],
+		['a name conflict (409)', () => failure(409, 'AlreadyExists', 'secrets "x" already exists'), 'moved'],
 		[
-			'a right is missing after all (403)',
+			'a permission denial (403)',
 			() =>
 				failure(
 					403,
@@ -443,18 +443,18 @@ describe('at the making of a new revision', () => {
 			'forbidden',
 		],
 		[
-			'the server refuses it (422)',
+			'a validation error (422)',
 			() => failure(422, 'Invalid', 'Secret "x" is invalid: data: Too long'),
 			'server-error',
 		],
-		['the server fails (500)', () => failure(500, 'InternalError', 'etcdserver: leader changed'), 'server-error'],
-		['the token expires there', unauthorized, 'unauthorized'],
+		['a server error (500)', () => failure(500, 'InternalError', 'etcdserver: leader changed'), 'server-error'],
+		['an expired token (401)', unauthorized, 'unauthorized'],
 		[
-			'something else answers',
+			'an HTML response',
 			() => ({status: 200, body: '<html>', headers: {'content-type': 'text/html'}}),
 			'server-error',
 		],
-	])('%s: a clear problem, and nothing was written', async (_what, reply, code) => {
+	])('reports %s and writes nothing', async (_what, reply, code) => {
 		const {session} = mapped;
 		const repair = await confirmRepair(session, choice);
 		mapped.script(request => (isMaking(request) ? reply() : null));
@@ -469,7 +469,7 @@ describe('at the making of a new revision', () => {
 		expect(await statuses(session)).toEqual(after);
 	});
 
-	it('the answer is lost, and the record was made: it counts, and all ends well', async () => {
+	it('succeeds when the record is created but the response is lost', async () => {
 		const {session, server} = mapped;
 		const repair = await confirmRepair(session, choice);
 		mapped.script(request => {
@@ -484,7 +484,7 @@ describe('at the making of a new revision', () => {
 		expect(await statuses(session)).toEqual(after);
 	});
 
-	it('the old one cannot be superseded: both are deployed, which is said, and an undo takes the new one away', async () => {
+	it('can undo the new revision when superseding the previous one fails', async () => {
 		const {session} = mapped;
 		const repair = await confirmRepair(session, choice);
 		mapped.script(({method}) =>

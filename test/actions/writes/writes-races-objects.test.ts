@@ -1,4 +1,4 @@
-/** Somebody else writes at every point of a repair of a live object, or of what it rests on. */
+/** Injects a concurrent write at each stage of every repair of a live resource. */
 import {beforeAll, describe, expect, it} from 'vitest';
 import type {ObjectName} from '../../../source/kubernetes/resource-name.ts';
 import type {JsonValue} from '../../../source/shared/json.ts';
@@ -14,7 +14,7 @@ const job: ObjectName = {apiVersion: 'batch/v1', kind: 'Job', namespace: 'shop',
 
 const configMap: ObjectName = {apiVersion: 'v1', kind: 'ConfigMap', namespace: 'shop', name: 'web'};
 
-/** The object as it is there, without what every write changes; null where it is gone. */
+/** Returns a live resource without resourceVersion and managedFields, or null if it does not exist. */
 const objectIn = ({memory}: RollbackWorld, target: ObjectName): unknown => {
 	const value = memory.live.get(target) as Mapping | null;
 	const {resourceVersion: _version, managedFields: _fields, ...metadata} = (value?.['metadata'] ?? {}) as Mapping;
@@ -32,14 +32,14 @@ const change = (
 	}
 };
 
-/** What a plan that ends well all the same must have left of what a stranger wrote; null where the plan rests on it, and does not end well. */
+/** `leaves` checks that the concurrent change survived. It is null when the change must make the plan fail. */
 type Meddler = Stranger & {readonly target: ObjectName; readonly leaves: ((metadata: Mapping) => boolean) | null};
 
 const hasFinalizer = ({finalizers}: Mapping, name: string): boolean =>
 	(finalizers as readonly JsonValue[] | undefined)?.includes(name) === true;
 
 const helmBegins = (target: ObjectName): Meddler => ({
-	does: 'Helm begins a new revision',
+	does: 'Helm creates a revision',
 	target,
 	leaves: null,
 	write(world) {
@@ -50,16 +50,16 @@ const helmBegins = (target: ObjectName): Meddler => ({
 const onAny = (target: ObjectName): readonly Meddler[] => [
 	helmBegins(target),
 	{
-		does: 'somebody labels it',
+		does: 'a user labels the resource',
 		target,
-		// Before the plan is made anew it is only another state of the same object
+		// A label added before the plan is rechecked does not invalidate it.
 		leaves: ({labels}) => (labels as Mapping | undefined)?.['touched'] === 'yes',
 		write(world) {
 			change(world, target, (value, metadata) => ({...value, metadata: {...metadata, labels: {touched: 'yes'}}}));
 		},
 	},
 	{
-		does: 'somebody deletes it',
+		does: 'a user deletes the resource',
 		target,
 		leaves: null,
 		write({memory}) {
@@ -67,7 +67,7 @@ const onAny = (target: ObjectName): readonly Meddler[] => [
 		},
 	},
 	{
-		does: 'it is made anew under its name',
+		does: 'the resource is recreated',
 		target,
 		leaves: null,
 		write({memory}) {
@@ -88,7 +88,7 @@ const meddlers: Readonly<Record<string, readonly Meddler[]>> = {
 	'repair --fix hook-jobs': [
 		...onAny(job),
 		{
-			does: 'another release puts its marks on it',
+			does: 'another release adopts the resource',
 			target: job,
 			leaves: null,
 			write(world) {
@@ -109,7 +109,7 @@ const meddlers: Readonly<Record<string, readonly Meddler[]>> = {
 	'repair --fix finalizer': [
 		...onAny(configMap),
 		{
-			does: 'a controller puts another finalizer on it',
+			does: 'a controller adds a finalizer',
 			target: configMap,
 			leaves: metadata => hasFinalizer(metadata, 'guards.example.com/three'),
 			write(world) {
@@ -123,7 +123,7 @@ const meddlers: Readonly<Record<string, readonly Meddler[]>> = {
 			},
 		},
 		{
-			does: 'a controller takes the other finalizer off it',
+			does: 'a controller removes the other finalizer',
 			target: configMap,
 			leaves: metadata => !hasFinalizer(metadata, 'guards.example.com/two'),
 			write(world) {
@@ -156,12 +156,12 @@ const cases = objectRepairs.flatMap(({plan, choice, backend: make}) =>
 	})),
 );
 
-it('every repair of a live object has somebody in its way', () => {
+it('covers every repair of a live resource', () => {
 	expect(Object.keys(meddlers).toSorted()).toEqual(objectRepairs.map(({plan}) => plan).toSorted());
 });
 
 describe.each(cases)(
-	'$plan, and $does',
+	'$plan while $does',
 	{timeout: 120_000},
 	({formatted: told, meddler: {does, target, leaves, write}}) => {
 		let calls: readonly string[];
@@ -170,7 +170,7 @@ describe.each(cases)(
 			calls = await callsOf(told);
 		});
 
-		it('nothing of it is lost, and it is named', async () => {
+		it('preserves the concurrent write and reports any conflict', async () => {
 			const lastWrite = calls.findLastIndex(name => name === 'patch' || name === 'delete');
 			expect(lastWrite).toBeGreaterThan(0);
 			for (const index of callsToTry(calls)) {
@@ -214,7 +214,7 @@ describe.each(cases)(
 				}
 
 				if (isChanged && (leaves === null || !result.ok)) {
-					// What somebody else left stands
+					// The other client's change must be intact.
 					expect({call: at, now}).toEqual({call: at, now: left});
 				}
 

@@ -1,4 +1,4 @@
-/** Somebody else writes at every point of every plan of our own writes. */
+/** Injects a concurrent write at each stage of every action that writes to the cluster directly. */
 import {beforeAll, describe, expect, it} from 'vitest';
 import type {UnlockStrategy} from '../../../source/helm/command.ts';
 import type {JsonValue} from '../../../source/shared/json.ts';
@@ -40,7 +40,7 @@ const touch = ({memory}: RollbackWorld, name: string): void => {
 
 const strangers: readonly Stranger[] = [
 	{
-		does: 'Helm ends the operation after all',
+		does: 'Helm finishes the pending operation',
 		write(world) {
 			if (world.memory.records.get(keyOf(newest)) === null) {
 				writeAs(world, 'Helm', {...stuck[2]!, status: 'failed'});
@@ -50,25 +50,25 @@ const strangers: readonly Stranger[] = [
 		},
 	},
 	{
-		does: 'Helm begins a new revision',
+		does: 'Helm creates a revision',
 		write(world) {
 			writeAs(world, 'Helm', {revision: 4, status: 'pending-upgrade'});
 		},
 	},
 	{
-		does: 'somebody puts a label on the pending record',
+		does: 'a user labels the pending record',
 		write(world) {
 			touch(world, newest);
 		},
 	},
 	{
-		does: 'somebody puts a label on the deployed record',
+		does: 'a user labels the deployed record',
 		write(world) {
 			touch(world, older);
 		},
 	},
 	{
-		does: 'somebody deletes the pending record',
+		does: 'a user deletes the pending record',
 		write({memory}) {
 			memory.records.remove(keyOf(newest));
 		},
@@ -81,7 +81,7 @@ const strangers: readonly Stranger[] = [
 	},
 ];
 
-/** What is done to a live object. */
+/** Updates the metadata of ConfigMap `two`. */
 const write = (
 	{memory}: RollbackWorld,
 	change: (metadata: Readonly<Record<string, JsonValue>>) => Readonly<Record<string, JsonValue>>,
@@ -96,7 +96,7 @@ const write = (
 	}
 };
 
-/** Who owns the second object. */
+/** Returns the ownerReferences of ConfigMap `two`. */
 const ownersOf = ({memory}: RollbackWorld): JsonValue | undefined => {
 	const value = memory.live.get({apiVersion: 'v1', kind: 'ConfigMap', namespace: 'shop', name: 'two'}) as Readonly<
 		Record<string, JsonValue>
@@ -106,13 +106,13 @@ const ownersOf = ({memory}: RollbackWorld): JsonValue | undefined => {
 
 const strangersToObjects: readonly Stranger[] = [
 	{
-		does: 'another release puts its marks on the second object',
+		does: 'another release adopts the second resource',
 		write(world) {
 			write(world, metadata => ({...metadata, ...ownedBy('other')}));
 		},
 	},
 	{
-		does: 'a controller makes the second object its own',
+		does: 'a controller takes ownership of the second resource',
 		write(world) {
 			write(world, metadata => ({
 				...metadata,
@@ -121,20 +121,20 @@ const strangersToObjects: readonly Stranger[] = [
 		},
 	},
 	{
-		// No field of the plan: it stands, whether the plan goes on or not
-		does: 'somebody labels the second object',
+		// The plan does not touch this label, so it must survive whether or not the action continues.
+		does: 'a user labels the second resource',
 		write(world) {
 			write(world, metadata => ({...metadata, labels: {...(metadata['labels'] as object), touched: 'yes'}}));
 		},
 	},
 	{
-		does: 'somebody deletes the second object',
+		does: 'a user deletes the second resource',
 		write({memory}) {
 			memory.live.remove({apiVersion: 'v1', kind: 'ConfigMap', namespace: 'shop', name: 'two'});
 		},
 	},
 	{
-		does: 'Helm begins a new revision',
+		does: 'Helm creates a revision',
 		write(world) {
 			writeAs(world, 'Helm', {revision: 3, status: 'pending-upgrade'});
 		},
@@ -183,7 +183,6 @@ const adoptions: readonly Case[] = [
 	},
 ];
 
-/** Each kind of repair of records. */
 const repairs: readonly Case[] = repairCases.map((told): Case => ({
 	plan: told.plan,
 	async make() {
@@ -192,7 +191,7 @@ const repairs: readonly Case[] = repairCases.map((told): Case => ({
 	},
 }));
 
-/** Taking an uninstall back, which writes the same record as the end of a lock. */
+/** Canceling an uninstall writes the same record as an unlock. */
 const bringBack: Case = {
 	plan: 'uninstall --bring-back',
 	async make() {
@@ -203,14 +202,14 @@ const bringBack: Case = {
 	},
 };
 
-describe.each([...cases, bringBack, ...repairs])('somebody else writes while $plan runs', {timeout: 120_000}, told => {
+describe.each([...cases, bringBack, ...repairs])('concurrent writes during $plan', {timeout: 120_000}, told => {
 	let calls: readonly string[];
 
 	beforeAll(async () => {
 		calls = await callsOf(told);
 	});
 
-	it.each(strangers)('$does: nothing of it is lost, and it is named', async stranger => {
+	it.each(strangers)('preserves the concurrent write and reports any conflict when $does', async stranger => {
 		const lastWrite = calls.findLastIndex(name => ['rewrite', 'remove', 'restore'].includes(name));
 		const lastLook = calls.findLastIndex(name => name === 'list' || name === 'read');
 		for (const index of callsToTry(calls)) {
@@ -221,7 +220,7 @@ describe.each([...cases, bringBack, ...repairs])('somebody else writes while $pl
 			);
 			const now = contentsOf(world);
 			for (const name of changed) {
-				// What somebody else wrote stands, whatever became of our plan
+				// The other client's change must be intact, whatever the outcome of the action.
 				expect({call: at, name, content: now[name] ?? null}).toEqual({
 					call: at,
 					name,
@@ -238,19 +237,19 @@ describe.each([...cases, bringBack, ...repairs])('somebody else writes while $pl
 			}
 
 			expect(['moved', 'action-failed']).toContain(result.problem.code);
-			expect(result.problem.message).toMatch(/v[1-4]|revision|somebody else/iv);
+			expect(result.problem.message).toMatch(/v[1-4]|revision|another client/iv);
 		}
 	});
 });
 
-describe.each(adoptions)('somebody else writes while $plan runs', {timeout: 120_000}, told => {
+describe.each(adoptions)('concurrent writes during $plan', {timeout: 120_000}, told => {
 	let calls: readonly string[];
 
 	beforeAll(async () => {
 		calls = await callsOf(told);
 	});
 
-	it.each(strangersToObjects)('$does: nothing of it is lost, and it is named', async stranger => {
+	it.each(strangersToObjects)('preserves the concurrent write and reports any conflict when $does', async stranger => {
 		const lastWrite = calls.lastIndexOf('patch');
 		for (const index of callsToTry(calls)) {
 			const {result, backend: world, written, before, at} = await race(told, stranger, index);
@@ -258,7 +257,7 @@ describe.each(adoptions)('somebody else writes while $plan runs', {timeout: 120_
 				name => JSON.stringify(before[name]) !== JSON.stringify(written[name]),
 			);
 			const now = contentsOf(world);
-			if (stranger.does === 'somebody labels the second object') {
+			if (stranger.does === 'a user labels the second resource') {
 				expect({call: at, labels: now['two']?.labels}).toMatchObject({call: at, labels: {touched: 'yes'}});
 				continue;
 			}
@@ -276,7 +275,7 @@ describe.each(adoptions)('somebody else writes while $plan runs', {timeout: 120_
 				expect({call: at, owners}).not.toEqual({call: at, owners: undefined});
 			}
 
-			// What a controller owns may lose our marks, and never get them
+			// A resource owned by a controller may lose Helm's ownership metadata but must never gain it.
 			if (!(
 				index <= lastWrite &&
 				(changed.length > 0 || (owners !== undefined && !told.plan.startsWith('undo')))

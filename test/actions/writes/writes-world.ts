@@ -1,4 +1,4 @@
-/** Locks in a cluster in memory, and the plans of our own writes that end them, for tests of what comes between. */
+/** In-memory releases and prepared plans for the crash, fault and race tests. */
 import {executeUndo, planUndo} from '../../../source/actions/undo/action.ts';
 import {executeUnlock, planUnlock} from '../../../source/actions/unlock/action.ts';
 import type {WriteOutcome} from '../../../source/actions/writes/outcome.ts';
@@ -18,7 +18,7 @@ export const stuck: readonly Told[] = [
 	{revision: 3, status: 'pending-upgrade', manifest: configMaps('web', 'new')},
 ];
 
-/** ConfigMaps of these names as the release owns them. */
+/** Builds live ConfigMaps owned by the release. */
 export const live = (...names: readonly string[]) =>
 	names.map(name => ({
 		apiVersion: 'v1',
@@ -27,13 +27,13 @@ export const live = (...names: readonly string[]) =>
 		metadata: {annotations: marks, labels: {'app.kubernetes.io/managed-by': 'Helm'}},
 	}));
 
-/** Where the whole of the pending revision is live, or nothing of it: then each way is fit. */
+/** Creates a stuck release that suits the strategy: fully applied for `deployed`, otherwise not applied at all. */
 export const worldFor = (way: UnlockStrategy): RollbackWorld =>
 	worldOf(stuck, {live: way === 'deployed' ? live('web', 'new') : live('web')});
 
 const {signal} = new AbortController();
 
-/** A plan as it was confirmed, and what runs it in a session. */
+/** A confirmed plan that can be run in any session. */
 export type Confirmed = {readonly run: (session: Session) => Promise<Result<WriteOutcome>>};
 
 export const valueIn = <T>(result: Result<T>): T => {
@@ -44,7 +44,7 @@ export const valueIn = <T>(result: Result<T>): T => {
 	return result.value;
 };
 
-/** Confirms a way out of the lock as it is now. */
+/** Plans an unlock and returns a function that runs it. */
 export const confirmUnlock = async (session: Session, way: UnlockStrategy): Promise<Confirmed> => {
 	const plan = valueIn(
 		await drainSteps(planUnlock(session, {namespace: 'shop', name: 'web', strategy: way, acknowledge: []}, signal)),
@@ -52,13 +52,13 @@ export const confirmUnlock = async (session: Session, way: UnlockStrategy): Prom
 	return {run: async running => drainSteps(executeUnlock(running, {plan, strategy: way}, signal))};
 };
 
-/** Confirms to put a backup back. */
+/** Plans an undo and returns a function that runs it. */
 export const confirmUndo = async (session: Session, id: string): Promise<Confirmed> => {
 	const plan = valueIn(await drainSteps(planUndo(session, {id, acknowledge: []}, signal)));
 	return {run: async running => drainSteps(executeUndo(running, {id, plan}, signal))};
 };
 
-/** A deployed release, and two objects that it can adopt, or let go. */
+/** Creates a deployed release and two ConfigMaps for `adopt` or `adopt --let-go`. */
 export const adoptable = (letGo: boolean): RollbackWorld => {
 	const metadata = (name: string) => ({
 		...(letGo ? owned : {labels: {team: name}, annotations: {note: name}}),
@@ -67,7 +67,7 @@ export const adoptable = (letGo: boolean): RollbackWorld => {
 	return adoptWorld(['one', 'two'].map(name => ({name, metadata: metadata(name), rest: {data: {a: name}}})));
 };
 
-/** Confirms to adopt both objects, or to let both go. */
+/** Plans `adopt` or `adopt --let-go` for both ConfigMaps. */
 export const confirmAdoption = async (session: Session, letGo: boolean): Promise<Confirmed> =>
 	valueIn(await confirmAdopt(session, {objects: ['cm/one', 'cm/two'], letGo}));
 
@@ -76,7 +76,7 @@ type Mapping = Readonly<Record<string, JsonValue>>;
 const mappingIn = (value: JsonValue | undefined, key: string): Mapping =>
 	isMapping(value) && isMapping(value[key]) ? value[key] : {};
 
-/** What a record or a live object holds, as far as a plan of ours could change it. */
+/** The parts of a release record or live resource that an action can change. */
 type Content = {
 	readonly labels: Mapping;
 	readonly annotations: Mapping;
@@ -91,7 +91,7 @@ const liveContent = (value: JsonValue): Content => {
 		labels: mappingIn(metadata, 'labels'),
 		annotations: mappingIn(metadata, 'annotations'),
 		payload: mappingIn(value, 'data'),
-		// Ours comes and goes with what we write
+		// Ignore the helm-triage field manager, which our own writes add and remove.
 		more: isList(managedFields)
 			? managedFields
 					.map(entry => (isMapping(entry) ? (entry['manager'] ?? null) : null))
@@ -100,7 +100,7 @@ const liveContent = (value: JsonValue): Content => {
 	};
 };
 
-/** What every record holds, and how it is called by body and label, and what every live object says of itself. An empty mapping is none. */
+/** Returns the contents of every release record and live resource by name. Missing maps are treated as empty. */
 export const contentsOf = ({memory}: RollbackWorld): Readonly<Record<string, Content>> =>
 	Object.fromEntries([
 		...memory.records
@@ -112,7 +112,7 @@ export const contentsOf = ({memory}: RollbackWorld): Readonly<Record<string, Con
 		...memory.live.all().map(({name, value}) => [name, liveContent(value)] as const),
 	]);
 
-/** The status in the body of every record that can be read. */
+/** Returns the status in each record's payload. */
 export const statusesOf = ({memory}: RollbackWorld): readonly string[] =>
 	memory.records.all().map(record => {
 		const {release} = decodeRecord(record, {maxBytes: 1_000_000});
