@@ -10,13 +10,13 @@ describe('describeHelmRun', () => {
 	it('describes the progress and the interrupted state of a rollback and an uninstall', () => {
 		const rollback = buildRollbackPlan(factsOf(history, 1));
 		expect([describeHelmRun(rollback).progress, describeHelmRun(rollback).interruptedState]).toEqual([
-			'Helm is rolling web back to 1',
+			'Helm is rolling back web to revision 1',
 			'locked (pending-rollback)',
 		]);
 		const uninstall = planOf(history);
 		expect([describeHelmRun(uninstall).progress, describeHelmRun(uninstall).interruptedState]).toEqual([
 			'Helm is uninstalling web',
-			'uninstalling, with a part of its objects gone',
+			'uninstalling, with some of its resources deleted',
 		]);
 	});
 });

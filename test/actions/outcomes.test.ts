@@ -69,7 +69,7 @@ describe('the watch after an unlock', () => {
 				},
 			}),
 		);
-		expect(facts).toContain('The newest record is revision 4, deployed.');
+		expect(facts).toContain('Revision 4 (deployed) is now the latest.');
 		expect(facts).toContain('A new deploy created revision 4 (deployed) after this action.');
 		expect(await report(session)).toMatchObject({acts: [{result: 'succeeded', details: facts}]});
 	});
@@ -122,7 +122,7 @@ describe('report', () => {
 		const {result} = await execute({...world, session}, await planOf(world, {to: 1}));
 		const {acts} = await report(session);
 		expect(acts).toMatchObject([{result: 'succeeded', details: valueIn(result).facts}]);
-		expect(acts[0]!.why).toContain('Somebody else wrote revision 3');
+		expect(acts[0]!.why).toContain('Another client created revision 3');
 	});
 
 	it('describes an uninstalled release from the journal and the backup', async () => {

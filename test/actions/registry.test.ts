@@ -218,7 +218,7 @@ describe('a newly registered action', () => {
 		const {session} = await demoSession();
 		const ui = await openFiltered(session);
 		ui.press('open');
-		await ui.see('Mark 2 failed');
+		await ui.see('Mark revision 2 failed');
 		ui.press('help');
 		await ui.see('annotate the revision');
 		ui.press('back');
@@ -259,10 +259,13 @@ describe('a newly registered action', () => {
 });
 
 describe('the revision of a rollback', () => {
-	it.each([['db@1'], ['db', '--revision', '1'], ['db@1', '1']])('accepts the target revision as %s %s', async (...target) => {
-		const {session} = shopWorld();
-		expect(await digestOf(session, 'rollback', ...target)).toBe(await digestOf(session, 'rollback', 'db', '1'));
-	});
+	it.each([['db@1'], ['db', '--revision', '1'], ['db@1', '1']])(
+		'accepts the target revision as %s %s',
+		async (...target) => {
+			const {session} = shopWorld();
+			expect(await digestOf(session, 'rollback', ...target)).toBe(await digestOf(session, 'rollback', 'db', '1'));
+		},
+	);
 
 	it.each([
 		['db@1', '2'],

@@ -136,10 +136,10 @@ describe('buildRecoverValuesCommand', () => {
 			validateTriageCommandTarget({release: 'web', namespace: 'shop', connectionFlags: ['--from=/dumps/a b']}),
 		).toBeNull();
 		expect(validateTriageCommandTarget({release: 'web', namespace: 'shop', connectionFlags: ['--from=a\nb']})).toBe(
-			'the name of the place cannot stand in a command',
+			'a connection flag contains control characters',
 		);
 		expect(validateTriageCommandTarget({release: '-web', namespace: 'shop', connectionFlags: []})).toBe(
-			'Helm does not take this name for a release',
+			'the release name is not valid for Helm',
 		);
 	});
 });

@@ -45,18 +45,18 @@ const kubeconfigs = (): string[] => readdirSync(base().outputFolder).filter(name
 
 type Run = {
 	readonly options?: HelmRunnerOptions;
-	readonly label?: readonly string[];
+	readonly arguments_?: readonly string[];
 	readonly signal?: AbortSignal;
 	/** Called with each line as it comes. */
 	readonly seen?: (line: string) => void;
 };
 
-const run = async ({options = base(), label: words = [], signal = never, seen}: Run = {}): Promise<{
+const run = async ({options = base(), arguments_ = [], signal = never, seen}: Run = {}): Promise<{
 	lines: string[];
 	result: Result<HelmExit>;
 }> => {
 	const lines: string[] = [];
-	const steps = createHelmRunner(options).run(words, signal);
+	const steps = createHelmRunner(options).run(arguments_, signal);
 	for (;;) {
 		const step = await steps.next();
 		if (step.done) {
@@ -137,7 +137,7 @@ describe('finding Helm', () => {
 		const result = await find({...base(), environment: {PATH: folder}});
 		expect(result).toMatchObject({
 			ok: false,
-			problem: {code: 'helm-missing', message: 'No Helm was found in PATH.'},
+			problem: {code: 'helm-missing', message: 'Helm was not found in PATH.'},
 		});
 	});
 
@@ -149,9 +149,9 @@ describe('finding Helm', () => {
 	});
 
 	it.each([
-		['echo nonsense', 'named no version'],
-		['exit 3', 'ended with code 3'],
-		['printf "Error: v3"; exit 1', 'ended with code 1'],
+		['echo nonsense', 'printed no version'],
+		['exit 3', 'exited with code 3'],
+		['printf "Error: v3"; exit 1', 'exited with code 1'],
 	])('rejects a binary whose version command runs %j', async (text, words) => {
 		program(text);
 		const result = await find();
@@ -207,7 +207,7 @@ describe('Helm versions', () => {
 describe('running Helm', () => {
 	it('streams stdout and stderr line by line and returns the exit code', async () => {
 		program(String.raw`echo one; echo two >&2; printf "three\r\nlast without end"; exit 7`);
-		const {lines, result} = await run({label: ['rollback', 'web', '3']});
+		const {lines, result} = await run({arguments_: ['rollback', 'web', '3']});
 		expect(lines).toEqual(['one', 'two', 'three', 'last without end']);
 		expect(exitOf(result)).toMatchObject({
 			exitCode: 7,
@@ -220,7 +220,7 @@ describe('running Helm', () => {
 		program(
 			String.raw`for word in "$@"; do echo "<$word>"; done; echo "$HELM_DRIVER"; env | grep "^VITEST=\|^HOME="`,
 		);
-		const {lines} = await run({label: ['rollback', '--namespace=a b', '$(id)']});
+		const {lines} = await run({arguments_: ['rollback', '--namespace=a b', '$(id)']});
 		expect(lines).toEqual([
 			'<rollback>',
 			'<--namespace=a b>',
@@ -406,7 +406,7 @@ describe('the private kubeconfig', () => {
 	it('replaces the connection flags, has mode 0600 and is removed afterwards', async () => {
 		program('echo "$@"; echo "$KUBECONFIG"; ls -l "$KUBECONFIG"; cat "$KUBECONFIG"');
 		const {lines} = await run({
-			label: ['uninstall', '--kubeconfig=/users', '--kube-ca-file=/ca', '--kube-context=a', '--', 'web'],
+			arguments_: ['uninstall', '--kubeconfig=/users', '--kube-ca-file=/ca', '--kube-context=a', '--', 'web'],
 		});
 		expect(lines).toEqual([
 			`uninstall --kube-context=a --kubeconfig=${lines[1]} -- web`,

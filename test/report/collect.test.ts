@@ -86,7 +86,7 @@ describe('createReleaseReport', () => {
 		const {acts, left} = await reported(world.session);
 		expect(acts).toMatchObject([{ended: null, result: null}]);
 		expect(left[0]).toMatchObject({
-			what: expect.stringContaining('has no end in the journal') as string,
+			what: expect.stringContaining('has no result in the journal') as string,
 			command: expect.stringMatching(/^helm-triage undo \S+-shop-web --dry-run$/v) as string,
 		});
 	});

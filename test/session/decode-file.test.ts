@@ -90,7 +90,7 @@ describe('a bare payload', () => {
 
 	it('suggests comparing a damaged payload with the record in the cluster', () => {
 		expect(decode(payload.slice(0, 101)).records[0]!.fault!.hint).toMatch(
-			/^First see whether the record in the cluster is the same/v,
+			/^This copy may be incomplete, so first compare it with the record in the cluster/v,
 		);
 	});
 
@@ -167,7 +167,7 @@ describe('Kubernetes resource dumps', () => {
 			{
 				object: {kind: 'Secret', name: null},
 				ok: false,
-				fault: {layer: 'base64', hint: expect.stringContaining('the dump was cut') as string},
+				fault: {layer: 'base64', hint: expect.stringContaining('the file was truncated') as string},
 			},
 		]);
 	});
@@ -337,14 +337,11 @@ describe('decodeFile', () => {
 		['', 0],
 		['Upgrade "api" failed: cannot patch "api" with kind Secret', 1],
 		['done by ada', 1],
-	])(
-		'registers secrets for redaction only if description %j may contain them (%d)',
-		async (description, count) => {
-			const {session, learned} = sessionOf(
-				ok(Buffer.concat([described(description), Buffer.from('\n'), described('Install complete')])),
-			);
-			await drain(decodeFile(session, {path: '-'}, signal));
-			expect(learned).toHaveLength(count);
-		},
-	);
+	])('registers secrets for redaction only if description %j may contain them (%d)', async (description, count) => {
+		const {session, learned} = sessionOf(
+			ok(Buffer.concat([described(description), Buffer.from('\n'), described('Install complete')])),
+		);
+		await drain(decodeFile(session, {path: '-'}, signal));
+		expect(learned).toHaveLength(count);
+	});
 });

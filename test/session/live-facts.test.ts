@@ -39,9 +39,11 @@ describe('live resources during triage', () => {
 		});
 		const found = await triage({...session, backend: 'cluster'});
 		expect(found).toMatchObject({verdict: 'cannot-tell', recommended: null});
-		expect(found.findings[0]?.title).toBe('The upgrade to 2 has no end: whether its work is done cannot be told.');
+		expect(found.findings[0]?.title).toBe(
+			'Upgrade to revision 2 is pending: cannot determine whether it finished.',
+		);
 		expect(found.findings[0]?.evidence.map(({what}) => what).join(' ')).toMatch(
-			/missing rights: .*get Deployment/v,
+			/missing permissions: .*get Deployment/v,
 		);
 		expect(found.unknown.map(({verb}) => verb)).toContain('get Deployment');
 	});
@@ -52,9 +54,7 @@ describe('live resources during triage', () => {
 		});
 		const found = await triage({...session, backend: 'cluster'});
 		expect(found.findings).toEqual([]);
-		expect(found.unknown.map(({what}) => what)).toContain(
-			'how live differs from what Helm stored: reading it failed',
-		);
+		expect(found.unknown.map(({what}) => what)).toContain('drift from the stored manifest: read failed');
 	});
 
 	it('diagnoses from records alone when a snapshot has no live resources', async () => {

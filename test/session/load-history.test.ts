@@ -139,8 +139,8 @@ describe('release name lookup', () => {
 			ok: false,
 			problem: {
 				code: 'not-found',
-				message: 'There is no release web in namespace shop.',
-				hint: 'Namespaces live and staging have one of this name: write live/web.',
+				message: 'Release web not found in namespace shop.',
+				hint: 'Namespaces live and staging have a release with this name. Use live/web.',
 			},
 		});
 		const many = await loaded(
@@ -148,20 +148,20 @@ describe('release name lookup', () => {
 			{namespace: 'shop', name: 'web'},
 		);
 		expect(many).toMatchObject({
-			problem: {hint: 'Namespaces a, b, c, d, e and 2 more have one of this name: write a/web.'},
+			problem: {hint: 'Namespaces a, b, c, d, e and 2 more have a release with this name. Use a/web.'},
 		});
 	});
 
 	it('reports a release as missing everywhere only when all namespaces were searched', async () => {
 		expect(await loaded([], {namespace: null, name: 'web'})).toMatchObject({
-			problem: {code: 'not-found', message: 'There is no release web, in namespace shop or any other.'},
+			problem: {code: 'not-found', message: 'Release web not found in namespace shop or any other namespace.'},
 		});
 		const {result} = await load([], {namespace: null, name: 'web'}, {listing: {narrowedTo: 'shop'}});
 		expect(result).toMatchObject({
 			problem: {
 				code: 'not-found',
-				message: 'There is no release web in namespace shop.',
-				hint: expect.stringContaining('Not all namespaces could be read') as string,
+				message: 'Release web not found in namespace shop.',
+				hint: expect.stringContaining('Some namespaces could not be searched') as string,
 			},
 		});
 	});

@@ -100,7 +100,7 @@ describe('preflight dry runs', () => {
 				{
 					code: 'may-not-write',
 					acknowledge: null,
-					message: expect.stringContaining('You may not patch deployments.apps') as string,
+					message: expect.stringContaining('You lack permission to patch deployments.apps') as string,
 				},
 			],
 		});
@@ -118,7 +118,7 @@ describe('preflight dry runs', () => {
 		});
 		expect(codes(forbidden)).toEqual([]);
 		expect(forbidden.notes.join('\n')).toContain(
-			'Not tried by a dry run, so only known rules speak: Deployment.apps/shop/web (a webhook forbids dry runs of it',
+			'Checked against built-in rules only, without a server-side dry run: Deployment.apps/shop/web (an admission webhook does not support dry runs',
 		);
 		const silent = await plannedWith(running('csa', 'helm'), {
 			dryRunApply: async () => fail('timed-out', 'No answer within 10 s.'),
@@ -227,7 +227,7 @@ describe('related workloads', () => {
 			{
 				code: 'autoscaled',
 				message: expect.stringContaining(
-					'HorizontalPodAutoscaler busy has raised it to 7 replicas; Helm sets 2',
+					'HorizontalPodAutoscaler busy has scaled this workload to 7 replicas. Helm will immediately reduce it to 2',
 				) as string,
 			},
 		]);

@@ -37,7 +37,7 @@ describe('recovering the values of a revision', () => {
 			ok: true,
 			value: {
 				release: {namespace: 'payments', name: 'api', revision: 1},
-				file: 'memory of this demo, values-1.yaml',
+				file: 'demo memory, values-1.yaml',
 				keys: 3,
 				fault: null,
 			},
@@ -66,7 +66,7 @@ describe('recovering the values of a revision', () => {
 				action: 'recover',
 				step: 'values of revision 1',
 				result: 'written',
-				reason: 'to memory of this demo, values-1.yaml',
+				reason: 'to demo memory, values-1.yaml',
 			},
 		]);
 		expect(JSON.stringify(memory.files.journalled)).not.toMatch(/green|not-a-real/v);
@@ -148,7 +148,7 @@ describe('revision selection', () => {
 		const {result} = await show(two, {revision: 7});
 		expect(result).toEqual({
 			ok: false,
-			problem: {code: 'not-found', message: 'api has no revision 7.', hint: 'It has 2, 1.'},
+			problem: {code: 'not-found', message: 'Release api has no revision 7.', hint: 'Available revisions: 2, 1.'},
 		});
 	});
 
@@ -163,10 +163,13 @@ describe('revision selection', () => {
 });
 
 describe('release parts', () => {
-	it.each(['values', 'manifest', 'hooks', 'notes', 'metadata', 'record'] as const)('shows the %s of a release', async part => {
-		const {result} = await show(two, {part});
-		expect(result).toMatchObject({ok: true, value: {part}});
-	});
+	it.each(['values', 'manifest', 'hooks', 'notes', 'metadata', 'record'] as const)(
+		'shows the %s of a release',
+		async part => {
+			const {result} = await show(two, {part});
+			expect(result).toMatchObject({ok: true, value: {part}});
+		},
+	);
 });
 
 describe('the contents of a manifest', () => {

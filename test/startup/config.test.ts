@@ -26,21 +26,21 @@ describe('parseConfigBytes', () => {
 	});
 
 	it('rejects binary data and invalid UTF-8 with the line and column', () => {
-		expect(messageOf(new Uint8Array([0, 1, 2]))).toBe('config-invalid: /etc/config.yaml:1:1: this is no text');
+		expect(messageOf(new Uint8Array([0, 1, 2]))).toBe('config-invalid: /etc/config.yaml:1:1: not a text file');
 		expect(messageOf(Buffer.from('# fine\n# caf\u{E9}', 'latin1'))).toBe(
-			'config-invalid: /etc/config.yaml:2:6: this is no UTF-8 text',
+			'config-invalid: /etc/config.yaml:2:6: invalid UTF-8',
 		);
 	});
 
 	it('reports up to 20 errors at once, one per line', () => {
 		expect(messageOf(bytes('drift: 1'))).toBe(
-			'config-invalid: /etc/config.yaml:1:8: drift is the number 1; it has to be a mapping',
+			'config-invalid: /etc/config.yaml:1:8: drift is the number 1; expected a mapping',
 		);
 		expect(messageOf(bytes('drift: 1\nrunbook: 2'))).toBe(
 			[
-				'config-invalid: The config file has 2 faults:',
-				'/etc/config.yaml:1:8: drift is the number 1; it has to be a mapping',
-				'/etc/config.yaml:2:10: runbook is the number 2; it has to be a mapping',
+				'config-invalid: The config file has 2 errors:',
+				'/etc/config.yaml:1:8: drift is the number 1; expected a mapping',
+				'/etc/config.yaml:2:10: runbook is the number 2; expected a mapping',
 			].join('\n'),
 		);
 		const lines = messageOf(bytes(Array.from({length: 25}, (_, index) => `key${index}: 1\n`).join(''))).split('\n');

@@ -118,7 +118,7 @@ describe('a backup', () => {
 		const second = await files.backup('one', [{name: 'a.json', content: 'second'}]);
 		expect(second).toMatchObject({
 			ok: false,
-			problem: {code: 'state-unwritable', message: expect.stringContaining('it exists already') as string},
+			problem: {code: 'state-unwritable', message: expect.stringContaining('it already exists') as string},
 		});
 		expect(await readFile(path.join(first.ok ? first.value : '', 'a.json'), 'utf8')).toBe('first');
 	});
@@ -239,7 +239,7 @@ describe('reading stored state', () => {
 		await mkdir(path.join(getStateDirectory({HOME: home}), 'journal.jsonl'), {recursive: true});
 		expect(await files.readJournal()).toMatchObject({
 			ok: false,
-			problem: {code: 'input-unreadable', message: expect.stringContaining('it is a folder') as string},
+			problem: {code: 'input-unreadable', message: expect.stringContaining('it is a directory') as string},
 		});
 	});
 });
@@ -250,7 +250,7 @@ describe('an unwritable state directory', () => {
 		const files = createFileSystem({XDG_STATE_HOME: path.join(home, 'file')});
 		const problem = {
 			code: 'state-unwritable',
-			message: `Cannot write ${path.join(home, 'file', 'helm-triage')}: a part of its path is no folder.`,
+			message: `Cannot write ${path.join(home, 'file', 'helm-triage')}: part of the path is not a directory.`,
 			hint: expect.stringContaining('XDG_STATE_HOME') as string,
 		};
 		expect(await files.journal(entry)).toEqual({ok: false, problem});
@@ -262,7 +262,7 @@ describe('an unwritable state directory', () => {
 		await chmod(home, 0o500);
 		expect(await createFileSystem({HOME: home}).journal(entry)).toMatchObject({
 			ok: false,
-			problem: {code: 'state-unwritable', message: expect.stringContaining('you may not access it') as string},
+			problem: {code: 'state-unwritable', message: expect.stringContaining('permission denied') as string},
 		});
 		await chmod(home, 0o700);
 	});

@@ -261,17 +261,17 @@ describe('--trace', () => {
 			),
 		).toBe(true);
 		for (const [asked, answered] of [
-			['which cluster this is', /^[\d\-a-f]{36}$/v],
-			['what the API server serves', /^\d+ kinds$/v],
-			['look at Deployment.apps/payments/api', /^resourceVersion \d+$/v],
-			['read 2 objects', /^1 here, 1 absent$/v],
-			['list Pod (v1) in nowhere, with a=b, at most 3', /^0 objects$/v],
-			['log of payments/api-1, container api, its run before', /^none$/v],
+			['get cluster identity', /^[\d\-a-f]{36}$/v],
+			['discover API resources', /^\d+ kinds$/v],
+			['get metadata of Deployment.apps/payments/api', /^resourceVersion \d+$/v],
+			['read 2 resources', /^1 here, 1 absent$/v],
+			['list Pod (v1) in nowhere, with a=b, at most 3', /^0 resources$/v],
+			['get logs of payments/api-1, container api, previous instance', /^none$/v],
 		] as const) {
 			expect(lines.find(line => line.asked === asked)?.answered).toMatch(answered);
 		}
 
-		expect(text).toContain('dry run of applying Deployment.apps/payments/');
+		expect(text).toContain('dry-run apply Deployment.apps/payments/');
 		expect(text).toContain('exit code 1');
 		expect(text).not.toContain('orange-tractor-91');
 	});
@@ -375,7 +375,7 @@ describe('the config file', () => {
 		expect(await configOf({environment})).toEqual({ok: true, value: defaultConfig});
 		expect(await configOf({environment, config: path.join(home, 'none.yaml')})).toMatchObject({
 			ok: false,
-			problem: {code: 'config-invalid', message: `There is no file ${path.join(home, 'none.yaml')}.`},
+			problem: {code: 'config-invalid', message: `File ${path.join(home, 'none.yaml')} does not exist.`},
 		});
 		expect(await configOf({environment, config: '-'})).toMatchObject({
 			ok: false,
@@ -383,7 +383,7 @@ describe('the config file', () => {
 		});
 		expect(await configOf({environment, config: home})).toMatchObject({
 			ok: false,
-			problem: {code: 'config-invalid', message: expect.stringContaining('is a folder') as string},
+			problem: {code: 'config-invalid', message: expect.stringContaining('is a directory') as string},
 		});
 		expect(await configOf({config: await write('large.yaml', '#'.repeat(300_000))})).toMatchObject({
 			ok: false,
@@ -398,7 +398,7 @@ describe('the config file', () => {
 				ok: false,
 				problem: {
 					code: 'config-invalid',
-					message: `${config}:1:17: drift.ignore is the number 1; it has to be a list`,
+					message: `${config}:1:17: drift.ignore is the number 1; expected a list`,
 				},
 			});
 		}

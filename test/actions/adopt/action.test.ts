@@ -33,7 +33,7 @@ describe('adopting an unowned resource', () => {
 			from: 2,
 			policy: null,
 			objects: [
-				{address: 'ConfigMap/shop/free', change: 'patch', why: 'nobody owns it', owner: null, refusal: null},
+				{address: 'ConfigMap/shop/free', change: 'patch', why: 'it has no owner', owner: null, refusal: null},
 			],
 		});
 		expect(plan.steps.map(({id}) => id)).toEqual(['backup', 'write', 'check']);
@@ -58,7 +58,7 @@ describe('adopting an unowned resource', () => {
 	it('warns that a later uninstall, rollback or upgrade can delete the resource', async () => {
 		const {notes} = await planFor(free);
 		expect(notes.join('\n')).toMatch(
-			/uninstall deletes it, and so does a rollback or an upgrade to a manifest without it/v,
+			/deletes it on uninstall, or on a rollback or upgrade to a manifest without it/v,
 		);
 	});
 
@@ -82,7 +82,7 @@ describe('adopting an unowned resource', () => {
 			],
 		});
 		expect(plan.notes.join('\n')).toContain(
-			'my-operator and a HorizontalPodAutoscaler hold fields of ConfigMap/shop/free',
+			'my-operator and a HorizontalPodAutoscaler own fields of ConfigMap/shop/free',
 		);
 	});
 
@@ -139,7 +139,7 @@ describe('adopting a resource that has an owner', () => {
 			/^To move ConfigMap\/shop\/free from shop\/other: \(1\) `helm-triage adopt other ConfigMap\/shop\/free --keep /v,
 		);
 		expect(way).toMatch(
-			/\(2\) upgrade shop\/other with a chart that no longer holds it: Helm leaves it; \(3\) `helm-triage adopt other ConfigMap\/shop\/free --let-go /v,
+			/\(2\) upgrade shop\/other with a chart that omits it, and Helm leaves it in place; \(3\) `helm-triage adopt other ConfigMap\/shop\/free --let-go /v,
 		);
 		expect(way).toMatch(
 			/\(4\) `helm-triage adopt web ConfigMap\/shop\/free --context=kind --namespace=shop` adopts it; \(5\) upgrade web/v,
@@ -160,7 +160,9 @@ describe('adopting a resource that has an owner', () => {
 		expect(plan.reasons).toMatchObject([
 			{
 				code: 'owned-by-release',
-				message: expect.stringContaining('Release shop/other lists it, whatever its marks say') as string,
+				message: expect.stringContaining(
+					'release shop/other lists this resource, regardless of its ownership metadata',
+				) as string,
 			},
 		]);
 	});
@@ -181,7 +183,7 @@ describe('adopting a resource that has an owner', () => {
 			{
 				code: 'owned-by-release',
 				object: 'Namespace/shop-data',
-				message: expect.stringContaining('Release else/far lists it') as string,
+				message: expect.stringContaining('release else/far lists this resource') as string,
 			},
 		]);
 	});
@@ -190,7 +192,7 @@ describe('adopting a resource that has an owner', () => {
 		const gone = await planFor({...free, metadata: ownedBy('other')});
 		expect(gone).toMatchObject({
 			verdict: 'go',
-			objects: [{why: 'it carries the marks of release shop/other, of which there is no record'}],
+			objects: [{why: 'it has the ownership metadata of release shop/other, which has no release records'}],
 		});
 		expect(gone.steps[1]!.patch!.changes).toMatchObject([{from: 'other', to: 'web'}]);
 		const uninstalled = await planFor({...free, metadata: ownedBy('other')}, {}, [
@@ -198,7 +200,7 @@ describe('adopting a resource that has an owner', () => {
 			otherRelease('other', configMaps('free'), 'uninstalled'),
 		]);
 		expect(uninstalled.verdict).toBe('go');
-		expect(uninstalled.notes.join('\n')).toContain('a rollback of that one takes it back');
+		expect(uninstalled.notes.join('\n')).toContain('Rolling back that release would reclaim it');
 	});
 
 	it('blocks a resource managed by a controller or Argo CD, even with Helm ownership metadata', async () => {
@@ -280,14 +282,14 @@ describe('adoption restrictions', () => {
 			to: 'keep',
 		});
 		expect(plan.notes.join('\n')).toMatch(
-			/An uninstall reads the stored manifest instead, and deletes PersistentVolumeClaim\/shop\/data/v,
+			/An uninstall deletes PersistentVolumeClaim\/shop\/data unless the stored manifest also has the annotation/v,
 		);
 	});
 
 	it('adds only the keep policy when the release already owns the resource', async () => {
 		const plan = await planFor({name: 'ours', metadata: owned}, {keep: true});
 		expect(plan.steps[1]).toMatchObject({
-			title: 'mark ConfigMap/shop/ours',
+			title: 'update the metadata of ConfigMap/shop/ours',
 			patch: {disowned: [], changes: [{to: 'keep'}]},
 		});
 	});
@@ -322,7 +324,7 @@ describe('adoption preflight', () => {
 			{
 				code: 'may-not-write',
 				object: 'ConfigMap/shop/free',
-				message: 'You may not patch configmaps in shop, which this plan takes.',
+				message: 'You lack permission to patch configmaps in shop, which this plan requires.',
 			},
 		]);
 	});
@@ -361,7 +363,7 @@ describe('adopting from a manifest or log', () => {
 			],
 		});
 		expect(plan.notes.join('\n')).toMatch(
-			/1 object of the manifest is not there yet[\s\S]*1 hook[\s\S]*1 object of crds/v,
+			/1 resource in the manifest does not exist yet[\s\S]*1 hook[\s\S]*1 resource from crds/v,
 		);
 	});
 
@@ -374,8 +376,8 @@ describe('adopting from a manifest or log', () => {
 	});
 
 	it.each([
-		['', 'holds no object'],
-		[objectOf('v1', 'ConfigMap', 'y', 'data: [\n'), 'is no manifest that Helm could apply'],
+		['', 'contains no resources'],
+		[objectOf('v1', 'ConfigMap', 'y', 'data: [\n'), 'is not a valid manifest'],
 		['\0\0\0', 'is binary'],
 	])('rejects an empty, malformed or binary manifest (case %#)', async (manifest, words) => {
 		expect(await confirmAdopt(adoptWorld([free]).session, {manifest})).toMatchObject({
@@ -425,7 +427,7 @@ describe('adopt --let-go', () => {
 				code: 'still-listed',
 				acknowledge: 'still-listed',
 				message: expect.stringMatching(
-					/Revision 2 of this release lists it\..*deletes it, marks or not/v,
+					/Revision 2 of this release lists the resource\..*one that omits it still deletes it/v,
 				) as string,
 			},
 		]);
@@ -434,7 +436,7 @@ describe('adopt --let-go', () => {
 			{letGo: true, keep: true, objects: ['cm/mine'], acknowledge: ['still-listed']},
 		);
 		expect(kept.verdict).toBe('go');
-		expect(kept.reasons[0]!.message).toContain('leaves it, by the policy to keep it');
+		expect(kept.reasons[0]!.message).toContain('leaves it because of the keep policy');
 	});
 
 	it('blocks a resource that is unowned or owned by another release', async () => {

@@ -59,10 +59,10 @@ describe('stale plan detection', () => {
 	});
 
 	it('reports each updated, recreated, deleted or new release record', () => {
-		expect(diffPinnedRecords([one], [{...one, resourceVersion: '2'}])).toEqual(['a was written.']);
-		expect(diffPinnedRecords([one], [{...one, uid: 'v'}])).toEqual(['a was deleted and made anew.']);
-		expect(diffPinnedRecords([one], [])).toEqual(['a is gone.']);
-		expect(diffPinnedRecords([], [one])).toEqual(['a is new.']);
+		expect(diffPinnedRecords([one], [{...one, resourceVersion: '2'}])).toEqual(['a was modified.']);
+		expect(diffPinnedRecords([one], [{...one, uid: 'v'}])).toEqual(['a was deleted and recreated.']);
+		expect(diffPinnedRecords([one], [])).toEqual(['a was deleted.']);
+		expect(diffPinnedRecords([], [one])).toEqual(['a was created.']);
 	});
 
 	it('reports resource and command differences between two plans', () => {
@@ -74,7 +74,7 @@ describe('stale plan detection', () => {
 			}),
 		);
 		expect(diffPlans(plan, others)).toEqual([
-			'ConfigMap/shop/new: delete became keep.',
+			'ConfigMap/shop/new: the planned change was delete and is now keep.',
 			expect.stringContaining('--kube-as-user=ann') as string,
 		]);
 	});
@@ -135,7 +135,7 @@ describe('concurrent writes during a rollback', () => {
 			findWritesDuringRollback(plan, after({revision: 3, status: 'failed'}, {...done, revision: 4})),
 		).toMatchObject([{revision: 3}]);
 		expect(findWritesDuringRollback(plan, historyOf(stuck[1]!, done))).toMatchObject([
-			{revision: 1, what: 'The record of revision 1 was deleted meanwhile.'},
+			{revision: 1, what: 'The record of revision 1 was deleted during the rollback.'},
 		]);
 		// Deletions planned through --history-max are expected.
 		const pruning = {
@@ -155,7 +155,7 @@ describe('concurrent writes during a rollback', () => {
 		).toEqual([
 			{
 				revision: 2,
-				what: 'Somebody else wrote the record of revision 2 meanwhile: pending-upgrade became failed.',
+				what: 'Another client changed revision 2 from pending-upgrade to failed during the rollback.',
 			},
 		]);
 	});
@@ -211,11 +211,9 @@ describe('findLateWrites', () => {
 					record.revision === 2 ? {...record, resourceVersion: '9', status: 'deployed'} : record,
 				),
 			),
-		).toEqual([
-			{revision: 2, what: 'The record of revision 2 was written again: pending-upgrade became deployed.'},
-		]);
+		).toEqual([{revision: 2, what: 'The record of revision 2 was updated from pending-upgrade to deployed.'}]);
 		expect(findLateWrites(settled, [...settled, {...settled[0]!, name: 'new', revision: 4}])).toMatchObject([
-			{revision: 4, what: 'Revision 4 appeared (pending-upgrade).'},
+			{revision: 4, what: 'Revision 4 was created (pending-upgrade).'},
 		]);
 		expect(findLateWrites(settled, settled.slice(1))).toHaveLength(1);
 	});
@@ -231,10 +229,10 @@ describe('rollback outcome', () => {
 
 	it('reports the latest revision, concurrent writes and the backup path on success', () => {
 		expect(describeRollbackSuccess(outcome({strangers: [{revision: 9, what: 'Somebody.'}]}))).toEqual([
-			'The newest record is revision 3, deployed.',
-			expect.stringContaining('rollback to 1') as string,
+			'Revision 3 (deployed) is now the latest.',
+			expect.stringContaining('rollback to revision 1') as string,
 			'Somebody.',
-			'The records as they were before are in /state/backups/x.',
+			'The previous release records are backed up in /state/backups/x.',
 		]);
 	});
 
@@ -245,10 +243,10 @@ describe('rollback outcome', () => {
 			after: after({revision: 3, status: 'failed', description: 'Rollback "web" failed: cannot patch "web"'}),
 		});
 		expect(describeRollbackFailure(failed).split('\n')).toEqual([
-			'The rollback of web to 1 failed: Helm ended with code 1:',
+			'The rollback of web to revision 1 failed: Helm exited with code 1:',
 			'cannot patch "web"',
-			'The newest record is revision 3, failed.',
-			'No record is deployed.',
+			'Revision 3 (failed) is now the latest.',
+			'No revision is deployed.',
 		]);
 		expect(formatRollbackFailureHint(failed)).toContain('helm-triage triage shop/web');
 	});
@@ -259,13 +257,15 @@ describe('rollback outcome', () => {
 				outcome({exitCode: null, signal: 'SIGINT', after: after({...done, status: 'pending-rollback'})}),
 			),
 		).toMatch(
-			/was ended by SIGINT and printed nothing\.\nThe newest record is revision 3, pending-rollback: a lock/v,
+			/was terminated by SIGINT and printed nothing\.\nRevision 3 \(pending-rollback\) is now the latest and locks the release/v,
 		);
 	});
 
 	it('reports when Helm created no revision or the records are unreadable', () => {
-		expect(formatRollbackFailureHint(outcome({exitCode: 1, after: before}))).toContain('Helm wrote no revision');
+		expect(formatRollbackFailureHint(outcome({exitCode: 1, after: before}))).toContain(
+			'Helm did not create a revision',
+		);
 		expect(describeRollbackFailure(outcome({exitCode: 1, after: null}))).toContain('could not be read');
-		expect(describeCurrentReleaseState(historyOf())).toEqual(['Helm reads no record of this release now.']);
+		expect(describeCurrentReleaseState(historyOf())).toEqual(['Helm no longer finds any record of this release.']);
 	});
 });

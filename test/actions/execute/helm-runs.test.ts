@@ -22,7 +22,7 @@ type Run = (session: Session) => Promise<Result<HelmOutcome>>;
 
 type Case = {
 	readonly plan: string;
-	readonly formatted: readonly Told[];
+	readonly revisions: readonly Told[];
 	readonly confirm: (session: Session) => Promise<{readonly plan: Plan; readonly run: Run}>;
 	/** The release records and resource names after a successful run. */
 	readonly wanted: readonly [readonly string[], readonly string[]];
@@ -42,16 +42,16 @@ const failed: readonly Told[] = [
 ];
 
 const cases: readonly Case[] = [
-	{plan: 'uninstall', formatted: running, confirm: uninstalling(false), wanted: [[], []]},
+	{plan: 'uninstall', revisions: running, confirm: uninstalling(false), wanted: [[], []]},
 	{
 		plan: 'uninstall --keep-history',
-		formatted: running,
+		revisions: running,
 		confirm: uninstalling(true),
 		wanted: [['1 superseded', '2 uninstalled'], []],
 	},
 	{
 		plan: 'rollback',
-		formatted: failed,
+		revisions: failed,
 		async confirm(session) {
 			const plan = valueIn(
 				await drainSteps(
@@ -67,7 +67,7 @@ const cases: readonly Case[] = [
 	},
 ];
 
-const begin = ({formatted: told}: Case): RollbackWorld => worldOf(told, {live: live('web', 'more')});
+const begin = ({revisions}: Case): RollbackWorld => worldOf(revisions, {live: live('web', 'more')});
 
 const stateOf = (world: RollbackWorld): Case['wanted'] => [ledgerOf(world), namesIn(world)];
 
@@ -139,7 +139,7 @@ describe.each(cases)('$plan', {timeout: 120_000}, told => {
 				} else {
 					// The backup is complete before Helm starts.
 					const [backup] = valueIn(await listBackupSummaries(next));
-					expect(backup).toMatchObject({records: told.formatted.length});
+					expect(backup).toMatchObject({records: told.revisions.length});
 				}
 
 				if (ledgerOf(world).length > 0) {
@@ -198,7 +198,7 @@ describe.each(cases)('$plan', {timeout: 120_000}, told => {
 				expect(ledgerOf(world)).toContain('7 pending-upgrade');
 			} else if (!result.ok) {
 				expect(result.problem.message).toMatch(
-					/revision 7|somebody may have written one after this plan was made/v,
+					/revision 7|Another client may have created one after this plan was made/v,
 				);
 			}
 		}
@@ -220,20 +220,14 @@ describe.each(cases)('$plan', {timeout: 120_000}, told => {
 		};
 	};
 
-	it.each([0, 1, 2])(
-		'does not start Helm when the disk fills up after %i journal lines',
-		async lines => {
-			const world = begin(told);
-			const start = stateOf(world);
-			const {run} = await told.confirm(world.session);
-			const {session, started} = watched(world.session);
-			expect(await run(journalUntil(session, lines))).toMatchObject({
-				ok: false,
-				problem: {code: 'state-unwritable'},
-			});
-			expect([started(), stateOf(world)]).toEqual([0, start]);
-		},
-	);
+	it.each([0, 1, 2])('does not start Helm when the disk fills up after %i journal lines', async lines => {
+		const world = begin(told);
+		const start = stateOf(world);
+		const {run} = await told.confirm(world.session);
+		const {session, started} = watched(world.session);
+		expect(await run(journalUntil(session, lines))).toMatchObject({ok: false, problem: {code: 'state-unwritable'}});
+		expect([started(), stateOf(world)]).toEqual([0, start]);
+	});
 
 	it('does not start Helm when the backup cannot be written', async () => {
 		const world = begin(told);
@@ -267,7 +261,7 @@ describe.each(cases)('$plan', {timeout: 120_000}, told => {
 			ok: false,
 			problem: {
 				code: 'action-failed',
-				message: expect.stringContaining('The records could not be read afterwards.') as string,
+				message: expect.stringContaining('The release records could not be read afterward.') as string,
 			},
 		});
 	});
@@ -291,10 +285,7 @@ describe('uninstall verification', () => {
 		});
 		expect(result).toMatchObject({
 			ok: false,
-			problem: {
-				code: 'action-failed',
-				message: expect.stringContaining('2 objects of it are still there') as string,
-			},
+			problem: {code: 'action-failed', message: expect.stringContaining('2 resources still exist') as string},
 		});
 	});
 });

@@ -121,7 +121,7 @@ describe('planGroup', () => {
 					],
 				}),
 			),
-		).toMatchObject({code: 'usage', message: 'shop/db is named twice.'});
+		).toMatchObject({code: 'usage', message: 'Release shop/db is specified more than once.'});
 		expect(
 			problemOf(
 				await rehearseAll(world, {
@@ -134,7 +134,7 @@ describe('planGroup', () => {
 		).toMatchObject({code: 'not-found'});
 		expect(
 			problemOf(await rehearseAll(world, {acknowledge: [{release: 'shop/dbs', code: 'same-manifest'}]})),
-		).toMatchObject({code: 'usage', message: '--acknowledge names shop/dbs, which is not in this group.'});
+		).toMatchObject({code: 'usage', message: '--acknowledge refers to shop/dbs, which is not in this group.'});
 	});
 
 	it('includes dependent releases with --with-dependents', async () => {
@@ -147,10 +147,10 @@ describe('planGroup', () => {
 			['shop/api', false],
 			['shop/jobs', false],
 		]);
+		expect(plan.notes).toContain('The config file lists shop/web as a dependent, but that release was not found.');
 		expect(plan.notes).toContain(
-			'shop/web depends on one of them by the config file, but there is no such release here.',
+			'shop/api depends on shop/cache, which is not in this group and will not be changed.',
 		);
-		expect(plan.notes).toContain('shop/api needs shop/cache, which is not in this group and stays as it is.');
 	});
 
 	it('skips a release that is already rolled back to the target', async () => {
@@ -170,7 +170,7 @@ describe('planGroup', () => {
 		const world = shopWorld({records});
 		const plan = await groupOf(world, {releases: shopNames.map(name => ({namespace: null, name, to: 2}))});
 		expect(plan.members.find(({release}) => release === 'shop/db')).toMatchObject({
-			skip: 'revision 4 is a rollback to 2 already, and deployed',
+			skip: 'revision 4 is already a deployed rollback to revision 2',
 			plan: null,
 			reasons: [],
 		});
@@ -257,16 +257,16 @@ describe('executeGroup', () => {
 		const problem = problemOf(run)!;
 		expect(problem.code).toBe('action-failed');
 		expect(problem.message).toMatch(
-			/^1 of 5 releases is rolled back; shop\/db is not; 3 were not run\.\nshop\/db failed: The rollback of db to 2 failed: Helm ended with code 1: timed out waiting for the condition\.\n/v,
+			/^1 of 5 releases is rolled back; shop\/db is not; 3 were not run\.\nshop\/db failed: The rollback of db to revision 2 failed: Helm exited with code 1: timed out waiting for the condition\.\n/v,
 		);
-		expect(problem.message).toContain('shop/jobs was not run, since it comes after shop/db, which failed.');
+		expect(problem.message).toContain('shop/jobs was not run because it must run after shop/db, which failed.');
 		expect(problem.hint).toContain('`helm-triage triage shop/db`');
 		expect(newestOf(world, 'jobs')).toBe('3 failed');
 		expect(
 			world.memory.files.journalled.findLast(
 				({release, action}) => release === 'shop/web' && action === 'group-rollback',
 			),
-		).toMatchObject({result: 'blocked', reason: 'it comes after shop/api, which was not done'});
+		).toMatchObject({result: 'blocked', reason: 'it must run after shop/api, which was not run'});
 	});
 
 	it('resumes with the remaining releases after a failure', async () => {
@@ -277,9 +277,9 @@ describe('executeGroup', () => {
 		const plan = await groupOf(world);
 		expect(plan.members.map(({release, to, skip}) => [release, to, skip])).toEqual(
 			[
-				['shop/cache', 2, 'revision 4 is a rollback to 2 already, and deployed'],
-				['shop/db', 2, 'revision 4 is a rollback to 2 already, and deployed'],
-				['shop/jobs', 2, 'revision 4 is a rollback to 2 already, and deployed'],
+				['shop/cache', 2, 'revision 4 is already a deployed rollback to revision 2'],
+				['shop/db', 2, 'revision 4 is already a deployed rollback to revision 2'],
+				['shop/jobs', 2, 'revision 4 is already a deployed rollback to revision 2'],
 				['shop/api', 2, null],
 				['shop/web', 2, null],
 			].toSorted(
@@ -298,7 +298,7 @@ describe('executeGroup', () => {
 		const after = await groupOf(world);
 		expect(after.members.every(({skip}) => skip !== null)).toBe(true);
 		expect(after.notes).toContainEqual(
-			expect.stringMatching(/^The run that began at .* did all of it\. Name revisions/v),
+			expect.stringMatching(/^The run started at .* already completed\. Use NAME@REVISION/v),
 		);
 		// A write by another client makes the next plan start afresh instead of resuming.
 		writeRecord(
@@ -349,7 +349,7 @@ describe('executeGroup', () => {
 		const run = await runAll(world, plan);
 		expect(problemOf(run)).toMatchObject({
 			code: 'moved',
-			message: expect.stringMatching(/^shop\/web: Something moved since the preview: .*v1 is gone\./v) as string,
+			message: expect.stringMatching(/^shop\/web: The plan is out of date: .*v1 was deleted\./v) as string,
 		});
 		expect(run.partials).toEqual([]);
 		expect(world.memory.files.journalled).toEqual([]);
@@ -458,7 +458,9 @@ describe('group uninstall', () => {
 					reasons: [
 						{
 							code: 'still-needed',
-							message: expect.stringContaining('shop/api, shop/jobs and shop/web need it') as string,
+							message: expect.stringContaining(
+								'shop/api, shop/jobs and shop/web depend on this release',
+							) as string,
 						},
 					],
 				},
@@ -486,7 +488,9 @@ describe('uninstalling a single release', () => {
 				reasons: [
 					{
 						code: 'still-needed',
-						message: expect.stringContaining('shop/api, shop/jobs and shop/web need it') as string,
+						message: expect.stringContaining(
+							'shop/api, shop/jobs and shop/web depend on this release',
+						) as string,
 					},
 				],
 			},
@@ -524,7 +528,7 @@ describe('group-wide failures', () => {
 		const run = await runAll(away, await groupOf(away));
 		expect(problemOf(run)?.code).toBe('unreachable');
 		expect(Object.values(statesOf(run))).toEqual(['done', 'not-run', 'not-run', 'not-run', 'not-run']);
-		expect(problemOf(run)?.message).toContain('shop/api was not run: another could not be run.');
+		expect(problemOf(run)?.message).toContain('shop/api was not run: an earlier release could not be run.');
 		isAway = false;
 		const again = await groupOf(world);
 		expect(again.confirm).toBe('4 releases in shop');
@@ -558,7 +562,7 @@ describe('group-wide failures', () => {
 		await expect(groupOf(deaf)).resolves.toMatchObject({
 			resumes: null,
 			notes: [
-				'The journal of this machine could not be read, so an earlier run of this group is not known: The journal cannot be read.',
+				'Cannot check for an earlier run of this group because the local journal is unreadable: The journal cannot be read.',
 			],
 		});
 	});

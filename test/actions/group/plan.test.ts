@@ -101,7 +101,7 @@ describe('group member state', () => {
 		expect(buildFinalMemberOutcome(fail('unreachable', 'x').problem, null).state).toBe('not-run');
 		expect(buildFinalMemberOutcome(fail('interrupted', 'x').problem, null)).toMatchObject({
 			state: 'not-run',
-			why: 'the group was stopped before it',
+			why: 'the group was interrupted before this release started',
 		});
 	});
 

@@ -66,7 +66,10 @@ describe('findPreviousGroupRun', () => {
 			[...begun, line('shop/db', 'started', 'from 4 to 2; 1 of 1', {digest: 'second'})],
 		],
 		['the run was for another action', begun.map(entry => ({...entry, action: 'group-uninstall'}))],
-		['the run was on another cluster', begun.map(entry => ({...entry, server: 'https://10.0.0.1', context: 'other'}))],
+		[
+			'the run was on another cluster',
+			begun.map(entry => ({...entry, server: 'https://10.0.0.1', context: 'other'})),
+		],
 		['the releases were rolled back individually', begun.map(entry => ({...entry, action: 'rollback'}))],
 	])('finds no previous run when %s', (_, entries) => {
 		expect(findPreviousGroupRun(entries, both, place)).toBeNull();
@@ -139,8 +142,8 @@ describe('resuming a group', () => {
 	});
 
 	it('skips a release that is already deployed at the target revision', () => {
-		expect(getRollbackSkipReason(rolledBack, 1)).toBe('revision 3 is a rollback to 1 already, and deployed');
-		expect(getRollbackSkipReason(rolledBack, 3)).toBe('revision 3 is its newest, and deployed');
+		expect(getRollbackSkipReason(rolledBack, 1)).toBe('revision 3 is already a deployed rollback to revision 1');
+		expect(getRollbackSkipReason(rolledBack, 3)).toBe('revision 3 is already the latest and is deployed');
 		expect(getRollbackSkipReason(rolledBack, 2)).toBeNull();
 		expect(getRollbackSkipReason(failed, 1)).toBeNull();
 		expect(getRollbackSkipReason(upgraded, 1)).toBeNull();
@@ -193,7 +196,7 @@ describe('resuming a group', () => {
 
 	it('skips a release that the previous run uninstalled, with or without --keep-history', () => {
 		const began = '2026-11-02T03:00:00Z';
-		expect(getUninstallSkipReason(null, past({ended: null}), began)).toContain('there is no record of it any more');
+		expect(getUninstallSkipReason(null, past({ended: null}), began)).toContain('its release records are gone');
 		const kept = historyOf({revision: 1, status: 'uninstalled'});
 		expect(getUninstallSkipReason(kept, past(), began)).toContain('kept its history');
 		expect(getUninstallSkipReason(kept, past({ended: 'blocked'}), began)).toBeNull();

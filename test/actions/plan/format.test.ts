@@ -18,7 +18,7 @@ describe('formatting a manifest change', () => {
 		const lines = formatManifestChange(change, redactor)!.map(({text}) => text);
 		expect(lines.slice(0, 4)).toEqual([
 			'manifest:',
-			'line 1 before, 1 after',
+			'old line 1, new line 1',
 			'- apiVersion: v1beta1',
 			'+ apiVersion: v1',
 		]);

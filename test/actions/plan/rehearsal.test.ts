@@ -108,7 +108,7 @@ describe('planned field changes', () => {
 		const plan = planOf(told(undefined), {live: objects});
 		expect(fieldsOf(plan)).toEqual(['spec.replicas 5 2 restored', `${image} restored`]);
 		expect(plan.notes.join('\n')).toContain(
-			'A field that somebody else set is written over: spec.replicas of Deployment.apps/shop/web (a HorizontalPodAutoscaler).',
+			'One field set outside Helm will be overwritten: spec.replicas of Deployment.apps/shop/web (a HorizontalPodAutoscaler).',
 		);
 	});
 
@@ -137,7 +137,7 @@ describe('planned field changes', () => {
 			fields: [{live: 9, wanted: 3, outcome: 'survives'}],
 		});
 		expect(plan.notes.join('\n')).toContain(
-			'A field does not come back to what revision 1 says, though Helm ends well: spec.size of Widget.example.test/shop/web.',
+			'One field will still differ from revision 1 after Helm succeeds: spec.size of Widget.example.test/shop/web.',
 		);
 	});
 });
@@ -149,13 +149,13 @@ describe('resources that the API server would reject', () => {
 		const plan = planOf(told('ssa'), live(2, byHand));
 		expect(plan.reasons).toMatchObject([{code: 'conflict', object: address, acknowledge: null}]);
 		expect(plan.reasons[0]!.message).toContain(
-			'spec.template.spec.containers[name=web].image is held by kubectl-set',
+			'spec.template.spec.containers[name=web].image is owned by kubectl-set',
 		);
 		expect(plan.reasons[0]!.message).toContain(
-			'1 dropped object not deleted; the new revision becomes failed and revision 2 superseded',
+			'1 obsolete resource would not be deleted. The new revision would be marked failed and revision 2 superseded',
 		);
 		expect(fieldsOf(plan)).toEqual([`${image} fails`]);
-		expect(plan.steps[1]!.effect).toBe('Helm writes revision 3, fails at 1 object');
+		expect(plan.steps[1]!.effect).toBe('Helm creates revision 3, fails on 1 resource');
 	});
 
 	it('lists each field that --force-conflicts takes over', () => {
@@ -163,7 +163,7 @@ describe('resources that the API server would reject', () => {
 		expect(plan.verdict).toBe('go');
 		expect(objectIn(plan).fields).toMatchObject([{outcome: 'restored', taken: true}]);
 		expect(plan.notes.join('\n')).toContain(
-			'--force-conflicts takes 1 field: spec.template.spec.containers[name=web].image of Deployment.apps/shop/web from kubectl set.',
+			'--force-conflicts takes ownership of 1 field: spec.template.spec.containers[name=web].image of Deployment.apps/shop/web from kubectl set.',
 		);
 		expect(plan.steps[1]!.command).toContain('--force-conflicts');
 	});
@@ -225,7 +225,7 @@ describe('resources that the API server would reject', () => {
 		});
 		expect(plan.reasons[0]).toMatchObject({
 			code: 'refused',
-			message: expect.stringContaining('Helm stops at an object that it cannot create') as string,
+			message: expect.stringContaining('Helm stops at a resource that it cannot create') as string,
 		});
 	});
 });
@@ -238,7 +238,13 @@ describe('inferRejectionFromDryRun', () => {
 	): DryRunResult => ({kind: 'refused', code, message, verb});
 
 	it.each([
-		['reports a missing patch permission with server-side apply', refused('forbidden', 'no', 'patch configmaps'), 'ssa', true, 'may-not-write'],
+		[
+			'reports a missing patch permission with server-side apply',
+			refused('forbidden', 'no', 'patch configmaps'),
+			'ssa',
+			true,
+			'may-not-write',
+		],
 		[
 			'reports a missing patch permission with client-side apply',
 			refused('forbidden', 'no', 'patch configmaps'),
@@ -268,7 +274,13 @@ describe('inferRejectionFromDryRun', () => {
 			true,
 			null,
 		],
-		['reports a validation error with server-side apply', refused('invalid', 'may not specify more than 1 volume type'), 'ssa', true, 'refused'],
+		[
+			'reports a validation error with server-side apply',
+			refused('invalid', 'may not specify more than 1 volume type'),
+			'ssa',
+			true,
+			'refused',
+		],
 		[
 			'reports an invalid new resource',
 			refused('invalid', 'Service "a" is invalid: spec.ports: Required value'),
@@ -283,7 +295,13 @@ describe('inferRejectionFromDryRun', () => {
 			false,
 			null,
 		],
-		['reports a missing namespace with server-side apply', refused('not-found', 'namespaces "x" not found'), 'ssa', false, 'refused'],
+		[
+			'reports a missing namespace with server-side apply',
+			refused('not-found', 'namespaces "x" not found'),
+			'ssa',
+			false,
+			'refused',
+		],
 		[
 			'ignores an unserved kind, which has its own blocker',
 			refused('not-found', 'no matches for kind "Gadget" in version "a/v1"'),
@@ -310,7 +328,7 @@ describe('autoscaled workloads', () => {
 	it('requires acknowledgment to reduce replicas that an autoscaler added', () => {
 		const surroundings = {scaledByAutoscaler: () => 'HorizontalPodAutoscaler web'};
 		const message = expect.stringContaining(
-			'HorizontalPodAutoscaler web has raised it to 6 replicas; Helm sets 2',
+			'HorizontalPodAutoscaler web has scaled this workload to 6 replicas. Helm will immediately reduce it to 2',
 		) as string;
 		expect(planOf(told(undefined), {...live(6), clusterContext: surroundings}).reasons).toMatchObject([
 			{code: 'autoscaled', object: address, acknowledge: 'autoscaled', message},
@@ -352,7 +370,7 @@ describe('resource ownership', () => {
 				code: 'object-unread',
 				object: address,
 				acknowledge: 'object-unread',
-				message: expect.stringContaining('You may not get Deployment') as string,
+				message: expect.stringContaining('You lack permission to get Deployment') as string,
 			},
 		]);
 	});
@@ -392,10 +410,17 @@ describe('missing RBAC permissions', () => {
 
 	it('blocks when the user cannot create or update release records', () => {
 		expect(planOf(told(undefined), denied('create', null)).reasons).toMatchObject([
-			{code: 'may-not-write', acknowledge: null, message: expect.stringContaining('does nothing') as string},
+			{
+				code: 'may-not-write',
+				acknowledge: null,
+				message: expect.stringContaining('would change nothing') as string,
+			},
 		]);
 		expect(planOf(told(undefined), denied('update', null)).reasons).toMatchObject([
-			{code: 'may-not-write', message: expect.stringContaining('would stay pending-rollback') as string},
+			{
+				code: 'may-not-write',
+				message: expect.stringContaining('leave the release locked in pending-rollback') as string,
+			},
 		]);
 	});
 
@@ -437,7 +462,7 @@ describe('images of the target revision', () => {
 		expect(seen([], [], false).images).toEqual([{image: wanted, seen: 'unknown'}]);
 		const nowhere = seen([], []);
 		expect(nowhere.images).toEqual([{image: wanted, seen: 'nowhere'}]);
-		expect(nowhere.notes.join('\n')).toContain(`Nothing in this namespace runs or names ${wanted} any more`);
+		expect(nowhere.notes.join('\n')).toContain(`No pod or ReplicaSet in this namespace uses ${wanted}.`);
 		expect(planOf(told(undefined), live(2)).images).toEqual([{image: wanted, seen: 'unknown'}]);
 	});
 });
@@ -467,7 +492,7 @@ describe('history pruning', () => {
 		);
 		expect(prunes).toMatchObject([{revision: 1}]);
 		expect(notes.join('\n')).toContain(
-			'--history-max=2 deletes revision 1, the one that this goes back to among them, before anything is written.',
+			'--history-max=2 deletes revision 1, including the rollback target, before anything is applied.',
 		);
 	});
 });
@@ -482,7 +507,7 @@ describe('rollback policy', () => {
 		});
 		expect(getPolicyFlags(policy)).toEqual({timeout: 60, historyMax: 0});
 		expect(formatPlanPolicy(policyOf({}), {method: 'csa', action: 'rollback'})).toBe(
-			'timeout 5m 0s, wait watcher, all records kept, client-side apply',
+			'timeout 5m 0s, wait watcher, all revisions kept, client-side apply',
 		);
 		expect(
 			formatPlanPolicy(policyOf({timeout: 60, historyMax: 3, noHooks: false, forceConflicts: true}), {
@@ -490,7 +515,7 @@ describe('rollback policy', () => {
 				action: 'rollback',
 			}),
 		).toBe(
-			'timeout 1m 0s (flag --timeout), wait watcher, 3 records kept (flag --history-max), hooks run (flag --no-hooks), fields of others are taken (flag --force-conflicts), server-side apply',
+			'timeout 1m 0s (flag --timeout), wait watcher, 3 revisions kept (flag --history-max), hooks run (flag --no-hooks), field conflicts forced (flag --force-conflicts), server-side apply',
 		);
 	});
 });

@@ -16,7 +16,7 @@ const seen: SavedDiagnosis = {
 			row: 'stale-upgrade-lock',
 			severity: 'critical',
 			confidence: 'certain',
-			title: 'The upgrade to 3 was cut off.',
+			title: 'Upgrade to revision 3 was interrupted.',
 			meaning: 'Helm refuses the next one.',
 			evidence: [{what: 'pending-upgrade', where: 'record 3', seen: true}],
 		},
@@ -77,12 +77,12 @@ describe('listFollowUpTasks', () => {
 			listFollowUpTasks(seen, [{tool: 'flux', mark: 'helm.toolkit.fluxcd.io/name', where: 'record 3'}], cut),
 		).toEqual([
 			{
-				what: 'The unlock that began at 2026-11-02T03:00:00.000Z has no end in the journal: it is still under way, or its process was killed. Look at the records before anything else.',
+				what: 'The unlock that started at 2026-11-02T03:00:00.000Z has no result in the journal: it is still running or was killed. Check the release history first.',
 				command: null,
 			},
 			{what: 'Roll back to 2', command: 'helm rollback web 2'},
 			{
-				what: 'Flux manages this release. If it was paused: resume its HelmRelease (flux resume helmrelease), with the change made at its source, else Flux puts its own state back.',
+				what: 'Flux manages this release. If it was paused: make the same change in the source so that Flux does not revert it, then resume the HelmRelease (flux resume helmrelease).',
 				command: null,
 			},
 		]);
@@ -92,11 +92,11 @@ describe('listFollowUpTasks', () => {
 		const [first] = cut;
 		const group = {...first!, action: 'group-rollback'};
 		const tell = (acts: typeof cut): readonly string[] =>
-			listFollowUpTasks({...seen, recommended: null, findings: []}, [], acts).map(({what}) => what.slice(0, 30));
-		expect(tell([group])).toEqual(['The group-rollback that began ']);
+			listFollowUpTasks({...seen, recommended: null, findings: []}, [], acts).map(({what}) => what.slice(0, 31));
+		expect(tell([group])).toEqual(['The group-rollback that started']);
 		expect(tell([group, {...group, digest: 'd2', ended: group.began, result: 'succeeded'}])).toEqual([]);
 		expect(tell([group, {...first!, ended: first!.began, result: 'succeeded'}])).toEqual([
-			'The group-rollback that began ',
+			'The group-rollback that started',
 		]);
 	});
 
@@ -108,7 +108,7 @@ describe('listFollowUpTasks', () => {
 				[],
 				[],
 			),
-		).toEqual([{what: 'Decide: The upgrade to 3 was cut off.', command: null}]);
+		).toEqual([{what: 'Decide: Upgrade to revision 3 was interrupted.', command: null}]);
 	});
 
 	it('does not suggest resuming a GitOps tool when no action was run', () => {

@@ -254,7 +254,7 @@ describe('releases managed by another tool', () => {
 		const plan = planOf(stuck, 2, {owners, acknowledge: ['owned-elsewhere']});
 		expect(plan.verdict).toBe('go');
 		expect(listOwnersToConfirm(plan)).toEqual(['flux', 'terraform']);
-		expect(plan.notes.filter(note => note.startsWith('When it is done: '))).toEqual([
+		expect(plan.notes.filter(note => note.startsWith('Afterward, '))).toEqual([
 			expect.stringContaining('flux resume helmrelease'),
 			expect.stringContaining('next apply'),
 		]);
@@ -286,7 +286,7 @@ describe('API availability', () => {
 			1,
 		);
 		expect(plan.reasons).toMatchObject([{code: 'kind-not-served', object: 'example.com/v1 Widget'}]);
-		expect(plan.reasons[0]!.message).toContain('newest revision (2), line 3');
+		expect(plan.reasons[0]!.message).toContain('latest revision (2), line 3');
 	});
 
 	it('blocks a removed API version of a served kind', () => {
@@ -303,7 +303,7 @@ describe('API availability', () => {
 				code: 'kind-not-served',
 				object: 'batch/v1beta1 Job',
 				message: expect.stringContaining(
-					'`helm-triage repair shop/web --fix=apis --in-place --record=1` maps it',
+					'migrate to it with `helm-triage repair shop/web --fix=apis --in-place --record=1`',
 				) as string,
 			},
 		]);

@@ -79,7 +79,7 @@ describe('leftover hook resources', () => {
 	it('warns that server-side apply does not rerun a completed Job', () => {
 		const plan = planOf({}, 'ssa', {hookObjects: there(ended('Complete'), applied)});
 		expect(codesOf(plan)).toEqual([`hook-object-exists ${address}`]);
-		expect(messageOf(plan)).toContain('counts the hook as succeeded');
+		expect(messageOf(plan)).toContain('treats the hook as successful');
 		const accepted = planOf({}, 'ssa', {
 			hookObjects: there(ended('Complete'), applied),
 			acknowledge: ['hook-object-exists'],
@@ -136,7 +136,7 @@ describe('leftover hook resources', () => {
 		const nothing = {hookObjects: there(null)};
 		const plan = planOf(both, 'csa', nothing);
 		expect(codesOf(plan)).toEqual([`hook-object-fails ${address}`]);
-		expect(messageOf(plan)).toContain('all is applied by then');
+		expect(messageOf(plan)).toContain('all resources are already applied');
 		expect(codesOf(planOf(both, 'ssa', nothing))).toEqual([`hook-object-exists ${address}`]);
 		expect(codesOf(planOf({...both, policies: ['hook-succeeded']}, 'csa', nothing))).toEqual([]);
 		// A resource that already blocks the first run is reported only once.

@@ -59,7 +59,7 @@ describe('rolling back a stuck release', () => {
 			'superseded',
 		]);
 		expect(new Set(partials.map(({phase}) => phase))).toEqual(new Set(['backup', 'run', 'check', 'watch']));
-		expect(outcome.facts[0]).toBe('The newest record is revision 4, deployed.');
+		expect(outcome.facts[0]).toBe('Revision 4 (deployed) is now the latest.');
 	});
 
 	it('backs up every release record byte for byte before running Helm', async () => {
@@ -172,7 +172,9 @@ describe('stale plans', () => {
 			},
 		});
 		expect(result).toMatchObject({ok: false, problem: {code: 'moved'}});
-		expect((result as {problem: {message: string}}).problem.message).toContain('sh.helm.release.v1.web.v4 is new');
+		expect((result as {problem: {message: string}}).problem.message).toContain(
+			'sh.helm.release.v1.web.v4 was created',
+		);
 		expect(ledgerOf(world)).not.toContain('5 pending-rollback');
 		expect(world.memory.files.journalled.at(-1)).toMatchObject({step: null, result: 'not run', reason: 'moved'});
 	});
@@ -202,7 +204,9 @@ describe('stale plans', () => {
 			ok: false,
 			problem: {
 				code: 'moved',
-				message: expect.stringContaining('ConfigMap/shop/new: keep became same.') as string,
+				message: expect.stringContaining(
+					'ConfigMap/shop/new: the planned change was keep and is now same.',
+				) as string,
 			},
 		});
 	});
@@ -260,7 +264,7 @@ describe('stale plans', () => {
 			ok: false,
 			problem: {
 				code: 'moved',
-				message: expect.stringContaining('data.mode of ConfigMap/shop/web was written.') as string,
+				message: expect.stringContaining('data.mode of ConfigMap/shop/web was modified.') as string,
 			},
 		});
 		const {result: anew} = await execute(edited({mode: 'green', other: 'a'}, 'v'), plan);
@@ -268,7 +272,7 @@ describe('stale plans', () => {
 			ok: false,
 			problem: {
 				code: 'moved',
-				message: expect.stringContaining('ConfigMap/shop/web was deleted and made anew.') as string,
+				message: expect.stringContaining('ConfigMap/shop/web was deleted and recreated.') as string,
 			},
 		});
 		expect(ledgerOf(world)).toHaveLength(2);
@@ -358,7 +362,7 @@ describe('Helm failures', () => {
 			problem: {
 				code: 'action-failed',
 				message: expect.stringMatching(
-					/failed: Helm ended with code 1:\ncannot patch "web" with kind Deployment: field is immutable\nThe newest record is revision 4, failed\./v,
+					/failed: Helm exited with code 1:\ncannot patch "web" with kind Deployment: field is immutable\nRevision 4 \(failed\) is now the latest\./v,
 				) as string,
 				hint: expect.stringContaining('helm-triage triage shop/web') as string,
 			},
@@ -381,7 +385,10 @@ describe('Helm failures', () => {
 		const {result} = await execute(world, await planOf(world));
 		expect(result).toMatchObject({
 			ok: false,
-			problem: {code: 'action-failed', message: expect.stringContaining('but the records do not') as string},
+			problem: {
+				code: 'action-failed',
+				message: expect.stringContaining('but the release records do not confirm it') as string,
+			},
 		});
 	});
 
@@ -435,7 +442,9 @@ describe('interruption', () => {
 			ok: false,
 			problem: {
 				code: 'interrupted',
-				message: expect.stringContaining('revision 4, pending-rollback: a lock') as string,
+				message: expect.stringContaining(
+					'Revision 4 (pending-rollback) is now the latest and locks the release',
+				) as string,
 			},
 		});
 		expect(partials.at(-1)).toMatchObject({signal: 'SIGINT', after: {believed: {last: 4}}});
@@ -478,7 +487,7 @@ describe('concurrent writes', () => {
 		});
 		const outcome = valueOf(result);
 		expect(outcome).toMatchObject({revision: 5, strangers: [{revision: 4}]});
-		expect(outcome.facts.join('\n')).toContain('Somebody else wrote revision 4');
+		expect(outcome.facts.join('\n')).toContain('Another client created revision 4');
 	});
 
 	it('fails when the pending upgrade completes during the rollback', async () => {
@@ -496,7 +505,7 @@ describe('concurrent writes', () => {
 			problem: {
 				code: 'action-failed',
 				message: expect.stringContaining(
-					'Somebody else wrote the record of revision 3 meanwhile: pending-upgrade became deployed.',
+					'Another client changed revision 3 from pending-upgrade to deployed during the rollback.',
 				) as string,
 			},
 		});
@@ -521,9 +530,7 @@ describe('concurrent writes', () => {
 			ok: false,
 			problem: {
 				code: 'action-failed',
-				message: expect.stringContaining(
-					'revision 3 was written again: pending-upgrade became deployed',
-				) as string,
+				message: expect.stringContaining('revision 3 was updated from pending-upgrade to deployed') as string,
 			},
 		});
 		expect(partials.at(-1)).toMatchObject({phase: 'done', watch: {passed: 5, skipped: false}});

@@ -136,7 +136,10 @@ describe('planRollback', () => {
 		};
 		const plan = await planOf({...world, session});
 		expect(plan.reasons).toMatchObject([
-			{code: 'helm-missing', message: 'No Helm was found in PATH. The command can only be shown. Install Helm.'},
+			{
+				code: 'helm-missing',
+				message: 'No Helm was found in PATH. The command can be previewed but not run. Install Helm.',
+			},
 		]);
 		expect(plan.steps[1]!.command?.[0]).toBe('helm');
 	});
@@ -190,6 +193,6 @@ describe('planRollback', () => {
 
 	it('reports progress', async () => {
 		const {progress} = await rehearse(worldOf(stuck));
-		expect(progress.join(', ')).toContain('asking the API server what it serves');
+		expect(progress.join(', ')).toContain('discovering API resources');
 	});
 });

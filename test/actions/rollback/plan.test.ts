@@ -83,7 +83,7 @@ describe('planned resources', () => {
 			planOf(2, {
 				live: new Map([['ConfigMap/shop/new', {known: false, why: 'forbidden', verb: 'get ConfigMap'}]]),
 			}).objects[0],
-		).toMatchObject({change: 'delete', why: expect.stringContaining('was not seen') as string});
+		).toMatchObject({change: 'delete', why: expect.stringContaining('was not checked') as string});
 	});
 });
 
@@ -110,7 +110,7 @@ describe('planned hooks', () => {
 			hookOf('idle', 'pre-upgrade'),
 		];
 		expect(planOf(2, {}, [told[0]!, told[1]!, {...told[2]!, hooks}]).notes.join('\n')).toMatch(
-			/since revision 2: pre-upgrade Job\/migrate of 3\. /v,
+			/since revision 2: pre-upgrade Job\/migrate in revision 3\. /v,
 		);
 	});
 });
@@ -146,7 +146,7 @@ describe('plan steps', () => {
 			expect([title, effect, precondition, reverse].every(text => text.length > 10)).toBe(true);
 		}
 
-		expect(planOf(2).steps[1]!.effect).toBe('Helm writes revision 4, patches 1 object, deletes 3');
+		expect(planOf(2).steps[1]!.effect).toBe('Helm creates revision 4, patches 1 resource, deletes 3');
 	});
 });
 
@@ -250,11 +250,11 @@ describe('plan summary', () => {
 			planOf(2, {
 				recommendation: {
 					revision: 2,
-					why: 'the newest that completed',
-					passedOver: [{revision: 3, why: 'it was cut off'}],
+					why: 'the last successful revision',
+					passedOver: [{revision: 3, why: 'it was interrupted'}],
 				},
 			}).notes[0],
-		).toBe('Revision 2 was chosen: the newest that completed. Passed over: 3 (it was cut off).');
+		).toBe('Revision 2 was chosen: the last successful revision. Skipped: revision 3 (it was interrupted).');
 	});
 
 	it('warns when the cluster UID cannot be read', () => {

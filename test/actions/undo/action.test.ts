@@ -59,10 +59,10 @@ describe('undo', () => {
 		const world = worldOf(stuck, {live: live('web', 'new')});
 		const plan = await planned(world.session, await unlocked(world, 'deployed'));
 		expect(plan.steps.map(({id, title}) => `${id} ${title}`)).toEqual([
-			'backup back up the records of web as they are now',
-			'write put sh.helm.release.v1.web.v2 back as it was',
-			`write put ${newest} back as it was`,
-			'check check that the records are as they were saved',
+			'backup back up the current release records of web',
+			'write restore sh.helm.release.v1.web.v2',
+			`write restore ${newest}`,
+			'check check that the release records match the backup',
 		]);
 	});
 

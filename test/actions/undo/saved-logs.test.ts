@@ -105,7 +105,9 @@ describe('logs of a leftover hook Job', () => {
 			ok: false,
 			problem: {
 				code: 'forbidden',
-				message: expect.stringContaining('The log of Job.batch/shop/seed cannot be read any more') as string,
+				message: expect.stringContaining(
+					'Cannot back up the logs of Job.batch/shop/seed: they are no longer readable',
+				) as string,
 			},
 		});
 		expect(jobsIn(world)).toEqual(['seed']);

@@ -55,8 +55,8 @@ describe('executeUninstall', () => {
 			output: {lines: ['release "web" uninstalled'], total: 1},
 		});
 		expect(valueIn(result).facts.slice(0, 2)).toEqual([
-			'Helm reads no record of web now.',
-			'All 2 objects are gone.',
+			'Helm no longer finds any record of web.',
+			'All 2 resources were deleted.',
 		]);
 		expect([ledgerOf(world), namesIn(world)]).toEqual([[], []]);
 		expect(new Set(partials.map(({phase}) => phase))).toEqual(new Set(['backup', 'run', 'check']));
@@ -84,7 +84,7 @@ describe('executeUninstall', () => {
 	it('keeps the records with --keep-history so that a rollback restores the release', async () => {
 		const world = worldOf(running, {live: there});
 		const {result} = await take(world, await planIn(world, {keepHistory: true}));
-		expect(valueIn(result).facts[0]).toBe('Revision 2 is uninstalled, and the records are kept.');
+		expect(valueIn(result).facts[0]).toBe('Revision 2 is uninstalled, and the release history was kept.');
 		expect([ledgerOf(world), namesIn(world)]).toEqual([['1 superseded', '2 uninstalled'], []]);
 		await rolledBack(world, await planOf(world, {to: 2}));
 		expect([ledgerOf(world), namesIn(world)]).toEqual([
@@ -117,7 +117,9 @@ describe('executeUninstall', () => {
 		});
 		const {result} = await take(world, await planIn(world));
 		expect(namesIn(world)).toEqual(['kept', 'taken']);
-		expect(valueIn(result).facts.join(' ')).toContain('2 objects stay: ConfigMap/shop/taken, ConfigMap/shop/kept.');
+		expect(valueIn(result).facts.join(' ')).toContain(
+			'2 resources were kept: ConfigMap/shop/taken, ConfigMap/shop/kept.',
+		);
 		expect(valueIn(result).output.lines).toContain('[ConfigMap] kept');
 	});
 
@@ -149,9 +151,9 @@ describe('resources with finalizers', () => {
 			left: [{address: 'ConfigMap/shop/web', finalizers: ['example.test/guard']}],
 		});
 		expect(valueIn(result).facts.slice(1, 3)).toEqual([
-			'1 of 2 objects is gone.',
+			'1 of 2 resources was deleted.',
 			expect.stringMatching(
-				/^ConfigMap\/shop\/web is being deleted since .+ and waits for the finalizer example\.test\/guard\.$/v,
+				/^ConfigMap\/shop\/web has been terminating since .+, waiting for finalizer example\.test\/guard\.$/v,
 			),
 		]);
 		expect([ledgerOf(world), namesIn(world)]).toEqual([[], ['web']]);
@@ -186,12 +188,12 @@ describe('resources with finalizers', () => {
 			ok: false,
 			problem: {
 				code: 'action-failed',
-				message: expect.stringContaining('waits for the finalizer example.test/late') as string,
-				hint: expect.stringContaining('Helm will not try again') as string,
+				message: expect.stringContaining('waiting for finalizer example.test/late') as string,
+				hint: expect.stringContaining('Helm will not retry') as string,
 			},
 		});
 		expect(world.session.clock.now() - began).toBeGreaterThanOrEqual(60_000);
-		expect(progress).toContain('waiting for what was deleted to be gone, seconds');
+		expect(progress).toContain('waiting for resources to be deleted (seconds)');
 		expect(partials.at(-1)).toMatchObject({phase: 'done', left: [{address: 'ConfigMap/shop/web'}]});
 	});
 
@@ -260,7 +262,7 @@ describe('concurrent writes', () => {
 			ok: false,
 			problem: {
 				code: 'action-failed',
-				message: expect.stringContaining('Somebody else wrote revision 3 meanwhile') as string,
+				message: expect.stringContaining('Another client created revision 3 during the uninstall') as string,
 			},
 		});
 	});
@@ -286,7 +288,7 @@ describe('concurrent writes', () => {
 			problem: {
 				code: 'action-failed',
 				message: expect.stringContaining(
-					'web was uninstalled, but somebody else works on this release',
+					'web was uninstalled, but another client is changing this release',
 				) as string,
 			},
 		});
@@ -345,7 +347,7 @@ describe('incomplete uninstalls', () => {
 			ok: false,
 			problem: {
 				code: 'not-found',
-				message: expect.stringContaining('only objects with its marks are left') as string,
+				message: expect.stringContaining('only resources with its Helm ownership metadata') as string,
 			},
 		});
 		const aborted = new AbortController();
@@ -361,7 +363,7 @@ describe('undoing an uninstall', () => {
 		const {backupId} = valueIn(await taken(world, await planIn(world)));
 		const undo = await undoPlan(world, backupId!);
 		expect([undo.verdict, codes(undo)]).toEqual(['go', []]);
-		expect(undo.notes.join(' ')).toContain('a rollback makes them anew');
+		expect(undo.notes.join(' ')).toContain('Roll back afterward to recreate the deleted resources');
 		await undone(world, backupId!, undo);
 		expect([ledgerOf(world), namesIn(world)]).toEqual([['1 superseded', '2 deployed'], []]);
 		const back = await planOf(world, {to: 2});
@@ -385,7 +387,7 @@ describe('uninstall --bring-back', () => {
 	it('marks the release deployed when all resources exist, and can be undone', async () => {
 		const world = worldOf(stuck, {live: there});
 		const {written, backupId} = valueIn(await bringBack(world, await backPlan(world)));
-		expect(written).toEqual(['mark revision 2 deployed, in body and label']);
+		expect(written).toEqual(['mark revision 2 deployed (payload and label)']);
 		expect(ledgerOf(world)).toEqual(['1 superseded', '2 deployed']);
 		await undone(world, backupId!, await undoPlan(world, backupId!));
 		expect(ledgerOf(world)).toEqual(['1 superseded', '2 uninstalling']);

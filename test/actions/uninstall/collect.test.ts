@@ -94,8 +94,8 @@ const withClaim: readonly Told[] = [
 
 describe('planUninstall', () => {
 	it.each([
-		['Delete', 'and the data with the volume'],
-		['Retain', 'and the data stay'],
+		['Delete', 'and the data are deleted too'],
+		['Retain', 'and keeps the data'],
 	])("reports the effect of reclaim policy %s on a PVC's data", async (policy, words) => {
 		const plan = await planIn(sessionOf(withClaim, [claim, volume(policy)]));
 		expect([codes(plan), plan.reasons[0]?.message.includes(words)]).toEqual([['loses-claim'], true]);
@@ -118,7 +118,7 @@ describe('planUninstall', () => {
 				},
 			},
 		});
-		expect(plan.reasons[0]?.message).toContain('whether its volume pv-1 and the data stay could not be read');
+		expect(plan.reasons[0]?.message).toContain('the reclaim policy of its volume pv-1 could not be read');
 	});
 
 	it('counts the custom resources of a CRD and lists the releases in a namespace', async () => {
@@ -160,8 +160,8 @@ describe('planUninstall', () => {
 			),
 		);
 		expect(codes(plan)).toEqual(['loses-kind', 'loses-namespace']);
-		expect(plan.reasons[0]?.message).toContain('the 2 objects of its kind go with it');
-		expect(plan.reasons[1]?.message).toContain('the release cart among it');
+		expect(plan.reasons[0]?.message).toContain('its 2 custom resources are deleted too');
+		expect(plan.reasons[1]?.message).toContain('including release cart');
 	});
 
 	it("searches all namespaces for a finalizer's controller", async () => {
@@ -185,14 +185,12 @@ describe('planUninstall', () => {
 		const running = await planIn(sessionOf(told, [held, operator(1)]));
 		expect([
 			codes(running),
-			running.notes.join(' ').includes('Deployment/ops/guards (1 ready) looks like its controller, and runs.'),
+			running.notes.join(' ').includes('The likely controller, Deployment/ops/guards (1 ready), is running.'),
 		]).toEqual([[], true]);
 		const down = await planIn(sessionOf(told, [held, operator(0)]));
-		expect(down.reasons[0]?.message).toContain(
-			'Deployment/ops/guards looks like its controller, and has no ready pod.',
-		);
+		expect(down.reasons[0]?.message).toContain('The likely controller, Deployment/ops/guards, has no ready pods.');
 		const none = await planIn(sessionOf(told, [held]));
-		expect(none.reasons[0]?.message).toContain('No workload of the cluster looks like its controller.');
+		expect(none.reasons[0]?.message).toContain('No matching controller was found in the cluster.');
 	});
 
 	it('checks each required permission once, including creating hook resources', async () => {

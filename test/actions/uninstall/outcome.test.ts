@@ -59,9 +59,9 @@ describe('successful uninstall', () => {
 		const outcome = outcomeOf(plan, before);
 		expect(hasSucceeded(outcome)).toBe(true);
 		expect(goodEnd(outcome)).toEqual([
-			'Helm reads no record of web now.',
-			'The object is gone.',
-			'The records as they were before are in /state/backups/x; `helm-triage undo x` puts them back, without the objects.',
+			'Helm no longer finds any record of web.',
+			'The resource was deleted.',
+			'The previous release records are backed up in /state/backups/x; `helm-triage undo x` restores them, but not the resources.',
 		]);
 	});
 
@@ -71,7 +71,7 @@ describe('successful uninstall', () => {
 		expect(hasSucceeded(outcomeOf(kept, before, {after}))).toBe(true);
 		expect(hasSucceeded(outcomeOf(kept, before))).toBe(false);
 		expect(goodEnd(outcomeOf(kept, before, {after}))[0]).toBe(
-			'Revision 2 is uninstalled, and the records are kept.',
+			'Revision 2 is uninstalled, and the release history was kept.',
 		);
 	});
 
@@ -92,9 +92,9 @@ describe('successful uninstall', () => {
 	it('succeeds and reports a terminating resource whose finalizer was acknowledged', () => {
 		const outcome = outcomeOf(accepted, before, {left: [guard]});
 		expect(hasSucceeded(outcome)).toBe(true);
-		expect(goodEnd(outcome)[1]).toBe('The object is still there.');
+		expect(goodEnd(outcome)[1]).toBe('The resource still exists.');
 		expect(goodEnd(outcome)).toContain(
-			'ConfigMap/shop/web is being deleted since 2026-11-02T04:00:00Z and waits for the finalizer example.test/guard.',
+			'ConfigMap/shop/web has been terminating since 2026-11-02T04:00:00Z, waiting for finalizer example.test/guard.',
 		);
 		expect([
 			shouldWaitForDeletion(accepted, guard),
@@ -109,12 +109,12 @@ describe('failed uninstall', () => {
 		const outcome = outcomeOf(plan, before, {left: [guard]});
 		expect(hasSucceeded(outcome)).toBe(false);
 		expect(badEnd(outcome).split('\n')).toEqual([
-			'Helm said that it uninstalled web, and 1 object of it is still there.',
-			'The records of web are gone.',
-			'1 of 1 object is still there.',
-			'ConfigMap/shop/web is being deleted since 2026-11-02T04:00:00Z and waits for the finalizer example.test/guard.',
+			'Helm reported uninstalling web, but 1 resource still exists.',
+			'The release records of web were deleted.',
+			'1 of 1 resource still exists.',
+			'ConfigMap/shop/web has been terminating since 2026-11-02T04:00:00Z, waiting for finalizer example.test/guard.',
 		]);
-		expect(afterBadEnd(outcome)).toContain('Helm will not try again');
+		expect(afterBadEnd(outcome)).toContain('Helm will not retry');
 	});
 
 	it('reports that the release was removed when only a post-delete hook failed', () => {
@@ -125,10 +125,12 @@ describe('failed uninstall', () => {
 		expect(hasSucceeded(outcome)).toBe(true);
 		expect(badEnd(outcome).split('\n').slice(1)).toEqual([
 			'uninstallation completed with 1 error(s): job after failed',
-			'The records of web are gone.',
-			'The object is gone.',
+			'The release records of web were deleted.',
+			'The resource was deleted.',
 		]);
-		expect(afterBadEnd(outcome)).toContain('Nothing of it is left; only what the error names is not done.');
+		expect(afterBadEnd(outcome)).toContain(
+			'The release was removed; only the step named in the error did not complete.',
+		);
 	});
 
 	it('fails when an acknowledged resource is not terminating', () => {
@@ -148,17 +150,17 @@ describe('failed uninstall', () => {
 			left: [leftAt('ConfigMap/shop/web', [], null)],
 		});
 		expect(badEnd(outcome)).toBe(
-			'The uninstall of web failed: Helm ended with code 1:\nfailed to delete release: web\nThe newest record is revision 2, uninstalling.\nNo record is deployed.\n1 of 1 object is still there.',
+			'The uninstall of web failed: Helm exited with code 1:\nfailed to delete release: web\nRevision 2 (uninstalling) is now the latest.\nNo revision is deployed.\n1 of 1 resource still exists.',
 		);
 		expect(afterBadEnd(outcome)).toContain(
-			'`helm-triage uninstall shop/web --bring-back` takes the uninstall back where nothing is missing.',
+			'If no resources are missing, `helm-triage uninstall shop/web --bring-back` cancels the uninstall.',
 		);
 	});
 
 	it('describes remaining records, a signal and unreadable records', () => {
-		expect(badEnd(outcomeOf(plan, before, {after: before}))).toContain('but the records do not');
+		expect(badEnd(outcomeOf(plan, before, {after: before}))).toContain('but the release records do not confirm it');
 		expect(badEnd(outcomeOf(plan, before, {exitCode: null, signal: 'SIGINT', after: null}))).toBe(
-			'The uninstall of web failed: Helm was ended by SIGINT and printed nothing.\nThe records could not be read afterwards.\nThe object is gone.',
+			'The uninstall of web failed: Helm was terminated by SIGINT and printed nothing.\nThe release records could not be read afterward.\nThe resource was deleted.',
 		);
 	});
 });
@@ -167,7 +169,7 @@ describe('concurrent writes', () => {
 	it('fails and reports a revision created by another client', () => {
 		const after = historyOf({revision: 3, status: 'deployed'});
 		expect(afterwards(plan, before, after).strangers).toEqual([
-			{revision: 3, what: 'Somebody else wrote revision 3 meanwhile (deployed: Upgrade complete).'},
+			{revision: 3, what: 'Another client created revision 3 during the uninstall (deployed: Upgrade complete).'},
 		]);
 		expect(hasSucceeded(outcomeOf(plan, before, {after}))).toBe(false);
 	});

@@ -22,7 +22,7 @@ describe('deleted resources', () => {
 		const plan = planOf(history, {live: new Map([liveAt('ConfigMap/shop/web'), absentAt('ConfigMap/shop/new')])});
 		expect(changesOf(plan)).toEqual(['delete ConfigMap/shop/web', 'same ConfigMap/shop/new']);
 		expect(plan.prunes.map(({revision}) => revision)).toEqual([2, 1]);
-		expect(plan.notes.join(' ')).toContain('What only revision 1 lists, the deployed one, stays without an owner.');
+		expect(plan.notes.join(' ')).toContain('Resources that are only in deployed revision 1 are orphaned.');
 		expect([plan.verdict, plan.from, plan.to, plan.method]).toEqual(['go', 2, null, null]);
 	});
 
@@ -30,7 +30,7 @@ describe('deleted resources', () => {
 		const history = historyOf({revision: 1, status: 'uninstalled', hooks: [hookOf('bye', 'pre-delete')]});
 		const plan = planOf(history, {live: new Map([liveAt('ConfigMap/shop/web')])});
 		expect([plan.objects, plan.hooks, plan.verdict]).toEqual([[], [], 'go']);
-		expect(plan.steps[1]?.effect).toBe('Helm deletes the record');
+		expect(plan.steps[1]?.effect).toBe('Helm deletes the release record');
 		expect(codesOf(planOf(history, {keepHistory: true}))).toEqual(['already-uninstalled']);
 	});
 
@@ -60,9 +60,9 @@ describe('deleted resources', () => {
 	});
 
 	it('explains how to recover with and without --keep-history', () => {
-		expect(planOf(deployed()).steps[1]?.reverse).toContain('helm-triage undo puts them back');
+		expect(planOf(deployed()).steps[1]?.reverse).toContain('restore the release records with helm-triage undo');
 		expect(planOf(deployed(), {keepHistory: true}).steps[1]?.reverse).toContain(
-			'a rollback to 2 makes the objects anew',
+			'roll back to revision 2 to recreate the resources',
 		);
 	});
 });
@@ -76,7 +76,7 @@ describe('kept resources', () => {
 	it('keeps a resource with an unknown resource policy, as Helm silently does', () => {
 		const plan = planOf(deployed(kept('retain')), {live: new Map([liveAt('ConfigMap/shop/kept')])});
 		expect(changesOf(plan)).toEqual(['keep ConfigMap/shop/kept']);
-		expect(plan.objects[0]?.why).toContain('does not say so');
+		expect(plan.objects[0]?.why).toContain('silently leaves it');
 	});
 
 	it('ignores a keep policy that is only on the live resource', () => {
@@ -84,7 +84,7 @@ describe('kept resources', () => {
 			live: new Map([liveAt('ConfigMap/shop/web', {...marks, 'helm.sh/resource-policy': 'keep'})]),
 		});
 		expect(changesOf(plan)).toEqual(['delete ConfigMap/shop/web']);
-		expect(plan.notes.join(' ')).toContain('does not count for an uninstall');
+		expect(plan.notes.join(' ')).toContain('An uninstall ignores helm.sh/resource-policy=keep on live resources');
 	});
 
 	it('uses the resource policy of a List instead of its items', () => {
@@ -129,12 +129,12 @@ describe('kept resources', () => {
 			]),
 		}).notes.join('\n');
 		expect(notes).toContain(
-			"Definitions of the chart's crds/ stay, and with them all objects of their kinds: widgets.example.test.",
+			"CRDs from the chart's crds/ directory remain, with all their custom resources: widgets.example.test.",
 		);
 		expect(notes).toContain(
-			"1 claim made by a StatefulSet's template stays, with the data: PersistentVolumeClaim/shop/data-db-0.",
+			'1 PVC from StatefulSet volumeClaimTemplates remains with its data: PersistentVolumeClaim/shop/data-db-0.',
 		);
-		expect(notes).toContain('An object of a hook stays: Job.batch/shop/migrate.');
+		expect(notes).toContain('One hook resource remains: Job.batch/shop/migrate.');
 	});
 });
 
@@ -149,7 +149,7 @@ describe('resources that the release does not own', () => {
 			'stop',
 		]);
 		expect(reasonOf(plan, 'deletes-foreign')).toContain(
-			'belongs to release shop/other now. Helm 4.3 and newer leave it.',
+			'now belongs to release shop/other. Helm 4.3 and later leave it.',
 		);
 	});
 
@@ -166,7 +166,7 @@ describe('resources that the release does not own', () => {
 		const plan = planOf(deployed(), {live: half});
 		expect(plan.objects[0]).toMatchObject({
 			change: 'keep',
-			why: 'it does not carry all marks of this release: Helm v4.3.1 leaves it',
+			why: 'its ownership metadata is missing or incomplete: Helm v4.3.1 leaves it',
 		});
 	});
 
@@ -190,10 +190,10 @@ describe('data loss', () => {
 
 	it('requires acknowledgment to delete a PVC and explains its reclaim policy', () => {
 		expect(message({name: 'pv-1', reclaim: 'Delete'})).toContain(
-			'its volume pv-1 is deleted with it (reclaim policy Delete), and the data with the volume',
+			'its volume pv-1 and the data are deleted too (reclaim policy Delete)',
 		);
 		expect(message({name: 'pv-1', reclaim: 'Retain'})).toContain(
-			'its volume pv-1 and the data stay (reclaim policy Retain)',
+			'its volume pv-1 becomes Released and keeps the data (reclaim policy Retain)',
 		);
 		expect(message({name: 'pv-1', reclaim: 'Recycle'})).toContain('has the reclaim policy Recycle');
 		expect(message({name: 'pv-1', reclaim: null})).toContain('could not be read');
@@ -231,9 +231,9 @@ describe('data loss', () => {
 			'loses-kind CustomResourceDefinition.apiextensions.k8s.io/widgets.example.test',
 		]);
 		expect(reasonOf(plan, 'loses-namespace')).toContain(
-			'the releases cart and web2 among it, and the records of this release',
+			'including releases cart and web2, along with the records of this release',
 		);
-		expect(reasonOf(plan, 'loses-kind')).toContain('the 3 objects of its kind go with it');
+		expect(reasonOf(plan, 'loses-kind')).toContain('its 3 custom resources are deleted too');
 	});
 });
 
@@ -255,7 +255,7 @@ describe('finalizers', () => {
 		});
 		expect(codesOf(plan)).toEqual(['finalizer-may-hang ConfigMap/shop/web']);
 		expect(reasonOf(plan, 'finalizer-may-hang')).toContain(
-			'the finalizer example.test/guard, set by operator: it stays, being deleted, until what handles it has let it go.',
+			'finalizer example.test/guard, set by operator. It will stay Terminating until a controller removes the finalizer.',
 		);
 	});
 
@@ -269,7 +269,7 @@ describe('finalizers', () => {
 		const plan = planOf(deployed(`${configMaps('web')}${objectOf('apps/v1', 'Deployment', 'operator')}`), {
 			live: new Map([...held(['example.test/guard']), liveAt('Deployment.apps/shop/operator')]),
 		});
-		expect(reasonOf(plan, 'finalizer-may-hang')).toContain("this release's own Deployment/operator too");
+		expect(reasonOf(plan, 'finalizer-may-hang')).toContain("this release's Deployment/operator too");
 		const [address, widget] = liveAt('Widget.example.test/shop/w', marks, {
 			metadata: {finalizers: ['example.test/guard']},
 		});
@@ -277,7 +277,7 @@ describe('finalizers', () => {
 			deployed(`${objectOf('example.test/v1', 'Widget', 'w')}${objectOf('apps/v1', 'Deployment', 'operator')}`),
 			{live: new Map([[address, widget], liveAt('Deployment.apps/shop/operator')])},
 		);
-		expect(reasonOf(custom, 'finalizer-may-hang')).toContain("this release's own Deployment/operator before it");
+		expect(reasonOf(custom, 'finalizer-may-hang')).toContain("this release's Deployment/operator first");
 	});
 
 	it("blocks unless the finalizer's controller is running outside the release", () => {
@@ -288,19 +288,19 @@ describe('finalizers', () => {
 		const alive = planOf(deployed(), {live, controllers: seen(1)});
 		expect([
 			codesOf(alive),
-			alive.notes.join(' ').includes('Deployment/ops/guard (1 ready) looks like its controller, and runs.'),
+			alive.notes.join(' ').includes('The likely controller, Deployment/ops/guard (1 ready), is running.'),
 		]).toEqual([[], true]);
 		const words = (controllers: ReturnType<typeof seen>): string =>
 			reasonOf(planOf(deployed(), {live, controllers}), 'finalizer-may-hang');
-		expect(words(seen(0))).toContain('Deployment/ops/guard looks like its controller, and has no ready pod.');
-		expect(words(seen(-1))).toContain('No workload of the cluster looks like its controller.');
-		expect(words(seen(-1, true))).toContain('Whether its controller runs could not be told.');
+		expect(words(seen(0))).toContain('The likely controller, Deployment/ops/guard, has no ready pods.');
+		expect(words(seen(-1))).toContain('No matching controller was found in the cluster.');
+		expect(words(seen(-1, true))).toContain('Could not check whether its controller is running.');
 		const own = planOf(deployed(`${configMaps('web')}${objectOf('apps/v1', 'Deployment', 'guard')}`), {
 			live: new Map([...live, liveAt('Deployment.apps/shop/guard')]),
 			controllers: seen(1, false, 'Deployment/shop/guard'),
 		});
 		expect(reasonOf(own, 'finalizer-may-hang')).toContain(
-			'Deployment/shop/guard looks like its controller, and goes with the release.',
+			'The likely controller, Deployment/shop/guard, is deleted with the release.',
 		);
 	});
 
@@ -309,7 +309,7 @@ describe('finalizers', () => {
 			live: held(['example.test/guard'], {deletionTimestamp: '2026-11-02T03:30:00Z'}),
 		});
 		expect(reasonOf(plan, 'finalizer-may-hang')).toContain(
-			'it is being deleted since 2026-11-02T03:30:00Z and stays',
+			'It has been terminating since 2026-11-02T03:30:00Z and will remain',
 		);
 	});
 });
@@ -318,7 +318,7 @@ describe('uninstall blockers', () => {
 	it('blocks a manifest with an unserved kind', () => {
 		const plan = planOf(deployed(objectOf('gone.test/v1', 'Thing', 'one')));
 		expect(codesOf(plan)).toEqual(['kind-not-served gone.test/v1 Thing']);
-		expect(reasonOf(plan, 'kind-not-served')).toContain('leaves the release uninstalling');
+		expect(reasonOf(plan, 'kind-not-served')).toContain('leave the release uninstalling');
 	});
 
 	it('ignores an unserved kind on a resource with a keep policy', () => {
@@ -379,7 +379,7 @@ describe('uninstall blockers', () => {
 					code: 'still-needed',
 					acknowledge: 'still-needed',
 					message:
-						'shop/api needs it by the config file, and does not go with it. `helm-triage group uninstall` with --with-dependents takes in what is there.',
+						'shop/api depends on this release according to the config file and will stay installed. To uninstall dependents too, use `helm-triage group uninstall` with --with-dependents.',
 				},
 			],
 		});
@@ -388,7 +388,7 @@ describe('uninstall blockers', () => {
 			live,
 			dependents: [...dependents, {release: 'pay/web', seen: false}],
 		}).reasons;
-		expect(reason?.message).toContain('Whether pay/web is there could not be read.');
+		expect(reason?.message).toContain('Could not check whether pay/web is installed.');
 	});
 
 	it('blocks when a required RBAC permission is missing', () => {
@@ -410,9 +410,9 @@ describe('uninstall blockers', () => {
 			['ConfigMap/shop/web', {known: false, why: 'forbidden', verb: 'get configmaps'} as const],
 		]);
 		expect(reasonOf(planOf(deployed(), {live}), 'object-unread')).toContain(
-			'leaves what it cannot read, and deletes the records all the same',
+			'skips resources that it cannot read and still deletes the release records',
 		);
-		expect(reasonOf(planOf(deployed(), {live, helm: helm3}), 'object-unread')).toContain('deletes it by its name');
+		expect(reasonOf(planOf(deployed(), {live, helm: helm3}), 'object-unread')).toContain('deletes it by name');
 	});
 
 	it('blocks a release record without an info field', () => {
@@ -435,7 +435,7 @@ describe('delete hooks', () => {
 		expect(planOf(history, {live}).hooks).toEqual(['pre-delete Job/before', 'post-delete Job/after']);
 		const without = planOf(history, {live, policy: policyOf({noHooks: true})});
 		expect(without.hooks).toEqual([]);
-		expect(without.notes.join(' ')).toContain('Left out by --no-hooks: Job/after and Job/before.');
+		expect(without.notes.join(' ')).toContain('Skipped by --no-hooks: Job/after and Job/before.');
 	});
 
 	it('blocks on a hook that stalled the previous uninstall', () => {

@@ -66,13 +66,13 @@ describe('buildCancelUninstallPlan', () => {
 			{
 				code: 'objects-gone',
 				message: expect.stringContaining(
-					'ConfigMap/shop/web is gone. A rollback makes anew what is missing: `helm-triage rollback shop/web 2`',
+					'ConfigMap/shop/web was deleted. Recreate missing resources with `helm-triage rollback shop/web 2`',
 				) as string,
 			},
 		]);
 		expect(
 			message(liveAt(web, marks, {metadata: {deletionTimestamp: '2026-11-02T03:02:01Z'}}))[0]?.message,
-		).toContain('is being deleted since 2026-11-02T03:02:01Z');
+		).toContain('has been terminating since 2026-11-02T03:02:01Z');
 		expect(message([web, {known: false, why: 'failed'}])[0]?.message).toContain('could not be read');
 	});
 
@@ -97,6 +97,6 @@ describe('buildCancelUninstallPlan', () => {
 				}),
 			]),
 		});
-		expect(plan.notes.join(' ')).toContain('Of another release now: ConfigMap/shop/web (shop/other).');
+		expect(plan.notes.join(' ')).toContain('Now owned by another release: ConfigMap/shop/web (shop/other).');
 	});
 });

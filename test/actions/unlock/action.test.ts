@@ -56,7 +56,7 @@ describe('unlock --to failed', () => {
 			ok: true,
 			value: {
 				phase: 'done',
-				written: ['mark revision 3 failed, in body and label'],
+				written: ['mark revision 3 failed (payload and label)'],
 				watch: {passed: 60, skipped: false},
 			},
 		});
@@ -121,9 +121,9 @@ describe('unlock --to failed', () => {
 		const {result} = await run(worldOf(young).session, held, 'failed');
 		expect(result).toMatchObject({ok: false, problem: {code: 'plan-stopped'}});
 		const world = worldOf(young, {session: {clientDead: 'the runner was evicted'}});
-		const told = await plan(world.session, 'failed');
-		expect(told.verdict).toBe('go');
-		const ran = await run(world.session, told, 'failed');
+		const overridden = await plan(world.session, 'failed');
+		expect(overridden.verdict).toBe('go');
+		const ran = await run(world.session, overridden, 'failed');
 		expect(ran.result.ok).toBe(true);
 		expect(world.memory.files.journalled[0]).toMatchObject({
 			action: 'client-dead',
@@ -133,10 +133,10 @@ describe('unlock --to failed', () => {
 
 	it('warns about fields that the next client-side upgrade leaves behind', async () => {
 		const note = expect.stringContaining(
-			'compares with revision 2. Applied client-side, as Helm 3 does, it leaves what revision 3 alone has added',
+			'compares against revision 2. With client-side apply (Helm 3), fields added only by revision 3 stay',
 		) as string;
 		expect(await plan(worldOf(stuck).session, 'failed')).toMatchObject({notes: [note]});
-		const byHelm4 = stuck.map(told => ({...told, applyMethod: 'ssa'}));
+		const byHelm4 = stuck.map(spec => ({...spec, applyMethod: 'ssa'}));
 		expect(await plan(worldOf(byHelm4).session, 'failed')).toMatchObject({notes: []});
 		expect(await plan(worldOf(stuck, {live: live('web', 'new')}).session, 'deployed')).toMatchObject({notes: []});
 	});
@@ -155,7 +155,7 @@ describe('unlock --to failed', () => {
 		const {result} = await run(world.session, made, 'failed');
 		expect(result).toMatchObject({
 			ok: false,
-			problem: {code: 'moved', message: expect.stringContaining('v3 was written') as string},
+			problem: {code: 'moved', message: expect.stringContaining('v3 was modified') as string},
 		});
 		expect(bodies(world).at(-1)).toMatchObject({body: 'deployed'});
 		expect(world.memory.files.backups.size).toBe(0);
@@ -213,7 +213,7 @@ describe('unlock --to failed', () => {
 			ok: false,
 			problem: {
 				code: 'action-failed',
-				message: expect.stringContaining('somebody else works on this release') as string,
+				message: expect.stringContaining('another client is changing this release') as string,
 			},
 		});
 		expect(partials.at(-1)!.strangers).toHaveLength(1);
@@ -228,7 +228,7 @@ describe('unlock --to deployed', () => {
 			reasons: [
 				expect.objectContaining({
 					code: 'way-not-fit',
-					message: expect.stringContaining('1 of 2 objects equal it') as string,
+					message: expect.stringContaining('1 of 2 resources match') as string,
 				}),
 			],
 		});
@@ -239,8 +239,8 @@ describe('unlock --to deployed', () => {
 		const made = await plan(world.session, 'deployed');
 		expect(made).toMatchObject({verdict: 'go', reasons: []});
 		expect(made.steps.filter(({id}) => id === 'write').map(({title}) => title)).toEqual([
-			'mark revision 3 deployed, in body and label',
-			'mark revision 2 superseded, in body and label',
+			'mark revision 3 deployed (payload and label)',
+			'mark revision 2 superseded (payload and label)',
 		]);
 		const {result, partials} = await run(world.session, made, 'deployed');
 		expect(result.ok).toBe(true);
@@ -279,7 +279,7 @@ describe('unlock --to deployed', () => {
 		const rest = await plan(next, 'deployed');
 		expect(rest).toMatchObject({verdict: 'go', reasons: []});
 		expect(rest.steps.filter(({id}) => id === 'write').map(({title}) => title)).toEqual([
-			'mark revision 2 superseded, in body and label',
+			'mark revision 2 superseded (payload and label)',
 		]);
 		const {result} = await run(next, rest, 'deployed');
 		expect(result.ok).toBe(true);
@@ -314,13 +314,13 @@ describe('unlock --to deployed', () => {
 			ok: false,
 			problem: {
 				code: 'action-failed',
-				message: expect.stringContaining('Done before that: mark revision 3 deployed') as string,
+				message: expect.stringContaining('Completed steps: mark revision 3 deployed') as string,
 				hint: expect.stringMatching(/helm-triage undo \S+-shop-web/v) as string,
 			},
 		});
 		expect(partials.at(-1)).toMatchObject({
 			phase: 'done',
-			written: ['mark revision 3 deployed, in body and label'],
+			written: ['mark revision 3 deployed (payload and label)'],
 		});
 		expect(bodies(world).map(({body}) => body)).toEqual(['superseded', 'deployed', 'deployed']);
 	});

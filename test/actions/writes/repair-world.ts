@@ -23,7 +23,7 @@ export const plainChoice: Omit<RepairOptions, 'fix'> = {
 /** A release and its repair. `isClean` means that every record decodes and matches its labels, before and after. */
 export type RepairCase = {
 	readonly plan: string;
-	readonly formatted: readonly Told[];
+	readonly revisions: readonly Told[];
 	readonly choice: RepairOptions;
 	readonly isClean: boolean;
 };
@@ -40,7 +40,7 @@ const three = (status: string, manifest = configMaps('web')): readonly Told[] =>
 export const repairCases: readonly RepairCase[] = [
 	{
 		plan: 'repair --fix labels',
-		formatted: [
+		revisions: [
 			...three('superseded')
 				.slice(0, 2)
 				.map(one => ({...one, labels: {status: 'failed'}})),
@@ -51,37 +51,37 @@ export const repairCases: readonly RepairCase[] = [
 	},
 	{
 		plan: 'repair --fix deployed',
-		formatted: three('deployed'),
+		revisions: three('deployed'),
 		choice: {...plainChoice, fix: 'deployed'},
 		isClean: true,
 	},
 	{
 		plan: 'repair --fix apis',
-		formatted: three('superseded', jobs),
+		revisions: three('superseded', jobs),
 		choice: {...plainChoice, fix: 'apis'},
 		isClean: true,
 	},
 	{
 		plan: 'repair --fix apis --in-place',
-		formatted: three('superseded', jobs),
+		revisions: three('superseded', jobs),
 		choice: {...plainChoice, fix: 'apis', inPlace: true},
 		isClean: true,
 	},
 	{
 		plan: 'repair --fix keep',
-		formatted: three('superseded'),
+		revisions: three('superseded'),
 		choice: {...plainChoice, fix: 'keep', objects: ['ConfigMap/web']},
 		isClean: true,
 	},
 	{
 		plan: 'repair --fix aside',
-		formatted: [{...three('superseded')[0]!, broken: 'AAAA'}, ...three('superseded').slice(1)],
+		revisions: [{...three('superseded')[0]!, broken: 'AAAA'}, ...three('superseded').slice(1)],
 		choice: {...plainChoice, fix: 'aside'},
 		isClean: false,
 	},
 	{
 		plan: 'repair --fix prune',
-		formatted: [
+		revisions: [
 			...three('superseded').slice(0, 2),
 			...[3, 4, 5, 6].map(revision => ({
 				revision,
@@ -160,7 +160,7 @@ export const objectsOf = ({memory}: RollbackWorld): readonly string[] =>
 		);
 
 /** Creates a cluster with the case's records and the resources of its deployed revision. */
-export const repairWorld = ({formatted: told}: RepairCase): RollbackWorld => worldOf(told, {live: live('web')});
+export const repairWorld = ({revisions}: RepairCase): RollbackWorld => worldOf(revisions, {live: live('web')});
 
 /** Plans a repair and returns a function that runs it. */
 export const confirmRepair = async (session: Session, choice: RepairOptions): Promise<Confirmed> => {

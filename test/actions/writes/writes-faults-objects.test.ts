@@ -134,12 +134,7 @@ describe.each(cases)('write failures during $plan', ({choice, records, method, o
 			code: string,
 		]
 	>([
-		[
-			'a write conflict (409)',
-			() => failure(409, 'Conflict', 'the object has been modified'),
-			undefined,
-			'moved',
-		],
+		['a write conflict (409)', () => failure(409, 'Conflict', 'the object has been modified'), undefined, 'moved'],
 		['a deleted resource (404)', () => failure(404, 'NotFound', 'configmaps "x" not found'), undefined, 'moved'],
 		[
 			'persistent throttling (429)',
@@ -170,12 +165,7 @@ describe.each(cases)('write failures during $plan', ({choice, records, method, o
 			undefined,
 			'server-error',
 		],
-		[
-			'a validation error (422)',
-			() => failure(422, 'Invalid', 'Thing "x" is invalid'),
-			undefined,
-			'server-error',
-		],
+		['a validation error (422)', () => failure(422, 'Invalid', 'Thing "x" is invalid'), undefined, 'server-error'],
 		['an expired token (401)', unauthorized, unauthorized, 'unauthorized'],
 		[
 			'an HTML response',
@@ -238,7 +228,7 @@ describe.each(cases)('write failures during $plan', ({choice, records, method, o
 			ok: false,
 			problem: {
 				code: expect.stringMatching(/unreachable|server-error/v) as string,
-				message: expect.stringContaining('is not known') as string,
+				message: expect.stringContaining('Cannot determine whether') as string,
 			},
 		});
 		expect(valueIn(await listBackupSummaries(session))[0]).toMatchObject({records: 1});

@@ -55,7 +55,7 @@ describe.each([1, 2])('failures at record write %i of 2', number => {
 		const {entries} = valueIn(await session.files.readJournal());
 		expect(entries.at(-1)).toMatchObject({step: null, result: 'failed', person: 'jo@example.test'});
 		if (number === 2) {
-			expect(result.ok ? '' : result.problem.message).toContain('Done before that: mark revision 3 deployed');
+			expect(result.ok ? '' : result.problem.message).toContain('Completed steps: mark revision 3 deployed');
 			expect(result.ok ? '' : result.problem.hint).toContain(`helm-triage undo ${backup!.id}`);
 			const undo = await confirmUndo(session, backup!.id);
 			valueIn(await undo.run(later(session, 1)));
@@ -108,7 +108,7 @@ describe.each([1, 2])('failures at record write %i of 2', number => {
 			ok: false,
 			problem: {
 				code: number === 1 ? (expect.stringMatching(/unreachable|server-error/v) as string) : 'action-failed',
-				message: expect.stringContaining('is not known') as string,
+				message: expect.stringContaining('Cannot determine whether') as string,
 			},
 		});
 		const [backup] = valueIn(await listBackupSummaries(session));
@@ -176,29 +176,23 @@ describe('disk failures', () => {
 		expect(await statuses(world.session)).toEqual(untouched);
 	});
 
-	it.each([1, 2, 3, 4])(
-		'makes no unjournaled write when the disk fills up after %i journal lines',
-		async lines => {
-			const unlock = await confirmUnlock(world.session, 'deployed');
-			const result = await unlock.run(journalUntil(world.session, lines));
-			expect(result).toMatchObject({
-				ok: false,
-				problem: {code: lines < 3 ? 'state-unwritable' : 'action-failed'},
-			});
-			const {entries} = valueIn(await world.session.files.readJournal());
-			const begun = entries.filter(
-				({step, result: word}) => step?.startsWith('write') === true && word === 'started',
-			).length;
-			const now = await statuses(world.session);
-			expect(now).toEqual(begun === 0 ? untouched : half);
-		},
-	);
+	it.each([1, 2, 3, 4])('makes no unjournaled write when the disk fills up after %i journal lines', async lines => {
+		const unlock = await confirmUnlock(world.session, 'deployed');
+		const result = await unlock.run(journalUntil(world.session, lines));
+		expect(result).toMatchObject({ok: false, problem: {code: lines < 3 ? 'state-unwritable' : 'action-failed'}});
+		const {entries} = valueIn(await world.session.files.readJournal());
+		const begun = entries.filter(
+			({step, result: word}) => step?.startsWith('write') === true && word === 'started',
+		).length;
+		const now = await statuses(world.session);
+		expect(now).toEqual(begun === 0 ? untouched : half);
+	});
 
 	it('keeps the writes and warns when the final journal entry fails', async () => {
 		const unlock = await confirmUnlock(world.session, 'deployed');
 		const result = await unlock.run(journalUntil(world.session, 6));
 		expect(result.ok ? result.value.facts.at(-1) : '').toBe(
-			'The journal does not say so: Cannot write the journal: no space left on device.',
+			'The outcome could not be added to the journal: Cannot write the journal: no space left on device.',
 		);
 		expect(await statuses(world.session)).toEqual(done);
 	});
@@ -272,12 +266,7 @@ describe.each([1, 2])('failures at resource patch %i of 2', number => {
 			code: string,
 		]
 	>([
-		[
-			'a write conflict (409)',
-			() => failure(409, 'Conflict', 'the object has been modified'),
-			undefined,
-			'moved',
-		],
+		['a write conflict (409)', () => failure(409, 'Conflict', 'the object has been modified'), undefined, 'moved'],
 		['a deleted resource (404)', () => failure(404, 'NotFound', 'configmaps "x" not found'), undefined, 'moved'],
 		[
 			'a server error (500)',
@@ -336,7 +325,7 @@ describe.each([1, 2])('failures at resource patch %i of 2', number => {
 			expect.arrayContaining(['objects/ConfigMap%shop%one.json', 'objects/ConfigMap%shop%two.json']),
 		);
 		if (number === 2) {
-			expect(result.ok ? '' : result.problem.message).toContain('Done before that: adopt ConfigMap/shop/one.');
+			expect(result.ok ? '' : result.problem.message).toContain('Completed steps: adopt ConfigMap/shop/one.');
 			const undo = await confirmUndo(session, backup!.id);
 			valueIn(await undo.run(later(session, 1)));
 			expect(await owners()).toEqual([null, null]);
@@ -496,7 +485,7 @@ describe('failures while creating a revision', () => {
 			ok: false,
 			problem: {
 				code: 'action-failed',
-				message: expect.stringContaining('Done before that: write revision 3') as string,
+				message: expect.stringContaining('Completed steps: create revision 3') as string,
 			},
 		});
 		expect(await statuses(session)).toEqual(['deployed/deployed', ...before]);

@@ -146,7 +146,7 @@ const cases = objectRepairs.flatMap(({plan, choice, backend: make}) =>
 		plan,
 		does: meddler.does,
 		meddler,
-		formatted: {
+		raceCase: {
 			plan,
 			async make() {
 				const world = make();
@@ -163,7 +163,7 @@ it('covers every repair of a live resource', () => {
 describe.each(cases)(
 	'$plan while $does',
 	{timeout: 120_000},
-	({formatted: told, meddler: {does, target, leaves, write}}) => {
+	({raceCase: told, meddler: {does, target, leaves, write}}) => {
 		let calls: readonly string[];
 
 		beforeAll(async () => {

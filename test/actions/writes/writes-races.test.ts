@@ -249,43 +249,46 @@ describe.each(adoptions)('concurrent writes during $plan', {timeout: 120_000}, t
 		calls = await callsOf(told);
 	});
 
-	it.each(strangersToObjects)('preserves the concurrent write and reports any conflict when $does', async stranger => {
-		const lastWrite = calls.lastIndexOf('patch');
-		for (const index of callsToTry(calls)) {
-			const {result, backend: world, written, before, at} = await race(told, stranger, index);
-			const changed = Object.keys({...before, ...written}).filter(
-				name => JSON.stringify(before[name]) !== JSON.stringify(written[name]),
-			);
-			const now = contentsOf(world);
-			if (stranger.does === 'a user labels the second resource') {
-				expect({call: at, labels: now['two']?.labels}).toMatchObject({call: at, labels: {touched: 'yes'}});
-				continue;
-			}
+	it.each(strangersToObjects)(
+		'preserves the concurrent write and reports any conflict when $does',
+		async stranger => {
+			const lastWrite = calls.lastIndexOf('patch');
+			for (const index of callsToTry(calls)) {
+				const {result, backend: world, written, before, at} = await race(told, stranger, index);
+				const changed = Object.keys({...before, ...written}).filter(
+					name => JSON.stringify(before[name]) !== JSON.stringify(written[name]),
+				);
+				const now = contentsOf(world);
+				if (stranger.does === 'a user labels the second resource') {
+					expect({call: at, labels: now['two']?.labels}).toMatchObject({call: at, labels: {touched: 'yes'}});
+					continue;
+				}
 
-			const owners = ownersOf(world);
-			for (const name of changed) {
-				expect({call: at, name, content: now[name] ?? null}).toEqual({
-					call: at,
-					name,
-					content: written[name] ?? null,
-				});
-			}
+				const owners = ownersOf(world);
+				for (const name of changed) {
+					expect({call: at, name, content: now[name] ?? null}).toEqual({
+						call: at,
+						name,
+						content: written[name] ?? null,
+					});
+				}
 
-			if (stranger.does.startsWith('a controller') && index <= lastWrite) {
-				expect({call: at, owners}).not.toEqual({call: at, owners: undefined});
-			}
+				if (stranger.does.startsWith('a controller') && index <= lastWrite) {
+					expect({call: at, owners}).not.toEqual({call: at, owners: undefined});
+				}
 
-			// A resource owned by a controller may lose Helm's ownership metadata but must never gain it.
-			if (!(
-				index <= lastWrite &&
-				(changed.length > 0 || (owners !== undefined && !told.plan.startsWith('undo')))
-			)) {
-				continue;
-			}
+				// A resource owned by a controller may lose Helm's ownership metadata but must never gain it.
+				if (!(
+					index <= lastWrite &&
+					(changed.length > 0 || (owners !== undefined && !told.plan.startsWith('undo')))
+				)) {
+					continue;
+				}
 
-			expect({call: at, ok: result.ok}).toEqual({call: at, ok: false});
-			expect(result.ok ? '' : result.problem.code).toMatch(/^(?:moved|action-failed|plan-stopped)$/v);
-			expect(result.ok ? '' : result.problem.message).toMatch(/two|v3|owned-by|newer-revision/v);
-		}
-	});
+				expect({call: at, ok: result.ok}).toEqual({call: at, ok: false});
+				expect(result.ok ? '' : result.problem.code).toMatch(/^(?:moved|action-failed|plan-stopped)$/v);
+				expect(result.ok ? '' : result.problem.message).toMatch(/two|v3|owned-by|newer-revision/v);
+			}
+		},
+	);
 });
