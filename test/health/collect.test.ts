@@ -160,7 +160,7 @@ describe('inspectHealth', () => {
 		} = await inspected([target(rollingDeployment)], {...world, objects: [...world.objects!, backOff]});
 		expect(health.get('Deployment/web')).toEqual({
 			status: 'failed',
-			reason: '0 of 2 replicas are available; 2 pods fail; pod web-new-bn6g9: container web crashes again and again (5 restarts): its last run ended with exit code 1 after 3 s; most likely it does not get ready by itself',
+			reason: '0 of 2 replicas are available; 2 pods are failing; pod web-new-bn6g9: container web is in CrashLoopBackOff (5 restarts): its last run terminated with exit code 1 after 3 s; unlikely to become ready without intervention',
 			pods: [
 				expect.objectContaining({name: 'web-new-bn6g9', previous: true}),
 				expect.objectContaining({name: 'web-new-x2k4q'}),
@@ -302,12 +302,12 @@ describe('what could not be read', () => {
 			logOf: null,
 		});
 		expect(unread).toEqual([
-			{what: 'pods in shop: you may not list pods', verb: 'list pods'},
+			{what: 'pods in shop: no permission to list pods', verb: 'list pods'},
 			{
-				what: 'ReplicaSets, which join Deployments and pods, in shop: you may not list replicasets.apps',
+				what: 'ReplicaSets (needed to find Deployment pods) in shop: no permission to list replicasets.apps',
 				verb: 'list replicasets.apps',
 			},
-			{what: 'warning events in shop: you may not list events', verb: 'list events'},
+			{what: 'warning events in shop: no permission to list events', verb: 'list events'},
 		]);
 	});
 
@@ -325,9 +325,7 @@ describe('what could not be read', () => {
 
 	it('may be a log that is gone', async () => {
 		const {readErrors: unread} = await inspected([target(rollingDeployment)], {...world, log: () => ok(null)});
-		expect(unread).toEqual([
-			{what: 'the log of container web in pod shop/web-new-bn6g9: there is none', verb: null},
-		]);
+		expect(unread).toEqual([{what: 'logs for container web in pod shop/web-new-bn6g9: not available', verb: null}]);
 	});
 
 	it('may be a log', async () => {
@@ -338,7 +336,7 @@ describe('what could not be read', () => {
 		expect(health.get('Deployment/web')).toMatchObject({status: 'failed', log: []});
 		expect(unread).toEqual([
 			{
-				what: 'the log of container web in pod shop/web-new-bn6g9: you may not get pods/log',
+				what: 'logs for container web in pod shop/web-new-bn6g9: no permission to get pods/log',
 				verb: 'get pods/log',
 			},
 		]);
@@ -368,7 +366,7 @@ describe('what could not be read', () => {
 		});
 		expect(unread.map(({what}) => what)).toEqual([
 			'pods in shop: The folder holds no Pod',
-			'ReplicaSets, which join Deployments and pods, in shop: The folder holds no ReplicaSet',
+			'ReplicaSets (needed to find Deployment pods) in shop: The folder holds no ReplicaSet',
 			'warning events in shop: The folder holds no Event',
 		]);
 		expect(lists.filter(list => list.startsWith('Event'))).toHaveLength(2);
@@ -377,14 +375,14 @@ describe('what could not be read', () => {
 	it('is all where there is no cluster', async () => {
 		const {health, readErrors: unread} = await inspected([target(rollingDeployment)], null);
 		expect(health.get('Deployment/web')).toMatchObject({status: 'progressing', podCount: null});
-		expect(unread).toEqual([{what: 'pods, events and logs: there is no cluster to ask', verb: null}]);
+		expect(unread).toEqual([{what: 'pods, events and logs: no cluster connection', verb: null}]);
 	});
 
 	it('is an object that is not there', async () => {
 		const {health} = await inspected([{...target(deployment()), live: null}]);
 		expect(health.get('Deployment/web')).toMatchObject({
 			status: 'unknown',
-			reason: 'there is no object to look at',
+			reason: 'there is no resource to evaluate',
 		});
 	});
 
@@ -393,9 +391,7 @@ describe('what could not be read', () => {
 			event('Odd', `number ${index}`, {about: {name: 'unlike'}}),
 		);
 		const {readErrors: unread} = await inspected([target(live('v1', 'Service'))], {objects: many});
-		expect(unread).toEqual([
-			{what: 'warning events in shop: there are more than the 5000 that were read', verb: null},
-		]);
+		expect(unread).toEqual([{what: 'warning events in shop: only the first 5000 were read', verb: null}]);
 	});
 
 	it('ends with the signal', async () => {

@@ -46,8 +46,8 @@ const crashing: ContainerInput = {state: waiting('CrashLoopBackOff'), lastState:
 const unconfigured: ContainerInput = {state: waiting('CreateContainerConfigError', 'secret "api-auth" not found')};
 const good: ContainerInput = {ready: true};
 const evicted: PodInput = {phase: 'Failed', status: {reason: 'Evicted', message: 'low on memory'}};
-const likely = 'most likely it does not get ready by itself';
-const crash = 'container web crashes again and again (5 restarts): its last run ended with exit code 1 after 3 s';
+const likely = 'unlikely to become ready without intervention';
+const crash = 'container web is in CrashLoopBackOff (5 restarts): its last run terminated with exit code 1 after 3 s';
 
 describe('a Deployment on its way', () => {
 	const rolled = (pods: readonly JsonObject[], rest: Around = {}): EvaluatedResource =>
@@ -59,14 +59,14 @@ describe('a Deployment on its way', () => {
 			reason: `0 of 2 replicas are available; pod a: ${crash}; ${likely}`,
 		});
 		expect(rolled([webPod('a', crashing), webPod('b', crashing)])).toMatchObject({
-			reason: `0 of 2 replicas are available; 2 pods fail; pod a: ${crash}; ${likely}`,
+			reason: `0 of 2 replicas are available; 2 pods are failing; pod a: ${crash}; ${likely}`,
 		});
 	});
 
 	it('names the worst pod: one that is sure to stay so', () => {
 		expect(rolled([webPod('a', crashing), webPod('b', unconfigured), webPod('c', {})])).toMatchObject({
 			status: 'failed',
-			reason: '0 of 2 replicas are available; 2 pods fail; pod b: container web cannot be started (CreateContainerConfigError): secret "api-auth" not found; it stays so until that is changed',
+			reason: '0 of 2 replicas are available; 2 pods are failing; pod b: container web cannot be started (CreateContainerConfigError): secret "api-auth" not found; it will not recover until this is fixed',
 			pods: [{name: 'b'}, {name: 'a'}, {name: 'c'}],
 		});
 	});
@@ -74,7 +74,7 @@ describe('a Deployment on its way', () => {
 	it('is on its way while pods only wait', () => {
 		expect(rolled([webPod('a', {}), webPod('b', good)])).toMatchObject({
 			status: 'progressing',
-			reason: '0 of 2 replicas are available; pod a: container web runs and is not ready',
+			reason: '0 of 2 replicas are available; pod a: container web is running but not ready',
 		});
 		expect(rolled([webPod('a', good)])).toMatchObject({
 			status: 'progressing',
@@ -87,11 +87,11 @@ describe('a Deployment on its way', () => {
 		const old = webPod('old', crashing, {}, 'web-old');
 		expect(rolled([old, webPod('new', {})])).toMatchObject({
 			status: 'progressing',
-			reason: '0 of 2 replicas are available; pod new: container web runs and is not ready',
+			reason: '0 of 2 replicas are available; pod new: container web is running but not ready',
 		});
 		expect(rolled([old])).toMatchObject({
 			status: 'progressing',
-			reason: `0 of 2 replicas are available; pod old (of an older revision): ${crash}`,
+			reason: `0 of 2 replicas are available; pod old (from an older revision): ${crash}`,
 		});
 	});
 
@@ -99,11 +99,11 @@ describe('a Deployment on its way', () => {
 		const left = webPod('left', {state: terminated(137)}, evicted);
 		expect(rolled([left, webPod('new', {})])).toMatchObject({
 			status: 'progressing',
-			reason: '0 of 2 replicas are available; pod new: container web runs and is not ready',
+			reason: '0 of 2 replicas are available; pod new: container web is running but not ready',
 		});
 		expect(rolled([left])).toMatchObject({
 			status: 'progressing',
-			reason: '0 of 2 replicas are available; pod left: it was evicted: low on memory; container web ended with exit code 137 (SIGKILL) after 3 s',
+			reason: '0 of 2 replicas are available; pod left: it was evicted: low on memory; container web terminated with exit code 137 (SIGKILL) after 3 s',
 		});
 	});
 
@@ -123,7 +123,7 @@ describe('a Deployment on its way', () => {
 		});
 		expect(judge(refused)).toMatchObject({
 			status: 'failed',
-			reason: `1 of 2 replicas exist; its pods are refused: FailedCreate: exceeded quota: small; ${likely}`,
+			reason: `1 of 2 replicas exist; pods cannot be created: FailedCreate: exceeded quota: small; ${likely}`,
 		});
 	});
 
@@ -135,7 +135,7 @@ describe('a Deployment on its way', () => {
 		});
 		expect(judge(overdue, {pods: [webPod('a', crashing)], between: [set('web-new', 1)]})).toMatchObject({
 			status: 'failed',
-			reason: `it made no progress for 600 s: 0 of 2 replicas are available; pod a: ${crash}`,
+			reason: `the rollout exceeded its progress deadline of 600 s: 0 of 2 replicas are available; pod a: ${crash}`,
 		});
 	});
 
@@ -168,7 +168,7 @@ describe('a Deployment that calls itself done', () => {
 			done([webPod('a', {ready: true, restarts: 3, lastState: terminated(137, {reason: 'OOMKilled'})})]),
 		).toMatchObject({
 			status: 'ready',
-			reason: '2 of 2 replicas are ready; pod a: container web is ready; it restarted 3 times, and the run before was killed after 3 s for using more memory than it may (OOMKilled, exit code 137)',
+			reason: '2 of 2 replicas are ready; pod a: container web is ready; it restarted 3 times, and the previous run was killed after 3 s for using more memory than allowed (OOMKilled, exit code 137)',
 		});
 	});
 
@@ -209,7 +209,7 @@ describe('other workloads', () => {
 	it('a StatefulSet says by events alone that its pods are refused', () => {
 		expect(judge(statefulSet(), {pods: [setPod('web-0', good)], events: [refusal]})).toMatchObject({
 			status: 'failed',
-			reason: `1 of 2 replicas exist; its pods are refused: create Pod web-1 in StatefulSet web failed error: pods "web-1" is forbidden: exceeded quota; ${likely}`,
+			reason: `1 of 2 replicas exist; pods cannot be created: create Pod web-1 in StatefulSet web failed error: pods "web-1" is forbidden: exceeded quota; ${likely}`,
 		});
 	});
 
@@ -217,7 +217,7 @@ describe('other workloads', () => {
 		const young = setPod('web-0', {}, {metadata: {creationTimestamp: at(120)}});
 		expect(judge(statefulSet(), {pods: [young], events: [refusal]})).toMatchObject({
 			status: 'progressing',
-			reason: '1 of 2 replicas exist; pod web-0: container web runs and is not ready',
+			reason: '1 of 2 replicas exist; pod web-0: container web is running but not ready',
 		});
 	});
 
@@ -226,7 +226,7 @@ describe('other workloads', () => {
 		expect(judge(cleaned, {pods: [setPod('web-0', crashing)]})).toMatchObject({status: 'failed'});
 		expect(judge(cleaned, {pods: [setPod('web-0', good)]})).toMatchObject({
 			status: 'unknown',
-			reason: 'it carries no status, so nothing tells whether it works',
+			reason: 'it has no status, so its health is unknown',
 		});
 	});
 
@@ -258,7 +258,7 @@ describe('other workloads', () => {
 			judge(own, {pods: [own], events: [event('Failed', 'Failed to pull image "x": unauthorized')]}),
 		).toMatchObject({
 			status: 'failed',
-			reason: 'container web cannot get its image registry.example.test/web:1.8.0: unauthorized',
+			reason: 'container web cannot pull image registry.example.test/web:1.8.0: unauthorized',
 			pods: [{name: 'web-1', status: 'failed'}],
 			events: [{object: 'Pod/shop/web-1', reason: 'Failed'}],
 		});
@@ -274,7 +274,7 @@ describe('a Job', () => {
 	it('that tries again has not failed yet', () => {
 		expect(judge(underWay, {pods: [jobPod('a', {state: terminated(1)}, 'Failed')]})).toMatchObject({
 			status: 'progressing',
-			reason: 'it runs: 0 of 1 runs succeeded, 1 active; 1 pod failed so far, it gives up after 4 failures; pod a: container web ended with exit code 1 after 3 s',
+			reason: 'running: 0 of 1 pods succeeded, 1 active; 1 pod failed so far, and the Job stops retrying after 4 failures; pod a: container web terminated with exit code 1 after 3 s',
 		});
 	});
 
@@ -286,7 +286,7 @@ describe('a Job', () => {
 		const gaveUp = job({failed: 1, conditions: [condition('Failed', 'True', 'BackoffLimitExceeded')]});
 		expect(judge(gaveUp, {pods: [jobPod('a', {state: terminated(1)}, 'Failed')]})).toMatchObject({
 			status: 'failed',
-			reason: 'it gave up after 1 failed pod: BackoffLimitExceeded; pod a: container web ended with exit code 1 after 3 s',
+			reason: 'the Job failed (1 failed pod): BackoffLimitExceeded; pod a: container web terminated with exit code 1 after 3 s',
 		});
 	});
 
@@ -294,7 +294,7 @@ describe('a Job', () => {
 		const done = job({succeeded: 1, failed: 1, conditions: [condition('Complete', 'True')]});
 		expect(judge(done, {pods: [jobPod('a', {state: terminated(1)}, 'Failed')]})).toMatchObject({
 			status: 'ready',
-			reason: 'it completed: 1 of 1 runs succeeded',
+			reason: 'complete: 1 of 1 pods succeeded',
 		});
 	});
 
@@ -312,11 +312,11 @@ describe('a Job', () => {
 		const complete = {succeeded: 1, conditions: [condition('Complete', 'True')]};
 		expect(judge(cron, {between: [run('web-1', 10, complete), run('web-2', 20, failed)]})).toMatchObject({
 			status: 'failed',
-			reason: 'it last started a Job at 2026-11-02T03:00:00Z; its newest Job web-2: it gave up after 1 failed pod: BackoffLimitExceeded',
+			reason: 'last Job scheduled at 2026-11-02T03:00:00Z; latest Job web-2: the Job failed (1 failed pod): BackoffLimitExceeded',
 		});
 		expect(judge(cron, {between: [run('web-1', 10, failed), run('web-2', 20, complete)]})).toMatchObject({
 			status: 'ready',
-			reason: 'it last started a Job at 2026-11-02T03:00:00Z',
+			reason: 'last Job scheduled at 2026-11-02T03:00:00Z',
 		});
 		expect(judge(cron)).toMatchObject({status: 'ready'});
 	});
@@ -340,7 +340,7 @@ describe('a claim', () => {
 				],
 			},
 		});
-	const unbound = 'no volume is bound to it yet';
+	const unbound = 'not bound to a PersistentVolume yet';
 	const about = {about: {kind: 'PersistentVolumeClaim', name: 'data', uid: 'uid-PersistentVolumeClaim'}};
 
 	it.each<readonly [string, JsonObject, Around, HealthResult]>([
@@ -350,7 +350,7 @@ describe('a claim', () => {
 			{classes: [late]},
 			{
 				status: 'progressing',
-				reason: `${unbound}; its class late makes a volume only for a pod that uses it, and none does: nothing is wrong with it`,
+				reason: `${unbound}; StorageClass late uses WaitForFirstConsumer, and no pod mounts the PVC yet, so this is expected`,
 			},
 		],
 		[
@@ -359,14 +359,14 @@ describe('a claim', () => {
 			{classes: [late], pods: [user('a'), pod()]},
 			{
 				status: 'progressing',
-				reason: `${unbound}; its class late makes a volume only for a pod that uses it: it waits for a node for pod a`,
+				reason: `${unbound}; StorageClass late uses WaitForFirstConsumer: waiting for pod a to be scheduled`,
 			},
 		],
 		[
 			'of a late class, where pods could not be read',
 			claim({storageClassName: 'late'}),
 			{classes: [late], pods: null},
-			{status: 'progressing', reason: `${unbound}; its class late makes a volume only for a pod that uses it`},
+			{status: 'progressing', reason: `${unbound}; StorageClass late uses WaitForFirstConsumer`},
 		],
 		[
 			'of an eager class',
@@ -380,7 +380,7 @@ describe('a claim', () => {
 			{classes: [late]},
 			{
 				status: 'progressing',
-				reason: `${unbound}; there is no StorageClass gone, so only a volume that was made by hand can be bound`,
+				reason: `${unbound}; StorageClass gone does not exist, so only a manually created PersistentVolume can be bound`,
 			},
 		],
 		[
@@ -389,7 +389,7 @@ describe('a claim', () => {
 			{classes: []},
 			{
 				status: 'progressing',
-				reason: `${unbound}; it names no StorageClass, so only a volume that was made by hand can be bound`,
+				reason: `${unbound}; no StorageClass is set, so only a manually created PersistentVolume can be bound`,
 			},
 		],
 		[
@@ -402,7 +402,7 @@ describe('a claim', () => {
 			'that cannot be made',
 			claim({storageClassName: 'late'}),
 			{classes: [late], events: [event('ProvisioningFailed', 'quota of disks is used up', about)]},
-			{status: 'failed', reason: `${unbound}; quota of disks is used up; most likely it is not bound by itself`},
+			{status: 'failed', reason: `${unbound}; quota of disks is used up; unlikely to bind without intervention`},
 		],
 		[
 			'with another warning',
@@ -411,7 +411,7 @@ describe('a claim', () => {
 				classes: [storageClass('eager', 'Immediate')],
 				events: [event('ExternalProvisioning', 'waiting for the driver', about)],
 			},
-			{status: 'progressing', reason: `${unbound}; newest warning: ExternalProvisioning: waiting for the driver`},
+			{status: 'progressing', reason: `${unbound}; latest warning: ExternalProvisioning: waiting for the driver`},
 		],
 		[
 			'that is bound',
@@ -434,7 +434,7 @@ describe('what has no pods', () => {
 	it('is explained by its newest warning, while it is not ready', () => {
 		expect(judge(balanced, {events: [event('SyncLoadBalancerFailed', 'no subnets found', about)]})).toMatchObject({
 			status: 'progressing',
-			reason: 'no load balancer has given it an address yet; newest warning: SyncLoadBalancerFailed: no subnets found',
+			reason: 'waiting for a load balancer address; latest warning: SyncLoadBalancerFailed: no subnets found',
 		});
 		expect(judge(live('v1', 'Service'), {events: [event('Odd', 'something', about)]})).toMatchObject({
 			status: 'ready',
@@ -455,7 +455,7 @@ describe('what has no pods', () => {
 					}),
 				],
 			}),
-		).toMatchObject({reason: 'it does not scale now: FailedGetResourceMetric: no metrics'});
+		).toMatchObject({reason: 'unable to scale: FailedGetResourceMetric: no metrics'});
 	});
 });
 

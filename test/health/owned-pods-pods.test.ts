@@ -60,7 +60,7 @@ describe('a crash loop', () => {
 				started: true,
 				previous: true,
 				restarts: 5,
-				reason: 'container web crashes again and again (5 restarts): its last run ended with exit code 1 after 3 s',
+				reason: 'container web is in CrashLoopBackOff (5 restarts): its last run terminated with exit code 1 after 3 s',
 			},
 		],
 		[
@@ -68,7 +68,7 @@ describe('a crash loop', () => {
 			crash(terminated(137, {reason: 'OOMKilled'}), {spec: {resources: {limits: {memory: '64Mi'}}}}),
 			[],
 			{
-				reason: 'container web crashes again and again (5 restarts): its last run was killed after 3 s for using more memory than its limit of 64Mi (OOMKilled, exit code 137)',
+				reason: 'container web is in CrashLoopBackOff (5 restarts): its last run was killed after 3 s for using more memory than its limit of 64Mi (OOMKilled, exit code 137)',
 			},
 		],
 		[
@@ -76,21 +76,23 @@ describe('a crash loop', () => {
 			crash(terminated(137, {reason: 'OOMKilled'})),
 			[],
 			{
-				reason: 'container web crashes again and again (5 restarts): its last run was killed after 3 s for using more memory than it may (OOMKilled, exit code 137)',
+				reason: 'container web is in CrashLoopBackOff (5 restarts): its last run was killed after 3 s for using more memory than allowed (OOMKilled, exit code 137)',
 			},
 		],
 		[
 			'by a signal',
 			crash(terminated(0, {reason: 'Error', signal: 9})),
 			[],
-			{reason: 'container web crashes again and again (5 restarts): its last run ended by signal 9 after 3 s'},
+			{
+				reason: 'container web is in CrashLoopBackOff (5 restarts): its last run terminated with signal 9 after 3 s',
+			},
 		],
 		[
 			'by the exit code of a signal',
 			crash(terminated(139)),
 			[],
 			{
-				reason: 'container web crashes again and again (5 restarts): its last run ended with exit code 139 (SIGSEGV) after 3 s',
+				reason: 'container web is in CrashLoopBackOff (5 restarts): its last run terminated with exit code 139 (SIGSEGV) after 3 s',
 			},
 		],
 		[
@@ -103,7 +105,7 @@ describe('a crash loop', () => {
 			),
 			[],
 			{
-				reason: 'container web crashes again and again (5 restarts): its last run ended with exit code 127 (its program was not found, ContainerCannotRun) after 3 s: exec: "serve": executable file not found in $PATH',
+				reason: 'container web is in CrashLoopBackOff (5 restarts): its last run terminated with exit code 127 (command not found, ContainerCannotRun) after 3 s: exec: "serve": executable file not found in $PATH',
 			},
 		],
 		[
@@ -111,7 +113,7 @@ describe('a crash loop', () => {
 			crash(terminated(2, {message: 'starting\nconfig: no such key "url"\n'})),
 			[],
 			{
-				reason: 'container web crashes again and again (5 restarts): its last run ended with exit code 2 after 3 s: config: no such key "url"',
+				reason: 'container web is in CrashLoopBackOff (5 restarts): its last run terminated with exit code 2 after 3 s: config: no such key "url"',
 			},
 		],
 		[
@@ -119,7 +121,7 @@ describe('a crash loop', () => {
 			crash(terminated(0)),
 			[],
 			{
-				reason: 'container web crashes again and again (5 restarts): its last run ended with exit code 0 after 3 s',
+				reason: 'container web is in CrashLoopBackOff (5 restarts): its last run terminated with exit code 0 after 3 s',
 			},
 		],
 		[
@@ -133,20 +135,20 @@ describe('a crash loop', () => {
 			),
 			[],
 			{
-				reason: 'container web crashes again and again (5 restarts): its last run ended with exit code 128 (StartError): exec: no such file',
+				reason: 'container web is in CrashLoopBackOff (5 restarts): its last run terminated with exit code 128 (StartError): exec: no such file',
 			},
 		],
 		[
 			'of a run whose times are lost',
 			crash({terminated: {exitCode: 1}}),
 			[],
-			{reason: 'container web crashes again and again (5 restarts): its last run ended with exit code 1'},
+			{reason: 'container web is in CrashLoopBackOff (5 restarts): its last run terminated with exit code 1'},
 		],
 		[
 			'without a last state',
 			crash({}, {restarts: 1}),
 			[],
-			{started: true, previous: false, reason: 'container web crashes again and again (1 restart)'},
+			{started: true, previous: false, reason: 'container web is in CrashLoopBackOff (1 restart)'},
 		],
 		[
 			'whose liveness probe ends it',
@@ -157,7 +159,7 @@ describe('a crash loop', () => {
 				}),
 			],
 			{
-				reason: 'container web crashes again and again (5 restarts): its last run ended with exit code 137 (SIGKILL) after 3 s; liveness probe failed: Get "http://10.1.0.9:8080/healthz": connection refused',
+				reason: 'container web is in CrashLoopBackOff (5 restarts): its last run terminated with exit code 137 (SIGKILL) after 3 s; liveness probe failed: Get "http://10.1.0.9:8080/healthz": connection refused',
 			},
 		],
 		[
@@ -165,7 +167,7 @@ describe('a crash loop', () => {
 			crash(terminated(1)),
 			[event('Unhealthy', 'Liveness probe failed: timeout', {about: {fieldPath: 'spec.containers{proxy}'}})],
 			{
-				reason: 'container web crashes again and again (5 restarts): its last run ended with exit code 1 after 3 s',
+				reason: 'container web is in CrashLoopBackOff (5 restarts): its last run terminated with exit code 1 after 3 s',
 			},
 		],
 	])('%s', check);
@@ -175,17 +177,17 @@ describe('a crash loop', () => {
 			status: 'failed',
 			started: true,
 			previous: false,
-			reason: 'container web ended with exit code 1 after 3 s; it is started again (2 restarts so far)',
+			reason: 'container web terminated with exit code 1 after 3 s; it will be restarted (2 restarts so far)',
 		});
 		expect(judge(running({lastState: terminated(1), restarts: 4}))).toMatchObject({
 			status: 'failed',
 			previous: true,
-			reason: 'container web runs and is not ready; it restarted 4 times, and the run before ended with exit code 1 after 3 s',
+			reason: 'container web is running but not ready; it restarted 4 times, and the previous run terminated with exit code 1 after 3 s',
 		});
 		expect(judge(running({lastState: terminated(1), restarts: 1}))).toMatchObject({
 			status: 'progressing',
 			previous: false,
-			reason: 'container web runs and is not ready; it restarted once, and the run before ended with exit code 1 after 3 s',
+			reason: 'container web is running but not ready; it restarted once, and the previous run terminated with exit code 1 after 3 s',
 		});
 	});
 
@@ -196,7 +198,7 @@ describe('a crash loop', () => {
 			ready: true,
 			previous: true,
 			container: 'web',
-			reason: 'container web is ready; it restarted 4 times, and the run before ended with exit code 1 after 3 s',
+			reason: 'container web is ready; it restarted 4 times, and the previous run terminated with exit code 1 after 3 s',
 		});
 		expect(judge(recovered, [], Date.parse(at(7200)))).toMatchObject({
 			status: 'ready',
@@ -209,7 +211,7 @@ describe('a crash loop', () => {
 });
 
 describe('an image', () => {
-	const image = 'container web cannot get its image registry.example.test/web:1.8.0';
+	const image = 'container web cannot pull image registry.example.test/web:1.8.0';
 	const pulled = (message: string): JsonObject =>
 		event('Failed', message, {about: {fieldPath: 'spec.containers{web}'}});
 
@@ -262,7 +264,7 @@ describe('an image', () => {
 			{
 				status: 'failed',
 				isDefinite: true,
-				reason: 'container web cannot get its image Web:: couldn\'t parse image name "Web:": invalid reference format',
+				reason: 'container web cannot pull image Web:: couldn\'t parse image name "Web:": invalid reference format',
 			},
 		],
 		[
@@ -326,7 +328,7 @@ describe('a container that does not begin', () => {
 			'for a reason that nobody knows',
 			pending(waiting('Thawing', 'ice')),
 			[],
-			{status: 'progressing', reason: 'container web waits (Thawing): ice'},
+			{status: 'progressing', reason: 'container web is waiting (Thawing): ice'},
 		],
 		[
 			'without any state',
@@ -388,27 +390,27 @@ describe('readiness', () => {
 			'without a word',
 			running({}),
 			[],
-			{status: 'progressing', started: true, previous: false, reason: 'container web runs and is not ready'},
+			{status: 'progressing', started: true, previous: false, reason: 'container web is running but not ready'},
 		],
 		[
 			'by its probe',
 			running({}),
 			[probe('Readiness')],
 			{
-				reason: 'container web runs and is not ready; readiness probe failed: HTTP probe failed with statuscode: 503',
+				reason: 'container web is running but not ready; readiness probe failed: HTTP probe failed with statuscode: 503',
 			},
 		],
 		[
 			"by another container's probe",
 			running({}),
 			[probe('Readiness', 'proxy')],
-			{reason: 'container web runs and is not ready'},
+			{reason: 'container web is running but not ready'},
 		],
 		[
 			'beside a mount that failed before',
 			running({}),
 			[event('FailedMount', 'configmap "x" not found')],
-			{status: 'progressing', reason: 'container web runs and is not ready'},
+			{status: 'progressing', reason: 'container web is running but not ready'},
 		],
 		[
 			'that is still starting',
@@ -420,7 +422,7 @@ describe('readiness', () => {
 			'of one of two',
 			{containers: [{ready: true}, {name: 'proxy'}]},
 			[],
-			{ready: false, container: 'proxy', reason: 'container proxy runs and is not ready'},
+			{ready: false, container: 'proxy', reason: 'container proxy is running but not ready'},
 		],
 		[
 			'beside a worse one',
@@ -445,20 +447,23 @@ describe('readiness', () => {
 			{
 				status: 'progressing',
 				ready: false,
-				reason: 'its containers are ready and it is not: ReadinessGatesNotReady: corresponding condition of pod readiness gate "example.test/lb" does not exist',
+				reason: 'the containers are ready but the pod is not: ReadinessGatesNotReady: corresponding condition of pod readiness gate "example.test/lb" does not exist',
 			},
 		],
 		[
 			'of a node that is silent',
 			{containers: [{ready: true}], conditions: [condition('Ready', 'False')]},
 			[],
-			{status: 'progressing', reason: 'its containers were ready and it is not: its node node-1 may not answer'},
+			{
+				status: 'progressing',
+				reason: 'the pod is not ready although its containers were: node node-1 may be unreachable',
+			},
 		],
 		[
 			'of which only a message tells',
 			{containers: [{ready: true}], conditions: [condition('Ready', 'False', '', 'kubelet stopped posting')]},
 			[],
-			{reason: 'its containers are ready and it is not: kubelet stopped posting'},
+			{reason: 'the containers are ready but the pod is not: kubelet stopped posting'},
 		],
 		[
 			'given',
@@ -499,14 +504,17 @@ describe('init containers', () => {
 				container: 'migrate',
 				previous: true,
 				restarts: 3,
-				reason: 'init container migrate crashes again and again (3 restarts): its last run ended with exit code 1 after 3 s',
+				reason: 'init container migrate is in CrashLoopBackOff (3 restarts): its last run terminated with exit code 1 after 3 s',
 			},
 		],
 		[
 			'one that ended badly',
 			init({name: 'migrate', state: terminated(1)}),
 			[],
-			{status: 'failed', reason: 'init container migrate ended with exit code 1 after 3 s; it is started again'},
+			{
+				status: 'failed',
+				reason: 'init container migrate terminated with exit code 1 after 3 s; it will be restarted',
+			},
 		],
 		[
 			'one without image',
@@ -515,7 +523,7 @@ describe('init containers', () => {
 			{
 				status: 'failed',
 				started: false,
-				reason: 'init container migrate cannot get its image registry.example.test/web:1.8.0: not found',
+				reason: 'init container migrate cannot pull image registry.example.test/web:1.8.0: not found',
 			},
 		],
 		[
@@ -558,7 +566,7 @@ describe('init containers', () => {
 			{
 				status: 'failed',
 				container: 'proxy',
-				reason: 'sidecar proxy crashes again and again (4 restarts): its last run ended with exit code 1 after 3 s',
+				reason: 'sidecar proxy is in CrashLoopBackOff (4 restarts): its last run terminated with exit code 1 after 3 s',
 			},
 		],
 	])('%s', check);
@@ -582,7 +590,7 @@ describe('a node', () => {
 				status: 'failed',
 				isDefinite: false,
 				container: null,
-				reason: 'no node takes it: 0/3 nodes are available: 3 Insufficient cpu',
+				reason: 'it cannot be scheduled: 0/3 nodes are available: 3 Insufficient cpu',
 			},
 		],
 		[
@@ -592,25 +600,25 @@ describe('a node', () => {
 				spec: {schedulingGates: [{name: 'example.test/quota'}]},
 			}),
 			[],
-			{status: 'progressing', reason: 'it is held back from scheduling by the gate example.test/quota'},
+			{status: 'progressing', reason: 'it is blocked by scheduling gate example.test/quota'},
 		],
 		[
 			'that nobody looked for',
 			unscheduled('', {conditions: []}),
 			[],
-			{status: 'progressing', reason: 'no scheduler has looked at it yet'},
+			{status: 'progressing', reason: 'waiting to be scheduled'},
 		],
 		[
 			'that another scheduler chooses',
 			unscheduled('', {conditions: [], spec: {schedulerName: 'batch'}}),
 			[],
-			{reason: 'no scheduler has looked at it yet (it wants batch)'},
+			{reason: 'waiting to be scheduled by batch'},
 		],
 		[
 			'that could not be asked for',
 			unscheduled('', {conditions: [condition('PodScheduled', 'False', 'SchedulerError', 'binding rejected')]}),
 			[],
-			{status: 'progressing', reason: 'no node takes it: SchedulerError: binding rejected'},
+			{status: 'progressing', reason: 'it cannot be scheduled: SchedulerError: binding rejected'},
 		],
 	])('%s', check);
 
@@ -689,7 +697,7 @@ describe('the end of a pod', () => {
 				container: 'web',
 				started: true,
 				previous: false,
-				reason: 'container web ended with exit code 3 after 3 s',
+				reason: 'container web terminated with exit code 3 after 3 s',
 			},
 		],
 		[
@@ -699,9 +707,9 @@ describe('the end of a pod', () => {
 				{init: [{name: 'migrate', state: terminated(2)}], containers: [{state: waiting('PodInitializing')}]},
 			),
 			[],
-			{container: 'migrate', reason: 'init container migrate ended with exit code 2 after 3 s'},
+			{container: 'migrate', reason: 'init container migrate terminated with exit code 2 after 3 s'},
 		],
-		['by nothing that it says', failed({}), [], {leftOver: false, reason: 'it failed, and does not say why'}],
+		['by nothing that it says', failed({}), [], {leftOver: false, reason: 'it failed without reporting a reason'}],
 		[
 			'as it should',
 			{phase: 'Succeeded', containers: [{state: terminated(0)}]},
@@ -723,7 +731,7 @@ describe('the end of a pod', () => {
 			[],
 			{reason: 'it is being deleted: NodeLost: Node node-1 which was running pod web-1 is unresponsive'},
 		],
-		['that nobody can see', {phase: 'Unknown'}, [], {status: 'unknown', reason: 'its node does not answer'}],
+		['that nobody can see', {phase: 'Unknown'}, [], {status: 'unknown', reason: 'its node is unreachable'}],
 		[
 			'of one container of a Job',
 			{
@@ -740,14 +748,14 @@ describe('the end of a pod', () => {
 			[],
 			{
 				status: 'failed',
-				reason: 'container web ended with exit code 1 after 3 s; it is started again (1 restart so far)',
+				reason: 'container web terminated with exit code 1 after 3 s; it will be restarted (1 restart so far)',
 			},
 		],
 		[
 			'of a container that should go on',
 			{containers: [{state: terminated(0)}]},
 			[],
-			{status: 'failed', reason: 'container web ended with exit code 0 after 3 s; it is started again'},
+			{status: 'failed', reason: 'container web terminated with exit code 0 after 3 s; it will be restarted'},
 		],
 	])('%s', check);
 });

@@ -40,116 +40,116 @@ const judge = (name: string): EvaluatedResource => {
 	return createHealthEvaluator(around(object.metadata.namespace ?? null))(object);
 };
 
-const crash = String.raw`container web crashes again and again \(5 restarts\): its last run ended with exit code 1 after 0 s; most likely it does not get ready by itself`;
-const noNode = String.raw`no node takes it: 0/2 nodes are available: 2 Insufficient cpu\..*; most likely it does not get ready by itself`;
+const crash = String.raw`container web is in CrashLoopBackOff \(5 restarts\): its last run terminated with exit code 1 after 0 s; unlikely to become ready without intervention`;
+const noNode = String.raw`it cannot be scheduled: 0/2 nodes are available: 2 Insufficient cpu\..*; unlikely to become ready without intervention`;
 
 describe('what a cluster was seen to hold', () => {
 	it.each<readonly [string, HealthStatus, string]>([
 		['Deployment/ready', 'ready', '2 of 2 replicas are ready'],
-		['Deployment/zero', 'ready', 'it is scaled to 0 replicas, so nothing runs'],
+		['Deployment/zero', 'ready', 'scaled to 0 replicas'],
 		[
 			'Deployment/unready',
 			'progressing',
-			String.raw`0 of 2 replicas are available; pod unready-\w+-\w+: container web runs and is not ready`,
+			String.raw`0 of 2 replicas are available; pod unready-\w+-\w+: container web is running but not ready`,
 		],
 		[
 			'Deployment/crash',
 			'failed',
-			String.raw`0 of 2 replicas are available; 2 pods fail; pod crash-\w+-\w+: ${crash}`,
+			String.raw`0 of 2 replicas are available; 2 pods are failing; pod crash-\w+-\w+: ${crash}`,
 		],
 		[
 			'Deployment/pull',
 			'failed',
-			String.raw`0 of 2 replicas are available; 2 pods fail; pod pull-\w+-\w+: container web cannot get its image registry.example.test/web:1.8.0; most likely it does not get ready by itself`,
+			String.raw`0 of 2 replicas are available; 2 pods are failing; pod pull-\w+-\w+: container web cannot pull image registry.example.test/web:1.8.0; unlikely to become ready without intervention`,
 		],
 		[
 			'Deployment/overdue',
 			'failed',
-			String.raw`it made no progress for 2 s: 0 of 2 replicas are available; 2 pods fail; pod overdue-\w+-\w+: container web crashes again .*`,
+			String.raw`the rollout exceeded its progress deadline of 2 s: 0 of 2 replicas are available; 2 pods are failing; pod overdue-\w+-\w+: container web is in CrashLoopBackOff .*`,
 		],
 		[
 			'Deployment/too-big',
 			'failed',
-			String.raw`0 of 2 replicas are available; 2 pods fail; pod too-big-\w+-\w+: ${noNode}`,
+			String.raw`0 of 2 replicas are available; 2 pods are failing; pod too-big-\w+-\w+: ${noNode}`,
 		],
 		['Deployment/rolling', 'failed', String.raw`1 of 2 replicas are updated; pod rolling-\w+-\w+: ${crash}`],
 		[
 			'Deployment/paused',
 			'progressing',
-			'0 of 2 replicas exist; its rollout is paused, so nothing moves until it is resumed',
+			'0 of 2 replicas exist; the rollout is paused and will not progress until resumed',
 		],
 		[
 			'Deployment/refused',
 			'failed',
-			'1 of 2 replicas exist; its pods are refused: FailedCreate: pods "refused-.*" is forbidden: exceeded quota: small, .*; most likely it does not get ready by itself',
+			'1 of 2 replicas exist; pods cannot be created: FailedCreate: pods "refused-.*" is forbidden: exceeded quota: small, .*; unlikely to become ready without intervention',
 		],
 		[
 			'Deployment/waits-for-claim',
 			'progressing',
-			String.raw`0 of 1 replicas are available; pod waits-for-claim-\w+-\w+: no scheduler has looked at it yet`,
+			String.raw`0 of 1 replicas are available; pod waits-for-claim-\w+-\w+: waiting to be scheduled`,
 		],
 		['StatefulSet/stateful-ready', 'ready', '2 of 2 replicas are ready'],
 		['StatefulSet/stateful-crash', 'failed', `1 of 2 replicas exist; pod stateful-crash-0: ${crash}`],
 		[
 			'StatefulSet/stateful-by-hand',
 			'ready',
-			String.raw`2 of 2 replicas are ready; 0 of them run the newest revision, the others wait to be deleted by hand \(OnDelete\)`,
+			String.raw`2 of 2 replicas are ready; 0 updated, the rest must be deleted manually to update \(OnDelete\)`,
 		],
 		['StatefulSet/stateful-partition', 'ready', '2 of 2 replicas are ready'],
 		[
 			'StatefulSet/stateful-refused',
 			'failed',
-			'0 of 2 replicas exist; its pods are refused: .*exceeded quota: small, .*; most likely it does not get ready by itself',
+			'0 of 2 replicas exist; pods cannot be created: .*exceeded quota: small, .*; unlikely to become ready without intervention',
 		],
 		['DaemonSet/daemon-ready', 'ready', '2 of 2 pods are ready'],
 		[
 			'DaemonSet/daemon-unready',
 			'progressing',
-			String.raw`0 of 2 pods are available; pod daemon-unready-\w+: container web runs and is not ready`,
+			String.raw`0 of 2 pods are available; pod daemon-unready-\w+: container web is running but not ready`,
 		],
-		['Job/job-done', 'ready', 'it completed: 1 of 1 runs succeeded'],
+		['Job/job-done', 'ready', 'complete: 1 of 1 pods succeeded'],
 		[
 			'Job/job-failed',
 			'failed',
-			String.raw`it gave up after 1 failed pod: BackoffLimitExceeded: Job has reached the specified backoff limit; pod job-failed-\w+: container web ended with exit code 1 after 0 s`,
+			String.raw`the Job failed \(1 failed pod\): BackoffLimitExceeded: Job has reached the specified backoff limit; pod job-failed-\w+: container web terminated with exit code 1 after 0 s`,
 		],
-		['Job/job-crash', 'failed', String.raw`it runs: 0 of 1 runs succeeded, 1 active; pod job-crash-\w+: ${crash}`],
-		['Job/job-suspended', 'progressing', 'it is suspended, so nothing runs until it is resumed'],
+		['Job/job-crash', 'failed', String.raw`running: 0 of 1 pods succeeded, 1 active; pod job-crash-\w+: ${crash}`],
+		['Job/job-suspended', 'progressing', 'the Job is suspended and will not run until resumed'],
 		[
 			'CronJob/nightly',
 			'failed',
-			'it has started no Job yet; its newest Job nightly-by-hand: it gave up after 1 failed pod: BackoffLimitExceeded: .*',
+			String.raw`no Job has been scheduled yet; latest Job nightly-by-hand: the Job failed \(1 failed pod\): BackoffLimitExceeded: .*`,
 		],
 		['Service/plain', 'ready', 'null'],
-		['Service/balanced', 'progressing', 'no load balancer has given it an address yet'],
-		['Ingress/entry', 'ready', 'no controller has published an address for it'],
-		['PodDisruptionBudget/budget', 'ready', 'it counts 2 healthy pods and wants 1: 1 may be disrupted now'],
+		['Service/balanced', 'progressing', 'waiting for a load balancer address'],
+		['Ingress/entry', 'ready', 'no ingress controller has published an address'],
+		['PodDisruptionBudget/budget', 'ready', '2 healthy pods, 1 desired, 1 disruption allowed'],
 		[
 			'HorizontalPodAutoscaler/scaler',
 			'progressing',
-			'it does not scale now: FailedGetResourceMetric: the HPA was unable to compute the replica count: .*',
+			'unable to scale: FailedGetResourceMetric: the HPA was unable to compute the replica count: .*',
 		],
 		[
 			'PersistentVolumeClaim/claim-plain',
 			'progressing',
-			'no volume is bound to it yet; it names no StorageClass, .*',
+			'not bound to a PersistentVolume yet; no StorageClass is set, .*',
 		],
 		[
 			'PersistentVolumeClaim/claim-missing-class',
 			'failed',
-			'no volume is bound to it yet; storageclass.storage.k8s.io "nowhere" not found; most likely it is not bound by itself',
+			'not bound to a PersistentVolume yet; storageclass.storage.k8s.io "nowhere" not found; unlikely to bind without intervention',
 		],
 		[
 			'PersistentVolumeClaim/claim-late',
 			'progressing',
-			'no volume is bound to it yet; its class late makes a volume only for a pod that uses it, and none does: nothing is wrong with it',
+			'not bound to a PersistentVolume yet; StorageClass late uses WaitForFirstConsumer, and no pod mounts the PVC yet, so this is expected',
 		],
 		[
 			'PersistentVolumeClaim/claim-used',
 			'progressing',
-			String.raw`no volume is bound to it yet; its class late makes a volume only for a pod that uses it: it waits for a node for pod waits-for-claim-\w+-\w+`,
+			String.raw`not bound to a PersistentVolume yet; StorageClass late uses WaitForFirstConsumer: waiting for pod waits-for-claim-\w+-\w+ to be scheduled`,
 		],
-		['Namespace/small', 'progressing', 'it is being deleted and waits for the finalizer example.test/hold'],
+		['Namespace/small', 'progressing', 'it is being deleted and is waiting for finalizer example.test/hold'],
 	])('%s is %s', (name, status, reason) => {
 		const judged = judge(name);
 		expect(`${judged.status}: ${judged.reason ?? 'null'}`).toMatch(new RegExp(`^${status}: ${reason}$`, 'v'));

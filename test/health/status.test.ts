@@ -31,7 +31,7 @@ describe('what holds for every kind', () => {
 			'deletion that something holds',
 			live('v1', 'ConfigMap', {deletionTimestamp: at(0), finalizers: ['example.test/a', 'example.test/b']}),
 			'progressing',
-			'it is being deleted and waits for the finalizers example.test/a, example.test/b',
+			'it is being deleted and is waiting for finalizers example.test/a, example.test/b',
 		],
 		[
 			'deletion before everything else',
@@ -43,31 +43,31 @@ describe('what holds for every kind', () => {
 			'a controller that is behind',
 			{...deployment(), metadata: {generation: 3}},
 			'progressing',
-			'its controller has not seen the newest change yet: generation 3, seen 1',
+			'the controller has not observed the latest change (generation 3, observed 1)',
 		],
 		[
 			'a custom resource whose controller is behind',
 			widget({observedGeneration: 1}, {generation: 2}),
 			'progressing',
-			'its controller has not seen the newest change yet: generation 2, seen 1',
+			'the controller has not observed the latest change (generation 2, observed 1)',
 		],
 		[
 			'a controller at work',
 			withConditions(condition('Reconciling', 'True', 'Progressing', 'fetching the source.')),
 			'progressing',
-			'its controller is at work: Progressing: fetching the source',
+			'reconciliation is in progress: Progressing: fetching the source',
 		],
 		[
 			'a controller that gave up',
 			withConditions(condition('Ready', 'True'), condition('Stalled', 'True', 'InvalidSpec', 'no such chart')),
 			'failed',
-			'its controller has given up: InvalidSpec: no such chart',
+			'reconciliation is stalled: InvalidSpec: no such chart',
 		],
 		[
 			'these conditions turned off',
 			withConditions(condition('Reconciling', 'False'), condition('Stalled', 'False')),
 			'ready',
-			'it exists, and says nothing about whether it works',
+			'it exists but does not report its health',
 		],
 	])('%s', check);
 
@@ -80,9 +80,9 @@ describe('what holds for every kind', () => {
 			'ready',
 			null,
 		],
-		['a custom resource without status', widget(), 'ready', 'it exists, and says nothing about whether it works'],
-		['no object', null, 'unknown', 'there is no object to look at'],
-		['a list in its place', [1], 'unknown', 'there is no object to look at'],
+		['a custom resource without status', widget(), 'ready', 'it exists but does not report its health'],
+		['no object', null, 'unknown', 'there is no resource to evaluate'],
+		['a list in its place', [1], 'unknown', 'there is no resource to evaluate'],
 		['an object without kind', {}, 'ready', null],
 	])('%s is ready because it is there, if it is', check);
 });
@@ -96,12 +96,7 @@ describe('a custom resource', () => {
 			'progressing',
 			'it is not ready: Issuing: waiting for the order',
 		],
-		[
-			'neither',
-			withConditions(condition('Ready', 'Unknown')),
-			'progressing',
-			'its controller does not say whether it is ready',
-		],
+		['neither', withConditions(condition('Ready', 'Unknown')), 'progressing', 'its Ready condition is Unknown'],
 		[
 			'Ready, and degraded',
 			withConditions(condition('Degraded', 'True'), condition('Ready', 'True')),
@@ -112,25 +107,25 @@ describe('a custom resource', () => {
 			'failed, without Ready',
 			withConditions(condition('Failed', 'True', 'BadSource', 'cannot clone')),
 			'failed',
-			'its condition Failed is True: BadSource: cannot clone',
+			'condition Failed is True: BadSource: cannot clone',
 		],
 		[
 			'overdue',
 			withConditions(condition('Progressing', 'False', 'ProgressDeadlineExceeded', 'timed out')),
 			'failed',
-			'its condition Progressing is False: ProgressDeadlineExceeded: timed out',
+			'condition Progressing is False: ProgressDeadlineExceeded: timed out',
 		],
 		[
 			'not available',
 			withConditions(condition('Degraded', 'False'), condition('Available', 'False', 'NoPods')),
 			'progressing',
-			'its condition Available is False: NoPods',
+			'condition Available is False: NoPods',
 		],
 		[
 			'all well, without Ready',
 			withConditions(condition('Available', 'True'), condition('Degraded', 'False')),
 			'ready',
-			'it exists, and says nothing about whether it works',
+			'it exists but does not report its health',
 		],
 		[
 			'a message with line feeds',
@@ -142,7 +137,7 @@ describe('a custom resource', () => {
 			'conditions of another shape',
 			widget({conditions: 'none'}),
 			'ready',
-			'it exists, and says nothing about whether it works',
+			'it exists but does not report its health',
 		],
 	])('%s', check);
 });
@@ -154,13 +149,13 @@ describe('a Deployment', () => {
 			'scaled to nothing',
 			deployment({replicas: 0, updatedReplicas: 0, readyReplicas: 0, availableReplicas: 0}, {replicas: 0}),
 			'ready',
-			'it is scaled to 0 replicas, so nothing runs',
+			'scaled to 0 replicas',
 		],
 		[
 			'without replicas in its spec',
 			deployment({}, {replicas: null}),
 			'progressing',
-			'1 replica more than the 1 that are wanted is still there',
+			'waiting for 1 extra replica to terminate (2 current, 1 desired)',
 		],
 		[
 			'with a fresh status',
@@ -172,14 +167,14 @@ describe('a Deployment', () => {
 			'from a dump that was cleaned',
 			live('apps/v1', 'Deployment', {spec: {replicas: 3}}),
 			'unknown',
-			'it carries no status, so nothing tells whether it works',
+			'it has no status, so its health is unknown',
 		],
 		['not updated', deployment({updatedReplicas: 1}), 'progressing', '1 of 2 replicas are updated'],
 		[
 			'with old replicas',
 			deployment({replicas: 4}),
 			'progressing',
-			'2 replicas more than the 2 that are wanted are still there',
+			'waiting for 2 extra replicas to terminate (4 current, 2 desired)',
 		],
 		['not available', rollingDeployment, 'progressing', '0 of 2 replicas are available'],
 		['not ready', deployment({readyReplicas: 1}), 'progressing', '1 of 2 replicas are ready'],
@@ -189,7 +184,7 @@ describe('a Deployment', () => {
 				conditions: [condition('Available', 'True'), condition('Progressing', 'True', 'ReplicaSetUpdated')],
 			}),
 			'progressing',
-			'its newest ReplicaSet is not available yet',
+			'the latest ReplicaSet is not available yet',
 		],
 		[
 			'without deadline',
@@ -206,7 +201,7 @@ describe('a Deployment', () => {
 				],
 			}),
 			'progressing',
-			'it does not call itself available yet',
+			'the Available condition is not True yet',
 		],
 		[
 			'overdue',
@@ -215,7 +210,7 @@ describe('a Deployment', () => {
 				conditions: [condition('Progressing', 'False', 'ProgressDeadlineExceeded')],
 			}),
 			'failed',
-			'it made no progress for 600 s: 1 of 2 replicas are available',
+			'the rollout exceeded its progress deadline of 600 s: 1 of 2 replicas are available',
 		],
 		[
 			'refused',
@@ -226,7 +221,7 @@ describe('a Deployment', () => {
 				],
 			}),
 			'progressing',
-			'1 of 2 replicas exist; its pods are refused: FailedCreate: pods "web-1" is forbidden: exceeded quota',
+			'1 of 2 replicas exist; pods cannot be created: FailedCreate: pods "web-1" is forbidden: exceeded quota',
 		],
 		[
 			'paused and complete',
@@ -235,13 +230,13 @@ describe('a Deployment', () => {
 				{paused: true},
 			),
 			'ready',
-			'2 of 2 replicas are ready; its rollout is paused',
+			'2 of 2 replicas are ready; the rollout is paused',
 		],
 		[
 			'paused half way',
 			deployment({updatedReplicas: 1}, {paused: true}),
 			'progressing',
-			'1 of 2 replicas are updated; its rollout is paused, so nothing moves until it is resumed',
+			'1 of 2 replicas are updated; the rollout is paused and will not progress until resumed',
 		],
 		[
 			'of the old group',
@@ -259,27 +254,27 @@ describe('a ReplicaSet', () => {
 
 	it.each<Row>([
 		['done', set(counts), 'ready', '2 of 2 replicas are ready'],
-		['old', set({replicas: 0}, {replicas: 0}), 'ready', 'it is scaled to 0 replicas, so nothing runs'],
-		['without pods', set({}), 'progressing', '0 of 2 replicas exist with its labels'],
+		['old', set({replicas: 0}, {replicas: 0}), 'ready', 'scaled to 0 replicas'],
+		['without pods', set({}), 'progressing', '0 of 2 replicas are fully labeled'],
 		['not available', set({...counts, availableReplicas: 1}), 'progressing', '1 of 2 replicas are available'],
 		['not ready', set({...counts, readyReplicas: 1}), 'progressing', '1 of 2 replicas are ready'],
 		[
 			'too many',
 			set({...counts, replicas: 3}),
 			'progressing',
-			'1 replica more than the 2 that are wanted is still there',
+			'waiting for 1 extra replica to terminate (3 current, 2 desired)',
 		],
 		[
 			'refused',
 			set({conditions: [condition('ReplicaFailure', 'True', 'FailedCreate', 'exceeded quota')]}),
 			'progressing',
-			'its pods are refused: FailedCreate: exceeded quota',
+			'pods cannot be created: FailedCreate: exceeded quota',
 		],
 		[
 			'a ReplicationController',
 			live('v1', 'ReplicationController', {spec: {replicas: 1}, status: {replicas: 0}}),
 			'progressing',
-			'0 of 1 replicas exist with its labels',
+			'0 of 1 replicas are fully labeled',
 		],
 	])('%s', check);
 });
@@ -310,14 +305,14 @@ describe('a StatefulSet', () => {
 			'too many',
 			set({...counts, replicas: 5}),
 			'progressing',
-			'2 replicas more than the 3 that are wanted are still there',
+			'waiting for 2 extra replicas to terminate (5 current, 3 desired)',
 		],
-		['half way, without partition', set(half), 'progressing', '2 of 3 replicas are of the current revision'],
+		['half way, without partition', set(half), 'progressing', '2 of 3 replicas are at the current revision'],
 		[
 			'half way, with all pods',
 			set({...half, currentReplicas: 3}),
 			'progressing',
-			'its newest revision is not its current one yet',
+			'waiting for currentRevision to match updateRevision',
 		],
 		[
 			'half way, with the partition that the API server sets',
@@ -329,7 +324,7 @@ describe('a StatefulSet', () => {
 			'up to its partition',
 			set(half, partition(2)),
 			'ready',
-			'3 of 3 replicas are ready; 1 of them run the newest revision, the others are held back by partition 2',
+			'3 of 3 replicas are ready; 1 updated, the rest are held back by partition 2',
 		],
 		[
 			'not up to its partition',
@@ -341,13 +336,13 @@ describe('a StatefulSet', () => {
 			'a partition above all',
 			set({...half, updatedReplicas: 0}, partition(9)),
 			'ready',
-			'3 of 3 replicas are ready; 0 of them run the newest revision, the others are held back by partition 9',
+			'3 of 3 replicas are ready; 0 updated, the rest are held back by partition 9',
 		],
 		[
 			'updated by hand',
 			set(half, onDelete),
 			'ready',
-			'3 of 3 replicas are ready; 1 of them run the newest revision, the others wait to be deleted by hand (OnDelete)',
+			'3 of 3 replicas are ready; 1 updated, the rest must be deleted manually to update (OnDelete)',
 		],
 		[
 			'updated by hand, and not ready',
@@ -359,7 +354,7 @@ describe('a StatefulSet', () => {
 			'scaled to nothing',
 			set({observedGeneration: 1, replicas: 0}, {replicas: 0}),
 			'ready',
-			'it is scaled to 0 replicas, so nothing runs',
+			'scaled to 0 replicas',
 		],
 	])('%s', check);
 });
@@ -377,12 +372,17 @@ describe('a DaemonSet', () => {
 
 	it.each<Row>([
 		['done', set(counts), 'ready', '2 of 2 pods are ready'],
-		['for no node', set({observedGeneration: 1, desiredNumberScheduled: 0}), 'ready', 'no node is meant to run it'],
+		[
+			'for no node',
+			set({observedGeneration: 1, desiredNumberScheduled: 0}),
+			'ready',
+			'no nodes are eligible to run it',
+		],
 		[
 			'that nobody has looked at',
 			set({desiredNumberScheduled: 0}),
 			'progressing',
-			'its controller has not seen it yet',
+			'the DaemonSet controller has not observed it yet',
 		],
 		['not scheduled', set({...counts, currentNumberScheduled: 1}), 'progressing', '1 of 2 pods are scheduled'],
 		['not updated', set({...counts, updatedNumberScheduled: 1}), 'progressing', '1 of 2 pods are updated'],
@@ -390,7 +390,7 @@ describe('a DaemonSet', () => {
 			'not updated, by hand',
 			set({...counts, updatedNumberScheduled: 1}, {updateStrategy: {type: 'OnDelete'}}),
 			'ready',
-			'2 of 2 pods are ready; 1 of them run the newest revision, the others wait to be deleted by hand (OnDelete)',
+			'2 of 2 pods are ready; 1 updated, the rest must be deleted manually to update (OnDelete)',
 		],
 		['not available', set({...counts, numberAvailable: 0}), 'progressing', '0 of 2 pods are available'],
 		['not ready', set({...counts, numberReady: 1}), 'progressing', '1 of 2 pods are ready'],
@@ -406,7 +406,7 @@ describe('a Job', () => {
 			'complete',
 			job({succeeded: 2, conditions: [condition('Complete', 'True')]}),
 			'ready',
-			'it completed: 2 of 2 runs succeeded',
+			'complete: 2 of 2 pods succeeded',
 		],
 		[
 			'failed',
@@ -417,42 +417,42 @@ describe('a Job', () => {
 				],
 			}),
 			'failed',
-			'it gave up after 4 failed pods: BackoffLimitExceeded: Job has reached the specified backoff limit',
+			'the Job failed (4 failed pods): BackoffLimitExceeded: Job has reached the specified backoff limit',
 		],
 		[
 			'about to fail',
 			job({failed: 1, conditions: [condition('FailureTarget', 'True', 'DeadlineExceeded')]}),
 			'failed',
-			'it gave up after 1 failed pod: DeadlineExceeded',
+			'the Job failed (1 failed pod): DeadlineExceeded',
 		],
 		[
 			'suspended',
 			job({conditions: [condition('Suspended', 'True')]}, {suspend: true}),
 			'progressing',
-			'it is suspended, so nothing runs until it is resumed',
+			'the Job is suspended and will not run until resumed',
 		],
-		['not begun', job({}), 'progressing', 'it has not begun'],
+		['not begun', job({}), 'progressing', 'the Job has not started'],
 		[
 			'under way',
 			job({startTime: at(0), active: 1, succeeded: 1}),
 			'ready',
-			'it runs: 1 of 2 runs succeeded, 1 active',
+			'running: 1 of 2 pods succeeded, 1 active',
 		],
 		[
 			'under way after failures',
 			job({startTime: at(0), active: 1, failed: 1}),
 			'ready',
-			'it runs: 0 of 2 runs succeeded, 1 active; 1 pod failed so far, it gives up after 4 failures',
+			'running: 0 of 2 pods succeeded, 1 active; 1 pod failed so far, and the Job stops retrying after 4 failures',
 		],
 	])('%s', check);
 
 	it.each<Row>([
-		['fresh', live('batch/v1', 'CronJob', {status: {}}), 'ready', 'it has started no Job yet'],
+		['fresh', live('batch/v1', 'CronJob', {status: {}}), 'ready', 'no Job has been scheduled yet'],
 		[
 			'suspended',
 			live('batch/v1', 'CronJob', {spec: {suspend: true}, status: {lastScheduleTime: at(0)}}),
 			'ready',
-			'it last started a Job at 2026-11-02T03:00:00Z; it is suspended, so it starts no more',
+			'last Job scheduled at 2026-11-02T03:00:00Z; the CronJob is suspended',
 		],
 	])('of a schedule: %s', check);
 });
@@ -465,21 +465,16 @@ describe('a pod of its own', () => {
 			'failed',
 			pod({phase: 'Failed', containers: [{state: terminated(1)}]}),
 			'failed',
-			'container web ended with exit code 1 after 3 s',
+			'container web terminated with exit code 1 after 3 s',
 		],
 		[
 			'crashing',
 			pod({containers: [{state: waiting('CrashLoopBackOff'), lastState: terminated(1), restarts: 5}]}),
 			'failed',
-			'container web crashes again and again (5 restarts): its last run ended with exit code 1 after 3 s',
+			'container web is in CrashLoopBackOff (5 restarts): its last run terminated with exit code 1 after 3 s',
 		],
-		['not seen by anybody', live('v1', 'Pod', {status: {}}), 'progressing', 'no scheduler has looked at it yet'],
-		[
-			'from a dump that was cleaned',
-			live('v1', 'Pod'),
-			'unknown',
-			'it carries no status, so nothing tells whether it works',
-		],
+		['not seen by anybody', live('v1', 'Pod', {status: {}}), 'progressing', 'waiting to be scheduled'],
+		['from a dump that was cleaned', live('v1', 'Pod'), 'unknown', 'it has no status, so its health is unknown'],
 	])('%s', check);
 });
 
@@ -510,13 +505,13 @@ describe('the other kinds', () => {
 			'a load balancer without any address',
 			service({type: 'LoadBalancer'}, {loadBalancer: {}}),
 			'progressing',
-			'it has no address inside of the cluster yet',
+			'no cluster IP has been assigned yet',
 		],
 		[
 			'a load balancer that nobody serves',
 			service({type: 'LoadBalancer', clusterIP: '10.0.0.1'}, {loadBalancer: {}}),
 			'progressing',
-			'no load balancer has given it an address yet',
+			'waiting for a load balancer address',
 		],
 		[
 			'a load balancer',
@@ -537,13 +532,13 @@ describe('the other kinds', () => {
 			'a load balancer from a dump',
 			service({type: 'LoadBalancer', clusterIP: '10.0.0.1'}),
 			'unknown',
-			'it carries no status, so nothing tells whether it has an address',
+			'it has no status, so its load balancer address is unknown',
 		],
 		[
 			'an Ingress without address',
 			live('networking.k8s.io/v1', 'Ingress', {status: {loadBalancer: {}}}),
 			'ready',
-			'no controller has published an address for it',
+			'no ingress controller has published an address',
 		],
 		[
 			'an Ingress',
@@ -568,8 +563,8 @@ describe('the other kinds', () => {
 			'ready',
 			'it is bound; FileSystemResizePending: Waiting for user to (re-)start a pod to finish file system resize of volume on node',
 		],
-		['a pending claim', claim({phase: 'Pending'}), 'progressing', 'no volume is bound to it yet'],
-		['a lost claim', claim({phase: 'Lost'}), 'failed', 'its volume pv-1 is gone'],
+		['a pending claim', claim({phase: 'Pending'}), 'progressing', 'not bound to a PersistentVolume yet'],
+		['a lost claim', claim({phase: 'Lost'}), 'failed', 'its PersistentVolume pv-1 no longer exists'],
 		['a volume', live('v1', 'PersistentVolume', {status: {phase: 'Bound'}}), 'ready', null],
 		[
 			'a volume on its way',
@@ -584,13 +579,13 @@ describe('the other kinds', () => {
 				status: {phase: 'Released'},
 			}),
 			'ready',
-			'its claim shop/data is gone, and no other can bind it',
+			'PersistentVolumeClaim shop/data was deleted, and no other PVC can bind the released volume',
 		],
 		[
 			'a failed volume',
 			live('v1', 'PersistentVolume', {status: {phase: 'Failed', message: 'disk is in use'}}),
 			'failed',
-			'it could not be given back: disk is in use',
+			'the volume could not be reclaimed: disk is in use',
 		],
 		[
 			'a budget',
@@ -598,7 +593,7 @@ describe('the other kinds', () => {
 				status: {currentHealthy: 2, desiredHealthy: 1, disruptionsAllowed: 1},
 			}),
 			'ready',
-			'it counts 2 healthy pods and wants 1: 1 may be disrupted now',
+			'2 healthy pods, 1 desired, 1 disruption allowed',
 		],
 		[
 			'a budget that allows nothing',
@@ -611,7 +606,7 @@ describe('the other kinds', () => {
 				},
 			}),
 			'ready',
-			'it counts 1 healthy pod and wants 1: 0 may be disrupted now',
+			'1 healthy pod, 1 desired, 0 disruptions allowed',
 		],
 		[
 			'a budget that cannot count',
@@ -623,37 +618,42 @@ describe('the other kinds', () => {
 				},
 			}),
 			'failed',
-			'its pods could not be counted: SyncFailed: found no controllers for pod "web-1"',
+			'the controller failed to count its pods: SyncFailed: found no controllers for pod "web-1"',
 		],
 		['a fresh budget', live('policy/v1', 'PodDisruptionBudget', {status: {}}), 'ready', null],
 		[
 			'a definition',
 			definition(condition('NamesAccepted', 'True'), condition('Established', 'True')),
 			'ready',
-			'its kind is served',
+			'the CRD is established',
 		],
 		[
 			'a fresh definition',
 			definition(condition('Established', 'False', 'Installing')),
 			'progressing',
-			'its kind is not served yet',
+			'the CRD is not established yet',
 		],
-		['a definition without conditions', definition(), 'progressing', 'its kind is not served yet'],
+		['a definition without conditions', definition(), 'progressing', 'the CRD is not established yet'],
 		[
 			'a definition whose names are taken',
 			definition(
 				condition('NamesAccepted', 'False', 'MultipleNamesNotAccepted', 'plural "widgets" is already in use'),
 			),
 			'failed',
-			'its names are refused: MultipleNamesNotAccepted: plural "widgets" is already in use',
+			'the CRD names were not accepted: MultipleNamesNotAccepted: plural "widgets" is already in use',
 		],
 		[
 			'a definition that is refused',
 			definition(condition('Established', 'False', 'NotAccepted', 'not all names are accepted')),
 			'failed',
-			'its kind is not served: NotAccepted: not all names are accepted',
+			'the CRD is not established: NotAccepted: not all names are accepted',
 		],
-		['an API that answers', apiService(condition('Available', 'True', 'Passed')), 'ready', 'its server answers'],
+		[
+			'an API that answers',
+			apiService(condition('Available', 'True', 'Passed')),
+			'ready',
+			'the extension API server is available',
+		],
 		[
 			'an API whose pods are on their way',
 			apiService(
@@ -665,7 +665,7 @@ describe('the other kinds', () => {
 				),
 			),
 			'progressing',
-			'its server does not answer: MissingEndpoints: endpoints for service/metrics in "kube-system" have no addresses',
+			'the extension API server is unavailable: MissingEndpoints: endpoints for service/metrics in "kube-system" have no addresses',
 		],
 		[
 			'an API without Service',
@@ -673,32 +673,32 @@ describe('the other kinds', () => {
 				condition('Available', 'False', 'ServiceNotFound', 'service/metrics in "kube-system" is not present'),
 			),
 			'failed',
-			'its server does not answer: ServiceNotFound: service/metrics in "kube-system" is not present',
+			'the extension API server is unavailable: ServiceNotFound: service/metrics in "kube-system" is not present',
 		],
-		['an API that nobody asked', apiService(), 'progressing', 'nobody has asked yet whether its server answers'],
+		['an API that nobody asked', apiService(), 'progressing', 'its availability has not been checked yet'],
 		[
 			'an autoscaler',
 			scaler(condition('AbleToScale', 'True'), condition('ScalingActive', 'True')),
 			'ready',
-			'it sees 2 replicas and wants 3',
+			'2 current replicas, 3 desired',
 		],
 		[
 			'an autoscaler without metrics',
 			scaler(condition('ScalingActive', 'False', 'FailedGetResourceMetric', 'no metrics')),
 			'progressing',
-			'it does not scale now: FailedGetResourceMetric: no metrics',
+			'unable to scale: FailedGetResourceMetric: no metrics',
 		],
 		[
 			'an autoscaler without target',
 			scaler(condition('AbleToScale', 'False', 'FailedGetScale', 'deployments.apps "web" not found')),
 			'failed',
-			'it does not scale now: FailedGetScale: deployments.apps "web" not found',
+			'unable to scale: FailedGetScale: deployments.apps "web" not found',
 		],
 		[
 			'an autoscaler that is off',
 			scaler(condition('ScalingActive', 'False', 'ScalingDisabled', 'zero replicas')),
 			'ready',
-			'it is off while its target is scaled to 0 replicas',
+			'autoscaling is disabled while the target is scaled to 0 replicas',
 		],
 		[
 			'an autoscaler read as v1',
@@ -710,7 +710,7 @@ describe('the other kinds', () => {
 				status: {currentReplicas: 0, desiredReplicas: 0},
 			}),
 			'failed',
-			'it does not scale now: FailedGetScale: not found',
+			'unable to scale: FailedGetScale: not found',
 		],
 		[
 			'an autoscaler read as v1 with a broken annotation',
@@ -719,7 +719,7 @@ describe('the other kinds', () => {
 				status: {currentReplicas: 0, desiredReplicas: 0},
 			}),
 			'ready',
-			'it sees 0 replicas and wants 0',
+			'0 current replicas, 0 desired',
 		],
 		['a namespace', live('v1', 'Namespace', {status: {phase: 'Active'}}), 'ready', null],
 		[

@@ -92,7 +92,7 @@ describe('a moment', () => {
 
 	it('needs an age for each revision', () => {
 		expect(() => createTimeShifter(recorded, {revisions: ['1d']})).toThrow(
-			'The recording has 2 revisions, its life 1',
+			'The recording has 2 revisions, but its timeline has 1',
 		);
 	});
 });
@@ -234,7 +234,7 @@ describe('drift in the demo', () => {
 
 	it('payments/fraud is equal, and its pods crash', async () => {
 		const {stdout} = await runCli(['drift', 'payments/fraud', '--demo']);
-		expect(stdout).toContain('4 objects: 4 equal');
-		expect(stdout).toContain('crashes again and again');
+		expect(stdout).toContain('4 resources: 4 equal');
+		expect(stdout).toContain('is in CrashLoopBackOff');
 	});
 });

@@ -140,7 +140,9 @@ describe('each recorded incident', () => {
 				['mark-failed', 'medium'],
 				['rollback', 'high'],
 			]);
-			expect(triage.findings[0]?.evidence.map(({what}) => what)).toContain('4 of 4 objects already equal 2');
+			expect(triage.findings[0]?.evidence.map(({what}) => what)).toContain(
+				'4 of 4 resources already match revision 2',
+			);
 		},
 	);
 

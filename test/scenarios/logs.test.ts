@@ -131,7 +131,7 @@ describe('a name without any record', () => {
 				confidence: 'likely',
 				recommended: null,
 			});
-			expect(findings[0]?.meaning).toMatch(/^It is in namespace /v);
+			expect(findings[0]?.meaning).toMatch(/^The release is in namespace /v);
 			expect(recommended).toBeNull();
 		},
 	);
@@ -146,7 +146,7 @@ describe('a name without any record', () => {
 		'%s: what another release owns is not',
 		async name => {
 			const {findings, recommended} = await judge(name, logOf(name));
-			expect(findings[0]?.title).toBe("The upgrade failed: ConfigMap shared exists and is release other's.");
+			expect(findings[0]?.title).toBe('Upgrade failed: ConfigMap shared belongs to release other.');
 			expect(recommended).toBeNull();
 		},
 	);

@@ -72,7 +72,7 @@ const expected: Readonly<Record<string, Expected>> = {
 		recommended: 'rollback',
 		back: 'medium',
 		target: 1,
-		not: ['2: the rollback that was cut off was leaving it'],
+		not: ['2: the interrupted rollback was reverting it'],
 	},
 	'rollback-hook-failed': {
 		row: 'pending-rollback',
@@ -80,7 +80,7 @@ const expected: Readonly<Record<string, Expected>> = {
 		recommended: 'mark-failed',
 		back: 'high',
 		target: 1,
-		not: ['2: the rollback that was cut off was leaving it'],
+		not: ['2: the interrupted rollback was reverting it'],
 	},
 	'removed-api': {row: 'removed-api', verdict: 'stale', recommended: 'mark-failed', back: null, target: null},
 	'rolled-back-over-lock': {
@@ -88,7 +88,7 @@ const expected: Readonly<Record<string, Expected>> = {
 		recommended: null,
 		back: null,
 		target: null,
-		not: ['2: it was cut off, released by 3', '1: it has the same manifest as 3'],
+		not: ['2: it was interrupted, then replaced by revision 3', '1: it has the same manifest as revision 3'],
 	},
 	'two-failed-upgrades': {
 		row: 'wrong-rollback-target',
@@ -102,13 +102,13 @@ const expected: Readonly<Record<string, Expected>> = {
 		recommended: 'upgrade',
 		back: 'medium',
 		target: 1,
-		not: ['2: it failed, though its status says superseded'],
+		not: ['2: it failed, although its status is superseded'],
 	},
 	'rollback-over-lock-fails': {
 		row: 'immutable-field',
 		recommended: 'upgrade',
 		target: 1,
-		not: ['2: it was cut off, though its status says superseded'],
+		not: ['2: it was interrupted, although its status is superseded'],
 	},
 	'pre-upgrade-hook-failed': {row: 'hook-failed', recommended: 'upgrade', back: 'high', target: 1},
 	'post-upgrade-hook-failed': {row: 'hook-failed', recommended: 'upgrade', back: 'high', target: 1},
@@ -120,7 +120,7 @@ const expected: Readonly<Record<string, Expected>> = {
 		recommended: null,
 		back: null,
 		target: null,
-		not: ['2: it failed', '1: it has the same manifest as 3'],
+		not: ['2: it failed', '1: it has the same manifest as revision 3'],
 	},
 };
 
@@ -171,7 +171,7 @@ describe.each(['helm3', 'helm4'])('recorded with %s', major => {
 			recommended: null,
 			findings: [{row: 'operation-in-progress', options: [{id: 'wait'}]}],
 		});
-		expect(triage.findings[0]?.meaning).toMatch(/^Wait: in 1\d min it counts as cut off\./v);
+		expect(triage.findings[0]?.meaning).toMatch(/^Wait: it is considered stale in 1\d min\./v);
 	});
 
 	it('lays the images of both revisions beside those that run', async () => {
@@ -181,6 +181,6 @@ describe.each(['helm3', 'helm4'])('recorded with %s', major => {
 			[1, 'deployed'],
 		]);
 		expect(match.every(({images}) => images.length > 0 && images.every(({live}) => live !== null))).toBe(true);
-		expect(findings[0]?.evidence.map(({what}) => what)).toContain('4 of 4 objects already equal 2');
+		expect(findings[0]?.evidence.map(({what}) => what)).toContain('4 of 4 resources already match revision 2');
 	});
 });

@@ -162,7 +162,7 @@ describe('what is recommended', () => {
 		for (const option of rollbacks) {
 			expect(option.revision).toBeGreaterThan(0);
 			expect(wordsOf(option)).toMatch(
-				/helm rollback \S+ \d+ .*--history-max=0|set aside first|out of the way first/v,
+				/helm rollback \S+ \d+ .*--history-max=0|removed first|paused first/v,
 			);
 		}
 	});

@@ -58,7 +58,9 @@ describe("an object that is another release's", () => {
 		expect(recommended?.id).toBe('mark-failed');
 		expect(optionOf(lock!, 'rollback')).toMatchObject({
 			risk: 'high',
-			effect: expect.stringContaining('It takes ConfigMap/web-config from release shop/other') as string,
+			effect: expect.stringContaining(
+				'Helm silently takes over ConfigMap/web-config from release shop/other',
+			) as string,
 		});
 	});
 
@@ -71,7 +73,7 @@ describe("an object that is another release's", () => {
 		);
 		const found = findings.find(({row}) => row !== 'stolen-object')!;
 		expect(optionOf(found, 'upgrade')?.needs).toMatch(
-			/^a chart without ConfigMap\/web-config, which release shop\/other has now; then /v,
+			/^a chart without ConfigMap\/web-config, which release shop\/other now owns; then /v,
 		);
 		const [stuck] = triage(
 			ownership(
@@ -79,7 +81,7 @@ describe("an object that is another release's", () => {
 				[{revision: 1, status: 'uninstalling', description: 'Deletion in progress (or silently failed)'}],
 			),
 		).findings;
-		expect(optionOf(stuck!, 'uninstall')?.effect).toMatch(/Helm before 4\.3 deletes ConfigMap\/web-config too/v);
+		expect(optionOf(stuck!, 'uninstall')?.effect).toMatch(/Helm before 4\.3 also deletes ConfigMap\/web-config/v);
 	});
 });
 
@@ -106,7 +108,7 @@ describe('a kind that is gone', () => {
 		expect(target).toMatchObject({
 			revision: 1,
 			passedOver: [
-				{revision: 2, why: expect.stringContaining('names Widget of shop.example.test/v1beta1') as string},
+				{revision: 2, why: expect.stringContaining('uses shop.example.test/v1beta1 Widget') as string},
 			],
 		});
 	});
@@ -114,13 +116,13 @@ describe('a kind that is gone', () => {
 	it('that nobody could look for is named as unknown, and the rollback stays what it was', () => {
 		const found = triage({...discovered({}, cutRollback), apis: {known: false, why: 'failed'}});
 		expect(rowsOf(found)).toEqual(['pending-rollback']);
-		expect(found.unknown).toContainEqual({what: 'which stored APIs are gone: reading it failed', verb: null});
+		expect(found.unknown).toContainEqual({what: 'removed APIs in stored manifests: read failed', verb: null});
 	});
 
 	it('offers to map it, says how, and what nothing takes the place of', () => {
 		const effect = (facts: Facts): string => optionOf(triage(facts).findings[0]!, 'repair')?.effect ?? '';
 		expect(effect(discovered({gone: [gone([2])]}))).toContain(
-			'every Widget of shop.example.test/v1beta1 becomes one of shop.example.test/v1, with the fields that this version wants',
+			'every shop.example.test/v1beta1 Widget is converted to shop.example.test/v1, with the fields that version requires',
 		);
 		expect(
 			effect(
@@ -128,23 +130,21 @@ describe('a kind that is gone', () => {
 					gone: [gone([2], {apiVersion: 'policy/v1beta1', kind: 'PodSecurityPolicy', successor: null})],
 				}),
 			),
-		).toContain(
-			'documents of PodSecurityPolicy of policy/v1beta1 are taken out, since Kubernetes has nothing in its place',
-		);
+		).toContain('policy/v1beta1 PodSecurityPolicy documents are removed, because Kubernetes has no replacement');
 		expect(optionOf(triage(discovered({gone: [gone([2])]})).findings[0]!, 'repair')?.command).toMatch(
 			/^helm-triage repair \S+ --fix=apis /v,
 		);
 		const lost = triage(discovered({gone: [gone([2], {successor: null})]})).findings[0]!;
-		expect(optionOf(lost, 'wait')).toMatchObject({title: 'Install the definition again', command: null});
+		expect(optionOf(lost, 'wait')).toMatchObject({title: 'Reinstall the CRD', command: null});
 	});
 });
 
 describe('what is not known', () => {
 	it('names the right, what is missing without it, and how far a rollback comes', () => {
 		const {unknown} = triage(rights(someRights));
-		expect(unknown).toContainEqual({what: 'why an object is not ready: you may not list pods', verb: 'list pods'});
+		expect(unknown).toContainEqual({what: 'why a resource is not ready: you cannot list pods', verb: 'list pods'});
 		expect(unknown).toContainEqual({
-			what: 'how far a rollback under your name comes: you may not patch deployments.apps',
+			what: 'whether you can complete a rollback: you cannot patch deployments.apps',
 			verb: 'patch deployments.apps',
 		});
 		expect(unknown.map(({what}) => what).join('\n')).not.toMatch(/secrets|events/v);
@@ -168,11 +168,11 @@ describe('what is not known', () => {
 			}),
 		);
 		expect(unknown).toContainEqual({
-			what: 'whether the namespace is being deleted: you may not read it',
+			what: 'whether the namespace is being deleted: permission denied',
 			verb: 'get namespaces',
 		});
 		expect(unknown).toContainEqual({
-			what: 'whether webhooks that must answer have somebody behind them: reading it failed',
+			what: 'whether required admission webhooks are available: read failed',
 			verb: null,
 		});
 		expect(unknown.map(({what}) => what)).not.toContain('whether a quota is used up: not looked at');
@@ -192,7 +192,7 @@ describe('a name without records', () => {
 		);
 		expect(found.findings).toEqual([]);
 		expect(found.unknown).toContainEqual({
-			what: 'whether objects of it are left: you may not read it',
+			what: 'leftover resources of the release: permission denied',
 			verb: 'list ConfigMap',
 		});
 	});
@@ -203,7 +203,7 @@ describe('a last revision that cannot be built', () => {
 		const {target} = triage(discovered({gone: [gone([3, 1])]}, cutRollback));
 		expect(target).toEqual({
 			revision: null,
-			why: 'Helm builds the manifest of 3 for every rollback, and it names Widget of shop.example.test/v1beta1, which the API server serves no more',
+			why: 'Helm builds the manifest of revision 3 for every rollback, and it uses shop.example.test/v1beta1 Widget, which the cluster no longer serves',
 			passedOver: [],
 		});
 	});

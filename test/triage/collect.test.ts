@@ -66,7 +66,7 @@ describe('triageRelease', () => {
 			value: {triage: {recommended: {command: expect.stringContaining('--wait --timeout') as string}}},
 		});
 		expect(result.ok && result.value.triage.unknown.map(({what}) => what)).toContain(
-			'which Helm is here: reading it failed',
+			'the installed Helm version: read failed',
 		);
 	});
 

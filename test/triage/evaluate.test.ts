@@ -25,13 +25,13 @@ describe('triage', () => {
 
 	it('names what nobody read', () => {
 		expect(of(lock).unknown.map(({what}) => what)).toEqual([
-			'how live differs from what Helm stored: not looked at',
-			'whether the objects are ready, and hook Jobs: not looked at',
-			'pods that could run the client of the lock: not looked at',
-			'what you may do: not looked at',
+			'drift from the stored manifest: not checked',
+			'resource readiness and hook Jobs: not checked',
+			'pods that may be running the Helm client: not checked',
+			'your permissions: not checked',
 		]);
 		expect(of(lock, {health: {known: false, why: 'forbidden', verb: 'list pods'}}).unknown).toContainEqual({
-			what: 'whether the objects are ready, and hook Jobs: you may not read it',
+			what: 'resource readiness and hook Jobs: permission denied',
 			verb: 'list pods',
 		});
 	});
@@ -55,22 +55,22 @@ describe('triage', () => {
 		);
 		const found = triage(buildFacts(history));
 		expect(found).toMatchObject({findings: [], lock: null});
-		expect(found.unknown[0]?.what).toContain('what records of Helm 2 hold');
+		expect(found.unknown[0]?.what).toContain('the contents of Helm 2 records');
 	});
 
 	it('counts live objects where they were read, and says so where nothing is to be done', () => {
 		expect(of([{revision: 1}]).live).toBeNull();
 		const {findings, live} = of([{revision: 1}], buildLive({1: ['equal', 'equal']}));
 		expect({findings, live}).toEqual({findings: [], live: {objects: 2, ready: 2, differs: 0, folded: 0, added: 0}});
-		expect(formatLiveSummary({live})).toBe('2 of 2 objects ready, live equals stored');
+		expect(formatLiveSummary({live})).toBe('2 of 2 resources ready, no drift');
 		expect(formatLiveSummary({live: {objects: 1, ready: 1, differs: 0, folded: 3, added: 0}})).toBe(
-			'1 of 1 object ready, live equals stored (3 defaults folded)',
+			'1 of 1 resource ready, no drift (3 defaults ignored)',
 		);
 		expect(formatLiveSummary({live: {objects: 9, ready: 8, differs: 1, folded: 0, added: 0}})).toBe(
-			'8 of 9 objects ready, 1 not as stored',
+			'8 of 9 resources ready, 1 drifted',
 		);
 		expect(formatLiveSummary({live: {objects: 9, ready: 9, differs: 0, folded: 0, added: 1}})).toBe(
-			'9 of 9 objects ready, live equals stored, 1 added by others (drift --all shows it)',
+			'9 of 9 resources ready, no drift, 1 added outside Helm (see drift --all)',
 		);
 		expect(formatLiveSummary({live: null})).toBeNull();
 	});
@@ -117,7 +117,7 @@ describe('the command', () => {
 		const {recommended} = of(lock, {target: null});
 		expect(recommended).toMatchObject({id: 'rollback', command: null});
 		expect(recommended?.needs).toBe(
-			'the cluster that these records came from; there: helm rollback web 1 --namespace=shop --history-max=0 --wait --timeout=5m0s',
+			'access to the cluster these records came from; then run: helm rollback web 1 --namespace=shop --history-max=0 --wait --timeout=5m0s',
 		);
 	});
 
@@ -127,7 +127,7 @@ describe('the command', () => {
 			{revision: 2, name: 'x;rm', status: 'pending-upgrade'},
 		]);
 		expect(recommended?.command).toBeNull();
-		expect(recommended?.needs).toContain('Helm does not take this name');
+		expect(recommended?.needs).toContain('the release name is not valid for Helm');
 	});
 });
 
@@ -146,7 +146,7 @@ describe('the first finding', () => {
 		expect(rowsOf(found)).toEqual(['corrupt-record', 'stale-upgrade-lock']);
 		expect(found.findings[1]?.options.find(({id}) => id === 'rollback')).toMatchObject({
 			command: null,
-			needs: expect.stringContaining('record 3 set aside first') as string,
+			needs: expect.stringContaining('record 3 removed first') as string,
 		});
 	});
 
@@ -213,9 +213,9 @@ describe('a release with an owner', () => {
 			revision: null,
 		});
 		expect(found.findings[0]?.options[0]?.needs).toBe(
-			'Flux out of the way first: suspend its HelmRelease (flux suspend helmrelease)',
+			'Flux paused first: suspend its HelmRelease (flux suspend helmrelease)',
 		);
-		expect(found.findings[0]?.avoid[0]).toContain('Do not act before Flux is paused');
+		expect(found.findings[0]?.avoid[0]).toContain('Do not act until Flux is paused');
 	});
 
 	it('still waits for what runs', () => {

@@ -88,7 +88,7 @@ export const ledgerCases: Readonly<Record<string, Case>> = {
 					severity: 'warning',
 					confidence: 'certain',
 					recommended: 'upgrade',
-					title: 'Record 2 takes 92 % of what the API server stores.',
+					title: 'Revision 2 uses 92 % of the release record size limit.',
 				},
 			],
 			['one at 75 %', of([sized(1, 790_000)]), {severity: 'info', recommended: null}],
@@ -99,7 +99,7 @@ export const ledgerCases: Readonly<Record<string, Case>> = {
 					severity: 'warning',
 					confidence: 'likely',
 					recommended: 'upgrade',
-					title: 'The upgrade was refused: its record would be larger than 1,048,576 bytes.',
+					title: 'Upgrade failed: its release record would exceed 1,048,576 bytes.',
 				},
 			],
 			[
@@ -128,7 +128,7 @@ export const ledgerCases: Readonly<Record<string, Case>> = {
 					severity: 'warning',
 					confidence: 'certain',
 					recommended: 'repair',
-					title: expect.stringMatching(/^This release keeps 25 revisions of .+ together\.$/v) as string,
+					title: expect.stringMatching(/^This release has 25 revisions totaling .+\.$/v) as string,
 				},
 			],
 			['a few more than Helm keeps', of(many(12)), {severity: 'info', recommended: null}],
@@ -159,7 +159,7 @@ export const ledgerCases: Readonly<Record<string, Case>> = {
 					severity: 'warning',
 					confidence: 'certain',
 					recommended: 'upgrade',
-					title: 'The name is in use: 1 is deployed.',
+					title: 'The release name is in use: revision 1 is deployed.',
 				},
 			],
 			[
@@ -195,7 +195,7 @@ export const ledgerCases: Readonly<Record<string, Case>> = {
 					severity: 'warning',
 					confidence: 'likely',
 					recommended: 'rollback',
-					title: '3 failed, and a plain rollback would go to 2, which failed too.',
+					title: 'Revision 3 failed, and a plain rollback would pick revision 2, which also failed.',
 				},
 			],
 			[
@@ -228,7 +228,7 @@ export const ledgerCases: Readonly<Record<string, Case>> = {
 			[
 				'a failure above one that was cut off',
 				of([{revision: 1}, {revision: 2, status: 'pending-upgrade'}, {revision: 3, status: 'failed'}]),
-				{title: '3 failed, and a plain rollback would go to 2, which did not complete.'},
+				{title: 'Revision 3 failed, and a plain rollback would pick revision 2, which did not complete.'},
 			],
 			[
 				'a rollback that pruned where it went',
@@ -241,17 +241,13 @@ export const ledgerCases: Readonly<Record<string, Case>> = {
 					severity: 'warning',
 					confidence: 'certain',
 					recommended: null,
-					title: 'The rollback to 2 pruned 2 itself: no record of it is left.',
+					title: 'Rollback to revision 2 pruned that revision from the history.',
 				},
 			],
 			[
 				'a log that says that a revision is not there',
 				of([{revision: 7, status: 'superseded'}, {revision: 8}], buildLog('Error: release has no 2 version')),
-				{
-					confidence: 'certain',
-					recommended: null,
-					title: 'The rollback went to 2, and there is no record of it.',
-				},
+				{confidence: 'certain', recommended: null, title: 'Rollback failed: revision 2 does not exist.'},
 			],
 			[
 				'the same under a failure',
@@ -302,7 +298,7 @@ export const ledgerCases: Readonly<Record<string, Case>> = {
 					severity: 'warning',
 					confidence: 'certain',
 					recommended: null,
-					title: 'Flux manages this release: what is done by hand does not stay.',
+					title: 'Flux manages this release: manual changes will be reverted.',
 				},
 			],
 			[
@@ -311,7 +307,7 @@ export const ledgerCases: Readonly<Record<string, Case>> = {
 				{
 					severity: 'warning',
 					recommended: 'upgrade',
-					title: 'The upgrade to 2 failed: its flags do not go together with each other or with this Helm.',
+					title: 'Upgrade to revision 2 failed: its flags conflict or do not suit this Helm version.',
 				},
 			],
 			[
@@ -332,7 +328,7 @@ export const ledgerCases: Readonly<Record<string, Case>> = {
 						'Error: UPGRADE FAILED: Operation cannot be fulfilled on deployments.apps "web": the object has been modified; please apply your changes to the latest version and try again',
 					),
 				),
-				{title: 'The upgrade failed: somebody else changed an object at the same time.'},
+				{title: 'Upgrade failed: a resource was modified concurrently.'},
 			],
 			[
 				'two programs, minutes apart',
@@ -348,12 +344,12 @@ export const ledgerCases: Readonly<Record<string, Case>> = {
 			[
 				'Helm 3 over a record of Helm 4',
 				of([{revision: 1, status: 'superseded', applyMethod: 'ssa'}, {revision: 2}]),
-				{confidence: 'certain', title: 'Helm 3 wrote 2 over what Helm 4 had applied.'},
+				{confidence: 'certain', title: 'Helm 3 wrote revision 2 of a release previously applied by Helm 4.'},
 			],
 			[
 				'Helm 3 over objects of Helm 4',
 				of([{revision: 1, status: 'superseded'}, {revision: 2}], patched(60)),
-				{confidence: 'likely', title: 'Helm 3 wrote 2 over what Helm 4 had applied.'},
+				{confidence: 'likely', title: 'Helm 3 wrote revision 2 of a release previously applied by Helm 4.'},
 			],
 		],
 		quiet: [

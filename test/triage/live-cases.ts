@@ -155,7 +155,7 @@ export const liveCases: Readonly<Record<string, Case>> = {
 					severity: 'critical',
 					confidence: 'certain',
 					recommended: 'repair',
-					title: 'ConfigMap/web-config belongs to release shop/other now, and this release still lists it.',
+					title: 'ConfigMap/web-config now belongs to release shop/other, but is still in this release.',
 				},
 			],
 			[
@@ -175,7 +175,7 @@ export const liveCases: Readonly<Record<string, Case>> = {
 					confidence: 'cannot-tell',
 					recommended: null,
 					meaning:
-						'Whether release shop/other still has it is not known: reading its newest record settles it. Until then take it for in use.',
+						'It is unknown whether release shop/other still uses the resource. Assume that it does until you have checked its latest revision.',
 				},
 			],
 			[
@@ -183,7 +183,7 @@ export const liveCases: Readonly<Record<string, Case>> = {
 				ownership([owned({kind: 'controller', by: 'Operator/main', reference: true})]),
 				{
 					confidence: 'certain',
-					title: 'ConfigMap/web-config belongs to Operator/main now, and this release still lists it.',
+					title: 'ConfigMap/web-config now belongs to Operator/main, but is still in this release.',
 				},
 			],
 			[
@@ -198,7 +198,7 @@ export const liveCases: Readonly<Record<string, Case>> = {
 					twoRevisions,
 					{helm: toKnown(helm3)},
 				),
-				{title: '2 objects belong to somebody else now, and this release still lists them.'},
+				{title: '2 resources now have another owner, but are still in this release.'},
 			],
 		],
 		quiet: [
@@ -235,7 +235,7 @@ export const liveCases: Readonly<Record<string, Case>> = {
 					severity: 'critical',
 					confidence: 'certain',
 					recommended: 'repair',
-					title: 'Widget of shop.example.test/v1beta1 is served no more, and 2 stores it.',
+					title: 'The cluster no longer serves shop.example.test/v1beta1 Widget, used by revision 2.',
 				},
 			],
 			[
@@ -244,7 +244,7 @@ export const liveCases: Readonly<Record<string, Case>> = {
 				{
 					severity: 'critical',
 					recommended: 'mark-failed',
-					title: 'The rollback to 1 cannot end: Widget of shop.example.test/v1beta1 is served no more.',
+					title: 'Rollback to revision 1 is stuck: the cluster no longer serves shop.example.test/v1beta1 Widget.',
 				},
 			],
 			[
@@ -271,7 +271,7 @@ export const liveCases: Readonly<Record<string, Case>> = {
 				{
 					severity: 'info',
 					recommended: null,
-					title: 'A rollback to 1 would stay pending: Widget of shop.example.test/v1beta1 is served no more.',
+					title: 'A rollback to revision 1 would hang: shop.example.test/v1beta1 Widget is no longer served.',
 				},
 			],
 			[
@@ -308,7 +308,7 @@ const right = (
 	resource: string,
 	allowed: boolean | null,
 	needed: Permission['needed'] = 'triage',
-): Permission => ({verb, resource, namespace: 'shop', allowed, needed, without: 'why an object is not ready'});
+): Permission => ({verb, resource, namespace: 'shop', allowed, needed, without: 'why a resource is not ready'});
 
 /** Facts where the person's rights were asked. */
 export const rights = (list: readonly Permission[], inputs: readonly RecordInput[] = twoRevisions): Facts =>
@@ -348,7 +348,7 @@ export const someRights: readonly Permission[] = [
 /** A workload that its controller gives pods, and why it may not; the last revision failed or not. */
 export const withoutPods = (words: string, last: RecordInput): Facts => {
 	const object = buildObject('equal progressing', 0);
-	const reason = `0 of 2 replicas are updated; its pods are refused: FailedCreate: ${words}`;
+	const reason = `0 of 2 replicas are updated; pods cannot be created: FailedCreate: ${words}`;
 	return buildFacts(
 		buildHistory({revision: 1, status: last.status === 'failed' ? 'deployed' : 'superseded'}, last),
 		liveOf(2, [{...object, health: {...object.health!, reason}}]),
@@ -378,7 +378,7 @@ export const liveFires: Readonly<Record<string, Case>> = {
 					severity: 'warning',
 					confidence: 'certain',
 					recommended: 'wait',
-					title: 'Namespace shop is being deleted, and the release with it.',
+					title: 'Namespace shop is being deleted, along with the release.',
 				},
 			],
 			[
@@ -387,7 +387,7 @@ export const liveFires: Readonly<Record<string, Case>> = {
 				{
 					severity: 'warning',
 					recommended: 'wait',
-					title: 'Webhook guard.example.test must answer before the next write, and nobody is behind it.',
+					title: 'Webhook guard.example.test is unavailable and will block the next write.',
 				},
 			],
 			[
@@ -398,7 +398,7 @@ export const liveFires: Readonly<Record<string, Case>> = {
 			[
 				'a quota without room',
 				around(fullQuota),
-				{severity: 'info', recommended: null, title: 'Quota small has no room for more configmaps.'},
+				{severity: 'info', recommended: null, title: 'ResourceQuota small is exhausted for configmaps.'},
 			],
 			[
 				'an upgrade that a quota refused, which has no room yet',
@@ -412,7 +412,7 @@ export const liveFires: Readonly<Record<string, Case>> = {
 					severity: 'warning',
 					confidence: 'certain',
 					recommended: 'upgrade',
-					title: 'The pods of Deployment/web-0 are not let in: the quota of the namespace is used up.',
+					title: 'Pods of Deployment/web-0 are rejected: the namespace quota is exhausted.',
 				},
 			],
 			[
@@ -451,7 +451,7 @@ export const liveFires: Readonly<Record<string, Case>> = {
 					severity: 'info',
 					confidence: 'certain',
 					recommended: null,
-					title: 'You may not list pods in shop, and 1 more right is missing.',
+					title: 'You cannot list pods in shop, and 1 more permission is missing.',
 				},
 			],
 			[
@@ -483,7 +483,11 @@ export const liveFires: Readonly<Record<string, Case>> = {
 			[
 				'one that another object owns: it is not to be adopted',
 				inTheWay({kind: 'controller', by: 'Operator/main', reference: true}),
-				{recommended: null, meaning: 'Operator/main made it: a chart that ships it too fights with that one.'},
+				{
+					recommended: null,
+					meaning:
+						'Operator/main created the resource and would conflict with a chart that also includes it.',
+				},
 			],
 			[
 				'one that a tool manages',
@@ -506,7 +510,7 @@ export const liveFires: Readonly<Record<string, Case>> = {
 					severity: 'warning',
 					confidence: 'certain',
 					recommended: 'upgrade',
-					title: 'No record of web is left, and 2 objects carry its marks.',
+					title: 'web has no release records, but 2 of its resources still exist.',
 				},
 			],
 			[
@@ -559,7 +563,7 @@ export const liveFires: Readonly<Record<string, Case>> = {
 					severity: 'critical',
 					confidence: 'certain',
 					recommended: 'wait',
-					title: 'web was uninstalled, and 1 object of it cannot go: it is held by example.test/guard.',
+					title: 'web was uninstalled, but 1 resource is stuck terminating on example.test/guard.',
 				},
 			],
 			[

@@ -83,23 +83,23 @@ describe('a lock whose client was looked for', () => {
 			severity: 'info',
 			confidence: 'certain',
 			recommended: null,
-			title: 'The upgrade that makes 2 began 1 h ago and is at work.',
+			title: 'The upgrade (revision 2) started 1 h ago and is still running.',
 		});
-		expect(told(finding)).toContain('helm wrote ConfigMap/shop/web, 5 s ago (two samples)');
+		expect(told(finding)).toContain('helm updated ConfigMap/shop/web, 5 s ago (lock watch)');
 		expect(ways(finding)).toEqual(['wait']);
 	});
 
 	it('stays likely where nothing moved', () => {
 		const finding = first(upgrade, {samples: toKnown({seconds: 20, objects: 3, moved: []})});
 		expect(finding).toMatchObject({row: 'stale-upgrade-lock', confidence: 'likely', recommended: 'rollback'});
-		expect(told(finding)).toContain('which proves nothing');
+		expect(told(finding)).toContain('but Helm may still be waiting');
 	});
 
 	it('is cut off for certain, however young, where its pod was seen ended', () => {
 		const finding = first(upgrade, {now: 120, runners: runner({})});
 		expect(finding).toMatchObject({row: 'stale-upgrade-lock', confidence: 'certain', recommended: 'rollback'});
 		expect(told(finding)).toContain(
-			'pod ci/job-1 (a GitLab runner) works on this release by its command; it ended, 1 min ago (pods)',
+			'pod ci/job-1 (a GitLab runner) targets this release; it terminated, 1 min ago (pods)',
 		);
 	});
 
@@ -107,7 +107,7 @@ describe('a lock whose client was looked for', () => {
 		expect(first(upgrade, {runners: runner({state: 'running', ended: null})})).toMatchObject({
 			row: 'operation-in-progress',
 			recommended: null,
-			title: 'The upgrade that makes 2 began 1 h ago, and the pod that works on it still runs.',
+			title: 'The upgrade (revision 2) started 1 h ago, and its client pod is still running.',
 		});
 	});
 
@@ -127,13 +127,13 @@ describe('a lock whose client was looked for', () => {
 			{now: 120, runners: restarted},
 		);
 		expect(finding).toMatchObject({row: 'stale-upgrade-lock', confidence: 'certain'});
-		expect(told(finding)).toContain('later than the record');
+		expect(told(finding)).toContain('after the record was created');
 	});
 
 	it('is no more than likely cut off where a runner that may have been it ended', () => {
 		const finding = first(upgrade, {runners: runner({tie: 'time'})});
 		expect(finding).toMatchObject({row: 'stale-upgrade-lock', confidence: 'likely'});
-		expect(told(finding)).toContain('so that its client may have been in there');
+		expect(told(finding)).toContain('was running when the record was created and may have run Helm');
 		expect(first(upgrade, {now: 120, runners: runner({tie: 'time'})})).toMatchObject({
 			row: 'operation-in-progress',
 			recommended: null,
@@ -145,7 +145,7 @@ describe('a lock whose client was looked for', () => {
 			buildFacts(buildHistory(...upgrade), {runners: {known: false, why: 'forbidden', verb: 'list pods'}}),
 		);
 		expect(unknown).toContainEqual({
-			what: 'pods that could run the client of the lock: you may not read it',
+			what: 'pods that may be running the Helm client: permission denied',
 			verb: 'list pods',
 		});
 		const {unknown: some} = triage(
@@ -172,25 +172,25 @@ describe('the way back from a cut off upgrade', () => {
 			'a pre-upgrade hook that started',
 			[{revision: 1}, {...pending, hooks: [hookOf('pre-upgrade', at(5))]}],
 			{},
-			'Job/migrate ran or may have run for 2',
+			'Job/migrate may have run for revision 2',
 		],
 		[
 			'a post-upgrade hook that started',
 			[{revision: 1}, {...pending, hooks: [hookOf('post-upgrade', at(5))]}],
 			{},
-			'Job/migrate ran or may have run for 2',
+			'Job/migrate may have run for revision 2',
 		],
 		[
 			'a claim that only the pending revision has',
 			[{revision: 1}, {...pending, manifest: manifestOf('PersistentVolumeClaim', 'data')}],
 			{},
-			'It deletes PersistentVolumeClaim/data',
+			'The rollback deletes PersistentVolumeClaim/data',
 		],
 		[
 			'a kind of the pending revision that is gone',
 			upgrade,
 			{apis: gone([2])},
-			'The API server serves Widget of example.test/v1beta1 no more, which 2 names',
+			'The cluster no longer serves example.test/v1beta1 Widget, which revision 2 uses',
 		],
 		['a body that was not read', [{revision: 1}, {...pending}], {readErrors: true}, 'was not read'],
 	] as const)(
@@ -250,10 +250,7 @@ describe('the way back from a cut off upgrade', () => {
 		expect(found.target).toMatchObject({
 			revision: 1,
 			passedOver: [
-				{
-					revision: 2,
-					why: 'its manifest names Widget of example.test/v1beta1, which the API server serves no more',
-				},
+				{revision: 2, why: 'its manifest uses example.test/v1beta1 Widget, which the cluster no longer serves'},
 			],
 		});
 	});
@@ -276,18 +273,22 @@ describe('completing', () => {
 	});
 
 	it('is offered with what is missing for proof where nobody could look', () => {
-		expect(first(upgrade).options.find(({id}) => id === 'complete')?.needs).toContain('not looked at');
-		expect(first(upgrade, forbidden).options.find(({id}) => id === 'complete')?.needs).toContain('not looked at');
+		expect(first(upgrade).options.find(({id}) => id === 'complete')?.needs).toContain(
+			'its resources were not checked',
+		);
+		expect(first(upgrade, forbidden).options.find(({id}) => id === 'complete')?.needs).toContain(
+			'its resources were not checked',
+		);
 		expect(
 			first(upgrade, buildLive({2: ['equal', 'unknown']})).options.find(({id}) => id === 'complete')?.needs,
-		).toContain('not all read');
+		).toContain('some resources could not be read');
 	});
 
 	it('is the way for a rollback of which all is live and ready', () => {
 		expect(first(rollback, buildLive({3: ['equal'], 2: ['differs'], 1: ['equal']}))).toMatchObject({
 			row: 'pending-rollback',
 			recommended: 'complete',
-			title: 'The rollback to 1 went through, but its last write was lost.',
+			title: 'Rollback to revision 1 finished, but its status is still pending.',
 		});
 	});
 
@@ -346,13 +347,13 @@ describe('a first install that did not end', () => {
 		expect(ways(finding).includes('uninstall')).toBe(offered);
 		expect(finding.recommended).toBe('mark-failed');
 		expect(
-			finding.avoid.some(text => text.startsWith('Do not uninstall: the manifest holds PersistentVolumeClaim')),
+			finding.avoid.some(text => text.startsWith('Do not uninstall: it would delete PersistentVolumeClaim')),
 		).toBe(!offered);
 	});
 
 	it('names a claim that is there', () => {
 		expect(told(first([install], liveOf(1, [claim('equal')])))).toContain(
-			'PersistentVolumeClaim/data is there: an uninstall would delete it',
+			'PersistentVolumeClaim/data exists: an uninstall would delete it',
 		);
 	});
 });
@@ -379,7 +380,7 @@ describe('images', () => {
 				: live.drift;
 		const found = triage(buildFacts(buildHistory(...upgrade), {...live, drift}));
 		expect(told(found.findings[0]!)).toContain(
-			'container app of Deployment/web-0 runs registry.example.test/app:2, the image of 2; 1 has registry.example.test/app:1 (live objects)',
+			'container app of Deployment/web-0 uses registry.example.test/app:2 from revision 2; revision 1 has registry.example.test/app:1 (live resources)',
 		);
 		expect(found.match.map(({revision, status, images}) => [revision, status, images])).toEqual([
 			[
@@ -411,7 +412,7 @@ describe('images', () => {
 
 	it('of nobody are told as such', () => {
 		expect(told(first(upgrade, liveOf(2, [stored('registry.example.test/app:3')])))).toContain(
-			'the image of none: 2 has registry.example.test/app:3',
+			'which matches no revision: revision 2 has registry.example.test/app:3',
 		);
 	});
 });

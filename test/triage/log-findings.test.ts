@@ -64,7 +64,9 @@ describe('a log beside the records', () => {
 			ranOut,
 		);
 		expect(brief(found)[0]).toBe('wait-timed-out info likely');
-		expect(found.findings[0]?.title).toBe('The log tells of 2, which is over: the wait ran out.');
+		expect(found.findings[0]?.title).toBe(
+			'The log is about an earlier failure, in revision 2: timed out waiting for resources.',
+		);
 	});
 
 	it('is a warning where it tells of what leaves no record, never certain', () => {
@@ -87,7 +89,9 @@ describe('a log beside the records', () => {
 		const found = of(healthy, 'Error: UPGRADE FAILED: "web" has no deployed releases');
 		expect(brief(found)[0]).toBe('no-deployed-release warning likely');
 		expect(found.recommended).toBeNull();
-		expect(found.findings[0]?.title).toBe('2 is deployed here: what the log tells of was run somewhere else.');
+		expect(found.findings[0]?.title).toBe(
+			'Revision 2 is deployed here: the command in the log ran somewhere else.',
+		);
 	});
 
 	it('of another release, or of this one in another namespace, is none', () => {
@@ -124,9 +128,9 @@ describe('a log without any record', () => {
 		});
 		expect(brief(found)).toEqual(['no-deployed-release critical likely']);
 		expect(found.findings[0]).toMatchObject({
-			title: 'There is no release web in namespace shop; there is one elsewhere.',
+			title: 'There is no release web in namespace shop, but one exists elsewhere.',
 			meaning:
-				'It is in namespace staging and namespace shop as ConfigMaps: whoever ran this looked in the wrong place.',
+				'The release is in namespace staging and namespace shop as ConfigMaps: the command used the wrong namespace or storage driver.',
 			recommended: null,
 		});
 	});

@@ -11,16 +11,16 @@ const note = {
 describe('the runbook in Markdown', () => {
 	it('is a table of every row', () => {
 		const lines = formatRuleIndexMarkdown(runbookRules, new Map()).split('\n');
-		expect(lines.slice(0, 2)).toEqual(['| row | severity | situation |', '| --- | --- | --- |']);
+		expect(lines.slice(0, 2)).toEqual(['| rule | severity | situation |', '| --- | --- | --- |']);
 		expect(lines.slice(2)).toHaveLength(runbookRules.length);
 		expect(lines).toContain('| `values-lost` | warning | Values were lost |');
 	});
 
 	it('has a column for notes where there are some, each on one line', () => {
 		const lines = formatRuleIndexMarkdown(runbookRules, new Map([['drift', note]])).split('\n');
-		expect(lines[0]).toBe('| row | severity | situation | your team |');
+		expect(lines[0]).toBe('| rule | severity | situation | team notes |');
 		expect(lines.find(line => line.startsWith('| `drift`'))).toBe(
-			String.raw`| ${'`drift`'} | warning | Live differs from the records | Ask first. Then \| act. |`,
+			String.raw`| ${'`drift`'} | warning | Live resources have drifted | Ask first. Then \| act. |`,
 		);
 		expect(new Set(lines.map(line => line.replaceAll(String.raw`\|`, '').split('|').length))).toEqual(new Set([6]));
 	});
@@ -28,7 +28,7 @@ describe('the runbook in Markdown', () => {
 	it.each(runbookRules.map(({id}) => id))('has a page of %s, with all its words', id => {
 		const row = runbookRules.find(candidate => candidate.id === id)!;
 		const page = formatRuleMarkdown(row, null);
-		expect(page.startsWith(`# ${row.title}\n\n\`${id}\`, ${row.severity}\n\n## What it means\n\n`)).toBe(true);
+		expect(page.startsWith(`# ${row.title}\n\n\`${id}\`, ${row.severity}\n\n## Meaning\n\n`)).toBe(true);
 		for (const text of [
 			row.page.meaning,
 			row.page.impact,
@@ -40,13 +40,13 @@ describe('the runbook in Markdown', () => {
 			expect(page).toContain(text);
 		}
 
-		expect(page).not.toContain('From your team');
+		expect(page).not.toContain('Team notes');
 	});
 
 	it("puts the team's note first, its commands in a fence that they cannot close", () => {
 		const page = formatRuleMarkdown(runbookRules[0]!, note);
 		expect(page).toContain(
-			'\n\n## From your team\n\nAsk first.\nThen | act.\n\n- <https://wiki.example.com/a>\n\n````sh\necho ```\nkubectl get pods\n````\n\n## What it means\n\n',
+			'\n\n## Team notes\n\nAsk first.\nThen | act.\n\n- <https://wiki.example.com/a>\n\n````sh\necho ```\nkubectl get pods\n````\n\n## Meaning\n\n',
 		);
 	});
 

@@ -104,13 +104,13 @@ const cases: Readonly<Record<(typeof situations)[number], Case>> = {
 		decides: 'the age of the lock',
 		there: of(cut),
 		away: of(cut, floor),
-		settles: /live objects and hook Jobs/v,
+		settles: /live resources and hook Jobs/v,
 	},
 	'first-install-stuck': {
 		decides: 'the age of the lock',
 		there: of([{revision: 1, status: 'pending-install'}]),
 		away: of([{revision: 1, status: 'pending-install'}], floor),
-		settles: /live objects and hook Jobs/v,
+		settles: /live resources and hook Jobs/v,
 	},
 	'no-deployed-release': {
 		decides: 'whether the name is elsewhere',
@@ -119,13 +119,13 @@ const cases: Readonly<Record<(typeof situations)[number], Case>> = {
 			...nowhere,
 			elsewhere: {known: false, why: 'forbidden', verb: 'list secrets in all namespaces'},
 		}),
-		settles: /missing right: list secrets in all namespaces/v,
+		settles: /missing permission: list secrets in all namespaces/v,
 	},
 	'wait-timed-out': {
 		decides: 'what is ready by now',
 		there: of(failed('context deadline exceeded'), buildLive({2: ['equal failed']})),
 		away: of(failed('context deadline exceeded'), forbidden),
-		settles: /whether the objects of 2 are live and ready/v,
+		settles: /whether revision 2 is applied and ready/v,
 	},
 	'ownership-refused': told(
 		'Unable to continue with update: Service "web" in namespace "shop" exists and cannot be imported into the current release: invalid ownership metadata',
@@ -137,7 +137,7 @@ const cases: Readonly<Record<(typeof situations)[number], Case>> = {
 		decides: 'a record that holds the name',
 		there: of([{revision: 1}], inUse),
 		away: buildFacts(historyOf(), inUse),
-		settles: /whether there is a release web elsewhere/v,
+		settles: /whether release web exists elsewhere/v,
 	},
 	'removed-api': {
 		decides: 'discovery',
@@ -153,7 +153,7 @@ const cases: Readonly<Record<(typeof situations)[number], Case>> = {
 		decides: 'the age of the lock',
 		there: of(cutRollback),
 		away: of(cutRollback, floor),
-		settles: /live objects and hook Jobs/v,
+		settles: /live resources and hook Jobs/v,
 	},
 	'uninstall-stuck': {
 		decides: 'the age of the uninstall',
@@ -171,19 +171,19 @@ const cases: Readonly<Record<(typeof situations)[number], Case>> = {
 		decides: 'what is ready by now',
 		there: of(twice, buildLive({3: ['equal failed']})),
 		away: of(twice, forbidden),
-		settles: /whether the objects of 3 are live and ready/v,
+		settles: /whether revision 3 is applied and ready/v,
 	},
 	drift: {
 		decides: 'the live object',
 		there: of([{revision: 1}], buildLive({1: ['equal', 'missing']})),
 		away: of([{revision: 1}], buildLive({1: ['equal', 'unseen']})),
-		settles: /kubectl get on the cluster/v,
+		settles: /check with kubectl get/v,
 	},
 	'stolen-object': {
 		decides: 'whether the other release still has it',
 		there: ownership([owned(other('yes'))]),
 		away: ownership([owned(other('unknown'))]),
-		settles: /reading its newest record settles it/v,
+		settles: /until you have checked its latest revision/v,
 	},
 	'final-write-lost': {
 		decides: 'whether all of it is live and ready',
@@ -306,7 +306,7 @@ describe.each(runbookRules)('$id', row => {
 		} else {
 			expect(finding).toMatchObject({confidence: 'cannot-tell', recommended: null});
 			expect(wordsOf(finding!)).toMatch(found.settles);
-			expect(finding!.evidence.some(({seen}) => !seen) || /settles|settle it/v.test(wordsOf(finding!))).toBe(
+			expect(finding!.evidence.some(({seen}) => !seen) || /check with kubectl get/v.test(wordsOf(finding!))).toBe(
 				true,
 			);
 		}

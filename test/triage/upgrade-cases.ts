@@ -45,18 +45,18 @@ export const upgradeCases: Readonly<Record<string, Case>> = {
 					severity: 'warning',
 					confidence: 'likely',
 					recommended: 'upgrade',
-					title: '1 value that 1 was given is missing in 2.',
+					title: '1 value set in revision 1 is missing from revision 2.',
 				},
 			],
 			[
 				'all of them gone, in a failed upgrade',
 				facts({...given, status: 'deployed'}, {...emptied, status: 'failed', config: {}}),
-				{title: '2 values that 1 was given are missing in 2.'},
+				{title: '2 values set in revision 1 are missing from revision 2.'},
 			],
 			[
 				'a loss that was repeated',
 				facts(given, {...emptied, status: 'superseded'}, {...emptied, revision: 3}),
-				{title: '1 value that 1 was given is missing in 3.'},
+				{title: '1 value set in revision 1 is missing from revision 3.'},
 			],
 			[
 				'a key that the chart has no default for',
@@ -91,7 +91,7 @@ export const upgradeCases: Readonly<Record<string, Case>> = {
 			[
 				'an object that is gone',
 				facts(old, without),
-				{severity: 'warning', recommended: null, title: 'The upgrade to 2 deleted Service/web.'},
+				{severity: 'warning', recommended: null, title: 'Upgrade to revision 2 deleted Service/web.'},
 			],
 			[
 				'a claim',
@@ -99,17 +99,17 @@ export const upgradeCases: Readonly<Record<string, Case>> = {
 					{...old, manifest: object('ConfigMap', 'web') + object('PersistentVolumeClaim', 'data')},
 					without,
 				),
-				{meaning: expect.stringContaining('What was in it is gone too') as string},
+				{meaning: expect.stringContaining('Their data is lost too') as string},
 			],
 			[
 				'an object that was to be kept',
 				facts({...old, manifest: object('ConfigMap', 'web') + object('Service', 'web', kept)}, without),
-				{severity: 'info', title: 'The upgrade to 2 let go of Service/web, kept by policy.'},
+				{severity: 'info', title: 'Upgrade to revision 2 orphaned Service/web (keep policy).'},
 			],
 			[
 				'a very long name',
 				facts({...old, manifest: object('ConfigMap', 'web') + object('Service', 'w'.repeat(90))}, without),
-				{title: 'The upgrade to 2 deleted 1 Service.'},
+				{title: 'Upgrade to revision 2 deleted 1 Service.'},
 			],
 		],
 		quiet: [
@@ -154,7 +154,7 @@ export const upgradeCases: Readonly<Record<string, Case>> = {
 				{
 					severity: 'warning',
 					recommended: null,
-					title: 'The rollback to 1 changed nothing: 2 held the same objects.',
+					title: 'Rollback to revision 1 changed nothing: revision 2 had the same manifest.',
 				},
 			],
 			[

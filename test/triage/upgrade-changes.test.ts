@@ -10,27 +10,29 @@ describe('what an upgrade changed', () => {
 		const [finding] = findings;
 		expect(finding?.row).toBe('values-lost');
 		expect(finding?.evidence.map(({what}) => what)).toContain(
-			"replicas: 3 in 1; not given in 2, where it is 1, the chart's default",
+			'replicas: 3 in revision 1; not set in revision 2, so the chart default (1) applies',
 		);
 		expect(recommended).toMatchObject({id: 'upgrade', command: null});
 		expect(recommended?.needs).toContain(
-			'the values of 1 in a file that only you can read: helm-triage show web@1 values --recover=values-1.yaml --context=eu --namespace=shop; then the chart',
+			'the values of revision 1 in a private file: helm-triage show web@1 values --recover=values-1.yaml --context=eu --namespace=shop; then your chart',
 		);
 		expect(recommended?.needs).toContain('without --reuse-values');
 	});
 
 	it('says where a lost value has no default', () => {
 		expect(first('values-lost', 3).findings[0]?.evidence.map(({what}) => what)).toContain(
-			'extra: x in 1; not given in 2, where it has no value, as the chart has no default',
+			'extra: x in revision 1; not set in revision 2, and the chart has no default',
 		);
 	});
 
 	it('names the objects, the policy and the revisions that hold them', () => {
 		const evidence = (index: number): readonly string[] =>
 			first('objects-deleted-by-upgrade', index).findings[0]!.evidence.map(({what}) => what);
-		expect(evidence(0)).toContain('Service/shop/web: not in 2; keep was not set, so it was deleted; in 1');
+		expect(evidence(0)).toContain(
+			'Service/shop/web: not in revision 2; deleted (no keep policy); revisions that have it: 1',
+		);
 		expect(evidence(2)).toContain(
-			'Service/shop/web: not in 2; helm.sh/resource-policy: keep was set, so it stays; in 1',
+			'Service/shop/web: not in revision 2; kept by helm.sh/resource-policy: keep; revisions that have it: 1',
 		);
 	});
 

@@ -105,7 +105,7 @@ describe('ownership', () => {
 		);
 		expect(triage.findings[0]).toMatchObject({row: 'ownership-refused', recommended: 'adopt'});
 		expect(triage.findings[0]?.evidence).toContainEqual({
-			what: 'live now: it carries no marks of Helm, and neither another object nor a tool is named as its owner',
+			what: 'live resource: it has no Helm ownership metadata, owner reference or managing tool',
 			where: 'ConfigMap/payments/api-config',
 			seen: true,
 			revision: null,
@@ -334,7 +334,9 @@ describe('what keeps a release', () => {
 			ok(kind === 'HelmChart' ? [chart] : []),
 		);
 		expect(await around(session)).toMatchObject({
-			gitOpsOwners: [{tool: 'k3s', mark: 'HelmChart kube-system/api keeps this release', where: 'live objects'}],
+			gitOpsOwners: [
+				{tool: 'k3s', mark: 'HelmChart kube-system/api manages this release', where: 'live resources'},
+			],
 		});
 	});
 
@@ -349,7 +351,7 @@ describe('what keeps a release', () => {
 			return namespace === null ? forbidden : ok([{metadata: {name: 'api', namespace: 'payments'}}]);
 		});
 		expect(await around(session)).toMatchObject({
-			gitOpsOwners: [{tool: 'flux', mark: 'HelmRelease payments/api keeps this release'}],
+			gitOpsOwners: [{tool: 'flux', mark: 'HelmRelease payments/api manages this release'}],
 		});
 		expect(asked).toEqual([null, 'payments']);
 	});

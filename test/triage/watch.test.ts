@@ -55,15 +55,15 @@ describe('a lock that is watched', () => {
 		const {steps, result} = await run(session);
 		expect(slept).toEqual([1000, 1000, 1000]);
 		expect(progressOf(steps)).toEqual([
-			'watching whether anything moves, 3 s left',
-			'watching whether anything moves, 2 s left',
-			'watching whether anything moves, 1 s left',
+			'watching for Helm activity, 3 s left',
+			'watching for Helm activity, 2 s left',
+			'watching for Helm activity, 1 s left',
 		]);
 		const partial = steps.filter(step => step.kind === 'partial');
 		expect(partial.map(({value}) => value.triage.verdict)).toEqual(['stale']);
 		expect(rowOf(result)).toBe('stale-upgrade-lock');
 		expect(result.ok && result.value.triage.findings[0]?.evidence.map(({what}) => what).join('\n')).toContain(
-			'nothing moved in 3 s: the records and 4 objects of the manifest stayed as they were',
+			'no changes to the release records or 4 resources in 3 s, but Helm may still be waiting',
 		);
 		expect(result).toMatchObject({value: {triage: {findings: [{confidence: 'likely'}]}}});
 	});
@@ -181,7 +181,7 @@ describe('pods that run the client', () => {
 		);
 		expect(result).toMatchObject({ok: true, value: {triage: {verdict: 'held'}}});
 		expect(result.ok && result.value.triage.findings[0]?.evidence.map(({what}) => what).join('\n')).toContain(
-			'pod gitlab-runner/deploy (a pod that runs Helm) works on this release by its command',
+			'pod gitlab-runner/deploy (a pod that runs Helm) targets this release',
 		);
 	});
 
@@ -191,12 +191,12 @@ describe('pods that run the client', () => {
 		);
 		expect(result).toMatchObject({ok: true, value: {triage: {verdict: 'stale'}}});
 		expect(result.ok && result.value.triage.unknown).toContainEqual({
-			what: expect.stringMatching(/^pods that could run the client, in \d+ namespaces/v) as string,
+			what: expect.stringMatching(/^possible Helm client pods in \d+ namespaces/v) as string,
 			verb: 'list pods',
 		});
 		const {result: none} = await withPods(() => fail('forbidden', 'You may not list pods.'));
 		expect(none.ok && none.value.triage.unknown).toContainEqual({
-			what: 'pods that could run the client of the lock: you may not read it',
+			what: 'pods that may be running the Helm client: permission denied',
 			verb: 'list pods',
 		});
 	});
@@ -209,7 +209,7 @@ describe('pods that run the client', () => {
 		});
 		expect(limits.every(limit => limit !== null && limit <= 500)).toBe(true);
 		expect(result.ok && result.value.triage.unknown.map(({what}) => what).join('\n')).toContain(
-			'pods beyond the first 500 of namespace jenkins',
+			'pods beyond the first 500 in namespace jenkins',
 		);
 	});
 

@@ -125,7 +125,7 @@ const formatInlineValue = (value: JsonValue): string | null => {
 const isSensitivePath = (path: LostValue['path']): boolean => path.some(key => getKeySensitivity(key) !== 'none');
 
 /**
- * Example: `replicas: 3 in revision 4; not set in revision 5, so the chart default 1 applies`. Sensitive and long
+ * Example: `replicas: 3 in revision 4; not set in revision 5, so the chart default (1) applies`. Sensitive and long
  * values are omitted.
  */
 export const formatLostValue = (
@@ -144,7 +144,7 @@ export const formatLostValue = (
 			? 'and the chart has no default'
 			: newValue === null
 				? 'so the chart default applies'
-				: `so the chart default ${newValue} applies`;
+				: `so the chart default (${newValue}) applies`;
 	return `${formatFieldPath(path)}: ${beforeText}; not set in revision ${newRevision}, ${afterText}`;
 };
 

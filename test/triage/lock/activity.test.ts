@@ -34,7 +34,7 @@ describe('compareSamples', () => {
 		const samples = compareSamples(sample(quiet, pending), sample(quiet, pending), 20);
 		expect(samples).toEqual({seconds: 20, moved: [], objects: 1});
 		expect(describeInactivity(samples)).toBe(
-			'nothing moved in 20 s: the records and 1 object of the manifest stayed as they were, which proves nothing',
+			'no changes to the release records or 1 resource in 20 s, but Helm may still be waiting',
 		);
 	});
 
@@ -109,26 +109,28 @@ describe('compareSamples', () => {
 		};
 		expect(compareSamples(before, after, 20).moved.map(({what, change, byHelm}) => [what, change, byHelm])).toEqual(
 			[
-				['record 2', 'written', true],
-				['record 3', 'made', true],
+				['revision 2', 'written', true],
+				['revision 3', 'made', true],
 				['Deployment.apps/shop/web', 'written', false],
 			],
 		);
 		expect(
 			compareSamples(sample(quiet, {revision: 1}, pending), sample(quiet, {revision: 1}), 20).moved,
-		).toMatchObject([{what: 'record 2', change: 'taken away'}]);
+		).toMatchObject([{what: 'revision 2', change: 'taken away'}]);
 	});
 });
 
 describe('a movement in words', () => {
 	it('says who, what and when', () => {
 		const [movement] = moved(quiet, deployment('8', by('helm', 130)));
-		expect(describeObservedChange(movement!, start + 133_000)).toBe('helm wrote Deployment.apps/shop/web, 3 s ago');
+		expect(describeObservedChange(movement!, start + 133_000)).toBe(
+			'helm updated Deployment.apps/shop/web, 3 s ago',
+		);
 		expect(describeObservedChange({...movement!, manager: null, at: null, change: 'made'}, null)).toBe(
-			'somebody whom the server does not name made Deployment.apps/shop/web',
+			'an unknown client created Deployment.apps/shop/web',
 		);
 		expect(describeObservedChange({...movement!, change: 'taken away'}, start)).toBe(
-			'Deployment.apps/shop/web was taken away',
+			'Deployment.apps/shop/web was deleted',
 		);
 	});
 });

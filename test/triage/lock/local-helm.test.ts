@@ -32,7 +32,7 @@ describe('a run of ours without an end', () => {
 		const run = findUnfinishedHelmRun(begun, [helm(600), helm(3)], now);
 		expect(run).toMatchObject({person: 'rita', action: 'rollback', helm: {pid: 4711}});
 		expect(describeUnfinishedHelmRun(run!)).toBe(
-			'helm-triage began a rollback here 1 min ago (rita), and its Helm (process 4711) still runs on this machine: waiting for Deployment/web',
+			'helm-triage started a rollback 1 min ago (rita), and Helm (process 4711) is still running on this machine: waiting for Deployment/web',
 		);
 	});
 
@@ -40,7 +40,7 @@ describe('a run of ours without an end', () => {
 		const run = findUnfinishedHelmRun(begun, [helm(600)], now);
 		expect(run?.helm).toBeNull();
 		expect(describeUnfinishedHelmRun(run!)).toBe(
-			'helm-triage began a rollback here 1 min ago (rita) and did not see its end; no Helm of it runs on this machine',
+			'helm-triage started a rollback 1 min ago (rita) but recorded no outcome; its Helm process is not running on this machine',
 		);
 	});
 

@@ -58,16 +58,16 @@ describe('findRunners', () => {
 	it.each([
 		['a GitLab runner', gitlab],
 		['a GitLab runner', {name: 'runner-abc-project-17-concurrent-0-xyz'}],
-		['a runner of GitHub Actions', {labels: {'actions-ephemeral': 'True'}}],
-		['a runner of GitHub Actions', {image: 'ghcr.io/actions/actions-runner:2.300'}],
+		['a GitHub Actions runner', {labels: {'actions-ephemeral': 'True'}}],
+		['a GitHub Actions runner', {image: 'ghcr.io/actions/actions-runner:2.300'}],
 		['a Terraform agent', {image: 'hashicorp/tfc-agent:1.15'}],
 		['a Terraform agent', {name: 'infra-tf-runner'}],
 		['a Pulumi agent', {image: 'pulumi/pulumi:3'}],
-		['a step of Argo Workflows', {labels: {'workflows.argoproj.io/workflow': 'deploy-1'}}],
-		['a task of Tekton', {labels: {'tekton.dev/taskRun': 'deploy-1'}}],
+		['an Argo Workflows step', {labels: {'workflows.argoproj.io/workflow': 'deploy-1'}}],
+		['a Tekton task', {labels: {'tekton.dev/taskRun': 'deploy-1'}}],
 		['a Jenkins agent', {labels: {'jenkins/label': 'maven'}}],
 		['a Buildkite agent', {labels: {'buildkite.com/job-uuid': '1'}}],
-		['a Helm operation of Rancher', {name: 'helm-operation-x7abc'}],
+		['a Rancher Helm operation', {name: 'helm-operation-x7abc'}],
 		['a pod that runs Helm', {command: ['sh', '-c', 'helm list -A']}],
 		['a pod that runs Helm', {image: 'alpine/helm:3.22.0'}],
 	] as const)('knows %s that ran while the record was made: %j', (words, input) => {
@@ -153,10 +153,10 @@ describe('findRunners', () => {
 	it('is told in words', () => {
 		const [runner] = found({...gitlab, ended: 160});
 		expect(describeRunnerPod(runner!, start + 220_000)).toBe(
-			'pod ci/runner (a GitLab runner) ran while the record was made, so that its client may have been in there; it ended, 1 min ago',
+			'pod ci/runner (a GitLab runner) was running when the record was created and may have run Helm; it terminated, 1 min ago',
 		);
 		expect(describeRunnerPod({...runner!, state: 'running', tie: 'release', ended: null}, start + 110_000)).toBe(
-			'pod ci/runner (a GitLab runner) works on this release by its command; it has run for 1 min',
+			'pod ci/runner (a GitLab runner) targets this release; it has been running for 1 min',
 		);
 	});
 });

@@ -14,35 +14,35 @@ const failed = (why: string, status = 'failed'): Facts =>
 const texts: Readonly<Record<string, readonly [why: string, title: string]>> = {
 	'hook-leftover': [
 		'pre-upgrade hooks failed: warning: Hook pre-upgrade web/templates/h.yaml failed: 1 error occurred:\n\t* jobs.batch "web-migrate" already exists\n\n',
-		'The upgrade to 2 failed: Job web-migrate of an earlier run is in the way.',
+		'Upgrade to revision 2 failed: Job web-migrate is left over from an earlier run.',
 	],
 	'hook-failed': [
 		'pre-upgrade hooks failed: 1 error occurred:\n\t* job web-migrate failed: BackoffLimitExceeded\n\n',
-		'The upgrade to 2 failed: Job web-migrate did not succeed.',
+		'Upgrade to revision 2 failed: Job web-migrate did not succeed.',
 	],
 	'immutable-field': [
 		'cannot patch "web" with kind Deployment: Deployment.apps "web" is invalid: spec.selector: Invalid value: {}: field is immutable',
-		'The upgrade to 2 failed: a field of Deployment web cannot be changed.',
+		'Upgrade to revision 2 failed: a field of Deployment web is immutable.',
 	],
 	'apply-conflict': [
 		'conflict occurred while applying object shop/web apps/v1, Kind=Deployment: Apply failed with 1 conflict: conflict with "kubectl" with subresource "scale" using apps/v1: .spec.replicas',
-		'The upgrade to 2 failed: someone else holds a field of Deployment web.',
+		'Upgrade to revision 2 failed: field manager conflict on Deployment web.',
 	],
 	'ownership-refused': [
 		'Unable to continue with update: Service "web" in namespace "shop" exists and cannot be imported into the current release: invalid ownership metadata; label validation error: missing key "app.kubernetes.io/managed-by"',
-		"The upgrade to 2 failed: Service web exists and is not this release's.",
+		'Upgrade to revision 2 failed: Service web exists outside this release.',
 	],
 	'cluster-blocks': [
 		'failed to create resource: configmaps "web" is forbidden: exceeded quota: small, requested: configmaps=1, used: configmaps=2, limited: configmaps=2',
-		'The upgrade to 2 failed: the quota of the namespace is used up.',
+		'Upgrade to revision 2 failed: the namespace quota is exhausted.',
 	],
 	forbidden: [
 		'cannot patch "web" with kind Deployment: deployments.apps "web" is forbidden: User "ci" cannot patch resource "deployments" in API group "apps" in the namespace "shop"',
-		'The upgrade to 2 failed: a right is missing for Deployment web.',
+		'Upgrade to revision 2 failed: missing RBAC permission for Deployment web.',
 	],
 	'object-invalid': [
 		'failed to create resource: Service "web" is invalid: spec.ports[1].name: Duplicate value: "http"',
-		'The upgrade to 2 failed: the API refuses Service web.',
+		'Upgrade to revision 2 failed: Service web is invalid.',
 	],
 };
 

@@ -107,13 +107,13 @@ const cases: Readonly<Record<string, Case>> = {
 					severity: 'critical',
 					confidence: 'likely',
 					recommended: 'rollback',
-					title: 'The upgrade to 2 was cut off: pending for 1 h.',
+					title: 'Upgrade to revision 2 was interrupted: pending for 1 h.',
 				},
 			],
 			[
 				'a young one whose client is dead',
 				buildFacts(buildHistory(...cutUpgrade), {now: 60, clientDead: 'runner gone'}),
-				{confidence: 'certain', recommended: 'rollback', title: 'The upgrade to 2 was cut off.'},
+				{confidence: 'certain', recommended: 'rollback', title: 'Upgrade to revision 2 was interrupted.'},
 			],
 			['a dump that cannot tell', dump(...cutUpgrade), {confidence: 'cannot-tell', recommended: null}],
 			[
@@ -129,7 +129,7 @@ const cases: Readonly<Record<string, Case>> = {
 			[
 				'half of it live',
 				live(cutUpgrade, {2: ['equal', 'differs'], 1: ['equal', 'missing']}),
-				{recommended: 'rollback', title: 'The upgrade to 2 was cut off: pending for 1 h.'},
+				{recommended: 'rollback', title: 'Upgrade to revision 2 was interrupted: pending for 1 h.'},
 			],
 			[
 				'all of it live and one not ready',
@@ -154,7 +154,7 @@ const cases: Readonly<Record<string, Case>> = {
 				{
 					confidence: 'cannot-tell',
 					recommended: null,
-					title: 'The upgrade to 2 has no end: whether its work is done cannot be told.',
+					title: 'Upgrade to revision 2 is pending: cannot determine whether it finished.',
 				},
 			],
 			[
@@ -192,7 +192,7 @@ const cases: Readonly<Record<string, Case>> = {
 					severity: 'critical',
 					confidence: 'likely',
 					recommended: 'complete',
-					title: 'The upgrade to 2 went through, but its last write was lost.',
+					title: 'Upgrade to revision 2 finished, but its status is still pending.',
 				},
 			],
 			[
@@ -256,7 +256,12 @@ const cases: Readonly<Record<string, Case>> = {
 			[
 				'a wait that ran out, nobody looked',
 				facts(...timedOut),
-				{severity: 'warning', confidence: 'cannot-tell', recommended: null, title: 'The wait for 2 ran out.'},
+				{
+					severity: 'warning',
+					confidence: 'cannot-tell',
+					recommended: null,
+					title: 'Timed out waiting for revision 2.',
+				},
 			],
 			[
 				'the text of Helm 3',
@@ -284,7 +289,7 @@ const cases: Readonly<Record<string, Case>> = {
 				{
 					confidence: 'likely',
 					recommended: null,
-					title: 'The wait for 2 ran out, and all of it is live and ready now.',
+					title: 'Timed out waiting for revision 2, but it is now fully applied and ready.',
 				},
 			],
 			[
@@ -293,7 +298,7 @@ const cases: Readonly<Record<string, Case>> = {
 				{
 					confidence: 'likely',
 					recommended: 'upgrade',
-					title: 'The wait for 2 ran out: an object is not ready yet.',
+					title: 'Timed out waiting for revision 2: 1 resource is not ready.',
 				},
 			],
 			[
@@ -342,13 +347,13 @@ const cases: Readonly<Record<string, Case>> = {
 				{
 					severity: 'warning',
 					recommended: 'upgrade',
-					title: '2 is deployed, and Deployment/web-1 is not ready.',
+					title: 'Revision 2 is deployed, but Deployment/web-1 is not ready.',
 				},
 			],
 			[
 				'a rollout that does not end',
 				live([{revision: 1}], {1: ['equal progressing', 'equal progressing']}),
-				{severity: 'warning', title: '1 is deployed, and 2 objects are not ready.'},
+				{severity: 'warning', title: 'Revision 1 is deployed, but 2 resources are not ready.'},
 			],
 			[
 				'a rollout of a minute ago',
@@ -374,7 +379,7 @@ const cases: Readonly<Record<string, Case>> = {
 					severity: 'warning',
 					confidence: 'certain',
 					recommended: null,
-					title: 'Live differs from 1 in 1 object: the next upgrade puts it back.',
+					title: '1 resource drifted from revision 1: the next upgrade reverts the change.',
 				},
 			],
 			[
@@ -383,20 +388,20 @@ const cases: Readonly<Record<string, Case>> = {
 					buildHistory({revision: 1}),
 					liveOf(1, [buildObject('differs', 0, [handEdit('restored'), handEdit('fails')])]),
 				),
-				{title: 'Live differs from 1 in 1 object: the next upgrade fails on it.'},
+				{title: '1 resource drifted from revision 1: the next upgrade will fail.'},
 			],
 			[
 				'an object that is gone',
 				live([{revision: 1}], {1: ['missing', 'unknown']}),
 				{
 					confidence: 'likely',
-					title: '1 object of revision 1 is not there: what the next upgrade does is not known.',
+					title: '1 resource of revision 1 is missing: the effect of the next upgrade is unknown.',
 				},
 			],
 			[
 				'one that no manifest lists',
 				live([{revision: 1}], {1: ['equal', 'unlisted']}),
-				{title: '1 object of this release is live, and 1 does not list it.'},
+				{title: '1 resource of this release exists but is not in revision 1.'},
 			],
 			[
 				'one of which a folder says nothing',
@@ -405,13 +410,13 @@ const cases: Readonly<Record<string, Case>> = {
 					severity: 'info',
 					confidence: 'cannot-tell',
 					recommended: null,
-					title: 'Whether 1 object of revision 1 is there cannot be told.',
+					title: 'Cannot determine whether 1 resource of revision 1 exists.',
 				},
 			],
 			[
 				'one with the marks of another release',
 				live([{revision: 1}], {1: ['foreign']}),
-				{title: '1 object of revision 1 carries the marks of another release.'},
+				{title: "1 resource of revision 1 has another release's ownership metadata."},
 			],
 		],
 		quiet: [
@@ -430,13 +435,13 @@ const cases: Readonly<Record<string, Case>> = {
 				{
 					severity: 'info',
 					recommended: null,
-					title: 'The upgrade that makes 2 began 1 min ago and may still be running.',
+					title: 'The upgrade (revision 2) started 1 min ago and may still be running.',
 				},
 			],
 			[
 				'an uninstall of a minute ago',
 				young({revision: 1, status: 'uninstalling'}),
-				{title: 'The uninstall began 1 min ago and may still be running.'},
+				{title: 'The uninstall started 1 min ago and may still be running.'},
 			],
 		],
 		quiet: [
@@ -473,7 +478,7 @@ const cases: Readonly<Record<string, Case>> = {
 				{
 					severity: 'critical',
 					recommended: 'rollback',
-					title: 'The rollback to 1 did not end: pending for 1 h.',
+					title: 'Rollback to revision 1 did not finish: pending for 1 h.',
 				},
 			],
 			[
@@ -541,7 +546,7 @@ const cases: Readonly<Record<string, Case>> = {
 				{
 					severity: 'critical',
 					recommended: 'upgrade',
-					title: 'The only revision, 1, failed: nothing was ever deployed.',
+					title: 'Revision 1, the only revision, failed: nothing was ever deployed.',
 				},
 			],
 			[
@@ -575,12 +580,12 @@ const cases: Readonly<Record<string, Case>> = {
 			[
 				'two deployed ones',
 				facts({revision: 1}, {revision: 2}),
-				{severity: 'warning', recommended: null, title: '2 revisions say deployed at once: 1, 2.'},
+				{severity: 'warning', recommended: null, title: '2 revisions are marked deployed: 1, 2.'},
 			],
 			[
 				'a label of its own',
 				facts({revision: 1, labels: {status: 'failed'}}),
-				{title: 'A record contradicts itself: labels and body disagree.'},
+				{title: 'Labels and body disagree in a release record.'},
 			],
 			[
 				'two deployed ones, the newest live',
@@ -628,7 +633,7 @@ const cases: Readonly<Record<string, Case>> = {
 			[
 				'a body without info',
 				facts({revision: 1, withoutInfo: true}),
-				{severity: 'critical', title: 'Record 1 has no info: helm list crashes on it.'},
+				{severity: 'critical', title: 'The record of revision 1 has no info field, which crashes helm list.'},
 			],
 			['a status that Helm does not know', facts({revision: 1, status: 'odd'}), {severity: 'warning'}],
 		],
@@ -649,7 +654,7 @@ const cases: Readonly<Record<string, Case>> = {
 			[
 				'a moved record',
 				facts({revision: 1, objectNamespace: 'copy'}),
-				{title: 'A record is not where its body says: it was moved or copied.'},
+				{title: 'A release record was moved or copied from another location.'},
 			],
 		],
 		quiet: [healthy, ['pruned oldest ones', facts({revision: 7, status: 'superseded'}, {revision: 8})]],
@@ -680,7 +685,7 @@ const cases: Readonly<Record<string, Case>> = {
 					severity: 'warning',
 					confidence: 'cannot-tell',
 					recommended: null,
-					title: 'The upgrade to 2 failed; 1 is still the deployed one.',
+					title: 'Upgrade to revision 2 failed; revision 1 is still deployed.',
 				},
 			],
 			[
@@ -689,7 +694,7 @@ const cases: Readonly<Record<string, Case>> = {
 				{
 					confidence: 'likely',
 					recommended: null,
-					title: 'The upgrade to 2 failed, and all of it is live and ready.',
+					title: 'Upgrade to revision 2 failed, but it is fully applied and ready.',
 				},
 			],
 			[
@@ -698,7 +703,7 @@ const cases: Readonly<Record<string, Case>> = {
 				{
 					confidence: 'likely',
 					recommended: 'upgrade',
-					title: 'The upgrade to 2 failed; 1 is still deployed, live and ready.',
+					title: 'Upgrade to revision 2 failed; revision 1 is still deployed and ready.',
 				},
 			],
 			[
@@ -717,7 +722,7 @@ const cases: Readonly<Record<string, Case>> = {
 					{revision: 1},
 					{revision: 2, status: 'failed', description: 'Release "web" failed: x', rollbackRevision: 1},
 				),
-				{title: 'The rollback to 1 that made 2 failed; 1 is still the deployed one.'},
+				{title: 'Rollback to revision 1 failed as revision 2; revision 1 is still deployed.'},
 			],
 		],
 		quiet: [
@@ -773,9 +778,9 @@ describe('the runbook', () => {
 	});
 
 	it('has one file a row, named as it', () => {
-		const files = readdirSync(path.join(import.meta.dirname, '../../../source/core/runbook/rows')).map(file =>
-			path.basename(file, '.ts'),
-		);
+		const files = readdirSync(path.join(import.meta.dirname, '../../../source/triage/rules'))
+			.filter(file => file !== 'registry.ts')
+			.map(file => path.basename(file, '.ts'));
 		expect(files.toSorted()).toEqual(runbookRules.map(({id}) => id).toSorted());
 	});
 

@@ -7,45 +7,45 @@ const told = (path: readonly string[], before: JsonValue, after: JsonValue | und
 
 describe('a value that was lost', () => {
 	it.each<[readonly string[], JsonValue, JsonValue | undefined, string]>([
-		[['replicas'], 3, 1, "replicas: 3 in 3; not given in 4, where it is 1, the chart's default"],
+		[['replicas'], 3, 1, 'replicas: 3 in revision 3; not set in revision 4, so the chart default (1) applies'],
 		[
 			['image', 'tag'],
 			'1.8.0',
 			'latest',
-			"image.tag: 1.8.0 in 3; not given in 4, where it is latest, the chart's default",
+			'image.tag: 1.8.0 in revision 3; not set in revision 4, so the chart default (latest) applies',
 		],
-		[['on'], true, false, "on: true in 3; not given in 4, where it is false, the chart's default"],
-		[['name'], 'two words', '', 'name: "two words" in 3; not given in 4, where it is "", the chart\'s default'],
+		[['on'], true, false, 'on: true in revision 3; not set in revision 4, so the chart default (false) applies'],
+		[
+			['name'],
+			'two words',
+			'',
+			'name: "two words" in revision 3; not set in revision 4, so the chart default ("") applies',
+		],
 		[
 			['hosts'],
 			['a', 'b'],
 			[],
-			"hosts: a list of 2 in 3; not given in 4, where it is an empty list, the chart's default",
+			'hosts: a list of 2 items in revision 3; not set in revision 4, so the chart default (an empty list) applies',
 		],
 		[
 			['labels'],
 			{a: '1'},
 			{},
-			"labels: a table of 1 key in 3; not given in 4, where it is an empty table, the chart's default",
+			'labels: a map with 1 key in revision 3; not set in revision 4, so the chart default (an empty map) applies',
 		],
-		[
-			['extra'],
-			'x',
-			undefined,
-			'extra: x in 3; not given in 4, where it has no value, as the chart has no default',
-		],
-		[['gone'], null, 5, "gone: null in 3; not given in 4, where it is 5, the chart's default"],
+		[['extra'], 'x', undefined, 'extra: x in revision 3; not set in revision 4, and the chart has no default'],
+		[['gone'], null, 5, 'gone: null in revision 3; not set in revision 4, so the chart default (5) applies'],
 		[
 			['script'],
 			'line\nline',
 			'x'.repeat(100),
-			"script: given in 3; not given in 4, where the chart's default counts",
+			'script: set in revision 3; not set in revision 4, so the chart default applies',
 		],
 		[
 			['podAnnotations', 'a.b/c'],
 			'd',
 			undefined,
-			'podAnnotations["a.b/c"]: d in 3; not given in 4, where it has no value, as the chart has no default',
+			'podAnnotations["a.b/c"]: d in revision 3; not set in revision 4, and the chart has no default',
 		],
 	])('%j', (path, before, after, words) => {
 		expect(told(path, before, after)).toBe(words);
