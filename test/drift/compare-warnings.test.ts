@@ -9,7 +9,7 @@ import {
 import {readManagedFields} from '../../source/drift/managed-fields/parse.ts';
 
 describe('createDuplicateWarnings', () => {
-	it('names the list and the item, and says which of two env values counts', () => {
+	it('names the duplicate env variable and says that the last value wins', () => {
 		expect(
 			createDuplicateWarnings([{path: ['spec', 'containers', {keys: [['name', 'web']]}, 'env'], name: 'LEVEL'}]),
 		).toEqual([
@@ -21,7 +21,7 @@ describe('createDuplicateWarnings', () => {
 		]);
 	});
 
-	it('has a code by the list', () => {
+	it('chooses the warning code by list name', () => {
 		expect(
 			['ports', 'volumeMounts', 'volumes', 'constructor'].map(
 				list => createDuplicateWarnings([{path: ['spec', list], name: '80/TCP'}])[0]?.code,
@@ -31,7 +31,7 @@ describe('createDuplicateWarnings', () => {
 });
 
 describe('createLeftBehindWarning', () => {
-	it('says what either kind of write does', () => {
+	it('explains the effect of client-side and server-side apply', () => {
 		expect(createLeftBehindWarning(['spec', 'type'], 'helm').message).toBe(
 			'spec.type was set by helm but is no longer in the manifest. Client-side apply keeps the value; server-side apply resets it to the default.',
 		);
@@ -39,7 +39,7 @@ describe('createLeftBehindWarning', () => {
 });
 
 describe('findResourceWarnings', () => {
-	it('says since when an object is being deleted', () => {
+	it('reports when a resource started terminating', () => {
 		expect(
 			findResourceWarnings(
 				{apiVersion: 'v1'},
@@ -54,7 +54,7 @@ describe('findResourceWarnings', () => {
 		]);
 	});
 
-	it('says that another version was read', () => {
+	it('warns when the live resource was read with a different API version', () => {
 		expect(findResourceWarnings({apiVersion: 'policy/v1beta1'}, {apiVersion: 'policy/v1'})).toEqual([
 			{
 				code: 'other-version',
@@ -64,13 +64,13 @@ describe('findResourceWarnings', () => {
 		]);
 	});
 
-	it('says nothing otherwise', () => {
+	it('returns no warnings for an ordinary resource', () => {
 		expect(findResourceWarnings({apiVersion: 'v1'}, {metadata: {deletionTimestamp: null}})).toEqual([]);
 		expect(findResourceWarnings(null, null)).toEqual([]);
 	});
 });
 
-describe('an object on which nothing differs, held by others', () => {
+describe('conflicts on a resource without drift', () => {
 	const entry = (manager: string, fieldsV1: object, subresource?: string) => ({
 		manager,
 		operation: 'Apply',
@@ -93,19 +93,19 @@ describe('an object on which nothing differs, held by others', () => {
 	];
 	const ingress = {'f:spec': {'f:ingress': {}}};
 
-	it('is one where another manager holds a folded field, or a list around it', () => {
+	it('detects another field manager on an ignored field or its enclosing list', () => {
 		expect(isOwnedByOtherManager(folded, live(entry('helm', ingress), entry('other', ingress)), 'helm')).toBe(true);
 		expect(
 			isOwnedByOtherManager([{...folded[0]!, path: ['spec', 'egress']}], live(entry('other', ingress)), 'helm'),
 		).toBe(false);
 	});
 
-	it('is none where ours alone holds it, or the status is written', () => {
+	it('ignores fields owned only by Helm or through the status subresource', () => {
 		expect(isOwnedByOtherManager(folded, live(entry('helm', ingress)), 'helm')).toBe(false);
 		expect(isOwnedByOtherManager(folded, live(entry('controller', ingress, 'status')), 'helm')).toBe(false);
 	});
 
-	it('says which of the next writes fails, and why', () => {
+	it('reports whether the next upgrade or rollback fails, and why', () => {
 		const fails = {outcome: 'fails' as const, reason: 'Held by other.'};
 		const restored = {outcome: 'restored' as const, reason: ''};
 		expect(createApplyFailureWarnings({upgrade: fails, rollback: restored})).toEqual([

@@ -1,4 +1,3 @@
-/** What people and programs do to live objects, and whether it is drift. */
 import fc from 'fast-check';
 import {describe, expect, it} from 'vitest';
 import type {JsonValue} from '../../source/shared/json.ts';
@@ -11,7 +10,7 @@ type Writer = {
 	readonly subresource?: string;
 };
 
-/** A live object whose fields these writers hold. */
+/** Parses a live resource and adds a managedFields entry for each manager. */
 const heldBy = (text: string, ...writers: readonly Writer[]): JsonValue => {
 	const object = yaml(text) as {readonly metadata: Readonly<Record<string, JsonValue>>};
 	return {
@@ -57,8 +56,8 @@ ${pod
 const spec = 'spec.template.spec';
 const web = `${spec}.containers[name=web]`;
 
-describe('what is stored', () => {
-	it('is compared by type: a text is no number, and 1 is 1.0', () => {
+describe('manifest fields', () => {
+	it('distinguishes strings from numbers but treats 1 and 1.0 as equal', () => {
 		const widget = (size: string): string =>
 			`apiVersion: shop.example.test/v1\nkind: Widget\nmetadata: {name: a}\nspec: {size: ${size}}`;
 		expect(toldOf(widget('1'), widget('1.0')).changes).toEqual([]);
@@ -67,7 +66,7 @@ describe('what is stored', () => {
 		expect(toldOf(widget('{a: 1}'), widget('[1]')).changes).toEqual(['changed spec.size']);
 	});
 
-	it('is told as one difference where all of it is missing', () => {
+	it('reports a missing subtree as one difference', () => {
 		expect(
 			toldOf(deployment('resources: {limits: {cpu: "1", memory: 1Gi}}'), deployment('resources: {}')).changes,
 		).toEqual([`missing ${web}.resources.limits`]);
@@ -76,7 +75,7 @@ describe('what is stored', () => {
 		]);
 	});
 
-	it('is told key by key of labels, annotations and data', () => {
+	it('reports labels, annotations and data per key', () => {
 		const map = (rest: string): string => `apiVersion: v1\nkind: ConfigMap\n${rest}`;
 		expect(
 			toldOf(map('metadata: {name: a, labels: {a: b, c: d}}\ndata: {e: f}'), map('metadata: {name: a}')).changes,
@@ -87,7 +86,7 @@ describe('what is stored', () => {
 		});
 	});
 
-	it('does not count where it is null, and the live object has nothing or a collection of others', () => {
+	it('reports no drift between null and a live mapping', () => {
 		const with_ = (annotations: string): string =>
 			`apiVersion: v1\nkind: ServiceAccount\nmetadata: {name: a, annotations: ${annotations}}`;
 		expect(toldOf(with_('null'), with_('{}')).changes).toEqual([]);
@@ -95,27 +94,27 @@ describe('what is stored', () => {
 		expect(toldOf(deployment('resources: null'), deployment('resources: {}')).changes).toEqual([]);
 	});
 
-	it('asks for the default where it is null in the place of a plain value', () => {
+	it('compares a null scalar with the API default', () => {
 		const with_ = (limit: string): string =>
 			deployment('tty: false').replace('spec:\n', () => `spec:\n  revisionHistoryLimit: ${limit}\n`);
 		expect(toldOf(with_('null'), with_('10')).changes).toEqual([]);
 		expect(toldOf(with_('null'), with_('2')).changes).toEqual(['changed spec.revisionHistoryLimit']);
 	});
 
-	it('stays silent about a null in a custom resource, whose defaults nobody here knows', () => {
+	it('reports no drift for null in a custom resource, whose defaults are unknown', () => {
 		const widget = (size: string): string =>
 			`apiVersion: shop.example.test/v1\nkind: Widget\nmetadata: {name: a}\nspec: {size: ${size}}`;
 		expect(toldOf(widget('null'), widget('7'))).toMatchObject({changes: [], extras: ['spec.size']});
 	});
 
-	it('has keys such as __proto__ like any other', () => {
+	it('treats __proto__ as an ordinary key', () => {
 		const map = (value: string): string =>
 			`apiVersion: v1\nkind: ConfigMap\nmetadata: {name: a}\ndata: {"__proto__": "${value}", constructor: b}`;
 		expect(toldOf(map('1'), map('2')).changes).toEqual(['changed data.__proto__']);
 		expect(toldOf(map('1'), map('1')).changes).toEqual([]);
 	});
 
-	it('is told by merge keys, whatever the order', () => {
+	it('matches list items by merge key regardless of order', () => {
 		const mounts = 'volumeMounts:\n  - {name: a, mountPath: /a}\n  - {name: b, mountPath: /b}';
 		const turned = 'volumeMounts:\n  - {name: x, mountPath: /b}\n  - {name: a, mountPath: /a}';
 		expect(toldOf(deployment(mounts), deployment(turned))).toMatchObject({
@@ -126,7 +125,7 @@ describe('what is stored', () => {
 });
 
 describe('env', () => {
-	it('may stand in another order', () => {
+	it('ignores the order of variables', () => {
 		expect(
 			toldOf(
 				deployment('env: [{name: A, value: a}, {name: B, value: b}]'),
@@ -135,7 +134,7 @@ describe('env', () => {
 		).toMatchObject({changes: [], normalizers: ['order']});
 	});
 
-	it('may not, where a variable names another', () => {
+	it('reports reordering when one variable references another', () => {
 		expect(
 			toldOf(
 				deployment('env: [{name: A, value: a}, {name: B, value: "$(A)/b"}]'),
@@ -150,7 +149,7 @@ describe('env', () => {
 		).toEqual([]);
 	});
 
-	it('hides no change behind a name that stands twice', () => {
+	it('detects a change to either of two variables with the same name', () => {
 		const twice = (first: string, last: string): string =>
 			deployment(`env: [{name: A, value: ${first}}, {name: B, value: b}, {name: A, value: ${last}}]`);
 		expect(toldOf(twice('x', 'y'), twice('x', 'y'))).toMatchObject({changes: [], warnings: ['duplicate-env']});
@@ -158,7 +157,7 @@ describe('env', () => {
 		expect(toldOf(twice('x', 'y'), twice('x', 'z')).changes).toEqual([`changed ${web}.env[2].value`]);
 	});
 
-	it('tells which of two of one name is gone, and which came', () => {
+	it('identifies which duplicate variable was added or removed', () => {
 		const [one, two] = [
 			deployment('env: [{name: A, value: y}]'),
 			deployment('env: [{name: A, value: x}, {name: A, value: y}]'),
@@ -173,7 +172,7 @@ describe('env', () => {
 });
 
 describe('containers', () => {
-	it('may be injected by others', () => {
+	it('does not report injected sidecars as drift', () => {
 		const injected = deployment('env: []\n')
 			.replace(
 				'    spec:\n',
@@ -189,7 +188,7 @@ describe('containers', () => {
 		});
 	});
 
-	it('run one after the other before the others start, so that their order counts', () => {
+	it('reports reordered init containers', () => {
 		const init = (...names: readonly string[]): string =>
 			deployment(
 				'tty: false',
@@ -202,7 +201,7 @@ describe('containers', () => {
 		});
 	});
 
-	it('have ports by number and protocol', () => {
+	it('matches ports by number and protocol', () => {
 		const ports = (text: string): string => deployment(`ports: [${text}]`);
 		expect(
 			toldOf(
@@ -215,7 +214,7 @@ describe('containers', () => {
 		]);
 	});
 
-	it('have arguments by position', () => {
+	it('compares args by position', () => {
 		const args = (...list: readonly string[]): string => deployment(`args: [${list.join(', ')}]`);
 		expect(toldOf(args('a', 'b'), args('b', 'a')).changes).toEqual([
 			`changed ${web}.args[0]`,
@@ -226,7 +225,7 @@ describe('containers', () => {
 		expect(toldOf(args('a'), args()).changes).toEqual([`changed ${web}.args`]);
 	});
 
-	it('keep a restart that somebody asked for as what it is', () => {
+	it('does not report a rollout restart as drift', () => {
 		const restarted = deployment('').replace(
 			'metadata: {labels: {app: web}}',
 			() =>
@@ -239,13 +238,13 @@ describe('containers', () => {
 	});
 });
 
-describe('lists of one piece', () => {
+describe('atomic lists', () => {
 	const role = (...rules: readonly string[]): string =>
 		`apiVersion: rbac.authorization.k8s.io/v1\nkind: Role\nmetadata: {name: a}\nrules: [${rules.join(', ')}]`;
 	const read = '{apiGroups: [""], resources: [pods], verbs: [get, list]}';
 	const write = '{apiGroups: [""], resources: [pods], verbs: [create]}';
 
-	it('show what was added, taken or changed', () => {
+	it('reports added, removed and changed items', () => {
 		expect(toldOf(role(read), role(read, write)).changes).toEqual(['extra rules[1]']);
 		expect(toldOf(role(read), role(write, read)).changes).toEqual(['extra rules[0]']);
 		expect(toldOf(role(read, write), role(write)).changes).toEqual(['missing rules[0]']);
@@ -254,7 +253,7 @@ describe('lists of one piece', () => {
 		]);
 	});
 
-	it('show a key that narrows or widens one of their items', () => {
+	it('reports a field added to an RBAC or NetworkPolicy rule', () => {
 		expect(toldOf(role(read), role(read.replace('}', ', resourceNames: [a]}'))).changes).toEqual([
 			'extra rules[0].resourceNames',
 		]);
@@ -268,7 +267,7 @@ describe('lists of one piece', () => {
 		).toEqual(['extra spec.ingress[0].from']);
 	});
 
-	it('may stand in another order where that means nothing', () => {
+	it('ignores the order of RBAC rules and verbs', () => {
 		expect(toldOf(role(read, write), role(write, read))).toMatchObject({changes: [], normalizers: ['order']});
 		expect(toldOf(role(read), role(read.replace('get, list', 'list, get')))).toMatchObject({
 			changes: [],
@@ -276,7 +275,7 @@ describe('lists of one piece', () => {
 		});
 	});
 
-	it('show an added path of an ingress', () => {
+	it('reports a path added to an Ingress', () => {
 		const ingress = (...paths: readonly string[]): string =>
 			`apiVersion: networking.k8s.io/v1\nkind: Ingress\nmetadata: {name: a}\nspec: {rules: [{host: a.example.test, http: {paths: [${paths.map(path => `{path: ${path}, pathType: Prefix, backend: {service: {name: a, port: {number: 80}}}}`).join(', ')}]}}]}`;
 		expect(toldOf(ingress('/a', '/b'), ingress('/a', '/x', '/b')).changes).toEqual([
@@ -285,8 +284,8 @@ describe('lists of one piece', () => {
 	});
 });
 
-describe('mappings of one piece', () => {
-	it('are another selector with one key more', () => {
+describe('atomic maps', () => {
+	it('reports a key added to a selector', () => {
 		const service = (selector: string): string =>
 			`apiVersion: v1\nkind: Service\nmetadata: {name: a}\nspec: {selector: ${selector}, ports: [{port: 80}]}`;
 		expect(toldOf(service('{app: a}'), service('{app: a, track: canary}')).changes).toEqual([
@@ -299,10 +298,10 @@ describe('mappings of one piece', () => {
 	});
 });
 
-describe('data of ConfigMaps and Secrets', () => {
+describe('ConfigMap and Secret data', () => {
 	const map = (data: string): string => `apiVersion: v1\nkind: ConfigMap\nmetadata: {name: a}\n${data}`;
 
-	it('is drift by each key, whoever added it', () => {
+	it('reports added keys regardless of field manager', () => {
 		expect(
 			toldHeld(map('data: {a: "1"}'), map('data: {a: "1", b: "2"}'), {
 				manager: 'operator',
@@ -314,7 +313,7 @@ describe('data of ConfigMaps and Secrets', () => {
 		]);
 	});
 
-	it('is left to the program that fills in what the chart leaves open', () => {
+	it('lets a controller populate data that the chart leaves empty', () => {
 		const filled = map('data: {a: "1", b: "2"}');
 		expect(
 			toldHeld(map(''), filled, {
@@ -331,7 +330,7 @@ describe('data of ConfigMaps and Secrets', () => {
 		expect(toldOf(map(''), filled).changes).toEqual(['extra data.a', 'extra data.b']);
 	});
 
-	it('is one difference where a text of stringData was changed', () => {
+	it('reports a changed stringData value once', () => {
 		const secret = (rest: string): string => `apiVersion: v1\nkind: Secret\nmetadata: {name: a}\n${rest}`;
 		expect(
 			toldOf(
@@ -347,11 +346,11 @@ describe('data of ConfigMaps and Secrets', () => {
 	});
 });
 
-describe('what only the live object has', () => {
+describe('fields present only in the live resource', () => {
 	const account = (rest: string): string => `apiVersion: v1\nkind: ServiceAccount\nmetadata: {name: a${rest}}`;
 	const labels = {'f:metadata': {'f:labels': {'.': {}, 'f:x': {}}}};
 
-	it('is drift where ours holds it and no longer stores it', () => {
+	it('reports a Helm-owned field that is no longer in the manifest', () => {
 		expect(
 			toldHeld(account(''), account(', labels: {x: y}'), {manager: 'helm', operation: 'Apply', fields: labels})
 				.changes,
@@ -361,7 +360,7 @@ describe('what only the live object has', () => {
 		]);
 	});
 
-	it('is an item that ours put there', () => {
+	it('reports a Helm-owned list item that is no longer in the manifest', () => {
 		const fields = {
 			'f:spec': {
 				'f:template': {
@@ -389,7 +388,7 @@ describe('what only the live object has', () => {
 		).toEqual([`extra ${web}.env[name=OLD]`]);
 	});
 
-	it('is no drift where another holds it, alone or beside ours', () => {
+	it('reports no drift for a field that another manager owns or shares', () => {
 		expect(
 			toldHeld(
 				account(''),
@@ -408,7 +407,7 @@ describe('what only the live object has', () => {
 		).toMatchObject({changes: [], extras: ['metadata.labels.x by flux']});
 	});
 
-	it('is told part by part where several hold it, and as one where one does', () => {
+	it('splits an added mapping by field only when it has several managers', () => {
 		const held = (...names: readonly string[]): JsonValue => ({
 			'f:spec': {
 				'f:template': {
@@ -430,7 +429,7 @@ describe('what only the live object has', () => {
 		).toEqual([`${spec}.securityContext.runAsUser by a`, `${spec}.securityContext.fsGroup by b`]);
 	});
 
-	it('is a warning where ours set a field that has a default', () => {
+	it('warns about a leftover Helm-owned field that has a default', () => {
 		const service = (more: string): string =>
 			`apiVersion: v1\nkind: Service\nmetadata: {name: a}\nspec: {ports: [{port: 80}]${more}}`;
 		expect(
@@ -442,7 +441,7 @@ describe('what only the live object has', () => {
 		).toMatchObject({changes: [], extras: ['spec.type by helm'], warnings: ['left-behind']});
 	});
 
-	it('is no drift in a custom resource where it may be a default of its definition', () => {
+	it('reports no drift for possible CRD defaults', () => {
 		const widget = (rest: string): string =>
 			`apiVersion: shop.example.test/v1\nkind: Widget\nmetadata: {name: a}\nspec: {size: 3${rest}}`;
 		const fields = {'f:spec': {'.': {}, 'f:size': {}, 'f:mode': {}}};
@@ -468,7 +467,7 @@ describe('what only the live object has', () => {
 		});
 	});
 
-	it('is matched in a custom resource by the keys that its writers show', () => {
+	it('matches custom resource list items by the keys in managedFields', () => {
 		const widget = (...parts: readonly string[]): string =>
 			`apiVersion: shop.example.test/v1\nkind: Widget\nmetadata: {name: a}\nspec: {parts: [${parts.map(part => `{id: ${part}, size: 1}`).join(', ')}]}`;
 		const part = (id: string): JsonValue => ({[`k:{"id":"${id}"}`]: {'.': {}, 'f:id': {}, 'f:size': {}}});
@@ -487,7 +486,7 @@ describe('what only the live object has', () => {
 		expect(toldOf(widget('a', 'b'), widget('x', 'a', 'b')).changes).toEqual(['extra spec.parts[0]']);
 	});
 
-	it('is a set of finalizers by their names', () => {
+	it('matches finalizers by value', () => {
 		expect(toldOf(account(', finalizers: [a/b]'), account(', finalizers: [c/d, a/b]'))).toMatchObject({
 			changes: [],
 			extras: ['metadata.finalizers[=c/d]'],
@@ -498,8 +497,8 @@ describe('what only the live object has', () => {
 	});
 });
 
-describe('the manager that counts as ours', () => {
-	it('is helm, else who holds most of what is stored', () => {
+describe("the release's field manager", () => {
+	it('prefers helm, then the manager that owns the most manifest fields', () => {
 		const account = 'apiVersion: v1\nkind: ServiceAccount\nmetadata: {name: a, labels: {a: b}}';
 		const labels = {'f:metadata': {'f:labels': {'f:a': {}}}};
 		expect(
@@ -526,7 +525,7 @@ describe('the manager that counts as ours', () => {
 	});
 });
 
-describe('objects of any shape', () => {
+describe('arbitrary resources', () => {
 	const kinds = [
 		'v1/Secret',
 		'v1/ConfigMap',
@@ -538,7 +537,7 @@ describe('objects of any shape', () => {
 	const part = fc.jsonValue({maxDepth: 4}) as fc.Arbitrary<JsonValue>;
 	const side = fc.record({metadata: part, spec: part, data: part, stringData: part, rules: part}, {requiredKeys: []});
 
-	it('are compared without an accident, and are equal to themselves', () => {
+	it('never throws and finds no drift between identical resources', () => {
 		fc.assert(
 			fc.property(fc.constantFrom(...kinds), side, side, (kind, one, other) => {
 				const head = {
@@ -557,8 +556,8 @@ describe('objects of any shape', () => {
 	});
 });
 
-describe('an object as a whole', () => {
-	it('is warned of where it is being deleted or was read in another version', () => {
+describe('whole resources', () => {
+	it('warns about a terminating resource and an API version mismatch', () => {
 		const budget = (version: string, more = ''): string =>
 			`apiVersion: policy/${version}\nkind: PodDisruptionBudget\nmetadata: {name: a${more}}\nspec: {minAvailable: 1}`;
 		expect(toldOf(budget('v1beta1'), budget('v1', ', deletionTimestamp: "2026-11-02T03:14:09Z"'))).toMatchObject({
@@ -567,7 +566,7 @@ describe('an object as a whole', () => {
 		});
 	});
 
-	it('is compared even where a side is no object', () => {
+	it('handles a manifest document that is not a mapping', () => {
 		expect(told(compared('text', yaml('{a: b}'))).changes).toEqual(['changed ']);
 		expect(told(compared(null, yaml('{a: b}'))).changes).toEqual(['extra ']);
 	});

@@ -9,7 +9,7 @@ const marks = {
 };
 
 describe('buildDesiredObject', () => {
-	it('adds the marks and the namespace of the release', () => {
+	it('adds ownership metadata and the release namespace', () => {
 		expect(
 			buildDesiredObject(yaml('{apiVersion: v1, kind: ConfigMap, metadata: {name: a}, data: {a: b}}'), owner),
 		).toEqual({
@@ -20,7 +20,7 @@ describe('buildDesiredObject', () => {
 		});
 	});
 
-	it('keeps what the chart says beside the marks, and lets the marks win', () => {
+	it('keeps chart labels and annotations but overrides ownership metadata', () => {
 		expect(
 			buildDesiredObject(
 				yaml(
@@ -37,7 +37,7 @@ describe('buildDesiredObject', () => {
 		});
 	});
 
-	it("keeps a namespace of the chart's own, and the marks of the release in it", () => {
+	it('keeps a namespace set by the chart', () => {
 		expect(buildDesiredObject(yaml('metadata: {namespace: other}'), owner)).toEqual({
 			metadata: {namespace: 'other', ...marks},
 		});
@@ -46,19 +46,19 @@ describe('buildDesiredObject', () => {
 		});
 	});
 
-	it('gives a cluster-scoped kind none, whatever it says', () => {
+	it('drops the namespace of a cluster-scoped resource', () => {
 		expect(
 			buildDesiredObject(yaml('metadata: {name: a, namespace: other}'), {...owner, namespaced: false}),
 		).toEqual({metadata: {name: 'a', ...marks}});
 	});
 
-	it('takes labels, annotations and metadata that are none for none', () => {
+	it('treats malformed labels, annotations and metadata as empty', () => {
 		for (const text of ['metadata: {labels: null, annotations: []}', 'metadata: null', 'metadata: text', '{}']) {
 			expect(buildDesiredObject(yaml(text), owner)).toEqual({metadata: {namespace: 'shop', ...marks}});
 		}
 	});
 
-	it('leaves alone what is no mapping', () => {
+	it('returns non-mapping values unchanged', () => {
 		expect([null, 'text', ['a']].map(value => buildDesiredObject(value, owner))).toEqual([null, 'text', ['a']]);
 	});
 });

@@ -75,7 +75,7 @@ const missing: ObjectDrift = {
 	address: 'Service/shop/web',
 	kind: 'Service',
 	state: 'missing',
-	why: 'It is stored, and there is no such object.',
+	why: 'The resource is not in the cluster.',
 	changes: [{...edited.changes[0]!, path: [], change: 'missing', blame: null}],
 };
 
@@ -91,8 +91,8 @@ const reportOf = (objects: readonly ObjectDrift[], unknown: DriftReport['unknown
 
 const texts = (lines: ReadonlyArray<{readonly text: string}>): string[] => lines.map(({text}) => text);
 
-describe('what differs', () => {
-	it('is told by field, writer and the next writes', () => {
+describe('formatDriftReport', () => {
+	it('shows the field, its manager and the effect of an upgrade or rollback', () => {
 		expect(texts(formatDriftReport(reportOf([object, edited]), redactor, false))).toEqual([
 			'Deployment.apps/shop/web  differs',
 			'  - spec.replicas: 3',
@@ -103,7 +103,7 @@ describe('what differs', () => {
 		]);
 	});
 
-	it('unfolds what is harmless and what others added', () => {
+	it('shows ignored differences and fields added by others on request', () => {
 		expect(texts(formatDriftReport(reportOf([edited]), redactor, true)).slice(-4)).toEqual([
 			'  + spec.revisionHistoryLimit: 10',
 			'      ignored: the API fills it in',
@@ -112,27 +112,27 @@ describe('what differs', () => {
 		]);
 	});
 
-	it('names a whole object by its state alone, and what was not read', () => {
+	it('shows missing resources and what could not be checked', () => {
 		expect(
 			texts(
 				formatDriftReport(
-					reportOf([missing], [{what: 'Secrets: you may not read them', verb: 'list Secret'}]),
+					reportOf([missing], [{what: 'Secrets: permission denied', verb: 'list Secret'}]),
 					redactor,
 					false,
 				),
 			),
 		).toEqual([
 			'Service/shop/web  missing',
-			'  It is stored, and there is no such object.',
+			'  The resource is not in the cluster.',
 			'      next upgrade: reverted. Because.',
 			'      rollback: unknown. There is none.',
 			'',
 			'Not checked',
-			'  Secrets: you may not read them (list Secret)',
+			'  Secrets: permission denied (list Secret)',
 		]);
 	});
 
-	it('marks where each difference begins', () => {
+	it('marks the first line of each difference', () => {
 		expect(
 			formatDriftReport(reportOf([edited, missing]), redactor, false).flatMap(({change, text}) =>
 				change ? [text] : [],
@@ -140,11 +140,11 @@ describe('what differs', () => {
 		).toEqual(['  - spec.replicas: 3', 'Service/shop/web  missing']);
 	});
 
-	it('says nothing of what is equal', () => {
+	it('omits resources without drift', () => {
 		expect(formatDriftReport(reportOf([object]), redactor, false)).toEqual([]);
 	});
 
-	it('is counted', () => {
+	it('summarizes resource and difference counts', () => {
 		const {summary} = reportOf([object, edited, missing]);
 		expect(formatDriftSummary(summary)).toBe(
 			'3 resources: 1 equal, 1 differs, 1 missing; 2 differences; 1 ignored; 1 added by others',
@@ -154,8 +154,8 @@ describe('what differs', () => {
 	});
 });
 
-describe('an object as a block', () => {
-	it('counts what differs, what is folded and what others added, and hides those with their reasons', () => {
+describe('buildDriftSection', () => {
+	it('counts differences and collapses ignored and added fields', () => {
 		const block = buildDriftSection(edited, redactor, true);
 		expect(block).toMatchObject({
 			address: 'Deployment.apps/shop/web',
@@ -171,7 +171,7 @@ describe('an object as a block', () => {
 		]);
 	});
 
-	it('stands before those that have nothing to tell', () => {
+	it('sorts drifted resources first', () => {
 		const blocks = [object, missing, {...object, address: 'ConfigMap/shop/b'}, edited].map(one =>
 			buildDriftSection(one, redactor, false),
 		);
@@ -190,7 +190,7 @@ describe('an object as a block', () => {
 	});
 });
 
-describe('how the objects do', () => {
+describe('buildHealthSection', () => {
 	const health = {
 		status: 'failed',
 		reason: 'its pods crash',
@@ -201,7 +201,7 @@ describe('how the objects do', () => {
 		pods: [],
 	} as const;
 
-	it('is told with the worst first', () => {
+	it('sorts the least healthy resources first', () => {
 		const objects = [
 			{
 				...object,
@@ -216,7 +216,7 @@ describe('how the objects do', () => {
 				.map(one => buildHealthSection(one))
 				.map(({address, label: word, body}) => [`${address} ${word}`, ...texts(body)]),
 		).toEqual([
-			['Service/shop/web missing', '  It is stored, and there is no such object.'],
+			['Service/shop/web missing', '  The resource is not in the cluster.'],
 			[
 				'Deployment.apps/shop/web failed',
 				'  its pods crash',
@@ -227,7 +227,7 @@ describe('how the objects do', () => {
 		]);
 	});
 
-	it('hides pods that are ready, and counts them', () => {
+	it('hides and counts ready pods', () => {
 		const pod = {
 			name: 'web-1',
 			namespace: 'shop',
@@ -264,7 +264,7 @@ describe('how the objects do', () => {
 		expect(texts(hidden)).toEqual(['    pod web-1: ready, 1 restart', '    and 2 more pods (not checked)']);
 	});
 
-	it('is counted', () => {
+	it('counts ready and missing resources', () => {
 		expect(formatReadyCount(reportOf([{...object, health: {...health, status: 'ready'}}, missing]))).toBe(
 			'1 of 2 resources ready, 1 missing',
 		);

@@ -1,4 +1,3 @@
-/** Healthy recorded objects: none shows drift, and each stored value that is changed in the live object does. */
 import {describe, expect, it} from 'vitest';
 import {around, isReported, leavesToChange, withValue} from './mutations.ts';
 import {eachKind, healthyReleases} from './recorded.ts';
@@ -6,21 +5,21 @@ import {compared, told} from './told.ts';
 
 const all = [...healthyReleases, ...eachKind];
 
-describe('a healthy object', () => {
-	it('is recorded of both majors, and of many kinds', () => {
+describe('recorded healthy resources', () => {
+	it('covers many resources, each with a live counterpart', () => {
 		expect(healthyReleases.length).toBeGreaterThan(40);
 		expect(eachKind.length).toBeGreaterThan(150);
 		expect(all.filter(({live}) => live === null)).toEqual([]);
 	});
 
-	it.each(all)('$name shows no drift, and nothing that is not explained', object => {
+	it.each(all)('reports no drift or warnings for $name', object => {
 		const {changes, extras, warnings} = told(
 			compared(object.desired, object.live, {clusterContext: around(all, object)}),
 		);
 		expect({changes, extras, warnings}).toEqual({changes: [], extras: [], warnings: []});
 	});
 
-	it.each(all.filter(({live}) => live !== null))('$name shows each stored value that is changed', object => {
+	it.each(all.filter(({live}) => live !== null))('detects a change to any manifest field of $name', object => {
 		const {name, desired, live} = object;
 		const surroundings = around(all, object);
 		const silent = leavesToChange(desired, live).filter(
@@ -29,7 +28,7 @@ describe('a healthy object', () => {
 		expect(silent.map(({text}) => text)).toEqual([]);
 	});
 
-	it('would be noticed if a fold explained everything', () => {
+	it('misses every change if a normalizer ignores everything (control case)', () => {
 		const everything = [{code: 'all', kind: 'owner' as const, reason: () => 'whatever it is'}];
 		const {name, desired, live} = healthyReleases.find(object => object.name.includes('Deployment'))!;
 		const leaves = leavesToChange(desired, live);

@@ -48,12 +48,12 @@ const toldBy = (comparison: ReturnType<typeof compareObjects>) => ({
 	extras: comparison.extras.map(({path}) => formatFieldPath(path)),
 });
 
-describe("the fold of a team's rules", () => {
-	it('is one of owner, so that no rehearsal takes it for the same', () => {
+describe('drift.ignore rules', () => {
+	it('does not mark ignored values as equivalent, so plans still see them', () => {
 		expect(foldOf('{paths: [/a]}')).toMatchObject({code: 'ignored', kind: 'owner'});
 	});
 
-	it('folds changes and what others added alike', () => {
+	it('ignores both changed and added fields', () => {
 		const bare = toldBy(compareObjects(sidesWith('{paths: [/nothing]}')));
 		expect(bare.ignored).toEqual([]);
 		expect(bare.changes).toContain('spec.size');
@@ -74,13 +74,13 @@ describe("the fold of a team's rules", () => {
 		]);
 	});
 
-	it('leaves objects alone that it is not for', () => {
+	it('skips resources that do not match the target', () => {
 		for (const target of ['{group: apps}', '{kind: Ap}', '{name: web2}', '{namespace: ""}']) {
 			expect(toldBy(compareObjects(sidesWith(`{target: ${target}, paths: [""]}`))).ignored).toEqual([]);
 		}
 	});
 
-	it('folds by the server method too', () => {
+	it('also applies to server-side dry-run comparisons', () => {
 		const told = toldBy(compareWithDryRun(sidesWith('{paths: [/spec/size, "spec.parts[name=b]"]}'), stored));
 		expect(told.ignored.toSorted()).toEqual([
 			'spec.parts[1].image matches rule 1 in config.yaml:1',

@@ -1,4 +1,3 @@
-/** Which rollback the verdicts on a difference are about. */
 import {describe, expect, it} from 'vitest';
 import {selectPredictedRollbackTarget} from '../../source/drift/compare-object.ts';
 import {notRequested, toKnown} from '../../source/shared/result.ts';
@@ -8,8 +7,8 @@ import {buildHistory, type RecordInput} from '../support/builders/record.ts';
 const target = (apis: Facts['apis'], ...inputs: readonly RecordInput[]): number | null =>
 	selectPredictedRollbackTarget(buildHistory(...inputs), apis);
 
-describe('the rollback that is judged', () => {
-	it('goes to the recommended revision', () => {
+describe('selectPredictedRollbackTarget', () => {
+	it('selects the recommended revision', () => {
 		expect(
 			target(
 				notRequested,
@@ -20,7 +19,7 @@ describe('the rollback that is judged', () => {
 		).toBe(1);
 	});
 
-	it('passes over a revision that the API server can build no more', () => {
+	it('skips a revision that uses a removed API', () => {
 		const apis: Facts['apis'] = toKnown({
 			gone: [
 				{
@@ -43,7 +42,7 @@ describe('the rollback that is judged', () => {
 		expect(target(apis, ...inputs)).toBe(1);
 	});
 
-	it('goes to the newest with the same manifest where no other completed: Helm writes it anew all the same', () => {
+	it('falls back to the latest successful revision with the same manifest', () => {
 		const manifest = 'same';
 		expect(
 			target(
@@ -56,7 +55,7 @@ describe('the rollback that is judged', () => {
 		).toBe(2);
 	});
 
-	it('is none where nothing older completed, nor where a record is not where its body says', () => {
+	it('returns null when no earlier revision succeeded', () => {
 		expect(target(notRequested, {revision: 4})).toBeNull();
 		expect(
 			target(notRequested, {revision: 3, status: 'failed', manifest: 'same'}, {revision: 4, manifest: 'same'}),

@@ -15,7 +15,7 @@ const pairs = (matches: ListMatchResult | null): ReadonlyArray<readonly [number 
 describe('matchByKeys', () => {
 	const named = (...names: readonly string[]) => names.map(name => ({name}));
 
-	it('pairs by name, what only the live list has last', () => {
+	it('pairs items by name and lists live-only items last', () => {
 		const matches = matchByKeys(named('a', 'b', 'c'), named('x', 'c', 'a'), ['name']);
 		expect(pairs(matches)).toEqual([
 			[0, 2],
@@ -27,11 +27,11 @@ describe('matchByKeys', () => {
 		expect(matches?.matches[0]?.segment).toEqual({keys: [['name', 'a']]});
 	});
 
-	it('sees no move where items only came between', () => {
+	it('does not treat insertions as reordering', () => {
 		expect(matchByKeys(named('a', 'b'), named('x', 'a', 'y', 'b'), ['name'])?.moved).toBe(false);
 	});
 
-	it('takes a protocol that is left out or empty for TCP', () => {
+	it('defaults a missing or empty protocol to TCP', () => {
 		const matches = matchByKeys(
 			[{port: 53}, {port: 53, protocol: 'UDP'}, {port: 80, protocol: ''}],
 			[
@@ -54,13 +54,13 @@ describe('matchByKeys', () => {
 		});
 	});
 
-	it('knows nothing where an item has no key, or is no mapping', () => {
+	it('returns null when an item has no key or is not a mapping', () => {
 		expect(matchByKeys([{}], named('a'), ['name'])).toBeNull();
 		expect(matchByKeys(named('a'), ['a'], ['name'])).toBeNull();
 		expect(matchByKeys([{name: {}}], [], ['name'])).toBeNull();
 	});
 
-	it('pairs items of one name with each other, those that agree first, and names them by position', () => {
+	it('pairs duplicates by equal value first and identifies them by index', () => {
 		const stored = [
 			{name: 'a', value: 1},
 			{name: 'a', value: 2},
@@ -83,7 +83,7 @@ describe('matchByKeys', () => {
 		expect(matches?.matches.map(({segment}) => segment)).toEqual([0, 1, 2]);
 	});
 
-	it('marks a live item under a name that a stored one has already', () => {
+	it('flags a live item that duplicates the name of a manifest item', () => {
 		expect(
 			matchByKeys(named('a'), named('a', 'a', 'b', 'b'), ['name'])?.matches.map(({live, duplicate}) => [
 				live,
@@ -99,7 +99,7 @@ describe('matchByKeys', () => {
 });
 
 describe('matchByValue', () => {
-	it('pairs what is the same', () => {
+	it('pairs equal values', () => {
 		expect(pairs(matchByValue(['a', 1], [1, 'b', 'a']))).toEqual([
 			[0, 2],
 			[1, 0],
@@ -113,7 +113,7 @@ describe('matchByValue', () => {
 });
 
 describe('matchInAnyOrder', () => {
-	it('pairs what the live list has all of', () => {
+	it('pairs each item with a live item that contains all its fields', () => {
 		const matches = matchInAnyOrder([{a: 1}, {b: 2}], [{b: 2, c: 3}, {a: 1}]);
 		expect(pairs(matches)).toEqual([
 			[0, 1],
@@ -123,14 +123,14 @@ describe('matchInAnyOrder', () => {
 		expect(matchInAnyOrder(['a', 'b'], ['a', 'b'])?.moved).toBe(false);
 	});
 
-	it('knows nothing where one is left', () => {
+	it('returns null when an item is unmatched', () => {
 		expect(matchInAnyOrder(['a'], ['a', 'b'])).toBeNull();
 		expect(matchInAnyOrder(['a', 'a'], ['a', 'b'])).toBeNull();
 	});
 });
 
-describe('a long list', () => {
-	it('is matched in little time, whatever its order and names', () => {
+describe('long lists', () => {
+	it('matches 5,000 reversed or identically named items', () => {
 		const rules = Array.from({length: 5000}, (_, index) => ({verbs: ['get'], resources: [`r${index}`]}));
 		expect(matchInAnyOrder(rules, rules.toReversed())?.moved).toBe(true);
 		const env = (prefix: string) =>
@@ -142,7 +142,7 @@ describe('a long list', () => {
 });
 
 describe('matchByPosition', () => {
-	it('keeps both ends together where one side has more', () => {
+	it('aligns the common prefix and suffix when the lengths differ', () => {
 		expect(pairs(matchByPosition(['a', 'b'], ['x', 'a', 'b']))).toEqual([
 			[null, 0],
 			[0, 1],
@@ -166,7 +166,7 @@ describe('matchByPosition', () => {
 		expect(pairs(matchByPosition([], ['a']))).toEqual([[null, 0]]);
 	});
 
-	it('goes by position alone where both have as many', () => {
+	it('pairs by index when the lengths are equal', () => {
 		expect(pairs(matchByPosition(['a', 'b'], ['b', 'a']))).toEqual([
 			[0, 0],
 			[1, 1],
@@ -174,11 +174,11 @@ describe('matchByPosition', () => {
 	});
 });
 
-describe('every way of matching', () => {
+describe('all list matchers', () => {
 	const letter = fc.constantFrom('a', 'b', 'c');
 	const items = fc.array(fc.record({name: letter, value: letter}), {maxLength: 6});
 
-	it('brings each item of both sides exactly once', () => {
+	it('includes every item of both lists exactly once', () => {
 		fc.assert(
 			fc.property(items, items, (stored, live) => {
 				for (const matches of [
@@ -204,8 +204,8 @@ describe('every way of matching', () => {
 	});
 });
 
-describe('covers', () => {
-	it('lets the live value have more in mappings, never another value or list', () => {
+describe('containsStoredValue', () => {
+	it('allows extra live keys but not changed values or extra list items', () => {
 		expect(containsStoredValue({a: 1, b: {c: 2, d: 3}}, {b: {c: 2}})).toBe(true);
 		expect(containsStoredValue({a: 1}, {a: 1, b: null})).toBe(true);
 		expect(containsStoredValue({a: 1}, {a: '1'})).toBe(false);

@@ -9,7 +9,7 @@ const score = (...words: readonly string[]) =>
 	);
 
 describe('computeMatchScore', () => {
-	it('counts what is listed, and nothing else', () => {
+	it('counts only resources in the manifest', () => {
 		expect(score('equal', 'equal failed', 'differs', 'foreign', 'missing', 'unknown', 'unlisted')).toEqual({
 			revision: 4,
 			objects: 6,
@@ -36,7 +36,7 @@ describe('computeMatchScore', () => {
 		[['equal failed', 'unknown'], 'no'],
 		[[], 'no'],
 		[['unlisted'], 'no'],
-	] as const)('calls %j whole: %s', (words, whole) => {
+	] as const)('decides whether resources in states %j fully match the revision: %s', (words, whole) => {
 		expect(score(...words).whole).toBe(whole);
 	});
 });

@@ -35,7 +35,7 @@ describe('getListType', () => {
 		['shop.example.test/Widget', 'metadata.ownerReferences', 'uid'],
 		['admissionregistration.k8s.io/MutatingWebhookConfiguration', 'webhooks', 'name'],
 		['admissionregistration.k8s.io/ValidatingAdmissionPolicy', 'spec.variables', 'name'],
-	])('knows the keys of %s %s', (kind, path, keys) => {
+	])('returns the merge keys of %s %s', (kind, path, keys) => {
 		const [group, name] = kind.split('/');
 		expect(getListType(group!, name!, shapeOf(path), nothing)).toEqual({by: 'keys', keys: keys.split(',')});
 	});
@@ -51,16 +51,16 @@ describe('getListType', () => {
 		['autoscaling/HorizontalPodAutoscaler', 'spec.metrics'],
 		['apiextensions.k8s.io/CustomResourceDefinition', 'spec.versions'],
 		['shop.example.test/Widget', 'spec.containers'],
-	])('has no keys for %s %s', (kind, path) => {
+	])('matches %s %s by position', (kind, path) => {
 		const [group, name] = kind.split('/');
 		expect(getListType(group!, name!, shapeOf(path), nothing)).toEqual({by: 'position'});
 	});
 
-	it('knows sets', () => {
+	it('treats finalizers as a set', () => {
 		expect(getListType('', 'Namespace', ['metadata', 'finalizers'], nothing)).toEqual({by: 'value'});
 	});
 
-	it('believes the writers of a list that the table does not have', () => {
+	it('infers the type of an unknown list from managedFields', () => {
 		const proven = inferListTypes(
 			readManagedFields({
 				metadata: {
@@ -91,8 +91,8 @@ describe('getListType', () => {
 	});
 });
 
-describe('the meaning of order', () => {
-	it('is none for rules and metrics, and one for init containers and arguments', () => {
+describe('list order', () => {
+	it('ignores order for rules and metrics but not for init containers and args', () => {
 		expect(isUnorderedList('rbac.authorization.k8s.io', 'ClusterRole', ['rules'])).toBe(true);
 		expect(isUnorderedList('autoscaling', 'HorizontalPodAutoscaler', ['spec', 'metrics'])).toBe(true);
 		expect(isUnorderedList('apps', 'Deployment', shapeOf(`${container}.args`))).toBe(false);
@@ -111,7 +111,7 @@ describe('isAtomicMap', () => {
 		['rbac.authorization.k8s.io/RoleBinding', 'roleRef'],
 		['rbac.authorization.k8s.io/RoleBinding', 'subjects.[]'],
 		['networking.k8s.io/NetworkPolicy', 'spec.podSelector'],
-	])('is %s %s', (kind, path) => {
+	])('treats %s %s as atomic', (kind, path) => {
 		const [group, name] = kind.split('/');
 		expect(isAtomicMap(group!, name!, shapeOf(path))).toBe(true);
 	});
@@ -123,7 +123,7 @@ describe('isAtomicMap', () => {
 		['/PersistentVolume', 'spec.claimRef'],
 		['/ConfigMap', 'data'],
 		['shop.example.test/Widget', 'spec.selector'],
-	])('is not %s %s', (kind, path) => {
+	])('treats %s %s as granular', (kind, path) => {
 		const [group, name] = kind.split('/');
 		expect(isAtomicMap(group!, name!, shapeOf(path))).toBe(false);
 	});
@@ -133,7 +133,7 @@ describe('walkLeafFields', () => {
 	const paths = (value: JsonValue, kind = 'Pod'): readonly string[] =>
 		[...walkLeafFields(value, {group: '', kind, proven: nothing})].map(({path}) => formatFieldPath(path));
 
-	it('goes by merge keys, and ends at values and at what is empty', () => {
+	it('yields scalars and empty collections, using merge keys in paths', () => {
 		expect(
 			paths(
 				yaml('{metadata: {labels: {}}, spec: {containers: [{name: a, args: [x, y], env: []}], volumes: null}}'),
@@ -148,7 +148,7 @@ describe('walkLeafFields', () => {
 		]);
 	});
 
-	it('goes by position where keys are missing or stand twice', () => {
+	it('uses indexes when merge keys are missing or duplicated', () => {
 		expect(paths(yaml('spec: {containers: [{name: a}, {image: b}]}'))).toEqual([
 			'spec.containers[0].name',
 			'spec.containers[1].image',
@@ -159,7 +159,7 @@ describe('walkLeafFields', () => {
 		]);
 	});
 
-	it('is one leaf for a plain value', () => {
+	it('yields one leaf for a scalar', () => {
 		expect(paths('text')).toEqual(['']);
 	});
 });

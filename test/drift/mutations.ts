@@ -1,4 +1,4 @@
-/** Changes of single values of live objects, and whether a comparison reports them. */
+/** Mutates single fields of live resources to check that drift detection reports each change. */
 import {getStringField, type ObjectComparison} from '../../source/drift/compare.ts';
 import {readManagedFields} from '../../source/drift/managed-fields/parse.ts';
 import {inferListTypes} from '../../source/drift/merge-keys.ts';
@@ -16,7 +16,7 @@ import {
 import {isJsonEqual, isList, isMapping, type JsonValue} from '../../source/shared/json.ts';
 import type {Recorded} from './recorded.ts';
 
-/** A stored value, where it stands in the live object, and what it is changed to there. */
+/** A manifest field, its path in the live resource and the value to write there. */
 export type Mutation = {
 	readonly path: FieldPath;
 	readonly livePath: FieldPath;
@@ -24,10 +24,10 @@ export type Mutation = {
 	readonly text: string;
 };
 
-/** Fields that somebody else writes over what is stored, by the object's name: reported as folded, with the reason. */
+/** Fields that the cluster overwrites. A change to one must be reported as ignored, with the given code. */
 const owned: ReadonlyArray<readonly [name: RegExp, path: RegExp, code: string]> = [
 	[/Deployment.*(?:autoscaled|scaled)|autoscaled.*Deployment/v, /^spec\.replicas$/v, 'autoscaled-replicas'],
-	[/Service odd/v, /^spec\.clusterIP$/v, 'allocated'], // Stored as an empty text: any address
+	[/Service odd/v, /^spec\.clusterIP$/v, 'allocated'], // The manifest has an empty string, so any IP is accepted.
 	[/ClusterRole .*-agg/v, /^rules/v, 'aggregated-rules'],
 	[/StatefulSet/v, /^spec\.volumeClaimTemplates\[0\]\.status$/v, 'claim-templates'],
 	[/ /v, /^status(?:\.|$)/v, 'status'],
@@ -36,7 +36,7 @@ const owned: ReadonlyArray<readonly [name: RegExp, path: RegExp, code: string]> 
 
 const identity: ReadonlySet<string> = new Set(['apiVersion', 'kind', 'metadata.name', 'metadata.namespace']);
 
-/** Another value of the same type with another meaning. */
+/** Returns a value of the same type that is not equivalent. */
 const another = (value: JsonValue): JsonValue => {
 	if (typeof value === 'string') {
 		return parseQuantity(value) === null ? `${value}-changed` : `9${value}`;
@@ -49,10 +49,10 @@ const another = (value: JsonValue): JsonValue => {
 	return typeof value === 'boolean' ? !value : 'changed';
 };
 
-/** Where a stored value stands in the live object: texts of a Secret stand in its data. */
+/** The API server stores a Secret's stringData under data. */
 const servedAt = (path: FieldPath): FieldPath => (path[0] === 'stringData' ? ['data', ...path.slice(1)] : path);
 
-/** Every stored value that the live object has as well, but for what names the object. */
+/** Returns a mutation for every manifest field in the live resource, except those that identify the resource. */
 export const leavesToChange = (desired: JsonValue, live: JsonValue): readonly Mutation[] => {
 	const [apiVersion, kind] = ['apiVersion', 'kind'].map(key => getStringField(desired, key));
 	const leaves = [
@@ -86,7 +86,6 @@ const withStep = (holder: JsonValue, step: FieldPathSegment, change: (inner: Jso
 	return holder.map((item, position) => (position === index ? change(item) : item));
 };
 
-/** An object with one value changed. */
 export const withValue = (object: JsonValue, {livePath, value}: Pick<Mutation, 'livePath' | 'value'>): JsonValue => {
 	const [step, ...rest] = livePath;
 	return step === undefined ? value : withStep(object, step, inner => withValue(inner, {livePath: rest, value}));
@@ -95,7 +94,7 @@ export const withValue = (object: JsonValue, {livePath, value}: Pick<Mutation, '
 const concerns = (told: FieldPath, {path, livePath}: Mutation): boolean =>
 	[path, livePath].some(one => isPathPrefix(told, one) || isPathPrefix(one, told));
 
-/** Whether a comparison reports a change: as drift, or, where somebody else owns the field, folded with that reason. */
+/** Whether the mutation is reported as drift or, for a cluster-managed field, as an ignored difference. */
 export const isReported = (name: string, {changes, folded}: ObjectComparison, mutation: Mutation): boolean =>
 	changes.some(({path}) => concerns(path, mutation)) ||
 	owned.some(
@@ -105,7 +104,7 @@ export const isReported = (name: string, {changes, folded}: ObjectComparison, mu
 			folded.some(one => one.code === code && concerns(one.path, mutation)),
 	);
 
-/** What the autoscalers that were recorded beside an object scale. */
+/** Builds the cluster context from the autoscalers in the same recording. */
 export const around = (objects: readonly Recorded[], {source}: Recorded): DriftClusterContext => {
 	const targets = new Set(
 		objects

@@ -1,4 +1,4 @@
-/** Objects as stored and as they live, from public test data and after faults that users reported, each with its verdict. */
+/** Manifest and live resource pairs from public test data and bug reports, each with its expected drift. */
 import {readdirSync, readFileSync} from 'node:fs';
 import path from 'node:path';
 import {describe, expect, it} from 'vitest';
@@ -16,8 +16,8 @@ type Expected = {
 
 const read = (pair: string, file: string): string => readFileSync(path.join(folder, pair, file), 'utf8');
 
-describe('a stored object against a live one', () => {
-	it.each(readdirSync(folder))('%s', pair => {
+describe('manifest and live resource fixtures', () => {
+	it.each(readdirSync(folder))('reports the expected drift for %s', pair => {
 		const comparison = compared(yaml(read(pair, 'desired.yaml')), yaml(read(pair, 'live.yaml')));
 		expect({...told(comparison), extras: comparison.extras.map(extra => formatFieldPath(extra.path))}).toEqual(
 			JSON.parse(read(pair, 'expected.json')) as Expected,

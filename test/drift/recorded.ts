@@ -1,4 +1,4 @@
-/** Stored and live objects of releases that were healthy when they were recorded. */
+/** Manifest and live resources recorded from healthy releases. */
 import {existsSync, readdirSync, readFileSync} from 'node:fs';
 import path from 'node:path';
 import {parseAllDocuments} from 'yaml';
@@ -12,12 +12,12 @@ import {decodeRecord} from '../../source/release/record/decode-record.ts';
 import type {JsonValue} from '../../source/shared/json.ts';
 
 export type Recorded = {
-	/** Where it was recorded. */
+	/** The scenario or fixture file. */
 	readonly source: string;
-	/** That, and which object it is. */
+	/** The source and the resource name, for test titles. */
 	readonly name: string;
 	readonly desired: JsonValue;
-	/** Null where there is no such object. */
+	/** Null if the resource does not exist. */
 	readonly live: JsonValue;
 };
 
@@ -74,12 +74,12 @@ const objectsIn = (scenario: string): readonly Recorded[] => {
 	}));
 };
 
-/** The objects of every recorded healthy release, of both majors. */
+/** The resources of every recorded healthy release, from Helm 3 and Helm 4. */
 export const healthyReleases: readonly Recorded[] = readdirSync(scenarios)
 	.filter(name => name.startsWith('healthy-'))
 	.flatMap(name => objectsIn(name));
 
-/** One object and more of each kind, with the fewest fields that the API takes and with odd ones, as both majors applied them. */
+/** Minimal and unusual resources of each kind, as applied by Helm 3 and Helm 4. */
 export const eachKind: readonly Recorded[] = readdirSync(path.join(fixtures, 'defaults'))
 	.filter(name => name.endsWith('.jsonl'))
 	.flatMap(file =>

@@ -7,12 +7,12 @@ import type {JsonValue} from '../../source/shared/json.ts';
 const redactor = createRedactor(new Uint8Array(32));
 const deployment = {apiVersion: 'apps/v1', kind: 'Deployment'};
 
-/** A live value; without `live` the whole does not hold it. */
+/** Redacts a live field value. `live` is the enclosing resource, if available. */
 const redactedAt = (object: typeof deployment, path: FieldPath, value: JsonValue, live: JsonValue = null): JsonValue =>
 	createDriftRedactors(redactor, {...object, document: null, live}).live(path, value);
 
-describe('a value at its place', () => {
-	it('is a fingerprint where it is Secret data, equal for equal values', () => {
+describe('createDriftRedactors', () => {
+	it('replaces Secret data with a stable fingerprint', () => {
 		const at = (value: string) =>
 			redactedAt({apiVersion: 'v1', kind: 'Secret'}, ['data', 'password'], Buffer.from(value).toString('base64'));
 		expect(at('orange-tractor-91')).toMatch(/^⟨#[\da-f]+⟩$/v);
@@ -20,7 +20,7 @@ describe('a value at its place', () => {
 		expect(at('orange-tractor-91')).not.toBe(at('orange-tractor-92'));
 	});
 
-	it('is judged by the name of its list item', () => {
+	it('redacts an env value based on the variable name', () => {
 		const at = (name: string) =>
 			redactedAt(
 				deployment,
@@ -40,7 +40,7 @@ describe('a value at its place', () => {
 		expect(at('COLOUR_OF_THE_DOOR')).toBe('orange-tractor-91');
 	});
 
-	it('keeps what is no secret: numbers, whole items, values of sets, items by position', () => {
+	it('keeps numbers, ports, finalizers and tolerations', () => {
 		expect(redactedAt(deployment, ['spec', 'replicas'], 6)).toBe(6);
 		expect(
 			redactedAt(
@@ -70,7 +70,7 @@ describe('a value at its place', () => {
 		expect(redactedAt(deployment, ['spec', 'replicas'], null)).toBeNull();
 	});
 
-	it('is judged by its neighbours where its item is known by position: two env values of one name', () => {
+	it('looks up the variable name when an env value is addressed by index', () => {
 		const env = [
 			{name: 'COLOUR', value: 'blue'},
 			{name: 'DB_PASSWORD', value: 'tiny7'},

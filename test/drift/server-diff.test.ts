@@ -40,7 +40,7 @@ describe('formatServerPath', () => {
 		],
 		[['metadata', 'finalizers', {value: 'a/b'}], '.metadata.finalizers[="a/b"]'],
 		[['spec', 'args', 2], '.spec.args[2]'],
-	] as const)('writes %j as the API server does', (path, text) => {
+	] as const)('formats %j as the API server does', (path, text) => {
 		expect(formatServerPath(path)).toBe(text);
 	});
 });
@@ -61,7 +61,7 @@ describe('findOwnerInConflicts', () => {
 		},
 	});
 
-	it('names the manager of the very field, with the time of its entry', () => {
+	it('returns the manager of the exact field with its managedFields timestamp', () => {
 		expect(
 			findOwnerInConflicts(
 				[conflict('kubectl-edit', '.spec.replicas'), conflict('kubectl-set', formatServerPath(image))],
@@ -77,7 +77,7 @@ describe('findOwnerInConflicts', () => {
 		});
 	});
 
-	it('takes a conflict on what is around a field, or on a part of it', () => {
+	it('matches a conflict on a parent or child field', () => {
 		expect(findOwnerInConflicts([conflict('a', '.spec.selector')], [], ['spec', 'selector', 'app'])?.manager).toBe(
 			'a',
 		);
@@ -86,7 +86,7 @@ describe('findOwnerInConflicts', () => {
 		);
 	});
 
-	it('tells an apply from an update by the version that only an update has', () => {
+	it('distinguishes Apply from Update by the presence of an API version', () => {
 		expect(
 			findOwnerInConflicts([conflict('flux', '.spec.replicas', {apiVersion: null})], [], ['spec', 'replicas']),
 		).toMatchObject({operation: 'Apply', time: null});
@@ -99,7 +99,7 @@ describe('findOwnerInConflicts', () => {
 		).toMatchObject({subresource: 'scale', label: 'a HorizontalPodAutoscaler'});
 	});
 
-	it('knows nothing of another field, of one whose name only begins alike, and of words that could not be read', () => {
+	it('returns null for other fields, shared name prefixes and unparsed conflicts', () => {
 		expect(
 			findOwnerInConflicts([conflict('a', '.spec.replicas'), conflict('', '.spec.image')], [], ['spec', 'image']),
 		).toBeNull();
@@ -145,7 +145,7 @@ const helmHolds = (data: string): string =>
 	`{manager: helm, operation: Apply, apiVersion: v1, fieldsType: FieldsV1, fieldsV1: {"f:metadata": {"f:labels": {"f:team": {}}}, "f:data": ${data}}}`;
 
 describe('compareWithDryRun', () => {
-	it('finds nothing where the apply would change nothing but what changes at each write', () => {
+	it('ignores metadata that changes on every write', () => {
 		const live = map('{a: "1"}', writtenBy(helmHolds('{"f:a": {}}')));
 		const forced = map(
 			'{a: "1"}',
@@ -159,7 +159,7 @@ describe('compareWithDryRun', () => {
 		});
 	});
 
-	it('tells what the apply would put back, with the stored value as it is written', () => {
+	it('reports a reverted field with the value as written in the manifest', () => {
 		const desired =
 			'apiVersion: apps/v1\nkind: Deployment\nmetadata: {name: a}\nspec: {template: {spec: {containers: [{name: a, resources: {limits: {cpu: 0.5}}}]}}}';
 		const withCpu = (cpu: string): string => desired.replace('0.5', () => `"${cpu}"`);
@@ -174,7 +174,7 @@ describe('compareWithDryRun', () => {
 		]);
 	});
 
-	it('takes for the same what only looks different and what the apply leaves as it is', () => {
+	it('ignores a difference that the dry run leaves unchanged', () => {
 		const custom = (size: string): string =>
 			`apiVersion: shop.example.test/v1\nkind: Widget\nmetadata: {name: a}\nspec: {size: ${size}}`;
 		const comparison = byServer(custom('1h'), custom('1h0m0s'), custom('1h0m0s'));
@@ -182,12 +182,12 @@ describe('compareWithDryRun', () => {
 		expect(comparison.folded[0]).toMatchObject({path: ['spec', 'size'], stored: '1h', live: '1h0m0s'});
 	});
 
-	it('tells what the apply would drop, since ours holds it and no longer stores it', () => {
+	it('reports a Helm-owned field that the apply would remove', () => {
 		const live = map('{a: "1", b: "2"}', writtenBy(helmHolds('{"f:a": {}, "f:b": {}}')));
 		expect(told(byServer(map('{a: "1"}'), live, map('{a: "1"}'))).changes).toEqual(['extra data.b']);
 	});
 
-	it('tells a key that somebody added to the data, which an apply does not see', () => {
+	it('reports an added data key even though the apply keeps it', () => {
 		const live = map(
 			'{a: "1", b: "2"}',
 			writtenBy(
@@ -198,7 +198,7 @@ describe('compareWithDryRun', () => {
 		expect(told(byServer(map('{a: "1"}'), live, live)).changes).toEqual(['extra data.b']);
 	});
 
-	it('folds what a webhook writes at each call', () => {
+	it('ignores a value that a webhook changes on every request', () => {
 		const stamped = (time: string): string => map('{a: "1"}', `\n  annotations: {stamp: "${time}"}`);
 		expect(told(byServer(map('{a: "1"}'), stamped('1'), stamped('2')))).toMatchObject({
 			changes: [],
@@ -207,7 +207,7 @@ describe('compareWithDryRun', () => {
 		});
 	});
 
-	it('tells a field that falls back to its default, since ours set it before', () => {
+	it('reports a Helm-owned field that would revert to its default', () => {
 		const service = (type: string): string =>
 			`apiVersion: v1\nkind: Service\nmetadata:\n  name: a${writtenBy('{manager: helm, operation: Apply, fieldsType: FieldsV1, fieldsV1: {"f:spec": {"f:type": {}}}}')}\nspec: {type: ${type}}`;
 		expect(
@@ -221,7 +221,7 @@ describe('compareWithDryRun', () => {
 		).toMatchObject({changes: ['changed spec.type'], extras: []});
 	});
 
-	it('compares a Secret where the API serves its texts', () => {
+	it('compares stringData with the resulting Secret data', () => {
 		const secret = (rest: string): string => `apiVersion: v1\nkind: Secret\nmetadata: {name: a}\n${rest}`;
 		const comparison = byServer(
 			secret('stringData: {a: new, b: same}'),
@@ -232,7 +232,7 @@ describe('compareWithDryRun', () => {
 		expect(told(comparison).normalizers).toEqual(['api-default', 'string-data']);
 	});
 
-	it('leaves to an autoscaler what the apply would take from it', () => {
+	it('ignores replicas set by an autoscaler', () => {
 		const deployment = (replicas: number): string =>
 			`apiVersion: apps/v1\nkind: Deployment\nmetadata:\n  name: a${writtenBy('{manager: kube-controller-manager, operation: Update, subresource: scale, fieldsType: FieldsV1, fieldsV1: {"f:spec": {"f:replicas": {}}}}')}\nspec: {replicas: ${replicas}}`;
 		expect(told(byServer(deployment(2), deployment(5), deployment(2)))).toMatchObject({
@@ -241,7 +241,7 @@ describe('compareWithDryRun', () => {
 		});
 	});
 
-	it('tells a key that the apply takes out of a selector, whoever put it there', () => {
+	it('reports a selector key that the apply would remove', () => {
 		const service = (selector: string, more = ''): string =>
 			`apiVersion: v1\nkind: Service\nmetadata:\n  name: a${more}\nspec: {selector: ${selector}}`;
 		const live = service(
@@ -256,7 +256,7 @@ describe('compareWithDryRun', () => {
 		});
 	});
 
-	it('keeps a value where null is stored, which an apply leaves', () => {
+	it('reports a non-default live value when the manifest has null', () => {
 		const deployment = (limit: string): string =>
 			`apiVersion: apps/v1\nkind: Deployment\nmetadata: {name: a}\nspec: {revisionHistoryLimit: ${limit}}`;
 		expect(told(byServer(deployment('null'), deployment('3'), deployment('3'))).changes).toEqual([
@@ -264,7 +264,7 @@ describe('compareWithDryRun', () => {
 		]);
 	});
 
-	it('compares here where the answer is no object', () => {
+	it('falls back to a local comparison when the response is not an object', () => {
 		expect(told(byServer(map('{a: "1"}'), map('{a: "2"}'), 'null')).changes).toEqual(['changed data.a']);
 	});
 });

@@ -18,7 +18,7 @@ const changeAt = (path: DriftChange['path']): DriftChange => ({
 	next: {upgrade: unknown, rollback: unknown},
 });
 
-/** Each row as `MARK stored | live`. */
+/** Formats each row as `MARK stored | live`. */
 const rowsOf = (stored: JsonValue, live: JsonValue, ...paths: ReadonlyArray<DriftChange['path']>): string[] => {
 	const [document = null] = stored === null ? [] : splitManifest(JSON.stringify(stored));
 	return [...renderSideBySide({document, live, changes: paths.map(path => changeAt(path))}, redactor)]
@@ -26,8 +26,8 @@ const rowsOf = (stored: JsonValue, live: JsonValue, ...paths: ReadonlyArray<Drif
 		.map(row => `${row.mark} ${row.stored ?? '·'} | ${row.live ?? '·'}`);
 };
 
-describe('an object side by side', () => {
-	it('has what differs in one row, and tells drift from what is harmless', () => {
+describe('renderSideBySide', () => {
+	it('aligns changed fields and distinguishes drift from ignored differences', () => {
 		expect(
 			rowsOf(
 				{kind: 'Deployment', spec: {replicas: 2}},
@@ -48,7 +48,7 @@ describe('an object side by side', () => {
 		]);
 	});
 
-	it('pairs the items of a list by their names, whatever their order', () => {
+	it('pairs list items by name regardless of order', () => {
 		expect(
 			rowsOf(
 				{
@@ -79,7 +79,7 @@ describe('an object side by side', () => {
 		]);
 	});
 
-	it('sets lines of a long text beside each other', () => {
+	it('aligns the lines of a multiline string', () => {
 		expect(
 			rowsOf({data: {file: 'one\ntwo\nend\n'}}, {data: {file: 'one\nother\nmore\nend\n'}}, ['data', 'file']),
 		).toEqual([
@@ -92,7 +92,7 @@ describe('an object side by side', () => {
 		]);
 	});
 
-	it('shows one side alone where the other has no such object, or another form', () => {
+	it('shows one side when the other is missing or has a different type', () => {
 		expect(rowsOf({kind: 'Service', spec: {ports: [{port: 80}]}}, null, [])).toEqual([
 			'differs kind: Service | ·',
 			'differs spec: | ·',
@@ -107,7 +107,7 @@ describe('an object side by side', () => {
 		]);
 	});
 
-	it('prints YAML that says the same', () => {
+	it('prints YAML that parses back to the same value', () => {
 		const value: JsonValue = {
 			on: 'yes',
 			'a key': ['1', 1, null, true, {}, [], ['nested', [1]], {inner: {deep: ['x']}}],
@@ -125,7 +125,7 @@ describe('an object side by side', () => {
 		expect(parse(text, {version: '1.1'})).toEqual(value);
 	});
 
-	it('hides the values of a Secret, and shows that they differ', () => {
+	it('redacts Secret values but shows that they differ', () => {
 		const rows = rowsOf(
 			{apiVersion: 'v1', kind: 'Secret', stringData: {token: 'first-secret-value'}},
 			{apiVersion: 'v1', kind: 'Secret', stringData: {token: 'other-secret-value'}},

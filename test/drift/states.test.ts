@@ -37,20 +37,20 @@ describe('readHelmOwnership', () => {
 		).toEqual(marked('web', 'shop'));
 	});
 
-	it('says null for what is not there, and of what is no object', () => {
+	it('returns nulls for missing or malformed metadata', () => {
 		for (const text of ['metadata: {labels: [], annotations: null}', 'metadata: text', 'null', '[]']) {
 			expect(readHelmOwnership(yaml(text))).toEqual({managedBy: null, release: null, namespace: null});
 		}
 	});
 });
 
-describe("a live object's owner", () => {
-	it('is this release by its name and namespace', () => {
+describe('describeForeignOwner', () => {
+	it('returns null when the release name and namespace match', () => {
 		expect(describeForeignOwner(marked('web', 'shop'), mine, 'helm')).toBeNull();
 		expect(describeForeignOwner({...marked('web', 'shop'), namespace: null}, mine, 'helm')).toBeNull();
 	});
 
-	it('is another release by either', () => {
+	it('names the owning release when the name or namespace differs', () => {
 		expect(describeForeignOwner(marked('other', 'shop'), mine, 'helm')).toBe(
 			'The live resource is owned by release shop/other.',
 		);
@@ -59,7 +59,7 @@ describe("a live object's owner", () => {
 		);
 	});
 
-	it('is whoever made it by hand, where it has no marks', () => {
+	it('names the creator of a manually created resource without ownership metadata', () => {
 		const none = {managedBy: null, release: null, namespace: null};
 		expect(describeForeignOwner(none, mine, 'kubectl-create')).toBe(
 			'The live resource has no Helm ownership metadata. It was created by kubectl-create.',
@@ -74,7 +74,7 @@ describe("a live object's owner", () => {
 });
 
 describe('normalizeOwnership', () => {
-	it('takes marks for no difference where none is there and another tool writes the object', () => {
+	it('ignores absent ownership metadata when another tool manages the resource', () => {
 		expect(normalizeOwnership([label, data, ...annotations], 'argocd-controller')).toMatchObject({
 			changes: [data],
 			folded: [label, ...annotations].map(one => ({...one, code: 'no-marks'})),
@@ -85,7 +85,7 @@ describe('normalizeOwnership', () => {
 		).toEqual([]);
 	});
 
-	it('leaves them where Helm or a person writes it, and where some are there', () => {
+	it('reports ownership metadata that is incomplete or absent under Helm or kubectl', () => {
 		for (const ours of ['helm', 'kubectl-create']) {
 			expect(normalizeOwnership([label, ...annotations], ours)).toEqual({
 				changes: [label, ...annotations],
@@ -99,7 +99,7 @@ describe('normalizeOwnership', () => {
 });
 
 describe('getDriftState', () => {
-	it('is foreign before all else', () => {
+	it('gives foreign ownership priority over field changes', () => {
 		expect(getDriftState([data], 'why')).toBe('foreign');
 		expect(getDriftState([data], null)).toBe('differs');
 		expect(getDriftState([], null)).toBe('equal');
@@ -110,7 +110,7 @@ describe('findUnlistedResources', () => {
 	const map = (name: string, more = ''): string =>
 		`{apiVersion: v1, kind: ConfigMap, metadata: {name: ${name}, namespace: shop${more}}}`;
 
-	it('is what no manifest lists and no controller made', () => {
+	it('finds resources that are in no manifest and have no controller', () => {
 		const live = [
 			map('listed'),
 			map('left'),
@@ -127,8 +127,8 @@ describe('findUnlistedResources', () => {
 	});
 });
 
-describe('summarise', () => {
-	it('counts objects by state and all differences', () => {
+describe('summarizeDrift', () => {
+	it('counts resources by state and totals their differences', () => {
 		const object = (state: ObjectDrift['state'], count: number): ObjectDrift => ({
 			address: 'ConfigMap/shop/a',
 			apiVersion: 'v1',

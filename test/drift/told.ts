@@ -1,4 +1,3 @@
-/** A comparison in a few words, so that a test says what it expects in one line a difference. */
 import {compareObjects, type ObjectComparison} from '../../source/drift/compare.ts';
 import {readManagedFields} from '../../source/drift/managed-fields/parse.ts';
 import {builtInNormalizers} from '../../source/drift/normalize/registry.ts';
@@ -11,7 +10,7 @@ import {formatFieldPath} from '../../source/shared/field-path.ts';
 import {parseHelmYaml} from '../../source/shared/go-yaml/read.ts';
 import type {JsonValue} from '../../source/shared/json.ts';
 
-/** A YAML text as Helm reads it. */
+/** Parses YAML as Helm does. */
 export const yaml = (text: string): JsonValue => {
 	const read = parseHelmYaml(text);
 	if (!read.ok) {
@@ -23,7 +22,7 @@ export const yaml = (text: string): JsonValue => {
 
 type How = {readonly normalizers?: readonly Normalizer[]; readonly clusterContext?: DriftClusterContext};
 
-/** Compares a stored object with a live one, with every fold unless a test wants others. */
+/** Compares a manifest resource with a live one, using all built-in normalizers by default. */
 export const compared = (
 	desired: JsonValue,
 	live: JsonValue,
@@ -37,7 +36,7 @@ export const compared = (
 		clusterContext: surroundings,
 	});
 
-/** What a comparison found: `change path`, paths with their holder for what others added, codes for the rest. */
+/** Reduces a comparison to one short string per difference, normalizer and warning. */
 export const told = ({changes, extras, folded, warnings}: ObjectComparison) => ({
 	changes: changes.map(({change, path}) => `${change} ${formatFieldPath(path)}`),
 	extras: extras.map(({path, blame}) =>
@@ -47,5 +46,4 @@ export const told = ({changes, extras, folded, warnings}: ObjectComparison) => (
 	warnings: warnings.map(({code}) => code),
 });
 
-/** The same of two texts. */
 export const toldOf = (desired: string, live: string, how?: How) => told(compared(yaml(desired), yaml(live), how));

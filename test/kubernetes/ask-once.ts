@@ -1,4 +1,4 @@
-/** Asks the server of its first argument for one thing, without an authority in the kubeconfig, and prints the status or the problem. */
+/** Sends one request to the URL in the first argument, with no kubeconfig CA, and prints the status or error code. */
 import process from 'node:process';
 import {reach} from './reach.ts';
 

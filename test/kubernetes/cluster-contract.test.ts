@@ -6,7 +6,7 @@ import type {ApiReply, ApiRequest} from '../support/contracts/api-types.ts';
 import {clusterContract, contested, servedGroups, sessionNamespace} from '../support/contracts/cluster.ts';
 import {reach} from './reach.ts';
 
-/** What 1.37.2 answers to an apply: the object with what is wanted, and a conflict where another writer holds it. */
+/** Responds to an apply as Kubernetes 1.37.2 does: with the applied resource or a field manager conflict. */
 const answerToApply = ({method, body, query}: ApiRequest): ApiReply | null => {
 	if (method !== 'PATCH') {
 		return null;

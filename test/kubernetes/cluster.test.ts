@@ -22,8 +22,8 @@ const rule = (verbs: readonly string[], resources: readonly string[], more: Part
 	...more,
 });
 
-/** The answers, and what was asked of the server. */
-const asked = async (
+/** Runs permission checks and returns the results along with the requests sent. */
+const checkPermissions = async (
 	questions: readonly PermissionQuery[],
 	{
 		rules = [],
@@ -46,9 +46,9 @@ const asked = async (
 	};
 };
 
-describe('rights', () => {
-	it('come from the rules of the namespace, in one request for all questions about it', async () => {
-		const {answers, paths, bodies} = await asked(
+describe('checkAccess', () => {
+	it('uses one SelfSubjectRulesReview for all checks in a namespace', async () => {
+		const {answers, paths, bodies} = await checkPermissions(
 			[
 				question('list', 'secrets'),
 				question('get', 'pods/log'),
@@ -73,18 +73,18 @@ describe('rights', () => {
 	});
 
 	it.each<readonly [string, Rule, boolean]>([
-		['all of everything', rule(['*'], ['*'], {apiGroups: ['*']}), true],
-		['logs of all kinds', rule(['get'], ['*/log']), true],
-		['pods, which are not their logs', rule(['get'], ['pods']), false],
-		['another group', rule(['get'], ['pods/log'], {apiGroups: ['apps']}), false],
-		['one pod by its name alone', rule(['get'], ['pods/log'], {resourceNames: ['api-1']}), false],
-	])('by a rule for %s', async (_, given, expected) => {
-		const {answers} = await asked([question('get', 'pods/log')], {rules: [given]});
+		['all resources', rule(['*'], ['*'], {apiGroups: ['*']}), true],
+		['*/log', rule(['get'], ['*/log']), true],
+		['pods only', rule(['get'], ['pods']), false],
+		['another API group', rule(['get'], ['pods/log'], {apiGroups: ['apps']}), false],
+		['one named pod', rule(['get'], ['pods/log'], {resourceNames: ['api-1']}), false],
+	])('evaluates pods/log access under a rule for %s', async (_, given, expected) => {
+		const {answers} = await checkPermissions([question('get', 'pods/log')], {rules: [given]});
 		expect(answers).toEqual([expected]);
 	});
 
-	it('are asked one by one where the rules are not complete, for what these do not grant', async () => {
-		const {answers, paths, bodies} = await asked(
+	it('falls back to individual access reviews when the rules are incomplete', async () => {
+		const {answers, paths, bodies} = await checkPermissions(
 			[question('list', 'secrets'), question('get', 'pods/log'), question('list', 'events')],
 			{rules: [rule(['list'], ['secrets'])], incomplete: true, allowed: ({subresource}) => subresource === 'log'},
 		);
@@ -95,19 +95,19 @@ describe('rights', () => {
 		});
 	});
 
-	it('on what is cluster-scoped are asked by themselves: rules of a namespace do not grant them', async () => {
-		const {answers, bodies} = await asked([question('get', 'clusterroles', 'rbac.authorization.k8s.io', null)], {
-			rules: everything,
-			allowed: () => true,
-		});
+	it('uses an access review for cluster-scoped resources', async () => {
+		const {answers, bodies} = await checkPermissions(
+			[question('get', 'clusterroles', 'rbac.authorization.k8s.io', null)],
+			{rules: everything, allowed: () => true},
+		);
 		expect(answers).toEqual([true]);
 		expect(bodies.map(({spec}) => spec)).toEqual([
 			{resourceAttributes: {verb: 'get', group: 'rbac.authorization.k8s.io', resource: 'clusterroles'}},
 		]);
 	});
 
-	it('beyond forty single questions are not known', async () => {
-		const {answers, paths} = await asked(
+	it('returns unknown after 40 individual access reviews', async () => {
+		const {answers, paths} = await checkPermissions(
 			Array.from({length: 50}, (_, index) => question('get', `things${index}`)),
 			{incomplete: true, allowed: () => true},
 		);
@@ -116,7 +116,7 @@ describe('rights', () => {
 		expect(paths).toHaveLength(41);
 	});
 
-	it('that nobody answers for are a problem', async () => {
+	it('fails when reviews are forbidden', async () => {
 		const {cluster} = await serve({
 			before: ({method}) =>
 				method === 'POST'
@@ -135,36 +135,34 @@ describe('rights', () => {
 	});
 });
 
-const clusterNever = new AbortController().signal;
-
 const clusterServe = serving({
 	'apps/v1': [{kind: 'Deployment', plural: 'deployments', namespaced: true}],
 	'rbac.authorization.k8s.io/v1': [{kind: 'ClusterRole', plural: 'clusterroles', namespaced: false}],
 	'metrics.k8s.io/v1beta1': null,
 });
 
-describe('which cluster it is', () => {
-	it('is told by context, address and the uid of kube-system', async () => {
+describe('cluster identity', () => {
+	it('returns the context, server URL and kube-system uid', async () => {
 		const {server, cluster} = await clusterServe();
 		const system = server.put({kind: 'Namespace', metadata: {name: 'kube-system'}});
-		expect(await cluster.identity(clusterNever)).toEqual({
+		expect(await cluster.identity(never)).toEqual({
 			ok: true,
 			value: {context: 'bench', server: server.url, namespace: 'payments', uid: system.metadata.uid},
 		});
 	});
 
-	it('has no uid where that may not be read', async () => {
+	it('omits the uid when kube-system is forbidden', async () => {
 		const {cluster} = await clusterServe({checkAccess: () => false});
-		expect(await cluster.identity(clusterNever)).toMatchObject({ok: true, value: {uid: null}});
+		expect(await cluster.identity(never)).toMatchObject({ok: true, value: {uid: null}});
 	});
 
-	it('is not told when the server does not answer us', async () => {
+	it('fails when authentication is rejected', async () => {
 		const {cluster} = await clusterServe({tokens: {}});
-		expect(await cluster.identity(clusterNever)).toMatchObject({ok: false, problem: {code: 'unauthorized'}});
+		expect(await cluster.identity(never)).toMatchObject({ok: false, problem: {code: 'unauthorized'}});
 	});
 });
 
-describe('what it serves', () => {
+describe('API discovery', () => {
 	const served = {
 		ok: true,
 		value: {
@@ -186,15 +184,15 @@ describe('what it serves', () => {
 		},
 	};
 
-	it('is asked in two requests, and what did not answer is named', async () => {
+	it('uses two aggregated requests and lists unavailable groups', async () => {
 		const {server, cluster} = await clusterServe();
-		expect(await cluster.discover(clusterNever)).toEqual(served);
+		expect(await cluster.discover(never)).toEqual(served);
 		expect(server.requests.map(({path}) => path).toSorted()).toEqual(['/api', '/apis']);
 	});
 
-	it('is asked group by group of an older server, with the same outcome', async () => {
+	it('falls back to one request per group on older servers', async () => {
 		const {server, cluster} = await clusterServe({aggregated: false});
-		expect(await cluster.discover(clusterNever)).toEqual(served);
+		expect(await cluster.discover(never)).toEqual(served);
 		expect(new Set(server.requests.map(({path}) => path))).toEqual(
 			new Set([
 				'/api',
@@ -207,21 +205,21 @@ describe('what it serves', () => {
 		);
 	});
 
-	it('is asked every time', async () => {
+	it('refetches on every call', async () => {
 		const {server, cluster} = await clusterServe();
-		await cluster.discover(clusterNever);
-		await cluster.discover(clusterNever);
+		await cluster.discover(never);
+		await cluster.discover(never);
 		expect(server.requests).toHaveLength(4);
 	});
 
-	it('is a problem where it may not be asked', async () => {
+	it('fails when authentication is rejected', async () => {
 		const {cluster} = await clusterServe({tokens: {}});
-		expect(await cluster.discover(clusterNever)).toMatchObject({ok: false, problem: {code: 'unauthorized'}});
+		expect(await cluster.discover(never)).toMatchObject({ok: false, problem: {code: 'unauthorized'}});
 	});
 });
 
-describe('looking at an object', () => {
-	it('gives its metadata and never asks for its content', async () => {
+describe('getMetadata', () => {
+	it('requests only the metadata of a resource', async () => {
 		const {server, cluster} = await clusterServe();
 		const stored = server.put({
 			kind: 'ConfigMap',
@@ -236,7 +234,7 @@ describe('looking at an object', () => {
 		expect(
 			await cluster.getMetadata(
 				{apiVersion: 'v1', kind: 'ConfigMap', namespace: 'shop', name: 'settings'},
-				clusterNever,
+				never,
 			),
 		).toEqual({
 			ok: true,
@@ -253,10 +251,10 @@ describe('looking at an object', () => {
 		);
 	});
 
-	it('finds nothing for a missing object, an unknown kind or a name that none can have', async () => {
+	it('returns null for a missing resource, an unknown kind or an invalid name', async () => {
 		const {server, cluster} = await clusterServe();
 		const look = async (apiVersion: string, kind: string, name: string): Promise<unknown> =>
-			cluster.getMetadata({apiVersion, kind, namespace: 'shop', name}, clusterNever);
+			cluster.getMetadata({apiVersion, kind, namespace: 'shop', name}, never);
 		expect(await look('v1', 'ConfigMap', 'none')).toEqual({ok: true, value: null});
 		expect(await look('batch/v1beta1', 'CronJob', 'none')).toEqual({ok: true, value: null});
 		const asked = server.requests.length;
@@ -265,12 +263,12 @@ describe('looking at an object', () => {
 		expect(server.requests).toHaveLength(asked);
 	});
 
-	it('cannot tell about a kind whose group does not answer', async () => {
+	it('fails when the API group is unavailable', async () => {
 		const {cluster} = await clusterServe();
 		expect(
 			await cluster.getMetadata(
 				{apiVersion: 'metrics.k8s.io/v1beta1', kind: 'PodMetrics', namespace: 'shop', name: 'x'},
-				clusterNever,
+				never,
 			),
 		).toMatchObject({
 			ok: false,
@@ -281,10 +279,10 @@ describe('looking at an object', () => {
 		});
 	});
 
-	it('names the right that is missing', async () => {
+	it('names the missing permission', async () => {
 		const {cluster} = await clusterServe({checkAccess: ({resource}) => resource !== 'configmaps'});
 		expect(
-			await cluster.getMetadata({apiVersion: 'v1', kind: 'ConfigMap', namespace: null, name: 'x'}, clusterNever),
+			await cluster.getMetadata({apiVersion: 'v1', kind: 'ConfigMap', namespace: null, name: 'x'}, never),
 		).toMatchObject({
 			ok: false,
 			problem: {
@@ -295,44 +293,41 @@ describe('looking at an object', () => {
 		});
 	});
 
-	it('asks once what is served, and again for a kind that is new', async () => {
+	it('caches discovery and refreshes it for an unknown kind', async () => {
 		const {server, cluster} = await clusterServe();
 		const target = {apiVersion: 'v1', kind: 'Namespace', namespace: null, name: 'kube-system'};
-		await cluster.getMetadata(target, clusterNever);
-		await cluster.getMetadata(target, clusterNever);
+		await cluster.getMetadata(target, never);
+		await cluster.getMetadata(target, never);
 		expect(server.requests.map(({path}) => path)).toEqual([
 			'/api',
 			'/apis',
 			'/api/v1/namespaces/kube-system',
 			'/api/v1/namespaces/kube-system',
 		]);
-		await cluster.getMetadata({...target, kind: 'New'}, clusterNever);
+		await cluster.getMetadata({...target, kind: 'New'}, never);
 		expect(server.requests).toHaveLength(6);
 	});
 });
-
-const podLogNever = new AbortController().signal;
-const podLogServe = serving({});
 
 const query: LogQuery = {namespace: 'shop', pod: 'api-1', container: 'api', previous: false, lines: 50, bytes: 10_000};
 
 const text = (body: string): ApiReply => ({status: 200, body, headers: {'content-type': 'text/plain'}});
 
-/** What is read where the server's log answers like this. */
+/** Reads a log from a server that sends the given reply. */
 const logOf = async (
 	reply: ApiReply | ((request: ApiRequest) => ApiReply),
 	asked: Partial<LogQuery> = {},
 ): Promise<unknown> => {
-	const {cluster} = await podLogServe({
+	const {cluster} = await serve({
 		before: request =>
 			request.path.endsWith('/log') ? (typeof reply === 'function' ? reply(request) : reply) : null,
 	});
-	const read = await cluster.log({...query, ...asked}, podLogNever);
+	const read = await cluster.log({...query, ...asked}, never);
 	return read.ok ? read.value : read.problem;
 };
 
-describe("the end of a container's log", () => {
-	it('comes oldest line first', async () => {
+describe('container logs', () => {
+	it('returns lines oldest first', async () => {
 		expect(await logOf(text('starting\r\nconnecting\n\nfatal: no database\n'))).toEqual([
 			'starting',
 			'connecting',
@@ -343,22 +338,22 @@ describe("the end of a container's log", () => {
 		expect(await logOf(text(''))).toEqual([]);
 	});
 
-	it('is asked for by container, run and lines', async () => {
-		const {server, cluster} = await podLogServe({before: ({path}) => (path.endsWith('/log') ? text('x') : null)});
-		await cluster.log({...query, previous: true}, podLogNever);
+	it('sends the container, previous and tailLines parameters', async () => {
+		const {server, cluster} = await serve({before: ({path}) => (path.endsWith('/log') ? text('x') : null)});
+		await cluster.log({...query, previous: true}, never);
 		const {path, query: asked} = server.requests.at(-1)!;
 		expect(path).toBe('/api/v1/namespaces/shop/pods/api-1/log');
 		expect(Object.fromEntries(asked)).toMatchObject({container: 'api', previous: 'true', tailLines: '50'});
 	});
 
-	it('keeps the newest lines within its bytes, and the end of one that is too long', async () => {
+	it('keeps the end of the log within the byte limit', async () => {
 		const lines = Array.from({length: 40}, (_, index) => `line ${index} ${'x'.repeat(20)}`);
 		expect(await logOf(text(`${lines.join('\n')}\n`), {bytes: 60})).toEqual(lines.slice(-2));
 		expect(await logOf(text('a\nthe last line\n'), {bytes: 4})).toEqual(['line']);
 		expect(await logOf(text('\u{E9}\u{E9}\u{E9}'), {bytes: 2})).toEqual(['\u{E9}']);
 	});
 
-	it('asks for fewer lines where the server would cut off the newest', async () => {
+	it('requests fewer lines when limitBytes would drop the newest', async () => {
 		const long = 'y'.repeat(1024 * 1024);
 		const all = [...Array.from({length: 49}, (_, index) => `${index} ${long}`), 'the last words'];
 		const tails: number[] = [];
@@ -372,27 +367,27 @@ describe("the end of a container's log", () => {
 	});
 });
 
-describe('no log', () => {
+describe('unavailable logs', () => {
 	it.each([
 		[400, 'BadRequest', 'previous terminated container "api" in pod "api-1" not found'],
 		[400, 'BadRequest', 'container "api" in pod "api-1" is waiting to start: trying and failing to pull image'],
 		[400, 'BadRequest', 'container zz is not valid for pod api-1'],
 		[404, 'NotFound', 'pods "api-1" not found'],
-	])('is none: %i %s, %s', async (status, reason, message) => {
+	])('returns null for %i %s: %s', async (status, reason, message) => {
 		expect(await logOf(failure(status, reason, message))).toBeNull();
 	});
 
-	it('is none for a name that no pod can have', async () => {
-		const {server, cluster} = await podLogServe();
-		expect(await cluster.log({...query, pod: '../secrets'}, podLogNever)).toEqual({ok: true, value: null});
+	it('returns null for an invalid pod name without sending a request', async () => {
+		const {server, cluster} = await serve();
+		expect(await cluster.log({...query, pod: '../secrets'}, never)).toEqual({ok: true, value: null});
 		expect(server.requests).toEqual([]);
 	});
 });
 
-describe('a log that may not or cannot be read', () => {
-	it('names the right that is missing', async () => {
-		const {cluster} = await podLogServe({checkAccess: ({resource}) => resource !== 'pods/log'});
-		expect(await cluster.log(query, podLogNever)).toMatchObject({
+describe('log errors', () => {
+	it('names the missing permission', async () => {
+		const {cluster} = await serve({checkAccess: ({resource}) => resource !== 'pods/log'});
+		expect(await cluster.log(query, never)).toMatchObject({
 			ok: false,
 			problem: {
 				code: 'forbidden',
@@ -402,7 +397,7 @@ describe('a log that may not or cannot be read', () => {
 		});
 	});
 
-	it('says so where the node does not answer', async () => {
+	it('reports a server error when the node is unreachable', async () => {
 		expect(
 			await logOf(
 				failure(
@@ -415,16 +410,13 @@ describe('a log that may not or cannot be read', () => {
 	});
 });
 
-const whoAmINever = new AbortController().signal;
-const whoAmIServe = serving({});
-
 const told = async (before: (request: ApiRequest) => ApiReply | null) => {
-	const {server, cluster} = await whoAmIServe({before});
-	return {answer: await cluster.whoAmI(whoAmINever), requests: server.requests};
+	const {server, cluster} = await serve({before});
+	return {answer: await cluster.whoAmI(never), requests: server.requests};
 };
 
-describe('who the person is', () => {
-	it('is the user name of a review, which is asked for once and holds nothing of ours', async () => {
+describe('whoAmI', () => {
+	it('returns the username from a single SelfSubjectReview', async () => {
 		const {answer, requests} = await told(request =>
 			answerToReview(request, {
 				rules: () => ({resourceRules: [], incomplete: false}),
@@ -444,20 +436,20 @@ describe('who the person is', () => {
 
 	it.each([
 		[
-			'a server that knows no such review',
+			'a server without SelfSubjectReview',
 			() => failure(404, 'NotFound', 'the server could not find the requested resource'),
 		],
-		['a review that is refused', () => failure(403, 'Forbidden', 'selfsubjectreviews is forbidden')],
-		['an answer without a user', () => json({kind: 'SelfSubjectReview', status: {}})],
-		['a user without a name', () => json({kind: 'SelfSubjectReview', status: {userInfo: {username: ''}}})],
-		['a user that is no object', () => json({kind: 'SelfSubjectReview', status: {userInfo: ['jo']}})],
-		['a status that is no object', () => json({kind: 'SelfSubjectReview', status: 'jo'})],
-	])('is not known by %s', async (_, before) => {
+		['a forbidden review', () => failure(403, 'Forbidden', 'selfsubjectreviews is forbidden')],
+		['a response without userInfo', () => json({kind: 'SelfSubjectReview', status: {}})],
+		['an empty username', () => json({kind: 'SelfSubjectReview', status: {userInfo: {username: ''}}})],
+		['malformed userInfo', () => json({kind: 'SelfSubjectReview', status: {userInfo: ['jo']}})],
+		['a malformed status', () => json({kind: 'SelfSubjectReview', status: 'jo'})],
+	])('returns null for %s', async (_, before) => {
 		const {answer} = await told(before);
 		expect(answer).toEqual({ok: true, value: null});
 	});
 
-	it('is not known where the server answers with something else than JSON', async () => {
+	it('returns null for a non-JSON response', async () => {
 		const {answer} = await told(() => ({status: 200, body: '<html>', headers: {}}));
 		expect(answer).toEqual({ok: true, value: null});
 	});

@@ -19,7 +19,7 @@ const object = {
 	spec: {replicas: 1},
 };
 
-/** The answer to an apply that a server answers with this. */
+/** Runs a dry-run apply against a server that sends the given reply. */
 const answerTo = async (reply: ApiReply): Promise<DryRunApplyResult | string> => {
 	const {cluster} = await serve({before: ({method}) => (method === 'PATCH' ? reply : null)});
 	const answer = await cluster.dryRunApply({object, force: false, manager: 'helm'}, never);
@@ -31,8 +31,8 @@ const conflict = (message: string, causes: ReadonlyArray<readonly [message: stri
 		causes: causes.map(([words, field]) => ({reason: 'FieldManagerConflict', message: words, field})),
 	});
 
-describe('a dry run of an apply', () => {
-	it("is Helm's own request with a dry run of all stages, and the object that comes back", async () => {
+describe('dryRunApply', () => {
+	it('sends the same request as Helm with dryRun=All and returns the result', async () => {
 		const applied = {...object, metadata: {...object.metadata, uid: 'one'}};
 		const {server, cluster} = await serve({before: ({method}) => (method === 'PATCH' ? json(applied) : null)});
 		expect(await cluster.dryRunApply({object, force: true, manager: 'helm'}, never)).toEqual({
@@ -51,7 +51,7 @@ describe('a dry run of an apply', () => {
 		expect(JSON.parse(body)).toEqual(object);
 	});
 
-	it("goes to the session's namespace where the object names none, and to none for a cluster-scoped one", async () => {
+	it('defaults to the session namespace and omits it for cluster-scoped resources', async () => {
 		const {server, cluster} = await serve({before: ({method}) => (method === 'PATCH' ? json(object) : null)});
 		await cluster.dryRunApply({object: {...object, metadata: {name: 'api'}}, force: false, manager: 'helm'}, never);
 		await cluster.dryRunApply(
@@ -72,7 +72,7 @@ describe('a dry run of an apply', () => {
 		]);
 	});
 
-	it('never leaves without the dry run, whatever is asked', async () => {
+	it('sets dryRun=All on every request, including retries', async () => {
 		const {server, cluster} = await serve({
 			before: ({method}) => (method === 'PATCH' ? failure(503, 'ServiceUnavailable', 'busy') : null),
 		});
@@ -86,8 +86,8 @@ describe('a dry run of an apply', () => {
 	});
 });
 
-describe('a conflict', () => {
-	it('names managers, subresources, versions and paths (as recorded from 1.37.2)', async () => {
+describe('apply conflicts', () => {
+	it('parses the manager, subresource, API version and path (Kubernetes 1.37.2)', async () => {
 		expect(
 			await answerTo(
 				conflict(
@@ -108,8 +108,8 @@ describe('a conflict', () => {
 		['conflict with "kubectl-edit" using apps/v1 at 2026-11-02T03:14:09Z', 'kubectl-edit', null, 'apps/v1'],
 		['conflict with "argocd-controller"', 'argocd-controller', null, null],
 		[String.raw`conflict with "a \"b\" with subresource \"c\"" using v1`, 'a "b" with subresource "c"', null, 'v1'],
-		['conflict in words of tomorrow', '', null, null],
-	])('reads %s', async (words, manager, subresource, apiVersion) => {
+		['conflict in an unknown format', '', null, null],
+	])('parses %s', async (words, manager, subresource, apiVersion) => {
 		expect(
 			await answerTo(conflict('Apply failed', [[words, '.spec.template.spec.containers[name="a"].image']])),
 		).toMatchObject({
@@ -118,7 +118,7 @@ describe('a conflict', () => {
 		});
 	});
 
-	it('of another sort is a refusal', async () => {
+	it('treats a resourceVersion conflict as a rejection', async () => {
 		expect(
 			await answerTo(
 				failure(
@@ -131,7 +131,7 @@ describe('a conflict', () => {
 	});
 });
 
-describe('a refusal', () => {
+describe('apply rejections', () => {
 	it.each([
 		[
 			'admission webhook "acts.example.test" does not support dry run',
@@ -170,11 +170,11 @@ describe('a refusal', () => {
 			'Internal error occurred: failed calling webhook "w": failed to call webhook: Post "https://127.0.0.1:1/x?timeout=1s": dial tcp 127.0.0.1:1: connect: connection refused',
 			{status: 500, reason: 'InternalError', code: 'other', verb: null},
 		],
-	])('%s (as recorded from 1.37.2)', async (message, {status, reason, code, verb}) => {
+	])('classifies the Kubernetes 1.37.2 error: %s', async (message, {status, reason, code, verb}) => {
 		expect(await answerTo(failure(status, reason, message))).toEqual({kind: 'refused', code, message, verb});
 	});
 
-	it("is Helm's own where the very version is not served, or nobody serves its group now", async () => {
+	it('rejects an unserved API version or unavailable group without sending the patch', async () => {
 		const {server, cluster} = await serve();
 		const answer = async (apiVersion: string, kind: string) =>
 			cluster.dryRunApply({object: {...object, apiVersion, kind}, force: false, manager: 'helm'}, never);
@@ -194,7 +194,7 @@ describe('a refusal', () => {
 		expect(server.requests.filter(({method}) => method === 'PATCH')).toEqual([]);
 	});
 
-	it('comes without a question for a name that no object can have', async () => {
+	it('rejects an invalid name without sending the patch', async () => {
 		const {server, cluster} = await serve();
 		for (const name of ['..', 'a/b', '']) {
 			expect(
@@ -209,25 +209,25 @@ describe('a refusal', () => {
 	});
 });
 
-describe('what is no word about the object', () => {
+describe('request failures', () => {
 	it.each([
 		['missing credentials', failure(401, 'Unauthorized', 'Unauthorized'), 'unauthorized'],
 		[
-			"a portal that answers in the server's place",
+			'an HTML login page',
 			{status: 403, body: '<html>sign in</html>', headers: {'content-type': 'text/html'}},
 			'forbidden',
 		],
 		[
-			'a portal that says yes',
+			'an HTML page with status 200',
 			{status: 200, body: '<html>hello</html>', headers: {'content-type': 'text/html'}},
 			'server-error',
 		],
-		['something else than the object', json({hello: 'you'}), 'server-error'],
-	])('is a problem: %s', async (_what, reply, code) => {
+		['unrelated JSON', json({hello: 'you'}), 'server-error'],
+	])('returns an error for %s', async (_what, reply, code) => {
 		expect(await answerTo(reply)).toBe(code);
 	});
 
-	it('is a problem when the signal aborts', async () => {
+	it('returns an interrupted error when aborted', async () => {
 		const {cluster} = await serve();
 		expect(await cluster.dryRunApply({object, force: false, manager: 'helm'}, AbortSignal.abort())).toMatchObject({
 			ok: false,

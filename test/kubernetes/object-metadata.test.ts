@@ -23,7 +23,7 @@ const metadata = {
 	],
 };
 
-it('takes the metadata of a whole object', () => {
+it('parses the metadata of a release Secret', () => {
 	expect(
 		parseStoredObject(
 			{apiVersion: 'v1', kind: 'Secret', type: 'helm.sh/release.v1', metadata, data: {release: 'x'}},
@@ -49,7 +49,7 @@ it('takes the metadata of a whole object', () => {
 	});
 });
 
-it('takes metadata alone, whose kind the request knows', () => {
+it('uses the requested kind for PartialObjectMetadata', () => {
 	expect(parseStoredObject({kind: 'PartialObjectMetadata', metadata: {name: 'a'}}, 'ConfigMap')).toEqual({
 		driver: 'configmap',
 		kind: 'ConfigMap',
@@ -67,13 +67,13 @@ it('takes metadata alone, whose kind the request knows', () => {
 });
 
 it.each([null, undefined, 1, 'a', [], {}, {metadata: null}, {metadata: []}, {metadata: {name: {}}}])(
-	'gives null for %j',
+	'returns null for the malformed resource %j',
 	value => {
 		expect(parseStoredObject(value, 'Secret')).toBeNull();
 	},
 );
 
-it('gives keys such as __proto__ no meaning', () => {
+it('treats __proto__ and constructor as ordinary label keys', () => {
 	const value: unknown = JSON.parse('{"metadata":{"name":"a","labels":{"__proto__":"x","constructor":"y"}}}');
 	expect(Object.entries(parseStoredObject(value, 'Secret')!.labels)).toEqual([
 		['__proto__', 'x'],

@@ -39,7 +39,7 @@ objectWriterContract('kubernetes', async objects => {
 	};
 });
 
-describe('a write to a live object whose answer is not a plain yes or no', () => {
+describe('resource writes', () => {
 	const object: ApiObject = {
 		apiVersion: 'v1',
 		kind: 'ConfigMap',
@@ -70,7 +70,7 @@ describe('a write to a live object whose answer is not a plain yes or no', () =>
 		};
 	};
 
-	it('sends tests on uid, resourceVersion and the old value before anything else, as our manager', async () => {
+	it('guards a patch with tests on uid, resourceVersion and the old value', async () => {
 		const {patch, writes, close} = await opened({});
 		await patch();
 		const [request] = writes();
@@ -89,7 +89,7 @@ describe('a write to a live object whose answer is not a plain yes or no', () =>
 		await close();
 	});
 
-	it('sends its preconditions with a length, so that the server sees them', async () => {
+	it('sends delete preconditions with a Content-Length header', async () => {
 		const {remove, writes, close} = await opened({});
 		await remove();
 		const [request] = writes();
@@ -101,7 +101,7 @@ describe('a write to a live object whose answer is not a plain yes or no', () =>
 		await close();
 	});
 
-	it('is good when the server did it and its answer was lost', async () => {
+	it('succeeds when the patch was applied but the response was lost', async () => {
 		const {patch, server, writes, close} = await opened({
 			before(request) {
 				if (request.method !== 'PATCH') {
@@ -123,7 +123,7 @@ describe('a write to a live object whose answer is not a plain yes or no', () =>
 		await close();
 	});
 
-	it('is good when the object went and the answer was lost', async () => {
+	it('succeeds when the resource was deleted but the response was lost', async () => {
 		const {remove, server, close} = await opened({
 			before({method}) {
 				if (method !== 'DELETE') {
@@ -139,7 +139,7 @@ describe('a write to a live object whose answer is not a plain yes or no', () =>
 	});
 
 	it.each(['<html>', '{"login": "here"}'])(
-		'takes %s with a good status for no word that the object went',
+		'does not accept status 200 with body %s as proof of deletion',
 		async body => {
 			const {remove, close} = await opened({
 				before: ({method}) => (method === 'DELETE' ? {status: 200, body} : null),
@@ -152,7 +152,7 @@ describe('a write to a live object whose answer is not a plain yes or no', () =>
 		},
 	);
 
-	it('is good when the object went and something else answered on the way back', async () => {
+	it('succeeds when the resource was deleted but the response is HTML', async () => {
 		const {remove, server, close} = await opened({
 			before({method}) {
 				if (method !== 'DELETE') {
@@ -167,7 +167,7 @@ describe('a write to a live object whose answer is not a plain yes or no', () =>
 		await close();
 	});
 
-	it('says that nothing was written when the server had not done it, and does not try again by itself', async () => {
+	it('reports that nothing was written after a failed write and does not retry', async () => {
 		const {patch, remove, writes, close} = await opened({
 			before: ({method}) =>
 				method === 'GET' ? null : failure(500, 'InternalError', 'etcdserver: leader changed'),
@@ -183,7 +183,7 @@ describe('a write to a live object whose answer is not a plain yes or no', () =>
 		await close();
 	});
 
-	it('says that it does not know when the object cannot be read afterwards either', async () => {
+	it('reports an unknown outcome when the resource cannot be read back', async () => {
 		let isDown = false;
 		const {patch, close} = await opened({
 			before({method}) {
@@ -198,7 +198,7 @@ describe('a write to a live object whose answer is not a plain yes or no', () =>
 		await close();
 	});
 
-	it('gives the words of a webhook that refuses, and does not call them a missing right', async () => {
+	it('reports a webhook denial with its message, not as a missing permission', async () => {
 		const {patch, close} = await opened({
 			before: ({method}) =>
 				method === 'PATCH'
@@ -216,7 +216,7 @@ describe('a write to a live object whose answer is not a plain yes or no', () =>
 		await close();
 	});
 
-	it('calls an object that the server refuses no movement', async () => {
+	it('does not report a validation error as a concurrent change', async () => {
 		const {patch, close} = await opened({
 			before: ({method}) =>
 				method === 'PATCH'
@@ -234,7 +234,7 @@ describe('a write to a live object whose answer is not a plain yes or no', () =>
 		await close();
 	});
 
-	it.each(['patch', 'delete'] as const)('names the missing right to %s', async verb => {
+	it.each(['patch', 'delete'] as const)('names the missing %s permission', async verb => {
 		const {patch, remove, close} = await opened({checkAccess: ({verb: asked}) => asked !== verb});
 		expect(await (verb === 'patch' ? patch() : remove())).toMatchObject({
 			ok: false,

@@ -36,7 +36,7 @@ describe('parseQuantity', () => {
 		['0', 0n],
 		[0, 0n],
 		['9007199254740993', 9_007_199_254_740_993n * billion],
-	])('reads %j', (value, nano) => {
+	])('parses %j', (value, nano) => {
 		expect(parseQuantity(value)).toBe(nano);
 	});
 
@@ -62,11 +62,11 @@ describe('parseQuantity', () => {
 		[{}],
 		['Infinity'],
 		[NaN],
-	])('takes %j for none', value => {
+	])('rejects %j', value => {
 		expect(parseQuantity(value)).toBeNull();
 	});
 
-	it('is exact for every number of thousandths', () => {
+	it('parses any milli value exactly', () => {
 		fc.assert(
 			fc.property(fc.bigInt({min: -(10n ** 18n), max: 10n ** 18n}), thousandths => {
 				expect(parseQuantity(`${thousandths}m`)).toBe(thousandths * 1_000_000n);
@@ -74,7 +74,7 @@ describe('parseQuantity', () => {
 		);
 	});
 
-	it('answers any text', () => {
+	it('never throws on arbitrary strings', () => {
 		fc.assert(
 			fc.property(fc.string(), text => {
 				expect(['bigint', 'object']).toContain(typeof parseQuantity(text));
@@ -93,7 +93,7 @@ describe('isSameQuantity', () => {
 		['1e9', '1G'],
 		['100000u', '100m'],
 		['-0', '0'],
-	])('%j is %j', (one, other) => {
+	])('treats %j and %j as equal', (one, other) => {
 		expect(isSameQuantity(one, other)).toBe(true);
 	});
 
@@ -106,7 +106,7 @@ describe('isSameQuantity', () => {
 		['1.0000000000000000001', '1'],
 		['max', 'max'],
 		['', ''],
-	])('%j is not %j', (one, other) => {
+	])('does not treat %j and %j as equal', (one, other) => {
 		expect(isSameQuantity(one, other)).toBe(false);
 	});
 });

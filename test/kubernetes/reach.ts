@@ -16,7 +16,6 @@ type Reach = {
 	readonly options: Partial<ConnectOptions>;
 };
 
-/** The way to a server, with the given parts of a kubeconfig. */
 export const accessTo = (
 	server: string,
 	cluster: Partial<KubeconfigCluster> = {},
@@ -28,7 +27,7 @@ export const accessTo = (
 	username: 'tester',
 });
 
-/** A connection to a server of a test, that waits for nothing; it throws where none can be made. */
+/** Connects to a test server with retry delays disabled. Throws if the configuration is invalid. */
 export const reach = (server: string, {cluster, user, options}: Partial<Omit<Reach, 'server'>> = {}): Connection => {
 	const connection = connect({
 		access: accessTo(server, cluster, user),

@@ -33,7 +33,7 @@ const put = ({put: store}: ApiServer, count: number, text = 'x'): void => {
 const told = (answers: ReadonlyArray<Result<ResourceLookup>>): readonly string[] =>
 	answers.map(answer => (answer.ok ? answer.value.found : answer.problem.code));
 
-/** Reads and gives what was found, and the paths that were asked for it beyond discovery, without queries. */
+/** Reads the targets and returns the results along with the request paths, excluding discovery. */
 const reading = async (
 	{server, cluster}: Serving,
 	targets: readonly ObjectName[],
@@ -51,8 +51,8 @@ const reading = async (
 
 const here = (count: number): readonly string[] => Array.from({length: count}, () => 'here');
 
-describe('objects of one kind and namespace', () => {
-	it('are asked for one by one when they are few', async () => {
+describe('reading resources of one kind and namespace', () => {
+	it('gets a few resources individually', async () => {
 		const served = await serve();
 		put(served.server, 2);
 		const {found, asked} = await reading(served, parts(2));
@@ -63,7 +63,7 @@ describe('objects of one kind and namespace', () => {
 		]);
 	});
 
-	it('come in one list when they are many', async () => {
+	it('lists many resources in one request', async () => {
 		const served = await serve();
 		put(served.server, 70);
 		const {found, asked} = await reading(served, parts(70));
@@ -71,7 +71,7 @@ describe('objects of one kind and namespace', () => {
 		expect(asked).toEqual(['/api/v1/namespaces/shop/configmaps']);
 	});
 
-	it('are listed no further than asking for each would cost', async () => {
+	it('stops paging when individual requests would be cheaper', async () => {
 		const served = await serve();
 		put(served.server, 400);
 		const {found, asked} = await reading(served, parts(3, 390));
@@ -80,7 +80,7 @@ describe('objects of one kind and namespace', () => {
 		expect(asked.filter(path => path.includes('/configmaps/'))).toHaveLength(3);
 	});
 
-	it('are not listed on when they are large', async () => {
+	it('stops paging when the resources are large', async () => {
 		const served = await serve();
 		put(served.server, 60, 'x'.repeat(50_000));
 		const {found, asked} = await reading(served, parts(3, 50));
@@ -88,7 +88,7 @@ describe('objects of one kind and namespace', () => {
 		expect(asked.filter(path => path.endsWith('/configmaps'))).toHaveLength(1);
 	});
 
-	it("are read without Helm's records beside them, which are large", async () => {
+	it('excludes Helm release records when listing Secrets', async () => {
 		const served = await serve();
 		for (const name of ['a', 'b', 'c']) {
 			served.server.put({kind: 'Secret', type: 'Opaque', metadata: {namespace: 'shop', name}});
@@ -115,7 +115,7 @@ describe('objects of one kind and namespace', () => {
 		expect(record.found).toEqual(here(3));
 	});
 
-	it('are read one by one where they may not be listed', async () => {
+	it('falls back to individual requests when list is forbidden', async () => {
 		const served = await serve({checkAccess: ({verb}) => verb === 'get'});
 		put(served.server, 4);
 		const {found, asked} = await reading(served, parts(5));
@@ -123,7 +123,7 @@ describe('objects of one kind and namespace', () => {
 		expect(asked).toHaveLength(6);
 	});
 
-	it('are read one by one where the list fails', async () => {
+	it('falls back to individual requests when list fails', async () => {
 		const served = await serve({
 			before: ({path}) =>
 				path.endsWith('/configmaps') ? failure(500, 'InternalError', 'one of them cannot be decoded') : null,
@@ -134,8 +134,8 @@ describe('objects of one kind and namespace', () => {
 	});
 });
 
-describe('what may not or cannot be read', () => {
-	it('is named with verb and resource, and the rest is read', async () => {
+describe('read errors', () => {
+	it('names the missing permission and reads the remaining resources', async () => {
 		const served = await serve({checkAccess: ({resource}) => resource !== 'deployments'});
 		put(served.server, 4);
 		const answers = await served.cluster.read([...parts(4), deployment('api')], never);
@@ -149,7 +149,7 @@ describe('what may not or cannot be read', () => {
 		});
 	});
 
-	it('is everything when the credentials are refused, after one question', async () => {
+	it('fails all reads early when the credentials are rejected', async () => {
 		let isRefused = false;
 		const {server, cluster} = await serve({
 			before: () => (isRefused ? failure(401, 'Unauthorized', 'Unauthorized') : null),
@@ -166,7 +166,7 @@ describe('what may not or cannot be read', () => {
 
 	const silence = Promise.withResolvers<null>().promise;
 
-	it("costs one time limit a kind where the kind's own server is silent", async () => {
+	it('waits for only one timeout per unresponsive kind', async () => {
 		const {server, cluster} = await serve(
 			{before: async ({path}) => (path.includes('deployments') ? silence : null)},
 			{requestTimeout: 60},
@@ -180,7 +180,7 @@ describe('what may not or cannot be read', () => {
 		expect(server.requests.filter(({path}) => path.includes('deployments'))).toHaveLength(1);
 	});
 
-	it('is unknown and not absent where the group does not answer', async () => {
+	it('reports an error, not a missing resource, when the API group is unavailable', async () => {
 		const {cluster} = await serve({groups: {'metrics.k8s.io/v1beta1': null}});
 		const target = {...configMap('x'), apiVersion: 'metrics.k8s.io/v1beta1', kind: 'PodMetrics'};
 		expect(told(await cluster.read([target, {...target, apiVersion: 'metrics.k8s.io/v1'}], never))).toEqual([
@@ -192,12 +192,12 @@ describe('what may not or cannot be read', () => {
 		).toMatchObject({ok: false, problem: {code: 'server-error'}});
 	});
 
-	it('is a problem where something else than the object comes', async () => {
+	it('reports an error when the response is not a resource', async () => {
 		const {cluster} = await serve({before: ({path}) => (path.endsWith('/x') ? json({hello: 'portal'}) : null)});
 		expect(told(await cluster.read([configMap('x')], never))).toEqual(['server-error']);
 	});
 
-	it('stops with the signal while it reads', async () => {
+	it('stops reading when aborted', async () => {
 		const controller = new AbortController();
 		const {cluster} = await serve({
 			before({path}) {
@@ -215,8 +215,8 @@ describe('what may not or cannot be read', () => {
 	});
 });
 
-describe('a kind that moves while we look', () => {
-	it('is looked for anew when its version is gone, and read in the other one', async () => {
+describe('API changes between reads', () => {
+	it('refreshes discovery and uses another version when one is removed', async () => {
 		const groups: Record<string, ApiServerOptions['groups'][string]> = {'apps/v1beta1': deployments['apps/v1']};
 		const {server, cluster} = await serve({groups});
 		server.put({kind: 'Deployment', apiVersion: 'apps/v1beta1', metadata: {namespace: 'shop', name: 'api'}});
@@ -228,7 +228,7 @@ describe('a kind that moves while we look', () => {
 		]);
 	});
 
-	it('has no objects when nothing serves it any more', async () => {
+	it('reports resources as absent when their kind is removed', async () => {
 		const groups: Record<string, ApiServerOptions['groups'][string]> = {...deployments};
 		const {cluster} = await serve({groups});
 		await cluster.discover(never);
@@ -245,7 +245,7 @@ describe('a kind that moves while we look', () => {
 });
 
 describe('requests', () => {
-	it('are ten at a time at most, over kept connections, however many callers there are', async () => {
+	it('limits concurrency to ten requests across all callers', async () => {
 		let running = 0;
 		let most = 0;
 		const full = Promise.withResolvers<undefined>();
@@ -278,7 +278,7 @@ describe('requests', () => {
 		expect(server.connections()).toBeLessThanOrEqual(12);
 	});
 
-	it('ask once what is served, also when many come together', async () => {
+	it('shares one discovery request between concurrent callers', async () => {
 		const {server, cluster} = await serve();
 		await Promise.all([
 			cluster.read([configMap('x')], never),
@@ -299,7 +299,7 @@ describe('listing', () => {
 		limit: null,
 	};
 
-	it('goes through all pages of one state', async () => {
+	it('follows pagination to the end', async () => {
 		const {server, cluster} = await serve();
 		put(server, 1100);
 		const listed = await cluster.list(query, never);
@@ -311,7 +311,7 @@ describe('listing', () => {
 		).toEqual(['500', '500', '500']);
 	});
 
-	it('asks for no more than is wanted', async () => {
+	it('passes the limit to the server', async () => {
 		const {server, cluster} = await serve();
 		put(server, 30);
 		const listed = await cluster.list({...query, limit: 12}, never);
@@ -319,7 +319,7 @@ describe('listing', () => {
 		expect(server.requests.at(-1)!.query.get('limit')).toBe('12');
 	});
 
-	it('begins anew when its token has expired', async () => {
+	it('restarts when the continue token expires', async () => {
 		const {server, cluster} = await serve({
 			before({query: asked}, index) {
 				if (asked.has('continue') && index < 6) {
@@ -336,7 +336,7 @@ describe('listing', () => {
 		expect([...new Set(all)]).toEqual(all);
 	});
 
-	it('names the right that is missing', async () => {
+	it('names the missing permission', async () => {
 		const {cluster} = await serve({checkAccess: () => false});
 		expect(await cluster.list({...query, apiVersion: 'apps/v1', kind: 'Deployment'}, never)).toMatchObject({
 			ok: false,

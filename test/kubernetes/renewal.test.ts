@@ -23,8 +23,8 @@ afterEach(async () => {
 
 const tokenOf = (index: number): string | undefined => server.requests[index]?.headers.authorization;
 
-describe('credentials that the server refuses', () => {
-	it('are asked for anew once: a plugin may have given a token that was taken back', async () => {
+describe('rejected credentials', () => {
+	it('reruns the exec plugin once after a 401', async () => {
 		const command = folder.script(
 			'plugin',
 			`echo x >> '${folder.path}/runs'; if [ $(wc -l < '${folder.path}/runs') -gt 1 ]; then T=fresh; else T=old; fi; echo '{"apiVersion":"client.authentication.k8s.io/v1beta1","kind":"ExecCredential","status":{"token":"'$T'"}}'`,
@@ -52,7 +52,7 @@ describe('credentials that the server refuses', () => {
 		connection.close();
 	});
 
-	it('are refused for good when they stay the same', async () => {
+	it('returns the 401 when the reread token is also rejected', async () => {
 		const connection = reach(server.url, {cluster: {caData}, user: {tokenFile: folder.write('token', 'old')}});
 		expect(await connection.get('/api', 'application/json', never, null)).toMatchObject({
 			ok: true,
@@ -62,7 +62,7 @@ describe('credentials that the server refuses', () => {
 		connection.close();
 	});
 
-	it('are not asked for anew where there is nothing to ask', async () => {
+	it('does not retry a static token', async () => {
 		const connection = reach(server.url, {cluster: {caData}, user: {token: 'old'}});
 		expect(await connection.get('/api', 'application/json', never, null)).toMatchObject({
 			ok: true,

@@ -12,7 +12,7 @@ const object = {
 	involvedObject: {kind: 'Pod', name: 'api-1'},
 };
 
-describe('a label selector', () => {
+describe('parseLabelSelector', () => {
 	it.each([
 		[null, true],
 		['', true],
@@ -38,22 +38,22 @@ describe('a label selector', () => {
 		['app in (api,web),tier=front,!none', true],
 		['app in (api,web),tier=back', false],
 		['app.kubernetes.io/managed-by=Helm', true],
-	])('%s: %s', (selector, selected) => {
+	])('evaluates %s to %s', (selector, selected) => {
 		expect(parseLabelSelector(selector)!(object)).toBe(selected);
 	});
 
-	it('finds nothing of an object without labels but what asks for none', () => {
+	it('matches an absent label only with a negated selector', () => {
 		expect(parseLabelSelector('app')!({})).toBe(false);
 		expect(parseLabelSelector('!app')!({metadata: {}})).toBe(true);
 		expect(parseLabelSelector('constructor')!(object)).toBe(false);
 	});
 
-	it.each(['a=b=c', 'a in (b', '=b', 'a b', 'a in b'])('%s is none', selector => {
+	it.each(['a=b=c', 'a in (b', '=b', 'a b', 'a in b'])('rejects %s', selector => {
 		expect(parseLabelSelector(selector)).toBeNull();
 	});
 });
 
-describe('a field selector', () => {
+describe('parseFieldSelector', () => {
 	it.each([
 		[null, true],
 		['metadata.name=api', true],
@@ -64,11 +64,11 @@ describe('a field selector', () => {
 		['involvedObject.uid=x', false],
 		['none.name!=x', true],
 		['count=3', true],
-	])('%s: %s', (selector, selected) => {
+	])('evaluates %s to %s', (selector, selected) => {
 		expect(parseFieldSelector(selector)!(object)).toBe(selected);
 	});
 
-	it('without a value to compare with is none', () => {
+	it('rejects a field without a value', () => {
 		expect(parseFieldSelector('metadata.name')).toBeNull();
 	});
 });

@@ -8,7 +8,7 @@ import {reach} from './reach.ts';
 
 export type Serving = {readonly server: ApiServer; readonly cluster: Cluster};
 
-/** Gives what starts a server and the cluster behind it, with `payments` as the session's namespace; both end with each test of the file that calls this. */
+/** Returns a function that starts an API server and a client in namespace `payments`. Both close after each test. */
 export const serving = (
 	groups: ApiServerOptions['groups'],
 ): ((options?: Partial<ApiServerOptions>, connect?: Partial<ConnectOptions>) => Promise<Serving>) => {

@@ -3,8 +3,8 @@ import {formatResourceAddress, isNamespaced} from '../../source/manifest/address
 import {resolveManifestObjects} from '../../source/manifest/objects.ts';
 import {splitManifest} from '../../source/manifest/split.ts';
 
-describe('addresses', () => {
-	it('have no dot for the core group and no namespace part for cluster-scoped objects', () => {
+describe('formatResourceAddress', () => {
+	it('omits the core group and the namespace of cluster-scoped resources', () => {
 		expect(formatResourceAddress({apiVersion: 'apps/v1', kind: 'Deployment', namespace: 'shop', name: 'web'})).toBe(
 			'Deployment.apps/shop/web',
 		);
@@ -22,8 +22,8 @@ describe('addresses', () => {
 	});
 });
 
-describe('scope', () => {
-	it('comes from discovery, from another version of the kind where this one is gone', () => {
+describe('isNamespaced', () => {
+	it('uses discovery and falls back to another version of the kind', () => {
 		const served = [
 			{apiVersion: 'example.com/v2', kind: 'Widget', namespaced: false},
 			{apiVersion: 'example.com/v1', kind: 'Widget', namespaced: true},
@@ -32,7 +32,7 @@ describe('scope', () => {
 		expect(isNamespaced('example.com/v3', 'Widget', served)).toBe(false);
 	});
 
-	it("of Kubernetes' own kinds is known without discovery", () => {
+	it('resolves built-in kinds without discovery', () => {
 		expect(isNamespaced('rbac.authorization.k8s.io/v1beta1', 'ClusterRole', null)).toBe(false);
 		expect(isNamespaced('v1', 'Namespace', [])).toBe(false);
 		expect(isNamespaced('v1', 'ConfigMap', null)).toBe(true);
@@ -40,8 +40,8 @@ describe('scope', () => {
 	});
 });
 
-describe('objects of a manifest', () => {
-	it("go to the release's namespace unless they name one or are cluster-scoped", () => {
+describe('resolveManifestObjects', () => {
+	it('defaults namespaced resources to the release namespace', () => {
 		const manifest = `---
 apiVersion: v1
 kind: ConfigMap
@@ -70,7 +70,7 @@ kind: Broken
 		]);
 	});
 
-	it('of a kind that their own definitions declare go where these say, unless a server says otherwise', () => {
+	it('takes the scope from a CRD in the manifest unless discovery disagrees', () => {
 		const manifest = `---
 apiVersion: apiextensions.k8s.io/v1
 kind: CustomResourceDefinition

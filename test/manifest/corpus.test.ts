@@ -1,4 +1,4 @@
-/** Every public manifest in `fixtures/manifests` splits into the objects that its source page counts. */
+/** Checks the manifests in `fixtures/manifests` against the document counts in SOURCES.md. */
 import {readdirSync, readFileSync} from 'node:fs';
 import path from 'node:path';
 import {describe, expect, it} from 'vitest';
@@ -12,22 +12,22 @@ const table = read('SOURCES.md')
 	.map(({groups}) => [groups!['file']!, Number(groups!['count'])] as const)
 	.toArray();
 
-/** Documents with more than comments: the items of one list count as one. */
+/** Counts non-empty documents. A List counts as one. */
 const countDocuments = (documents: readonly ManifestDocument[]): number =>
 	documents.filter(({content, listed}) => content !== 'empty' && (listed === null || listed.index === 0)).length;
 
 describe('public manifests', () => {
-	it('are all in the table', () => {
+	it('lists every fixture in SOURCES.md', () => {
 		const files = readdirSync(folder).filter(file => file.endsWith('.yaml'));
 		expect(new Set(table.map(([file]) => file))).toEqual(new Set(files));
 	});
 
-	it.each(table)('%s holds %i documents', (file, count) => {
+	it.each(table)('splits %s into %i documents', (file, count) => {
 		const documents = splitManifest(read(file));
 		expect(countDocuments(documents)).toBe(count);
 	});
 
-	it.each(table)('%s gives each object a line on which it stands', file => {
+	it.each(table)('reports the starting line of each resource in %s', file => {
 		const lines = read(file).split('\n');
 		const documents = splitManifest(read(file)).filter(({content}) => content === 'object');
 		for (const {text, line, listed} of documents) {
@@ -38,12 +38,12 @@ describe('public manifests', () => {
 		}
 	});
 
-	it('count progress text before the first separator as one faulty document', () => {
+	it('treats progress output before the first separator as an invalid document', () => {
 		const [first] = splitManifest(read('helmfile-chart_need-output-helm4.yaml'));
 		expect(first).toMatchObject({content: 'faulty', line: 1});
 	});
 
-	it('have no carriage return in a name', () => {
+	it('strips carriage returns from names', () => {
 		const documents = splitManifest(read('kots-nginx-crlf.yaml'));
 		expect(
 			documents.map(({apiVersion, kind, name}) => [apiVersion, kind, name].join(' ')).join('\n'),
@@ -51,11 +51,11 @@ describe('public manifests', () => {
 		expect(documents.every(({content}) => content === 'object')).toBe(true);
 	});
 
-	it('keep their comment-only documents', () => {
+	it('keeps comment-only documents', () => {
 		expect(splitManifest(read('helm-diff-empty.yaml')).map(({content}) => content)).toEqual(['empty', 'empty']);
 	});
 
-	it('give the items of a list as objects of their own', () => {
+	it('returns List items as separate resources', () => {
 		const [one, two] = splitManifest(read('helm-diff-list.yaml'));
 		expect(one).toMatchObject({
 			kind: 'PrometheusRule',

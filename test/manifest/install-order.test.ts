@@ -17,8 +17,8 @@ const kinds = [
 ].map((kind, index) => ({kind, index}));
 const names = (documents: ReadonlyArray<{readonly kind: string}>): string => documents.map(({kind}) => kind).join(' ');
 
-describe('order', () => {
-	it("is Helm's for installing: unknown kinds last, by name; Helm 3 does not know webhook configurations", () => {
+describe('resource order', () => {
+	it('matches the install order of Helm 3 and 4, with unknown kinds last', () => {
 		expect(names(sortForInstall(kinds, 4))).toBe(
 			'Namespace Secret Service Deployment CronJob Ingress ValidatingWebhookConfiguration Apple Zebra',
 		);
@@ -27,13 +27,13 @@ describe('order', () => {
 		);
 	});
 
-	it('is the other way round for uninstalling, but a Service goes before what runs behind it', () => {
+	it("matches Helm's uninstall order, with Services before workloads", () => {
 		expect(names(sortForUninstall(kinds, 4))).toBe(
 			'ValidatingWebhookConfiguration Ingress Service CronJob Deployment Secret Namespace Apple Zebra',
 		);
 	});
 
-	it('keeps what is of one kind as it stands, and what has no kind behind', () => {
+	it('keeps the order within a kind and puts documents without a kind last', () => {
 		const documents = [
 			{kind: null, name: 'x'},
 			{kind: 'Pod', name: 'b'},
@@ -44,7 +44,7 @@ describe('order', () => {
 });
 
 describe('hooks', () => {
-	it('are what carries the annotation, whatever it says', () => {
+	it('detects a hook by its helm.sh/hook annotation regardless of value', () => {
 		const document = (annotations: string): string =>
 			`apiVersion: v1\nkind: Pod\nmetadata: {name: a, annotations: ${annotations}}\n`;
 		expect(
@@ -55,11 +55,11 @@ describe('hooks', () => {
 	});
 });
 
-describe('kinds that a manifest declares', () => {
+describe('CRDs in a manifest', () => {
 	const definition = (scope: string): string =>
 		`apiVersion: apiextensions.k8s.io/v1\nkind: CustomResourceDefinition\nmetadata: {name: gadgets.example.com}\nspec: {group: example.com, scope: ${scope}, names: {kind: Gadget}, versions: [{name: v1}, {name: v2}]}\n---\napiVersion: example.com/v1\nkind: Gadget\nmetadata: {name: a}\n`;
 
-	it('decide the address of its objects', () => {
+	it('uses the CRD scope in custom resource addresses', () => {
 		const addresses = ['Cluster', 'Namespaced'].map(scope => {
 			const documents = splitManifest(definition(scope));
 			return getDocumentAddress(documents[1]!, 'shop', listDeclaredKinds(documents));
@@ -67,7 +67,7 @@ describe('kinds that a manifest declares', () => {
 		expect(addresses).toEqual(['Gadget.example.com/a', 'Gadget.example.com/shop/a']);
 	});
 
-	it('are none where a definition says too little', () => {
+	it('skips incomplete CRDs and reads v1beta1 CRDs', () => {
 		expect(
 			listDeclaredKinds(
 				splitManifest(
@@ -84,7 +84,7 @@ describe('kinds that a manifest declares', () => {
 		).toEqual([{apiVersion: 'a.b/v1', kind: 'A', namespaced: false}]);
 	});
 
-	it('leave an address out where no object is named', () => {
+	it('returns no address for an unnamed resource', () => {
 		const [unnamed, generated, wrong] = splitManifest(
 			'kind: A\n---\napiVersion: v1\nkind: Pod\nmetadata: {generateName: a-}\n---\napiVersion: v1\nkind: Pod\nmetadata: {name: a, labels: {b: 1}}\n',
 		);

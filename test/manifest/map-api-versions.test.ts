@@ -36,7 +36,7 @@ const mapped = (manifest: string, where = now) => {
 	return result;
 };
 
-/** The only document that comes out, as Helm reads it. */
+/** Migrates a single-document manifest and parses the result as Helm does. */
 const valueOf = (manifest: string) => {
 	const read = parseHelmYaml(mapped(manifest).manifest.replace(/^---\n/v, ''));
 	return read.ok ? read.value : null;
@@ -47,8 +47,8 @@ const flagsOf = (manifest: string) =>
 		flags.map(({path, lossless}) => `${lossless ? 'moved' : 'lost'} ${path}`),
 	);
 
-describe('a stored manifest is mapped to what is served', () => {
-	it('changes the version alone, whatever the order of keys, quotes and comments', () => {
+describe('migrateApiVersions', () => {
+	it('changes only apiVersion and preserves key order, quotes and comments', () => {
 		const manifest =
 			'---\n# Source: a/templates/cron.yaml\nkind: CronJob # nightly\nmetadata:\n  name: "a"\n# old\napiVersion: "batch/v1beta1"\n---\napiVersion: v1\nkind: ConfigMap\nmetadata: {name: b}\ndata:\n  k: |\n    apiVersion: batch/v1beta1\n    kind: CronJob\n';
 		const {manifest: after, moves} = mapped(manifest);
@@ -65,14 +65,14 @@ describe('a stored manifest is mapped to what is served', () => {
 		]);
 	});
 
-	it('leaves a manifest alone of which all is served, and groups that do not answer', () => {
+	it('leaves served APIs and unavailable groups unchanged', () => {
 		const manifest =
 			'---\napiVersion: v1\nkind: ConfigMap\nmetadata:\n  name: a\n---\napiVersion: metrics.example.com/v1\nkind: Thing\nmetadata:\n  name: b\n';
 		const {manifest: after, moves} = mapped(manifest, {...now, silent: new Set(['metrics.example.com'])});
 		expect({after, moves}).toEqual({after: manifest, moves: []});
 	});
 
-	it('follows several steps', () => {
+	it('follows a chain of replacement APIs', () => {
 		expect(mapped('apiVersion: extensions/v1beta1\nkind: Ingress\nmetadata:\n  name: a\n').manifest).toContain(
 			'networking.k8s.io/v1\n',
 		);
@@ -84,7 +84,7 @@ describe('a stored manifest is mapped to what is served', () => {
 		).toContain('networking.k8s.io/v1beta1\n');
 	});
 
-	it('takes out what nothing takes the place of, with its separator', () => {
+	it('removes a document whose API has no replacement', () => {
 		const {manifest, moves} = mapped(
 			'---\napiVersion: v1\nkind: ConfigMap\nmetadata:\n  name: a\n---\n# Source: psp.yaml\napiVersion: policy/v1beta1\nkind: PodSecurityPolicy\nmetadata:\n  name: b\n---\napiVersion: v1\nkind: ConfigMap\nmetadata:\n  name: c\n',
 		);
@@ -98,13 +98,13 @@ describe('a stored manifest is mapped to what is served', () => {
 		});
 	});
 
-	it('finds another version of a kind that a definition makes', () => {
+	it('migrates a custom resource to a served version', () => {
 		expect(mapped('apiVersion: example.com/v1beta1\nkind: Widget\nmetadata:\n  name: w\n').manifest).toBe(
 			'apiVersion: example.com/v1\nkind: Widget\nmetadata:\n  name: w\n',
 		);
 	});
 
-	it('maps items of lists, those too that have their kind from the list', () => {
+	it('migrates the items of generic and typed Lists', () => {
 		expect(
 			mapped(
 				'apiVersion: v1\nkind: List\nitems:\n- apiVersion: rbac.authorization.k8s.io/v1beta1\n  kind: Role\n  metadata:\n    name: r\n- kind: ConfigMap\n  apiVersion: v1\n  metadata: {name: c}\n',
@@ -118,7 +118,7 @@ describe('a stored manifest is mapped to what is served', () => {
 		).toBe('apiVersion: rbac.authorization.k8s.io/v1\nkind: RoleList\nitems:\n- metadata:\n    name: r\n');
 	});
 
-	it('says where it cannot change a text alone', () => {
+	it('reports the line of an apiVersion that cannot be rewritten safely', () => {
 		expect(
 			migrateApiVersions(
 				'---\na: b\n---\nkind: CronJob\napiVersion: &v batch/v1beta1\nmetadata:\n  name: a\n  annotations:\n    was: *v\n',
@@ -128,8 +128,8 @@ describe('a stored manifest is mapped to what is served', () => {
 	});
 });
 
-describe('fields of another version', () => {
-	it('of an Ingress', () => {
+describe('field conversion between API versions', () => {
+	it('converts Ingress backends and adds pathType', () => {
 		const old =
 			'apiVersion: networking.k8s.io/v1beta1\nkind: Ingress\nmetadata:\n  name: a\nspec:\n  backend:\n    serviceName: web\n    servicePort: 80\n  rules:\n  # the host\n  - host: a.example.com\n    http:\n      paths:\n      - path: /\n        backend:\n          serviceName: web\n          servicePort: http\n      - path: /b\n        pathType: Prefix\n        backend: {resource: {kind: B, name: b}}\n';
 		expect(flagsOf(old)).toEqual([
@@ -163,7 +163,7 @@ describe('fields of another version', () => {
 		});
 	});
 
-	it('of an autoscaler', () => {
+	it('converts HorizontalPodAutoscaler metrics', () => {
 		const old =
 			'apiVersion: autoscaling/v2beta1\nkind: HorizontalPodAutoscaler\nmetadata: {name: a}\nspec:\n  maxReplicas: 3\n  metrics:\n  - type: Resource\n    resource: {name: cpu, targetAverageUtilization: 70}\n  - type: Pods\n    pods: {metricName: q, targetAverageValue: 1k}\n  - type: Object\n    object: {metricName: r, targetValue: 2k, target: {kind: Ingress, name: i, apiVersion: networking.k8s.io/v1}}\n  - type: External\n    external: {metricName: s, metricSelector: {matchLabels: {a: b}}, targetAverageValue: 5}\n';
 		expect(valueOf(old)).toMatchObject({
@@ -197,7 +197,7 @@ describe('fields of another version', () => {
 		).toEqual([]);
 	});
 
-	it('of a workload without a selector', () => {
+	it('adds a workload selector and drops removed fields', () => {
 		const old =
 			'apiVersion: extensions/v1beta1\nkind: DaemonSet\nmetadata: {name: a}\nspec:\n  templateGeneration: 3\n  template:\n    metadata: {labels: {app: a}}\n';
 		expect(flagsOf(old)).toEqual(['moved spec.selector', 'moved spec.templateGeneration']);
@@ -214,7 +214,7 @@ describe('fields of another version', () => {
 		).toEqual(['lost spec.rollbackTo']);
 	});
 
-	it('of a webhook', () => {
+	it('preserves v1beta1 webhook defaults', () => {
 		const old =
 			'apiVersion: admissionregistration.k8s.io/v1beta1\nkind: ValidatingWebhookConfiguration\nmetadata: {name: a}\nwebhooks:\n- name: a.example.com\n  sideEffects: None\n';
 		expect(valueOf(old)).toMatchObject({
@@ -231,7 +231,7 @@ describe('fields of another version', () => {
 		expect(flagsOf(old.replace('None', 'Unknown'))).toContain('lost webhooks[].sideEffects');
 	});
 
-	it('of others', () => {
+	it('handles PodDisruptionBudgets, priority levels, CRDs and EndpointSlices', () => {
 		expect(
 			flagsOf(
 				'apiVersion: policy/v1beta1\nkind: PodDisruptionBudget\nmetadata: {name: a}\nspec:\n  selector: {}\n',

@@ -11,7 +11,7 @@ import {splitManifest} from '../../source/manifest/split.ts';
 import type {JsonValue} from '../../source/shared/json.ts';
 
 describe('scanManifestKinds', () => {
-	it('names each kind once, in the order of the manifest', () => {
+	it('lists each kind once in manifest order', () => {
 		expect(
 			scanManifestKinds(
 				'---\n# Source: web/a.yaml\napiVersion: v1\nkind: ConfigMap\n---\nkind: "Deployment"\napiVersion: \'apps/v1\'\n---\napiVersion: v1\nkind: ConfigMap\n',
@@ -22,7 +22,7 @@ describe('scanManifestKinds', () => {
 		]);
 	});
 
-	it('leaves out lists, what names no kind, and what stands deeper', () => {
+	it('skips Lists, documents without a kind and nested kind fields', () => {
 		expect(
 			scanManifestKinds(
 				'---\napiVersion: v1\nkind: List\nitems: []\n---\napiVersion: v1\n---\napiVersion: v1\nkind: ConfigMap\ndata:\n  kind: Secret\n  apiVersion: v9\n',
@@ -34,8 +34,8 @@ describe('scanManifestKinds', () => {
 const policies = (manifest: string): ReadonlyArray<readonly [string | null, boolean]> =>
 	splitManifest(manifest).map(document => [getUninstallPolicy(document), isKeptAtUninstall(document)]);
 
-describe('the policy that an uninstall reads', () => {
-	it("is the object's own, in any case and trimmed", () => {
+describe('resource policy on uninstall', () => {
+	it('ignores case and surrounding whitespace', () => {
 		expect(
 			policies(
 				'apiVersion: v1\nkind: Pod\nmetadata: {name: a, annotations: {helm.sh/resource-policy: " Keep "}}\n',
@@ -49,7 +49,7 @@ describe('the policy that an uninstall reads', () => {
 		expect(policies('apiVersion: v1\nkind: Pod\nmetadata: {name: a}\n')).toEqual([[null, false]]);
 	});
 
-	it("is the list's for an item, and never the item's", () => {
+	it('uses the policy of a List, not of its items', () => {
 		const item =
 			'- {apiVersion: v1, kind: Pod, metadata: {name: a, annotations: {helm.sh/resource-policy: keep}}}\n';
 		expect(policies(`apiVersion: v1\nkind: List\nitems:\n${item}`)).toEqual([[null, false]]);
@@ -67,8 +67,8 @@ const object = (annotations: JsonValue): JsonValue => ({
 	metadata: {name: 'web', namespace: 'shop', annotations},
 });
 
-describe('the policy to keep an object', () => {
-	it('is the policy to keep it, as Helm reads each of the two', () => {
+describe('keep policy', () => {
+	it('matches "keep" exactly on live resources and loosely on uninstall', () => {
 		expect(hasLiveKeepPolicy(object({'helm.sh/resource-policy': 'keep'}))).toBe(true);
 		expect(hasLiveKeepPolicy(object({'helm.sh/resource-policy': ' Keep '}))).toBe(false);
 		expect(isKeptOnUninstall({'helm.sh/resource-policy': ' Keep '})).toBe(true);
@@ -76,13 +76,13 @@ describe('the policy to keep an object', () => {
 		expect(isKeptOnUninstall({})).toBe(false);
 	});
 
-	it('counts for an upgrade only as exactly this text', () => {
+	it('requires exactly "keep" on upgrade', () => {
 		expect(hasKeepPolicy({'helm.sh/resource-policy': 'keep'})).toBe(true);
 		expect(hasKeepPolicy({'helm.sh/resource-policy': ' Keep '})).toBe(false);
 		expect(hasKeepPolicy({})).toBe(false);
 	});
 
-	it('keeps nothing that has no annotations', () => {
+	it('does not keep a resource without annotations', () => {
 		expect(hasLiveKeepPolicy(null)).toBe(false);
 		expect(hasLiveKeepPolicy(undefined)).toBe(false);
 		expect(hasLiveKeepPolicy(object(null))).toBe(false);

@@ -12,7 +12,7 @@ const of = (name: string, ...names: readonly string[]): string | null => {
 	return found === null ? null : `${found.apiVersion} ${found.kind}`;
 };
 
-describe('the successor of a kind that is gone', () => {
+describe('findReplacementApi', () => {
 	it.each([
 		['extensions/v1beta1 Deployment', 'apps/v1 Deployment'],
 		['apps/v1beta2 StatefulSet', 'apps/v1 StatefulSet'],
@@ -20,12 +20,12 @@ describe('the successor of a kind that is gone', () => {
 		['autoscaling/v2beta1 HorizontalPodAutoscaler', 'autoscaling/v2 HorizontalPodAutoscaler'],
 		['batch/v2alpha1 CronJob', 'batch/v1 CronJob'],
 		['rbac.authorization.k8s.io/v1alpha1 ClusterRoleBinding', 'rbac.authorization.k8s.io/v1 ClusterRoleBinding'],
-	])('of %s is %s', (gone, successor) => {
+	])('replaces %s with %s', (gone, successor) => {
 		expect(of(gone, successor)).toBe(successor);
 		expect(isRemovedBuiltInApi(served(gone)[0]!)).toBe(true);
 	});
 
-	it('is looked for step by step, over versions that are gone as well', () => {
+	it('skips replacement versions that were also removed', () => {
 		expect(of('extensions/v1beta1 Ingress', 'networking.k8s.io/v1 Ingress')).toBe('networking.k8s.io/v1 Ingress');
 		expect(
 			of('extensions/v1beta1 Ingress', 'networking.k8s.io/v1beta1 Ingress', 'networking.k8s.io/v1 Ingress'),
@@ -35,13 +35,13 @@ describe('the successor of a kind that is gone', () => {
 		).toBe('flowcontrol.apiserver.k8s.io/v1 FlowSchema');
 	});
 
-	it('is none where Kubernetes has nothing in its place, or does not serve it', () => {
+	it('returns null when no replacement exists or is served', () => {
 		expect(of('policy/v1beta1 PodSecurityPolicy', 'policy/v1 PodDisruptionBudget')).toBe(null);
 		expect(of('extensions/v1beta1 PodSecurityPolicy', 'policy/v1 PodDisruptionBudget')).toBe(null);
 		expect(of('extensions/v1beta1 Deployment')).toBe(null);
 	});
 
-	it('of a definition is the highest version that its group still serves', () => {
+	it('selects the highest served version of a custom resource', () => {
 		expect(
 			of(
 				'shop.example.test/v1alpha1 Widget',

@@ -6,7 +6,7 @@ const configMap = (name: string): string => `apiVersion: v1\nkind: ConfigMap\nme
 const names = (manifest: string): Array<string | null> => splitManifest(manifest).map(({name}) => name);
 
 describe('separators', () => {
-	it('stand at the start of a line', () => {
+	it('splits on --- at the start of a line', () => {
 		expect(
 			names(
 				`---\n# Source: a/templates/a.yaml\n${configMap('a')}---\n# Source: a/templates/b.yaml\n${configMap('b')}`,
@@ -14,7 +14,7 @@ describe('separators', () => {
 		).toEqual(['a', 'b']);
 	});
 
-	it('separate with text behind them, which opens the next document', () => {
+	it('starts the next document with text that follows --- on the same line', () => {
 		const documents = splitManifest(`---\n${configMap('a')}---${configMap('b')}--- \t${configMap('c')}---\n`);
 		expect(documents.map(({name, line, faults}) => [name, line, faults.map(({code}) => code)])).toEqual([
 			['a', 2, []],
@@ -25,25 +25,25 @@ describe('separators', () => {
 		expect(documents[1]!.text).toBe(configMap('b'));
 	});
 
-	it('may carry a comment', () => {
+	it('allows a comment after ---', () => {
 		expect(splitManifest(`--- # Source: a/templates/a.yaml\n${configMap('a')}`)).toMatchObject([
 			{name: 'a', source: 'a/templates/a.yaml', line: 2, faults: []},
 		]);
 	});
 
-	it('inside of a block scalar are indented and separate nothing', () => {
+	it('does not split on --- inside a block scalar', () => {
 		const manifest = `---\n${configMap('a')}data:\n  inner: |\n    ---\n    kind: Mapping\n    ---\n    kind: Other\n`;
 		expect(splitManifest(manifest)).toMatchObject([{name: 'a', content: 'object', text: manifest.slice(4)}]);
 	});
 
-	it('need a line feed before them', () => {
+	it('splits only after a line feed', () => {
 		expect(splitManifest(`---\n${configMap('a')}data:\n  inner: "x\u{2028}---y"\n`)).toMatchObject([
 			{name: 'a', content: 'object'},
 		]);
 		expect(splitManifest(`---\n${configMap('a')}data:\n  inner: x\r---\n`)).toHaveLength(1);
 	});
 
-	it('work with CRLF', () => {
+	it('supports CRLF', () => {
 		const manifest = [
 			'---',
 			'# Source: a/templates/a.yaml',
@@ -62,13 +62,13 @@ describe('separators', () => {
 	});
 });
 
-describe('documents without an object', () => {
-	it('are none in an empty manifest', () => {
+describe('documents without a resource', () => {
+	it('returns no documents for an empty manifest', () => {
 		expect(splitManifest('')).toEqual([]);
 		expect(splitManifest('\n \n')).toEqual([]);
 	});
 
-	it('are counted as empty, comments or not', () => {
+	it('marks blank and comment-only documents as empty', () => {
 		expect(
 			splitManifest(`---\n---\n# Source: a/templates/none.yaml\n\n---\n${configMap('a')}`).map(
 				({content, source}) => [content, source],
@@ -80,7 +80,7 @@ describe('documents without an object', () => {
 		]);
 	});
 
-	it('are faulty when they are text, a list or no YAML, and the rest is read', () => {
+	it('marks scalars, sequences and malformed YAML as invalid and continues', () => {
 		const documents = splitManifest(`Downloading chart\n---\n- a\n---\nkind: [\n  a\n---\n${configMap('z')}`);
 		expect(documents.map(({content, name, faults}) => [content, name, faults.map(({code}) => code)])).toEqual([
 			['faulty', null, ['not-an-object']],
@@ -90,12 +90,12 @@ describe('documents without an object', () => {
 		]);
 	});
 
-	it('never show their text in a fault', () => {
+	it('keeps document content out of error messages', () => {
 		const [document] = splitManifest('---\nkind: Secret\nstringData:\n  password: *hunter2secret\n');
 		expect(document!.faults[0]!.message).not.toContain('hunter2');
 	});
 
-	it('survive nesting and alias bombs', () => {
+	it('rejects deep nesting and alias bombs without crashing', () => {
 		const bomb = [
 			'a: &a [x,x,x,x,x,x,x,x,x]',
 			...[...'bcdefghij'].map(
@@ -116,8 +116,8 @@ describe('documents without an object', () => {
 	});
 });
 
-describe('heads', () => {
-	it('are read by the rules of YAML 1.1', () => {
+describe('resource identity', () => {
+	it('parses names by YAML 1.1 rules', () => {
 		const codes = (name: string): string[] => splitManifest(configMap(name))[0]!.faults.map(({code}) => code);
 		expect(['y', 'n', 'on', 'off', 'yes', '12', '1e3', '0x10', '{a: b}'].map(name => codes(name))).toEqual(
 			Array.from({length: 9}, () => ['bad-name']),
@@ -131,7 +131,7 @@ describe('heads', () => {
 		]);
 	});
 
-	it('may lack kind, version or name, each with its fault', () => {
+	it('reports a missing kind, apiVersion and name separately', () => {
 		expect(splitManifest('metadata: {labels: {a: b}}\n')[0]!.faults.map(({code}) => code)).toEqual([
 			'no-kind',
 			'no-api-version',
@@ -139,7 +139,7 @@ describe('heads', () => {
 		]);
 	});
 
-	it('take the last of duplicate keys and follow merge keys', () => {
+	it('uses the last duplicate key and resolves merge keys', () => {
 		expect(
 			splitManifest(
 				'apiVersion: v1\nkind: Pod\nkind: Service\nmetadata:\n  <<: {name: merged}\n  annotations: {helm.sh/resource-policy: keep, count: 3}\n',
@@ -147,19 +147,19 @@ describe('heads', () => {
 		).toMatchObject([{kind: 'Service', name: 'merged', annotations: {'helm.sh/resource-policy': 'keep'}}]);
 	});
 
-	it('allow a generated name', () => {
+	it('accepts generateName', () => {
 		expect(splitManifest('apiVersion: v1\nkind: Pod\nmetadata: {generateName: first-}\n')).toMatchObject([
 			{content: 'object', name: null, generateName: 'first-'},
 		]);
 	});
 
-	it('end at an end marker, as everything behind it does not exist for Helm', () => {
+	it('ignores content after a document end marker, as Helm does', () => {
 		expect(names(`${configMap('a')}...\nkind: Other\n`)).toEqual(['a']);
 	});
 });
 
-describe('lists', () => {
-	it('are flattened, typed and nested ones included, and kinds are filled in', () => {
+describe('Lists', () => {
+	it('flattens typed and nested Lists and fills in item kinds', () => {
 		const manifest = `---
 # Source: a/templates/list.yaml
 apiVersion: v1
@@ -200,7 +200,7 @@ items:
 		]);
 	});
 
-	it('give an item the text of that item alone', () => {
+	it('gives each item its own source text', () => {
 		expect(
 			splitManifest(
 				'apiVersion: v1\nkind: List\nitems:\n  - kind: A\n    apiVersion: v1\n    metadata:\n      name: a\n  - {kind: B, apiVersion: v1, metadata: {name: b}}\n',
@@ -211,7 +211,7 @@ items:
 		]);
 	});
 
-	it('inside of lists are faults of their objects, as Helm takes only the outer one apart', () => {
+	it('reports nested Lists, which Helm does not flatten', () => {
 		const manifest =
 			'apiVersion: v1\nkind: List\nitems:\n- apiVersion: v1\n  kind: List\n  items:\n  - {apiVersion: v1, kind: Pod, metadata: {name: a}}\n- {apiVersion: v1, kind: Pod, metadata: {name: b}}\n';
 		expect(
@@ -226,13 +226,13 @@ items:
 		]);
 	});
 
-	it.each(['items: []', 'items:', 'items: null'])('without items hold nothing: %s', items => {
+	it.each(['items: []', 'items:', 'items: null'])('treats a List with "%s" as empty', items => {
 		expect(splitManifest(`apiVersion: v1\nkind: List\n${items}\n`)).toMatchObject([
 			{content: 'empty', value: null, faults: []},
 		]);
 	});
 
-	it('are what has items, whatever its kind is called', () => {
+	it('treats any kind with an items field as a List', () => {
 		expect(
 			splitManifest('apiVersion: v1\nkind: Basket\nitems: [{apiVersion: v1, kind: Pod, metadata: {name: a}}]\n'),
 		).toMatchObject([{kind: 'Pod', name: 'a', listed: {kind: 'Basket', index: 0}}]);
@@ -244,7 +244,7 @@ items:
 		]);
 	});
 
-	it('give kind and version to items that have neither, and to no others', () => {
+	it('fills in kind and apiVersion only when an item lacks both', () => {
 		const items = [
 			'{metadata: {name: a}}',
 			'{kind: Pod, metadata: {name: b}}',
@@ -265,7 +265,7 @@ items:
 		]);
 	});
 
-	it("keep an item's faults with that item, each at its own place", () => {
+	it('reports each error on its item with line and column', () => {
 		const manifest =
 			'apiVersion: v1\nkind: List\nitems:\n- apiVersion: v1\n  kind: Pod\n  metadata:\n    name: a\n    labels:\n      ok: "1"\n      bad: 1\n- {apiVersion: v1, kind: Pod, metadata: {name: b}, big: 9007199254740993}\n- 3\n';
 		expect(
@@ -281,7 +281,7 @@ items:
 		]);
 	});
 
-	it('may stand on one line, or take their items from an anchor', () => {
+	it('supports flow style and aliased items', () => {
 		expect(
 			splitManifest(
 				'{apiVersion: v1, kind: List, items: [{apiVersion: v1, kind: Pod, metadata: {name: a}}, {apiVersion: v1, kind: Pod, metadata: {name: b}}]}',
@@ -298,8 +298,8 @@ items:
 	});
 });
 
-describe('values', () => {
-	it("are what Helm's reader gives", () => {
+describe('parsed values', () => {
+	it('resolves scalars as Helm does', () => {
 		const manifest = `---\n${configMap('a')}data: {mode: 0755, on: yes, size: 1e3, "yes": no}\nlist: [1_000, ~, 22:22, 2024-02-29]\n`;
 		expect(splitManifest(manifest)[0]!.value).toEqual({
 			apiVersion: 'v1',
@@ -310,7 +310,7 @@ describe('values', () => {
 		});
 	});
 
-	it('are null for what is empty or cannot be read', () => {
+	it('returns null for empty and invalid documents', () => {
 		expect(splitManifest('---\n# nothing\n---\n[\n---\n~\n').map(({content, value}) => [content, value])).toEqual([
 			['empty', null],
 			['faulty', null],
@@ -318,7 +318,7 @@ describe('values', () => {
 		]);
 	});
 
-	it("of an item of a list are the item's, with what it has from its list", () => {
+	it('adds the inherited kind and apiVersion to a List item', () => {
 		expect(splitManifest('apiVersion: v1\nkind: PodList\nitems: [{metadata: {name: a}}]\n')[0]!.value).toEqual({
 			apiVersion: 'v1',
 			kind: 'Pod',
@@ -326,11 +326,11 @@ describe('values', () => {
 		});
 	});
 
-	it('end where Helm ends the last line, written or not', () => {
+	it('adds a missing final newline, as Helm does', () => {
 		expect(splitManifest(`${configMap('a')}data:\n  a: |\n    x`)[0]!.value).toMatchObject({data: {a: 'x\n'}});
 	});
 
-	it('of a manifest that begins with a brace are read as JSON', () => {
+	it('parses a manifest that starts with a brace as JSON', () => {
 		expect(
 			splitManifest(
 				String.raw`{"apiVersion": "v1", "kind": "Pod", "metadata": {"name": "\ud83d\ude00\/\ud83d"}}`,
@@ -346,7 +346,7 @@ describe('values', () => {
 		});
 	});
 
-	it('that this tool cannot hold exactly are said to be so', () => {
+	it('reports rounded integers and ambiguous keys', () => {
 		expect(splitManifest(`${configMap('a')}size: 9007199254740993\nsame: 9007199254740992\n`)[0]).toMatchObject({
 			content: 'object',
 			faults: [{code: 'rounded-number', line: 5, column: 7}],
@@ -358,13 +358,13 @@ describe('values', () => {
 	});
 });
 
-describe('faults', () => {
+describe('parse errors', () => {
 	const first = (manifest: string): string =>
 		splitManifest(manifest)
 			.flatMap(({faults}) => faults.map(({code, line, column}) => `${code} ${line}:${column}`))
 			.join(', ');
 
-	it('stand where the text broke', () => {
+	it('reports the line and column', () => {
 		expect(first(`---\n${configMap('a')}data:\n\tb: c\n`)).toBe('not-yaml 7:1');
 		expect(first(`---\n${configMap('a')}data: b: c\n`)).toBe('not-yaml 6:8');
 		expect(first('---\r\nkind: "x\r\n')).toBe('not-yaml 2:7');
@@ -405,7 +405,7 @@ describe('faults', () => {
 			'The name or namespace must be a string: quote it, because YAML 1.1 parses y, n, on, off and digits as booleans or numbers.',
 		],
 		['metadata: {labels: {}}', 'no-name', 'The resource has no name.'],
-	])('of metadata are those that keep Helm from building: %s', (metadata, code, message) => {
+	])('rejects metadata that Helm rejects: %s', (metadata, code, message) => {
 		expect(splitManifest(`apiVersion: v1\nkind: Pod\n${metadata}\n`)).toMatchObject([
 			{content: 'faulty', faults: [{code, message}]},
 		]);
@@ -415,7 +415,7 @@ describe('faults', () => {
 		'metadata: {name: a, labels: ~, annotations: {b: ~}, creationTimestamp: null, finalizers: [~]}',
 		'metadata: {name: a, creationTimestamp: 2024-01-01T00:00:00Z, generation: 1e3, ownerReferences: [{controller: yes}]}',
 		'metadata: {name: a, Labels: 1}',
-	])('are none where Helm builds: %s', metadata => {
+	])('accepts metadata that Helm accepts: %s', metadata => {
 		expect(splitManifest(`apiVersion: v1\nkind: Pod\n${metadata}\n`)).toMatchObject([
 			{content: 'object', faults: []},
 		]);
@@ -426,19 +426,19 @@ describe('faults', () => {
 		['1', 'bad-api-version'],
 		['""', 'no-api-version'],
 		['~', 'no-api-version'],
-	])('of an apiVersion %s', (apiVersion, code) => {
+	])('rejects apiVersion %s', (apiVersion, code) => {
 		expect(splitManifest(`apiVersion: ${apiVersion}\nkind: Pod\nmetadata: {name: a}\n`)).toMatchObject([
 			{content: 'faulty', faults: [{code}]},
 		]);
 	});
 
-	it('of one kind are ten at most', () => {
+	it('reports at most ten errors of the same type', () => {
 		const labels = Array.from({length: 30}, (_, index) => `    l${index}: 1\n`).join('');
 		expect(splitManifest(`${configMap('a')}  labels:\n${labels}`)[0]!.faults).toHaveLength(10);
 	});
 });
 
-describe('any text', () => {
+describe('arbitrary input', () => {
 	const piece = fc.oneof(
 		fc.constantFrom(
 			'---',
@@ -465,7 +465,7 @@ describe('any text', () => {
 		fc.string({maxLength: 6, unit: 'binary'}),
 	);
 
-	it('is split without a crash into documents that hold all of it', () => {
+	it('never throws and reports positions within the input', () => {
 		fc.assert(
 			fc.property(fc.array(piece, {maxLength: 40}), pieces => {
 				const text = pieces.join('');
@@ -491,7 +491,7 @@ describe('any text', () => {
 		);
 	});
 
-	it('leaves no chunk out', () => {
+	it('drops no documents', () => {
 		fc.assert(
 			fc.property(fc.array(piece, {maxLength: 40}), pieces => {
 				const text = pieces.join('');
@@ -504,7 +504,7 @@ describe('any text', () => {
 		);
 	});
 
-	it('shows nothing of itself in a fault', () => {
+	it('never includes input text in an error message', () => {
 		fc.assert(
 			fc.property(fc.array(piece, {maxLength: 12}), pieces => {
 				const secret = 'zq7secret';
@@ -516,7 +516,7 @@ describe('any text', () => {
 		);
 	});
 
-	it('comes back whole from documents without lists', () => {
+	it('round-trips the text of ordinary documents', () => {
 		const document = fc
 			.tuple(
 				fc.string({minLength: 1, maxLength: 8, unit: fc.constantFrom(...'abcxyz')}),

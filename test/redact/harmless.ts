@@ -1,4 +1,4 @@
-/** Lines that must stay as they are, by what they are. Without them nobody can find out what is wrong. */
+/** Lines that are needed for troubleshooting and must never be redacted, by category. */
 export const harmlessLines: Readonly<Record<string, readonly string[]>> = {
 	images: [
 		'image: nginx:1.25.3',
@@ -62,7 +62,7 @@ export const harmlessLines: Readonly<Record<string, readonly string[]>> = {
 		'kind: TokenReview',
 		'resources: ["secrets", "tokenreviews", "serviceaccounts/token"]',
 	],
-	'no secret there': [
+	'non-secret values': [
 		'password: ""',
 		'password: null',
 		'token:',

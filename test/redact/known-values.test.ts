@@ -15,7 +15,7 @@ const knowing = (...secrets: readonly string[]): Redactor => {
 	return redactor;
 };
 
-describe('known values', () => {
+describe('known secret values', () => {
 	const secret = 'tr0ub4dor&3 "more"';
 	const redactor = knowing(secret);
 	const fingerprint = redactor.fingerprint(secret);
@@ -24,10 +24,10 @@ describe('known values', () => {
 		['plain', secret],
 		['in base64', base64(secret)],
 		['in base64 without padding', base64(secret).replaceAll('=', '')],
-		['in base64 with a line feed at its end', base64(`${secret}\n`)],
-		['in base64 for URLs', Buffer.from(secret).toString('base64url')],
+		['in base64 with a trailing newline', base64(`${secret}\n`)],
+		['in base64url', Buffer.from(secret).toString('base64url')],
 		['in JSON', JSON.stringify(secret).slice(1, -1)],
-		['in JSON twice', JSON.stringify(JSON.stringify(secret)).slice(3, -3)],
+		['in double-encoded JSON', JSON.stringify(JSON.stringify(secret)).slice(3, -3)],
 		[
 			"in Go's JSON",
 			JSON.stringify(secret)
@@ -35,23 +35,23 @@ describe('known values', () => {
 				.replace('&', String.raw`\u0026`),
 		],
 		['in a URL', encodeURIComponent(secret)],
-	])('are found %s', (_form, form) => {
+	])('redacts a known secret (%s)', (_form, form) => {
 		expect(redactor.text(`a ${form} b`)).toBe(`a ${fingerprint} b`);
 		expect(redactor.text(`xx${form}xx`)).not.toContain(form);
 	});
 
-	it('have one fingerprint in all forms', () => {
+	it('uses one fingerprint for all encodings', () => {
 		expect(redactor.fingerprint(base64(secret))).toBe(fingerprint);
 		expect(redactor.fingerprint(`${secret}\n`)).toBe(fingerprint);
 		expect(redactor.fingerprint('another')).not.toBe(fingerprint);
 	});
 
-	it('count everywhere only from eight characters on', () => {
+	it('searches free text only for secrets of eight or more characters', () => {
 		expect(knowing('seven77').text('a seven77 b')).toBe('a seven77 b');
 		expect(knowing('eight888').text('a eight888 b')).not.toContain('eight888');
 	});
 
-	it('stand aside for names of objects, namespaces, contexts and images', () => {
+	it('keeps resource, namespace, context and image names that equal a secret', () => {
 		const withNames = knowing('payments', 'postgresql-main', 'prod-eu-1');
 		withNames.keep('payments');
 		withNames.keep('registry.example.com/team/postgresql-main:1.2');
@@ -65,36 +65,36 @@ describe('known values', () => {
 		expect(withNames.text('password: payments')).not.toContain('payments');
 	});
 
-	it('are no part of longer words when they are words', () => {
+	it('matches all-letter and all-digit secrets only as whole words', () => {
 		const words = knowing('abracadabra', '12345678');
 		expect(words.text('abracadabras 5123456780')).toBe('abracadabras 5123456780');
 		expect(words.text('abracadabra: 1')).toBe('abracadabra: 1');
 		expect(words.text('say abracadabra or 12345678')).not.toMatch(/abracadabra|12345678/v);
 	});
 
-	it('are no words that every text needs', () => {
+	it('does not redact common words', () => {
 		expect(knowing('localhost', 'password', 'postgres').text('password for postgres at localhost')).toBe(
 			'password for postgres at localhost',
 		);
 	});
 
-	it('are found when a screen or a message cut them off', () => {
+	it('redacts a truncated secret', () => {
 		const long = 'k3y-'.repeat(30);
 		expect(knowing(long).text(`value ${long.slice(0, 80)}…`)).toMatch(/^value ⟨#[0-9a-f]{4}⟩…$/v);
 	});
 
-	it('are found inside of what a Secret holds in base64 once more', () => {
+	it('redacts the decoded form of a base64 secret', () => {
 		expect(knowing(base64('inner-Secret-1')).text('it is inner-Secret-1')).not.toContain('inner-Secret-1');
 	});
 
-	it('are looked for again in what was shown before they were known', () => {
+	it('redacts previously seen text after learning a secret', () => {
 		const late = knowing();
 		expect(late.text('value late-Secret-9')).toBe('value late-Secret-9');
 		late.learn('late-Secret-9');
 		expect(late.text('value late-Secret-9')).toBe(`value ${late.fingerprint('late-Secret-9')}`);
 	});
 
-	it('are learned from a live object and from a log, whose names stay readable', () => {
+	it('learns secrets from live resources and logs but keeps their names', () => {
 		const late = knowing();
 		late.learnJson({
 			apiVersion: 'v1',
@@ -111,7 +111,7 @@ describe('known values', () => {
 		);
 	});
 
-	it('survive nowhere, whatever stands around them', () => {
+	it('redacts known secrets in arbitrary surrounding text', () => {
 		const secretText = fc
 			.string({unit: 'grapheme-ascii', minLength: 8, maxLength: 60})
 			.filter(text => text.trim().length >= 8 && !/^[\d\p{Letter}]+$/v.test(text.trim()));

@@ -44,7 +44,7 @@ describe('redaction of large inputs', () => {
 		expect(make().yaml(broken)).not.toContain('dmFsdWUgb2YgYSBrZXk=');
 	});
 
-	it('remembers a value that was redacted until something new is learned', () => {
+	it('caches a redacted value until a new secret is learned', () => {
 		const redactor = make();
 		const shown = redactor.json(value);
 		expect(redactor.json(value)).toBe(shown);

@@ -4,20 +4,21 @@ import {describe, expect, it} from 'vitest';
 import {isPlaceholderOrReference} from '../../source/redact/plain-values.ts';
 import {createRedactor} from '../../source/redact/redactor.ts';
 
-/** Ways to write a password down, each with the quoting of its notation. */
+/** Formats that can contain a password, each with its own escaping. */
 const places: Readonly<Record<string, (secret: string) => string>> = {
 	'YAML in double quotes': secret => `a: b\npassword: ${JSON.stringify(secret)}\nc: d\n`,
 	'YAML in single quotes': secret => `a: b\npassword: '${secret.replaceAll("'", "''")}'\nc: d\n`,
-	'a block of YAML': secret => `a: b\npassword: |-\n  ${secret}\nc: d\n`,
-	'the environment': secret => `env:\n- name: DB_PASSWORD\n  value: ${JSON.stringify(secret)}\n`,
+	'a YAML block scalar': secret => `a: b\npassword: |-\n  ${secret}\nc: d\n`,
+	'a container env value': secret => `env:\n- name: DB_PASSWORD\n  value: ${JSON.stringify(secret)}\n`,
 	JSON: secret => JSON.stringify({user: 'x', password: secret, z: 1}),
 	'JSON in JSON': secret => JSON.stringify(JSON.stringify({user: 'x', password: secret, z: 1})),
 	'JSON in JSON in JSON': secret =>
 		JSON.stringify({a: JSON.stringify({b: JSON.stringify({password: secret, z: 1})})}),
-	'a pair of JSON': secret => JSON.stringify([{name: 'DB_PASSWORD', value: secret}]),
-	'a pair of JSON in JSON': secret => JSON.stringify(JSON.stringify([{name: 'DB_PASSWORD', value: secret}])),
+	'a JSON name/value pair': secret => JSON.stringify([{name: 'DB_PASSWORD', value: secret}]),
+	'a double-encoded JSON name/value pair': secret =>
+		JSON.stringify(JSON.stringify([{name: 'DB_PASSWORD', value: secret}])),
 	'a URL': secret => `see postgres://app:${encodeURIComponent(secret)}@db:5432/x there`,
-	'a printed Secret': secret =>
+	'a Secret quoted in an error': secret =>
 		`kind Secret: Invalid value: ${JSON.stringify(JSON.stringify({data: {a: Buffer.from(secret).toString('base64')}, kind: 'Secret'}))}: x`,
 	stringData: secret =>
 		`kind: Secret\napiVersion: v1\nmetadata: {name: x}\nstringData:\n  a: ${JSON.stringify(secret)}\n`,
@@ -33,13 +34,13 @@ const forms = (secret: string): string[] => [
 	Buffer.from(secret).toString('base64'),
 ];
 
-describe('any secret of printable characters', () => {
+describe('arbitrary printable secrets', () => {
 	const secrets = fc
 		.string({unit: 'grapheme-ascii', minLength: 6, maxLength: 24})
 		.map(text => text.trim())
 		.filter(text => text.length >= 6 && !isPlaceholderOrReference(text));
 
-	it.each(Object.entries(places))('is hidden in %s', (_place, write) => {
+	it.each(Object.entries(places))('redacts a secret in %s', (_place, write) => {
 		fc.assert(
 			fc.property(secrets, secret => {
 				const text = write(secret);
@@ -54,7 +55,7 @@ describe('any secret of printable characters', () => {
 		);
 	});
 
-	// A comma at its end may be the sentence's: what is before it is then judged alone
+	// A trailing comma may be punctuation, so the redactor classifies the value without it.
 	const plainSecrets = secrets.filter(
 		secret =>
 			!isPlaceholderOrReference(secret.replace(/(?<!,),+$/v, '')) &&
@@ -65,12 +66,12 @@ describe('any secret of printable characters', () => {
 
 	it.each<readonly [string, (secret: string) => string]>([
 		['properties', secret => `a=b\nspring.password=${secret}\nc=d\n`],
-		['an argument', secret => `args: ["--password=${secret}", "--x"]\n`],
-		['the next argument', secret => `args: ["--password", "${secret}", "--x"]\n`],
-		['arguments on lines', secret => `args:\n- --password\n- "${secret}"\n`],
+		['a --flag=value argument', secret => `args: ["--password=${secret}", "--x"]\n`],
+		['the argument after a flag', secret => `args: ["--password", "${secret}", "--x"]\n`],
+		['a multiline args list', secret => `args:\n- --password\n- "${secret}"\n`],
 		['XML', secret => `<a><password>${secret}</password></a>`],
-		['a shell', secret => `export DB_PASSWORD='${secret}' && run`],
-	])('is hidden in %s', (_place, write) => {
+		['a shell export', secret => `export DB_PASSWORD='${secret}' && run`],
+	])('redacts a secret in %s', (_place, write) => {
 		fc.assert(
 			fc.property(plainSecrets, secret => {
 				const text = write(secret);

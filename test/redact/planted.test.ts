@@ -16,14 +16,14 @@ describe('a release full of secrets', () => {
 		redactor.learnRelease(plantedRelease);
 	});
 
-	it('holds at least 50 of at least 12 kinds, all of them visible without redaction', () => {
+	it('exposes at least 50 secrets of 12 kinds without redaction', () => {
 		expect(plantedSecrets.length).toBeGreaterThanOrEqual(50);
 		expect(new Set(plantedSecrets.map(({kind}) => kind)).size).toBeGreaterThanOrEqual(12);
 		const found = new Set(leaksIn(json + plantedOutput.join('\n')).map(leak => leak.split(':')[0]));
 		expect(plantedSecrets.filter(({id}) => !found.has(id))).toEqual([]);
 	});
 
-	it('is the same release as its record', () => {
+	it('decodes the fixture record to the fixture release', () => {
 		expect(parseReleaseJson(plantedReleaseJson())).toMatchObject({
 			manifest,
 			notes,
@@ -36,8 +36,8 @@ describe('a release full of secrets', () => {
 
 	it.each([
 		['the manifest', () => redactor.yaml(manifest)],
-		['the manifest through the last gate', () => redactor.text(redactor.yaml(manifest))],
-		['the manifest through the last gate alone', () => redactor.text(manifest)],
+		['the manifest after YAML and text redaction', () => redactor.text(redactor.yaml(manifest))],
+		['the manifest after text redaction only', () => redactor.text(manifest)],
 		[
 			'the manifest line by line',
 			() =>
@@ -55,14 +55,14 @@ describe('a release full of secrets', () => {
 		['the whole record', () => asJson(JSON.parse(json), 'record')],
 		['the whole record as text', () => redactor.text(json)],
 		["Helm's output", () => plantedOutput.map(line => redactor.text(line)).join('\n')],
-	])('shows none in %s', (_part, show) => {
+	])('leaks no secret in %s', (_part, show) => {
 		const shown = show();
 		expect(leaksIn(shown)).toEqual([]);
 		expect(shown).toContain('⟨#');
 		expect(redactor.text(shown)).toBe(shown.replaceAll('\t', '  '));
 	});
 
-	it('can still be read', () => {
+	it('keeps keys and non-secret values readable', () => {
 		const shown = redactor.yaml(manifest);
 		for (const line of manifest.split('\n')) {
 			const key = /^[\s\-]*(?:[\w.][\w\-.]*|-):(?=\s|$)/v.exec(line)?.[0] ?? '';

@@ -8,7 +8,7 @@ const redactor = createRedactor(new Uint8Array(32));
 redactor.learn('c0rrect-Horse-9');
 redactor.learn('abracadabra');
 
-/** Pieces that meet each other in all orders: names, separators, quotes, secrets, fingerprints, YAML. */
+/** Fragments to combine at random: key names, separators, quotes, secrets, fingerprints and YAML syntax. */
 const piece = fc.constantFrom(
 	'password',
 	'token',
@@ -89,7 +89,7 @@ const piece = fc.constantFrom(
 const mixed = fc.array(piece, {maxLength: 30}).map(pieces => pieces.join(''));
 
 describe('redaction of any text', () => {
-	it('changes nothing the second time', () => {
+	it('is idempotent for text', () => {
 		fc.assert(
 			fc.property(mixed, text => {
 				const shown = redactor.text(text);
@@ -99,7 +99,7 @@ describe('redaction of any text', () => {
 		);
 	});
 
-	it('changes no YAML the second time, and moves no line', () => {
+	it('is idempotent for YAML and preserves the line count', () => {
 		fc.assert(
 			fc.property(mixed, text => {
 				const shown = redactor.yaml(text);
@@ -110,7 +110,7 @@ describe('redaction of any text', () => {
 		);
 	});
 
-	it('lets no known value through', () => {
+	it('never leaks a known secret', () => {
 		fc.assert(
 			fc.property(mixed, text => {
 				expect(redactor.text(text)).not.toMatch(/c0rrect-Horse-9|YzBycmVjdC1Ib3JzZS05/v);
@@ -120,7 +120,7 @@ describe('redaction of any text', () => {
 		);
 	});
 
-	it('lets no data of a Secret through, however its manifest was broken', () => {
+	it('never leaks Secret data from a corrupted manifest', () => {
 		const manifest =
 			'apiVersion: v1\nkind: Secret\nmetadata:\n  name: x\ndata:\n  first: ejEtc2VjcmV0\n  second: "ejItc2VjcmV0"\n  third: ejMtc2VjcmV0\ntype: Opaque\n';
 		const cut = fc.record({
@@ -151,7 +151,7 @@ describe('redaction of any text', () => {
 		'\n\tx\ndata: !!str',
 		'\n\tx\ndata: &x',
 		'\nstringData: # said:',
-	])('lets no value through that a break put behind the name of the data: %j', insert => {
+	])('redacts a value that ends up directly after the data key: %j', insert => {
 		const broken = `apiVersion: v1\nkind: Secret\nmetadata:\n  name: x\ndata:\n  first: ejEtc2VjcmV${insert} "ejItc2VjcmV0"\n  third: ejMtc2VjcmV0\ntype: Opaque\n`;
 		expect(redactor.yaml(broken)).not.toMatch(/ejItc2VjcmV0|ejMtc2VjcmV0/v);
 	});
@@ -162,17 +162,17 @@ describe('redaction of any text', () => {
 		'  third: &xejMtc2VjcmV0',
 		'  third: !xejMtc2VjcmV0',
 		'  - *xejMtc2VjcmV0',
-	])('lets no data through that a break made an alias, an anchor or a tag: %s', line => {
+	])('redacts Secret data that looks like an alias, anchor or tag: %s', line => {
 		expect(
 			redactor.yaml(`apiVersion: v1\nkind: Secret\nmetadata:\n  name: x\ndata:\n${line}\ntype: Opaque\n`),
 		).not.toContain('ejMtc2VjcmV0');
 	});
 
-	it('keeps an alias of an anchor that is there', () => {
+	it('keeps an alias to a defined anchor', () => {
 		expect(redactor.yaml('a: &pair\n  b: c\nd: *pair\n')).toBe('a: &pair\n  b: c\nd: *pair\n');
 	});
 
-	it('never fails on cut and changed manifests', () => {
+	it('never throws on truncated or modified manifests', () => {
 		fc.assert(
 			fc.property(fc.nat(plantedManifest.length), fc.nat(2000), mixed, (at, length, insert) => {
 				const text = plantedManifest.slice(at, at + length) + insert;
@@ -182,7 +182,7 @@ describe('redaction of any text', () => {
 		);
 	});
 
-	it('changes no JSON the second time, and keeps its shape', () => {
+	it('is idempotent for JSON and preserves its structure', () => {
 		const shapeOf = (value: JsonValue): unknown => {
 			if (typeof value !== 'object' || value === null) {
 				return null;

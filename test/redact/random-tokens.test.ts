@@ -11,7 +11,7 @@ describe('looksRandom', () => {
 		'k8v9x2m4q7w1z5c3b6n0',
 		'JBSWY3DPEHPK3PXPJBSWY3DP',
 		'prefix-hT7zQ2mXv9LkR4wBn8Jc',
-	])('%s', token => {
+	])('detects %s as random', token => {
 		expect(looksRandom(token)).toBe(true);
 	});
 
@@ -32,13 +32,13 @@ describe('looksRandom', () => {
 		'HTTP2MaxConcurrentStreamsPerConnection',
 		'short-hT7zQ2',
 		'',
-	])('%s is no key', token => {
+	])('does not flag %s', token => {
 		expect(looksRandom(token)).toBe(false);
 	});
 
 	const letters = 'ABCDEFGHIJKLMNOPQRSTUVWXYZabcdefghijklmnopqrstuvwxyz0123456789'.split('');
 
-	it('knows at least 19 of 20 random tokens of 32 characters', () => {
+	it('detects over 95 percent of random 32-character tokens', () => {
 		const tokens = fc
 			.sample(fc.array(fc.constantFrom(...letters), {minLength: 32, maxLength: 32}), {numRuns: 400, seed: 7})
 			.map(parts => parts.join(''));

@@ -59,7 +59,7 @@ describe('values rendered only into Secrets', () => {
 		expect(showValues({entry: `{{ .Release.Name }}/${uuid}`}, secret(`entry: app/${uuid}`))).toMatch(hiddenEntry);
 	});
 
-	it('stays hidden in the redactor of another thread', () => {
+	it('shares learned secrets with the redactor of another thread', () => {
 		const other = createRedactor(new Uint8Array(32));
 		other.sync.apply(redactorFor({config: {entry: 'tulip'}, manifest: secret('flower=tulip')}).sync.take());
 		expect(other.json({entry: 'tulip'}, ['config'])).toEqual({entry: other.fingerprint('tulip')});

@@ -12,7 +12,7 @@ describe('splitKeyIntoWords', () => {
 		['spring.datasource.password', ['spring', 'datasource', 'password']],
 		['OAuth2Token1', ['o', 'auth', '2', 'token', '1']],
 		['', []],
-	])('%s', (name, expected) => {
+	])('splits %j', (name, expected) => {
 		expect(splitKeyIntoWords(name)).toEqual(expected);
 	});
 });
@@ -24,7 +24,7 @@ describe('getKeySensitivity', () => {
 		PASSWORD_ADMIN dbpassword tls.key signingKey encryption_key licenseKey salt pepper cookie MYSQL_ROOT_PASSWORD spring.datasource.password redis-password PGPASSWORD DJANGO_SECRET_KEY
 		sharedAccessKey AccountKey .dockerconfigjson users.htpasswd hmacKey rootPassword APP_KEY adminPasswordBase64 requirepass sessionKey --password keyStorePassword jwt adminPasswords
 	`),
-	)('%s is secret', name => {
+	)('classifies %s as secret', name => {
 		expect(getKeySensitivity(name)).toBe('secret');
 	});
 
@@ -32,19 +32,19 @@ describe('getKeySensitivity', () => {
 		words(`
 		secret clientSecret token credentials clientsecret accesstoken cookieSecret jwtSecret tokenSecret webhookSecret authToken bearer_token github_token GITHUB_TOKEN TOKEN_1 secret-value vaultToken
 	`),
-	)('%s is hidden where it is no name of an object', name => {
+	)('classifies %s as secret or ambiguous', name => {
 		expect(['secret', 'ambiguous']).toContain(getKeySensitivity(name));
 	});
 
 	it.each(words('existingSecret imagePullSecret imagePullSecrets tlsSecret credentialsSecret registry-secret'))(
-		'%s refers to a Secret',
+		'classifies %s as a Secret reference',
 		name => {
 			expect(getKeySensitivity(name)).toBe('reference');
 		},
 	);
 
 	it.each(words('passwordSecretKey secretKey existingSecretPasswordKey adminPasswordKey tokenKey'))(
-		'%s may be the name of a key',
+		'classifies %s as a possible Secret key name',
 		name => {
 			expect(getKeySensitivity(name)).toBe('key-name');
 		},
@@ -54,12 +54,12 @@ describe('getKeySensitivity', () => {
 		words(
 			'auth session license encryption signature seed sas pin secrets tokens kubeconfig SECRET_THING TOKEN_GITHUB',
 		),
-	)('%s is often harmless', name => {
+	)('classifies %s as a weak indicator', name => {
 		expect(getKeySensitivity(name)).toBe('weak');
 	});
 
 	it.each(words('dsn SENTRY_DSN connectionString AZURE_STORAGE_CONNECTION_STRING connStr webhookUrl slack_webhook'))(
-		'%s is a connection',
+		'classifies %s as a connection string',
 		name => {
 			expect(getKeySensitivity(name)).toBe('connection');
 		},
@@ -72,7 +72,7 @@ describe('getKeySensitivity', () => {
 		turnkey design assign signal license-file secretRotation tokenTTL passwordPolicy authorName tokens_per_second oauth2 hostKeyAlgorithms seedlings spinning opinion signInUrl connectionTimeout
 		maxConnections connector hookDeletePolicy cookieDomain cookieSecure sessionTimeout passwordLength hash_bucket_size constructor __proto__ toString hasOwnProperty
 	`),
-	)('%s says nothing', name => {
+	)('classifies %s as not sensitive', name => {
 		expect(getKeySensitivity(name)).toBe('none');
 	});
 });

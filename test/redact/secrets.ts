@@ -1,4 +1,4 @@
-/** Texts with a secret each, and the part that must not be seen, by the way in which it stands there. */
+/** Sample texts by category, each paired with the substring that must be redacted. */
 export const secretTexts: Readonly<Record<string, ReadonlyArray<readonly [text: string, secret: string]>>> = {
 	assignments: [
 		['password: hunter2', 'hunter2'],

@@ -4,9 +4,9 @@ import {secretTexts} from './secrets.ts';
 
 const redactor = createRedactor(new Uint8Array(32));
 
-describe('text', () => {
+describe('text redaction', () => {
 	describe.each(Object.entries(secretTexts))('%s', (_kind, examples) => {
-		it.each(examples)('%j', (text, secret) => {
+		it.each(examples)('redacts the secret in %j', (text, secret) => {
 			const shown = redactor.text(text);
 			expect(shown).not.toContain(secret);
 			expect(shown).toMatch(/⟨#[0-9a-f]{4}⟩/v);
@@ -27,17 +27,17 @@ describe('text', () => {
 			'-----BEGIN PRIVATE KEY-----\n⟨#',
 			'⟩\n⋮\n-----END PRIVATE KEY-----',
 		],
-	])('leaves what is around the secret in %j', (text, before, after) => {
+	])('keeps the text around the secret in %j', (text, before, after) => {
 		const shown = redactor.text(text);
 		expect(shown.startsWith(before)).toBe(true);
 		expect(shown.endsWith(after)).toBe(true);
 	});
 
-	it('removes control characters first, so that they cannot cut a secret in two', () => {
+	it('strips control characters first so that they cannot split a secret', () => {
 		expect(redactor.text('pass\u{1B}[1mword: hun\u{1B}[0mter2\u{7}')).toBe(redactor.text('password: hunter2'));
 	});
 
-	it('gives equal secrets equal fingerprints, whatever stands around them', () => {
+	it('gives a secret the same fingerprint in every context', () => {
 		const fingerprint = redactor.fingerprint('hunter2');
 		for (const text of [
 			'password: hunter2',
@@ -49,12 +49,12 @@ describe('text', () => {
 		}
 	});
 
-	it('hides the data of a ConfigMap only by name or form', () => {
+	it('redacts only the secret-like entries of ConfigMap data', () => {
 		const text = String.raw`cannot patch "x" with kind ConfigMap:  "" is invalid: Invalid value: "{\"data\":{\"MODE\":\"fast\",\"DB_PASSWORD\":\"hunter2\"}}"`;
 		expect(redactor.text(text)).toBe(text.split('hunter2').join(redactor.fingerprint('hunter2')));
 	});
 
-	it('takes linear time on hostile texts', () => {
+	it('finishes on large pathological inputs', () => {
 		const hostile = [
 			'password: "'.repeat(12_000),
 			'password:`'.repeat(12_000),

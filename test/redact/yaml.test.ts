@@ -8,15 +8,19 @@ const secret = (content: string): string => `apiVersion: v1\nkind: Secret\nmetad
 
 describe('Secrets in YAML', () => {
 	it.each([
-		['data in base64, by what it holds', 'data:\n  a: dG9w\n', `data:\n  a: ${fingerprint('top')}\n`],
+		[
+			'base64 data with the fingerprint of its decoded value',
+			'data:\n  a: dG9w\n',
+			`data:\n  a: ${fingerprint('top')}\n`,
+		],
 		[
 			'data in quotes',
 			'data:\n  a: "dG9w" # one\n  b: \'dG9w\'\n',
 			`data:\n  a: "${fingerprint('top')}" # one\n  b: '${fingerprint('top')}'\n`,
 		],
-		['data that is no base64', 'data:\n  a: not base64!\n', `data:\n  a: ${fingerprint('not base64!')}\n`],
+		['invalid base64 data', 'data:\n  a: not base64!\n', `data:\n  a: ${fingerprint('not base64!')}\n`],
 		[
-			'data on one line',
+			'data in a flow mapping',
 			'data: {a: dG9w, "b": "dG9w"}\n',
 			`data: {a: ${fingerprint('top')}, "b": "${fingerprint('top')}"}\n`,
 		],
@@ -50,21 +54,25 @@ describe('Secrets in YAML', () => {
 			'stringData:\n  a: one\n    two\n',
 			`stringData:\n  a: ${fingerprint('one two')}\n    ⋮\n`,
 		],
-		['an anchor', 'stringData:\n  a: &x top\n  b: *x\n', `stringData:\n  a: &x ${fingerprint('top')}\n  b: *x\n`],
-		['a tag', 'data:\n  a: !!binary dG9w\n', `data:\n  a: !!binary ${fingerprint('top')}\n`],
+		[
+			'an anchored value',
+			'stringData:\n  a: &x top\n  b: *x\n',
+			`stringData:\n  a: &x ${fingerprint('top')}\n  b: *x\n`,
+		],
+		['a tagged value', 'data:\n  a: !!binary dG9w\n', `data:\n  a: !!binary ${fingerprint('top')}\n`],
 		[
 			'duplicate keys',
 			'data:\n  a: dG9w\n  a: dG9w\n',
 			`data:\n  a: ${fingerprint('top')}\n  a: ${fingerprint('top')}\n`,
 		],
-		['keys that fell out of their place', 'foo: dG9w\n', `foo: ${fingerprint('top')}\n`],
-	])('hides %s', (_what, content, expected) => {
+		['values under misplaced keys', 'foo: dG9w\n', `foo: ${fingerprint('top')}\n`],
+	])('redacts %s', (_what, content, expected) => {
 		const manifest = secret(content);
 		expect(redactor.yaml(manifest)).toBe(secret(expected));
 		expect(redactor.yaml(secret(expected))).toBe(secret(expected));
 	});
 
-	it('leaves everything else of a Secret', () => {
+	it('keeps the metadata and type of a Secret', () => {
 		const manifest = secret('type: kubernetes.io/tls\nimmutable: true\n').replace(
 			'name: x',
 			'name: x\n  labels: {app: x}\n  annotations:\n    helm.sh/resource-policy: keep',
@@ -72,13 +80,13 @@ describe('Secrets in YAML', () => {
 		expect(redactor.yaml(manifest)).toBe(manifest);
 	});
 
-	it('knows the kind when it comes last', () => {
+	it('recognizes a Secret whose kind comes last', () => {
 		expect(redactor.yaml('data:\n  a: dG9w\nkind: Secret\n')).toBe(
 			`data:\n  a: ${fingerprint('top')}\nkind: Secret\n`,
 		);
 	});
 
-	it('looks into lists, and tells their objects apart', () => {
+	it('redacts only the Secrets in a List', () => {
 		const list =
 			'apiVersion: v1\nkind: List\nitems:\n- apiVersion: v1\n  kind: ConfigMap\n  data: {a: dG9w}\n- apiVersion: v1\n  kind: Secret\n  data: {a: dG9w}\n';
 		expect(redactor.yaml(list)).toBe(`${list.slice(0, -'dG9w}\n'.length)}${fingerprint('top')}}\n`);
@@ -86,13 +94,13 @@ describe('Secrets in YAML', () => {
 
 	it.each([
 		['tabs', 'data:\n\ta: dG9w\n'],
-		['an open quote', 'metadata2: "\ndata:\n  a: dG9w\n'],
+		['an unclosed quote', 'metadata2: "\ndata:\n  a: dG9w\n'],
 		['a key without a value', 'data:\n  a: dG9w\n  b\n  c: dG9w\n'],
 		['two keys on a line', 'data:\n  a: dG9w\nx: y: z\n'],
-		['an open bracket', 'x: [1, 2\ndata:\n  a: dG9w\n'],
-		['template rests', 'data:\n  {{- if .Values.x }}\n  a: dG9w\n  {{- end }}\n'],
-		['a conflict', '<<<<<<< HEAD\ndata:\n  a: dG9w\n=======\ndata:\n  a: "dG9w"\n>>>>>>> x\n'],
-	])('hides data in a document that is broken by %s', (_what, content) => {
+		['an unclosed bracket', 'x: [1, 2\ndata:\n  a: dG9w\n'],
+		['unrendered template syntax', 'data:\n  {{- if .Values.x }}\n  a: dG9w\n  {{- end }}\n'],
+		['merge conflict markers', '<<<<<<< HEAD\ndata:\n  a: dG9w\n=======\ndata:\n  a: "dG9w"\n>>>>>>> x\n'],
+	])('redacts data in a document broken by %s', (_what, content) => {
 		const manifest = secret(content);
 		const shown = redactor.yaml(manifest);
 		expect(shown).not.toContain('dG9w');
@@ -100,7 +108,7 @@ describe('Secrets in YAML', () => {
 		expect(shown.split('\n')).toHaveLength(manifest.split('\n').length);
 	});
 
-	it('does not take a broken ConfigMap beside a Secret for one', () => {
+	it('does not mistake a ConfigMap for a Secret in a malformed List', () => {
 		const text =
 			'kind: List\nitems:\n- kind: ConfigMap\n  data:\n    a: dG9w\n- kind: Secret\n  data:\n    a: dG9w\n  x: [\n';
 		expect(redactor.yaml(text).match(/dG9w/gv)).toHaveLength(1);
@@ -109,24 +117,16 @@ describe('Secrets in YAML', () => {
 
 describe('other YAML', () => {
 	it.each([
-		[
-			'literals of the environment',
-			'env:\n- name: DB_PASSWORD\n  value: hunter2\n- name: MODE\n  value: fast\n',
-			['hunter2'],
-		],
-		['literals with the value first', 'env:\n- value: hunter2\n  name: DB_PASSWORD\n', ['hunter2']],
+		['env values', 'env:\n- name: DB_PASSWORD\n  value: hunter2\n- name: MODE\n  value: fast\n', ['hunter2']],
+		['env entries with the value first', 'env:\n- value: hunter2\n  name: DB_PASSWORD\n', ['hunter2']],
 		['arguments', 'args: [--password, hunter2, "--token=abc123", --mode, fast]\n', ['hunter2', 'abc123']],
-		[
-			'lists under plural names',
-			'tokens:\n- abc123x\n- def456y\napiKeys: [k1-x]\n',
-			['abc123x', 'def456y', 'k1-x'],
-		],
+		['lists under plural keys', 'tokens:\n- abc123x\n- def456y\napiKeys: [k1-x]\n', ['abc123x', 'def456y', 'k1-x']],
 		[
 			'collections of secrets',
 			'secretEnv:\n  A: top\n  B: 5\nsecrets:\n  license: l1-x\n  enabled: true\n',
 			['top', ': 5', 'l1-x'],
 		],
-		['values below a name', 'password:\n  value: hunter2\n', ['hunter2']],
+		['values nested under a secret-like key', 'password:\n  value: hunter2\n', ['hunter2']],
 		['numbers', 'password: 12345678\npin: 4\n', ['12345678']],
 		['comments', 'a: b # password: hunter2\n# token = abc123\n', ['hunter2', 'abc123']],
 		['escaped scalars', String.raw`a: "{\"password\": \"hunter2\"}"`, ['hunter2']],
@@ -148,7 +148,7 @@ describe('other YAML', () => {
 		],
 		['folded text', 'a: >\n  postgres://app:hunter2@db/x\n  more\n', ['hunter2']],
 		['several documents', '---\na: b\n---\npassword: hunter2\n...\n---\ntoken: abc123\n', ['hunter2', 'abc123']],
-	])('is redacted in %s', (_what, text, secrets) => {
+	])('redacts secrets in %s', (_what, text, secrets) => {
 		const shown = redactor.yaml(text);
 		for (const one of secrets) {
 			expect(shown).not.toContain(one);
@@ -161,15 +161,15 @@ describe('other YAML', () => {
 
 	it.each([
 		[
-			'objects and their parts',
+			'a Deployment with Secret references',
 			'apiVersion: apps/v1\nkind: Deployment\nmetadata:\n  name: api-9f86d081884c7d659a2feaa0c55ad015\n  uid: 550e8400-e29b-41d4-a716-446655440000\n  labels: {hash: 9f86d081884c7d659a2feaa0c55ad015}\nspec:\n  template:\n    spec:\n      volumes:\n      - name: tls\n        secret: {secretName: api-tls}\n      - projected:\n          sources:\n          - serviceAccountToken: {path: token, expirationSeconds: 3607}\n      containers:\n      - image: registry.example.com/api:9f86d081884c7d659a2feaa0c55ad015a3bf4f1b\n        env:\n        - name: DB_PASSWORD\n          valueFrom: {secretKeyRef: {name: db, key: password}}\n        - name: PGPASSWORD\n          value: $(DB_PASSWORD)\n        - name: TENANT_ID\n          value: 9f86d081884c7d659a2feaa0c55ad015\n',
 		],
 		[
-			'an external secret',
+			'an ExternalSecret',
 			'apiVersion: external-secrets.io/v1\nkind: ExternalSecret\nmetadata: {name: x}\nspec:\n  secretStoreRef: {name: vault, kind: ClusterSecretStore}\n  data:\n  - secretKey: postgres-password\n    remoteRef: {key: payments/db, property: password}\n',
 		],
 		[
-			'a schema',
+			'a CRD schema',
 			'kind: CustomResourceDefinition\napiVersion: apiextensions.k8s.io/v1\nspec:\n  properties:\n    password:\n      type: string\n      description: The password of the user. Must not be empty.\n    passwordSecretRef: {type: object}\n',
 		],
 		[
@@ -189,18 +189,18 @@ describe('other YAML', () => {
 			'kind: Ingress\napiVersion: networking.k8s.io/v1\nmetadata:\n  annotations:\n    nginx.ingress.kubernetes.io/auth-secret: payments/basic-auth\n    cert-manager.io/cluster-issuer: letsencrypt\nspec:\n  tls: [{hosts: [a.example.com], secretName: a-tls}]\n',
 		],
 		['carriage returns', 'apiVersion: v1\r\nkind: ConfigMap\r\ndata:\r\n  secretName: x\r\n'],
-		['nothing', ''],
-	])('is left alone in %s', (_what, text) => {
+		['an empty document', ''],
+	])('leaves %s unchanged', (_what, text) => {
 		expect(redactor.yaml(text)).toBe(text);
 	});
 
-	it('keeps carriage returns where it hides', () => {
+	it('preserves CRLF line endings when redacting', () => {
 		expect(redactor.yaml('a: b\r\npassword: hunter2\r\nc: d\r\n')).toBe(
 			`a: b\r\npassword: ${fingerprint('hunter2')}\r\nc: d\r\n`,
 		);
 	});
 
-	it('lets the last gate leave what it left, line by line', () => {
+	it('keeps a value it classified as safe during later line-by-line redaction', () => {
 		const text = 'env:\n- name: TENANT_ID\n  value: 9f86d081884c7d659a2feaa0c55ad015\n';
 		const shown = redactor.yaml(text);
 		expect(

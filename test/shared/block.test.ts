@@ -12,18 +12,18 @@ const lines = fc
 	})
 	.map(parts => parts.join('\n'));
 
-describe('a text of several lines', () => {
+describe('multiline strings', () => {
 	it.each([
 		['a\nb', '|-'],
 		['a\nb\n', '|'],
 		['a\nb\n\n', '|+'],
 		['a\nb\n \n', '|+'],
 		['a\nb ', '|-'],
-	])('%j has the header %s', (text, header) => {
+	])('prints %j with block header %s', (text, header) => {
 		expect(printYaml(text).split('\n', 1)).toEqual([header]);
 	});
 
-	it('is printed as the library prints it, behind a key and alone', () => {
+	it('matches the yaml library for top-level and nested strings', () => {
 		fc.assert(
 			fc.property(lines, text => {
 				if (!text.includes('\n')) {

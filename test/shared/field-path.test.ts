@@ -47,7 +47,7 @@ describe('lookupField', () => {
 		expect(lookupField(object, ['spec', 'set', {value: {b: 1}}])).toEqual({value: {b: 1}});
 	});
 
-	it('finds nothing where a step leads nowhere', () => {
+	it('returns null for a path that does not exist', () => {
 		for (const path of [
 			['nothing'],
 			['constructor'],
@@ -64,11 +64,11 @@ describe('lookupField', () => {
 	});
 });
 
-describe('valueAt in a long list', () => {
+describe('lookupField in a long list', () => {
 	const names = ['a', 'b', 'c', 'd', 'e', 'f', 'g', 'h', 'i', 'j'];
 	const ports = names.map((name, index) => ({port: index, name, ...(index % 2 === 0 && {protocol: 'UDP'})}));
 
-	it('finds items by one key, by several and by none that they have', () => {
+	it('finds items by one or more keys and returns null on a mismatch', () => {
 		expect(lookupField(ports, [{keys: [['name', 'j']]}, 'port'])).toEqual({value: 9});
 		expect(lookupField(ports, [{keys: [['port', 9]]}, 'name'])).toEqual({value: 'j'});
 		expect(
@@ -106,7 +106,7 @@ describe('valueAt in a long list', () => {
 		}
 	});
 
-	it('finds an item that lacks one of the keys, and the first of two', () => {
+	it('tolerates a missing key and returns the first duplicate', () => {
 		const list: JsonValue = [
 			...names.map(name => ({name, zone: 'x'})),
 			{name: 'k'},
@@ -137,7 +137,7 @@ describe('valueAt in a long list', () => {
 });
 
 describe('isSameSegment', () => {
-	it('compares like with like, and a position with the item that stands there', () => {
+	it('compares segments of the same type and resolves an index to its item', () => {
 		expect(isSameSegment('a', 'a', null)).toBe(true);
 		expect(isSameSegment('0', 0, ['x'])).toBe(false);
 		expect(isSameSegment(1, 1, null)).toBe(true);
@@ -150,8 +150,8 @@ describe('isSameSegment', () => {
 	});
 });
 
-describe('sameValue and covers', () => {
-	it('are strict about types and blind to the order of keys', () => {
+describe('isJsonEqual and isJsonSuperset', () => {
+	it('compares types strictly and ignores key order', () => {
 		expect(isJsonEqual({a: 1, b: [1, {c: null}]}, {b: [1, {c: null}], a: 1})).toBe(true);
 		for (const [one, other] of [
 			[1, '1'],
@@ -170,7 +170,7 @@ describe('sameValue and covers', () => {
 		}
 	});
 
-	it('take more keys than are wanted, in items of lists too, and no more items', () => {
+	it('allows extra keys at any depth but no extra list items', () => {
 		expect(isJsonSuperset({a: 1, b: 2, list: [{c: 1, d: 2}]}, {a: 1, list: [{c: 1}], gone: null})).toBe(true);
 		const wants: readonly JsonValue[] = [
 			{a: 2},
@@ -216,18 +216,18 @@ describe('formatFieldPath', () => {
 		[['spec', 'args', 2], 'spec.args[2]'],
 		[['metadata', 'finalizers', {value: 'a/b'}], 'metadata.finalizers[=a/b]'],
 		[['spec', 'flags', {value: true}], 'spec.flags[=true]'],
-	])('writes %j as %s', (path, text) => {
+	])('formats %j as %s', (path, text) => {
 		expect(formatFieldPath(path)).toBe(text);
 	});
 });
 
 describe('isPathPrefix', () => {
-	it('is the field itself and what it is in', () => {
+	it('matches the path itself and its ancestors', () => {
 		const path: FieldPath = ['spec', 'ports', {keys: [['port', 80]]}, 'name'];
 		expect([[], ['spec'], path.slice(0, 3), path].every(around => isPathPrefix(around, path))).toBe(true);
 	});
 
-	it('is no neighbour and nothing further in', () => {
+	it('does not match siblings or descendants', () => {
 		const path: FieldPath = ['spec', 'ports', {keys: [['port', 80]]}];
 		expect(
 			[

@@ -14,8 +14,8 @@ afterEach(async () => {
 	await rm(folder, {recursive: true, force: true});
 });
 
-describe('a file that a person asks for', () => {
-	it('is new, whole, and readable by them alone', async () => {
+describe('saveFile', () => {
+	it('creates a file with mode 0600', async () => {
 		const file = path.join(folder, 'values.yaml');
 		expect(await saveFile(file, 'a: é\n', false)).toEqual({ok: true, value: file});
 		expect(await readFile(file, 'utf8')).toBe('a: é\n');
@@ -23,7 +23,7 @@ describe('a file that a person asks for', () => {
 		expect(await readdir(folder)).toEqual(['values.yaml']);
 	});
 
-	it('never takes the place of another one unasked', async () => {
+	it('does not overwrite a file or symlink by default', async () => {
 		const file = path.join(folder, 'values.yaml');
 		await writeFile(file, 'mine');
 		expect(await saveFile(file, 'a: 1\n', false)).toMatchObject({
@@ -39,7 +39,7 @@ describe('a file that a person asks for', () => {
 		expect(await readdir(folder)).toEqual(['link', 'values.yaml']);
 	});
 
-	it('replaces one as a whole where that is asked for, with rights of its own', async () => {
+	it('replaces a file or symlink on request and resets the mode to 0600', async () => {
 		const file = path.join(folder, 'values.yaml');
 		await writeFile(file, 'mine');
 		await chmod(file, 0o644);
@@ -53,7 +53,7 @@ describe('a file that a person asks for', () => {
 		expect(await readdir(folder)).toEqual(['link', 'values.yaml']);
 	});
 
-	it('says why it cannot be written, and leaves nothing behind', async () => {
+	it('explains a failure and leaves no temporary file', async () => {
 		await mkdir(path.join(folder, 'sub'));
 		expect(await saveFile(path.join(folder, 'sub'), 'a', true)).toMatchObject({
 			ok: false,

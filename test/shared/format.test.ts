@@ -10,7 +10,7 @@ describe('takeLastLinesByBytes', () => {
 		[['a', '\u{E9}\u{E9}'], 2, ['\u{E9}']],
 		[['a'], 0, []],
 		[[], 10, []],
-	])('of %j within %i bytes is %j', (lines, bytes, end) => {
+	])('limits %j to %i bytes as %j', (lines, bytes, end) => {
 		expect(takeLastLinesByBytes(lines, bytes)).toEqual(end);
 	});
 });

@@ -2,7 +2,7 @@ import fc from 'fast-check';
 import {describe, expect, it} from 'vitest';
 import {createGlob, matchesGlob} from '../../source/shared/glob.ts';
 
-describe('a name pattern', () => {
+describe('matchesGlob', () => {
 	it.each([
 		['web', 'web', true],
 		['web', 'web-1', false],
@@ -19,11 +19,11 @@ describe('a name pattern', () => {
 		['*.prod.*', 'eu.prod.1', true],
 		['WEB', 'web', false],
 		['a.c', 'abc', false],
-	])('%s against %s', (pattern, name, fits) => {
+	])('tests pattern %j against %j: %s', (pattern, name, fits) => {
 		expect(matchesGlob(createGlob(pattern), name)).toBe(fits);
 	});
 
-	it('says what the same expression says', () => {
+	it('agrees with the equivalent regular expression', () => {
 		const letters = fc.string({unit: fc.constantFrom('a', 'b', '-'), maxLength: 12});
 		const patterns = fc.string({unit: fc.constantFrom('a', 'b', '-', '*', '?'), maxLength: 8});
 		fc.assert(
@@ -34,7 +34,7 @@ describe('a name pattern', () => {
 		);
 	});
 
-	it('takes no longer for a pattern of many stars', () => {
+	it('avoids catastrophic backtracking with many wildcards', () => {
 		expect(matchesGlob(createGlob(`${'*a'.repeat(120)}b`), 'a'.repeat(253))).toBe(false);
 	});
 });

@@ -9,8 +9,8 @@ import {
 } from '../../source/shared/json-patch.ts';
 import type {JsonValue} from '../../source/shared/json.ts';
 
-describe('a JSON pointer', () => {
-	it('keeps every key, slashes and tildes included', () => {
+describe('JSON Pointer', () => {
+	it('round-trips keys, including slashes and tildes', () => {
 		expect(toJsonPointer(['metadata', 'annotations', 'meta.helm.sh/release-name'])).toBe(
 			'/metadata/annotations/meta.helm.sh~1release-name',
 		);
@@ -21,7 +21,7 @@ describe('a JSON pointer', () => {
 		);
 	});
 
-	it('leads into mappings and lists, and to null, which is a value', () => {
+	it('resolves mappings and lists and distinguishes null from missing', () => {
 		const document = {a: [{b: null}], '': 1};
 		expect(resolveJsonPointer(document, '/a/0/b')).toEqual({value: null});
 		expect(resolveJsonPointer(document, '/')).toEqual({value: 1});
@@ -32,18 +32,18 @@ describe('a JSON pointer', () => {
 	});
 });
 
-describe('a JSON patch', () => {
+describe('applyJsonPatch', () => {
 	it.each<readonly [what: string, document: JsonValue, operation: JsonPatchOperation, result: JsonValue]>([
 		['adds a member', {a: 1}, {op: 'add', path: '/b', value: 2}, {a: 1, b: 2}],
-		['adds over a member', {a: 1, b: 2}, {op: 'add', path: '/a', value: 3}, {a: 3, b: 2}],
-		['adds into a list', [1, 3], {op: 'add', path: '/1', value: 2}, [1, 2, 3]],
+		['overwrites an existing member on add', {a: 1, b: 2}, {op: 'add', path: '/a', value: 3}, {a: 3, b: 2}],
+		['inserts into a list', [1, 3], {op: 'add', path: '/1', value: 2}, [1, 2, 3]],
 		['adds to the end of a list', [1], {op: 'add', path: '/-', value: 2}, [1, 2]],
-		['replaces a member deep down', {a: [{b: 1}]}, {op: 'replace', path: '/a/0/b', value: null}, {a: [{b: null}]}],
+		['replaces a nested member', {a: [{b: 1}]}, {op: 'replace', path: '/a/0/b', value: null}, {a: [{b: null}]}],
 		['removes a member', {a: 1, b: 2}, {op: 'remove', path: '/a'}, {b: 2}],
 		['removes an item', [1, 2, 3], {op: 'remove', path: '/1'}, [1, 3]],
-		['replaces the whole', {a: 1}, {op: 'replace', path: '', value: 2}, 2],
+		['replaces the whole document', {a: 1}, {op: 'replace', path: '', value: 2}, 2],
 		[
-			'writes a key that JavaScript knows',
+			'adds __proto__ as an ordinary key',
 			{},
 			{op: 'add', path: '/__proto__', value: 1},
 			JSON.parse('{"__proto__": 1}') as JsonValue,
@@ -54,14 +54,14 @@ describe('a JSON patch', () => {
 	});
 
 	it.each<readonly [what: string, operation: JsonPatchOperation]>([
-		['a test of another value', {op: 'test', path: '/a', value: 2}],
-		['a test of what is not there', {op: 'test', path: '/b', value: null}],
-		['a replacement of what is not there', {op: 'replace', path: '/b', value: 1}],
-		['a removal of what is not there', {op: 'remove', path: '/b'}],
-		['an addition without a place', {op: 'add', path: '/b/c', value: 1}],
-		['an addition beyond a list', {op: 'add', path: '/l/5', value: 1}],
-		['a step into a scalar', {op: 'add', path: '/a/b', value: 1}],
-	])('is refused whole at %s', (_what, operation) => {
+		['a failed test', {op: 'test', path: '/a', value: 2}],
+		['a test of a missing path', {op: 'test', path: '/b', value: null}],
+		['a replace of a missing path', {op: 'replace', path: '/b', value: 1}],
+		['a remove of a missing path', {op: 'remove', path: '/b'}],
+		['an add under a missing parent', {op: 'add', path: '/b/c', value: 1}],
+		['an out-of-range index', {op: 'add', path: '/l/5', value: 1}],
+		['a path through a scalar', {op: 'add', path: '/a/b', value: 1}],
+	])('rejects the whole patch on %s', (_what, operation) => {
 		const document = {a: 1, l: [1]};
 		expect(applyJsonPatch(document, [{op: 'add', path: '/new', value: 1}, operation])).toEqual({
 			ok: false,
@@ -70,7 +70,7 @@ describe('a JSON patch', () => {
 		expect(document).toEqual({a: 1, l: [1]});
 	});
 
-	it('tests whatever stands there, whole', () => {
+	it('passes a test operation for any equal value', () => {
 		fc.assert(
 			fc.property(fc.jsonValue(), fc.string(), (value, key) => {
 				const document = {[key]: value as JsonValue};

@@ -13,30 +13,27 @@ const expectSame = (text: string): void => {
 	expect(JSON.stringify(parse(bytes)), 'with its keys in the same order').toBe(JSON.stringify(expected));
 };
 
-describe('parsing by pieces gives what parsing at once gives, for', () => {
+describe('parseJsonSpan', () => {
 	it.each<[string, string]>([
+		['long runs of escapes', JSON.stringify(`${'a'.repeat(32_760)}${'"\n\\'.repeat(20_000)}`)],
+		['a string of only backslashes', JSON.stringify('\\'.repeat(100_000))],
+		['escaped surrogate pairs', `"${String.raw`\ud83d\ude00`.repeat(20_000)}"`],
+		['multibyte characters', JSON.stringify('é😀日本'.repeat(20_000))],
+		['unaligned Unicode escapes', `"${'x'.repeat(7)}${String.raw`\u00e9yz`.repeat(20_000)}"`],
 		[
-			'escapes at each place where a piece could end',
-			JSON.stringify(`${'a'.repeat(32_760)}${'"\n\\'.repeat(20_000)}`),
-		],
-		['a text of nothing but escaped backslashes', JSON.stringify('\\'.repeat(100_000))],
-		['halves of pairs written as escapes', `"${String.raw`\ud83d\ude00`.repeat(20_000)}"`],
-		['characters of several bytes', JSON.stringify('é😀日本'.repeat(20_000))],
-		['escapes of four digits that begin anywhere', `"${'x'.repeat(7)}${String.raw`\u00e9yz`.repeat(20_000)}"`],
-		[
-			'a key that is no name of a property',
+			'__proto__ and constructor keys',
 			`{"a":"${'x'.repeat(40_000)}","__proto__":{"polluted":"${'y'.repeat(40_000)}"},"constructor":1}`,
 		],
-		['a key that comes twice', `{"a":1,"b":"${'x'.repeat(40_000)}","a":"${'y'.repeat(40_000)}","b":2}`],
-		['keys that are numbers', `{"2":"${'x'.repeat(40_000)}","b":1,"1":"${'y'.repeat(40_000)}","0":3}`],
-		['blanks around everything', `{ "a" :\n[ 1 , "${'x'.repeat(40_000)}" , { } , [ ] ]\t,\r\n"b" : {"c": null } }`],
-		['nothing inside', `{"a":{},"b":[],"c":"","d":"${'x'.repeat(40_000)}"}`],
-		['large collections deep down', `${'{"a":['.repeat(300)}"${'x'.repeat(80_000)}"${']}'.repeat(300)}`],
-	])('%s', (_name, text) => {
+		['duplicate keys', `{"a":1,"b":"${'x'.repeat(40_000)}","a":"${'y'.repeat(40_000)}","b":2}`],
+		['numeric keys', `{"2":"${'x'.repeat(40_000)}","b":1,"1":"${'y'.repeat(40_000)}","0":3}`],
+		['extra whitespace', `{ "a" :\n[ 1 , "${'x'.repeat(40_000)}" , { } , [ ] ]\t,\r\n"b" : {"c": null } }`],
+		['empty values', `{"a":{},"b":[],"c":"","d":"${'x'.repeat(40_000)}"}`],
+		['deeply nested collections', `${'{"a":['.repeat(300)}"${'x'.repeat(80_000)}"${']}'.repeat(300)}`],
+	])('matches JSON.parse for %s', (_name, text) => {
 		expectSame(text);
 	});
 
-	it('any value, however it is made larger', () => {
+	it('matches JSON.parse for arbitrary large values', () => {
 		const filling = fc
 			.constantFrom('x', 'é', '😀', '\\', '"', '\n', '\u{1}')
 			.map(character => character.repeat(12_000));
@@ -63,7 +60,7 @@ describe('parsing by pieces gives what parsing at once gives, for', () => {
 		);
 	});
 
-	it('bytes that are no UTF-8', () => {
+	it('matches JSON.parse for invalid UTF-8', () => {
 		const bytes = Buffer.concat([
 			Buffer.from('"'),
 			Buffer.alloc(60_000, Buffer.of(0x61, 0xe2, 0x82, 0xc3, 0x80, 0x80)),
@@ -72,7 +69,7 @@ describe('parsing by pieces gives what parsing at once gives, for', () => {
 		expect(parse(bytes)).toBe(JSON.parse(bytes.toString()));
 	});
 
-	it('a value within a longer text', () => {
+	it('parses a value inside a larger buffer', () => {
 		const bytes = Buffer.from('[1,{"a":2},3]');
 		expect(parseJsonSpan(bytes, {start: 3, end: 10})).toEqual({a: 2});
 	});

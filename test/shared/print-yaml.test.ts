@@ -13,8 +13,8 @@ const readers: ReadonlyArray<readonly [string, (text: string) => unknown]> = [
 			return read.ok ? read.value : read;
 		},
 	],
-	['one of YAML 1.1', text => parse(text, {version: '1.1', merge: true, uniqueKeys: true}) as unknown],
-	['one of YAML 1.2', text => parse(text, {version: '1.2', merge: true}) as unknown],
+	['a YAML 1.1', text => parse(text, {version: '1.1', merge: true, uniqueKeys: true}) as unknown],
+	['a YAML 1.2', text => parse(text, {version: '1.2', merge: true}) as unknown],
 ];
 
 const tricky = [
@@ -124,7 +124,7 @@ const values = fc.letrec<{value: JsonValue}>(tie => ({
 })).value;
 
 describe('printing YAML', () => {
-	it.each(readers)('is read back as it was by a reader: %s', (_name, read) => {
+	it.each(readers)('round-trips arbitrary values through %s parser', (_name, read) => {
 		fc.assert(
 			fc.property(values, value => {
 				expect(read(printYaml({root: value}))).toEqual({root: value});
@@ -133,17 +133,17 @@ describe('printing YAML', () => {
 		);
 	});
 
-	it.each(tricky)('is read back by each of them as a key and as a value: %j', given => {
+	it.each(tricky)('round-trips %j as a key and a value in every parser', given => {
 		for (const [, read] of readers) {
 			expect(read(printYaml({[given]: given, list: [given]}))).toEqual({[given]: given, list: [given]});
 		}
 	});
 
-	it('quotes what one of them would take for a number or a merge', () => {
+	it('quotes strings that a parser could read as a number or merge key', () => {
 		expect(printYaml({'<<': 1, '0o7': '0b-1', plain: 'a text'})).toBe('"<<": 1\n"0o7": "0b-1"\nplain: a text\n');
 	});
 
-	it('looks as the library prints it, otherwise', () => {
+	it('matches the yaml library for unambiguous values', () => {
 		fc.assert(
 			fc.property(values, value => {
 				const printed = stringify({root: value}, {version: '1.1', lineWidth: 0, aliasDuplicateObjects: false});

@@ -21,28 +21,28 @@ const never = new AbortController().signal;
 const read = async (name: string, limit = 100, signal = never): ReturnType<typeof readInput> =>
 	readInput(path.join(folder, name), limit, signal);
 
-describe('a file', () => {
-	it('is read whole, up to the limit itself', async () => {
+describe('readInput', () => {
+	it('reads a file up to and including the size limit', async () => {
 		const result = await read('ten', 10);
 		expect(result.ok && Buffer.from(result.value).toString()).toBe('0123456789');
 		expect(await read('empty')).toMatchObject({ok: true, value: {byteLength: 0}});
 	});
 
-	it('is refused when it is larger', async () => {
+	it('rejects a file over the size limit', async () => {
 		expect(await read('ten', 9)).toMatchObject({
 			ok: false,
 			problem: {code: 'input-unreadable', message: expect.stringContaining('larger than 9 bytes') as string},
 		});
 	});
 
-	it('that is a folder is a wrong use', async () => {
+	it('reports a directory as a usage error', async () => {
 		expect(await read('.')).toMatchObject({
 			ok: false,
 			problem: {code: 'usage', message: expect.stringContaining('is a directory') as string},
 		});
 	});
 
-	it('that is missing is not found', async () => {
+	it('reports a missing file or invalid path', async () => {
 		expect(await read('nothing')).toMatchObject({ok: false, problem: {code: 'not-found'}});
 		expect(await read('ten/below')).toMatchObject({
 			ok: false,
@@ -50,30 +50,27 @@ describe('a file', () => {
 		});
 	});
 
-	it('without an end is given up at the limit', async () => {
+	it('stops reading an endless file at the size limit', async () => {
 		expect(await readInput('/dev/zero', 1_000_000, never)).toMatchObject({
 			ok: false,
 			problem: {code: 'input-unreadable'},
 		});
 	});
 
-	it('is not read once the signal aborted', async () => {
+	it('does not read when already aborted', async () => {
 		expect(await read('ten', 10, AbortSignal.abort())).toMatchObject({ok: false, problem: {code: 'interrupted'}});
 	});
 
-	it.skipIf(process.platform === 'win32')(
-		'that is a pipe without a writer is left when the signal aborts',
-		async () => {
-			const pipe = path.join(folder, 'pipe');
-			execFileSync('mkfifo', [pipe]);
-			const controller = new AbortController();
-			const reading = readInput(pipe, 10, controller.signal);
-			controller.abort();
-			expect(await reading).toMatchObject({ok: false, problem: {code: 'interrupted'}});
-			// Lets the thread go that still waits for a writer.
-			await writeFile(pipe, '');
-		},
-	);
+	it.skipIf(process.platform === 'win32')('stops waiting on a pipe when aborted', async () => {
+		const pipe = path.join(folder, 'pipe');
+		execFileSync('mkfifo', [pipe]);
+		const controller = new AbortController();
+		const reading = readInput(pipe, 10, controller.signal);
+		controller.abort();
+		expect(await reading).toMatchObject({ok: false, problem: {code: 'interrupted'}});
+		// Unblocks the thread that is still waiting for a writer.
+		await writeFile(pipe, '');
+	});
 });
 
 describe('standard input', () => {
@@ -107,15 +104,15 @@ describe('standard input', () => {
 		return output.trim();
 	};
 
-	it('is read to its end', async () => {
+	it('reads until EOF', async () => {
 		expect(await run('0123456789')).toBe('0123456789');
 	});
 
-	it('is given up at the limit', async () => {
+	it('stops at the size limit', async () => {
 		expect(await run('0123456789a')).toBe('input-unreadable');
 	});
 
-	it('is left when the signal aborts, and the process ends', async () => {
+	it('lets the process exit when aborted', async () => {
 		expect(await run(null)).toBe('interrupted');
 	});
 });

@@ -30,17 +30,17 @@ describe('stripControlCharacters', () => {
 		['👨‍👩‍👧 and ❤️', '👨‍👩‍👧 and ❤️'],
 		['join\u{200D}er', 'join<U+200D>er'],
 		['naïve ✖ ▸ ⟨#3fa9⟩ 日本', 'naïve ✖ ▸ ⟨#3fa9⟩ 日本'],
-	])('%j becomes %j', (text, expected) => {
+	])('sanitizes %j to %j', (text, expected) => {
 		expect(stripControlCharacters(text)).toBe(expected);
 	});
 
-	it('puts many lines into one', () => {
+	it('joins lines with a newline marker', () => {
 		expect(stripControlCharacters('failed pre-install: 1 error occurred:\n\t* job x failed\n\n', 'mark')).toBe(
 			'failed pre-install: 1 error occurred: ⏎ * job x failed',
 		);
 	});
 
-	it('leaves nothing that a terminal obeys, and nothing to do a second time', () => {
+	it('removes all terminal controls and is idempotent', () => {
 		const unit = fc.constantFrom(
 			'\u{1B}',
 			'[',
@@ -71,14 +71,14 @@ describe('stripControlCharacters', () => {
 		);
 	});
 
-	it('takes linear time on what looks like endless sequences', () => {
+	it('finishes on long unterminated escape sequences', () => {
 		const hostile = '\u{1B}[;'.repeat(300_000) + '\u{1B}]'.repeat(300_000);
 		expect(stripControlCharacters(hostile)).not.toContain('\u{1B}');
 	});
 });
 
 describe('escapeControlCharacters', () => {
-	it('says the same to a JSON parser', () => {
+	it('preserves the parsed JSON value', () => {
 		fc.assert(
 			fc.property(fc.string({unit: 'binary'}), text => {
 				const json = escapeControlCharacters(JSON.stringify(text));
@@ -88,7 +88,7 @@ describe('escapeControlCharacters', () => {
 		);
 	});
 
-	it('takes texts of many megabytes', () => {
+	it('handles multi-megabyte strings', () => {
 		const long = 'plain text '.repeat(2_000_000);
 		expect(escapeControlCharacters(long)).toHaveLength(long.length);
 		expect(stripControlCharacters(long)).toHaveLength(long.length);

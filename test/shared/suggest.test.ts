@@ -3,11 +3,11 @@ import {suggestClosestMatch} from '../../source/shared/suggest.ts';
 
 const commands = ['list', 'history', 'show', 'triage', 'rollback', 'decode', 'runbook'];
 
-it("knows Helm's name of a flag", () => {
+it("suggests --context for Helm's --kube-context", () => {
 	expect(suggestClosestMatch('kube-context', ['kubeconfig', 'context'])).toBe('context');
 });
 
-describe('what was probably meant', () => {
+describe('suggestClosestMatch', () => {
 	it.each([
 		['lsit', 'list'],
 		['histroy', 'history'],
@@ -15,11 +15,11 @@ describe('what was probably meant', () => {
 		['rolback', 'rollback'],
 		['decoed', 'decode'],
 		['ls', 'list'],
-	])('%s: %s', (word, meant) => {
+	])('corrects %s to %s', (word, meant) => {
 		expect(suggestClosestMatch(word, commands)).toBe(meant);
 	});
 
-	it.each(['upgrade', 'x', '', 'payments', 'a'.repeat(1000)])('%j: nothing near', word => {
+	it.each(['upgrade', 'x', '', 'payments', 'a'.repeat(1000)])('suggests nothing for %j', word => {
 		expect(suggestClosestMatch(word, commands)).toBeNull();
 	});
 });

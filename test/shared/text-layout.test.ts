@@ -22,12 +22,12 @@ describe('getDisplayWidth', () => {
 		[family, 2],
 		['✖ failed', 8],
 		['⟨#3fa9⟩', 7],
-	])('%j takes %i columns', (text, columns) => {
+	])('measures %j as %i columns', (text, columns) => {
 		expect(getDisplayWidth(text)).toBe(columns);
 	});
 });
 
-describe('fit', () => {
+describe('fitToWidth', () => {
 	it.each([
 		['api', 5, 'left', 'api  '],
 		['api', 5, 'right', '  api'],
@@ -38,16 +38,16 @@ describe('fit', () => {
 		['payments', 0, 'left', ''],
 		['日本語', 4, 'left', '日… '],
 		['日本語', 4, 'right', ' 日…'],
-	] as const)('%j in %i columns, %s', (text, columns, align, expected) => {
+	] as const)('fits %j into %i columns, aligned %s', (text, columns, align, expected) => {
 		expect(fitToWidth(as(text), columns, align)).toBe(expected);
 	});
 
-	it('never cuts inside of what a person counts as one character', () => {
+	it('never splits a grapheme cluster', () => {
 		expect(fitToWidth(as(`ab${family}cd`), 4)).toBe('ab… ');
 		expect(fitToWidth(as(`ab${family}cd`), 5)).toBe(`ab${family}…`);
 	});
 
-	it('always gives exactly the columns asked for', () => {
+	it('always returns exactly the requested width', () => {
 		fc.assert(
 			fc.property(
 				fc.string({unit: 'grapheme'}),
@@ -63,21 +63,21 @@ describe('fit', () => {
 	});
 });
 
-describe('cutting', () => {
+describe('truncation', () => {
 	it.each([
 		['prod-eu › payments › api', 30, 'prod-eu › payments › api'],
 		['prod-eu › payments › api', 15, 'prod-eu…s › api'],
 		['prod-eu › payments › api', 3, 'p…i'],
 		['prod-eu › payments › api', 2, 'p…'],
-	])('cuts the middle of %j to %i columns', (text, columns, expected) => {
+	])('truncates the middle of %j to %i columns', (text, columns, expected) => {
 		expect(truncateMiddle(as(text), columns)).toBe(expected);
 	});
 
-	it('leaves a text that fits as it is', () => {
+	it('leaves text that fits unchanged', () => {
 		expect(truncateEnd(as('日本'), 4)).toBe('日本');
 	});
 
-	it('takes heads and tails by width', () => {
+	it('takes leading and trailing text by display width', () => {
 		expect(takeLeadingColumns(as('日本語'), 3)).toBe('日');
 		expect(takeTrailingColumns(as('日本語'), 3)).toBe('語');
 		expect(takeTrailingColumns(as('api'), 0)).toBe('');

@@ -10,7 +10,7 @@ import {
 	parseDuration,
 } from '../../source/shared/time.ts';
 
-describe('durations', () => {
+describe('parseDuration', () => {
 	it.each([
 		['15m', 900],
 		['1h30m', 5400],
@@ -21,15 +21,15 @@ describe('durations', () => {
 		['0', 0],
 		['0s', 0],
 		['2562047h', 9_223_369_200],
-	])('%s is %d seconds', (text, seconds) => {
+	])('parses %s as %d seconds', (text, seconds) => {
 		expect(parseDuration(text)).toBe(seconds);
 	});
 
-	it.each(['', '15', 'm', '-15m', '15 m', '15x', '1h30', '1.h', '15M', 'forever', '2562048h'])('%j is none', text => {
+	it.each(['', '15', 'm', '-15m', '15 m', '15x', '1h30', '1.h', '15M', 'forever', '2562048h'])('rejects %j', text => {
 		expect(parseDuration(text)).toBeNull();
 	});
 
-	it('never throws and never gives less than zero', () => {
+	it('never throws or returns a negative duration', () => {
 		fc.assert(
 			fc.property(fc.string(), text => {
 				expect(parseDuration(text) ?? 0).toBeGreaterThanOrEqual(0);
@@ -40,7 +40,7 @@ describe('durations', () => {
 
 const now = Date.UTC(2026, 10, 30, 2, 12, 5);
 
-describe('ago', () => {
+describe('formatAge', () => {
 	it.each([
 		[14, '14s', '14 s ago'],
 		[59.9, '59s', '59 s ago'],
@@ -51,23 +51,23 @@ describe('ago', () => {
 		[400 * 86_400, '400d', '400 d ago'],
 		[0, '0s', '0 s ago'],
 		[-30, '0s', '0 s ago'],
-	])('%d seconds ago', (seconds, table, sentence) => {
+	])('formats an age of %d seconds', (seconds, table, sentence) => {
 		expect(formatAge(now - seconds * 1000, now)).toBe(table);
 		expect(formatAge(now - seconds * 1000, now, 'sentence')).toBe(sentence);
 	});
 
-	it('marks what is not known', () => {
+	it('shows a placeholder for an unknown time', () => {
 		expect(formatAge(null, now)).toBe('·');
 		expect(formatAge(NaN, now)).toBe('·');
 		expect(formatShortDuration(null, 'sentence')).toBe('·');
 	});
 
-	it('says how long in a sentence', () => {
+	it('formats a duration for use in a sentence', () => {
 		expect(formatShortDuration(41 * 60, 'sentence')).toBe('41 min');
 	});
 });
 
-describe('duration', () => {
+describe('formatDuration', () => {
 	it.each([
 		[0, '0s'],
 		[0.4, '0s'],
@@ -76,13 +76,13 @@ describe('duration', () => {
 		[7385, '2h 3m'],
 		[86_400, '1d 0h'],
 		[null, '·'],
-	])('%j seconds', (seconds, expected) => {
+	])('formats %j seconds', (seconds, expected) => {
 		expect(formatDuration(seconds)).toBe(expected);
 	});
 });
 
 describe('absolute times', () => {
-	it('are RFC 3339 in UTC in files', () => {
+	it('formats UTC times as RFC 3339', () => {
 		expect(formatUtcTime(now)).toBe('2026-11-30T02:12:05Z');
 		expect(formatUtcTime(now + 250)).toBe('2026-11-30T02:12:05.250Z');
 		expect(formatUtcTime(NaN)).toBe('·');
@@ -93,11 +93,11 @@ describe('absolute times', () => {
 		[0, '02:12 +0000'],
 		[-210, '22:42 -0330'],
 		[345, '07:57 +0545'],
-	])('carry the zone on screen, %i minutes east', (offset, expected) => {
+	])('formats local time at a UTC offset of %i minutes', (offset, expected) => {
 		expect(formatLocalTime(now, offset)).toBe(expected);
 	});
 
-	it('carry the day of the zone where it matters', () => {
+	it('uses the local date when it differs from UTC', () => {
 		expect(formatLocalDateTime(now, -210)).toBe('2026-11-29 22:42 -0330');
 	});
 });

@@ -4,7 +4,7 @@ import {getDisplayWidth} from '../../source/shared/text-layout.ts';
 
 const marks = '·…›─│┌┐└┘├┤┬┴┼╪▏▲▴▸▾◂◆○◷✔✖⋮⏎⟨⟩↑→↓←';
 
-it.each([...marks])('%s takes one column, alone and beside others', mark => {
+it.each([...marks])('measures %s as one column, alone and within text', mark => {
 	expect(getDisplayWidth(mark)).toBe(1);
 	expect(stringWidth(mark)).toBe(1);
 	expect(getDisplayWidth(`a${mark}b${mark}`)).toBe(4);

@@ -21,11 +21,11 @@ describe('numbers', () => {
 		[1_048_575, '1.0 MiB'],
 		[1_048_576, '1.0 MiB'],
 		[5 * 1024 ** 4, '5.0 TiB'],
-	])('%i bytes', (count, expected) => {
+	])('formats %i bytes', (count, expected) => {
 		expect(formatBytes(count)).toBe(expected);
 	});
 
-	it('groups digits and never rounds up to all', () => {
+	it('groups digits and never rounds up to 100 percent', () => {
 		expect(formatInteger(1_048_576)).toBe('1,048,576');
 		expect(formatPercent(2, 5)).toBe('40 %');
 		expect(formatPercent(999, 1000)).toBe('99 %');
@@ -33,20 +33,20 @@ describe('numbers', () => {
 	});
 });
 
-describe('plural', () => {
+describe('pluralization', () => {
 	it.each([
 		[formatSafeCount(0, 'record'), 'no records'],
 		[formatSafeCount(1, 'record'), '1 record'],
 		[formatSafeCount(2000, 'record'), '2,000 records'],
 		[formatSafeCount(2, 'history', 'histories'), '2 histories'],
 		[pluralize(1, 'entry', 'entries'), 'entry'],
-	])('%s', (text, expected) => {
+	])('formats "%s"', (text, expected) => {
 		expect(text).toBe(expected);
 	});
 });
 
-describe('shown', () => {
-	it('keeps the brand through joining and cutting', () => {
+describe('SafeText', () => {
+	it('preserves the SafeText type through joining and slicing', () => {
 		const name: SafeText = safeLiteral('api');
 		expect(safeText`revision ${14} of ${name}`).toBe('revision 14 of api');
 		expect(joinSafeText([name, formatSafeNumber(4)], safeLiteral(' '))).toBe('api 4');
@@ -54,16 +54,16 @@ describe('shown', () => {
 		expect(sliceSafeText(name, 1)).toBe('pi');
 	});
 
-	it('takes no text that was not redacted', () => {
+	it('rejects unredacted strings at compile time', () => {
 		const raw = String(Math.PI);
-		// @ts-expect-error -- the compiler is what this asserts
+		// @ts-expect-error -- a raw string must not compile
 		expect(safeText`of ${raw}`).toBe(`of ${raw}`);
-		// @ts-expect-error -- only literals are words of our own
+		// @ts-expect-error -- safeLiteral accepts only string literals
 		expect(safeLiteral(raw)).toBe(raw);
 	});
 });
 
-describe('wrap', () => {
+describe('wrapText', () => {
 	it.each([
 		['one two three', 7, ['one two', 'three']],
 		['  one two three', 9, ['  one two', '  three']],
@@ -72,11 +72,11 @@ describe('wrap', () => {
 		['fits', 4, ['fits']],
 		['日本語', 4, ['日本', '語']],
 		['', 4, ['']],
-	])('%j in %i columns', (text, columns, expected) => {
+	])('wraps %j at %i columns', (text, columns, expected) => {
 		expect(wrapText(text as SafeText, columns)).toEqual(expected);
 	});
 
-	it('never gives a line that is too wide, and loses nothing but spaces', () => {
+	it('never exceeds the width and drops only whitespace', () => {
 		const unit = fc.constantFrom('a', 'b', ' ', '日', '\n');
 		fc.assert(
 			fc.property(fc.string({unit}), fc.integer({min: 2, max: 12}), (text, columns) => {
@@ -87,7 +87,7 @@ describe('wrap', () => {
 		);
 	});
 
-	it('indents', () => {
+	it('indents each line', () => {
 		expect(indentLines([safeLiteral('a'), safeLiteral('b')])).toEqual(['  a', '  b']);
 	});
 });

@@ -1,4 +1,4 @@
 import {statSync} from 'node:fs';
 
-/** Who may do what with a file, as `chmod` writes it: `600`. */
+/** Returns a file's permission bits in octal, such as `600`. */
 export const modeOf = (file: string): string => (statSync(file).mode % 0o1000).toString(8);

@@ -37,7 +37,7 @@ const data = (...names: readonly string[]): JsonValue => ({
 });
 
 describe('findFieldOwner', () => {
-	it('names who holds the live value, in words', () => {
+	it('returns the field manager with a readable label', () => {
 		expect(
 			findFieldOwner(
 				entriesOf([
@@ -55,7 +55,7 @@ describe('findFieldOwner', () => {
 		});
 	});
 
-	it('gives null for what an entry does not say, and for words that nobody has', () => {
+	it('returns null for a missing timestamp and for the label of an unknown manager', () => {
 		expect(
 			findFieldOwner(entriesOf([['kubectl', 'Update', {'f:spec': {'f:replicas': {}}}, null, 'scale']]), [
 				'spec',
@@ -68,7 +68,7 @@ describe('findFieldOwner', () => {
 		});
 	});
 
-	it('of several holders names the one that updated, since whoever applies beside it agreed later', () => {
+	it('prefers an Update manager over an Apply manager that shares the field', () => {
 		const entries = entriesOf([
 			['ops', 'Apply', data('a'), '2026-11-02T12:00:00Z'],
 			['kubectl-edit', 'Update', data('a'), '2026-11-02T11:00:00Z'],
@@ -76,7 +76,7 @@ describe('findFieldOwner', () => {
 		expect(findFieldOwner(entries, ['data', 'a'])?.manager).toBe('kubectl-edit');
 	});
 
-	it('of several that apply names another before ours, and the newest', () => {
+	it("prefers the most recent Apply manager other than the release's", () => {
 		const entries = entriesOf([
 			['helm', 'Apply', data('a'), '2026-11-02T13:00:00Z'],
 			['ops', 'Apply', data('a'), '2026-11-02T11:00:00Z'],
@@ -86,7 +86,7 @@ describe('findFieldOwner', () => {
 		expect(findFieldOwner(entries, ['data', 'a'], 'dev')?.manager).toBe('helm');
 	});
 
-	it('names who holds anything inside of an added item', () => {
+	it('finds the manager of any field inside an added list item', () => {
 		const fields = {'f:spec': {'f:containers': {'k:{"name":"side"}': {'f:image': {}}}}};
 		expect(
 			findFieldOwner(entriesOf([['kubectl-patch', 'Update', fields]]), [
@@ -97,7 +97,7 @@ describe('findFieldOwner', () => {
 		).toBe('kubectl-patch');
 	});
 
-	it('suspects the newest other writer beside a field that was taken away, and says so', () => {
+	it('tentatively attributes a removed field to the latest manager of a sibling field', () => {
 		const entries = entriesOf([
 			['helm', 'Apply', data('b')],
 			['ops', 'Update', data('c'), '2026-11-02T11:00:00Z'],
@@ -113,7 +113,7 @@ describe('findFieldOwner', () => {
 		});
 	});
 
-	it('suspects nobody who wrote before our last write, who writes the status, or who stands elsewhere', () => {
+	it('does not attribute a removed field to earlier, status or unrelated writes', () => {
 		expect(
 			findFieldOwner(
 				entriesOf([
@@ -140,7 +140,7 @@ describe('findFieldOwner', () => {
 		expect(findFieldOwner(entriesOf([['ops', 'Update', data('c')]]), [])).toBeNull();
 	});
 
-	it('goes up to the nearest field that anybody holds', () => {
+	it('looks for managers at the nearest owned ancestor', () => {
 		const entries = entriesOf([['ops', 'Update', {'f:spec': {'f:a': {'f:b': {'f:c': {}}}, 'f:z': {}}}]]);
 		expect(findFieldOwner(entries, ['spec', 'a', 'b', 'gone', 'deeper'])?.label).toBe('perhaps ops');
 		const held = entriesOf([
@@ -150,7 +150,7 @@ describe('findFieldOwner', () => {
 		expect(findFieldOwner(held, ['spec', 'a', 'gone'])).toBeNull();
 	});
 
-	it('names who applied the text behind the data of a Secret', () => {
+	it('considers both stringData and data ownership in a Secret', () => {
 		const text = {'f:stringData': {'f:a': {}}};
 		expect(
 			findFieldOwner(
@@ -199,7 +199,7 @@ describe('findReleaseManager', () => {
 		['data', 'c'],
 	];
 
-	it('is helm wherever it has an entry', () => {
+	it('returns helm whenever it has a managedFields entry', () => {
 		expect(
 			findReleaseManager(
 				entriesOf([
@@ -211,7 +211,7 @@ describe('findReleaseManager', () => {
 		).toBe('helm');
 	});
 
-	it('else is who holds most of what is stored, over all entries of a name', () => {
+	it('falls back to the manager that owns the most manifest fields', () => {
 		expect(
 			findReleaseManager(
 				entriesOf([
@@ -233,7 +233,7 @@ describe('findReleaseManager', () => {
 		).toBe('flux');
 	});
 
-	it('is null where nobody holds any, and never a writer of the status', () => {
+	it('returns null when no manager owns a manifest field, ignoring status writes', () => {
 		expect(findReleaseManager(entriesOf([['ops', 'Apply', data('x')]]), stored)).toBeNull();
 		expect(findReleaseManager([], stored)).toBeNull();
 		expect(findReleaseManager(entriesOf([['helm', 'Update', data('a'), undefined, 'status']]), stored)).toBeNull();
@@ -260,17 +260,17 @@ describe('describeFieldManager', () => {
 		['ops-bot', 'Update', null, null],
 		['', 'Update', null, null],
 		['helmsman', 'Update', null, null],
-	])('puts %s (%s, %s) in words', (manager, operation, subresource, words) => {
+	])('labels manager %s (operation %s, subresource %s)', (manager, operation, subresource, words) => {
 		expect(describeFieldManager({manager, operation, subresource})).toBe(words);
 	});
 
-	it("knows each program that uses Helm's library", () => {
+	it('has a label for every known Helm SDK client', () => {
 		for (const manager of Object.keys(helmSdkFieldManagers)) {
 			expect(describeFieldManager({manager, operation: 'Update', subresource: null})).not.toBeNull();
 		}
 	});
 
-	it('has no row that an earlier one hides', () => {
+	it('has no table entry shadowed by an earlier one', () => {
 		for (const {manager, operation = 'Update', subresource = null, label: words} of knownFieldManagers) {
 			expect(describeFieldManager({manager: manager.replace(/\*$/v, 'zz'), operation, subresource})).toBe(words);
 		}

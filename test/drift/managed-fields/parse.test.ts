@@ -28,7 +28,7 @@ const only = (fieldsV1: JsonValue, rest: Readonly<Record<string, JsonValue>> = {
 const keys = (...pairs: ReadonlyArray<readonly [string, JsonValue]>) => ({keys: pairs});
 
 describe('readManagedFields', () => {
-	it('reads who wrote, how, when and in which version, with null for what is not said', () => {
+	it('reads the manager, operation, time and API version, with null for absent values', () => {
 		const [first, second] = readManagedFields(
 			live([entry({}), {manager: 'kubectl', operation: 'Update', subresource: 'scale'}]),
 		);
@@ -49,7 +49,7 @@ describe('readManagedFields', () => {
 		expect(second!.paths()).toEqual([]);
 	});
 
-	it('reads every kind of step', () => {
+	it('parses f:, k:, v: and i: path segments', () => {
 		const read = only({
 			'f:metadata': {'f:finalizers': {'.': {}, 'v:"a/b"': {}}, 'f:labels': {'f:app.kubernetes.io/name': {}}},
 			'f:spec': {'f:ports': {'k:{"port":53,"protocol":"UDP"}': {'.': {}, 'f:name': {}}}, 'f:list': {'i:2': {}}},
@@ -64,7 +64,7 @@ describe('readManagedFields', () => {
 		]);
 	});
 
-	it('holds a field, and tells it from what is around and below', () => {
+	it('distinguishes owning a field from owning its parent or children', () => {
 		const read = only({'f:spec': {'f:a': {'.': {}, 'f:b': {}}, 'f:c': {'f:d': {}}}});
 		expect(
 			[
@@ -90,13 +90,13 @@ describe('readManagedFields', () => {
 		).toEqual([false, false]);
 	});
 
-	it('holds everything inside of what is held as one piece', () => {
+	it('treats everything inside an atomic value as owned', () => {
 		const read = only({'f:spec': {'f:selector': {}, 'f:args': {}}}, {spec: {selector: {app: 'a'}, args: ['x']}});
 		expect(read.owns(['spec', 'selector', 'matchLabels', 'app'])).toBe(true);
 		expect(read.owns(['spec', 'args', 1])).toBe(true);
 	});
 
-	it('holds nothing inside of a field that others hold in parts, nor of an empty mapping', () => {
+	it('does not treat a granular or empty mapping as atomic', () => {
 		const [helm, other] = readManagedFields(
 			live([entry({'f:data': {}}), entry({'f:data': {'f:a': {}}}, {manager: 'other'})], {data: {a: '1'}}),
 		);
@@ -108,7 +108,7 @@ describe('readManagedFields', () => {
 		).toBe(false);
 	});
 
-	it('finds an item by position through the keys or the value of the live item', () => {
+	it('resolves a list index through the keys or value of the live item', () => {
 		const rest = {metadata: {}, spec: {containers: [{name: 'side'}, {name: 'api'}], set: ['b', 'a']}};
 		const read = only(
 			{'f:spec': {'f:containers': {'k:{"name":"api"}': {'f:image': {}}}, 'f:set': {'v:"a"': {}}}},
@@ -124,19 +124,19 @@ describe('readManagedFields', () => {
 
 	it.each<[string, FieldPath[number], boolean]>([
 		['the same keys', keys(['port', 53], ['protocol', 'UDP']), true],
-		['another order', keys(['protocol', 'UDP'], ['port', 53]), true],
+		['reordered keys', keys(['protocol', 'UDP'], ['port', 53]), true],
 		['no protocol, which means TCP', keys(['port', 53]), false],
 		['another protocol', keys(['port', 53], ['protocol', 'TCP']), false],
 		['another port', keys(['port', 54], ['protocol', 'UDP']), false],
-		['a number as text', keys(['port', '53'], ['protocol', 'UDP']), false],
-		['nothing in common', keys(['name', 'dns']), false],
-	])('matches an item by %s', (_what, step, expected) => {
+		['a quoted port number', keys(['port', '53'], ['protocol', 'UDP']), false],
+		['unrelated keys', keys(['name', 'dns']), false],
+	])('checks ownership of a UDP port looked up with %s', (_what, step, expected) => {
 		expect(
 			only({'f:ports': {'k:{"port":53,"protocol":"UDP"}': {'f:name': {}}}}).owns(['ports', step, 'name']),
 		).toBe(expected);
 	});
 
-	it('matches TCP where either side leaves the protocol out, and a key that one side alone has', () => {
+	it('defaults the protocol to TCP and tolerates a key present on only one side', () => {
 		const ports = only({'f:ports': {'k:{"containerPort":80,"protocol":"TCP"}': {'f:name': {}}}});
 		expect(ports.owns(['ports', keys(['containerPort', 80]), 'name'])).toBe(true);
 		const spread = only({
@@ -145,7 +145,7 @@ describe('readManagedFields', () => {
 		expect(spread.owns(['spread', keys(['topologyKey', 'zone']), 'maxSkew'])).toBe(true);
 	});
 
-	it('says nothing of steps, formats and shapes that it does not know', () => {
+	it('ignores unknown segments, formats and malformed entries', () => {
 		const read = only({
 			'f:a': {},
 			'x:b': {},
@@ -184,7 +184,7 @@ describe('readManagedFields', () => {
 		});
 	});
 
-	it('reads no deeper than any API goes', () => {
+	it('limits the nesting depth', () => {
 		let fields: JsonValue = {};
 		for (let level = 0; level < 20_000; level++) {
 			fields = {'f:a': fields};
@@ -193,7 +193,7 @@ describe('readManagedFields', () => {
 		expect(only(fields).owns(['a', 'a'])).toBe(false);
 	});
 
-	it('never throws, whatever stands there', () => {
+	it('never throws on arbitrary input', () => {
 		const keyed = fc.dictionary(
 			fc.oneof(fc.string(), fc.constantFrom('f:a', 'k:{"name":"a"}', 'v:"a"', 'i:0', '.')),
 			fc.jsonValue({maxDepth: 3}),
@@ -230,7 +230,7 @@ describe('readManagedFields on recorded objects', () => {
 			),
 		);
 
-	it('holds every field that it lists', () => {
+	it('reports every listed path as owned', () => {
 		const entries = recorded.flatMap(object => readManagedFields(object));
 		expect(entries.length).toBeGreaterThan(90);
 		for (const read of entries) {

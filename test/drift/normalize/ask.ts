@@ -1,4 +1,4 @@
-/** Asks one fold about one field, with objects made around it. */
+/** Runs one normalizer on a single differing field of a generated resource. */
 import type {Normalizer} from '../../../source/drift/normalize/types.ts';
 import type {FieldPath} from '../../../source/shared/field-path.ts';
 import {isList, isMapping, type JsonValue} from '../../../source/shared/json.ts';
@@ -6,19 +6,19 @@ import {contextOf} from './differences.ts';
 
 type Mapping = Readonly<Record<string, JsonValue>>;
 
-/** A field and what stands around it. Left out, a side has no such field. */
+/** One differing field. Omit `stored` or `live` if that side lacks the field. */
 export type Question = {
-	/** `apps/v1 Deployment`. */
+	/** The API version and kind, such as `apps/v1 Deployment`. */
 	readonly of: string;
-	/** Keys and positions of lists. */
+	/** The field path, as keys and list indexes. */
 	readonly at: ReadonlyArray<string | number>;
 	readonly stored?: JsonValue;
 	readonly live?: JsonValue;
-	/** The rest of both objects, and what only one of them has. */
+	/** Other fields of both resources. `desired` and `lives` add fields to only the manifest or the live resource. */
 	readonly both?: Mapping;
 	readonly desired?: Mapping;
 	readonly lives?: Mapping;
-	/** Who holds the field: `manager`, `manager/Apply`, `manager/Update/scale`. */
+	/** The field's owner: `manager`, `manager/Apply` or `manager/Update/scale`. */
 	readonly heldBy?: string;
 	readonly autoscaler?: string;
 };
@@ -76,7 +76,7 @@ const entryOf = (heldBy: string, path: FieldPath): JsonValue => {
 const side = (base: Mapping, path: FieldPath, value: JsonValue | undefined): JsonValue =>
 	value === undefined ? base : set(base, path, value);
 
-/** The fold's reason; null where it has none. */
+/** Returns the reason for ignoring the difference, or null if it is not ignored. */
 export const ask = (
 	fold: Normalizer,
 	{of, at, stored, live, both = {}, desired = {}, lives = {}, heldBy, autoscaler}: Question,

@@ -14,10 +14,10 @@ const of = 'rbac.authorization.k8s.io/v1 ClusterRole';
 const rule = {aggregationRule: {clusterRoleSelectors: [{matchLabels: {a: 'b'}}]}};
 
 it.each<[string, Question]>([
-	['rules that are filled in', {of, at: ['rules'], both: rule, live: [{verbs: ['get']}]}],
-	['rules that are written over', {of, at: ['rules'], both: rule, stored: [], live: [{verbs: ['get']}]}],
-	['a part of a rule', {of, at: ['rules', 0, 'verbs', 0], both: rule, stored: 'get', live: 'list'}],
-])('folds %s', (_, question) => {
+	['added rules', {of, at: ['rules'], both: rule, live: [{verbs: ['get']}]}],
+	['overwritten rules', {of, at: ['rules'], both: rule, stored: [], live: [{verbs: ['get']}]}],
+	['a changed verb', {of, at: ['rules', 0, 'verbs', 0], both: rule, stored: 'get', live: 'list'}],
+])('ignores %s in an aggregated ClusterRole', (_, question) => {
 	expect(ask(aggregatedRulesNormalizer, question)).toBe(
 		'a controller manages the rules of an aggregated ClusterRole',
 	);
@@ -25,7 +25,7 @@ it.each<[string, Question]>([
 
 it.each<[string, Question]>([
 	[
-		'the aggregation itself',
+		'a changed aggregationRule',
 		{
 			of,
 			at: ['aggregationRule', 'clusterRoleSelectors', 0, 'matchLabels', 'a'],
@@ -34,16 +34,25 @@ it.each<[string, Question]>([
 			live: 'c',
 		},
 	],
-	['the rules of a role that aggregates nothing', {of, at: ['rules'], live: [{verbs: ['get']}]}],
+	['rules of a ClusterRole without an aggregationRule', {of, at: ['rules'], live: [{verbs: ['get']}]}],
 	[
-		'of one that aggregates by no selector',
+		'rules of a ClusterRole with no aggregation selectors',
 		{of, at: ['rules'], both: {aggregationRule: {clusterRoleSelectors: []}}, live: [{verbs: ['get']}]},
 	],
-	['of one that only aggregates as it lives', {of, at: ['rules'], lives: rule, stored: [], live: [{verbs: ['get']}]}],
-	['of one that no longer aggregates', {of, at: ['rules'], desired: rule, stored: [], live: [{verbs: ['get']}]}],
-	['of a Role', {of: 'rbac.authorization.k8s.io/v1 Role', at: ['rules'], both: rule, live: [{verbs: ['get']}]}],
-	['of another ClusterRole', {of: 'example.com/v1 ClusterRole', at: ['rules'], both: rule, live: [{verbs: ['get']}]}],
-])('leaves %s', (_, question) => {
+	[
+		'rules when only the live ClusterRole is aggregated',
+		{of, at: ['rules'], lives: rule, stored: [], live: [{verbs: ['get']}]},
+	],
+	[
+		'rules when the live ClusterRole is no longer aggregated',
+		{of, at: ['rules'], desired: rule, stored: [], live: [{verbs: ['get']}]},
+	],
+	['rules of a Role', {of: 'rbac.authorization.k8s.io/v1 Role', at: ['rules'], both: rule, live: [{verbs: ['get']}]}],
+	[
+		'rules of a custom resource named ClusterRole',
+		{of: 'example.com/v1 ClusterRole', at: ['rules'], both: rule, live: [{verbs: ['get']}]},
+	],
+])('does not ignore %s', (_, question) => {
 	expect(ask(aggregatedRulesNormalizer, question)).toBeNull();
 });
 
@@ -53,70 +62,70 @@ const autoscaler = 'HorizontalPodAutoscaler web';
 
 it.each<[string, Question, string]>([
 	[
-		'what the autoscaler wrote',
+		'the controller manager scaled the workload',
 		{of: autoscaledReplicasOf, at, stored: 1, live: 5, heldBy: 'kube-controller-manager/Update/scale'},
 		'an autoscaler sets the number of replicas',
 	],
 	[
-		'what a known autoscaler wrote',
+		'a known autoscaler scaled the workload',
 		{of: autoscaledReplicasOf, at, stored: 1, live: 5, heldBy: 'kube-controller-manager/Update/scale', autoscaler},
 		`${autoscaler} sets the number of replicas`,
 	],
 	[
-		'an object that an autoscaler scales',
+		'an autoscaler targets the workload',
 		{of: autoscaledReplicasOf, at, stored: 1, live: 5, autoscaler},
 		`${autoscaler} sets the number of replicas`,
 	],
 	[
-		'one that Helm wrote last',
+		'Helm last wrote an autoscaled workload',
 		{of: autoscaledReplicasOf, at, stored: 1, live: 5, heldBy: 'helm/Update', autoscaler},
 		`${autoscaler} sets the number of replicas`,
 	],
 	[
-		'a chart that leaves the number out',
+		'the chart omits them and an autoscaler sets them',
 		{of: autoscaledReplicasOf, at, live: 5, heldBy: 'kube-controller-manager/Update/scale'},
 		'an autoscaler sets the number of replicas',
 	],
 	[
-		'none, by an autoscaler that scales to none',
+		'KEDA scaled the workload to zero',
 		{of: autoscaledReplicasOf, at, stored: 1, live: 0, heldBy: 'keda/Update/scale'},
 		'an autoscaler sets the number of replicas',
 	],
 	[
-		'a custom resource',
+		'an autoscaler targets a custom resource',
 		{of: 'argoproj.io/v1alpha1 Rollout', at, stored: 1, live: 5, autoscaler},
 		`${autoscaler} sets the number of replicas`,
 	],
-])('folds %s', (_, question, reason) => {
+])('ignores replicas when %s', (_, question, reason) => {
 	expect(ask(autoscaledReplicasNormalizer, question)).toBe(reason);
 });
 
 it.each<[string, Question]>([
-	['a number without an autoscaler', {of: autoscaledReplicasOf, at, stored: 1, live: 5}],
-	['what a person wrote', {of: autoscaledReplicasOf, at, stored: 1, live: 5, heldBy: 'kubectl/Update/scale'}],
+	['changed without an autoscaler', {of: autoscaledReplicasOf, at, stored: 1, live: 5}],
+	['set with kubectl scale', {of: autoscaledReplicasOf, at, stored: 1, live: 5, heldBy: 'kubectl/Update/scale'}],
 	[
-		'what a person wrote over the autoscaler',
+		'set with kubectl scale on an autoscaled workload',
 		{of: autoscaledReplicasOf, at, stored: 1, live: 5, heldBy: 'kubectl/Update/scale', autoscaler},
 	],
 	[
-		'what a person edited',
+		'set with kubectl edit',
 		{of: autoscaledReplicasOf, at, stored: 1, live: 5, heldBy: 'kubectl-edit/Update', autoscaler},
 	],
-	['none, at which the autoscaler stops', {of: autoscaledReplicasOf, at, stored: 1, live: 0, autoscaler}],
+	['set to zero, which disables the autoscaler', {of: autoscaledReplicasOf, at, stored: 1, live: 0, autoscaler}],
 	[
-		'none under a controller',
+		'set to zero by the controller manager',
 		{of: autoscaledReplicasOf, at, stored: 1, live: 0, heldBy: 'kube-controller-manager/Update/scale'},
 	],
 	[
-		'what a controller wrote otherwise',
+		'set by a controller outside the scale subresource',
 		{of: autoscaledReplicasOf, at, stored: 1, live: 5, heldBy: 'kube-controller-manager/Update'},
 	],
-	['a number that is gone', {of: autoscaledReplicasOf, at, stored: 1, autoscaler}],
+	['missing from the live resource', {of: autoscaledReplicasOf, at, stored: 1, autoscaler}],
 	[
-		'a number elsewhere',
+		'at a path other than spec.replicas',
 		{of: autoscaledReplicasOf, at: ['spec', 'template', 'spec', 'replicas'], stored: 1, live: 5, autoscaler},
 	],
-])('leaves %s', (_, question) => {
+])('does not ignore replicas %s', (_, question) => {
 	expect(ask(autoscaledReplicasNormalizer, question)).toBeNull();
 });
 
@@ -125,40 +134,43 @@ const caBundleAt = ['webhooks', 0, 'clientConfig', 'caBundle'];
 const asks = {metadata: {annotations: {'cert-manager.io/inject-ca-from': 'shop/cert'}}};
 
 it.each<[string, Question]>([
-	['one that the chart leaves open', {of: caBundleOf, at: caBundleAt, live: 'Q0E='}],
-	['an empty one', {of: caBundleOf, at: caBundleAt, stored: '', live: 'Q0E='}],
-	['a line break in its place', {of: caBundleOf, at: caBundleAt, stored: 'Cg==', live: 'Q0E='}],
-	['one that an annotation asks for', {of: caBundleOf, at: caBundleAt, both: asks, stored: 'T0xE', live: 'Q0E='}],
+	['that the chart omits', {of: caBundleOf, at: caBundleAt, live: 'Q0E='}],
+	['that replaces an empty string', {of: caBundleOf, at: caBundleAt, stored: '', live: 'Q0E='}],
+	['that replaces a newline placeholder', {of: caBundleOf, at: caBundleAt, stored: 'Cg==', live: 'Q0E='}],
 	[
-		'one that an injector holds',
+		'requested by a cert-manager annotation',
+		{of: caBundleOf, at: caBundleAt, both: asks, stored: 'T0xE', live: 'Q0E='},
+	],
+	[
+		'owned by a known injector',
 		{of: caBundleOf, at: caBundleAt, stored: 'T0xE', live: 'Q0E=', heldBy: 'kube-webhook-certgen/Update'},
 	],
 	[
-		'of a mutating webhook',
+		'in a mutating webhook',
 		{of: 'admissionregistration.k8s.io/v1 MutatingWebhookConfiguration', at: caBundleAt, live: 'Q0E='},
 	],
 	[
-		'of a conversion',
+		'in a CRD conversion webhook',
 		{
 			of: 'apiextensions.k8s.io/v1 CustomResourceDefinition',
 			at: ['spec', 'conversion', 'webhook', 'clientConfig', 'caBundle'],
 			live: 'Q0E=',
 		},
 	],
-	['of an API', {of: 'apiregistration.k8s.io/v1 APIService', at: ['spec', 'caBundle'], live: 'Q0E='}],
-])('folds %s', (_, question) => {
+	['in an APIService', {of: 'apiregistration.k8s.io/v1 APIService', at: ['spec', 'caBundle'], live: 'Q0E='}],
+])('ignores an injected caBundle %s', (_, question) => {
 	expect(ask(caBundleNormalizer, question)).toBe('the CA bundle is injected at runtime');
 });
 
 it.each<[string, Question]>([
-	['a stored one that was changed', {of: caBundleOf, at: caBundleAt, stored: 'T0xE', live: 'Q0E='}],
+	['a changed caBundle without an injector', {of: caBundleOf, at: caBundleAt, stored: 'T0xE', live: 'Q0E='}],
 	[
-		'a stored one that a person changed',
+		'a manually edited caBundle',
 		{of: caBundleOf, at: caBundleAt, stored: 'T0xE', live: 'Q0E=', heldBy: 'kubectl-edit/Update'},
 	],
-	['one that is gone', {of: caBundleOf, at: caBundleAt, both: asks, stored: 'T0xE'}],
+	['a removed caBundle', {of: caBundleOf, at: caBundleAt, both: asks, stored: 'T0xE'}],
 	[
-		'another part of the webhook',
+		'a changed webhook URL',
 		{
 			of: caBundleOf,
 			at: ['webhooks', 0, 'clientConfig', 'url'],
@@ -167,19 +179,25 @@ it.each<[string, Question]>([
 			live: 'https://b',
 		},
 	],
-	['a field of that name elsewhere', {of: caBundleOf, at: ['metadata', 'annotations', 'caBundle'], live: 'Q0E='}],
-	['a custom resource', {of: 'example.com/v1 APIService', at: ['spec', 'caBundle'], live: 'Q0E='}],
-])('leaves %s', (_, question) => {
+	['an annotation named caBundle', {of: caBundleOf, at: ['metadata', 'annotations', 'caBundle'], live: 'Q0E='}],
+	['a caBundle in a custom resource', {of: 'example.com/v1 APIService', at: ['spec', 'caBundle'], live: 'Q0E='}],
+])('does not ignore %s', (_, question) => {
 	expect(ask(caBundleNormalizer, question)).toBeNull();
 });
 
 const revision = 'deployment.kubernetes.io/revision';
 
 it.each<[string, Question]>([
-	['the revision of a Deployment', {of: 'apps/v1 Deployment', at: ['metadata', 'annotations', revision], live: '3'}],
-	['all annotations', {of: 'apps/v1 Deployment', at: ['metadata', 'annotations'], live: {[revision]: '3'}}],
 	[
-		'the generation of a DaemonSet',
+		'the Deployment revision annotation',
+		{of: 'apps/v1 Deployment', at: ['metadata', 'annotations', revision], live: '3'},
+	],
+	[
+		'an annotations map that has only controller annotations',
+		{of: 'apps/v1 Deployment', at: ['metadata', 'annotations'], live: {[revision]: '3'}},
+	],
+	[
+		'the DaemonSet generation annotation',
 		{
 			of: 'apps/v1 DaemonSet',
 			at: ['metadata', 'annotations', 'deprecated.daemonset.template.generation'],
@@ -187,20 +205,20 @@ it.each<[string, Question]>([
 		},
 	],
 	[
-		'that a claim is bound',
+		'the PVC bind-completed annotation',
 		{
 			of: 'v1 PersistentVolumeClaim',
 			at: ['metadata', 'annotations', 'pv.kubernetes.io/bind-completed'],
 			live: 'yes',
 		},
 	],
-])('folds %s', (_, question) => {
+])('ignores %s', (_, question) => {
 	expect(ask(controllerAnnotationsNormalizer, question)).toBe('a Kubernetes controller manages this annotation');
 });
 
 it.each<[string, Question]>([
 	[
-		'a restart by hand',
+		'restartedAt on the pod template',
 		{
 			of: 'apps/v1 Deployment',
 			at: ['spec', 'template', 'metadata', 'annotations', 'kubectl.kubernetes.io/restartedAt'],
@@ -208,33 +226,39 @@ it.each<[string, Question]>([
 		},
 	],
 	[
-		'the same on the object',
+		'restartedAt on the Deployment',
 		{of: 'apps/v1 Deployment', at: ['metadata', 'annotations', 'kubectl.kubernetes.io/restartedAt'], live: 'now'},
 	],
-	['the note of another kind', {of: 'apps/v1 StatefulSet', at: ['metadata', 'annotations', revision], live: '3'}],
-	['a stored note', {of: 'apps/v1 Deployment', at: ['metadata', 'annotations', revision], stored: '1', live: '3'}],
 	[
-		'annotations among which is another',
+		'a Deployment annotation on a StatefulSet',
+		{of: 'apps/v1 StatefulSet', at: ['metadata', 'annotations', revision], live: '3'},
+	],
+	[
+		'an annotation set in the manifest',
+		{of: 'apps/v1 Deployment', at: ['metadata', 'annotations', revision], stored: '1', live: '3'},
+	],
+	[
+		'a map that includes a user annotation',
 		{of: 'apps/v1 Deployment', at: ['metadata', 'annotations'], live: {[revision]: '3', owner: 'me'}},
 	],
-	['a label', {of: 'apps/v1 Deployment', at: ['metadata', 'labels', revision], live: '3'}],
+	['a label with the same key', {of: 'apps/v1 Deployment', at: ['metadata', 'labels', revision], live: '3'}],
 	[
-		'the template',
+		'a pod template annotation',
 		{of: 'apps/v1 Deployment', at: ['spec', 'template', 'metadata', 'annotations', revision], live: '3'},
 	],
-])('leaves %s', (_, question) => {
+])('does not treat %s as a controller annotation', (_, question) => {
 	expect(ask(controllerAnnotationsNormalizer, question)).toBeNull();
 });
 
 const name = 'kubectl.kubernetes.io/last-applied-configuration';
 
-it('folds the note of kubectl', () => {
+it('ignores the last-applied-configuration annotation', () => {
 	expect(ask(lastAppliedNormalizer, {of: 'v1 Service', at: ['metadata', 'annotations', name], live: '{}'})).toBe(
 		'kubectl apply manages this annotation',
 	);
 });
 
-it('leaves a restart by hand, a stored note, and a label', () => {
+it('ignores last-applied-configuration only as an annotation that the manifest omits', () => {
 	expect(
 		ask(lastAppliedNormalizer, {
 			of: 'apps/v1 Deployment',
@@ -263,10 +287,10 @@ const mount = {
 };
 
 it.each<[string, Question]>([
-	['the account', {of: podAdmissionOf, at: ['spec', 'serviceAccountName'], live: 'default'}],
-	['the priority', {of: podAdmissionOf, at: ['spec', 'priority'], live: 0}],
+	['the default service account', {of: podAdmissionOf, at: ['spec', 'serviceAccountName'], live: 'default'}],
+	['the default priority', {of: podAdmissionOf, at: ['spec', 'priority'], live: 0}],
 	[
-		'the priority of a class',
+		'the priority of a PriorityClass',
 		{of: podAdmissionOf, at: ['spec', 'priority'], both: {spec: {priorityClassName: 'high'}}, live: 1000},
 	],
 	['a toleration', {of: podAdmissionOf, at: ['spec', 'tolerations', 0], live: lost}],
@@ -278,9 +302,9 @@ it.each<[string, Question]>([
 			live: [lost, {...lost, key: 'node.kubernetes.io/unreachable'}],
 		},
 	],
-	['the volume of the token', {of: podAdmissionOf, at: ['spec', 'volumes'], live: [volume]}],
+	['the service account token volume', {of: podAdmissionOf, at: ['spec', 'volumes'], live: [volume]}],
 	[
-		'the resources of a LimitRange',
+		'LimitRange defaults',
 		{
 			of: podAdmissionOf,
 			at: ['spec', 'containers', 0, 'resources', 'limits'],
@@ -292,43 +316,52 @@ it.each<[string, Question]>([
 			live: {cpu: '2'},
 		},
 	],
-	['its mount', {of: podAdmissionOf, at: ['spec', 'containers', 0, 'volumeMounts', 0], live: mount}],
-])('folds %s', (_, question) => {
+	[
+		'the service account token mount',
+		{of: podAdmissionOf, at: ['spec', 'containers', 0, 'volumeMounts', 0], live: mount},
+	],
+])('ignores %s added by pod admission', (_, question) => {
 	expect(ask(podAdmissionNormalizer, question)).toBe('an admission controller adds this to every Pod');
 });
 
 it.each<[string, Question]>([
-	['another account', {of: podAdmissionOf, at: ['spec', 'serviceAccountName'], live: 'admin'}],
-	['a stored account', {of: podAdmissionOf, at: ['spec', 'serviceAccountName'], stored: 'mine', live: 'default'}],
-	['another priority', {of: podAdmissionOf, at: ['spec', 'priority'], live: 1000}],
-	['another toleration', {of: podAdmissionOf, at: ['spec', 'tolerations', 0], live: {...lost, tolerationSeconds: 1}}],
+	['a non-default service account', {of: podAdmissionOf, at: ['spec', 'serviceAccountName'], live: 'admin'}],
 	[
-		'a toleration beside the two',
-		{of: podAdmissionOf, at: ['spec', 'tolerations'], live: [lost, {operator: 'Exists'}]},
+		'a changed service account',
+		{of: podAdmissionOf, at: ['spec', 'serviceAccountName'], stored: 'mine', live: 'default'},
 	],
+	['a priority without a PriorityClass', {of: podAdmissionOf, at: ['spec', 'priority'], live: 1000}],
 	[
-		'a volume of such a name',
+		'a non-default toleration',
+		{of: podAdmissionOf, at: ['spec', 'tolerations', 0], live: {...lost, tolerationSeconds: 1}},
+	],
+	['an additional toleration', {of: podAdmissionOf, at: ['spec', 'tolerations'], live: [lost, {operator: 'Exists'}]}],
+	[
+		'a hostPath volume named like the token volume',
 		{of: podAdmissionOf, at: ['spec', 'volumes', 0], live: {name: 'kube-api-access-x7k2p', hostPath: {path: '/'}}},
 	],
 	[
-		'a volume of another name',
+		'a projected volume with a different name',
 		{of: podAdmissionOf, at: ['spec', 'volumes', 0], live: {...volume, name: 'kube-api-access'}},
 	],
 	[
-		'a mount elsewhere',
+		'a token mount at a different path',
 		{of: podAdmissionOf, at: ['spec', 'containers', 0, 'volumeMounts', 0], live: {...mount, mountPath: '/etc'}},
 	],
 	[
 		'a sidecar',
 		{of: podAdmissionOf, at: ['spec', 'containers', 1], live: {name: 'istio-proxy', volumeMounts: [mount]}},
 	],
-	['a template', {of: 'apps/v1 Deployment', at: ['spec', 'template', 'spec', 'tolerations', 0], live: lost}],
+	[
+		'a toleration in a pod template',
+		{of: 'apps/v1 Deployment', at: ['spec', 'template', 'spec', 'tolerations', 0], live: lost},
+	],
 	[
 		'resources without a LimitRange',
 		{of: podAdmissionOf, at: ['spec', 'containers', 0, 'resources', 'limits'], live: {cpu: '2'}},
 	],
 	[
-		'stored resources',
+		'changed resource limits',
 		{
 			of: podAdmissionOf,
 			at: ['spec', 'containers', 0, 'resources', 'limits', 'cpu'],
@@ -337,17 +370,20 @@ it.each<[string, Question]>([
 			live: '2',
 		},
 	],
-	['no toleration', {of: podAdmissionOf, at: ['spec', 'tolerations'], live: []}],
-])('leaves %s', (_, question) => {
+	['an empty tolerations list', {of: podAdmissionOf, at: ['spec', 'tolerations'], live: []}],
+])('does not attribute %s to pod admission', (_, question) => {
 	expect(ask(podAdmissionNormalizer, question)).toBeNull();
 });
 
 const token = {type: 'kubernetes.io/service-account-token'};
 
 it.each<[string, Question]>([
-	['the token of an account', {of: 'v1 ServiceAccount', at: ['secrets'], live: [{name: 'one-token-7m6xs'}]}],
 	[
-		'one more token',
+		'a generated ServiceAccount token reference',
+		{of: 'v1 ServiceAccount', at: ['secrets'], live: [{name: 'one-token-7m6xs'}]},
+	],
+	[
+		'a generated token appended to ServiceAccount secrets',
 		{
 			of: 'v1 ServiceAccount',
 			at: ['secrets', 1],
@@ -355,42 +391,48 @@ it.each<[string, Question]>([
 			live: {name: 'one-token-7m6xs'},
 		},
 	],
-	['what pulls images', {of: 'v1 ServiceAccount', at: ['imagePullSecrets'], live: [{name: 'one-dockercfg-abcde'}]}],
 	[
-		'the data of a token',
+		'a generated image pull secret',
+		{of: 'v1 ServiceAccount', at: ['imagePullSecrets'], live: [{name: 'one-dockercfg-abcde'}]},
+	],
+	[
+		'the generated data of a token Secret',
 		{of: 'v1 Secret', at: ['data'], both: token, live: {'ca.crt': 'YQ==', namespace: 'YQ==', token: 'YQ=='}},
 	],
-	['a part of a token', {of: 'v1 Secret', at: ['data', 'ca.crt'], both: token, live: 'YQ=='}],
+	['the ca.crt key of a token Secret', {of: 'v1 Secret', at: ['data', 'ca.crt'], both: token, live: 'YQ=='}],
 	[
-		'whose token it is',
+		'the service account uid annotation of a token Secret',
 		{of: 'v1 Secret', at: ['metadata', 'annotations', 'kubernetes.io/service-account.uid'], both: token, live: 'u'},
 	],
-])('folds %s', (_, question) => {
+])('ignores %s', (_, question) => {
 	expect(ask(tokenSecretsNormalizer, question)).toBe('a controller manages service account tokens');
 });
 
 it.each<[string, Question]>([
-	['the secret of another account', {of: 'v1 ServiceAccount', at: ['secrets'], live: [{name: 'two-token-7m6xs'}]}],
 	[
-		'a secret of any name',
+		'the token of a different ServiceAccount',
+		{of: 'v1 ServiceAccount', at: ['secrets'], live: [{name: 'two-token-7m6xs'}]},
+	],
+	[
+		'a user-defined Secret reference',
 		{of: 'v1 ServiceAccount', at: ['secrets'], live: [{name: 'one-token-7m6xs'}, {name: 'mine'}]},
 	],
-	['a name that only begins so', {of: 'v1 ServiceAccount', at: ['secrets'], live: [{name: 'one-token-production'}]}],
-	['a secret that is gone', {of: 'v1 ServiceAccount', at: ['secrets', 0], stored: {name: 'one-token-7m6xs'}}],
-	['another key of a token', {of: 'v1 Secret', at: ['data', 'password'], both: token, live: 'YQ=='}],
 	[
-		'a key among those of a token',
+		'a name that only shares the token prefix',
+		{of: 'v1 ServiceAccount', at: ['secrets'], live: [{name: 'one-token-production'}]},
+	],
+	['a removed Secret reference', {of: 'v1 ServiceAccount', at: ['secrets', 0], stored: {name: 'one-token-7m6xs'}}],
+	['an unrelated key in a token Secret', {of: 'v1 Secret', at: ['data', 'password'], both: token, live: 'YQ=='}],
+	[
+		'token data that includes an unrelated key',
 		{of: 'v1 Secret', at: ['data'], both: token, live: {token: 'YQ==', password: 'YQ=='}},
 	],
+	['a token key in an Opaque Secret', {of: 'v1 Secret', at: ['data', 'token'], both: {type: 'Opaque'}, live: 'YQ=='}],
 	[
-		'a key of a Secret of another type',
-		{of: 'v1 Secret', at: ['data', 'token'], both: {type: 'Opaque'}, live: 'YQ=='},
-	],
-	[
-		'a stored token that was changed',
+		'a changed token from the manifest',
 		{of: 'v1 Secret', at: ['data', 'token'], both: token, stored: 'YQ==', live: 'Yg=='},
 	],
-	['nothing', {of: 'v1 ServiceAccount', at: ['secrets'], live: []}],
-])('leaves %s', (_, question) => {
+	['an empty secrets list', {of: 'v1 ServiceAccount', at: ['secrets'], live: []}],
+])('does not attribute %s to the token controller', (_, question) => {
 	expect(ask(tokenSecretsNormalizer, question)).toBeNull();
 });

@@ -1,4 +1,4 @@
-/** The differences of two whole objects and what folds say of each, without the comparison's ideas of merge keys and owners: items of lists are met by position. */
+/** A naive diff for testing normalizers in isolation. It matches list items by index and ignores field ownership. */
 import {findReleaseManager} from '../../../source/drift/managed-fields/managers.ts';
 import {readManagedFields} from '../../../source/drift/managed-fields/parse.ts';
 import {
@@ -12,7 +12,6 @@ import {getApiGroup} from '../../../source/kubernetes/resource-name.ts';
 import {lookupField, type FieldPath} from '../../../source/shared/field-path.ts';
 import {isJsonEqual, isList, isMapping, type JsonValue} from '../../../source/shared/json.ts';
 
-/** An object as stored and as it lives. */
 export type Pair = {readonly desired: JsonValue; readonly live: JsonValue};
 
 const keysOf = (...values: readonly JsonValue[]): readonly string[] => [
@@ -28,7 +27,7 @@ const child = (value: JsonValue, key: string | number): JsonValue | undefined =>
 			? value[key]
 			: undefined;
 
-/** Every difference, at the highest place where one side has nothing. */
+/** Lists all differences. A subtree that one side lacks counts as one difference. */
 export const differencesOf = (
 	stored: JsonValue | undefined,
 	live: JsonValue | undefined,
@@ -58,7 +57,6 @@ const text = (object: JsonValue, key: string): string => {
 	return typeof value === 'string' ? value : '';
 };
 
-/** What a fold is told about a difference. */
 export const contextOf = (
 	{desired, live}: Pair,
 	path: FieldPath,
@@ -81,7 +79,7 @@ export const contextOf = (
 	};
 };
 
-/** The first reason that folds give for a difference, with the fold's code; null where none does. */
+/** Returns the code and reason of the first normalizer that ignores the difference, or null. */
 export const explain = (
 	folds: readonly Normalizer[],
 	pair: Pair,

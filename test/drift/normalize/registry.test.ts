@@ -28,7 +28,7 @@ const nameOf = ({desired}: Pair): string => {
 	return `${kind} ${metadata.name}`;
 };
 
-describe('folds', () => {
+describe('builtInNormalizers', () => {
 	const tests = readdirSync(import.meta.dirname)
 		.map(file => readFileSync(path.join(import.meta.dirname, file), 'utf8'))
 		.join('\n');
@@ -40,11 +40,11 @@ describe('folds', () => {
 		expect(tests).toContain(`(${name},`);
 	});
 
-	it('have codes of their own', () => {
+	it('uses unique codes', () => {
 		expect(new Set(builtInNormalizers.map(({code}) => code)).size).toBe(builtInNormalizers.length);
 	});
 
-	it('say nothing of an object without anything', () => {
+	it('ignores no differences on an empty resource', () => {
 		const pair = {desired: {}, live: {}};
 		for (const {reason} of builtInNormalizers) {
 			for (const change of ['changed', 'missing', 'extra'] as const) {
@@ -70,10 +70,10 @@ describe('folds', () => {
 	});
 });
 
-describe.each(files)('what the API server made of %s', file => {
+describe.each(files)('resources defaulted by the API server in %s', file => {
 	const pairs = pairsOf(file);
 
-	it('is all explained, field by field', () => {
+	it('has a normalizer for every difference', () => {
 		const unexplained = pairs.flatMap(pair =>
 			differencesOf(pair.desired, pair.live)
 				.filter(change => explain(builtInNormalizers, pair, change) === null)
@@ -82,7 +82,7 @@ describe.each(files)('what the API server made of %s', file => {
 		expect(unexplained).toEqual([]);
 	});
 
-	it('is no drift', () => {
+	it('reports no drift', () => {
 		const drift = pairs.flatMap(pair => {
 			const {changes, extras} = compareObjects({
 				...pair,
@@ -150,20 +150,20 @@ const isNamed = ([first, second]: readonly Step[]): boolean =>
 	first === 'status' ||
 	(first === 'metadata' && ['name', 'namespace', 'creationTimestamp'].includes(String(second)));
 
-/** What others write, whatever is stored. */
+/** Fields that the cluster writes regardless of the manifest. */
 const owned: readonly RegExp[] = [
 	/^ClusterRole least\d-agg: rules/v,
 	/^Deployment least\d-scaled: spec\.replicas$/v,
-	// A status says nothing here
+	// The status of a claim template has no effect.
 	/^StatefulSet \S+: spec\.volumeClaimTemplates\[0\]\.status/v,
-	// Stored as nothing, so that the cluster allots it
+	// The manifest leaves these empty, so the cluster assigns them.
 	/^Service \S+: spec\.(?:clusterIP|ports\[0\]\.nodePort)$/v,
 	/^PersistentVolumeClaim \S+: spec\.volumeName$/v,
 	/^ValidatingWebhookConfiguration \S+: webhooks\[0\]\.clientConfig\.caBundle$/v,
 	/^StatefulSet \S+: spec\.volumeClaimTemplates\[0\]\.metadata\.creationTimestamp$/v,
 ];
 
-/** Every stored leaf is changed in the live object, one at a time; those are told that a fold would hide. */
+/** Changes each manifest field in the live resource in turn and returns the changes that a normalizer ignores. */
 const hiddenBy = (known: readonly Normalizer[], pairs: readonly Pair[]): readonly string[] =>
 	pairs.flatMap(pair =>
 		leavesOf(pair.desired)
@@ -184,16 +184,16 @@ const hiddenBy = (known: readonly Normalizer[], pairs: readonly Pair[]): readonl
 			}),
 	);
 
-describe.each(files)('a change in the live objects of %s', file => {
+describe.each(files)('modified live resources in %s', file => {
 	const pairs = pairsOf(file);
 
-	it('is folded nowhere', () => {
+	it('never ignores a real change', () => {
 		expect(hiddenBy(builtInNormalizers, pairs).filter(line => !owned.some(pattern => pattern.test(line)))).toEqual(
 			[],
 		);
 	});
 
-	it('is found where everything is folded', () => {
+	it('catches a normalizer that ignores everything (control case)', () => {
 		const everything: Normalizer = {code: 'everything', kind: 'meaning', reason: () => 'whatever it is'};
 		expect(hiddenBy([everything], pairs).length).toBeGreaterThan(file.startsWith('least') ? 350 : 150);
 	});

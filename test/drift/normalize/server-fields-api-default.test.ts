@@ -17,9 +17,9 @@ const image = (name: string): Pick<Question, 'both'> => ({
 });
 
 it.each<[string, Question]>([
-	['a plain one', {of: deployment, at: ['spec', 'progressDeadlineSeconds'], live: 600}],
+	['progressDeadlineSeconds', {of: deployment, at: ['spec', 'progressDeadlineSeconds'], live: 600}],
 	[
-		'one of a template in a template',
+		'dnsPolicy in a CronJob',
 		{
 			of: 'batch/v1 CronJob',
 			at: ['spec', 'jobTemplate', 'spec', 'template', 'spec', 'dnsPolicy'],
@@ -27,21 +27,21 @@ it.each<[string, Question]>([
 		},
 	],
 	[
-		'one in the place of an empty text',
+		'a field set to an empty string',
 		{of: deployment, at: [...container, 'terminationMessagePath'], stored: '', live: '/dev/termination-log'},
 	],
 	[
-		'one in the place of zero',
+		'a field set to zero',
 		{of: deployment, at: [...container, 'livenessProbe', 'timeoutSeconds'], stored: 0, live: 1},
 	],
-	['one in the place of null', {of: deployment, at: ['spec', 'revisionHistoryLimit'], stored: null, live: 10}],
-	['one that Helm is booked for', {of: deployment, at: ['spec', 'replicas'], live: 1, heldBy: 'helm/Update'}],
+	['a field set to null', {of: deployment, at: ['spec', 'revisionHistoryLimit'], stored: null, live: 10}],
+	['a field owned by Helm', {of: deployment, at: ['spec', 'replicas'], live: 1, heldBy: 'helm/Update'}],
 	[
-		'one that another is booked for',
+		'a field owned by another manager',
 		{of: deployment, at: ['spec', 'replicas'], live: 1, heldBy: 'kubectl-edit/Update'},
 	],
 	[
-		'a strategy as a whole',
+		'a Deployment strategy',
 		{
 			of: deployment,
 			at: ['spec', 'strategy'],
@@ -49,7 +49,7 @@ it.each<[string, Question]>([
 		},
 	],
 	[
-		'the inner part of a strategy',
+		'rollingUpdate',
 		{
 			of: deployment,
 			at: ['spec', 'strategy', 'rollingUpdate'],
@@ -58,7 +58,7 @@ it.each<[string, Question]>([
 		},
 	],
 	[
-		'half a strategy',
+		'maxUnavailable when only maxSurge is set',
 		{
 			of: deployment,
 			at: ['spec', 'strategy', 'rollingUpdate', 'maxUnavailable'],
@@ -67,21 +67,21 @@ it.each<[string, Question]>([
 		},
 	],
 	[
-		'what an older server knows of a strategy',
+		'updateStrategy on an older API server',
 		{
 			of: 'apps/v1 StatefulSet',
 			at: ['spec', 'updateStrategy'],
 			live: {type: 'RollingUpdate', rollingUpdate: {partition: 0}},
 		},
 	],
-	['an empty security context', {of: deployment, at: ['spec', 'template', 'spec', 'securityContext'], live: {}}],
+	['the pod securityContext', {of: deployment, at: ['spec', 'template', 'spec', 'securityContext'], live: {}}],
 	[
-		'an empty directory',
+		'a volume without a source',
 		{of: 'v1 Pod', at: ['spec', 'volumes', 0, 'emptyDir'], both: {spec: {volumes: [{name: 'a'}]}}, live: {}},
 	],
-	['the mode of a volume', {of: 'v1 Pod', at: ['spec', 'volumes', 0, 'configMap', 'defaultMode'], live: 420}],
+	['the defaultMode of a volume', {of: 'v1 Pod', at: ['spec', 'volumes', 0, 'configMap', 'defaultMode'], live: 420}],
 	[
-		'the policy of an image with a tag',
+		'imagePullPolicy with a tagged image',
 		{
 			of: deployment,
 			at: [...container, 'imagePullPolicy'],
@@ -90,7 +90,7 @@ it.each<[string, Question]>([
 		},
 	],
 	[
-		'of one with a digest',
+		'imagePullPolicy with an image digest',
 		{
 			of: deployment,
 			at: [...container, 'imagePullPolicy'],
@@ -99,12 +99,15 @@ it.each<[string, Question]>([
 		},
 	],
 	[
-		'of one without a tag',
+		'imagePullPolicy with an untagged image',
 		{of: deployment, at: [...container, 'imagePullPolicy'], ...image('registry:5000/web'), live: 'Always'},
 	],
-	['of the latest', {of: deployment, at: [...container, 'imagePullPolicy'], ...image('web:latest'), live: 'Always'}],
 	[
-		'of an earlier image',
+		'imagePullPolicy with the latest tag',
+		{of: deployment, at: [...container, 'imagePullPolicy'], ...image('web:latest'), live: 'Always'},
+	],
+	[
+		'imagePullPolicy left over from an earlier image',
 		{
 			of: deployment,
 			at: [...container, 'imagePullPolicy'],
@@ -114,7 +117,7 @@ it.each<[string, Question]>([
 		},
 	],
 	[
-		'the account by its other name',
+		'the deprecated serviceAccount alias',
 		{
 			of: deployment,
 			at: ['spec', 'template', 'spec', 'serviceAccount'],
@@ -123,7 +126,7 @@ it.each<[string, Question]>([
 		},
 	],
 	[
-		'the port of the host',
+		'hostPort with hostNetwork',
 		{
 			of: deployment,
 			at: [...container, 'ports', 0, 'hostPort'],
@@ -132,7 +135,7 @@ it.each<[string, Question]>([
 		},
 	],
 	[
-		'what a Pod asks for',
+		'Pod requests copied from limits',
 		{
 			of: 'v1 Pod',
 			at: ['spec', 'containers', 0, 'resources', 'requests'],
@@ -141,7 +144,7 @@ it.each<[string, Question]>([
 		},
 	],
 	[
-		'a part of what a Pod asks for',
+		'a single Pod request copied from its limit',
 		{
 			of: 'v1 Pod',
 			at: ['spec', 'containers', 0, 'resources', 'requests', 'cpu'],
@@ -149,14 +152,17 @@ it.each<[string, Question]>([
 			live: '1',
 		},
 	],
-	['a target', {of: service, at: ['spec', 'ports', 0, 'targetPort'], both: {spec: {ports: [{port: 80}]}}, live: 80}],
-	['a type', {of: service, at: ['spec', 'type'], live: 'ClusterIP'}],
 	[
-		'traffic from outside',
+		'targetPort',
+		{of: service, at: ['spec', 'ports', 0, 'targetPort'], both: {spec: {ports: [{port: 80}]}}, live: 80},
+	],
+	['the Service type', {of: service, at: ['spec', 'type'], live: 'ClusterIP'}],
+	[
+		'externalTrafficPolicy',
 		{of: service, at: ['spec', 'externalTrafficPolicy'], both: {spec: {type: 'NodePort'}}, live: 'Cluster'},
 	],
 	[
-		'the time of an affinity',
+		'the session affinity timeout',
 		{
 			of: service,
 			at: ['spec', 'sessionAffinityConfig'],
@@ -165,11 +171,11 @@ it.each<[string, Question]>([
 		},
 	],
 	[
-		'addresses of a headless one',
+		'clusterIPs of a headless Service',
 		{of: service, at: ['spec', 'clusterIPs'], both: {spec: {clusterIP: 'None'}}, live: ['None']},
 	],
 	[
-		'directions',
+		'policyTypes with egress rules',
 		{
 			of: 'networking.k8s.io/v1 NetworkPolicy',
 			at: ['spec', 'policyTypes'],
@@ -178,7 +184,7 @@ it.each<[string, Question]>([
 		},
 	],
 	[
-		'a direction',
+		'policyTypes without egress rules',
 		{
 			of: 'networking.k8s.io/v1 NetworkPolicy',
 			at: ['spec', 'policyTypes'],
@@ -186,9 +192,9 @@ it.each<[string, Question]>([
 			live: ['Ingress'],
 		},
 	],
-	['counts of a Job', {of: 'batch/v1 Job', at: ['spec', 'completions'], live: 1}],
+	['Job completions', {of: 'batch/v1 Job', at: ['spec', 'completions'], live: 1}],
 	[
-		'retries of a Job by index',
+		'backoffLimit with backoffLimitPerIndex',
 		{
 			of: 'batch/v1 Job',
 			at: ['spec', 'backoffLimit'],
@@ -205,7 +211,7 @@ it.each<[string, Question]>([
 		},
 	],
 	[
-		'a way up',
+		'autoscaler scaleUp behavior',
 		{
 			of: 'autoscaling/v2 HorizontalPodAutoscaler',
 			at: ['spec', 'behavior', 'scaleUp'],
@@ -221,7 +227,7 @@ it.each<[string, Question]>([
 		},
 	],
 	[
-		'a way down',
+		'autoscaler scaleDown policies',
 		{
 			of: 'autoscaling/v2 HorizontalPodAutoscaler',
 			at: ['spec', 'behavior', 'scaleDown', 'policies'],
@@ -229,7 +235,7 @@ it.each<[string, Question]>([
 		},
 	],
 	[
-		'a limit by the most',
+		'a LimitRange limit copied from max',
 		{
 			of: 'v1 LimitRange',
 			at: ['spec', 'limits', 0, 'default', 'cpu'],
@@ -238,7 +244,7 @@ it.each<[string, Question]>([
 		},
 	],
 	[
-		'a request by the least',
+		'a LimitRange request copied from min',
 		{
 			of: 'v1 LimitRange',
 			at: ['spec', 'limits', 0, 'defaultRequest'],
@@ -247,7 +253,7 @@ it.each<[string, Question]>([
 		},
 	],
 	[
-		'a source in its other form',
+		'dataSourceRef copied from dataSource',
 		{
 			of: 'v1 PersistentVolumeClaim',
 			at: ['spec', 'dataSourceRef'],
@@ -255,16 +261,16 @@ it.each<[string, Question]>([
 			live: {apiGroup: null, kind: 'PersistentVolumeClaim', name: 'a'},
 		},
 	],
-	['a webhook', {of: webhook.of, at: ['webhooks', 0, 'timeoutSeconds'], live: 10}],
+	['the webhook timeout', {of: webhook.of, at: ['webhooks', 0, 'timeoutSeconds'], live: 10}],
 	['the scope of a webhook', {of: webhook.of, at: ['webhooks', 0, 'rules', 0, 'scope'], live: '*'}],
-	['everything as a selector', {of: webhook.of, at: ['webhooks', 0, 'namespaceSelector'], live: {}}],
-	['an older webhook', {of: webhook.beta, at: ['webhooks', 0, 'timeoutSeconds'], live: 30}],
+	['the webhook namespaceSelector', {of: webhook.of, at: ['webhooks', 0, 'namespaceSelector'], live: {}}],
+	['the v1beta1 webhook timeout', {of: webhook.beta, at: ['webhooks', 0, 'timeoutSeconds'], live: 30}],
 	[
-		'what an older webhook reads',
+		'v1beta1 admissionReviewVersions',
 		{of: webhook.beta, at: ['webhooks', 0, 'admissionReviewVersions'], live: ['v1beta1']},
 	],
 	[
-		'names of a definition',
+		'the singular name of a CRD',
 		{
 			of: 'apiextensions.k8s.io/v1 CustomResourceDefinition',
 			at: ['spec', 'names', 'singular'],
@@ -273,7 +279,7 @@ it.each<[string, Question]>([
 		},
 	],
 	[
-		'the group of a user',
+		'the apiGroup of a User subject',
 		{
 			of: 'rbac.authorization.k8s.io/v1 RoleBinding',
 			at: ['subjects', 0, 'apiGroup'],
@@ -281,37 +287,37 @@ it.each<[string, Question]>([
 			live: 'rbac.authorization.k8s.io',
 		},
 	],
-	['a type of a Secret', {of: 'v1 Secret', at: ['type'], stored: '', live: 'Opaque'}],
+	['the Secret type', {of: 'v1 Secret', at: ['type'], stored: '', live: 'Opaque'}],
 	[
-		'the path of an older Ingress',
+		'pathType in a v1beta1 Ingress',
 		{
 			of: 'networking.k8s.io/v1beta1 Ingress',
 			at: ['spec', 'rules', 0, 'http', 'paths', 0, 'pathType'],
 			live: 'ImplementationSpecific',
 		},
 	],
-])('folds %s', (_, question) => {
+])('ignores the API default for %s', (_, question) => {
 	expect(ask(apiDefaultNormalizer, question)).toBe(
 		'the API server sets this default when the manifest omits the field',
 	);
 });
 
 it.each<[string, Question]>([
-	['another value', {of: deployment, at: ['spec', 'progressDeadlineSeconds'], live: 300}],
-	['a stored value', {of: deployment, at: ['spec', 'replicas'], stored: 3, live: 1}],
-	['a stored zero that counts', {of: deployment, at: ['spec', 'replicas'], stored: 0, live: 1}],
-	['a default that is gone', {of: deployment, at: ['spec', 'replicas'], stored: 1}],
+	['a custom progressDeadlineSeconds', {of: deployment, at: ['spec', 'progressDeadlineSeconds'], live: 300}],
+	['a change from 3 replicas to 1', {of: deployment, at: ['spec', 'replicas'], stored: 3, live: 1}],
+	['a change from 0 replicas to 1', {of: deployment, at: ['spec', 'replicas'], stored: 0, live: 1}],
+	['a removed field', {of: deployment, at: ['spec', 'replicas'], stored: 1}],
 	[
-		'a strategy of which a part is no default',
+		'a strategy with a custom maxSurge',
 		{
 			of: deployment,
 			at: ['spec', 'strategy'],
 			live: {type: 'RollingUpdate', rollingUpdate: {maxSurge: '50%', maxUnavailable: '25%'}},
 		},
 	],
-	['another strategy', {of: deployment, at: ['spec', 'strategy'], live: {type: 'Recreate'}}],
+	['the Recreate strategy', {of: deployment, at: ['spec', 'strategy'], live: {type: 'Recreate'}}],
 	[
-		'the inner part of a strategy that has none',
+		'rollingUpdate in a Recreate strategy',
 		{
 			of: deployment,
 			at: ['spec', 'strategy', 'rollingUpdate'],
@@ -320,12 +326,12 @@ it.each<[string, Question]>([
 		},
 	],
 	[
-		'a security context with something in it',
+		'a non-empty securityContext',
 		{of: deployment, at: ['spec', 'template', 'spec', 'securityContext'], live: {runAsUser: 0}},
 	],
-	['a security context of a container', {of: deployment, at: [...container, 'securityContext'], live: {}}],
+	['a container securityContext', {of: deployment, at: [...container, 'securityContext'], live: {}}],
 	[
-		'a probe made of defaults',
+		'an added probe with default settings',
 		{
 			of: deployment,
 			at: [...container, 'livenessProbe'],
@@ -339,7 +345,7 @@ it.each<[string, Question]>([
 		},
 	],
 	[
-		'an empty directory beside a source',
+		'emptyDir on a hostPath volume',
 		{
 			of: 'v1 Pod',
 			at: ['spec', 'volumes', 0, 'emptyDir'],
@@ -348,7 +354,7 @@ it.each<[string, Question]>([
 		},
 	],
 	[
-		'an empty directory in memory',
+		'a memory-backed emptyDir',
 		{
 			of: 'v1 Pod',
 			at: ['spec', 'volumes', 0, 'emptyDir'],
@@ -357,7 +363,7 @@ it.each<[string, Question]>([
 		},
 	],
 	[
-		'a policy that a person chose',
+		'a manually set imagePullPolicy',
 		{
 			of: deployment,
 			at: [...container, 'imagePullPolicy'],
@@ -367,7 +373,7 @@ it.each<[string, Question]>([
 		},
 	],
 	[
-		'a policy that no image gives',
+		'imagePullPolicy: Never',
 		{
 			of: deployment,
 			at: [...container, 'imagePullPolicy'],
@@ -377,11 +383,11 @@ it.each<[string, Question]>([
 		},
 	],
 	[
-		'a policy of which nobody knows whose it is',
+		'an unowned imagePullPolicy that does not fit the tag',
 		{of: deployment, at: [...container, 'imagePullPolicy'], ...image('web:1.0'), live: 'Always'},
 	],
 	[
-		'another account by its other name',
+		'a serviceAccount that differs from serviceAccountName',
 		{
 			of: deployment,
 			at: ['spec', 'template', 'spec', 'serviceAccount'],
@@ -390,7 +396,7 @@ it.each<[string, Question]>([
 		},
 	],
 	[
-		'a port of the host without its network',
+		'hostPort without hostNetwork',
 		{
 			of: deployment,
 			at: [...container, 'ports', 0, 'hostPort'],
@@ -399,7 +405,7 @@ it.each<[string, Question]>([
 		},
 	],
 	[
-		'what a template asks for',
+		'requests in a pod template',
 		{
 			of: deployment,
 			at: [...container, 'resources', 'requests'],
@@ -408,7 +414,7 @@ it.each<[string, Question]>([
 		},
 	],
 	[
-		'a Pod that asks for more',
+		'a Pod request above its limit',
 		{
 			of: 'v1 Pod',
 			at: ['spec', 'containers', 0, 'resources', 'requests'],
@@ -416,22 +422,25 @@ it.each<[string, Question]>([
 			live: {cpu: '2'},
 		},
 	],
-	['links of a template', {of: deployment, at: ['spec', 'template', 'spec', 'enableServiceLinks'], live: true}],
 	[
-		'another target',
+		'enableServiceLinks in a pod template',
+		{of: deployment, at: ['spec', 'template', 'spec', 'enableServiceLinks'], live: true},
+	],
+	[
+		'a custom targetPort',
 		{of: service, at: ['spec', 'ports', 0, 'targetPort'], both: {spec: {ports: [{port: 80}]}}, live: 8080},
 	],
-	['another type', {of: service, at: ['spec', 'type'], live: 'NodePort'}],
+	['type: NodePort', {of: service, at: ['spec', 'type'], live: 'NodePort'}],
 	[
-		'traffic from outside to a type without any',
+		'externalTrafficPolicy on a ClusterIP Service',
 		{of: service, at: ['spec', 'externalTrafficPolicy'], live: 'Cluster'},
 	],
 	[
-		'a direction that somebody closed',
+		'an added Egress policy type',
 		{of: 'networking.k8s.io/v1 NetworkPolicy', at: ['spec', 'policyTypes'], live: ['Ingress', 'Egress']},
 	],
 	[
-		'a direction that is gone',
+		'a removed Egress policy type',
 		{
 			of: 'networking.k8s.io/v1 NetworkPolicy',
 			at: ['spec', 'policyTypes'],
@@ -440,15 +449,15 @@ it.each<[string, Question]>([
 		},
 	],
 	[
-		'counts of a parallel Job',
+		'completions of a parallel Job',
 		{of: 'batch/v1 Job', at: ['spec', 'completions'], both: {spec: {parallelism: 2}}, live: 1},
 	],
 	[
-		'metrics beside stored ones',
+		'a resource added to an autoscaler metric',
 		{of: 'autoscaling/v2 HorizontalPodAutoscaler', at: ['spec', 'metrics', 0, 'resource'], live: {name: 'cpu'}},
 	],
 	[
-		'the other way',
+		'a scaleDown stabilization window of zero',
 		{
 			of: 'autoscaling/v2 HorizontalPodAutoscaler',
 			at: ['spec', 'behavior', 'scaleDown', 'stabilizationWindowSeconds'],
@@ -456,7 +465,7 @@ it.each<[string, Question]>([
 		},
 	],
 	[
-		'a limit of a claim',
+		'a LimitRange limit for PVCs',
 		{
 			of: 'v1 LimitRange',
 			at: ['spec', 'limits', 0, 'default', 'storage'],
@@ -464,10 +473,13 @@ it.each<[string, Question]>([
 			live: '1Gi',
 		},
 	],
-	['a selector', {of: webhook.of, at: ['webhooks', 0, 'namespaceSelector'], live: {matchLabels: {a: 'b'}}}],
-	['the milder default of another version', {of: webhook.of, at: ['webhooks', 0, 'failurePolicy'], live: 'Ignore'}],
 	[
-		'the group of an account',
+		'a non-empty namespaceSelector',
+		{of: webhook.of, at: ['webhooks', 0, 'namespaceSelector'], live: {matchLabels: {a: 'b'}}},
+	],
+	['failurePolicy: Ignore on a v1 webhook', {of: webhook.of, at: ['webhooks', 0, 'failurePolicy'], live: 'Ignore'}],
+	[
+		'the apiGroup of a ServiceAccount subject',
 		{
 			of: 'rbac.authorization.k8s.io/v1 RoleBinding',
 			at: ['subjects', 0, 'apiGroup'],
@@ -475,23 +487,23 @@ it.each<[string, Question]>([
 			live: 'rbac.authorization.k8s.io',
 		},
 	],
-	['another type of a Secret', {of: 'v1 Secret', at: ['type'], live: 'kubernetes.io/tls'}],
-	['a text of a ConfigMap', {of: 'v1 ConfigMap', at: ['data', 'replicas'], live: '1'}],
+	['the TLS Secret type', {of: 'v1 Secret', at: ['type'], live: 'kubernetes.io/tls'}],
+	['ConfigMap data', {of: 'v1 ConfigMap', at: ['data', 'replicas'], live: '1'}],
 	['a label', {of: deployment, at: ['metadata', 'labels', 'type'], live: 'ClusterIP'}],
-	['a custom resource', {of: 'example.com/v1 Deployment', at: ['spec', 'replicas'], live: 1}],
+	['a custom resource field', {of: 'example.com/v1 Deployment', at: ['spec', 'replicas'], live: 1}],
 	[
 		'a field without a default',
 		{of: deployment, at: ['spec', 'template', 'spec', 'automountServiceAccountToken'], live: true},
 	],
-	['one more container', {of: deployment, at: ['spec', 'template', 'spec', 'containers', 1], live: {name: 'b'}}],
-])('leaves %s', (_, question) => {
+	['an added container', {of: deployment, at: ['spec', 'template', 'spec', 'containers', 1], live: {name: 'b'}}],
+])('does not treat %s as an API default', (_, question) => {
 	expect(ask(apiDefaultNormalizer, question)).toBeNull();
 });
 
-describe('the table', () => {
-	it.each(defaultedFieldNames.map(name => [name]))('names the field %s, which there is', name => {
+describe('API defaults table', () => {
+	it.each(defaultedFieldNames.map(name => [name]))('finds %s in the schema', name => {
 		const [type = '', field = ''] = name.split('.');
-		// Of the first version of the autoscaler, whose type the tables do not have
+		// The exception belongs to autoscaling/v1, which the schema does not cover.
 		expect(
 			hasSchemaField(type, field) || name === 'HorizontalPodAutoscalerSpec.targetCPUUtilizationPercentage',
 		).toBe(true);

@@ -14,11 +14,11 @@ const deployment = (container: Parts, spec: Parts = {}, podSpec: Parts = {}): Pa
 });
 const container = ['spec', 'template', 'spec', 'containers', {keys: [['name', 'web']]}] as const;
 
-describe('a client-side patch of a kind that Helm knows', () => {
+describe('client-side apply of built-in kinds', () => {
 	const stored = config({a: '1', b: '2'});
 	const context = contextOf(stored, liveOf(config({a: 'by hand', c: '3'}), []));
 
-	it('puts stored fields back, changed or deleted, whoever holds them', () => {
+	it('restores changed and deleted manifest fields regardless of owner', () => {
 		expect(judge(context, 'data', 'a').upgrade).toEqual({
 			outcome: 'restored',
 			reason: "Helm's three-way merge restores the manifest value.",
@@ -26,14 +26,14 @@ describe('a client-side patch of a kind that Helm knows', () => {
 		expect(words(judge(context, 'data', 'b'))).toBe('restored restored');
 	});
 
-	it('leaves what others add', () => {
+	it('keeps fields added by others', () => {
 		expect(judge(context, 'data', 'c').upgrade).toEqual({
 			outcome: 'survives',
 			reason: 'Helm does not set this field, and client-side apply keeps fields added by others.',
 		});
 	});
 
-	it('goes by what the revision has that a rollback goes to', () => {
+	it('predicts a rollback from the target revision', () => {
 		const back = (data: Parts) =>
 			judge(contextOf(stored, liveOf(config({a: 'by hand', b: '2'}), []), {target: config(data)}), 'data', 'a')
 				.rollback;
@@ -48,7 +48,7 @@ describe('a client-side patch of a kind that Helm knows', () => {
 		).toEqual({outcome: 'survives', reason: 'Revision 3 has no such field.'});
 	});
 
-	it('removes what the deployed revision had and the last one lacks, with all that is in it', () => {
+	it('removes a subtree that is in the deployed revision but not the latest one', () => {
 		const live = liveOf({...config({a: '1'}), extra: {deep: {x: 1}}}, []);
 		expect(
 			judge(
@@ -60,12 +60,12 @@ describe('a client-side patch of a kind that Helm knows', () => {
 		).toBe('restored');
 	});
 
-	it('removes everything that it does not want where a rollback finds an object that the last revision lacks', () => {
+	it('removes extra fields on rollback when the latest revision lacks the resource', () => {
 		const found = contextOf(null, liveOf(config({a: '1', c: '3'}), []), {target: config({a: '1'})});
 		expect(judge(found, 'data', 'c').rollback.outcome).toBe('restored');
 	});
 
-	it('leaves what others add where an upgrade takes up an object that the deployed revision lacks', () => {
+	it('keeps fields added by others when an upgrade adopts the resource', () => {
 		const marks = {
 			labels: {'app.kubernetes.io/managed-by': 'Helm'},
 			annotations: {'meta.helm.sh/release-name': 'a', 'meta.helm.sh/release-namespace': 'b'},
@@ -79,7 +79,7 @@ describe('a client-side patch of a kind that Helm knows', () => {
 		expect(judge(taken, 'data', 'a').upgrade.outcome).toBe('restored');
 	});
 
-	it('writes lists without merge keys as a whole, and leaves items of lists with them', () => {
+	it('replaces lists without merge keys and keeps added items in lists with them', () => {
 		const listed = contextOf(
 			deployment({args: ['a']}),
 			liveOf(deployment({args: ['a', 'b'], env: [{name: 'X', value: '1'}]}), []),
@@ -91,7 +91,7 @@ describe('a client-side patch of a kind that Helm knows', () => {
 		);
 	});
 
-	it('removes what the manifest says null to, and what is in it', () => {
+	it('removes a field that the manifest sets to null', () => {
 		expect(
 			words(
 				judge(contextOf(config({a: null}), liveOf(config({a: '1'}), []), {previous: config({})}), 'data', 'a'),
@@ -102,7 +102,7 @@ describe('a client-side patch of a kind that Helm knows', () => {
 		);
 	});
 
-	it('reads stringData of a Secret as the data that it becomes', () => {
+	it('compares stringData with the resulting Secret data', () => {
 		const secret = {...config({}, 'Secret'), stringData: {a: 'one'}};
 		const edited = contextOf(secret, liveOf(config({a: 'dHdv'}, 'Secret'), []));
 		expect(words(judge(edited, 'data', 'a'))).toBe('restored restored');
@@ -111,7 +111,7 @@ describe('a client-side patch of a kind that Helm knows', () => {
 		expect(words(judge(same, 'stringData', 'a'))).toBe('survives survives');
 	});
 
-	it('drops foreign keys of a strategy or a volume once anything in it differs, and not before', () => {
+	it('drops extra keys from a strategy or volume only when it is patched (retainKeys)', () => {
 		const strategy = (live: Parts) =>
 			contextOf(deployment({}, {strategy: {type: 'Recreate'}}), liveOf(deployment({}, {strategy: live}), []));
 		expect(
@@ -131,7 +131,7 @@ describe('a client-side patch of a kind that Helm knows', () => {
 	});
 });
 
-describe('a client-side patch of any other kind', () => {
+describe('client-side apply of custom resources', () => {
 	const gadget = (spec: Parts): Parts => ({apiVersion: 'example.test/v1', kind: 'Gadget', spec});
 	const stored = gadget({size: 2, color: 'red', list: ['a'], box: {x: 1}});
 	const context = contextOf(stored, liveOf(gadget({size: 9, color: 'green', list: ['a', 'b'], extra: 1}), []), {
@@ -139,7 +139,7 @@ describe('a client-side patch of any other kind', () => {
 		target: gadget({size: 1, color: 'red', list: ['z'], box: {x: 1}}),
 	});
 
-	it('lets a hand edit survive, changed, deleted or added', () => {
+	it('keeps manual changes, deletions and additions', () => {
 		expect(judge(context, 'spec', 'color').upgrade).toEqual({
 			outcome: 'survives',
 			reason: 'For this kind, Helm patches only fields that change between the old and new manifests, and this one does not.',
@@ -149,7 +149,7 @@ describe('a client-side patch of any other kind', () => {
 		expect(words(judge(context, 'spec', 'extra'))).toBe('survives survives');
 	});
 
-	it('puts back what differs between two manifests, lists as a whole', () => {
+	it('patches fields that differ between manifests and replaces whole lists', () => {
 		expect(words(judge(context, 'spec', 'size'))).toBe('survives restored');
 		expect(words(judge(context, 'spec', 'list', 1))).toBe('survives restored');
 		const previous = contextOf(stored, context.live, {
@@ -162,7 +162,7 @@ describe('a client-side patch of any other kind', () => {
 		});
 	});
 
-	it('writes its marks, which no stored manifest has', () => {
+	it('restores ownership metadata, which stored manifests do not contain', () => {
 		const marked = {...stored, metadata: {annotations: {'meta.helm.sh/release-name': 'a'}}};
 		const stolen = contextOf(
 			marked,
@@ -172,7 +172,7 @@ describe('a client-side patch of any other kind', () => {
 		expect(judge(stolen, 'metadata', 'annotations', 'meta.helm.sh/release-name').upgrade.outcome).toBe('restored');
 	});
 
-	it('compares a rollback with the live object where the last revision lacks it', () => {
+	it('diffs a rollback against the live resource when the latest revision lacks it', () => {
 		const back = contextOf(null, liveOf(gadget({size: 9, extra: 1}), []), {
 			typed: false,
 			target: gadget({size: 1}),

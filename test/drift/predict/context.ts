@@ -6,10 +6,8 @@ import {isMapping, type JsonValue} from '../../../source/shared/json.ts';
 
 export type Parts = Readonly<Record<string, JsonValue>>;
 
-/** Who holds what: manager, operation, fields. */
 export type Holder = readonly [manager: string, operation: 'Apply' | 'Update', fields: JsonValue, subresource?: string];
 
-/** A live object with its writers. */
 export const liveOf = (document: Parts, holders: readonly Holder[]): JsonValue => ({
 	...document,
 	metadata: {
@@ -26,14 +24,13 @@ export const liveOf = (document: Parts, holders: readonly Holder[]): JsonValue =
 
 type Options = Partial<Omit<PlannedApply, 'previous' | 'desired'>> & {
 	readonly typed?: boolean;
-	/** What the deployed revision has; the same as what is stored unless told. */
+	/** The resource in the deployed revision. Defaults to the stored resource. */
 	readonly previous?: JsonValue;
-	/** What revision 3 has; the same unless told. */
+	/** The resource in the rollback target, revision 3. Defaults to the stored resource. */
 	readonly target?: JsonValue;
 	readonly releaseManager?: string | null;
 };
 
-/** What the verdicts rest on, of an object that is stored and lives so. */
 export const contextOf = (
 	stored: JsonValue,
 	live: JsonValue,
@@ -55,7 +52,7 @@ export const contextOf = (
 	rollback: {method, forced, migrates: true, previous: stored, desired: target, revision: 3},
 });
 
-/** The verdicts on the difference at a path. */
+/** Predicts what an upgrade and a rollback do to the difference at a path. */
 export const judge = (context: ApplyContext, ...path: FieldPath): ApplyPredictions => {
 	const [stored, live] = [lookupField(context.upgrade.desired, path), lookupField(context.live, path)];
 	return predictApplyOutcomes(
@@ -69,5 +66,5 @@ export const judge = (context: ApplyContext, ...path: FieldPath): ApplyPredictio
 	);
 };
 
-/** The two outcomes without their reasons. */
+/** Formats the upgrade and rollback outcomes without their reasons. */
 export const words = ({upgrade, rollback}: ApplyPredictions): string => `${upgrade.outcome} ${rollback.outcome}`;

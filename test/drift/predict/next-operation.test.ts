@@ -9,8 +9,8 @@ const marks = (release: string): Parts => ({
 });
 const held = [['kubectl-create', 'Update', {'f:data': {'f:a': {}}}]] as const;
 
-describe.each(['csa', 'ssa'] as const)('a write by %s', method => {
-	it('makes a missing object anew where its manifest lists it', () => {
+describe.each(['csa', 'ssa'] as const)('apply method %s', method => {
+	it('recreates a missing resource that is in the manifest', () => {
 		const missing = contextOf(config({a: '1'}), null, {method});
 		expect(judge(missing).upgrade).toEqual({
 			outcome: 'restored',
@@ -23,7 +23,7 @@ describe.each(['csa', 'ssa'] as const)('a write by %s', method => {
 		});
 	});
 
-	it('leaves an object that no manifest lists', () => {
+	it('keeps a resource that is in neither manifest', () => {
 		const leaked = contextOf(null, liveOf(config({a: '1'}), held), {method});
 		expect(judge(leaked).upgrade).toEqual({
 			outcome: 'survives',
@@ -32,7 +32,7 @@ describe.each(['csa', 'ssa'] as const)('a write by %s', method => {
 		expect(words(judge(leaked))).toBe('survives survives');
 	});
 
-	it('takes a leaked object back where the revision that it goes to lists it', () => {
+	it('applies to an orphaned resource that is in the rollback target', () => {
 		const leaked = contextOf(null, liveOf(config({a: '9'}), held), {method, target: config({a: '1'})});
 		expect(judge(leaked).rollback).toEqual(
 			method === 'csa'
@@ -47,7 +47,7 @@ describe.each(['csa', 'ssa'] as const)('a write by %s', method => {
 		);
 	});
 
-	it('deletes an object that the revision lacks, unless it says keep, exactly so', () => {
+	it('deletes a resource absent from the target unless its resource policy is exactly "keep"', () => {
 		const back = (policy: string | null) =>
 			judge(
 				contextOf(
@@ -69,7 +69,7 @@ describe.each(['csa', 'ssa'] as const)('a write by %s', method => {
 		expect(back(' keep').outcome).toBe('restored');
 	});
 
-	it('is refused by an upgrade, and not by a rollback, for an object that is new and not ours', () => {
+	it('fails an upgrade but not a rollback when another release owns a new resource', () => {
 		const stored = config({a: '1'}, marks('api'));
 		const foreign = contextOf(
 			stored,
@@ -93,23 +93,38 @@ describe.each(['csa', 'ssa'] as const)('a write by %s', method => {
 describe('predictApplyMethods', () => {
 	it.each<[string, Parameters<typeof predictApplyMethods>[0], string, string]>([
 		['Helm 3, always client-side', {major: 3, last: 'ssa', deployed: 'ssa', target: 'ssa'}, 'csa', 'csa'],
-		['Helm 4 by the record', {major: 4, last: 'ssa', deployed: 'ssa', target: 'ssa'}, 'ssa', 'ssa'],
-		['Helm 4 over Helm 3', {major: 4, last: null, deployed: null, target: null}, 'csa', 'csa'],
+		['Helm 4 with server-side revisions', {major: 4, last: 'ssa', deployed: 'ssa', target: 'ssa'}, 'ssa', 'ssa'],
+		['Helm 4 with Helm 3 revisions', {major: 4, last: null, deployed: null, target: null}, 'csa', 'csa'],
 		[
-			'Helm 4 by the last revision for an upgrade, by the target for a rollback',
+			'Helm 4 when the latest revision and the rollback target differ',
 			{major: 4, last: 'csa', deployed: 'ssa', target: 'ssa'},
 			'csa',
 			'ssa',
 		],
-		['Helm 4 over a word that nobody knows', {major: 4, last: 'SSA', deployed: null, target: 'ssa'}, 'csa', 'ssa'],
-		['no Helm, over records without ssa', {major: null, last: null, deployed: null, target: 'csa'}, 'csa', 'csa'],
-		['no Helm, over ssa', {major: null, last: 'ssa', deployed: 'ssa', target: null}, 'null', 'csa'],
-	])('chooses for %s', (_what, facts, upgrade, rollback) => {
+		[
+			'Helm 4 with an unrecognized apply method',
+			{major: 4, last: 'SSA', deployed: null, target: 'ssa'},
+			'csa',
+			'ssa',
+		],
+		[
+			'client-side revisions without a Helm binary',
+			{major: null, last: null, deployed: null, target: 'csa'},
+			'csa',
+			'csa',
+		],
+		[
+			'server-side revisions without a Helm binary',
+			{major: null, last: 'ssa', deployed: 'ssa', target: null},
+			'null',
+			'csa',
+		],
+	])('predicts the apply methods for %s', (_what, facts, upgrade, rollback) => {
 		const planned = predictApplyMethods(facts);
 		expect([String(planned.upgrade.method), String(planned.rollback.method)]).toEqual([upgrade, rollback]);
 	});
 
-	it('takes claims over in every rollback, and in an upgrade over a client-side revision', () => {
+	it('migrates field ownership on every rollback and on an upgrade from a client-side revision', () => {
 		const migrates = (deployed: string | null) =>
 			predictApplyMethods({major: 4, last: 'ssa', deployed, target: 'ssa'});
 		expect(
@@ -141,7 +156,7 @@ describe('isInHelmScheme', () => {
 		['constructor/v1', 'Odd', false],
 		['v2', 'ConfigMap', false],
 		['', '', false],
-	])('%s %s: %s', (apiVersion, kind, expected) => {
+	])('checks whether %s %s is built into Helm: %s', (apiVersion, kind, expected) => {
 		expect(isInHelmScheme(apiVersion, kind)).toBe(expected);
 	});
 });

@@ -10,7 +10,7 @@ const container = ['spec', 'template', 'spec', 'containers', {keys: [['name', 'w
 const client = {method: 'csa'} as const;
 const forced = {method: 'ssa', forced: true} as const;
 
-/** The outcomes of an upgrade by both methods, and the reason that the first gives. */
+/** Predicts an upgrade with client-side and forced server-side apply. The reason is the client-side one. */
 const both = (
 	stored: JsonValue,
 	live: Parts,
@@ -23,18 +23,13 @@ const both = (
 	return {outcomes: `${one.outcome} ${other.outcome}`, reason: one.reason};
 };
 
-describe('a write is refused', () => {
+describe('predicted API server rejections', () => {
 	it.each<[string, string, Parts, string]>([
-		['shrink below its volume', '1Gi', {phase: 'Bound', capacity: {storage: '2Gi'}}, 'fails fails'],
-		[
-			'ask for less than before, and as much as its volume has',
-			'1Gi',
-			{phase: 'Bound', capacity: {storage: '1024Mi'}},
-			'restored restored',
-		],
+		['shrink below its capacity', '1Gi', {phase: 'Bound', capacity: {storage: '2Gi'}}, 'fails fails'],
+		['shrink to its capacity', '1Gi', {phase: 'Bound', capacity: {storage: '1024Mi'}}, 'restored restored'],
 		['grow', '3Gi', {phase: 'Bound', capacity: {storage: '2Gi'}}, 'restored restored'],
-		['change its size without a volume', '3Gi', {phase: 'Pending'}, 'fails fails'],
-	])('or not, where a claim would %s', (_what, size, status, expected) => {
+		['be resized while unbound', '3Gi', {phase: 'Pending'}, 'fails fails'],
+	])('predicts the outcome when a PVC would %s', (_what, size, status, expected) => {
 		const claim = (storage: string): Parts => ({
 			apiVersion: 'v1',
 			kind: 'PersistentVolumeClaim',
@@ -58,13 +53,13 @@ describe('a write is refused', () => {
 			{lifecycle: {preStop: {sleep: {seconds: 1}}}},
 			['lifecycle', 'preStop', 'exec'],
 		],
-	])('where two handlers of a %s would stand side by side', (_what, stored, live, path) => {
+	])('rejects a %s with two handlers', (_what, stored, live, path) => {
 		expect(both(pod('Deployment', stored), pod('Deployment', live), ...container, ...path).outcomes).toBe(
 			'fails fails',
 		);
 	});
 
-	it('where a variable would have a value and a source, or two sources', () => {
+	it('rejects an env variable with both value and valueFrom, or two sources', () => {
 		const env = (variable: Parts): Parts => pod('StatefulSet', {env: [{name: 'A', ...variable}]});
 		const variable = [...container, 'env', {keys: [['name', 'A']] as const}] as const;
 		expect(both(env({value: 'x'}), env({valueFrom: {fieldRef: {}}}), ...variable, 'value')).toEqual({
@@ -85,7 +80,7 @@ describe('a write is refused', () => {
 		);
 	});
 
-	it('where a volume would have two sources, which a client-side patch avoids', () => {
+	it('rejects a volume with two sources only under server-side apply', () => {
 		const volume = (source: Parts): Parts => pod('DaemonSet', {}, {volumes: [{name: 'v', ...source}]});
 		expect(
 			both(
@@ -101,7 +96,7 @@ describe('a write is refused', () => {
 		).toBe('restored fails');
 	});
 
-	it('in the pods of a CronJob and of a Pod as well', () => {
+	it('validates the containers of CronJobs and Pods', () => {
 		const probe = (name: string): Parts => ({containers: [{name: 'web', readinessProbe: {[name]: {port: 80}}}]});
 		const cron = (name: string): Parts => object('CronJob', {jobTemplate: {spec: {template: {spec: probe(name)}}}});
 		expect(
@@ -132,7 +127,7 @@ describe('a write is refused', () => {
 		).toBe('fails fails');
 	});
 
-	it('where a budget or a route would have both of two', () => {
+	it('rejects mutually exclusive PodDisruptionBudget and Ingress fields', () => {
 		expect(
 			both(
 				object('PodDisruptionBudget', {minAvailable: 1}),
@@ -160,7 +155,7 @@ describe('a write is refused', () => {
 		).toBe('restored restored');
 	});
 
-	it('where a container would request more than its limit', () => {
+	it('rejects a request above the container limit', () => {
 		const resources = (requests: Parts, limits: Parts): Parts => pod('Deployment', {resources: {requests, limits}});
 		const limit = [...container, 'resources', 'limits', 'memory'] as const;
 		expect(
@@ -177,7 +172,7 @@ describe('a write is refused', () => {
 		).toBe('restored restored');
 	});
 
-	it('where a strategy would have what its type does not take', () => {
+	it('rejects invalid rollingUpdate settings', () => {
 		const rolling = {type: 'RollingUpdate', rollingUpdate: {maxSurge: 1}};
 		expect(
 			both(
@@ -211,7 +206,7 @@ describe('a write is refused', () => {
 		});
 	});
 
-	it('where an autoscaler would want more at least than at most', () => {
+	it('rejects minReplicas above maxReplicas', () => {
 		const hpa = (spec: Parts): Parts => object('HorizontalPodAutoscaler', spec);
 		expect(both(hpa({maxReplicas: 3}), hpa({minReplicas: 4, maxReplicas: 9}), 'spec', 'maxReplicas')).toEqual({
 			outcomes: 'fails fails',
@@ -225,19 +220,24 @@ describe('a write is refused', () => {
 	it.each<[string, readonly Parts[], readonly Parts[], string]>([
 		['two ports without names', [{port: 80}], [{port: 81, protocol: 'TCP'}], 'fails fails'],
 		[
-			'two ports of one name',
+			'two ports with the same name',
 			[{port: 80, name: 'http'}],
 			[{port: 81, protocol: 'TCP', name: 'http'}],
 			'fails fails',
 		],
 		[
-			'two ports on one port of the nodes',
+			'two ports with the same nodePort',
 			[{port: 80, name: 'http', nodePort: 30_080}],
 			[{port: 81, protocol: 'TCP', name: 'web', nodePort: 30_080}],
 			'fails fails',
 		],
-		['nothing wrong', [{port: 80, name: 'http'}], [{port: 81, protocol: 'TCP', name: 'web'}], 'restored restored'],
-	])('or not, where a Service would have %s', (_what, stored, live, expected) => {
+		[
+			'two distinct named ports',
+			[{port: 80, name: 'http'}],
+			[{port: 81, protocol: 'TCP', name: 'web'}],
+			'restored restored',
+		],
+	])('predicts the outcome when a Service would have %s', (_what, stored, live, expected) => {
 		expect(
 			both(object('Service', {ports: stored}), object('Service', {ports: live}), 'spec', 'ports', {
 				keys: [
@@ -283,13 +283,13 @@ describe('a write is refused', () => {
 		],
 		['ConfigMap', {data: {a: '1'}, immutable: true}, {data: {a: '2'}, immutable: true}, ['data', 'a']],
 		['ConfigMap', {data: {a: '1'}, immutable: false}, {data: {a: '1'}, immutable: true}, ['immutable']],
-	])('where a %s was made anew with what nobody may change', (kind, stored, live, path) => {
+	])('rejects a change to an immutable field of a recreated %s', (kind, stored, live, path) => {
 		expect(both({apiVersion: 'v1', kind, ...stored}, {apiVersion: 'v1', kind, ...live}, ...path).outcomes).toBe(
 			'fails fails',
 		);
 	});
 
-	it('only for kinds of the API itself', () => {
+	it('does not validate custom resources', () => {
 		const gadget = (spec: Parts): Parts => ({apiVersion: 'example.test/v1', kind: 'PodDisruptionBudget', spec});
 		const context = contextOf(
 			gadget({minAvailable: 1}),

@@ -11,8 +11,8 @@ const holds = (manager: string, operation: Holder[1], ...names: readonly string[
 const stored = config({a: '1', b: '2'});
 const server = {method: 'ssa'} as const;
 
-describe('a server-side apply', () => {
-	it('is refused where another writer holds a stored field with another value, and names it', () => {
+describe('server-side apply', () => {
+	it('fails on a field conflict and names the other manager', () => {
 		const context = contextOf(
 			stored,
 			liveOf(config({a: 'by hand', b: '2', c: '3'}), [
@@ -32,7 +32,7 @@ describe('a server-side apply', () => {
 		expect(words(judge(context, 'data', 'a'))).toBe('fails fails');
 	});
 
-	it('is not refused for a field that nobody holds, and puts it back', () => {
+	it('restores an unowned field', () => {
 		const context = contextOf(stored, liveOf(config({a: '1'}), [holds('helm', 'Apply', 'a')]), server);
 		expect(judge(context, 'data', 'b').upgrade).toEqual({
 			outcome: 'restored',
@@ -40,7 +40,7 @@ describe('a server-side apply', () => {
 		});
 	});
 
-	it('meets a conflict through a subresource, of an unknown writer, and of one without a name', () => {
+	it('reports conflicts with subresource, unknown and unnamed managers', () => {
 		const replicas = (value: number): Parts => ({
 			apiVersion: 'apps/v1',
 			kind: 'Deployment',
@@ -60,7 +60,7 @@ describe('a server-side apply', () => {
 		expect(reason('')).toBe('Owned by an unnamed field manager, so server-side apply fails with a conflict.');
 	});
 
-	it('takes the field with --force-conflicts', () => {
+	it('takes ownership with --force-conflicts', () => {
 		const context = contextOf(
 			stored,
 			liveOf(config({a: 'by hand', b: '2', c: '3'}), [
@@ -79,7 +79,7 @@ describe('a server-side apply', () => {
 		});
 	});
 
-	it('conflicts with whoever agrees with this revision and not with the one that a rollback goes to', () => {
+	it('fails a rollback that changes a field shared with another manager', () => {
 		const context = contextOf(
 			stored,
 			liveOf(config({a: '1'}), [holds('helm', 'Apply', 'a'), holds('ops', 'Apply', 'a')]),
@@ -88,7 +88,7 @@ describe('a server-side apply', () => {
 		expect(words(judge(context, 'data', 'b'))).toBe('restored fails');
 	});
 
-	it('conflicts over the same quantity in other letters', () => {
+	it('conflicts on an equal quantity in a different notation', () => {
 		const limits = (cpu: string, memory?: string): Parts => ({
 			apiVersion: 'v1',
 			kind: 'LimitRange',
@@ -102,7 +102,7 @@ describe('a server-side apply', () => {
 		expect(judge(context, 'spec', 'memory').upgrade.outcome).toBe('fails');
 	});
 
-	it('conflicts over stringData, which no live object shows, and not over the status', () => {
+	it('conflicts on stringData but not on status', () => {
 		const secret = (rest: Parts): Parts => ({apiVersion: 'v1', kind: 'Secret', ...rest});
 		const text = {'f:stringData': {'f:a': {}}};
 		expect(
@@ -137,7 +137,7 @@ describe('a server-side apply', () => {
 		expect(words(judge(withStatus, 'data', 'b'))).toBe('restored restored');
 	});
 
-	it('may fill an empty mapping of another writer, but not an empty selector', () => {
+	it("can fill another manager's empty mapping but not its empty selector", () => {
 		const policy = (spec: Parts): Parts => ({apiVersion: 'networking.k8s.io/v1', kind: 'NetworkPolicy', spec});
 		const held = (name: string): Holder => ['ops', 'Update', {'f:spec': {[`f:${name}`]: {}}}];
 		expect(
@@ -166,7 +166,7 @@ describe('a server-side apply', () => {
 		).toBe('fails fails');
 	});
 
-	it('writes what is held as one piece without what others put into it', () => {
+	it('drops additions by others from atomic maps and lists', () => {
 		const service = (selector: Parts): Parts => ({apiVersion: 'v1', kind: 'Service', spec: {selector}});
 		const piece: Holder = ['helm', 'Apply', {'f:spec': {'f:selector': {}}}];
 		expect(
@@ -208,7 +208,7 @@ describe('a server-side apply', () => {
 		).toBe('survives survives');
 	});
 
-	it('takes a null for a value where the field is held as one piece, and for nothing where it is held in parts', () => {
+	it('applies null to an atomic field but ignores it on a granular one', () => {
 		const gadget = (spec: Parts): Parts => ({apiVersion: 'example.test/v1', kind: 'Gadget', spec});
 		const verdict = (wanted: Parts, live: Parts, fields: Parts, force: boolean) =>
 			words(
@@ -229,7 +229,7 @@ describe('a server-side apply', () => {
 		expect(verdict({box: {a: null}}, {box: {a: 1}}, {'f:box': {'f:a': {}}}, false)).toBe('fails fails');
 	});
 
-	it('removes what Helm alone holds and does not want any more', () => {
+	it('removes a field that only Helm owns once it leaves the manifest', () => {
 		const extra = config({a: '1', b: '2', c: '3'});
 		const one = contextOf(stored, liveOf(extra, [holds('helm', 'Apply', 'a', 'b', 'c')]), server);
 		expect(judge(one, 'data', 'c').upgrade).toEqual({
@@ -254,7 +254,7 @@ describe('a server-side apply', () => {
 		).toEqual({outcome: 'survives', reason: 'Helm neither owns nor sets this field.'});
 	});
 
-	it("counts Helm's client-side claims as its own only once it takes them over", () => {
+	it("treats Helm's client-side fields as its own only after migrating them", () => {
 		const extra = liveOf(config({a: '1', b: '2', c: '3'}), [
 			holds('helm', 'Apply', 'a', 'b'),
 			holds('helm', 'Update', 'c'),
@@ -267,7 +267,7 @@ describe('a server-side apply', () => {
 		expect(words(judge(contextOf(stored, changed, server), 'data', 'a'))).toBe('fails restored');
 	});
 
-	it('is done by whoever writes the release', () => {
+	it("applies as the release's field manager", () => {
 		const live = liveOf(config({a: '9', b: '2'}), [holds('helm-controller', 'Apply', 'a', 'b')]);
 		expect(words(judge(contextOf(stored, live, {...server, releaseManager: 'helm-controller'}), 'data', 'a'))).toBe(
 			'restored restored',
@@ -277,7 +277,7 @@ describe('a server-side apply', () => {
 		);
 	});
 
-	it('cannot be judged where the live object was read without its writers', () => {
+	it('returns unknown when the live resource has no managedFields', () => {
 		const blind = contextOf(stored, config({a: '9', c: '3'}), server);
 		expect(judge(blind, 'data', 'a').upgrade).toEqual({
 			outcome: 'unknown',
@@ -288,10 +288,10 @@ describe('a server-side apply', () => {
 	});
 });
 
-describe('a write whose method is not known', () => {
+describe('unknown apply method', () => {
 	const live = liveOf(config({a: '9', c: '3'}), [holds('helm', 'Apply', 'b'), holds('kubectl-edit', 'Update', 'a')]);
 
-	it('is judged only where both methods agree', () => {
+	it('predicts an outcome only when both methods agree', () => {
 		const open = contextOf(stored, live, {method: null});
 		expect(judge(open, 'data', 'a').upgrade).toEqual({
 			outcome: 'unknown',
@@ -306,7 +306,7 @@ describe('a write whose method is not known', () => {
 		expect(words(judge(calm, 'data', 'c'))).toBe('survives survives');
 	});
 
-	it('knows of no rollback where there is no revision to go back to', () => {
+	it('returns unknown for a rollback without a target revision', () => {
 		const {rollback} = judge({...contextOf(stored, live), rollback: null}, 'data', 'a');
 		expect(rollback).toEqual({outcome: 'unknown', reason: 'There is no revision to roll back to.'});
 	});

@@ -2,7 +2,7 @@ import {describe, expect, it} from 'vitest';
 import {findGoType, findSchemaNode, hasSchemaField, readShapes} from '../../../source/drift/schema/lookup.ts';
 
 describe('findSchemaNode', () => {
-	it('goes through structs, lists and mappings', () => {
+	it('resolves paths through structs, lists and maps', () => {
 		expect(
 			findSchemaNode('apps', 'Deployment', [
 				'spec',
@@ -34,7 +34,7 @@ describe('findSchemaNode', () => {
 		});
 	});
 
-	it('goes through a schema in a schema', () => {
+	it('resolves nested CRD schemas', () => {
 		const schema = ['spec', 'versions', '[]', 'schema', 'openAPIV3Schema'];
 		expect(
 			findSchemaNode('apiextensions.k8s.io', 'CustomResourceDefinition', [
@@ -47,7 +47,7 @@ describe('findSchemaNode', () => {
 		).toMatchObject({type: 'JSONSchemaProps', field: 'required'});
 	});
 
-	it('knows nothing but the metadata of a custom resource', () => {
+	it('resolves only the metadata of a custom resource', () => {
 		expect(findSchemaNode('example.com', 'Widget', ['metadata', 'labels', 'a'])).toMatchObject({
 			part: 'entry',
 			type: 'ObjectMeta',
@@ -57,14 +57,14 @@ describe('findSchemaNode', () => {
 		expect(findSchemaNode('example.com', 'Deployment', ['spec', 'replicas'])).toBeNull();
 	});
 
-	it('knows nothing of the whole, of what is below a value, nor of a list by a key', () => {
+	it('returns null for an empty path, a child of a scalar and a key on a list', () => {
 		expect(findSchemaNode('apps', 'Deployment', [])).toBeNull();
 		expect(findSchemaNode('apps', 'Deployment', ['spec', 'replicas', 'a'])).toBeNull();
 		expect(findSchemaNode('apps', 'Deployment', ['spec', 'template', 'spec', 'containers', 'a'])).toBeNull();
 		expect(findSchemaNode('apps', 'ControllerRevision', ['data', 'spec'])).toBeNull();
 	});
 
-	it('takes a field that a type does not have for a plain one', () => {
+	it('treats an unknown field as a scalar', () => {
 		expect(findSchemaNode('apps', 'Deployment', ['spec', 'novelty'])).toEqual({
 			part: 'field',
 			type: 'DeploymentSpec',
@@ -75,7 +75,7 @@ describe('findSchemaNode', () => {
 		expect(hasSchemaField('DeploymentSpec', 'constructor')).toBe(false);
 	});
 
-	it('tells types of one name apart', () => {
+	it('distinguishes types with the same name in different API groups', () => {
 		expect(findSchemaNode('', 'Endpoints', ['subsets', '[]', 'ports', '[]', 'name'])).toMatchObject({
 			type: 'EndpointPort',
 			shape: {pointer: false},
@@ -91,7 +91,7 @@ describe('findSchemaNode', () => {
 });
 
 describe('findGoType', () => {
-	it('goes by group and kind', () => {
+	it('looks up a type by group and kind', () => {
 		expect(findGoType('apps', 'Deployment')).toBe('Deployment');
 		expect(findGoType('', 'Deployment')).toBeNull();
 		expect(findGoType('example.com', 'Service')).toBeNull();
@@ -99,7 +99,7 @@ describe('findGoType', () => {
 });
 
 describe('readShapes', () => {
-	it('reads every form', () => {
+	it('parses every field type notation', () => {
 		const shapes = readShapes(
 			'A a~ b* c.C d*D e[] f[]F g{} h{}:bytes i:quantity j*:quantity k:intOrString\nC x-y~ $ref*',
 		);

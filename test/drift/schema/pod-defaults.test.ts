@@ -14,6 +14,6 @@ it.each([
 	['web@sha256:0a', false],
 	['registry:5000/web@sha256:0a', false],
 	['web:1.0@sha256:0a', false],
-])('knows of %j whether it is the latest: %j', (image, latest) => {
+])('checks whether image %j uses the latest tag: %j', (image, latest) => {
 	expect(usesLatestTag(image)).toBe(latest);
 });

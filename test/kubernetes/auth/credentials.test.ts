@@ -13,7 +13,7 @@ type Asked = {
 	readonly at: (time: number) => void;
 };
 
-/** A kept credential whose source answers by hand. */
+/** Creates a cache whose fetches the test resolves manually. */
 const held = (): Asked => {
 	let time = 0;
 	let open: Array<(result: Result<Credential>) => void> = [];
@@ -41,8 +41,8 @@ const held = (): Asked => {
 	};
 };
 
-describe('a kept credential', () => {
-	it('is asked for once, by all who need it at the same time', async () => {
+describe('createCredentialCache', () => {
+	it('shares one fetch between concurrent callers', async () => {
 		const {kept, asked, answer} = held();
 		const both = Promise.all([kept.get(never), kept.get(never)]);
 		answer(ok(credential('one')));
@@ -51,7 +51,7 @@ describe('a kept credential', () => {
 		expect(asked).toHaveLength(1);
 	});
 
-	it('is asked for again when it has expired or was refused', async () => {
+	it('fetches again after the credential expires or is rejected', async () => {
 		const {kept, asked, answer, at} = held();
 		const first = kept.get(never);
 		answer(ok(credential('one', 100)));
@@ -69,7 +69,7 @@ describe('a kept credential', () => {
 		expect(asked).toHaveLength(3);
 	});
 
-	it('does not keep a failure', async () => {
+	it('does not cache a failure', async () => {
 		const {kept, answer} = held();
 		const first = kept.get(never);
 		answer(fail('unauthorized', 'no'));
@@ -79,7 +79,7 @@ describe('a kept credential', () => {
 		expect(await second).toEqual(ok(credential('two')));
 	});
 
-	it('leaves who gives up, and stops asking when all have', async () => {
+	it('aborts the fetch only after every caller has canceled', async () => {
 		const {kept, asked} = held();
 		const [one, other] = [new AbortController(), new AbortController()];
 		const first = kept.get(one.signal);

@@ -57,8 +57,8 @@ const failure = async (...parameters: Parameters<typeof ask>): Promise<string> =
 	return asked.ok ? 'a credential' : `${asked.problem.code}: ${asked.problem.message}`;
 };
 
-describe('a credential plugin', () => {
-	it('gives a token with its end, or a certificate with its key', async () => {
+describe('exec credential plugins', () => {
+	it('returns a token with its expiry, or a certificate with its key', async () => {
 		expect(await ask(`echo '${credential({token: 't', expirationTimestamp: '2026-11-02T04:00:00Z'})}'`)).toEqual({
 			ok: true,
 			value: {token: 't', certificate: null, expires: Date.parse('2026-11-02T04:00:00Z')},
@@ -69,7 +69,7 @@ describe('a credential plugin', () => {
 		});
 	});
 
-	it('gets its arguments, its variables over ours, and what the protocol promises; no input', async () => {
+	it('passes args, env overrides and KUBERNETES_EXEC_INFO, with empty stdin', async () => {
 		const seen = `${folder.path}/seen`;
 		await ask(
 			`{ echo "$@"; echo "$INHERITED $OWN"; echo "$KUBERNETES_EXEC_INFO"; cat; } > '${seen}'\necho '${credential({token: 't'})}'`,
@@ -91,7 +91,7 @@ describe('a credential plugin', () => {
 		]);
 	});
 
-	it('gets the cluster when it asks for it, with the authority of a file inside', async () => {
+	it('passes cluster details and the inlined CA with provideClusterInfo', async () => {
 		const seen = `${folder.path}/seen`;
 		await ask(`printf %s "$KUBERNETES_EXEC_INFO" > '${seen}'`, {
 			plugin: {provideClusterInfo: true},
@@ -124,25 +124,25 @@ describe('a credential plugin', () => {
 		['nothing', 'true', 'it printed nothing'],
 		['malformed output', 'echo {hello', 'its output is neither JSON nor YAML'],
 		['plain text', 'echo hello', 'its output is not an ExecCredential'],
-		['another kind', 'echo \'{"kind": "Secret"}\'', 'its output is not an ExecCredential'],
+		['the wrong kind', 'echo \'{"kind": "Secret"}\'', 'its output is not an ExecCredential'],
 		[
-			'another version',
+			'the wrong apiVersion',
 			`echo '${credential({token: 't'}, {apiVersion: 'client.authentication.k8s.io/v1beta1'})}'`,
 			`it returned apiVersion client.authentication.k8s.io/v1beta1, but the kubeconfig specifies ${version}`,
 		],
 		['no status', `echo '${credential(null)}'`, 'it printed neither a token nor a certificate'],
 		[
-			'a certificate alone',
+			'a certificate without a key',
 			`echo '${credential({clientCertificateData: 'c'})}'`,
 			'it printed a certificate or a key, not both',
 		],
-	])('that prints %s gives no credential', async (_name, lines, reason) => {
+	])('fails when the plugin prints %s', async (_name, lines, reason) => {
 		expect(await failure(lines)).toBe(
 			`unauthorized: The credential plugin ${folder.path}/plugin returned no credential: ${reason}.`,
 		);
 	});
 
-	it('that fails is quoted in full', async () => {
+	it('includes the full stderr of a failed plugin', async () => {
 		expect(await failure('echo "first" >&2; echo "Token is expired" >&2; exit 3')).toBe(
 			`unauthorized: The credential plugin ${folder.path}/plugin failed (exit code 3): first\nToken is expired`,
 		);
@@ -151,7 +151,7 @@ describe('a credential plugin', () => {
 		);
 	});
 
-	it("that is not installed is named, with the kubeconfig's own advice", async () => {
+	it('shows the installHint for a missing plugin', async () => {
 		expect(
 			await ask('', {plugin: {command: 'no-such-plugin', installHint: 'Install it from the portal.'}}),
 		).toMatchObject({
@@ -164,7 +164,7 @@ describe('a credential plugin', () => {
 		});
 	});
 
-	it('may print YAML', async () => {
+	it('accepts YAML output', async () => {
 		expect(
 			await ask(
 				`echo 'kind: ExecCredential\napiVersion: ${version}\nstatus:\n  token: t\n  expirationTimestamp: 2099-01-01T00:00:00Z'`,
@@ -180,7 +180,7 @@ describe('a credential plugin', () => {
 		expect(readFileSync(`${folder.path}/code`, 'utf8')).toBe('ABCD\n');
 	});
 
-	it('may leave a background child that keeps its output open', async () => {
+	it('does not wait for a background child that keeps stdout open', async () => {
 		expect(
 			await ask(`while [ -d '${folder.path}' ]; do sleep 0.1; done & echo '${credential({token: 't'})}'`),
 		).toMatchObject({value: {token: 't'}});
@@ -191,7 +191,7 @@ describe('a credential plugin', () => {
 		['IfAvailable', true],
 		['Always', true],
 		[null, true],
-	])('with interactiveMode %s in a terminal gets interactive=%s', async (interactiveMode, interactive) => {
+	])('maps interactiveMode %s to interactive=%s in a terminal', async (interactiveMode, interactive) => {
 		expect(
 			await failure('echo "$KUBERNETES_EXEC_INFO" >&2; exit 1', {
 				plugin: {interactiveMode},
@@ -200,7 +200,7 @@ describe('a credential plugin', () => {
 		).toContain(`"interactive":${interactive}`);
 	});
 
-	it('is terminated when the login is cancelled', async () => {
+	it('terminates the plugin when the login is canceled', async () => {
 		const stopped = `${folder.path}/stopped`;
 		const stop = new AbortController();
 		const lines = `trap "touch '${stopped}'; exit" TERM; echo waiting >&2; while :; do sleep 0.05; done`;
@@ -210,11 +210,11 @@ describe('a credential plugin', () => {
 		await expect.poll(() => existsSync(stopped), {timeout: 5000}).toBe(true);
 	});
 
-	it('that writes without an end is stopped', async () => {
+	it('stops a plugin that exceeds the output limit', async () => {
 		expect(await failure('yes')).toContain('printed more than 4 MiB');
 	});
 
-	it('is stopped when the person gives up', async () => {
+	it('returns an interrupted error when aborted immediately', async () => {
 		const stop = new AbortController();
 		const asking = failure('sleep 30', {signal: stop.signal});
 		stop.abort();
@@ -224,14 +224,14 @@ describe('a credential plugin', () => {
 	it.each([
 		['without a command', {command: null}, 'has no command'],
 		[
-			'of a version that kubectl no longer takes',
+			'with an unsupported apiVersion',
 			{apiVersion: 'client.authentication.k8s.io/v1alpha1'},
 			'is configured with apiVersion client.authentication.k8s.io/v1alpha1, which kubectl also rejects',
 		],
-		['without a version', {apiVersion: null}, 'is configured with no apiVersion'],
-		['that insists on a terminal', {interactiveMode: 'Always'}, 'needs a terminal'],
+		['without an apiVersion', {apiVersion: null}, 'is configured with no apiVersion'],
+		['that requires a terminal when there is none', {interactiveMode: 'Always'}, 'needs a terminal'],
 		['with an unknown interactiveMode', {interactiveMode: 'Sometimes'}, 'invalid interactiveMode'],
-	])('%s is a problem of the kubeconfig', async (_name, plugin, reason) => {
+	])('reports a kubeconfig error for a plugin %s', async (_name, plugin, reason) => {
 		const message = await failure('', {plugin});
 		expect(message).toMatch(/^kubeconfig-invalid: /v);
 		expect(message).toContain(reason);

@@ -77,7 +77,7 @@ describe('TLS', () => {
 		{ca: intermediate, ok: true},
 		{ca: leaf, ok: true},
 		{ca: issue({name: 'unrelated', authority: true}), ok: false},
-	])('with $ca.name as the CA connects: $ok', async ({ca, ok}) => {
+	])('verifies the server with $ca.name as the CA (trusted: $ok)', async ({ca, ok}) => {
 		expect(await list(await open(writeKubeconfig(await serve(), {ca})))).toMatchObject({ok});
 	});
 
@@ -117,15 +117,15 @@ describe('TLS', () => {
 	});
 });
 
-describe('the kubeconfig', () => {
-	it.each(['little', 'big'])('may be UTF-16, %s-endian', async order => {
+describe('kubeconfig loading', () => {
+	it.each(['little', 'big'])('reads a %s-endian UTF-16 kubeconfig', async order => {
 		const file = writeKubeconfig(await serve());
 		const bytes = Buffer.from(`\u{FEFF}${readFileSync(file, 'utf8')}`, 'utf16le');
 		writeFileSync(file, order === 'big' ? bytes.swap16() : bytes);
 		expect(await list(await open(file))).toMatchObject({ok: true});
 	});
 
-	it('may be a pipe, also for actions', async () => {
+	it('reads a kubeconfig from a pipe and passes it to Helm', async () => {
 		const server = await serve();
 		const pipe = `${folder.path}/pipe`;
 		await execa('mkfifo', [pipe]);
@@ -134,7 +134,7 @@ describe('the kubeconfig', () => {
 		expect(await kubeconfigOfHelm(session)).toMatchObject({clusters: [{cluster: {server: server.url}}]});
 	});
 
-	it('supplies a renewed token without a restart', async () => {
+	it('picks up a renewed token without a restart', async () => {
 		const server = await serve();
 		const session = await open(writeKubeconfig(server, {user: {token: 'expired'}}));
 		expect(await list(session)).toMatchObject({problem: {code: 'unauthorized'}});
@@ -143,7 +143,7 @@ describe('the kubeconfig', () => {
 		expect(await kubeconfigOfHelm(session)).toMatchObject({users: [{user: {token: 'good'}}]});
 	});
 
-	it.each(['server', 'CA file'])('is ignored, and blocks plans, once its %s is replaced', async part => {
+	it.each(['server', 'CA file'])('keeps the original connection and blocks plans when the %s changes', async part => {
 		const server = await serve();
 		const session = await open(writeKubeconfig(server, {user: {token: 'expired'}}));
 		writeKubeconfig(part === 'server' ? await serve() : server, {ca: part === 'server' ? root : leaf});
@@ -162,13 +162,13 @@ describe('the kubeconfig', () => {
 		});
 	});
 
-	it('blocks plans once its context is gone', async () => {
+	it('blocks plans when the context is removed', async () => {
 		const session = await open(writeKubeconfig(await serve()));
 		folder.write('config', '');
 		expect(await session.cluster!.identity(signal)).toMatchObject({problem: {code: 'kubeconfig-invalid'}});
 	});
 
-	it.each(['utf8', 'utf16le'] as const)('receives the OIDC tokens that Helm refreshed (%s)', async encoding => {
+	it.each(['utf8', 'utf16le'] as const)('saves OIDC tokens that Helm refreshed (%s)', async encoding => {
 		const idToken = `before.${Buffer.from('{"exp":9999999999}').toString('base64url')}.x`;
 		const file = writeKubeconfig(await serve(), {
 			user: {'auth-provider': {name: 'oidc', config: {'id-token': idToken, 'refresh-token': 'before-refresh'}}},
@@ -187,8 +187,8 @@ describe('the kubeconfig', () => {
 	});
 });
 
-describe('a session', () => {
-	it('impersonates in its requests, in Helm and in printed commands', async () => {
+describe('cluster session', () => {
+	it('applies impersonation to API requests, Helm and printed commands', async () => {
 		const server = await serve();
 		const session = await open(writeKubeconfig(server), {asUser: 'joan', asGroups: ['a', 'b']});
 		await list(session);
@@ -202,7 +202,7 @@ describe('a session', () => {
 		expect(await list(await open(writeKubeconfig(await serve()), {requestTimeout}))).toMatchObject({ok: true});
 	});
 
-	it('borrows the terminal once when several requests need a new login', async () => {
+	it('prompts once when several requests need a new login', async () => {
 		const setToken = (token: string): string =>
 			folder.write('credential', JSON.stringify({apiVersion, kind: 'ExecCredential', status: {token}}));
 		const session = await open(
@@ -233,14 +233,14 @@ describe('a session', () => {
 					'secrets is forbidden: User "a" cannot list resource "secrets" in API group "" at the cluster scope: run tsh login',
 			}),
 		],
-	])('quotes the server on %i %s', async (status, body) => {
+	])("includes the server's message for status %i with body %s", async (status, body) => {
 		const server = await serve({before: () => ({status, body})});
 		expect(await list(await open(writeKubeconfig(server)))).toMatchObject({
 			problem: {message: expect.stringContaining('run tsh login') as string},
 		});
 	});
 
-	it('lists records from a server that only sends whole objects', async () => {
+	it('lists records from a server without metadata-only responses', async () => {
 		const items = [
 			{
 				metadata: {namespace: 'shop', name: 'sh.helm.release.v1.web.v1', labels: {owner: 'helm'}},
@@ -266,12 +266,12 @@ describe.each([
 	'<html>',
 	'{"items":[],"groups":[],"resources":[]}',
 	'{"items":[null],"groups":7,"resources":"x"}',
-])('discovery that answers %j', body => {
+])('malformed discovery response %j', body => {
 	it.each([
 		['/api', {problem: {code: 'server-error'}}],
 		['/apis', {problem: {code: 'server-error'}}],
 		['/apis/apps/v1', {value: {unavailableGroups: ['apps/v1']}}],
-	])('at %s is unknown, not removed', async (broken, expected) => {
+	])('does not treat the APIs under %s as removed', async (broken, expected) => {
 		const server = await serve({
 			aggregated: false,
 			groups: {'apps/v1': [{kind: 'Deployment', plural: 'deployments', namespaced: true}]},

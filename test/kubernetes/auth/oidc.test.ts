@@ -11,7 +11,7 @@ import {temporaryFolder, type TemporaryFolder} from './temporary-folder.ts';
 const authority = issue({name: 'authority', authority: true});
 const serving = issue({name: 'issuer', issuer: authority, ips: ['127.0.0.1']});
 
-/** An unsigned token that ends so many seconds from now: only the API server checks signatures. */
+/** Builds a token that expires in `seconds`. It is unsigned because only the API server checks signatures. */
 const idToken = (seconds: number, subject = 'jane'): string =>
 	`${Buffer.from('{"alg":"none"}').toString('base64url')}.${Buffer.from(JSON.stringify({sub: subject, exp: Math.round(Date.now() / 1000) + seconds})).toString('base64url')}.signature`;
 
@@ -82,14 +82,14 @@ const providerOf = (text: string): AuthProvider => {
 const ask = async (provider: AuthProvider): ReturnType<typeof fetchOidcCredential> =>
 	fetchOidcCredential('jane', provider, {environment: {}, signal: new AbortController().signal});
 
-describe('an OpenID Connect user', () => {
-	it('shows the token of the kubeconfig while it holds', async () => {
+describe('OIDC authentication', () => {
+	it('uses the kubeconfig token while it is valid', async () => {
 		const token = idToken(600);
 		expect(await ask(providerOf(kubeconfig(token)))).toMatchObject({ok: true, value: {token}});
 		expect(requests).toEqual([]);
 	});
 
-	it('takes a token that kubectl has renewed since', async () => {
+	it('picks up a token that kubectl refreshed', async () => {
 		const provider = providerOf(kubeconfig(idToken(-600)));
 		const token = idToken(600);
 		writeFileSync(provider.file!, kubeconfig(token));
@@ -97,7 +97,7 @@ describe('an OpenID Connect user', () => {
 		expect(requests).toEqual([]);
 	});
 
-	it('renews an expired token and keeps the new ones in the kubeconfig, and nothing else changes there', async () => {
+	it('refreshes an expired token and changes only the tokens in the kubeconfig', async () => {
 		const [before, after] = [idToken(-600), idToken(600)];
 		reply = () => ({status: 200, body: {id_token: after, refresh_token: 'refresh-2'}});
 		const provider = providerOf(kubeconfig(before));
@@ -111,7 +111,7 @@ describe('an OpenID Connect user', () => {
 		expect(requests[0]!.authorization).toBeNull();
 	});
 
-	it('keeps the old refresh-token when the issuer gives no new one', async () => {
+	it('keeps the refresh token when the issuer does not rotate it', async () => {
 		const after = idToken(600);
 		reply = () => ({status: 200, body: {id_token: after}});
 		const provider = providerOf(kubeconfig(idToken(-600)));
@@ -119,7 +119,7 @@ describe('an OpenID Connect user', () => {
 		expect(readFileSync(provider.file!, 'utf8')).toBe(kubeconfig(after));
 	});
 
-	it('proves a client secret in the header, and in the form where the issuer wants it there', async () => {
+	it('sends the client secret as basic auth, then falls back to the form body', async () => {
 		reply = ({authorization}) =>
 			authorization === null
 				? {status: 200, body: {id_token: idToken(600)}}
@@ -131,7 +131,7 @@ describe('an OpenID Connect user', () => {
 		expect(requests[1]!.form.get('client_secret')).toBe('s3:cret');
 	});
 
-	it('leaves the kubeconfig alone while somebody else writes it', async () => {
+	it('does not write a locked kubeconfig', async () => {
 		const after = idToken(600);
 		reply = () => ({status: 200, body: {id_token: after}});
 		const text = kubeconfig(idToken(-600));
@@ -151,19 +151,19 @@ describe('an OpenID Connect user', () => {
 
 	it.each([
 		[
-			'the issuer refuses',
+			'the issuer rejects the refresh token',
 			{status: 400, body: {error: 'invalid_grant'}},
 			/Cannot refresh the OIDC token for user jane: the issuer https:\S+ rejected the request \(invalid_grant\)\.$/v,
 		],
-		['the issuer gives no id-token', {status: 200, body: {}}, /returned no id-token\.$/v],
-	])('is unauthorized when %s', async (_name, answer, message) => {
+		['the issuer returns no id-token', {status: 200, body: {}}, /returned no id-token\.$/v],
+	])('reports an authentication error when %s', async (_name, answer, message) => {
 		reply = () => answer;
 		const asked = await ask(providerOf(kubeconfig(idToken(-600))));
 		expect(asked).toMatchObject({ok: false, problem: {code: 'unauthorized'}});
 		expect(asked.ok ? '' : asked.problem.message).toMatch(message);
 	});
 
-	it('is unauthorized when nothing can renew the token, or the new one could not be kept', async () => {
+	it('fails without a refresh token or a kubeconfig to save the new one in', async () => {
 		const bare = providerOf(kubeconfig(idToken(-600)).replace(/^ *refresh-token.*\n/mv, ''));
 		expect(await ask(bare)).toMatchObject({
 			ok: false,
@@ -178,7 +178,7 @@ describe('an OpenID Connect user', () => {
 		expect(requests).toEqual([]);
 	});
 
-	it('says that the OIDC issuer cannot be reached', async () => {
+	it('reports an unreachable issuer', async () => {
 		await server[Symbol.asyncDispose]();
 		const provider = providerOf(kubeconfig(idToken(-600)));
 		expect(await ask(provider)).toMatchObject({

@@ -2,17 +2,16 @@ import {chmodSync, mkdirSync, mkdtempSync, rmSync, writeFileSync} from 'node:fs'
 import {tmpdir} from 'node:os';
 import path from 'node:path';
 
-/** A folder of a test's own. */
 export type TemporaryFolder = {
 	readonly path: string;
-	/** Writes a file, with the folders above it, and gives its path. */
+	/** Writes a file, creating parent directories, and returns its path. */
 	readonly write: (name: string, content: string) => string;
-	/** Writes a shell script that can be started, and gives its path. */
+	/** Writes an executable shell script and returns its path. */
 	readonly script: (name: string, lines: string) => string;
 	readonly remove: () => void;
 };
 
-/** Makes an empty folder below the system's own. The caller removes it. */
+/** Creates an empty temporary directory. The caller must remove it. */
 export const temporaryFolder = (): TemporaryFolder => {
 	const root = mkdtempSync(path.join(tmpdir(), 'helm-triage-'));
 	const write = (name: string, content: string): string => {

@@ -1,4 +1,4 @@
-/** Certificates made while the tests run: nothing that looks like a key is kept in the repository. */
+/** Generates certificates at test time so that no private key is committed. */
 import {Buffer} from 'node:buffer';
 import {generateKeyPairSync, randomBytes, sign, type KeyObject} from 'node:crypto';
 
@@ -39,20 +39,20 @@ const pem = (bytes: Buffer): string =>
 
 type Wanted = {
 	readonly name: string;
-	/** Null for one that signs itself. */
+	/** Null for a self-signed certificate. */
 	readonly issuer: Issued | null;
 	readonly authority: boolean;
 	/** DNS names and IPv4 addresses. */
 	readonly dns: readonly string[];
 	readonly ips: readonly string[];
-	/** Hours from now. */
+	/** The validity period, in hours from now. */
 	readonly from: number;
 	readonly to: number;
 };
 
 const hour = 3_600_000;
 
-/** Issues an X.509 v3 certificate on a fresh P-256 key (RFC 5280, in just the parts that TLS looks at). */
+/** Issues a minimal X.509 v3 certificate (RFC 5280) with a new P-256 key. */
 export const issue = (wanted: Partial<Wanted> & Pick<Wanted, 'name'>): Issued => {
 	const {name, issuer, authority, dns, ips, from, to}: Wanted = {
 		issuer: null,

@@ -41,8 +41,8 @@ const busy = (
 	headers: Record<string, string> = {},
 ): {status: number; body: string; headers: Record<string, string>} => ({status, body: '{}', headers});
 
-describe('an answer', () => {
-	it("carries status, type, text and the server's time", async () => {
+describe('requests', () => {
+	it('returns the status, content type, body and server time', async () => {
 		const server = await serve({now: () => Date.parse('2026-11-02T04:00:00Z')});
 		const answer = await get(connected(server.url), '/api/v1/namespaces/kube-system');
 		expect(answer).toMatchObject({
@@ -55,12 +55,12 @@ describe('an answer', () => {
 		});
 	});
 
-	it('is a value whatever its status', async () => {
+	it('returns HTTP error statuses as responses', async () => {
 		const server = await serve({tokens: {}});
 		expect(await get(connected(server.url))).toMatchObject({ok: true, value: {status: 401}});
 	});
 
-	it('is unpacked when the server packed it, and asked for plain where the kubeconfig says so', async () => {
+	it('uses gzip unless the kubeconfig disables compression', async () => {
 		const server = await serve();
 		for (let index = 0; index < 40; index += 1) {
 			server.put({kind: 'Secret', metadata: {namespace: 'a', name: `s${index}`}, data: {x: 'ä'.repeat(4000)}});
@@ -78,7 +78,7 @@ describe('an answer', () => {
 		expect(server.requests[1]!.headers['accept-encoding']).toBeUndefined();
 	});
 
-	it('comes over one connection that stays open', async () => {
+	it('reuses a keep-alive connection', async () => {
 		const server = await serve();
 		const connection = connected(server.url);
 		await get(connection);
@@ -87,7 +87,7 @@ describe('an answer', () => {
 		expect(server.connections()).toBe(1);
 	});
 
-	it('piles nothing up on a connection that stays open', async () => {
+	it('does not leak listeners across sequential requests', async () => {
 		const warnings: Error[] = [];
 		const heard = (warning: Error): void => {
 			warnings.push(warning);
@@ -104,7 +104,7 @@ describe('an answer', () => {
 		expect(warnings).toEqual([]);
 	});
 
-	it('piles nothing up on connections that waiting requests share', async () => {
+	it('does not leak listeners across queued requests', async () => {
 		const warnings: string[] = [];
 		const listen = ({message}: Error): void => {
 			warnings.push(message);
@@ -117,27 +117,27 @@ describe('an answer', () => {
 		const server = await serve();
 		const connection = connected(server.url);
 		await Promise.all(Array.from({length: 300}, async () => get(connection)));
-		// Node says it one turn later.
+		// Node emits the warning on a later tick.
 		await new Promise<void>(resolve => {
 			setImmediate(resolve);
 		});
 		expect(warnings).toEqual([]);
 	});
 
-	it('comes over a dozen connections at most', async () => {
+	it('opens at most 12 connections', async () => {
 		const server = await serve();
 		const connection = connected(server.url);
 		await Promise.all(Array.from({length: 40}, async () => get(connection)));
 		expect(server.connections()).toBe(12);
 	});
 
-	it("is found below the server's own path", async () => {
+	it('keeps the base path of the server URL', async () => {
 		const server = await serve();
 		await get(connected(`${server.url}/k8s/clusters/c-1`));
 		expect(server.requests[0]!.url).toBe('/k8s/clusters/c-1/api/v1/secrets');
 	});
 
-	it('leaves a trace without headers and bodies', async () => {
+	it('traces requests without headers or bodies', async () => {
 		const server = await serve();
 		const traced: RequestTrace[] = [];
 		const options = {
@@ -158,8 +158,8 @@ describe('an answer', () => {
 	});
 });
 
-describe('what a request says of us', () => {
-	it('acts as another user, with groups, uid and extra fields', async () => {
+describe('request headers', () => {
+	it('impersonates a user with groups, uid and extra fields', async () => {
 		const server = await serve();
 		await get(
 			connected(server.url, {
@@ -182,15 +182,15 @@ describe('what a request says of us', () => {
 		});
 	});
 
-	it('sends no credentials over plain HTTP, as client-go', async () => {
+	it('sends no credentials over plain HTTP, like client-go', async () => {
 		const server = await serve();
 		await get(connected(server.url, {user: {token: 'secret', username: 'jane', password: 'secret'}}));
 		expect(server.requests[0]!.headers.authorization).toBeUndefined();
 	});
 });
 
-describe('a busy server', () => {
-	it.each([429, 502, 503, 504])('is asked again after %i', async status => {
+describe('retries', () => {
+	it.each([429, 502, 503, 504])('retries status %i with backoff', async status => {
 		const server = await serve({before: (_request, index) => (index < 2 ? busy(status) : null)});
 		const waits: number[] = [];
 		const answer = await get(
@@ -206,7 +206,7 @@ describe('a busy server', () => {
 		expect(waits).toEqual([250, 500]);
 	});
 
-	it('is given the time that it asks for, up to ten seconds', async () => {
+	it('honors Retry-After up to ten seconds', async () => {
 		const server = await serve({
 			before: (_request, index) => (index < 2 ? busy(500, {'retry-after': index === 0 ? '3' : '86400'}) : null),
 		});
@@ -223,25 +223,25 @@ describe('a busy server', () => {
 		expect(waits).toEqual([3000, 10_000]);
 	});
 
-	it('is retried ten times on 429 with Retry-After', async () => {
+	it('retries ten times on 429 with Retry-After', async () => {
 		const server = await serve({before: () => busy(429, {'retry-after': '1'})});
 		expect(await get(connected(server.url))).toMatchObject({value: {status: 429}});
 		expect(server.requests).toHaveLength(11);
 	});
 
-	it('has the last word after four tries', async () => {
+	it('returns the last response after four attempts', async () => {
 		const server = await serve({before: () => busy(503)});
 		expect(await get(connected(server.url))).toMatchObject({ok: true, value: {status: 503}});
 		expect(server.requests).toHaveLength(4);
 	});
 
-	it('is not asked again after an error of its own', async () => {
+	it('does not retry a 500 without Retry-After', async () => {
 		const server = await serve({before: () => busy(500)});
 		await get(connected(server.url));
 		expect(server.requests).toHaveLength(1);
 	});
 
-	it('is left alone by a person who gives up while waiting', async () => {
+	it('stops waiting for a retry when aborted', async () => {
 		const server = await serve({before: () => busy(503, {'retry-after': '60'})});
 		const stop = new AbortController();
 		const asking = get(connected(server.url, {options: {sleep: null}}), '/api', stop.signal);
@@ -251,8 +251,8 @@ describe('a busy server', () => {
 	});
 });
 
-describe('a server that is not there', () => {
-	/** A server of raw bytes: answers what `talk` writes. */
+describe('network errors', () => {
+	/** Starts a raw TCP server and returns its URL. */
 	const raw = async (talk: (socket: net.Socket) => void): Promise<string> => {
 		const sockets = new Set<net.Socket>();
 		const server = net.createServer(socket => {
@@ -273,7 +273,7 @@ describe('a server that is not there', () => {
 		return `http://127.0.0.1:${(server.address() as AddressInfo).port}`;
 	};
 
-	it('is named with its address', async () => {
+	it('includes the server URL when the connection is refused', async () => {
 		const server = await startApiServer();
 		await server.close();
 		expect(await get(connected(server.url))).toMatchObject({
@@ -285,14 +285,14 @@ describe('a server that is not there', () => {
 		});
 	});
 
-	it('is named when its name is not known', async () => {
+	it('reports an unresolvable host as unreachable', async () => {
 		expect(await get(connected('https://no-such-host.invalid'))).toMatchObject({
 			ok: false,
 			problem: {code: 'unreachable'},
 		});
 	});
 
-	it('is given up after a time without a byte', async () => {
+	it('times out when the server sends nothing', async () => {
 		const url = await raw(() => undefined);
 		expect(await get(connected(url, {options: {requestTimeout: 40}}))).toMatchObject({
 			ok: false,
@@ -300,7 +300,7 @@ describe('a server that is not there', () => {
 		});
 	});
 
-	it('is given up when it falls silent in the middle', async () => {
+	it('times out when the response stalls', async () => {
 		const url = await raw(socket => {
 			socket.write('HTTP/1.1 200 OK\r\ncontent-length: 100\r\n\r\n{');
 		});
@@ -310,7 +310,7 @@ describe('a server that is not there', () => {
 		});
 	});
 
-	it('may be slow as long as bytes come', async () => {
+	it('keeps reading a slow response while data arrives', async () => {
 		const url = await raw(socket => {
 			socket.write('HTTP/1.1 200 OK\r\ncontent-length: 10\r\n\r\n');
 			let sent = 0;
@@ -328,7 +328,7 @@ describe('a server that is not there', () => {
 		});
 	});
 
-	it('is left at once by a person who gives up', async () => {
+	it('stops a pending request when aborted', async () => {
 		const stop = new AbortController();
 		const url = await raw(() => {
 			stop.abort();
@@ -339,7 +339,7 @@ describe('a server that is not there', () => {
 		});
 	});
 
-	it('is named when it cuts the connection or speaks something else', async () => {
+	it('reports resets, non-HTTP responses and invalid gzip as unreachable', async () => {
 		const cut = await raw(socket => {
 			socket.once('data', () => {
 				socket.destroy();
@@ -378,7 +378,7 @@ describe('a server that is not there', () => {
 		expect(await get(connected(url))).toMatchObject({value: {text: '{}'}});
 	});
 
-	it('is asked anew when it closed an idle connection meanwhile', async () => {
+	it('retries when the server closed an idle connection', async () => {
 		let requests = 0;
 		const url = await raw(socket => {
 			socket.on('data', () => {
@@ -397,7 +397,7 @@ describe('a server that is not there', () => {
 	});
 });
 
-describe('credentials that cannot be used', () => {
+describe('invalid credentials', () => {
 	let url: string;
 
 	beforeEach(async () => {
@@ -407,7 +407,7 @@ describe('credentials that cannot be used', () => {
 
 	it.each([
 		[
-			'a missing authority',
+			'a missing CA file',
 			{caFile: '/missing/ca.crt'},
 			{},
 			'Cannot read /missing/ca.crt, referenced by the kubeconfig: it does not exist.',
@@ -425,25 +425,25 @@ describe('credentials that cannot be used', () => {
 			'Cannot read the token file /missing/token: it does not exist.',
 		],
 		[
-			'a certificate that is none',
+			'a malformed certificate',
 			{},
 			{certData: 'bm9uZQ==', keyData: 'bm9uZQ=='},
 			/The credentials for https:\/\/127\.0\.0\.1:\d+ cannot be used: a certificate or key cannot be read/v,
 		],
 		['a token with a line break', {}, {token: 'a\nb'}, /the token contains an invalid character/v],
-	])('are a problem of the kubeconfig: %s', async (_name, cluster, user, message) => {
+	])('reports a kubeconfig error for %s', async (_name, cluster, user, message) => {
 		const answer = await get(connected(url, {cluster, user}));
 		expect(answer).toMatchObject({ok: false, problem: {code: 'kubeconfig-invalid'}});
 		expect(answer.ok ? '' : answer.problem.message).toMatch(message);
 	});
 
-	it('are refused before anything is asked when only an older kubectl could use them', () => {
+	it('rejects the removed gcp auth-provider before connecting', () => {
 		expect(() => reach(url, {user: {authProvider: {name: 'gcp', config: {}, file: null}}})).toThrow(
 			/uses the auth-provider "gcp", which kubectl and Helm no longer support/v,
 		);
 	});
 
-	it('are unauthorized when the token file is empty', async () => {
+	it('reports an authentication error for an empty token file', async () => {
 		const folder = temporaryFolder();
 		ends.push(folder.remove);
 		expect(await get(connected(url, {user: {tokenFile: folder.write('token', '\n')}}))).toMatchObject({
@@ -454,7 +454,7 @@ describe('credentials that cannot be used', () => {
 });
 
 describe('redirects', () => {
-	it('are followed on the same server, also out of its base path', async () => {
+	it('follows a same-origin redirect, even outside the base path', async () => {
 		const server = await serve({
 			before: (_request, index) => (index === 0 ? busy(302, {location: '/api/v1/secrets?limit=1'}) : null),
 		});
@@ -462,20 +462,20 @@ describe('redirects', () => {
 		expect(server.requests.map(({url}) => url)).toEqual(['/old/api/v1/secrets', '/api/v1/secrets?limit=1']);
 	});
 
-	it('are not followed to another server', async () => {
+	it('does not follow a redirect to another server', async () => {
 		const other = await serve();
 		const server = await serve({before: () => busy(307, {location: `${other.url}/api`})});
 		expect(await get(connected(server.url))).toMatchObject({value: {status: 307}});
 		expect(other.requests).toEqual([]);
 	});
 
-	it('stop after ten', async () => {
+	it('stops after ten redirects', async () => {
 		const server = await serve({before: () => busy(307, {location: '/loop'})});
 		expect(await get(connected(server.url))).toMatchObject({value: {status: 307}});
 		expect(server.requests).toHaveLength(11);
 	});
 
-	it('never turn a dry run into a write', async () => {
+	it('does not follow a redirect that drops dryRun', async () => {
 		const server = await serve({
 			before: (_request, index) => busy(307, {location: index === 0 ? '/b?dryRun=All' : '/c'}),
 		});

@@ -62,8 +62,8 @@ const status = async (connection: Connection): Promise<unknown> => {
 const messageOf = (answer: Result<unknown>): string =>
 	answer.ok ? '' : `${answer.problem.code}: ${answer.problem.message}`;
 
-describe('through an HTTP proxy', () => {
-	it('a tunnel leads to an HTTPS server, with authority and client certificate, and stays open', async () => {
+describe('HTTP proxy', () => {
+	it('tunnels mutual TLS over one reused CONNECT tunnel', async () => {
 		const proxy = await started(startHttpProxy());
 		const connection = connected(secure.url, {caData, proxyUrl: `http://${proxy.host}`}, certificate);
 		expect(await status(connection)).toBe(200);
@@ -71,7 +71,7 @@ describe('through an HTTP proxy', () => {
 		expect(proxy.asked).toEqual([`CONNECT 127.0.0.1:${secure.port}`]);
 	});
 
-	it("the server's certificate is checked all the same", async () => {
+	it('verifies the server certificate through the tunnel', async () => {
 		const proxy = await started(startHttpProxy());
 		expect(
 			await status(
@@ -97,13 +97,13 @@ describe('through an HTTP proxy', () => {
 		).toBe(200);
 	});
 
-	it('a plain server is asked for by its whole address', async () => {
+	it('sends an absolute URL for a plain HTTP server', async () => {
 		const proxy = await started(startHttpProxy());
 		expect(await status(connected(plain.url, {proxyUrl: `http://${proxy.host}`}))).toBe(200);
 		expect(proxy.asked).toEqual([`GET ${plain.url}/api`]);
 	});
 
-	it("name and password of the proxy's address are given, and never shown", async () => {
+	it('sends proxy credentials and keeps them out of errors', async () => {
 		const proxy = await started(startHttpProxy({credentials: 'jane:s3cret'}));
 		expect(
 			await status(connected(secure.url, {caData, proxyUrl: `http://jane:s3cret@${proxy.host}`}, certificate)),
@@ -115,14 +115,14 @@ describe('through an HTTP proxy', () => {
 		);
 	});
 
-	it("a refusal is the proxy's own", async () => {
+	it('attributes a rejected CONNECT to the proxy', async () => {
 		const proxy = await started(startHttpProxy({refusal: 403}));
 		expect(await status(connected(secure.url, {caData, proxyUrl: `http://${proxy.host}`}))).toBe(
 			`unreachable: Cannot reach the cluster at ${secure.url}: the proxy http://${proxy.host} returned status 403.`,
 		);
 	});
 
-	it('a silent proxy is given up, and left at once by a person who gives up', async () => {
+	it('times out or aborts when the proxy does not respond', async () => {
 		const proxy = await started(startHttpProxy({silent: true}));
 		expect(
 			await status(connected(secure.url, {caData, proxyUrl: `http://${proxy.host}`}, {}, {requestTimeout: 50})),
@@ -134,7 +134,7 @@ describe('through an HTTP proxy', () => {
 		expect(messageOf(await asking)).toContain('interrupted: ');
 	});
 
-	it('a proxy that is not there is named', async () => {
+	it('names an unreachable proxy', async () => {
 		const proxy = await startHttpProxy();
 		proxy.close();
 		expect(await status(connected(secure.url, {caData, proxyUrl: `http://${proxy.host}`}))).toBe(
@@ -143,8 +143,8 @@ describe('through an HTTP proxy', () => {
 	});
 });
 
-describe('through a SOCKS proxy', () => {
-	it('a server is reached over a connection that stays open, by its name where it has one', async () => {
+describe('SOCKS proxy', () => {
+	it('reuses the connection and lets the proxy resolve host names', async () => {
 		const proxy = await started(startSocksProxy());
 		const connection = connected(secure.url, {caData, proxyUrl: `socks5://${proxy.host}`}, certificate);
 		expect(await status(connection)).toBe(200);
@@ -161,14 +161,14 @@ describe('through a SOCKS proxy', () => {
 		expect(proxy.asked).toEqual([`address 127.0.0.1:${secure.port}`, `name kubernetes.test:${secure.port}`]);
 	});
 
-	it('a plain server is reached too', async () => {
+	it('reaches a plain HTTP server', async () => {
 		const proxy = await started(startSocksProxy());
 		expect(await status(connected(plain.url, {proxyUrl: `socks5://${proxy.host}`}))).toBe(200);
 	});
 });
 
-describe("through the environment's proxy", () => {
-	it('a server that is not exempt is reached', async () => {
+describe('HTTPS_PROXY', () => {
+	it('proxies remote hosts but not loopback addresses', async () => {
 		const proxy = await started(startSocksProxy());
 		const environment = {HTTPS_PROXY: `socks5://${proxy.host}`};
 		expect(

@@ -1,11 +1,11 @@
-/** Small proxies on loopback ports, that note what they are asked for. */
+/** Loopback proxies that record their requests. */
 import http, {type IncomingMessage} from 'node:http';
 import https from 'node:https';
 import net, {type AddressInfo, type Socket} from 'node:net';
 
 export type TestProxy = {
 	readonly host: string;
-	/** What was asked for, as `CONNECT 127.0.0.1:6443` or `GET http://…`. */
+	/** The requests received, such as `CONNECT 127.0.0.1:6443` or `GET http://…`. */
 	readonly asked: readonly string[];
 	readonly close: () => void;
 };
@@ -50,7 +50,7 @@ type ProxyWays = {
 	readonly tls?: https.ServerOptions;
 };
 
-/** An HTTP proxy: tunnels by CONNECT, and plain requests for whole addresses. `refusal` is a status it answers tunnels with; `credentials` what it wants. */
+/** Starts an HTTP proxy. `refusal` is a status to reject CONNECT with; `credentials` requires basic auth. */
 export const startHttpProxy = async ({
 	refusal = null,
 	credentials = null,
@@ -103,7 +103,7 @@ export const startHttpProxy = async ({
 	return listen(server, asked, sockets);
 };
 
-/** A SOCKS5 proxy without sign-in (RFC 1928), for names and IPv4 addresses. All names lead to the loopback address. */
+/** Starts an unauthenticated SOCKS5 proxy (RFC 1928) that resolves every host to the loopback address. */
 export const startSocksProxy = async (): Promise<TestProxy> => {
 	const asked: string[] = [];
 	const sockets = new Set<Socket>();

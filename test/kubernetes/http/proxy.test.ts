@@ -8,8 +8,8 @@ const chosen = (server: string, environment: Record<string, string>, proxyUrl: s
 
 const overHttp = (host: string): string => `http://${host}`;
 
-describe('which proxy counts', () => {
-	it('takes the one of the scheme, upper case first, a bare host too', () => {
+describe('chooseProxy', () => {
+	it('selects the variable by scheme, prefers upper case and accepts a bare host', () => {
 		const environment = {
 			HTTPS_PROXY: overHttp('secure.test:1'),
 			https_proxy: 'https://lower.test',
@@ -21,13 +21,13 @@ describe('which proxy counts', () => {
 		expect(chosen('https://api.test', {})).toBeNull();
 	});
 
-	it('lets proxy-url stand above environment and exemptions', () => {
+	it('prefers proxy-url over HTTPS_PROXY and NO_PROXY', () => {
 		expect(
 			chosen('https://api.test', {HTTPS_PROXY: 'https://other.test', NO_PROXY: '*'}, 'https://named.test'),
 		).toBe('https://named.test/');
 	});
 
-	it.each(['localhost', '127.0.0.1', '127.5.5.5', '[::1]'])('never asks a proxy for %s', host => {
+	it.each(['localhost', '127.0.0.1', '127.5.5.5', '[::1]'])('never proxies %s', host => {
 		expect(chosen(`https://${host}:6443`, {HTTPS_PROXY: 'https://proxy.test'})).toBeNull();
 	});
 
@@ -51,13 +51,13 @@ describe('which proxy counts', () => {
 		['10.1.2.3', '.2.3', false],
 		['api.example.com', '', false],
 		['api.example.com', '10.0.0.0/99', false],
-	])('%s with NO_PROXY=%s is exempt: %s', (host, exempt, direct) => {
+	])('matches %s against NO_PROXY=%s (bypassed: %s)', (host, exempt, direct) => {
 		expect(chosen(`https://${host}`, {HTTPS_PROXY: 'https://proxy.test', NO_PROXY: exempt})).toBe(
 			direct ? null : 'https://proxy.test/',
 		);
 	});
 
-	it('refuses what is no proxy', () => {
+	it('rejects an invalid proxy URL', () => {
 		expect(chosen('https://api.test', {}, 'ftp://proxy.test')).toBe('kubeconfig-invalid');
 		expect(chosen('https://api.test', {}, 'nonsense')).toBe('kubeconfig-invalid');
 		expect(chosen('https://api.test', {HTTPS_PROXY: 'gopher://proxy.test'})).toBe('kubeconfig-invalid');

@@ -41,12 +41,12 @@ afterAll(() => {
 	folder.remove();
 });
 
-describe('the connection, bundled without what it does not use', () => {
-	it('is small', () => {
+describe('bundled Kubernetes client', () => {
+	it('stays under 250 kB', () => {
 		expect(bytes).toBeLessThan(250_000);
 	});
 
-	it('reaches a server with authority, certificate and token, directly and through a SOCKS proxy', async () => {
+	it('connects with a CA, client certificate and token, directly and through a SOCKS proxy', async () => {
 		const authority = issue({name: 'authority', authority: true});
 		const serving = issue({name: 'server', issuer: authority, ips: ['127.0.0.1']});
 		const client = issue({name: 'jane', issuer: authority});

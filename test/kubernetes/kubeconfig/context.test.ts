@@ -63,8 +63,8 @@ const place = (
 	return resolved.value;
 };
 
-describe('which kubeconfig counts', () => {
-	it('takes --kubeconfig alone, whatever KUBECONFIG says', () => {
+describe('kubeconfig selection', () => {
+	it('ignores KUBECONFIG when --kubeconfig is set', () => {
 		expect(place({kubeconfig: two}, {KUBECONFIG: one})).toMatchObject({
 			context: 'two',
 			server: 'https://two.test',
@@ -73,7 +73,7 @@ describe('which kubeconfig counts', () => {
 		});
 	});
 
-	it('joins the files of KUBECONFIG, the first winning, and skips one that is missing', () => {
+	it('merges KUBECONFIG files with the first taking priority and skips missing ones', () => {
 		const shadow = folder.write('shadow', kubeconfig('two', 'https://shadow.test'));
 		const joined = place(
 			{context: 'two'},
@@ -91,7 +91,7 @@ describe('which kubeconfig counts', () => {
 		expect(resolveKubeconfigSource(null, {USERPROFILE: folder.path}, 'linux').paths).toEqual([]);
 	});
 
-	it('falls back to the one in the home folder', () => {
+	it('falls back to ~/.kube/config', () => {
 		folder.write('.kube/config', kubeconfig('home', 'https://home.test'));
 		expect(place({}, {HOME: folder.path}).context).toBe('home');
 		expect(place({}, {HOME: folder.path, KUBECONFIG: ''}).context).toBe('home');
@@ -111,7 +111,7 @@ describe('which kubeconfig counts', () => {
 			'No cluster is configured: KUBECONFIG points to /missing/a, /missing/b, which do not exist, and no in-cluster service account was found.',
 		],
 		[
-			'the home folder',
+			'HOME',
 			{},
 			{HOME: '/missing'},
 			'No cluster is configured: /missing/.kube/config does not exist, KUBECONFIG is not set, and no in-cluster service account was found.',
@@ -122,11 +122,11 @@ describe('which kubeconfig counts', () => {
 			{},
 			'No cluster is configured: KUBECONFIG and HOME are not set, and no in-cluster service account was found.',
 		],
-	])('says where it looked when %s leads nowhere', (_name, flags, environment, message) => {
+	])('explains a missing kubeconfig when %s is set', (_name, flags, environment, message) => {
 		expect(resolve(flags, environment)).toMatchObject({ok: false, problem: {code: 'kubeconfig-invalid', message}});
 	});
 
-	it('resolves paths in a kubeconfig against its folder, plugins named by a path too', () => {
+	it('resolves relative file and plugin paths against the kubeconfig directory', () => {
 		const file = folder.write(
 			'deep/config',
 			`
@@ -154,12 +154,12 @@ current-context: x
 	});
 
 	it.each([
-		['no YAML', 'clusters: [', /invalid YAML: .* \(line 1\)/v],
-		['another kind of object', 'kind: Secret', /expected kind Config, found Secret/v],
+		['invalid YAML', 'clusters: [', /invalid YAML: .* \(line 1\)/v],
+		['the wrong kind', 'kind: Secret', /expected kind Config, found Secret/v],
 		['a list', '- a', /expected a YAML mapping/v],
-		['a name that stands twice', 'users: [{name: a}, {name: a}]', /duplicate name "a" in users/v],
-		['clusters that are no list', 'clusters: {a: b}', /"clusters" must be a list/v],
-	])('refuses %s with the file and the reason', (_name, text, reason) => {
+		['a duplicate name', 'users: [{name: a}, {name: a}]', /duplicate name "a" in users/v],
+		['a non-list clusters field', 'clusters: {a: b}', /"clusters" must be a list/v],
+	])('rejects %s and names the file and reason', (_name, text, reason) => {
 		const file = folder.write('bad', text);
 		const resolved = resolve({}, {KUBECONFIG: file});
 		expect(resolved).toMatchObject({ok: false, problem: {code: 'kubeconfig-invalid'}});
@@ -168,15 +168,15 @@ current-context: x
 	});
 });
 
-describe('which context counts', () => {
-	it('takes --context before HELM_KUBECONTEXT before the current one', () => {
+describe('context selection', () => {
+	it('prefers --context, then HELM_KUBECONTEXT, then current-context', () => {
 		const environment = {KUBECONFIG: `${one}${path.delimiter}${two}`};
 		expect(place({context: 'two'}, {...environment, HELM_KUBECONTEXT: 'one'}).context).toBe('two');
 		expect(place({}, {...environment, HELM_KUBECONTEXT: 'two'}).context).toBe('two');
 		expect(place({}, {...environment, HELM_KUBECONTEXT: ''}).context).toBe('one');
 	});
 
-	it('names the contexts that there are when the chosen one is not among them', () => {
+	it('lists the available contexts when the requested one is missing', () => {
 		expect(resolve({context: 'three'}, {KUBECONFIG: `${one}${path.delimiter}${two}`})).toMatchObject({
 			ok: false,
 			problem: {
@@ -193,18 +193,14 @@ describe('which context counts', () => {
 			'contexts: [{name: a, context: {}}]',
 			'No context is selected: FILE has no current-context.',
 		],
+		['an undefined current-context', 'current-context: b', 'The kubeconfig\'s current-context "b" does not exist.'],
 		[
-			'a current-context that is not there',
-			'current-context: b',
-			'The kubeconfig\'s current-context "b" does not exist.',
-		],
-		[
-			'a cluster that is not there',
+			'an undefined cluster',
 			'current-context: a\ncontexts: [{name: a, context: {cluster: c}}]',
 			'Context a refers to cluster "c", which no kubeconfig defines.',
 		],
 		[
-			'a user that is not there',
+			'an undefined user',
 			'current-context: a\ncontexts: [{name: a, context: {cluster: c, user: u}}]\nclusters: [{name: c, cluster: {server: "https://x"}}]',
 			'Context a refers to user "u", which no kubeconfig defines.',
 		],
@@ -214,11 +210,11 @@ describe('which context counts', () => {
 			'Context a has no server address.',
 		],
 		[
-			'a server of another kind',
+			'an unsupported URL scheme',
 			'current-context: a\ncontexts: [{name: a, context: {cluster: c}}]\nclusters: [{name: c, cluster: {server: "ftp://x"}}]',
 			'The server address "ftp://x" starts with ftp:, but only https: and http: are supported.',
 		],
-	])('refuses %s', (_name, text, message) => {
+	])('rejects a kubeconfig with %s', (_name, text, message) => {
 		const file = folder.write('bad', text);
 		expect(resolve({kubeconfig: file})).toMatchObject({
 			ok: false,
@@ -227,7 +223,7 @@ describe('which context counts', () => {
 	});
 
 	it.each([
-		['groups without a user', 'user: {as-groups: [a]}', /requires impersonating a user/v],
+		['impersonated groups without a user', 'user: {as-groups: [a]}', /requires impersonating a user/v],
 		['a token and a password', 'user: {token: a, password: b}', /a token and a username or password/v],
 		['a certificate without its key', 'user: {client-certificate-data: a}', /the client certificate has no key/v],
 		[
@@ -235,7 +231,7 @@ describe('which context counts', () => {
 			'user: {exec: {command: a}, auth-provider: {name: oidc}}',
 			/a credential plugin \(exec\) and an auth-provider/v,
 		],
-	])('refuses %s, as client-go does', (_name, user, reason) => {
+	])('rejects %s, as client-go does', (_name, user, reason) => {
 		const file = folder.write(
 			'bad',
 			`current-context: a\ncontexts: [{name: a, context: {cluster: c, user: u}}]\nclusters: [{name: c, cluster: {server: 'https://x'}}]\nusers: [{name: u, ${user}}]`,
@@ -244,7 +240,7 @@ describe('which context counts', () => {
 		expect(resolved.ok ? '' : resolved.problem.message).toMatch(reason);
 	});
 
-	it('refuses an authority beside skip-verify', () => {
+	it('rejects a CA combined with insecure-skip-tls-verify', () => {
 		const file = folder.write(
 			'bad',
 			'current-context: a\ncontexts: [{name: a, context: {cluster: c}}]\nclusters: [{name: c, cluster: {server: "https://x", insecure-skip-tls-verify: true, certificate-authority: f}}]',
@@ -253,7 +249,7 @@ describe('which context counts', () => {
 		expect(resolved.ok ? '' : resolved.problem.message).toMatch(/insecure-skip-tls-verify are both set/v);
 	});
 
-	it('takes a server without a scheme for plain HTTP, as client-go does', () => {
+	it('defaults a server without a scheme to HTTP, as client-go does', () => {
 		const file = folder.write(
 			'plain',
 			'current-context: a\ncontexts: [{name: a, context: {cluster: c}}]\nclusters: [{name: c, cluster: {server: "localhost:8001"}}]',
@@ -261,17 +257,17 @@ describe('which context counts', () => {
 		expect(place({kubeconfig: file})).toMatchObject({server: 'http://localhost:8001', user: null});
 	});
 
-	it('keeps the path of a server and drops its last slash', () => {
+	it('keeps the server path and removes its trailing slash', () => {
 		const file = folder.write('rancher', kubeconfig('rancher', 'https://rancher.test/k8s/clusters/c-1/'));
 		expect(place({kubeconfig: file}).server).toBe('https://rancher.test/k8s/clusters/c-1');
 	});
 });
 
-describe("what Helm's environment overrides", () => {
+describe('Helm environment overrides', () => {
 	const access = (environment: Record<string, string>): KubernetesTarget['access'] =>
 		place({kubeconfig: one}, environment).access;
 
-	it('takes another server before even the context, and with it drops the server name', () => {
+	it('overrides the server with HELM_KUBEAPISERVER and drops tls-server-name', () => {
 		expect(access({HELM_KUBEAPISERVER: 'https://other.test'})).toMatchObject({
 			server: 'https://other.test',
 			cluster: {tlsServerName: null, caData: 'Q0E='},
@@ -282,14 +278,14 @@ describe("what Helm's environment overrides", () => {
 		).toBe('name.test');
 	});
 
-	it('takes a token, a user and groups to act as', () => {
+	it('reads the token and the impersonated user and groups', () => {
 		expect(access({HELM_KUBETOKEN: 't', HELM_KUBEASUSER: 'jane', HELM_KUBEASGROUPS: ' a,b, '}).user).toMatchObject({
 			token: 't',
 			impersonate: {user: 'jane', groups: ['a', 'b']},
 		});
 	});
 
-	it("lets a CA file or skip-verify replace both of the kubeconfig's", () => {
+	it("replaces the kubeconfig's TLS trust settings with a CA file or skip-verify", () => {
 		expect(access({HELM_KUBECAFILE: '/ca.crt'}).cluster).toMatchObject({
 			caFile: '/ca.crt',
 			caData: null,
@@ -315,13 +311,13 @@ describe("what Helm's environment overrides", () => {
 	});
 });
 
-describe('which namespace counts', () => {
-	it("looks at all namespaces, and up a name in the context's own", () => {
+describe('namespace selection', () => {
+	it("lists all namespaces by default and resolves names in the context's namespace", () => {
 		expect(place({kubeconfig: one})).toMatchObject({namespace: 'payments', allNamespaces: true});
 		expect(place({kubeconfig: two})).toMatchObject({namespace: 'default', allNamespaces: true});
 	});
 
-	it('looks at one that is asked for, unless -A is given too', () => {
+	it('limits the scope to --namespace unless -A is also set', () => {
 		expect(place({kubeconfig: one, namespace: 'shop'})).toMatchObject({namespace: 'shop', allNamespaces: false});
 		expect(place({kubeconfig: one, namespace: 'payments'})).toMatchObject({
 			namespace: 'payments',
@@ -333,7 +329,7 @@ describe('which namespace counts', () => {
 		});
 	});
 
-	it("takes HELM_NAMESPACE for a choice only where it differs from the context's own", () => {
+	it("limits the scope to HELM_NAMESPACE only when it differs from the context's namespace", () => {
 		expect(place({kubeconfig: one}, {HELM_NAMESPACE: 'payments'})).toMatchObject({
 			namespace: 'payments',
 			allNamespaces: true,
@@ -352,7 +348,7 @@ describe('which namespace counts', () => {
 		});
 	});
 
-	it('refuses what cannot be a namespace', () => {
+	it('rejects an invalid namespace name', () => {
 		expect(resolve({kubeconfig: one, namespace: '../x'})).toMatchObject({ok: false, problem: {code: 'usage'}});
 		expect(resolve({kubeconfig: one}, {HELM_NAMESPACE: 'Shop'})).toMatchObject({
 			ok: false,
@@ -361,22 +357,22 @@ describe('which namespace counts', () => {
 	});
 });
 
-describe('which driver counts', () => {
+describe('storage driver selection', () => {
 	it.each([
 		['', 'secret'],
 		['secret', 'secret'],
 		['secrets', 'secret'],
 		['configmap', 'configmap'],
 		['configmaps', 'configmap'],
-	])('takes HELM_DRIVER=%s for %s', (named, driver) => {
+	])('maps HELM_DRIVER=%s to %s', (named, driver) => {
 		expect(place({kubeconfig: one}, {HELM_DRIVER: named}).driver).toBe(driver);
 	});
 
-	it('takes --driver before HELM_DRIVER', () => {
+	it('prefers --driver over HELM_DRIVER', () => {
 		expect(place({kubeconfig: one, driver: 'configmap'}, {HELM_DRIVER: 'sql'}).driver).toBe('configmap');
 	});
 
-	it.each(['sql', 'memory', 'Secret', 'bogus'])('says in words that %s is out of reach', named => {
+	it.each(['sql', 'memory', 'Secret', 'bogus'])('rejects the unsupported driver %s', named => {
 		const resolved = resolve({kubeconfig: one}, {HELM_DRIVER: named});
 		expect(resolved).toMatchObject({ok: false, problem: {code: 'driver-unsupported'}});
 		expect(resolved.ok ? '' : resolved.problem.message).toContain(
@@ -385,7 +381,7 @@ describe('which driver counts', () => {
 	});
 });
 
-describe('inside of a pod', () => {
+describe('in-cluster configuration', () => {
 	const pod = {KUBERNETES_SERVICE_HOST: '10.0.0.1', KUBERNETES_SERVICE_PORT: '443'};
 
 	it('uses the service account when there is no kubeconfig', () => {
@@ -407,7 +403,7 @@ describe('inside of a pod', () => {
 		});
 	});
 
-	it('uses the service account when the context only sets a namespace, and honours --as', () => {
+	it('uses the service account when the context only sets a namespace, and honors --as', () => {
 		const tokenFile = folder.write('account/token', 'pod-token');
 		const file = folder.write('partial', 'current-context: a\ncontexts: [{name: a, context: {namespace: shop}}]');
 		expect(place({kubeconfig: file, asUser: 'jane'}, pod, path.dirname(tokenFile))).toMatchObject({
@@ -417,7 +413,7 @@ describe('inside of a pod', () => {
 		});
 	});
 
-	it('prefers a kubeconfig, and fills only a namespace that it leaves out', () => {
+	it("prefers a kubeconfig and uses the pod's namespace only as a default", () => {
 		folder.write('account/token', 'pod-token');
 		folder.write('account/namespace', 'runners');
 		const account = path.join(folder.path, 'account');
@@ -426,8 +422,8 @@ describe('inside of a pod', () => {
 	});
 });
 
-describe('what pins Helm to the same cluster', () => {
-	it('gives back as flags what was in the environment, and takes it out there; the token stays', () => {
+describe('connection settings passed to Helm', () => {
+	it('converts environment overrides to flags, except for the token', () => {
 		const {helm} = place(
 			{},
 			{
@@ -465,7 +461,7 @@ describe('what pins Helm to the same cluster', () => {
 		});
 	});
 
-	it('names a kubeconfig that the person named, and never a token', () => {
+	it('passes an explicit --kubeconfig and keeps the token out of arguments', () => {
 		const {helm} = place({kubeconfig: one}, {HELM_KUBETOKEN: 't', HELM_KUBEINSECURE_SKIP_TLS_VERIFY: 'true'});
 		expect(helm.arguments).toEqual([
 			`--kubeconfig=${one}`,

@@ -29,7 +29,7 @@ type Seen = {readonly client: string | null; readonly authorization: string | nu
 
 const servers: https.Server[] = [];
 
-/** A server that says who it took us for. */
+/** Starts a server that echoes the client's certificate name and Authorization header. */
 const serve = async ({cert, key}: {cert: string; key: string}): Promise<string> => {
 	const server = https.createServer(
 		{cert, key, ca: authority.cert, requestCert: true, rejectUnauthorized: false},
@@ -100,8 +100,8 @@ const refused = async (cluster: Partial<KubeconfigCluster>, server = url): Promi
 	return answer.ok ? 'answered' : `${answer.problem.code}: ${answer.problem.message}`;
 };
 
-describe("the server's certificate", () => {
-	it("is checked against the kubeconfig's authority, as data or file, data first", async () => {
+describe('server certificate verification', () => {
+	it('accepts CA data or a CA file and prefers the data', async () => {
 		const caFile = folder.write('ca.crt', authority.cert);
 		const wrongFile = folder.write('wrong.crt', stranger.cert);
 		expect(await seen({caData})).toEqual({client: null, authorization: null});
@@ -109,7 +109,7 @@ describe("the server's certificate", () => {
 		expect(await seen({caData, caFile: wrongFile})).toEqual({client: null, authorization: null});
 	});
 
-	it('is refused when somebody else signed it', async () => {
+	it('rejects a certificate from an untrusted CA', async () => {
 		expect(await refused({caData: base64(stranger.cert)})).toContain(
 			'unreachable: Cannot reach the cluster at https://127.0.0.1',
 		);
@@ -119,17 +119,17 @@ describe("the server's certificate", () => {
 		expect(await refused({})).toContain('its certificate is not signed by the CA in the kubeconfig');
 	});
 
-	it('is not checked where the kubeconfig says so, with or without a user', async () => {
+	it('skips verification with insecure-skip-tls-verify', async () => {
 		expect(await seen({insecure: true})).toEqual({client: null, authorization: null});
 	});
 
-	it('is refused when it is too old, too young or for another name', async () => {
+	it('rejects a certificate that is expired, not yet valid or for another host', async () => {
 		expect(await refused({caData}, expiredUrl)).toContain('its certificate has expired');
 		expect(await refused({caData}, futureUrl)).toContain('its certificate is not valid yet');
 		expect(await refused({caData}, namedUrl)).toContain('its certificate does not match the host name');
 	});
 
-	it('is checked for the TLS server name of the kubeconfig', async () => {
+	it('verifies against tls-server-name', async () => {
 		expect(await seen({caData, tlsServerName: 'kubernetes.test'}, {}, namedUrl)).toEqual({
 			client: null,
 			authorization: null,
@@ -139,7 +139,7 @@ describe("the server's certificate", () => {
 		);
 	});
 
-	it('may be signed by an authority of this machine where the kubeconfig names none', async () => {
+	it('uses system CAs when the kubeconfig has none', async () => {
 		const script = path.join(import.meta.dirname, '../ask-once.ts');
 		const trusted = folder.write('trusted.crt', authority.cert);
 		const run = async (environment: Record<string, string>): Promise<string> => {
@@ -161,16 +161,16 @@ describe("the server's certificate", () => {
 	});
 });
 
-describe('who we are', () => {
+describe('authentication', () => {
 	const certificate = {certData: base64(client.cert), keyData: base64(client.key)};
 
-	it('is told by a client certificate, as data or files', async () => {
+	it('supports client certificates as data or files', async () => {
 		expect(await seen({caData}, certificate)).toEqual({client: 'jane', authorization: null});
 		const files = {certFile: folder.write('jane.crt', client.cert), keyFile: folder.write('jane.key', client.key)};
 		expect(await seen({caData}, files)).toEqual({client: 'jane', authorization: null});
 	});
 
-	it('is told by a token, or a name and password', async () => {
+	it('supports bearer tokens and basic auth', async () => {
 		expect(await seen({caData}, {token: 'abc'})).toEqual({client: null, authorization: 'Bearer abc'});
 		expect(await seen({caData}, {username: 'jane', password: 'pässword'})).toEqual({
 			client: null,
@@ -178,7 +178,7 @@ describe('who we are', () => {
 		});
 	});
 
-	it('is told by a token file as it is now, which goes before a token', async () => {
+	it('rereads the token file and prefers it over an inline token', async () => {
 		const tokenFile = folder.write('token', 'first\n');
 		const connection = reach(url, {cluster: {caData}, user: {token: 'inline', tokenFile}});
 		const authorization = async (): Promise<unknown> => {
@@ -196,7 +196,7 @@ describe('who we are', () => {
 		});
 	});
 
-	it('is told by what a plugin prints, a certificate included, and a new one is used at once', async () => {
+	it('uses the token and certificate from an exec plugin and rotates them on expiry', async () => {
 		const other = issue({name: 'joan', issuer: authority});
 		const credential = (holder: typeof client, expires: string): string =>
 			JSON.stringify({

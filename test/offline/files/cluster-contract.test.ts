@@ -10,13 +10,13 @@ const options = {readInput, maxFileBytes: 1_000_000, maxDecodedBytes: 1_000_000}
 
 const list = (items: readonly HeldObject[]): object => ({apiVersion: 'v1', kind: 'List', items});
 
-/** Each way in which `kubectl get` writes objects to a file. */
+/** The file layouts that `kubectl get` output can have. */
 const ways: Readonly<Record<string, (objects: readonly HeldObject[]) => Readonly<Record<string, string>>>> = {
 	'one List as YAML': objects => ({'all.yaml': stringify(list(objects))}),
 	'one List as JSON': objects => ({'all.json': JSON.stringify(list(objects))}),
-	'a file for each object': objects =>
+	'one file per resource': objects =>
 		Object.fromEntries(objects.map((object, index) => [`${index}.yaml`, stringify(object)])),
-	'documents behind each other': objects => ({'all.yaml': objects.map(object => stringify(object)).join('---\n')}),
+	'multi-document YAML': objects => ({'all.yaml': objects.map(object => stringify(object)).join('---\n')}),
 	'raw lists of one kind': objects =>
 		Object.fromEntries(
 			Map.groupBy(objects, ({kind}) => kind)

@@ -36,7 +36,7 @@ const open = async (where = folder): Promise<Cluster> => {
 const yaml = (kind: string, name: string, more = ''): string =>
 	`apiVersion: v1\nkind: ${kind}\nmetadata:\n  name: ${name}\n${more}`;
 
-/** What is found of a ConfigMap, or of another kind: the object, or the word for why not. */
+/** Reads a resource, ConfigMap `a` by default. Returns the lookup status or error code if it is not found. */
 const found = async (cluster: Cluster, target: Readonly<Record<string, string | null>>): Promise<unknown> => {
 	const [answer] = await cluster.read(
 		[{apiVersion: 'v1', kind: 'ConfigMap', namespace: 'shop', name: 'a', ...target}],
@@ -49,8 +49,8 @@ const found = async (cluster: Cluster, target: Readonly<Record<string, string | 
 	return answer!.value.found === 'here' ? answer!.value.value : answer!.value.found;
 };
 
-describe('objects in files', () => {
-	it('whose namespace was taken out are in every one', async () => {
+describe('resources read from files', () => {
+	it('matches a resource without a namespace in any namespace', async () => {
 		await save({'a.yaml': yaml('ConfigMap', 'a')});
 		const cluster = await open();
 		expect(await found(cluster, {})).toMatchObject({metadata: {name: 'a'}});
@@ -58,20 +58,20 @@ describe('objects in files', () => {
 		expect(await found(cluster, {namespace: 'payments', name: 'b'})).toBe('absent');
 	});
 
-	it('are found where nobody knows whether their kind has namespaces', async () => {
+	it('finds a custom resource of unknown scope', async () => {
 		await save({'issuer.yaml': 'apiVersion: cert-manager.io/v1\nkind: ClusterIssuer\nmetadata:\n  name: main\n'});
 		expect(
 			await found(await open(), {apiVersion: 'cert-manager.io/v1', kind: 'ClusterIssuer', name: 'main'}),
 		).toMatchObject({metadata: {name: 'main'}});
 	});
 
-	it('of a cluster-scoped kind are found whatever namespace is asked for', async () => {
+	it('ignores the requested namespace for cluster-scoped kinds', async () => {
 		await save({'namespace.yaml': yaml('Namespace', 'a')});
 		expect(await found(await open(), {kind: 'Namespace'})).toMatchObject({kind: 'Namespace'});
 		expect(await found(await open(), {kind: 'Namespace', name: 'b'})).toBe('absent');
 	});
 
-	it('that stand in several files count in the version asked for, then as the newest', async () => {
+	it('resolves duplicates by requested API version, then by highest resourceVersion', async () => {
 		const autoscaler = (version: string, resourceVersion: string): string =>
 			`apiVersion: autoscaling/${version}\nkind: HorizontalPodAutoscaler\nmetadata:\n  name: a\n  namespace: shop\n  resourceVersion: "${resourceVersion}"\n`;
 		await save({
@@ -103,7 +103,7 @@ describe('objects in files', () => {
 		expect(listed.ok && listed.value).toHaveLength(2);
 	});
 
-	it('are read again when their file changed', async () => {
+	it('rereads a changed file', async () => {
 		await save({'a.yaml': yaml('ConfigMap', 'a', 'data: {size: "1"}\n')});
 		const cluster = await open();
 		expect(await found(cluster, {})).toMatchObject({data: {size: '1'}});
@@ -113,14 +113,14 @@ describe('objects in files', () => {
 		expect(await found(cluster, {})).toBe('unseen');
 	});
 
-	it('are read from one file too', async () => {
+	it('reads a single file', async () => {
 		await save({'all.yaml': `${yaml('ConfigMap', 'a')}---\n${yaml('ConfigMap', 'b')}`});
 		expect(await found(await open(path.join(folder, 'all.yaml')), {name: 'b'})).toMatchObject({
 			metadata: {name: 'b'},
 		});
 	});
 
-	it('are no deeper than anybody can print', async () => {
+	it('truncates excessively nested resources', async () => {
 		await save({
 			'a.json': `{"apiVersion":"v1","kind":"ConfigMap","metadata":{"name":"a"},"deep":${'['.repeat(5000)}${']'.repeat(5000)}}`,
 		});
@@ -129,8 +129,8 @@ describe('objects in files', () => {
 	});
 });
 
-describe('what a folder cannot tell', () => {
-	it('is whether a Secret is missing where only records are Secrets', async () => {
+describe('limits of a file dump', () => {
+	it('cannot prove that a Secret is missing when the only Secrets are release records', async () => {
 		await save({'record.json': recorded({revision: 1, status: 'deployed'}).raw});
 		const cluster = await open();
 		expect(await found(cluster, {kind: 'Secret', namespace: 'payments', name: 'password'})).toBe('unseen');
@@ -138,7 +138,7 @@ describe('what a folder cannot tell', () => {
 		expect(await found(cluster, {kind: 'Secret', namespace: 'payments', name: 'password'})).toBe('absent');
 	});
 
-	it('is what an API server would do, serves or logged', async () => {
+	it('returns errors for dry runs, discovery, logs and kinds not in the dump', async () => {
 		await save({'a.yaml': yaml('ConfigMap', 'a')});
 		const cluster = await open();
 		expect(await cluster.dryRunApply({object: {}, force: false, manager: 'helm'}, never)).toMatchObject({
@@ -176,7 +176,7 @@ describe('what a folder cannot tell', () => {
 		});
 	});
 
-	it('is anything by a selector that is none', async () => {
+	it('rejects invalid selectors', async () => {
 		const cluster = await open();
 		for (const selectors of [
 			{labelSelector: 'a=(b', fieldSelector: null},

@@ -90,17 +90,15 @@ const listed = async ({store}: OpenedDump): Promise<ReleaseRecordListing> => {
 	}
 };
 
-/** Writes a file and opens it alone. */
 const openedWith = async (name: string, content: string): Promise<OpenedDump> => opened(await put(name, content));
 
-/** Opens a path, a new folder's without one, and lists it. */
 const listAll = async (where = folder): Promise<ReleaseRecordListing> => listed(await opened(where));
 
 const namesOf = ({objects}: ReleaseRecordListing): readonly string[] =>
 	objects.map(({name, origin}) => `${name} ${origin ?? ''}`);
 
-describe('a folder', () => {
-	it('is read whole, whatever its files are: Lists, many documents, one object, names without extension', async () => {
+describe('reading a directory', () => {
+	it('reads Lists, multi-document files, single resources and files without an extension', async () => {
 		await put(
 			'a/list.yaml',
 			`apiVersion: v1\nkind: List\nitems:\n- ${json(secret('api', 1))}\n- ${json(configMap)}\n`,
@@ -121,7 +119,7 @@ describe('a folder', () => {
 		expect(listing).toMatchObject({others: 1, readErrors: [], serverTimeIsFloor: true});
 	});
 
-	it('gives the body of each record, from whichever file and position', async () => {
+	it('reads each record body from its file and position', async () => {
 		await put('list.json', json({kind: 'List', items: [secret('api', 1), secret('web', 7)]}));
 		await put('documents.yaml', `${json(secret('api', 2))}\n---\n${json(secret('web', 8))}\n`);
 		const directory = await opened();
@@ -152,7 +150,7 @@ describe('a folder', () => {
 		});
 	});
 
-	it('names what could not be read, and reads the rest', async () => {
+	it('reports unreadable files and reads the rest', async () => {
 		await put('broken.yaml', `kind: [\n---\n${json(secret('api', 1))}\n`);
 		await put('archive.json', new Uint8Array([0x1f, 0x8b, 8, 0, 0, 0, 0, 0, 0xff]));
 		await put('large.yaml', `a: ${'x'.repeat(2000)}`);
@@ -171,7 +169,7 @@ describe('a folder', () => {
 		);
 	});
 
-	it('names a few of very many broken files, and counts the others', async () => {
+	it('lists the first 20 unreadable files and counts the rest', async () => {
 		await Promise.all(
 			Array.from({length: 50}, async (_, index) => put(`template-${index}.yaml`, 'kind: {{ .Values.kind }}{\n')),
 		);
@@ -181,8 +179,8 @@ describe('a folder', () => {
 		expect(unread.at(-1)!.message).toContain('30 more');
 	});
 
-	// Root may read everything, so the rights of a file say nothing there.
-	it.skipIf(process.getuid?.() === 0)('names a file and a folder that may not be read', async () => {
+	// File permissions do not apply to root.
+	it.skipIf(process.getuid?.() === 0)('reports files and directories without read permission', async () => {
 		await chmod(await put('closed.yaml', ''), 0);
 		await mkdir(path.join(folder, 'shut'), {mode: 0});
 		await put('api.json', json(secret('api', 1)));
@@ -194,7 +192,7 @@ describe('a folder', () => {
 		await chmod(path.join(folder, 'shut'), 0o700);
 	});
 
-	it('follows symbolic links once, and never in a circle', async () => {
+	it('follows each symbolic link once and stops at cycles', async () => {
 		await put('real/one.yaml', json(secret('api', 1)));
 		await symlink('../real', path.join(folder, 'real/again'));
 		await symlink(folder, path.join(folder, 'real/up'));
@@ -208,7 +206,7 @@ describe('a folder', () => {
 		]);
 	});
 
-	it('has an object twice that stands in two files', async () => {
+	it('lists a record twice when it is in two files', async () => {
 		await put('monday.yaml', json(secret('api', 1, {uid: '0b61c1d2-7f1e-4f0f-9d0d-000000000001'})));
 		await put('tuesday.yaml', json(secret('api', 1, {uid: '0b61c1d2-7f1e-4f0f-9d0d-000000000001'})));
 		const all = await listAll();
@@ -241,7 +239,7 @@ describe('a folder', () => {
 		expect(objects).toHaveLength(1);
 	});
 
-	it('is read again where it changed', async () => {
+	it('picks up changed, added and removed files', async () => {
 		const file = await put('api.yaml', json(secret('api', 1)));
 		const directory = await opened();
 		const before = await listed(directory);
@@ -262,7 +260,7 @@ describe('a folder', () => {
 		expect(objects).toHaveLength(1);
 	});
 
-	it('says how far it is, and stops on the signal', async () => {
+	it('reports progress and stops when aborted', async () => {
 		await Promise.all(Array.from({length: 200}, async (_, index) => put(`${index}.json`, json(configMap))));
 		const controller = new AbortController();
 		const {store} = await opened();
@@ -273,8 +271,8 @@ describe('a folder', () => {
 	});
 });
 
-describe('the time of a folder', () => {
-	it('is the newest that the server wrote into any object', async () => {
+describe('estimated server time', () => {
+	it('uses the latest server-written timestamp of any resource', async () => {
 		await put('one.json', json(secret('api', 1, {creationTimestamp: '2026-11-02T03:00:00Z'})));
 		await put('other.json', json(configMap));
 		await put(
@@ -296,15 +294,15 @@ describe('the time of a folder', () => {
 		});
 	});
 
-	it("is unknown where the server's marks were taken out", async () => {
+	it('returns null when no resource has a server timestamp', async () => {
 		await put('one.json', json(secret('api', 1)));
 		expect(await listAll()).toMatchObject({serverTime: null});
 	});
 });
 
-describe('a single file', () => {
+describe('reading a single file', () => {
 	it.each(['record.yaml', 'record.txt', 'record', 'sh.helm.release.v1.api.v1'])(
-		'is read whatever it is called: %s',
+		'reads a file named %s',
 		async name => {
 			const directory = await openedWith(name, json(secret('api', 1)));
 			const listing = await listed(directory);
@@ -313,7 +311,7 @@ describe('a single file', () => {
 		},
 	);
 
-	it('may hold one broken record and nothing else', async () => {
+	it('lists a corrupt record', async () => {
 		const cut = {
 			...(secret('crm', 9) as Record<string, unknown>),
 			data: {release: Buffer.from(payloadOf('crm', 9).slice(0, 101)).toString('base64')},
@@ -329,10 +327,10 @@ describe('a single file', () => {
 	});
 
 	it.each([
-		['the outer base64', (payload: string) => Buffer.from(payload).toString('base64')],
+		['double base64', (payload: string) => Buffer.from(payload).toString('base64')],
 		['base64', (payload: string) => payload],
 		['JSON', () => jsonOf('api', 3)],
-	])('may be a payload cut out of its object: %s', async (_layer, cutOut) => {
+	])('reads a bare release payload as %s', async (_layer, cutOut) => {
 		const directory = await openedWith('payload.txt', cutOut(payloadOf('api', 3)));
 		const {objects} = await listed(directory);
 		expect(objects.map(({name}) => name)).toEqual(['sh.helm.release.v1.api.v3']);
@@ -342,7 +340,7 @@ describe('a single file', () => {
 		});
 	});
 
-	it('may be compressed', async () => {
+	it('reads a gzipped file', async () => {
 		const dump = await put('dump.yaml.gz', gzipSync(json(secret('api', 1))));
 		const {objects, readErrors: unread} = await listAll(dump);
 		expect(objects.map(({name}) => name)).toEqual(['sh.helm.release.v1.api.v1']);
@@ -354,7 +352,7 @@ describe('a single file', () => {
 		await expect(listAll(archive)).rejects.toThrow('dump.tar.gz is binary');
 	});
 
-	it('may have no records, but must be readable', async () => {
+	it('accepts a file without records but rejects binary data', async () => {
 		const empty = await put('empty.yaml', '');
 		expect(await listAll(empty)).toMatchObject({objects: [], others: 0, readErrors: []});
 		const other = await put('other.yaml', json(configMap));
@@ -364,14 +362,14 @@ describe('a single file', () => {
 	});
 });
 
-describe('a path', () => {
-	it('that is missing is not found', async () => {
+describe('input paths', () => {
+	it('reports a missing path', async () => {
 		expect(
 			await openDirectory(path.join(folder, 'nothing'), {readInput, maxFileBytes: 1, maxDecodedBytes: 1}),
 		).toMatchObject({ok: false, problem: {code: 'not-found'}});
 	});
 
-	it('of standard input is read once and listed as often as needed', async () => {
+	it('reads standard input once for repeated listings', async () => {
 		let reads = 0;
 		const directory = await openDirectory('-', {
 			async readInput() {
@@ -393,7 +391,7 @@ describe('a path', () => {
 	});
 });
 
-describe('a folder with scenario.json', () => {
+describe('a directory with scenario.json', () => {
 	const facts = {
 		name: 'demo',
 		serverTime: '2026-11-02T03:14:09Z',
@@ -408,7 +406,7 @@ describe('a folder with scenario.json', () => {
 		listed: [{apiVersion: 'apps/v1', kind: 'Deployment', namespaces: ['payments']}],
 	};
 
-	it('is a recorded cluster with its own time', async () => {
+	it('loads a recorded cluster with its server time', async () => {
 		await put('scenario.json', json(facts));
 		await put('one.yaml', json(secret('api', 1)));
 		await put('other.yaml', json(configMap));
@@ -431,7 +429,7 @@ describe('a folder with scenario.json', () => {
 		});
 	});
 
-	it('was listed in no part where it does not say so', async () => {
+	it('defaults the "listed" field to empty', async () => {
 		const {listed: _, ...silent} = facts;
 		await put('scenario.json', json(silent));
 		const directory = await opened();
@@ -439,16 +437,16 @@ describe('a folder with scenario.json', () => {
 	});
 
 	it.each([
-		['no JSON', '{', 'is not a JSON object'],
-		['no time', json({...facts, serverTime: 'yesterday'}), 'missing or invalid fields: serverTime'],
-		['no kinds', json({...facts, kinds: [{kind: 'ConfigMap'}]}), 'missing or invalid fields: kinds'],
+		['invalid JSON', '{', 'is not a JSON object'],
+		['an invalid serverTime', json({...facts, serverTime: 'yesterday'}), 'missing or invalid fields: serverTime'],
+		['an incomplete kind', json({...facts, kinds: [{kind: 'ConfigMap'}]}), 'missing or invalid fields: kinds'],
 		[
-			'a list without its namespaces',
+			'a listed kind without namespaces',
 			json({...facts, listed: [{apiVersion: 'v1', kind: 'Secret'}]}),
 			'missing or invalid fields: listed',
 		],
-		['half a log', json({...facts, logs: [{pod: 'api-1'}]}), 'missing or invalid fields: logs'],
-	])('is refused with %s', async (_what, content, message) => {
+		['an incomplete log', json({...facts, logs: [{pod: 'api-1'}]}), 'missing or invalid fields: logs'],
+	])('rejects a scenario.json with %s', async (_what, content, message) => {
 		await put('scenario.json', content);
 		expect(await openDirectory(folder, {readInput, maxFileBytes: 1, maxDecodedBytes: 1})).toMatchObject({
 			ok: false,
@@ -456,7 +454,7 @@ describe('a folder with scenario.json', () => {
 		});
 	});
 
-	it('is not opened as a cluster while a part of it cannot be read', async () => {
+	it('fails to load the cluster when any file is unreadable', async () => {
 		await put('scenario.json', json(facts));
 		await put('broken.yaml', 'kind: [\n');
 		const {recording} = await opened();

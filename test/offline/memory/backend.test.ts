@@ -8,8 +8,8 @@ const never = new AbortController().signal;
 
 const options = {namespace: null, driver: null};
 
-describe('the clock', () => {
-	it("shows the recording's time and runs from there", async () => {
+describe('simulated clock', () => {
+	it('starts at the recording time and advances', async () => {
 		const base = stoppedClock(1_000_000);
 		const clock = createOffsetClock(emptyScenario.serverTime, base);
 		expect(clock.now()).toBe(emptyScenario.serverTime);
@@ -17,7 +17,7 @@ describe('the clock', () => {
 		expect(clock.now()).toBe(emptyScenario.serverTime + 1500);
 	});
 
-	it("is the server's, in whole seconds, and no lower bound", async () => {
+	it('reports an exact server time in whole seconds', async () => {
 		const base = stoppedClock(0);
 		const {store, clock} = createMemoryBackend(emptyScenario, {...options, clock: base});
 		await clock.sleep(2900, never);
@@ -29,7 +29,7 @@ describe('the clock', () => {
 	});
 });
 
-describe('the records of a cluster in memory', () => {
+describe('in-memory release records', () => {
 	const write = {
 		driver: 'secret',
 		namespace: 'payments',
@@ -44,7 +44,7 @@ describe('the records of a cluster in memory', () => {
 			{...options, clock: stoppedClock(0)},
 		).records;
 
-	it('get what the server adds, and keep what it does not change', () => {
+	it('updates resourceVersion and field managers but keeps the uid and creation time', () => {
 		const records = held();
 		const [before] = records.all();
 		const written = records.replace(write);
@@ -68,7 +68,7 @@ describe('the records of a cluster in memory', () => {
 		);
 	});
 
-	it('answer 409 to a name that is taken, and to a write over another state', () => {
+	it('returns 409 for an existing name or a failed precondition', () => {
 		const records = held();
 		const {uid, resourceVersion} = records.all()[0]!.object;
 		expect(records.create(write)).toEqual({ok: false, status: 409});
@@ -82,7 +82,7 @@ describe('the records of a cluster in memory', () => {
 		expect(records.replace(write, {uid, resourceVersion})).toEqual({ok: false, status: 409});
 	});
 
-	it('answer 404 to a write on what is not there', () => {
+	it('returns 404 for a write to a missing record', () => {
 		const records = held();
 		expect(records.replace({...write, name: 'sh.helm.release.v1.api.v2'})).toEqual({ok: false, status: 404});
 		expect(records.remove({...write, kind: 'ConfigMap'})).toEqual({ok: false, status: 404});
@@ -90,7 +90,7 @@ describe('the records of a cluster in memory', () => {
 		expect(records.all()).toEqual([]);
 	});
 
-	it('are what they were in the recording until somebody writes', () => {
+	it('starts with the records from the recording', () => {
 		const record = recorded({revision: 1, status: 'deployed'});
 		const {records} = createMemoryBackend(
 			{...emptyScenario, records: [record]},
@@ -100,8 +100,8 @@ describe('the records of a cluster in memory', () => {
 	});
 });
 
-describe('the cluster', () => {
-	it('says who it is and what it serves', async () => {
+describe('in-memory cluster', () => {
+	it('reports its identity and served kinds', async () => {
 		const {cluster} = createMemoryBackend(emptyScenario, {...options, clock: stoppedClock(0), namespace: 'shop'});
 		expect(await cluster.identity(never)).toEqual({
 			ok: true,
@@ -119,7 +119,7 @@ describe('the cluster', () => {
 		expect(await cluster.identity(AbortSignal.abort())).toMatchObject({ok: false, problem: {code: 'interrupted'}});
 	});
 
-	it('has the logs that were recorded, as much of their end as is asked for', async () => {
+	it('returns the tail of a recorded log', async () => {
 		const log = {
 			namespace: 'payments',
 			pod: 'api-1',
@@ -138,7 +138,7 @@ describe('the cluster', () => {
 		});
 	});
 
-	it('finds an object by group, kind, namespace and name, whatever version is asked for', async () => {
+	it('finds a resource in any version of its API group', async () => {
 		const objects = [
 			{
 				apiVersion: 'apps/v1',
@@ -171,8 +171,8 @@ describe('the cluster', () => {
 	});
 });
 
-describe('the file system', () => {
-	it('keeps journal and backups to look at', async () => {
+describe('in-memory file system', () => {
+	it('keeps journal entries and backups for inspection', async () => {
 		const {files} = createMemoryBackend(emptyScenario, {...options, clock: stoppedClock(0)});
 		const entry = {
 			time: '2026-11-02T04:00:00Z',

@@ -28,7 +28,7 @@ clusterContract('memory', async objects => {
 		isFolder: false,
 		person: null,
 		async close() {
-			// Memory needs no cleaning up.
+			// There is nothing to clean up.
 		},
 	};
 });

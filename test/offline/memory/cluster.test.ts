@@ -40,12 +40,12 @@ objectWriterContract('memory', async objects => {
 			live.remove(scenarioObject(object));
 		},
 		async close() {
-			// Memory needs no cleaning up.
+			// There is nothing to clean up.
 		},
 	};
 });
 
-describe('what is deleted in memory', () => {
+describe('in-memory deletion', () => {
 	const {signal} = new AbortController();
 	const family = (): readonly ApiObject[] => [
 		{kind: 'ConfigMap', metadata: {name: 'parent', namespace: 'shop', uid: 'parent-uid', resourceVersion: '1'}},
@@ -64,7 +64,7 @@ describe('what is deleted in memory', () => {
 	it.each([
 		['Background', 0],
 		['Orphan', 1],
-	] as const)('with %s leaves %i of what it owns', async (propagation, left) => {
+	] as const)('deletes with %s propagation and leaves %i dependents', async (propagation, left) => {
 		const {cluster, objects} = worldOf(family());
 		const [answer] = await cluster.read(
 			[{apiVersion: 'v1', kind: 'ConfigMap', namespace: 'shop', name: 'parent'}],
@@ -100,7 +100,7 @@ const objects = [
 ];
 
 describe('a recorded cluster', () => {
-	it('is read once, when it is first asked', async () => {
+	it('loads once, on first use', async () => {
 		let loaded = 0;
 		const cluster = createRecordedCluster(
 			async () => {
@@ -118,7 +118,7 @@ describe('a recorded cluster', () => {
 		expect(loaded).toBe(1);
 	});
 
-	it('knows of an object that it is absent only where others of its kind and namespace were recorded', async () => {
+	it('reports a resource as absent only if its kind and namespace were recorded', async () => {
 		const cluster = createRecordedCluster(async () => ok({...emptyScenario, objects}), stoppedClock(0), null);
 		expect(
 			await cluster.read(
@@ -132,7 +132,7 @@ describe('a recorded cluster', () => {
 		).toEqual(['absent', 'unseen', 'unseen'].map(found => ({ok: true, value: {found}})));
 	});
 
-	it('knows it, too, of a kind and namespace that were listed whole', async () => {
+	it('reports a resource as absent if its kind and namespace were fully listed', async () => {
 		const listed = [
 			{apiVersion: 'v1', kind: 'Secret', namespaces: ['payments']},
 			{apiVersion: 'apps/v1beta1', kind: 'Deployment', namespaces: ['payments']},
@@ -157,7 +157,7 @@ describe('a recorded cluster', () => {
 		).toEqual(['absent', 'unseen', 'unseen', 'absent', 'unseen'].map(found => ({ok: true, value: {found}})));
 	});
 
-	it('tells of a kind that there was none only where it says what was listed', async () => {
+	it('returns an empty list only for kinds that were recorded', async () => {
 		const asked = {labelSelector: null, fieldSelector: null, limit: null};
 		const silent = createRecordedCluster(async () => ok({...emptyScenario, objects}), stoppedClock(0), null);
 		expect(await silent.list({...target, kind: 'Secret', ...asked}, never)).toMatchObject({
@@ -187,7 +187,7 @@ describe('a recorded cluster', () => {
 		});
 	});
 
-	it('has no server to try an apply on', async () => {
+	it('rejects a server-side dry run', async () => {
 		const cluster = createRecordedCluster(async () => ok(emptyScenario), stoppedClock(0), null);
 		expect(await cluster.dryRunApply({object: {}, force: false, manager: 'helm'}, never)).toMatchObject({
 			ok: false,
@@ -201,7 +201,7 @@ describe('a recorded cluster', () => {
 		).toEqual({ok: true, value: null});
 	});
 
-	it('that cannot be read is a problem for each that was asked for', async () => {
+	it('fails every read when the recording cannot be loaded', async () => {
 		const cluster = createRecordedCluster(
 			async () => fail('input-unreadable', 'It is broken.'),
 			stoppedClock(0),

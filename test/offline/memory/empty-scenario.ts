@@ -1,6 +1,6 @@
 import type {Scenario} from '../../../source/offline/scenario.ts';
 
-/** A cluster that serves the usual kinds and holds nothing. */
+/** An empty cluster that serves a few common kinds. */
 export const emptyScenario: Scenario = {
 	name: 'test',
 	serverTime: Date.parse('2026-11-02T04:00:00Z'),

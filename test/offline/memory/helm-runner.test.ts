@@ -21,7 +21,7 @@ const bodyOf = ({records}: MemoryBackend, revision: number): Record<string, unkn
 	return JSON.parse(decodeRecord(record, {maxBytes: 1_000_000}).release!.json) as Record<string, unknown>;
 };
 
-/** The command of a plan, without its program. */
+/** The Helm arguments that a rollback plan uses. */
 const planned = (to: number): readonly string[] =>
 	buildHelmRollbackCommand({
 		helm: {path: 'helm', version: 'v4.3.1', major: 4, minor: 3, supported: true},
@@ -38,19 +38,19 @@ const cutOff: readonly RecordedRevision[] = [
 	{revision: 3, status: 'pending-upgrade', description: 'Preparing upgrade'},
 ];
 
-describe('finding Helm', () => {
-	it('gives the recorded version', async () => {
+describe('simulated Helm version', () => {
+	it('returns the recorded version', async () => {
 		expect(await worldOf([]).helm!.find(never)).toEqual({
 			ok: true,
 			value: {path: 'helm', version: 'v4.3.1', major: 4, minor: 3, supported: true},
 		});
 	});
 
-	it('is not possible where none was recorded', () => {
+	it('has no Helm when no version was recorded', () => {
 		expect(worldOf([], {helmVersion: null}).helm).toBeNull();
 	});
 
-	it('can also be asked of the program', async () => {
+	it('supports helm version', async () => {
 		expect(await run(worldOf([]), ['version', '--template={{.Version}}'])).toMatchObject({
 			exitCode: 0,
 			lines: ['v4.3.1'],
@@ -58,8 +58,8 @@ describe('finding Helm', () => {
 	});
 });
 
-describe('a rollback', () => {
-	it('writes what Helm writes: a new revision, every deployed one superseded, the scar left', async () => {
+describe('simulated rollback', () => {
+	it('creates a revision, supersedes the deployed one and leaves the pending one', async () => {
 		const world = worldOf(cutOff);
 		const ran = await run(world, planned(1));
 		expect(ran).toMatchObject({
@@ -77,7 +77,7 @@ describe('a rollback', () => {
 		]);
 	});
 
-	it('copies chart, values, manifest, notes and method of the target, and the first deployment of the last', async () => {
+	it('copies the chart, values, manifest, notes and apply method from the target', async () => {
 		const world = worldOf(cutOff);
 		await run(world, planned(1));
 		const target = bodyOf(world, 1);
@@ -99,7 +99,7 @@ describe('a rollback', () => {
 		});
 	});
 
-	it("gives the new record the server's marks, and Helm's name as its writer", async () => {
+	it('sets server metadata, labels and the Helm field manager on the new record', async () => {
 		const world = worldOf([{...cutOff[0]!, custom: {team: 'payments'}}, ...cutOff.slice(1)]);
 		await run(world, planned(1));
 		const {object} = world.records.all().find(({object: {name}}) => name.endsWith('.v4'))!;
@@ -130,7 +130,7 @@ describe('a rollback', () => {
 		expect(Number(object.resourceVersion)).toBeGreaterThan(5003);
 	});
 
-	it('can be followed: the pending record first, then the end', async () => {
+	it('shows pending-rollback while it runs and deployed afterward', async () => {
 		const world = worldOf(cutOff);
 		const seen: Array<readonly string[]> = [];
 		const watched = createMemoryBackend(
@@ -152,7 +152,7 @@ describe('a rollback', () => {
 		expect(ledgerOf(watched).at(-1)).toBe('4 deployed deployed Rollback to 2');
 	});
 
-	it('supersedes both of two deployed records', async () => {
+	it('supersedes every deployed revision', async () => {
 		const world = worldOf([
 			{revision: 1, status: 'deployed'},
 			{revision: 2, status: 'deployed'},
@@ -196,7 +196,7 @@ describe('a rollback', () => {
 		expect(bodyOf(without, 3)['hooks']).toMatchObject(hooks.map(() => ({last_run: {phase: ''}})));
 	});
 
-	it("changes the live objects: the target's are there and marked, what it drops is gone unless it is kept", async () => {
+	it("applies the target's resources and deletes the others unless they have the keep policy", async () => {
 		const live = (
 			name: string,
 			annotations: Readonly<Record<string, string>> = {},
@@ -235,7 +235,7 @@ describe('a rollback', () => {
 		expect(await look('kept')).toMatchObject({uid: 'uid-of-kept', resourceVersion: '7000'});
 	});
 
-	it('finds records that are kept in ConfigMaps', async () => {
+	it('supports the ConfigMap storage driver', async () => {
 		const world = worldOf([
 			{revision: 1, status: 'superseded', configMap: true},
 			{revision: 2, status: 'deployed', configMap: true},
@@ -245,7 +245,7 @@ describe('a rollback', () => {
 		expect(world.records.all().map(({object}) => object.kind)).toEqual(['ConfigMap', 'ConfigMap', 'ConfigMap']);
 	});
 
-	it('writes nothing when it is a dry run', async () => {
+	it('writes nothing in a dry run', async () => {
 		const world = worldOf(cutOff);
 		expect(await run(world, [...planned(1), '--dry-run=server'])).toMatchObject({
 			exitCode: 0,
@@ -255,8 +255,8 @@ describe('a rollback', () => {
 	});
 });
 
-describe('a rollback by Helm 3', () => {
-	it('has no rollback_revision, and drops the apply method from every record that it writes', async () => {
+describe('simulated Helm 3 rollback', () => {
+	it('omits rollback_revision and apply_method from the records it writes', async () => {
 		const world = worldOf(cutOff, {helmVersion: 'v3.22.0'});
 		expect(await world.helm!.find(never)).toMatchObject({
 			value: {version: 'v3.22.0', major: 3, minor: 22, supported: true},
@@ -282,7 +282,7 @@ describe('a rollback by Helm 3', () => {
 		]);
 	});
 
-	it('refuses what Helm 4 alone knows', async () => {
+	it('rejects Helm 4 flags', async () => {
 		const world = worldOf(cutOff, {helmVersion: 'v3.22.0'});
 		const watcher = await run(world, ['rollback', 'api', '1', '--wait=watcher']);
 		expect(watcher.lines).toEqual([
@@ -293,8 +293,8 @@ describe('a rollback by Helm 3', () => {
 	});
 });
 
-describe('a rollback without our flags, as Helm has it', () => {
-	it('goes to the revision before the last, whatever that is', async () => {
+describe('rollback target and history limit', () => {
+	it('defaults to the previous revision even if it failed', async () => {
 		const world = worldOf([
 			...cutOff.slice(0, 2),
 			{revision: 3, status: 'failed', description: 'Upgrade "api" failed: context deadline exceeded'},
@@ -304,7 +304,7 @@ describe('a rollback without our flags, as Helm has it', () => {
 		expect(ledgerOf(world).at(-1)).toBe('5 deployed deployed Rollback to 3');
 	});
 
-	it('prunes to ten, the oldest first, the newest deployed one spared', async () => {
+	it('prunes the oldest revisions to --history-max but keeps the deployed one', async () => {
 		const world = worldOf([
 			{revision: 1, status: 'deployed'},
 			...[2, 3, 4, 5, 6, 7, 8, 9].map(revision => ({revision, status: 'failed'})),
@@ -317,7 +317,7 @@ describe('a rollback without our flags, as Helm has it', () => {
 		]);
 	});
 
-	it('keeps all with --history-max=0', async () => {
+	it('keeps all revisions with --history-max=0', async () => {
 		const world = worldOf(
 			[1, 2, 3, 4, 5, 6, 7, 8, 9].map(revision => ({
 				revision,
@@ -330,33 +330,33 @@ describe('a rollback without our flags, as Helm has it', () => {
 	});
 });
 
-describe('a rollback that Helm refuses', () => {
+describe('simulated rollback errors', () => {
 	it.each([
-		['a release that is not there', ['rollback', 'web', '1', '--namespace=payments'], 'Error: release: not found'],
-		['another namespace', ['rollback', 'api', '1', '--namespace=shop'], 'Error: release: not found'],
-		['a revision that is not there', ['rollback', 'api', '9', '-n', 'payments'], 'Error: release has no 9 version'],
+		['an unknown release', ['rollback', 'web', '1', '--namespace=payments'], 'Error: release: not found'],
+		['the wrong namespace', ['rollback', 'api', '1', '--namespace=shop'], 'Error: release: not found'],
+		['an unknown revision', ['rollback', 'api', '9', '-n', 'payments'], 'Error: release has no 9 version'],
 		[
 			'a negative revision',
 			['rollback', 'api', '--namespace', 'payments', '--', '-1'],
 			'Error: invalid release revision',
 		],
 		[
-			'a revision that is no number',
+			'a non-numeric revision',
 			['rollback', 'api', 'one'],
 			'Error: could not convert revision to a number: strconv.Atoi: parsing "one": invalid syntax',
 		],
 		[
-			'another context',
+			'an unknown context',
 			['rollback', 'api', '1', '--kube-context=prod'],
 			'Error: kubernetes cluster unreachable: context "prod" does not exist',
 		],
-		['a name that is none', ['rollback', 'Api', '1'], 'Error: prepareRollback: Release name is invalid: Api'],
-		['no name', ['rollback'], 'Error: "helm rollback" requires at least 1 argument'],
-		['a flag that it does not have', ['rollback', 'api', '1', '--atomic'], 'Error: unknown flag: --atomic'],
+		['an invalid release name', ['rollback', 'Api', '1'], 'Error: prepareRollback: Release name is invalid: Api'],
+		['a missing release name', ['rollback'], 'Error: "helm rollback" requires at least 1 argument'],
+		['an unknown flag', ['rollback', 'api', '1', '--atomic'], 'Error: unknown flag: --atomic'],
 		['a flag without its value', ['rollback', 'api', '1', '--timeout'], 'Error: flag needs an argument: --timeout'],
-		['a short flag that it does not have', ['rollback', 'api', '-o'], "Error: unknown shorthand flag: 'o' in -o"],
-		['another command', ['upgrade', 'api'], 'Error: unknown command "upgrade" for "helm"'],
-	])('%s', async (_what, arguments_, line) => {
+		['an unknown short flag', ['rollback', 'api', '-o'], "Error: unknown shorthand flag: 'o' in -o"],
+		['an unsupported command', ['upgrade', 'api'], 'Error: unknown command "upgrade" for "helm"'],
+	])('rejects %s', async (_what, arguments_, line) => {
 		const world = worldOf(cutOff);
 		const before = world.records.all();
 		const ran = await run(world, arguments_);
@@ -365,12 +365,12 @@ describe('a rollback that Helm refuses', () => {
 		expect(world.records.all()).toEqual(before);
 	});
 
-	it('a single revision, without a number', async () => {
+	it('fails when there is no previous revision', async () => {
 		const ran = await run(worldOf([{revision: 1, status: 'pending-install'}]), ['rollback', 'api']);
 		expect(ran.lines).toEqual(['Error: release has no 0 version']);
 	});
 
-	it('a newest record that cannot be decoded: its number is taken', async () => {
+	it('fails with "already exists" when the latest record cannot be decoded', async () => {
 		const world = worldOf([
 			{revision: 1, status: 'superseded'},
 			{revision: 2, status: 'deployed', cut: 61},
@@ -380,15 +380,15 @@ describe('a rollback that Helm refuses', () => {
 		expect(ledgerOf(world)).toHaveLength(2);
 	});
 
-	it('records of which none can be decoded', async () => {
+	it('fails when no record can be decoded', async () => {
 		const ran = await run(worldOf([{revision: 1, status: 'deployed', cut: 61}]), planned(1));
 		expect(ran).toMatchObject({exitCode: 1, lines: ['Error: no revision for release "api"']});
 	});
 
 	it.each([
-		['the target', 1, 'new release'],
-		['the last one', 2, 'current release'],
-	])('an API that is gone, in %s: the record stays pending-rollback', async (_which, gone, manifest) => {
+		['the target revision', 1, 'new release'],
+		['the latest revision', 2, 'current release'],
+	])('leaves pending-rollback when %s uses a removed API', async (_which, gone, manifest) => {
 		const gadget = 'apiVersion: example.com/v1beta1\nkind: Gadget\nmetadata:\n  name: one\n';
 		const world = worldOf(
 			[1, 2].map(revision => ({
@@ -412,8 +412,8 @@ describe('a rollback that Helm refuses', () => {
 	});
 });
 
-describe('an interruption', () => {
-	it('ends Helm by the signal and leaves the record pending-rollback', async () => {
+describe('interrupted rollback', () => {
+	it('exits on SIGINT and leaves the revision in pending-rollback', async () => {
 		const controller = new AbortController();
 		const world = createMemoryBackend(
 			{...emptyScenario, records: cutOff.map(revision => recorded(revision))},

@@ -1,4 +1,3 @@
-/** `helm uninstall` on a cluster in memory: what it writes, deletes and says, as the two majors do. */
 import {describe, expect, it} from 'vitest';
 import {createMemoryBackend, type MemoryBackend} from '../../../source/offline/memory/backend.ts';
 import type {Scenario} from '../../../source/offline/scenario.ts';
@@ -62,8 +61,8 @@ const two: readonly RecordedRevision[] = [
 ];
 const there = [objectOf('a'), objectOf('b'), objectOf('c')];
 
-describe('helm uninstall', () => {
-	it('deletes what the newest revision lists, and all records', async () => {
+describe('simulated helm uninstall', () => {
+	it("deletes the latest revision's resources and all release records", async () => {
 		const {backend: world} = worldOf(two, {objects: there});
 		expect(await run(world, ['uninstall', 'api', '--namespace=payments'])).toMatchObject({
 			exitCode: 0,
@@ -72,7 +71,7 @@ describe('helm uninstall', () => {
 		expect([ledgerOf(world), namesIn(world)]).toEqual([[], ['c']]);
 	});
 
-	it('keeps the records with --keep-history: the last uninstalled, a deployed one superseded', async () => {
+	it('keeps the records and marks the latest uninstalled with --keep-history', async () => {
 		const {backend: world} = worldOf(two, {objects: there});
 		await run(world, ['uninstall', 'api', '-n', 'payments', '--keep-history']);
 		expect(ledgerOf(world)).toEqual([
@@ -87,7 +86,7 @@ describe('helm uninstall', () => {
 		expect(ledgerOf(world)).toEqual([]);
 	});
 
-	it("says what it keeps, and leaves what is another's from 4.3 on", async () => {
+	it("lists kept resources and skips another release's resources since Helm 4.3", async () => {
 		const manifest = `${manifestOf('a', 'b')}---\napiVersion: v1\nkind: ConfigMap\nmetadata:\n  name: kept\n  annotations:\n    helm.sh/resource-policy: keep\n`;
 		const objects = [
 			objectOf('a'),
@@ -114,7 +113,7 @@ describe('helm uninstall', () => {
 		expect(namesIn(older)).toEqual(['kept']);
 	});
 
-	it('leaves an object with a finalizer being deleted, and forgets the release, with a wait and without', async () => {
+	it('removes the release while a finalizer blocks a resource, with or without --wait', async () => {
 		const objects = [
 			objectOf('a', {finalizers: ['example.test/guard']}),
 			objectOf('b', {finalizers: ['kubernetes.io/pvc-protection']}),
@@ -131,7 +130,7 @@ describe('helm uninstall', () => {
 		expect([ledgerOf(waiting), namesIn(waiting), clock.now() - began >= 90_000]).toEqual([[], ['a'], true]);
 	});
 
-	it('takes along what an object owns', async () => {
+	it('deletes dependent resources', async () => {
 		const {backend: world} = worldOf(two, {
 			objects: [
 				objectOf('a'),
@@ -142,7 +141,7 @@ describe('helm uninstall', () => {
 		expect(namesIn(world)).toEqual([]);
 	});
 
-	it('stays uninstalling where the manifest cannot be built, and where it is interrupted', async () => {
+	it('stays uninstalling after an unbuildable manifest or an interruption', async () => {
 		const {backend: world} = worldOf(
 			[
 				{
@@ -173,29 +172,29 @@ describe('helm uninstall', () => {
 
 	it.each([
 		[
-			'a release that is not there',
+			'an unknown release',
 			['uninstall', 'web', '-n', 'payments'],
 			'Error: uninstall: Release not loaded: web: release: not found',
 		],
-		['no name', ['uninstall'], 'Error: "helm uninstall" requires at least 1 argument'],
+		['a missing release name', ['uninstall'], 'Error: "helm uninstall" requires at least 1 argument'],
 		[
-			'a name that is none',
+			'an invalid release name',
 			['uninstall', 'Api', '-n', 'payments'],
 			'Error: uninstall: Release name is invalid: Api',
 		],
-		['a flag of a rollback', ['uninstall', 'api', '--history-max=3'], 'Error: unknown flag: --history-max'],
+		['a rollback flag', ['uninstall', 'api', '--history-max=3'], 'Error: unknown flag: --history-max'],
 		[
-			'another context',
+			'an unknown context',
 			['uninstall', 'api', '--kube-context=prod'],
 			'Error: kubernetes cluster unreachable: context "prod" does not exist',
 		],
-	])('refuses %s', async (_what, arguments_, line) => {
+	])('rejects %s', async (_what, arguments_, line) => {
 		const {backend: world} = worldOf(two, {objects: there});
 		const ran = await run(world, arguments_);
 		expect([ran.exitCode, ran.lines[0], ledgerOf(world).length, namesIn(world).length]).toEqual([1, line, 2, 3]);
 	});
 
-	it('changes nothing with --dry-run, and knows no flag of its own in a rollback', async () => {
+	it('changes nothing with --dry-run and rejects --keep-history on rollback', async () => {
 		const {backend: world} = worldOf(two, {objects: there});
 		expect(await run(world, ['uninstall', 'api', '-n', 'payments', '--dry-run'])).toMatchObject({exitCode: 0});
 		expect([ledgerOf(world).length, namesIn(world).length]).toEqual([2, 3]);

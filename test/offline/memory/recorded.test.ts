@@ -1,4 +1,4 @@
-/** What was recorded of the real Helm and API server, against the apply in memory. */
+/** Checks the simulated apply against recordings of real Helm and a real API server. */
 import {existsSync, readdirSync, readFileSync} from 'node:fs';
 import path from 'node:path';
 import {describe, expect, it} from 'vitest';
@@ -26,10 +26,10 @@ import {eachKind, healthyReleases} from '../../drift/recorded.ts';
 
 const time = '2026-11-30T00:00:00Z';
 
-/** Odd writings that the tables do not follow into every corner: a list of ports by an empty protocol, an emptied list with a default, data of any form. */
+/** Cases the simulation does not cover: ports with an empty protocol, empty lists with defaults and free-form data. */
 const beyond = / (?:ControllerRevision|NetworkPolicy odd|Service odd\d-ip|Deployment odd\d-web)/v;
 
-/** What somebody else rightly holds with another value. */
+/** Resources with a field that a controller legitimately owns with a different value. */
 const conflicting = / (?:ClusterRole least\d-agg|Deployment least\d-scaled)$/v;
 
 const written = [...healthyReleases, ...eachKind].filter(({live, name}) => live !== null && !beyond.test(name));
@@ -40,9 +40,9 @@ const appliedBy = (operation: string) =>
 		),
 	);
 
-describe('applying what was applied last', () => {
+describe('reapplying an unchanged manifest', () => {
 	it.each(appliedBy('Apply').filter(({name}) => !conflicting.test(name)))(
-		'changes nothing, times included: $name',
+		'leaves $name unchanged with server-side apply',
 		({desired, live}) => {
 			const answer = applyServerSideInMemory({
 				live,
@@ -57,7 +57,7 @@ describe('applying what was applied last', () => {
 	);
 
 	it.each(appliedBy('Apply').filter(({name}) => conflicting.test(name)))(
-		'conflicts with whoever took a field since: $name',
+		'conflicts with the controller that took over a field of $name',
 		({desired, live}) => {
 			expect(
 				applyServerSideInMemory({live, previous: desired, desired, force: false, migrates: false, time}),
@@ -66,7 +66,7 @@ describe('applying what was applied last', () => {
 	);
 
 	it.each(appliedBy('Update').filter(({name}) => !conflicting.test(name)))(
-		'changes nothing by a client-side patch: $name',
+		'leaves $name unchanged with client-side apply',
 		({desired, live}) => {
 			expect(patchClientSideInMemory({live, previous: desired, desired, time})).toBe(live);
 		},
@@ -91,7 +91,7 @@ const releasesIn = (scenario: string): readonly Release[] =>
 		.filter(release => release !== null)
 		.toSorted((one, other) => (other.version ?? 0) - (one.version ?? 0));
 
-/** Each object of each revision of a recorded release, beside what is live. */
+/** Pairs every resource of every recorded revision with its live counterpart. */
 const casesIn = (scenario: string): readonly Case[] => {
 	if (!['records.yaml', 'objects.yaml'].every(file => existsSync(path.join(scenarios, scenario, file)))) {
 		return [];
@@ -145,7 +145,7 @@ const comparisonOf = (desired: JsonValue, live: JsonValue): ReturnType<typeof co
 		clusterContext: emptyDriftClusterContext,
 	});
 
-/** What a write in memory leaves; null where it is refused. */
+/** Returns the resource after a simulated apply, or null if the apply is rejected. */
 const outcomeOf = (
 	{live, desired, previous, apiVersion, kind}: Case,
 	method: 'ssa' | 'csa',
@@ -165,12 +165,12 @@ const isSameAt = (before: JsonValue, after: JsonValue, at: FieldPath): boolean =
 	return one === null || other === null ? one === other : isJsonEqual(one.value, other.value);
 };
 
-describe('a rollback of every recorded release to every revision', () => {
+describe('rolling back every recorded release to every revision', () => {
 	it.each([
 		['ssa', false],
 		['ssa', true],
 		['csa', false],
-	] as const)('does in memory what the verdicts say of it: %s, forced: %s', (method, forced) => {
+	] as const)('matches the predicted outcome with method %s (forced: %s)', (method, forced) => {
 		const told = new Map<string, number>();
 		const disagreements = cases.flatMap(one => {
 			const {live, desired, previous, revision, apiVersion, kind, name} = one;
@@ -197,7 +197,7 @@ describe('a rollback of every recorded release to every revision', () => {
 		expect(told.get('fails')).toBeGreaterThan(10);
 	});
 
-	it('leaves no drift behind where it is not refused', () => {
+	it('leaves no drift after a successful rollback', () => {
 		const left = cases.flatMap(one => {
 			const after = outcomeOf(one, 'ssa', true);
 			return after === null

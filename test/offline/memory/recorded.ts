@@ -6,12 +6,12 @@ export type RecordedRevision = {
 	readonly revision: number;
 	readonly status: string;
 	readonly description?: string;
-	/** Status on the label, where it is not the body's. */
+	/** The status label, if it differs from the status in the body. */
 	readonly label?: string;
 	readonly manifest?: string;
 	readonly hooks?: readonly unknown[];
 	readonly custom?: Readonly<Record<string, string>>;
-	/** Characters of the payload that are left. */
+	/** Truncates the payload to this many characters. */
 	readonly cut?: number;
 	readonly configMap?: boolean;
 };
@@ -30,7 +30,7 @@ const payloadOf = (text: string): string => {
 	return encoded.ok ? encoded.payload : '';
 };
 
-/** The record of one revision of release `api` in namespace `payments`, as the API server shows it. */
+/** Builds a release record of `api` in namespace `payments`, as the API server returns it. */
 export const recorded = ({
 	revision,
 	status,

@@ -1,4 +1,3 @@
-/** What a rollback in memory makes of live objects, and what it is refused. */
 import {describe, expect, it} from 'vitest';
 import {createMemoryBackend, type MemoryBackend} from '../../../source/offline/memory/backend.ts';
 import {decodeRecord} from '../../../source/release/record/decode-record.ts';
@@ -127,8 +126,8 @@ const edited = [
 	},
 ];
 
-describe('a rollback in memory', () => {
-	it("puts the target's fields into live objects, keeps what others added, and counts as a write", async () => {
+describe('live resources after a simulated rollback', () => {
+	it("applies the target's fields, keeps added fields and bumps the resourceVersion", async () => {
 		const world = worldOf(live());
 		expect(await rollBack(world, 2)).toBe('Rollback was a success! Happy Helming!');
 		expect(await read(world, 'v1', 'ConfigMap', 'settings')).toMatchObject({
@@ -149,7 +148,7 @@ describe('a rollback in memory', () => {
 		).toBeGreaterThan(7000);
 	});
 
-	it('patches client-side where the target was', async () => {
+	it('uses client-side apply when the target revision did', async () => {
 		const world = worldOf(live(edited));
 		expect(await rollBack(world, 1)).toBe('Rollback was a success! Happy Helming!');
 		expect(await read(world, 'apps/v1', 'Deployment', 'api')).toMatchObject({
@@ -158,7 +157,7 @@ describe('a rollback in memory', () => {
 		});
 	});
 
-	it('creates what is missing with what a server gives it', async () => {
+	it('creates missing resources with server metadata', async () => {
 		const world = worldOf(live().slice(0, 1));
 		await rollBack(world, 2);
 		expect(await read(world, 'apps/v1', 'Deployment', 'api')).toMatchObject({
@@ -175,7 +174,7 @@ describe('a rollback in memory', () => {
 		});
 	});
 
-	it('leaves an object as it is that would not change', async () => {
+	it('does not touch an unchanged resource', async () => {
 		const world = worldOf(live());
 		await rollBack(world, 3);
 		const before = await read(world, 'v1', 'ConfigMap', 'settings');
@@ -184,8 +183,8 @@ describe('a rollback in memory', () => {
 	});
 });
 
-describe('a rollback in memory that is refused', () => {
-	it("by a conflict writes the other objects, says Helm's words, and leaves no deployed record", async () => {
+describe('rejected simulated rollback', () => {
+	it('reports a conflict as Helm does, applies the rest and leaves no deployed revision', async () => {
 		const world = worldOf(live(edited));
 		const words =
 			'conflict occurred while applying object payments/api apps/v1, Kind=Deployment: Apply failed with 1 conflict: conflict with "kubectl-edit" using apps/v1: .spec.template.spec.containers[name="api"].image';
@@ -202,7 +201,7 @@ describe('a rollback in memory that is refused', () => {
 		});
 	});
 
-	it('by a conflict goes through with --force-conflicts, and by a patch', async () => {
+	it('overrides a conflict with --force-conflicts or --server-side=false', async () => {
 		for (const flag of ['--force-conflicts', '--server-side=false']) {
 			const world = worldOf(live(edited));
 			expect(await rollBack(world, 2, flag)).toBe('Rollback was a success! Happy Helming!');
@@ -212,7 +211,7 @@ describe('a rollback in memory that is refused', () => {
 		}
 	});
 
-	it('by a field that nobody may change says so, by either method', async () => {
+	it('reports an immutable field with either apply method', async () => {
 		const invalid =
 			'Deployment.apps "api" is invalid: spec.selector: Invalid value: {"matchLabels":{"app":"other"}}: field is immutable';
 		expect(await rollBack(worldOf(live(), 'other'), 2)).toBe(

@@ -1,14 +1,12 @@
-/** Runs the Helm of a cluster in memory, and tells what is in its ledger. */
 import type {HelmExit} from '../../../source/helm/types.ts';
 import type {MemoryBackend} from '../../../source/offline/memory/backend.ts';
 import {decodeRecord} from '../../../source/release/record/decode-record.ts';
 
-/** How a run ended, and what it said. */
 export type Ran = HelmExit & {readonly lines: readonly string[]};
 
 const {signal: never} = new AbortController();
 
-/** Runs Helm to its end. Throws where it cannot be run. */
+/** Runs the simulated Helm to completion. Throws if it cannot start. */
 export const run = async (
 	world: MemoryBackend,
 	arguments_: readonly string[],
@@ -31,7 +29,7 @@ export const run = async (
 	}
 };
 
-/** Each record as `revision label body description`. */
+/** Formats each record as its revision, status label, body status and description. */
 export const ledgerOf = ({records}: MemoryBackend): readonly string[] =>
 	records.all().map(record => {
 		const {release} = decodeRecord(record, {maxBytes: 1_000_000});

@@ -18,7 +18,7 @@ ledgerStoreContract('memory', async objects => {
 			held.remove({kind, ...metadata});
 		},
 		async close() {
-			// Memory needs no cleaning up.
+			// There is nothing to clean up.
 		},
 	};
 });
@@ -51,7 +51,7 @@ ledgerWriterContract('memory', async (objects, driver) => {
 			held.remove({kind, ...metadata});
 		},
 		async close() {
-			// Memory needs no cleaning up.
+			// There is nothing to clean up.
 		},
 	};
 });

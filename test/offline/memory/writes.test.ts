@@ -57,8 +57,8 @@ const patch = (
 	more: Partial<ClientSidePatchInput> = {},
 ): Mapping => patchClientSideInMemory({live, previous, desired, time, ...more}) as Mapping;
 
-describe('a server-side apply', () => {
-	it('makes an object, and says who holds what of it as the API server does', () => {
+describe('simulated server-side apply', () => {
+	it('creates a resource with the managedFields the API server would write', () => {
 		const made = valueOf(
 			apply(null, {...deployment({replicas: 2, paused: null, ...containers('api')}), status: {replicas: 1}}),
 		);
@@ -87,7 +87,7 @@ describe('a server-side apply', () => {
 		]);
 	});
 
-	it('keeps what others added, and what the server filled in', () => {
+	it('keeps defaults and fields added by others', () => {
 		const live = deployment(
 			{replicas: 2, revisionHistoryLimit: 10, ...containers('api', 'injected')},
 			{labels: {team: 'x'}},
@@ -102,7 +102,7 @@ describe('a server-side apply', () => {
 		});
 	});
 
-	it('takes away what Helm alone held and no longer wants', () => {
+	it('removes fields that only Helm owns once they leave the manifest', () => {
 		const held = {
 			'f:metadata': {'f:labels': {'f:old': {}, 'f:shared': {}}},
 			'f:spec': {
@@ -124,7 +124,7 @@ describe('a server-side apply', () => {
 		});
 	});
 
-	it('conflicts with whoever holds a field with another value, and takes it when forced', () => {
+	it('conflicts with other field managers and takes ownership when forced', () => {
 		const live = deployment(
 			{replicas: 5, ...containers('api')},
 			{
@@ -165,13 +165,13 @@ describe('a server-side apply', () => {
 		expect(entriesOf(forced).map(({manager}) => manager)).toEqual(['helm']);
 	});
 
-	it('shares a field with whoever holds it with the same value', () => {
+	it('shares ownership of a field with an equal value', () => {
 		const other = entry('kubectl', 'Apply', {'f:spec': {'f:replicas': {}}});
 		const shared = valueOf(apply(deployment({replicas: 2}, {managedFields: [other]}), deployment({replicas: 2})));
 		expect(entriesOf(shared)).toEqual([expect.objectContaining({manager: 'helm', operation: 'Apply'}), other]);
 	});
 
-	it('takes over what Helm once patched client-side, when it is to', () => {
+	it("migrates ownership of Helm's client-side fields on request", () => {
 		const live = deployment(
 			{replicas: 3},
 			{managedFields: [entry('helm', 'Update', {'f:spec': {'f:replicas': {}, 'f:paused': {}}})]},
@@ -185,7 +185,7 @@ describe('a server-side apply', () => {
 		]);
 	});
 
-	it('writes a selector as one piece, and reads stringData as data that it cannot take back', () => {
+	it('replaces selectors atomically and never prunes data written through stringData', () => {
 		const service = (selector: Mapping): Mapping => ({
 			apiVersion: 'v1',
 			kind: 'Service',
@@ -206,15 +206,15 @@ describe('a server-side apply', () => {
 		});
 	});
 
-	it('leaves a value that means the same as the server writes it', () => {
+	it('keeps the canonical form of an equivalent quantity', () => {
 		const cpu = (value: string | number): Mapping =>
 			deployment({template: {spec: {containers: [{name: 'api', resources: {requests: {cpu: value}}}]}}});
 		expect(valueOf(apply(cpu('100m'), cpu(0.1)))).toMatchObject(cpu('100m'));
 	});
 });
 
-describe('a client-side patch', () => {
-	it("makes an object of Helm's", () => {
+describe('simulated client-side apply', () => {
+	it('creates a resource with helm as its field manager', () => {
 		expect(patch(null, null, deployment({replicas: 1}))).toMatchObject({
 			spec: {replicas: 1},
 			metadata: {
@@ -223,7 +223,7 @@ describe('a client-side patch', () => {
 		});
 	});
 
-	it('puts stored fields back, removes what the manifest before had, leaves what others add', () => {
+	it('restores manifest fields, removes dropped ones and keeps fields added by others', () => {
 		const edit = entry('kubectl-edit', 'Update', {'f:spec': {'f:replicas': {}, 'f:minReadySeconds': {}}});
 		const live = deployment(
 			{replicas: 9, minReadySeconds: 5, paused: true, ...containers('api', 'injected')},
@@ -252,12 +252,12 @@ describe('a client-side patch', () => {
 		]);
 	});
 
-	it('is not sent where nothing would change', () => {
+	it('skips an empty patch', () => {
 		const live = deployment({replicas: 2, revisionHistoryLimit: 10});
 		expect(patch(live, deployment({replicas: 2}), deployment({replicas: 2}))).toBe(live);
 	});
 
-	it('sends of a custom resource only what differs between two manifests', () => {
+	it('patches a custom resource only where the two manifests differ', () => {
 		const widget = (spec: Mapping): Mapping => ({
 			apiVersion: 'example.test/v1',
 			kind: 'Widget',
@@ -281,11 +281,11 @@ describe('a client-side patch', () => {
 	});
 });
 
-describe('a refusal', () => {
+describe('validateSimulatedUpdate', () => {
 	const name = {apiVersion: 'apps/v1', kind: 'Deployment', namespace: 'shop', name: 'api'};
 	const selecting = (app: string): Mapping => deployment({selector: {matchLabels: {app}}});
 
-	it("is the API server's of a field that nobody may change", () => {
+	it("rejects a change to an immutable field with the API server's message", () => {
 		expect(validateSimulatedUpdate(name, selecting('one'), selecting('two'), selecting('two'))).toBe(
 			'Deployment.apps "api" is invalid: spec.selector: Invalid value: {"matchLabels":{"app":"two"}}: field is immutable',
 		);
@@ -293,7 +293,7 @@ describe('a refusal', () => {
 		expect(validateSimulatedUpdate(name, null, selecting('two'), selecting('two'))).toBeNull();
 	});
 
-	it('is of the data of an immutable ConfigMap', () => {
+	it('rejects a data change in an immutable ConfigMap', () => {
 		const settings = (size: string): Mapping => ({
 			apiVersion: 'v1',
 			kind: 'ConfigMap',
@@ -311,7 +311,7 @@ describe('a refusal', () => {
 		).toContain('ConfigMap "api" is invalid: data');
 	});
 
-	it("is nobody's of a custom resource", () => {
+	it('does not validate custom resources', () => {
 		const widget = (selector: string): Mapping => ({
 			apiVersion: 'example.test/v1',
 			kind: 'Deployment',

@@ -9,7 +9,7 @@ const value = (text: string): unknown => {
 	return read.ok ? read.value : `${read.message} (${read.offset})`;
 };
 
-describe("what Helm's reader refuses", () => {
+describe('YAML that Helm rejects', () => {
 	it.each([
 		['a: .inf\n', 'infinity and NaN cannot be converted to JSON (3)'],
 		['a: &x [.nan]\n', 'infinity and NaN cannot be converted to JSON (7)'],
@@ -47,7 +47,7 @@ describe("what Helm's reader refuses", () => {
 		['a: * b\n', 'an alias name must be alphanumeric (3)'],
 		['a: !<> b\n', 'invalid YAML 1.1 tag syntax (3)'],
 		['...\n', 'a value is missing (0)'],
-	])('%j', (text, message) => {
+	])('rejects %j', (text, message) => {
 		expect(value(text)).toBe(message);
 	});
 });
@@ -62,12 +62,12 @@ describe('limits', () => {
 			),
 		].join('\n');
 
-	it("of aliases are Helm's", () => {
+	it('limits alias expansion as Helm does', () => {
 		expect(value(bomb('bc'))).toHaveProperty('c');
 		expect(value(bomb('bcdefghij'))).toContain("alias expansion exceeds Helm's limit");
 	});
 
-	it('of nesting end in a fault, not in a crash', () => {
+	it('returns an error for excessive nesting', () => {
 		for (const text of [
 			'['.repeat(100_000),
 			'{a: '.repeat(100_000),
@@ -81,7 +81,7 @@ describe('limits', () => {
 });
 
 describe('keys', () => {
-	it('that JavaScript treats specially stay keys', () => {
+	it('treats __proto__ and constructor as ordinary keys', () => {
 		const read = value('__proto__: {a: 1}\nconstructor: 2\n') as object;
 		expect(Object.keys(read)).toEqual(['__proto__', 'constructor']);
 		expect(Object.getPrototypeOf(read)).toBe(Object.prototype);
@@ -90,7 +90,7 @@ describe('keys', () => {
 		);
 	});
 
-	it('that become one text are reported, merged ones too', () => {
+	it('reports keys that collide when converted to strings, including merged keys', () => {
 		expect(parseHelmYaml('1: a\n"1": b\n')).toMatchObject({ok: true, ambiguous: [5]});
 		expect(parseHelmYaml('1: a\n1.0: b\n')).toMatchObject({ok: true, ambiguous: [5]});
 		expect(parseHelmYaml('yes: a\non: b\n')).toMatchObject({ok: true, ambiguous: []});
@@ -98,8 +98,8 @@ describe('keys', () => {
 	});
 });
 
-describe('places', () => {
-	it('are those of entries and items', () => {
+describe('source ranges', () => {
+	it('records the range of each mapping entry and list item', () => {
 		const text = 'a: &x\n- b: 1\n- [c,\n   d]\ne: *x\n';
 		const read = parseHelmYaml(text, {withRanges: true});
 		const {value: found, locations: places} = read as Extract<typeof read, {readonly ok: true}>;
@@ -114,7 +114,7 @@ describe('places', () => {
 		expect([cut(a, 0), cut(a, 1), cut(a[0]!, 'b'), cut(a[1]!, 1)]).toEqual(['b: 1', '[c,\n   d]', 'b: 1', 'd']);
 	});
 
-	it('are not kept unasked', () => {
+	it('omits ranges unless requested', () => {
 		expect(parseHelmYaml('a: b\n')).toMatchObject({ok: true, locations: null, start: 0});
 		expect(parseHelmYaml('# c\n\n  a: b\n')).toMatchObject({ok: true, start: 7});
 	});
@@ -155,8 +155,8 @@ const json = fc.letrec<{value: JsonValue}>(tie => ({
 	),
 })).value;
 
-describe('any value', () => {
-	it('comes back from its JSON, which is YAML too', () => {
+describe('arbitrary input', () => {
+	it('round-trips JSON', () => {
 		fc.assert(
 			fc.property(json, given => {
 				expect(value(JSON.stringify(given, null, 2) + '\n')).toEqual(given);
@@ -165,7 +165,7 @@ describe('any value', () => {
 		);
 	});
 
-	it('comes back from what we print', () => {
+	it('round-trips printYaml output', () => {
 		fc.assert(
 			fc.property(
 				json.filter(given => !JSON.stringify(given).includes('<<')),
@@ -177,7 +177,7 @@ describe('any value', () => {
 		);
 	});
 
-	it('of any text is read or refused at a place inside of it', () => {
+	it('reports only offsets within the input', () => {
 		const piece = fc.oneof(
 			fc.constantFrom(
 				'\n',

@@ -1,4 +1,4 @@
-/** Our YAML reader against what Helm's own answered: `fixtures/manifests/SOURCES.md` says how the tables were made. */
+/** Compares our YAML parser with recorded results from Helm's. `fixtures/manifests/SOURCES.md` describes the data. */
 import {createHash} from 'node:crypto';
 import {readFileSync} from 'node:fs';
 import path from 'node:path';
@@ -10,7 +10,7 @@ import type {JsonValue} from '../../../source/shared/json.ts';
 const folder = path.join(import.meta.dirname, '../../../fixtures/manifests');
 const read = (file: string): string => readFileSync(path.join(folder, file), 'utf8');
 
-/** A text, and the JSON that Helm's reader made of it; without JSON it refused the text. */
+/** An input and the JSON that Helm parsed it to. The JSON is absent if Helm rejected the input. */
 type Row = readonly [text: string, json?: JsonValue];
 
 const minusZero = (_key: string, value: unknown): unknown => (value === 0 ? 0 : value);
@@ -31,7 +31,7 @@ const expectSame = (rows: readonly Row[]): void => {
 	expect(mismatches).toEqual([]);
 };
 
-/** The same value with the keys of every mapping in order, as Go's JSON has them. */
+/** Sorts mapping keys recursively, as Go's JSON encoder does. */
 const sorted = (value: JsonValue): JsonValue => {
 	if (Array.isArray(value)) {
 		return value.map((item: JsonValue) => sorted(item));
@@ -52,24 +52,24 @@ const digest = (value: JsonValue): string =>
 		.digest('hex')
 		.slice(0, 16);
 
-describe("Helm's reader of YAML and ours", () => {
-	it('type scalars alike', () => {
+describe("conformance with Helm's YAML parser", () => {
+	it('resolves scalars to the same types', () => {
 		expect(scalars.values.length).toBeGreaterThan(600);
 		expectSame(scalars.values);
 	});
 
-	it('make the same texts of keys', () => {
+	it('converts keys to the same strings', () => {
 		expect(scalars.keys.length).toBeGreaterThan(590);
 		expectSame(scalars.keys);
 	});
 
-	it('read and refuse the same layouts', () => {
+	it('accepts and rejects the same syntax', () => {
 		expect(layouts.length).toBeGreaterThan(170);
 		expect(layouts.filter(row => row.length === 1).length).toBeGreaterThan(60);
 		expectSame(layouts);
 	});
 
-	it.each(Object.keys(digests))('read every document of %s alike', file => {
+	it.each(Object.keys(digests))('parses every document of %s identically', file => {
 		const found = [...splitRawDocuments(read(file))].map(({text}) => {
 			const value = parseHelmYaml(text.endsWith('\n') ? text : `${text}\n`);
 			return value.ok ? digest(value.value) : null;

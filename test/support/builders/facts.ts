@@ -1,4 +1,4 @@
-/** Facts for rows and triage: a history, an hour later by the server's clock, on a cluster with a Helm 4. */
+/** Builds facts for rule and triage tests. By default Helm 4 is installed and the history is one hour old. */
 import {emptyReleasePolicies} from '../../../source/config/policy.ts';
 import {resolveAllPolicies} from '../../../source/config/resolve-policy.ts';
 import type {HelmBinary} from '../../../source/helm/types.ts';
@@ -15,11 +15,11 @@ export const helm4: HelmBinary = {path: 'helm', version: 'v4.3.1', major: 4, min
 export const helm3: HelmBinary = {path: 'helm', version: 'v3.22.0', major: 3, minor: 22, supported: true};
 
 type FactsInput = Partial<Omit<Facts, 'release' | 'history' | 'lock' | 'now'>> & {
-	/** Seconds after the start; null where no time is known. */
+	/** Seconds after the base time, or null if the time is unknown. */
 	readonly now?: number | null;
 };
 
-/** Facts about a history; the lock is judged by the same time. */
+/** Builds the facts for a history and evaluates its lock at the same time. */
 export const buildFacts = (history: History, {now = 3600, ...rest}: FactsInput = {}): Facts => {
 	const time = {
 		now: now === null ? null : start + now * 1000,

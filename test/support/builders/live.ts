@@ -1,4 +1,4 @@
-/** Live facts for rows: objects of each revision in words, as if the cluster had been read. */
+/** Builds drift and health facts from short descriptions of resources. */
 import {computeMatchScore} from '../../../source/drift/match-score.ts';
 import {summarizeDrift} from '../../../source/drift/object-state.ts';
 import type {DriftChange, DriftState, ObjectDrift} from '../../../source/drift/types.ts';
@@ -6,13 +6,16 @@ import type {Health, HealthStatus} from '../../../source/health/types.ts';
 import {toKnown} from '../../../source/shared/result.ts';
 import type {Facts, LiveHook} from '../../../source/triage/types.ts';
 
-/** `equal`, `differs`, `missing`, `foreign`, `unknown` (may not be read), `unseen` (a folder holds none of its kind) or `unlisted`, with a word of health behind it (`equal failed`); ready where none is said. */
+/**
+ * A drift state, optionally followed by a health status (default `ready`), such as `equal failed`. The states are
+ * `equal`, `differs`, `missing`, `foreign`, `unlisted`, `unknown` (forbidden) and `unseen` (kind not in the dump).
+ */
 export type ObjectWords = string;
 
-/** The objects of each revision. The highest is the one that the report is about. */
+/** The resources of each revision. The drift report covers the highest revision. */
 export type LiveInput = Readonly<Record<number, readonly ObjectWords[]>>;
 
-/** What nobody may read. */
+/** Facts for a user who cannot read the resources. */
 export const forbidden: Pick<Facts, 'drift' | 'health'> = {
 	drift: {known: false, why: 'forbidden', verb: 'get deployments.apps'},
 	health: {known: false, why: 'forbidden', verb: 'get deployments.apps'},
@@ -21,7 +24,7 @@ export const forbidden: Pick<Facts, 'drift' | 'health'> = {
 const healthOf = (status: HealthStatus): Health => ({
 	status,
 	reason: status === 'ready' ? null : '0 of 1 replicas are ready',
-	// `failed` has a pod in trouble, `progressing` none at all.
+	// Only `failed` resources have a pod.
 	pods:
 		status === 'failed'
 			? [
@@ -45,7 +48,7 @@ const healthOf = (status: HealthStatus): Health => ({
 	logOf: null,
 });
 
-/** A field that kubectl patch changed, with what the next upgrade does to it. */
+/** A field changed by kubectl patch, with the predicted outcome of the next upgrade. */
 export const handEdit = (outcome: DriftChange['next']['upgrade']['outcome']): DriftChange => ({
 	path: ['data', 'mode'],
 	change: 'changed',
@@ -61,7 +64,7 @@ export const handEdit = (outcome: DriftChange['next']['upgrade']['outcome']): Dr
 	next: {upgrade: {outcome, reason: 'Because.'}, rollback: {outcome, reason: 'Because.'}},
 });
 
-/** One object by its words; the number makes its name. */
+/** Builds a Deployment named `web-<index>` in the described state. */
 export const buildObject = (words: ObjectWords, index: number, changes?: readonly DriftChange[]): ObjectDrift => {
 	const [word, health = 'ready'] = words.split(' ') as [DriftState | 'unseen', HealthStatus?];
 	const state = word === 'unseen' ? 'unknown' : word;
@@ -85,7 +88,7 @@ export const buildObject = (words: ObjectWords, index: number, changes?: readonl
 	};
 };
 
-/** What was read of the objects of a revision. */
+/** Builds the drift and health facts for the resources of a revision. */
 export const liveOf = (
 	revision: number,
 	objects: readonly ObjectDrift[],
@@ -122,7 +125,7 @@ export const liveOf = (
 	}),
 });
 
-/** The same from words alone. */
+/** Builds the drift and health facts from resource descriptions. */
 export const buildLive = (input: LiveInput, hooks: readonly LiveHook[] = []): Pick<Facts, 'drift' | 'health'> => {
 	const newest = Math.max(...Object.keys(input).map(Number));
 	const {[newest]: own = [], ...others} = input;

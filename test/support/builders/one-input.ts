@@ -1,4 +1,3 @@
-/** Files of which one can be read, for use cases that need no cluster: what was asked for, and that nothing is written. */
 import type {FileSystem} from '../../../source/audit/types.ts';
 import type {Result} from '../../../source/shared/result.ts';
 
@@ -6,7 +5,7 @@ const unused = async (): Promise<never> => {
 	throw new Error('Nothing is written here');
 };
 
-/** Files that give this input, whatever is asked for. */
+/** A file system that returns `input` for every `readInput` call and records the calls. Other methods throw. */
 export const oneInput = (
 	input: Result<Uint8Array>,
 ): {readonly files: FileSystem; readonly asked: ReadonlyArray<{readonly path: string; readonly limit: number}>} => {

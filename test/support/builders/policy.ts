@@ -1,4 +1,4 @@
-/** A rollback's policy where no config file says anything. */
+/** Resolves a rollback policy from flags, without a config file. */
 import {emptyReleasePolicies, type Policy, type PolicyFlags} from '../../../source/config/policy.ts';
 import {resolvePolicy} from '../../../source/config/resolve-policy.ts';
 

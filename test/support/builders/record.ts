@@ -1,4 +1,4 @@
-/** Releases for tests, in few words and through the real codec: what a test says of a record is what its body and labels hold. */
+/** Builds release records for tests with the real codec. */
 import {Buffer} from 'node:buffer';
 import type {
 	FieldManagerEntry,
@@ -12,10 +12,10 @@ import {decodeRecord} from '../../../source/release/record/decode-record.ts';
 import {encodeRelease} from '../../../source/release/record/encode.ts';
 import type {JsonValue} from '../../../source/shared/json.ts';
 
-/** The moment that all times of built records count from, in milliseconds. */
+/** The base time of all built records, in milliseconds since the epoch. */
 export const start = Date.parse('2026-11-30T02:00:00Z');
 
-/** RFC 3339 time, so many seconds after the start. */
+/** Returns the RFC 3339 time `seconds` after the base time. */
 export const at = (seconds: number): string => new Date(start + seconds * 1000).toISOString().replace('.000Z', 'Z');
 
 export type HookInput = {
@@ -27,7 +27,7 @@ export type HookInput = {
 	readonly completedAt?: string;
 };
 
-/** What a test says of a record; everything else is as Helm would have it. */
+/** Omitted fields default to what Helm would write. */
 export type RecordInput = {
 	readonly revision: number;
 	readonly status?: string;
@@ -35,35 +35,34 @@ export type RecordInput = {
 	readonly name?: string;
 	readonly namespace?: string;
 	readonly driver?: StorageDriver;
-	/** Seconds after the start; null leaves out all server metadata. */
+	/** Creation time in seconds after the base time. Null omits the creation time and field managers. */
 	readonly created?: number | null;
-	/** Seconds after the start of the last write by Helm; as created unless given. */
+	/** Time of Helm's last write, in seconds after the base time. Defaults to `created`. */
 	readonly written?: number;
-	/** Further field managers, after Helm's. */
+	/** Additional field managers, listed after Helm. */
 	readonly writers?: readonly FieldManagerEntry[];
-	/** Field manager of the record in Helm's place. */
+	/** Replaces Helm as the record's field manager. */
 	readonly manager?: string;
-	/** Seconds after the start, by the client's clock; as created unless given. */
+	/** Seconds after the base time on the client's clock. Defaults to `created`. */
 	readonly lastDeployed?: number;
 	readonly manifest?: string;
 	readonly hooks?: readonly HookInput[];
 	readonly config?: Readonly<Record<string, JsonValue>>;
-	/** The chart's defaults; none unless given. */
+	/** The chart's default values. */
 	readonly chartValues?: Readonly<Record<string, JsonValue>>;
 	readonly chartVersion?: string;
 	readonly rollbackRevision?: number;
-	/** As Helm 4 stores it; absent as Helm 3 leaves it. */
+	/** Helm 4 stores this; Helm 3 omits it. */
 	readonly applyMethod?: string;
 	readonly chartAnnotations?: Readonly<Record<string, string>>;
-	/** Labels over those that Helm gives; null takes one away. */
+	/** Overrides Helm's labels. Null removes a label. */
 	readonly labels?: Readonly<Record<string, string | null>>;
 	readonly objectName?: string;
 	readonly objectNamespace?: string | null;
 	readonly uid?: string | null;
 	readonly origin?: string | null;
-	/** The payload as it stands in the object, in place of an encoded release; null is a missing key. */
+	/** A raw payload to store instead of the encoded release. Null omits the data key. */
 	readonly payload?: string | null;
-	/** Without the `info` part. */
 	readonly withoutInfo?: boolean;
 };
 
@@ -105,7 +104,7 @@ const infoJson = (input: RecordInput): JsonValue => ({
 	...(input.rollbackRevision !== undefined && {rollback_revision: input.rollbackRevision}),
 });
 
-/** The body's JSON as Helm writes it, with a manifest of its own for each revision. */
+/** Builds the release JSON as Helm writes it. By default each revision has a different manifest. */
 export const releaseJson = (input: RecordInput): string =>
 	JSON.stringify({
 		name: input.name ?? 'web',
@@ -147,7 +146,7 @@ const writersOf = ({created = 0, written, manager = 'Helm', writers = []}: Recor
 		? []
 		: [{manager, operation: 'Update', subresource: null, time: at(written ?? created)}, ...writers];
 
-/** The storage object of a record. */
+/** Builds the metadata of the Secret or ConfigMap that stores a record. */
 export const buildObject = (input: RecordInput): StoredObject => {
 	const {created = 0, driver = 'secret'} = input;
 	const name = input.objectName ?? `sh.helm.release.v1.${input.name ?? 'web'}.v${input.revision}`;
@@ -181,7 +180,7 @@ const payloadOf = (input: RecordInput, {kind}: StoredObject): string | null => {
 	return kind === 'Secret' ? Buffer.from(encoded.payload).toString('base64') : encoded.payload;
 };
 
-/** A record as a store reads it. */
+/** Builds an encoded record, as a release store returns it. */
 export const buildStored = (input: RecordInput): StoredRecord => {
 	const object = buildObject(input);
 	const payload = payloadOf(input, object);
@@ -196,20 +195,19 @@ export const buildStored = (input: RecordInput): StoredRecord => {
 	};
 };
 
-/** A record with its body decoded. */
+/** Builds a decoded record. */
 export const buildRecord = (input: RecordInput): ReleaseRecord => {
 	const stored = buildStored(input);
 	return {object: stored.object, decoded: decodeRecord(stored, {maxBytes: 64 * 1024 * 1024})};
 };
 
-/** A record that only its metadata is known of. */
+/** Builds a record whose body has not been read. */
 export const buildUnread = (input: RecordInput): ReleaseRecord => ({object: buildObject(input), decoded: null});
 
-/** The history of one release, `web` in `shop` unless the first record says otherwise. */
+/** Builds the history of the first record's release, `web` in `shop` by default. */
 export const buildHistory = (...inputs: readonly RecordInput[]): History =>
 	historyOf(...inputs.map(input => buildRecord(input)));
 
-/** The same of records that are there already. */
 export const historyOf = (...records: readonly ReleaseRecord[]): History => {
 	const object = records[0]?.object;
 	return readHistory(

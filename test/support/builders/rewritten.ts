@@ -1,9 +1,9 @@
 import type {JsonValue} from '../../../source/shared/json.ts';
 
-/** Who wrote an object, how and when (RFC 3339). */
+/** `time` is in RFC 3339 format. */
 type Write = {readonly manager: string; readonly operation: 'Apply' | 'Update'; readonly time: string};
 
-/** An object as it is after a write: another state of it, held by that writer alone. */
+/** Returns the resource with a new resourceVersion and the writer as its only field manager. */
 export const rewritten = (value: JsonValue, {manager, operation, time}: Write): JsonValue => {
 	const object = value as {readonly metadata: Readonly<Record<string, JsonValue>>};
 	return {

@@ -2,7 +2,7 @@ import type {Session} from '../../../source/session/types.ts';
 import type {SessionOptions} from '../../../source/shared/session-options.ts';
 import {createSession} from '../../../source/startup/session.ts';
 
-/** What a session is made from where no flag was given, changed by what a test says. */
+/** Returns the default session options with the given overrides. */
 export const sessionOptions = (options: Partial<SessionOptions> = {}): SessionOptions => ({
 	demo: false,
 	from: null,
@@ -20,12 +20,12 @@ export const sessionOptions = (options: Partial<SessionOptions> = {}): SessionOp
 	watchFor: null,
 	clientDead: null,
 	maxDecodedBytes: 64 * 1024 * 1024,
-	// No config file of whoever runs the tests
+	// Ignores the developer's own config file.
 	environment: {XDG_CONFIG_HOME: '/nowhere'},
 	...options,
 });
 
-/** The product's own session, as the command line would make it. A problem is thrown: a test that does not expect one cannot go on. */
+/** Creates a real session, as the CLI does. Throws on error. */
 export const composed = async (options: Partial<SessionOptions>): Promise<Session> => {
 	const session = await createSession(sessionOptions(options));
 	if (!session.ok) {

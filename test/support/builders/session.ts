@@ -1,4 +1,4 @@
-/** A session over records in a list, for use cases: it counts what is read, and can refuse. */
+/** A fake session backed by a list of records. It tracks reads and can inject read errors. */
 import {defaultConfig} from '../../../source/config/types.ts';
 import type {Release} from '../../../source/helm/types.ts';
 import type {StoredObject, StoredRecord} from '../../../source/kubernetes/object-metadata.ts';
@@ -10,21 +10,20 @@ import {fail, ok, type AppError, type Result} from '../../../source/shared/resul
 import {safeText} from '../../../source/shared/safe-text.ts';
 import {start} from './record.ts';
 
-/** What the session did, in order. */
 export type Seen = {
 	readonly reads: string[];
 	readonly learned: Array<string | null>;
-	/** Most reads at the same time. */
+	/** The peak number of concurrent reads. */
 	most: number;
 };
 
 export type SessionInput = Partial<
 	Pick<Session, 'backend' | 'driver' | 'helm' | 'staleAfter' | 'clientDead' | 'location'>
 > & {
-	/** What reading an object gives in place of its record. */
+	/** Returns an error to fail the read of a record. */
 	readonly refuse?: (object: StoredObject) => AppError | null;
 	readonly listing?: Partial<ReleaseRecordListing>;
-	/** Seconds after the start by the server. */
+	/** The server time, in seconds after the base time. */
 	readonly now?: number;
 };
 
@@ -85,13 +84,13 @@ const redactorOf = (seen: Seen): Redactor => ({
 		seen.learned.push(release.name);
 	},
 	learnJson() {
-		// Nothing to learn here
+		// The fake redactor tracks only releases.
 	},
 	learn() {
-		// Nothing to learn here
+		// The fake redactor tracks only releases.
 	},
 	keep() {
-		// Nothing to keep here
+		// The fake redactor tracks only releases.
 	},
 	text: text => safeText`${text.length} characters`,
 	yaml: text => text,
@@ -110,7 +109,7 @@ const noFiles: Session['files'] = {
 	readInput: async () => fail('not-found', 'Nothing is read here.'),
 };
 
-/** A session of these records, and what it did. */
+/** Builds a session over the records. `seen` tracks its activity. */
 export const buildSession = (
 	records: readonly StoredRecord[],
 	input: SessionInput = {},
@@ -137,7 +136,7 @@ export const buildSession = (
 			clock: {
 				now: () => start,
 				async sleep() {
-					// Time stands still
+					// The fake clock never advances.
 				},
 			},
 			files: noFiles,
@@ -154,7 +153,7 @@ export const buildSession = (
 	};
 };
 
-/** Drives a use case to its end: its steps, and its result. */
+/** Runs a task to completion and returns its updates and result. */
 export const drain = async <T>(
 	steps: AsyncTask<T>,
 ): Promise<{readonly steps: ReadonlyArray<TaskUpdate<T>>; readonly result: Result<T>}> => {

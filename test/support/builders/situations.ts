@@ -1,4 +1,4 @@
-/** All situations, in the order of the runbook's facts: first the 25 that people report, then the further ones. */
+/** The situations that the runbook covers. The first 25 come from user reports. */
 export const situations = [
 	'stale-upgrade-lock',
 	'first-install-stuck',

@@ -3,7 +3,6 @@ import type {ApiKind, ApiReply, ApiRequest, ApiServerOptions} from './api-types.
 
 type Groups = ApiServerOptions['groups'];
 
-/** The kinds of the core group that this server has. */
 export const coreKinds: readonly ApiKind[] = [
 	{kind: 'Secret', plural: 'secrets', namespaced: true},
 	{kind: 'ConfigMap', plural: 'configmaps', namespaced: true},
@@ -14,7 +13,7 @@ export const coreKinds: readonly ApiKind[] = [
 
 type Entry = {readonly group: string; readonly version: string; readonly kinds: readonly ApiKind[] | null};
 
-/** The groups, each once, with their versions in the order given. */
+/** Builds an aggregated discovery response, keeping the order of versions. */
 const aggregated = (entries: readonly Entry[]): ApiReply =>
 	json(
 		{
@@ -53,7 +52,7 @@ const resources = (groupVersion: string, kinds: readonly ApiKind[] | null | unde
 				]),
 			});
 
-/** Answers what is asked of `/api`, `/apis` and the lists of one group version. */
+/** Handles `/api`, `/apis` and the resource list of a group version. */
 export const discovery = (configured: Groups, isAggregated: boolean, {path, headers}: ApiRequest): ApiReply => {
 	// A real API server always has a named group.
 	const groups: Groups =

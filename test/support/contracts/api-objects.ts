@@ -1,4 +1,4 @@
-/** The objects of the API server in memory: kept, listed in pages of one state, got one by one. */
+/** Resource storage for the fake API server. */
 import {randomUUID} from 'node:crypto';
 import {applyJsonPatch, type JsonPatch} from '../../../source/shared/json-patch.ts';
 import type {JsonValue} from '../../../source/shared/json.ts';
@@ -6,18 +6,21 @@ import {failure, json} from './api-replies.ts';
 import {selects, selectsFields} from './api-selector.ts';
 import type {ApiKind, ApiObject, ApiReply, ApiRequest} from './api-types.ts';
 
-/** Objects of a kind, in a namespace, in all of them or in none (null). */
+/** A null namespace means all namespaces, or a cluster-scoped kind. */
 export type ApiPlace = {readonly resource: ApiKind; readonly apiVersion: string; readonly namespace: string | null};
 
 export type ApiObjects = {
-	/** Creates or replaces an object, and gives it as stored: with a new resourceVersion unless it brings one. */
+	/** Creates or replaces a resource and returns it. Assigns a resourceVersion unless it has one. */
 	readonly put: (object: ApiObject) => ApiObject;
 	readonly remove: (kind: string, namespace: string, name: string) => void;
-	/** Makes every continue token given so far expire, as after some minutes. */
+	/** Expires all continue tokens issued so far. */
 	readonly expireTokens: () => void;
 	readonly list: (place: ApiPlace, request: ApiRequest) => ApiReply;
 	readonly one: (place: ApiPlace, name: string, request: ApiRequest) => ApiReply;
-	/** Creates, replaces, patches (JSON patch) or deletes an object; 409 where its uid or resourceVersion is not the one that is named, 422 where a test of a patch fails. What has finalizers is only marked when it is deleted. */
+	/**
+	 * Handles a create, update, JSON patch or delete. Returns 409 for a uid or resourceVersion mismatch and 422 for a
+	 * failed patch test. Deleting a resource with finalizers only sets its deletionTimestamp.
+	 */
 	readonly write: (
 		verb: 'create' | 'update' | 'delete' | 'patch',
 		place: ApiPlace,
@@ -28,7 +31,7 @@ export type ApiObjects = {
 
 const address = ({kind, metadata}: ApiObject): string => `${kind}/${metadata.namespace ?? ''}/${metadata.name}`;
 
-/** Objects by namespace and name, the order of keys in etcd. */
+/** Sorts by namespace and name, like etcd keys. */
 const inOrder = (objects: Iterable<ApiObject>): ApiObject[] =>
 	[...objects].toSorted((one, other) => (address(one) < address(other) ? -1 : 1));
 
@@ -38,7 +41,7 @@ const metadataOnly = (object: ApiObject): object => ({
 	metadata: object.metadata,
 });
 
-/** The items of lists carry no kind of their own, but metadata objects do. */
+/** List items omit kind and apiVersion, unlike PartialObjectMetadata items. */
 const inList = ({kind: _kind, apiVersion: _apiVersion, ...object}: ApiObject): object => object;
 
 const isPartial = ({headers}: ApiRequest): boolean => String(headers.accept).includes('as=PartialObjectMetadata');
@@ -54,7 +57,7 @@ type Guard = {readonly uid?: string; readonly resourceVersion?: string};
 const notFound = ({plural}: ApiKind, name: string): ApiReply =>
 	failure(404, 'NotFound', `${plural} "${name}" not found`, {name, kind: plural});
 
-/** An object store that numbers every write. `now` is the clock of creation times. */
+/** `now` supplies timestamps. Every write increments the resourceVersion. */
 export const createApiObjects = (now: () => number): ApiObjects => {
 	const objects = new Map<string, ApiObject>();
 	const snapshots = new Map<string, {readonly version: number; readonly rest: readonly ApiObject[]}>();
@@ -79,7 +82,7 @@ export const createApiObjects = (now: () => number): ApiObjects => {
 		return stored;
 	};
 
-	/** Carries out a JSON patch; an object that only waited for its last finalizer goes. */
+	/** Applies a JSON patch. A terminating resource is deleted once its last finalizer is removed. */
 	const changed = (held: ApiObject, patch: unknown, keep: (next: Partial<ApiObject>) => ApiObject): ApiReply => {
 		const patched = applyJsonPatch(held as unknown as JsonValue, patch as JsonPatch);
 		if (!patched.ok) {

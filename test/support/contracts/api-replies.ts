@@ -1,6 +1,6 @@
 import type {ApiReply} from './api-types.ts';
 
-/** A Status object, as the API server refuses with. */
+/** Builds an error response with a Kubernetes Status body. */
 export const failure = (code: number, reason: string, message: string, details: object = {}): ApiReply => ({
 	status: code,
 	body: JSON.stringify({
@@ -15,7 +15,7 @@ export const failure = (code: number, reason: string, message: string, details: 
 	}),
 });
 
-/** A good answer. */
+/** Builds a 200 response with a JSON body. */
 export const json = (value: unknown, type = 'application/json'): ApiReply => ({
 	status: 200,
 	body: JSON.stringify(value),

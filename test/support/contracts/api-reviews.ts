@@ -1,4 +1,4 @@
-/** How an API server answers reviews of a person's own rights, in the shapes of kube-apiserver 1.37.2. */
+/** Self-subject review responses in the format of kube-apiserver 1.37.2. */
 import {json} from './api-replies.ts';
 import type {ApiReply, ApiRequest} from './api-types.ts';
 
@@ -10,18 +10,16 @@ export type Rule = {
 };
 
 export type Reviews = {
-	/** By namespace. */
 	readonly rules: (namespace: string) => {readonly resourceRules: readonly Rule[]; readonly incomplete: boolean};
-	/** The user of a review of who it is; left out, the server has no such review. */
+	/** The username for a SelfSubjectReview. If omitted, the server does not support that review. */
 	readonly person?: string;
-	/** What a single question is answered with. */
+	/** Decides a SelfSubjectAccessReview. */
 	readonly allowed: (attributes: Readonly<Record<string, string>>) => boolean;
 };
 
-/** Rules of somebody who may do everything. */
 export const everything: readonly Rule[] = [{verbs: ['*'], apiGroups: ['*'], resources: ['*']}];
 
-/** The answer to a review; null for any other request. */
+/** Returns null if the request is not a review. */
 export const answerToReview = (
 	{method, path, body}: ApiRequest,
 	{rules, allowed, person}: Reviews,

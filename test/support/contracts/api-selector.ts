@@ -1,4 +1,4 @@
-/** Whether labels fit a selector of the forms `a=b`, `a!=b`, `a` and `!a`, joined by commas, as the API server reads it. */
+/** Supports comma-separated `a=b`, `a!=b`, `a` and `!a` terms. */
 export const selects = (selector: string, labels: Readonly<Record<string, string>>): boolean =>
 	selector === '' ||
 	selector.split(',').every(term => {
@@ -23,7 +23,7 @@ export const selects = (selector: string, labels: Readonly<Record<string, string
 		}
 	});
 
-/** Whether an object fits a field selector of the forms `a.b=c` and `a.b!=c`, joined by commas, for any path. */
+/** Supports comma-separated `a.b=c` and `a.b!=c` terms on any field. */
 export const selectsFields = (selector: string, object: Readonly<Record<string, unknown>>): boolean =>
 	selector === '' ||
 	selector.split(',').every(term => {

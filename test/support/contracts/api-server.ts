@@ -1,8 +1,10 @@
 /**
-A small API server in memory on a loopback port: enough of Kubernetes to read Helm's records and live objects from it.
-
-It keeps objects of the kinds that it is told of, with uids, resourceVersions and selectors; lists in pages of one state, with tokens that can expire; metadata objects; discovery in both forms; tokens and rights; packed answers. Whole objects are created, replaced and deleted over HTTP, held to uid and resourceVersion, and changed by JSON patches. Watches, other patches and validation are left out: a test scripts them by `before`. Its answers have the shapes seen on kube-apiserver 1.37.2.
-*/
+ * A fake Kubernetes API server on a loopback port, with responses modeled on kube-apiserver 1.37.2.
+ *
+ * It supports discovery, bearer tokens, authorization, selectors, pagination, metadata-only responses, gzip, JSON
+ * patches and writes with preconditions. It has no watches, other patch types or validation; tests script those with
+ * `before`.
+ */
 import {Buffer} from 'node:buffer';
 import http, {type IncomingMessage, type ServerResponse} from 'node:http';
 import https from 'node:https';
@@ -29,7 +31,7 @@ const send = (
 	{status, body, headers}: ApiReply,
 	time: number,
 ): void => {
-	// The real one packs answers over 128 KiB.
+	// The real API server compresses responses over 128 KiB.
 	const packs = body.length > 128 * 1024 && (request.headers['accept-encoding'] ?? '').includes('gzip');
 	const bytes = packs ? zlib.gzipSync(body, {level: 1}) : Buffer.from(body);
 	response.writeHead(status, {
@@ -65,7 +67,7 @@ const verbs: Readonly<Record<string, Right['verb']>> = {
 const isWrite = (verb: Right['verb']): verb is 'create' | 'update' | 'delete' | 'patch' =>
 	['create', 'update', 'delete', 'patch'].includes(verb);
 
-/** What a path is about; null for one that is about no objects. */
+/** Returns null if the path is not a resource path. */
 const routeOf = ({path, method}: ApiRequest, groups: ApiServerOptions['groups']) => {
 	const parts = objectPath.exec(path)?.groups;
 	if (parts === undefined) {
@@ -88,7 +90,7 @@ const routeOf = ({path, method}: ApiRequest, groups: ApiServerOptions['groups'])
 	};
 };
 
-/** Starts a server on a free loopback port, with namespace `kube-system` in it. The caller closes it. */
+/** Starts a server on a free loopback port with a `kube-system` namespace. The caller must close it. */
 export const startApiServer = async (options: Partial<ApiServerOptions> = {}): Promise<ApiServer> => {
 	const all: ApiServerOptions = {...defaults, ...options};
 	const {tls, tokens, checkAccess: may, before, now} = all;

@@ -1,4 +1,3 @@
-/** The shapes of the API server in memory. */
 import type {IncomingHttpHeaders} from 'node:http';
 import type {ServerOptions} from 'node:https';
 
@@ -23,7 +22,6 @@ export type ApiObject = {
 	readonly [key: string]: unknown;
 };
 
-/** What was asked of the server, in order. */
 export type ApiRequest = {
 	readonly method: string;
 	/** Path and query as they were sent. */
@@ -35,7 +33,6 @@ export type ApiRequest = {
 	readonly user: string;
 };
 
-/** What a test wants in place of the server's own answer; null leaves it to the server. */
 export type ApiReply = {
 	readonly status: number;
 	readonly body: string;
@@ -54,15 +51,15 @@ export type ApiKind = {readonly kind: string; readonly plural: string; readonly 
 export type ApiServerOptions = {
 	/** For HTTPS; null for plain HTTP. */
 	readonly tls: ServerOptions | null;
-	/** Users by bearer token; null lets everybody in as `admin`. */
+	/** Maps bearer tokens to users. Null authenticates every request as `admin`. */
 	readonly tokens: Readonly<Record<string, string>> | null;
 	readonly checkAccess: (right: Right) => boolean;
-	/** Sees every request first, and may answer it itself or wait. */
+	/** Intercepts each request. Return a reply to override the server, or null to pass the request on. */
 	readonly before: (request: ApiRequest, index: number) => ApiReply | null | Promise<ApiReply | null>;
-	/** Discovery in the one-request form (1.26 and newer). */
+	/** Whether to serve aggregated discovery (Kubernetes 1.26 and later). */
 	readonly aggregated: boolean;
 	/** The clock of `Date` headers and creation times, in milliseconds since the epoch. */
 	readonly now: () => number;
-	/** Group versions beyond the core, asked at each request: kinds, or null for an aggregated API that does not answer. */
+	/** The kinds of each non-core group version, reread on every request. Null marks an unavailable aggregated API. */
 	readonly groups: Readonly<Record<string, readonly ApiKind[] | null>>;
 };

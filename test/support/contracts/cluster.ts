@@ -1,4 +1,4 @@
-/** What everything that answers for a cluster must do, whatever holds the objects. Each adapter's test calls it with its own way to hold them. */
+/** Contract tests that every `Cluster` implementation must pass. */
 import {afterEach, beforeEach, describe, expect, it} from 'vitest';
 import type {ObjectName} from '../../../source/kubernetes/resource-name.ts';
 import type {Cluster, ListQuery, ResourceLookup} from '../../../source/kubernetes/types.ts';
@@ -6,7 +6,7 @@ import type {JsonValue} from '../../../source/shared/json.ts';
 import type {Result} from '../../../source/shared/result.ts';
 import type {ApiKind} from './api-types.ts';
 
-/** An object as the API server shows it. */
+/** A resource as the API server returns it. */
 export type HeldObject = {
 	readonly apiVersion: string;
 	readonly kind: string;
@@ -24,20 +24,20 @@ export type HeldObject = {
 
 export type HeldCluster = {
 	readonly cluster: Cluster;
-	/** A folder knows what it holds; a cluster knows what there is. */
+	/** Whether this is a file dump, which may be incomplete. */
 	readonly isFolder: boolean;
-	/** Who the person is there; null where it does not say. */
+	/** The expected username, or null if the implementation has none. */
 	readonly person: string | null;
 	readonly close: () => Promise<void>;
 };
 
-/** The kinds beyond the core ones that a cluster of this contract serves. */
+/** The non-core kinds that the cluster under test must serve. */
 export const servedGroups: Readonly<Record<string, readonly ApiKind[]>> = {
 	'apps/v1': [{kind: 'Deployment', plural: 'deployments', namespaced: true}],
 	'rbac.authorization.k8s.io/v1': [{kind: 'ClusterRole', plural: 'clusterroles', namespaced: false}],
 };
 
-/** Where a namespaced object that names no namespace is looked for. */
+/** The default namespace for lookups. */
 export const sessionNamespace = 'shop';
 
 const never = new AbortController().signal;
@@ -45,7 +45,7 @@ let count = 0;
 
 type Content = Readonly<Record<string, JsonValue>> & {readonly labels?: Readonly<Record<string, string>>};
 
-/** An object of an apiVersion and kind, `v1 ConfigMap`, at NAMESPACE/NAME. */
+/** Builds a resource from a type such as `v1 ConfigMap` and a NAMESPACE/NAME address. */
 const object = (
 	type: string,
 	place: string,
@@ -92,7 +92,7 @@ const many = Array.from({length: 30}, (_, index) =>
 	object('v1 ConfigMap', `many/part-${String(index).padStart(2, '0')}`, {data: {size: String(index)}}),
 );
 
-/** A field of Helm's that somebody took over. */
+/** A ConfigMap with a field that kubectl edit took over from Helm. */
 export const contested = object('v1 ConfigMap', 'shop/contested', {data: {size: '7'}}, 'kubectl-edit', 'Update');
 
 const objects: readonly HeldObject[] = [
@@ -134,16 +134,15 @@ const name = (apiVersion: string, kind: string, namespace: string | null, last: 
 
 const configMap = (namespace: string | null, last: string): ObjectName => name('v1', 'ConfigMap', namespace, last);
 
-/** Answers in few words: what was found, or the problem's code. */
+/** Reduces each result to its lookup status or error code. */
 const told = (answers: ReadonlyArray<Result<ResourceLookup>>): readonly string[] =>
 	answers.map(answer => (answer.ok ? answer.value.found : answer.problem.code));
 
 const valueOf = (answer: Result<ResourceLookup> | undefined): JsonValue =>
 	answer?.ok === true && answer.value.found === 'here' ? answer.value.value : null;
 
-/** Runs the contract on one adapter. */
 export const clusterContract = (adapter: string, hold: (held: readonly HeldObject[]) => Promise<HeldCluster>): void => {
-	describe(`live objects (${adapter})`, () => {
+	describe(`Cluster contract (${adapter})`, () => {
 		let held: HeldCluster;
 
 		beforeEach(async () => {
@@ -177,8 +176,8 @@ export const clusterContract = (adapter: string, hold: (held: readonly HeldObjec
 				: listed.problem.code;
 		};
 
-		describe('reading', () => {
-			it('gives each object whole, in the order in which they were asked for, one asked for twice twice', async () => {
+		describe('read', () => {
+			it('returns full resources in request order, including duplicates', async () => {
 				const answers = await held.cluster.read(
 					[
 						configMap('shop', 'settings'),
@@ -196,7 +195,7 @@ export const clusterContract = (adapter: string, hold: (held: readonly HeldObjec
 				]);
 			});
 
-			it('gives many of one kind and namespace', async () => {
+			it('returns many resources of one kind and namespace', async () => {
 				const answers = await held.cluster.read(
 					many.toReversed().map(({metadata}) => configMap('many', metadata.name)),
 					never,
@@ -204,7 +203,7 @@ export const clusterContract = (adapter: string, hold: (held: readonly HeldObjec
 				expect(answers.map(answer => valueOf(answer))).toEqual(many.toReversed());
 			});
 
-			it('tells objects of one name apart by group, kind and namespace', async () => {
+			it('distinguishes resources with the same name by kind and namespace', async () => {
 				const answers = await held.cluster.read(
 					[
 						configMap('payments', 'settings'),
@@ -216,7 +215,7 @@ export const clusterContract = (adapter: string, hold: (held: readonly HeldObjec
 				expect(answers.map(answer => valueOf(answer))).toEqual([objects[4], objects[1], null]);
 			});
 
-			it("looks for a namespaced object without a namespace in the session's, and for a cluster-scoped one in none", async () => {
+			it('defaults to the session namespace and ignores it for cluster-scoped kinds', async () => {
 				const answers = await held.cluster.read(
 					[
 						configMap(null, 'settings'),
@@ -227,7 +226,7 @@ export const clusterContract = (adapter: string, hold: (held: readonly HeldObjec
 				expect(answers.map(answer => valueOf(answer))).toEqual([objects[2], objects[5]]);
 			});
 
-			it('finds an object in another version of its kind, and the object says which', async () => {
+			it('falls back to another API version of the kind', async () => {
 				const [answer] = await held.cluster.read([name('apps/v1beta2', 'Deployment', 'shop', 'api')], never);
 				expect(valueOf(answer)).toMatchObject({
 					apiVersion: 'apps/v1',
@@ -236,7 +235,7 @@ export const clusterContract = (adapter: string, hold: (held: readonly HeldObjec
 				});
 			});
 
-			it('says absent only where that is certain', async () => {
+			it('reports a resource as absent only when that is certain', async () => {
 				const answers = await held.cluster.read(
 					[
 						configMap('shop', 'gone'),
@@ -251,7 +250,7 @@ export const clusterContract = (adapter: string, hold: (held: readonly HeldObjec
 				expect(told(answers)).toEqual(['absent', 'absent', nobodyKnows, nobodyKnows, nobodyKnows]);
 			});
 
-			it('finds nothing under a name that no object can have', async () => {
+			it('reports an invalid name as absent', async () => {
 				const answers = await held.cluster.read(
 					[configMap('shop', '..'), configMap('shop', 'a/b'), configMap('shop', '')],
 					never,
@@ -259,7 +258,7 @@ export const clusterContract = (adapter: string, hold: (held: readonly HeldObjec
 				expect(told(answers)).toEqual(['absent', 'absent', 'absent']);
 			});
 
-			it('of nothing is nothing', async () => {
+			it('returns an empty list for no targets', async () => {
 				expect(await held.cluster.read([], never)).toEqual([]);
 			});
 
@@ -275,8 +274,8 @@ export const clusterContract = (adapter: string, hold: (held: readonly HeldObjec
 			});
 		});
 
-		describe('listing', () => {
-			it('gives whole objects of one kind and namespace', async () => {
+		describe('list', () => {
+			it('returns full resources of one kind and namespace', async () => {
 				const listed = await held.cluster.list(
 					{
 						apiVersion: 'apps/v1',
@@ -291,7 +290,7 @@ export const clusterContract = (adapter: string, hold: (held: readonly HeldObjec
 				expect(listed).toEqual({ok: true, value: [objects[0]]});
 			});
 
-			it('gives those of all namespaces, and cluster-scoped ones', async () => {
+			it('lists across namespaces and lists cluster-scoped resources', async () => {
 				expect(await list({apiVersion: 'apps/v1', kind: 'Deployment', namespace: null})).toEqual([
 					'payments/api',
 					'shop/api',
@@ -301,7 +300,7 @@ export const clusterContract = (adapter: string, hold: (held: readonly HeldObjec
 				).toEqual(['/viewer']);
 			});
 
-			it('follows label selectors', async () => {
+			it('filters by label selector', async () => {
 				expect(await list({labelSelector: 'tier=front'})).toEqual(['shop/settings']);
 				expect(await list({labelSelector: 'tier!=front'})).toEqual(['shop/contested', 'shop/limits']);
 				expect(await list({labelSelector: 'tier,app.kubernetes.io/managed-by=Helm', namespace: null})).toEqual([
@@ -310,7 +309,7 @@ export const clusterContract = (adapter: string, hold: (held: readonly HeldObjec
 				expect(await list({labelSelector: 'tier=none'})).toEqual([]);
 			});
 
-			it('follows field selectors', async () => {
+			it('filters by field selector', async () => {
 				expect(await list({kind: 'Event', fieldSelector: 'type=Warning'})).toEqual(['shop/api.17']);
 				expect(await list({kind: 'Event', fieldSelector: 'involvedObject.name=api-2,type!=Warning'})).toEqual([
 					'shop/api.18',
@@ -318,14 +317,14 @@ export const clusterContract = (adapter: string, hold: (held: readonly HeldObjec
 				expect(await list({fieldSelector: 'metadata.name=limits'})).toEqual(['shop/limits']);
 			});
 
-			it('gives no more than was asked for', async () => {
+			it('honors the limit', async () => {
 				expect(await list({namespace: 'many', limit: 7})).toHaveLength(7);
 				expect(await list({namespace: 'many', limit: 30})).toHaveLength(30);
 				expect(await list({namespace: 'many', limit: 0})).toEqual([]);
 				expect(await list({namespace: 'many'})).toHaveLength(30);
 			});
 
-			it('of a kind or namespace without any is empty, or unknown in a folder', async () => {
+			it('returns an empty list when nothing exists, or an error for a file dump', async () => {
 				const nothing = held.isFolder ? 'not-found' : [];
 				expect(await list({namespace: 'empty'})).toEqual(nothing);
 				expect(await list({apiVersion: 'widgets.example.test/v1', kind: 'Widget'})).toEqual(nothing);
@@ -348,8 +347,8 @@ export const clusterContract = (adapter: string, hold: (held: readonly HeldObjec
 			});
 		});
 
-		describe('looking', () => {
-			it('gives what an object says of itself', async () => {
+		describe('getMetadata', () => {
+			it('returns the uid, resourceVersion, labels and field managers', async () => {
 				expect(await held.cluster.getMetadata(configMap('shop', 'settings'), never)).toEqual({
 					ok: true,
 					value: {
@@ -364,7 +363,7 @@ export const clusterContract = (adapter: string, hold: (held: readonly HeldObjec
 				});
 			});
 
-			it('finds nothing where there is none, and in a folder where nobody knows a problem', async () => {
+			it('returns null for a missing resource, or an error if a file dump does not cover it', async () => {
 				expect(await held.cluster.getMetadata(configMap('shop', 'gone'), never)).toEqual({
 					ok: true,
 					value: null,
@@ -375,7 +374,7 @@ export const clusterContract = (adapter: string, hold: (held: readonly HeldObjec
 			});
 		});
 
-		describe('trying an apply', () => {
+		describe('dryRunApply', () => {
 			const wanted = (last: string, size: string): JsonValue => ({
 				apiVersion: 'v1',
 				kind: 'ConfigMap',
@@ -387,11 +386,11 @@ export const clusterContract = (adapter: string, hold: (held: readonly HeldObjec
 				return answer.ok ? answer.value : answer.problem.code;
 			};
 
-			/** A folder has nobody to ask. */
+			/** A file dump cannot run a dry run, so it returns a usage error. */
 			const orUsage = (answer: object): unknown =>
 				held.isFolder ? 'usage' : (expect.objectContaining(answer) as unknown);
 
-			it('gives the object as it would be, and leaves it as it is', async () => {
+			it('returns the applied resource without storing it', async () => {
 				expect(await tried(wanted('limits', '12'))).toEqual(
 					orUsage({kind: 'applied', value: expect.objectContaining({data: {size: '12'}}) as unknown}),
 				);
@@ -399,7 +398,7 @@ export const clusterContract = (adapter: string, hold: (held: readonly HeldObjec
 				expect(valueOf(answer)).toEqual(objects[3]);
 			});
 
-			it('names who holds a field with another value, and takes it when forced', async () => {
+			it('reports field conflicts and overrides them when forced', async () => {
 				expect(await tried(wanted('contested', '8'))).toEqual(
 					orUsage({
 						kind: 'conflict',
@@ -413,7 +412,7 @@ export const clusterContract = (adapter: string, hold: (held: readonly HeldObjec
 				expect(await tried(wanted('contested', '7'))).toEqual(orUsage({kind: 'applied'}));
 			});
 
-			it('is refused for a kind or version that is not served', async () => {
+			it('rejects an API version that is not served', async () => {
 				expect(
 					await tried({
 						apiVersion: 'apps/v1beta2',
@@ -430,14 +429,14 @@ export const clusterContract = (adapter: string, hold: (held: readonly HeldObjec
 			});
 		});
 
-		describe('asking what may be done', () => {
+		describe('checkAccess', () => {
 			const questions = [
 				{verb: 'list', group: '', resource: 'pods', namespace: 'shop'},
 				{verb: 'patch', group: 'apps', resource: 'deployments', namespace: 'payments'},
 				{verb: 'get', group: 'rbac.authorization.k8s.io', resource: 'clusterroles', namespace: null},
 			] as const;
 
-			it('answers each question in its place, and a folder none', async () => {
+			it('returns one result per permission, or an error for a file dump', async () => {
 				const may = await held.cluster.checkAccess(questions, never);
 				expect(may).toMatchObject(
 					held.isFolder ? {ok: false, problem: {code: 'not-found'}} : {ok: true, value: [true, true, true]},
@@ -452,8 +451,8 @@ export const clusterContract = (adapter: string, hold: (held: readonly HeldObjec
 			});
 		});
 
-		describe('asking who the person is', () => {
-			it('gives a name, or null where there is none, and a folder none', async () => {
+		describe('whoAmI', () => {
+			it('returns the username or null, or an error for a file dump', async () => {
 				const person = await held.cluster.whoAmI(never);
 				expect(person).toEqual(
 					held.isFolder
@@ -470,8 +469,8 @@ export const clusterContract = (adapter: string, hold: (held: readonly HeldObjec
 			});
 		});
 
-		describe('who it is and what it serves', () => {
-			it('is told by a cluster, and not by a folder', async () => {
+		describe('discovery and identity', () => {
+			it('returns served APIs and a cluster uid, except for a file dump', async () => {
 				const discovery = await held.cluster.discover(never);
 				expect(discovery).toMatchObject(
 					held.isFolder

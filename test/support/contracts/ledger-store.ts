@@ -1,4 +1,4 @@
-/** What every store of records must do, whatever holds them. Each adapter's test calls it with its own way to hold the same objects. */
+/** Contract tests that every `ReleaseStore` implementation must pass. */
 import {afterEach, beforeEach, describe, expect, it} from 'vitest';
 import type {StorageDriver, StoredObject} from '../../../source/kubernetes/object-metadata.ts';
 import {decodeRecord} from '../../../source/release/record/decode-record.ts';
@@ -6,7 +6,7 @@ import {encodeRelease} from '../../../source/release/record/encode.ts';
 import type {ReleaseRecordFilter, ReleaseRecordListing, ReleaseStore} from '../../../source/release/storage/types.ts';
 import type {Result} from '../../../source/shared/result.ts';
 
-/** An object as the API server shows it. */
+/** A release record as the API server returns it. */
 export type ApiObject = {
 	readonly apiVersion: 'v1';
 	readonly kind: 'Secret' | 'ConfigMap';
@@ -24,17 +24,16 @@ export type ApiObject = {
 	readonly type?: string;
 };
 
-/** A store that holds the suite's objects, and the hand of somebody else. */
 export type HeldStore = {
 	readonly store: ReleaseStore;
-	/** The object as the store's server has it: a real one gives identifiers, times and writers of its own. */
+	/** Returns the record as stored. A real server assigns its own uid, timestamps and field managers. */
 	readonly seen?: (object: ApiObject) => ApiObject;
-	/** Deletes an object behind the store's back. */
+	/** Deletes a record as another client would. */
 	readonly remove: (object: ApiObject) => Promise<void>;
 	readonly close: () => Promise<void>;
 };
 
-/** Makes a store of the given objects; `driver` is the one that all of them have. */
+/** Creates a store with the given records, which all use `driver`. */
 export type HoldObjects = (objects: readonly ApiObject[], driver: Exclude<StorageDriver, 'sql'>) => Promise<HeldStore>;
 
 type Wanted = {readonly namespace: string; readonly name: string; readonly revision: number; readonly status: string};
@@ -61,7 +60,7 @@ const payloadOf = ({namespace, name, revision, status}: Wanted): string => {
 	return encoded.ok ? encoded.payload : '';
 };
 
-/** Objects made by one hand: times and resourceVersions grow with their position. */
+/** Timestamps and resourceVersions increase with `index`. */
 const objectOf = (driver: Exclude<StorageDriver, 'sql'>, index: number, one: Wanted): ApiObject => ({
 	apiVersion: 'v1',
 	kind: driver === 'secret' ? 'Secret' : 'ConfigMap',
@@ -88,7 +87,6 @@ const objectOf = (driver: Exclude<StorageDriver, 'sql'>, index: number, one: Wan
 	...(driver === 'secret' && {type: 'helm.sh/release.v1'}),
 });
 
-/** The objects that a held store has at the start. */
 export const heldObjects = (driver: Exclude<StorageDriver, 'sql'>): readonly ApiObject[] =>
 	wanted.map((one, index) => objectOf(driver, index, one));
 
@@ -125,9 +123,9 @@ const placesOf = (objects: readonly StoredObject[]): readonly string[] =>
 
 const everything: ReleaseRecordFilter = {namespace: null, name: null};
 
-/** Runs the suite for both drivers on one kind of store. */
+/** Runs the contract for the Secret and ConfigMap drivers. */
 export const ledgerStoreContract = (adapter: string, hold: HoldObjects): void => {
-	describe.each(['secret', 'configmap'] as const)(`${adapter}: a store of %s records`, driver => {
+	describe.each(['secret', 'configmap'] as const)(`ReleaseStore contract (${adapter}, %s driver)`, driver => {
 		const objects = heldObjects(driver);
 		const [first] = objects;
 		let held: HeldStore;
@@ -161,12 +159,12 @@ export const ledgerStoreContract = (adapter: string, hold: HoldObjects): void =>
 			expect(narrowedTo).toBeNull();
 		});
 
-		it('lists those of one namespace', async () => {
+		it('filters by namespace', async () => {
 			const {objects: found} = await listed(held.store, {namespace: 'shop', name: null});
 			expect(placesOf(found)).toEqual(['shop/sh.helm.release.v1.api.v1']);
 		});
 
-		it('lists those of one release, in one namespace or in all', async () => {
+		it('filters by release name in one or all namespaces', async () => {
 			const inOne = await listed(held.store, {namespace: 'payments', name: 'api'});
 			expect(placesOf(inOne.objects)).toEqual([
 				'payments/sh.helm.release.v1.api.v1',
@@ -177,7 +175,7 @@ export const ledgerStoreContract = (adapter: string, hold: HoldObjects): void =>
 			expect(placesOf(inAll.objects)).toEqual(['payments/sh.helm.release.v1.web.v1']);
 		});
 
-		it('lists nothing for what is not there', async () => {
+		it('returns no records for an unknown release, unknown namespace or empty store', async () => {
 			const noRelease = await listed(held.store, {namespace: 'payments', name: 'ap'});
 			expect(noRelease.objects).toEqual([]);
 			const noNamespace = await listed(held.store, {namespace: 'elsewhere', name: null});
@@ -187,7 +185,7 @@ export const ledgerStoreContract = (adapter: string, hold: HoldObjects): void =>
 			expect(nothing.objects).toEqual([]);
 		});
 
-		it("gives the server's metadata of each, as it was written", async () => {
+		it('returns the server metadata of each record', async () => {
 			const {objects: found} = await listed(held.store, everything);
 			const {kind, metadata} = seen(objects[2]!);
 			const object = found.find(({uid}) => uid === metadata.uid);
@@ -210,7 +208,7 @@ export const ledgerStoreContract = (adapter: string, hold: HoldObjects): void =>
 			});
 		});
 
-		it('knows a time that is no earlier than the newest record', async () => {
+		it('reports a server time no earlier than the latest record', async () => {
 			const {serverTime} = await listed(held.store, everything);
 			const times = seen(objects.at(-1)!).metadata.managedFields.map(({time}) =>
 				typeof time === 'string' ? Date.parse(time) : 0,
@@ -218,7 +216,7 @@ export const ledgerStoreContract = (adapter: string, hold: HoldObjects): void =>
 			expect(serverTime).toBeGreaterThanOrEqual(Math.max(...times));
 		});
 
-		it('shows nothing superseded in a first, incomplete listing, and nothing that is not in the whole one', async () => {
+		it('yields partial listings that are a subset without superseded revisions', async () => {
 			const {partials, result} = await drain(held.store, everything);
 			const whole = result.ok ? placesOf(result.value.objects) : [];
 			for (const partial of partials) {
@@ -227,7 +225,7 @@ export const ledgerStoreContract = (adapter: string, hold: HoldObjects): void =>
 			}
 		});
 
-		it("lists records with odd labels: without status and version, with more than Helm's", async () => {
+		it('lists records with missing or extra labels', async () => {
 			const odd = {
 				...first!,
 				metadata: {
@@ -242,14 +240,14 @@ export const ledgerStoreContract = (adapter: string, hold: HoldObjects): void =>
 			]);
 		});
 
-		it('finds a record by its label when its object is called otherwise', async () => {
+		it('finds a record by its name label when the resource name differs', async () => {
 			const renamed = {...first!, metadata: {...first!.metadata, name: 'sh.helm.release.v1.other.v1'}};
 			const store = await heldAgain([renamed]);
 			const {objects: found} = await listed(store, {namespace: 'payments', name: 'api'});
 			expect(placesOf(found)).toEqual(['payments/sh.helm.release.v1.other.v1']);
 		});
 
-		it('reads a record whole: the payload as the API shows it, and the object for a backup', async () => {
+		it('reads the payload and the raw resource for backups', async () => {
 			const {objects: found} = await listed(held.store, {namespace: 'payments', name: 'web'});
 			const read = await held.store.read(found[0]!, never);
 			expect(read).toMatchObject({
@@ -272,14 +270,14 @@ export const ledgerStoreContract = (adapter: string, hold: HoldObjects): void =>
 			});
 		});
 
-		it("reads a record without the payload's key", async () => {
+		it('reads a record without a release data key', async () => {
 			const store = await heldAgain([{...first!, data: {}}]);
 			const {objects: found} = await listed(store, everything);
 			const read = await store.read(found[0]!, never);
 			expect(read).toMatchObject({ok: true, value: {payload: null}});
 		});
 
-		it('says not found of a record that was deleted since it was listed', async () => {
+		it('reports not-found for a record deleted after listing', async () => {
 			const {objects: found} = await listed(held.store, {namespace: 'payments', name: 'web'});
 			await held.remove(objects[3]!);
 			expect(await held.store.read(found[0]!, never)).toMatchObject({ok: false, problem: {code: 'not-found'}});

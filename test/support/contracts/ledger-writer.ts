@@ -1,29 +1,28 @@
-/** What every writer of records must do, whatever holds them. Each adapter's test calls it with its own way to hold the same objects. */
+/** Contract tests that every `ReleaseRecordWriter` implementation must pass. */
 import {Buffer} from 'node:buffer';
 import {afterEach, beforeEach, describe, expect, it} from 'vitest';
 import type {StorageDriver, StoredRecord} from '../../../source/kubernetes/object-metadata.ts';
 import type {ReleaseRecordWriter, ReleaseStore} from '../../../source/release/storage/types.ts';
 import {heldObjects, type ApiObject} from './ledger-store.ts';
 
-/** A writer, the store that reads the same records, and the hand of somebody else. */
 export type HeldWriter = {
 	readonly writer: ReleaseRecordWriter;
 	readonly store: ReleaseStore;
-	/** Writes an object anew behind the writer's back, with another resourceVersion. */
+	/** Updates a record as another client would, changing its resourceVersion. */
 	readonly touch: (object: ApiObject) => Promise<void>;
-	/** Deletes an object behind the writer's back. */
+	/** Deletes a record as another client would. */
 	readonly remove: (object: ApiObject) => Promise<void>;
 	readonly close: () => Promise<void>;
 };
 
-/** Makes a writer over the given objects; `driver` is the one that all of them have. */
+/** Creates a writer over the given records, which all use `driver`. */
 export type HoldWriter = (objects: readonly ApiObject[], driver: Exclude<StorageDriver, 'sql'>) => Promise<HeldWriter>;
 
 const {signal} = new AbortController();
 
-/** Runs the suite for both drivers on one kind of writer. */
+/** Runs the contract for the Secret and ConfigMap drivers. */
 export const ledgerWriterContract = (adapter: string, hold: HoldWriter): void => {
-	describe.each(['secret', 'configmap'] as const)(`${adapter}: a writer of %s records`, driver => {
+	describe.each(['secret', 'configmap'] as const)(`ReleaseRecordWriter contract (${adapter}, %s driver)`, driver => {
 		const first = heldObjects(driver)[2]!;
 		const pending: ApiObject = {
 			...first,
@@ -63,7 +62,7 @@ export const ledgerWriterContract = (adapter: string, hold: HoldWriter): void =>
 			await held.close();
 		});
 
-		it('writes payload and labels together, and leaves the rest', async () => {
+		it('updates the payload and labels together and preserves other metadata', async () => {
 			const written = await held.writer.rewrite(record, {payload: payloadOf('bmV3'), labels});
 			expect(written).toMatchObject({
 				ok: true,
@@ -83,7 +82,7 @@ export const ledgerWriterContract = (adapter: string, hold: HoldWriter): void =>
 			expect(again.ok && again.value.object.writers.map(({manager}) => manager)).toContain('helm-triage');
 		});
 
-		it('puts back what it wrote, byte for byte', async () => {
+		it('restores the original payload byte for byte', async () => {
 			const written = await held.writer.rewrite(record, {payload: payloadOf('bmV3'), labels});
 			const back = written.ok
 				? await held.writer.rewrite(written.value, {payload: record.payload!, labels: record.object.labels})
@@ -101,35 +100,35 @@ export const ledgerWriterContract = (adapter: string, hold: HoldWriter): void =>
 			});
 		});
 
-		it.each(['rewrite', 'remove'] as const)(
-			'refuses to %s what was written since it was read, and changes nothing',
-			async verb => {
-				await held.touch({
-					...pending,
-					metadata: {...pending.metadata, labels: {...pending.metadata.labels, touched: 'yes'}},
-				});
-				const done = await (verb === 'rewrite'
-					? held.writer.rewrite(record, {payload: payloadOf('bmV3'), labels})
-					: held.writer.remove(record.object));
-				expect(done).toMatchObject({ok: false, problem: {code: 'moved'}});
-				const again = await readAgain();
-				expect(again).toMatchObject({
-					ok: true,
-					value: {payload: record.payload, object: {labels: {touched: 'yes', status: 'pending-upgrade'}}},
-				});
-			},
-		);
-
-		it.each(['rewrite', 'remove'] as const)('refuses to %s what was deleted since it was read', async verb => {
-			await held.remove(pending);
+		it.each(['rewrite', 'remove'] as const)('does not %s a record that changed after it was read', async verb => {
+			await held.touch({
+				...pending,
+				metadata: {...pending.metadata, labels: {...pending.metadata.labels, touched: 'yes'}},
+			});
 			const done = await (verb === 'rewrite'
 				? held.writer.rewrite(record, {payload: payloadOf('bmV3'), labels})
 				: held.writer.remove(record.object));
 			expect(done).toMatchObject({ok: false, problem: {code: 'moved'}});
-			expect(await readAgain()).toMatchObject({ok: false, problem: {code: 'not-found'}});
+			const again = await readAgain();
+			expect(again).toMatchObject({
+				ok: true,
+				value: {payload: record.payload, object: {labels: {touched: 'yes', status: 'pending-upgrade'}}},
+			});
 		});
 
-		it('takes a record away and makes it anew, with payload, labels, annotations and type as they were', async () => {
+		it.each(['rewrite', 'remove'] as const)(
+			'does not %s a record that was deleted after it was read',
+			async verb => {
+				await held.remove(pending);
+				const done = await (verb === 'rewrite'
+					? held.writer.rewrite(record, {payload: payloadOf('bmV3'), labels})
+					: held.writer.remove(record.object));
+				expect(done).toMatchObject({ok: false, problem: {code: 'moved'}});
+				expect(await readAgain()).toMatchObject({ok: false, problem: {code: 'not-found'}});
+			},
+		);
+
+		it('deletes and restores a record with its payload, labels, annotations and type', async () => {
 			expect(await held.writer.remove(record.object)).toEqual({ok: true, value: null});
 			expect(await readAgain()).toMatchObject({ok: false, problem: {code: 'not-found'}});
 			const restored = await held.writer.restore(record);
@@ -141,7 +140,7 @@ export const ledgerWriterContract = (adapter: string, hold: HoldWriter): void =>
 			expect(restored.ok && restored.value.object.uid).not.toBe(record.object.uid);
 		});
 
-		it('makes a record that never was, with type and labels as given, and beside the others', async () => {
+		it('creates a new record without changing existing ones', async () => {
 			const name = 'sh.helm.release.v1.api.v99';
 			const newest = {...labels, version: '99', status: 'deployed'};
 			const {kind, type, namespace} = record.object;
@@ -178,7 +177,7 @@ export const ledgerWriterContract = (adapter: string, hold: HoldWriter): void =>
 			});
 		});
 
-		it('makes nothing anew where the name is taken', async () => {
+		it('does not restore over an existing record', async () => {
 			expect(await held.writer.restore(record)).toMatchObject({ok: false, problem: {code: 'moved'}});
 			const again = await readAgain();
 			expect(again).toMatchObject({

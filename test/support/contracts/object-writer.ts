@@ -1,4 +1,4 @@
-/** What every writer of live objects must do, whatever holds them. Each adapter's test calls it with its own way to hold the same objects. */
+/** Contract tests that every `ResourceWriter` implementation must pass. */
 import {afterEach, beforeEach, describe, expect, it} from 'vitest';
 import {buildFieldChange} from '../../../source/actions/writes/plan.ts';
 import type {ObjectChange} from '../../../source/kubernetes/object-patch.ts';
@@ -6,18 +6,17 @@ import type {Cluster, ResourceWriter} from '../../../source/kubernetes/types.ts'
 import {isMapping, type JsonValue} from '../../../source/shared/json.ts';
 import type {ApiObject} from './api-types.ts';
 
-/** A writer, what reads the same objects, and the hand of somebody else. */
 export type HeldObjects = {
 	readonly objects: ResourceWriter;
 	readonly cluster: Cluster;
-	/** Writes an object anew behind the writer's back, with another resourceVersion. */
+	/** Updates a resource as another client would, changing its resourceVersion. */
 	readonly touch: (object: ApiObject) => Promise<void>;
-	/** Deletes an object behind the writer's back. */
+	/** Deletes a resource as another client would. */
 	readonly remove: (object: ApiObject) => Promise<void>;
 	readonly close: () => Promise<void>;
 };
 
-/** Makes a writer over the given objects, in namespace `shop`. */
+/** Creates a writer over the given resources in namespace `shop`. */
 export type HoldObjects = (objects: readonly ApiObject[]) => Promise<HeldObjects>;
 
 type Wanted = readonly [keys: readonly string[], to: JsonValue];
@@ -68,9 +67,8 @@ const managersOf = (value: JsonValue): readonly JsonValue[] =>
 		one => one['manager']!,
 	);
 
-/** Runs the suite on one kind of writer. */
 export const objectWriterContract = (adapter: string, hold: HoldObjects): void => {
-	describe(`${adapter}: a writer of live objects`, () => {
+	describe(`ResourceWriter contract (${adapter})`, () => {
 		let world: HeldObjects;
 		let live: JsonValue;
 
@@ -97,7 +95,7 @@ export const objectWriterContract = (adapter: string, hold: HoldObjects): void =
 			await world.close();
 		});
 
-		it('adds, changes and takes away fields, and leaves the rest', async () => {
+		it('adds, changes and removes fields and preserves the rest', async () => {
 			const written = await world.objects.patch(
 				live,
 				content(
@@ -125,7 +123,7 @@ export const objectWriterContract = (adapter: string, hold: HoldObjects): void =
 			expect(managersOf(again)).toContain('helm-triage');
 		});
 
-		it('takes a writer out of managedFields, and puts it back', async () => {
+		it('removes and restores a managedFields entry', async () => {
 			const disowned = [{manager: 'kubectl-client-side-apply', operation: 'Update'}];
 			const written = await world.objects.patch(live, {
 				changes: changes([['metadata', 'labels', 'a'], 'b']),
@@ -144,7 +142,7 @@ export const objectWriterContract = (adapter: string, hold: HoldObjects): void =
 			expect(metadataOf(await readAgain(settings))['labels']).toEqual({team: 'payments'});
 		});
 
-		it('can take all of managedFields away but its own entry', async () => {
+		it('can remove every managedFields entry except its own', async () => {
 			const written = await world.objects.patch(live, {
 				changes: changes([['metadata', 'labels', 'a'], 'b']),
 				disowned: [
@@ -156,32 +154,32 @@ export const objectWriterContract = (adapter: string, hold: HoldObjects): void =
 			expect(written.ok && managersOf(written.value)).toEqual(['helm-triage']);
 		});
 
-		it.each(['patch', 'remove'] as const)(
-			'refuses to %s what was written since it was read, and changes nothing',
-			async verb => {
-				const {resourceVersion: _, ...metadata} = settings.metadata;
-				await world.touch({...settings, metadata: {...metadata, labels: {team: 'payments', touched: 'yes'}}});
-				const done = await (verb === 'patch'
-					? world.objects.patch(live, content([['data', 'color'], 'blue']))
-					: world.objects.remove(live, 'Background'));
-				expect(done).toMatchObject({ok: false, problem: {code: 'moved'}});
-				expect(await readAgain(settings)).toMatchObject({
-					metadata: {labels: {touched: 'yes'}},
-					data: {color: 'green'},
-				});
-			},
-		);
-
-		it.each(['patch', 'remove'] as const)('refuses to %s what was deleted since it was read', async verb => {
-			await world.remove(settings);
+		it.each(['patch', 'remove'] as const)('does not %s a resource that changed after it was read', async verb => {
+			const {resourceVersion: _, ...metadata} = settings.metadata;
+			await world.touch({...settings, metadata: {...metadata, labels: {team: 'payments', touched: 'yes'}}});
 			const done = await (verb === 'patch'
 				? world.objects.patch(live, content([['data', 'color'], 'blue']))
 				: world.objects.remove(live, 'Background'));
 			expect(done).toMatchObject({ok: false, problem: {code: 'moved'}});
-			expect(await readAgain(settings)).toBe(null);
+			expect(await readAgain(settings)).toMatchObject({
+				metadata: {labels: {touched: 'yes'}},
+				data: {color: 'green'},
+			});
 		});
 
-		it('refuses what was planned from another old value', async () => {
+		it.each(['patch', 'remove'] as const)(
+			'does not %s a resource that was deleted after it was read',
+			async verb => {
+				await world.remove(settings);
+				const done = await (verb === 'patch'
+					? world.objects.patch(live, content([['data', 'color'], 'blue']))
+					: world.objects.remove(live, 'Background'));
+				expect(done).toMatchObject({ok: false, problem: {code: 'moved'}});
+				expect(await readAgain(settings)).toBe(null);
+			},
+		);
+
+		it('rejects a change whose expected old value does not match', async () => {
 			const [change] = changes([['data', 'color'], 'blue']);
 			expect(
 				await world.objects.patch(live, {changes: [{...change!, from: 'yellow'}], disowned: [], owned: []}),
@@ -189,12 +187,12 @@ export const objectWriterContract = (adapter: string, hold: HoldObjects): void =
 			expect(await readAgain(settings)).toMatchObject({data: {color: 'green'}});
 		});
 
-		it('deletes an object', async () => {
+		it('deletes a resource', async () => {
 			expect(await world.objects.remove(live, 'Background')).toEqual({ok: true, value: null});
 			expect(await readAgain(settings)).toBe(null);
 		});
 
-		it('deletes what has finalizers when the last of them is gone', async () => {
+		it('completes a deletion when the last finalizer is removed', async () => {
 			const before = await readAgain(held);
 			expect(await world.objects.remove(before, 'Background')).toEqual({ok: true, value: null});
 			const leaving = await readAgain(held);

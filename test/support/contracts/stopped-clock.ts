@@ -5,7 +5,7 @@ export type StoppedClock = Clock & {
 	readonly slept: readonly number[];
 };
 
-/** A clock that moves only when somebody sleeps, and then at once: time passes in tests without waiting. */
+/** A fake clock that advances only on `sleep`, which returns immediately. */
 export const stoppedClock = (start: number): StoppedClock => {
 	let now = start;
 	const slept: number[] = [];

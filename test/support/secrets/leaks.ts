@@ -2,14 +2,16 @@ import {plantedSecrets} from './values.ts';
 
 const base64 = (text: string): string => Buffer.from(text).toString('base64').replaceAll('=', '');
 
-/** What a text becomes in the middle of a longer base64: at each of three positions the characters that it alone decides. */
+/**
+ * Returns the substrings that the text produces inside a longer base64 string, at each of the three byte alignments.
+ */
 const alignments = (text: string): string[] =>
 	[0, 1, 2].map(shift => {
 		const first = shift === 0 ? 0 : shift + 1;
 		return base64(' '.repeat(shift) + text).slice(first, Math.floor(((shift + Buffer.byteLength(text)) * 4) / 3));
 	});
 
-/** What of a secret would give it away: itself, its longer lines, and each in base64, also inside of a longer base64. */
+/** Returns the strings that would reveal a secret: its longer lines, in plain text and base64. */
 const traces = (secret: string): string[] => {
 	const shortest = Math.min(8, secret.length);
 	const lines = secret.split('\n').filter(line => !line.startsWith('-----') && line.length >= shortest);
@@ -19,10 +21,9 @@ const traces = (secret: string): string[] => {
 const sought = plantedSecrets.flatMap(({id, secret}) => traces(secret).map(trace => ({id, trace})));
 
 /**
-The planted secrets that a text holds, in plain or in base64: ids with what was found.
-
-Give it what left the program, of any kind: a frame, what a command printed, a log, a trace. Line breaks and the spaces around them are also looked through, so wrapping hides nothing.
-*/
+ * Finds planted secrets in any program output, in plain text or base64, and returns `id: match` for each. Secrets
+ * wrapped across lines are found too.
+ */
 export const leaksIn = (text: string): string[] => {
 	const joined = text
 		.split('\n')

@@ -246,14 +246,14 @@ export const plantedConfig = {
 	image: {repository: 'registry.example.com/team/api', tag: '2.4.0'},
 };
 
-/** The chart's own values. */
+/** The chart's default values. */
 export const plantedChartValues = {
 	postgresql: {auth: {postgresPassword: s.default1, database: 'app'}},
 	telemetry: {token: s.default2, enabled: true},
 	resources: {requests: {cpu: '100m', memory: '128Mi'}},
 };
 
-/** Notes that tell a password, and Secret values known from the manifest, plain and in base64. */
+/** Release notes with a password and with Secret values from the manifest, in plain text and base64. */
 export const plantedNotes = `Thank you for installing planted.
 
 1. Log in as admin.
@@ -276,10 +276,10 @@ const jobError = JSON.stringify({
 	Spec: {Containers: [{Name: 'migrate', Env: [{Name: 'DB_PASSWORD', Value: s.descriptionEnv, ValueFrom: null}]}]},
 });
 
-/** A description as a type error of client-side apply leaves it, with the whole Secret, and as a Job's error does, with its environment. */
+/** A revision description with client-side apply errors that quote a whole Secret and a Job's environment. */
 export const plantedDescription = `Upgrade "planted" failed: cannot patch "planted-db" with kind Secret:  "" is invalid: patch: Invalid value: ${typeError}: json: cannot unmarshal number into Go struct field Secret.data of type []uint8 && cannot patch "planted-migrate" with kind Job: Job.batch "planted-migrate" is invalid: spec.template: Invalid value: ${jobError}: field is immutable`;
 
-/** Lines as Helm and a hook's pod print them. */
+/** Output from Helm and a hook pod. */
 export const plantedOutput = [
 	'client.go:142: [debug] creating 1 resource(s)',
 	`connecting with password=${s.output} to db.payments.svc`,

@@ -30,7 +30,7 @@ const hooks = [
 	},
 ] as const;
 
-/** The release as Helm stores it, before gzip and base64. `name`, `namespace`, `version` and `status` may be chosen. */
+/** The release JSON as Helm stores it, before gzip and base64. */
 export const plantedReleaseJson = ({
 	name = 'planted',
 	namespace = 'payments',
@@ -66,7 +66,7 @@ export const plantedReleaseJson = ({
 		namespace,
 	});
 
-/** The same as a decoded release. */
+/** The decoded form of `plantedReleaseJson()`. */
 export const plantedRelease: Release = {
 	name: 'planted',
 	namespace: 'payments',
@@ -93,7 +93,7 @@ export const plantedRelease: Release = {
 	json: plantedReleaseJson(),
 };
 
-/** The Secret that stores the planted release, as the API shows it: to be served, or written to a file that `--from` and `decode` read. */
+/** The Secret that stores the planted release, for a fake API server or a file read by `--from` or `decode`. */
 export const plantedObject = ({
 	name = 'planted',
 	namespace = 'payments',

@@ -1,4 +1,4 @@
-/** What kind of place or form a planted secret has. */
+/** Where or in what format a planted secret appears. */
 export type PlantedKind =
 	| 'secret data'
 	| 'stringData'
@@ -21,10 +21,10 @@ export type PlantedKind =
 	| 'base64'
 	| 'hook output';
 
-/** A secret that must never be shown, in plain or in base64. Every one is made up. */
+/** A fake secret that must never appear in output, in plain text or base64. */
 export type Planted = {readonly id: string; readonly kind: PlantedKind; readonly secret: string};
 
-/** Tokens are put together here, so that no scanner of repositories takes them for real ones. */
+/** Assembles tokens at runtime so that secret scanners do not flag them. */
 const glue = (...parts: readonly string[]): string => parts.join('');
 
 const base64 = (text: string): string => Buffer.from(text).toString('base64');
@@ -38,9 +38,8 @@ const pem = (title: string, line: string): string =>
 		`-----END ${title}-----`,
 	].join('\n');
 
-/** The planted secrets by the id that the planted release puts them in with. */
 export const planted = {
-	// Data of Secrets: known wherever they stand, in all three alignments of base64.
+	// Secret data must be redacted wherever it appears, at all three base64 alignments.
 	data1: {kind: 'secret data', secret: 'c0rrect-Horse-9'},
 	data2: {kind: 'secret data', secret: 'tr0ub4dor&3-more'},
 	data3: {kind: 'secret data', secret: 'Sl33p<Walk>er-17!'},
@@ -114,7 +113,6 @@ export const planted = {
 	output: {kind: 'hook output', secret: 'printed-by-hook-95'},
 } as const satisfies Readonly<Record<string, Omit<Planted, 'id'>>>;
 
-/** All planted secrets. */
 export const plantedSecrets: readonly Planted[] = Object.entries(planted).map(([id, {kind, secret}]) => ({
 	id,
 	kind,
