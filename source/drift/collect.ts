@@ -14,6 +14,7 @@ import {
 import {toVerbatimReadFailure, type ReadFailure} from '../session/read-errors.ts';
 import {listKindsInHistory, readStoredManifest} from '../session/stored-objects.ts';
 import type {CachedSession, Session} from '../session/types.ts';
+import {formatCount} from '../shared/format.ts';
 import {createProgressStep, forwardProgress, type AsyncTask} from '../shared/progress.ts';
 import {fail, ok, type Result} from '../shared/result.ts';
 import {
@@ -112,7 +113,7 @@ async function* compareRelease(
 		hooks,
 	} = await readStoredManifest(session, chosen.release, {namespace, served: servedKinds}, signal);
 	const kinds = await listKindsInHistory(history);
-	yield createProgressStep(`reading ${objects.length} live resources`);
+	yield createProgressStep(`reading ${formatCount(objects.length, 'live resource')}`);
 	const [liveResults, related, createPredictor] = await Promise.all([
 		cluster.read(objects, signal),
 		readDriftRelatedResources({cluster, discovery: discovery.value, release, namespace}, kinds, signal),

@@ -60,7 +60,7 @@ async function* readResourcesFromManifest(
 		return fail(
 			'input-unreadable',
 			`${path === '-' ? 'Standard input' : path} is not a valid manifest: ` +
-				`${parseError?.message ?? 'a document cannot be parsed'} (line ` +
+				`${parseError?.message.replace(/\.$/v, '') ?? 'a document cannot be parsed'} (line ` +
 				`${parseError?.line ?? invalidDocument.line}).`,
 			'Pass the complete output of `helm template`.',
 		);

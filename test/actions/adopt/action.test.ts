@@ -377,7 +377,10 @@ describe('adopting from a manifest or log', () => {
 
 	it.each([
 		['', 'contains no resources'],
-		[objectOf('v1', 'ConfigMap', 'y', 'data: [\n'), 'is not a valid manifest'],
+		[
+			objectOf('v1', 'ConfigMap', 'y', 'data: [\n'),
+			'is not a valid manifest: This document is not valid YAML: unclosed bracket (line 8).',
+		],
 		['\0\0\0', 'is binary'],
 	])('rejects an empty, malformed or binary manifest (case %#)', async (manifest, words) => {
 		expect(await confirmAdopt(adoptWorld([free]).session, {manifest})).toMatchObject({
