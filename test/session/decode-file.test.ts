@@ -95,7 +95,7 @@ describe('a bare payload', () => {
 	});
 
 	it('decodes several payloads separated by whitespace', () => {
-		expect(decode(`${outer} ${outer}`).records.map(({ok}) => ok)).toEqual([true, true]);
+		expect(decode(`${outer} ${outer}`).records.map(record => record.ok)).toEqual([true, true]);
 		expect(decode(`${payload}\n${payload}\n${payload}\n`).records).toHaveLength(3);
 	});
 
@@ -130,7 +130,7 @@ describe('Kubernetes resource dumps', () => {
 			`${others}---\n${secret}\n---\n# nothing\n---\nkind: [broken\n---\nkind: ConfigMap\napiVersion: v1\nmetadata: {name: c}\ndata: {release: stable}\n---\n${secret}`,
 		);
 		expect(decoded).toMatchObject({kind: 'objects', others: 3});
-		expect(decoded.records.map(({ok}) => ok)).toEqual([true, true]);
+		expect(decoded.records.map(record => record.ok)).toEqual([true, true]);
 		expect(decoded.faults).toMatchObject([{line: 14, record: null}]);
 	});
 

@@ -15,7 +15,7 @@ import {buildSession, drain, type SessionInput} from '../support/builders/sessio
 import {demoSession} from '../support/ui/demo-session.ts';
 
 const never = new AbortController().signal;
-const input: RecoverValuesInput = {
+const recoverInput: RecoverValuesInput = {
 	namespace: 'payments',
 	name: 'api',
 	revision: 1,
@@ -26,7 +26,7 @@ const input: RecoverValuesInput = {
 
 const recover = async (changes: Partial<RecoverValuesInput> = {}, scenario = 'values-lost-helm4') => {
 	const demo = await demoSession({}, undefined, scenario);
-	const {result} = await drain(recoverValues(demo.session, {...input, ...changes}, never));
+	const {result} = await drain(recoverValues(demo.session, {...recoverInput, ...changes}, never));
 	return {...demo, result};
 };
 
@@ -75,7 +75,7 @@ describe('recovering the values of a revision', () => {
 	it('overwrites an existing file only on request and journals the refusal', async () => {
 		const {session, memory} = await recover();
 		const again = async (overwrite: boolean) => {
-			const {result} = await drain(recoverValues(session, {...input, revision: 2, overwrite}, never));
+			const {result} = await drain(recoverValues(session, {...recoverInput, revision: 2, overwrite}, never));
 			return result;
 		};
 
@@ -89,7 +89,7 @@ describe('recovering the values of a revision', () => {
 	it('writes nothing when the journal cannot be written', async () => {
 		const {session, memory} = await demoSession({}, undefined, 'values-lost-helm3');
 		const files = {...session.files, journal: async () => fail('state-unwritable', 'The disk is full.')};
-		const {result} = await drain(recoverValues({...session, files}, input, never));
+		const {result} = await drain(recoverValues({...session, files}, recoverInput, never));
 		expect(result).toMatchObject({ok: false, problem: {code: 'state-unwritable'}});
 		expect(memory.files.saved.size).toBe(0);
 	});

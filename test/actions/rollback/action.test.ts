@@ -402,8 +402,8 @@ describe('Helm failures', () => {
 	});
 
 	it('returns helm-missing when Helm cannot be started', async () => {
+		// eslint-disable-next-line require-yield -- fails before producing output
 		const world = withHelm(worldOf(failed), async function* () {
-			// eslint-disable-line require-yield
 			return fail('helm-missing', 'No Helm was found in PATH.');
 		});
 		const {result} = await execute(world, await planOf(world));
