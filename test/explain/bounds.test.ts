@@ -1,4 +1,4 @@
-/** Inputs that nobody wrote for a person: they end, with little memory, and say nothing that is not there. */
+/** Large and pathological logs must finish without false findings. */
 import fc from 'fast-check';
 import {describe, expect, it} from 'vitest';
 import {explainLog, explainLogIncrementally} from '../../source/explain/explain-log.ts';
@@ -17,36 +17,36 @@ const noise = (): string => {
 	).toString();
 };
 
-describe('much of', () => {
+describe('large logs', () => {
 	it.each([
 		['noise', noise()],
 		[
-			'nearly a fault, in lines',
+			'near-miss lock errors',
 			repeated('Error: UPGRADE FAILED: another operation (install/upgrade/rollback) is in progres\n'),
 		],
-		['nearly a fault, in one line', repeated('another operation (install/upgrade/rollback) is in progres ')],
-		['nearly a refusal', repeated('Deployment "x" is invalid: ')],
-		['nearly a refusal, in lines', repeated('Deployment "x" is invalid: a\n')],
-		['nearly rights', repeated('x is forbidden: User "u" cannot ')],
-		['nearly a connection', repeated('UPGRADE FAILED: no such host httq://')],
-		['what exists', repeated('something already exists in some place that is far away\n')],
+		['near-miss lock errors on one line', repeated('another operation (install/upgrade/rollback) is in progres ')],
+		['incomplete validation errors on one line', repeated('Deployment "x" is invalid: ')],
+		['incomplete validation errors', repeated('Deployment "x" is invalid: a\n')],
+		['incomplete RBAC errors', repeated('x is forbidden: User "u" cannot ')],
+		['near-miss connection errors', repeated('UPGRADE FAILED: no such host httq://')],
+		['unrelated "already exists" messages', repeated('something already exists in some place that is far away\n')],
 		['quotes', repeated('"')],
 		['escaped quotes', repeated(String.raw`\"`)],
 		['backslashes', repeated('\\')],
 		['boxes', repeated('│ ')],
 		['brackets', repeated('[a ')],
 		['fields', repeated('msg="a b c d" level=info x=y ')],
-		['JSON that is cut', repeated('{"a":')],
+		['truncated JSON', repeated('{"a":')],
 		['line breaks', repeated('\n')],
 		['carriage returns', repeated('abc\r')],
 		['escapes', repeated('\u{1B}[')],
 		['dots', repeated('a.b.c.')],
 		['wrapped words', repeated(`${'x'.repeat(9)} `.repeat(8) + '\n')],
-	])('%s is no fault, and ends', (_, log) => {
+	])('finds nothing in 2 MB of %s', (_, log) => {
 		expect(explainLog(log)).toEqual([]);
 	});
 
-	it('one fault is one finding', () => {
+	it('reports a repeated error once', () => {
 		expect(
 			explainLog(
 				repeated('Error: UPGRADE FAILED: another operation (install/upgrade/rollback) is in progress\n'),
@@ -60,7 +60,7 @@ describe('much of', () => {
 		]);
 	});
 
-	it('different faults are counted up to a limit, which is said', () => {
+	it('limits distinct findings and flags the result as incomplete', () => {
 		const log = Array.from(
 			{length: 6000},
 			(_, index) =>
@@ -77,8 +77,8 @@ describe('much of', () => {
 	});
 });
 
-describe('any text', () => {
-	it('is explained without an error, with lines that it has', () => {
+describe('arbitrary text', () => {
+	it('never throws and reports valid line numbers', () => {
 		const parts = fc.oneof(
 			fc.string({unit: 'grapheme', maxLength: 80}),
 			fc.constantFrom(...messages.map(({text}) => text)),
@@ -96,7 +96,7 @@ describe('any text', () => {
 		);
 	});
 
-	it('that was cut out of a message is explained or not, but never wrongly named', () => {
+	it('never invents a release name for a truncated message', () => {
 		fc.assert(
 			fc.property(fc.constantFrom(...messages), fc.nat(600), fc.nat(600), ({text, release}, from, to) => {
 				const part = text.slice(Math.min(from, to) % text.length, (Math.max(from, to) % text.length) + 1);

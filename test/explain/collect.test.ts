@@ -23,7 +23,7 @@ const explain = async (input: Uint8Array | string, path = 'deploy.log') => {
 };
 
 describe('explainLogFile', () => {
-	it('reads up to 64 MiB, and says what it does', async () => {
+	it('reads up to 64 MiB and reports progress', async () => {
 		const {asked, steps, result} = await explain(`begin\n${lock}`);
 		expect(asked).toEqual([{path: 'deploy.log', limit: maxExplainLogBytes}]);
 		expect(maxExplainLogBytes).toBe(64 * 1024 * 1024);
@@ -34,7 +34,7 @@ describe('explainLogFile', () => {
 		});
 	});
 
-	it('reads what PowerShell writes', async () => {
+	it('reads UTF-16 output from PowerShell', async () => {
 		const {result} = await explain(Buffer.concat([Buffer.from([0xff, 0xfe]), Buffer.from(lock, 'utf16le')]));
 		expect(result).toMatchObject({ok: true, value: {findings: [{row: 'stale-upgrade-lock'}]}});
 	});
@@ -42,7 +42,7 @@ describe('explainLogFile', () => {
 	it.each([
 		['binary', Buffer.from([1, 0, 2, 255, 254]), 'deploy.log is binary, not a log.'],
 		['compressed', gzipSync(lock), 'deploy.log is compressed, not a log.'],
-	])('refuses what is %s', async (_, input, message) => {
+	])('rejects %s input', async (_, input, message) => {
 		const {result} = await explain(input);
 		expect(result).toMatchObject({ok: false, problem: {code: 'input-unreadable', message}});
 	});
@@ -52,7 +52,7 @@ describe('explainLogFile', () => {
 		[fail('usage', 'a is a folder.', 'Open it otherwise.'), 'usage'],
 		[fail('input-unreadable', 'a is larger than 1 bytes.', 'Give less.'), 'input-unreadable'],
 		[fail('interrupted', 'Reading a was interrupted.'), 'interrupted'],
-	])('passes a problem of reading on, with what to do about a log: %j', async (problem, code) => {
+	])('returns a read error with a log-specific hint: %j', async (problem, code) => {
 		const {result} = await drain(explainLogFile(sessionOf(problem).session, {path: 'a'}, signal));
 		expect(result).toMatchObject({ok: false, problem: {code, message: problem.problem.message}});
 		expect(JSON.stringify(result)).not.toContain('Open it otherwise');
@@ -66,7 +66,7 @@ describe('explainLogFile', () => {
 		expect(result).toMatchObject({ok: false, problem: {code: 'interrupted'}});
 	});
 
-	it('teaches the redactor what the log tells to be secret before anything leaves', async () => {
+	it('redacts secrets that appear elsewhere in the log', async () => {
 		const {session, result} = await explain(
 			`${[
 				'helm upgrade api ./api --set db.password=Kx-77-water-hill',

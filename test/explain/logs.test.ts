@@ -16,7 +16,7 @@ const brief = (log: string) =>
 
 const nothing = {release: null, namespace: null, object: null, path: null, manager: null};
 
-describe('whole logs', () => {
+describe('complete logs', () => {
 	it.each([
 		[
 			'github-actions.txt',
@@ -187,11 +187,11 @@ describe('whole logs', () => {
 				},
 			],
 		],
-	])('%s', (name, findings) => {
+	])('explains %s', (name, findings) => {
 		expect(brief(logText(name))).toEqual(findings);
 	});
 
-	it('are the same with DOS line ends', () => {
+	it('gives the same findings with CRLF line endings', () => {
 		for (const name of ['github-actions.txt', 'terraform.txt', 'helm3-debug.txt']) {
 			expect(brief(logText(name).replaceAll('\n', '\r\n'))).toEqual(brief(logText(name)));
 		}
@@ -202,19 +202,19 @@ const lock = 'Error: UPGRADE FAILED: another operation (install/upgrade/rollback
 const selector =
 	'Error: UPGRADE FAILED: cannot patch "a" with kind Deployment: Deployment.apps "a" is invalid: spec.selector: Invalid value: {"matchLabels":{"app":"a"}}: field is immutable';
 
-describe('a fault that is told twice', () => {
+describe('repeated errors', () => {
 	it.each([
 		['by a retry', `${lock}\n${lock}\nsleeping\n${lock}`],
 		['on both streams', `stderr | ${lock}\nstdout | ${lock}`],
 		[
-			'by the debug lines',
+			'in debug output',
 			`upgrade.go:466: [debug] warning: Upgrade "a" failed: another operation (install/upgrade/rollback) is in progress\n${lock}\nhelm.go:88: [debug] another operation (install/upgrade/rollback) is in progress`,
 		],
-	])('%s is one finding, with the first line', (_, log) => {
+	])('reports an error repeated %s once, at its first line', (_, log) => {
 		expect(explainLog(`begin\n${log}`)).toMatchObject([{row: 'stale-upgrade-lock', line: 2}]);
 	});
 
-	it('knows what any of them says', () => {
+	it('merges details from all occurrences', () => {
 		expect(
 			explainLog(
 				`${selector}\nUpgrade "a" failed: cannot patch "a" with kind Deployment: Deployment.apps "a" is invalid: spec.selector: Invalid value: 1: field is immutable`,
@@ -222,7 +222,7 @@ describe('a fault that is told twice', () => {
 		).toMatchObject([{release: 'a', object: 'Deployment.apps/a', line: 1}]);
 	});
 
-	it('of two objects is two', () => {
+	it('reports each resource separately', () => {
 		expect(explainLog(`${selector}\n${selector.replaceAll('"a"', '"b"')}`).map(({object}) => object)).toEqual([
 			'Deployment.apps/a',
 			'Deployment.apps/b',
@@ -232,7 +232,7 @@ describe('a fault that is told twice', () => {
 		).toEqual(['Deployment.apps/a', 'Deployment.apps/b']);
 	});
 
-	it('of two managers is two', () => {
+	it('reports each field manager separately', () => {
 		const log =
 			'Upgrade "a" failed: conflict occurred while applying object b/a apps/v1, Kind=Deployment: Apply failed with 2 conflicts: conflicts with "kube-controller-manager" with subresource "scale" using apps/v1:\n- .spec.replicas\nconflicts with "kubectl-set" using apps/v1:\n- .spec.template.spec.containers[name="web"].image';
 		expect(explainLog(log)).toMatchObject([
@@ -247,7 +247,7 @@ describe('a fault that is told twice', () => {
 });
 
 describe('causes and consequences', () => {
-	it('are in this order, otherwise in that of the log', () => {
+	it('lists causes first and otherwise keeps the log order', () => {
 		expect(
 			explainLog(`Error: UPGRADE FAILED: timed out waiting for the condition\n${lock}\n${selector}`).map(
 				({row}) => row,
@@ -255,7 +255,7 @@ describe('causes and consequences', () => {
 		).toEqual(['stale-upgrade-lock', 'immutable-field', 'wait-timed-out']);
 	});
 
-	it('of one message are one finding', () => {
+	it('reports a chain of wrapped errors as one finding', () => {
 		expect(
 			explainLog(
 				'Error: UPGRADE FAILED: release a failed, and has been rolled back due to atomic being set: pre-upgrade hooks failed: timed out waiting for the condition',
@@ -263,7 +263,7 @@ describe('causes and consequences', () => {
 		).toMatchObject([{row: 'hook-failed', release: 'a'}]);
 	});
 
-	it('keep the stage in which the cause struck as the alternative', () => {
+	it('lists the failed operation as an alternative rule', () => {
 		expect(
 			explainLog(
 				'Error: uninstallation completed with 1 error(s): admission webhook "guard.example.test" denied the request: no',
@@ -272,21 +272,21 @@ describe('causes and consequences', () => {
 	});
 });
 
-describe('what a healthy run prints too', () => {
+describe('readiness messages that successful runs also print', () => {
 	const waiting = 'ready.go:303: [debug] Deployment is not ready: shop/cart. 0 out of 1 expected pods are ready';
 
-	it('counts alone', () => {
+	it('reports a likely timeout when the log has nothing else', () => {
 		expect(explainLog(waiting)).toMatchObject([
 			{row: 'wait-timed-out', confidence: 'likely', object: 'Deployment.apps/shop/cart'},
 		]);
 	});
 
-	it('does not count when the run ended well', () => {
+	it('ignores them when the run succeeded', () => {
 		expect(explainLog(`${waiting}\nRelease "cart" has been upgraded. Happy Helming!`)).toEqual([]);
 		expect(explainLog(`NAME: other\nSTATUS: deployed\n${waiting}`)).toHaveLength(1);
 	});
 
-	it('does not count beside a fault, but tells a wait what it waited for', () => {
+	it('uses them only to name the resource of a timeout when the log has an error', () => {
 		expect(explainLog(`${waiting}\n${lock}`).map(({row}) => row)).toEqual(['stale-upgrade-lock']);
 		expect(explainLog(`${waiting}\n${waiting}\nError: UPGRADE FAILED: context deadline exceeded`)).toMatchObject([
 			{row: 'wait-timed-out', confidence: 'certain', object: 'Deployment.apps/shop/cart', line: 3},
@@ -299,7 +299,7 @@ describe('what a healthy run prints too', () => {
 	});
 });
 
-describe('the release that a log is about', () => {
+describe('release detection', () => {
 	it.each([
 		['+ helm upgrade --install -f values.yaml --set a=b --atomic api ./charts/api -n shop', 'api', 'shop'],
 		['$ helm --kube-context prod -n shop upgrade api harbour/api', 'api', 'shop'],
@@ -315,11 +315,11 @@ describe('the release that a log is about', () => {
 		['helm upgrade \\\n  --install \\\n  --namespace shop \\\n  api ./charts/api', 'api', 'shop'],
 		['Release "api" does not exist. Installing it now.', 'api', null],
 		['Upgrading release=api, chart=charts/api, namespace=shop', 'api', 'shop'],
-	])('%s', (command, release, namespace) => {
+	])('reads the release and namespace from: %s', (command, release, namespace) => {
 		expect(explainLog(`${command}\n${lock}`)).toMatchObject([{release, namespace}]);
 	});
 
-	it('is the one that was worked on last', () => {
+	it('uses the most recent Helm command before the error', () => {
 		expect(
 			explainLog(`helm upgrade one ./a\n${lock}\nhelm upgrade two ./b\n${lock}\nhelm upgrade three ./c`).map(
 				({release, line}) => [release, line],
@@ -330,13 +330,13 @@ describe('the release that a log is about', () => {
 		]);
 	});
 
-	it('is the one that the message names, before all others', () => {
+	it('prefers the release named in the error', () => {
 		expect(
 			explainLog('helm upgrade one ./a -n first\nError: UPGRADE FAILED: "two" has no deployed releases'),
 		).toMatchObject([{release: 'two', namespace: null}]);
 	});
 
-	it("is not the name that Terraform's configuration has for it", () => {
+	it('does not mistake the Terraform resource name for the release', () => {
 		const box =
 			'│ Error: cannot re-use a name that is still in use\n│ \n│   with helm_release.web,\n│   on main.tf line 1, in resource "helm_release" "web":';
 		expect(explainLog(box)).toMatchObject([{release: null}]);

@@ -4,17 +4,16 @@ import {errorSignatures} from '../../source/explain/patterns/registry.ts';
 import {situations} from '../support/builders/situations.ts';
 import {messages, namesOf, nearMisses} from './messages.ts';
 
-/** The rows that the runbook has: other texts mean none of them. */
 const knownRows: ReadonlySet<string> = new Set(situations);
 
-describe('every message that is known', () => {
-	it.each(messages)('$text', ({text, row, alternatives, ...names}) => {
+describe('known error messages', () => {
+	it.each(messages)('classifies $text', ({text, row, alternatives, ...names}) => {
 		const [first, ...others] = explainLog(text);
 		expect(first).toMatchObject({row, alternatives, ...namesOf(names), line: 1});
 		expect(others.filter(other => other.row !== row)).toEqual([]);
 	});
 
-	it.each(messages)('is quoted as it stands: $text', ({text}) => {
+	it.each(messages)('quotes the original text: $text', ({text}) => {
 		const quoted = explainLog(text)[0]!.text.replaceAll(/\s+/gv, ' ');
 		const plain = text
 			.replaceAll(String.raw`\n`, ' ')
@@ -28,7 +27,7 @@ describe('every message that is known', () => {
 		).toBe(true);
 	});
 
-	it('leaves no row without a message, where a text can tell it', () => {
+	it('has a sample message for every rule with a signature', () => {
 		const told = new Set(messages.map(({row}) => row));
 		const untested = new Set(['first-install-stuck', 'pending-rollback']);
 		expect(
@@ -37,13 +36,13 @@ describe('every message that is known', () => {
 	});
 });
 
-describe('the table of fragments', () => {
-	it('names rows of the runbook alone', () => {
+describe('errorSignatures', () => {
+	it('refers only to runbook rules', () => {
 		const named = errorSignatures.flatMap(({row, alternatives}) => [row, ...alternatives]);
 		expect(named.filter(row => !knownRows.has(row))).toEqual([]);
 	});
 
-	it('names no row as its own alternative', () => {
+	it('has no duplicate or self-referencing alternatives', () => {
 		expect(
 			errorSignatures.filter(
 				({row, alternatives}) =>
@@ -52,39 +51,39 @@ describe('the table of fragments', () => {
 		).toEqual([]);
 	});
 
-	it('has literals of ASCII that fit the scanner', () => {
+	it('uses ASCII literals of 4 to 200 characters', () => {
 		const literals = errorSignatures.flatMap(({find}) => find);
 		expect(literals.filter(literal => !/^[\n\u{20}-\u{7E}]{4,200}$/v.test(literal))).toEqual([]);
 	});
 });
 
-describe('what a status line says', () => {
+describe('helm status output', () => {
 	it.each([
 		['pending-upgrade', 'stale-upgrade-lock'],
 		['pending-install', 'first-install-stuck'],
 		['pending-rollback', 'pending-rollback'],
 		['uninstalling', 'uninstall-stuck'],
-	])('of %s is %s', (status, row) => {
+	])('maps status %s to rule %s', (status, row) => {
 		expect(explainLog(`NAME: api\nNAMESPACE: shop\nSTATUS: ${status}\nREVISION: 4\n`)).toMatchObject([
 			{row, line: 3},
 		]);
 	});
 
-	it.each(['deployed', 'superseded', 'failed', 'uninstalled', 'unknown'])('of %s is nothing', status => {
+	it.each(['deployed', 'superseded', 'failed', 'uninstalled', 'unknown'])('ignores status %s', status => {
 		expect(explainLog(`NAME: api\nSTATUS: ${status}\n`)).toEqual([]);
 	});
 });
 
-describe('ordinary texts', () => {
-	it('are many', () => {
+describe('harmless log lines', () => {
+	it('has more than 100 samples', () => {
 		expect(new Set(nearMisses).size).toBeGreaterThan(100);
 	});
 
-	it.each(nearMisses)('are no fault: %s', text => {
+	it.each(nearMisses)('ignores %s', text => {
 		expect(explainLog(text)).toEqual([]);
 	});
 
-	it('are none together either', () => {
+	it('ignores all samples combined in one log', () => {
 		expect(explainLog(nearMisses.join('\n'))).toEqual([]);
 		expect(
 			explainLog(

@@ -12,7 +12,7 @@ const hasNames = (finding: ExplainFinding | undefined, message: Message): boolea
 	finding !== undefined && JSON.stringify(namesOf(finding)) === JSON.stringify(namesOf(message));
 
 describe.each(noises)('a message $name', ({make, cuts}) => {
-	it('reaches its row, with its names', () => {
+	it('identifies the rule and extracts the names', () => {
 		const all = messages.flatMap(message =>
 			[5, 18, 29, 40].map(at => {
 				const log = make(message.text, at);
@@ -23,12 +23,12 @@ describe.each(noises)('a message $name', ({make, cuts}) => {
 		const wrong = all
 			.filter(({message, findings}) => !hasNames(foundIn(findings, message), message))
 			.map(({log}) => log);
-		// A line that was cut once, inside of a bare word, does not tell whether it was: few names are read in part.
+		// A single wrap inside an unquoted name is ambiguous, so up to 1% of names may be truncated.
 		expect(cuts ? wrong.slice(Math.ceil(all.length / 100)) : wrong).toEqual([]);
 	});
 });
 
-it('reaches its row under noise upon noise, between other lines', () => {
+it('identifies the rule in nested log formats among unrelated lines', () => {
 	const others = nearMisses.filter(text => !/Happy Helming|STATUS: deployed|upgrade succeeded/v.test(text));
 	fc.assert(
 		fc.property(
@@ -48,7 +48,7 @@ it('reaches its row under noise upon noise, between other lines', () => {
 	);
 });
 
-it('has the line of the input, whatever stands before it', () => {
+it('reports the original line number regardless of preceding lines', () => {
 	fc.assert(
 		fc.property(
 			fc.constantFrom(...messages),

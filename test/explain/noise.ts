@@ -1,12 +1,12 @@
-/** What tools and terminals do to a message on its way into a log. Each takes a text and gives lines of a log that hold it. */
+/** Simulates how terminals and CI tools wrap, prefix and escape a message. */
 
-/** Makes of a text what a log has of it. `at` is any number, so that a property can vary what it does. */
+/** A log transformation. The seed varies details such as width and timestamps. */
 export type Noise = {
 	readonly name: string;
 	readonly make: (text: string, at: number) => string;
-	/** Whether it cuts lines anywhere, also inside of names. */
+	/** Whether it can break a line inside a name. */
 	readonly cuts: boolean;
-	/** Whether it can be put around another one. */
+	/** Whether it can be applied on top of another transformation. */
 	readonly isOuter: boolean;
 };
 
@@ -45,7 +45,7 @@ const wrapWords = (text: string, columns: number): string =>
 const wrapHard = (text: string, columns: number): string =>
 	eachLine(text, line => line.match(new RegExp(`.{1,${columns}}`, 'gsv'))?.join('\n') ?? '');
 
-/** Breaks a line at the first space behind a column, as YAML's folded texts are. */
+/** Breaks a line at the first space after a column, like a folded YAML scalar. */
 const wrapBehind = (text: string, columns: number): string => {
 	let width = 0;
 	return text.replaceAll(/\S+| /gv, part => {
@@ -74,7 +74,6 @@ const colours = [
 	'\u{1B}]8;;https://example.com\u{7}',
 ];
 
-/** In front of each line. */
 const prefixes: ReadonlyArray<(at: number) => string> = [
 	at => `${iso(at)} `,
 	at => `[${clock(at)}] `,
@@ -96,7 +95,6 @@ const prefixes: ReadonlyArray<(at: number) => string> = [
 	() => '::error::',
 ];
 
-/** In front of an entry of a logger. */
 const heads: ReadonlyArray<(at: number) => string> = [
 	at => `E1130 ${clock(at)}.000000       1 controller.go:324] `,
 	at => `helm.go:${at % 400}: [debug] `,
@@ -104,7 +102,7 @@ const heads: ReadonlyArray<(at: number) => string> = [
 ];
 
 export const noises: readonly Noise[] = [
-	noise('as it is', text => text),
+	noise('without changes', text => text),
 	noise('wrapped between words', (text, at) => wrapWords(text, width(at))),
 	noise('wrapped by a terminal', (text, at) => wrapHard(text, width(at)), {cuts: true}),
 	noise(
@@ -131,10 +129,10 @@ export const noises: readonly Noise[] = [
 		(text, at) => eachLine(text, line => `${prefixes[at % prefixes.length]!(at)}${line}`),
 		{isOuter: true},
 	),
-	noise('with the head of an entry', (text, at) =>
+	noise('with a logger header', (text, at) =>
 		eachLine(text, (line, index) => (index === 0 ? `${heads[at % heads.length]!(at)}${line}` : line)),
 	),
-	noise('with the head of an entry on each line', (text, at) =>
+	noise('with a logger header on each line', (text, at) =>
 		eachLine(text, line => `${heads[at % heads.length]!(at)}${line}`),
 	),
 	noise(
@@ -144,16 +142,16 @@ export const noises: readonly Noise[] = [
 		{isOuter: true},
 	),
 	noise(
-		'coloured',
+		'with color codes',
 		(text, at) =>
 			text.replaceAll(/\S+/gv, (word, index: number) =>
 				(index + at) % 3 === 0 ? `${colours[(index + at) % colours.length]!}${word}\u{1B}[0m` : word,
 			),
 		{isOuter: true},
 	),
-	noise('with colours whose escape was lost', text => `[31m${text}[0m`),
-	noise('with DOS line ends', text => `${text.replaceAll('\n', '\r\n')}\r\n`, {isOuter: true}),
-	noise('behind a progress bar', text => `pulling 10 %\rpulling 99 %\r${text}`, {isOuter: true}),
+	noise('with color codes that lack the escape character', text => `[31m${text}[0m`),
+	noise('with CRLF line endings', text => `${text.replaceAll('\n', '\r\n')}\r\n`, {isOuter: true}),
+	noise('after a progress bar', text => `pulling 10 %\rpulling 99 %\r${text}`, {isOuter: true}),
 	noise(
 		'in a logfmt line',
 		(text, at) => `time="${iso(at)}" level=error msg="${escape(text)}" application=argocd/one`,
@@ -177,32 +175,28 @@ export const noises: readonly Noise[] = [
 	noise('in indented JSON', text =>
 		JSON.stringify({status: {conditions: [{message: text, type: 'Ready'}]}}, null, 2),
 	),
-	noise('in single quotes of YAML', text =>
+	noise('in single-quoted YAML', text =>
 		text.includes('\n')
 			? text
 			: `  - lastTransitionTime: "2026-11-30T10:00:00Z"\n    message: '${text.replaceAll("'", "''")}'\n    reason: UpgradeFailed`,
 	),
-	noise('in folded single quotes of YAML', text =>
+	noise('in folded single-quoted YAML', text =>
 		text.includes('\n')
 			? text
 			: eachLine(wrapBehind(`    message: '${text.replaceAll("'", "''")}'`, 80), (line, index) =>
 					index === 0 ? line : `      ${line}`,
 				),
 	),
-	noise('in double quotes of YAML', text => `    message: "${escape(text)}"\n    reason: UpgradeFailed`),
+	noise('in double-quoted YAML', text => `    message: "${escape(text)}"\n    reason: UpgradeFailed`),
 	noise(
-		'in a block of YAML',
+		'in a YAML block scalar',
 		text => `    message: |-\n${eachLine(text, line => `      ${line}`)}\n    reason: UpgradeFailed`,
 	),
-	noise('in a page of a CI server', text =>
+	noise('with HTML entities', text =>
 		text.replaceAll('&', '&amp;').replaceAll('"', '&quot;').replaceAll('<', '&lt;').replaceAll('>', '&gt;'),
 	),
 	noise('with single quotes', text => text.replaceAll(/"([^\s"':`\{\}]+)"/gv, "'$1'")),
 	noise('with typographic quotes', text => text.replaceAll(/"([^\s"':`\{\}]+)"/gv, '\u{201C}$1\u{201D}')),
 	noise('with escaped quotes', text => text.replaceAll('"', String.raw`\"`)),
-	noise(
-		'in a list of commands that failed',
-		text => `+ make deploy\n${text}\nmake: *** [Makefile:12: deploy] Error 1`,
-		{isOuter: true},
-	),
+	noise('in make output', text => `+ make deploy\n${text}\nmake: *** [Makefile:12: deploy] Error 1`, {isOuter: true}),
 ];

@@ -1,4 +1,4 @@
-/** What real Helm wrote into the records of real incidents, read as if it had been printed. */
+/** Treats the revision descriptions of recorded incidents as log text. */
 import {existsSync, readFileSync} from 'node:fs';
 import path from 'node:path';
 import {describe, expect, it} from 'vitest';
@@ -44,7 +44,7 @@ describe('the description of a failed revision', () => {
 		['upgrade-timed-out-helm4', ['wait-timed-out']],
 		['webhook-down-helm3', ['cluster-blocks']],
 		['webhook-down-helm4', ['cluster-blocks']],
-	])('of %s', (scenario, rows) => {
+	])('identifies the rule for %s', (scenario, rows) => {
 		const descriptions = releasesOf(scenario)
 			.filter(release => failed(release))
 			.map(({description, name}) => ({text: description!, name}));
@@ -59,7 +59,7 @@ describe('the description of a failed revision', () => {
 	});
 });
 
-it('any other description is none', () => {
+it('ignores descriptions of successful and pending revisions', () => {
 	const scenarios = [
 		'demo',
 		'conflict-helm4',

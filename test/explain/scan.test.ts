@@ -4,7 +4,7 @@ import {createLiteralScanner} from '../../source/explain/scan.ts';
 
 const squeezed = (text: string): string => text.toLowerCase().replaceAll(/[\s"'\\`\u{2018}-\u{201D}]/gv, '');
 
-/** Every place where a literal stands, by trying each. */
+/** A brute-force reference implementation. */
 const naive = (literals: readonly string[], texts: readonly string[]): readonly string[] => {
 	const text = squeezed(texts.join(''));
 	return literals.flatMap((literal, index) =>
@@ -24,7 +24,7 @@ const scanned = (literals: readonly string[], texts: readonly string[]): readonl
 		.toArray();
 
 describe('createLiteralScanner', () => {
-	it('finds what trying every place finds', () => {
+	it('matches a brute-force search', () => {
 		const letters = fc.string({unit: fc.constantFrom('a', 'b', 'B', ' ', '"', 'é'), maxLength: 12});
 		fc.assert(
 			fc.property(
@@ -40,17 +40,17 @@ describe('createLiteralScanner', () => {
 		);
 	});
 
-	it('says where a literal begins and ends, over texts, spaces and quotes', () => {
+	it('locates a literal across segments, spaces and quotes', () => {
 		expect(createLiteralScanner(['is in progress'])(['it IS', '  "in pro', 'gress" now']).toArray()).toEqual([
 			{literal: 0, from: {piece: 0, column: 3}, to: {piece: 2, column: 4}},
 		]);
 	});
 
-	it('finds a literal inside of another, and one that overlaps', () => {
+	it('finds nested and overlapping literals', () => {
 		expect(scanned(['abcd', 'bc', 'cde'], ['abcde'])).toEqual(['1@1', '0@0', '2@2']);
 	});
 
-	it('breathes', () => {
+	it('yields periodically during a long scan', () => {
 		expect(createLiteralScanner(['abc'])(Array.from({length: 3000}, () => 'x')).toArray()).toEqual([
 			null,
 			null,

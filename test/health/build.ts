@@ -1,4 +1,4 @@
-/** Live objects as an API server gives them, with what a test does not care about filled in. */
+/** Builders for Kubernetes resources, with defaults for fields that a test does not set. */
 import type {JsonValue} from '../../source/shared/json.ts';
 
 export type JsonObject = Readonly<Record<string, JsonValue>>;
@@ -6,7 +6,7 @@ export type JsonObject = Readonly<Record<string, JsonValue>>;
 export const at = (seconds: number): string =>
 	new Date(Date.parse('2026-11-02T03:00:00Z') + seconds * 1000).toISOString().replace('.000', '');
 
-/** Milliseconds since the epoch, an hour after the objects were made. */
+/** One hour after the resources were created, in epoch milliseconds. */
 export const later = Date.parse(at(3600));
 
 export const live = (
@@ -39,7 +39,7 @@ export const ownedBy = (kind: string, name: string, uid: string): JsonObject => 
 	ownerReferences: [{apiVersion: 'apps/v1', kind, name, uid, controller: true}],
 });
 
-/** A Deployment of two replicas that is done, with parts of its status replaced. */
+/** Builds a fully rolled out Deployment with two replicas. */
 export const deployment = (status: JsonObject = {}, spec: JsonObject = {}): JsonObject =>
 	live('apps/v1', 'Deployment', {
 		spec: {replicas: 2, progressDeadlineSeconds: 600, selector: {matchLabels: {app: 'web'}}, ...spec},
@@ -57,7 +57,7 @@ export const deployment = (status: JsonObject = {}, spec: JsonObject = {}): Json
 		},
 	});
 
-/** The same on its way: nothing is available. */
+/** A Deployment that is rolling out and has no available replicas. */
 export const rollingDeployment = deployment({
 	readyReplicas: 0,
 	availableReplicas: 0,
@@ -111,7 +111,7 @@ export type PodInput = {
 	readonly metadata?: JsonObject;
 };
 
-/** A pod on a node. */
+/** Builds a scheduled pod. */
 export const pod = ({
 	phase = 'Running',
 	containers = [{}],
@@ -162,7 +162,7 @@ export const terminated = (exitCode: number, rest: JsonObject = {}): JsonObject 
 	},
 });
 
-/** A warning event about a pod, in the shape of `v1`. */
+/** Builds a core/v1 warning event for a pod. */
 export const event = (
 	reason: string,
 	message: string,

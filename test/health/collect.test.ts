@@ -30,7 +30,7 @@ type World = {
 type Seen = {readonly lists: string[]; readonly logs: LogQuery[]; most: number};
 
 const unused = async (): Promise<never> => {
-	throw new Error('Nothing of this is asked for here');
+	throw new Error('Unexpected call');
 };
 
 const metadata = (object: ApiObject): ApiObject => getObjectField(object, 'metadata');
@@ -148,7 +148,7 @@ const forbidden =
 		kinds.includes(kind) ? fail('forbidden', `Cannot list ${kind}.`).problem : null;
 
 describe('inspectHealth', () => {
-	it('joins an object with its pods, its warnings and the last lines of a log', async () => {
+	it('collects the pods, warning events and recent logs of a resource', async () => {
 		const backOff = event('BackOff', 'Back-off restarting failed container', {
 			about: {name: 'web-new-bn6g9', uid: 'uid-web-new-bn6g9'},
 			lastTimestamp: at(90),
@@ -184,7 +184,7 @@ describe('inspectHealth', () => {
 		]);
 	});
 
-	it('reads each kind of each namespace once, and only what an object needs', async () => {
+	it('lists only the required kinds, once per namespace', async () => {
 		const elsewhere = live('v1', 'ConfigMap', {namespace: 'other'});
 		const claim = live('v1', 'PersistentVolumeClaim', {
 			name: 'data',
@@ -217,13 +217,13 @@ describe('inspectHealth', () => {
 		expect(steps.at(-1)).toBe('reading logs');
 	});
 
-	it('looks for an object where it says that it is', async () => {
+	it('uses the namespace from the live resource', async () => {
 		const {lists, health} = await inspected([{...target(rollingDeployment), namespace: null}], world);
 		expect(lists).toContain('Pod shop');
 		expect(health.get('Deployment/web')).toMatchObject({status: 'failed', podCount: 2});
 	});
 
-	it('reads at most three logs, of the worst', async () => {
+	it('reads logs from at most three pods, least healthy first', async () => {
 		const many = ['a', 'b', 'c', 'd'].map(name =>
 			live('apps/v1', 'StatefulSet', {
 				name,
@@ -255,7 +255,7 @@ describe('inspectHealth', () => {
 		expect(logs.filter(({previous}) => previous).map(({pod: name}) => name)).toEqual(['b-0', 'c-0', 'd-0']);
 	});
 
-	it('reads no log for what is done', async () => {
+	it('reads no logs for a completed Job', async () => {
 		const job = live('batch/v1', 'Job', {status: {succeeded: 1, conditions: [{type: 'Complete', status: 'True'}]}});
 		const failedOnce = pod({
 			phase: 'Failed',
@@ -267,7 +267,7 @@ describe('inspectHealth', () => {
 		expect(logs).toEqual([]);
 	});
 
-	it("takes the present run's log where the one before is gone", async () => {
+	it('falls back to current logs when previous logs are gone', async () => {
 		const {health, logs} = await inspected([target(rollingDeployment)], {
 			...world,
 			log: ({previous}) => ok(previous ? null : ['again']),
@@ -276,7 +276,7 @@ describe('inspectHealth', () => {
 		expect(health.get('Deployment/web')).toMatchObject({log: ['again'], logOf: {previous: false}});
 	});
 
-	it('says nothing of a log that is empty', async () => {
+	it('does not report an empty log as an error', async () => {
 		const {health, readErrors: unread} = await inspected([target(rollingDeployment)], {
 			...world,
 			log: () => ok([]),
@@ -286,8 +286,8 @@ describe('inspectHealth', () => {
 	});
 });
 
-describe('what could not be read', () => {
-	it('is named with the missing right, and leaves the rest', async () => {
+describe('read errors', () => {
+	it('reports missing permissions and still evaluates the resource', async () => {
 		const {health, readErrors: unread} = await inspected([target(rollingDeployment)], {
 			...world,
 			refuse: forbidden('Pod', 'ReplicaSet', 'Event'),
@@ -311,7 +311,7 @@ describe('what could not be read', () => {
 		]);
 	});
 
-	it('may be ReplicaSets alone: the selector leads to the pods', async () => {
+	it('finds pods by selector when ReplicaSets are forbidden', async () => {
 		const labelled = pod({
 			containers: [{state: waiting('CrashLoopBackOff'), lastState: terminated(1), restarts: 5}],
 			metadata: ownedBy('ReplicaSet', 'web-new', 'uid-set'),
@@ -323,12 +323,12 @@ describe('what could not be read', () => {
 		expect(health.get('Deployment/web')).toMatchObject({status: 'failed', podCount: 1});
 	});
 
-	it('may be a log that is gone', async () => {
+	it('reports unavailable logs', async () => {
 		const {readErrors: unread} = await inspected([target(rollingDeployment)], {...world, log: () => ok(null)});
 		expect(unread).toEqual([{what: 'logs for container web in pod shop/web-new-bn6g9: not available', verb: null}]);
 	});
 
-	it('may be a log', async () => {
+	it('reports forbidden logs', async () => {
 		const {health, readErrors: unread} = await inspected([target(rollingDeployment)], {
 			...world,
 			log: () => fail('forbidden', 'no'),
@@ -342,7 +342,7 @@ describe('what could not be read', () => {
 		]);
 	});
 
-	it("keeps the problem's own words where no right is missing", async () => {
+	it('keeps the original message for errors unrelated to RBAC', async () => {
 		const {readErrors: unread} = await inspected([target(rollingDeployment)], {
 			...world,
 			refuse: ({kind}) => (kind === 'Pod' ? fail('timed-out', 'No answer within 10 s.').problem : null),
@@ -350,7 +350,7 @@ describe('what could not be read', () => {
 		expect(unread).toEqual([{what: 'pods in shop: No answer within 10 s', verb: null}]);
 	});
 
-	it('is nearly all in a folder of records alone', async () => {
+	it('reports kinds that are absent from a folder', async () => {
 		const {
 			health,
 			readErrors: unread,
@@ -372,13 +372,13 @@ describe('what could not be read', () => {
 		expect(lists.filter(list => list.startsWith('Event'))).toHaveLength(2);
 	});
 
-	it('is all where there is no cluster', async () => {
+	it('reports a missing cluster connection', async () => {
 		const {health, readErrors: unread} = await inspected([target(rollingDeployment)], null);
 		expect(health.get('Deployment/web')).toMatchObject({status: 'progressing', podCount: null});
 		expect(unread).toEqual([{what: 'pods, events and logs: no cluster connection', verb: null}]);
 	});
 
-	it('is an object that is not there', async () => {
+	it('reports unknown health for a missing resource', async () => {
 		const {health} = await inspected([{...target(deployment()), live: null}]);
 		expect(health.get('Deployment/web')).toMatchObject({
 			status: 'unknown',
@@ -386,7 +386,7 @@ describe('what could not be read', () => {
 		});
 	});
 
-	it('is more than so many events', async () => {
+	it('reports that events were truncated at 5000', async () => {
 		const many = Array.from({length: 5000}, (_, index) =>
 			event('Odd', `number ${index}`, {about: {name: 'unlike'}}),
 		);
@@ -394,7 +394,7 @@ describe('what could not be read', () => {
 		expect(unread).toEqual([{what: 'warning events in shop: only the first 5000 were read', verb: null}]);
 	});
 
-	it('ends with the signal', async () => {
+	it('stops when aborted', async () => {
 		const controller = new AbortController();
 		const result = await inspect(
 			[target(rollingDeployment)],
@@ -410,8 +410,8 @@ describe('what could not be read', () => {
 	});
 });
 
-describe('the redactor', () => {
-	it('has learned what pods, events, conditions and logs hold, and keeps their names', async () => {
+describe('redaction', () => {
+	it('redacts secrets found in pods, events and logs but keeps pod names', async () => {
 		const said = event('Odd', 'login with token=event-Secret-99 refused', {
 			about: {name: 'web-new-bn6g9', uid: 'uid-web-new-bn6g9'},
 		});
@@ -423,7 +423,7 @@ describe('the redactor', () => {
 		expect(redactor.text('pod web-new-bn6g9 of web-new')).toBe('pod web-new-bn6g9 of web-new');
 	});
 
-	it('has learned what the object itself holds', async () => {
+	it('redacts secrets from the spec when a condition repeats them', async () => {
 		const widget = live('example.test/v1', 'Widget', {
 			spec: {password: 'spec-Secret-66'},
 			status: {

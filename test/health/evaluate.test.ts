@@ -49,11 +49,11 @@ const evicted: PodInput = {phase: 'Failed', status: {reason: 'Evicted', message:
 const likely = 'unlikely to become ready without intervention';
 const crash = 'container web is in CrashLoopBackOff (5 restarts): its last run terminated with exit code 1 after 3 s';
 
-describe('a Deployment on its way', () => {
+describe('Deployment during a rollout', () => {
 	const rolled = (pods: readonly JsonObject[], rest: Around = {}): EvaluatedResource =>
 		judge(rollingDeployment, {pods, between: [set('web-old', 1), set('web-new', 2)], ...rest});
 
-	it('has failed when its pods crash, and says how sure that is', () => {
+	it('reports failure when pods crash', () => {
 		expect(rolled([webPod('a', crashing)])).toMatchObject({
 			status: 'failed',
 			reason: `0 of 2 replicas are available; pod a: ${crash}; ${likely}`,
@@ -63,7 +63,7 @@ describe('a Deployment on its way', () => {
 		});
 	});
 
-	it('names the worst pod: one that is sure to stay so', () => {
+	it('names a pod that cannot recover before a crashing pod', () => {
 		expect(rolled([webPod('a', crashing), webPod('b', unconfigured), webPod('c', {})])).toMatchObject({
 			status: 'failed',
 			reason: '0 of 2 replicas are available; 2 pods are failing; pod b: container web cannot be started (CreateContainerConfigError): secret "api-auth" not found; it will not recover until this is fixed',
@@ -71,7 +71,7 @@ describe('a Deployment on its way', () => {
 		});
 	});
 
-	it('is on its way while pods only wait', () => {
+	it('reports progress while pods are only unready', () => {
 		expect(rolled([webPod('a', {}), webPod('b', good)])).toMatchObject({
 			status: 'progressing',
 			reason: '0 of 2 replicas are available; pod a: container web is running but not ready',
@@ -83,7 +83,7 @@ describe('a Deployment on its way', () => {
 		expect(rolled([])).toMatchObject({status: 'progressing', reason: '0 of 2 replicas are available'});
 	});
 
-	it("is judged by the pods of its newest ReplicaSet, by an older one's alone where there are no others", () => {
+	it('uses pods of an older ReplicaSet only if the latest has none', () => {
 		const old = webPod('old', crashing, {}, 'web-old');
 		expect(rolled([old, webPod('new', {})])).toMatchObject({
 			status: 'progressing',
@@ -95,7 +95,7 @@ describe('a Deployment on its way', () => {
 		});
 	});
 
-	it('is not judged by what an eviction left over, as long as there are other pods', () => {
+	it('ignores evicted pods when other pods exist', () => {
 		const left = webPod('left', {state: terminated(137)}, evicted);
 		expect(rolled([left, webPod('new', {})])).toMatchObject({
 			status: 'progressing',
@@ -107,7 +107,7 @@ describe('a Deployment on its way', () => {
 		});
 	});
 
-	it('names a pod that does not go away, where nothing else is wrong', () => {
+	it('names a terminating pod when nothing else is wrong', () => {
 		expect(
 			rolled([webPod('a', good), webPod('going', good, {metadata: {deletionTimestamp: at(0)}})]),
 		).toMatchObject({
@@ -116,7 +116,7 @@ describe('a Deployment on its way', () => {
 		});
 	});
 
-	it('has failed when its pods are refused', () => {
+	it('reports failure when pods cannot be created', () => {
 		const refused = deployment({
 			replicas: 1,
 			conditions: [condition('ReplicaFailure', 'True', 'FailedCreate', 'exceeded quota: small')],
@@ -127,7 +127,7 @@ describe('a Deployment on its way', () => {
 		});
 	});
 
-	it('keeps its own failure first, and adds the pod', () => {
+	it('reports the progress deadline before the pod failure', () => {
 		const overdue = deployment({
 			availableReplicas: 0,
 			readyReplicas: 0,
@@ -139,7 +139,7 @@ describe('a Deployment on its way', () => {
 		});
 	});
 
-	it('says what it can where pods could not be read', () => {
+	it('falls back to replica counts when pods are unreadable', () => {
 		expect(rolled([], {pods: null})).toMatchObject({
 			status: 'progressing',
 			reason: '0 of 2 replicas are available',
@@ -148,11 +148,11 @@ describe('a Deployment on its way', () => {
 	});
 });
 
-describe('a Deployment that calls itself done', () => {
+describe('Deployment with a completed rollout', () => {
 	const done = (pods: readonly JsonObject[]): EvaluatedResource =>
 		judge(deployment(), {pods, between: [set('web-old', 1), set('web-new', 2)]});
 
-	it('is ready with good pods, and with what is left over of others', () => {
+	it('ignores evicted, outdated and terminating pods', () => {
 		expect(
 			done([
 				webPod('a', good),
@@ -163,7 +163,7 @@ describe('a Deployment that calls itself done', () => {
 		).toMatchObject({status: 'ready', reason: '2 of 2 replicas are ready'});
 	});
 
-	it('tells of pods that restarted within the hour', () => {
+	it('mentions restarts in the last hour', () => {
 		expect(
 			done([webPod('a', {ready: true, restarts: 3, lastState: terminated(137, {reason: 'OOMKilled'})})]),
 		).toMatchObject({
@@ -172,11 +172,11 @@ describe('a Deployment that calls itself done', () => {
 		});
 	});
 
-	it('has failed when a pod crashed since', () => {
+	it('reports failure when a pod has since crashed', () => {
 		expect(done([webPod('a', crashing)])).toMatchObject({status: 'failed'});
 	});
 
-	it('is being deleted, whatever its pods do', () => {
+	it('reports deletion regardless of pod health', () => {
 		const going = live('apps/v1', 'Deployment', {deletionTimestamp: at(0), status: {}});
 		expect(judge(going, {pods: [webPod('a', crashing)], between: [set('web-new', 1)]})).toMatchObject({
 			status: 'progressing',
@@ -199,21 +199,21 @@ describe('other workloads', () => {
 		},
 	);
 
-	it('a StatefulSet is held by its first pod', () => {
+	it('reports a StatefulSet blocked by its first pod', () => {
 		expect(judge(statefulSet(), {pods: [setPod('web-0', crashing)]})).toMatchObject({
 			status: 'failed',
 			reason: `1 of 2 replicas exist; pod web-0: ${crash}; ${likely}`,
 		});
 	});
 
-	it('a StatefulSet says by events alone that its pods are refused', () => {
+	it('detects rejected StatefulSet pods from events', () => {
 		expect(judge(statefulSet(), {pods: [setPod('web-0', good)], events: [refusal]})).toMatchObject({
 			status: 'failed',
 			reason: `1 of 2 replicas exist; pods cannot be created: create Pod web-1 in StatefulSet web failed error: pods "web-1" is forbidden: exceeded quota; ${likely}`,
 		});
 	});
 
-	it('a refusal from before the newest pod is over', () => {
+	it('ignores a FailedCreate event older than the latest pod', () => {
 		const young = setPod('web-0', {}, {metadata: {creationTimestamp: at(120)}});
 		expect(judge(statefulSet(), {pods: [young], events: [refusal]})).toMatchObject({
 			status: 'progressing',
@@ -221,7 +221,7 @@ describe('other workloads', () => {
 		});
 	});
 
-	it('one from a dump without status is known by its pods, if they fail', () => {
+	it('detects failing pods of a StatefulSet without status', () => {
 		const cleaned = live('apps/v1', 'StatefulSet', {spec: {replicas: 2}});
 		expect(judge(cleaned, {pods: [setPod('web-0', crashing)]})).toMatchObject({status: 'failed'});
 		expect(judge(cleaned, {pods: [setPod('web-0', good)]})).toMatchObject({
@@ -230,7 +230,7 @@ describe('other workloads', () => {
 		});
 	});
 
-	it('a custom resource that says nothing is known by its pods', () => {
+	it('evaluates a custom resource without status by its pods', () => {
 		const cluster = live('db.example.test/v1', 'Cluster');
 		expect(
 			judge(cluster, {pods: [podOf('db-1', ownedBy('Cluster', 'web', 'uid-Cluster'), crashing)]}),
@@ -240,7 +240,7 @@ describe('other workloads', () => {
 		});
 	});
 
-	it('a ConfigMap has no pods, even where they could not be read', () => {
+	it('reports a ConfigMap as ready even when pods are unreadable', () => {
 		expect(judge(live('v1', 'ConfigMap'), {pods: null})).toEqual({
 			status: 'ready',
 			reason: null,
@@ -249,7 +249,7 @@ describe('other workloads', () => {
 		});
 	});
 
-	it('a pod of its own is told with its warnings', () => {
+	it('includes the warning events of a standalone pod', () => {
 		const own = pod({
 			phase: 'Pending',
 			containers: [{state: waiting('ImagePullBackOff', 'Back-off pulling image "x"')}],
@@ -271,18 +271,18 @@ describe('a Job', () => {
 		podOf(name, ownedBy('Job', 'web', 'uid-Job'), container, {phase, spec: {restartPolicy: 'Never'}});
 	const underWay = job({startTime: at(0), active: 1, failed: 1});
 
-	it('that tries again has not failed yet', () => {
+	it('reports progress while the Job retries', () => {
 		expect(judge(underWay, {pods: [jobPod('a', {state: terminated(1)}, 'Failed')]})).toMatchObject({
 			status: 'progressing',
 			reason: 'running: 0 of 1 pods succeeded, 1 active; 1 pod failed so far, and the Job stops retrying after 4 failures; pod a: container web terminated with exit code 1 after 3 s',
 		});
 	});
 
-	it('whose pod cannot begin has', () => {
+	it('reports failure when its pod cannot start', () => {
 		expect(judge(underWay, {pods: [jobPod('a', unconfigured, 'Pending')]})).toMatchObject({status: 'failed'});
 	});
 
-	it('that gave up names the pod', () => {
+	it('names the pod of a failed Job', () => {
 		const gaveUp = job({failed: 1, conditions: [condition('Failed', 'True', 'BackoffLimitExceeded')]});
 		expect(judge(gaveUp, {pods: [jobPod('a', {state: terminated(1)}, 'Failed')]})).toMatchObject({
 			status: 'failed',
@@ -290,7 +290,7 @@ describe('a Job', () => {
 		});
 	});
 
-	it('that completed is done, whatever failed on the way', () => {
+	it('ignores failed attempts of a completed Job', () => {
 		const done = job({succeeded: 1, failed: 1, conditions: [condition('Complete', 'True')]});
 		expect(judge(done, {pods: [jobPod('a', {state: terminated(1)}, 'Failed')]})).toMatchObject({
 			status: 'ready',
@@ -298,7 +298,7 @@ describe('a Job', () => {
 		});
 	});
 
-	it('of a schedule is judged by the newest alone', () => {
+	it('evaluates a CronJob by its latest Job', () => {
 		const cron = live('batch/v1', 'CronJob', {status: {lastScheduleTime: at(0)}});
 		const run = (name: string, seconds: number, status: JsonObject): JsonObject =>
 			live('batch/v1', 'Job', {
@@ -322,7 +322,7 @@ describe('a Job', () => {
 	});
 });
 
-describe('a claim', () => {
+describe('PersistentVolumeClaim', () => {
 	const claim = (spec: JsonObject, phase = 'Pending'): JsonObject =>
 		live('v1', 'PersistentVolumeClaim', {name: 'data', spec, status: {phase}});
 	const storageClass = (name: string, mode: string | null): JsonObject => ({
@@ -345,7 +345,7 @@ describe('a claim', () => {
 
 	it.each<readonly [string, JsonObject, Around, HealthResult]>([
 		[
-			'of a late class that nobody uses',
+			'WaitForFirstConsumer and no pod',
 			claim({storageClassName: 'late'}),
 			{classes: [late]},
 			{
@@ -354,7 +354,7 @@ describe('a claim', () => {
 			},
 		],
 		[
-			'of a late class that a pod uses',
+			'WaitForFirstConsumer and a pod that mounts it',
 			claim({storageClassName: 'late'}),
 			{classes: [late], pods: [user('a'), pod()]},
 			{
@@ -363,19 +363,19 @@ describe('a claim', () => {
 			},
 		],
 		[
-			'of a late class, where pods could not be read',
+			'WaitForFirstConsumer and unreadable pods',
 			claim({storageClassName: 'late'}),
 			{classes: [late], pods: null},
 			{status: 'progressing', reason: `${unbound}; StorageClass late uses WaitForFirstConsumer`},
 		],
 		[
-			'of an eager class',
+			'immediate binding',
 			claim({storageClassName: 'eager'}),
 			{classes: [storageClass('eager', null)]},
 			{status: 'progressing', reason: unbound},
 		],
 		[
-			'of a class that is not there',
+			'a missing StorageClass',
 			claim({storageClassName: 'gone'}),
 			{classes: [late]},
 			{
@@ -384,7 +384,7 @@ describe('a claim', () => {
 			},
 		],
 		[
-			'without class',
+			'no StorageClass',
 			claim({}),
 			{classes: []},
 			{
@@ -393,19 +393,19 @@ describe('a claim', () => {
 			},
 		],
 		[
-			'where classes could not be read',
+			'unreadable StorageClasses',
 			claim({storageClassName: 'gone'}),
 			{classes: null},
 			{status: 'progressing', reason: unbound},
 		],
 		[
-			'that cannot be made',
+			'a provisioning failure',
 			claim({storageClassName: 'late'}),
 			{classes: [late], events: [event('ProvisioningFailed', 'quota of disks is used up', about)]},
 			{status: 'failed', reason: `${unbound}; quota of disks is used up; unlikely to bind without intervention`},
 		],
 		[
-			'with another warning',
+			'an ExternalProvisioning warning',
 			claim({storageClassName: 'eager'}),
 			{
 				classes: [storageClass('eager', 'Immediate')],
@@ -414,24 +414,24 @@ describe('a claim', () => {
 			{status: 'progressing', reason: `${unbound}; latest warning: ExternalProvisioning: waiting for the driver`},
 		],
 		[
-			'that is bound',
+			'a bound volume and an old warning',
 			claim({storageClassName: 'late'}, 'Bound'),
 			{classes: [late], events: [event('ProvisioningFailed', 'once', about)]},
 			{status: 'ready', reason: 'it is bound'},
 		],
-	])('%s', (_what, object, around, expected) => {
+	])('evaluates a PVC with %s', (_what, object, around, expected) => {
 		expect(judge(object, around)).toMatchObject(expected);
 	});
 });
 
-describe('what has no pods', () => {
+describe('resources without pods', () => {
 	const balanced = live('v1', 'Service', {
 		spec: {type: 'LoadBalancer', clusterIP: '10.0.0.1'},
 		status: {loadBalancer: {}},
 	});
 	const about = {about: {kind: 'Service', name: 'web', uid: 'uid-Service'}};
 
-	it('is explained by its newest warning, while it is not ready', () => {
+	it('appends the latest warning only while the resource is not ready', () => {
 		expect(judge(balanced, {events: [event('SyncLoadBalancerFailed', 'no subnets found', about)]})).toMatchObject({
 			status: 'progressing',
 			reason: 'waiting for a load balancer address; latest warning: SyncLoadBalancerFailed: no subnets found',
@@ -443,7 +443,7 @@ describe('what has no pods', () => {
 		});
 	});
 
-	it('is not told twice what it says itself', () => {
+	it('omits a warning that repeats a condition', () => {
 		const scaler = live('autoscaling/v2', 'HorizontalPodAutoscaler', {
 			status: {conditions: [condition('ScalingActive', 'False', 'FailedGetResourceMetric', 'no metrics')]},
 		});
@@ -459,8 +459,8 @@ describe('what has no pods', () => {
 	});
 });
 
-describe('what is told of pods', () => {
-	it('is twenty at most, with all that people see and nothing else', () => {
+describe('toPodSummaries', () => {
+	it('returns at most 20 pods, without internal fields', () => {
 		const {pods} = judge(rollingDeployment, {
 			pods: Array.from({length: 30}, (_, index) => webPod(`web-${index}`, index === 17 ? crashing : {})),
 			between: [set('web-new', 1)],

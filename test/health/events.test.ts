@@ -18,7 +18,7 @@ const newer = (note: string, rest: JsonObject = {}): JsonObject => ({
 const merged = (...events: readonly JsonValue[]) => mergeWarnings(parseWarningEvents(events));
 
 describe('warning events', () => {
-	it('are read in the shape of v1', () => {
+	it('parses core/v1 events', () => {
 		expect(
 			parseWarningEvents([
 				event('Unhealthy', 'Readiness probe failed: timeout.\n', {
@@ -41,7 +41,7 @@ describe('warning events', () => {
 		]);
 	});
 
-	it('are read in the shape of events.k8s.io, whose counts and times stand elsewhere', () => {
+	it('parses events.k8s.io events, including series and deprecated fields', () => {
 		expect(
 			parseWarningEvents([
 				newer('0/2 nodes are available', {series: {count: 5, lastObservedTime: '2026-11-02T03:05:00.123456Z'}}),
@@ -60,13 +60,13 @@ describe('warning events', () => {
 		expect(parseWarningEvents([newer('')])).toMatchObject([{count: 1, time: at(20)}]);
 	});
 
-	it('are warnings alone, and nothing else', () => {
+	it('ignores Normal events and invalid input', () => {
 		expect(
 			parseWarningEvents([event('Pulled', 'Successfully pulled', {type: 'Normal'}), null, 'text', [], {}]),
 		).toEqual([]);
 	});
 
-	it('without a time, a count, a reason or an object are still read', () => {
+	it('tolerates missing fields', () => {
 		expect(parseWarningEvents([{type: 'Warning'}])).toEqual([
 			{
 				object: '/',
@@ -84,7 +84,7 @@ describe('warning events', () => {
 		).toMatchObject([{time: null}]);
 	});
 
-	it('come the newest first, those without a time last', () => {
+	it('sorts newest first and undated events last', () => {
 		const found = merged(
 			event('A', 'a', {lastTimestamp: at(10)}),
 			event('B', 'b', {lastTimestamp: null, firstTimestamp: null, metadata: {}}),
@@ -93,7 +93,7 @@ describe('warning events', () => {
 		expect(found.map(({reason}) => reason)).toEqual(['C', 'A', 'B']);
 	});
 
-	it("that say the same are one, with the newest's time and the counts added", () => {
+	it('merges equivalent events, keeping the latest time and summing counts', () => {
 		const backOff = (name: string, uid: string, count: number, seconds: number): JsonObject =>
 			event('BackOff', `Back-off restarting failed container web in pod ${name}_shop(${uid})`, {
 				about: {name, uid},
@@ -111,7 +111,7 @@ describe('warning events', () => {
 		]);
 	});
 
-	it('about pods that were refused are one, whatever the pods would have been called', () => {
+	it('merges FailedCreate events that differ only in the pod name', () => {
 		const refused = (name: string): JsonObject =>
 			event('FailedCreate', `Error creating: pods "web-7b6d89978-${name}" is forbidden: exceeded quota: small`, {
 				about: {apiVersion: 'apps/v1', kind: 'ReplicaSet', name: 'web-7b6d89978', uid: 'uid-set'},
@@ -126,13 +126,13 @@ describe('warning events', () => {
 		]);
 	});
 
-	it('that say something else stay apart', () => {
+	it('keeps different events separate', () => {
 		expect(
 			merged(event('A', 'one'), event('A', 'two'), event('B', 'one'), event('A', 'one', {about: {kind: 'Node'}})),
 		).toHaveLength(4);
 	});
 
-	it('are twenty at most, the newest', () => {
+	it('keeps only the 20 newest events', () => {
 		const found = merged(
 			...Array.from({length: 30}, (_, index) => event('A', `number ${index}`, {lastTimestamp: at(index)})),
 		);
@@ -140,7 +140,7 @@ describe('warning events', () => {
 		expect(found[0]?.message).toBe('number 29');
 	});
 
-	it('are found by object, and are not those of an earlier one of the same name', () => {
+	it('excludes events of an earlier resource with the same name', () => {
 		const about = indexWarnings(
 			parseWarningEvents([
 				event('A', 'of this pod'),

@@ -14,8 +14,8 @@ const chosen = (candidates: readonly LogCandidate[], most = 3): readonly string[
 			`${address}: ${name} ${container}${previous ? ' before' : ''}`,
 	);
 
-describe('the logs that are read', () => {
-	it('are of the run before where a container crashed, of the present one where it is not ready', () => {
+describe('chooseLogs', () => {
+	it('selects previous logs for crashed containers and current logs for unready ones', () => {
 		expect(
 			chosen([
 				{address: 'a', pods: [podOf('a-1', crashing)]},
@@ -24,7 +24,7 @@ describe('the logs that are read', () => {
 		).toEqual(['a: a-1 web before', 'b: b-1 web']);
 	});
 
-	it('are one an object, of its worst pod whose container ever ran', () => {
+	it('selects one pod per resource, skipping containers that never started', () => {
 		const pulling = podOf('a-1', {state: waiting('ImagePullBackOff')});
 		expect(chosen([{address: 'a', pods: [pulling, podOf('a-2', crashing), podOf('a-3', crashing)]}])).toEqual([
 			'a: a-2 web before',
@@ -38,7 +38,7 @@ describe('the logs that are read', () => {
 		).toEqual([]);
 	});
 
-	it('are not of what is left over or of an older revision', () => {
+	it('skips evicted pods and pods of older revisions', () => {
 		expect(
 			chosen([
 				{
@@ -53,7 +53,7 @@ describe('the logs that are read', () => {
 		).toEqual(['a: a-3 web']);
 	});
 
-	it('are the worst, so many at most, and no container twice', () => {
+	it('selects the least healthy containers up to the limit, without duplicates', () => {
 		const waits = {address: 'w', pods: [podOf('w-1', {})]};
 		const crashes = ['a', 'b', 'c', 'd'].map(name => ({address: name, pods: [podOf(`${name}-1`, crashing)]}));
 		expect(chosen([waits, ...crashes])).toEqual(['a: a-1 web before', 'b: b-1 web before', 'c: c-1 web before']);

@@ -47,10 +47,10 @@ const pending = (state: JsonObject, rest: ContainerInput = {}): PodInput => ({
 });
 const running = (rest: ContainerInput): PodInput => ({containers: [rest]});
 
-describe('a crash loop', () => {
+describe('CrashLoopBackOff', () => {
 	it.each<Row>([
 		[
-			'says how the last run ended',
+			'reports the last exit code',
 			crash(terminated(1)),
 			[],
 			{
@@ -64,7 +64,7 @@ describe('a crash loop', () => {
 			},
 		],
 		[
-			'out of memory, with the limit',
+			'reports OOMKilled with the memory limit',
 			crash(terminated(137, {reason: 'OOMKilled'}), {spec: {resources: {limits: {memory: '64Mi'}}}}),
 			[],
 			{
@@ -72,7 +72,7 @@ describe('a crash loop', () => {
 			},
 		],
 		[
-			'out of memory, without a limit',
+			'reports OOMKilled without a memory limit',
 			crash(terminated(137, {reason: 'OOMKilled'})),
 			[],
 			{
@@ -80,7 +80,7 @@ describe('a crash loop', () => {
 			},
 		],
 		[
-			'by a signal',
+			'reports the terminating signal',
 			crash(terminated(0, {reason: 'Error', signal: 9})),
 			[],
 			{
@@ -88,7 +88,7 @@ describe('a crash loop', () => {
 			},
 		],
 		[
-			'by the exit code of a signal',
+			'derives the signal from the exit code',
 			crash(terminated(139)),
 			[],
 			{
@@ -96,7 +96,7 @@ describe('a crash loop', () => {
 			},
 		],
 		[
-			'by a program that is not there',
+			'reports a missing executable',
 			crash(
 				terminated(127, {
 					reason: 'ContainerCannotRun',
@@ -109,7 +109,7 @@ describe('a crash loop', () => {
 			},
 		],
 		[
-			'with the last line of its last words',
+			'includes the last line of the termination message',
 			crash(terminated(2, {message: 'starting\nconfig: no such key "url"\n'})),
 			[],
 			{
@@ -117,7 +117,7 @@ describe('a crash loop', () => {
 			},
 		],
 		[
-			'that ends well each time',
+			'reports a container that keeps exiting with code 0',
 			crash(terminated(0)),
 			[],
 			{
@@ -125,7 +125,7 @@ describe('a crash loop', () => {
 			},
 		],
 		[
-			'of a run that never began',
+			'omits the duration when the container never started',
 			crash(
 				terminated(128, {
 					reason: 'StartError',
@@ -139,19 +139,19 @@ describe('a crash loop', () => {
 			},
 		],
 		[
-			'of a run whose times are lost',
+			'omits the duration when timestamps are missing',
 			crash({terminated: {exitCode: 1}}),
 			[],
 			{reason: 'container web is in CrashLoopBackOff (5 restarts): its last run terminated with exit code 1'},
 		],
 		[
-			'without a last state',
+			'handles a missing lastState',
 			crash({}, {restarts: 1}),
 			[],
 			{started: true, previous: false, reason: 'container web is in CrashLoopBackOff (1 restart)'},
 		],
 		[
-			'whose liveness probe ends it',
+			'includes the liveness probe failure',
 			crash(terminated(137)),
 			[
 				event('Unhealthy', 'Liveness probe failed: Get "http://10.1.0.9:8080/healthz": connection refused', {
@@ -163,7 +163,7 @@ describe('a crash loop', () => {
 			},
 		],
 		[
-			"beside another container's probe",
+			"ignores another container's probe failure",
 			crash(terminated(1)),
 			[event('Unhealthy', 'Liveness probe failed: timeout', {about: {fieldPath: 'spec.containers{proxy}'}})],
 			{
@@ -172,7 +172,7 @@ describe('a crash loop', () => {
 		],
 	])('%s', check);
 
-	it('between two runs, by its state alone', () => {
+	it('detects a crash loop between back-offs', () => {
 		expect(judge(running({state: terminated(1), restarts: 2}))).toMatchObject({
 			status: 'failed',
 			started: true,
@@ -191,7 +191,7 @@ describe('a crash loop', () => {
 		});
 	});
 
-	it('that is over is told for an hour', () => {
+	it('mentions restarts for an hour after recovery', () => {
 		const recovered = running({ready: true, restarts: 4, lastState: terminated(1)});
 		expect(judge(recovered, [], Date.parse(at(1800)))).toMatchObject({
 			status: 'ready',
@@ -210,14 +210,14 @@ describe('a crash loop', () => {
 	});
 });
 
-describe('an image', () => {
+describe('image pull errors', () => {
 	const image = 'container web cannot pull image registry.example.test/web:1.8.0';
 	const pulled = (message: string): JsonObject =>
 		event('Failed', message, {about: {fieldPath: 'spec.containers{web}'}});
 
 	it.each<Row>([
 		[
-			'by what a newer kubelet says',
+			'reads the cause from the container status on newer kubelets',
 			pending(
 				waiting(
 					'ImagePullBackOff',
@@ -234,7 +234,7 @@ describe('an image', () => {
 			},
 		],
 		[
-			'by the event of an older one',
+			'reads the cause from an event on older kubelets',
 			pending(waiting('ImagePullBackOff', 'Back-off pulling image "registry.example.test/web:1.8.0"')),
 			[
 				event('Failed', 'Error: ImagePullBackOff', {lastTimestamp: at(70)}),
@@ -244,15 +244,20 @@ describe('an image', () => {
 			],
 			{reason: `${image}: rpc error: code = Unknown desc = unauthorized`},
 		],
-		['by nothing', pending(waiting('ImagePullBackOff', 'Back-off pulling image')), [], {reason: image}],
 		[
-			'the first time',
+			'names the image when no cause is available',
+			pending(waiting('ImagePullBackOff', 'Back-off pulling image')),
+			[],
+			{reason: image},
+		],
+		[
+			'reports ErrImagePull',
 			pending(waiting('ErrImagePull', 'rpc error: code = NotFound desc = no such tag')),
 			[],
 			{status: 'failed', isDefinite: false, reason: `${image}: rpc error: code = NotFound desc = no such tag`},
 		],
 		[
-			'whose name is none',
+			'treats InvalidImageName as permanent',
 			pending(
 				waiting(
 					'InvalidImageName',
@@ -268,7 +273,7 @@ describe('an image', () => {
 			},
 		],
 		[
-			'that may not be pulled',
+			'treats ErrImageNeverPull as permanent',
 			pending(waiting('ErrImageNeverPull', 'Container image "web" is not present with pull policy of Never')),
 			[],
 			{
@@ -278,7 +283,7 @@ describe('an image', () => {
 			},
 		],
 		[
-			'after it ran before',
+			'selects previous logs if the container ran before',
 			pending(waiting('ErrImagePull', 'not found'), {lastState: terminated(1), restarts: 1}),
 			[],
 			{started: true, previous: true},
@@ -286,10 +291,10 @@ describe('an image', () => {
 	])('%s', check);
 });
 
-describe('a container that does not begin', () => {
+describe('containers that have not started', () => {
 	it.each<Row>([
 		[
-			'for want of a Secret',
+			'a missing Secret',
 			pending(waiting('CreateContainerConfigError', 'secret "api-auth" not found')),
 			[],
 			{
@@ -300,7 +305,7 @@ describe('a container that does not begin', () => {
 			},
 		],
 		[
-			'for its runtime',
+			'CreateContainerError',
 			pending(waiting('CreateContainerError', 'context deadline exceeded')),
 			[],
 			{
@@ -310,7 +315,7 @@ describe('a container that does not begin', () => {
 			},
 		],
 		[
-			'for its program',
+			'RunContainerError',
 			running({state: waiting('RunContainerError', 'failed to create shim task')}),
 			[],
 			{
@@ -319,25 +324,25 @@ describe('a container that does not begin', () => {
 			},
 		],
 		[
-			'yet',
+			'ContainerCreating',
 			pending(waiting('ContainerCreating')),
 			[],
 			{status: 'progressing', container: 'web', started: false, reason: 'container web is being created'},
 		],
 		[
-			'for a reason that nobody knows',
+			'an unknown waiting reason',
 			pending(waiting('Thawing', 'ice')),
 			[],
 			{status: 'progressing', reason: 'container web is waiting (Thawing): ice'},
 		],
 		[
-			'without any state',
+			'a container without status as being created',
 			{phase: 'Pending', containers: [], spec: {containers: [{name: 'web'}]}},
 			[],
 			{status: 'progressing', reason: 'container web is being created'},
 		],
 		[
-			'for a volume that is not there',
+			'a missing ConfigMap volume',
 			pending(waiting('ContainerCreating')),
 			[event('FailedMount', 'MountVolume.SetUp failed for volume "config" : configmap "api-config" not found')],
 			{
@@ -347,7 +352,7 @@ describe('a container that does not begin', () => {
 			},
 		],
 		[
-			'for a volume that is elsewhere',
+			'a Multi-Attach error',
 			pending(waiting('ContainerCreating')),
 			[
 				event(
@@ -362,7 +367,7 @@ describe('a container that does not begin', () => {
 			},
 		],
 		[
-			'for its network',
+			'a pod sandbox failure',
 			pending(waiting('ContainerCreating')),
 			[event('FailedCreatePodSandBox', 'failed to assign an IP address to container')],
 			{
@@ -371,12 +376,12 @@ describe('a container that does not begin', () => {
 			},
 		],
 		[
-			'while an older warning is about something else',
+			'ContainerCreating without an outdated scheduling warning',
 			pending(waiting('ContainerCreating')),
 			[event('FailedScheduling', '0/2 nodes are available')],
 			{reason: 'container web is being created'},
 		],
-	])('%s', check);
+	])('reports %s', check);
 });
 
 describe('readiness', () => {
@@ -387,13 +392,13 @@ describe('readiness', () => {
 
 	it.each<Row>([
 		[
-			'without a word',
+			'reports an unready container without events',
 			running({}),
 			[],
 			{status: 'progressing', started: true, previous: false, reason: 'container web is running but not ready'},
 		],
 		[
-			'by its probe',
+			'includes the readiness probe failure',
 			running({}),
 			[probe('Readiness')],
 			{
@@ -401,37 +406,37 @@ describe('readiness', () => {
 			},
 		],
 		[
-			"by another container's probe",
+			"ignores another container's probe failure",
 			running({}),
 			[probe('Readiness', 'proxy')],
 			{reason: 'container web is running but not ready'},
 		],
 		[
-			'beside a mount that failed before',
+			'ignores an earlier mount failure',
 			running({}),
 			[event('FailedMount', 'configmap "x" not found')],
 			{status: 'progressing', reason: 'container web is running but not ready'},
 		],
 		[
-			'that is still starting',
+			'includes the startup probe failure',
 			running({started: false, spec: {startupProbe: {}}}),
 			[probe('Startup')],
 			{reason: 'container web is still starting; startup probe failed: HTTP probe failed with statuscode: 503'},
 		],
 		[
-			'of one of two',
+			'names the unready container in a pod with two',
 			{containers: [{ready: true}, {name: 'proxy'}]},
 			[],
 			{ready: false, container: 'proxy', reason: 'container proxy is running but not ready'},
 		],
 		[
-			'beside a worse one',
+			'prefers a crashing container to an unready one',
 			{containers: [{name: 'proxy'}, {state: waiting('CrashLoopBackOff'), restarts: 3}]},
 			[],
 			{status: 'failed', container: 'web'},
 		],
 		[
-			'by a gate',
+			'reports an unmet readiness gate',
 			{
 				containers: [{ready: true}],
 				conditions: [
@@ -451,7 +456,7 @@ describe('readiness', () => {
 			},
 		],
 		[
-			'of a node that is silent',
+			'suspects the node when only the pod is unready',
 			{containers: [{ready: true}], conditions: [condition('Ready', 'False')]},
 			[],
 			{
@@ -460,13 +465,13 @@ describe('readiness', () => {
 			},
 		],
 		[
-			'of which only a message tells',
+			'uses the message of a Ready condition without a reason',
 			{containers: [{ready: true}], conditions: [condition('Ready', 'False', '', 'kubelet stopped posting')]},
 			[],
 			{reason: 'the containers are ready but the pod is not: kubelet stopped posting'},
 		],
 		[
-			'given',
+			'ignores old probe failures once the container is ready',
 			running({ready: true}),
 			[probe('Readiness')],
 			{status: 'ready', ready: true, reason: null, container: null},
@@ -484,19 +489,19 @@ describe('init containers', () => {
 
 	it.each<Row>([
 		[
-			'one at work',
+			'a running init container',
 			init({name: 'migrate'}),
 			[],
 			{status: 'progressing', container: 'migrate', reason: 'init container migrate is still running'},
 		],
 		[
-			'the second at work',
+			'the second init container after the first completes',
 			init({name: 'copy', state: terminated(0)}, {name: 'migrate'}),
 			[],
 			{container: 'migrate', reason: 'init container migrate is still running'},
 		],
 		[
-			'one that crashes',
+			'an init container in CrashLoopBackOff',
 			init({name: 'migrate', state: waiting('CrashLoopBackOff'), lastState: terminated(1), restarts: 3}),
 			[],
 			{
@@ -508,7 +513,7 @@ describe('init containers', () => {
 			},
 		],
 		[
-			'one that ended badly',
+			'a failed init container',
 			init({name: 'migrate', state: terminated(1)}),
 			[],
 			{
@@ -517,7 +522,7 @@ describe('init containers', () => {
 			},
 		],
 		[
-			'one without image',
+			'an init container that cannot pull its image',
 			init({name: 'migrate', state: waiting('ErrImagePull', 'not found')}),
 			[],
 			{
@@ -527,13 +532,13 @@ describe('init containers', () => {
 			},
 		],
 		[
-			'all done',
+			'the main container after initialization',
 			{...init({name: 'migrate', state: terminated(0)}), containers: [{state: waiting('PodInitializing')}]},
 			[],
 			{container: 'web', reason: 'container web is being created'},
 		],
 		[
-			'one that says nothing, in a pod that is past it',
+			'an initialized pod without init statuses as ready',
 			{
 				spec: {initContainers: [{name: 'migrate'}]},
 				containers: [{ready: true}],
@@ -569,10 +574,10 @@ describe('init containers', () => {
 				reason: 'sidecar proxy is in CrashLoopBackOff (4 restarts): its last run terminated with exit code 1 after 3 s',
 			},
 		],
-	])('%s', check);
+	])('reports %s', check);
 });
 
-describe('a node', () => {
+describe('scheduling', () => {
 	const unscheduled = (message: string, rest: PodInput = {}): PodInput => ({
 		phase: 'Pending',
 		containers: [],
@@ -583,7 +588,7 @@ describe('a node', () => {
 
 	it.each<Row>([
 		[
-			'that does not exist',
+			'an unschedulable pod',
 			unscheduled('0/3 nodes are available: 3 Insufficient cpu.'),
 			[],
 			{
@@ -594,7 +599,7 @@ describe('a node', () => {
 			},
 		],
 		[
-			'that is not wanted yet',
+			'a scheduling gate',
 			unscheduled('', {
 				conditions: [condition('PodScheduled', 'False', 'SchedulingGated')],
 				spec: {schedulingGates: [{name: 'example.test/quota'}]},
@@ -603,26 +608,26 @@ describe('a node', () => {
 			{status: 'progressing', reason: 'it is blocked by scheduling gate example.test/quota'},
 		],
 		[
-			'that nobody looked for',
+			'a pod waiting for the scheduler',
 			unscheduled('', {conditions: []}),
 			[],
 			{status: 'progressing', reason: 'waiting to be scheduled'},
 		],
 		[
-			'that another scheduler chooses',
+			'a pod waiting for a custom scheduler',
 			unscheduled('', {conditions: [], spec: {schedulerName: 'batch'}}),
 			[],
 			{reason: 'waiting to be scheduled by batch'},
 		],
 		[
-			'that could not be asked for',
+			'a scheduler error',
 			unscheduled('', {conditions: [condition('PodScheduled', 'False', 'SchedulerError', 'binding rejected')]}),
 			[],
 			{status: 'progressing', reason: 'it cannot be scheduled: SchedulerError: binding rejected'},
 		],
-	])('%s', check);
+	])('reports %s', check);
 
-	it('has 15 seconds to be found, as in kstatus', () => {
+	it('allows 15 seconds for scheduling, like kstatus', () => {
 		const input = unscheduled('0/3 nodes are available');
 		expect(judge(input, [], Date.parse(at(14))).status).toBe('progressing');
 		expect(judge(input, [], Date.parse(at(15))).status).toBe('failed');
@@ -630,7 +635,7 @@ describe('a node', () => {
 	});
 });
 
-describe('the end of a pod', () => {
+describe('pod termination', () => {
 	const failed = (status: JsonObject, rest: PodInput = {}): PodInput => ({
 		phase: 'Failed',
 		containers: [],
@@ -640,7 +645,7 @@ describe('the end of a pod', () => {
 
 	it.each<Row>([
 		[
-			'by eviction',
+			'an eviction',
 			failed({
 				reason: 'Evicted',
 				message: 'The node was low on resource: memory. Threshold quantity: 100Mi, available: 40Mi.',
@@ -653,13 +658,13 @@ describe('the end of a pod', () => {
 			},
 		],
 		[
-			'by admission on its node',
+			'a kubelet admission failure',
 			failed({reason: 'OutOfcpu', message: "Pod was rejected: Node didn't have enough resource: cpu"}),
 			[],
 			{leftOver: true, reason: "it failed: OutOfcpu: Pod was rejected: Node didn't have enough resource: cpu"},
 		],
 		[
-			'by disruption',
+			'a preemption',
 			failed(
 				{},
 				{
@@ -677,7 +682,7 @@ describe('the end of a pod', () => {
 			{leftOver: true, reason: 'it failed: PreemptionByScheduler: preempted by a pod on node node-1'},
 		],
 		[
-			'by its deadline',
+			'an exceeded deadline',
 			failed({
 				reason: 'DeadlineExceeded',
 				message: 'Pod was active on the node longer than the specified deadline',
@@ -689,7 +694,7 @@ describe('the end of a pod', () => {
 			},
 		],
 		[
-			'by its container',
+			'the failed container',
 			failed({}, {containers: [{name: 'proxy', state: terminated(0)}, {state: terminated(3)}]}),
 			[],
 			{
@@ -701,7 +706,7 @@ describe('the end of a pod', () => {
 			},
 		],
 		[
-			'by its init container',
+			'the failed init container',
 			failed(
 				{},
 				{init: [{name: 'migrate', state: terminated(2)}], containers: [{state: waiting('PodInitializing')}]},
@@ -709,21 +714,26 @@ describe('the end of a pod', () => {
 			[],
 			{container: 'migrate', reason: 'init container migrate terminated with exit code 2 after 3 s'},
 		],
-		['by nothing that it says', failed({}), [], {leftOver: false, reason: 'it failed without reporting a reason'}],
 		[
-			'as it should',
+			'a failure without a reason',
+			failed({}),
+			[],
+			{leftOver: false, reason: 'it failed without reporting a reason'},
+		],
+		[
+			'a succeeded pod as healthy',
 			{phase: 'Succeeded', containers: [{state: terminated(0)}]},
 			[],
 			{status: 'ready', ready: false, reason: null},
 		],
 		[
-			'by deletion',
+			'a terminating pod',
 			{containers: [{ready: true}], metadata: {deletionTimestamp: at(0)}},
 			[],
 			{status: 'progressing', reason: 'it is being deleted'},
 		],
 		[
-			'by deletion on a lost node',
+			'a terminating pod on a lost node',
 			{
 				status: {reason: 'NodeLost', message: 'Node node-1 which was running pod web-1 is unresponsive'},
 				metadata: {deletionTimestamp: at(0)},
@@ -731,9 +741,14 @@ describe('the end of a pod', () => {
 			[],
 			{reason: 'it is being deleted: NodeLost: Node node-1 which was running pod web-1 is unresponsive'},
 		],
-		['that nobody can see', {phase: 'Unknown'}, [], {status: 'unknown', reason: 'its node is unreachable'}],
 		[
-			'of one container of a Job',
+			'the Unknown phase as an unreachable node',
+			{phase: 'Unknown'},
+			[],
+			{status: 'unknown', reason: 'its node is unreachable'},
+		],
+		[
+			'a completed Job container as healthy',
 			{
 				containers: [{name: 'proxy', ready: true}, {state: terminated(0)}],
 				spec: {restartPolicy: 'Never'},
@@ -743,7 +758,7 @@ describe('the end of a pod', () => {
 			{status: 'ready', reason: null},
 		],
 		[
-			'of a container of a Job that tries again',
+			'a failed Job container that will restart',
 			{containers: [{state: terminated(1), restarts: 1}], spec: {restartPolicy: 'OnFailure'}},
 			[],
 			{
@@ -752,10 +767,10 @@ describe('the end of a pod', () => {
 			},
 		],
 		[
-			'of a container that should go on',
+			'an exit with code 0 under restartPolicy: Always as a failure',
 			{containers: [{state: terminated(0)}]},
 			[],
 			{status: 'failed', reason: 'container web terminated with exit code 0 after 3 s; it will be restarted'},
 		],
-	])('%s', check);
+	])('reports %s', check);
 });

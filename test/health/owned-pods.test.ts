@@ -20,15 +20,15 @@ const behind = (
 const web = owner('Deployment', {}, {selector: {matchLabels: {app: 'web'}}});
 const ofWeb = ownedBy('Deployment', 'web', 'uid-Deployment');
 
-describe('pods behind an object', () => {
-	it('are those that name it as owner', () => {
+describe('createDependentsFinder', () => {
+	it('finds pods by owner reference', () => {
 		const stateful = owner('StatefulSet');
 		expect(
 			behind(stateful, [podOf('web-0', ownedBy('StatefulSet', 'web', 'uid-StatefulSet')), podOf('other')]),
 		).toEqual(['web-0']);
 	});
 
-	it('are found through ReplicaSets and Jobs, which are told too', () => {
+	it('follows and returns intermediate ReplicaSets and Jobs', () => {
 		const sets = [set('web-1', ofWeb), set('web-2', ofWeb), set('api-1', ownedBy('Deployment', 'api', 'uid-api'))];
 		const pods = [
 			podOf('a', ownedBy('ReplicaSet', 'web-1', 'uid-web-1')),
@@ -48,17 +48,17 @@ describe('pods behind an object', () => {
 		expect(behind(cron, [podOf('d', ownedBy('Job', 'web-1', 'uid-job'))], [job])).toEqual(['d']);
 	});
 
-	it('are those of a custom resource whose operator makes pods', () => {
+	it('finds pods owned by a custom resource', () => {
 		expect(
 			behind(live('db.example.test/v1', 'Cluster'), [podOf('db-1', ownedBy('Cluster', 'web', 'uid-Cluster'))]),
 		).toEqual(['db-1']);
 	});
 
-	it('are not those of an earlier owner of the same name', () => {
+	it('ignores pods of an earlier owner with the same name', () => {
 		expect(behind(owner('StatefulSet'), [podOf('web-0', ownedBy('StatefulSet', 'web', 'uid-before'))])).toEqual([]);
 	});
 
-	it('are found by kind and name where a dump has no uids', () => {
+	it('matches by kind and name when UIDs are missing', () => {
 		const cleaned = owner('StatefulSet', {uid: null});
 		expect(
 			behind(cleaned, [
@@ -72,7 +72,7 @@ describe('pods behind an object', () => {
 		).toEqual(['web-0']);
 	});
 
-	it('are found by the selector where no owner leads to them', () => {
+	it('falls back to the selector when no owner reference matches', () => {
 		const labels = {app: 'web'};
 		const pods = [
 			podOf('free', {labels}),
@@ -90,7 +90,7 @@ describe('pods behind an object', () => {
 		).toEqual([]);
 	});
 
-	it('are the owned ones alone where there are some', () => {
+	it('ignores the selector when owned pods exist', () => {
 		expect(
 			behind(owner('StatefulSet', {}, {selector: {matchLabels: {app: 'web'}}}), [
 				podOf('web-0', {labels: {app: 'web'}, ...ownedBy('StatefulSet', 'web', 'uid-StatefulSet')}),
@@ -99,7 +99,7 @@ describe('pods behind an object', () => {
 		).toEqual(['web-0']);
 	});
 
-	it('are found although owners lead in a circle', () => {
+	it('handles cyclic owner references', () => {
 		const round = [
 			set('one', ownedBy('ReplicaSet', 'two', 'uid-two')),
 			set('two', ownedBy('ReplicaSet', 'one', 'uid-one')),
@@ -108,15 +108,15 @@ describe('pods behind an object', () => {
 	});
 });
 
-describe('the newest', () => {
-	it('ReplicaSet is the one of the highest revision', () => {
+describe('latest dependent', () => {
+	it('selects the ReplicaSet with the highest revision', () => {
 		const revision = (name: string, number: string): JsonObject =>
 			set(name, {annotations: {'deployment.kubernetes.io/revision': number}});
 		expect(named([findLatestReplicaSet([revision('a', '9'), revision('b', '10'), set('c')])])).toEqual(['b']);
 		expect(findLatestReplicaSet([])).toBeNull();
 	});
 
-	it('Job is the one that was made last', () => {
+	it('selects the most recently created Job', () => {
 		const job = (name: string, seconds: number): JsonObject =>
 			live('batch/v1', 'Job', {name, creationTimestamp: at(seconds)});
 		expect(named([findLatestJob([job('a', 10), job('b', 20), set('c')])])).toEqual(['b']);
@@ -124,7 +124,7 @@ describe('the newest', () => {
 	});
 });
 
-describe('a selector', () => {
+describe('matchesWorkloadSelector', () => {
 	const takes = (selector: JsonObject, labels: Readonly<Record<string, string>>): boolean =>
 		matchesWorkloadSelector(owner('Deployment', {}, {selector}), labels);
 	const expression = (operator: string, ...values: readonly string[]): JsonObject => ({
@@ -133,7 +133,7 @@ describe('a selector', () => {
 
 	it.each([
 		['labels', {matchLabels: {app: 'web', track: 'a'}}, {app: 'web', track: 'a', more: 'b'}, true],
-		['labels of which one differs', {matchLabels: {app: 'web', track: 'a'}}, {app: 'web', track: 'b'}, false],
+		['one mismatched label', {matchLabels: {app: 'web', track: 'a'}}, {app: 'web', track: 'b'}, false],
 		['a plain mapping', {app: 'web'}, {app: 'web'}, true],
 		['In', expression('In', 'a', 'b'), {track: 'b'}, true],
 		['In, without the label', expression('In', 'a'), {}, false],
@@ -141,12 +141,17 @@ describe('a selector', () => {
 		['NotIn, without the label', expression('NotIn', 'a'), {}, true],
 		['Exists', expression('Exists'), {track: ''}, true],
 		['DoesNotExist', expression('DoesNotExist'), {track: ''}, false],
-		['an operator that nobody knows', expression('Near', 'a'), {track: 'a'}, false],
-		['both, of which one does not hold', {matchLabels: {app: 'web'}, ...expression('Exists')}, {app: 'web'}, false],
+		['an unknown operator', expression('Near', 'a'), {track: 'a'}, false],
+		[
+			'matching labels and a failing expression',
+			{matchLabels: {app: 'web'}, ...expression('Exists')},
+			{app: 'web'},
+			false,
+		],
 		['nothing', {}, {app: 'web'}, false],
 		['empty labels', {matchLabels: {}}, {app: 'web'}, false],
-		['a label that every mapping has by itself', {matchLabels: {constructor: 'x'}}, {}, false],
-	])('takes by %s', (_what, selector, labels, expected) => {
+		['a label named after an Object.prototype property', {matchLabels: {constructor: 'x'}}, {}, false],
+	])('evaluates a selector with %s', (_what, selector, labels, expected) => {
 		expect(takes(selector as JsonObject, labels as Record<string, string>)).toBe(expected);
 	});
 });

@@ -1,4 +1,4 @@
-/** Objects, pods and events that a real API server and its controllers wrote, as `scripts/record-health.ts` recorded them. */
+/** Uses resources and events recorded from a real cluster by `scripts/record-health.ts`. */
 import {readFileSync} from 'node:fs';
 import path from 'node:path';
 import fc from 'fast-check';
@@ -43,7 +43,7 @@ const judge = (name: string): EvaluatedResource => {
 const crash = String.raw`container web is in CrashLoopBackOff \(5 restarts\): its last run terminated with exit code 1 after 0 s; unlikely to become ready without intervention`;
 const noNode = String.raw`it cannot be scheduled: 0/2 nodes are available: 2 Insufficient cpu\..*; unlikely to become ready without intervention`;
 
-describe('what a cluster was seen to hold', () => {
+describe('health of recorded resources', () => {
 	it.each<readonly [string, HealthStatus, string]>([
 		['Deployment/ready', 'ready', '2 of 2 replicas are ready'],
 		['Deployment/zero', 'ready', 'scaled to 0 replicas'],
@@ -150,12 +150,12 @@ describe('what a cluster was seen to hold', () => {
 			String.raw`not bound to a PersistentVolume yet; StorageClass late uses WaitForFirstConsumer: waiting for pod waits-for-claim-\w+-\w+ to be scheduled`,
 		],
 		['Namespace/small', 'progressing', 'it is being deleted and is waiting for finalizer example.test/hold'],
-	])('%s is %s', (name, status, reason) => {
+	])('reports %s as %s', (name, status, reason) => {
 		const judged = judge(name);
 		expect(`${judged.status}: ${judged.reason ?? 'null'}`).toMatch(new RegExp(`^${status}: ${reason}$`, 'v'));
 	});
 
-	it('keeps old and new pods of a rollout apart', () => {
+	it('distinguishes old and new pods in a rollout', () => {
 		expect(judge('Deployment/rolling').pods?.map(({status, current}) => [status, current])).toEqual([
 			['failed', true],
 			['ready', false],
@@ -163,7 +163,7 @@ describe('what a cluster was seen to hold', () => {
 		]);
 	});
 
-	it('tells warnings alone, equal ones once', () => {
+	it('reports only warning events and merges duplicates', () => {
 		const {events} = judge('StatefulSet/stateful-refused');
 		expect(events).toMatchObject([{object: 'StatefulSet.apps/small/stateful-refused', reason: 'FailedCreate'}]);
 		expect(events[0]?.count).toBeGreaterThan(1);
@@ -172,7 +172,7 @@ describe('what a cluster was seen to hold', () => {
 	});
 });
 
-/** Replaces the leaf or branch at a position, counted through the whole value. */
+/** Replaces the node at a depth-first position. */
 const withDamage = (value: JsonValue, position: number, damage: JsonValue): JsonValue => {
 	let count = 0;
 	const copy = (part: JsonValue): JsonValue => {
@@ -192,11 +192,11 @@ const withDamage = (value: JsonValue, position: number, damage: JsonValue): Json
 	return copy(value);
 };
 
-describe('whatever stands in an object', () => {
+describe('malformed resources', () => {
 	const words = new Set<HealthStatus>(['ready', 'progressing', 'failed', 'unknown']);
 	const shop = around('shop');
 
-	it('is judged, and never throws', () => {
+	it('returns a valid status and a single-line reason for any input', () => {
 		const anything = fc.jsonValue() as fc.Arbitrary<JsonValue>;
 		fc.assert(
 			fc.property(fc.constantFrom(...recorded), fc.nat(300), anything, (object, position, damage) => {

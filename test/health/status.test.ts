@@ -24,70 +24,65 @@ const widget = (status?: JsonObject, rest: JsonObject = {}): JsonObject =>
 	live('example.test/v1', 'Widget', {...rest, ...(status !== undefined && {status})});
 const withConditions = (...conditions: readonly JsonObject[]): JsonObject => widget({conditions});
 
-describe('what holds for every kind', () => {
+describe('checks common to all kinds', () => {
 	it.each<Row>([
 		['deletion', live('v1', 'ConfigMap', {deletionTimestamp: at(0)}), 'progressing', 'it is being deleted'],
 		[
-			'deletion that something holds',
+			'a deletion blocked by finalizers',
 			live('v1', 'ConfigMap', {deletionTimestamp: at(0), finalizers: ['example.test/a', 'example.test/b']}),
 			'progressing',
 			'it is being deleted and is waiting for finalizers example.test/a, example.test/b',
 		],
 		[
-			'deletion before everything else',
+			'deletion before any other check',
 			{...deployment(), metadata: {deletionTimestamp: at(0), generation: 3}},
 			'progressing',
 			'it is being deleted',
 		],
 		[
-			'a controller that is behind',
+			'an outdated observedGeneration',
 			{...deployment(), metadata: {generation: 3}},
 			'progressing',
 			'the controller has not observed the latest change (generation 3, observed 1)',
 		],
 		[
-			'a custom resource whose controller is behind',
+			'an outdated observedGeneration on a custom resource',
 			widget({observedGeneration: 1}, {generation: 2}),
 			'progressing',
 			'the controller has not observed the latest change (generation 2, observed 1)',
 		],
 		[
-			'a controller at work',
+			'the Reconciling condition',
 			withConditions(condition('Reconciling', 'True', 'Progressing', 'fetching the source.')),
 			'progressing',
 			'reconciliation is in progress: Progressing: fetching the source',
 		],
 		[
-			'a controller that gave up',
+			'the Stalled condition',
 			withConditions(condition('Ready', 'True'), condition('Stalled', 'True', 'InvalidSpec', 'no such chart')),
 			'failed',
 			'reconciliation is stalled: InvalidSpec: no such chart',
 		],
 		[
-			'these conditions turned off',
+			'Reconciling and Stalled set to False',
 			withConditions(condition('Reconciling', 'False'), condition('Stalled', 'False')),
 			'ready',
 			'it exists but does not report its health',
 		],
-	])('%s', check);
+	])('evaluates %s', check);
 
 	it.each<Row>([
 		['a ConfigMap', live('v1', 'ConfigMap'), 'ready', null],
 		['a ClusterRole', live('rbac.authorization.k8s.io/v1', 'ClusterRole'), 'ready', null],
-		[
-			'a quota with a status that tells nothing',
-			live('v1', 'ResourceQuota', {status: {hard: {pods: '1'}}}),
-			'ready',
-			null,
-		],
+		['a ResourceQuota', live('v1', 'ResourceQuota', {status: {hard: {pods: '1'}}}), 'ready', null],
 		['a custom resource without status', widget(), 'ready', 'it exists but does not report its health'],
-		['no object', null, 'unknown', 'there is no resource to evaluate'],
-		['a list in its place', [1], 'unknown', 'there is no resource to evaluate'],
+		['a missing resource', null, 'unknown', 'there is no resource to evaluate'],
+		['an array instead of a resource', [1], 'unknown', 'there is no resource to evaluate'],
 		['an object without kind', {}, 'ready', null],
-	])('%s is ready because it is there, if it is', check);
+	])('evaluates %s', check);
 });
 
-describe('a custom resource', () => {
+describe('custom resources', () => {
 	it.each<Row>([
 		['Ready', withConditions(condition('Ready', 'True', 'Ok')), 'ready', null],
 		[
@@ -96,7 +91,12 @@ describe('a custom resource', () => {
 			'progressing',
 			'it is not ready: Issuing: waiting for the order',
 		],
-		['neither', withConditions(condition('Ready', 'Unknown')), 'progressing', 'its Ready condition is Unknown'],
+		[
+			'Ready is Unknown',
+			withConditions(condition('Ready', 'Unknown')),
+			'progressing',
+			'its Ready condition is Unknown',
+		],
 		[
 			'Ready, and degraded',
 			withConditions(condition('Degraded', 'True'), condition('Ready', 'True')),
@@ -110,7 +110,7 @@ describe('a custom resource', () => {
 			'condition Failed is True: BadSource: cannot clone',
 		],
 		[
-			'overdue',
+			'past its progress deadline',
 			withConditions(condition('Progressing', 'False', 'ProgressDeadlineExceeded', 'timed out')),
 			'failed',
 			'condition Progressing is False: ProgressDeadlineExceeded: timed out',
@@ -122,7 +122,7 @@ describe('a custom resource', () => {
 			'condition Available is False: NoPods',
 		],
 		[
-			'all well, without Ready',
+			'Available, without Ready',
 			withConditions(condition('Available', 'True'), condition('Degraded', 'False')),
 			'ready',
 			'it exists but does not report its health',
@@ -133,45 +133,40 @@ describe('a custom resource', () => {
 			'progressing',
 			'it is not ready: Error: first line: second line',
 		],
-		[
-			'conditions of another shape',
-			widget({conditions: 'none'}),
-			'ready',
-			'it exists but does not report its health',
-		],
-	])('%s', check);
+		['not an array', widget({conditions: 'none'}), 'ready', 'it exists but does not report its health'],
+	])('evaluates conditions: %s', check);
 });
 
-describe('a Deployment', () => {
+describe('Deployment', () => {
 	it.each<Row>([
 		['done', deployment(), 'ready', '2 of 2 replicas are ready'],
 		[
-			'scaled to nothing',
+			'scaled to zero',
 			deployment({replicas: 0, updatedReplicas: 0, readyReplicas: 0, availableReplicas: 0}, {replicas: 0}),
 			'ready',
 			'scaled to 0 replicas',
 		],
 		[
-			'without replicas in its spec',
+			'missing spec.replicas',
 			deployment({}, {replicas: null}),
 			'progressing',
 			'waiting for 1 extra replica to terminate (2 current, 1 desired)',
 		],
 		[
-			'with a fresh status',
+			'newly created',
 			live('apps/v1', 'Deployment', {spec: {replicas: 3}, status: {}}),
 			'progressing',
 			'0 of 3 replicas exist',
 		],
 		[
-			'from a dump that was cleaned',
+			'missing its status',
 			live('apps/v1', 'Deployment', {spec: {replicas: 3}}),
 			'unknown',
 			'it has no status, so its health is unknown',
 		],
 		['not updated', deployment({updatedReplicas: 1}), 'progressing', '1 of 2 replicas are updated'],
 		[
-			'with old replicas',
+			'terminating old replicas',
 			deployment({replicas: 4}),
 			'progressing',
 			'waiting for 2 extra replicas to terminate (4 current, 2 desired)',
@@ -179,7 +174,7 @@ describe('a Deployment', () => {
 		['not available', rollingDeployment, 'progressing', '0 of 2 replicas are available'],
 		['not ready', deployment({readyReplicas: 1}), 'progressing', '1 of 2 replicas are ready'],
 		[
-			'on its way by its condition',
+			'still progressing according to its condition',
 			deployment({
 				conditions: [condition('Available', 'True'), condition('Progressing', 'True', 'ReplicaSetUpdated')],
 			}),
@@ -187,13 +182,13 @@ describe('a Deployment', () => {
 			'the latest ReplicaSet is not available yet',
 		],
 		[
-			'without deadline',
+			'configured without a progress deadline',
 			deployment({conditions: [condition('Available', 'True')]}, {progressDeadlineSeconds: 2_147_483_647}),
 			'ready',
 			'2 of 2 replicas are ready',
 		],
 		[
-			'not available by its condition',
+			'unavailable according to its condition',
 			deployment({
 				conditions: [
 					condition('Available', 'False'),
@@ -204,7 +199,7 @@ describe('a Deployment', () => {
 			'the Available condition is not True yet',
 		],
 		[
-			'overdue',
+			'past its progress deadline',
 			deployment({
 				availableReplicas: 1,
 				conditions: [condition('Progressing', 'False', 'ProgressDeadlineExceeded')],
@@ -213,7 +208,7 @@ describe('a Deployment', () => {
 			'the rollout exceeded its progress deadline of 600 s: 1 of 2 replicas are available',
 		],
 		[
-			'refused',
+			'unable to create pods',
 			deployment({
 				replicas: 1,
 				conditions: [
@@ -233,21 +228,21 @@ describe('a Deployment', () => {
 			'2 of 2 replicas are ready; the rollout is paused',
 		],
 		[
-			'paused half way',
+			'paused during a rollout',
 			deployment({updatedReplicas: 1}, {paused: true}),
 			'progressing',
 			'1 of 2 replicas are updated; the rollout is paused and will not progress until resumed',
 		],
 		[
-			'of the old group',
+			'in the extensions API group',
 			{...deployment({updatedReplicas: 1}), apiVersion: 'extensions/v1beta1'},
 			'progressing',
 			'1 of 2 replicas are updated',
 		],
-	])('%s', check);
+	])('evaluates a Deployment that is %s', check);
 });
 
-describe('a ReplicaSet', () => {
+describe('ReplicaSet', () => {
 	const set = (status: JsonObject, spec: JsonObject = {}): JsonObject =>
 		live('apps/v1', 'ReplicaSet', {spec: {replicas: 2, ...spec}, status});
 	const counts = {replicas: 2, fullyLabeledReplicas: 2, availableReplicas: 2, readyReplicas: 2};
@@ -255,31 +250,31 @@ describe('a ReplicaSet', () => {
 	it.each<Row>([
 		['done', set(counts), 'ready', '2 of 2 replicas are ready'],
 		['old', set({replicas: 0}, {replicas: 0}), 'ready', 'scaled to 0 replicas'],
-		['without pods', set({}), 'progressing', '0 of 2 replicas are fully labeled'],
+		['missing pods', set({}), 'progressing', '0 of 2 replicas are fully labeled'],
 		['not available', set({...counts, availableReplicas: 1}), 'progressing', '1 of 2 replicas are available'],
 		['not ready', set({...counts, readyReplicas: 1}), 'progressing', '1 of 2 replicas are ready'],
 		[
-			'too many',
+			'scaling down',
 			set({...counts, replicas: 3}),
 			'progressing',
 			'waiting for 1 extra replica to terminate (3 current, 2 desired)',
 		],
 		[
-			'refused',
+			'unable to create pods',
 			set({conditions: [condition('ReplicaFailure', 'True', 'FailedCreate', 'exceeded quota')]}),
 			'progressing',
 			'pods cannot be created: FailedCreate: exceeded quota',
 		],
 		[
-			'a ReplicationController',
+			'a legacy ReplicationController',
 			live('v1', 'ReplicationController', {spec: {replicas: 1}, status: {replicas: 0}}),
 			'progressing',
 			'0 of 1 replicas are fully labeled',
 		],
-	])('%s', check);
+	])('evaluates a replica controller that is %s', check);
 });
 
-describe('a StatefulSet', () => {
+describe('StatefulSet', () => {
 	const counts = {
 		observedGeneration: 1,
 		replicas: 3,
@@ -299,67 +294,62 @@ describe('a StatefulSet', () => {
 
 	it.each<Row>([
 		['done', set(counts), 'ready', '3 of 3 replicas are ready'],
-		['without pods', set({...counts, replicas: 1}), 'progressing', '1 of 3 replicas exist'],
+		['missing pods', set({...counts, replicas: 1}), 'progressing', '1 of 3 replicas exist'],
 		['not ready', set({...counts, readyReplicas: 2}), 'progressing', '2 of 3 replicas are ready'],
 		[
-			'too many',
+			'scaling down',
 			set({...counts, replicas: 5}),
 			'progressing',
 			'waiting for 2 extra replicas to terminate (5 current, 3 desired)',
 		],
-		['half way, without partition', set(half), 'progressing', '2 of 3 replicas are at the current revision'],
+		['partly updated without a partition', set(half), 'progressing', '2 of 3 replicas are at the current revision'],
 		[
-			'half way, with all pods',
+			'waiting for currentRevision to change',
 			set({...half, currentReplicas: 3}),
 			'progressing',
 			'waiting for currentRevision to match updateRevision',
 		],
 		[
-			'half way, with the partition that the API server sets',
+			'partly updated with the default partition',
 			set(half, partition(0)),
 			'progressing',
 			'1 of 3 replicas are updated',
 		],
 		[
-			'up to its partition',
+			'updated up to its partition',
 			set(half, partition(2)),
 			'ready',
 			'3 of 3 replicas are ready; 1 updated, the rest are held back by partition 2',
 		],
 		[
-			'not up to its partition',
+			'not yet updated up to its partition',
 			set({...half, updatedReplicas: 0}, partition(2)),
 			'progressing',
 			'0 of 1 replicas are updated',
 		],
 		[
-			'a partition above all',
+			'partitioned above its replica count',
 			set({...half, updatedReplicas: 0}, partition(9)),
 			'ready',
 			'3 of 3 replicas are ready; 0 updated, the rest are held back by partition 9',
 		],
 		[
-			'updated by hand',
+			'partly updated with OnDelete',
 			set(half, onDelete),
 			'ready',
 			'3 of 3 replicas are ready; 1 updated, the rest must be deleted manually to update (OnDelete)',
 		],
 		[
-			'updated by hand, and not ready',
+			'not ready with OnDelete',
 			set({...half, readyReplicas: 2}, onDelete),
 			'progressing',
 			'2 of 3 replicas are ready',
 		],
-		[
-			'scaled to nothing',
-			set({observedGeneration: 1, replicas: 0}, {replicas: 0}),
-			'ready',
-			'scaled to 0 replicas',
-		],
-	])('%s', check);
+		['scaled to zero', set({observedGeneration: 1, replicas: 0}, {replicas: 0}), 'ready', 'scaled to 0 replicas'],
+	])('evaluates a StatefulSet that is %s', check);
 });
 
-describe('a DaemonSet', () => {
+describe('DaemonSet', () => {
 	const counts = {
 		observedGeneration: 1,
 		desiredNumberScheduled: 2,
@@ -373,13 +363,13 @@ describe('a DaemonSet', () => {
 	it.each<Row>([
 		['done', set(counts), 'ready', '2 of 2 pods are ready'],
 		[
-			'for no node',
+			'not eligible for any node',
 			set({observedGeneration: 1, desiredNumberScheduled: 0}),
 			'ready',
 			'no nodes are eligible to run it',
 		],
 		[
-			'that nobody has looked at',
+			'not yet observed by its controller',
 			set({desiredNumberScheduled: 0}),
 			'progressing',
 			'the DaemonSet controller has not observed it yet',
@@ -387,17 +377,17 @@ describe('a DaemonSet', () => {
 		['not scheduled', set({...counts, currentNumberScheduled: 1}), 'progressing', '1 of 2 pods are scheduled'],
 		['not updated', set({...counts, updatedNumberScheduled: 1}), 'progressing', '1 of 2 pods are updated'],
 		[
-			'not updated, by hand',
+			'partly updated with OnDelete',
 			set({...counts, updatedNumberScheduled: 1}, {updateStrategy: {type: 'OnDelete'}}),
 			'ready',
 			'2 of 2 pods are ready; 1 updated, the rest must be deleted manually to update (OnDelete)',
 		],
 		['not available', set({...counts, numberAvailable: 0}), 'progressing', '0 of 2 pods are available'],
 		['not ready', set({...counts, numberReady: 1}), 'progressing', '1 of 2 pods are ready'],
-	])('%s', check);
+	])('evaluates a DaemonSet that is %s', check);
 });
 
-describe('a Job', () => {
+describe('Job and CronJob', () => {
 	const job = (status: JsonObject, spec: JsonObject = {}): JsonObject =>
 		live('batch/v1', 'Job', {spec: {completions: 2, backoffLimit: 3, ...spec}, status});
 
@@ -431,20 +421,20 @@ describe('a Job', () => {
 			'progressing',
 			'the Job is suspended and will not run until resumed',
 		],
-		['not begun', job({}), 'progressing', 'the Job has not started'],
+		['not started', job({}), 'progressing', 'the Job has not started'],
 		[
-			'under way',
+			'running',
 			job({startTime: at(0), active: 1, succeeded: 1}),
 			'ready',
 			'running: 1 of 2 pods succeeded, 1 active',
 		],
 		[
-			'under way after failures',
+			'retrying',
 			job({startTime: at(0), active: 1, failed: 1}),
 			'ready',
 			'running: 0 of 2 pods succeeded, 1 active; 1 pod failed so far, and the Job stops retrying after 4 failures',
 		],
-	])('%s', check);
+	])('evaluates a Job that is %s', check);
 
 	it.each<Row>([
 		['fresh', live('batch/v1', 'CronJob', {status: {}}), 'ready', 'no Job has been scheduled yet'],
@@ -454,10 +444,10 @@ describe('a Job', () => {
 			'ready',
 			'last Job scheduled at 2026-11-02T03:00:00Z; the CronJob is suspended',
 		],
-	])('of a schedule: %s', check);
+	])('evaluates a CronJob that is %s', check);
 });
 
-describe('a pod of its own', () => {
+describe('Pod', () => {
 	it.each<Row>([
 		['ready', pod({containers: [{ready: true}]}), 'ready', null],
 		['done', pod({phase: 'Succeeded', containers: [{state: terminated(0)}]}), 'ready', null],
@@ -473,12 +463,12 @@ describe('a pod of its own', () => {
 			'failed',
 			'container web is in CrashLoopBackOff (5 restarts): its last run terminated with exit code 1 after 3 s',
 		],
-		['not seen by anybody', live('v1', 'Pod', {status: {}}), 'progressing', 'waiting to be scheduled'],
-		['from a dump that was cleaned', live('v1', 'Pod'), 'unknown', 'it has no status, so its health is unknown'],
-	])('%s', check);
+		['not yet scheduled', live('v1', 'Pod', {status: {}}), 'progressing', 'waiting to be scheduled'],
+		['missing its status', live('v1', 'Pod'), 'unknown', 'it has no status, so its health is unknown'],
+	])('evaluates a standalone pod that is %s', check);
 });
 
-describe('the other kinds', () => {
+describe('other kinds', () => {
 	const service = (spec: JsonObject, status?: JsonObject): JsonObject =>
 		live('v1', 'Service', {spec, ...(status !== undefined && {status})});
 	const claim = (status: JsonObject): JsonObject =>
@@ -500,15 +490,15 @@ describe('the other kinds', () => {
 
 	it.each<Row>([
 		['a Service', service({type: 'ClusterIP', clusterIP: '10.0.0.1'}), 'ready', null],
-		['a name elsewhere', service({type: 'ExternalName', externalName: 'example.test'}), 'ready', null],
+		['an ExternalName Service', service({type: 'ExternalName', externalName: 'example.test'}), 'ready', null],
 		[
-			'a load balancer without any address',
+			'a LoadBalancer without a cluster IP',
 			service({type: 'LoadBalancer'}, {loadBalancer: {}}),
 			'progressing',
 			'no cluster IP has been assigned yet',
 		],
 		[
-			'a load balancer that nobody serves',
+			'a pending LoadBalancer',
 			service({type: 'LoadBalancer', clusterIP: '10.0.0.1'}, {loadBalancer: {}}),
 			'progressing',
 			'waiting for a load balancer address',
@@ -523,13 +513,13 @@ describe('the other kinds', () => {
 			'its address is lb.example.test, 192.0.2.1',
 		],
 		[
-			'a load balancer with addresses by hand',
+			'a LoadBalancer with externalIPs',
 			service({type: 'LoadBalancer', externalIPs: ['192.0.2.1']}, {loadBalancer: {}}),
 			'ready',
 			null,
 		],
 		[
-			'a load balancer from a dump',
+			'a LoadBalancer without status',
 			service({type: 'LoadBalancer', clusterIP: '10.0.0.1'}),
 			'unknown',
 			'it has no status, so its load balancer address is unknown',
@@ -546,9 +536,9 @@ describe('the other kinds', () => {
 			'ready',
 			'its address is 192.0.2.1',
 		],
-		['a bound claim', claim({phase: 'Bound'}), 'ready', 'it is bound'],
+		['a bound PVC', claim({phase: 'Bound'}), 'ready', 'it is bound'],
 		[
-			'a claim that grows',
+			'a resizing PVC',
 			claim({
 				phase: 'Bound',
 				conditions: [
@@ -563,11 +553,11 @@ describe('the other kinds', () => {
 			'ready',
 			'it is bound; FileSystemResizePending: Waiting for user to (re-)start a pod to finish file system resize of volume on node',
 		],
-		['a pending claim', claim({phase: 'Pending'}), 'progressing', 'not bound to a PersistentVolume yet'],
-		['a lost claim', claim({phase: 'Lost'}), 'failed', 'its PersistentVolume pv-1 no longer exists'],
-		['a volume', live('v1', 'PersistentVolume', {status: {phase: 'Bound'}}), 'ready', null],
+		['a pending PVC', claim({phase: 'Pending'}), 'progressing', 'not bound to a PersistentVolume yet'],
+		['a lost PVC', claim({phase: 'Lost'}), 'failed', 'its PersistentVolume pv-1 no longer exists'],
+		['a bound PersistentVolume', live('v1', 'PersistentVolume', {status: {phase: 'Bound'}}), 'ready', null],
 		[
-			'a volume on its way',
+			'a pending PersistentVolume',
 			live('v1', 'PersistentVolume', {status: {phase: 'Pending'}}),
 			'progressing',
 			'it is not available yet',
@@ -588,7 +578,7 @@ describe('the other kinds', () => {
 			'the volume could not be reclaimed: disk is in use',
 		],
 		[
-			'a budget',
+			'a PodDisruptionBudget',
 			live('policy/v1', 'PodDisruptionBudget', {
 				status: {currentHealthy: 2, desiredHealthy: 1, disruptionsAllowed: 1},
 			}),
@@ -596,7 +586,7 @@ describe('the other kinds', () => {
 			'2 healthy pods, 1 desired, 1 disruption allowed',
 		],
 		[
-			'a budget that allows nothing',
+			'a PodDisruptionBudget that allows no disruptions',
 			live('policy/v1', 'PodDisruptionBudget', {
 				status: {
 					currentHealthy: 1,
@@ -609,7 +599,7 @@ describe('the other kinds', () => {
 			'1 healthy pod, 1 desired, 0 disruptions allowed',
 		],
 		[
-			'a budget that cannot count',
+			'a PodDisruptionBudget with SyncFailed',
 			live('policy/v1', 'PodDisruptionBudget', {
 				status: {
 					conditions: [
@@ -620,22 +610,22 @@ describe('the other kinds', () => {
 			'failed',
 			'the controller failed to count its pods: SyncFailed: found no controllers for pod "web-1"',
 		],
-		['a fresh budget', live('policy/v1', 'PodDisruptionBudget', {status: {}}), 'ready', null],
+		['a new PodDisruptionBudget', live('policy/v1', 'PodDisruptionBudget', {status: {}}), 'ready', null],
 		[
-			'a definition',
+			'an established CRD',
 			definition(condition('NamesAccepted', 'True'), condition('Established', 'True')),
 			'ready',
 			'the CRD is established',
 		],
 		[
-			'a fresh definition',
+			'a new CRD',
 			definition(condition('Established', 'False', 'Installing')),
 			'progressing',
 			'the CRD is not established yet',
 		],
-		['a definition without conditions', definition(), 'progressing', 'the CRD is not established yet'],
+		['a CRD without conditions', definition(), 'progressing', 'the CRD is not established yet'],
 		[
-			'a definition whose names are taken',
+			'a CRD with a name conflict',
 			definition(
 				condition('NamesAccepted', 'False', 'MultipleNamesNotAccepted', 'plural "widgets" is already in use'),
 			),
@@ -643,19 +633,19 @@ describe('the other kinds', () => {
 			'the CRD names were not accepted: MultipleNamesNotAccepted: plural "widgets" is already in use',
 		],
 		[
-			'a definition that is refused',
+			'a rejected CRD',
 			definition(condition('Established', 'False', 'NotAccepted', 'not all names are accepted')),
 			'failed',
 			'the CRD is not established: NotAccepted: not all names are accepted',
 		],
 		[
-			'an API that answers',
+			'an available APIService',
 			apiService(condition('Available', 'True', 'Passed')),
 			'ready',
 			'the extension API server is available',
 		],
 		[
-			'an API whose pods are on their way',
+			'an APIService without endpoints',
 			apiService(
 				condition(
 					'Available',
@@ -668,14 +658,14 @@ describe('the other kinds', () => {
 			'the extension API server is unavailable: MissingEndpoints: endpoints for service/metrics in "kube-system" have no addresses',
 		],
 		[
-			'an API without Service',
+			'an APIService without a Service',
 			apiService(
 				condition('Available', 'False', 'ServiceNotFound', 'service/metrics in "kube-system" is not present'),
 			),
 			'failed',
 			'the extension API server is unavailable: ServiceNotFound: service/metrics in "kube-system" is not present',
 		],
-		['an API that nobody asked', apiService(), 'progressing', 'its availability has not been checked yet'],
+		['an APIService without conditions', apiService(), 'progressing', 'its availability has not been checked yet'],
 		[
 			'an autoscaler',
 			scaler(condition('AbleToScale', 'True'), condition('ScalingActive', 'True')),
@@ -695,7 +685,7 @@ describe('the other kinds', () => {
 			'unable to scale: FailedGetScale: deployments.apps "web" not found',
 		],
 		[
-			'an autoscaler that is off',
+			'a disabled autoscaler',
 			scaler(condition('ScalingActive', 'False', 'ScalingDisabled', 'zero replicas')),
 			'ready',
 			'autoscaling is disabled while the target is scaled to 0 replicas',
@@ -723,13 +713,13 @@ describe('the other kinds', () => {
 		],
 		['a namespace', live('v1', 'Namespace', {status: {phase: 'Active'}}), 'ready', null],
 		[
-			'a namespace that goes, by its phase',
+			'a namespace in the Terminating phase',
 			live('v1', 'Namespace', {status: {phase: 'Terminating'}}),
 			'progressing',
 			'it is being deleted',
 		],
 		[
-			'a namespace that goes',
+			'a terminating namespace with remaining resources',
 			going(
 				condition(
 					'NamespaceContentRemaining',
@@ -742,7 +732,7 @@ describe('the other kinds', () => {
 			'it is being deleted; SomeResourcesRemain: widgets.example.test has 1 resource instances',
 		],
 		[
-			'a namespace that cannot go',
+			'a terminating namespace blocked by a discovery failure',
 			going(
 				condition(
 					'NamespaceDeletionDiscoveryFailure',
@@ -754,5 +744,5 @@ describe('the other kinds', () => {
 			'failed',
 			'it is being deleted; DiscoveryFailed: unable to retrieve the complete list of server APIs',
 		],
-	])('%s', check);
+	])('evaluates %s', check);
 });

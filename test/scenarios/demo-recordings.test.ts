@@ -1,4 +1,4 @@
-/** How recordings of real Helm become the demo: other names and times, and nothing else. */
+/** The demo is built from real Helm recordings by changing only names and timestamps. */
 import {Buffer} from 'node:buffer';
 import {gunzipSync} from 'node:zlib';
 import {beforeAll, describe, expect, it} from 'vitest';
@@ -23,13 +23,13 @@ const bodyOf = ({kind, data}: ApiObject): string => {
 const isBroken = (release: {readonly name: string}, record: ApiObject): boolean =>
 	release.name === 'crm' && getRevisionLabel(record) === 2;
 
-/** Base64 inside of a body, such as templates and files of the chart, as what it holds. */
+/** Decodes the base64 templates and chart files in a record body. */
 const unfolded = (json: string): string =>
 	json.replaceAll(/"data":"(?<encoded>[\w+\/]+={0,2})"/gv, (_match, encoded: string) =>
 		Buffer.from(encoded, 'base64').toString(),
 	);
 
-/** What a recording is called, as words of their own. Words of Kubernetes and the charts' API group are no names. */
+/** Finds the recording's release name and namespace as whole words, except in the test charts' API group. */
 const wordsLeft = (text: string): readonly string[] =>
 	text.match(/(?<![\dA-Za-z])(?:api|payments)(?![\dA-Za-z])(?!\.example\.test)/gv) ?? [];
 
@@ -42,7 +42,7 @@ beforeAll(async () => {
 	);
 });
 
-describe('a name', () => {
+describe('replaceRecordedNames', () => {
 	const names = {namespace: 'shop', name: 'cart'};
 
 	it.each([
@@ -58,12 +58,12 @@ describe('a name', () => {
 		['kube-api-access-x2wqx', 'kube-api-access-x2wqx'],
 		['payments.example.test/v1', 'payments.example.test/v1'],
 		['data:\n  team: "payments"\n', 'data:\n  team: "payments"\n'],
-	])('in %j is replaced as a whole word', (before, after) => {
+	])('replaces only whole names in %j', (before, after) => {
 		expect(replaceRecordedNames(before, names)).toBe(after);
 	});
 });
 
-describe('a moment', () => {
+describe('createTimeShifter', () => {
 	const recorded = [
 		{revision: 1, created: '2026-11-02T02:33:05Z'},
 		{revision: 2, created: '2026-11-02T02:33:07Z'},
@@ -74,14 +74,14 @@ describe('a moment', () => {
 		afterFrom: '2026-11-02T02:33:09Z',
 	});
 
-	it('goes with the revision that was the newest then, and keeps its fraction', () => {
+	it('shifts a timestamp with the revision current at that time and keeps fractional seconds', () => {
 		expect(moves.time('2026-11-02T02:33:06.5Z')).toBe('2026-10-31T03:14:10.5Z');
 		expect(moves.time('2026-11-02T02:33:07Z')).toBe('2026-11-02T02:33:09Z');
 		expect(moves.time('2026-11-02T02:33:10Z')).toBe('2026-11-02T03:09:10Z');
 		expect(moves.time('2026-11-02T02:33:01Z')).toBe('2026-10-31T03:14:05Z');
 	});
 
-	it('goes where it is said to belong', () => {
+	it('shifts a timestamp with an explicitly selected revision', () => {
 		expect(moves.time('2026-11-02T02:33:07.25Z', {exactly: 0})).toBe('2026-10-31T03:14:11.25Z');
 		expect(moves.time('2026-11-02T02:33:06Z', {least: 1})).toBe('2026-11-02T02:33:08Z');
 		expect(moves.time('2026-11-02T02:33:09Z', {isAfter: false})).toBe('2026-11-02T02:33:11Z');
@@ -90,15 +90,15 @@ describe('a moment', () => {
 		);
 	});
 
-	it('needs an age for each revision', () => {
+	it('requires an age for each revision', () => {
 		expect(() => createTimeShifter(recorded, {revisions: ['1d']})).toThrow(
 			'The recording has 2 revisions, but its timeline has 1',
 		);
 	});
 });
 
-describe('every release of the demo', () => {
-	it('is called by its own name alone, to the last template', () => {
+describe('demo releases', () => {
+	it('replaces every recorded name, including in templates', () => {
 		for (const {release, records, objects} of adapted) {
 			const bodies = records.filter(record => !isBroken(release, record)).map(record => unfolded(bodyOf(record)));
 			const wanted = new Set([release.name, release.namespace]);
@@ -113,7 +113,7 @@ describe('every release of the demo', () => {
 		}
 	});
 
-	it('has bodies that say what labels and names say', () => {
+	it('keeps record bodies consistent with their labels and names', () => {
 		for (const {release, records} of adapted) {
 			const sound = records.filter(record => !isBroken(release, record));
 			for (const record of sound) {
@@ -132,7 +132,7 @@ describe('every release of the demo', () => {
 		}
 	});
 
-	it('is no younger than the present', () => {
+	it('contains no timestamps in the future', () => {
 		for (const {release, records, objects} of adapted) {
 			const times = JSON.stringify([records, objects]).match(/\d{4}-\d\d-\d\dT\d\d:\d\d:\d\d(?:\.\d+)?Z/gv)!;
 			expect(
@@ -142,7 +142,7 @@ describe('every release of the demo', () => {
 		}
 	});
 
-	it('keeps every byte that is neither a name nor a time', async () => {
+	it('changes nothing but names and timestamps', async () => {
 		for (const {recording, revisions} of demoReleases) {
 			const {records} = await readRecording(recording);
 			const recorded = records
@@ -166,7 +166,7 @@ describe('every release of the demo', () => {
 		}
 	});
 
-	it('shares no identifier with another, and its objects know their owners', () => {
+	it('uses unique identifiers and valid owner references', () => {
 		const all = adapted.flatMap(({records, objects}) => [...records, ...objects]);
 		for (const key of ['uid', 'resourceVersion'] as const) {
 			const values = all.map(({metadata}) => metadata[key]);
@@ -208,13 +208,13 @@ describe('drift in the demo', () => {
 		'legacy/wiki',
 		'monitoring/grafana',
 		'data/kafka',
-	])('%s is equal', async name => {
+	])('reports no drift for %s', async name => {
 		const {summary} = await driftOf(name);
 		expect(summary).toMatchObject({equal: summary.objects, changes: 0});
 		expect(summary.objects).toBeGreaterThan(0);
 	});
 
-	it('shop/orders differs in what was done by hand', async () => {
+	it('reports the manual edits to shop/orders', async () => {
 		const {objects} = await driftOf('shop/orders');
 		expect(
 			objects.flatMap(({address, changes}) =>
@@ -232,7 +232,7 @@ describe('drift in the demo', () => {
 		]);
 	});
 
-	it('payments/fraud is equal, and its pods crash', async () => {
+	it('reports crashing pods but no drift for payments/fraud', async () => {
 		const {stdout} = await runCli(['drift', 'payments/fraud', '--demo']);
 		expect(stdout).toContain('4 resources: 4 equal');
 		expect(stdout).toContain('is in CrashLoopBackOff');

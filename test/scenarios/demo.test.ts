@@ -1,4 +1,4 @@
-/** The demo's cluster: every situation that it promises is there, found by the use cases that people use. */
+/** Checks that the demo contains every documented incident. */
 import {execFileSync} from 'node:child_process';
 import {mkdtemp, readdir, readFile, rm} from 'node:fs/promises';
 import os from 'node:os';
@@ -58,8 +58,8 @@ const filesBelow = async (where: string): Promise<readonly string[]> => {
 		.toSorted();
 };
 
-describe('the folder', () => {
-	it('is what its script makes, byte for byte', async () => {
+describe('demo fixtures', () => {
+	it('matches the generator output byte for byte', async () => {
 		const made = await mkdtemp(path.join(os.tmpdir(), 'demo-'));
 		execFileSync(process.execPath, [path.join(import.meta.dirname, '../../scripts/make-demo.ts'), made]);
 		const names = await filesBelow(folder);
@@ -73,15 +73,15 @@ describe('the folder', () => {
 		await rm(made, {recursive: true});
 	});
 
-	it('is small', async () => {
+	it('stays under 1 MiB', async () => {
 		const names = await filesBelow(folder);
 		const contents = await Promise.all(names.map(async name => readFile(path.join(folder, name))));
 		expect(Buffer.concat(contents).length).toBeLessThan(1024 * 1024);
 	});
 });
 
-describe('the list', () => {
-	it('has every release, checked against its newest record', async () => {
+describe('demo release list', () => {
+	it('lists every release with its latest revision and status', async () => {
 		const {rows, listing} = await valueOf(listReleases(session, {namespace: null, check: true}, never));
 		expect(listing.readErrors).toEqual([]);
 		expect(
@@ -115,7 +115,7 @@ describe('the list', () => {
 		});
 	});
 
-	it('names the records that cannot be read or contradict themselves', async () => {
+	it('flags unreadable and inconsistent records', async () => {
 		const {rows} = await valueOf(listReleases(session, {namespace: null, check: true}, never));
 		const faults = rows
 			.filter(row => row.faults.length > 0)
@@ -129,7 +129,7 @@ describe('the list', () => {
 	});
 });
 
-describe('each situation', () => {
+describe('demo incidents', () => {
 	it.each([
 		['payments/api', 'stale-upgrade-lock', 'stale', 1],
 		['shop/cart', 'operation-in-progress', 'held', 1],
@@ -146,35 +146,38 @@ describe('each situation', () => {
 		['shop/checkout', 'ledger-mismatch', 'none', 2],
 		['search/suggest', 'history-hole', 'none', 4],
 		['batch/reports', 'uninstalled-kept', 'none', 2],
-	] as const)('%s is told as %s', async (release, row, verdict, target) => {
+	] as const)('diagnoses %s as %s', async (release, row, verdict, target) => {
 		const triage = await triageOf(release);
 		expect(triage.findings[0]?.row).toBe(row);
 		expect(triage.verdict).toBe(verdict);
 		expect(triage.target.revision).toBe(target);
 	});
 
-	it.each(['shop/catalog', 'search/gateway', 'payments/ledger', 'legacy/wiki'])('%s needs nothing', async release => {
-		const {findings, verdict} = await triageOf(release);
-		expect(findings).toEqual([]);
-		expect(verdict).toBe('none');
-	});
+	it.each(['shop/catalog', 'search/gateway', 'payments/ledger', 'legacy/wiki'])(
+		'reports no findings for %s',
+		async release => {
+			const {findings, verdict} = await triageOf(release);
+			expect(findings).toEqual([]);
+			expect(verdict).toBe('none');
+		},
+	);
 
-	it('payments/api goes back to what was deployed before', async () => {
+	it('recommends rolling payments/api back to revision 1', async () => {
 		const {recommended} = await triageOf('payments/api');
 		expect(recommended).toMatchObject({id: 'rollback', revision: 1, risk: 'low'});
 	});
 
-	it('shop/recommend passes the failed revision by', async () => {
+	it('skips the failed revision of shop/recommend as a rollback target', async () => {
 		const {target} = await triageOf('shop/recommend');
 		expect(target.passedOver.map(({revision}) => revision)).toContain(3);
 	});
 
-	it('shop/web has many revisions, none of them pruned', async () => {
+	it('keeps all 25 revisions of shop/web', async () => {
 		const {revisions} = await historyOf('shop/web');
 		expect(revisions.map(({revision}) => revision)).toEqual(Array.from({length: 25}, (_, index) => 25 - index));
 	});
 
-	it('search/gateway has a scar', async () => {
+	it('shows an abandoned pending revision in search/gateway', async () => {
 		const {revisions} = await historyOf('search/gateway');
 		expect(revisions.find(({revision}) => revision === 2)).toMatchObject({
 			status: 'pending-upgrade',
@@ -182,17 +185,17 @@ describe('each situation', () => {
 		});
 	});
 
-	it('legacy/wiki is kept in ConfigMaps', async () => {
+	it('stores legacy/wiki in ConfigMaps', async () => {
 		const {release} = await historyOf('legacy/wiki');
 		expect(release.driver).toBe('configmap');
 	});
 
-	it('monitoring/prometheus is owned by Flux, and the decision says so', async () => {
+	it('reports that Flux manages monitoring/prometheus', async () => {
 		const {findings} = await triageOf('monitoring/prometheus');
 		expect(JSON.stringify(findings)).toContain('Flux');
 	});
 
-	it('payments/ledger has hooks that ran', async () => {
+	it('records hook runs for payments/ledger', async () => {
 		const {revisions} = await historyOf('payments/ledger');
 		const hooks = revisions[0]!.record.decoded?.release?.hooks.map(({name, lastRun}) => [name, lastRun.phase]);
 		expect(hooks).toContainEqual(['ledger-pre-upgrade', 'Succeeded']);
@@ -200,7 +203,7 @@ describe('each situation', () => {
 		expect(hooks).toContainEqual(['ledger-pre-rollback', '']);
 	});
 
-	it('times of histories are such as Helm could have written', async () => {
+	it('contains only the intended history anomalies', async () => {
 		const {rows} = await valueOf(listReleases(session, {namespace: null, check: false}, never));
 		const anomalies = await Promise.all(
 			rows.map(async ({namespace, name}) => {
@@ -221,7 +224,7 @@ describe('each situation', () => {
 describe('credentials in the demo', () => {
 	const planted = ['not-a-real-password'];
 
-	it('are there, and never shown', async () => {
+	it('redacts the stored password in plain and base64 form', async () => {
 		const {rows} = await valueOf(listReleases(session, {namespace: null, check: false}, never));
 		const histories = await Promise.all(rows.map(async ({namespace, name}) => historyOf(`${namespace}/${name}`)));
 		const {redactor} = session;
@@ -271,7 +274,7 @@ describe('a rollback in the demo', () => {
 		}
 	};
 
-	it('shows its records in the history, and frees the release', async () => {
+	it('adds a revision and unlocks the release', async () => {
 		const {session: own} = await openDemo();
 		expect(await rollBack(own, 'payments', 'api', 1)).toEqual(['Rollback was a success! Happy Helming!']);
 		const history = await historyOf('payments/api', own);
@@ -289,7 +292,7 @@ describe('a rollback in the demo', () => {
 		expect(triage.findings.map(({row, severity}) => [row, severity])).toEqual([['not-ready', 'info']]);
 	});
 
-	it('runs hooks where the target has them', async () => {
+	it('runs the rollback hooks of the target revision', async () => {
 		const {session: own} = await openDemo();
 		await rollBack(own, 'payments', 'ledger', 1);
 		const history = await historyOf('payments/ledger', own);
@@ -303,7 +306,7 @@ describe('a rollback in the demo', () => {
 		});
 	});
 
-	it('fails as Helm fails where an API is gone or the number is taken', async () => {
+	it('fails like Helm on a removed API or an existing revision number', async () => {
 		const {session: own} = await openDemo();
 		const gone = await rollBack(own, 'data', 'archive', 1);
 		expect(gone[0]).toContain('no matches for kind "Widget" in version "payments.example.test/v1beta1"');
@@ -312,7 +315,7 @@ describe('a rollback in the demo', () => {
 		expect(await rollBack(own, 'legacy', 'crm', 1)).toEqual(['Error: release: already exists']);
 	});
 
-	it('leaves no trace in another demo', async () => {
+	it('does not affect other demo sessions', async () => {
 		const {session: other} = await openDemo();
 		expect(linesOf(await historyOf('payments/api', other))[0]).toBe('2 pending-upgrade');
 	});

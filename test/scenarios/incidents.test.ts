@@ -1,4 +1,4 @@
-/** Recordings of the real Helm: what we read of each must be what Helm itself said of it, and the first finding the row that it was made for. */
+/** Checks each recorded incident against Helm's own output and the expected rule. */
 import {readdirSync, readFileSync} from 'node:fs';
 import path from 'node:path';
 import {describe, expect, it} from 'vitest';
@@ -36,7 +36,7 @@ const open = async (name: string): Promise<Session> => composed({from: path.join
 
 const known = new Set<string>(runbookRules.map(({id}) => id));
 
-/** Names of which no record is left, and which live objects tell all the same. */
+/** Scenarios without release records that can be diagnosed from live resources. */
 const toldByRemains = new Set([
 	'records-deleted-helm3',
 	'records-deleted-helm4',
@@ -44,12 +44,12 @@ const toldByRemains = new Set([
 	'uninstall-finalizer-helm4',
 ]);
 
-describe('each recorded incident', () => {
-	it('is there', () => {
+describe('recorded incidents', () => {
+	it('includes more than 40 recordings', () => {
 		expect(names.length).toBeGreaterThan(40);
 	});
 
-	it.each(names)('%s: our history holds every revision that Helm lists, as Helm says it', async name => {
+	it.each(names)('%s: matches helm history', async name => {
 		const {release, helm} = expectedOf(name);
 		const reading = valueOf(loadHistory(await open(name), {namespace: 'payments', name: release}, signal));
 		if ('error' in helm.history) {
@@ -78,7 +78,7 @@ describe('each recorded incident', () => {
 		);
 	});
 
-	it.each(names)("%s: our list says what Helm's says, and more where a record is broken", async name => {
+	it.each(names)('%s: matches helm list and also shows corrupt records', async name => {
 		const {helm} = expectedOf(name);
 		const {rows: ours} = await valueOf(
 			listReleases(await open(name), {namespace: 'payments', check: true}, signal),
@@ -101,12 +101,12 @@ describe('each recorded incident', () => {
 				known.has(expectedOf(name).row) &&
 				(toldByRemains.has(name) || Array.isArray(expectedOf(name).helm.history)),
 		),
-	)('%s: the first finding is its row', async name => {
+	)('%s: reports the expected rule first', async name => {
 		const {release, row, helm} = expectedOf(name);
 		const namespace = name.startsWith('record-moved') ? 'payments-copy' : 'payments';
 		const session = await open(name);
 		const {triage} = await valueOf(triageRelease(session, {namespace, name: release, live: true}, signal));
-		// From a folder the time is a lower bound, and a young lock stays undecided.
+		// A folder gives only a lower bound for the current time, so a recent lock is inconclusive.
 		const first = triage.findings[0];
 		expect({row: first?.row, confidence: first?.confidence}).toEqual(
 			row === 'operation-in-progress'
@@ -117,7 +117,7 @@ describe('each recorded incident', () => {
 	});
 
 	it.each(names.filter(name => name.startsWith('healthy-')))(
-		'%s: nothing is found above info, and all is ready and as stored',
+		'%s: reports no warnings, drift or unready resources',
 		async name => {
 			const {triage} = await valueOf(
 				triageRelease(await open(name), {namespace: 'payments', name: 'api', live: true}, signal),
@@ -129,7 +129,7 @@ describe('each recorded incident', () => {
 	);
 
 	it.each(names.filter(name => name.startsWith('lost-final-write')))(
-		'%s: the record is completed, and a rollback is the last way',
+		'%s: recommends marking the revision deployed and ranks rollback last',
 		async name => {
 			const {triage} = await valueOf(
 				triageRelease(await open(name), {namespace: 'payments', name: 'api', live: true}, signal),
@@ -153,7 +153,7 @@ describe('each recorded incident', () => {
 				name.startsWith('taken-by-release') ||
 				name.startsWith('removed-api'),
 		),
-	)("%s: no step is recommended that writes what is another's, or what is gone", async name => {
+	)("%s: offers no rollback involving a removed API or another release's resource", async name => {
 		const {triage} = await valueOf(
 			triageRelease(await open(name), {namespace: 'payments', name: 'api', live: true}, signal),
 		);
@@ -166,7 +166,7 @@ describe('each recorded incident', () => {
 	});
 
 	it.each(names.filter(name => name.startsWith('upgrade-killed-helm')))(
-		'%s: what is live and not ready is rolled back',
+		'%s: recommends rolling back an applied but unready upgrade',
 		async name => {
 			const {triage} = await valueOf(
 				triageRelease(await open(name), {namespace: 'payments', name: 'api', live: true}, signal),
@@ -179,7 +179,7 @@ describe('each recorded incident', () => {
 	);
 
 	it.each(names.filter(name => name.startsWith('rolled-back-over-lock')))(
-		'%s: the cut off revision is a scar and nothing is to be done',
+		'%s: needs no action for the abandoned pending revision',
 		async name => {
 			const {triage, history} = await valueOf(
 				triageRelease(await open(name), {namespace: 'payments', name: 'api', live: true}, signal),

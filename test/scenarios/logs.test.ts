@@ -1,4 +1,4 @@
-/** What the real Helm printed at each recorded incident, given along: triage and explain must not disagree, and what left no record is judged on it. */
+/** Checks that triage and explain agree on the errors that Helm printed in each recorded incident. */
 import {readdirSync, readFileSync} from 'node:fs';
 import path from 'node:path';
 import {describe, expect, it} from 'vitest';
@@ -41,18 +41,18 @@ const judge = async (name: string, log: string): Promise<Triage> => {
 	return triage;
 };
 
-describe('the log of each recorded incident', () => {
-	it('is there', () => {
+describe('recorded Helm errors', () => {
+	it('includes more than 70 logs', () => {
 		expect(printed.length).toBeGreaterThan(70);
 	});
 
-	it.each(printed)('%s: the first finding is its row, or its situation where no record was left', async name => {
+	it.each(printed)('%s: reports the expected rule first', async name => {
 		const {row, situation} = expectedOf(name);
 		const triage = await judge(name, logOf(name));
 		expect(triage.findings[0]?.row).toBe(row === 'none' ? situation : row);
 	});
 
-	it.each(printed)('%s: each fault of the log is told, as evidence or as a finding', async name => {
+	it.each(printed)('%s: cites every error in the log as evidence', async name => {
 		const triage = await judge(name, logOf(name));
 		const told = triage.findings.flatMap(({evidence}) => evidence.map(({where}) => where));
 		const lines = explainLog(logOf(name))
@@ -62,7 +62,7 @@ describe('the log of each recorded incident', () => {
 		expect(told).toEqual(expect.arrayContaining(lines));
 	});
 
-	it.each(printed)('%s: alone it makes nothing certain that no record or object says', async name => {
+	it.each(printed)('%s: never reports certainty from the log alone', async name => {
 		const triage = await judge(name, logOf(name));
 		const byLog = triage.findings.filter(({evidence}) =>
 			evidence.every(({where, seen}) => !seen || where.startsWith('helm.log')),
@@ -71,13 +71,13 @@ describe('the log of each recorded incident', () => {
 	});
 });
 
-/** Rows that only what runs beside the text can tell, and the text's own. */
+/** Rules that triage may rank first because it also sees the history. */
 const narrower: Readonly<Record<string, readonly string[]>> = {'wait-timed-out': ['wrong-rollback-target']};
 
 describe('the description of each failed revision', () => {
 	const withFailure = names.filter(name => !name.startsWith('record-moved'));
 
-	it.each(withFailure)('%s: explain and triage name the same row', async name => {
+	it.each(withFailure)('%s: explain and triage select the same rule', async name => {
 		const session = await composed({from: path.join(folder, name)});
 		const query = {namespace: 'payments', name: expectedOf(name).release};
 		const loaded = await valueOf(loadHistory(session, query, signal)).catch(() => null);
@@ -95,8 +95,8 @@ describe('the description of each failed revision', () => {
 	});
 });
 
-describe('a log of something else', () => {
-	it('is no evidence: another release, and another time', async () => {
+describe('unrelated logs', () => {
+	it('raises no warning for another release or an unrecorded failure', async () => {
 		const other = await judge('healthy-web-helm4', 'Upgrade "other" failed: context deadline exceeded');
 		expect(other.findings).toEqual([]);
 		const old = await judge(
@@ -112,7 +112,7 @@ describe('a log of something else', () => {
 		expect(old.findings.filter(({severity}) => severity !== 'info')).toEqual([]);
 	});
 
-	it('tells of a revision that is over', async () => {
+	it('reports a recovered failure as informational', async () => {
 		const {findings} = await judge('upgrade-recovered-helm3', logOf('upgrade-recovered-helm3'));
 		expect(findings).toMatchObject([
 			{row: 'wait-timed-out', severity: 'info', confidence: 'likely', recommended: null},
@@ -120,9 +120,9 @@ describe('a log of something else', () => {
 	});
 });
 
-describe('a name without any record', () => {
+describe('errors that leave no release record', () => {
 	it.each(['wrong-namespace-helm3', 'wrong-namespace-helm4'])(
-		'%s: it is named where it is, and nothing is recommended here',
+		'%s: points to the correct namespace and recommends nothing',
 		async name => {
 			const {findings, recommended} = await judge(name, logOf(name));
 			expect(findings[0]).toMatchObject({
@@ -136,14 +136,17 @@ describe('a name without any record', () => {
 		},
 	);
 
-	it.each(['owned-by-another-helm3', 'owned-by-another-helm4'])('%s: what nobody owns is adopted', async name => {
-		const {findings, recommended} = await judge(name, logOf(name));
-		expect(findings[0]).toMatchObject({row: 'ownership-refused', confidence: 'likely'});
-		expect(recommended).toMatchObject({id: 'adopt', command: null});
-	});
+	it.each(['owned-by-another-helm3', 'owned-by-another-helm4'])(
+		'%s: recommends adopting an unowned resource',
+		async name => {
+			const {findings, recommended} = await judge(name, logOf(name));
+			expect(findings[0]).toMatchObject({row: 'ownership-refused', confidence: 'likely'});
+			expect(recommended).toMatchObject({id: 'adopt', command: null});
+		},
+	);
 
 	it.each(['owned-by-a-release-helm3', 'owned-by-a-release-helm4'])(
-		'%s: what another release owns is not',
+		"%s: does not recommend adopting another release's resource",
 		async name => {
 			const {findings, recommended} = await judge(name, logOf(name));
 			expect(findings[0]?.title).toBe('Upgrade failed: ConfigMap shared belongs to release other.');
@@ -151,7 +154,7 @@ describe('a name without any record', () => {
 		},
 	);
 
-	it('is answered from the log, whatever it tells', async () => {
+	it('diagnoses a failed atomic install from the log', async () => {
 		const {findings} = await judge(
 			'wrong-namespace-helm3',
 			'Error: INSTALLATION FAILED: release api failed, and has been uninstalled due to atomic being set: context deadline exceeded',

@@ -1,4 +1,4 @@
-/** What is recommended for each recorded lock, failed rollback and cut off operation of both majors: which way, to which revision, and why not to a newer one. */
+/** Checks the recommendation and rollback target for interrupted and failed operations on Helm 3 and 4. */
 import path from 'node:path';
 import {describe, expect, it} from 'vitest';
 import type {LockVerdict} from '../../source/release/history/types.ts';
@@ -27,11 +27,14 @@ type Expected = {
 	readonly row: string | null;
 	readonly verdict?: LockVerdict;
 	readonly recommended: OptionId | null;
-	/** The risk of the way back that is offered, null where none is; left out where the majors differ: Helm 3 does not store where a rollback went. */
+	/**
+	 * The risk of the rollback option, or null if none is offered. Omitted when it depends on the Helm version: Helm 3
+	 * does not store the rollback target.
+	 */
 	readonly back?: Risk | null;
-	/** Where a rollback goes. */
+	/** The rollback target revision. */
 	readonly target: number | null;
-	/** Why not to each newer revision. */
+	/** Why each newer revision was skipped. */
 	readonly not?: readonly string[];
 };
 
@@ -126,7 +129,7 @@ const expected: Readonly<Record<string, Expected>> = {
 
 describe.each(['helm3', 'helm4'])('recorded with %s', major => {
 	it.each(Object.entries(expected))(
-		'%s',
+		'selects the expected action and rollback target for %s',
 		async (name, {row, verdict = 'none', recommended, back, target, not = []}) => {
 			const triage = await judge(`${name}-${major}`);
 			const [first] = triage.findings;
@@ -144,7 +147,7 @@ describe.each(['helm3', 'helm4'])('recorded with %s', major => {
 		},
 	);
 
-	it('never offers to uninstall where a claim would go, nor to complete what is not whole', async () => {
+	it('never offers to uninstall a PVC or mark an incomplete revision deployed', async () => {
 		for (const name of [
 			'install-killed-with-claims',
 			'upgrade-killed',
@@ -163,7 +166,7 @@ describe.each(['helm3', 'helm4'])('recorded with %s', major => {
 		}
 	});
 
-	it("is at work as long as it is young by the cluster's own clock, and nothing that touches the lock is offered", async () => {
+	it('offers only to wait while the lock is recent by server time', async () => {
 		const {session} = await demoSession({}, scenario => scenario, `upgrade-under-way-${major}`);
 		const {triage} = await valueOf(triageRelease(session, query, signal));
 		expect(triage).toMatchObject({
@@ -174,7 +177,7 @@ describe.each(['helm3', 'helm4'])('recorded with %s', major => {
 		expect(triage.findings[0]?.meaning).toMatch(/^Wait: it is considered stale in 1\d min\./v);
 	});
 
-	it('lays the images of both revisions beside those that run', async () => {
+	it('compares live images with both revisions', async () => {
 		const {match, findings} = await judge(`upgrade-killed-${major}`);
 		expect(match.map(({revision, status}) => [revision, status])).toEqual([
 			[2, 'pending-upgrade'],

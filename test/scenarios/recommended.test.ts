@@ -1,4 +1,4 @@
-/** What is recommended at each recorded incident, against the safe ways of the runbook. */
+/** Checks that each recorded incident gets a recommendation that the runbook considers safe. */
 import {readdirSync, readFileSync} from 'node:fs';
 import path from 'node:path';
 import {describe, expect, it} from 'vitest';
@@ -23,7 +23,7 @@ const expectedOf = (name: string): Expected =>
 	JSON.parse(readFileSync(path.join(folder, name, 'expected.json'), 'utf8')) as Expected;
 const baseOf = (name: string): string => name.replace(/-helm\d$/v, '');
 
-/** Failures that only a log tells of: it is given along where the records say nothing, or nothing is there. */
+/** Whether the failure appears only in Helm's output and not in the records. */
 const isTold = ({row, refused}: Expected, name: string): boolean =>
 	refused.length > 0 && (row === 'none' || name.startsWith('owned-by-another') || name.startsWith('wrong-namespace'));
 
@@ -47,7 +47,7 @@ const judge = async (name: string): Promise<Triage> => {
 
 type Way = OptionId | null;
 
-/** The ways that the runbook calls safe, by incident; null is to do nothing, or to ask first. Each was tried on both majors. */
+/** Each option was verified on Helm 3 and 4. Null means that no action is recommended. */
 const safe: Readonly<Record<string, readonly Way[]>> = {
 	argo: [null],
 	'chart-changed': ['upgrade'],
@@ -128,20 +128,18 @@ const safe: Readonly<Record<string, readonly Way[]>> = {
 	'wrong-namespace': [null],
 };
 
-/** What no way may do, by the words of its command. */
 const dangerous =
 	/--force|--take-ownership|--no-hooks|--reuse-values|\bdelete\b|\buninstall\b|helm rollback \S+ --|patch|label /v;
 
-/** What the option says that it needs or does, and its command. */
 const wordsOf = ({command, needs}: Option): string => [command, needs].filter(part => part !== null).join('\n');
 
-describe('what is recommended', () => {
-	it('is said for each recorded incident', () => {
+describe('recommendations', () => {
+	it('defines safe options for every recorded incident', () => {
 		const bases = new Set(names.map(name => baseOf(name)).filter(base => !base.startsWith('healthy-')));
 		expect(Object.keys(safe).toSorted()).toEqual([...bases].toSorted());
 	});
 
-	it.each(names)('%s: is a safe way', async name => {
+	it.each(names)('%s: recommends a safe option', async name => {
 		const {recommended, findings} = await judge(name);
 		expect(safe[baseOf(name)] ?? [null]).toContain(recommended?.id ?? null);
 		expect(findings.every(({confidence, recommended: way}) => confidence !== 'cannot-tell' || way === null)).toBe(
@@ -156,14 +154,12 @@ describe('what is recommended', () => {
 		expect(wordsOf(recommended)).not.toBe('');
 	});
 
-	it.each(names)('%s: every rollback names its revision and prunes nothing', async name => {
+	it.each(names)('%s: gives every rollback an explicit revision and disables pruning', async name => {
 		const {findings} = await judge(name);
 		const rollbacks = findings.flatMap(({options}) => options.filter(({id}) => id === 'rollback'));
 		for (const option of rollbacks) {
 			expect(option.revision).toBeGreaterThan(0);
-			expect(wordsOf(option)).toMatch(
-				/helm rollback \S+ \d+ .*--history-max=0|removed first|paused first/v,
-			);
+			expect(wordsOf(option)).toMatch(/helm rollback \S+ \d+ .*--history-max=0|removed first|paused first/v);
 		}
 	});
 });

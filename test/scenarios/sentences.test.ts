@@ -1,4 +1,4 @@
-/** Every sentence that is made of a recorded incident reads as one: verdicts, ways out, repairs, and the plans of all actions. */
+/** Checks the text of all findings, repairs and plans for each recorded incident. */
 import {readdirSync, readFileSync} from 'node:fs';
 import path from 'node:path';
 import {describe, expect, it} from 'vitest';
@@ -20,10 +20,9 @@ const folder = path.join(import.meta.dirname, '../../fixtures/scenarios');
 const {signal} = new AbortController();
 const names = readdirSync(folder).filter(name => name !== 'demo');
 
-/** Two stops in a row, two spaces, and what JavaScript writes for nothing. What a cluster said may hold anything: it stands in quotes or behind a colon at the end. */
+/** Matches doubled punctuation or spaces and leaked values such as `undefined`. */
 const odd = /[!.?]\.(?:\s|$)|[^\s.] {2,}\S|\bundefined\b|\bNaN\b|\[object /v;
 
-/** A repair of which nothing is said but its kind. */
 const bare: Omit<RepairOptions, 'fix'> = {
 	record: null,
 	believe: null,
@@ -54,8 +53,8 @@ const planTexts = (plan: Result<Plan>): readonly string[] => {
 	];
 };
 
-describe('sentences', () => {
-	it.each(names)('%s: read as sentences', async name => {
+describe('generated messages', () => {
+	it.each(names)('%s: contains no doubled punctuation or leaked JavaScript values', async name => {
 		const {release} = JSON.parse(readFileSync(path.join(folder, name, 'expected.json'), 'utf8')) as {
 			release: string;
 		};

@@ -1,4 +1,4 @@
-/** Which incidents stand for which situation of the runbook: each of its rows is produced by the real Helm here, or it is said why it cannot be. */
+/** Every runbook rule must be reproduced with real Helm or have a documented exception. */
 import {readdirSync} from 'node:fs';
 import path from 'node:path';
 import {describe, expect, it} from 'vitest';
@@ -7,7 +7,7 @@ import {majors} from '../cluster/harness/trial.ts';
 import {incidents} from '../cluster/incidents/all.ts';
 import {situations} from '../support/builders/situations.ts';
 
-/** Situations that one major cannot get into. */
+/** Situations that cannot be recorded with both Helm versions. */
 const ofOneMajor: Readonly<Record<string, {readonly majors: readonly number[]; readonly why: string}>> = {
 	'apply-conflict': {majors: [4], why: 'Helm 3 has no server-side apply'},
 	'unattended-action': {
@@ -18,25 +18,25 @@ const ofOneMajor: Readonly<Record<string, {readonly majors: readonly number[]; r
 
 const known = new Set<string>([...situations, 'none']);
 
-describe('the incidents', () => {
-	it.each(situations)('hold %s, with each Helm that can get into it', situation => {
+describe('incident catalog', () => {
+	it.each(situations)('reproduces %s on every applicable Helm version', situation => {
 		const produced = new Set(
 			incidents.filter(incident => incident.situation === situation).flatMap(incident => incident.majors),
 		);
 		expect(majors.filter(major => produced.has(major))).toEqual(ofOneMajor[situation]?.majors ?? majors);
 	});
 
-	it('name no situation that the runbook does not have', () => {
+	it('refers only to known rules', () => {
 		expect(incidents.flatMap(({situation, row}) => [situation, row]).filter(row => !known.has(row))).toEqual([]);
 		expect(runbookRules.map(({id}) => id).filter(id => !known.has(id))).toEqual([]);
 	});
 
-	it('have names and stories of their own', () => {
+	it('has unique names and descriptions', () => {
 		expect(new Set(incidents.map(({name}) => name)).size).toBe(incidents.length);
 		expect(new Set(incidents.map(({story}) => story.join('\n'))).size).toBe(incidents.length);
 	});
 
-	it('hold what is easily got wrong besides', () => {
+	it('includes the known edge cases', () => {
 		expect(incidents.map(({name}) => name)).toEqual(
 			expect.arrayContaining([
 				'rollback-to-failed-fails',
@@ -51,7 +51,7 @@ describe('the incidents', () => {
 		);
 	});
 
-	it('are recorded, but for those whose recording would be megabytes', () => {
+	it('has a recording for every incident except the very large ones', () => {
 		const recorded = new Set(readdirSync(path.join(import.meta.dirname, '../../fixtures/scenarios')));
 		const missing = incidents
 			.filter(({bulky}) => !bulky)

@@ -1,7 +1,7 @@
 import type {AsyncTask} from '../../source/shared/progress.ts';
 import {drain} from './drain.ts';
 
-/** Runs a use case to its end and gives its value; a problem is thrown, since a test that does not expect one is wrong. */
+/** Runs a task to completion and returns its value. Throws if the task fails. */
 export const valueOf = async <T>(steps: AsyncTask<T>): Promise<T> => {
 	const result = await drain(steps);
 	if (!result.ok) {

@@ -1,4 +1,4 @@
-/** What is known around a release, in the whole verdict: which row comes first, what is never recommended, what is named as unknown. */
+/** How ownership, API discovery and permissions affect the order of findings and the recommendation. */
 import {describe, expect, it} from 'vitest';
 import {toKnown} from '../../source/shared/result.ts';
 import {triage} from '../../source/triage/evaluate.ts';
@@ -18,7 +18,7 @@ const cutRollback: readonly RecordInput[] = [
 
 const optionOf = ({options}: Finding, wanted: string) => options.find(({id}) => id === wanted);
 
-describe("an object that is another release's", () => {
+describe('resource owned by another release', () => {
 	const taken = (facts: Facts): Facts => ({
 		...facts,
 		ownership: toKnown([
@@ -26,7 +26,7 @@ describe("an object that is another release's", () => {
 		]),
 	});
 
-	it('comes before drift, which does not tell it a second time', () => {
+	it('reports the ownership conflict instead of drift', () => {
 		const facts = taken(
 			buildFacts(buildHistory({revision: 1, status: 'superseded'}, {revision: 2}), buildLive({2: ['foreign']})),
 		);
@@ -34,7 +34,7 @@ describe("an object that is another release's", () => {
 		expect(rowsOf(triage({...facts, ownership: {known: false, why: 'failed'}}))).toEqual(['drift']);
 	});
 
-	it('leaves drift of the other objects', () => {
+	it('still reports drift in other resources', () => {
 		expect(
 			rowsOf(
 				triage(
@@ -49,7 +49,7 @@ describe("an object that is another release's", () => {
 		).toEqual(['stolen-object', 'drift']);
 	});
 
-	it('keeps a rollback that would take it from being recommended, and says so', () => {
+	it('does not recommend a rollback that would take over the resource', () => {
 		const calm = triage(ownership([owned({kind: 'this-release'})], cutUpgrade));
 		expect(calm.findings[0]).toMatchObject({row: 'stale-upgrade-lock', recommended: 'rollback'});
 		const {findings, recommended} = triage(ownership([owned(other('yes'))], cutUpgrade));
@@ -64,7 +64,7 @@ describe("an object that is another release's", () => {
 		});
 	});
 
-	it('asks for a chart without it before an upgrade, and warns of an uninstall', () => {
+	it('requires removing the resource from the chart before an upgrade and warns about uninstalling', () => {
 		const {findings} = triage(
 			ownership(
 				[owned(other('yes'), {revisions: [1]})],
@@ -85,8 +85,8 @@ describe("an object that is another release's", () => {
 	});
 });
 
-describe('a kind that is gone', () => {
-	it('comes before the rollback that hangs on it, and no rollback is offered', () => {
+describe('removed API', () => {
+	it('reports the removed API instead of the stuck rollback and offers no rollback', () => {
 		const found = triage(discovered({gone: [gone([3, 1])]}, cutRollback));
 		expect(rowsOf(found)).toEqual(['removed-api']);
 		expect(found.findings[0]?.options.map(({id}) => id)).toEqual(['mark-failed', 'repair', 'upgrade']);
@@ -97,7 +97,7 @@ describe('a kind that is gone', () => {
 		expect(rowsOf(triage(discovered({}, cutRollback)))).toEqual(['pending-rollback']);
 	});
 
-	it('is passed over as a target, with the reason', () => {
+	it('skips rollback targets that use the removed API', () => {
 		const {target} = triage(
 			discovered({gone: [gone([2])]}, [
 				{revision: 1, status: 'superseded', manifest: '---\na: 1\n'},
@@ -113,13 +113,13 @@ describe('a kind that is gone', () => {
 		});
 	});
 
-	it('that nobody could look for is named as unknown, and the rollback stays what it was', () => {
+	it('reports only the pending rollback when API discovery fails', () => {
 		const found = triage({...discovered({}, cutRollback), apis: {known: false, why: 'failed'}});
 		expect(rowsOf(found)).toEqual(['pending-rollback']);
 		expect(found.unknown).toContainEqual({what: 'removed APIs in stored manifests: read failed', verb: null});
 	});
 
-	it('offers to map it, says how, and what nothing takes the place of', () => {
+	it('offers to migrate or remove the affected manifest documents', () => {
 		const effect = (facts: Facts): string => optionOf(triage(facts).findings[0]!, 'repair')?.effect ?? '';
 		expect(effect(discovered({gone: [gone([2])]}))).toContain(
 			'every shop.example.test/v1beta1 Widget is converted to shop.example.test/v1, with the fields that version requires',
@@ -139,8 +139,8 @@ describe('a kind that is gone', () => {
 	});
 });
 
-describe('what is not known', () => {
-	it('names the right, what is missing without it, and how far a rollback comes', () => {
+describe('missing permissions', () => {
+	it('lists each missing permission and its impact', () => {
 		const {unknown} = triage(rights(someRights));
 		expect(unknown).toContainEqual({what: 'why a resource is not ready: you cannot list pods', verb: 'list pods'});
 		expect(unknown).toContainEqual({
@@ -150,14 +150,14 @@ describe('what is not known', () => {
 		expect(unknown.map(({what}) => what).join('\n')).not.toMatch(/secrets|events/v);
 	});
 
-	it('prints the smallest Role', () => {
+	it('prints a minimal Role that grants them', () => {
 		const [found] = triage(rights(someRights)).findings;
 		expect(optionOf(found!, 'wait')?.needs).toContain(
 			'{"apiVersion":"rbac.authorization.k8s.io/v1","kind":"Role","metadata":{"name":"helm-release","namespace":"shop"},"rules":[{"apiGroups":[""],"resources":["pods"],"verbs":["list"]},{"apiGroups":[""],"resources":["pods/log"],"verbs":["get"]}]}',
 		);
 	});
 
-	it('names parts of the surroundings that may not be read', () => {
+	it('lists cluster checks that were forbidden or failed', () => {
 		const {unknown} = triage(
 			buildFacts(buildHistory({revision: 1}), {
 				clusterContext: toKnown({
@@ -175,18 +175,18 @@ describe('what is not known', () => {
 			what: 'whether required admission webhooks are available: read failed',
 			verb: null,
 		});
-		expect(unknown.map(({what}) => what)).not.toContain('whether a quota is used up: not looked at');
+		expect(unknown.map(({what}) => what)).not.toContain('whether a quota is exhausted: not checked');
 	});
 });
 
-describe('a name without records', () => {
-	it('is told by what is left of it', () => {
+describe('release without records', () => {
+	it('diagnoses the release from its leftover resources', () => {
 		expect(rowsOf(triage(left([marked('web')])))).toEqual(['history-hole']);
 		expect(rowsOf(triage(left([marked('web', {deletion: held}), marked('more')])))).toEqual(['uninstall-stuck']);
 		expect(rowsOf(triage(left([])))).toEqual([]);
 	});
 
-	it('is not told where nobody may look, and the right is named', () => {
+	it('reports the missing permission when leftover resources cannot be listed', () => {
 		const found = triage(
 			buildFacts(buildHistory(), {leftovers: {known: false, why: 'forbidden', verb: 'list ConfigMap'}}),
 		);
@@ -198,8 +198,8 @@ describe('a name without records', () => {
 	});
 });
 
-describe('a last revision that cannot be built', () => {
-	it('leaves nothing to go back to: Helm builds it for every rollback', () => {
+describe('latest revision that uses a removed API', () => {
+	it('finds no rollback target, because Helm builds the latest manifest for every rollback', () => {
 		const {target} = triage(discovered({gone: [gone([3, 1])]}, cutRollback));
 		expect(target).toEqual({
 			revision: null,
@@ -209,13 +209,13 @@ describe('a last revision that cannot be built', () => {
 	});
 });
 
-describe('mere circumstances', () => {
+describe('informational findings', () => {
 	const upgraded: readonly RecordInput[] = [
 		{revision: 1, status: 'superseded', config: {mode: 'blue'}},
 		{revision: 2, config: {mode: 'green'}},
 	];
 
-	it('leave nothing to explain by what an upgrade changed', () => {
+	it('omits upgrade changes unless there is a problem to explain', () => {
 		expect(rowsOf(triage(rights(someRights, upgraded)))).toEqual(['forbidden']);
 		expect(rowsOf(triage({...rights(someRights, upgraded), ownership: toKnown([owned(other('yes'))])}))).toEqual([
 			'stolen-object',

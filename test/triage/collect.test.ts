@@ -7,9 +7,9 @@ import {recordsOf, sinceCreated} from '../support/builders/recording.ts';
 import {buildSession, drain, type SessionInput} from '../support/builders/session.ts';
 
 const {signal} = new AbortController();
-/** Revision 1 is deployed, 2 was cut off. */
+/** Revision 1 is deployed and revision 2 was interrupted. */
 const locked = recordsOf('upgrade-killed-helm4');
-/** What the server's clock says so many seconds after the lock was taken. */
+/** Sets the server time to the given number of seconds after the pending record was created. */
 const later = (seconds: number): Pick<SessionInput, 'listing'> => ({
 	listing: {serverTime: sinceCreated(locked[1]!, seconds)},
 });
@@ -18,7 +18,7 @@ const runner = (find: HelmRunner['find']): HelmRunner => ({
 	running: async () => [],
 	// eslint-disable-next-line require-yield
 	async *run() {
-		throw new Error('Nothing is run here');
+		throw new Error('Unexpected Helm invocation');
 	},
 });
 
@@ -34,7 +34,7 @@ const triage = async (input: SessionInput) => {
 };
 
 describe('triageRelease', () => {
-	it("judges by the server's time, and commands for the Helm that is here", async () => {
+	it('uses the server time and builds commands for the installed Helm version', async () => {
 		const result = await triage({helm: runner(async () => ok(helm4))});
 		expect(result).toMatchObject({
 			ok: true,
@@ -52,14 +52,14 @@ describe('triageRelease', () => {
 		expect(await triage(later(60))).toMatchObject({value: {triage: {verdict: 'held', recommended: null}}});
 	});
 
-	it("takes the person's word for a dead client, and another threshold", async () => {
+	it('honors --client-dead and --stale-after', async () => {
 		expect(await triage({...later(60), clientDead: 'runner gone'})).toMatchObject({
 			value: {triage: {verdict: 'stale'}},
 		});
 		expect(await triage({staleAfter: 7200})).toMatchObject({value: {triage: {verdict: 'held'}}});
 	});
 
-	it('goes without Helm, and says so', async () => {
+	it('works without Helm and reports the version as unknown', async () => {
 		const result = await triage({helm: runner(async () => fail('helm-missing', 'There is no helm.'))});
 		expect(result).toMatchObject({
 			ok: true,
@@ -70,13 +70,13 @@ describe('triageRelease', () => {
 		);
 	});
 
-	it('gives no command for a folder', async () => {
+	it('omits the command for records read from a folder', async () => {
 		expect(await triage({backend: 'folder', driver: null})).toMatchObject({
 			value: {triage: {recommended: {id: 'rollback', command: null}}},
 		});
 	});
 
-	it('passes on that there is no such release', async () => {
+	it('returns not-found for an unknown release', async () => {
 		const {result} = await drain(
 			triageRelease(buildSession([]).session, {namespace: 'shop', name: 'web', live: true}, signal),
 		);

@@ -23,7 +23,7 @@ describe('triage', () => {
 		});
 	});
 
-	it('names what nobody read', () => {
+	it('lists the checks that did not run', () => {
 		expect(of(lock).unknown.map(({what}) => what)).toEqual([
 			'drift from the stored manifest: not checked',
 			'resource readiness and hook Jobs: not checked',
@@ -36,7 +36,7 @@ describe('triage', () => {
 		});
 	});
 
-	it('does not call a release of Helm 2 fine', () => {
+	it('reports Helm 2 records as not checked', () => {
 		const history = historyOf(
 			buildRecord({
 				revision: 1,
@@ -58,7 +58,7 @@ describe('triage', () => {
 		expect(found.unknown[0]?.what).toContain('the contents of Helm 2 records');
 	});
 
-	it('counts live objects where they were read, and says so where nothing is to be done', () => {
+	it('summarizes the readiness and drift of live resources', () => {
 		expect(of([{revision: 1}]).live).toBeNull();
 		const {findings, live} = of([{revision: 1}], buildLive({1: ['equal', 'equal']}));
 		expect({findings, live}).toEqual({findings: [], live: {objects: 2, ready: 2, differs: 0, folded: 0, added: 0}});
@@ -75,21 +75,21 @@ describe('triage', () => {
 		expect(formatLiveSummary({live: null})).toBeNull();
 	});
 
-	it('says which live objects it could not read, with the verb', () => {
+	it('lists unreadable resources with the required permission', () => {
 		expect(of([{revision: 1}], buildLive({1: ['equal', 'unknown']})).unknown).toContainEqual({
 			what: 'Deployment.apps/shop/web-1',
 			verb: 'get Deployment',
 		});
 	});
 
-	it('is the same for the same frozen facts', () => {
+	it('returns the same result for the same facts', () => {
 		const facts: Facts = buildFacts(buildHistory(...lock));
 		expect(triage(facts)).toEqual(triage(facts));
 	});
 });
 
-describe('the command', () => {
-	it('is exact for Helm 4', () => {
+describe('recommended command', () => {
+	it('uses Helm 4 flags for Helm 4', () => {
 		expect(of(lock).recommended).toMatchObject({
 			id: 'rollback',
 			revision: 1,
@@ -98,13 +98,13 @@ describe('the command', () => {
 		});
 	});
 
-	it('is exact for Helm 3, and portable where no Helm is known', () => {
+	it('uses portable flags for Helm 3 or an unknown version', () => {
 		const portable = 'helm rollback web 1 --kube-context=eu --namespace=shop --history-max=0 --wait --timeout=5m0s';
 		expect(of(lock, {helm: toKnown(helm3)}).recommended?.command).toBe(portable);
 		expect(of(lock, {helm: notRequested}).recommended?.command).toBe(portable);
 	});
 
-	it('carries what else chooses the cluster, quoted', () => {
+	it('includes shell-quoted connection flags', () => {
 		expect(
 			of(lock, {target: {context: 'eu prod', namespace: 'shop', flags: ['--kubeconfig=/home/me/my config']}})
 				.recommended?.command,
@@ -113,7 +113,7 @@ describe('the command', () => {
 		);
 	});
 
-	it('is none for records in a file, and says what is missing', () => {
+	it('asks for cluster access when the records come from a file', () => {
 		const {recommended} = of(lock, {target: null});
 		expect(recommended).toMatchObject({id: 'rollback', command: null});
 		expect(recommended?.needs).toBe(
@@ -121,7 +121,7 @@ describe('the command', () => {
 		);
 	});
 
-	it('is none for a name that Helm would not take', () => {
+	it('omits the command for an invalid release name', () => {
 		const {recommended} = of([
 			{revision: 1, name: 'x;rm'},
 			{revision: 2, name: 'x;rm', status: 'pending-upgrade'},
@@ -131,8 +131,8 @@ describe('the command', () => {
 	});
 });
 
-describe('the first finding', () => {
-	it('is the unreadable newest record, not what Helm takes for the last because of it', () => {
+describe('order of findings', () => {
+	it('reports a corrupt latest record without its symptoms', () => {
 		const found = of([
 			{revision: 1, status: 'superseded'},
 			{revision: 2, payload: ''},
@@ -141,7 +141,7 @@ describe('the first finding', () => {
 		expect(found.recommended?.id).toBe('set-aside');
 	});
 
-	it('is the unreadable record above a lock, and no rollback is offered that would end on it', () => {
+	it('ranks a corrupt record before an older lock and requires its removal before a rollback', () => {
 		const found = of([...lock, {revision: 3, payload: ''}]);
 		expect(rowsOf(found)).toEqual(['corrupt-record', 'stale-upgrade-lock']);
 		expect(found.findings[1]?.options.find(({id}) => id === 'rollback')).toMatchObject({
@@ -150,13 +150,13 @@ describe('the first finding', () => {
 		});
 	});
 
-	it('is what runs now, before anything else that is wrong', () => {
+	it('ranks a running operation first', () => {
 		const found = of([{revision: 1}, {revision: 2}, {revision: 3, status: 'pending-upgrade'}], {now: 60});
 		expect(rowsOf(found)).toEqual(['operation-in-progress', 'ledger-mismatch']);
 		expect(found).toMatchObject({verdict: 'held', recommended: null});
 	});
 
-	it('is a contradiction, not its symptom that nothing is deployed', () => {
+	it('reports a label mismatch instead of the resulting lack of a deployed revision', () => {
 		expect(
 			rowsOf(
 				of([
@@ -172,24 +172,24 @@ describe('the first finding', () => {
 		[[{revision: 1, status: 'uninstalled'}], ['uninstalled-kept']],
 		[[{revision: 1, status: 'pending-install'}], ['first-install-stuck']],
 		[[{revision: 1, status: 'failed', description: refused}], ['no-deployed-release']],
-	] as const)('stands without the symptom no-deployed-release: %j', (inputs, expected) => {
+	] as const)('reports no-deployed-release only without a more specific cause: %j', (inputs, expected) => {
 		expect(rowsOf(of(inputs))).toEqual(expected);
 	});
 
-	it('is grave before light', () => {
+	it('sorts findings by severity', () => {
 		expect(
 			rowsOf(of([{revision: 1, payload: ''}, {revision: 3}, {revision: 4, status: 'pending-upgrade'}])),
 		).toEqual(['stale-upgrade-lock', 'corrupt-record', 'history-hole']);
 	});
 });
 
-describe('a record that is elsewhere', () => {
+describe('record copied from another namespace', () => {
 	const found = of([
 		{revision: 1},
 		{revision: 2, status: 'pending-upgrade', objectNamespace: 'shop', namespace: 'origin'},
 	]);
 
-	it('comes first and takes every Helm action away', () => {
+	it('ranks the copied record first and offers no Helm actions', () => {
 		expect(rowsOf(found)[0]).toBe('history-hole');
 		expect(
 			found.findings
@@ -200,10 +200,10 @@ describe('a record that is elsewhere', () => {
 	});
 });
 
-describe('a release with an owner', () => {
+describe('release managed by another tool', () => {
 	const found = of(lock, {owners: [{tool: 'flux', mark: 'written by helm-controller', where: 'record 2'}]});
 
-	it('is told to be paused first, and nothing is recommended', () => {
+	it('asks to pause Flux first and recommends nothing', () => {
 		expect(found.recommended).toBeNull();
 		expect(found.findings[0]?.recommended).toBeNull();
 		expect(found.findings[0]?.evidence).toContainEqual({
@@ -218,7 +218,7 @@ describe('a release with an owner', () => {
 		expect(found.findings[0]?.avoid[0]).toContain('Do not act until Flux is paused');
 	});
 
-	it('still waits for what runs', () => {
+	it('offers to wait for a running operation without pausing the tool', () => {
 		const waiting = of(lock, {now: 60, owners: [{tool: 'terraform', mark: 'm', where: 'w'}]});
 		expect(waiting.findings[0]?.options[0]).toMatchObject({
 			id: 'wait',
@@ -227,10 +227,10 @@ describe('a release with an owner', () => {
 	});
 });
 
-describe('an install that was cut off', () => {
+describe('interrupted install', () => {
 	const claim = 'apiVersion: v1\nkind: PersistentVolumeClaim\nmetadata:\n  name: data\n';
 
-	it('offers an uninstall only where the manifest holds nothing precious', () => {
+	it('offers an uninstall only when it cannot lose data', () => {
 		const ids = (manifest: string): readonly string[] =>
 			of([{revision: 1, status: 'pending-install', manifest}]).findings[0]!.options.map(({id}) => id);
 		expect(ids('kind: ConfigMap\n')).toContain('uninstall');
@@ -242,8 +242,8 @@ describe('an install that was cut off', () => {
 	});
 });
 
-describe('an uninstall that broke off', () => {
-	it('offers to skip the hook that has no end', () => {
+describe('interrupted uninstall', () => {
+	it('offers --no-hooks when a pre-delete hook is stuck', () => {
 		const {findings} = of([
 			{
 				revision: 1,
@@ -259,8 +259,8 @@ describe('an uninstall that broke off', () => {
 	});
 });
 
-describe('hooks of a rollback', () => {
-	it('do not count where they came with the record of the target', () => {
+describe('rollback hooks', () => {
+	it('ignores hook runs copied from the target revision', () => {
 		const hooks = [
 			{name: 'check', events: ['pre-rollback'], phase: 'Succeeded', startedAt: at(1), completedAt: at(2)},
 		];

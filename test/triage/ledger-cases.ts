@@ -1,4 +1,4 @@
-/** Facts for the rows that records, sizes, writers or a log decide. */
+/** Test cases for rules based on release records, field managers and logs. */
 import {expect} from 'vitest';
 import type {SameNameRelease} from '../../source/session/find-release.ts';
 import {toKnown} from '../../source/shared/result.ts';
@@ -22,7 +22,7 @@ const healthy: readonly [string, Facts] = [
 	of([{revision: 1, status: 'superseded'}, {revision: 2}]),
 ];
 
-/** Text that packs to nearly its own length again: three quarters of it as bytes, in base64. */
+/** Returns text that is about the same length after gzip and base64 encoding. */
 const noise = (length: number): string => {
 	const letters = 'ABCDEFGHIJKLMNOPQRSTUVWXYZabcdefghijklmnopqrstuvwxyz0123456789+-';
 	let state = 7;
@@ -59,7 +59,7 @@ const twice: readonly RecordInput[] = [
 	{revision: 3, status: 'failed', description: ranOut},
 ];
 
-/** A live object that `helm` applied, and patched so many seconds later. */
+/** Returns a resource that Helm applied server-side and patched after the given delay. */
 const patched = (later: number): Pick<Facts, 'drift' | 'health'> => {
 	const write = (operation: string, time: number) => ({manager: 'helm', operation, time: at(time)});
 	return liveOf(2, [
@@ -91,9 +91,9 @@ export const ledgerCases: Readonly<Record<string, Case>> = {
 					title: 'Revision 2 uses 92 % of the release record size limit.',
 				},
 			],
-			['one at 75 %', of([sized(1, 790_000)]), {severity: 'info', recommended: null}],
+			['a record at 75 % of the limit', of([sized(1, 790_000)]), {severity: 'info', recommended: null}],
 			[
-				'a log that says so',
+				'a size error in the log',
 				of([{revision: 1}], buildLog(tooLarge)),
 				{
 					severity: 'warning',
@@ -103,19 +103,19 @@ export const ledgerCases: Readonly<Record<string, Case>> = {
 				},
 			],
 			[
-				'a log that says so, above a large record',
+				'a size error in the log and a large record',
 				of([sized(1, 800_000)], buildLog(tooLarge)),
 				{confidence: 'certain'},
 			],
 			[
-				'a log, where nothing was ever recorded',
+				'a size error in the log without any records',
 				none(buildLog(tooLarge)),
 				{confidence: 'likely', recommended: 'upgrade'},
 			],
 		],
 		quiet: [
 			healthy,
-			['one at 60 %', of([sized(1, 630_000)])],
+			['a record at 60 % of the limit', of([sized(1, 630_000)])],
 			['a log about another release', of([{revision: 1}], buildLog(tooLarge.replace('v1.web', 'v1.other')))],
 		],
 	},
@@ -131,14 +131,10 @@ export const ledgerCases: Readonly<Record<string, Case>> = {
 					title: expect.stringMatching(/^This release has 25 revisions totaling .+\.$/v) as string,
 				},
 			],
-			['a few more than Helm keeps', of(many(12)), {severity: 'info', recommended: null}],
+			['12 revisions', of(many(12)), {severity: 'info', recommended: null}],
+			['a long history of failed revisions', of(many(25, 'failed')), {severity: 'warning', recommended: null}],
 			[
-				'failures on top of what could be gone back to',
-				of(many(25, 'failed')),
-				{severity: 'warning', recommended: null},
-			],
-			[
-				'a log of a list that takes too long',
+				'a helm list timeout in the log',
 				of(
 					many(3),
 					buildLog(
@@ -153,7 +149,7 @@ export const ledgerCases: Readonly<Record<string, Case>> = {
 	'name-in-use': {
 		fires: [
 			[
-				'a log above a deployed one',
+				'a name conflict with a deployed release',
 				of([{revision: 1}], buildLog(inUse)),
 				{
 					severity: 'warning',
@@ -163,33 +159,41 @@ export const ledgerCases: Readonly<Record<string, Case>> = {
 				},
 			],
 			[
-				'above one that was uninstalled',
+				'a name conflict with an uninstalled release',
 				of([{revision: 1, status: 'uninstalled'}], buildLog(inUse)),
 				{recommended: 'upgrade'},
 			],
 			[
-				'above one that was uninstalled after ten',
+				'a name conflict with a release uninstalled at revision 12',
 				of([{revision: 12, status: 'uninstalled'}], buildLog(inUse)),
 				{recommended: null},
 			],
-			['above a lock', of([{revision: 1, status: 'pending-install'}], buildLog(inUse)), {recommended: null}],
-			['where no record holds the name', none(buildLog(inUse)), {confidence: 'cannot-tell', recommended: null}],
 			[
-				'where another namespace holds it',
+				'a name conflict with a pending install',
+				of([{revision: 1, status: 'pending-install'}], buildLog(inUse)),
+				{recommended: null},
+			],
+			[
+				'a name conflict without any records',
+				none(buildLog(inUse)),
+				{confidence: 'cannot-tell', recommended: null},
+			],
+			[
+				'a name that exists only in another namespace',
 				none({...buildLog(inUse), elsewhere: toKnown([elsewhere])}),
 				{confidence: 'cannot-tell', recommended: null},
 			],
 		],
 		quiet: [
 			healthy,
-			['the same records without a log', of([{revision: 1}])],
-			['a log that says something else', of([{revision: 1}], buildLog(tooLarge))],
+			['a deployed release without a log', of([{revision: 1}])],
+			['an unrelated error in the log', of([{revision: 1}], buildLog(tooLarge))],
 		],
 	},
 	'wrong-rollback-target': {
 		fires: [
 			[
-				'two failures in a row, the newest not ready',
+				'two failed upgrades with unready resources',
 				of(twice, buildLive({3: ['equal failed'], 1: ['differs']})),
 				{
 					severity: 'warning',
@@ -199,18 +203,18 @@ export const ledgerCases: Readonly<Record<string, Case>> = {
 				},
 			],
 			[
-				'the same, and what was there before serves',
+				'two failed upgrades while the last good revision is still live',
 				of(twice, buildLive({3: ['differs'], 1: ['equal']})),
 				{confidence: 'likely', recommended: 'upgrade'},
 			],
 			[
-				'the same, and all of it ready by now',
+				'two failed upgrades whose resources became ready',
 				of(twice, buildLive({3: ['equal'], 1: ['differs']})),
 				{confidence: 'likely', recommended: null},
 			],
-			['the same, and nobody looked', of(twice), {confidence: 'cannot-tell', recommended: null}],
+			['two failed upgrades with unchecked resources', of(twice), {confidence: 'cannot-tell', recommended: null}],
 			[
-				'a hook that ran before',
+				'two failed upgrades after a pre-upgrade hook ran',
 				of(
 					[
 						{revision: 1},
@@ -226,12 +230,12 @@ export const ledgerCases: Readonly<Record<string, Case>> = {
 				{recommended: null},
 			],
 			[
-				'a failure above one that was cut off',
+				'a failed revision after an interrupted upgrade',
 				of([{revision: 1}, {revision: 2, status: 'pending-upgrade'}, {revision: 3, status: 'failed'}]),
 				{title: 'Revision 3 failed, and a plain rollback would pick revision 2, which did not complete.'},
 			],
 			[
-				'a rollback that pruned where it went',
+				'a rollback that pruned its target',
 				of([
 					{revision: 8, status: 'superseded'},
 					{revision: 9, status: 'superseded'},
@@ -245,33 +249,33 @@ export const ledgerCases: Readonly<Record<string, Case>> = {
 				},
 			],
 			[
-				'a log that says that a revision is not there',
+				'a missing revision error in the log',
 				of([{revision: 7, status: 'superseded'}, {revision: 8}], buildLog('Error: release has no 2 version')),
 				{confidence: 'certain', recommended: null, title: 'Rollback failed: revision 2 does not exist.'},
 			],
 			[
-				'the same under a failure',
+				'a missing revision error after a failed upgrade',
 				of([{revision: 7}, {revision: 8, status: 'failed'}], buildLog('Error: release has no 2 version')),
 				{recommended: 'rollback'},
 			],
 			[
-				'a log that the records contradict',
+				'a missing revision error for a revision that exists',
 				of([{revision: 2, status: 'superseded'}, {revision: 3}], buildLog('Error: release has no 2 version')),
 				{confidence: 'cannot-tell', recommended: null},
 			],
 		],
 		quiet: [
 			healthy,
-			['one failure above a good one', of([{revision: 1}, {revision: 2, status: 'failed'}])],
+			['a single failed upgrade', of([{revision: 1}, {revision: 2, status: 'failed'}])],
 			[
-				'two failures and nothing that completed',
+				'two failures without a successful revision',
 				of([
 					{revision: 1, status: 'failed'},
 					{revision: 2, status: 'failed'},
 				]),
 			],
 			[
-				'a rollback whose target is there',
+				'a rollback whose target still exists',
 				of([
 					{revision: 1, status: 'superseded'},
 					{revision: 2, status: 'superseded'},
@@ -279,7 +283,7 @@ export const ledgerCases: Readonly<Record<string, Case>> = {
 				]),
 			],
 			[
-				'a good one above failures',
+				'a successful upgrade after two failures',
 				of([
 					{revision: 1, status: 'superseded'},
 					{revision: 2, status: 'failed'},
@@ -292,7 +296,7 @@ export const ledgerCases: Readonly<Record<string, Case>> = {
 	'mixed-writers': {
 		fires: [
 			[
-				'an owner of a healthy release',
+				'a healthy release managed by Flux',
 				of([{revision: 1}], {owners: [{tool: 'flux', mark: 'helm.toolkit.fluxcd.io/name', where: 'record 1'}]}),
 				{
 					severity: 'warning',
@@ -302,7 +306,7 @@ export const ledgerCases: Readonly<Record<string, Case>> = {
 				},
 			],
 			[
-				'flags that clash',
+				'conflicting flags in the revision description',
 				of([{revision: 1}, {revision: 2, status: 'failed', description: clash}]),
 				{
 					severity: 'warning',
@@ -311,7 +315,7 @@ export const ledgerCases: Readonly<Record<string, Case>> = {
 				},
 			],
 			[
-				'flags that clash, in a log alone',
+				'conflicting flags in the log',
 				of(
 					[{revision: 1}],
 					buildLog(
@@ -321,7 +325,7 @@ export const ledgerCases: Readonly<Record<string, Case>> = {
 				{confidence: 'likely', recommended: 'upgrade'},
 			],
 			[
-				'an object that somebody else changed meanwhile',
+				'a concurrent modification error',
 				of(
 					[{revision: 1}],
 					buildLog(
@@ -331,7 +335,7 @@ export const ledgerCases: Readonly<Record<string, Case>> = {
 				{title: 'Upgrade failed: a resource was modified concurrently.'},
 			],
 			[
-				'two programs, minutes apart',
+				'two clients that wrote minutes apart',
 				of([
 					{revision: 1, status: 'superseded', ...writtenBy('Helm', 0)},
 					{revision: 2, ...writtenBy('helm-controller', 120)},
@@ -342,12 +346,12 @@ export const ledgerCases: Readonly<Record<string, Case>> = {
 				},
 			],
 			[
-				'Helm 3 over a record of Helm 4',
+				'a Helm 3 revision after a Helm 4 revision',
 				of([{revision: 1, status: 'superseded', applyMethod: 'ssa'}, {revision: 2}]),
 				{confidence: 'certain', title: 'Helm 3 wrote revision 2 of a release previously applied by Helm 4.'},
 			],
 			[
-				'Helm 3 over objects of Helm 4',
+				'Helm 3 patching resources that Helm 4 applied',
 				of([{revision: 1, status: 'superseded'}, {revision: 2}], patched(60)),
 				{confidence: 'likely', title: 'Helm 3 wrote revision 2 of a release previously applied by Helm 4.'},
 			],
@@ -355,31 +359,31 @@ export const ledgerCases: Readonly<Record<string, Case>> = {
 		quiet: [
 			healthy,
 			[
-				'an owner of a release that failed, which every finding names',
+				'a failed Flux release, whose other findings already name Flux',
 				of([{revision: 1}, {revision: 2, status: 'failed'}], {
 					owners: [{tool: 'flux', mark: 'x', where: 'record 1'}],
 				}),
 			],
 			[
-				'two programs, days apart',
+				'two clients that wrote days apart',
 				of([
 					{revision: 1, status: 'superseded', ...writtenBy('Helm', 0)},
 					{revision: 2, ...writtenBy('helm-controller', 200_000)},
 				]),
 			],
 			[
-				'Helm 4 over Helm 3',
+				'a Helm 4 revision after a Helm 3 revision',
 				of([
 					{revision: 1, status: 'superseded'},
 					{revision: 2, applyMethod: 'csa'},
 				]),
 			],
 			[
-				'objects that were patched first and applied then',
+				'resources that moved from patches to server-side apply',
 				of([{revision: 1, status: 'superseded'}, {revision: 2}], patched(-60)),
 			],
 			[
-				'a hand on a record',
+				'a manually edited record',
 				of([
 					{revision: 1, status: 'superseded'},
 					{revision: 2, ...writtenBy('kubectl-edit', 60)},

@@ -1,4 +1,4 @@
-/** Facts for the rows that are about what stands around a release: whose its objects are, what the API server serves, what the cluster refuses, what is left. */
+/** Test cases for rules based on resource ownership, API discovery, admission and leftover resources. */
 import type {Permission} from '../../source/kubernetes/types.ts';
 import type {RemovedApi, StoredApis} from '../../source/manifest/removed-apis.ts';
 import type {SameNameRelease} from '../../source/session/find-release.ts';
@@ -23,7 +23,7 @@ type Case = {
 
 const twoRevisions: readonly RecordInput[] = [{revision: 1, status: 'superseded'}, {revision: 2}];
 
-/** An object that both revisions store. */
+/** Returns a resource that is in both revisions. */
 export const owned = (owner: ObjectOwner, more: Partial<OwnedObject> = {}): OwnedObject => ({
 	address: 'ConfigMap/shop/web-config',
 	apiVersion: 'v1',
@@ -39,17 +39,16 @@ export const owned = (owner: ObjectOwner, more: Partial<OwnedObject> = {}): Owne
 
 type Listed = Extract<ObjectOwner, {readonly kind: 'other-release'}>['lists'];
 
-/** The marks of another release, with what its newest record says. */
+/** `lists` is whether the other release's latest revision includes the resource. */
 export const other = (lists: Listed): ObjectOwner => ({kind: 'other-release', namespace: 'shop', name: 'other', lists});
 
 type More = Parameters<typeof buildFacts>[1];
 type Inputs = readonly RecordInput[];
 
-/** Facts where whose the objects are was read. */
 export const ownership = (objects: readonly OwnedObject[], inputs: Inputs = twoRevisions, more: More = {}): Facts =>
 	buildFacts(buildHistory(...inputs), {ownership: toKnown(objects), ...more});
 
-/** A kind that is gone: a definition that dropped a version. */
+/** Defaults to a version that was dropped from a CRD. */
 export const gone = (revisions: readonly number[], more: Partial<RemovedApi> = {}): RemovedApi => ({
 	apiVersion: 'shop.example.test/v1beta1',
 	kind: 'Widget',
@@ -60,7 +59,6 @@ export const gone = (revisions: readonly number[], more: Partial<RemovedApi> = {
 	...more,
 });
 
-/** Facts where discovery was asked. */
 export const discovered = (apis: Partial<StoredApis>, inputs: Inputs = twoRevisions, more: More = {}): Facts =>
 	buildFacts(buildHistory(...inputs), {apis: toKnown({gone: [], unavailableGroups: [], ...apis}), ...more});
 
@@ -80,7 +78,7 @@ const cutRollback: readonly RecordInput[] = [
 
 export const held: PendingDeletion = {since: '2026-11-30T02:00:00Z', finalizers: ['example.test/guard']};
 
-/** Facts where the surroundings were read, all of them calm but for what is given. */
+/** Returns facts for a cluster that is healthy apart from the overrides. */
 export const around = (parts: Partial<ClusterContext>, inputs: readonly RecordInput[] = twoRevisions): Facts =>
 	buildFacts(buildHistory(...inputs), {
 		clusterContext: toKnown({
@@ -128,7 +126,6 @@ const failedByQuota: readonly RecordInput[] = [
 	},
 ];
 
-/** An object with the release's marks, of which no record is left. */
 export const marked = (name: string, more: Partial<ReleaseAnnotatedResource> = {}): ReleaseAnnotatedResource => ({
 	address: `ConfigMap/shop/${name}`,
 	apiVersion: 'v1',
@@ -140,16 +137,16 @@ export const marked = (name: string, more: Partial<ReleaseAnnotatedResource> = {
 	...more,
 });
 
-/** Facts about a name without any record. */
+/** Returns facts for a release without records. */
 export const left = (objects: readonly ReleaseAnnotatedResource[] | null): Facts =>
 	buildFacts(buildHistory(), objects === null ? {} : {leftovers: toKnown(objects)});
 
-/** The rows that are about surroundings alone. */
+/** Cases for rules that need live cluster state. */
 export const liveCases: Readonly<Record<string, Case>> = {
 	'stolen-object': {
 		fires: [
 			[
-				'an object that another release lists too',
+				'a resource that another release also includes',
 				ownership([owned(other('yes'))]),
 				{
 					severity: 'critical',
@@ -159,17 +156,17 @@ export const liveCases: Readonly<Record<string, Case>> = {
 				},
 			],
 			[
-				'one that the other release has given up',
+				'a resource that the other release no longer includes',
 				ownership([owned(other('no'))]),
 				{confidence: 'certain', recommended: 'repair'},
 			],
 			[
-				'one with the marks of a release that has no record',
+				'a resource owned by a release without records',
 				ownership([owned(other('no-release'))]),
 				{confidence: 'likely', recommended: 'repair'},
 			],
 			[
-				'another release whose records nobody may read',
+				'a resource owned by a release with unreadable records',
 				ownership([owned(other('unknown'))]),
 				{
 					confidence: 'cannot-tell',
@@ -179,7 +176,7 @@ export const liveCases: Readonly<Record<string, Case>> = {
 				},
 			],
 			[
-				'one that another object owns',
+				'a resource owned by a controller',
 				ownership([owned({kind: 'controller', by: 'Operator/main', reference: true})]),
 				{
 					confidence: 'certain',
@@ -187,12 +184,12 @@ export const liveCases: Readonly<Record<string, Case>> = {
 				},
 			],
 			[
-				'one that is kept both live and stored: nothing to do at once',
+				'a shared resource protected by the keep policy',
 				ownership([owned(other('yes'), {keep: {stored: true, live: true}})]),
 				{severity: 'warning', recommended: null},
 			],
 			[
-				'several of them',
+				'several resources owned by another release',
 				ownership(
 					[owned(other('yes')), owned(other('yes'), {name: 'web-more', address: 'ConfigMap/shop/web-more'})],
 					twoRevisions,
@@ -202,34 +199,31 @@ export const liveCases: Readonly<Record<string, Case>> = {
 			],
 		],
 		quiet: [
-			["objects that are this release's", ownership([owned({kind: 'this-release'})])],
+			['resources owned by this release', ownership([owned({kind: 'this-release'})])],
 			[
-				'an object without marks, one that is gone and one that may not be read',
+				'unowned, missing and unreadable resources',
 				ownership([
 					owned({kind: 'nobody'}),
 					owned({kind: 'absent'}),
 					owned({kind: 'unknown', verb: 'get ConfigMap'}),
 				]),
 			],
+			['resources applied by Argo CD', ownership([owned({kind: 'controller', by: 'Argo CD', reference: false})])],
+			['a resource that only an older revision includes', ownership([owned(other('yes'), {revisions: [1]})])],
 			[
-				'objects that a tool applies: it owns the release, not one object',
-				ownership([owned({kind: 'controller', by: 'Argo CD', reference: false})]),
-			],
-			['an object that only an older revision lists', ownership([owned(other('yes'), {revisions: [1]})])],
-			[
-				'a release that was uninstalled and given up',
+				'an uninstalled release',
 				ownership(
 					[owned(other('yes'), {revisions: [1]})],
 					[{revision: 1, status: 'uninstalled', description: 'Uninstallation complete'}],
 				),
 			],
-			['a release whose live objects nobody read', buildFacts(buildHistory(...twoRevisions))],
+			['unchecked live resources', buildFacts(buildHistory(...twoRevisions))],
 		],
 	},
 	'removed-api': {
 		fires: [
 			[
-				'a deployed revision that names a kind which is gone',
+				'a deployed revision that uses a removed API',
 				discovered({gone: [gone([2])]}),
 				{
 					severity: 'critical',
@@ -239,7 +233,7 @@ export const liveCases: Readonly<Record<string, Case>> = {
 				},
 			],
 			[
-				'a rollback that hangs on one, with a deployed revision that can be built',
+				'a stuck rollback when the deployed revision is unaffected',
 				discovered({gone: [gone([3, 1])]}, cutRollback),
 				{
 					severity: 'critical',
@@ -248,22 +242,22 @@ export const liveCases: Readonly<Record<string, Case>> = {
 				},
 			],
 			[
-				'the same, and the deployed revision names it too',
+				'a stuck rollback when the deployed revision is also affected',
 				discovered({gone: [gone([3, 2, 1])]}, cutRollback),
 				{recommended: 'repair'},
 			],
 			[
-				'the same from a dump that cannot tell whether the client lives',
+				'a stuck rollback in a dump with an unknown lock age',
 				discovered({gone: [gone([3, 1])]}, cutRollback, {now: 60, nowIsFloor: true, target: null}),
 				{recommended: null, confidence: 'likely'},
 			],
 			[
-				'a kind without a successor',
+				'a removed API without a replacement',
 				discovered({gone: [gone([2], {successor: null, live: null})]}),
 				{recommended: 'repair'},
 			],
 			[
-				'a revision to go back to that names one, under a healthy one',
+				'a rollback target that uses a removed API',
 				discovered({gone: [gone([1])]}, [
 					{revision: 1, status: 'superseded', manifest: '---\nold: 1\n'},
 					{revision: 2},
@@ -275,30 +269,30 @@ export const liveCases: Readonly<Record<string, Case>> = {
 				},
 			],
 			[
-				'a release that was uninstalled: nothing hangs on it but the way back',
+				'an uninstalled release that used a removed API',
 				discovered({gone: [gone([1])]}, [
 					{revision: 1, status: 'uninstalled', description: 'Uninstallation complete'},
 				]),
 				{severity: 'info', recommended: null},
 			],
 			[
-				'an API group that does not answer',
+				'an unavailable API group',
 				discovered({unavailableGroups: ['metrics.example.test/v1']}),
 				{severity: 'info', confidence: 'cannot-tell', recommended: null},
 			],
 		],
 		quiet: [
 			['a release whose kinds are all served', discovered({})],
-			['a release where nobody asked', buildFacts(buildHistory(...twoRevisions))],
+			['a release without discovery data', buildFacts(buildHistory(...twoRevisions))],
 			[
-				'a kind that only revisions of long ago name',
+				'a removed API that only old revisions use',
 				discovered({gone: [gone([1])]}, [
 					{revision: 1, status: 'superseded'},
 					{revision: 2, status: 'superseded', manifest: '---\nnew: 2\n'},
 					{revision: 3},
 				]),
 			],
-			['a rollback that is under way', discovered({gone: [gone([3, 1])]}, cutRollback, {now: 60})],
+			['a rollback in progress', discovered({gone: [gone([3, 1])]}, cutRollback, {now: 60})],
 		],
 	},
 };
@@ -310,7 +304,6 @@ const right = (
 	needed: Permission['needed'] = 'triage',
 ): Permission => ({verb, resource, namespace: 'shop', allowed, needed, without: 'why a resource is not ready'});
 
-/** Facts where the person's rights were asked. */
 export const rights = (list: readonly Permission[], inputs: readonly RecordInput[] = twoRevisions): Facts =>
 	buildFacts(buildHistory(...inputs), {permissions: toKnown(list)});
 
@@ -327,7 +320,7 @@ const failedByRights: readonly RecordInput[] = [
 const refused =
 	'Error: INSTALLATION FAILED: unable to continue with install: ConfigMap "taken" in namespace "shop" exists and cannot be imported into the current release: invalid ownership metadata; label validation error: missing key "app.kubernetes.io/managed-by": must be set to "Helm"; annotation validation error: missing key "meta.helm.sh/release-name": must be set to "web"; annotation validation error: missing key "meta.helm.sh/release-namespace": must be set to "shop"\n';
 
-/** A log in which an object was in the way, and whose it is live; null where nobody looked. */
+/** Returns facts with an ownership error in the log. A null owner means that ownership was not checked. */
 export const inTheWay = (owner: ObjectOwner | null): Facts =>
 	buildFacts(buildHistory({revision: 1}), {
 		...buildLog(refused),
@@ -336,7 +329,7 @@ export const inTheWay = (owner: ObjectOwner | null): Facts =>
 		}),
 	});
 
-/** What a person may not read and may not write, and what nobody said. */
+/** A mix of denied, allowed and unknown permissions. */
 export const someRights: readonly Permission[] = [
 	right('list', 'pods', false),
 	right('get', 'pods/log', false),
@@ -345,7 +338,7 @@ export const someRights: readonly Permission[] = [
 	right('list', 'events', null),
 ];
 
-/** A workload that its controller gives pods, and why it may not; the last revision failed or not. */
+/** Returns facts for a Deployment whose pods are rejected with the given message. */
 export const withoutPods = (words: string, last: RecordInput): Facts => {
 	const object = buildObject('equal progressing', 0);
 	const reason = `0 of 2 replicas are updated; pods cannot be created: FailedCreate: ${words}`;
@@ -355,11 +348,9 @@ export const withoutPods = (words: string, last: RecordInput): Facts => {
 	);
 };
 
-/** What a quota says to a controller. */
 export const noRoom =
 	'pods "web-1" is forbidden: exceeded quota: small, requested: pods=1, used: pods=2, limited: pods=2';
 
-/** A wait that ran out for it. */
 export const waitedInVain: RecordInput = {
 	revision: 2,
 	status: 'failed',
@@ -367,12 +358,12 @@ export const waitedInVain: RecordInput = {
 		'Upgrade "web" failed: resource Deployment/shop/web-0 not ready. status: InProgress, message: Updated: 0/2',
 };
 
-/** Further facts for rows that records alone make fire too. */
+/** Live-state cases for rules that can also match on records alone. */
 export const liveFires: Readonly<Record<string, Case>> = {
 	'cluster-blocks': {
 		fires: [
 			[
-				'a namespace that is being deleted, though all is deployed',
+				'a deployed release in a terminating namespace',
 				around(goingNamespace),
 				{
 					severity: 'warning',
@@ -382,7 +373,7 @@ export const liveFires: Readonly<Record<string, Case>> = {
 				},
 			],
 			[
-				'a webhook that nobody answers for',
+				'an unavailable webhook',
 				around(silentWebhook),
 				{
 					severity: 'warning',
@@ -391,22 +382,22 @@ export const liveFires: Readonly<Record<string, Case>> = {
 				},
 			],
 			[
-				'the same beside a lock, where it is no more than a word',
+				'an unavailable webhook during a pending upgrade',
 				around(silentWebhook, [{revision: 1}, {revision: 2, status: 'pending-upgrade'}]),
 				{severity: 'info'},
 			],
 			[
-				'a quota without room',
+				'an exhausted quota',
 				around(fullQuota),
 				{severity: 'info', recommended: null, title: 'ResourceQuota small is exhausted for configmaps.'},
 			],
 			[
-				'an upgrade that a quota refused, which has no room yet',
+				'an upgrade rejected by a quota that is still exhausted',
 				around(fullQuota, failedByQuota),
 				{severity: 'warning', recommended: 'upgrade'},
 			],
 			[
-				'a wait that ran out because a quota lets no pod in',
+				'a timeout caused by a pod quota',
 				withoutPods(noRoom, waitedInVain),
 				{
 					severity: 'warning',
@@ -416,7 +407,7 @@ export const liveFires: Readonly<Record<string, Case>> = {
 				},
 			],
 			[
-				'a release that Helm calls deployed, whose pods the pod security lets not in',
+				'a deployed release whose pods violate PodSecurity',
 				withoutPods('pods "web-1" is forbidden: violates PodSecurity "restricted:latest": privileged', {
 					revision: 2,
 				}),
@@ -424,16 +415,16 @@ export const liveFires: Readonly<Record<string, Case>> = {
 			],
 		],
 		quiet: [
-			['calm surroundings', around({})],
+			['a healthy cluster', around({})],
 			[
-				'pods that are refused for what they ask for themselves',
+				'pods rejected for a missing ServiceAccount',
 				withoutPods(
 					'pods "web-1" is forbidden: error looking up service account shop/web: serviceaccount "web" not found',
 					waitedInVain,
 				),
 			],
 			[
-				'surroundings that nobody may read',
+				'unreadable namespaces, quotas and webhooks',
 				around({
 					namespace: {known: false, why: 'forbidden', verb: 'get namespaces'},
 					quotas: {known: false, why: 'forbidden', verb: 'list resourcequotas'},
@@ -445,7 +436,7 @@ export const liveFires: Readonly<Record<string, Case>> = {
 	forbidden: {
 		fires: [
 			[
-				'a person who may not read what the verdict needs',
+				'a user without the read permissions that triage needs',
 				rights(someRights),
 				{
 					severity: 'info',
@@ -455,33 +446,26 @@ export const liveFires: Readonly<Record<string, Case>> = {
 				},
 			],
 			[
-				'an upgrade that was refused, by a person who may do it',
+				'a forbidden upgrade that the current user could run',
 				rights([right('patch', 'deployments.apps', true, 'rollback')], failedByRights),
 				{severity: 'warning', recommended: 'upgrade'},
 			],
 		],
 		quiet: [
-			['a person who may do everything', rights([right('list', 'pods', true)])],
+			['a user with all permissions', rights([right('list', 'pods', true)])],
+			['a read-only user', rights([right('patch', 'deployments.apps', false, 'rollback')])],
 			[
-				'a person who may read everything and change nothing',
-				rights([right('patch', 'deployments.apps', false, 'rollback')]),
-			],
-			[
-				'rights that nobody could ask for',
+				'permissions that could not be checked',
 				buildFacts(buildHistory(...twoRevisions), {permissions: {known: false, why: 'forbidden'}}),
 			],
 		],
 	},
 	'ownership-refused': {
 		fires: [
+			['an unowned resource', inTheWay({kind: 'nobody'}), {confidence: 'likely', recommended: 'adopt'}],
+			['a resource with unchecked ownership', inTheWay(null), {recommended: 'adopt'}],
 			[
-				'an object that nobody owns, as its text says too',
-				inTheWay({kind: 'nobody'}),
-				{confidence: 'likely', recommended: 'adopt'},
-			],
-			['one that nobody looked at', inTheWay(null), {recommended: 'adopt'}],
-			[
-				'one that another object owns: it is not to be adopted',
+				'a resource owned by a controller',
 				inTheWay({kind: 'controller', by: 'Operator/main', reference: true}),
 				{
 					recommended: null,
@@ -490,21 +474,25 @@ export const liveFires: Readonly<Record<string, Case>> = {
 				},
 			],
 			[
-				'one that a tool manages',
+				'a resource managed by Argo CD',
 				inTheWay({kind: 'controller', by: 'Argo CD', reference: false}),
 				{recommended: null},
 			],
-			['one that another release took meanwhile', inTheWay(other('yes')), {recommended: null}],
-			["one that is this release's or gone by now", inTheWay({kind: 'absent'}), {recommended: 'upgrade'}],
-			['one that was adopted meanwhile', inTheWay({kind: 'this-release'}), {recommended: 'upgrade'}],
-			['one that may not be read', inTheWay({kind: 'unknown', verb: 'get ConfigMap'}), {recommended: 'adopt'}],
+			['a resource that another release has since adopted', inTheWay(other('yes')), {recommended: null}],
+			['a resource that has since been deleted', inTheWay({kind: 'absent'}), {recommended: 'upgrade'}],
+			[
+				'a resource that this release has since adopted',
+				inTheWay({kind: 'this-release'}),
+				{recommended: 'upgrade'},
+			],
+			['an unreadable resource', inTheWay({kind: 'unknown', verb: 'get ConfigMap'}), {recommended: 'adopt'}],
 		],
-		quiet: [["an object of somebody else's without a refusal", ownership([owned(other('yes'))])]],
+		quiet: [["another release's resource without an ownership error", ownership([owned(other('yes'))])]],
 	},
 	'history-hole': {
 		fires: [
 			[
-				'objects with the marks of a release that has no record',
+				'leftover resources of a release without records',
 				left([marked('web'), marked('web-more')]),
 				{
 					severity: 'warning',
@@ -514,50 +502,50 @@ export const liveFires: Readonly<Record<string, Case>> = {
 				},
 			],
 			[
-				'objects that an uninstall kept',
+				'resources kept by an uninstall',
 				left([marked('web', {keep: true})]),
 				{severity: 'info', recommended: null},
 			],
 			[
-				'a copy of a record of another namespace, with nothing of it here',
+				'a record copied from another namespace without its resources',
 				ownership([owned({kind: 'absent'})], copied, {elsewhere: toKnown([home])}),
 				{recommended: 'repair'},
 			],
 			[
-				'one whose objects are here as well',
+				'a record copied along with its resources',
 				ownership([owned({kind: 'other-release', namespace: 'origin', name: 'web', lists: 'yes'})], copied, {
 					elsewhere: toKnown([home]),
 				}),
 				{recommended: null},
 			],
 			[
-				'one that is nowhere else',
+				'a copied record whose original is gone',
 				ownership([owned({kind: 'absent'})], copied, {elsewhere: toKnown([])}),
 				{recommended: null},
 			],
 			[
-				'one of which nobody may look elsewhere',
+				'a copied record when other namespaces are forbidden',
 				ownership([owned({kind: 'absent'})], copied, {
 					elsewhere: {known: false, why: 'forbidden', verb: 'list secrets in all namespaces'},
 				}),
 				{recommended: null},
 			],
 			[
-				'one whose objects nobody may read',
+				'a copied record with unchecked resources',
 				buildFacts(buildHistory(...copied), {elsewhere: toKnown([home])}),
 				{recommended: null},
 			],
 		],
 		quiet: [
-			['nothing that is left', left([])],
-			['a name that nobody looked for', left(null)],
-			['objects that are on their way out', left([marked('web', {deletion: held})])],
+			['a release without records or leftovers', left([])],
+			['unchecked leftovers', left(null)],
+			['terminating leftovers', left([marked('web', {deletion: held})])],
 		],
 	},
 	'uninstall-stuck': {
 		fires: [
 			[
-				'an object that a finalizer holds after its records are gone',
+				'a resource blocked by a finalizer after the records were deleted',
 				left([marked('web', {deletion: held}), marked('web-more')]),
 				{
 					severity: 'critical',
@@ -567,12 +555,12 @@ export const liveFires: Readonly<Record<string, Case>> = {
 				},
 			],
 			[
-				'objects that are going with nothing to hold them',
+				'terminating resources without finalizers',
 				left([marked('web', {deletion: {...held, finalizers: []}})]),
 				{recommended: null},
 			],
 			[
-				'an uninstall that did not end, with an object that is held',
+				'an unfinished uninstall blocked by a finalizer',
 				ownership(
 					[
 						owned({kind: 'this-release'}, {revisions: [1], deletion: held}),
@@ -583,12 +571,12 @@ export const liveFires: Readonly<Record<string, Case>> = {
 				{recommended: 'wait'},
 			],
 			[
-				'one that has deleted nothing',
+				'an unfinished uninstall that deleted nothing',
 				ownership([owned({kind: 'this-release'}, {revisions: [1]})], uninstalling),
 				{recommended: 'complete'},
 			],
 			[
-				'one that has deleted some',
+				'an unfinished uninstall that deleted some resources',
 				ownership(
 					[
 						owned({kind: 'this-release'}, {revisions: [1]}),
@@ -599,7 +587,7 @@ export const liveFires: Readonly<Record<string, Case>> = {
 				{recommended: null},
 			],
 			[
-				'one of which an object could not be read',
+				'an unfinished uninstall with an unreadable resource',
 				ownership(
 					[
 						owned({kind: 'this-release'}, {revisions: [1]}),
@@ -613,6 +601,6 @@ export const liveFires: Readonly<Record<string, Case>> = {
 				{recommended: null},
 			],
 		],
-		quiet: [['objects that stay', left([marked('web')])]],
+		quiet: [['leftovers that are not terminating', left([marked('web')])]],
 	},
 };

@@ -1,4 +1,4 @@
-/** Locks by what was seen of their client, of live objects and of the cluster: what is told, and which way out is best. */
+/** How client activity and live resources affect the diagnosis of a pending release. */
 import {describe, expect, it} from 'vitest';
 import type {ObjectDrift} from '../../source/drift/types.ts';
 import {splitManifest} from '../../source/manifest/split.ts';
@@ -68,8 +68,8 @@ const liveHook = (event: string, outcome: LiveHook['outcome']): LiveHook => ({
 	created: outcome === 'absent' ? null : start + 5000,
 });
 
-describe('a lock whose client was looked for', () => {
-	it('is held where something moves while it is watched, and is told who wrote what', () => {
+describe('Helm client detection', () => {
+	it('reports an operation in progress when a watched resource changes', () => {
 		const moved = toKnown({
 			seconds: 20,
 			objects: 3,
@@ -89,13 +89,13 @@ describe('a lock whose client was looked for', () => {
 		expect(ways(finding)).toEqual(['wait']);
 	});
 
-	it('stays likely where nothing moved', () => {
+	it('does not treat inactivity as proof of a stale lock', () => {
 		const finding = first(upgrade, {samples: toKnown({seconds: 20, objects: 3, moved: []})});
 		expect(finding).toMatchObject({row: 'stale-upgrade-lock', confidence: 'likely', recommended: 'rollback'});
 		expect(told(finding)).toContain('but Helm may still be waiting');
 	});
 
-	it('is cut off for certain, however young, where its pod was seen ended', () => {
+	it('reports a recent lock as stale when its client pod has terminated', () => {
 		const finding = first(upgrade, {now: 120, runners: runner({})});
 		expect(finding).toMatchObject({row: 'stale-upgrade-lock', confidence: 'certain', recommended: 'rollback'});
 		expect(told(finding)).toContain(
@@ -103,7 +103,7 @@ describe('a lock whose client was looked for', () => {
 		);
 	});
 
-	it('is held, however old, where its pod still runs', () => {
+	it('reports an old lock as active while its client pod is running', () => {
 		expect(first(upgrade, {runners: runner({state: 'running', ended: null})})).toMatchObject({
 			row: 'operation-in-progress',
 			recommended: null,
@@ -111,7 +111,7 @@ describe('a lock whose client was looked for', () => {
 		});
 	});
 
-	it('is cut off for certain where the controller that wrote it was started later', () => {
+	it('reports a stale lock when the controller has restarted since writing it', () => {
 		const restarted = runner({
 			label: "Flux's helm-controller",
 			tie: 'writer',
@@ -130,7 +130,7 @@ describe('a lock whose client was looked for', () => {
 		expect(told(finding)).toContain('after the record was created');
 	});
 
-	it('is no more than likely cut off where a runner that may have been it ended', () => {
+	it('does not treat a terminated runner as proof when only its timing matches', () => {
 		const finding = first(upgrade, {runners: runner({tie: 'time'})});
 		expect(finding).toMatchObject({row: 'stale-upgrade-lock', confidence: 'likely'});
 		expect(told(finding)).toContain('was running when the record was created and may have run Helm');
@@ -140,7 +140,7 @@ describe('a lock whose client was looked for', () => {
 		});
 	});
 
-	it('names the verb where pods may not be listed', () => {
+	it('reports the missing permission to list pods', () => {
 		const {unknown} = triage(
 			buildFacts(buildHistory(...upgrade), {runners: {known: false, why: 'forbidden', verb: 'list pods'}}),
 		);
@@ -153,11 +153,11 @@ describe('a lock whose client was looked for', () => {
 				runners: toKnown({
 					found: [],
 					searched: ['shop'],
-					readErrors: [{what: 'pods that could run the client, in 3 namespaces', verb: 'list pods'}],
+					readErrors: [{what: 'possible Helm client pods in 3 namespaces', verb: 'list pods'}],
 				}),
 			}),
 		);
-		expect(some).toContainEqual({what: 'pods that could run the client, in 3 namespaces', verb: 'list pods'});
+		expect(some).toContainEqual({what: 'possible Helm client pods in 3 namespaces', verb: 'list pods'});
 		expect(
 			triage(buildFacts(buildHistory({revision: 1})))
 				.unknown.map(({what}) => what)
@@ -166,7 +166,7 @@ describe('a lock whose client was looked for', () => {
 	});
 });
 
-describe('the way back from a cut off upgrade', () => {
+describe('rollback of an interrupted upgrade', () => {
 	it.each([
 		[
 			'a pre-upgrade hook that started',
@@ -181,20 +181,20 @@ describe('the way back from a cut off upgrade', () => {
 			'Job/migrate may have run for revision 2',
 		],
 		[
-			'a claim that only the pending revision has',
+			'a PVC that only the pending revision has',
 			[{revision: 1}, {...pending, manifest: manifestOf('PersistentVolumeClaim', 'data')}],
 			{},
 			'The rollback deletes PersistentVolumeClaim/data',
 		],
 		[
-			'a kind of the pending revision that is gone',
+			'a removed API in the pending revision',
 			upgrade,
 			{apis: gone([2])},
 			'The cluster no longer serves example.test/v1beta1 Widget, which revision 2 uses',
 		],
-		['a body that was not read', [{revision: 1}, {...pending}], {readErrors: true}, 'was not read'],
+		['an unread record body', [{revision: 1}, {...pending}], {readErrors: true}, 'was not read'],
 	] as const)(
-		'is of high risk, and marking failed the way, because of %s',
+		'recommends marking the revision failed instead, given %s',
 		(
 			_,
 			inputs,
@@ -219,7 +219,7 @@ describe('the way back from a cut off upgrade', () => {
 		},
 	);
 
-	it('is of low risk past a claim that is to be kept, or was never made', () => {
+	it('recommends a rollback when the new PVC has the keep policy or was never created', () => {
 		const kept = `${manifestOf('PersistentVolumeClaim', 'data').trimEnd()}\n  annotations:\n    helm.sh/resource-policy: keep\n`;
 		expect(first([{revision: 1}, {...pending, manifest: kept}])).toMatchObject({recommended: 'rollback'});
 		const missing: ObjectDrift = {
@@ -236,7 +236,7 @@ describe('the way back from a cut off upgrade', () => {
 		).toMatchObject({recommended: 'rollback'});
 	});
 
-	it('goes to the newest revision whose manifest can be built, and says why not to a newer one', () => {
+	it('skips targets that use a removed API and explains why', () => {
 		const found = triage(
 			buildFacts(
 				buildHistory(
@@ -256,23 +256,23 @@ describe('the way back from a cut off upgrade', () => {
 	});
 });
 
-describe('completing', () => {
+describe('marking a pending revision deployed', () => {
 	const post = [{revision: 1}, {...pending, hooks: [hookOf('post-upgrade')]}];
 
 	it.each([
 		['a post hook that never ran', post, buildLive({2: ['equal']}, [liveHook('post-upgrade', 'absent')])],
-		['a post hook that still runs', post, buildLive({2: ['equal']}, [liveHook('post-upgrade', 'running')])],
-		['an object that is not as stored', upgrade, buildLive({2: ['equal', 'differs']})],
-		['an object that is not ready', upgrade, buildLive({2: ['equal', 'equal progressing']})],
-		['a kind that is gone', upgrade, {...buildLive({2: ['equal']}), apis: gone([2])}],
-	] as const)('is not offered because of %s', (_, inputs, live) => {
+		['a running post hook', post, buildLive({2: ['equal']}, [liveHook('post-upgrade', 'running')])],
+		['a drifted resource', upgrade, buildLive({2: ['equal', 'differs']})],
+		['an unready resource', upgrade, buildLive({2: ['equal', 'equal progressing']})],
+		['a removed API', upgrade, {...buildLive({2: ['equal']}), apis: gone([2])}],
+	] as const)('omits the option given %s', (_, inputs, live) => {
 		const finding = triage(buildFacts(buildHistory(...inputs), live)).findings.find(
 			({row}) => row === 'stale-upgrade-lock',
 		)!;
 		expect(ways(finding)).not.toContain('complete');
 	});
 
-	it('is offered with what is missing for proof where nobody could look', () => {
+	it('asks for proof when live resources could not be checked', () => {
 		expect(first(upgrade).options.find(({id}) => id === 'complete')?.needs).toContain(
 			'its resources were not checked',
 		);
@@ -284,7 +284,7 @@ describe('completing', () => {
 		).toContain('some resources could not be read');
 	});
 
-	it('is the way for a rollback of which all is live and ready', () => {
+	it('recommends it for a rollback that is fully applied and ready', () => {
 		expect(first(rollback, buildLive({3: ['equal'], 2: ['differs'], 1: ['equal']}))).toMatchObject({
 			row: 'pending-rollback',
 			recommended: 'complete',
@@ -292,23 +292,23 @@ describe('completing', () => {
 		});
 	});
 
-	it('is offered for a first install of which all is live, and marking failed stays the way', () => {
+	it('offers it for a fully applied first install but recommends marking that failed', () => {
 		const finding = first([{revision: 1, status: 'pending-install'}], buildLive({1: ['equal']}));
 		expect(finding).toMatchObject({row: 'first-install-stuck', recommended: 'mark-failed'});
 		expect(ways(finding)).toContain('complete');
 	});
 });
 
-describe('a rollback that did not end', () => {
+describe('interrupted rollback', () => {
 	it.each([
-		['goes to its target again', {}, [], ['rollback', 'medium']],
+		['recommends retrying the rollback', {}, [], ['rollback', 'medium']],
 		[
-			'is marked failed where a hook of it started',
+			'recommends marking it failed when a hook has started',
 			{hooks: [hookOf('pre-rollback', at(5))]},
 			[],
 			['mark-failed', 'high'],
 		],
-		['is marked failed where its target can be built no more', {}, [1, 3], ['mark-failed', 'high']],
+		['recommends marking it failed when the target uses a removed API', {}, [1, 3], ['mark-failed', 'high']],
 	] as const)('%s', (_, over, apis, [recommended, risk]) => {
 		const [one, two, three] = rollback;
 		const finding = pendingRollbackRule.evaluate(
@@ -318,7 +318,7 @@ describe('a rollback that did not end', () => {
 		expect(finding.options.find(({id}) => id === 'rollback')?.risk).toBe(risk);
 	});
 
-	it('counts no hook of it that came along from its target', () => {
+	it('ignores hook runs copied from the target revision', () => {
 		const ran = [{...hookOf('pre-rollback', at(-500)), phase: 'Succeeded', completedAt: at(-400)}];
 		expect(
 			first([{revision: 1, status: 'superseded', hooks: ran}, {revision: 2}, {...rollback[2]!, hooks: ran}]),
@@ -326,7 +326,7 @@ describe('a rollback that did not end', () => {
 	});
 });
 
-describe('a first install that did not end', () => {
+describe('interrupted first install', () => {
 	const install: RecordInput = {
 		revision: 1,
 		status: 'pending-install',
@@ -342,7 +342,7 @@ describe('a first install that did not end', () => {
 		['equal', false],
 		['unknown', false],
 		['missing', true],
-	] as const)('with a claim that is %s: uninstall offered is %s', (state, offered) => {
+	] as const)('offers an uninstall only if the PVC is missing (PVC %s, offered: %s)', (state, offered) => {
 		const finding = first([install], liveOf(1, [claim(state)]));
 		expect(ways(finding).includes('uninstall')).toBe(offered);
 		expect(finding.recommended).toBe('mark-failed');
@@ -351,7 +351,7 @@ describe('a first install that did not end', () => {
 		).toBe(!offered);
 	});
 
-	it('names a claim that is there', () => {
+	it('warns that an uninstall would delete an existing PVC', () => {
 		expect(told(first([install], liveOf(1, [claim('equal')])))).toContain(
 			'PersistentVolumeClaim/data exists: an uninstall would delete it',
 		);
@@ -371,7 +371,7 @@ describe('images', () => {
 		live: deployment('registry.example.test/app:2'),
 	});
 
-	it('that run are told beside those of each revision', () => {
+	it('compares live images with each revision', () => {
 		const live = liveOf(2, [stored('registry.example.test/app:2')]);
 		const other = liveOf(1, [stored('registry.example.test/app:1')]);
 		const drift =
@@ -410,7 +410,7 @@ describe('images', () => {
 		]);
 	});
 
-	it('of nobody are told as such', () => {
+	it('reports a live image that matches no revision', () => {
 		expect(told(first(upgrade, liveOf(2, [stored('registry.example.test/app:3')])))).toContain(
 			'which matches no revision: revision 2 has registry.example.test/app:3',
 		);

@@ -23,8 +23,8 @@ const template =
 	'Error: UPGRADE FAILED: template: web/templates/deployment.yaml:21:24: executing "web/templates/deployment.yaml" at <.Values.image.tag>: nil pointer evaluating interface {}.tag';
 const staging: SameNameRelease = {namespace: 'staging', driver: 'secret', revision: 4, status: 'deployed'};
 
-describe('a log beside the records', () => {
-	it('is evidence of the finding that they make', () => {
+describe('triage with a log', () => {
+	it('adds the log as evidence to a matching finding', () => {
 		const found = of([{revision: 1}, {revision: 2, status: 'pending-upgrade'}], lock);
 		expect(brief(found)).toEqual(['stale-upgrade-lock critical likely']);
 		expect(found.findings[0]?.evidence).toContainEqual({
@@ -35,7 +35,7 @@ describe('a log beside the records', () => {
 		});
 	});
 
-	it('is evidence of what its text leaves open, where the records tell it', () => {
+	it('uses the records to resolve an ambiguous error', () => {
 		expect(brief(of([{revision: 1, status: 'pending-install'}], lock))).toEqual([
 			'first-install-stuck critical likely',
 		]);
@@ -44,13 +44,13 @@ describe('a log beside the records', () => {
 		).toEqual(['uninstall-stuck critical likely']);
 	});
 
-	it('is a remark where they contradict it', () => {
+	it('downgrades an error that the records contradict', () => {
 		expect(brief(of(healthy, lock))[0]).toBe('stale-upgrade-lock info cannot-tell');
 		expect(brief(of(healthy, ranOut))[0]).toBe('wait-timed-out info cannot-tell');
 		expect(of(healthy, ranOut).recommended).toBeNull();
 	});
 
-	it('is over where a newer revision came after what it tells', () => {
+	it('recognizes a failure from an earlier revision', () => {
 		const found = of(
 			[
 				{revision: 1, status: 'superseded'},
@@ -69,12 +69,12 @@ describe('a log beside the records', () => {
 		);
 	});
 
-	it('is a warning where it tells of what leaves no record, never certain', () => {
+	it('reports errors that create no revision as likely warnings', () => {
 		expect(brief(of(healthy, owned))[0]).toBe('ownership-refused warning likely');
 		expect(brief(of(healthy, template))[0]).toBe('values-lost warning likely');
 	});
 
-	it('hides no finding of a record by what it alone tells', () => {
+	it('keeps findings from the records alongside findings from the log', () => {
 		const failed: readonly RecordInput[] = [
 			{revision: 1},
 			{revision: 2, status: 'failed', description: 'Upgrade "web" failed: timed out waiting for the condition'},
@@ -85,7 +85,7 @@ describe('a log beside the records', () => {
 		]);
 	});
 
-	it('that says that nothing is deployed, where something is, was run in another place', () => {
+	it('attributes "has no deployed releases" to the wrong target when the release is deployed', () => {
 		const found = of(healthy, 'Error: UPGRADE FAILED: "web" has no deployed releases');
 		expect(brief(found)[0]).toBe('no-deployed-release warning likely');
 		expect(found.recommended).toBeNull();
@@ -94,12 +94,12 @@ describe('a log beside the records', () => {
 		);
 	});
 
-	it('of another release, or of this one in another namespace, is none', () => {
+	it('ignores errors for another release or namespace', () => {
 		expect(brief(of(healthy, 'Upgrade "other" failed: context deadline exceeded'))).toEqual([]);
 		expect(brief(of(healthy, `helm upgrade web chart -n staging\n${lock}`))).toEqual([]);
 	});
 
-	it("of Helm's records in another namespace is none, and of an object there may be one", () => {
+	it('ignores storage errors in another namespace but keeps resource errors', () => {
 		const storage = (namespace: string): string =>
 			`Error: UPGRADE FAILED: query: failed to query with labels: secrets is forbidden: User "ci" cannot list resource "secrets" in API group "" in the namespace "${namespace}"`;
 		expect(brief(of(healthy, storage('staging')))).toEqual([]);
@@ -114,15 +114,15 @@ describe('a log beside the records', () => {
 		).toEqual(['forbidden warning likely']);
 	});
 
-	it('tells each fault once, and not a hundred of them', () => {
+	it('deduplicates errors and limits the number of findings', () => {
 		const found = of(healthy, [lock, lock, ranOut, owned, template].join('\n'));
 		expect(new Set(brief(found)).size).toBe(found.findings.length);
 		expect(found.findings.length).toBeLessThan(8);
 	});
 });
 
-describe('a log without any record', () => {
-	it('names the places that have the name, and recommends nothing here', () => {
+describe('triage with a log but no records', () => {
+	it('lists other namespaces and drivers that have the release', () => {
 		const found = of([], 'Error: UPGRADE FAILED: "web" has no deployed releases', {
 			elsewhere: toKnown([staging, {...staging, namespace: 'shop', driver: 'configmap'}]),
 		});
@@ -135,14 +135,14 @@ describe('a log without any record', () => {
 		});
 	});
 
-	it('cannot tell where nobody may look elsewhere', () => {
+	it('is inconclusive when other namespaces cannot be searched', () => {
 		const found = of([], 'Error: release: not found', {
 			elsewhere: {known: false, why: 'forbidden', verb: 'list secrets in all namespaces'},
 		});
 		expect(brief(found)).toEqual(['no-deployed-release critical cannot-tell']);
 	});
 
-	it('is judged by its text', () => {
+	it('diagnoses the error from the log alone', () => {
 		expect(of([], owned).recommended).toMatchObject({
 			id: 'adopt',
 			command: 'helm-triage adopt web Service/shop/web --context=eu --namespace=shop',

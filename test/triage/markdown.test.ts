@@ -9,14 +9,14 @@ const note = {
 };
 
 describe('the runbook in Markdown', () => {
-	it('is a table of every row', () => {
+	it('renders a table of all rules', () => {
 		const lines = formatRuleIndexMarkdown(runbookRules, new Map()).split('\n');
 		expect(lines.slice(0, 2)).toEqual(['| rule | severity | situation |', '| --- | --- | --- |']);
 		expect(lines.slice(2)).toHaveLength(runbookRules.length);
 		expect(lines).toContain('| `values-lost` | warning | Values were lost |');
 	});
 
-	it('has a column for notes where there are some, each on one line', () => {
+	it('adds a single-line column for team notes', () => {
 		const lines = formatRuleIndexMarkdown(runbookRules, new Map([['drift', note]])).split('\n');
 		expect(lines[0]).toBe('| rule | severity | situation | team notes |');
 		expect(lines.find(line => line.startsWith('| `drift`'))).toBe(
@@ -25,7 +25,7 @@ describe('the runbook in Markdown', () => {
 		expect(new Set(lines.map(line => line.replaceAll(String.raw`\|`, '').split('|').length))).toEqual(new Set([6]));
 	});
 
-	it.each(runbookRules.map(({id}) => id))('has a page of %s, with all its words', id => {
+	it.each(runbookRules.map(({id}) => id))('renders every section of the %s page', id => {
 		const row = runbookRules.find(candidate => candidate.id === id)!;
 		const page = formatRuleMarkdown(row, null);
 		expect(page.startsWith(`# ${row.title}\n\n\`${id}\`, ${row.severity}\n\n## Meaning\n\n`)).toBe(true);
@@ -43,14 +43,14 @@ describe('the runbook in Markdown', () => {
 		expect(page).not.toContain('Team notes');
 	});
 
-	it("puts the team's note first, its commands in a fence that they cannot close", () => {
+	it('puts team notes first and fences commands that contain backticks', () => {
 		const page = formatRuleMarkdown(runbookRules[0]!, note);
 		expect(page).toContain(
 			'\n\n## Team notes\n\nAsk first.\nThen | act.\n\n- <https://wiki.example.com/a>\n\n````sh\necho ```\nkubectl get pods\n````\n\n## Meaning\n\n',
 		);
 	});
 
-	it('keeps cells in their columns', () => {
+	it('escapes pipes and line breaks in table cells', () => {
 		expect(formatMarkdownTable(['a'], [['x|y\n  z']])).toBe('| a |\n| --- |\n| x\\|y z |');
 	});
 });

@@ -1,4 +1,4 @@
-/** Several things at once: the first finding is the cause, and what only follows from it is left out. */
+/** When several rules match, the cause comes first and its symptoms are suppressed. */
 import {describe, expect, it} from 'vitest';
 import {triage} from '../../source/triage/evaluate.ts';
 import type {ExternalOwner} from '../../source/triage/ownership/owner.ts';
@@ -25,30 +25,30 @@ const many = (count: number): readonly RecordInput[] =>
 		status: index + 1 === count ? 'deployed' : 'superseded',
 	}));
 
-describe('of several', () => {
+describe('rule precedence', () => {
 	it.each([
 		[
-			'pods that a quota lets not in: that, before the wait that ran out for it',
+			'ranks a pod quota before the timeout it caused',
 			triage(withoutPods(noRoom, waitedInVain)).findings.map(({row}) => row),
 			['cluster-blocks', 'wait-timed-out'],
 		],
 		[
-			'two failures in a row: what a rollback would do, before the wait that ran out',
+			'ranks a bad rollback target before the timeout after two failures',
 			told([{revision: 1}, failed(2, ranOut), failed(3, ranOut)]),
 			['wrong-rollback-target', 'wait-timed-out'],
 		],
 		[
-			'two failures without a telling text: not that one failed besides',
+			'suppresses the generic failure finding after two failures',
 			told([{revision: 1}, failed(2, 'Upgrade "web" failed: x'), failed(3, 'Upgrade "web" failed: x')]),
 			['wrong-rollback-target'],
 		],
 		[
-			'a hook that failed twice: the hook first',
+			'ranks a failing hook before a bad rollback target',
 			told([{revision: 1}, failed(2, hook), failed(3, hook)]),
 			['hook-failed', 'wrong-rollback-target'],
 		],
 		[
-			'a failed rollback that left nothing deployed: why it failed',
+			'reports why a rollback failed instead of the lack of a deployed revision',
 			told([
 				{revision: 1, status: 'superseded'},
 				{revision: 2, status: 'superseded'},
@@ -60,32 +60,32 @@ describe('of several', () => {
 			['immutable-field'],
 		],
 		[
-			'an unreadable newest record over drift: the record alone',
+			'suppresses drift when the latest record is corrupt',
 			told([{revision: 1}, {revision: 2, payload: ''}], buildLive({1: ['differs']})),
 			['corrupt-record'],
 		],
 		[
-			'a lock over a long history: the lock',
+			'ranks a stale lock before a long history',
 			told([...many(25), {revision: 26, status: 'pending-upgrade'}]),
 			['stale-upgrade-lock', 'huge-ledger'],
 		],
 		[
-			'a long history that was uninstalled: that it was',
+			'ranks an uninstall before a long history',
 			told([...many(12).map(input => ({...input, status: 'superseded'})), {revision: 13, status: 'uninstalled'}]),
 			['uninstalled-kept', 'huge-ledger'],
 		],
 		[
-			'drift of what a controller manages: the drift, then who',
+			'ranks drift before Flux ownership',
 			told([{revision: 1}], {...buildLive({1: ['differs']}), owners: [flux]}),
 			['drift', 'mixed-writers'],
 		],
 		[
-			'a lock on what a controller manages: the lock, which names it',
+			'reports a lock on a Flux release as one finding',
 			told([{revision: 1}, {revision: 2, status: 'pending-upgrade'}], {owners: [flux]}),
 			['stale-upgrade-lock'],
 		],
 		[
-			'a name in use because of a lock: the lock',
+			'reports a stuck install instead of the name conflict it causes',
 			told(
 				[{revision: 1, status: 'pending-install'}],
 				buildLog('Error: INSTALLATION FAILED: cannot re-use a name that is still in use'),
@@ -93,7 +93,7 @@ describe('of several', () => {
 			['first-install-stuck'],
 		],
 		[
-			'a log of drift that server-side apply met: the conflict of the record',
+			'reports an apply conflict on a selector as an immutable field',
 			told([
 				{revision: 1},
 				failed(
@@ -108,8 +108,8 @@ describe('of several', () => {
 	});
 });
 
-describe('the table of symptoms', () => {
-	it("names rows of the runbook, none as its own symptom, and no two as each other's", () => {
+describe('ruleSuppressions', () => {
+	it('refers to known rules, without self-suppression or mutual suppression', () => {
 		const known = new Set<string>(runbookRules.map(({id}) => id));
 		expect(
 			ruleSuppressions.flatMap(({of, rows: hidden}) => [of, ...hidden]).filter(row => !known.has(row)),

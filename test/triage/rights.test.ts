@@ -22,8 +22,8 @@ const right = (
 	namespace: string | null = 'shop',
 ): Permission => ({verb, resource, namespace, allowed, needed: 'triage', without: 'something'});
 
-describe('the rights that are asked about', () => {
-	it('are those of the records, of the stored kinds, of pods, logs and events', () => {
+describe('required permissions', () => {
+	it('covers release records, manifest kinds, pods, logs and events', () => {
 		const named = listRequiredPermissions('shop', 'secret', [deployments, roles]).map(
 			({verb, resource, namespace}) => `${verb} ${resource} ${namespace ?? '-'}`,
 		);
@@ -43,13 +43,13 @@ describe('the rights that are asked about', () => {
 		]);
 	});
 
-	it('are of ConfigMaps where the records are kept there, and of twenty kinds at most', () => {
+	it('supports the ConfigMap driver and checks at most 20 kinds', () => {
 		expect(listRequiredPermissions('shop', 'configmap', []).map(({resource}) => resource)).toContain('configmaps');
 		const many = Array.from({length: 50}, (_, index) => ({...deployments, plural: `things${index}`}));
 		expect(listRequiredPermissions('shop', 'secret', many).filter(({verb}) => verb === 'patch')).toHaveLength(20);
 	});
 
-	it('are taken apart into group and resource', () => {
+	it('splits a qualified name into group and resource', () => {
 		expect(parseGroupResource('clusterroles.rbac.authorization.k8s.io')).toEqual({
 			group: 'rbac.authorization.k8s.io',
 			resource: 'clusterroles',
@@ -58,8 +58,8 @@ describe('the rights that are asked about', () => {
 	});
 });
 
-describe('the smallest Role', () => {
-	it('holds what is missing and nothing else, equal verbs of a group together', () => {
+describe('buildMinimalRoles', () => {
+	it('grants only missing permissions and merges rules with the same group and verbs', () => {
 		expect(
 			buildMinimalRoles(
 				[
@@ -87,7 +87,7 @@ describe('the smallest Role', () => {
 		]);
 	});
 
-	it('is a ClusterRole for what is cluster-scoped, and none where nothing is missing', () => {
+	it('uses a ClusterRole for cluster-scoped resources and omits empty roles', () => {
 		expect(
 			buildMinimalRoles([right('get', 'clusterroles.rbac.authorization.k8s.io', false, null)], 'reader').map(
 				text => (JSON.parse(text) as {kind: string}).kind,
@@ -97,8 +97,8 @@ describe('the smallest Role', () => {
 	});
 });
 
-describe('a right in a text', () => {
-	it('is read with whose it is, over line breaks', () => {
+describe('parseDeniedPermission', () => {
+	it('parses the user and permission across line breaks', () => {
 		expect(
 			parseDeniedPermission(
 				'configmaps "web" is forbidden: User "system:serviceaccount:ci:runner" cannot patch\n  resource "deployments/scale" in API group "apps" in the namespace "shop"',
@@ -115,7 +115,7 @@ describe('a right in a text', () => {
 		).toMatchObject({verb: 'list', resource: 'secrets', namespace: null});
 	});
 
-	it('is none where the text names none', () => {
+	it('returns null for errors unrelated to RBAC', () => {
 		expect(parseDeniedPermission('configmaps "web" is forbidden: exceeded quota: small')).toBe(null);
 	});
 });

@@ -1,4 +1,4 @@
-/** For each situation the fact that decides it, there and taken away: then it is left open, with what would settle it, or the row is quiet. */
+/** Without its key evidence, a rule must either not match or be inconclusive and say what is missing. */
 import {describe, expect, it} from 'vitest';
 import {toKnown} from '../../source/shared/result.ts';
 import {runbookRules} from '../../source/triage/rules/registry.ts';
@@ -15,17 +15,16 @@ import {upgradeCases} from './upgrade-cases.ts';
 type Over = Parameters<typeof buildFacts>[1];
 
 type Case = {
-	/** What decides it. */
-	readonly decides: string;
-	readonly there: Facts;
-	readonly away: Facts;
-	/** What the finding then says would settle it; null where the row is quiet. */
-	readonly settles: RegExp | null;
+	/** The key evidence for the rule. */
+	readonly keyEvidence: string;
+	readonly withEvidence: Facts;
+	readonly withoutEvidence: Facts;
+	/** How the finding describes the missing evidence, or null if the rule does not match without it. */
+	readonly missingEvidenceHint: RegExp | null;
 };
 
 const of = (inputs: readonly RecordInput[], over: Over = {}): Facts => buildFacts(buildHistory(...inputs), over);
 
-/** The same records, with the bodies of some revisions not read. */
 const unread = (inputs: readonly RecordInput[], revisions: readonly number[], over: Over = {}): Facts => {
 	const records = inputs.map(input => (revisions.includes(input.revision) ? buildUnread(input) : buildRecord(input)));
 	return buildFacts(historyOf(...records), over);
@@ -47,12 +46,12 @@ const twice: readonly RecordInput[] = [
 	{revision: 3, status: 'failed', description: 'Upgrade "web" failed: context deadline exceeded'},
 ];
 
-/** A refusal that the description of the newest record tells; without its body nobody knows it. */
+/** Creates a case whose evidence is the description in the latest record's body. */
 const told = (why: string): Case => ({
-	decides: 'the description of the failed record',
-	there: of(failed(why)),
-	away: unread(failed(why), [2]),
-	settles: null,
+	keyEvidence: 'the description of the failed record',
+	withEvidence: of(failed(why)),
+	withoutEvidence: unread(failed(why), [2]),
+	missingEvidenceHint: null,
 });
 
 const firstOf = (
@@ -60,7 +59,6 @@ const firstOf = (
 	row: string,
 ): Facts => table[row]!.fires[0]![1];
 
-/** Facts whose records are the same, but for bodies of older revisions that were not read. */
 const olderUnread = (facts: Facts): Facts => {
 	const newest = facts.history.believed.last;
 	const records = facts.history.revisions.map(({revision, record}) =>
@@ -70,10 +68,10 @@ const olderUnread = (facts: Facts): Facts => {
 };
 
 const changed = (row: string): Case => ({
-	decides: 'what the revision before held',
-	there: firstOf(upgradeCases, row),
-	away: olderUnread(firstOf(upgradeCases, row)),
-	settles: null,
+	keyEvidence: 'the previous revision',
+	withEvidence: firstOf(upgradeCases, row),
+	withoutEvidence: olderUnread(firstOf(upgradeCases, row)),
+	missingEvidenceHint: null,
 });
 
 const leftover =
@@ -101,31 +99,31 @@ const pair: readonly RecordInput[] = [{revision: 1, status: 'superseded'}, {revi
 
 const cases: Readonly<Record<(typeof situations)[number], Case>> = {
 	'stale-upgrade-lock': {
-		decides: 'the age of the lock',
-		there: of(cut),
-		away: of(cut, floor),
-		settles: /live resources and hook Jobs/v,
+		keyEvidence: 'the age of the lock',
+		withEvidence: of(cut),
+		withoutEvidence: of(cut, floor),
+		missingEvidenceHint: /live resources and hook Jobs/v,
 	},
 	'first-install-stuck': {
-		decides: 'the age of the lock',
-		there: of([{revision: 1, status: 'pending-install'}]),
-		away: of([{revision: 1, status: 'pending-install'}], floor),
-		settles: /live resources and hook Jobs/v,
+		keyEvidence: 'the age of the lock',
+		withEvidence: of([{revision: 1, status: 'pending-install'}]),
+		withoutEvidence: of([{revision: 1, status: 'pending-install'}], floor),
+		missingEvidenceHint: /live resources and hook Jobs/v,
 	},
 	'no-deployed-release': {
-		decides: 'whether the name is elsewhere',
-		there: buildFacts(historyOf(), {...nowhere, elsewhere: toKnown([])}),
-		away: buildFacts(historyOf(), {
+		keyEvidence: 'a search of other namespaces',
+		withEvidence: buildFacts(historyOf(), {...nowhere, elsewhere: toKnown([])}),
+		withoutEvidence: buildFacts(historyOf(), {
 			...nowhere,
 			elsewhere: {known: false, why: 'forbidden', verb: 'list secrets in all namespaces'},
 		}),
-		settles: /missing permission: list secrets in all namespaces/v,
+		missingEvidenceHint: /missing permission: list secrets in all namespaces/v,
 	},
 	'wait-timed-out': {
-		decides: 'what is ready by now',
-		there: of(failed('context deadline exceeded'), buildLive({2: ['equal failed']})),
-		away: of(failed('context deadline exceeded'), forbidden),
-		settles: /whether revision 2 is applied and ready/v,
+		keyEvidence: 'resource health',
+		withEvidence: of(failed('context deadline exceeded'), buildLive({2: ['equal failed']})),
+		withoutEvidence: of(failed('context deadline exceeded'), forbidden),
+		missingEvidenceHint: /whether revision 2 is applied and ready/v,
 	},
 	'ownership-refused': told(
 		'Unable to continue with update: Service "web" in namespace "shop" exists and cannot be imported into the current release: invalid ownership metadata',
@@ -134,132 +132,132 @@ const cases: Readonly<Record<(typeof situations)[number], Case>> = {
 		'conflict occurred while applying object shop/web apps/v1, Kind=Deployment: Apply failed with 1 conflict: conflict with "kubectl" using apps/v1: .spec.replicas',
 	),
 	'name-in-use': {
-		decides: 'a record that holds the name',
-		there: of([{revision: 1}], inUse),
-		away: buildFacts(historyOf(), inUse),
-		settles: /whether release web exists elsewhere/v,
+		keyEvidence: 'an existing record with the same name',
+		withEvidence: of([{revision: 1}], inUse),
+		withoutEvidence: buildFacts(historyOf(), inUse),
+		missingEvidenceHint: /whether release web exists elsewhere/v,
 	},
 	'removed-api': {
-		decides: 'discovery',
-		there: discovered({gone: [gone([2, 1])]}),
-		away: buildFacts(buildHistory(...pair), {apis: {known: false, why: 'failed'}}),
-		settles: null,
+		keyEvidence: 'discovery',
+		withEvidence: discovered({gone: [gone([2, 1])]}),
+		withoutEvidence: buildFacts(buildHistory(...pair), {apis: {known: false, why: 'failed'}}),
+		missingEvidenceHint: null,
 	},
 	'immutable-field': told(
 		'cannot patch "web" with kind Deployment: Deployment.apps "web" is invalid: spec.selector: Invalid value: {}: field is immutable',
 	),
 	'hook-failed': told('pre-upgrade hooks failed: job web-migrate failed: BackoffLimitExceeded'),
 	'pending-rollback': {
-		decides: 'the age of the lock',
-		there: of(cutRollback),
-		away: of(cutRollback, floor),
-		settles: /live resources and hook Jobs/v,
+		keyEvidence: 'the age of the lock',
+		withEvidence: of(cutRollback),
+		withoutEvidence: of(cutRollback, floor),
+		missingEvidenceHint: /live resources and hook Jobs/v,
 	},
 	'uninstall-stuck': {
-		decides: 'the age of the uninstall',
-		there: of([{revision: 1, status: 'uninstalling'}]),
-		away: of([{revision: 1, status: 'uninstalling'}], floor),
-		settles: /./v,
+		keyEvidence: 'the age of the uninstall',
+		withEvidence: of([{revision: 1, status: 'uninstalling'}]),
+		withoutEvidence: of([{revision: 1, status: 'uninstalling'}], floor),
+		missingEvidenceHint: /./v,
 	},
 	'record-too-large': {
-		decides: 'the size of the record',
-		there: firstOf(ledgerCases, 'record-too-large'),
-		away: unread(pair, [1, 2]),
-		settles: null,
+		keyEvidence: 'the size of the record',
+		withEvidence: firstOf(ledgerCases, 'record-too-large'),
+		withoutEvidence: unread(pair, [1, 2]),
+		missingEvidenceHint: null,
 	},
 	'wrong-rollback-target': {
-		decides: 'what is ready by now',
-		there: of(twice, buildLive({3: ['equal failed']})),
-		away: of(twice, forbidden),
-		settles: /whether revision 3 is applied and ready/v,
+		keyEvidence: 'resource health',
+		withEvidence: of(twice, buildLive({3: ['equal failed']})),
+		withoutEvidence: of(twice, forbidden),
+		missingEvidenceHint: /whether revision 3 is applied and ready/v,
 	},
 	drift: {
-		decides: 'the live object',
-		there: of([{revision: 1}], buildLive({1: ['equal', 'missing']})),
-		away: of([{revision: 1}], buildLive({1: ['equal', 'unseen']})),
-		settles: /check with kubectl get/v,
+		keyEvidence: 'the live resource',
+		withEvidence: of([{revision: 1}], buildLive({1: ['equal', 'missing']})),
+		withoutEvidence: of([{revision: 1}], buildLive({1: ['equal', 'unseen']})),
+		missingEvidenceHint: /check with kubectl get/v,
 	},
 	'stolen-object': {
-		decides: 'whether the other release still has it',
-		there: ownership([owned(other('yes'))]),
-		away: ownership([owned(other('unknown'))]),
-		settles: /until you have checked its latest revision/v,
+		keyEvidence: "the other release's manifest",
+		withEvidence: ownership([owned(other('yes'))]),
+		withoutEvidence: ownership([owned(other('unknown'))]),
+		missingEvidenceHint: /until you have checked its latest revision/v,
 	},
 	'final-write-lost': {
-		decides: 'whether all of it is live and ready',
-		there: of(cut, buildLive({2: ['equal']})),
-		away: of(cut, forbidden),
-		settles: null,
+		keyEvidence: 'the drift and health of live resources',
+		withEvidence: of(cut, buildLive({2: ['equal']})),
+		withoutEvidence: of(cut, forbidden),
+		missingEvidenceHint: null,
 	},
 	forbidden: told(
 		'cannot patch "web" with kind Deployment: deployments.apps "web" is forbidden: User "ci" cannot patch resource "deployments" in API group "apps" in the namespace "shop"',
 	),
 	'huge-ledger': {
-		decides: 'the records',
-		there: firstOf(ledgerCases, 'huge-ledger'),
-		away: of([{revision: 25}]),
-		settles: null,
+		keyEvidence: 'the records',
+		withEvidence: firstOf(ledgerCases, 'huge-ledger'),
+		withoutEvidence: of([{revision: 25}]),
+		missingEvidenceHint: null,
 	},
 	'ledger-mismatch': {
-		decides: 'the bodies',
-		there: of([{revision: 1, labels: {status: 'failed'}}]),
-		away: unread([{revision: 1, labels: {status: 'failed'}}], [1]),
-		settles: null,
+		keyEvidence: 'the record body',
+		withEvidence: of([{revision: 1, labels: {status: 'failed'}}]),
+		withoutEvidence: unread([{revision: 1, labels: {status: 'failed'}}], [1]),
+		missingEvidenceHint: null,
 	},
 	'values-lost': changed('values-lost'),
 	'corrupt-record': {
-		decides: 'the body',
-		there: of([
+		keyEvidence: 'the record body',
+		withEvidence: of([
 			{revision: 1, status: 'superseded'},
 			{revision: 2, payload: ''},
 		]),
-		away: unread([{revision: 1, status: 'superseded'}, {revision: 2}], [2]),
-		settles: null,
+		withoutEvidence: unread([{revision: 1, status: 'superseded'}, {revision: 2}], [2]),
+		missingEvidenceHint: null,
 	},
 	'history-hole': {
-		decides: 'the ages of the records',
-		there: of([
+		keyEvidence: 'the ages of the records',
+		withEvidence: of([
 			{revision: 1, status: 'superseded', created: 500},
 			{revision: 2, created: 10},
 		]),
-		away: of([
+		withoutEvidence: of([
 			{revision: 1, status: 'superseded', created: null, lastDeployed: 500},
 			{revision: 2, created: null, lastDeployed: 10},
 		]),
-		settles: null,
+		missingEvidenceHint: null,
 	},
 	'cluster-blocks': told(
 		'failed to create resource: configmaps "web" is forbidden: exceeded quota: small, requested: configmaps=1, used: configmaps=2, limited: configmaps=2',
 	),
 	'mixed-writers': {
-		decides: 'who wrote the live objects',
-		there: of(pair, mixed),
-		away: of(pair, forbidden),
-		settles: null,
+		keyEvidence: 'the field managers of live resources',
+		withEvidence: of(pair, mixed),
+		withoutEvidence: of(pair, forbidden),
+		missingEvidenceHint: null,
 	},
 	'operation-in-progress': {
-		decides: 'the age of the lock',
-		there: of(cut, {now: 60}),
-		away: of(cut, {now: null}),
-		settles: null,
+		keyEvidence: 'the age of the lock',
+		withEvidence: of(cut, {now: 60}),
+		withoutEvidence: of(cut, {now: null}),
+		missingEvidenceHint: null,
 	},
 	'rollback-no-effect': changed('rollback-no-effect'),
 	'objects-deleted-by-upgrade': changed('objects-deleted-by-upgrade'),
 	'failed-but-serving': {
-		decides: 'which of the two is live',
-		there: of(failed('x'), buildLive({2: ['differs'], 1: ['equal']})),
-		away: of(failed('x'), forbidden),
-		settles: /./v,
+		keyEvidence: 'which revision is live',
+		withEvidence: of(failed('x'), buildLive({2: ['differs'], 1: ['equal']})),
+		withoutEvidence: of(failed('x'), forbidden),
+		missingEvidenceHint: /./v,
 	},
 	'uninstalled-kept': {
-		decides: 'the status',
-		there: of([{revision: 1, status: 'uninstalled'}]),
-		away: unread([{revision: 1, status: 'uninstalled', labels: {status: null}}], [1]),
-		settles: null,
+		keyEvidence: 'the status',
+		withEvidence: of([{revision: 1, status: 'uninstalled'}]),
+		withoutEvidence: unread([{revision: 1, status: 'uninstalled', labels: {status: null}}], [1]),
+		missingEvidenceHint: null,
 	},
 	'unattended-action': {
-		decides: 'the local journal',
-		there: of([{revision: 1}], {
+		keyEvidence: 'the local journal',
+		withEvidence: of([{revision: 1}], {
 			localRun: toKnown({
 				started: 0,
 				seen: 60_000,
@@ -269,43 +267,43 @@ const cases: Readonly<Record<(typeof situations)[number], Case>> = {
 				outcome: {result: 'failed', message: 'Helm failed: timeout', logFile: null},
 			}),
 		}),
-		away: of([{revision: 1}], {localRun: {known: false, why: 'failed'}}),
-		settles: null,
+		withoutEvidence: of([{revision: 1}], {localRun: {known: false, why: 'failed'}}),
+		missingEvidenceHint: null,
 	},
 	'hook-leftover': told(leftover),
 	'image-changed-alone': changed('image-changed-alone'),
 	'values-changed-alone': changed('values-changed-alone'),
 	'chart-changed-alone': changed('chart-changed-alone'),
 	'not-ready': {
-		decides: 'how the objects do',
-		there: of([{revision: 1}], buildLive({1: ['equal failed']})),
-		away: of([{revision: 1}], forbidden),
-		settles: null,
+		keyEvidence: 'resource health',
+		withEvidence: of([{revision: 1}], buildLive({1: ['equal failed']})),
+		withoutEvidence: of([{revision: 1}], forbidden),
+		missingEvidenceHint: null,
 	},
 	'object-invalid': told(
 		'failed to create resource: Service "web" is invalid: spec.ports[1].name: Duplicate value: "http"',
 	),
 };
 
-/** Everything that a finding says besides its options. */
+/** Joins the title, meaning, unchecked evidence and warnings of a finding. */
 const wordsOf = ({title, meaning, evidence, avoid}: Finding): string =>
 	[title, meaning, ...evidence.filter(({seen}) => !seen).map(({what}) => what), ...avoid].join('\n');
 
 describe.each(runbookRules)('$id', row => {
 	const found = cases[row.id as keyof typeof cases];
 
-	it(`rests on ${found?.decides ?? 'a fact that no test names'}`, () => {
-		expect(row.evaluate(found.there)).toMatchObject({row: row.id});
-		expect(row.evaluate(found.there)?.confidence).not.toBe('cannot-tell');
+	it(`reaches a conclusion based on ${found?.keyEvidence ?? '(missing test case)'}`, () => {
+		expect(row.evaluate(found.withEvidence)).toMatchObject({row: row.id});
+		expect(row.evaluate(found.withEvidence)?.confidence).not.toBe('cannot-tell');
 	});
 
-	it('decides nothing without it', () => {
-		const finding = row.evaluate(found.away);
-		if (found.settles === null) {
+	it('draws no conclusion without its key evidence', () => {
+		const finding = row.evaluate(found.withoutEvidence);
+		if (found.missingEvidenceHint === null) {
 			expect(finding).toBeNull();
 		} else {
 			expect(finding).toMatchObject({confidence: 'cannot-tell', recommended: null});
-			expect(wordsOf(finding!)).toMatch(found.settles);
+			expect(wordsOf(finding!)).toMatch(found.missingEvidenceHint);
 			expect(finding!.evidence.some(({seen}) => !seen) || /check with kubectl get/v.test(wordsOf(finding!))).toBe(
 				true,
 			);
@@ -313,8 +311,8 @@ describe.each(runbookRules)('$id', row => {
 	});
 });
 
-describe('every situation of the runbook', () => {
-	it('has a row, a page, and a fact that decides it', () => {
+describe('rule coverage', () => {
+	it('has a rule and a test case for every known situation', () => {
 		expect(runbookRules.map(({id}) => id).toSorted()).toEqual([...situations].toSorted());
 		expect(Object.keys(cases).toSorted()).toEqual([...situations].toSorted());
 	});

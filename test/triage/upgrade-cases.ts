@@ -1,4 +1,4 @@
-/** Facts for the rows that judge what the newest upgrade or rollback changed. */
+/** Test cases for rules based on what the latest upgrade or rollback changed. */
 import {expect} from 'vitest';
 import type {Facts, Finding} from '../../source/triage/types.ts';
 import {buildFacts} from '../support/builders/facts.ts';
@@ -39,7 +39,7 @@ export const upgradeCases: Readonly<Record<string, Case>> = {
 	'values-lost': {
 		fires: [
 			[
-				'a value that is gone',
+				'a dropped value',
 				facts(given, emptied),
 				{
 					severity: 'warning',
@@ -49,12 +49,12 @@ export const upgradeCases: Readonly<Record<string, Case>> = {
 				},
 			],
 			[
-				'all of them gone, in a failed upgrade',
+				'a failed upgrade that dropped all values',
 				facts({...given, status: 'deployed'}, {...emptied, status: 'failed', config: {}}),
 				{title: '2 values set in revision 1 are missing from revision 2.'},
 			],
 			[
-				'a loss that was repeated',
+				'a value dropped two revisions ago',
 				facts(given, {...emptied, status: 'superseded'}, {...emptied, revision: 3}),
 				{title: '1 value set in revision 1 is missing from revision 3.'},
 			],
@@ -65,8 +65,11 @@ export const upgradeCases: Readonly<Record<string, Case>> = {
 			],
 		],
 		quiet: [
-			['the same values', facts(given, {...given, revision: 2, status: 'deployed'})],
-			['a value that is the default anyway', facts({...given, config: {replicas: 1}}, {...emptied, config: {}})],
+			['unchanged values', facts(given, {...given, revision: 2, status: 'deployed'})],
+			[
+				'a dropped value that equals the default',
+				facts({...given, config: {replicas: 1}}, {...emptied, config: {}}),
+			],
 			[
 				'a key that the newer chart does not have',
 				facts(
@@ -82,19 +85,19 @@ export const upgradeCases: Readonly<Record<string, Case>> = {
 					{...emptied, revision: 3, description: 'Rollback to 1'},
 				),
 			],
-			['an older revision whose body is damaged', facts({...given, payload: ''}, emptied)],
+			['a corrupt previous record', facts({...given, payload: ''}, emptied)],
 			['an older revision that failed', facts({...given, status: 'failed'}, emptied)],
 		],
 	},
 	'objects-deleted-by-upgrade': {
 		fires: [
 			[
-				'an object that is gone',
+				'a deleted resource',
 				facts(old, without),
 				{severity: 'warning', recommended: null, title: 'Upgrade to revision 2 deleted Service/web.'},
 			],
 			[
-				'a claim',
+				'a deleted PVC',
 				facts(
 					{...old, manifest: object('ConfigMap', 'web') + object('PersistentVolumeClaim', 'data')},
 					without,
@@ -102,7 +105,7 @@ export const upgradeCases: Readonly<Record<string, Case>> = {
 				{meaning: expect.stringContaining('Their data is lost too') as string},
 			],
 			[
-				'an object that was to be kept',
+				'a resource with the keep policy',
 				facts({...old, manifest: object('ConfigMap', 'web') + object('Service', 'web', kept)}, without),
 				{severity: 'info', title: 'Upgrade to revision 2 orphaned Service/web (keep policy).'},
 			],
@@ -113,7 +116,7 @@ export const upgradeCases: Readonly<Record<string, Case>> = {
 			],
 		],
 		quiet: [
-			['the same objects', facts(old, {...old, revision: 2, status: 'deployed'})],
+			['unchanged resources', facts(old, {...old, revision: 2, status: 'deployed'})],
 			[
 				'a name with a new hash',
 				facts(
@@ -143,13 +146,13 @@ export const upgradeCases: Readonly<Record<string, Case>> = {
 					{...without, revision: 3, description: 'Rollback to 1'},
 				),
 			],
-			['an older revision whose body is damaged', facts({...old, payload: ''}, without)],
+			['a corrupt previous record', facts({...old, payload: ''}, without)],
 		],
 	},
 	'rollback-no-effect': {
 		fires: [
 			[
-				'a rollback to the same objects',
+				'a rollback to an identical manifest',
 				facts(...backToSame),
 				{
 					severity: 'warning',
@@ -158,14 +161,14 @@ export const upgradeCases: Readonly<Record<string, Case>> = {
 				},
 			],
 			[
-				'one of Helm 4.3 with a text of its own',
+				'a Helm 4.3 rollback with a custom description',
 				facts(...backToSame.slice(0, 2), {...backToSame[2]!, description: 'back', rollbackRevision: 1}),
 				{recommended: null},
 			],
 		],
 		quiet: [
 			[
-				'a rollback to other objects',
+				'a rollback to a different manifest',
 				facts(
 					{revision: 1, status: 'superseded'},
 					{revision: 2, status: 'superseded'},
@@ -183,7 +186,7 @@ export const upgradeCases: Readonly<Record<string, Case>> = {
 	'image-changed-alone': {
 		fires: [
 			[
-				'another image',
+				'an image change',
 				facts(
 					{revision: 1, status: 'superseded', manifest: workload('a:1')},
 					{revision: 2, manifest: workload('a:2'), config: {tag: 2}},
@@ -193,7 +196,7 @@ export const upgradeCases: Readonly<Record<string, Case>> = {
 		],
 		quiet: [
 			[
-				'another image and count',
+				'an image and replica count change',
 				facts(
 					{revision: 1, status: 'superseded', manifest: workload('a:1')},
 					{revision: 2, manifest: workload('a:2', 2)},
@@ -206,16 +209,13 @@ export const upgradeCases: Readonly<Record<string, Case>> = {
 					{revision: 2, manifest: workload('a:1')},
 				),
 			],
-			[
-				'an older body that is damaged',
-				facts({revision: 1, payload: ''}, {revision: 2, manifest: workload('a:2')}),
-			],
+			['a corrupt previous record', facts({revision: 1, payload: ''}, {revision: 2, manifest: workload('a:2')})],
 		],
 	},
 	'values-changed-alone': {
 		fires: [
 			[
-				'other values under the same chart',
+				'changed values with the same chart',
 				facts(
 					{revision: 1, status: 'superseded', config: {password: 'hunter2'}},
 					{revision: 2, config: {password: 'hunter3'}},
@@ -224,18 +224,18 @@ export const upgradeCases: Readonly<Record<string, Case>> = {
 			],
 		],
 		quiet: [
-			['the same values', facts({revision: 1, status: 'superseded'}, {revision: 2})],
+			['unchanged values', facts({revision: 1, status: 'superseded'}, {revision: 2})],
 			[
-				'another chart too',
+				'a change to both chart and values',
 				facts({revision: 1, status: 'superseded'}, {revision: 2, config: {a: 1}, chartVersion: '2.0.0'}),
 			],
-			['an older body that is damaged', facts({revision: 1, payload: ''}, {revision: 2, config: {a: 1}})],
+			['a corrupt previous record', facts({revision: 1, payload: ''}, {revision: 2, config: {a: 1}})],
 		],
 	},
 	'chart-changed-alone': {
 		fires: [
 			[
-				'another version with the same values',
+				'a new chart version with the same values',
 				facts(
 					{revision: 1, status: 'superseded', config: {a: 1}},
 					{revision: 2, config: {a: 1}, chartVersion: '2.0.0'},
@@ -244,12 +244,12 @@ export const upgradeCases: Readonly<Record<string, Case>> = {
 			],
 		],
 		quiet: [
-			['the same version', facts({revision: 1, status: 'superseded'}, {revision: 2})],
+			['an unchanged chart version', facts({revision: 1, status: 'superseded'}, {revision: 2})],
 			[
-				'other values too',
+				'a change to both chart and values',
 				facts({revision: 1, status: 'superseded'}, {revision: 2, config: {a: 1}, chartVersion: '2.0.0'}),
 			],
-			['an older body that is damaged', facts({revision: 1, payload: ''}, {revision: 2, chartVersion: '2.0.0'})],
+			['a corrupt previous record', facts({revision: 1, payload: ''}, {revision: 2, chartVersion: '2.0.0'})],
 		],
 	},
 };

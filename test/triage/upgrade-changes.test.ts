@@ -4,8 +4,8 @@ import {upgradeCases} from './upgrade-cases.ts';
 
 const first = (row: string, index = 0) => triage(upgradeCases[row]!.fires[index]![1]);
 
-describe('what an upgrade changed', () => {
-	it('is told of lost values by key, with what counts in their place and the command that brings them back', () => {
+describe('upgrade changes', () => {
+	it('reports lost values with their defaults and a recovery command', () => {
 		const {findings, recommended} = first('values-lost');
 		const [finding] = findings;
 		expect(finding?.row).toBe('values-lost');
@@ -19,13 +19,13 @@ describe('what an upgrade changed', () => {
 		expect(recommended?.needs).toContain('without --reuse-values');
 	});
 
-	it('says where a lost value has no default', () => {
+	it('reports that a lost value has no default', () => {
 		expect(first('values-lost', 3).findings[0]?.evidence.map(({what}) => what)).toContain(
 			'extra: x in revision 1; not set in revision 2, and the chart has no default',
 		);
 	});
 
-	it('names the objects, the policy and the revisions that hold them', () => {
+	it('lists removed resources with their keep policy and revisions', () => {
 		const evidence = (index: number): readonly string[] =>
 			first('objects-deleted-by-upgrade', index).findings[0]!.evidence.map(({what}) => what);
 		expect(evidence(0)).toContain(
@@ -37,13 +37,13 @@ describe('what an upgrade changed', () => {
 	});
 
 	it.each(['image-changed-alone', 'values-changed-alone', 'chart-changed-alone'])(
-		'%s is no finding by itself',
+		'omits %s when nothing else is wrong',
 		row => {
 			expect(first(row).findings).toEqual([]);
 		},
 	);
 
-	it('shows no value, wherever values changed', () => {
+	it('never includes changed passwords in findings', () => {
 		const given = Object.values(upgradeCases).flatMap(({fires}) => fires.map(([, facts]) => facts));
 		expect(JSON.stringify(given.map(facts => triage(facts).findings))).not.toMatch(/hunter/v);
 	});

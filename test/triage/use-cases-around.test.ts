@@ -1,4 +1,4 @@
-/** What is read around a release, on recordings of a real cluster, and with parts of it taken away. */
+/** Collects related cluster state from recordings, with some responses denied or replaced. */
 import path from 'node:path';
 import {describe, expect, it} from 'vitest';
 import {explainLog} from '../../source/explain/explain-log.ts';
@@ -21,7 +21,7 @@ const {signal} = new AbortController();
 const open = async (name: string): Promise<Session> =>
 	composed({from: path.join(import.meta.dirname, '../../fixtures/scenarios', name)});
 
-/** A recording that is asked like a cluster, with some of its answers replaced. */
+/** Presents a recording as a live cluster and overrides some of its methods. */
 const over = (session: Session, cluster: Partial<Cluster> = {}): Session => ({
 	...session,
 	backend: 'cluster',
@@ -38,7 +38,7 @@ const around = async (session: Session, name = 'api'): Promise<RelatedClusterFac
 const forbidden = fail('forbidden', 'You may not.');
 
 describe('ownership', () => {
-	it('says that another release lists the object, by its newest record', async () => {
+	it("checks whether the other release's latest revision includes the resource", async () => {
 		const {ownership} = await around(await open('taken-by-release-helm4'));
 		expect(ownership).toMatchObject({
 			known: true,
@@ -54,7 +54,7 @@ describe('ownership', () => {
 		});
 	});
 
-	it('says that there is no record of the release whose marks it carries', async () => {
+	it('detects an owning release that has no records', async () => {
 		const {ownership} = await around(await open('stolen-object-helm3'));
 		const owners = ownership.known
 			? ownership.value.map(({kind, owner}) => [kind, owner.kind === 'other-release' ? owner.lists : owner.kind])
@@ -67,7 +67,7 @@ describe('ownership', () => {
 		});
 	});
 
-	it('does not know whether another release lists it where its records may not be read', async () => {
+	it("reports unknown when the other release's records are forbidden", async () => {
 		const session = await open('taken-by-release-helm4');
 		const found = await around({
 			...session,
@@ -81,7 +81,7 @@ describe('ownership', () => {
 		expect(found.ownership).toMatchObject({known: true, value: [{}, {name: 'shared', owner: {lists: 'unknown'}}]});
 	});
 
-	it('names the right that is missing for each object', async () => {
+	it('reports the missing permission for each resource', async () => {
 		const {ownership} = await around(
 			over(await open('stolen-object-helm4'), {read: async targets => targets.map(() => forbidden)}),
 		);
@@ -91,7 +91,7 @@ describe('ownership', () => {
 		});
 	});
 
-	it('is told of an object that a log names, too', async () => {
+	it('checks the owner of a resource named in a log', async () => {
 		const session = await open('owned-by-another-helm4');
 		const fault = explainLog(
 			'Error: INSTALLATION FAILED: Unable to continue with install: ConfigMap "api-config" in namespace "payments" exists and cannot be imported into the current release: invalid ownership metadata; annotation validation error: missing key "meta.helm.sh/release-name": must be set to "api"\n',
@@ -112,7 +112,7 @@ describe('ownership', () => {
 		});
 	});
 
-	it('is not told from a folder that holds none of the objects', async () => {
+	it('skips the check for a folder without live resources', async () => {
 		const session = await open('stolen-object-helm4');
 		expect(
 			await around({
@@ -124,7 +124,7 @@ describe('ownership', () => {
 });
 
 describe('discovery', () => {
-	it('finds the kind that is gone, who names it, and where its objects are now', async () => {
+	it('finds a removed API, the revisions that use it and its replacement', async () => {
 		const {apis} = await around(await open('removed-api-helm4'));
 		expect(apis).toEqual({
 			known: true,
@@ -144,7 +144,7 @@ describe('discovery', () => {
 		});
 	});
 
-	it('takes a kind of a group that does not answer for unknown, not for gone', async () => {
+	it('does not treat an unavailable API group as removed', async () => {
 		const session = await open('removed-api-helm4');
 		const {apis} = await around(
 			over(session, {
@@ -159,7 +159,7 @@ describe('discovery', () => {
 		expect(apis).toEqual({known: true, value: {gone: [], unavailableGroups: ['payments.example.test/v1beta1']}});
 	});
 
-	it('that fails leaves it unknown, and finds nothing gone on a healthy release', async () => {
+	it('reports no removed APIs when discovery fails or the release is healthy', async () => {
 		expect(await around(over(await open('removed-api-helm3'), {discover: async () => forbidden}))).toMatchObject({
 			apis: {known: false, why: 'forbidden'},
 		});
@@ -168,7 +168,7 @@ describe('discovery', () => {
 		});
 	});
 
-	it('does not count objects that may not be read', async () => {
+	it('leaves the live count unknown when resources are forbidden', async () => {
 		const {apis} = await around(
 			over(await open('removed-api-unnoticed-helm4'), {read: async targets => targets.map(() => forbidden)}),
 		);
@@ -179,8 +179,8 @@ describe('discovery', () => {
 	});
 });
 
-describe('the surroundings', () => {
-	it('are a namespace that is being deleted', async () => {
+describe('cluster conditions', () => {
+	it('detects a terminating namespace', async () => {
 		const {clusterContext: surroundings} = await around(await open('terminating-namespace-helm4'));
 		expect(surroundings).toMatchObject({
 			known: true,
@@ -190,7 +190,7 @@ describe('the surroundings', () => {
 		});
 	});
 
-	it('are a quota without room, and a webhook whose service is not there', async () => {
+	it('detects an exhausted quota and a webhook without a Service', async () => {
 		expect(await around(await open('quota-helm3'))).toMatchObject({
 			clusterContext: {
 				value: {
@@ -219,7 +219,7 @@ describe('the surroundings', () => {
 		});
 	});
 
-	it('are not told by a webhook whose service has an endpoint that is ready', async () => {
+	it('reports a webhook only if its Service has no ready endpoint', async () => {
 		const session = await open('webhook-down-helm4');
 		const at = (ready: boolean): Partial<Cluster> => ({
 			async read(targets, stop) {
@@ -243,7 +243,7 @@ describe('the surroundings', () => {
 		});
 	});
 
-	it('name the right where a part may not be read, and the other parts stand', async () => {
+	it('reports missing permissions and keeps the other results', async () => {
 		const session = await open('quota-helm4');
 		const {clusterContext: surroundings} = await around(
 			over(session, {
@@ -267,8 +267,8 @@ describe('the surroundings', () => {
 	});
 });
 
-describe('rights', () => {
-	it('are asked for records, stored kinds, pods, logs and events, in one question', async () => {
+describe('permissions', () => {
+	it('checks all permissions in one request', async () => {
 		const asked: Array<readonly PermissionQuery[]> = [];
 		const {permissions: rights} = await around(
 			over(await open('healthy-web-helm4'), {
@@ -294,7 +294,7 @@ describe('rights', () => {
 		]);
 	});
 
-	it('that nobody may ask for name the verb, and a folder knows no persons', async () => {
+	it('reports a forbidden access review and skips the check for folders', async () => {
 		expect(await around(over(await open('healthy-web-helm4'), {checkAccess: async () => forbidden}))).toMatchObject(
 			{
 				permissions: {
@@ -310,13 +310,13 @@ describe('rights', () => {
 	});
 });
 
-describe('what keeps a release', () => {
+describe('GitOps owners', () => {
 	const kinds = [
 		{apiVersion: 'helm.toolkit.fluxcd.io/v2', kind: 'HelmRelease', plural: 'helmreleases', namespaced: true},
 		{apiVersion: 'helm.cattle.io/v1', kind: 'HelmChart', plural: 'helmcharts', namespaced: true},
 	];
 
-	/** A cluster that serves these kinds too, and what it answers when they are listed. */
+	/** Adds the GitOps kinds to discovery and serves them through `list`. */
 	const serving = (session: Session, list: Cluster['list']): Session =>
 		over(session, {
 			async discover(stop) {
@@ -329,7 +329,7 @@ describe('what keeps a release', () => {
 
 	const chart = {metadata: {name: 'api', namespace: 'kube-system'}, spec: {targetNamespace: 'payments'}};
 
-	it('is found by the objects of its controller, and stands among the owners', async () => {
+	it('finds the HelmChart that manages the release', async () => {
 		const session = serving(await open('healthy-web-helm4'), async ({kind}) =>
 			ok(kind === 'HelmChart' ? [chart] : []),
 		);
@@ -340,7 +340,7 @@ describe('what keeps a release', () => {
 		});
 	});
 
-	it('is looked for in the namespace alone where no more may be read, and is none where nothing may', async () => {
+	it('falls back to the release namespace when a cluster-wide list is forbidden', async () => {
 		const asked: Array<string | null> = [];
 		const session = serving(await open('healthy-web-helm4'), async ({kind, namespace}) => {
 			if (kind !== 'HelmRelease') {
@@ -356,12 +356,12 @@ describe('what keeps a release', () => {
 		expect(asked).toEqual([null, 'payments']);
 	});
 
-	it('costs nothing where no such kind is served', async () => {
+	it('finds no owners when no GitOps CRD is installed', async () => {
 		expect(await around(await open('healthy-web-helm4'))).toMatchObject({gitOpsOwners: []});
 	});
 });
 
-describe('what is left without a record', () => {
+describe('leftover resources', () => {
 	const remains = async (session: Session) =>
 		readOrphanedResources(
 			createCachedSession(session),
@@ -370,7 +370,7 @@ describe('what is left without a record', () => {
 			signal,
 		);
 
-	it('is every object with the marks of the name, and what holds those that go', async () => {
+	it('finds annotated resources and the finalizers that block them', async () => {
 		const found = await remains(await open('records-deleted-helm4'));
 		expect(found.known ? found.value.map(({address}) => address).toSorted() : []).toEqual([
 			'ConfigMap/payments/api-config',
@@ -384,7 +384,7 @@ describe('what is left without a record', () => {
 		});
 	});
 
-	it('is nothing where objects carry no marks, and of another name', async () => {
+	it('ignores unowned resources and those of other releases', async () => {
 		expect(await remains(await open('owned-by-another-helm4'))).toEqual({known: true, value: []});
 		const session = await open('records-deleted-helm4');
 		expect(
@@ -397,7 +397,7 @@ describe('what is left without a record', () => {
 		).toEqual({known: true, value: []});
 	});
 
-	it('is not known where kinds may not be listed and nothing else was found', async () => {
+	it('reports unknown when listing fails and nothing was found', async () => {
 		const session = await open('records-deleted-helm4');
 		expect(await remains(over(session, {list: async () => forbidden}))).toEqual({
 			known: false,
@@ -417,7 +417,7 @@ describe('what is left without a record', () => {
 		).toEqual({known: false, why: 'failed'});
 	});
 
-	it('is searched for by its usual kinds in a plain folder, and in a cluster in few lists at a time', async () => {
+	it('searches common kinds first, limits concurrency and works without discovery', async () => {
 		const session = await open('records-deleted-helm4');
 		const kinds: string[] = [];
 		let [running, most] = [0, 0];
@@ -444,7 +444,7 @@ describe('what is left without a record', () => {
 		expect(plain.known ? plain.value : []).toHaveLength(4);
 	});
 
-	it('makes a verdict of a name that has no record, and keeps the problem where nothing is left', async () => {
+	it('diagnoses a release without records, or returns not-found if nothing is left', async () => {
 		const {triage} = await valueOf(
 			triageRelease(
 				await open('records-deleted-helm3'),
@@ -472,8 +472,8 @@ describe('what is left without a record', () => {
 	});
 });
 
-describe('all of it', () => {
-	it('reads nothing that the comparison with live objects reads too a second time', async () => {
+describe('request caching', () => {
+	it('runs discovery once and reads each resource once', async () => {
 		const session = await open('healthy-web-helm4');
 		const read: string[] = [];
 		let discoveries = 0;

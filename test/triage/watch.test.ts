@@ -13,7 +13,7 @@ import {demoSession} from '../support/ui/demo-session.ts';
 
 const query: TriageWatchQuery = {namespace: 'payments', name: 'api', live: true, watchFor: 3};
 
-/** A session on the demo whose clock runs at once, and what happens while it sleeps. */
+/** Creates a demo session whose clock calls `onSleep` instead of waiting. */
 const watched = async (
 	during: (second: number) => void = () => undefined,
 	changes: Partial<Session> = {},
@@ -43,14 +43,14 @@ const rowOf = (result: Result<TriagedRelease>): string | undefined =>
 const progressOf = (steps: ReadonlyArray<TaskUpdate<TriagedRelease>>): readonly string[] =>
 	steps.flatMap(step => (step.kind === 'progress' && step.what.startsWith('watching') ? [step.what] : []));
 
-/** The cluster with a pod list of its own, and the object that Helm writes once `written` says so. */
+/** Overrides methods of the session's cluster. */
 const over = (session: Session, cluster: Partial<Cluster>): Session => ({
 	...session,
 	cluster: {...session.cluster!, ...cluster},
 });
 
-describe('a lock that is watched', () => {
-	it('is judged before and after, and tells each second how many are left', async () => {
+describe('watching a lock', () => {
+	it('diagnoses before and after the watch and counts down each second', async () => {
 		const {session, slept} = await watched();
 		const {steps, result} = await run(session);
 		expect(slept).toEqual([1000, 1000, 1000]);
@@ -72,7 +72,7 @@ describe('a lock that is watched', () => {
 		['helm', 'held', 'operation-in-progress'],
 		['kubectl-edit', 'held', 'operation-in-progress'],
 		['kube-controller-manager', 'stale', 'stale-upgrade-lock'],
-	])('whose ConfigMap %s writes meanwhile is %s', async (manager, verdict, row) => {
+	])('treats a ConfigMap write by %s as a %s lock', async (manager, verdict, row) => {
 		const state = {written: false};
 		const {session} = await watched(second => {
 			state.written ||= second === 2;
@@ -103,7 +103,7 @@ describe('a lock that is watched', () => {
 		expect(rowOf(result)).toBe(row);
 	});
 
-	it('whose record is finished meanwhile is none any more', async () => {
+	it('reports no lock when the pending record disappears', async () => {
 		const state = {written: false};
 		const {session} = await watched(() => {
 			state.written = true;
@@ -132,7 +132,7 @@ describe('a lock that is watched', () => {
 		expect(result).toMatchObject({ok: true, value: {triage: {verdict: 'none', lock: null}}});
 	});
 
-	it('ends at once, with a problem, where it is interrupted', async () => {
+	it('stops immediately when interrupted', async () => {
 		const controller = new AbortController();
 		const {session, slept} = await watched(() => {
 			controller.abort();
@@ -143,7 +143,7 @@ describe('a lock that is watched', () => {
 		expect(result).toMatchObject({ok: false, problem: {code: 'interrupted'}});
 	});
 
-	it('is not watched where nobody asked, where there is no lock, and in a folder', async () => {
+	it('skips the watch without a duration, a lock or a live cluster', async () => {
 		const {session, slept} = await watched();
 		await run(session, {watchFor: 0});
 		await run(session, {namespace: 'shop', name: 'web'});
@@ -152,7 +152,7 @@ describe('a lock that is watched', () => {
 	});
 });
 
-describe('pods that run the client', () => {
+describe('Helm client pods', () => {
 	const pod = (namespace: string): JsonValue => ({
 		apiVersion: 'v1',
 		kind: 'Pod',
@@ -175,7 +175,7 @@ describe('pods that run the client', () => {
 		);
 	};
 
-	it('hold the lock where one works on the release, in a namespace of runners', async () => {
+	it('treats the lock as active when a runner pod targets the release', async () => {
 		const {result} = await withPods(({namespace}) =>
 			namespace === 'gitlab-runner' ? ok([pod('gitlab-runner')]) : null,
 		);
@@ -185,7 +185,7 @@ describe('pods that run the client', () => {
 		);
 	});
 
-	it('that may not be listed are named with the verb, and stop nothing', async () => {
+	it('continues without permission to list pods and reports it', async () => {
 		const {result} = await withPods(({namespace}) =>
 			namespace === 'payments' ? null : fail('forbidden', 'You may not list pods.'),
 		);
@@ -201,7 +201,7 @@ describe('pods that run the client', () => {
 		});
 	});
 
-	it('are bounded, and it is said where there are more', async () => {
+	it('lists at most 500 pods and reports the truncation', async () => {
 		const limits: Array<number | null> = [];
 		const {result} = await withPods(({namespace, limit}) => {
 			limits.push(...(namespace === 'payments' ? [] : [limit]));
@@ -213,7 +213,7 @@ describe('pods that run the client', () => {
 		);
 	});
 
-	it('are looked for only where there is a lock', async () => {
+	it('searches for runners only when the release is locked', async () => {
 		const {session} = await watched();
 		const asked: string[] = [];
 		await run(

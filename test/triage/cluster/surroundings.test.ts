@@ -12,8 +12,8 @@ type Part = Readonly<Record<string, JsonValue>>;
 
 const quota = (hard: Part, used: Part): JsonValue => ({metadata: {name: 'small'}, status: {hard, used}});
 
-describe('a quota', () => {
-	it('is full where used is hard, by quantity', () => {
+describe('findExhaustedQuotas', () => {
+	it('compares usage and limits as Kubernetes quantities', () => {
 		expect(
 			findExhaustedQuotas([
 				quota(
@@ -27,7 +27,7 @@ describe('a quota', () => {
 		]);
 	});
 
-	it('that was lowered below what is used is full, one that was not counted is not', () => {
+	it('reports usage above the limit and ignores missing or invalid quantities', () => {
 		expect(findExhaustedQuotas([quota({pods: '2'}, {pods: '5'})])).toHaveLength(1);
 		expect(
 			findExhaustedQuotas([
@@ -40,8 +40,8 @@ describe('a quota', () => {
 	});
 });
 
-describe('a namespace', () => {
-	it('that is being deleted says since when, what holds it and why', () => {
+describe('parseNamespaceState', () => {
+	it('reads the deletion time, finalizers and conditions of a terminating namespace', () => {
 		expect(
 			parseNamespaceState({
 				metadata: {name: 'shop', deletionTimestamp: '2026-11-30T02:00:00Z'},
@@ -66,7 +66,7 @@ describe('a namespace', () => {
 		});
 	});
 
-	it('that stays has nothing to say, and what is none is none', () => {
+	it('handles active and missing namespaces', () => {
 		expect(
 			parseNamespaceState({
 				metadata: {name: 'shop'},
@@ -106,8 +106,8 @@ const shop: Readonly<Record<string, string>> = {team: 'shop'};
 const asked = (webhook: Part, labels: Readonly<Record<string, string>> | null = shop): number =>
 	findMatchingWebhooks([configuration(webhook)], [configMaps], labels).length;
 
-describe('a webhook that must answer', () => {
-	it('is named with its service and the kinds that it asks about', () => {
+describe('required admission webhooks', () => {
+	it('returns the Service and the matching kinds', () => {
 		expect(findMatchingWebhooks([configuration({})], [configMaps], {})).toEqual([
 			{
 				configuration: 'ValidatingWebhookConfiguration/guard',
@@ -119,46 +119,46 @@ describe('a webhook that must answer', () => {
 	});
 
 	it.each<readonly [string, Part]>([
-		['all of everything', {rules: [{apiGroups: ['*'], apiVersions: ['*'], operations: ['*'], resources: ['*']}]}],
+		['wildcard rules', {rules: [{apiGroups: ['*'], apiVersions: ['*'], operations: ['*'], resources: ['*']}]}],
 		[
-			'everything and what is below it',
+			'a subresource wildcard',
 			{rules: [{apiGroups: ['*'], apiVersions: ['*'], operations: ['CREATE'], resources: ['*/*']}]},
 		],
-		['an equivalent version', {rules: [{...rule, apiVersions: ['v9']}]}],
-		['the labels of the namespace', {namespaceSelector: {matchLabels: {team: 'shop'}}}],
+		['an equivalent API version', {rules: [{...rule, apiVersions: ['v9']}]}],
+		['a matching namespaceSelector', {namespaceSelector: {matchLabels: {team: 'shop'}}}],
 		[
-			'the labels of an object',
+			'a matching objectSelector',
 			{objectSelector: {matchExpressions: [{key: 'app', operator: 'In', values: ['web']}]}},
 		],
-		['namespaced objects', {rules: [{...rule, scope: 'Namespaced'}]}],
-	])('asks by %s', (_, webhook) => {
+		['the Namespaced scope', {rules: [{...rule, scope: 'Namespaced'}]}],
+	])('matches a webhook with %s', (_, webhook) => {
 		expect(asked(webhook)).toBe(1);
 	});
 
 	it.each<readonly [string, Part]>([
-		['a failure is ignored', {failurePolicy: 'Ignore'}],
-		['deletions alone matter', {rules: [{...rule, operations: ['DELETE']}]}],
+		['failurePolicy: Ignore', {failurePolicy: 'Ignore'}],
+		['only DELETE operations', {rules: [{...rule, operations: ['DELETE']}]}],
 		[
-			'another resource, or a part of one, is meant',
+			'rules for other resources or subresources',
 			{rules: [{...rule, resources: ['secrets', 'configmaps/status']}]},
 		],
-		['another group is meant', {rules: [{...rule, apiGroups: ['apps']}]}],
-		['exactly another version is meant', {matchPolicy: 'Exact', rules: [{...rule, apiVersions: ['v9']}]}],
-		['cluster-scoped objects are meant', {rules: [{...rule, scope: 'Cluster'}]}],
-		['another namespace is meant', {namespaceSelector: {matchLabels: {team: 'other'}}}],
-		['other objects are meant', {objectSelector: {matchLabels: {app: 'other'}}}],
-		['it stands at an address of its own', {clientConfig: {url: 'https://guard.example.test'}}],
-		['the API server alone can tell', {matchConditions: [{name: 'a', expression: 'true'}]}],
-	])('is none where %s', (_, webhook) => {
+		['rules for another API group', {rules: [{...rule, apiGroups: ['apps']}]}],
+		['an exact match on another version', {matchPolicy: 'Exact', rules: [{...rule, apiVersions: ['v9']}]}],
+		['the Cluster scope', {rules: [{...rule, scope: 'Cluster'}]}],
+		['a namespaceSelector that does not match', {namespaceSelector: {matchLabels: {team: 'other'}}}],
+		['an objectSelector that does not match', {objectSelector: {matchLabels: {app: 'other'}}}],
+		['a URL instead of a Service', {clientConfig: {url: 'https://guard.example.test'}}],
+		['matchConditions', {matchConditions: [{name: 'a', expression: 'true'}]}],
+	])('ignores a webhook with %s', (_, webhook) => {
 		expect(asked(webhook)).toBe(0);
 	});
 
-	it("stands in nobody's way where the labels of the namespace are not known and it asks for some", () => {
+	it('ignores a webhook with a namespaceSelector when the namespace labels are unknown', () => {
 		expect(asked({namespaceSelector: {matchLabels: shop}}, null)).toBe(0);
 		expect(asked({}, null)).toBe(1);
 	});
 
-	it('has somebody behind it as soon as one endpoint is ready, or does not say', () => {
+	it('treats a Service as available if an endpoint is ready or has no conditions', () => {
 		expect(hasReadyEndpoint({endpoints: [{conditions: {ready: false}}, {conditions: {ready: true}}]})).toBe(true);
 		expect(hasReadyEndpoint({endpoints: [{addresses: ['10.0.0.1']}]})).toBe(true);
 		expect(hasReadyEndpoint({endpoints: [{conditions: {ready: false}}]})).toBe(false);

@@ -53,16 +53,16 @@ const standing = (hook: Partial<HookInput>, outcome: LiveHook['outcome'] | null,
 
 describe('getPostHookStatus', () => {
 	it.each([
-		['none of that event', standing({events: ['pre-upgrade']}, null), 'none'],
-		['a Job of this run that succeeded, whatever the record says', standing({}, 'succeeded'), 'done'],
-		['a Job of this run that failed', standing({startedAt: at(110)}, 'failed'), 'open'],
-		['one that runs', standing({startedAt: at(110)}, 'running'), 'open'],
-		['a Job of an earlier run', standing({}, 'succeeded', 50), 'open'],
-		['none, and never started', standing({}, 'absent', null), 'open'],
-		['none, and started: it may have been deleted', standing({startedAt: at(110)}, 'absent', null), 'unknown'],
-		['nobody could read it', standing({startedAt: at(110)}, 'unknown', null), 'unknown'],
-		['nobody looked', standing({startedAt: at(110)}, null), 'unknown'],
-	])('tells %s', (_, found, expected) => {
+		['a release without post hooks', standing({events: ['pre-upgrade']}, null), 'none'],
+		['a successful Job that the record does not reflect', standing({}, 'succeeded'), 'done'],
+		['a failed Job', standing({startedAt: at(110)}, 'failed'), 'open'],
+		['a running Job', standing({startedAt: at(110)}, 'running'), 'open'],
+		['a Job left over from an earlier run', standing({}, 'succeeded', 50), 'open'],
+		['a hook that never started', standing({}, 'absent', null), 'open'],
+		['a started hook whose Job is gone', standing({startedAt: at(110)}, 'absent', null), 'unknown'],
+		['an unreadable Job', standing({startedAt: at(110)}, 'unknown', null), 'unknown'],
+		['a Job that was not checked', standing({startedAt: at(110)}, null), 'unknown'],
+	])('classifies %s as %s', (_, found, expected) => {
 		expect(found).toBe(expected);
 	});
 });

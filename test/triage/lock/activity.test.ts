@@ -30,7 +30,7 @@ const moved = (before: SampledObject | null | undefined, after: SampledObject | 
 	compareSamples(sample(before, pending), sample(after, pending), 20).moved;
 
 describe('compareSamples', () => {
-	it('finds nothing where nothing was written, and says how much it looked at', () => {
+	it('reports no activity and the number of resources checked', () => {
 		const samples = compareSamples(sample(quiet, pending), sample(quiet, pending), 20);
 		expect(samples).toEqual({seconds: 20, moved: [], objects: 1});
 		expect(describeInactivity(samples)).toBe(
@@ -40,34 +40,34 @@ describe('compareSamples', () => {
 
 	it.each([
 		['Helm', deployment('8', by('helm', 130)), {change: 'written', manager: 'helm', byHelm: true}],
-		[
-			'Helm under another name of its program',
-			deployment('8', by('helm', 110), by('helm3', 130)),
-			{manager: 'helm3', byHelm: true},
-		],
+		['a renamed Helm binary', deployment('8', by('helm', 110), by('helm3', 130)), {manager: 'helm3', byHelm: true}],
 		[
 			'Flux',
 			deployment('8', by('helm', 110), by('helm-controller', 130)),
 			{manager: 'helm-controller', byHelm: true},
 		],
 		[
-			'a person',
+			'kubectl edit',
 			deployment('8', by('helm', 110), by('kubectl-edit', 130)),
 			{manager: 'kubectl-edit', byHelm: false},
 		],
-		['a second write in the same second', deployment('8', by('helm', 110)), {manager: 'helm', byHelm: true}],
-		['somebody whom the server does not name', deployment('8'), {manager: null, byHelm: false}],
 		[
-			'a controller beside Helm',
+			'Helm within the same second as its previous write',
+			deployment('8', by('helm', 110)),
+			{manager: 'helm', byHelm: true},
+		],
+		['an unknown client', deployment('8'), {manager: null, byHelm: false}],
+		[
+			'Helm alongside a controller status update',
 			deployment('8', by('helm', 130), by('kube-controller-manager', 131, 'status')),
 			{manager: 'helm', byHelm: true},
 		],
 		[
-			'a new object under the old name',
+			'Helm recreating the resource',
 			{...deployment('1', by('helm', 130)), uid: 'two'},
 			{change: 'made', byHelm: true},
 		],
-	] as const)('counts what was written by %s', (_, after, expected) => {
+	] as const)('detects a write by %s', (_, after, expected) => {
 		expect(moved(quiet, after)).toMatchObject([{what: 'Deployment.apps/shop/web', ...expected}]);
 	});
 
@@ -76,21 +76,21 @@ describe('compareSamples', () => {
 		['scale', deployment('8', by('helm', 110), by('kubectl', 130, 'scale'))],
 		["a controller's own field", deployment('8', by('helm', 110), by('kube-controller-manager', 130))],
 		[
-			'a field of a status that is taken away, which leaves no new entry',
+			'a removed status field, which adds no managedFields entry',
 			deployment('8', by('helm', 110), by('kube-controller-manager', 110, 'status')),
 			deployment('7', by('helm', 110), by('kube-controller-manager', 110, 'status')),
 		],
 		[
-			"the same before Helm's own write",
+			'a removed status field whose entry predates the Helm write',
 			deployment('8', by('helm', 110), by('kube-controller-manager', 90, 'status')),
 			deployment('7', by('helm', 110), by('kube-controller-manager', 90, 'status')),
 		],
 		['an operator', deployment('8', by('helm', 110), by('cert-manager-cainjector', 130))],
-	])('leaves out what goes on in any case: %s', ([, after, before = quiet]) => {
+	])('ignores background activity: %s', ([, after, before = quiet]) => {
 		expect(moved(before, after)).toEqual([]);
 	});
 
-	it('sees what was made and what was taken away, and nothing in what was not read both times', () => {
+	it('detects created and deleted resources only if both samples checked them', () => {
 		expect(moved(null, quiet)).toMatchObject([{change: 'made', manager: 'helm', byHelm: true}]);
 		expect(moved(quiet, null)).toEqual([
 			{what: 'Deployment.apps/shop/web', change: 'taken away', manager: null, at: null, byHelm: false},
@@ -100,7 +100,7 @@ describe('compareSamples', () => {
 		expect(moved(quiet, undefined)).toEqual([]);
 	});
 
-	it('sees records, and tells what Helm did first', () => {
+	it('detects record changes and lists Helm activity first', () => {
 		const before = sample(quiet, {revision: 1}, pending);
 		const rewritten = {...buildObject({...pending, written: 130}), resourceVersion: '999'};
 		const after: ActivitySample = {
@@ -120,8 +120,8 @@ describe('compareSamples', () => {
 	});
 });
 
-describe('a movement in words', () => {
-	it('says who, what and when', () => {
+describe('describeObservedChange', () => {
+	it('includes the client, resource and age', () => {
 		const [movement] = moved(quiet, deployment('8', by('helm', 130)));
 		expect(describeObservedChange(movement!, start + 133_000)).toBe(
 			'helm updated Deployment.apps/shop/web, 3 s ago',

@@ -27,8 +27,8 @@ const helm = (seconds: number) => ({
 	lastLine: 'waiting for Deployment/web',
 });
 
-describe('a run of ours without an end', () => {
-	it('is found with the Helm that still runs for it', () => {
+describe('findUnfinishedHelmRun', () => {
+	it('matches the journal entry to a running Helm process', () => {
 		const run = findUnfinishedHelmRun(begun, [helm(600), helm(3)], now);
 		expect(run).toMatchObject({person: 'rita', action: 'rollback', helm: {pid: 4711}});
 		expect(describeUnfinishedHelmRun(run!)).toBe(
@@ -36,7 +36,7 @@ describe('a run of ours without an end', () => {
 		);
 	});
 
-	it('is told without a Helm where none of that time runs any more', () => {
+	it('reports an unfinished run whose process is gone', () => {
 		const run = findUnfinishedHelmRun(begun, [helm(600)], now);
 		expect(run?.helm).toBeNull();
 		expect(describeUnfinishedHelmRun(run!)).toBe(
@@ -45,16 +45,16 @@ describe('a run of ours without an end', () => {
 	});
 
 	it.each([
-		['its exit was written down', [...begun, line(60, 'run', 'exit 0'), line(61, null, 'succeeded')]],
-		['it was ended by a signal', [...begun, line(60, 'run', 'ended by SIGTERM')]],
-		['it was not run after all', [...begun, line(3, null, 'not run')]],
-		['nothing was ever run', [line(0, null, 'started'), line(1, 'backup', 'done')]],
+		['the exit code was recorded', [...begun, line(60, 'run', 'exit 0'), line(61, null, 'succeeded')]],
+		['Helm was terminated by a signal', [...begun, line(60, 'run', 'ended by SIGTERM')]],
+		['the action was recorded as not run', [...begun, line(3, null, 'not run')]],
+		['Helm was never started', [line(0, null, 'started'), line(1, 'backup', 'done')]],
 		['there is no journal', []],
-	])('is none where %s', (_, entries) => {
+	])('returns null when %s', (_, entries) => {
 		expect(findUnfinishedHelmRun(entries, [helm(3)], now)).toBeNull();
 	});
 
-	it('is the last one: an end of another plan is none of it', () => {
+	it('ignores an exit code that belongs to another plan', () => {
 		expect(
 			findUnfinishedHelmRun(
 				[line(-100, 'run', 'started', 'b'), ...begun, line(60, 'run', 'exit 0', 'b')],

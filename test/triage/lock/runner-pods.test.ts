@@ -70,24 +70,24 @@ describe('findRunners', () => {
 		['a Rancher Helm operation', {name: 'helm-operation-x7abc'}],
 		['a pod that runs Helm', {command: ['sh', '-c', 'helm list -A']}],
 		['a pod that runs Helm', {image: 'alpine/helm:3.22.0'}],
-	] as const)('knows %s that ran while the record was made: %j', (words, input) => {
+	] as const)('recognizes %s that was running when the record was created: %j', (words, input) => {
 		expect(found(input)).toMatchObject([
 			{label: words, namespace: 'ci', tie: 'time', state: 'running', started: start + 50_000, ended: null},
 		]);
 	});
 
-	it('leaves out any other pod, and what is no pod', () => {
+	it('ignores unrelated pods and invalid input', () => {
 		expect(found({})).toEqual([]);
 		expect(findRunners([null, 'text', {kind: 'Pod'}], sought)).toEqual([]);
 	});
 
-	it('leaves out a runner that started later than the record, or had ended before', () => {
+	it('ignores runners that were not running when the record was created', () => {
 		expect(found({...gitlab, started: 110})).toEqual([]);
 		expect(found({...gitlab, started: 10, ended: 90})).toEqual([]);
 		expect(found(gitlab, {since: null})).toEqual([]);
 	});
 
-	it('bears clocks that differ by a second', () => {
+	it('tolerates one second of clock skew', () => {
 		expect(found({...gitlab, started: 101})).toHaveLength(1);
 		expect(found({...gitlab, started: 10, ended: 99})).toMatchObject([{state: 'ended', ended: start + 99_000}]);
 	});
@@ -96,7 +96,7 @@ describe('findRunners', () => {
 		['by a command', {command: ['helm', 'upgrade', '--install', 'web', './chart']}],
 		['by a script', {command: ['sh', '-c', 'set -e; helm -n shop upgrade web ./chart --wait && echo done']}],
 		[
-			'behind flags with values',
+			'when flags precede the release name',
 			{
 				command: [
 					'helm',
@@ -112,26 +112,26 @@ describe('findRunners', () => {
 			},
 		],
 		['by a quoted name', {command: ['sh', '-c', 'helm upgrade --install "web" ./chart']}],
-		['by a full path', {command: ['/usr/local/bin/helm', 'rollback', 'web', '3']}],
-		['by the label of k3s', {labels: {'helmcharts.helm.cattle.io/chart': 'web'}, name: 'helm-install-web-x'}],
-	] as const)('ties a pod to the release %s', (_, input) => {
+		['when Helm is invoked by its full path', {command: ['/usr/local/bin/helm', 'rollback', 'web', '3']}],
+		['by its k3s label', {labels: {'helmcharts.helm.cattle.io/chart': 'web'}, name: 'helm-install-web-x'}],
+	] as const)('links a pod to the release %s', (_, input) => {
 		expect(found(input)).toMatchObject([{tie: 'release'}]);
 	});
 
 	it.each([
 		['another release', {command: ['helm', 'upgrade', 'web-2', './chart']}],
 		[
-			"a namespace of the release's name",
+			'a namespace with the same name',
 			{command: ['helm', 'upgrade', '-n', 'web', '--timeout', '5m', 'api', './web']},
 		],
-		['another call in one script', {command: ['sh', '-c', 'helm upgrade other ./other; echo web']}],
-		["a chart of the release's name", {command: ['helm', 'template', 'web']}],
-		['another chart of k3s', {labels: {'helmcharts.helm.cattle.io/chart': 'traefik'}}],
-	] as const)('does not tie one to the release that is about %s', (_, input) => {
+		['an unrelated command in the script', {command: ['sh', '-c', 'helm upgrade other ./other; echo web']}],
+		['a chart with the same name', {command: ['helm', 'template', 'web']}],
+		['another k3s chart', {labels: {'helmcharts.helm.cattle.io/chart': 'traefik'}}],
+	] as const)('does not mistake %s for the release', (_, input) => {
 		expect(found(input)).toMatchObject([{tie: 'time'}]);
 	});
 
-	it('counts a controller only where it wrote the record, and by what runs now', () => {
+	it('includes a controller only if it wrote the record, and detects restarts', () => {
 		const flux = {labels: {app: 'helm-controller'}, started: 110};
 		expect(found(flux)).toEqual([]);
 		const [runner] = found(flux, {writer: 'helm-controller'});
@@ -141,7 +141,7 @@ describe('findRunners', () => {
 		expect(startedAfterRecord({started: null}, start)).toBe(false);
 	});
 
-	it('takes a name for a text, whatever it holds', () => {
+	it('matches release names literally', () => {
 		expect(found({command: ['helm', 'upgrade', 'w.b']}, {release: 'w.b'})).toMatchObject([{tie: 'release'}]);
 		expect(found({command: ['helm', 'upgrade', 'web-by-pod', './chart']}, {release: 'web-by-pod'})).toMatchObject([
 			{tie: 'release'},
@@ -150,7 +150,7 @@ describe('findRunners', () => {
 		expect(found({command: ['helm', 'upgrade', 'x']}, {release: '(['})).toMatchObject([{tie: 'time'}]);
 	});
 
-	it('is told in words', () => {
+	it('describes terminated and running pods', () => {
 		const [runner] = found({...gitlab, ended: 160});
 		expect(describeRunnerPod(runner!, start + 220_000)).toBe(
 			'pod ci/runner (a GitLab runner) was running when the record was created and may have run Helm; it terminated, 1 min ago',
@@ -161,8 +161,8 @@ describe('findRunners', () => {
 	});
 });
 
-describe('the namespaces where runners usually are', () => {
-	it('are few and distinct', () => {
+describe('commonRunnerNamespaces', () => {
+	it('lists fewer than 25 namespaces without duplicates', () => {
 		expect(new Set(commonRunnerNamespaces).size).toBe(commonRunnerNamespaces.length);
 		expect(commonRunnerNamespaces.length).toBeLessThan(25);
 	});

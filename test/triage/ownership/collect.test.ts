@@ -13,20 +13,20 @@ const of = (address: string): string => {
 	return found === null ? 'none' : [found.apiVersion, found.kind, found.namespace ?? '-', found.name].join(' ');
 };
 
-describe('an object that a text names', () => {
-	it('is found in a version in which its kind is served, by its group where the text has one', () => {
+describe('resolveResourceAddress', () => {
+	it('resolves a served API version, using the group if given', () => {
 		expect(of('ConfigMap/payments/web')).toBe('v1 ConfigMap payments web');
 		expect(of('Deployment/payments/web')).toBe('apps/v1 Deployment payments web');
 		expect(of('Deployment.other.example.test/payments/web')).toBe('other.example.test/v1 Deployment payments web');
 	});
 
-	it("without a namespace is the release's, and in none where the kind has none", () => {
+	it('defaults to the release namespace for namespaced kinds only', () => {
 		expect(of('ConfigMap/web')).toBe('v1 ConfigMap shop web');
 		expect(of('ClusterRole.rbac.authorization.k8s.io/web')).toBe('rbac.authorization.k8s.io/v1 ClusterRole - web');
 		expect(of('ClusterRole/shop/web')).toBe('rbac.authorization.k8s.io/v1 ClusterRole - web');
 	});
 
-	it('is none of a kind that is not served, without a name, and with parts too many', () => {
+	it('rejects unknown kinds and malformed addresses', () => {
 		expect(
 			['Widget/shop/web', 'Deployment.nowhere/shop/web', 'ConfigMap', 'ConfigMap/', 'ConfigMap/a/b/c', ''].map(
 				address => of(address),

@@ -10,21 +10,21 @@ type Part = Readonly<Record<string, JsonValue>>;
 
 const object = (metadata: Part, spec: Part = {}): JsonValue => ({metadata, spec});
 
-describe('an object that keeps a release', () => {
+describe('managesRelease', () => {
 	it.each<readonly [string, string, JsonValue]>([
-		['a HelmRelease beside it', 'HelmRelease', object({name: 'web', namespace: 'shop'})],
+		['a HelmRelease in the same namespace', 'HelmRelease', object({name: 'web', namespace: 'shop'})],
 		[
-			'a HelmRelease elsewhere, which puts the namespace before the name',
+			'a HelmRelease whose targetNamespace prefixes the release name',
 			'HelmRelease',
 			object({name: 'b', namespace: 'flux-system'}, {targetNamespace: 'a'}),
 		],
 		[
-			'a HelmRelease with a name of its own',
+			'a HelmRelease with an explicit releaseName',
 			'HelmRelease',
 			object({name: 'b', namespace: 'flux-system'}, {targetNamespace: 'shop', releaseName: 'web'}),
 		],
 		[
-			'a HelmRelease that keeps its records here',
+			'a HelmRelease with a matching storageNamespace',
 			'HelmRelease',
 			object(
 				{name: 'b', namespace: 'flux-system'},
@@ -36,16 +36,16 @@ describe('an object that keeps a release', () => {
 			'HelmChart',
 			object({name: 'web', namespace: 'kube-system'}, {targetNamespace: 'shop'}),
 		],
-		['a Release of Crossplane', 'Release', object({name: 'web'}, {forProvider: {namespace: 'shop'}})],
+		['a Crossplane Release', 'Release', object({name: 'web'}, {forProvider: {namespace: 'shop'}})],
 		[
-			'a Release under another name',
+			'a Crossplane Release with an external name',
 			'Release',
 			object(
 				{name: 'x', annotations: {'crossplane.io/external-name': 'web'}},
 				{forProvider: {namespace: 'shop'}},
 			),
 		],
-	])('is %s', (_, kind, value) => {
+	])('matches %s', (_, kind, value) => {
 		expect(
 			managesRelease(
 				kind,
@@ -58,25 +58,25 @@ describe('an object that keeps a release', () => {
 	});
 
 	it.each<readonly [string, string, JsonValue]>([
-		['a HelmRelease of another namespace', 'HelmRelease', object({name: 'web', namespace: 'other'})],
+		['a HelmRelease in another namespace', 'HelmRelease', object({name: 'web', namespace: 'other'})],
 		[
 			'a HelmChart that installs into its own namespace',
 			'HelmChart',
 			object({name: 'web', namespace: 'kube-system'}),
 		],
 		['a Release for another namespace', 'Release', object({name: 'web'}, {forProvider: {namespace: 'other'}})],
-		['something else of that name', 'ConfigMap', object({name: 'web', namespace: 'shop'})],
+		['another kind with the same name', 'ConfigMap', object({name: 'web', namespace: 'shop'})],
 		['nothing', 'HelmRelease', null],
-	])('is not %s', (_, kind, value) => {
+	])('does not match %s', (_, kind, value) => {
 		expect(managesRelease(kind, value, web)).toBe(false);
 	});
 });
 
-describe('the marks of tools on an object', () => {
+describe('findToolMarkers', () => {
 	const marks = (metadata: Part): readonly string[] =>
 		findToolMarkers({metadata}).map(({tool, mark}) => `${tool}: ${mark}`);
 
-	it('are keys of Flux and Argo CD, the set id of Fleet, and who writes it', () => {
+	it('detects Flux, Argo CD and Fleet from labels, annotations and field managers', () => {
 		expect(
 			marks({
 				labels: {'helm.toolkit.fluxcd.io/name': 'web'},
@@ -97,7 +97,7 @@ describe('the marks of tools on an object', () => {
 		).toEqual(['argocd: written by argocd-controller']);
 	});
 
-	it('are none of sets that another controller owns, of statuses, of Helm and of people', () => {
+	it('ignores non-Fleet object sets, status updates, Helm and kubectl', () => {
 		expect(
 			marks({
 				annotations: {
@@ -132,14 +132,14 @@ const owners = (...inputs: readonly RecordInput[]): readonly ExternalOwner[] =>
 const withMark = (kind: 'labels' | 'annotations', key: string): string =>
 	`---\napiVersion: v1\nkind: ConfigMap\nmetadata:\n  name: web\n  ${kind}:\n    ${key}: payments\n`;
 
-describe('an owner', () => {
+describe('managing tools in release records', () => {
 	it.each([
 		['helm-controller', 'flux'],
 		['terraform-provider-helm_v2.13.0_x5', 'terraform'],
 		['pulumi-resource-kubernetes', 'pulumi'],
 		['crossplane-helm-provider', 'crossplane'],
 		['fleetagent', 'fleet'],
-	] as const)('is seen in the writer of a record: %s', (manager, tool) => {
+	] as const)('detects the field manager %s', (manager, tool) => {
 		expect(owners({revision: 1, manager})).toEqual([{tool, mark: `written by ${manager}`, where: 'record 1'}]);
 	});
 
@@ -147,7 +147,7 @@ describe('an owner', () => {
 		['labels', 'helm.toolkit.fluxcd.io/name', 'flux'],
 		['annotations', 'argocd.argoproj.io/tracking-id', 'argocd'],
 		['labels', 'argocd.argoproj.io/instance', 'argocd'],
-	] as const)('is seen in %s of an object of the manifest: %s', (kind, key, tool) => {
+	] as const)('detects a tool from manifest %s: %s', (kind, key, tool) => {
 		expect(owners({revision: 1, manifest: withMark(kind, key)})).toEqual([
 			{tool, mark: key, where: 'ConfigMap/web in record 1'},
 		]);
@@ -157,13 +157,13 @@ describe('an owner', () => {
 		['fleet.cattle.io/bundle-id', 'shop', 'fleet'],
 		['fleet.cattle.io/bundle-id', 'rke2', 'k3s'],
 		['catalog.cattle.io/ui-source-repo', 'rancher-charts', 'rancher'],
-	] as const)('is seen in the annotations of the chart: %s=%s', (key, value, tool) => {
+	] as const)('detects the chart annotation %s=%s', (key, value, tool) => {
 		expect(owners({revision: 1, chartAnnotations: {[key]: value}})).toEqual([
 			{tool, mark: `${key}=${value}`, where: 'chart in record 1'},
 		]);
 	});
 
-	it('is seen in labels of the record, and in the text of an unlock', () => {
+	it('detects Flux from record labels and its unlock description', () => {
 		expect(owners({revision: 1, labels: {'helm.toolkit.fluxcd.io/name': 'web'}})[0]?.tool).toBe('flux');
 		expect(
 			owners({
@@ -174,7 +174,7 @@ describe('an owner', () => {
 		).toBe('flux');
 	});
 
-	it('stands once for each tool, with its first mark', () => {
+	it('reports each tool once, with its first marker', () => {
 		expect(
 			owners(
 				{revision: 1, status: 'superseded', manager: 'helm-controller'},
@@ -184,14 +184,14 @@ describe('an owner', () => {
 	});
 });
 
-describe('an owner by live objects', () => {
+describe('managing tools in live resources', () => {
 	const history = buildHistory({revision: 1});
 	const live = (metadata: Readonly<Record<string, JsonValue>>): JsonValue => ({
 		kind: 'ConfigMap',
 		metadata: {name: 'web', ...metadata},
 	});
 
-	it('is seen in what the tool put on, or in who writes them', () => {
+	it('detects tools from annotations and field managers', () => {
 		expect(
 			findExternalOwners(history, [
 				live({annotations: {'argocd.argoproj.io/tracking-id': 'web:/ConfigMap:shop/web'}}),
@@ -215,7 +215,7 @@ describe('an owner by live objects', () => {
 		).toEqual([]);
 	});
 
-	it('is named by an object of its controller, once for each tool', () => {
+	it('reports a tool once when several custom resources manage the release', () => {
 		const maker: ExternalOwner = {
 			tool: 'k3s',
 			mark: 'HelmChart kube-system/web keeps this release',
@@ -225,17 +225,17 @@ describe('an owner by live objects', () => {
 	});
 });
 
-describe('no owner', () => {
+describe('releases without a managing tool', () => {
 	it.each([
 		['argocd.argoproj.io/sync-wave', 'annotations'],
 		['argocd.argoproj.io/hook', 'annotations'],
 		['helm.toolkit.fluxcd.io/driftDetection', 'annotations'],
 		['app.kubernetes.io/managed-by', 'labels'],
-	] as const)('is proven by %s, which charts carry whoever installs them', (key, kind) => {
+	] as const)('ignores %s, which charts set regardless of the installer', (key, kind) => {
 		expect(owners({revision: 1, manifest: withMark(kind, key)})).toEqual([]);
 	});
 
-	it("is proven by a mark inside of a ConfigMap's text", () => {
+	it('ignores markers inside ConfigMap data', () => {
 		expect(
 			owners({
 				revision: 1,
@@ -245,7 +245,7 @@ describe('no owner', () => {
 		).toEqual([]);
 	});
 
-	it("is proven by annotations that a chart has in Rancher's catalogue", () => {
+	it('ignores Rancher catalog annotations', () => {
 		expect(
 			owners({
 				revision: 1,
@@ -254,7 +254,7 @@ describe('no owner', () => {
 		).toEqual([]);
 	});
 
-	it('is left of long ago', () => {
+	it('ignores tools that wrote only old revisions', () => {
 		expect(
 			owners(
 				{revision: 1, status: 'superseded', manager: 'helm-controller'},
@@ -264,7 +264,7 @@ describe('no owner', () => {
 		).toEqual([]);
 	});
 
-	it('is a hand that edited a record', () => {
+	it('ignores manual record edits', () => {
 		expect(owners({revision: 1, manager: 'kubectl-edit'})).toEqual([]);
 	});
 });

@@ -24,8 +24,8 @@ const written = (manager: string, subresource?: string): JsonValue => ({
 	...(subresource !== undefined && {subresource}),
 });
 
-describe('whose a live object is', () => {
-	it('says its marks, whatever else points at it', () => {
+describe('determineResourceOwner', () => {
+	it('prefers Helm ownership annotations to owner references', () => {
 		expect(
 			determineResourceOwner(
 				object({
@@ -44,7 +44,7 @@ describe('whose a live object is', () => {
 		});
 	});
 
-	it('is another release of the same name in another namespace', () => {
+	it('distinguishes releases with the same name in different namespaces', () => {
 		expect(determineResourceOwner(object(marks('web', 'staging')), mine)).toMatchObject({
 			kind: 'other-release',
 			namespace: 'staging',
@@ -52,7 +52,7 @@ describe('whose a live object is', () => {
 		});
 	});
 
-	it('without a release is what owns it, the controller before others', () => {
+	it('falls back to owner references and prefers the controller', () => {
 		expect(
 			determineResourceOwner(
 				object({
@@ -72,18 +72,18 @@ describe('whose a live object is', () => {
 	});
 
 	it.each([
-		['labels of Flux', {labels: {'kustomize.toolkit.fluxcd.io/name': 'apps'}}, 'Flux'],
+		['Flux labels', {labels: {'kustomize.toolkit.fluxcd.io/name': 'apps'}}, 'Flux'],
 		[
-			'the tracking id of Argo CD',
+			'the Argo CD tracking ID',
 			{annotations: {'argocd.argoproj.io/tracking-id': 'web:/ConfigMap:shop/web'}},
 			'Argo CD',
 		],
-		['a manager of Argo CD', {managedFields: [written('argocd-controller')]}, 'Argo CD'],
-	] as const)('shows a tool by %s', (_, metadata, by) => {
+		['the Argo CD field manager', {managedFields: [written('argocd-controller')]}, 'Argo CD'],
+	] as const)('detects a managing tool from %s', (_, metadata, by) => {
 		expect(determineResourceOwner(object(metadata), mine)).toEqual({kind: 'controller', by, reference: false});
 	});
 
-	it("is nobody's without any of these: a label of a chart proves nothing, nor does a status", () => {
+	it('does not infer an owner from the managed-by label or status updates', () => {
 		expect(
 			determineResourceOwner(
 				object({
@@ -98,8 +98,8 @@ describe('whose a live object is', () => {
 	});
 });
 
-describe('what is read besides', () => {
-	it('is that an object is being deleted, and what holds it', () => {
+describe('getPendingDeletion', () => {
+	it('returns the deletion time and finalizers of a terminating resource', () => {
 		expect(getPendingDeletion(object({deletionTimestamp: '2026-11-30T02:00:00Z', finalizers: ['a/b', 7]}))).toEqual(
 			{since: '2026-11-30T02:00:00Z', finalizers: ['a/b']},
 		);

@@ -1,4 +1,4 @@
-/** Facts for the rows that the description of a failed revision decides. */
+/** Test cases for rules based on the description of a failed revision. */
 import type {Facts, Finding} from '../../../source/triage/types.ts';
 import {buildFacts} from '../../support/builders/facts.ts';
 import {buildHistory} from '../../support/builders/record.ts';
@@ -52,16 +52,16 @@ export const refusalCases: Readonly<Record<string, Case>> = Object.fromEntries(
 		{
 			fires: [
 				[
-					'its text',
+					'a matching failure description',
 					failed(why),
 					{severity: 'warning', title, recommended: row === 'ownership-refused' ? null : 'upgrade'},
 				],
 			],
 			quiet: [
-				['the same text on a revision that did not fail', failed(why, 'deployed')],
-				['a failure that says nothing', failed('x')],
+				['a matching description on a deployed revision', failed(why, 'deployed')],
+				['an unrecognized failure', failed('x')],
 				[
-					'a failed revision under a good one',
+					'a failure followed by a successful revision',
 					buildFacts(
 						buildHistory(
 							{revision: 1, status: 'failed', description: `Upgrade "web" failed: ${why}`},

@@ -48,7 +48,7 @@ const liveHook = (event: string, outcome: LiveHook['outcome']): LiveHook => ({
 	created: outcome === 'absent' ? null : Date.parse(at(5)),
 });
 
-/** A Deployment between two states: what pods it has are ready. */
+/** The base for `settling`: a progressing Deployment whose existing pods are all ready. */
 const failing = buildObject('equal failed', 0);
 const settling = {
 	...failing,
@@ -60,9 +60,9 @@ const settling = {
 };
 
 type Case = {
-	/** Facts that make the row fire, and what the finding must say. */
+	/** Facts that match the rule, with the expected finding. */
 	readonly fires: ReadonlyArray<readonly [string, Facts, Partial<Finding>]>;
-	/** Facts that look alike and must leave it quiet. */
+	/** Similar facts that must not match. */
 	readonly quiet: ReadonlyArray<readonly [string, Facts]>;
 };
 
@@ -111,33 +111,37 @@ const cases: Readonly<Record<string, Case>> = {
 				},
 			],
 			[
-				'a young one whose client is dead',
+				'a recent lock with --client-dead',
 				buildFacts(buildHistory(...cutUpgrade), {now: 60, clientDead: 'runner gone'}),
 				{confidence: 'certain', recommended: 'rollback', title: 'Upgrade to revision 2 was interrupted.'},
 			],
-			['a dump that cannot tell', dump(...cutUpgrade), {confidence: 'cannot-tell', recommended: null}],
 			[
-				'a pre-upgrade hook that ran: no way back is best',
+				"a dump in which the operation's age is unknown",
+				dump(...cutUpgrade),
+				{confidence: 'cannot-tell', recommended: null},
+			],
+			[
+				'a pending upgrade whose pre-upgrade hook ran',
 				facts({revision: 1}, {revision: 2, status: 'pending-upgrade', hooks: [hook('pre-upgrade')]}),
 				{recommended: 'mark-failed'},
 			],
 			[
-				'nothing that completed',
+				'a pending upgrade without a successful revision',
 				facts({revision: 1, status: 'failed'}, {revision: 2, status: 'pending-upgrade'}),
 				{recommended: 'mark-failed'},
 			],
 			[
-				'half of it live',
+				'a partly applied upgrade',
 				live(cutUpgrade, {2: ['equal', 'differs'], 1: ['equal', 'missing']}),
 				{recommended: 'rollback', title: 'Upgrade to revision 2 was interrupted: pending for 1 h.'},
 			],
 			[
-				'all of it live and one not ready',
+				'a fully applied upgrade with an unready resource',
 				live(cutUpgrade, {2: ['equal', 'equal progressing']}),
 				{recommended: 'rollback'},
 			],
 			[
-				'all of it live and ready, a post-upgrade hook that never ran',
+				'a ready upgrade whose post-upgrade hook never ran',
 				live(
 					[
 						{revision: 1},
@@ -149,7 +153,7 @@ const cases: Readonly<Record<string, Case>> = {
 				{recommended: 'mark-failed'},
 			],
 			[
-				'live objects that nobody may read',
+				'forbidden live resources',
 				buildFacts(buildHistory(...cutUpgrade), forbidden),
 				{
 					confidence: 'cannot-tell',
@@ -158,22 +162,22 @@ const cases: Readonly<Record<string, Case>> = {
 				},
 			],
 			[
-				'one object that nobody may read, all others live',
+				'an applied upgrade with one unreadable resource',
 				live(cutUpgrade, {2: ['equal', 'unknown']}),
 				{confidence: 'cannot-tell', recommended: null},
 			],
 			[
-				'one that nobody may read, and one that differs',
+				'one unreadable and one drifted resource',
 				live(cutUpgrade, {2: ['differs', 'unknown']}),
 				{confidence: 'likely', recommended: 'rollback'},
 			],
 		],
 		quiet: [
 			healthy,
-			['a held lock', young(...cutUpgrade)],
-			['all of it live and ready', live(cutUpgrade, {2: ['equal', 'equal']})],
+			['a recent pending upgrade', young(...cutUpgrade)],
+			['a pending upgrade that is fully applied and ready', live(cutUpgrade, {2: ['equal', 'equal']})],
 			[
-				'a scar',
+				'an abandoned pending revision followed by a rollback',
 				facts(
 					{revision: 1, status: 'superseded'},
 					{revision: 2, status: 'pending-upgrade'},
@@ -186,7 +190,7 @@ const cases: Readonly<Record<string, Case>> = {
 	'final-write-lost': {
 		fires: [
 			[
-				'all of it live and ready',
+				'a pending upgrade that is fully applied and ready',
 				live(cutUpgrade, {2: ['equal', 'equal'], 1: ['equal', 'differs']}),
 				{
 					severity: 'critical',
@@ -196,7 +200,7 @@ const cases: Readonly<Record<string, Case>> = {
 				},
 			],
 			[
-				"a person's word for a dead client",
+				'a recent lock with --client-dead',
 				live(cutUpgrade, {2: ['equal']}, [], {now: 60, clientDead: 'runner gone'}),
 				{confidence: 'certain', recommended: 'complete'},
 			],
@@ -210,7 +214,7 @@ const cases: Readonly<Record<string, Case>> = {
 				{recommended: 'complete'},
 			],
 			[
-				'a base that was superseded already',
+				'an upgrade that already superseded the previous revision',
 				facts(
 					{revision: 1, status: 'superseded', created: 0, written: 200},
 					{revision: 2, status: 'pending-upgrade', created: 100},
@@ -220,16 +224,19 @@ const cases: Readonly<Record<string, Case>> = {
 		],
 		quiet: [
 			healthy,
-			['nobody looked at live objects', facts(...cutUpgrade)],
-			['a young lock with all of it live', live(cutUpgrade, {2: ['equal']}, [], {now: 60})],
-			['a dump that knows no age', live(cutUpgrade, {2: ['equal']}, [], {now: 60, nowIsFloor: true})],
-			['one object that differs', live(cutUpgrade, {2: ['equal', 'differs']})],
-			['one object that is not ready', live(cutUpgrade, {2: ['equal', 'equal failed']})],
-			['one object that was not read', live(cutUpgrade, {2: ['equal', 'unknown']})],
-			['an object whose health nobody knows', live(cutUpgrade, {2: ['equal', 'equal unknown']})],
-			['a manifest without objects', live(cutUpgrade, {2: []})],
+			['unchecked live resources', facts(...cutUpgrade)],
+			['a recent upgrade that is fully applied', live(cutUpgrade, {2: ['equal']}, [], {now: 60})],
 			[
-				'a post-upgrade hook that still runs',
+				'a dump in which the lock age is unknown',
+				live(cutUpgrade, {2: ['equal']}, [], {now: 60, nowIsFloor: true}),
+			],
+			['a drifted resource', live(cutUpgrade, {2: ['equal', 'differs']})],
+			['an unready resource', live(cutUpgrade, {2: ['equal', 'equal failed']})],
+			['an unreadable resource', live(cutUpgrade, {2: ['equal', 'unknown']})],
+			['a resource with unknown health', live(cutUpgrade, {2: ['equal', 'equal unknown']})],
+			['an empty manifest', live(cutUpgrade, {2: []})],
+			[
+				'a running post-upgrade hook',
 				live(
 					[{revision: 1}, {revision: 2, status: 'pending-upgrade', hooks: [hook('post-upgrade')]}],
 					{2: ['equal']},
@@ -237,7 +244,7 @@ const cases: Readonly<Record<string, Case>> = {
 				),
 			],
 			[
-				'a post-upgrade hook of an earlier run',
+				'a post-upgrade Job from an earlier run',
 				live(
 					[
 						{revision: 1},
@@ -247,14 +254,14 @@ const cases: Readonly<Record<string, Case>> = {
 					[{...liveHook('post-upgrade', 'succeeded'), created: Date.parse(at(50))}],
 				),
 			],
-			['a pending rollback with all of it live', live(cutRollback, {3: ['equal']})],
-			['a deployed one', live([{revision: 1}], {1: ['equal']})],
+			['a fully applied pending rollback', live(cutRollback, {3: ['equal']})],
+			['a deployed revision', live([{revision: 1}], {1: ['equal']})],
 		],
 	},
 	'wait-timed-out': {
 		fires: [
 			[
-				'a wait that ran out, nobody looked',
+				'a timeout with unchecked resources',
 				facts(...timedOut),
 				{
 					severity: 'warning',
@@ -264,7 +271,7 @@ const cases: Readonly<Record<string, Case>> = {
 				},
 			],
 			[
-				'the text of Helm 3',
+				'the Helm 3 timeout message',
 				facts(
 					{revision: 1},
 					{
@@ -284,7 +291,7 @@ const cases: Readonly<Record<string, Case>> = {
 				{recommended: 'upgrade'},
 			],
 			[
-				'all of it ready by now',
+				'a timeout whose resources became ready',
 				live(timedOut, {2: ['equal', 'equal'], 1: ['differs', 'equal']}),
 				{
 					confidence: 'likely',
@@ -293,7 +300,7 @@ const cases: Readonly<Record<string, Case>> = {
 				},
 			],
 			[
-				'an object that is still not ready',
+				'a timeout with a resource that is still not ready',
 				live(timedOut, {2: ['equal', 'equal failed']}),
 				{
 					confidence: 'likely',
@@ -302,7 +309,7 @@ const cases: Readonly<Record<string, Case>> = {
 				},
 			],
 			[
-				'an object that nobody may read',
+				'a timeout with an unreadable resource',
 				live(timedOut, {2: ['equal', 'unknown']}),
 				{confidence: 'cannot-tell', recommended: null},
 			],
@@ -310,14 +317,14 @@ const cases: Readonly<Record<string, Case>> = {
 		quiet: [
 			healthy,
 			[
-				'a refused object',
+				'an apply conflict',
 				facts(
 					{revision: 1},
 					{revision: 2, status: 'failed', description: 'Upgrade "web" failed: conflict occurred'},
 				),
 			],
 			[
-				'a hook that ran out of time',
+				'a hook timeout',
 				facts(
 					{revision: 1},
 					{
@@ -329,7 +336,7 @@ const cases: Readonly<Record<string, Case>> = {
 				),
 			],
 			[
-				'one above it that ended well',
+				'a timeout followed by a successful revision',
 				facts(
 					{revision: 1, status: 'failed', description: 'Release "web" failed: context deadline exceeded'},
 					{revision: 2},
@@ -340,7 +347,7 @@ const cases: Readonly<Record<string, Case>> = {
 	'not-ready': {
 		fires: [
 			[
-				'an object that fails',
+				'a failing resource',
 				live([{revision: 1, status: 'superseded', manifest: '# one'}, {revision: 2}], {
 					2: ['equal', 'equal failed'],
 				}),
@@ -351,29 +358,29 @@ const cases: Readonly<Record<string, Case>> = {
 				},
 			],
 			[
-				'a rollout that does not end',
+				'a stalled rollout',
 				live([{revision: 1}], {1: ['equal progressing', 'equal progressing']}),
 				{severity: 'warning', title: 'Revision 1 is deployed, but 2 resources are not ready.'},
 			],
 			[
-				'a rollout of a minute ago',
+				'a rollout that started a minute ago',
 				live([{revision: 1}], {1: ['equal progressing']}, [], {now: 60}),
 				{severity: 'info', recommended: null},
 			],
 		],
 		quiet: [
 			healthy,
-			['all ready', live([{revision: 1}], {1: ['equal']})],
-			['health that nobody may read', buildFacts(buildHistory({revision: 1}), forbidden)],
-			['a rollout whose pods are all fine', buildFacts(buildHistory({revision: 1}), liveOf(1, [settling]))],
-			['an object that somebody edited', live([{revision: 1}], {1: ['differs failed']})],
+			['ready resources', live([{revision: 1}], {1: ['equal']})],
+			['forbidden health checks', buildFacts(buildHistory({revision: 1}), forbidden)],
+			['a rollout whose pods are all ready', buildFacts(buildHistory({revision: 1}), liveOf(1, [settling]))],
+			['a manually edited resource', live([{revision: 1}], {1: ['differs failed']})],
 			['a failed revision', live(timedOut, {2: ['equal failed']})],
 		],
 	},
 	drift: {
 		fires: [
 			[
-				'an edit that an upgrade puts back',
+				'an edit that the next upgrade reverts',
 				live([{revision: 1}], {1: ['equal', 'differs']}),
 				{
 					severity: 'warning',
@@ -383,7 +390,7 @@ const cases: Readonly<Record<string, Case>> = {
 				},
 			],
 			[
-				'an edit that an upgrade fails on',
+				'an edit that makes the next upgrade fail',
 				buildFacts(
 					buildHistory({revision: 1}),
 					liveOf(1, [buildObject('differs', 0, [handEdit('restored'), handEdit('fails')])]),
@@ -391,7 +398,7 @@ const cases: Readonly<Record<string, Case>> = {
 				{title: '1 resource drifted from revision 1: the next upgrade will fail.'},
 			],
 			[
-				'an object that is gone',
+				'a missing resource',
 				live([{revision: 1}], {1: ['missing', 'unknown']}),
 				{
 					confidence: 'likely',
@@ -399,12 +406,12 @@ const cases: Readonly<Record<string, Case>> = {
 				},
 			],
 			[
-				'one that no manifest lists',
+				'a resource that is not in the manifest',
 				live([{revision: 1}], {1: ['equal', 'unlisted']}),
 				{title: '1 resource of this release exists but is not in revision 1.'},
 			],
 			[
-				'one of which a folder says nothing',
+				'a resource whose kind is absent from the dump',
 				live([{revision: 1}], {1: ['equal', 'unseen']}),
 				{
 					severity: 'info',
@@ -414,23 +421,23 @@ const cases: Readonly<Record<string, Case>> = {
 				},
 			],
 			[
-				'one with the marks of another release',
+				'a resource owned by another release',
 				live([{revision: 1}], {1: ['foreign']}),
 				{title: "1 resource of revision 1 has another release's ownership metadata."},
 			],
 		],
 		quiet: [
 			healthy,
-			['all equal', live([{revision: 1}], {1: ['equal']})],
-			['live objects that nobody may read', buildFacts(buildHistory({revision: 1}), forbidden)],
-			['objects of which nobody knows', live([{revision: 1}], {1: ['unknown']})],
+			['resources that match the manifest', live([{revision: 1}], {1: ['equal']})],
+			['forbidden live resources', buildFacts(buildHistory({revision: 1}), forbidden)],
+			['resources in an unknown state', live([{revision: 1}], {1: ['unknown']})],
 			['a failed revision', live(timedOut, {2: ['differs']})],
 		],
 	},
 	'operation-in-progress': {
 		fires: [
 			[
-				'a held lock',
+				'a recent pending upgrade',
 				young(...cutUpgrade),
 				{
 					severity: 'info',
@@ -439,7 +446,7 @@ const cases: Readonly<Record<string, Case>> = {
 				},
 			],
 			[
-				'an uninstall of a minute ago',
+				'an uninstall that started a minute ago',
 				young({revision: 1, status: 'uninstalling'}),
 				{title: 'The uninstall started 1 min ago and may still be running.'},
 			],
@@ -447,7 +454,7 @@ const cases: Readonly<Record<string, Case>> = {
 		quiet: [
 			healthy,
 			['a stale lock', facts(...cutUpgrade)],
-			['a lock that cannot be told', dump(...cutUpgrade)],
+			["a dump in which the operation's age is unknown", dump(...cutUpgrade)],
 			['an old uninstall', facts({revision: 1, status: 'uninstalling'})],
 		],
 	},
@@ -459,21 +466,21 @@ const cases: Readonly<Record<string, Case>> = {
 				{severity: 'critical', recommended: 'mark-failed'},
 			],
 			[
-				'a dump that cannot tell',
+				"a dump in which the operation's age is unknown",
 				dump({revision: 1, status: 'pending-install'}),
 				{recommended: null, confidence: 'cannot-tell'},
 			],
 		],
 		quiet: [
 			healthy,
-			['a held one', young({revision: 1, status: 'pending-install'})],
+			['a recent pending install', young({revision: 1, status: 'pending-install'})],
 			['a pending upgrade', facts(...cutUpgrade)],
 		],
 	},
 	'pending-rollback': {
 		fires: [
 			[
-				'a rollback that was cut off',
+				'an interrupted rollback',
 				facts(...cutRollback),
 				{
 					severity: 'critical',
@@ -482,7 +489,7 @@ const cases: Readonly<Record<string, Case>> = {
 				},
 			],
 			[
-				'one whose hook has no end',
+				'a rollback with an unfinished hook',
 				facts(
 					{revision: 1, status: 'superseded'},
 					{revision: 2},
@@ -491,7 +498,7 @@ const cases: Readonly<Record<string, Case>> = {
 				{recommended: 'mark-failed'},
 			],
 			[
-				'a second one over the first',
+				'two consecutive pending rollbacks',
 				facts(
 					{revision: 1},
 					{revision: 2, status: 'pending-rollback'},
@@ -500,16 +507,16 @@ const cases: Readonly<Record<string, Case>> = {
 				{recommended: 'mark-failed'},
 			],
 			[
-				'one without a way back',
+				'a pending rollback without a usable target',
 				facts({revision: 1, status: 'failed'}, {revision: 2, status: 'pending-rollback'}),
 				{recommended: 'mark-failed'},
 			],
 		],
 		quiet: [
 			healthy,
-			['a held one', young(...cutRollback)],
+			['a recent pending rollback', young(...cutRollback)],
 			[
-				'a scar under a deployed one',
+				'an abandoned pending revision followed by a rollback',
 				facts(
 					{revision: 1, status: 'superseded'},
 					{revision: 2, status: 'pending-rollback'},
@@ -525,17 +532,21 @@ const cases: Readonly<Record<string, Case>> = {
 				facts({revision: 1, status: 'uninstalling'}),
 				{severity: 'critical', recommended: null, confidence: 'likely'},
 			],
-			['a dump that cannot tell', dump({revision: 1, status: 'uninstalling'}), {confidence: 'cannot-tell'}],
 			[
-				'one whose client is dead',
+				"a dump in which the operation's age is unknown",
+				dump({revision: 1, status: 'uninstalling'}),
+				{confidence: 'cannot-tell'},
+			],
+			[
+				'a recent uninstall with --client-dead',
 				buildFacts(buildHistory({revision: 1, status: 'uninstalling'}), {now: 60, clientDead: 'I stopped it'}),
 				{confidence: 'certain'},
 			],
 		],
 		quiet: [
 			healthy,
-			['one of a minute ago', young({revision: 1, status: 'uninstalling'})],
-			['one under a newer record', facts({revision: 1, status: 'uninstalling'}, {revision: 2})],
+			['an uninstall that started a minute ago', young({revision: 1, status: 'uninstalling'})],
+			['an uninstall followed by a newer revision', facts({revision: 1, status: 'uninstalling'}, {revision: 2})],
 		],
 	},
 	'no-deployed-release': {
@@ -557,55 +568,54 @@ const cases: Readonly<Record<string, Case>> = {
 				),
 				{recommended: 'rollback'},
 			],
+			['a deleted latest record', facts({revision: 1, status: 'superseded'}), {recommended: 'upgrade'}],
 			[
-				'a newest record that was deleted, and may run on',
-				facts({revision: 1, status: 'superseded'}),
-				{recommended: 'upgrade'},
-			],
-			[
-				'one that was deleted, with the one before live',
+				'a deleted latest record when the previous revision is live',
 				live([{revision: 1, status: 'superseded'}], {1: ['equal']}),
 				{recommended: 'rollback'},
 			],
 		],
 		quiet: [
 			healthy,
-			['a failure above a deployed one', facts({revision: 1}, {revision: 2, status: 'failed'})],
-			['a lock', facts({revision: 1, status: 'pending-install'})],
-			['a body that says deployed', facts({revision: 1, labels: {status: 'failed'}})],
+			['a failed upgrade after a deployed revision', facts({revision: 1}, {revision: 2, status: 'failed'})],
+			['a pending install', facts({revision: 1, status: 'pending-install'})],
+			['a deployed revision labeled failed', facts({revision: 1, labels: {status: 'failed'}})],
 		],
 	},
 	'ledger-mismatch': {
 		fires: [
 			[
-				'two deployed ones',
+				'two deployed revisions',
 				facts({revision: 1}, {revision: 2}),
 				{severity: 'warning', recommended: null, title: '2 revisions are marked deployed: 1, 2.'},
 			],
 			[
-				'a label of its own',
+				'a status label that contradicts the body',
 				facts({revision: 1, labels: {status: 'failed'}}),
 				{title: 'Labels and body disagree in a release record.'},
 			],
 			[
-				'two deployed ones, the newest live',
+				'two deployed revisions when the latest is live',
 				live([{revision: 1}, {revision: 2}], {2: ['equal']}),
 				{recommended: 'repair'},
 			],
 			[
-				'two deployed ones, the newest not live',
+				'two deployed revisions when the latest is not live',
 				live([{revision: 1}, {revision: 2}], {2: ['differs']}),
 				{recommended: null},
 			],
 			[
-				'a label of an older one, the newest live',
+				'a superseded revision labeled deployed',
 				live([{revision: 1, status: 'superseded', labels: {status: 'deployed'}}, {revision: 2}], {
 					2: ['equal'],
 				}),
 				{recommended: null},
 			],
 		],
-		quiet: [healthy, ['a deployed one under failures', facts({revision: 1}, {revision: 2, status: 'failed'})]],
+		quiet: [
+			healthy,
+			['a failed upgrade after a deployed revision', facts({revision: 1}, {revision: 2, status: 'failed'})],
+		],
 	},
 	'corrupt-record': {
 		fires: [
@@ -615,21 +625,25 @@ const cases: Readonly<Record<string, Case>> = {
 				{severity: 'critical', recommended: 'set-aside', confidence: 'certain'},
 			],
 			[
-				'an unreadable older one',
+				'an unreadable older record',
 				facts({revision: 1, payload: ''}, {revision: 2}),
 				{severity: 'warning', recommended: null},
 			],
 			[
-				'an unreadable older one that left nothing behind',
+				'an unreadable older record without orphaned resources',
 				live([{revision: 1, payload: ''}, {revision: 2}], {2: ['equal']}),
 				{severity: 'warning', recommended: 'set-aside'},
 			],
 			[
-				'an unreadable older one, with an object that nothing lists',
+				'an unreadable older record with an orphaned resource',
 				live([{revision: 1, payload: ''}, {revision: 2}], {2: ['equal', 'unlisted']}),
 				{severity: 'warning', recommended: null},
 			],
-			['nothing readable at all', facts({revision: 1, payload: ''}), {severity: 'critical', recommended: null}],
+			[
+				'a release without any readable record',
+				facts({revision: 1, payload: ''}),
+				{severity: 'critical', recommended: null},
+			],
 			[
 				'a body without info',
 				facts({revision: 1, withoutInfo: true}),
@@ -637,17 +651,17 @@ const cases: Readonly<Record<string, Case>> = {
 			],
 			['a status that Helm does not know', facts({revision: 1, status: 'odd'}), {severity: 'warning'}],
 		],
-		quiet: [healthy, ['a failed one', facts({revision: 1}, {revision: 2, status: 'failed'})]],
+		quiet: [healthy, ['a failed revision', facts({revision: 1}, {revision: 2, status: 'failed'})]],
 	},
 	'history-hole': {
 		fires: [
 			[
-				'a gap',
+				'a gap in revision numbers',
 				facts({revision: 1, status: 'superseded'}, {revision: 3, status: 'superseded'}, {revision: 4}),
 				{severity: 'warning', recommended: null, title: 'Revisions are missing in the middle of the history.'},
 			],
 			[
-				'a record that was put back',
+				'a restored record',
 				facts({revision: 1, status: 'superseded', created: 500}, {revision: 2, created: 10}),
 				{confidence: 'likely'},
 			],
@@ -657,12 +671,12 @@ const cases: Readonly<Record<string, Case>> = {
 				{title: 'A release record was moved or copied from another location.'},
 			],
 		],
-		quiet: [healthy, ['pruned oldest ones', facts({revision: 7, status: 'superseded'}, {revision: 8})]],
+		quiet: [healthy, ['a pruned history', facts({revision: 7, status: 'superseded'}, {revision: 8})]],
 	},
 	'uninstalled-kept': {
 		fires: [
 			[
-				'an uninstalled one',
+				'an uninstalled release',
 				facts({revision: 1, status: 'superseded'}, {revision: 2, status: 'uninstalled'}),
 				{severity: 'info', recommended: null},
 			],
@@ -670,16 +684,16 @@ const cases: Readonly<Record<string, Case>> = {
 		quiet: [
 			healthy,
 			[
-				'one that came back',
+				'an uninstalled release restored by a rollback',
 				facts({revision: 1, status: 'uninstalled'}, {revision: 2, description: 'Rollback to 1'}),
 			],
-			['one half way', facts({revision: 1, status: 'uninstalling'})],
+			['an unfinished uninstall', facts({revision: 1, status: 'uninstalling'})],
 		],
 	},
 	'failed-but-serving': {
 		fires: [
 			[
-				'a failed upgrade above a deployed one',
+				'a failed upgrade after a deployed revision',
 				facts({revision: 1}, {revision: 2, status: 'failed'}),
 				{
 					severity: 'warning',
@@ -689,7 +703,7 @@ const cases: Readonly<Record<string, Case>> = {
 				},
 			],
 			[
-				'one of which all is live and ready',
+				'a failed upgrade that is fully applied and ready',
 				live(failed, {2: ['equal'], 1: ['differs']}),
 				{
 					confidence: 'likely',
@@ -698,7 +712,7 @@ const cases: Readonly<Record<string, Case>> = {
 				},
 			],
 			[
-				'one beside a deployed one that serves',
+				'a failed upgrade while the deployed revision is still live',
 				live(failed, {2: ['differs'], 1: ['equal']}),
 				{
 					confidence: 'likely',
@@ -707,12 +721,12 @@ const cases: Readonly<Record<string, Case>> = {
 				},
 			],
 			[
-				'a mixture',
+				'a partly applied failed upgrade',
 				live(failed, {2: ['differs', 'equal'], 1: ['equal', 'differs']}),
 				{confidence: 'likely', recommended: 'upgrade'},
 			],
 			[
-				'live objects that nobody may read',
+				'forbidden live resources',
 				buildFacts(buildHistory(...failed), forbidden),
 				{confidence: 'cannot-tell', recommended: null},
 			],
@@ -728,7 +742,7 @@ const cases: Readonly<Record<string, Case>> = {
 		quiet: [
 			healthy,
 			['a failed first install', facts({revision: 1, status: 'failed'})],
-			['a pending one', facts(...cutUpgrade)],
+			['a pending upgrade', facts(...cutUpgrade)],
 		],
 	},
 };
@@ -738,17 +752,17 @@ describe.each(runbookRules)('$id', row => {
 	const fires = all.flatMap(found => found.fires);
 	const quiet = all.flatMap(found => found.quiet);
 
-	it.each(fires)('fires on %s', (_, given, expected) => {
+	it.each(fires)('matches %s', (_, given, expected) => {
 		const finding = row.evaluate(given);
 		expect(finding).toMatchObject({row: row.id, ...expected});
 		expect(finding?.title.length).toBeLessThan(100);
 	});
 
-	it.each(quiet)('is quiet on %s', (_, given) => {
+	it.each(quiet)('does not match %s', (_, given) => {
 		expect(row.evaluate(given)).toBeNull();
 	});
 
-	it('recommends only what it offers, and says why an option has no command', () => {
+	it('recommends only offered options and explains options without a command', () => {
 		for (const [, given] of fires) {
 			const finding = row.evaluate(given)!;
 			expect(finding.recommended === null || finding.options.some(({id}) => id === finding.recommended)).toBe(
@@ -760,7 +774,7 @@ describe.each(runbookRules)('$id', row => {
 		}
 	});
 
-	it('has words of every kind', () => {
+	it('has a complete runbook page', () => {
 		const {meaning, impact, evidence, safe, dangerous, sources} = row.page;
 		for (const words of [row.title, meaning, impact, evidence, safe, dangerous, ...sources]) {
 			expect(words.trim().length).toBeGreaterThan(5);
@@ -771,20 +785,20 @@ describe.each(runbookRules)('$id', row => {
 	});
 });
 
-describe('the runbook', () => {
-	it('has a firing and a quiet case for every row, and no case without one', () => {
+describe('rule registry', () => {
+	it('has matching and non-matching test cases for every rule', () => {
 		expect(Object.keys(cases).toSorted()).toEqual(runbookRules.map(({id}) => id).toSorted());
 		expect(Object.values(cases).filter(({fires, quiet}) => fires.length === 0 || quiet.length === 0)).toEqual([]);
 	});
 
-	it('has one file a row, named as it', () => {
+	it('has one file per rule, named after its ID', () => {
 		const files = readdirSync(path.join(import.meta.dirname, '../../../source/triage/rules'))
 			.filter(file => file !== 'registry.ts')
 			.map(file => path.basename(file, '.ts'));
 		expect(files.toSorted()).toEqual(runbookRules.map(({id}) => id).toSorted());
 	});
 
-	it('never recommends anything where it cannot tell', () => {
+	it('recommends nothing for inconclusive findings', () => {
 		for (const {fires} of Object.values(cases)) {
 			for (const [, given] of fires) {
 				const found = runbookRules

@@ -5,7 +5,7 @@ import {formatLostValue} from '../../../source/triage/rules/values-lost.ts';
 const told = (path: readonly string[], before: JsonValue, after: JsonValue | undefined): string =>
 	formatLostValue({path, before, after: after === undefined ? null : {value: after}}, 3, 4);
 
-describe('a value that was lost', () => {
+describe('formatLostValue', () => {
 	it.each<[readonly string[], JsonValue, JsonValue | undefined, string]>([
 		[['replicas'], 3, 1, 'replicas: 3 in revision 3; not set in revision 4, so the chart default (1) applies'],
 		[
@@ -47,12 +47,12 @@ describe('a value that was lost', () => {
 			undefined,
 			'podAnnotations["a.b/c"]: d in revision 3; not set in revision 4, and the chart has no default',
 		],
-	])('%j', (path, before, after, words) => {
+	])('formats the old value and chart default of %j', (path, before, after, words) => {
 		expect(told(path, before, after)).toBe(words);
 	});
 
 	it.each([['password'], ['auth', 'token'], ['database', 'dsn'], ['credentials', 'user'], ['apiKey'], ['webhook']])(
-		'is not told where a key says that it is a secret: %s %s',
+		'omits the value of a sensitive key: %s %s',
 		(...path) => {
 			expect(
 				told(
