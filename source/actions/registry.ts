@@ -1,3 +1,7 @@
+import {executeAndRecheck} from './execute/recheck.ts';
+import {ok} from '../shared/result.ts';
+import {formatWatchTitle, getWatchSeconds} from './plan/build.ts';
+import {deletePod, restart} from './pods/action.ts';
 import type {Session} from '../session/types.ts';
 import type {AsyncTask} from '../shared/progress.ts';
 import type {Action, ActionOutcome, ActionRequest, GroupSupport, HelmText, PlanTarget, RequestText} from './action.ts';
@@ -10,7 +14,7 @@ import {uninstall} from './uninstall/action.ts';
 import {unlock} from './unlock/action.ts';
 
 /** In the order in which help lists them. */
-const builtInActions = [rollback, unlock, adopt, repair, uninstall, undo] as const;
+const builtInActions = [rollback, unlock, adopt, repair, restart, deletePod, uninstall, undo] as const;
 
 export type ActionName = (typeof builtInActions)[number]['name'];
 
@@ -61,19 +65,26 @@ export const getGroupSupport = (name: string): GroupSupport => {
 	return group;
 };
 
-export const planAction = (
+export async function* planAction(
 	session: Session,
 	request: ActionRequest,
 	target: PlanTarget,
 	signal: AbortSignal,
-): AsyncTask<Plan> => getAction(request.kind).plan(session, {...request, ...target}, signal);
+): AsyncTask<Plan> {
+	const plan = yield* getAction(request.kind).plan(session, {...request, ...target}, signal);
+	const title = formatWatchTitle(getWatchSeconds(session));
+	return plan.ok
+		? ok({...plan.value, steps: plan.value.steps.map(step => (step.id === 'watch' ? {...step, title} : step))})
+		: plan;
+}
 
 export const executeAction = (
 	session: Session,
 	request: ActionRequest,
 	plan: Plan,
 	signal: AbortSignal,
-): AsyncTask<ActionOutcome> => getAction(request.kind).execute(session, {...request, plan}, signal);
+): AsyncTask<ActionOutcome> =>
+	executeAndRecheck(session, getAction(request.kind).execute(session, {...request, plan}, signal), signal);
 
 export const describeHelmRun = (plan: Plan): HelmText =>
 	findAction(plan.action)?.describePlan(plan).helm ?? {

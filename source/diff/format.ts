@@ -1,11 +1,22 @@
+import {hasChartChanged, hasDifferences} from './summary.ts';
+import {formatFieldPath, lookupField} from '../shared/field-path.ts';
+import {
+	excerptLongLines,
+	findRepeatedChanges,
+	getMetadataChangeKey,
+	isCrdSchemaField,
+	limitItems,
+	limitLines,
+	overviewLabelWidth,
+	shortenAddress,
+	toOverviewRows,
+} from './condense.ts';
 import type {ChartIdentity} from '../helm/types.ts';
 import {createRedactedLookup, type Redactor} from '../redact/types.ts';
-import {formatFieldPath} from '../shared/field-path.ts';
 import {formatCount} from '../shared/format.ts';
 import type {JsonValue} from '../shared/json.ts';
 import {createStyledLine, formatDiffSide, joinLineBlocks, type StyledLine} from '../shared/styled-line.ts';
 import {diffLines} from './lines.ts';
-import {hasChartChanged} from './summary.ts';
 import type {DiffChange, DiffHighlight, ObjectDiff, RevisionDiff, ValuesDiff} from './types.ts';
 
 export type RedactedChange = {readonly before: JsonValue; readonly after: JsonValue};
@@ -42,7 +53,16 @@ export const createValuesDiffRedactor = (
 	createChangeRedactor(redactor, values, [values.computed ? 'values' : 'config']);
 
 /** Both revisions must be registered with the redactor. `isLate` returns true once the time limit has passed. */
-type DiffFormatOptions = {readonly redactor: Pick<Redactor, 'json' | 'fingerprint'>; readonly isLate: () => boolean};
+type DiffFormatOptions = {
+	readonly redactor: Pick<Redactor, 'json' | 'fingerprint' | 'text'>;
+	readonly isLate: () => boolean;
+	/** Starts with an overview, collapses repeated labels and CRD schemas, and shortens long values. */
+	readonly condensed?: boolean;
+};
+
+const maxLinesPerChange = 16;
+const maxLinesPerResource = 40;
+const maxOverviewItems = 8;
 
 const diffMarkerStyles = {'-': 'before', '+': 'after', ' ': 'quiet', '@': 'quiet'} as const;
 
@@ -113,7 +133,12 @@ function formatDiffChanges(
 ): readonly StyledLine[] {
 	const lines: StyledLine[] = [];
 	for (const change of changes) {
-		lines.push(...formatDiffChange(change, redact(change), options));
+		const formatted = formatDiffChange(change, redact(change), options);
+		lines.push(
+			...(options.condensed === true
+				? limitLines(excerptLongLines(formatted, options.redactor), maxLinesPerChange)
+				: formatted),
+		);
 	}
 
 	return lines;
@@ -197,17 +222,102 @@ export const formatDiffSummary = ({
 	].join('; ');
 };
 
+const getKind = ({before, after}: ObjectDiff): string | null => (after ?? before)!.kind;
+
+const startsRollout = (object: ObjectDiff): boolean => {
+	const getSetting = (...path: readonly string[]): JsonValue | undefined =>
+		lookupField(object.after?.value ?? null, ['spec', ...path])?.value;
+	return (
+		['Deployment', 'StatefulSet', 'DaemonSet'].includes(getKind(object) ?? '') &&
+		object.changes.some(({path}) => path[0] === 'spec' && path[1] === 'template') &&
+		getSetting('paused') !== true &&
+		getSetting('updateStrategy', 'type') !== 'OnDelete'
+	);
+};
+
+const formatOverview = (diff: RevisionDiff): readonly StyledLine[] => {
+	const {objects, chart, images, replicas} = diff;
+	const rows = (label: string, items: readonly string[]) =>
+		toOverviewRows(label, limitItems([...new Set(items)], maxOverviewItems));
+	const getName = (object: ObjectDiff): string =>
+		object.address === null ? formatResourceTitle(object) : shortenAddress(object.address);
+	const list = (matches: (object: ObjectDiff) => boolean): readonly string[] =>
+		objects.filter(object => !object.hook && matches(object)).map(object => getName(object));
+	const formatChange = ({before, after}: DiffHighlight): string => `${before ?? '(none)'} → ${after ?? '(none)'}`;
+	const jobs = hasDifferences(diff) ? objects.filter(object => object.hook && getKind(object) === 'Job') : [];
+	return [
+		...rows(
+			'Removed',
+			list(({state}) => state === 'removed'),
+		),
+		...rows(
+			'Added',
+			list(({state}) => state === 'added'),
+		),
+		...rows(
+			'Chart',
+			hasChartChanged(diff) ? [`${formatChartIdentity(chart.before)} → ${formatChartIdentity(chart.after)}`] : [],
+		),
+		...rows(
+			'Images',
+			images.map(image => formatChange(image)),
+		),
+		...rows(
+			'Replicas',
+			replicas.map(
+				change =>
+					`${shortenAddress(change.address ?? 'unnamed')} ${formatFieldPath(change.path)} ${formatChange(change)}`,
+			),
+		),
+		...rows('Restarts', list(startsRollout)),
+		...rows(
+			'Hooks',
+			jobs.map(job => `${getName(job)} (${job.state})`),
+		),
+	].map(({label, text}) => createStyledLine(`${label.padEnd(overviewLabelWidth)}${text}`));
+};
+
+const formatCondensedDiff = (diff: RevisionDiff, options: DiffFormatOptions): readonly StyledLine[] => {
+	const repeated = findRepeatedChanges(diff.objects, ({changes}) => changes, getMetadataChangeKey);
+	const collapsed = new Set(repeated.flatMap(({changes}) => changes));
+	const resources = diff.objects.map(object => {
+		const own = object.changes.filter(change => !collapsed.has(change));
+		if (own.length === 0 && object.faults.length === 0 && object.why === null) {
+			return [];
+		}
+
+		const changes = own.filter(({path}) => !isCrdSchemaField(getKind(object), path));
+		return [
+			...limitLines(formatObjectDiff({...object, changes}, options), maxLinesPerResource),
+			...(changes.length === own.length
+				? []
+				: [createStyledLine(`    … ${formatCount(own.length - changes.length, 'schema change')}`, 'quiet')]),
+		];
+	});
+	const shared = repeated.map(({resource, changes, count}) => [
+		createStyledLine(`Same change in ${count} resources`, 'strong'),
+		...formatDiffChanges(changes.slice(0, 1), createObjectDiffRedactor(options.redactor, resource), options),
+	]);
+	return joinLineBlocks(
+		[formatOverview(diff), ...formatValuesDiff(diff, options), ...resources, ...shared].filter(
+			block => block.length > 0,
+		),
+	);
+};
+
 /**
  * Formats a revision diff: the chart, images, replicas and values, followed by each changed resource with its old (`-`)
  * and new (`+`) fields.
  */
 export const formatRevisionDiff = (diff: RevisionDiff, options: DiffFormatOptions): readonly StyledLine[] =>
-	joinLineBlocks([
-		...formatChartDiff(diff),
-		...formatHighlights('Images', diff.images),
-		...formatHighlights('Replicas', diff.replicas),
-		...formatValuesDiff(diff, options),
-		...diff.objects
-			.filter(({state, faults}) => state !== 'equal' || faults.length > 0)
-			.map(object => formatObjectDiff(object, options)),
-	]);
+	options.condensed === true
+		? formatCondensedDiff(diff, options)
+		: joinLineBlocks([
+				...formatChartDiff(diff),
+				...formatHighlights('Images', diff.images),
+				...formatHighlights('Replicas', diff.replicas),
+				...formatValuesDiff(diff, options),
+				...diff.objects
+					.filter(({state, faults}) => state !== 'equal' || faults.length > 0)
+					.map(object => formatObjectDiff(object, options)),
+			]);

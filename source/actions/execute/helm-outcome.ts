@@ -1,3 +1,4 @@
+import type {SavedFinding} from '../plan/saved-plan.ts';
 import {extractHelmError} from '../../audit/entries.ts';
 import type {History} from '../../release/history/types.ts';
 import type {Plan, RollbackPlan} from '../plan/types.ts';
@@ -5,6 +6,25 @@ import type {ConcurrentWrite, ObservedRecord} from './concurrent-writes.ts';
 
 /** The phases of a plan that runs Helm, in order. `watch` runs only if the release was locked. */
 export type HelmPhase = 'verify' | 'backup' | 'run' | 'check' | 'watch' | 'done';
+
+export type PodProgress = {readonly ready: number; readonly total: number};
+
+/** The result of running triage again after an action. */
+export type Recheck = {
+	readonly status: 'resolved' | 'remains' | 'changed' | 'pending' | 'unknown';
+	readonly summary: string;
+	/** The findings that still need attention. */
+	readonly findings: ReadonlyArray<Pick<SavedFinding, 'row' | 'title'>>;
+	/** The command that triage recommends now. */
+	readonly next: string | null;
+};
+
+/** How the release's health develops during an action. */
+export type Recovery = {
+	readonly priorFindings?: readonly SavedFinding[];
+	readonly pods?: PodProgress | null;
+	readonly recheck?: Recheck;
+};
 
 /** A resource that should have been deleted but still exists after Helm exits. */
 export type RemainingResource = {
@@ -19,7 +39,7 @@ export type RemainingResource = {
  * The state of a plan that runs Helm, used for both live progress and the final report. Its text is not redacted until
  * it is displayed.
  */
-export type HelmOutcome<P extends Plan = Plan> = {
+export type HelmOutcome<P extends Plan = Plan> = Recovery & {
 	readonly plan: P;
 	readonly phase: HelmPhase;
 	/** The backup directory. Null until the backup is written. */

@@ -1,3 +1,5 @@
+import {readWriteTargets} from '../writes/apply.ts';
+import {createPodStepRunner, readPodProgress, type PodStepRunner} from '../pods/execute.ts';
 import {quoteCommand} from '../../helm/command.ts';
 import type {HelmExit, HelmRunner} from '../../helm/types.ts';
 import {loadHistory, loadHistoryOrEmpty} from '../../session/load-history.ts';
@@ -97,6 +99,11 @@ async function* prepareHelmRun<P extends Plan>(
 		return failStalePlan(changes);
 	}
 
+	const targets = await readWriteTargets(session, plan, signal);
+	if (!targets.ok) {
+		return targets;
+	}
+
 	const journaledPlan = await recordActionStart(session, plan);
 	if (!journaledPlan.ok) {
 		return journaledPlan;
@@ -105,6 +112,7 @@ async function* prepareHelmRun<P extends Plan>(
 	const outcome: HelmOutcome<P> = {
 		plan,
 		phase: 'backup',
+		priorFindings: priorDiagnosis?.findings ?? [],
 		backup: null,
 		backupId: null,
 		output: {lines: [], total: 0},
@@ -120,7 +128,7 @@ async function* prepareHelmRun<P extends Plan>(
 		facts: [],
 	};
 	yield {kind: 'partial', value: outcome};
-	const saved = yield* backUpRelease(session, plan, {history, seen: priorDiagnosis}, signal);
+	const saved = yield* backUpRelease(session, plan, {history, targets: targets.value, seen: priorDiagnosis}, signal);
 	if (!saved.ok) {
 		await writeJournal(session, plan, {
 			step: null,
@@ -192,29 +200,30 @@ async function* streamHelmEvents(
 
 const maxHelmOutputLines = 200;
 
-type AbortableHelmInvocation = HelmInvocation & {readonly signal: AbortSignal};
+type AbortableHelmInvocation = HelmInvocation & {readonly signal: AbortSignal; readonly podSteps: PodStepRunner};
 
 /**
  * Runs Helm and polls the release records until its first write appears. Any other change up to that point is a
- * concurrent write. Aborting interrupts Helm.
+ * concurrent write. After that, runs the plan's pod steps and counts ready pods. Aborting interrupts Helm.
  * @yields The partial outcome after each line of output.
  */
 async function* runAndMonitorHelm<P extends Plan>(
 	session: Session,
 	{evaluator, pollIntervalMs}: HelmExecution<P>,
 	start: HelmOutcome<P>,
-	{helm, arguments_, signal}: AbortableHelmInvocation,
+	{helm, arguments_, signal, podSteps}: AbortableHelmInvocation,
 ): HelmRunSteps<P, Result<HelmOutcome<P>>> {
 	let outcome: HelmOutcome<P> = {...start, phase: 'run'};
 	yield {kind: 'partial', value: outcome};
 	const helmEnded = new AbortController();
 	let firstWriteSeen = false;
+	const hasRollouts = session.backend === 'cluster' && (start.plan.rollouts ?? []).length > 0;
 	const events = streamHelmEvents(
 		{
 			helm,
 			arguments_,
 			wait: async () => session.clock.sleep(pollIntervalMs, helmEnded.signal),
-			isOver: () => firstWriteSeen,
+			isOver: () => firstWriteSeen && !hasRollouts && !podSteps.isWaiting(),
 		},
 		signal,
 	);
@@ -223,6 +232,10 @@ async function* runAndMonitorHelm<P extends Plan>(
 			const event = await events.next();
 			if (event.done) {
 				const exit = event.value;
+				if (exit.ok && exit.value.exitCode === 0) {
+					await podSteps.finish(signal);
+				}
+
 				return exit.ok
 					? ok({
 							...outcome,
@@ -239,6 +252,13 @@ async function* runAndMonitorHelm<P extends Plan>(
 					...outcome,
 					output: {lines: [...lines, event.value.line].slice(-maxHelmOutputLines), total: total + 1},
 				};
+				yield {kind: 'partial', value: outcome};
+				continue;
+			}
+
+			if (firstWriteSeen) {
+				await podSteps.advance(signal);
+				outcome = {...outcome, pods: await readPodProgress(session, outcome.plan, signal)};
 				yield {kind: 'partial', value: outcome};
 				continue;
 			}
@@ -292,16 +312,6 @@ const requireHelmInvocation = (
 		: ok({helm, arguments_: command.slice(1)});
 };
 
-const createHelmRunError = <P extends Plan>(
-	outcome: HelmOutcome<P>,
-	{describeFailure, failureHint: getFailureHint}: HelmResultEvaluator<P>,
-	interrupted: boolean,
-): AppError => ({
-	code: interrupted ? 'interrupted' : 'action-failed',
-	message: interrupted ? `You interrupted Helm. ${describeFailure(outcome)}` : describeFailure(outcome),
-	hint: getFailureHint(outcome),
-});
-
 /**
  * Applies a plan by running Helm. Verifies that the plan is current, backs up the release records, verifies again, runs
  * Helm and checks the result. After clearing a lock, watches the records for a minute.
@@ -343,7 +353,12 @@ export async function* executeHelm<P extends Plan>(
 		return started;
 	}
 
-	const runResult = yield* runAndMonitorHelm(session, execution, prepared.value, {...invocation.value, signal});
+	const podSteps = createPodStepRunner(session, plan);
+	const runResult = yield* runAndMonitorHelm(session, execution, prepared.value, {
+		...invocation.value,
+		signal,
+		podSteps,
+	});
 	if (!runResult.ok) {
 		await writeJournal(session, plan, {
 			step: null,
@@ -362,7 +377,8 @@ export async function* executeHelm<P extends Plan>(
 	});
 	const interrupted = signal.aborted;
 	const checked = yield* readStateAfterHelm(session, execution, runResult.value, signal);
-	const hasSucceeded = exitCode === 0 && evaluator.hasSucceeded(checked);
+	const hasHelmSucceeded = exitCode === 0 && evaluator.hasSucceeded(checked);
+	const hasSucceeded = hasHelmSucceeded && podSteps.hasSucceeded();
 	await writeJournal(session, plan, {
 		step: 'check',
 		result: hasSucceeded ? 'done' : 'failed',
@@ -372,9 +388,18 @@ export async function* executeHelm<P extends Plan>(
 				: `latest revision: ${checked.after.believed.last ?? 'none'}`,
 	});
 	if (!hasSucceeded) {
-		const facts = evaluator.describeFailure(checked).split('\n');
+		const failure = hasHelmSucceeded
+			? `${evaluator.wasDone(plan)}, but some pods were not replaced.`
+			: evaluator.describeFailure(checked);
+		const facts = [...failure.split('\n'), ...podSteps.describe()];
 		yield {kind: 'partial', value: {...checked, phase: 'done', facts}};
-		const error = createHelmRunError(checked, evaluator, interrupted);
+		const error: AppError = {
+			code: interrupted ? 'interrupted' : 'action-failed',
+			message: `${interrupted ? 'You interrupted Helm. ' : ''}${facts.join('\n')}`,
+			hint: hasHelmSucceeded
+				? 'Replace them with the delete-pod or restart action.'
+				: evaluator.failureHint(checked),
+		};
 		await writeJournal(session, plan, {
 			step: null,
 			result: interrupted ? 'interrupted' : 'failed',
@@ -390,7 +415,7 @@ export async function* executeHelm<P extends Plan>(
 		activeClientWrites.length > 0
 			? {outcome: checked, late: activeClientWrites}
 			: yield* watchForLateWrites(session, checked, signal);
-	const facts = evaluator.describeSuccess(watched);
+	const facts = [...evaluator.describeSuccess(watched), ...podSteps.describe()];
 	const error = lateWrites.length === 0 ? null : createLateWriteError(plan, evaluator.wasDone(plan), lateWrites);
 	const journaled = await writeJournal(session, plan, {
 		step: null,

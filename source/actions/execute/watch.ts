@@ -3,7 +3,7 @@ import {loadHistoryOrEmpty} from '../../session/load-history.ts';
 import type {Session} from '../../session/types.ts';
 import {drainSteps, type TaskUpdate} from '../../shared/progress.ts';
 import type {AppError} from '../../shared/result.ts';
-import {lateWriteWatchSeconds} from '../plan/build.ts';
+import {getWatchSeconds} from '../plan/build.ts';
 import type {Plan} from '../plan/types.ts';
 import {
 	classifyLaterChanges,
@@ -53,7 +53,7 @@ export async function* watchForLateWrites<T extends WatchedOutcome>(
 		return {outcome: checked, late: []};
 	}
 
-	const total = session.watchAfterAction ?? session.watchFor ?? lateWriteWatchSeconds;
+	const total = getWatchSeconds(session);
 	const initial = after === null ? null : toWatchedRecords(after);
 	let baseline: readonly ObservedRecord[] | undefined = initial?.filter(({name}) => name !== deploying);
 	let changes: LaterChanges = classifyLaterChanges(baseline ?? [], initial ?? []);

@@ -1,3 +1,4 @@
+import {executeAndRecheck} from '../execute/recheck.ts';
 import {getCachedUsername, loadUsername} from '../../session/identity.ts';
 import type {Session} from '../../session/types.ts';
 import {createProgressStep, type AsyncTask, type TaskUpdate} from '../../shared/progress.ts';
@@ -76,7 +77,11 @@ async function* executeMember(
 	}
 
 	try {
-		const steps = getGroupSupport(action).execute(session, {plan: plan!}, interruption.signal);
+		const steps = executeAndRecheck(
+			session,
+			getGroupSupport(action).execute(session, {plan: plan!}, interruption.signal),
+			stopSignal,
+		);
 		for (;;) {
 			const step = await steps.next();
 			if (step.done) {

@@ -34,7 +34,10 @@ export const describeMemberOutcome = ({state, why, outcome}: MemberOutcome, acti
 
 		case 'done': {
 			const revision = outcome?.revision ?? null;
-			return `was ${getGroupSupport(action).verb.past}${revision === null ? '' : `, creating revision ${revision}`}`;
+			const done = `was ${getGroupSupport(action).verb.past}${revision === null ? '' : `, creating revision ${revision}`}`;
+			return outcome?.recheck === undefined || outcome.recheck.status === 'resolved'
+				? done
+				: `${done}. ${outcome.recheck.summary}`;
 		}
 
 		case 'skipped': {

@@ -1,3 +1,4 @@
+import type {Session} from '../../session/types.ts';
 import {createHash} from 'node:crypto';
 import {isProtectedTarget, type ProtectionConfig} from '../../config/protected.ts';
 import {readHelmOwnership} from '../../drift/desired.ts';
@@ -74,6 +75,9 @@ const serializePatchOptions = ({target, propagation, disowned, owned}: ObjectPat
 	owned.map(entry => sortKeysDeep(entry)),
 ];
 
+/** The annotation that `kubectl rollout restart` sets. Its new value is the current time, so digests leave it out. */
+export const restartAnnotation = 'kubectl.kubernetes.io/restartedAt';
+
 const serializeStep = ({id, command, patch}: PlanStep): readonly JsonValue[] => [
 	id,
 	command,
@@ -83,7 +87,11 @@ const serializeStep = ({id, command, patch}: PlanStep): readonly JsonValue[] => 
 				[
 					patch.object,
 					patch.operation,
-					patch.changes.map(({path, from, to}) => [path, sortKeysDeep(from), sortKeysDeep(to)]),
+					patch.changes.map(({path, from, to}) => [
+						path,
+						sortKeysDeep(from),
+						path.includes(restartAnnotation) ? null : sortKeysDeep(to),
+					]),
 					...(patch.subject === 'object' ? [serializePatchOptions(patch)] : []),
 				],
 			]),
@@ -274,7 +282,13 @@ export const buildClusterIdentityNotes = ({
 		: [];
 
 /** How long to watch a previously locked release for a late write by the original Helm client. */
-export const lateWriteWatchSeconds = 60;
+const lateWriteWatchSeconds = 60;
+
+export const getWatchSeconds = ({watchAfterAction, watchFor}: Session): number =>
+	watchAfterAction ?? watchFor ?? lateWriteWatchSeconds;
+
+export const formatWatchTitle = (seconds: number): string =>
+	seconds === 0 ? 'skip watching the release records (--watch-for 0)' : `watch the release records for ${seconds} s`;
 
 const readOnlyStepDefaults = {command: null, patch: null, reverse: 'not needed: this step is read-only'};
 
@@ -307,7 +321,7 @@ export const createCheckStep = (title: string, precondition: string): PlanStep =
 /** The final step of every action on a locked release. */
 export const watchStep: PlanStep = {
 	id: 'watch',
-	title: `watch the release records for ${lateWriteWatchSeconds} s`,
+	title: formatWatchTitle(lateWriteWatchSeconds),
 	...readOnlyStepDefaults,
 	effect: 'detects a late write by the Helm client that held the lock; can be skipped',
 	precondition: 'the check has completed',

@@ -139,19 +139,16 @@ export function formatPlannedFields(object: PlannedObject, redactor: FieldRedact
 	return lines;
 }
 
-/** Returns the key of a manifest diff in a `FormattedPlan`. */
+/** Returns the key of a manifest diff in `PlanDiffs`. */
 export const getManifestDiffKey = (
 	{object}: Pick<PlannedPatch, 'object'>,
 	{path}: Pick<PlannedChange, 'path'>,
 ): string => `${object} ${path}`;
 
-/**
- * A plan with formatted diffs, keyed by resource address or `getManifestDiffKey`. They are redacted in advance because
- * screens lack the context to do so.
- */
-export type FormattedPlan = Plan & {readonly formatted: Readonly<Record<string, readonly StyledLine[]>>};
+/** Redacted diffs, keyed by resource address or `getManifestDiffKey`. */
+export type PlanDiffs = Readonly<Record<string, readonly StyledLine[]>>;
 
-export function formatPlanDiffs(plan: Plan, redactor: FieldRedactor & Pick<Redactor, 'yaml'>): FormattedPlan {
+export function formatPlanDiffs(plan: Plan, redactor: FieldRedactor & Pick<Redactor, 'yaml'>): PlanDiffs {
 	const lines: Array<readonly [string, readonly StyledLine[]]> = [];
 	for (const object of plan.objects) {
 		lines.push([object.address, formatPlannedFields(object, redactor)]);
@@ -166,7 +163,7 @@ export function formatPlanDiffs(plan: Plan, redactor: FieldRedactor & Pick<Redac
 		}
 	}
 
-	return {...plan, formatted: Object.fromEntries(lines)};
+	return Object.fromEntries(lines);
 }
 
 const resourceChangeLabels: ReadonlyArray<readonly [PlannedObject['change'], string]> = [
@@ -186,11 +183,10 @@ export const summarizePlannedResources = (objects: readonly PlannedObject[]): st
 	return [
 		...(rejectedCount === 0 ? [] : [`${rejectedCount} rejected`]),
 		...resourceChangeLabels
-			.map(([change, label]) => ({number: count(change), clientDeadOverride: label}))
+			.map(([change, label]) => ({number: count(change), label}))
 			.filter(
-				({number, clientDeadOverride: label}) =>
-					number > 0 || label === 'deleted' || label === 'created' || label === 'changed',
+				({number, label}) => number > 0 || label === 'deleted' || label === 'created' || label === 'changed',
 			)
-			.map(({number, clientDeadOverride: label}) => `${number} ${label}`),
+			.map(({number, label}) => `${number} ${label}`),
 	].join(', ');
 };

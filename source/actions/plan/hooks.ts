@@ -39,11 +39,13 @@ const hasHookStarted = ({lastRun: {phase, startedAt}}: Hook): boolean =>
  * Lists install and upgrade hooks that may have run. A rollback does not revert their effects, such as data migrations.
  * Helm stores a hook's success only with its next write, so any sign of a run counts.
  */
-export const listStartedHooks = (release: Release | null): readonly string[] =>
-	(release?.hooks ?? [])
-		.filter(hook => hasHookStarted(hook))
-		.flatMap(hook =>
-			hook.events
-				.filter(event => ['pre-upgrade', 'post-upgrade', 'pre-install', 'post-install'].includes(event))
-				.map(event => formatHookLabel(event, hook)),
-		);
+export const listStartedHooks = (release: Release | null, operation: 'install' | 'upgrade'): readonly string[] =>
+	listHooksForEvents(release, [`pre-${operation}`, `post-${operation}`])
+		.filter(({hook}) => hasHookStarted(hook))
+		.map(({event, hook}) => formatHookLabel(event, hook));
+
+/** Jobs and Pods do a hook's work; its other resources only support them. */
+export const sortJobsFirst = (labels: readonly string[]): readonly string[] => {
+	const rank = (label: string): number => (/ (?:Job|Pod)\//v.test(label) ? 0 : 1);
+	return labels.toSorted((a, b) => rank(a) - rank(b));
+};

@@ -29,12 +29,17 @@ const listUninstallRecordDeletions = ({action, release, cluster, prunes}: Plan):
 
 export const serializeBackupPlan = (plan: Plan): string => {
 	const {action, digest, release, cluster, steps} = plan;
+	// Reverting the restarts of a rollback would not undo the rollback.
+	const reversible = action === 'rollback' ? [] : steps;
 	const saved: SavedPlan = {
 		action,
 		digest,
 		release: {namespace: release.namespace ?? cluster.namespace, name: release.name, driver: release.driver},
 		cluster: {context: cluster.context, server: cluster.server, uid: cluster.uid},
-		writes: [...listUninstallRecordDeletions(plan), ...steps.flatMap(({patch}) => (patch === null ? [] : [patch]))],
+		writes: [
+			...listUninstallRecordDeletions(plan),
+			...reversible.flatMap(({patch}) => (patch === null ? [] : [patch])),
+		],
 	};
 	return `${JSON.stringify({format: backupFormat, ...saved}, null, '\t')}\n`;
 };

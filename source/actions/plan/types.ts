@@ -1,3 +1,4 @@
+import type {ObjectName} from '../../kubernetes/resource-name.ts';
 import type {Policy} from '../../config/policy.ts';
 import type {HelmApplyMethod} from '../../drift/predict/apply-method.ts';
 import type {ApplyOutcomeStatus, FieldOwner} from '../../drift/types.ts';
@@ -91,6 +92,13 @@ export type PlannedObject = {
  */
 export type PlannedImage = {readonly image: string; readonly seen: 'running' | 'kept' | 'nowhere' | 'unknown'};
 
+/** A workload whose pods are replaced, by its update strategy or because the plan deletes them. */
+export type PlannedRollout = {
+	readonly workload: ObjectName;
+	readonly pods: number;
+	readonly strategy: 'rolling' | 'recreate' | 'delete';
+};
+
 /** A complete description of an action. The same value is previewed, executed and reported. */
 export type Plan = {
 	readonly action: PlanAction;
@@ -115,6 +123,11 @@ export type Plan = {
 	/** The resolved Helm settings and their sources. Null if the action does not run Helm. */
 	readonly policy: Policy | null;
 	readonly notes: readonly string[];
+	/** Effects that do not block the plan but are shown before everything else. */
+	readonly warnings?: readonly string[];
+	readonly rollouts?: readonly PlannedRollout[];
+	/** The chart's name and version before and after. */
+	readonly chart?: {readonly from: string; readonly to: string};
 	/** True if the user must also confirm the kube context name. */
 	readonly protectedContext: boolean;
 	/** `CONTEXT › NAMESPACE › RELEASE`, shown in the heading and the confirmation prompt. */
@@ -125,7 +138,12 @@ export type Plan = {
 	readonly unavailable: PlanBlocker | null;
 };
 
-export type RollbackPlan = Plan & {readonly action: 'rollback'; readonly to: number; readonly policy: Policy};
+export type RollbackPlan = Plan & {
+	readonly action: 'rollback';
+	readonly to: number;
+	readonly policy: Policy;
+	readonly keepPods?: boolean;
+};
 
 export const isRollbackPlan = (plan: Plan): plan is RollbackPlan =>
 	plan.action === 'rollback' && plan.to !== null && plan.policy !== null;

@@ -19,6 +19,9 @@ export const blockerCodes = [
 	'manifest-unreadable',
 	'deletes-data',
 	'deletes-data-absent',
+	'prunes-fields',
+	'pod-stuck',
+	'reduces-availability',
 	'deletes-foreign',
 	'deletes-unmarked',
 	'takes-over',
@@ -84,6 +87,7 @@ export const blockerCodes = [
 	'still-listed',
 	'not-ours',
 	'nothing-to-adopt',
+	'pods-not-replaced',
 ] as const;
 
 export type BlockerCode = (typeof blockerCodes)[number];
@@ -92,6 +96,9 @@ export type BlockerCode = (typeof blockerCodes)[number];
 export const acknowledgeableBlockerCodes: ReadonlySet<BlockerCode> = new Set<BlockerCode>([
 	'owned-elsewhere',
 	'deletes-data-absent',
+	'prunes-fields',
+	'pod-stuck',
+	'reduces-availability',
 	'deletes-unmarked',
 	'takes-over',
 	'may-be-refused',

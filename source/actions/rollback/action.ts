@@ -1,8 +1,8 @@
+import {defineValueFlag, parseRevision, defineBooleanFlag} from '../../shared/flags.ts';
 import {describeExpiredTimeout} from '../../config/describe-policy.ts';
 import {getPolicyFlags, type PolicyFlags} from '../../config/policy.ts';
 import {describeCurrentReleaseState} from '../../session/journal.ts';
 import type {Session} from '../../session/types.ts';
-import {defineValueFlag, parseRevision} from '../../shared/flags.ts';
 import type {AsyncTask} from '../../shared/progress.ts';
 import {fail, ok, type Result} from '../../shared/result.ts';
 import type {Action} from '../action.ts';
@@ -16,7 +16,7 @@ import {
 import {describeHelmExit, type HelmResultEvaluator, type RollbackOutcome} from '../execute/helm-outcome.ts';
 import {executeHelm} from '../execute/helm.ts';
 import {getAcknowledgedCodes, type RollbackPlan} from '../plan/types.ts';
-import {getPolicyFlags as policyFlagsGetPolicyFlags, parsePolicyFlags} from '../policy-flags.ts';
+import {getPolicyFlags as definePolicyFlags, parsePolicyFlags} from '../policy-flags.ts';
 import {planRollback} from './collect.ts';
 
 /** A rollback succeeded if the revision it created is the latest and is deployed. */
@@ -100,6 +100,7 @@ export async function* executeRollback(
 		release: {namespace, name},
 		to,
 		policy,
+		keepPods = false,
 	} = plan;
 	const acknowledge = getAcknowledgedCodes(plan);
 	const flags = getPolicyFlags(policy);
@@ -107,7 +108,8 @@ export async function* executeRollback(
 		session,
 		{
 			plan,
-			replan: replanSignal => planRollback(session, {namespace, name, to, acknowledge, flags}, replanSignal),
+			replan: replanSignal =>
+				planRollback(session, {namespace, name, to, acknowledge, flags, keepPods}, replanSignal),
 			evaluator: rollbackEvaluator,
 			pollIntervalMs: 1000,
 			inspectResult: null,
@@ -123,7 +125,10 @@ export type RollbackRequest = {
 	readonly flags?: PolicyFlags;
 	/** Adds `--force-conflicts` from the plan screen. */
 	readonly force?: boolean;
+	readonly keepPods?: boolean;
 };
+
+const keepPodsFlag = defineBooleanFlag('keep-pods', 'do not delete stuck pods or restart workloads');
 
 export const rollback: Action<RollbackRequest, RollbackPlan> = {
 	name: 'rollback',
@@ -146,7 +151,8 @@ export const rollback: Action<RollbackRequest, RollbackPlan> = {
 	],
 	flags: [
 		defineValueFlag('revision N', 'text', 'the revision to roll back to'),
-		...policyFlagsGetPolicyFlags('rollback'),
+		...definePolicyFlags('rollback'),
+		keepPodsFlag,
 	],
 	target: 'revision',
 	maxPositionals: 1,
@@ -158,7 +164,7 @@ export const rollback: Action<RollbackRequest, RollbackPlan> = {
 	},
 	group: {
 		verb: {base: 'roll back', progressive: 'rolling back', past: 'rolled back'},
-		flags: policyFlagsGetPolicyFlags('rollback'),
+		flags: [...definePolicyFlags('rollback'), keepPodsFlag],
 		forMember: (request, {to}) => ({...request, to}),
 		execute: executeRollback,
 	},
@@ -177,7 +183,14 @@ export const rollback: Action<RollbackRequest, RollbackPlan> = {
 		}
 
 		const policy = parsePolicyFlags('rollback', flags);
-		return policy.ok ? ok({kind: 'rollback', to: to.value, flags: policy.value}) : policy;
+		return policy.ok
+			? ok({
+					kind: 'rollback',
+					to: to.value,
+					flags: policy.value,
+					...(flags.isSet('keep-pods') && {keepPods: true}),
+				})
+			: policy;
 	},
 	plan: (session, {force = false, flags, ...input}, signal) =>
 		planRollback(session, {...input, flags: {...flags, ...(force && {forceConflicts: true})}}, signal),

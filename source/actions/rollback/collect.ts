@@ -1,3 +1,8 @@
+import {fail, notRequested, toKnown, toUnknown, type MaybeKnown, type Result} from '../../shared/result.ts';
+import {findMissingHelmPermissions, type ResourceOperation, addPermissionBlockers} from '../preflight/permissions.ts';
+import {isMapping} from '../../shared/json.ts';
+import {isRolloutKind, listWorkloadPods} from '../pods/workloads.ts';
+import {listNarrowedSchemas} from './crd-pruning.ts';
 import type {PolicyFlags} from '../../config/policy.ts';
 import {resolvePolicy} from '../../config/resolve-policy.ts';
 import {emptyDriftClusterContext} from '../../drift/normalize/types.ts';
@@ -11,7 +16,6 @@ import {identifyCluster} from '../../session/identity.ts';
 import type {CachedSession, Session} from '../../session/types.ts';
 import {formatCount} from '../../shared/format.ts';
 import {createProgressStep, forwardProgress, type AsyncTask, type ProgressStep} from '../../shared/progress.ts';
-import {fail, notRequested, toKnown, toUnknown, type MaybeKnown} from '../../shared/result.ts';
 import {collectReleaseFacts} from '../../triage/collect.ts';
 import {isRollbackHook} from '../plan/hooks.ts';
 import type {PlannedObject, RollbackPlan} from '../plan/types.ts';
@@ -22,7 +26,6 @@ import {
 	readExistingHookResources,
 	readResourcesByAddress,
 } from '../preflight/collect.ts';
-import {findMissingHelmPermissions, type ResourceOperation} from '../preflight/permissions.ts';
 import {
 	findStoredRevision,
 	getRollbackApplyMethod,
@@ -61,6 +64,31 @@ const readRunningImages = async (
 		: toUnknown(replicaSets.problem);
 };
 
+/** Reads what a rollback affects outside the manifest: pods, and the objects of CRDs that lose fields. */
+const readDependents = async (
+	cluster: Cluster,
+	objects: readonly PlannedObject[],
+	signal: AbortSignal,
+): Promise<Pick<RollbackFacts, 'pods' | 'customResources'>> => {
+	const toEntry = async <T>(key: string, request: Promise<Result<T>>): Promise<readonly [string, MaybeKnown<T>]> => {
+		const result = await request;
+		return [key, result.ok ? toKnown(result.value) : toUnknown(result.problem)];
+	};
+
+	const pods = objects.flatMap(object =>
+		isRolloutKind(object) && isMapping(object.live)
+			? [toEntry(object.address, listWorkloadPods(cluster, object.live, signal))]
+			: [],
+	);
+	const everywhere = {namespace: null, labelSelector: null, fieldSelector: null, limit: null};
+	const customResources = objects
+		.flatMap(object => listNarrowedSchemas(object))
+		.map(async ({apiVersion, kind}) =>
+			toEntry(`${apiVersion}/${kind}`, cluster.list({apiVersion, kind, ...everywhere}, signal)),
+		);
+	return {pods: new Map(await Promise.all(pods)), customResources: new Map(await Promise.all(customResources))};
+};
+
 export type RollbackInput = {
 	/** Null means the current namespace. */
 	readonly namespace: string | null;
@@ -71,6 +99,7 @@ export type RollbackInput = {
 	readonly acknowledge: readonly string[];
 	/** Overrides for the default Helm flags. */
 	readonly flags: PolicyFlags;
+	readonly keepPods?: boolean;
 };
 
 type RollbackManifests = Pick<RollbackFacts, 'current' | 'target' | 'hooks'>;
@@ -193,8 +222,9 @@ async function* runRollbackPreflight(
 	const changes = compareRollbackManifests(facts);
 	yield createProgressStep('comparing with live resources');
 	const predicted = planRollbackResources(facts, changes);
+	const dependents = cluster === null ? {} : await readDependents(cluster, predicted, signal);
 	if (cluster === null || backend === 'folder') {
-		return assembleRollbackPlan(facts, changes, predicted);
+		return assembleRollbackPlan({...facts, ...dependents}, changes, predicted);
 	}
 
 	yield createProgressStep('checking permissions');
@@ -211,11 +241,29 @@ async function* runRollbackPreflight(
 	);
 	const preflightFacts = {
 		...facts,
+		...dependents,
 		denied,
 		dryRunResult: yield* dryRunResources(cluster, selectDryRunResources(predicted, facts), signal),
 	};
 	const verified = planRollbackResources(preflightFacts, changes);
-	return signal.aborted ? null : assembleRollbackPlan(preflightFacts, changes, verified);
+	if (signal.aborted) {
+		return null;
+	}
+
+	const plan = assembleRollbackPlan(preflightFacts, changes, verified);
+	return plan.steps.some(({id}) => id === 'write')
+		? addPermissionBlockers(
+				{cluster, backend},
+				plan,
+				blockers =>
+					assembleRollbackPlan(
+						{...preflightFacts, deniedPodWrites: blockers.map(({object}) => object)},
+						changes,
+						verified,
+					),
+				signal,
+			)
+		: plan;
 }
 
 /**
@@ -226,7 +274,7 @@ async function* runRollbackPreflight(
  */
 export async function* planRollback(
 	session: Session,
-	{namespace, name, to, acknowledge, flags}: RollbackInput,
+	{namespace, name, to, acknowledge, flags, keepPods = false}: RollbackInput,
 	signal: AbortSignal,
 ): AsyncTask<RollbackPlan> {
 	// Share cached reads so that the diagnosis and the plan see the same cluster state.
@@ -280,6 +328,7 @@ export async function* planRollback(
 			...(await findHelmForPlan(cachedSession, signal)),
 			cluster: cluster.value,
 			helmFlags: location.helmFlags,
+			keepPods,
 			acknowledge,
 			policy: resolvePolicy(
 				'rollback',

@@ -1,9 +1,12 @@
+import {predictPrunedRecords, getRollbackTarget} from '../../release/history/revisions.ts';
+import {toPlanBlocker} from '../preflight/blocker.ts';
+import {formatHookLabel, listRollbackHooks, listStartedHooks, sortJobsFirst} from '../plan/hooks.ts';
+import {planRollbackPods} from './pods.ts';
 import {getPolicyValues} from '../../config/policy.ts';
 import {helmManager} from '../../drift/managed-fields/managers.ts';
 import {buildHelmRollbackCommand} from '../../helm/command.ts';
 import {listKnownKinds} from '../../manifest/address.ts';
 import {compareManifests, resolveManifestObjects, type ManifestChanges} from '../../manifest/objects.ts';
-import {predictPrunedRecords} from '../../release/history/revisions.ts';
 import {formatFieldPath} from '../../shared/field-path.ts';
 import {formatCount} from '../../shared/format.ts';
 import {
@@ -15,7 +18,6 @@ import {
 	createHistoryBackupStep,
 	watchStep,
 } from '../plan/build.ts';
-import {formatHookLabel, listRollbackHooks, listStartedHooks} from '../plan/hooks.ts';
 import {buildPolicyNotes} from '../plan/policy.ts';
 import type {PlannedImage, PlannedObject, PlanStep, RollbackPlan} from '../plan/types.ts';
 import {
@@ -31,12 +33,24 @@ import {findRollbackBlockers} from './preflight.ts';
 const formatTruncatedList = (items: readonly string[]): string =>
 	items.length <= 3 ? items.join(', ') : `${items.slice(0, 3).join(', ')} and ${items.length - 3} more`;
 
-const listHooksSinceTarget = ({history, to}: RollbackFacts): string[] =>
-	history.revisions
-		.filter(({revision}) => revision !== null && revision > to)
-		.flatMap(({revision, record}) =>
-			listStartedHooks(record.decoded?.release ?? null).map(label => `${label} in revision ${revision}`),
-		);
+/** Rollback revisions are skipped, because they copy the hook results of their target. */
+const listHooksSinceTarget = ({history, to}: RollbackFacts): readonly string[] =>
+	sortJobsFirst(
+		history.revisions
+			.filter(entry => (entry.revision ?? 0) > to && getRollbackTarget(entry) === null)
+			.flatMap(({revision, record, status, description}) => {
+				const operation =
+					status === 'pending-install' || description === 'Install complete' ? 'install' : 'upgrade';
+				return listStartedHooks(record.decoded?.release ?? null, operation).map(
+					label => `${label} in revision ${revision}`,
+				);
+			}),
+	);
+
+const formatChart = ({history}: RollbackFacts, revision: number | null): string => {
+	const chart = findStoredRevision(history, revision)?.record.decoded?.release?.chart;
+	return `${chart?.name ?? 'unknown'} ${chart?.version ?? ''}`.trim();
+};
 
 /**
  * Describes the apply method and whether it differs from the latest revision's. See `getUpgradeServerSideValue` and
@@ -248,6 +262,7 @@ const buildRollbackSteps = (
 	facts: RollbackFacts,
 	objects: readonly PlannedObject[],
 	sideEffects: SideEffectCounts,
+	podSteps: readonly PlanStep[],
 ): readonly PlanStep[] => {
 	const {release, history, to, helm, cluster, helmFlags, policy} = facts;
 	const last = history.believed.last ?? 0;
@@ -274,6 +289,7 @@ const buildRollbackSteps = (
 			precondition: `the cluster and release records are unchanged since planning, and revision ${last} is the latest`,
 			reverse: 'none; run another upgrade or rollback instead',
 		},
+		...podSteps,
 		createCheckStep(
 			`check that revision ${next} is the latest, deployed, and a rollback to revision ${to}`,
 			'Helm has exited',
@@ -314,13 +330,24 @@ export function assembleRollbackPlan(
 		facts.target.map(({value}) => value),
 		facts.running,
 	);
-	const blockers = findRollbackBlockers(facts, changes, objects);
+	const pods = planRollbackPods(facts, objects);
+	const blockers = [
+		// A rollback that replaces a stuck pod is useful even if the manifest is the same.
+		...findRollbackBlockers(facts, changes, objects).filter(
+			({code}) => code !== 'same-manifest' || pods.steps.length === 0,
+		),
+		...pods.blockers.map(blocker => toPlanBlocker(blocker, facts.acknowledge)),
+	];
 	const hooks = listPlannedHookLabels(facts);
 	const prunes = predictPrunedRecords(history, policy.historyMax.value);
-	const steps = buildRollbackSteps(facts, objects, {hooks: hooks.length, prunes: prunes.length});
+	const steps = buildRollbackSteps(facts, objects, {hooks: hooks.length, prunes: prunes.length}, pods.steps);
 	const basePlan = buildBasePlan('rollback', release, facts, {reasons: blockers, steps, objects});
 	return {
 		...basePlan,
+		warnings: pods.warnings,
+		rollouts: pods.rollouts,
+		keepPods: facts.keepPods ?? false,
+		chart: {from: formatChart(facts, history.believed.last), to: formatChart(facts, to)},
 		from: history.believed.last,
 		to,
 		hooks,

@@ -1,3 +1,4 @@
+import {checkCrdPruning} from './crd-pruning.ts';
 import {getApiGroup} from '../../kubernetes/resource-name.ts';
 import type {ManifestChanges} from '../../manifest/objects.ts';
 import {getRollbackTarget} from '../../release/history/revisions.ts';
@@ -374,6 +375,7 @@ const rollbackChecks: readonly RollbackCheck[] = [
 	checkRollbackKinds,
 	checkRollbackManifests,
 	checkRollbackDataLoss,
+	checkCrdPruning,
 	checkUnownedRollbackDeletions,
 	checkForceConflictsSupported,
 	checkWaitForJobs,

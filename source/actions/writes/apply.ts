@@ -1,3 +1,4 @@
+import {isPodDeletion} from '../pods/steps.ts';
 import {parseLiveObjectMetadata, type StoredObject, type StoredRecord} from '../../kubernetes/object-metadata.ts';
 import type {ObjectPatch} from '../../kubernetes/object-patch.ts';
 import {decodeRecord} from '../../release/record/decode-record.ts';
@@ -65,7 +66,7 @@ const describeTargetChanges = (patch: ObjectPatch, current: JsonValue, isFirst: 
 	}
 
 	return operation === 'delete'
-		? live.resourceVersion === target.resourceVersion || !isFirst
+		? live.resourceVersion === target.resourceVersion || !isFirst || isPodDeletion(patch)
 			? []
 			: [`${object} was modified.`]
 		: changes
@@ -197,16 +198,20 @@ const readPatchTarget = async ({cluster}: Session, {target}: ObjectPatch): Promi
 /**
  * Patches or deletes a live resource and returns its new state, or null if deleted. `expected` is the state from the
  * backup or from our previous write.
- * A deletion requires exactly that state. A patch tolerates status updates and retries if one causes a conflict.
+ * Patches and pod deletions tolerate status updates and retry on a conflict. Other deletions require that exact state.
  * Errors: `moved` and API errors.
  */
-const writeResource = async (session: Session, patch: ObjectPatch, expected: JsonValue): Promise<Result<JsonValue>> => {
+export const writeResource = async (
+	session: Session,
+	patch: ObjectPatch,
+	expected: JsonValue,
+): Promise<Result<JsonValue>> => {
 	const {objects} = session;
 	if (objects === null) {
 		return fail('read-only', 'Cannot modify resources in read-only mode.');
 	}
 
-	if (patch.operation === 'delete') {
+	if (patch.operation === 'delete' && !isPodDeletion(patch)) {
 		const removed = await objects.remove(expected, patch.propagation ?? 'Background');
 		return removed.ok ? ok(null) : removed;
 	}
@@ -224,7 +229,9 @@ const writeResource = async (session: Session, patch: ObjectPatch, expected: Jso
 			]);
 		}
 
-		written = await objects.patch(current.value, patch);
+		written = await (patch.operation === 'delete'
+			? objects.remove(current.value, 'Background')
+			: objects.patch(current.value, patch));
 		if (written.ok || written.problem.code !== 'moved') {
 			return written;
 		}

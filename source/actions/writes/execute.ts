@@ -170,7 +170,8 @@ async function* watchAndFinishWrites(
 		newUpgradeRecord,
 	);
 	const facts = describeCompletedWrites(watched);
-	const conflicts = [...concurrent, ...lateWrites];
+	// Replacing a stuck pod can let a waiting Helm finish, which is not a conflict.
+	const conflicts = plan.rollouts === undefined ? [...concurrent, ...lateWrites] : [];
 	const error =
 		conflicts.length === 0 ? null : createLateWriteError(plan, 'The release records were updated', conflicts);
 	const journaled = await writeJournal(session, plan, {
@@ -244,6 +245,7 @@ export async function* executeWrites(
 	const initialOutcome: WriteOutcome = {
 		plan,
 		phase: 'backup',
+		priorFindings: priorDiagnosis?.findings ?? [],
 		backup: null,
 		backupId: null,
 		written: [],

@@ -1,3 +1,4 @@
+import type {Recovery} from '../execute/helm-outcome.ts';
 import {parseLiveObjectMetadata} from '../../kubernetes/object-metadata.ts';
 import {getPatchState, type ObjectPatch} from '../../kubernetes/object-patch.ts';
 import type {History} from '../../release/history/types.ts';
@@ -17,7 +18,7 @@ export type WritePhase = 'verify' | 'backup' | 'write' | 'check' | 'watch' | 'do
  * The state of a plan that writes directly to the Kubernetes API, used for both live progress and the final report. Its
  * text is not redacted until it is displayed.
  */
-export type WriteOutcome = {
+export type WriteOutcome = Recovery & {
 	readonly plan: Plan;
 	readonly phase: WritePhase;
 	/** The backup directory. Null until the backup is written. */
@@ -114,6 +115,11 @@ const describeTerminatingResources = ({plan, targetsAfter}: WriteOutcome): reado
 
 export const describeCompletedWrites = (outcome: WriteOutcome): readonly string[] => {
 	const {plan, after, targetsAfter, strangers: concurrentWrites, backup, backupId} = outcome;
+	if (plan.rollouts !== undefined) {
+		// Replaced pods cannot be restored, so do not suggest undo.
+		return [`Completed steps: ${outcome.written.join('; ')}.`, ...concurrentWrites.map(({what}) => what)];
+	}
+
 	return [
 		...(after === null
 			? ['The release records could not be read afterward.']

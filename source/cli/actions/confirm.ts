@@ -187,13 +187,14 @@ export const parseConfirmationOptions = (context: Pick<CommandContext, 'flags'>)
 /** Flags shared by every command that changes the cluster. */
 export const planFlags: readonly Flag[] = [
 	defineBooleanFlag('dry-run', 'Only print the plan; exits 3 if it is blocked, otherwise 0'),
+	defineBooleanFlag('full', 'Show every resource, field and step in full'),
 	defineValueFlag('confirm NAME', 'text', 'Confirm with the release name instead of a prompt; requires --digest'),
 	defineValueFlag('digest DIGEST', 'text', 'Digest of the plan you reviewed (at least 16 characters)'),
 	defineValueFlag('confirm-context NAME', 'text', 'Confirm the kube context; required if it looks like production'),
 	defineValueFlag('acknowledge CODE', 'list', 'Override one blocker (repeatable)'),
 ];
 
-type RenderContext = {readonly output: Output; readonly redactor: Redactor};
+type RenderContext = {readonly output: Output; readonly redactor: Redactor; readonly full?: boolean};
 
 /** Displays and confirms a plan for one release or a group. */
 export type PlanPresenter<P> = {
@@ -243,7 +244,9 @@ export const previewAndConfirmPlan = async <P extends {readonly verdict: 'go' | 
 
 	const plan = planned.value;
 	if (format !== 'json') {
-		output.print(await presenter.text(plan, {output, redactor: session.redactor}));
+		output.print(
+			await presenter.text(plan, {output, redactor: session.redactor, full: context.flags.isSet('full')}),
+		);
 	}
 
 	if (dryRun || presenter.isEmpty(plan)) {

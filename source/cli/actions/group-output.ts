@@ -350,7 +350,8 @@ const formatGroupSummary = async (plan: GroupPlan, output: Output): Promise<Safe
 };
 
 /** Formats each release's full plan in execution order, followed by the group summary. */
-export const formatGroupPlan = async (plan: GroupPlan, {output, redactor}: TextRenderContext): Promise<SafeText> => {
+export const formatGroupPlan = async (plan: GroupPlan, context: TextRenderContext): Promise<SafeText> => {
+	const {output} = context;
 	const remaining = getRemainingMembers(plan);
 	return joinSafeText(
 		[
@@ -358,7 +359,7 @@ export const formatGroupPlan = async (plan: GroupPlan, {output, redactor}: TextR
 				member.plan === null
 					? []
 					: [
-							safeText`-- ${index + 1} of ${remaining.length}: ${output.text(member.release)} --\n${formatPlanOutput(member.plan, getAction(plan.action).describePlan(member.plan).title, {output, redactor})}`,
+							safeText`-- ${index + 1} of ${remaining.length}: ${output.text(member.release)} --\n${formatPlanOutput(member.plan, getAction(plan.action).describePlan(member.plan).title, context)}`,
 						],
 			),
 			await formatGroupSummary(plan, output),

@@ -1,3 +1,7 @@
+import {formatCount} from '../../shared/format.ts';
+import {formatResourceAddress} from '../../manifest/address.ts';
+import {limitItems, limitLines, overviewLabelWidth} from '../../diff/condense.ts';
+import {buildPlanOverview, condensePlanChanges} from '../../actions/plan/overview.ts';
 import {minDigestLength} from '../../actions/plan/build.ts';
 import {
 	formatManifestChange,
@@ -178,6 +182,13 @@ export const serializePlan = (plan: Plan, context: RenderContext): SafeJson => {
 		images: images.map(({image, seen}) => ({image: output.text(image), seen: safeLiteral(seen)})),
 		policy: policy === null ? null : serializePolicy(policy, getPolicyOperation(plan), output),
 		notes: notes.map(output.text),
+		warnings: (plan.warnings ?? []).map(output.text),
+		rollouts: (plan.rollouts ?? []).map(({workload, pods, strategy}) => ({
+			address: output.text(formatResourceAddress(workload)),
+			pods,
+			strategy: safeLiteral(strategy),
+		})),
+		chart: plan.chart === undefined ? null : {from: output.text(plan.chart.from), to: output.text(plan.chart.to)},
 		protectedContext,
 	};
 };
@@ -208,7 +219,45 @@ const formatBlockerLines = (
 	];
 };
 
-type PlanTextRenderContext = {readonly output: Output; readonly redactor: Redactor};
+type PlanTextRenderContext = RenderContext & {readonly full?: boolean};
+
+const maxListedResources = 8;
+const maxListedFields = 10;
+const maxManifestLines = 20;
+
+const formatOverview = (plan: Plan, {output, full}: PlanTextRenderContext): readonly SafeText[] =>
+	buildPlanOverview(plan, full).flatMap(({label, text}) =>
+		wrapText(output.text(text), getPlanWidth(output) - overviewLabelWidth).map(
+			(line, index) => safeText`${output.text((index === 0 ? label : '').padEnd(overviewLabelWidth))}${line}`,
+		),
+	);
+
+const formatCondensedResources = (plan: Plan, {output, redactor}: RenderContext): readonly SafeText[] => {
+	const {resources, repeated} = condensePlanChanges(plan, redactor);
+	const listed = resources.slice(0, maxListedResources);
+	const fieldLimit = Math.floor(maxListedFields / listed.filter(({fields}) => fields.length > 0).length);
+	const hidden = resources.length - listed.length;
+	return [
+		...listed.flatMap(({address, fields}) => {
+			const {refusal, change, why} = plan.objects.find(object => object.address === address)!;
+			return [
+				...wrapIndented(output.text(`${refusal === null ? change : 'rejected'} ${address} (${why})`), output),
+				...fields
+					.slice(0, fieldLimit)
+					.map((field, index) =>
+						output.text(
+							`    ${field}${index === fieldLimit - 1 && fields.length > fieldLimit ? `, and ${fields.length - fieldLimit} more` : ''}`,
+						),
+					),
+			];
+		}),
+		...(hidden === 0 ? [] : [output.text(`  and ${formatCount(hidden, 'more resource')}`)]),
+		...limitItems(
+			repeated.map(({count, field}) => `${count} resources: ${field}`),
+			3,
+		).map(text => output.text(`  ${text}`)),
+	];
+};
 
 const formatPlannedResources = (
 	objects: readonly PlannedObject[],
@@ -230,7 +279,7 @@ const formatPolicyLines = (policy: Policy, plan: Plan, output: Output): readonly
 /** Formats a patch with one entry per changed field. */
 const formatPatchLines = (
 	{object, operation, changes}: PlannedPatch,
-	{output, redactor}: PlanTextRenderContext,
+	{output, redactor, full = false}: PlanTextRenderContext,
 ): readonly SafeText[] => [
 	safeText`     ${safeLiteral(operation)} ${output.text(object)}`,
 	...changes.flatMap(change => {
@@ -242,7 +291,7 @@ const formatPatchLines = (
 						safeText`${output.text(path)}: ${output.text(JSON.stringify(from))} to ${output.text(JSON.stringify(to))}`,
 						getPlanWidth(output) - 7,
 					)
-				: renderStyledLines(lines, output),
+				: renderStyledLines(full ? lines : limitLines(lines, maxManifestLines), output),
 			repeatSafeText(safeLiteral(' '), 7),
 		);
 	}),
@@ -251,22 +300,21 @@ const formatPatchLines = (
 const formatStepLines = (
 	{title, command, patch, effect, reverse}: PlanStep,
 	index: number,
-	{output, redactor}: PlanTextRenderContext,
+	{output, redactor, full = false}: PlanTextRenderContext,
 ): readonly SafeText[] => [
 	...wrapIndented(safeText`${index + 1}. ${output.text(title)}`, output),
 	...(command === null ? [] : [safeText`     ${output.command(quoteCommand(command))}`]),
-	...(patch === null ? [] : formatPatchLines(patch, {output, redactor})),
-	...indentLines(wrapText(output.text(effect), getPlanWidth(output) - 5), repeatSafeText(safeLiteral(' '), 5)),
-	...indentLines(
-		wrapText(safeText`undo: ${output.text(reverse)}`, getPlanWidth(output) - 5),
-		repeatSafeText(safeLiteral(' '), 5),
+	...(patch === null ? [] : formatPatchLines(patch, {output, redactor, full})),
+	...(full || command !== null || patch !== null ? [effect, `undo: ${reverse}`] : []).flatMap(text =>
+		indentLines(wrapText(output.text(text), getPlanWidth(output) - 5), repeatSafeText(safeLiteral(' '), 5)),
 	),
 ];
 
 /** The first line names the target cluster. Each command gets its own unwrapped line so that it can be copied. */
 export const formatPlanOutput = (plan: Plan, title: string, context: PlanTextRenderContext): SafeText => {
-	const {output} = context;
-	const {policy, verdict, digest, reasons, unavailable, steps, objects, hooks, prunes, notes, where} = plan;
+	const {output, full = false} = context;
+	const {policy, verdict, digest, reasons, unavailable, steps, objects, prunes, notes, where} = plan;
+	const overview = formatOverview(plan, context);
 	const heading = safeText`${output.line(title)}: ${safeLiteral(verdict === 'go' ? 'GO' : 'STOP')}`;
 	return joinSafeText(
 		[
@@ -286,6 +334,7 @@ export const formatPlanOutput = (plan: Plan, title: string, context: PlanTextRen
 							reasons.flatMap(reason => formatBlockerLines(reason, output)),
 						),
 					]),
+			...(overview.length === 0 ? [] : [joinSafeText(overview, newline)]),
 			...(policy === null && objects.length === 0
 				? []
 				: [
@@ -293,17 +342,7 @@ export const formatPlanOutput = (plan: Plan, title: string, context: PlanTextRen
 							objects.length === 0
 								? safeLiteral('Resources: none')
 								: safeText`Resources: ${output.line(summarizePlannedResources(objects))}`,
-							formatPlannedResources(objects, context),
-						),
-					]),
-			...(policy === null
-				? []
-				: [
-						formatPlanSection(
-							safeLiteral('Hooks to run'),
-							(hooks.length === 0 ? [safeLiteral('none')] : hooks.map(hook => output.text(hook))).map(
-								hook => safeText`  ${hook}`,
-							),
+							full ? formatPlannedResources(objects, context) : formatCondensedResources(plan, context),
 						),
 					]),
 			...(prunes.length === 0
@@ -311,7 +350,10 @@ export const formatPlanOutput = (plan: Plan, title: string, context: PlanTextRen
 				: [
 						formatPlanSection(
 							safeLiteral('Release records to delete'),
-							prunes.map(({name}) => safeText`  ${output.name(name)}`),
+							limitItems(
+								prunes.map(({name}) => name),
+								full ? Infinity : 5,
+							).map(name => safeText`  ${output.text(name)}`),
 						),
 					]),
 			...(policy === null
@@ -333,6 +375,7 @@ export const formatPlanOutput = (plan: Plan, title: string, context: PlanTextRen
 							notes.flatMap(note => wrapIndented(output.text(note), output)),
 						),
 					]),
+			...(full ? [] : [safeLiteral('Use --full to show every resource, field and step.')]),
 			...(unavailable === null
 				? []
 				: [joinSafeText(wrapText(output.text(unavailable.message), getPlanWidth(output)), newline)]),

@@ -95,7 +95,11 @@ async function* observeActionSteps(
 }
 
 /** Keeps a progress indicator visible, because Helm can be silent for minutes. */
-const getActionProgress = ({phase, plan, watch}: ActionOutcome): TaskUpdate<never> | null => {
+const getActionProgress = ({phase, plan, watch, pods = null}: ActionOutcome): TaskUpdate<never> | null => {
+	if (pods !== null && (phase === 'run' || phase === 'check')) {
+		return {kind: 'progress', what: 'waiting for pods to be ready', done: pods.ready, total: pods.total};
+	}
+
 	if (phase === 'run') {
 		return {kind: 'progress', what: describeHelmRun(plan).progress, done: 0, total: null};
 	}
@@ -212,7 +216,7 @@ const serializeRemainingResource = ({address, deletedAt, finalizers}: RemainingR
 
 /** The result of an action: what it wrote, concurrent writes, and the history before and after. */
 export const serializeActionOutcome = (outcome: ActionOutcome, output: Output): SafeJson => {
-	const {backup, backupId, before, after, strangers: concurrentWrites, watch, facts} = outcome;
+	const {backup, backupId, before, after, strangers: concurrentWrites, watch, facts, recheck} = outcome;
 	const isHelm = 'output' in outcome;
 	return {
 		...(isHelm && {
@@ -234,17 +238,34 @@ export const serializeActionOutcome = (outcome: ActionOutcome, output: Output): 
 		watched: watch === null ? null : {seconds: watch.passed, skipped: watch.skipped},
 		...(isHelm && {left: outcome.left?.map(object => serializeRemainingResource(object, output)) ?? null}),
 		facts: facts.map(output.text),
+		recheck:
+			recheck === undefined
+				? null
+				: {
+						status: safeLiteral(recheck.status),
+						summary: output.text(recheck.summary),
+						findings: recheck.findings.map(({row, title}) => ({
+							row: output.name(row),
+							title: output.text(title),
+						})),
+						next: recheck.next === null ? null : output.command(recheck.next),
+					},
 	};
 };
 
 /** The summary of an action that succeeded. */
-export const formatActionSummary = (outcome: ActionOutcome, output: Output): SafeText =>
-	joinSafeText(
+export const formatActionSummary = (outcome: ActionOutcome, output: Output): SafeText => {
+	const {facts, recheck} = outcome;
+	const wrap = (text: SafeText): readonly SafeText[] => wrapText(text, getPlanWidth(output));
+	return joinSafeText(
 		[
-			...outcome.facts.map(fact => output.text(fact)),
+			...facts.flatMap(fact => wrap(output.text(fact))),
 			...(!('outputFile' in outcome) || outcome.outputFile === null
 				? []
-				: [safeText`Helm's output is saved in ${output.command(outcome.outputFile)}.`]),
-		].flatMap(line => wrapText(line, getPlanWidth(output))),
-		safeLiteral('\n'),
+				: wrap(safeText`Helm's output is saved in ${output.command(outcome.outputFile)}.`)),
+			...(recheck === undefined ? [] : [safeLiteral(''), ...wrap(output.text(recheck.summary))]),
+			...(typeof recheck?.next === 'string' ? [safeText`Next: ${output.command(recheck.next)}`] : []),
+		],
+		newline,
 	);
+};

@@ -120,7 +120,11 @@ export const diffCommand: Command = {
 		'Ignores comments, whitespace and key order. Secrets are replaced with fingerprints; equal values have equal fingerprints.',
 		'Exits 0 if nothing differs, 3 if anything does, and 8 if a record is corrupt.',
 	],
-	flags: [revisionFlag, defineBooleanFlag('all', "Include the chart's default values")],
+	flags: [
+		revisionFlag,
+		defineBooleanFlag('all', "Include the chart's default values"),
+		defineBooleanFlag('full', 'Show every change in full'),
+	],
 	outputs: ['text', 'json'],
 	async run(context) {
 		const query = parseDiffArguments(context);
@@ -156,7 +160,10 @@ const parseDiffArguments = (context: CommandContext): Result<CompareQuery> => {
 		: ok({namespace, name, before, after, all: flags.isSet('all'), limit: diffTimeoutMs});
 };
 
-const runDiff = async (query: CompareQuery, {output, open, format, signal}: CommandContext): Promise<ExitCode> => {
+const runDiff = async (
+	query: CompareQuery,
+	{output, open, format, signal, flags}: CommandContext,
+): Promise<ExitCode> => {
 	const session = await open();
 	if (!session.ok) {
 		return output.problem(session.problem);
@@ -167,7 +174,7 @@ const runDiff = async (query: CompareQuery, {output, open, format, signal}: Comm
 		return output.problem(result.problem);
 	}
 
-	const interrupted = await printDiff(result.value, session.value.redactor, {output, format, signal});
+	const interrupted = await printDiff(result.value, session.value.redactor, {output, format, signal, flags});
 	if (interrupted !== null) {
 		return output.problem(interrupted);
 	}
@@ -184,7 +191,7 @@ const runDiff = async (query: CompareQuery, {output, open, format, signal}: Comm
 const printDiff = async (
 	value: RevisionDiff,
 	redactor: Redactor,
-	{output, format, signal}: Pick<CommandContext, 'output' | 'format' | 'signal'>,
+	{output, format, signal, flags}: Pick<CommandContext, 'output' | 'format' | 'signal' | 'flags'>,
 ): Promise<AppError | null> => {
 	if (format === 'json') {
 		output.json(serializeRevisionDiff(value, {output, redactor}));
@@ -192,11 +199,19 @@ const printDiff = async (
 	}
 
 	const deadline = performance.now() + diffTimeoutMs;
-	const lines = formatRevisionDiff(value, {redactor, isLate: () => performance.now() >= deadline});
+	const lines = formatRevisionDiff(value, {
+		redactor,
+		condensed: !flags.isSet('full'),
+		isLate: () => performance.now() >= deadline,
+	});
 	if (signal.aborted) {
 		return fail('interrupted', 'Comparing the revisions was interrupted.').problem;
 	}
 
 	output.print(formatDiffOutput(value, lines, output));
+	if (!flags.isSet('full') && lines.some(({text}) => text.includes('…'))) {
+		output.print(safeLiteral('\nUse --full to show every change in full.'));
+	}
+
 	return null;
 };

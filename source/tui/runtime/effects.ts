@@ -1,6 +1,6 @@
 import {planGroup} from '../../actions/group/collect.ts';
 import {executeGroup} from '../../actions/group/execute.ts';
-import {formatPlanDiffs, type FormattedPlan} from '../../actions/plan/format.ts';
+import {formatPlan, type FormattedPlan} from '../../actions/plan/overview.ts';
 import type {LocalBackup} from '../../actions/plan/saved-plan.ts';
 import {executeAction, planAction} from '../../actions/registry.ts';
 import {listRepairs} from '../../actions/repair/collect.ts';
@@ -61,7 +61,7 @@ const diffTimeoutMs = 2000;
  */
 async function* loadRevisionDiff(
 	session: Session,
-	{history, before, after, all}: EffectSignatures['read-diff']['input'],
+	{history, before, after, all, full = false}: EffectSignatures['read-diff']['input'],
 	signal: AbortSignal,
 ): AsyncTask<DiffText> {
 	const result = yield* forwardProgress(
@@ -73,7 +73,11 @@ async function* loadRevisionDiff(
 
 	const diff = result.value;
 	const deadline = performance.now() + diffTimeoutMs;
-	const lines = formatRevisionDiff(diff, {redactor: session.redactor, isLate: () => performance.now() >= deadline});
+	const lines = formatRevisionDiff(diff, {
+		redactor: session.redactor,
+		condensed: !full,
+		isLate: () => performance.now() >= deadline,
+	});
 	const errorLines = diff.faults.map(({revision, message}) => [
 		createStyledLine(`Revision ${revision ?? '·'}: ${message}`, 'bad'),
 	]);
@@ -227,7 +231,7 @@ async function* loadFormattedPlan(
 		return result;
 	}
 
-	const formattedPlan = formatPlanDiffs(result.value, session.redactor);
+	const formattedPlan = formatPlan(result.value, session.redactor);
 	return signal.aborted ? fail('interrupted', 'Planning was interrupted.') : ok(formattedPlan);
 }
 

@@ -1,6 +1,6 @@
 import type {ActionOutcome, ActionRequest} from '../../actions/action.ts';
 import type {GroupOutcome, GroupPlan} from '../../actions/group/types.ts';
-import type {FormattedPlan} from '../../actions/plan/format.ts';
+import type {FormattedPlan} from '../../actions/plan/overview.ts';
 import type {LocalBackup} from '../../actions/plan/saved-plan.ts';
 import type {Plan} from '../../actions/plan/types.ts';
 import type {AuditEntry} from '../../audit/entries.ts';
@@ -107,6 +107,7 @@ export type EffectSignatures = {
 			readonly history: History;
 			readonly before: number;
 			readonly after: number;
+			readonly full?: boolean;
 			readonly all: boolean;
 		};
 		readonly value: DiffText;

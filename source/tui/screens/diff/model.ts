@@ -34,6 +34,7 @@ type DiffState = {
 	readonly after: number;
 	/** Whether the compared values include chart defaults. */
 	readonly computed: boolean;
+	readonly full: boolean;
 	readonly text: LoadState<DiffText>;
 	readonly pane: TextPane;
 };
@@ -54,7 +55,7 @@ const getDiffLines = ({text: {value}, computed}: DiffState): readonly StyledLine
 			];
 };
 
-const getDiffBindings = ({computed, text}: DiffState): readonly Binding[] => {
+const getDiffBindings = ({computed, full, text}: DiffState): readonly Binding[] => {
 	const unavailable = text.value === null ? 'the diff has not loaded' : null;
 	return [
 		...navigationBindings,
@@ -68,6 +69,11 @@ const getDiffBindings = ({computed, text}: DiffState): readonly Binding[] => {
 			label: computed ? 'compare user-supplied values only' : 'compare computed values, including chart defaults',
 			unavailable,
 		}),
+		bind('fold', {
+			hint: full ? 'collapse' : 'expand',
+			label: 'expand or collapse long and repeated changes',
+			unavailable,
+		}),
 		bind('wrap', {hint: true, unavailable}),
 		bind('left', {unavailable}),
 		bind('right', {unavailable}),
@@ -77,19 +83,19 @@ const getDiffBindings = ({computed, text}: DiffState): readonly Binding[] => {
 
 type DiffUpdate = ScreenUpdate<DiffState>;
 
-const requestDiff = ({history, before, after, computed}: DiffState): EffectRequest => ({
+const requestDiff = ({history, before, after, computed, full}: DiffState): EffectRequest => ({
 	use: 'read-diff',
 	key: 'diff',
 	mode: 'latest',
-	input: {history, before, after, all: computed},
+	input: {history, before, after, all: computed, full},
 });
 
 const handleDiffCommand = (state: DiffState, verb: KeyCommand, context: ScreenContext): DiffUpdate => {
-	if (verb !== 'all') {
+	if (verb !== 'all' && verb !== 'fold') {
 		return handleTextScreenCommand(state, getDiffLines(state), verb, context);
 	}
 
-	const toggled = {...state, computed: !state.computed};
+	const toggled = verb === 'fold' ? {...state, full: !state.full} : {...state, computed: !state.computed};
 	return nextState(toggled, [requestDiff(toggled)]);
 };
 
@@ -174,6 +180,7 @@ export const diffScreen: Screen<DiffState, DiffModel, Pick<DiffState, 'release' 
 		before,
 		after,
 		computed: false,
+		full: false,
 		text: notLoaded,
 		pane: {...emptyPane, wrap: true, cursor: 0},
 	}),

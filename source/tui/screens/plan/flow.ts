@@ -29,7 +29,7 @@ export type FlowState<P = unknown, Run = unknown, Acknowledgement = unknown> = {
 export type Flow<S extends FlowState<P>, P> = {
 	readonly plan: (state: S) => EffectRequest;
 	readonly execute: (state: S, plan: P) => EffectRequest;
-	readonly lines: (plan: P) => readonly unknown[];
+	readonly lines: (plan: P, state: S) => readonly unknown[];
 	readonly blockers: (state: S) => readonly PlanBlocker[];
 	readonly whyNotRun: (state: S) => string | null;
 	readonly confirmation: (plan: P, actionRequest: ActionRequest) => Question;
@@ -92,7 +92,7 @@ const handleFlowCommand = <S extends FlowState<P>, P>(
 	verb: KeyCommand,
 	{height, now}: ScreenContext,
 ): ScreenUpdate<S> => {
-	const lineCount = state.plan.value === null ? 0 : flow.lines(state.plan.value).length;
+	const lineCount = state.plan.value === null ? 0 : flow.lines(state.plan.value, state).length;
 	const moved = moveCursor({cursor: state.cursor, top: 0}, verb, lineCount, Math.max(height - 6, 1));
 	if (moved !== null) {
 		return nextState({...state, cursor: moved.cursor});

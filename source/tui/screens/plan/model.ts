@@ -1,5 +1,7 @@
+import {shortenAddress} from '../../../diff/condense.ts';
+import type {FormattedPlan} from '../../../actions/plan/overview.ts';
 import type {ActionRequest} from '../../../actions/action.ts';
-import {summarizePlannedResources, type FormattedPlan} from '../../../actions/plan/format.ts';
+import {summarizePlannedResources} from '../../../actions/plan/format.ts';
 import type {Plan, PlannedObject} from '../../../actions/plan/types.ts';
 import {describeRequest, getAction} from '../../../actions/registry.ts';
 import {quoteCommand} from '../../../helm/command.ts';
@@ -27,9 +29,7 @@ import {
 	getPlanBlockers,
 	getPlanBusyReason,
 	getRunDisabledReason,
-	getSelectedPlanLine,
 	getUndoBackupId,
-	isApplyStep,
 	listForcedFields,
 	listPlanLines,
 	runsHelm,
@@ -85,17 +85,11 @@ const getPlanBindings = (state: PlanState): readonly Binding[] => {
 	const blocker = findBlockerToAcknowledge(state);
 	const isLocked =
 		state.plan.value?.reasons.some(({code, acknowledged}) => code === 'lock-not-stale' && !acknowledged) === true;
-	const line = getSelectedPlanLine(state);
+
 	return [
 		...navigationBindings,
 		bind('run', {hint: disabledReason === null, unavailable: disabledReason}),
-		bind('open', {
-			label: 'run the plan from its main step',
-			unavailable:
-				line?.kind === 'step' && isApplyStep(line.step)
-					? disabledReason
-					: 'select the step that applies the change',
-		}),
+		bind('open', {label: 'run the plan', unavailable: disabledReason}),
 		bind('acknowledge', {
 			hint: blocker !== null,
 			unavailable: blocker === null ? 'select a blocker that can be acknowledged' : null,
@@ -104,6 +98,12 @@ const getPlanBindings = (state: PlanState): readonly Binding[] => {
 		bind('client-dead', {
 			hint: isLocked,
 			unavailable: isLocked ? null : 'the plan is not blocked by a pending operation',
+		}),
+		bind('fold', {
+			hint:
+				state.plan.value?.objects.some(({fields}) => fields.length > 0) === true &&
+				(state.expanded === true ? 'collapse' : 'expand'),
+			label: 'show or hide every changed field',
 		}),
 		bind('copy', {
 			hint: hasCopyableCommand(state),
@@ -115,6 +115,13 @@ const getPlanBindings = (state: PlanState): readonly Binding[] => {
 };
 
 export type PlanLineModel =
+	| {
+			readonly kind: 'overview';
+			readonly tone: Tone;
+			readonly label: string;
+			readonly text: string;
+			readonly current: boolean;
+	  }
 	| {
 			readonly kind: 'member';
 			readonly number: string;
@@ -162,7 +169,7 @@ export type PlanLineModel =
 export type PlanPreviewModel = PlanSummaryModel & {
 	readonly where: string;
 	readonly lines: readonly PlanLineModel[];
-	/** A summary of the resource changes and hooks. Null for a group. */
+	/** A summary of the resource changes. Null for a group. */
 	readonly counts: string | null;
 	/** Details of the selected line. */
 	readonly detail: readonly string[];
@@ -210,7 +217,32 @@ const toPlanLineModel = (line: PlanLine, current: boolean): PlanLineModel => {
 		case 'object': {
 			const {change, address, why, refusal} = line.object;
 			const {label: word, tone} = refusal === null ? resourceChangeStyles[change] : rejectedChangeStyle;
-			return {kind: 'object', tone, change: word, address, why, current};
+			const [first = why, ...others] = line.fields ?? [];
+			// The details pane has the container's name.
+			const summary = `${first.replace(/^containers\[.*?\]\./v, '')}${others.length === 0 ? '' : `, ${others.length} more`}`;
+			return {
+				kind: 'object',
+				tone,
+				change: word,
+				address: line.fields === undefined ? address : shortenAddress(address),
+				why: summary,
+				current,
+			};
+		}
+
+		case 'repeated': {
+			return {
+				kind: 'object',
+				tone: 'quiet',
+				change: 'changed',
+				address: `${line.count} resources`,
+				why: line.field,
+				current,
+			};
+		}
+
+		case 'overview': {
+			return {...line, tone: line.label === 'Warning' ? 'attention' : 'strong', current};
 		}
 
 		case 'field':
@@ -247,6 +279,7 @@ const formatPlanLineDetails = (line: PlanLine | undefined): readonly string[] =>
 			return [
 				`${address}: ${why}`,
 				...(refusal === null ? [] : [refusal.message]),
+				...(line.fields ?? []),
 				...(owner === null ? [] : [`owned by ${owner}`]),
 			];
 		}
@@ -261,6 +294,11 @@ const formatPlanLineDetails = (line: PlanLine | undefined): readonly string[] =>
 			return [line.line.text.trim()];
 		}
 
+		case 'repeated': {
+			return [line.field];
+		}
+
+		case 'overview':
 		case 'note':
 		case undefined: {
 			return [];
@@ -269,7 +307,7 @@ const formatPlanLineDetails = (line: PlanLine | undefined): readonly string[] =>
 };
 
 const formatPlanCounts = (plan: Plan): string => {
-	const {objects, hooks, prunes, policy, steps} = plan;
+	const {objects, prunes, policy, steps} = plan;
 	if (policy === null) {
 		const written = steps.flatMap(({patch}) => (patch === null ? [] : [patch.subject]));
 		const resourceCount = written.filter(subject => subject === 'object').length;
@@ -283,7 +321,7 @@ const formatPlanCounts = (plan: Plan): string => {
 	return [
 		summarizePlannedResources(objects),
 		...(forcedFieldCount === 0 ? [] : [`${formatCount(forcedFieldCount, 'field conflict')} forced`]),
-		`hooks: ${hooks.length === 0 ? 'none' : hooks.join(', ')}`,
+
 		...(prunes.length === 0 ? [] : [`${formatSafeCount(prunes.length, 'record')} deleted`]),
 	].join(' '.repeat(3));
 };
@@ -302,7 +340,7 @@ const formatPlanHeading = (actionRequest: ActionRequest, plan: Plan): string =>
 	`${describeRequest(actionRequest, plan.release.name, plan).label}${plan.from === null ? '' : `: revision ${plan.from}`}`;
 
 const selectPlanPreview = (state: PlanState, plan: FormattedPlan, {now}: ScreenContext): PlanPreviewModel => {
-	const lines = listPlanLines(plan);
+	const lines = listPlanLines(plan, state);
 	const cursor = Math.min(state.cursor, Math.max(lines.length - 1, 0));
 	return {
 		...selectPlanSummary(state.plan, plan.digest, getPlanVerdict(plan), now),

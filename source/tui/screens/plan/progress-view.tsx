@@ -42,7 +42,7 @@ const renderHistoryComparison = ({histories}: SafeRunModel): LineSpec[] => {
 };
 
 const renderPhase = (
-	{glyph, tone, text}: SafeRunModel['phases'][number],
+	{glyph, tone, text}: Omit<SafeRunModel['phases'][number], 'short'>,
 	columns: number,
 	{status, statusWidth}: Glyphs,
 ): LineSpec[] => {
@@ -101,6 +101,7 @@ const renderRunProgress = (model: SafeRunModel, columns: number, glyphs: Glyphs)
 /** Helm's output gets the rows that remain after the progress and the result. */
 const renderRun = (model: SafeRunModel, columns: number, height: number, glyphs: Glyphs): LineSpec[] => {
 	const {status} = glyphs;
+	const {health = null} = model;
 	const top = [
 		justifyLine(
 			[gap(1), piece(status[model.glyph], model.tone), gap(1), piece(model.title, 'strong')],
@@ -108,6 +109,7 @@ const renderRun = (model: SafeRunModel, columns: number, height: number, glyphs:
 			columns,
 		),
 		...renderRunProgress(model, columns, glyphs),
+		...(health === null ? [] : renderPhase(health, columns, glyphs)),
 		...(model.facts.length === 0
 			? []
 			: [

@@ -40,6 +40,8 @@ export type RunModel = {
 	/** The release history before and after the action. Empty until the action finishes. */
 	readonly histories: ReadonlyArray<{readonly before: string; readonly after: string; readonly fresh: boolean}>;
 	readonly foot: string | null;
+	/** Ready pods while the action runs, then whether the problem is gone. */
+	readonly health?: {readonly glyph: Glyph; readonly tone: Tone; readonly text: string} | null;
 };
 
 type RunPhase = HelmPhase | WritePhase;
@@ -60,8 +62,8 @@ const phaseLabels: Readonly<Record<RunPhase, {readonly text: string; readonly sh
 	verify: {text: 'verify that the plan is still current', short: 'verify'},
 	backup: {text: 'back up the release records', short: 'backup'},
 	run: {text: 'run Helm', short: 'Helm'},
-	write: {text: 'write the release records', short: 'write'},
-	check: {text: 'check the release records', short: 'check'},
+	write: {text: 'apply the changes', short: 'write'},
+	check: {text: 'check the result', short: 'check'},
 	watch: {text: 'watch for concurrent writes', short: 'watch'},
 	done: {text: 'done', short: 'done'},
 };
@@ -193,6 +195,10 @@ const formatRunFooter = (plan: Plan | null, outcome: ActionOutcome | null, {ende
 		return describeWatch(outcome);
 	}
 
+	if (outcome?.phase === 'check' && outcome.facts.length > 0) {
+		return 'The changes are applied. Press ctrl-c to stop waiting for the pods.';
+	}
+
 	return runsHelm(plan)
 		? `Interrupting Helm would leave the release ${describeHelmRun(plan).interruptedState}.`
 		: null;
@@ -204,6 +210,22 @@ export const getRunStatusStyle = ({ended, failed}: RunStatus): {readonly glyph: 
 	}
 
 	return failed ? {glyph: 'broken', tone: 'bad'} : {glyph: 'fine', tone: 'fine'};
+};
+
+const progressBarWidth = 20;
+
+const selectHealth = ({pods = null, recheck}: ActionOutcome, {ended}: RunStatus): Required<RunModel>['health'] => {
+	if (recheck !== undefined) {
+		const tone = recheck.status === 'resolved' ? 'fine' : 'attention';
+		return {glyph: tone, tone, text: recheck.summary};
+	}
+
+	if (pods === null || ended) {
+		return null;
+	}
+
+	const bar = '#'.repeat(Math.floor((pods.ready / pods.total) * progressBarWidth)).padEnd(progressBarWidth, '-');
+	return {glyph: 'progress', tone: 'progress', text: `[${bar}] ${pods.ready}/${pods.total} pods updated and ready`};
 };
 
 export const selectRun = (state: PlanState, {now, height}: ScreenContext): RunModel => {
@@ -223,6 +245,7 @@ export const selectRun = (state: PlanState, {now, height}: ScreenContext): RunMo
 		ended: status.ended,
 		phases: selectPhases(plan, outcome, status),
 		members: [],
+		health: outcome === null ? null : selectHealth(outcome, status),
 		output: lines.slice(-height),
 		outputTitle: total > lines.length ? `Helm output (end of ${total} lines)` : 'Helm output',
 		factsTitle: failedBeforeStart(state) ? 'Cause' : 'Result',

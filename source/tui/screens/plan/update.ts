@@ -1,6 +1,8 @@
+import type {OverviewRow} from '../../../diff/condense.ts';
+import {buildPlanOverview, type FormattedPlan} from '../../../actions/plan/overview.ts';
 import type {ActionOutcome, ActionRequest} from '../../../actions/action.ts';
 import {getContextToConfirm, listOwnersToConfirm} from '../../../actions/plan/build.ts';
-import {getManifestDiffKey, type FormattedPlan} from '../../../actions/plan/format.ts';
+import {getManifestDiffKey} from '../../../actions/plan/format.ts';
 import {formatPlanPolicy} from '../../../actions/plan/policy.ts';
 import type {Plan, PlanBlocker, PlannedField, PlannedObject, PlanStep} from '../../../actions/plan/types.ts';
 import {describeHelmRun, describeRequest} from '../../../actions/registry.ts';
@@ -26,12 +28,16 @@ export type PlanState = FlowState<FormattedPlan, ActionOutcome, string> & {
 	readonly kind: 'plan';
 	readonly release: ReleaseName;
 	readonly clientDeadOverride: LockOverride | null;
+	/** Whether every changed field is listed. */
+	readonly expanded?: boolean;
 };
 
 /** A selectable line of a plan. */
 export type PlanLine =
 	| {readonly kind: 'reason'; readonly reason: PlanBlocker}
-	| {readonly kind: 'object'; readonly object: PlannedObject}
+	| {readonly kind: 'object'; readonly object: PlannedObject; readonly fields?: readonly string[]}
+	| ({readonly kind: 'overview'} & OverviewRow)
+	| {readonly kind: 'repeated'; readonly count: number; readonly field: string}
 	| {readonly kind: 'field' | 'write'; readonly line: StyledLine}
 	| {readonly kind: 'step'; readonly step: PlanStep; readonly number: number}
 	| {readonly kind: 'note'; readonly note: string};
@@ -52,38 +58,48 @@ const listPatchLines = ({patch}: PlanStep, lines: FormattedPlan['formatted']): r
 				}),
 			];
 
-/** Whether the step applies the change, either by running Helm or as the first direct write. */
-export const isApplyStep = ({id}: PlanStep): boolean => id === 'run' || id === 'write';
+const listResourceLines = ({objects, formatted, condensed}: FormattedPlan, expanded: boolean): readonly PlanLine[] => {
+	if (expanded) {
+		return objects
+			.filter(({change, fields}) => change !== 'same' || fields.length > 0)
+			.flatMap(object => [
+				{kind: 'object' as const, object},
+				...(formatted[object.address] ?? []).map(line => ({kind: 'field' as const, line})),
+			]);
+	}
 
-/** Lists the lines in display order: blockers, resource changes, steps and notes. Unchanged resources are omitted. */
-export const listPlanLines = ({
-	reasons,
-	objects,
-	formatted: lines,
-	steps,
-	notes,
-	unavailable,
-	policy,
-	method,
-	action,
-}: FormattedPlan): readonly PlanLine[] => [
-	...(unavailable === null ? [] : [{kind: 'reason' as const, reason: unavailable}]),
-	...reasons.map(reason => ({kind: 'reason' as const, reason})),
-	...objects
-		.filter(({change, fields}) => change !== 'same' || fields.length > 0)
-		.flatMap(object => [
-			{kind: 'object' as const, object},
-			...(lines[object.address] ?? []).map(line => ({kind: 'field' as const, line})),
+	const byAddress = new Map(objects.map(object => [object.address, object]));
+	return [
+		...condensed.resources.map(({address, fields}) => ({
+			kind: 'object' as const,
+			object: byAddress.get(address)!,
+			fields,
+		})),
+		...condensed.repeated.map(change => ({kind: 'repeated' as const, ...change})),
+	];
+};
+
+/** Lists the lines in display order: blockers, overview, changed resources, steps and notes. */
+export const listPlanLines = (
+	plan: FormattedPlan,
+	{expanded = false}: Pick<PlanState, 'expanded'> = {},
+): readonly PlanLine[] => {
+	const {reasons, formatted, steps, notes, unavailable, policy} = plan;
+	return [
+		...(unavailable === null ? [] : [{kind: 'reason' as const, reason: unavailable}]),
+		...reasons.map(reason => ({kind: 'reason' as const, reason})),
+		...buildPlanOverview(plan, expanded).map(row => ({kind: 'overview' as const, ...row})),
+		...listResourceLines(plan, expanded),
+		...steps.flatMap((step, index): readonly PlanLine[] => [
+			{kind: 'step', step, number: index + 1},
+			...listPatchLines(step, formatted),
 		]),
-	...steps.flatMap((step, index): readonly PlanLine[] => [
-		{kind: 'step', step, number: index + 1},
-		...listPatchLines(step, lines),
-	]),
-	...(policy === null
-		? []
-		: [{kind: 'note' as const, note: `Helm runs with: ${formatPlanPolicy(policy, {method, action})}.`}]),
-	...notes.map(note => ({kind: 'note' as const, note})),
-];
+		...(policy === null
+			? []
+			: [{kind: 'note' as const, note: `Helm runs with: ${formatPlanPolicy(policy, plan)}.`}]),
+		...notes.map(note => ({kind: 'note' as const, note})),
+	];
+};
 
 /** False for plans that write to the Kubernetes API directly. */
 export const runsHelm = (plan: Pick<Plan, 'steps'> | null): boolean =>
@@ -101,7 +117,7 @@ export const getPlanBusyReason = ({run, plan}: PlanState): string | null => {
 
 /** Returns null if the run made no changes that can be undone. */
 export const getUndoBackupId = ({run: {value, busy}}: PlanState): string | null => {
-	if (value === null || busy) {
+	if (value === null || busy || value.plan.rollouts !== undefined) {
 		return null;
 	}
 
@@ -113,8 +129,8 @@ export const getUndoBackupId = ({run: {value, busy}}: PlanState): string | null 
 	return isUndoable ? value.backupId : null;
 };
 
-export const getSelectedPlanLine = (state: PlanState): PlanLine | null =>
-	state.plan.value === null ? null : (listPlanLines(state.plan.value)[state.cursor] ?? null);
+const getSelectedPlanLine = (state: PlanState): PlanLine | null =>
+	state.plan.value === null ? null : (listPlanLines(state.plan.value, state)[state.cursor] ?? null);
 
 /** Returns the selected blocker, or the only one that can still be acknowledged. */
 export const findBlockerToAcknowledge = (state: PlanState): PlanBlocker | null => {
@@ -231,17 +247,40 @@ const stopRun = (state: PlanState): PlanUpdate => {
 	const plan = state.plan.value;
 	return withIntents(
 		state,
-		plan === null || state.run.value?.phase === 'watch' || !runsHelm(plan)
+		plan === null ||
+			state.run.value?.phase === 'watch' ||
+			(state.run.value?.facts.length ?? 0) > 0 ||
+			!runsHelm(plan)
 			? {kind: 'stop', key: 'run'}
 			: {kind: 'ask', question: buildInterruptPrompt(plan)},
 	);
 };
 
+/** Keeps the cursor on the resource at or above it. */
+const toggleExpanded = (state: PlanState): PlanState => {
+	const toggled = {...state, expanded: state.expanded !== true};
+	const plan = state.plan.value;
+	if (plan === null) {
+		return toggled;
+	}
+
+	const selected = listPlanLines(plan, state)
+		.slice(0, state.cursor + 1)
+		.findLast(line => line.kind === 'object');
+	const cursor = listPlanLines(plan, toggled).findIndex(
+		line => line.kind === 'object' && line.object === selected?.object,
+	);
+	return {...toggled, cursor: Math.max(cursor, 0)};
+};
+
 const handlePlanCommand = (state: PlanState, verb: KeyCommand): PlanUpdate => {
 	switch (verb) {
 		case 'open': {
-			const line = getSelectedPlanLine(state);
-			return line?.kind === 'step' && isApplyStep(line.step) ? askToConfirm(planFlow, state) : nextState(state);
+			return askToConfirm(planFlow, state);
+		}
+
+		case 'fold': {
+			return nextState(toggleExpanded(state));
 		}
 
 		case 'acknowledge': {
@@ -282,13 +321,12 @@ const handlePlanCommand = (state: PlanState, verb: KeyCommand): PlanUpdate => {
 	}
 };
 
-/** Selects the first unacknowledged blocker, or else the step that applies the change. */
-const getInitialPlanCursor = (plan: FormattedPlan): number => {
-	const lines = listPlanLines(plan);
-	const blockerIndex = lines.findIndex(line => line.kind === 'reason' && !line.reason.acknowledged);
-	const applyIndex = lines.findIndex(line => line.kind === 'step' && isApplyStep(line.step));
-	return Math.max(blockerIndex === -1 ? applyIndex : blockerIndex, 0);
-};
+/** Selects the first unacknowledged blocker, or else the top of the plan. */
+const getInitialPlanCursor = (plan: FormattedPlan): number =>
+	Math.max(
+		listPlanLines(plan).findIndex(line => line.kind === 'reason' && !line.reason.acknowledged),
+		0,
+	);
 
 const handlePlanEffect = (state: PlanState, event: EffectEvent, now: number): PlanUpdate => {
 	switch (event.use) {

@@ -1,3 +1,4 @@
+import {overviewLabelWidth} from '../../../diff/condense.ts';
 import type {ReactElement} from 'react';
 import {safeLiteral, type SafeText} from '../../../shared/safe-text.ts';
 import {fitToWidth, getDisplayWidth, wrapText} from '../../../shared/text-layout.ts';
@@ -105,6 +106,20 @@ const renderBlocker = (
 		};
 	});
 };
+
+const renderOverviewRow = (
+	{label, text, tone, current}: Extract<SafePlanLine, {kind: 'overview'}>,
+	columns: number,
+	glyphs: Glyphs,
+): LineSpec[] =>
+	wrapText(text, Math.max(columns - overviewLabelWidth - 4, 16)).map((row, index) => ({
+		pieces: [
+			...renderCursor(current && index === 0, glyphs),
+			index === 0 ? piece(fitToWidth(label, overviewLabelWidth), tone) : gap(overviewLabelWidth),
+			piece(row),
+		],
+		selected: current,
+	}));
 
 const renderResourceChange = (
 	object: Extract<SafePlanLine, {kind: 'object'}>,
@@ -216,6 +231,7 @@ const renderPlanBody = (model: SafePlanPreview, columns: number, glyphs: Glyphs)
 					: [],
 		),
 		...model.lines.flatMap(entry => (entry.kind === 'reason' ? renderBlocker(entry, columns, glyphs) : [])),
+		...model.lines.flatMap(entry => (entry.kind === 'overview' ? renderOverviewRow(entry, columns, glyphs) : [])),
 		...(objects.length === 0 ? [] : [renderHeading(safeLiteral('Changes'))]),
 		...model.lines.flatMap(entry =>
 			entry.kind === 'object'

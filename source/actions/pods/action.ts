@@ -1,0 +1,227 @@
+import {listKnownKinds} from '../../manifest/address.ts';
+import {resolveManifestObjects} from '../../manifest/objects.ts';
+import type {History} from '../../release/history/types.ts';
+import {createCachedSession} from '../../session/cache.ts';
+import {identifyCluster} from '../../session/identity.ts';
+import {loadHistory} from '../../session/load-history.ts';
+import type {Session} from '../../session/types.ts';
+import {joinWithAnd} from '../../shared/format.ts';
+import {isMapping} from '../../shared/json.ts';
+import {createProgressStep, forwardProgress, type AsyncTask} from '../../shared/progress.ts';
+import {fail, ok, type Result} from '../../shared/result.ts';
+import type {Action, PlanTarget} from '../action.ts';
+import {createCheckStep, createHistoryBackupStep, getOwningRelease} from '../plan/build.ts';
+import {getAcknowledgedCodes, type Plan} from '../plan/types.ts';
+import type {Blocker} from '../preflight/blocker.ts';
+import {finishPlanning} from '../preflight/collect.ts';
+import {addPermissionBlockers} from '../preflight/permissions.ts';
+import {findStoredRevision} from '../rollback/facts.ts';
+import {createPatchWriteSource} from '../writes/apply.ts';
+import {executeWrites} from '../writes/execute.ts';
+import type {WriteOutcome} from '../writes/outcome.ts';
+import {buildWritePlan} from '../writes/plan.ts';
+import {planPodDeletions, planRestarts, type LiveWorkload} from './plan.ts';
+import {isRolloutKind, listWorkloadPods} from './workloads.ts';
+
+type PodRequest<Kind = 'delete-pod' | 'restart'> = {readonly kind: Kind; readonly targets: readonly string[]};
+
+/** Reads the workloads of the latest and the deployed revision, except those that another release has taken over. */
+const readWorkloads = async (
+	session: Session,
+	history: History,
+	namespace: string,
+	signal: AbortSignal,
+): Promise<Result<readonly LiveWorkload[]>> => {
+	const {cluster, redactor, documents} = createCachedSession(session);
+	if (cluster === null) {
+		return fail('read-only', 'This action needs live resources.', 'Run it against a cluster, without --from.');
+	}
+
+	const manifests = await Promise.all(
+		[history.believed.last, history.believed.deployed].map(async revision =>
+			documents(findStoredRevision(history, revision)?.record.decoded?.release?.manifest ?? '', signal),
+		),
+	);
+	const objects = manifests.flatMap(manifest =>
+		resolveManifestObjects(manifest, namespace, listKnownKinds(manifest, null)),
+	);
+	const unique = new Map(objects.filter(object => isRolloutKind(object)).map(object => [object.address, object]));
+	const workloads: LiveWorkload[] = [];
+	for (const response of await cluster.read(unique.values().toArray(), signal)) {
+		if (!response.ok) {
+			return response;
+		}
+
+		const live = response.value.found === 'here' ? response.value.value : null;
+		if (
+			isMapping(live) &&
+			[null, `${namespace}/${history.release.name}`].includes(getOwningRelease(live, {namespace}))
+		) {
+			redactor.learnJson(live);
+			const pods = await listWorkloadPods(cluster, live, signal);
+			if (!pods.ok) {
+				return pods;
+			}
+
+			workloads.push({live, pods: pods.value});
+		}
+	}
+
+	return ok(workloads);
+};
+
+/** A lock does not block these actions: a running Helm may be waiting for the very pod that is stuck. */
+async function* planPodAction(
+	session: Session,
+	{kind, targets, namespace, name, acknowledge}: PodRequest & PlanTarget,
+	signal: AbortSignal,
+): AsyncTask<Plan> {
+	const loaded = yield* forwardProgress(loadHistory(session, {namespace, name}, signal));
+	if (!loaded.ok) {
+		return loaded;
+	}
+
+	const {history} = loaded.value;
+	const cluster = await identifyCluster(session, history.release.namespace ?? session.location.namespace, signal);
+	if (!cluster.ok) {
+		return cluster;
+	}
+
+	yield createProgressStep('reading workloads and pods');
+	const workloads = await readWorkloads(session, history, cluster.value.namespace, signal);
+	if (!workloads.ok) {
+		return workloads;
+	}
+
+	const {backend, readOnly, config, clock} = session;
+	const changes =
+		kind === 'restart'
+			? planRestarts(workloads.value, targets, clock.now())
+			: planPodDeletions(workloads.value, targets);
+	if (!changes.ok) {
+		return changes;
+	}
+
+	const {steps, blockers, warnings, rollouts} = changes.value;
+	const context = {history, cluster: cluster.value, protection: config.protection, backend, readOnly, acknowledge};
+	const check = {
+		...createCheckStep('wait for the new pods, then triage again', 'all writes have completed'),
+		effect: 'reads the workloads until their pods are ready',
+	};
+	const build = (denied: readonly Blocker[]): Plan => ({
+		...buildWritePlan(kind, context, {
+			from: history.believed.last,
+			steps: [createHistoryBackupStep(history), ...steps, check],
+			blockers: [...blockers, ...denied],
+			notes: [],
+		}),
+		warnings,
+		rollouts,
+	});
+	return finishPlanning(await addPermissionBlockers(session, build([]), build, signal), signal);
+}
+
+const executePodAction = (
+	session: Session,
+	{plan, ...request}: PodRequest & {readonly plan: Plan},
+	signal: AbortSignal,
+): AsyncTask<WriteOutcome> => {
+	const {namespace, name} = plan.release;
+	const input = {...request, namespace, name, acknowledge: getAcknowledgedCodes(plan)};
+	return executeWrites(
+		session,
+		{
+			plan,
+			replan: replanSignal => planPodAction(session, input, replanSignal),
+			source: createPatchWriteSource(session.maxDecodedBytes),
+		},
+		signal,
+	);
+};
+
+const waitNote =
+	'Waits up to two minutes for the new pods, then runs triage again. --watch-for DURATION changes the limit.';
+
+export const deletePod: Action<PodRequest<'delete-pod'>> = {
+	name: 'delete-pod',
+	summary: 'Delete a stuck or outdated pod so that it is recreated',
+	usage: ['delete-pod NAME POD…'],
+	examples: ['delete-pod shop/db db-0'],
+	notes: [
+		'The pod must belong to a Deployment, StatefulSet or DaemonSet of the release. ' +
+			'Deleting a ready pod is blocked unless all other pods of its workload stay ready.',
+		waitNote,
+	],
+	flags: [],
+	maxPositionals: Infinity,
+	key: {
+		key: 'P',
+		label: 'plan deleting a pod',
+		hint: 'delete pod',
+		opens: {
+			kind: 'prompt',
+			title: release => `Which pod of ${release} should be deleted?`,
+			help: 'Enter pod names, separated by spaces.',
+			prompt: 'pod:',
+		},
+	},
+	parse: ({positionals}) =>
+		positionals.length === 0
+			? fail('usage', 'delete-pod needs the name of a pod.', 'Example: helm-triage delete-pod shop/db db-0')
+			: ok({kind: 'delete-pod', targets: positionals}),
+	plan: planPodAction,
+	execute: executePodAction,
+	describe({targets}) {
+		const pods = joinWithAnd(targets);
+		return {
+			label: `delete ${pods}`,
+			running: `Deleting ${pods}`,
+			notStarted: `The deletion of ${pods} was not started`,
+			failed: `The deletion of ${pods} did not complete`,
+			done: `Deleted ${pods}`,
+		};
+	},
+	describePlan: () => ({title: 'Delete pods', confirm: 'delete the pods', heading: 'delete pods'}),
+};
+
+export const restart: Action<PodRequest<'restart'>> = {
+	name: 'restart',
+	summary: 'Restart the pods of a workload',
+	usage: ['restart NAME KIND/WORKLOAD…'],
+	examples: ['restart shop/web deployment/web'],
+	notes: [
+		'Works like `kubectl rollout restart` on a Deployment, StatefulSet or DaemonSet of the release. ' +
+			'The plan is blocked if no pod would be replaced, for example with the OnDelete update strategy.',
+		waitNote,
+	],
+	flags: [],
+	maxPositionals: Infinity,
+	key: {
+		key: 'T',
+		label: 'plan restarting a workload',
+		hint: 'restart',
+		opens: {
+			kind: 'prompt',
+			title: release => `Which workload of ${release} should be restarted?`,
+			help: 'Enter workloads such as deployment/web, separated by spaces.',
+			prompt: 'workload:',
+		},
+	},
+	parse: ({positionals}) =>
+		positionals.length === 0
+			? fail('usage', 'restart needs a workload.', 'Example: helm-triage restart shop/web deployment/web')
+			: ok({kind: 'restart', targets: positionals}),
+	plan: planPodAction,
+	execute: executePodAction,
+	describe({targets}) {
+		const workloads = joinWithAnd(targets);
+		return {
+			label: `restart ${workloads}`,
+			running: `Restarting ${workloads}`,
+			notStarted: `The restart of ${workloads} was not started`,
+			failed: `The restart of ${workloads} did not complete`,
+			done: `Restarted ${workloads}`,
+		};
+	},
+	describePlan: () => ({title: 'Restart workloads', confirm: 'restart them', heading: 'restart workloads'}),
+};

@@ -1,0 +1,187 @@
+import {getObjectList} from '../../kubernetes/object-fields.ts';
+import {parseLiveObjectMetadata} from '../../kubernetes/object-metadata.ts';
+import type {ObjectPatch} from '../../kubernetes/object-patch.ts';
+import {getLiveObjectName, type ObjectName} from '../../kubernetes/resource-name.ts';
+import type {Session} from '../../session/types.ts';
+import {lookupField} from '../../shared/field-path.ts';
+import {getObjectField, isJsonEqual, isMapping, type Mapping} from '../../shared/json.ts';
+import {fail, ok, type Result} from '../../shared/result.ts';
+import {writeJournal} from '../execute/audit.ts';
+import type {PodProgress} from '../execute/helm-outcome.ts';
+import type {Plan, PlannedObject} from '../plan/types.ts';
+import {listPodInputs} from '../rollback/pods.ts';
+import {writeResource} from '../writes/apply.ts';
+import {isPodDeletion} from './steps.ts';
+import {
+	countRolledOutPods,
+	getDesiredPods,
+	isObserved,
+	isPodOutdated,
+	isPodReady,
+	isTerminating,
+	listWorkloadPods,
+} from './workloads.ts';
+
+const readLive = async (
+	{cluster}: Session,
+	target: ObjectName,
+	signal: AbortSignal,
+): Promise<Result<Mapping | null>> => {
+	const [response = fail('read-only', 'There is no cluster connection.')] =
+		(await cluster?.read([target], signal)) ?? [];
+	return response.ok
+		? ok(response.value.found === 'here' && isMapping(response.value.value) ? response.value.value : null)
+		: response;
+};
+
+/** Counts the ready, up-to-date pods of the plan's rollouts. Null if there are none or they cannot be read. */
+export const readPodProgress = async (
+	session: Session,
+	{rollouts = []}: Plan,
+	signal: AbortSignal,
+): Promise<PodProgress | null> => {
+	const progress = {ready: 0, total: 0};
+	for (const {workload, strategy} of rollouts) {
+		const live = await readLive(session, workload, signal);
+		if (!live.ok || live.value === null) {
+			return null;
+		}
+
+		// A deletion does not change the workload's generation, so its status may still count the deleted pod.
+		const pods = strategy === 'delete' ? await listWorkloadPods(session.cluster!, live.value, signal) : null;
+		progress.ready += Math.min(
+			countRolledOutPods(live.value),
+			pods?.ok === true ? pods.value.filter(pod => isPodReady(pod)).length : Infinity,
+		);
+		progress.total += getDesiredPods(live.value);
+	}
+
+	return progress.total === 0 ? null : progress;
+};
+
+/** Helm writes a resource in one request, so one changed field shows that it was applied. */
+const isApplied = ({fields, live: before}: PlannedObject, live: Mapping): boolean => {
+	const changed = fields.filter(({outcome}) => outcome === 'restored');
+	return (
+		changed.length === 0 ||
+		changed.some(
+			({path}) => !isJsonEqual(lookupField(live, path)?.value ?? null, lookupField(before, path)?.value ?? null),
+		)
+	);
+};
+
+/** Returns the workload once Helm has applied it and its configuration, and its controller has caught up. */
+const readRestoredWorkload = async (
+	session: Session,
+	{objects}: Plan,
+	workload: PlannedObject,
+	signal: AbortSignal,
+): Promise<Mapping | null> => {
+	const inputs = await Promise.all(
+		listPodInputs(workload, objects).map(async object => {
+			const live = await readLive(session, getLiveObjectName(object.live), signal);
+			return live.ok && live.value !== null && isApplied(object, live.value) ? live.value : null;
+		}),
+	);
+	return !inputs.includes(null) && isObserved(inputs[0]!) ? inputs[0]! : null;
+};
+
+/** Returns what was done, or null if the step has to wait for Helm. */
+const attemptStep = async (
+	session: Session,
+	plan: Plan,
+	patch: ObjectPatch,
+	signal: AbortSignal,
+): Promise<Result<string | null>> => {
+	const label = `${patch.target.kind}/${patch.target.name}`;
+	const read = await readLive(session, patch.target, signal);
+	if (!read.ok) {
+		return ok(null);
+	}
+
+	const live = read.value;
+	if (live === null || parseLiveObjectMetadata(live)?.uid !== patch.target.uid || isTerminating(live)) {
+		return ok(`${label} was already deleted or replaced.`);
+	}
+
+	const isDeletion = isPodDeletion(patch);
+	const uids = isDeletion
+		? getObjectList(getObjectField(live, 'metadata'), 'ownerReferences').map(({uid}) => uid)
+		: [patch.target.uid];
+	const planned = plan.objects.find(({uid}) => uids.includes(uid));
+	const workload = planned === undefined ? null : await readRestoredWorkload(session, plan, planned, signal);
+	if (workload === null) {
+		return ok(null);
+	}
+
+	if (isDeletion && (isPodReady(live) || !isPodOutdated(live, workload))) {
+		return ok(
+			`${label} was not deleted: it ${isPodReady(live) ? 'became ready' : 'already has the restored template'}.`,
+		);
+	}
+
+	const step = `write ${patch.object}`;
+	const started = await writeJournal(session, plan, {step, result: 'started', reason: patch.operation});
+	const written = started.ok ? await writeResource(session, patch, isDeletion ? live : workload) : started;
+	await writeJournal(session, plan, {
+		step,
+		result: written.ok ? 'done' : 'failed',
+		reason: written.ok ? null : written.problem.code,
+	});
+	if (!written.ok) {
+		return written.problem.code === 'moved' ? ok(null) : written;
+	}
+
+	return ok(`${isDeletion ? 'Deleted' : 'Restarted'} ${label}.`);
+};
+
+const controllerWaitSeconds = 30;
+
+export type PodStepRunner = {
+	/** Runs the steps that are due, in order. */
+	readonly advance: (signal: AbortSignal) => Promise<void>;
+	/** Waits for the remaining steps. Without `--wait`, Helm exits before controllers have seen its changes. */
+	readonly finish: (signal: AbortSignal) => Promise<void>;
+	readonly isWaiting: () => boolean;
+	readonly hasSucceeded: () => boolean;
+	/** One sentence per step. */
+	readonly describe: () => readonly string[];
+};
+
+/** Runs the pod deletions and restarts of a Helm plan. They run alongside Helm, which waits for those very pods. */
+export const createPodStepRunner = (session: Session, plan: Plan): PodStepRunner => {
+	const patches = plan.steps.flatMap(({patch}) => (patch?.subject === 'object' ? [patch] : []));
+	const results: Array<Result<string | null>> = [];
+	const isWaiting = (): boolean => results.length < patches.length;
+	const advance = async (signal: AbortSignal): Promise<void> => {
+		for (const patch of patches.slice(results.length)) {
+			const result = signal.aborted ? ok(null) : await attemptStep(session, plan, patch, signal);
+			if (result.ok && result.value === null) {
+				return;
+			}
+
+			results.push(result);
+		}
+	};
+
+	return {
+		advance,
+		isWaiting,
+		async finish(signal) {
+			await advance(signal);
+			for (let second = 0; second < controllerWaitSeconds && isWaiting() && !signal.aborted; second++) {
+				await session.clock.sleep(1000, signal);
+				await advance(signal);
+			}
+		},
+		hasSucceeded: () => results.filter(result => result.ok).length === patches.length,
+		describe: () =>
+			patches.map(({operation, target: {kind, name}}, index) => {
+				const result = results[index];
+				return result?.ok === true
+					? result.value!
+					: `${kind}/${name} was not ${operation === 'delete' ? 'deleted' : 'restarted'}: ` +
+							(result?.problem.message ?? "Helm's change to the workload could not be confirmed.");
+			}),
+	};
+};

@@ -1,0 +1,67 @@
+import {getObjectList, getSpec} from '../../kubernetes/object-fields.ts';
+import type {ObjectPatch, PinnedResource} from '../../kubernetes/object-patch.ts';
+import {getLiveObjectName} from '../../kubernetes/resource-name.ts';
+import type {PlannedPatch} from '../../release/storage/types.ts';
+import type {ApiObject, Mapping} from '../../shared/json.ts';
+import {restartAnnotation} from '../plan/build.ts';
+import type {PlannedRollout, PlanStep} from '../plan/types.ts';
+import {
+	buildFieldChange,
+	buildResourceDeletion,
+	buildResourcePatch,
+	createWriteStep,
+	pinResource,
+} from '../writes/plan.ts';
+import {formatWorkload, getDesiredPods, getName, getPartition, getStrategyType} from './workloads.ts';
+
+export const isPodDeletion = (patch: PlannedPatch | null): patch is ObjectPatch & {readonly operation: 'delete'} =>
+	patch?.subject === 'object' && patch.operation === 'delete' && patch.target.kind === 'Pod';
+
+/** Resources from files may have no UID. Their plans can only be previewed. */
+const pin = (live: Mapping): PinnedResource =>
+	pinResource(getLiveObjectName(live), live) ?? {...getLiveObjectName(live), uid: '', resourceVersion: ''};
+
+/** `condition` continues the title. */
+export const createPodDeletionStep = (pod: Mapping, workload: ApiObject, condition = ''): PlanStep => {
+	const hasLocalData = getObjectList(getSpec(pod), 'volumes').some(
+		volume => 'emptyDir' in volume || 'ephemeral' in volume,
+	);
+	return createWriteStep(buildResourceDeletion(pin(pod), 'Background'), {
+		title: `delete pod ${getName(pod)}${condition}`,
+		effect: `${formatWorkload(workload)} replaces it; its logs${hasLocalData ? ' and emptyDir or ephemeral volumes' : ''} are lost`,
+		precondition: 'the pod still has the planned UID',
+		reverse: 'none; the controller creates a new pod',
+	});
+};
+
+export const createRestartStep = (workload: Mapping, now: number): PlanStep => {
+	const change = buildFieldChange(
+		workload,
+		['spec', 'template', 'metadata', 'annotations', restartAnnotation],
+		new Date(now).toISOString(),
+	);
+	return createWriteStep(buildResourcePatch(pin(workload), change === null ? [] : [change]), {
+		title: `restart ${formatWorkload(workload)}`,
+		effect: 'replaces its pods like kubectl rollout restart; they read the current ConfigMaps and Secrets',
+		precondition: 'the workload still has the planned UID',
+		reverse: 'none; replaced pods cannot be brought back',
+	});
+};
+
+export const describeRollout = (workload: ApiObject): PlannedRollout => ({
+	workload: getLiveObjectName(workload),
+	pods: Math.max(getDesiredPods(workload) - getPartition(workload), 0),
+	strategy: getStrategyType(workload) === 'Recreate' ? 'recreate' : 'rolling',
+});
+
+/** Warns about a rollout that causes downtime or reaches only some pods. */
+export const listRolloutWarnings = (workload: ApiObject): readonly string[] => [
+	...(getStrategyType(workload) === 'Recreate'
+		? [`${formatWorkload(workload)} uses the Recreate strategy: all pods stop before new ones start.`]
+		: []),
+	...(getPartition(workload) > 0
+		? [
+				`${formatWorkload(workload)} has partition ${getPartition(workload)}: pods with a lower ordinal are not replaced.`,
+			]
+		: []),
+];

@@ -1,0 +1,124 @@
+import {
+	findConditionWithStatus,
+	getIntegerField,
+	getObjectList,
+	getResourceStatus,
+	getSpec,
+} from '../../kubernetes/object-fields.ts';
+import {getApiGroup, getLiveObjectName, type ObjectName} from '../../kubernetes/resource-name.ts';
+import type {Cluster} from '../../kubernetes/types.ts';
+import {
+	getObjectField,
+	getStringField,
+	getStringMapField,
+	isMapping,
+	type ApiObject,
+	type Mapping,
+} from '../../shared/json.ts';
+import {ok, type Result} from '../../shared/result.ts';
+
+/** Whether the kind has a controller that recreates deleted pods and rolls out template changes. */
+export const isRolloutKind = ({apiVersion, kind}: Pick<ObjectName, 'apiVersion' | 'kind'>): boolean =>
+	getApiGroup(apiVersion) === 'apps' && ['Deployment', 'StatefulSet', 'DaemonSet'].includes(kind);
+
+export const getName = (object: ApiObject): string => getLiveObjectName(object).name;
+
+/** Example: `Deployment/web`. */
+export const formatWorkload = (workload: ApiObject): string =>
+	`${getLiveObjectName(workload).kind}/${getName(workload)}`;
+
+export const isTerminating = (object: ApiObject): boolean =>
+	getStringField(getObjectField(object, 'metadata'), 'deletionTimestamp') !== null;
+
+export const isPodReady = (pod: ApiObject): boolean =>
+	!isTerminating(pod) && findConditionWithStatus(pod, 'Ready', 'True') !== null;
+
+/** Whether a StatefulSet's pod was created from another template than the current one. */
+export const isPodOutdated = (pod: ApiObject, statefulSet: ApiObject): boolean => {
+	const revision = getStringField(getResourceStatus(statefulSet), 'updateRevision');
+	return (
+		revision !== null &&
+		getStringMapField(getObjectField(pod, 'metadata'), 'labels')['controller-revision-hash'] !== revision
+	);
+};
+
+const getUpdateStrategy = (workload: ApiObject): ApiObject =>
+	getObjectField(getSpec(workload), workload['kind'] === 'Deployment' ? 'strategy' : 'updateStrategy');
+
+export const getStrategyType = (workload: ApiObject): string =>
+	getStringField(getUpdateStrategy(workload), 'type') ?? 'RollingUpdate';
+
+export const getPartition = (workload: ApiObject): number =>
+	getIntegerField(getObjectField(getUpdateStrategy(workload), 'rollingUpdate'), 'partition') ?? 0;
+
+export const isBelowPartition = (pod: ApiObject, workload: ApiObject): boolean =>
+	Number(getName(pod).split('-').at(-1)) -
+		(getIntegerField(getObjectField(getSpec(workload), 'ordinals'), 'start') ?? 0) <
+	getPartition(workload);
+
+export const getDesiredPods = (workload: ApiObject): number =>
+	workload['kind'] === 'DaemonSet'
+		? (getIntegerField(getResourceStatus(workload), 'desiredNumberScheduled') ?? 0)
+		: (getIntegerField(getSpec(workload), 'replicas') ?? 1);
+
+/** Explains why a template change would replace no pod, completing "Deployment/web …". Null if it would. */
+export const findRolloutObstacle = (workload: ApiObject): string | null => {
+	if (getSpec(workload)['paused'] === true) {
+		return 'is paused';
+	}
+
+	if (getStrategyType(workload) === 'OnDelete') {
+		return 'uses the OnDelete update strategy';
+	}
+
+	const partition = getPartition(workload);
+	return partition > 0 && partition >= getDesiredPods(workload) ? `has partition ${partition}` : null;
+};
+
+/** With the default OrderedReady policy, a StatefulSet replaces no pod while any of them is unready. */
+export const waitsForUnreadyPods = (workload: ApiObject): boolean =>
+	workload['kind'] === 'StatefulSet' && getSpec(workload)['podManagementPolicy'] !== 'Parallel';
+
+/** Whether the controller has seen the latest spec, so that the status describes it. */
+export const isObserved = (workload: ApiObject): boolean =>
+	(getIntegerField(getResourceStatus(workload), 'observedGeneration') ?? 0) >=
+	(getIntegerField(getObjectField(workload, 'metadata'), 'generation') ?? 0);
+
+/** A lower bound on the pods that are both ready and as up to date as the update strategy will make them. */
+export const countRolledOutPods = (workload: ApiObject): number => {
+	const [current = 0, updated = 0, ready = 0] = (
+		workload['kind'] === 'DaemonSet'
+			? ['currentNumberScheduled', 'updatedNumberScheduled', 'numberReady']
+			: ['replicas', 'updatedReplicas', 'readyReplicas']
+	).map(key => getIntegerField(getResourceStatus(workload), key) ?? 0);
+	const outdated =
+		findRolloutObstacle(workload) === null ? Math.max(current - updated - getPartition(workload), 0) : 0;
+	return isObserved(workload) ? Math.min(Math.max(ready - outdated, 0), getDesiredPods(workload)) : 0;
+};
+
+/** A Deployment names each ReplicaSet after itself and the template hash, so ReplicaSets need not be readable. */
+const isControlledBy = (pod: ApiObject, workload: ApiObject): boolean => {
+	const {kind, name} = getLiveObjectName(workload);
+	const metadata = getObjectField(pod, 'metadata');
+	const hash = getStringMapField(metadata, 'labels')['pod-template-hash'] ?? '';
+	return getObjectList(metadata, 'ownerReferences').some(owner =>
+		kind === 'Deployment'
+			? owner['kind'] === 'ReplicaSet' && owner['name'] === `${name}-${hash}`
+			: owner['kind'] === kind && owner['name'] === name,
+	);
+};
+
+export const listWorkloadPods = async (
+	cluster: Cluster,
+	workload: ApiObject,
+	signal: AbortSignal,
+): Promise<Result<readonly Mapping[]>> => {
+	const labels = Object.entries(getStringMapField(getObjectField(getSpec(workload), 'selector'), 'matchLabels'));
+	const labelSelector = labels.length === 0 ? null : labels.map(label => label.join('=')).join(',');
+	const {namespace} = getLiveObjectName(workload);
+	const pods = await cluster.list(
+		{apiVersion: 'v1', kind: 'Pod', namespace, labelSelector, fieldSelector: null, limit: null},
+		signal,
+	);
+	return pods.ok ? ok(pods.value.filter(pod => isMapping(pod)).filter(pod => isControlledBy(pod, workload))) : pods;
+};

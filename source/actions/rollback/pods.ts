@@ -1,0 +1,252 @@
+import {limitItems} from '../../diff/condense.ts';
+import {getObjectList, getResourceStatus, getSpec, getTimestampField} from '../../kubernetes/object-fields.ts';
+import {getLiveObjectName} from '../../kubernetes/resource-name.ts';
+import {isPathPrefix} from '../../shared/field-path.ts';
+import {joinWithAnd} from '../../shared/format.ts';
+import {getObjectField, isMapping, type ApiObject, type Mapping} from '../../shared/json.ts';
+import type {PlannedObject} from '../plan/types.ts';
+import {mergePodChanges, suggestManualRollout, type PodChanges} from '../pods/plan.ts';
+import {createPodDeletionStep, createRestartStep, describeRollout, listRolloutWarnings} from '../pods/steps.ts';
+import {
+	findRolloutObstacle,
+	formatWorkload,
+	getDesiredPods,
+	getName,
+	getPartition,
+	getStrategyType,
+	isBelowPartition,
+	isPodOutdated,
+	isPodReady,
+	isRolloutKind,
+	isTerminating,
+	waitsForUnreadyPods,
+} from '../pods/workloads.ts';
+import type {RollbackFacts} from './facts.ts';
+
+const changesField = ({fields}: PlannedObject, ...prefix: readonly string[]): boolean =>
+	fields.some(
+		({path, outcome}) => outcome === 'restored' && (isPathPrefix(prefix, path) || isPathPrefix(path, prefix)),
+	);
+
+const changesPodTemplate = (object: PlannedObject): boolean => changesField(object, 'spec', 'template');
+
+/** Returns the live workload with the rollout settings that it has after the rollback. */
+const predictWorkload = (object: PlannedObject, live: Mapping): Mapping => {
+	const desired = isMapping(object.wanted) ? getSpec(object.wanted) : {};
+	const changed = ['paused', 'replicas', 'strategy', 'updateStrategy'].filter(key =>
+		changesField(object, 'spec', key),
+	);
+	return {
+		...live,
+		spec: {...getSpec(live), ...Object.fromEntries(changed.map(key => [key, desired[key] ?? null]))} as Mapping,
+	};
+};
+
+/** `key` is set if only one key is used. The kubelet refreshes mounted files, but not env or subPath mounts. */
+type ConfigReference = {
+	readonly kind: string;
+	readonly name: unknown;
+	readonly key?: unknown;
+	readonly isRefreshed: boolean;
+};
+
+const listConfigReferences = (workload: ApiObject): readonly ConfigReference[] => {
+	const spec = getSpec(getObjectField(getSpec(workload), 'template'));
+	const containers = [...getObjectList(spec, 'initContainers'), ...getObjectList(spec, 'containers')];
+	const list = (key: string): readonly ApiObject[] => containers.flatMap(container => getObjectList(container, key));
+	const read = (source: ApiObject, suffix: string, isRefreshed = false): readonly ConfigReference[] =>
+		Object.entries({configMap: 'ConfigMap', secret: 'Secret'}).map(([field, kind]) => {
+			const {name, secretName, key} = getObjectField(source, `${field}${suffix}`);
+			return {kind, name: name ?? secretName, key, isRefreshed};
+		});
+	return [
+		...list('env').flatMap(variable => read(getObjectField(variable, 'valueFrom'), 'KeyRef')),
+		...list('envFrom').flatMap(source => read(source, 'Ref')),
+		...getObjectList(spec, 'volumes').flatMap(volume => {
+			const sources = [volume, ...getObjectList(getObjectField(volume, 'projected'), 'sources')];
+			return list('volumeMounts')
+				.filter(({name}) => name === volume['name'])
+				.flatMap(mount =>
+					sources.flatMap(source => read(source, '', !('subPath' in mount || 'subPathExpr' in mount))),
+				);
+		}),
+	];
+};
+
+const findChangedConfig = (workload: ApiObject, objects: readonly PlannedObject[]): readonly ConfigReference[] => {
+	const namespace = getLiveObjectName(workload).namespace ?? '';
+	return listConfigReferences(workload).filter(({kind, name, key}) => {
+		const config =
+			typeof name === 'string'
+				? objects.find(({address}) => address === `${kind}/${namespace}/${name}`)
+				: undefined;
+		return (
+			config !== undefined &&
+			['data', 'binaryData'].some(field => changesField(config, field, ...(typeof key === 'string' ? [key] : [])))
+		);
+	});
+};
+
+/** Such a pod never read the configuration that is being rolled back. */
+const predatesNextRevision = (pod: ApiObject, {history, to}: RollbackFacts): boolean => {
+	const next = history.revisions.find(({revision}) => revision === to + 1);
+	const deployedAt = Date.parse(next?.record.decoded?.release?.lastDeployed ?? '');
+	// Container start times are rounded down to seconds.
+	return (
+		isPodReady(pod) &&
+		getObjectList(getResourceStatus(pod), 'containerStatuses').every(
+			status =>
+				(getTimestampField(getObjectField(getObjectField(status, 'state'), 'running'), 'startedAt') ??
+					Infinity) +
+					1000 <=
+				deployedAt,
+		)
+	);
+};
+
+const formatPods = (pods: readonly ApiObject[]): string =>
+	limitItems(
+		pods.map(pod => getName(pod)),
+		3,
+	).join(', ');
+
+const canWrite = ({keepPods, deniedPodWrites = []}: RollbackFacts, {steps = []}: Partial<PodChanges>): boolean =>
+	keepPods !== true && steps.every(({patch}) => !deniedPodWrites.includes(patch!.object));
+
+const planStuckPods = (facts: RollbackFacts, workload: Mapping, pods: readonly Mapping[]): Partial<PodChanges> => {
+	const problem = `${formatWorkload(workload)} does not replace unready pods (${formatPods(pods)})`;
+	const steps = pods.map(pod =>
+		createPodDeletionStep(pod, workload, ' once the template is restored, if it is still stuck'),
+	);
+	if (canWrite(facts, {steps})) {
+		return {steps, warnings: [`${problem}, so this plan deletes them.`]};
+	}
+
+	const message = `${problem}. They must be deleted once the template is restored, or the rollout never finishes.`;
+	return facts.keepPods === true
+		? {warnings: [message]}
+		: {
+				blockers: [
+					{
+						code: 'pod-stuck',
+						message: `${message} You lack permission to delete pods.`,
+						object: formatWorkload(workload),
+					},
+				],
+			};
+};
+
+const planTemplateRollout = (workload: Mapping, pods: readonly Mapping[]): Partial<PodChanges> => {
+	const obstacle = findRolloutObstacle(workload);
+	if (obstacle === null) {
+		return {rollouts: [describeRollout(workload)], warnings: listRolloutWarnings(workload)};
+	}
+
+	const names = pods.length === 0 ? '' : ` (${formatPods(pods)})`;
+	const nextStep =
+		getPartition(workload) > 0 ? 'Lower the partition to update them.' : suggestManualRollout(workload);
+	return {
+		warnings: [
+			`${formatWorkload(workload)} ${obstacle}, so its running pods${names} are not replaced. ${nextStep}`,
+		],
+	};
+};
+
+const planConfigRestart = (
+	facts: RollbackFacts,
+	workload: Mapping,
+	config: readonly ConfigReference[],
+): Partial<PodChanges> => {
+	const label = formatWorkload(workload);
+	const sources = joinWithAnd([...new Set(config.map(({kind, name}) => `${kind}/${String(name)}`))]);
+	if (config.every(({isRefreshed}) => isRefreshed)) {
+		return {warnings: [`${label} is not restarted. Restart it unless it reloads the files from ${sources}.`]};
+	}
+
+	const steps = [createRestartStep(workload, facts.now ?? 0)];
+	return findRolloutObstacle(workload) === null && canWrite(facts, {steps})
+		? {
+				steps,
+				rollouts: [describeRollout(workload)],
+				warnings: [
+					`${label} reads ${sources} only at startup, so this plan restarts it.`,
+					...listRolloutWarnings(workload),
+				],
+			}
+		: {warnings: [`${label} keeps the current values of ${sources} until its pods are replaced.`]};
+};
+
+const planWorkloadPods = (
+	facts: RollbackFacts,
+	object: PlannedObject,
+	objects: readonly PlannedObject[],
+): ReadonlyArray<Partial<PodChanges>> => {
+	const workload = isMapping(object.live) ? predictWorkload(object, object.live) : null;
+	if (workload === null || getDesiredPods(workload) === 0) {
+		return [];
+	}
+
+	const listed = facts.pods?.get(object.address);
+	const pods = listed?.known === true ? listed.value.filter(pod => !isTerminating(pod)) : [];
+	const isChanged = changesPodTemplate(object);
+	const config = isChanged ? [] : findChangedConfig(workload, objects);
+	const canGetStuck =
+		waitsForUnreadyPods(workload) || (object.kind === 'StatefulSet' && getStrategyType(workload) === 'OnDelete');
+	const changes: Array<Partial<PodChanges>> = [];
+	if (isChanged) {
+		changes.push(
+			planTemplateRollout(
+				workload,
+				pods.filter(pod => isPodReady(pod)),
+			),
+		);
+	} else if (config.length > 0 && pods.some(pod => !predatesNextRevision(pod, facts))) {
+		changes.push(planConfigRestart(facts, workload, config));
+	}
+
+	const isRestarted = changes.some(({steps = []}) => steps.length > 0);
+	const stuck = pods.filter(
+		pod =>
+			canGetStuck &&
+			!isPodReady(pod) &&
+			!isBelowPartition(pod, workload) &&
+			(isChanged || isRestarted || isPodOutdated(pod, workload)),
+	);
+	if (stuck.length > 0) {
+		const deletions = planStuckPods(facts, workload, stuck);
+		const isListed = deletions.steps === undefined || changes.some(({rollouts}) => rollouts !== undefined);
+		changes.push(
+			deletions,
+			isListed ? {} : {rollouts: [{...describeRollout(workload), pods: stuck.length, strategy: 'delete'}]},
+		);
+	}
+
+	if (listed?.known === false && (canGetStuck || config.length > 0)) {
+		changes.push({
+			warnings: [
+				`Not checked: whether pods of ${formatWorkload(workload)} are stuck or need a restart. They could not be listed.`,
+			],
+		});
+	}
+
+	return changes;
+};
+
+/** Predicts which pods a rollback replaces, and adds the deletions and restarts that Kubernetes will not do itself. */
+export const planRollbackPods = (facts: RollbackFacts, objects: readonly PlannedObject[]): PodChanges =>
+	mergePodChanges(
+		objects
+			.filter(object => isRolloutKind(object) && object.wanted !== null && object.refusal === null)
+			.flatMap(object => planWorkloadPods(facts, object, objects)),
+	);
+
+/** The resources whose changes must be live before the pods of a workload are replaced. */
+export const listPodInputs = (workload: PlannedObject, objects: readonly PlannedObject[]): readonly PlannedObject[] => {
+	const config = isMapping(workload.live) ? findChangedConfig(workload.live, objects) : [];
+	return [
+		workload,
+		...objects.filter(object =>
+			config.some(({kind, name}) => object.kind === kind && getLiveObjectName(object.live).name === name),
+		),
+	];
+};
