@@ -6,7 +6,7 @@ import {isPodReady} from '../../source/actions/pods/workloads.ts';
 import {executeAction, planAction} from '../../source/actions/registry.ts';
 import {isMapping, type Mapping} from '../../source/shared/json.ts';
 import {drainSteps, type AsyncTask} from '../../source/shared/progress.ts';
-import {inTrial, sampleBy} from './harness/start-trial.ts';
+import {inTrial, sample} from './harness/start-trial.ts';
 import {chart, majors, until, type Major, type Trial} from './harness/trial.ts';
 import {sessionFor} from './rehearsal/prove.ts';
 
@@ -188,8 +188,8 @@ const cases: Readonly<Record<string, (release: Release, trial: Trial) => Promise
 	},
 };
 
-describe.each(sampleBy(majors.toReversed(), () => 'any'))('Helm %i', major => {
-	for (const [title, test] of sampleBy(Object.entries(cases), () => 'any')) {
+describe.each(sample(majors.toReversed()))('Helm %i', major => {
+	for (const [title, test] of sample(Object.entries(cases))) {
 		it(
 			title,
 			inTrial(async trial => test(await openRelease(trial, major), trial)),
