@@ -19,7 +19,7 @@ const saveScreenshot = async (name: string, title: string): Promise<void> => {
 
 await mkdir(folder, {recursive: true});
 // Wait for the record bodies, which load after the labels and reveal corrupt records.
-await ui.see('last good rev 1', 'unreadable', 'Rollback to 1', 'history kept', 'per release records');
+await ui.see('last OK rev 1', 'unreadable', 'Rollback to 1', 'history kept', 'per release records');
 await saveScreenshot('releases', 'Demo releases, sorted by severity');
 await openRelease(ui, 'payments/api');
 await ui.see('Roll back to revision 1');

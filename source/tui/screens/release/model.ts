@@ -175,7 +175,7 @@ const selectReleaseTitle = (state: ReleaseState): TonedText | null => {
 	return revision === null && status === null
 		? null
 		: withTone(
-				`revision ${revision ?? '·'}${status === null ? '' : `, ${status}`}`,
+				`rev ${revision ?? '·'}${status === null ? '' : ` ${status}`}`,
 				releaseStatusTones[status ?? ''] ?? 'plain',
 			);
 };

@@ -22,7 +22,7 @@ import {getListingClock, updateReleases} from './update.ts';
 const getReleaseListBindings = (state: ReleasesState): readonly Binding[] => {
 	const noSelectionReason = state.rows.length === 0 ? 'no release is selected' : null;
 	const hasMarked = state.marked.size > 0;
-	const backDisabledReason = hasMarked ? null : 'there is no previous screen, filter or selection';
+	const backDisabledReason = hasMarked ? null : 'no filter or marks';
 	return [
 		...navigationBindings,
 		bind('open', {hint: hasMarked ? false : 'open', unavailable: noSelectionReason}),
@@ -234,7 +234,7 @@ const selectListSummary = (
 							`${pluralize(attentionCount, 'needs', 'need')} attention`,
 							'bad',
 						)),
-				...formatSummaryCount(kinds.running ?? 0, 'may be in progress', 'progress'),
+				...formatSummaryCount(kinds.running ?? 0, 'may be running', 'progress'),
 				...formatSummaryCount(
 					kinds.fine ?? 0,
 					`deployed${rows.some(row => row.newest.decoded === null) ? ' (per labels)' : sourceSuffix}`,

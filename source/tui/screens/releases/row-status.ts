@@ -38,8 +38,7 @@ const formatTimeUntilStale = ({created}: ReleaseRow, {now, staleAfter}: LockCloc
 		: `, stale in ${formatDuration(getStaleThresholdSeconds(staleAfter) - (now - since) / 1000)}`;
 };
 
-const formatLastGoodRevision = ({lastGood}: ReleaseRow): string =>
-	lastGood === null ? '' : `last good rev ${lastGood}`;
+const formatLastGoodRevision = ({lastGood}: ReleaseRow): string => (lastGood === null ? '' : `last OK rev ${lastGood}`);
 
 const joinNonEmpty = (...parts: readonly string[]): string => parts.filter(part => part !== '').join(', ');
 
@@ -62,7 +61,7 @@ const evaluateBrokenRelease = (row: ReleaseRow, clock: LockClock): ReleaseRowSta
 			kind: 'needs',
 			glyph: isStale ? 'broken' : 'attention',
 			status,
-			what: joinNonEmpty(isStale ? 'interrupted' : 'interrupted or still running', formatLastGoodRevision(row)),
+			what: joinNonEmpty(isStale ? 'stuck' : 'interrupted or still running', formatLastGoodRevision(row)),
 		};
 	}
 
@@ -79,7 +78,7 @@ const evaluateBrokenRelease = (row: ReleaseRow, clock: LockClock): ReleaseRowSta
 	const what =
 		firstError?.message ??
 		(status === 'uninstalling'
-			? 'uninstall did not finish'
+			? 'uninstall incomplete'
 			: description === ''
 				? `latest revision is ${status}`
 				: description);
@@ -120,9 +119,7 @@ export const evaluateReleaseRow = (row: ReleaseRow, clock: LockClock): ReleaseRo
 				glyph: 'progress',
 				status,
 				what:
-					status === 'uninstalling'
-						? 'may be in progress'
-						: `may be in progress${formatTimeUntilStale(row, clock)}`,
+					status === 'uninstalling' ? 'may be running' : `may be running${formatTimeUntilStale(row, clock)}`,
 			};
 		}
 

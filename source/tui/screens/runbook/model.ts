@@ -35,8 +35,8 @@ const buildRunbookLines = (id: RuleId, note: TeamNote | null): readonly TonedTex
 		...(note === null ? [] : buildRunbookSection('Team notes', ...getTeamNoteLines(note))),
 		...buildRunbookSection('Meaning', meaning),
 		...buildRunbookSection('Impact', impact),
-		...buildRunbookSection('Evidence', evidence),
-		...buildRunbookSection('Options', safe),
+		...buildRunbookSection('Diagnosis', evidence),
+		...buildRunbookSection('Mitigation', safe),
 		...buildRunbookSection('Avoid', dangerous),
 		...buildRunbookSection('Sources', ...sources),
 	];

@@ -242,7 +242,7 @@ const stripFailurePrefix = (text: string): string =>
 
 const summarizeRevision = ({scar, fault, description, mismatches}: Revision): string => {
 	if (scar !== null) {
-		return `interrupted, unlocked by revision ${scar.releasedBy}`;
+		return `stuck until revision ${scar.releasedBy}`;
 	}
 
 	if (fault !== null) {
@@ -315,11 +315,11 @@ const selectHistorySummary = (state: ReleaseState): readonly TonedText[] => {
 	return [
 		lastGood === null
 			? withTone('no successful revision', 'attention')
-			: withTone(`last good revision: ${lastGood}`, 'fine'),
+			: withTone(`last OK rev ${lastGood}`, 'fine'),
 		...(target.revision === null || target.revision === lastGood
 			? []
-			: [withTone(`rollback target: revision ${target.revision}`)]),
-		...(state.marked === null ? [] : [withTone(`* revision ${state.marked} marked`, 'accent')]),
+			: [withTone(`rollback target rev ${target.revision}`)]),
+		...(state.marked === null ? [] : [withTone(`* rev ${state.marked} marked`, 'accent')]),
 		count === 0
 			? withTone('no anomalies', 'quiet')
 			: withTone(count === 1 ? '1 anomaly' : `${count} anomalies`, 'attention'),
