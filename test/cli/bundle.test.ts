@@ -1,4 +1,4 @@
-/** The published program from outside: built, then run in a process of its own. */
+/** Builds the published bundle and runs it as a separate process. */
 import {readFileSync, writeFileSync} from 'node:fs';
 import path from 'node:path';
 import {pathToFileURL} from 'node:url';
@@ -15,7 +15,7 @@ afterAll(() => {
 
 const run = async (argv: readonly string[], options: ProcessOptions = {}) => runBundle(bundle.cli, argv, options);
 
-/** Writes a file into the bundle's own folder and gives its path. */
+/** Writes a file into the bundle directory and returns its path. */
 const file = (name: string, content: string | Uint8Array): string => {
 	const target = path.join(bundle.folder, name);
 	writeFileSync(target, content);
@@ -78,8 +78,8 @@ describe('explain', () => {
 	});
 });
 
-describe('the program', () => {
-	it('prints its version, wherever the flag stands', async () => {
+describe('bundled CLI', () => {
+	it('prints the version for --version in any position', async () => {
 		const {version: published} = JSON.parse(readFileSync('package.json', 'utf8')) as {version: string};
 		expect(readFileSync('plugin.yaml', 'utf8')).toContain(`\nversion: ${version}\n`);
 		expect(published).toBe(version);
@@ -87,7 +87,7 @@ describe('the program', () => {
 		expect(await run(['list', '--demo', '--version'])).toMatchObject({code: 0, stdout: `${version}\n`});
 	});
 
-	it('says on an old Node which one it needs, before it loads anything that one may not parse', async () => {
+	it('rejects an unsupported Node version before loading other modules', async () => {
 		const code = 'Object.defineProperty(process, "versions", {value: {...process.versions, node: "18.20.8"}})';
 		const old = `data:text/javascript,${encodeURIComponent(code)}`;
 		expect(await run(['list'], {environment: {NODE_OPTIONS: `--import=${old}`}})).toEqual({
@@ -99,16 +99,16 @@ describe('the program', () => {
 		expect(await loadedBy(['list'], 2, `--import=${old}`)).toEqual([expect.stringMatching(/source\/cli\.ts$/v)]);
 	});
 
-	it('without a terminal names the command that needs none', async () => {
+	it('suggests the list command when there is no terminal', async () => {
 		expect(await run([])).toEqual({
 			code: 2,
 			signal: null,
 			stdout: '',
-			stderr: 'helm-triage: The terminal interface needs a terminal for input and output.\n  `helm-triage list` prints the releases anywhere; `helm-triage help` lists all commands.\n',
+			stderr: 'helm-triage: The interactive UI requires a terminal for input and output.\n  Run `helm-triage list` to print the releases, or `helm-triage help` to see all commands.\n',
 		});
 	});
 
-	it('ends quietly when the reader of its output goes', async () => {
+	it('exits 0 silently when its output pipe closes', async () => {
 		const many = stringify({
 			apiVersion: 'v1',
 			kind: 'List',
@@ -126,11 +126,11 @@ describe('the program', () => {
 		expect(ended).toMatchObject({code: 0, signal: null, stderr: ''});
 	});
 
-	it('stops on Ctrl-C with 130', async () => {
+	it('exits 130 on Ctrl-C', async () => {
 		const ended = await run(['decode', '-'], {
 			input: null,
 			onStart(child) {
-				// More than a pipe holds: once it is gone, somebody reads and listens.
+				// This exceeds the pipe buffer, so the callback fires only once the CLI is reading.
 				child.stdin.write(Buffer.alloc(1_000_000, 'a'), () => {
 					child.kill('SIGINT');
 				});
@@ -181,7 +181,7 @@ describe('decode', () => {
 		);
 	});
 
-	it('counts what stands between', async () => {
+	it('counts resources that are not release records', async () => {
 		const documents = [service, secretOf(text), service, configMapOf(releaseText({version: 13}), {version: 13})]
 			.map(value => stringify(value))
 			.join('---\n');
@@ -191,24 +191,29 @@ describe('decode', () => {
 			records: [{driver: 'secret'}, {driver: 'configmap'}],
 			others: 2,
 		});
-		expect(ended.stderr).toBe('helm-triage: 2 other objects beside 2 records, not looked at.\n');
+		expect(ended.stderr).toBe('helm-triage: Skipped 2 other objects.\n');
 	});
 
 	it.each([
 		['an empty file', file('empty', ''), 4, 'is empty'],
-		['only other objects', file('other.yaml', stringify(service)), 4, 'holds no Helm record, only 1 other object'],
-		['a text', file('text', 'hello there\n'), 4, 'holds neither objects nor the payload of a record'],
+		[
+			'a file without release records',
+			file('other.yaml', stringify(service)),
+			4,
+			'contains no Helm record, only 1 other object',
+		],
+		['plain text', file('text', 'hello there\n'), 4, 'contains neither Kubernetes objects nor a release payload'],
 		['a binary file', file('binary', Buffer.from([0, 1, 2, 255, 254, 0, 0, 137])), 4, 'is binary'],
-		['no file', path.join(bundle.folder, 'missing'), 4, 'There is no file'],
-		['a folder', bundle.folder, 2, 'is a folder'],
-	])('refuses %s', async (_, target, code, message) => {
+		['a missing file', path.join(bundle.folder, 'missing'), 4, 'does not exist'],
+		['a directory', bundle.folder, 2, 'is a directory'],
+	])('rejects %s', async (_, target, code, message) => {
 		const ended = await run(['decode', target]);
 		expect(ended).toMatchObject({code, stdout: ''});
 		expect(ended.stderr).toContain(message);
 		expect(ended.stderr.split('\n')[0]).toMatch(/^helm-triage: /v);
 	});
 
-	it('refuses 10 MB of noise in bounded time', async () => {
+	it('rejects 10 MB of random bytes', async () => {
 		let state = 1;
 		const noise = Buffer.from(
 			Uint8Array.from({length: 10_000_000}, () => {
@@ -219,7 +224,7 @@ describe('decode', () => {
 		expect(await run(['decode', file('noise', noise)])).toMatchObject({code: 4, stdout: ''});
 	});
 
-	it('says which layer broke, and where', async () => {
+	it('reports the encoding layer and offset of a corrupt record', async () => {
 		const release = Buffer.from(`${layers.base64.slice(0, 20)}!${layers.base64.slice(21)}`).toString('base64');
 		const broken = file('broken.yaml', stringify({...secretOf(text), data: {release}}));
 		const {code, stdout} = await run(['decode', broken, '-o', 'json']);
@@ -229,7 +234,7 @@ describe('decode', () => {
 		});
 	});
 
-	it('unpacks no bomb', async () => {
+	it('stops decompressing at --max-decoded', async () => {
 		const bomb = layersOf(' '.repeat(3_000_000)).gzip;
 		const {code, stdout} = await run(['decode', file('bomb', bomb), '--max-decoded', '1MiB', '-o', 'json']);
 		expect(code).toBe(8);

@@ -6,10 +6,10 @@ import process from 'node:process';
 
 const root = path.join(import.meta.dirname, '../..');
 
-/** The published program, built afresh into a folder of its own, so that a test needs no build before it and leaves none behind. */
+/** A fresh build in a temporary directory, so that tests neither need nor overwrite an existing one. */
 export type Bundle = {readonly folder: string; readonly cli: string; readonly remove: () => void};
 
-/** Runs the build script on the sources from another working folder, where it writes its `distribution`. */
+/** Runs the build script in a temporary directory that links to the sources. */
 export const buildBundle = (): Bundle => {
 	const folder = mkdtempSync(path.join(tmpdir(), 'helm-triage-bundle-'));
 	symlinkSync(path.join(root, 'source'), path.join(folder, 'source'));
@@ -25,7 +25,6 @@ export const buildBundle = (): Bundle => {
 	};
 };
 
-/** How a process ended, and all that it wrote. */
 export type Ended = {
 	readonly code: number | null;
 	readonly signal: string | null;
@@ -34,16 +33,16 @@ export type Ended = {
 };
 
 export type ProcessOptions = {
-	/** All of standard input; null leaves it open. */
+	/** Standard input. Null leaves it open. */
 	readonly input?: Uint8Array | string | null;
 	readonly environment?: Readonly<Record<string, string>>;
-	/** Another Node than the one that runs the tests. */
+	/** The Node binary to use. Defaults to the one running the tests. */
 	readonly node?: string;
 	/** Called once the process runs, to signal it or to close its output. */
 	readonly onStart?: (child: ChildProcessWithoutNullStreams) => void;
 };
 
-/** Runs the built program in a process of its own, with nothing of our environment but the path. */
+/** Runs the bundle in a child process that inherits only PATH. */
 export const runBundle = async (
 	cli: string,
 	argv: readonly string[],
@@ -71,7 +70,7 @@ export const runBundle = async (
 	child.once('close', (code, signal) => {
 		resolve({code, signal, ...written});
 	});
-	// The program may end before it read all of its input.
+	// The process may exit before it has read all its input.
 	child.stdin.on('error', () => undefined);
 
 	if (input !== null) {

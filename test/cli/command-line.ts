@@ -1,4 +1,4 @@
-/** The command line on a cluster in memory, of a release that is called web. */
+/** Runs the CLI against an in-memory cluster with a release named web. */
 import {runWithAllCommands} from '../../source/cli/registry.ts';
 import type {Session} from '../../source/session/types.ts';
 import type {SessionOptions} from '../../source/shared/session-options.ts';
@@ -7,7 +7,10 @@ import {oneWorld} from './one-world.ts';
 
 type World = {readonly session: Session};
 
-/** A session as it is composed with these options: files of records alone have no cluster and no Helm, and neither they nor a read-only session have a way to write. */
+/**
+ * Applies CLI options as startup does: --from removes the cluster and Helm, and --from or --read-only removes write
+ * access.
+ */
 export const sessionWith = (session: Session, {readOnly, clientDead, from}: SessionOptions): Session => {
 	const isFolder = from !== null;
 	const isReadOnly = readOnly || isFolder;
@@ -20,7 +23,7 @@ export const sessionWith = (session: Session, {readOnly, clientDead, from}: Sess
 	};
 };
 
-/** Runs a line, and gives how it exits and all that it writes. */
+/** Runs a command and returns its exit code and output. */
 export const cli = async (line: readonly string[], {session}: World, options: HostOptions = {}) => {
 	const host = createHost(options);
 	const code = await runWithAllCommands(
@@ -31,20 +34,20 @@ export const cli = async (line: readonly string[], {session}: World, options: Ho
 	return {code, ...host.written};
 };
 
-/** What `--dry-run -o json` prints of a plan. */
+/** The plan printed by `--dry-run -o json`. */
 export type PrintedPlan = Readonly<Record<string, unknown>> & {
 	readonly digest: string;
 	readonly reasons: ReadonlyArray<{readonly code: string}>;
 	readonly notes: readonly string[];
 };
 
-/** The plan of a line, only shown. */
+/** Runs a command with --dry-run and returns its plan. */
 export const planOf = async (line: readonly string[], world: World): Promise<PrintedPlan> => {
 	const {stdout} = await cli([...line, '--dry-run', '-o', 'json'], world);
 	return (JSON.parse(stdout) as {readonly plan: PrintedPlan}).plan;
 };
 
-/** Runs what a script would: the plan, then the same with its digest. */
+/** Previews a plan, then runs it with --confirm and --digest, as a script would. */
 export const confirmed = async (line: readonly string[], world: World, more: readonly string[] = []) => {
 	const {digest} = await planOf(line, world);
 	return cli([...line, '--confirm', 'web', '--digest', digest, ...more], world);

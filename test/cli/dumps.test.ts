@@ -1,4 +1,4 @@
-/** Folders as people save them: what was taken out of them is not known, and what stands in them twice is there once. */
+/** Dumps as users save them: with fields stripped, kinds omitted or records duplicated. */
 import {readFileSync} from 'node:fs';
 import path from 'node:path';
 import {gzipSync} from 'node:zlib';
@@ -51,7 +51,7 @@ describe('a dump without namespaces', () => {
 		);
 	});
 
-	it.each(['api', 'payments/api'])('is the namespace that the records hold, asked for as %s', async release => {
+	it.each(['api', 'payments/api'])('takes the namespace from the release records for %s', async release => {
 		expect(await rows(release)).toEqual(['drift']);
 		const {json} = await run(`drift ${release}`);
 		const {objects: compared} = json as {
@@ -65,19 +65,19 @@ describe('a dump without namespaces', () => {
 		]);
 	});
 
-	it('is not of another namespace', async () => {
+	it('does not match another namespace', async () => {
 		expect(await run('history other/api')).toEqual({
 			code: 4,
 			json: null,
 			stderr: expect.stringContaining(
-				'The records of this name are of namespace payments by what they hold.',
+				'The release records with this name belong to namespace payments.',
 			) as string,
 		});
 	});
 });
 
 describe('a dump of several files', () => {
-	it('has a record once that two of them hold', async () => {
+	it('deduplicates a record that appears in two files', async () => {
 		save('all.yaml', [...records, ...objects]);
 		save('secrets.yaml', records);
 		expect(await rows('payments/api')).toEqual(['drift']);
@@ -85,7 +85,7 @@ describe('a dump of several files', () => {
 		expect(json).toMatchObject({anomalies: [], revisions: [{revision: 1}]});
 	});
 
-	it('has a record of two snapshots in its newer state', async () => {
+	it('uses the copy with the higher resourceVersion', async () => {
 		const label = (status: string, resourceVersion: string): readonly Saved[] =>
 			records.map(record => ({
 				...record,
@@ -101,7 +101,7 @@ describe('a dump of several files', () => {
 		expect(json).toMatchObject({releases: [{revision: 1, status: 'failed'}]});
 	});
 
-	it('has a record twice where nothing says which one is newer', async () => {
+	it('keeps both copies if neither has a resourceVersion', async () => {
 		const stripped = records.map(({metadata: {resourceVersion, ...metadata}, ...record}) => ({
 			...record,
 			metadata,
@@ -114,7 +114,7 @@ describe('a dump of several files', () => {
 });
 
 describe('a dump without records', () => {
-	it('does not say that there are none where nobody saved Secrets', async () => {
+	it('explains how to export the records if the dump has no Secrets', async () => {
 		save(
 			'all.yaml',
 			objects.filter(({kind}) => kind !== 'Secret' && kind !== 'ConfigMap'),
@@ -126,12 +126,12 @@ describe('a dump without records', () => {
 		});
 	});
 
-	it('says that they are gone where other Secrets of the namespace were saved', async () => {
+	it('reports deleted records if the dump has other Secrets from the namespace', async () => {
 		save('all.yaml', objects);
 		expect(await rows('payments/api')).toEqual(['history-hole']);
 	});
 
-	it('says so, too, where the records of another release were', async () => {
+	it("reports deleted records if the dump has another release's records", async () => {
 		save('all.yaml', [
 			...objects.filter(({kind}) => kind !== 'Secret'),
 			...records.map(record => ({
@@ -147,15 +147,15 @@ describe('a dump without records', () => {
 	});
 });
 
-describe('a dump of some kinds', () => {
-	it('leaves open what is of the others, and says so beside what it shows', async () => {
+describe('a dump with only some kinds', () => {
+	it('lists resources of the other kinds as not checked', async () => {
 		save('all.yaml', [...records, ...objects.filter(({kind}) => kind !== 'Deployment' && kind !== 'Service')]);
 		const {json} = await run('triage payments/api');
 		expect(json).toMatchObject({
 			findings: [{row: 'drift', confidence: 'likely'}],
 			unknown: expect.arrayContaining([
 				{
-					what: 'whether Service/api and Deployment/api are there and as stored: nothing of their kinds was saved',
+					what: 'the live state of Service/api and Deployment/api: the input has no resources of those kinds',
 					verb: null,
 				},
 			]) as unknown,
@@ -163,16 +163,16 @@ describe('a dump of some kinds', () => {
 	});
 });
 
-describe('a dump that cannot be read whole', () => {
-	it('names the file that the release may be in', async () => {
+describe('a partly unreadable dump', () => {
+	it('names the unreadable file that may contain the release', async () => {
 		folder.file('api.yaml', stringify(records[0]));
 		folder.file('all.yaml.gz', gzipSync(stringify(records[0])).subarray(0, 20));
 		const {code, stderr} = await run('history payments/web');
 		expect(code).toBe(4);
-		expect(stderr).toContain('it may be in one of them. all.yaml.gz');
+		expect(stderr).toContain('The release may be in a file that could not be read. all.yaml.gz');
 	});
 
-	it('names a revision to ask for where Helm does not see the records for want of their labels', async () => {
+	it('suggests NAME@REVISION when the records have no labels', async () => {
 		save('all.yaml', [
 			...records.map(({metadata: {labels, ...metadata}, ...record}) => ({...record, metadata})),
 			...objects,
@@ -184,8 +184,8 @@ describe('a dump that cannot be read whole', () => {
 	});
 });
 
-describe('a dump of an object that is being deleted', () => {
-	it('is not well, though all its pods are', async () => {
+describe('a dump with a terminating Deployment', () => {
+	it('reports it as not ready although its pods are ready', async () => {
 		save('all.yaml', [
 			...itemsOf('healthy-web-helm4', 'records.yaml'),
 			...itemsOf('healthy-web-helm4', 'objects.yaml').map(object =>
@@ -206,11 +206,11 @@ describe('a dump of an object that is being deleted', () => {
 			findings: [
 				{
 					row: 'not-ready',
-					title: '2 is deployed, and Deployment/api is not ready.',
+					title: 'Revision 2 is deployed, but Deployment/api is not ready.',
 					evidence: expect.arrayContaining([
 						expect.objectContaining({
 							what: expect.stringContaining(
-								'it is being deleted and waits for the finalizer foregroundDeletion',
+								'it is being deleted and is waiting for finalizer foregroundDeletion',
 							) as string,
 						}),
 					]) as unknown,

@@ -4,12 +4,12 @@ import path from 'node:path';
 import {stringify} from 'yaml';
 import {releaseText, secretOf} from './records.ts';
 
-/** A folder of files that a test reads with `--from`, and its end. */
+/** Creates a temporary directory for input files. */
 export const createFolder = () => {
 	const folder = mkdtempSync(path.join(tmpdir(), 'helm-triage-cli-'));
 	return {
 		folder,
-		/** Writes a file and gives its path. */
+		/** Writes a file and returns its path. */
 		file(name: string, content: string | Uint8Array): string {
 			const target = path.join(folder, name);
 			writeFileSync(target, content);
@@ -29,7 +29,7 @@ const info = (status: string, description: string) => ({
 	status,
 });
 
-/** A dump of one release whose upgrade to 14 was cut off: 12 deployed, 13 failed, 14 pending. */
+/** Returns a dump of an interrupted upgrade: revision 12 is deployed, 13 failed and 14 is pending. */
 export const stuckRelease = (): string => {
 	const revisions = [
 		{version: 12, status: 'deployed', description: 'Upgrade complete', createdAt: '2026-11-02T06:00:00Z'},

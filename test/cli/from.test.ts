@@ -1,4 +1,3 @@
-/** Commands on a dump, line by line. */
 import {stripVTControlCharacters} from 'node:util';
 import {afterAll, describe, expect, it} from 'vitest';
 import {stringify} from 'yaml';
@@ -21,26 +20,26 @@ const broken = file(
 const run = async (line: string, options: HostOptions = {}) => runCli([...line.split(' '), '--from', dump], options);
 
 describe('list', () => {
-	it('has one line a release', async () => {
+	it('prints one line per release', async () => {
 		expect(await run('list')).toEqual({
 			code: 0,
 			stdout: [
-				'NAMESPACE  NAME  REV  STATUS           UPDATED               WHAT',
-				'payments   api    14  pending-upgrade  2026-11-02T08:00:00Z  locked, last good 12',
+				'NAMESPACE  NAME  REV  STATUS           UPDATED               DETAILS',
+				'payments   api    14  pending-upgrade  2026-11-02T08:00:00Z  locked, last good rev 12',
 				'',
 			].join('\n'),
 			stderr: '',
 		});
 	});
 
-	it('adds chart, app version and description when it is wide', async () => {
+	it('adds the chart, app version and description with -o wide', async () => {
 		const {stdout} = await run('list -o wide');
 		expect(stdout.split('\n')[1]).toBe(
-			'payments   api    14  pending-upgrade  2026-11-02T08:00:00Z  api-2.4.0  1.9.0        locked, last good 12  Preparing upgrade',
+			'payments   api    14  pending-upgrade  2026-11-02T08:00:00Z  api-2.4.0  1.9.0        locked, last good rev 12  Preparing upgrade',
 		);
 	});
 
-	it('fits a terminal', async () => {
+	it('fits the terminal width', async () => {
 		const {stdout} = await run('list -o wide', {terminal: true, columns: 100});
 		expect(
 			Math.max(
@@ -51,7 +50,7 @@ describe('list', () => {
 		).toBeLessThanOrEqual(100);
 	});
 
-	it('has colours on a terminal alone, and not against the will of anybody', async () => {
+	it('uses color only on a terminal and honors --no-color and NO_COLOR', async () => {
 		const {stdout} = await run('list', {terminal: true});
 		expect(stdout).toContain('\u{1B}[33mpending-upgrade');
 		const plain = await Promise.all([
@@ -62,17 +61,17 @@ describe('list', () => {
 		expect(plain.map(({stdout: text}) => text.includes('\u{1B}'))).toEqual([false, false, false]);
 	});
 
-	it('of an empty namespace has only its head, and says so beside', async () => {
+	it('prints only the header and a notice for an empty namespace', async () => {
 		expect(await run('list -n nowhere')).toEqual({
 			code: 0,
-			stdout: 'NAMESPACE  NAME  REV  STATUS  UPDATED  WHAT\n',
-			stderr: 'helm-triage: There are no releases in namespace nowhere.\n',
+			stdout: 'NAMESPACE  NAME  REV  STATUS  UPDATED  DETAILS\n',
+			stderr: 'helm-triage: No releases found in namespace nowhere.\n',
 		});
 	});
 });
 
 describe('history', () => {
-	it('has one line a revision, what Helm believes, and the lock', async () => {
+	it('prints each revision, the deployed revision and the lock', async () => {
 		const {code, stdout, stderr} = await run('history api');
 		expect({code, stderr}).toEqual({code: 0, stderr: ''});
 		expect(stdout.split('\n').slice(0, 6)).toEqual([
@@ -81,12 +80,12 @@ describe('history', () => {
 			' 13  failed           2026-11-02T07:00:00Z     ·  api-2.4.0  1.9.0        ·       Upgrade "api" failed: context deadline exceeded',
 			' 12  deployed         2026-11-02T06:00:00Z     ·  api-2.4.0  1.9.0        ·       Upgrade complete',
 			'',
-			'For Helm the last revision of payments/api is 14, and 12 is deployed.',
+			'Helm sees revision 14 as the latest of payments/api; revision 12 is deployed.',
 		]);
-		expect(stdout).toContain('Locked by revision 14 since 2026-11-02T08:00:00Z: cannot tell.');
+		expect(stdout).toContain('Locked by revision 14 since 2026-11-02T08:00:00Z: may be active or stale.');
 	});
 
-	it('tells a broken record in its line', async () => {
+	it('shows the decode error of a corrupt record', async () => {
 		const {code, stdout} = await runCli(['history', 'api', '--from', broken]);
 		expect(code).toBe(0);
 		expect(stdout).toContain('unreadable: truncated-gzip');
@@ -94,26 +93,26 @@ describe('history', () => {
 	});
 
 	it.each([
-		['history', 2, 'history needs to be told what to look at.'],
-		['history a b', 2, 'history does not know what to do with "b".'],
-		['history a/b/c', 2, '"a/b/c" names no release.'],
-		['history nobody', 4, 'There is no release nobody'],
-		['history shop/api', 4, 'There is no release api in namespace shop.'],
-		['history api -n shop', 4, 'There is no release api in namespace shop.'],
+		['history', 2, 'history is missing a required argument.'],
+		['history a b', 2, 'Unexpected argument "b" for history.'],
+		['history a/b/c', 2, 'Invalid release name "a/b/c".'],
+		['history nobody', 4, 'Release nobody not found'],
+		['history shop/api', 4, 'Release api not found in namespace shop.'],
+		['history api -n shop', 4, 'Release api not found in namespace shop.'],
 	])('%s exits %d', async (line, code, message) => {
 		const ended = await run(line);
 		expect(ended).toMatchObject({code, stdout: ''});
 		expect(ended.stderr).toContain(message);
 	});
 
-	it('names the namespace that has it', async () => {
+	it('suggests the namespace that contains the release', async () => {
 		const {stderr} = await run('history shop/api');
 		expect(stderr).toContain('payments/api');
 	});
 });
 
 describe('show', () => {
-	it.each(['values', 'manifest', 'hooks', 'record'])('keeps %s out of a pipe until it is told how', async part => {
+	it.each(['values', 'manifest', 'hooks', 'record'])('requires --reveal or --redacted to pipe %s', async part => {
 		const ended = await run(`show api ${part}`);
 		expect(ended).toMatchObject({code: 2, stdout: ''});
 		expect(ended.stderr).toContain('--reveal');
@@ -124,7 +123,7 @@ describe('show', () => {
 		expect(await run(`show api ${part}`, {terminal: true})).toMatchObject({code: 0});
 	});
 
-	it("shows values as Helm does: the user's, or all of them", async () => {
+	it('prints user-supplied values, or computed values with --all', async () => {
 		expect(await run('show api values --redacted')).toEqual({code: 0, stdout: 'replicas: 3\n', stderr: ''});
 		expect(await run('show api@12 values --all --redacted')).toEqual({
 			code: 0,
@@ -133,26 +132,26 @@ describe('show', () => {
 		});
 	});
 
-	it('takes the revision that Helm takes for last', async () => {
+	it('defaults to the latest readable revision, as Helm does', async () => {
 		const {stdout} = await runCli(['show', 'api', 'metadata', '--from', broken]);
 		expect(stdout).toContain('revision: 13\n');
 	});
 
-	it('exits 8 on a record that does not decode, and says why', async () => {
+	it('exits 8 with the cause for a corrupt record', async () => {
 		const ended = await runCli(['show', 'api@14', 'manifest', '--redacted', '--from', broken]);
 		expect(ended).toMatchObject({code: 8, stdout: ''});
 		expect(ended.stderr).toContain(
-			'The record of api revision 14 (Secret sh.helm.release.v1.api.v14) cannot be read: The gzip data is cut short',
+			'Cannot decode the release record of api revision 14 (Secret sh.helm.release.v1.api.v14): The gzip data is truncated',
 		);
 	});
 
 	it.each([
-		['show api', 2, 'show needs one more word.'],
+		['show api', 2, 'show requires another argument.'],
 		['show api valuse --redacted', 2, 'Did you mean values?'],
-		['show api@99 values --redacted', 4, 'api has no revision 99.\n  It has 14, 13, 12.'],
-		['show api@x values --redacted', 2, '"x" is no revision.'],
-		['show api notes --all', 2, '--all belongs to values, not to notes.'],
-		['show api values --reveal --redacted', 2, 'contradict each other'],
+		['show api@99 values --redacted', 4, 'api has no revision 99.\n  Available revisions: 14, 13, 12.'],
+		['show api@x values --redacted', 2, '"x" is not a valid revision.'],
+		['show api notes --all', 2, '--all applies only to values, not to notes.'],
+		['show api values --reveal --redacted', 2, 'cannot be used together'],
 	])('%s exits %d', async (line, code, message) => {
 		const ended = await run(line);
 		expect(ended).toMatchObject({code, stdout: ''});
@@ -172,27 +171,27 @@ describe('skipped files', () => {
 	});
 });
 
-describe('what is not there', () => {
+describe('invalid arguments', () => {
 	it.each([
-		['lsit', 'There is no command "lsit".\n  Did you mean list?'],
-		['frobnicate', 'There is no command "frobnicate".\n  `helm-triage help` lists the commands.'],
-		['list --chekc', 'There is no flag --chekc here.\n  Did you mean --check?'],
-		['list --reveal', 'There is no flag --reveal here.'],
-		['list -o xml', '--output cannot be "xml".\n  It is one of table, json, wide, yaml.'],
-		['list extra', 'list does not know what to do with "extra".'],
+		['lsit', 'Unknown command "lsit".\n  Did you mean list?'],
+		['frobnicate', 'Unknown command "frobnicate".\n  `helm-triage help` lists the commands.'],
+		['list --chekc', 'Unknown flag --chekc.\n  Did you mean --check?'],
+		['list --reveal', 'Unknown flag --reveal.'],
+		['list -o xml', 'Invalid value "xml" for --output.\n  Valid values: table, json, wide, yaml.'],
+		['list extra', 'Unexpected argument "extra" for list.'],
 	])('%s exits 2', async (line, message) => {
 		const ended = await run(line);
 		expect(ended).toMatchObject({code: 2, stdout: ''});
 		expect(ended.stderr).toContain(`helm-triage: ${message}`);
 	});
 
-	it('neither the file nor the folder', async () => {
+	it('exits 4 if the --from path does not exist', async () => {
 		expect(await runCli(['list', '--from', `${dump}.missing`])).toMatchObject({code: 4, stdout: ''});
 	});
 });
 
 describe('flags before the command', () => {
-	it('mean the same', async () => {
+	it('behave the same as flags after it', async () => {
 		expect(await runCli(['--from', dump, '-o', 'json', 'list'])).toEqual(await run('list -o json'));
 	});
 });

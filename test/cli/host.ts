@@ -1,19 +1,18 @@
 import {main} from '../../source/cli/main.ts';
 import type {Host, TerminationReason} from '../../source/cli/output/host.ts';
 
-/** What a test decides about the process around a run. */
 export type HostOptions = {
-	/** Whether input and outputs are terminals. */
+	/** Whether stdin, stdout and stderr are terminals. */
 	readonly terminal?: boolean;
 	readonly columns?: number;
 	readonly environment?: Readonly<Record<string, string | undefined>>;
-	/** Lines that are typed when the command asks. */
+	/** Answers to the command's prompts, in order. */
 	readonly typed?: readonly string[];
-	/** Stops the run as soon as it listens. */
+	/** Stops the run as soon as it registers its stop handler. */
 	readonly stopped?: TerminationReason;
 };
 
-/** A host that keeps what is written and lets the test stop the run or let time pass. */
+/** Creates a host that captures output and lets the test send signals and fire timers. */
 export const createHost = ({
 	terminal = false,
 	columns = 80,
@@ -38,7 +37,7 @@ export const createHost = ({
 		stdout: sink('stdout'),
 		stderr: sink('stderr'),
 		stdinIsTerminal: terminal,
-		// No config file of whoever runs the tests
+		// Keeps the developer's own config file out of the tests.
 		environment: {XDG_CONFIG_HOME: '/nowhere', ...environment},
 		readLine: async () => lines.shift() ?? null,
 		onStop(callback) {
@@ -67,7 +66,7 @@ export const createHost = ({
 		stop(reason: TerminationReason) {
 			stop?.(reason);
 		},
-		/** Fires every timer that waits. */
+		/** Fires all pending timers. */
 		passTime() {
 			const due = timers;
 			timers = [];
@@ -79,7 +78,6 @@ export const createHost = ({
 	};
 };
 
-/** What a run of the command line left behind. */
 export type Ran = {readonly code: number; readonly stdout: string; readonly stderr: string};
 
 /** Runs the command line in this process, as `source/cli.ts` would. */

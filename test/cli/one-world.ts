@@ -4,10 +4,10 @@ import {ok} from '../../source/shared/result.ts';
 import type {SessionOptions} from '../../source/shared/session-options.ts';
 
 const unused = async (): Promise<never> => {
-	throw new Error('Only a world was to be opened.');
+	throw new Error('This test expects only compose to be called.');
 };
 
-/** Worlds for a command that opens one and nothing else: `sessionOf` gives its session. */
+/** Creates factories for a command that only opens a session. The other factories throw. */
 export const oneWorld = (sessionOf: (options: SessionOptions) => Session): SessionFactories => ({
 	compose: async options => ok(sessionOf(options)),
 	composeLocal: unused,

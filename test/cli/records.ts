@@ -1,7 +1,7 @@
-/** Records of one small release, made layer by layer as Helm stores them. */
+/** Builds the records of a small release, encoded as Helm stores them. */
 import {gzipSync} from 'node:zlib';
 
-/** The release as JSON text, with what a test changes. */
+/** Returns the release as JSON, with the given overrides. */
 export const releaseText = (changes: Readonly<Record<string, unknown>> = {}): string =>
 	JSON.stringify({
 		name: 'api',
@@ -29,7 +29,7 @@ export const releaseText = (changes: Readonly<Record<string, unknown>> = {}): st
 		...changes,
 	});
 
-/** A record's payload at each of its layers, the innermost first. */
+/** Returns the payload at each encoding layer, innermost first. */
 export const layersOf = (text: string) => {
 	const gzip = gzipSync(text);
 	const base64 = gzip.toString('base64');
@@ -45,7 +45,6 @@ const metadata = (version: number, status: string) => ({
 	labels: {name: 'api', owner: 'helm', status, version: String(version)},
 });
 
-/** The Secret of a revision, as an object. */
 export const secretOf = (
 	text: string,
 	{version = 14, status = 'deployed'}: {readonly version?: number; readonly status?: string} = {},
@@ -57,7 +56,6 @@ export const secretOf = (
 	data: {release: layersOf(text).outer},
 });
 
-/** The same as a ConfigMap. */
 export const configMapOf = (
 	text: string,
 	{version = 14, status = 'deployed'}: {readonly version?: number; readonly status?: string} = {},
@@ -68,7 +66,7 @@ export const configMapOf = (
 	data: {release: layersOf(text).base64},
 });
 
-/** An object that is no record. */
+/** A resource that is not a release record. */
 export const service = {
 	apiVersion: 'v1',
 	kind: 'Service',

@@ -1,4 +1,3 @@
-/** What ends a run otherwise than by its answer: Ctrl-C, a reader that goes, a fault of our own. */
 import {describe, expect, it} from 'vitest';
 import type {SessionFactories} from '../../source/cli/call.ts';
 import {runWithAllCommands} from '../../source/cli/registry.ts';
@@ -18,30 +17,30 @@ const runIn = async (line: readonly string[], changes: Partial<SessionFactories>
 	return {code, ...written};
 };
 
-describe('a fault of our own', () => {
-	it('is one line, what to do about it, and 1', async () => {
+describe('internal errors', () => {
+	it('prints a redacted message with a hint and exits 1', async () => {
 		const ended = await runIn(['list'], {});
 		expect(ended).toMatchObject({code: 1, stdout: ''});
 		expect(ended.stderr).toMatch(
-			/^helm-triage: This is a fault of helm-triage [\d.]+ itself: cannot read password=\S+ of undefined\n {2}Please report it .+HELM_TRIAGE_DEBUG=1\.\n$/v,
+			/^helm-triage: Internal error in helm-triage [\d.]+: cannot read password=\S+ of undefined\n {2}Please report this bug\. .+HELM_TRIAGE_DEBUG=1\.\n$/v,
 		);
 		expect(ended.stderr).not.toContain('orange-tractor-91');
 	});
 
-	it('shows its stack when it is asked to, redacted as well', async () => {
+	it('prints a redacted stack trace with HELM_TRIAGE_DEBUG', async () => {
 		const {stderr} = await runIn(['list'], {}, {environment: {HELM_TRIAGE_DEBUG: '1'}});
 		expect(stderr).toContain('run.test.ts');
 		expect(stderr).not.toContain('orange-tractor-91');
 	});
 
-	it('in the terminal interface is told the same way', async () => {
+	it('exits 1 when starting the UI throws', async () => {
 		expect(await runIn([], {}, {terminal: true})).toMatchObject({code: 1, stdout: ''});
 	});
 });
 
-describe('a run that is stopped', () => {
+describe('interruption', () => {
 	it.each(['list', 'history api', 'triage api', 'show api values --redacted'])(
-		'%s: by Ctrl-C exits 130',
+		'exits 130 on Ctrl-C during %s',
 		async line => {
 			const ended = await runCli([...line.split(' '), '--demo'], {stopped: 'interrupted'});
 			expect(ended).toMatchObject({code: 130, stdout: ''});
@@ -49,15 +48,15 @@ describe('a run that is stopped', () => {
 		},
 	);
 
-	it('because nobody reads on exits 0', async () => {
+	it('exits 0 when the output pipe closes', async () => {
 		expect(await runCli(['list', '--demo'], {stopped: 'closed'})).toMatchObject({code: 0});
 	});
 });
 
-describe('the terminal interface', () => {
+describe('starting the UI', () => {
 	const problem = fail('unreachable', 'No answer from the cluster.');
 
-	it('is told of a world that cannot be made', async () => {
+	it('exits 6 when the cluster is unreachable', async () => {
 		expect(await runIn([], {compose: async () => problem}, {terminal: true})).toEqual({
 			code: 6,
 			stdout: '',
@@ -69,7 +68,7 @@ describe('the terminal interface', () => {
 		[['--demo'], {demo: true}],
 		[['--no-color'], {environment: {NO_COLOR: '1'}}],
 		[['--from', 'x', '-n', 'y'], {from: 'x', namespace: 'y'}],
-	])('gets %j', async (line, options) => {
+	])('passes %j to the UI', async (line, options) => {
 		const seen: unknown[] = [];
 		const session = Object.create(null) as Session;
 		const ended = await runIn(
@@ -88,10 +87,10 @@ describe('the terminal interface', () => {
 	});
 
 	it.each([
-		[['--', 'api', 'web'], 'There is no command "api".'],
-		[['--bogus'], 'There is no flag --bogus here.'],
-		[['-o', 'json'], 'There is no flag -o here.'],
-	])('refuses %j', async (line, message) => {
+		[['--', 'api', 'web'], 'Unknown command "api".'],
+		[['--bogus'], 'Unknown flag --bogus.'],
+		[['-o', 'json'], 'Unknown flag -o.'],
+	])('rejects %j', async (line, message) => {
 		const ended = await runIn(line, {}, {terminal: true});
 		expect(ended).toMatchObject({code: 2, stdout: ''});
 		expect(ended.stderr).toContain(message);

@@ -1,4 +1,4 @@
-/** No secret that is planted in a release leaves by any command, in any format, on any stream, redacted or by mistake. */
+/** Checks that no command prints a planted secret, in any format or on any stream. */
 import {readFileSync} from 'node:fs';
 import path from 'node:path';
 import {afterAll, describe, expect, it} from 'vitest';
@@ -15,7 +15,7 @@ afterAll(remove);
 const objects = [plantedObject({version: 2, status: 'superseded'}), plantedObject({version: 3, status: 'failed'})];
 const dump = file('planted.yaml', objects.map(object => stringify(object)).join('---\n'));
 
-/** The same with its newest record cut short, so that error texts have something to say. */
+/** Truncates the latest record, so that error messages are checked too. */
 const torn = file('torn.yaml', stringify(objects[0]) + '---\n' + stringify(objects[1]).slice(0, -2000));
 
 const parts = ['values', 'manifest', 'hooks', 'notes', 'metadata', 'record'];
@@ -42,27 +42,27 @@ const run = async (line: string, source: string, options: HostOptions = {}): Pro
 	return `${stdout}\n${stderr}`;
 };
 
-it('has something to hide', () => {
+it('plants at least 50 secrets in the test release', () => {
 	expect(plantedSecrets.length).toBeGreaterThanOrEqual(50);
 });
 
 describe.each([
 	['whole', dump],
 	['torn', torn],
-])('a dump that is %s', (_, source) => {
-	it.each(lines)('%s', async line => {
+])('redaction of a dump that is %s', (_, source) => {
+	it.each(lines)('leaks no secret in %s', async line => {
 		expect(leaksIn(await run(line, source))).toEqual([]);
 		expect(leaksIn(await run(line, source, {terminal: true, columns: 80}))).toEqual([]);
 	});
 
-	it.each(['', '-o json'])('decode %s', async flags => {
+	it.each(['', '-o json'])('leaks no secret in decode %s', async flags => {
 		const {stdout, stderr} = await runCli(['decode', source, ...flags.split(' ').filter(word => word !== '')]);
 		expect(stdout).toContain('planted');
 		expect(leaksIn(`${stdout}\n${stderr}`)).toEqual([]);
 	});
 });
 
-it('shows them to somebody who asks for them, and writes down that it did', async () => {
+it('prints secrets with --reveal and records that in the journal', async () => {
 	const shown = await run('show planted@3 record --reveal', dump, {
 		environment: {XDG_STATE_HOME: path.join(folder, 'state'), USER: 'ada'},
 	});
@@ -78,7 +78,7 @@ it('shows them to somebody who asks for them, and writes down that it did', asyn
 	});
 });
 
-it('shows nothing where that cannot be written down', async () => {
+it('reveals nothing if the journal cannot be written', async () => {
 	const ended = await runCli(['show', 'planted', 'values', '--reveal', '--from', dump], {
 		environment: {XDG_STATE_HOME: dump},
 	});

@@ -1,4 +1,4 @@
-/** The JSON that scripts rely on: every documented key is there, and closed words stay closed. */
+/** Checks the documented keys and enum values of JSON output. */
 import {afterAll, describe, expect, it} from 'vitest';
 import {stringify} from 'yaml';
 import {createFolder, stuckRelease} from './folder.ts';
@@ -19,7 +19,7 @@ const json = async (...line: string[]): Promise<Json> => {
 
 const list = (value: unknown): readonly Json[] => value as readonly Json[];
 
-/** The keys of each, once for each combination that occurs. */
+/** Returns each distinct set of keys as a comma-separated string. */
 const keysOf = (values: readonly unknown[]): readonly string[] => [
 	...new Set(values.map(value => Object.keys(value as Json).join(','))),
 ];
@@ -53,7 +53,7 @@ const demoReleases = async (): Promise<readonly string[]> => {
 };
 
 describe('list', () => {
-	it.each([['--check'], []])('%j', async (...flags) => {
+	it.each([['--check'], []])('prints the documented keys with flags %j', async (...flags) => {
 		const result = await json('list', '--demo', ...flags.filter(flag => typeof flag === 'string'));
 		expect(Object.keys(result)).toEqual(['releases']);
 		const releases = list(result['releases']);
@@ -69,7 +69,7 @@ describe('list', () => {
 });
 
 describe('history', () => {
-	it('of every release of the demo', async () => {
+	it('prints the documented keys for every demo release', async () => {
 		for (const name of await demoReleases()) {
 			const result = await json('history', name, '--demo');
 			expect(Object.keys(result)).toEqual(['release', 'revisions', 'believed', 'lock', 'anomalies', 'journal']);
@@ -101,7 +101,7 @@ describe('history', () => {
 });
 
 describe('report', () => {
-	it('of every release of the demo', async () => {
+	it('prints the documented keys for every demo release', async () => {
 		for (const name of await demoReleases()) {
 			const result = await json('report', name, '--demo');
 			expect(Object.keys(result)).toEqual([
@@ -123,7 +123,7 @@ describe('report', () => {
 });
 
 describe('triage', () => {
-	it('of every release of the demo', async () => {
+	it('prints the documented keys for every demo release', async () => {
 		for (const name of await demoReleases()) {
 			const result = await json('triage', name, '--demo');
 			expect(Object.keys(result)).toEqual([
@@ -174,7 +174,7 @@ describe('triage', () => {
 		}
 	});
 
-	it('exits 3 for what needs somebody, 0 for what does not', async () => {
+	it('exits 3 for warnings and critical findings, and 0 otherwise', async () => {
 		const codes = new Map<string, number>();
 
 		for (const name of await demoReleases()) {
@@ -189,21 +189,24 @@ describe('triage', () => {
 });
 
 describe('show', () => {
-	it.each(['values', 'manifest', 'hooks', 'notes', 'metadata', 'record'])('%s', async part => {
-		const result = await json('show', 'api@12', part, '--from', dump);
-		expect(Object.keys(result)).toEqual([
-			'release',
-			'part',
-			'value',
-			...(part === 'manifest' ? ['objects', 'emptyDocuments'] : []),
-		]);
-		expect(result).toMatchObject({
-			part,
-			release: {namespace: 'payments', name: 'api', revision: 12, driver: 'secret'},
-		});
-	});
+	it.each(['values', 'manifest', 'hooks', 'notes', 'metadata', 'record'])(
+		'prints the documented keys for %s',
+		async part => {
+			const result = await json('show', 'api@12', part, '--from', dump);
+			expect(Object.keys(result)).toEqual([
+				'release',
+				'part',
+				'value',
+				...(part === 'manifest' ? ['objects', 'emptyDocuments'] : []),
+			]);
+			expect(result).toMatchObject({
+				part,
+				release: {namespace: 'payments', name: 'api', revision: 12, driver: 'secret'},
+			});
+		},
+	);
 
-	it('lists what a manifest holds, faulty documents too', async () => {
+	it('lists the resources of a manifest, including invalid documents', async () => {
 		const manifest =
 			'---\n# Source: api/templates/config.yaml\napiVersion: v1\nkind: ConfigMap\nmetadata:\n  name: api\n---\n# Source: api/templates/none.yaml\n---\n# Source: api/templates/list.yaml\napiVersion: v1\nkind: List\nitems:\n- {apiVersion: rbac.authorization.k8s.io/v1, kind: ClusterRole, metadata: {name: api}}\n- {apiVersion: v1, kind: Secret, metadata: {name: on}}\n---\nkind: [\n';
 		const {objects, emptyDocuments} = await json(
@@ -230,7 +233,7 @@ describe('show', () => {
 					{
 						code: 'bad-name',
 						message:
-							'The name or namespace is not text: without quotes, YAML 1.1 reads y, n, on, off and digits as something else.',
+							'The name or namespace must be a string: quote it, because YAML 1.1 parses y, n, on, off and digits as booleans or numbers.',
 						line: 15,
 						column: 45,
 					},
@@ -243,7 +246,7 @@ describe('show', () => {
 				faults: [
 					{
 						code: 'not-yaml',
-						message: 'This document is no YAML: a bracket is never closed.',
+						message: 'This document is not valid YAML: unclosed bracket.',
 						line: 18,
 						column: 1,
 					},
@@ -252,7 +255,7 @@ describe('show', () => {
 		]);
 	});
 
-	it('has times of metadata in UTC and every key', async () => {
+	it('prints all metadata keys with times in UTC', async () => {
 		const {value} = await json('show', 'api', 'metadata', '--from', dump);
 		expect(keysOf([value])).toEqual([
 			'name,namespace,revision,status,description,chart,firstDeployed,lastDeployed,deleted,applyMethod,rollbackRevision,object',
@@ -266,7 +269,7 @@ describe('show', () => {
 });
 
 describe('decode', () => {
-	it('has every key, also of a record that does not decode', async () => {
+	it('prints the documented keys, even for a corrupt record', async () => {
 		const broken = file('broken.json', stuckRelease().replace(/release: .+/v, 'release: AAAA'));
 		const {stdout} = await runCli(['decode', broken, '-o', 'json']);
 		const result = JSON.parse(stdout) as Json;
@@ -291,7 +294,7 @@ describe('decode', () => {
 });
 
 describe('runbook', () => {
-	it('has every row, and a page for each', async () => {
+	it('lists the rules and prints a page for each', async () => {
 		const {rows} = await json('runbook');
 		expect(keysOf(list(rows))).toEqual(['row,severity,title,team']);
 
@@ -312,7 +315,7 @@ describe('runbook', () => {
 		}
 	});
 
-	it('suggests a row that was meant', async () => {
+	it('exits 4 for an unknown rule', async () => {
 		expect(await runCli(['runbook', 'stale-lock'])).toMatchObject({code: 4, stdout: ''});
 	});
 });

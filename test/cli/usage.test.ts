@@ -34,11 +34,11 @@ describe('help', () => {
 		}
 	});
 
-	it.each([['--help'], ['-h'], ['-h', '--demo']])('is the same for %s', async (...line) => {
+	it.each([['--help'], ['-h'], ['-h', '--demo']])('prints the same text for %s', async (...line) => {
 		expect(await runCli(line)).toEqual(await runCli(['help']));
 	});
 
-	it.each(names)('of %s says how it is called, and fits 80 columns', async name => {
+	it.each(names)('shows the usage of %s within 80 columns', async name => {
 		const help = await runCli(['help', name]);
 		expect(help).toMatchObject({code: 0, stderr: ''});
 		expect(help.stdout).toContain(`Usage\n  helm-triage ${name}`);
@@ -47,23 +47,23 @@ describe('help', () => {
 		expect(await runCli(['-h', name])).toEqual(help);
 	});
 
-	it('of a command that is not there suggests one', async () => {
+	it('suggests a similar name for an unknown command', async () => {
 		expect(await runCli(['help', 'histroy'])).toEqual({
 			code: 2,
 			stdout: '',
-			stderr: 'helm-triage: There is no command "histroy".\n  Did you mean history?\n',
+			stderr: 'helm-triage: Unknown command "histroy".\n  Did you mean history?\n',
 		});
 	});
 });
 
-describe('the tables behind it', () => {
-	it('name every command as it is called', async () => {
+describe('command registry', () => {
+	it("uses the registered name in each command's usage", async () => {
 		const loaded = await loadCommands(allCommands);
 		expect(loaded.map(({name}) => name)).toEqual(names);
 		expect(loaded.filter(({usage, name}) => usage.some(line => line.split(' ')[0] !== name))).toEqual([]);
 	});
 
-	it('declare no flag or letter twice', async () => {
+	it('declares no long or short flag twice', async () => {
 		for (const command of await loadCommands(allCommands)) {
 			const flags = getCommandFlags(command);
 			const letters = flags.map(({short}) => short).filter(short => short !== null);
@@ -72,7 +72,7 @@ describe('the tables behind it', () => {
 		}
 	});
 
-	it('explain every exit code that a problem can have', () => {
+	it('documents the exit code of every error', () => {
 		const explained = new Set(exitCodes.map(([code]) => code));
 		expect(Object.values(exitCodesByError).filter(code => !explained.has(code))).toEqual([]);
 	});

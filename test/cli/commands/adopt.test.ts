@@ -1,4 +1,3 @@
-/** `adopt` from the command line, on a cluster in memory: what is printed, what is asked, what is written, and how it exits. */
 import {describe, expect, it} from 'vitest';
 import {configMaps} from '../../actions/plan/release.ts';
 import type {RollbackWorld} from '../../actions/rollback/setup.ts';
@@ -11,20 +10,20 @@ const metadataOf = (world: RollbackWorld, name: string) =>
 	liveIn(world, name)['metadata'] as Readonly<Record<string, unknown>>;
 
 describe('adopt', () => {
-	it('shows whose the object is, what is written and by whom it was held', async () => {
+	it('previews the current owner, the patch and the field managers it removes', async () => {
 		const {code, stdout} = await cli(['adopt', 'web', 'cm/free', '--dry-run'], adoptWorld([free]));
 		expect(code).toBe(0);
-		expect(stdout.split('\n').slice(0, 2)).toEqual(['kind › shop › web', 'Adopt objects: GO']);
+		expect(stdout.split('\n').slice(0, 2)).toEqual(['kind › shop › web', 'Adopt resources: GO']);
 		expect(stdout).toContain(
-			'  patch ConfigMap/shop/free (nobody owns it)\n    + metadata.labels["app.kubernetes.io/managed-by"]: Helm\n',
+			'  patch ConfigMap/shop/free (it has no owner)\n    + metadata.labels["app.kubernetes.io/managed-by"]: Helm\n',
 		);
 		expect(stdout).toContain(
 			'     patch ConfigMap/shop/free\n       metadata.labels["app.kubernetes.io/managed-by"]: null to "Helm"\n',
 		);
-		expect(stdout).toContain('what kubectl-create set is held by nobody');
+		expect(stdout).toMatch(/removes kubectl-create from\s+managedFields/v);
 	});
 
-	it('gives the plan as data, with what the write is held to', async () => {
+	it('prints the plan as JSON', async () => {
 		expect(await planOf(['adopt', 'web', 'cm/free'], adoptWorld([free]))).toMatchObject({
 			action: 'adopt',
 			verdict: 'go',
@@ -49,13 +48,13 @@ describe('adopt', () => {
 		});
 	});
 
-	it('writes the marks and nothing else, saves the object before, and undo takes them back', async () => {
+	it('backs up the resource, adds only ownership metadata and supports undo', async () => {
 		const world = adoptWorld([free]);
 		const before = metadataOf(world, 'free');
 		const {code, stdout} = await confirmed(['adopt', 'web', 'cm/free'], world);
 		expect(code).toBe(0);
 		expect(stdout).toMatch(
-			/The objects as they were before are in memory of this demo, backups\/\S+;\s`helm-triage undo/v,
+			/The original resources are backed up in demo memory, backups\/\S+\.\s`helm-triage undo/v,
 		);
 		expect(metadataOf(world, 'free')).toMatchObject({labels: owned.labels, annotations: owned.annotations});
 		expect(liveIn(world, 'free')['data']).toEqual({a: '1'});
@@ -74,7 +73,7 @@ describe('adopt', () => {
 		expect(undo).toMatchObject({
 			action: 'undo',
 			verdict: 'go',
-			notes: [`It takes back what the adoption wrote (backup ${id}).`],
+			notes: [`Reverts the changes made by the adoption (backup ${id}).`],
 		});
 		await world.session.clock.sleep(1000, new AbortController().signal);
 		const undone = await confirmed(['undo', id], world);
@@ -89,7 +88,7 @@ describe('adopt', () => {
 		expect(again).toMatchObject({code: 3, stdout: expect.stringContaining('nothing-to-undo') as string});
 	});
 
-	it('refuses what another release has, and says the way', async () => {
+	it("blocks adopting another release's resource and explains how to move it", async () => {
 		const world = adoptWorld(
 			[{...free, metadata: ownedBy('other')}],
 			[...web, otherRelease('other', configMaps('free'))],
@@ -100,19 +99,19 @@ describe('adopt', () => {
 		expect(stdout.replaceAll(/\s+/gv, ' ')).toContain('To move ConfigMap/shop/free from shop/other: (1)');
 		expect(await confirmed(['adopt', 'web', 'cm/free'], world)).toMatchObject({
 			code: 3,
-			stderr: expect.stringContaining('plan says stop: owned-by-release') as string,
+			stderr: expect.stringContaining('plan is blocked: owned-by-release') as string,
 		});
 		expect(metadataOf(world, 'free')).toMatchObject(ownedBy('other'));
 	});
 
-	it('lets an object go', async () => {
+	it('removes ownership metadata with --let-go', async () => {
 		const world = adoptWorld([{...free, metadata: owned}]);
 		expect(await confirmed(['adopt', 'web', 'cm/free', '--let-go'], world)).toMatchObject({code: 0});
 		expect(metadataOf(world, 'free')).toMatchObject({labels: {}, annotations: {}});
 		expect(world.memory.files.journalled[0]).toMatchObject({action: 'let-go'});
 	});
 
-	it('says what moved where the object was written since the plan was looked at', async () => {
+	it('exits 7 if the resource changed after planning', async () => {
 		const world = adoptWorld([free]);
 		const {digest} = await planOf(['adopt', 'web', 'cm/free'], world);
 		const target = {apiVersion: 'v1', kind: 'ConfigMap', namespace: 'shop', name: 'free'};
@@ -126,29 +125,34 @@ describe('adopt', () => {
 	});
 
 	it.each<readonly [why: string, line: readonly string[], code: number, words: string]>([
-		['no object', ['adopt', 'web'], 2, 'adopt needs to be told which objects.'],
-		['no release', ['adopt'], 2, 'adopt needs to be told what to look at.'],
-		['a word that is no object', ['adopt', 'web', 'free'], 2, '"free" names no object.'],
+		['a missing resource argument', ['adopt', 'web'], 2, 'adopt requires at least one resource.'],
+		['a missing release argument', ['adopt'], 2, 'adopt is missing a required argument.'],
+		['an invalid resource reference', ['adopt', 'web', 'free'], 2, '"free" is not a valid resource reference.'],
 		[
 			'two files on standard input',
 			['adopt', 'web', '--manifest=-', '--log=-'],
 			2,
-			'Standard input can be one file only.',
+			'--manifest and --log cannot both read standard input.',
 		],
-		['nobody to ask', ['adopt', 'web', 'cm/free'], 2, 'There is no terminal to ask for a confirmation.'],
+		[
+			'an unconfirmed run without a terminal',
+			['adopt', 'web', 'cm/free'],
+			2,
+			'Cannot prompt for confirmation without a terminal.',
+		],
 		['a read-only session', ['adopt', 'web', 'cm/free', '--read-only'], 5, 'read-only'],
-		['files', ['adopt', 'web', 'cm/free', '--from', 'x'], 5, 'rehearsal only'],
-	])('is not run for %s', async (_why, line, code, words) => {
+		['files', ['adopt', 'web', 'cm/free', '--from', 'x'], 5, 'can only be previewed'],
+	])('rejects %s', async (_why, line, code, words) => {
 		const world = adoptWorld([free]);
 		expect(await cli(line, world)).toMatchObject({code, stderr: expect.stringContaining(words) as string});
 		expect(metadataOf(world, 'free')).not.toHaveProperty('annotations');
 	});
 
-	it('asks for the name of the release, and does nothing for another one', async () => {
+	it('changes nothing if the wrong release name is typed', async () => {
 		const world = adoptWorld([free]);
 		const {code, stderr} = await cli(['adopt', 'web', 'cm/free'], world, {terminal: true, typed: ['wrong']});
 		expect(code).toBe(130);
-		expect(stderr).toContain('type the name of the release to adopt the objects:');
+		expect(stderr).toContain('type the name of the release to adopt the resources:');
 		expect(metadataOf(world, 'free')).not.toHaveProperty('annotations');
 	});
 });

@@ -84,7 +84,7 @@ describe('decode', () => {
 		],
 		['helm list', '[{"name":"api","revision":"2","app_version":""}]'],
 		['helm list', 'NAME\tNAMESPACE\tREVISION\napi\tshop\t2\n'],
-	])('recognises the output of %s, as --from does', async (command, text) => {
+	])('recognizes the output of %s, as --from does', async (command, text) => {
 		const file = folder.file('output', text);
 		const expected = {
 			code: 4,

@@ -1,4 +1,3 @@
-/** `diff` on recordings of real releases, and on records with faults and secrets. */
 import {Buffer} from 'node:buffer';
 import {readFileSync} from 'node:fs';
 import path from 'node:path';
@@ -43,7 +42,7 @@ const report = async (source: string, ...line: readonly string[]) => {
 const recorded = async (scenario: string, ...more: readonly string[]) =>
 	report(path.join(scenarios, scenario), 'payments/api', ...more);
 
-/** A dump of revisions of one release, each with what a test says of it. */
+/** Writes a dump with one revision per set of overrides and returns its path. */
 const dumpOf = (name: string, ...revisions: ReadonlyArray<Readonly<Record<string, unknown>>>): string =>
 	file(
 		name,
@@ -62,7 +61,7 @@ const dumpOf = (name: string, ...revisions: ReadonlyArray<Readonly<Record<string
 const web = 'spec.template.spec.containers[name=web].image';
 
 describe('recorded releases', () => {
-	it('an image that changed is summed up on top, and stands among values and objects', async () => {
+	it('reports an image change in the summary, the values and the resources', async () => {
 		const {
 			code,
 			report: {images, replicas, values, objects, summary},
@@ -105,7 +104,7 @@ describe('recorded releases', () => {
 		expect(code).toBe(3);
 	});
 
-	it('another chart is a difference', async () => {
+	it('reports a chart version change', async () => {
 		const {
 			code,
 			report: {chart},
@@ -117,7 +116,7 @@ describe('recorded releases', () => {
 		expect(code).toBe(3);
 	});
 
-	it('values that an upgrade forgot are removed, Secrets behind fingerprints', async () => {
+	it('reports values dropped by an upgrade and redacts secret ones', async () => {
 		const {
 			report: {values, replicas, objects},
 		} = await recorded('values-lost-helm4', '1', '2');
@@ -140,7 +139,7 @@ describe('recorded releases', () => {
 		]);
 	});
 
-	it("values with the chart's defaults on request", async () => {
+	it('includes chart defaults with --all', async () => {
 		const {
 			report: {values},
 		} = await recorded('values-lost-helm4', '1', '2', '--all');
@@ -153,7 +152,7 @@ describe('recorded releases', () => {
 		]);
 	});
 
-	it('an object that an upgrade dropped is removed as a whole', async () => {
+	it('reports a resource dropped by an upgrade as removed', async () => {
 		const {
 			report: {objects},
 		} = await recorded('object-dropped-helm3');
@@ -165,14 +164,14 @@ describe('recorded releases', () => {
 		]);
 	});
 
-	it('hooks are compared too', async () => {
+	it('compares hooks', async () => {
 		const {
 			report: {objects},
 		} = await recorded('healthy-hooks-helm4', '1', '2');
 		expect(objects.filter(({hook}) => hook).length).toBeGreaterThan(0);
 	});
 
-	it('a revision and itself', async () => {
+	it('finds no differences between a revision and itself', async () => {
 		const {
 			code,
 			report: {summary, values, images},
@@ -184,7 +183,7 @@ describe('recorded releases', () => {
 	});
 });
 
-it('has every documented key', async () => {
+it('prints every documented JSON key', async () => {
 	const keysOf = (values: readonly unknown[]): readonly string[] => [
 		...new Set(values.map(value => Object.keys(value as object).join(','))),
 	];
@@ -206,14 +205,14 @@ it('has every documented key', async () => {
 	expect(keysOf([found.summary])).toEqual(['objects,equal,differs,added,removed,changes,values,faulty,complete']);
 });
 
-describe('which revisions', () => {
+describe('revision arguments', () => {
 	const dump = dumpOf('three.yaml', {config: {a: 1}}, {config: {a: 2}}, {config: {a: 3}});
 
 	it.each([
-		['without any, the newest and the one before', ['api'], 2, 3],
-		['with one, that one and the newest', ['api', '1'], 1, 3],
-		['with one behind the name', ['payments/api@2'], 2, 3],
-		['with two, in their order', ['payments/api', '3', '1'], 3, 1],
+		['compares the last two revisions by default', ['api'], 2, 3],
+		['compares a single revision with the latest', ['api', '1'], 1, 3],
+		['compares NAME@REVISION with the latest', ['payments/api@2'], 2, 3],
+		['compares two revisions in the given order', ['payments/api', '3', '1'], 3, 1],
 	])('%s', async (_, line, before, after) => {
 		const {code, report: found} = await report(dump, ...line);
 		expect([found.before, found.after]).toEqual([before, after]);
@@ -228,19 +227,24 @@ describe('which revisions', () => {
 	);
 
 	it.each([
-		['one that is not there', ['api', '1', '9'], 4, 'api has no revision 9.'],
-		['none before the first', ['single'], 4, 'single has no revision before 1 to compare it with.'],
-		['a release that is not there', ['none', '1'], 4, 'There is no release none'],
-		['a word in place of a number', ['api', 'x'], 2, '"x" is no revision.'],
-		['three revisions', ['api@1', '2', '3'], 2, 'diff compares two revisions, and three are named.'],
-		['four words', ['api', '1', '2', '3'], 2, 'diff does not know what to do with "3".'],
-		['no name', [], 2, 'diff needs to be told what to look at.'],
-	])('%s', async (_, line, code, message) => {
+		['an unknown revision', ['api', '1', '9'], 4, 'api has no revision 9.'],
+		[
+			'a release with only one revision',
+			['single'],
+			4,
+			'single has no revision before revision 1 to compare with.',
+		],
+		['an unknown release', ['none', '1'], 4, 'Release none not found'],
+		['a non-numeric revision', ['api', 'x'], 2, '"x" is not a valid revision.'],
+		['three revisions', ['api@1', '2', '3'], 2, 'diff compares two revisions, but three were given.'],
+		['an extra argument', ['api', '1', '2', '3'], 2, 'Unexpected argument "3" for diff.'],
+		['a missing release name', [], 2, 'diff is missing a required argument.'],
+	])('rejects %s', async (_, line, code, message) => {
 		const ended = await runCli(['diff', ...line, '--from', both]);
 		expect(ended).toMatchObject({code, stdout: '', stderr: expect.stringContaining(message) as string});
 	});
 
-	it('a record that does not decode, by its number and as the newest', async () => {
+	it('exits 8 if a compared record is corrupt', async () => {
 		const torn = file(
 			'torn.yaml',
 			[
@@ -257,7 +261,7 @@ describe('which revisions', () => {
 		}
 	});
 
-	it('works on the demo', async () => {
+	it('works with --demo', async () => {
 		const {stdout} = await runCli(['list', '--demo', '-o', 'json']);
 		const {releases} = JSON.parse(stdout) as {
 			releases: ReadonlyArray<{namespace: string; name: string; revision: number}>;
@@ -274,7 +278,7 @@ describe('which revisions', () => {
 	});
 });
 
-describe('as text', () => {
+describe('text output', () => {
 	const configMap = (data: string): string =>
 		`---\napiVersion: v1\nkind: ConfigMap\nmetadata:\n  name: api\ndata:\n  app.conf: |\n${data
 			.split('\n')
@@ -282,7 +286,7 @@ describe('as text', () => {
 			.join('')}`;
 	const numbers = Array.from({length: 30}, (_, index) => `line ${index + 1}`);
 
-	it('prints what differs, before and after', async () => {
+	it('prints old and new values', async () => {
 		const {stdout, code} = await runCli([
 			'diff',
 			'payments/api',
@@ -292,15 +296,15 @@ describe('as text', () => {
 			path.join(scenarios, 'image-changed-helm4'),
 		]);
 		expect(stdout.split('\n').slice(0, 12)).toEqual([
-			'payments/api, revision 1 (-) against revision 2 (+)',
-			'4 objects: 1 differs, 3 equal; 3 differences; 2 values changed',
+			'payments/api, revision 1 (-) vs. revision 2 (+)',
+			'4 resources: 1 differs, 3 equal; 3 differences; 2 values changed',
 			'',
 			'Images',
 			`    Deployment.apps/payments/api ${web}`,
 			'  - registry.example.test/web:1.8.0',
 			'  + registry.example.test/web:gone',
 			'',
-			'Values of the user',
+			'User-supplied values',
 			'  + fate: pull',
 			'  + image: registry.example.test/web:gone',
 			'',
@@ -308,7 +312,7 @@ describe('as text', () => {
 		expect(code).toBe(3);
 	});
 
-	it('prints the lines of a long text that differ, with their indentation', async () => {
+	it('prints a line diff of multi-line values and keeps indentation', async () => {
 		const dump = dumpOf(
 			'lines.yaml',
 			{manifest: configMap(numbers.join('\n'))},
@@ -318,7 +322,7 @@ describe('as text', () => {
 		expect(stdout).toContain(
 			[
 				'    data["app.conf"]:',
-				'      line 12 before, 12 after',
+				'      old line 12, new line 12',
 				...[12, 13, 14].map(number => `      line ${number}`),
 				'  -   line 15',
 				'  +     line  fifteen',
@@ -328,31 +332,31 @@ describe('as text', () => {
 		);
 	});
 
-	it('says so where two texts are too different', async () => {
+	it('summarizes texts that are too different for a line diff', async () => {
 		const long = (word: string): string => Array.from({length: 3000}, (_, index) => `${word} ${index}`).join('\n');
 		const dump = dumpOf('different.yaml', {manifest: configMap(long('one'))}, {manifest: configMap(long('other'))});
 		const {stdout} = await runCli(['diff', 'api', '--from', dump]);
-		expect(stdout).toContain('too different to show line by line: 3000 lines before, 3000 lines after');
+		expect(stdout).toContain('too many changes to show: 3000 lines before, 3000 lines after');
 		expect(stdout.split('\n').length).toBeLessThan(10);
 	});
 
-	it('names faulty documents and the revision that has them', async () => {
+	it('reports invalid YAML documents and the revision they belong to', async () => {
 		const dump = dumpOf('faulty.yaml', {manifest: '---\nkind: [a\n'}, {manifest: '---\nkind: [b\n'});
 		const {stdout, code} = await runCli(['diff', 'api', '--from', dump]);
 		expect(stdout).toContain(
-			'document without a name, line 2  differs\n  A document that cannot be read is compared by its text alone, and that differs.\n  faulty before, line 3 column 1: This document is no YAML',
+			'unnamed document, line 2  differs\n  The document text differs, but it cannot be parsed to compare fields.\n  parse error (before) at line 3, column 1: This document is not valid YAML',
 		);
 		expect(code).toBe(3);
 	});
 
-	it('says that nothing differs, and ends with 0', async () => {
+	it('exits 0 for identical revisions', async () => {
 		const {stdout, code} = await runCli(['diff', 'api', '--from', dumpOf('same.yaml', {}, {})]);
-		expect(stdout).toBe('payments/api, revision 1 (-) against revision 2 (+)\n1 object: 1 equal\n');
+		expect(stdout).toBe('payments/api, revision 1 (-) vs. revision 2 (+)\n1 resource: 1 equal\n');
 		expect(code).toBe(0);
 	});
 });
 
-describe('planted secrets', () => {
+describe('redaction', () => {
 	const base64 = (text: string): string => Buffer.from(text).toString('base64');
 	const record = (text: string, version: number) =>
 		stringify({
@@ -374,7 +378,7 @@ describe('planted secrets', () => {
 		.replaceAll('registry.example.com/team', 'registry.example.com/other')
 		.replaceAll('debug', 'info')
 		.replaceAll('name: LOG_LEVEL', 'name: LOUDNESS');
-	/** Every secret with a letter more, so that each is a difference at its own place. */
+	/** Appends a letter to every secret, so that each one appears in the diff. */
 	let longer = plantedReleaseJson({version: 4});
 	for (const {secret} of plantedSecrets) {
 		const plain = JSON.stringify(secret).slice(1, -1);
@@ -395,7 +399,7 @@ describe('planted secrets', () => {
 		'planted 3 2',
 		'planted 1 3 --all',
 		'planted 3 1 --all',
-	])('%s', async line => {
+	])('leaks no secret in diff %s', async line => {
 		expect(plantedSecrets.length).toBeGreaterThan(40);
 		for (const flags of [[], ['-o', 'json']]) {
 			const {stdout, stderr, code} = await runCli(['diff', ...line.split(' '), ...flags, '--from', dump]);
@@ -404,7 +408,7 @@ describe('planted secrets', () => {
 		}
 	});
 
-	it('a short one is hidden by the name beside it, in a list by position too', async () => {
+	it('redacts a short secret by its variable name, even if the name is duplicated', async () => {
 		const env = (value: string) => ({
 			extra: [
 				{name: 'DB_PASSWORD', value},

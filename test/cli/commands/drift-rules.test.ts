@@ -1,4 +1,3 @@
-/** `drift` and `triage` with rules of a config file, on recordings of real releases. */
 import path from 'node:path';
 import {afterAll, describe, expect, it} from 'vitest';
 import {createFolder} from '../folder.ts';
@@ -42,8 +41,8 @@ const scaled =
 	'    - target: {kind: Deployment, name: ap*}\n      paths: [/spec/replicas, /spec/template/spec/containers/0/image]\n      reason: The platform team scales this.\n';
 const data = '    - target: {group: "", kind: ConfigMap, namespace: payments}\n      paths: ["data.mode"]\n';
 
-describe.each(['hand-edited-helm3', 'hand-edited-helm4'])('rules on %s', scenario => {
-	it('fold what they name, with their place and reason, and count it', async () => {
+describe.each(['hand-edited-helm3', 'hand-edited-helm4'])('drift.ignore rules on %s', scenario => {
+	it('ignore matching fields and report the rule, reason and count', async () => {
 		const {
 			code,
 			report: {objects, summary, rules},
@@ -55,12 +54,12 @@ describe.each(['hand-edited-helm3', 'hand-edited-helm4'])('rules on %s', scenari
 			{
 				path: 'spec.replicas',
 				reason: expect.stringMatching(
-					/^by rule 1 in \S+config\.yaml:3: The platform team scales this\.$/v,
+					/^matches rule 1 in \S+config\.yaml:3: The platform team scales this\.$/v,
 				) as string,
 			},
 			{
 				path: 'spec.template.spec.containers[name=web].image',
-				reason: expect.stringMatching(/^by rule 1 in \S+:3: /v) as string,
+				reason: expect.stringMatching(/^matches rule 1 in \S+:3: /v) as string,
 			},
 		]);
 		expect(summary['folded']).toBe(bare.report.summary['folded']! + 2);
@@ -69,7 +68,7 @@ describe.each(['hand-edited-helm3', 'hand-edited-helm4'])('rules on %s', scenari
 		expect(code).toBe(3);
 	});
 
-	it('leave nothing where everything is meant: exit 0, and no finding', async () => {
+	it('produce exit code 0 and no finding when they cover all drift', async () => {
 		const {
 			code,
 			report: {summary},
@@ -95,38 +94,38 @@ describe.each(['hand-edited-helm3', 'hand-edited-helm4'])('rules on %s', scenari
 		expect(await triage('--config', rulesFile(scaled + data))).not.toContain('drift');
 	});
 
-	it('are unfolded by --all, both sides of each', async () => {
+	it('show the ignored stored and live values with --all', async () => {
 		const {stdout} = await drift(scenario, scaled, '--all');
 		expect(stdout).toMatch(
-			/ {2}- spec\.replicas: 2\n {2}\+ spec\.replicas: 5\n {6}folded: by rule 1 in \S+:3: The platform team scales this\.\n/v,
+			/ {2}- spec\.replicas: 2\n {2}\+ spec\.replicas: 5\n {6}ignored: matches rule 1 in \S+:3: The platform team scales this\.\n/v,
 		);
 	});
 });
 
-describe('rules that do nothing', () => {
+describe('unused drift.ignore rules', () => {
 	const idle = `${scaled}    - target: {kind: Deployment}\n      paths: [/spec/replicaz]\n    - {target: {kind: Other}, paths: [""]}\n    - paths: [/spec/selector]\n`;
 
-	it('are told, the likely mistakes by themselves', async () => {
+	it('are listed if they look like mistakes, and counted otherwise', async () => {
 		const {stdout} = await drift('hand-edited-helm4', idle);
 		expect(stdout).toMatch(
-			/\n\nRules of \S+config\.yaml that fold nothing here\n {2}rule 2, line 6 \(\/spec\/replicaz\): its objects have no such field\n {2}1 rule for no object of this release\n$/v,
+			/\n\nUnused ignore rules in \S+config\.yaml\n {2}rule 2, line 6 \(\/spec\/replicaz\): the matching resources have no such field\n {2}1 rule matching no resource in this release\n$/v,
 		);
 	});
 
-	it('are all named with --all', async () => {
+	it('are all listed with --all', async () => {
 		const {stdout} = await drift('hand-edited-helm4', idle, '--all');
 		expect(stdout).toContain(
-			'  rule 3, line 8 (the whole object): no object of this release is its target\n  rule 4, line 9 (/spec/selector): nothing differs there\n',
+			'  rule 3, line 8 (entire resource): matches no resource in this release\n  rule 4, line 9 (/spec/selector): no differences at this path\n',
 		);
 	});
 
-	it('are told in JSON', async () => {
+	it('are reported in JSON', async () => {
 		const {report} = await reportOf('hand-edited-helm4', idle);
 		expect(report.rules.map(rule => rule.idle)).toEqual([null, 'no-field', 'no-object', 'no-difference']);
 	});
 });
 
-describe('an object as a whole', () => {
+describe('ignoring a whole resource', () => {
 	const inDemo = ['batch/reports', '--demo'];
 	const recorded = (scenario: string) => ['payments/api', '--from', scenarioOf(scenario)];
 	const read = async (place: readonly string[], rules: string) => {
@@ -135,20 +134,20 @@ describe('an object as a whole', () => {
 	};
 
 	it.each([
-		['a deployment that is gone', inDemo, 'Deployment.apps/batch/reports', 'missing'],
+		['a deleted Deployment', inDemo, 'Deployment.apps/batch/reports', 'missing'],
 		[
-			'an object of no manifest, Helm 3',
+			'an orphaned Helm 3 resource',
 			recorded('leaked-object-helm3'),
 			'PodDisruptionBudget.policy/payments/api',
 			'unlisted',
 		],
 		[
-			'an object of no manifest, Helm 4',
+			'an orphaned Helm 4 resource',
 			recorded('leaked-object-helm4'),
 			'PodDisruptionBudget.policy/payments/api',
 			'unlisted',
 		],
-	])('%s keeps its state, and is no drift where a rule means all of it', async (_what, place, address, state) => {
+	])('ignores %s only if the rule covers the whole resource', async (_what, place, address, state) => {
 		const kind = address.split('.', 1)[0]!;
 		const rule = (paths: string) =>
 			`    - target: {kind: ${kind}}\n      paths: [${paths}]\n      reason: Nobody misses it.\n`;
@@ -174,7 +173,7 @@ describe('an object as a whole', () => {
 		expect(await text('""', '--all')).toContain(`${address}  ${state}\n`);
 	});
 
-	it('that is all that differs makes an exit code of 0', async () => {
+	it('exits 0 if nothing else has drifted', async () => {
 		expect(
 			await runCli([
 				'drift',
@@ -186,8 +185,8 @@ describe('an object as a whole', () => {
 	});
 });
 
-describe('a config file with a fault', () => {
-	it('ends the command with 2, and says file, line and column of each', async () => {
+describe('invalid config file', () => {
+	it('exits 2 with the file, line and column of each error', async () => {
 		const file = folder.file('wrong.yaml', 'drift:\n  ignore:\n    - path: [/a]\nruns: 1\n');
 		const {code, stdout, stderr} = await runCli([
 			'drift',
@@ -200,20 +199,20 @@ describe('a config file with a fault', () => {
 		expect({code, stdout}).toEqual({code: 2, stdout: ''});
 		expect(stderr).toBe(
 			[
-				'helm-triage: The config file has 2 faults:',
-				`${file}:3:7: drift.ignore[0] has no key "path"; allowed here: target, paths and reason. Did you mean paths?`,
-				`${file}:4:1: the file has no key "runs"; allowed here: drift, runbook, protected, release, policies, releases and dependencies`,
-				'  Nothing was read from a cluster. Mend the file, or name another with --config.',
+				'helm-triage: The config file has 2 errors:',
+				`${file}:3:7: unknown key "path" in drift.ignore[0]; allowed keys: target, paths and reason. Did you mean paths?`,
+				`${file}:4:1: unknown key "runs" in the file; allowed keys: drift, runbook, protected, release, policies, releases and dependencies`,
+				'  Nothing was read from a cluster. Fix the file, or pass another one with --config.',
 				'',
 			].join('\n'),
 		);
 	});
 
-	it('that is not there where one is named ends it too', async () => {
+	it('exits 2 if the --config file does not exist', async () => {
 		const {code, stderr} = await runCli(['list', '--demo', '--config', '/nowhere/config.yaml']);
 		expect(code).toBe(2);
 		expect(stderr).toBe(
-			'helm-triage: There is no file /nowhere/config.yaml.\n  Name another file with --config, or leave it out.\n',
+			'helm-triage: File /nowhere/config.yaml does not exist.\n  Pass another file to --config, or remove the flag.\n',
 		);
 	});
 });

@@ -1,4 +1,3 @@
-/** `drift` on recordings of real releases: what Helm stored, and what ran. */
 import {readdirSync, readFileSync} from 'node:fs';
 import path from 'node:path';
 import {afterAll, describe, expect, it} from 'vitest';
@@ -55,19 +54,19 @@ describe('a healthy release', () => {
 		expect(code).toBe(0);
 	});
 
-	it('counts what it folds, and prints it with its reasons on request', async () => {
+	it('counts ignored differences and lists their reasons with --all', async () => {
 		const folded = await drift('healthy-web-helm4');
 		expect(folded.stdout).toMatch(
-			/^payments\/api, live against revision 2 \(local method\)\n4 objects: 4 equal; \d+ folded; --all shows them\n$/v,
+			/^payments\/api, live state vs\. revision 2 \(local method\)\n4 resources: 4 equal; \d+ ignored; --all shows them\n$/v,
 		);
 		const unfolded = await drift('healthy-web-helm4', '--all');
-		expect(unfolded.stdout).toMatch(/ {6}folded: \S/v);
+		expect(unfolded.stdout).toMatch(/ {6}ignored: \S/v);
 		expect(unfolded.code).toBe(0);
 	});
 });
 
-describe('a release that was edited by hand', () => {
-	it('names field, writer and what a client-side write does', async () => {
+describe('a manually edited release', () => {
+	it('reports each field, its manager and the effect of a client-side upgrade', async () => {
 		const {
 			code,
 			report: {objects},
@@ -94,7 +93,7 @@ describe('a release that was edited by hand', () => {
 		expect(code).toBe(3);
 	});
 
-	it('says where a server-side write fails', async () => {
+	it('predicts a server-side apply conflict', async () => {
 		const {
 			report: {objects},
 		} = await report('conflict-helm4');
@@ -109,14 +108,14 @@ describe('a release that was edited by hand', () => {
 	it('prints a text diff', async () => {
 		const {stdout, code} = await drift('hand-edited-helm3');
 		expect(stdout).toContain(
-			'  - spec.replicas: 2\n  + spec.replicas: 5\n      kubectl scale, manager kubectl, Update, subresource scale\n      next upgrade: put back. ',
+			'  - spec.replicas: 2\n  + spec.replicas: 5\n      kubectl scale, field manager kubectl, Update, subresource scale\n      next upgrade: reverted. ',
 		);
 		expect(code).toBe(3);
 	});
 });
 
-describe('objects as a whole', () => {
-	it('one that is gone is missing, and the next upgrade makes it anew', async () => {
+describe('missing and unexpected resources', () => {
+	it('reports a deleted resource as missing and recreated by the next upgrade', async () => {
 		const text = (name: string) => readFileSync(path.join(scenarios, 'object-deleted-by-hand-helm4', name), 'utf8');
 		const other = 'apiVersion: v1\nkind: Service\nmetadata:\n  name: other\n  namespace: payments\n';
 		const dump = folder.file('dump.yaml', [text('records.yaml'), text('objects.yaml'), other].join('---\n'));
@@ -132,7 +131,7 @@ describe('objects as a whole', () => {
 		expect(code).toBe(3);
 	});
 
-	it('one whose kind and namespace nothing was saved of is unknown, never missing', async () => {
+	it('reports a resource as unknown if the dump has none of its kind', async () => {
 		const text = (name: string) => readFileSync(path.join(scenarios, 'object-deleted-by-hand-helm4', name), 'utf8');
 		const dump = folder.file('dump.yaml', [text('records.yaml'), text('objects.yaml')].join('---\n'));
 		const {code, stdout} = await runCli(['drift', 'payments/api', '--from', dump, '-o', 'json']);
@@ -143,7 +142,7 @@ describe('objects as a whole', () => {
 		expect(code).toBe(0);
 	});
 
-	it('one that a recording listed and did not find is missing, though it holds none of its kind', async () => {
+	it('reports a resource as missing if the recording listed its kind', async () => {
 		const {
 			code,
 			report: {objects},
@@ -158,7 +157,7 @@ describe('objects as a whole', () => {
 		expect(code).toBe(3);
 	});
 
-	it('one that a failed revision left is unlisted, and stays', async () => {
+	it('reports a resource left by a failed revision as unlisted', async () => {
 		const {
 			report: {objects},
 		} = await report('leaked-object-helm3');
@@ -171,18 +170,18 @@ describe('objects as a whole', () => {
 		]);
 	});
 
-	it('one that another release took is foreign', async () => {
+	it('reports a resource taken over by another release as foreign', async () => {
 		const {
 			report: {objects},
 		} = await report('stolen-object-helm4');
 		expect(objects.filter(({state}) => state !== 'equal')).toMatchObject([
-			{state: 'foreign', why: 'The live object carries the marks of release payments/other.'},
+			{state: 'foreign', why: 'The live resource is owned by release payments/other.'},
 		]);
 	});
 });
 
-describe('what cannot be compared', () => {
-	it('a revision that is not there', async () => {
+describe('incomplete input', () => {
+	it('exits 4 for an unknown revision', async () => {
 		const {code, stderr} = await runCli([
 			'drift',
 			'payments/api@99',
@@ -193,7 +192,7 @@ describe('what cannot be compared', () => {
 		expect(stderr).toContain('api has no revision 99.');
 	});
 
-	it('records alone: nothing live is there, and nothing is called missing', async () => {
+	it('reports all resources as unknown if the input has only release records', async () => {
 		const {code, stdout} = await runCli([
 			'drift',
 			'payments/api',

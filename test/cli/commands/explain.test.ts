@@ -22,17 +22,17 @@ const json = async (name: string): Promise<readonly Json[]> => {
 };
 
 describe('explain', () => {
-	it('says what it is, where, what is safe and what to look at next, and exits 3', async () => {
+	it('prints the diagnosis, log line, mitigation and next command, and exits 3', async () => {
 		const {code, stdout, stderr} = await runCli(['explain', locked]);
 		expect({code, stderr}).toEqual({code: 3, stderr: ''});
-		expect(stdout).toContain('An upgrade was cut off (stale-upgrade-lock, a text alone cannot tell)');
+		expect(stdout).toContain('Upgrade interrupted (stale-upgrade-lock, inconclusive from the log alone)');
 		expect(stdout).toContain('Line 2\n  Error: UPGRADE FAILED: another operation');
 		expect(stdout).toContain('release checkout');
-		expect(stdout).toContain('Safe\n  When no client is left');
+		expect(stdout).toContain('Mitigation\n  Once the client has stopped');
 		expect(stdout).toContain('\n  helm-triage triage shop/checkout\n');
 	});
 
-	it('fits the terminal, but for commands', async () => {
+	it('wraps everything except commands to the terminal width', async () => {
 		const {stdout} = await runCli(['explain', locked], {terminal: true, columns: 60});
 		const lines = stripControlCharacters(stdout)
 			.split('\n')
@@ -40,10 +40,10 @@ describe('explain', () => {
 		expect(Math.max(...lines.map(({length}) => length))).toBeLessThanOrEqual(60);
 	});
 
-	it('exits 0 without a finding, and says what that does not mean', async () => {
+	it('exits 0 with a caveat when no known error is found', async () => {
 		expect(await runCli(['explain', file('fine.log', 'it went well\nand ended\n')])).toEqual({
 			code: 0,
-			stdout: '2 lines read: no fault of a Helm release that the runbook knows. That does not prove that there is\nnone.\n',
+			stdout: 'No known Helm errors found in 2 lines. The log may contain errors that the runbook does not cover.\n',
 			stderr: '',
 		});
 		expect(await runCli(['explain', file('empty.log', '')])).toMatchObject({
@@ -53,18 +53,18 @@ describe('explain', () => {
 	});
 
 	it.each([
-		['a missing file', [path.join(folder, 'nowhere.log')], 'There is no file', 4],
-		['a folder', [folder], 'is a folder', 2],
+		['a missing file', [path.join(folder, 'nowhere.log')], 'does not exist', 4],
+		['a directory', [folder], 'is a directory', 2],
 		['a binary file', [file('a.bin', Buffer.from([0, 1, 2, 3]))], 'is binary, not a log', 2],
-		['no file named', [], 'explain needs to be told what to look at', 2],
-		['two files', ['a', 'b'], 'does not know what to do with', 2],
-	] as const)('ends as it should for %s', async (_, line, message, exit) => {
+		['a missing argument', [], 'explain is missing a required argument', 2],
+		['two files', ['a', 'b'], 'Unexpected argument "b"', 2],
+	] as const)('rejects %s', async (_, line, message, exit) => {
 		const ended = await runCli(['explain', ...line]);
 		expect(ended).toMatchObject({code: exit, stdout: ''});
 		expect(ended.stderr).toContain(message);
 	});
 
-	it('has a page or at least a name for every row', async () => {
+	it('names the matching runbook rule for every sample error', async () => {
 		const {code, stdout} = await runCli(['explain', file('all.log', messages.map(({text}) => text).join('\n\n'))]);
 		expect(code).toBe(3);
 		expect([...new Set(messages.map(({row}) => row))].filter(row => !stdout.includes(row))).toEqual([]);
@@ -72,7 +72,7 @@ describe('explain', () => {
 });
 
 describe('explain -o json', () => {
-	it('has the documented keys, null for what the log does not say', async () => {
+	it('prints the documented keys, with null for details missing from the log', async () => {
 		expect(await json(locked)).toEqual([
 			{
 				row: 'stale-upgrade-lock',
@@ -89,7 +89,7 @@ describe('explain -o json', () => {
 		]);
 	});
 
-	it('is an empty list without a finding', async () => {
+	it('prints an empty list when there are no findings', async () => {
 		expect(await runCli(['explain', file('fine.log', 'fine\n'), '-o', 'json'])).toEqual({
 			code: 0,
 			stdout: '{\n  "findings": []\n}\n',
@@ -97,7 +97,7 @@ describe('explain -o json', () => {
 		});
 	});
 
-	it('knows every message, with its names', async () => {
+	it('extracts the rule, release and resource from every sample error', async () => {
 		for (const [index, {text, row, release, namespace, object, manager}] of messages.entries()) {
 			const [first] = await json(file(`message-${index}.log`, text));
 			expect(Object.keys(first!)).toEqual([
@@ -118,7 +118,7 @@ describe('explain -o json', () => {
 	});
 });
 
-describe('no secret of a log leaves', () => {
+describe('redaction', () => {
 	const log = file(
 		'planted.log',
 		[
@@ -129,7 +129,7 @@ describe('no secret of a log leaves', () => {
 		].join('\n'),
 	);
 
-	it.each([[[]], [['-o', 'json']]])('%j', async flags => {
+	it.each([[[]], [['-o', 'json']]])('leaks no secret from the log with flags %j', async flags => {
 		for (const terminal of [true, false]) {
 			const {code, stdout, stderr} = await runCli(['explain', log, ...flags], {terminal, columns: 80});
 			expect(code).toBe(3);

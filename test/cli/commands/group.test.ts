@@ -1,4 +1,3 @@
-/** `group` from the command line, on a cluster in memory with five releases: what is printed, what is asked, and how it exits. */
 import {describe, expect, it} from 'vitest';
 import {runWithAllCommands} from '../../../source/cli/registry.ts';
 import type {Session} from '../../../source/session/types.ts';
@@ -11,12 +10,11 @@ import {oneWorld} from '../one-world.ts';
 const shop = ['web', 'jobs', 'api', 'cache', 'db'];
 const five = '5 releases in shop';
 
-/** Ctrl-C, as somebody presses it in the middle of a run. */
+/** Lets a test press Ctrl-C during a run. */
 type Key = {press: () => void};
 
 type Call = HostOptions & {readonly backend?: GroupWorld; readonly session?: Partial<Session>; readonly key?: Key};
 
-/** Runs the command line on a world. */
 const cli = async (
 	line: readonly string[],
 	{backend: world = shopWorld(), session = {}, key, ...options}: Call = {},
@@ -48,7 +46,7 @@ const planOf = async (line: readonly string[], call?: Call): Promise<Planned> =>
 	return (JSON.parse(stdout) as {plan: Planned}).plan;
 };
 
-/** A shop, and Ctrl-C while Helm runs for one of its releases. */
+/** Creates a backend that presses Ctrl-C while Helm runs for the given release. */
 const pressedAt = (release: string): {readonly backend: GroupWorld; readonly key: Key} => {
 	const key: Key = {press: () => undefined};
 	const world = shopWorld({
@@ -66,11 +64,13 @@ const untouched = shop.map(() => '3 failed');
 const rolledBack = shop.map(() => '4 deployed');
 
 describe('--dry-run', () => {
-	it('prints each plan, then the group in its order, and exits 0 for go', async () => {
+	it('prints each plan and the execution order, and exits 0', async () => {
 		const world = shopWorld();
 		const {code, stdout} = await cli(['rollback', ...shop, '--dry-run'], {backend: world});
 		expect(code).toBe(0);
-		expect(stdout).toContain('-- 1 of 5: shop/cache --\nkind › shop › cache\nRoll back from 3 to 2: GO\n');
+		expect(stdout).toContain(
+			'-- 1 of 5: shop/cache --\nkind › shop › cache\nRoll back from revision 3 to revision 2: GO\n',
+		);
 		expect(stdout).toContain(`\nkind › ${five}\nRoll back ${five}: GO\ndigest `);
 		expect(
 			stdout
@@ -90,19 +90,19 @@ describe('--dry-run', () => {
 		expect(world.memory.files.journalled).toEqual([]);
 	});
 
-	it('exits 3 for stop, with each reason by its release and how to lift it', async () => {
+	it("exits 3 and lists each release's blockers with the flag to acknowledge them", async () => {
 		const line = ['rollback', 'web', 'api@3', 'db'];
 		const {code, stdout} = await cli([...line, '--dry-run']);
 		expect(code).toBe(3);
-		expect(stdout).toContain('Why it stops\n  shop/api target-not-completed\n');
-		expect(stdout).toContain('    --acknowledge shop/api:target-not-completed accepts it.\n');
+		expect(stdout).toContain('Blockers\n  shop/api target-not-completed\n');
+		expect(stdout).toContain('    Override with --acknowledge shop/api:target-not-completed\n');
 		expect(stdout).toMatch(/2 {2}shop\/api {2}3 to 3 {2}stop/v);
 		const accepted = await cli([...line, '--dry-run', '--acknowledge', 'api:target-not-completed']);
 		expect(accepted.code).toBe(0);
 		expect(accepted.stdout).toContain('Acknowledged\n  shop/api target-not-completed (acknowledged)\n');
 	});
 
-	it('gives the documented JSON', async () => {
+	it('prints the documented JSON', async () => {
 		const plan = await planOf(['rollback', 'web', 'shop/db@1', '--with-dependents']);
 		expect(plan).toEqual({
 			action: 'rollback',
@@ -132,7 +132,7 @@ describe('--dry-run', () => {
 		});
 	});
 
-	it('only rehearses where nothing may be written', async () => {
+	it('exits 5 with --from or --read-only', async () => {
 		const folder = await cli(['rollback', ...shop, '--from', 'somewhere']);
 		expect(folder.code).toBe(5);
 		const reading = await cli(['rollback', ...shop, '--read-only']);
@@ -142,7 +142,7 @@ describe('--dry-run', () => {
 });
 
 describe('on a terminal', () => {
-	it('asks for how many there are and where, runs one after the other, and says what became of each', async () => {
+	it('asks for confirmation, rolls back in order and reports each result', async () => {
 		const world = shopWorld();
 		const {code, stdout, stderr} = await cli(['rollback', ...shop], {
 			backend: world,
@@ -152,20 +152,23 @@ describe('on a terminal', () => {
 		expect(code).toBe(0);
 		expect(stderr).toContain(`kind › ${five}: type ${five} to roll them back: `);
 		expect(stdout).toContain(
-			'\n-- 3 of 5: shop/jobs --\nhelm | Rollback was a success! Happy Helming!\nshop/jobs was rolled back, as revision 4\n',
+			'\n-- 3 of 5: shop/jobs --\nhelm | Rollback was a success! Happy Helming!\nshop/jobs was rolled back, creating revision 4\n',
 		);
 		expect(newest(world)).toEqual(rolledBack);
 	});
 
-	it.each([['web'], ['4 releases in shop'], ['5'], ['']])('declines when %j is typed', async typed => {
-		const world = shopWorld();
-		const {code, stderr} = await cli(['rollback', ...shop], {backend: world, terminal: true, typed: [typed]});
-		expect(code).toBe(130);
-		expect(stderr).toContain('Nothing was run.');
-		expect(newest(world)).toEqual(untouched);
-	});
+	it.each([['web'], ['4 releases in shop'], ['5'], ['']])(
+		'cancels when %j is typed as the confirmation',
+		async typed => {
+			const world = shopWorld();
+			const {code, stderr} = await cli(['rollback', ...shop], {backend: world, terminal: true, typed: [typed]});
+			expect(code).toBe(130);
+			expect(stderr).toContain('Nothing was run.');
+			expect(newest(world)).toEqual(untouched);
+		},
+	);
 
-	it('asks for the context first where one of them looks like production', async () => {
+	it('asks for the context name first in a production context', async () => {
 		const world = shopWorld();
 		const {cluster, location: place} = world.session;
 		const session = {
@@ -182,24 +185,26 @@ describe('on a terminal', () => {
 		expect(newest(world)).toEqual(untouched);
 	});
 
-	it('asks at Ctrl-C, stops after the release that is being done, and goes on with the rest when run again', async () => {
+	it('stops after the current release on Ctrl-C and resumes on the next run', async () => {
 		const {backend: world, key} = pressedAt('db');
 		const stopped = await cli(['rollback', ...shop], {backend: world, key, terminal: true, typed: [five, 'stop']});
 		expect(stopped.code).toBe(130);
 		expect(stopped.stderr).toContain(
-			'shop/db is being done. Once its records are saved it comes to its end, whatever you answer.',
+			'shop/db is in progress. Once its records are backed up, it will finish regardless of your answer.',
 		);
 		expect(stopped.stderr).toContain('2 of 5 releases are rolled back; 3 were not run.');
-		expect(stopped.stderr).toContain('Running the same group again goes on with what is left.');
+		expect(stopped.stderr).toContain('Run the same group again to resume with the remaining releases.');
 		expect(newest(world)).toEqual(['3 failed', '3 failed', '3 failed', '4 deployed', '4 deployed']);
 		const again = await cli(['rollback', ...shop], {backend: world, terminal: true, typed: ['3 releases in shop']});
 		expect(again.code).toBe(0);
-		expect(again.stdout).toContain('Skipped\n  shop/cache: revision 4 is a rollback to 2 already, and deployed\n');
-		expect(again.stdout).toContain('This goes on with the run that began at ');
+		expect(again.stdout).toContain(
+			'Skipped\n  shop/cache: revision 4 is already a deployed rollback to revision 2\n',
+		);
+		expect(again.stdout).toContain('Resuming the run started at ');
 		expect(newest(world)).toEqual(rolledBack);
 	});
 
-	it('goes on at Ctrl-C where that is wanted', async () => {
+	it('continues after Ctrl-C if the user presses Enter', async () => {
 		const {backend: world, key} = pressedAt('db');
 		const {code, stderr} = await cli(['rollback', ...shop], {
 			backend: world,
@@ -208,20 +213,20 @@ describe('on a terminal', () => {
 			typed: [five, ''],
 		});
 		expect(code).toBe(0);
-		expect(stderr).toContain('Going on.');
+		expect(stderr).toContain('Continuing.');
 		expect(newest(world)).toEqual(rolledBack);
 	});
 });
 
 describe('in a script', () => {
-	it('needs a confirmation, and asks nothing of a cluster without one', async () => {
+	it('requires --confirm and --digest', async () => {
 		const {code, stdout, stderr} = await cli(['rollback', ...shop]);
 		expect(code).toBe(2);
 		expect(stdout).toBe('');
-		expect(stderr).toContain('--confirm WORDS --digest DIGEST');
+		expect(stderr).toContain('--confirm PHRASE --digest DIGEST');
 	});
 
-	it('runs the group that was looked at, and gives what became of each', async () => {
+	it("runs a confirmed plan and prints each release's outcome", async () => {
 		const world = shopWorld();
 		const {digest, confirm} = await planOf(['rollback', ...shop], {backend: world});
 		const {code, stdout} = await cli(
@@ -245,7 +250,7 @@ describe('in a script', () => {
 		expect(newest(world)).toEqual(rolledBack);
 	});
 
-	it('exits 9 where one failed, with what it blocked, and 0 when it is run again', async () => {
+	it('exits 9 and skips dependents when a release fails, then succeeds on retry', async () => {
 		const broken = new Set(['api']);
 		const world = shopWorld({broken});
 		const {digest} = await planOf(['rollback', ...shop], {backend: world});
@@ -254,7 +259,7 @@ describe('in a script', () => {
 		});
 		expect(failed.code).toBe(9);
 		expect(failed.stderr).toContain(
-			'shop/api failed: The rollback of api to 2 failed: Helm ended with code 1: timed out waiting for the condition',
+			'shop/api failed: The rollback of api to revision 2 failed: Helm exited with code 1: timed out waiting for the condition',
 		);
 		expect(JSON.parse(failed.stdout)).toMatchObject({
 			outcome: {
@@ -263,7 +268,7 @@ describe('in a script', () => {
 					{state: 'done'},
 					{state: 'done'},
 					{state: 'failed', problem: {code: 'action-failed'}},
-					{state: 'blocked', why: 'it comes after shop/api, which failed', outcome: null},
+					{state: 'blocked', why: 'it must run after shop/api, which failed', outcome: null},
 				],
 			},
 		});
@@ -283,10 +288,10 @@ describe('in a script', () => {
 			['rollback', ...shop.map(name => `${name}@2`), '--confirm', five, '--digest', digest],
 			{backend: world},
 		);
-		expect(nothing).toMatchObject({code: 0, stdout: expect.stringContaining('Nothing is left to do') as string});
+		expect(nothing).toMatchObject({code: 0, stdout: expect.stringContaining('Nothing left to do') as string});
 	});
 
-	it('exits 7 for the digest of another state, and 2 for other words', async () => {
+	it('exits 7 for a stale digest and 2 for a wrong confirmation', async () => {
 		const world = shopWorld();
 		const {digest} = await planOf(['rollback', ...shop], {backend: world});
 		expect(
@@ -301,7 +306,7 @@ describe('in a script', () => {
 		expect(newest(world)).toEqual(untouched);
 	});
 
-	it('wants the context confirmed too where one of them looks like production', async () => {
+	it('requires --confirm-context in a production context', async () => {
 		const world = shopWorld();
 		const session = {
 			cluster: {
@@ -325,22 +330,22 @@ describe('in a script', () => {
 		expect(right.stderr).not.toContain('looks like production');
 	});
 
-	it('rehearses an uninstall with the history kept, where that is asked for', async () => {
+	it('passes --keep-history to every uninstall', async () => {
 		const {releases} = await planOf(['uninstall', 'web', 'jobs', '--keep-history']);
 		const commands = releases.map(({plan}) => JSON.stringify((plan as {steps: unknown}).steps));
 		expect(commands.every(text => text.includes('--keep-history'))).toBe(true);
 	});
 
-	it('does not run while a reason stands', async () => {
+	it('refuses to run a blocked plan', async () => {
 		const line = ['rollback', 'web', 'api@3', 'db'];
 		const {digest, confirm} = await planOf(line);
 		const {code, stderr} = await cli([...line, '--confirm', confirm, '--digest', digest]);
 		expect(code).toBe(3);
-		expect(stderr).toContain('The plan says stop: shop/api:target-not-completed. Nothing was run.');
+		expect(stderr).toContain('The plan is blocked: shop/api:target-not-completed. Nothing was run.');
 		expect(stderr).toContain('--acknowledge shop/api:target-not-completed');
 	});
 
-	it('stops after the release that is being done when it is interrupted', async () => {
+	it('stops after the current release when interrupted', async () => {
 		const {backend: world, key} = pressedAt('db');
 		const {digest} = await planOf(['rollback', ...shop], {backend: world});
 		const {code, stderr} = await cli(['rollback', ...shop, '--confirm', five, '--digest', digest], {
@@ -348,43 +353,40 @@ describe('in a script', () => {
 			key,
 		});
 		expect(code).toBe(130);
-		expect(stderr).toContain('Nothing further is begun.');
+		expect(stderr).toContain('No further releases will be started.');
 		expect(newestOf(world, 'db')).toBe('4 deployed');
 		expect(newestOf(world, 'jobs')).toBe('3 failed');
 	});
 
 	it.each([
-		[[], 'What is to be done to which releases?'],
-		[['upgrade', 'web'], '"upgrade" is nothing that is done to a group.'],
-		[['rollback'], 'Which releases are to be rolled back?'],
-		[['uninstall'], 'Which releases are to be uninstalled?'],
-		[['rollback', 'web@0'], '"0" is no revision.'],
-		[['rollback', 'a/b/c'], '"a/b/c" names no release.'],
-		[['rollback', 'web', '-n', 'shop', 'pay/web'], 'names namespace pay, but --namespace says shop'],
+		[[], 'group requires an action and at least one release.'],
+		[['upgrade', 'web'], 'Unknown group action "upgrade".'],
+		[['rollback'], 'Specify the releases to be rolled back.'],
+		[['uninstall'], 'Specify the releases to be uninstalled.'],
+		[['rollback', 'web@0'], '"0" is not a valid revision.'],
+		[['rollback', 'a/b/c'], 'Invalid release name "a/b/c".'],
+		[['rollback', 'web', '-n', 'shop', 'pay/web'], 'Namespace pay in "pay/web" conflicts with --namespace shop'],
 		[['uninstall', 'web@2'], 'uninstall applies to the whole release'],
 		[['uninstall', 'web', '--history-max=3'], '--history-max applies to rollback, not to uninstall'],
 		[['rollback', 'web', '--keep-history'], '--keep-history applies to uninstall, not to rollback'],
-		[['rollback', 'web', '--acknowledge', 'conflict'], '"conflict" does not say which release it is about.'],
-		[
-			['rollback', 'web', '--acknowledge', 'web:conflict'],
-			'"conflict" is no reason against a plan that may be acknowledged.',
-		],
-		[['rollback', 'web', 'shop/web', '--dry-run'], 'shop/web is named twice.'],
+		[['rollback', 'web', '--acknowledge', 'conflict'], '"conflict" does not name a release.'],
+		[['rollback', 'web', '--acknowledge', 'web:conflict'], '"conflict" is not a blocker that can be acknowledged.'],
+		[['rollback', 'web', 'shop/web', '--dry-run'], 'shop/web is specified more than once.'],
 		[
 			['rollback', 'web', '--dry-run', '--acknowledge', 'db:same-manifest'],
-			'--acknowledge names shop/db, which is not in this group.',
+			'--acknowledge refers to shop/db, which is not in this group.',
 		],
-	])('refuses %j as usage', async (line, words) => {
+	])('rejects %j with a usage error', async (line, words) => {
 		const {code, stdout, stderr} = await cli(line);
 		expect(stderr).toContain(words);
 		expect(code).toBe(2);
 		expect(stdout).toBe('');
 	});
 
-	it('exits 4 for one that is not there', async () => {
+	it('exits 4 for an unknown release', async () => {
 		expect(await cli(['rollback', 'web', 'wep', '--dry-run'])).toMatchObject({
 			code: 4,
-			stderr: expect.stringContaining('There is no release wep') as string,
+			stderr: expect.stringContaining('Release wep not found') as string,
 		});
 	});
 });

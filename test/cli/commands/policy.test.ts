@@ -1,4 +1,3 @@
-/** The config file's policy in plans and verdicts: what is shown, where it is from, and what Helm is run with. */
 import {describe, expect, it} from 'vitest';
 import type {Config} from '../../../source/config/types.ts';
 import {parseConfigBytes} from '../../../source/startup/parse-config.ts';
@@ -17,7 +16,7 @@ const failed: readonly Told[] = [
 	},
 ];
 
-/** Of Flux, by the label that it puts on records. */
+/** The same history with the label that Flux puts on release records. */
 const ofFlux: readonly Told[] = failed.map(told => ({...told, labels: {'helm.toolkit.fluxcd.io/name': 'web'}}));
 
 const configFrom = (text: string): Config => {
@@ -29,10 +28,10 @@ const configFrom = (text: string): Config => {
 	return read.value;
 };
 
-type Call = {readonly config: string; readonly formatted?: readonly Told[]};
+type Call = {readonly config: string; readonly revisions?: readonly Told[]};
 
-const cli = async (line: readonly string[], {config, formatted: told = failed}: Call) =>
-	cliOn(line, {session: {...worldOf(told).session, config: configFrom(config)}});
+const cli = async (line: readonly string[], {config, revisions = failed}: Call) =>
+	cliOn(line, {session: {...worldOf(revisions).session, config: configFrom(config)}});
 
 type Plan = {
 	readonly reasons: ReadonlyArray<{readonly code: string; readonly message: string}>;
@@ -66,8 +65,8 @@ releases:
     rollback: {cleanup_on_failure: true}
 `;
 
-describe('a plan', () => {
-	it('has each setting with its source, and runs Helm with it', async () => {
+describe('release policy in a plan', () => {
+	it('lists each setting with its source and adds it to the Helm command', async () => {
 		const {policy, steps} = await planOf([], {config: team});
 		expect(policy).toEqual({
 			timeout: {value: 1800, source: 'policy', from: 'policy slow, config.yaml:6'},
@@ -83,14 +82,14 @@ describe('a plan', () => {
 		);
 	});
 
-	it('says so in text', async () => {
+	it('prints the settings and their sources as text', async () => {
 		const {stdout} = await cli(['rollback', 'web', '--dry-run'], {config: team});
 		expect(stdout.replaceAll(/\s+/gv, ' ')).toContain(
-			'How Helm runs timeout 30m 0s (policy slow, config.yaml:6), wait legacy (config.yaml:4 release.wait.strategy), 2 records kept (entry 1, config.yaml:10), waits for Jobs (config.yaml:4 release.wait.jobs), no hooks (config.yaml:3 release.chart_hooks), what it created is deleted should an object be refused (entry 1, config.yaml:11), client-side apply',
+			'Helm settings timeout 30m 0s (policy slow, config.yaml:6), wait legacy (config.yaml:4 release.wait.strategy), 2 revisions kept (entry 1, config.yaml:10), waits for Jobs (config.yaml:4 release.wait.jobs), no hooks (config.yaml:3 release.chart_hooks), new resources deleted if applying fails (entry 1, config.yaml:11), client-side apply',
 		);
 	});
 
-	it('takes flags before the file, only where they are given', async () => {
+	it('lets flags override the config file', async () => {
 		const {policy, steps} = await planOf(
 			[
 				'--wait',
@@ -116,34 +115,34 @@ describe('a plan', () => {
 		);
 	});
 
-	it('has another digest with another policy', async () => {
+	it('changes the digest when the policy changes', async () => {
 		const digests = await Promise.all([team, team.replace('30m', '31m'), ''].map(async config => digestOf(config)));
 		expect(new Set(digests).size).toBe(3);
 	});
 
-	it('is held to the digest although a line of the file moved', async () => {
+	it('keeps the digest when only line numbers change', async () => {
 		const digests = await Promise.all([team, `# A line more\n${team}`].map(async config => digestOf(config)));
 		expect(new Set(digests).size).toBe(1);
 	});
 
-	it('stops where a flag asks for Jobs and the file for no wait', async () => {
+	it('blocks --wait-for-jobs when the wait strategy is hookOnly', async () => {
 		const {reasons} = await planOf(['--wait-for-jobs'], {config: 'release:\n  wait: {strategy: hookOnly}\n'});
 		expect(reasons).toMatchObject([
 			{
 				code: 'jobs-without-wait',
 				message:
-					'--wait-for-jobs goes with --wait=watcher or --wait=legacy, and the strategy is hookOnly (config.yaml:2 release.wait.strategy): Helm would wait for no Job, and not say so.',
+					'--wait-for-jobs requires --wait=watcher or --wait=legacy, but the strategy is hookOnly (config.yaml:2 release.wait.strategy). Helm would silently skip waiting for Jobs.',
 			},
 		]);
 		const wrong = await cli(['rollback', 'web', '--dry-run', '--wait=hookOnly', '--wait-for-jobs'], {config: ''});
 		expect(wrong).toMatchObject({
 			code: 2,
-			stderr: expect.stringContaining('--wait-for-jobs goes with --wait=watcher or --wait=legacy') as string,
+			stderr: expect.stringContaining('--wait-for-jobs requires --wait=watcher or --wait=legacy') as string,
 		});
 	});
 
-	it('does not apply the file to what Flux manages, and says who does', async () => {
-		const {policy, notes, reasons} = await planOf([], {config: team, formatted: ofFlux});
+	it('ignores the config file for a Flux-managed release and explains why', async () => {
+		const {policy, notes, reasons} = await planOf([], {config: team, revisions: ofFlux});
 		expect(reasons.map(({code}) => code)).toContain('owned-elsewhere');
 		expect(Object.values(policy).every(({source}) => source === 'built-in')).toBe(true);
 		expect(notes.find(note => note.includes('does not apply'))).toMatch(
@@ -151,13 +150,13 @@ describe('a plan', () => {
 		);
 		const other = await planOf(['--timeout=5s'], {
 			config: 'releases: [{match: {name: other}, timeout: 1m}]',
-			formatted: ofFlux,
+			revisions: ofFlux,
 		});
 		expect(other.policy['timeout']).toEqual({value: 5, source: 'flag', from: 'flag --timeout'});
 		expect(other.notes.filter(note => note.includes('does not apply'))).toEqual([]);
 	});
 
-	it('warns of a timeout of zero, and not of one that is left out', async () => {
+	it('warns only about an explicit zero timeout', async () => {
 		const warnings = async (config: string, ...flags: string[]): Promise<readonly string[]> => {
 			const {notes} = await planOf(flags, {config});
 			return notes.filter(note => note.startsWith('The timeout is zero'));
@@ -171,21 +170,21 @@ describe('a plan', () => {
 	});
 });
 
-describe('a verdict', () => {
+describe('release policy in triage', () => {
 	const stuck: readonly Told[] = [
 		failed[0]!,
 		failed[1]!,
 		{...failed[2]!, status: 'pending-upgrade', description: 'Preparing upgrade'},
 	];
 
-	it('calls no lock stale before three timeouts of the policy have passed', async () => {
+	it('treats a lock as stale only after three times the policy timeout', async () => {
 		const verdictIn = async (config: string, told = stuck): Promise<string> => {
-			const {stdout} = await cli(['triage', 'web', '-o', 'json'], {config, formatted: told});
+			const {stdout} = await cli(['triage', 'web', '-o', 'json'], {config, revisions: told});
 			return (JSON.parse(stdout) as {verdict: string}).verdict;
 		};
 
 		const lockIn = async (config: string): Promise<unknown> => {
-			const {stdout} = await cli(['history', 'web', '-o', 'json'], {config, formatted: stuck});
+			const {stdout} = await cli(['history', 'web', '-o', 'json'], {config, revisions: stuck});
 			return (JSON.parse(stdout) as {lock: unknown}).lock;
 		};
 
@@ -200,18 +199,18 @@ describe('a verdict', () => {
 				{...failed[2]!, status: 'pending-rollback', description: 'Rollback to 1'},
 			]),
 		).toBe('held');
-		const {reasons} = await planOf([], {config: 'release: {timeout: 30m}', formatted: stuck});
+		const {reasons} = await planOf([], {config: 'release: {timeout: 30m}', revisions: stuck});
 		expect(reasons).toMatchObject([
 			{
 				code: 'lock-not-stale',
 				message: expect.stringContaining(
-					'(three times the timeout of 30 min that the policy sets: config.yaml:1 release.timeout)',
+					'(three times the policy timeout of 30 min: config.yaml:1 release.timeout)',
 				) as string,
 			},
 		]);
 	});
 
-	it("offers commands with the policy's flags", async () => {
+	it("adds the policy's flags to suggested commands", async () => {
 		const {stdout} = await cli(['triage', 'web'], {config: `${team}    upgrade: {on_failure: rollback}\n`});
 		expect(stdout).toContain(
 			'--history-max=2 --wait=legacy --wait-for-jobs --timeout=30m0s --no-hooks --cleanup-on-fail',

@@ -1,4 +1,3 @@
-/** What the config file says of protection, as a rollback's plan tells it. */
 import {afterAll, describe, expect, it} from 'vitest';
 import {createFolder} from '../folder.ts';
 import {runCli} from '../host.ts';
@@ -19,8 +18,8 @@ const isProtected = async (config: string | null): Promise<boolean> => {
 	return (JSON.parse(stdout) as {readonly plan: {readonly protectedContext: boolean}}).plan.protectedContext;
 };
 
-describe('a rollback', () => {
-	it("asks for the context's name where the config protects its context or namespace", async () => {
+describe('protected contexts', () => {
+	it('marks a plan as protected when the config matches its context or namespace', async () => {
 		expect(await isProtected(null)).toBe(false);
 		expect(await isProtected('protected: {contexts: [dem?]}')).toBe(true);
 		expect(await isProtected('protected: {namespaces: [pay*]}')).toBe(true);

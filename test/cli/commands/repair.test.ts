@@ -1,4 +1,3 @@
-/** `repair` from the command line, on a cluster in memory: what it lists, what each repair writes, and how it exits. */
 import {describe, expect, it} from 'vitest';
 import {decodeRecord} from '../../../source/release/record/decode-record.ts';
 import {configMaps, hookOf, marks, objectOf, type Told} from '../../actions/plan/release.ts';
@@ -23,7 +22,7 @@ const codeOf = async (...line: Parameters<typeof cli>): Promise<number> => {
 	return code;
 };
 
-/** Name, status by body and by label of every record. */
+/** Formats each record as "name body-status/label-status". */
 const recordsOf = ({memory}: RollbackWorld): readonly string[] =>
 	memory.records
 		.all()
@@ -48,25 +47,25 @@ const two: readonly Told[] = [
 ];
 
 describe('repair without --fix', () => {
-	it('says so where nothing can be repaired', async () => {
+	it('reports that a healthy release has no repairs', async () => {
 		const {code, stdout} = await cli(['repair', 'web'], worldOf(two, {live: live('web')}));
 		expect({code, stdout}).toEqual({
 			code: 0,
-			stdout: 'shop/web: nothing in its records can be repaired here. helm-triage triage says how the release stands.\n',
+			stdout: 'shop/web: no repairs are available for its release records. Run `helm-triage triage` to diagnose the release.\n',
 		});
 	});
 
-	it('lists what was seen, the effect and the command', async () => {
+	it('lists each repair with its evidence and command', async () => {
 		const world = worldOf([two[0]!, {revision: 2, status: 'deployed', labels: {status: 'failed'}}], {
 			live: live('web'),
 		});
 		const {code, stdout} = await cli(['repair', 'web'], world);
 		expect(code).toBe(3);
 		expect(stdout).toContain(
-			'Bring label and body together in record 2 (labels, risk medium)\n    helm-triage repair web --fix=labels --context=kind --namespace=shop\n',
+			'Sync the labels and payload of revision 2 (labels, risk medium)\n    helm-triage repair web --fix=labels --context=kind --namespace=shop\n',
 		);
 		expect(stdout).toContain(
-			'seen: record 2: status deployed in the body, failed in the label; everything of 2 is live and',
+			'evidence: revision 2: status is deployed in the payload but failed in the label; all resources\n    of revision 2 are live and',
 		);
 		const {stdout: json} = await cli(['repair', 'web', '-o', 'json'], world);
 		expect(JSON.parse(json)).toMatchObject({
@@ -89,21 +88,21 @@ describe('repair --fix labels', () => {
 		{revision: 2, status, labels: {status: label}},
 	];
 
-	it('brings the label to the body where live is what the body says', async () => {
+	it('updates the status label when live resources confirm the record body', async () => {
 		const world = worldOf(odd('failed'), {live: live('web')});
 		const {code, stderr} = await repaired(['--fix', 'labels'], world);
 		expect({code, stderr: code === 0 ? '' : stderr}).toEqual({code: 0, stderr: ''});
 		expect(recordsOf(world)).toEqual(['v1 superseded/superseded', 'v2 deployed/deployed']);
 	});
 
-	it('stops where nothing tells which is right, until somebody says', async () => {
+	it('requires --believe when the correct status is unknown', async () => {
 		const world = worldOf(odd('failed'));
 		expect(codesOf(await planOf(['--fix', 'labels'], world))).toEqual(['truth-unknown']);
 		expect(await exitOf(['--fix', 'labels', '--believe', 'label'], world)).toBe(0);
 		expect(recordsOf(world)).toEqual(['v1 superseded/superseded', 'v2 failed/failed']);
 	});
 
-	it('puts labels back that are missing', async () => {
+	it('restores missing labels', async () => {
 		const world = worldOf(two, {live: live('web')});
 		const {object, payload} = world.memory.records.all().find(({object: {name}}) => name.endsWith('v2'))!;
 		world.memory.records.replace({
@@ -118,7 +117,7 @@ describe('repair --fix labels', () => {
 		expect(releaseIn(world, 2).labels).toEqual({name: 'web', owner: 'helm', status: 'deployed', version: '2'});
 	});
 
-	it('takes a status that Helm does not know for the wrong one', async () => {
+	it('replaces a status that Helm does not recognize', async () => {
 		const world = worldOf(odd('deployed', 'done'));
 		expect(await exitOf(['--fix', 'labels'], world)).toBe(0);
 		expect(recordsOf(world)).toEqual(['v1 superseded/superseded', 'v2 deployed/deployed']);
@@ -132,20 +131,20 @@ describe('repair --fix deployed', () => {
 		{revision: 3, status: 'failed', manifest: configMaps('new')},
 	];
 
-	it('leaves the newest that completed', async () => {
+	it('keeps the latest successful revision deployed', async () => {
 		const world = worldOf(several, {live: live('web')});
 		expect(await exitOf(['--fix', 'deployed'], world)).toBe(0);
 		expect(recordsOf(world)).toEqual(['v1 superseded/superseded', 'v2 deployed/deployed', 'v3 failed/failed']);
 	});
 
-	it('leaves the one that is named', async () => {
+	it('keeps the revision given with --record deployed', async () => {
 		const world = worldOf(several);
 		expect(await exitOf(['--fix', 'deployed', '--record', '1'], world)).toBe(0);
 		expect(recordsOf(world)).toEqual(['v1 deployed/deployed', 'v2 superseded/superseded', 'v3 failed/failed']);
 		expect(codesOf(await planOf(['--fix', 'deployed'], world))).toEqual(['nothing-to-repair']);
 	});
 
-	it('stops where another one is not among them', async () => {
+	it('blocks a --record that is not marked deployed', async () => {
 		expect(codesOf(await planOf(['--fix', 'deployed', '--record', '3'], worldOf(several)))).toEqual(['name-one']);
 	});
 });
@@ -153,7 +152,7 @@ describe('repair --fix deployed', () => {
 describe('repair --fix aside', () => {
 	const broken: Told = {revision: 1, status: 'superseded', broken: 'AAAA'};
 
-	it('takes an old record away that cannot be read, and puts it back by undo', async () => {
+	it('deletes an old corrupt record, which undo restores', async () => {
 		const world = worldOf([broken, {revision: 2, status: 'superseded'}, {revision: 3, status: 'deployed'}], {
 			live: live('web'),
 		});
@@ -167,7 +166,7 @@ describe('repair --fix aside', () => {
 		expect(recordsOf(world)[0]).toBe('v1 unread/superseded');
 	});
 
-	it('names live objects that no readable revision lists', async () => {
+	it('lists live resources that no readable revision contains', async () => {
 		const world = worldOf(
 			[
 				{revision: 1, status: 'deployed'},
@@ -179,7 +178,7 @@ describe('repair --fix aside', () => {
 		expect(notes.join(' ')).toContain('ConfigMap/shop/extra');
 	});
 
-	it('takes a copy under another name away, and no record that is whole', async () => {
+	it('deletes a duplicate record but never a valid one', async () => {
 		const world = worldOf([...two, {revision: 2, status: 'deployed', name: 'sh.helm.release.v1.web.copy'}], {
 			live: live('web'),
 		});
@@ -190,7 +189,7 @@ describe('repair --fix aside', () => {
 		expect(codesOf(await planOf(['--fix', 'aside'], world))).toEqual(['nothing-to-repair']);
 	});
 
-	it('takes a record away that belongs elsewhere, once the loss of an only copy is acknowledged', async () => {
+	it('deletes a record from another namespace only after only-copy is acknowledged', async () => {
 		const world = worldOf([{revision: 1, status: 'deployed', body: {namespace: 'other'}}]);
 		expect(codesOf(await planOf(['--fix', 'aside'], world))).toEqual(['only-copy']);
 		expect(await exitOf(['--fix', 'aside', '--acknowledge', 'only-copy'], world)).toBe(0);
@@ -206,13 +205,13 @@ describe('repair --fix prune', () => {
 			manifest: configMaps(`m${index}`),
 		}));
 
-	it('takes the oldest away, down to the limit', async () => {
+	it('deletes the oldest records down to --keep', async () => {
 		const world = worldOf(many(8));
 		expect(await exitOf(['--fix', 'prune', '--keep', '4'], world)).toBe(0);
 		expect(recordsOf(world).map(text => text.split(' ')[0])).toEqual(['v5', 'v6', 'v7', 'v8']);
 	});
 
-	it('never takes the newest, the deployed one, a target, or the three newest that completed', async () => {
+	it('keeps the latest, the deployed and the last three successful revisions', async () => {
 		const world = worldOf([
 			{revision: 1, status: 'superseded', manifest: configMaps('one')},
 			{revision: 2, status: 'superseded', manifest: configMaps('two')},
@@ -221,7 +220,7 @@ describe('repair --fix prune', () => {
 			...[5, 6, 7, 8].map(revision => ({revision, status: 'failed', manifest: configMaps('bad')})),
 		]);
 		const plan = await planOf(['--fix', 'prune', '--keep', '1'], world);
-		expect(plan.notes.join(' ')).toContain('Revision 4 stays: it is deployed.');
+		expect(plan.notes.join(' ')).toContain('Revision 4 is kept: it is deployed.');
 		expect(await exitOf(['--fix', 'prune', '--keep', '1'], world)).toBe(0);
 		expect(recordsOf(world).map(text => text.split(' ')[0])).toEqual(['v2', 'v3', 'v4', 'v8']);
 		expect(codesOf(await planOf(['--fix', 'prune', '--keep', '1'], world))).toEqual(['nothing-to-repair']);
@@ -284,7 +283,7 @@ describe('repair --fix apis', () => {
 		};
 	};
 
-	it('writes a new revision and calls the old one superseded', async () => {
+	it('writes a new revision and marks the old one superseded', async () => {
 		const world = worldWithKinds();
 		const {code, stdout, stderr} = await repaired(['--fix', 'apis'], world);
 		expect({code, stderr: code === 0 ? '' : stderr}).toEqual({code: 0, stderr: ''});
@@ -312,7 +311,7 @@ describe('repair --fix apis', () => {
 		expect(stdout).toContain('revision 3');
 	});
 
-	it('rewrites the record where it is', async () => {
+	it('rewrites the existing record with --in-place', async () => {
 		const world = worldWithKinds();
 		const before = releaseIn(world, 2).release;
 		expect(await exitOf(['--fix', 'apis', '--in-place'], world)).toBe(0);
@@ -322,7 +321,7 @@ describe('repair --fix apis', () => {
 		);
 	});
 
-	it('is taken back by undo: the new revision goes, and the old one is deployed again', async () => {
+	it('restores the original history on undo', async () => {
 		const world = worldWithKinds();
 		const before = world.memory.records.all().map(({payload, object: {name, labels}}) => ({name, labels, payload}));
 		const {stdout} = await repaired(['--fix', 'apis'], world);
@@ -336,7 +335,7 @@ describe('repair --fix apis', () => {
 		).toEqual(before);
 	});
 
-	it('shows the change of a manifest as lines', async () => {
+	it('previews the manifest change as a line diff', async () => {
 		const {stdout} = await cli(['repair', 'web', '--fix', 'apis', '--dry-run'], worldWithKinds());
 		expect(stdout).toContain('\n       - apiVersion: autoscaling/v2beta2\n       + apiVersion: autoscaling/v2\n');
 		expect(stdout).not.toContain(String.raw`\n`);
@@ -344,7 +343,7 @@ describe('repair --fix apis', () => {
 });
 
 describe('repair --fix keep', () => {
-	it('puts the policy into the newest stored manifest', async () => {
+	it('adds helm.sh/resource-policy: keep to the latest stored manifest', async () => {
 		const world = worldOf(two, {live: live('web')});
 		expect(await exitOf(['--fix', 'keep', '--object', 'ConfigMap/shop/web'], world)).toBe(0);
 		expect(releaseIn(world, 2).release.manifest).toBe(
@@ -355,7 +354,7 @@ describe('repair --fix keep', () => {
 		]);
 	});
 
-	it('stops for an object that is not stored', async () => {
+	it('blocks a resource that is not in the manifest', async () => {
 		expect(codesOf(await planOf(['--fix', 'keep', '--object', 'ConfigMap/other'], worldOf(two)))).toEqual([
 			'name-one',
 		]);
@@ -401,16 +400,16 @@ describe('repair --fix hook-jobs', () => {
 			)
 			.then(list => (list.ok ? list.value : []));
 
-	it('deletes the Job of a hook that has ended, and leaves the records', async () => {
+	it('deletes a finished hook Job without changing release records', async () => {
 		const world = worldOf(hooked, {live: [...live('web'), job('seed', complete)]});
 		const listed = await cli(['repair', 'web'], world);
-		expect(listed.stdout).toContain('Delete the Jobs that hooks left behind (hook-jobs, risk medium)');
+		expect(listed.stdout).toContain('Delete leftover hook Jobs (hook-jobs, risk medium)');
 		expect(await exitOf(['--fix', 'hook-jobs'], world)).toBe(0);
 		expect(await jobsIn(world)).toEqual([]);
 		expect(recordsOf(world)).toEqual(['v1 superseded/superseded', 'v2 deployed/deployed']);
 	});
 
-	it('stops at one that runs, and does not see what is no hook of the release', async () => {
+	it('does not delete running or unrelated Jobs', async () => {
 		const world = worldOf(hooked, {live: [...live('web'), job('seed', []), job('other', complete)]});
 		expect(codesOf(await planOf(['--fix', 'hook-jobs'], world))).toEqual(['nothing-to-repair']);
 		expect(codesOf(await planOf(['--fix', 'hook-jobs', '--object', 'Job/seed'], world))).toEqual(['job-running']);
@@ -420,7 +419,7 @@ describe('repair --fix hook-jobs', () => {
 		expect(await jobsIn(world)).toHaveLength(2);
 	});
 
-	it('leaves a Job that was made anew since the plan was shown, and runs', async () => {
+	it('exits 7 if the Job was recreated after planning', async () => {
 		const world = worldOf(hooked, {live: [...live('web'), job('seed', complete)]});
 		const {digest} = await planOf(['--fix', 'hook-jobs'], world);
 		const {name, metadata} = job('seed', complete);
@@ -439,7 +438,7 @@ describe('repair --fix hook-jobs', () => {
 		expect(await jobsIn(world)).toHaveLength(1);
 	});
 
-	it('stops at a Job of the same name that is no hook', async () => {
+	it("blocks deleting a Job that has the hook's name but no hook annotation", async () => {
 		const world = worldOf(hooked, {live: [job('seed', complete, null)]});
 		expect(codesOf(await planOf(['--fix', 'hook-jobs', '--object', 'Job.batch/seed'], world))).toEqual([
 			'not-repairable',
@@ -482,26 +481,24 @@ describe('repair --fix finalizer', () => {
 			: null;
 	};
 
-	it('takes it off where its controller has no ready pod, and says what it guards', async () => {
+	it('removes a finalizer whose controller is down and warns about skipped cleanup', async () => {
 		const world = worldOf(two, {live: [leaving(['guards.example.com/one', 'guards.example.com/two']), keeper(0)]});
 		const plan = await planOf(asked, world);
 		expect(codesOf(plan)).toEqual([]);
-		expect(plan.notes.join(' ')).toContain(
-			'Deployment/shop/keeper looks like its controller and has no ready pod of 1',
-		);
-		expect(plan.notes.join(' ')).toContain('guards something that only its controller (guards.example.com) knows');
+		expect(plan.notes.join(' ')).toContain('The likely controller, Deployment/shop/keeper, has 0 of 1 pods ready');
+		expect(plan.notes.join(' ')).toContain('unknown cleanup by its controller (guards.example.com)');
 		expect(await exitOf(asked, world)).toBe(0);
 		expect(await finalizersIn(world)).toEqual(['guards.example.com/two']);
 	});
 
-	it('never under a controller that runs', async () => {
+	it('blocks removal while the controller is running', async () => {
 		const world = worldOf(two, {live: [leaving(['guards.example.com/one']), keeper(1)]});
 		expect(codesOf(await planOf([...asked, '--acknowledge', 'controller-not-seen'], world))).toEqual([
 			'controller-alive',
 		]);
 	});
 
-	it('asks for a word where no controller was seen', async () => {
+	it('requires an acknowledgment when no controller is found', async () => {
 		const world = worldOf(two, {live: [leaving(['guards.example.com/one'])]});
 		expect(codesOf(await planOf(asked, world))).toEqual(['controller-not-seen']);
 		expect(await exitOf([...asked, '--acknowledge', 'controller-not-seen'], world)).toBe(0);
@@ -512,18 +509,18 @@ describe('repair --fix finalizer', () => {
 		[['--object', 'ConfigMap/web', '--finalizer', 'foregroundDeletion'], ['controller-alive']],
 		[['--object', 'ConfigMap/none', '--finalizer', 'guards.example.com/one'], ['nothing-to-repair']],
 		[['--object', 'ConfigMap/web'], ['name-one']],
-	])('%j stops with %j', async (line, codes) => {
+	])('blocks %j with %j', async (line, codes) => {
 		const world = worldOf(two, {live: [leaving(['guards.example.com/one', 'foregroundDeletion'])]});
 		expect(codesOf(await planOf(['--fix', 'finalizer', ...line], world))).toEqual(codes);
 	});
 
-	it('leaves an object alone that is not being deleted', async () => {
+	it('blocks removal from a resource that is not being deleted', async () => {
 		const world = worldOf(two, {live: live('web')});
 		expect(codesOf(await planOf(asked, world))).toEqual(['not-repairable']);
 	});
 });
 
-describe('how it exits', () => {
+describe('repair validation and confirmation', () => {
 	it.each([
 		[['repair'], 2],
 		[['repair', 'web', '--fix', 'all'], 2],
@@ -544,7 +541,7 @@ describe('how it exits', () => {
 		expect(recordsOf(world)).toEqual(['v1 superseded/superseded', 'v2 deployed/deployed']);
 	});
 
-	it('refuses a plan that moved with exit code 7', async () => {
+	it('exits 7 for a stale plan', async () => {
 		const world = worldOf([
 			{revision: 1, status: 'deployed'},
 			{revision: 2, status: 'deployed'},
@@ -556,7 +553,7 @@ describe('how it exits', () => {
 		).toBe(7);
 	});
 
-	it("asks for the release's name", async () => {
+	it('requires typing the release name', async () => {
 		const world = worldOf([
 			{revision: 1, status: 'deployed'},
 			{revision: 2, status: 'deployed'},
@@ -566,7 +563,7 @@ describe('how it exits', () => {
 		expect(recordsOf(world)).toEqual(['v1 superseded/superseded', 'v2 deployed/deployed']);
 	});
 
-	it('stops at a lock whose client may live', async () => {
+	it('blocks a repair while Helm may still be running', async () => {
 		const world = worldOf([
 			{revision: 1, status: 'deployed'},
 			{revision: 2, status: 'deployed'},

@@ -1,4 +1,3 @@
-/** `report`, and what `history` shows of our own acts, from the command line on a cluster in memory. */
 import {describe, expect, it} from 'vitest';
 import {ok} from '../../../source/shared/result.ts';
 import {configMaps} from '../../actions/plan/release.ts';
@@ -13,7 +12,7 @@ const json = async (line: readonly string[], world: RollbackWorld): Promise<Read
 	return JSON.parse(stdout) as Record<string, unknown>;
 };
 
-/** A lock that somebody whom the cluster knows has marked failed. */
+/** Creates a backend in which an authenticated user has marked a pending revision failed. */
 const unlocked = async (): Promise<RollbackWorld> => {
 	const world = worldFor('failed');
 	const session = {
@@ -27,7 +26,7 @@ const unlocked = async (): Promise<RollbackWorld> => {
 };
 
 describe('report', () => {
-	it('is Markdown that tells what was seen, decided, run, before and after, and what is left', async () => {
+	it('prints findings, actions, history and remaining work as Markdown', async () => {
 		const {code, stdout, stderr} = await cli(['report', 'shop/web'], await unlocked());
 		expect({code, stderr}).toEqual({code: 0, stderr: ''});
 		const [head] = stdout.split('\n');
@@ -39,24 +38,26 @@ describe('report', () => {
 		expect(headings).toEqual([
 			'# shop/web',
 			'## TIME: unlock, succeeded',
-			'### What was seen before',
+			'### Findings before the action',
 			'### Decision',
-			'### What was run',
+			'### Steps taken',
 			'### Outcome',
-			'### Records before',
-			'## Now',
-			'### Records now',
-			'## Left to do',
+			'### History before the action',
+			'## Current state',
+			'### Current history',
+			'## Follow-up tasks',
 		]);
-		expect(stdout).toContain('person: oidc:jo@example.test');
-		expect(stdout).toContain(String.raw`Word that the client of the lock was dead: the runner was \| evicted.`);
+		expect(stdout).toContain('user: oidc:jo@example.test');
+		expect(stdout).toContain(
+			String.raw`Reason given that the Helm client holding the lock was dead: the runner was \| evicted.`,
+		);
 		expect(stdout).toContain('| 3 | pending-upgrade | Preparing upgrade |');
 		expect(stdout).toContain('| 3 | failed | Marked failed by helm-triage, was pending-upgrade |');
-		expect(stdout).toContain('A rollback goes to revision **2**: the newest that completed.');
+		expect(stdout).toContain('The rollback target is revision **2**: the last successful revision.');
 		expect(stdout).toMatch(/- \d{4}-\S+Z write Secret\/shop\/sh\.helm\.release\.v1\.web\.v3: done/v);
 	});
 
-	it('is JSON of a documented shape', async () => {
+	it('prints the documented JSON', async () => {
 		const report = await json(['report', 'shop/web'], await unlocked());
 		expect(Object.keys(report)).toEqual([
 			'format',
@@ -93,13 +94,13 @@ describe('report', () => {
 		});
 	});
 
-	it('says so where nothing was done', async () => {
+	it('reports that no actions were run', async () => {
 		const {stdout} = await cli(['report', 'shop/web'], worldFor('failed'));
-		expect(stdout).toContain('Nothing was done by helm-triage from this machine.');
-		expect(stdout).toContain('- [ ] Roll back to 2\n\n```sh\nhelm rollback web 2');
+		expect(stdout).toContain('No helm-triage actions were run from this machine.');
+		expect(stdout).toContain('- [ ] Roll back to revision 2\n\n```sh\nhelm rollback web 2');
 	});
 
-	it('takes nothing of a record for marks, and hides what a Secret holds', async () => {
+	it('escapes Markdown in descriptions and redacts Secret values', async () => {
 		const secret =
 			'apiVersion: v1\nkind: Secret\nmetadata:\n  name: web\nstringData:\n  password: hunter2-hunter2\n';
 		const world = worldOf([
@@ -116,24 +117,24 @@ describe('report', () => {
 		expect(stdout).toContain(String.raw`\<img src=x\> \| \#\# \*no\*`);
 	});
 
-	it('of no release is a usage error, of one that is not there a problem', async () => {
+	it('exits 2 without a release name and 4 for an unknown release', async () => {
 		expect(await cli(['report'], worldFor('failed'))).toMatchObject({code: 2});
 		expect(await cli(['report', 'shop/other'], worldFor('failed'))).toMatchObject({code: 4});
 	});
 });
 
 describe('history', () => {
-	it("shows our own acts below Helm's revisions, the newest first", async () => {
+	it('lists helm-triage actions below the revisions', async () => {
 		const world = await unlocked();
 		await world.session.clock.sleep(60_000, signal);
 		const {stdout} = await cli(['history', 'shop/web'], world);
 		const below = stdout.split('\n\n').at(-1)!;
 		expect(below).toMatch(
-			/^DONE BY HELM-TRIAGE +PERSON +ACTION +RESULT +BACKUP *\n2026-11-02T\S+Z +oidc:jo@example\.test +unlock +succeeded +20261102T\S+-shop-web *\n$/v,
+			/^RUN BY HELM-TRIAGE +USER +ACTION +RESULT +BACKUP *\n2026-11-02T\S+Z +oidc:jo@example\.test +unlock +succeeded +20261102T\S+-shop-web *\n$/v,
 		);
 	});
 
-	it('has them as data', async () => {
+	it('includes journal entries in JSON', async () => {
 		const {journal} = await json(['history', 'shop/web'], await unlocked());
 		expect(
 			(journal as ReadonlyArray<Readonly<Record<string, unknown>>>).map(({action, step, result}) => [
@@ -151,7 +152,7 @@ describe('history', () => {
 		]);
 	});
 
-	it('shows none where nothing was done, and says where the journal cannot be read', async () => {
+	it('omits an empty journal and warns about an unreadable one', async () => {
 		const world = worldFor('failed');
 		const plain = await cli(['history', 'shop/web'], world);
 		expect(plain.stdout).not.toContain('HELM-TRIAGE');

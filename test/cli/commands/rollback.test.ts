@@ -1,4 +1,3 @@
-/** `rollback` from the command line, on a cluster in memory: what is printed, what is asked, and how it exits. */
 import {describe, expect, it} from 'vitest';
 import {runWithAllCommands} from '../../../source/cli/registry.ts';
 import type {Session} from '../../../source/session/types.ts';
@@ -19,7 +18,6 @@ const failed: readonly Told[] = [stuck[0]!, stuck[1]!, {...stuck[2]!, status: 'f
 
 type Call = HostOptions & {readonly backend?: RollbackWorld; readonly session?: Partial<Session>};
 
-/** Runs the command line on a world. */
 const cli = async (line: readonly string[], {backend: world = worldOf(stuck), session = {}, ...options}: Call = {}) =>
 	cliOn(['rollback', ...line], {session: {...world.session, ...session}}, options);
 
@@ -38,39 +36,39 @@ const untouched = {fields: [], refusal: null, owner: null, uid: null};
 const done = ['1 superseded', '2 superseded', '3 pending-upgrade', '4 deployed'];
 
 describe('--dry-run', () => {
-	it('prints the plan and exits 0 for go', async () => {
+	it('prints the plan and exits 0 when nothing blocks it', async () => {
 		const world = worldOf(stuck);
 		const {code, stdout} = await cli(['web', '--dry-run'], {backend: world});
 		expect(code).toBe(0);
 		expect(stdout.split('\n').slice(0, 3)).toEqual([
 			'kind › shop › web',
-			'Roll back from 3 to 2: GO',
+			'Roll back from revision 3 to revision 2: GO',
 			expect.stringMatching(/^digest [0-9a-f]{16}$/v) as string,
 		]);
 		expect(stdout).toContain(
 			'     helm rollback web 2 --kube-context=kind --namespace=shop --history-max=0 --wait=watcher --timeout=5m0s\n',
 		);
 		expect(stdout).toContain(
-			'\nObjects: 0 deleted, 1 created, 0 changed, 1 the same\n  create ConfigMap/shop/web (it is not there)\n',
+			'\nResources: 0 deleted, 1 created, 0 changed, 1 unchanged\n  create ConfigMap/shop/web (missing from the cluster)\n',
 		);
 		expect(stdout).toContain(
-			'\nHow Helm runs\n  timeout 5m 0s, wait watcher, all records kept, client-side apply\n',
+			'\nHelm settings\n  timeout 5m 0s, wait watcher, all revisions kept, client-side apply\n',
 		);
 		expect(ledgerOf(world)).toHaveLength(3);
 		expect(world.memory.files.journalled).toEqual([]);
 	});
 
-	it('exits 3 for stop, with every reason and how to lift it', async () => {
+	it('exits 3 and lists each blocker with the flag to acknowledge it', async () => {
 		const {code, stdout} = await cli(['web', '3', '--dry-run']);
 		expect(code).toBe(3);
-		expect(stdout).toContain('Why it stops\n  target-not-completed\n');
-		expect(stdout).toContain('    --acknowledge target-not-completed accepts it.\n');
+		expect(stdout).toContain('Blockers\n  target-not-completed\n');
+		expect(stdout).toContain('    Override with --acknowledge target-not-completed\n');
 		const acknowledged = await cli(['web', '3', '--dry-run', '--acknowledge', 'target-not-completed']);
 		expect(acknowledged.code).toBe(0);
 		expect(acknowledged.stdout).toContain('Acknowledged\n  target-not-completed (acknowledged)\n');
 	});
 
-	it('gives the documented JSON', async () => {
+	it('prints the documented JSON', async () => {
 		const plan = await planOf(['shop/web']);
 		expect(plan).toEqual({
 			action: 'rollback',
@@ -84,12 +82,12 @@ describe('--dry-run', () => {
 			unavailable: null,
 			steps: expect.any(Array) as unknown[],
 			objects: [
-				{...untouched, address: 'ConfigMap/shop/web', change: 'create', why: 'it is not there'},
+				{...untouched, address: 'ConfigMap/shop/web', change: 'create', why: 'missing from the cluster'},
 				{
 					...untouched,
 					address: 'ConfigMap/shop/new',
 					change: 'same',
-					why: 'not in revision 2, and not there now: there is nothing to delete',
+					why: 'not in revision 2 and already absent: nothing to delete',
 				},
 			],
 			hooks: [],
@@ -120,7 +118,7 @@ describe('--dry-run', () => {
 		]);
 	});
 
-	it('lists every field with what stands there, what is wanted, and who holds it, secrets as fingerprints', async () => {
+	it('lists each changed field with its manager and redacts Secret values', async () => {
 		const secret = objectOf('v1', 'Secret', 'keys', 'data:\n  password: bmV3LXBhc3N3b3Jk\n');
 		const world = worldOf(
 			[
@@ -176,13 +174,13 @@ describe('--dry-run', () => {
 		expect(field!['live']).not.toBe(field!['wanted']);
 		const {stdout} = await cli(['web', '1', '--dry-run'], {backend: world});
 		expect(stdout).toContain('    - data.password: ');
-		expect(stdout).toContain('changed; held by kubectl edit, 2026-11-02T03:05:00Z');
+		expect(stdout).toContain('changed; owned by kubectl edit, 2026-11-02T03:05:00Z');
 		expect(JSON.stringify(plan) + stdout).not.toMatch(
 			/bmV3LXBhc3N3b3Jk|b2xkLXBhc3N3b3Jk|new-password|old-password/v,
 		);
 	});
 
-	it("takes Helm's flags, and shows where each setting is from", async () => {
+	it("accepts Helm's flags and shows the source of each setting", async () => {
 		const line = [
 			'web',
 			'--timeout=90s',
@@ -215,10 +213,13 @@ describe('--dry-run', () => {
 			{},
 		]);
 		const wrong = await cli(['web', '--dry-run', '--history-max=-1']);
-		expect(wrong).toMatchObject({code: 2, stderr: expect.stringContaining('no number of records') as string});
+		expect(wrong).toMatchObject({
+			code: 2,
+			stderr: expect.stringContaining('not a valid number of revisions') as string,
+		});
 	});
 
-	it('stops at a lock that may be held', async () => {
+	it('blocks on a recent pending revision unless --client-dead is given', async () => {
 		const {code, stdout} = await cli(['web', '--dry-run'], {backend: worldOf(young)});
 		expect(code).toBe(3);
 		expect(stdout).toContain('lock-not-stale');
@@ -232,15 +233,15 @@ describe('on a terminal', () => {
 		const world = worldOf(stuck);
 		const {code, stdout, stderr} = await cli(['web'], {backend: world, terminal: true, typed: ['web']});
 		expect(code).toBe(0);
-		expect(stderr).toContain('kind › shop › web: type the name of the release to roll back to 2: ');
+		expect(stderr).toContain('kind › shop › web: type the name of the release to roll back to revision 2: ');
 		expect(stdout).toMatch(
 			/helm \| Rollback was a success! Happy Helming!\n\nBefore\n[\s\S]*pending-upgrade[\s\S]*\nAfter\n[\s\S]*Rollback to 2/v,
 		);
-		expect(stdout).toContain('The newest record is revision 4, deployed.');
+		expect(stdout).toContain('Revision 4 (deployed) is now the latest.');
 		expect(ledgerOf(world)).toEqual(done);
 	});
 
-	it.each([[['wrong']], [['']], [[]]])('declines when %j is typed', async typed => {
+	it.each([[['wrong']], [['']], [[]]])('cancels when %j is typed as the confirmation', async typed => {
 		const world = worldOf(stuck);
 		const {code, stderr} = await cli(['web'], {backend: world, terminal: true, typed});
 		expect(code).toBe(130);
@@ -248,7 +249,7 @@ describe('on a terminal', () => {
 		expect(ledgerOf(world)).toHaveLength(3);
 	});
 
-	it('asks for the context first where it looks like production', async () => {
+	it('asks for the context name first in a production context', async () => {
 		const world = worldOf(stuck);
 		const {cluster, location: place} = world.session;
 		const production = {
@@ -265,7 +266,7 @@ describe('on a terminal', () => {
 		expect(declined.stderr).toContain('That is not the name of the context.');
 	});
 
-	it('tells Ctrl-C while Helm runs what it leaves, and interrupts Helm only when asked to', async () => {
+	it('warns on Ctrl-C and interrupts Helm only after confirmation', async () => {
 		const world = worldOf(stuck);
 		const seen: string[] = [];
 		const slow: Partial<Session> = {
@@ -308,14 +309,14 @@ describe('on a terminal', () => {
 });
 
 describe('in a script', () => {
-	it('needs a confirmation, and asks nothing of a cluster without one', async () => {
+	it('requires --confirm and --digest', async () => {
 		const {code, stdout, stderr} = await cli(['web']);
 		expect(code).toBe(2);
 		expect(stdout).toBe('');
 		expect(stderr).toContain('--confirm web --digest DIGEST');
 	});
 
-	it('runs a plan that was looked at, by the beginning of its digest', async () => {
+	it('runs a plan confirmed with a digest prefix', async () => {
 		const world = worldOf(stuck);
 		const digest = await digestOf(['web'], {backend: world});
 		const {code, stdout} = await cli(['web', '--confirm', 'web', '--digest', digest.slice(0, 16), '-o', 'json'], {
@@ -336,7 +337,7 @@ describe('in a script', () => {
 		expect(ledgerOf(world)).toEqual(done);
 	});
 
-	it('refuses a digest of another state', async () => {
+	it('rejects a stale digest', async () => {
 		const world = worldOf(stuck);
 		const {code, stderr} = await cli(['web', '--confirm', 'web', '--digest', '0123456789abcdef'], {backend: world});
 		expect(code).toBe(7);
@@ -344,7 +345,7 @@ describe('in a script', () => {
 		expect(ledgerOf(world)).toHaveLength(3);
 	});
 
-	it('says moved, not stop, where a confirmed plan ran already and nothing is left to roll back', async () => {
+	it('exits 7 when the same confirmed plan is run twice', async () => {
 		const world = worldOf(stuck);
 		const planned = await cli(['web', '2', '--dry-run', '-o', 'json'], {backend: world});
 		const {
@@ -362,13 +363,13 @@ describe('in a script', () => {
 		[['--confirm-context', 'kind']],
 		[['--confirm', 'web', '--digest', '0123456789abcde']],
 		[['--confirm', 'web', '--digest', 'not-hexadecimal-at-all']],
-	])('refuses %j as usage', async flags => {
+	])('rejects %j with a usage error', async flags => {
 		const {code, stdout} = await cli(['web', ...flags]);
 		expect(code).toBe(2);
 		expect(stdout).toBe('');
 	});
 
-	it('refuses the name of another release', async () => {
+	it('rejects --confirm with the wrong release name', async () => {
 		const world = worldOf(stuck);
 		const digest = await digestOf(['web'], {backend: world});
 		const {code} = await cli(['web', '--confirm', 'wep', '--digest', digest], {backend: world});
@@ -376,7 +377,7 @@ describe('in a script', () => {
 		expect(ledgerOf(world)).toHaveLength(3);
 	});
 
-	it('wants the context confirmed too where it looks like production', async () => {
+	it('requires --confirm-context in a production context', async () => {
 		const world = worldOf(stuck);
 		const session = {
 			cluster: {
@@ -396,7 +397,7 @@ describe('in a script', () => {
 		expect(right.stderr).not.toContain('looks like production');
 	});
 
-	it('exits 9 when Helm fails, with its error and history after', async () => {
+	it('exits 9 with a redacted error when Helm fails', async () => {
 		const world = worldOf(failed);
 		const session: Partial<Session> = {
 			helm: {
@@ -413,13 +414,13 @@ describe('in a script', () => {
 			session,
 		});
 		expect(code).toBe(9);
-		expect(stderr).toContain('The rollback of web to 2 failed: Helm ended with code 1:');
+		expect(stderr).toContain('The rollback of web to revision 2 failed: Helm exited with code 1:');
 		expect(stderr).toContain('helm-triage triage shop/web');
 		expect(stdout).toContain('helm | Error: cannot reach');
 		expect(stdout + stderr).not.toContain('hunter2secret');
 	});
 
-	it('does not run while a reason stands', async () => {
+	it('refuses to run a blocked plan', async () => {
 		const world = worldOf(young);
 		const digest = await digestOf(['web'], {backend: world});
 		const {code, stderr} = await cli(['web', '--confirm', 'web', '--digest', digest], {backend: world});
@@ -428,7 +429,7 @@ describe('in a script', () => {
 		expect(ledgerOf(world)).toHaveLength(3);
 	});
 
-	it('takes the word that a client is dead, and writes it down', async () => {
+	it('records the --client-dead reason in the journal', async () => {
 		const world = worldOf(young);
 		const line = ['web', '--client-dead', 'the runner was evicted'];
 		const digest = await digestOf(line, {backend: world});
@@ -441,33 +442,33 @@ describe('in a script', () => {
 	});
 });
 
-describe('where nothing may be changed', () => {
-	it('rehearses and exits 5', async () => {
+describe('when the plan cannot be run', () => {
+	it('prints the plan and exits 5 with --read-only or --from', async () => {
 		for (const flags of [['--read-only'], ['--from', 'dump']]) {
 			const {code, stdout} = await cli(['web', ...flags]);
 			expect(code).toBe(5);
-			expect(stdout).toContain('Roll back from 3 to 2: GO');
+			expect(stdout).toContain('Roll back from revision 3 to revision 2: GO');
 		}
 	});
 
-	it('still tells go from stop with --dry-run', async () => {
+	it('still exits 0 or 3 with --dry-run', async () => {
 		const go = await cli(['web', '--read-only', '--dry-run']);
 		const stop = await cli(['web', '3', '--from', 'dump', '--dry-run']);
 		expect([go.code, stop.code]).toEqual([0, 3]);
 	});
 
-	it('exits 2 when there is no Helm to run and nothing else stands against it', async () => {
+	it('exits 2 when Helm is not installed', async () => {
 		const world = worldOf(stuck, {helmVersion: null});
 		const {code, stdout, stderr} = await cli(['web', '--confirm', 'web', '--digest', '0123456789abcdef'], {
 			backend: world,
 		});
 		expect(code).toBe(2);
-		expect(stderr).toContain('No Helm was found.');
+		expect(stderr).toContain('Helm was not found.');
 		expect(stdout).toContain('helm rollback web 2 ');
 	});
 });
 
-describe('words', () => {
+describe('invalid arguments', () => {
 	it.each([
 		[[], 2],
 		[['web', '0'], 2],

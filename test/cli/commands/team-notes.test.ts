@@ -1,4 +1,3 @@
-/** What a team has to say on rows, in `runbook` and `triage`. */
 import {afterAll, describe, expect, it} from 'vitest';
 import {createFolder} from '../folder.ts';
 import {runCli} from '../host.ts';
@@ -30,34 +29,34 @@ const jsonOf = async (...line: readonly string[]): Promise<unknown> => {
 	return JSON.parse(stdout);
 };
 
-describe("a team's notes", () => {
-	it('are counted in the table of the runbook, which is as it was without them', async () => {
+describe('team notes', () => {
+	it('add a column to the runbook table only when configured', async () => {
 		const {stdout} = await runCli(['runbook', '--config', file]);
-		expect(stdout).toMatch(/^ROW +SEVERITY +TITLE +YOUR TEAM\n/v);
+		expect(stdout).toMatch(/^RULE +SEVERITY +TITLE +TEAM NOTES\n/v);
 		expect(stdout).toMatch(/\nstale-upgrade-lock +critical +\S[^\n]+ {2}note, 1 link, 1 command\n/v);
 		const bare = await runCli(['runbook']);
-		expect(bare.stdout).toMatch(/^ROW +SEVERITY +TITLE\n/v);
+		expect(bare.stdout).toMatch(/^RULE +SEVERITY +TITLE\n/v);
 	});
 
-	it('stand first on the page of a row, links and commands whole', async () => {
+	it("come first on a rule's page, with links and commands unwrapped", async () => {
 		const {stdout} = await runCli(['runbook', 'stale-upgrade-lock', '--config', file]);
 		expect(stdout).toContain(
-			`\n\nFrom your team\n  Ask in #deploys first.\n  The night batch holds this lock.\n  ${team.links[0]!}\n  ${team.commands[0]!}\n\nMeaning\n`,
+			`\n\nTeam notes\n  Ask in #deploys first.\n  The night batch holds this lock.\n  ${team.links[0]!}\n  ${team.commands[0]!}\n\nMeaning\n`,
 		);
 		const {stdout: other} = await runCli(['runbook', 'corrupt-record', '--config', file]);
-		expect(other).not.toContain('From your team');
+		expect(other).not.toContain('Team notes');
 	});
 
-	it('stand with the finding that they are about', async () => {
+	it('appear with the matching triage finding', async () => {
 		const {code, stdout} = await runCli(['triage', 'payments/api', '--demo', '--config', file]);
 		expect(code).toBe(3);
 		expect(stdout).toContain(
-			`\nFrom your team\n  Ask in #deploys first.\n  The night batch holds this lock.\n  ${team.links[0]!}\n  ${team.commands[0]!}\n`,
+			`\nTeam notes\n  Ask in #deploys first.\n  The night batch holds this lock.\n  ${team.links[0]!}\n  ${team.commands[0]!}\n`,
 		);
 		expect(stdout).not.toContain('Ours too.');
 	});
 
-	it('are in the JSON of each, null where there is none', async () => {
+	it('appear in JSON output, or null if there are none', async () => {
 		expect(await jsonOf('triage', 'payments/api', '--demo', '--config', file)).toMatchObject({
 			findings: [{row: 'stale-upgrade-lock', team}],
 		});
@@ -79,23 +78,23 @@ describe("a team's notes", () => {
 		).toEqual(['drift', 'stale-upgrade-lock']);
 	});
 
-	it('are on the Markdown page of a row', async () => {
+	it("appear on a rule's Markdown page", async () => {
 		const {code, stdout} = await runCli(['runbook', 'stale-upgrade-lock', '-o', 'markdown', '--config', file]);
 		expect(code).toBe(0);
 		expect(stdout).toContain(
-			`# An upgrade was cut off\n\n\`stale-upgrade-lock\`, critical\n\n## From your team\n\nAsk in #deploys first.\nThe night batch holds this lock.\n\n- <${team.links[0]!}>\n\n\`\`\`sh\n${team.commands[0]!}\n\`\`\`\n`,
+			`# Upgrade interrupted\n\n\`stale-upgrade-lock\`, critical\n\n## Team notes\n\nAsk in #deploys first.\nThe night batch holds this lock.\n\n- <${team.links[0]!}>\n\n\`\`\`sh\n${team.commands[0]!}\n\`\`\`\n`,
 		);
 		const table = await runCli(['runbook', '-o', 'markdown']);
-		expect(table.stdout).toMatch(/^\| row \| severity \| situation \|\n\| --- \| --- \| --- \|\n/v);
+		expect(table.stdout).toMatch(/^\| rule \| severity \| situation \|\n\| --- \| --- \| --- \|\n/v);
 	});
 
-	it('on a row that the runbook has not got are refused, with the row that is meant', async () => {
+	it('are rejected for an unknown rule, with a suggestion', async () => {
 		const wrong = folder.file('wrong.yaml', 'runbook:\n  stale-upgrade-locks: {note: x}\n');
 		expect(await runCli(['runbook', '--config', wrong])).toMatchObject({
 			code: 2,
 			stdout: '',
 			stderr: expect.stringContaining(
-				`${wrong}:2:3: the runbook has no row "stale-upgrade-locks". Did you mean stale-upgrade-lock?`,
+				`${wrong}:2:3: unknown runbook rule "stale-upgrade-locks". Did you mean stale-upgrade-lock?`,
 			) as string,
 		});
 	});

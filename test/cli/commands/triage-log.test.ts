@@ -31,14 +31,14 @@ const json = async (name: string, log: string): Promise<{readonly code: number; 
 };
 
 describe('triage --log', () => {
-	it('judges what left no record, and exits 3', async () => {
+	it('diagnoses a failure that left no release record and exits 3', async () => {
 		const {code, value} = await json('name-in-use-helm3', printed('name-in-use-helm3'));
 		expect(code).toBe(3);
 		expect(value.findings.map(({row}) => row)).toEqual(['name-in-use']);
 		expect(value.recommended?.id).toBe('upgrade');
 	});
 
-	it('says where it stands in the log', async () => {
+	it('cites the log line as evidence', async () => {
 		const log = printed('record-too-large-helm4');
 		const {value} = await json('record-too-large-helm4', log);
 		expect(value.findings[0]?.evidence[0]?.where).toMatch(/record-too-large-helm4\.log line \d$/v);
@@ -46,13 +46,13 @@ describe('triage --log', () => {
 		expect(stdout).toContain('Make the chart smaller, then upgrade');
 	});
 
-	it('answers for a name without any record, and recommends nothing where the name is elsewhere', async () => {
+	it('recommends nothing when the release exists only in another namespace', async () => {
 		const {code, value} = await json('wrong-namespace-helm4', printed('wrong-namespace-helm4'));
 		expect({code, recommended: value.recommended}).toEqual({code: 3, recommended: null});
 		expect(value.findings[0]?.row).toBe('no-deployed-release');
 	});
 
-	it('finds no release where there is no record and the log tells nothing of it', async () => {
+	it('exits 4 if the release is in neither the records nor the log', async () => {
 		const ended = await runCli([
 			'triage',
 			'payments/api',
@@ -62,10 +62,10 @@ describe('triage --log', () => {
 			file('nothing.log', 'Upgrade "other" failed: context deadline exceeded\n'),
 		]);
 		expect(ended).toMatchObject({code: 4, stdout: ''});
-		expect(ended.stderr).toContain('There is no release api in namespace payments');
+		expect(ended.stderr).toContain('Release api not found in namespace payments');
 	});
 
-	it('changes nothing where the log tells of nothing, or of another release', async () => {
+	it('ignores a log without errors for this release', async () => {
 		const without = await runCli(['triage', 'api', '--from', scenario('healthy-web-helm4')]);
 		expect(
 			await runCli([
@@ -89,7 +89,7 @@ describe('triage --log', () => {
 		).toEqual(without);
 	});
 
-	it('exits 0 with a remark where the records contradict it', async () => {
+	it('downgrades a log error to info when the release is healthy', async () => {
 		const {code, value} = await json(
 			'healthy-web-helm4',
 			file(
@@ -104,16 +104,16 @@ describe('triage --log', () => {
 	});
 
 	it.each([
-		['a missing file', path.join(folder, 'nowhere.log'), 'There is no file', 4],
-		['a folder', folder, 'is a folder', 2],
+		['a missing file', path.join(folder, 'nowhere.log'), 'does not exist', 4],
+		['a directory', folder, 'is a directory', 2],
 		['a binary file', file('a.bin', Buffer.from([0, 1, 2, 3])), 'is binary, not a log', 2],
-	] as const)('ends as it should for %s', async (_, log, message, exit) => {
+	] as const)('rejects %s', async (_, log, message, exit) => {
 		const ended = await runCli(['triage', 'api', '--from', scenario('healthy-web-helm4'), '--log', log]);
 		expect(ended).toMatchObject({code: exit, stdout: ''});
 		expect(ended.stderr).toContain(message);
 	});
 
-	it('shows no secret of the log', async () => {
+	it('redacts secrets in the log', async () => {
 		const log = file(
 			'planted.log',
 			[

@@ -1,4 +1,3 @@
-/** `uninstall` from the command line, on a cluster in memory: what is printed, what is asked, and how it exits. */
 import {describe, expect, it} from 'vitest';
 import {ledgerOf, worldOf} from '../../actions/rollback/setup.ts';
 import {held, namesIn, running, stuck} from '../../actions/writes/uninstall-world.ts';
@@ -9,24 +8,26 @@ const whole = () => worldOf(running, {live: live('web', 'more')});
 const asked = ['uninstall', 'web'];
 
 describe('uninstall', () => {
-	it('shows what goes, where, and how, and stops there with --dry-run', async () => {
+	it('previews the Helm command and the records to delete with --dry-run', async () => {
 		const world = whole();
 		const {code, stdout} = await cli([...asked, '--dry-run'], world);
 		expect(code).toBe(0);
-		expect(stdout.split('\n').slice(0, 2)).toEqual(['kind › shop › web', 'Uninstall, from revision 2: GO']);
+		expect(stdout.split('\n').slice(0, 2)).toEqual(['kind › shop › web', 'Uninstall at revision 2: GO']);
 		expect(stdout).toContain('\n     helm uninstall web --kube-context=kind --namespace=shop --timeout=5m0s\n');
-		expect(stdout).toContain('Records that go\n  sh.helm.release.v1.web.v2\n  sh.helm.release.v1.web.v1\n');
+		expect(stdout).toContain(
+			'Release records to delete\n  sh.helm.release.v1.web.v2\n  sh.helm.release.v1.web.v1\n',
+		);
 		expect(stdout).toContain('  timeout 5m 0s, wait hookOnly\n');
 		expect([ledgerOf(world), world.memory.files.journalled]).toEqual([['1 superseded', '2 deployed'], []]);
 	});
 
-	it('is confirmed by the name, runs, and says what became of it', async () => {
+	it('uninstalls after the release name is typed and reports the result', async () => {
 		const world = whole();
 		const {code, stdout, stderr} = await cli(asked, world, {terminal: true, typed: ['web']});
 		expect([code, stderr.includes('type the name of the release to uninstall it:')]).toEqual([0, true]);
 		expect(stdout).toContain('helm | release "web" uninstalled\n');
 		expect(stdout).toContain('\nAfter\nnone\n');
-		expect(stdout).toContain('Helm reads no record of web now.\nAll 2 objects are gone.\n');
+		expect(stdout).toContain('Helm no longer finds any record of web.\nAll 2 resources were deleted.\n');
 		expect([ledgerOf(world), namesIn(world)]).toEqual([[], []]);
 	});
 
@@ -38,7 +39,7 @@ describe('uninstall', () => {
 		expect([unasked, stderr.includes('--confirm web --digest DIGEST')]).toEqual([2, true]);
 	});
 
-	it('takes a digest from a script, and holds to it', async () => {
+	it('runs only with the digest of the same plan', async () => {
 		const world = whole();
 		const {digest} = await planOf(asked, world);
 		const wrong = await cli([...asked, '--confirm', 'web', '--digest', '0'.repeat(16)], world);
@@ -58,32 +59,32 @@ describe('uninstall', () => {
 		});
 	});
 
-	it('keeps the history where it is asked to', async () => {
+	it('keeps the release records with --keep-history', async () => {
 		const world = whole();
 		const {code, stdout} = await confirmed([...asked, '--keep-history'], world);
 		expect([code, ledgerOf(world)]).toEqual([0, ['1 superseded', '2 uninstalled']]);
-		expect(stdout).toContain('Revision 2 is uninstalled, and the records are kept.');
+		expect(stdout).toContain('Revision 2 is uninstalled, and the release history was kept.');
 	});
 
-	it('stops at what hangs, takes the word for it, and names it at the end', async () => {
+	it('blocks on a finalizer until acknowledged and reports the remaining resource', async () => {
 		const world = worldOf(running, {live: [held('web', 'example.test/guard'), ...live('more')]});
 		const {code, stdout} = await cli([...asked, '--dry-run'], world);
 		expect(code).toBe(3);
 		expect(stdout).toContain('  finalizer-may-hang: ConfigMap/shop/web\n');
-		expect(stdout).toContain('    --acknowledge finalizer-may-hang accepts it.\n');
+		expect(stdout).toContain('    Override with --acknowledge finalizer-may-hang\n');
 		const {code: done, stdout: told} = await confirmed([...asked, '--acknowledge', 'finalizer-may-hang'], world);
 		expect(done).toBe(0);
 		expect(told.replaceAll(/\s+/gv, ' ')).toContain(
-			'waits for the finalizer example.test/guard. Helm will not try again',
+			'waiting for finalizer example.test/guard. Helm will not retry',
 		);
 	});
 
-	it('says how Helm is run by flags, and refuses what does not go together', async () => {
+	it('passes Helm flags through and rejects invalid combinations', async () => {
 		const world = whole();
 		const {stdout} = await cli([...asked, '--dry-run', '--no-hooks', '--wait', '--timeout', '90s'], world);
 		expect(stdout).toContain('--no-hooks --wait=watcher --timeout=1m30s\n');
 		const wrong = await cli([...asked, '--bring-back', '--keep-history', '--dry-run'], world);
-		expect([wrong.code, wrong.stderr.includes('--bring-back runs no Helm')]).toEqual([2, true]);
+		expect([wrong.code, wrong.stderr.includes('--bring-back does not run Helm')]).toEqual([2, true]);
 		const unknown = await cli([...asked, '--history-max', '3'], world);
 		expect(unknown.code).toBe(2);
 		const none = await cli(['uninstall'], world);
@@ -92,7 +93,7 @@ describe('uninstall', () => {
 		expect(two.code).toBe(2);
 	});
 
-	it('is a rehearsal alone in a read-only session and from files', async () => {
+	it('exits 5 without changes with --read-only or --from', async () => {
 		const world = whole();
 		const read = await cli([...asked, '--read-only'], world);
 		expect([read.code, read.stdout.includes('kind › shop › web')]).toEqual([5, true]);
@@ -100,7 +101,7 @@ describe('uninstall', () => {
 		expect([files.code, ledgerOf(world)]).toEqual([5, ['1 superseded', '2 deployed']]);
 	});
 
-	it('asks for the context too where it looks like production', async () => {
+	it('requires --confirm-context in a production context', async () => {
 		const world = whole();
 		const session = {
 			...world.session,
@@ -123,7 +124,7 @@ describe('uninstall', () => {
 		expect(ledgerOf(world)).toEqual(['1 superseded', '2 deployed']);
 	});
 
-	it('exits 4 for a release that is not there', async () => {
+	it('exits 4 for an unknown release', async () => {
 		const {code} = await cli(['uninstall', 'nothing', '--dry-run'], whole());
 		expect(code).toBe(4);
 	});
@@ -132,22 +133,22 @@ describe('uninstall', () => {
 describe('uninstall --bring-back', () => {
 	const bringing = [...asked, '--bring-back'];
 
-	it('marks the record deployed, body and label, where all is there', async () => {
+	it('marks the revision deployed if all its resources still exist', async () => {
 		const world = worldOf(stuck, {live: live('web', 'more')});
 		const {stdout} = await cli([...bringing, '--dry-run'], world);
-		expect(stdout.split('\n')[1]).toBe('Take back the uninstall of revision 2: GO');
+		expect(stdout.split('\n')[1]).toBe('Revert the uninstall of revision 2: GO');
 		expect(stdout).toContain('       info.status: "uninstalling" to "deployed"\n');
 		const {code} = await confirmed(bringing, world);
 		expect([code, ledgerOf(world)]).toEqual([0, ['1 superseded', '2 deployed']]);
 	});
 
-	it('is confirmed by the name as well', async () => {
+	it('requires typing the release name', async () => {
 		const world = worldOf(stuck, {live: live('web', 'more')});
 		const {code, stderr} = await cli(bringing, world, {terminal: true, typed: ['web']});
-		expect([code, stderr.includes('type the name of the release to write the records:')]).toEqual([0, true]);
+		expect([code, stderr.includes('type the name of the release to update the records:')]).toEqual([0, true]);
 	});
 
-	it('names the rollback where something is gone, and does nothing', async () => {
+	it('suggests a rollback instead if a resource was already deleted', async () => {
 		const world = worldOf(stuck, {live: live('web')});
 		const {code, stdout} = await cli([...bringing, '--dry-run'], world);
 		expect([
@@ -155,13 +156,13 @@ describe('uninstall --bring-back', () => {
 			stdout
 				.replaceAll(/\s+/gv, ' ')
 				.includes(
-					'ConfigMap/shop/more is gone. A rollback makes anew what is missing: `helm-triage rollback shop/web 2`',
+					'ConfigMap/shop/more was deleted. Recreate missing resources with `helm-triage rollback shop/web 2`',
 				),
 		]).toEqual([3, true]);
 		expect(ledgerOf(world)).toEqual(['1 superseded', '2 uninstalling']);
 	});
 
-	it('is refused where there is no uninstall', async () => {
+	it('blocks a release that is not uninstalling', async () => {
 		const {code, stdout} = await cli([...bringing, '--dry-run'], whole());
 		expect([code, stdout.includes('not-uninstalling')]).toEqual([3, true]);
 	});

@@ -1,11 +1,10 @@
-/** `unlock` and `undo` from the command line, on a cluster in memory: what is printed, what is asked, and how they exit. */
 import {describe, expect, it} from 'vitest';
 import {ledgerOf, worldOf, writeAs} from '../../actions/rollback/setup.ts';
 import {live, stuck} from '../../actions/writes/writes-world.ts';
 import {cli, confirmed, planOf} from '../command-line.ts';
 
 describe('unlock', () => {
-	it('without a way shows the evidence and the ways out, and changes nothing', async () => {
+	it('shows the evidence and options and changes nothing without --to', async () => {
 		const world = worldOf(stuck);
 		const {code, stdout} = await cli(['unlock', 'web'], world);
 		expect(code).toBe(3);
@@ -15,18 +14,18 @@ describe('unlock', () => {
 		expect(world.memory.files.journalled).toEqual([]);
 	});
 
-	it('says so where there is no lock', async () => {
+	it('reports that a deployed release is not locked', async () => {
 		const {code, stdout} = await cli(['unlock', 'web'], worldOf([stuck[0]!, stuck[1]!], {live: live('web')}));
 		expect({code, stdout}).toEqual({
 			code: 0,
-			stdout: 'shop/web: there is no lock, and no record is in the way of the next.\n',
+			stdout: 'shop/web is not locked, and no release record blocks the next revision.\n',
 		});
 	});
 
-	it('shows what each write changes, field by field', async () => {
+	it('previews each changed field of the release record', async () => {
 		const {code, stdout} = await cli(['unlock', 'web', '--to', 'failed', '--dry-run'], worldOf(stuck));
 		expect(code).toBe(0);
-		expect(stdout.split('\n').slice(0, 2)).toEqual(['kind › shop › web', 'End the lock of revision 3: GO']);
+		expect(stdout.split('\n').slice(0, 2)).toEqual(['kind › shop › web', 'Unlock revision 3: GO']);
 		expect(stdout).toContain(
 			[
 				'     patch Secret/shop/sh.helm.release.v1.web.v3',
@@ -37,7 +36,7 @@ describe('unlock', () => {
 		expect(stdout).toContain('       metadata.labels.status: "pending-upgrade" to "failed"\n');
 	});
 
-	it('gives the plan as data, and exits 3 for stop', async () => {
+	it('prints the plan as JSON and exits 3 when it is blocked', async () => {
 		const world = worldOf(stuck);
 		expect(await planOf(['unlock', 'web', '--to', 'failed'], world)).toMatchObject({
 			action: 'unlock',
@@ -80,25 +79,25 @@ describe('unlock', () => {
 		['deployed', ['web', 'new'], ['1 superseded', '2 superseded', '3 deployed']],
 		['aside', ['web'], ['1 superseded', '2 deployed']],
 		['rollback', ['web'], ['1 superseded', '2 superseded', '3 pending-upgrade', '4 deployed']],
-	])('goes the way "%s", held to the digest of its plan', async (way, objects, after) => {
+	])('unlocks the release with --to %s', async (way, objects, after) => {
 		const world = worldOf(stuck, {live: live(...objects)});
 		const {code, stderr} = await confirmed(['unlock', 'web', '--to', way], world);
 		expect({code, stderr: code === 0 ? '' : stderr}).toEqual({code: 0, stderr: ''});
 		expect(ledgerOf(world)).toEqual(after);
 	});
 
-	it('asks for the name of the release, and does nothing for another word', async () => {
+	it('runs only after the correct release name is typed', async () => {
 		const world = worldOf(stuck);
 		const declined = await cli(['unlock', 'web', '--to', 'failed'], world, {terminal: true, typed: ['wbe']});
 		expect(declined.code).toBe(130);
 		expect(ledgerOf(world)).toContain('3 pending-upgrade');
 		const agreed = await cli(['unlock', 'web', '--to', 'failed'], world, {terminal: true, typed: ['web']});
 		expect(agreed.code).toBe(0);
-		expect(agreed.stderr).toContain('kind › shop › web: type the name of the release to write the records:');
+		expect(agreed.stderr).toContain('kind › shop › web: type the name of the release to update the records:');
 		expect(agreed.stdout).toContain('helm-triage undo ');
 	});
 
-	it('asks for the name of whoever manages the release too, once that is acknowledged', async () => {
+	it("also requires typing the GitOps owner's name for a Flux-managed release", async () => {
 		const world = worldOf([
 			stuck[0]!,
 			stuck[1]!,
@@ -117,10 +116,10 @@ describe('unlock', () => {
 			typed: ['flux', 'web'],
 		});
 		expect(agreed.code).toBe(0);
-		expect(agreed.stdout).toContain('When it is done: resume its HelmRelease');
+		expect(agreed.stdout).toContain('then resume the HelmRelease (flux resume helmrelease)');
 	});
 
-	it('refuses a digest of another state with exit code 7', async () => {
+	it('exits 7 for a stale digest', async () => {
 		const world = worldOf(stuck);
 		const {digest} = await planOf(['unlock', 'web', '--to', 'failed'], world);
 		writeAs(world, 'Helm', {...stuck[2]!, description: 'written again'});
@@ -144,12 +143,12 @@ describe('unlock', () => {
 });
 
 describe('undo', () => {
-	it('lists the backups, and puts one back', async () => {
+	it('lists backups and restores one', async () => {
 		const world = worldOf(stuck);
 		const none = await cli(['undo'], world);
 		expect(none).toMatchObject({
 			code: 0,
-			stdout: 'No records were saved yet: nothing was changed by helm-triage on this machine.\n',
+			stdout: 'No backups found: helm-triage has made no changes from this machine.\n',
 		});
 		await confirmed(['unlock', 'web', '--to', 'failed'], world);
 		const {stdout} = await cli(['undo', '-o', 'json'], world);
@@ -166,16 +165,16 @@ describe('undo', () => {
 		]);
 		const shown = await cli(['undo'], world);
 		expect(shown.stdout).toMatch(
-			/^BACKUP +RELEASE +RECORDS +BEFORE +CAN BE PUT BACK\n\S+-shop-web +shop\/web +3 +unlock +while the records are as they were left\n$/v,
+			/^BACKUP +RELEASE +RECORDS +BEFORE +RESTORABLE\n\S+-shop-web +shop\/web +3 +unlock +if the records have not changed since\n$/v,
 		);
 		const back = await confirmed(['undo', backups[0]!.id], world);
 		expect(back.code).toBe(0);
 		expect(ledgerOf(world)).toEqual(['1 superseded', '2 deployed', '3 pending-upgrade']);
 	});
 
-	it('exits 4 for a backup that is not there', async () => {
+	it('exits 4 for an unknown backup', async () => {
 		const {code, stderr} = await cli(['undo', 'yesterday', '--dry-run'], worldOf(stuck));
 		expect(code).toBe(4);
-		expect(stderr).toContain('There is no backup yesterday.');
+		expect(stderr).toContain('Backup yesterday was not found.');
 	});
 });

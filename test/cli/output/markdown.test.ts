@@ -21,16 +21,16 @@ describe('Markdown', () => {
 		['[x](https://example.test)', String.raw`\[x\](https://example.test)`],
 		['two\nlines\t here ', 'two lines here'],
 		[String.raw`a\b`, String.raw`a\\b`],
-	])('takes nothing of %j for a mark', (text, expected) => {
+	])('escapes %j', (text, expected) => {
 		expect(escapeMarkdownInline(told(text))).toBe(expected);
 	});
 
-	it('has a fence around commands that none of them ends', () => {
+	it('uses a code fence longer than any backtick run in the content', () => {
 		expect(formatMarkdownCodeBlock([told('echo ```')])).toBe('````sh\necho ```\n````');
 		expect(formatMarkdownCodeBlock([told('helm list')])).toBe('```sh\nhelm list\n```');
 	});
 
-	it('has tables and lists', () => {
+	it('renders tables and lists', () => {
 		expect(
 			renderSafeMarkdownTable([safeLiteral('A'), safeLiteral('B')], [[safeLiteral('1'), safeLiteral('2')]]),
 		).toBe('| A | B |\n| --- | --- |\n| 1 | 2 |');

@@ -11,15 +11,15 @@ const make = (options: HostOptions = {}) => {
 	return {...made, output: createOutput(made.host, plainRedactor('hunter2-hunter2'), false)};
 };
 
-describe('the writer', () => {
-	it('puts data on standard output, one line break at its end', () => {
+describe('CLI output', () => {
+	it('writes to stdout with exactly one trailing newline', () => {
 		const {output, written} = make();
 		output.print(safeLiteral('one'));
 		output.print(safeLiteral('two\n'));
 		expect(written).toEqual({stdout: 'one\ntwo\n', stderr: ''});
 	});
 
-	it('puts a problem with its hint on standard error and gives its exit code', () => {
+	it('writes an error and its hint to stderr and returns the exit code', () => {
 		const {output, written} = make();
 		const code = output.problem(
 			fail(
@@ -35,35 +35,35 @@ describe('the writer', () => {
 		});
 	});
 
-	it('redacts before it quotes, so that escapes hide nothing', () => {
+	it('redacts text before JSON escaping', () => {
 		const {output, written} = make();
 		output.json({text: output.text('a "hunter2-hunter2"\nb')});
 		expect(JSON.parse(written.stdout)).toEqual({text: 'a "⟨#0001⟩"\nb'});
 	});
 
-	it('writes what a terminal would obey as escapes in JSON', () => {
+	it('escapes terminal control characters in JSON', () => {
 		const {output, written} = make();
 		output.json({text: output.text('a\u{9B}31m\u{202E}b')});
 		expect(written.stdout).toBe(`{\n  "text": "a${String.raw`\u009b31m\u202e`}b"\n}\n`);
 	});
 
-	it('makes one line of many', () => {
+	it('collapses multi-line text into one line', () => {
 		const {output} = make();
 		expect(output.line('failed:\n\t* job x \n\n')).toBe('failed: * job x');
 	});
 
-	it('keeps a name that is a secret elsewhere, and redacts what is no name', () => {
+	it('keeps a valid resource name that matches a secret, but redacts other text', () => {
 		const {output} = make();
 		expect(output.name('hunter2-hunter2')).toBe('hunter2-hunter2');
 		expect(output.name('no name: hunter2-hunter2')).toBe('no name: ⟨#0001⟩');
 	});
 
-	it('keeps a command whole, without line breaks or escapes', () => {
+	it('strips escape sequences from a command without redacting it', () => {
 		const {output} = make();
 		expect(output.command('helm rollback hunter2-hunter2 3\u{1B}[31m')).toBe('helm rollback hunter2-hunter2 3');
 	});
 
-	it("redacts with the session's redactor once there is one", () => {
+	it("switches to the session's redactor", () => {
 		const {output} = make();
 		output.redactWith(plainRedactor('other'));
 		expect(output.text('hunter2-hunter2 other')).toBe('hunter2-hunter2 ⟨#0001⟩');
@@ -81,7 +81,7 @@ describe('progress', () => {
 		return ok('done');
 	}
 
-	it('shows after half a second, and is gone before anything else is written', async () => {
+	it('appears after a delay and is cleared when the task ends', async () => {
 		const {output, written, passTime} = make({terminal: true});
 		const opened = gate();
 		const drained = output.drain(work(opened));
@@ -96,7 +96,7 @@ describe('progress', () => {
 		expect(written.stdout).toBe('');
 	});
 
-	it('says nothing when it was quick', async () => {
+	it('stays hidden for a fast task', async () => {
 		const {output, written, passTime} = make({terminal: true});
 		const opened = gate();
 		opened.resolve();
@@ -105,7 +105,7 @@ describe('progress', () => {
 		expect(written.stderr).toBe('');
 	});
 
-	it('says nothing where standard error is no terminal', async () => {
+	it('stays hidden when stderr is not a terminal', async () => {
 		const {output, written, passTime} = make();
 		const opened = gate();
 		const drained = output.drain(work(opened));

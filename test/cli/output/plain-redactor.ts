@@ -3,7 +3,7 @@ import type {SafeText} from '../../../source/shared/safe-text.ts';
 
 const nothing = (): void => undefined;
 
-/** A redactor that knows one word, to see what passes through it. */
+/** Creates a redactor for a single secret, to check which output is redacted. */
 export const plainRedactor = (secret: string): Redactor => ({
 	learnRelease: nothing,
 	learnJson: nothing,

@@ -11,8 +11,8 @@ const head = [
 
 const row = (...texts: string[]) => texts.map(text => createTableCell(text as SafeText));
 
-describe('a table', () => {
-	it('aligns by display width and pads no last column', async () => {
+describe('formatTerminalTable', () => {
+	it('aligns by display width without padding the last column', async () => {
 		expect(
 			await formatTerminalTable(head, [row('api', '12', 'fine'), row('日本語-web', '3', '')], {
 				columns: null,
@@ -21,7 +21,7 @@ describe('a table', () => {
 		).toBe(['NAME        REV  WHAT', 'api          12  fine', '日本語-web    3'].join('\n'));
 	});
 
-	it('is not cut where it goes into a file', async () => {
+	it('does not truncate when the output is not a terminal', async () => {
 		const long = 'x'.repeat(500);
 		expect(await formatTerminalTable(head, [row(long, '1', long)], {columns: null, color: false})).toContain(
 			`${long}    1  ${long}`,
@@ -39,13 +39,13 @@ describe('a table', () => {
 		expect(text).toContain('…');
 	});
 
-	it('stays readable where even the least does not fit', async () => {
+	it('keeps minimum column widths on a very narrow terminal', async () => {
 		expect(
 			await formatTerminalTable(head, [row('abcdefghij', '12', 'abcdefghij')], {columns: 5, color: false}),
 		).toBe('NAME    REV  WHAT\nabcde…   12  abc…');
 	});
 
-	it('colours around what was fitted', async () => {
+	it('applies color after padding', async () => {
 		const text = await formatTerminalTable(
 			head,
 			[
@@ -60,7 +60,7 @@ describe('a table', () => {
 		expect(text).toContain('\u{1B}[31mapi \u{1B}[39m    1');
 	});
 
-	it('has only its head without rows', async () => {
+	it('prints only the header when there are no rows', async () => {
 		expect(await formatTerminalTable(head, [], {columns: null, color: false})).toBe('NAME  REV  WHAT');
 	});
 });

@@ -8,7 +8,7 @@ import {safeLiteral, type SafeText} from '../../../source/shared/safe-text.ts';
 import {createHost} from '../host.ts';
 import {plainRedactor} from './plain-redactor.ts';
 
-describe('times', () => {
+describe('toUtcTimestamp', () => {
 	it.each([
 		['2026-11-30T02:38:27Z', '2026-11-30T02:38:27Z'],
 		['2026-11-30T02:38:27.123456789-05:00', '2026-11-30T07:38:27.123456789Z'],
@@ -18,12 +18,12 @@ describe('times', () => {
 		['yesterday', null],
 		['2026-13-30T02:38:27Z', null],
 		[null, null],
-	])('%s is %s', (stored, utc) => {
+	])('converts %s to %s', (stored, utc) => {
 		expect(toUtcTimestamp(stored)).toBe(utc);
 	});
 });
 
-describe('colours', () => {
+describe('color', () => {
 	it.each([
 		[{isTerminal: true, refused: false, environment: {}}, true],
 		[{isTerminal: false, refused: false, environment: {}}, false],
@@ -31,21 +31,21 @@ describe('colours', () => {
 		[{isTerminal: true, refused: false, environment: {NO_COLOR: '1'}}, false],
 		[{isTerminal: true, refused: false, environment: {NO_COLOR: ''}}, true],
 		[{isTerminal: true, refused: false, environment: {TERM: 'dumb'}}, false],
-	])('%j: %s', (asked, wanted) => {
+	])('resolves %j to %s', (asked, wanted) => {
 		expect(shouldUseColor(asked)).toBe(wanted);
 	});
 
-	it('leave plain and empty text alone', () => {
+	it('leaves plain and empty text unstyled', () => {
 		expect(colorize(safeLiteral('a'), 'plain')).toBe('a');
 		expect(colorize(safeLiteral(''), 'bad')).toBe('');
 		expect(colorize(safeLiteral('a'), 'quiet')).toBe('\u{1B}[2ma\u{1B}[22m');
 	});
 });
 
-describe('JSON of unknown content', () => {
+describe('toSafeJson', () => {
 	const text = (data: string): SafeText => data.replaceAll('secret', '#') as SafeText;
 
-	it('redacts texts and keys, and leaves everything else', () => {
+	it('redacts only strings and keys', () => {
 		expect(toSafeJson({a: ['secret', 1, true, null], secret: {b: 'x'}}, text)).toEqual({
 			a: ['#', 1, true, null],
 			'#': {b: 'x'},
@@ -54,18 +54,18 @@ describe('JSON of unknown content', () => {
 
 	const print = (value: JsonValue): string => stringifySafeJson(toSafeJson(value, text));
 
-	it('loses no key', () => {
+	it('keeps keys that collide after redaction', () => {
 		expect(JSON.parse(print({secret: 1, '#': 2}))).toEqual({'#': 1, '#~2': 2});
 	});
 
-	it('keeps a key that objects are born with', () => {
+	it('keeps a __proto__ key', () => {
 		const born = JSON.parse('{"__proto__": {"a": "secret"}}') as JsonValue;
 		expect(print(born)).toBe('{\n  "__proto__": {\n    "a": "#"\n  }\n}');
 	});
 });
 
 describe('revealed text', () => {
-	it('cannot drive a terminal', () => {
+	it('strips escape sequences on a terminal', () => {
 		expect(revealText('a\u{1B}[2Jb', {isTerminal: true})).toBe('ab');
 	});
 
@@ -74,15 +74,15 @@ describe('revealed text', () => {
 	});
 });
 
-describe('statuses', () => {
-	it("stay Helm's words even where a Secret holds the same word", () => {
+describe('release status', () => {
+	it('does not redact a Helm status that matches a Secret value', () => {
 		const output = createOutput(createHost().host, plainRedactor('deployed'), false);
 		expect(sanitizeReleaseStatus('deployed', output)).toBe('deployed');
 		expect(sanitizeReleaseStatus('half-deployed', output)).toBe('half-⟨#0001⟩');
 		expect(sanitizeReleaseStatus(null, output)).toBeNull();
 	});
 
-	it('that Helm does not know ask for attention', () => {
+	it('highlights an unknown status', () => {
 		expect(getStatusTone('deployed')).toBe('good');
 		expect(getStatusTone('constructor')).toBe('attention');
 		expect(getStatusTone(null)).toBe('attention');

@@ -8,7 +8,7 @@ const known = [
 	...globalFlags,
 	createOutputFlag(['table', 'json']),
 	defineBooleanFlag('no-hooks', 'no hooks'),
-	defineValueFlag('acknowledge CODE', 'list', 'lift a stop'),
+	defineValueFlag('acknowledge CODE', 'list', 'acknowledge a blocker'),
 	defineOptionalChoiceFlag('wait', ['watcher', 'legacy'], 'watcher', 'how to wait'),
 ];
 const commands = ['list', 'history', 'show'];
@@ -23,7 +23,7 @@ const parse = (...tokens: string[]) => {
 	return parsed.value;
 };
 
-describe('one spelling for all', () => {
+describe('parseFlags', () => {
 	it.each([
 		[['--namespace', 'payments']],
 		[['--namespace=payments']],
@@ -32,7 +32,7 @@ describe('one spelling for all', () => {
 		[['-n=payments']],
 		[['-An', 'payments']],
 		[['-n', 'shop', '--namespace=payments']],
-	])('%j', tokens => {
+	])('reads the namespace from %j', tokens => {
 		const {positionals: words, flags} = parse('api', ...tokens);
 		expect(words).toEqual(['api']);
 		expect(flags.text('namespace')).toBe('payments');
@@ -44,21 +44,21 @@ describe('one spelling for all', () => {
 		[['--wait=legacy', 'api'], 'legacy'],
 		[['--wait', '-n', 'shop', 'api'], 'watcher'],
 		[['api'], null],
-	])('%j: a value that may be left out is none of the next word', (tokens, wait) => {
+	])('does not take the next argument as the value of --wait in %j', (tokens, wait) => {
 		const {positionals: words, flags} = parse(...tokens);
 		expect(words).toEqual(['api']);
 		expect(flags.text('wait')).toBe(wait);
 	});
 
-	it('refuses a word behind such a flag that could have been its value', () => {
+	it('rejects a detached, empty or unknown --wait value', () => {
 		expect(() => parse('api', '--wait', 'legacy')).toThrow(
-			'--wait takes its value by = alone, since it may be left out. Write --wait=legacy.',
+			'The value of --wait is optional, so it must be attached with "=". Write --wait=legacy.',
 		);
 		expect(() => parse('api', '--wait=')).toThrow('--wait');
-		expect(() => parse('api', '--wait=ordered')).toThrow('--wait cannot be "ordered".');
+		expect(() => parse('api', '--wait=ordered')).toThrow('Invalid value "ordered" for --wait.');
 	});
 
-	it('keeps values as they are', () => {
+	it('keeps string values unchanged', () => {
 		const {flags} = parse(
 			'--client-dead',
 			'runner 12 was killed: see CI, a=b',
@@ -76,7 +76,7 @@ describe('one spelling for all', () => {
 		expect(flags.text('helm')).toBe('1.5');
 	});
 
-	it('reads switches, also where their name begins with no', () => {
+	it('parses boolean flags, including those that start with no-', () => {
 		const {flags} = parse('--no-hooks', '--no-color=false', '--read-only=true', '-A');
 		expect(flags.isSet('no-hooks')).toBe(true);
 		expect(flags.isSet('no-color')).toBe(false);
@@ -87,7 +87,7 @@ describe('one spelling for all', () => {
 		expect(flags.given('demo')).toBe(false);
 	});
 
-	it('gives durations in seconds and sizes in bytes, null where there is none', () => {
+	it('parses durations as seconds and sizes as bytes', () => {
 		const {flags} = parse('--stale-after=1h30m', '--max-decoded', '1MiB');
 		expect(flags.number('stale-after')).toBe(5400);
 		expect(flags.number('max-decoded')).toBe(1_048_576);
@@ -98,48 +98,51 @@ describe('one spelling for all', () => {
 		expect(parse('-o', 'xml', '-ojson').flags.text('output')).toBe('json');
 	});
 
-	it('collects what may be repeated', () => {
+	it('collects the values of a repeatable flag', () => {
 		const {flags} = parse('--acknowledge', 'a', '--acknowledge=b');
 		expect(flags.list('acknowledge')).toEqual(['a', 'b']);
 	});
 
-	it('takes everything after -- for words', () => {
+	it('treats everything after -- as positional', () => {
 		const {positionals: words, flags} = parse('one', '-A', '--', '--demo', '-n');
 		expect(words).toEqual(['one', '--demo', '-n']);
 		expect(flags.isSet('demo')).toBe(false);
 	});
 
-	it('takes a lone dash for a word', () => {
+	it('treats a lone dash as positional', () => {
 		const {positionals: words} = parse('-', '-A');
 		expect(words).toEqual(['-']);
 	});
 });
 
-describe('what is refused', () => {
+describe('invalid flags', () => {
 	it.each([
-		[['--contxt=a'], 'There is no flag --contxt here. Did you mean --context?'],
-		[['--name'], 'There is no flag --name here. See help.'],
-		[['--zzz'], 'There is no flag --zzz here. See help.'],
-		[['-x'], 'There is no flag -x here. See help.'],
-		[['-context'], 'There is no flag -c here. Did you mean --context?'],
+		[['--contxt=a'], 'Unknown flag --contxt. Did you mean --context?'],
+		[['--name'], 'Unknown flag --name. See help.'],
+		[['--zzz'], 'Unknown flag --zzz. See help.'],
+		[['-x'], 'Unknown flag -x. See help.'],
+		[['-context'], 'Unknown flag -c. Did you mean --context?'],
 		[['--context'], '--context NAME needs a value. See help.'],
 		[['--context', '--demo'], '--context NAME needs a value. If the value is "--demo", write --context=--demo.'],
-		[['--context='], '--context NAME is empty. Leave it out, or give it a value.'],
-		[['--context', ''], '--context NAME is empty. Leave it out, or give it a value.'],
-		[['-n='], '--namespace NAME is empty. Leave it out, or give it a value.'],
-		[['--demo=maybe'], '--demo takes no value other than true or false, not "maybe". See help.'],
-		[['-o', 'jsn'], '--output cannot be "jsn". Did you mean json?'],
-		[['-o', 'xml'], '--output cannot be "xml". It is one of table, json, yaml.'],
-		[['--stale-after=15'], '--stale-after: "15" is no duration. Write it with units, as 90s, 15m or 1h30m.'],
+		[['--context='], '--context NAME is empty. Provide a value or remove the flag.'],
+		[['--context', ''], '--context NAME is empty. Provide a value or remove the flag.'],
+		[['-n='], '--namespace NAME is empty. Provide a value or remove the flag.'],
+		[['--demo=maybe'], 'Invalid value "maybe" for --demo: expected true or false. See help.'],
+		[['-o', 'jsn'], 'Invalid value "jsn" for --output. Did you mean json?'],
+		[['-o', 'xml'], 'Invalid value "xml" for --output. Valid values: table, json, yaml.'],
+		[
+			['--stale-after=15'],
+			'Invalid duration "15" for --stale-after. Include a unit, for example 90s, 15m or 1h30m.',
+		],
 		[
 			['--max-decoded=0'],
-			'--max-decoded: "0" is no size. Write it as 64MiB, 500k or a number of bytes above zero.',
+			'Invalid size "0" for --max-decoded. Use a size such as 64MiB or 500k, or a positive number of bytes.',
 		],
-	])('%j', (tokens, message) => {
+	])('rejects %j', (tokens, message) => {
 		expect(() => parse(...tokens)).toThrow(message);
 	});
 
-	it('never throws, whatever is typed', () => {
+	it('never throws on arbitrary input', () => {
 		const token = fc.oneof(
 			fc.string(),
 			fc.constantFrom(
@@ -162,7 +165,7 @@ describe('what is refused', () => {
 	});
 });
 
-describe('the command in a line', () => {
+describe('splitCommand', () => {
 	it.each([
 		[['list', '-A'], 'list', ['-A']],
 		[['-A', 'list'], 'list', ['-A']],
@@ -177,7 +180,7 @@ describe('the command in a line', () => {
 		[['--', 'list'], null, ['--', 'list']],
 		[[], null, []],
 		[['bogus', '-A'], 'bogus', ['-A']],
-	])('%j', (line, command, tokens) => {
+	])('separates the command from the arguments in %j', (line, command, tokens) => {
 		expect(splitCommand(line, known, commands)).toEqual({command, tokens});
 	});
 });

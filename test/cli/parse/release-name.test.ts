@@ -5,40 +5,40 @@ import {fail, ok} from '../../../source/shared/result.ts';
 const parse = (word: string, namespace: string | null = null, revisions = true) =>
 	parseReleaseArgument(word, {namespace, revisions});
 
-describe('how a release is named', () => {
+describe('parseReleaseArgument', () => {
 	it.each([
 		['api', null, {namespace: null, name: 'api', revision: null}],
 		['payments/api', null, {namespace: 'payments', name: 'api', revision: null}],
 		['api@12', null, {namespace: null, name: 'api', revision: 12}],
 		['payments/api@12', 'payments', {namespace: 'payments', name: 'api', revision: 12}],
 		['api', 'payments', {namespace: 'payments', name: 'api', revision: null}],
-	])('%s with -n %s', (word, namespace, release) => {
+	])('parses %s with -n %s', (word, namespace, release) => {
 		expect(parse(word, namespace)).toEqual(ok(release));
 	});
 
-	it('keeps an @ where no revision can be named', () => {
+	it('keeps @ in the name for commands that take no revision', () => {
 		expect(parse('api@12', null, false)).toEqual(ok({namespace: null, name: 'api@12', revision: null}));
 	});
 
-	it.each(['', '/api', 'payments/', 'a/b/c', '@3'])('%j names none', word => {
+	it.each(['', '/api', 'payments/', 'a/b/c', '@3'])('rejects the release name %j', word => {
 		expect(parse(word)).toEqual(
-			fail('usage', `"${word}" names no release.`, 'Write NAME, NAMESPACE/NAME or NAME@REVISION.'),
+			fail('usage', `Invalid release name "${word}".`, 'Write NAME, NAMESPACE/NAME or NAME@REVISION.'),
 		);
 	});
 
-	it.each(['api@', 'api@0', 'api@x', 'api@-1', 'api@1.5', 'api@99999999999'])('%s names no revision', word => {
+	it.each(['api@', 'api@0', 'api@x', 'api@-1', 'api@1.5', 'api@99999999999'])('rejects the revision in %s', word => {
 		expect(parse(word)).toMatchObject({
 			ok: false,
-			problem: {code: 'usage', message: `"${word.slice(4)}" is no revision.`},
+			problem: {code: 'usage', message: `"${word.slice(4)}" is not a valid revision.`},
 		});
 	});
 
-	it('refuses two namespaces', () => {
+	it('rejects a namespace that conflicts with --namespace', () => {
 		expect(parse('payments/api', 'shop')).toEqual(
 			fail(
 				'usage',
-				'"payments/api" names namespace payments, but --namespace says shop.',
-				'Leave one of them out.',
+				'Namespace payments in "payments/api" conflicts with --namespace shop.',
+				'Specify the namespace once.',
 			),
 		);
 	});

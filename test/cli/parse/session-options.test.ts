@@ -12,8 +12,8 @@ const optionsOf = (...tokens: string[]) => {
 	return parseSessionOptions(parsed.value.flags, {HELM_DRIVER: 'configmap'});
 };
 
-describe('what a session is made from', () => {
-	it('has defaults', () => {
+describe('parseSessionOptions', () => {
+	it('applies defaults when no flags are given', () => {
 		expect(optionsOf()).toEqual({
 			ok: true,
 			value: {
@@ -60,16 +60,16 @@ describe('what a session is made from', () => {
 		['--max-decoded=1k', {maxDecodedBytes: 1000}],
 		['--demo', {demo: true}],
 		['--from=-', {from: '-'}],
-	])('takes %s', (token, value) => {
+	])('accepts %s', (token, value) => {
 		expect(optionsOf(...token.split(' '))).toMatchObject({ok: true, value});
 	});
 
 	it.each([
-		[['--demo', '--from=x'], '--demo and --from name different places to look at.'],
-		[['--from=x', '--context=c'], '--from and --context or --kubeconfig name different places to look at.'],
+		[['--demo', '--from=x'], '--demo and --from cannot be used together.'],
+		[['--from=x', '--context=c'], '--from and --context or --kubeconfig cannot be used together.'],
 		[['--demo', '--as=jane'], '--as and --as-group cannot be used with --demo.'],
-		[['-n', 'x', '-A'], '--namespace and --all-namespaces contradict each other.'],
-	])('refuses %j', (tokens, message) => {
+		[['-n', 'x', '-A'], '--namespace and --all-namespaces cannot be used together.'],
+	])('rejects %j', (tokens, message) => {
 		expect(optionsOf(...tokens)).toMatchObject({ok: false, problem: {code: 'usage', message}});
 	});
 });
