@@ -26,8 +26,8 @@ const linesOf = (frame: string): readonly string[] => frame.split('\n');
 describe.each([
 	{columns: 80, rows: 24},
 	{columns: 160, rows: 50},
-])('frames of $columns columns and $rows rows', size => {
-	it('are as they were looked at and kept', async () => {
+])('screens at $columns columns and $rows rows', size => {
+	it('match the golden files', async () => {
 		const frames = await framesOf(size);
 		expect(frames.size).toBeGreaterThan(25);
 		for (const [name, frame] of frames) {
@@ -40,8 +40,8 @@ describe.each([
 	{columns: 80, rows: 24},
 	{columns: 80, rows: 23},
 	{columns: 100, rows: 30},
-])('every frame of $columns columns and $rows rows', size => {
-	it('fits, says where it is, and keeps what must not scroll off', async () => {
+])('layout at $columns columns and $rows rows', size => {
+	it('fits every screen and keeps the header, hints and warnings visible', async () => {
 		const frames = await framesOf(size);
 		for (const [name, frame] of frames) {
 			const lines = linesOf(frame);
@@ -52,7 +52,7 @@ describe.each([
 			).toEqual([]);
 			expect(lines[0], name).toContain('DEMO');
 			expect(lines[0], name).toContain('helm 4.3.1');
-			// Hints stand on the last line, and nothing else does.
+			// The last line is reserved for key hints.
 			expect(lines.at(-1), name).toMatch(/ (?:esc|\? help|q quit|ctrl-c)/v);
 			if (!name.startsWith('decision') || name === 'decision-healthy') {
 				continue;
@@ -62,7 +62,7 @@ describe.each([
 			expect(frame, name).toContain('Do not');
 		}
 
-		expect(frames.get('decision'), 'the recommended way out').toMatch(/▸ Roll back to 1 .* best/v);
-		expect(frames.get('decision-evidence'), 'the recommended way out').toMatch(/Roll back to 1 .* best/v);
+		expect(frames.get('decision'), 'the recommended option').toMatch(/▸ Roll back to revision 1 .* best/v);
+		expect(frames.get('decision-evidence'), 'the recommended option').toMatch(/Roll back to revision 1 .* best/v);
 	}, 240_000);
 });

@@ -16,7 +16,7 @@ const planted = ['superseded', 'failed'].map(
 		parseObjectDump(JSON.stringify(plantedObject({version: index + 2, status})), 'planted').records[0]!,
 );
 
-/** The live objects of the planted release, with values that somebody changed: secrets among them. */
+/** Live resources of the release with planted secrets. Some values have drifted, including secret ones. */
 const plantedLive = planted.slice(-1).flatMap(record => {
 	const release = decodeRecord(record, {maxBytes: 1_000_000}).release!;
 	return resolveManifestObjects(splitManifest(release.manifest), 'payments', null).map(
@@ -31,15 +31,15 @@ const plantedLive = planted.slice(-1).flatMap(record => {
 
 const tabs: ReadonlyArray<readonly [ReleaseTab, string]> = [
 	['history', 'WHEN'],
-	['drift', 'Live against'],
-	['live', 'objects ready'],
+	['drift', 'Live vs. revision'],
+	['live', 'resources ready'],
 	['values', 'Values of'],
 	['manifest', 'Manifest of'],
 	['hooks', 'Hooks of'],
 	['record', 'Record of'],
 ];
 
-/** Scrolls a text to its end, page by page, and over to its right edge. */
+/** Scrolls through the whole pane, vertically and horizontally, with and without wrapping. */
 const readAll = async (ui: Driver, pages = 20): Promise<void> => {
 	for (let page = 0; page < pages; page++) {
 		ui.press('page-down');
@@ -59,8 +59,8 @@ const readAll = async (ui: Driver, pages = 20): Promise<void> => {
 	}
 };
 
-describe('a release full of secrets', () => {
-	it('shows none of them on any screen, nor in the bytes of any frame', async () => {
+describe('redaction in the UI', () => {
+	it('never writes a secret to the terminal on any screen', async () => {
 		const {session, clock} = await demoSession({}, scenario => ({
 			...scenario,
 			records: [...scenario.records, ...planted],
@@ -70,7 +70,7 @@ describe('a release full of secrets', () => {
 		const ui = open(
 			{
 				...session,
-				// Helm's own output is full of secrets as well.
+				// Helm's output contains secrets too.
 				helm:
 					helm === null
 						? null
@@ -90,7 +90,7 @@ describe('a release full of secrets', () => {
 			ui.type('planted\r');
 			await ui.see('1 of ', 'payments/planted');
 			ui.press('open');
-			await ui.see('Ways out');
+			await ui.see('Options');
 			await readAll(ui);
 			for (const [tab, words] of tabs) {
 				ui.press(`tab-${tab}`);
@@ -105,20 +105,20 @@ describe('a release full of secrets', () => {
 				await readAll(ui);
 			}
 
-			// Whole objects, stored beside live and below each other.
+			// Covers both the side-by-side and the unified YAML diff.
 			for (const columns of [120, 80]) {
 				ui.resize({columns, rows: 30});
 				ui.press('tab-drift');
-				await ui.see('Live against');
+				await ui.see('Live vs. revision');
 				ui.press('all', 'first');
 				await readAll(ui);
 				ui.press('first');
 				for (const _ of plantedLive) {
 					ui.press('yaml');
-					await ui.see('harmless');
+					await ui.see('ignored');
 					await readAll(ui, 3);
 					ui.press('back');
-					await ui.see('Live against');
+					await ui.see('Live vs. revision');
 					ui.press('fold', 'down');
 				}
 
@@ -127,19 +127,19 @@ describe('a release full of secrets', () => {
 
 			ui.resize({columns: 120, rows: 30});
 			ui.press('tab-history', 'first', 'mark', 'down', 'mark');
-			await ui.see('Revision 2 (-) against 3 (+)');
+			await ui.see('Revision 2 (-) vs. revision 3 (+)');
 			await readAll(ui);
 			ui.press('all');
 			await readAll(ui);
 			ui.press('back');
 			await ui.see('WHEN');
 			ui.press('tab-history', 'first', 'down', 'rollback');
-			await ui.see('Rehearsed');
+			await ui.see('Preflight');
 			await readAll(ui);
 			ui.press('first', 'acknowledge');
 			await ui.see('GO');
 			ui.type('rplanted\r');
-			await ui.see('◷ Helm rolls back');
+			await ui.see('◷ run helm rollback');
 			await ui.frame();
 			await clock.pass(20_000);
 			await ui.see('Before', 'After');

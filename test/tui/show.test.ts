@@ -4,10 +4,10 @@ import type {SafeText} from '../../source/shared/safe-text.ts';
 import {createModelSanitizer} from '../../source/tui/frame-model.ts';
 
 const nothing = (): void => {
-	// It knows its word already.
+	// This redactor has a fixed secret and learns nothing.
 };
 
-/** Hides one word, in whatever it stands. */
+/** Creates a redactor that replaces every occurrence of one secret. */
 const hiding = (secret: () => string): Redactor => ({
 	learnRelease: nothing,
 	learnJson: nothing,
@@ -20,8 +20,8 @@ const hiding = (secret: () => string): Redactor => ({
 	sync: {key: () => new Uint8Array(16), take: () => [], apply: () => undefined},
 });
 
-describe('the way from a model to a view', () => {
-	it('redacts every text, whole, and keeps the names of roles', () => {
+describe('createModelSanitizer', () => {
+	it('redacts all text except kind, tone and glyph values', () => {
 		const {model} = createModelSanitizer(hiding(() => 'attention'));
 		expect(
 			model({
@@ -46,11 +46,11 @@ describe('the way from a model to a view', () => {
 		});
 	});
 
-	it('marks line feeds in a text that has one line', () => {
+	it('replaces newlines with a visible marker', () => {
 		expect(createModelSanitizer(hiding(() => 'none')).model({text: 'one\n\ntwo\n'})).toEqual({text: 'one ⏎ two'});
 	});
 
-	it('shows a text anew once something was learned', () => {
+	it('redacts a newly learned secret after its cache is cleared', () => {
 		let secret = 'unknown yet';
 		const show = createModelSanitizer(hiding(() => secret));
 		expect(show.model(['hunter22'])).toEqual(['hunter22']);

@@ -18,7 +18,7 @@ const load = async (name: string): Promise<Scenario> => {
 		maxDecodedBytes: 64 * 1024 * 1024,
 	});
 	if (!opened.ok || opened.value.recording === null) {
-		throw new Error(`${name} is no scenario`);
+		throw new Error(`${name} is not a scenario`);
 	}
 
 	const scenario = await opened.value.recording.load(new AbortController().signal);
@@ -37,7 +37,7 @@ const loadOnce = async (name: string): Promise<Scenario> => {
 	return scenario;
 };
 
-/** A session on the demo's cluster, or another scenario's, in memory and afresh each time, on a clock that stands still. */
+/** Creates a fresh in-memory session with a manual clock, from the demo or another scenario. */
 export const demoSession = async (
 	changes: Partial<Session> = {},
 	edit: (scenario: Scenario) => Scenario = scenario => scenario,
@@ -73,7 +73,7 @@ export const demoSession = async (
 			connectionFlags: ['--demo'],
 			readOnly: false,
 			staleAfter: 900,
-			// A clock that stands would watch for ever
+			// A watch would never end on a manual clock.
 			watchFor: 0,
 			watchAfterAction: 60,
 			clientDead: null,

@@ -1,4 +1,4 @@
-/** Drives the real terminal UI in words: open it, see words, press verbs, type. Waits for the terminal to have drawn, never for time. */
+/** Drives the real terminal UI as a user would. Waits for rendered output instead of fixed delays. */
 import type {Session} from '../../../source/session/types.ts';
 import type {ExitCode} from '../../../source/shared/result.ts';
 import type {KeyCommand} from '../../../source/tui/keys/table.ts';
@@ -9,38 +9,41 @@ import {virtualTerminal, type VirtualTerminal} from './virtual-terminal.ts';
 
 export type Driver = {
 	readonly terminal: VirtualTerminal;
-	/** Waits until the screen holds all these words. */
+	/** Waits until all of these strings are on screen. */
 	readonly see: (...words: readonly string[]) => Promise<void>;
-	/** Waits until the screen holds none of these words. */
+	/** Waits until none of these strings is on screen. */
 	readonly gone: (...words: readonly string[]) => Promise<void>;
-	/** Presses the key of each verb. */
+	/** Presses the key bound to each command. */
 	readonly press: (...verbs: readonly KeyCommand[]) => void;
-	/** Types text and keys as one chunk, as a slow link delivers them: `\r` is Enter. */
+	/** Sends text as one chunk, as a slow connection would. `\r` is Enter. */
 	readonly type: (text: string) => void;
 	/** Presses a key by its name. */
 	readonly key: (name: string) => void;
-	/** The screen as text, once nothing is left to be drawn. */
+	/** Returns the screen as text once rendering has settled. */
 	readonly frame: () => Promise<string>;
 	readonly resize: (size: TerminalSize) => void;
-	/** Leaves the UI, whatever it shows, and gives its exit code. */
+	/** Quits the UI from any screen and returns its exit code. */
 	readonly close: () => Promise<ExitCode>;
-	/** Settles when the UI has ended. */
+	/** Settles when the UI exits. */
 	readonly ended: Promise<ExitCode>;
 };
 
 type Options = {
 	readonly size?: TerminalSize;
 	readonly environment?: Readonly<Record<string, string>>;
-	/** Real milliseconds after which a wait is given up, with the screen in the message: more where a real Helm is waited for. */
+	/** How long a wait may take before it fails. Raise it for tests that run real Helm. */
 	readonly signalGracePeriodMs?: number;
 };
 
+// The UI loads this large module graph lazily. Load it now, so that it does not count against the first wait.
+await import('../../../source/tui/runtime/effects.ts');
+
 const utf8 = {LANG: 'en_US.UTF-8', TERM: 'xterm-256color'};
 
-/** Opens the terminal UI on a session, in a terminal of its own. */
+/** Opens the UI in a new virtual terminal. */
 export const open = (
 	session: Session,
-	{size = {columns: 80, rows: 24}, environment = utf8, signalGracePeriodMs: patience = 20_000}: Options = {},
+	{size = {columns: 80, rows: 24}, environment = utf8, signalGracePeriodMs: timeoutMs = 20_000}: Options = {},
 ): Driver => {
 	const terminal = virtualTerminal(size);
 	const running = startTui(
@@ -56,7 +59,7 @@ export const open = (
 			run.over = true;
 		}
 	})();
-	// A test that waits for words hears of an error there; this keeps it from being reported as unhandled before.
+	// `see` and `gone` report the error. This prevents an unhandled rejection in the meantime.
 	ended.catch(() => null);
 
 	const screen = (): string => terminal.rows().join('\n');
@@ -80,7 +83,7 @@ export const open = (
 			const timer = setTimeout(() => {
 				finish();
 				reject(new Error(`Waited for ${what}; the screen shows:\n${screen()}`));
-			}, patience);
+			}, timeoutMs);
 			const release = terminal.onDrawn(check);
 			ended.catch((error: unknown) => {
 				finish();
@@ -89,7 +92,7 @@ export const open = (
 			check();
 		});
 
-	/** Waits until no frame came for a few turns of the event loop. */
+	/** Waits until nothing has been written for several turns of the event loop. */
 	const settle = async (): Promise<void> => {
 		for (let quiet = 0, {length} = terminal.written(); quiet < 10; quiet++) {
 			await new Promise(resolve => {
@@ -115,7 +118,7 @@ export const open = (
 			);
 		},
 		async gone(...words) {
-			await until(`${words.map(word => `"${word}"`).join(' and ')} to go`, () =>
+			await until(`${words.map(word => `"${word}"`).join(' and ')} to disappear`, () =>
 				words.every(word => !screen().includes(word)),
 			);
 		},
@@ -141,13 +144,13 @@ export const open = (
 				await settle();
 			}
 
-			// It has left the screen; what it still does with a cluster (a request to be broken off) has its own time.
+			// Canceling in-flight cluster requests can take longer than closing the screen.
 			const given = Promise.withResolvers<void>();
-			const timer = setTimeout(given.resolve, patience);
+			const timer = setTimeout(given.resolve, timeoutMs);
 			await Promise.race([ended.catch(() => null), given.promise]);
 			clearTimeout(timer);
 			if (!run.over) {
-				throw new Error(`It does not end on ctrl-c; the screen shows:\n${screen()}`);
+				throw new Error(`The UI did not exit on ctrl-c; the screen shows:\n${screen()}`);
 			}
 
 			return ended;

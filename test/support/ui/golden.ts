@@ -8,10 +8,9 @@ const folder = path.join(import.meta.dirname, '../../tui/frames');
 const isRenewing = (process.env['RENEW_FRAMES'] ?? '') !== '';
 
 /**
-The frame that a screen should show, as it was looked at and kept in `test/tui/frames/SIZE/NAME.txt`.
-
-With `RENEW_FRAMES=1` the given frame is written there first; look at what changed before it is committed. A frame that was never kept gives null.
-*/
+ * Returns the expected frame from `test/tui/frames/SIZE/NAME.txt`, or null if that file does not exist.
+ * With `RENEW_FRAMES=1`, writes `frame` to the file first. Review the diff before committing it.
+ */
 export const keptFrame = (name: string, {columns, rows}: TerminalSize, frame: string): string | null => {
 	const file = path.join(folder, `${columns}x${rows}`, `${name}.txt`);
 	if (isRenewing) {

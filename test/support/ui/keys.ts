@@ -20,7 +20,7 @@ const named: Readonly<Record<string, string>> = {
 	delete: `${escape}[3~`,
 };
 
-/** The bytes that a terminal sends for a key, by its name in bindings. */
+/** Returns the bytes that a terminal sends for a named key. */
 export const bytesOf = (name: string): string => {
 	const known = named[name];
 	if (known !== undefined) {
@@ -30,5 +30,5 @@ export const bytesOf = (name: string): string => {
 	return name.startsWith('ctrl-') ? String.fromCodePoint((name.codePointAt(5) ?? 96) - 96) : name;
 };
 
-/** The first key of a verb: tests say what they do, not which key does it. */
+/** Returns the first key bound to a command, so that tests do not depend on the bindings. */
 export const keyOf = (verb: KeyCommand): string => keyTable[verb].keys[0];

@@ -1,13 +1,13 @@
 import type {Clock} from '../../../source/shared/clock.ts';
 
 export type ManualClock = Clock & {
-	/** Lets time pass: whoever sleeps until then wakes, in the order of waking, each with a turn before the next. */
+	/** Advances the clock and wakes due sleepers in order, letting each run before the next. */
 	readonly pass: (milliseconds: number) => Promise<void>;
 };
 
 type Sleeper = {readonly until: number; readonly wake: () => void};
 
-/** Lets everything that was woken do its work: promises, timers that are due at once, and what they start. */
+/** Lets pending promises, immediate timers and the work they start run. */
 const turn = async (): Promise<void> => {
 	for (let index = 0; index < 5; index++) {
 		await new Promise(resolve => {
@@ -16,7 +16,7 @@ const turn = async (): Promise<void> => {
 	}
 };
 
-/** A clock that stands until a test lets time pass. */
+/** Creates a clock that advances only when the test calls `pass`. */
 export const manualClock = (start = 0): ManualClock => {
 	let now = start;
 	const sleepers = new Set<Sleeper>();

@@ -1,4 +1,4 @@
-/** A terminal of a given size without a terminal: what is written goes into xterm's own emulator, what is typed comes out of a stub of standard input. */
+/** A terminal for tests: output goes to a headless xterm, and input comes from an in-memory stream. */
 import {Readable, Writable} from 'node:stream';
 import headless from '@xterm/headless';
 import type {TerminalSize} from '../../../source/tui/state/environment.ts';
@@ -6,11 +6,11 @@ import type {TerminalSize} from '../../../source/tui/state/environment.ts';
 export type VirtualTerminal = {
 	readonly stdout: NodeJS.WriteStream;
 	readonly stdin: NodeJS.ReadStream;
-	/** The rows of the screen as they are now, without spaces at their ends. */
+	/** Returns the visible rows without trailing spaces. */
 	readonly rows: () => readonly string[];
-	/** Everything that was ever written, as it came. */
+	/** Returns all raw output so far. */
 	readonly written: () => string;
-	/** Calls back whenever the emulator has taken in what was written; the returned function ends that. */
+	/** Calls the listener after each write is rendered. Returns a function that unsubscribes. */
 	readonly onDrawn: (listener: () => void) => () => void;
 	readonly send: (bytes: string) => void;
 	readonly resize: (size: TerminalSize) => void;
@@ -20,12 +20,11 @@ export type VirtualTerminal = {
 };
 
 const nothing = (): void => {
-	// A stub holds no process.
+	// The in-memory stream has no underlying handle.
 };
 
-/** Makes a terminal of so many columns and rows. */
 export const virtualTerminal = (size: TerminalSize): VirtualTerminal => {
-	// A terminal driver turns each line feed into a return and a line feed, also in raw mode.
+	// A terminal driver converts LF to CRLF, even in raw mode.
 	const terminal = new headless.Terminal({
 		cols: size.columns,
 		rows: size.rows,

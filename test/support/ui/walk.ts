@@ -9,16 +9,15 @@ export const openRelease = async (ui: Driver, name: string): Promise<void> => {
 	ui.type(`${'\u{7F}'.repeat(40)}${name}\r`);
 	await ui.see('1 of 23', name);
 	ui.press('open');
-	await ui.see('1 Decision', name.split('/')[1]!);
+	await ui.see('1 Triage', name.split('/')[1]!);
 };
 
-/** Goes back to the list of releases. */
 export const backToList = async (ui: Driver): Promise<void> => {
 	ui.press('back');
 	await ui.see('RELEASE', 'REV');
 };
 
-/** Lets time pass in small steps, each with all that it brings about, so that what lasts does not depend on the machine. */
+/** Advances the clock in small steps until the text appears, so that displayed durations are deterministic. */
 const passUntil = async (ui: Driver, clock: ManualClock, words: string): Promise<void> => {
 	for (let frame = await ui.frame(); !frame.includes(words); frame = await ui.frame()) {
 		await clock.pass(250);
@@ -28,11 +27,11 @@ const passUntil = async (ui: Driver, clock: ManualClock, words: string): Promise
 const lookAtDecisions = async (ui: Driver, capture: Capture): Promise<void> => {
 	const decisions: ReadonlyArray<readonly [string, string, string]> = [
 		['decision-held', 'shop/cart', 'may still be running'],
-		['decision-unreadable', 'legacy/crm', 'cannot be read'],
-		['decision-mismatch', 'legacy/billing', 'contradicts itself'],
-		['decision-rollback-stuck', 'data/postgres', 'did not end'],
+		['decision-unreadable', 'legacy/crm', 'cannot be decoded'],
+		['decision-mismatch', 'legacy/billing', 'Labels and body disagree'],
+		['decision-rollback-stuck', 'data/postgres', 'did not finish'],
 		['decision-owned-by-flux', 'monitoring/prometheus', 'Flux'],
-		['decision-several-deployed', 'shop/checkout', 'say deployed at once'],
+		['decision-several-deployed', 'shop/checkout', 'are marked deployed'],
 		['decision-uninstalled', 'batch/reports', 'history kept'],
 		['decision-healthy', 'shop/catalog', 'Nothing to do'],
 	];
@@ -46,7 +45,7 @@ const lookAtDecisions = async (ui: Driver, capture: Capture): Promise<void> => {
 
 const lookAtTabs = async (ui: Driver, capture: Capture): Promise<void> => {
 	await openRelease(ui, 'payments/api');
-	await ui.see('Roll back to 1');
+	await ui.see('Roll back to revision 1');
 	await capture('decision');
 	ui.press('first');
 	await capture('decision-evidence');
@@ -54,11 +53,11 @@ const lookAtTabs = async (ui: Driver, capture: Capture): Promise<void> => {
 	await ui.see('WHEN', 'Install complete');
 	await capture('history');
 	ui.press('machine');
-	await ui.see('The way of each revision');
+	await ui.see('Transitions by revision');
 	await capture('machine');
 	ui.press('back');
 	ui.press('tab-values');
-	await ui.see('as given', 'mode');
+	await ui.see('user-supplied', 'mode');
 	await capture('values');
 	ui.press('all');
 	await ui.see('Computed values');
@@ -75,7 +74,7 @@ const lookAtTabs = async (ui: Driver, capture: Capture): Promise<void> => {
 	await backToList(ui);
 	await openRelease(ui, 'payments/ledger');
 	ui.press('tab-hooks');
-	await ui.see('Hooks of revision 2', 'runs at');
+	await ui.see('Hooks of revision 2', '# events:');
 	await capture('hooks');
 	await backToList(ui);
 	await openRelease(ui, 'shop/web');
@@ -83,10 +82,10 @@ const lookAtTabs = async (ui: Driver, capture: Capture): Promise<void> => {
 	await ui.see('WHEN', 'Upgrade complete');
 	await capture('history-long');
 	ui.press('mark', 'down', 'down');
-	await ui.see('diff with 25');
+	await ui.see('diff rev 25');
 	await capture('history-marked');
 	ui.press('mark');
-	await ui.see('23 (-) against 25 (+)', 'mode-25');
+	await ui.see('23 (-) vs. revision 25 (+)', 'mode-25');
 	await capture('diff');
 	ui.press('back');
 	await ui.see('2 History');
@@ -96,7 +95,7 @@ const lookAtTabs = async (ui: Driver, capture: Capture): Promise<void> => {
 	await ui.see('by-hand');
 	await capture('drift');
 	ui.press('next', 'next', 'next', 'fold', ...Array.from({length: 8}, () => 'down' as const));
-	await ui.see('folded: ');
+	await ui.see('ignored: ');
 	await capture('drift-unfolded');
 	ui.press('yaml');
 	await ui.see('kind: Deployment');
@@ -108,19 +107,19 @@ const lookAtTabs = async (ui: Driver, capture: Capture): Promise<void> => {
 	await backToList(ui);
 	await openRelease(ui, 'payments/fraud');
 	ui.press('tab-live');
-	await ui.see('crashes again and again');
+	await ui.see('CrashLoopBackOff');
 	await capture('live');
 	await backToList(ui);
 	await openRelease(ui, 'data/kafka');
-	await ui.see('Mark 1 failed');
+	await ui.see('Mark revision 1 failed');
 	ui.press('open');
 	await ui.see('mark failed: revision 1');
 	await capture('plan-unlock');
 	ui.press('back');
-	await ui.see('Decision');
+	await ui.see('Triage');
 	await backToList(ui);
 	await openRelease(ui, 'legacy/crm');
-	await ui.see('cannot be read');
+	await ui.see('cannot be decoded');
 	ui.press('tab-record');
 	await ui.see('Record of revision 2', 'at byte');
 	await capture('record-unreadable');
@@ -142,41 +141,41 @@ const rollBack = async (ui: Driver, clock: ManualClock, capture: Capture): Promi
 	await ui.see('STOP');
 	await capture('plan-stopped');
 	ui.press('back');
-	await ui.see('1 Decision');
+	await ui.see('1 Triage');
 	await backToList(ui);
 	await openRelease(ui, 'payments/api');
-	await ui.see('Roll back to 1');
+	await ui.see('Roll back to revision 1');
 	ui.press('runbook');
-	await ui.see('What it means');
+	await ui.see('Meaning');
 	await capture('runbook-page');
 	ui.press('back');
-	await ui.see('Ways out');
+	await ui.see('Options');
 	ui.press('open');
 	await ui.see('GO');
 	await capture('plan');
 	ui.press('run');
-	await ui.see('Type the name of the release');
+	await ui.see('Type the release name');
 	ui.type('ap');
 	await ui.see('ap▏');
 	await capture('plan-confirm');
 	ui.type('i\r');
-	await ui.see('◷ Helm rolls back');
+	await ui.see('◷ run helm rollback');
 	await capture('run');
 	await clock.pass(10_000);
-	await ui.see('Helm has ended', '3 deployed');
+	await ui.see('Helm has exited', '3 deployed');
 	await capture('run-watch');
 	ui.press('skip-watch');
-	await ui.see('Rolled api back to 1');
+	await ui.see('Rolled back api to revision 1');
 	await capture('run-done');
 	ui.press('back');
-	await ui.see('1 Decision', '3 deployed');
+	await ui.see('1 Triage', '3 deployed');
 	ui.press('tab-history');
 	await ui.see('Rollback to 1');
 	await capture('history-rolled-back');
 	await backToList(ui);
 };
 
-/** Marks a release in the list, or takes its mark away. */
+/** Toggles the mark on a release in the list. */
 const markRelease = async (ui: Driver, name: string): Promise<void> => {
 	ui.press('filter');
 	ui.type(`${'\u{7F}'.repeat(40)}${name}\r`);
@@ -191,7 +190,7 @@ const actOnSeveral = async (ui: Driver, clock: ManualClock, capture: Capture): P
 	await ui.see('2 marked');
 	await capture('releases-marked');
 	ui.press('rollback');
-	await ui.see('STOP, for 1 release of 2');
+	await ui.see('STOP, 1 of 2 releases blocked');
 	await capture('group-stopped');
 	ui.press('back');
 	await ui.see('RELEASE');
@@ -201,7 +200,7 @@ const actOnSeveral = async (ui: Driver, clock: ManualClock, capture: Capture): P
 	await ui.see('GO', '2 releases in legacy and search');
 	await capture('group');
 	ui.press('run');
-	await ui.see('Type how many');
+	await ui.see('To confirm, type:');
 	await capture('group-confirm');
 	ui.type('2 releases in legacy and search\r');
 	await ui.see('is being rolled back');
@@ -216,12 +215,12 @@ const actOnSeveral = async (ui: Driver, clock: ManualClock, capture: Capture): P
 
 const repairAndUndo = async (ui: Driver, clock: ManualClock, capture: Capture): Promise<void> => {
 	await openRelease(ui, 'shop/checkout');
-	await ui.see('say deployed at once');
+	await ui.see('are marked deployed');
 	ui.press('repair');
-	await ui.see('What can be repaired', 'Leave 3 deployed');
+	await ui.see('Available repairs', 'Keep revision 3 deployed');
 	await capture('repairs');
 	ui.press('open');
-	await ui.see('GO', 'repair: one deployed');
+	await ui.see('GO', 'repair: keep one deployed');
 	await capture('plan-repair');
 	ui.press('run');
 	ui.type('checkout\r');
@@ -229,19 +228,19 @@ const repairAndUndo = async (ui: Driver, clock: ManualClock, capture: Capture): 
 	await capture('run-repair');
 	await clock.pass(1000);
 	ui.press('undo');
-	await ui.see('GO', 'It takes back what');
+	await ui.see('GO', 'Reverts the changes');
 	await capture('plan-undo');
 	ui.press('back');
 	await ui.see('Repaired the records of checkout');
 	ui.press('back');
-	await ui.see('can be repaired here');
+	await ui.see('No repairs are available');
 	ui.press('back');
-	await ui.see('1 Decision');
+	await ui.see('1 Triage');
 	ui.press('tab-history');
 	await ui.see('◂ repair');
 	await capture('history-acts');
 	ui.press('undo');
-	await ui.see('Saved before');
+	await ui.see('Backups of');
 	await capture('backups');
 	ui.press('back');
 	await ui.see('2 History', '◂ repair');
@@ -250,12 +249,12 @@ const repairAndUndo = async (ui: Driver, clock: ManualClock, capture: Capture): 
 
 const planOtherWays = async (ui: Driver, capture: Capture): Promise<void> => {
 	await openRelease(ui, 'preview/web-pr-1482');
-	await ui.see('The uninstall did not end');
+	await ui.see('The uninstall did not finish');
 	ui.press('uninstall');
 	await ui.see('STOP', 'finalizer-may-hang');
 	await capture('plan-uninstall');
 	ui.press('back');
-	await ui.see('1 Decision');
+	await ui.see('1 Triage');
 	await backToList(ui);
 	await openRelease(ui, 'shop/catalog');
 	await ui.see('Nothing to do');
@@ -263,24 +262,24 @@ const planOtherWays = async (ui: Driver, capture: Capture): Promise<void> => {
 	await ui.see('Nothing to undo');
 	await capture('backups-none');
 	ui.press('back');
-	await ui.see('1 Decision');
+	await ui.see('1 Triage');
 	ui.press('adopt');
-	await ui.see('Which live object');
+	await ui.see('Which resource should');
 	await capture('adopt-question');
 	ui.key('escape');
-	await ui.gone('Which live object');
+	await ui.gone('Which resource should');
 	await backToList(ui);
 };
 
-/** Walks over every screen of the demo, and calls `capture` on each with a name for it. */
+/** Visits every screen of the demo and calls `capture` with a name for each. */
 export const walk = async (ui: Driver, clock: ManualClock, capture: Capture): Promise<void> => {
-	// Bodies come after labels: only a body tells that it is broken.
-	await ui.see('cut off, last good 1', 'unreadable');
-	// A cursor that rests is what the preview beside the list waits for.
+	// Labels load first. A record shows as unreadable only after its payload has been fetched.
+	await ui.see('stuck, last OK rev 1', 'unreadable');
+	// The preview loads only after the cursor has stopped moving.
 	await clock.pass(200);
 	await capture('releases');
 	ui.press('help');
-	await ui.see('Keys of the list of releases');
+	await ui.see('Keys: release list');
 	await capture('help');
 	ui.press('back');
 	await ui.see('RELEASE');

@@ -22,13 +22,13 @@ const plain = ({pieces}: LineSpec): string => pieces.map(part => part.text).join
 const numbered = (count: number, name: string): LineSpec[] =>
 	Array.from({length: count}, (_, index) => line(piece(text(`${name} ${index}`))));
 
-describe('a line', () => {
-	it('is cut to its columns', () => {
+describe('Line', () => {
+	it('truncates text to the available width', () => {
 		const {lastFrame} = render(<Line spec={line(piece(text('payments/api is cut off')))} columns={12} />);
 		expect(lastFrame()).toBe('payments/ap…');
 	});
 
-	it('is as wide as the screen under the cursor', () => {
+	it('fits a selected line to the screen width', () => {
 		expect(truncatePieces([piece(text('ab')), piece(text('cdef'))], 4).map(part => part.text)).toEqual([
 			'ab',
 			'c…',
@@ -37,15 +37,15 @@ describe('a line', () => {
 		expect(lastFrame()).toMatch(/^ab {0,3}$/v);
 	});
 
-	it('has its right end at the edge, and its left end gives way', () => {
+	it('right-aligns the right part and truncates the left part', () => {
 		const spec = justifyLine([piece(text('a long way to the left'))], [piece(safeLiteral('right'))], 20);
 		expect(plain(spec)).toBe('a long way to… right');
 		expect(measurePieces(spec.pieces)).toBe(20);
 	});
 });
 
-describe('a block of lines', () => {
-	it('is exactly as high as it is told', () => {
+describe('Lines', () => {
+	it('renders exactly the requested height', () => {
 		const {lastFrame} = render(<Lines lines={numbered(5, 'line')} columns={20} height={3} />);
 		expect(lastFrame()?.split('\n')).toHaveLength(3);
 		const few = render(<Lines lines={numbered(1, 'line')} columns={20} height={3} />);
@@ -53,7 +53,7 @@ describe('a block of lines', () => {
 	});
 });
 
-describe('a body with ends that stay', () => {
+describe('pinned layout', () => {
 	const middle = numbered(20, 'evidence').map((spec, index) => ({...spec, selected: index === 12}));
 	const lines = renderPinnedLayout(
 		{
@@ -66,14 +66,14 @@ describe('a body with ends that stay', () => {
 		8,
 	);
 
-	it('keeps verdict and warning, and what the cursor is on', () => {
+	it('keeps the top, the bottom and the selected line visible', () => {
 		expect(lines).toHaveLength(8);
 		expect(plain(lines[0]!)).toBe('verdict');
 		expect(plain(lines.at(-1)!)).toBe('do not');
 		expect(lines.map(spec => plain(spec))).toContain('evidence 12');
 	});
 
-	it('says how much is out of sight at either end', () => {
+	it('counts the lines hidden above and below', () => {
 		const shown = lines.map(spec => plain(spec).trim());
 		expect(shown.filter(row => /^⋮ \d+ more$/v.test(row))).toHaveLength(2);
 		const seen = shown.filter(row => row.startsWith('evidence')).length;
@@ -82,7 +82,7 @@ describe('a body with ends that stay', () => {
 	});
 });
 
-describe('the header', () => {
+describe('header', () => {
 	const model: HeaderModel = {
 		crumbs: [text('arn:aws:eks:eu-west-1:123456789012:cluster/prod-eu'), text('payments'), text('api')],
 		title: {text: text('14 pending-upgrade'), tone: 'bad'},
@@ -92,28 +92,25 @@ describe('the header', () => {
 		fresh: {text: text('read 2 s ago'), tone: 'quiet'},
 	};
 
-	it.each([160, 100, 80, 60, 40])(
-		'of %d columns has one full line that names the release and how fresh it is',
-		columns => {
-			const shown = plain(renderHeader(model, columns, glyphs));
-			expect(measurePieces(renderHeader(model, columns, glyphs).pieces)).toBe(columns);
-			expect(shown).toContain('read-only');
-			expect(shown).toContain('read 2 s ago');
-			expect(shown).toContain('api');
-		},
-	);
+	it.each([160, 100, 80, 60, 40])('shows the release name and data age at %d columns', columns => {
+		const shown = plain(renderHeader(model, columns, glyphs));
+		expect(measurePieces(renderHeader(model, columns, glyphs).pieces)).toBe(columns);
+		expect(shown).toContain('read-only');
+		expect(shown).toContain('read 2 s ago');
+		expect(shown).toContain('api');
+	});
 
-	it("loses the middle of the crumbs before Helm's version", () => {
+	it('shortens the breadcrumbs before dropping the Helm version', () => {
 		expect(plain(renderHeader(model, 120, glyphs))).toContain('…/prod-eu › payments › api');
 		expect(plain(renderHeader(model, 80, glyphs))).toMatch(/› … › api.*helm 4\.3\.1/v);
 		expect(plain(renderHeader(model, 64, glyphs))).not.toContain('helm');
 	});
 });
 
-describe('the hint bar', () => {
+describe('hint bar', () => {
 	const hint = (key: string, what: string) => ({key: text(key), label: text(what)});
 
-	it('drops hints from the end, never help and the way out', () => {
+	it('drops trailing hints but keeps help and quit', () => {
 		const hints = [hint('⏎', 'open'), hint('/', 'filter'), hint('s', 'sort'), hint('R', 'roll back')];
 		const last = [hint('?', 'help'), hint('q', 'quit')];
 		expect(plain(renderHintBar(hints, last, 80))).toBe(' ⏎ open  / filter  s sort  R roll back  ? help  q quit');
@@ -122,21 +119,21 @@ describe('the hint bar', () => {
 	});
 });
 
-describe('tabs', () => {
+describe('tab bar', () => {
 	const tabs = [
 		{digit: text('1'), label: text('Decision'), current: false},
 		{digit: text('2'), label: text('History'), current: true},
 		{digit: text('5'), label: text('Values'), current: false},
 	];
 
-	it('keep their digits; only the current one keeps its name when it is narrow', () => {
+	it('labels only the current tab on a narrow screen', () => {
 		expect(plain(renderTabBar(tabs, 80))).toBe(' 1 Decision  2 History  5 Values');
 		expect(plain(renderTabBar(tabs, 20))).toBe(' 1  2 History  5');
 	});
 });
 
-describe('a qualified name', () => {
-	it('gives its namespace away before its name', () => {
+describe('fitQualifiedName', () => {
+	it('truncates the namespace before the release name', () => {
 		expect(fitQualifiedName(text('payments'), text('api'), 14)).toBe('payments/api  ');
 		expect(fitQualifiedName(text('monitoring'), text('prometheus'), 16)).toBe('moni…/prometheus');
 		expect(fitQualifiedName(text('monitoring'), text('a-very-long-release-name'), 12)).toBe('…/a-very-lo…');
@@ -144,8 +141,8 @@ describe('a qualified name', () => {
 	});
 });
 
-describe('a line that is typed', () => {
-	it('loses its start when it is longer than its room, so that the caret stays', () => {
+describe('input line', () => {
+	it('scrolls long input to keep the caret visible', () => {
 		const shown = plain(
 			renderInputLine(
 				{
@@ -164,7 +161,7 @@ describe('a line that is typed', () => {
 	});
 });
 
-describe('a text pane', () => {
+describe('text pane', () => {
 	const pane = {
 		lines: [text('key: a value that is long'), text('漢字 and more')],
 		beside: null,
@@ -175,7 +172,7 @@ describe('a text pane', () => {
 		tones: null,
 	};
 
-	it('cuts long lines, pans over them, and marks the match', () => {
+	it('truncates long lines, scrolls horizontally and marks the search match', () => {
 		expect(renderTextPane(pane, 15, 5, glyphs).map(spec => plain(spec))).toEqual([
 			'  key: a valu…',
 			'▸ 漢字 and mo…',
@@ -183,13 +180,13 @@ describe('a text pane', () => {
 		expect(plain(renderTextPane({...pane, left: 5, matchAt: null}, 15, 5, glyphs)[0]!)).toBe('  a value tha…');
 	});
 
-	it('wraps long lines where that is asked for, and never draws more rows than there are', () => {
+	it('wraps long lines without exceeding the pane height', () => {
 		const rows = renderTextPane({...pane, wrap: true}, 15, 3, glyphs);
 		expect(rows).toHaveLength(3);
 		expect(rows.map(spec => plain(spec).trim())).toEqual(['key: a value', 'that is long', '▸ 漢字 and']);
 	});
 
-	it('marks all rows of the line under the cursor', () => {
+	it('highlights every wrapped row of the selected line', () => {
 		const rows = renderTextPane({...pane, wrap: true, matchAt: null, cursorAt: 0}, 15, 5, glyphs);
 		expect(rows.map(spec => `${spec.selected === true ? 'inverse' : 'plain'} ${plain(spec)}`)).toEqual([
 			'inverse ▸ key: a value',
@@ -199,7 +196,7 @@ describe('a text pane', () => {
 		]);
 	});
 
-	it('keeps the mark of a side while it pans', () => {
+	it('keeps diff markers visible when scrolled horizontally', () => {
 		const sides = {
 			...pane,
 			lines: [text('  - spec.replicas: 2'), text('    spec.replicas: 3')],
@@ -213,7 +210,7 @@ describe('a text pane', () => {
 		]);
 	});
 
-	it('hangs the rows of a wrapped line below its words', () => {
+	it('indents wrapped rows past the diff marker', () => {
 		expect(
 			renderTextPane(
 				{...pane, lines: [text('  - spec.replicas: 2 or more')], wrap: true, matchAt: null},
@@ -224,7 +221,7 @@ describe('a text pane', () => {
 		).toEqual(['    - spec.replicas: 2', '      or more']);
 	});
 
-	it('puts two texts beside each other, row by row', () => {
+	it('renders two texts side by side', () => {
 		const beside = {lines: [text('key: other'), text('字')], columns: 8};
 		expect(renderTextPane({...pane, beside, matchAt: null}, 22, 5, glyphs).map(spec => plain(spec))).toEqual([
 			'  key: a … │ key: ot…',
@@ -236,8 +233,8 @@ describe('a text pane', () => {
 	});
 });
 
-describe('a gap', () => {
-	it('is never negative', () => {
+describe('gap', () => {
+	it('treats a negative width as zero', () => {
 		expect(gap(-3).text).toBe('');
 	});
 });

@@ -1,4 +1,3 @@
-/** Two revisions of a release, marked in its history and looked at side by side. */
 import {describe, it} from 'vitest';
 import type {TerminalSize} from '../../../source/tui/state/environment.ts';
 import {demoSession} from '../../support/ui/demo-session.ts';
@@ -12,7 +11,7 @@ const history = async (scenario: string, size = usual): Promise<Driver> => {
 	const ui = openInTest(session, {size});
 	await ui.see('payments/api');
 	ui.press('open');
-	await ui.see('1 Decision');
+	await ui.see('1 Triage');
 	ui.press('tab-history');
 	await ui.see('STATUS', 'web-1.0.0');
 	return ui;
@@ -21,27 +20,27 @@ const history = async (scenario: string, size = usual): Promise<Driver> => {
 describe.each([
 	{columns: 80, rows: 24},
 	{columns: 160, rows: 50},
-])('two revisions at $columns columns and $rows rows', size => {
-	it('are marked one after the other, and told with images on top', async () => {
+])('revision diff at $columns columns and $rows rows', size => {
+	it('compares two marked revisions and lists image changes first', async () => {
 		const release = await history('image-changed-helm4', size);
 		release.press('mark');
 		await release.see(
 			'▸*  2',
-			'2 is marked. Mark another one to see what differs.',
-			'* 2 is marked',
+			'Marked revision 2. Mark another revision to compare them.',
+			'* rev 2 marked',
 			'space unmark',
 		);
 		release.press('down');
-		await release.see('space diff with 2');
+		await release.see('space diff rev 2');
 		release.press('mark');
 		await release.see(
-			'1 against 2',
-			'Revision 1 (-) against 2 (+)',
-			'4 objects: 1 differs, 3 equal; 3 differences; 2 values changed',
+			'revision 1 vs. 2',
+			'Revision 1 (-) vs. revision 2 (+)',
+			'4 resources: 1 differs, 3 equal; 3 differences; 2 values changed',
 			'▸ Images',
 			'- registry.example.test/web:1.8.0',
 			'+ registry.example.test/web:gone',
-			'Values of the user',
+			'User-supplied values',
 			'Deployment.apps/payments/api  differs',
 		);
 		release.press('next');
@@ -50,41 +49,45 @@ describe.each([
 		release.type('checksum\r');
 		await release.see('match 1 of 2 for checksum');
 		release.press('all');
-		await release.see("Values, the chart's defaults included", 'u given values');
+		await release.see('Computed values', 'u user values');
 		release.press('back');
 		await release.see('2 History', 'no anomalies', 'space mark');
-		await release.gone('is marked');
+		await release.gone('2 marked');
 	});
 });
 
-describe('the history', () => {
-	it('takes a mark away again', async () => {
+describe('History tab', () => {
+	it('unmarks a marked revision', async () => {
 		const release = await history('image-changed-helm4');
 		release.press('mark');
-		await release.see('* 2 is marked');
+		await release.see('* rev 2 marked');
 		release.press('mark');
-		await release.gone('is marked');
+		await release.gone('2 marked');
 	});
 
-	it('opens what differs from the revision before by one key, and says where there is none', async () => {
+	it('diffs against the previous revision, or reports that there is none', async () => {
 		const release = await history('image-changed-helm4');
-		await release.see('d diff with 1');
+		await release.see('d diff rev 1');
 		release.press('diff');
-		await release.see('Revision 1 (-) against 2 (+)');
+		await release.see('Revision 1 (-) vs. revision 2 (+)');
 		release.press('back');
 		await release.see('2 History');
 		release.press('down', 'diff');
-		await release.see('Not now: no record of an older revision is left.');
+		await release.see('Unavailable: the history has no older revision.');
 	});
 
-	it('says of a revision that cannot be read why there is nothing to compare', async () => {
+	it('explains why a corrupt revision cannot be compared', async () => {
 		const release = await history('older-cut-helm4');
 		release.press('last');
 		await release.see('unreadable');
 		release.press('first', 'mark', 'last', 'mark');
-		await release.see('1 against 3', 'The record of api revision 1', 'Put the record back from a backup');
+		await release.see(
+			'revision 1 vs. 3',
+			'Cannot decode the release record of api revision 1',
+			'Restore the record from a backup',
+		);
 		await release.gone('] next');
 		release.press('next');
-		await release.see('Not now: there is no text to read here.');
+		await release.see('Unavailable: the diff has not loaded.');
 	});
 });

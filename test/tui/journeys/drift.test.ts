@@ -1,4 +1,3 @@
-/** A release whose objects were edited by hand, looked at in the terminal: what differs, who did it, how the objects do. */
 import {describe, expect, it} from 'vitest';
 import type {TerminalSize} from '../../../source/tui/state/environment.ts';
 import {demoSession} from '../../support/ui/demo-session.ts';
@@ -15,33 +14,33 @@ const opened = async (
 	const ui = openInTest(session, {size});
 	await ui.see('payments/api');
 	ui.press('open');
-	await ui.see('1 Decision');
+	await ui.see('1 Triage');
 	return ui;
 };
 
-describe('the tab drift', () => {
-	it('names fields, writers and what the next writes do, and folds the rest', async () => {
+describe('Drift tab', () => {
+	it('shows drifted fields, their managers and the effect of the next upgrade', async () => {
 		const release = await opened('hand-edited-helm3');
 		release.press('tab-drift');
 		await release.see(
-			'Live against 1: 3 differ, ',
+			'Live vs. revision 1: 3 differ, ',
 			'▲ ConfigMap/payments/api-config  differs: 1 field',
-			'✔ Service/payments/api  equal: 8 folded',
+			'✔ Service/payments/api  equal: 8 ignored',
 			'- data.mode: blue',
 			'+ data.mode: by-hand',
-			'kubectl scale, manager kubectl',
-			'next upgrade: put back.',
+			'kubectl scale, field manager kubectl',
+			'next upgrade: reverted.',
 		);
 		release.press('all');
-		await release.see('u fold all');
+		await release.see('u collapse all');
 		release.press('last');
-		await release.see('folded: the API server fills this in');
+		await release.see('ignored: the API server sets this default');
 		release.press('all');
-		await release.see('u unfold all');
-		await release.gone('folded: ');
+		await release.see('u expand all');
+		await release.gone('ignored: ');
 	});
 
-	it('goes from one difference to the next, says where there is no other, and searches', async () => {
+	it('jumps between differences and searches them', async () => {
 		const release = await opened('hand-edited-helm3');
 		release.press('tab-drift');
 		await release.see('▸ ▲ ConfigMap/payments/api-config');
@@ -50,7 +49,7 @@ describe('the tab drift', () => {
 		release.press('next', 'next');
 		await release.see('▸   - spec.template.spec.containers[name=web].image');
 		release.press('next');
-		await release.see('There is no other difference below.');
+		await release.see('No other difference below.');
 		release.press('previous');
 		await release.see('▸   - spec.replicas: 2');
 		release.press('filter');
@@ -58,16 +57,16 @@ describe('the tab drift', () => {
 		await release.see('match 1 of 1 for hotfix', '▸   + spec.template.spec.containers[name=web].image');
 	});
 
-	it('says of a healthy release that live equals stored', async () => {
+	it('reports no drift for a healthy release', async () => {
 		const release = await opened('healthy-web-helm4');
 		release.press('tab-drift');
-		await release.see('Live against 2: nothing differs, ', 'Live equals stored.');
+		await release.see('Live vs. revision 2: no drift, ', 'No drift: the live resources match the stored manifest.');
 	});
 
-	it('says it in a sentence where there is nothing live to read', async () => {
+	it('explains that drift cannot be checked without live resources', async () => {
 		const release = await opened('hand-edited-helm3', {cluster: null});
 		release.press('tab-drift');
-		await release.see('There are no live objects here to compare with.');
+		await release.see('Cannot check drift: the input has no live resources.');
 		const frame = await release.frame();
 		expect(frame).not.toContain('missing');
 	});
@@ -76,25 +75,25 @@ describe('the tab drift', () => {
 describe.each([
 	{columns: 80, rows: 24},
 	{columns: 160, rows: 50},
-])('the tab drift at $columns columns and $rows rows', size => {
-	it('unfolds one object with the reason of each fold, and folds it again', async () => {
+])('Drift tab at $columns columns and $rows rows', size => {
+	it('expands and collapses the ignored differences of a resource', async () => {
 		const release = await opened('hand-edited-helm4', {size});
 		release.press('tab-drift');
 		await release.see('▸ ▲ ConfigMap/payments/api-config');
 		release.press('fold');
-		await release.see('Not now: nothing of this object is folded.');
+		await release.see('Unavailable: this resource has nothing to expand.');
 		release.press('last');
-		await release.see('▸ ✔ Service/payments/api  equal: 8 folded', 'z unfold');
+		await release.see('▸ ✔ Service/payments/api  equal: 8 ignored', 'z expand');
 		release.press('fold');
-		await release.see('▸ ✔ Service/payments/api  equal: 8 folded', 'z fold');
+		await release.see('▸ ✔ Service/payments/api  equal: 8 ignored', 'z collapse');
 		release.press('page-down');
-		await release.see('folded: ');
+		await release.see('ignored: ');
 		release.press('fold');
-		await release.see('▸ ✔ Service/payments/api  equal: 8 folded', 'z unfold');
-		await release.gone('        folded: ');
+		await release.see('▸ ✔ Service/payments/api  equal: 8 ignored', 'z expand');
+		await release.gone('        ignored: ');
 	});
 
-	it('shows a whole object, stored beside live, and comes back to where it was', async () => {
+	it('opens the YAML diff of a resource and restores the cursor on return', async () => {
 		const release = await opened('hand-edited-helm4', {size});
 		release.press('tab-drift');
 		await release.see('▸ ▲ ConfigMap/payments/api-config');
@@ -111,7 +110,7 @@ describe.each([
 		release.press('next');
 		await release.see('image: registry.example.test/web:1.8.0', 'image: registry.example.test/web:hotfix');
 		release.press('next');
-		await release.see('There is no other difference below.');
+		await release.see('No other difference below.');
 		release.press('filter');
 		release.type('strategy\r');
 		await release.see('match 1 of 1 for strategy');
@@ -123,28 +122,28 @@ describe.each([
 	});
 });
 
-describe('a whole object', () => {
-	it('stands side by side where there is room, and keeps its place when the terminal changes', async () => {
+describe('resource YAML diff', () => {
+	it('switches from side-by-side to unified on resize and keeps the cursor', async () => {
 		const release = await opened('hand-edited-helm4', {size: {columns: 120, rows: 30}});
 		release.press('tab-drift');
 		await release.see('▸ ▲ ConfigMap/payments/api-config');
 		release.press('yaml');
-		await release.see('stored in 1: - differs, < harmless', 'live, without managedFields');
+		await release.see('revision 1: - differs, < ignored', 'live, without managedFields');
 		release.press('next');
 		await release.see('▸ -   mode: blue', '│ +   mode: by-hand');
 		release.resize({columns: 80, rows: 24});
 		await release.see('▸ -   mode: blue');
 		expect(await release.frame()).not.toContain('│');
-		await release.see('  +   mode: by-hand', '- stored in 1 + live: differs');
+		await release.see('  +   mode: by-hand', '- revision 1 + live: differs');
 	});
 
-	it('has its meaning in words and marks where colour is refused', async () => {
+	it('shows a legend and markers that work without color', async () => {
 		const release = await opened('hand-edited-helm4');
 		release.press('tab-drift');
 		await release.see('▸ ▲ ConfigMap/payments/api-config');
 		release.press('yaml');
 		await release.see(
-			'- stored in 1 + live: differs · < stored in 1 > live: harmless',
+			'- revision 1 + live: differs · < revision 1 > live: ignored',
 			'-   mode: blue',
 			'+   mode: by-hand',
 			'>     app.kubernetes.io/managed-by: Helm',
@@ -152,26 +151,26 @@ describe('a whole object', () => {
 	});
 });
 
-describe('the tab live', () => {
-	it('tells how the objects do, the worst first', async () => {
+describe('Live tab', () => {
+	it('lists unhealthy resources first', async () => {
 		const release = await opened('not-ready-helm4');
 		release.press('tab-live');
-		await release.see(' objects ready', '▸ ✖ Deployment.apps/payments/api  failed: 2 pods not ready');
+		await release.see(' resources ready', '▸ ✖ Deployment.apps/payments/api  failed: 2 pods not ready');
 		const frame = await release.frame();
 		expect(frame.indexOf('Deployment.apps/payments/api')).toBeLessThan(frame.indexOf('Service/payments/api'));
 	});
 
-	it('folds pods that are ready, object by object', async () => {
+	it('expands and collapses the ready pods of a workload', async () => {
 		const release = await opened('hand-edited-helm4');
 		release.press('tab-live');
 		await release.see('Deployment.apps/payments/api');
 		release.press('first');
-		await release.see('pods folded');
+		await release.see('pods hidden');
 		release.press('fold');
 		await release.see(': ready');
 		release.press('fold');
 		await release.gone(': ready');
 		release.press('all');
-		await release.see(': ready', 'u fold all');
+		await release.see(': ready', 'u collapse all');
 	});
 });

@@ -23,13 +23,13 @@ const fileOf = async (name: string, ...records: readonly StoredRecord[]): Promis
 	return file;
 };
 
-describe('a file', () => {
-	it('of one record is opened on that record', async () => {
+describe('UI with --from FILE', () => {
+	it('opens the Record tab for a single release record', async () => {
 		const ui = openInTest(
 			await composed({from: await fileOf('one.yaml', recordsOf('upgrade-timed-out-helm4')[1]!)}),
 		);
 		await ui.see(
-			'Record of revision 2, the only record',
+			'Record of revision 2 (only revision)',
 			'snapshot of one.yaml',
 			'Secret payments/sh.helm.release.v1.api.v2',
 		);
@@ -37,26 +37,26 @@ describe('a file', () => {
 		await ui.see('RELEASE', 'payments/api', 'failed');
 	});
 
-	it('of one release is opened on what to do about it', async () => {
+	it('opens the Triage tab for a single release', async () => {
 		const ui = openInTest(await composed({from: await fileOf('api.yaml', ...recordsOf('upgrade-killed-helm4'))}));
-		await ui.see('1 Decision', '2 pending-upgrade', 'cannot tell', 'Roll back to 1');
+		await ui.see('1 Triage', '2 pending-upgrade', 'uncertain', 'Roll back to revision 1');
 		ui.press('rollback');
 		await ui.see('STOP');
 		ui.press('last');
 		await ui.see('helm rollback api 1');
 		ui.press('run');
-		await ui.see('Not now:');
+		await ui.see('Unavailable:');
 	});
 
-	it('with a record cut short names the layer and the place', async () => {
+	it('shows the encoding layer and byte offset of a truncated record', async () => {
 		const ui = openInTest(await composed({from: await fileOf('cut.yaml', recordsOf('newest-cut-helm3')[1]!)}));
-		await ui.see('Record of revision 2', 'base64', 'at byte', 'skips this record');
+		await ui.see('Record of revision 2', 'base64', 'at byte', 'omits this record');
 	});
 
-	it('without a record says what it held', async () => {
+	it('counts the other resources in a file without release records', async () => {
 		const file = path.join(folder, 'other.yaml');
 		await writeFile(file, 'apiVersion: v1\nkind: ConfigMap\nmetadata:\n  name: unrelated\n');
 		const ui = openInTest(await composed({from: file}));
-		await ui.see('No release of Helm is here.', '1 other object was found.');
+		await ui.see('No Helm releases found here.', 'Found 1 other resource.');
 	});
 });

@@ -1,4 +1,3 @@
-/** Five releases are marked, rehearsed as one, run with a failure in the middle, stopped, and gone on with. */
 import {describe, expect, it} from 'vitest';
 import {defaultConfig} from '../../../source/config/types.ts';
 import type {HelmExit, HelmRunner} from '../../../source/helm/types.ts';
@@ -15,7 +14,7 @@ const dependencies = new Map([
 	['payments/ledger', ['shop/recommend']],
 ]);
 
-/** The demo, whose Helm fails at some releases before it writes anything. */
+/** Creates a demo session in which Helm fails for the given releases before it writes anything. */
 const demoWith = async (broken: ReadonlySet<string>): Promise<DemoSession> => {
 	const demo = await demoSession({config: {...defaultConfig, dependencies}});
 	const {helm} = demo.memory;
@@ -33,8 +32,7 @@ const demoWith = async (broken: ReadonlySet<string>): Promise<DemoSession> => {
 	return {...demo, session: {...demo.session, helm: failing}};
 };
 
-describe('several releases as one decision', () => {
-	/** Marks the releases of the group in the list, one by one. */
+describe('group rollback in the UI', () => {
 	const markAll = async (driver: Driver): Promise<void> => {
 		await driver.see('payments/api');
 		for (const release of releases) {
@@ -52,7 +50,7 @@ describe('several releases as one decision', () => {
 		[80, 24],
 		[160, 50],
 	])(
-		'goes from marks in the list to the end of all, at %ix%i',
+		'resumes after a failure and an interruption until all releases are done at %ix%i',
 		async (columns, rows) => {
 			const broken = new Set(['billing']);
 			const {session, clock, memory} = await demoWith(broken);
@@ -75,22 +73,23 @@ describe('several releases as one decision', () => {
 			expect(memory.files.journalled).toEqual([]);
 
 			ui.press('run');
-			await ui.see('Type how many there are, and where');
+			await ui.see('To confirm, type: 5 releases in 4 namespaces');
 			ui.type('5 releases\r');
-			await ui.see('Nothing was done.');
+			await ui.see('Nothing was changed.');
 			ui.type(' in 4 namespaces\r');
 			await ui.see(
 				'Rolling back 5 releases in 4 namespaces',
 				'search/indexer',
 				'is being rolled back',
-				'ctrl-c stops before the next release',
+				'Press ctrl-c to stop after the current release',
 			);
 			await clock.pass(60_000);
 			await ui.see(
 				'Rolled back 2 of 5 releases',
 				'failed: The rollback of billing',
-				'was not run, since it comes after legacy/billing',
-				'same group again',
+				'was not run because it must run after legacy/billing',
+				'Run the same group',
+				'again to resume',
 			);
 
 			broken.delete('billing');
@@ -98,31 +97,31 @@ describe('several releases as one decision', () => {
 			await ui.see(
 				'GO',
 				'3 releases in legacy, payments and shop',
-				'nothing left',
+				'already done',
 				'skipped',
-				'This goes on with the run',
+				'Resuming the run',
 			);
 			ui.press('run');
-			await ui.see('Type how many');
+			await ui.see('To confirm, type:');
 			ui.type('3 releases in legacy, payments and shop\r');
 			await ui.see('legacy/billing', 'is being rolled back');
 			ui.press('stop');
 			await ui.see('Stop before the next release?');
 			ui.type('stop\r');
-			await ui.see('It stops when the release that is being done');
+			await ui.see('Stopping after the current release');
 			await clock.pass(60_000);
-			await ui.see('Rolled back 1 of 3 releases', 'was not run: the group was stopped');
+			await ui.see('Rolled back 1 of 3 releases', 'was not run: the group was interrupted');
 
 			ui.press('reload');
 			await ui.see('GO', '2 releases in payments and shop');
 			ui.press('run');
-			await ui.see('Type how many');
+			await ui.see('To confirm, type:');
 			ui.type('2 releases in payments and shop\r');
 			await clock.pass(120_000);
 			await ui.see('Rolled back 2 releases in payments and shop');
 			expect(memory.files.backups.size).toBe(6);
 			ui.press('reload');
-			await ui.see('nothing is left to do', 'nothing left', 'skipped');
+			await ui.see('nothing left to do', 'already done', 'skipped');
 			ui.press('back');
 			await ui.see('5 marked');
 			ui.press('back');
@@ -131,7 +130,7 @@ describe('several releases as one decision', () => {
 		60_000,
 	);
 
-	it('acknowledges a stop for the one release that it is about, and takes in what depends on them', async () => {
+	it('acknowledges a blocker, toggles --force-conflicts and includes dependent releases', async () => {
 		const {session} = await demoWith(new Set());
 		const ui = openInTest(session);
 		await ui.see('payments/api');
@@ -144,31 +143,31 @@ describe('several releases as one decision', () => {
 		}
 
 		ui.press('rollback');
-		await ui.see('STOP, for 1 release of 2', 'owned-elsewhere');
+		await ui.see('STOP, 1 of 2 releases blocked', 'owned-elsewhere');
 		ui.press('run');
-		await ui.see('Not now: the rehearsal says stop');
+		await ui.see('Unavailable: preflight failed');
 		ui.press('acknowledge');
-		await ui.see('(acknowledged)', 'STOP, for 1 release of 2', 'conflict');
+		await ui.see('(acknowledged)', 'STOP, 1 of 2 releases blocked', 'conflict');
 		ui.press('force');
-		await ui.see('Rehearsed again with --force-conflicts', 'F without force');
-		await ui.gone('conflict:', 'rehearsing again');
+		await ui.see('Planned with --force-conflicts', 'F without force');
+		await ui.gone('conflict:', 'replanning');
 		ui.press('force');
-		await ui.see('conflict:', 'F take by force');
-		await ui.gone('rehearsing again');
+		await ui.see('conflict:', 'F force conflicts');
+		await ui.gone('replanning');
 		ui.press('dependents');
-		await ui.see('5 releases in 5 namespaces', 'Rehearsed again with what depends on them.');
-		await ui.gone('rehearsing again');
+		await ui.see('5 releases in 5 namespaces', 'Replanning with dependent releases.');
+		await ui.gone('replanning');
 		ui.press('dependents');
 		await ui.see('2 releases in monitoring and search');
 	}, 60_000);
 
-	it('says why it cannot be left, and why a read-only session runs nothing', async () => {
+	it('rejects a group rollback in a read-only session', async () => {
 		const {session} = await demoWith(new Set());
 		const ui = openInTest({...session, readOnly: true});
 		await ui.see('payments/api');
 		ui.press('mark');
 		await ui.see('1 marked');
 		ui.press('rollback');
-		await ui.see('Not now: this session is read-only');
+		await ui.see('Unavailable: this session was started with --read-only');
 	});
 });

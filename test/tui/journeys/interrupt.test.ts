@@ -3,20 +3,20 @@ import {demoSession} from '../../support/ui/demo-session.ts';
 import {openInTest} from '../../support/ui/open-in-test.ts';
 import {openRelease} from '../../support/ui/walk.ts';
 
-describe('while Helm runs', () => {
-	it('nothing leaves the screen by accident, and interrupting is a decision of its own', async () => {
+describe('while Helm is running', () => {
+	it('blocks leaving the screen and asks before interrupting Helm', async () => {
 		const {session, clock} = await demoSession();
 		const ui = openInTest(session);
 		await openRelease(ui, 'payments/api');
-		await ui.see('Roll back to 1');
+		await ui.see('Roll back to revision 1');
 		ui.press('rollback');
 		await ui.see('GO');
 		ui.type('rapi\r');
-		await ui.see('◷ Helm rolls back');
+		await ui.see('◷ run helm rollback');
 		ui.press('back');
-		await ui.see('Not now: Helm is running');
+		await ui.see('Unavailable: Helm is running');
 		ui.press('quit');
-		await ui.see('Not now: Helm is running');
+		await ui.see('Unavailable: Helm is running');
 		ui.press('stop');
 		await ui.see('Interrupt Helm?', 'pending-rollback');
 		ui.key('escape');
@@ -27,39 +27,39 @@ describe('while Helm runs', () => {
 		await clock.pass(10_000);
 		await ui.see('did not succeed', '3 pending-rollback');
 		ui.press('back');
-		await ui.see('3 pending-rollback', '1 Decision');
+		await ui.see('3 pending-rollback', '1 Triage');
 	});
 });
 
-describe("a person's word about a client", () => {
-	it('counts for the revision that it was given for, and for none that is written later', async () => {
+describe('declaring the Helm client dead', () => {
+	it('does not carry over to a later pending revision', async () => {
 		const {session, clock} = await demoSession();
 		const ui = openInTest(session);
 		await openRelease(ui, 'shop/cart');
 		await ui.see('may still be running');
 		ui.press('client-dead');
 		ui.type('the CI job was cancelled\r');
-		await ui.see('was cut off', 'your word');
+		await ui.see('was interrupted', 'stated by you');
 		ui.press('rollback');
 		await ui.see('GO');
 		ui.type('rcart\r');
-		await ui.see('◷ Helm rolls back');
+		await ui.see('◷ run helm rollback');
 		ui.press('stop');
 		ui.type('interrupt\r');
 		await clock.pass(10_000);
 		await ui.see('did not succeed');
 		ui.press('back');
 		await ui.see('3 pending-rollback', 'may still be running');
-		await ui.gone('its client is dead: the CI job was cancelled');
+		await ui.gone('the Helm client is no longer running: the CI job was cancelled');
 	});
 });
 
-describe('a plan that the records moved away under', () => {
-	it('is refused, and offers a new rehearsal', async () => {
+describe('stale plan', () => {
+	it('refuses to run and offers to replan', async () => {
 		const {session, memory} = await demoSession();
 		const ui = openInTest(session);
 		await openRelease(ui, 'payments/api');
-		await ui.see('Roll back to 1');
+		await ui.see('Roll back to revision 1');
 		ui.press('rollback');
 		await ui.see('GO');
 		const record = memory.records.all().find(({object}) => object.name === 'sh.helm.release.v1.api.v2')!;
@@ -73,9 +73,9 @@ describe('a plan that the records moved away under', () => {
 			manager: 'kubectl',
 		});
 		ui.type('rapi\r');
-		await ui.see('was not started', 'ctrl-r rehearse again');
+		await ui.see('was not started', 'ctrl-r replan');
 		expect(memory.records.all().some(({object: {name}}) => name === 'sh.helm.release.v1.api.v3')).toBe(false);
 		ui.press('reload');
-		await ui.see('Rehearsed', 'GO');
+		await ui.see('Preflight', 'GO');
 	});
 });

@@ -8,12 +8,12 @@ import {backToList, openRelease} from '../../support/ui/walk.ts';
 const opened = async (changes: Partial<Session> = {}): Promise<Driver> => {
 	const {session} = await demoSession(changes);
 	const ui = openInTest(session);
-	await ui.see('cut off, last good 1');
+	await ui.see('stuck, last OK rev 1');
 	return ui;
 };
 
-describe('finding a release', () => {
-	it('takes a filter and Enter that arrive as one chunk, as from a slow link', async () => {
+describe('release list', () => {
+	it('accepts a filter and Enter in one input chunk', async () => {
 		const list = await opened();
 		list.type('/indexer\r');
 		await list.see('/ indexer: 1 of 23', 'search/indexer');
@@ -21,7 +21,7 @@ describe('finding a release', () => {
 		await list.see('payments/ledger');
 	});
 
-	it('takes a pasted name', async () => {
+	it('accepts a pasted release name', async () => {
 		const list = await opened();
 		list.press('filter');
 		list.type('\u{1B}[200~payments/api\n\u{1B}[201~');
@@ -30,61 +30,61 @@ describe('finding a release', () => {
 		await list.see('/ payments/api: 1 of 23');
 	});
 
-	it('says that nothing matches, and how to go on', async () => {
+	it('explains how to clear a filter that matches nothing', async () => {
 		const list = await opened();
 		list.type('/nowhere\r');
-		await list.see('No release matches nowhere.', 'Escape drops the filter.');
+		await list.see('No release matches nowhere.', 'Press Escape to clear the filter.');
 	});
 
-	it('waits for no decision where there is no release to decide about', async () => {
+	it('hides the preview when no release matches', async () => {
 		const list = await opened();
 		list.resize({columns: 160, rows: 50});
 		await list.see('│');
 		list.type('/nowhere\r');
 		await list.see('No release matches nowhere.');
-		await list.gone('Reading …', '│');
+		await list.gone('Loading …', '│');
 	});
 
-	it('runs a command from the palette by a few letters', async () => {
+	it('searches and runs commands from the palette', async () => {
 		const list = await opened();
 		list.press('palette');
 		list.type('sort\r');
 		await list.see('Sorted: newest first.');
 		list.type(':nothinglikethis');
-		await list.see('no command like this');
+		await list.see('no matching command');
 		list.key('escape');
 		await list.see('RELEASE');
 	});
 
-	it('counts quick keys, each once', async () => {
+	it('handles each of several rapid keystrokes once', async () => {
 		const list = await opened();
 		list.type('jjjjjkk');
 		await list.see('▸ ✖ pending-install   data/kafka');
 	});
 });
 
-describe('reading what was found', () => {
-	it('opens the record that evidence was seen in', async () => {
+describe('release screen', () => {
+	it('opens the release record that the evidence refers to', async () => {
 		const release = await opened();
 		await openRelease(release, 'legacy/crm');
-		await release.see('cannot be read');
+		await release.see('cannot be decoded');
 		release.press('evidence');
-		await release.see('Record of revision 2', 'at byte', 'skips this record');
+		await release.see('Record of revision 2', 'at byte', 'omits this record');
 		release.press('previous');
-		await release.see('Record of revision 1, 1 before the newest');
+		await release.see('Record of revision 1 (1 before latest)');
 		release.press('tab-manifest');
 		await release.see('Manifest of revision 1');
 	});
 
-	it('says why a text cannot be shown', async () => {
+	it('explains why the values of a corrupt record are unavailable', async () => {
 		const release = await opened();
 		await openRelease(release, 'legacy/crm');
-		await release.see('cannot be read');
+		await release.see('cannot be decoded');
 		release.press('tab-values');
-		await release.see('The record of crm revision 2', 'Put the record back from a backup');
+		await release.see('Cannot decode the release record of crm revision 2', 'Restore the record', 'from a backup');
 	});
 
-	it('follows the cursor of the history on the other tabs', async () => {
+	it('shows the revision selected in History on the other tabs', async () => {
 		const release = await opened();
 		await openRelease(release, 'payments/api');
 		release.press('tab-history');
@@ -92,15 +92,15 @@ describe('reading what was found', () => {
 		release.press('down');
 		await release.see('1: Install complete');
 		release.press('open');
-		await release.see('Record of revision 1, 1 before the newest');
+		await release.see('Record of revision 1 (1 before latest)');
 		release.press('next-tab');
-		await release.see('1 Decision', 'Ways out');
+		await release.see('1 Triage', 'Options');
 	});
 
-	it('copies the exact command, and shows it', async () => {
+	it('copies the Helm command to the clipboard and displays it', async () => {
 		const release = await opened();
 		await openRelease(release, 'payments/api');
-		await release.see('Roll back to 1');
+		await release.see('Roll back to revision 1');
 		release.press('copy');
 		await release.see("Sent to the terminal's clipboard: helm rollback api 1");
 		const [encoded = ''] = (release.terminal.written().split(']52;c;')[1] ?? '').split('\u{7}');
@@ -109,68 +109,68 @@ describe('reading what was found', () => {
 		);
 	});
 
-	it('reads a page of the runbook and comes back to the same line', async () => {
+	it('opens the runbook page and restores the cursor on return', async () => {
 		const release = await opened();
 		await openRelease(release, 'payments/api');
-		await release.see('Roll back to 1');
+		await release.see('Roll back to revision 1');
 		release.press('down');
-		await release.see('▸ Mark 2 failed');
+		await release.see('▸ Mark revision 2 failed');
 		release.press('runbook');
-		await release.see('What it means', 'stale-upgrade-lock');
+		await release.see('Meaning', 'stale-upgrade-lock');
 		release.press('last');
-		await release.see('What is dangerous', 'Where this is from');
+		await release.see('Avoid', 'Sources');
 		release.press('back');
-		await release.see('▸ Mark 2 failed');
+		await release.see('▸ Mark revision 2 failed');
 	});
 });
 
-describe('a lock that may still be held', () => {
-	it("is lifted by a person's word, which has to have a reason", async () => {
+describe('pending release whose Helm client may be running', () => {
+	it('allows a rollback after the user declares the client dead with a reason', async () => {
 		const release = await opened();
 		await openRelease(release, 'shop/cart');
 		await release.see('may still be running', 'K client is dead');
 		release.press('client-dead');
-		await release.see('Is the client that wrote revision 2 of cart dead?', 'How do you know?');
+		await release.see('Is the Helm client that wrote revision 2 of cart dead?', 'How do you know?');
 		release.key('enter');
-		await release.see('Nothing is typed yet.');
+		await release.see('Type an answer, or press Escape to cancel.');
 		release.type('the CI job was cancelled\r');
-		await release.see('was cut off', 'Roll back to 1');
+		await release.see('was interrupted', 'Roll back to revision 1');
 		release.press('rollback');
 		await release.see('GO');
 		release.press('last');
-		await release.see('By your word the client that wrote revision 2 is dead: the CI job was');
+		await release.see('You stated that the Helm client that created revision 2 has stopped: the CI');
 	});
 
-	it('stops a rollback that nobody vouched for', async () => {
+	it('blocks a rollback by default', async () => {
 		const release = await opened();
 		await openRelease(release, 'shop/cart');
 		await release.see('may still be running');
 		release.press('rollback');
 		await release.see('STOP', 'lock-not-stale', 'K client is dead');
 		release.press('run');
-		await release.see('Not now: the rehearsal says stop');
+		await release.see('Unavailable: preflight failed');
 	});
 });
 
-describe('a read-only session', () => {
-	it('says so in the header and at each dangerous key', async () => {
+describe('read-only session', () => {
+	it('shows read-only in the header and rejects rollback', async () => {
 		const list = await opened({readOnly: true});
 		await list.see('read-only');
 		list.press('rollback');
-		await list.see('Not now: this session is read-only');
+		await list.see('Unavailable: this session was started with --read-only');
 		list.press('palette');
 		list.type('roll');
-		await list.see('not now: this session is read-only');
+		await list.see('unavailable: this session was started with --read-only');
 	});
 });
 
-describe('going back', () => {
-	it('leads from anywhere to the list, and the list quits', async () => {
+describe('quitting', () => {
+	it('quits only from the release list and restores the terminal', async () => {
 		const screen = await opened();
 		await openRelease(screen, 'payments/api');
-		await screen.see('Ways out');
+		await screen.see('Options');
 		screen.press('quit');
-		await screen.see('Not now: Escape goes back');
+		await screen.see('Unavailable: press Escape to return');
 		await backToList(screen);
 		screen.press('quit');
 		expect(await screen.ended).toBe(0);

@@ -5,8 +5,8 @@ import {demoSession} from '../../support/ui/demo-session.ts';
 import {openInTest} from '../../support/ui/open-in-test.ts';
 import {openRelease} from '../../support/ui/walk.ts';
 
-describe('what a team has to say on a row', () => {
-	it('stands with the finding, and first on the page of the runbook', async () => {
+describe('team notes', () => {
+	it('appear with the finding and on the runbook page', async () => {
 		const note = {
 			note: 'Ask in #deploys first.\nThe night batch holds this lock.',
 			links: ['https://wiki.example.com/locks'],
@@ -16,22 +16,22 @@ describe('what a team has to say on a row', () => {
 			config: {...defaultConfig, runbook: new Map([['stale-upgrade-lock', note]])},
 		});
 		const ui = openInTest(session);
-		await ui.see('cut off, last good 1');
+		await ui.see('stuck, last OK rev 1');
 		await openRelease(ui, 'payments/api');
 		await ui.see(
-			'From your team',
+			'Team notes',
 			'Ask in #deploys first.',
 			'https://wiki.example.com/locks',
 			'kubectl get pods --namespace=ci',
-			'Roll back to 1',
+			'Roll back to revision 1',
 		);
 		ui.press('runbook');
-		await ui.see('An upgrade was cut off', 'From your team', 'The night batch holds this lock.', 'What it means');
+		await ui.see('Upgrade interrupted', 'Team notes', 'The night batch holds this lock.', 'Meaning');
 	});
 });
 
-describe('a rule for drift', () => {
-	it('folds what it names, and is told where it names nothing', async () => {
+describe('drift.ignore rules', () => {
+	it('hide matching drift and are reported when unused', async () => {
 		const config = parseConfig(
 			`drift:
   ignore:
@@ -42,14 +42,14 @@ describe('a rule for drift', () => {
 		);
 		const {session} = await demoSession({config: config.ok ? config.value : defaultConfig});
 		const ui = openInTest(session);
-		await ui.see('cut off, last good 1');
+		await ui.see('stuck, last OK rev 1');
 		await openRelease(ui, 'shop/orders');
 		ui.press('tab-drift');
 		await ui.see('ConfigMap/shop/orders-config  equal');
 		ui.press('last');
 		await ui.see(
-			'Rules of config.yaml that fold nothing here',
-			'rule 2, line 4 (/spec/replicaz): its objects have no such field',
+			'Unused ignore rules in config.yaml',
+			'rule 2, line 4 (/spec/replicaz): the matching resources have no such field',
 		);
 	});
 });

@@ -45,7 +45,7 @@ const live = (
 	},
 });
 
-/** Revision 2 of web failed, an autoscaler has raised its pods to six since, and somebody set the image by hand. */
+/** Revision 2 of web failed. An autoscaler then scaled it to six pods, and a user changed the image. */
 const scaled = async (): Promise<DemoSession> =>
 	demoSession({}, scenario => ({
 		...scenario,
@@ -110,7 +110,7 @@ const image = {
 	},
 };
 
-/** Revision 2 of web, applied server-side as 1 was, failed, and somebody has taken its image by kubectl set. */
+/** Both revisions use server-side apply. Revision 2 failed, and kubectl set now owns the image field. */
 const taken = async (): Promise<DemoSession> =>
 	demoSession({}, scenario => ({
 		...scenario,
@@ -137,23 +137,24 @@ const taken = async (): Promise<DemoSession> =>
 		],
 	}));
 
-describe('a plan that stops', () => {
-	it('counts what it does, lists every field with who holds it, and goes on once its stop is acknowledged', async () => {
+describe('blocked rollback plan', () => {
+	it('lists changes with their field managers and runs once the blocker is acknowledged', async () => {
 		const {session, clock} = await scaled();
 		const ui = openInTest(session);
 		await ui.see('shop/web');
 		ui.press('open');
-		await ui.see('Roll back to 1');
+		await ui.see('Roll back to revision 1');
 		ui.press('rollback');
 		await ui.see(
-			'STOP, for 1 reason',
+			'STOP, 1 blocker',
 			'1 deleted, 1 created, 1 changed',
 			'autoscaled: Deployment.apps/shop/web',
-			'6 replicas; Helm sets 2 at once',
-			'Press a to acknowledge it',
+			'6 replicas',
+			'reduce it to 2',
+			'Press a to acknowledge this blocker',
 		);
 		ui.press('acknowledge');
-		await ui.see('GO, with 1 acknowledged stop');
+		await ui.see('GO, with 1 acknowledged blocker');
 		ui.press('first');
 		await ui.see(
 			'deleted  ConfigMap/shop/new',
@@ -161,58 +162,55 @@ describe('a plan that stops', () => {
 			'changed  Deployment.apps/shop/web',
 			'- spec.replicas: 6',
 			'+ spec.replicas: 2',
-			'held by a HorizontalPodAutoscaler',
+			'owned by a HorizontalPodAutoscaler',
 		);
 		ui.press('last');
-		await ui.see('Helm applies client-side');
+		await ui.see('Helm uses client-side apply');
 		ui.press('run');
-		await ui.see('Type the name of the release');
+		await ui.see('Type the release name');
 		ui.type('web\r');
-		await ui.see('◷ Helm rolls back');
+		await ui.see('◷ run helm rollback');
 		await clock.pass(10_000);
-		await ui.see('Rolled web back to 1', '3 deployed');
+		await ui.see('Rolled back web to revision 1', '3 deployed');
 		expect(ui.terminal.rows()).toHaveLength(24);
 	});
 
 	it.each([
 		[80, 24],
 		[160, 50],
-	])(
-		'at fields of somebody else takes them when it is told to, names each, and asks for the release as ever, at %ix%i',
-		async (columns, rows) => {
-			const {session, clock, memory} = await taken();
-			const ui = openInTest(session, {size: {columns, rows}});
-			await ui.see('shop/web');
-			ui.press('rollback');
-			await ui.see('STOP, for 1 reason', 'conflict: Deployment.apps/shop/web', 'kubectl set', 'F take by force');
-			ui.press('run');
-			await ui.see('Not now: the rehearsal says stop');
-			ui.press('force');
-			await ui.see(
-				'GO',
-				'roll back to 1 by force',
-				'--force-conflicts',
-				'1 field taken by force',
-				'changed by force; held by kubectl set',
-			);
-			ui.press('last');
-			await ui.see('--force-conflicts takes 1 field');
-			// And back again: nothing was decided yet.
-			ui.press('force');
-			await ui.see('STOP, for 1 reason');
-			ui.press('force');
-			await ui.see('GO');
-			ui.press('run');
-			await ui.see('By force it takes 1 field from kubectl set', 'Type the name of the release');
-			ui.type('web\r');
-			await ui.see('◷ Helm rolls back');
-			await clock.pass(10_000);
-			await ui.see('Rolled web back to 1', '3 deployed');
-			expect(
-				JSON.stringify(
-					memory.live.get({apiVersion: 'apps/v1', kind: 'Deployment', namespace: 'shop', name: 'web'}),
-				),
-			).toContain('registry.example.test/web:1');
-		},
-	);
+	])('forces field conflicts on request and still requires confirmation at %ix%i', async (columns, rows) => {
+		const {session, clock, memory} = await taken();
+		const ui = openInTest(session, {size: {columns, rows}});
+		await ui.see('shop/web');
+		ui.press('rollback');
+		await ui.see('STOP, 1 blocker', 'conflict: Deployment.apps/shop/web', 'kubectl set', 'F force conflicts');
+		ui.press('run');
+		await ui.see('Unavailable: preflight failed');
+		ui.press('force');
+		await ui.see(
+			'GO',
+			'roll back to revision 1 (forced)',
+			'--force-conflicts',
+			'1 field conflict forced',
+			'changed by force; owned by kubectl set',
+		);
+		ui.press('last');
+		await ui.see('--force-conflicts takes ownership of 1 field');
+		// The toggle is reversible, because nothing has run yet.
+		ui.press('force');
+		await ui.see('STOP, 1 blocker');
+		ui.press('force');
+		await ui.see('GO');
+		ui.press('run');
+		await ui.see('Takes ownership of 1 field from kubectl set', 'Type the release name');
+		ui.type('web\r');
+		await ui.see('◷ run helm rollback');
+		await clock.pass(10_000);
+		await ui.see('Rolled back web to revision 1', '3 deployed');
+		expect(
+			JSON.stringify(
+				memory.live.get({apiVersion: 'apps/v1', kind: 'Deployment', namespace: 'shop', name: 'web'}),
+			),
+		).toContain('registry.example.test/web:1');
+	});
 });

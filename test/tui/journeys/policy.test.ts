@@ -10,27 +10,27 @@ const openWith = async (text: string): Promise<Driver> => {
 	const config = parseConfig(text, {file: '/home/ada/.config/helm-triage/config.yaml', rows: []});
 	const {session} = await demoSession({config: config.ok ? config.value : defaultConfig});
 	const ui = openInTest(session);
-	await ui.see('cut off, last good 1');
+	await ui.see('stuck, last OK rev 1');
 	return ui;
 };
 
-describe('how a team wants Helm run', () => {
-	it('stands in the plan with the place of each setting, and in the command', async () => {
+describe('release policy in the UI', () => {
+	it('shows each setting with its source and adds it to the Helm command', async () => {
 		const driver = await openWith(
 			'release:\n  timeout: 10m\nreleases:\n  - match: {namespace: payments}\n    wait: {strategy: legacy}\n',
 		);
 		await openRelease(driver, 'payments/api');
-		await driver.see('Roll back to 1');
+		await driver.see('Roll back to revision 1');
 		driver.press('open');
 		await driver.see('GO', '--wait=legacy --timeout=10m0s');
 		driver.press('last');
 		await driver.see(
 			'Helm runs with: timeout 10m 0s (config.yaml:2 release.timeout), wait legacy',
-			'(entry 1, config.yaml:5), all records kept',
+			'(entry 1, config.yaml:5), all revisions kept',
 		);
 	});
 
-	it('does not apply to what Flux manages, and the plan says so', async () => {
+	it('reports that the policy does not apply to a Flux-managed release', async () => {
 		const driver = await openWith('release:\n  timeout: 10m\n');
 		await openRelease(driver, 'monitoring/prometheus');
 		await driver.see('Flux');

@@ -1,14 +1,13 @@
-/** What is wrong with a release's records is put right: from a way out, and from the list of what can be repaired. */
 import {describe, expect, it} from 'vitest';
 import {demoSession} from '../../support/ui/demo-session.ts';
 import {openInTest} from '../../support/ui/open-in-test.ts';
 import {openRelease} from '../../support/ui/walk.ts';
 
-describe('repairing records', () => {
+describe('repair in the UI', () => {
 	it.each([
 		[80, 24],
 		[160, 50],
-	])('lists what can be repaired, plans it, and puts one revision deployed, at %ix%i', async (columns, rows) => {
+	])('lists, plans and runs the repair for several deployed revisions at %ix%i', async (columns, rows) => {
 		const {session, clock, memory} = await demoSession();
 		const labels = (): readonly string[] =>
 			memory.records
@@ -21,19 +20,19 @@ describe('repairing records', () => {
 				.toSorted();
 		const ui = openInTest(session, {size: {columns, rows}});
 		await openRelease(ui, 'shop/checkout');
-		await ui.see('say deployed at once');
+		await ui.see('are marked deployed');
 		ui.press('repair');
 		await ui.see(
-			'What can be repaired in the records of checkout',
-			'Leave 3 deployed',
-			'record 2 says deployed',
+			'Available repairs for checkout',
+			'Keep revision 3 deployed',
+			'revision 2 is marked deployed',
 			'helm-triage repair checkout --fix=deployed',
 		);
 		ui.press('open');
 		await ui.see(
 			'GO',
-			'repair: one deployed',
-			'no object is touched; 1 record written',
+			'repair: keep one deployed',
+			'no resources changed; 1 release record written',
 			'metadata.labels.status: "deployed" to "superseded"',
 		);
 		expect(labels()).toEqual(['1 superseded', '2 deployed', '3 deployed']);
@@ -43,35 +42,35 @@ describe('repairing records', () => {
 		expect(labels()).toEqual(['1 superseded', '2 superseded', '3 deployed']);
 		expect(ui.terminal.rows()).toHaveLength(rows);
 		await clock.pass(1000);
-		// The list behind it was read again: there is nothing left to repair.
+		// The repair list reloads after the action and is now empty.
 		ui.press('back');
-		await ui.see('Nothing in the records of checkout can be repaired here.');
+		await ui.see('No repairs are available for the release records of checkout.');
 		ui.press('back');
-		await ui.see('1 Decision');
-		await ui.gone('say deployed at once');
+		await ui.see('1 Triage');
+		await ui.gone('are marked deployed');
 		ui.press('undo');
-		await ui.see('Saved before helm-triage changed checkout', 'repair', '1 write of ours');
+		await ui.see('Backups of checkout', 'repair', 'yes: 1 write');
 		ui.press('open');
-		await ui.see('GO', 'It takes back what the repair wrote');
+		await ui.see('GO', 'Reverts the changes made by the repair');
 	});
 
-	it('opens from the way out that is recommended', async () => {
+	it('opens the repair plan from the recommended option', async () => {
 		const {session} = await demoSession();
 		const ui = openInTest(session);
 		await openRelease(ui, 'legacy/billing');
-		await ui.see('contradicts itself');
+		await ui.see('Labels and body disagree');
 		ui.press('open');
-		await ui.see('repair: label and body', 'Rehearsed');
+		await ui.see('repair: sync labels', 'Preflight');
 	});
 
-	it('says so where nothing can be repaired', async () => {
+	it('reports that a healthy release has no repairs', async () => {
 		const {session} = await demoSession();
 		const ui = openInTest(session);
 		await openRelease(ui, 'shop/catalog');
 		await ui.see('Nothing to do');
 		ui.press('repair');
-		await ui.see('Nothing in the records of catalog can be repaired here.');
+		await ui.see('No repairs are available for the release records of catalog.');
 		ui.press('open');
-		await ui.see('Not now: there is no repair under the cursor');
+		await ui.see('Unavailable: no repair is selected');
 	});
 });

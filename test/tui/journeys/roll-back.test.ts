@@ -2,32 +2,36 @@ import {describe, expect, it} from 'vitest';
 import {demoSession} from '../../support/ui/demo-session.ts';
 import {openInTest} from '../../support/ui/open-in-test.ts';
 
-describe('rolling back a release whose upgrade was cut off', () => {
-	it('goes from the list to the records before and after', async () => {
+describe('rollback in the UI', () => {
+	it('rolls back an interrupted upgrade and shows the new history', async () => {
 		const {session, clock} = await demoSession();
 		const ui = openInTest(session);
-		await ui.see('cut off, last good 1', 'payments/api');
+		await ui.see('stuck, last OK rev 1', 'payments/api');
 		ui.press('filter');
 		ui.type('payments/api\r');
 		await ui.see('1 of 23');
 		ui.press('open');
-		await ui.see('The upgrade to 2 was cut off', 'Roll back to 1', 'Do not delete the newest record');
+		await ui.see(
+			'Upgrade to revision 2 was interrupted',
+			'Roll back to revision 1',
+			'Do not delete the latest release',
+		);
 		ui.press('open');
 		await ui.see('GO', 'helm rollback api 1 --kube-context=demo --namespace=payments');
 		ui.press('run');
-		await ui.see('Type the name of the release');
+		await ui.see('Type the release name');
 		ui.type('apx\r');
-		await ui.see('That is not api. Nothing was done.');
+		await ui.see('That does not match api. Nothing was changed.');
 		ui.type('\u{7F}i\r');
-		await ui.see('◷ Helm rolls back');
+		await ui.see('◷ run helm rollback');
 		await clock.pass(10_000);
-		await ui.see('Helm has ended', '3 deployed');
+		await ui.see('Helm has exited', '3 deployed');
 		ui.press('skip-watch');
-		await ui.see('Rolled api back to 1', 'skipped');
+		await ui.see('Rolled back api to revision 1', 'skipped');
 		ui.press('back');
 		await ui.see('3 deployed');
 		ui.press('tab-history');
-		await ui.see('Rollback to 1', 'cut off, released by 3');
+		await ui.see('Rollback to 1', 'stuck until revision 3');
 		expect(ui.terminal.rows()).toHaveLength(24);
 	});
 });

@@ -4,12 +4,12 @@ import {open} from '../../support/ui/drive.ts';
 import {openInTest} from '../../support/ui/open-in-test.ts';
 import {openRelease} from '../../support/ui/walk.ts';
 
-describe('the terminal', () => {
-	it('may change its size at any time: each frame is as high as it is', async () => {
+describe('terminal handling', () => {
+	it('fills the terminal height after every resize', async () => {
 		const {session} = await demoSession();
 		const ui = openInTest(session);
 		await openRelease(ui, 'payments/api');
-		await ui.see('Ways out');
+		await ui.see('Options');
 		for (const size of [
 			{columns: 120, rows: 40},
 			{columns: 60, rows: 15},
@@ -17,16 +17,16 @@ describe('the terminal', () => {
 			{columns: 200, rows: 60},
 		]) {
 			ui.resize(size);
-			await ui.see('▸ Roll back to 1', 'esc back');
+			await ui.see('▸ Roll back to revision 1', 'esc back');
 			const frame = await ui.frame();
 			const lines = frame.split('\n');
 			expect(lines).toHaveLength(size.rows);
 			expect(lines.at(-1)).toContain('esc back');
-			expect(frame).toContain('Do not delete the newest record');
+			expect(frame).toContain('Do not delete the latest release');
 		}
 	});
 
-	it('may become smaller: nothing of the frame before stays on it', async () => {
+	it('leaves no old content on screen after shrinking', async () => {
 		const {session} = await demoSession();
 		const ui = openInTest(session, {size: {columns: 160, rows: 50}});
 		await openRelease(ui, 'shop/orders');
@@ -46,20 +46,20 @@ describe('the terminal', () => {
 		}
 	});
 
-	it('that is too small is told so, and nothing is lost', async () => {
+	it('reports a terminal that is too small and recovers after a resize', async () => {
 		const {session} = await demoSession();
 		const ui = openInTest(session, {size: {columns: 30, rows: 8}});
-		await ui.see('30 columns', '8 rows');
+		await ui.see('Terminal too small: 30x8');
 		ui.resize({columns: 80, rows: 24});
-		await ui.see('cut off, last good 1');
+		await ui.see('stuck, last OK rev 1');
 	});
 
-	it('without UTF-8 gets ASCII alone', async () => {
+	it('writes only ASCII without a UTF-8 locale', async () => {
 		const {session} = await demoSession();
 		const ui = openInTest(session, {environment: {LANG: 'C', TERM: 'vt100'}});
 		await ui.see('> x  pending-upgrade', 'ok deployed', '.. pending-upgrade');
 		await openRelease(ui, 'payments/api');
-		await ui.see('> Roll back to 1');
+		await ui.see('> Roll back to revision 1');
 		ui.press('tab-history');
 		await ui.see('2 + pending-upgrade', '1 + deployed');
 		ui.press('machine');
@@ -68,7 +68,7 @@ describe('the terminal', () => {
 		expect(ui.terminal.written().replaceAll(/\u{1B}\[[\d;?]*[A-Za-z]/gv, '')).toMatch(/^[\n\r\u{20}-\u{7E}]*$/v);
 	});
 
-	it('counts the age of what was read, second by second', async () => {
+	it('updates the data age in the header as time passes', async () => {
 		const {session, clock} = await demoSession();
 		const ui = openInTest(session);
 		await ui.see('read 0 s ago');
@@ -80,9 +80,9 @@ describe('the terminal', () => {
 		await ui.see('read 0 s ago');
 	});
 
-	it('is given back when something of ours breaks, and the error reaches whoever started it', async () => {
+	it('restores the terminal and rethrows after a rendering error', async () => {
 		const {session} = await demoSession();
-		// It ends by itself, with the error
+		// The UI exits on its own with the error, so it needs no cleanup.
 		const ui = open({
 			...session,
 			redactor: {

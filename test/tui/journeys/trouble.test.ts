@@ -5,7 +5,7 @@ import {fail, ok} from '../../../source/shared/result.ts';
 import {demoSession} from '../../support/ui/demo-session.ts';
 import {openInTest} from '../../support/ui/open-in-test.ts';
 
-/** The demo's session with a store whose listings go through `change`. */
+/** Creates a demo session whose record listings are transformed by `change`. */
 const listingWith = async (
 	change: (listing: ReleaseRecordListing) => ReturnType<typeof ok<ReleaseRecordListing>> | ReturnType<typeof fail>,
 ): Promise<Session> => {
@@ -22,8 +22,8 @@ const listingWith = async (
 	};
 };
 
-describe('a cluster that cannot be reached', () => {
-	it('is told in words with what to do, and tried again on ctrl-r', async () => {
+describe('unreachable cluster', () => {
+	it('shows the error with a hint and retries on ctrl-r', async () => {
 		let isDown = true;
 		const session = await listingWith(listing =>
 			isDown
@@ -50,26 +50,26 @@ describe('a cluster that cannot be reached', () => {
 				},
 			},
 		});
-		await ui.see('The API server at https://10.0.0.1 does not answer.', 'Check the VPN', 'not read');
+		await ui.see('The API server at https://10.0.0.1 does not answer.', 'Check the VPN', 'load failed');
 		isDown = false;
 		ui.press('reload');
-		await ui.see('cut off, last good 1');
+		await ui.see('stuck, last OK rev 1');
 	});
 
-	it('keeps what was read before, and says that it is old', async () => {
+	it('keeps the previous list and reports the failed refresh', async () => {
 		let isDown = false;
 		const ui = openInTest(
 			await listingWith(listing => (isDown ? fail('timed-out', 'No answer within 10 s.') : ok(listing))),
 		);
-		await ui.see('cut off, last good 1');
+		await ui.see('stuck, last OK rev 1');
 		isDown = true;
 		ui.press('reload');
-		await ui.see('Not read again: No answer within 10 s.', 'payments/api', 'then failed');
+		await ui.see('Refresh failed: No answer within 10 s.', 'payments/api', 'refresh failed');
 	});
 });
 
-describe('what may not be read', () => {
-	it('is named above what may', async () => {
+describe('missing RBAC permissions', () => {
+	it('shows the error above the releases that could be listed', async () => {
 		const ui = openInTest(
 			await listingWith(listing =>
 				ok({
@@ -81,12 +81,12 @@ describe('what may not be read', () => {
 				}),
 			),
 		);
-		await ui.see('Cannot list Secrets in all namespaces', 'Only namespace payments is shown', 'payments/api');
+		await ui.see('Cannot list Secrets in all namespaces', 'Showing only namespace payments', 'payments/api');
 	});
 });
 
-describe('a session without Helm', () => {
-	it('says so in the header, and in a plan that cannot run', async () => {
+describe('missing Helm binary', () => {
+	it('shows a warning in the header and blocks a rollback', async () => {
 		const {session} = await demoSession();
 		const ui = openInTest({...session, helm: null});
 		await ui.see('no Helm', 'payments/api');

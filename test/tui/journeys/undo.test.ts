@@ -1,20 +1,19 @@
-/** What helm-triage wrote is put back, from its own result, from the release and from the list, each through a plan. */
 import {describe, expect, it} from 'vitest';
 import {demoSession, type DemoSession} from '../../support/ui/demo-session.ts';
 import type {Driver} from '../../support/ui/drive.ts';
 import {openInTest} from '../../support/ui/open-in-test.ts';
 import {backToList, openRelease} from '../../support/ui/walk.ts';
 
-/** Marks the pending revision of payments/api failed, and ends on its result. */
+/** Marks the pending revision of payments/api failed and stays on the result screen. */
 const marked = async (driver: Driver): Promise<void> => {
 	await openRelease(driver, 'payments/api');
-	await driver.see('Mark 2 failed');
+	await driver.see('Mark revision 2 failed');
 	driver.press('down', 'open');
 	await driver.see('GO', 'mark failed: revision 2');
 	driver.type('rapi\r');
-	await driver.see('They are watched for a late write');
+	await driver.see('Watching for a late write');
 	driver.press('skip-watch');
-	await driver.see('Ended the lock of api: mark failed', 'undo');
+	await driver.see('Unlocked api: mark failed', 'undo');
 };
 
 const statusOf = ({memory}: DemoSession, name: string): string | undefined =>
@@ -24,11 +23,11 @@ const statusOf = ({memory}: DemoSession, name: string): string | undefined =>
 
 const newest = 'sh.helm.release.v1.api.v2';
 
-describe('taking back what was written', () => {
+describe('undo in the UI', () => {
 	it.each([
 		[80, 24],
 		[160, 50],
-	])('goes from the result to the records as they were, at %ix%i', async (columns, rows) => {
+	])('restores the release records from the result screen at %ix%i', async (columns, rows) => {
 		const demo = await demoSession();
 		const ui = openInTest(demo.session, {size: {columns, rows}});
 		await marked(ui);
@@ -37,80 +36,74 @@ describe('taking back what was written', () => {
 		ui.press('undo');
 		await ui.see(
 			'GO',
-			'put back',
-			'It takes back what the unlock wrote',
+			'restore',
+			'Reverts the changes made by the unlock',
 			'info.status: "failed" to "pending-upgrade"',
 		);
 		ui.press('run');
-		await ui.see('Type the name of the release');
+		await ui.see('Type the release name');
 		ui.type('api\r');
-		await ui.see('Put back what was saved of api', '2 pending-upgrade');
+		await ui.see('Restored api from backup', '2 pending-upgrade');
 		expect(statusOf(demo, newest)).toBe('pending-upgrade');
-		// Another undo would put the mark back: the last act is named, too.
+		// The history lists both the unlock and the undo.
 		ui.press('back');
-		await ui.see('Ended the lock of api');
+		await ui.see('Unlocked api');
 		ui.press('back');
-		await ui.see('1 Decision', '2 pending-upgrade');
+		await ui.see('1 Triage', '2 pending-upgrade');
 		ui.press('tab-history');
 		await ui.see('◂ undo', '◂ unlock', 'succeeded, from 2');
 		expect(ui.terminal.rows()).toHaveLength(rows);
 	});
 
-	it('lists what was saved of a release, says of each whether it can be put back, and refuses what it cannot', async () => {
+	it('lists the backups of a release and blocks restoring one twice', async () => {
 		const demo = await demoSession();
 		const ui = openInTest(demo.session);
 		await openRelease(ui, 'payments/api');
-		await ui.see('Mark 2 failed');
+		await ui.see('Mark revision 2 failed');
 		ui.press('undo');
 		await ui.see('Nothing to undo: helm-triage has not changed api from this machine.');
 		ui.press('back');
-		await ui.see('1 Decision');
+		await ui.see('1 Triage');
 		ui.press('back');
 		await marked(ui);
 		ui.press('back');
-		await ui.see('1 Decision', '2 failed');
+		await ui.see('1 Triage', '2 failed');
 		ui.press('undo');
-		await ui.see(
-			'Saved before helm-triage changed api',
-			'unlock',
-			'succeeded',
-			'1 write of ours',
-			'2 records saved; then patch',
-		);
+		await ui.see('Backups of api', 'unlock', 'succeeded', 'yes: 1 write', '2 records saved; then patch');
 		await demo.clock.pass(1000);
 		ui.press('open');
-		await ui.see('GO', 'put back');
+		await ui.see('GO', 'restore');
 		ui.type('rapi\r');
-		await ui.see('Put back what was saved of api');
+		await ui.see('Restored api from backup');
 		ui.press('back');
-		await ui.see('Saved before helm-triage changed api', 'undo', 'unlock');
+		await ui.see('Backups of api', 'undo', 'unlock');
 		ui.press('down', 'open');
-		await ui.see('STOP', 'nothing-to-undo', 'Every record is as it was saved.');
+		await ui.see('STOP', 'nothing-to-undo', 'Every release record already matches the backup.');
 	});
 
-	it('says of a rollback that Helm wrote, in its result, in the list of all, and in no plan', async () => {
+	it('explains that a Helm rollback cannot be undone from a backup', async () => {
 		const demo = await demoSession();
 		const ui = openInTest(demo.session);
 		await openRelease(ui, 'payments/api');
-		await ui.see('Roll back to 1');
+		await ui.see('Roll back to revision 1');
 		ui.press('open');
 		await ui.see('GO');
 		ui.type('rapi\r');
-		await ui.see('◷ Helm rolls back');
+		await ui.see('◷ run helm rollback');
 		await demo.clock.pass(10_000);
-		await ui.see('Helm has ended');
+		await ui.see('Helm has exited');
 		ui.press('skip-watch');
-		await ui.see('Rolled api back to 1');
+		await ui.see('Rolled back api to revision 1');
 		ui.press('undo');
-		await ui.see('Not now: Helm wrote: nothing takes back what it applied');
+		await ui.see('Unavailable: Helm applied this change; use an upgrade or rollback instead');
 		ui.press('back');
-		await ui.see('1 Decision');
+		await ui.see('1 Triage');
 		ui.press('tab-history');
 		await ui.see('◂ rollback', 'Rollback to 1');
 		await backToList(ui);
 		ui.press('undo');
-		await ui.see('in this cluster', 'payments/api', 'rollback', 'no: Helm wrote', 'It cannot be put back');
+		await ui.see('in this cluster', 'payments/api', 'rollback', 'no: applied by Helm', 'Cannot restore');
 		ui.press('open');
-		await ui.see('Not now: Helm wrote');
+		await ui.see('Unavailable: Helm applied');
 	});
 });

@@ -1,4 +1,3 @@
-/** A lock is watched while somebody looks at it: the verdict stands at once, and is made again when the time is over. */
 import {describe, expect, it} from 'vitest';
 import type {Session} from '../../../source/session/types.ts';
 import {ok} from '../../../source/shared/result.ts';
@@ -7,7 +6,7 @@ import {demoSession, type DemoSession} from '../../support/ui/demo-session.ts';
 import type {Driver} from '../../support/ui/drive.ts';
 import {openInTest} from '../../support/ui/open-in-test.ts';
 
-/** The demo's locked release, opened in a small terminal, once it is being watched. */
+/** Opens the demo's pending release and waits for the watch to start. */
 const watchApi = async (
 	changes: (demo: DemoSession) => Partial<Session> = () => ({}),
 ): Promise<{readonly demo: DemoSession; readonly driver: Driver}> => {
@@ -18,39 +17,39 @@ const watchApi = async (
 	ui.type('payments/api\r');
 	await ui.see('1 of 23');
 	ui.press('open');
-	await ui.see('Watching whether anything moves, 20 s left');
+	await ui.see('Watching for Helm activity, 20 s left');
 	return {demo, driver: ui};
 };
 
-/** Lets seconds pass one by one, as whoever counts them down sleeps anew after each. */
+/** Advances one second at a time, because the countdown starts a new sleep after each tick. */
 const seconds = async ({clock}: DemoSession, count: number): Promise<void> => {
 	for (let second = 0; second < count; second++) {
 		await clock.pass(1000);
 	}
 };
 
-describe('a lock that is opened', () => {
-	it('shows its verdict at once, counts the seconds down, and says at the end that nothing moved', async () => {
+describe('watching a pending release', () => {
+	it('shows the finding immediately, counts down and reports no activity', async () => {
 		const {demo, driver} = await watchApi();
-		await driver.see('The upgrade to 2 was cut off', 'Roll back to 1', 'S skip');
+		await driver.see('Upgrade to revision 2 was interrupted', 'Roll back to revision 1', 'S skip');
 		await seconds(demo, 3);
-		await driver.see('Watching whether anything moves, 17 s left');
+		await driver.see('Watching for Helm activity, 17 s left');
 		await seconds(demo, 17);
-		await driver.gone('Watching whether');
-		await driver.see('The upgrade to 2 was cut off');
+		await driver.gone('Watching for Helm activity');
+		await driver.see('Upgrade to revision 2 was interrupted');
 		driver.press('first');
-		await driver.see('nothing moved in 20 s');
+		await driver.see('no changes to the release records or 4 resources in 20 s');
 	});
 
-	it('is skipped by a key, and its verdict stands', async () => {
+	it('keeps the finding when the watch is skipped', async () => {
 		const {driver} = await watchApi();
 		driver.press('skip-watch');
-		await driver.gone('Watching whether', 'S skip');
-		await driver.see('The upgrade to 2 was cut off', 'Roll back to 1');
-		expect(await driver.frame()).not.toContain('nothing moved');
+		await driver.gone('Watching for Helm activity', 'S skip');
+		await driver.see('Upgrade to revision 2 was interrupted', 'Roll back to revision 1');
+		expect(await driver.frame()).not.toContain('no changes to the release records');
 	});
 
-	it('is held once Helm is seen to write to it', async () => {
+	it('reports a running upgrade when Helm writes during the watch', async () => {
 		const state = {written: false};
 		const {demo, driver} = await watchApi(({session: {cluster}}) => ({
 			cluster: {
@@ -77,33 +76,38 @@ describe('a lock that is opened', () => {
 		}));
 		state.written = true;
 		await seconds(demo, 20);
-		await driver.see('The upgrade that makes 2 began', 'and is at work.', 'certain', 'Wait until it ends');
-		await driver.see('Do not roll back while the client may live');
+		await driver.see(
+			'The upgrade (revision 2) started',
+			'and is still running.',
+			'certain',
+			'Wait for it to finish',
+		);
+		await driver.see('Do not roll back while Helm may be running');
 	});
 
-	it('can be left and read again, and no word of it stays behind', async () => {
+	it('stops on leaving the release and restarts on reopening it', async () => {
 		const {driver} = await watchApi();
 		driver.press('back');
 		await driver.see('1 of 23');
-		await driver.gone('Watching whether');
+		await driver.gone('Watching for Helm activity');
 		driver.press('open');
-		await driver.see('Watching whether anything moves, 20 s left');
+		await driver.see('Watching for Helm activity, 20 s left');
 	});
 
-	it("is watched again after a person's word, which stands meanwhile", async () => {
+	it('keeps watching after the user declares the client dead', async () => {
 		const {demo, driver} = await watchApi();
 		driver.press('client-dead');
 		await driver.see('How do you know?');
 		driver.type('runner 7 was preempted\r');
-		await driver.see('its client is dead: runner 7 was preempted', 'Watching whether anything moves');
+		await driver.see('the Helm client is no longer running: runner 7 was preempted', 'Watching for Helm activity');
 		await seconds(demo, 20);
-		await driver.gone('Watching whether');
-		await driver.see('its client is dead: runner 7 was preempted', 'certain');
+		await driver.gone('Watching for Helm activity');
+		await driver.see('the Helm client is no longer running: runner 7 was preempted', 'certain');
 	});
 });
 
-describe('a release without a lock', () => {
-	it('is not watched, and the key says why not', async () => {
+describe('release that is not pending', () => {
+	it('starts no watch and reports that there is none to skip', async () => {
 		const {session} = await demoSession({watchFor: 20});
 		const ui = openInTest(session);
 		await ui.see('payments/api');
@@ -113,7 +117,7 @@ describe('a release without a lock', () => {
 		ui.press('open');
 		await ui.see('Nothing to do');
 		ui.press('skip-watch');
-		await ui.see('not being watched');
-		expect(await ui.frame()).not.toContain('Watching whether');
+		await ui.see('no watch is in progress');
+		expect(await ui.frame()).not.toContain('Watching for Helm activity');
 	});
 });

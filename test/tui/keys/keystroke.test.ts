@@ -26,8 +26,8 @@ const none = Object.fromEntries(flagNames.map(name => [name, false])) as KeyFlag
 const names = (input: string, flags: Partial<KeyFlags> = {}): string[] =>
 	splitKeystrokes(input, {...none, ...flags}).map(({name}) => name);
 
-describe('a chunk of input', () => {
-	it('is as many keys as were pressed', () => {
+describe('splitKeystrokes', () => {
+	it('splits an input chunk into individual keys', () => {
 		expect(names('jjj')).toEqual(['j', 'j', 'j']);
 		expect(names('web\r')).toEqual(['w', 'e', 'b', 'enter']);
 		expect(names('ab\t')).toEqual(['a', 'b', 'tab']);
@@ -36,7 +36,7 @@ describe('a chunk of input', () => {
 		expect(names('\r\n')).toEqual(['enter']);
 	});
 
-	it('is the key that a flag names', () => {
+	it("maps Ink's key flags to key names", () => {
 		expect(names('', {upArrow: true})).toEqual(['up']);
 		expect(names('\r', {return: true})).toEqual(['enter']);
 		expect(names('', {tab: true, shift: true})).toEqual(['shift-tab']);
@@ -44,19 +44,19 @@ describe('a chunk of input', () => {
 		expect(names(' ', {ctrl: true})).toEqual(['ctrl-space']);
 	});
 
-	it('is Escape and a key where a terminal says Alt, and two Escapes where it says Escape with Alt', () => {
+	it('treats Alt plus a key as Escape followed by that key', () => {
 		expect(names('2', {meta: true})).toEqual(['escape', '2']);
 		expect(names('\u{1B}', {escape: true, meta: true})).toEqual(['escape', 'escape']);
 	});
 
-	it('keeps graphemes whole and gives their text', () => {
+	it('keeps grapheme clusters intact', () => {
 		const [key] = splitKeystrokes('👩‍👩‍👧', none);
 		expect(key).toEqual({name: '👩‍👩‍👧', text: '👩‍👩‍👧'});
 		expect(splitKeystrokes(' ', none)).toEqual([{name: 'space', text: ' '}]);
 	});
 
-	it('means the same however it was cut into chunks', () => {
-		// Keys as a terminal sends them; letters of one code point, so that a cut never falls inside of a grapheme.
+	it('returns the same keys however the input is chunked', () => {
+		// Each key is one code point, so a chunk boundary never splits a grapheme.
 		const keys = fc.array(
 			fc.constantFrom('j', 'k', 'G', '/', ' ', '\t', '\r', '\u{4}', '\u{15}', '\u{7F}', 'ä', '漢'),
 			{maxLength: 40},
@@ -75,7 +75,7 @@ describe('a chunk of input', () => {
 		);
 	});
 
-	it('never gives a control character as text', () => {
+	it('never returns a control character as text', () => {
 		fc.assert(
 			fc.property(fc.string({unit: 'binary', maxLength: 60}), input => {
 				const codes = splitKeystrokes(input, none).map(({text}) => text?.codePointAt(0) ?? 32);

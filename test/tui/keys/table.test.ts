@@ -3,17 +3,17 @@ import {bind, findBinding, keyTable, type KeyCommand} from '../../../source/tui/
 
 const verbs = Object.keys(keyTable) as KeyCommand[];
 
-describe('the key table', () => {
-	it('gives each key one meaning', () => {
+describe('key table', () => {
+	it('binds each key to one command', () => {
 		const keys = verbs.flatMap(verb => [...keyTable[verb].keys]);
 		expect(keys.filter((key, index) => keys.indexOf(key) !== index)).toEqual([]);
 	});
 
-	it('says of each verb what it does, without a full stop', () => {
+	it('labels every command without a trailing period', () => {
 		expect(verbs.filter(verb => keyTable[verb].label === '' || keyTable[verb].label.endsWith('.'))).toEqual([]);
 	});
 
-	it('lets no single key act: what is dangerous opens a plan or a question', () => {
+	it('marks the commands that can lead to a change as dangerous', () => {
 		expect(verbs.filter(verb => keyTable[verb].danger)).toEqual([
 			'rollback',
 			'unlock',
@@ -27,8 +27,8 @@ describe('the key table', () => {
 	});
 });
 
-describe('bindings', () => {
-	it('are found by the name of a key', () => {
+describe('findBinding', () => {
+	it('finds a binding by key name', () => {
 		const bindings = [bind('down'), bind('open', {hint: 'go', unavailable: 'nothing is there'})];
 		expect(findBinding(bindings, 'enter')).toMatchObject({
 			verb: 'open',

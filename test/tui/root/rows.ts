@@ -17,7 +17,7 @@ const objectOf = (name: string): StoredObject => ({
 	origin: null,
 });
 
-/** A deployed release of one record, known by its labels alone. */
+/** Creates the row of a deployed release whose single record has not been decoded. */
 export const rowOf = (name: string): ReleaseRow => ({
 	namespace: 'payments',
 	name,
@@ -38,7 +38,6 @@ export const rowOf = (name: string): ReleaseRow => ({
 	newest: {object: objectOf(name), decoded: null},
 });
 
-/** What listing these rows gave. */
 export const listingOf = (rows: readonly ReleaseRow[]): LoadedReleaseList => ({
 	rows,
 	listing: {

@@ -46,7 +46,7 @@ const type = (state: RootState, text: string): RootState => {
 	return current;
 };
 
-/** A list of releases that was read. */
+/** Returns the state after the release list has loaded. */
 const listed = (changes: Partial<UiSettings> = {}): RootState =>
 	told(fresh(changes), {
 		use: 'list-releases',
@@ -56,8 +56,8 @@ const listed = (changes: Partial<UiSettings> = {}): RootState =>
 
 const kinds = (state: RootState): string[] => state.screens.map(layer => layer.state.kind);
 
-describe('the start', () => {
-	it('looks for Helm and reads the releases', () => {
+describe('startup', () => {
+	it('locates Helm and lists the releases', () => {
 		const {commands} = updateRoot(fresh(), {kind: 'started', now: 1000});
 		expect(
 			commands.map(command =>
@@ -84,7 +84,7 @@ describe('the start', () => {
 		expect(getTopScreen(state).state).toMatchObject({release: {name: 'api'}, tab, requestedRevision: revision});
 	});
 
-	it('needs no Helm in a folder', () => {
+	it('does not locate Helm when reading files', () => {
 		const {commands} = updateRoot(fresh({backend: 'folder'}), {kind: 'started', now: 1000});
 		expect(commands.map(command => (command.kind === 'run' ? command.effect.use : command.kind))).toEqual([
 			'list-releases',
@@ -92,8 +92,8 @@ describe('the start', () => {
 	});
 });
 
-describe('screens', () => {
-	it('stand on a stack: Enter goes deeper, Escape goes back and stops what the screen was reading', () => {
+describe('screen stack', () => {
+	it('pushes a screen on Enter, and pops it and cancels its reads on Escape', () => {
 		const opened = press(listed(), 'open');
 		expect(kinds(opened.state)).toEqual(['releases', 'release']);
 		expect(opened.commands).toMatchObject([{kind: 'run', effect: {use: 'triage-release', owner: 'screen-1'}}]);
@@ -102,20 +102,22 @@ describe('screens', () => {
 		expect(back.commands).toMatchObject([{kind: 'stop', owner: 'screen-1', writes: false}]);
 	});
 
-	it('hear nothing of an effect whose screen has gone', () => {
+	it('ignores events for a closed screen', () => {
 		const back = press(press(listed(), 'open').state, 'back').state;
 		const late = told(back, {use: 'triage-release', key: 'open', report: {kind: 'started'}}, 'screen-1');
 		expect(kinds(late.state)).toEqual(['releases']);
 		expect(late.commands).toEqual([]);
 	});
 
-	it('show at the first one why there is nothing to go back to', () => {
-		expect(press(listed(), 'back').state.flash).toMatchObject({text: expect.stringContaining('Not now') as string});
+	it('explains that the first screen cannot go back', () => {
+		expect(press(listed(), 'back').state.flash).toMatchObject({
+			text: expect.stringContaining('Unavailable') as string,
+		});
 	});
 });
 
-describe('the cursor of the list', () => {
-	it('stays on its release when rows move', () => {
+describe('release list', () => {
+	it('keeps the cursor on the same release when rows move', () => {
 		const down = press(listed(), 'down').state;
 		const moved = told(down, {
 			use: 'list-releases',
@@ -126,7 +128,7 @@ describe('the cursor of the list', () => {
 		expect(top.kind === 'releases' && top.rows[top.position.cursor]?.name).toBe('web');
 	});
 
-	it('keeps what was read when it cannot be read again', () => {
+	it('keeps its rows when a refresh fails', () => {
 		const failed = told(listed(), {
 			use: 'list-releases',
 			key: 'list',
@@ -138,8 +140,8 @@ describe('the cursor of the list', () => {
 	});
 });
 
-describe('bodies of rows', () => {
-	it('are asked for once: those on screen that labels alone told', () => {
+describe('decoding listed releases', () => {
+	it('requests the visible records only once', () => {
 		const {state, commands} = told(fresh(), {
 			use: 'list-releases',
 			key: 'list',
@@ -149,7 +151,7 @@ describe('bodies of rows', () => {
 		expect(press(state, 'down').commands).toEqual([]);
 	});
 
-	it('that cannot be read are not asked for again until the list is', () => {
+	it('does not retry a failed request until the list is reloaded', () => {
 		const refused = told(listed(), {
 			use: 'check-releases',
 			key: 'check',
@@ -162,49 +164,49 @@ describe('bodies of rows', () => {
 });
 
 describe('modals', () => {
-	it('take letters before any screen does', () => {
+	it('receive typed text before the screen does', () => {
 		const filtering = type(press(listed(), 'filter').state, 'web');
 		expect(filtering.modals).toMatchObject([{kind: 'filter', line: {text: 'web'}}]);
 		const top = getTopScreen(filtering).state;
 		expect(top.kind === 'releases' && top.rows.map(({name}) => name)).toEqual(['web']);
 	});
 
-	it('put the filter back as it was on Escape', () => {
+	it('restore the previous filter on Escape', () => {
 		const back = press(type(press(listed(), 'filter').state, 'web'), 'back').state;
 		const top = getTopScreen(back).state;
 		expect(back.modals).toEqual([]);
 		expect(top.kind === 'releases' && top.rows).toHaveLength(2);
 	});
 
-	it('take pasted text; a screen says that it has no use for it', () => {
+	it('accept pasted text, which is otherwise ignored with a notice', () => {
 		const pasted = updateRoot(press(listed(), 'filter').state, {kind: 'paste', text: 'web\n', now: 1000}).state;
 		expect(pasted.modals).toMatchObject([{line: {text: 'web'}}]);
-		expect(updateRoot(listed(), {kind: 'paste', text: 'q', now: 1000}).state.flash?.text).toContain('Pasted text');
+		expect(updateRoot(listed(), {kind: 'paste', text: 'q', now: 1000}).state.flash?.text).toContain(
+			'Paste ignored',
+		);
 	});
 
-	it('of all commands run the one that is chosen', () => {
+	it('run the command selected in the palette', () => {
 		const {state} = press(type(press(listed(), 'palette').state, 'sort'), 'open');
 		expect(state.modals).toEqual([]);
 		expect(getTopScreen(state).state).toMatchObject({kind: 'releases', sort: 'newest first'});
 	});
 
-	it('of all commands say why one cannot be run, and stay', () => {
+	it('keep the palette open and explain an unavailable command', () => {
 		const {state} = press(type(press(listed({readOnly: true}), 'palette').state, 'roll'), 'open');
 		expect(state.modals).toHaveLength(1);
 		expect(state.flash?.text).toContain('read-only');
 	});
 });
 
-describe('a read-only session', () => {
-	it('has no dangerous key, and each says why', () => {
+describe('read-only session', () => {
+	it('disables every dangerous key with a reason', () => {
 		const dangerous = getActiveBindings(listed({readOnly: true})).filter(({danger}) => danger);
-		expect(dangerous.map(({unavailable}) => unavailable)).toEqual([
-			'this session is read-only: it was started with --read-only',
-		]);
+		expect(dangerous.map(({unavailable}) => unavailable)).toEqual(['this session was started with --read-only']);
 		expect(press(listed({readOnly: true}), 'rollback').state.screens).toHaveLength(1);
 	});
 
-	it('of a folder may rehearse', () => {
+	it('allows previewing a plan from files', () => {
 		expect(kinds(press(listed({readOnly: true, backend: 'folder'}), 'rollback').state)).toEqual([
 			'releases',
 			'plan',
@@ -212,37 +214,37 @@ describe('a read-only session', () => {
 	});
 });
 
-describe('the server method', () => {
+describe('server-side drift check', () => {
 	const onDrift = (world: UiSettings['backend']): RootState =>
 		press(listed({backend: world}), 'open', 'tab-drift').state;
 
-	it('asks a server where there is one', () => {
+	it('is available with a cluster', () => {
 		expect(getActiveBindings(onDrift('cluster')).find(({verb}) => verb === 'server')?.unavailable).toBeNull();
 		expect(press(onDrift('demo'), 'server').state.flash).toBeNull();
 	});
 
-	it('is no key for files, and says why', () => {
+	it('is disabled with a reason when reading files', () => {
 		const {state} = press(onDrift('folder'), 'server');
-		expect(state.flash?.text).toBe('Not now: files were opened: there is no API server to ask.');
+		expect(state.flash?.text).toBe('Unavailable: there is no API server when viewing local files.');
 		expect(getTopScreen(state).state).toMatchObject({kind: 'release', tab: 'drift', comparison: {server: false}});
 	});
 });
 
 describe('ctrl-c', () => {
-	it('stops what is being read, then quits', () => {
+	it('cancels reads first and quits on the second press', () => {
 		const reading = told(listed(), {use: 'list-releases', key: 'list', report: {kind: 'started'}}).state;
 		const first = press(reading, 'stop');
 		expect(first.commands).toMatchObject([{kind: 'stop', owner: null, writes: false}]);
 		expect(press(first.state, 'stop').commands).toEqual([{kind: 'quit'}]);
 	});
 
-	it('works inside of a modal too', () => {
+	it('quits while a modal is open', () => {
 		expect(press(press(listed(), 'filter').state, 'stop').commands).toEqual([{kind: 'quit'}]);
 	});
 });
 
-describe('a line about what happened', () => {
-	it('goes by itself after five seconds, one about what went wrong with the next key', () => {
+describe('status message', () => {
+	it('clears a notice after five seconds and an error on the next key', () => {
 		const said = press(listed(), 'back').state;
 		expect(updateRoot(said, {kind: 'passed', now: said.now + 4999}).state.flash).not.toBeNull();
 		expect(updateRoot(said, {kind: 'passed', now: said.now + 5000}).state.flash).toBeNull();
@@ -252,8 +254,8 @@ describe('a line about what happened', () => {
 	});
 });
 
-describe('a folder of one release', () => {
-	it('is opened on it at once, on its record where there is one only', () => {
+describe('files with a single release record', () => {
+	it('open directly on the Record tab', () => {
 		const {state} = told(fresh({backend: 'folder'}), {
 			use: 'list-releases',
 			key: 'list',
@@ -264,8 +266,8 @@ describe('a folder of one release', () => {
 	});
 });
 
-describe('updates', () => {
-	it('change nothing that they were given', () => {
+describe('updateRoot', () => {
+	it('does not mutate its input', () => {
 		const freeze = <T>(value: T): T => {
 			if (typeof value === 'object' && value !== null && !Object.isFrozen(value)) {
 				Object.freeze(value);

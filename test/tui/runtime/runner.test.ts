@@ -18,14 +18,10 @@ const gate = (): Gate => {
 const helm: HelmBinary = {path: 'helm', version: 'v4.3.1', major: 4, minor: 3, supported: true};
 
 const nothing = (): void => {
-	// Reports are not part of the test.
+	// This test ignores events.
 };
 
-/**
-A use case that gives one step of progress and ends as told.
-
-@yields Progress.
-*/
+/** Reports progress once, then returns the result of `end`. */
 async function* working<T>(end: () => Promise<Result<T>>): AsyncTask<T> {
 	yield {kind: 'progress', what: 'looking', done: 0, total: null};
 	return end();
@@ -90,8 +86,8 @@ const execute = (owner = 'a'): Effect => ({
 const told = (events: readonly EffectEvent[]): string[] =>
 	events.map(({report}) => report.kind).filter(kind => kind !== 'step');
 
-describe('reads', () => {
-	it('tell their steps and their end', async () => {
+describe('read effects', () => {
+	it('emit start, progress and end events', async () => {
 		const events: EffectEvent[] = [];
 		const runner = createEffectRunner(table({'find-helm': () => working(async () => ok(helm))}), (_, event) => {
 			events.push(event);
@@ -101,7 +97,7 @@ describe('reads', () => {
 		expect(events.map(({report}) => report.kind)).toEqual(['started', 'step', 'ended']);
 	});
 
-	it('are aborted by a later one of the same owner and key, and then say nothing more', async () => {
+	it('are aborted silently by a newer read with the same owner and key', async () => {
 		const gates = [gate(), gate()];
 		const signals: AbortSignal[] = [];
 		const events: EffectEvent[] = [];
@@ -130,7 +126,7 @@ describe('reads', () => {
 		expect(ends).toEqual([ok({...helm, path: 'helm 1'})]);
 	});
 
-	it('do not touch those of another owner or key', () => {
+	it('do not abort reads with a different owner or key', () => {
 		const signals: AbortSignal[] = [];
 		const runner = createEffectRunner(
 			table({
@@ -149,7 +145,7 @@ describe('reads', () => {
 		expect(signals.map(({aborted}) => aborted)).toEqual([true, false, true]);
 	});
 
-	it('that fail by our fault end with a problem that says so, not with the program', async () => {
+	it('report an exception as an internal error instead of crashing', async () => {
 		const events: EffectEvent[] = [];
 		const runner = createEffectRunner(
 			table({
@@ -174,7 +170,7 @@ describe('reads', () => {
 	});
 });
 
-describe('writes', () => {
+describe('write effects', () => {
 	const writing = (opened: Promise<void>, events: EffectEvent[]) =>
 		createEffectRunner(
 			table({
@@ -192,7 +188,7 @@ describe('writes', () => {
 			},
 		);
 
-	it('are refused while another one runs, with the reason', async () => {
+	it('are rejected while another write is running', async () => {
 		const {open, opened} = gate();
 		const events: EffectEvent[] = [];
 		const runner = writing(opened, events);
@@ -200,14 +196,14 @@ describe('writes', () => {
 		runner.run(execute('b'));
 		expect(events.at(-1)?.report).toMatchObject({
 			kind: 'refused',
-			problem: {message: expect.stringContaining('a plan is being carried out') as string},
+			problem: {message: expect.stringContaining('already running a plan') as string},
 		});
 		open();
 		await runner.idle();
 		expect(told(events)).toEqual(['started', 'refused', 'ended']);
 	});
 
-	it('tell their end when they are interrupted: what they left behind matters', async () => {
+	it('report their result even when interrupted', async () => {
 		const {open, opened} = gate();
 		const events: EffectEvent[] = [];
 		const runner = writing(opened, events);

@@ -2,11 +2,11 @@ import {describe, expect, it} from 'vitest';
 import {createStore} from '../../../source/tui/runtime/store.ts';
 
 const nothing = (): void => {
-	// No commands in these tests.
+	// These tests produce no commands.
 };
 
-describe('the store', () => {
-	it('takes messages one at a time and in order, those of a command included', () => {
+describe('store', () => {
+	it('processes messages in order, including those dispatched by commands', () => {
 		const store = createStore<readonly string[], string, string>({
 			initial: [],
 			update: (state, message) => ({state: [...state, message], commands: message === 'first' ? ['go'] : []}),
@@ -27,7 +27,7 @@ describe('the store', () => {
 		expect(seen).toEqual([1, 2, 3, 4]);
 	});
 
-	it('says nothing when nothing changed', () => {
+	it('does not notify subscribers when the state is unchanged', () => {
 		const store = createStore<{readonly count: number}, string, never>({
 			initial: {count: 0},
 			update: state => ({state, commands: []}),
@@ -41,7 +41,7 @@ describe('the store', () => {
 		expect(calls).toBe(0);
 	});
 
-	it('goes on after a message whose update threw', () => {
+	it('keeps working after an update throws', () => {
 		const store = createStore<number, string, never>({
 			initial: 0,
 			update(state, message) {

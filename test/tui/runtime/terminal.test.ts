@@ -3,18 +3,18 @@ import {buildClipboardSequence} from '../../../source/tui/runtime/terminal.ts';
 
 const encoded = Buffer.from('helm rollback api 12').toString('base64');
 
-describe('copying', () => {
-	it('tells the terminal by OSC 52, without a line feed at the end', () => {
+describe('buildClipboardSequence', () => {
+	it('uses OSC 52 and strips the trailing newline', () => {
 		expect(buildClipboardSequence('helm rollback api 12\n', {TERM: 'xterm'})).toBe(`\u{1B}]52;c;${encoded}\u{7}`);
 	});
 
-	it('speaks to tmux, and through it to the terminal around it', () => {
+	it('adds a passthrough sequence inside tmux', () => {
 		expect(buildClipboardSequence('helm rollback api 12', {TERM: 'tmux-256color', TMUX: '/tmp/tmux,1,0'})).toBe(
 			`\u{1B}]52;c;${encoded}\u{7}\u{1B}Ptmux;\u{1B}\u{1B}]52;c;${encoded}\u{7}\u{1B}\\`,
 		);
 	});
 
-	it('goes through GNU screen in pieces that it passes on', () => {
+	it('splits long text into chunks for GNU screen', () => {
 		const long = buildClipboardSequence('x'.repeat(2000), {TERM: 'screen'});
 		const pieces = long.split('\u{1B}\\').filter(piece => piece !== '');
 		expect(pieces.length).toBeGreaterThan(1);

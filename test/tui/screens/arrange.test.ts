@@ -6,8 +6,8 @@ import {rowOf} from '../root/rows.ts';
 const clock: LockClock = {now: Date.parse('2026-11-30T02:00:00Z'), nowIsFloor: false, staleAfter: 900};
 const row = rowOf('web');
 
-describe('a row whose body was read', () => {
-	it('moves in each order by what that order is made of', () => {
+describe('affectsSortOrder', () => {
+	it('detects only changes to the field being sorted on', () => {
 		const changed = {...row, updated: '2026-11-30T01:30:00Z'};
 		expect([
 			affectsSortOrder(row, changed, 'worst first', clock),
@@ -22,7 +22,7 @@ describe('a row whose body was read', () => {
 		]).toEqual([true, false, false]);
 	});
 
-	it('moves where its fault makes it worse', () => {
+	it('detects a decode error when sorting by severity', () => {
 		const faults = [{code: 'base64-length', message: 'It ends too early.'}];
 		expect(affectsSortOrder(row, {...row, faults}, 'worst first', clock)).toBe(true);
 		expect(sortReleaseRows([rowOf('api'), {...row, faults}], 'worst first', clock)[0]?.name).toBe('web');

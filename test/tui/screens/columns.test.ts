@@ -4,8 +4,8 @@ import {allocateReleaseColumns, type ReleaseContentWidths} from '../../../source
 
 const widest: ReleaseContentWidths = {status: 16, release: 23, revision: 2, age: 5, chart: 17, app: 6, writer: 15};
 
-describe('the columns of the list', () => {
-	it('are the five that matter at 80, and more where there is room', () => {
+describe('allocateReleaseColumns', () => {
+	it('adds the optional columns only on a wide terminal', () => {
 		expect(allocateReleaseColumns({columns: 80, mark: 1, besidePreview: false}, widest)).toMatchObject({
 			chart: null,
 			app: null,
@@ -18,7 +18,7 @@ describe('the columns of the list', () => {
 		});
 	});
 
-	it('never take more than there is, and leave room for what is wrong', () => {
+	it('fits the terminal and reserves room for the summary', () => {
 		const any = fc.record({
 			status: fc.nat(30),
 			release: fc.nat(120),

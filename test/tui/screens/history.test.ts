@@ -24,7 +24,7 @@ const surroundings: ScreenContext = {
 	helm: {found: null, problem: null},
 };
 
-/** A release whose records were just read, one hour after the first. */
+/** Returns the state of a release loaded one hour after its first revision. */
 const opened = async (...told: readonly Told[]): Promise<ReleaseState> => {
 	const history = historyOf(...told);
 	const loaded = {history, serverTime: began + 3_600_000, serverTimeIsFloor: false};
@@ -79,7 +79,7 @@ const inWords = (row: HistoryModel['rows'][number]): string => {
 	}
 };
 
-/** Something that was done from this machine, so many seconds after the first record. */
+/** Creates an audit entry dated `seconds` after the first revision. */
 const act = (seconds: number, changes: Partial<AuditEntry> = {}): AuditEntry => ({
 	began: new Date(began + seconds * 1000).toISOString(),
 	ended: new Date(began + seconds * 1000 + 2000).toISOString(),
@@ -102,8 +102,8 @@ const withActs = (state: ReleaseState, ...acts: readonly AuditEntry[]): ReleaseS
 		surroundings,
 	).state;
 
-describe('the history', () => {
-	it('has what was done from this machine between the revisions, by when it ended', async () => {
+describe('History tab', () => {
+	it('interleaves journal entries with revisions by end time', async () => {
 		const state = withActs(
 			await opened(...rolledBack),
 			act(-60, {action: 'reveal', result: 'shown', person: null}),
@@ -111,19 +111,19 @@ describe('the history', () => {
 			act(300, {ended: null, result: null}),
 		);
 		expect(selectHistory(state, {...surroundings, now: began + 360_000})!.rows.map(row => inWords(row))).toEqual([
-			'unlock 1 min ago: no end was written, by jo@example.test',
+			'unlock 1 min ago: no result recorded, by jo@example.test',
 			'rollback 3 min ago: succeeded, by jo@example.test, from 8 to 7',
 			'9 ╪ deployed Rollback to 7',
-			'8 ┼ pending-upgrade cut off, released by 9',
+			'8 ┼ pending-upgrade stuck until revision 9',
 			'7 ┼ superseded Upgrade complete',
-			'5 to 6 are gone: pruned or deleted',
+			'revisions 5 to 6: pruned or deleted',
 			'4 ┴ superseded Upgrade complete',
-			'1 to 3 are gone: pruned or deleted',
+			'revisions 1 to 3: pruned or deleted',
 			'reveal 7 min ago: shown',
 		]);
 	});
 
-	it('has each act once, wherever the cursor is in a long history, and with records that say no time', async () => {
+	it('shows each journal entry once while scrolling a long history', async () => {
 		const many = await opened(
 			...Array.from({length: 60}, (_, index) => ({
 				revision: index + 1,
@@ -151,7 +151,7 @@ describe('the history', () => {
 		expect(seen.size).toBe(60);
 	});
 
-	it('asks for the journal when it is first looked at, and again with the release', async () => {
+	it('loads the journal on first view and on reload', async () => {
 		const state = createReleaseState({namespace: 'shop', name: 'web'}, null, 'decision');
 		const looked = updateRelease(state, {kind: 'verb', verb: 'tab-history'}, surroundings);
 		expect(looked.effects).toMatchObject([{use: 'read-acts', input: {namespace: 'shop', name: 'web'}}]);
@@ -163,7 +163,7 @@ describe('the history', () => {
 		).toEqual(['triage-release', 'read-acts']);
 	});
 
-	it('says so where the journal cannot be read', async () => {
+	it('reports an unreadable journal', async () => {
 		const {state} = updateRelease(
 			await opened(...rolledBack),
 			{
@@ -177,23 +177,23 @@ describe('the history', () => {
 			surroundings,
 		);
 		expect(selectHistory(state, surroundings)!.anomalies).toContain(
-			'What was done from this machine is not known: The journal is a directory.',
+			'Cannot read the local journal: The journal is a directory.',
 		);
 	});
 
-	it('hangs on a rail, with rollbacks marked, gaps named and scars told', async () => {
+	it('marks rollbacks, missing revisions and abandoned pending revisions', async () => {
 		const rows = selectHistory(await opened(...rolledBack), surroundings)!.rows.map(row => inWords(row));
 		expect(rows).toEqual([
 			'9 ╪ deployed Rollback to 7',
-			'8 ┼ pending-upgrade cut off, released by 9',
+			'8 ┼ pending-upgrade stuck until revision 9',
 			'7 ┼ superseded Upgrade complete',
-			'5 to 6 are gone: pruned or deleted',
+			'revisions 5 to 6: pruned or deleted',
 			'4 ┴ superseded Upgrade complete',
-			'1 to 3 are gone: pruned or deleted',
+			'revisions 1 to 3: pruned or deleted',
 		]);
 	});
 
-	it('tells times by the server, and says of the chosen record all that it says of itself', async () => {
+	it("uses server time for ages and shows the selected revision's full description", async () => {
 		const history = selectHistory(
 			await opened({
 				revision: 1,
@@ -210,7 +210,7 @@ describe('the history', () => {
 		expect(history.detail).toContain('1: Release "web" failed: 1 error occurred');
 	});
 
-	it('shows a window around the cursor, however long it is', async () => {
+	it('renders only the rows near the cursor', async () => {
 		const many = await opened(
 			...Array.from({length: 200}, (_, index) => ({
 				revision: index + 1,
@@ -224,15 +224,15 @@ describe('the history', () => {
 		expect(history.rows[history.focus]).toMatchObject({revision: '1', current: true});
 	});
 
-	it('has the machine beside it where there is room', async () => {
+	it('adds the state diagram on a wide terminal', async () => {
 		const state = await opened(...rolledBack);
 		expect(selectHistory(state, surroundings)!.machine).toBeNull();
 		expect(selectHistory(state, {...surroundings, size: {columns: 160, rows: 50}})!.machine?.paths).toHaveLength(4);
 	});
 });
 
-describe('the state machine', () => {
-	it('marks the present state and tells the way of each revision', () => {
+describe('state diagram', () => {
+	it("highlights the current status and lists each revision's transitions", () => {
 		const use = inferReleaseTransitions(historyOf(...rolledBack));
 		expect(use.present).toBe('deployed');
 		expect(use.paths.map(({revision, steps}) => `${revision}: ${steps.join(' ')}`)).toEqual([
@@ -247,7 +247,7 @@ describe('the state machine', () => {
 		expect(drawn.find(({text}) => text === ' uninstalled ')?.tone).toBe('quiet');
 	});
 
-	it('has lines that meet', () => {
+	it('aligns its connectors and fits 80 columns', () => {
 		const lines = drawStateDiagram({present: null, paths: []}).map(row => row.map(({text}) => text).join(''));
 		const corner = lines[0]!.indexOf('┐');
 		expect([lines[1]!.indexOf('┼'), lines[2]!.indexOf('┤'), lines[3]!.indexOf('└')]).toEqual([
@@ -265,7 +265,7 @@ describe('the state machine', () => {
 		expect(Math.max(...lines.map(({length}) => length))).toBeLessThanOrEqual(78);
 	});
 
-	it('says so where a record cannot be read', () => {
+	it('marks a corrupt record as unreadable', () => {
 		expect(
 			inferReleaseTransitions(historyOf({revision: 2, status: 'deployed', broken: 'bm90IGEgcmVjb3Jk'})).paths[0]
 				?.steps,
@@ -273,24 +273,24 @@ describe('the state machine', () => {
 	});
 });
 
-describe('the tabs', () => {
-	it('say what they wait for until the records were read', () => {
+describe('release tabs', () => {
+	it('show a loading message until the records arrive', () => {
 		expect(
 			selectRelease(createReleaseState({namespace: 'shop', name: 'web'}, null, 'values'), surroundings).body,
-		).toMatchObject({kind: 'said', title: 'Reading the records of web …'});
+		).toMatchObject({kind: 'said', title: 'Loading release web …'});
 	});
 
-	it('show the record that the cursor of the history is on', async () => {
+	it('show the revision selected in History', async () => {
 		const state = await opened(...rolledBack);
 		const down = updateRelease(state, {kind: 'verb', verb: 'down'}, surroundings).state;
 		const record = updateRelease(down, {kind: 'verb', verb: 'tab-record'}, surroundings).state;
 		expect(selectRelease(record, surroundings).body).toMatchObject({
 			kind: 'text',
-			title: 'Record of revision 8, 1 before the newest',
+			title: 'Record of revision 8 (1 before latest)',
 		});
 	});
 
-	it('never show the text of one revision under the title of another', async () => {
+	it("never show one revision's content under another's title", async () => {
 		const state = await opened(...rolledBack);
 		const values = updateRelease(state, {kind: 'verb', verb: 'tab-values'}, surroundings);
 		expect(values.effects).toMatchObject([
@@ -311,7 +311,7 @@ describe('the tabs', () => {
 		expect(selectRelease(read, surroundings).body).toMatchObject({kind: 'text', pane: {lines: ['of: nine']}});
 		const older = updateRelease(read, {kind: 'verb', verb: 'previous'}, surroundings);
 		expect(older.effects).toHaveLength(1);
-		expect(selectRelease(older.state, surroundings).body).toMatchObject({kind: 'said', title: 'Reading …'});
+		expect(selectRelease(older.state, surroundings).body).toMatchObject({kind: 'said', title: 'Loading …'});
 	});
 });
 

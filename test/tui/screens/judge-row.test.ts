@@ -9,7 +9,7 @@ const clock = {now: Date.parse('2026-11-30T02:00:00Z'), nowIsFloor: false, stale
 
 const row = (changes: Partial<ReleaseRow>): ReleaseRow => ({...rowOf('api'), ...changes});
 
-describe('what the list says of a release', () => {
+describe('release list status', () => {
 	it.each([
 		[
 			{status: 'deployed', description: 'Upgrade complete'},
@@ -25,19 +25,19 @@ describe('what the list says of a release', () => {
 		],
 		[
 			{status: 'failed', lastGood: 12},
-			{kind: 'needs', what: 'last good 12'},
+			{kind: 'needs', what: 'last OK rev 12'},
 		],
 		[
 			{status: 'pending-upgrade', lastGood: 12},
-			{kind: 'needs', glyph: 'broken', what: 'cut off, last good 12'},
+			{kind: 'needs', glyph: 'broken', what: 'stuck, last OK rev 12'},
 		],
 		[
 			{status: 'pending-upgrade', created: '2026-11-30T01:58:00Z'},
 			{kind: 'running', glyph: 'progress', what: 'may be running, stale in 13m 0s'},
 		],
-		[{status: 'uninstalling'}, {kind: 'needs', glyph: 'broken', what: 'the uninstall did not end'}],
+		[{status: 'uninstalling'}, {kind: 'needs', glyph: 'broken', what: 'uninstall incomplete'}],
 		[{status: 'uninstalled'}, {kind: 'gone', glyph: 'gone', what: 'history kept'}],
-		[{status: 'superseded'}, {kind: 'needs', glyph: 'attention', what: 'the newest record says superseded'}],
+		[{status: 'superseded'}, {kind: 'needs', glyph: 'attention', what: 'latest revision is superseded'}],
 		[
 			{status: 'deployed', faults: [{code: 'several-deployed', message: 'revisions 1 and 2 say deployed'}]},
 			{kind: 'needs', glyph: 'attention', what: 'revisions 1 and 2 say deployed'},
@@ -46,33 +46,36 @@ describe('what the list says of a release', () => {
 			{status: 'DEPLOYED', faults: [{code: 'helm2', message: 'a record of Helm 2'}]},
 			{kind: 'helm2', glyph: 'unreadable', status: 'deployed'},
 		],
-	] satisfies ReadonlyArray<readonly [Partial<ReleaseRow>, object]>)('%j', (changes, expected) => {
-		expect(evaluateReleaseRow(row(changes), clock)).toMatchObject(expected);
-		expect(categorizeRelease(row(changes), clock)).toBe(evaluateReleaseRow(row(changes), clock).kind);
-	});
+	] satisfies ReadonlyArray<readonly [Partial<ReleaseRow>, object]>)(
+		'summarizes a release with %j',
+		(changes, expected) => {
+			expect(evaluateReleaseRow(row(changes), clock)).toMatchObject(expected);
+			expect(categorizeRelease(row(changes), clock)).toBe(evaluateReleaseRow(row(changes), clock).kind);
+		},
+	);
 
-	it('does not call a lock cut off where no time decides it', () => {
+	it('does not assume a pending release is stuck when its age is unknown', () => {
 		const pending = row({status: 'pending-upgrade', created: '2026-11-30T01:58:00Z', lastGood: 3});
 		expect(evaluateReleaseRow(pending, {...clock, nowIsFloor: true})).toMatchObject({
 			glyph: 'attention',
-			what: 'cut off, or still runs, last good 3',
+			what: 'interrupted or still running, last OK rev 3',
 		});
 	});
 });
 
-describe('the order of the list', () => {
+describe('sorting and filtering releases', () => {
 	const web = row({name: 'web', status: 'deployed', updated: '2026-11-30T01:30:00Z'});
 	const api = row({name: 'api', status: 'failed', updated: '2026-11-30T01:10:00Z'});
 	const old = row({name: 'old', status: 'deployed', updated: null, created: null});
 	const names = (rows: readonly ReleaseRow[]): string[] => rows.map(({name}) => name);
 
-	it('is the worst first, the newest first, or by name', () => {
+	it('sorts by severity, update time or name', () => {
 		expect(names(sortReleaseRows([web, old, api], 'worst first', clock))).toEqual(['api', 'old', 'web']);
 		expect(names(sortReleaseRows([old, api, web], 'newest first', clock))).toEqual(['web', 'api', 'old']);
 		expect(names(sortReleaseRows([web, old, api], 'by name', clock))).toEqual(['api', 'old', 'web']);
 	});
 
-	it('keeps what holds every word of a filter', () => {
+	it('keeps the releases that match every filter term', () => {
 		expect(names(filterReleaseRows([web, old, api], 'PAYMENTS fail'))).toEqual(['api']);
 		expect(names(filterReleaseRows([web, old, api], '  '))).toEqual(['web', 'old', 'api']);
 	});

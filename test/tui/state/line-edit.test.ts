@@ -23,14 +23,14 @@ const press = (
 	return current;
 };
 
-describe('a line of typed text', () => {
-	it('takes letters at the caret', () => {
+describe('text input', () => {
+	it('inserts characters at the caret', () => {
 		const line = press(emptyTextInput, ...letters('api'), key('left'), ...letters('x'));
 		expect(line.text).toBe('apxi');
 		expect(splitAtCaret(line)).toEqual({before: 'apx', after: 'i'});
 	});
 
-	it('is edited by the keys that shells know', () => {
+	it('supports readline editing keys', () => {
 		expect(press(createTextInput('one two'), key('ctrl-w')).text).toBe('one ');
 		expect(press(createTextInput('one two'), key('ctrl-u')).text).toBe('');
 		expect(press(createTextInput('one'), key('home'), key('delete')).text).toBe('ne');
@@ -40,15 +40,15 @@ describe('a line of typed text', () => {
 		expect(press(createTextInput('one'), key('backspace')).text).toBe('on');
 	});
 
-	it('knows no other key', () => {
+	it('ignores other keys', () => {
 		expect(applyEditKey(createTextInput('one'), key('up'))).toBeNull();
 	});
 
-	it('takes pasted text without its line breaks and control characters', () => {
+	it('strips line breaks and control characters from pasted text', () => {
 		expect(pasteIntoInput(createTextInput('a'), ' b\r\n c\u{1B}[31m\n').text).toBe('ab c[31m');
 	});
 
-	it('keeps the caret inside of the text, and characters whole', () => {
+	it('keeps the caret in range and never splits a grapheme', () => {
 		const keys = fc.array(
 			fc.constantFrom(
 				key('left'),

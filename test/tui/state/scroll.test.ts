@@ -2,7 +2,7 @@ import fc from 'fast-check';
 import {describe, expect, it} from 'vitest';
 import {clampListPosition, moveCursor, moveScrollTop} from '../../../source/tui/state/scroll.ts';
 
-describe('a list position', () => {
+describe('list scrolling', () => {
 	it('keeps the cursor on screen and the last page full', () => {
 		const anywhere = fc.record({cursor: fc.integer({min: -5, max: 60}), top: fc.integer({min: -5, max: 60})});
 		fc.assert(
@@ -18,7 +18,7 @@ describe('a list position', () => {
 		);
 	});
 
-	it('moves by lines, pages and to the ends', () => {
+	it('moves by line, by page and to either end', () => {
 		const start = {cursor: 5, top: 3};
 		expect(moveCursor(start, 'down', 20, 5)).toEqual({cursor: 6, top: 3});
 		expect(moveCursor(start, 'page-down', 20, 5)).toEqual({cursor: 9, top: 5});
@@ -27,13 +27,13 @@ describe('a list position', () => {
 		expect(moveCursor(start, 'open', 20, 5)).toBeNull();
 	});
 
-	it('stands at the first line of an empty list', () => {
+	it('stays at the top of an empty list', () => {
 		expect(moveCursor({cursor: 0, top: 0}, 'down', 0, 5)).toEqual({cursor: 0, top: 0});
 	});
 });
 
-describe('a text without a cursor', () => {
-	it('stops where its last page is full', () => {
+describe('text scrolling', () => {
+	it('stops at the last full page', () => {
 		expect(moveScrollTop(0, 'page-down', 12, 5)).toBe(4);
 		expect(moveScrollTop(4, 'page-down', 12, 5)).toBe(7);
 		expect(moveScrollTop(0, 'down', 3, 5)).toBe(0);

@@ -16,8 +16,8 @@ const pane = setPaneText(
 	Array.from({length: 30}, (_, index) => `line ${index}${index % 10 === 4 ? ' image' : ''}`).join('\n'),
 );
 
-describe('a text pane', () => {
-	it('finds a text in any case of letters, and goes round its matches', () => {
+describe('text pane', () => {
+	it('searches case-insensitively and cycles through the matches', () => {
 		const found = searchPane(pane, 'IMAGE', room);
 		expect(found.matches).toEqual([4, 14, 24]);
 		expect(selectPane(found, room)).toMatchObject({top: 0, matchAt: 4, where: 'match 1 of 3 for IMAGE'});
@@ -28,7 +28,7 @@ describe('a text pane', () => {
 		expect(handlePaneCommand(found, 'previous-match', room)!.match).toBe(2);
 	});
 
-	it('says that nothing was found', () => {
+	it('reports a search without matches', () => {
 		expect(selectPane(searchPane(pane, 'absent', room), room)).toMatchObject({
 			matchAt: null,
 			where: 'no match for absent',
@@ -36,7 +36,7 @@ describe('a text pane', () => {
 		expect(handlePaneCommand(searchPane(pane, 'absent', room), 'next-match', room)!.match).toBeNull();
 	});
 
-	it('pans, and not while long lines are wrapped', () => {
+	it('scrolls horizontally only when wrapping is off', () => {
 		const right = handlePaneCommand(pane, 'right', room)!;
 		expect(right.left).toBe(8);
 		const wrapped = handlePaneCommand(right, 'wrap', room)!;
@@ -44,7 +44,7 @@ describe('a text pane', () => {
 		expect(handlePaneCommand(wrapped, 'right', room)!.left).toBe(0);
 	});
 
-	it('moves by what fits when lines are wrapped, and reaches the last line', () => {
+	it('pages by wrapped rows and reaches the last line', () => {
 		const long = {
 			...setPaneText(
 				emptyPane,
@@ -60,23 +60,23 @@ describe('a text pane', () => {
 		expect(selectPane(long, room).where).toBe('1 to 2 of 9');
 	});
 
-	it('keeps its place when the same text is read again, and its search for another', () => {
+	it('keeps the scroll position on reload and resets it for new text', () => {
 		const placed = searchPane({...pane, top: 12}, 'image', room);
 		expect(setPaneText(placed, 'a\nimage\n', true)).toMatchObject({top: 1, matches: [1], match: null});
 		expect(setPaneText(placed, 'a\nimage\n').top).toBe(0);
 	});
 
-	it('says where it is', () => {
+	it('reports the visible line range', () => {
 		expect(selectPane({...pane, top: 5}, room).where).toBe('6 to 15 of 30');
 		expect(selectPane(pane, {height: 40, columns: 40}).where).toBe('30 lines');
 	});
 });
 
-describe('a text pane with a cursor', () => {
+describe('text pane with a cursor', () => {
 	const lines = Array.from({length: 30}, (_, index) => (index % 5 === 4 ? '' : `line ${index}`));
 	const cursored = setPaneLines({...emptyPane, cursor: 0}, lines);
 
-	it('moves it line by line, over empty ones, and follows it', () => {
+	it('skips blank lines and scrolls to follow the cursor', () => {
 		const down = handlePaneCommand({...cursored, cursor: 3}, 'down', room)!;
 		expect(down).toMatchObject({cursor: 5, top: 0});
 		expect(handlePaneCommand(down, 'up', room)!.cursor).toBe(3);
@@ -84,18 +84,18 @@ describe('a text pane with a cursor', () => {
 		expect(handlePaneCommand(cursored, 'up', room)!.cursor).toBe(0);
 	});
 
-	it('reaches both ends by pages and at once', () => {
+	it('moves by page and to either end', () => {
 		expect(handlePaneCommand(cursored, 'page-down', room)).toMatchObject({cursor: 10, top: 1});
 		expect(handlePaneCommand({...cursored, cursor: 12, top: 8}, 'page-up', room)).toMatchObject({
 			cursor: 3,
 			top: 3,
 		});
-		// The last line is empty: the one before it is as far as it goes.
+		// The last line is blank, so the cursor stops on the one before it.
 		expect(selectPane(handlePaneCommand(cursored, 'last', room)!, room)).toMatchObject({top: 20, cursorAt: 9});
 		expect(handlePaneCommand({...cursored, cursor: 28, top: 20}, 'first', room)).toMatchObject({cursor: 0, top: 0});
 	});
 
-	it('goes to the next of some lines, and says where there is none', () => {
+	it('jumps to the next target line, or returns null after the last', () => {
 		expect(revealNextLine(cursored, [2, 16], 1, room)).toMatchObject({cursor: 2, top: 0});
 		expect(revealNextLine({...cursored, cursor: 2}, [2, 16], 1, room)).toMatchObject({cursor: 16, top: 13});
 		expect(revealNextLine({...cursored, cursor: 16, top: 13}, [2, 16], 1, room)).toBeNull();
@@ -105,17 +105,17 @@ describe('a text pane with a cursor', () => {
 		});
 	});
 
-	it('takes it to what is searched, and marks it once', () => {
+	it('moves the cursor to a search match without a second marker', () => {
 		const found = searchPane(cursored, 'line 28', room);
 		expect(found.cursor).toBe(28);
 		expect(selectPane(found, room)).toMatchObject({cursorAt: 8, matchAt: null, where: 'match 1 of 1 for line 28'});
 	});
 
-	it('searches what stands beside the lines as well, and measures both', () => {
+	it('searches and measures both columns of a side-by-side view', () => {
 		const beside = lines.map((_, index) => (index === 7 ? 'other words '.repeat(8) : ''));
 		const two = setPaneLines({...emptyPane, cursor: 0, wrap: true}, lines, {beside});
 		expect(searchPane(two, 'OTHER', {height: 30, columns: 83}).cursor).toBe(7);
-		// The words take three rows, seven lines stand before them.
+		// Seven lines precede the long line, which wraps to three rows.
 		expect(selectPane(two, {height: 9, columns: 83})).toMatchObject({where: '1 to 7 of 30', beside: {columns: 40}});
 		expect(selectPane(two, {height: 10, columns: 83}).where).toBe('1 to 8 of 30');
 	});

@@ -4,7 +4,7 @@ import {getGlyphs, isColorDisabled, supportsUnicode} from '../../../source/tui/t
 
 const ascii = getGlyphs(false);
 
-describe('which marks a terminal draws', () => {
+describe('glyphs', () => {
 	it.each([
 		[{LANG: 'en_US.UTF-8', TERM: 'xterm'}, true],
 		[{LC_CTYPE: 'C.UTF-8', TERM: 'xterm'}, true],
@@ -13,24 +13,24 @@ describe('which marks a terminal draws', () => {
 		[{LANG: 'en_US.UTF-8', TERM: 'linux'}, false],
 		[{LANG: 'en_US.UTF-8', TERM: 'dumb'}, false],
 		[{}, false],
-	])('%j: UTF-8 is %s', (environment, expected) => {
+	])('detects Unicode support for %j as %s', (environment, expected) => {
 		expect(supportsUnicode(environment)).toBe(expected);
 	});
 
-	it('has words in ASCII for each status, of one width', () => {
+	it('provides an ASCII marker of equal width for each status', () => {
 		expect(Object.values(ascii.status)).toEqual(['ok', '! ', 'x ', '..', '??', '--']);
 		expect(Object.values(ascii.status).every(({length}) => length === ascii.statusWidth)).toBe(true);
 	});
 
-	it('draws everything in ASCII where it must', () => {
+	it('replaces non-ASCII characters in ASCII mode', () => {
 		expect(ascii.draw('a › b · ⟨#3fa9⟩ … 漢é' as SafeText)).toBe('a > b . <#3fa9> ~ ??');
 		expect(ascii.draw('plain' as SafeText)).toBe('plain');
 		expect(getGlyphs(true).draw('a › b' as SafeText)).toBe('a › b');
 	});
 });
 
-describe('colour', () => {
-	it('is refused by NO_COLOR unless that is empty', () => {
+describe('color', () => {
+	it('is disabled by a non-empty NO_COLOR', () => {
 		expect(isColorDisabled({NO_COLOR: '1'})).toBe(true);
 		expect(isColorDisabled({NO_COLOR: ''})).toBe(false);
 		expect(isColorDisabled({})).toBe(false);
