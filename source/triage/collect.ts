@@ -201,7 +201,7 @@ async function* readLiveFacts(
 
 type FactCollectionSession = Pick<
 	Session,
-	'helm' | 'backend' | 'location' | 'connectionFlags' | 'staleAfter' | 'clientDead' | 'config'
+	'helm' | 'backend' | 'location' | 'connectionFlags' | 'staleAfter' | 'clientDead' | 'config' | 'redactor'
 >;
 
 const detectLocalHelm = async ({helm}: FactCollectionSession, signal: AbortSignal): Promise<MaybeKnown<HelmBinary>> => {
@@ -285,6 +285,7 @@ export const gatherFacts = async (
 		policies,
 		target: backend === 'folder' ? null : {context: location.context, namespace, flags: location.helmFlags},
 		connectionFlags,
+		redactor: session.redactor,
 	});
 };
 

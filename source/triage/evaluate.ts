@@ -3,6 +3,9 @@ import {isResourceIgnored} from '../drift/ignore.ts';
 import {getRevisionByNumber} from '../release/history/revisions.ts';
 import {recommendTarget} from '../release/history/rollback-target.ts';
 import {chainComparisons} from '../shared/format.ts';
+import {attachCauses} from './causes/findings.ts';
+import {impactLevels} from './causes/types.ts';
+import {listRunningImages} from './causes/workloads.ts';
 import {guardForeignOwnedResources} from './evidence/ownership.ts';
 import {createEvidence, insertEvidence} from './evidence/records.ts';
 import {mergeLogErrors} from './log-findings.ts';
@@ -10,6 +13,8 @@ import {listUncheckedItems} from './not-checked.ts';
 import {pauseInstructions, toolDisplayNames} from './ownership/owner.ts';
 import {
 	contextOnlyRuleIds,
+	getImpact,
+	prerequisiteRuleIds,
 	ruleSuppressions,
 	severitiesDescending,
 	supportingRuleIds,
@@ -107,17 +112,38 @@ const isSymptom = (finding: Finding, all: readonly Finding[]): boolean =>
 			),
 	);
 
-/**
- * Lower ranks sort first: findings that require waiting or block every Helm action, then the rest by severity, then
- * findings that only add context. Ties keep the rule order.
- */
-const rankFinding = ({row: rule, severity}: Finding, facts: Facts): number => {
-	const blocksHelm = rule === 'history-hole' && facts.history.anomalies.some(({code}) => code === 'elsewhere');
-	return blocksHelm || topPriorityRuleIds.includes(rule)
-		? -1
-		: supportingRuleIds.includes(rule)
-			? severitiesDescending.length
-			: severitiesDescending.indexOf(severity);
+/** Findings that require waiting or block Helm come first, and those that only add context come last. */
+const getPriority = ({row: rule, severity, symptomOf}: Finding, facts: Facts): number => {
+	const isMisplaced = rule === 'history-hole' && facts.history.anomalies.some(({code}) => code === 'elsewhere');
+	if (isMisplaced || topPriorityRuleIds.includes(rule)) {
+		return -2;
+	}
+
+	if (severity === 'critical' && prerequisiteRuleIds.includes(rule)) {
+		return -1;
+	}
+
+	return symptomOf !== undefined || supportingRuleIds.includes(rule)
+		? severitiesDescending.length
+		: severitiesDescending.indexOf(severity);
+};
+
+const rankImpact = (finding: Finding): number => impactLevels.indexOf(getImpact(finding).level);
+
+/** What an upgrade changed is only context, unless the change touches something that fails. */
+const qualifyContext = (finding: Finding, all: readonly Finding[], {history}: Facts): Finding => {
+	if (!supportingRuleIds.includes(finding.row)) {
+		return finding;
+	}
+
+	return all.some(({changes = []}) => changes.some(({revision}) => revision === history.believed.last))
+		? {...finding, confidence: 'likely'}
+		: {
+				...finding,
+				confidence: 'cannot-tell',
+				meaning: 'This is context: nothing links the change to the problem.',
+				avoid: [],
+			};
 };
 
 const countLiveResources = ({drift}: Facts): Triage['live'] => {
@@ -154,18 +180,23 @@ export function triage(facts: Facts): Triage {
 		}
 	}
 
-	const causes = mergeLogErrors(
+	const causes = attachCauses(
 		facts,
-		found.filter(finding => !isSymptom(finding, found)),
+		mergeLogErrors(
+			facts,
+			found.filter(finding => !isSymptom(finding, found)),
+		),
 	);
 	const hasOnlyContext = causes.every(
 		({row: rule, severity}) =>
 			supportingRuleIds.includes(rule) || (severity === 'info' && contextOnlyRuleIds.includes(rule)),
 	);
 	const findings = (hasOnlyContext ? causes.filter(({row: rule}) => !supportingRuleIds.includes(rule)) : causes)
-		.map((finding, index) => ({finding, index, weight: rankFinding(finding, facts)}))
-		.toSorted((a, b) => chainComparisons(a.weight - b.weight, a.index - b.index))
-		.map(({finding}) =>
+		.toSorted((a, b) =>
+			chainComparisons(getPriority(a, facts) - getPriority(b, facts), rankImpact(a) - rankImpact(b)),
+		)
+		.map(finding => qualifyContext(finding, causes, facts))
+		.map(finding =>
 			guardExternalOwners(
 				guardForeignOwnedResources(applyUpgradePolicy(guardMisplacedRecords(finding, facts), facts), facts),
 				facts,
@@ -185,6 +216,10 @@ export function triage(facts: Facts): Triage {
 		match: facts.drift.known
 			? facts.drift.value.scores.map(score => ({
 					...score,
+					images: score.images.map(image => ({
+						...image,
+						running: listRunningImages(facts, image.address, image.container),
+					})),
 					status: getRevisionByNumber(facts.history, score.revision)?.status ?? null,
 				}))
 			: [],

@@ -1,5 +1,6 @@
 import type {RuleId} from '../explain/types.ts';
-import type {Severity} from './types.ts';
+import type {Impact} from './causes/types.ts';
+import type {Finding, Severity} from './types.ts';
 
 /**
  * A finding of rule `of` with at least severity `from` suppresses the listed rules. `recorded` requires evidence from a
@@ -86,3 +87,38 @@ export const supportingRuleIds: readonly RuleId[] = [
 	'values-changed-alone',
 	'chart-changed-alone',
 ];
+
+/** Rules for a pending revision whose resources may also be failing. */
+export const lockRuleIds: readonly RuleId[] = [
+	'operation-in-progress',
+	'stale-upgrade-lock',
+	'first-install-stuck',
+	'pending-rollback',
+];
+
+/** When critical, these rules rank above an outage, because Helm cannot fix it until they are resolved. */
+export const prerequisiteRuleIds: readonly RuleId[] = [
+	...lockRuleIds,
+	'corrupt-record',
+	'final-write-lost',
+	'removed-api',
+];
+
+/** A warning from these rules does not stop the next deploy. */
+const riskRuleIds: ReadonlySet<RuleId> = new Set([
+	'rollback-no-effect',
+	'values-lost',
+	'objects-deleted-by-upgrade',
+	'not-ready',
+	'drift',
+	'mixed-writers',
+	'history-hole',
+	'huge-ledger',
+	'unattended-action',
+]);
+
+export const getImpact = ({impact, row, severity, meaning}: Finding): Impact =>
+	impact ?? {
+		level: severity === 'info' ? 'info' : severity === 'warning' && riskRuleIds.has(row) ? 'risk' : 'blocked',
+		summary: meaning,
+	};

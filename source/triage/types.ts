@@ -6,11 +6,12 @@ import type {Health} from '../health/types.ts';
 import type {HelmBinary} from '../helm/types.ts';
 import type {Permission} from '../kubernetes/types.ts';
 import type {StoredApis} from '../manifest/removed-apis.ts';
+import type {Redactor} from '../redact/types.ts';
 import type {Recommendation} from '../release/history/rollback-target.ts';
 import type {History, Lock, LockVerdict, ReleaseReference} from '../release/history/types.ts';
 import type {SameNameRelease} from '../session/find-release.ts';
 import type {MaybeKnown} from '../shared/result.ts';
-import type {Workload} from './causes/types.ts';
+import type {Cause, Change, Impact, Workload} from './causes/types.ts';
 import type {ClusterContext} from './cluster/conditions.ts';
 import type {RelatedResources} from './resources/types.ts';
 import type {UnfinishedHelmRun} from './lock/local-helm.ts';
@@ -139,6 +140,8 @@ export type Facts = {
 	} | null;
 	/** The flags that point another helm-triage command at the same cluster, excluding the namespace. */
 	readonly connectionFlags: readonly string[];
+	/** Findings quote changed values, and short secrets can be recognized only inside their document. */
+	readonly redactor: Pick<Redactor, 'json' | 'fingerprint'>;
 };
 
 /**
@@ -157,6 +160,13 @@ export type Finding = {
 	readonly options: readonly Option[];
 	readonly recommended: OptionId | null;
 	readonly avoid: readonly string[];
+	/** The root cause, if a detector found one. */
+	readonly cause?: Pick<Cause, 'code' | 'reason' | 'summary' | 'resource'>;
+	/** Set together with `cause`. `getImpact` covers the other findings. */
+	readonly impact?: Impact;
+	readonly changes?: readonly Change[];
+	/** The code of a cause that explains this finding and is reported by another one. */
+	readonly symptomOf?: string;
 };
 
 /** A rule's page in the runbook. */
@@ -178,6 +188,12 @@ export type Rule = {
 	readonly evaluate: (facts: Facts) => Finding | null;
 };
 
+type RevisionMatch = Omit<MatchScore, 'images'> & {
+	readonly status: string | null;
+	/** `live` is the image in the pod template. `running` has those in the pods, or null if pods were not read. */
+	readonly images: ReadonlyArray<MatchScore['images'][number] & {readonly running: readonly string[] | null}>;
+};
+
 /** The diagnosis shown by the `triage` command and the decision tab. */
 export type Triage = {
 	readonly release: ReleaseReference;
@@ -188,7 +204,7 @@ export type Triage = {
 	readonly recommended: Option | null;
 	readonly target: Recommendation;
 	/** How closely the live resources match each compared revision, newest first. Empty if they were not read. */
-	readonly match: ReadonlyArray<MatchScore & {readonly status: string | null}>;
+	readonly match: readonly RevisionMatch[];
 	/**
 	 * Counts for the latest revision, or null if live resources were not read. `differs` counts drifted resources,
 	 * `folded` ignored differences, and `added` additions made outside Helm.

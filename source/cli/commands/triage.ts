@@ -1,12 +1,13 @@
 import {explainLogFile} from '../../explain/collect.ts';
 import type {LocalSession} from '../../session/decode-file.ts';
 import type {Session} from '../../session/types.ts';
-import {defineValueFlag} from '../../shared/flags.ts';
+import {defineBooleanFlag, defineValueFlag} from '../../shared/flags.ts';
 import {ok, type ExitCode, type Result} from '../../shared/result.ts';
 import type {LogFacts, Triage} from '../../triage/types.ts';
 import {triageAndWatchLock} from '../../triage/watch.ts';
 import type {Command, CommandContext} from '../command.ts';
 import {formatTriage, serializeTriage} from '../output/findings.ts';
+import {formatTriageSummary} from '../output/triage-summary.ts';
 import {resolveReleaseArgument, revisionFlag, type ReleaseArgument} from '../parse/arguments.ts';
 import {showReleasePart} from './show.ts';
 
@@ -21,7 +22,10 @@ export const triage: Command = {
 		'With --log it also diagnoses failures that leave no release record: ' +
 			'ownership conflicts, a name in use, rejected flags or the wrong namespace.',
 	],
-	flags: [defineValueFlag('log FILE', 'text', 'Helm or CI output to use as further evidence; - is standard input')],
+	flags: [
+		defineValueFlag('log FILE', 'text', 'Helm or CI output to use as further evidence; - is standard input'),
+		defineBooleanFlag('full', 'Show every finding with all of its evidence and options'),
+	],
 	outputs: ['text', 'json'],
 	async run(context) {
 		const {output} = context;
@@ -81,7 +85,7 @@ const runTriage = async ({namespace, name}: ReleaseArgument, context: CommandCon
 	if (format === 'json') {
 		output.json(serializeTriage(diagnosis, output, notes));
 	} else {
-		output.print(formatTriage(diagnosis, output, notes));
+		output.print((flags.isSet('full') ? formatTriage : formatTriageSummary)(diagnosis, output, notes));
 	}
 
 	return diagnosis.findings.some(({severity}) => severity !== 'info') ? 3 : 0;

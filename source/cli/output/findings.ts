@@ -3,7 +3,9 @@ import type {Confidence} from '../../explain/types.ts';
 import type {Recommendation} from '../../release/history/rollback-target.ts';
 import {joinSafeText, repeatSafeText, safeLiteral, safeText, type SafeText} from '../../shared/safe-text.ts';
 import {indentLines, wrapText} from '../../shared/text-layout.ts';
+import type {ResourceReference} from '../../triage/causes/types.ts';
 import {compareImages, formatLiveSummary} from '../../triage/evidence/live.ts';
+import {getImpact} from '../../triage/precedence.ts';
 import type {Finding, Option, Severity, Triage} from '../../triage/types.ts';
 import {colorize, sanitizeReleaseStatus, type Tone} from './color.ts';
 import {serializeLock} from './history.ts';
@@ -13,7 +15,7 @@ import type {Output, SafeJson} from './output.ts';
 type LiveRevisionMatch = Triage['match'][number];
 
 const countMatchingImages = ({images}: LiveRevisionMatch): number =>
-	images.filter(({stored, live}) => stored === live).length;
+	images.filter(({stored, live, running}) => (running ?? [live]).includes(stored)).length;
 
 const serializeRevisionMatches = (match: Triage['match'], output: Output): SafeJson =>
 	match.map(score => ({
@@ -25,11 +27,12 @@ const serializeRevisionMatches = (match: Triage['match'], output: Output): SafeJ
 		missing: score.missing,
 		unknown: score.unknown,
 		ready: score.ready,
-		images: score.images.map(({address, container, stored, live}) => ({
+		images: score.images.map(({address, container, stored, live, running}) => ({
 			object: output.name(address),
 			container: output.name(container),
 			stored: output.text(stored),
 			live: live === null ? null : output.text(live),
+			running: running?.map(image => output.text(image)) ?? null,
 		})),
 	}));
 
@@ -122,20 +125,60 @@ export const serializeTriage = (
 	match: serializeRevisionMatches(match, output),
 });
 
-const serializeTriageFinding = (
-	{row: ruleId, severity, confidence, title, evidence, options, avoid}: Finding,
-	output: Output,
-	note: TeamNote | null,
-): SafeJson => ({
-	row: output.name(ruleId),
-	severity: safeLiteral(severity),
-	confidence: safeLiteral(confidence),
-	title: output.text(title),
-	evidence: evidence.map(({what, where, seen}) => ({what: output.text(what), where: output.text(where), seen})),
-	options: options.map(option => serializeTriageOption(option, output)),
-	avoid: avoid.map(output.text),
-	team: serializeTeamNote(note, output),
+const serializeResource = ({kind, namespace, name}: ResourceReference, output: Output): SafeJson => ({
+	kind: output.name(kind),
+	namespace: namespace === null ? null : output.name(namespace),
+	name: output.name(name),
 });
+
+const serializeTriageFinding = (finding: Finding, output: Output, note: TeamNote | null): SafeJson => {
+	const {
+		row: ruleId,
+		severity,
+		confidence,
+		title,
+		cause,
+		changes = [],
+		symptomOf = null,
+		evidence,
+		options,
+		avoid,
+	} = finding;
+	const impact = getImpact(finding);
+	const optional = (text: string | null): SafeText | null => (text === null ? null : output.text(text));
+	return {
+		row: output.name(ruleId),
+		severity: safeLiteral(severity),
+		confidence: safeLiteral(confidence),
+		title: output.text(title),
+		cause:
+			cause === undefined
+				? null
+				: {
+						code: output.name(cause.code),
+						reason: optional(cause.reason),
+						summary: output.text(cause.summary),
+						resource: serializeResource(cause.resource, output),
+					},
+		impact: {level: safeLiteral(impact.level), summary: output.text(impact.summary)},
+		changes: changes.map(change => ({
+			revision: change.revision,
+			manager: optional(change.manager),
+			time: optional(change.time),
+			resource: serializeResource(change.resource, output),
+			path: output.text(change.path),
+			valuePath: optional(change.valuePath),
+			before: optional(change.before),
+			after: optional(change.after),
+			summary: output.text(change.summary),
+		})),
+		symptomOf: optional(symptomOf),
+		evidence: evidence.map(({what, where, seen}) => ({what: output.text(what), where: output.text(where), seen})),
+		options: options.map(option => serializeTriageOption(option, output)),
+		avoid: avoid.map(output.text),
+		team: serializeTeamNote(note, output),
+	};
+};
 
 const serializeTriageOption = ({id, title, risk, command, needs, effect, undo}: Option, output: Output): SafeJson => ({
 	id: safeLiteral(id),
@@ -215,7 +258,7 @@ const formatHealthySummary = (triage: Triage, output: Output): SafeText => {
 		: safeText`Nothing to do: ${output.text(live)}.`;
 };
 
-const getTextWidth = ({columns}: Output): number => Math.min(columns ?? 100, 100);
+export const getTextWidth = ({columns}: Output): number => Math.min(columns ?? 100, 100);
 
 const wrapParagraph = (text: SafeText, output: Output): SafeText =>
 	joinSafeText(wrapText(text, getTextWidth(output)), newline);
@@ -229,23 +272,29 @@ const formatOptionalTriageSection = (
 	output: Output,
 ): readonly SafeText[] => (lines.length === 0 ? [] : [formatTriageSection(title, lines, output)]);
 
-const formatTriageFinding = (
-	{row: ruleId, severity, confidence, title, meaning, evidence, options, avoid}: Finding,
-	recommended: Option | null,
-	output: Output,
-): SafeText => {
+export const formatFindingHeading = ({row: ruleId, severity, confidence, title}: Finding, output: Output): SafeText => {
 	const heading = wrapParagraph(
 		safeText`${output.text(title)} (${safeLiteral(severity)}, ${confidenceLabels[confidence]}, ${output.name(ruleId)})`,
 		output,
 	);
+	return output.color ? colorize(heading, severityTones[severity]) : heading;
+};
+
+const formatTriageFinding = (finding: Finding, recommended: Option | null, output: Output): SafeText => {
+	const {meaning, changes = [], evidence, options, avoid} = finding;
 	const seen = evidence.filter(({seen: wasSeen}) => wasSeen);
 	const unchecked = evidence.filter(({seen: wasSeen}) => !wasSeen);
 	const line = ({what, where}: {readonly what: string; readonly where: string}): SafeText =>
 		safeText`${output.text(what)} (${output.text(where)})`;
 	return joinSafeText(
 		[
-			output.color ? colorize(heading, severityTones[severity]) : heading,
+			formatFindingHeading(finding, output),
 			wrapParagraph(output.text(meaning), output),
+			...formatOptionalTriageSection(
+				safeLiteral('Changed'),
+				changes.map(({summary}) => output.text(summary)),
+				output,
+			),
 			...(seen.length === 0 ? [] : [formatTriageSection(safeLiteral('Evidence'), seen.map(line), output)]),
 			...(unchecked.length === 0
 				? []
@@ -269,7 +318,11 @@ const formatTriageFinding = (
 	);
 };
 
-const formatFindingTeamNote = ({row: ruleId}: Finding, notes: TeamNotes, output: Output): readonly SafeText[] => {
+export const formatFindingTeamNote = (
+	{row: ruleId}: Finding,
+	notes: TeamNotes,
+	output: Output,
+): readonly SafeText[] => {
 	const note = notes.get(ruleId);
 	return note === undefined ? [] : [formatTeamNote(note, output, getTextWidth(output))];
 };

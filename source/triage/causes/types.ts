@@ -28,6 +28,10 @@ export type Suspect = {
 	readonly resource: ResourceReference;
 	/** Matches formatted paths such as `spec.template.spec.containers[name=api].image`. Omit to match every field. */
 	readonly path?: RegExp;
+	/** The new value must contain this resource name. */
+	readonly mentions?: string;
+	/** Blamed only if the revision changed no other suspect. */
+	readonly isFallback?: boolean;
 };
 
 /** A root cause as reported by a detector. The blamed changes and the rollback option are derived from it. */
@@ -52,12 +56,35 @@ export type Cause = {
 	readonly prefersFix?: boolean;
 	/** When the problem began, in milliseconds since the epoch. Later changes are not blamed. */
 	readonly since?: number | null;
+	/** The resource worked after its last rollout, so changes made long before `since` are not blamed. */
+	readonly wasHealthy?: boolean;
 	/** Workloads that fail because of this cause. Their pod failures become its evidence. */
 	readonly explains?: readonly ResourceReference[];
 	/** Rules whose findings are symptoms of this cause. Such a finding keeps its rule ID and reports the cause. */
 	readonly symptoms?: readonly RuleId[];
+	/** Pod failures with the same key are reported as one finding. */
+	readonly groupKey?: string;
 	readonly avoid?: readonly string[];
 };
 
 /** Finds root causes in collected facts. It returns nothing if the facts it needs are unknown. */
 export type Detector = (facts: Facts) => readonly Cause[];
+
+/** A change that touches the failing field. Its values are already redacted. */
+export type Change = {
+	/** Null for a change made outside Helm. */
+	readonly revision: number | null;
+	/** The field manager behind a change made outside Helm, if known. */
+	readonly manager: string | null;
+	readonly time: string | null;
+	readonly resource: ResourceReference;
+	/** Empty if the whole resource was added or removed. */
+	readonly path: string;
+	/** The Helm value that the field was rendered from, if it can be identified. */
+	readonly valuePath: string | null;
+	/** Null on the side that lacks the field. */
+	readonly before: string | null;
+	readonly after: string | null;
+	/** Example: `Revision 7: resources.limits.memory 1Gi → 64Mi`. */
+	readonly summary: string;
+};

@@ -10,6 +10,7 @@ import {getLastRevision, getRevisionsVisibleToHelm, getRollbackTarget} from '../
 import {parseDescription} from '../../release/history/status.ts';
 import type {History, Revision} from '../../release/history/types.ts';
 import {isJsonEqual, isMapping, type JsonValue} from '../../shared/json.ts';
+import type {Finding} from '../types.ts';
 
 export type DecodedRevision = {readonly revision: Revision; readonly release: Release};
 
@@ -163,4 +164,15 @@ export const findSingleChange = (upgrade: RevisionPair): SingleChange => {
 	const sameChart = before.chart.name === after.chart.name && before.chart.version === after.chart.version;
 	const sameValues = hasSameUserValues(before, after);
 	return sameChart === sameValues ? null : sameChart ? 'values' : 'chart';
+};
+
+const maxSummarizedChanges = 3;
+
+/** Lists the first changes that a finding blames. One value is often rendered into several fields. */
+export const summarizeChanges = ({changes = []}: Finding): readonly string[] => {
+	const lines = [...new Set(changes.map(({summary}) => summary))];
+	const kept = maxSummarizedChanges - 1;
+	return lines.length > maxSummarizedChanges
+		? [...lines.slice(0, kept), `${lines.length - kept} more changes`]
+		: lines;
 };

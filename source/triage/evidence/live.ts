@@ -3,9 +3,10 @@ import type {RolloutCompleteness} from '../../release/history/lock.ts';
 import {getLastRevision} from '../../release/history/revisions.ts';
 import {getRemovedApisForRevision} from '../../release/history/rollback-target.ts';
 import type {History, Revision} from '../../release/history/types.ts';
-import {formatNumberRanges, joinWithAnd} from '../../shared/format.ts';
+import {formatRevisionList, joinWithAnd} from '../../shared/format.ts';
 import {notRequested} from '../../shared/result.ts';
 import {parseTimestamp} from '../../shared/time.ts';
+import {listRunningImages} from '../causes/workloads.ts';
 import type {Evidence, Facts, LiveHealth, Triage} from '../types.ts';
 import {getPendingOperation, getPostHookStatus} from './hooks.ts';
 import {createEvidence} from './records.ts';
@@ -40,25 +41,35 @@ const shortenAddress = (address: string): string => {
 	return `${parts[0]!.split('.')[0]!}/${parts.at(-1)!}`;
 };
 
-const formatImageComparison = ({address, container, live, stored}: ImageComparison): string => {
-	const subject = `container ${container} of ${shortenAddress(address)}`;
-	const matchingRevisions = stored.filter(({image}) => image === live).map(({revision}) => revision);
+const formatImageComparison = (
+	{address, container, live, stored}: ImageComparison,
+	running: readonly string[] | null,
+): string => {
+	const images = running ?? [live ?? ''];
+	const current = images.map(name => {
+		const revisions = stored.filter(({image}) => image === name).map(({revision}) => revision);
+		return `${name} from ${revisions.length === 0 ? 'none of these revisions' : formatRevisionList(revisions)}`;
+	});
 	const others = stored
-		.filter(({image}) => image !== live)
+		.filter(({image}) => !images.includes(image))
 		.map(({revision, image}) => `revision ${revision} has ${image}`);
-	return matchingRevisions.length === 0
-		? `${subject} uses ${live ?? 'no image'}, which matches no revision: ${joinWithAnd(others)}`
-		: `${subject} uses ${live ?? ''} from ${matchingRevisions.length === 1 ? 'revision' : 'revisions'} ` +
-				`${formatNumberRanges(matchingRevisions)}; ${joinWithAnd(others)}`;
+	const state =
+		current.length === 0 ? 'is not running' : `${running === null ? 'specifies' : 'runs'} ${joinWithAnd(current)}`;
+	return `container ${container} of ${shortenAddress(address)} ${state}${others.length === 0 ? '' : `; ${joinWithAnd(others)}`}`;
 };
 
-/** Describes each container whose live image differs from the image in at least one of the revisions. */
-const describeImageDifferences = (scores: readonly MatchScore[]): readonly string[] => {
+/** Says what the pods run, for each container whose image differs in at least one of the revisions. */
+const describeImageDifferences = (
+	facts: Pick<Facts, 'drift' | 'health'>,
+	scores: readonly MatchScore[],
+): readonly string[] => {
 	const rows = compareImages(scores).filter(
 		({live, stored}) => live !== null && stored.some(({image}) => image !== live),
 	);
 	return [
-		...rows.slice(0, maxListedContainers).map(row => formatImageComparison(row)),
+		...rows
+			.slice(0, maxListedContainers)
+			.map(row => formatImageComparison(row, listRunningImages(facts, row.address, row.container))),
 		...(rows.length > maxListedContainers
 			? [
 					`${rows.length - maxListedContainers} more ` +
@@ -157,7 +168,7 @@ const buildReadyCountEvidence = ({drift}: Pick<Facts, 'drift'>): readonly Eviden
 };
 
 /** Reports how closely the live resources match the latest revision and the other compared revisions. */
-export const buildMatchEvidence = (facts: Pick<Facts, 'drift'>): readonly Evidence[] => {
+export const buildMatchEvidence = (facts: Pick<Facts, 'drift' | 'health'>): readonly Evidence[] => {
 	const scores = facts.drift.known ? facts.drift.value.scores : [];
 	const [newest, ...others] = scores;
 	return newest === undefined
@@ -168,7 +179,7 @@ export const buildMatchEvidence = (facts: Pick<Facts, 'drift'>): readonly Eviden
 					createEvidence(`${formatMatchCount(score.equal, score.objects)} revision ${score.revision}`),
 				),
 				...buildReadyCountEvidence(facts),
-				...describeImageDifferences(scores).map(what => createEvidence(what)),
+				...describeImageDifferences(facts, scores).map(what => createEvidence(what)),
 			];
 };
 

@@ -28,7 +28,8 @@ const evaluateRollbackNoEffect = (facts: Facts): Finding | null => {
 	}
 
 	const {created, changed, dropped} = compareReleaseManifests(before.release, after.release);
-	if (created.length + changed.length + dropped.length > 0) {
+	// Naming the current revision is the usual way to recreate deleted resources.
+	if (created.length + changed.length + dropped.length > 0 || target === before.revision.revision) {
 		return null;
 	}
 

@@ -2,6 +2,7 @@
 import {emptyReleasePolicies} from '../../../source/config/policy.ts';
 import {resolveAllPolicies} from '../../../source/config/resolve-policy.ts';
 import type {HelmBinary} from '../../../source/helm/types.ts';
+import {createRedactor} from '../../../source/redact/redactor.ts';
 import {evaluateLock} from '../../../source/release/history/lock.ts';
 import type {History} from '../../../source/release/history/types.ts';
 import {notRequested, toKnown} from '../../../source/shared/result.ts';
@@ -58,6 +59,7 @@ export const buildFacts = (history: History, {now = 3600, ...rest}: FactsInput =
 		),
 		target: {context: 'eu', namespace: 'shop', flags: []},
 		connectionFlags: ['--context=eu'],
+		redactor: createRedactor(new Uint8Array(32)),
 		...rest,
 		...time,
 	});

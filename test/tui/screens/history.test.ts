@@ -1,6 +1,7 @@
 import {describe, expect, it} from 'vitest';
 import type {AuditEntry} from '../../../source/audit/entries.ts';
 import {defaultConfig} from '../../../source/config/types.ts';
+import {createRedactor} from '../../../source/redact/redactor.ts';
 import {fail, ok} from '../../../source/shared/result.ts';
 import {gatherFacts} from '../../../source/triage/collect.ts';
 import {triage} from '../../../source/triage/evaluate.ts';
@@ -37,6 +38,7 @@ const opened = async (...told: readonly Told[]): Promise<ReleaseState> => {
 			staleAfter: 900,
 			clientDead: null,
 			config: defaultConfig,
+			redactor: createRedactor(new Uint8Array(32)),
 		},
 		loaded,
 		new AbortController().signal,

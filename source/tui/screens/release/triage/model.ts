@@ -4,6 +4,7 @@ import {getTeamNoteLines} from '../../../../config/types.ts';
 import type {Confidence} from '../../../../explain/types.ts';
 import {capitalize, pluralize} from '../../../../shared/format.ts';
 import {formatAge} from '../../../../shared/time.ts';
+import {summarizeChanges} from '../../../../triage/evidence/changes.ts';
 import {formatLiveSummary} from '../../../../triage/evidence/live.ts';
 import type {Evidence, Finding, Option} from '../../../../triage/types.ts';
 import type {KeyCommand} from '../../../keys/table.ts';
@@ -50,8 +51,8 @@ const listTriageLines = (state: ReleaseState): readonly TriageLine[] => {
 	const unchecked = [...evidence.filter(item => !item.seen), ...listMissingEvidence(state)];
 	return [
 		...[...observed, ...unchecked].map(item => ({kind: 'evidence' as const, evidence: item})),
-		...findings.flatMap(({title}, index) =>
-			index === state.finding ? [] : [{kind: 'finding' as const, index, title}],
+		...findings.flatMap(({title, symptomOf}, index) =>
+			index === state.finding || symptomOf !== undefined ? [] : [{kind: 'finding' as const, index, title}],
 		),
 		...options.map(option => ({kind: 'option' as const, option, best: option.id === recommended})),
 	];
@@ -200,6 +201,8 @@ export type TriageModel = {
 	readonly title: string;
 	readonly confidence: string | null;
 	readonly meaning: string | null;
+	/** The changes that touch the failing fields. */
+	readonly changes: readonly string[];
 	/** The countdown message while a pending release is being watched; otherwise null. */
 	readonly watch: string | null;
 	/** The team's notes for the rule that produced the finding. */
@@ -229,7 +232,7 @@ const toEvidenceModel = ({what, where}: Evidence, current: boolean): EvidenceMod
 
 const toOptionModel = (option: Option, best: boolean, current: boolean): OptionModel => ({
 	title: option.title,
-	about: option.command === null && option.needs !== null ? option.needs : option.effect,
+	about: option.command === null && option.needs !== null ? `needs ${option.needs}` : option.effect,
 	risk: option.risk,
 	tone: riskTones[option.risk],
 	best,
@@ -293,6 +296,7 @@ const selectHealthyTriage = (loadedRelease: LoadedRelease): TriageModel => {
 				: `Nothing to do: ${recordsSummary}.`,
 		confidence: null,
 		meaning: sentences.length === 0 ? null : sentences.join(' '),
+		changes: [],
 		watch: null,
 		team: [],
 		seen: [],
@@ -337,6 +341,7 @@ export const selectTriage = (state: ReleaseState, {notes}: Pick<ScreenContext, '
 		title: finding.title,
 		confidence: confidenceLabels[finding.confidence],
 		meaning: finding.meaning,
+		changes: summarizeChanges(finding),
 		watch: isWatchingLock(state) ? `${capitalize(state.opened.progress?.what ?? '')}.` : null,
 		team: note === null ? [] : getTeamNoteLines(note),
 		seen: evidence.filter(({seen}) => seen),

@@ -84,7 +84,7 @@ const renderOption = (
 });
 
 const renderEvidenceSections = (
-	{team, seen, notSeen, others}: SafeTriageModel,
+	{changes, team, seen, notSeen, others}: SafeTriageModel,
 	columns: number,
 	glyphs: Glyphs,
 ): readonly LineSpec[] => {
@@ -93,6 +93,12 @@ const renderEvidenceSections = (
 			? []
 			: [renderHeading(title), ...items.flatMap(item => renderEvidenceItem(item, columns, glyphs))];
 	return [
+		...(changes.length === 0
+			? []
+			: [
+					renderHeading(safeLiteral('Changed')),
+					...changes.flatMap(text => renderParagraph(text, columns, {indent: 3})),
+				]),
 		...(team.length === 0
 			? []
 			: [

@@ -1,0 +1,234 @@
+import {compareValues} from '../../diff/values.ts';
+import {validateImmutableFields} from '../../drift/predict/rejections.ts';
+import {createDriftRedactors} from '../../drift/redact.ts';
+import {findConditionWithStatus, getSpec} from '../../kubernetes/object-fields.ts';
+import {isSameQuantity} from '../../kubernetes/quantity.ts';
+import {dataLossKinds, hasKeepPolicy} from '../../manifest/objects.ts';
+import {getLastRevision} from '../../release/history/revisions.ts';
+import {getRemovedApisForRevision} from '../../release/history/rollback-target.ts';
+import {lookupField, resolveFieldPath} from '../../shared/field-path.ts';
+import {getObjectField, isJsonEqual, type ApiObject, type JsonValue} from '../../shared/json.ts';
+import {compareReleaseManifests, isRollback, toDecodedRevision, type DecodedRevision} from '../evidence/changes.ts';
+import {findStartedHooks, formatHookNames} from '../evidence/hooks.ts';
+import {formatKindAndName} from '../evidence/live.ts';
+import {buildKubectlCommand, buildRollbackOption, suggestTriageCommand} from '../options.ts';
+import type {Facts, Finding, Option} from '../types.ts';
+import {findStoredDocument, type Blame, type ManualEdit} from './blame.ts';
+import type {Cause, Workload} from './types.ts';
+import {getWorkloads, isSameResource, listLiveResources} from './workloads.ts';
+
+/** Whether a pod has every field of a revision's template. Defaults and injected fields are additions. */
+function runsRevision(pod: ApiObject, workload: Workload, {release}: DecodedRevision): boolean {
+	const template = lookupField(findStoredDocument(release, workload)?.value ?? null, ['spec', 'template']);
+	const isZeroValue = (value: JsonValue): boolean =>
+		['null', '{}', '[]', '""', 'false', '0'].includes(JSON.stringify(value));
+	return (
+		template !== null &&
+		compareValues(template.value, pod as JsonValue, {group: '', kind: 'Pod'}).every(
+			({path, before, after}) =>
+				isZeroValue(before) || isSameQuantity(before, after) || path.includes('tolerations'),
+		)
+	);
+}
+
+const hasReadyPods = (workload: Workload | undefined, revision: DecodedRevision): boolean =>
+	workload?.pods?.some(
+		pod => findConditionWithStatus(pod, 'Ready', 'True') !== null && runsRevision(pod, workload, revision),
+	) === true;
+
+const hasFailingPods = (workload: Workload, target: DecodedRevision, latest: DecodedRevision): boolean =>
+	!hasReadyPods(workload, target) &&
+	(workload.pods ?? []).some(
+		pod =>
+			workload.health.pods.some(
+				({name, status, phase}) =>
+					name === getObjectField(pod, 'metadata')['name'] && status === 'failed' && phase !== 'Failed',
+			) &&
+			runsRevision(pod, workload, target) &&
+			!runsRevision(pod, workload, latest),
+	);
+
+/** The preflight checks that need no dry run. Returns why the rollback would fail or do harm, or null. */
+function findRollbackObstacle(facts: Facts, latest: DecodedRevision, target: DecodedRevision): string | null {
+	const [removedApi] = [latest, target].flatMap(({revision}) => getRemovedApisForRevision(facts, revision.revision));
+	if (removedApi !== undefined) {
+		return `The cluster no longer serves ${removedApi.apiVersion} ${removedApi.kind}.`;
+	}
+
+	const deleted = compareReleaseManifests(latest.release, target.release).dropped.find(
+		({kind, document}) => dataLossKinds.has(kind) && !hasKeepPolicy(document.annotations),
+	);
+	if (deleted !== undefined) {
+		return `It deletes ${formatKindAndName(deleted)} and its data.`;
+	}
+
+	const rejected = listLiveResources(facts).find(resource => {
+		const desired = findStoredDocument(target.release, resource)?.value ?? null;
+		return (
+			desired !== null &&
+			resource.live !== null &&
+			(validateImmutableFields(desired, resource.live) !== null ||
+				resource.changes.some(
+					({next, blame}) => next.rollback.outcome === 'fails' && blame?.manager !== 'helm',
+				))
+		);
+	});
+	if (rejected !== undefined) {
+		return `It would fail on an immutable field or a field conflict in ${formatKindAndName(rejected)}.`;
+	}
+
+	const failing = getWorkloads(facts).find(workload => hasFailingPods(workload, target, latest));
+	return failing === undefined
+		? null
+		: `Pods of ${formatKindAndName(failing)} also fail at revision ${target.revision.revision}.`;
+}
+
+function offerRollback(
+	facts: Facts,
+	cause: Cause,
+	{baselines, changes}: Blame,
+): {readonly option: Option; readonly isSafe: boolean} | null {
+	const latest = toDecodedRevision(getLastRevision(facts.history));
+	const workload = getWorkloads(facts).find(candidate => isSameResource(candidate, cause.resource));
+	// Without --wait, Helm also records broken revisions as successful. Ready pods are better evidence.
+	const serving = baselines.find(baseline => hasReadyPods(workload, baseline));
+	const target = serving ?? baselines[0];
+	const to = target?.revision.revision ?? null;
+	if (
+		latest === null ||
+		target === undefined ||
+		to === null ||
+		workload?.isHook === true ||
+		target.release.manifest === latest.release.manifest
+	) {
+		return null;
+	}
+
+	const obstacle =
+		findRollbackObstacle(facts, latest, target) ??
+		(isRollback(latest.revision) && serving === undefined
+			? `Revision ${latest.revision.revision} is itself a rollback, and no pod shows that revision ${to} works.`
+			: null);
+	const hooks = findStartedHooks(facts.history, latest.revision, ['pre-upgrade', 'post-upgrade']);
+	const hookWarning =
+		hooks.length === 0
+			? null
+			: `${formatHookNames(hooks)} may have run: a rollback does not undo the effects of hooks.`;
+	const later = (latest.revision.revision ?? to) - to > 1 ? `, and everything else since revision ${to}` : '';
+	const warning = obstacle ?? hookWarning;
+	const option = {
+		...buildRollbackOption(facts, {
+			to,
+			risk: warning === null ? (later === '' ? 'low' : 'medium') : 'high',
+			warning,
+		}),
+		effect: `Reverts the change made by revision ${changes[0]?.revision}${later}. ${warning ?? ''}`.trim(),
+	};
+	// An ordered StatefulSet never replaces an unready pod, so `helm rollback` alone would time out.
+	const needsPodDeletion =
+		workload?.kind === 'StatefulSet' &&
+		getSpec(workload.live)['podManagementPolicy'] !== 'Parallel' &&
+		workload.health.pods.some(({ready}) => !ready);
+	return {
+		isSafe: obstacle === null,
+		option: needsPodDeletion
+			? {
+					...option,
+					...suggestTriageCommand(
+						facts,
+						`rollback ${facts.release.name} ${to}`,
+						({release, namespace, connectionFlags}) => [
+							'helm-triage',
+							'rollback',
+							`${namespace}/${release}`,
+							String(to),
+							...connectionFlags,
+						],
+					),
+					effect: `${option.effect} Also deletes the stuck pod, which helm rollback would leave in place.`,
+				}
+			: option,
+	};
+}
+
+/** Returns null if the field cannot be addressed, or if the command would contain a secret. */
+function buildRevertOperation(facts: Facts, {resource, path, stored, live}: ManualEdit): JsonValue {
+	const key = path.at(-1);
+	const parent = resolveFieldPath(resource.live, path.slice(0, -1));
+	const location =
+		resolveFieldPath(resource.live, path) ??
+		(parent === null ? null : [...parent, typeof key === 'string' ? key : '-']);
+	if (
+		location === null ||
+		!isJsonEqual(createDriftRedactors(facts.redactor, resource).stored(path, stored), stored)
+	) {
+		return null;
+	}
+
+	const pointer = location.map(segment => `/${String(segment).replaceAll('~', '~0').replaceAll('/', '~1')}`).join('');
+	return stored === null
+		? {op: 'remove', path: pointer}
+		: {op: live === null ? 'add' : 'replace', path: pointer, value: stored};
+}
+
+function offerRevert(facts: Facts, edits: readonly ManualEdit[]): Option | null {
+	const resource = edits[0]?.resource;
+	const revision = getLastRevision(facts.history)?.revision ?? null;
+	if (resource === undefined || revision === null) {
+		return null;
+	}
+
+	const name = formatKindAndName(resource);
+	if (resource.state === 'missing') {
+		const warning = dataLossKinds.has(resource.kind) ? 'Deleted data is not restored.' : null;
+		return {
+			...buildRollbackOption(facts, {to: revision, risk: 'medium', warning}),
+			id: 'fix',
+			title: `Recreate ${name} by applying revision ${revision} again`,
+		};
+	}
+
+	const own = edits.filter(edit => edit.resource === resource);
+	// Remove list items last and from the end, so that the other indexes stay valid.
+	const operations = [
+		...own.filter(({stored}) => stored !== null),
+		...own.filter(({stored}) => stored === null).toReversed(),
+	].map(edit => buildRevertOperation(facts, edit));
+	return {
+		id: 'fix',
+		title: `Revert the manual edit of ${name}`,
+		risk: 'medium',
+		...(operations.includes(null)
+			? buildKubectlCommand(
+					facts,
+					['edit', `${resource.address.split('/')[0]!}/${resource.name}`],
+					resource.namespace,
+				)
+			: buildKubectlCommand(
+					facts,
+					[
+						'patch',
+						`${resource.address.split('/')[0]!}/${resource.name}`,
+						'--type=json',
+						`--patch=${JSON.stringify(operations)}`,
+					],
+					resource.namespace,
+				)),
+		effect: `Sets the edited fields back to revision ${revision}. First ask why they were changed.`,
+		undo: 'Repeat the edit.',
+		revision: null,
+	};
+}
+
+/** Recommends undoing the blamed change if that is safe, and the cause's own fix otherwise. */
+export function recommendFix(facts: Facts, cause: Cause, blame: Blame): Pick<Finding, 'options' | 'recommended'> {
+	const rollback = cause.impact.level === 'info' ? null : offerRollback(facts, cause, blame);
+	const undo = rollback?.isSafe === true ? rollback.option : offerRevert(facts, blame.edits);
+	const options = [
+		...(cause.prefersFix === true ? [...cause.fixes, undo] : [undo, ...cause.fixes]),
+		rollback?.option ?? null,
+	]
+		.filter(option => option !== null)
+		.filter(({id}, index, all) => all.findIndex(other => other.id === id) === index);
+	return {options, recommended: undo === null && cause.fixes.length === 0 ? null : options[0]!.id};
+}

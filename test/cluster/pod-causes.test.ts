@@ -1,0 +1,222 @@
+/** Breaks a release, follows the recommendation and checks that it recovers. */
+import path from 'node:path';
+import process from 'node:process';
+import {execa} from 'execa';
+import {describe, expect, inject, it} from 'vitest';
+import {drainSteps} from '../../source/shared/progress.ts';
+import {triageRelease} from '../../source/triage/collect.ts';
+import type {Triage} from '../../source/triage/types.ts';
+import {sessionOn} from './harness/session.ts';
+import {inTrial, sampleBy} from './harness/start-trial.ts';
+import {apply, chart, majors, until, type Major, type Trial} from './harness/trial.ts';
+
+type Template = {readonly container?: object; readonly pod?: object; readonly fate?: string};
+
+type Incident = Template & {
+	readonly code: string;
+	readonly path: string;
+	readonly prepare?: (trial: Trial) => Promise<unknown>;
+	/** The container status and event that a kubelet would report. The nodes are simulated. */
+	readonly status?: object;
+	readonly event?: {readonly reason: string; readonly message: string};
+};
+
+const waiting = (reason: string, message = ''): object => ({state: {waiting: {reason, message}}});
+const memory = (limit: string): object => ({resources: {limits: {memory: limit}}});
+
+const incidents: readonly Incident[] = [
+	{code: 'image-pull', path: 'image', container: {image: 'example.test/web:typo'}, fate: 'pull'},
+	{code: 'crash-loop', path: 'args', container: {args: ['--typo']}, fate: 'crash'},
+	{
+		code: 'oom-killed',
+		path: 'limits.memory',
+		container: memory('64Mi'),
+		status: {...waiting('CrashLoopBackOff'), lastState: {terminated: {exitCode: 137, reason: 'OOMKilled'}}},
+	},
+	{
+		code: 'missing-secret',
+		path: 'envFrom',
+		container: {envFrom: [{secretRef: {name: 'db'}}]},
+		status: waiting('CreateContainerConfigError', 'secret "db" not found'),
+	},
+	{
+		code: 'missing-configmap',
+		path: 'volumes',
+		pod: {volumes: [{name: 'data', configMap: {name: 'db'}}]},
+		status: waiting('ContainerCreating'),
+		event: {
+			reason: 'FailedMount',
+			message: 'MountVolume.SetUp failed for volume "data" : configmap "db" not found',
+		},
+	},
+	{
+		code: 'readiness-probe',
+		path: 'readinessProbe',
+		container: {readinessProbe: {tcpSocket: {port: 81}}},
+		status: {state: {running: {}}},
+		event: {reason: 'Unhealthy', message: 'Readiness probe failed: connect: connection refused'},
+	},
+	{code: 'missing-serviceaccount', path: 'serviceAccountName', pod: {serviceAccountName: 'absent'}},
+	{code: 'missing-priorityclass', path: 'priorityClassName', pod: {priorityClassName: 'absent'}},
+	{code: 'unschedulable', path: 'nodeSelector', pod: {nodeSelector: {pool: 'absent'}}},
+	{code: 'unschedulable', path: 'limits.memory', container: memory('9Ti')},
+	{
+		code: 'pod-security',
+		path: 'hostPID',
+		pod: {hostPID: true},
+		prepare: async trial =>
+			trial.kubectl(['label', 'namespace', trial.namespace, 'pod-security.kubernetes.io/enforce=baseline']),
+	},
+	{
+		code: 'quota-exceeded',
+		path: 'limits.memory',
+		container: memory('8Gi'),
+		prepare: async trial => trial.kubectl(['create', 'quota', 'team', '--hard=limits.memory=4Gi']),
+	},
+	{
+		code: 'limit-range',
+		path: 'limits.memory',
+		container: memory('8Gi'),
+		prepare: async trial =>
+			apply(trial, {
+				apiVersion: 'v1',
+				kind: 'LimitRange',
+				metadata: {name: 'team'},
+				spec: {limits: [{type: 'Container', max: {memory: '2Gi'}}]},
+			}),
+	},
+];
+
+async function deploy(trial: Trial, major: Major, {container, pod, fate}: Template = {}): Promise<void> {
+	const deployment = {
+		apiVersion: 'apps/v1',
+		kind: 'Deployment',
+		metadata: {name: 'web'},
+		spec: {
+			replicas: 1,
+			selector: {matchLabels: {app: 'web'}},
+			template: {
+				metadata: {labels: {app: 'web', fate}, annotations: {fate}},
+				spec: {
+					containers: [{name: 'web', image: 'example.test/web:1', ...memory('1Gi'), ...container}],
+					...pod,
+				},
+			},
+		},
+	};
+	await trial.helm(major, ['upgrade', '--install', 'web', chart('raw'), '--values=-'], {
+		input: JSON.stringify({objects: [deployment]}),
+	});
+}
+
+async function simulateKubelet(trial: Trial, {status, event}: Incident): Promise<void> {
+	let name = '';
+	await until('the pod is scheduled', async () => {
+		({stdout: name} = await trial.kubectl([
+			'get',
+			'pods',
+			'--selector=fate',
+			'--output=jsonpath={.items[?(@.spec.nodeName)].metadata.name}',
+		]));
+		return name !== '';
+	});
+	const patch = {
+		status: {
+			containerStatuses: [{name: 'web', image: 'web', imageID: '', ready: false, restartCount: 0, ...status}],
+		},
+	};
+	await trial.kubectl([
+		'patch',
+		'pod',
+		name,
+		'--subresource=status',
+		'--type=merge',
+		`--patch=${JSON.stringify(patch)}`,
+	]);
+	if (event !== undefined) {
+		await apply(trial, {
+			apiVersion: 'v1',
+			kind: 'Event',
+			metadata: {name},
+			type: 'Warning',
+			count: 5,
+			involvedObject: {kind: 'Pod', namespace: trial.namespace, name},
+			...event,
+		});
+	}
+}
+
+/** Waits for a cause, or for no findings at all. */
+async function waitForCause(trial: Trial, major: Major, code: string | null): Promise<Triage> {
+	const session = await sessionOn(trial.kubeconfig, {namespace: trial.namespace, helm: trial.program(major)});
+	let triage: Triage | undefined;
+	await expect
+		.poll(
+			async () => {
+				const result = await drainSteps(
+					triageRelease(
+						session,
+						{namespace: trial.namespace, name: 'web', live: true},
+						new AbortController().signal,
+					),
+				);
+				triage = result.ok ? result.value.triage : undefined;
+				return code === null ? triage?.findings.map(({title}) => title) : triage?.findings[0]?.cause?.code;
+			},
+			{interval: 400, timeout: 30_000},
+		)
+		.toEqual(code ?? []);
+	return triage!;
+}
+
+async function followRecommendation(trial: Trial, {recommended}: Triage): Promise<void> {
+	const searchPath = [path.dirname(inject('cluster').programs.kubectl), process.env['PATH']].join(path.delimiter);
+	await execa('sh', ['-c', recommended!.command!], {
+		env: {HOME: trial.home, KUBECONFIG: trial.kubeconfig, PATH: searchPath},
+		extendEnv: false,
+	});
+}
+
+describe.concurrent('pod failures', () => {
+	for (const [index, incident] of sampleBy(incidents, () => 'one').entries()) {
+		const major = majors[index % majors.length]!;
+		it(
+			`rolls back ${incident.code} caused by ${incident.path} with Helm ${major}`,
+			inTrial(async trial => {
+				await incident.prepare?.(trial);
+				await deploy(trial, major);
+				await waitForCause(trial, major, null);
+				await deploy(trial, major, incident.status === undefined ? incident : {...incident, fate: 'manual'});
+				if (incident.status !== undefined) {
+					await simulateKubelet(trial, incident);
+				}
+
+				const triage = await waitForCause(trial, major, incident.code);
+				expect(triage.findings[0]?.changes?.[0]?.path).toContain(incident.path);
+				expect(triage.recommended).toMatchObject({id: 'rollback', revision: 1});
+				await followRecommendation(trial, triage);
+				await waitForCause(trial, major, null);
+			}),
+		);
+	}
+
+	const edits = [
+		{code: 'unschedulable', command: ['set', 'resources', 'deployment/web', '--limits=memory=9Ti']},
+		{code: 'missing-serviceaccount', command: ['set', 'serviceaccount', 'deployment/web', 'absent']},
+		{code: 'scaled-to-zero', command: ['scale', 'deployment/web', '--replicas=0']},
+		{code: 'resource-deleted', command: ['delete', 'deployment/web']},
+	].flatMap(edit => majors.map(major => ({...edit, major})));
+	for (const {code, command, major} of sampleBy(edits, () => 'one')) {
+		it(
+			`reverts a manual edit that causes ${code} with Helm ${major}`,
+			inTrial(async trial => {
+				await deploy(trial, major);
+				await trial.kubectl(command);
+				const triage = await waitForCause(trial, major, code);
+				expect(triage.findings[0]?.changes?.[0]?.revision).toBeNull();
+				await followRecommendation(trial, triage);
+				await waitForCause(trial, major, null);
+			}),
+		);
+	}
+});
