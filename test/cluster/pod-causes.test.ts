@@ -15,6 +15,7 @@ type Template = {readonly container?: object; readonly pod?: object; readonly fa
 type Incident = Template & {
 	readonly code: string;
 	readonly path: string;
+	readonly option?: string;
 	readonly prepare?: (trial: Trial) => Promise<unknown>;
 	/** The container status and event that a kubelet would report. The nodes are simulated. */
 	readonly status?: object;
@@ -56,7 +57,7 @@ const incidents: readonly Incident[] = [
 		status: {state: {running: {}}},
 		event: {reason: 'Unhealthy', message: 'Readiness probe failed: connect: connection refused'},
 	},
-	{code: 'missing-serviceaccount', path: 'serviceAccountName', pod: {serviceAccountName: 'absent'}},
+	{code: 'missing-serviceaccount', path: 'serviceAccountName', option: 'fix', pod: {serviceAccountName: 'absent'}},
 	{code: 'missing-priorityclass', path: 'priorityClassName', pod: {priorityClassName: 'absent'}},
 	{code: 'unschedulable', path: 'nodeSelector', pod: {nodeSelector: {pool: 'absent'}}},
 	{code: 'unschedulable', path: 'limits.memory', container: memory('9Ti')},
@@ -181,7 +182,7 @@ describe.concurrent('pod failures', () => {
 	for (const [index, incident] of sampleBy(incidents, () => 'one').entries()) {
 		const major = majors[index % majors.length]!;
 		it(
-			`rolls back ${incident.code} caused by ${incident.path} with Helm ${major}`,
+			`recovers from ${incident.code} caused by ${incident.path} with Helm ${major}`,
 			inTrial(async trial => {
 				await incident.prepare?.(trial);
 				await deploy(trial, major);
@@ -193,7 +194,7 @@ describe.concurrent('pod failures', () => {
 
 				const triage = await waitForCause(trial, major, incident.code);
 				expect(triage.findings[0]?.changes?.[0]?.path).toContain(incident.path);
-				expect(triage.recommended).toMatchObject({id: 'rollback', revision: 1});
+				expect(triage.recommended?.id).toBe(incident.option ?? 'rollback');
 				await followRecommendation(trial, triage);
 				await waitForCause(trial, major, null);
 			}),

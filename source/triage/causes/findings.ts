@@ -150,7 +150,9 @@ function explainSymptom(facts: Facts, finding: Finding, symptoms: readonly Findi
 		options: [
 			...finding.options,
 			...symptom.options.filter(
-				({id}) => (isHook || id !== 'rollback') && !finding.options.some(option => option.id === id),
+				({id}) =>
+					(isHook || finding.options.length === 0 || (id !== 'rollback' && id !== 'upgrade')) &&
+					!finding.options.some(option => option.id === id),
 			),
 		],
 		avoid: [...finding.avoid, ...symptom.avoid.filter(text => isHook || !text.startsWith('Do not roll back'))],

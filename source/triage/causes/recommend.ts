@@ -14,7 +14,7 @@ import {formatKindAndName} from '../evidence/live.ts';
 import {buildKubectlCommand, buildRollbackOption, suggestTriageCommand} from '../options.ts';
 import type {Facts, Finding, Option} from '../types.ts';
 import {findStoredDocument, type Blame, type ManualEdit} from './blame.ts';
-import type {Cause, Workload} from './types.ts';
+import type {Cause, Change, Workload} from './types.ts';
 import {getWorkloads, isSameResource, listLiveResources} from './workloads.ts';
 
 /** Whether a pod has every field of a revision's template. Defaults and injected fields are additions. */
@@ -83,6 +83,9 @@ function findRollbackObstacle(facts: Facts, latest: DecodedRevision, target: Dec
 		: `Pods of ${formatKindAndName(failing)} also fail at revision ${target.revision.revision}.`;
 }
 
+/** The API server restores a removed `serviceAccountName` from its deprecated alias, `serviceAccount`. */
+const addsServiceAccount = ({path, before}: Change): boolean => before === null && path.endsWith('.serviceAccountName');
+
 function offerRollback(
 	facts: Facts,
 	cause: Cause,
@@ -106,6 +109,9 @@ function offerRollback(
 
 	const obstacle =
 		findRollbackObstacle(facts, latest, target) ??
+		(changes.every(change => addsServiceAccount(change))
+			? 'Kubernetes keeps serviceAccountName when a manifest removes it.'
+			: null) ??
 		(isRollback(latest.revision) && serving === undefined
 			? `Revision ${latest.revision.revision} is itself a rollback, and no pod shows that revision ${to} works.`
 			: null);
