@@ -50,10 +50,14 @@ function hasRolledOut({kind, live}: Workload): boolean {
 				status['updatedNumberScheduled'] === status['desiredNumberScheduled'];
 }
 
+function getTransitionTime(object: ApiObject, conditionType: string): number {
+	const condition = getObjectList(getResourceStatus(object), 'conditions').find(({type}) => type === conditionType);
+	return getTimestampField(condition ?? {}, 'lastTransitionTime') ?? Infinity;
+}
+
 /** A crashing pod can be ready between crashes, so its restarts also date the failure. */
 function estimateFailureStart({pod, health}: FailingPod): number {
-	const ready = getObjectList(getResourceStatus(pod), 'conditions').find(({type}) => type === 'Ready') ?? {};
-	const transition = getTimestampField(ready, 'lastTransitionTime') ?? Infinity;
+	const transition = getTransitionTime(pod, 'Ready');
 	const created = health.created ?? Infinity;
 	return health.phase === 'Pending' && health.restarts === 0
 		? created
@@ -364,6 +368,7 @@ function diagnoseWorkload(
 
 	const {kind, namespace, name, isHook} = workload;
 	const since = Math.min(
+		getTransitionTime(workload.live, 'ReplicaFailure'),
 		...pods.filter(pod => pod.failure.message === failure.message).map(pod => estimateFailureStart(pod)),
 	);
 	return {
@@ -387,7 +392,9 @@ function diagnoseWorkload(
 			fixes: [buildFix(facts, workload, failure)],
 			since: Number.isFinite(since) ? since : null,
 			wasHealthy: !isBatch(workload) && hasRolledOut(workload),
-			symptoms: isHook ? ['hook-failed', 'no-deployed-release', 'failed-but-serving'] : unreadySymptoms,
+			symptoms: isHook
+				? ['hook-failed', 'no-deployed-release', 'failed-but-serving']
+				: [...unreadySymptoms, ...(failure.code === 'quota-exceeded' ? (['cluster-blocks'] as const) : [])],
 			// Unrelated applications can crash with the same message, but a shared image or Secret is one cause.
 			...(failure.isApplicationError !== true && !isHook && {groupKey: failure.message}),
 		},
