@@ -394,7 +394,12 @@ function diagnoseWorkload(
 			wasHealthy: !isBatch(workload) && hasRolledOut(workload),
 			symptoms: isHook
 				? ['hook-failed', 'no-deployed-release', 'failed-but-serving']
-				: [...unreadySymptoms, ...(failure.code === 'quota-exceeded' ? (['cluster-blocks'] as const) : [])],
+				: [
+						...unreadySymptoms,
+						...(failure.reason === 'FailedCreate' && failure.code !== 'pod-rejected'
+							? (['cluster-blocks'] as const)
+							: []),
+					],
 			// Unrelated applications can crash with the same message, but a shared image or Secret is one cause.
 			...(failure.isApplicationError !== true && !isHook && {groupKey: failure.message}),
 		},
