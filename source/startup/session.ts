@@ -13,7 +13,7 @@ const addTracing = async (services: LocalServices, options: SessionOptions): Pro
 	}
 
 	const {openTrace} = await import('./trace.ts');
-	const trace = await openTrace(options.trace, services.clock, services.redactor.text);
+	const trace = openTrace(options.trace, services.clock, services.redactor.text);
 	return trace.ok ? ok({...services, trace: trace.value}) : trace;
 };
 

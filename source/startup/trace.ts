@@ -1,5 +1,4 @@
-import {createWriteStream} from 'node:fs';
-import {open} from 'node:fs/promises';
+import {createWriteStream, fchmodSync, openSync} from 'node:fs';
 import type {HelmRunner} from '../helm/types.ts';
 import type {StoredObject} from '../kubernetes/object-metadata.ts';
 import {describeObjectName, getLiveObjectName} from '../kubernetes/resource-name.ts';
@@ -20,15 +19,12 @@ export type Trace = (request: string, response: string) => void;
  * Both texts are redacted. Write errors are ignored so that tracing cannot break the command. Errors: `usage` if the
  * file cannot be created.
  */
-export const openTrace = async (
-	file: string,
-	clock: Clock,
-	redact: (text: string) => string,
-): Promise<Result<Trace>> => {
+export const openTrace = (file: string, clock: Clock, redact: (text: string) => string): Result<Trace> => {
 	try {
-		const handle = await open(file, 'w', 0o600);
-		await handle.chmod(0o600);
-		const stream = createWriteStream(file, {fd: handle});
+		// The trace stays open until exit, and Node warns when it garbage-collects an open FileHandle.
+		const fd = openSync(file, 'w', 0o600);
+		fchmodSync(fd, 0o600);
+		const stream = createWriteStream(file, {fd});
 		stream.on('error', () => {
 			stream.destroy();
 		});
