@@ -33,6 +33,7 @@ export type RemainingResource = {
 	/** The deletionTimestamp (RFC 3339), or null if deletion was never requested. */
 	readonly deletedAt: string | null;
 	readonly finalizers: readonly string[];
+	readonly isUnreadable?: true;
 };
 
 /**

@@ -47,7 +47,7 @@ const findRemainingResources = async (
 		if (response?.ok !== true) {
 			return response?.problem.code === 'not-found'
 				? []
-				: [{address: object.address, deletedAt: null, finalizers: []}];
+				: [{address: object.address, deletedAt: null, finalizers: [], isUnreadable: true}];
 		}
 
 		const live = response.value.found === 'here' ? response.value.value : null;

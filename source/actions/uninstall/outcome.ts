@@ -101,9 +101,9 @@ const findUnexpectedLeftovers = ({plan, left: remaining}: UninstallOutcome): rea
 	return (remaining ?? []).filter(({address, deletedAt}) => deletedAt === null || !known.has(address));
 };
 
-const describeRemainingResource = ({address, deletedAt, finalizers}: RemainingResource): string =>
+const describeRemainingResource = ({address, deletedAt, finalizers, isUnreadable}: RemainingResource): string =>
 	deletedAt === null
-		? `${address} still exists and is not being deleted.`
+		? `${address} ${isUnreadable ? 'could not be read, so it may still exist' : 'still exists and is not being deleted'}.`
 		: `${address} has been terminating since ${deletedAt}` +
 			(finalizers.length === 0
 				? '.'
@@ -214,13 +214,16 @@ const mayHaveUninstalledNewerRevision = ({exitCode, left: remaining, plan}: Unin
 
 const describeUninstallFailure: HelmResultEvaluator<UninstallPlan>['describeFailure'] = outcome => {
 	const {left: remaining, strangers: concurrentWrites, plan, exitCode, output} = outcome;
+	const unreadable = (remaining ?? []).filter(({isUnreadable}) => isUnreadable);
 	const cause = exitCode === 0 ? null : describeExpiredTimeout(plan.policy, output.lines.join('\n'));
 	const plannedCount = plan.objects.filter(({change}) => change === 'delete').length;
 	return [
-		summarizeUninstallFailure(outcome),
+		exitCode === 0 && unreadable.length > 0
+			? `Helm reported uninstalling ${plan.release.name}, but ${formatCount(unreadable.length, 'resource')} could not be checked.`
+			: summarizeUninstallFailure(outcome),
 		...(cause === null ? [] : [cause]),
 		...describeRecordsAfterUninstall(outcome),
-		...(remaining === null || plannedCount === 0
+		...(remaining === null || plannedCount === 0 || unreadable.length > 0
 			? []
 			: [
 					remaining.length === 0
@@ -231,7 +234,7 @@ const describeUninstallFailure: HelmResultEvaluator<UninstallPlan>['describeFail
 		...describeRemainingResources(
 			(remaining ?? []).filter(({deletedAt}) => deletedAt !== null || outcome.exitCode === 0),
 		),
-		...(mayHaveUninstalledNewerRevision(outcome)
+		...(unreadable.length === 0 && mayHaveUninstalledNewerRevision(outcome)
 			? [
 					'Helm uninstalls the latest revision. Another client may have created one after this plan ' +
 						'was made; if so, its record was deleted too.',

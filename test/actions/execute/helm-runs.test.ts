@@ -285,7 +285,10 @@ describe('uninstall verification', () => {
 		});
 		expect(result).toMatchObject({
 			ok: false,
-			problem: {code: 'action-failed', message: expect.stringContaining('2 resources still exist') as string},
+			problem: {
+				code: 'action-failed',
+				message: expect.stringContaining('2 resources could not be checked') as string,
+			},
 		});
 	});
 });
