@@ -84,7 +84,8 @@ describe('History tab', () => {
 		await release.see(
 			'revision 1 vs. 3',
 			'Cannot decode the release record of api revision 1',
-			'Restore the record from a backup',
+			'Restore the record',
+			'from a backup',
 		);
 		await release.gone('] next');
 		release.press('next');
