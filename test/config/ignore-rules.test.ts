@@ -21,7 +21,7 @@ const stepsOf = (text: string) => {
 
 const token = (text: string) => ({kind: 'token', text});
 
-describe('a JSON Pointer', () => {
+describe('JSON Pointers', () => {
 	it.each([
 		['', []],
 		['/', ['']],
@@ -32,18 +32,18 @@ describe('a JSON Pointer', () => {
 		['/spec/containers/0/image', ['spec', 'containers', '0', 'image']],
 		['/data/', ['data', '']],
 		['/a b/c"d', ['a b', 'c"d']],
-	])('%j is read by RFC 6901', (text, tokens) => {
+	])('parses %j according to RFC 6901', (text, tokens) => {
 		expect(stepsOf(text)).toEqual(tokens.map(one => token(one)));
 	});
 
-	it.each(['/a~', '/a~2', '/~~0', '/x/~'])('%j is none: a tilde stands for itself only as ~0', text => {
+	it.each(['/a~', '/a~2', '/~~0', '/x/~'])('rejects the invalid tilde escape in %j', text => {
 		expect(stepsOf(text)).toMatch(
-			/^has a ~ that is neither ~0 \(a tilde\) nor ~1 \(a slash\), at its character \d+$/v,
+			/^has an invalid ~ escape at character \d+; use ~0 for a tilde or ~1 for a slash$/v,
 		);
 	});
 });
 
-describe('a path as drift prints it', () => {
+describe('paths from drift output', () => {
 	it.each([
 		['spec.replicas', [token('spec'), token('replicas')]],
 		[
@@ -71,7 +71,7 @@ describe('a path as drift prints it', () => {
 		],
 		['spec.args[3]', [token('spec'), token('args'), token('3')]],
 		['metadata.finalizers[=a/b]', [token('metadata'), token('finalizers'), {kind: 'value', text: 'a/b'}]],
-	])('%s', (text, steps) => {
+	])('parses %s', (text, steps) => {
 		expect(stepsOf(text)).toEqual(steps);
 	});
 
@@ -86,15 +86,15 @@ describe('a path as drift prints it', () => {
 		'spec.containers[0]image',
 		'a/b',
 		'~',
-	])('%j is none', text => {
+	])('rejects %j', text => {
 		expect(stepsOf(text)).toMatch(
-			/^is neither a JSON Pointer, which begins with a slash \(\/spec\/replicas\), nor a path as drift prints it, from its character \d+ on$/v,
+			/^is invalid at character \d+; use a JSON Pointer \(\/spec\/replicas\) or a path from the drift output$/v,
 		);
 	});
 });
 
-it.each(['$.spec.replicas', '$[0]'])('%s is a JSONPath, and none of ours', text => {
-	expect(stepsOf(text)).toMatch(/^reads like a JSONPath; here it is a JSON Pointer/v);
+it.each(['$.spec.replicas', '$[0]'])('rejects the JSONPath %s', text => {
+	expect(stepsOf(text)).toMatch(/^looks like JSONPath, which is not supported; use a JSON Pointer/v);
 });
 
 const object: JsonValue = {
@@ -117,14 +117,14 @@ const stepsIn = (text: string) => {
 	return read.value.steps;
 };
 
-describe('a place in an object', () => {
+describe('field lookup', () => {
 	it.each([
 		['/spec/containers/1/image', 'y'],
 		['spec.containers[name=b].image', 'y'],
 		['/spec/args/0', 'one'],
 		['spec.args[=two]', 'two'],
 		['/data/0', 'zero'],
-	])('%s is found', (text, value) => {
+	])('finds %s', (text, value) => {
 		expect(lookupPattern(object, stepsIn(text))).toEqual({value});
 	});
 
@@ -136,7 +136,7 @@ describe('a place in an object', () => {
 		'/toString',
 		'spec.containers[name=c]',
 		'spec[name=b]',
-	])('%s is not there', text => {
+	])('finds nothing at %s', text => {
 		expect(lookupPattern(object, stepsIn(text))).toBeNull();
 	});
 
@@ -172,7 +172,7 @@ describe('a place in an object', () => {
 		],
 		['/nowhere/at/all', object],
 		['', null],
-	])('%s is taken away, with what it leaves empty', (text, left) => {
+	])('removes %j and any parents left empty', (text, left) => {
 		expect(omitPattern(object, stepsIn(text))).toEqual(left);
 	});
 });
@@ -182,7 +182,7 @@ const around = (step: string | number, value: JsonValue): JsonValue =>
 		? Array.from({length: step + 1}, (_, index) => (index === step ? value : 'elsewhere'))
 		: {[step]: value};
 
-/** A value with a way into it that exists. */
+/** Generates a value and a valid path into it. */
 const placed = fc
 	.array(
 		fc.oneof(
@@ -202,8 +202,8 @@ const placed = fc
 		return {path, value};
 	});
 
-describe('every way into an object', () => {
-	it('is found by its pointer, and by the path that drift prints', () => {
+describe('arbitrary paths', () => {
+	it('resolves a JSON Pointer and a drift path to the same field', () => {
 		fc.assert(
 			fc.property(placed, ({path, value}) => {
 				const pointer = path
@@ -218,7 +218,7 @@ describe('every way into an object', () => {
 		);
 	});
 
-	it('that is no way at all is a fault, and never an end', () => {
+	it('never throws on a malformed path', () => {
 		fc.assert(
 			fc.property(
 				fc.string({
@@ -289,7 +289,7 @@ const live: JsonValue = {
 const isMeant = (path: string, change: FieldDifference): boolean =>
 	findIgnoreRule([ruleOf([path])], change, {stored, live}) !== null;
 
-describe('the target of a rule', () => {
+describe('ignore rule targets', () => {
 	const object = {group: 'apps', kind: 'Deployment', namespace: 'shop', name: 'web-1'};
 
 	it.each<[Partial<IgnoreRuleTarget>, boolean]>([
@@ -301,18 +301,18 @@ describe('the target of a rule', () => {
 		[{namespace: createGlob('sh?p')}, true],
 		[{namespace: createGlob('')}, false],
 		[{name: createGlob('web')}, false],
-	])('%o', (target, isTarget) => {
+	])('matches a Deployment against %o: %s', (target, isTarget) => {
 		expect(matchesRuleTarget(ruleOf(['']), object)).toBe(true);
 		expect(matchesRuleTarget(ruleOf([''], target), object)).toBe(isTarget);
 	});
 
-	it('takes an empty group for the core one, and an empty namespace for a cluster-scoped object', () => {
+	it('treats an empty group as core and an empty namespace as cluster-scoped', () => {
 		const role = {group: '', kind: 'Namespace', namespace: null, name: 'a'};
 		expect(matchesRuleTarget(ruleOf([''], {group: createGlob(''), namespace: createGlob('')}), role)).toBe(true);
 	});
 });
 
-describe('the paths of a rule', () => {
+describe('ignore rule paths', () => {
 	const image = changed(['spec', 'containers', item('web'), 'image'], 'a', 'c');
 
 	it.each([
@@ -323,7 +323,7 @@ describe('the paths of a rule', () => {
 		'/spec/containers/0/image',
 		'spec.containers[name=web]',
 		'spec.containers[name=web].image',
-	])('%j means what is at it and below', path => {
+	])('ignores an image change at or below %j', path => {
 		expect(isMeant(path, image)).toBe(true);
 	});
 
@@ -335,11 +335,11 @@ describe('the paths of a rule', () => {
 		'/metadata',
 		'spec.containers[name=log].image',
 		'/spec/containers/name=web',
-	])('%j means something else', path => {
+	])('does not ignore an image change outside %j', path => {
 		expect(isMeant(path, image)).toBe(false);
 	});
 
-	it('counts positions in the stored list, and in the live one only where that has no such item', () => {
+	it('resolves indexes in the stored list before the live list', () => {
 		const mesh = changed(['spec', 'containers', item('mesh')], null, {name: 'mesh', image: 'm'});
 		const late = changed(['spec', 'containers', item('late')], null, {name: 'late', image: 'z'});
 		expect(
@@ -357,7 +357,7 @@ describe('the paths of a rule', () => {
 		expect(isMeant('spec.containers[name=mesh]', mesh)).toBe(true);
 	});
 
-	it('means a difference that is larger where nothing else is in it', () => {
+	it('ignores an added subtree only if rules cover all of its fields', () => {
 		const annotations = changed(['spec', 'template'], null, {annotations: {a: '1', b: '2'}});
 		const sides = {stored, live: {spec: {template: {annotations: {a: '1', b: '2'}}}}};
 		expect(findIgnoreRule([ruleOf(['/spec/template/annotations/a'])], annotations, sides)).toBeNull();
@@ -378,13 +378,13 @@ describe('the paths of a rule', () => {
 		expect(findIgnoreRule([ruleOf(['/spec/template/labels/a'])], annotations, sides)).toBeNull();
 	});
 
-	it('means an object as a whole by the empty pointer alone', () => {
+	it('ignores a whole resource only with the empty pointer', () => {
 		const whole = changed([], null, null);
 		expect(findIgnoreRule([ruleOf([''])], whole, {stored, live: null})?.number).toBe(1);
 		expect(findIgnoreRule([ruleOf(['/spec'])], whole, {stored, live: null})).toBeNull();
 	});
 
-	it('gives the first rule that means it', () => {
+	it('returns the first matching rule', () => {
 		expect(
 			findIgnoreRule([ruleOf(['/metadata'], {}, 1), ruleOf(['/spec'], {}, 2), ruleOf([''], {}, 3)], image, {
 				stored,

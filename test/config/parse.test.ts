@@ -54,8 +54,8 @@ dependencies:
     - shop/api
 `;
 
-describe('a config file', () => {
-	it('is read section by section', () => {
+describe('parseConfig', () => {
+	it('parses every section', () => {
 		const {file, ignore, runbook, protection} = valueOf(whole);
 		expect(file).toBe('config.yaml');
 		expect(ignore.file).toBe('config.yaml');
@@ -100,7 +100,7 @@ describe('a config file', () => {
 	});
 
 	it.each(['', '\n\n', '# nothing yet\n', '---\n', '\u{FEFF}', '# a\n---\n# b\n', '{}'])(
-		'%j settles nothing',
+		'returns the defaults for %j',
 		text => {
 			expect(valueOf(text)).toEqual({
 				...defaultConfig,
@@ -111,7 +111,7 @@ describe('a config file', () => {
 		},
 	);
 
-	it('reads flow style, quotes, carriage returns and aliases as YAML 1.2 does', () => {
+	it('supports flow style, quotes, CRLF and aliases as in YAML 1.2', () => {
 		expect(valueOf('{"drift": {"ignore": [{"paths": [""]}]}}').ignore.rules).toHaveLength(1);
 		expect(
 			valueOf('drift:\r\n  ignore:\r\n    - paths: [/a]\r\n    - paths: [/b]\r\n').ignore.rules.map(
@@ -128,7 +128,7 @@ describe('a config file', () => {
 		).toMatchObject({namespace: {text: 'yes'}, name: {text: 'on'}});
 	});
 
-	it('tells an empty text from one that is left out', () => {
+	it('distinguishes an empty string from an omitted key', () => {
 		const [, bare, empty] = valueOf(
 			'drift:\n  ignore:\n    - {target: {kind: A}, paths: [/a]}\n    - {target: {}, paths: [/a]}\n    - {target: {group: "", namespace: ""}, paths: [/a]}\n',
 		).ignore.rules;
@@ -137,119 +137,119 @@ describe('a config file', () => {
 	});
 });
 
-describe('a fault of a config file', () => {
+describe('config errors', () => {
 	it.each([
 		[
 			'drfit: {}',
 			[
-				'1:1: the file has no key "drfit"; allowed here: drift, runbook, protected, release, policies, releases and dependencies. Did you mean drift?',
+				'1:1: unknown key "drfit" in the file; allowed keys: drift, runbook, protected, release, policies, releases and dependencies. Did you mean drift?',
 			],
 		],
 		[
 			'ignore: []',
 			[
-				'1:1: the file has no key "ignore"; allowed here: drift, runbook, protected, release, policies, releases and dependencies. It belongs into drift',
+				'1:1: unknown key "ignore" in the file; allowed keys: drift, runbook, protected, release, policies, releases and dependencies. It is valid in drift',
 			],
 		],
 		[
 			'drift:\n  ignore:\n    - paths: [/a]\n      kind: Deployment',
 			[
-				'4:7: drift.ignore[0] has no key "kind"; allowed here: target, paths and reason. It belongs into drift.ignore[].target',
+				'4:7: unknown key "kind" in drift.ignore[0]; allowed keys: target, paths and reason. It is valid in drift.ignore[].target',
 			],
 		],
 		[
 			'protected: {drift: {}}',
 			[
-				'1:13: protected has no key "drift"; allowed here: contexts, namespaces and except. It belongs into the top of the file',
+				'1:13: unknown key "drift" in protected; allowed keys: contexts, namespaces and except. It is valid in the top level of the file',
 			],
 		],
 		[
 			'drift:\nrunbook: ~',
 			[
-				'1:1: drift has no value: it is a mapping; give it one, or take the key away',
-				'2:10: runbook has no value: it is a mapping; give it one, or take the key away',
+				'1:1: drift has no value; set it to a mapping, or remove the key',
+				'2:10: runbook has no value; set it to a mapping, or remove the key',
 			],
 		],
-		['drift: 3', ['1:8: drift is the number 3; it has to be a mapping']],
-		['- drift', ['1:1: the file is a list; it has to be a mapping']],
-		['null', ['1:1: the file has no value: it is a mapping; give it one, or take the key away']],
-		['drift: {ignore: /spec/replicas}', ['1:17: drift.ignore is text; it has to be a list']],
+		['drift: 3', ['1:8: drift is the number 3; expected a mapping']],
+		['- drift', ['1:1: the file is a list; expected a mapping']],
+		['null', ['1:1: the file has no value; set it to a mapping, or remove the key']],
+		['drift: {ignore: /spec/replicas}', ['1:17: drift.ignore is a string; expected a list']],
 		[
 			'drift: {ignore: [{paths: [true, 1e3, [], null]}]}',
 			[
-				'1:27: drift.ignore[0].paths[0] is the switch true; it has to be text: put it in quotes',
-				'1:33: drift.ignore[0].paths[1] is the number 1000; it has to be text: put it in quotes',
-				'1:38: drift.ignore[0].paths[2] is a list; it has to be text',
-				'1:42: drift.ignore[0].paths[3] has no value: it is text; give it one, or take the key away',
+				'1:27: drift.ignore[0].paths[0] is the boolean true; expected a string, so put it in quotes',
+				'1:33: drift.ignore[0].paths[1] is the number 1000; expected a string, so put it in quotes',
+				'1:38: drift.ignore[0].paths[2] is a list; expected a string',
+				'1:42: drift.ignore[0].paths[3] has no value; set it to a string, or remove the key',
 			],
 		],
 		[
 			'drift:\n  ignore:\n    - reason: why',
 			[
-				'3:7: drift.ignore[0] names no field: give it paths, a list of JSON Pointers such as /spec/replicas ("" is the whole object)',
+				'3:7: drift.ignore[0] has no paths: add a list of JSON Pointers such as /spec/replicas ("" matches the whole resource)',
 			],
 		],
 		[
 			'drift: {ignore: [{paths: []}]}',
 			[
-				'1:18: drift.ignore[0] names no field: give it paths, a list of JSON Pointers such as /spec/replicas ("" is the whole object)',
+				'1:18: drift.ignore[0] has no paths: add a list of JSON Pointers such as /spec/replicas ("" matches the whole resource)',
 			],
 		],
 		[
 			'drift: {ignore: [{paths: [/a~2]}]}',
 			[
-				'1:27: drift.ignore[0].paths[0] has a ~ that is neither ~0 (a tilde) nor ~1 (a slash), at its character 3',
+				'1:27: drift.ignore[0].paths[0] has an invalid ~ escape at character 3; use ~0 for a tilde or ~1 for a slash',
 			],
 		],
 		[
 			'drift: {ignore: [{paths: [/a], target: {name: "web-.*"}}]}',
 			[
-				'1:47: drift.ignore[0].target.name reads like a regular expression; here * stands for any characters, ? for one, and everything else for itself',
+				'1:47: drift.ignore[0].target.name looks like a regular expression; use a glob, where * matches any characters and ? matches one',
 			],
 		],
 		[
 			'drift: {ignore: [{paths: [/a], target: {kind: "", name: ""}}]}',
 			[
-				'1:47: drift.ignore[0].target.kind is empty, and no kind is; leave the key out for any kind',
-				'1:57: drift.ignore[0].target.name is empty, and no name is; leave the key out for any name',
+				'1:47: drift.ignore[0].target.kind is empty and matches no kind; omit the key to match any kind',
+				'1:57: drift.ignore[0].target.name is empty and matches no name; omit the key to match any name',
 			],
 		],
-		['drift: {}\nrunbook: {}\ndrift: {}', ['3:1: drift stands in the file a second time; the first is in line 1']],
-		['1: x', ['1:1: a key of the file is the number 1; keys are text']],
-		['runbook:\n  value-lost: {note: x}', ['2:3: the runbook has no row "value-lost". Did you mean values-lost?']],
+		['drift: {}\nrunbook: {}\ndrift: {}', ['3:1: duplicate key drift in the file; first defined on line 1']],
+		['1: x', ['1:1: a key in the file is the number 1; keys must be strings']],
+		['runbook:\n  value-lost: {note: x}', ['2:3: unknown runbook rule "value-lost". Did you mean values-lost?']],
 		[
 			'runbook: {nothing-like-it: {note: x}}',
-			['1:11: the runbook has no row "nothing-like-it". `helm-triage runbook` lists them'],
+			['1:11: unknown runbook rule "nothing-like-it". Run `helm-triage runbook` to list the rules'],
 		],
-		['runbook: {drift: {}}', ['1:18: runbook.drift says nothing: give it a note, links or commands']],
+		['runbook: {drift: {}}', ['1:18: runbook.drift is empty: add a note, links or commands']],
 		['runbook: {drift: {note: " "}}', ['1:25: runbook.drift.note is empty']],
-		[
-			String.raw`runbook: {drift: {commands: ["a\nb"]}}`,
-			['1:30: runbook.drift.commands[0] has more than one line'],
-		],
+		[String.raw`runbook: {drift: {commands: ["a\nb"]}}`, ['1:30: runbook.drift.commands[0] must be a single line']],
 		['protected: {contexts: [""]}', ['1:24: protected.contexts[0] is empty']],
-		['protected: {except: [a]}', ['1:21: protected.except is a list; it has to be a mapping']],
-		['drift: *nothing', ['1:8: nothing before this is marked &nothing']],
-		['drift: {}\n---\nrunbook: {}', ['2:1: a second document begins here; the file is one']],
-		['drift: !custom {}', ['1:8: this is not YAML: Unresolved tag: !custom']],
-		['drift:\n\tignore: []', ['2:1: this is not YAML: Tabs are not allowed as indentation']],
-		['"drift', ['1:6: this is not YAML: Missing closing "quote']],
-	])('%j', (text, faults) => {
+		['protected: {except: [a]}', ['1:21: protected.except is a list; expected a mapping']],
+		['drift: *nothing', ['1:8: the anchor &nothing is not defined before this alias']],
+		[
+			'drift: {}\n---\nrunbook: {}',
+			['2:1: unexpected second YAML document; the config file must contain only one'],
+		],
+		['drift: !custom {}', ['1:8: invalid YAML: Unresolved tag: !custom']],
+		['drift:\n\tignore: []', ['2:1: invalid YAML: Tabs are not allowed as indentation']],
+		['"drift', ['1:6: invalid YAML: Missing closing "quote']],
+	])('rejects %j', (text, faults) => {
 		expect(faultsOf(text)).toEqual(faults);
 	});
 
-	it('is told together with the others, in the order of the file', () => {
+	it('reports all errors in file order', () => {
 		const lines = faultsOf(
 			'protected:\n  context: [a]\nrunbook:\n  drfit: {note: a}\n  drift: {link: b}\ndrift:\n  ignore:\n    - path: /a\n',
 		).map(text => text.split(': ', 1)[0]);
 		expect(lines).toEqual(['2:3', '4:3', '5:11', '8:7']);
 	});
 
-	it('ends a text of nothing but brackets, and one of too many aliases', () => {
-		expect(faultsOf('['.repeat(100_000))[0]).toMatch(/^1:\d+: this is nested too deeply$/v);
-		expect(faultsOf('- '.repeat(20_000))[0]).toMatch(/^1:\d+: this is nested too deeply$/v);
+	it('rejects excessive nesting and too many aliases', () => {
+		expect(faultsOf('['.repeat(100_000))[0]).toMatch(/^1:\d+: the YAML is nested too deeply$/v);
+		expect(faultsOf('- '.repeat(20_000))[0]).toMatch(/^1:\d+: the YAML is nested too deeply$/v);
 		expect(faultsOf(`drift: {ignore: [&r {paths: [/a]}${', *r'.repeat(101)}]}`)).toEqual([
-			'1:436: this is one alias more than 100; write it out',
+			'1:436: too many aliases (the limit is 100); inline this value',
 		]);
 	});
 });
@@ -264,7 +264,7 @@ const anyValue = fc.letrec(tie => ({
 	),
 })).value;
 
-/** Every fault is inside of the text, and the same text gives the same answer. */
+/** Checks that parsing is deterministic and that every error position is within the text. */
 const holds = (text: string): void => {
 	const result = parsed(text);
 	expect(JSON.stringify(parsed(text))).toBe(JSON.stringify(result));
@@ -283,12 +283,12 @@ const holds = (text: string): void => {
 	}
 };
 
-describe('any text', () => {
-	it('is a config or has faults that stand inside of it', () => {
+describe('arbitrary input', () => {
+	it('reports valid error positions for random text', () => {
 		fc.assert(fc.property(fc.string({unit: 'binary', maxLength: 80}), holds), {numRuns: 400});
 	});
 
-	it("of YAML's own characters", () => {
+	it('reports valid error positions for random YAML tokens', () => {
 		const pieces = fc.constantFrom(
 			'drift:',
 			'ignore:',
@@ -331,7 +331,7 @@ describe('any text', () => {
 		);
 	});
 
-	it('of the right shape with wrong things in it', () => {
+	it('reports valid error positions for known keys with random values', () => {
 		fc.assert(
 			fc.property(anyValue, value => {
 				holds(stringify(value));
@@ -340,7 +340,7 @@ describe('any text', () => {
 		);
 	});
 
-	it('that is the whole file with one character changed', () => {
+	it('reports valid error positions after changing one character', () => {
 		fc.assert(
 			fc.property(
 				fc.nat(whole.length - 1),

@@ -1,4 +1,4 @@
-/** Every way in which the sections that say how Helm is run can be wrong, with its place. */
+/** Validation errors in the release, policies and releases sections. */
 import {describe, expect, it} from 'vitest';
 import {parseConfig} from '../../source/config/parse.ts';
 
@@ -7,9 +7,9 @@ const faultsOf = (text: string): readonly string[] => {
 	return parsed.ok ? [] : parsed.faults.map(({line, column, message}) => `${line}:${column}: ${message}`);
 };
 
-const asDuration = 'it has to be a duration with units, such as 90s, 5m or 1h30m';
+const asDuration = 'expected a duration with units, such as 90s, 5m or 1h30m';
 
-describe('a value', () => {
+describe('invalid values', () => {
 	it.each([
 		['release: {timeout: 300}', `1:20: release.timeout is the number 300; ${asDuration}`],
 		['release: {timeout: 5 minutes}', `1:20: release.timeout is "5 minutes"; ${asDuration}`],
@@ -18,277 +18,265 @@ describe('a value', () => {
 		['release: {timeout: 9999999h}', `1:20: release.timeout is "9999999h"; ${asDuration}`],
 		[
 			'release: {timeout: [5m]}',
-			'1:20: release.timeout is a list; it has to be a duration with units, such as 90s, 5m or 1h30m',
+			'1:20: release.timeout is a list; expected a duration with units, such as 90s, 5m or 1h30m',
 		],
 		[
 			'release: {timeout: true}',
-			'1:20: release.timeout is the switch true; it has to be a duration with units, such as 90s, 5m or 1h30m',
+			'1:20: release.timeout is the boolean true; expected a duration with units, such as 90s, 5m or 1h30m',
 		],
 		[
 			'release:\n  timeout:\n',
-			'2:3: release.timeout has no value: it is a duration with units, such as 90s, 5m or 1h30m; give it one, or take the key away',
+			'2:3: release.timeout has no value; set it to a duration with units, such as 90s, 5m or 1h30m, or remove the key',
 		],
-		['release: {chart_hooks: "no"}', '1:24: release.chart_hooks is text; it has to be true or false'],
-		['release: {chart_hooks: no}', '1:24: release.chart_hooks is text; it has to be true or false'],
-		['release: {chart_hooks: 0}', '1:24: release.chart_hooks is the number 0; it has to be true or false'],
-		['release: {wait: watcher}', '1:17: release.wait is text; it has to be a mapping'],
-		['release: {wait: true}', '1:17: release.wait is the switch true; it has to be a mapping'],
+		['release: {chart_hooks: "no"}', '1:24: release.chart_hooks is a string; expected true or false'],
+		['release: {chart_hooks: no}', '1:24: release.chart_hooks is a string; expected true or false'],
+		['release: {chart_hooks: 0}', '1:24: release.chart_hooks is the number 0; expected true or false'],
+		['release: {wait: watcher}', '1:17: release.wait is a string; expected a mapping'],
+		['release: {wait: true}', '1:17: release.wait is the boolean true; expected a mapping'],
 		[
 			'release: {wait: {strategy: hookonly}}',
-			'1:28: release.wait.strategy is "hookonly"; it has to be one of watcher, hookOnly and legacy. Did you mean hookOnly?',
+			'1:28: release.wait.strategy is "hookonly"; expected one of watcher, hookOnly and legacy. Did you mean hookOnly?',
 		],
 		[
 			'release: {wait: {strategy: ordered}}',
-			'1:28: release.wait.strategy is "ordered"; it has to be one of watcher, hookOnly and legacy',
+			'1:28: release.wait.strategy is "ordered"; expected one of watcher, hookOnly and legacy',
 		],
 		[
 			'release: {wait: {strategy: true}}',
-			'1:28: release.wait.strategy is the switch true; it has to be one of watcher, hookOnly and legacy',
+			'1:28: release.wait.strategy is the boolean true; expected one of watcher, hookOnly and legacy',
 		],
-		['release: {wait: {jobs: yes}}', '1:24: release.wait.jobs is text; it has to be true or false'],
-		[
-			'release: {history: {max: -1}}',
-			'1:26: release.history.max is -1; it has to be a whole number from 0 to 999999',
-		],
-		[
-			'release: {history: {max: 2.5}}',
-			'1:26: release.history.max is 2.5; it has to be a whole number from 0 to 999999',
-		],
+		['release: {wait: {jobs: yes}}', '1:24: release.wait.jobs is a string; expected true or false'],
+		['release: {history: {max: -1}}', '1:26: release.history.max is -1; expected an integer from 0 to 999999'],
+		['release: {history: {max: 2.5}}', '1:26: release.history.max is 2.5; expected an integer from 0 to 999999'],
 		[
 			'release: {history: {max: 1000000}}',
-			'1:26: release.history.max is 1000000; it has to be a whole number from 0 to 999999',
+			'1:26: release.history.max is 1000000; expected an integer from 0 to 999999',
 		],
 		[
 			'release: {history: {max: .inf}}',
-			'1:26: release.history.max is Infinity; it has to be a whole number from 0 to 999999',
+			'1:26: release.history.max is Infinity; expected an integer from 0 to 999999',
 		],
-		['release: {history: {max: "10"}}', '1:26: release.history.max is text; it has to be a number'],
-		['release: {history: 10}', '1:20: release.history is the number 10; it has to be a mapping'],
+		['release: {history: {max: "10"}}', '1:26: release.history.max is a string; expected a number'],
+		['release: {history: 10}', '1:20: release.history is the number 10; expected a mapping'],
 		[
 			'release: {rollback: {cleanup_on_failure: 1}}',
-			'1:42: release.rollback.cleanup_on_failure is the number 1; it has to be true or false',
+			'1:42: release.rollback.cleanup_on_failure is the number 1; expected true or false',
 		],
 		[
 			'release: {upgrade: {on_failure: uninstall}}',
-			'1:33: release.upgrade.on_failure is "uninstall"; it has to be one of rollback and keep',
+			'1:33: release.upgrade.on_failure is "uninstall"; expected one of rollback and keep',
 		],
 		[
 			'release: {upgrade: {on_failure: rolback}}',
-			'1:33: release.upgrade.on_failure is "rolback"; it has to be one of rollback and keep. Did you mean rollback?',
+			'1:33: release.upgrade.on_failure is "rolback"; expected one of rollback and keep. Did you mean rollback?',
 		],
-		['release: []', '1:10: release is a list; it has to be a mapping'],
-		['release:', '1:1: release has no value: it is a mapping; give it one, or take the key away'],
-	])('%j', (text, fault) => {
+		['release: []', '1:10: release is a list; expected a mapping'],
+		['release:', '1:1: release has no value; set it to a mapping, or remove the key'],
+	])('rejects %j', (text, fault) => {
 		expect(faultsOf(text)).toEqual([fault]);
 	});
 });
 
-describe('a key', () => {
-	const tree = 'allowed here: timeout, chart_hooks, wait, history, rollback, uninstall and upgrade';
+describe('invalid keys', () => {
+	const tree = 'allowed keys: timeout, chart_hooks, wait, history, rollback, uninstall and upgrade';
 	it.each([
 		[
 			'timeout: 5m',
-			'1:1: the file has no key "timeout"; allowed here: drift, runbook, protected, release, policies, releases and dependencies. It belongs into release, release.rollback, release.uninstall, release.upgrade, policies.NAME and releases[]',
+			'1:1: unknown key "timeout" in the file; allowed keys: drift, runbook, protected, release, policies, releases and dependencies. It is valid in release, release.rollback, release.uninstall, release.upgrade, policies.NAME and releases[]',
 		],
-		['release:\n  timout: 5m', `2:3: release has no key "timout"; ${tree}. Did you mean timeout?`],
+		['release:\n  timout: 5m', `2:3: unknown key "timout" in release; ${tree}. Did you mean timeout?`],
 		[
 			'release: {cleanup_on_failure: true}',
-			`1:11: release has no key "cleanup_on_failure"; ${tree}. It belongs into release.rollback and release.upgrade`,
+			`1:11: unknown key "cleanup_on_failure" in release; ${tree}. It is valid in release.rollback and release.upgrade`,
 		],
 		[
 			'release: {rollback: {on_failure: keep}}',
-			'1:22: release.rollback has no key "on_failure"; allowed here: timeout, chart_hooks, wait, history and cleanup_on_failure. It belongs into release.upgrade',
+			'1:22: unknown key "on_failure" in release.rollback; allowed keys: timeout, chart_hooks, wait, history and cleanup_on_failure. It is valid in release.upgrade',
 		],
 		[
 			'release: {uninstall: {history: {max: 3}}}',
-			'1:23: release.uninstall has no key "history"; allowed here: timeout, chart_hooks and wait. It belongs into release, release.rollback and release.upgrade',
+			'1:23: unknown key "history" in release.uninstall; allowed keys: timeout, chart_hooks and wait. It is valid in release, release.rollback and release.upgrade',
 		],
 		[
 			'release: {uninstall: {wait: {jobs: true}}}',
-			'1:30: release.uninstall.wait has no key "jobs"; allowed here: strategy. It belongs into release.wait',
+			'1:30: unknown key "jobs" in release.uninstall.wait; allowed keys: strategy. It is valid in release.wait',
 		],
-		['release: {wait.jobs: true}', `1:11: release has no key "wait.jobs"; ${tree}. Write wait: {jobs: …}`],
+		[
+			'release: {wait.jobs: true}',
+			`1:11: unknown key "wait.jobs" in release; ${tree}. Write it as wait: {jobs: …}`,
+		],
 		[
 			'release: {strategy: legacy}',
-			`1:11: release has no key "strategy"; ${tree}. It belongs into release.wait and release.uninstall.wait`,
+			`1:11: unknown key "strategy" in release; ${tree}. It is valid in release.wait and release.uninstall.wait`,
 		],
-		['release: {force_conflicts: true}', `1:11: release has no key "force_conflicts"; ${tree}`],
+		['release: {force_conflicts: true}', `1:11: unknown key "force_conflicts" in release; ${tree}`],
 		[
 			'policies: {slow: {cleanup_on_failure: true}}',
-			'1:19: policies.slow has no key "cleanup_on_failure"; allowed here: inherits, timeout, chart_hooks, wait, history, rollback, uninstall and upgrade. It belongs into policies.slow.rollback and policies.slow.upgrade',
+			'1:19: unknown key "cleanup_on_failure" in policies.slow; allowed keys: inherits, timeout, chart_hooks, wait, history, rollback, uninstall and upgrade. It is valid in policies.slow.rollback and policies.slow.upgrade',
 		],
 		[
 			'releases: [{match: {name: a}, max: 3}]',
-			'1:31: releases[0] has no key "max"; allowed here: match, policies, timeout, chart_hooks, wait, history, rollback, uninstall and upgrade. It belongs into releases[0].history',
+			'1:31: unknown key "max" in releases[0]; allowed keys: match, policies, timeout, chart_hooks, wait, history, rollback, uninstall and upgrade. It is valid in releases[0].history',
 		],
 		[
 			'releases: [{match: {naame: a}, timeout: 1m}]',
-			'1:21: releases[0].match has no key "naame"; allowed here: context, namespace and name. Did you mean name?',
+			'1:21: unknown key "naame" in releases[0].match; allowed keys: context, namespace and name. Did you mean name?',
 		],
 		[
 			'releases: [{name: a, timeout: 1m}]',
-			'1:13: releases[0] has no key "name"; allowed here: match, policies, timeout, chart_hooks, wait, history, rollback, uninstall and upgrade. It belongs into drift.ignore[].target and releases[].match',
+			'1:13: unknown key "name" in releases[0]; allowed keys: match, policies, timeout, chart_hooks, wait, history, rollback, uninstall and upgrade. It is valid in drift.ignore[].target and releases[].match',
 		],
-		[
-			'release: {timeout: 1m, timeout: 2m}',
-			'1:24: timeout stands in release a second time; the first is in line 1',
-		],
+		['release: {timeout: 1m, timeout: 2m}', '1:24: duplicate key timeout in release; first defined on line 1'],
 		[
 			'protected: {context: [a]}',
-			'1:13: protected has no key "context"; allowed here: contexts, namespaces and except. Did you mean contexts? context belongs into releases[].match',
+			'1:13: unknown key "context" in protected; allowed keys: contexts, namespaces and except. Did you mean contexts? context is valid in releases[].match',
 		],
-	])('%j', (text, fault) => {
+	])('rejects %j', (text, fault) => {
 		expect(faultsOf(text)).toEqual([fault]);
 	});
 });
 
-describe('a policy', () => {
+describe('invalid named policies', () => {
 	it.each([
-		['policies: {a: {}}', ['1:15: policies.a settles nothing: give it settings, or policies that it inherits']],
+		['policies: {a: {}}', ['1:15: policies.a is empty: add settings, or list other policies under inherits']],
 		[
 			'policies: {a: {wait: {}}}',
-			['1:15: policies.a settles nothing: give it settings, or policies that it inherits'],
+			['1:15: policies.a is empty: add settings, or list other policies under inherits'],
 		],
 		[
 			'policies: {a b: {timeout: 1m}}',
-			['1:12: policies has the key "a b"; a policy\'s name is made of letters, digits, - and _'],
+			['1:12: policies has the key "a b"; policy names may only contain letters, digits, - and _'],
 		],
 		[
 			'policies: {a.b: {timeout: 1m}}',
-			['1:12: policies has the key "a.b"; a policy\'s name is made of letters, digits, - and _'],
+			['1:12: policies has the key "a.b"; policy names may only contain letters, digits, - and _'],
 		],
-		['policies: {1: {timeout: 1m}}', ['1:12: a key of policies is the number 1; keys are text']],
-		['policies: [a]', ['1:11: policies is a list; it has to be a mapping']],
-		['policies: {a: {inherits: b}}', ['1:26: policies.a.inherits is text; it has to be a list']],
+		['policies: {1: {timeout: 1m}}', ['1:12: a key in policies is the number 1; keys must be strings']],
+		['policies: [a]', ['1:11: policies is a list; expected a mapping']],
+		['policies: {a: {inherits: b}}', ['1:26: policies.a.inherits is a string; expected a list']],
 		[
 			'policies:\n  a: {inherits: [slw]}\n  slow: {timeout: 1m}',
-			['2:18: policies.a.inherits[0] is "slw", and there is no such policy. Did you mean slow?'],
+			['2:18: policies.a.inherits[0] refers to the unknown policy "slw". Did you mean slow?'],
 		],
 		[
 			'policies: {a: {inherits: [zzz, a]}}',
 			[
-				'1:27: policies.a.inherits[0] is "zzz", and there is no such policy. Those that there are: a',
-				'1:32: policies inherit in a circle: a inherits a',
+				'1:27: policies.a.inherits[0] refers to the unknown policy "zzz". Available policies: a',
+				'1:32: policy inheritance cycle: a inherits a',
 			],
 		],
-		['policies: {a: {inherits: [b, b]}, b: {timeout: 1m}}', ['1:30: policies.a.inherits[1] is "b" a second time']],
+		['policies: {a: {inherits: [b, b]}, b: {timeout: 1m}}', ['1:30: policies.a.inherits[1] is a duplicate of "b"']],
 		[
 			'policies:\n  a: {inherits: [b]}\n  b: {inherits: [c]}\n  c:\n    inherits:\n      - a\n',
-			['6:9: policies inherit in a circle: a inherits b, which inherits c, which inherits a'],
+			['6:9: policy inheritance cycle: a inherits b, which inherits c, which inherits a'],
 		],
-		// A name that stands there is known, whatever is wrong with what it stands for
+		// An invalid policy still counts as defined, so references to it are not reported.
 		['policies: {a: {inherits: [b]}, b: {timeout: x}}', [`1:45: policies.b.timeout is "x"; ${asDuration}`]],
-	])('%j', (text, faults) => {
+	])('rejects %j', (text, faults) => {
 		expect(faultsOf(text)).toEqual(faults);
 	});
 });
 
-describe('an entry', () => {
+describe('release entries', () => {
 	it.each([
-		['releases: {match: {name: a}}', ['1:11: releases is a mapping; it has to be a list']],
-		[
-			'releases: [{timeout: 1m}]',
-			['1:12: releases[0] does not say for which releases: give it match, with a context, a namespace or a name'],
-		],
+		['releases: {match: {name: a}}', ['1:11: releases is a mapping; expected a list']],
+		['releases: [{timeout: 1m}]', ['1:12: releases[0] has no match: add one with a context, namespace or name']],
 		[
 			'releases: [{match: {}, timeout: 1m}]',
 			[
-				'1:20: releases[0].match says nothing: name a context, a namespace or a name; what is for every release belongs into release',
+				'1:20: releases[0].match is empty: set context, namespace or name; put settings for all releases under release',
 			],
 		],
-		['releases: [{match: {name: a}}]', ['1:12: releases[0] settles nothing: give it policies or settings']],
-		[
-			'releases: [{match: {name: a}, policies: []}]',
-			['1:12: releases[0] settles nothing: give it policies or settings'],
-		],
+		['releases: [{match: {name: a}}]', ['1:12: releases[0] has no effect: add policies or settings']],
+		['releases: [{match: {name: a}, policies: []}]', ['1:12: releases[0] has no effect: add policies or settings']],
 		[
 			'releases: [{match: {name: ""}, timeout: 1m}]',
-			['1:27: releases[0].match.name is empty, and no name is; leave the key out for any name'],
+			['1:27: releases[0].match.name is empty and matches no name; omit the key to match any name'],
 		],
 		[
 			'releases: [{match: {name: "web-.*"}, timeout: 1m}]',
 			[
-				'1:27: releases[0].match.name reads like a regular expression; here * stands for any characters, ? for one, and everything else for itself',
+				'1:27: releases[0].match.name looks like a regular expression; use a glob, where * matches any characters and ? matches one',
 			],
 		],
 		[
 			'releases: [{match: {name: 3}, timeout: 1m}]',
-			['1:27: releases[0].match.name is the number 3; it has to be text: put it in quotes'],
+			['1:27: releases[0].match.name is the number 3; expected a string, so put it in quotes'],
 		],
 		[
 			'releases: [{match: {name: a}, policies: [slow]}]',
-			['1:42: releases[0].policies[0] is "slow", and there is no such policy. Define it in policies'],
+			['1:42: releases[0].policies[0] refers to the unknown policy "slow". Define it under policies'],
 		],
 		[
 			'releases: [{match: {name: a}, policies: [1]}]',
-			['1:42: releases[0].policies[0] is the number 1; it has to be text: put it in quotes'],
+			['1:42: releases[0].policies[0] is the number 1; expected a string, so put it in quotes'],
 		],
-		['releases: [3]', ['1:12: releases[0] is the number 3; it has to be a mapping']],
+		['releases: [3]', ['1:12: releases[0] is the number 3; expected a mapping']],
 		[
 			'releases:\n  - {match: {namespace: shop}, timeout: 1m}\n  - {match: {namespace: shop, name: a}, timeout: 2m}',
 			[
-				'3:5: releases[1] never counts: releases[0] in line 2 fits every release that it fits, and the first that fits counts',
+				'3:5: releases[1] never applies: releases[0] on line 2 matches all of its releases, and the first match wins',
 			],
 		],
 		[
 			'releases:\n  - {match: {name: "*"}, timeout: 1m}\n  - {match: {context: b}, timeout: 2m}',
 			[
-				'3:5: releases[1] never counts: releases[0] in line 2 fits every release that it fits, and the first that fits counts',
+				'3:5: releases[1] never applies: releases[0] on line 2 matches all of its releases, and the first match wins',
 			],
 		],
 		['releases:\n  - {match: {name: a}, timeout: 1m}\n  - {match: {namespace: shop}, timeout: 2m}', []],
-	])('%j', (text, faults) => {
+	])('validates %j', (text, faults) => {
 		expect(faultsOf(text)).toEqual(faults);
 	});
 });
 
-describe('a wait for Jobs without a wait', () => {
+describe('wait.jobs with the hookOnly strategy', () => {
 	it.each([
 		[
 			'release: {wait: {strategy: hookOnly, jobs: true}}',
 			[
-				'1:44: release.wait.jobs needs the wait strategy watcher or legacy, and for a rollback release.wait.strategy in line 1 says hookOnly',
+				'1:44: release.wait.jobs requires the wait strategy watcher or legacy, but release.wait.strategy on line 1 sets hookOnly for rollbacks',
 			],
 		],
 		[
 			'release:\n  wait: {jobs: true}\n  upgrade: {wait: {strategy: hookOnly}}',
 			[
-				'2:16: release.wait.jobs needs the wait strategy watcher or legacy, and for an upgrade release.upgrade.wait.strategy in line 3 says hookOnly',
+				'2:16: release.wait.jobs requires the wait strategy watcher or legacy, but release.upgrade.wait.strategy on line 3 sets hookOnly for upgrades',
 			],
 		],
 		[
 			'release: {wait: {strategy: hookOnly}}\nreleases:\n  - match: {name: a}\n    wait: {jobs: true}',
 			[
-				'4:18: releases[0].wait.jobs needs the wait strategy watcher or legacy, and for a rollback of a release of releases[0] release.wait.strategy in line 1 says hookOnly',
+				'4:18: releases[0].wait.jobs requires the wait strategy watcher or legacy, but release.wait.strategy on line 1 sets hookOnly for rollbacks matching releases[0]',
 			],
 		],
 		[
 			'policies:\n  quick: {wait: {strategy: hookOnly}}\n  all: {wait: {jobs: true}}\nreleases: [{match: {name: a}, policies: [all, quick]}]',
 			[
-				'3:22: policies.all.wait.jobs needs the wait strategy watcher or legacy, and for a rollback of a release of releases[0] policies.quick.wait.strategy in line 2 says hookOnly',
+				'3:22: policies.all.wait.jobs requires the wait strategy watcher or legacy, but policies.quick.wait.strategy on line 2 sets hookOnly for rollbacks matching releases[0]',
 			],
 		],
-		// An uninstall waits for no Job, and a policy that nothing chooses is none
+		// Uninstalls never wait for Jobs, and unused policies have no effect.
 		[
 			'release: {wait: {jobs: true}, uninstall: {wait: {strategy: hookOnly}}}\npolicies: {quick: {wait: {strategy: hookOnly}}}',
 			[],
 		],
 		['release: {wait: {strategy: legacy, jobs: true}}', []],
-	])('%j', (text, faults) => {
+	])('validates %j', (text, faults) => {
 		expect(faultsOf(text)).toEqual(faults);
 	});
 });
 
-describe('a file that is long', () => {
+describe('large config files', () => {
 	const moments = (text: string): readonly string[] => faultsOf(text).slice(0, 2);
 
-	it('with a circle of thousands, thousands of unknown names, one name thousands of times or thousands of entries, is read in moments', () => {
+	it('handles thousands of cyclic, unknown or duplicate policies and entries', () => {
 		const ring = Array.from({length: 1500}, (_, index) => `  p${index}: {inherits: [p${(index + 1) % 1500}]}`).join(
 			'\n',
 		);
 		expect(moments(`policies:\n${ring}`)).toEqual([
 			expect.stringMatching(
-				/^1501:\d+: policies inherit in a circle: p0 inherits p1, which inherits p2, which inherits p3, which inherits …, which inherits p1499, which inherits p0$/v,
+				/^1501:\d+: policy inheritance cycle: p0 inherits p1, which inherits p2, which inherits p3, which inherits …, which inherits p1499, which inherits p0$/v,
 			),
 		]);
 		expect(

@@ -12,15 +12,15 @@ const protection: ProtectionConfig = {
 const isHeld = (context: string | null, namespace: string, by = protection): boolean =>
 	isProtectedTarget(by, {context, namespace});
 
-describe('a protected place', () => {
-	it('looks like production, where nobody says otherwise', () => {
+describe('isProtectedTarget', () => {
+	it('protects names that look like production by default', () => {
 		expect(isHeld('prod-eu', 'shop', defaultProtection)).toBe(true);
 		expect(isHeld('kind', 'shop-live', defaultProtection)).toBe(true);
 		expect(isHeld('acme-eu', 'payments', defaultProtection)).toBe(false);
 		expect(isHeld(null, 'shop', defaultProtection)).toBe(false);
 	});
 
-	it('is one that the config names, by its context or its namespace', () => {
+	it('protects configured contexts and namespaces', () => {
 		expect(isHeld('acme-eu', 'shop')).toBe(true);
 		expect(isHeld('kind', 'payments')).toBe(true);
 		expect(isHeld(null, 'payments')).toBe(true);
@@ -28,7 +28,7 @@ describe('a protected place', () => {
 		expect(isHeld('payments', 'acme-eu')).toBe(false);
 	});
 
-	it('is none where the config makes an exception, which is about the one name alone', () => {
+	it('applies an exception only to the context or namespace it names', () => {
 		expect(isHeld('live-demo', 'shop')).toBe(false);
 		expect(isHeld('acme-dev', 'shop')).toBe(false);
 		expect(isHeld('live-demo', 'prod')).toBe(true);

@@ -1,4 +1,3 @@
-/** The config file that the readme shows is one. */
 import {readFileSync} from 'node:fs';
 import path from 'node:path';
 import {describe, expect, it} from 'vitest';
@@ -9,8 +8,8 @@ const readme = readFileSync(path.join(import.meta.dirname, '../../readme.md'), '
 const section = /\n## Configuration file\n(?<text>.+?)\n## /sv.exec(readme)!.groups!['text']!;
 const example = /```yaml\n(?<yaml>.+?)```/sv.exec(section)!.groups!['yaml']!;
 
-describe("the readme's config file", () => {
-	it('is read without a fault, and says something in each section', () => {
+describe('example config in the README', () => {
+	it('parses without errors', () => {
 		const config = parseConfigBytes(new TextEncoder().encode(example), 'config.yaml');
 		expect(config).toMatchObject({
 			ok: true,
@@ -36,7 +35,7 @@ describe("the readme's config file", () => {
 		});
 	});
 
-	it('names every key that there is', () => {
+	it('documents every config key', () => {
 		const keys = new Set(Object.values(configKeysBySection).flat());
 		expect([...keys].filter(key => !section.includes(key))).toEqual([]);
 	});

@@ -1,4 +1,3 @@
-/** Which of several places settles a setting, and what the plan says of where it is from. */
 import {describe, expect, it} from 'vitest';
 import {formatPlanPolicy} from '../../source/actions/plan/policy.ts';
 import {formatPolicySource} from '../../source/config/describe-policy.ts';
@@ -63,7 +62,7 @@ releases:
     policies: [base]
 `;
 
-describe('what counts', () => {
+describe('policy precedence', () => {
 	it.each([
 		['', {}, '300 built-in'],
 		['release: {timeout: 1m}', {}, '60 config.yaml:1 release.timeout'],
@@ -75,11 +74,14 @@ describe('what counts', () => {
 		[ladder, {}, '300 entry 1, config.yaml:13'],
 		[ladder, {flags: {timeout: 6}}, '6 flag --timeout'],
 		[ladder, {flags: {timeout: 0}}, '0 flag --timeout'],
-	] as ReadonlyArray<readonly [string, Asked, string]>)('%#', (text, asked, told) => {
-		expect(timeoutIn(text, asked)).toBe(told);
-	});
+	] as ReadonlyArray<readonly [string, Asked, string]>)(
+		'resolves the timeout and its source (case %#)',
+		(text, asked, told) => {
+			expect(timeoutIn(text, asked)).toBe(told);
+		},
+	);
 
-	it('is the section of the operation, wherever it stands, over what is for all operations', () => {
+	it('prefers operation-specific settings to general ones at any level', () => {
 		expect(
 			timeoutIn('release: {timeout: 1m, rollback: {timeout: 2m}}\nreleases: [{match: {name: web}, timeout: 3m}]'),
 		).toBe('120 config.yaml:1 release.rollback.timeout');
@@ -91,7 +93,7 @@ describe('what counts', () => {
 		).toBe('180 entry 1, config.yaml:2');
 	});
 
-	it('is the first entry that fits, and all of its patterns have to', () => {
+	it('uses the first entry whose patterns all match', () => {
 		const text =
 			'releases:\n  - {match: {context: dev-*}, timeout: 1m}\n  - {match: {name: w?b, namespace: "s*"}, timeout: 2m}\n  - {match: {namespace: shop}, timeout: 3m}';
 		expect(timeoutIn(text)).toBe('120 entry 2, config.yaml:3');
@@ -102,7 +104,7 @@ describe('what counts', () => {
 		);
 	});
 
-	it('tells what is left out from what is zero or switched off', () => {
+	it('distinguishes omitted settings from zero and false', () => {
 		const text =
 			'release: {history: {max: 20}, chart_hooks: false, wait: {strategy: legacy, jobs: true}}\nreleases: [{match: {name: web}, history: {max: 0}, chart_hooks: true, timeout: 0, wait: {jobs: false}}]';
 		expect(getPolicyValues(policyIn(text))).toMatchObject({
@@ -121,7 +123,7 @@ describe('what counts', () => {
 		expect(formatPolicySource(policyIn(text).historyMax.source)).toBe('entry 1, config.yaml:2');
 	});
 
-	it('is a flag only where it was given, be it as false', () => {
+	it('applies only flags that were passed, including false ones', () => {
 		const text = 'release: {chart_hooks: false, rollback: {cleanup_on_failure: true}}';
 		expect(getPolicyValues(policyIn(text, {flags: {noHooks: false}}))).toMatchObject({
 			noHooks: false,
@@ -130,14 +132,14 @@ describe('what counts', () => {
 		expect(getPolicyValues(policyIn(text))).toMatchObject({noHooks: true});
 	});
 
-	it('is nothing of the file for a release that another tool manages, and flags still count', () => {
+	it('applies flags but not the config to a release managed by another tool', () => {
 		expect(timeoutIn(ladder, {release: {isOwned: true}})).toBe('300 built-in');
 		expect(timeoutIn(ladder, {release: {isOwned: true}, flags: {timeout: 6}})).toBe('6 flag --timeout');
 		expect(hasConfiguredSettings('rollback', web, policiesOf(ladder))).toBe(true);
 		expect(hasConfiguredSettings('uninstall', web, policiesOf('release: {history: {max: 3}}'))).toBe(false);
 	});
 
-	it('is as built in for settings that an operation does not have', () => {
+	it('ignores settings that do not apply to the operation', () => {
 		const text =
 			'release: {history: {max: 3}, wait: {strategy: watcher, jobs: true}, upgrade: {on_failure: rollback}}';
 		const uninstall = policyIn(text, {operation: 'uninstall', flags: {historyMax: 4}});
@@ -158,7 +160,7 @@ describe('what counts', () => {
 		);
 	});
 
-	it('reaches every setting of every operation from a file', () => {
+	it('reads every setting except forceConflicts from the config', () => {
 		const all = 'timeout: 1s, chart_hooks: false, wait: {strategy: legacy, jobs: true}, history: {max: 1}';
 		const text = `release: {rollback: {${all}, cleanup_on_failure: true}, upgrade: {${all}, on_failure: rollback, cleanup_on_failure: true}, uninstall: {timeout: 1s, chart_hooks: false, wait: {strategy: legacy}}}`;
 		for (const operation of ['rollback', 'uninstall', 'upgrade'] as const) {
@@ -177,15 +179,15 @@ describe('inheritance', () => {
 	it.each([
 		[{a: []}, ['a'], ['a']],
 		[{a: ['b', 'c'], b: [], c: []}, ['a'], ['b', 'c', 'a']],
-		// Of two that inherit the same, it counts once and before both
+		// A shared parent is applied once, before both children.
 		[{a: ['base'], b: ['base'], base: []}, ['a', 'b'], ['base', 'a', 'b']],
-		// An heir goes before what it inherits, also where that was chosen after it
+		// A child overrides its parent even if the parent is listed later.
 		[{a: ['b'], b: []}, ['a', 'b'], ['b', 'a']],
 		[{a: ['b'], b: ['c'], c: []}, ['a'], ['c', 'b', 'a']],
 		[{a: ['gone']}, ['a', 'nowhere'], ['a']],
 		[{a: ['b'], b: ['a']}, ['a'], ['b', 'a']],
 	] as ReadonlyArray<readonly [Record<string, string[]>, string[], string[]]>)(
-		'%j from %j is %j',
+		'orders the policies %j from selection %j as %j',
 		(graph, chosen, order) => {
 			expect(resolveInheritanceOrder(chosen, named(graph))).toEqual(order);
 		},
@@ -203,11 +205,14 @@ describe('inheritance', () => {
 			],
 		],
 		[{a: ['gone', 'b'], b: ['a', 'b']}, [['a', 'b', 'a']]],
-	] as ReadonlyArray<readonly [Record<string, string[]>, string[][]]>)('%j has the circles %j', (graph, expected) => {
-		expect(findGraphCycles(new Map(Object.entries(graph)))).toEqual(expected);
-	});
+	] as ReadonlyArray<readonly [Record<string, string[]>, string[][]]>)(
+		'finds the cycles in %j: %j',
+		(graph, expected) => {
+			expect(findGraphCycles(new Map(Object.entries(graph)))).toEqual(expected);
+		},
+	);
 
-	it('of thousands, each of the one before, is read in moments', () => {
+	it('handles a chain of 5,000 policies', () => {
 		const many = Object.fromEntries(
 			Array.from({length: 5000}, (_, index) => [`p${index}`, index === 0 ? [] : [`p${index - 1}`]]),
 		);

@@ -1,4 +1,3 @@
-/** What is said of a policy: in the plan's notes, when a timeout ran out, and to who runs an upgrade. */
 import {describe, expect, it} from 'vitest';
 import {buildPolicyNotes} from '../../source/actions/plan/policy.ts';
 import {buildUpgradePolicyFlags, describeExpiredTimeout} from '../../source/config/describe-policy.ts';
@@ -40,51 +39,51 @@ const notesOf = (text: string, {helm = helm4, flags = {}, owners = []}: Told = {
 
 const flux: ExternalOwner = {tool: 'flux', mark: 'helm.toolkit.fluxcd.io/name', where: 'Deployment.apps/shop/web'};
 
-describe('a note', () => {
-	it('is none where all is as it reads', () => {
+describe('buildPolicyNotes', () => {
+	it('adds no notes when settings apply as written', () => {
 		expect(notesOf('')).toEqual([]);
 		expect(notesOf('', {helm: helm3})).toEqual([]);
 		expect(notesOf('release: {timeout: 5m, wait: {strategy: legacy, jobs: true}}', {helm: helm3})).toEqual([]);
 	});
 
-	it('says what each Helm makes of a timeout of zero', () => {
+	it('explains how each Helm version treats a zero timeout', () => {
 		const text = 'release:\n  timeout: 0s';
 		expect(notesOf(text, {helm: helm3})).toEqual([
-			'The timeout is zero (config.yaml:2 release.timeout): Helm 3 ends a wait for objects at once, and waits for a hook without end.',
+			'The timeout is zero (config.yaml:2 release.timeout): Helm 3 times out immediately on resources and waits indefinitely for hooks.',
 		]);
 		expect(notesOf(text)).toEqual([
-			'The timeout is zero (config.yaml:2 release.timeout): Helm 4 takes 30 s in its place, for each wait and each hook.',
+			'The timeout is zero (config.yaml:2 release.timeout): Helm 4 uses 30s instead, for each wait and each hook.',
 		]);
 		expect(notesOf(`${text}\n  wait: {strategy: legacy}`)).toEqual([
-			'The timeout is zero (config.yaml:2 release.timeout): Helm 4, by legacy, ends a wait for objects at once, and waits for a hook without end.',
+			'The timeout is zero (config.yaml:2 release.timeout): Helm 4 with --wait=legacy times out immediately on resources and waits indefinitely for hooks.',
 		]);
 		expect(notesOf('', {flags: {timeout: 0}, helm: null})).toEqual([
-			expect.stringMatching(/^The timeout is zero \(flag --timeout\): Helm 3 .+; Helm 4 takes 30 s/v),
+			expect.stringMatching(/^The timeout is zero \(flag --timeout\): Helm 3 .+; Helm 4 uses 30s/v),
 		]);
 		expect(notesOf('', {flags: {timeout: 0.5}})).toEqual([]);
 	});
 
-	it('says what stands for a strategy that Helm 3 does not have', () => {
+	it('notes a wait strategy that Helm 3 does not support', () => {
 		expect(notesOf('release:\n  wait: {strategy: watcher}', {helm: helm3})).toEqual([
 			expect.stringContaining('(config.yaml:2 release.wait.strategy)'),
 		]);
 	});
 
-	it('says that a wait for Jobs is dropped where a flag took the wait away', () => {
+	it('warns when --wait=hookOnly disables waiting for Jobs', () => {
 		expect(notesOf('release: {wait: {jobs: true}}', {flags: {wait: 'hookOnly'}})).toEqual([
-			'Jobs are not waited for, although config.yaml:1 release.wait.jobs says so: flag --wait chose hookOnly, and both majors of Helm drop the one without a word where the other is.',
+			'Helm will not wait for Jobs as requested by config.yaml:1 release.wait.jobs: flag --wait sets hookOnly, with which Helm silently ignores --wait-for-jobs.',
 		]);
 	});
 
-	it('says whose settings count for a release that another tool manages, where the file would settle something', () => {
+	it('notes that a matching policy does not apply to a Flux release', () => {
 		expect(notesOf('release: {timeout: 1m}', {owners: [flux]})).toEqual([
-			'The policy in /etc/team/config.yaml does not apply: Flux manages this release (helm.toolkit.fluxcd.io/name in Deployment.apps/shop/web) and runs Helm with settings of its own. Helm runs here as built in, but for what flags say.',
+			'The policy in /etc/team/config.yaml does not apply: Flux manages this release (helm.toolkit.fluxcd.io/name in Deployment.apps/shop/web) with its own Helm settings. Only built-in defaults and flags are used.',
 		]);
 		expect(notesOf('releases: [{match: {name: api}, timeout: 1m}]', {owners: [flux]})).toEqual([]);
 	});
 });
 
-describe('the setting behind a timeout', () => {
+describe('describeExpiredTimeout', () => {
 	const causeIn = (text: string, printed: string, flags: PolicyFlags = {}): string | null =>
 		describeExpiredTimeout(resolvePolicy('rollback', web, policiesOf(text), flags), printed);
 
@@ -93,14 +92,16 @@ describe('the setting behind a timeout', () => {
 		'Error: context deadline exceeded',
 		'Error: client rate limiter Wait returned an error: context deadline exceeded',
 		'Error: resource Deployment/shop/web not ready. status: InProgress, message: Available: 0/2\ncontext deadline exceeded',
-	])('is named after %j', printed => {
+	])('names the source of the timeout for %j', printed => {
 		expect(causeIn('release:\n  rollback:\n    timeout: 5m', printed)).toBe(
-			'The timeout 5m0s from config.yaml:3 release.rollback.timeout ran out; it is for each wait and each hook.',
+			'The timeout of 5m0s from config.yaml:3 release.rollback.timeout expired; it applies to each wait and each hook.',
 		);
 		expect(causeIn('', printed, {timeout: 90})).toBe(
-			'The timeout 1m30s from flag --timeout ran out; it is for each wait and each hook.',
+			'The timeout of 1m30s from flag --timeout expired; it applies to each wait and each hook.',
 		);
-		expect(causeIn('', printed)).toBe('The built-in timeout 5m0s ran out; it is for each wait and each hook.');
+		expect(causeIn('', printed)).toBe(
+			'The default timeout of 5m0s expired; it applies to each wait and each hook.',
+		);
 	});
 
 	it.each([
@@ -108,16 +109,16 @@ describe('the setting behind a timeout', () => {
 		'Error: resource Pod/shop/web not ready. status: Failed, message: Containers in CrashLoop state: a',
 		'Error: job migrate failed: BackoffLimitExceeded',
 		'Error: Kubernetes cluster unreachable: Get "https://10.0.0.1/version": context deadline exceeded (Client.Timeout exceeded while awaiting headers)',
-	])('is none after %j', printed => {
+	])('returns null for %j', printed => {
 		expect(causeIn('release: {timeout: 5m}', printed)).toBeNull();
 	});
 });
 
-describe('an upgrade that a person runs', () => {
+describe('suggested upgrade flags', () => {
 	const shapeIn = (text: string, helm: typeof helm3 | null = helm4) =>
 		buildUpgradePolicyFlags(resolvePolicy('upgrade', web, policiesOf(text), {}), helm);
 
-	it('is left alone where the file says nothing of one', () => {
+	it('adds no flags without upgrade settings', () => {
 		expect(shapeIn('')).toBeNull();
 		expect(shapeIn('release: {rollback: {timeout: 1m}}')).toBeNull();
 	});
@@ -133,25 +134,25 @@ describe('an upgrade that a person runs', () => {
 		['upgrade: {on_failure: rollback}', ['--rollback-on-failure'], ['--atomic']],
 		['upgrade: {on_failure: keep}', [], []],
 		['upgrade: {cleanup_on_failure: true}', ['--cleanup-on-fail'], ['--cleanup-on-fail']],
-	])('with %s has the flags %j, and of Helm 3 %j', (text, of4, of3) => {
+	])('maps %s to %j on Helm 4 and %j on Helm 3', (text, of4, of3) => {
 		expect(shapeIn(`release: {${text}}`)?.flags).toEqual(of4);
 		expect(shapeIn(`release: {${text}}`, helm3)?.flags).toEqual(of3);
 		expect(shapeIn(`release: {${text}}`, null)?.flags).toEqual(of3);
 	});
 
-	it('is told where Helm waits although the file says not to, and what zero means', () => {
+	it('warns about implied waiting and a zero timeout', () => {
 		const text = 'release: {wait: {strategy: hookOnly}, upgrade: {on_failure: rollback}}';
 		expect(shapeIn(text)?.notes).toEqual([
-			'--rollback-on-failure makes Helm wait all the same, with watcher, although config.yaml:1 release.wait.strategy says hookOnly',
+			'--rollback-on-failure makes Helm wait (watcher) even though config.yaml:1 release.wait.strategy sets hookOnly',
 		]);
 		expect(shapeIn(text, helm3)?.notes).toEqual([
-			'--atomic makes Helm wait all the same, with --wait, although config.yaml:1 release.wait.strategy says hookOnly',
+			'--atomic makes Helm wait (--wait) even though config.yaml:1 release.wait.strategy sets hookOnly',
 		]);
 		expect(shapeIn('release: {upgrade: {on_failure: rollback}}')?.notes).toEqual([]);
 		expect(shapeIn('release: {timeout: 0}')).toMatchObject({
 			flags: ['--timeout=0m0s'],
 			notes: [
-				'the timeout is zero (config.yaml:1 release.timeout): Helm 4 takes 30 s in its place, for each wait and each hook',
+				'the timeout is zero (config.yaml:1 release.timeout): Helm 4 uses 30s instead, for each wait and each hook',
 			],
 		});
 	});
@@ -171,7 +172,7 @@ describe('an upgrade that a person runs', () => {
 		applyUpgradePolicy(finding(needs), {policies: resolveAllPolicies(web, policiesOf(text)), helm: toKnown(helm4)})
 			.options[0]!.needs;
 
-	it('is offered with the flags that the policy adds, and where they are from', () => {
+	it('adds policy flags and their sources to the upgrade option', () => {
 		expect(needsIn('release:\n  timeout: 10m\n  upgrade: {on_failure: rollback}', 'the chart')).toBe(
 			'the chart; your policy adds --timeout=10m0s --rollback-on-failure (config.yaml:2 release.timeout; config.yaml:3 release.upgrade.on_failure)',
 		);
@@ -181,7 +182,7 @@ describe('an upgrade that a person runs', () => {
 		expect(needsIn('', 'the chart')).toBe('the chart');
 	});
 
-	it('is offered for both majors where no Helm was found', () => {
+	it('uses portable flags when the Helm version is unknown', () => {
 		const shaped = applyUpgradePolicy(finding('the chart'), {
 			policies: resolveAllPolicies(web, policiesOf('release: {upgrade: {on_failure: rollback}}')),
 			helm: notRequested,
@@ -190,7 +191,7 @@ describe('an upgrade that a person runs', () => {
 	});
 });
 
-describe('a duration for Helm', () => {
+describe('formatGoDuration', () => {
 	it.each([
 		[0, '0m0s'],
 		[300, '5m0s'],
@@ -199,7 +200,7 @@ describe('a duration for Helm', () => {
 		[0.0001, '0m0.001s'],
 		[59.9999, '1m0s'],
 		[9_223_372_036, '153722867m16s'],
-	])('of %d s is %s', (seconds, text) => {
+	])('formats %d seconds as %s', (seconds, text) => {
 		expect(formatGoDuration(seconds)).toBe(text);
 	});
 });

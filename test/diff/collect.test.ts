@@ -28,7 +28,7 @@ const two: readonly RecordInput[] = [
 ];
 
 describe('comparing revisions', () => {
-	it('reads both, and tells what differs', async () => {
+	it('reports changed values and resources', async () => {
 		const {result, steps} = await compare(two);
 		expect(result).toMatchObject({
 			ok: true,
@@ -43,17 +43,17 @@ describe('comparing revisions', () => {
 		expect(steps.every(({kind}) => kind === 'progress')).toBe(true);
 	});
 
-	it('says so where time runs out, and tells texts apart all the same', async () => {
+	it('falls back to text comparison at the time limit', async () => {
 		const {result, session} = await compare(two, {limit: 0});
 		expect(result).toMatchObject({
 			ok: true,
 			value: {
-				values: {changes: [], why: 'The time limit passed before they were compared key by key; they differ.'},
+				values: {changes: [], why: 'The values differ, but the key-by-key comparison timed out.'},
 				objects: [
 					{
 						state: 'differs',
 						changes: [],
-						why: 'The time limit passed before this was compared field by field; the text differs.',
+						why: 'The text differs, but the field-by-field comparison timed out.',
 					},
 					{state: 'equal', why: null},
 				],
@@ -64,15 +64,17 @@ describe('comparing revisions', () => {
 			return;
 		}
 
-		expect(formatDiffSummary(result.value.summary)).toContain('too much to compare within the time limit');
+		expect(formatDiffSummary(result.value.summary)).toContain(
+			'time limit reached, so some resources were compared as text only',
+		);
 		expect(
 			formatRevisionDiff(result.value, {redactor: session.redactor, isLate: () => false}).map(
 				({text: line}) => line,
 			),
-		).toContain('  The time limit passed before this was compared field by field; the text differs.');
+		).toContain('  The text differs, but the field-by-field comparison timed out.');
 	});
 
-	it('does not compare long texts line by line where that has no time left', async () => {
+	it('skips line diffs after the time limit', async () => {
 		const {result, session} = await compare(two);
 		const lines = (late: boolean) =>
 			result.ok
@@ -81,10 +83,10 @@ describe('comparing revisions', () => {
 					)
 				: [];
 		expect(lines(false)).toEqual(expect.arrayContaining(['  -   two', '  +   three']));
-		expect(lines(true)).toContain('      the time limit has passed: 2 lines before, 2 lines after');
+		expect(lines(true)).toContain('      comparison timed out: 2 lines before, 2 lines after');
 	});
 
-	it('is no fault of a record that may not be read', async () => {
+	it('returns forbidden when a record cannot be read', async () => {
 		const {result} = await compare(
 			two,
 			{before: 1, after: 2},
@@ -98,7 +100,7 @@ describe('comparing revisions', () => {
 		expect(result).toMatchObject({ok: false, problem: {code: 'forbidden'}});
 	});
 
-	it('ends when it is stopped', async () => {
+	it('stops when aborted', async () => {
 		const stopper = new AbortController();
 		const {session} = buildSession(two.map(record => buildStored(record)));
 		const steps = compareRevisions(session, asked, stopper.signal);

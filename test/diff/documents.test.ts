@@ -34,8 +34,8 @@ const told = (objects: readonly ObjectDiff[]) =>
 const config = (name: string, data: string): string =>
 	`---\n# Source: web/templates/${name}.yaml\napiVersion: v1\nkind: ConfigMap\nmetadata:\n  name: ${name}\ndata:\n  key: ${data}\n`;
 
-describe('objects of two manifests', () => {
-	it('are paired by address, in the order of the second', () => {
+describe('comparing manifests', () => {
+	it('pairs resources by address in the order of the new manifest', () => {
 		expect(
 			told(
 				diff(
@@ -51,13 +51,13 @@ describe('objects of two manifests', () => {
 		]);
 	});
 
-	it('are the same with other comments, white space, quotes and order of keys', () => {
+	it('ignores comments, whitespace, quoting and key order', () => {
 		const other =
 			'---\n# Source: web/templates/moved.yaml\nkind: "ConfigMap"\n\napiVersion:   v1 # what\ndata: {key: "x"}\nmetadata: {name: a}\n';
 		expect(told(diff(config('a', 'x'), other))).toEqual([['ConfigMap/shop/a', 'equal', []]]);
 	});
 
-	it('stay one object in another version of the API', () => {
+	it('pairs a resource across API versions', () => {
 		const budget = (version: string): string =>
 			`apiVersion: policy/${version}\nkind: PodDisruptionBudget\nmetadata: {name: a}\n`;
 		expect(told(diff(budget('v1beta1'), budget('v1')))).toEqual([
@@ -65,14 +65,14 @@ describe('objects of two manifests', () => {
 		]);
 	});
 
-	it('that stand twice are paired in their order', () => {
+	it('pairs duplicate resources in order', () => {
 		expect(told(diff(config('a', '1') + config('a', '2'), config('a', '1') + config('a', '3')))).toEqual([
 			['ConfigMap/shop/a', 'equal', []],
 			['ConfigMap/shop/a', 'differs', ['changed data.key']],
 		]);
 	});
 
-	it('without a name of their own are paired by text, then by kind and template', () => {
+	it('pairs unnamed resources by text, then by kind and template', () => {
 		const job = (image: string): string =>
 			`---\n# Source: web/templates/job.yaml\napiVersion: batch/v1\nkind: Job\nmetadata: {generateName: a-}\nspec: {image: ${image}}\n`;
 		expect(told(diff(job('one') + job('two'), job('two') + job('three')))).toEqual([
@@ -81,13 +81,13 @@ describe('objects of two manifests', () => {
 		]);
 	});
 
-	it('count as gone where their documents hold comments alone', () => {
+	it('ignores comment-only documents', () => {
 		expect(told(diff('---\n# nothing\n', '---\n# something\n---\n'))).toEqual([]);
 	});
 });
 
 describe('hooks', () => {
-	it('are compared, and are no objects of the manifest', () => {
+	it('compares hooks separately from manifest resources', () => {
 		const manifest = config('a', '1');
 		expect(told(diff({manifest, hooks: config('h', '1')}, {manifest, hooks: config('h', '2')}))).toEqual([
 			['ConfigMap/shop/a', 'equal', []],
@@ -100,10 +100,10 @@ describe('hooks', () => {
 	});
 });
 
-describe('documents with faults', () => {
+describe('invalid documents', () => {
 	const broken = (text: string): string => `---\n# Source: web/templates/broken.yaml\nkind: [${text}\n`;
 
-	it('that cannot be read are compared by their text', () => {
+	it('compares unparsable documents as text', () => {
 		expect(diff(broken('a'), broken('a'))).toMatchObject([
 			{
 				state: 'equal',
@@ -118,16 +118,16 @@ describe('documents with faults', () => {
 		expect(diff(broken('a'), broken('b'))).toMatchObject([
 			{
 				state: 'differs',
-				why: 'A document that cannot be read is compared by its text alone, and that differs.',
+				why: 'The document text differs, but it cannot be parsed to compare fields.',
 				changes: [],
 			},
 		]);
 		expect(diff('', broken('b'))).toMatchObject([
-			{state: 'added', why: 'The document cannot be read, so its fields are not known.', changes: []},
+			{state: 'added', why: 'The document cannot be parsed, so its fields are unknown.', changes: []},
 		]);
 	});
 
-	it('that can be read all the same are compared by field', () => {
+	it('compares fields despite invalid metadata', () => {
 		const labelled = (label: string): string =>
 			`apiVersion: v1\nkind: ConfigMap\nmetadata: {name: a, labels: {x: ${label}}}\n`;
 		expect(diff(labelled('one'), labelled('1'))).toMatchObject([
@@ -140,15 +140,19 @@ describe('documents with faults', () => {
 		]);
 	});
 
-	it('are not called equal where a number was rounded', () => {
+	it('detects a change that number rounding would hide', () => {
 		expect(diff(config('a', '9007199254740993'), config('a', '9007199254740992'))).toMatchObject([
-			{state: 'differs', changes: [], why: expect.stringContaining('may have changed') as string},
+			{
+				state: 'differs',
+				changes: [],
+				why: expect.stringContaining('the change may be in the invalid part') as string,
+			},
 		]);
 	});
 });
 
-describe('without time for fields', () => {
-	it('texts say what differs', () => {
+describe('compareDocumentsAsText', () => {
+	it('detects changed and added resources without comparing fields', () => {
 		const pairs = pairsOf(
 			{manifest: config('a', '1') + config('b', '1')},
 			{manifest: config('a', '1') + config('b', '2') + config('c', '1')},
@@ -161,7 +165,7 @@ describe('without time for fields', () => {
 	});
 });
 
-describe('sums', () => {
+describe('image and replica summaries', () => {
 	const workload = (image: string, rest = ''): string =>
 		`---\napiVersion: apps/v1\nkind: Deployment\nmetadata: {name: a, annotations: {image: "${image}"}}\nspec:\n  replicas: ${image.length}\n  template:\n    spec:\n      containers:\n      - {name: web, image: "${image}"}\n${rest}`;
 	const sums = (objects: readonly ObjectDiff[]) =>
@@ -170,7 +174,7 @@ describe('sums', () => {
 			.map(({address, path, before, after}) => [address, formatFieldPath(path), before, after]);
 	const web = 'spec.template.spec.containers[name=web].image';
 
-	it('name what changed, once', () => {
+	it('reports each change once', () => {
 		expect(sums(diff(workload('a:1'), workload('a:1.2')))).toEqual([
 			['Deployment.apps/shop/a', web, 'a:1', 'a:1.2'],
 			['Deployment.apps/shop/a', 'spec.replicas', 3, 5],
@@ -178,7 +182,7 @@ describe('sums', () => {
 		expect(sums(diff(workload('a:1'), workload('a:1')))).toEqual([]);
 	});
 
-	it('name what a new container or object brings, and an old one takes away', () => {
+	it('includes added containers and removed resources', () => {
 		expect(sums(diff(workload('a:1'), workload('a:1', '      - {name: side, image: side:1}\n')))).toEqual([
 			['Deployment.apps/shop/a', web.replace('web', 'side'), null, 'side:1'],
 		]);
@@ -188,13 +192,13 @@ describe('sums', () => {
 		]);
 	});
 
-	it('leave out containers that only stand in another order', () => {
+	it('ignores reordered containers', () => {
 		const two = (...names: readonly string[]): string =>
 			`apiVersion: v1\nkind: Pod\nmetadata: {name: a}\nspec:\n  containers:\n${names.map(name => `  - {name: ${name}, image: "${name}:1"}\n`).join('')}`;
 		expect(sums(diff(two('x', 'y'), two('y', 'x')))).toEqual([]);
 	});
 
-	it('leave out texts of a ConfigMap', () => {
+	it('ignores ConfigMap keys named image or replicas', () => {
 		const text = (value: string): string =>
 			`apiVersion: v1\nkind: ConfigMap\nmetadata: {name: a}\ndata: {image: "${value}", replicas: "${value}"}\n`;
 		expect(sums(diff(text('1'), text('2')))).toEqual([]);

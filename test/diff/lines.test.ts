@@ -3,16 +3,16 @@ import fc from 'fast-check';
 import {describe, expect, it} from 'vitest';
 import {diffLines} from '../../source/diff/lines.ts';
 
-/** Takes the changes of a diff back, so that one side of it is left. */
+/** Returns the added or removed lines of a diff. */
 const sideOf = (text: string, other: string, mark: '-' | '+'): readonly string[] =>
 	(diffLines(text, other) ?? []).filter(line => line.mark === mark).map(line => line.text);
 
-describe('two texts line by line', () => {
-	it('numbers the lines as they stand in the whole texts', () => {
+describe('diffLines', () => {
+	it('uses line numbers from the full text', () => {
 		const numbered = Array.from({length: 2000}, (_, index) => `line ${index + 1}`);
 		const after = numbered.with(999, 'another');
 		expect(diffLines(`${numbered.join('\n')}\n`, `${after.join('\n')}\n`)).toEqual([
-			{mark: '@', text: 'line 997 before, 997 after'},
+			{mark: '@', text: 'old line 997, new line 997'},
 			...[997, 998, 999].map(number => ({mark: ' ', text: `line ${number}`})),
 			{mark: '-', text: 'line 1000'},
 			{mark: '+', text: 'another'},
@@ -20,13 +20,13 @@ describe('two texts line by line', () => {
 		]);
 	});
 
-	it('says that a line break at the end is gone', () => {
+	it('reports a removed trailing newline', () => {
 		expect(diffLines('a\nb\n', 'a\nb')).toEqual([
-			{mark: '@', text: 'line 1 before, 1 after'},
+			{mark: '@', text: 'old line 1, new line 1'},
 			{mark: ' ', text: 'a'},
 			{mark: '-', text: 'b'},
 			{mark: '+', text: 'b'},
-			{mark: ' ', text: '(no line break at the end)'},
+			{mark: ' ', text: '(no trailing newline)'},
 		]);
 	});
 
@@ -34,7 +34,7 @@ describe('two texts line by line', () => {
 		.array(fc.constantFrom('a', 'b', '', 'long line', '\r'), {maxLength: 14})
 		.map(lines => lines.join('\n'));
 
-	it('tells as many lines as a comparison of the whole texts does', () => {
+	it('reports as many changed lines as a full diff', () => {
 		fc.assert(
 			fc.property(texts, texts, (before, after) => {
 				const whole = structuredPatch('', '', before, after, undefined, undefined, {context: 3}).hunks.flatMap(

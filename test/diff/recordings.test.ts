@@ -1,4 +1,4 @@
-/** Every pair of neighbouring revisions that was recorded from real Helm. */
+/** Compares consecutive revisions recorded from real Helm. */
 import {existsSync, readdirSync, readFileSync} from 'node:fs';
 import path from 'node:path';
 import {describe, expect, it} from 'vitest';
@@ -76,17 +76,20 @@ const recorded = readdirSync(scenarios)
 	.filter(({releases}) => releases.length > 1);
 
 describe('recorded revisions', () => {
-	it('are there', () => {
+	it('includes more than 80 scenarios', () => {
 		expect(recorded.length).toBeGreaterThan(80);
 	});
 
-	it.each(recorded)('$scenario: none differs from itself, and two mirror each other', ({releases}) => {
-		for (const [index, release] of releases.entries()) {
-			expect(diff(release, release).filter(({state}) => state !== 'equal')).toEqual([]);
-			const next = releases[index + 1];
-			if (next !== undefined) {
-				expect(forwards(diff(next, release))).toEqual(backwards(diff(release, next)));
+	it.each(recorded)(
+		'$scenario: gives an empty diff for the same revision and symmetric diffs otherwise',
+		({releases}) => {
+			for (const [index, release] of releases.entries()) {
+				expect(diff(release, release).filter(({state}) => state !== 'equal')).toEqual([]);
+				const next = releases[index + 1];
+				if (next !== undefined) {
+					expect(forwards(diff(next, release))).toEqual(backwards(diff(release, next)));
+				}
 			}
-		}
-	});
+		},
+	);
 });

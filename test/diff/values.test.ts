@@ -62,19 +62,19 @@ const {value: json} = fc.letrec<{value: JsonValue}>(tie => ({
 }));
 const grounds = fc.constantFrom<DiffGroupKind>(null, pod, {group: 'example.com', kind: 'Thing'});
 
-describe('what is a difference', () => {
+describe('compareValues', () => {
 	it.each<readonly [string, JsonValue, JsonValue, ReadonlyArray<readonly [string, string, JsonValue, JsonValue]>]>([
-		['another value', {a: {b: 1}}, {a: {b: 2}}, [['changed', 'a.b', 1, 2]]],
-		['another type', {a: 1}, {a: '1'}, [['changed', 'a', 1, '1']]],
-		['another way to write a quantity', {cpu: '1'}, {cpu: '1000m'}, [['changed', 'cpu', '1', '1000m']]],
-		['a null in place of nothing', {}, {a: null}, [['added', 'a', null, null]]],
-		['a null in place of a value', {a: 1}, {a: null}, [['changed', 'a', 1, null]]],
-		['a part, as a whole', {}, {a: {b: 1}}, [['added', 'a', null, {b: 1}]]],
+		['a changed value', {a: {b: 1}}, {a: {b: 2}}, [['changed', 'a.b', 1, 2]]],
+		['a changed type', {a: 1}, {a: '1'}, [['changed', 'a', 1, '1']]],
+		['a quantity in different notation', {cpu: '1'}, {cpu: '1000m'}, [['changed', 'cpu', '1', '1000m']]],
+		['an added null', {}, {a: null}, [['added', 'a', null, null]]],
+		['a value set to null', {a: 1}, {a: null}, [['changed', 'a', 1, null]]],
+		['an added subtree as one change', {}, {a: {b: 1}}, [['added', 'a', null, {b: 1}]]],
 		['a mapping in place of a list', {a: []}, {a: {}}, [['changed', 'a', [], {}]]],
-		['an item put in front', {a: ['x', 'y']}, {a: ['z', 'x', 'y']}, [['added', 'a[0]', null, 'z']]],
-		['an item taken from the middle', {a: [1, 2, 3]}, {a: [1, 3]}, [['removed', 'a[1]', 2, null]]],
+		['a prepended list item', {a: ['x', 'y']}, {a: ['z', 'x', 'y']}, [['added', 'a[0]', null, 'z']]],
+		['an item removed from the middle', {a: [1, 2, 3]}, {a: [1, 3]}, [['removed', 'a[1]', 2, null]]],
 		[
-			'an item with a name',
+			'changes to list items by name',
 			{
 				a: [
 					{name: 'x', v: 1},
@@ -88,13 +88,13 @@ describe('what is a difference', () => {
 			],
 		],
 		[
-			'another order of items with names',
+			'reordered named items',
 			{a: [{name: 'x'}, {name: 'y'}]},
 			{a: [{name: 'y'}, {name: 'x'}]},
 			[['changed', 'a', [{name: 'x'}, {name: 'y'}], [{name: 'y'}, {name: 'x'}]]],
 		],
 		[
-			'names that stand twice, by position',
+			'changes by index when names are duplicated',
 			{
 				a: [
 					{name: 'x', v: 1},
@@ -110,15 +110,15 @@ describe('what is a difference', () => {
 			[['changed', 'a[1].v', 2, 3]],
 		],
 		['a key with a dot', {}, {'a.b/c': 1}, [['added', '["a.b/c"]', null, 1]]],
-	])('%s', (_, before, after, changes) => {
+	])('detects %s', (_, before, after, changes) => {
 		expect(told(before, after)).toEqual(changes);
 	});
 
-	it('is none of another order of keys', () => {
+	it('ignores key order', () => {
 		expect(told({a: 1, b: {c: 1, d: 2}}, {b: {d: 2, c: 1}, a: 1})).toEqual([]);
 	});
 
-	it('is told by the merge keys of the kind', () => {
+	it('matches list items by Kubernetes merge keys', () => {
 		const ports = (...list: readonly JsonValue[]): JsonValue => ({
 			spec: {containers: [{name: 'web', ports: list}]},
 		});
@@ -139,8 +139,8 @@ describe('what is a difference', () => {
 	});
 });
 
-describe('any two values', () => {
-	it('differ nowhere where they are the same, and somewhere where they are not', () => {
+describe('arbitrary values', () => {
+	it('reports changes exactly when the values differ', () => {
 		fc.assert(
 			fc.property(json, json, grounds, (before, after, ground) => {
 				expect(changesOf(before, structuredClone(before), ground)).toEqual([]);
@@ -150,7 +150,7 @@ describe('any two values', () => {
 		);
 	});
 
-	it('mirror each other', () => {
+	it('reverses the changes when the inputs are swapped', () => {
 		fc.assert(
 			fc.property(json, json, grounds, (before, after, ground) => {
 				expect(asText(changesOf(after, before, ground))).toEqual(
@@ -161,7 +161,7 @@ describe('any two values', () => {
 		);
 	});
 
-	it('have the values of a difference where it says', () => {
+	it('reports locations that point to the changed values', () => {
 		fc.assert(
 			fc.property(json, json, grounds, (before, after, ground) => {
 				for (const {locations: places, ...change} of changesOf(before, after, ground)) {
@@ -174,7 +174,7 @@ describe('any two values', () => {
 	});
 });
 
-it('is quick on long lists of anything', () => {
+it('handles lists of 30,000 items', () => {
 	const long = (first: number): JsonValue => Array.from({length: 30_000}, (_, index) => index + first);
 	expect(changesOf(long(0), long(1)).length).toBe(30_000);
 	expect(changesOf(long(0), [...(long(0) as readonly JsonValue[]), 7])).toMatchObject([

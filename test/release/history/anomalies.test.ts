@@ -19,7 +19,7 @@ const sized = (record: ReleaseRecord, payload: number): ReleaseRecord => ({
 	decoded: {...record.decoded!, sizes: {payload, json: 1, parts: {manifest: 700, values: 200, files: 90, notes: 10}}},
 });
 
-describe('what Helm itself leaves is no anomaly', () => {
+describe('normal Helm histories', () => {
 	it.each<[string, readonly RecordInput[]]>([
 		[
 			'a healthy history',
@@ -29,11 +29,11 @@ describe('what Helm itself leaves is no anomaly', () => {
 				{revision: 3, description: 'Rollback to 1'},
 			],
 		],
-		['a lock', [{revision: 1}, {revision: 2, status: 'pending-upgrade'}]],
-		['a first install under way', [{revision: 1, status: 'pending-install'}]],
+		['a pending upgrade', [{revision: 1}, {revision: 2, status: 'pending-upgrade'}]],
+		['a pending first install', [{revision: 1, status: 'pending-install'}]],
 		['a first install that failed', [{revision: 1, status: 'failed', description: 'Release "web" failed: x'}]],
 		[
-			'a deployed one under failures',
+			'failed upgrades after a deployed revision',
 			[{revision: 1}, {revision: 2, status: 'failed'}, {revision: 3, status: 'failed'}],
 		],
 		[
@@ -52,7 +52,7 @@ describe('what Helm itself leaves is no anomaly', () => {
 			],
 		],
 		[
-			'a deployed one under a superseded failure',
+			'a superseded failure after a deployed revision',
 			[
 				{revision: 1},
 				{revision: 2, status: 'superseded', description: 'Upgrade "web" failed: x'},
@@ -60,7 +60,7 @@ describe('what Helm itself leaves is no anomaly', () => {
 			],
 		],
 		[
-			'a rollback over an uninstalled one',
+			'a rollback after an uninstall',
 			[
 				{revision: 1, status: 'superseded'},
 				{revision: 2, status: 'uninstalled'},
@@ -68,21 +68,21 @@ describe('what Helm itself leaves is no anomaly', () => {
 			],
 		],
 		[
-			'an install over an uninstalled one',
+			'an install after an uninstall',
 			[
 				{revision: 1, status: 'superseded', description: 'superseded by new release'},
 				{revision: 2, description: 'Install complete'},
 			],
 		],
 		[
-			'an install over a failed one',
+			'an install after a failed install',
 			[
 				{revision: 1, status: 'failed', description: 'Release "web" failed: x'},
 				{revision: 2, description: 'Install complete'},
 			],
 		],
 		[
-			'an uninstalled one',
+			'an uninstalled release',
 			[
 				{revision: 1, status: 'superseded'},
 				{revision: 2, status: 'uninstalled'},
@@ -95,66 +95,68 @@ describe('what Helm itself leaves is no anomaly', () => {
 				{revision: 2, status: 'failed', description: "Release unlocked from stale 'pending-upgrade' state"},
 			],
 		],
-		['pruned oldest ones', [{revision: 7, status: 'superseded'}, {revision: 8}]],
+		['a pruned history', [{revision: 7, status: 'superseded'}, {revision: 8}]],
 		[
-			'a deployed one spared by pruning',
+			'a deployed revision spared by pruning',
 			[{revision: 2}, {revision: 5, status: 'failed'}, {revision: 6, status: 'failed'}],
 		],
 		[
-			'the same, just superseded by a success',
+			'a spared revision that was later superseded',
 			[
 				{revision: 2, status: 'superseded', created: 0, written: 900},
 				{revision: 5, status: 'failed', created: 700},
 				{revision: 6, created: 800},
 			],
 		],
-		['a namespace and a name that say the same', [{revision: 1, name: 'a.v1', namespace: 'n'}]],
-	])('%s', (_, inputs) => {
+		['a release name that ends like a revision', [{revision: 1, name: 'a.v1', namespace: 'n'}]],
+	])('reports no anomaly for %s', (_, inputs) => {
 		expect(codes(...inputs)).toEqual([]);
 	});
 });
 
 describe('label-mismatch', () => {
-	it('names the field, the body and the label, and what each decides', () => {
+	it('reports the body and label values and how Helm uses each', () => {
 		const {revisions, message} = only('label-mismatch', {revision: 1, labels: {status: 'failed'}});
 		expect(revisions).toEqual([1]);
 		expect(message).toBe(
-			'Record 1: the body says status `deployed` and the label `failed`. Helm takes the status for its lock from the body, and what is deployed from the label.',
+			'Revision 1: the body has status `deployed` and the label has `failed`. Helm checks the body for a pending operation, but finds the deployed revision by label.',
 		);
 	});
 
-	it('tells of a record that Helm does not see, or does not find', () => {
+	it('reports missing owner and status labels', () => {
 		expect(only('label-mismatch', {revision: 1, labels: {owner: null}}).message).toBe(
-			'Record 1 has no label owner=helm: Helm does not see it.',
+			'Revision 1 has no owner=helm label, so Helm ignores it.',
 		);
-		expect(only('label-mismatch', {revision: 1, labels: {status: null}}).message).toContain('no label status');
+		expect(only('label-mismatch', {revision: 1, labels: {status: null}}).message).toContain('no status label');
 	});
 });
 
 describe('elsewhere', () => {
-	it('names the namespace of object and body', () => {
+	it('reports different namespaces in metadata and body', () => {
 		expect(only('elsewhere', {revision: 1, objectNamespace: 'copy'}).message).toBe(
-			'Record 1 was moved or copied: its object says namespace `copy`, its body `shop`. Helm would act where the object is, with what the body holds.',
+			'Revision 1 was moved or copied: namespace is `copy` in its metadata but `shop` in its body. Helm would apply its manifest in the namespace where the record is now stored.',
 		);
 	});
 
-	it('sees an object name of another revision', () => {
+	it('detects a record named after another revision', () => {
 		expect(codes({revision: 2, objectName: 'sh.helm.release.v1.web.v5'})).toEqual(['elsewhere']);
 	});
 });
 
 describe('several-deployed', () => {
-	it('names them all and the one that Helm takes', () => {
+	it('lists the deployed revisions and the one that Helm uses', () => {
 		const {revisions, message} = only(
 			'several-deployed',
 			{revision: 2},
 			{revision: 3, description: 'Rollback to 1'},
 		);
 		expect(revisions).toEqual([3, 2]);
-		expect(message).toBe('Revisions 2 and 3 say deployed at once. Helm takes 3 for the deployed one.');
+		expect(message).toBe(
+			'Revisions 2 and 3 are marked deployed at the same time. Helm treats revision 3 as deployed.',
+		);
 	});
 
-	it('counts a label and a body alike', () => {
+	it('counts a deployed status in either label or body', () => {
 		expect(codes({revision: 2, status: 'superseded', labels: {status: 'deployed'}}, {revision: 3})).toEqual([
 			'several-deployed',
 			'label-mismatch',
@@ -163,33 +165,33 @@ describe('several-deployed', () => {
 });
 
 describe('none-deployed', () => {
-	it('tells of a superseded newest record', () => {
+	it('reports a superseded latest revision', () => {
 		expect(
 			only('none-deployed', {revision: 1, status: 'superseded'}, {revision: 2, status: 'superseded'}).message,
-		).toContain('revision 2, the newest that Helm reads, says superseded');
+		).toContain('Revision 2, the latest that Helm can read, is superseded');
 	});
 
-	it('is silent where an unreadable record above explains it', () => {
+	it('reports only the unreadable record when that is the cause', () => {
 		expect(codes({revision: 1, status: 'superseded'}, {revision: 2, payload: ''})).toEqual(['newest-undecodable']);
 	});
 });
 
 describe('gap', () => {
-	it('names what is missing, in the middle', () => {
+	it('lists missing revisions', () => {
 		expect(
 			only('gap', {revision: 1, status: 'superseded'}, {revision: 3, status: 'superseded'}, {revision: 4}),
 		).toMatchObject({
 			revisions: [2],
 			message:
-				'Revision 2 is missing between 1 and 4: deleted by hand, or lost. Helm cannot roll back there; nothing else depends on it.',
+				'Revision 2 is missing between revisions 1 and 4 (deleted manually or lost). Helm cannot roll back to a missing revision; nothing else is affected.',
 		});
 	});
 
-	it('sees one above the oldest record too, where what is above completed', () => {
+	it('detects a gap after the oldest record that pruning cannot explain', () => {
 		expect(codes({revision: 1, status: 'superseded', written: 5}, {revision: 3, created: 100})).toEqual(['gap']);
 	});
 
-	it('does not fill the memory with a number far off', () => {
+	it('limits the list of missing revisions for a huge gap', () => {
 		const history = buildHistory(
 			{revision: 1, status: 'superseded'},
 			{revision: 5, status: 'superseded'},
@@ -202,24 +204,28 @@ describe('gap', () => {
 describe('impossible-transition', () => {
 	it.each<[string, readonly RecordInput[], string]>([
 		[
-			'a status changed by hand',
+			'a manually changed status',
 			[
 				{revision: 1, status: 'superseded'},
 				{revision: 2, description: 'Preparing upgrade'},
 			],
-			'Its status was changed outside of Helm',
+			'Its status was changed outside Helm',
 		],
 		[
-			'an upgrade over a lock',
+			'an upgrade after a pending revision',
 			[{revision: 1}, {revision: 2, status: 'pending-upgrade'}, {revision: 3, status: 'failed'}],
-			'Helm refuses an upgrade while the newest record is pending',
+			'Helm rejects an upgrade while the latest revision is pending',
 		],
 		[
-			'an install over a deployed one',
+			'an install after a deployed revision',
 			[{revision: 1}, {revision: 2, status: 'pending-install'}],
-			'Helm installs only over nothing',
+			'Helm only installs a release that is new, failed or uninstalled',
 		],
-		['an upgrade without a predecessor', [{revision: 1, status: 'pending-upgrade'}], 'needs an older one'],
+		[
+			'an upgrade without a predecessor',
+			[{revision: 1, status: 'pending-upgrade'}],
+			'requires an earlier revision',
+		],
 		[
 			'a rollback to itself',
 			[
@@ -229,17 +235,17 @@ describe('impossible-transition', () => {
 			'which is not older',
 		],
 		[
-			'a deployed one that was outlived',
+			'a deployed revision that should have been superseded',
 			[{revision: 1}, {revision: 2, status: 'superseded'}, {revision: 3, status: 'failed'}],
-			'which completed after it',
+			'succeeded later and should have superseded it',
 		],
-	])('%s', (_, inputs, words) => {
+	])('detects %s', (_, inputs, words) => {
 		expect(only('impossible-transition', ...inputs).message).toContain(words);
 	});
 });
 
-describe('records that cannot be read', () => {
-	it('are told apart by whether they are the newest', () => {
+describe('unreadable records', () => {
+	it('distinguishes the latest record from older ones', () => {
 		const history = buildHistory(
 			{revision: 1, payload: '!!'},
 			{revision: 2, status: 'superseded'},
@@ -250,10 +256,10 @@ describe('records that cannot be read', () => {
 			['newest-undecodable', [4]],
 			['undecodable', [1]],
 		]);
-		expect(history.anomalies[0]?.message).toContain('Helm skips it and takes an older revision as the last.');
+		expect(history.anomalies[0]?.message).toContain('Helm skips it and treats an older revision as the latest.');
 	});
 
-	it('are not those of Helm 2, which nobody reads', () => {
+	it('does not flag Helm 2 records', () => {
 		const {object} = buildRecord({
 			revision: 1,
 			labels: {
@@ -270,17 +276,17 @@ describe('records that cannot be read', () => {
 		expect(historyOf({object, decoded: null}).anomalies).toEqual([]);
 	});
 
-	it('without info make helm list crash', () => {
+	it('flags a record without an info field', () => {
 		expect(codes({revision: 1, withoutInfo: true})).toContain('no-info');
 	});
 
-	it.each(['unknown', 'Deployed', ''])('have a status that Helm does not know: %j', status => {
+	it.each(['unknown', 'Deployed', ''])('flags the unknown status %j', status => {
 		expect(codes({revision: 1, status})).toContain('unknown-status');
 	});
 });
 
 describe('restored-copy', () => {
-	it('is a record created after a newer one', () => {
+	it('detects a record created after a newer revision', () => {
 		expect(
 			only(
 				'restored-copy',
@@ -291,7 +297,7 @@ describe('restored-copy', () => {
 		).toEqual([2]);
 	});
 
-	it("is a record whose last_deployed is far before its creation and an older one's", () => {
+	it('detects a last_deployed time that long predates the record and its predecessor', () => {
 		expect(
 			only(
 				'restored-copy',
@@ -303,21 +309,21 @@ describe('restored-copy', () => {
 
 	it.each<[string, readonly RecordInput[]]>([
 		[
-			'created within a second',
+			'records created within a second of each other',
 			[
 				{revision: 1, status: 'superseded', created: 11},
 				{revision: 2, created: 10},
 			],
 		],
 		[
-			'all created at once, as a whole restore does',
+			'a history restored all at once',
 			[
 				{revision: 1, status: 'superseded', created: 9000, lastDeployed: 0},
 				{revision: 2, created: 9000, lastDeployed: 50},
 			],
 		],
 		[
-			'a client whose clock is a bit off',
+			'slight client clock skew',
 			[
 				{revision: 1, status: 'superseded', created: 100, lastDeployed: 400},
 				{revision: 2, created: 200, lastDeployed: 200},
@@ -331,49 +337,49 @@ describe('restored-copy', () => {
 			],
 		],
 		[
-			'no server times at all',
+			'records without server timestamps',
 			[
 				{revision: 1, status: 'superseded', created: null, lastDeployed: 100},
 				{revision: 2, created: null, lastDeployed: 0},
 			],
 		],
-	])('is none: %s', (_, inputs) => {
+	])('ignores %s', (_, inputs) => {
 		expect(codes(...inputs)).toEqual([]);
 	});
 });
 
 describe('uninstalling-left-behind', () => {
-	it('is the newest one, which may still run', () => {
+	it('warns that an uninstall of the latest revision may still be running', () => {
 		expect(only('uninstalling-left-behind', {revision: 1, status: 'uninstalling'}).message).toContain(
-			'still runs, or it broke off',
+			'is still running, or was interrupted',
 		);
 	});
 
-	it('is an older one, which stays so for good', () => {
+	it('reports an older revision that is stuck in uninstalling', () => {
 		expect(
 			only(
 				'uninstalling-left-behind',
 				{revision: 1, status: 'uninstalling'},
 				{revision: 2, description: 'Rollback to 1'},
 			).message,
-		).toContain('stays uninstalling under a newer record');
+		).toContain('is still marked uninstalling after an interrupted uninstall');
 	});
 });
 
 describe('size-near-limit', () => {
-	it('says how near, and what fills the record', () => {
+	it('reports the percentage used and the largest parts', () => {
 		const history = historyOf(sized(buildRecord({revision: 1}), 740_000));
 		expect(history.anomalies).toEqual([
 			{
 				code: 'size-near-limit',
 				revisions: [1],
 				message:
-					'Revision 1 is near the limit of 1048576 bytes: record 1 takes 70 % of it. Most of it is manifest 70 %, values 20 % and files 9 %.',
+					'Revision 1 is near the record size limit of 1048576 bytes: revision 1 uses 70%. Largest parts: manifest (70%), values (20%) and files (9%).',
 			},
 		]);
 	});
 
-	it('warns more from 90 % on, and not below 70 %', () => {
+	it('warns from 70% and escalates from 90%', () => {
 		expect(historyOf(sized(buildRecord({revision: 1}), 943_719)).anomalies[0]?.message).toContain(
 			'the next one may not fit',
 		);
@@ -383,20 +389,20 @@ describe('size-near-limit', () => {
 });
 
 describe('duplicate-revision', () => {
-	it('names both objects', () => {
+	it('names both records', () => {
 		const {anomalies} = historyOf(
 			buildRecord({revision: 1, origin: 'a.yaml', uid: null}),
 			buildRecord({revision: 1, origin: 'b.yaml', uid: null}),
 		);
 		const duplicate = anomalies.find(({code}) => code === 'duplicate-revision');
 		expect(duplicate?.message).toContain(
-			'2 objects hold revision 1: sh.helm.release.v1.web.v1 (a.yaml) and sh.helm.release.v1.web.v1 (b.yaml)',
+			'2 release records contain revision 1: sh.helm.release.v1.web.v1 (a.yaml) and sh.helm.release.v1.web.v1 (b.yaml)',
 		);
 	});
 });
 
 describe('several anomalies', () => {
-	it('stand with those first that stop every action', () => {
+	it('lists anomalies that block all actions first', () => {
 		expect(
 			codes(
 				{revision: 1, status: 'superseded', created: 40},

@@ -16,7 +16,6 @@ import {
 } from '../../support/builders/record.ts';
 import {recordsOf} from '../../support/builders/recording.ts';
 
-/** The history that the real Helm left in a recording. */
 const recorded = (name: string) =>
 	historyOf(
 		...recordsOf(name).map(record => ({
@@ -28,8 +27,8 @@ const recorded = (name: string) =>
 const numbers = (history: ReturnType<typeof historyOf>): ReadonlyArray<number | null> =>
 	history.revisions.map(({revision}) => revision);
 
-describe('a history', () => {
-	it('stands newest first by number, not by name', () => {
+describe('release history', () => {
+	it('sorts revisions numerically, latest first', () => {
 		expect(
 			numbers(
 				buildHistory({revision: 9, status: 'superseded'}, {revision: 10}, {revision: 2, status: 'superseded'}),
@@ -37,7 +36,7 @@ describe('a history', () => {
 		).toEqual([10, 9, 2]);
 	});
 
-	it('takes its own revision from the newest record', () => {
+	it('takes the release revision from the latest record', () => {
 		expect(recorded('healthy-web-helm4').release).toEqual({
 			namespace: 'payments',
 			name: 'api',
@@ -46,7 +45,7 @@ describe('a history', () => {
 		});
 	});
 
-	it('lays out what body and object say of a revision', () => {
+	it('combines the record body and metadata into a revision', () => {
 		const [revision] = buildHistory({revision: 1, created: 10, written: 14}).revisions;
 		expect(revision).toMatchObject({
 			revision: 1,
@@ -66,7 +65,7 @@ describe('a history', () => {
 		});
 	});
 
-	it('says from which source the status comes where the body was not read', () => {
+	it('uses the status label when the body was not read', () => {
 		const history = historyOf(buildUnread({revision: 2}), buildRecord({revision: 1, status: 'superseded'}));
 		expect(history.complete).toBe(false);
 		expect(history.revisions[0]).toMatchObject({
@@ -78,19 +77,19 @@ describe('a history', () => {
 		expect(history.believed).toEqual({last: 2, deployed: 2});
 	});
 
-	it("falls back to the client's time only where the server's is lost", () => {
+	it('falls back to the client time without a server timestamp', () => {
 		const [revision] = buildHistory({revision: 1, created: null, lastDeployed: 77}).revisions;
 		expect(revision).toMatchObject({created: at(77), took: null, writer: null});
 	});
 
-	it('reads no time from the labels createdAt and modifiedAt', () => {
+	it('ignores the createdAt and modifiedAt labels', () => {
 		const [revision] = buildHistory({revision: 1, created: 5, labels: {createdAt: '1', modifiedAt: '2'}}).revisions;
 		expect(revision).toMatchObject({created: at(5), took: 0});
 	});
 });
 
-describe('what Helm believes', () => {
-	it('is the highest body version as last, whatever the labels say', () => {
+describe('history as seen by Helm', () => {
+	it('selects the latest revision by body version, ignoring labels', () => {
 		const history = historyOf(
 			buildRecord({revision: 2, labels: {version: '9'}}),
 			buildRecord({revision: 3, status: 'failed', labels: {version: '1'}}),
@@ -98,7 +97,7 @@ describe('what Helm believes', () => {
 		expect(history.believed.last).toBe(3);
 	});
 
-	it('is the highest record labelled deployed, whatever its body says', () => {
+	it('selects the deployed revision by label, ignoring the body', () => {
 		const history = historyOf(
 			buildRecord({revision: 1, status: 'superseded', labels: {status: 'deployed'}}),
 			buildRecord({revision: 2, labels: {status: 'failed'}}),
@@ -106,7 +105,7 @@ describe('what Helm believes', () => {
 		expect(history.believed).toEqual({last: 2, deployed: 1});
 	});
 
-	it('skips what does not decode, and the history shows it', () => {
+	it('skips undecodable records but keeps them in the history', () => {
 		const history = recorded('newest-cut-helm4');
 		expect(numbers(history)).toEqual([2, 1]);
 		expect(history.believed).toEqual({last: 1, deployed: null});
@@ -119,7 +118,7 @@ describe('what Helm believes', () => {
 		expect(history.revisions[0]?.fault).not.toBeNull();
 	});
 
-	it('leaves out records without owner=helm, or of another name', () => {
+	it('ignores records without owner=helm or with another name label', () => {
 		const history = historyOf(
 			buildRecord({revision: 1}),
 			buildRecord({revision: 2, labels: {owner: null}}),
@@ -129,19 +128,19 @@ describe('what Helm believes', () => {
 		expect(getLastRevision(history)?.revision).toBe(1);
 	});
 
-	it('is nothing where no record decodes', () => {
+	it('finds no revisions when no record decodes', () => {
 		expect(buildHistory({revision: 1, payload: ''}).believed).toEqual({last: null, deployed: null});
 	});
 });
 
-describe('a scar', () => {
-	it('is an older pending record under a newer finished one, told with what released it', () => {
+describe('abandoned pending revisions', () => {
+	it('links a pending revision to the revision that replaced it', () => {
 		const history = recorded('rolled-back-over-lock-helm4');
 		expect(history.revisions.map(({scar}) => scar)).toEqual([null, {releasedBy: 3}, null]);
 		expect(history.anomalies).toEqual([]);
 	});
 
-	it('goes past pending records in between to the one that finished', () => {
+	it('skips intermediate pending revisions', () => {
 		const history = buildHistory(
 			{revision: 1, status: 'superseded'},
 			{revision: 2, status: 'pending-upgrade'},
@@ -152,7 +151,7 @@ describe('a scar', () => {
 		expect(history.revisions.map(({scar}) => scar?.releasedBy ?? null)).toEqual([null, null, 4, 4, null]);
 	});
 
-	it('is none while the newest is pending itself, and none under a record that Helm does not read', () => {
+	it('does not count a pending or unreadable revision as a replacement', () => {
 		expect(
 			buildHistory(
 				{revision: 1},
@@ -168,11 +167,11 @@ describe('a scar', () => {
 	});
 });
 
-describe('how long a revision took', () => {
+describe('revision duration', () => {
 	const took = (...inputs: RecordInput[]): ReadonlyArray<number | null> =>
 		buildHistory(...inputs).revisions.map(revision => revision.took);
 
-	it('is seen of a superseded one in the record that it superseded, since its own last write is its end as the deployed one', () => {
+	it("derives the end of a superseded revision from its predecessor's last write", () => {
 		expect(
 			took(
 				{revision: 1, status: 'superseded', created: 0, written: 130},
@@ -182,7 +181,7 @@ describe('how long a revision took', () => {
 		).toEqual([31, 30, null]);
 	});
 
-	it('is unknown of a superseded failure, which superseded nothing', () => {
+	it('reports no duration for a superseded failure', () => {
 		expect(
 			took(
 				{revision: 1, status: 'superseded', created: 0, written: 300},
@@ -192,7 +191,7 @@ describe('how long a revision took', () => {
 		).toEqual([101, null, null]);
 	});
 
-	it('is unknown while pending, uninstalling, uninstalled, and after an unlock', () => {
+	it('reports no duration for pending, uninstalled or unlocked revisions', () => {
 		for (const status of ['pending-upgrade', 'uninstalling', 'uninstalled']) {
 			expect(took({revision: 1, status, created: 0, written: 50})).toEqual([null]);
 		}
@@ -209,7 +208,7 @@ describe('how long a revision took', () => {
 		).toEqual([null]);
 	});
 
-	it('does not count what others wrote, a test run, or a later operation', () => {
+	it('excludes manual edits, test runs and later operations', () => {
 		const edit = {manager: 'kubectl-edit', operation: 'Update', subresource: null, time: at(9000)};
 		expect(took({revision: 1, created: 0, written: 20, writers: [edit]})).toEqual([20]);
 		expect(
@@ -225,7 +224,7 @@ describe('how long a revision took', () => {
 		).toEqual([105, null]);
 	});
 
-	it("counts a program that uses Helm's library as Helm", () => {
+	it('counts writes by Helm SDK clients', () => {
 		expect(took({revision: 1, created: 0, written: 20, manager: 'terraform-provider-helm_v2.13.0_x5'})).toEqual([
 			20,
 		]);
@@ -285,8 +284,8 @@ const input: fc.Arbitrary<RecordInput> = fc
 			.map(rest => ({...base, ...rest})),
 	);
 
-describe('any mixture of records', () => {
-	it('is read, judged and recommended from without a throw, in any order the same', () => {
+describe('arbitrary records', () => {
+	it('never throws and does not depend on record order', () => {
 		fc.assert(
 			fc.property(fc.array(fc.tuple(input, fc.boolean()), {maxLength: 8}), inputs => {
 				const records = inputs.map(([one, read], index) =>

@@ -9,7 +9,7 @@ const facts = (over: Partial<CompletionFacts>): CompletionFacts => ({
 	...over,
 });
 
-describe('a revision completed', () => {
+describe('successful revisions', () => {
 	it.each([
 		['deployed', 'Install complete'],
 		['superseded', 'Upgrade complete'],
@@ -18,12 +18,12 @@ describe('a revision completed', () => {
 		['deployed', 'Kubernetes deprecated API upgrade - DO NOT rollback from this version'],
 		['superseded', null],
 		['superseded', 'Upgrade of the base that failed: see ticket'],
-	])('when it is %s and says %j', (status, description) => {
+	])('accepts status %s with description %j', (status, description) => {
 		expect(didRevisionComplete(facts({status, description}), null)).toBe(true);
 	});
 });
 
-describe('a revision did not complete', () => {
+describe('unsuccessful revisions', () => {
 	it.each([
 		'Upgrade "web" failed: context deadline exceeded',
 		'Release "web" failed: failed pre-install: 1 error occurred:\n\t* job x failed: BackoffLimitExceeded\n\n',
@@ -33,25 +33,25 @@ describe('a revision did not complete', () => {
 		'Deletion in progress (or silently failed)',
 		"Release unlocked from stale 'pending-upgrade' state",
 		'Marked failed by helm-triage at 03:12: runner died',
-	])('although it is superseded, when it says %j', description => {
+	])('rejects a superseded revision with description %j', description => {
 		expect(didRevisionComplete(facts({description}), null)).toBe(false);
 	});
 
 	it.each(['failed', 'pending-upgrade', 'uninstalled', 'uninstalling', 'unknown', 'odd', null])(
-		'when its status is %s',
+		'rejects status %s',
 		status => {
 			expect(didRevisionComplete(facts({status}), null)).toBe(false);
 		},
 	);
 });
 
-describe('whether a revision completed is unknown', () => {
-	it('while its body was not read', () => {
+describe('revisions with an unknown outcome', () => {
+	it('returns null when the body was not read', () => {
 		expect(didRevisionComplete(facts({bodyRead: false}), null)).toBeNull();
 	});
 
 	it.each(['superseded by new release', 'Uninstallation complete'])(
-		'when it is superseded and says %j, written over what it said',
+		'returns null when the description was overwritten with %j',
 		description => {
 			expect(didRevisionComplete(facts({description}), null)).toBeNull();
 		},
@@ -59,23 +59,23 @@ describe('whether a revision completed is unknown', () => {
 
 	const failedRollback = facts({status: 'failed', description: 'Rollback "web" failed: cannot patch'});
 
-	it('when it is a superseded rollback directly below a failed one', () => {
+	it('returns null for a rollback superseded by a failed rollback', () => {
 		expect(didRevisionComplete(facts({description: 'Rollback to 1'}), failedRollback)).toBeNull();
 	});
 
-	it('also when the failed one was superseded itself', () => {
+	it('returns null even if the failed rollback was superseded too', () => {
 		expect(
 			didRevisionComplete(facts({description: 'Rollback to 1'}), {...failedRollback, status: 'superseded'}),
 		).toBeNull();
 	});
 
-	it('also when only rollback_revision says that it is a rollback', () => {
+	it('recognizes a rollback from rollback_revision alone', () => {
 		expect(
 			didRevisionComplete(facts({description: 'back to calm', rollbackRevision: 1}), failedRollback),
 		).toBeNull();
 	});
 
-	it('but not below a rollback whose wait failed, which leaves the last record alone', () => {
+	it('accepts a rollback followed by a rollback that only timed out', () => {
 		expect(
 			didRevisionComplete(
 				facts({description: 'Rollback to 1'}),
@@ -84,7 +84,7 @@ describe('whether a revision completed is unknown', () => {
 		).toBe(true);
 	});
 
-	it('and not for an upgrade below a failed rollback, whose text would say that it was cut off', () => {
+	it('accepts a completed upgrade followed by a failed rollback', () => {
 		expect(didRevisionComplete(facts({description: 'Upgrade complete'}), failedRollback)).toBe(true);
 	});
 });

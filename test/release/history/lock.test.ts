@@ -19,9 +19,9 @@ const input = (seconds: number | null, over: Partial<LockInput> = {}): LockInput
 
 const pending = buildHistory({revision: 1}, {revision: 2, status: 'pending-upgrade', created: 100});
 
-describe('a lock', () => {
+describe('evaluateLock', () => {
 	it.each(['deployed', 'failed', 'uninstalling', 'superseded', 'uninstalled'])(
-		'is none on a newest record that is %s',
+		'finds no lock when the latest revision is %s',
 		status => {
 			expect(
 				evaluateLock(
@@ -32,22 +32,22 @@ describe('a lock', () => {
 		},
 	);
 
-	it('is held below the threshold', () => {
+	it('reports a held lock below the stale threshold', () => {
 		expect(evaluateLock(pending, input(100 + 899))).toMatchObject({revision: 2, verdict: 'held', since: at(100)});
 	});
 
-	it('is stale from the threshold on', () => {
+	it('reports a stale lock at the threshold', () => {
 		const lock = evaluateLock(pending, input(100 + 900));
 		expect(lock).toMatchObject({
 			verdict: 'stale',
 			reasons: [
-				"The record was created 15 min ago by the server's clock.",
-				'A lock counts as stale from 15 min on (--stale-after).',
+				'The record was created 15 min ago (server time).',
+				'A lock is considered stale after 15 min (--stale-after).',
 			],
 		});
 	});
 
-	it('takes three times the timeout where that is more', () => {
+	it('raises the threshold to three times the timeout', () => {
 		expect(evaluateLock(pending, input(100 + 900, {staleAfter: 60}))?.verdict).toBe('stale');
 		expect(evaluateLock(pending, input(100 + 899, {staleAfter: 60}))?.verdict).toBe('held');
 		expect(evaluateLock(pending, input(100 + 3000, {timeout: 1200}))?.verdict).toBe('held');
@@ -55,37 +55,37 @@ describe('a lock', () => {
 		expect(evaluateLock(pending, input(100 + 3000, {staleAfter: 7200}))?.verdict).toBe('held');
 	});
 
-	it("is stale at any age on a person's word, with the reason", () => {
+	it('reports a stale lock at any age with --client-dead', () => {
 		const lock = evaluateLock(pending, input(101, {clientDead: 'runner 7 was preempted'}));
 		expect(lock).toMatchObject({
 			verdict: 'stale',
 			reasons: [
-				'You said that its client is dead: runner 7 was preempted.',
-				"The record was created 1 s ago by the server's clock.",
+				'You stated that the Helm client has stopped: runner 7 was preempted.',
+				'The record was created 1 s ago (server time).',
 			],
 		});
 	});
 
-	it('cannot be told from a dump that is younger than the threshold, as its time is a lower bound', () => {
+	it('is inconclusive for a dump taken before the threshold', () => {
 		expect(evaluateLock(pending, input(100 + 899, {nowIsFloor: true}))?.verdict).toBe('cannot-tell');
 		expect(evaluateLock(pending, input(100 + 900, {nowIsFloor: true}))).toMatchObject({
 			verdict: 'stale',
-			reasons: ['The record was at least 15 min old when these records were written down.', expect.any(String)],
+			reasons: ['The record was at least 15 min old when it was exported.', expect.any(String)],
 		});
 	});
 
-	it('cannot be told without a time', () => {
+	it('is inconclusive without timestamps', () => {
 		expect(evaluateLock(pending, input(null))?.verdict).toBe('cannot-tell');
 		expect(
 			evaluateLock(buildHistory({revision: 1, status: 'pending-install', created: null}), input(9999)),
 		).toMatchObject({verdict: 'cannot-tell', since: null});
 	});
 
-	it('is held by a record from the future, as clocks differ', () => {
+	it('treats a creation time in the future as a held lock', () => {
 		expect(evaluateLock(pending, input(0))?.verdict).toBe('held');
 	});
 
-	it('stands under an unreadable newer record, which Helm does not see', () => {
+	it('finds a lock behind an unreadable newer record', () => {
 		const history = buildHistory(
 			{revision: 1},
 			{revision: 2, status: 'pending-upgrade', created: 100},
@@ -94,11 +94,11 @@ describe('a lock', () => {
 		const lock = evaluateLock(history, input(9999));
 		expect(lock).toMatchObject({revision: 2, verdict: 'stale'});
 		expect(lock?.reasons).toContain(
-			'Helm does not read record 3 above it, so 2 is the last one for Helm and locks the release.',
+			'Helm does not read the record of revision 3, so revision 2 counts as the latest and locks the release.',
 		);
 	});
 
-	it('follows the body and not the label', () => {
+	it('uses the status in the body instead of the label', () => {
 		expect(
 			evaluateLock(
 				buildHistory({revision: 2, status: 'pending-upgrade', labels: {status: 'failed'}}),
@@ -108,18 +108,18 @@ describe('a lock', () => {
 		expect(evaluateLock(buildHistory({revision: 2, labels: {status: 'pending-upgrade'}}), input(9999))).toBeNull();
 	});
 
-	it('says so where only the label is known', () => {
+	it('notes when the status comes from the label', () => {
 		expect(
 			evaluateLock(historyOf(buildUnread({revision: 2, status: 'pending-upgrade'})), input(9999))?.reasons,
-		).toContain('Its status is known from the label alone: the body was not read.');
+		).toContain("The status comes from the record's label; its body was not read.");
 	});
 });
 
-describe('what was seen of the client', () => {
+describe('client activity', () => {
 	const signs = (over: Partial<LockSignals>): Partial<LockInput> => ({signs: {...emptyLockSignals, ...over}});
 	const old = 100 + 5000;
 
-	it("holds a lock at any age where Helm itself was seen at work, against a person's word", () => {
+	it('ignores age and --client-dead when Helm activity was observed', () => {
 		const moving = signs({
 			moved: {label: 'helm wrote ConfigMap/shop/web, 3 s ago, while it was watched', byHelm: true},
 		});
@@ -132,13 +132,13 @@ describe('what was seen of the client', () => {
 		expect(evaluateLock(pending, input(old, {...moving, clientDead: 'runner gone'}))?.verdict).toBe('held');
 	});
 
-	it('holds it where somebody else was seen at work, unless a person says that the client is dead', () => {
+	it("treats another client's activity as a held lock unless --client-dead is set", () => {
 		const moving = signs({moved: {label: 'kubectl-edit wrote it', byHelm: false}});
 		expect(evaluateLock(pending, input(old, moving))?.verdict).toBe('held');
 		expect(evaluateLock(pending, input(old, {...moving, clientDead: 'runner gone'}))?.verdict).toBe('stale');
 	});
 
-	it('holds it where a pod that works on the release still runs', () => {
+	it('reports a held lock while the client pod is running', () => {
 		const running = signs({alive: 'pod ci/runner works on this release'});
 		expect(evaluateLock(pending, input(old, running))).toMatchObject({
 			verdict: 'held',
@@ -147,7 +147,7 @@ describe('what was seen of the client', () => {
 		expect(evaluateLock(pending, input(old, {...running, clientDead: 'it hangs'}))?.verdict).toBe('held');
 	});
 
-	it('lifts the threshold where its pod was seen ended', () => {
+	it('reports a stale lock immediately when the client pod has terminated', () => {
 		const ended = signs({ended: 'pod ci/runner ended'});
 		expect(evaluateLock(pending, input(100 + 60))?.verdict).toBe('held');
 		expect(evaluateLock(pending, input(100 + 60, ended))).toMatchObject({
@@ -157,7 +157,7 @@ describe('what was seen of the client', () => {
 		expect(evaluateLock(pending, input(100 + 60, {...ended, nowIsFloor: true}))?.verdict).toBe('stale');
 	});
 
-	it("holds an old lock for a timeout after Helm's last write, and says how long that is", () => {
+	it("reports a held lock for one timeout after Helm's last write", () => {
 		const recent = signs({lastWrite: {what: 'Deployment.apps/shop/web', at: start + (old - 120) * 1000}});
 		const lock = evaluateLock(pending, input(old, recent))!;
 		expect(lock).toMatchObject({
@@ -174,15 +174,17 @@ describe('what was seen of the client', () => {
 		expect(evaluateLock(pending, input(old, {...recent, nowIsFloor: true}))?.verdict).toBe('cannot-tell');
 	});
 
-	it('says what would settle it where nothing can be told', () => {
-		expect(evaluateLock(pending, input(null))?.reasons.at(-1)).toMatch(/would settle it, .*--client-dead REASON/v);
+	it('explains how to resolve an unknown lock age', () => {
+		expect(evaluateLock(pending, input(null))?.reasons.at(-1)).toMatch(
+			/unknown without its creation time\. .*--client-dead REASON/v,
+		);
 		expect(evaluateLock(pending, input(100 + 60, {nowIsFloor: true}))?.reasons.at(-1)).toMatch(
-			/^What time it is there would settle it/v,
+			/^The lock's age is unknown without the current server time/v,
 		);
 	});
 });
 
-describe('the timeout of the operation', () => {
+describe('effective timeout', () => {
 	const waited = buildHistory(
 		{revision: 1},
 		{
@@ -195,20 +197,20 @@ describe('the timeout of the operation', () => {
 		{revision: 3, status: 'pending-upgrade', created: 2000},
 	);
 
-	it("is taken from a revision that waited longer than Helm's default before it gave up", () => {
+	it('infers a longer timeout from an earlier timed-out revision', () => {
 		expect(estimateEffectiveTimeout(waited)).toEqual({seconds: 1200, of: 2, from: null});
 		const lock = evaluateLock(waited, input(2000 + 3000))!;
 		expect(lock).toMatchObject({
 			verdict: 'held',
 			reasons: expect.arrayContaining([
-				'A lock counts as stale from 1 h on (three times the 20 min that revision 2 waited before it gave up).',
+				'A lock is considered stale after 1 h (three times the 20 min that revision 2 waited before timing out).',
 			]) as string[],
 		});
 		expect(getSecondsUntilStale(lock, input(2000 + 3000), waited)).toBe(600);
 		expect(evaluateLock(waited, input(2000 + 3600))?.verdict).toBe('stale');
 	});
 
-	it("is that of the team's policy where that is longer still", () => {
+	it('uses the policy timeout when it is longer', () => {
 		const policyTimeout = {seconds: 1800, from: 'config.yaml:2 release.timeout'};
 		expect(estimateEffectiveTimeout(waited, policyTimeout)).toEqual({
 			seconds: 1800,
@@ -224,14 +226,14 @@ describe('the timeout of the operation', () => {
 		expect(lock).toMatchObject({
 			verdict: 'held',
 			reasons: expect.arrayContaining([
-				'A lock counts as stale from 1 h on (three times the timeout of 30 min that the policy sets: config.yaml:2 release.timeout).',
+				'A lock is considered stale after 1 h (three times the policy timeout of 30 min: config.yaml:2 release.timeout).',
 			]) as string[],
 		});
 		expect(getSecondsUntilStale(lock, {...input(2000 + 3600), policyTimeout}, waited)).toBe(1800);
 		expect(evaluateLock(waited, {...input(2000 + 5400), policyTimeout})?.verdict).toBe('stale');
 	});
 
-	it('is never shorter than the default, and no other failure tells of it', () => {
+	it("falls back to Helm's default and ignores other failures", () => {
 		expect(estimateEffectiveTimeout(pending)).toEqual({seconds: 300, of: null, from: null});
 		expect(
 			estimateEffectiveTimeout(
@@ -250,7 +252,7 @@ describe('the timeout of the operation', () => {
 	});
 });
 
-describe('the work of an operation that nobody holds', () => {
+describe('stale locks with live state', () => {
 	const whole = {live: {whole: 'yes', why: null}} as const;
 	const unknown = {live: {whole: 'unknown', why: 'Live objects could not all be read.'}} as const;
 	const rollback = buildHistory({revision: 1}, {revision: 2}, {revision: 3, status: 'pending-rollback'});
@@ -260,14 +262,14 @@ describe('the work of an operation that nobody holds', () => {
 		['an upgrade', pending, 'final-write-lost', 'cannot-tell'],
 		['a rollback', rollback, 'final-write-lost', 'stale'],
 		['a first install', install, 'stale', 'stale'],
-	] as const)('of %s decides where it is all live, and where nobody could read it', (_, history, done, unread) => {
+	] as const)('classifies %s with fully applied or unreadable resources', (_, history, done, unread) => {
 		expect(evaluateLock(history, input(9999, whole))?.verdict).toBe(done);
 		expect(evaluateLock(history, input(9999, unknown))?.verdict).toBe(unread);
 	});
 });
 
-describe('the time until a lock counts as stale', () => {
-	it('is counted in seconds and ends at zero', () => {
+describe('getSecondsUntilStale', () => {
+	it('counts down to zero', () => {
 		const lock = evaluateLock(pending, input(100))!;
 		expect(getSecondsUntilStale(lock, input(100 + 60))).toBe(840);
 		expect(getSecondsUntilStale(lock, input(100 + 6000))).toBe(0);

@@ -1,4 +1,4 @@
-/** Histories that real Helm wrote: what is read from them, and that nothing is called wrong which Helm itself leaves. */
+/** Checks histories that were recorded from real Helm. */
 import {readdirSync, readFileSync} from 'node:fs';
 import path from 'node:path';
 import {describe, expect, it} from 'vitest';
@@ -20,7 +20,7 @@ type Expected = {
 	readonly anomalies?: readonly AnomalyCode[];
 	readonly findings?: readonly string[];
 	readonly target: number | null;
-	/** Of the first finding; null for nothing. */
+	/** The option recommended by the first finding, if any. */
 	readonly recommended?: string;
 	readonly scars?: ReadonlyArray<number | null>;
 };
@@ -323,7 +323,7 @@ describe.each(files)('%s', file => {
 	const what = expected[file.replace(/\.helm[34]\.yaml$/v, '')];
 	const {history, row, created} = read(file);
 
-	it('is read as it is and as Helm believes it', () => {
+	it("reads the revisions, anomalies and Helm's view of the history", () => {
 		expect(history.revisions.map(({revision, status, completed}) => [revision, status, completed])).toEqual(
 			what?.revisions,
 		);
@@ -334,7 +334,7 @@ describe.each(files)('%s', file => {
 		expect(history.anomalies.map(({code}) => code)).toEqual(what?.anomalies ?? []);
 	});
 
-	it('is one row, of its newest record', () => {
+	it('summarizes the release from its latest record', () => {
 		expect(row).toMatchObject({
 			name: 'web',
 			revision: what?.revisions[0]?.[0],
@@ -343,7 +343,7 @@ describe.each(files)('%s', file => {
 		});
 	});
 
-	it('is judged an hour later', () => {
+	it('reports the expected findings an hour later', () => {
 		const found = triage({
 			...buildFacts(history, {now: (created - start) / 1000 + 3600}),
 			owners: findExternalOwners(history),
@@ -353,14 +353,14 @@ describe.each(files)('%s', file => {
 		expect(found.target.revision).toBe(what?.target);
 	});
 
-	it('took no time that its records do not show', () => {
+	it('reports plausible revision durations', () => {
 		const times = history.revisions.map(({took}) => took).filter(took => took !== null);
 		expect(times.filter(took => took < 0 || took > 60)).toEqual([]);
 	});
 });
 
-describe('what was recorded', () => {
-	it('is expected here for both majors, and only that', () => {
+describe('recorded histories', () => {
+	it('has a Helm 3 and a Helm 4 recording for every case', () => {
 		expect(files.toSorted()).toEqual(
 			Object.keys(expected)
 				.flatMap(name => [`${name}.helm3.yaml`, `${name}.helm4.yaml`])
@@ -368,7 +368,7 @@ describe('what was recorded', () => {
 		);
 	});
 
-	it('shows the seconds that an upgrade of Helm 4 waited before it failed', () => {
+	it('derives revision durations from record timestamps', () => {
 		expect(read('wait-failed.helm3.yaml').history.revisions[0]?.took).toBe(4);
 		expect(read('two-deployed.helm4.yaml').history.revisions[1]?.took).toBe(3);
 	});

@@ -5,8 +5,8 @@ import {buildHistory, buildRecord, buildUnread, historyOf, type RecordInput} fro
 const target = (...inputs: readonly RecordInput[]): ReturnType<typeof recommendRevision> =>
 	recommendRevision(buildHistory(...inputs));
 
-describe('the recommended revision', () => {
-	it('is the newest that completed, with a reason against each newer one', () => {
+describe('recommendRevision', () => {
+	it('selects the last successful revision and explains skipped ones', () => {
 		expect(
 			target(
 				{revision: 11, status: 'superseded'},
@@ -14,10 +14,10 @@ describe('the recommended revision', () => {
 				{revision: 13, status: 'failed'},
 				{revision: 14, status: 'pending-upgrade'},
 			),
-		).toEqual({revision: 12, why: 'the newest that completed', passedOver: [{revision: 13, why: 'it failed'}]});
+		).toEqual({revision: 12, why: 'the last successful revision', passedOver: [{revision: 13, why: 'it failed'}]});
 	});
 
-	it('is not a superseded failure, nor what was cut off', () => {
+	it('skips superseded failures and interrupted revisions', () => {
 		expect(
 			target(
 				{revision: 1, status: 'superseded'},
@@ -28,16 +28,16 @@ describe('the recommended revision', () => {
 			),
 		).toEqual({
 			revision: 1,
-			why: 'the newest that completed',
+			why: 'the last successful revision',
 			passedOver: [
-				{revision: 4, why: 'it failed, though its status says superseded'},
-				{revision: 3, why: 'it failed, though its status says superseded'},
-				{revision: 2, why: 'it was cut off, released by 3'},
+				{revision: 4, why: 'it failed, although its status is superseded'},
+				{revision: 3, why: 'it failed, although its status is superseded'},
+				{revision: 2, why: 'it was interrupted, then replaced by revision 3'},
 			],
 		});
 	});
 
-	it('has another manifest than a newest one that is deployed', () => {
+	it('skips revisions with the same manifest as the deployed one', () => {
 		const manifest = 'same';
 		expect(
 			target(
@@ -47,12 +47,12 @@ describe('the recommended revision', () => {
 			),
 		).toEqual({
 			revision: 1,
-			why: 'the newest that completed with another manifest',
-			passedOver: [{revision: 2, why: 'it has the same manifest as 3'}],
+			why: 'the last successful revision with a different manifest',
+			passedOver: [{revision: 2, why: 'it has the same manifest as revision 3'}],
 		});
 	});
 
-	it('is what a cut off rollback went to, since a person chose it', () => {
+	it('prefers the target of an interrupted rollback', () => {
 		expect(
 			target(
 				{revision: 1, status: 'superseded'},
@@ -61,12 +61,12 @@ describe('the recommended revision', () => {
 			),
 		).toEqual({
 			revision: 1,
-			why: 'the rollback that was cut off went to 1, which completed',
-			passedOver: [{revision: 2, why: 'the rollback that was cut off was leaving it'}],
+			why: 'revision 1 succeeded and was the target of the interrupted rollback',
+			passedOver: [{revision: 2, why: 'the interrupted rollback was reverting it'}],
 		});
 	});
 
-	it('is the newest that completed where that target did not, or is gone', () => {
+	it("ignores an interrupted rollback's target if it failed or was pruned", () => {
 		expect(
 			target(
 				{revision: 1, status: 'superseded', description: 'Upgrade "web" failed: x'},
@@ -79,13 +79,17 @@ describe('the recommended revision', () => {
 		).toBe(5);
 	});
 
-	it('ranks what cannot be told last', () => {
+	it('uses a revision with an unknown outcome only as a last resort', () => {
 		expect(
 			target(
 				{revision: 1, status: 'superseded', description: 'superseded by new release'},
 				{revision: 2, status: 'failed', description: 'Release "web" failed: x'},
 			),
-		).toEqual({revision: 1, why: 'nothing older surely completed; this one may have', passedOver: []});
+		).toEqual({
+			revision: 1,
+			why: 'no older revision is known to have succeeded, but this one may have',
+			passedOver: [],
+		});
 		expect(
 			target(
 				{revision: 1, status: 'superseded'},
@@ -94,23 +98,23 @@ describe('the recommended revision', () => {
 			),
 		).toMatchObject({
 			revision: 1,
-			passedOver: [{revision: 2, why: 'its record does not tell whether it completed'}],
+			passedOver: [{revision: 2, why: 'its record does not show whether it succeeded'}],
 		});
 	});
 
-	it('is the newest itself where what superseded it is gone', () => {
+	it('selects the latest revision when its successor was deleted', () => {
 		expect(target({revision: 1, status: 'superseded'}, {revision: 2, status: 'superseded'}).revision).toBe(2);
 	});
 
-	it('is what ran until the uninstall, if that had completed', () => {
+	it('selects the uninstalled revision if it had succeeded', () => {
 		const old: RecordInput = {revision: 1, status: 'superseded', created: 0, written: 50};
 		const gone: RecordInput = {revision: 2, status: 'uninstalled', created: 40, written: 900};
-		expect(target(old, gone)).toMatchObject({revision: 2, why: 'it ran until the uninstall'});
+		expect(target(old, gone)).toMatchObject({revision: 2, why: 'it was running until the uninstall'});
 		expect(target({...old, written: 899}, gone)).toMatchObject({revision: 1});
 		expect(target({revision: 1, status: 'uninstalling'})).toMatchObject({revision: 1});
 	});
 
-	it('is none where nothing completed, and says why', () => {
+	it('explains why there is no rollback target', () => {
 		expect(target({revision: 1, status: 'failed'})).toEqual({
 			revision: null,
 			why: 'there is no older revision',
@@ -118,16 +122,16 @@ describe('the recommended revision', () => {
 		});
 		expect(target({revision: 1, status: 'failed'}, {revision: 2, status: 'failed'})).toMatchObject({
 			revision: null,
-			why: 'no older revision completed',
+			why: 'no older revision succeeded',
 			passedOver: [{revision: 1, why: 'it failed'}],
 		});
 		expect(target({revision: 1, payload: ''})).toMatchObject({
 			revision: null,
-			why: 'Helm reads no record of this release',
+			why: 'Helm finds no readable record of this release',
 		});
 	});
 
-	it('is none that was not read', () => {
+	it('skips revisions whose body was not read', () => {
 		expect(
 			recommendRevision(
 				historyOf(
@@ -135,10 +139,10 @@ describe('the recommended revision', () => {
 					buildRecord({revision: 2, status: 'failed'}),
 				),
 			),
-		).toMatchObject({revision: null, passedOver: [{revision: 1, why: 'its body was not read'}]});
+		).toMatchObject({revision: null, passedOver: [{revision: 1, why: 'its record body was not read'}]});
 	});
 
-	it('is none at all where a record is elsewhere', () => {
+	it('selects nothing when a record was copied from another namespace', () => {
 		expect(
 			target(
 				{revision: 1, status: 'superseded', objectNamespace: 'copy', namespace: 'shop'},

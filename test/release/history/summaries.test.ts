@@ -9,8 +9,8 @@ const names = (...inputs: readonly RecordInput[]): readonly string[] =>
 		clock,
 	).map(({name}) => name);
 
-describe('rows', () => {
-	it('stand for one namespace, name and driver each', () => {
+describe('buildReleaseRows', () => {
+	it('groups records by namespace, name and driver', () => {
 		const rows = buildReleaseRows(
 			[
 				buildUnread({revision: 1, status: 'superseded'}),
@@ -40,7 +40,7 @@ describe('rows', () => {
 		});
 	});
 
-	it('take the body where it was read', () => {
+	it('prefers the record body to labels', () => {
 		const [row] = buildReleaseRows(
 			[buildRecord({revision: 2, status: 'failed', labels: {status: 'deployed'}})],
 			clock,
@@ -58,7 +58,7 @@ describe('rows', () => {
 		]);
 	});
 
-	it('find the newest by number, and the last good one below it by label', () => {
+	it('finds the latest and last good revisions from labels', () => {
 		const [row] = buildReleaseRows(
 			[9, 10, 8, 11].map(revision =>
 				buildUnread({
@@ -71,7 +71,7 @@ describe('rows', () => {
 		expect(row).toMatchObject({revision: 11, lastGood: 9});
 	});
 
-	it('show what cannot be read, with its fault', () => {
+	it('includes undecodable records with their error', () => {
 		const [row] = buildReleaseRows([buildRecord({revision: 3, payload: ''})], clock);
 		expect(row).toMatchObject({revision: 3, status: 'deployed', source: 'label'});
 		expect(row?.faults.map(({code}) => code)).toEqual(['empty-payload']);
@@ -79,42 +79,47 @@ describe('rows', () => {
 
 	it.each<[string, RecordInput, string, string]>([
 		[
-			'another name in the label',
+			'a mismatched name label',
 			{revision: 1, labels: {name: 'db'}},
 			'db',
-			'label name=db on sh.helm.release.v1.web.v1',
+			'label name=db does not match sh.helm.release.v1.web.v1',
 		],
 		[
-			'another version in the label',
+			'a mismatched version label',
 			{revision: 1, labels: {version: '4'}},
 			'web',
-			'label version=4 on sh.helm.release.v1.web.v1',
+			'label version=4 does not match sh.helm.release.v1.web.v1',
 		],
-		['no owner', {revision: 1, labels: {owner: null}}, 'web', 'no label owner=helm: Helm does not see this record'],
-		['no name label', {revision: 1, labels: {name: null}}, 'web', 'no label name: Helm does not find this record'],
-		['no status label', {revision: 1, labels: {status: null}}, 'web', 'no label status'],
-		['an unknown status', {revision: 1, status: 'odd'}, 'web', 'status odd is none that Helm knows'],
+		['no owner', {revision: 1, labels: {owner: null}}, 'web', 'missing owner=helm label: Helm ignores this record'],
 		[
-			'a name of another kind',
+			'no name label',
+			{revision: 1, labels: {name: null}},
+			'web',
+			'missing name label: Helm cannot find this record',
+		],
+		['no status label', {revision: 1, labels: {status: null}}, 'web', 'missing status label'],
+		['an unknown status', {revision: 1, status: 'odd'}, 'web', 'status odd is not a valid Helm status'],
+		[
+			'an invalid record name',
 			{revision: 1, objectName: 'my-token', labels: {name: null}},
 			'my-token',
-			'my-token is no name that Helm gives to a record',
+			'my-token is not a valid release record name',
 		],
-	])('show a Secret with %s', (_, input, name, message) => {
+	])('flags a Secret with %s', (_, input, name, message) => {
 		const [row] = buildReleaseRows([buildUnread(input)], clock);
 		expect(row?.name).toBe(name);
 		expect(row?.faults.map(fault => fault.message)).toContain(message);
 	});
 
-	it('show several deployed revisions', () => {
+	it('flags multiple deployed revisions', () => {
 		const [row] = buildReleaseRows(
 			[buildUnread({revision: 2}), buildUnread({revision: 3}), buildUnread({revision: 1, status: 'superseded'})],
 			clock,
 		);
-		expect(row?.faults).toEqual([{code: 'several-deployed', message: 'revisions 2 and 3 say deployed'}]);
+		expect(row?.faults).toEqual([{code: 'several-deployed', message: 'revisions 2 and 3 are marked deployed'}]);
 	});
 
-	it('show a record of Helm 2 with its facts', () => {
+	it('lists Helm 2 records', () => {
 		const [row] = buildReleaseRows(
 			[
 				buildUnread({
@@ -140,8 +145,8 @@ describe('rows', () => {
 	});
 });
 
-describe('the order', () => {
-	it('is worst first, then what may run, then deployed by name, then uninstalled', () => {
+describe('sort order', () => {
+	it('sorts broken releases first, then running, deployed and uninstalled ones', () => {
 		expect(
 			names(
 				{name: 'gone', revision: 1, status: 'uninstalled'},
@@ -157,7 +162,7 @@ describe('the order', () => {
 		).toEqual(['stale', 'failed', 'broken', 'leaving', 'odd', 'running', 'a-fine', 'b-fine', 'gone']);
 	});
 
-	it('is the same whatever the order of the records', () => {
+	it('does not depend on record order', () => {
 		const inputs: readonly RecordInput[] = ['c', 'a', 'd', 'b'].flatMap(name => [
 			{name, revision: 1, status: 'superseded'},
 			{name, revision: 2},
@@ -165,7 +170,7 @@ describe('the order', () => {
 		expect(names(...inputs)).toEqual(names(...inputs.toReversed()));
 	});
 
-	it('counts a lock as broken where no time decides', () => {
+	it('ranks a lock of unknown age as broken', () => {
 		const rows = buildReleaseRows([buildUnread({revision: 1, status: 'pending-upgrade', created: 3590})], {
 			...clock,
 			nowIsFloor: true,
@@ -174,7 +179,7 @@ describe('the order', () => {
 		expect(getReleaseUrgency(rows[0]!, clock)).toBe('running');
 	});
 
-	it('takes the last change for an uninstall, not the age of its record', () => {
+	it("measures an uninstall's age from the last write", () => {
 		const [row] = buildReleaseRows(
 			[buildUnread({revision: 1, status: 'uninstalling', created: 0, written: 3500})],
 			clock,
@@ -183,20 +188,20 @@ describe('the order', () => {
 	});
 });
 
-describe('a filter', () => {
+describe('matchesReleaseFilter', () => {
 	const [row] = buildReleaseRows([buildRecord({revision: 2, status: 'failed'})], clock);
 
-	it.each(['web', 'shop/web', 'SHOP fail', 'deadline', '0.1.0', ''])('fits: %j', filter => {
+	it.each(['web', 'shop/web', 'SHOP fail', 'deadline', '0.1.0', ''])('matches %j', filter => {
 		expect(matchesReleaseFilter(row!, filter)).toBe(true);
 	});
 
-	it.each(['api', 'shop deployed'])('does not fit: %j', filter => {
+	it.each(['api', 'shop deployed'])('does not match %j', filter => {
 		expect(matchesReleaseFilter(row!, filter)).toBe(false);
 	});
 });
 
-describe('a fleet', () => {
-	it('of 20,000 objects is one pass: every record is in one row', () => {
+describe('large clusters', () => {
+	it('groups 20,000 records into 2,000 releases', () => {
 		const objects = Array.from({length: 20_000}, (_, index) =>
 			buildUnread({
 				name: `r${index % 2000}`,

@@ -7,21 +7,21 @@ import {
 	statusTransitions,
 } from '../../../source/release/history/transitions.ts';
 
-describe('the table of transitions', () => {
-	it('reaches every status that Helm writes', () => {
+describe('status transitions', () => {
+	it('covers every status that Helm writes', () => {
 		expect(new Set(statusTransitions.map(({to}) => to))).toEqual(
 			new Set([...releaseStatuses.filter(status => status !== 'unknown'), null]),
 		);
 	});
 
-	it('has each write once', () => {
+	it('has no duplicate transitions', () => {
 		const keys = statusTransitions.map(({operation, record, from, to, description}) =>
 			[operation, record, from, to, description].join(' '),
 		);
 		expect(new Set(keys).size).toBe(keys.length);
 	});
 
-	it('lets an upgrade start over everything but a lock, and a rollback over that too', () => {
+	it('allows a rollback but not an upgrade after a pending revision', () => {
 		expect(getInitialTransition('upgrade')?.over).toEqual([
 			'deployed',
 			'superseded',
@@ -33,7 +33,7 @@ describe('the table of transitions', () => {
 		expect(getInitialTransition('uninstall')).toBeNull();
 	});
 
-	it('never makes anything pending that was not', () => {
+	it('never moves a finished revision back to pending', () => {
 		expect(
 			[...findReachableStatuses(['deployed', 'failed', 'superseded', 'uninstalled'])].filter(status =>
 				status.startsWith('pending'),
@@ -42,7 +42,7 @@ describe('the table of transitions', () => {
 	});
 });
 
-describe('a status and a text', () => {
+describe('isReachableRecordState', () => {
 	it.each([
 		['deployed', 'install-complete'],
 		['deployed', 'rollback-to'],
@@ -55,7 +55,7 @@ describe('a status and a text', () => {
 		['uninstalled', 'uninstall-complete'],
 		['pending-rollback', 'other'],
 		['failed', 'other'],
-	] as const)('can stand together: %s, %s', (status, said) => {
+	] as const)('accepts status %s with description %s', (status, said) => {
 		expect(isReachableRecordState(status, said)).toBe(true);
 	});
 
@@ -67,7 +67,7 @@ describe('a status and a text', () => {
 		['failed', 'upgrade-preparing'],
 		['uninstalled', 'deleting'],
 		['pending-upgrade', 'upgrade-complete'],
-	] as const)('cannot stand together: %s, %s', (status, said) => {
+	] as const)('rejects status %s with description %s', (status, said) => {
 		expect(isReachableRecordState(status, said)).toBe(false);
 	});
 });

@@ -50,7 +50,7 @@ const wrappings: ReadonlyArray<[note: string, wrap: (text: string, width: number
 	['Markdown fences', text => `\`\`\`yaml\n${text}\n\`\`\``],
 	['surrounding text', text => `Here is the release:\n\n${text}\n\nThanks`],
 	['line prefixes', text => text.replaceAll(/^/gmv, '2026-11-02T08:00:00.1234567Z ')],
-	['terminal colours', text => `\u{1B}[32m${text}\u{1B}[0m`],
+	['terminal colors', text => `\u{1B}[32m${text}\u{1B}[0m`],
 ];
 
 const payload = payloadOf(releaseJson);

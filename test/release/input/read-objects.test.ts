@@ -10,7 +10,7 @@ const read = (text: string): ParsedObjectDump => parseObjectDump(text, 'dump.yam
 const origins = (text: string): ReadonlyArray<string | null> => read(text).records.map(({object}) => object.origin);
 const service = {apiVersion: 'v1', kind: 'Service', metadata: {name: 'web', namespace: 'shop'}};
 
-describe('readObjects finds records', () => {
+describe('finding release records', () => {
 	it.each<[string, string]>([
 		['YAML', stringify(secret)],
 		['YAML without line folding', stringify(secret, {lineWidth: 0})],
@@ -19,14 +19,14 @@ describe('readObjects finds records', () => {
 			stringify(secret, {blockQuote: 'literal', defaultStringType: 'BLOCK_LITERAL'}),
 		],
 		['YAML in flow style', stringify(secret, {collectionStyle: 'flow'})],
-		['YAML of Windows', stringify(secret).replaceAll('\n', '\r\n')],
+		['YAML with CRLF line endings', stringify(secret).replaceAll('\n', '\r\n')],
 		['YAML with a directive', `%YAML 1.2\n---\n${stringify(secret)}...\n`],
 		['YAML with comments', `# a dump\n\n---\n# of a Secret\n${stringify(secret)}`],
 		['JSON', JSON.stringify(secret)],
-		['JSON for people', JSON.stringify(secret, null, '\t')],
+		['indented JSON', JSON.stringify(secret, null, '\t')],
 		['JSON with a byte order mark', `\u{FEFF}${JSON.stringify(secret)}`],
 		['a watch event', JSON.stringify({type: 'MODIFIED', object: secret})],
-	])('in %s', (_form, text) => {
+	])('reads %s', (_form, text) => {
 		const {records, others, faults} = read(text);
 		expect({others, faults}).toEqual({others: [], faults: []});
 		expect(records).toHaveLength(1);
@@ -40,7 +40,7 @@ describe('readObjects finds records', () => {
 		expect(records[0]!.payload!.replaceAll(/\s/gv, '')).toBe(inBase64(payload));
 	});
 
-	it('in lists of every kind', () => {
+	it('reads typed, untyped and nested lists', () => {
 		for (const list of [
 			{apiVersion: 'v1', kind: 'List', items: [service, secret]},
 			{apiVersion: 'v1', kind: 'SecretList', items: [{...secret, kind: undefined}]},
@@ -56,7 +56,7 @@ describe('readObjects finds records', () => {
 		}
 	});
 
-	it('in ConfigMaps, by their kind, their list, or their payload', () => {
+	it('recognizes ConfigMaps by kind, list kind or payload', () => {
 		const map = {metadata: {name: 'sh.helm.release.v1.web.v3'}, data: {release: payload}};
 		for (const value of [{...map, kind: 'ConfigMap'}, {kind: 'ConfigMapList', items: [map]}, {items: [map]}]) {
 			expect(read(JSON.stringify(value)).records).toMatchObject([
@@ -65,13 +65,13 @@ describe('readObjects finds records', () => {
 		}
 	});
 
-	it('with stringData, which has a layer less and wins', () => {
+	it('prefers stringData to data', () => {
 		expect(
 			read(JSON.stringify({...secret, data: {release: 'old'}, stringData: {release: payload}})).records,
 		).toMatchObject([{payload: inBase64(payload)}]);
 	});
 
-	it('that were renamed, relabelled or stripped', () => {
+	it('recognizes records with changed or missing metadata', () => {
 		const bare = {apiVersion: 'v1', kind: 'Secret'};
 		const found = (value: unknown): boolean => read(JSON.stringify(value)).records.length === 1;
 		expect(found({...bare, metadata: {name: 'copy', labels: {owner: 'helm'}}})).toBe(true);
@@ -89,7 +89,7 @@ describe('readObjects finds records', () => {
 		expect(found({kind: 'SealedSecret', metadata: {name: 'sh.helm.release.v1.web.v3'}})).toBe(false);
 	});
 
-	it('with numbers and booleans where texts belong', () => {
+	it('converts numeric and boolean labels to strings', () => {
 		const text =
 			'apiVersion: v1\nkind: Secret\nmetadata:\n  name: sh.helm.release.v1.web.v3\n  labels: {owner: helm, version: 3, a: true, b: null}\n';
 		expect(read(text).records).toMatchObject([
@@ -98,8 +98,8 @@ describe('readObjects finds records', () => {
 	});
 });
 
-describe('readObjects tells where each record stands', () => {
-	it('by document and item', () => {
+describe('record origins', () => {
+	it('reports the document and list index', () => {
 		expect(origins(`${stringify(service)}---\n${stringify(secret)}`)).toEqual(['dump.yaml#2']);
 		expect(origins(JSON.stringify({items: [service, secret, secret]}))).toEqual([
 			'dump.yaml#1/items[1]',
@@ -110,15 +110,15 @@ describe('readObjects tells where each record stands', () => {
 		expect(origins(JSON.stringify([secret]))).toEqual(['dump.yaml#1[0]']);
 	});
 
-	it('and keeps its text', () => {
+	it('keeps the original text', () => {
 		const document = `\n${stringify(secret)}`;
 		expect(read(`${stringify(service)}---${document}`).records[0]!.raw).toBe(document);
 		expect(read(JSON.stringify({kind: 'List', items: [secret]})).records[0]!.raw).toBe(JSON.stringify(secret));
 	});
 });
 
-describe('readObjects gives the other objects', () => {
-	it('with what names them', () => {
+describe('other resources', () => {
+	it('returns their API version, kind, namespace and name', () => {
 		expect(read(`${stringify(service)}---\nkind: Deployment\n`).others).toEqual([
 			{apiVersion: 'v1', kind: 'Service', namespace: 'shop', name: 'web', value: service},
 			{apiVersion: null, kind: 'Deployment', namespace: null, name: null, value: {kind: 'Deployment'}},
@@ -128,7 +128,7 @@ describe('readObjects gives the other objects', () => {
 		]);
 	});
 
-	it('and none for what is no object', () => {
+	it('ignores documents that are not resources', () => {
 		for (const text of [
 			'',
 			'---\n---\n',
@@ -146,17 +146,17 @@ describe('readObjects gives the other objects', () => {
 	});
 });
 
-describe('readObjects goes on after what is broken', () => {
-	it('by its line in the whole text', () => {
+describe('invalid documents', () => {
+	it('reports the line of invalid YAML and continues', () => {
 		const {records, others, faults} = read(
 			`${stringify(service)}---\nkind: a\n  b: c\n---\n${stringify(secret)}---\nkind:\n\tmetadata: x\n`,
 		);
 		expect({records: records.length, others: others.length}).toEqual({records: 1, others: 1});
 		expect(faults.map(({line}) => line)).toEqual([8, 7 + stringify(secret).split('\n').length + 4]);
-		expect(faults[0]!.message).toMatch(/^this is not YAML: /v);
+		expect(faults[0]!.message).toMatch(/^invalid YAML: /v);
 	});
 
-	it('in a stream of JSON', () => {
+	it('continues after invalid JSON in a stream', () => {
 		const {records, faults} = read(
 			`${JSON.stringify(secret)}\n{"kind": oops}\n${JSON.stringify(secret, null, 2)}\n{"kind":"a"`,
 		);
@@ -164,33 +164,33 @@ describe('readObjects goes on after what is broken', () => {
 		expect(faults.map(({line}) => line)).toEqual([2, 3 + JSON.stringify(secret, null, 2).split('\n').length]);
 	});
 
-	it('and names the record in it', () => {
+	it('names the affected release record', () => {
 		expect(read(JSON.stringify(secret).slice(0, 200)).faults).toMatchObject([
-			{line: 1, record: 'sh.helm.release.v1.web.v3', message: 'the JSON ends early'},
+			{line: 1, record: 'sh.helm.release.v1.web.v3', message: 'unexpected end of JSON'},
 		]);
 		expect(read(`${stringify(secret)}\tx: y`).faults).toMatchObject([{record: 'sh.helm.release.v1.web.v3'}]);
 	});
 
-	it('lets keys through that come twice, the last one counting', () => {
+	it('uses the last value of a duplicate key', () => {
 		expect(read('kind: Secret\nkind: Service\nmetadata: {name: a}\n').others).toMatchObject([{kind: 'Service'}]);
 	});
 });
 
-describe('readObjects stays in bounds', () => {
-	it('with values nested beyond all measure', () => {
+describe('extreme input', () => {
+	it('handles very deep nesting', () => {
 		const nested = `${'['.repeat(200_000)}${']'.repeat(200_000)}`;
 		const list = `{"items":[{"kind":"Secret","metadata":{"name":"sh.helm.release.v1.web.v3"},"x":${nested}}]}`;
 		expect(read(list).records).toMatchObject([{object: {name: 'sh.helm.release.v1.web.v3'}, raw: list}]);
 		expect(read(`kind: ${nested}`).faults).toMatchObject([{message: 'it is nested too deeply', line: 1}]);
 	});
 
-	it('with keys such as __proto__', () => {
+	it('prevents prototype pollution', () => {
 		const {others} = read('kind: A\nmetadata: {name: a}\n__proto__: {polluted: true}\n');
 		expect(others).toHaveLength(1);
 		expect('polluted' in {}).toBe(false);
 	});
 
-	it('with a thousand records', () => {
+	it('reads a thousand records', () => {
 		const items = Array.from({length: 1000}, (_, index) => ({
 			...secret,
 			metadata: {name: `sh.helm.release.v1.web.v${index + 1}`},

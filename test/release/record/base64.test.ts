@@ -10,7 +10,7 @@ const textOf = (input: string | Uint8Array): string => {
 		: `${decoded.fault.reason} ${decoded.fault.offset}`;
 };
 
-describe('decodeBase64 reads', () => {
+describe('valid base64', () => {
 	it.each([
 		['', ''],
 		['YQ==', 'a'],
@@ -18,15 +18,15 @@ describe('decodeBase64 reads', () => {
 		['YWJj', 'abc'],
 		['Y\nW\r\nJ\rj\n', 'abc'],
 		['\nYQ=\r\n=\n', 'a'],
-		// Spare bits of the last digit are not looked at
+		// Unused bits in the last character are ignored.
 		['YR==', 'a'],
 		['YWJ=', 'ab'],
-	])('%j', (input, output) => {
+	])('decodes %j', (input, output) => {
 		expect(textOf(input)).toBe(output);
 		expect(textOf(Buffer.from(input))).toBe(output);
 	});
 
-	it('whatever an encoder writes, in lines of any width', () => {
+	it('round-trips any bytes at any line width', () => {
 		fc.assert(
 			fc.property(fc.uint8Array({maxLength: 200}), fc.integer({min: 1, max: 80}), (bytes, width) => {
 				const text = Buffer.from(bytes).toString('base64');
@@ -40,7 +40,7 @@ describe('decodeBase64 reads', () => {
 });
 
 // The offsets are those of Go 1.26's base64.StdEncoding
-describe('decodeBase64 refuses', () => {
+describe('invalid base64', () => {
 	it.each([
 		['YW-j', 'character 2'],
 		['YW_j', 'character 2'],
@@ -48,7 +48,7 @@ describe('decodeBase64 refuses', () => {
 		['YWJj\tYWJj', 'character 4'],
 		['"YWJj"', 'character 0'],
 		['YWJjé', 'character 4'],
-		// A letter whose low byte is an "A" to a careless decoder
+		// The low byte of this character is the letter A.
 		['YWJ\u{141}', 'character 3'],
 		['\u{141}\u{141}\u{141}\u{141}', 'character 0'],
 		['=', 'character 0'],
@@ -65,11 +65,11 @@ describe('decodeBase64 refuses', () => {
 		['YQ=', 'end 3'],
 		['YQ=\n', 'end 4'],
 		['H4sIAAAAAAAC/', 'end 12'],
-	])('%j', (input, fault) => {
+	])('rejects %j', (input, fault) => {
 		expect(textOf(input)).toBe(fault);
 	});
 
-	it('nothing by throwing', () => {
+	it('accepts only padded standard base64 and never throws', () => {
 		fc.assert(
 			fc.property(
 				fc.string({

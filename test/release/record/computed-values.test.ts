@@ -8,8 +8,8 @@ type Table = Readonly<Record<string, JsonValue>>;
 const print = (chartValues: Table, config: Table, major: 3 | 4): string =>
 	JSON.stringify(computeReleaseValues({chartValues, config}, major));
 
-// Both outputs are those of `helm get values --all -o json` of 3.22.0 and 4.3.1, of one release with this chart and these values
-it('is what both Helms print', () => {
+// The expected values are the output of `helm get values --all -o json` on Helm 3.22.0 and 4.3.1.
+it('matches helm get values --all on Helm 3 and 4', () => {
 	const chartValues = {
 		a: 1,
 		b: null,
@@ -40,28 +40,28 @@ it('is what both Helms print', () => {
 
 describe('computeReleaseValues', () => {
 	it.each<[string, Table, Table, string]>([
-		['defaults alone', {b: 1, a: {c: 2}}, {}, '{"a":{"c":2},"b":1}'],
-		["the user's alone", {}, {a: 1}, '{"a":1}'],
-		['scalars of the user over scalars', {a: 1}, {a: 2}, '{"a":2}'],
-		['lists replaced, not merged', {a: [1, 2]}, {a: [3]}, '{"a":[3]}'],
-		['tables merged at every depth', {a: {b: {c: 1, d: 2}}}, {a: {b: {c: 3}}}, '{"a":{"b":{"c":3,"d":2}}}'],
-		['a table over a scalar', {a: 1}, {a: {b: 2}}, '{"a":{"b":2}}'],
-		['a scalar over a table', {a: {b: 2}}, {a: 1}, '{"a":1}'],
-		['null takes a default away', {a: 1, b: {c: 1, d: 2}}, {a: null, b: {c: null}}, '{"b":{"d":2}}'],
-		['null without a default stays', {}, {a: null, b: {c: null}}, '{"a":null,"b":{"c":null}}'],
-		['keys sorted', {z: 1, B: 2}, {a: 3}, '{"B":2,"a":3,"z":1}'],
-	])('gives %s', (_what, chartValues, config, expected) => {
+		['returns chart defaults without user values', {b: 1, a: {c: 2}}, {}, '{"a":{"c":2},"b":1}'],
+		['returns user values without chart defaults', {}, {a: 1}, '{"a":1}'],
+		['overrides a default scalar', {a: 1}, {a: 2}, '{"a":2}'],
+		['replaces lists instead of merging them', {a: [1, 2]}, {a: [3]}, '{"a":[3]}'],
+		['merges nested maps', {a: {b: {c: 1, d: 2}}}, {a: {b: {c: 3}}}, '{"a":{"b":{"c":3,"d":2}}}'],
+		['replaces a scalar with a map', {a: 1}, {a: {b: 2}}, '{"a":{"b":2}}'],
+		['replaces a map with a scalar', {a: {b: 2}}, {a: 1}, '{"a":1}'],
+		['removes a default that is set to null', {a: 1, b: {c: 1, d: 2}}, {a: null, b: {c: null}}, '{"b":{"d":2}}'],
+		['keeps a null that has no default', {}, {a: null, b: {c: null}}, '{"a":null,"b":{"c":null}}'],
+		['sorts keys', {z: 1, B: 2}, {a: 3}, '{"B":2,"a":3,"z":1}'],
+	])('%s', (_what, chartValues, config, expected) => {
 		expect(print(chartValues, config, 4)).toBe(expected);
 		expect(print(chartValues, config, 3)).toBe(expected);
 	});
 
-	it('drops nulls of the chart as Helm 4, or keeps them as Helm 3', () => {
+	it('drops null defaults for Helm 4 and keeps them for Helm 3', () => {
 		const chartValues = {a: null, b: {c: null, d: [null]}};
 		expect(print(chartValues, {}, 4)).toBe('{"b":{"d":[null]}}');
 		expect(print(chartValues, {}, 3)).toBe('{"a":null,"b":{"c":null,"d":[null]}}');
 	});
 
-	it('changes neither of its inputs, and gives __proto__ no meaning', () => {
+	it('does not mutate its inputs or pollute prototypes', () => {
 		const table = fc.dictionary(fc.constantFrom('a', 'b', '__proto__', 'constructor'), fc.jsonValue({maxDepth: 3}));
 		fc.assert(
 			fc.property(table, table, fc.constantFrom(3 as const, 4 as const), (chartValues, config, major) => {

@@ -1,8 +1,8 @@
 import {describe, expect, it} from 'vitest';
 import {createDecodeError, decodeErrorCodes} from '../../../source/release/record/decode-errors.ts';
 
-describe.each(decodeErrorCodes)('the fault %s', code => {
-	it('says what broke, where, what Helm does, and what to do', () => {
+describe.each(decodeErrorCodes)('decode error %s', code => {
+	it('has a well-formed message and hint', () => {
 		const fault = createDecodeError(code);
 		expect(fault).toMatchObject({code, offset: null});
 		expect(fault.message).toMatch(/^[A-Z][^:]+\.$/v);
@@ -11,7 +11,7 @@ describe.each(decodeErrorCodes)('the fault %s', code => {
 	});
 });
 
-it('takes details into its words', () => {
+it('includes custom details in the message and hint', () => {
 	expect(
 		createDecodeError('bad-base64', {
 			offset: 7,

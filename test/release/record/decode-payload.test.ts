@@ -3,7 +3,7 @@ import {parseReleaseJson} from '../../../source/release/record/decode-payload.ts
 import {releaseJson, releaseValue, releaseWith} from './make.ts';
 
 describe('parseReleaseJson', () => {
-	it('reads every part', () => {
+	it('parses every release field', () => {
 		expect(parseReleaseJson(releaseJson)).toEqual({
 			name: 'web',
 			namespace: 'shop',
@@ -38,7 +38,7 @@ describe('parseReleaseJson', () => {
 		});
 	});
 
-	it('reads what Helm 4 adds', () => {
+	it('parses fields added in Helm 4', () => {
 		const {info} = releaseValue;
 		expect(
 			parseReleaseJson(
@@ -48,7 +48,7 @@ describe('parseReleaseJson', () => {
 		expect(parseReleaseJson(releaseWith({sequencing_info: {enabled: true}}))).toMatchObject({sequenced: true});
 	});
 
-	it('gives nulls and nothing for what is missing', () => {
+	it('uses null or empty values for missing fields', () => {
 		expect(parseReleaseJson('{"manifest":"a"}')).toEqual({
 			name: null,
 			namespace: null,
@@ -72,17 +72,17 @@ describe('parseReleaseJson', () => {
 		});
 	});
 
-	it.each(['[]', '"a"', '1', 'true', '{', ''])('gives null for %j', json => {
+	it.each(['[]', '"a"', '1', 'true', '{', ''])('returns null for %j', json => {
 		expect(parseReleaseJson(json)).toBeNull();
 	});
 
-	it('gives an empty release for null, as Go does', () => {
+	it('returns an empty release for null, like Go', () => {
 		expect(parseReleaseJson('null')).toMatchObject({name: null, hasInfo: false, config: {}});
 	});
 });
 
-// Each line was given to the decoders of Helm 3.22.0 and 4.3.1
-describe('keys are matched as Go matches them', () => {
+// Verified against the decoders of Helm 3.22.0 and 4.3.1.
+describe('Go-compatible key matching', () => {
 	const status = (info: string): string | null => parseReleaseJson(`{"info":{${info}}}`)!.status;
 
 	it.each([
@@ -95,11 +95,11 @@ describe('keys are matched as Go matches them', () => {
 		['"status":"a","Status":null', 'a'],
 		['"status ":"failed"', null],
 		['"sta\u{307}tus":"failed"', null],
-	])('%s', (info, expected) => {
+	])('reads %s as status %s', (info, expected) => {
 		expect(status(info)).toBe(expected);
 	});
 
-	it('reads a second object on top of the first', () => {
+	it('merges objects with duplicate keys', () => {
 		expect(parseReleaseJson('{"info":{"status":"a","notes":"n"},"Info":{"status":"b"}}')).toMatchObject({
 			status: 'b',
 			notes: 'n',
@@ -114,11 +114,11 @@ describe('keys are matched as Go matches them', () => {
 		});
 	});
 
-	it('keeps case below free maps', () => {
+	it('keeps keys in values case-sensitive', () => {
 		expect(parseReleaseJson('{"config":{"Status":1,"status":2}}')!.config).toEqual({Status: 1, status: 2});
 	});
 
-	it('gives keys such as __proto__ no meaning', () => {
+	it('prevents prototype pollution', () => {
 		const release = parseReleaseJson(
 			'{"__proto__":{"manifest":"x"},"config":{"__proto__":{"polluted":true}},"info":{"constructor":1,"status":"deployed"}}',
 		)!;
@@ -128,7 +128,7 @@ describe('keys are matched as Go matches them', () => {
 		expect(release.status).toBe('deployed');
 	});
 
-	it('reads hooks whose keys have another case', () => {
+	it('matches hook keys case-insensitively', () => {
 		expect(
 			parseReleaseJson('{"hooks":[{"Name":"a","KIND":"Job","Last_Run":{"Phase":"Failed"}},null,{"name":"b"}]}')!
 				.hooks,
@@ -136,7 +136,7 @@ describe('keys are matched as Go matches them', () => {
 	});
 });
 
-it('leaves values out that are nested deeper than can be shown', () => {
+it('truncates values nested more than 500 levels deep', () => {
 	const deep = `${'{"a":'.repeat(5000)}1${'}'.repeat(5000)}`;
 	const release = parseReleaseJson(`{"config":${deep}}`)!;
 	expect(JSON.stringify(release.config)).toBe(`${'{"a":'.repeat(500)}null${'}'.repeat(500)}`);

@@ -12,7 +12,7 @@ const decodePayload = (payload: string): DecodedRecord => decode(storedSecret(pa
 
 const payload = payloadOf(releaseJson);
 
-describe('a whole record', () => {
+describe('valid records', () => {
 	it('decodes from a Secret', () => {
 		const decoded = decodePayload(payload);
 		expect(decoded).toMatchObject({
@@ -34,7 +34,7 @@ describe('a whole record', () => {
 		]);
 	});
 
-	it('decodes from a ConfigMap, which has one layer less', () => {
+	it('decodes a ConfigMap, which has no outer base64 layer', () => {
 		const decoded = decode({
 			object: storedObject({kind: 'ConfigMap', driver: 'configmap', type: null}),
 			payload,
@@ -44,7 +44,7 @@ describe('a whole record', () => {
 		expect(decoded.layers.map(({layer}) => layer)).toEqual(['object', 'base64', 'gzip', 'json', 'release']);
 	});
 
-	it('decodes without gzip, as the first Helm 3 wrote it', () => {
+	it('decodes uncompressed records from early Helm 3', () => {
 		const decoded = decodePayload(inBase64(releaseJson));
 		expect(decoded).toMatchObject({ok: true, fault: null});
 		expect(decoded.layers.map(({layer}) => layer)).toEqual(['object', 'outer-base64', 'base64', 'json', 'release']);
@@ -63,7 +63,7 @@ describe('a whole record', () => {
 		expect(decodePayload(members.toString('base64'))).toMatchObject({ok: true, release: {json: releaseJson}});
 	});
 
-	it('tells the size of each part', () => {
+	it('reports the size of each part', () => {
 		const {sizes} = decodePayload(payload);
 		expect(sizes.payload).toBe(payload.length);
 		expect(sizes.json).toBe(releaseJson.length);
@@ -102,14 +102,14 @@ const broken: readonly Broken[] = [
 	['no payload', {...storedSecret(''), payload: null}, 'no-payload', 'object', null],
 	['an empty payload', secretOf(''), 'empty-payload', 'object', null],
 	[
-		'outer base64 of the URL alphabet',
+		'URL-safe outer base64',
 		secretOf(inBase64(payload).replace('U', '-')),
 		'bad-base64',
 		'outer-base64',
 		inBase64(payload).indexOf('U'),
 	],
 	[
-		'outer base64 cut short',
+		'truncated outer base64',
 		secretOf(inBase64(payload).slice(0, -1)),
 		'truncated-base64',
 		'outer-base64',
@@ -117,13 +117,19 @@ const broken: readonly Broken[] = [
 	],
 	['a payload that was encoded once, not twice', secretOf(payload), 'bad-base64', 'base64', 0],
 	['plain gzip', secretOf(inBase64(gzipped)), 'bad-base64', 'base64', 0],
-	['blanks in the payload', storedSecret(`${payload.slice(0, 8)} ${payload.slice(8)}`), 'bad-base64', 'base64', 8],
+	['spaces in the payload', storedSecret(`${payload.slice(0, 8)} ${payload.slice(8)}`), 'bad-base64', 'base64', 8],
 	['base64 without its padding', storedSecret(`${'A'.repeat(4)}YQ`), 'truncated-base64', 'base64', 4],
-	['a payload cut inside of a group', storedSecret(payload.slice(0, 101)), 'truncated-base64', 'base64', 100],
-	['a payload cut between groups', storedSecret(payload.slice(0, 100)), 'truncated-gzip', 'gzip', 75],
-	['a gzip header that is cut', storedSecret(inBase64(gzipped.subarray(0, 6))), 'truncated-gzip', 'gzip', 6],
 	[
-		'a gzip header with a name that does not end',
+		'a payload truncated within a base64 group',
+		storedSecret(payload.slice(0, 101)),
+		'truncated-base64',
+		'base64',
+		100,
+	],
+	['a payload truncated between base64 groups', storedSecret(payload.slice(0, 100)), 'truncated-gzip', 'gzip', 75],
+	['a truncated gzip header', storedSecret(inBase64(gzipped.subarray(0, 6))), 'truncated-gzip', 'gzip', 6],
+	[
+		'an unterminated file name in the gzip header',
 		storedSecret(inBase64(Buffer.concat([Buffer.of(0x1f, 0x8b, 8, 8, 0, 0, 0, 0, 0, 0), Buffer.alloc(600, 'n')]))),
 		'bad-gzip-header',
 		'gzip',
@@ -133,28 +139,22 @@ const broken: readonly Broken[] = [
 	['a wrong checksum', storedSecret(withByte(-8, 1)), 'bad-checksum', 'gzip', gzipped.length - 8],
 	['a wrong length', storedSecret(withByte(-4, 1)), 'bad-length', 'gzip', gzipped.length - 4],
 	[
-		'bytes behind the gzip',
+		'trailing bytes after gzip',
 		storedSecret(inBase64(Buffer.concat([gzipped, Buffer.alloc(12)]))),
 		'trailing-bytes',
 		'gzip',
 		gzipped.length,
 	],
-	['zlib in the place of gzip', storedSecret(inBase64(deflateSync(releaseJson))), 'bad-json', 'json', 0],
-	[
-		'Zstandard in the place of gzip',
-		storedSecret(inBase64(Buffer.from('28b52ffd0400', 'hex'))),
-		'bad-json',
-		'json',
-		0,
-	],
+	['zlib instead of gzip', storedSecret(inBase64(deflateSync(releaseJson))), 'bad-json', 'json', 0],
+	['Zstandard instead of gzip', storedSecret(inBase64(Buffer.from('28b52ffd0400', 'hex'))), 'bad-json', 'json', 0],
 	['gzip in gzip', storedSecret(inBase64(gzipSync(gzipped))), 'bad-json', 'json', 0],
-	['gzip of another method', storedSecret(withByte(2, 7)), 'bad-json', 'json', 0],
-	['nothing but the mark of gzip', storedSecret(inBase64(gzipped.subarray(0, 3))), 'bad-json', 'json', 0],
+	['an unknown gzip compression method', storedSecret(withByte(2, 7)), 'bad-json', 'json', 0],
+	['only the gzip magic bytes', storedSecret(inBase64(gzipped.subarray(0, 3))), 'bad-json', 'json', 0],
 	['base64 in gzip', storedSecret(payloadOf(payload)), 'bad-json', 'json', 0],
 	['a byte order mark', storedSecret(payloadOf(`\u{FEFF}${releaseJson}`)), 'bad-json', 'json', 0],
-	['a text', storedSecret(payloadOf('helm-test\n')), 'bad-json', 'json', 0],
-	['nothing in gzip', storedSecret(payloadOf('')), 'bad-json', 'json', 0],
-	['JSON cut short', storedSecret(payloadOf(releaseJson.slice(0, 60))), 'bad-json', 'json', 60],
+	['plain text', storedSecret(payloadOf('helm-test\n')), 'bad-json', 'json', 0],
+	['an empty gzip stream', storedSecret(payloadOf('')), 'bad-json', 'json', 0],
+	['truncated JSON', storedSecret(payloadOf(releaseJson.slice(0, 60))), 'bad-json', 'json', 60],
 	['JSON nested too deeply', storedSecret(payloadOf('['.repeat(20_000))), 'bad-json', 'json', 10_000],
 	['an array', storedSecret(payloadOf('[1]')), 'not-a-release', 'release', null],
 	['a string', storedSecret(payloadOf('"release"')), 'not-a-release', 'release', null],
@@ -168,8 +168,8 @@ const broken: readonly Broken[] = [
 	],
 ];
 
-describe('a broken record', () => {
-	it.each(broken)('with %s', (...[, record, code, layer, offset]) => {
+describe('corrupt records', () => {
+	it.each(broken)('reports the failing layer for %s', (...[, record, code, layer, offset]) => {
 		const decoded = decode(record);
 		expect(decoded).toMatchObject({ok: false, fault: {code, layer}});
 		if (offset !== null) {
@@ -181,22 +181,24 @@ describe('a broken record', () => {
 		expect(decoded.fault!.hint.length).toBeGreaterThan(40);
 	});
 
-	it('names what it looks like', () => {
+	it('suggests the likely cause', () => {
 		const hintOf = (what: string): string => decode(broken.find(([name]) => name === what)![1]).fault!.hint;
-		expect(hintOf('zlib in the place of gzip')).toContain('begins like zlib');
-		expect(hintOf('Zstandard in the place of gzip')).toContain('Zstandard');
-		expect(hintOf('gzip in gzip')).toContain('packed twice');
-		expect(hintOf('gzip of another method')).toContain('none that Helm unpacks');
-		expect(hintOf('nothing but the mark of gzip')).toContain('none that Helm unpacks');
-		expect(hintOf('base64 in gzip')).toContain('encoded once more');
+		expect(hintOf('zlib instead of gzip')).toContain('looks like zlib');
+		expect(hintOf('Zstandard instead of gzip')).toContain('Zstandard');
+		expect(hintOf('gzip in gzip')).toContain('compressed twice');
+		expect(hintOf('an unknown gzip compression method')).toContain(
+			'its first bytes are corrupted or the rest is missing',
+		);
+		expect(hintOf('only the gzip magic bytes')).toContain('its first bytes are corrupted or the rest is missing');
+		expect(hintOf('base64 in gzip')).toContain('has an extra base64 layer');
 		expect(hintOf('a byte order mark')).toContain('byte order mark');
-		expect(hintOf('plain gzip')).toContain('one layer of base64 is missing');
-		expect(hintOf('blanks in the payload')).toContain('There are blanks in it');
-		expect(hintOf('outer base64 of the URL alphabet')).toContain('alphabet for URLs');
+		expect(hintOf('plain gzip')).toContain('one base64 layer is missing');
+		expect(hintOf('spaces in the payload')).toContain('It contains spaces or tabs');
+		expect(hintOf('URL-safe outer base64')).toContain('URL-safe alphabet');
 		expect(decodePayload(payloadOf('\n\u{3}web\u{12}')).fault!.hint).toContain('Helm 2');
 	});
 
-	it('tells a bomb from a large record', () => {
+	it('enforces the decompressed size limit', () => {
 		const bomb = storedSecret(gzipSync(Buffer.alloc(3_000_000)).toString('base64'));
 		expect(decode(bomb, 1_000_000)).toMatchObject({
 			ok: false,
@@ -206,23 +208,21 @@ describe('a broken record', () => {
 		expect(decode(storedSecret(payload), releaseJson.length - 1)).toMatchObject({fault: {code: 'too-big'}});
 	});
 
-	it('keeps what could be read of a release with a key of the wrong type', () => {
+	it('keeps readable fields when one has the wrong type', () => {
 		expect(decodePayload(payloadOf(releaseWith({version: '3'})))).toMatchObject({
 			ok: false,
 			release: {name: 'web', status: 'deployed', version: null},
 		});
 	});
 
-	it('tells what Helm 4 alone refuses', () => {
+	it('reports fields that only Helm 4 rejects', () => {
 		const {fault} = decodePayload(payloadOf(releaseWith({apply_method: 1})));
-		expect(fault!.message).toContain(
-			'Helm 4 does not decode it; Helm 3 does not know the key and reads the record',
-		);
+		expect(fault!.message).toContain('Helm 4 rejects the record; Helm 3 ignores this field and reads it');
 	});
 });
 
-describe('a record that decodes, with a fault beside it', () => {
-	it('has no info: helm list panics on it', () => {
+describe('records that decode with a warning', () => {
+	it('warns that a missing info field crashes helm list', () => {
 		expect(decodePayload(payloadOf('{"manifest":"a: 1"}'))).toMatchObject({
 			ok: true,
 			release: {manifest: 'a: 1', hasInfo: false},
@@ -232,7 +232,7 @@ describe('a record that decodes, with a fault beside it', () => {
 			ok: true,
 			fault: {
 				code: 'no-info',
-				message: 'The release has no `info`, so no status either: it has none of the keys of a release.',
+				message: 'The release has no `info` field and therefore no status: it has no release fields at all.',
 			},
 		});
 		expect(decodePayload(payloadOf('null'))).toMatchObject({ok: true, fault: {code: 'no-info'}});
@@ -240,7 +240,7 @@ describe('a record that decodes, with a fault beside it', () => {
 		expect(decodePayload(payloadOf(releaseWith({info: {}})))).toMatchObject({ok: true, fault: null});
 	});
 
-	it('is nested deeper than it can be shown', () => {
+	it('warns about excessive nesting', () => {
 		const deep = `${'['.repeat(900)}${']'.repeat(900)}`;
 		expect(
 			decodePayload(payloadOf(releaseJson.replace('"config":{"replicas":2}', () => `"config":{"a":${deep}}`))),
@@ -248,8 +248,8 @@ describe('a record that decodes, with a fault beside it', () => {
 	});
 });
 
-describe('an object that no Helm wrote', () => {
-	it('has another type: Helm selects by labels, and reads it', () => {
+describe('Secrets that Helm did not create', () => {
+	it('reports that Helm reads a labeled Secret of another type', () => {
 		const decoded = decode(storedSecret(payload, {type: 'helm.sh/release.v2'}));
 		expect(decoded).toMatchObject({
 			ok: true,
@@ -260,14 +260,14 @@ describe('an object that no Helm wrote', () => {
 		expect(decoded.layers[0]).toMatchObject({layer: 'object', ok: false});
 	});
 
-	it('has another type and no label of Helm: Helm does not see it', () => {
+	it('reports that Helm skips an unlabeled Secret of another type', () => {
 		expect(decode(storedSecret(payload, {type: 'Opaque', labels: {}}))).toMatchObject({
 			ok: true,
 			fault: {code: 'foreign-type', helm: 'skips'},
 		});
 	});
 
-	it('has another type and a body that Helm 3 and 4 do not decode', () => {
+	it('reports both the unexpected type and the undecodable body', () => {
 		const {ok, fault} = decode(storedSecret('c29tZXRoaW5n', {type: 'helm.sh/release.v2'}));
 		expect(ok).toBe(false);
 		expect(fault).toMatchObject({code: 'foreign-type', helm: 'skips'});
@@ -280,7 +280,7 @@ describe('an object that no Helm wrote', () => {
 		'web-backup',
 		'sh.helm.release.v1.web',
 		'sh.helm.release.v1.web.v03',
-	])('has another name: %s', name => {
+	])('flags the unexpected name %s', name => {
 		expect(decode(storedSecret(payload, {name}))).toMatchObject({
 			ok: true,
 			fault: {code: 'foreign-name', layer: 'object', helm: 'reads'},
@@ -288,10 +288,10 @@ describe('an object that no Helm wrote', () => {
 	});
 });
 
-describe('a record of Helm 2', () => {
+describe('Helm 2 records', () => {
 	const labels = {NAME: 'zebu', OWNER: 'TILLER', STATUS: 'DEPLOYED', VERSION: '7'};
 
-	it.each(['ConfigMap', 'Secret'] as const)('in a %s is named by its labels, its body is not read', kind => {
+	it.each(['ConfigMap', 'Secret'] as const)('identifies a %s by its labels without decoding the body', kind => {
 		expect(
 			decode({
 				object: storedObject({kind, name: 'zebu.v7', labels, type: 'Opaque'}),
@@ -307,7 +307,7 @@ describe('a record of Helm 2', () => {
 		});
 	});
 
-	it('is named by its object where labels are missing', () => {
+	it('falls back to the record name when labels are missing', () => {
 		const {OWNER, STATUS} = labels;
 		expect(
 			decode({object: storedObject({name: 'zebu.v7', labels: {OWNER}}), payload: null, raw: ''}).helm2,
@@ -318,7 +318,7 @@ describe('a record of Helm 2', () => {
 		).toEqual({name: 'zebu', version: 7, status: 'DEPLOYED'});
 	});
 
-	it('may disagree with itself', () => {
+	it('reports a version label that contradicts the name', () => {
 		expect(decode({object: storedObject({name: 'zebu.v8', labels}), payload: null, raw: ''}).mismatches).toEqual([
 			{field: 'version', body: null, label: '7', object: '8'},
 		]);
@@ -329,7 +329,7 @@ describe('mismatches', () => {
 	const of = (changes: Parameters<typeof storedObject>[0], json = releaseJson): DecodedRecord['mismatches'] =>
 		decode(storedSecret(payloadOf(json), changes)).mismatches;
 
-	it('are found between body, labels and object', () => {
+	it('compares the body, labels and metadata', () => {
 		expect(of({namespace: 'other'})).toEqual([{field: 'namespace', body: 'shop', label: null, object: 'other'}]);
 		expect(of({name: 'sh.helm.release.v1.web.v4'})).toEqual([
 			{field: 'version', body: '3', label: '3', object: '4'},
@@ -343,12 +343,12 @@ describe('mismatches', () => {
 		]);
 	});
 
-	it('are not made of what is missing', () => {
+	it('ignores missing fields', () => {
 		expect(of({labels: {}, namespace: null})).toEqual([]);
 		expect(of({}, '{"info":{}}')).toEqual([]);
 	});
 
-	it('are told between label and name of a record that does not decode', () => {
+	it('compares the labels and name of an undecodable record', () => {
 		expect(
 			decode({object: storedObject({name: 'sh.helm.release.v1.web.v4'}), payload: 'x', raw: ''}).mismatches,
 		).toEqual([{field: 'version', body: null, label: '3', object: '4'}]);

@@ -8,7 +8,7 @@ import {releaseJson} from './make.ts';
 const failed = (json: string): string => rewriteJson(json, [{path: ['info', 'status'], value: 'failed'}]);
 
 describe('rewriteJson', () => {
-	it('changes the values it is asked to, and no other byte', () => {
+	it('preserves every byte outside the changed values', () => {
 		const json =
 			' { "name" : "web" ,\n"info":{"first_deployed":"2026-11-01T08:00:00.120+01:00","status":  "pending-upgrade" , "unknown":1.50e+3},"config":{"big":12345678901234567890,"a":-0,"b":1E2,"é":"\\u00e9\\/"},"version":7,"zzz":[ ] } \n';
 		expect(
@@ -27,7 +27,7 @@ describe('rewriteJson', () => {
 		).toBe(String.raw`{"info":{"description":"\u003ca\u003e \u0026 \"b\" \u2028\u2029 é\n"}}`);
 	});
 
-	it('adds what is missing behind what is there', () => {
+	it('appends missing keys', () => {
 		expect(failed('{"info":{"description":"x"}}')).toBe('{"info":{"description":"x","status":"failed"}}');
 		expect(failed('{"info":{ }}')).toBe('{"info":{"status":"failed" }}');
 		expect(failed('{"name":"web"}')).toBe('{"name":"web","info":{"status":"failed"}}');
@@ -52,7 +52,7 @@ describe('rewriteJson', () => {
 		expect(parseReleaseJson(rewritten)!.status).toBe('failed');
 	});
 
-	it('tells keys of values apart by their case', () => {
+	it('treats keys in values as case-sensitive', () => {
 		expect(rewriteJson('{"config":{"Tag":1,"tag":2}}', [{path: ['config', 'Tag'], value: 3}])).toBe(
 			'{"config":{"Tag":3,"tag":2}}',
 		);
@@ -64,7 +64,7 @@ describe('rewriteJson', () => {
 		);
 	});
 
-	it('applies one change after the other', () => {
+	it('applies changes in order', () => {
 		expect(
 			rewriteJson('{}', [
 				{path: ['info', 'status'], value: 'failed'},
@@ -74,14 +74,14 @@ describe('rewriteJson', () => {
 		expect(rewriteJson(releaseJson, [])).toBe(releaseJson);
 	});
 
-	it('takes values of any kind', () => {
+	it('writes any JSON value', () => {
 		const value: JsonValue = {a: [1, null, {b: '<'}]};
 		expect(rewriteJson('{"config":1}', [{path: ['config'], value}])).toBe(
 			String.raw`{"config":{"a":[1,null,{"b":"\u003c"}]}}`,
 		);
 	});
 
-	it('changes an element of an array that is there', () => {
+	it('edits existing array elements', () => {
 		const json = '{"hooks":[{"name":"a","weight":1.0}, null ,{"Manifest":"old","zzz":1e2}]}';
 		expect(rewriteJson(json, [{path: ['hooks', '2', 'manifest'], value: 'new'}])).toBe(
 			json.replace('"old"', '"new"'),
@@ -97,11 +97,11 @@ describe('rewriteJson', () => {
 		);
 	});
 
-	it.each(['[]', '1', '', '{"a":}', '{"info":{"a":1}'])('throws for what is no JSON object: %j', json => {
+	it.each(['[]', '1', '', '{"a":}', '{"info":{"a":1}'])('throws unless the input is a JSON object: %j', json => {
 		expect(() => failed(json)).toThrow(TypeError);
 	});
 
-	it('leaves the rest alone in any document', () => {
+	it('preserves other fields in arbitrary documents', () => {
 		const key = fc.constantFrom('name', 'config', 'zzz', 'info', 'a');
 		const document = fc.dictionary(key, fc.jsonValue({maxDepth: 3}));
 		fc.assert(

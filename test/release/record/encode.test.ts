@@ -13,14 +13,14 @@ const encode = (json: string): string => {
 };
 
 describe('encodeRelease', () => {
-	it('writes gzip of level 9 with the header that Go writes, in base64', () => {
+	it("uses gzip level 9 with Go's header, encoded as base64", () => {
 		const bytes = Buffer.from(encode(releaseJson), 'base64');
 		expect(bytes.subarray(0, 10).toString('hex')).toBe('1f8b08000000000002ff');
 		expect(gunzipSync(bytes).toString()).toBe(releaseJson);
 		expect(encode(releaseJson)).toBe(encode(releaseJson));
 	});
 
-	it('keeps every character', () => {
+	it('preserves Unicode and control characters', () => {
 		const json = JSON.stringify({...releaseValue, manifest: 'é 😀 \u{2028} \u{0}'});
 		expect(decodeRecord(storedSecret(encode(json)), limits).release).toMatchObject({
 			json,
@@ -28,7 +28,7 @@ describe('encodeRelease', () => {
 		});
 	});
 
-	it('refuses what no API server stores, and tells its size', () => {
+	it('rejects an oversized payload and reports its size', () => {
 		let state = 7;
 		const noise = Array.from({length: 1_100_000}, () => {
 			state = (Math.imul(state, 1_664_525) + 1_013_904_223) % 2_147_483_648;
@@ -41,7 +41,7 @@ describe('encodeRelease', () => {
 	});
 });
 
-it('decode, encode, decode is the identity', () => {
+it('round-trips arbitrary releases', () => {
 	const text = fc.string({unit: 'grapheme', maxLength: 30});
 	const values = fc.dictionary(text, fc.jsonValue({maxDepth: 3}), {maxKeys: 5});
 	const release = fc.record(

@@ -1,4 +1,4 @@
-/** Real records of other projects, and ours of the kinds that none was found of: each decodes to the facts that are known of it, or is refused at the right layer. */
+/** Decodes records from other projects, plus our own for cases that those do not cover. */
 import {readdirSync, readFileSync} from 'node:fs';
 import path from 'node:path';
 import {describe, expect, it} from 'vitest';
@@ -243,12 +243,12 @@ const decode = (file: string): readonly DecodedRecord[] => {
 	return records;
 };
 
-it('the tables hold every file', () => {
+it('has an expectation for every fixture', () => {
 	expect(Object.keys({...decoding, ...tiller, ...refused}).toSorted()).toEqual(readdirSync(folder).toSorted());
 });
 
-describe('decodes', () => {
-	it.each(Object.entries(decoding))('%s', (file, facts) => {
+describe('valid fixtures', () => {
+	it.each(Object.entries(decoding))('decodes %s', (file, facts) => {
 		const records = decode(file);
 		expect(
 			records.map(({object, ok, release, sizes}) => [
@@ -266,13 +266,13 @@ describe('decodes', () => {
 		).toEqual([[...facts, true]]);
 	});
 
-	it('without a fault, save for the one without info', () => {
+	it('warns only about the record without an info field', () => {
 		const faulty = Object.keys(decoding).filter(file => decode(file).some(({fault}) => fault !== null));
 		expect(faulty).toEqual(['pluto-utilities.v1.nogzip.secret.yaml']);
 		expect(decode(faulty[0]!)[0]!.fault).toMatchObject({code: 'no-info', layer: 'release', helm: 'panics'});
 	});
 
-	it('and tells where object and body disagree', () => {
+	it('reports mismatches between metadata and body', () => {
 		const disagreeing = Object.fromEntries(
 			Object.keys(decoding)
 				.map(
@@ -291,7 +291,7 @@ describe('decodes', () => {
 		});
 	});
 
-	it('what Helm 4 writes', () => {
+	it('decodes Helm 4 and uninstall fields', () => {
 		expect(decode('orders-api.v11.helm4.secret.yaml')[0]!.release).toMatchObject({applyMethod: 'ssa'});
 		expect(decode('orders-api.v10.uninstalled.secret.yaml')[0]!.release).toMatchObject({
 			deleted: '2026-10-02T08:00:00Z',
@@ -301,8 +301,8 @@ describe('decodes', () => {
 	});
 });
 
-describe('names records of Helm 2', () => {
-	it.each(Object.entries(tiller))('%s', (file, facts) => {
+describe('Helm 2 fixtures', () => {
+	it.each(Object.entries(tiller))('identifies %s', (file, facts) => {
 		expect(
 			decode(file).map(({object, ok, release, fault, helm2}) => [
 				object.name,
@@ -317,8 +317,8 @@ describe('names records of Helm 2', () => {
 	});
 });
 
-describe('refuses', () => {
-	it.each(Object.entries(refused))('%s', (file, facts) => {
+describe('corrupt fixtures', () => {
+	it.each(Object.entries(refused))('rejects %s', (file, facts) => {
 		expect(
 			decode(file).map(({object, ok, release, fault}) => [
 				object.name,

@@ -1,4 +1,3 @@
-/** Real records, damaged at every layer: never a crash, always a release or a typed fault. */
 import {Buffer} from 'node:buffer';
 import {readdirSync, readFileSync} from 'node:fs';
 import path from 'node:path';
@@ -46,7 +45,7 @@ const damage: fc.Arbitrary<Damage> = fc.oneof(
 
 const layers = ['outer', 'base64', 'gzip', 'json'] as const;
 
-/** The record with one of its layers damaged and the layers around it made anew. */
+/** Corrupts one encoding layer and re-encodes the layers around it. */
 const damaged = (record: StoredRecord, layer: (typeof layers)[number], change: Damage): StoredRecord => {
 	const outer = Buffer.from(record.payload!);
 	if (layer === 'outer') {
@@ -64,7 +63,7 @@ const damaged = (record: StoredRecord, layer: (typeof layers)[number], change: D
 };
 
 describe('damaged records', () => {
-	it.each(layers)('in layer %s', layer => {
+	it.each(layers)('returns a release or a typed error when the %s layer is corrupted', layer => {
 		fc.assert(
 			fc.property(fc.constantFrom(...records), damage, (record, change) => {
 				const decoded = decodeRecord(damaged(record, layer, change), limits);

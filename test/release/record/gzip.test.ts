@@ -19,7 +19,7 @@ const changed = (offset: number, value: number, input: Buffer = hello): Buffer =
 	return copy;
 };
 
-/** A member with a header of our own: flags and what they announce. */
+/** Builds a gzip member with custom header flags and fields. */
 const member = (flag: number, fields: Uint8Array, text = 'hello'): Buffer => {
 	const trailer = gzipSync(text).subarray(-8);
 	return Buffer.concat([Buffer.of(0x1f, 0x8b, 8, flag, 0, 0, 0, 0, 0, 255), fields, deflateRawSync(text), trailer]);
@@ -33,7 +33,7 @@ const withHeaderChecksum = (flag: number, fields: Uint8Array, difference = 0): B
 
 const nameField = Buffer.from('release.json\0');
 
-describe('gunzip unpacks', () => {
+describe('valid gzip', () => {
 	it.each<[string, Buffer, string]>([
 		['one member', hello, 'hello, hello, hello, release'],
 		[
@@ -45,13 +45,13 @@ describe('gunzip unpacks', () => {
 		['a member with a comment', member(16, Buffer.from('by hand\0')), 'hello'],
 		['a member with an extra field', member(4, Buffer.of(3, 0, 1, 2, 3)), 'hello'],
 		[
-			'a member with all of them and a header checksum',
+			'a member with all optional fields and a header checksum',
 			withHeaderChecksum(30, Buffer.concat([Buffer.of(1, 0, 9), nameField, Buffer.from('c\0')])),
 			'hello',
 		],
 		['a member with reserved flags', member(0xe0, Buffer.alloc(0)), 'hello'],
 		['a name of 511 bytes', member(8, Buffer.from(`${'n'.repeat(511)}\0`)), 'hello'],
-	])('%s', (_name, input, text) => {
+	])('decompresses %s', (_name, input, text) => {
 		expect(outcome(input)).toBe(text);
 	});
 
@@ -63,7 +63,7 @@ describe('gunzip unpacks', () => {
 		constants.Z_RLE,
 	);
 
-	it('whatever zlib packs, of any kind of block', () => {
+	it('decompresses zlib output at any level and strategy', () => {
 		const run = fc
 			.tuple(fc.integer({min: 0, max: 255}), fc.integer({min: 1, max: 40_000}))
 			.map(([byte, count]) => new Uint8Array(count).fill(byte));
@@ -77,7 +77,7 @@ describe('gunzip unpacks', () => {
 		);
 	});
 
-	it('large data with matches far back', () => {
+	it('decompresses large data with distant back-references', () => {
 		const words = Array.from(
 			{length: 60_000},
 			(_, index) => `key-${(index * 7919) % 4001}: value ${index % 97}\n`,
@@ -86,57 +86,56 @@ describe('gunzip unpacks', () => {
 	});
 });
 
-describe('gunzip refuses', () => {
+describe('invalid gzip', () => {
 	it.each<[string, Buffer, string]>([
-		['a header cut short', hello.subarray(0, 9), 'truncated-gzip 9'],
-		['another method', changed(2, 7), 'bad-gzip-header 0'],
-		['a name that does not end', member(8, Buffer.from('n'.repeat(512))), 'bad-gzip-header 10'],
-		['a text that ends inside of the name', member(8, Buffer.from('n')).subarray(0, 14), 'truncated-gzip 14'],
+		['a truncated header', hello.subarray(0, 9), 'truncated-gzip 9'],
+		['an unknown compression method', changed(2, 7), 'bad-gzip-header 0'],
+		['an unterminated file name', member(8, Buffer.from('n'.repeat(512))), 'bad-gzip-header 10'],
+		['a truncated file name', member(8, Buffer.from('n')).subarray(0, 14), 'truncated-gzip 14'],
 		[
-			'a text that ends inside of the extra field',
+			'a truncated extra field',
 			member(4, Buffer.of(200, 1)),
 			`truncated-gzip ${member(4, Buffer.of(200, 1)).length}`,
 		],
 		['a wrong header checksum', withHeaderChecksum(2, Buffer.alloc(0), 1), 'bad-gzip-header 10'],
 		['a block of the reserved type', changed(10, 0xff), 'bad-deflate null'],
-		['data cut short', hello.subarray(0, 20), 'truncated-gzip 20'],
-		['a trailer cut short', hello.subarray(0, -3), `truncated-gzip ${hello.length - 3}`],
+		['truncated data', hello.subarray(0, 20), 'truncated-gzip 20'],
+		['a truncated trailer', hello.subarray(0, -3), `truncated-gzip ${hello.length - 3}`],
 		['a wrong checksum', changed(-8, (hello.at(-8)! + 1) % 256), `bad-checksum ${hello.length - 8}`],
 		['a wrong length', changed(-4, hello.at(-4)! + 1), `bad-length ${hello.length - 4}`],
-		['a few bytes behind', Buffer.concat([hello, Buffer.from('\n')]), `trailing-bytes ${hello.length}`],
+		['trailing bytes', Buffer.concat([hello, Buffer.from('\n')]), `trailing-bytes ${hello.length}`],
 		[
-			'zeros behind, which other readers skip',
+			'trailing zeros, which other readers skip',
 			Buffer.concat([hello, Buffer.alloc(64)]),
 			`trailing-bytes ${hello.length}`,
 		],
 		[
-			'a second member that is cut',
+			'a truncated second member',
 			Buffer.concat([hello, hello.subarray(0, 4)]),
 			`truncated-gzip ${hello.length + 4}`,
 		],
-		// Stored block whose length and complement disagree: other readers do not look
+		// LEN and its complement NLEN disagree, which some readers do not check.
 		[
-			'a stored block of two lengths',
+			'a stored block with inconsistent lengths',
 			Buffer.concat([hello.subarray(0, 10), Buffer.from('010500ffff', 'hex'), Buffer.from('hello')]),
 			'bad-deflate null',
 		],
-		// A match that reaches back before the beginning
 		[
-			'a match without a past',
+			'a back-reference before the start of the data',
 			Buffer.concat([hello.subarray(0, 10), Buffer.from('4b04220000', 'hex'), Buffer.alloc(8)]),
 			'bad-deflate null',
 		],
 		// A dynamic block with two codes of two bits: half of the codes have no meaning
 		[
-			'a code table that is not full',
+			'an incomplete Huffman table',
 			Buffer.concat([hello.subarray(0, 10), Buffer.from('0500240000000000', 'hex')]),
 			'bad-deflate null',
 		],
-	])('%s', (_name, input, fault) => {
+	])('rejects %s', (_name, input, fault) => {
 		expect(outcome(input)).toBe(fault);
 	});
 
-	it('what zlib refuses, and gives what zlib gives', () => {
+	it('accepts mutated input only when zlib gives the same output', () => {
 		const base = gzipSync(Buffer.from(Array.from({length: 400}, (_, index) => `line ${index % 13}\n`).join('')), {
 			level: 9,
 		});
@@ -162,7 +161,7 @@ describe('gunzip refuses', () => {
 		);
 	});
 
-	it('more than the limit, in memory bounded by it', () => {
+	it('rejects output above the limit without allocating it', () => {
 		const bomb = gzipSync(Buffer.alloc(300_000_000));
 		const before = process.memoryUsage().arrayBuffers;
 		const unpacked = gunzip(bomb, 1_000_000);
@@ -172,7 +171,7 @@ describe('gunzip refuses', () => {
 		expect(outcome(hello, 28)).toBe('hello, hello, hello, release');
 	});
 
-	it('a bomb that claims to be small', () => {
+	it('rejects a gzip bomb that understates its size', () => {
 		const bomb = changed(-1, 0, changed(-2, 0, changed(-3, 0, gzipSync(Buffer.alloc(50_000_000)))));
 		expect(gunzip(bomb, 1_000_000)).toMatchObject({ok: false, fault: {code: 'too-big'}});
 	});

@@ -1,4 +1,4 @@
-/** Records built by hand, to break one layer at a time. */
+/** Record builders that let a test corrupt one encoding layer at a time. */
 import {Buffer} from 'node:buffer';
 import {gzipSync} from 'node:zlib';
 import type {StoredObject, StoredRecord} from '../../../source/kubernetes/object-metadata.ts';
@@ -6,7 +6,7 @@ import type {JsonValue} from '../../../source/shared/json.ts';
 
 export const limits = {maxBytes: 64 * 1024 * 1024};
 
-/** A small, whole release as Helm 3 writes it. */
+/** A small, valid release in the Helm 3 format. */
 export const releaseValue = {
 	name: 'web',
 	info: {
@@ -49,7 +49,7 @@ export const releaseJson = JSON.stringify(releaseValue);
 export const releaseWith = (changes: Readonly<Record<string, unknown>>): string =>
 	JSON.stringify({...releaseValue, ...changes});
 
-/** Base64 of gzip of a text, as Helm stores it. */
+/** Compresses and base64-encodes the JSON, like Helm. */
 export const payloadOf = (json: string): string => gzipSync(json, {level: 9}).toString('base64');
 
 export const inBase64 = (data: string | Uint8Array): string => Buffer.from(data as string).toString('base64');
@@ -70,7 +70,7 @@ export const storedObject = (changes: Partial<StoredObject> = {}): StoredObject 
 	...changes,
 });
 
-/** A stored Secret around base64(gzip(JSON)), the outer base64 added. */
+/** Wraps a Helm payload in a Secret, which adds a second base64 layer. */
 export const storedSecret = (payload: string, changes: Partial<StoredObject> = {}): StoredRecord => ({
 	object: storedObject(changes),
 	payload: inBase64(payload),

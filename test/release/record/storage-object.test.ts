@@ -4,7 +4,7 @@ import {parseRecordName, parseTillerName} from '../../../source/release/record/s
 it.each([
 	['sh.helm.release.v1.web.v3', {release: 'web', revision: 3}],
 	['sh.helm.release.v1.web.v10', {release: 'web', revision: 10}],
-	// A release's name may hold what looks like a revision
+	// A release name can itself end like a revision suffix.
 	['sh.helm.release.v1.api.v2.v11', {release: 'api.v2', revision: 11}],
 	['sh.helm.release.v1.sh.helm.release.v1.a.v1.v2', {release: 'sh.helm.release.v1.a.v1', revision: 2}],
 	['sh.helm.release.v1.web.v03', null],
@@ -19,7 +19,7 @@ it.each([
 	expect(parseRecordName(name)).toEqual(expected);
 });
 
-it('parseTillerName reads the form of Helm 2', () => {
+it('parses Helm 2 record names', () => {
 	expect(parseTillerName('invincible-zebu.v12')).toEqual({release: 'invincible-zebu', revision: 12});
 	expect(parseTillerName('invincible-zebu')).toBeNull();
 });

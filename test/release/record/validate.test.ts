@@ -12,8 +12,8 @@ const syntax = (json: string): string => {
 	return fault === null ? 'JSON' : `${fault.reason} ${fault.offset}`;
 };
 
-// The offsets are one less than Go's, which counts the byte at fault
-describe('the syntax of JSON', () => {
+// Offsets are one less than in Go, which includes the invalid byte.
+describe('JSON syntax', () => {
 	it.each([
 		['', 'end 0'],
 		['  ', 'end 2'],
@@ -43,7 +43,7 @@ describe('the syntax of JSON', () => {
 		['{"a":tru}', 'character 8'],
 		['{"a":nul', 'end 8'],
 		['{"é":é}', 'character 6'],
-	])('%j is refused', (json, fault) => {
+	])('rejects %j', (json, fault) => {
 		expect(syntax(json)).toBe(fault);
 	});
 
@@ -56,12 +56,12 @@ describe('the syntax of JSON', () => {
 		'[[],{},[{"a":[true,false,null]}]]',
 		'{"__proto__":{"constructor":1}}',
 		'"\u{2028}\u{7F}"',
-	])('%j is read', json => {
+	])('accepts %j', json => {
 		expect(syntax(json)).toBe('JSON');
 		expect(() => JSON.parse(json) as unknown).not.toThrow();
 	});
 
-	it('takes exactly what the platform takes, of any text', () => {
+	it('accepts exactly what JSON.parse accepts', () => {
 		const character = fc.constantFrom(...'{}[]",:\\0123456789.eE+-truefalsn /b\n\t\u{1}é');
 		const mutated = fc
 			.tuple(fc.nat(releaseJson.length), fc.nat(3), fc.string({unit: character, maxLength: 3}))
@@ -84,21 +84,21 @@ describe('the syntax of JSON', () => {
 		);
 	});
 
-	it('nests as deep as Go, and no deeper', () => {
+	it('enforces the same nesting limit as Go', () => {
 		const nest = (levels: number): string => `${'['.repeat(levels)}${']'.repeat(levels)}`;
 		expect(syntax(nest(10_000))).toBe('JSON');
 		expect(syntax(nest(10_001))).toBe('depth 10000');
 		expect(syntax('{"a":'.repeat(1_000_000))).toBe('depth 50000');
 	});
 
-	it('lets bytes through that are no UTF-8, as Go does', () => {
+	it('accepts invalid UTF-8, like Go', () => {
 		const json = Buffer.from('{"name":"caf\u{E9}"}', 'latin1');
 		expect(read(json).syntax).toBeNull();
 	});
 });
 
-describe("the types of Helm's fields", () => {
-	it('fit a release that Helm wrote', () => {
+describe('release field types', () => {
+	it('accepts a valid release', () => {
 		expect(read(releaseJson)).toMatchObject({syntax: null, field: null, top: 'object', unknownKeys: []});
 	});
 
@@ -137,7 +137,7 @@ describe("the types of Helm's fields", () => {
 		['hooks[0].weight', {hooks: [{...hook, weight: '1'}]}],
 		['hooks[0].events[0]', {hooks: [{...hook, events: [1]}]}],
 		['hooks[0].last_run.started_at', {hooks: [{...hook, last_run: {started_at: 'now'}}]}],
-	])('%s is refused when it is something else', (path, changes) => {
+	])('rejects an invalid %s', (path, changes) => {
 		expect(read(releaseWith(changes)).field).toMatchObject({path, since: 3});
 	});
 
@@ -147,7 +147,7 @@ describe("the types of Helm's fields", () => {
 		['chart.modtime', {chart: {...chart, modtime: ''}}],
 		['chart.schemamodtime', {chart: {...chart, schemamodtime: ''}}],
 		['chart.templates[0].modtime', {chart: {...chart, templates: [{name: 'a', data: '', modtime: 5}]}}],
-	])('%s is refused by Helm 4 alone, which brought it', (path, changes) => {
+	])('rejects an invalid %s only for Helm 4', (path, changes) => {
 		expect(read(releaseWith(changes)).field).toMatchObject({path, since: 4});
 	});
 
@@ -155,7 +155,7 @@ describe("the types of Helm's fields", () => {
 		['1e999', 'config'],
 		['-1E+400', 'config'],
 		['9'.repeat(310), 'config'],
-	])('a number that no float holds is refused in values: %s', (lexeme, path) => {
+	])('rejects a value that overflows float64: %s', (lexeme, path) => {
 		expect(
 			read(releaseJson.replace('"config":{"replicas":2}', () => `"config":{"replicas":${lexeme}}`)).field,
 		).toMatchObject({path, since: 3});
@@ -166,18 +166,18 @@ describe("the types of Helm's fields", () => {
 		});
 	});
 
-	it.each([['1e2'], ['3.0'], ['9223372036854775808']])('version %s is no whole number to Go', lexeme => {
+	it.each([['1e2'], ['3.0'], ['9223372036854775808']])('rejects version %s, which is not a Go integer', lexeme => {
 		expect(read(releaseJson.replace('"version":3', () => `"version":${lexeme}`)).field).toMatchObject({
 			path: 'version',
 		});
 	});
 
-	it('tells where the value stands', () => {
+	it('reports the offset of the invalid value', () => {
 		const json = releaseWith({version: '3'});
 		expect(read(json).field?.offset).toBe(json.indexOf('"3"'));
 	});
 
-	it('takes null everywhere', () => {
+	it('accepts null for any field', () => {
 		const nulls = Object.fromEntries(Object.keys(releaseValue).map(key => [key, null]));
 		expect(read(JSON.stringify(nulls))).toMatchObject({syntax: null, field: null});
 		const nothing = Object.fromEntries(Object.keys(info).map(key => [key, null]));
@@ -199,7 +199,7 @@ describe("the types of Helm's fields", () => {
 		'2026-11-30T2:00:00,5Z',
 		'0001-01-01T00:00:00Z',
 		'',
-	])('the time %j is read', time => {
+	])('accepts the timestamp %j', time => {
 		expect(read(releaseWith({info: {...info, last_deployed: time}})).field).toBeNull();
 	});
 
@@ -214,7 +214,7 @@ describe("the types of Helm's fields", () => {
 		'2026-11-30t02:00:00z',
 		' 2026-11-30T02:00:00Z',
 		'1796004000',
-	])('the time %j is refused', time => {
+	])('rejects the timestamp %j', time => {
 		expect(read(releaseWith({info: {...info, last_deployed: time}})).field).not.toBeNull();
 	});
 });

@@ -74,7 +74,7 @@ const partials = ({steps}: Drained): ReleaseRecordListing[] =>
 const selectors = (): Array<string | null> => server!.requests.map(({query}) => query.get('labelSelector'));
 
 describe('listing all records', () => {
-	it('asks for metadata in two lists, the newest records first, and shows those as soon as they are there', async () => {
+	it('lists metadata only and yields current records before superseded ones', async () => {
 		await serve();
 		putRecord('api', 1, 'superseded');
 		putRecord('api', 2, 'deployed');
@@ -103,7 +103,7 @@ describe('listing all records', () => {
 		]);
 	});
 
-	it('never lets the second list be older: it starts when the first begins to be answered', async () => {
+	it('uses the newer state of a record that is superseded between the two lists', async () => {
 		await serve({
 			before(_request, index) {
 				if (index === 1) {
@@ -121,7 +121,7 @@ describe('listing all records', () => {
 		expect(selectors()).toHaveLength(2);
 	});
 
-	it('asks for the second list again when the server answers with an older state', async () => {
+	it('retries the second list when its resourceVersion is older', async () => {
 		const stale: ApiReply = {
 			status: 200,
 			body: JSON.stringify({kind: 'PartialObjectMetadataList', metadata: {resourceVersion: '7'}, items: []}),
@@ -136,7 +136,7 @@ describe('listing all records', () => {
 		]);
 	});
 
-	it('compares versions that are bigger than a number can be', async () => {
+	it('compares resourceVersions beyond the safe integer range', async () => {
 		const at = (resourceVersion: string): ApiReply => ({
 			status: 200,
 			body: JSON.stringify({metadata: {resourceVersion}, items: []}),
@@ -146,7 +146,7 @@ describe('listing all records', () => {
 		expect(selectors()).toHaveLength(3);
 	});
 
-	it('counts what is no object and goes on', async () => {
+	it('counts invalid items and continues', async () => {
 		await serve({
 			before: (_request, index) =>
 				index === 0
@@ -166,7 +166,7 @@ describe('listing all records', () => {
 		});
 	});
 
-	it('is stopped by the signal in the middle', async () => {
+	it('stops when aborted during a list', async () => {
 		const stop = new AbortController();
 		await serve({
 			before(_request, index) {
@@ -182,7 +182,7 @@ describe('listing all records', () => {
 		expect(drained.result).toMatchObject({ok: false, problem: {code: 'interrupted'}});
 	});
 
-	it('stops asking when nobody listens any more', async () => {
+	it('can be closed while a request is pending', async () => {
 		const open = Promise.withResolvers<null>();
 		await serve({before: async (_request, index) => (index === 1 ? open.promise : null)});
 		putRecord('api', 1, 'deployed');
@@ -196,7 +196,7 @@ describe('listing all records', () => {
 	});
 });
 
-describe('pages', () => {
+describe('pagination', () => {
 	const pageOf = (names: readonly string[], token: string, version = '5'): ApiReply => ({
 		status: 200,
 		body: JSON.stringify({
@@ -211,7 +211,7 @@ describe('pages', () => {
 	const empty = pageOf([], '');
 	const scope = {namespace: null, name: 'api'};
 
-	it('are read one after the other, with progress', async () => {
+	it('follows continue tokens and reports progress', async () => {
 		const pages = [pageOf(['a', 'b'], 'one'), pageOf(['c'], 'two'), pageOf(['d'], '')];
 		await serve({before: (_request, index) => pages[index]!});
 		const drained = await drain(scope);
@@ -220,7 +220,7 @@ describe('pages', () => {
 		expect(server!.requests.map(({query}) => query.get('continue'))).toEqual([null, 'one', 'two']);
 	});
 
-	it('are found by a token wherever it stands in the answer', async () => {
+	it('finds the continue token when metadata follows the items', async () => {
 		const odd: ApiReply = {
 			status: 200,
 			body: JSON.stringify({
@@ -233,14 +233,14 @@ describe('pages', () => {
 		expect(server!.requests.map(({query}) => query.get('continue'))).toEqual([null, 'right']);
 	});
 
-	it('begin anew when the token of the next one has expired', async () => {
+	it('restarts when a continue token expires', async () => {
 		const pages = [pageOf(['gone', 'b'], 'one'), expired, pageOf(['b'], 'two', '9'), pageOf(['c'], '', '9')];
 		await serve({before: (_request, index) => pages[index]!});
 		const {result} = await drain(scope);
 		expect(result.ok ? result.value.objects.map(({name}) => name) : result).toEqual(['b', 'c']);
 	});
 
-	it('are given up when tokens expire again and again', async () => {
+	it('fails when continue tokens keep expiring', async () => {
 		await serve({before: (_request, index) => (index % 2 === 0 ? pageOf(['a'], 'one') : expired)});
 		const {result} = await drain(scope);
 		expect(result).toMatchObject({
@@ -250,7 +250,7 @@ describe('pages', () => {
 		expect(server!.requests).toHaveLength(6);
 	});
 
-	it('hold all that one state had', async () => {
+	it('returns all records across pages', async () => {
 		await serve({
 			before: ({query}) =>
 				query.get('labelSelector') === 'owner=helm,status=superseded' &&
@@ -270,8 +270,8 @@ describe('pages', () => {
 	});
 });
 
-describe('one release', () => {
-	it('is one list by its name', async () => {
+describe('listing one release', () => {
+	it('uses a single request with a name selector', async () => {
 		await serve();
 		putRecord('api', 1, 'superseded');
 		putRecord('api', 2, 'deployed');
@@ -284,15 +284,15 @@ describe('one release', () => {
 		expect(selectors()).toEqual(['owner=helm,name=api', 'owner=helm,name=api']);
 	});
 
-	it.each(['a b', 'a,b', 'x'.repeat(64), '../x'])('called "%s" cannot be, and is not asked for', async name => {
+	it.each(['a b', 'a,b', 'x'.repeat(64), '../x'])('sends no request for the invalid name "%s"', async name => {
 		await serve();
 		expect(found(await drain({namespace: null, name}))).toEqual([]);
 		expect(server!.requests).toEqual([]);
 	});
 });
 
-describe('rights', () => {
-	it('narrow a list of the cluster to the one namespace, and the list says so', async () => {
+describe('permissions', () => {
+	it('falls back to the current namespace when a cluster-wide list is forbidden', async () => {
 		await serve({checkAccess: ({namespace}) => namespace === 'payments'});
 		putRecord('api', 1, 'superseded');
 		putRecord('api', 2, 'deployed');
@@ -306,7 +306,7 @@ describe('rights', () => {
 					{
 						code: 'forbidden',
 						message:
-							'Cannot list Secrets in all namespaces: user "admin" may not list secrets across the cluster. Only namespace payments was read.',
+							'Cannot list Secrets in all namespaces: user "admin" lacks permission to list secrets across the cluster. Only namespace payments was read.',
 					},
 				],
 			});
@@ -318,14 +318,15 @@ describe('rights', () => {
 		]);
 	});
 
-	it('that allow nothing are named with what is missing', async () => {
+	it('names the missing permission when all access is denied', async () => {
 		await serve({checkAccess: () => false});
 		const forbidden = {
 			ok: false,
 			problem: {
 				code: 'forbidden',
-				message: 'Cannot list Secrets in namespace payments: user "admin" may not list secrets there.',
-				hint: 'Ask for the right to list secrets in payments, or choose another context with --context.',
+				message:
+					'Cannot list Secrets in namespace payments: user "admin" lacks permission to list secrets in that namespace.',
+				hint: 'Request RBAC permission to list secrets in payments, or choose another context with --context.',
 			},
 		};
 		const {result: wide} = await drain();
@@ -333,14 +334,14 @@ describe('rights', () => {
 			ok: false,
 			problem: {
 				...forbidden.problem,
-				hint: `${forbidden.problem.hint} If you have access to one namespace only, name it with -n NAMESPACE.`,
+				hint: `${forbidden.problem.hint} If you only have access to one namespace, pass -n NAMESPACE.`,
 			},
 		});
 		const {result: narrow} = await drain({namespace: 'payments', name: null});
 		expect(narrow).toEqual(forbidden);
 	});
 
-	it('may allow lists and forbid bodies', async () => {
+	it('reports a forbidden get after a successful list', async () => {
 		await serve({checkAccess: ({verb}) => verb === 'list'});
 		putRecord('api', 1, 'deployed');
 		const {result} = await drain();
@@ -350,30 +351,30 @@ describe('rights', () => {
 			problem: {
 				code: 'forbidden',
 				message:
-					'Cannot get Secret sh.helm.release.v1.api.v1 in namespace payments: user "admin" may not get secrets there.',
+					'Cannot get Secret sh.helm.release.v1.api.v1 in namespace payments: user "admin" lacks permission to get secrets in that namespace.',
 			},
 		});
 	});
 });
 
-describe('a server that fails', () => {
+describe('server errors', () => {
 	it.each([
 		['unauthorized', {status: 401, body: '{}'}, 'unauthorized', /does not accept your credentials/v],
 		[
 			'a sign-in page',
 			{status: 200, body: '<html>', headers: {'content-type': 'text/html'}},
 			'server-error',
-			/does not send JSON \(text\/html\)/v,
+			/is not JSON \(text\/html\)/v,
 		],
 		[
 			'a redirect',
 			{status: 302, body: '', headers: {location: 'https://login.test'}},
 			'server-error',
-			/sends us elsewhere \(status 302\)/v,
+			/redirected the request \(status 302\)/v,
 		],
-		['no such path', {status: 404, body: '404 page not found'}, 'server-error', /has no Secrets/v],
+		['a 404', {status: 404, body: '404 page not found'}, 'server-error', /returned 404 for Secrets/v],
 		[
-			'an error of its own',
+			'an internal error',
 			{status: 500, body: '{"kind":"Status","message":"etcdserver: request timed out"}'},
 			'server-error',
 			/could not list Secrets in all namespaces \(status 500\): etcdserver: request timed out\./v,
@@ -382,9 +383,9 @@ describe('a server that fails', () => {
 			'HTTPS',
 			{status: 400, body: 'Client sent an HTTP request to an HTTPS server.\n'},
 			'unreachable',
-			/speaks HTTPS, and its address says http:/v,
+			/requires HTTPS, but its address uses http:/v,
 		],
-	] as const)('with %s is told in words', async (_name, reply, code, message) => {
+	] as const)('explains an unexpected response: %s', async (_name, reply, code, message) => {
 		await serve({before: () => reply});
 		const {result} = await drain();
 		expect(result).toMatchObject({ok: false, problem: {code}});

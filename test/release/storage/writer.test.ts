@@ -35,7 +35,7 @@ ledgerWriterContract('kubernetes', async (objects, driver) => {
 	};
 });
 
-describe('a write whose answer is not a plain yes or no', () => {
+describe('failed and ambiguous writes', () => {
 	const content = {payload: 'bmV3', labels: {name: 'api', owner: 'helm', status: 'failed', version: '3'}};
 
 	const opened = async (options: Partial<ApiServerOptions>) => {
@@ -64,7 +64,7 @@ describe('a write whose answer is not a plain yes or no', () => {
 		};
 	};
 
-	it('is good when the server did it and its answer was lost', async () => {
+	it('succeeds when the write was applied but the response was lost', async () => {
 		const {writer, record, server, close, writes} = await opened({
 			before(request) {
 				if (request.method !== 'PUT') {
@@ -83,7 +83,7 @@ describe('a write whose answer is not a plain yes or no', () => {
 		await close();
 	});
 
-	it('says that nothing was written when the server had not done it, and does not try again by itself', async () => {
+	it('reports that nothing was written and does not retry', async () => {
 		const {writer, record, close, writes} = await opened({
 			before: ({method}) =>
 				method === 'GET' ? null : failure(500, 'InternalError', 'etcdserver: leader changed'),
@@ -103,7 +103,7 @@ describe('a write whose answer is not a plain yes or no', () => {
 	});
 
 	it.each(['<html>', '{"login": "here"}'])(
-		'takes %s with a good status for no word that the record went',
+		'does not treat a 200 response with body %s as a successful delete',
 		async body => {
 			const {writer, record, close} = await opened({
 				before: ({method}) => (method === 'DELETE' ? {status: 200, body} : null),
@@ -116,7 +116,7 @@ describe('a write whose answer is not a plain yes or no', () => {
 		},
 	);
 
-	it('says that it does not know when the record cannot be read afterwards either', async () => {
+	it('reports an unknown outcome when the record cannot be read back', async () => {
 		let isDown = false;
 		const {writer, record, close} = await opened({
 			before({method}) {
@@ -127,12 +127,12 @@ describe('a write whose answer is not a plain yes or no', () => {
 		const written = await writer.rewrite(record, content);
 		expect(written).toMatchObject({
 			ok: false,
-			problem: {code: 'server-error', message: expect.stringContaining('is not known') as string},
+			problem: {code: 'server-error', message: expect.stringContaining('Cannot determine whether') as string},
 		});
 		await close();
 	});
 
-	it('waits and tries again when the server was too busy to look at it', async () => {
+	it('retries after 429 Too Many Requests', async () => {
 		let refusals = 2;
 		const {writer, record, close, writes} = await opened({
 			before({method}) {
@@ -149,7 +149,7 @@ describe('a write whose answer is not a plain yes or no', () => {
 		await close();
 	});
 
-	it.each(['update', 'delete', 'create'] as const)('names the missing right to %s', async verb => {
+	it.each(['update', 'delete', 'create'] as const)('names the missing permission to %s', async verb => {
 		const {writer, record, server, close} = await opened({checkAccess: ({verb: asked}) => asked !== verb});
 		if (verb === 'create') {
 			server.remove('ConfigMap', 'payments', record.object.name);
