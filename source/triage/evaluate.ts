@@ -4,6 +4,7 @@ import {getRevisionByNumber} from '../release/history/revisions.ts';
 import {recommendTarget} from '../release/history/rollback-target.ts';
 import {chainComparisons} from '../shared/format.ts';
 import {attachCauses} from './causes/findings.ts';
+import {refineRollbackTarget} from './causes/recommend.ts';
 import {impactLevels} from './causes/types.ts';
 import {listRunningImages} from './causes/workloads.ts';
 import {guardForeignOwnedResources} from './evidence/ownership.ts';
@@ -212,7 +213,7 @@ export function triage(facts: Facts): Triage {
 			first === undefined || first.recommended === null
 				? null
 				: (first.options.find(({id}) => id === first.recommended) ?? null),
-		target: recommendTarget(facts),
+		target: refineRollbackTarget(recommendTarget(facts), first),
 		match: facts.drift.known
 			? facts.drift.value.scores.map(score => ({
 					...score,

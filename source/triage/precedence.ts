@@ -102,6 +102,7 @@ export const prerequisiteRuleIds: readonly RuleId[] = [
 	'corrupt-record',
 	'final-write-lost',
 	'removed-api',
+	'stolen-object',
 ];
 
 /** A warning from these rules does not stop the next deploy. */

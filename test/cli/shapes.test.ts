@@ -140,14 +140,16 @@ describe('triage', () => {
 				'revision,status,objects,equal,differs,missing,unknown,ready,images',
 			]);
 			expectIn(keysOf(list(result['match']).flatMap(({images}) => list(images))), [
-				'object,container,stored,live',
+				'object,container,stored,live,running',
 			]);
 			expectIn(keysOf([result['target']] as never), ['revision,why,passedOver']);
 			expectIn(keysOf([result['lock']].filter(lock => lock !== null)), ['revision,verdict,since,reasons']);
 			expectIn([result['verdict']], lockVerdicts);
 			expectIn(keysOf(list(result['unknown'])), ['what,verb']);
 			const findings = list(result['findings']);
-			expectIn(keysOf(findings), ['row,severity,confidence,title,evidence,options,avoid,team']);
+			expectIn(keysOf(findings), [
+				'row,severity,confidence,title,cause,impact,changes,symptomOf,evidence,options,avoid,team',
+			]);
 			expectIn(
 				findings.map(({severity}) => severity),
 				['critical', 'warning', 'info'],

@@ -73,9 +73,9 @@ const expected: Readonly<Record<string, Expected>> = {
 		row: 'pending-rollback',
 		verdict: 'stale',
 		recommended: 'rollback',
-		back: 'medium',
-		target: 1,
-		not: ['2: the interrupted rollback was reverting it'],
+		back: 'low',
+		target: 2,
+		not: ['1: it is not known to fix the failure'],
 	},
 	'rollback-hook-failed': {
 		row: 'pending-rollback',

@@ -16,7 +16,9 @@ import {identifyCluster} from '../../session/identity.ts';
 import type {CachedSession, Session} from '../../session/types.ts';
 import {formatCount} from '../../shared/format.ts';
 import {createProgressStep, forwardProgress, type AsyncTask, type ProgressStep} from '../../shared/progress.ts';
+import {refineRollbackTarget} from '../../triage/causes/recommend.ts';
 import {collectReleaseFacts} from '../../triage/collect.ts';
+import {triage} from '../../triage/evaluate.ts';
 import {isRollbackHook} from '../plan/hooks.ts';
 import type {PlannedObject, RollbackPlan} from '../plan/types.ts';
 import {
@@ -295,7 +297,10 @@ export async function* planRollback(
 		);
 	}
 
-	const recommendation = to === null ? recommendRevision(history, triageFacts.apis) : null;
+	const recommendation =
+		to === null
+			? refineRollbackTarget(recommendRevision(history, triageFacts.apis), triage(triageFacts).findings[0])
+			: null;
 	const targetRevision = to ?? recommendation?.revision ?? null;
 	if (targetRevision === null) {
 		return fail(

@@ -5,12 +5,13 @@ import {findConditionWithStatus, getSpec} from '../../kubernetes/object-fields.t
 import {isSameQuantity} from '../../kubernetes/quantity.ts';
 import {dataLossKinds, hasKeepPolicy} from '../../manifest/objects.ts';
 import {getLastRevision} from '../../release/history/revisions.ts';
-import {getRemovedApisForRevision} from '../../release/history/rollback-target.ts';
+import {getRemovedApisForRevision, type Recommendation} from '../../release/history/rollback-target.ts';
 import {lookupField, resolveFieldPath} from '../../shared/field-path.ts';
 import {getObjectField, isJsonEqual, type ApiObject, type JsonValue} from '../../shared/json.ts';
 import {compareReleaseManifests, isRollback, toDecodedRevision, type DecodedRevision} from '../evidence/changes.ts';
 import {findStartedHooks, formatHookNames} from '../evidence/hooks.ts';
 import {formatKindAndName} from '../evidence/live.ts';
+import {getForeignOwnedResources} from '../evidence/ownership.ts';
 import {buildKubectlCommand, buildRollbackOption, suggestTriageCommand} from '../options.ts';
 import type {Facts, Finding, Option} from '../types.ts';
 import {findStoredDocument, type Blame, type ManualEdit} from './blame.ts';
@@ -122,10 +123,12 @@ function offerRollback(
 			: `${formatHookNames(hooks)} may have run: a rollback does not undo the effects of hooks.`;
 	const later = (latest.revision.revision ?? to) - to > 1 ? `, and everything else since revision ${to}` : '';
 	const warning = obstacle ?? hookWarning;
+	// The old version may be unable to read data that a hook has migrated.
+	const isSafe = obstacle === null && !hooks.some(({name}) => /migrat|schema|flyway|liquibase/v.test(name));
 	const option = {
 		...buildRollbackOption(facts, {
 			to,
-			risk: warning === null ? (later === '' ? 'low' : 'medium') : 'high',
+			risk: isSafe ? (warning === null && later === '' ? 'low' : 'medium') : 'high',
 			warning,
 		}),
 		effect: `Reverts the change made by revision ${changes[0]?.revision}${later}. ${warning ?? ''}`.trim(),
@@ -136,7 +139,7 @@ function offerRollback(
 		getSpec(workload.live)['podManagementPolicy'] !== 'Parallel' &&
 		workload.health.pods.some(({ready}) => !ready);
 	return {
-		isSafe: obstacle === null,
+		isSafe,
 		option: needsPodDeletion
 			? {
 					...option,
@@ -186,6 +189,14 @@ function offerRevert(facts: Facts, edits: readonly ManualEdit[]): Option | null 
 
 	const name = formatKindAndName(resource);
 	if (resource.state === 'missing') {
+		// Helm would also overwrite another owner's resources, or act in the wrong namespace.
+		if (
+			getForeignOwnedResources(facts).length > 0 ||
+			facts.history.anomalies.some(({code}) => code === 'elsewhere')
+		) {
+			return null;
+		}
+
 		const warning = dataLossKinds.has(resource.kind) ? 'Deleted data is not restored.' : null;
 		return {
 			...buildRollbackOption(facts, {to: revision, risk: 'medium', warning}),
@@ -237,4 +248,21 @@ export function recommendFix(facts: Facts, cause: Cause, blame: Blame): Pick<Fin
 		.filter(option => option !== null)
 		.filter(({id}, index, all) => all.findIndex(other => other.id === id) === index);
 	return {options, recommended: undo === null && cause.fixes.length === 0 ? null : options[0]!.id};
+}
+
+/** Replaces the target chosen from the records alone if the main finding recommends another revision. */
+export function refineRollbackTarget(target: Recommendation, finding: Finding | undefined): Recommendation {
+	const revision =
+		finding?.cause !== undefined && finding.recommended === 'rollback'
+			? (finding.options.find(({id}) => id === 'rollback')?.revision ?? null)
+			: null;
+	if (revision === null || revision === target.revision) {
+		return target;
+	}
+
+	const passedOver = [
+		...target.passedOver.filter(skipped => skipped.revision !== revision),
+		...(target.revision === null ? [] : [{revision: target.revision, why: 'it is not known to fix the failure'}]),
+	];
+	return {revision, why: 'the last working revision before the change that caused the failure', passedOver};
 }

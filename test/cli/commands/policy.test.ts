@@ -211,7 +211,9 @@ describe('release policy in triage', () => {
 	});
 
 	it("adds the policy's flags to suggested commands", async () => {
-		const {stdout} = await cli(['triage', 'web'], {config: `${team}    upgrade: {on_failure: rollback}\n`});
+		const {stdout} = await cli(['triage', 'web', '--full'], {
+			config: `${team}    upgrade: {on_failure: rollback}\n`,
+		});
 		expect(stdout).toContain(
 			'--history-max=2 --wait=legacy --wait-for-jobs --timeout=30m0s --no-hooks --cleanup-on-fail',
 		);

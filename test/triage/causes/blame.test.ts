@@ -93,7 +93,7 @@ async function diagnose(revisions: readonly Values[], ...pods: readonly Pod[]): 
 		apiVersion: 'v1',
 		kind: 'Pod',
 		metadata: {name: `web-${index}`, namespace: 'shop', labels, creationTimestamp: at(since)},
-		spec: renderPodSpec(values),
+		spec: {...renderPodSpec(values), nodeName: 'node'},
 		status: {
 			phase: failure === pullError ? 'Pending' : 'Running',
 			conditions: [

@@ -1,0 +1,40 @@
+import {describe, expect, it} from 'vitest';
+import {recordingOf} from '../../support/builders/recording.ts';
+import {runCli} from '../host.ts';
+
+const runTriage = async (scenario: string, ...flags: readonly string[]): Promise<string> => {
+	const {stdout} = await runCli(['triage', 'payments/api', '--from', recordingOf(`${scenario}-helm4`), ...flags]);
+	return stdout.trimEnd();
+};
+
+describe('triage', () => {
+	it('prints the cause, impact, change and fix on one screen', async () => {
+		const text = await runTriage('image-changed');
+		expect(text).toMatch(
+			/ImagePullBackOff.+\nImpact .+\nChanged .+web:1\.8\.0 →.+web:gone.+Roll back to revision 1 \(risk low, recommended\)/sv,
+		);
+		expect(text.split('\n').length).toBeLessThanOrEqual(25);
+	});
+
+	it('prints every finding with --full', async () => {
+		expect(await runTriage('image-changed')).not.toContain('image-changed-alone');
+		expect(await runTriage('image-changed', '--full')).toContain('image-changed-alone');
+	});
+
+	it('does not retry an interrupted rollback whose target is failing', async () => {
+		const text = await runTriage('rollback-killed', '--full');
+		expect(text).toContain('Roll back to revision 2 (risk low, recommended)');
+		expect(text).not.toContain('Roll back to revision 1');
+	});
+
+	it('reports the cause of a failed hook in JSON', async () => {
+		const {findings} = JSON.parse(await runTriage('pre-upgrade-hook-failed', '-o', 'json')) as {
+			findings: unknown[];
+		};
+		expect(findings[0]).toMatchObject({
+			row: 'hook-failed',
+			cause: {code: 'container-failed', resource: {kind: 'Job', name: 'api-pre-upgrade'}},
+			impact: {level: 'blocked'},
+		});
+	});
+});
