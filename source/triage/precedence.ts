@@ -102,6 +102,7 @@ export const prerequisiteRuleIds: readonly RuleId[] = [
 	'corrupt-record',
 	'final-write-lost',
 	'removed-api',
+	'uninstall-stuck',
 	'stolen-object',
 ];
 

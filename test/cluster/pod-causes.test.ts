@@ -7,7 +7,7 @@ import {drainSteps} from '../../source/shared/progress.ts';
 import {triageRelease} from '../../source/triage/collect.ts';
 import type {Triage} from '../../source/triage/types.ts';
 import {sessionOn} from './harness/session.ts';
-import {inTrial, sampleBy} from './harness/start-trial.ts';
+import {inTrial, sample} from './harness/start-trial.ts';
 import {apply, chart, majors, until, type Major, type Trial} from './harness/trial.ts';
 
 type Template = {readonly container?: object; readonly pod?: object; readonly fate?: string};
@@ -179,7 +179,7 @@ async function followRecommendation(trial: Trial, {recommended}: Triage): Promis
 }
 
 describe.concurrent('pod failures', () => {
-	for (const [index, incident] of sampleBy(incidents, () => 'one').entries()) {
+	for (const [index, incident] of sample(incidents).entries()) {
 		const major = majors[index % majors.length]!;
 		it(
 			`recovers from ${incident.code} caused by ${incident.path} with Helm ${major}`,
@@ -207,7 +207,7 @@ describe.concurrent('pod failures', () => {
 		{code: 'scaled-to-zero', command: ['scale', 'deployment/web', '--replicas=0']},
 		{code: 'resource-deleted', command: ['delete', 'deployment/web']},
 	].flatMap(edit => majors.map(major => ({...edit, major})));
-	for (const {code, command, major} of sampleBy(edits, () => 'one')) {
+	for (const {code, command, major} of sample(edits)) {
 		it(
 			`reverts a manual edit that causes ${code} with Helm ${major}`,
 			inTrial(async trial => {

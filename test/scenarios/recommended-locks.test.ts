@@ -94,7 +94,7 @@ const expected: Readonly<Record<string, Expected>> = {
 		not: ['2: it was interrupted, then replaced by revision 3', '1: it has the same manifest as revision 3'],
 	},
 	'two-failed-upgrades': {
-		row: 'wrong-rollback-target',
+		row: 'wait-timed-out',
 		recommended: 'rollback',
 		back: 'medium',
 		target: 2,
@@ -108,8 +108,8 @@ const expected: Readonly<Record<string, Expected>> = {
 		not: ['2: it failed, although its status is superseded'],
 	},
 	'rollback-over-lock-fails': {
-		row: 'immutable-field',
-		recommended: 'upgrade',
+		row: 'not-ready',
+		recommended: 'fix',
 		target: 1,
 		not: ['2: it was interrupted, although its status is superseded'],
 	},
@@ -117,7 +117,7 @@ const expected: Readonly<Record<string, Expected>> = {
 	'post-upgrade-hook-failed': {row: 'hook-failed', recommended: 'upgrade', back: 'high', target: 1},
 	'hook-timed-out': {row: 'hook-failed', recommended: 'upgrade', back: 'high', target: 1},
 	'upgrade-timed-out-healthy': {row: 'wait-timed-out', recommended: null, back: 'medium', target: 1},
-	'upgrade-cancelled': {row: 'failed-but-serving', recommended: 'upgrade', back: 'medium', target: 1},
+	'upgrade-cancelled': {row: 'failed-but-serving', recommended: 'rollback', back: 'low', target: 1},
 	'upgrade-recovered': {
 		row: null,
 		recommended: null,

@@ -80,7 +80,8 @@ function isFailing({now, history, lock}: Facts, workload: Workload, {pod, health
 		return isOverdue(getTimestampField(getObjectField(pod, 'metadata'), 'deletionTimestamp'));
 	}
 
-	const hasHelmStopped = getLastRevision(history)?.status !== 'deployed' && lock?.verdict !== 'held';
+	const hasHelmStopped =
+		getLastRevision(history)?.status !== 'deployed' && lock?.verdict !== 'held' && lock?.verdict !== 'cannot-tell';
 	if (health.status === 'failed') {
 		// A Job retries failed pods, and a rollout replaces those of an older template.
 		const willBeReplaced = isBatch(workload) || health.current === false;

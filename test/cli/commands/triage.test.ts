@@ -17,8 +17,8 @@ describe('triage', () => {
 	});
 
 	it('prints every finding with --full', async () => {
-		expect(await runTriage('image-changed')).not.toContain('image-changed-alone');
-		expect(await runTriage('image-changed', '--full')).toContain('image-changed-alone');
+		expect(await runTriage('image-changed')).not.toContain('values-changed-alone');
+		expect(await runTriage('image-changed', '--full')).toContain('values-changed-alone');
 	});
 
 	it('does not retry an interrupted rollback whose target is failing', async () => {

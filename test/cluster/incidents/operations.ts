@@ -35,7 +35,8 @@ export const operationIncidents: readonly Incident[] = [
 	incident(
 		'two-failed-upgrades',
 		{
-			row: 'wrong-rollback-target',
+			situation: 'wrong-rollback-target',
+			row: 'wait-timed-out',
 			story: ['install', 'upgrade', 'two upgrades that time out: a plain rollback would go to the first of them'],
 		},
 		async (trial, major, release) => {

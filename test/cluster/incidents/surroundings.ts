@@ -133,7 +133,8 @@ export const surroundingIncidents: readonly Incident[] = [
 	incident(
 		'rollback-over-lock-fails',
 		{
-			row: 'immutable-field',
+			situation: 'immutable-field',
+			row: 'not-ready',
 			story: [
 				'install',
 				'upgrade killed',
