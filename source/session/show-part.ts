@@ -4,6 +4,7 @@ import {listKnownKinds} from '../manifest/address.ts';
 import {getDocumentAddress, readManifestDocuments} from '../manifest/objects.ts';
 import type {ManifestError} from '../manifest/types.ts';
 import type {History, ReleaseReference, Revision} from '../release/history/types.ts';
+import {readChartCrds} from '../release/record/chart-files.ts';
 import {computeReleaseValues} from '../release/record/computed-values.ts';
 import type {DecodeError} from '../release/record/types.ts';
 import {isList, isMapping, parseJson, type JsonValue} from '../shared/json.ts';
@@ -85,8 +86,8 @@ export const writeAuditEvent = async (
 		reason,
 	});
 
-/** The `helm get` subcommands, plus `record` for the entire release record. */
-export const releaseParts = ['values', 'manifest', 'hooks', 'notes', 'metadata', 'record'] as const;
+/** The `helm get` subcommands, plus `record` for the entire release record and `crds` for the chart's `crds/`. */
+export const releaseParts = ['values', 'manifest', 'hooks', 'notes', 'metadata', 'record', 'crds'] as const;
 
 export type ReleasePart = (typeof releaseParts)[number];
 
@@ -193,6 +194,10 @@ function extractReleasePart(
 
 		case 'manifest': {
 			return {value: redactYaml(release.manifest)};
+		}
+
+		case 'crds': {
+			return {value: redactYaml(readChartCrds(release))};
 		}
 
 		case 'hooks': {

@@ -101,6 +101,7 @@ export const listUncheckedItems = (facts: Facts): readonly UncheckedItem[] => {
 		...(drift.known ? drift.value.report.unknown : []),
 		...reportUnsavedResources(facts),
 		...reportIfUnknown(health, 'resource readiness and hook Jobs'),
+		...(facts.related?.readErrors ?? []),
 		...listUncheckedRunners(facts),
 		...reportIfUnknown(permissions, 'your permissions'),
 		...listPermissionGaps(facts),

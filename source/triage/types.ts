@@ -141,7 +141,7 @@ export type Facts = {
 	/** The flags that point another helm-triage command at the same cluster, excluding the namespace. */
 	readonly connectionFlags: readonly string[];
 	/** Findings quote changed values, and short secrets can be recognized only inside their document. */
-	readonly redactor: Pick<Redactor, 'json' | 'fingerprint'>;
+	readonly redactor: Pick<Redactor, 'text' | 'json' | 'fingerprint'>;
 };
 
 /**

@@ -27,7 +27,7 @@ export const decodeCommand: Command = {
 		'SOURCE is a file, piped input (with or without -), or a Secret name such as ' +
 			'sh.helm.release.v1.api.v3, read from the cluster or from --from. ' +
 			'A file may contain Secrets, ConfigMaps or bare payloads, and may be compressed or archived.',
-		'PART is values, manifest, hooks, notes, metadata or record. ' +
+		'PART is values, manifest, hooks, crds, notes, metadata or record. ' +
 			'When output is redirected, values, manifest, hooks and record need --reveal or --redacted.',
 		'Exits 0 if every record decodes, 8 if one is damaged, 4 if there is none, 2 if the input cannot be read.',
 	],

@@ -65,9 +65,9 @@ export const showCommand: Command = {
 	usage: ['show NAME PART', 'show NAMESPACE/NAME@REVISION PART'],
 	examples: ['show payments/api values', 'show payments/api@3 manifest --redacted'],
 	notes: [
-		'PART is values, manifest, hooks, notes, metadata or record. The default revision is the latest that Helm can read.',
+		'PART is values, manifest, hooks, crds, notes, metadata or record. The default revision is the latest that Helm can read.',
 		'Secrets are replaced with fingerprints; equal values have equal fingerprints. ' +
-			'So that nobody applies fingerprints by mistake, piping or redirecting values, manifest, hooks or ' +
+			'So that nobody applies fingerprints by mistake, piping or redirecting values, manifest, hooks, crds or ' +
 			'record requires --reveal, --redacted or -o json.',
 		'--recover saves values for `helm upgrade -f`. With --demo, nothing is written to disk.',
 	],

@@ -49,7 +49,7 @@ export const recordRevealInJournal = async (
 };
 
 /** The parts that a user may pass on to Helm or kubectl. */
-const deployableParts: ReadonlySet<ReleasePart> = new Set(['values', 'manifest', 'hooks', 'record']);
+const deployableParts: ReadonlySet<ReleasePart> = new Set(['values', 'manifest', 'hooks', 'record', 'crds']);
 
 /** Validates the PART argument of `show` and `decode` together with `--all`, `--reveal` and `--redacted`. */
 export const parseRecordPart = (

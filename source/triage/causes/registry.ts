@@ -1,4 +1,25 @@
+import {detectConfigurationChanges} from '../detectors/configuration.ts';
+import {detectOutdatedCrds} from '../detectors/crds.ts';
+import {detectErasedEnv, detectRejectedDuplicateEnv} from '../detectors/duplicate-env.ts';
+import {detectPolicyProblems} from '../detectors/policies.ts';
+import {detectRolledBackUpgrade} from '../detectors/rolled-back.ts';
+import {detectStalledRollouts} from '../detectors/rollouts.ts';
+import {detectBrokenRoutes} from '../detectors/routes.ts';
+import {detectBrokenServices, detectPendingLoadBalancers} from '../detectors/services.ts';
+import {detectStorageProblems} from '../detectors/storage.ts';
 import type {Detector} from './types.ts';
 
 /** Causes with the same impact are reported in this order. */
-export const detectors: readonly Detector[] = [];
+export const detectors: readonly Detector[] = [
+	detectStorageProblems,
+	detectStalledRollouts,
+	detectOutdatedCrds,
+	detectErasedEnv,
+	detectRejectedDuplicateEnv,
+	detectConfigurationChanges,
+	detectBrokenServices,
+	detectPendingLoadBalancers,
+	detectBrokenRoutes,
+	detectPolicyProblems,
+	detectRolledBackUpgrade,
+];

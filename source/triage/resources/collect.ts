@@ -233,7 +233,7 @@ export async function readRelatedResources(
 	facts: Facts,
 	signal: AbortSignal,
 ): Promise<RelatedResources | null> {
-	const {cluster, redactor} = session;
+	const {cluster} = session;
 	if (cluster === null || !facts.drift.known || getLastRevision(facts.history)?.status?.startsWith('uninstall')) {
 		return null;
 	}
@@ -264,6 +264,5 @@ export async function readRelatedResources(
 		events: warnings.flat(),
 		manifests,
 		readErrors: [...reader.errors.keys()].toSorted().map(subject => reader.errors.get(subject)!),
-		isPrintable: text => redactor.text(text) === text,
 	};
 }

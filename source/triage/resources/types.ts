@@ -19,6 +19,4 @@ export type RelatedResources = {
 	/** The resources of selected earlier revisions. */
 	readonly manifests: ReadonlyMap<number, readonly ManifestObject[]>;
 	readonly readErrors: readonly ReadFailure[];
-	/** Whether text survives redaction. A redacted patch would write fingerprints to the cluster. */
-	readonly isPrintable: (text: string) => boolean;
 };

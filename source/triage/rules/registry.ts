@@ -1,3 +1,4 @@
+import {detectedCauseRules} from '../detectors/rules.ts';
 import type {Rule} from '../types.ts';
 import {applyConflictRule} from './apply-conflict.ts';
 import {onlyChartChangedRule} from './chart-changed-alone.ts';
@@ -66,6 +67,7 @@ export const runbookRules: readonly Rule[] = [
 	rollbackNoEffectRule,
 	valuesLostRule,
 	objectsDeletedByUpgradeRule,
+	...detectedCauseRules,
 	notReadyRule,
 	driftRule,
 	mixedWritersRule,

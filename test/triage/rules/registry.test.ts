@@ -1,6 +1,7 @@
 import {readdirSync} from 'node:fs';
 import path from 'node:path';
 import {describe, expect, it} from 'vitest';
+import {detectedCauseRules} from '../../../source/triage/detectors/rules.ts';
 import {runbookRules} from '../../../source/triage/rules/registry.ts';
 import type {Facts, Finding, LiveHook} from '../../../source/triage/types.ts';
 import {buildFacts} from '../../support/builders/facts.ts';
@@ -747,6 +748,9 @@ const cases: Readonly<Record<string, Case>> = {
 	},
 };
 
+/** The other rules are covered by detectors.test.ts. */
+const standaloneRules = runbookRules.filter(rule => !detectedCauseRules.includes(rule));
+
 describe.each(runbookRules)('$id', row => {
 	const all = [cases[row.id], liveFires[row.id]].filter(found => found !== undefined);
 	const fires = all.flatMap(found => found.fires);
@@ -787,7 +791,7 @@ describe.each(runbookRules)('$id', row => {
 
 describe('rule registry', () => {
 	it('has matching and non-matching test cases for every rule', () => {
-		expect(Object.keys(cases).toSorted()).toEqual(runbookRules.map(({id}) => id).toSorted());
+		expect(Object.keys(cases).toSorted()).toEqual(standaloneRules.map(({id}) => id).toSorted());
 		expect(Object.values(cases).filter(({fires, quiet}) => fires.length === 0 || quiet.length === 0)).toEqual([]);
 	});
 
@@ -795,7 +799,7 @@ describe('rule registry', () => {
 		const files = readdirSync(path.join(import.meta.dirname, '../../../source/triage/rules'))
 			.filter(file => file !== 'registry.ts')
 			.map(file => path.basename(file, '.ts'));
-		expect(files.toSorted()).toEqual(runbookRules.map(({id}) => id).toSorted());
+		expect(files.toSorted()).toEqual(standaloneRules.map(({id}) => id).toSorted());
 	});
 
 	it('recommends nothing for inconclusive findings', () => {
