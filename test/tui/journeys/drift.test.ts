@@ -23,7 +23,7 @@ describe('Drift tab', () => {
 		const release = await opened('hand-edited-helm3');
 		release.press('tab-drift');
 		await release.see(
-			'Live vs. revision 1: 3 differ, ',
+			'Live vs. revision 1: 3 differences, ',
 			'▲ ConfigMap/payments/api-config  differs: 1 field',
 			'✔ Service/payments/api  equal: 8 ignored',
 			'- data.mode: blue',
