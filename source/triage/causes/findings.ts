@@ -201,7 +201,7 @@ export function attachCauses(facts: Facts, ruleFindings: readonly Finding[]): re
 		const isManual = finding.changes?.some(({revision}) => revision === null) === true;
 		const rules = new Set([cause.rule, ...(cause.symptoms ?? []), ...(isManual ? ['drift'] : [])]);
 		const symptoms = open.filter(({row}) => rules.has(row));
-		const lock = cause.impact.level !== 'risk' ? open.find(({row}) => lockRuleIds.includes(row)) : undefined;
+		const lock = cause.impact.level === 'risk' ? undefined : open.find(({row}) => lockRuleIds.includes(row));
 		if (lock !== undefined) {
 			findings = findings.with(findings.indexOf(lock), explainLock(facts, finding, lock));
 		} else if (symptoms.length > 0) {

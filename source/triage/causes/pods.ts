@@ -20,8 +20,9 @@ import {formatKindAndName} from '../evidence/live.ts';
 import {createEvidence} from '../evidence/records.ts';
 import {buildUpgradeOption, buildKubectlCommand} from '../options.ts';
 import type {Evidence, Facts, Option} from '../types.ts';
-import {classifyCreationFailure, classifyPod, type PodFailure} from './pod-failures.ts';
-import type {Cause, Impact, Suspect, Workload} from './types.ts';
+import {classifyCreationFailure} from './placement-failures.ts';
+import {classifyPod} from './pod-failures.ts';
+import type {Cause, Impact, PodFailure, Suspect, Workload} from './types.ts';
 import {getWorkloads, listLiveResources} from './workloads.ts';
 
 /** Rules that report that resources are not ready without saying why. */

@@ -87,6 +87,12 @@ function findRollbackObstacle(facts: Facts, latest: DecodedRevision, target: Dec
 /** The API server restores a removed `serviceAccountName` from its deprecated alias, `serviceAccount`. */
 const addsServiceAccount = ({path, before}: Change): boolean => before === null && path.endsWith('.serviceAccountName');
 
+/** An ordered StatefulSet never replaces an unready pod, so `helm rollback` alone would time out. */
+const needsPodDeletion = (workload: Workload | undefined): boolean =>
+	workload?.kind === 'StatefulSet' &&
+	getSpec(workload.live)['podManagementPolicy'] !== 'Parallel' &&
+	workload.health.pods.some(({ready}) => !ready);
+
 function offerRollback(
 	facts: Facts,
 	cause: Cause,
@@ -121,7 +127,7 @@ function offerRollback(
 		hooks.length === 0
 			? null
 			: `${formatHookNames(hooks)} may have run: a rollback does not undo the effects of hooks.`;
-	const later = (latest.revision.revision ?? to) - to > 1 ? `, and everything else since revision ${to}` : '';
+	const later = latest.revision.revision === to + 1 ? '' : `, and everything else since revision ${to}`;
 	const warning = obstacle ?? hookWarning;
 	// The old version may be unable to read data that a hook has migrated.
 	const isSafe = obstacle === null && !hooks.some(({name}) => /migrat|schema|flyway|liquibase/v.test(name));
@@ -133,14 +139,9 @@ function offerRollback(
 		}),
 		effect: `Reverts the change made by revision ${changes[0]?.revision}${later}. ${warning ?? ''}`.trim(),
 	};
-	// An ordered StatefulSet never replaces an unready pod, so `helm rollback` alone would time out.
-	const needsPodDeletion =
-		workload?.kind === 'StatefulSet' &&
-		getSpec(workload.live)['podManagementPolicy'] !== 'Parallel' &&
-		workload.health.pods.some(({ready}) => !ready);
 	return {
 		isSafe,
-		option: needsPodDeletion
+		option: needsPodDeletion(workload)
 			? {
 					...option,
 					...suggestTriageCommand(

@@ -88,3 +88,20 @@ export type Change = {
 	/** Example: `Revision 7: resources.limits.memory 1Gi → 64Mi`. */
 	readonly summary: string;
 };
+
+/** Why a pod fails or cannot be created, independent of the workload that it belongs to. */
+export type PodFailure = {
+	readonly code: string;
+	readonly reason: string | null;
+	/** Follows the workload's name: `cannot pull web:2 (ImagePullBackOff)`. */
+	readonly message: string;
+	/** An imperative sentence without a final period. */
+	readonly fix: string;
+	/** Fields of the failing container, or of any container if none is to blame, that can cause the failure. */
+	readonly containerFields?: readonly string[];
+	readonly podFields?: readonly string[];
+	/** The resource that the pod needs but does not get. */
+	readonly dependency?: {readonly kind: string; readonly name: string};
+	/** The application itself fails, so any of its configuration may be the cause. */
+	readonly isApplicationError?: boolean;
+};
