@@ -88,7 +88,9 @@ describe('the description of each failed revision', () => {
 		}
 
 		const {triage} = await valueOf(triageRelease(session, {...query, live: true}, signal));
-		expect([said.row, ...said.alternatives, ...(narrower[said.row] ?? [])]).toContain(triage.findings[0]?.row);
+		// An outage with its own cause ranks above the failed operation.
+		const first = triage.findings.find(({row, impact}) => row !== 'not-ready' || impact?.level !== 'outage');
+		expect([said.row, ...said.alternatives, ...(narrower[said.row] ?? [])]).toContain(first?.row);
 		expect(
 			triage.findings.map(({row}) => row).some(row => row === said.row || said.alternatives.includes(row)),
 		).toBe(true);
