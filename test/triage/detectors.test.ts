@@ -44,13 +44,14 @@ function buildRecord(revision: number, {manifests, crds = [], config = {}}: Situ
 	const release = JSON.parse(releaseJson({revision, status, created, manifest, config})) as {chart: object};
 	const files = crds.map(crd => ({name: 'crds/crd.yaml', data: toBase64(JSON.stringify(crd))}));
 	const payload = toBase64(gzipSync(JSON.stringify({...release, chart: {...release.chart, files}})));
-	return resource(
-		'v1',
-		'Secret',
-		`sh.helm.release.v1.web.v${revision}`,
-		{type: 'helm.sh/release.v1', data: {release: toBase64(payload)}},
-		{creationTimestamp: at(created), labels: {owner: 'helm', name: 'web', status, version: String(revision)}},
-	);
+	return resource('v1', 'Secret', `sh.helm.release.v1.web.v${revision}`, {
+		type: 'helm.sh/release.v1',
+		data: {release: toBase64(payload)},
+		metadata: {
+			creationTimestamp: at(created),
+			labels: {owner: 'helm', name: 'web', status, version: String(revision)},
+		},
+	});
 }
 
 function simulate(manifest: Manifest): readonly Manifest[] {
@@ -81,13 +82,11 @@ function simulate(manifest: Manifest): readonly Manifest[] {
 				conditions: [{type: 'Available', status: 'True'}],
 			},
 		},
-		resource(
-			'v1',
-			'Pod',
-			`${metadata.name}-a`,
-			{spec: objectAt(manifest, 'spec.template.spec'), status},
-			objectAt(manifest, 'spec.template.metadata'),
-		),
+		resource('v1', 'Pod', `${metadata.name}-a`, {
+			spec: objectAt(manifest, 'spec.template.spec'),
+			status,
+			metadata: objectAt(manifest, 'spec.template.metadata'),
+		}),
 	];
 }
 
@@ -134,13 +133,10 @@ const warning = (kind: string, name: string, reason: string) =>
 	});
 const gatewayApi = 'gateway.networking.k8s.io/v1';
 const gateway = (namespace: string, from = 'Same') =>
-	resource(
-		gatewayApi,
-		'Gateway',
-		'edge',
-		{spec: {listeners: [{name: 'http', port: 80, allowedRoutes: {namespaces: {from}}}]}},
-		{namespace},
-	);
+	resource(gatewayApi, 'Gateway', 'edge', {
+		spec: {listeners: [{name: 'http', port: 80, allowedRoutes: {namespaces: {from}}}]},
+		metadata: {namespace},
+	});
 const routed = (backend: object, parent: object = {}, conditions: object[] = []): Situation => ({
 	...served(
 		resource(gatewayApi, 'HTTPRoute', 'web', {

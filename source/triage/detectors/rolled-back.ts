@@ -1,6 +1,6 @@
 import type {EventRecord} from '../../health/types.ts';
 import type {ManifestObject} from '../../manifest/objects.ts';
-import {getRevisionByNumber, getRevisionsVisibleToHelm, getRollbackTarget} from '../../release/history/revisions.ts';
+import {getRevisionsVisibleToHelm, getRollbackTarget} from '../../release/history/revisions.ts';
 import {parseDescription} from '../../release/history/status.ts';
 import type {ApiObject} from '../../shared/json.ts';
 import {parseTimestamp} from '../../shared/time.ts';
@@ -96,7 +96,6 @@ export const detectRolledBackUpgrade: Detector = facts => {
 	const error = (failed.description ?? '').replace(/^Upgrade "[^"]*" failed: /v, '').replaceAll(/\s+/gv, ' ');
 	const event = /timed out|deadline|not ready|hook/iv.test(error) ? ranked[0] : undefined;
 	const resource = event && resources.find(candidate => isAbout(event, candidate));
-	const base = getRevisionByNumber(facts.history, target) === null ? last.revision : target;
 	return [
 		createCause({
 			code: 'upgrade-rolled-back',
@@ -117,7 +116,7 @@ export const detectRolledBackUpgrade: Detector = facts => {
 			fixes: [
 				buildInspection(
 					`Review what revision ${failed.revision} changed`,
-					buildTriageCommand(facts, 'diff', [String(base), String(failed.revision)]),
+					buildTriageCommand(facts, 'diff', [String(last.revision), String(failed.revision)]),
 					'Fix the failing change before you upgrade again.',
 				),
 			],

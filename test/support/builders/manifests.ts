@@ -10,8 +10,7 @@ export const resource = (
 	apiVersion: string,
 	kind: string,
 	name: string,
-	fields: object = {},
-	metadata: object = {},
+	{metadata, ...fields}: {readonly metadata?: object; readonly [key: string]: unknown} = {},
 ): Manifest => ({apiVersion, kind, metadata: {name, ...metadata}, ...fields});
 
 export type WorkloadInput = {
@@ -60,7 +59,9 @@ export const workload = ({
 export const service = (spec: object = {}, name = 'web'): Manifest =>
 	resource('v1', 'Service', name, {spec: {selector: {app: 'web'}, ports: [{port: 80, targetPort: 'http'}], ...spec}});
 
-export const ingress = (name = 'web', port: object = {number: 80}, spec: object = {}): Manifest =>
+const httpPort = {number: 80};
+
+export const ingress = (name = 'web', port: object = httpPort, spec: object = {}): Manifest =>
 	resource('networking.k8s.io/v1', 'Ingress', 'web', {
 		spec: {rules: [{http: {paths: [{path: '/', pathType: 'Prefix', backend: {service: {name, port}}}]}}], ...spec},
 	});
