@@ -326,7 +326,7 @@ const incidents: Readonly<Record<string, Incident>> = {
 		const {findings, recommended} = await expectCause('upgrade-rolled-back');
 		expect(findings[0]?.title).toContain('serviceaccount "gone" not found');
 		expect(recommended?.id).not.toBe('rollback');
-		await deploy([workload({tag: '2'})]);
+		await deploy([resource('v1', 'ConfigMap', 'settings'), web]);
 	},
 	async 'a missing StorageClass'({deploy, follow, createClusterResources, trial}) {
 		const withClass = (storageClassName: string) => [
