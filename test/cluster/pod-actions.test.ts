@@ -63,7 +63,11 @@ const openRelease = async (trial: Trial, major: Major) => {
 		return listed.ok ? listed.value.filter(pod => isMapping(pod)) : [];
 	};
 
-	const readyPods = async (): Promise<string> => JSON.stringify((await pods()).filter(pod => isPodReady(pod)));
+	const readyPods = async (): Promise<string> => {
+		const all = await pods();
+		return JSON.stringify(all.filter(pod => isPodReady(pod)));
+	};
+
 	const deploy = async (...objects: Mapping[]): Promise<unknown> =>
 		trial.helm(major, [
 			'upgrade',
@@ -178,10 +182,10 @@ const cases: Readonly<Record<string, (release: Release, trial: Trial) => Promise
 		]);
 
 		const input = JSON.stringify({apiVersion: `${group}/v1`, kind: 'Sync', metadata: {name: 'shop'}, paused: true});
-		await until(
-			'the CRD is served',
-			async () => (await trial.kubectl(['create', '-f', '-'], {input, mayFail: true})).exitCode === 0,
-		);
+		await until('the CRD is served', async () => {
+			const {exitCode} = await trial.kubectl(['create', '-f', '-'], {input, mayFail: true});
+			return exitCode === 0;
+		});
 		const {reasons} = await release.plan(rollback);
 		expect(reasons).toMatchObject([{code: 'prunes-fields'}]);
 		expect(reasons[0]!.message).toContain('/shop (paused)');

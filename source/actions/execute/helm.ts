@@ -283,6 +283,9 @@ const formatPlannedHelmCommand = ({steps}: Plan): string | null => {
 	return command === null ? null : quoteCommand(command);
 };
 
+const formatExitForJournal = ({exitCode, signal}: HelmOutcome): string =>
+	exitCode === null ? `ended by ${signal ?? 'a signal'}` : `exit ${exitCode}`;
+
 const requireHelmInvocation = (
 	{helm, backend, readOnly}: Session,
 	{verdict, reasons, unavailable, steps}: Plan,
@@ -370,11 +373,7 @@ export async function* executeHelm<P extends Plan>(
 	}
 
 	const {exitCode, outputFile} = runResult.value;
-	await writeJournal(session, plan, {
-		step: 'run',
-		result: exitCode === null ? `ended by ${runResult.value.signal ?? 'a signal'}` : `exit ${exitCode}`,
-		reason: outputFile,
-	});
+	await writeJournal(session, plan, {step: 'run', result: formatExitForJournal(runResult.value), reason: outputFile});
 	const interrupted = signal.aborted;
 	const checked = yield* readStateAfterHelm(session, execution, runResult.value, signal);
 	const hasHelmSucceeded = exitCode === 0 && evaluator.hasSucceeded(checked);
