@@ -11,7 +11,7 @@ const metadataOf = (world: RollbackWorld, name: string) =>
 
 describe('adopt', () => {
 	it('previews the current owner, the patch and the field managers it removes', async () => {
-		const {code, stdout} = await cli(['adopt', 'web', 'cm/free', '--dry-run'], adoptWorld([free]));
+		const {code, stdout} = await cli(['adopt', 'web', 'cm/free', '--dry-run', '--full'], adoptWorld([free]));
 		expect(code).toBe(0);
 		expect(stdout.split('\n').slice(0, 2)).toEqual(['kind › shop › web', 'Adopt resources: GO']);
 		expect(stdout).toContain(

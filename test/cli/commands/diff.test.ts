@@ -292,6 +292,7 @@ describe('text output', () => {
 			'payments/api',
 			'1',
 			'2',
+			'--full',
 			'--from',
 			path.join(scenarios, 'image-changed-helm4'),
 		]);

@@ -152,7 +152,7 @@ describe('on a terminal', () => {
 		expect(code).toBe(0);
 		expect(stderr).toContain(`kind › ${five}: type ${five} to roll them back: `);
 		expect(stdout).toContain(
-			'\n-- 3 of 5: shop/jobs --\nhelm | Rollback was a success! Happy Helming!\nshop/jobs was rolled back, creating revision 4\n',
+			'\n-- 3 of 5: shop/jobs --\nhelm | Rollback was a success! Happy Helming!\nshop/jobs was rolled back, creating revision 4. The earlier finding is gone, but triage now reports: ',
 		);
 		expect(newest(world)).toEqual(rolledBack);
 	});

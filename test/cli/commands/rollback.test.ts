@@ -172,7 +172,7 @@ describe('--dry-run', () => {
 			taken: false,
 		});
 		expect(field!['live']).not.toBe(field!['wanted']);
-		const {stdout} = await cli(['web', '1', '--dry-run'], {backend: world});
+		const {stdout} = await cli(['web', '1', '--dry-run', '--full'], {backend: world});
 		expect(stdout).toContain('    - data.password: ');
 		expect(stdout).toContain('changed; owned by kubectl edit, 2026-11-02T03:05:00Z');
 		expect(JSON.stringify(plan) + stdout).not.toMatch(
