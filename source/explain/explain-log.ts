@@ -1,3 +1,4 @@
+import {findErrorCause} from './causes.ts';
 import {classifyMessage, type LogError} from './classify.ts';
 import {cleanLog, countLogLines} from './clean.ts';
 import {contextKindByLiteralIndex, scanKnownLiterals} from './patterns/registry.ts';
@@ -35,7 +36,11 @@ const pickBestInterpretation = (interpretations: readonly MessageInterpretation[
 };
 
 /** A finding with the extra fields needed for merging and sorting. */
-type DraftFinding = ExplainFinding & {readonly isWeak: boolean; readonly piece: number};
+type DraftFinding = ExplainFinding & {
+	readonly isWeak: boolean;
+	readonly piece: number;
+	readonly eventCode: string | null;
+};
 
 const extractedNameKeys = ['release', 'namespace', 'object', 'path', 'manager'] as const satisfies ReadonlyArray<
 	keyof ExtractedNames
@@ -45,9 +50,14 @@ const extractedNameKeys = ['release', 'namespace', 'object', 'path', 'manager'] 
 const stripPodSuffix = (object: string | null): string | null =>
 	object?.startsWith('Pod/') === true ? object.replace(/-[0-9a-z]{4,5}$/v, '') : object;
 
+/** Pod events share one rule, so their cause tells them apart. */
+const getEventCode = (draft: Pick<ExplainFinding, 'row' | 'text'>): string | null =>
+	draft.row === 'not-ready' ? (findErrorCause(draft)?.code ?? null) : null;
+
 /** Two findings are duplicates if they have the same rule and none of their known names conflict. */
 const isDuplicateFinding = (a: DraftFinding, b: DraftFinding): boolean =>
 	a.row === b.row &&
+	a.eventCode === b.eventCode &&
 	extractedNameKeys.every(
 		name =>
 			a[name] === null ||
@@ -90,8 +100,11 @@ const symptomRules: ReadonlySet<RuleId> = new Set(['wait-timed-out']);
  * can still supply the resource for a timeout that names none.
  */
 const dropWeakFindings = (drafts: readonly DraftFinding[]): readonly DraftFinding[] => {
-	const strong = drafts.filter(({isWeak}) => !isWeak);
-	const weak = deduplicateFindings(drafts.filter(({isWeak}) => isWeak));
+	const hasCause = drafts.some(({isWeak, row}) => !isWeak && !symptomRules.has(row));
+	// A pod event explains a timeout.
+	const isStrong = ({isWeak, eventCode}: DraftFinding): boolean => !isWeak || (eventCode !== null && !hasCause);
+	const strong = drafts.filter(draft => isStrong(draft));
+	const weak = deduplicateFindings(drafts.filter(draft => !isStrong(draft)));
 	const [only] = weak;
 	if (strong.length === 0) {
 		return weak;
@@ -116,7 +129,7 @@ const mergeFindings = (drafts: readonly DraftFinding[], lastSuccessIndex: number
 				? a.line - b.line
 				: Number(symptomRules.has(a.row)) - Number(symptomRules.has(b.row)),
 		)
-		.map(({isWeak: _, piece: __, ...finding}) => finding);
+		.map(({isWeak: _, piece: __, eventCode: ___, ...finding}) => finding);
 };
 
 /** Analysis stops at this limit. A log with more distinct errors is unlikely to come from a deployment. */
@@ -168,6 +181,7 @@ const buildDraftFindings = (
 			line: segments.at(segmentIndex)!.line,
 			isWeak: fragment.isWeak,
 			piece: segmentIndex,
+			eventCode: getEventCode({row: fragment.row, text}),
 		};
 	});
 };
@@ -215,6 +229,7 @@ export function* explainLogIncrementally(log: string): Generator<number, Explain
 			const {row: rule, release, namespace, object, path, manager, isWeak} = draft;
 			const key = JSON.stringify([
 				rule,
+				draft.eventCode,
 				release,
 				namespace,
 				object,

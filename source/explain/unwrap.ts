@@ -74,7 +74,7 @@ type SegmentBreak = 'line' | 'wrap' | 'either' | 'cut' | 'end';
  * Helm and the API server.
  */
 const continuationLinePattern =
-	/^(?:[*•] |- (?:\.|at )|ensure CRDs|context deadline exceeded|resource [A-Z]\w{0,62}\/|conflicts? with "|Please review the fields|executing "[^"]{1,400}" at <)/v;
+	/^(?:[*•] |- (?:\.|at )|ensure CRDs|context deadline exceeded|resource [A-Z]\w{0,62}\/|conflicts? with "|Please review the fields|\[map\[|doesn't match \$setElementOrder|executing "[^"]{1,400}" at <)/v;
 
 /** Lines that continue the previous message only if they have no log level prefix. */
 const possibleContinuationPattern = /^(?:- |\+ \s|are the ways|If you intend|@@)/v;

@@ -1,13 +1,15 @@
+import {findErrorCause} from '../explain/causes.ts';
+import {summarizeError} from '../explain/error-text.ts';
 import type {ExplainFinding, RuleId} from '../explain/types.ts';
 import {getLastRevision} from '../release/history/revisions.ts';
-import {formatLogLocation, getLogErrors, mayStillApply, parseRevisionError} from './evidence/failure.ts';
 import {
-	buildSameNameEvidence,
-	createEvidence,
-	createRecordEvidence,
-	getFirstLine,
-	insertEvidence,
-} from './evidence/records.ts';
+	formatLogLocation,
+	getLogErrors,
+	lowercaseFirst,
+	mayStillApply,
+	parseRevisionError,
+} from './evidence/failure.ts';
+import {buildSameNameEvidence, createEvidence, createRecordEvidence, insertEvidence} from './evidence/records.ts';
 import {severitiesDescending} from './precedence.ts';
 import {runbookRules} from './rules/registry.ts';
 import type {Facts, Finding, Rule} from './types.ts';
@@ -38,17 +40,17 @@ const addLogEvidence = (finding: Finding, facts: Facts, logError: ExplainFinding
 		: {
 				...finding,
 				evidence: insertEvidence(finding.evidence, [
-					createEvidence(`the log says: ${getFirstLine(logError.text)}`, where),
+					createEvidence(`the log says: ${summarizeError(logError.text)}`, where),
 				]),
 			};
 };
 
-const lowercaseFirst = (text: string): string => `${text.charAt(0).toLowerCase()}${text.slice(1)}`;
-
 type LogFindingSummary = Pick<Finding, 'severity' | 'confidence' | 'title' | 'meaning'>;
 
 /** Classifies a log error that matches no finding as current, outdated or contradicted by the release records. */
-const summarizeLogError = (facts: Facts, logError: ExplainFinding, {title, page}: Rule): LogFindingSummary => {
+const summarizeLogError = (facts: Facts, logError: ExplainFinding, rule: Rule): LogFindingSummary => {
+	const cause = findErrorCause(logError);
+	const {title} = cause ?? rule;
 	const last = getLastRevision(facts.history);
 	const past = facts.history.revisions.find(revision => parseRevisionError(revision)?.row === logError.row) ?? null;
 	if (mayStillApply(facts, logError)) {
@@ -56,7 +58,7 @@ const summarizeLogError = (facts: Facts, logError: ExplainFinding, {title, page}
 			severity: 'warning',
 			confidence: logError.confidence === 'cannot-tell' ? 'cannot-tell' : 'likely',
 			title: `Found only in the log: ${lowercaseFirst(title)}.`,
-			meaning: page.safe,
+			meaning: cause === null ? rule.page.safe : `${cause.meaning} ${cause.fix}.`,
 		};
 	}
 
@@ -89,7 +91,7 @@ const buildLogOnlyFindings = (facts: Facts, logError: ExplainFinding): readonly 
 					...summarizeLogError(facts, logError, rule),
 					evidence: [
 						createEvidence(
-							`the log says: ${getFirstLine(logError.text)}`,
+							`the log says: ${summarizeError(logError.text)}`,
 							formatLogLocation(facts, logError),
 						),
 						...(logError.object === null

@@ -1,12 +1,15 @@
+import {findErrorCause, type ErrorCause} from '../../explain/causes.ts';
 import {explainLogFile} from '../../explain/collect.ts';
+import {extractRejectionReason, findFailureOutcome} from '../../explain/error-text.ts';
 import type {ExplainedLog} from '../../explain/explain-log.ts';
-import type {ExplainFinding, RuleId} from '../../explain/types.ts';
+import type {ExplainFinding} from '../../explain/types.ts';
+import {quoteCommand} from '../../helm/command.ts';
 import {formatSafeCount} from '../../shared/format.ts';
 import type {ExitCode} from '../../shared/result.ts';
 import {joinSafeText, safeLiteral, safeText, sliceSafeText, type SafeText} from '../../shared/safe-text.ts';
 import {indentLines, wrapText} from '../../shared/text-layout.ts';
 import {runbookRules} from '../../triage/rules/registry.ts';
-import type {Rule, Severity} from '../../triage/types.ts';
+import type {Severity} from '../../triage/types.ts';
 import type {Command, CommandContext} from '../command.ts';
 import {colorize, type Tone} from '../output/color.ts';
 import type {Output, SafeJson} from '../output/output.ts';
@@ -31,7 +34,30 @@ const serializeLogFinding = (
 	manager: manager === null ? null : output.text(manager),
 	text: output.text(text),
 	line,
+	...serializeDiagnosis({row: ruleId, text}, output),
 });
+
+const serializeDiagnosis = (
+	finding: Pick<ExplainFinding, 'row' | 'text'>,
+	output: Output,
+): Record<string, SafeJson> => {
+	const cause = findErrorCause(finding);
+	const reason = extractRejectionReason(output.text(finding.text));
+	const outcome = findFailureOutcome(finding.text);
+	return {
+		cause:
+			cause === null
+				? null
+				: {
+						code: output.name(cause.code),
+						summary: output.text(cause.title),
+						meaning: output.text(cause.meaning),
+						fix: output.text(cause.fix),
+					},
+		reason: reason === null ? null : output.text(reason),
+		outcome: outcome === null ? null : output.name(outcome.code),
+	};
+};
 
 const severityTones: Readonly<Record<Severity, Tone>> = {critical: 'bad', warning: 'attention', info: 'plain'};
 const confidenceLabels: Readonly<Record<ExplainFinding['confidence'], SafeText>> = {
@@ -53,7 +79,7 @@ const formatLogFindings = ({findings, lines}: ExplainedLog, output: Output): Saf
 				[
 					lines === 0
 						? safeLiteral('The log is empty.')
-						: safeText`No known Helm errors found in ${formatSafeCount(lines, 'line')}. The log may contain errors that the runbook does not cover.`,
+						: safeText`Not recognized. No known Helm errors found in ${formatSafeCount(lines, 'line')}. The log may contain errors that the runbook does not cover.`,
 				],
 				output,
 			)
@@ -78,41 +104,54 @@ const formatFindingSection = (title: SafeText | null, paragraphs: readonly SafeT
 		newline,
 	);
 
-/** Falls back to the rule ID if the runbook has no page for it. */
-const formatRuleTitle = (rule: Rule | undefined, id: RuleId, output: Output): SafeText =>
-	rule === undefined ? output.name(id) : output.text(rule.title);
-
+/** Keeps both ends, because the reason comes last. */
 const truncateExcerpt = (text: SafeText): SafeText =>
-	text.length > maxExcerptLength ? safeText`${sliceSafeText(text, 0, maxExcerptLength)} …` : text;
+	text.length > maxExcerptLength
+		? safeText`${sliceSafeText(text, 0, maxExcerptLength / 2)} … ${sliceSafeText(text, text.length - maxExcerptLength / 2, text.length)}`
+		: text;
 
 const formatLogFinding = (finding: ExplainFinding, output: Output): SafeText => {
 	const {row: id, confidence, text, line} = finding;
-	const rule = runbookRules.find(candidate => candidate.id === id);
+	const rule = runbookRules.find(candidate => candidate.id === id)!;
+	const cause = findErrorCause(finding);
+	const outcome = findFailureOutcome(text);
 	const heading = joinSafeText(
 		wrapText(
-			safeText`${formatRuleTitle(rule, id, output)} (${output.name(id)}, ${confidenceLabels[confidence]})`,
+			safeText`${output.text(cause?.title ?? rule.title)} (${output.name(cause?.code ?? id)}, ${confidenceLabels[confidence]})`,
 			getWrapWidth(output),
 		),
 		newline,
 	);
 	const affected = formatAffected(finding, output);
-	const otherCauses = formatAlternativeCauses(finding, output);
+	const otherCauses = cause === null ? formatAlternativeCauses(finding, output) : null;
+	const commands = listNextCommands(finding, cause);
 	return joinSafeText(
 		[
-			output.color ? colorize(heading, rule === undefined ? 'strong' : severityTones[rule.severity]) : heading,
-			...(rule === undefined ? [] : [formatFindingSection(null, [output.text(rule.page.meaning)], output)]),
+			output.color ? colorize(heading, severityTones[rule.severity]) : heading,
+			formatFindingSection(
+				null,
+				[
+					output.text(cause?.meaning ?? rule.page.meaning),
+					...(outcome === null ? [] : [output.text(outcome.summary)]),
+				],
+				output,
+			),
 			formatFindingSection(safeText`Line ${line}`, [truncateExcerpt(output.text(text))], output),
 			...(affected.length === 0 ? [] : [formatFindingSection(safeLiteral('Affects'), affected, output)]),
 			...(otherCauses === null
 				? []
 				: [formatFindingSection(safeLiteral('Other possible causes'), [otherCauses], output)]),
-			...(rule === undefined
-				? []
-				: [
-						formatFindingSection(safeLiteral('Mitigation'), [output.text(rule.page.safe)], output),
-						formatFindingSection(safeLiteral('Avoid'), [output.text(rule.page.dangerous)], output),
-					]),
-			...formatNextSteps(finding, rule, output),
+			formatFindingSection(
+				safeLiteral('Mitigation'),
+				[output.text(cause === null ? rule.page.safe : `${cause.fix}.`)],
+				output,
+			),
+			...(cause === null
+				? [formatFindingSection(safeLiteral('Avoid'), [output.text(rule.page.dangerous)], output)]
+				: []),
+			...(commands.length === 0 ? [] : [safeLiteral('Next steps')]),
+			// Commands are not wrapped, so that they can be copied.
+			...commands.map(command => safeText`  ${output.command(quoteCommand(command))}`),
 		],
 		newline,
 	);
@@ -144,24 +183,23 @@ const formatAlternativeCauses = ({alternatives}: ExplainFinding, output: Output)
 				safeLiteral('; '),
 			);
 
-/** Each command gets its own unwrapped line so that it can be copied. */
-const formatNextSteps = (
-	{release, namespace, row: id}: ExplainFinding,
-	rule: Rule | undefined,
-	output: Output,
-): readonly SafeText[] => {
-	const commands = [
-		...(release === null ? [] : [`helm-triage triage ${namespace === null ? '' : `${namespace}/`}${release}`]),
-		...(rule === undefined ? [] : [`helm-triage runbook ${id}`]),
-	];
-	return commands.length === 0
-		? []
-		: [
-				joinSafeText(
-					[safeLiteral('Next steps'), ...commands.map(command => safeText`  ${output.command(command)}`)],
-					newline,
-				),
-			];
+/** After these errors there is no release record to triage. */
+const missingReleasePattern =
+	/continue\s+with\s+install|has\s+been\s+uninstalled|release:\s+(?:\S+\s+)?not\s+found|INSTALLATION\s+FAILED:\s+(?:unable\s+to\s+build|template|execution|parse|YAML|values|chart|Kubernetes)/v;
+
+const listNextCommands = (
+	{release, namespace, object, row: id, text}: ExplainFinding,
+	cause: ErrorCause | null,
+): ReadonlyArray<readonly string[]> => {
+	const target = release === null || namespace === null ? release : `${namespace}/${release}`;
+	return [
+		target !== null && object !== null && id === 'ownership-refused'
+			? ['helm-triage', 'adopt', target, object, '--dry-run']
+			: null,
+		cause?.check ?? null,
+		target === null || missingReleasePattern.test(text) ? null : ['helm-triage', 'triage', target],
+		cause === null ? ['helm-triage', 'runbook', id] : null,
+	].filter(command => command !== null);
 };
 
 export const explainCommand: Command = {

@@ -55,9 +55,12 @@ const removedApiPattern =
 
 /** Errors caused by the cluster: admission denials, quotas, terminating namespaces, RBAC and connectivity. */
 export const clusterErrorSignatures: readonly ErrorSignature[] = [
-	defineErrorSignature('cluster-blocks', errorDepths.admission, ['failed calling webhook'], {
-		needs: /failed\s+calling\s+webhook\s+"[^\s"]{1,253}"/v,
-	}),
+	defineErrorSignature(
+		'cluster-blocks',
+		errorDepths.admission,
+		['failed calling webhook', 'failed calling admission webhook'],
+		{needs: /failed\s+calling\s+(?:admission\s+)?webhook\s+"[^\s"]{1,253}"/v},
+	),
 	defineErrorSignature('cluster-blocks', errorDepths.admission, ['failed to call webhook:'], {
 		needs: /failed\s+to\s+call\s+webhook:\s+(?:Post|an\s+error)/v,
 	}),
@@ -144,13 +147,43 @@ export const clusterErrorSignatures: readonly ErrorSignature[] = [
 		unless: chartRepositoryPattern,
 		alternatives: ['final-write-lost', 'wait-timed-out'],
 	}),
+	defineErrorSignature(
+		'cluster-blocks',
+		errorDepths.connection,
+		[
+			'etcdserver: leader changed',
+			'etcdserver: no leader',
+			'etcdserver: too many requests',
+			'mvcc: database space exceeded',
+			'apiserver is shutting down',
+			'the server has received too many requests',
+		],
+		{confidence: 'likely', needs: helmOrGenericErrorPattern, alternatives: ['final-write-lost']},
+	),
+	defineErrorSignature('cluster-blocks', errorDepths.connection, ['transport is closing'], {
+		confidence: 'likely',
+		needs: helmErrorPattern,
+	}),
+	defineErrorSignature('cluster-blocks', errorDepths.connection, [
+		'you must be logged in to the server',
+		'exec plugin: invalid apiversion',
+		'no configuration has been provided',
+		'could not find tiller',
+		'could not find a ready tiller pod',
+		'incompatible versions client[',
+	]),
+	defineErrorSignature('cluster-blocks', errorDepths.end, ["couldn't get resource list for"], {
+		confidence: 'likely',
+		isWeak: true,
+	}),
 	// RBAC.
 	defineErrorSignature('forbidden', errorDepths.permissions, ['is forbidden: user'], {
-		needs: /is\s+forbidden:\s+User\s+"[^"]{1,300}"\s+cannot\s+\w{1,30}\s+resource/v,
+		needs: /is\s+forbidden:\s+User\s+"[^"]{1,300}"\s+cannot\s+\w{1,30}\s+(?:resource|[\w.]{1,253}\s+(?:in\s+the\s+namespace|at\s+the\s+cluster))/v,
 		unless: /failed\s+to\s+(?:list|watch)\s+\*(?!v1\.(?:Secret|ConfigMap)\b)/v,
 	}),
 	defineErrorSignature('forbidden', errorDepths.permissions, [
 		'is attempting to grant rbac permissions not currently held',
+		'attempt to grant extra privileges',
 	]),
 	defineErrorSignature('forbidden', errorDepths.connection, ['unauthorized'], {
 		confidence: 'likely',
@@ -165,11 +198,6 @@ export const clusterErrorSignatures: readonly ErrorSignature[] = [
 		['update: failed to update', 'failed to record the release', 'failed to store updated release'],
 		{confidence: 'likely', alternatives: ['stale-upgrade-lock', 'cluster-blocks', 'forbidden']},
 	),
-	defineErrorSignature('final-write-lost', errorDepths.connection, ['etcdserver: leader changed'], {
-		confidence: 'likely',
-		needs: helmOrGenericErrorPattern,
-		alternatives: ['cluster-blocks'],
-	}),
 	defineErrorSignature('final-write-lost', errorDepths.connection, ['unauthorized'], {
 		confidence: 'likely',
 		needs: /(?:(?:UPGRADE|INSTALLATION)\s+FAILED|"\s+failed|Helm\s+\w{1,20}\s+failed[^\n:]{0,200}):\s+(?:[^\n]{0,200}:\s+)?Unauthorized\s*$/mv,

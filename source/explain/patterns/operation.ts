@@ -111,7 +111,7 @@ export const operationErrorSignatures: readonly ErrorSignature[] = [
 		errorDepths.end,
 		['due to atomic being set', 'due to rollback-on-failure being set'],
 		{
-			confidence: 'likely',
+			confidence: 'cannot-tell',
 			needs: /has\s+been\s+(?:rolled\s+back|uninstalled)\s+due\s+to/v,
 			alternatives: ['hook-failed'],
 		},
@@ -122,6 +122,10 @@ export const operationErrorSignatures: readonly ErrorSignature[] = [
 		['was created but has a failed status', 'but failed to initialize completely'],
 		{confidence: 'likely', needs: helmErrorPattern, alternatives: ['hook-failed', 'failed-but-serving']},
 	),
+	defineErrorSignature('wait-timed-out', errorDepths.end, ['an error occurred while rolling back the release'], {
+		confidence: 'cannot-tell',
+		isWeak: true,
+	}),
 	// Progress messages that Helm prints while waiting, including in successful runs.
 	defineErrorSignature(
 		'wait-timed-out',
@@ -225,6 +229,13 @@ export const lockErrorSignatures: readonly ErrorSignature[] = [
 	defineErrorSignature('name-in-use', errorDepths.schema, ['a name that is still in use'], {
 		needs: /use\s+a\s+name/v,
 		alternatives: ['first-install-stuck', 'uninstalled-kept'],
+	}),
+	defineErrorSignature('name-in-use', errorDepths.schema, ['a release named'], {
+		needs: /a\s+release\s+named\s+\S{1,60}\s+(?:already\s+exists|is\s+in\s+use)/v,
+	}),
+	defineErrorSignature('history-hole', errorDepths.ledger, ['not found'], {
+		confidence: 'likely',
+		needs: /\brelease:\s+"[^"]{1,63}"\s+not\s+found/v,
 	}),
 	defineErrorSignature('wrong-rollback-target', errorDepths.ledger, ['release has no'], {
 		needs: /\brelease\s+has\s+no\s+\d{1,9}\s+version/v,

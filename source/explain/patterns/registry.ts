@@ -1,6 +1,7 @@
 import {createLiteralScanner, type LiteralScanner} from '../scan.ts';
 import type {ErrorSignature} from '../types.ts';
 import {clusterErrorSignatures} from './cluster.ts';
+import {controllerErrorSignatures} from './controllers.ts';
 import {lockErrorSignatures, operationErrorSignatures} from './operation.ts';
 import {ownershipErrorSignatures, resourceErrorSignatures} from './resource.ts';
 
@@ -11,6 +12,7 @@ export const errorSignatures: readonly ErrorSignature[] = [
 	...resourceErrorSignatures,
 	...lockErrorSignatures,
 	...operationErrorSignatures,
+	...controllerErrorSignatures,
 ];
 
 /** Strings that identify the current release or report a successful operation. */

@@ -92,6 +92,19 @@ export const resourceErrorSignatures: readonly ErrorSignature[] = [
 		confidence: 'likely',
 		alternatives: ['removed-api', 'cluster-blocks'],
 	}),
+	defineErrorSignature('object-invalid', errorDepths.schema, ['does not contain the key'], {
+		needs: /PASSWORDS\s+ERROR/v,
+	}),
+	defineErrorSignature('object-invalid', errorDepths.template, [
+		'chart requires kubeversion',
+		'chart requires kubernetesversion',
+	]),
+	defineErrorSignature(
+		'object-invalid',
+		errorDepths.act,
+		['parse error at', 'parse error in', 'render error in', 'at <'],
+		{needs: /(?:error\s+(?:at|in)\s+["\(]|template:\s+|executing\s+")\S{1,300}\/templates\//v},
+	),
 	// A template needs a value that is missing.
 	defineErrorSignature('values-lost', errorDepths.template, ['nil pointer evaluating interface {}'], {
 		alternatives: ['values-changed-alone'],

@@ -36,7 +36,7 @@ export const isMarkedDeployed = ({status, record}: Revision): boolean =>
  * An upgrade supersedes its base only after all resources, waits and hooks succeeded, just before it marks itself
  * `deployed` (verified on Helm 3 and 4). Such an upgrade is missing only its final write.
  * Timestamps have one-second resolution. A write in the same second as the upgrade's creation counts only for the
- * latest completed revision, and only if no failed rollback could have caused it.
+ * latest completed revision, and only if no failed rollback or unreadable revision could have caused it.
  */
 export const findRevisionSupersededByPending = (history: History, pending: Revision): Revision | null => {
 	const created = parseTimestamp(pending.record.object.createdAt);
@@ -48,6 +48,7 @@ export const findRevisionSupersededByPending = (history: History, pending: Revis
 	const baseIndex = olderRevisions.findIndex(({completed}) => completed === true);
 	const isBase = (index: number): boolean =>
 		index === baseIndex &&
+		olderRevisions[index]!.revision === (pending.revision ?? 0) - index - 1 &&
 		history.believed.deployed === null &&
 		olderRevisions
 			.slice(0, baseIndex)

@@ -149,6 +149,15 @@ const recommendFromLatestStatus = (context: TargetContext, older: readonly Revis
 		: null;
 };
 
+const explainMissingTarget = (older: readonly Revision[], context: TargetContext): string => {
+	const candidate = older.find(({completed, status}) => completed !== false && !isPending(status));
+	if (candidate !== undefined) {
+		return `revision ${candidate.revision} does not qualify because ${findSkipReason(candidate, context)}`;
+	}
+
+	return older.length === 0 ? 'there is no older revision' : 'no older revision succeeded';
+};
+
 /**
  * Recommends a rollback target: the last successful revision before the latest, which is not always the previous one.
  *
@@ -195,11 +204,7 @@ export const recommendRevision = (history: History, apis: MaybeKnown<StoredApis>
 			explainUnbuildable(revision, context) === null,
 	);
 	return unknown === -1
-		? {
-				revision: null,
-				why: older.length === 0 ? 'there is no older revision' : 'no older revision succeeded',
-				passedOver: listSkippedRevisions(older, context),
-			}
+		? {revision: null, why: explainMissingTarget(older, context), passedOver: listSkippedRevisions(older, context)}
 		: createRecommendation(
 				older[unknown]!,
 				'no older revision is known to have succeeded, but this one may have',

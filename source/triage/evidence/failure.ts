@@ -1,3 +1,5 @@
+import {findErrorCause} from '../../explain/causes.ts';
+import {summarizeError} from '../../explain/error-text.ts';
 import {explainLog} from '../../explain/explain-log.ts';
 import type {Confidence, ExplainFinding, RuleId} from '../../explain/types.ts';
 import {getDeployedRevision, getLastRevision, getRollbackTarget} from '../../release/history/revisions.ts';
@@ -13,7 +15,6 @@ import {
 	createEvidence,
 	createRecordEvidence,
 	createUncheckedEvidence,
-	getFirstLine,
 	summarizeDescription,
 } from './records.ts';
 
@@ -242,7 +243,7 @@ export const buildFailureEvidence = (
 	const toEvidence = (what: string): Evidence =>
 		revision === null ? createEvidence(what, where) : createRecordEvidence(revision, what);
 	return [
-		toEvidence(`failed: ${revision === null ? getFirstLine(parsedError.text) : summarizeDescription(revision)}`),
+		toEvidence(`failed: ${revision === null ? summarizeError(parsedError.text) : summarizeDescription(revision)}`),
 		...(parsedError.object === null ? [] : [toEvidence(`resource: ${parsedError.object}`)]),
 		...(parsedError.path === null ? [] : [toEvidence(`field: ${parsedError.path}`)]),
 		...(parsedError.manager === null ? [] : [toEvidence(`field manager: ${parsedError.manager}`)]),
@@ -265,8 +266,30 @@ const buildUnrecordedFailureEvidence = ({history}: Facts): readonly Evidence[] =
 			];
 };
 
+export const lowercaseFirst = (text: string): string =>
+	text.replace(/^(?!Flux|Helm)./v, letter => letter.toLowerCase());
+
 /** Builds the finding for a failed operation, with an option to retry the upgrade once the cause is fixed. */
-export const buildFailureFinding = (facts: Facts, failure: OperationFailure, details: FailureDetails): Finding => ({
+export const buildFailureFinding = (facts: Facts, failure: OperationFailure, details: FailureDetails): Finding => {
+	const cause = findErrorCause(failure.parsed);
+	const resource = formatResourceForTitle(failure.parsed.object, '');
+	return assembleFailureFinding(
+		facts,
+		failure,
+		cause === null
+			? details
+			: {
+					...details,
+					title: `${formatFailedOperation(failure)} failed: ${lowercaseFirst(cause.title)}${resource === '' ? '' : ` (${resource})`}.`,
+					meaning: cause.meaning,
+					needs: `a fix first: ${lowercaseFirst(cause.fix)}`,
+					effect: 'Applies the chart once the cause is gone.',
+					avoid: ['Do not force the upgrade: it does not address this error.'],
+				},
+	);
+};
+
+const assembleFailureFinding = (facts: Facts, failure: OperationFailure, details: FailureDetails): Finding => ({
 	row: failure.row,
 	severity: 'warning',
 	confidence: failure.confidence,

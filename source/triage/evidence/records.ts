@@ -1,3 +1,4 @@
+import {summarizeError} from '../../explain/error-text.ts';
 import {maxRecordBytes} from '../../release/history/anomalies.ts';
 import {getRevisionsVisibleToHelm} from '../../release/history/revisions.ts';
 import {getAgeSeconds} from '../../release/history/timeout.ts';
@@ -46,7 +47,7 @@ export const insertEvidence = (evidence: readonly Evidence[], additions: readonl
 export const getFirstLine = (text: string | null): string => text?.split('\n')[0]?.trim() ?? '';
 
 export const summarizeDescription = ({description}: Revision): string => {
-	const line = getFirstLine(description);
+	const line = summarizeError(description);
 	return line === '' ? 'no description' : line;
 };
 

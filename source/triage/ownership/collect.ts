@@ -14,6 +14,7 @@ import {getObjectField, getStringField, isApiObject, type JsonValue} from '../..
 import {drainSteps} from '../../shared/progress.ts';
 import {notRequested, toKnown, type MaybeKnown, type Result} from '../../shared/result.ts';
 import type {Facts} from '../types.ts';
+import {parseHelmRelease} from './flux.ts';
 import {managesRelease, releaseControllerKinds} from './gitops.ts';
 import {
 	determineResourceOwner,
@@ -135,6 +136,7 @@ export const readManagingControllers = async (
 						.map(object => ({
 							tool,
 							mark: `${kind} ${formatNamespacedName(object)} manages this release`,
+							...(tool === 'flux' && isApiObject(object) && {helmRelease: parseHelmRelease(object)}),
 							where: 'live resources',
 						}))
 				: [];

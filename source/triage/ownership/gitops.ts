@@ -12,6 +12,7 @@ import {
 	type ApiObject,
 	type JsonValue,
 } from '../../shared/json.ts';
+import {findHelmReleaseInLabels} from './flux.ts';
 import {findToolMarkers, toolTrackingKeys, type DeploymentTool, type ExternalOwner} from './owner.ts';
 
 /** A custom resource kind that tells a controller to manage a Helm release. */
@@ -217,5 +218,15 @@ export const findExternalOwners = (
 		...live.flatMap(object => findOwnersByLiveResource(object)),
 		...declaredOwners,
 	];
-	return found.filter(({tool}, index) => found.findIndex(owner => owner.tool === tool) === index);
+	const helmRelease =
+		declaredOwners.find(({tool}) => tool === 'flux')?.helmRelease ??
+		findHelmReleaseInLabels([
+			...live
+				.filter(object => isApiObject(object))
+				.map(object => getStringMapField(getObjectField(object, 'metadata'), 'labels')),
+			last?.record.object.labels ?? {},
+		]);
+	return found
+		.filter(({tool}, index) => found.findIndex(owner => owner.tool === tool) === index)
+		.map(owner => (owner.tool === 'flux' && helmRelease !== null ? {...owner, helmRelease} : owner));
 };

@@ -79,7 +79,20 @@ export const findToolMarkers = (object: ApiObject): readonly ToolMarker[] => {
 };
 
 /** An external tool that manages the release. `mark` is the evidence for it, and `where` is where that was found. */
-export type ExternalOwner = {readonly tool: DeploymentTool; readonly mark: string; readonly where: string};
+export type ExternalOwner = {
+	readonly tool: DeploymentTool;
+	readonly mark: string;
+	readonly where: string;
+	readonly helmRelease?: FluxHelmRelease;
+};
+
+/** `isSuspended` and `stalled`, the message of the Stalled condition, are set only if the HelmRelease was read. */
+export type FluxHelmRelease = {
+	readonly namespace: string;
+	readonly name: string;
+	readonly isSuspended?: boolean;
+	readonly stalled?: string | null;
+};
 
 /**
  * Whether the release named in a resource's annotations still has it in its latest manifest. `no-release` means that

@@ -1,10 +1,52 @@
+import {explainLog} from '../../explain/explain-log.ts';
 import {
 	buildFailureFinding,
 	findOperationFailure,
 	formatFailedOperation,
 	formatResourceForTitle,
+	type OperationFailure,
 } from '../evidence/failure.ts';
-import type {Facts, Finding, Rule} from '../types.ts';
+import {buildRollbackOption} from '../options.ts';
+import type {Facts, Finding, Option, Rule} from '../types.ts';
+
+/**
+ * The failed revision stores the intended manifest, so rolling back to it completes the upgrade without the chart.
+ * That is no fix if a controller would take the field back, or if hooks have yet to run.
+ */
+const offerForcedApply = (facts: Facts, {revision: failed}: OperationFailure): readonly Option[] => {
+	const to = failed?.revision ?? null;
+	const conflicts = explainLog(failed?.description ?? '');
+	const hooks = failed?.record.decoded?.release?.hooks ?? [];
+	if (
+		to === null ||
+		(facts.helm.known && facts.helm.value.major < 4) ||
+		conflicts.some(({row, manager}) => row !== 'apply-conflict' || !/^(?:kubectl|k9s)/v.test(manager ?? '')) ||
+		hooks.some(({events}) => events.includes(to === 1 ? 'post-install' : 'post-upgrade'))
+	) {
+		return [];
+	}
+
+	const {rollback} = facts.policies;
+	const policies = {
+		...facts.policies,
+		rollback: {...rollback, forceConflicts: {...rollback.forceConflicts, value: true}},
+	};
+	return [
+		{
+			...buildRollbackOption(
+				{...facts, policies},
+				{
+					to,
+					risk: 'medium',
+					warning:
+						'This overwrites the manual edits and returns their fields to Helm. First ask why they were made.',
+				},
+			),
+			id: 'fix',
+			title: `Apply revision ${to} again with --force-conflicts`,
+		},
+	];
+};
 
 const evaluateApplyConflict = (facts: Facts): Finding | null => {
 	const failure = findOperationFailure(facts, 'apply-conflict');
@@ -14,10 +56,13 @@ const evaluateApplyConflict = (facts: Facts): Finding | null => {
 
 	const operation = formatFailedOperation(failure);
 	const object = formatResourceForTitle(failure.parsed.object, 'a resource');
-	const {manager} = failure.parsed;
+	const {manager, path} = failure.parsed;
+	const forced = offerForcedApply(facts, failure);
 	return buildFailureFinding(facts, failure, {
 		title: `${operation} failed: field manager conflict on ${object}.`,
-		meaning: `Server-side apply does not overwrite a field owned by ${manager ?? 'another field manager'} unless forced.`,
+		first: forced,
+		recommended: forced[0]?.id ?? 'upgrade',
+		meaning: `Server-side apply does not overwrite ${path ?? 'a field'}, which ${manager ?? 'another field manager'} owns, unless forced.`,
 		needs:
 			`the conflict with ${manager ?? 'the field manager in the error'} resolved: ` +
 			'find out why the field changed, then omit it from the chart if a controller owns it, copy the live ' +

@@ -1,3 +1,4 @@
+import {extractRejectionReason} from '../../explain/error-text.ts';
 import {buildClusterBlockerEvidence, checkClusterBlockers} from '../evidence/cluster-blockers.ts';
 import {classifyClusterRejection} from '../evidence/cluster.ts';
 import {buildFailureFinding, findOperationFailure, formatFailedOperation} from '../evidence/failure.ts';
@@ -14,8 +15,9 @@ const evaluateClusterBlocks = (facts: Facts): Finding | null => {
 		block: 'the cluster did not accept the request',
 		remedy: 'a reachable cluster that accepts the request (see the error message)',
 	};
+	const reason = extractRejectionReason(failure.revision?.description ?? failure.parsed.text);
 	const finding = buildFailureFinding(facts, failure, {
-		title: `${operation} failed: ${cause}.`,
+		title: `${operation} failed: ${cause}${reason === null ? '' : `: ${reason}`}.`,
 		meaning:
 			'The chart may be correct. Until the cluster accepts the request, every retry or rollback fails the same way.',
 		needs: fix,

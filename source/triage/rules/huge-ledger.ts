@@ -15,8 +15,8 @@ import type {Facts, Finding, Rule} from '../types.ts';
 /** The default `--history-max` of Helm 3 and 4. helm-triage rolls back without pruning, so a few more are normal. */
 const defaultHistoryMax = 10;
 
-/** Twice Helm's default, which suggests that the history is never pruned. */
-const largeHistoryRevisions = 20;
+/** Up to this many small records do not slow Helm noticeably. */
+const largeHistoryRevisions = 100;
 
 /** The total size at which listing the records becomes slow, however few there are. */
 const largeHistoryBytes = 8 * 1024 * 1024;

@@ -15,7 +15,7 @@ const evaluateImmutableField = (facts: Facts): Finding | null => {
 	const operation = formatFailedOperation(failure);
 	const object = formatResourceForTitle(failure.parsed.object, 'a resource');
 	return buildFailureFinding(facts, failure, {
-		title: `${operation} failed: a field of ${object} is immutable.`,
+		title: `${operation} failed: ${failure.parsed.path ?? 'a field'} of ${object} is immutable.`,
 		meaning:
 			'The field cannot be changed after creation, so a retry fails the same way. Other resources may have been updated.',
 		needs: 'the field set back to its live value in the chart or values',

@@ -59,7 +59,9 @@ const evaluateRecordMismatch = (facts: Facts): Finding | null => {
 
 	const multipleDeployed = anomalies.find(({code}) => code === 'several-deployed');
 	const last = getLastRevision(history);
-	const isLive = isLatestConfirmedLive(facts, anomalies);
+	const isRepairKnown =
+		isLatestConfirmedLive(facts, anomalies) ||
+		(multipleDeployed === undefined && labelsOffers(facts).some(({needs}) => needs === null));
 	return {
 		row: 'ledger-mismatch',
 		severity: 'warning',
@@ -104,7 +106,7 @@ const evaluateRecordMismatch = (facts: Facts): Finding | null => {
 						),
 						...buildRedeployOptions(facts),
 					],
-		recommended: isLive ? 'repair' : null,
+		recommended: isRepairKnown ? 'repair' : null,
 		avoid: [
 			'Do not edit labels manually: it silently changes the base revision of the next upgrade.',
 			'Do not delete a record until you know which revision is running.',

@@ -264,6 +264,37 @@ const evaluateMixedWriters = (facts: Facts): Finding | null => {
 
 	const summary =
 		checkExternalOwners(facts, last) ?? checkCompetingWriters(facts, last) ?? checkMixedApplyMethods(facts, last);
+	// Argo CD writes no release records, so their presence shows a second writer.
+	const [owner, ...otherOwners] = facts.owners;
+	if (
+		summary !== null &&
+		owner !== undefined &&
+		owner.tool !== 'argocd' &&
+		otherOwners.length === 0 &&
+		findCompetingWriters(facts) === null
+	) {
+		const stalled = owner.helmRelease?.stalled ?? null;
+		return {
+			row: 'mixed-writers',
+			severity: stalled === null ? 'info' : 'warning',
+			...summary,
+			...(stalled === null
+				? {
+						evidence: [
+							createEvidence(`managed by ${toolDisplayNames[owner.tool]}: ${owner.mark}`, owner.where),
+							...summary.evidence,
+						],
+					}
+				: {
+						title: `Flux has stopped retrying: ${stalled}.`,
+						meaning: 'The latest change to the HelmRelease is not live.',
+					}),
+			options: [],
+			recommended: null,
+			avoid: ['Do not upgrade or roll back manually while the tool is active.'],
+		};
+	}
+
 	return summary === null
 		? null
 		: {

@@ -1,3 +1,4 @@
+import {extractRejectionReason} from '../../explain/error-text.ts';
 import {
 	buildFailureFinding,
 	findOperationFailure,
@@ -14,8 +15,9 @@ const evaluateObjectInvalid = (facts: Facts): Finding | null => {
 
 	const operation = formatFailedOperation(failure);
 	const object = formatResourceForTitle(failure.parsed.object, 'a resource');
+	const details = [failure.parsed.path, extractRejectionReason(failure.parsed.text)].filter(part => part !== null);
 	return buildFailureFinding(facts, failure, {
-		title: `${operation} failed: ${object} is invalid.`,
+		title: `${operation} failed: ${[`${object} is invalid`, ...details].join(': ')}.`,
 		meaning:
 			'The chart renders invalid output with these values. A retry fails the same way until you change them.',
 		needs: 'a fix for the template or value named in the error',

@@ -175,12 +175,26 @@ const buildLostValueEvidence = (lost: readonly LostValue[], {before, after}: Rev
 			]),
 ];
 
+/** Returning to exactly the values from before the last change is a deliberate revert. */
+const isRevert = ({history}: Facts, {before, after}: RevisionPair): boolean => {
+	const earlier = findLastUpgrade(
+		history,
+		({revision, release}) =>
+			(revision.revision ?? 0) < (before.revision.revision ?? 0) && !hasSameUserValues(release, before.release),
+	);
+	return (
+		after.revision.status === 'deployed' &&
+		earlier !== null &&
+		hasSameUserValues(earlier.before.release, after.release)
+	);
+};
+
 const evaluateValuesLost = (facts: Facts): Finding | null => {
 	const {history} = facts;
 	const upgrade = findLastUpgrade(history, (before, after) => !hasSameUserValues(before.release, after.release));
 	const lost = upgrade === null ? [] : findLostValues(upgrade.before.release, upgrade.after.release);
 	const lastGoodRevision = upgrade?.before.revision.revision ?? null;
-	if (upgrade === null || lastGoodRevision === null || lost.length === 0) {
+	if (upgrade === null || lastGoodRevision === null || lost.length === 0 || isRevert(facts, upgrade)) {
 		return null;
 	}
 

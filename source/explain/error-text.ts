@@ -1,0 +1,59 @@
+const maxReasonLines = 8;
+
+/** Helm and the API server often introduce an error on one line and give its reason on the following ones. */
+export function summarizeError(text: string | null): string {
+	const [first = '', ...rest] = (text ?? '').split('\n').map(line => line.trim());
+	if (!/:(?:\d+)?$/v.test(first)) {
+		return first;
+	}
+
+	// Patch lists can contain the values of environment variables.
+	const reasons = rest.filter(line => line !== '' && !line.startsWith('[map['));
+	return [first, ...reasons.slice(0, maxReasonLines), ...(reasons.length > maxReasonLines ? ['…'] : [])].join(' ');
+}
+
+const rejectionPatterns: readonly RegExp[] = [
+	/denied (?:the )?request: (?<reason>.+)/v,
+	/Invalid value: (?:"(?:[^"\\]|\\.)*"|[\w\-.]+|.*[\)\]\}]): (?<reason>.+)/v,
+	/Unsupported value: "[^"]*": (?<reason>.+)/v,
+	/: (?<reason>(?:Required value|Forbidden|Duplicate value|Not found|Too long|Too many)\b.*)/v,
+	/(?<reason>unknown field "[^"]+"|missing required field "[^"]+"|field not declared in schema)/v,
+	/(?<reason>cannot unmarshal \w+ into .+|expected (?:string|numeric|boolean|list|map)\b)/v,
+];
+
+/** Extracts the API server's reason for rejecting a resource. */
+export function extractRejectionReason(text: string): string | null {
+	const clause = summarizeError(text).split(' && ', 1)[0]!;
+	const reason = rejectionPatterns.map(pattern => pattern.exec(clause)?.groups?.['reason']).find(Boolean);
+	return reason?.split(/ \(e\.g\. |, (?:spec|metadata)\./v, 1)[0]!.replace(/\.$/v, '') ?? null;
+}
+
+/** What Helm did about a failure under `--atomic` or `--rollback-on-failure`. */
+export type FailureOutcome = {readonly code: string; readonly summary: string};
+
+const outcomes: ReadonlyArray<FailureOutcome & {readonly pattern: RegExp}> = [
+	{
+		code: 'rollback-failed',
+		pattern: /error\s+occurred\s+while\s+rolling\s+back/v,
+		summary:
+			'The automatic rollback failed too, so resources may be a mix of two revisions. Run triage before retrying.',
+	},
+	{
+		code: 'uninstall-failed',
+		pattern: /error\s+occurred\s+while\s+uninstalling/v,
+		summary: 'The automatic uninstall failed too, so records and resources may remain.',
+	},
+	{
+		code: 'rolled-back',
+		pattern: /has\s+been\s+rolled\s+back\s+due/v,
+		summary: 'Helm rolled the release back, so the change is not live.',
+	},
+	{
+		code: 'uninstalled',
+		pattern: /has\s+been\s+uninstalled\s+due/v,
+		summary: 'Helm uninstalled the release. Install it again once the cause is gone.',
+	},
+];
+
+export const findFailureOutcome = (text: string): FailureOutcome | null =>
+	outcomes.find(({pattern}) => pattern.test(text)) ?? null;

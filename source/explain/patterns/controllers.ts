@@ -1,0 +1,46 @@
+import type {ErrorSignature} from '../types.ts';
+import {defineErrorSignature, errorDepths} from './pattern.ts';
+
+/** Healthy rollouts emit warning events too, so an event counts only if no success follows it. */
+const defineEvent = (literals: readonly string[], needs: RegExp | null = null): ErrorSignature =>
+	defineErrorSignature('not-ready', errorDepths.end, literals, {confidence: 'likely', isWeak: true, needs});
+
+/** Flux conditions, and events from the kubelet, the scheduler and workload controllers. */
+export const controllerErrorSignatures: readonly ErrorSignature[] = [
+	defineErrorSignature('no-deployed-release', errorDepths.end, [
+		'missing target release for rollback',
+		'missingrollbacktarget',
+	]),
+	defineErrorSignature(
+		'failed-but-serving',
+		errorDepths.end,
+		['install retries exhausted', 'upgrade retries exhausted', 'exceeded maximum retries: cannot remediate'],
+		{confidence: 'likely', isWeak: true},
+	),
+	defineErrorSignature('failed-but-serving', errorDepths.end, ['attempt(s)'], {
+		confidence: 'likely',
+		isWeak: true,
+		needs: /Failed\s+to\s+(?:install|upgrade)\s+after\s+\d/v,
+	}),
+	defineErrorSignature('object-invalid', errorDepths.template, ['chart values reference']),
+	defineErrorSignature('wait-timed-out', errorDepths.wait, ['failed early due to stalled resources']),
+	defineErrorSignature('wait-timed-out', errorDepths.wait, ['timeout waiting for: [']),
+	defineEvent(['is not ready'], /\b(?:dependency|HelmChart|OCIRepository)\s+"[^"]{1,320}"\s+is\s+not\s+ready/v),
+	defineEvent([
+		'failed to pull image',
+		'back-off pulling image',
+		'imagepullbackoff',
+		'errimagepull',
+		'invalidimagename',
+	]),
+	defineEvent(['restarting failed container', 'crashloopbackoff', 'oomkilled']),
+	defineEvent(['liveness probe failed', 'readiness probe failed', 'startup probe failed']),
+	defineEvent(['nodes are available:'], /\b0\/\d{1,6}\s+nodes/v),
+	defineEvent(['unbound immediate persistentvolumeclaims', 'provisioningfailed', 'no persistent volumes available']),
+	defineEvent(['mountvolume.setup failed', 'unable to attach or mount volumes', 'multi-attach error']),
+	defineEvent(['createcontainerconfigerror', 'container has runasnonroot']),
+	defineEvent(["couldn't find key"], /\sin\s+(?:Secret|ConfigMap)\s/v),
+	defineEvent(['error: secret', 'error: configmap'], /Error:\s+(?:secret|configmap)\s+"[^"]{1,253}"\s+not\s+found/v),
+	defineEvent(['the node was low on resource', 'failed to create pod sandbox']),
+	defineEvent(['exceeded its progress deadline', 'has timed out progressing']),
+];

@@ -1,0 +1,97 @@
+import {expect, it} from 'vitest';
+import {findErrorCause} from '../../source/explain/causes.ts';
+import {extractRejectionReason, findFailureOutcome, summarizeError} from '../../source/explain/error-text.ts';
+import {explainLog} from '../../source/explain/explain-log.ts';
+
+const failed = 'Error: UPGRADE FAILED:';
+const listCauses = (log: string) => explainLog(log).map(finding => findErrorCause(finding)?.code ?? finding.row);
+
+it.each([
+	[
+		'secret-key-missing',
+		`${failed} execution error at (db/templates/a.yaml:2:3):\nPASSWORDS ERROR: The secret "db" does not contain the key "admin"`,
+	],
+	['chart-check-failed', `${failed} execution error at (db/templates/a.yaml:2:3): host is required`],
+	[
+		'values-schema',
+		`${failed} values don't meet the specifications of the schema(s) in the following chart(s):\ndb:\n- port: Invalid type`,
+	],
+	['template-error', `${failed} parse error at (db/templates/a.yaml:4): function "nope" not defined`],
+	[
+		'template-error',
+		`${failed} template: db/templates/a.yaml:4:9: executing "db/templates/a.yaml" at <b64enc>: wrong type for value; expected string; got int64`,
+	],
+	['kube-version', `${failed} chart requires kubeVersion: >=1.30 which is incompatible with Kubernetes v1.28.1`],
+	[
+		'crd-outdated',
+		`${failed} error validating "": error validating data: ValidationError(Widget.spec): unknown field "size" in test.example.v1.Widget.spec`,
+	],
+	[
+		'crd-outdated',
+		`${failed} failed to create typed patch object (a/b; example.test/v1, Kind=Widget): .spec.size: field not declared in schema`,
+	],
+	[
+		'object-invalid',
+		`${failed} failed to create typed patch object (a/b; networking.k8s.io/v1, Kind=Ingress): .spec.size: field not declared in schema`,
+	],
+	[
+		'api-service-unavailable',
+		`${failed} unable to retrieve the complete list of server APIs: example.test/v1: stale GroupVersion discovery`,
+	],
+	[
+		'credentials-rejected',
+		'Error: Kubernetes cluster unreachable: the server has asked for the client to provide credentials',
+	],
+	['cluster-unreachable', 'Error: Kubernetes cluster unreachable: dial tcp: i/o timeout'],
+	['control-plane-transient', `${failed} etcdserver: no leader`],
+	['cluster-blocks', `${failed} failed calling webhook "a.example.test": x509: certificate has expired`],
+	['release-not-found', 'Error: release: "db" not found'],
+	['name-in-use', 'Error: a release named db already exists.'],
+	['forbidden', 'Error: configmaps is forbidden: User "ci" cannot list configmaps in the namespace "db"'],
+	['resource-not-in-manifest', 'Error: no Secret with the name "db" found'],
+	['flux-no-rollback-target', 'reason: MissingRollbackTarget'],
+	['flux-retries-exhausted', 'db False Failed to upgrade after 3 attempt(s)'],
+	['flux-dependency', "db False dependency 'infra/storage' is not ready"],
+	['unschedulable', 'Warning FailedScheduling 0/4 nodes are available: 4 Insufficient cpu.'],
+	['config-missing', 'Warning Failed kubelet Error: secret "db" not found'],
+	['not-recognized', `${failed} release db failed, and has been rolled back due to atomic being set: something new`],
+])('reports %s for %s', (code, log) => {
+	expect(listCauses(log)).toEqual([code]);
+});
+
+it('reports pod events as the causes of a timeout, but not in a successful run', () => {
+	const events = 'Warning Failed to pull image "db:9"\nWarning Back-off restarting failed container\n';
+	expect(listCauses(`${events}${failed} context deadline exceeded`)).toEqual([
+		'image-pull',
+		'crash-loop',
+		'wait-timed-out',
+	]);
+	expect(listCauses(`${events}STATUS: deployed`)).toEqual([]);
+});
+
+it('names a duplicate entry and leaves its values out of the summary', () => {
+	const log = `${failed} The order in patch list:\n[map[name:B value:one]]\n doesn't match $setElementOrder list:\n[map[name:A] map[name:B] map[name:A]]`;
+	expect(findErrorCause(explainLog(log)[0]!)?.title).toBe('A list has a duplicate entry: A');
+	expect(summarizeError(log)).toBe(`${failed} The order in patch list: doesn't match $setElementOrder list:`);
+});
+
+it('reports a failed automatic rollback', () => {
+	const [finding] = explainLog(
+		`${failed} an error occurred while rolling back the release. original upgrade error: context deadline exceeded`,
+	);
+	expect(findFailureOutcome(finding!.text)?.code).toBe('rollback-failed');
+});
+
+it.each([
+	[
+		'1 error occurred:\n\t* Service "a" is invalid: spec.ports[0].port: Invalid value: 0: must be positive',
+		'must be positive',
+	],
+	[
+		'admission webhook "a" denied the request:\n\nrequire-team:\n  label is missing',
+		'require-team: label is missing',
+	],
+	['context deadline exceeded', null],
+])('extracts the reason from %j', (text, reason) => {
+	expect(extractRejectionReason(text)).toBe(reason);
+});
