@@ -11,6 +11,7 @@ import {guardForeignOwnedResources} from './evidence/ownership.ts';
 import {createEvidence, insertEvidence} from './evidence/records.ts';
 import {mergeLogErrors} from './log-findings.ts';
 import {listUncheckedItems} from './not-checked.ts';
+import {offerFluxStep} from './ownership/flux.ts';
 import {pauseInstructions, toolDisplayNames} from './ownership/owner.ts';
 import {
 	contextOnlyRuleIds,
@@ -47,12 +48,14 @@ const guardMisplacedRecords = (finding: Finding, {history}: Facts): Finding => {
  * Makes pausing an external owner, such as Flux, a prerequisite of every action and withdraws the recommendation. The
  * owner would revert manual changes or create a new revision.
  */
-const guardExternalOwners = (finding: Finding, {owners}: Facts): Finding => {
+const guardExternalOwners = (finding: Finding, facts: Facts): Finding => {
+	const owners = facts.owners.filter(({helmRelease}) => helmRelease?.isSuspended !== true);
 	const [owner] = owners;
 	if (owner === undefined || finding.severity === 'info') {
 		return finding;
 	}
 
+	const step = owner.helmRelease === undefined ? null : offerFluxStep(facts, finding, owner.helmRelease);
 	const pause = `${toolDisplayNames[owner.tool]} paused first: ${pauseInstructions[owner.tool]}`;
 	return {
 		...finding,
@@ -60,12 +63,15 @@ const guardExternalOwners = (finding: Finding, {owners}: Facts): Finding => {
 			finding.evidence,
 			owners.map(({tool, mark, where}) => createEvidence(`managed by ${toolDisplayNames[tool]}: ${mark}`, where)),
 		),
-		options: finding.options.map(option =>
-			option.id === 'wait'
-				? option
-				: {...option, needs: option.needs === null ? pause : `${pause}; then ${option.needs}`},
-		),
-		recommended: null,
+		options: [
+			...(step === null ? [] : [step]),
+			...finding.options.map(option =>
+				option.id === 'wait'
+					? option
+					: {...option, needs: option.needs === null ? pause : `${pause}; then ${option.needs}`},
+			),
+		],
+		recommended: step?.id ?? null,
 		avoid: [
 			`Do not act until ${toolDisplayNames[owner.tool]} is paused: it will revert your changes or create a new revision.`,
 			...finding.avoid,

@@ -77,6 +77,8 @@ export const topPriorityRuleIds: readonly RuleId[] = ['operation-in-progress'];
 export const contextOnlyRuleIds: readonly RuleId[] = [
 	'forbidden',
 	'cluster-blocks',
+	'huge-ledger',
+	'mixed-writers',
 	'removed-api',
 	'unattended-action',
 ];

@@ -41,6 +41,7 @@ export type OptionId =
 	| 'uninstall'
 	| 'adopt'
 	| 'repair'
+	| 'flux'
 	| 'delete-pod'
 	| 'restart'
 	| 'fix';

@@ -6,58 +6,94 @@ import {buildFacts} from '../support/builders/facts.ts';
 import {buildHistory, type RecordInput} from '../support/builders/record.ts';
 
 const diagnose = (...records: readonly RecordInput[]) => triage(buildFacts(buildHistory(...records)));
-const diagnoseFailure = (error: string) => diagnose({revision: 1}, {revision: 2, status: 'failed', description: `Upgrade "web" failed: ${error}`});
+const diagnoseFailure = (error: string) =>
+	diagnose({revision: 1}, {revision: 2, status: 'failed', description: `Upgrade "web" failed: ${error}`});
 
 it('puts the rejected field and the reason in the headline', () => {
-const {findings} = diagnoseFailure('1 error occurred:\n\t* Service "web" is invalid: spec.ports[0].port: Invalid value: 0: must be positive');
-expect(findings[0]?.title).toContain('Service web is invalid: spec.ports[0].port: must be positive');
+	const {findings} = diagnoseFailure(
+		'1 error occurred:\n\t* Service "web" is invalid: spec.ports[0].port: Invalid value: 0: must be positive',
+	);
+	expect(findings[0]?.title).toContain('Service web is invalid: spec.ports[0].port: must be positive');
 });
 
-it.each([['kubectl-edit', 'fix'], ['keda', 'upgrade'], ['helm', 'upgrade']])('answers a conflict with %s by recommending %s', (manager, id) => {
-expect(diagnoseFailure(`Apply failed with 1 conflict: conflict with "${manager}" using apps/v1: .spec.replicas`).recommended?.id).toBe(id);
+it.each([
+	['kubectl-edit', 'fix'],
+	['keda', 'upgrade'],
+	['helm', 'upgrade'],
+])('answers a conflict with %s by recommending %s', (manager, id) => {
+	expect(
+		diagnoseFailure(`Apply failed with 1 conflict: conflict with "${manager}" using apps/v1: .spec.replicas`)
+			.recommended?.id,
+	).toBe(id);
 });
 
 it('says that an identical manifest rules out a rollback target', () => {
-expect(diagnose({revision: 1, status: 'superseded', manifest: ''}, {revision: 2, manifest: ''}).target.why).toContain('same manifest');
+	expect(
+		diagnose({revision: 1, status: 'superseded', manifest: ''}, {revision: 2, manifest: ''}).target.why,
+	).toContain('same manifest');
 });
 
 it('recommends repairing a label whose correct value is known', () => {
-expect(diagnose({revision: 1, status: 'superseded', labels: {status: 'old'}}, {revision: 2}).recommended?.command).toContain('--fix=labels');
+	expect(
+		diagnose({revision: 1, status: 'superseded', labels: {status: 'old'}}, {revision: 2}).recommended?.command,
+	).toContain('--fix=labels');
 });
 
 it('does not report a reverted value as lost', () => {
-expect(diagnose({revision: 1, status: 'superseded', config: {}}, {revision: 2, status: 'superseded', config: {tag: 'bad'}}, {revision: 3, config: {}}).findings).toEqual([]);
+	expect(
+		diagnose(
+			{revision: 1, status: 'superseded', config: {}},
+			{revision: 2, status: 'superseded', config: {tag: 'bad'}},
+			{revision: 3, config: {}},
+		).findings,
+	).toEqual([]);
 });
 
 it('treats 25 small revisions as information', () => {
-const records = Array.from({length: 24}, (_, index) => ({revision: index + 1, status: 'superseded'}));
-expect(diagnose(...records, {revision: 25}).findings).toMatchObject([{row: 'huge-ledger', severity: 'info'}]);
+	const records = Array.from({length: 24}, (_, index) => ({revision: index + 1, status: 'superseded'}));
+	expect(diagnose(...records, {revision: 25}).findings).toMatchObject([{row: 'huge-ledger', severity: 'info'}]);
 });
 
 it('does not infer completion from a same-second write across an unreadable record', () => {
-expect(diagnose({revision: 1, status: 'superseded', created: 0, written: 60}, {revision: 2, created: 60, payload: 'broken'}, {revision: 3, status: 'pending-upgrade', created: 60}).verdict).toBe('stale');
+	expect(
+		diagnose(
+			{revision: 1, status: 'superseded', created: 0, written: 60},
+			{revision: 2, created: 60, payload: 'broken'},
+			{revision: 3, status: 'pending-upgrade', created: 60},
+		).verdict,
+	).toBe('stale');
 });
 
 describe('a release that Flux manages', () => {
-const diagnoseFlux = (fields: Record<string, unknown>, ...records: readonly RecordInput[]) => {
-const history = buildHistory({revision: 1}, ...records);
-const helmRelease = parseHelmRelease({metadata: {namespace: 'flux-system', name: 'site'}, ...fields});
-return triage(buildFacts(history, {owners: findExternalOwners(history, [], [{tool: 'flux', mark: 'HelmRelease', where: 'live resources', helmRelease}])}));
-};
+	const diagnoseFlux = (fields: Record<string, unknown>, ...records: readonly RecordInput[]) => {
+		const history = buildHistory({revision: 1}, ...records);
+		const helmRelease = parseHelmRelease({metadata: {namespace: 'flux-system', name: 'site'}, ...fields});
+		return triage(
+			buildFacts(history, {
+				owners: findExternalOwners(
+					history,
+					[],
+					[{tool: 'flux', mark: 'HelmRelease', where: 'live resources', helmRelease}],
+				),
+			}),
+		);
+	};
 
-const pending = {revision: 2, status: 'pending-upgrade'};
+	const pending = {revision: 2, status: 'pending-upgrade'};
 
-it('is information while healthy', () => {
-expect(diagnoseFlux({}).findings).toMatchObject([{severity: 'info'}]);
-});
+	it('is information while healthy', () => {
+		expect(diagnoseFlux({}).findings).toMatchObject([{severity: 'info'}]);
+	});
 
-it('is suspended first, and then fixed', () => {
-expect(diagnoseFlux({}, pending).recommended?.command).toMatch(/^kubectl patch \S+\/site .*suspend.*--namespace=flux-system/v);
-expect(diagnoseFlux({spec: {suspend: true}}, pending).recommended?.id).toBe('rollback');
-});
+	it('is suspended first, and then fixed', () => {
+		expect(diagnoseFlux({}, pending).recommended?.command).toMatch(
+			/^kubectl patch \S+\/site .*suspend.*--namespace=flux-system/v,
+		);
+		expect(diagnoseFlux({spec: {suspend: true}}, pending).recommended?.id).toBe('rollback');
+	});
 
-it('is reset when stalled', () => {
-const conditions = [{type: 'Stalled', status: 'True', message: 'Failed to upgrade after 2 attempt(s)'}];
-expect(diagnoseFlux({status: {conditions}}).recommended?.command).toContain('reconcile.fluxcd.io/resetAt=');
-});
+	it('is reset when stalled', () => {
+		const conditions = [{type: 'Stalled', status: 'True', message: 'Failed to upgrade after 2 attempt(s)'}];
+		expect(diagnoseFlux({status: {conditions}}).recommended?.command).toContain('reconcile.fluxcd.io/resetAt=');
+	});
 });
