@@ -114,7 +114,7 @@ const errorCauses: ReadonlyArray<ErrorCause & {readonly rules: readonly RuleId[]
 	{
 		code: 'api-service-unavailable',
 		rules: ['cluster-blocks'],
-		pattern: /complete list of server APIs|get resource list for/iv,
+		pattern: /complete list of server APIs/iv,
 		title: 'An aggregated APIService is unavailable',
 		meaning: 'API discovery fails for the group in the message, which can block Helm for every release.',
 		fix: 'Restore the Service and pods behind the APIService, or delete the APIService if its server was uninstalled',

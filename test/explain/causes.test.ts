@@ -55,6 +55,39 @@ it.each([
 	['unschedulable', 'Warning FailedScheduling 0/4 nodes are available: 4 Insufficient cpu.'],
 	['config-missing', 'Warning Failed kubelet Error: secret "db" not found'],
 	['not-recognized', `${failed} release db failed, and has been rolled back due to atomic being set: something new`],
+	['kube-version', 'Error: chart requires kubeVersion: >=1.30.0 which is incompatible with Kubernetes v1.28.3'],
+	[
+		'template-error',
+		'==> Linting charts/api\n[INFO] Chart.yaml: icon is recommended\n[ERROR] templates/: parse error at (api/templates/app.yaml:3): unclosed action\n\nError: 1 chart(s) linted, 1 chart(s) failed',
+	],
+	['not-ready', 'error: deployment "api" exceeded its progress deadline'],
+	[
+		'crash-loop',
+		'Warning  BackOff  2m (x10 over 5m)  kubelet  Back-off restarting failed container api in pod api-0_shop(1234)',
+	],
+	[
+		'probe-failed',
+		'Warning  Unhealthy  1m  kubelet  Readiness probe failed: Get "http://10.0.0.7:8080/ready": context deadline exceeded (Client.Timeout exceeded while awaiting headers)',
+	],
+	[
+		'unschedulable',
+		'Warning  FailedScheduling  1m  default-scheduler  0/3 nodes are available: 3 Insufficient cpu. preemption: 0/3 nodes are available',
+	],
+	[
+		'image-pull',
+		'Warning  Failed  1m  kubelet  Failed to pull image "harbour/api:1": rpc error: code = DeadlineExceeded desc = context deadline exceeded',
+	],
+	['image-pull', 'Error: ImagePullBackOff'],
+	['flux-dependency', "dependency 'shop/database' is not ready"],
+	['kube-version', 'Error: Failed to render chart: exit status 1: Error: chart requires kubeVersion'],
+	[
+		'not-ready',
+		'kubectl rollout status deployment/ledger\nerror: deployment "ledger" exceeded its progress deadline',
+	],
+	[
+		'unschedulable',
+		'Warning  FailedScheduling  12s  default-scheduler  0/3 nodes are available: 3 Insufficient memory.',
+	],
 ])('reports %s for %s', (code, log) => {
 	expect(listCauses(log)).toEqual([code]);
 });

@@ -122,17 +122,17 @@ export const ledgerCases: Readonly<Record<string, Case>> = {
 	'huge-ledger': {
 		fires: [
 			[
-				'25 revisions',
-				of(many(25)),
+				'101 revisions',
+				of(many(101)),
 				{
 					severity: 'warning',
 					confidence: 'certain',
 					recommended: 'repair',
-					title: expect.stringMatching(/^This release has 25 revisions totaling .+\.$/v) as string,
+					title: expect.stringMatching(/^This release has 101 revisions totaling .+\.$/v) as string,
 				},
 			],
 			['12 revisions', of(many(12)), {severity: 'info', recommended: null}],
-			['a long history of failed revisions', of(many(25, 'failed')), {severity: 'warning', recommended: null}],
+			['a long history of failed revisions', of(many(101, 'failed')), {severity: 'warning', recommended: null}],
 			[
 				'a helm list timeout in the log',
 				of(
@@ -299,7 +299,7 @@ export const ledgerCases: Readonly<Record<string, Case>> = {
 				'a healthy release managed by Flux',
 				of([{revision: 1}], {owners: [{tool: 'flux', mark: 'helm.toolkit.fluxcd.io/name', where: 'record 1'}]}),
 				{
-					severity: 'warning',
+					severity: 'info',
 					confidence: 'certain',
 					recommended: null,
 					title: 'Flux manages this release: manual changes will be reverted.',

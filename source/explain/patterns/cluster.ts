@@ -172,10 +172,6 @@ export const clusterErrorSignatures: readonly ErrorSignature[] = [
 		'could not find a ready tiller pod',
 		'incompatible versions client[',
 	]),
-	defineErrorSignature('cluster-blocks', errorDepths.end, ["couldn't get resource list for"], {
-		confidence: 'likely',
-		isWeak: true,
-	}),
 	// RBAC.
 	defineErrorSignature('forbidden', errorDepths.permissions, ['is forbidden: user'], {
 		needs: /is\s+forbidden:\s+User\s+"[^"]{1,300}"\s+cannot\s+\w{1,30}\s+(?:resource|[\w.]{1,253}\s+(?:in\s+the\s+namespace|at\s+the\s+cluster))/v,

@@ -1,9 +1,17 @@
 import type {ErrorSignature} from '../types.ts';
 import {defineErrorSignature, errorDepths} from './pattern.ts';
 
+/** Routine Flux progress, and a GitLab runner pulling its own image. */
+const unrelatedEventPattern = /latest\s+generation|image\s+(?:\S+\s+)?with\s+policy/v;
+
 /** Healthy rollouts emit warning events too, so an event counts only if no success follows it. */
 const defineEvent = (literals: readonly string[], needs: RegExp | null = null): ErrorSignature =>
-	defineErrorSignature('not-ready', errorDepths.end, literals, {confidence: 'likely', isWeak: true, needs});
+	defineErrorSignature('not-ready', errorDepths.end, literals, {
+		confidence: 'likely',
+		isWeak: true,
+		needs,
+		unless: unrelatedEventPattern,
+	});
 
 /** Flux conditions, and events from the kubelet, the scheduler and workload controllers. */
 export const controllerErrorSignatures: readonly ErrorSignature[] = [

@@ -22,7 +22,7 @@ const texts: Readonly<Record<string, readonly [why: string, title: string]>> = {
 	],
 	'immutable-field': [
 		'cannot patch "web" with kind Deployment: Deployment.apps "web" is invalid: spec.selector: Invalid value: {}: field is immutable',
-		'Upgrade to revision 2 failed: a field of Deployment web is immutable.',
+		'Upgrade to revision 2 failed: spec.selector of Deployment web is immutable.',
 	],
 	'apply-conflict': [
 		'conflict occurred while applying object shop/web apps/v1, Kind=Deployment: Apply failed with 1 conflict: conflict with "kubectl" with subresource "scale" using apps/v1: .spec.replicas',
@@ -42,7 +42,7 @@ const texts: Readonly<Record<string, readonly [why: string, title: string]>> = {
 	],
 	'object-invalid': [
 		'failed to create resource: Service "web" is invalid: spec.ports[1].name: Duplicate value: "http"',
-		'Upgrade to revision 2 failed: Service web is invalid.',
+		'Upgrade to revision 2 failed: Service web is invalid: spec.ports[1].name: Duplicate value: "http".',
 	],
 };
 
@@ -54,7 +54,11 @@ export const refusalCases: Readonly<Record<string, Case>> = Object.fromEntries(
 				[
 					'a matching failure description',
 					failed(why),
-					{severity: 'warning', title, recommended: row === 'ownership-refused' ? null : 'upgrade'},
+					{
+						severity: 'warning',
+						title,
+						recommended: row === 'ownership-refused' ? null : row === 'apply-conflict' ? 'fix' : 'upgrade',
+					},
 				],
 			],
 			quiet: [
