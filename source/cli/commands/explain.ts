@@ -79,7 +79,7 @@ const formatLogFindings = ({findings, lines}: ExplainedLog, output: Output): Saf
 				[
 					lines === 0
 						? safeLiteral('The log is empty.')
-						: safeText`Not recognized. No known Helm errors found in ${formatSafeCount(lines, 'line')}. The log may contain errors that the runbook does not cover.`,
+						: safeText`Not recognized: no known Helm errors in ${formatSafeCount(lines, 'line')}. The log may still contain other errors.`,
 				],
 				output,
 			)

@@ -43,7 +43,7 @@ describe('explain', () => {
 	it('exits 0 with a caveat when no known error is found', async () => {
 		expect(await runCli(['explain', file('fine.log', 'it went well\nand ended\n')])).toEqual({
 			code: 0,
-			stdout: 'No known Helm errors found in 2 lines. The log may contain errors that the runbook does not cover.\n',
+			stdout: 'Not recognized: no known Helm errors in 2 lines. The log may still contain other errors.\n',
 			stderr: '',
 		});
 		expect(await runCli(['explain', file('empty.log', '')])).toMatchObject({
