@@ -53,7 +53,9 @@ async function openRelease(trial: Trial, major: Major) {
 		);
 	const expectCause = async (code: string): Promise<Triage> =>
 		waitFor(({findings}) => {
-			expect(findings[0]?.cause?.code, findings.map(({title}) => title).join('\n')).toBe(code);
+			expect(findings[0]?.cause?.code ?? findings[0]?.row, findings.map(({title}) => title).join('\n')).toBe(
+				code,
+			);
 		});
 	const expectHealthy = async (): Promise<Triage> =>
 		waitFor(({findings, live}) => {
@@ -347,6 +349,15 @@ const incidents: Readonly<Record<string, Incident>> = {
 			...volume('', {claimRef: {namespace: trial.namespace, name: 'data'}}),
 			metadata: {name: trial.namespace, labels},
 		});
+	},
+	async 'a manual edit that the next upgrade overwrites'({deployHealthy, deploy, follow, trial, major}) {
+		await deployHealthy([resource('v1', 'ConfigMap', 'settings', {data: {mode: 'blue'}})]);
+		await trial.kubectl(['patch', 'configmap/settings', '--patch={"data":{"mode":"red"}}']);
+		await deploy([resource('v1', 'ConfigMap', 'settings', {data: {mode: 'green'}})]);
+		// Only server-side apply conflicts.
+		if (major === 4) {
+			await follow('apply-conflict', /helm rollback shop 2 .*--force-conflicts/v);
+		}
 	},
 	async 'a volume retained from an earlier install'({deploy, follow, createClusterResources, trial: {namespace}}) {
 		await createClusterResources(volume(namespace, {claimRef: {namespace, name: 'data', uid: 'deleted'}}));

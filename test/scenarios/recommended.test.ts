@@ -53,7 +53,7 @@ const safe: Readonly<Record<string, readonly Way[]>> = {
 	'chart-changed': ['rollback'],
 	'claim-dropped': [null],
 	'claim-template-changed': ['upgrade'],
-	conflict: ['upgrade'],
+	conflict: ['fix'],
 	'custom-resource-edited': [null],
 	'definition-missing': ['upgrade'],
 	'flags-clash': ['upgrade'],
@@ -69,7 +69,7 @@ const safe: Readonly<Record<string, readonly Way[]>> = {
 	'install-killed-with-claims': ['mark-failed'],
 	'label-edited': ['repair'],
 	'leaked-object': [null],
-	'long-history': ['repair'],
+	'long-history': [null],
 	'lost-final-write': ['complete'],
 	'mixed-writers': [null],
 	'name-in-use': ['upgrade'],
@@ -101,7 +101,7 @@ const safe: Readonly<Record<string, readonly Way[]>> = {
 	'rollback-to-failed-fails': ['upgrade'],
 	'rollback-without-effect': [null],
 	'rolled-back-over-lock': [null],
-	'scaled-by-hand': ['upgrade'],
+	'scaled-by-hand': ['fix'],
 	'selector-changed': ['upgrade'],
 	'stolen-object': ['repair', null],
 	'taken-by-release': ['repair', null],
@@ -150,7 +150,9 @@ describe('recommendations', () => {
 		}
 
 		expect(recommended.risk).not.toBe('high');
-		expect(recommended.command ?? '').not.toMatch(dangerous);
+		// Forcing conflicts is the fix for a manual edit that blocks server-side apply, and for nothing else.
+		const allowedFlag = findings[0]?.row === 'apply-conflict' ? '--force-conflicts' : '';
+		expect((recommended.command ?? '').replace(allowedFlag, '')).not.toMatch(dangerous);
 		expect(wordsOf(recommended)).not.toBe('');
 	});
 

@@ -1,5 +1,6 @@
 import path from 'node:path';
 import {afterAll, describe, expect, it} from 'vitest';
+import {findErrorCause} from '../../../source/explain/causes.ts';
 import {stripControlCharacters} from '../../../source/shared/safe-text.ts';
 import {messages} from '../../explain/messages.ts';
 import {leaksIn} from '../../support/secrets/leaks.ts';
@@ -64,10 +65,20 @@ describe('explain', () => {
 		expect(ended.stderr).toContain(message);
 	});
 
-	it('names the matching runbook rule for every sample error', async () => {
-		const {code, stdout} = await runCli(['explain', file('all.log', messages.map(({text}) => text).join('\n\n'))]);
-		expect(code).toBe(3);
-		expect([...new Set(messages.map(({row}) => row))].filter(row => !stdout.includes(row))).toEqual([]);
+	it('names the cause or runbook rule for every sample error', async () => {
+		for (const message of messages) {
+			const {code, stdout} = await runCli(['explain', file('sample.log', message.text)]);
+			expect(code).toBe(3);
+			expect(stdout).toContain(findErrorCause(message)?.code ?? message.row);
+		}
+	});
+
+	it('leads from a first-install ownership error to adopt', async () => {
+		const log =
+			'helm install web . -n shop\nError: Unable to continue with install: Service "web" in namespace "shop" exists and cannot be imported into the current release';
+		const {stdout} = await runCli(['explain', file('owned.log', log)]);
+		expect(stdout).toContain('helm-triage adopt shop/web Service/shop/web --dry-run');
+		expect(stdout).not.toContain('helm-triage triage');
 	});
 });
 
@@ -85,6 +96,9 @@ describe('explain -o json', () => {
 				manager: null,
 				text: 'Error: UPGRADE FAILED: another operation (install/upgrade/rollback) is in progress',
 				line: 2,
+				cause: null,
+				reason: null,
+				outcome: null,
 			},
 		]);
 	});
@@ -111,6 +125,9 @@ describe('explain -o json', () => {
 				'manager',
 				'text',
 				'line',
+				'cause',
+				'reason',
+				'outcome',
 			]);
 			expect(first).toMatchObject({row, release, namespace, object, manager});
 			expect(['certain', 'likely', 'cannot-tell']).toContain(first!['confidence']);
