@@ -2,7 +2,7 @@ import type {Policy, PolicyOperation} from '../config/policy.ts';
 import type {MatchScore} from '../drift/match-score.ts';
 import type {DriftReport} from '../drift/types.ts';
 import type {Confidence, ExplainFinding, RuleId} from '../explain/types.ts';
-import type {Health} from '../health/types.ts';
+import type {EventRecord, Health} from '../health/types.ts';
 import type {HelmBinary} from '../helm/types.ts';
 import type {Permission} from '../kubernetes/types.ts';
 import type {StoredApis} from '../manifest/removed-apis.ts';
@@ -10,8 +10,8 @@ import type {Redactor} from '../redact/types.ts';
 import type {Recommendation} from '../release/history/rollback-target.ts';
 import type {History, Lock, LockVerdict, ReleaseReference} from '../release/history/types.ts';
 import type {SameNameRelease} from '../session/find-release.ts';
+import type {ApiObject} from '../shared/json.ts';
 import type {MaybeKnown} from '../shared/result.ts';
-import type {Cause, Change, Impact, Workload} from './causes/types.ts';
 import type {ClusterContext} from './cluster/conditions.ts';
 import type {RelatedResources} from './resources/types.ts';
 import type {UnfinishedHelmRun} from './lock/local-helm.ts';
@@ -29,6 +29,45 @@ export type Evidence = {
 	readonly where: string;
 	readonly seen: boolean;
 	readonly revision: number | null;
+};
+
+export type ResourceReference = {readonly kind: string; readonly namespace: string | null; readonly name: string};
+
+/** A resource or hook of the latest revision that runs pods. */
+export type Workload = ResourceReference & {
+	readonly isHook: boolean;
+	readonly live: ApiObject;
+	readonly health: Health;
+	/** Complete pod objects, or null if pods could not be listed. */
+	readonly pods: readonly ApiObject[] | null;
+	/** The ReplicaSets or Jobs through which the workload owns its pods. */
+	readonly podOwners: readonly ApiObject[];
+	/** All warning events in the workload's namespace, newest first. */
+	readonly events: readonly EventRecord[];
+};
+
+/** The effect on users, most severe first. `blocked` means that deploys fail or do not take effect. */
+export const impactLevels = ['outage', 'degraded', 'blocked', 'risk', 'info'] as const;
+
+export type Impact = {readonly level: (typeof impactLevels)[number]; readonly summary: string};
+
+/** A change that touches the failing field. Its values are already redacted. */
+export type Change = {
+	/** Null for a change made outside Helm. */
+	readonly revision: number | null;
+	/** The field manager behind a change made outside Helm, if known. */
+	readonly manager: string | null;
+	readonly time: string | null;
+	readonly resource: ResourceReference;
+	/** Empty if the whole resource was added or removed. */
+	readonly path: string;
+	/** The Helm value that the field was rendered from, if it can be identified. */
+	readonly valuePath: string | null;
+	/** Null on the side that lacks the field. */
+	readonly before: string | null;
+	readonly after: string | null;
+	/** Example: `Revision 7: resources.limits.memory 1Gi → 64Mi`. */
+	readonly summary: string;
 };
 
 export type OptionId =
@@ -162,7 +201,12 @@ export type Finding = {
 	readonly recommended: OptionId | null;
 	readonly avoid: readonly string[];
 	/** The root cause, if a detector found one. */
-	readonly cause?: Pick<Cause, 'code' | 'reason' | 'summary' | 'resource'>;
+	readonly cause?: {
+		readonly code: string;
+		readonly reason: string | null;
+		readonly summary: string;
+		readonly resource: ResourceReference;
+	};
 	/** Set together with `cause`. `getImpact` covers the other findings. */
 	readonly impact?: Impact;
 	readonly changes?: readonly Change[];

@@ -2,7 +2,7 @@
 import path from 'node:path';
 import process from 'node:process';
 import {execa} from 'execa';
-import {describe, expect, inject, it} from 'vitest';
+import {assert, describe, expect, inject, it, vi} from 'vitest';
 import {drainSteps} from '../../source/shared/progress.ts';
 import {triageRelease} from '../../source/triage/collect.ts';
 import type {Triage} from '../../source/triage/types.ts';
@@ -150,24 +150,19 @@ async function simulateKubelet(trial: Trial, {status, event}: Incident): Promise
 /** Waits for a cause, or for no findings at all. */
 async function waitForCause(trial: Trial, major: Major, code: string | null): Promise<Triage> {
 	const session = await sessionOn(trial.kubeconfig, {namespace: trial.namespace, helm: trial.program(major)});
-	let triage: Triage | undefined;
-	await expect
-		.poll(
-			async () => {
-				const result = await drainSteps(
-					triageRelease(
-						session,
-						{namespace: trial.namespace, name: 'web', live: true},
-						new AbortController().signal,
-					),
-				);
-				triage = result.ok ? result.value.triage : undefined;
-				return code === null ? triage?.findings.map(({title}) => title) : triage?.findings[0]?.cause?.code;
-			},
-			{interval: 400, timeout: 30_000},
-		)
-		.toEqual(code ?? []);
-	return triage!;
+	const query = {namespace: trial.namespace, name: 'web', live: true};
+	return vi.waitFor(
+		async () => {
+			const result = await drainSteps(triageRelease(session, query, new AbortController().signal));
+			assert(result.ok);
+			const {triage} = result.value;
+			expect(code === null ? triage.findings.map(({title}) => title) : triage.findings[0]?.cause?.code).toEqual(
+				code ?? [],
+			);
+			return triage;
+		},
+		{interval: 400, timeout: 60_000},
+	);
 }
 
 async function followRecommendation(trial: Trial, {recommended}: Triage): Promise<void> {

@@ -1,27 +1,7 @@
 import type {Confidence, RuleId} from '../../explain/types.ts';
-import type {EventRecord, Health} from '../../health/types.ts';
-import type {ApiObject} from '../../shared/json.ts';
-import type {Evidence, Facts, Option} from '../types.ts';
+import type {Evidence, Facts, Impact, Option, ResourceReference} from '../types.ts';
 
-export type ResourceReference = {readonly kind: string; readonly namespace: string | null; readonly name: string};
-
-/** A resource or hook of the latest revision that runs pods. */
-export type Workload = ResourceReference & {
-	readonly isHook: boolean;
-	readonly live: ApiObject;
-	readonly health: Health;
-	/** Complete pod objects, or null if pods could not be listed. */
-	readonly pods: readonly ApiObject[] | null;
-	/** The ReplicaSets or Jobs through which the workload owns its pods. */
-	readonly podOwners: readonly ApiObject[];
-	/** All warning events in the workload's namespace, newest first. */
-	readonly events: readonly EventRecord[];
-};
-
-/** The effect on users, most severe first. `blocked` means that deploys fail or do not take effect. */
-export const impactLevels = ['outage', 'degraded', 'blocked', 'risk', 'info'] as const;
-
-export type Impact = {readonly level: (typeof impactLevels)[number]; readonly summary: string};
+export {impactLevels, type Change, type Impact, type ResourceReference, type Workload} from '../types.ts';
 
 /** Fields that can produce a cause. Only changes to these fields, or to their resource's existence, are blamed. */
 export type Suspect = {
@@ -69,25 +49,6 @@ export type Cause = {
 
 /** Finds root causes in collected facts. It returns nothing if the facts it needs are unknown. */
 export type Detector = (facts: Facts) => readonly Cause[];
-
-/** A change that touches the failing field. Its values are already redacted. */
-export type Change = {
-	/** Null for a change made outside Helm. */
-	readonly revision: number | null;
-	/** The field manager behind a change made outside Helm, if known. */
-	readonly manager: string | null;
-	readonly time: string | null;
-	readonly resource: ResourceReference;
-	/** Empty if the whole resource was added or removed. */
-	readonly path: string;
-	/** The Helm value that the field was rendered from, if it can be identified. */
-	readonly valuePath: string | null;
-	/** Null on the side that lacks the field. */
-	readonly before: string | null;
-	readonly after: string | null;
-	/** Example: `Revision 7: resources.limits.memory 1Gi → 64Mi`. */
-	readonly summary: string;
-};
 
 /** Why a pod fails or cannot be created, independent of the workload that it belongs to. */
 export type PodFailure = {
