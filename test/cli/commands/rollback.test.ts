@@ -72,6 +72,9 @@ describe('--dry-run', () => {
 		const plan = await planOf(['shop/web']);
 		expect(plan).toEqual({
 			action: 'rollback',
+			chart: {from: 'web 1.0.3', to: 'web 1.0.2'},
+			rollouts: [],
+			warnings: [],
 			release: {namespace: 'shop', name: 'web', revision: 3, driver: 'secret'},
 			from: 3,
 			to: 2,
