@@ -3,8 +3,8 @@ import {defineConfig} from 'vitest/config';
 /** Left out of `npm run test:cluster`: checks of Helm's own behavior, incident matrices and fault injection. */
 const exhaustiveTests = [
 	'facts/**',
-	'{agree,around-incidents,drift-outcomes,hook-objects,locks,policy,rehearsal}.test.ts',
-	'{*-deaths,*-races,disk,harness}.test.ts',
+	'{helm-parity,cluster-incidents,drift-outcomes,hook-objects,locks,policy,rollback-preflight}.test.ts',
+	'{*-crashes,*-races,disk,harness}.test.ts',
 	// CI runs this one as `npm run test:install`.
 	'installation.test.ts',
 ];

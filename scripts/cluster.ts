@@ -4,7 +4,7 @@
  * benchmarks.
  */
 import process from 'node:process';
-import {NoGo} from '../test/cluster/harness/build-tool.ts';
+import {MissingGoError} from '../test/cluster/harness/build-tool.ts';
 import {startCluster} from '../test/cluster/harness/start.ts';
 import {k9s, type Programs} from '../test/cluster/harness/tool-list.ts';
 import {ensureTool, ensureTools} from '../test/cluster/harness/tools.ts';
@@ -44,7 +44,7 @@ try {
 		await runUntilInterrupted(programs);
 	}
 } catch (error) {
-	if (!(error instanceof NoGo)) {
+	if (!(error instanceof MissingGoError)) {
 		throw error;
 	}
 

@@ -8,7 +8,7 @@ import process from 'node:process';
 import {buildDesiredObject} from '../source/drift/desired.ts';
 import {resolveManifestObjects, type ManifestObject} from '../source/manifest/objects.ts';
 import {splitManifest} from '../source/manifest/split.ts';
-import {createStabiliser} from '../test/cluster/harness/stable.ts';
+import {createStabilizer} from '../test/cluster/harness/stable.ts';
 import {startCluster} from '../test/cluster/harness/start.ts';
 import {ensureTools} from '../test/cluster/harness/tools.ts';
 import {majors, openTrial, until, type Major, type Trial} from '../test/cluster/harness/trial.ts';
@@ -79,7 +79,7 @@ const recordChart = async (trial: Trial, chart: string, major: Major): Promise<v
 		);
 	}
 
-	const {text} = createStabiliser(Date.now(), {[trial.namespace]: 'shop'});
+	const {text} = createStabilizer(Date.now(), {[trial.namespace]: 'shop'});
 	const file = `${chart}-helm${major}.jsonl`;
 	await writeFile(path.join(folder, file), lines.map(line => `${text(line)}\n`).join(''));
 	log(`${file}: ${lines.length} resources`);

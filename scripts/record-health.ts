@@ -6,7 +6,7 @@ import {mkdir, writeFile} from 'node:fs/promises';
 import path from 'node:path';
 import process from 'node:process';
 import {stringify} from 'yaml';
-import {createStabiliser} from '../test/cluster/harness/stable.ts';
+import {createStabilizer} from '../test/cluster/harness/stable.ts';
 import {startCluster} from '../test/cluster/harness/start.ts';
 import {ensureTools} from '../test/cluster/harness/tools.ts';
 import {apply, openTrial, until, type Trial} from '../test/cluster/harness/trial.ts';
@@ -241,7 +241,7 @@ try {
 		'{"metadata":{"finalizers":null}}',
 	]);
 
-	const stabilizer = createStabiliser(Date.now(), {[trial.namespace]: 'shop', [quotaTrial.namespace]: 'small'});
+	const stabilizer = createStabilizer(Date.now(), {[trial.namespace]: 'shop', [quotaTrial.namespace]: 'small'});
 	const folder = path.join('fixtures', 'health');
 	await mkdir(folder, {recursive: true});
 	await writeFile(

@@ -6,7 +6,7 @@ import path from 'node:path';
 import process from 'node:process';
 import type {Cluster} from '../source/kubernetes/types.ts';
 import {writeRecording} from '../test/cluster/harness/recording.ts';
-import {sessionOn} from '../test/cluster/harness/session.ts';
+import {openClusterSession} from '../test/cluster/harness/session.ts';
 import {startCluster} from '../test/cluster/harness/start.ts';
 import {tools, type Programs} from '../test/cluster/harness/tool-list.ts';
 import {ensureTools} from '../test/cluster/harness/tools.ts';
@@ -63,7 +63,7 @@ if (selectedIncidents.length === 0) {
 	const cluster = await startCluster(programs);
 	try {
 		const kubeconfig = cluster.kubeconfigs.admin;
-		const session = await sessionOn(kubeconfig);
+		const session = await openClusterSession(kubeconfig);
 		for (const incident of selectedIncidents) {
 			for (const major of incident.majors) {
 				const startedAt = performance.now();

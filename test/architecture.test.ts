@@ -74,7 +74,8 @@ describe('imports', () => {
 	});
 
 	it('has no cycle, including type imports', () => {
-		// The one exception: the type of "open a screen" is derived from the registries, so that a new screen is one line.
+		// The one exception: the type of "open a screen" is derived from the registries, so that a new screen is one
+		// line.
 		const graph = Map.groupBy(
 			imports.filter(
 				({from, to, isLocal}) => isLocal && !(from === 'tui/state/intent.ts' && to.endsWith('/registry.ts')),

@@ -1,12 +1,12 @@
-import {executeAndRecheck} from './execute/recheck.ts';
-import {ok} from '../shared/result.ts';
-import {formatWatchTitle, getWatchSeconds} from './plan/build.ts';
-import {deletePod, restart} from './pods/action.ts';
 import type {Session} from '../session/types.ts';
 import type {AsyncTask} from '../shared/progress.ts';
+import {ok} from '../shared/result.ts';
 import type {Action, ActionOutcome, ActionRequest, GroupSupport, HelmText, PlanTarget, RequestText} from './action.ts';
 import {adopt} from './adopt/action.ts';
+import {executeAndRecheck} from './execute/recheck.ts';
+import {formatWatchTitle, getWatchSeconds} from './plan/build.ts';
 import type {Plan} from './plan/types.ts';
+import {deletePod, restart} from './pods/action.ts';
 import {repair} from './repair/action.ts';
 import {rollback} from './rollback/action.ts';
 import {undo} from './undo/action.ts';

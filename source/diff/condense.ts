@@ -4,7 +4,7 @@ import {formatCount} from '../shared/format.ts';
 import type {JsonValue} from '../shared/json.ts';
 import {createStyledLine, type StyledLine} from '../shared/styled-line.ts';
 
-export type FieldChange = {readonly path: FieldPath; readonly before: JsonValue; readonly after: JsonValue};
+type FieldChange = {readonly path: FieldPath; readonly before: JsonValue; readonly after: JsonValue};
 
 /** A line of the overview above a plan or diff. The label is empty if it continues the previous row. */
 export type OverviewRow = {readonly label: string; readonly text: string};

@@ -1,5 +1,9 @@
-import {hasChartChanged, hasDifferences} from './summary.ts';
+import type {ChartIdentity} from '../helm/types.ts';
+import {createRedactedLookup, type Redactor} from '../redact/types.ts';
 import {formatFieldPath, lookupField} from '../shared/field-path.ts';
+import {formatCount} from '../shared/format.ts';
+import type {JsonValue} from '../shared/json.ts';
+import {createStyledLine, formatDiffSide, joinLineBlocks, type StyledLine} from '../shared/styled-line.ts';
 import {
 	excerptLongLines,
 	findRepeatedChanges,
@@ -11,12 +15,8 @@ import {
 	shortenAddress,
 	toOverviewRows,
 } from './condense.ts';
-import type {ChartIdentity} from '../helm/types.ts';
-import {createRedactedLookup, type Redactor} from '../redact/types.ts';
-import {formatCount} from '../shared/format.ts';
-import type {JsonValue} from '../shared/json.ts';
-import {createStyledLine, formatDiffSide, joinLineBlocks, type StyledLine} from '../shared/styled-line.ts';
 import {diffLines} from './lines.ts';
+import {hasChartChanged, hasDifferences} from './summary.ts';
 import type {DiffChange, DiffHighlight, ObjectDiff, RevisionDiff, ValuesDiff} from './types.ts';
 
 export type RedactedChange = {readonly before: JsonValue; readonly after: JsonValue};

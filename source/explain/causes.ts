@@ -20,7 +20,8 @@ const errorCauses: ReadonlyArray<ErrorCause & {readonly rules: readonly RuleId[]
 		pattern: /secret "[^"]+" does not contain the key/iv,
 		title: 'The live Secret lacks a key that the chart needs',
 		meaning:
-			'The chart reads the existing Secret while rendering and refuses to continue. Nothing was applied and no revision was written.',
+			'The chart reads the existing Secret while rendering and refuses to continue. ' +
+			'Nothing was applied and no revision was written.',
 		fix: 'Add the key to the Secret, or pass its value to the chart',
 	},
 	{
@@ -38,7 +39,8 @@ const errorCauses: ReadonlyArray<ErrorCause & {readonly rules: readonly RuleId[]
 		pattern: /execution error at|error calling (?:required|fail)/iv,
 		title: 'The chart rejected its values',
 		meaning:
-			'A template called required or fail. The message comes from the chart author. Nothing was applied and no revision was written.',
+			'A template called required or fail. The message comes from the chart author. ' +
+			'Nothing was applied and no revision was written.',
 		fix: 'Set or correct the value that the message names, and read the upgrade notes of the chart',
 	},
 	{
@@ -55,7 +57,8 @@ const errorCauses: ReadonlyArray<ErrorCause & {readonly rules: readonly RuleId[]
 		pattern: /nil pointer evaluating|map has no entry for key/iv,
 		title: 'A template reads a value that is not set',
 		meaning:
-			'The value is missing or misspelled, or --reuse-values hid a new chart default. Nothing was applied and no revision was written.',
+			'The value is missing or misspelled, or --reuse-values hid a new chart default. ' +
+			'Nothing was applied and no revision was written.',
 		fix: 'Set the value, or replace --reuse-values with --reset-then-reuse-values',
 	},
 	{
@@ -72,7 +75,8 @@ const errorCauses: ReadonlyArray<ErrorCause & {readonly rules: readonly RuleId[]
 		pattern: /parse error (?:at|in)|render error in|executing "[^"]+" at <|error calling/iv,
 		title: 'A template fails to render',
 		meaning:
-			'The template has an error, received a value of the wrong type, or needs a newer Helm or library chart. Nothing was applied and no revision was written.',
+			'The template has an error, received a value of the wrong type, or needs a newer Helm or library ' +
+			'chart. Nothing was applied and no revision was written.',
 		fix: 'Reproduce it with helm template --debug, and fix the last template or value in the message',
 	},
 	{
@@ -109,7 +113,9 @@ const errorCauses: ReadonlyArray<ErrorCause & {readonly rules: readonly RuleId[]
 			/unknown field "[^"]+" in (?!io\.k8s\.(?:api|kube-))[a-z]+\.|[ ;](?![\w.]*\.k8s\.io\/)[\w\-]+\.[\w\-.]+\/v\w+, Kind=.{0,600}(?:not declared in schema|unknown field)/iv,
 		title: 'The installed CRD is probably older than the chart',
 		meaning: 'The CRD does not declare a field that the chart sets. Helm never upgrades the CRDs in crds/.',
-		fix: 'Apply the CRDs of the new chart version with kubectl apply --server-side; if they are current, check the spelling of the field',
+		fix:
+			'Apply the CRDs of the new chart version with kubectl apply --server-side; ' +
+			'if they are current, check the spelling of the field',
 	},
 	{
 		code: 'api-service-unavailable',
@@ -199,7 +205,8 @@ const errorCauses: ReadonlyArray<ErrorCause & {readonly rules: readonly RuleId[]
 		pattern: /no \w+ with the name "[^"]+" found/iv,
 		title: 'A live resource is missing from the current manifest',
 		meaning:
-			'The resource is in the cluster and the target revision, but not in the manifest that Helm compares with. A keep policy or failed upgrade left it behind.',
+			'The resource is in the cluster and the target revision, but not in the manifest that Helm ' +
+			'compares with. A keep policy or failed upgrade left it behind.',
 		fix: 'Run the rollback again or use a newer Helm; for an upgrade, back up and delete the resource first',
 	},
 	{

@@ -29,7 +29,7 @@ export function extractRejectionReason(text: string): string | null {
 }
 
 /** What Helm did about a failure under `--atomic` or `--rollback-on-failure`. */
-export type FailureOutcome = {readonly code: string; readonly summary: string};
+type FailureOutcome = {readonly code: string; readonly summary: string};
 
 const outcomes: ReadonlyArray<FailureOutcome & {readonly pattern: RegExp}> = [
 	{

@@ -4,8 +4,8 @@ import type {Session} from '../session/types.ts';
 import type {Clock} from '../shared/clock.ts';
 import {fail, ok, type Result} from '../shared/result.ts';
 import type {SessionOptions} from '../shared/session-options.ts';
-import {createLocalServices, type Backend, type LocalServices} from './local.ts';
 import {loadConfig} from './config.ts';
+import {createLocalServices, type Backend, type LocalServices} from './local.ts';
 
 const addTracing = async (services: LocalServices, options: SessionOptions): Promise<Result<LocalServices>> => {
 	if (options.trace === null) {

@@ -5,7 +5,6 @@ import {recommendTarget} from '../release/history/rollback-target.ts';
 import {chainComparisons} from '../shared/format.ts';
 import {attachCauses} from './causes/findings.ts';
 import {refineRollbackTarget} from './causes/recommend.ts';
-import {impactLevels} from './causes/types.ts';
 import {listRunningImages} from './causes/workloads.ts';
 import {guardForeignOwnedResources} from './evidence/ownership.ts';
 import {createEvidence, insertEvidence} from './evidence/records.ts';
@@ -23,7 +22,7 @@ import {
 	topPriorityRuleIds,
 } from './precedence.ts';
 import {runbookRules} from './rules/registry.ts';
-import type {Facts, Finding, Option, Triage} from './types.ts';
+import {impactLevels, type Facts, type Finding, type Option, type Triage} from './types.ts';
 
 const runsHelm = ({id}: Option): boolean => ['rollback', 'upgrade', 'uninstall'].includes(id);
 

@@ -1,6 +1,5 @@
 import type {RuleId} from '../explain/types.ts';
-import type {Impact} from './causes/types.ts';
-import type {Finding, Severity} from './types.ts';
+import type {Finding, Impact, Severity} from './types.ts';
 
 /**
  * A finding of rule `of` with at least severity `from` suppresses the listed rules. `recorded` requires evidence from a

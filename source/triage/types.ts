@@ -13,10 +13,10 @@ import type {SameNameRelease} from '../session/find-release.ts';
 import type {ApiObject} from '../shared/json.ts';
 import type {MaybeKnown} from '../shared/result.ts';
 import type {ClusterContext} from './cluster/conditions.ts';
-import type {RelatedResources} from './resources/types.ts';
 import type {UnfinishedHelmRun} from './lock/local-helm.ts';
 import type {RunnerSearchResult, SampleComparison} from './lock/types.ts';
 import type {ExternalOwner, OwnedObject, ReleaseAnnotatedResource} from './ownership/owner.ts';
+import type {RelatedResources} from './resources/types.ts';
 
 export type Severity = 'critical' | 'warning' | 'info';
 export type Risk = 'low' | 'medium' | 'high';

@@ -15,13 +15,13 @@ import {demoSession} from '../support/ui/demo-session.ts';
 
 const release = {namespace: 'payments', name: 'api'};
 
-const place = {release: 'api', namespace: 'payments', connectionFlags: ['--context=prod eu']};
+const target = {release: 'api', namespace: 'payments', connectionFlags: ['--context=prod eu']};
 
 describe('parseSuggestedCommand', () => {
-	it.each(['failed', 'deployed', 'aside'] as const)('parses unlock --to %s', way => {
-		expect(parseSuggestedCommand(quoteCommand(buildUnlockCommand({...place, strategy: way})), release)).toEqual({
+	it.each(['failed', 'deployed', 'aside'] as const)('parses unlock --to %s', strategy => {
+		expect(parseSuggestedCommand(quoteCommand(buildUnlockCommand({...target, strategy})), release)).toEqual({
 			kind: 'unlock',
-			strategy: way,
+			strategy,
 		});
 	});
 
@@ -30,8 +30,10 @@ describe('parseSuggestedCommand', () => {
 		[['--keep-history'], {kind: 'uninstall', keepHistory: true, bringBack: false, flags: {}}],
 		[['--no-hooks'], {kind: 'uninstall', keepHistory: false, bringBack: false, flags: {noHooks: true}}],
 		[['--bring-back'], {kind: 'uninstall', keepHistory: false, bringBack: true, flags: {}}],
-	] as const)('parses an uninstall with flags %j', (more, goal) => {
-		expect(parseSuggestedCommand(buildTriageUninstallCommand({...place, more}), release)).toEqual(goal);
+	] as const)('parses an uninstall with flags %j', (extraFlags, request) => {
+		expect(parseSuggestedCommand(buildTriageUninstallCommand({...target, more: extraFlags}), release)).toEqual(
+			request,
+		);
 	});
 
 	it.each([
@@ -45,8 +47,10 @@ describe('parseSuggestedCommand', () => {
 		],
 		['aside', ['--record=sh.helm.release.v1.api.v3'], {record: 'sh.helm.release.v1.api.v3'}],
 		['prune', ['--keep=10'], {limit: 10}],
-	] as const)('parses repair --fix %s with flags %j', (fix, more, choice) => {
-		expect(parseSuggestedCommand(quoteCommand(buildRepairCommand({...place, fix, more})), release)).toEqual({
+	] as const)('parses repair --fix %s with flags %j', (fix, extraFlags, choice) => {
+		expect(
+			parseSuggestedCommand(quoteCommand(buildRepairCommand({...target, fix, more: extraFlags})), release),
+		).toEqual({
 			kind: 'repair',
 			choice: {
 				fix,
@@ -69,7 +73,7 @@ describe('parseSuggestedCommand', () => {
 		expect(
 			parseSuggestedCommand(
 				quoteCommand(
-					buildAdoptCommand({...place, more: ['ConfigMap/a', 'Deployment.apps/payments/b', ...flags]}),
+					buildAdoptCommand({...target, more: ['ConfigMap/a', 'Deployment.apps/payments/b', ...flags]}),
 				),
 				release,
 			),
@@ -83,7 +87,7 @@ describe('parseSuggestedCommand', () => {
 	});
 
 	it('returns null for a command about another release', () => {
-		const command = buildUnlockCommand({...place, strategy: 'failed'});
+		const command = buildUnlockCommand({...target, strategy: 'failed'});
 		expect(parseSuggestedCommand(command, {namespace: 'payments', name: 'web'})).toBeNull();
 		expect(parseSuggestedCommand(command, {namespace: 'shop', name: 'api'})).toBeNull();
 		expect(parseSuggestedCommand(command, {namespace: null, name: 'api'})).toEqual({
@@ -120,25 +124,26 @@ describe('suggested commands in recorded incidents', () => {
 		const {session, memory} = await demoSession({}, scenario => scenario, name);
 		const [first] = memory.records.all();
 		const names = new Set(memory.records.all().map(({object: {labels}}) => labels['name'] ?? labels['NAME'] ?? ''));
-		for (const called of names) {
-			const judged = await drainSteps(
+		for (const releaseName of names) {
+			const result = await drainSteps(
 				triageRelease(
 					session,
-					{namespace: first!.object.namespace, name: called, live: true},
+					{namespace: first!.object.namespace, name: releaseName, live: true},
 					new AbortController().signal,
 				),
 			);
-			const ours = judged.ok
-				? judged.value.triage.findings
+			const suggestions = result.ok
+				? result.value.triage.findings
 						.flatMap(({options}) => options)
 						.flatMap(({id, command}) =>
 							command?.startsWith('helm-triage ') === true ? [{id, command}] : [],
 						)
 				: [];
 			expect(
-				ours.filter(
+				suggestions.filter(
 					({command}) =>
-						parseSuggestedCommand(command, {namespace: first!.object.namespace, name: called}) === null,
+						parseSuggestedCommand(command, {namespace: first!.object.namespace, name: releaseName}) ===
+						null,
 				),
 			).toEqual([]);
 		}

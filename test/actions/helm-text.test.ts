@@ -1,19 +1,19 @@
 import {describe, expect, it} from 'vitest';
 import {describeHelmRun} from '../../source/actions/registry.ts';
 import {buildRollbackPlan} from '../../source/actions/rollback/plan.ts';
-import {factsOf, historyOf} from './plan/release.ts';
-import {planOf} from './uninstall/facts.ts';
+import {buildRollbackFacts, buildTestHistory} from './plan/release.ts';
+import {buildTestUninstallPlan} from './uninstall/facts.ts';
 
-const history = historyOf({revision: 1, status: 'superseded'}, {revision: 2, status: 'failed'});
+const history = buildTestHistory({revision: 1, status: 'superseded'}, {revision: 2, status: 'failed'});
 
 describe('describeHelmRun', () => {
 	it('describes the progress and the interrupted state of a rollback and an uninstall', () => {
-		const rollback = buildRollbackPlan(factsOf(history, 1));
+		const rollback = buildRollbackPlan(buildRollbackFacts(history, 1));
 		expect([describeHelmRun(rollback).progress, describeHelmRun(rollback).interruptedState]).toEqual([
 			'Helm is rolling back web to revision 1',
 			'locked (pending-rollback)',
 		]);
-		const uninstall = planOf(history);
+		const uninstall = buildTestUninstallPlan(history);
 		expect([describeHelmRun(uninstall).progress, describeHelmRun(uninstall).interruptedState]).toEqual([
 			'Helm is uninstalling web',
 			'uninstalling, with some of its resources deleted',

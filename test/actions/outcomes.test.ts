@@ -5,12 +5,13 @@ import {planUninstall} from '../../source/actions/uninstall/collect.ts';
 import {createReleaseReport} from '../../source/report/collect.ts';
 import type {Session} from '../../source/session/types.ts';
 import {drainSteps} from '../../source/shared/progress.ts';
-import {execute, planOf, worldOf, writeAs} from './rollback/setup.ts';
-import {confirmUnlock, live, stuck, valueIn, worldFor} from './writes/writes-world.ts';
+import {createActionFixture, getRollbackPlan, runRollbackPlan, writeAs} from './rollback/setup.ts';
+import {confirmUnlock, createUnlockFixture, liveConfigMaps, stuckRevisions, unwrapResult} from './writes/setup.ts';
 
 const {signal} = new AbortController();
 const release = {namespace: 'shop', name: 'web'};
-const report = async (session: Session) => valueIn(await drainSteps(createReleaseReport(session, release, signal)));
+const report = async (session: Session) =>
+	unwrapResult(await drainSteps(createReleaseReport(session, release, signal)));
 
 describe('changes after an action', () => {
 	/** Parses `REVISION:STATUS` items. A trailing `*` marks a record that was saved again. */
@@ -54,17 +55,17 @@ describe('changes after an action', () => {
 
 describe('the watch after an unlock', () => {
 	it('treats a new deploy as success and records it', async () => {
-		const world = worldFor('failed');
-		const {session} = world;
+		const fixture = createUnlockFixture('failed');
+		const {session} = fixture;
 		const unlock = await confirmUnlock(session, 'failed');
-		const {facts} = valueIn(
+		const {facts} = unwrapResult(
 			await unlock.run({
 				...session,
 				clock: {
 					...session.clock,
 					async sleep() {
-						writeAs(world, 'Helm', {...stuck[1]!, status: 'superseded'});
-						writeAs(world, 'Helm', {revision: 4, status: 'deployed'});
+						writeAs(fixture, 'Helm', {...stuckRevisions[1]!, status: 'superseded'});
+						writeAs(fixture, 'Helm', {revision: 4, status: 'deployed'});
 					},
 				},
 			}),
@@ -75,10 +76,10 @@ describe('the watch after an unlock', () => {
 	});
 
 	it('accepts an upgrade that starts before the unlock is checked', async () => {
-		const world = worldFor('failed');
-		const {session} = world;
+		const fixture = createUnlockFixture('failed');
+		const {session} = fixture;
 		const unlock = await confirmUnlock(session, 'failed');
-		const {facts} = valueIn(
+		const {facts} = unwrapResult(
 			await unlock.run({
 				...session,
 				watchFor: 0,
@@ -86,7 +87,7 @@ describe('the watch after an unlock', () => {
 					...session.writer!,
 					async rewrite(...write) {
 						const written = await session.writer!.rewrite(...write);
-						writeAs(world, 'Helm', {revision: 4, status: 'pending-upgrade'});
+						writeAs(fixture, 'Helm', {revision: 4, status: 'pending-upgrade'});
 						return written;
 					},
 				},
@@ -96,10 +97,10 @@ describe('the watch after an unlock', () => {
 	});
 
 	it.each([0, 2, 7])('watches for the duration of --watch-for %is without changing the digest', async watchFor => {
-		const {session} = worldFor('failed');
+		const {session} = createUnlockFixture('failed');
 		const unlock = await confirmUnlock(session, 'failed');
 		const start = session.clock.now();
-		const {watch} = valueIn(await unlock.run({...session, watchFor}));
+		const {watch} = unwrapResult(await unlock.run({...session, watchFor}));
 		expect(watch).toEqual({passed: watchFor, total: watchFor, skipped: watchFor === 0});
 		expect(session.clock.now() - start).toBe(watchFor * 1000);
 	});
@@ -107,32 +108,32 @@ describe('the watch after an unlock', () => {
 
 describe('report', () => {
 	it('includes a concurrent deploy during a successful rollback', async () => {
-		const world = worldOf(stuck.slice(0, 2));
-		const helm = world.session.helm!;
+		const fixture = createActionFixture(stuckRevisions.slice(0, 2));
+		const helm = fixture.session.helm!;
 		const session: Session = {
-			...world.session,
+			...fixture.session,
 			helm: {
 				...helm,
 				async *run(...command) {
-					writeAs(world, 'Helm', {...stuck[2]!, status: 'failed'});
+					writeAs(fixture, 'Helm', {...stuckRevisions[2]!, status: 'failed'});
 					return yield* helm.run(...command);
 				},
 			},
 		};
-		const {result} = await execute({...world, session}, await planOf(world, {to: 1}));
+		const {result} = await runRollbackPlan({...fixture, session}, await getRollbackPlan(fixture, {to: 1}));
 		const {acts} = await report(session);
-		expect(acts).toMatchObject([{result: 'succeeded', details: valueIn(result).facts}]);
+		expect(acts).toMatchObject([{result: 'succeeded', details: unwrapResult(result).facts}]);
 		expect(acts[0]!.why).toContain('Another client created revision 3');
 	});
 
 	it('describes an uninstalled release from the journal and the backup', async () => {
-		const {session} = worldOf(stuck.slice(0, 2), {live: live('web')});
-		const plan = valueIn(
+		const {session} = createActionFixture(stuckRevisions.slice(0, 2), {live: liveConfigMaps('web')});
+		const plan = unwrapResult(
 			await drainSteps(
 				planUninstall(session, {...release, keepHistory: false, acknowledge: [], flags: {}}, signal),
 			),
 		);
-		valueIn(await drainSteps(executeUninstall(session, {plan}, signal)));
+		unwrapResult(await drainSteps(executeUninstall(session, {plan}, signal)));
 		expect(await report(session)).toMatchObject({
 			acts: [{action: 'uninstall', result: 'succeeded', before: [{revision: 2}, {revision: 1}]}],
 			after: [],

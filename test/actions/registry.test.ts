@@ -17,12 +17,12 @@ import {forwardProgress} from '../../source/shared/progress.ts';
 import {ok} from '../../source/shared/result.ts';
 import {collectReleaseFacts} from '../../source/triage/collect.ts';
 import {keyTable} from '../../source/tui/keys/table.ts';
-import {sessionWith} from '../cli/command-line.ts';
+import {applySessionOptions} from '../cli/command-line.ts';
 import {createHost} from '../cli/host.ts';
-import {oneWorld} from '../cli/one-world.ts';
+import {createSessionFactories} from '../cli/session-factories.ts';
 import {demoSession} from '../support/ui/demo-session.ts';
 import {openInTest} from '../support/ui/open-in-test.ts';
-import {shopWorld} from './group/setup.ts';
+import {createGroupFixture} from './group/setup.ts';
 
 /** Sets the description of the deployed revision. */
 const annotate: Action<{readonly kind: 'annotate'; readonly text: string}> = {
@@ -133,13 +133,13 @@ const cli = async (session: Session, ...line: readonly string[]) => {
 	const code = await runCommandLine(
 		line,
 		host,
-		oneWorld(options => sessionWith(session, options)),
+		createSessionFactories(options => applySessionOptions(session, options)),
 		createActionCommands(),
 	);
 	return {code, ...written};
 };
 
-const digestOf = async (session: Session, ...line: readonly string[]): Promise<string> => {
+const getDigest = async (session: Session, ...line: readonly string[]): Promise<string> => {
 	const {stdout} = await cli(session, ...line, '--dry-run', '-o', 'json');
 	return (JSON.parse(stdout) as {plan: {digest: string}}).plan.digest;
 };
@@ -181,7 +181,7 @@ describe('a newly registered action', () => {
 		[['annotate'], '--text TEXT'],
 		[['group'], 'group reset NAME'],
 	])('appears in help %j', async (topic, text) => {
-		const {stdout} = await cli(shopWorld().session, 'help', ...topic);
+		const {stdout} = await cli(createGroupFixture().session, 'help', ...topic);
 		expect(stdout).toContain(text);
 	});
 
@@ -190,7 +190,7 @@ describe('a newly registered action', () => {
 		const payloads = (): unknown => new Set(memory.records.all().map(({payload}) => payload));
 		const before = payloads();
 		const line = ['annotate', 'payments/api', '--text', 'Checked'];
-		const confirmation = ['--confirm', 'api', '--digest', await digestOf(session, ...line)];
+		const confirmation = ['--confirm', 'api', '--digest', await getDigest(session, ...line)];
 		expect(await cli(session, 'annotate', 'payments/api', ...confirmation)).toMatchObject({code: 7});
 		const readOnly = await cli(session, ...line, ...confirmation, '--read-only');
 		expect(readOnly.stderr).toContain('read-only');
@@ -206,7 +206,7 @@ describe('a newly registered action', () => {
 		await clock.pass(1000);
 		const undo = ['undo', ...memory.files.backups.keys()];
 		expect(
-			await cli(session, ...undo, '--confirm', 'api', '--digest', await digestOf(session, ...undo)),
+			await cli(session, ...undo, '--confirm', 'api', '--digest', await getDigest(session, ...undo)),
 		).toMatchObject({code: 0, stderr: ''});
 		expect(payloads()).toEqual(before);
 	});
@@ -235,7 +235,7 @@ describe('a newly registered action', () => {
 	});
 
 	it('runs on a group in dependency order', async () => {
-		const {session} = shopWorld();
+		const {session} = createGroupFixture();
 		const line = ['group', 'reset', 'api', 'db'];
 		const {code, stdout} = await cli(
 			session,
@@ -243,7 +243,7 @@ describe('a newly registered action', () => {
 			'--confirm',
 			'2 releases in shop',
 			'--digest',
-			await digestOf(session, ...line),
+			await getDigest(session, ...line),
 		);
 		expect(stdout).toMatch(/shop\/db was reset.*\nshop\/api was reset/v);
 		expect(code).toBe(0);
@@ -262,8 +262,10 @@ describe('the revision of a rollback', () => {
 	it.each([['db@1'], ['db', '--revision', '1'], ['db@1', '1']])(
 		'accepts the target revision as %s %s',
 		async (...target) => {
-			const {session} = shopWorld();
-			expect(await digestOf(session, 'rollback', ...target)).toBe(await digestOf(session, 'rollback', 'db', '1'));
+			const {session} = createGroupFixture();
+			expect(await getDigest(session, 'rollback', ...target)).toBe(
+				await getDigest(session, 'rollback', 'db', '1'),
+			);
 		},
 	);
 
@@ -271,7 +273,7 @@ describe('the revision of a rollback', () => {
 		['db@1', '2'],
 		['db', '2', '--revision=1'],
 	])('rejects conflicting target revisions: %s %s', async (...target) => {
-		const {code, stderr} = await cli(shopWorld().session, 'rollback', ...target, '--dry-run');
+		const {code, stderr} = await cli(createGroupFixture().session, 'rollback', ...target, '--dry-run');
 		expect(code).toBe(2);
 		expect(stderr).toContain('Two different revisions were given: 1 and 2.');
 	});

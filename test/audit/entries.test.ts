@@ -2,7 +2,7 @@ import {describe, expect, it} from 'vitest';
 import {buildAuditEntries, filterJournalEntries} from '../../source/audit/entries.ts';
 import type {JournalEntry} from '../../source/audit/journal-format.ts';
 
-const entry = (second: number, more: Partial<JournalEntry>): JournalEntry => ({
+const entry = (second: number, overrides: Partial<JournalEntry>): JournalEntry => ({
 	time: `2026-11-02T03:00:${String(second).padStart(2, '0')}.000Z`,
 	context: 'kind',
 	server: 'https://127.0.0.1:6443',
@@ -13,7 +13,7 @@ const entry = (second: number, more: Partial<JournalEntry>): JournalEntry => ({
 	step: null,
 	result: 'started',
 	reason: null,
-	...more,
+	...overrides,
 });
 
 const unlock: readonly JournalEntry[] = [
@@ -59,9 +59,9 @@ describe('buildAuditEntries', () => {
 	});
 
 	it('leaves an interrupted action unfinished when the same plan is run again', () => {
-		const acts = buildAuditEntries([...unlock.slice(0, 4), entry(9, {}), entry(10, {result: 'succeeded'})]);
+		const entries = buildAuditEntries([...unlock.slice(0, 4), entry(9, {}), entry(10, {result: 'succeeded'})]);
 		expect(
-			acts.map(({began, ended, result}) => [began.slice(17, 19), ended?.slice(17, 19) ?? null, result]),
+			entries.map(({began, ended, result}) => [began.slice(17, 19), ended?.slice(17, 19) ?? null, result]),
 		).toEqual([
 			['01', null, null],
 			['09', '10', 'succeeded'],
@@ -69,13 +69,13 @@ describe('buildAuditEntries', () => {
 	});
 
 	it('separates concurrent actions by digest', () => {
-		const acts = buildAuditEntries([
+		const entries = buildAuditEntries([
 			entry(1, {}),
 			entry(2, {digest: 'd2', action: 'undo'}),
 			entry(3, {result: 'failed', reason: 'moved'}),
 			entry(4, {digest: 'd2', action: 'undo', result: 'succeeded'}),
 		]);
-		expect(acts.map(({action, result, why}) => [action, result, why])).toEqual([
+		expect(entries.map(({action, result, why}) => [action, result, why])).toEqual([
 			['unlock', 'failed', 'moved'],
 			['undo', 'succeeded', null],
 		]);
@@ -122,7 +122,7 @@ describe('filterJournalEntries', () => {
 		['excludes another namespace', {release: 'other/web'}, false],
 		['excludes another release', {release: 'shop/web2'}, false],
 		['excludes an entry without a release', {release: null}, false],
-	])('%s: %j', (_, more, isOurs) => {
-		expect(filterJournalEntries([entry(1, more)], scope)).toHaveLength(isOurs ? 1 : 0);
+	])('%s: %j', (_, overrides, isIncluded) => {
+		expect(filterJournalEntries([entry(1, overrides)], scope)).toHaveLength(isIncluded ? 1 : 0);
 	});
 });

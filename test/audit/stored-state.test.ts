@@ -13,39 +13,37 @@ import type {Session} from '../../source/session/types.ts';
 import {drainSteps} from '../../source/shared/progress.ts';
 import {createFileSystem} from '../../source/startup/local.ts';
 import {triageAndWatchLock} from '../../source/triage/watch.ts';
-import type {Told} from '../actions/plan/release.ts';
-import {planOf, worldOf, writeAs} from '../actions/rollback/setup.ts';
-import {confirmUnlock, live, stuck, valueIn} from '../actions/writes/writes-world.ts';
+import type {RevisionSpec} from '../actions/plan/release.ts';
+import {createActionFixture, getRollbackPlan, writeAs} from '../actions/rollback/setup.ts';
+import {confirmUnlock, liveConfigMaps, stuckRevisions, unwrapResult} from '../actions/writes/setup.ts';
 
 const {signal} = new AbortController();
-const deployed = [{...stuck[0]!, manifest: stuck[1]!.manifest!}, stuck[1]!];
+const deployed = [{...stuckRevisions[0]!, manifest: stuckRevisions[1]!.manifest!}, stuckRevisions[1]!];
 
 /** A cluster in memory with a real state folder. */
-const setUp = (records: readonly Told[]) => {
+const setUp = (records: readonly RevisionSpec[]) => {
 	const home = mkdtempSync(path.join(os.tmpdir(), 'helm-triage-state-'));
 	onTestFinished(() => {
 		rmSync(home, {recursive: true});
 	});
 	const logs = path.join(home, 'helm-triage/helm');
 	mkdirSync(logs, {recursive: true});
-	const world = worldOf(records, {live: live('web')});
+	const fixture = createActionFixture(records, {live: liveConfigMaps('web')});
 	const session: Session = {
-		...world.session,
+		...fixture.session,
 		files: createFileSystem({XDG_STATE_HOME: home}),
-		helm: {...world.session.helm!, running: async () => listRunningHelmProcesses(logs)},
+		helm: {...fixture.session.helm!, running: async () => listRunningHelmProcesses(logs)},
 	};
-	return {...world, session, home, logs, journal: path.join(home, 'helm-triage/journal.jsonl')};
+	return {...fixture, session, home, logs, journal: path.join(home, 'helm-triage/journal.jsonl')};
 };
 
 describe('stored formats', () => {
 	it('opens a journal and backups written before formats were versioned', async () => {
 		const {session, home} = setUp([]);
 		cpSync(path.join(import.meta.dirname, '../../fixtures/unversioned-state'), home, {recursive: true});
-		const place = {...session.location, server: 'https://127.0.0.1:36443'};
-		const {acts} = valueIn(
-			await drainSteps(
-				createReleaseReport({...session, location: place}, {namespace: 'sample', name: 'web'}, signal),
-			),
+		const location = {...session.location, server: 'https://127.0.0.1:36443'};
+		const {acts} = unwrapResult(
+			await drainSteps(createReleaseReport({...session, location}, {namespace: 'sample', name: 'web'}, signal)),
 		);
 		expect(acts).toMatchObject([
 			{
@@ -57,17 +55,17 @@ describe('stored formats', () => {
 			},
 			{action: 'rollback', result: 'succeeded', before: [{status: 'failed'}, {status: 'deployed'}]},
 		]);
-		expect(valueIn(await listBackupSummaries(session))).toMatchObject([
+		expect(unwrapResult(await listBackupSummaries(session))).toMatchObject([
 			{records: 2, plan: {action: 'rollback', writes: []}},
 			{records: 2, plan: {action: 'unlock', writes: [{operation: 'patch'}]}},
 		]);
 	});
 
 	it('versions new state and does not guess at newer formats', async () => {
-		const {session, journal} = setUp(stuck);
+		const {session, journal} = setUp(stuckRevisions);
 		const unlock = await confirmUnlock(session, 'failed');
-		const id = valueIn(await unlock.run(session)).backupId!;
-		const files = valueIn(await session.files.readBackup(id));
+		const id = unwrapResult(await unlock.run(session)).backupId!;
+		const files = unwrapResult(await session.files.readBackup(id));
 		expect(parseBackup(id, files)).toMatchObject({value: {plan: {format: 'helm-triage/backup/v1'}}});
 		const newer = files.map(({name, content}) => ({name, content: content.replace('backup/v1', 'backup/v2')}));
 		expect(parseBackup(id, newer)).toMatchObject({
@@ -83,24 +81,24 @@ describe('stored formats', () => {
 describe('a rollback whose helm-triage process was killed', () => {
 	const exitedPid = spawnSync(process.execPath, ['--version']).pid;
 
-	const loseRun = (
+	const simulateKilledRun = (
 		output: string,
 		{records = deployed, pid = exitedPid, helmPid = exitedPid, host = os.hostname()} = {},
 	) => {
-		const world = setUp(records);
+		const fixture = setUp(records);
 		const time = new Date().toISOString();
 		const entry = {
 			time,
 			host,
 			pid,
-			server: world.session.location.server,
+			server: fixture.session.location.server,
 			release: 'shop/web',
 			action: 'rollback',
 			digest: 'a',
 			result: 'started',
 		};
 		writeFileSync(
-			world.journal,
+			fixture.journal,
 			[
 				{...entry, reason: 'from 2 to 1'},
 				{...entry, step: 'run'},
@@ -109,18 +107,19 @@ describe('a rollback whose helm-triage process was killed', () => {
 				.join(''),
 		);
 		writeFileSync(
-			path.join(world.logs, `${time.replaceAll(/[\-:]|\.\d+/gv, '')}-0-p${pid}-${helmPid}.raw`),
+			path.join(fixture.logs, `${time.replaceAll(/[\-:]|\.\d+/gv, '')}-0-p${pid}-${helmPid}.raw`),
 			output,
 		);
 		return {
-			...world,
-			results: () => parseJournal(readFileSync(world.journal, 'utf8')).entries.map(({result}) => result),
+			...fixture,
+			results: () => parseJournal(readFileSync(fixture.journal, 'utf8')).entries.map(({result}) => result),
 		};
 	};
 
 	const findings = async (session: Session) =>
-		valueIn(await drainSteps(triageAndWatchLock(session, {namespace: 'shop', name: 'web', watchFor: 0}, signal)))
-			.triage.findings;
+		unwrapResult(
+			await drainSteps(triageAndWatchLock(session, {namespace: 'shop', name: 'web', watchFor: 0}, signal)),
+		).triage.findings;
 
 	it.each([
 		['failed', 'Error: cluster unreachable\n', 'warning', 'Helm failed: cluster unreachable'],
@@ -132,7 +131,7 @@ describe('a rollback whose helm-triage process was killed', () => {
 		],
 		['interrupted', '', 'warning', 'Helm printed no result. It may have been killed.'],
 	])('journals the recovered result once as %s', async (result, output, severity, meaning) => {
-		const {session, results} = loseRun(output);
+		const {session, results} = simulateKilledRun(output);
 		const first = await findings(session);
 		expect(first[0]).toMatchObject({row: 'unattended-action', severity, meaning});
 		expect(await findings(session)).toEqual(first);
@@ -140,7 +139,7 @@ describe('a rollback whose helm-triage process was killed', () => {
 	});
 
 	it('redacts secrets in the Helm log and the journal', async () => {
-		const {session, logs, journal} = loseRun('Error: cannot reach postgres://app:hunter2secret@db/app\n');
+		const {session, logs, journal} = simulateKilledRun('Error: cannot reach postgres://app:hunter2secret@db/app\n');
 		await findings(session);
 		expect(readdirSync(logs)).toEqual([expect.stringMatching(/\.log$/v)]);
 		for (const file of [journal, path.join(logs, readdirSync(logs)[0]!)]) {
@@ -150,19 +149,19 @@ describe('a rollback whose helm-triage process was killed', () => {
 	});
 
 	it('clears the finding after the next deploy', async () => {
-		const world = loseRun('Error: cluster unreachable\n');
-		writeAs(world, 'Helm', {...stuck[1]!, status: 'superseded'});
-		writeAs(world, 'Helm', {...stuck[2]!, status: 'deployed'});
-		expect(await findings(world.session)).toEqual([]);
+		const fixture = simulateKilledRun('Error: cluster unreachable\n');
+		writeAs(fixture, 'Helm', {...stuckRevisions[1]!, status: 'superseded'});
+		writeAs(fixture, 'Helm', {...stuckRevisions[2]!, status: 'deployed'});
+		expect(await findings(fixture.session)).toEqual([]);
 	});
 
 	it('does not update the journal in a dry run or read-only session', async () => {
-		const world = loseRun('Error: cluster unreachable\n');
-		await planOf(world, {to: 1});
-		expect(await findings({...world.session, readOnly: true})).toContainEqual(
+		const fixture = simulateKilledRun('Error: cluster unreachable\n');
+		await getRollbackPlan(fixture, {to: 1});
+		expect(await findings({...fixture.session, readOnly: true})).toContainEqual(
 			expect.objectContaining({row: 'unattended-action'}),
 		);
-		expect(world.results()).toEqual(['started', 'started']);
+		expect(fixture.results()).toEqual(['started', 'started']);
 	});
 
 	it.each([
@@ -170,7 +169,7 @@ describe('a rollback whose helm-triage process was killed', () => {
 		['Helm is running', {helmPid: process.ppid}],
 		['it ran on another machine', {host: 'other.example.test'}],
 	])('leaves the journal entry open if %s', async (_, options) => {
-		const {session, results} = loseRun('', options);
+		const {session, results} = simulateKilledRun('', options);
 		await findings(session);
 		expect(results()).toEqual(['started', 'started']);
 	});
@@ -178,9 +177,12 @@ describe('a rollback whose helm-triage process was killed', () => {
 	it.each(['pending-rollback', 'uninstalling', 'deployed'])(
 		'blocks plans despite --client-dead while Helm runs and the release is %s',
 		async status => {
-			const world = loseRun('', {helmPid: process.ppid, records: [deployed[0]!, {...stuck[1]!, status}]});
-			const session = {...world.session, clientDead: 'my ssh died'};
-			const {reasons} = await planOf({...world, session}, {to: 1});
+			const fixture = simulateKilledRun('', {
+				helmPid: process.ppid,
+				records: [deployed[0]!, {...stuckRevisions[1]!, status}],
+			});
+			const session = {...fixture.session, clientDead: 'my ssh died'};
+			const {reasons} = await getRollbackPlan({...fixture, session}, {to: 1});
 			expect(reasons[0]).toMatchObject({code: 'lock-not-stale', acknowledge: null});
 			expect(reasons[0]!.message).toContain(`process ${process.ppid}`);
 			const found = await findings(session);

@@ -6,7 +6,7 @@ import {afterAll, describe, expect, it} from 'vitest';
 import {stringify} from 'yaml';
 import {version} from '../../source/cli/version.ts';
 import {buildBundle, runBundle, type ProcessOptions} from './bundle.ts';
-import {configMapOf, layersOf, releaseText, secretOf, service} from './records.ts';
+import {createReleaseConfigMap, createReleaseSecret, encodeLayers, releaseText, service} from './records.ts';
 
 const bundle = buildBundle();
 afterAll(() => {
@@ -27,7 +27,11 @@ type Graph = {readonly outputs: Readonly<Record<string, {readonly inputs: Readon
 const graph = JSON.parse(readFileSync(path.join(bundle.folder, 'graph.json'), 'utf8')) as Graph;
 
 /** Runs a command and returns the source files of every chunk that Node loaded for it. */
-const loadedBy = async (argv: readonly string[], exitCode = 0, nodeOptions = ''): Promise<readonly string[]> => {
+const listLoadedSources = async (
+	argv: readonly string[],
+	exitCode = 0,
+	nodeOptions = '',
+): Promise<readonly string[]> => {
 	const hook = file(
 		'log-imports.mjs',
 		`import {registerHooks} from 'node:module';
@@ -44,7 +48,7 @@ const loadedBy = async (argv: readonly string[], exitCode = 0, nodeOptions = '')
 	return inputs;
 };
 
-const packagesOf = (inputs: readonly string[]): readonly string[] => {
+const listPackages = (inputs: readonly string[]): readonly string[] => {
 	const names = inputs
 		.filter(input => input.includes('node_modules/'))
 		.map(input => input.split('node_modules/').at(-1)!.split('/'))
@@ -54,14 +58,14 @@ const packagesOf = (inputs: readonly string[]): readonly string[] => {
 
 describe('lazy loading', () => {
 	it('loads no package for --version', async () => {
-		expect(packagesOf(await loadedBy(['--version']))).toEqual([]);
+		expect(listPackages(await listLoadedSources(['--version']))).toEqual([]);
 	});
 
 	it.each([
 		['decode', 'fixtures/records/orders-api.v7.deployed.secret.yaml', 0],
 		['explain', 'fixtures/errors/logs/helm4.txt', 3],
 	])('loads no UI, Kubernetes client or polyfill for %s', async (command, input, exitCode) => {
-		const inputs = await loadedBy([command, input], exitCode);
+		const inputs = await listLoadedSources([command, input], exitCode);
 		expect(
 			inputs.filter(name => /source\/tui\/|node_modules\/(?:ink|react|core-js|@kubernetes)\//v.test(name)),
 		).toEqual([]);
@@ -96,7 +100,9 @@ describe('bundled CLI', () => {
 			stdout: '',
 			stderr: 'helm-triage needs Node 20.18 or newer; this is Node 18.20.8. Install a newer Node and start it again.\n',
 		});
-		expect(await loadedBy(['list'], 2, `--import=${old}`)).toEqual([expect.stringMatching(/source\/cli\.ts$/v)]);
+		expect(await listLoadedSources(['list'], 2, `--import=${old}`)).toEqual([
+			expect.stringMatching(/source\/cli\.ts$/v),
+		]);
 	});
 
 	it('suggests the list command when there is no terminal', async () => {
@@ -113,21 +119,21 @@ describe('bundled CLI', () => {
 			apiVersion: 'v1',
 			kind: 'List',
 			items: Array.from({length: 300}, (_, index) =>
-				secretOf(releaseText({version: index + 1}), {version: index + 1}),
+				createReleaseSecret(releaseText({version: index + 1}), {version: index + 1}),
 			),
 		});
-		const ended = await run(['decode', file('many.yaml', many)], {
+		const result = await run(['decode', file('many.yaml', many)], {
 			onStart(child) {
 				child.stdout.once('data', () => {
 					child.stdout.destroy();
 				});
 			},
 		});
-		expect(ended).toMatchObject({code: 0, signal: null, stderr: ''});
+		expect(result).toMatchObject({code: 0, signal: null, stderr: ''});
 	});
 
 	it('exits 130 on Ctrl-C', async () => {
-		const ended = await run(['decode', '-'], {
+		const result = await run(['decode', '-'], {
 			input: null,
 			onStart(child) {
 				// This exceeds the pipe buffer, so the callback fires only once the CLI is reading.
@@ -136,7 +142,7 @@ describe('bundled CLI', () => {
 				});
 			},
 		});
-		expect(ended).toEqual({
+		expect(result).toEqual({
 			code: 130,
 			signal: null,
 			stdout: '',
@@ -147,13 +153,13 @@ describe('bundled CLI', () => {
 
 describe('decode', () => {
 	const text = releaseText();
-	const layers = layersOf(text);
+	const layers = encodeLayers(text);
 
 	it.each([
-		['a Secret as YAML', 'a.yaml', stringify(secretOf(text))],
-		['a Secret as JSON', 'a.json', JSON.stringify(secretOf(text), null, 4)],
-		['a ConfigMap', 'b.yaml', stringify(configMapOf(text))],
-		['a List', 'c.yaml', stringify({apiVersion: 'v1', kind: 'List', items: [secretOf(text)]})],
+		['a Secret as YAML', 'a.yaml', stringify(createReleaseSecret(text))],
+		['a Secret as JSON', 'a.json', JSON.stringify(createReleaseSecret(text), null, 4)],
+		['a ConfigMap', 'b.yaml', stringify(createReleaseConfigMap(text))],
+		['a List', 'c.yaml', stringify({apiVersion: 'v1', kind: 'List', items: [createReleaseSecret(text)]})],
 		['outer base64', 'd', layers.outer],
 		['base64', 'e', layers.base64],
 		['gzip', 'f', layers.gzip],
@@ -174,7 +180,7 @@ describe('decode', () => {
 	});
 
 	it('reads standard input', async () => {
-		const {code, stdout} = await run(['decode', '-'], {input: stringify(secretOf(text))});
+		const {code, stdout} = await run(['decode', '-'], {input: stringify(createReleaseSecret(text))});
 		expect(code).toBe(0);
 		expect(stdout).toContain(
 			'Secret/payments/sh.helm.release.v1.api.v14  payments   api    14  deployed  api-2.4.0  ok',
@@ -182,16 +188,21 @@ describe('decode', () => {
 	});
 
 	it('counts resources that are not release records', async () => {
-		const documents = [service, secretOf(text), service, configMapOf(releaseText({version: 13}), {version: 13})]
+		const documents = [
+			service,
+			createReleaseSecret(text),
+			service,
+			createReleaseConfigMap(releaseText({version: 13}), {version: 13}),
+		]
 			.map(value => stringify(value))
 			.join('---\n');
-		const ended = await run(['decode', file('mixed.yaml', documents), '-o', 'json']);
-		expect(ended.code).toBe(0);
-		expect(JSON.parse(ended.stdout)).toMatchObject({
+		const result = await run(['decode', file('mixed.yaml', documents), '-o', 'json']);
+		expect(result.code).toBe(0);
+		expect(JSON.parse(result.stdout)).toMatchObject({
 			records: [{driver: 'secret'}, {driver: 'configmap'}],
 			others: 2,
 		});
-		expect(ended.stderr).toBe('helm-triage: Skipped 2 other objects.\n');
+		expect(result.stderr).toBe('helm-triage: Skipped 2 other objects.\n');
 	});
 
 	it.each([
@@ -207,10 +218,10 @@ describe('decode', () => {
 		['a missing file', path.join(bundle.folder, 'missing'), 4, 'does not exist'],
 		['a directory', bundle.folder, 2, 'is a directory'],
 	])('rejects %s', async (_, target, code, message) => {
-		const ended = await run(['decode', target]);
-		expect(ended).toMatchObject({code, stdout: ''});
-		expect(ended.stderr).toContain(message);
-		expect(ended.stderr.split('\n')[0]).toMatch(/^helm-triage: /v);
+		const result = await run(['decode', target]);
+		expect(result).toMatchObject({code, stdout: ''});
+		expect(result.stderr).toContain(message);
+		expect(result.stderr.split('\n')[0]).toMatch(/^helm-triage: /v);
 	});
 
 	it('rejects 10 MB of random bytes', async () => {
@@ -226,7 +237,7 @@ describe('decode', () => {
 
 	it('reports the encoding layer and offset of a corrupt record', async () => {
 		const release = Buffer.from(`${layers.base64.slice(0, 20)}!${layers.base64.slice(21)}`).toString('base64');
-		const broken = file('broken.yaml', stringify({...secretOf(text), data: {release}}));
+		const broken = file('broken.yaml', stringify({...createReleaseSecret(text), data: {release}}));
 		const {code, stdout} = await run(['decode', broken, '-o', 'json']);
 		expect(code).toBe(8);
 		expect(JSON.parse(stdout)).toMatchObject({
@@ -235,7 +246,7 @@ describe('decode', () => {
 	});
 
 	it('stops decompressing at --max-decoded', async () => {
-		const bomb = layersOf(' '.repeat(3_000_000)).gzip;
+		const bomb = encodeLayers(' '.repeat(3_000_000)).gzip;
 		const {code, stdout} = await run(['decode', file('bomb', bomb), '--max-decoded', '1MiB', '-o', 'json']);
 		expect(code).toBe(8);
 		expect(JSON.parse(stdout)).toMatchObject({records: [{fault: {code: 'too-big', layer: 'gzip'}}]});

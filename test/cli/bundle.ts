@@ -25,7 +25,7 @@ export const buildBundle = (): Bundle => {
 	};
 };
 
-export type Ended = {
+export type ProcessResult = {
 	readonly code: number | null;
 	readonly signal: string | null;
 	readonly stdout: string;
@@ -47,8 +47,8 @@ export const runBundle = async (
 	cli: string,
 	argv: readonly string[],
 	{input = '', environment = {}, node = process.execPath, onStart}: ProcessOptions = {},
-): Promise<Ended> => {
-	const {promise, resolve, reject} = Promise.withResolvers<Ended>();
+): Promise<ProcessResult> => {
+	const {promise, resolve, reject} = Promise.withResolvers<ProcessResult>();
 	const child = spawn(node, [cli, ...argv], {
 		env: {
 			PATH: process.env['PATH'] ?? '',

@@ -3,15 +3,15 @@ import {runWithAllCommands} from '../../source/cli/registry.ts';
 import type {Session} from '../../source/session/types.ts';
 import type {SessionOptions} from '../../source/shared/session-options.ts';
 import {createHost, type HostOptions} from './host.ts';
-import {oneWorld} from './one-world.ts';
+import {createSessionFactories} from './session-factories.ts';
 
-type World = {readonly session: Session};
+type TestBackend = {readonly session: Session};
 
 /**
  * Applies CLI options as startup does: --from removes the cluster and Helm, and --from or --read-only removes write
  * access.
  */
-export const sessionWith = (session: Session, {readOnly, clientDead, from}: SessionOptions): Session => {
+export const applySessionOptions = (session: Session, {readOnly, clientDead, from}: SessionOptions): Session => {
 	const isFolder = from !== null;
 	const isReadOnly = readOnly || isFolder;
 	return {
@@ -24,12 +24,12 @@ export const sessionWith = (session: Session, {readOnly, clientDead, from}: Sess
 };
 
 /** Runs a command and returns its exit code and output. */
-export const cli = async (line: readonly string[], {session}: World, options: HostOptions = {}) => {
+export const cli = async (argv: readonly string[], {session}: TestBackend, options: HostOptions = {}) => {
 	const host = createHost(options);
 	const code = await runWithAllCommands(
-		line,
+		argv,
 		host.host,
-		oneWorld(asked => sessionWith(session, asked)),
+		createSessionFactories(sessionOptions => applySessionOptions(session, sessionOptions)),
 	);
 	return {code, ...host.written};
 };
@@ -42,13 +42,17 @@ export type PrintedPlan = Readonly<Record<string, unknown>> & {
 };
 
 /** Runs a command with --dry-run and returns its plan. */
-export const planOf = async (line: readonly string[], world: World): Promise<PrintedPlan> => {
-	const {stdout} = await cli([...line, '--dry-run', '-o', 'json'], world);
+export const previewPlan = async (argv: readonly string[], backend: TestBackend): Promise<PrintedPlan> => {
+	const {stdout} = await cli([...argv, '--dry-run', '-o', 'json'], backend);
 	return (JSON.parse(stdout) as {readonly plan: PrintedPlan}).plan;
 };
 
 /** Previews a plan, then runs it with --confirm and --digest, as a script would. */
-export const confirmed = async (line: readonly string[], world: World, more: readonly string[] = []) => {
-	const {digest} = await planOf(line, world);
-	return cli([...line, '--confirm', 'web', '--digest', digest, ...more], world);
+export const runConfirmed = async (
+	argv: readonly string[],
+	backend: TestBackend,
+	extraFlags: readonly string[] = [],
+) => {
+	const {digest} = await previewPlan(argv, backend);
+	return cli([...argv, '--confirm', 'web', '--digest', digest, ...extraFlags], backend);
 };

@@ -4,11 +4,11 @@ import path from 'node:path';
 import {gzipSync} from 'node:zlib';
 import {afterEach, beforeEach, describe, expect, it} from 'vitest';
 import {parseAllDocuments, stringify} from 'yaml';
-import {recordingOf} from '../support/builders/recording.ts';
+import {getRecordingPath} from '../support/builders/recording.ts';
 import {createFolder} from './folder.ts';
 import {runCli} from './host.ts';
 
-type Saved = {readonly kind: string; readonly metadata: Readonly<Record<string, unknown>>};
+type DumpedResource = {readonly kind: string; readonly metadata: Readonly<Record<string, unknown>>};
 
 let folder: ReturnType<typeof createFolder>;
 beforeEach(() => {
@@ -19,15 +19,15 @@ afterEach(() => {
 	folder.remove();
 });
 
-const itemsOf = (recording: string, file: string): readonly Saved[] =>
-	parseAllDocuments(readFileSync(path.join(recordingOf(recording), file), 'utf8')).map(
-		document => document.toJS() as Saved,
+const readResources = (recording: string, file: string): readonly DumpedResource[] =>
+	parseAllDocuments(readFileSync(path.join(getRecordingPath(recording), file), 'utf8')).map(
+		document => document.toJS() as DumpedResource,
 	);
 
-const records = itemsOf('hand-edited-helm3', 'records.yaml');
-const objects = itemsOf('hand-edited-helm3', 'objects.yaml');
+const records = readResources('hand-edited-helm3', 'records.yaml');
+const objects = readResources('hand-edited-helm3', 'objects.yaml');
 
-const save = (name: string, items: readonly Saved[]): void => {
+const save = (name: string, items: readonly DumpedResource[]): void => {
 	folder.file(name, stringify({apiVersion: 'v1', kind: 'List', items}));
 };
 
@@ -36,11 +36,11 @@ const run = async (line: string) => {
 	return {code, stderr, json: stdout === '' ? null : (JSON.parse(stdout) as unknown)};
 };
 
-type Triaged = {readonly release: unknown; readonly findings: ReadonlyArray<{readonly row: string}>};
+type TriageJson = {readonly release: unknown; readonly findings: ReadonlyArray<{readonly row: string}>};
 
-const rows = async (release: string): Promise<readonly string[]> => {
+const getRuleIds = async (release: string): Promise<readonly string[]> => {
 	const {json} = await run(`triage ${release}`);
-	return (json as Triaged).findings.map(({row}) => row);
+	return (json as TriageJson).findings.map(({row}) => row);
 };
 
 describe('a dump without namespaces', () => {
@@ -52,7 +52,7 @@ describe('a dump without namespaces', () => {
 	});
 
 	it.each(['api', 'payments/api'])('takes the namespace from the release records for %s', async release => {
-		expect(await rows(release)).toEqual(['drift']);
+		expect(await getRuleIds(release)).toEqual(['drift']);
 		const {json} = await run(`drift ${release}`);
 		const {objects: compared} = json as {
 			readonly objects: ReadonlyArray<{readonly address: string; readonly state: string}>;
@@ -80,13 +80,13 @@ describe('a dump of several files', () => {
 	it('deduplicates a record that appears in two files', async () => {
 		save('all.yaml', [...records, ...objects]);
 		save('secrets.yaml', records);
-		expect(await rows('payments/api')).toEqual(['drift']);
+		expect(await getRuleIds('payments/api')).toEqual(['drift']);
 		const {json} = await run('history payments/api');
 		expect(json).toMatchObject({anomalies: [], revisions: [{revision: 1}]});
 	});
 
 	it('uses the copy with the higher resourceVersion', async () => {
-		const label = (status: string, resourceVersion: string): readonly Saved[] =>
+		const label = (status: string, resourceVersion: string): readonly DumpedResource[] =>
 			records.map(record => ({
 				...record,
 				metadata: {
@@ -128,7 +128,7 @@ describe('a dump without records', () => {
 
 	it('reports deleted records if the dump has other Secrets from the namespace', async () => {
 		save('all.yaml', objects);
-		expect(await rows('payments/api')).toEqual(['history-hole']);
+		expect(await getRuleIds('payments/api')).toEqual(['history-hole']);
 	});
 
 	it("reports deleted records if the dump has another release's records", async () => {
@@ -143,7 +143,7 @@ describe('a dump without records', () => {
 				},
 			})),
 		]);
-		expect(await rows('payments/api')).toEqual(['history-hole']);
+		expect(await getRuleIds('payments/api')).toEqual(['history-hole']);
 	});
 });
 
@@ -187,8 +187,8 @@ describe('a partly unreadable dump', () => {
 describe('a dump with a terminating Deployment', () => {
 	it('reports it as not ready although its pods are ready', async () => {
 		save('all.yaml', [
-			...itemsOf('healthy-web-helm4', 'records.yaml'),
-			...itemsOf('healthy-web-helm4', 'objects.yaml').map(object =>
+			...readResources('healthy-web-helm4', 'records.yaml'),
+			...readResources('healthy-web-helm4', 'objects.yaml').map(object =>
 				object.kind === 'Deployment'
 					? {
 							...object,

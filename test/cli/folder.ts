@@ -2,7 +2,7 @@ import {mkdtempSync, rmSync, writeFileSync} from 'node:fs';
 import {tmpdir} from 'node:os';
 import path from 'node:path';
 import {stringify} from 'yaml';
-import {releaseText, secretOf} from './records.ts';
+import {createReleaseSecret, releaseText} from './records.ts';
 
 /** Creates a temporary directory for input files. */
 export const createFolder = () => {
@@ -43,7 +43,10 @@ export const stuckRelease = (): string => {
 	];
 	return revisions
 		.map(({version, status, description, createdAt}) => {
-			const secret = secretOf(releaseText({version, info: info(status, description)}), {version, status});
+			const secret = createReleaseSecret(releaseText({version, info: info(status, description)}), {
+				version,
+				status,
+			});
 			return stringify({...secret, metadata: {...secret.metadata, creationTimestamp: createdAt}});
 		})
 		.join('---\n');

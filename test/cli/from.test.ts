@@ -3,18 +3,18 @@ import {afterAll, describe, expect, it} from 'vitest';
 import {stringify} from 'yaml';
 import {createFolder, stuckRelease} from './folder.ts';
 import {runCli, type HostOptions} from './host.ts';
-import {releaseText, secretOf} from './records.ts';
+import {createReleaseSecret, releaseText} from './records.ts';
 
 const {file, remove} = createFolder();
 afterAll(remove);
 
 const dump = file('api.yaml', stuckRelease());
-const secret = secretOf(releaseText());
+const secret = createReleaseSecret(releaseText());
 const broken = file(
 	'broken.yaml',
 	[
 		stringify({...secret, data: {release: Buffer.from('H4sIAAAA').toString('base64')}}),
-		stringify(secretOf(releaseText({version: 13}), {version: 13, status: 'superseded'})),
+		stringify(createReleaseSecret(releaseText({version: 13}), {version: 13, status: 'superseded'})),
 	].join('---\n'),
 );
 const run = async (line: string, options: HostOptions = {}) => runCli([...line.split(' '), '--from', dump], options);
@@ -100,9 +100,9 @@ describe('history', () => {
 		['history shop/api', 4, 'Release api not found in namespace shop.'],
 		['history api -n shop', 4, 'Release api not found in namespace shop.'],
 	])('%s exits %d', async (line, code, message) => {
-		const ended = await run(line);
-		expect(ended).toMatchObject({code, stdout: ''});
-		expect(ended.stderr).toContain(message);
+		const result = await run(line);
+		expect(result).toMatchObject({code, stdout: ''});
+		expect(result.stderr).toContain(message);
 	});
 
 	it('suggests the namespace that contains the release', async () => {
@@ -113,10 +113,10 @@ describe('history', () => {
 
 describe('show', () => {
 	it.each(['values', 'manifest', 'hooks', 'record'])('requires --reveal or --redacted to pipe %s', async part => {
-		const ended = await run(`show api ${part}`);
-		expect(ended).toMatchObject({code: 2, stdout: ''});
-		expect(ended.stderr).toContain('--reveal');
-		expect(ended.stderr).toContain('--redacted');
+		const result = await run(`show api ${part}`);
+		expect(result).toMatchObject({code: 2, stdout: ''});
+		expect(result.stderr).toContain('--reveal');
+		expect(result.stderr).toContain('--redacted');
 		expect(await run(`show api ${part} -o yaml`)).toMatchObject({code: 2});
 		expect(await run(`show api ${part} -o json`)).toMatchObject({code: 0});
 		expect(await run(`show api ${part} --redacted`)).toMatchObject({code: 0});
@@ -138,9 +138,9 @@ describe('show', () => {
 	});
 
 	it('exits 8 with the cause for a corrupt record', async () => {
-		const ended = await runCli(['show', 'api@14', 'manifest', '--redacted', '--from', broken]);
-		expect(ended).toMatchObject({code: 8, stdout: ''});
-		expect(ended.stderr).toContain(
+		const result = await runCli(['show', 'api@14', 'manifest', '--redacted', '--from', broken]);
+		expect(result).toMatchObject({code: 8, stdout: ''});
+		expect(result.stderr).toContain(
 			'Cannot decode the release record of api revision 14 (Secret sh.helm.release.v1.api.v14): The gzip data is truncated',
 		);
 	});
@@ -153,9 +153,9 @@ describe('show', () => {
 		['show api notes --all', 2, '--all applies only to values, not to notes.'],
 		['show api values --reveal --redacted', 2, 'cannot be used together'],
 	])('%s exits %d', async (line, code, message) => {
-		const ended = await run(line);
-		expect(ended).toMatchObject({code, stdout: ''});
-		expect(ended.stderr).toContain(message);
+		const result = await run(line);
+		expect(result).toMatchObject({code, stdout: ''});
+		expect(result.stderr).toContain(message);
 	});
 });
 
@@ -180,9 +180,9 @@ describe('invalid arguments', () => {
 		['list -o xml', 'Invalid value "xml" for --output.\n  Valid values: table, json, wide, yaml.'],
 		['list extra', 'Unexpected argument "extra" for list.'],
 	])('%s exits 2', async (line, message) => {
-		const ended = await run(line);
-		expect(ended).toMatchObject({code: 2, stdout: ''});
-		expect(ended.stderr).toContain(`helm-triage: ${message}`);
+		const result = await run(line);
+		expect(result).toMatchObject({code: 2, stdout: ''});
+		expect(result.stderr).toContain(`helm-triage: ${message}`);
 	});
 
 	it('exits 4 if the --from path does not exist', async () => {

@@ -3,8 +3,8 @@ import {parse} from 'yaml';
 import {loadCommands} from '../../source/cli/command.ts';
 import {allCommands, runWithAllCommands} from '../../source/cli/registry.ts';
 import {getCommandFlags} from '../../source/cli/usage.ts';
-import {createLocalSession} from '../../source/startup/local.ts';
 import {loadStandaloneConfig} from '../../source/startup/config.ts';
+import {createLocalSession} from '../../source/startup/local.ts';
 import {createSession} from '../../source/startup/session.ts';
 import {createHost, runCli} from './host.ts';
 

@@ -78,10 +78,10 @@ export const createHost = ({
 	};
 };
 
-export type Ran = {readonly code: number; readonly stdout: string; readonly stderr: string};
+export type CliResult = {readonly code: number; readonly stdout: string; readonly stderr: string};
 
 /** Runs the command line in this process, as `source/cli.ts` would. */
-export const runCli = async (line: readonly string[], options: HostOptions = {}): Promise<Ran> => {
+export const runCli = async (line: readonly string[], options: HostOptions = {}): Promise<CliResult> => {
 	const {host, written} = createHost(options);
 	const code = await main(line, host);
 	return {code, ...written};

@@ -30,7 +30,7 @@ export const releaseText = (changes: Readonly<Record<string, unknown>> = {}): st
 	});
 
 /** Returns the payload at each encoding layer, innermost first. */
-export const layersOf = (text: string) => {
+export const encodeLayers = (text: string) => {
 	const gzip = gzipSync(text);
 	const base64 = gzip.toString('base64');
 	return {json: text, gzip, base64, outer: Buffer.from(base64).toString('base64')};
@@ -45,7 +45,7 @@ const metadata = (version: number, status: string) => ({
 	labels: {name: 'api', owner: 'helm', status, version: String(version)},
 });
 
-export const secretOf = (
+export const createReleaseSecret = (
 	text: string,
 	{version = 14, status = 'deployed'}: {readonly version?: number; readonly status?: string} = {},
 ) => ({
@@ -53,17 +53,17 @@ export const secretOf = (
 	kind: 'Secret',
 	type: 'helm.sh/release.v1',
 	metadata: metadata(version, status),
-	data: {release: layersOf(text).outer},
+	data: {release: encodeLayers(text).outer},
 });
 
-export const configMapOf = (
+export const createReleaseConfigMap = (
 	text: string,
 	{version = 14, status = 'deployed'}: {readonly version?: number; readonly status?: string} = {},
 ) => ({
 	apiVersion: 'v1',
 	kind: 'ConfigMap',
 	metadata: metadata(version, status),
-	data: {release: layersOf(text).base64},
+	data: {release: encodeLayers(text).base64},
 });
 
 /** A resource that is not a release record. */

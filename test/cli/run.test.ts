@@ -9,32 +9,41 @@ const broken = async (): Promise<never> => {
 	throw new TypeError('cannot read password=orange-tractor-91 of undefined');
 };
 
-const worlds: SessionFactories = {compose: broken, composeLocal: broken, composeConfig: broken, startInterface: broken};
+const failingFactories: SessionFactories = {
+	compose: broken,
+	composeLocal: broken,
+	composeConfig: broken,
+	startInterface: broken,
+};
 
-const runIn = async (line: readonly string[], changes: Partial<SessionFactories>, options: HostOptions = {}) => {
+const runWithFactories = async (
+	line: readonly string[],
+	changes: Partial<SessionFactories>,
+	options: HostOptions = {},
+) => {
 	const {host, written} = createHost(options);
-	const code = await runWithAllCommands(line, host, {...worlds, ...changes});
+	const code = await runWithAllCommands(line, host, {...failingFactories, ...changes});
 	return {code, ...written};
 };
 
 describe('internal errors', () => {
 	it('prints a redacted message with a hint and exits 1', async () => {
-		const ended = await runIn(['list'], {});
-		expect(ended).toMatchObject({code: 1, stdout: ''});
-		expect(ended.stderr).toMatch(
+		const result = await runWithFactories(['list'], {});
+		expect(result).toMatchObject({code: 1, stdout: ''});
+		expect(result.stderr).toMatch(
 			/^helm-triage: Internal error in helm-triage [\d.]+: cannot read password=\S+ of undefined\n {2}Please report this bug\. .+HELM_TRIAGE_DEBUG=1\.\n$/v,
 		);
-		expect(ended.stderr).not.toContain('orange-tractor-91');
+		expect(result.stderr).not.toContain('orange-tractor-91');
 	});
 
 	it('prints a redacted stack trace with HELM_TRIAGE_DEBUG', async () => {
-		const {stderr} = await runIn(['list'], {}, {environment: {HELM_TRIAGE_DEBUG: '1'}});
+		const {stderr} = await runWithFactories(['list'], {}, {environment: {HELM_TRIAGE_DEBUG: '1'}});
 		expect(stderr).toContain('run.test.ts');
 		expect(stderr).not.toContain('orange-tractor-91');
 	});
 
 	it('exits 1 when starting the UI throws', async () => {
-		expect(await runIn([], {}, {terminal: true})).toMatchObject({code: 1, stdout: ''});
+		expect(await runWithFactories([], {}, {terminal: true})).toMatchObject({code: 1, stdout: ''});
 	});
 });
 
@@ -42,9 +51,9 @@ describe('interruption', () => {
 	it.each(['list', 'history api', 'triage api', 'show api values --redacted'])(
 		'exits 130 on Ctrl-C during %s',
 		async line => {
-			const ended = await runCli([...line.split(' '), '--demo'], {stopped: 'interrupted'});
-			expect(ended).toMatchObject({code: 130, stdout: ''});
-			expect(ended.stderr).toMatch(/^helm-triage: .+interrupted/v);
+			const result = await runCli([...line.split(' '), '--demo'], {stopped: 'interrupted'});
+			expect(result).toMatchObject({code: 130, stdout: ''});
+			expect(result.stderr).toMatch(/^helm-triage: .+interrupted/v);
 		},
 	);
 
@@ -57,7 +66,7 @@ describe('starting the UI', () => {
 	const problem = fail('unreachable', 'No answer from the cluster.');
 
 	it('exits 6 when the cluster is unreachable', async () => {
-		expect(await runIn([], {compose: async () => problem}, {terminal: true})).toEqual({
+		expect(await runWithFactories([], {compose: async () => problem}, {terminal: true})).toEqual({
 			code: 6,
 			stdout: '',
 			stderr: 'helm-triage: No answer from the cluster.\n',
@@ -71,7 +80,7 @@ describe('starting the UI', () => {
 	])('passes %j to the UI', async (line, options) => {
 		const seen: unknown[] = [];
 		const session = Object.create(null) as Session;
-		const ended = await runIn(
+		const result = await runWithFactories(
 			line,
 			{
 				compose: async () => ({ok: true, value: session}),
@@ -82,7 +91,7 @@ describe('starting the UI', () => {
 			},
 			{terminal: true},
 		);
-		expect(ended.code).toBe(0);
+		expect(result.code).toBe(0);
 		expect(seen).toMatchObject([options]);
 	});
 
@@ -91,8 +100,8 @@ describe('starting the UI', () => {
 		[['--bogus'], 'Unknown flag --bogus.'],
 		[['-o', 'json'], 'Unknown flag -o.'],
 	])('rejects %j', async (line, message) => {
-		const ended = await runIn(line, {}, {terminal: true});
-		expect(ended).toMatchObject({code: 2, stdout: ''});
-		expect(ended.stderr).toContain(message);
+		const result = await runWithFactories(line, {}, {terminal: true});
+		expect(result).toMatchObject({code: 2, stdout: ''});
+		expect(result.stderr).toContain(message);
 	});
 });

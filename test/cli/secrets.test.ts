@@ -3,7 +3,7 @@ import {readFileSync} from 'node:fs';
 import path from 'node:path';
 import {afterAll, describe, expect, it} from 'vitest';
 import {stringify} from 'yaml';
-import {leaksIn} from '../support/secrets/leaks.ts';
+import {findLeaks} from '../support/secrets/leaks.ts';
 import {plantedObject} from '../support/secrets/release.ts';
 import {plantedSecrets} from '../support/secrets/values.ts';
 import {createFolder} from './folder.ts';
@@ -16,7 +16,7 @@ const objects = [plantedObject({version: 2, status: 'superseded'}), plantedObjec
 const dump = file('planted.yaml', objects.map(object => stringify(object)).join('---\n'));
 
 /** Truncates the latest record, so that error messages are checked too. */
-const torn = file('torn.yaml', stringify(objects[0]) + '---\n' + stringify(objects[1]).slice(0, -2000));
+const truncated = file('torn.yaml', stringify(objects[0]) + '---\n' + stringify(objects[1]).slice(0, -2000));
 
 const parts = ['values', 'manifest', 'hooks', 'notes', 'metadata', 'record'];
 
@@ -48,17 +48,17 @@ it('plants at least 50 secrets in the test release', () => {
 
 describe.each([
 	['whole', dump],
-	['torn', torn],
+	['torn', truncated],
 ])('redaction of a dump that is %s', (_, source) => {
 	it.each(lines)('leaks no secret in %s', async line => {
-		expect(leaksIn(await run(line, source))).toEqual([]);
-		expect(leaksIn(await run(line, source, {terminal: true, columns: 80}))).toEqual([]);
+		expect(findLeaks(await run(line, source))).toEqual([]);
+		expect(findLeaks(await run(line, source, {terminal: true, columns: 80}))).toEqual([]);
 	});
 
 	it.each(['', '-o json'])('leaks no secret in decode %s', async flags => {
 		const {stdout, stderr} = await runCli(['decode', source, ...flags.split(' ').filter(word => word !== '')]);
 		expect(stdout).toContain('planted');
-		expect(leaksIn(`${stdout}\n${stderr}`)).toEqual([]);
+		expect(findLeaks(`${stdout}\n${stderr}`)).toEqual([]);
 	});
 });
 
@@ -66,9 +66,9 @@ it('prints secrets with --reveal and records that in the journal', async () => {
 	const shown = await run('show planted@3 record --reveal', dump, {
 		environment: {XDG_STATE_HOME: path.join(folder, 'state'), USER: 'ada'},
 	});
-	expect(leaksIn(shown).length).toBeGreaterThan(40);
+	expect(findLeaks(shown).length).toBeGreaterThan(40);
 	const journal = readFileSync(path.join(folder, 'state', 'helm-triage', 'journal.jsonl'), 'utf8');
-	expect(leaksIn(journal)).toEqual([]);
+	expect(findLeaks(journal)).toEqual([]);
 	expect(JSON.parse(journal)).toMatchObject({
 		person: 'ada',
 		release: 'payments/planted',
@@ -79,8 +79,8 @@ it('prints secrets with --reveal and records that in the journal', async () => {
 });
 
 it('reveals nothing if the journal cannot be written', async () => {
-	const ended = await runCli(['show', 'planted', 'values', '--reveal', '--from', dump], {
+	const result = await runCli(['show', 'planted', 'values', '--reveal', '--from', dump], {
 		environment: {XDG_STATE_HOME: dump},
 	});
-	expect(ended).toMatchObject({code: 9, stdout: ''});
+	expect(result).toMatchObject({code: 9, stdout: ''});
 });

@@ -20,8 +20,8 @@ import {
 	workload,
 	type Manifest,
 } from '../support/builders/manifests.ts';
-import {built} from './harness/built.ts';
-import {sessionOn} from './harness/session.ts';
+import {getBundle} from './harness/built.ts';
+import {openClusterSession} from './harness/session.ts';
 import {inTrial, sample} from './harness/start-trial.ts';
 import {apply, majors, until, type Major, type Trial} from './harness/trial.ts';
 
@@ -35,11 +35,13 @@ async function openRelease(trial: Trial, major: Major) {
 	await writeFile(path.join(chart, 'Chart.yaml'), 'apiVersion: v2\nname: shop\nversion: 1.0.0\n');
 	await symlink(trial.program(major), path.join(home, 'helm'));
 	await symlink(inject('cluster').programs.kubectl, path.join(home, 'kubectl'));
-	await writeFile(path.join(home, 'helm-triage'), `#!/bin/sh\nexec "${process.execPath}" "${built().cli}" "$@"\n`, {
-		mode: 0o755,
-	});
+	await writeFile(
+		path.join(home, 'helm-triage'),
+		`#!/bin/sh\nexec "${process.execPath}" "${getBundle().cli}" "$@"\n`,
+		{mode: 0o755},
+	);
 	const environment = {PATH: `${home}:${process.env['PATH']}`, HOME: home};
-	const session = await sessionOn(kubeconfig, {namespace, environment});
+	const session = await openClusterSession(kubeconfig, {namespace, environment});
 	const shell = async (command: string) =>
 		execa('bash', ['-o', 'pipefail', '-c', command], {env: environment, extendEnv: false});
 	const waitFor = async (check: (triage: Triage) => void): Promise<Triage> =>

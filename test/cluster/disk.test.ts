@@ -2,32 +2,38 @@
 import {readdirSync, readFileSync} from 'node:fs';
 import path from 'node:path';
 import {describe, expect, it} from 'vitest';
-import type {Ended} from '../cli/bundle.ts';
-import {built} from './harness/built.ts';
-import {journalOf, type JournalLine} from './harness/journal.ts';
-import {programOn} from './harness/program.ts';
-import {bodyOf, contentOf, resetTo, snapshots, type Snapshot} from './harness/record-snapshot.ts';
-import {mayMount, smallDisk} from './harness/small-disk.ts';
+import type {ProcessResult} from '../cli/bundle.ts';
+import {getBundle} from './harness/built.ts';
+import {readJournal, type JournalLine} from './harness/journal.ts';
+import {createProgram} from './harness/program.ts';
+import {
+	decodeBody,
+	restoreSnapshot,
+	snapshotRecords,
+	stripWriteMetadata,
+	type Snapshot,
+} from './harness/record-snapshot.ts';
+import {canMount, createSmallDisk} from './harness/small-disk.ts';
 import {inTrial} from './harness/start-trial.ts';
 import {chart, majors, type Major, type Trial} from './harness/trial.ts';
 import {incidents} from './incidents/all.ts';
 
-const bundle = built();
+const bundle = getBundle();
 const release = 'api';
 
 /** The smallest file on a tmpfs takes one page. */
-const page = 4;
+const pageSizeKiB = 4;
 
-type Acting = {
+type ActionCase = {
 	readonly what: string;
 	readonly make: (trial: Trial, major: Major) => Promise<unknown>;
 	readonly line: readonly string[];
 	readonly byHelm: boolean;
 };
 
-const web = ['--set=mode=green', '--history-max=0'];
+const upgradeFlags = ['--set=mode=green', '--history-max=0'];
 
-const actions: readonly Acting[] = [
+const actions: readonly ActionCase[] = [
 	{
 		what: 'an unlock that updates two records',
 		async make(trial, major) {
@@ -47,7 +53,7 @@ const actions: readonly Acting[] = [
 		what: 'a rollback',
 		async make(trial, major) {
 			await trial.helm(major, ['install', release, chart('web')]);
-			await trial.helm(major, ['upgrade', release, chart('web'), ...web]);
+			await trial.helm(major, ['upgrade', release, chart('web'), ...upgradeFlags]);
 		},
 		line: ['rollback', release, '1'],
 		byHelm: true,
@@ -63,9 +69,9 @@ const actions: readonly Acting[] = [
 type Records = ReadonlyMap<string, Snapshot>;
 
 const contents = (records: Records): ReadonlyMap<string, unknown> =>
-	new Map(records.entries().map(([name, record]) => [name, contentOf(record)]));
+	new Map(records.entries().map(([name, record]) => [name, stripWriteMetadata(record)]));
 
-const saved = (folder: string): ReadonlySet<string> => {
+const readBackedUpRecords = (folder: string): ReadonlySet<string> => {
 	const backups = path.join(folder, 'helm-triage', 'backups');
 	const files = readdirSync(backups, {recursive: true, encoding: 'utf8'}).filter(name => name.endsWith('.json'));
 	return new Set(
@@ -79,10 +85,10 @@ const saved = (folder: string): ReadonlySet<string> => {
 };
 
 /** Checks the invariants that apply even if the disk filled up during the action. */
-const holds = (
+const expectSafeOutcome = (
 	before: Records,
 	after: Records,
-	left: {readonly folder: string; readonly ended: Ended; readonly byHelm: boolean},
+	left: {readonly folder: string; readonly ended: ProcessResult; readonly byHelm: boolean},
 ): void => {
 	const {folder, ended, byHelm} = left;
 	expect(ended.signal, ended.stderr).toBeNull();
@@ -91,10 +97,10 @@ const holds = (
 		.entries()
 		.filter(([name, record]) => after.get(name)?.metadata.resourceVersion !== record.metadata.resourceVersion)
 		.toArray();
-	const lines = journalOf({home: folder});
+	const lines = readJournal({home: folder});
 	if (changed.length > 0 || after.size > before.size) {
 		// The backup and the journal entry must precede any write to the cluster.
-		const kept = saved(folder);
+		const kept = readBackedUpRecords(folder);
 		for (const [name, record] of before) {
 			expect(kept).toContain(`${name} ${record.data!['release']!}`);
 		}
@@ -108,72 +114,72 @@ const holds = (
 	}
 
 	for (const record of after.values()) {
-		expect(() => JSON.parse(bodyOf(record)) as unknown).not.toThrow();
+		expect(() => JSON.parse(decodeBody(record)) as unknown).not.toThrow();
 	}
 };
 
 /** Builds a one-line journal that leaves `left` bytes free in its first page. */
-const journalWith = (line: JournalLine, left: number): string => {
+const createPaddedJournal = (line: JournalLine, left: number): string => {
 	const padded = (pad: number): string =>
 		`${JSON.stringify({...line, action: 'rollback', person: 'x'.repeat(pad)})}\n`;
-	return padded(page * 1024 - left - Buffer.byteLength(padded(0)));
+	return padded(pageSizeKiB * 1024 - left - Buffer.byteLength(padded(0)));
 };
 
-describe.skipIf(!mayMount()).concurrent.each(majors)('state directory on a tiny disk, with Helm %i', major => {
+describe.skipIf(!canMount()).concurrent.each(majors)('state directory on a tiny disk, with Helm %i', major => {
 	it.for(actions)(
 		'runs $what only if its backup and journal entry fit',
 		{timeout: 600_000},
 		async ({make, line, byHelm}) => {
 			await inTrial(async trial => {
 				await make(trial, major);
-				const {plan, act} = programOn(bundle, trial, major, release);
+				const {plan, act} = createProgram(bundle, trial, major, release);
 
 				/** Runs the action on a new disk and returns the journal lines it added. */
-				const once = async (
+				const runOnDisk = async (
 					name: string,
 					size: number,
 					journal = '',
-				): Promise<{readonly ended: Ended; readonly lines: readonly JournalLine[]}> => {
-					const before = await snapshots(trial, release);
+				): Promise<{readonly ended: ProcessResult; readonly lines: readonly JournalLine[]}> => {
+					const before = await snapshotRecords(trial, release);
 					const {digest, verdict} = await plan(line);
 					expect(verdict).toBe('go');
-					const disk = smallDisk(trial.home, name, `size=${size}k`, journal);
+					const disk = createSmallDisk(trial.home, name, `size=${size}k`, journal);
 					const ended = await act(line, digest, disk.options);
 					const folder = await disk.left();
-					holds(before, await snapshots(trial, release), {folder, ended, byHelm});
+					expectSafeOutcome(before, await snapshotRecords(trial, release), {folder, ended, byHelm});
 					if (ended.code !== 0) {
 						expect(ended.stderr).toContain('the disk is full');
 					}
 
-					return {ended, lines: journalOf({home: folder}).slice(journal === '' ? 0 : 1)};
+					return {ended, lines: readJournal({home: folder}).slice(journal === '' ? 0 : 1)};
 				};
 
-				const first = await snapshots(trial, release);
-				let size = page;
-				let last = await once(`of-${size}`, size);
+				const first = await snapshotRecords(trial, release);
+				let size = pageSizeKiB;
+				let last = await runOnDisk(`of-${size}`, size);
 				while (last.ended.code !== 0) {
-					size += page;
+					size += pageSizeKiB;
 					expect(size).toBeLessThan(400);
-					last = await once(`of-${size}`, size);
+					last = await runOnDisk(`of-${size}`, size);
 				}
 
 				// Confirms that the smallest disks were too small.
-				expect(size).toBeGreaterThan(2 * page);
+				expect(size).toBeGreaterThan(2 * pageSizeKiB);
 				if (byHelm) {
 					return;
 				}
 
 				// Leave less and less space for the journal, so that it fills up at different steps.
-				const most = last.lines.length;
+				const maxLines = last.lines.length;
 				const written = new Set<number>();
 				for (let left = 2800; left > 0; left -= 200) {
-					await resetTo(trial, release, first);
-					const {lines} = await once(`left-${left}`, size, journalWith(last.lines[0]!, left));
+					await restoreSnapshot(trial, release, first);
+					const {lines} = await runOnDisk(`left-${left}`, size, createPaddedJournal(last.lines[0]!, left));
 					written.add(lines.length);
 				}
 
 				expect(written.size).toBeGreaterThan(2);
-				expect(Math.max(...written)).toBeLessThanOrEqual(most);
+				expect(Math.max(...written)).toBeLessThanOrEqual(maxLines);
 			})();
 		},
 	);
@@ -181,15 +187,15 @@ describe.skipIf(!mayMount()).concurrent.each(majors)('state directory on a tiny 
 	it.for(actions)('rejects $what on a read-only disk and changes nothing', async ({make, line}) => {
 		await inTrial(async trial => {
 			await make(trial, major);
-			const before = await snapshots(trial, release);
-			const {plan, act} = programOn(bundle, trial, major, release);
+			const before = await snapshotRecords(trial, release);
+			const {plan, act} = createProgram(bundle, trial, major, release);
 			const {digest} = await plan(line);
-			const disk = smallDisk(trial.home, 'closed', 'ro');
+			const disk = createSmallDisk(trial.home, 'closed', 'ro');
 			const ended = await act(line, digest, disk.options);
 			expect(ended.code).not.toBe(0);
 			expect(ended.stderr).toMatch(/Cannot write \S+: /v);
 			expect(ended.stderr).toContain('Nothing in the cluster was changed.');
-			expect(await snapshots(trial, release)).toEqual(before);
+			expect(await snapshotRecords(trial, release)).toEqual(before);
 		})();
 	});
 });

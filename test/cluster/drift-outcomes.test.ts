@@ -8,26 +8,33 @@ import {createApplyPredictor} from '../../source/drift/predict/next-operation.ts
 import type {ApplyOutcomeStatus} from '../../source/drift/types.ts';
 import {formatFieldPath, lookupField} from '../../source/shared/field-path.ts';
 import {isJsonEqual, isJsonSuperset, type JsonValue} from '../../source/shared/json.ts';
-import type {Case, Document, Looked} from './drift-outcomes/case.ts';
+import type {Document, DriftCase, ExpectedDifference} from './drift-outcomes/case.ts';
 import {gadgetDefinition, otherCases} from './drift-outcomes/cases-others.ts';
 import {plainCases} from './drift-outcomes/cases-plain.ts';
 import {workloadCases} from './drift-outcomes/cases-workloads.ts';
-import {essence, isNamed, run, subjectOf, type Mode, type Ran} from './drift-outcomes/run.ts';
+import {
+	getCaseKey,
+	isRejectedResource,
+	runDriftCases,
+	stripServerFields,
+	type DriftRun,
+	type Mode,
+} from './drift-outcomes/run.ts';
 import {openTrial} from './harness/trial.ts';
 
-const cases: readonly Case[] = [...plainCases, ...workloadCases, ...otherCases];
+const cases: readonly DriftCase[] = [...plainCases, ...workloadCases, ...otherCases];
 
 const clientSide = ['--server-side=false'];
 
-const both = ['upgrade', 'rollback'] as const;
+const operations = ['upgrade', 'rollback'] as const;
 
 const modes: readonly Mode[] = [
-	{name: 'Helm 3', writes: both, made: {major: 3, flags: []}, next: {major: 3, flags: []}},
-	{name: 'Helm 4, client-side', writes: both, made: {major: 4, flags: clientSide}, next: {major: 4, flags: []}},
-	{name: 'Helm 4, server-side', writes: both, made: {major: 4, flags: []}, next: {major: 4, flags: []}},
+	{name: 'Helm 3', writes: operations, made: {major: 3, flags: []}, next: {major: 3, flags: []}},
+	{name: 'Helm 4, client-side', writes: operations, made: {major: 4, flags: clientSide}, next: {major: 4, flags: []}},
+	{name: 'Helm 4, server-side', writes: operations, made: {major: 4, flags: []}, next: {major: 4, flags: []}},
 	{
 		name: 'Helm 4, server-side, forced',
-		writes: both,
+		writes: operations,
 		made: {major: 4, flags: []},
 		next: {major: 4, flags: ['--force-conflicts']},
 	},
@@ -39,13 +46,13 @@ const modes: readonly Mode[] = [
 	},
 	{
 		name: 'Helm 4, server-side, after Helm 3',
-		writes: both,
+		writes: operations,
 		made: {major: 3, flags: []},
 		next: {major: 4, flags: ['--server-side=true']},
 	},
 ];
 
-const marked = (document: Document, namespace: string): Document => ({
+const addOwnershipMetadata = (document: Document, namespace: string): Document => ({
 	...document,
 	metadata: {
 		...document.metadata,
@@ -62,11 +69,16 @@ const marked = (document: Document, namespace: string): Document => ({
 	},
 });
 
-const recorded = ({major, flags}: Mode['made']): string | null =>
+const getStoredApplyMethod = ({major, flags}: Mode['made']): string | null =>
 	major === 3 ? null : flags.includes('--server-side=false') ? 'csa' : 'ssa';
 
-const contextOf = (mode: Mode, {first, second}: Case, live: JsonValue, namespace: string): ApplyContext => {
-	const method = recorded(mode.made);
+const buildApplyContext = (
+	mode: Mode,
+	{first, second}: DriftCase,
+	live: JsonValue,
+	namespace: string,
+): ApplyContext => {
+	const method = getStoredApplyMethod(mode.made);
 	const planned = predictApplyMethods({major: mode.next.major, last: method, deployed: method, target: method});
 	const asked = mode.next.flags.includes('--server-side=true') ? {method: 'ssa' as const} : {};
 	const forced = mode.next.flags.includes('--force-conflicts');
@@ -85,7 +97,7 @@ const contextOf = (mode: Mode, {first, second}: Case, live: JsonValue, namespace
 			...asked,
 			forced,
 			previous: second,
-			desired: second === null ? null : marked(second, namespace),
+			desired: second === null ? null : addOwnershipMetadata(second, namespace),
 		},
 		rollback: {
 			...planned.rollback,
@@ -93,20 +105,20 @@ const contextOf = (mode: Mode, {first, second}: Case, live: JsonValue, namespace
 			forced,
 			revision: 1,
 			previous: second,
-			desired: first === null ? null : marked(first, namespace),
+			desired: first === null ? null : addOwnershipMetadata(first, namespace),
 		},
 	};
 };
 
-const observed = (ran: Ran, key: string, {path}: Looked): ApplyOutcomeStatus => {
-	const [before, after] = [ran.before.get(key) ?? null, ran.after.get(key) ?? null];
-	if (isNamed(ran.stderr, key, ran.namespace)) {
+const getActualOutcome = (result: DriftRun, key: string, {path}: ExpectedDifference): ApplyOutcomeStatus => {
+	const [before, after] = [result.before.get(key) ?? null, result.after.get(key) ?? null];
+	if (isRejectedResource(result.stderr, key, result.namespace)) {
 		return 'fails';
 	}
 
 	const [one, other] =
 		path.length === 0
-			? [{value: essence(before)}, {value: essence(after)}]
+			? [{value: stripServerFields(before)}, {value: stripServerFields(after)}]
 			: [lookupField(before, path), lookupField(after, path)];
 	return (one === null || other === null ? one === other : isJsonEqual(one.value, other.value))
 		? 'survives'
@@ -114,41 +126,49 @@ const observed = (ran: Ran, key: string, {path}: Looked): ApplyOutcomeStatus => 
 };
 
 /** Whether a reverted field now matches the applied manifest. */
-const isAsWanted = (ran: Ran, key: string, {path}: Looked, desired: JsonValue): boolean => {
-	const [want, have] = [lookupField(encodeStringData(desired), path), lookupField(ran.after.get(key) ?? null, path)];
+const matchesManifest = (result: DriftRun, key: string, {path}: ExpectedDifference, desired: JsonValue): boolean => {
+	const [want, have] = [
+		lookupField(encodeStringData(desired), path),
+		lookupField(result.after.get(key) ?? null, path),
+	];
 	return (want?.value ?? null) === null
 		? (have?.value ?? null) === null
 		: have !== null && isJsonSuperset(have.value, want!.value);
 };
 
 /** Returns the predicted and actual outcome of every difference. */
-const compare = (mode: Mode, ran: Ran, some: readonly Case[], write: 'upgrade' | 'rollback') =>
-	some.flatMap(one => {
-		const key = subjectOf(one);
-		const live = ran.before.get(key) ?? null;
-		const context = contextOf(mode, one, live, ran.namespace);
-		const judge = createApplyPredictor(context);
-		return one.differences.map(looked => {
-			const [stored, now] = [lookupField(one.second, looked.path), lookupField(live, looked.path)];
-			const verdict = judge({
-				path: looked.path,
-				change: looked.change,
+const compareOutcomes = (
+	mode: Mode,
+	result: DriftRun,
+	selectedCases: readonly DriftCase[],
+	write: 'upgrade' | 'rollback',
+) =>
+	selectedCases.flatMap(one => {
+		const key = getCaseKey(one);
+		const live = result.before.get(key) ?? null;
+		const context = buildApplyContext(mode, one, live, result.namespace);
+		const predict = createApplyPredictor(context);
+		return one.differences.map(difference => {
+			const [stored, now] = [lookupField(one.second, difference.path), lookupField(live, difference.path)];
+			const verdict = predict({
+				path: difference.path,
+				change: difference.change,
 				stored: stored?.value ?? null,
 				live: now?.value ?? null,
 			})[write];
-			const actual = observed(ran, key, looked);
-			const blame = findFieldOwner(context.entries, looked.path, context.releaseManager);
+			const actual = getActualOutcome(result, key, difference);
+			const blame = findFieldOwner(context.entries, difference.path, context.releaseManager);
 			return {
-				what: `${key} ${formatFieldPath(looked.path)}`,
+				what: `${key} ${formatFieldPath(difference.path)}`,
 				predicted: verdict.outcome,
 				actual,
 				reason: verdict.reason,
 				blame: blame?.manager ?? null,
-				expected: looked.manager,
-				isWanted: actual !== 'restored' || isAsWanted(ran, key, looked, context[write]!.desired),
+				expected: difference.manager,
+				isWanted: actual !== 'restored' || matchesManifest(result, key, difference, context[write]!.desired),
 				isThere:
-					looked.path.length === 0 ||
-					(looked.change === 'missing'
+					difference.path.length === 0 ||
+					(difference.change === 'missing'
 						? now === null
 						: now !== null && !isJsonEqual(now.value, stored?.value ?? null)),
 			};
@@ -183,8 +203,13 @@ describe.each(modes)('$name', mode => {
 						cases.filter(({first, second}) => first === null && second !== null),
 					];
 		const runs = await Promise.all(
-			groups.map(async some =>
-				compare(mode, await run({programs, kubeconfig: admin}, mode, some, write), some, write),
+			groups.map(async selectedCases =>
+				compareOutcomes(
+					mode,
+					await runDriftCases({programs, kubeconfig: admin}, mode, selectedCases, write),
+					selectedCases,
+					write,
+				),
 			),
 		);
 		const compared = runs.flat();

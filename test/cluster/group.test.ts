@@ -1,14 +1,14 @@
 /** These tests share five releases and run in order: each starts from the state that the previous one left. */
 import {afterAll, beforeAll, describe, expect, inject, it} from 'vitest';
-import {atPoint, names, openShop, signalAt, type Name, type Shop} from './group/shop.ts';
-import {endOfLog} from './harness/audit-log.ts';
+import {installShop, onJournalLine, releaseNames, signalOnJournalLine, type Name, type Shop} from './group/shop.ts';
+import {getAuditLogOffset} from './harness/audit-log.ts';
 import {requestsSince} from './harness/audited-writes.ts';
-import {built} from './harness/built.ts';
-import {journalOf} from './harness/journal.ts';
+import {getBundle} from './harness/built.ts';
+import {readJournal} from './harness/journal.ts';
 import {isFullRun, startTrial} from './harness/start-trial.ts';
 import {majors, recordStatus, until, type Trial} from './harness/trial.ts';
 
-type Ends = {
+type GroupOutput = {
 	readonly outcome: {
 		readonly stopped: boolean;
 		readonly releases: ReadonlyArray<{
@@ -19,13 +19,13 @@ type Ends = {
 	};
 };
 
-const statesIn = (stdout: string): ReadonlyArray<readonly [string, string]> =>
-	(JSON.parse(stdout) as Ends).outcome.releases.map(({release: {name}, state}) => [name, state] as const);
+const parseReleaseStates = (stdout: string): ReadonlyArray<readonly [string, string]> =>
+	(JSON.parse(stdout) as GroupOutput).outcome.releases.map(({release: {name}, state}) => [name, state] as const);
 
-const unwanted = ['1 superseded: Install complete', '2 deployed: Upgrade complete'];
+const upgraded = ['1 superseded: Install complete', '2 deployed: Upgrade complete'];
 const rolledBack = ['1 superseded: Install complete', '2 superseded: Upgrade complete', '3 deployed: Rollback to 1'];
 
-const bundle = built();
+const bundle = getBundle();
 
 describe.each(majors)('group of five releases with Helm %i', major => {
 	let trial: Trial;
@@ -34,23 +34,23 @@ describe.each(majors)('group of five releases with Helm %i', major => {
 
 	beforeAll(async () => {
 		trial = await startTrial();
-		shop = await openShop(bundle, trial, major);
-		rollback = ['rollback', ...names.map(name => shop.releaseOf(name)), '--timeout=8s'];
+		shop = await installShop(bundle, trial, major);
+		rollback = ['rollback', ...releaseNames.map(name => shop.releaseOf(name)), '--timeout=8s'];
 	});
 
 	afterAll(async () => {
 		await trial.end();
 	});
 
-	const histories = async (expected: Readonly<Record<Name, readonly string[]>>): Promise<void> => {
-		for (const name of names) {
+	const expectHistories = async (expected: Readonly<Record<Name, readonly string[]>>): Promise<void> => {
+		for (const name of releaseNames) {
 			expect(await shop.history(major, name), name).toEqual(expected[name]);
 		}
 	};
 
 	it('plans a rollback in dependency order without writing anything', async () => {
 		const auditLog = inject('cluster').auditLog!;
-		const position = await endOfLog(auditLog);
+		const position = await getAuditLogOffset(auditLog);
 		const plan = await shop.plan(rollback);
 		expect(plan).toMatchObject({
 			verdict: 'go',
@@ -70,15 +70,15 @@ describe.each(majors)('group of five releases with Helm %i', major => {
 			expect(writes).toEqual([]);
 		}
 
-		expect(journalOf(trial)).toEqual([]);
-		await histories({web: unwanted, jobs: unwanted, api: unwanted, cache: unwanted, db: unwanted});
+		expect(readJournal(trial)).toEqual([]);
+		await expectHistories({web: upgraded, jobs: upgraded, api: upgraded, cache: upgraded, db: upgraded});
 	});
 
 	it('blocks the dependents of a release that fails', async () => {
 		await shop.blockPods();
 		const ended = await shop.act(rollback, await shop.plan(rollback));
 		expect(ended.code, ended.stderr).toBe(9);
-		expect(statesIn(ended.stdout)).toEqual([
+		expect(parseReleaseStates(ended.stdout)).toEqual([
 			['cache', 'done'],
 			['db', 'done'],
 			['jobs', 'done'],
@@ -88,8 +88,8 @@ describe.each(majors)('group of five releases with Helm %i', major => {
 		expect(ended.stderr).toContain(
 			`web was not run because it must run after ${shop.releaseOf('api')}, which failed`,
 		);
-		await histories({
-			web: unwanted,
+		await expectHistories({
+			web: upgraded,
 			jobs: rolledBack,
 			cache: rolledBack,
 			db: rolledBack,
@@ -108,18 +108,18 @@ describe.each(majors)('group of five releases with Helm %i', major => {
 			['api', 1, null],
 			['web', 1, null],
 		]);
-		const stopping = signalAt(
+		const stopping = signalOnJournalLine(
 			trial,
 			'SIGINT',
 			({action, step, release}) => action === 'rollback' && step === 'run' && release === shop.releaseOf('api'),
 		);
 		const stopped = await shop.act(rollback, plan, stopping);
 		expect(stopped.code, stopped.stderr).toBe(130);
-		expect(statesIn(stopped.stdout).slice(3)).toEqual([
+		expect(parseReleaseStates(stopped.stdout).slice(3)).toEqual([
 			['api', 'done'],
 			['web', 'not-run'],
 		]);
-		expect(await shop.history(major, 'web')).toEqual(unwanted);
+		expect(await shop.history(major, 'web')).toEqual(upgraded);
 	});
 
 	it.runIf(isFullRun())('finishes the last release on the next run, then skips all of them', async () => {
@@ -128,12 +128,12 @@ describe.each(majors)('group of five releases with Helm %i', major => {
 		const ended = await shop.act(rollback, plan);
 		expect(ended.code, ended.stderr).toBe(0);
 		expect(await shop.history(major, 'web')).toEqual(rolledBack);
-		const again = await shop.plan(['rollback', ...names.map(name => `${shop.releaseOf(name)}@1`)]);
+		const again = await shop.plan(['rollback', ...releaseNames.map(name => `${shop.releaseOf(name)}@1`)]);
 		expect(again.releases.every(({skip}) => skip !== null)).toBe(true);
 	});
 
 	it.runIf(isFullRun())('leaves releases that Helm 3 and 4 can upgrade', async () => {
-		for (const name of names) {
+		for (const name of releaseNames) {
 			await shop.upgrade(name === 'jobs' || name === 'api' ? (major === 3 ? 4 : 3) : major, name, 'unwanted');
 			expect(await shop.history(major, name)).toContain(`${name === 'api' ? 5 : 4} deployed: Upgrade complete`);
 			const {exitCode} = await trial.helm(major === 3 ? 4 : 3, ['history', name], {
@@ -156,17 +156,21 @@ describe.each(majors)('group of five releases with Helm %i', major => {
 		const between = await shop.act(
 			again,
 			first,
-			signalAt(trial, 'SIGKILL', ({action, result}) => action === 'group-rollback' && result === 'succeeded'),
+			signalOnJournalLine(
+				trial,
+				'SIGKILL',
+				({action, result}) => action === 'group-rollback' && result === 'succeeded',
+			),
 		);
 		expect(between.signal).toBe('SIGKILL');
 		const second = await shop.plan(again);
 		expect(second.resumes).not.toBeNull();
-		const left = second.releases.filter(({skip}) => skip === null).map(({release: {name}}) => name);
-		expect(left).toEqual(['db', 'jobs', 'api', 'web']);
+		const remaining = second.releases.filter(({skip}) => skip === null).map(({release: {name}}) => name);
+		expect(remaining).toEqual(['db', 'jobs', 'api', 'web']);
 		const within = await shop.act(
 			again,
 			second,
-			signalAt(
+			signalOnJournalLine(
 				trial,
 				'SIGKILL',
 				({action, step, result}) => action === 'rollback' && step === 'run' && result === 'started',
@@ -186,7 +190,7 @@ describe.each(majors)('group of five releases with Helm %i', major => {
 		]);
 		const done = await shop.act(again, third);
 		expect(done.code, done.stderr).toBe(0);
-		for (const name of names) {
+		for (const name of releaseNames) {
 			const history = await shop.history(major, name);
 			expect(history).toHaveLength(name === 'api' ? 6 : 5);
 			expect(history.at(-1), name).toMatch(/^\d deployed: Rollback to \d$/v);
@@ -198,18 +202,18 @@ describe.each(majors)('group of five releases with Helm %i', major => {
 		expect(same.releases.every(({skip}) => skip !== null)).toBe(true);
 		const elsewhere = [
 			'rollback',
-			...names.map(name => `${shop.releaseOf(name)}@${name === 'api' ? 5 : 4}`),
+			...releaseNames.map(name => `${shop.releaseOf(name)}@${name === 'api' ? 5 : 4}`),
 			'--timeout=8s',
 		];
 		const again = [
 			...elsewhere,
 			...(major === 3
-				? names.flatMap(name => ['--acknowledge', `${shop.releaseOf(name)}:helm3-drops-apply-method`])
+				? releaseNames.flatMap(name => ['--acknowledge', `${shop.releaseOf(name)}:helm3-drops-apply-method`])
 				: []),
 		];
 		const plan = await shop.plan(again);
 		expect(plan).toMatchObject({verdict: 'go', resumes: null});
-		const writing = atPoint(
+		const writing = onJournalLine(
 			trial,
 			({action, result}) => action === 'group-rollback' && result === 'succeeded',
 			async () => {
@@ -218,7 +222,7 @@ describe.each(majors)('group of five releases with Helm %i', major => {
 		);
 		const ended = await shop.act(again, plan, writing);
 		expect(ended.code, ended.stderr).toBe(7);
-		expect(statesIn(ended.stdout)).toEqual([
+		expect(parseReleaseStates(ended.stdout)).toEqual([
 			['cache', 'done'],
 			['db', 'done'],
 			['jobs', 'done'],
@@ -227,8 +231,8 @@ describe.each(majors)('group of five releases with Helm %i', major => {
 		]);
 		expect(ended.stderr).toContain('sh.helm.release.v1.web.v5 was modified.');
 		expect(await shop.history(major, 'web')).toHaveLength(5);
-		const left = await shop.plan(again);
-		expect(left.confirm).toBe(`1 release in ${trial.namespace}`);
+		const remaining = await shop.plan(again);
+		expect(remaining.confirm).toBe(`1 release in ${trial.namespace}`);
 	});
 
 	it.runIf(isFullRun())('blocks uninstalling a dependency alone, and uninstalls its dependents first', async () => {
@@ -247,7 +251,7 @@ describe.each(majors)('group of five releases with Helm %i', major => {
 		const stopped = await shop.act(
 			uninstall,
 			plan,
-			signalAt(
+			signalOnJournalLine(
 				trial,
 				'SIGINT',
 				({action, step, release}) =>
@@ -262,7 +266,7 @@ describe.each(majors)('group of five releases with Helm %i', major => {
 		);
 		const ended = await shop.act(uninstall, rest);
 		expect(ended.code, ended.stderr).toBe(0);
-		for (const name of names) {
+		for (const name of releaseNames) {
 			const {stdout} = await trial.kubectl([
 				'get',
 				'secrets',

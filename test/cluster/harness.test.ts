@@ -7,9 +7,9 @@ import path from 'node:path';
 import process from 'node:process';
 import {execa} from 'execa';
 import {afterEach, beforeEach, describe, expect, inject, it} from 'vitest';
-import {noteClient} from './harness/clients.ts';
+import {registerClient} from './harness/clients.ts';
 import {isOwnCluster} from './harness/start-trial.ts';
-import {serves} from './harness/tools.ts';
+import {isCompatibleVersion} from './harness/tools.ts';
 import {until} from './harness/trial.ts';
 
 const script = path.join(import.meta.dirname, '../../scripts/cluster.ts');
@@ -36,7 +36,7 @@ describe.runIf(isOwnCluster())('test binaries', () => {
 		['v0.8.0', 'minor', 'kwok version v0.8.2 go1.26.8 (linux/amd64)', true],
 		['v0.8.0', 'minor', 'something else', false],
 	] as const)('compares the pinned %s by %s version: %j is %s', (version, alike, text, expected) => {
-		expect(serves({version, alike}, text)).toBe(expected);
+		expect(isCompatibleVersion({version, alike}, text)).toBe(expected);
 	});
 
 	it('uses binaries from PATH and KUBEBUILDER_ASSETS without building', async () => {
@@ -75,7 +75,7 @@ describe.runIf(isOwnCluster())('test binaries', () => {
 	});
 });
 
-const answers = async (port: number): Promise<boolean> =>
+const isPortOpen = async (port: number): Promise<boolean> =>
 	new Promise(resolve => {
 		const socket = connect(port, '127.0.0.1');
 		socket.once('connect', () => {
@@ -96,7 +96,7 @@ const isAlive = (pid: number): boolean => {
 };
 
 /** Finds processes whose arguments include the cluster directory. */
-const processesOf = async (folder: string): Promise<readonly number[]> => {
+const findClusterProcesses = async (folder: string): Promise<readonly number[]> => {
 	const {stdout} = await execa('ps', ['-axww', '-o', 'pid=,args=']);
 	return stdout
 		.split('\n')
@@ -111,20 +111,20 @@ describe.runIf(isOwnCluster())('test cluster', () => {
 		'leaves no process, no port and no file behind after %s',
 		async signal => {
 			child = spawn(process.execPath, [script], {stdio: ['ignore', 'pipe', 'ignore']});
-			let told = '';
+			let stdout = '';
 			child.stdout!.setEncoding('utf8').on('data', (text: string) => {
-				told += text;
+				stdout += text;
 			});
-			await until('the cluster to start', async () => told.includes('KUBECTL='));
-			const kubeconfig = /KUBECONFIG=(?<file>.*)/v.exec(told)!.groups!['file']!;
+			await until('the cluster to start', async () => stdout.includes('KUBECTL='));
+			const kubeconfig = /KUBECONFIG=(?<file>.*)/v.exec(stdout)!.groups!['file']!;
 			const folder = path.dirname(kubeconfig);
 			const port = Number(/127\.0\.0\.1:(?<port>\d+)/v.exec(readFileSync(kubeconfig, 'utf8'))!.groups!['port']);
-			expect(await answers(port)).toBe(true);
-			const members = await processesOf(folder);
+			expect(await isPortOpen(port)).toBe(true);
+			const members = await findClusterProcesses(folder);
 			expect(members.length).toBeGreaterThanOrEqual(6);
 			// Stands in for a Helm process left behind by a killed test.
 			const client = spawn('sleep', ['600'], {stdio: 'ignore'});
-			noteClient(kubeconfig, client.pid);
+			registerClient(kubeconfig, client.pid);
 			const pids = [...members, client.pid!];
 
 			child.kill(signal);
@@ -133,7 +133,7 @@ describe.runIf(isOwnCluster())('test cluster', () => {
 				async () => !pids.some(pid => isAlive(pid)) && !existsSync(folder),
 				20,
 			);
-			expect(await answers(port)).toBe(false);
+			expect(await isPortOpen(port)).toBe(false);
 		},
 	);
 });

@@ -5,7 +5,7 @@ import {drainSteps} from '../../source/shared/progress.ts';
 import {helmHistory} from './harness/helm-history.ts';
 import {startTrial} from './harness/start-trial.ts';
 import {chart, majors, until, type Major, type Trial} from './harness/trial.ts';
-import {rehearsed, sessionFor} from './rehearsal/prove.ts';
+import {openTestSession, planAcknowledgedRollback} from './rollback/compare.ts';
 
 type Mode = {
 	readonly name: string;
@@ -39,7 +39,7 @@ const job = ({events = 'pre-rollback', policy = 'hook-failed', fate, image = '1'
 	},
 });
 
-const config = {
+const configMapHook = {
 	apiVersion: 'v1',
 	kind: 'ConfigMap',
 	metadata: {
@@ -49,23 +49,23 @@ const config = {
 	data: {a: 'one'},
 };
 
-const objects = (hook: unknown): string => `--set-json=objects=${JSON.stringify([hook])}`;
+const objectsFlag = (hook: unknown): string => `--set-json=objects=${JSON.stringify([hook])}`;
 
 /** Creates two revisions with the given hooks. */
-const make = async (trial: Trial, {major, flags}: Mode, first: unknown, second = first): Promise<void> => {
-	await trial.helm(major, ['install', 'api', chart('raw'), ...flags, objects(first)]);
-	await trial.helm(major, ['upgrade', 'api', chart('raw'), ...flags, objects(second), '--set=turn=2']);
+const createRevisions = async (trial: Trial, {major, flags}: Mode, first: unknown, second = first): Promise<void> => {
+	await trial.helm(major, ['install', 'api', chart('raw'), ...flags, objectsFlag(first)]);
+	await trial.helm(major, ['upgrade', 'api', chart('raw'), ...flags, objectsFlag(second), '--set=turn=2']);
 };
 
-const back = async (
+const rollBack = async (
 	trial: Trial,
 	{major}: Mode,
 	to: number,
 ): Promise<{readonly exitCode: number | null; readonly stderr: string}> =>
 	trial.helm(major, ['rollback', 'api', String(to), '--timeout=20s'], {mayFail: true});
 
-const codes = async (trial: Trial, {major}: Mode, to: number): Promise<readonly string[]> => {
-	const plan = await rehearsed(await sessionFor(trial, major), {
+const getHookBlockers = async (trial: Trial, {major}: Mode, to: number): Promise<readonly string[]> => {
+	const plan = await planAcknowledgedRollback(await openTestSession(trial, major), {
 		release: 'api',
 		to,
 		flags: {wait: 'hookOnly', timeout: 20},
@@ -75,7 +75,7 @@ const codes = async (trial: Trial, {major}: Mode, to: number): Promise<readonly 
 		.map(({code, object}) => `${code} ${object}`);
 };
 
-const statusOf = async (trial: Trial, {major}: Mode): Promise<string> => {
+const getLatestStatus = async (trial: Trial, {major}: Mode): Promise<string> => {
 	const history = await helmHistory(trial, major, 'api');
 	return history.at(-1)!.status;
 };
@@ -86,9 +86,9 @@ const readJob = async (trial: Trial, path: string): Promise<string> => {
 	return stdout;
 };
 
-const uidOf = async (trial: Trial): Promise<string> => readJob(trial, '.metadata.uid');
+const getJobUid = async (trial: Trial): Promise<string> => readJob(trial, '.metadata.uid');
 
-const ours = ({namespace}: Trial): string => `Job.batch/${namespace}/migrate`;
+const getJobAddress = ({namespace}: Trial): string => `Job.batch/${namespace}/migrate`;
 
 const inTrial = async (work: (trial: Trial) => Promise<void>): Promise<void> => {
 	const trial = await startTrial();
@@ -102,74 +102,74 @@ const inTrial = async (work: (trial: Trial) => Promise<void>): Promise<void> => 
 describe.concurrent.each(modes)('existing rollback hook resource, $name', mode => {
 	it('predicts that a completed Job fails the hook client-side and is reused server-side', async () => {
 		await inTrial(async trial => {
-			await make(trial, mode, job({}));
-			expect(await codes(trial, mode, 1)).toEqual([]);
-			expect(await back(trial, mode, 1)).toMatchObject({exitCode: 0});
-			const first = await uidOf(trial);
-			expect(await codes(trial, mode, 2)).toEqual([
-				`${mode.isServerSide ? 'hook-object-exists' : 'hook-object-fails'} ${ours(trial)}`,
+			await createRevisions(trial, mode, job({}));
+			expect(await getHookBlockers(trial, mode, 1)).toEqual([]);
+			expect(await rollBack(trial, mode, 1)).toMatchObject({exitCode: 0});
+			const first = await getJobUid(trial);
+			expect(await getHookBlockers(trial, mode, 2)).toEqual([
+				`${mode.isServerSide ? 'hook-object-exists' : 'hook-object-fails'} ${getJobAddress(trial)}`,
 			]);
-			const second = await back(trial, mode, 2);
-			expect(await uidOf(trial)).toBe(first);
+			const second = await rollBack(trial, mode, 2);
+			expect(await getJobUid(trial)).toBe(first);
 			expect(second.exitCode).toBe(mode.isServerSide ? 0 : 1);
-			expect(await statusOf(trial, mode)).toBe(mode.isServerSide ? 'deployed' : 'pending-rollback');
+			expect(await getLatestStatus(trial, mode)).toBe(mode.isServerSide ? 'deployed' : 'pending-rollback');
 			expect(mode.isServerSide || second.stderr.includes('already exists')).toBe(true);
 		});
 	});
 
 	it('predicts a hook failure if the Job failed, has another template or was created manually', async () => {
 		await inTrial(async trial => {
-			await make(trial, mode, job({policy: 'hook-succeeded', fate: 'fail'}));
-			expect(await back(trial, mode, 1)).toMatchObject({exitCode: 1});
+			await createRevisions(trial, mode, job({policy: 'hook-succeeded', fate: 'fail'}));
+			expect(await rollBack(trial, mode, 1)).toMatchObject({exitCode: 1});
 			await until(
 				'the Job to have failed',
 				async () => (await readJob(trial, '.status.conditions[?(@.type=="Failed")].status')) === 'True',
 			);
-			expect(await codes(trial, mode, 1)).toEqual([`hook-object-fails ${ours(trial)}`]);
-			expect(await back(trial, mode, 1)).toMatchObject({exitCode: 1});
+			expect(await getHookBlockers(trial, mode, 1)).toEqual([`hook-object-fails ${getJobAddress(trial)}`]);
+			expect(await rollBack(trial, mode, 1)).toMatchObject({exitCode: 1});
 		});
 		await inTrial(async trial => {
-			await make(trial, mode, job({}), job({image: '2'}));
-			expect(await back(trial, mode, 1)).toMatchObject({exitCode: 0});
-			expect(await codes(trial, mode, 2)).toEqual([`hook-object-fails ${ours(trial)}`]);
-			expect(await back(trial, mode, 2)).toMatchObject({exitCode: 1});
+			await createRevisions(trial, mode, job({}), job({image: '2'}));
+			expect(await rollBack(trial, mode, 1)).toMatchObject({exitCode: 0});
+			expect(await getHookBlockers(trial, mode, 2)).toEqual([`hook-object-fails ${getJobAddress(trial)}`]);
+			expect(await rollBack(trial, mode, 2)).toMatchObject({exitCode: 1});
 			await trial.kubectl(['delete', 'job', 'migrate']);
 			await trial.kubectl(['create', 'job', 'migrate', '--image=registry.example.test/other:1']);
-			expect(await codes(trial, mode, 2)).toEqual([`hook-object-fails ${ours(trial)}`]);
-			expect(await back(trial, mode, 2)).toMatchObject({exitCode: 1});
+			expect(await getHookBlockers(trial, mode, 2)).toEqual([`hook-object-fails ${getJobAddress(trial)}`]);
+			expect(await rollBack(trial, mode, 2)).toMatchObject({exitCode: 1});
 			// Once the Job is deleted, there is no blocker and the hook runs.
 			await trial.kubectl(['delete', 'job', 'migrate']);
-			expect(await codes(trial, mode, 2)).toEqual([]);
-			expect(await back(trial, mode, 2)).toMatchObject({exitCode: 0});
+			expect(await getHookBlockers(trial, mode, 2)).toEqual([]);
+			expect(await rollBack(trial, mode, 2)).toMatchObject({exitCode: 0});
 		});
 	});
 
 	it('predicts that an existing ConfigMap fails the hook only with client-side apply', async () => {
 		await inTrial(async trial => {
-			await make(trial, mode, config);
-			expect(await back(trial, mode, 1)).toMatchObject({exitCode: 0});
-			expect(await codes(trial, mode, 2)).toEqual(
+			await createRevisions(trial, mode, configMapHook);
+			expect(await rollBack(trial, mode, 1)).toMatchObject({exitCode: 0});
+			expect(await getHookBlockers(trial, mode, 2)).toEqual(
 				mode.isServerSide ? [] : [`hook-object-fails ConfigMap/${trial.namespace}/before`],
 			);
-			expect(await back(trial, mode, 2)).toMatchObject({exitCode: mode.isServerSide ? 0 : 1});
+			expect(await rollBack(trial, mode, 2)).toMatchObject({exitCode: mode.isServerSide ? 0 : 1});
 		});
 	});
 
 	it('detects a hook that collides with itself by running both before and after the rollback', async () => {
 		await inTrial(async trial => {
-			await make(trial, mode, job({events: 'pre-rollback,post-rollback'}));
-			expect(await codes(trial, mode, 1)).toEqual([
-				`${mode.isServerSide ? 'hook-object-exists' : 'hook-object-fails'} ${ours(trial)}`,
+			await createRevisions(trial, mode, job({events: 'pre-rollback,post-rollback'}));
+			expect(await getHookBlockers(trial, mode, 1)).toEqual([
+				`${mode.isServerSide ? 'hook-object-exists' : 'hook-object-fails'} ${getJobAddress(trial)}`,
 			]);
-			expect(await back(trial, mode, 1)).toMatchObject({exitCode: mode.isServerSide ? 0 : 1});
-			expect(await statusOf(trial, mode)).toBe(mode.isServerSide ? 'deployed' : 'pending-rollback');
+			expect(await rollBack(trial, mode, 1)).toMatchObject({exitCode: mode.isServerSide ? 0 : 1});
+			expect(await getLatestStatus(trial, mode)).toBe(mode.isServerSide ? 'deployed' : 'pending-rollback');
 		});
 	});
 });
 
 describe.concurrent.each(majors)('existing uninstall hook resource, Helm %i', major => {
-	const codesOfUninstall = async (trial: Trial): Promise<readonly string[]> => {
-		const session = await sessionFor(trial, major);
+	const getUninstallBlockers = async (trial: Trial): Promise<readonly string[]> => {
+		const session = await openTestSession(trial, major);
 		const plan = await drainSteps(
 			planUninstall(
 				session,
@@ -185,17 +185,17 @@ describe.concurrent.each(majors)('existing uninstall hook resource, Helm %i', ma
 
 	it('predicts that a completed Job fails the hook in Helm 3 and is reused in Helm 4', async () => {
 		await inTrial(async trial => {
-			await trial.helm(major, ['install', 'api', chart('raw'), objects(job({events: 'pre-delete'}))]);
-			expect(await codesOfUninstall(trial)).toEqual([]);
+			await trial.helm(major, ['install', 'api', chart('raw'), objectsFlag(job({events: 'pre-delete'}))]);
+			expect(await getUninstallBlockers(trial)).toEqual([]);
 			expect(await uninstall(trial)).toMatchObject({exitCode: 0});
-			const first = await uidOf(trial);
+			const first = await getJobUid(trial);
 			await trial.helm(major, ['rollback', 'api', '1']);
-			expect(await codesOfUninstall(trial)).toEqual([
-				`${major === 4 ? 'hook-object-exists' : 'hook-object-fails'} ${ours(trial)}`,
+			expect(await getUninstallBlockers(trial)).toEqual([
+				`${major === 4 ? 'hook-object-exists' : 'hook-object-fails'} ${getJobAddress(trial)}`,
 			]);
 			const second = await uninstall(trial);
 			expect(second.exitCode, second.stderr).toBe(major === 4 ? 0 : 1);
-			expect(await uidOf(trial)).toBe(first);
+			expect(await getJobUid(trial)).toBe(first);
 			const history = await helmHistory(trial, major, 'api');
 			expect(history.at(-1)!.status).toBe(major === 4 ? 'uninstalled' : 'uninstalling');
 		});
@@ -207,15 +207,15 @@ describe.concurrent.each(majors)('existing uninstall hook resource, Helm %i', ma
 				'install',
 				'api',
 				chart('raw'),
-				objects(job({events: 'pre-delete', policy: 'hook-succeeded', fate: 'fail'})),
+				objectsFlag(job({events: 'pre-delete', policy: 'hook-succeeded', fate: 'fail'})),
 			]);
 			expect(await uninstall(trial)).toMatchObject({exitCode: 1});
 			await until(
 				'the Job to have failed',
 				async () => (await readJob(trial, '.status.conditions[?(@.type=="Failed")].status')) === 'True',
 			);
-			const found = await codesOfUninstall(trial);
-			expect(found).toContain(`hook-object-fails ${ours(trial)}`);
+			const found = await getUninstallBlockers(trial);
+			expect(found).toContain(`hook-object-fails ${getJobAddress(trial)}`);
 			expect(await uninstall(trial)).toMatchObject({exitCode: 1});
 		});
 	});
@@ -226,10 +226,10 @@ describe.concurrent.each(majors)('existing uninstall hook resource, Helm %i', ma
 				'install',
 				'api',
 				chart('raw'),
-				objects(job({events: 'post-delete', policy: 'hook-succeeded'})),
+				objectsFlag(job({events: 'post-delete', policy: 'hook-succeeded'})),
 			]);
 			await trial.kubectl(['create', 'job', 'migrate', '--image=registry.example.test/other:1']);
-			expect(await codesOfUninstall(trial)).toEqual([`hook-object-fails ${ours(trial)}`]);
+			expect(await getUninstallBlockers(trial)).toEqual([`hook-object-fails ${getJobAddress(trial)}`]);
 			const ended = await uninstall(trial);
 			expect(ended.exitCode).toBe(1);
 			const {stdout} = await trial.kubectl([

@@ -2,11 +2,11 @@ import {afterAll, beforeAll, describe, expect, inject, it} from 'vitest';
 import type {ObjectName} from '../../source/kubernetes/resource-name.ts';
 import type {Cluster, DryRunApplyResult} from '../../source/kubernetes/types.ts';
 import type {JsonValue} from '../../source/shared/json.ts';
-import {sessionOn} from './harness/session.ts';
+import {openClusterSession} from './harness/session.ts';
 import {isOwnCluster, startTrial} from './harness/start-trial.ts';
 import {until, type Trial} from './harness/trial.ts';
 
-const never = new AbortController().signal;
+const signal = new AbortController().signal;
 
 const names = Array.from({length: 12}, (_, index) => `part-${index}`);
 
@@ -28,7 +28,7 @@ const stored = {
 	},
 };
 
-const talker = {apiVersion: 'v1', kind: 'Pod', metadata: {name: 'talker'}, spec: stored.spec.template.spec};
+const loggingPod = {apiVersion: 'v1', kind: 'Pod', metadata: {name: 'talker'}, spec: stored.spec.template.spec};
 
 const service = (port: number): Readonly<Record<string, JsonValue>> => ({
 	apiVersion: 'v1',
@@ -40,18 +40,18 @@ const service = (port: number): Readonly<Record<string, JsonValue>> => ({
 let trial: Trial;
 let cluster: Cluster;
 
-const clusterOf = async (kubeconfig: string): Promise<Cluster> => {
-	const session = await sessionOn(kubeconfig, {namespace: trial.namespace});
+const connect = async (kubeconfig: string): Promise<Cluster> => {
+	const session = await openClusterSession(kubeconfig, {namespace: trial.namespace});
 	return session.cluster!;
 };
 
-const tried = async (object: JsonValue, force = false): Promise<DryRunApplyResult> => {
-	const answer = await cluster.dryRunApply({object, force, manager: 'helm'}, never);
-	if (!answer.ok) {
-		throw new Error(answer.problem.message);
+const dryRunApply = async (object: JsonValue, force = false): Promise<DryRunApplyResult> => {
+	const result = await cluster.dryRunApply({object, force, manager: 'helm'}, signal);
+	if (!result.ok) {
+		throw new Error(result.problem.message);
 	}
 
-	return answer.value;
+	return result.value;
 };
 
 const list = async (
@@ -68,7 +68,7 @@ const list = async (
 			limit: null,
 			...selectors,
 		},
-		never,
+		signal,
 	);
 	if (!listed.ok) {
 		throw new Error(listed.problem.message);
@@ -86,9 +86,9 @@ beforeAll(async () => {
 		data: {size: String(index)},
 	}));
 	await trial.kubectl(['apply', '--server-side', '--field-manager=helm', '-f', '-'], {
-		input: JSON.stringify({apiVersion: 'v1', kind: 'List', items: [...maps, stored, service(80), talker]}),
+		input: JSON.stringify({apiVersion: 'v1', kind: 'List', items: [...maps, stored, service(80), loggingPod]}),
 	});
-	cluster = await clusterOf(trial.kubeconfig);
+	cluster = await connect(trial.kubeconfig);
 });
 
 afterAll(async () => {
@@ -104,8 +104,8 @@ describe('reading resources', () => {
 			{...deployment, apiVersion: 'apps/v1beta2'},
 			{...deployment, name: 'gone'},
 		];
-		const answers = await cluster.read(targets, never);
-		expect(answers.map(answer => answer.ok && answer.value.found)).toEqual([
+		const results = await cluster.read(targets, signal);
+		expect(results.map(result => result.ok && result.value.found)).toEqual([
 			...names.map(() => 'here'),
 			'absent',
 			'here',
@@ -113,7 +113,7 @@ describe('reading resources', () => {
 			'absent',
 		]);
 		const {stdout} = await trial.kubectl(['get', 'configmap', 'part-7', '-o', 'json', '--show-managed-fields']);
-		expect(answers[7]).toEqual({ok: true, value: {found: 'here', value: JSON.parse(stdout) as unknown}});
+		expect(results[7]).toEqual({ok: true, value: {found: 'here', value: JSON.parse(stdout) as unknown}});
 	});
 
 	it('lists by label and field selectors', async () => {
@@ -126,13 +126,13 @@ describe('reading resources', () => {
 
 describe('server-side apply dry run', () => {
 	it('returns the resource with server defaults and changes nothing', async () => {
-		const [before] = await cluster.read([deployment], never);
-		expect(await tried({...stored, spec: {...stored.spec, replicas: 0}})).toMatchObject({
+		const [before] = await cluster.read([deployment], signal);
+		expect(await dryRunApply({...stored, spec: {...stored.spec, replicas: 0}})).toMatchObject({
 			kind: 'applied',
 			value: {spec: {replicas: 0, revisionHistoryLimit: 10}},
 		});
-		expect(await tried({...stored, metadata: {name: 'another'}})).toMatchObject({kind: 'applied'});
-		const [after, another] = await cluster.read([deployment, {...deployment, name: 'another'}], never);
+		expect(await dryRunApply({...stored, metadata: {name: 'another'}})).toMatchObject({kind: 'applied'});
+		const [after, another] = await cluster.read([deployment, {...deployment, name: 'another'}], signal);
 		expect(another).toEqual({ok: true, value: {found: 'absent'}});
 		expect(after).toMatchObject({
 			value: {
@@ -149,7 +149,7 @@ describe('server-side apply dry run', () => {
 	it('reports conflicts with other field managers unless forced', async () => {
 		await trial.kubectl(['scale', 'deployment', 'api', '--replicas=2']);
 		await trial.kubectl(['set', 'image', 'deployment/api', 'api=registry.example.test/api:2']);
-		expect(await tried(stored)).toMatchObject({
+		expect(await dryRunApply(stored)).toMatchObject({
 			kind: 'conflict',
 			conflicts: expect.arrayContaining([
 				{manager: 'kubectl', subresource: 'scale', apiVersion: 'apps/v1', path: '.spec.replicas'},
@@ -161,7 +161,7 @@ describe('server-side apply dry run', () => {
 				},
 			]) as unknown,
 		});
-		expect(await tried(stored, true)).toMatchObject({kind: 'applied', value: {spec: {replicas: 1}}});
+		expect(await dryRunApply(stored, true)).toMatchObject({kind: 'applied', value: {spec: {replicas: 1}}});
 		const {stdout} = await trial.kubectl(['get', 'deployment', 'api', '-o', 'jsonpath={.spec.replicas}']);
 		expect(stdout).toBe('2');
 	});
@@ -175,18 +175,20 @@ describe('server-side apply dry run', () => {
 			'-p',
 			'[{"op":"replace","path":"/spec/ports/0/port","value":81}]',
 		]);
-		const codeOf = async (object: JsonValue): Promise<string> => {
-			const answer = await tried(object, true);
-			return answer.kind === 'refused' ? answer.code : answer.kind;
+		const getResultCode = async (object: JsonValue): Promise<string> => {
+			const result = await dryRunApply(object, true);
+			return result.kind === 'refused' ? result.code : result.kind;
 		};
 
-		expect(await codeOf(service(80))).toBe('invalid');
-		expect(await codeOf({...stored, spec: {...stored.spec, bogus: 1}})).toBe('invalid');
-		expect(await codeOf({...stored, spec: {...stored.spec, selector: {matchLabels: {app: 'other'}}}})).toBe(
+		expect(await getResultCode(service(80))).toBe('invalid');
+		expect(await getResultCode({...stored, spec: {...stored.spec, bogus: 1}})).toBe('invalid');
+		expect(await getResultCode({...stored, spec: {...stored.spec, selector: {matchLabels: {app: 'other'}}}})).toBe(
 			'invalid',
 		);
-		expect(await codeOf({...stored, metadata: {name: 'api', namespace: 'nowhere-at-all'}})).toBe('not-found');
-		expect(await codeOf({...stored, apiVersion: 'apps/v1beta1'})).toBe('not-found');
+		expect(await getResultCode({...stored, metadata: {name: 'api', namespace: 'nowhere-at-all'}})).toBe(
+			'not-found',
+		);
+		expect(await getResultCode({...stored, apiVersion: 'apps/v1beta1'})).toBe('not-found');
 	});
 });
 
@@ -205,28 +207,28 @@ describe('container logs', () => {
 			bytes: 1000,
 		};
 		const {stdout} = await trial.kubectl(['logs', 'talker', '--tail=2']);
-		expect(await cluster.log(query, never)).toEqual({ok: true, value: stdout.split('\n')});
-		expect(await cluster.log({...query, container: 'another'}, never)).toEqual({ok: true, value: null});
-		expect(await cluster.log({...query, pod: 'another'}, never)).toEqual({ok: true, value: null});
+		expect(await cluster.log(query, signal)).toEqual({ok: true, value: stdout.split('\n')});
+		expect(await cluster.log({...query, container: 'another'}, signal)).toEqual({ok: true, value: null});
+		expect(await cluster.log({...query, pod: 'another'}, signal)).toEqual({ok: true, value: null});
 	});
 });
 
 describe.runIf(isOwnCluster())('restricted user', () => {
 	it('returns the readable resources and names the missing permissions', async () => {
-		const mine = {apiVersion: 'rbac.authorization.k8s.io/v1'};
+		const rbac = {apiVersion: 'rbac.authorization.k8s.io/v1'};
 		await trial.kubectl(['apply', '-f', '-'], {
 			input: JSON.stringify({
 				apiVersion: 'v1',
 				kind: 'List',
 				items: [
 					{
-						...mine,
+						...rbac,
 						kind: 'Role',
 						metadata: {name: 'some'},
 						rules: [{apiGroups: [''], resources: ['configmaps'], verbs: ['get']}],
 					},
 					{
-						...mine,
+						...rbac,
 						kind: 'RoleBinding',
 						metadata: {name: 'some'},
 						roleRef: {apiGroup: 'rbac.authorization.k8s.io', kind: 'Role', name: 'some'},
@@ -235,32 +237,32 @@ describe.runIf(isOwnCluster())('restricted user', () => {
 				],
 			}),
 		});
-		const weak = await clusterOf(inject('cluster').kubeconfigs.nobody!);
+		const restricted = await connect(inject('cluster').kubeconfigs.nobody!);
 		await until('the RoleBinding to take effect', async () => {
-			const [answer] = await weak.read([configMap('part-1')], never);
-			return answer!.ok;
+			const [result] = await restricted.read([configMap('part-1')], signal);
+			return result!.ok;
 		});
-		const answers = await weak.read([...names.slice(0, 4).map(name => configMap(name)), deployment], never);
-		expect(answers.map(answer => (answer.ok ? answer.value.found : answer.problem.code))).toEqual([
+		const results = await restricted.read([...names.slice(0, 4).map(name => configMap(name)), deployment], signal);
+		expect(results.map(result => (result.ok ? result.value.found : result.problem.code))).toEqual([
 			'here',
 			'here',
 			'here',
 			'here',
 			'forbidden',
 		]);
-		expect(answers.at(-1)).toMatchObject({
+		expect(results.at(-1)).toMatchObject({
 			problem: {
 				message: `Cannot get Deployment api in namespace ${trial.namespace}: user "nobody" lacks permission to get deployments.apps in that namespace.`,
 			},
 		});
-		expect(await weak.dryRunApply({object: stored, force: false, manager: 'helm'}, never)).toMatchObject({
+		expect(await restricted.dryRunApply({object: stored, force: false, manager: 'helm'}, signal)).toMatchObject({
 			ok: true,
 			value: {kind: 'refused', code: 'forbidden', verb: 'patch deployments.apps'},
 		});
 		expect(
-			await weak.log(
+			await restricted.log(
 				{namespace: trial.namespace, pod: 'api', container: 'api', previous: false, lines: 1, bytes: 1},
-				never,
+				signal,
 			),
 		).toMatchObject({ok: false, problem: {code: 'forbidden'}});
 	});

@@ -4,7 +4,7 @@ import type {Session} from '../../source/session/types.ts';
 import type {Triage} from '../../source/triage/types.ts';
 import {triageAndWatchLock} from '../../source/triage/watch.ts';
 import {valueOf} from '../scenarios/value-of.ts';
-import {sessionOn} from './harness/session.ts';
+import {openClusterSession} from './harness/session.ts';
 import {startTrial} from './harness/start-trial.ts';
 import {apply, chart, majors, recordStatus, until, type Trial} from './harness/trial.ts';
 import {killedInHook, killedInstall, killedRollback, killedUpgrade, lockIncidents} from './incidents/locks.ts';
@@ -13,9 +13,9 @@ import {operationIncidents} from './incidents/operations.ts';
 const {signal} = new AbortController();
 
 /** Long enough for any lock in these tests to count as stale. */
-const halfAnHour = 30 * 60 * 1000;
+const halfHourMs = 30 * 60 * 1000;
 
-type Judged = {
+type TriageOptions = {
 	/** Advances the server clock by half an hour. */
 	readonly old?: boolean;
 	/** How long to watch the lock, in seconds. */
@@ -24,12 +24,12 @@ type Judged = {
 	readonly meanwhile?: () => Promise<void>;
 };
 
-const later = (session: Session, milliseconds: number): Session => ({
+const advanceServerTime = (session: Session, milliseconds: number): Session => ({
 	...session,
 	store: {
 		...session.store,
-		async *list(scope, stop) {
-			const listed = yield* session.store.list(scope, stop);
+		async *list(scope, abortSignal) {
+			const listed = yield* session.store.list(scope, abortSignal);
 			return listed.ok
 				? {
 						ok: true,
@@ -44,31 +44,31 @@ const later = (session: Session, milliseconds: number): Session => ({
 	},
 });
 
-const judge = async (
+const runTriage = async (
 	trial: Trial,
 	name: string,
-	{old = false, watchFor = 0, meanwhile}: Judged = {},
+	{old = false, watchFor = 0, meanwhile}: TriageOptions = {},
 ): Promise<Triage> => {
-	const session = await sessionOn(trial.kubeconfig, {namespace: trial.namespace});
+	const session = await openClusterSession(trial.kubeconfig, {namespace: trial.namespace});
 	const {clock} = session;
 	let happened = meanwhile === undefined;
 	const watching: Session = {
 		...session,
 		clock: {
 			now: clock.now,
-			async sleep(milliseconds, stop) {
+			async sleep(milliseconds, abortSignal) {
 				if (!happened) {
 					happened = true;
 					await meanwhile?.();
 				}
 
-				await clock.sleep(milliseconds, stop);
+				await clock.sleep(milliseconds, abortSignal);
 			},
 		},
 	};
 	const {triage} = await valueOf(
 		triageAndWatchLock(
-			old ? later(watching, halfAnHour) : watching,
+			old ? advanceServerTime(watching, halfHourMs) : watching,
 			{namespace: trial.namespace, name, live: true, watchFor},
 			signal,
 		),
@@ -76,16 +76,16 @@ const judge = async (
 	return triage;
 };
 
-const told = ({findings}: Triage): string => findings[0]?.evidence.map(({what}) => what).join('\n') ?? '';
+const formatEvidence = ({findings}: Triage): string => findings[0]?.evidence.map(({what}) => what).join('\n') ?? '';
 
-const jobStands = async (trial: Trial, name: string): Promise<boolean> => {
+const jobExists = async (trial: Trial, name: string): Promise<boolean> => {
 	const {exitCode} = await trial.kubectl(['get', 'job', name], {mayFail: true});
 	return exitCode === 0;
 };
 
 /** Marks the running pod of a Job as succeeded. */
 const finishJob = async (trial: Trial, name: string): Promise<void> => {
-	const podOf = async (): Promise<string> => {
+	const findRunningPod = async (): Promise<string> => {
 		const {stdout} = await trial.kubectl([
 			'get',
 			'pods',
@@ -97,10 +97,10 @@ const finishJob = async (trial: Trial, name: string): Promise<void> => {
 		return stdout.trim();
 	};
 
-	await until(`the pod of ${name} to run`, async () => (await podOf()) !== '');
+	await until(`the pod of ${name} to run`, async () => (await findRunningPod()) !== '');
 	await trial.kubectl([
 		'patch',
-		await podOf(),
+		await findRunningPod(),
 		'--subresource=status',
 		'--type=merge',
 		'-p',
@@ -128,49 +128,49 @@ describe.each(majors)('triage after Helm %i is killed', major => {
 		expect(refused.exitCode).toBe(1);
 		expect(refused.stderr).toContain('another operation (install/upgrade/rollback) is in progress');
 
-		const young = await judge(trial, 'upgraded');
+		const young = await runTriage(trial, 'upgraded');
 		expect(young).toMatchObject({
 			verdict: 'held',
 			recommended: null,
 			findings: [{row: 'operation-in-progress', severity: 'info', options: [{id: 'wait'}]}],
 		});
-		const old = await judge(trial, 'upgraded', {old: true, watchFor: 3});
+		const old = await runTriage(trial, 'upgraded', {old: true, watchFor: 3});
 		expect(old).toMatchObject({
 			verdict: 'stale',
 			recommended: {id: 'rollback', revision: 1, risk: 'low'},
 			findings: [{row: 'stale-upgrade-lock', confidence: 'likely'}],
 		});
-		expect(told(old)).toMatch(
+		expect(formatEvidence(old)).toMatch(
 			/4 of 4 resources already match revision 2[\s\S]*no changes to .* in 3 s[\s\S]*last updated a resource/v,
 		);
 		expect(old.match.map(({revision, status}) => [revision, status])).toEqual([
 			[2, 'pending-upgrade'],
 			[1, 'deployed'],
 		]);
-		expect(await judge(trial, 'upgraded', {old: true})).toMatchObject({lock: {revision: 2, verdict: 'stale'}});
+		expect(await runTriage(trial, 'upgraded', {old: true})).toMatchObject({lock: {revision: 2, verdict: 'stale'}});
 	});
 
 	it('recommends marking the revision failed if Helm was killed in a pre-upgrade hook', async () => {
 		await killedInHook(trial, major, 'hooked');
-		const old = await judge(trial, 'hooked', {old: true});
+		const old = await runTriage(trial, 'hooked', {old: true});
 		expect(old).toMatchObject({
 			verdict: 'stale',
 			recommended: {id: 'mark-failed'},
 			findings: [{row: 'stale-upgrade-lock'}],
 		});
 		expect(old.findings[0]?.options.find(({id}) => id === 'rollback')?.risk).toBe('high');
-		expect(told(old)).toMatch(/hook Job\/hooked-pre-upgrade is still running/v);
+		expect(formatEvidence(old)).toMatch(/hook Job\/hooked-pre-upgrade is still running/v);
 	});
 
 	it('recommends marking a stale pending-install failed', async () => {
 		await killedInstall(trial, major, 'installed');
 		expect(await recordStatus(trial, 'installed', 1)).toBe('pending-install');
-		expect(await judge(trial, 'installed')).toMatchObject({
+		expect(await runTriage(trial, 'installed')).toMatchObject({
 			verdict: 'held',
 			recommended: null,
 			findings: [{row: 'operation-in-progress'}],
 		});
-		expect(await judge(trial, 'installed', {old: true})).toMatchObject({
+		expect(await runTriage(trial, 'installed', {old: true})).toMatchObject({
 			verdict: 'stale',
 			recommended: {id: 'mark-failed', revision: 1},
 			findings: [{row: 'first-install-stuck'}],
@@ -181,12 +181,12 @@ describe.each(majors)('triage after Helm %i is killed', major => {
 		await killedRollback(trial, major, 'rolled');
 		expect(await recordStatus(trial, 'rolled', 2)).toBe('deployed');
 		expect(await recordStatus(trial, 'rolled', 3)).toBe('pending-rollback');
-		expect(await judge(trial, 'rolled')).toMatchObject({
+		expect(await runTriage(trial, 'rolled')).toMatchObject({
 			verdict: 'held',
 			recommended: null,
 			findings: [{row: 'operation-in-progress'}],
 		});
-		expect(await judge(trial, 'rolled', {old: true})).toMatchObject({
+		expect(await runTriage(trial, 'rolled', {old: true})).toMatchObject({
 			verdict: 'stale',
 			recommended: {id: 'rollback', revision: 1},
 			findings: [{row: 'pending-rollback'}],
@@ -218,9 +218,11 @@ describe.each(majors)('triage after Helm %i is killed', major => {
 			return stdout === 'Running';
 		});
 		await killedUpgrade(trial, major, 'deployed-by-pod');
-		const running = await judge(trial, 'deployed-by-pod', {old: true});
+		const running = await runTriage(trial, 'deployed-by-pod', {old: true});
 		expect(running).toMatchObject({verdict: 'held', recommended: null, findings: [{row: 'operation-in-progress'}]});
-		expect(told(running)).toContain(`pod ${trial.namespace}/deployer (a pod that runs Helm) targets this release`);
+		expect(formatEvidence(running)).toContain(
+			`pod ${trial.namespace}/deployer (a pod that runs Helm) targets this release`,
+		);
 
 		const {stdout: created} = await trial.kubectl([
 			'get',
@@ -251,7 +253,7 @@ describe.each(majors)('triage after Helm %i is killed', major => {
 				},
 			}),
 		]);
-		const ended = await judge(trial, 'deployed-by-pod');
+		const ended = await runTriage(trial, 'deployed-by-pod');
 		expect(ended).toMatchObject({
 			verdict: 'stale',
 			recommended: {id: 'rollback', revision: 1},
@@ -295,9 +297,9 @@ describe.each(majors)('triage while Helm %i is running', major => {
 			]);
 			return stdout === 'unready';
 		});
-		const young = await judge(trial, 'waiting', {watchFor: 3});
+		const young = await runTriage(trial, 'waiting', {watchFor: 3});
 		expect(young).toMatchObject({verdict: 'held', recommended: null, findings: [{row: 'operation-in-progress'}]});
-		const old = await judge(trial, 'waiting', {old: true, watchFor: 3});
+		const old = await runTriage(trial, 'waiting', {old: true, watchFor: 3});
 		expect(old).toMatchObject({verdict: 'stale', findings: [{row: 'stale-upgrade-lock', confidence: 'likely'}]});
 		await running.kill('SIGKILL');
 	});
@@ -311,8 +313,8 @@ describe.each(majors)('triage while Helm %i is running', major => {
 			'--set=mode=green,fates.pre-upgrade=unready,fates.post-upgrade=unready',
 			'--timeout=5m',
 		]);
-		await until('the hook to run', async () => jobStands(trial, 'writing-pre-upgrade'));
-		const held = await judge(trial, 'writing', {
+		await until('the hook to run', async () => jobExists(trial, 'writing-pre-upgrade'));
+		const held = await runTriage(trial, 'writing', {
 			old: true,
 			watchFor: 3,
 			async meanwhile() {
@@ -322,7 +324,7 @@ describe.each(majors)('triage while Helm %i is running', major => {
 						['get', 'configmap', 'writing-config', '-o', 'jsonpath={.data.mode}'],
 						{mayFail: true},
 					);
-					return stdout === 'green' && (await jobStands(trial, 'writing-post-upgrade'));
+					return stdout === 'green' && (await jobExists(trial, 'writing-post-upgrade'));
 				});
 			},
 		});
@@ -331,23 +333,23 @@ describe.each(majors)('triage while Helm %i is running', major => {
 			recommended: null,
 			findings: [{row: 'operation-in-progress', confidence: 'certain'}],
 		});
-		expect(told(held)).toMatch(/(?:helm|Helm) (?:updated|created) /v);
+		expect(formatEvidence(held)).toMatch(/(?:helm|Helm) (?:updated|created) /v);
 
 		await finishJob(trial, 'writing-post-upgrade');
 		await running.ended;
-		const finished = await judge(trial, 'writing', {watchFor: 3});
+		const finished = await runTriage(trial, 'writing', {watchFor: 3});
 		expect(finished).toMatchObject({verdict: 'none', lock: null});
 		expect(finished.findings.filter(({severity}) => severity !== 'info')).toEqual([]);
 	});
 
 	it('detects an upgrade that finished but could not update its record', async () => {
 		await operationIncidents.find(({name}) => name === 'lost-final-write')!.make(trial, major);
-		expect(await judge(trial, 'api', {old: true, watchFor: 3})).toMatchObject({
+		expect(await runTriage(trial, 'api', {old: true, watchFor: 3})).toMatchObject({
 			verdict: 'final-write-lost',
 			recommended: {id: 'complete', revision: 2},
 			findings: [{row: 'final-write-lost', confidence: 'likely'}],
 		});
-		expect(await judge(trial, 'api')).toMatchObject({
+		expect(await runTriage(trial, 'api')).toMatchObject({
 			verdict: 'held',
 			recommended: null,
 			findings: [{row: 'operation-in-progress'}],
@@ -360,7 +362,7 @@ describe.each(majors)('rollback during a running Helm %i upgrade', major => {
 		const trial = await startTrial();
 		try {
 			await lockIncidents.find(({name}) => name === 'two-clients')!.make(trial, major);
-			expect(await judge(trial, 'api', {old: true})).toMatchObject({
+			expect(await runTriage(trial, 'api', {old: true})).toMatchObject({
 				verdict: 'none',
 				lock: null,
 				findings: [{row: 'ledger-mismatch'}],

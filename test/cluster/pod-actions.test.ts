@@ -8,7 +8,7 @@ import {isMapping, type Mapping} from '../../source/shared/json.ts';
 import {drainSteps, type AsyncTask} from '../../source/shared/progress.ts';
 import {inTrial, sample} from './harness/start-trial.ts';
 import {chart, majors, until, type Major, type Trial} from './harness/trial.ts';
-import {sessionFor} from './rehearsal/prove.ts';
+import {openTestSession} from './rollback/compare.ts';
 
 const {signal} = new AbortController();
 
@@ -52,7 +52,7 @@ const settings = (mode: string): Mapping => ({
 
 const openRelease = async (trial: Trial, major: Major) => {
 	const {namespace} = trial;
-	const session = await sessionFor(trial, major);
+	const session = await openTestSession(trial, major);
 	const plan = async (request: ActionRequest): Promise<Plan> =>
 		complete(planAction(session, request, {namespace, name: 'app', acknowledge: []}, signal));
 	const pods = async (): Promise<readonly Mapping[]> => {

@@ -6,7 +6,7 @@ import {assert, describe, expect, inject, it, vi} from 'vitest';
 import {drainSteps} from '../../source/shared/progress.ts';
 import {triageRelease} from '../../source/triage/collect.ts';
 import type {Triage} from '../../source/triage/types.ts';
-import {sessionOn} from './harness/session.ts';
+import {openClusterSession} from './harness/session.ts';
 import {inTrial, sample} from './harness/start-trial.ts';
 import {apply, chart, majors, until, type Major, type Trial} from './harness/trial.ts';
 
@@ -149,7 +149,10 @@ async function simulateKubelet(trial: Trial, {status, event}: Incident): Promise
 
 /** Waits for a cause, or for no findings at all. */
 async function waitForCause(trial: Trial, major: Major, code: string | null): Promise<Triage> {
-	const session = await sessionOn(trial.kubeconfig, {namespace: trial.namespace, helm: trial.program(major)});
+	const session = await openClusterSession(trial.kubeconfig, {
+		namespace: trial.namespace,
+		helm: trial.program(major),
+	});
 	const query = {namespace: trial.namespace, name: 'web', live: true};
 	return vi.waitFor(
 		async () => {

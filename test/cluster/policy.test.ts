@@ -2,13 +2,13 @@
 import {writeFile} from 'node:fs/promises';
 import path from 'node:path';
 import {describe, expect, it} from 'vitest';
-import type {Ended} from '../cli/bundle.ts';
-import {built} from './harness/built.ts';
-import {programOn, type PrintedPlan} from './harness/program.ts';
+import type {ProcessResult} from '../cli/bundle.ts';
+import {getBundle} from './harness/built.ts';
+import {createProgram, type PrintedPlan} from './harness/program.ts';
 import {inTrial} from './harness/start-trial.ts';
 import {apply, chart, majors, recordStatus, until, type Major, type Trial} from './harness/trial.ts';
 
-const bundle = built();
+const bundle = getBundle();
 
 const release = 'api';
 
@@ -21,35 +21,39 @@ type Plan = PrintedPlan & {
 	readonly notes: readonly string[];
 };
 
-type Rolled = {
+type RollbackRun = {
 	readonly plan: Plan;
 	readonly command: string;
-	readonly ended: Ended;
+	readonly ended: ProcessResult;
 	/** Execution time in seconds. */
 	readonly took: number;
 };
 
-const configFile = async (trial: Trial, config: string): Promise<string> => {
+const writeConfig = async (trial: Trial, config: string): Promise<string> => {
 	const file = path.join(trial.home, 'team.yaml');
 	await writeFile(file, config);
 	return `--config=${file}`;
 };
 
-type Asked = {readonly config: string; readonly to?: number; readonly flags?: readonly string[]};
+type RollbackOptions = {readonly config: string; readonly to?: number; readonly flags?: readonly string[]};
 
 /** Plans a rollback and executes it with the plan's digest. */
-const roll = async (trial: Trial, major: Major, {config, to = 1, flags = []}: Asked): Promise<Rolled> => {
-	const program = programOn(bundle, trial, major, release);
-	const line = ['rollback', release, String(to), await configFile(trial, config), ...flags];
+const rollBack = async (
+	trial: Trial,
+	major: Major,
+	{config, to = 1, flags = []}: RollbackOptions,
+): Promise<RollbackRun> => {
+	const program = createProgram(bundle, trial, major, release);
+	const line = ['rollback', release, String(to), await writeConfig(trial, config), ...flags];
 	const plan = (await program.plan(line)) as Plan;
 	expect(plan.reasons).toEqual([]);
-	const begun = performance.now();
+	const startedAt = performance.now();
 	const ended = await program.act(line, plan.digest);
 	return {
 		plan,
 		command: plan.steps.find(({id}) => id === 'run')!.command!,
 		ended,
-		took: (performance.now() - begun) / 1000,
+		took: (performance.now() - startedAt) / 1000,
 	};
 };
 
@@ -70,7 +74,11 @@ const unreadyThenReady = async (trial: Trial, major: Major): Promise<void> => {
 };
 
 /** Creates one revision for each list of resources. */
-const raw = async (trial: Trial, major: Major, ...revisions: ReadonlyArray<readonly unknown[]>): Promise<void> => {
+const createRawRevisions = async (
+	trial: Trial,
+	major: Major,
+	...revisions: ReadonlyArray<readonly unknown[]>
+): Promise<void> => {
 	const values = path.join(trial.home, 'values.yaml');
 	for (const [index, objects] of revisions.entries()) {
 		await writeFile(values, JSON.stringify({objects}));
@@ -98,12 +106,12 @@ const job = {
 	},
 };
 
-const names = async (trial: Trial, kind: string): Promise<readonly string[]> => {
+const listNames = async (trial: Trial, kind: string): Promise<readonly string[]> => {
 	const {stdout} = await trial.kubectl(['get', kind, '-o', 'jsonpath={.items[*].metadata.name}']);
 	return stdout.split(' ').filter(name => name !== '');
 };
 
-const isAccepted = async (trial: Trial): Promise<void> => {
+const expectReadableHistory = async (trial: Trial): Promise<void> => {
 	for (const major of majors) {
 		await trial.helm(major, ['history', release]);
 	}
@@ -115,7 +123,7 @@ describe.concurrent.each(majors)('rollback policy with Helm %i', major => {
 		'applies the timeout and names the setting in the error',
 		inTrial(async trial => {
 			await unreadyThenReady(trial, major);
-			const {command, ended, took} = await roll(trial, major, {
+			const {command, ended, took} = await rollBack(trial, major, {
 				config: "# The team's\nrelease:\n  timeout: 3s\n",
 			});
 			expect(command).toContain('--timeout=0m3s');
@@ -125,7 +133,7 @@ describe.concurrent.each(majors)('rollback policy with Helm %i', major => {
 			);
 			expect(took).toBeLessThan(60);
 			expect(await recordStatus(trial, release, 3)).toBe('failed');
-			await isAccepted(trial);
+			await expectReadableHistory(trial);
 		}),
 	);
 
@@ -134,7 +142,7 @@ describe.concurrent.each(majors)('rollback policy with Helm %i', major => {
 		inTrial(async trial => {
 			await install(trial, major, 'web', '--wait', '--timeout=60s');
 			await upgrade(trial, major, 'web', '--set=mode=green', '--wait', '--timeout=60s');
-			const {plan, ended} = await roll(trial, major, {config: 'release: {timeout: 0}'});
+			const {plan, ended} = await rollBack(trial, major, {config: 'release: {timeout: 0}'});
 			expect(plan.notes.join('\n')).toContain(`The timeout is zero (team.yaml:1 release.timeout): Helm ${major}`);
 			expect(ended.code).toBe(major === 3 ? 9 : 0);
 			expect(await recordStatus(trial, release, 3)).toBe(major === 3 ? 'failed' : 'deployed');
@@ -147,12 +155,12 @@ describe.concurrent.each(majors)('rollback policy with Helm %i', major => {
 			await install(trial, major, 'hooks', '--set=fates.pre-rollback=unready');
 			await upgrade(trial, major, 'hooks', '--set=mode=green');
 			const running = trial.startHelm(major, ['rollback', release, '1', '--timeout=0']);
-			const begun = performance.now();
+			const startedAt = performance.now();
 			let hasEnded = false;
 			void running.ended.then(() => {
 				hasEnded = true;
 			});
-			await until('Helm to exit or 45 s to pass', async () => hasEnded || performance.now() - begun > 45_000);
+			await until('Helm to exit or 45 s to pass', async () => hasEnded || performance.now() - startedAt > 45_000);
 			expect(hasEnded).toBe(major === 4);
 			await running.kill('SIGKILL');
 			expect(await recordStatus(trial, release, 3)).toBe('pending-rollback');
@@ -164,16 +172,16 @@ describe.concurrent.each(majors)('rollback policy with Helm %i', major => {
 		inTrial(async trial => {
 			await install(trial, major, 'hooks');
 			await upgrade(trial, major, 'hooks', '--set=mode=green');
-			const without = await roll(trial, major, {config: 'release: {rollback: {chart_hooks: false}}'});
+			const without = await rollBack(trial, major, {config: 'release: {rollback: {chart_hooks: false}}'});
 			expect(without.ended.code, without.ended.stderr).toBe(0);
-			expect(await names(trial, 'jobs')).not.toContain('api-pre-rollback');
-			const withHooks = await roll(trial, major, {
+			expect(await listNames(trial, 'jobs')).not.toContain('api-pre-rollback');
+			const withHooks = await rollBack(trial, major, {
 				config: 'release: {rollback: {chart_hooks: false}}',
 				to: 2,
 				flags: ['--no-hooks=false'],
 			});
 			expect(withHooks.ended.code, withHooks.ended.stderr).toBe(0);
-			expect(await names(trial, 'jobs')).toContain('api-pre-rollback');
+			expect(await listNames(trial, 'jobs')).toContain('api-pre-rollback');
 		}),
 	);
 
@@ -181,7 +189,7 @@ describe.concurrent.each(majors)('rollback policy with Helm %i', major => {
 		'waits only for hooks with the hookOnly strategy',
 		inTrial(async trial => {
 			await unreadyThenReady(trial, major);
-			const {command, ended} = await roll(trial, major, {
+			const {command, ended} = await rollBack(trial, major, {
 				config: 'release: {timeout: 3s, wait: {strategy: hookOnly}}',
 			});
 			expect(command).not.toContain('--wait');
@@ -199,8 +207,8 @@ describe.concurrent.each(majors)('rollback policy with Helm %i', major => {
 				metadata: {name: 'front'},
 				spec: {type: 'LoadBalancer', selector: {app: 'front'}, ports: [{port: 80}]},
 			};
-			await raw(trial, major, [balanced], [balanced, configMap('more')]);
-			const watched = await roll(trial, major, {
+			await createRawRevisions(trial, major, [balanced], [balanced, configMap('more')]);
+			const watched = await rollBack(trial, major, {
 				config: `release: {timeout: ${major === 3 ? '4s' : '30s'}, wait: {strategy: watcher}}`,
 			});
 			expect(watched.command).toContain(major === 3 ? '--wait ' : '--wait=watcher');
@@ -208,7 +216,7 @@ describe.concurrent.each(majors)('rollback policy with Helm %i', major => {
 			expect(
 				watched.plan.notes.some(note => note.startsWith('Helm 3 does not support the watcher wait strategy')),
 			).toBe(major === 3);
-			const polled = await roll(trial, major, {
+			const polled = await rollBack(trial, major, {
 				config: 'release: {timeout: 4s, wait: {strategy: legacy}}',
 				to: 2,
 			});
@@ -220,12 +228,12 @@ describe.concurrent.each(majors)('rollback policy with Helm %i', major => {
 
 	it.each(['watcher', 'legacy'])('waits for Jobs with the %s strategy only if wait.jobs is set', async strategy =>
 		inTrial(async trial => {
-			await raw(trial, major, [job], [job, configMap('more')]);
-			const without = await roll(trial, major, {
+			await createRawRevisions(trial, major, [job], [job, configMap('more')]);
+			const without = await rollBack(trial, major, {
 				config: `release: {timeout: 30s, wait: {strategy: ${strategy}}}`,
 			});
 			expect(without.ended.code, without.ended.stderr).toBe(0);
-			const waited = await roll(trial, major, {
+			const waited = await rollBack(trial, major, {
 				config: `release: {timeout: 4s, wait: {strategy: ${strategy}, jobs: true}}`,
 				to: 2,
 			});
@@ -238,7 +246,7 @@ describe.concurrent.each(majors)('rollback policy with Helm %i', major => {
 		'warns that --wait=hookOnly disables wait.jobs',
 		inTrial(async trial => {
 			await unreadyThenReady(trial, major);
-			const {plan, command, ended} = await roll(trial, major, {
+			const {plan, command, ended} = await rollBack(trial, major, {
 				config: 'release: {timeout: 3s, wait: {jobs: true}}',
 				flags: ['--wait=hookOnly'],
 			});
@@ -258,20 +266,20 @@ describe.concurrent.each(majors)('rollback policy with Helm %i', major => {
 				await upgrade(trial, major, 'web', `--set=mode=${mode}`, '--history-max=0');
 			}
 
-			const before = await names(trial, 'secrets');
-			const all = await roll(trial, major, {config: 'release: {history: {max: 0}}', to: 3});
+			const before = await listNames(trial, 'secrets');
+			const all = await rollBack(trial, major, {config: 'release: {history: {max: 0}}', to: 3});
 			expect(all.ended.code, all.ended.stderr).toBe(0);
-			expect(await names(trial, 'secrets')).toEqual([...before, 'sh.helm.release.v1.api.v5'].toSorted());
-			const three = await roll(trial, major, {config: 'release: {history: {max: 3}}', to: 4});
+			expect(await listNames(trial, 'secrets')).toEqual([...before, 'sh.helm.release.v1.api.v5'].toSorted());
+			const three = await rollBack(trial, major, {config: 'release: {history: {max: 3}}', to: 4});
 			expect(three.plan.prunes.map(({name}) => name)).toEqual(
 				[1, 2, 3].map(revision => `sh.helm.release.v1.api.v${revision}`),
 			);
 			expect(three.ended.code, three.ended.stderr).toBe(0);
-			const left = await names(trial, 'secrets');
+			const left = await listNames(trial, 'secrets');
 			expect(left.filter(name => name.startsWith('sh.helm.'))).toEqual(
 				[4, 5, 6].map(revision => `sh.helm.release.v1.api.v${revision}`),
 			);
-			await isAccepted(trial);
+			await expectReadableHistory(trial);
 		}),
 	);
 
@@ -280,20 +288,20 @@ describe.concurrent.each(majors)('rollback policy with Helm %i', major => {
 		inTrial(async trial => {
 			await install(trial, major, 'web', '--set=fate=unready,budget=true');
 			await upgrade(trial, major, 'web', '--reset-values', '--wait', '--timeout=60s');
-			expect(await names(trial, 'poddisruptionbudgets')).toEqual([]);
-			const {ended} = await roll(trial, major, {
+			expect(await listNames(trial, 'poddisruptionbudgets')).toEqual([]);
+			const {ended} = await rollBack(trial, major, {
 				config: 'release: {timeout: 3s, rollback: {cleanup_on_failure: true}}',
 			});
 			expect(ended.code).toBe(9);
-			expect(await names(trial, 'poddisruptionbudgets')).toEqual(['api']);
+			expect(await listNames(trial, 'poddisruptionbudgets')).toEqual(['api']);
 		}),
 	);
 
 	it.each([true, false])('honors cleanup_on_failure: %s after a failed apply', async cleanup =>
 		inTrial(async trial => {
-			await raw(trial, major, [configMap('aa'), configMap('bb')], []);
+			await createRawRevisions(trial, major, [configMap('aa'), configMap('bb')], []);
 			// The quota allows one more ConfigMap, so both pass the dry run but the second is rejected.
-			const {length} = await names(trial, 'configmaps');
+			const {length} = await listNames(trial, 'configmaps');
 			await apply(trial, {
 				apiVersion: 'v1',
 				kind: 'ResourceQuota',
@@ -310,24 +318,26 @@ describe.concurrent.each(majors)('rollback policy with Helm %i', major => {
 				]);
 				return stdout === String(length);
 			});
-			const {ended} = await roll(trial, major, {config: `release: {rollback: {cleanup_on_failure: ${cleanup}}}`});
+			const {ended} = await rollBack(trial, major, {
+				config: `release: {rollback: {cleanup_on_failure: ${cleanup}}}`,
+			});
 			expect(ended.code).toBe(9);
 			expect(await recordStatus(trial, release, 3)).toBe('failed');
-			const left = await names(trial, 'configmaps');
+			const left = await listNames(trial, 'configmaps');
 			expect(left.filter(name => ['aa', 'bb'].includes(name))).toHaveLength(cleanup ? 0 : 1);
-			await isAccepted(trial);
+			await expectReadableHistory(trial);
 		})(),
 	);
 });
 
 describe.concurrent.each(majors)('uninstall policy with Helm %i', major => {
-	const takeAway = async (
+	const uninstall = async (
 		trial: Trial,
 		config: string,
 		...flags: readonly string[]
-	): Promise<{readonly command: string; readonly ended: Ended}> => {
-		const program = programOn(bundle, trial, major, release);
-		const line = ['uninstall', release, await configFile(trial, config), ...flags];
+	): Promise<{readonly command: string; readonly ended: ProcessResult}> => {
+		const program = createProgram(bundle, trial, major, release);
+		const line = ['uninstall', release, await writeConfig(trial, config), ...flags];
 		const plan = (await program.plan(line)) as Plan;
 		expect(plan.verdict).toBe('go');
 		return {
@@ -339,26 +349,30 @@ describe.concurrent.each(majors)('uninstall policy with Helm %i', major => {
 	it.each([true, false])('honors chart_hooks: %s', async runs =>
 		inTrial(async trial => {
 			await install(trial, major, 'hooks');
-			const {ended} = await takeAway(
+			const {ended} = await uninstall(
 				trial,
 				`release: {chart_hooks: ${!runs}, uninstall: {chart_hooks: ${runs}}}`,
 			);
 			expect(ended.code, ended.stderr).toBe(0);
-			const jobs = await names(trial, 'jobs');
+			const jobs = await listNames(trial, 'jobs');
 			expect(jobs.includes('api-pre-delete')).toBe(runs);
 		})(),
 	);
 
 	/** No controller handles this finalizer. */
-	const held = {apiVersion: 'v1', kind: 'ConfigMap', metadata: {name: 'held', finalizers: ['example.test/nobody']}};
+	const finalizedConfigMap = {
+		apiVersion: 'v1',
+		kind: 'ConfigMap',
+		metadata: {name: 'held', finalizers: ['example.test/nobody']},
+	};
 
 	it.each(['watcher', 'legacy', 'hookOnly'])(
 		'applies the %s wait strategy and names the timeout if it expires',
 		async strategy =>
 			inTrial(async trial => {
-				await raw(trial, major, [held]);
+				await createRawRevisions(trial, major, [finalizedConfigMap]);
 				try {
-					const {command, ended} = await takeAway(
+					const {command, ended} = await uninstall(
 						trial,
 						`release:\n  timeout: 1m\n  wait: {strategy: watcher}\n  uninstall:\n    timeout: 3s\n    wait: {strategy: ${strategy}}\n`,
 						'--acknowledge=finalizer-may-hang',
@@ -384,14 +398,14 @@ describe.concurrent.each(majors)('uninstall policy with Helm %i', major => {
 
 describe.concurrent.each(majors)('upgrade policy with Helm %i', major => {
 	/** Returns the policy flags in the upgrade that triage suggests. */
-	const suggested = async (
+	const getSuggestedUpgrade = async (
 		trial: Trial,
 		config: string,
 	): Promise<{readonly needs: string; readonly flags: readonly string[]}> => {
-		const {stdout} = await programOn(bundle, trial, major, release).run([
+		const {stdout} = await createProgram(bundle, trial, major, release).run([
 			'triage',
 			release,
-			await configFile(trial, config),
+			await writeConfig(trial, config),
 			'-o',
 			'json',
 		]);
@@ -414,15 +428,18 @@ describe.concurrent.each(majors)('upgrade policy with Helm %i', major => {
 		'suggests flags that roll back a failed upgrade',
 		inTrial(async trial => {
 			await failedUpgrade(trial);
-			const {flags} = await suggested(trial, 'release:\n  timeout: 4s\n  upgrade: {on_failure: rollback}\n');
+			const {flags} = await getSuggestedUpgrade(
+				trial,
+				'release:\n  timeout: 4s\n  upgrade: {on_failure: rollback}\n',
+			);
 			expect(flags).toEqual(['--timeout=0m4s', major === 3 ? '--atomic' : '--rollback-on-failure']);
-			const ran = await trial.helm(
+			const result = await trial.helm(
 				major,
 				['upgrade', release, chart('web'), '--set=fate=unready,mode=green', ...flags],
 				{mayFail: true},
 			);
-			expect(ran.exitCode).toBe(1);
-			expect(ran.stderr).toContain('has been rolled back due to');
+			expect(result.exitCode).toBe(1);
+			expect(result.stderr).toContain('has been rolled back due to');
 			expect(await recordStatus(trial, release, 4)).toBe('deployed');
 		}),
 	);
@@ -431,7 +448,7 @@ describe.concurrent.each(majors)('upgrade policy with Helm %i', major => {
 		'suggests flags that keep a failed revision and clean up its new resources',
 		inTrial(async trial => {
 			await failedUpgrade(trial);
-			const {flags} = await suggested(
+			const {flags} = await getSuggestedUpgrade(
 				trial,
 				'release:\n  timeout: 4s\n  wait: {strategy: legacy}\n  upgrade: {on_failure: keep, cleanup_on_failure: true, history: {max: 5}}\n',
 			);
@@ -441,15 +458,15 @@ describe.concurrent.each(majors)('upgrade policy with Helm %i', major => {
 				'--history-max=5',
 				'--cleanup-on-fail',
 			]);
-			const ran = await trial.helm(
+			const result = await trial.helm(
 				major,
 				['upgrade', release, chart('web'), '--set=fate=unready,mode=green,budget=true', ...flags],
 				{mayFail: true},
 			);
-			expect(ran.exitCode).toBe(1);
+			expect(result.exitCode).toBe(1);
 			expect(await recordStatus(trial, release, 3)).toBe('failed');
 			expect(await recordStatus(trial, release, 4)).toBe('');
-			expect(await names(trial, 'poddisruptionbudgets')).toEqual([]);
+			expect(await listNames(trial, 'poddisruptionbudgets')).toEqual([]);
 		}),
 	);
 
@@ -460,7 +477,7 @@ describe.concurrent.each(majors)('upgrade policy with Helm %i', major => {
 			await trial.helm(major, ['upgrade', release, chart('hooks'), '--set=fates.pre-upgrade=fail'], {
 				mayFail: true,
 			});
-			const {flags} = await suggested(trial, 'release: {upgrade: {chart_hooks: false}}');
+			const {flags} = await getSuggestedUpgrade(trial, 'release: {upgrade: {chart_hooks: false}}');
 			expect(flags).toEqual(['--no-hooks']);
 			await upgrade(trial, major, 'hooks', '--set=fates.pre-upgrade=fail', ...flags);
 			expect(await recordStatus(trial, release, 3)).toBe('deployed');
@@ -470,7 +487,7 @@ describe.concurrent.each(majors)('upgrade policy with Helm %i', major => {
 	it(
 		'suggests flags that wait for Jobs',
 		inTrial(async trial => {
-			await raw(trial, major, [job]);
+			await createRawRevisions(trial, major, [job]);
 			const again = [
 				'upgrade',
 				release,
@@ -479,10 +496,10 @@ describe.concurrent.each(majors)('upgrade policy with Helm %i', major => {
 				'--timeout=3s',
 			];
 			await trial.helm(major, [...again, '--wait', '--wait-for-jobs'], {mayFail: true});
-			const {flags} = await suggested(trial, 'release: {wait: {jobs: true}}');
+			const {flags} = await getSuggestedUpgrade(trial, 'release: {wait: {jobs: true}}');
 			expect(flags).toEqual([major === 3 ? '--wait' : '--wait=watcher', '--wait-for-jobs']);
-			const ran = await trial.helm(major, [...again, ...flags], {mayFail: true});
-			expect(ran.exitCode).toBe(1);
+			const result = await trial.helm(major, [...again, ...flags], {mayFail: true});
+			expect(result.exitCode).toBe(1);
 			expect(await recordStatus(trial, release, 3)).toBe('failed');
 		}),
 	);
@@ -491,17 +508,17 @@ describe.concurrent.each(majors)('upgrade policy with Helm %i', major => {
 		'warns that on_failure: rollback makes Helm wait despite hookOnly',
 		inTrial(async trial => {
 			await failedUpgrade(trial);
-			const {needs, flags} = await suggested(
+			const {needs, flags} = await getSuggestedUpgrade(
 				trial,
 				'release:\n  timeout: 4s\n  wait: {strategy: hookOnly}\n  upgrade: {on_failure: rollback}\n',
 			);
 			expect(needs).toContain(`makes Helm wait (${major === 3 ? '--wait' : 'watcher'}) even though`);
-			const ran = await trial.helm(
+			const result = await trial.helm(
 				major,
 				['upgrade', release, chart('web'), '--set=fate=unready,mode=green', ...flags],
 				{mayFail: true},
 			);
-			expect(ran.exitCode).toBe(1);
+			expect(result.exitCode).toBe(1);
 			expect(await recordStatus(trial, release, 4)).toBe('deployed');
 		}),
 	);

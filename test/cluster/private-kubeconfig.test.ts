@@ -11,9 +11,15 @@ import type {Session} from '../../source/session/types.ts';
 import type {Result} from '../../source/shared/result.ts';
 import {temporaryFolder} from '../kubernetes/auth/temporary-folder.ts';
 import {drain} from '../scenarios/drain.ts';
-import {composed} from '../support/builders/session-options.ts';
-import {askedSince, ends, newestRevision, openTwoClusters, type TwoClusters} from './chosen/two-clusters.ts';
+import {createRealSession} from '../support/builders/session-options.ts';
 import {chart, majors} from './harness/trial.ts';
+import {
+	getAuditLogOffsets,
+	getLatestRevision,
+	listRequestsSince,
+	openTwoClusters,
+	type TwoClusters,
+} from './harness/two-clusters.ts';
 
 const {signal} = new AbortController();
 const folder = temporaryFolder();
@@ -59,8 +65,8 @@ const uninstall: Action = async (session, afterPlan) => {
 };
 
 const revisions = async (): Promise<{one: number; two: number}> => ({
-	one: await newestRevision(clusters.sides.one, clusters.namespace),
-	two: await newestRevision(clusters.sides.two, clusters.namespace),
+	one: await getLatestRevision(clusters.sides.one, clusters.namespace),
+	two: await getLatestRevision(clusters.sides.two, clusters.namespace),
 });
 
 describe.each(majors)('with Helm %i and the same release in two clusters', major => {
@@ -76,7 +82,7 @@ describe.each(majors)('with Helm %i and the same release in two clusters', major
 
 	/** `beforeHelm` is a shell command that runs after all preflight checks, just before the real Helm. */
 	const open = async (kubeconfig: string, beforeHelm = 'true'): Promise<Session> =>
-		composed({
+		createRealSession({
 			kubeconfig,
 			helm: folder.script(
 				'helm',
@@ -133,7 +139,7 @@ describe.each(majors)('with Helm %i and the same release in two clusters', major
 			const file = await clusters.kubeconfig('config', 'one');
 			const session = await open(file);
 			const replace = async (): Promise<void> => copyFile(replacement, file);
-			const [before, start] = await Promise.all([revisions(), ends(clusters)]);
+			const [before, start] = await Promise.all([revisions(), getAuditLogOffsets(clusters)]);
 			if (when === 'before') {
 				await replace();
 			}
@@ -142,16 +148,16 @@ describe.each(majors)('with Helm %i and the same release in two clusters', major
 				problem: {code: 'moved', message: expect.stringContaining(clusters.sides.two.server) as string},
 			});
 			expect(await revisions()).toEqual(before);
-			expect(await askedSince(clusters, 'two', start.two)).toEqual([]);
+			expect(await listRequestsSince(clusters, 'two', start.two)).toEqual([]);
 		});
 
 		it('runs on the planned cluster when the kubeconfig is replaced just before Helm starts', async () => {
 			const file = await clusters.kubeconfig('config', 'one');
-			const [before, start] = await Promise.all([revisions(), ends(clusters)]);
+			const [before, start] = await Promise.all([revisions(), getAuditLogOffsets(clusters)]);
 			expect(await act(await open(file, `cp '${replacement}' '${file}'`))).toMatchObject({ok: true});
 			expect(await readFile(file, 'utf8')).toBe(await readFile(replacement, 'utf8'));
 			expect(await revisions()).toEqual({...before, one: name === 'uninstall' ? 0 : before.one + 1});
-			expect(await askedSince(clusters, 'two', start.two)).toEqual([]);
+			expect(await listRequestsSince(clusters, 'two', start.two)).toEqual([]);
 			expect(await readdir(path.join(folder.path, 'helm-triage', 'helm'))).not.toContainEqual(
 				expect.stringContaining('kubeconfig'),
 			);

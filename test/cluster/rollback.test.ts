@@ -1,16 +1,16 @@
 import process from 'node:process';
 import {afterAll, beforeAll, describe, expect, inject, it} from 'vitest';
-import type {Ended} from '../cli/bundle.ts';
+import type {ProcessResult} from '../cli/bundle.ts';
 import {open} from '../support/ui/drive.ts';
-import {built} from './harness/built.ts';
+import {getBundle} from './harness/built.ts';
 import {helmHistory} from './harness/helm-history.ts';
-import {programOn} from './harness/program.ts';
-import {sessionOn} from './harness/session.ts';
+import {createProgram} from './harness/program.ts';
+import {openClusterSession} from './harness/session.ts';
 import {startTrial} from './harness/start-trial.ts';
 import {chart, majors, recordStatus, type Trial} from './harness/trial.ts';
 import {killedUpgrade} from './incidents/locks.ts';
 
-const bundle = built();
+const bundle = getBundle();
 
 describe.concurrent.each(majors)('killed upgrade with Helm %i', major => {
 	let trial: Trial;
@@ -25,7 +25,7 @@ describe.concurrent.each(majors)('killed upgrade with Helm %i', major => {
 		await trial.end();
 	});
 
-	const upgradeWorks = async (release: string): Promise<void> => {
+	const expectUpgradable = async (release: string): Promise<void> => {
 		await trial.helm(major, ['upgrade', release, chart('web'), '--set=mode=yellow', '--wait', '--timeout=60s']);
 		const history = await helmHistory(trial, major, release);
 		expect(history.map(({revision, status, description}) => `${revision} ${status}: ${description}`)).toEqual([
@@ -38,12 +38,12 @@ describe.concurrent.each(majors)('killed upgrade with Helm %i', major => {
 
 	it('diagnoses and rolls back the release in the terminal UI', async () => {
 		const {admin} = inject('cluster').kubeconfigs;
-		const session = await sessionOn(admin, {
+		const session = await openClusterSession(admin, {
 			namespace: trial.namespace,
 			helm: trial.program(major),
 			environment: {PATH: process.env['PATH'], HOME: trial.home, XDG_STATE_HOME: trial.home},
 		});
-		const ui = open(session, {signalGracePeriodMs: 120_000});
+		const ui = open(session, {timeoutMs: 120_000});
 		try {
 			await ui.see('screen', 'pending-upgrade', 'may be in progress');
 			ui.press('filter');
@@ -69,12 +69,12 @@ describe.concurrent.each(majors)('killed upgrade with Helm %i', major => {
 			await ui.close();
 		}
 
-		await upgradeWorks('screen');
+		await expectUpgradable('screen');
 	});
 
 	it('diagnoses and rolls back the release from the command line, and rejects a stale digest', async () => {
-		const program = programOn(bundle, trial, major, 'command');
-		const run = async (...arguments_: string[]): Promise<Ended> => program.run(arguments_);
+		const program = createProgram(bundle, trial, major, 'command');
+		const run = async (...arguments_: string[]): Promise<ProcessResult> => program.run(arguments_);
 
 		const young = await run('triage', 'command', '-o', 'json');
 		expect(young.code).toBe(0);
@@ -84,16 +84,16 @@ describe.concurrent.each(majors)('killed upgrade with Helm %i', major => {
 			findings: [{row: 'operation-in-progress', severity: 'info'}],
 		});
 
-		const dead = '--client-dead=it was killed by this test';
+		const clientDeadFlag = '--client-dead=it was killed by this test';
 		const refused = await run('rollback', 'command', '--dry-run');
 		expect(refused.code).toBe(3);
 
-		const planned = await run('rollback', 'command', '--dry-run', '-o', 'json', dead);
+		const planned = await run('rollback', 'command', '--dry-run', '-o', 'json', clientDeadFlag);
 		expect(planned.stderr).toBe('');
 		const {plan} = JSON.parse(planned.stdout) as {plan: {digest: string; verdict: string}};
 		expect(plan.verdict).toBe('go');
 
-		const unconfirmed = await run('rollback', 'command', '1', dead);
+		const unconfirmed = await run('rollback', 'command', '1', clientDeadFlag);
 		expect(unconfirmed.code).toBe(2);
 		expect(await recordStatus(trial, 'command', 3)).toBe('');
 
@@ -101,7 +101,7 @@ describe.concurrent.each(majors)('killed upgrade with Helm %i', major => {
 			'rollback',
 			'command',
 			'1',
-			dead,
+			clientDeadFlag,
 			'--watch-for=2s',
 			'--confirm=command',
 			`--digest=${plan.digest}`,
@@ -109,9 +109,16 @@ describe.concurrent.each(majors)('killed upgrade with Helm %i', major => {
 		expect(done.code, done.stderr).toBe(0);
 		expect(await recordStatus(trial, 'command', 3)).toBe('deployed');
 
-		const again = await run('rollback', 'command', '1', dead, '--confirm=command', `--digest=${plan.digest}`);
+		const again = await run(
+			'rollback',
+			'command',
+			'1',
+			clientDeadFlag,
+			'--confirm=command',
+			`--digest=${plan.digest}`,
+		);
 		expect(again.code).toBe(7);
 
-		await upgradeWorks('command');
+		await expectUpgradable('command');
 	});
 });

@@ -1,19 +1,19 @@
 import type {ChildProcess} from 'node:child_process';
 import {expect, it, onTestFinished} from 'vitest';
-import {built} from './harness/built.ts';
-import {journalOf} from './harness/journal.ts';
-import {programOn} from './harness/program.ts';
+import {getBundle} from './harness/built.ts';
+import {readJournal} from './harness/journal.ts';
+import {createProgram} from './harness/program.ts';
 import {startTrial} from './harness/start-trial.ts';
 import {chart, majors, until} from './harness/trial.ts';
 
-const bundle = built();
+const bundle = getBundle();
 
 it.each(majors)('follows a Helm %i rollback that outlives helm-triage', async major => {
 	const trial = await startTrial();
 	onTestFinished(async () => trial.end());
 	await trial.helm(major, ['install', 'shop', chart('hooks'), '--set=fates.pre-rollback=unready', '--no-hooks']);
 	await trial.helm(major, ['upgrade', 'shop', chart('hooks'), '--set=mode=green', '--no-hooks']);
-	const program = programOn(bundle, trial, major, 'shop');
+	const program = createProgram(bundle, trial, major, 'shop');
 	const rollback = ['rollback', 'shop', '1'];
 	const {digest} = await program.plan(rollback);
 	let tool: ChildProcess | undefined;
@@ -40,7 +40,7 @@ it.each(majors)('follows a Helm %i rollback that outlives helm-triage', async ma
 		const {stdout} = await program.run(['triage', 'shop']);
 		return stdout.includes('The last rollback failed');
 	});
-	expect(journalOf(trial).at(-1)).toMatchObject({
+	expect(readJournal(trial).at(-1)).toMatchObject({
 		step: null,
 		result: 'failed',
 		reason: expect.stringContaining('shop-pre-rollback') as string,

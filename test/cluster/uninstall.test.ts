@@ -1,25 +1,25 @@
 import {describe, expect, inject, it} from 'vitest';
 import {planUninstall} from '../../source/actions/uninstall/collect.ts';
 import {drainSteps} from '../../source/shared/progress.ts';
-import {endOfLog} from './harness/audit-log.ts';
+import {getAuditLogOffset} from './harness/audit-log.ts';
 import {requestsSince} from './harness/audited-writes.ts';
-import {built} from './harness/built.ts';
+import {getBundle} from './harness/built.ts';
 import {helmHistory} from './harness/helm-history.ts';
-import {programOn} from './harness/program.ts';
-import {bodyOf, snapshots} from './harness/record-snapshot.ts';
+import {createProgram} from './harness/program.ts';
+import {decodeBody, snapshotRecords} from './harness/record-snapshot.ts';
 import {inTrial, isFullRun, isOwnCluster} from './harness/start-trial.ts';
 import {chart, majors, recordStatus, until, type Major, type Trial} from './harness/trial.ts';
 import {incidents} from './incidents/all.ts';
-import {guard} from './incidents/around.ts';
-import {rehearsed, sessionFor} from './rehearsal/prove.ts';
-import {prove, type Proof} from './uninstall/prove.ts';
-import {cannotDelete, situations} from './uninstall/situations.ts';
+import {addFinalizer} from './incidents/setup.ts';
+import {openTestSession, planAcknowledgedRollback} from './rollback/compare.ts';
+import {compareUninstall, type UninstallComparison} from './uninstall/compare.ts';
+import {createUserWithoutDelete, situations} from './uninstall/situations.ts';
 
-const bundle = built();
+const bundle = getBundle();
 
 const release = 'api';
 
-const endsWith = (addresses: readonly string[], ends: readonly string[]): void => {
+const expectAddresses = (addresses: readonly string[], ends: readonly string[]): void => {
 	for (const end of ends) {
 		expect(
 			addresses.some(address => address.endsWith(end.split('/').at(-1)!) && address.includes(end.split('/')[0]!)),
@@ -29,7 +29,7 @@ const endsWith = (addresses: readonly string[], ends: readonly string[]): void =
 };
 
 /** Expects Helm to have deleted exactly the predicted resources, and every record that the plan lists. */
-const holds = ({predicted, actual, records, stderr}: Proof): void => {
+const expectPredictionMatches = ({predicted, actual, records, stderr}: UninstallComparison): void => {
 	expect(actual, stderr).toEqual(predicted);
 	expect(stderr).toBe('');
 	expect(records.left.filter(name => records.predicted.includes(name))).toEqual([]);
@@ -43,27 +43,29 @@ describe.runIf(isOwnCluster() && isFullRun())('uninstall plan', () => {
 	)('predicts what Helm deletes: $name', async ({situation, major}) => {
 		await inTrial(async trial => {
 			await situation.make(trial, major);
-			const proof = await prove(trial, major, {release, flags: situation.flags});
-			expect(proof!.plan.reasons.map(({code}) => code).toSorted()).toEqual(situation.codes(major).toSorted());
-			endsWith(proof!.predicted, situation.deleted(major));
-			endsWith(
-				proof!.plan.objects.filter(({change}) => change === 'keep').map(({address}) => address),
+			const comparison = await compareUninstall(trial, major, {release, flags: situation.flags});
+			expect(comparison!.plan.reasons.map(({code}) => code).toSorted()).toEqual(
+				situation.codes(major).toSorted(),
+			);
+			expectAddresses(comparison!.predicted, situation.deleted(major));
+			expectAddresses(
+				comparison!.plan.objects.filter(({change}) => change === 'keep').map(({address}) => address),
 				situation.kept(major),
 			);
 			for (const note of situation.notes) {
-				expect(proof!.plan.notes.join('\n')).toContain(note);
+				expect(comparison!.plan.notes.join('\n')).toContain(note);
 			}
 
-			if (proof!.blockers.length > 0) {
+			if (comparison!.blockers.length > 0) {
 				// The plan is blocked because Helm 3 deletes another release's resource. Verify that it really does.
-				const command = proof!.plan.steps.find(({id}) => id === 'run')!.command!;
+				const command = comparison!.plan.steps.find(({id}) => id === 'run')!.command!;
 				await trial.helm(major, command.slice(1));
 				const {stdout} = await trial.kubectl(['get', 'configmap', 'taken', '--ignore-not-found', '-o', 'name']);
 				expect(stdout).toBe('');
 				return;
 			}
 
-			holds(proof!);
+			expectPredictionMatches(comparison!);
 		})();
 	});
 
@@ -75,19 +77,19 @@ describe.runIf(isOwnCluster() && isFullRun())('uninstall plan', () => {
 		await inTrial(async trial => {
 			await incident.make(trial, major);
 			// A failed hook would fail again, as the plan warns.
-			const proof = await prove(trial, major, {
+			const comparison = await compareUninstall(trial, major, {
 				release: incident.release,
 				flags: {
 					timeout: 20,
 					noHooks: incident.name === 'uninstall-hook-failed' || incident.name === 'terminating-namespace',
 				},
 			});
-			if (proof === null || proof.blockers.length > 0) {
-				expect(proof?.actual ?? null).toBeNull();
+			if (comparison === null || comparison.blockers.length > 0) {
+				expect(comparison?.actual ?? null).toBeNull();
 				return;
 			}
 
-			holds(proof);
+			expectPredictionMatches(comparison);
 		})();
 	});
 });
@@ -96,16 +98,16 @@ describe.concurrent.each(majors)('uninstall with Helm %i', major => {
 	const other: Major = major === 3 ? 4 : 3;
 
 	/** Expects Helm 3 and 4 to read the history and upgrade the release. */
-	const helmsGoOn = async (trial: Trial, name: string): Promise<void> => {
-		for (const one of [major, other]) {
-			const history = await helmHistory(trial, one, release);
+	const expectUpgradable = async (trial: Trial, name: string): Promise<void> => {
+		for (const helmMajor of [major, other]) {
+			const history = await helmHistory(trial, helmMajor, release);
 			expect(history.filter(({status}) => status === 'deployed')).toHaveLength(1);
-			await trial.helm(one, [
+			await trial.helm(helmMajor, [
 				'upgrade',
 				release,
 				chart(name),
 				'--reset-values',
-				`--set=mode=last-${one}`,
+				`--set=mode=last-${helmMajor}`,
 				'--timeout=60s',
 				'--history-max=0',
 			]);
@@ -117,9 +119,9 @@ describe.concurrent.each(majors)('uninstall with Helm %i', major => {
 
 	it.runIf(isFullRun())('predicts a failure caused by a missing delete permission', async () => {
 		await inTrial(async trial => {
-			await cannotDelete(trial);
+			await createUserWithoutDelete(trial);
 			await trial.helm(major, ['install', release, chart('keep'), '--set=kept=false']);
-			const session = await sessionFor(trial, major, {HELM_KUBEASUSER: 'half-blind'});
+			const session = await openTestSession(trial, major, {HELM_KUBEASUSER: 'half-blind'});
 			const result = await drainSteps(
 				planUninstall(
 					session,
@@ -145,11 +147,11 @@ describe.concurrent.each(majors)('uninstall with Helm %i', major => {
 	it.runIf(isFullRun())('predicts a failure caused by a removed API', async () => {
 		await inTrial(async trial => {
 			await incidents.find(({name}) => name === 'removed-api-unnoticed')!.make(trial, major);
-			const proof = await prove(trial, major, {release});
-			expect(proof!.blockers).toContain('kind-not-served');
+			const comparison = await compareUninstall(trial, major, {release});
+			expect(comparison!.blockers).toContain('kind-not-served');
 			const {exitCode, stderr} = await trial.helm(
 				major,
-				proof!.plan.steps.find(({id}) => id === 'run')!.command!.slice(1),
+				comparison!.plan.steps.find(({id}) => id === 'run')!.command!.slice(1),
 				{mayFail: true},
 			);
 			expect({exitCode, failed: stderr.includes(`failed to delete release: ${release}`)}).toEqual({
@@ -164,24 +166,24 @@ describe.concurrent.each(majors)('uninstall with Helm %i', major => {
 		await inTrial(async trial => {
 			await trial.helm(major, ['install', release, chart('web')]);
 			await trial.helm(major, ['upgrade', release, chart('web'), '--set=mode=green']);
-			const before = await snapshots(trial, release);
-			const {plan, act, backups, run} = programOn(bundle, trial, major, release);
+			const before = await snapshotRecords(trial, release);
+			const {plan, act, backups, run} = createProgram(bundle, trial, major, release);
 			const planned = await plan(['uninstall', release]);
 			expect(planned.reasons).toEqual([]);
 			const done = await act(['uninstall', release], planned.digest);
 			expect(done.code, done.stderr).toBe(0);
 			expect(done.stdout).toContain(`Helm no longer finds any record of ${release}.`);
-			const gone = await snapshots(trial, release);
+			const gone = await snapshotRecords(trial, release);
 			expect(gone.size).toBe(0);
 
 			const [backup] = await backups();
-			const back = await plan(['undo', backup!]);
-			expect(back.reasons).toEqual([]);
-			const undone = await act(['undo', backup!], back.digest);
+			const restorePlan = await plan(['undo', backup!]);
+			expect(restorePlan.reasons).toEqual([]);
+			const undone = await act(['undo', backup!], restorePlan.digest);
 			expect(undone.code, undone.stderr).toBe(0);
-			const restored = await snapshots(trial, release);
-			expect([...restored].map(([name, record]) => [name, bodyOf(record)])).toEqual(
-				[...before].map(([name, record]) => [name, bodyOf(record)]),
+			const restored = await snapshotRecords(trial, release);
+			expect([...restored].map(([name, record]) => [name, decodeBody(record)])).toEqual(
+				[...before].map(([name, record]) => [name, decodeBody(record)]),
 			);
 
 			const rollback = await plan(['rollback', release, '2', '--acknowledge=same-manifest']);
@@ -204,14 +206,14 @@ describe.concurrent.each(majors)('uninstall with Helm %i', major => {
 			expect(ended.code, ended.stderr).toBe(0);
 			const {stdout} = await trial.kubectl(['get', 'deployment', release, '-o', 'name']);
 			expect(stdout).toBe(`deployment.apps/${release}`);
-			await helmsGoOn(trial, 'web');
+			await expectUpgradable(trial, 'web');
 		})();
 	});
 
 	it.runIf(isFullRun())('allows a rollback after --keep-history', async () => {
 		await inTrial(async trial => {
 			await trial.helm(major, ['install', release, chart('web')]);
-			const {plan, act} = programOn(bundle, trial, major, release);
+			const {plan, act} = createProgram(bundle, trial, major, release);
 			const planned = await plan(['uninstall', release, '--keep-history']);
 			const done = await act(['uninstall', release, '--keep-history'], planned.digest);
 			expect(done.code, done.stderr).toBe(0);
@@ -224,15 +226,15 @@ describe.concurrent.each(majors)('uninstall with Helm %i', major => {
 			expect(rollback.verdict).toBe('go');
 			const ended = await act(rolling, rollback.digest);
 			expect(ended.code, ended.stderr).toBe(0);
-			await helmsGoOn(trial, 'web');
+			await expectUpgradable(trial, 'web');
 		})();
 	});
 
 	it.runIf(isFullRun())('reports a resource with a finalizer before and after the uninstall', async () => {
 		await inTrial(async trial => {
 			await trial.helm(major, ['install', release, chart('web')]);
-			await guard(trial, 'configmap', `${release}-config`);
-			const {plan, act, run} = programOn(bundle, trial, major, release);
+			await addFinalizer(trial, 'configmap', `${release}-config`);
+			const {plan, act, run} = createProgram(bundle, trial, major, release);
 			const planned = await plan(['uninstall', release]);
 			expect(planned.reasons.map(({code}) => code)).toEqual(['finalizer-may-hang']);
 			const accepted = ['uninstall', release, '--acknowledge=finalizer-may-hang'];
@@ -242,8 +244,8 @@ describe.concurrent.each(majors)('uninstall with Helm %i', major => {
 			expect(done.stdout.replaceAll(/\s+/gv, ' ')).toMatch(
 				/ConfigMap\/\S+\/api-config has been terminating since \S+, waiting for finalizer example\.test\/guard\./v,
 			);
-			const judged = await run(['triage', release]);
-			expect(judged.stdout).toContain('uninstall-stuck');
+			const triaged = await run(['triage', release]);
+			expect(triaged.stdout).toContain('uninstall-stuck');
 		})();
 	});
 
@@ -256,28 +258,28 @@ describe.concurrent.each(majors)('uninstall with Helm %i', major => {
 				'--set=fates.pre-delete=fail',
 				'--timeout=60s',
 			]);
-			const {plan, act, run, backups} = programOn(bundle, trial, major, release);
-			const asked = ['uninstall', release, '--timeout=20s'];
-			const {digest} = await plan(asked);
-			const failed = await act(asked, digest);
+			const {plan, act, run, backups} = createProgram(bundle, trial, major, release);
+			const command = ['uninstall', release, '--timeout=20s'];
+			const {digest} = await plan(command);
+			const failed = await act(command, digest);
 			expect(failed.code, failed.stderr).toBe(9);
 			expect(failed.stderr).toContain('--bring-back');
 			expect(await recordStatus(trial, release, 1)).toBe('uninstalling');
 
-			const again = await plan(asked);
+			const again = await plan(command);
 			expect(again.reasons.map(({code}) => code).toSorted()).toEqual(['hook-failed-before', 'uninstall-may-run']);
-			const judged = await run(['triage', release, '--client-dead=this test ended it', '-o', 'json']);
-			expect((JSON.parse(judged.stdout) as {recommended: {command: string}}).recommended.command).toMatch(
+			const triaged = await run(['triage', release, '--client-dead=this test ended it', '-o', 'json']);
+			expect((JSON.parse(triaged.stdout) as {recommended: {command: string}}).recommended.command).toMatch(
 				`helm-triage uninstall ${release} --bring-back `,
 			);
 			const bringing = ['uninstall', release, '--bring-back', '--client-dead=this test ended it'];
-			const back = await plan(bringing);
-			expect(back.reasons).toEqual([]);
-			const brought = await act(bringing, back.digest);
+			const restorePlan = await plan(bringing);
+			expect(restorePlan.reasons).toEqual([]);
+			const brought = await act(bringing, restorePlan.digest);
 			expect(brought.code, brought.stderr).toBe(0);
-			const records = await snapshots(trial, release);
+			const records = await snapshotRecords(trial, release);
 			const record = records.values().next().value;
-			expect(JSON.parse(bodyOf(record!))).toMatchObject({
+			expect(JSON.parse(decodeBody(record!))).toMatchObject({
 				info: {status: 'deployed', deleted: '', description: 'Brought back by helm-triage, was uninstalling'},
 			});
 			expect(record!.metadata.labels['status']).toBe('deployed');
@@ -285,18 +287,18 @@ describe.concurrent.each(majors)('uninstall with Helm %i', major => {
 			const [backup] = await backups();
 			const undo = await plan(['undo', backup!]);
 			expect(undo.reasons).toEqual([]);
-			await helmsGoOn(trial, 'hooks');
+			await expectUpgradable(trial, 'hooks');
 		})();
 	});
 
 	it.runIf(isFullRun())('finishes a stuck uninstall with --no-hooks and frees the release name', async () => {
 		await inTrial(async trial => {
 			await incidents.find(({name}) => name === 'uninstall-hook-failed')!.make(trial, major);
-			const {plan, act} = programOn(bundle, trial, major, release);
-			const asked = ['uninstall', release, '--no-hooks', '--client-dead=this test ended it'];
-			const planned = await plan(asked);
+			const {plan, act} = createProgram(bundle, trial, major, release);
+			const command = ['uninstall', release, '--no-hooks', '--client-dead=this test ended it'];
+			const planned = await plan(command);
 			expect(planned.reasons).toEqual([]);
-			const done = await act(asked, planned.digest);
+			const done = await act(command, planned.digest);
 			expect(done.code, done.stderr).toBe(0);
 			await trial.helm(other, ['install', release, chart('hooks'), '--timeout=60s']);
 		})();
@@ -307,15 +309,17 @@ describe.concurrent.each(majors)('uninstall with Helm %i', major => {
 		async () => {
 			await inTrial(async trial => {
 				await incidents.find(({name}) => name === 'uninstall-killed')!.make(trial, major);
-				const {plan, act, run} = programOn(bundle, trial, major, release);
-				const judged = await run(['triage', release, '--client-dead=this test ended it', '-o', 'json']);
-				expect(JSON.parse(judged.stdout)).toMatchObject({
+				const {plan, act, run} = createProgram(bundle, trial, major, release);
+				const triaged = await run(['triage', release, '--client-dead=this test ended it', '-o', 'json']);
+				expect(JSON.parse(triaged.stdout)).toMatchObject({
 					recommended: {id: 'wait', needs: expect.stringContaining('example.test/guard') as string},
 				});
-				const dead = '--client-dead=this test ended it';
-				const back = await plan(['uninstall', release, '--bring-back', dead]);
-				expect(back.reasons.map(({code}) => code)).toEqual(['objects-gone']);
-				expect(back.reasons[0]!.message).toContain(`helm-triage rollback ${trial.namespace}/${release} 1`);
+				const clientDeadFlag = '--client-dead=this test ended it';
+				const restorePlan = await plan(['uninstall', release, '--bring-back', clientDeadFlag]);
+				expect(restorePlan.reasons.map(({code}) => code)).toEqual(['objects-gone']);
+				expect(restorePlan.reasons[0]!.message).toContain(
+					`helm-triage rollback ${trial.namespace}/${release} 1`,
+				);
 				await trial.kubectl([
 					'patch',
 					'configmap',
@@ -324,8 +328,8 @@ describe.concurrent.each(majors)('uninstall with Helm %i', major => {
 					'-p',
 					'{"metadata":{"finalizers":null}}',
 				]);
-				const session = await sessionFor(trial, major);
-				const rollback = await rehearsed(session, {release, to: 1, flags: {wait: 'hookOnly'}});
+				const session = await openTestSession(trial, major);
+				const rollback = await planAcknowledgedRollback(session, {release, to: 1, flags: {wait: 'hookOnly'}});
 				expect(rollback!.verdict).toBe('go');
 				await until('the ConfigMap to be gone', async () => {
 					const {stdout} = await trial.kubectl([
@@ -338,12 +342,12 @@ describe.concurrent.each(majors)('uninstall with Helm %i', major => {
 					]);
 					return stdout === '';
 				});
-				const asked = ['uninstall', release, dead];
-				const planned = await plan(asked);
+				const command = ['uninstall', release, clientDeadFlag];
+				const planned = await plan(command);
 				expect(planned.reasons).toEqual([]);
-				const done = await act(asked, planned.digest);
+				const done = await act(command, planned.digest);
 				expect(done.code, done.stderr).toBe(0);
-				const records = await snapshots(trial, release);
+				const records = await snapshotRecords(trial, release);
 				expect(records.size).toBe(0);
 				await trial.helm(other, ['install', release, chart('web')]);
 			})();
@@ -356,7 +360,7 @@ describe.runIf(isOwnCluster() && isFullRun())('uninstall --dry-run', () => {
 		await inTrial(async trial => {
 			const {auditLog} = inject('cluster');
 			await incidents.find(({name}) => name === 'uninstall-hook-failed')!.make(trial, 4);
-			const {run} = programOn(bundle, trial, 4, release);
+			const {run} = createProgram(bundle, trial, 4, release);
 			const commands = [
 				['uninstall', release, '--dry-run'],
 				['uninstall', release, '--dry-run', '--keep-history', '--no-hooks', '--wait', '-o', 'json'],
@@ -364,7 +368,7 @@ describe.runIf(isOwnCluster() && isFullRun())('uninstall --dry-run', () => {
 				['uninstall', release, '--read-only', '--dry-run'],
 			];
 			for (const command of commands) {
-				const position = await endOfLog(auditLog!);
+				const position = await getAuditLogOffset(auditLog!);
 				const ended = await run(command);
 				expect([0, 3], `${command.join(' ')}: ${ended.stderr}`).toContain(ended.code);
 				const {count, writes} = await requestsSince(auditLog!, position, trial.namespace);

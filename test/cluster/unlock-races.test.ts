@@ -10,13 +10,13 @@ import type {UnlockStrategy} from '../../source/helm/command.ts';
 import type {Session} from '../../source/session/types.ts';
 import {drainSteps} from '../../source/shared/progress.ts';
 import type {Result} from '../../source/shared/result.ts';
-import {interpose, type PortCall} from '../actions/writes/interposed.ts';
+import {interceptCalls, type IoCall} from '../actions/writes/intercept.ts';
 import {valueOf} from '../scenarios/value-of.ts';
-import {contentOf, resetTo, snapshots, type Snapshot} from './harness/record-snapshot.ts';
+import {restoreSnapshot, snapshotRecords, stripWriteMetadata, type Snapshot} from './harness/record-snapshot.ts';
 import {startTrial} from './harness/start-trial.ts';
 import {chart, type Major, type Trial} from './harness/trial.ts';
 import {incidents} from './incidents/all.ts';
-import {sessionFor} from './rehearsal/prove.ts';
+import {openTestSession} from './rollback/compare.ts';
 
 const release = 'api';
 const pending = 'sh.helm.release.v1.api.v2';
@@ -24,29 +24,29 @@ const runs = Number(process.env['HELM_TRIAGE_RACES'] ?? 20);
 
 const {signal} = new AbortController();
 
-const impatient = (session: Session): Session => ({
+const withoutSleep = (session: Session): Session => ({
 	...session,
 	clock: {...session.clock, sleep: async () => undefined},
 });
 
-const confirmed = async (
+const prepareUnlock = async (
 	session: Session,
-	way: UnlockStrategy,
+	strategy: UnlockStrategy,
 ): Promise<(running: Session) => Promise<Result<WriteOutcome>>> => {
 	const plan = await valueOf(
-		planUnlock(session, {namespace: null, name: release, strategy: way, acknowledge: []}, signal),
+		planUnlock(session, {namespace: null, name: release, strategy, acknowledge: []}, signal),
 	);
 	expect(plan.reasons).toEqual([]);
-	return async running => drainSteps(executeUnlock(running, {plan, strategy: way}, signal));
+	return async running => drainSteps(executeUnlock(running, {plan, strategy}, signal));
 };
 
-type Stranger = {
+type ConcurrentWriter = {
 	readonly does: string;
 	readonly write: (trial: Trial, major: Major) => Promise<unknown>;
 	readonly remedy?: (trial: Trial, major: Major) => Promise<unknown>;
 };
 
-const strangers: readonly Stranger[] = [
+const concurrentWriters: readonly ConcurrentWriter[] = [
 	{
 		does: 'Helm rolls back',
 		write: async (trial, major) =>
@@ -74,7 +74,7 @@ const strangers: readonly Stranger[] = [
 	{
 		does: 'another helm-triage marks it failed',
 		async write(trial, major) {
-			const session = impatient(await sessionFor(trial, major));
+			const session = withoutSleep(await openTestSession(trial, major));
 			const plan = await valueOf(
 				planUnlock(session, {namespace: null, name: release, strategy: 'failed', acknowledge: []}, signal),
 			);
@@ -83,7 +83,7 @@ const strangers: readonly Stranger[] = [
 	},
 ];
 
-const ways: readonly UnlockStrategy[] = ['deployed', 'failed'];
+const strategies: readonly UnlockStrategy[] = ['deployed', 'failed'];
 
 describe.each([3, 4] as const)('unlock with Helm %i', major => {
 	let trial: Trial;
@@ -93,7 +93,7 @@ describe.each([3, 4] as const)('unlock with Helm %i', major => {
 		trial = await startTrial();
 		await incidents.find(({name}) => name === 'lost-final-write')!.make(trial, major);
 		await trial.kubectl(['rollout', 'status', `deployment/${release}`, '--timeout=60s']);
-		locked = await snapshots(trial, release);
+		locked = await snapshotRecords(trial, release);
 	});
 
 	afterAll(async () => {
@@ -101,13 +101,13 @@ describe.each([3, 4] as const)('unlock with Helm %i', major => {
 	});
 
 	/** Lists the calls that an undisturbed unlock makes. */
-	const callsOf = async (way: UnlockStrategy): Promise<readonly string[]> => {
-		await resetTo(trial, release, locked);
-		const session = impatient(await sessionFor(trial, major));
+	const listCalls = async (strategy: UnlockStrategy): Promise<readonly string[]> => {
+		await restoreSnapshot(trial, release, locked);
+		const session = withoutSleep(await openTestSession(trial, major));
 		const names: string[] = [];
-		const run = await confirmed(session, way);
+		const run = await prepareUnlock(session, strategy);
 		const result = await run(
-			interpose(session, {
+			interceptCalls(session, {
 				before({name}) {
 					names.push(name);
 				},
@@ -119,41 +119,41 @@ describe.each([3, 4] as const)('unlock with Helm %i', major => {
 	};
 
 	/** Injects a concurrent write before one call, chosen by `index`, up to the unlock's last write. */
-	const race = async (index: number, way: UnlockStrategy, names: readonly string[]): Promise<void> => {
-		const stranger = strangers[index % strangers.length]!;
+	const race = async (index: number, strategy: UnlockStrategy, names: readonly string[]): Promise<void> => {
+		const writer = concurrentWriters[index % concurrentWriters.length]!;
 		const at = (index * 7) % (names.lastIndexOf('rewrite') + 1);
-		await resetTo(trial, release, locked);
-		const session = impatient(await sessionFor(trial, major));
-		const run = await confirmed(session, way);
+		await restoreSnapshot(trial, release, locked);
+		const session = withoutSleep(await openTestSession(trial, major));
+		const run = await prepareUnlock(session, strategy);
 		let before: ReadonlyMap<string, Snapshot> = new Map();
 		let written: ReadonlyMap<string, Snapshot> = new Map();
-		const {session: raced} = interpose(session, {
-			async before(call: PortCall) {
+		const {session: raced} = interceptCalls(session, {
+			async before(call: IoCall) {
 				if (call.index !== at) {
 					return;
 				}
 
-				before = await snapshots(trial, release);
-				await stranger.write(trial, major);
-				written = await snapshots(trial, release);
+				before = await snapshotRecords(trial, release);
+				await writer.write(trial, major);
+				written = await snapshotRecords(trial, release);
 			},
 			after: () => undefined,
 		});
 		const result = await run(raced);
-		const now = await snapshots(trial, release);
-		await stranger.remedy?.(trial, major);
-		const what = `run ${index}: ${stranger.does} before call ${at}, ${names[at]}, of --to ${way}`;
+		const now = await snapshotRecords(trial, release);
+		await writer.remedy?.(trial, major);
+		const what = `run ${index}: ${writer.does} before call ${at}, ${names[at]}, of --to ${strategy}`;
 		const changed = new Set([...before.keys(), ...written.keys()])
 			.values()
 			.filter(name => before.get(name)?.metadata.resourceVersion !== written.get(name)?.metadata.resourceVersion)
 			.toArray();
-		const contentIn = (records: ReadonlyMap<string, Snapshot>, name: string): unknown => {
+		const describeRecord = (records: ReadonlyMap<string, Snapshot>, name: string): unknown => {
 			const record = records.get(name);
-			return {what, name, content: record === undefined ? null : contentOf(record)};
+			return {what, name, content: record === undefined ? null : stripWriteMetadata(record)};
 		};
 
 		for (const name of changed) {
-			expect(contentIn(now, name)).toEqual(contentIn(written, name));
+			expect(describeRecord(now, name)).toEqual(describeRecord(written, name));
 		}
 
 		if (changed.length === 0) {
@@ -169,13 +169,13 @@ describe.each([3, 4] as const)('unlock with Helm %i', major => {
 		{timeout: 60_000 + runs * 30_000},
 		async () => {
 			const calls = new Map<UnlockStrategy, readonly string[]>();
-			for (const way of ways) {
-				calls.set(way, await callsOf(way));
+			for (const strategy of strategies) {
+				calls.set(strategy, await listCalls(strategy));
 			}
 
 			for (let index = 0; index < Math.ceil(runs / 2); index++) {
-				const way = ways[index % ways.length]!;
-				await race(index, way, calls.get(way)!);
+				const strategy = strategies[index % strategies.length]!;
+				await race(index, strategy, calls.get(strategy)!);
 			}
 		},
 	);

@@ -1,32 +1,45 @@
 import {describe, expect, inject, it} from 'vitest';
-import {endOfLog} from './harness/audit-log.ts';
+import {getAuditLogOffset} from './harness/audit-log.ts';
 import {requestsSince} from './harness/audited-writes.ts';
-import {built} from './harness/built.ts';
+import {getBundle} from './harness/built.ts';
 import {helmHistory} from './harness/helm-history.ts';
-import {programOn} from './harness/program.ts';
-import {bodyOf, contentOf, rewritten, savedContentOf, snapshots, type Snapshot} from './harness/record-snapshot.ts';
+import {createProgram} from './harness/program.ts';
+import {
+	decodeBody,
+	replaceStatus,
+	snapshotRecords,
+	stripServerMetadata,
+	stripWriteMetadata,
+	type Snapshot,
+} from './harness/record-snapshot.ts';
 import {inTrial, isFullRun, isOwnCluster, sample} from './harness/start-trial.ts';
 import {chart, majors, recordStatus, until, type Major, type Trial} from './harness/trial.ts';
 import {incidents} from './incidents/all.ts';
-import {restrict} from './incidents/around.ts';
+import {createRestrictedUser} from './incidents/setup.ts';
 
-const bundle = built();
+const bundle = getBundle();
 
-type Way = 'failed' | 'deployed' | 'aside';
+type Strategy = 'failed' | 'deployed' | 'aside';
 
 /** Null if the record is deleted. A null description means that it is unchanged. */
-type Wanted = {readonly status: string; readonly description: string | null} | null;
+type ExpectedRecord = {readonly status: string; readonly description: string | null} | null;
 
 type Case = {
 	readonly incident: string;
-	readonly strategy: Way;
+	readonly strategy: Strategy;
 	/** Changed records by revision. */
-	readonly changes: Readonly<Record<number, Wanted>>;
+	readonly changes: Readonly<Record<number, ExpectedRecord>>;
 };
 
-const failed = (was: string): Wanted => ({status: 'failed', description: `Marked failed by helm-triage, was ${was}`});
-const completed = (was: string): Wanted => ({status: 'deployed', description: `Completed by helm-triage, was ${was}`});
-const superseded: Wanted = {status: 'superseded', description: null};
+const failed = (previous: string): ExpectedRecord => ({
+	status: 'failed',
+	description: `Marked failed by helm-triage, was ${previous}`,
+});
+const completed = (previous: string): ExpectedRecord => ({
+	status: 'deployed',
+	description: `Completed by helm-triage, was ${previous}`,
+});
+const superseded: ExpectedRecord = {status: 'superseded', description: null};
 
 const cases: readonly Case[] = [
 	{incident: 'upgrade-killed', strategy: 'failed', changes: {2: failed('pending-upgrade')}},
@@ -47,13 +60,13 @@ const cases: readonly Case[] = [
 ];
 
 const release = 'api';
-const dead = '--client-dead=this test ended it';
+const clientDeadFlag = '--client-dead=this test ended it';
 
 /** Rolls back as a user who can create but not update records, which leaves the applied revision pending. */
-const lostRollback = async (trial: Trial, major: Major): Promise<void> => {
+const createUnrecordedRollback = async (trial: Trial, major: Major): Promise<void> => {
 	await trial.helm(major, ['install', release, chart('web'), '--wait', '--timeout=60s']);
 	await trial.helm(major, ['upgrade', release, chart('web'), '--set=mode=green', '--wait', '--timeout=60s']);
-	await restrict(trial, [
+	await createRestrictedUser(trial, [
 		{apiGroups: [''], resources: ['secrets'], verbs: ['get', 'list', 'create', 'patch']},
 		{apiGroups: [''], resources: ['configmaps', 'services', 'pods'], verbs: ['*']},
 		{apiGroups: ['apps', 'autoscaling', 'policy'], resources: ['*'], verbs: ['*']},
@@ -64,19 +77,21 @@ const lostRollback = async (trial: Trial, major: Major): Promise<void> => {
 	await until('record 3 to stay pending', async () => (await recordStatus(trial, release, 3)) === 'pending-rollback');
 };
 
-const make = async (name: string, trial: Trial, major: Major): Promise<void> => {
+const createIncident = async (name: string, trial: Trial, major: Major): Promise<void> => {
 	const known = incidents.find(incident => incident.name === name);
-	await (known === undefined ? lostRollback(trial, major) : known.make(trial, major));
+	await (known === undefined ? createUnrecordedRollback(trial, major) : known.make(trial, major));
 };
 
-const nameOf = (revision: number): string => `sh.helm.release.v1.${release}.v${revision}`;
+const getRecordName = (revision: number): string => `sh.helm.release.v1.${release}.v${revision}`;
 
-const holdsChanges = (
+const expectRecordChanges = (
 	before: ReadonlyMap<string, Snapshot>,
 	after: ReadonlyMap<string, Snapshot>,
 	changes: Case['changes'],
 ): void => {
-	const changed = new Map(Object.entries(changes).map(([revision, wanted]) => [nameOf(Number(revision)), wanted]));
+	const changed = new Map(
+		Object.entries(changes).map(([revision, expected]) => [getRecordName(Number(revision)), expected]),
+	);
 	expect(after.keys().toArray().toSorted()).toEqual(
 		before
 			.keys()
@@ -85,31 +100,31 @@ const holdsChanges = (
 			.toSorted(),
 	);
 	for (const [name, record] of after) {
-		const was = before.get(name)!;
-		const wanted = changed.get(name);
-		if (wanted === undefined || wanted === null) {
+		const previous = before.get(name)!;
+		const expected = changed.get(name);
+		if (expected === undefined || expected === null) {
 			// Unchanged, including its resourceVersion.
-			expect(record).toEqual(was);
+			expect(record).toEqual(previous);
 			continue;
 		}
 
-		expect(bodyOf(record)).toBe(rewritten(bodyOf(was), wanted));
-		expect(contentOf(record)).toEqual(
-			contentOf({
-				...was,
+		expect(decodeBody(record)).toBe(replaceStatus(decodeBody(previous), expected));
+		expect(stripWriteMetadata(record)).toEqual(
+			stripWriteMetadata({
+				...previous,
 				data: record.data!,
-				metadata: {...was.metadata, labels: {...was.metadata.labels, status: wanted.status}},
+				metadata: {...previous.metadata, labels: {...previous.metadata.labels, status: expected.status}},
 			}),
 		);
-		expect(Object.keys(record.data!)).toEqual(Object.keys(was.data!));
+		expect(Object.keys(record.data!)).toEqual(Object.keys(previous.data!));
 		expect(record.metadata.managedFields!.map(({manager}) => manager).toSorted()).toEqual(
-			[...was.metadata.managedFields!.map(({manager}) => manager), 'helm-triage'].toSorted(),
+			[...previous.metadata.managedFields!.map(({manager}) => manager), 'helm-triage'].toSorted(),
 		);
 	}
 };
 
 /** Expects Helm 3 and 4 to read the rewritten records and upgrade the release. */
-const helmsGoOn = async (
+const expectUpgradable = async (
 	trial: Trial,
 	major: Major,
 	{changes}: Case,
@@ -121,38 +136,47 @@ const helmsGoOn = async (
 		.some(
 			record =>
 				record.data?.['release'] !== undefined &&
-				record.metadata.name === nameOf(1) &&
-				bodyOf(record).includes('pre-upgrade'),
+				record.metadata.name === getRecordName(1) &&
+				decodeBody(record).includes('pre-upgrade'),
 		);
-	const named = chart(isHooks ? 'hooks' : 'web');
-	for (const one of [major, other]) {
-		const history = await helmHistory(trial, one, release);
-		const entries = Object.entries(changes).map(([revision, wanted]) => ({revision: Number(revision), wanted}));
-		for (const {revision, wanted} of entries) {
+	const chartPath = chart(isHooks ? 'hooks' : 'web');
+	for (const helmMajor of [major, other]) {
+		const history = await helmHistory(trial, helmMajor, release);
+		const entries = Object.entries(changes).map(([revision, expected]) => ({
+			revision: Number(revision),
+			wanted: expected,
+		}));
+		for (const {revision, wanted: expected} of entries) {
 			const row = history.find(found => found.revision === revision);
-			expect(row?.status ?? null).toBe(wanted?.status ?? null);
-			expect(row?.description).toBe(wanted?.description ?? row?.description);
+			expect(row?.status ?? null).toBe(expected?.status ?? null);
+			expect(row?.description).toBe(expected?.description ?? row?.description);
 		}
 
-		const standing = entries.filter(({wanted}) => wanted !== null);
-		for (const {revision} of standing) {
-			const {manifest} = JSON.parse(bodyOf(before.get(nameOf(revision))!)) as {manifest: string};
-			const got = await trial.helm(one, ['get', 'manifest', release, `--revision=${revision}`]);
+		const remaining = entries.filter(({wanted: expected}) => expected !== null);
+		for (const {revision} of remaining) {
+			const {manifest} = JSON.parse(decodeBody(before.get(getRecordName(revision))!)) as {manifest: string};
+			const got = await trial.helm(helmMajor, ['get', 'manifest', release, `--revision=${revision}`]);
 			expect(got.stdout.trim()).toBe(manifest.trim());
 		}
 
-		const tried = await trial.helm(one, ['upgrade', release, named, '--reset-values', '--dry-run=server']);
-		expect(tried.exitCode).toBe(0);
-	}
-
-	for (const one of [major, other]) {
-		// No --wait: client-side apply keeps the interrupted revision's annotation, so the pods stay unready.
-		await trial.helm(one, [
+		const dryRun = await trial.helm(helmMajor, [
 			'upgrade',
 			release,
-			named,
+			chartPath,
 			'--reset-values',
-			`--set=mode=last-${one}`,
+			'--dry-run=server',
+		]);
+		expect(dryRun.exitCode).toBe(0);
+	}
+
+	for (const helmMajor of [major, other]) {
+		// No --wait: client-side apply keeps the interrupted revision's annotation, so the pods stay unready.
+		await trial.helm(helmMajor, [
+			'upgrade',
+			release,
+			chartPath,
+			'--reset-values',
+			`--set=mode=last-${helmMajor}`,
 			'--timeout=120s',
 			'--history-max=0',
 		]);
@@ -168,48 +192,48 @@ const helmsGoOn = async (
 describe.concurrent.each(majors)('unlock with Helm %i', major => {
 	it.for(sample(cases))(
 		'unlocks $incident with --to $strategy, supports undo, and lets Helm 3 and 4 upgrade',
-		async told => {
+		async testCase => {
 			await inTrial(async trial => {
-				await make(told.incident, trial, major);
-				if (told.strategy === 'deployed') {
+				await createIncident(testCase.incident, trial, major);
+				if (testCase.strategy === 'deployed') {
 					// A revision can be marked deployed only once its resources are ready.
 					await trial.kubectl(['rollout', 'status', `deployment/${release}`, '--timeout=60s']);
 				}
 
-				const {plan, act, backups} = programOn(bundle, trial, major, release);
-				const before = await snapshots(trial, release);
-				const unlock = ['unlock', release, '--to', told.strategy, dead];
+				const {plan, act, backups} = createProgram(bundle, trial, major, release);
+				const before = await snapshotRecords(trial, release);
+				const unlock = ['unlock', release, '--to', testCase.strategy, clientDeadFlag];
 
 				const planned = await plan(unlock);
 				expect(planned.reasons).toEqual([]);
-				expect(await snapshots(trial, release)).toEqual(before);
+				expect(await snapshotRecords(trial, release)).toEqual(before);
 				const done = await act(unlock, planned.digest);
 				expect(done.code, done.stderr).toBe(0);
-				holdsChanges(before, await snapshots(trial, release), told.changes);
+				expectRecordChanges(before, await snapshotRecords(trial, release), testCase.changes);
 
 				const [backup] = await backups();
-				const back = await plan(['undo', backup!]);
-				expect(back.reasons).toEqual([]);
-				const undone = await act(['undo', backup!], back.digest);
+				const undoPlan = await plan(['undo', backup!]);
+				expect(undoPlan.reasons).toEqual([]);
+				const undone = await act(['undo', backup!], undoPlan.digest);
 				expect(undone.code, undone.stderr).toBe(0);
-				const restored = await snapshots(trial, release);
+				const restored = await snapshotRecords(trial, release);
 				expect(restored.keys().toArray()).toEqual(before.keys().toArray());
 				for (const [name, record] of restored) {
-					expect(savedContentOf(record)).toEqual(savedContentOf(before.get(name)!));
+					expect(stripServerMetadata(record)).toEqual(stripServerMetadata(before.get(name)!));
 				}
 
 				const second = await plan(unlock);
 				const again = await act(unlock, second.digest);
 				expect(again.code, again.stderr).toBe(0);
 				const [newest] = await backups();
-				await helmsGoOn(trial, major, told, before);
+				await expectUpgradable(trial, major, testCase, before);
 				const refused = await plan(['undo', newest!]);
 				expect(refused.verdict).toBe('stop');
 				expect(refused.reasons.map(({code}) => code)).toContain('newer-revision');
-				const last = await snapshots(trial, release);
+				const last = await snapshotRecords(trial, release);
 				const ended = await act(['undo', newest!], refused.digest);
 				expect(ended.code).toBe(3);
-				expect(await snapshots(trial, release)).toEqual(last);
+				expect(await snapshotRecords(trial, release)).toEqual(last);
 			})();
 		},
 	);
@@ -218,9 +242,9 @@ describe.concurrent.each(majors)('unlock with Helm %i', major => {
 describe.concurrent.each(majors)('unlock --to failed with Helm %i', major => {
 	it.runIf(isFullRun())('warns that client-side apply keeps fields added by the interrupted revision', async () => {
 		await inTrial(async trial => {
-			await make('upgrade-killed', trial, major);
-			const {run, act} = programOn(bundle, trial, major, release);
-			const unlock = ['unlock', release, '--to', 'failed', dead];
+			await createIncident('upgrade-killed', trial, major);
+			const {run, act} = createProgram(bundle, trial, major, release);
+			const unlock = ['unlock', release, '--to', 'failed', clientDeadFlag];
 			const shown = await run([...unlock, '--dry-run', '-o', 'json']);
 			const {plan} = JSON.parse(shown.stdout) as {plan: {digest: string; notes: readonly string[]}};
 			expect(
@@ -242,12 +266,12 @@ describe.concurrent.each(majors)('unlock --to failed with Helm %i', major => {
 });
 
 describe.skipIf(!isOwnCluster())('read-only commands', () => {
-	const asked = async (trial: Trial, ...commands: ReadonlyArray<readonly string[]>) => {
+	const expectNoWrites = async (trial: Trial, ...commands: ReadonlyArray<readonly string[]>) => {
 		const {auditLog} = inject('cluster');
-		const {run} = programOn(bundle, trial, 4, release);
+		const {run} = createProgram(bundle, trial, 4, release);
 		const found: string[] = [];
 		for (const command of commands) {
-			const position = await endOfLog(auditLog!);
+			const position = await getAuditLogOffset(auditLog!);
 			const ended = await run(command);
 			expect([0, 3], `${command.join(' ')}: ${ended.stderr}`).toContain(ended.code);
 			const {count, writes, harmless} = await requestsSince(auditLog!, position, trial.namespace);
@@ -261,8 +285,8 @@ describe.skipIf(!isOwnCluster())('read-only commands', () => {
 
 	it.concurrent('send only reads, dry runs and access reviews to the API server', async () => {
 		await inTrial(async trial => {
-			await make('upgrade-killed', trial, 4);
-			const seen = await asked(
+			await createIncident('upgrade-killed', trial, 4);
+			const seen = await expectNoWrites(
 				trial,
 				['triage', release],
 				['drift', release, '--server'],
@@ -271,34 +295,34 @@ describe.skipIf(!isOwnCluster())('read-only commands', () => {
 				['report', release],
 				['diff', release, '1', '2'],
 				['show', `${release}@1`, 'manifest', '--redacted'],
-				['rollback', release, '--dry-run', dead],
+				['rollback', release, '--dry-run', clientDeadFlag],
 				['unlock', release],
-				...(['rollback', 'failed', 'deployed', 'aside'] as const).map(way => [
+				...(['rollback', 'failed', 'deployed', 'aside'] as const).map(strategy => [
 					'unlock',
 					release,
 					'--to',
-					way,
+					strategy,
 					'--dry-run',
-					dead,
+					clientDeadFlag,
 				]),
 			);
-			expect(seen.some(words => words.includes('dryRun=All'))).toBe(true);
+			expect(seen.some(request => request.includes('dryRun=All'))).toBe(true);
 
-			const {plan, act, backups} = programOn(bundle, trial, 4, release);
-			const unlock = ['unlock', release, '--to', 'failed', dead];
+			const {plan, act, backups} = createProgram(bundle, trial, 4, release);
+			const unlock = ['unlock', release, '--to', 'failed', clientDeadFlag];
 			const {digest} = await plan(unlock);
-			const position = await endOfLog(inject('cluster').auditLog!);
+			const position = await getAuditLogOffset(inject('cluster').auditLog!);
 			const done = await act(unlock, digest);
 			expect(done.code, done.stderr).toBe(0);
 			// Confirms that the audit log does show real writes.
 			const {writes} = await requestsSince(inject('cluster').auditLog!, position, trial.namespace);
 			expect(writes).toEqual([
-				`update /api/v1/namespaces/${trial.namespace}/secrets/${nameOf(2)}?fieldManager=helm-triage`,
+				`update /api/v1/namespaces/${trial.namespace}/secrets/${getRecordName(2)}?fieldManager=helm-triage`,
 			]);
 			const [backup] = await backups();
-			await asked(trial, ['undo', backup!, '--dry-run'], ['triage', release], ['report', release]);
+			await expectNoWrites(trial, ['undo', backup!, '--dry-run'], ['triage', release], ['report', release]);
 
-			const {run} = programOn(bundle, trial, 4, release);
+			const {run} = createProgram(bundle, trial, 4, release);
 			const history = await run(['history', release, '-o', 'json']);
 			const {journal} = JSON.parse(history.stdout) as {
 				journal: ReadonlyArray<{person: string; action: string; result: string}>;

@@ -7,20 +7,20 @@ import type {Clock} from '../../source/shared/clock.ts';
 import {createLocalSession} from '../../source/startup/local.ts';
 import {openScenario} from '../../source/startup/session.ts';
 import {cli} from '../cli/command-line.ts';
-import {runCli, type Ran} from '../cli/host.ts';
+import {runCli, type CliResult} from '../cli/host.ts';
 import {sessionOptions} from '../support/builders/session-options.ts';
 
 /**
-Command lines that share one simulated cluster and one state folder; without a scenario they run as typed.
-
-A line that ends in `--confirm` is planned, acknowledged and then executed. `BACKUP` stands for the newest backup.
-*/
+ * Command lines that share one simulated cluster and one state folder; without a scenario they run as typed.
+ *
+ * A line that ends in `--confirm` is planned, acknowledged and then executed. `BACKUP` stands for the newest backup.
+ */
 export type Case = {readonly scenario?: string; readonly config?: string; readonly commands: readonly string[]};
 
 /** A JSON document, and the command or stored file that it came from. */
 export type Document = readonly [origin: string, value: unknown];
 
-type Runner = (argv: readonly string[]) => Promise<Ran>;
+type Runner = (argv: readonly string[]) => Promise<CliResult>;
 
 type PlanJson = {
 	readonly digest: string;

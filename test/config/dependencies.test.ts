@@ -3,7 +3,7 @@ import {parseConfig} from '../../source/config/parse.ts';
 
 const read = (text: string) => parseConfig(text, {file: 'config.yaml', rows: []});
 
-const faultsOf = (text: string): readonly string[] => {
+const getErrors = (text: string): readonly string[] => {
 	const result = read(text);
 	return result.ok ? [] : result.faults.map(({line, column, message}) => `${line}:${column}: ${message}`);
 };
@@ -76,15 +76,15 @@ describe('dependencies', () => {
 				'4:9: dependency cycle: a/c depends on a/c',
 			],
 		],
-	])('rejects %j', (text, faults) => {
-		expect(faultsOf(text)).toEqual(faults);
+	])('rejects %j', (text, errors) => {
+		expect(getErrors(text)).toEqual(errors);
 	});
 
 	it('handles a chain or cycle of 1,500 releases', () => {
-		const row = (length: number, last: number): string =>
+		const createChain = (length: number, last: number): string =>
 			`dependencies:\n${Array.from({length}, (_, index) => `  a/n${index}: [a/n${index === length - 1 ? last : index + 1}]`).join('\n')}`;
-		expect(faultsOf(row(1500, 1500))).toEqual([]);
-		expect(faultsOf(row(1500, 0))).toEqual([
+		expect(getErrors(createChain(1500, 1500))).toEqual([]);
+		expect(getErrors(createChain(1500, 0))).toEqual([
 			expect.stringContaining(
 				'a/n0 depends on a/n1, which depends on a/n2, which depends on a/n3, which depends on …, which depends on a/n1499, which depends on a/n0',
 			),
@@ -92,7 +92,7 @@ describe('dependencies', () => {
 	});
 
 	it('rejects dependencies below the top level', () => {
-		expect(faultsOf('drift: {dependencies: {}}')).toEqual([
+		expect(getErrors('drift: {dependencies: {}}')).toEqual([
 			'1:9: unknown key "dependencies" in drift; allowed keys: ignore. It is valid in the top level of the file',
 		]);
 	});

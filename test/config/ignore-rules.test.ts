@@ -14,7 +14,7 @@ import {formatFieldPath, lookupField, type FieldPath} from '../../source/shared/
 import {createGlob} from '../../source/shared/glob.ts';
 import type {JsonValue} from '../../source/shared/json.ts';
 
-const stepsOf = (text: string) => {
+const parseStepsOrError = (text: string) => {
 	const read = parseFieldPattern(text);
 	return read.ok ? read.value.steps : read.why;
 };
@@ -33,11 +33,11 @@ describe('JSON Pointers', () => {
 		['/data/', ['data', '']],
 		['/a b/c"d', ['a b', 'c"d']],
 	])('parses %j according to RFC 6901', (text, tokens) => {
-		expect(stepsOf(text)).toEqual(tokens.map(one => token(one)));
+		expect(parseStepsOrError(text)).toEqual(tokens.map(segment => token(segment)));
 	});
 
 	it.each(['/a~', '/a~2', '/~~0', '/x/~'])('rejects the invalid tilde escape in %j', text => {
-		expect(stepsOf(text)).toMatch(
+		expect(parseStepsOrError(text)).toMatch(
 			/^has an invalid ~ escape at character \d+; use ~0 for a tilde or ~1 for a slash$/v,
 		);
 	});
@@ -72,7 +72,7 @@ describe('paths from drift output', () => {
 		['spec.args[3]', [token('spec'), token('args'), token('3')]],
 		['metadata.finalizers[=a/b]', [token('metadata'), token('finalizers'), {kind: 'value', text: 'a/b'}]],
 	])('parses %s', (text, steps) => {
-		expect(stepsOf(text)).toEqual(steps);
+		expect(parseStepsOrError(text)).toEqual(steps);
 	});
 
 	it.each([
@@ -87,14 +87,14 @@ describe('paths from drift output', () => {
 		'a/b',
 		'~',
 	])('rejects %j', text => {
-		expect(stepsOf(text)).toMatch(
+		expect(parseStepsOrError(text)).toMatch(
 			/^is invalid at character \d+; use a JSON Pointer \(\/spec\/replicas\) or a path from the drift output$/v,
 		);
 	});
 });
 
 it.each(['$.spec.replicas', '$[0]'])('rejects the JSONPath %s', text => {
-	expect(stepsOf(text)).toMatch(/^looks like JSONPath, which is not supported; use a JSON Pointer/v);
+	expect(parseStepsOrError(text)).toMatch(/^looks like JSONPath, which is not supported; use a JSON Pointer/v);
 });
 
 const object: JsonValue = {
@@ -108,7 +108,7 @@ const object: JsonValue = {
 	data: {0: 'zero'},
 };
 
-const stepsIn = (text: string) => {
+const parseSteps = (text: string) => {
 	const read = parseFieldPattern(text);
 	if (!read.ok) {
 		throw new Error(read.why);
@@ -125,7 +125,7 @@ describe('field lookup', () => {
 		['spec.args[=two]', 'two'],
 		['/data/0', 'zero'],
 	])('finds %s', (text, value) => {
-		expect(lookupPattern(object, stepsIn(text))).toEqual({value});
+		expect(lookupPattern(object, parseSteps(text))).toEqual({value});
 	});
 
 	it.each([
@@ -137,7 +137,7 @@ describe('field lookup', () => {
 		'spec.containers[name=c]',
 		'spec[name=b]',
 	])('finds nothing at %s', text => {
-		expect(lookupPattern(object, stepsIn(text))).toBeNull();
+		expect(lookupPattern(object, parseSteps(text))).toBeNull();
 	});
 
 	it.each([
@@ -172,18 +172,18 @@ describe('field lookup', () => {
 		],
 		['/nowhere/at/all', object],
 		['', null],
-	])('removes %j and any parents left empty', (text, left) => {
-		expect(omitPattern(object, stepsIn(text))).toEqual(left);
+	])('removes %j and any parents left empty', (text, expected) => {
+		expect(omitPattern(object, parseSteps(text))).toEqual(expected);
 	});
 });
 
-const around = (step: string | number, value: JsonValue): JsonValue =>
+const nestValue = (step: string | number, value: JsonValue): JsonValue =>
 	typeof step === 'number'
 		? Array.from({length: step + 1}, (_, index) => (index === step ? value : 'elsewhere'))
 		: {[step]: value};
 
 /** Generates a value and a valid path into it. */
-const placed = fc
+const valueWithPath = fc
 	.array(
 		fc.oneof(
 			fc.nat(2),
@@ -196,7 +196,7 @@ const placed = fc
 	.map(path => {
 		let value: JsonValue = 'here';
 		for (const step of path.toReversed()) {
-			value = around(step, value);
+			value = nestValue(step, value);
 		}
 
 		return {path, value};
@@ -205,14 +205,14 @@ const placed = fc
 describe('arbitrary paths', () => {
 	it('resolves a JSON Pointer and a drift path to the same field', () => {
 		fc.assert(
-			fc.property(placed, ({path, value}) => {
+			fc.property(valueWithPath, ({path, value}) => {
 				const pointer = path
 					.map(step => `/${String(step).replaceAll('~', '~0').replaceAll('/', '~1')}`)
 					.join('');
 				expect(lookupField(value, path)).toEqual({value: 'here'});
-				expect(lookupPattern(value, stepsIn(pointer))).toEqual({value: 'here'});
-				expect(lookupPattern(value, stepsIn(formatFieldPath(path)))).toEqual({value: 'here'});
-				expect(JSON.stringify(omitPattern(value, stepsIn(pointer))) ?? '').not.toContain('"here"');
+				expect(lookupPattern(value, parseSteps(pointer))).toEqual({value: 'here'});
+				expect(lookupPattern(value, parseSteps(formatFieldPath(path)))).toEqual({value: 'here'});
+				expect(JSON.stringify(omitPattern(value, parseSteps(pointer))) ?? '').not.toContain('"here"');
 			}),
 			{numRuns: 500},
 		);
@@ -241,7 +241,7 @@ describe('arbitrary paths', () => {
 	});
 });
 
-const ruleOf = (paths: readonly string[], target: Partial<IgnoreRuleTarget> = {}, number = 1): IgnoreRule => ({
+const createRule = (paths: readonly string[], target: Partial<IgnoreRuleTarget> = {}, number = 1): IgnoreRule => ({
 	number,
 	line: number,
 	target: {group: null, kind: null, namespace: null, name: null, ...target},
@@ -256,7 +256,7 @@ const ruleOf = (paths: readonly string[], target: Partial<IgnoreRuleTarget> = {}
 	reason: null,
 });
 
-const changed = (path: FieldPath, stored: JsonValue, live: JsonValue): FieldDifference => ({
+const createDifference = (path: FieldPath, stored: JsonValue, live: JsonValue): FieldDifference => ({
 	path,
 	change: stored === null ? 'extra' : live === null ? 'missing' : 'changed',
 	stored,
@@ -286,8 +286,8 @@ const live: JsonValue = {
 	},
 };
 
-const isMeant = (path: string, change: FieldDifference): boolean =>
-	findIgnoreRule([ruleOf([path])], change, {stored, live}) !== null;
+const isIgnored = (path: string, change: FieldDifference): boolean =>
+	findIgnoreRule([createRule([path])], change, {stored, live}) !== null;
 
 describe('ignore rule targets', () => {
 	const object = {group: 'apps', kind: 'Deployment', namespace: 'shop', name: 'web-1'};
@@ -302,18 +302,20 @@ describe('ignore rule targets', () => {
 		[{namespace: createGlob('')}, false],
 		[{name: createGlob('web')}, false],
 	])('matches a Deployment against %o: %s', (target, isTarget) => {
-		expect(matchesRuleTarget(ruleOf(['']), object)).toBe(true);
-		expect(matchesRuleTarget(ruleOf([''], target), object)).toBe(isTarget);
+		expect(matchesRuleTarget(createRule(['']), object)).toBe(true);
+		expect(matchesRuleTarget(createRule([''], target), object)).toBe(isTarget);
 	});
 
 	it('treats an empty group as core and an empty namespace as cluster-scoped', () => {
 		const role = {group: '', kind: 'Namespace', namespace: null, name: 'a'};
-		expect(matchesRuleTarget(ruleOf([''], {group: createGlob(''), namespace: createGlob('')}), role)).toBe(true);
+		expect(matchesRuleTarget(createRule([''], {group: createGlob(''), namespace: createGlob('')}), role)).toBe(
+			true,
+		);
 	});
 });
 
 describe('ignore rule paths', () => {
-	const image = changed(['spec', 'containers', item('web'), 'image'], 'a', 'c');
+	const image = createDifference(['spec', 'containers', item('web'), 'image'], 'a', 'c');
 
 	it.each([
 		'',
@@ -324,7 +326,7 @@ describe('ignore rule paths', () => {
 		'spec.containers[name=web]',
 		'spec.containers[name=web].image',
 	])('ignores an image change at or below %j', path => {
-		expect(isMeant(path, image)).toBe(true);
+		expect(isIgnored(path, image)).toBe(true);
 	});
 
 	it.each([
@@ -336,17 +338,17 @@ describe('ignore rule paths', () => {
 		'spec.containers[name=log].image',
 		'/spec/containers/name=web',
 	])('does not ignore an image change outside %j', path => {
-		expect(isMeant(path, image)).toBe(false);
+		expect(isIgnored(path, image)).toBe(false);
 	});
 
 	it('resolves indexes in the stored list before the live list', () => {
-		const mesh = changed(['spec', 'containers', item('mesh')], null, {name: 'mesh', image: 'm'});
-		const late = changed(['spec', 'containers', item('late')], null, {name: 'late', image: 'z'});
+		const mesh = createDifference(['spec', 'containers', item('mesh')], null, {name: 'mesh', image: 'm'});
+		const late = createDifference(['spec', 'containers', item('late')], null, {name: 'late', image: 'z'});
 		expect(
 			['0', '1', '2', '3'].map(position => [
-				isMeant(`/spec/containers/${position}`, image),
-				isMeant(`/spec/containers/${position}`, mesh),
-				isMeant(`/spec/containers/${position}`, late),
+				isIgnored(`/spec/containers/${position}`, image),
+				isIgnored(`/spec/containers/${position}`, mesh),
+				isIgnored(`/spec/containers/${position}`, late),
 			]),
 		).toEqual([
 			[true, false, false],
@@ -354,42 +356,46 @@ describe('ignore rule paths', () => {
 			[false, false, false],
 			[false, false, true],
 		]);
-		expect(isMeant('spec.containers[name=mesh]', mesh)).toBe(true);
+		expect(isIgnored('spec.containers[name=mesh]', mesh)).toBe(true);
 	});
 
 	it('ignores an added subtree only if rules cover all of its fields', () => {
-		const annotations = changed(['spec', 'template'], null, {annotations: {a: '1', b: '2'}});
+		const annotations = createDifference(['spec', 'template'], null, {annotations: {a: '1', b: '2'}});
 		const sides = {stored, live: {spec: {template: {annotations: {a: '1', b: '2'}}}}};
-		expect(findIgnoreRule([ruleOf(['/spec/template/annotations/a'])], annotations, sides)).toBeNull();
+		expect(findIgnoreRule([createRule(['/spec/template/annotations/a'])], annotations, sides)).toBeNull();
 		expect(
 			findIgnoreRule(
-				[ruleOf(['/spec/template/annotations/a', '/spec/template/annotations/b'])],
+				[createRule(['/spec/template/annotations/a', '/spec/template/annotations/b'])],
 				annotations,
 				sides,
 			)?.number,
 		).toBe(1);
 		expect(
 			findIgnoreRule(
-				[ruleOf(['/spec/template/annotations/a'], {}, 4), ruleOf(['/spec/template/annotations/b'], {}, 5)],
+				[
+					createRule(['/spec/template/annotations/a'], {}, 4),
+					createRule(['/spec/template/annotations/b'], {}, 5),
+				],
 				annotations,
 				sides,
 			)?.number,
 		).toBe(4);
-		expect(findIgnoreRule([ruleOf(['/spec/template/labels/a'])], annotations, sides)).toBeNull();
+		expect(findIgnoreRule([createRule(['/spec/template/labels/a'])], annotations, sides)).toBeNull();
 	});
 
 	it('ignores a whole resource only with the empty pointer', () => {
-		const whole = changed([], null, null);
-		expect(findIgnoreRule([ruleOf([''])], whole, {stored, live: null})?.number).toBe(1);
-		expect(findIgnoreRule([ruleOf(['/spec'])], whole, {stored, live: null})).toBeNull();
+		const whole = createDifference([], null, null);
+		expect(findIgnoreRule([createRule([''])], whole, {stored, live: null})?.number).toBe(1);
+		expect(findIgnoreRule([createRule(['/spec'])], whole, {stored, live: null})).toBeNull();
 	});
 
 	it('returns the first matching rule', () => {
 		expect(
-			findIgnoreRule([ruleOf(['/metadata'], {}, 1), ruleOf(['/spec'], {}, 2), ruleOf([''], {}, 3)], image, {
-				stored,
-				live,
-			})?.number,
+			findIgnoreRule(
+				[createRule(['/metadata'], {}, 1), createRule(['/spec'], {}, 2), createRule([''], {}, 3)],
+				image,
+				{stored, live},
+			)?.number,
 		).toBe(2);
 	});
 });

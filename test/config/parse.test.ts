@@ -6,12 +6,12 @@ import {emptyReleasePolicies} from '../../source/config/policy.ts';
 import {configKeysBySection} from '../../source/config/read-values.ts';
 import {defaultConfig} from '../../source/config/types.ts';
 
-const rows = ['drift', 'values-lost', 'stale-upgrade-lock'];
+const ruleIds = ['drift', 'values-lost', 'stale-upgrade-lock'];
 
-const parsed = (text: string) => parseConfig(text, {file: 'config.yaml', rows});
+const parse = (text: string) => parseConfig(text, {file: 'config.yaml', rows: ruleIds});
 
-const valueOf = (text: string) => {
-	const result = parsed(text);
+const parseOrThrow = (text: string) => {
+	const result = parse(text);
 	if (!result.ok) {
 		throw new Error(result.faults.map(({line, column, message}) => `${line}:${column}: ${message}`).join('\n'));
 	}
@@ -19,12 +19,12 @@ const valueOf = (text: string) => {
 	return result.value;
 };
 
-const faultsOf = (text: string): readonly string[] => {
-	const result = parsed(text);
+const getErrors = (text: string): readonly string[] => {
+	const result = parse(text);
 	return result.ok ? [] : result.faults.map(({line, column, message}) => `${line}:${column}: ${message}`);
 };
 
-const whole = `# A team's file
+const fullConfig = `# A team's file
 drift:
   ignore:
     - target:
@@ -56,7 +56,7 @@ dependencies:
 
 describe('parseConfig', () => {
 	it('parses every section', () => {
-		const {file, ignore, runbook, protection} = valueOf(whole);
+		const {file, ignore, runbook, protection} = parseOrThrow(fullConfig);
 		expect(file).toBe('config.yaml');
 		expect(ignore.file).toBe('config.yaml');
 		expect(
@@ -102,7 +102,7 @@ describe('parseConfig', () => {
 	it.each(['', '\n\n', '# nothing yet\n', '---\n', '\u{FEFF}', '# a\n---\n# b\n', '{}'])(
 		'returns the defaults for %j',
 		text => {
-			expect(valueOf(text)).toEqual({
+			expect(parseOrThrow(text)).toEqual({
 				...defaultConfig,
 				file: 'config.yaml',
 				ignore: {file: text === '{}' ? 'config.yaml' : null, rules: []},
@@ -112,24 +112,25 @@ describe('parseConfig', () => {
 	);
 
 	it('supports flow style, quotes, CRLF and aliases as in YAML 1.2', () => {
-		expect(valueOf('{"drift": {"ignore": [{"paths": [""]}]}}').ignore.rules).toHaveLength(1);
+		expect(parseOrThrow('{"drift": {"ignore": [{"paths": [""]}]}}').ignore.rules).toHaveLength(1);
 		expect(
-			valueOf('drift:\r\n  ignore:\r\n    - paths: [/a]\r\n    - paths: [/b]\r\n').ignore.rules.map(
+			parseOrThrow('drift:\r\n  ignore:\r\n    - paths: [/a]\r\n    - paths: [/b]\r\n').ignore.rules.map(
 				({line}) => line,
 			),
 		).toEqual([3, 4]);
 		expect(
-			valueOf(
+			parseOrThrow(
 				'drift:\n  ignore:\n    - target: &web {kind: Deployment}\n      paths: [/a]\n    - target: *web\n      paths: [/b]\n',
 			).ignore.rules[1]!.target.kind?.text,
 		).toBe('Deployment');
 		expect(
-			valueOf('drift: {ignore: [{paths: [/a], target: {namespace: yes, name: on}}]}').ignore.rules[0]!.target,
+			parseOrThrow('drift: {ignore: [{paths: [/a], target: {namespace: yes, name: on}}]}').ignore.rules[0]!
+				.target,
 		).toMatchObject({namespace: {text: 'yes'}, name: {text: 'on'}});
 	});
 
 	it('distinguishes an empty string from an omitted key', () => {
-		const [, bare, empty] = valueOf(
+		const [, bare, empty] = parseOrThrow(
 			'drift:\n  ignore:\n    - {target: {kind: A}, paths: [/a]}\n    - {target: {}, paths: [/a]}\n    - {target: {group: "", namespace: ""}, paths: [/a]}\n',
 		).ignore.rules;
 		expect(bare!.target).toMatchObject({group: null, namespace: null});
@@ -234,27 +235,27 @@ describe('config errors', () => {
 		['drift: !custom {}', ['1:8: invalid YAML: Unresolved tag: !custom']],
 		['drift:\n\tignore: []', ['2:1: invalid YAML: Tabs are not allowed as indentation']],
 		['"drift', ['1:6: invalid YAML: Missing closing "quote']],
-	])('rejects %j', (text, faults) => {
-		expect(faultsOf(text)).toEqual(faults);
+	])('rejects %j', (text, errors) => {
+		expect(getErrors(text)).toEqual(errors);
 	});
 
 	it('reports all errors in file order', () => {
-		const lines = faultsOf(
+		const lines = getErrors(
 			'protected:\n  context: [a]\nrunbook:\n  drfit: {note: a}\n  drift: {link: b}\ndrift:\n  ignore:\n    - path: /a\n',
 		).map(text => text.split(': ', 1)[0]);
 		expect(lines).toEqual(['2:3', '4:3', '5:11', '8:7']);
 	});
 
 	it('rejects excessive nesting and too many aliases', () => {
-		expect(faultsOf('['.repeat(100_000))[0]).toMatch(/^1:\d+: the YAML is nested too deeply$/v);
-		expect(faultsOf('- '.repeat(20_000))[0]).toMatch(/^1:\d+: the YAML is nested too deeply$/v);
-		expect(faultsOf(`drift: {ignore: [&r {paths: [/a]}${', *r'.repeat(101)}]}`)).toEqual([
+		expect(getErrors('['.repeat(100_000))[0]).toMatch(/^1:\d+: the YAML is nested too deeply$/v);
+		expect(getErrors('- '.repeat(20_000))[0]).toMatch(/^1:\d+: the YAML is nested too deeply$/v);
+		expect(getErrors(`drift: {ignore: [&r {paths: [/a]}${', *r'.repeat(101)}]}`)).toEqual([
 			'1:436: too many aliases (the limit is 100); inline this value',
 		]);
 	});
 });
 
-const anyKey = fc.constantFrom(...Object.values(configKeysBySection).flat(), ...rows, '1', '<<', '__proto__', 'Ä');
+const anyKey = fc.constantFrom(...Object.values(configKeysBySection).flat(), ...ruleIds, '1', '<<', '__proto__', 'Ä');
 const anyValue = fc.letrec(tie => ({
 	value: fc.oneof(
 		{depthSize: 'small'},
@@ -265,9 +266,9 @@ const anyValue = fc.letrec(tie => ({
 })).value;
 
 /** Checks that parsing is deterministic and that every error position is within the text. */
-const holds = (text: string): void => {
-	const result = parsed(text);
-	expect(JSON.stringify(parsed(text))).toBe(JSON.stringify(result));
+const expectValidResult = (text: string): void => {
+	const result = parse(text);
+	expect(JSON.stringify(parse(text))).toBe(JSON.stringify(result));
 	if (result.ok) {
 		return;
 	}
@@ -285,7 +286,7 @@ const holds = (text: string): void => {
 
 describe('arbitrary input', () => {
 	it('reports valid error positions for random text', () => {
-		fc.assert(fc.property(fc.string({unit: 'binary', maxLength: 80}), holds), {numRuns: 400});
+		fc.assert(fc.property(fc.string({unit: 'binary', maxLength: 80}), expectValidResult), {numRuns: 400});
 	});
 
 	it('reports valid error positions for random YAML tokens', () => {
@@ -325,7 +326,7 @@ describe('arbitrary input', () => {
 		fc.assert(
 			fc.property(
 				fc.array(pieces, {maxLength: 30}).map(parts => parts.join('')),
-				holds,
+				expectValidResult,
 			),
 			{numRuns: 1500},
 		);
@@ -334,7 +335,7 @@ describe('arbitrary input', () => {
 	it('reports valid error positions for known keys with random values', () => {
 		fc.assert(
 			fc.property(anyValue, value => {
-				holds(stringify(value));
+				expectValidResult(stringify(value));
 			}),
 			{numRuns: 1000},
 		);
@@ -343,10 +344,10 @@ describe('arbitrary input', () => {
 	it('reports valid error positions after changing one character', () => {
 		fc.assert(
 			fc.property(
-				fc.nat(whole.length - 1),
+				fc.nat(fullConfig.length - 1),
 				fc.constantFrom('', ' ', ':', '\n', '"', '[', '}', '*', 'x', '\t', '~'),
 				(at, character) => {
-					holds(whole.slice(0, at) + character + whole.slice(at + 1));
+					expectValidResult(fullConfig.slice(0, at) + character + fullConfig.slice(at + 1));
 				},
 			),
 			{numRuns: 800},

@@ -2,20 +2,20 @@
 import {describe, expect, it} from 'vitest';
 import {parseConfig} from '../../source/config/parse.ts';
 
-const faultsOf = (text: string): readonly string[] => {
+const getErrors = (text: string): readonly string[] => {
 	const parsed = parseConfig(text, {file: 'config.yaml', rows: []});
 	return parsed.ok ? [] : parsed.faults.map(({line, column, message}) => `${line}:${column}: ${message}`);
 };
 
-const asDuration = 'expected a duration with units, such as 90s, 5m or 1h30m';
+const durationHint = 'expected a duration with units, such as 90s, 5m or 1h30m';
 
 describe('invalid values', () => {
 	it.each([
-		['release: {timeout: 300}', `1:20: release.timeout is the number 300; ${asDuration}`],
-		['release: {timeout: 5 minutes}', `1:20: release.timeout is "5 minutes"; ${asDuration}`],
-		['release:\n  timeout: -5m', `2:12: release.timeout is -5m, which is negative; ${asDuration}`],
-		['release:\n  timeout: -300', `2:12: release.timeout is -300, which is negative; ${asDuration}`],
-		['release: {timeout: 9999999h}', `1:20: release.timeout is "9999999h"; ${asDuration}`],
+		['release: {timeout: 300}', `1:20: release.timeout is the number 300; ${durationHint}`],
+		['release: {timeout: 5 minutes}', `1:20: release.timeout is "5 minutes"; ${durationHint}`],
+		['release:\n  timeout: -5m', `2:12: release.timeout is -5m, which is negative; ${durationHint}`],
+		['release:\n  timeout: -300', `2:12: release.timeout is -300, which is negative; ${durationHint}`],
+		['release: {timeout: 9999999h}', `1:20: release.timeout is "9999999h"; ${durationHint}`],
 		[
 			'release: {timeout: [5m]}',
 			'1:20: release.timeout is a list; expected a duration with units, such as 90s, 5m or 1h30m',
@@ -72,22 +72,22 @@ describe('invalid values', () => {
 		],
 		['release: []', '1:10: release is a list; expected a mapping'],
 		['release:', '1:1: release has no value; set it to a mapping, or remove the key'],
-	])('rejects %j', (text, fault) => {
-		expect(faultsOf(text)).toEqual([fault]);
+	])('rejects %j', (text, error) => {
+		expect(getErrors(text)).toEqual([error]);
 	});
 });
 
 describe('invalid keys', () => {
-	const tree = 'allowed keys: timeout, chart_hooks, wait, history, rollback, uninstall and upgrade';
+	const allowedKeys = 'allowed keys: timeout, chart_hooks, wait, history, rollback, uninstall and upgrade';
 	it.each([
 		[
 			'timeout: 5m',
 			'1:1: unknown key "timeout" in the file; allowed keys: drift, runbook, protected, release, policies, releases and dependencies. It is valid in release, release.rollback, release.uninstall, release.upgrade, policies.NAME and releases[]',
 		],
-		['release:\n  timout: 5m', `2:3: unknown key "timout" in release; ${tree}. Did you mean timeout?`],
+		['release:\n  timout: 5m', `2:3: unknown key "timout" in release; ${allowedKeys}. Did you mean timeout?`],
 		[
 			'release: {cleanup_on_failure: true}',
-			`1:11: unknown key "cleanup_on_failure" in release; ${tree}. It is valid in release.rollback and release.upgrade`,
+			`1:11: unknown key "cleanup_on_failure" in release; ${allowedKeys}. It is valid in release.rollback and release.upgrade`,
 		],
 		[
 			'release: {rollback: {on_failure: keep}}',
@@ -103,13 +103,13 @@ describe('invalid keys', () => {
 		],
 		[
 			'release: {wait.jobs: true}',
-			`1:11: unknown key "wait.jobs" in release; ${tree}. Write it as wait: {jobs: …}`,
+			`1:11: unknown key "wait.jobs" in release; ${allowedKeys}. Write it as wait: {jobs: …}`,
 		],
 		[
 			'release: {strategy: legacy}',
-			`1:11: unknown key "strategy" in release; ${tree}. It is valid in release.wait and release.uninstall.wait`,
+			`1:11: unknown key "strategy" in release; ${allowedKeys}. It is valid in release.wait and release.uninstall.wait`,
 		],
-		['release: {force_conflicts: true}', `1:11: unknown key "force_conflicts" in release; ${tree}`],
+		['release: {force_conflicts: true}', `1:11: unknown key "force_conflicts" in release; ${allowedKeys}`],
 		[
 			'policies: {slow: {cleanup_on_failure: true}}',
 			'1:19: unknown key "cleanup_on_failure" in policies.slow; allowed keys: inherits, timeout, chart_hooks, wait, history, rollback, uninstall and upgrade. It is valid in policies.slow.rollback and policies.slow.upgrade',
@@ -131,8 +131,8 @@ describe('invalid keys', () => {
 			'protected: {context: [a]}',
 			'1:13: unknown key "context" in protected; allowed keys: contexts, namespaces and except. Did you mean contexts? context is valid in releases[].match',
 		],
-	])('rejects %j', (text, fault) => {
-		expect(faultsOf(text)).toEqual([fault]);
+	])('rejects %j', (text, error) => {
+		expect(getErrors(text)).toEqual([error]);
 	});
 });
 
@@ -171,9 +171,9 @@ describe('invalid named policies', () => {
 			['6:9: policy inheritance cycle: a inherits b, which inherits c, which inherits a'],
 		],
 		// An invalid policy still counts as defined, so references to it are not reported.
-		['policies: {a: {inherits: [b]}, b: {timeout: x}}', [`1:45: policies.b.timeout is "x"; ${asDuration}`]],
-	])('rejects %j', (text, faults) => {
-		expect(faultsOf(text)).toEqual(faults);
+		['policies: {a: {inherits: [b]}, b: {timeout: x}}', [`1:45: policies.b.timeout is "x"; ${durationHint}`]],
+	])('rejects %j', (text, errors) => {
+		expect(getErrors(text)).toEqual(errors);
 	});
 });
 
@@ -225,8 +225,8 @@ describe('release entries', () => {
 			],
 		],
 		['releases:\n  - {match: {name: a}, timeout: 1m}\n  - {match: {namespace: shop}, timeout: 2m}', []],
-	])('validates %j', (text, faults) => {
-		expect(faultsOf(text)).toEqual(faults);
+	])('validates %j', (text, errors) => {
+		expect(getErrors(text)).toEqual(errors);
 	});
 });
 
@@ -262,33 +262,36 @@ describe('wait.jobs with the hookOnly strategy', () => {
 			[],
 		],
 		['release: {wait: {strategy: legacy, jobs: true}}', []],
-	])('validates %j', (text, faults) => {
-		expect(faultsOf(text)).toEqual(faults);
+	])('validates %j', (text, errors) => {
+		expect(getErrors(text)).toEqual(errors);
 	});
 });
 
 describe('large config files', () => {
-	const moments = (text: string): readonly string[] => faultsOf(text).slice(0, 2);
+	const getFirstErrors = (text: string): readonly string[] => getErrors(text).slice(0, 2);
 
 	it('handles thousands of cyclic, unknown or duplicate policies and entries', () => {
-		const ring = Array.from({length: 1500}, (_, index) => `  p${index}: {inherits: [p${(index + 1) % 1500}]}`).join(
-			'\n',
-		);
-		expect(moments(`policies:\n${ring}`)).toEqual([
+		const cycle = Array.from(
+			{length: 1500},
+			(_, index) => `  p${index}: {inherits: [p${(index + 1) % 1500}]}`,
+		).join('\n');
+		expect(getFirstErrors(`policies:\n${cycle}`)).toEqual([
 			expect.stringMatching(
 				/^1501:\d+: policy inheritance cycle: p0 inherits p1, which inherits p2, which inherits p3, which inherits …, which inherits p1499, which inherits p0$/v,
 			),
 		]);
 		expect(
-			moments(`policies: {a: {inherits: [${Array.from({length: 5000}, (_, index) => `x${index}`).join(', ')}]}}`),
+			getFirstErrors(
+				`policies: {a: {inherits: [${Array.from({length: 5000}, (_, index) => `x${index}`).join(', ')}]}}`,
+			),
 		).toHaveLength(2);
 		expect(
-			moments(
+			getFirstErrors(
 				`releases:\n${Array.from({length: 1500}, (_, index) => `  - {match: {name: a${index}}, timeout: 1m}`).join('\n')}`,
 			),
 		).toEqual([]);
 		expect(
-			moments(`policies: {a: {inherits: [${Array.from({length: 5000}, () => 'a').join(', ')}]}}`),
+			getFirstErrors(`policies: {a: {inherits: [${Array.from({length: 5000}, () => 'a').join(', ')}]}}`),
 		).toHaveLength(2);
 	});
 });

@@ -9,30 +9,30 @@ const protection: ProtectionConfig = {
 	except: {contexts: globs('live-demo', 'acme-dev'), namespaces: globs('live-docs')},
 };
 
-const isHeld = (context: string | null, namespace: string, by = protection): boolean =>
-	isProtectedTarget(by, {context, namespace});
+const isProtected = (context: string | null, namespace: string, config = protection): boolean =>
+	isProtectedTarget(config, {context, namespace});
 
 describe('isProtectedTarget', () => {
 	it('protects names that look like production by default', () => {
-		expect(isHeld('prod-eu', 'shop', defaultProtection)).toBe(true);
-		expect(isHeld('kind', 'shop-live', defaultProtection)).toBe(true);
-		expect(isHeld('acme-eu', 'payments', defaultProtection)).toBe(false);
-		expect(isHeld(null, 'shop', defaultProtection)).toBe(false);
+		expect(isProtected('prod-eu', 'shop', defaultProtection)).toBe(true);
+		expect(isProtected('kind', 'shop-live', defaultProtection)).toBe(true);
+		expect(isProtected('acme-eu', 'payments', defaultProtection)).toBe(false);
+		expect(isProtected(null, 'shop', defaultProtection)).toBe(false);
 	});
 
 	it('protects configured contexts and namespaces', () => {
-		expect(isHeld('acme-eu', 'shop')).toBe(true);
-		expect(isHeld('kind', 'payments')).toBe(true);
-		expect(isHeld(null, 'payments')).toBe(true);
-		expect(isHeld('kind', 'shop')).toBe(false);
-		expect(isHeld('payments', 'acme-eu')).toBe(false);
+		expect(isProtected('acme-eu', 'shop')).toBe(true);
+		expect(isProtected('kind', 'payments')).toBe(true);
+		expect(isProtected(null, 'payments')).toBe(true);
+		expect(isProtected('kind', 'shop')).toBe(false);
+		expect(isProtected('payments', 'acme-eu')).toBe(false);
 	});
 
 	it('applies an exception only to the context or namespace it names', () => {
-		expect(isHeld('live-demo', 'shop')).toBe(false);
-		expect(isHeld('acme-dev', 'shop')).toBe(false);
-		expect(isHeld('live-demo', 'prod')).toBe(true);
-		expect(isHeld('prod', 'live-docs')).toBe(true);
-		expect(isHeld('live-docs', 'shop')).toBe(true);
+		expect(isProtected('live-demo', 'shop')).toBe(false);
+		expect(isProtected('acme-dev', 'shop')).toBe(false);
+		expect(isProtected('live-demo', 'prod')).toBe(true);
+		expect(isProtected('prod', 'live-docs')).toBe(true);
+		expect(isProtected('live-docs', 'shop')).toBe(true);
 	});
 });

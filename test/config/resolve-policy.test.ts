@@ -18,7 +18,7 @@ import {
 	type PolicyRelease,
 } from '../../source/config/resolve-policy.ts';
 
-const policiesOf = (text: string): ReleasePolicies => {
+const parsePolicies = (text: string): ReleasePolicies => {
 	const parsed = parseConfig(text, {file: '/home/ada/.config/helm-triage/config.yaml', rows: []});
 	if (!parsed.ok) {
 		throw new Error(JSON.stringify(parsed.faults));
@@ -29,23 +29,25 @@ const policiesOf = (text: string): ReleasePolicies => {
 
 const web: PolicyRelease = {context: 'prod-eu', namespace: 'shop', name: 'web', isOwned: false};
 
-type Asked = {
+type ResolveOptions = {
 	readonly operation?: PolicyOperation;
 	readonly release?: Partial<PolicyRelease>;
 	readonly flags?: PolicyFlags;
 };
 
-const policyIn = (text: string, {operation = 'rollback', release = {}, flags = {}}: Asked = {}): Policy =>
-	resolvePolicy(operation, {...web, ...release}, policiesOf(text), flags);
+const resolveFromConfig = (
+	text: string,
+	{operation = 'rollback', release = {}, flags = {}}: ResolveOptions = {},
+): Policy => resolvePolicy(operation, {...web, ...release}, parsePolicies(text), flags);
 
-const timeoutIn = (text: string, asked?: Asked): string => {
+const describeTimeout = (text: string, options?: ResolveOptions): string => {
 	const {
 		timeout: {value, source},
-	} = policyIn(text, asked);
+	} = resolveFromConfig(text, options);
 	return `${value} ${formatPolicySource(source)}`;
 };
 
-const ladder = `release:
+const layeredConfig = `release:
   timeout: 1m
   rollback: {cleanup_on_failure: true}
 policies:
@@ -66,27 +68,33 @@ describe('policy precedence', () => {
 	it.each([
 		['', {}, '300 built-in'],
 		['release: {timeout: 1m}', {}, '60 config.yaml:1 release.timeout'],
-		[ladder, {release: {namespace: 'other'}}, '60 config.yaml:2 release.timeout'],
-		[ladder, {release: {name: 'api'}}, '120 policy base, config.yaml:5'],
-		[ladder, {operation: 'uninstall'}, '240 entry 1, config.yaml:12'],
-		[ladder.replace('    timeout: 4m\n', ''), {operation: 'uninstall'}, '180 policy careful, config.yaml:8'],
-		[ladder.replaceAll(/ {4}timeout: [34]m\n/gv, ''), {operation: 'uninstall'}, '120 policy base, config.yaml:5'],
-		[ladder, {}, '300 entry 1, config.yaml:13'],
-		[ladder, {flags: {timeout: 6}}, '6 flag --timeout'],
-		[ladder, {flags: {timeout: 0}}, '0 flag --timeout'],
-	] as ReadonlyArray<readonly [string, Asked, string]>)(
+		[layeredConfig, {release: {namespace: 'other'}}, '60 config.yaml:2 release.timeout'],
+		[layeredConfig, {release: {name: 'api'}}, '120 policy base, config.yaml:5'],
+		[layeredConfig, {operation: 'uninstall'}, '240 entry 1, config.yaml:12'],
+		[layeredConfig.replace('    timeout: 4m\n', ''), {operation: 'uninstall'}, '180 policy careful, config.yaml:8'],
+		[
+			layeredConfig.replaceAll(/ {4}timeout: [34]m\n/gv, ''),
+			{operation: 'uninstall'},
+			'120 policy base, config.yaml:5',
+		],
+		[layeredConfig, {}, '300 entry 1, config.yaml:13'],
+		[layeredConfig, {flags: {timeout: 6}}, '6 flag --timeout'],
+		[layeredConfig, {flags: {timeout: 0}}, '0 flag --timeout'],
+	] as ReadonlyArray<readonly [string, ResolveOptions, string]>)(
 		'resolves the timeout and its source (case %#)',
-		(text, asked, told) => {
-			expect(timeoutIn(text, asked)).toBe(told);
+		(text, options, expected) => {
+			expect(describeTimeout(text, options)).toBe(expected);
 		},
 	);
 
 	it('prefers operation-specific settings to general ones at any level', () => {
 		expect(
-			timeoutIn('release: {timeout: 1m, rollback: {timeout: 2m}}\nreleases: [{match: {name: web}, timeout: 3m}]'),
+			describeTimeout(
+				'release: {timeout: 1m, rollback: {timeout: 2m}}\nreleases: [{match: {name: web}, timeout: 3m}]',
+			),
 		).toBe('120 config.yaml:1 release.rollback.timeout');
 		expect(
-			timeoutIn(
+			describeTimeout(
 				'release: {timeout: 1m, rollback: {timeout: 2m}}\nreleases: [{match: {name: web}, timeout: 3m}]',
 				{operation: 'upgrade'},
 			),
@@ -96,10 +104,10 @@ describe('policy precedence', () => {
 	it('uses the first entry whose patterns all match', () => {
 		const text =
 			'releases:\n  - {match: {context: dev-*}, timeout: 1m}\n  - {match: {name: w?b, namespace: "s*"}, timeout: 2m}\n  - {match: {namespace: shop}, timeout: 3m}';
-		expect(timeoutIn(text)).toBe('120 entry 2, config.yaml:3');
-		expect(timeoutIn(text, {release: {name: 'webs'}})).toBe('180 entry 3, config.yaml:4');
-		expect(timeoutIn(text, {release: {context: 'dev-1'}})).toBe('60 entry 1, config.yaml:2');
-		expect(timeoutIn('releases:\n  - {match: {context: "*"}, timeout: 1m}', {release: {context: null}})).toBe(
+		expect(describeTimeout(text)).toBe('120 entry 2, config.yaml:3');
+		expect(describeTimeout(text, {release: {name: 'webs'}})).toBe('180 entry 3, config.yaml:4');
+		expect(describeTimeout(text, {release: {context: 'dev-1'}})).toBe('60 entry 1, config.yaml:2');
+		expect(describeTimeout('releases:\n  - {match: {context: "*"}, timeout: 1m}', {release: {context: null}})).toBe(
 			'300 built-in',
 		);
 	});
@@ -107,54 +115,56 @@ describe('policy precedence', () => {
 	it('distinguishes omitted settings from zero and false', () => {
 		const text =
 			'release: {history: {max: 20}, chart_hooks: false, wait: {strategy: legacy, jobs: true}}\nreleases: [{match: {name: web}, history: {max: 0}, chart_hooks: true, timeout: 0, wait: {jobs: false}}]';
-		expect(getPolicyValues(policyIn(text))).toMatchObject({
+		expect(getPolicyValues(resolveFromConfig(text))).toMatchObject({
 			historyMax: 0,
 			noHooks: false,
 			timeout: 0,
 			waitForJobs: false,
 			wait: 'legacy',
 		});
-		expect(getPolicyValues(policyIn(text, {release: {name: 'api'}}))).toMatchObject({
+		expect(getPolicyValues(resolveFromConfig(text, {release: {name: 'api'}}))).toMatchObject({
 			historyMax: 20,
 			noHooks: true,
 			timeout: 300,
 			waitForJobs: true,
 		});
-		expect(formatPolicySource(policyIn(text).historyMax.source)).toBe('entry 1, config.yaml:2');
+		expect(formatPolicySource(resolveFromConfig(text).historyMax.source)).toBe('entry 1, config.yaml:2');
 	});
 
 	it('applies only flags that were passed, including false ones', () => {
 		const text = 'release: {chart_hooks: false, rollback: {cleanup_on_failure: true}}';
-		expect(getPolicyValues(policyIn(text, {flags: {noHooks: false}}))).toMatchObject({
+		expect(getPolicyValues(resolveFromConfig(text, {flags: {noHooks: false}}))).toMatchObject({
 			noHooks: false,
 			cleanupOnFail: true,
 		});
-		expect(getPolicyValues(policyIn(text))).toMatchObject({noHooks: true});
+		expect(getPolicyValues(resolveFromConfig(text))).toMatchObject({noHooks: true});
 	});
 
 	it('applies flags but not the config to a release managed by another tool', () => {
-		expect(timeoutIn(ladder, {release: {isOwned: true}})).toBe('300 built-in');
-		expect(timeoutIn(ladder, {release: {isOwned: true}, flags: {timeout: 6}})).toBe('6 flag --timeout');
-		expect(hasConfiguredSettings('rollback', web, policiesOf(ladder))).toBe(true);
-		expect(hasConfiguredSettings('uninstall', web, policiesOf('release: {history: {max: 3}}'))).toBe(false);
+		expect(describeTimeout(layeredConfig, {release: {isOwned: true}})).toBe('300 built-in');
+		expect(describeTimeout(layeredConfig, {release: {isOwned: true}, flags: {timeout: 6}})).toBe(
+			'6 flag --timeout',
+		);
+		expect(hasConfiguredSettings('rollback', web, parsePolicies(layeredConfig))).toBe(true);
+		expect(hasConfiguredSettings('uninstall', web, parsePolicies('release: {history: {max: 3}}'))).toBe(false);
 	});
 
 	it('ignores settings that do not apply to the operation', () => {
 		const text =
 			'release: {history: {max: 3}, wait: {strategy: watcher, jobs: true}, upgrade: {on_failure: rollback}}';
-		const uninstall = policyIn(text, {operation: 'uninstall', flags: {historyMax: 4}});
+		const uninstall = resolveFromConfig(text, {operation: 'uninstall', flags: {historyMax: 4}});
 		expect(getPolicyValues(uninstall)).toMatchObject({
 			historyMax: 0,
 			waitForJobs: false,
 			wait: 'watcher',
 			onFailure: 'keep',
 		});
-		expect(getPolicyValues(policyIn('', {operation: 'uninstall'})).wait).toBe('hookOnly');
-		expect(getPolicyValues(policyIn(text, {operation: 'upgrade'}))).toMatchObject({
+		expect(getPolicyValues(resolveFromConfig('', {operation: 'uninstall'})).wait).toBe('hookOnly');
+		expect(getPolicyValues(resolveFromConfig(text, {operation: 'upgrade'}))).toMatchObject({
 			onFailure: 'rollback',
 			historyMax: 3,
 		});
-		expect(getPolicyValues(policyIn(text)).onFailure).toBe('keep');
+		expect(getPolicyValues(resolveFromConfig(text)).onFailure).toBe('keep');
 		expect(formatPlanPolicy(uninstall, {method: null, action: 'uninstall'})).toBe(
 			'timeout 5m 0s, wait watcher (config.yaml:1 release.wait.strategy)',
 		);
@@ -164,7 +174,7 @@ describe('policy precedence', () => {
 		const all = 'timeout: 1s, chart_hooks: false, wait: {strategy: legacy, jobs: true}, history: {max: 1}';
 		const text = `release: {rollback: {${all}, cleanup_on_failure: true}, upgrade: {${all}, on_failure: rollback, cleanup_on_failure: true}, uninstall: {timeout: 1s, chart_hooks: false, wait: {strategy: legacy}}}`;
 		for (const operation of ['rollback', 'uninstall', 'upgrade'] as const) {
-			const policy = policyIn(text, {operation});
+			const policy = resolveFromConfig(text, {operation});
 			expect(settingsByOperation[operation].filter(name => policy[name].source.kind !== 'config')).toEqual(
 				operation === 'rollback' ? ['forceConflicts'] : [],
 			);
@@ -173,7 +183,7 @@ describe('policy precedence', () => {
 });
 
 describe('inheritance', () => {
-	const named = (graph: Readonly<Record<string, readonly string[]>>) =>
+	const toPolicyMap = (graph: Readonly<Record<string, readonly string[]>>) =>
 		new Map(Object.entries(graph).map(([name, inherits]) => [name, {inherits}]));
 
 	it.each([
@@ -189,7 +199,7 @@ describe('inheritance', () => {
 	] as ReadonlyArray<readonly [Record<string, string[]>, string[], string[]]>)(
 		'orders the policies %j from selection %j as %j',
 		(graph, chosen, order) => {
-			expect(resolveInheritanceOrder(chosen, named(graph))).toEqual(order);
+			expect(resolveInheritanceOrder(chosen, toPolicyMap(graph))).toEqual(order);
 		},
 	);
 
@@ -216,7 +226,7 @@ describe('inheritance', () => {
 		const many = Object.fromEntries(
 			Array.from({length: 5000}, (_, index) => [`p${index}`, index === 0 ? [] : [`p${index - 1}`]]),
 		);
-		expect(resolveInheritanceOrder(['p4999'], named(many))).toHaveLength(5000);
+		expect(resolveInheritanceOrder(['p4999'], toPolicyMap(many))).toHaveLength(5000);
 		expect(findGraphCycles(new Map(Object.entries(many)))).toEqual([]);
 		expect(findGraphCycles(new Map(Object.entries({...many, p0: ['p4999']})))[0]).toHaveLength(5001);
 	});

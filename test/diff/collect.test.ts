@@ -5,31 +5,31 @@ import {buildStored, type RecordInput} from '../support/builders/record.ts';
 import {buildSession, drain, type SessionInput} from '../support/builders/session.ts';
 
 const {signal} = new AbortController();
-const asked: CompareQuery = {namespace: 'shop', name: 'web', before: null, after: null, all: false, limit: 2000};
+const defaultQuery: CompareQuery = {namespace: 'shop', name: 'web', before: null, after: null, all: false, limit: 2000};
 
 const compare = async (
 	records: readonly RecordInput[],
 	input: Partial<CompareQuery> = {},
-	world: SessionInput = {},
+	sessionInput: SessionInput = {},
 ) => {
 	const {session} = buildSession(
 		records.map(record => buildStored(record)),
-		world,
+		sessionInput,
 	);
-	return {session, ...(await drain(compareRevisions(session, {...asked, ...input}, signal)))};
+	return {session, ...(await drain(compareRevisions(session, {...defaultQuery, ...input}, signal)))};
 };
 
 const text = (data: string): string =>
 	`---\napiVersion: v1\nkind: ConfigMap\nmetadata:\n  name: web\ndata: {text: "${data}"}\n---\napiVersion: v1\nkind: ConfigMap\nmetadata: {name: same}\n`;
 
-const two: readonly RecordInput[] = [
+const twoRevisions: readonly RecordInput[] = [
 	{revision: 1, status: 'superseded', manifest: text(String.raw`one\ntwo\n`), config: {a: 1}},
 	{revision: 2, manifest: text(String.raw`one\nthree\n`), config: {a: 2}},
 ];
 
 describe('comparing revisions', () => {
 	it('reports changed values and resources', async () => {
-		const {result, steps} = await compare(two);
+		const {result, steps} = await compare(twoRevisions);
 		expect(result).toMatchObject({
 			ok: true,
 			value: {
@@ -44,7 +44,7 @@ describe('comparing revisions', () => {
 	});
 
 	it('falls back to text comparison at the time limit', async () => {
-		const {result, session} = await compare(two, {limit: 0});
+		const {result, session} = await compare(twoRevisions, {limit: 0});
 		expect(result).toMatchObject({
 			ok: true,
 			value: {
@@ -75,7 +75,7 @@ describe('comparing revisions', () => {
 	});
 
 	it('skips line diffs after the time limit', async () => {
-		const {result, session} = await compare(two);
+		const {result, session} = await compare(twoRevisions);
 		const lines = (late: boolean) =>
 			result.ok
 				? formatRevisionDiff(result.value, {redactor: session.redactor, isLate: () => late}).map(
@@ -88,7 +88,7 @@ describe('comparing revisions', () => {
 
 	it('returns forbidden when a record cannot be read', async () => {
 		const {result} = await compare(
-			two,
+			twoRevisions,
 			{before: 1, after: 2},
 			{
 				refuse: ({name}) =>
@@ -101,9 +101,9 @@ describe('comparing revisions', () => {
 	});
 
 	it('stops when aborted', async () => {
-		const stopper = new AbortController();
-		const {session} = buildSession(two.map(record => buildStored(record)));
-		const steps = compareRevisions(session, asked, stopper.signal);
+		const controller = new AbortController();
+		const {session} = buildSession(twoRevisions.map(record => buildStored(record)));
+		const steps = compareRevisions(session, defaultQuery, controller.signal);
 		for (;;) {
 			const step = await steps.next();
 			if (step.done) {
@@ -112,7 +112,7 @@ describe('comparing revisions', () => {
 			}
 
 			if (step.value.kind === 'progress' && step.value.what === 'comparing two revisions') {
-				stopper.abort();
+				controller.abort();
 			}
 		}
 	});

@@ -5,7 +5,7 @@ import {formatRevisionDiff} from '../../source/diff/format.ts';
 import {createRedactor} from '../../source/redact/redactor.ts';
 import {drainSteps} from '../../source/shared/progress.ts';
 import {createStyledLine} from '../../source/shared/styled-line.ts';
-import {worldOf} from '../actions/rollback/setup.ts';
+import {createActionFixture} from '../actions/rollback/setup.ts';
 
 const render = (version: string): string => {
 	const resource = (apiVersion: string, kind: string, name: string, rest = {}): string =>
@@ -25,7 +25,7 @@ const render = (version: string): string => {
 };
 
 it('leads with images and restarts, and collapses labels, schemas and long values', async () => {
-	const {session} = worldOf([
+	const {session} = createActionFixture([
 		{revision: 1, status: 'superseded', manifest: render('v1')},
 		{revision: 2, status: 'deployed', manifest: render('v2')},
 	]);

@@ -13,18 +13,19 @@ import {formatFieldPath} from '../../source/shared/field-path.ts';
 
 type Texts = {readonly manifest: string; readonly hooks?: string};
 
-const placed = ({manifest, hooks = ''}: Texts) =>
+const parseDocuments = ({manifest, hooks = ''}: Texts) =>
 	resolveDocumentAddresses({manifest: splitManifest(manifest), hooks: splitManifest(hooks), namespace: 'shop'}, []);
 
-const pairsOf = (before: Texts, after: Texts): readonly DocumentPair[] => pairDocuments(placed(before), placed(after));
+const pairManifests = (before: Texts, after: Texts): readonly DocumentPair[] =>
+	pairDocuments(parseDocuments(before), parseDocuments(after));
 
 const diff = (before: string | Texts, after: string | Texts): readonly ObjectDiff[] =>
-	pairsOf(
+	pairManifests(
 		typeof before === 'string' ? {manifest: before} : before,
 		typeof after === 'string' ? {manifest: after} : after,
 	).map(pair => compareDocuments(pair));
 
-const told = (objects: readonly ObjectDiff[]) =>
+const summarize = (objects: readonly ObjectDiff[]) =>
 	objects.map(({address, hook, state, changes}) => [
 		`${address ?? 'none'}${hook ? ' hook' : ''}`,
 		state,
@@ -37,7 +38,7 @@ const config = (name: string, data: string): string =>
 describe('comparing manifests', () => {
 	it('pairs resources by address in the order of the new manifest', () => {
 		expect(
-			told(
+			summarize(
 				diff(
 					config('a', '1') + config('b', '1') + config('c', '1'),
 					config('c', '1') + config('d', '1') + config('b', '2'),
@@ -54,19 +55,19 @@ describe('comparing manifests', () => {
 	it('ignores comments, whitespace, quoting and key order', () => {
 		const other =
 			'---\n# Source: web/templates/moved.yaml\nkind: "ConfigMap"\n\napiVersion:   v1 # what\ndata: {key: "x"}\nmetadata: {name: a}\n';
-		expect(told(diff(config('a', 'x'), other))).toEqual([['ConfigMap/shop/a', 'equal', []]]);
+		expect(summarize(diff(config('a', 'x'), other))).toEqual([['ConfigMap/shop/a', 'equal', []]]);
 	});
 
 	it('pairs a resource across API versions', () => {
 		const budget = (version: string): string =>
 			`apiVersion: policy/${version}\nkind: PodDisruptionBudget\nmetadata: {name: a}\n`;
-		expect(told(diff(budget('v1beta1'), budget('v1')))).toEqual([
+		expect(summarize(diff(budget('v1beta1'), budget('v1')))).toEqual([
 			['PodDisruptionBudget.policy/shop/a', 'differs', ['changed apiVersion']],
 		]);
 	});
 
 	it('pairs duplicate resources in order', () => {
-		expect(told(diff(config('a', '1') + config('a', '2'), config('a', '1') + config('a', '3')))).toEqual([
+		expect(summarize(diff(config('a', '1') + config('a', '2'), config('a', '1') + config('a', '3')))).toEqual([
 			['ConfigMap/shop/a', 'equal', []],
 			['ConfigMap/shop/a', 'differs', ['changed data.key']],
 		]);
@@ -75,25 +76,25 @@ describe('comparing manifests', () => {
 	it('pairs unnamed resources by text, then by kind and template', () => {
 		const job = (image: string): string =>
 			`---\n# Source: web/templates/job.yaml\napiVersion: batch/v1\nkind: Job\nmetadata: {generateName: a-}\nspec: {image: ${image}}\n`;
-		expect(told(diff(job('one') + job('two'), job('two') + job('three')))).toEqual([
+		expect(summarize(diff(job('one') + job('two'), job('two') + job('three')))).toEqual([
 			['none', 'equal', []],
 			['none', 'differs', ['changed spec.image']],
 		]);
 	});
 
 	it('ignores comment-only documents', () => {
-		expect(told(diff('---\n# nothing\n', '---\n# something\n---\n'))).toEqual([]);
+		expect(summarize(diff('---\n# nothing\n', '---\n# something\n---\n'))).toEqual([]);
 	});
 });
 
 describe('hooks', () => {
 	it('compares hooks separately from manifest resources', () => {
 		const manifest = config('a', '1');
-		expect(told(diff({manifest, hooks: config('h', '1')}, {manifest, hooks: config('h', '2')}))).toEqual([
+		expect(summarize(diff({manifest, hooks: config('h', '1')}, {manifest, hooks: config('h', '2')}))).toEqual([
 			['ConfigMap/shop/a', 'equal', []],
 			['ConfigMap/shop/h hook', 'differs', ['changed data.key']],
 		]);
-		expect(told(diff({manifest}, {manifest: '', hooks: manifest}))).toEqual([
+		expect(summarize(diff({manifest}, {manifest: '', hooks: manifest}))).toEqual([
 			['ConfigMap/shop/a hook', 'added', ['added ']],
 			['ConfigMap/shop/a', 'removed', ['removed ']],
 		]);
@@ -153,7 +154,7 @@ describe('invalid documents', () => {
 
 describe('compareDocumentsAsText', () => {
 	it('detects changed and added resources without comparing fields', () => {
-		const pairs = pairsOf(
+		const pairs = pairManifests(
 			{manifest: config('a', '1') + config('b', '1')},
 			{manifest: config('a', '1') + config('b', '2') + config('c', '1')},
 		);
@@ -168,39 +169,39 @@ describe('compareDocumentsAsText', () => {
 describe('image and replica summaries', () => {
 	const workload = (image: string, rest = ''): string =>
 		`---\napiVersion: apps/v1\nkind: Deployment\nmetadata: {name: a, annotations: {image: "${image}"}}\nspec:\n  replicas: ${image.length}\n  template:\n    spec:\n      containers:\n      - {name: web, image: "${image}"}\n${rest}`;
-	const sums = (objects: readonly ObjectDiff[]) =>
+	const listImageAndReplicaChanges = (objects: readonly ObjectDiff[]) =>
 		[findImageChanges(objects), findReplicaChanges(objects)]
 			.flat()
 			.map(({address, path, before, after}) => [address, formatFieldPath(path), before, after]);
 	const web = 'spec.template.spec.containers[name=web].image';
 
 	it('reports each change once', () => {
-		expect(sums(diff(workload('a:1'), workload('a:1.2')))).toEqual([
+		expect(listImageAndReplicaChanges(diff(workload('a:1'), workload('a:1.2')))).toEqual([
 			['Deployment.apps/shop/a', web, 'a:1', 'a:1.2'],
 			['Deployment.apps/shop/a', 'spec.replicas', 3, 5],
 		]);
-		expect(sums(diff(workload('a:1'), workload('a:1')))).toEqual([]);
+		expect(listImageAndReplicaChanges(diff(workload('a:1'), workload('a:1')))).toEqual([]);
 	});
 
 	it('includes added containers and removed resources', () => {
-		expect(sums(diff(workload('a:1'), workload('a:1', '      - {name: side, image: side:1}\n')))).toEqual([
-			['Deployment.apps/shop/a', web.replace('web', 'side'), null, 'side:1'],
-		]);
-		expect(sums(diff(workload('a:1'), ''))).toEqual([
+		expect(
+			listImageAndReplicaChanges(diff(workload('a:1'), workload('a:1', '      - {name: side, image: side:1}\n'))),
+		).toEqual([['Deployment.apps/shop/a', web.replace('web', 'side'), null, 'side:1']]);
+		expect(listImageAndReplicaChanges(diff(workload('a:1'), ''))).toEqual([
 			['Deployment.apps/shop/a', web, 'a:1', null],
 			['Deployment.apps/shop/a', 'spec.replicas', 3, null],
 		]);
 	});
 
 	it('ignores reordered containers', () => {
-		const two = (...names: readonly string[]): string =>
+		const createPod = (...names: readonly string[]): string =>
 			`apiVersion: v1\nkind: Pod\nmetadata: {name: a}\nspec:\n  containers:\n${names.map(name => `  - {name: ${name}, image: "${name}:1"}\n`).join('')}`;
-		expect(sums(diff(two('x', 'y'), two('y', 'x')))).toEqual([]);
+		expect(listImageAndReplicaChanges(diff(createPod('x', 'y'), createPod('y', 'x')))).toEqual([]);
 	});
 
 	it('ignores ConfigMap keys named image or replicas', () => {
 		const text = (value: string): string =>
 			`apiVersion: v1\nkind: ConfigMap\nmetadata: {name: a}\ndata: {image: "${value}", replicas: "${value}"}\n`;
-		expect(sums(diff(text('1'), text('2')))).toEqual([]);
+		expect(listImageAndReplicaChanges(diff(text('1'), text('2')))).toEqual([]);
 	});
 });

@@ -4,7 +4,7 @@ import {describe, expect, it} from 'vitest';
 import {diffLines} from '../../source/diff/lines.ts';
 
 /** Returns the added or removed lines of a diff. */
-const sideOf = (text: string, other: string, mark: '-' | '+'): readonly string[] =>
+const getChangedLines = (text: string, other: string, mark: '-' | '+'): readonly string[] =>
 	(diffLines(text, other) ?? []).filter(line => line.mark === mark).map(line => line.text);
 
 describe('diffLines', () => {
@@ -41,7 +41,7 @@ describe('diffLines', () => {
 					({lines}) => lines,
 				);
 				for (const mark of ['-', '+'] as const) {
-					expect(sideOf(before, after, mark)).toHaveLength(
+					expect(getChangedLines(before, after, mark)).toHaveLength(
 						whole.filter(line => line.startsWith(mark)).length,
 					);
 				}

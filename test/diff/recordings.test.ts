@@ -17,7 +17,7 @@ import {formatFieldPath} from '../../source/shared/field-path.ts';
 
 const scenarios = path.join(import.meta.dirname, '../../fixtures/scenarios');
 
-const releasesIn = (scenario: string): readonly Release[] => {
+const readReleases = (scenario: string): readonly Release[] => {
 	const file = path.join(scenarios, scenario, 'records.yaml');
 	return existsSync(file)
 		? parseObjectDump(readFileSync(file, 'utf8'), 'records.yaml')
@@ -27,7 +27,7 @@ const releasesIn = (scenario: string): readonly Release[] => {
 		: [];
 };
 
-const placed = (release: Release): readonly AddressedDocument[] =>
+const parseDocuments = (release: Release): readonly AddressedDocument[] =>
 	resolveDocumentAddresses(
 		{
 			manifest: splitManifest(release.manifest),
@@ -38,7 +38,7 @@ const placed = (release: Release): readonly AddressedDocument[] =>
 	);
 
 const diff = (before: Release, after: Release): readonly ObjectDiff[] =>
-	pairDocuments(placed(before), placed(after)).map(pair => {
+	pairDocuments(parseDocuments(before), parseDocuments(after)).map(pair => {
 		return compareDocuments(pair);
 	});
 
@@ -46,33 +46,40 @@ const opposite = {added: 'removed', removed: 'added', changed: 'changed', differ
 
 const asText = (values: readonly unknown[]): readonly string[] => values.map(value => JSON.stringify(value)).toSorted();
 
-const forwards = (objects: readonly ObjectDiff[]): readonly string[] =>
+const serializeDiff = (objects: readonly ObjectDiff[]): readonly string[] =>
 	asText(
 		objects.map(({address, hook, state, changes}) => [
 			address,
 			hook,
 			state,
-			asText(changes.map(({path: at, change, before, after}) => [formatFieldPath(at), change, before, after])),
+			asText(
+				changes.map(({path: fieldPath, change, before, after}) => [
+					formatFieldPath(fieldPath),
+					change,
+					before,
+					after,
+				]),
+			),
 		]),
 	);
 
-const backwards = (objects: readonly ObjectDiff[]): readonly string[] =>
-	forwards(
+const serializeReversedDiff = (objects: readonly ObjectDiff[]): readonly string[] =>
+	serializeDiff(
 		objects.map(object => ({
 			...object,
 			state: opposite[object.state],
-			changes: object.changes.map(({path: at, change, before, after, locations: places}) => ({
-				path: at,
+			changes: object.changes.map(({path: fieldPath, change, before, after, locations}) => ({
+				path: fieldPath,
 				change: opposite[change],
 				before: after,
 				after: before,
-				locations: places,
+				locations,
 			})),
 		})),
 	);
 
 const recorded = readdirSync(scenarios)
-	.map(scenario => ({scenario, releases: releasesIn(scenario)}))
+	.map(scenario => ({scenario, releases: readReleases(scenario)}))
 	.filter(({releases}) => releases.length > 1);
 
 describe('recorded revisions', () => {
@@ -87,7 +94,7 @@ describe('recorded revisions', () => {
 				expect(diff(release, release).filter(({state}) => state !== 'equal')).toEqual([]);
 				const next = releases[index + 1];
 				if (next !== undefined) {
-					expect(forwards(diff(next, release))).toEqual(backwards(diff(release, next)));
+					expect(serializeDiff(diff(next, release))).toEqual(serializeReversedDiff(diff(release, next)));
 				}
 			}
 		},

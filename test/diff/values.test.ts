@@ -8,12 +8,12 @@ import {isJsonEqual, type JsonValue} from '../../source/shared/json.ts';
 
 const pod: DiffGroupKind = {group: '', kind: 'Pod'};
 
-const changesOf = (before: JsonValue, after: JsonValue, ground: DiffGroupKind = null): readonly DiffChange[] => [
-	...compareValues(before, after, ground),
+const getChanges = (before: JsonValue, after: JsonValue, groupKind: DiffGroupKind = null): readonly DiffChange[] => [
+	...compareValues(before, after, groupKind),
 ];
 
-const told = (before: JsonValue, after: JsonValue, ground: DiffGroupKind = null) =>
-	changesOf(before, after, ground).map(change => [
+const summarizeChanges = (before: JsonValue, after: JsonValue, groupKind: DiffGroupKind = null) =>
+	getChanges(before, after, groupKind).map(change => [
 		change.change,
 		formatFieldPath(change.path),
 		change.before,
@@ -30,17 +30,17 @@ const asText = (changes: readonly DiffChange[]): readonly string[] =>
 	changes.map(change => JSON.stringify(change)).toSorted();
 
 const mirrored = (changes: readonly DiffChange[]): readonly DiffChange[] =>
-	changes.map(({path, change, before, after, locations: places}) => ({
+	changes.map(({path, change, before, after, locations}) => ({
 		path,
 		change: opposite[change],
 		before: after,
 		after: before,
-		locations: {before: places.after, after: places.before},
+		locations: {before: locations.after, after: locations.before},
 	}));
 
-const at = (value: JsonValue, place: JsonLookupPath): unknown => {
+const getAtPath = (value: JsonValue, lookupPath: JsonLookupPath): unknown => {
 	let found: unknown = value;
-	for (const key of place) {
+	for (const key of lookupPath) {
 		found = (found as Readonly<Record<string | number, unknown>>)[key];
 	}
 
@@ -60,7 +60,7 @@ const {value: json} = fc.letrec<{value: JsonValue}>(tie => ({
 		),
 	),
 }));
-const grounds = fc.constantFrom<DiffGroupKind>(null, pod, {group: 'example.com', kind: 'Thing'});
+const groupKinds = fc.constantFrom<DiffGroupKind>(null, pod, {group: 'example.com', kind: 'Thing'});
 
 describe('compareValues', () => {
 	it.each<readonly [string, JsonValue, JsonValue, ReadonlyArray<readonly [string, string, JsonValue, JsonValue]>]>([
@@ -111,11 +111,11 @@ describe('compareValues', () => {
 		],
 		['a key with a dot', {}, {'a.b/c': 1}, [['added', '["a.b/c"]', null, 1]]],
 	])('detects %s', (_, before, after, changes) => {
-		expect(told(before, after)).toEqual(changes);
+		expect(summarizeChanges(before, after)).toEqual(changes);
 	});
 
 	it('ignores key order', () => {
-		expect(told({a: 1, b: {c: 1, d: 2}}, {b: {d: 2, c: 1}, a: 1})).toEqual([]);
+		expect(summarizeChanges({a: 1, b: {c: 1, d: 2}}, {b: {d: 2, c: 1}, a: 1})).toEqual([]);
 	});
 
 	it('matches list items by Kubernetes merge keys', () => {
@@ -123,7 +123,7 @@ describe('compareValues', () => {
 			spec: {containers: [{name: 'web', ports: list}]},
 		});
 		expect(
-			told(
+			summarizeChanges(
 				ports({containerPort: 80}, {containerPort: 53, protocol: 'UDP'}),
 				ports({containerPort: 53, protocol: 'UDP', name: 'dns'}, {containerPort: 80, protocol: 'TCP'}),
 				pod,
@@ -133,7 +133,7 @@ describe('compareValues', () => {
 			['added', 'spec.containers[name=web].ports[containerPort=53,protocol=UDP].name'],
 			['changed', 'spec.containers[name=web].ports'],
 		]);
-		expect(told({metadata: {finalizers: ['a', 'b']}}, {metadata: {finalizers: ['b']}}, pod)).toEqual([
+		expect(summarizeChanges({metadata: {finalizers: ['a', 'b']}}, {metadata: {finalizers: ['b']}}, pod)).toEqual([
 			['removed', 'metadata.finalizers[=a]', 'a', null],
 		]);
 	});
@@ -142,9 +142,9 @@ describe('compareValues', () => {
 describe('arbitrary values', () => {
 	it('reports changes exactly when the values differ', () => {
 		fc.assert(
-			fc.property(json, json, grounds, (before, after, ground) => {
-				expect(changesOf(before, structuredClone(before), ground)).toEqual([]);
-				expect(changesOf(before, after, ground).length === 0).toBe(isJsonEqual(before, after));
+			fc.property(json, json, groupKinds, (before, after, groupKind) => {
+				expect(getChanges(before, structuredClone(before), groupKind)).toEqual([]);
+				expect(getChanges(before, after, groupKind).length === 0).toBe(isJsonEqual(before, after));
 			}),
 			{numRuns: 2000},
 		);
@@ -152,9 +152,9 @@ describe('arbitrary values', () => {
 
 	it('reverses the changes when the inputs are swapped', () => {
 		fc.assert(
-			fc.property(json, json, grounds, (before, after, ground) => {
-				expect(asText(changesOf(after, before, ground))).toEqual(
-					asText(mirrored(changesOf(before, after, ground))),
+			fc.property(json, json, groupKinds, (before, after, groupKind) => {
+				expect(asText(getChanges(after, before, groupKind))).toEqual(
+					asText(mirrored(getChanges(before, after, groupKind))),
 				);
 			}),
 			{numRuns: 2000},
@@ -163,10 +163,12 @@ describe('arbitrary values', () => {
 
 	it('reports locations that point to the changed values', () => {
 		fc.assert(
-			fc.property(json, json, grounds, (before, after, ground) => {
-				for (const {locations: places, ...change} of changesOf(before, after, ground)) {
-					expect(places.before === null ? null : at(before, places.before)).toEqual(change.before);
-					expect(places.after === null ? null : at(after, places.after)).toEqual(change.after);
+			fc.property(json, json, groupKinds, (before, after, groupKind) => {
+				for (const {locations, ...change} of getChanges(before, after, groupKind)) {
+					expect(locations.before === null ? null : getAtPath(before, locations.before)).toEqual(
+						change.before,
+					);
+					expect(locations.after === null ? null : getAtPath(after, locations.after)).toEqual(change.after);
 				}
 			}),
 			{numRuns: 2000},
@@ -176,8 +178,8 @@ describe('arbitrary values', () => {
 
 it('handles lists of 30,000 items', () => {
 	const long = (first: number): JsonValue => Array.from({length: 30_000}, (_, index) => index + first);
-	expect(changesOf(long(0), long(1)).length).toBe(30_000);
-	expect(changesOf(long(0), [...(long(0) as readonly JsonValue[]), 7])).toMatchObject([
+	expect(getChanges(long(0), long(1)).length).toBe(30_000);
+	expect(getChanges(long(0), [...(long(0) as readonly JsonValue[]), 7])).toMatchObject([
 		{change: 'added', path: [30_000]},
 	]);
 });

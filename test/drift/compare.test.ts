@@ -1,9 +1,9 @@
 import fc from 'fast-check';
 import {describe, expect, it} from 'vitest';
 import type {JsonValue} from '../../source/shared/json.ts';
-import {compared, told, toldOf, yaml} from './told.ts';
+import {compareResources, compareYaml, summarizeComparison, yaml} from './comparison.ts';
 
-type Writer = {
+type FieldManager = {
 	readonly manager: string;
 	readonly operation?: string;
 	readonly fields: JsonValue;
@@ -11,13 +11,13 @@ type Writer = {
 };
 
 /** Parses a live resource and adds a managedFields entry for each manager. */
-const heldBy = (text: string, ...writers: readonly Writer[]): JsonValue => {
+const withManagedFields = (text: string, ...managers: readonly FieldManager[]): JsonValue => {
 	const object = yaml(text) as {readonly metadata: Readonly<Record<string, JsonValue>>};
 	return {
 		...object,
 		metadata: {
 			...object.metadata,
-			managedFields: writers.map(({manager, operation = 'Update', fields, subresource = ''}) => ({
+			managedFields: managers.map(({manager, operation = 'Update', fields, subresource = ''}) => ({
 				manager,
 				operation,
 				subresource,
@@ -28,8 +28,8 @@ const heldBy = (text: string, ...writers: readonly Writer[]): JsonValue => {
 	};
 };
 
-const toldHeld = (desired: string, live: string, ...writers: readonly Writer[]) =>
-	told(compared(yaml(desired), heldBy(live, ...writers)));
+const summarizeWithManagers = (desired: string, live: string, ...managers: readonly FieldManager[]) =>
+	summarizeComparison(compareResources(yaml(desired), withManagedFields(live, ...managers)));
 
 const deployment = (container: string, pod = ''): string => `
 apiVersion: apps/v1
@@ -60,64 +60,70 @@ describe('manifest fields', () => {
 	it('distinguishes strings from numbers but treats 1 and 1.0 as equal', () => {
 		const widget = (size: string): string =>
 			`apiVersion: shop.example.test/v1\nkind: Widget\nmetadata: {name: a}\nspec: {size: ${size}}`;
-		expect(toldOf(widget('1'), widget('1.0')).changes).toEqual([]);
-		expect(toldOf(widget('1'), widget('"1"')).changes).toEqual(['changed spec.size']);
-		expect(toldOf(widget('"a "'), widget('"a"')).changes).toEqual(['changed spec.size']);
-		expect(toldOf(widget('{a: 1}'), widget('[1]')).changes).toEqual(['changed spec.size']);
+		expect(compareYaml(widget('1'), widget('1.0')).changes).toEqual([]);
+		expect(compareYaml(widget('1'), widget('"1"')).changes).toEqual(['changed spec.size']);
+		expect(compareYaml(widget('"a "'), widget('"a"')).changes).toEqual(['changed spec.size']);
+		expect(compareYaml(widget('{a: 1}'), widget('[1]')).changes).toEqual(['changed spec.size']);
 	});
 
 	it('reports a missing subtree as one difference', () => {
 		expect(
-			toldOf(deployment('resources: {limits: {cpu: "1", memory: 1Gi}}'), deployment('resources: {}')).changes,
+			compareYaml(deployment('resources: {limits: {cpu: "1", memory: 1Gi}}'), deployment('resources: {}'))
+				.changes,
 		).toEqual([`missing ${web}.resources.limits`]);
-		expect(toldOf(deployment('livenessProbe: {tcpSocket: {port: 80}}'), deployment('tty: false')).changes).toEqual([
-			`missing ${web}.livenessProbe`,
-		]);
+		expect(
+			compareYaml(deployment('livenessProbe: {tcpSocket: {port: 80}}'), deployment('tty: false')).changes,
+		).toEqual([`missing ${web}.livenessProbe`]);
 	});
 
 	it('reports labels, annotations and data per key', () => {
 		const map = (rest: string): string => `apiVersion: v1\nkind: ConfigMap\n${rest}`;
 		expect(
-			toldOf(map('metadata: {name: a, labels: {a: b, c: d}}\ndata: {e: f}'), map('metadata: {name: a}')).changes,
+			compareYaml(map('metadata: {name: a, labels: {a: b, c: d}}\ndata: {e: f}'), map('metadata: {name: a}'))
+				.changes,
 		).toEqual(['missing metadata.labels.a', 'missing metadata.labels.c', 'missing data.e']);
-		expect(toldOf(map('metadata: {name: a}'), map('metadata: {name: a, labels: {a: b}}\ndata: {}'))).toMatchObject({
-			changes: [],
-			extras: ['metadata.labels.a'],
-		});
+		expect(
+			compareYaml(map('metadata: {name: a}'), map('metadata: {name: a, labels: {a: b}}\ndata: {}')),
+		).toMatchObject({changes: [], extras: ['metadata.labels.a']});
 	});
 
 	it('reports no drift between null and a live mapping', () => {
-		const with_ = (annotations: string): string =>
+		const manifestWith = (annotations: string): string =>
 			`apiVersion: v1\nkind: ServiceAccount\nmetadata: {name: a, annotations: ${annotations}}`;
-		expect(toldOf(with_('null'), with_('{}')).changes).toEqual([]);
-		expect(toldOf(with_('null'), with_('{a: b}'))).toMatchObject({changes: [], extras: ['metadata.annotations.a']});
-		expect(toldOf(deployment('resources: null'), deployment('resources: {}')).changes).toEqual([]);
+		expect(compareYaml(manifestWith('null'), manifestWith('{}')).changes).toEqual([]);
+		expect(compareYaml(manifestWith('null'), manifestWith('{a: b}'))).toMatchObject({
+			changes: [],
+			extras: ['metadata.annotations.a'],
+		});
+		expect(compareYaml(deployment('resources: null'), deployment('resources: {}')).changes).toEqual([]);
 	});
 
 	it('compares a null scalar with the API default', () => {
-		const with_ = (limit: string): string =>
+		const manifestWith = (limit: string): string =>
 			deployment('tty: false').replace('spec:\n', () => `spec:\n  revisionHistoryLimit: ${limit}\n`);
-		expect(toldOf(with_('null'), with_('10')).changes).toEqual([]);
-		expect(toldOf(with_('null'), with_('2')).changes).toEqual(['changed spec.revisionHistoryLimit']);
+		expect(compareYaml(manifestWith('null'), manifestWith('10')).changes).toEqual([]);
+		expect(compareYaml(manifestWith('null'), manifestWith('2')).changes).toEqual([
+			'changed spec.revisionHistoryLimit',
+		]);
 	});
 
 	it('reports no drift for null in a custom resource, whose defaults are unknown', () => {
 		const widget = (size: string): string =>
 			`apiVersion: shop.example.test/v1\nkind: Widget\nmetadata: {name: a}\nspec: {size: ${size}}`;
-		expect(toldOf(widget('null'), widget('7'))).toMatchObject({changes: [], extras: ['spec.size']});
+		expect(compareYaml(widget('null'), widget('7'))).toMatchObject({changes: [], extras: ['spec.size']});
 	});
 
 	it('treats __proto__ as an ordinary key', () => {
 		const map = (value: string): string =>
 			`apiVersion: v1\nkind: ConfigMap\nmetadata: {name: a}\ndata: {"__proto__": "${value}", constructor: b}`;
-		expect(toldOf(map('1'), map('2')).changes).toEqual(['changed data.__proto__']);
-		expect(toldOf(map('1'), map('1')).changes).toEqual([]);
+		expect(compareYaml(map('1'), map('2')).changes).toEqual(['changed data.__proto__']);
+		expect(compareYaml(map('1'), map('1')).changes).toEqual([]);
 	});
 
 	it('matches list items by merge key regardless of order', () => {
 		const mounts = 'volumeMounts:\n  - {name: a, mountPath: /a}\n  - {name: b, mountPath: /b}';
-		const turned = 'volumeMounts:\n  - {name: x, mountPath: /b}\n  - {name: a, mountPath: /a}';
-		expect(toldOf(deployment(mounts), deployment(turned))).toMatchObject({
+		const reordered = 'volumeMounts:\n  - {name: x, mountPath: /b}\n  - {name: a, mountPath: /a}';
+		expect(compareYaml(deployment(mounts), deployment(reordered))).toMatchObject({
 			changes: [`changed ${web}.volumeMounts[mountPath=/b].name`],
 			normalizers: ['order'],
 		});
@@ -127,7 +133,7 @@ describe('manifest fields', () => {
 describe('env', () => {
 	it('ignores the order of variables', () => {
 		expect(
-			toldOf(
+			compareYaml(
 				deployment('env: [{name: A, value: a}, {name: B, value: b}]'),
 				deployment('env: [{name: B, value: b}, {name: A, value: a}]'),
 			),
@@ -136,13 +142,13 @@ describe('env', () => {
 
 	it('reports reordering when one variable references another', () => {
 		expect(
-			toldOf(
+			compareYaml(
 				deployment('env: [{name: A, value: a}, {name: B, value: "$(A)/b"}]'),
 				deployment('env: [{name: B, value: "$(A)/b"}, {name: A, value: a}]'),
 			).changes,
 		).toEqual([`changed ${web}.env`]);
 		expect(
-			toldOf(
+			compareYaml(
 				deployment('env: [{name: A, value: a}, {name: B, value: "$$(A)/b"}]'),
 				deployment('env: [{name: B, value: "$$(A)/b"}, {name: A, value: a}]'),
 			).changes,
@@ -152,9 +158,9 @@ describe('env', () => {
 	it('detects a change to either of two variables with the same name', () => {
 		const twice = (first: string, last: string): string =>
 			deployment(`env: [{name: A, value: ${first}}, {name: B, value: b}, {name: A, value: ${last}}]`);
-		expect(toldOf(twice('x', 'y'), twice('x', 'y'))).toMatchObject({changes: [], warnings: ['duplicate-env']});
-		expect(toldOf(twice('x', 'y'), twice('z', 'y')).changes).toEqual([`changed ${web}.env[0].value`]);
-		expect(toldOf(twice('x', 'y'), twice('x', 'z')).changes).toEqual([`changed ${web}.env[2].value`]);
+		expect(compareYaml(twice('x', 'y'), twice('x', 'y'))).toMatchObject({changes: [], warnings: ['duplicate-env']});
+		expect(compareYaml(twice('x', 'y'), twice('z', 'y')).changes).toEqual([`changed ${web}.env[0].value`]);
+		expect(compareYaml(twice('x', 'y'), twice('x', 'z')).changes).toEqual([`changed ${web}.env[2].value`]);
 	});
 
 	it('identifies which duplicate variable was added or removed', () => {
@@ -162,8 +168,8 @@ describe('env', () => {
 			deployment('env: [{name: A, value: y}]'),
 			deployment('env: [{name: A, value: x}, {name: A, value: y}]'),
 		];
-		expect(toldOf(two, one)).toMatchObject({changes: [`missing ${web}.env[0]`], warnings: ['duplicate-env']});
-		expect(toldOf(one, two)).toMatchObject({
+		expect(compareYaml(two, one)).toMatchObject({changes: [`missing ${web}.env[0]`], warnings: ['duplicate-env']});
+		expect(compareYaml(one, two)).toMatchObject({
 			changes: [`extra ${web}.env[0]`],
 			extras: [],
 			warnings: ['duplicate-env'],
@@ -182,7 +188,7 @@ describe('containers', () => {
 				'containers:\n        - name: web',
 				() => 'containers:\n        - {name: proxy, image: registry.example.test/proxy:1}\n        - name: web',
 			);
-		expect(toldOf(deployment(''), injected)).toMatchObject({
+		expect(compareYaml(deployment(''), injected)).toMatchObject({
 			changes: [],
 			extras: [`${spec}.containers[name=proxy]`, `${spec}.initContainers`],
 		});
@@ -194,8 +200,8 @@ describe('containers', () => {
 				'tty: false',
 				`initContainers: [${names.map(name => `{name: ${name}, image: registry.example.test/${name}:1}`).join(', ')}]`,
 			);
-		expect(toldOf(init('a', 'b'), init('b', 'a')).changes).toEqual([`changed ${spec}.initContainers`]);
-		expect(toldOf(init('a', 'b'), init('a', 'x', 'b'))).toMatchObject({
+		expect(compareYaml(init('a', 'b'), init('b', 'a')).changes).toEqual([`changed ${spec}.initContainers`]);
+		expect(compareYaml(init('a', 'b'), init('a', 'x', 'b'))).toMatchObject({
 			changes: [],
 			extras: [`${spec}.initContainers[name=x]`],
 		});
@@ -204,25 +210,25 @@ describe('containers', () => {
 	it('matches ports by number and protocol', () => {
 		const ports = (text: string): string => deployment(`ports: [${text}]`);
 		expect(
-			toldOf(
+			compareYaml(
 				ports('{containerPort: 53}, {containerPort: 53, protocol: UDP}'),
 				ports('{containerPort: 53, protocol: UDP}, {containerPort: 53, protocol: TCP, name: dns}'),
 			),
 		).toMatchObject({changes: [], extras: [`${web}.ports[containerPort=53,protocol=TCP].name`]});
-		expect(toldOf(ports('{containerPort: 80}'), ports('{containerPort: 81, protocol: TCP}')).changes).toEqual([
+		expect(compareYaml(ports('{containerPort: 80}'), ports('{containerPort: 81, protocol: TCP}')).changes).toEqual([
 			`missing ${web}.ports[containerPort=80,protocol=TCP]`,
 		]);
 	});
 
 	it('compares args by position', () => {
 		const args = (...list: readonly string[]): string => deployment(`args: [${list.join(', ')}]`);
-		expect(toldOf(args('a', 'b'), args('b', 'a')).changes).toEqual([
+		expect(compareYaml(args('a', 'b'), args('b', 'a')).changes).toEqual([
 			`changed ${web}.args[0]`,
 			`changed ${web}.args[1]`,
 		]);
-		expect(toldOf(args('a', 'b'), args('x', 'a', 'b')).changes).toEqual([`extra ${web}.args[0]`]);
-		expect(toldOf(args('a', 'b', 'c'), args('a', 'c')).changes).toEqual([`missing ${web}.args[1]`]);
-		expect(toldOf(args('a'), args()).changes).toEqual([`changed ${web}.args`]);
+		expect(compareYaml(args('a', 'b'), args('x', 'a', 'b')).changes).toEqual([`extra ${web}.args[0]`]);
+		expect(compareYaml(args('a', 'b', 'c'), args('a', 'c')).changes).toEqual([`missing ${web}.args[1]`]);
+		expect(compareYaml(args('a'), args()).changes).toEqual([`changed ${web}.args`]);
 	});
 
 	it('does not report a rollout restart as drift', () => {
@@ -231,7 +237,7 @@ describe('containers', () => {
 			() =>
 				'metadata: {labels: {app: web}, annotations: {kubectl.kubernetes.io/restartedAt: "2026-11-02T03:14:09Z"}}',
 		);
-		expect(toldOf(deployment(''), restarted)).toMatchObject({
+		expect(compareYaml(deployment(''), restarted)).toMatchObject({
 			changes: [],
 			extras: [expect.stringContaining('restartedAt')],
 		});
@@ -245,22 +251,22 @@ describe('atomic lists', () => {
 	const write = '{apiGroups: [""], resources: [pods], verbs: [create]}';
 
 	it('reports added, removed and changed items', () => {
-		expect(toldOf(role(read), role(read, write)).changes).toEqual(['extra rules[1]']);
-		expect(toldOf(role(read), role(write, read)).changes).toEqual(['extra rules[0]']);
-		expect(toldOf(role(read, write), role(write)).changes).toEqual(['missing rules[0]']);
-		expect(toldOf(role(read), role(read.replace('list', 'list, delete'))).changes).toEqual([
+		expect(compareYaml(role(read), role(read, write)).changes).toEqual(['extra rules[1]']);
+		expect(compareYaml(role(read), role(write, read)).changes).toEqual(['extra rules[0]']);
+		expect(compareYaml(role(read, write), role(write)).changes).toEqual(['missing rules[0]']);
+		expect(compareYaml(role(read), role(read.replace('list', 'list, delete'))).changes).toEqual([
 			'extra rules[0].verbs[2]',
 		]);
 	});
 
 	it('reports a field added to an RBAC or NetworkPolicy rule', () => {
-		expect(toldOf(role(read), role(read.replace('}', ', resourceNames: [a]}'))).changes).toEqual([
+		expect(compareYaml(role(read), role(read.replace('}', ', resourceNames: [a]}'))).changes).toEqual([
 			'extra rules[0].resourceNames',
 		]);
 		const policy = (rule: string): string =>
 			`apiVersion: networking.k8s.io/v1\nkind: NetworkPolicy\nmetadata: {name: a}\nspec: {podSelector: {}, policyTypes: [Ingress], ingress: [${rule}]}`;
 		expect(
-			toldOf(
+			compareYaml(
 				policy('{ports: [{port: 80}]}'),
 				policy('{ports: [{port: 80, protocol: TCP}], from: [{podSelector: {}}]}'),
 			).changes,
@@ -268,8 +274,8 @@ describe('atomic lists', () => {
 	});
 
 	it('ignores the order of RBAC rules and verbs', () => {
-		expect(toldOf(role(read, write), role(write, read))).toMatchObject({changes: [], normalizers: ['order']});
-		expect(toldOf(role(read), role(read.replace('get, list', 'list, get')))).toMatchObject({
+		expect(compareYaml(role(read, write), role(write, read))).toMatchObject({changes: [], normalizers: ['order']});
+		expect(compareYaml(role(read), role(read.replace('get, list', 'list, get')))).toMatchObject({
 			changes: [],
 			normalizers: ['order'],
 		});
@@ -278,7 +284,7 @@ describe('atomic lists', () => {
 	it('reports a path added to an Ingress', () => {
 		const ingress = (...paths: readonly string[]): string =>
 			`apiVersion: networking.k8s.io/v1\nkind: Ingress\nmetadata: {name: a}\nspec: {rules: [{host: a.example.test, http: {paths: [${paths.map(path => `{path: ${path}, pathType: Prefix, backend: {service: {name: a, port: {number: 80}}}}`).join(', ')}]}}]}`;
-		expect(toldOf(ingress('/a', '/b'), ingress('/a', '/x', '/b')).changes).toEqual([
+		expect(compareYaml(ingress('/a', '/b'), ingress('/a', '/x', '/b')).changes).toEqual([
 			'extra spec.rules[0].http.paths[1]',
 		]);
 	});
@@ -288,12 +294,14 @@ describe('atomic maps', () => {
 	it('reports a key added to a selector', () => {
 		const service = (selector: string): string =>
 			`apiVersion: v1\nkind: Service\nmetadata: {name: a}\nspec: {selector: ${selector}, ports: [{port: 80}]}`;
-		expect(toldOf(service('{app: a}'), service('{app: a, track: canary}')).changes).toEqual([
+		expect(compareYaml(service('{app: a}'), service('{app: a, track: canary}')).changes).toEqual([
 			'extra spec.selector.track',
 		]);
 		expect(
-			toldOf(deployment('', 'nodeSelector: {disk: ssd}'), deployment('', 'nodeSelector: {disk: ssd, zone: a}'))
-				.changes,
+			compareYaml(
+				deployment('', 'nodeSelector: {disk: ssd}'),
+				deployment('', 'nodeSelector: {disk: ssd, zone: a}'),
+			).changes,
 		).toEqual([`extra ${spec}.nodeSelector.zone`]);
 	});
 });
@@ -303,12 +311,12 @@ describe('ConfigMap and Secret data', () => {
 
 	it('reports added keys regardless of field manager', () => {
 		expect(
-			toldHeld(map('data: {a: "1"}'), map('data: {a: "1", b: "2"}'), {
+			summarizeWithManagers(map('data: {a: "1"}'), map('data: {a: "1", b: "2"}'), {
 				manager: 'operator',
 				fields: {'f:data': {'f:b': {}}},
 			}).changes,
 		).toEqual(['extra data.b']);
-		expect(toldOf(map('data: {a: "1"}'), map('data: {a: "1"}\nbinaryData: {b: AA==}')).changes).toEqual([
+		expect(compareYaml(map('data: {a: "1"}'), map('data: {a: "1"}\nbinaryData: {b: AA==}')).changes).toEqual([
 			'extra binaryData.b',
 		]);
 	});
@@ -316,31 +324,31 @@ describe('ConfigMap and Secret data', () => {
 	it('lets a controller populate data that the chart leaves empty', () => {
 		const filled = map('data: {a: "1", b: "2"}');
 		expect(
-			toldHeld(map(''), filled, {
+			summarizeWithManagers(map(''), filled, {
 				manager: 'cert-controller',
 				fields: {'f:data': {'.': {}, 'f:a': {}, 'f:b': {}}},
 			}),
 		).toMatchObject({changes: [], extras: ['data.a by cert-controller', 'data.b by cert-controller']});
 		expect(
-			toldHeld(map('data: {}'), filled, {
+			summarizeWithManagers(map('data: {}'), filled, {
 				manager: 'kubectl-edit',
 				fields: {'f:data': {'.': {}, 'f:a': {}, 'f:b': {}}},
 			}).changes,
 		).toEqual(['extra data.a', 'extra data.b']);
-		expect(toldOf(map(''), filled).changes).toEqual(['extra data.a', 'extra data.b']);
+		expect(compareYaml(map(''), filled).changes).toEqual(['extra data.a', 'extra data.b']);
 	});
 
 	it('reports a changed stringData value once', () => {
 		const secret = (rest: string): string => `apiVersion: v1\nkind: Secret\nmetadata: {name: a}\n${rest}`;
 		expect(
-			toldOf(
+			compareYaml(
 				secret('stringData: {a: one, b: two}\ndata: {c: Yw==}'),
 				secret('data: {a: b25l, b: b3RoZXI=, c: Yw==}\ntype: Opaque'),
 			),
 		).toMatchObject({changes: ['changed data.b'], normalizers: ['api-default', 'string-data']});
-		expect(toldOf(secret('stringData: {a: one}'), secret('type: Opaque')).changes).toEqual(['missing data.a']);
+		expect(compareYaml(secret('stringData: {a: one}'), secret('type: Opaque')).changes).toEqual(['missing data.a']);
 		expect(
-			toldOf(secret('stringData: {a: one}\ndata: {a: b3RoZXI=}'), secret('data: {a: b25l}\ntype: Opaque'))
+			compareYaml(secret('stringData: {a: one}\ndata: {a: b3RoZXI=}'), secret('data: {a: b25l}\ntype: Opaque'))
 				.changes,
 		).toEqual([]);
 	});
@@ -352,12 +360,15 @@ describe('fields present only in the live resource', () => {
 
 	it('reports a Helm-owned field that is no longer in the manifest', () => {
 		expect(
-			toldHeld(account(''), account(', labels: {x: y}'), {manager: 'helm', operation: 'Apply', fields: labels})
-				.changes,
+			summarizeWithManagers(account(''), account(', labels: {x: y}'), {
+				manager: 'helm',
+				operation: 'Apply',
+				fields: labels,
+			}).changes,
 		).toEqual(['extra metadata.labels.x']);
-		expect(toldHeld(account(''), account(', labels: {x: y}'), {manager: 'helm', fields: labels}).changes).toEqual([
-			'extra metadata.labels.x',
-		]);
+		expect(
+			summarizeWithManagers(account(''), account(', labels: {x: y}'), {manager: 'helm', fields: labels}).changes,
+		).toEqual(['extra metadata.labels.x']);
 	});
 
 	it('reports a Helm-owned list item that is no longer in the manifest', () => {
@@ -373,14 +384,14 @@ describe('fields present only in the live resource', () => {
 			},
 		};
 		expect(
-			toldHeld(deployment(''), deployment('env: [{name: OLD, value: "1"}]'), {
+			summarizeWithManagers(deployment(''), deployment('env: [{name: OLD, value: "1"}]'), {
 				manager: 'helm',
 				operation: 'Apply',
 				fields,
 			}).changes,
 		).toEqual([`extra ${web}.env`]);
 		expect(
-			toldHeld(
+			summarizeWithManagers(
 				deployment('env: [{name: NEW, value: "1"}]'),
 				deployment('env: [{name: NEW, value: "1"}, {name: OLD, value: "1"}]'),
 				{manager: 'helm', operation: 'Apply', fields},
@@ -390,7 +401,7 @@ describe('fields present only in the live resource', () => {
 
 	it('reports no drift for a field that another manager owns or shares', () => {
 		expect(
-			toldHeld(
+			summarizeWithManagers(
 				account(''),
 				account(', labels: {x: y}'),
 				{manager: 'helm', operation: 'Apply', fields: {'f:metadata': {}}},
@@ -398,7 +409,7 @@ describe('fields present only in the live resource', () => {
 			),
 		).toMatchObject({changes: [], extras: ['metadata.labels.x by kubectl-label']});
 		expect(
-			toldHeld(
+			summarizeWithManagers(
 				account(''),
 				account(', labels: {x: y}'),
 				{manager: 'helm', operation: 'Apply', fields: labels},
@@ -408,7 +419,7 @@ describe('fields present only in the live resource', () => {
 	});
 
 	it('splits an added mapping by field only when it has several managers', () => {
-		const held = (...names: readonly string[]): JsonValue => ({
+		const ownedFields = (...names: readonly string[]): JsonValue => ({
 			'f:spec': {
 				'f:template': {
 					'f:spec': {'f:securityContext': Object.fromEntries(names.map(name => [`f:${name}`, {}]))},
@@ -417,14 +428,17 @@ describe('fields present only in the live resource', () => {
 		});
 		const live = deployment('', 'securityContext: {runAsUser: 1, fsGroup: 2}');
 		expect(
-			toldHeld(deployment(''), live, {manager: 'a', fields: held('.', 'runAsUser', 'fsGroup')}).extras,
+			summarizeWithManagers(deployment(''), live, {
+				manager: 'a',
+				fields: ownedFields('.', 'runAsUser', 'fsGroup'),
+			}).extras,
 		).toEqual([`${spec}.securityContext by a`]);
 		expect(
-			toldHeld(
+			summarizeWithManagers(
 				deployment(''),
 				live,
-				{manager: 'a', fields: held('.', 'runAsUser')},
-				{manager: 'b', fields: held('fsGroup')},
+				{manager: 'a', fields: ownedFields('.', 'runAsUser')},
+				{manager: 'b', fields: ownedFields('fsGroup')},
 			).extras,
 		).toEqual([`${spec}.securityContext.runAsUser by a`, `${spec}.securityContext.fsGroup by b`]);
 	});
@@ -433,7 +447,7 @@ describe('fields present only in the live resource', () => {
 		const service = (more: string): string =>
 			`apiVersion: v1\nkind: Service\nmetadata: {name: a}\nspec: {ports: [{port: 80}]${more}}`;
 		expect(
-			toldHeld(service(''), service(', type: NodePort'), {
+			summarizeWithManagers(service(''), service(', type: NodePort'), {
 				manager: 'helm',
 				operation: 'Apply',
 				fields: {'f:spec': {'f:type': {}}},
@@ -445,14 +459,17 @@ describe('fields present only in the live resource', () => {
 		const widget = (rest: string): string =>
 			`apiVersion: shop.example.test/v1\nkind: Widget\nmetadata: {name: a}\nspec: {size: 3${rest}}`;
 		const fields = {'f:spec': {'.': {}, 'f:size': {}, 'f:mode': {}}};
-		expect(toldHeld(widget(''), widget(', mode: fast'), {manager: 'helm', fields}).changes).toEqual([]);
+		expect(summarizeWithManagers(widget(''), widget(', mode: fast'), {manager: 'helm', fields}).changes).toEqual(
+			[],
+		);
 		expect(
-			toldHeld(widget(''), widget(', mode: fast'), {manager: 'helm', operation: 'Apply', fields}).changes,
+			summarizeWithManagers(widget(''), widget(', mode: fast'), {manager: 'helm', operation: 'Apply', fields})
+				.changes,
 		).toEqual(['extra spec.mode']);
 		const route = (rule: string): string =>
 			`apiVersion: gateway.networking.k8s.io/v1\nkind: HTTPRoute\nmetadata: {name: a}\nspec: {rules: [${rule}]}`;
 		expect(
-			toldHeld(
+			summarizeWithManagers(
 				route('{backendRefs: [{name: a, port: 80}]}'),
 				route('{backendRefs: [{name: a, port: 80, weight: 1, kind: Service}], matches: [{path: {value: /}}]}'),
 				{manager: 'helm', operation: 'Apply', fields: {'f:spec': {'f:rules': {}}}},
@@ -472,7 +489,7 @@ describe('fields present only in the live resource', () => {
 			`apiVersion: shop.example.test/v1\nkind: Widget\nmetadata: {name: a}\nspec: {parts: [${parts.map(part => `{id: ${part}, size: 1}`).join(', ')}]}`;
 		const part = (id: string): JsonValue => ({[`k:{"id":"${id}"}`]: {'.': {}, 'f:id': {}, 'f:size': {}}});
 		expect(
-			toldHeld(
+			summarizeWithManagers(
 				widget('a', 'b'),
 				widget('x', 'b', 'a'),
 				{
@@ -483,15 +500,15 @@ describe('fields present only in the live resource', () => {
 				{manager: 'operator', fields: {'f:spec': {'f:parts': part('x')}}},
 			),
 		).toMatchObject({changes: [], extras: ['spec.parts[id=x] by operator'], normalizers: ['order']});
-		expect(toldOf(widget('a', 'b'), widget('x', 'a', 'b')).changes).toEqual(['extra spec.parts[0]']);
+		expect(compareYaml(widget('a', 'b'), widget('x', 'a', 'b')).changes).toEqual(['extra spec.parts[0]']);
 	});
 
 	it('matches finalizers by value', () => {
-		expect(toldOf(account(', finalizers: [a/b]'), account(', finalizers: [c/d, a/b]'))).toMatchObject({
+		expect(compareYaml(account(', finalizers: [a/b]'), account(', finalizers: [c/d, a/b]'))).toMatchObject({
 			changes: [],
 			extras: ['metadata.finalizers[=c/d]'],
 		});
-		expect(toldOf(account(', finalizers: [a/b]'), account(', finalizers: []')).changes).toEqual([
+		expect(compareYaml(account(', finalizers: [a/b]'), account(', finalizers: []')).changes).toEqual([
 			'missing metadata.finalizers[=a/b]',
 		]);
 	});
@@ -502,9 +519,9 @@ describe("the release's field manager", () => {
 		const account = 'apiVersion: v1\nkind: ServiceAccount\nmetadata: {name: a, labels: {a: b}}';
 		const labels = {'f:metadata': {'f:labels': {'f:a': {}}}};
 		expect(
-			compared(
+			compareResources(
 				yaml(account),
-				heldBy(
+				withManagedFields(
 					account,
 					{manager: 'argocd-controller', operation: 'Apply', fields: labels},
 					{manager: 'x', fields: {}},
@@ -512,16 +529,16 @@ describe("the release's field manager", () => {
 			).releaseManager,
 		).toBe('argocd-controller');
 		expect(
-			compared(
+			compareResources(
 				yaml(account),
-				heldBy(
+				withManagedFields(
 					account,
 					{manager: 'argocd-controller', operation: 'Apply', fields: labels},
 					{manager: 'helm', fields: {}},
 				),
 			).releaseManager,
 		).toBe('helm');
-		expect(compared(yaml(account), yaml(account)).releaseManager).toBeNull();
+		expect(compareResources(yaml(account), yaml(account)).releaseManager).toBeNull();
 	});
 });
 
@@ -545,11 +562,10 @@ describe('arbitrary resources', () => {
 					kind: kind.slice(kind.lastIndexOf('/') + 1),
 				};
 				const {stringData: _, ...served} = one;
-				expect(compared({...one, ...head}, {...other, ...head}).warnings).toBeInstanceOf(Array);
-				expect(told(compared({...served, ...head}, {...served, ...head}))).toMatchObject({
-					changes: [],
-					extras: [],
-				});
+				expect(compareResources({...one, ...head}, {...other, ...head}).warnings).toBeInstanceOf(Array);
+				expect(summarizeComparison(compareResources({...served, ...head}, {...served, ...head}))).toMatchObject(
+					{changes: [], extras: []},
+				);
 			}),
 			{numRuns: 300},
 		);
@@ -560,14 +576,13 @@ describe('whole resources', () => {
 	it('warns about a terminating resource and an API version mismatch', () => {
 		const budget = (version: string, more = ''): string =>
 			`apiVersion: policy/${version}\nkind: PodDisruptionBudget\nmetadata: {name: a${more}}\nspec: {minAvailable: 1}`;
-		expect(toldOf(budget('v1beta1'), budget('v1', ', deletionTimestamp: "2026-11-02T03:14:09Z"'))).toMatchObject({
-			changes: [],
-			warnings: ['terminating', 'other-version'],
-		});
+		expect(
+			compareYaml(budget('v1beta1'), budget('v1', ', deletionTimestamp: "2026-11-02T03:14:09Z"')),
+		).toMatchObject({changes: [], warnings: ['terminating', 'other-version']});
 	});
 
 	it('handles a manifest document that is not a mapping', () => {
-		expect(told(compared('text', yaml('{a: b}'))).changes).toEqual(['changed ']);
-		expect(told(compared(null, yaml('{a: b}'))).changes).toEqual(['extra ']);
+		expect(summarizeComparison(compareResources('text', yaml('{a: b}'))).changes).toEqual(['changed ']);
+		expect(summarizeComparison(compareResources(null, yaml('{a: b}'))).changes).toEqual(['extra ']);
 	});
 });

@@ -1,9 +1,9 @@
 import {describe, expect, it} from 'vitest';
 import {buildDesiredObject} from '../../source/drift/desired.ts';
-import {yaml} from './told.ts';
+import {yaml} from './comparison.ts';
 
 const owner = {release: 'web', namespace: 'shop', namespaced: true};
-const marks = {
+const ownershipMetadata = {
 	labels: {'app.kubernetes.io/managed-by': 'Helm'},
 	annotations: {'meta.helm.sh/release-name': 'web', 'meta.helm.sh/release-namespace': 'shop'},
 };
@@ -15,7 +15,7 @@ describe('buildDesiredObject', () => {
 		).toEqual({
 			apiVersion: 'v1',
 			kind: 'ConfigMap',
-			metadata: {name: 'a', namespace: 'shop', ...marks},
+			metadata: {name: 'a', namespace: 'shop', ...ownershipMetadata},
 			data: {a: 'b'},
 		});
 	});
@@ -31,30 +31,32 @@ describe('buildDesiredObject', () => {
 		).toEqual({
 			metadata: {
 				namespace: 'shop',
-				labels: {...marks.labels, a: 'b'},
-				annotations: {...marks.annotations, c: 'd'},
+				labels: {...ownershipMetadata.labels, a: 'b'},
+				annotations: {...ownershipMetadata.annotations, c: 'd'},
 			},
 		});
 	});
 
 	it('keeps a namespace set by the chart', () => {
 		expect(buildDesiredObject(yaml('metadata: {namespace: other}'), owner)).toEqual({
-			metadata: {namespace: 'other', ...marks},
+			metadata: {namespace: 'other', ...ownershipMetadata},
 		});
 		expect(buildDesiredObject(yaml('metadata: {namespace: ""}'), owner)).toEqual({
-			metadata: {namespace: 'shop', ...marks},
+			metadata: {namespace: 'shop', ...ownershipMetadata},
 		});
 	});
 
 	it('drops the namespace of a cluster-scoped resource', () => {
 		expect(
 			buildDesiredObject(yaml('metadata: {name: a, namespace: other}'), {...owner, namespaced: false}),
-		).toEqual({metadata: {name: 'a', ...marks}});
+		).toEqual({metadata: {name: 'a', ...ownershipMetadata}});
 	});
 
 	it('treats malformed labels, annotations and metadata as empty', () => {
 		for (const text of ['metadata: {labels: null, annotations: []}', 'metadata: null', 'metadata: text', '{}']) {
-			expect(buildDesiredObject(yaml(text), owner)).toEqual({metadata: {namespace: 'shop', ...marks}});
+			expect(buildDesiredObject(yaml(text), owner)).toEqual({
+				metadata: {namespace: 'shop', ...ownershipMetadata},
+			});
 		}
 	});
 

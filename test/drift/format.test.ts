@@ -79,7 +79,7 @@ const missing: ObjectDrift = {
 	changes: [{...edited.changes[0]!, path: [], change: 'missing', blame: null}],
 };
 
-const reportOf = (objects: readonly ObjectDrift[], unknown: DriftReport['unknown'] = []): DriftReport => ({
+const buildReport = (objects: readonly ObjectDrift[], unknown: DriftReport['unknown'] = []): DriftReport => ({
 	rulesFile: null,
 	rules: [],
 	release: {namespace: 'shop', name: 'web', revision: 3, driver: 'secret'},
@@ -93,7 +93,7 @@ const texts = (lines: ReadonlyArray<{readonly text: string}>): string[] => lines
 
 describe('formatDriftReport', () => {
 	it('shows the field, its manager and the effect of an upgrade or rollback', () => {
-		expect(texts(formatDriftReport(reportOf([object, edited]), redactor, false))).toEqual([
+		expect(texts(formatDriftReport(buildReport([object, edited]), redactor, false))).toEqual([
 			'Deployment.apps/shop/web  differs',
 			'  - spec.replicas: 3',
 			'  + spec.replicas: 6',
@@ -104,7 +104,7 @@ describe('formatDriftReport', () => {
 	});
 
 	it('shows ignored differences and fields added by others on request', () => {
-		expect(texts(formatDriftReport(reportOf([edited]), redactor, true)).slice(-4)).toEqual([
+		expect(texts(formatDriftReport(buildReport([edited]), redactor, true)).slice(-4)).toEqual([
 			'  + spec.revisionHistoryLimit: 10',
 			'      ignored: the API fills it in',
 			'  + metadata.labels.team: blue',
@@ -116,7 +116,7 @@ describe('formatDriftReport', () => {
 		expect(
 			texts(
 				formatDriftReport(
-					reportOf([missing], [{what: 'Secrets: permission denied', verb: 'list Secret'}]),
+					buildReport([missing], [{what: 'Secrets: permission denied', verb: 'list Secret'}]),
 					redactor,
 					false,
 				),
@@ -134,36 +134,36 @@ describe('formatDriftReport', () => {
 
 	it('marks the first line of each difference', () => {
 		expect(
-			formatDriftReport(reportOf([edited, missing]), redactor, false).flatMap(({change, text}) =>
+			formatDriftReport(buildReport([edited, missing]), redactor, false).flatMap(({change, text}) =>
 				change ? [text] : [],
 			),
 		).toEqual(['  - spec.replicas: 3', 'Service/shop/web  missing']);
 	});
 
 	it('omits resources without drift', () => {
-		expect(formatDriftReport(reportOf([object]), redactor, false)).toEqual([]);
+		expect(formatDriftReport(buildReport([object]), redactor, false)).toEqual([]);
 	});
 
 	it('summarizes resource and difference counts', () => {
-		const {summary} = reportOf([object, edited, missing]);
+		const {summary} = buildReport([object, edited, missing]);
 		expect(formatDriftSummary(summary)).toBe(
 			'3 resources: 1 equal, 1 differs, 1 missing; 2 differences; 1 ignored; 1 added by others',
 		);
 		expect(formatDriftCounts(summary)).toBe('2 differences, 1 ignored, 1 added by others');
-		expect(formatDriftCounts(reportOf([object]).summary)).toBe('no drift');
+		expect(formatDriftCounts(buildReport([object]).summary)).toBe('no drift');
 	});
 });
 
 describe('buildDriftSection', () => {
 	it('counts differences and collapses ignored and added fields', () => {
-		const block = buildDriftSection(edited, redactor, true);
-		expect(block).toMatchObject({
+		const section = buildDriftSection(edited, redactor, true);
+		expect(section).toMatchObject({
 			address: 'Deployment.apps/shop/web',
 			label: 'differs',
 			counts: '1 field, 1 ignored, 1 added by others',
 			change: false,
 		});
-		expect(texts(block.hidden)).toEqual([
+		expect(texts(section.hidden)).toEqual([
 			'  + spec.revisionHistoryLimit: 10',
 			'      ignored: the API fills it in',
 			'  + metadata.labels.team: blue',
@@ -172,16 +172,16 @@ describe('buildDriftSection', () => {
 	});
 
 	it('sorts drifted resources first', () => {
-		const blocks = [object, missing, {...object, address: 'ConfigMap/shop/b'}, edited].map(one =>
+		const sections = [object, missing, {...object, address: 'ConfigMap/shop/b'}, edited].map(one =>
 			buildDriftSection(one, redactor, false),
 		);
-		expect(sortSectionsByAttention(blocks).map(({address}) => address)).toEqual([
+		expect(sortSectionsByAttention(sections).map(({address}) => address)).toEqual([
 			'Service/shop/web',
 			'Deployment.apps/shop/web',
 			'Deployment.apps/shop/web',
 			'ConfigMap/shop/b',
 		]);
-		expect(sortSectionsByAttention(blocks).map(({counts}) => counts)).toEqual([
+		expect(sortSectionsByAttention(sections).map(({counts}) => counts)).toEqual([
 			'',
 			'1 field, 1 ignored, 1 added by others',
 			'',
@@ -214,7 +214,7 @@ describe('buildHealthSection', () => {
 		expect(
 			objects
 				.map(one => buildHealthSection(one))
-				.map(({address, label: word, body}) => [`${address} ${word}`, ...texts(body)]),
+				.map(({address, label, body}) => [`${address} ${label}`, ...texts(body)]),
 		).toEqual([
 			['Service/shop/web missing', '  The resource is not in the cluster.'],
 			[
@@ -265,7 +265,7 @@ describe('buildHealthSection', () => {
 	});
 
 	it('counts ready and missing resources', () => {
-		expect(formatReadyCount(reportOf([{...object, health: {...health, status: 'ready'}}, missing]))).toBe(
+		expect(formatReadyCount(buildReport([{...object, health: {...health, status: 'ready'}}, missing]))).toBe(
 			'1 of 2 resources ready, 1 missing',
 		);
 	});

@@ -8,7 +8,7 @@ import {compareWithDryRun} from '../../source/drift/server-diff.ts';
 import {formatFieldPath} from '../../source/shared/field-path.ts';
 import type {JsonValue} from '../../source/shared/json.ts';
 
-const foldOf = (rules: string) => {
+const parseIgnoreRules = (rules: string) => {
 	const config = parseConfig(`drift: {ignore: [${rules}]}`, {file: 'config.yaml', rows: []});
 	if (!config.ok) {
 		throw new Error(config.faults[0]!.message);
@@ -32,15 +32,15 @@ const live: JsonValue = {
 	spec: {size: 2, parts: [container('a', 'x'), container('b', 'z'), container('c', 'late')]},
 };
 
-const sidesWith = (rules: string) => ({
+const buildComparisonInput = (rules: string) => ({
 	desired: stored,
 	live,
 	managers: [],
-	normalizers: [...builtInNormalizers, foldOf(rules)],
+	normalizers: [...builtInNormalizers, parseIgnoreRules(rules)],
 	clusterContext: emptyDriftClusterContext,
 });
 
-const toldBy = (comparison: ReturnType<typeof compareObjects>) => ({
+const summarizePaths = (comparison: ReturnType<typeof compareObjects>) => ({
 	changes: comparison.changes.map(({path}) => formatFieldPath(path)),
 	ignored: comparison.folded
 		.filter(({code}) => code === 'ignored')
@@ -50,23 +50,23 @@ const toldBy = (comparison: ReturnType<typeof compareObjects>) => ({
 
 describe('drift.ignore rules', () => {
 	it('does not mark ignored values as equivalent, so plans still see them', () => {
-		expect(foldOf('{paths: [/a]}')).toMatchObject({code: 'ignored', kind: 'owner'});
+		expect(parseIgnoreRules('{paths: [/a]}')).toMatchObject({code: 'ignored', kind: 'owner'});
 	});
 
 	it('ignores both changed and added fields', () => {
-		const bare = toldBy(compareObjects(sidesWith('{paths: [/nothing]}')));
-		expect(bare.ignored).toEqual([]);
-		expect(bare.changes).toContain('spec.size');
-		const told = toldBy(
+		const unfiltered = summarizePaths(compareObjects(buildComparisonInput('{paths: [/nothing]}')));
+		expect(unfiltered.ignored).toEqual([]);
+		expect(unfiltered.changes).toContain('spec.size');
+		const summary = summarizePaths(
 			compareObjects(
-				sidesWith(
+				buildComparisonInput(
 					'{target: {group: example.com, kind: App, name: w*}, paths: [/spec/size, /spec/parts/1/image, /spec/parts/2]}, {paths: [/metadata/labels]}',
 				),
 			),
 		);
-		expect(told.changes).toEqual([]);
-		expect(told.extras).toEqual([]);
-		expect(told.ignored.toSorted()).toEqual([
+		expect(summary.changes).toEqual([]);
+		expect(summary.extras).toEqual([]);
+		expect(summary.ignored.toSorted()).toEqual([
 			'metadata.labels.added matches rule 2 in config.yaml:1',
 			'spec.parts[1].image matches rule 1 in config.yaml:1',
 			'spec.parts[2] matches rule 1 in config.yaml:1',
@@ -76,16 +76,20 @@ describe('drift.ignore rules', () => {
 
 	it('skips resources that do not match the target', () => {
 		for (const target of ['{group: apps}', '{kind: Ap}', '{name: web2}', '{namespace: ""}']) {
-			expect(toldBy(compareObjects(sidesWith(`{target: ${target}, paths: [""]}`))).ignored).toEqual([]);
+			expect(
+				summarizePaths(compareObjects(buildComparisonInput(`{target: ${target}, paths: [""]}`))).ignored,
+			).toEqual([]);
 		}
 	});
 
 	it('also applies to server-side dry-run comparisons', () => {
-		const told = toldBy(compareWithDryRun(sidesWith('{paths: [/spec/size, "spec.parts[name=b]"]}'), stored));
-		expect(told.ignored.toSorted()).toEqual([
+		const summary = summarizePaths(
+			compareWithDryRun(buildComparisonInput('{paths: [/spec/size, "spec.parts[name=b]"]}'), stored),
+		);
+		expect(summary.ignored.toSorted()).toEqual([
 			'spec.parts[1].image matches rule 1 in config.yaml:1',
 			'spec.size matches rule 1 in config.yaml:1',
 		]);
-		expect(told.changes).not.toContain('spec.size');
+		expect(summary.changes).not.toContain('spec.size');
 	});
 });

@@ -2,10 +2,10 @@ import {describe, expect, it} from 'vitest';
 import {computeMatchScore} from '../../source/drift/match-score.ts';
 import {buildObject} from '../support/builders/live.ts';
 
-const score = (...words: readonly string[]) =>
+const score = (...states: readonly string[]) =>
 	computeMatchScore(
 		4,
-		words.map((word, index) => buildObject(word, index)),
+		states.map((state, index) => buildObject(state, index)),
 	);
 
 describe('computeMatchScore', () => {
@@ -36,7 +36,7 @@ describe('computeMatchScore', () => {
 		[['equal failed', 'unknown'], 'no'],
 		[[], 'no'],
 		[['unlisted'], 'no'],
-	] as const)('decides whether resources in states %j fully match the revision: %s', (words, whole) => {
-		expect(score(...words).whole).toBe(whole);
+	] as const)('decides whether resources in states %j fully match the revision: %s', (states, whole) => {
+		expect(score(...states).whole).toBe(whole);
 	});
 });

@@ -10,10 +10,10 @@ import {
 import {walkLeafFields} from '../../source/drift/walk.ts';
 import {formatFieldPath} from '../../source/shared/field-path.ts';
 import type {JsonValue} from '../../source/shared/json.ts';
-import {yaml} from './told.ts';
+import {yaml} from './comparison.ts';
 
-const nothing = inferListTypes([]);
-const shapeOf = (path: string): readonly string[] => path.split('.');
+const noInferredTypes = inferListTypes([]);
+const splitPath = (path: string): readonly string[] => path.split('.');
 const container = 'spec.template.spec.containers.[]';
 
 describe('getListType', () => {
@@ -37,7 +37,10 @@ describe('getListType', () => {
 		['admissionregistration.k8s.io/ValidatingAdmissionPolicy', 'spec.variables', 'name'],
 	])('returns the merge keys of %s %s', (kind, path, keys) => {
 		const [group, name] = kind.split('/');
-		expect(getListType(group!, name!, shapeOf(path), nothing)).toEqual({by: 'keys', keys: keys.split(',')});
+		expect(getListType(group!, name!, splitPath(path), noInferredTypes)).toEqual({
+			by: 'keys',
+			keys: keys.split(','),
+		});
 	});
 
 	it.each([
@@ -53,11 +56,11 @@ describe('getListType', () => {
 		['shop.example.test/Widget', 'spec.containers'],
 	])('matches %s %s by position', (kind, path) => {
 		const [group, name] = kind.split('/');
-		expect(getListType(group!, name!, shapeOf(path), nothing)).toEqual({by: 'position'});
+		expect(getListType(group!, name!, splitPath(path), noInferredTypes)).toEqual({by: 'position'});
 	});
 
 	it('treats finalizers as a set', () => {
-		expect(getListType('', 'Namespace', ['metadata', 'finalizers'], nothing)).toEqual({by: 'value'});
+		expect(getListType('', 'Namespace', ['metadata', 'finalizers'], noInferredTypes)).toEqual({by: 'value'});
 	});
 
 	it('infers the type of an unknown list from managedFields', () => {
@@ -95,7 +98,7 @@ describe('list order', () => {
 	it('ignores order for rules and metrics but not for init containers and args', () => {
 		expect(isUnorderedList('rbac.authorization.k8s.io', 'ClusterRole', ['rules'])).toBe(true);
 		expect(isUnorderedList('autoscaling', 'HorizontalPodAutoscaler', ['spec', 'metrics'])).toBe(true);
-		expect(isUnorderedList('apps', 'Deployment', shapeOf(`${container}.args`))).toBe(false);
+		expect(isUnorderedList('apps', 'Deployment', splitPath(`${container}.args`))).toBe(false);
 		expect(isUnorderedList('shop.example.test', 'Widget', ['rules'])).toBe(false);
 		expect(isOrderedList('', 'Pod', ['spec', 'initContainers'])).toBe(true);
 		expect(isOrderedList('', 'Pod', ['spec', 'containers'])).toBe(false);
@@ -113,7 +116,7 @@ describe('isAtomicMap', () => {
 		['networking.k8s.io/NetworkPolicy', 'spec.podSelector'],
 	])('treats %s %s as atomic', (kind, path) => {
 		const [group, name] = kind.split('/');
-		expect(isAtomicMap(group!, name!, shapeOf(path))).toBe(true);
+		expect(isAtomicMap(group!, name!, splitPath(path))).toBe(true);
 	});
 
 	it.each([
@@ -125,13 +128,13 @@ describe('isAtomicMap', () => {
 		['shop.example.test/Widget', 'spec.selector'],
 	])('treats %s %s as granular', (kind, path) => {
 		const [group, name] = kind.split('/');
-		expect(isAtomicMap(group!, name!, shapeOf(path))).toBe(false);
+		expect(isAtomicMap(group!, name!, splitPath(path))).toBe(false);
 	});
 });
 
 describe('walkLeafFields', () => {
 	const paths = (value: JsonValue, kind = 'Pod'): readonly string[] =>
-		[...walkLeafFields(value, {group: '', kind, proven: nothing})].map(({path}) => formatFieldPath(path));
+		[...walkLeafFields(value, {group: '', kind, proven: noInferredTypes})].map(({path}) => formatFieldPath(path));
 
 	it('yields scalars and empty collections, using merge keys in paths', () => {
 		expect(

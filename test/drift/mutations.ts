@@ -14,7 +14,7 @@ import {
 	type FieldPathSegment,
 } from '../../source/shared/field-path.ts';
 import {isJsonEqual, isList, isMapping, type JsonValue} from '../../source/shared/json.ts';
-import type {Recorded} from './recorded.ts';
+import type {RecordedResource} from './recorded.ts';
 
 /** A manifest field, its path in the live resource and the value to write there. */
 export type Mutation = {
@@ -25,7 +25,7 @@ export type Mutation = {
 };
 
 /** Fields that the cluster overwrites. A change to one must be reported as ignored, with the given code. */
-const owned: ReadonlyArray<readonly [name: RegExp, path: RegExp, code: string]> = [
+const clusterManagedFields: ReadonlyArray<readonly [name: RegExp, path: RegExp, code: string]> = [
 	[/Deployment.*(?:autoscaled|scaled)|autoscaled.*Deployment/v, /^spec\.replicas$/v, 'autoscaled-replicas'],
 	[/Service odd/v, /^spec\.clusterIP$/v, 'allocated'], // The manifest has an empty string, so any IP is accepted.
 	[/ClusterRole .*-agg/v, /^rules/v, 'aggregated-rules'],
@@ -34,10 +34,10 @@ const owned: ReadonlyArray<readonly [name: RegExp, path: RegExp, code: string]> 
 	[/ /v, /^metadata\.(?:creationTimestamp|generation|managedFields|selfLink)/v, 'server-metadata'],
 ];
 
-const identity: ReadonlySet<string> = new Set(['apiVersion', 'kind', 'metadata.name', 'metadata.namespace']);
+const identityFields: ReadonlySet<string> = new Set(['apiVersion', 'kind', 'metadata.name', 'metadata.namespace']);
 
 /** Returns a value of the same type that is not equivalent. */
-const another = (value: JsonValue): JsonValue => {
+const mutateValue = (value: JsonValue): JsonValue => {
 	if (typeof value === 'string') {
 		return parseQuantity(value) === null ? `${value}-changed` : `9${value}`;
 	}
@@ -50,10 +50,10 @@ const another = (value: JsonValue): JsonValue => {
 };
 
 /** The API server stores a Secret's stringData under data. */
-const servedAt = (path: FieldPath): FieldPath => (path[0] === 'stringData' ? ['data', ...path.slice(1)] : path);
+const toLivePath = (path: FieldPath): FieldPath => (path[0] === 'stringData' ? ['data', ...path.slice(1)] : path);
 
 /** Returns a mutation for every manifest field in the live resource, except those that identify the resource. */
-export const leavesToChange = (desired: JsonValue, live: JsonValue): readonly Mutation[] => {
+export const listMutations = (desired: JsonValue, live: JsonValue): readonly Mutation[] => {
 	const [apiVersion, kind] = ['apiVersion', 'kind'].map(key => getStringField(desired, key));
 	const leaves = [
 		...walkLeafFields(desired, {
@@ -63,49 +63,57 @@ export const leavesToChange = (desired: JsonValue, live: JsonValue): readonly Mu
 		}),
 	];
 	return leaves.flatMap(({path}) => {
-		const livePath = servedAt(path);
+		const livePath = toLivePath(path);
 		const found = lookupField(live, livePath);
-		return found === null || identity.has(formatFieldPath(path))
+		return found === null || identityFields.has(formatFieldPath(path))
 			? []
-			: [{path, livePath, value: another(found.value), text: formatFieldPath(path)}];
+			: [{path, livePath, value: mutateValue(found.value), text: formatFieldPath(path)}];
 	});
 };
 
-const withStep = (holder: JsonValue, step: FieldPathSegment, change: (inner: JsonValue) => JsonValue): JsonValue => {
-	if (isMapping(holder) && typeof step === 'string') {
-		return {...holder, [step]: change(holder[step] ?? null)};
+const updateChild = (parent: JsonValue, step: FieldPathSegment, change: (inner: JsonValue) => JsonValue): JsonValue => {
+	if (isMapping(parent) && typeof step === 'string') {
+		return {...parent, [step]: change(parent[step] ?? null)};
 	}
 
-	if (!isList(holder)) {
-		return holder;
+	if (!isList(parent)) {
+		return parent;
 	}
 
-	const target = lookupField(holder, [step])?.value;
+	const target = lookupField(parent, [step])?.value;
 	const index =
-		typeof step === 'number' ? step : holder.findIndex(item => target !== undefined && isJsonEqual(item, target));
-	return holder.map((item, position) => (position === index ? change(item) : item));
+		typeof step === 'number' ? step : parent.findIndex(item => target !== undefined && isJsonEqual(item, target));
+	return parent.map((item, position) => (position === index ? change(item) : item));
 };
 
-export const withValue = (object: JsonValue, {livePath, value}: Pick<Mutation, 'livePath' | 'value'>): JsonValue => {
+export const applyMutation = (
+	object: JsonValue,
+	{livePath, value}: Pick<Mutation, 'livePath' | 'value'>,
+): JsonValue => {
 	const [step, ...rest] = livePath;
-	return step === undefined ? value : withStep(object, step, inner => withValue(inner, {livePath: rest, value}));
+	return step === undefined
+		? value
+		: updateChild(object, step, inner => applyMutation(inner, {livePath: rest, value}));
 };
 
-const concerns = (told: FieldPath, {path, livePath}: Mutation): boolean =>
-	[path, livePath].some(one => isPathPrefix(told, one) || isPathPrefix(one, told));
+const overlapsMutation = (reported: FieldPath, {path, livePath}: Mutation): boolean =>
+	[path, livePath].some(one => isPathPrefix(reported, one) || isPathPrefix(one, reported));
 
 /** Whether the mutation is reported as drift or, for a cluster-managed field, as an ignored difference. */
 export const isReported = (name: string, {changes, folded}: ObjectComparison, mutation: Mutation): boolean =>
-	changes.some(({path}) => concerns(path, mutation)) ||
-	owned.some(
+	changes.some(({path}) => overlapsMutation(path, mutation)) ||
+	clusterManagedFields.some(
 		([object, field, code]) =>
 			object.test(name) &&
 			field.test(mutation.text) &&
-			folded.some(one => one.code === code && concerns(one.path, mutation)),
+			folded.some(one => one.code === code && overlapsMutation(one.path, mutation)),
 	);
 
 /** Builds the cluster context from the autoscalers in the same recording. */
-export const around = (objects: readonly Recorded[], {source}: Recorded): DriftClusterContext => {
+export const buildRecordedClusterContext = (
+	objects: readonly RecordedResource[],
+	{source}: RecordedResource,
+): DriftClusterContext => {
 	const targets = new Set(
 		objects
 			.filter(object => object.source === source)

@@ -3,7 +3,7 @@ import {readdirSync, readFileSync} from 'node:fs';
 import path from 'node:path';
 import {describe, expect, it} from 'vitest';
 import {formatFieldPath} from '../../source/shared/field-path.ts';
-import {compared, told, yaml} from './told.ts';
+import {compareResources, summarizeComparison, yaml} from './comparison.ts';
 
 const folder = path.join(import.meta.dirname, '../../fixtures/pairs');
 
@@ -18,9 +18,10 @@ const read = (pair: string, file: string): string => readFileSync(path.join(fold
 
 describe('manifest and live resource fixtures', () => {
 	it.each(readdirSync(folder))('reports the expected drift for %s', pair => {
-		const comparison = compared(yaml(read(pair, 'desired.yaml')), yaml(read(pair, 'live.yaml')));
-		expect({...told(comparison), extras: comparison.extras.map(extra => formatFieldPath(extra.path))}).toEqual(
-			JSON.parse(read(pair, 'expected.json')) as Expected,
-		);
+		const comparison = compareResources(yaml(read(pair, 'desired.yaml')), yaml(read(pair, 'live.yaml')));
+		expect({
+			...summarizeComparison(comparison),
+			extras: comparison.extras.map(extra => formatFieldPath(extra.path)),
+		}).toEqual(JSON.parse(read(pair, 'expected.json')) as Expected);
 	});
 });

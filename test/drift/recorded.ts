@@ -11,7 +11,7 @@ import {parseObjectDump} from '../../source/release/input/read-objects.ts';
 import {decodeRecord} from '../../source/release/record/decode-record.ts';
 import type {JsonValue} from '../../source/shared/json.ts';
 
-export type Recorded = {
+export type RecordedResource = {
 	/** The scenario or fixture file. */
 	readonly source: string;
 	/** The source and the resource name, for test titles. */
@@ -21,7 +21,7 @@ export type Recorded = {
 	readonly live: JsonValue;
 };
 
-type LiveHead = {
+type ResourceHeader = {
 	readonly apiVersion: string;
 	readonly kind: string;
 	readonly metadata: {readonly name: string; readonly namespace?: string};
@@ -30,7 +30,7 @@ type LiveHead = {
 const fixtures = path.join(import.meta.dirname, '../../fixtures');
 const scenarios = path.join(fixtures, 'scenarios');
 
-const addressOfLive = ({apiVersion, kind, metadata}: LiveHead): string =>
+const formatLiveAddress = ({apiVersion, kind, metadata}: ResourceHeader): string =>
 	formatResourceAddress({
 		apiVersion,
 		kind,
@@ -38,7 +38,7 @@ const addressOfLive = ({apiVersion, kind, metadata}: LiveHead): string =>
 		name: metadata.name,
 	});
 
-const newestOf = (scenario: string): Release | null => {
+const readLatestRelease = (scenario: string): Release | null => {
 	const {records} = parseObjectDump(
 		readFileSync(path.join(scenarios, scenario, 'records.yaml'), 'utf8'),
 		'records.yaml',
@@ -49,8 +49,8 @@ const newestOf = (scenario: string): Release | null => {
 	return releases.toSorted((a, b) => (b.version ?? 0) - (a.version ?? 0))[0] ?? null;
 };
 
-const objectsIn = (scenario: string): readonly Recorded[] => {
-	const release = newestOf(scenario);
+const readScenarioResources = (scenario: string): readonly RecordedResource[] => {
+	const release = readLatestRelease(scenario);
 	const file = path.join(scenarios, scenario, 'objects.yaml');
 	if (release === null || !existsSync(file)) {
 		return [];
@@ -59,8 +59,8 @@ const objectsIn = (scenario: string): readonly Recorded[] => {
 	const {name, namespace} = release;
 	const live = new Map(
 		parseAllDocuments(readFileSync(file, 'utf8'))
-			.map(document => document.toJS() as LiveHead)
-			.map(object => [addressOfLive(object), object as JsonValue]),
+			.map(document => document.toJS() as ResourceHeader)
+			.map(object => [formatLiveAddress(object), object as JsonValue]),
 	);
 	return resolveManifestObjects(splitManifest(release.manifest), namespace!, null).map(object => ({
 		source: scenario,
@@ -75,12 +75,12 @@ const objectsIn = (scenario: string): readonly Recorded[] => {
 };
 
 /** The resources of every recorded healthy release, from Helm 3 and Helm 4. */
-export const healthyReleases: readonly Recorded[] = readdirSync(scenarios)
+export const healthyReleases: readonly RecordedResource[] = readdirSync(scenarios)
 	.filter(name => name.startsWith('healthy-'))
-	.flatMap(name => objectsIn(name));
+	.flatMap(name => readScenarioResources(name));
 
 /** Minimal and unusual resources of each kind, as applied by Helm 3 and Helm 4. */
-export const eachKind: readonly Recorded[] = readdirSync(path.join(fixtures, 'defaults'))
+export const defaultedResources: readonly RecordedResource[] = readdirSync(path.join(fixtures, 'defaults'))
 	.filter(name => name.endsWith('.jsonl'))
 	.flatMap(file =>
 		readFileSync(path.join(fixtures, 'defaults', file), 'utf8')
@@ -88,7 +88,7 @@ export const eachKind: readonly Recorded[] = readdirSync(path.join(fixtures, 'de
 			.split('\n')
 			.map(line => {
 				const {desired, live} = JSON.parse(line) as {
-					readonly desired: LiveHead & Readonly<Record<string, JsonValue>>;
+					readonly desired: ResourceHeader & Readonly<Record<string, JsonValue>>;
 					readonly live: JsonValue;
 				};
 				return {source: file, name: `${file} ${desired.kind} ${desired.metadata.name}`, desired, live};

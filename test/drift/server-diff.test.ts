@@ -8,7 +8,7 @@ import {
 	formatServerPath,
 	type ServerConflict,
 } from '../../source/drift/server-diff.ts';
-import {told, yaml} from './told.ts';
+import {summarizeComparison, yaml} from './comparison.ts';
 
 const conflict = (manager: string, path: string, more: Partial<ServerConflict> = {}): ServerConflict => ({
 	manager,
@@ -107,7 +107,7 @@ describe('findOwnerInConflicts', () => {
 	});
 });
 
-const byServer = (desired: string, live: string, forced: string) => {
+const compareYamlWithDryRun = (desired: string, live: string, forced: string) => {
 	const value = yaml(live);
 	return compareWithDryRun(
 		{
@@ -121,7 +121,7 @@ const byServer = (desired: string, live: string, forced: string) => {
 	);
 };
 
-const map = (data: string, more = ''): string => `
+const configMap = (data: string, more = ''): string => `
 apiVersion: v1
 kind: ConfigMap
 metadata:
@@ -141,17 +141,17 @@ const writtenBy = (...managers: readonly string[]): string => `
 		)
 		.join('')}`;
 
-const helmHolds = (data: string): string =>
+const helmEntry = (data: string): string =>
 	`{manager: helm, operation: Apply, apiVersion: v1, fieldsType: FieldsV1, fieldsV1: {"f:metadata": {"f:labels": {"f:team": {}}}, "f:data": ${data}}}`;
 
 describe('compareWithDryRun', () => {
 	it('ignores metadata that changes on every write', () => {
-		const live = map('{a: "1"}', writtenBy(helmHolds('{"f:a": {}}')));
-		const forced = map(
+		const live = configMap('{a: "1"}', writtenBy(helmEntry('{"f:a": {}}')));
+		const forced = configMap(
 			'{a: "1"}',
-			writtenBy(helmHolds('{"f:a": {}}'), '{manager: other, operation: Update, fieldsV1: {}}'),
+			writtenBy(helmEntry('{"f:a": {}}'), '{manager: other, operation: Update, fieldsV1: {}}'),
 		);
-		expect(told(byServer(map('{a: "1"}'), live, forced))).toEqual({
+		expect(summarizeComparison(compareYamlWithDryRun(configMap('{a: "1"}'), live, forced))).toEqual({
 			changes: [],
 			extras: [],
 			normalizers: [],
@@ -163,7 +163,7 @@ describe('compareWithDryRun', () => {
 		const desired =
 			'apiVersion: apps/v1\nkind: Deployment\nmetadata: {name: a}\nspec: {template: {spec: {containers: [{name: a, resources: {limits: {cpu: 0.5}}}]}}}';
 		const withCpu = (cpu: string): string => desired.replace('0.5', () => `"${cpu}"`);
-		const comparison = byServer(desired, withCpu('2'), withCpu('500m'));
+		const comparison = compareYamlWithDryRun(desired, withCpu('2'), withCpu('500m'));
 		expect(comparison.changes).toEqual([
 			{
 				path: ['spec', 'template', 'spec', 'containers', {keys: [['name', 'a']]}, 'resources', 'limits', 'cpu'],
@@ -177,42 +177,44 @@ describe('compareWithDryRun', () => {
 	it('ignores a difference that the dry run leaves unchanged', () => {
 		const custom = (size: string): string =>
 			`apiVersion: shop.example.test/v1\nkind: Widget\nmetadata: {name: a}\nspec: {size: ${size}}`;
-		const comparison = byServer(custom('1h'), custom('1h0m0s'), custom('1h0m0s'));
-		expect(told(comparison)).toMatchObject({changes: [], normalizers: ['dry-run']});
+		const comparison = compareYamlWithDryRun(custom('1h'), custom('1h0m0s'), custom('1h0m0s'));
+		expect(summarizeComparison(comparison)).toMatchObject({changes: [], normalizers: ['dry-run']});
 		expect(comparison.folded[0]).toMatchObject({path: ['spec', 'size'], stored: '1h', live: '1h0m0s'});
 	});
 
 	it('reports a Helm-owned field that the apply would remove', () => {
-		const live = map('{a: "1", b: "2"}', writtenBy(helmHolds('{"f:a": {}, "f:b": {}}')));
-		expect(told(byServer(map('{a: "1"}'), live, map('{a: "1"}'))).changes).toEqual(['extra data.b']);
+		const live = configMap('{a: "1", b: "2"}', writtenBy(helmEntry('{"f:a": {}, "f:b": {}}')));
+		expect(
+			summarizeComparison(compareYamlWithDryRun(configMap('{a: "1"}'), live, configMap('{a: "1"}'))).changes,
+		).toEqual(['extra data.b']);
 	});
 
 	it('reports an added data key even though the apply keeps it', () => {
-		const live = map(
+		const live = configMap(
 			'{a: "1", b: "2"}',
 			writtenBy(
-				helmHolds('{"f:a": {}}'),
+				helmEntry('{"f:a": {}}'),
 				'{manager: kubectl-edit, operation: Update, fieldsType: FieldsV1, fieldsV1: {"f:data": {"f:b": {}}}}',
 			),
 		);
-		expect(told(byServer(map('{a: "1"}'), live, live)).changes).toEqual(['extra data.b']);
+		expect(summarizeComparison(compareYamlWithDryRun(configMap('{a: "1"}'), live, live)).changes).toEqual([
+			'extra data.b',
+		]);
 	});
 
 	it('ignores a value that a webhook changes on every request', () => {
-		const stamped = (time: string): string => map('{a: "1"}', `\n  annotations: {stamp: "${time}"}`);
-		expect(told(byServer(map('{a: "1"}'), stamped('1'), stamped('2')))).toMatchObject({
-			changes: [],
-			normalizers: ['server-writes'],
-			extras: ['metadata.annotations.stamp'],
-		});
+		const stamped = (time: string): string => configMap('{a: "1"}', `\n  annotations: {stamp: "${time}"}`);
+		expect(
+			summarizeComparison(compareYamlWithDryRun(configMap('{a: "1"}'), stamped('1'), stamped('2'))),
+		).toMatchObject({changes: [], normalizers: ['server-writes'], extras: ['metadata.annotations.stamp']});
 	});
 
 	it('reports a Helm-owned field that would revert to its default', () => {
 		const service = (type: string): string =>
 			`apiVersion: v1\nkind: Service\nmetadata:\n  name: a${writtenBy('{manager: helm, operation: Apply, fieldsType: FieldsV1, fieldsV1: {"f:spec": {"f:type": {}}}}')}\nspec: {type: ${type}}`;
 		expect(
-			told(
-				byServer(
+			summarizeComparison(
+				compareYamlWithDryRun(
 					'apiVersion: v1\nkind: Service\nmetadata: {name: a}\nspec: {}',
 					service('NodePort'),
 					service('ClusterIP'),
@@ -223,19 +225,19 @@ describe('compareWithDryRun', () => {
 
 	it('compares stringData with the resulting Secret data', () => {
 		const secret = (rest: string): string => `apiVersion: v1\nkind: Secret\nmetadata: {name: a}\n${rest}`;
-		const comparison = byServer(
+		const comparison = compareYamlWithDryRun(
 			secret('stringData: {a: new, b: same}'),
 			secret('data: {a: b2xk, b: c2FtZQ==}\ntype: Opaque'),
 			secret('data: {a: bmV3, b: c2FtZQ==}\ntype: Opaque'),
 		);
 		expect(comparison.changes).toEqual([{path: ['data', 'a'], change: 'changed', stored: 'bmV3', live: 'b2xk'}]);
-		expect(told(comparison).normalizers).toEqual(['api-default', 'string-data']);
+		expect(summarizeComparison(comparison).normalizers).toEqual(['api-default', 'string-data']);
 	});
 
 	it('ignores replicas set by an autoscaler', () => {
 		const deployment = (replicas: number): string =>
 			`apiVersion: apps/v1\nkind: Deployment\nmetadata:\n  name: a${writtenBy('{manager: kube-controller-manager, operation: Update, subresource: scale, fieldsType: FieldsV1, fieldsV1: {"f:spec": {"f:replicas": {}}}}')}\nspec: {replicas: ${replicas}}`;
-		expect(told(byServer(deployment(2), deployment(5), deployment(2)))).toMatchObject({
+		expect(summarizeComparison(compareYamlWithDryRun(deployment(2), deployment(5), deployment(2)))).toMatchObject({
 			changes: [],
 			normalizers: ['autoscaled-replicas'],
 		});
@@ -250,21 +252,22 @@ describe('compareWithDryRun', () => {
 				'{manager: kubectl-edit, operation: Update, fieldsType: FieldsV1, fieldsV1: {"f:spec": {"f:selector": {}}}}',
 			),
 		);
-		expect(told(byServer(service('{app: a}'), live, service('{app: a}')))).toMatchObject({
-			changes: ['extra spec.selector.track'],
-			normalizers: [],
-		});
+		expect(
+			summarizeComparison(compareYamlWithDryRun(service('{app: a}'), live, service('{app: a}'))),
+		).toMatchObject({changes: ['extra spec.selector.track'], normalizers: []});
 	});
 
 	it('reports a non-default live value when the manifest has null', () => {
 		const deployment = (limit: string): string =>
 			`apiVersion: apps/v1\nkind: Deployment\nmetadata: {name: a}\nspec: {revisionHistoryLimit: ${limit}}`;
-		expect(told(byServer(deployment('null'), deployment('3'), deployment('3'))).changes).toEqual([
-			'changed spec.revisionHistoryLimit',
-		]);
+		expect(
+			summarizeComparison(compareYamlWithDryRun(deployment('null'), deployment('3'), deployment('3'))).changes,
+		).toEqual(['changed spec.revisionHistoryLimit']);
 	});
 
 	it('falls back to a local comparison when the response is not an object', () => {
-		expect(told(byServer(map('{a: "1"}'), map('{a: "2"}'), 'null')).changes).toEqual(['changed data.a']);
+		expect(
+			summarizeComparison(compareYamlWithDryRun(configMap('{a: "1"}'), configMap('{a: "2"}'), 'null')).changes,
+		).toEqual(['changed data.a']);
 	});
 });

@@ -19,7 +19,7 @@ const changeAt = (path: DriftChange['path']): DriftChange => ({
 });
 
 /** Formats each row as `MARK stored | live`. */
-const rowsOf = (stored: JsonValue, live: JsonValue, ...paths: ReadonlyArray<DriftChange['path']>): string[] => {
+const renderRows = (stored: JsonValue, live: JsonValue, ...paths: ReadonlyArray<DriftChange['path']>): string[] => {
 	const [document = null] = stored === null ? [] : splitManifest(JSON.stringify(stored));
 	return [...renderSideBySide({document, live, changes: paths.map(path => changeAt(path))}, redactor)]
 		.filter(row => row !== null)
@@ -29,7 +29,7 @@ const rowsOf = (stored: JsonValue, live: JsonValue, ...paths: ReadonlyArray<Drif
 describe('renderSideBySide', () => {
 	it('aligns changed fields and distinguishes drift from ignored differences', () => {
 		expect(
-			rowsOf(
+			renderRows(
 				{kind: 'Deployment', spec: {replicas: 2}},
 				{
 					kind: 'Deployment',
@@ -50,7 +50,7 @@ describe('renderSideBySide', () => {
 
 	it('pairs list items by name regardless of order', () => {
 		expect(
-			rowsOf(
+			renderRows(
 				{
 					containers: [
 						{name: 'a', image: 'a:1'},
@@ -81,7 +81,7 @@ describe('renderSideBySide', () => {
 
 	it('aligns the lines of a multiline string', () => {
 		expect(
-			rowsOf({data: {file: 'one\ntwo\nend\n'}}, {data: {file: 'one\nother\nmore\nend\n'}}, ['data', 'file']),
+			renderRows({data: {file: 'one\ntwo\nend\n'}}, {data: {file: 'one\nother\nmore\nend\n'}}, ['data', 'file']),
 		).toEqual([
 			'same data: | data:',
 			'same   file: | |   file: |',
@@ -93,14 +93,14 @@ describe('renderSideBySide', () => {
 	});
 
 	it('shows one side when the other is missing or has a different type', () => {
-		expect(rowsOf({kind: 'Service', spec: {ports: [{port: 80}]}}, null, [])).toEqual([
+		expect(renderRows({kind: 'Service', spec: {ports: [{port: 80}]}}, null, [])).toEqual([
 			'differs kind: Service | ·',
 			'differs spec: | ·',
 			'differs   ports: | ·',
 			'differs     - port: 80 | ·',
 		]);
-		expect(rowsOf(null, {kind: 'Service'}, [])).toEqual(['differs · | kind: Service']);
-		expect(rowsOf({port: 'http'}, {port: {number: 80}}, ['port'])).toEqual([
+		expect(renderRows(null, {kind: 'Service'}, [])).toEqual(['differs · | kind: Service']);
+		expect(renderRows({port: 'http'}, {port: {number: 80}}, ['port'])).toEqual([
 			'differs port: http | ·',
 			'differs · | port:',
 			'differs · |   number: 80',
@@ -126,7 +126,7 @@ describe('renderSideBySide', () => {
 	});
 
 	it('redacts Secret values but shows that they differ', () => {
-		const rows = rowsOf(
+		const rows = renderRows(
 			{apiVersion: 'v1', kind: 'Secret', stringData: {token: 'first-secret-value'}},
 			{apiVersion: 'v1', kind: 'Secret', stringData: {token: 'other-secret-value'}},
 			['stringData', 'token'],

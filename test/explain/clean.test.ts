@@ -2,7 +2,7 @@ import fc from 'fast-check';
 import {describe, expect, it} from 'vitest';
 import {cleanLog, countLogLines} from '../../source/explain/clean.ts';
 
-const textsOf = (log: string): readonly string[] =>
+const getCleanedLines = (log: string): readonly string[] =>
 	cleanLog(log)
 		.map(({text}) => text)
 		.filter(text => text !== '')
@@ -66,7 +66,7 @@ describe('cleanLog', () => {
 		['folded YAML strings', 'message: "it\\\n  \\ broke"', ['it', 'broke"']],
 		['HTML entities', 'Error: &quot;a&quot; &lt;b&gt; broke', ['Error: "a" <b> broke']],
 	])('handles %s', (_, log, texts) => {
-		expect(textsOf(log)).toEqual(texts);
+		expect(getCleanedLines(log)).toEqual(texts);
 	});
 
 	it('keeps the line number and width of each segment', () => {
@@ -84,14 +84,14 @@ describe('cleanLog', () => {
 	});
 
 	it('extracts the release from Flux and Helm log entries', () => {
-		const about = (log: string) => [...new Set(cleanLog(log).map(piece => piece.about))];
+		const getReleases = (log: string) => [...new Set(cleanLog(log).map(segment => segment.about))];
 		expect(
-			about('{"msg":"x failed","controller":"helmrelease","HelmRelease":{"name":"a","namespace":"b"}}'),
+			getReleases('{"msg":"x failed","controller":"helmrelease","HelmRelease":{"name":"a","namespace":"b"}}'),
 		).toEqual([{release: 'a', namespace: 'b'}]);
-		expect(about('level=WARN msg="upgrade failed" name=a error="it broke: badly"')).toEqual([
+		expect(getReleases('level=WARN msg="upgrade failed" name=a error="it broke: badly"')).toEqual([
 			{release: 'a', namespace: null},
 		]);
-		expect(about('{"msg":"x failed","controller":"widget","name":"a","namespace":"b"}')).toEqual([null]);
+		expect(getReleases('{"msg":"x failed","controller":"widget","name":"a","namespace":"b"}')).toEqual([null]);
 	});
 
 	it('preserves plain words and never throws', () => {
@@ -107,16 +107,16 @@ describe('cleanLog', () => {
 					maxLength: 20,
 				}),
 				words => {
-					expect(textsOf(words.join(' ')).join(' ')).toBe(words.join(' '));
+					expect(getCleanedLines(words.join(' ')).join(' ')).toBe(words.join(' '));
 				},
 			),
 		);
 	});
 
 	it('splits a very long line', () => {
-		const pieces = cleanLog('x'.repeat(1_000_000)).toArray();
-		expect(pieces.map(({text}) => text).join('')).toHaveLength(1_000_000);
-		expect(pieces.slice(1).map(({after}) => after)).toEqual(pieces.slice(1).map(() => 'cut'));
+		const segments = cleanLog('x'.repeat(1_000_000)).toArray();
+		expect(segments.map(({text}) => text).join('')).toHaveLength(1_000_000);
+		expect(segments.slice(1).map(({after}) => after)).toEqual(segments.slice(1).map(() => 'cut'));
 	});
 });
 

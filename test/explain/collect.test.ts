@@ -4,12 +4,12 @@ import {explainLogFile, maxExplainLogBytes} from '../../source/explain/collect.t
 import {createRedactor} from '../../source/redact/redactor.ts';
 import type {LocalSession} from '../../source/session/decode-file.ts';
 import {fail, ok, type Result} from '../../source/shared/result.ts';
-import {oneInput} from '../support/builders/one-input.ts';
+import {createInputOnlyFiles} from '../support/builders/one-input.ts';
 import {drain} from '../support/builders/session.ts';
 
 const {signal} = new AbortController();
-const sessionOf = (input: Result<Uint8Array>) => {
-	const {files, asked} = oneInput(input);
+const createSession = (input: Result<Uint8Array>) => {
+	const {files, asked} = createInputOnlyFiles(input);
 	const session: LocalSession = {files, maxDecodedBytes: 1, redactor: createRedactor(new Uint8Array(32))};
 	return {session, asked};
 };
@@ -17,7 +17,7 @@ const sessionOf = (input: Result<Uint8Array>) => {
 const lock = 'Error: UPGRADE FAILED: another operation (install/upgrade/rollback) is in progress\n';
 
 const explain = async (input: Uint8Array | string, path = 'deploy.log') => {
-	const {session, asked} = sessionOf(ok(Buffer.from(input)));
+	const {session, asked} = createSession(ok(Buffer.from(input)));
 	const {steps, result} = await drain(explainLogFile(session, {path}, signal));
 	return {session, asked, steps, result};
 };
@@ -53,16 +53,16 @@ describe('explainLogFile', () => {
 		[fail('input-unreadable', 'a is larger than 1 bytes.', 'Give less.'), 'input-unreadable'],
 		[fail('interrupted', 'Reading a was interrupted.'), 'interrupted'],
 	])('returns a read error with a log-specific hint: %j', async (problem, code) => {
-		const {result} = await drain(explainLogFile(sessionOf(problem).session, {path: 'a'}, signal));
+		const {result} = await drain(explainLogFile(createSession(problem).session, {path: 'a'}, signal));
 		expect(result).toMatchObject({ok: false, problem: {code, message: problem.problem.message}});
 		expect(JSON.stringify(result)).not.toContain('Open it otherwise');
 	});
 
 	it('stops when it is interrupted', async () => {
-		const stopper = new AbortController();
-		stopper.abort();
-		const {session} = sessionOf(ok(Buffer.from(lock.repeat(50_000))));
-		const {result} = await drain(explainLogFile(session, {path: 'a'}, stopper.signal));
+		const controller = new AbortController();
+		controller.abort();
+		const {session} = createSession(ok(Buffer.from(lock.repeat(50_000))));
+		const {result} = await drain(explainLogFile(session, {path: 'a'}, controller.signal));
 		expect(result).toMatchObject({ok: false, problem: {code: 'interrupted'}});
 	});
 
@@ -75,8 +75,8 @@ describe('explainLogFile', () => {
 			].join('\n')}\n`,
 		);
 		expect(result).toMatchObject({ok: true});
-		const shown = result.ok ? result.value.findings.map(({text}) => session.redactor.text(text)).join('\n') : '';
-		expect(shown).toContain('denied the request');
-		expect(shown).not.toMatch(/Kx-77|Bright-Otter/v);
+		const redacted = result.ok ? result.value.findings.map(({text}) => session.redactor.text(text)).join('\n') : '';
+		expect(redacted).toContain('denied the request');
+		expect(redacted).not.toMatch(/Kx-77|Bright-Otter/v);
 	});
 });

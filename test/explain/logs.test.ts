@@ -1,8 +1,8 @@
 import {describe, expect, it} from 'vitest';
 import {explainLog} from '../../source/explain/explain-log.ts';
-import {logText} from './messages.ts';
+import {readLogFixture} from './messages.ts';
 
-const brief = (log: string) =>
+const summarizeFindings = (log: string) =>
 	explainLog(log).map(({row, confidence, release, namespace, object, path, manager, line}) => ({
 		row,
 		confidence,
@@ -14,7 +14,7 @@ const brief = (log: string) =>
 		line,
 	}));
 
-const nothing = {release: null, namespace: null, object: null, path: null, manager: null};
+const noNames = {release: null, namespace: null, object: null, path: null, manager: null};
 
 describe('complete logs', () => {
 	it.each([
@@ -22,7 +22,7 @@ describe('complete logs', () => {
 			'github-actions.txt',
 			[
 				{
-					...nothing,
+					...noNames,
 					row: 'hook-failed',
 					confidence: 'certain',
 					release: 'checkout',
@@ -36,7 +36,7 @@ describe('complete logs', () => {
 			'gitlab.txt',
 			[
 				{
-					...nothing,
+					...noNames,
 					row: 'stale-upgrade-lock',
 					confidence: 'cannot-tell',
 					release: 'ledger',
@@ -49,7 +49,7 @@ describe('complete logs', () => {
 			'terraform.txt',
 			[
 				{
-					...nothing,
+					...noNames,
 					row: 'immutable-field',
 					confidence: 'certain',
 					release: 'storefront',
@@ -63,7 +63,7 @@ describe('complete logs', () => {
 			'argocd.txt',
 			[
 				{
-					...nothing,
+					...noNames,
 					row: 'immutable-field',
 					confidence: 'certain',
 					object: 'Service/gauges',
@@ -91,7 +91,7 @@ describe('complete logs', () => {
 			'flux-controller.txt',
 			[
 				{
-					...nothing,
+					...noNames,
 					row: 'stale-upgrade-lock',
 					confidence: 'cannot-tell',
 					release: 'queue',
@@ -104,7 +104,7 @@ describe('complete logs', () => {
 			'helm3-debug.txt',
 			[
 				{
-					...nothing,
+					...noNames,
 					row: 'wait-timed-out',
 					confidence: 'certain',
 					release: 'ledger',
@@ -118,7 +118,7 @@ describe('complete logs', () => {
 			'helm4.txt',
 			[
 				{
-					...nothing,
+					...noNames,
 					row: 'wait-timed-out',
 					confidence: 'certain',
 					release: 'ledger',
@@ -127,7 +127,7 @@ describe('complete logs', () => {
 					line: 1,
 				},
 				{
-					...nothing,
+					...noNames,
 					row: 'wait-timed-out',
 					confidence: 'certain',
 					release: 'ledger',
@@ -141,7 +141,7 @@ describe('complete logs', () => {
 			'helmfile.txt',
 			[
 				{
-					...nothing,
+					...noNames,
 					row: 'cluster-blocks',
 					confidence: 'certain',
 					release: 'api',
@@ -155,7 +155,7 @@ describe('complete logs', () => {
 			'terminal-80.txt',
 			[
 				{
-					...nothing,
+					...noNames,
 					row: 'ownership-refused',
 					confidence: 'certain',
 					release: 'audit',
@@ -169,7 +169,7 @@ describe('complete logs', () => {
 			'quota-behind-a-wait.txt',
 			[
 				{
-					...nothing,
+					...noNames,
 					row: 'cluster-blocks',
 					confidence: 'certain',
 					release: 'checkout',
@@ -178,7 +178,7 @@ describe('complete logs', () => {
 					line: 6,
 				},
 				{
-					...nothing,
+					...noNames,
 					row: 'wait-timed-out',
 					confidence: 'certain',
 					release: 'checkout',
@@ -188,12 +188,14 @@ describe('complete logs', () => {
 			],
 		],
 	])('explains %s', (name, findings) => {
-		expect(brief(logText(name))).toEqual(findings);
+		expect(summarizeFindings(readLogFixture(name))).toEqual(findings);
 	});
 
 	it('gives the same findings with CRLF line endings', () => {
 		for (const name of ['github-actions.txt', 'terraform.txt', 'helm3-debug.txt']) {
-			expect(brief(logText(name).replaceAll('\n', '\r\n'))).toEqual(brief(logText(name)));
+			expect(summarizeFindings(readLogFixture(name).replaceAll('\n', '\r\n'))).toEqual(
+				summarizeFindings(readLogFixture(name)),
+			);
 		}
 	});
 });

@@ -2,14 +2,14 @@ import {describe, expect, it} from 'vitest';
 import {explainLog} from '../../source/explain/explain-log.ts';
 import {errorSignatures} from '../../source/explain/patterns/registry.ts';
 import {situations} from '../support/builders/situations.ts';
-import {messages, namesOf, nearMisses} from './messages.ts';
+import {messages, nearMisses, pickNames} from './messages.ts';
 
-const knownRows: ReadonlySet<string> = new Set(situations);
+const ruleIds: ReadonlySet<string> = new Set(situations);
 
 describe('known error messages', () => {
 	it.each(messages)('classifies $text', ({text, row, alternatives, ...names}) => {
 		const [first, ...others] = explainLog(text);
-		expect(first).toMatchObject({row, alternatives, ...namesOf(names), line: 1});
+		expect(first).toMatchObject({row, alternatives, ...pickNames(names), line: 1});
 		expect(others.filter(other => other.row !== row)).toEqual([]);
 	});
 
@@ -28,10 +28,12 @@ describe('known error messages', () => {
 	});
 
 	it('has a sample message for every rule with a signature', () => {
-		const told = new Set(messages.map(({row}) => row));
+		const coveredRules = new Set(messages.map(({row}) => row));
 		const untested = new Set(['first-install-stuck', 'pending-rollback']);
 		expect(
-			[...new Set(errorSignatures.map(({row}) => row))].filter(row => !told.has(row) && !untested.has(row)),
+			[...new Set(errorSignatures.map(({row}) => row))].filter(
+				row => !coveredRules.has(row) && !untested.has(row),
+			),
 		).toEqual([]);
 	});
 });
@@ -39,7 +41,7 @@ describe('known error messages', () => {
 describe('errorSignatures', () => {
 	it('refers only to runbook rules', () => {
 		const named = errorSignatures.flatMap(({row, alternatives}) => [row, ...alternatives]);
-		expect(named.filter(row => !knownRows.has(row))).toEqual([]);
+		expect(named.filter(row => !ruleIds.has(row))).toEqual([]);
 	});
 
 	it('has no duplicate or self-referencing alternatives', () => {

@@ -20,9 +20,9 @@ export const variants = read('variants.json') as ReadonlyArray<
 /** Harmless log lines that resemble release errors. */
 export const nearMisses = read('near-misses.json') as readonly string[];
 
-export const logText = (name: string): string => readFileSync(path.join(folder, 'logs', name), 'utf8');
+export const readLogFixture = (name: string): string => readFileSync(path.join(folder, 'logs', name), 'utf8');
 
-export const namesOf = ({release, namespace, object, path: field, manager}: ExtractedNames): ExtractedNames => ({
+export const pickNames = ({release, namespace, object, path: field, manager}: ExtractedNames): ExtractedNames => ({
 	release,
 	namespace,
 	object,

@@ -3,16 +3,16 @@
 /** A log transformation. The seed varies details such as width and timestamps. */
 export type Noise = {
 	readonly name: string;
-	readonly make: (text: string, at: number) => string;
+	readonly make: (text: string, seed: number) => string;
 	/** Whether it can break a line inside a name. */
 	readonly cuts: boolean;
 	/** Whether it can be applied on top of another transformation. */
 	readonly isOuter: boolean;
 };
 
-type Rest = Partial<Pick<Noise, 'cuts' | 'isOuter'>>;
+type NoiseOptions = Partial<Pick<Noise, 'cuts' | 'isOuter'>>;
 
-const noise = (name: string, make: Noise['make'], {cuts = false, isOuter = false}: Rest = {}): Noise => ({
+const noise = (name: string, make: Noise['make'], {cuts = false, isOuter = false}: NoiseOptions = {}): Noise => ({
 	name,
 	make,
 	cuts,
@@ -46,7 +46,7 @@ const wrapHard = (text: string, columns: number): string =>
 	eachLine(text, line => line.match(new RegExp(`.{1,${columns}}`, 'gsv'))?.join('\n') ?? '');
 
 /** Breaks a line at the first space after a column, like a folded YAML scalar. */
-const wrapBehind = (text: string, columns: number): string => {
+const wrapAfterColumn = (text: string, columns: number): string => {
 	let width = 0;
 	return text.replaceAll(/\S+| /gv, part => {
 		if (part === ' ' && width > columns) {
@@ -60,12 +60,12 @@ const wrapBehind = (text: string, columns: number): string => {
 };
 
 const escape = (text: string): string => JSON.stringify(text).slice(1, -1);
-const width = (at: number): number => 80 + (at % 41);
-const clock = (at: number): string =>
-	`${String(at % 24).padStart(2, '0')}:${String(at % 60).padStart(2, '0')}:${String((at * 7) % 60).padStart(2, '0')}`;
-const iso = (at: number): string => `2026-11-30T${clock(at)}.${String(at % 1000).padStart(3, '0')}Z`;
+const width = (seed: number): number => 80 + (seed % 41);
+const clock = (seed: number): string =>
+	`${String(seed % 24).padStart(2, '0')}:${String(seed % 60).padStart(2, '0')}:${String((seed * 7) % 60).padStart(2, '0')}`;
+const iso = (seed: number): string => `2026-11-30T${clock(seed)}.${String(seed % 1000).padStart(3, '0')}Z`;
 
-const colours = [
+const colorCodes = [
 	'\u{1B}[31m',
 	'\u{1B}[1;31m',
 	'\u{1B}[0m',
@@ -74,14 +74,14 @@ const colours = [
 	'\u{1B}]8;;https://example.com\u{7}',
 ];
 
-const prefixes: ReadonlyArray<(at: number) => string> = [
-	at => `${iso(at)} `,
-	at => `[${clock(at)}] `,
-	at => `2026/11/30 ${clock(at)} `,
-	at => `${iso(at)} ##[error]`,
-	at => `##[error]${' '.repeat(at % 2)}`,
-	at => `${iso(at)} 01O `,
-	at => `${iso(at)} stderr F `,
+const prefixes: ReadonlyArray<(seed: number) => string> = [
+	seed => `${iso(seed)} `,
+	seed => `[${clock(seed)}] `,
+	seed => `2026/11/30 ${clock(seed)} `,
+	seed => `${iso(seed)} ##[error]`,
+	seed => `##[error]${' '.repeat(seed % 2)}`,
+	seed => `${iso(seed)} 01O `,
+	seed => `${iso(seed)} stderr F `,
 	() => '│ ',
 	() => ' '.repeat(4),
 	() => '\t',
@@ -89,63 +89,69 @@ const prefixes: ReadonlyArray<(at: number) => string> = [
 	() => 'deploy-7d8f-x2v7k | ',
 	() => '[pod/deploy-7d8f/helm] ',
 	() => 'stderr: ',
-	at => `Nov 30 ${clock(at)} ci-runner helm[${1 + (at % 9000)}]: `,
-	at => `${iso(at)}\tERROR\t`,
+	seed => `Nov 30 ${clock(seed)} ci-runner helm[${1 + (seed % 9000)}]: `,
+	seed => `${iso(seed)}\tERROR\t`,
 	() => 'ERROR: ',
 	() => '::error::',
 ];
 
-const heads: ReadonlyArray<(at: number) => string> = [
-	at => `E1130 ${clock(at)}.000000       1 controller.go:324] `,
-	at => `helm.go:${at % 400}: [debug] `,
-	at => `upgrade.go:${at % 400}: 2026-11-30 ${clock(at)}.123456789 +0000 UTC [debug] `,
+const loggerHeaders: ReadonlyArray<(seed: number) => string> = [
+	seed => `E1130 ${clock(seed)}.000000       1 controller.go:324] `,
+	seed => `helm.go:${seed % 400}: [debug] `,
+	seed => `upgrade.go:${seed % 400}: 2026-11-30 ${clock(seed)}.123456789 +0000 UTC [debug] `,
 ];
 
 export const noises: readonly Noise[] = [
 	noise('without changes', text => text),
-	noise('wrapped between words', (text, at) => wrapWords(text, width(at))),
-	noise('wrapped by a terminal', (text, at) => wrapHard(text, width(at)), {cuts: true}),
+	noise('wrapped between words', (text, seed) => wrapWords(text, width(seed))),
+	noise('wrapped by a terminal', (text, seed) => wrapHard(text, width(seed)), {cuts: true}),
 	noise(
 		'wrapped by a terminal that lost trailing spaces',
-		(text, at) => eachLine(wrapHard(text, width(at)), line => line.trimEnd()),
+		(text, seed) => eachLine(wrapHard(text, width(seed)), line => line.trimEnd()),
 		{cuts: true},
 	),
-	noise('wrapped in a box', (text, at) => eachLine(wrapWords(text, width(at)), line => `│ ${line}`)),
-	noise('wrapped and indented', (text, at) =>
-		eachLine(wrapWords(text, width(at)), line => `${' '.repeat(1 + (at % 9))}${line}`),
+	noise('wrapped in a box', (text, seed) => eachLine(wrapWords(text, width(seed)), line => `│ ${line}`)),
+	noise('wrapped and indented', (text, seed) =>
+		eachLine(wrapWords(text, width(seed)), line => `${' '.repeat(1 + (seed % 9))}${line}`),
 	),
 	noise(
 		'wrapped, each line with a time',
-		(text, at) => eachLine(wrapHard(text, width(at)), (line, index) => `${iso(at + index)} ${line}`),
+		(text, seed) => eachLine(wrapHard(text, width(seed)), (line, index) => `${iso(seed + index)} ${line}`),
 		{cuts: true},
 	),
 	noise(
 		'wrapped with its prefix',
-		(text, at) => wrapHard(`${prefixes[at % prefixes.length]!(at).replaceAll('\t', '  ')}${text}`, width(at)),
+		(text, seed) =>
+			wrapHard(`${prefixes[seed % prefixes.length]!(seed).replaceAll('\t', '  ')}${text}`, width(seed)),
 		{cuts: true},
 	),
 	noise(
 		'with a prefix on each line',
-		(text, at) => eachLine(text, line => `${prefixes[at % prefixes.length]!(at)}${line}`),
+		(text, seed) => eachLine(text, line => `${prefixes[seed % prefixes.length]!(seed)}${line}`),
 		{isOuter: true},
 	),
-	noise('with a logger header', (text, at) =>
-		eachLine(text, (line, index) => (index === 0 ? `${heads[at % heads.length]!(at)}${line}` : line)),
+	noise('with a logger header', (text, seed) =>
+		eachLine(text, (line, index) =>
+			index === 0 ? `${loggerHeaders[seed % loggerHeaders.length]!(seed)}${line}` : line,
+		),
 	),
-	noise('with a logger header on each line', (text, at) =>
-		eachLine(text, line => `${heads[at % heads.length]!(at)}${line}`),
+	noise('with a logger header on each line', (text, seed) =>
+		eachLine(text, line => `${loggerHeaders[seed % loggerHeaders.length]!(seed)}${line}`),
 	),
 	noise(
 		'with two prefixes',
-		(text, at) =>
-			eachLine(text, line => `${prefixes[at % 7]!(at)}${prefixes[7 + (at % (prefixes.length - 7))]!(at)}${line}`),
+		(text, seed) =>
+			eachLine(
+				text,
+				line => `${prefixes[seed % 7]!(seed)}${prefixes[7 + (seed % (prefixes.length - 7))]!(seed)}${line}`,
+			),
 		{isOuter: true},
 	),
 	noise(
 		'with color codes',
-		(text, at) =>
+		(text, seed) =>
 			text.replaceAll(/\S+/gv, (word, index: number) =>
-				(index + at) % 3 === 0 ? `${colours[(index + at) % colours.length]!}${word}\u{1B}[0m` : word,
+				(index + seed) % 3 === 0 ? `${colorCodes[(index + seed) % colorCodes.length]!}${word}\u{1B}[0m` : word,
 			),
 		{isOuter: true},
 	),
@@ -154,19 +160,21 @@ export const noises: readonly Noise[] = [
 	noise('after a progress bar', text => `pulling 10 %\rpulling 99 %\r${text}`, {isOuter: true}),
 	noise(
 		'in a logfmt line',
-		(text, at) => `time="${iso(at)}" level=error msg="${escape(text)}" application=argocd/one`,
+		(text, seed) => `time="${iso(seed)}" level=error msg="${escape(text)}" application=argocd/one`,
 		{isOuter: true},
 	),
 	noise(
 		'in the error of a logfmt line',
-		(text, at) => `ts=${iso(at)} level=error msg="it failed" error="${escape(text)}"`,
+		(text, seed) => `ts=${iso(seed)} level=error msg="it failed" error="${escape(text)}"`,
 	),
-	noise('in a JSON line', (text, at) => JSON.stringify({level: 'error', ts: iso(at), msg: text, caller: 'x.go:1'}), {
-		isOuter: true,
-	}),
+	noise(
+		'in a JSON line',
+		(text, seed) => JSON.stringify({level: 'error', ts: iso(seed), msg: text, caller: 'x.go:1'}),
+		{isOuter: true},
+	),
 	noise(
 		'in the error of a JSON line',
-		(text, at) => JSON.stringify({level: 'error', ts: iso(at), msg: 'Reconciler error', error: text}),
+		(text, seed) => JSON.stringify({level: 'error', ts: iso(seed), msg: 'Reconciler error', error: text}),
 		{isOuter: true},
 	),
 	noise('in a JSON line in a JSON line', text =>
@@ -183,7 +191,7 @@ export const noises: readonly Noise[] = [
 	noise('in folded single-quoted YAML', text =>
 		text.includes('\n')
 			? text
-			: eachLine(wrapBehind(`    message: '${text.replaceAll("'", "''")}'`, 80), (line, index) =>
+			: eachLine(wrapAfterColumn(`    message: '${text.replaceAll("'", "''")}'`, 80), (line, index) =>
 					index === 0 ? line : `      ${line}`,
 				),
 	),

@@ -8,7 +8,7 @@ import {decodeInput} from '../../source/session/decode-file.ts';
 
 const folder = path.join(import.meta.dirname, '../../fixtures/scenarios');
 
-const releasesOf = (scenario: string): readonly Release[] => {
+const readReleases = (scenario: string): readonly Release[] => {
 	const file = path.join(folder, scenario, 'records.yaml');
 	return existsSync(file)
 		? decodeInput(readFileSync(file), {maxBytes: 100_000_000})
@@ -17,7 +17,7 @@ const releasesOf = (scenario: string): readonly Release[] => {
 		: [];
 };
 
-const failed = (release: Release): boolean => /failed: |silently failed/v.test(release.description ?? '');
+const hasFailed = (release: Release): boolean => /failed: |silently failed/v.test(release.description ?? '');
 
 describe('the description of a failed revision', () => {
 	it.each([
@@ -44,11 +44,11 @@ describe('the description of a failed revision', () => {
 		['upgrade-timed-out-helm4', ['wait-timed-out']],
 		['webhook-down-helm3', ['cluster-blocks']],
 		['webhook-down-helm4', ['cluster-blocks']],
-	])('identifies the rule for %s', (scenario, rows) => {
-		const descriptions = releasesOf(scenario)
-			.filter(release => failed(release))
+	])('identifies the rule for %s', (scenario, ruleIds) => {
+		const descriptions = readReleases(scenario)
+			.filter(release => hasFailed(release))
 			.map(({description, name}) => ({text: description!, name}));
-		expect(descriptions.map(({text}) => explainLog(text)[0]?.row)).toEqual(rows);
+		expect(descriptions.map(({text}) => explainLog(text)[0]?.row)).toEqual(ruleIds);
 		const printed = descriptions.filter(({text}) => text.includes('failed: '));
 		for (const {text, name} of printed) {
 			expect(explainLog(text)).toMatchObject([{release: name, line: 1}]);
@@ -69,7 +69,7 @@ it('ignores descriptions of successful and pending revisions', () => {
 		'uninstalled-kept-helm4',
 	];
 	const others = scenarios
-		.flatMap(scenario => releasesOf(scenario))
+		.flatMap(scenario => readReleases(scenario))
 		.filter(release => /complete|^Rollback to|^Initial install|^Preparing/v.test(release.description ?? ''));
 	expect(others.length).toBeGreaterThan(5);
 	expect(others.flatMap(({description}) => explainLog(description!))).toEqual([]);

@@ -2,24 +2,24 @@ import fc from 'fast-check';
 import {describe, expect, it} from 'vitest';
 import {createLiteralScanner} from '../../source/explain/scan.ts';
 
-const squeezed = (text: string): string => text.toLowerCase().replaceAll(/[\s"'\\`\u{2018}-\u{201D}]/gv, '');
+const normalize = (text: string): string => text.toLowerCase().replaceAll(/[\s"'\\`\u{2018}-\u{201D}]/gv, '');
 
 /** A brute-force reference implementation. */
-const naive = (literals: readonly string[], texts: readonly string[]): readonly string[] => {
-	const text = squeezed(texts.join(''));
+const scanNaively = (literals: readonly string[], texts: readonly string[]): readonly string[] => {
+	const text = normalize(texts.join(''));
 	return literals.flatMap((literal, index) =>
 		Array.from({length: text.length}, (_, at) => at)
-			.filter(at => text.startsWith(squeezed(literal), at))
+			.filter(at => text.startsWith(normalize(literal), at))
 			.map(at => `${index}@${at}`),
 	);
 };
 
-const scanned = (literals: readonly string[], texts: readonly string[]): readonly string[] =>
+const scan = (literals: readonly string[], texts: readonly string[]): readonly string[] =>
 	createLiteralScanner(literals)(texts)
 		.filter(hit => hit !== null)
 		.map(
 			({literal, from}) =>
-				`${literal}@${squeezed(texts.slice(0, from.piece).join('') + texts[from.piece]!.slice(0, from.column)).length}`,
+				`${literal}@${normalize(texts.slice(0, from.piece).join('') + texts[from.piece]!.slice(0, from.column)).length}`,
 		)
 		.toArray();
 
@@ -34,7 +34,7 @@ describe('createLiteralScanner', () => {
 				}),
 				fc.array(letters, {maxLength: 6}),
 				(literals, texts) => {
-					expect(scanned(literals, texts).toSorted()).toEqual(naive(literals, texts).toSorted());
+					expect(scan(literals, texts).toSorted()).toEqual(scanNaively(literals, texts).toSorted());
 				},
 			),
 		);
@@ -47,7 +47,7 @@ describe('createLiteralScanner', () => {
 	});
 
 	it('finds nested and overlapping literals', () => {
-		expect(scanned(['abcd', 'bc', 'cde'], ['abcde'])).toEqual(['1@1', '0@0', '2@2']);
+		expect(scan(['abcd', 'bc', 'cde'], ['abcde'])).toEqual(['1@1', '0@0', '2@2']);
 	});
 
 	it('yields periodically during a long scan', () => {

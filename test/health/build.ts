@@ -7,9 +7,9 @@ export const at = (seconds: number): string =>
 	new Date(Date.parse('2026-11-02T03:00:00Z') + seconds * 1000).toISOString().replace('.000', '');
 
 /** One hour after the resources were created, in epoch milliseconds. */
-export const later = Date.parse(at(3600));
+export const oneHourLater = Date.parse(at(3600));
 
-export const live = (
+export const liveResource = (
 	apiVersion: string,
 	kind: string,
 	{spec = {}, status, ...metadata}: {readonly spec?: JsonObject; readonly status?: JsonObject} & JsonObject = {},
@@ -41,7 +41,7 @@ export const ownedBy = (kind: string, name: string, uid: string): JsonObject => 
 
 /** Builds a fully rolled out Deployment with two replicas. */
 export const deployment = (status: JsonObject = {}, spec: JsonObject = {}): JsonObject =>
-	live('apps/v1', 'Deployment', {
+	liveResource('apps/v1', 'Deployment', {
 		spec: {replicas: 2, progressDeadlineSeconds: 600, selector: {matchLabels: {app: 'web'}}, ...spec},
 		status: {
 			observedGeneration: 1,
@@ -77,7 +77,7 @@ export type ContainerInput = {
 	readonly spec?: JsonObject;
 };
 
-const statusOf = ({
+const buildContainerStatus = ({
 	name = 'web',
 	state = {running: {startedAt: at(0)}},
 	lastState = {},
@@ -95,7 +95,7 @@ const statusOf = ({
 	started,
 });
 
-const specOf = ({name = 'web', spec = {}}: ContainerInput): JsonObject => ({
+const buildContainerSpec = ({name = 'web', spec = {}}: ContainerInput): JsonObject => ({
 	name,
 	image: 'registry.example.test/web:1.8.0',
 	...spec,
@@ -121,15 +121,15 @@ export const pod = ({
 	spec = {},
 	metadata = {},
 }: PodInput = {}): JsonObject =>
-	live('v1', 'Pod', {
+	liveResource('v1', 'Pod', {
 		name: 'web-1',
 		labels: {app: 'web'},
 		...metadata,
 		spec: {
 			nodeName: 'node-1',
 			restartPolicy: 'Always',
-			initContainers: init.map(container => specOf(container)),
-			containers: containers.map(container => specOf(container)),
+			initContainers: init.map(container => buildContainerSpec(container)),
+			containers: containers.map(container => buildContainerSpec(container)),
 			...spec,
 		},
 		status: {
@@ -142,8 +142,8 @@ export const pod = ({
 					'ContainersNotReady',
 				),
 			],
-			initContainerStatuses: init.map(container => statusOf(container)),
-			containerStatuses: containers.map(container => statusOf(container)),
+			initContainerStatuses: init.map(container => buildContainerStatus(container)),
+			containerStatuses: containers.map(container => buildContainerStatus(container)),
 			...status,
 		},
 	});

@@ -10,8 +10,8 @@ import {
 	at,
 	deployment,
 	event,
-	later,
-	live,
+	liveResource,
+	oneHourLater,
 	ownedBy,
 	pod,
 	rollingDeployment,
@@ -20,14 +20,14 @@ import {
 	type JsonObject,
 } from './build.ts';
 
-type World = {
+type ClusterState = {
 	readonly objects?: readonly JsonObject[];
 	readonly refuse?: (query: ListQuery) => AppError | null;
 	readonly log?: (query: LogQuery) => Result<readonly string[] | null>;
 	readonly onList?: () => void;
 };
 
-type Seen = {readonly lists: string[]; readonly logs: LogQuery[]; most: number};
+type RecordedCalls = {readonly lists: string[]; readonly logs: LogQuery[]; most: number};
 
 const unused = async (): Promise<never> => {
 	throw new Error('Unexpected call');
@@ -35,7 +35,7 @@ const unused = async (): Promise<never> => {
 
 const metadata = (object: ApiObject): ApiObject => getObjectField(object, 'metadata');
 
-const clusterOf = ({objects = [], refuse, log, onList}: World, seen: Seen): Cluster => {
+const createFakeCluster = ({objects = [], refuse, log, onList}: ClusterState, calls: RecordedCalls): Cluster => {
 	let running = 0;
 	return {
 		identity: unused,
@@ -46,9 +46,11 @@ const clusterOf = ({objects = [], refuse, log, onList}: World, seen: Seen): Clus
 		checkAccess: unused,
 		whoAmI: unused,
 		async list(query) {
-			seen.lists.push([query.kind, query.namespace, query.fieldSelector].filter(part => part !== null).join(' '));
+			calls.lists.push(
+				[query.kind, query.namespace, query.fieldSelector].filter(part => part !== null).join(' '),
+			);
 			running++;
-			seen.most = Math.max(seen.most, running);
+			calls.most = Math.max(calls.most, running);
 			await new Promise(resolve => {
 				setImmediate(resolve);
 			});
@@ -68,7 +70,7 @@ const clusterOf = ({objects = [], refuse, log, onList}: World, seen: Seen): Clus
 				: {ok: false, problem};
 		},
 		async log(query) {
-			seen.logs.push(query);
+			calls.logs.push(query);
 			return log?.(query) ?? ok(null);
 		},
 	};
@@ -86,33 +88,36 @@ const target = (
 	live: object,
 });
 
-type Inspected = HealthInspection & Seen & {readonly redactor: Redactor; readonly steps: readonly string[]};
+type Inspected = HealthInspection & RecordedCalls & {readonly redactor: Redactor; readonly steps: readonly string[]};
 
 const inspect = async (
 	targets: readonly HealthTarget[],
-	world: World | null,
+	clusterState: ClusterState | null,
 	signal = new AbortController().signal,
 ): Promise<Result<Inspected>> => {
-	const seen: Seen = {lists: [], logs: [], most: 0};
+	const calls: RecordedCalls = {lists: [], logs: [], most: 0};
 	const redactor = createRedactor(new Uint8Array(32));
 	const session = {
-		cluster: world === null ? null : clusterOf(world, seen),
+		cluster: clusterState === null ? null : createFakeCluster(clusterState, calls),
 		redactor,
-		clock: {now: () => later, sleep: unused},
+		clock: {now: () => oneHourLater, sleep: unused},
 	};
 	const {steps, result} = await drain(inspectHealth(session, targets, signal));
 	return result.ok
 		? ok({
 				...result.value,
-				...seen,
+				...calls,
 				redactor,
 				steps: steps.map(step => (step.kind === 'progress' ? step.what : 'partial')),
 			})
 		: result;
 };
 
-const inspected = async (targets: readonly HealthTarget[], world: World | null = {}): Promise<Inspected> => {
-	const result = await inspect(targets, world);
+const inspectOrThrow = async (
+	targets: readonly HealthTarget[],
+	clusterState: ClusterState | null = {},
+): Promise<Inspected> => {
+	const result = await inspect(targets, clusterState);
 	if (!result.ok) {
 		throw new Error(result.problem.message);
 	}
@@ -120,7 +125,7 @@ const inspected = async (targets: readonly HealthTarget[], world: World | null =
 	return result.value;
 };
 
-const set = live('apps/v1', 'ReplicaSet', {
+const replicaSet = liveResource('apps/v1', 'ReplicaSet', {
 	name: 'web-new',
 	uid: 'uid-set',
 	annotations: {'deployment.kubernetes.io/revision': '1'},
@@ -138,12 +143,12 @@ const crashing = (name: string, owner = 'uid-set'): JsonObject =>
 		],
 		metadata: {name, uid: `uid-${name}`, ...ownedBy('ReplicaSet', 'web-new', owner)},
 	});
-const world: World = {
-	objects: [set, crashing('web-new-bn6g9'), crashing('web-new-x2k4q')],
+const clusterState: ClusterState = {
+	objects: [replicaSet, crashing('web-new-bn6g9'), crashing('web-new-x2k4q')],
 	log: () => ok(['starting', 'password=log-Secret-88', 'cannot connect']),
 };
 const forbidden =
-	(...kinds: readonly string[]): World['refuse'] =>
+	(...kinds: readonly string[]): ClusterState['refuse'] =>
 	({kind}) =>
 		kinds.includes(kind) ? fail('forbidden', `Cannot list ${kind}.`).problem : null;
 
@@ -153,11 +158,10 @@ describe('inspectHealth', () => {
 			about: {name: 'web-new-bn6g9', uid: 'uid-web-new-bn6g9'},
 			lastTimestamp: at(90),
 		});
-		const {
-			health,
-			readErrors: unread,
-			logs,
-		} = await inspected([target(rollingDeployment)], {...world, objects: [...world.objects!, backOff]});
+		const {health, readErrors, logs} = await inspectOrThrow([target(rollingDeployment)], {
+			...clusterState,
+			objects: [...clusterState.objects!, backOff],
+		});
 		expect(health.get('Deployment/web')).toEqual({
 			status: 'failed',
 			reason: '0 of 2 replicas are available; 2 pods are failing; pod web-new-bn6g9: container web is in CrashLoopBackOff (5 restarts): its last run terminated with exit code 1 after 3 s; unlikely to become ready without intervention',
@@ -178,15 +182,15 @@ describe('inspectHealth', () => {
 			log: ['starting', 'password=log-Secret-88', 'cannot connect'],
 			logOf: {namespace: 'shop', pod: 'web-new-bn6g9', container: 'web', previous: true},
 		});
-		expect(unread).toEqual([]);
+		expect(readErrors).toEqual([]);
 		expect(logs).toEqual([
 			{namespace: 'shop', pod: 'web-new-bn6g9', container: 'web', previous: true, lines: 20, bytes: 16_384},
 		]);
 	});
 
 	it('lists only the required kinds, once per namespace', async () => {
-		const elsewhere = live('v1', 'ConfigMap', {namespace: 'other'});
-		const claim = live('v1', 'PersistentVolumeClaim', {
+		const elsewhere = liveResource('v1', 'ConfigMap', {namespace: 'other'});
+		const pvc = liveResource('v1', 'PersistentVolumeClaim', {
 			name: 'data',
 			namespace: 'data',
 			status: {phase: 'Pending'},
@@ -194,13 +198,13 @@ describe('inspectHealth', () => {
 		const targets = [
 			target(deployment()),
 			target(deployment(), 'again'),
-			target(live('v1', 'Service')),
+			target(liveResource('v1', 'Service')),
 			target(elsewhere),
-			target(claim),
-			target(live('batch/v1', 'CronJob', {namespace: 'jobs'})),
-			target(live('v1', 'Namespace', {namespace: null})),
+			target(pvc),
+			target(liveResource('batch/v1', 'CronJob', {namespace: 'jobs'})),
+			target(liveResource('v1', 'Namespace', {namespace: null})),
 		];
-		const {lists, most, steps} = await inspected(targets);
+		const {lists, most: maxConcurrent, steps} = await inspectOrThrow(targets);
 		expect(lists.toSorted()).toEqual([
 			'Event data type=Warning',
 			'Event jobs type=Warning',
@@ -213,19 +217,19 @@ describe('inspectHealth', () => {
 			'ReplicaSet shop',
 			'StorageClass',
 		]);
-		expect(most).toBe(4);
+		expect(maxConcurrent).toBe(4);
 		expect(steps.at(-1)).toBe('reading logs');
 	});
 
 	it('uses the namespace from the live resource', async () => {
-		const {lists, health} = await inspected([{...target(rollingDeployment), namespace: null}], world);
+		const {lists, health} = await inspectOrThrow([{...target(rollingDeployment), namespace: null}], clusterState);
 		expect(lists).toContain('Pod shop');
 		expect(health.get('Deployment/web')).toMatchObject({status: 'failed', podCount: 2});
 	});
 
 	it('reads logs from at most three pods, least healthy first', async () => {
 		const many = ['a', 'b', 'c', 'd'].map(name =>
-			live('apps/v1', 'StatefulSet', {
+			liveResource('apps/v1', 'StatefulSet', {
 				name,
 				uid: `uid-${name}`,
 				spec: {replicas: 1},
@@ -248,7 +252,7 @@ describe('inspectHealth', () => {
 				},
 			}),
 		);
-		const {logs} = await inspected(
+		const {logs} = await inspectOrThrow(
 			many.map(object => target(object)),
 			{objects: pods},
 		);
@@ -256,20 +260,22 @@ describe('inspectHealth', () => {
 	});
 
 	it('reads no logs for a completed Job', async () => {
-		const job = live('batch/v1', 'Job', {status: {succeeded: 1, conditions: [{type: 'Complete', status: 'True'}]}});
+		const job = liveResource('batch/v1', 'Job', {
+			status: {succeeded: 1, conditions: [{type: 'Complete', status: 'True'}]},
+		});
 		const failedOnce = pod({
 			phase: 'Failed',
 			containers: [{state: terminated(1)}],
 			metadata: ownedBy('Job', 'web', 'uid-Job'),
 		});
-		const {logs, health} = await inspected([target(job)], {objects: [failedOnce]});
+		const {logs, health} = await inspectOrThrow([target(job)], {objects: [failedOnce]});
 		expect(health.get('Job/web')).toMatchObject({status: 'ready', podCount: 1});
 		expect(logs).toEqual([]);
 	});
 
 	it('falls back to current logs when previous logs are gone', async () => {
-		const {health, logs} = await inspected([target(rollingDeployment)], {
-			...world,
+		const {health, logs} = await inspectOrThrow([target(rollingDeployment)], {
+			...clusterState,
 			log: ({previous}) => ok(previous ? null : ['again']),
 		});
 		expect(logs.map(({previous}) => previous)).toEqual([true, false]);
@@ -277,19 +283,19 @@ describe('inspectHealth', () => {
 	});
 
 	it('does not report an empty log as an error', async () => {
-		const {health, readErrors: unread} = await inspected([target(rollingDeployment)], {
-			...world,
+		const {health, readErrors} = await inspectOrThrow([target(rollingDeployment)], {
+			...clusterState,
 			log: () => ok([]),
 		});
 		expect(health.get('Deployment/web')).toMatchObject({log: [], logOf: null});
-		expect(unread).toEqual([]);
+		expect(readErrors).toEqual([]);
 	});
 });
 
 describe('read errors', () => {
 	it('reports missing permissions and still evaluates the resource', async () => {
-		const {health, readErrors: unread} = await inspected([target(rollingDeployment)], {
-			...world,
+		const {health, readErrors} = await inspectOrThrow([target(rollingDeployment)], {
+			...clusterState,
 			refuse: forbidden('Pod', 'ReplicaSet', 'Event'),
 		});
 		expect(health.get('Deployment/web')).toEqual({
@@ -301,7 +307,7 @@ describe('read errors', () => {
 			log: [],
 			logOf: null,
 		});
-		expect(unread).toEqual([
+		expect(readErrors).toEqual([
 			{what: 'pods in shop: no permission to list pods', verb: 'list pods'},
 			{
 				what: 'ReplicaSets (needed to find Deployment pods) in shop: no permission to list replicasets.apps',
@@ -316,7 +322,7 @@ describe('read errors', () => {
 			containers: [{state: waiting('CrashLoopBackOff'), lastState: terminated(1), restarts: 5}],
 			metadata: ownedBy('ReplicaSet', 'web-new', 'uid-set'),
 		});
-		const {health} = await inspected([target(rollingDeployment)], {
+		const {health} = await inspectOrThrow([target(rollingDeployment)], {
 			objects: [labelled],
 			refuse: forbidden('ReplicaSet'),
 		});
@@ -324,17 +330,19 @@ describe('read errors', () => {
 	});
 
 	it('reports unavailable logs', async () => {
-		const {readErrors: unread} = await inspected([target(rollingDeployment)], {...world, log: () => ok(null)});
-		expect(unread).toEqual([{what: 'logs for container web in pod shop/web-new-bn6g9: not available', verb: null}]);
+		const {readErrors} = await inspectOrThrow([target(rollingDeployment)], {...clusterState, log: () => ok(null)});
+		expect(readErrors).toEqual([
+			{what: 'logs for container web in pod shop/web-new-bn6g9: not available', verb: null},
+		]);
 	});
 
 	it('reports forbidden logs', async () => {
-		const {health, readErrors: unread} = await inspected([target(rollingDeployment)], {
-			...world,
+		const {health, readErrors} = await inspectOrThrow([target(rollingDeployment)], {
+			...clusterState,
 			log: () => fail('forbidden', 'no'),
 		});
 		expect(health.get('Deployment/web')).toMatchObject({status: 'failed', log: []});
-		expect(unread).toEqual([
+		expect(readErrors).toEqual([
 			{
 				what: 'logs for container web in pod shop/web-new-bn6g9: no permission to get pods/log',
 				verb: 'get pods/log',
@@ -343,19 +351,15 @@ describe('read errors', () => {
 	});
 
 	it('keeps the original message for errors unrelated to RBAC', async () => {
-		const {readErrors: unread} = await inspected([target(rollingDeployment)], {
-			...world,
+		const {readErrors} = await inspectOrThrow([target(rollingDeployment)], {
+			...clusterState,
 			refuse: ({kind}) => (kind === 'Pod' ? fail('timed-out', 'No answer within 10 s.').problem : null),
 		});
-		expect(unread).toEqual([{what: 'pods in shop: No answer within 10 s', verb: null}]);
+		expect(readErrors).toEqual([{what: 'pods in shop: No answer within 10 s', verb: null}]);
 	});
 
 	it('reports kinds that are absent from a folder', async () => {
-		const {
-			health,
-			readErrors: unread,
-			lists,
-		} = await inspected([target(deployment())], {
+		const {health, readErrors, lists} = await inspectOrThrow([target(deployment())], {
 			refuse: ({kind}) => fail('not-found', `The folder holds no ${kind}.`).problem,
 			log: () => fail('not-found', 'A folder holds no logs.'),
 		});
@@ -364,7 +368,7 @@ describe('read errors', () => {
 			reason: '2 of 2 replicas are ready',
 			podCount: null,
 		});
-		expect(unread.map(({what}) => what)).toEqual([
+		expect(readErrors.map(({what}) => what)).toEqual([
 			'pods in shop: The folder holds no Pod',
 			'ReplicaSets (needed to find Deployment pods) in shop: The folder holds no ReplicaSet',
 			'warning events in shop: The folder holds no Event',
@@ -373,13 +377,13 @@ describe('read errors', () => {
 	});
 
 	it('reports a missing cluster connection', async () => {
-		const {health, readErrors: unread} = await inspected([target(rollingDeployment)], null);
+		const {health, readErrors} = await inspectOrThrow([target(rollingDeployment)], null);
 		expect(health.get('Deployment/web')).toMatchObject({status: 'progressing', podCount: null});
-		expect(unread).toEqual([{what: 'pods, events and logs: no cluster connection', verb: null}]);
+		expect(readErrors).toEqual([{what: 'pods, events and logs: no cluster connection', verb: null}]);
 	});
 
 	it('reports unknown health for a missing resource', async () => {
-		const {health} = await inspected([{...target(deployment()), live: null}]);
+		const {health} = await inspectOrThrow([{...target(deployment()), live: null}]);
 		expect(health.get('Deployment/web')).toMatchObject({
 			status: 'unknown',
 			reason: 'there is no resource to evaluate',
@@ -390,8 +394,8 @@ describe('read errors', () => {
 		const many = Array.from({length: 5000}, (_, index) =>
 			event('Odd', `number ${index}`, {about: {name: 'unlike'}}),
 		);
-		const {readErrors: unread} = await inspected([target(live('v1', 'Service'))], {objects: many});
-		expect(unread).toEqual([{what: 'warning events in shop: only the first 5000 were read', verb: null}]);
+		const {readErrors} = await inspectOrThrow([target(liveResource('v1', 'Service'))], {objects: many});
+		expect(readErrors).toEqual([{what: 'warning events in shop: only the first 5000 were read', verb: null}]);
 	});
 
 	it('stops when aborted', async () => {
@@ -399,7 +403,7 @@ describe('read errors', () => {
 		const result = await inspect(
 			[target(rollingDeployment)],
 			{
-				...world,
+				...clusterState,
 				onList() {
 					controller.abort();
 				},
@@ -412,10 +416,13 @@ describe('read errors', () => {
 
 describe('redaction', () => {
 	it('redacts secrets found in pods, events and logs but keeps pod names', async () => {
-		const said = event('Odd', 'login with token=event-Secret-99 refused', {
+		const warning = event('Odd', 'login with token=event-Secret-99 refused', {
 			about: {name: 'web-new-bn6g9', uid: 'uid-web-new-bn6g9'},
 		});
-		const {redactor} = await inspected([target(rollingDeployment)], {...world, objects: [...world.objects!, said]});
+		const {redactor} = await inspectOrThrow([target(rollingDeployment)], {
+			...clusterState,
+			objects: [...clusterState.objects!, warning],
+		});
 		for (const secret of ['pod-Secret-77', 'log-Secret-88', 'event-Secret-99']) {
 			expect(redactor.text(`once more: ${secret}`)).toBe(`once more: ${redactor.fingerprint(secret)}`);
 		}
@@ -424,13 +431,13 @@ describe('redaction', () => {
 	});
 
 	it('redacts secrets from the spec when a condition repeats them', async () => {
-		const widget = live('example.test/v1', 'Widget', {
+		const widget = liveResource('example.test/v1', 'Widget', {
 			spec: {password: 'spec-Secret-66'},
 			status: {
 				conditions: [{type: 'Ready', status: 'False', reason: 'Refused', message: 'spec-Secret-66 is wrong'}],
 			},
 		});
-		const {health, redactor} = await inspected([target(widget)]);
+		const {health, redactor} = await inspectOrThrow([target(widget)]);
 		expect(health.get('Widget/web')).toMatchObject({reason: 'it is not ready: Refused: spec-Secret-66 is wrong'});
 		expect(redactor.text(health.get('Widget/web')?.reason ?? '')).toBe(
 			`it is not ready: Refused: ${redactor.fingerprint('spec-Secret-66')} is wrong`,

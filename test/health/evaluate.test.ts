@@ -12,8 +12,8 @@ import {
 	condition,
 	deployment,
 	event,
-	later,
-	live,
+	liveResource,
+	oneHourLater,
 	ownedBy,
 	pod,
 	rollingDeployment,
@@ -24,47 +24,47 @@ import {
 	type PodInput,
 } from './build.ts';
 
-type Around = Partial<Omit<NamespaceHealthInputs, 'warnings'>> & {readonly events?: readonly JsonObject[]};
+type RelatedResources = Partial<Omit<NamespaceHealthInputs, 'warnings'>> & {readonly events?: readonly JsonObject[]};
 
-const alone = {pods: [], between: [], classes: null, now: later};
-const judge = (object: JsonObject, {events = [], ...around}: Around = {}): EvaluatedResource =>
-	createHealthEvaluator({...alone, ...around, warnings: parseWarningEvents(events)})(object);
+const defaultInputs = {pods: [], between: [], classes: null, now: oneHourLater};
+const evaluate = (object: JsonObject, {events = [], ...related}: RelatedResources = {}): EvaluatedResource =>
+	createHealthEvaluator({...defaultInputs, ...related, warnings: parseWarningEvents(events)})(object);
 
-const set = (name: string, revision: number): JsonObject =>
-	live('apps/v1', 'ReplicaSet', {
+const replicaSet = (name: string, revision: number): JsonObject =>
+	liveResource('apps/v1', 'ReplicaSet', {
 		name,
 		uid: `uid-${name}`,
 		annotations: {'deployment.kubernetes.io/revision': String(revision)},
 		...ownedBy('Deployment', 'web', 'uid-Deployment'),
 	});
-const podOf = (name: string, owners: JsonObject, container: ContainerInput, rest: PodInput = {}): JsonObject =>
+const createPod = (name: string, owners: JsonObject, container: ContainerInput, rest: PodInput = {}): JsonObject =>
 	pod({containers: [container], ...rest, metadata: {name, uid: `uid-${name}`, ...owners, ...rest.metadata}});
 const webPod = (name: string, container: ContainerInput, rest: PodInput = {}, owner = 'web-new'): JsonObject =>
-	podOf(name, ownedBy('ReplicaSet', owner, `uid-${owner}`), container, rest);
+	createPod(name, ownedBy('ReplicaSet', owner, `uid-${owner}`), container, rest);
 
 const crashing: ContainerInput = {state: waiting('CrashLoopBackOff'), lastState: terminated(1), restarts: 5};
 const unconfigured: ContainerInput = {state: waiting('CreateContainerConfigError', 'secret "api-auth" not found')};
-const good: ContainerInput = {ready: true};
+const readyContainer: ContainerInput = {ready: true};
 const evicted: PodInput = {phase: 'Failed', status: {reason: 'Evicted', message: 'low on memory'}};
-const likely = 'unlikely to become ready without intervention';
+const interventionHint = 'unlikely to become ready without intervention';
 const crash = 'container web is in CrashLoopBackOff (5 restarts): its last run terminated with exit code 1 after 3 s';
 
 describe('Deployment during a rollout', () => {
-	const rolled = (pods: readonly JsonObject[], rest: Around = {}): EvaluatedResource =>
-		judge(rollingDeployment, {pods, between: [set('web-old', 1), set('web-new', 2)], ...rest});
+	const evaluateRollout = (pods: readonly JsonObject[], rest: RelatedResources = {}): EvaluatedResource =>
+		evaluate(rollingDeployment, {pods, between: [replicaSet('web-old', 1), replicaSet('web-new', 2)], ...rest});
 
 	it('reports failure when pods crash', () => {
-		expect(rolled([webPod('a', crashing)])).toMatchObject({
+		expect(evaluateRollout([webPod('a', crashing)])).toMatchObject({
 			status: 'failed',
-			reason: `0 of 2 replicas are available; pod a: ${crash}; ${likely}`,
+			reason: `0 of 2 replicas are available; pod a: ${crash}; ${interventionHint}`,
 		});
-		expect(rolled([webPod('a', crashing), webPod('b', crashing)])).toMatchObject({
-			reason: `0 of 2 replicas are available; 2 pods are failing; pod a: ${crash}; ${likely}`,
+		expect(evaluateRollout([webPod('a', crashing), webPod('b', crashing)])).toMatchObject({
+			reason: `0 of 2 replicas are available; 2 pods are failing; pod a: ${crash}; ${interventionHint}`,
 		});
 	});
 
 	it('names a pod that cannot recover before a crashing pod', () => {
-		expect(rolled([webPod('a', crashing), webPod('b', unconfigured), webPod('c', {})])).toMatchObject({
+		expect(evaluateRollout([webPod('a', crashing), webPod('b', unconfigured), webPod('c', {})])).toMatchObject({
 			status: 'failed',
 			reason: '0 of 2 replicas are available; 2 pods are failing; pod b: container web cannot be started (CreateContainerConfigError): secret "api-auth" not found; it will not recover until this is fixed',
 			pods: [{name: 'b'}, {name: 'a'}, {name: 'c'}],
@@ -72,36 +72,36 @@ describe('Deployment during a rollout', () => {
 	});
 
 	it('reports progress while pods are only unready', () => {
-		expect(rolled([webPod('a', {}), webPod('b', good)])).toMatchObject({
+		expect(evaluateRollout([webPod('a', {}), webPod('b', readyContainer)])).toMatchObject({
 			status: 'progressing',
 			reason: '0 of 2 replicas are available; pod a: container web is running but not ready',
 		});
-		expect(rolled([webPod('a', good)])).toMatchObject({
+		expect(evaluateRollout([webPod('a', readyContainer)])).toMatchObject({
 			status: 'progressing',
 			reason: '0 of 2 replicas are available',
 		});
-		expect(rolled([])).toMatchObject({status: 'progressing', reason: '0 of 2 replicas are available'});
+		expect(evaluateRollout([])).toMatchObject({status: 'progressing', reason: '0 of 2 replicas are available'});
 	});
 
 	it('uses pods of an older ReplicaSet only if the latest has none', () => {
 		const old = webPod('old', crashing, {}, 'web-old');
-		expect(rolled([old, webPod('new', {})])).toMatchObject({
+		expect(evaluateRollout([old, webPod('new', {})])).toMatchObject({
 			status: 'progressing',
 			reason: '0 of 2 replicas are available; pod new: container web is running but not ready',
 		});
-		expect(rolled([old])).toMatchObject({
+		expect(evaluateRollout([old])).toMatchObject({
 			status: 'progressing',
 			reason: `0 of 2 replicas are available; pod old (from an older revision): ${crash}`,
 		});
 	});
 
 	it('ignores evicted pods when other pods exist', () => {
-		const left = webPod('left', {state: terminated(137)}, evicted);
-		expect(rolled([left, webPod('new', {})])).toMatchObject({
+		const evictedPod = webPod('left', {state: terminated(137)}, evicted);
+		expect(evaluateRollout([evictedPod, webPod('new', {})])).toMatchObject({
 			status: 'progressing',
 			reason: '0 of 2 replicas are available; pod new: container web is running but not ready',
 		});
-		expect(rolled([left])).toMatchObject({
+		expect(evaluateRollout([evictedPod])).toMatchObject({
 			status: 'progressing',
 			reason: '0 of 2 replicas are available; pod left: it was evicted: low on memory; container web terminated with exit code 137 (SIGKILL) after 3 s',
 		});
@@ -109,7 +109,10 @@ describe('Deployment during a rollout', () => {
 
 	it('names a terminating pod when nothing else is wrong', () => {
 		expect(
-			rolled([webPod('a', good), webPod('going', good, {metadata: {deletionTimestamp: at(0)}})]),
+			evaluateRollout([
+				webPod('a', readyContainer),
+				webPod('going', readyContainer, {metadata: {deletionTimestamp: at(0)}}),
+			]),
 		).toMatchObject({
 			status: 'progressing',
 			reason: '0 of 2 replicas are available; pod going: it is being deleted',
@@ -121,9 +124,9 @@ describe('Deployment during a rollout', () => {
 			replicas: 1,
 			conditions: [condition('ReplicaFailure', 'True', 'FailedCreate', 'exceeded quota: small')],
 		});
-		expect(judge(refused)).toMatchObject({
+		expect(evaluate(refused)).toMatchObject({
 			status: 'failed',
-			reason: `1 of 2 replicas exist; pods cannot be created: FailedCreate: exceeded quota: small; ${likely}`,
+			reason: `1 of 2 replicas exist; pods cannot be created: FailedCreate: exceeded quota: small; ${interventionHint}`,
 		});
 	});
 
@@ -133,14 +136,14 @@ describe('Deployment during a rollout', () => {
 			readyReplicas: 0,
 			conditions: [condition('Progressing', 'False', 'ProgressDeadlineExceeded')],
 		});
-		expect(judge(overdue, {pods: [webPod('a', crashing)], between: [set('web-new', 1)]})).toMatchObject({
+		expect(evaluate(overdue, {pods: [webPod('a', crashing)], between: [replicaSet('web-new', 1)]})).toMatchObject({
 			status: 'failed',
 			reason: `the rollout exceeded its progress deadline of 600 s: 0 of 2 replicas are available; pod a: ${crash}`,
 		});
 	});
 
 	it('falls back to replica counts when pods are unreadable', () => {
-		expect(rolled([], {pods: null})).toMatchObject({
+		expect(evaluateRollout([], {pods: null})).toMatchObject({
 			status: 'progressing',
 			reason: '0 of 2 replicas are available',
 			pods: null,
@@ -150,15 +153,15 @@ describe('Deployment during a rollout', () => {
 
 describe('Deployment with a completed rollout', () => {
 	const done = (pods: readonly JsonObject[]): EvaluatedResource =>
-		judge(deployment(), {pods, between: [set('web-old', 1), set('web-new', 2)]});
+		evaluate(deployment(), {pods, between: [replicaSet('web-old', 1), replicaSet('web-new', 2)]});
 
 	it('ignores evicted, outdated and terminating pods', () => {
 		expect(
 			done([
-				webPod('a', good),
+				webPod('a', readyContainer),
 				webPod('left', {}, evicted),
 				webPod('old', crashing, {}, 'web-old'),
-				webPod('going', good, {metadata: {deletionTimestamp: at(0)}}),
+				webPod('going', readyContainer, {metadata: {deletionTimestamp: at(0)}}),
 			]),
 		).toMatchObject({status: 'ready', reason: '2 of 2 replicas are ready'});
 	});
@@ -177,20 +180,22 @@ describe('Deployment with a completed rollout', () => {
 	});
 
 	it('reports deletion regardless of pod health', () => {
-		const going = live('apps/v1', 'Deployment', {deletionTimestamp: at(0), status: {}});
-		expect(judge(going, {pods: [webPod('a', crashing)], between: [set('web-new', 1)]})).toMatchObject({
-			status: 'progressing',
-			reason: 'it is being deleted',
-		});
+		const terminating = liveResource('apps/v1', 'Deployment', {deletionTimestamp: at(0), status: {}});
+		expect(
+			evaluate(terminating, {pods: [webPod('a', crashing)], between: [replicaSet('web-new', 1)]}),
+		).toMatchObject({status: 'progressing', reason: 'it is being deleted'});
 	});
 });
 
 describe('other workloads', () => {
 	const statefulSet = (status: JsonObject = {}): JsonObject =>
-		live('apps/v1', 'StatefulSet', {spec: {replicas: 2}, status: {observedGeneration: 1, replicas: 1, ...status}});
+		liveResource('apps/v1', 'StatefulSet', {
+			spec: {replicas: 2},
+			status: {observedGeneration: 1, replicas: 1, ...status},
+		});
 	const setPod = (name: string, container: ContainerInput, rest: PodInput = {}): JsonObject =>
-		podOf(name, ownedBy('StatefulSet', 'web', 'uid-StatefulSet'), container, rest);
-	const refusal = event(
+		createPod(name, ownedBy('StatefulSet', 'web', 'uid-StatefulSet'), container, rest);
+	const failedCreateEvent = event(
 		'FailedCreate',
 		'create Pod web-1 in StatefulSet web failed error: pods "web-1" is forbidden: exceeded quota',
 		{
@@ -200,48 +205,50 @@ describe('other workloads', () => {
 	);
 
 	it('reports a StatefulSet blocked by its first pod', () => {
-		expect(judge(statefulSet(), {pods: [setPod('web-0', crashing)]})).toMatchObject({
+		expect(evaluate(statefulSet(), {pods: [setPod('web-0', crashing)]})).toMatchObject({
 			status: 'failed',
-			reason: `1 of 2 replicas exist; pod web-0: ${crash}; ${likely}`,
+			reason: `1 of 2 replicas exist; pod web-0: ${crash}; ${interventionHint}`,
 		});
 	});
 
 	it('detects rejected StatefulSet pods from events', () => {
-		expect(judge(statefulSet(), {pods: [setPod('web-0', good)], events: [refusal]})).toMatchObject({
+		expect(
+			evaluate(statefulSet(), {pods: [setPod('web-0', readyContainer)], events: [failedCreateEvent]}),
+		).toMatchObject({
 			status: 'failed',
-			reason: `1 of 2 replicas exist; pods cannot be created: create Pod web-1 in StatefulSet web failed error: pods "web-1" is forbidden: exceeded quota; ${likely}`,
+			reason: `1 of 2 replicas exist; pods cannot be created: create Pod web-1 in StatefulSet web failed error: pods "web-1" is forbidden: exceeded quota; ${interventionHint}`,
 		});
 	});
 
 	it('ignores a FailedCreate event older than the latest pod', () => {
 		const young = setPod('web-0', {}, {metadata: {creationTimestamp: at(120)}});
-		expect(judge(statefulSet(), {pods: [young], events: [refusal]})).toMatchObject({
+		expect(evaluate(statefulSet(), {pods: [young], events: [failedCreateEvent]})).toMatchObject({
 			status: 'progressing',
 			reason: '1 of 2 replicas exist; pod web-0: container web is running but not ready',
 		});
 	});
 
 	it('detects failing pods of a StatefulSet without status', () => {
-		const cleaned = live('apps/v1', 'StatefulSet', {spec: {replicas: 2}});
-		expect(judge(cleaned, {pods: [setPod('web-0', crashing)]})).toMatchObject({status: 'failed'});
-		expect(judge(cleaned, {pods: [setPod('web-0', good)]})).toMatchObject({
+		const cleaned = liveResource('apps/v1', 'StatefulSet', {spec: {replicas: 2}});
+		expect(evaluate(cleaned, {pods: [setPod('web-0', crashing)]})).toMatchObject({status: 'failed'});
+		expect(evaluate(cleaned, {pods: [setPod('web-0', readyContainer)]})).toMatchObject({
 			status: 'unknown',
 			reason: 'it has no status, so its health is unknown',
 		});
 	});
 
 	it('evaluates a custom resource without status by its pods', () => {
-		const cluster = live('db.example.test/v1', 'Cluster');
+		const cluster = liveResource('db.example.test/v1', 'Cluster');
 		expect(
-			judge(cluster, {pods: [podOf('db-1', ownedBy('Cluster', 'web', 'uid-Cluster'), crashing)]}),
+			evaluate(cluster, {pods: [createPod('db-1', ownedBy('Cluster', 'web', 'uid-Cluster'), crashing)]}),
 		).toMatchObject({status: 'failed'});
-		expect(judge(cluster, {pods: [podOf('db-1', ownedBy('Cluster', 'web', 'uid-Cluster'), good)]})).toMatchObject({
-			status: 'ready',
-		});
+		expect(
+			evaluate(cluster, {pods: [createPod('db-1', ownedBy('Cluster', 'web', 'uid-Cluster'), readyContainer)]}),
+		).toMatchObject({status: 'ready'});
 	});
 
 	it('reports a ConfigMap as ready even when pods are unreadable', () => {
-		expect(judge(live('v1', 'ConfigMap'), {pods: null})).toEqual({
+		expect(evaluate(liveResource('v1', 'ConfigMap'), {pods: null})).toEqual({
 			status: 'ready',
 			reason: null,
 			pods: [],
@@ -255,7 +262,7 @@ describe('other workloads', () => {
 			containers: [{state: waiting('ImagePullBackOff', 'Back-off pulling image "x"')}],
 		});
 		expect(
-			judge(own, {pods: [own], events: [event('Failed', 'Failed to pull image "x": unauthorized')]}),
+			evaluate(own, {pods: [own], events: [event('Failed', 'Failed to pull image "x": unauthorized')]}),
 		).toMatchObject({
 			status: 'failed',
 			reason: 'container web cannot pull image registry.example.test/web:1.8.0: unauthorized',
@@ -266,25 +273,25 @@ describe('other workloads', () => {
 });
 
 describe('a Job', () => {
-	const job = (status: JsonObject): JsonObject => live('batch/v1', 'Job', {spec: {backoffLimit: 3}, status});
+	const job = (status: JsonObject): JsonObject => liveResource('batch/v1', 'Job', {spec: {backoffLimit: 3}, status});
 	const jobPod = (name: string, container: ContainerInput, phase = 'Running'): JsonObject =>
-		podOf(name, ownedBy('Job', 'web', 'uid-Job'), container, {phase, spec: {restartPolicy: 'Never'}});
-	const underWay = job({startTime: at(0), active: 1, failed: 1});
+		createPod(name, ownedBy('Job', 'web', 'uid-Job'), container, {phase, spec: {restartPolicy: 'Never'}});
+	const runningJob = job({startTime: at(0), active: 1, failed: 1});
 
 	it('reports progress while the Job retries', () => {
-		expect(judge(underWay, {pods: [jobPod('a', {state: terminated(1)}, 'Failed')]})).toMatchObject({
+		expect(evaluate(runningJob, {pods: [jobPod('a', {state: terminated(1)}, 'Failed')]})).toMatchObject({
 			status: 'progressing',
 			reason: 'running: 0 of 1 pods succeeded, 1 active; 1 pod failed so far, and the Job stops retrying after 4 failures; pod a: container web terminated with exit code 1 after 3 s',
 		});
 	});
 
 	it('reports failure when its pod cannot start', () => {
-		expect(judge(underWay, {pods: [jobPod('a', unconfigured, 'Pending')]})).toMatchObject({status: 'failed'});
+		expect(evaluate(runningJob, {pods: [jobPod('a', unconfigured, 'Pending')]})).toMatchObject({status: 'failed'});
 	});
 
 	it('names the pod of a failed Job', () => {
-		const gaveUp = job({failed: 1, conditions: [condition('Failed', 'True', 'BackoffLimitExceeded')]});
-		expect(judge(gaveUp, {pods: [jobPod('a', {state: terminated(1)}, 'Failed')]})).toMatchObject({
+		const failedJob = job({failed: 1, conditions: [condition('Failed', 'True', 'BackoffLimitExceeded')]});
+		expect(evaluate(failedJob, {pods: [jobPod('a', {state: terminated(1)}, 'Failed')]})).toMatchObject({
 			status: 'failed',
 			reason: 'the Job failed (1 failed pod): BackoffLimitExceeded; pod a: container web terminated with exit code 1 after 3 s',
 		});
@@ -292,16 +299,16 @@ describe('a Job', () => {
 
 	it('ignores failed attempts of a completed Job', () => {
 		const done = job({succeeded: 1, failed: 1, conditions: [condition('Complete', 'True')]});
-		expect(judge(done, {pods: [jobPod('a', {state: terminated(1)}, 'Failed')]})).toMatchObject({
+		expect(evaluate(done, {pods: [jobPod('a', {state: terminated(1)}, 'Failed')]})).toMatchObject({
 			status: 'ready',
 			reason: 'complete: 1 of 1 pods succeeded',
 		});
 	});
 
 	it('evaluates a CronJob by its latest Job', () => {
-		const cron = live('batch/v1', 'CronJob', {status: {lastScheduleTime: at(0)}});
+		const cron = liveResource('batch/v1', 'CronJob', {status: {lastScheduleTime: at(0)}});
 		const run = (name: string, seconds: number, status: JsonObject): JsonObject =>
-			live('batch/v1', 'Job', {
+			liveResource('batch/v1', 'Job', {
 				name,
 				uid: `uid-${name}`,
 				creationTimestamp: at(seconds),
@@ -310,27 +317,27 @@ describe('a Job', () => {
 			});
 		const failed = {failed: 1, conditions: [condition('Failed', 'True', 'BackoffLimitExceeded')]};
 		const complete = {succeeded: 1, conditions: [condition('Complete', 'True')]};
-		expect(judge(cron, {between: [run('web-1', 10, complete), run('web-2', 20, failed)]})).toMatchObject({
+		expect(evaluate(cron, {between: [run('web-1', 10, complete), run('web-2', 20, failed)]})).toMatchObject({
 			status: 'failed',
 			reason: 'last Job scheduled at 2026-11-02T03:00:00Z; latest Job web-2: the Job failed (1 failed pod): BackoffLimitExceeded',
 		});
-		expect(judge(cron, {between: [run('web-1', 10, failed), run('web-2', 20, complete)]})).toMatchObject({
+		expect(evaluate(cron, {between: [run('web-1', 10, failed), run('web-2', 20, complete)]})).toMatchObject({
 			status: 'ready',
 			reason: 'last Job scheduled at 2026-11-02T03:00:00Z',
 		});
-		expect(judge(cron)).toMatchObject({status: 'ready'});
+		expect(evaluate(cron)).toMatchObject({status: 'ready'});
 	});
 });
 
 describe('PersistentVolumeClaim', () => {
-	const claim = (spec: JsonObject, phase = 'Pending'): JsonObject =>
-		live('v1', 'PersistentVolumeClaim', {name: 'data', spec, status: {phase}});
+	const createPvc = (spec: JsonObject, phase = 'Pending'): JsonObject =>
+		liveResource('v1', 'PersistentVolumeClaim', {name: 'data', spec, status: {phase}});
 	const storageClass = (name: string, mode: string | null): JsonObject => ({
-		...live('storage.k8s.io/v1', 'StorageClass', {name}),
+		...liveResource('storage.k8s.io/v1', 'StorageClass', {name}),
 		...(mode !== null && {volumeBindingMode: mode}),
 	});
-	const late = storageClass('late', 'WaitForFirstConsumer');
-	const user = (name: string): JsonObject =>
+	const waitForConsumerClass = storageClass('late', 'WaitForFirstConsumer');
+	const createConsumerPod = (name: string): JsonObject =>
 		pod({
 			metadata: {name},
 			spec: {
@@ -343,11 +350,11 @@ describe('PersistentVolumeClaim', () => {
 	const unbound = 'not bound to a PersistentVolume yet';
 	const about = {about: {kind: 'PersistentVolumeClaim', name: 'data', uid: 'uid-PersistentVolumeClaim'}};
 
-	it.each<readonly [string, JsonObject, Around, HealthResult]>([
+	it.each<readonly [string, JsonObject, RelatedResources, HealthResult]>([
 		[
 			'WaitForFirstConsumer and no pod',
-			claim({storageClassName: 'late'}),
-			{classes: [late]},
+			createPvc({storageClassName: 'late'}),
+			{classes: [waitForConsumerClass]},
 			{
 				status: 'progressing',
 				reason: `${unbound}; StorageClass late uses WaitForFirstConsumer, and no pod mounts the PVC yet, so this is expected`,
@@ -355,8 +362,8 @@ describe('PersistentVolumeClaim', () => {
 		],
 		[
 			'WaitForFirstConsumer and a pod that mounts it',
-			claim({storageClassName: 'late'}),
-			{classes: [late], pods: [user('a'), pod()]},
+			createPvc({storageClassName: 'late'}),
+			{classes: [waitForConsumerClass], pods: [createConsumerPod('a'), pod()]},
 			{
 				status: 'progressing',
 				reason: `${unbound}; StorageClass late uses WaitForFirstConsumer: waiting for pod a to be scheduled`,
@@ -364,20 +371,20 @@ describe('PersistentVolumeClaim', () => {
 		],
 		[
 			'WaitForFirstConsumer and unreadable pods',
-			claim({storageClassName: 'late'}),
-			{classes: [late], pods: null},
+			createPvc({storageClassName: 'late'}),
+			{classes: [waitForConsumerClass], pods: null},
 			{status: 'progressing', reason: `${unbound}; StorageClass late uses WaitForFirstConsumer`},
 		],
 		[
 			'immediate binding',
-			claim({storageClassName: 'eager'}),
+			createPvc({storageClassName: 'eager'}),
 			{classes: [storageClass('eager', null)]},
 			{status: 'progressing', reason: unbound},
 		],
 		[
 			'a missing StorageClass',
-			claim({storageClassName: 'gone'}),
-			{classes: [late]},
+			createPvc({storageClassName: 'gone'}),
+			{classes: [waitForConsumerClass]},
 			{
 				status: 'progressing',
 				reason: `${unbound}; StorageClass gone does not exist, so only a manually created PersistentVolume can be bound`,
@@ -385,7 +392,7 @@ describe('PersistentVolumeClaim', () => {
 		],
 		[
 			'no StorageClass',
-			claim({}),
+			createPvc({}),
 			{classes: []},
 			{
 				status: 'progressing',
@@ -394,19 +401,22 @@ describe('PersistentVolumeClaim', () => {
 		],
 		[
 			'unreadable StorageClasses',
-			claim({storageClassName: 'gone'}),
+			createPvc({storageClassName: 'gone'}),
 			{classes: null},
 			{status: 'progressing', reason: unbound},
 		],
 		[
 			'a provisioning failure',
-			claim({storageClassName: 'late'}),
-			{classes: [late], events: [event('ProvisioningFailed', 'quota of disks is used up', about)]},
+			createPvc({storageClassName: 'late'}),
+			{
+				classes: [waitForConsumerClass],
+				events: [event('ProvisioningFailed', 'quota of disks is used up', about)],
+			},
 			{status: 'failed', reason: `${unbound}; quota of disks is used up; unlikely to bind without intervention`},
 		],
 		[
 			'an ExternalProvisioning warning',
-			claim({storageClassName: 'eager'}),
+			createPvc({storageClassName: 'eager'}),
 			{
 				classes: [storageClass('eager', 'Immediate')],
 				events: [event('ExternalProvisioning', 'waiting for the driver', about)],
@@ -415,28 +425,30 @@ describe('PersistentVolumeClaim', () => {
 		],
 		[
 			'a bound volume and an old warning',
-			claim({storageClassName: 'late'}, 'Bound'),
-			{classes: [late], events: [event('ProvisioningFailed', 'once', about)]},
+			createPvc({storageClassName: 'late'}, 'Bound'),
+			{classes: [waitForConsumerClass], events: [event('ProvisioningFailed', 'once', about)]},
 			{status: 'ready', reason: 'it is bound'},
 		],
-	])('evaluates a PVC with %s', (_what, object, around, expected) => {
-		expect(judge(object, around)).toMatchObject(expected);
+	])('evaluates a PVC with %s', (_what, object, related, expected) => {
+		expect(evaluate(object, related)).toMatchObject(expected);
 	});
 });
 
 describe('resources without pods', () => {
-	const balanced = live('v1', 'Service', {
+	const loadBalancer = liveResource('v1', 'Service', {
 		spec: {type: 'LoadBalancer', clusterIP: '10.0.0.1'},
 		status: {loadBalancer: {}},
 	});
 	const about = {about: {kind: 'Service', name: 'web', uid: 'uid-Service'}};
 
 	it('appends the latest warning only while the resource is not ready', () => {
-		expect(judge(balanced, {events: [event('SyncLoadBalancerFailed', 'no subnets found', about)]})).toMatchObject({
+		expect(
+			evaluate(loadBalancer, {events: [event('SyncLoadBalancerFailed', 'no subnets found', about)]}),
+		).toMatchObject({
 			status: 'progressing',
 			reason: 'waiting for a load balancer address; latest warning: SyncLoadBalancerFailed: no subnets found',
 		});
-		expect(judge(live('v1', 'Service'), {events: [event('Odd', 'something', about)]})).toMatchObject({
+		expect(evaluate(liveResource('v1', 'Service'), {events: [event('Odd', 'something', about)]})).toMatchObject({
 			status: 'ready',
 			reason: null,
 			events: [{reason: 'Odd'}],
@@ -444,11 +456,11 @@ describe('resources without pods', () => {
 	});
 
 	it('omits a warning that repeats a condition', () => {
-		const scaler = live('autoscaling/v2', 'HorizontalPodAutoscaler', {
+		const scaler = liveResource('autoscaling/v2', 'HorizontalPodAutoscaler', {
 			status: {conditions: [condition('ScalingActive', 'False', 'FailedGetResourceMetric', 'no metrics')]},
 		});
 		expect(
-			judge(scaler, {
+			evaluate(scaler, {
 				events: [
 					event('FailedGetResourceMetric', 'no metrics', {
 						about: {kind: 'HorizontalPodAutoscaler', name: 'web', uid: 'uid-HorizontalPodAutoscaler'},
@@ -461,14 +473,14 @@ describe('resources without pods', () => {
 
 describe('toPodSummaries', () => {
 	it('returns at most 20 pods, without internal fields', () => {
-		const {pods} = judge(rollingDeployment, {
+		const {pods} = evaluate(rollingDeployment, {
 			pods: Array.from({length: 30}, (_, index) => webPod(`web-${index}`, index === 17 ? crashing : {})),
-			between: [set('web-new', 1)],
+			between: [replicaSet('web-new', 1)],
 		});
-		const told = toPodSummaries(pods ?? []);
+		const summaries = toPodSummaries(pods ?? []);
 		expect(pods).toHaveLength(30);
-		expect(told).toHaveLength(20);
-		expect(told[0]).toEqual({
+		expect(summaries).toHaveLength(20);
+		expect(summaries[0]).toEqual({
 			name: 'web-17',
 			namespace: 'shop',
 			phase: 'Running',

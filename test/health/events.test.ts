@@ -3,7 +3,7 @@ import {indexWarnings, mergeWarnings, parseWarningEvents} from '../../source/hea
 import type {JsonValue} from '../../source/shared/json.ts';
 import {at, event, type JsonObject} from './build.ts';
 
-const newer = (note: string, rest: JsonObject = {}): JsonObject => ({
+const createEventsApiEvent = (note: string, rest: JsonObject = {}): JsonObject => ({
 	apiVersion: 'events.k8s.io/v1',
 	kind: 'Event',
 	metadata: {name: 'web-1.1', namespace: 'shop', creationTimestamp: at(10)},
@@ -15,7 +15,7 @@ const newer = (note: string, rest: JsonObject = {}): JsonObject => ({
 	...rest,
 });
 
-const merged = (...events: readonly JsonValue[]) => mergeWarnings(parseWarningEvents(events));
+const parseAndMerge = (...events: readonly JsonValue[]) => mergeWarnings(parseWarningEvents(events));
 
 describe('warning events', () => {
 	it('parses core/v1 events', () => {
@@ -44,7 +44,9 @@ describe('warning events', () => {
 	it('parses events.k8s.io events, including series and deprecated fields', () => {
 		expect(
 			parseWarningEvents([
-				newer('0/2 nodes are available', {series: {count: 5, lastObservedTime: '2026-11-02T03:05:00.123456Z'}}),
+				createEventsApiEvent('0/2 nodes are available', {
+					series: {count: 5, lastObservedTime: '2026-11-02T03:05:00.123456Z'},
+				}),
 			]),
 		).toMatchObject([
 			{
@@ -55,9 +57,11 @@ describe('warning events', () => {
 			},
 		]);
 		expect(
-			parseWarningEvents([newer('', {deprecatedCount: 3, deprecatedLastTimestamp: at(50), eventTime: null})]),
+			parseWarningEvents([
+				createEventsApiEvent('', {deprecatedCount: 3, deprecatedLastTimestamp: at(50), eventTime: null}),
+			]),
 		).toMatchObject([{count: 3, time: at(50)}]);
-		expect(parseWarningEvents([newer('')])).toMatchObject([{count: 1, time: at(20)}]);
+		expect(parseWarningEvents([createEventsApiEvent('')])).toMatchObject([{count: 1, time: at(20)}]);
 	});
 
 	it('ignores Normal events and invalid input', () => {
@@ -85,7 +89,7 @@ describe('warning events', () => {
 	});
 
 	it('sorts newest first and undated events last', () => {
-		const found = merged(
+		const found = parseAndMerge(
 			event('A', 'a', {lastTimestamp: at(10)}),
 			event('B', 'b', {lastTimestamp: null, firstTimestamp: null, metadata: {}}),
 			event('C', 'c', {lastTimestamp: at(300)}),
@@ -100,7 +104,7 @@ describe('warning events', () => {
 				count,
 				lastTimestamp: at(seconds),
 			});
-		expect(merged(backOff('web-1', 'uid-1', 3, 10), backOff('web-2', 'uid-2', 4, 30))).toEqual([
+		expect(parseAndMerge(backOff('web-1', 'uid-1', 3, 10), backOff('web-2', 'uid-2', 4, 30))).toEqual([
 			{
 				object: 'Pod/shop/web-2',
 				reason: 'BackOff',
@@ -112,7 +116,7 @@ describe('warning events', () => {
 	});
 
 	it('merges FailedCreate events that differ only in the pod name', () => {
-		const refused = (name: string): JsonObject =>
+		const createFailedCreateEvent = (name: string): JsonObject =>
 			event('FailedCreate', `Error creating: pods "web-7b6d89978-${name}" is forbidden: exceeded quota: small`, {
 				about: {apiVersion: 'apps/v1', kind: 'ReplicaSet', name: 'web-7b6d89978', uid: 'uid-set'},
 			});
@@ -121,19 +125,24 @@ describe('warning events', () => {
 			'(combined from similar events): Error creating: pods "web-7b6d89978-zzzzz" is forbidden: exceeded quota: small',
 			{about: {apiVersion: 'apps/v1', kind: 'ReplicaSet', name: 'web-7b6d89978', uid: 'uid-set'}, count: 9},
 		);
-		expect(merged(refused('bn6g9'), refused('x2k4q'), combined)).toMatchObject([
-			{object: 'ReplicaSet.apps/shop/web-7b6d89978', count: 11},
-		]);
+		expect(
+			parseAndMerge(createFailedCreateEvent('bn6g9'), createFailedCreateEvent('x2k4q'), combined),
+		).toMatchObject([{object: 'ReplicaSet.apps/shop/web-7b6d89978', count: 11}]);
 	});
 
 	it('keeps different events separate', () => {
 		expect(
-			merged(event('A', 'one'), event('A', 'two'), event('B', 'one'), event('A', 'one', {about: {kind: 'Node'}})),
+			parseAndMerge(
+				event('A', 'one'),
+				event('A', 'two'),
+				event('B', 'one'),
+				event('A', 'one', {about: {kind: 'Node'}}),
+			),
 		).toHaveLength(4);
 	});
 
 	it('keeps only the 20 newest events', () => {
-		const found = merged(
+		const found = parseAndMerge(
 			...Array.from({length: 30}, (_, index) => event('A', `number ${index}`, {lastTimestamp: at(index)})),
 		);
 		expect(found).toHaveLength(20);
@@ -141,7 +150,7 @@ describe('warning events', () => {
 	});
 
 	it('excludes events of an earlier resource with the same name', () => {
-		const about = indexWarnings(
+		const findWarnings = indexWarnings(
 			parseWarningEvents([
 				event('A', 'of this pod'),
 				event('B', 'of the pod before', {about: {uid: 'uid-before'}}),
@@ -150,8 +159,8 @@ describe('warning events', () => {
 			]),
 		);
 		const target = {kind: 'Pod', namespace: 'shop', name: 'web-1', uid: 'uid-Pod'};
-		expect(about(target).map(({reason}) => reason)).toEqual(['A', 'C']);
-		expect(about({...target, uid: null}).map(({reason}) => reason)).toEqual(['A', 'B', 'C']);
-		expect(about({...target, name: 'web-2'})).toEqual([]);
+		expect(findWarnings(target).map(({reason}) => reason)).toEqual(['A', 'C']);
+		expect(findWarnings({...target, uid: null}).map(({reason}) => reason)).toEqual(['A', 'B', 'C']);
+		expect(findWarnings({...target, name: 'web-2'})).toEqual([]);
 	});
 });

@@ -24,24 +24,24 @@ const recorded = parseAllDocuments(
 	{version: '1.1'},
 ).map(document => document.toJS() as Recorded);
 
-const of = (namespace: string | null, ...kinds: readonly string[]): readonly Recorded[] =>
+const findRecorded = (namespace: string | null, ...kinds: readonly string[]): readonly Recorded[] =>
 	recorded.filter(({kind, metadata}) => kinds.includes(kind) && (metadata.namespace ?? null) === namespace);
-const around = (namespace: string | null): NamespaceHealthInputs => ({
-	pods: of(namespace, 'Pod'),
-	between: of(namespace, 'ReplicaSet', 'Job'),
-	warnings: parseWarningEvents(of(namespace, 'Event')),
-	classes: of(null, 'StorageClass'),
+const getNamespaceInputs = (namespace: string | null): NamespaceHealthInputs => ({
+	pods: findRecorded(namespace, 'Pod'),
+	between: findRecorded(namespace, 'ReplicaSet', 'Job'),
+	warnings: parseWarningEvents(findRecorded(namespace, 'Event')),
+	classes: findRecorded(null, 'StorageClass'),
 	now: Date.parse('2026-11-02T03:14:09Z') + 60_000,
 });
 
-const judge = (name: string): EvaluatedResource => {
-	const [kind, own] = name.split('/');
-	const object = recorded.find(candidate => candidate.kind === kind && candidate.metadata.name === own)!;
-	return createHealthEvaluator(around(object.metadata.namespace ?? null))(object);
+const evaluate = (name: string): EvaluatedResource => {
+	const [kind, resourceName] = name.split('/');
+	const object = recorded.find(candidate => candidate.kind === kind && candidate.metadata.name === resourceName)!;
+	return createHealthEvaluator(getNamespaceInputs(object.metadata.namespace ?? null))(object);
 };
 
 const crash = String.raw`container web is in CrashLoopBackOff \(5 restarts\): its last run terminated with exit code 1 after 0 s; unlikely to become ready without intervention`;
-const noNode = String.raw`it cannot be scheduled: 0/2 nodes are available: 2 Insufficient cpu\..*; unlikely to become ready without intervention`;
+const unschedulable = String.raw`it cannot be scheduled: 0/2 nodes are available: 2 Insufficient cpu\..*; unlikely to become ready without intervention`;
 
 describe('health of recorded resources', () => {
 	it.each<readonly [string, HealthStatus, string]>([
@@ -70,7 +70,7 @@ describe('health of recorded resources', () => {
 		[
 			'Deployment/too-big',
 			'failed',
-			String.raw`0 of 2 replicas are available; 2 pods are failing; pod too-big-\w+-\w+: ${noNode}`,
+			String.raw`0 of 2 replicas are available; 2 pods are failing; pod too-big-\w+-\w+: ${unschedulable}`,
 		],
 		['Deployment/rolling', 'failed', String.raw`1 of 2 replicas are updated; pod rolling-\w+-\w+: ${crash}`],
 		[
@@ -151,12 +151,12 @@ describe('health of recorded resources', () => {
 		],
 		['Namespace/small', 'progressing', 'it is being deleted and is waiting for finalizer example.test/hold'],
 	])('reports %s as %s', (name, status, reason) => {
-		const judged = judge(name);
-		expect(`${judged.status}: ${judged.reason ?? 'null'}`).toMatch(new RegExp(`^${status}: ${reason}$`, 'v'));
+		const result = evaluate(name);
+		expect(`${result.status}: ${result.reason ?? 'null'}`).toMatch(new RegExp(`^${status}: ${reason}$`, 'v'));
 	});
 
 	it('distinguishes old and new pods in a rollout', () => {
-		expect(judge('Deployment/rolling').pods?.map(({status, current}) => [status, current])).toEqual([
+		expect(evaluate('Deployment/rolling').pods?.map(({status, current}) => [status, current])).toEqual([
 			['failed', true],
 			['ready', false],
 			['ready', false],
@@ -164,11 +164,11 @@ describe('health of recorded resources', () => {
 	});
 
 	it('reports only warning events and merges duplicates', () => {
-		const {events} = judge('StatefulSet/stateful-refused');
+		const {events} = evaluate('StatefulSet/stateful-refused');
 		expect(events).toMatchObject([{object: 'StatefulSet.apps/small/stateful-refused', reason: 'FailedCreate'}]);
 		expect(events[0]?.count).toBeGreaterThan(1);
-		expect(judge('Deployment/too-big').events).toMatchObject([{reason: 'FailedScheduling'}]);
-		expect(judge('Deployment/ready').events).toEqual([]);
+		expect(evaluate('Deployment/too-big').events).toMatchObject([{reason: 'FailedScheduling'}]);
+		expect(evaluate('Deployment/ready').events).toEqual([]);
 	});
 });
 
@@ -193,8 +193,8 @@ const withDamage = (value: JsonValue, position: number, damage: JsonValue): Json
 };
 
 describe('malformed resources', () => {
-	const words = new Set<HealthStatus>(['ready', 'progressing', 'failed', 'unknown']);
-	const shop = around('shop');
+	const statuses = new Set<HealthStatus>(['ready', 'progressing', 'failed', 'unknown']);
+	const shop = getNamespaceInputs('shop');
 
 	it('returns a valid status and a single-line reason for any input', () => {
 		const anything = fc.jsonValue() as fc.Arbitrary<JsonValue>;
@@ -210,9 +210,9 @@ describe('malformed resources', () => {
 				const {status, reason} = createHealthEvaluator({
 					...shop,
 					pods,
-					warnings: parseWarningEvents([...of('shop', 'Event'), damaged]),
+					warnings: parseWarningEvents([...findRecorded('shop', 'Event'), damaged]),
 				})(damaged);
-				expect(words.has(status)).toBe(true);
+				expect(statuses.has(status)).toBe(true);
 				expect(!reason?.includes('\n')).toBe(true);
 				expect(reason ?? '').not.toMatch(/undefined|NaN|\[object/v);
 			}),

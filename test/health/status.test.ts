@@ -6,7 +6,7 @@ import {
 	at,
 	condition,
 	deployment,
-	live,
+	liveResource,
 	pod,
 	rollingDeployment,
 	terminated,
@@ -14,22 +14,25 @@ import {
 	type JsonObject,
 } from './build.ts';
 
-type Row = readonly [what: string, object: JsonValue, status: HealthStatus, reason: string | null];
+type TestCase = readonly [what: string, object: JsonValue, status: HealthStatus, reason: string | null];
 
 const check = (_what: string, object: JsonValue, status: HealthStatus, reason: string | null): void => {
 	expect(evaluateResourceHealth(object)).toEqual({status, reason});
 };
 
 const widget = (status?: JsonObject, rest: JsonObject = {}): JsonObject =>
-	live('example.test/v1', 'Widget', {...rest, ...(status !== undefined && {status})});
+	liveResource('example.test/v1', 'Widget', {...rest, ...(status !== undefined && {status})});
 const withConditions = (...conditions: readonly JsonObject[]): JsonObject => widget({conditions});
 
 describe('checks common to all kinds', () => {
-	it.each<Row>([
-		['deletion', live('v1', 'ConfigMap', {deletionTimestamp: at(0)}), 'progressing', 'it is being deleted'],
+	it.each<TestCase>([
+		['deletion', liveResource('v1', 'ConfigMap', {deletionTimestamp: at(0)}), 'progressing', 'it is being deleted'],
 		[
 			'a deletion blocked by finalizers',
-			live('v1', 'ConfigMap', {deletionTimestamp: at(0), finalizers: ['example.test/a', 'example.test/b']}),
+			liveResource('v1', 'ConfigMap', {
+				deletionTimestamp: at(0),
+				finalizers: ['example.test/a', 'example.test/b'],
+			}),
 			'progressing',
 			'it is being deleted and is waiting for finalizers example.test/a, example.test/b',
 		],
@@ -71,10 +74,10 @@ describe('checks common to all kinds', () => {
 		],
 	])('evaluates %s', check);
 
-	it.each<Row>([
-		['a ConfigMap', live('v1', 'ConfigMap'), 'ready', null],
-		['a ClusterRole', live('rbac.authorization.k8s.io/v1', 'ClusterRole'), 'ready', null],
-		['a ResourceQuota', live('v1', 'ResourceQuota', {status: {hard: {pods: '1'}}}), 'ready', null],
+	it.each<TestCase>([
+		['a ConfigMap', liveResource('v1', 'ConfigMap'), 'ready', null],
+		['a ClusterRole', liveResource('rbac.authorization.k8s.io/v1', 'ClusterRole'), 'ready', null],
+		['a ResourceQuota', liveResource('v1', 'ResourceQuota', {status: {hard: {pods: '1'}}}), 'ready', null],
 		['a custom resource without status', widget(), 'ready', 'it exists but does not report its health'],
 		['a missing resource', null, 'unknown', 'there is no resource to evaluate'],
 		['an array instead of a resource', [1], 'unknown', 'there is no resource to evaluate'],
@@ -83,7 +86,7 @@ describe('checks common to all kinds', () => {
 });
 
 describe('custom resources', () => {
-	it.each<Row>([
+	it.each<TestCase>([
 		['Ready', withConditions(condition('Ready', 'True', 'Ok')), 'ready', null],
 		[
 			'not Ready',
@@ -138,7 +141,7 @@ describe('custom resources', () => {
 });
 
 describe('Deployment', () => {
-	it.each<Row>([
+	it.each<TestCase>([
 		['done', deployment(), 'ready', '2 of 2 replicas are ready'],
 		[
 			'scaled to zero',
@@ -154,13 +157,13 @@ describe('Deployment', () => {
 		],
 		[
 			'newly created',
-			live('apps/v1', 'Deployment', {spec: {replicas: 3}, status: {}}),
+			liveResource('apps/v1', 'Deployment', {spec: {replicas: 3}, status: {}}),
 			'progressing',
 			'0 of 3 replicas exist',
 		],
 		[
 			'missing its status',
-			live('apps/v1', 'Deployment', {spec: {replicas: 3}}),
+			liveResource('apps/v1', 'Deployment', {spec: {replicas: 3}}),
 			'unknown',
 			'it has no status, so its health is unknown',
 		],
@@ -243,31 +246,36 @@ describe('Deployment', () => {
 });
 
 describe('ReplicaSet', () => {
-	const set = (status: JsonObject, spec: JsonObject = {}): JsonObject =>
-		live('apps/v1', 'ReplicaSet', {spec: {replicas: 2, ...spec}, status});
+	const createWorkload = (status: JsonObject, spec: JsonObject = {}): JsonObject =>
+		liveResource('apps/v1', 'ReplicaSet', {spec: {replicas: 2, ...spec}, status});
 	const counts = {replicas: 2, fullyLabeledReplicas: 2, availableReplicas: 2, readyReplicas: 2};
 
-	it.each<Row>([
-		['done', set(counts), 'ready', '2 of 2 replicas are ready'],
-		['old', set({replicas: 0}, {replicas: 0}), 'ready', 'scaled to 0 replicas'],
-		['missing pods', set({}), 'progressing', '0 of 2 replicas are fully labeled'],
-		['not available', set({...counts, availableReplicas: 1}), 'progressing', '1 of 2 replicas are available'],
-		['not ready', set({...counts, readyReplicas: 1}), 'progressing', '1 of 2 replicas are ready'],
+	it.each<TestCase>([
+		['done', createWorkload(counts), 'ready', '2 of 2 replicas are ready'],
+		['old', createWorkload({replicas: 0}, {replicas: 0}), 'ready', 'scaled to 0 replicas'],
+		['missing pods', createWorkload({}), 'progressing', '0 of 2 replicas are fully labeled'],
+		[
+			'not available',
+			createWorkload({...counts, availableReplicas: 1}),
+			'progressing',
+			'1 of 2 replicas are available',
+		],
+		['not ready', createWorkload({...counts, readyReplicas: 1}), 'progressing', '1 of 2 replicas are ready'],
 		[
 			'scaling down',
-			set({...counts, replicas: 3}),
+			createWorkload({...counts, replicas: 3}),
 			'progressing',
 			'waiting for 1 extra replica to terminate (3 current, 2 desired)',
 		],
 		[
 			'unable to create pods',
-			set({conditions: [condition('ReplicaFailure', 'True', 'FailedCreate', 'exceeded quota')]}),
+			createWorkload({conditions: [condition('ReplicaFailure', 'True', 'FailedCreate', 'exceeded quota')]}),
 			'progressing',
 			'pods cannot be created: FailedCreate: exceeded quota',
 		],
 		[
 			'a legacy ReplicationController',
-			live('v1', 'ReplicationController', {spec: {replicas: 1}, status: {replicas: 0}}),
+			liveResource('v1', 'ReplicationController', {spec: {replicas: 1}, status: {replicas: 0}}),
 			'progressing',
 			'0 of 1 replicas are fully labeled',
 		],
@@ -284,68 +292,78 @@ describe('StatefulSet', () => {
 		currentRevision: 'web-1',
 		updateRevision: 'web-1',
 	};
-	const half = {...counts, currentReplicas: 2, updatedReplicas: 1, updateRevision: 'web-2'};
-	const set = (status: JsonObject, spec: JsonObject = {}): JsonObject =>
-		live('apps/v1', 'StatefulSet', {spec: {replicas: 3, ...spec}, status});
+	const partlyUpdated = {...counts, currentReplicas: 2, updatedReplicas: 1, updateRevision: 'web-2'};
+	const createWorkload = (status: JsonObject, spec: JsonObject = {}): JsonObject =>
+		liveResource('apps/v1', 'StatefulSet', {spec: {replicas: 3, ...spec}, status});
 	const partition = (number: number): JsonObject => ({
 		updateStrategy: {type: 'RollingUpdate', rollingUpdate: {partition: number}},
 	});
 	const onDelete = {updateStrategy: {type: 'OnDelete'}};
 
-	it.each<Row>([
-		['done', set(counts), 'ready', '3 of 3 replicas are ready'],
-		['missing pods', set({...counts, replicas: 1}), 'progressing', '1 of 3 replicas exist'],
-		['not ready', set({...counts, readyReplicas: 2}), 'progressing', '2 of 3 replicas are ready'],
+	it.each<TestCase>([
+		['done', createWorkload(counts), 'ready', '3 of 3 replicas are ready'],
+		['missing pods', createWorkload({...counts, replicas: 1}), 'progressing', '1 of 3 replicas exist'],
+		['not ready', createWorkload({...counts, readyReplicas: 2}), 'progressing', '2 of 3 replicas are ready'],
 		[
 			'scaling down',
-			set({...counts, replicas: 5}),
+			createWorkload({...counts, replicas: 5}),
 			'progressing',
 			'waiting for 2 extra replicas to terminate (5 current, 3 desired)',
 		],
-		['partly updated without a partition', set(half), 'progressing', '2 of 3 replicas are at the current revision'],
+		[
+			'partly updated without a partition',
+			createWorkload(partlyUpdated),
+			'progressing',
+			'2 of 3 replicas are at the current revision',
+		],
 		[
 			'waiting for currentRevision to change',
-			set({...half, currentReplicas: 3}),
+			createWorkload({...partlyUpdated, currentReplicas: 3}),
 			'progressing',
 			'waiting for currentRevision to match updateRevision',
 		],
 		[
 			'partly updated with the default partition',
-			set(half, partition(0)),
+			createWorkload(partlyUpdated, partition(0)),
 			'progressing',
 			'1 of 3 replicas are updated',
 		],
 		[
 			'updated up to its partition',
-			set(half, partition(2)),
+			createWorkload(partlyUpdated, partition(2)),
 			'ready',
 			'3 of 3 replicas are ready; 1 updated, the rest are held back by partition 2',
 		],
 		[
 			'not yet updated up to its partition',
-			set({...half, updatedReplicas: 0}, partition(2)),
+			createWorkload({...partlyUpdated, updatedReplicas: 0}, partition(2)),
 			'progressing',
 			'0 of 1 replicas are updated',
 		],
 		[
 			'partitioned above its replica count',
-			set({...half, updatedReplicas: 0}, partition(9)),
+			createWorkload({...partlyUpdated, updatedReplicas: 0}, partition(9)),
 			'ready',
 			'3 of 3 replicas are ready; 0 updated, the rest are held back by partition 9',
 		],
 		[
 			'partly updated with OnDelete',
-			set(half, onDelete),
+			createWorkload(partlyUpdated, onDelete),
 			'ready',
 			'3 of 3 replicas are ready; 1 updated, the rest must be deleted manually to update (OnDelete)',
 		],
 		[
 			'not ready with OnDelete',
-			set({...half, readyReplicas: 2}, onDelete),
+			createWorkload({...partlyUpdated, readyReplicas: 2}, onDelete),
 			'progressing',
 			'2 of 3 replicas are ready',
 		],
-		['scaled to zero', set({observedGeneration: 1, replicas: 0}, {replicas: 0}), 'ready', 'scaled to 0 replicas'],
+		[
+			'scaled to zero',
+			createWorkload({observedGeneration: 1, replicas: 0}, {replicas: 0}),
+			'ready',
+			'scaled to 0 replicas',
+		],
 	])('evaluates a StatefulSet that is %s', check);
 });
 
@@ -358,40 +376,51 @@ describe('DaemonSet', () => {
 		numberAvailable: 2,
 		numberReady: 2,
 	};
-	const set = (status: JsonObject, spec: JsonObject = {}): JsonObject => live('apps/v1', 'DaemonSet', {spec, status});
+	const createWorkload = (status: JsonObject, spec: JsonObject = {}): JsonObject =>
+		liveResource('apps/v1', 'DaemonSet', {spec, status});
 
-	it.each<Row>([
-		['done', set(counts), 'ready', '2 of 2 pods are ready'],
+	it.each<TestCase>([
+		['done', createWorkload(counts), 'ready', '2 of 2 pods are ready'],
 		[
 			'not eligible for any node',
-			set({observedGeneration: 1, desiredNumberScheduled: 0}),
+			createWorkload({observedGeneration: 1, desiredNumberScheduled: 0}),
 			'ready',
 			'no nodes are eligible to run it',
 		],
 		[
 			'not yet observed by its controller',
-			set({desiredNumberScheduled: 0}),
+			createWorkload({desiredNumberScheduled: 0}),
 			'progressing',
 			'the DaemonSet controller has not observed it yet',
 		],
-		['not scheduled', set({...counts, currentNumberScheduled: 1}), 'progressing', '1 of 2 pods are scheduled'],
-		['not updated', set({...counts, updatedNumberScheduled: 1}), 'progressing', '1 of 2 pods are updated'],
+		[
+			'not scheduled',
+			createWorkload({...counts, currentNumberScheduled: 1}),
+			'progressing',
+			'1 of 2 pods are scheduled',
+		],
+		[
+			'not updated',
+			createWorkload({...counts, updatedNumberScheduled: 1}),
+			'progressing',
+			'1 of 2 pods are updated',
+		],
 		[
 			'partly updated with OnDelete',
-			set({...counts, updatedNumberScheduled: 1}, {updateStrategy: {type: 'OnDelete'}}),
+			createWorkload({...counts, updatedNumberScheduled: 1}, {updateStrategy: {type: 'OnDelete'}}),
 			'ready',
 			'2 of 2 pods are ready; 1 updated, the rest must be deleted manually to update (OnDelete)',
 		],
-		['not available', set({...counts, numberAvailable: 0}), 'progressing', '0 of 2 pods are available'],
-		['not ready', set({...counts, numberReady: 1}), 'progressing', '1 of 2 pods are ready'],
+		['not available', createWorkload({...counts, numberAvailable: 0}), 'progressing', '0 of 2 pods are available'],
+		['not ready', createWorkload({...counts, numberReady: 1}), 'progressing', '1 of 2 pods are ready'],
 	])('evaluates a DaemonSet that is %s', check);
 });
 
 describe('Job and CronJob', () => {
 	const job = (status: JsonObject, spec: JsonObject = {}): JsonObject =>
-		live('batch/v1', 'Job', {spec: {completions: 2, backoffLimit: 3, ...spec}, status});
+		liveResource('batch/v1', 'Job', {spec: {completions: 2, backoffLimit: 3, ...spec}, status});
 
-	it.each<Row>([
+	it.each<TestCase>([
 		[
 			'complete',
 			job({succeeded: 2, conditions: [condition('Complete', 'True')]}),
@@ -436,11 +465,11 @@ describe('Job and CronJob', () => {
 		],
 	])('evaluates a Job that is %s', check);
 
-	it.each<Row>([
-		['fresh', live('batch/v1', 'CronJob', {status: {}}), 'ready', 'no Job has been scheduled yet'],
+	it.each<TestCase>([
+		['fresh', liveResource('batch/v1', 'CronJob', {status: {}}), 'ready', 'no Job has been scheduled yet'],
 		[
 			'suspended',
-			live('batch/v1', 'CronJob', {spec: {suspend: true}, status: {lastScheduleTime: at(0)}}),
+			liveResource('batch/v1', 'CronJob', {spec: {suspend: true}, status: {lastScheduleTime: at(0)}}),
 			'ready',
 			'last Job scheduled at 2026-11-02T03:00:00Z; the CronJob is suspended',
 		],
@@ -448,7 +477,7 @@ describe('Job and CronJob', () => {
 });
 
 describe('Pod', () => {
-	it.each<Row>([
+	it.each<TestCase>([
 		['ready', pod({containers: [{ready: true}]}), 'ready', null],
 		['done', pod({phase: 'Succeeded', containers: [{state: terminated(0)}]}), 'ready', null],
 		[
@@ -463,32 +492,32 @@ describe('Pod', () => {
 			'failed',
 			'container web is in CrashLoopBackOff (5 restarts): its last run terminated with exit code 1 after 3 s',
 		],
-		['not yet scheduled', live('v1', 'Pod', {status: {}}), 'progressing', 'waiting to be scheduled'],
-		['missing its status', live('v1', 'Pod'), 'unknown', 'it has no status, so its health is unknown'],
+		['not yet scheduled', liveResource('v1', 'Pod', {status: {}}), 'progressing', 'waiting to be scheduled'],
+		['missing its status', liveResource('v1', 'Pod'), 'unknown', 'it has no status, so its health is unknown'],
 	])('evaluates a standalone pod that is %s', check);
 });
 
 describe('other kinds', () => {
 	const service = (spec: JsonObject, status?: JsonObject): JsonObject =>
-		live('v1', 'Service', {spec, ...(status !== undefined && {status})});
-	const claim = (status: JsonObject): JsonObject =>
-		live('v1', 'PersistentVolumeClaim', {spec: {volumeName: 'pv-1'}, status});
-	const definition = (...conditions: readonly JsonObject[]): JsonObject =>
-		live('apiextensions.k8s.io/v1', 'CustomResourceDefinition', {status: {conditions}});
+		liveResource('v1', 'Service', {spec, ...(status !== undefined && {status})});
+	const createPvc = (status: JsonObject): JsonObject =>
+		liveResource('v1', 'PersistentVolumeClaim', {spec: {volumeName: 'pv-1'}, status});
+	const createCrd = (...conditions: readonly JsonObject[]): JsonObject =>
+		liveResource('apiextensions.k8s.io/v1', 'CustomResourceDefinition', {status: {conditions}});
 	const apiService = (...conditions: readonly JsonObject[]): JsonObject =>
-		live('apiregistration.k8s.io/v1', 'APIService', {status: {conditions}});
+		liveResource('apiregistration.k8s.io/v1', 'APIService', {status: {conditions}});
 	const scaler = (...conditions: readonly JsonObject[]): JsonObject =>
-		live('autoscaling/v2', 'HorizontalPodAutoscaler', {
+		liveResource('autoscaling/v2', 'HorizontalPodAutoscaler', {
 			status: {currentReplicas: 2, desiredReplicas: 3, conditions},
 		});
-	const going = (...conditions: readonly JsonObject[]): JsonObject =>
-		live('v1', 'Namespace', {
+	const terminatingNamespace = (...conditions: readonly JsonObject[]): JsonObject =>
+		liveResource('v1', 'Namespace', {
 			deletionTimestamp: at(0),
 			spec: {finalizers: ['kubernetes']},
 			status: {phase: 'Terminating', conditions},
 		});
 
-	it.each<Row>([
+	it.each<TestCase>([
 		['a Service', service({type: 'ClusterIP', clusterIP: '10.0.0.1'}), 'ready', null],
 		['an ExternalName Service', service({type: 'ExternalName', externalName: 'example.test'}), 'ready', null],
 		[
@@ -526,20 +555,20 @@ describe('other kinds', () => {
 		],
 		[
 			'an Ingress without address',
-			live('networking.k8s.io/v1', 'Ingress', {status: {loadBalancer: {}}}),
+			liveResource('networking.k8s.io/v1', 'Ingress', {status: {loadBalancer: {}}}),
 			'ready',
 			'no ingress controller has published an address',
 		],
 		[
 			'an Ingress',
-			live('networking.k8s.io/v1', 'Ingress', {status: {loadBalancer: {ingress: [{ip: '192.0.2.1'}]}}}),
+			liveResource('networking.k8s.io/v1', 'Ingress', {status: {loadBalancer: {ingress: [{ip: '192.0.2.1'}]}}}),
 			'ready',
 			'its address is 192.0.2.1',
 		],
-		['a bound PVC', claim({phase: 'Bound'}), 'ready', 'it is bound'],
+		['a bound PVC', createPvc({phase: 'Bound'}), 'ready', 'it is bound'],
 		[
 			'a resizing PVC',
-			claim({
+			createPvc({
 				phase: 'Bound',
 				conditions: [
 					condition(
@@ -553,18 +582,18 @@ describe('other kinds', () => {
 			'ready',
 			'it is bound; FileSystemResizePending: Waiting for user to (re-)start a pod to finish file system resize of volume on node',
 		],
-		['a pending PVC', claim({phase: 'Pending'}), 'progressing', 'not bound to a PersistentVolume yet'],
-		['a lost PVC', claim({phase: 'Lost'}), 'failed', 'its PersistentVolume pv-1 no longer exists'],
-		['a bound PersistentVolume', live('v1', 'PersistentVolume', {status: {phase: 'Bound'}}), 'ready', null],
+		['a pending PVC', createPvc({phase: 'Pending'}), 'progressing', 'not bound to a PersistentVolume yet'],
+		['a lost PVC', createPvc({phase: 'Lost'}), 'failed', 'its PersistentVolume pv-1 no longer exists'],
+		['a bound PersistentVolume', liveResource('v1', 'PersistentVolume', {status: {phase: 'Bound'}}), 'ready', null],
 		[
 			'a pending PersistentVolume',
-			live('v1', 'PersistentVolume', {status: {phase: 'Pending'}}),
+			liveResource('v1', 'PersistentVolume', {status: {phase: 'Pending'}}),
 			'progressing',
 			'it is not available yet',
 		],
 		[
 			'a released volume',
-			live('v1', 'PersistentVolume', {
+			liveResource('v1', 'PersistentVolume', {
 				spec: {claimRef: {namespace: 'shop', name: 'data'}},
 				status: {phase: 'Released'},
 			}),
@@ -573,13 +602,13 @@ describe('other kinds', () => {
 		],
 		[
 			'a failed volume',
-			live('v1', 'PersistentVolume', {status: {phase: 'Failed', message: 'disk is in use'}}),
+			liveResource('v1', 'PersistentVolume', {status: {phase: 'Failed', message: 'disk is in use'}}),
 			'failed',
 			'the volume could not be reclaimed: disk is in use',
 		],
 		[
 			'a PodDisruptionBudget',
-			live('policy/v1', 'PodDisruptionBudget', {
+			liveResource('policy/v1', 'PodDisruptionBudget', {
 				status: {currentHealthy: 2, desiredHealthy: 1, disruptionsAllowed: 1},
 			}),
 			'ready',
@@ -587,7 +616,7 @@ describe('other kinds', () => {
 		],
 		[
 			'a PodDisruptionBudget that allows no disruptions',
-			live('policy/v1', 'PodDisruptionBudget', {
+			liveResource('policy/v1', 'PodDisruptionBudget', {
 				status: {
 					currentHealthy: 1,
 					desiredHealthy: 1,
@@ -600,7 +629,7 @@ describe('other kinds', () => {
 		],
 		[
 			'a PodDisruptionBudget with SyncFailed',
-			live('policy/v1', 'PodDisruptionBudget', {
+			liveResource('policy/v1', 'PodDisruptionBudget', {
 				status: {
 					conditions: [
 						condition('DisruptionAllowed', 'False', 'SyncFailed', 'found no controllers for pod "web-1"'),
@@ -610,23 +639,23 @@ describe('other kinds', () => {
 			'failed',
 			'the controller failed to count its pods: SyncFailed: found no controllers for pod "web-1"',
 		],
-		['a new PodDisruptionBudget', live('policy/v1', 'PodDisruptionBudget', {status: {}}), 'ready', null],
+		['a new PodDisruptionBudget', liveResource('policy/v1', 'PodDisruptionBudget', {status: {}}), 'ready', null],
 		[
 			'an established CRD',
-			definition(condition('NamesAccepted', 'True'), condition('Established', 'True')),
+			createCrd(condition('NamesAccepted', 'True'), condition('Established', 'True')),
 			'ready',
 			'the CRD is established',
 		],
 		[
 			'a new CRD',
-			definition(condition('Established', 'False', 'Installing')),
+			createCrd(condition('Established', 'False', 'Installing')),
 			'progressing',
 			'the CRD is not established yet',
 		],
-		['a CRD without conditions', definition(), 'progressing', 'the CRD is not established yet'],
+		['a CRD without conditions', createCrd(), 'progressing', 'the CRD is not established yet'],
 		[
 			'a CRD with a name conflict',
-			definition(
+			createCrd(
 				condition('NamesAccepted', 'False', 'MultipleNamesNotAccepted', 'plural "widgets" is already in use'),
 			),
 			'failed',
@@ -634,7 +663,7 @@ describe('other kinds', () => {
 		],
 		[
 			'a rejected CRD',
-			definition(condition('Established', 'False', 'NotAccepted', 'not all names are accepted')),
+			createCrd(condition('Established', 'False', 'NotAccepted', 'not all names are accepted')),
 			'failed',
 			'the CRD is not established: NotAccepted: not all names are accepted',
 		],
@@ -692,7 +721,7 @@ describe('other kinds', () => {
 		],
 		[
 			'an autoscaler read as v1',
-			live('autoscaling/v1', 'HorizontalPodAutoscaler', {
+			liveResource('autoscaling/v1', 'HorizontalPodAutoscaler', {
 				annotations: {
 					'autoscaling.alpha.kubernetes.io/conditions':
 						'[{"type":"AbleToScale","status":"False","reason":"FailedGetScale","message":"not found"}]',
@@ -704,23 +733,23 @@ describe('other kinds', () => {
 		],
 		[
 			'an autoscaler read as v1 with a broken annotation',
-			live('autoscaling/v1', 'HorizontalPodAutoscaler', {
+			liveResource('autoscaling/v1', 'HorizontalPodAutoscaler', {
 				annotations: {'autoscaling.alpha.kubernetes.io/conditions': '[{'},
 				status: {currentReplicas: 0, desiredReplicas: 0},
 			}),
 			'ready',
 			'0 current replicas, 0 desired',
 		],
-		['a namespace', live('v1', 'Namespace', {status: {phase: 'Active'}}), 'ready', null],
+		['a namespace', liveResource('v1', 'Namespace', {status: {phase: 'Active'}}), 'ready', null],
 		[
 			'a namespace in the Terminating phase',
-			live('v1', 'Namespace', {status: {phase: 'Terminating'}}),
+			liveResource('v1', 'Namespace', {status: {phase: 'Terminating'}}),
 			'progressing',
 			'it is being deleted',
 		],
 		[
 			'a terminating namespace with remaining resources',
-			going(
+			terminatingNamespace(
 				condition(
 					'NamespaceContentRemaining',
 					'True',
@@ -733,7 +762,7 @@ describe('other kinds', () => {
 		],
 		[
 			'a terminating namespace blocked by a discovery failure',
-			going(
+			terminatingNamespace(
 				condition(
 					'NamespaceDeletionDiscoveryFailure',
 					'True',

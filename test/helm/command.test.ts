@@ -206,8 +206,8 @@ describe('validateCommandTarget', () => {
 		{context: 'arn:aws:eks:eu-1:1:cluster/x'},
 		{context: '--odd name'},
 		{context: null},
-	])('accepts the target %j', over => {
-		expect(validateCommandTarget({...target, ...over})).toBeNull();
+	])('accepts the target %j', overrides => {
+		expect(validateCommandTarget({...target, ...overrides})).toBeNull();
 	});
 
 	it.each([
@@ -221,8 +221,8 @@ describe('validateCommandTarget', () => {
 		{namespace: ''},
 		{context: ''},
 		{context: 'a\nb'},
-	])('rejects the target %j', over => {
-		expect(validateCommandTarget({...target, ...over})).not.toBeNull();
+	])('rejects the target %j', overrides => {
+		expect(validateCommandTarget({...target, ...overrides})).not.toBeNull();
 	});
 });
 

@@ -9,10 +9,10 @@ import {isSupportedHelmVersion, locateHelm, parseHelmVersion} from '../../source
 import {createHelmRunner, type HelmRunnerOptions} from '../../source/helm/runner.ts';
 import type {HelmExit} from '../../source/helm/types.ts';
 import type {Result} from '../../source/shared/result.ts';
-import {modeOf} from '../support/mode-of.ts';
+import {getFileMode} from '../support/file-mode.ts';
 
 let folder = '';
-const never = new AbortController().signal;
+const neverAborted = new AbortController().signal;
 
 beforeEach(() => {
 	const prefix = path.join(os.tmpdir(), 'helm-runner-');
@@ -23,7 +23,7 @@ afterEach(() => {
 	rmSync(folder, {recursive: true, force: true});
 });
 
-const program = (text: string, name = 'helm'): string => {
+const writeScript = (text: string, name = 'helm'): string => {
 	const file = path.join(folder, name);
 	mkdirSync(path.dirname(file), {recursive: true});
 	writeFileSync(file, `#!/bin/sh\n${text}\n`);
@@ -31,7 +31,7 @@ const program = (text: string, name = 'helm'): string => {
 	return file;
 };
 
-const base = (): HelmRunnerOptions => ({
+const defaultOptions = (): HelmRunnerOptions => ({
 	helm: null,
 	environment: {PATH: `${folder}:${process.env['PATH'] ?? ''}`},
 	helmEnvironment: {PATH: process.env['PATH'] ?? '', HELM_DRIVER: 'secret'},
@@ -40,10 +40,12 @@ const base = (): HelmRunnerOptions => ({
 	redact: text => text.replaceAll('hunter2secret', '⟨#3fa9⟩'),
 });
 
-const outputs = (): string[] => readdirSync(base().outputFolder).filter(name => !name.endsWith('.kubeconfig'));
-const kubeconfigs = (): string[] => readdirSync(base().outputFolder).filter(name => name.endsWith('.kubeconfig'));
+const outputs = (): string[] =>
+	readdirSync(defaultOptions().outputFolder).filter(name => !name.endsWith('.kubeconfig'));
+const kubeconfigs = (): string[] =>
+	readdirSync(defaultOptions().outputFolder).filter(name => name.endsWith('.kubeconfig'));
 
-type Run = {
+type RunOptions = {
 	readonly options?: HelmRunnerOptions;
 	readonly arguments_?: readonly string[];
 	readonly signal?: AbortSignal;
@@ -51,10 +53,12 @@ type Run = {
 	readonly seen?: (line: string) => void;
 };
 
-const run = async ({options = base(), arguments_ = [], signal = never, seen}: Run = {}): Promise<{
-	lines: string[];
-	result: Result<HelmExit>;
-}> => {
+const run = async ({
+	options = defaultOptions(),
+	arguments_ = [],
+	signal = neverAborted,
+	seen,
+}: RunOptions = {}): Promise<{lines: string[]; result: Result<HelmExit>}> => {
 	const lines: string[] = [];
 	const steps = createHelmRunner(options).run(arguments_, signal);
 	for (;;) {
@@ -68,15 +72,17 @@ const run = async ({options = base(), arguments_ = [], signal = never, seen}: Ru
 	}
 };
 
-const find = async (options: HelmRunnerOptions = base(), signal: AbortSignal = never): Promise<unknown> =>
-	createHelmRunner(options).find(signal);
+const find = async (
+	options: HelmRunnerOptions = defaultOptions(),
+	signal: AbortSignal = neverAborted,
+): Promise<unknown> => createHelmRunner(options).find(signal);
 
-const exitOf = (result: Result<HelmExit>): HelmExit => {
+const unwrapExit = (result: Result<HelmExit>): HelmExit => {
 	expect(result.ok).toBe(true);
 	return (result as {value: HelmExit}).value;
 };
 
-const until = async (condition: () => boolean): Promise<void> =>
+const waitUntil = async (condition: () => boolean): Promise<void> =>
 	vi.waitFor(
 		() => {
 			expect(condition()).toBe(true);
@@ -84,7 +90,7 @@ const until = async (condition: () => boolean): Promise<void> =>
 		{timeout: 10_000, interval: 10},
 	);
 
-const isGone = (pid: number): boolean => {
+const hasExited = (pid: number): boolean => {
 	try {
 		process.kill(pid, 0);
 		// An orphaned process stays a zombie until its new parent reaps it.
@@ -96,7 +102,7 @@ const isGone = (pid: number): boolean => {
 
 describe('finding Helm', () => {
 	it('finds helm in PATH', async () => {
-		program('printf v3.22.0+g1a2b3c4');
+		writeScript('printf v3.22.0+g1a2b3c4');
 		expect(await find()).toEqual({
 			ok: true,
 			value: {path: 'helm', version: 'v3.22.0+g1a2b3c4', major: 3, minor: 22, supported: true},
@@ -104,29 +110,34 @@ describe('finding Helm', () => {
 	});
 
 	it('prefers the path or name given by --helm', async () => {
-		program('printf v3.22.0');
-		const file = program('printf v4.3.1', 'other/helm');
-		program('printf v4.0.5', 'helm4');
-		expect(await find({...base(), helm: file})).toMatchObject({
+		writeScript('printf v3.22.0');
+		const file = writeScript('printf v4.3.1', 'other/helm');
+		writeScript('printf v4.0.5', 'helm4');
+		expect(await find({...defaultOptions(), helm: file})).toMatchObject({
 			value: {path: file, version: 'v4.3.1', supported: true},
 		});
-		expect(await find({...base(), helm: 'helm4'})).toMatchObject({value: {path: 'helm4', supported: true}});
+		expect(await find({...defaultOptions(), helm: 'helm4'})).toMatchObject({
+			value: {path: 'helm4', supported: true},
+		});
 	});
 
 	it('does not fall back to PATH when --helm is invalid', async () => {
-		program('printf v3.22.0');
-		expect(await find({...base(), helm: path.join(folder, 'none')})).toMatchObject({
+		writeScript('printf v3.22.0');
+		expect(await find({...defaultOptions(), helm: path.join(folder, 'none')})).toMatchObject({
 			ok: false,
 			problem: {code: 'helm-missing'},
 		});
-		expect(await find({...base(), helm: folder})).toMatchObject({ok: false, problem: {code: 'helm-missing'}});
+		expect(await find({...defaultOptions(), helm: folder})).toMatchObject({
+			ok: false,
+			problem: {code: 'helm-missing'},
+		});
 	});
 
 	it('uses HELM_BIN and falls back to PATH when it does not exist', async () => {
-		program('printf v3.22.0');
-		const file = program('printf v4.3.1', 'other/helm');
+		writeScript('printf v3.22.0');
+		const file = writeScript('printf v4.3.1', 'other/helm');
 		const versionWith = async (bin: string): Promise<unknown> =>
-			find({...base(), environment: {...base().environment, HELM_BIN: bin}});
+			find({...defaultOptions(), environment: {...defaultOptions().environment, HELM_BIN: bin}});
 		const relative = path.relative(process.cwd(), file);
 		expect(await versionWith(relative)).toMatchObject({value: {path: file, version: 'v4.3.1'}});
 		expect(await versionWith('helm')).toMatchObject({value: {version: 'v3.22.0'}});
@@ -134,7 +145,7 @@ describe('finding Helm', () => {
 	});
 
 	it('reports a missing Helm binary', async () => {
-		const result = await find({...base(), environment: {PATH: folder}});
+		const result = await find({...defaultOptions(), environment: {PATH: folder}});
 		expect(result).toMatchObject({
 			ok: false,
 			problem: {code: 'helm-missing', message: 'Helm was not found in PATH.'},
@@ -142,7 +153,7 @@ describe('finding Helm', () => {
 	});
 
 	it('checks the version without HELM_DRIVER, plugins or inherited environment variables', async () => {
-		program(
+		writeScript(
 			String.raw`! env | grep -q "^HELM_DRIVER=\|^VITEST=" && [ "$HELM_NO_PLUGINS" = 1 ] && [ "$*" = "version --template {{.Version}}" ] && printf v4.3.1`,
 		);
 		expect(await find()).toMatchObject({ok: true});
@@ -153,27 +164,27 @@ describe('finding Helm', () => {
 		['exit 3', 'exited with code 3'],
 		['printf "Error: v3"; exit 1', 'exited with code 1'],
 	])('rejects a binary whose version command runs %j', async (text, words) => {
-		program(text);
+		writeScript(text);
 		const result = await find();
 		expect(result).toMatchObject({ok: false, problem: {code: 'helm-unsupported'}});
 		expect((result as {problem: {message: string}}).problem.message).toContain(words);
 	});
 
 	it('caches the version check', async () => {
-		program(`echo >> ${folder}/asked; printf v3.22.0`);
-		const runner = createHelmRunner(base());
-		const first = await runner.find(never);
-		expect(await runner.find(never)).toBe(first);
+		writeScript(`echo >> ${folder}/asked; printf v3.22.0`);
+		const runner = createHelmRunner(defaultOptions());
+		const first = await runner.find(neverAborted);
+		expect(await runner.find(neverAborted)).toBe(first);
 		expect(readFileSync(path.join(folder, 'asked'), 'utf8')).toBe('\n');
 	});
 
 	it('cancels the version check when interrupted', async () => {
-		program('echo > $0.started; exec sleep 600');
+		writeScript('echo > $0.started; exec sleep 600');
 		const controller = new AbortController();
-		const asked = find(base(), controller.signal);
-		await until(() => readdirSync(folder).includes('helm.started'));
+		const pendingLookup = find(defaultOptions(), controller.signal);
+		await waitUntil(() => readdirSync(folder).includes('helm.started'));
 		controller.abort();
-		expect(await asked).toMatchObject({ok: false, problem: {code: 'interrupted'}});
+		expect(await pendingLookup).toMatchObject({ok: false, problem: {code: 'interrupted'}});
 	});
 });
 
@@ -206,10 +217,10 @@ describe('Helm versions', () => {
 
 describe('running Helm', () => {
 	it('streams stdout and stderr line by line and returns the exit code', async () => {
-		program(String.raw`echo one; echo two >&2; printf "three\r\nlast without end"; exit 7`);
+		writeScript(String.raw`echo one; echo two >&2; printf "three\r\nlast without end"; exit 7`);
 		const {lines, result} = await run({arguments_: ['rollback', 'web', '3']});
 		expect(lines).toEqual(['one', 'two', 'three', 'last without end']);
-		expect(exitOf(result)).toMatchObject({
+		expect(unwrapExit(result)).toMatchObject({
 			exitCode: 7,
 			signal: null,
 			output: 'one\ntwo\nthree\nlast without end\n',
@@ -217,7 +228,7 @@ describe('running Helm', () => {
 	});
 
 	it('passes arguments verbatim and only the configured environment', async () => {
-		program(
+		writeScript(
 			String.raw`for word in "$@"; do echo "<$word>"; done; echo "$HELM_DRIVER"; env | grep "^VITEST=\|^HOME="`,
 		);
 		const {lines} = await run({arguments_: ['rollback', '--namespace=a b', '$(id)']});
@@ -231,40 +242,40 @@ describe('running Helm', () => {
 	});
 
 	it('gives Helm no standard input', async () => {
-		program('read word || echo "no input"');
+		writeScript('read word || echo "no input"');
 		const {lines} = await run();
 		expect(lines).toEqual(['no input']);
 	});
 
 	it('stores output with mode 0600 and redacts it after Helm exits', async () => {
-		program(`echo "password hunter2secret"; while [ ! -e ${folder}/go ]; do sleep 0.01; done`);
-		const options = base();
+		writeScript(`echo "password hunter2secret"; while [ ! -e ${folder}/go ]; do sleep 0.01; done`);
+		const options = defaultOptions();
 		const {lines, result} = await run({
 			options,
 			seen() {
 				const [raw] = outputs();
 				expect(raw).toMatch(/\.raw$/v);
-				expect(modeOf(path.join(options.outputFolder, raw!))).toBe('600');
-				expect(modeOf(options.outputFolder)).toBe('700');
+				expect(getFileMode(path.join(options.outputFolder, raw!))).toBe('600');
+				expect(getFileMode(options.outputFolder)).toBe('700');
 				writeFileSync(path.join(folder, 'go'), '');
 			},
 		});
-		const {outputFile} = exitOf(result);
+		const {outputFile} = unwrapExit(result);
 		expect(lines).toEqual(['password hunter2secret']);
 		expect(readdirSync(options.outputFolder)).toEqual([path.basename(outputFile!)]);
 		expect(readFileSync(outputFile!, 'utf8')).toBe('password ⟨#3fa9⟩\n');
-		expect(modeOf(outputFile!)).toBe('600');
+		expect(getFileMode(outputFile!)).toBe('600');
 	});
 
 	it('limits buffered output and splits very long lines', async () => {
-		program(
+		writeScript(
 			String.raw`i=0; while [ $i -lt 20 ]; do head -c 200000 /dev/zero | tr "\0" x; i=$((i+1)); done; echo; yes hunter2secret | head -n 200000`,
 		);
 		const {lines, result} = await run();
 		expect(lines.filter(line => line.length > 64 * 1024)).toHaveLength(0);
 		expect(lines.filter(line => line === 'hunter2secret')).toHaveLength(200_000);
 		expect(lines.filter(line => line.startsWith('x')).join('')).toHaveLength(4_000_000);
-		const {output, outputFile} = exitOf(result);
+		const {output, outputFile} = unwrapExit(result);
 		expect(output.length).toBeLessThanOrEqual(64 * 1024);
 		const kept = readFileSync(outputFile!, 'utf8');
 		expect(kept).not.toContain('hunter2secret');
@@ -272,7 +283,7 @@ describe('running Helm', () => {
 	});
 
 	it('decodes UTF-8 characters split across reads', async () => {
-		program(
+		writeScript(
 			String.raw`i=0; while [ $i -lt 40 ]; do printf "\342\202"; sleep 0.01; printf "\254"; i=$((i+1)); done`,
 		);
 		const {lines} = await run();
@@ -280,26 +291,26 @@ describe('running Helm', () => {
 	});
 
 	it('sends SIGINT first when interrupted', async () => {
-		program('trap "echo interrupted; exit 130" INT; echo ready; while :; do sleep 0.01; done');
+		writeScript('trap "echo interrupted; exit 130" INT; echo ready; while :; do sleep 0.01; done');
 		const controller = new AbortController();
-		const polite = await run({
+		const interrupted = await run({
 			signal: controller.signal,
 			seen() {
 				controller.abort();
 			},
 		});
-		expect(polite.lines).toEqual(['ready', 'interrupted']);
-		expect(exitOf(polite.result)).toMatchObject({exitCode: 130, signal: null});
+		expect(interrupted.lines).toEqual(['ready', 'interrupted']);
+		expect(unwrapExit(interrupted.result)).toMatchObject({exitCode: 130, signal: null});
 	});
 
 	it.each([
 		['INT', 'SIGTERM'],
 		['INT TERM', 'SIGKILL'],
 	])('ends a process group that ignores %s with %s', async (ignored, signal) => {
-		program(`trap "" ${ignored}; echo ready; sh -c 'echo child $$; while :; do sleep 0.01; done'`);
+		writeScript(`trap "" ${ignored}; echo ready; sh -c 'echo child $$; while :; do sleep 0.01; done'`);
 		const controller = new AbortController();
 		const {lines, result} = await run({
-			options: {...base(), signalGracePeriodMs: 50},
+			options: {...defaultOptions(), signalGracePeriodMs: 50},
 			signal: controller.signal,
 			seen(line) {
 				if (line.startsWith('child')) {
@@ -307,25 +318,25 @@ describe('running Helm', () => {
 				}
 			},
 		});
-		expect(exitOf(result)).toMatchObject({exitCode: null, signal});
+		expect(unwrapExit(result)).toMatchObject({exitCode: null, signal});
 		const child = Number(lines.at(-1)!.split(' ')[1]);
-		await until(() => isGone(child));
+		await waitUntil(() => hasExited(child));
 	});
 
 	it('interrupts Helm immediately when the signal is already aborted', async () => {
-		program('trap "exit 130" INT; while :; do sleep 0.01; done');
+		writeScript('trap "exit 130" INT; while :; do sleep 0.01; done');
 		const {result} = await run({signal: AbortSignal.abort()});
-		const {exitCode, signal} = exitOf(result);
+		const {exitCode, signal} = unwrapExit(result);
 		// The signal may come before the program has set its trap.
 		expect(['130', 'SIGINT']).toContain(String(exitCode ?? signal));
 	});
 
 	it('leaves Helm running when the reader stops and redacts its output at the next start', async () => {
-		program(
+		writeScript(
 			`[ "$1" = version ] && { printf v4.3.1; exit; }; echo "started $$ hunter2secret"; while [ ! -e ${folder}/go ]; do sleep 0.01; done; echo ended > ${folder}/ended`,
 		);
-		const options = base();
-		const steps = createHelmRunner(options).run([], never);
+		const options = defaultOptions();
+		const steps = createHelmRunner(options).run([], neverAborted);
 		const first = await steps.next();
 		const pid = Number((first.value as string).split(' ')[1]);
 		await steps.return(undefined as never);
@@ -342,8 +353,8 @@ describe('running Helm', () => {
 		expect(Math.abs(left!.started - Date.now())).toBeLessThan(60_000);
 		expect(others).toEqual([]);
 		writeFileSync(path.join(folder, 'go'), '');
-		await until(() => readdirSync(folder).includes('ended'));
-		await until(() => isGone(pid));
+		await waitUntil(() => readdirSync(folder).includes('ended'));
+		await waitUntil(() => hasExited(pid));
 		// On a busy machine the process can remain visible briefly after it exits, so retry.
 		for (let start = 0; start < 100 && outputs()[0]!.endsWith('.raw'); start++) {
 			await find(options);
@@ -356,12 +367,12 @@ describe('running Helm', () => {
 	});
 
 	it('keeps Helm running when its parent is killed and still removes the kubeconfig', async () => {
-		program(
+		writeScript(
 			`echo begin; while [ ! -e ${folder}/go ]; do sleep 0.01; done; echo end; echo end >&2; echo done > ${folder}/done`,
 		);
 		const script = path.join(folder, 'parent.mts');
 		const source = JSON.stringify(path.join(import.meta.dirname, '../../source/helm/runner.ts'));
-		const options = JSON.stringify({...base(), redact: undefined});
+		const options = JSON.stringify({...defaultOptions(), redact: undefined});
 		writeFileSync(
 			script,
 			String.raw`import {createHelmRunner} from ${source};
@@ -382,35 +393,37 @@ for await (const line of createHelmRunner({...${options}, redact: text => text, 
 		});
 		expect(kubeconfigs()).toHaveLength(1);
 		writeFileSync(path.join(folder, 'go'), '');
-		await until(() => readdirSync(folder).includes('done') && kubeconfigs().length === 0);
-		const {outputFolder} = base();
+		await waitUntil(() => readdirSync(folder).includes('done') && kubeconfigs().length === 0);
+		const {outputFolder} = defaultOptions();
 		const [file] = readdirSync(outputFolder);
 		expect(readFileSync(path.join(outputFolder, file!), 'utf8')).toBe('begin\nend\nend\n');
 	});
 
 	it('fails when Helm cannot be started or its output cannot be stored', async () => {
-		const {result: missing} = await run({options: {...base(), environment: {PATH: folder}}});
+		const {result: missing} = await run({options: {...defaultOptions(), environment: {PATH: folder}}});
 		expect(missing).toMatchObject({ok: false, problem: {code: 'helm-missing'}});
-		const file = program('exit 0');
+		const file = writeScript('exit 0');
 		writeFileSync(file, '#!/no/such/interpreter\n');
 		const {result: unstarted} = await run();
 		expect(unstarted).toMatchObject({ok: false, problem: {code: 'helm-missing'}});
-		program('exit 0');
+		writeScript('exit 0');
 		writeFileSync(path.join(folder, 'taken'), 'a file where the folder should be');
-		const {result: unkept} = await run({options: {...base(), outputFolder: path.join(folder, 'taken', 'runs')}});
-		expect(unkept).toMatchObject({ok: false, problem: {code: 'state-unwritable'}});
+		const {result: unwritable} = await run({
+			options: {...defaultOptions(), outputFolder: path.join(folder, 'taken', 'runs')},
+		});
+		expect(unwritable).toMatchObject({ok: false, problem: {code: 'state-unwritable'}});
 	});
 });
 
 describe('the private kubeconfig', () => {
 	it('replaces the connection flags, has mode 0600 and is removed afterwards', async () => {
-		program('echo "$@"; echo "$KUBECONFIG"; ls -l "$KUBECONFIG"; cat "$KUBECONFIG"');
+		writeScript('echo "$@"; echo "$KUBECONFIG"; ls -l "$KUBECONFIG"; cat "$KUBECONFIG"');
 		const {lines} = await run({
 			arguments_: ['uninstall', '--kubeconfig=/users', '--kube-ca-file=/ca', '--kube-context=a', '--', 'web'],
 		});
 		expect(lines).toEqual([
 			`uninstall --kube-context=a --kubeconfig=${lines[1]} -- web`,
-			expect.stringContaining(base().outputFolder),
+			expect.stringContaining(defaultOptions().outputFolder),
 			expect.stringMatching(/^-rw-{7}/v),
 			'kind: Config',
 		]);
@@ -418,9 +431,9 @@ describe('the private kubeconfig', () => {
 	});
 
 	it('removes a kubeconfig left behind by a power failure', async () => {
-		program('echo v4.3.1');
-		mkdirSync(base().outputFolder, {recursive: true});
-		writeFileSync(path.join(base().outputFolder, '20260101T000000Z-0-abc.kubeconfig'), '');
+		writeScript('echo v4.3.1');
+		mkdirSync(defaultOptions().outputFolder, {recursive: true});
+		writeFileSync(path.join(defaultOptions().outputFolder, '20260101T000000Z-0-abc.kubeconfig'), '');
 		await find();
 		expect(kubeconfigs()).toEqual([]);
 	});
@@ -428,7 +441,7 @@ describe('the private kubeconfig', () => {
 
 describe('on Windows', () => {
 	it('finds helm.exe in Path', () => {
-		const file = program('', 'helm.exe');
+		const file = writeScript('', 'helm.exe');
 		expect(locateHelm(null, {Path: folder}, 'win32')).toEqual({ok: true, value: {file, shown: 'helm'}});
 	});
 });

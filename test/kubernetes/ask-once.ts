@@ -1,8 +1,8 @@
 /** Sends one request to the URL in the first argument, with no kubeconfig CA, and prints the status or error code. */
 import process from 'node:process';
-import {reach} from './reach.ts';
+import {connectToServer} from './connect.ts';
 
-const connection = reach(process.argv[2]!);
-const answer = await connection.get('/api', 'application/json', new AbortController().signal, null);
+const connection = connectToServer(process.argv[2]!);
+const response = await connection.get('/api', 'application/json', new AbortController().signal, null);
 connection.close();
-process.stdout.write(`${answer.ok ? answer.value.status : answer.problem.code}\n`);
+process.stdout.write(`${response.ok ? response.value.status : response.problem.code}\n`);

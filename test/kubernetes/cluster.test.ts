@@ -1,19 +1,19 @@
 import {describe, expect, it} from 'vitest';
 import type {LogQuery, PermissionQuery} from '../../source/kubernetes/types.ts';
 import {failure, json} from '../support/contracts/api-replies.ts';
-import {answerToReview, everything, type Reviews, type Rule} from '../support/contracts/api-reviews.ts';
+import {allowAllRules, handleReview, type Reviews, type Rule} from '../support/contracts/api-reviews.ts';
 import type {ApiReply, ApiRequest} from '../support/contracts/api-types.ts';
-import {serving} from './serve.ts';
+import {createServerFactory} from './serve.ts';
 
-const never = new AbortController().signal;
-const serve = serving({});
+const neverAborted = new AbortController().signal;
+const serve = createServerFactory({});
 
-const question = (verb: string, resource: string, group = '', namespace: string | null = 'shop'): PermissionQuery => ({
-	verb,
-	group,
-	resource,
-	namespace,
-});
+const permission = (
+	verb: string,
+	resource: string,
+	group = '',
+	namespace: string | null = 'shop',
+): PermissionQuery => ({verb, group, resource, namespace});
 
 const rule = (verbs: readonly string[], resources: readonly string[], more: Partial<Rule> = {}): Rule => ({
 	verbs,
@@ -24,7 +24,7 @@ const rule = (verbs: readonly string[], resources: readonly string[], more: Part
 
 /** Runs permission checks and returns the results along with the requests sent. */
 const checkPermissions = async (
-	questions: readonly PermissionQuery[],
+	permissions: readonly PermissionQuery[],
 	{
 		rules = [],
 		incomplete = false,
@@ -33,12 +33,12 @@ const checkPermissions = async (
 ) => {
 	const {server, cluster} = await serve({
 		before: request =>
-			answerToReview(request, {
-				rules: namespace => ({resourceRules: namespace === 'shop' ? rules : everything, incomplete}),
+			handleReview(request, {
+				rules: namespace => ({resourceRules: namespace === 'shop' ? rules : allowAllRules, incomplete}),
 				allowed,
 			}),
 	});
-	const answer = await cluster.checkAccess(questions, never);
+	const answer = await cluster.checkAccess(permissions, neverAborted);
 	return {
 		answers: answer.ok ? answer.value : answer.problem.code,
 		paths: server.requests.map(({path}) => path.split('/').at(-1)),
@@ -50,10 +50,10 @@ describe('checkAccess', () => {
 	it('uses one SelfSubjectRulesReview for all checks in a namespace', async () => {
 		const {answers, paths, bodies} = await checkPermissions(
 			[
-				question('list', 'secrets'),
-				question('get', 'pods/log'),
-				question('patch', 'deployments', 'apps'),
-				question('get', 'secrets'),
+				permission('list', 'secrets'),
+				permission('get', 'pods/log'),
+				permission('patch', 'deployments', 'apps'),
+				permission('get', 'secrets'),
 			],
 			{
 				rules: [
@@ -79,13 +79,13 @@ describe('checkAccess', () => {
 		['another API group', rule(['get'], ['pods/log'], {apiGroups: ['apps']}), false],
 		['one named pod', rule(['get'], ['pods/log'], {resourceNames: ['api-1']}), false],
 	])('evaluates pods/log access under a rule for %s', async (_, given, expected) => {
-		const {answers} = await checkPermissions([question('get', 'pods/log')], {rules: [given]});
+		const {answers} = await checkPermissions([permission('get', 'pods/log')], {rules: [given]});
 		expect(answers).toEqual([expected]);
 	});
 
 	it('falls back to individual access reviews when the rules are incomplete', async () => {
 		const {answers, paths, bodies} = await checkPermissions(
-			[question('list', 'secrets'), question('get', 'pods/log'), question('list', 'events')],
+			[permission('list', 'secrets'), permission('get', 'pods/log'), permission('list', 'events')],
 			{rules: [rule(['list'], ['secrets'])], incomplete: true, allowed: ({subresource}) => subresource === 'log'},
 		);
 		expect(answers).toEqual([true, true, false]);
@@ -97,8 +97,8 @@ describe('checkAccess', () => {
 
 	it('uses an access review for cluster-scoped resources', async () => {
 		const {answers, bodies} = await checkPermissions(
-			[question('get', 'clusterroles', 'rbac.authorization.k8s.io', null)],
-			{rules: everything, allowed: () => true},
+			[permission('get', 'clusterroles', 'rbac.authorization.k8s.io', null)],
+			{rules: allowAllRules, allowed: () => true},
 		);
 		expect(answers).toEqual([true]);
 		expect(bodies.map(({spec}) => spec)).toEqual([
@@ -108,7 +108,7 @@ describe('checkAccess', () => {
 
 	it('returns unknown after 40 individual access reviews', async () => {
 		const {answers, paths} = await checkPermissions(
-			Array.from({length: 50}, (_, index) => question('get', `things${index}`)),
+			Array.from({length: 50}, (_, index) => permission('get', `things${index}`)),
 			{incomplete: true, allowed: () => true},
 		);
 		expect(Array.isArray(answers) ? answers.filter(answer => answer === true).length : answers).toBe(40);
@@ -127,15 +127,15 @@ describe('checkAccess', () => {
 						)
 					: null,
 		});
-		expect(await cluster.checkAccess([question('list', 'secrets')], never)).toMatchObject({
+		expect(await cluster.checkAccess([permission('list', 'secrets')], neverAborted)).toMatchObject({
 			ok: false,
 			problem: {code: 'forbidden'},
 		});
-		expect(await cluster.checkAccess([], never)).toEqual({ok: true, value: []});
+		expect(await cluster.checkAccess([], neverAborted)).toEqual({ok: true, value: []});
 	});
 });
 
-const clusterServe = serving({
+const serveWithGroups = createServerFactory({
 	'apps/v1': [{kind: 'Deployment', plural: 'deployments', namespaced: true}],
 	'rbac.authorization.k8s.io/v1': [{kind: 'ClusterRole', plural: 'clusterroles', namespaced: false}],
 	'metrics.k8s.io/v1beta1': null,
@@ -143,22 +143,22 @@ const clusterServe = serving({
 
 describe('cluster identity', () => {
 	it('returns the context, server URL and kube-system uid', async () => {
-		const {server, cluster} = await clusterServe();
+		const {server, cluster} = await serveWithGroups();
 		const system = server.put({kind: 'Namespace', metadata: {name: 'kube-system'}});
-		expect(await cluster.identity(never)).toEqual({
+		expect(await cluster.identity(neverAborted)).toEqual({
 			ok: true,
 			value: {context: 'bench', server: server.url, namespace: 'payments', uid: system.metadata.uid},
 		});
 	});
 
 	it('omits the uid when kube-system is forbidden', async () => {
-		const {cluster} = await clusterServe({checkAccess: () => false});
-		expect(await cluster.identity(never)).toMatchObject({ok: true, value: {uid: null}});
+		const {cluster} = await serveWithGroups({checkAccess: () => false});
+		expect(await cluster.identity(neverAborted)).toMatchObject({ok: true, value: {uid: null}});
 	});
 
 	it('fails when authentication is rejected', async () => {
-		const {cluster} = await clusterServe({tokens: {}});
-		expect(await cluster.identity(never)).toMatchObject({ok: false, problem: {code: 'unauthorized'}});
+		const {cluster} = await serveWithGroups({tokens: {}});
+		expect(await cluster.identity(neverAborted)).toMatchObject({ok: false, problem: {code: 'unauthorized'}});
 	});
 });
 
@@ -185,14 +185,14 @@ describe('API discovery', () => {
 	};
 
 	it('uses two aggregated requests and lists unavailable groups', async () => {
-		const {server, cluster} = await clusterServe();
-		expect(await cluster.discover(never)).toEqual(served);
+		const {server, cluster} = await serveWithGroups();
+		expect(await cluster.discover(neverAborted)).toEqual(served);
 		expect(server.requests.map(({path}) => path).toSorted()).toEqual(['/api', '/apis']);
 	});
 
 	it('falls back to one request per group on older servers', async () => {
-		const {server, cluster} = await clusterServe({aggregated: false});
-		expect(await cluster.discover(never)).toEqual(served);
+		const {server, cluster} = await serveWithGroups({aggregated: false});
+		expect(await cluster.discover(neverAborted)).toEqual(served);
 		expect(new Set(server.requests.map(({path}) => path))).toEqual(
 			new Set([
 				'/api',
@@ -206,21 +206,21 @@ describe('API discovery', () => {
 	});
 
 	it('refetches on every call', async () => {
-		const {server, cluster} = await clusterServe();
-		await cluster.discover(never);
-		await cluster.discover(never);
+		const {server, cluster} = await serveWithGroups();
+		await cluster.discover(neverAborted);
+		await cluster.discover(neverAborted);
 		expect(server.requests).toHaveLength(4);
 	});
 
 	it('fails when authentication is rejected', async () => {
-		const {cluster} = await clusterServe({tokens: {}});
-		expect(await cluster.discover(never)).toMatchObject({ok: false, problem: {code: 'unauthorized'}});
+		const {cluster} = await serveWithGroups({tokens: {}});
+		expect(await cluster.discover(neverAborted)).toMatchObject({ok: false, problem: {code: 'unauthorized'}});
 	});
 });
 
 describe('getMetadata', () => {
 	it('requests only the metadata of a resource', async () => {
-		const {server, cluster} = await clusterServe();
+		const {server, cluster} = await serveWithGroups();
 		const stored = server.put({
 			kind: 'ConfigMap',
 			metadata: {
@@ -234,7 +234,7 @@ describe('getMetadata', () => {
 		expect(
 			await cluster.getMetadata(
 				{apiVersion: 'v1', kind: 'ConfigMap', namespace: 'shop', name: 'settings'},
-				never,
+				neverAborted,
 			),
 		).toEqual({
 			ok: true,
@@ -252,23 +252,23 @@ describe('getMetadata', () => {
 	});
 
 	it('returns null for a missing resource, an unknown kind or an invalid name', async () => {
-		const {server, cluster} = await clusterServe();
-		const look = async (apiVersion: string, kind: string, name: string): Promise<unknown> =>
-			cluster.getMetadata({apiVersion, kind, namespace: 'shop', name}, never);
-		expect(await look('v1', 'ConfigMap', 'none')).toEqual({ok: true, value: null});
-		expect(await look('batch/v1beta1', 'CronJob', 'none')).toEqual({ok: true, value: null});
+		const {server, cluster} = await serveWithGroups();
+		const getMetadata = async (apiVersion: string, kind: string, name: string): Promise<unknown> =>
+			cluster.getMetadata({apiVersion, kind, namespace: 'shop', name}, neverAborted);
+		expect(await getMetadata('v1', 'ConfigMap', 'none')).toEqual({ok: true, value: null});
+		expect(await getMetadata('batch/v1beta1', 'CronJob', 'none')).toEqual({ok: true, value: null});
 		const asked = server.requests.length;
-		expect(await look('v1', 'ConfigMap', '..')).toEqual({ok: true, value: null});
-		expect(await look('v1', 'ConfigMap', 'a/b')).toEqual({ok: true, value: null});
+		expect(await getMetadata('v1', 'ConfigMap', '..')).toEqual({ok: true, value: null});
+		expect(await getMetadata('v1', 'ConfigMap', 'a/b')).toEqual({ok: true, value: null});
 		expect(server.requests).toHaveLength(asked);
 	});
 
 	it('fails when the API group is unavailable', async () => {
-		const {cluster} = await clusterServe();
+		const {cluster} = await serveWithGroups();
 		expect(
 			await cluster.getMetadata(
 				{apiVersion: 'metrics.k8s.io/v1beta1', kind: 'PodMetrics', namespace: 'shop', name: 'x'},
-				never,
+				neverAborted,
 			),
 		).toMatchObject({
 			ok: false,
@@ -280,9 +280,9 @@ describe('getMetadata', () => {
 	});
 
 	it('names the missing permission', async () => {
-		const {cluster} = await clusterServe({checkAccess: ({resource}) => resource !== 'configmaps'});
+		const {cluster} = await serveWithGroups({checkAccess: ({resource}) => resource !== 'configmaps'});
 		expect(
-			await cluster.getMetadata({apiVersion: 'v1', kind: 'ConfigMap', namespace: null, name: 'x'}, never),
+			await cluster.getMetadata({apiVersion: 'v1', kind: 'ConfigMap', namespace: null, name: 'x'}, neverAborted),
 		).toMatchObject({
 			ok: false,
 			problem: {
@@ -294,17 +294,17 @@ describe('getMetadata', () => {
 	});
 
 	it('caches discovery and refreshes it for an unknown kind', async () => {
-		const {server, cluster} = await clusterServe();
+		const {server, cluster} = await serveWithGroups();
 		const target = {apiVersion: 'v1', kind: 'Namespace', namespace: null, name: 'kube-system'};
-		await cluster.getMetadata(target, never);
-		await cluster.getMetadata(target, never);
+		await cluster.getMetadata(target, neverAborted);
+		await cluster.getMetadata(target, neverAborted);
 		expect(server.requests.map(({path}) => path)).toEqual([
 			'/api',
 			'/apis',
 			'/api/v1/namespaces/kube-system',
 			'/api/v1/namespaces/kube-system',
 		]);
-		await cluster.getMetadata({...target, kind: 'New'}, never);
+		await cluster.getMetadata({...target, kind: 'New'}, neverAborted);
 		expect(server.requests).toHaveLength(6);
 	});
 });
@@ -314,7 +314,7 @@ const query: LogQuery = {namespace: 'shop', pod: 'api-1', container: 'api', prev
 const text = (body: string): ApiReply => ({status: 200, body, headers: {'content-type': 'text/plain'}});
 
 /** Reads a log from a server that sends the given reply. */
-const logOf = async (
+const readLog = async (
 	reply: ApiReply | ((request: ApiRequest) => ApiReply),
 	asked: Partial<LogQuery> = {},
 ): Promise<unknown> => {
@@ -322,25 +322,25 @@ const logOf = async (
 		before: request =>
 			request.path.endsWith('/log') ? (typeof reply === 'function' ? reply(request) : reply) : null,
 	});
-	const read = await cluster.log({...query, ...asked}, never);
+	const read = await cluster.log({...query, ...asked}, neverAborted);
 	return read.ok ? read.value : read.problem;
 };
 
 describe('container logs', () => {
 	it('returns lines oldest first', async () => {
-		expect(await logOf(text('starting\r\nconnecting\n\nfatal: no database\n'))).toEqual([
+		expect(await readLog(text('starting\r\nconnecting\n\nfatal: no database\n'))).toEqual([
 			'starting',
 			'connecting',
 			'',
 			'fatal: no database',
 		]);
-		expect(await logOf(text('no line end'))).toEqual(['no line end']);
-		expect(await logOf(text(''))).toEqual([]);
+		expect(await readLog(text('no line end'))).toEqual(['no line end']);
+		expect(await readLog(text(''))).toEqual([]);
 	});
 
 	it('sends the container, previous and tailLines parameters', async () => {
 		const {server, cluster} = await serve({before: ({path}) => (path.endsWith('/log') ? text('x') : null)});
-		await cluster.log({...query, previous: true}, never);
+		await cluster.log({...query, previous: true}, neverAborted);
 		const {path, query: asked} = server.requests.at(-1)!;
 		expect(path).toBe('/api/v1/namespaces/shop/pods/api-1/log');
 		expect(Object.fromEntries(asked)).toMatchObject({container: 'api', previous: 'true', tailLines: '50'});
@@ -348,16 +348,16 @@ describe('container logs', () => {
 
 	it('keeps the end of the log within the byte limit', async () => {
 		const lines = Array.from({length: 40}, (_, index) => `line ${index} ${'x'.repeat(20)}`);
-		expect(await logOf(text(`${lines.join('\n')}\n`), {bytes: 60})).toEqual(lines.slice(-2));
-		expect(await logOf(text('a\nthe last line\n'), {bytes: 4})).toEqual(['line']);
-		expect(await logOf(text('\u{E9}\u{E9}\u{E9}'), {bytes: 2})).toEqual(['\u{E9}']);
+		expect(await readLog(text(`${lines.join('\n')}\n`), {bytes: 60})).toEqual(lines.slice(-2));
+		expect(await readLog(text('a\nthe last line\n'), {bytes: 4})).toEqual(['line']);
+		expect(await readLog(text('\u{E9}\u{E9}\u{E9}'), {bytes: 2})).toEqual(['\u{E9}']);
 	});
 
 	it('requests fewer lines when limitBytes would drop the newest', async () => {
 		const long = 'y'.repeat(1024 * 1024);
 		const all = [...Array.from({length: 49}, (_, index) => `${index} ${long}`), 'the last words'];
 		const tails: number[] = [];
-		const read = await logOf(({query: asked}) => {
+		const read = await readLog(({query: asked}) => {
 			const tail = Number(asked.get('tailLines'));
 			tails.push(tail);
 			return text(`${all.slice(-tail).join('\n')}\n`.slice(0, Number(asked.get('limitBytes'))));
@@ -374,12 +374,12 @@ describe('unavailable logs', () => {
 		[400, 'BadRequest', 'container zz is not valid for pod api-1'],
 		[404, 'NotFound', 'pods "api-1" not found'],
 	])('returns null for %i %s: %s', async (status, reason, message) => {
-		expect(await logOf(failure(status, reason, message))).toBeNull();
+		expect(await readLog(failure(status, reason, message))).toBeNull();
 	});
 
 	it('returns null for an invalid pod name without sending a request', async () => {
 		const {server, cluster} = await serve();
-		expect(await cluster.log({...query, pod: '../secrets'}, never)).toEqual({ok: true, value: null});
+		expect(await cluster.log({...query, pod: '../secrets'}, neverAborted)).toEqual({ok: true, value: null});
 		expect(server.requests).toEqual([]);
 	});
 });
@@ -387,7 +387,7 @@ describe('unavailable logs', () => {
 describe('log errors', () => {
 	it('names the missing permission', async () => {
 		const {cluster} = await serve({checkAccess: ({resource}) => resource !== 'pods/log'});
-		expect(await cluster.log(query, never)).toMatchObject({
+		expect(await cluster.log(query, neverAborted)).toMatchObject({
 			ok: false,
 			problem: {
 				code: 'forbidden',
@@ -399,7 +399,7 @@ describe('log errors', () => {
 
 	it('reports a server error when the node is unreachable', async () => {
 		expect(
-			await logOf(
+			await readLog(
 				failure(
 					500,
 					'InternalError',
@@ -410,15 +410,15 @@ describe('log errors', () => {
 	});
 });
 
-const told = async (before: (request: ApiRequest) => ApiReply | null) => {
+const runWhoAmI = async (before: (request: ApiRequest) => ApiReply | null) => {
 	const {server, cluster} = await serve({before});
-	return {answer: await cluster.whoAmI(never), requests: server.requests};
+	return {answer: await cluster.whoAmI(neverAborted), requests: server.requests};
 };
 
 describe('whoAmI', () => {
 	it('returns the username from a single SelfSubjectReview', async () => {
-		const {answer, requests} = await told(request =>
-			answerToReview(request, {
+		const {answer, requests} = await runWhoAmI(request =>
+			handleReview(request, {
 				rules: () => ({resourceRules: [], incomplete: false}),
 				allowed: () => true,
 				person: 'oidc:jo@example.test',
@@ -445,12 +445,12 @@ describe('whoAmI', () => {
 		['malformed userInfo', () => json({kind: 'SelfSubjectReview', status: {userInfo: ['jo']}})],
 		['a malformed status', () => json({kind: 'SelfSubjectReview', status: 'jo'})],
 	])('returns null for %s', async (_, before) => {
-		const {answer} = await told(before);
+		const {answer} = await runWhoAmI(before);
 		expect(answer).toEqual({ok: true, value: null});
 	});
 
 	it('returns null for a non-JSON response', async () => {
-		const {answer} = await told(() => ({status: 200, body: '<html>', headers: {}}));
+		const {answer} = await runWhoAmI(() => ({status: 200, body: '<html>', headers: {}}));
 		expect(answer).toEqual({ok: true, value: null});
 	});
 });

@@ -2,11 +2,11 @@ import {describe, expect, it} from 'vitest';
 import type {DryRunApplyResult} from '../../source/kubernetes/types.ts';
 import {failure, json} from '../support/contracts/api-replies.ts';
 import type {ApiReply} from '../support/contracts/api-types.ts';
-import {serving} from './serve.ts';
+import {createServerFactory} from './serve.ts';
 
-const never = new AbortController().signal;
+const neverAborted = new AbortController().signal;
 
-const serve = serving({
+const serve = createServerFactory({
 	'apps/v1': [{kind: 'Deployment', plural: 'deployments', namespaced: true}],
 	'rbac.authorization.k8s.io/v1': [{kind: 'ClusterRole', plural: 'clusterroles', namespaced: false}],
 	'metrics.k8s.io/v1beta1': null,
@@ -20,22 +20,22 @@ const object = {
 };
 
 /** Runs a dry-run apply against a server that sends the given reply. */
-const answerTo = async (reply: ApiReply): Promise<DryRunApplyResult | string> => {
+const applyWithReply = async (reply: ApiReply): Promise<DryRunApplyResult | string> => {
 	const {cluster} = await serve({before: ({method}) => (method === 'PATCH' ? reply : null)});
-	const answer = await cluster.dryRunApply({object, force: false, manager: 'helm'}, never);
+	const answer = await cluster.dryRunApply({object, force: false, manager: 'helm'}, neverAborted);
 	return answer.ok ? answer.value : answer.problem.code;
 };
 
 const conflict = (message: string, causes: ReadonlyArray<readonly [message: string, field: string]>): ApiReply =>
 	failure(409, 'Conflict', message, {
-		causes: causes.map(([words, field]) => ({reason: 'FieldManagerConflict', message: words, field})),
+		causes: causes.map(([causeMessage, field]) => ({reason: 'FieldManagerConflict', message: causeMessage, field})),
 	});
 
 describe('dryRunApply', () => {
 	it('sends the same request as Helm with dryRun=All and returns the result', async () => {
 		const applied = {...object, metadata: {...object.metadata, uid: 'one'}};
 		const {server, cluster} = await serve({before: ({method}) => (method === 'PATCH' ? json(applied) : null)});
-		expect(await cluster.dryRunApply({object, force: true, manager: 'helm'}, never)).toEqual({
+		expect(await cluster.dryRunApply({object, force: true, manager: 'helm'}, neverAborted)).toEqual({
 			ok: true,
 			value: {kind: 'applied', value: applied},
 		});
@@ -53,7 +53,10 @@ describe('dryRunApply', () => {
 
 	it('defaults to the session namespace and omits it for cluster-scoped resources', async () => {
 		const {server, cluster} = await serve({before: ({method}) => (method === 'PATCH' ? json(object) : null)});
-		await cluster.dryRunApply({object: {...object, metadata: {name: 'api'}}, force: false, manager: 'helm'}, never);
+		await cluster.dryRunApply(
+			{object: {...object, metadata: {name: 'api'}}, force: false, manager: 'helm'},
+			neverAborted,
+		);
 		await cluster.dryRunApply(
 			{
 				object: {
@@ -64,7 +67,7 @@ describe('dryRunApply', () => {
 				force: false,
 				manager: 'helm',
 			},
-			never,
+			neverAborted,
 		);
 		expect(server.requests.slice(-2).map(({path}) => path)).toEqual([
 			'/apis/apps/v1/namespaces/payments/deployments/api',
@@ -77,7 +80,7 @@ describe('dryRunApply', () => {
 			before: ({method}) => (method === 'PATCH' ? failure(503, 'ServiceUnavailable', 'busy') : null),
 		});
 		for (const force of [true, false]) {
-			await cluster.dryRunApply({object, force, manager: 'helm'}, never);
+			await cluster.dryRunApply({object, force, manager: 'helm'}, neverAborted);
 		}
 
 		const writes = server.requests.filter(({method}) => method !== 'GET');
@@ -89,7 +92,7 @@ describe('dryRunApply', () => {
 describe('apply conflicts', () => {
 	it('parses the manager, subresource, API version and path (Kubernetes 1.37.2)', async () => {
 		expect(
-			await answerTo(
+			await applyWithReply(
 				conflict(
 					'Apply failed with 1 conflict: conflict with "kubectl" with subresource "scale" using apps/v1: .spec.replicas',
 					[['conflict with "kubectl" with subresource "scale" using apps/v1', '.spec.replicas']],
@@ -109,9 +112,11 @@ describe('apply conflicts', () => {
 		['conflict with "argocd-controller"', 'argocd-controller', null, null],
 		[String.raw`conflict with "a \"b\" with subresource \"c\"" using v1`, 'a "b" with subresource "c"', null, 'v1'],
 		['conflict in an unknown format', '', null, null],
-	])('parses %s', async (words, manager, subresource, apiVersion) => {
+	])('parses %s', async (causeMessage, manager, subresource, apiVersion) => {
 		expect(
-			await answerTo(conflict('Apply failed', [[words, '.spec.template.spec.containers[name="a"].image']])),
+			await applyWithReply(
+				conflict('Apply failed', [[causeMessage, '.spec.template.spec.containers[name="a"].image']]),
+			),
 		).toMatchObject({
 			kind: 'conflict',
 			conflicts: [{manager, subresource, apiVersion, path: '.spec.template.spec.containers[name="a"].image'}],
@@ -120,7 +125,7 @@ describe('apply conflicts', () => {
 
 	it('treats a resourceVersion conflict as a rejection', async () => {
 		expect(
-			await answerTo(
+			await applyWithReply(
 				failure(
 					409,
 					'Conflict',
@@ -171,13 +176,13 @@ describe('apply rejections', () => {
 			{status: 500, reason: 'InternalError', code: 'other', verb: null},
 		],
 	])('classifies the Kubernetes 1.37.2 error: %s', async (message, {status, reason, code, verb}) => {
-		expect(await answerTo(failure(status, reason, message))).toEqual({kind: 'refused', code, message, verb});
+		expect(await applyWithReply(failure(status, reason, message))).toEqual({kind: 'refused', code, message, verb});
 	});
 
 	it('rejects an unserved API version or unavailable group without sending the patch', async () => {
 		const {server, cluster} = await serve();
 		const answer = async (apiVersion: string, kind: string) =>
-			cluster.dryRunApply({object: {...object, apiVersion, kind}, force: false, manager: 'helm'}, never);
+			cluster.dryRunApply({object: {...object, apiVersion, kind}, force: false, manager: 'helm'}, neverAborted);
 		expect(await answer('apps/v1beta1', 'Deployment')).toEqual({
 			ok: true,
 			value: {
@@ -200,7 +205,7 @@ describe('apply rejections', () => {
 			expect(
 				await cluster.dryRunApply(
 					{object: {...object, metadata: {name, namespace: 'shop'}}, force: false, manager: 'helm'},
-					never,
+					neverAborted,
 				),
 			).toMatchObject({ok: true, value: {kind: 'refused', code: 'invalid'}});
 		}
@@ -224,7 +229,7 @@ describe('request failures', () => {
 		],
 		['unrelated JSON', json({hello: 'you'}), 'server-error'],
 	])('returns an error for %s', async (_what, reply, code) => {
-		expect(await answerTo(reply)).toBe(code);
+		expect(await applyWithReply(reply)).toBe(code);
 	});
 
 	it('returns an interrupted error when aborted', async () => {

@@ -9,11 +9,11 @@ import {failure} from '../support/contracts/api-replies.ts';
 import {startApiServer} from '../support/contracts/api-server.ts';
 import type {ApiObject, ApiServerOptions} from '../support/contracts/api-types.ts';
 import {objectWriterContract} from '../support/contracts/object-writer.ts';
-import {reach} from './reach.ts';
+import {connectToServer} from './connect.ts';
 
 const now = () => Date.parse('2026-11-02T04:00:00Z');
 
-const place = {context: 'kind', server: '', namespace: 'shop'};
+const location = {context: 'kind', server: '', namespace: 'shop'};
 
 objectWriterContract('kubernetes', async objects => {
 	const server = await startApiServer({now});
@@ -21,10 +21,10 @@ objectWriterContract('kubernetes', async objects => {
 		server.put(object);
 	}
 
-	const connection = reach(server.url);
+	const connection = connectToServer(server.url);
 	const kinds = createDiscoveryCache(connection);
 	return {
-		cluster: createKubernetesCluster(connection, place, kinds),
+		cluster: createKubernetesCluster(connection, location, kinds),
 		objects: createKubernetesObjectWriter(connection, kinds),
 		async touch(object) {
 			server.put(object);
@@ -51,11 +51,11 @@ describe('resource writes', () => {
 		data: {color: 'green'},
 	};
 
-	const opened = async (options: Partial<ApiServerOptions>) => {
+	const setUp = async (options: Partial<ApiServerOptions>) => {
 		const server = await startApiServer({now, ...options});
-		const held = server.put(object);
-		const connection = reach(server.url);
-		const live = held as unknown as JsonValue;
+		const stored = server.put(object);
+		const connection = connectToServer(server.url);
+		const live = stored as unknown as JsonValue;
 		const objects = createKubernetesObjectWriter(connection, createDiscoveryCache(connection));
 		const content = {changes: [buildFieldChange(live, ['data', 'color'], 'blue')!], disowned: [], owned: []};
 		return {
@@ -71,7 +71,7 @@ describe('resource writes', () => {
 	};
 
 	it('guards a patch with tests on uid, resourceVersion and the old value', async () => {
-		const {patch, writes, close} = await opened({});
+		const {patch, writes, close} = await setUp({});
 		await patch();
 		const [request] = writes();
 		expect(request).toMatchObject({
@@ -90,7 +90,7 @@ describe('resource writes', () => {
 	});
 
 	it('sends delete preconditions with a Content-Length header', async () => {
-		const {remove, writes, close} = await opened({});
+		const {remove, writes, close} = await setUp({});
 		await remove();
 		const [request] = writes();
 		expect(request).toMatchObject({method: 'DELETE', headers: {'content-length': String(request!.body.length)}});
@@ -102,15 +102,15 @@ describe('resource writes', () => {
 	});
 
 	it('succeeds when the patch was applied but the response was lost', async () => {
-		const {patch, server, writes, close} = await opened({
+		const {patch, server, writes, close} = await setUp({
 			before(request) {
 				if (request.method !== 'PATCH') {
 					return null;
 				}
 
-				const held = server.put(object) as unknown as JsonValue;
+				const stored = server.put(object) as unknown as JsonValue;
 				const sent = (JSON.parse(request.body) as JsonPatch).filter(({op}) => op !== 'test');
-				const patched = applyJsonPatch(held, sent);
+				const patched = applyJsonPatch(stored, sent);
 				server.put({
 					...((patched.ok ? patched.value : null) as unknown as ApiObject),
 					metadata: {name: 'settings', namespace: 'shop'},
@@ -124,7 +124,7 @@ describe('resource writes', () => {
 	});
 
 	it('succeeds when the resource was deleted but the response was lost', async () => {
-		const {remove, server, close} = await opened({
+		const {remove, server, close} = await setUp({
 			before({method}) {
 				if (method !== 'DELETE') {
 					return null;
@@ -141,7 +141,7 @@ describe('resource writes', () => {
 	it.each(['<html>', '{"login": "here"}'])(
 		'does not accept status 200 with body %s as proof of deletion',
 		async body => {
-			const {remove, close} = await opened({
+			const {remove, close} = await setUp({
 				before: ({method}) => (method === 'DELETE' ? {status: 200, body} : null),
 			});
 			expect(await remove()).toMatchObject({
@@ -153,7 +153,7 @@ describe('resource writes', () => {
 	);
 
 	it('succeeds when the resource was deleted but the response is HTML', async () => {
-		const {remove, server, close} = await opened({
+		const {remove, server, close} = await setUp({
 			before({method}) {
 				if (method !== 'DELETE') {
 					return null;
@@ -168,7 +168,7 @@ describe('resource writes', () => {
 	});
 
 	it('reports that nothing was written after a failed write and does not retry', async () => {
-		const {patch, remove, writes, close} = await opened({
+		const {patch, remove, writes, close} = await setUp({
 			before: ({method}) =>
 				method === 'GET' ? null : failure(500, 'InternalError', 'etcdserver: leader changed'),
 		});
@@ -185,7 +185,7 @@ describe('resource writes', () => {
 
 	it('reports an unknown outcome when the resource cannot be read back', async () => {
 		let isDown = false;
-		const {patch, close} = await opened({
+		const {patch, close} = await setUp({
 			before({method}) {
 				isDown ||= method === 'PATCH';
 				return isDown ? failure(500, 'InternalError', 'etcdserver: no leader') : null;
@@ -199,7 +199,7 @@ describe('resource writes', () => {
 	});
 
 	it('reports a webhook denial with its message, not as a missing permission', async () => {
-		const {patch, close} = await opened({
+		const {patch, close} = await setUp({
 			before: ({method}) =>
 				method === 'PATCH'
 					? failure(
@@ -217,7 +217,7 @@ describe('resource writes', () => {
 	});
 
 	it('does not report a validation error as a concurrent change', async () => {
-		const {patch, close} = await opened({
+		const {patch, close} = await setUp({
 			before: ({method}) =>
 				method === 'PATCH'
 					? failure(
@@ -235,7 +235,7 @@ describe('resource writes', () => {
 	});
 
 	it.each(['patch', 'delete'] as const)('names the missing %s permission', async verb => {
-		const {patch, remove, close} = await opened({checkAccess: ({verb: asked}) => asked !== verb});
+		const {patch, remove, close} = await setUp({checkAccess: ({verb: requested}) => requested !== verb});
 		expect(await (verb === 'patch' ? patch() : remove())).toMatchObject({
 			ok: false,
 			problem: {code: 'forbidden', hint: expect.stringContaining(`${verb} configmaps in shop`) as string},

@@ -81,11 +81,11 @@ apiVersion: example.test/v1
 kind: Wide
 metadata: {name: a}
 `;
-		const placed = (served: Parameters<typeof resolveManifestObjects>[2]) =>
+		const resolveAddress = (served: Parameters<typeof resolveManifestObjects>[2]) =>
 			resolveManifestObjects(splitManifest(manifest), 'shop', served).at(-1)?.address;
-		expect(placed(null)).toBe('Wide.example.test/a');
-		expect(placed([])).toBe('Wide.example.test/a');
-		expect(placed([{apiVersion: 'example.test/v1', kind: 'Wide', namespaced: true}])).toBe(
+		expect(resolveAddress(null)).toBe('Wide.example.test/a');
+		expect(resolveAddress([])).toBe('Wide.example.test/a');
+		expect(resolveAddress([{apiVersion: 'example.test/v1', kind: 'Wide', namespaced: true}])).toBe(
 			'Wide.example.test/shop/a',
 		);
 	});

@@ -40,8 +40,8 @@ describe('rewriteYaml', () => {
 			'kind: X\nspec:\n  apiVersion: a/v1\napiVersion: a/v1\n',
 			'kind: X\nspec:\n  apiVersion: a/v1\napiVersion: a/v2\n',
 		],
-	])('replaces only the apiVersion value (%s)', (_, text, wanted) => {
-		expect(change(text, {apiVersion: 'a/v2'})).toBe(wanted);
+	])('replaces only the apiVersion value (%s)', (_, text, expected) => {
+		expect(change(text, {apiVersion: 'a/v2'})).toBe(expected);
 	});
 
 	it('inserts a new key first with matching indentation', () => {

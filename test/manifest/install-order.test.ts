@@ -56,12 +56,12 @@ describe('hooks', () => {
 });
 
 describe('CRDs in a manifest', () => {
-	const definition = (scope: string): string =>
+	const crdManifest = (scope: string): string =>
 		`apiVersion: apiextensions.k8s.io/v1\nkind: CustomResourceDefinition\nmetadata: {name: gadgets.example.com}\nspec: {group: example.com, scope: ${scope}, names: {kind: Gadget}, versions: [{name: v1}, {name: v2}]}\n---\napiVersion: example.com/v1\nkind: Gadget\nmetadata: {name: a}\n`;
 
 	it('uses the CRD scope in custom resource addresses', () => {
 		const addresses = ['Cluster', 'Namespaced'].map(scope => {
-			const documents = splitManifest(definition(scope));
+			const documents = splitManifest(crdManifest(scope));
 			return getDocumentAddress(documents[1]!, 'shop', listDeclaredKinds(documents));
 		});
 		expect(addresses).toEqual(['Gadget.example.com/a', 'Gadget.example.com/shop/a']);

@@ -10,7 +10,7 @@ const served = (...kinds: readonly string[]): ServedApiSnapshot => ({
 	silent: new Set(),
 });
 
-const now = served(
+const currentApis = served(
 	'v1 ConfigMap',
 	'apps/v1 Deployment',
 	'apps/v1 DaemonSet',
@@ -27,8 +27,8 @@ const now = served(
 	'example.com/v1 Widget',
 );
 
-const mapped = (manifest: string, where = now) => {
-	const result = migrateApiVersions(manifest, where);
+const migrate = (manifest: string, apis = currentApis) => {
+	const result = migrateApiVersions(manifest, apis);
 	if (!result.ok) {
 		throw new Error(`Line ${result.line}`);
 	}
@@ -37,13 +37,13 @@ const mapped = (manifest: string, where = now) => {
 };
 
 /** Migrates a single-document manifest and parses the result as Helm does. */
-const valueOf = (manifest: string) => {
-	const read = parseHelmYaml(mapped(manifest).manifest.replace(/^---\n/v, ''));
+const migrateAndParse = (manifest: string) => {
+	const read = parseHelmYaml(migrate(manifest).manifest.replace(/^---\n/v, ''));
 	return read.ok ? read.value : null;
 };
 
-const flagsOf = (manifest: string) =>
-	mapped(manifest).moves.flatMap(({flags}) =>
+const listConversions = (manifest: string) =>
+	migrate(manifest).moves.flatMap(({flags}) =>
 		flags.map(({path, lossless}) => `${lossless ? 'moved' : 'lost'} ${path}`),
 	);
 
@@ -51,7 +51,7 @@ describe('migrateApiVersions', () => {
 	it('changes only apiVersion and preserves key order, quotes and comments', () => {
 		const manifest =
 			'---\n# Source: a/templates/cron.yaml\nkind: CronJob # nightly\nmetadata:\n  name: "a"\n# old\napiVersion: "batch/v1beta1"\n---\napiVersion: v1\nkind: ConfigMap\nmetadata: {name: b}\ndata:\n  k: |\n    apiVersion: batch/v1beta1\n    kind: CronJob\n';
-		const {manifest: after, moves} = mapped(manifest);
+		const {manifest: after, moves} = migrate(manifest);
 		expect(after).toBe(manifest.replace('"batch/v1beta1"', '"batch/v1"'));
 		expect(moves).toEqual([
 			{
@@ -68,16 +68,16 @@ describe('migrateApiVersions', () => {
 	it('leaves served APIs and unavailable groups unchanged', () => {
 		const manifest =
 			'---\napiVersion: v1\nkind: ConfigMap\nmetadata:\n  name: a\n---\napiVersion: metrics.example.com/v1\nkind: Thing\nmetadata:\n  name: b\n';
-		const {manifest: after, moves} = mapped(manifest, {...now, silent: new Set(['metrics.example.com'])});
+		const {manifest: after, moves} = migrate(manifest, {...currentApis, silent: new Set(['metrics.example.com'])});
 		expect({after, moves}).toEqual({after: manifest, moves: []});
 	});
 
 	it('follows a chain of replacement APIs', () => {
-		expect(mapped('apiVersion: extensions/v1beta1\nkind: Ingress\nmetadata:\n  name: a\n').manifest).toContain(
+		expect(migrate('apiVersion: extensions/v1beta1\nkind: Ingress\nmetadata:\n  name: a\n').manifest).toContain(
 			'networking.k8s.io/v1\n',
 		);
 		expect(
-			mapped(
+			migrate(
 				'apiVersion: extensions/v1beta1\nkind: Ingress\nmetadata:\n  name: a\n',
 				served('networking.k8s.io/v1beta1 Ingress'),
 			).manifest,
@@ -85,35 +85,35 @@ describe('migrateApiVersions', () => {
 	});
 
 	it('removes a document whose API has no replacement', () => {
-		const {manifest, moves} = mapped(
+		const {manifest, moves} = migrate(
 			'---\napiVersion: v1\nkind: ConfigMap\nmetadata:\n  name: a\n---\n# Source: psp.yaml\napiVersion: policy/v1beta1\nkind: PodSecurityPolicy\nmetadata:\n  name: b\n---\napiVersion: v1\nkind: ConfigMap\nmetadata:\n  name: c\n',
 		);
 		expect(manifest).toBe(
 			'---\napiVersion: v1\nkind: ConfigMap\nmetadata:\n  name: a\n---\napiVersion: v1\nkind: ConfigMap\nmetadata:\n  name: c\n',
 		);
 		expect(moves).toMatchObject([{object: 'PodSecurityPolicy/b', to: null, why: 'taken-away'}]);
-		expect(mapped('---\napiVersion: gone.example.com/v1\nkind: Gadget\nmetadata:\n  name: b\n')).toMatchObject({
+		expect(migrate('---\napiVersion: gone.example.com/v1\nkind: Gadget\nmetadata:\n  name: b\n')).toMatchObject({
 			manifest: '',
 			moves: [{why: 'definition-gone'}],
 		});
 	});
 
 	it('migrates a custom resource to a served version', () => {
-		expect(mapped('apiVersion: example.com/v1beta1\nkind: Widget\nmetadata:\n  name: w\n').manifest).toBe(
+		expect(migrate('apiVersion: example.com/v1beta1\nkind: Widget\nmetadata:\n  name: w\n').manifest).toBe(
 			'apiVersion: example.com/v1\nkind: Widget\nmetadata:\n  name: w\n',
 		);
 	});
 
 	it('migrates the items of generic and typed Lists', () => {
 		expect(
-			mapped(
+			migrate(
 				'apiVersion: v1\nkind: List\nitems:\n- apiVersion: rbac.authorization.k8s.io/v1beta1\n  kind: Role\n  metadata:\n    name: r\n- kind: ConfigMap\n  apiVersion: v1\n  metadata: {name: c}\n',
 			).manifest,
 		).toBe(
 			'apiVersion: v1\nkind: List\nitems:\n- apiVersion: rbac.authorization.k8s.io/v1\n  kind: Role\n  metadata:\n    name: r\n- kind: ConfigMap\n  apiVersion: v1\n  metadata: {name: c}\n',
 		);
 		expect(
-			mapped('apiVersion: rbac.authorization.k8s.io/v1beta1\nkind: RoleList\nitems:\n- metadata:\n    name: r\n')
+			migrate('apiVersion: rbac.authorization.k8s.io/v1beta1\nkind: RoleList\nitems:\n- metadata:\n    name: r\n')
 				.manifest,
 		).toBe('apiVersion: rbac.authorization.k8s.io/v1\nkind: RoleList\nitems:\n- metadata:\n    name: r\n');
 	});
@@ -122,7 +122,7 @@ describe('migrateApiVersions', () => {
 		expect(
 			migrateApiVersions(
 				'---\na: b\n---\nkind: CronJob\napiVersion: &v batch/v1beta1\nmetadata:\n  name: a\n  annotations:\n    was: *v\n',
-				now,
+				currentApis,
 			),
 		).toMatchObject({ok: false, line: 4});
 	});
@@ -132,13 +132,13 @@ describe('field conversion between API versions', () => {
 	it('converts Ingress backends and adds pathType', () => {
 		const old =
 			'apiVersion: networking.k8s.io/v1beta1\nkind: Ingress\nmetadata:\n  name: a\nspec:\n  backend:\n    serviceName: web\n    servicePort: 80\n  rules:\n  # the host\n  - host: a.example.com\n    http:\n      paths:\n      - path: /\n        backend:\n          serviceName: web\n          servicePort: http\n      - path: /b\n        pathType: Prefix\n        backend: {resource: {kind: B, name: b}}\n';
-		expect(flagsOf(old)).toEqual([
+		expect(listConversions(old)).toEqual([
 			'moved spec.backend',
 			'moved backend.serviceName, backend.servicePort',
 			'moved spec.rules[].http.paths[].pathType',
 		]);
-		expect(mapped(old).manifest).toContain('  # the host\n  - host: a.example.com\n');
-		expect(valueOf(old)).toEqual({
+		expect(migrate(old).manifest).toContain('  # the host\n  - host: a.example.com\n');
+		expect(migrateAndParse(old)).toEqual({
 			apiVersion: 'networking.k8s.io/v1',
 			kind: 'Ingress',
 			metadata: {name: 'a'},
@@ -166,7 +166,7 @@ describe('field conversion between API versions', () => {
 	it('converts HorizontalPodAutoscaler metrics', () => {
 		const old =
 			'apiVersion: autoscaling/v2beta1\nkind: HorizontalPodAutoscaler\nmetadata: {name: a}\nspec:\n  maxReplicas: 3\n  metrics:\n  - type: Resource\n    resource: {name: cpu, targetAverageUtilization: 70}\n  - type: Pods\n    pods: {metricName: q, targetAverageValue: 1k}\n  - type: Object\n    object: {metricName: r, targetValue: 2k, target: {kind: Ingress, name: i, apiVersion: networking.k8s.io/v1}}\n  - type: External\n    external: {metricName: s, metricSelector: {matchLabels: {a: b}}, targetAverageValue: 5}\n';
-		expect(valueOf(old)).toMatchObject({
+		expect(migrateAndParse(old)).toMatchObject({
 			spec: {
 				metrics: [
 					{type: 'Resource', resource: {name: 'cpu', target: {type: 'Utilization', averageUtilization: 70}}},
@@ -189,9 +189,9 @@ describe('field conversion between API versions', () => {
 				],
 			},
 		});
-		expect(flagsOf(old)).toEqual(['moved spec.metrics']);
+		expect(listConversions(old)).toEqual(['moved spec.metrics']);
 		expect(
-			flagsOf(
+			listConversions(
 				'apiVersion: autoscaling/v2beta2\nkind: HorizontalPodAutoscaler\nmetadata: {name: a}\nspec:\n  metrics:\n  - type: Resource\n    resource: {name: cpu, target: {type: Utilization, averageUtilization: 70}}\n',
 			),
 		).toEqual([]);
@@ -200,15 +200,15 @@ describe('field conversion between API versions', () => {
 	it('adds a workload selector and drops removed fields', () => {
 		const old =
 			'apiVersion: extensions/v1beta1\nkind: DaemonSet\nmetadata: {name: a}\nspec:\n  templateGeneration: 3\n  template:\n    metadata: {labels: {app: a}}\n';
-		expect(flagsOf(old)).toEqual(['moved spec.selector', 'moved spec.templateGeneration']);
-		expect(valueOf(old)).toEqual({
+		expect(listConversions(old)).toEqual(['moved spec.selector', 'moved spec.templateGeneration']);
+		expect(migrateAndParse(old)).toEqual({
 			apiVersion: 'apps/v1',
 			kind: 'DaemonSet',
 			metadata: {name: 'a'},
 			spec: {selector: {matchLabels: {app: 'a'}}, template: {metadata: {labels: {app: 'a'}}}},
 		});
 		expect(
-			flagsOf(
+			listConversions(
 				'apiVersion: apps/v1beta1\nkind: Deployment\nmetadata: {name: a}\nspec:\n  selector: {matchLabels: {app: a}}\n  rollbackTo: {revision: 1}\n',
 			),
 		).toEqual(['lost spec.rollbackTo']);
@@ -217,7 +217,7 @@ describe('field conversion between API versions', () => {
 	it('preserves v1beta1 webhook defaults', () => {
 		const old =
 			'apiVersion: admissionregistration.k8s.io/v1beta1\nkind: ValidatingWebhookConfiguration\nmetadata: {name: a}\nwebhooks:\n- name: a.example.com\n  sideEffects: None\n';
-		expect(valueOf(old)).toMatchObject({
+		expect(migrateAndParse(old)).toMatchObject({
 			webhooks: [
 				{
 					name: 'a.example.com',
@@ -228,32 +228,32 @@ describe('field conversion between API versions', () => {
 				},
 			],
 		});
-		expect(flagsOf(old.replace('None', 'Unknown'))).toContain('lost webhooks[].sideEffects');
+		expect(listConversions(old.replace('None', 'Unknown'))).toContain('lost webhooks[].sideEffects');
 	});
 
 	it('handles PodDisruptionBudgets, priority levels, CRDs and EndpointSlices', () => {
 		expect(
-			flagsOf(
+			listConversions(
 				'apiVersion: policy/v1beta1\nkind: PodDisruptionBudget\nmetadata: {name: a}\nspec:\n  selector: {}\n',
 			),
 		).toEqual(['lost spec.selector']);
 		expect(
-			flagsOf(
+			listConversions(
 				'apiVersion: policy/v1beta1\nkind: PodDisruptionBudget\nmetadata: {name: a}\nspec:\n  selector: {matchLabels: {a: b}}\n',
 			),
 		).toEqual([]);
 		expect(
-			mapped(
+			migrate(
 				'apiVersion: flowcontrol.apiserver.k8s.io/v1beta1\nkind: PriorityLevelConfiguration\nmetadata: {name: a}\nspec:\n  limited:\n    assuredConcurrencyShares: 5\n',
 			).manifest,
 		).toContain('"nominalConcurrencyShares":5');
 		expect(
-			flagsOf(
+			listConversions(
 				'apiVersion: apiextensions.k8s.io/v1beta1\nkind: CustomResourceDefinition\nmetadata: {name: a}\nspec:\n  version: v1\n',
 			),
 		).toEqual(['lost spec.version', 'lost spec.versions[].schema', 'lost spec.scope']);
 		expect(
-			valueOf(
+			migrateAndParse(
 				'apiVersion: discovery.k8s.io/v1beta1\nkind: EndpointSlice\nmetadata: {name: a}\nendpoints:\n- addresses: [a]\n  topology: {kubernetes.io/hostname: n1, topology.kubernetes.io/zone: z}\n',
 			),
 		).toMatchObject({endpoints: [{addresses: ['a'], nodeName: 'n1', zone: 'z'}]});

@@ -7,7 +7,7 @@ const served = (...names: readonly string[]) =>
 		return {apiVersion, kind};
 	});
 
-const of = (name: string, ...names: readonly string[]): string | null => {
+const findReplacement = (name: string, ...names: readonly string[]): string | null => {
 	const found = findReplacementApi(served(name)[0]!, served(...names));
 	return found === null ? null : `${found.apiVersion} ${found.kind}`;
 };
@@ -20,30 +20,39 @@ describe('findReplacementApi', () => {
 		['autoscaling/v2beta1 HorizontalPodAutoscaler', 'autoscaling/v2 HorizontalPodAutoscaler'],
 		['batch/v2alpha1 CronJob', 'batch/v1 CronJob'],
 		['rbac.authorization.k8s.io/v1alpha1 ClusterRoleBinding', 'rbac.authorization.k8s.io/v1 ClusterRoleBinding'],
-	])('replaces %s with %s', (gone, successor) => {
-		expect(of(gone, successor)).toBe(successor);
-		expect(isRemovedBuiltInApi(served(gone)[0]!)).toBe(true);
+	])('replaces %s with %s', (removed, successor) => {
+		expect(findReplacement(removed, successor)).toBe(successor);
+		expect(isRemovedBuiltInApi(served(removed)[0]!)).toBe(true);
 	});
 
 	it('skips replacement versions that were also removed', () => {
-		expect(of('extensions/v1beta1 Ingress', 'networking.k8s.io/v1 Ingress')).toBe('networking.k8s.io/v1 Ingress');
+		expect(findReplacement('extensions/v1beta1 Ingress', 'networking.k8s.io/v1 Ingress')).toBe(
+			'networking.k8s.io/v1 Ingress',
+		);
 		expect(
-			of('extensions/v1beta1 Ingress', 'networking.k8s.io/v1beta1 Ingress', 'networking.k8s.io/v1 Ingress'),
+			findReplacement(
+				'extensions/v1beta1 Ingress',
+				'networking.k8s.io/v1beta1 Ingress',
+				'networking.k8s.io/v1 Ingress',
+			),
 		).toBe('networking.k8s.io/v1beta1 Ingress');
 		expect(
-			of('flowcontrol.apiserver.k8s.io/v1beta1 FlowSchema', 'flowcontrol.apiserver.k8s.io/v1 FlowSchema'),
+			findReplacement(
+				'flowcontrol.apiserver.k8s.io/v1beta1 FlowSchema',
+				'flowcontrol.apiserver.k8s.io/v1 FlowSchema',
+			),
 		).toBe('flowcontrol.apiserver.k8s.io/v1 FlowSchema');
 	});
 
 	it('returns null when no replacement exists or is served', () => {
-		expect(of('policy/v1beta1 PodSecurityPolicy', 'policy/v1 PodDisruptionBudget')).toBe(null);
-		expect(of('extensions/v1beta1 PodSecurityPolicy', 'policy/v1 PodDisruptionBudget')).toBe(null);
-		expect(of('extensions/v1beta1 Deployment')).toBe(null);
+		expect(findReplacement('policy/v1beta1 PodSecurityPolicy', 'policy/v1 PodDisruptionBudget')).toBe(null);
+		expect(findReplacement('extensions/v1beta1 PodSecurityPolicy', 'policy/v1 PodDisruptionBudget')).toBe(null);
+		expect(findReplacement('extensions/v1beta1 Deployment')).toBe(null);
 	});
 
 	it('selects the highest served version of a custom resource', () => {
 		expect(
-			of(
+			findReplacement(
 				'shop.example.test/v1alpha1 Widget',
 				'shop.example.test/v1beta2 Widget',
 				'shop.example.test/v1 Widget',
@@ -52,14 +61,14 @@ describe('findReplacementApi', () => {
 			),
 		).toBe('shop.example.test/v1 Widget');
 		expect(
-			of(
+			findReplacement(
 				'shop.example.test/v1alpha1 Widget',
 				'shop.example.test/v1beta1 Widget',
 				'shop.example.test/v1beta10 Widget',
 				'shop.example.test/odd Widget',
 			),
 		).toBe('shop.example.test/v1beta10 Widget');
-		expect(of('shop.example.test/v1 Widget', 'shop.example.test/v2 Gadget')).toBe(null);
+		expect(findReplacement('shop.example.test/v1 Widget', 'shop.example.test/v2 Gadget')).toBe(null);
 		expect(isRemovedBuiltInApi({apiVersion: 'shop.example.test/v1', kind: 'Widget'})).toBe(false);
 	});
 });

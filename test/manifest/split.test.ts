@@ -359,19 +359,21 @@ describe('parsed values', () => {
 });
 
 describe('parse errors', () => {
-	const first = (manifest: string): string =>
+	const formatErrors = (manifest: string): string =>
 		splitManifest(manifest)
 			.flatMap(({faults}) => faults.map(({code, line, column}) => `${code} ${line}:${column}`))
 			.join(', ');
 
 	it('reports the line and column', () => {
-		expect(first(`---\n${configMap('a')}data:\n\tb: c\n`)).toBe('not-yaml 7:1');
-		expect(first(`---\n${configMap('a')}data: b: c\n`)).toBe('not-yaml 6:8');
-		expect(first('---\r\nkind: "x\r\n')).toBe('not-yaml 2:7');
-		expect(first('---\n# Source: a\n\n- a\n')).toBe('not-an-object 4:1');
-		expect(first('---apiVersion: v1\nkind: Pod\nmetadata: {name: y}\n')).toBe('bad-name 3:12, glued-separator 1:4');
-		expect(first('---a: [\n')).toBe('not-yaml 2:1, glued-separator 1:4');
-		expect(first('---a: *x\n')).toBe('not-yaml 1:7, glued-separator 1:4');
+		expect(formatErrors(`---\n${configMap('a')}data:\n\tb: c\n`)).toBe('not-yaml 7:1');
+		expect(formatErrors(`---\n${configMap('a')}data: b: c\n`)).toBe('not-yaml 6:8');
+		expect(formatErrors('---\r\nkind: "x\r\n')).toBe('not-yaml 2:7');
+		expect(formatErrors('---\n# Source: a\n\n- a\n')).toBe('not-an-object 4:1');
+		expect(formatErrors('---apiVersion: v1\nkind: Pod\nmetadata: {name: y}\n')).toBe(
+			'bad-name 3:12, glued-separator 1:4',
+		);
+		expect(formatErrors('---a: [\n')).toBe('not-yaml 2:1, glued-separator 1:4');
+		expect(formatErrors('---a: *x\n')).toBe('not-yaml 1:7, glued-separator 1:4');
 	});
 
 	it.each([

@@ -6,7 +6,7 @@ import type {Redactor} from '../../source/redact/types.ts';
 
 const base64 = (text: string): string => Buffer.from(text).toString('base64');
 
-const knowing = (...secrets: readonly string[]): Redactor => {
+const redactorWithSecrets = (...secrets: readonly string[]): Redactor => {
 	const redactor = createRedactor(new Uint8Array(32));
 	for (const secret of secrets) {
 		redactor.learn(secret);
@@ -17,7 +17,7 @@ const knowing = (...secrets: readonly string[]): Redactor => {
 
 describe('known secret values', () => {
 	const secret = 'tr0ub4dor&3 "more"';
-	const redactor = knowing(secret);
+	const redactor = redactorWithSecrets(secret);
 	const fingerprint = redactor.fingerprint(secret);
 
 	it.each([
@@ -47,12 +47,12 @@ describe('known secret values', () => {
 	});
 
 	it('searches free text only for secrets of eight or more characters', () => {
-		expect(knowing('seven77').text('a seven77 b')).toBe('a seven77 b');
-		expect(knowing('eight888').text('a eight888 b')).not.toContain('eight888');
+		expect(redactorWithSecrets('seven77').text('a seven77 b')).toBe('a seven77 b');
+		expect(redactorWithSecrets('eight888').text('a eight888 b')).not.toContain('eight888');
 	});
 
 	it('keeps resource, namespace, context and image names that equal a secret', () => {
-		const withNames = knowing('payments', 'postgresql-main', 'prod-eu-1');
+		const withNames = redactorWithSecrets('payments', 'postgresql-main', 'prod-eu-1');
 		withNames.keep('payments');
 		withNames.keep('registry.example.com/team/postgresql-main:1.2');
 		withNames.keep('prod-eu-1');
@@ -66,36 +66,38 @@ describe('known secret values', () => {
 	});
 
 	it('matches all-letter and all-digit secrets only as whole words', () => {
-		const words = knowing('abracadabra', '12345678');
-		expect(words.text('abracadabras 5123456780')).toBe('abracadabras 5123456780');
-		expect(words.text('abracadabra: 1')).toBe('abracadabra: 1');
-		expect(words.text('say abracadabra or 12345678')).not.toMatch(/abracadabra|12345678/v);
+		const wordRedactor = redactorWithSecrets('abracadabra', '12345678');
+		expect(wordRedactor.text('abracadabras 5123456780')).toBe('abracadabras 5123456780');
+		expect(wordRedactor.text('abracadabra: 1')).toBe('abracadabra: 1');
+		expect(wordRedactor.text('say abracadabra or 12345678')).not.toMatch(/abracadabra|12345678/v);
 	});
 
 	it('does not redact common words', () => {
-		expect(knowing('localhost', 'password', 'postgres').text('password for postgres at localhost')).toBe(
-			'password for postgres at localhost',
-		);
+		expect(
+			redactorWithSecrets('localhost', 'password', 'postgres').text('password for postgres at localhost'),
+		).toBe('password for postgres at localhost');
 	});
 
 	it('redacts a truncated secret', () => {
 		const long = 'k3y-'.repeat(30);
-		expect(knowing(long).text(`value ${long.slice(0, 80)}…`)).toMatch(/^value ⟨#[0-9a-f]{4}⟩…$/v);
+		expect(redactorWithSecrets(long).text(`value ${long.slice(0, 80)}…`)).toMatch(/^value ⟨#[0-9a-f]{4}⟩…$/v);
 	});
 
 	it('redacts the decoded form of a base64 secret', () => {
-		expect(knowing(base64('inner-Secret-1')).text('it is inner-Secret-1')).not.toContain('inner-Secret-1');
+		expect(redactorWithSecrets(base64('inner-Secret-1')).text('it is inner-Secret-1')).not.toContain(
+			'inner-Secret-1',
+		);
 	});
 
 	it('redacts previously seen text after learning a secret', () => {
-		const late = knowing();
+		const late = redactorWithSecrets();
 		expect(late.text('value late-Secret-9')).toBe('value late-Secret-9');
 		late.learn('late-Secret-9');
 		expect(late.text('value late-Secret-9')).toBe(`value ${late.fingerprint('late-Secret-9')}`);
 	});
 
 	it('learns secrets from live resources and logs but keeps their names', () => {
-		const late = knowing();
+		const late = redactorWithSecrets();
 		late.learnJson({
 			apiVersion: 'v1',
 			kind: 'Pod',
@@ -115,20 +117,20 @@ describe('known secret values', () => {
 		const secretText = fc
 			.string({unit: 'grapheme-ascii', minLength: 8, maxLength: 60})
 			.filter(text => text.trim().length >= 8 && !/^[\d\p{Letter}]+$/v.test(text.trim()));
-		const around = fc.string({unit: 'grapheme', maxLength: 40});
+		const surroundingText = fc.string({unit: 'grapheme', maxLength: 40});
 		fc.assert(
 			fc.property(
 				fc.array(secretText, {minLength: 1, maxLength: 8}),
-				around,
-				around,
+				surroundingText,
+				surroundingText,
 				(secrets, before, after) => {
-					const several = knowing(...secrets);
+					const several = redactorWithSecrets(...secrets);
 					for (const one of secrets) {
-						const shown = several.text(`${before} ${one.trim()} ${after} ${base64(one.trim())}`);
-						expect(shown.replaceAll(before.trim(), '').replaceAll(after.trim(), '')).not.toContain(
+						const redacted = several.text(`${before} ${one.trim()} ${after} ${base64(one.trim())}`);
+						expect(redacted.replaceAll(before.trim(), '').replaceAll(after.trim(), '')).not.toContain(
 							one.trim(),
 						);
-						expect(several.text(shown)).toBe(shown);
+						expect(several.text(redacted)).toBe(redacted);
 					}
 				},
 			),

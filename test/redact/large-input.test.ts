@@ -3,7 +3,7 @@ import {createRedactor} from '../../source/redact/redactor.ts';
 import type {Redactor} from '../../source/redact/types.ts';
 import {parseReleaseJson} from '../../source/release/record/decode-payload.ts';
 
-const make = (): Redactor => createRedactor(new Uint8Array(32));
+const newRedactor = (): Redactor => createRedactor(new Uint8Array(32));
 
 const settings = Array.from({length: 400}, (_, index) => [`KEY_${index}`, `value ${index}`] as const);
 const password = 'c0rrect-Horse-9';
@@ -25,7 +25,7 @@ const release = parseReleaseJson(JSON.stringify({name: 'big', manifest, hooks: [
 
 describe('redaction of large inputs', () => {
 	it('hides a password in the manifest and wherever it is repeated', () => {
-		const redactor = make();
+		const redactor = newRedactor();
 		redactor.learnRelease(release);
 		expect(redactor.yaml(manifest)).not.toContain(password);
 		expect(redactor.text(`it is ${password} here`)).not.toContain(password);
@@ -35,21 +35,21 @@ describe('redaction of large inputs', () => {
 		const token = 'x9Zq3Lm7Rt5Kp1Vw8Bn2';
 		for (let before = 65_500; before < 65_560; before += 3) {
 			const text = `${'words '.repeat(before / 6)}${'-'.repeat(before % 6)} ${token} ${'words '.repeat(20_000)}`;
-			expect(JSON.stringify(make().json({text}))).not.toContain(token);
+			expect(JSON.stringify(newRedactor().json({text}))).not.toContain(token);
 		}
 	});
 
 	it('hides the data of a Secret that does not parse', () => {
 		const broken = `kind: Secret\ndata:\n${Array.from({length: 5000}, (_, index) => `  key-${index}: dmFsdWUgb2YgYSBrZXk=`).join('\n')}\n  : [\n`;
-		expect(make().yaml(broken)).not.toContain('dmFsdWUgb2YgYSBrZXk=');
+		expect(newRedactor().yaml(broken)).not.toContain('dmFsdWUgb2YgYSBrZXk=');
 	});
 
 	it('caches a redacted value until a new secret is learned', () => {
-		const redactor = make();
-		const shown = redactor.json(value);
-		expect(redactor.json(value)).toBe(shown);
+		const redactor = newRedactor();
+		const redacted = redactor.json(value);
+		expect(redactor.json(value)).toBe(redacted);
 		redactor.learn('another-secret-5');
-		expect(redactor.json(value)).not.toBe(shown);
-		expect(redactor.json(value)).toEqual(shown);
+		expect(redactor.json(value)).not.toBe(redacted);
+		expect(redactor.json(value)).toEqual(redacted);
 	});
 });

@@ -2,7 +2,7 @@ import {beforeAll, describe, expect, it} from 'vitest';
 import {createRedactor} from '../../source/redact/redactor.ts';
 import {parseReleaseJson} from '../../source/release/record/decode-payload.ts';
 import type {JsonValue} from '../../source/shared/json.ts';
-import {leaksIn} from '../support/secrets/leaks.ts';
+import {findLeaks} from '../support/secrets/leaks.ts';
 import {plantedOutput} from '../support/secrets/manifest.ts';
 import {plantedRelease, plantedReleaseJson} from '../support/secrets/release.ts';
 import {plantedSecrets} from '../support/secrets/values.ts';
@@ -19,7 +19,7 @@ describe('a release full of secrets', () => {
 	it('exposes at least 50 secrets of 12 kinds without redaction', () => {
 		expect(plantedSecrets.length).toBeGreaterThanOrEqual(50);
 		expect(new Set(plantedSecrets.map(({kind}) => kind)).size).toBeGreaterThanOrEqual(12);
-		const found = new Set(leaksIn(json + plantedOutput.join('\n')).map(leak => leak.split(':')[0]));
+		const found = new Set(findLeaks(json + plantedOutput.join('\n')).map(leak => leak.split(':')[0]));
 		expect(plantedSecrets.filter(({id}) => !found.has(id))).toEqual([]);
 	});
 
@@ -56,17 +56,17 @@ describe('a release full of secrets', () => {
 		['the whole record as text', () => redactor.text(json)],
 		["Helm's output", () => plantedOutput.map(line => redactor.text(line)).join('\n')],
 	])('leaks no secret in %s', (_part, show) => {
-		const shown = show();
-		expect(leaksIn(shown)).toEqual([]);
-		expect(shown).toContain('⟨#');
-		expect(redactor.text(shown)).toBe(shown.replaceAll('\t', '  '));
+		const redacted = show();
+		expect(findLeaks(redacted)).toEqual([]);
+		expect(redacted).toContain('⟨#');
+		expect(redactor.text(redacted)).toBe(redacted.replaceAll('\t', '  '));
 	});
 
 	it('keeps keys and non-secret values readable', () => {
-		const shown = redactor.yaml(manifest);
+		const redacted = redactor.yaml(manifest);
 		for (const line of manifest.split('\n')) {
 			const key = /^[\s\-]*(?:[\w.][\w\-.]*|-):(?=\s|$)/v.exec(line)?.[0] ?? '';
-			expect(shown).toContain(key);
+			expect(redacted).toContain(key);
 		}
 
 		for (const readable of [
@@ -80,7 +80,7 @@ describe('a release full of secrets', () => {
 			'--port=8080',
 			'mode: "fast"',
 		]) {
-			expect(shown).toContain(readable);
+			expect(redacted).toContain(readable);
 		}
 	});
 });

@@ -92,8 +92,8 @@ describe('redaction of any text', () => {
 	it('is idempotent for text', () => {
 		fc.assert(
 			fc.property(mixed, text => {
-				const shown = redactor.text(text);
-				expect(redactor.text(shown)).toBe(shown);
+				const redacted = redactor.text(text);
+				expect(redactor.text(redacted)).toBe(redacted);
 			}),
 			{numRuns: 3000},
 		);
@@ -102,9 +102,9 @@ describe('redaction of any text', () => {
 	it('is idempotent for YAML and preserves the line count', () => {
 		fc.assert(
 			fc.property(mixed, text => {
-				const shown = redactor.yaml(text);
-				expect(shown.split('\n')).toHaveLength(text.split('\n').length);
-				expect(redactor.yaml(shown)).toBe(shown);
+				const redacted = redactor.yaml(text);
+				expect(redacted.split('\n')).toHaveLength(text.split('\n').length);
+				expect(redactor.yaml(redacted)).toBe(redacted);
 			}),
 			{numRuns: 3000},
 		);
@@ -123,7 +123,7 @@ describe('redaction of any text', () => {
 	it('never leaks Secret data from a corrupted manifest', () => {
 		const manifest =
 			'apiVersion: v1\nkind: Secret\nmetadata:\n  name: x\ndata:\n  first: ejEtc2VjcmV0\n  second: "ejItc2VjcmV0"\n  third: ejMtc2VjcmV0\ntype: Opaque\n';
-		const cut = fc.record({
+		const edit = fc.record({
 			at: fc.nat(manifest.length),
 			remove: fc.nat(12),
 			insert: mixed.filter(
@@ -131,12 +131,12 @@ describe('redaction of any text', () => {
 			),
 		});
 		fc.assert(
-			fc.property(cut, ({at, remove, insert}) => {
+			fc.property(edit, ({at, remove, insert}) => {
 				const broken = manifest.slice(0, at) + insert + manifest.slice(at + remove);
 				fc.pre(/^kind: Secret$/mv.test(broken) && /^data:$/mv.test(broken));
-				const shown = redactor.yaml(broken);
+				const redacted = redactor.yaml(broken);
 				for (const secret of ['ejEtc2VjcmV0', 'ejItc2VjcmV0', 'ejMtc2VjcmV0']) {
-					expect(shown).not.toContain(secret);
+					expect(redacted).not.toContain(secret);
 				}
 			}),
 			{numRuns: 2000},
@@ -183,22 +183,22 @@ describe('redaction of any text', () => {
 	});
 
 	it('is idempotent for JSON and preserves its structure', () => {
-		const shapeOf = (value: JsonValue): unknown => {
+		const getShape = (value: JsonValue): unknown => {
 			if (typeof value !== 'object' || value === null) {
 				return null;
 			}
 
 			return Array.isArray(value)
-				? value.map((item: JsonValue) => shapeOf(item))
-				: Object.entries(value).map(([key, item]) => [key, shapeOf(item)]);
+				? value.map((item: JsonValue) => getShape(item))
+				: Object.entries(value).map(([key, item]) => [key, getShape(item)]);
 		};
 
 		fc.assert(
 			fc.property(fc.jsonValue({maxDepth: 4}), fc.dictionary(piece, mixed), (any, named) => {
 				const value = [any as JsonValue, named];
-				const shown = redactor.json(value);
-				expect(shapeOf(shown)).toEqual(shapeOf(value));
-				expect(redactor.json(shown)).toEqual(shown);
+				const redacted = redactor.json(value);
+				expect(getShape(redacted)).toEqual(getShape(value));
+				expect(redactor.json(redacted)).toEqual(redacted);
 			}),
 		);
 	});

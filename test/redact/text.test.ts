@@ -7,11 +7,11 @@ const redactor = createRedactor(new Uint8Array(32));
 describe('text redaction', () => {
 	describe.each(Object.entries(secretTexts))('%s', (_kind, examples) => {
 		it.each(examples)('redacts the secret in %j', (text, secret) => {
-			const shown = redactor.text(text);
-			expect(shown).not.toContain(secret);
-			expect(shown).toMatch(/⟨#[0-9a-f]{4}⟩/v);
-			expect(redactor.text(shown)).toBe(shown);
-			expect(shown.split('\n')).toHaveLength(text.split('\n').length);
+			const redacted = redactor.text(text);
+			expect(redacted).not.toContain(secret);
+			expect(redacted).toMatch(/⟨#[0-9a-f]{4}⟩/v);
+			expect(redactor.text(redacted)).toBe(redacted);
+			expect(redacted.split('\n')).toHaveLength(text.split('\n').length);
 		});
 	});
 
@@ -28,9 +28,9 @@ describe('text redaction', () => {
 			'⟩\n⋮\n-----END PRIVATE KEY-----',
 		],
 	])('keeps the text around the secret in %j', (text, before, after) => {
-		const shown = redactor.text(text);
-		expect(shown.startsWith(before)).toBe(true);
-		expect(shown.endsWith(after)).toBe(true);
+		const redacted = redactor.text(text);
+		expect(redacted.startsWith(before)).toBe(true);
+		expect(redacted.endsWith(after)).toBe(true);
 	});
 
 	it('strips control characters first so that they cannot split a secret', () => {

@@ -102,10 +102,10 @@ describe('Secrets in YAML', () => {
 		['merge conflict markers', '<<<<<<< HEAD\ndata:\n  a: dG9w\n=======\ndata:\n  a: "dG9w"\n>>>>>>> x\n'],
 	])('redacts data in a document broken by %s', (_what, content) => {
 		const manifest = secret(content);
-		const shown = redactor.yaml(manifest);
-		expect(shown).not.toContain('dG9w');
-		expect(shown).toContain(fingerprint('top'));
-		expect(shown.split('\n')).toHaveLength(manifest.split('\n').length);
+		const redacted = redactor.yaml(manifest);
+		expect(redacted).not.toContain('dG9w');
+		expect(redacted).toContain(fingerprint('top'));
+		expect(redacted.split('\n')).toHaveLength(manifest.split('\n').length);
 	});
 
 	it('does not mistake a ConfigMap for a Secret in a malformed List', () => {
@@ -149,14 +149,14 @@ describe('other YAML', () => {
 		['folded text', 'a: >\n  postgres://app:hunter2@db/x\n  more\n', ['hunter2']],
 		['several documents', '---\na: b\n---\npassword: hunter2\n...\n---\ntoken: abc123\n', ['hunter2', 'abc123']],
 	])('redacts secrets in %s', (_what, text, secrets) => {
-		const shown = redactor.yaml(text);
+		const redacted = redactor.yaml(text);
 		for (const one of secrets) {
-			expect(shown).not.toContain(one);
+			expect(redacted).not.toContain(one);
 		}
 
-		expect(shown).toContain('⟨#');
-		expect(shown.split('\n')).toHaveLength(text.split('\n').length);
-		expect(redactor.yaml(shown)).toBe(shown);
+		expect(redacted).toContain('⟨#');
+		expect(redacted.split('\n')).toHaveLength(text.split('\n').length);
+		expect(redactor.yaml(redacted)).toBe(redacted);
 	});
 
 	it.each([
@@ -202,9 +202,9 @@ describe('other YAML', () => {
 
 	it('keeps a value it classified as safe during later line-by-line redaction', () => {
 		const text = 'env:\n- name: TENANT_ID\n  value: 9f86d081884c7d659a2feaa0c55ad015\n';
-		const shown = redactor.yaml(text);
+		const redacted = redactor.yaml(text);
 		expect(
-			shown
+			redacted
 				.split('\n')
 				.map(line => redactor.text(line))
 				.join('\n'),

@@ -3,23 +3,29 @@ import {createReleaseReport} from '../../source/report/collect.ts';
 import {readReleaseJournal} from '../../source/session/journal.ts';
 import type {Session} from '../../source/session/types.ts';
 import {drainSteps} from '../../source/shared/progress.ts';
-import {execute, planOf, worldOf} from '../actions/rollback/setup.ts';
-import {confirmUndo, confirmUnlock, stuck, valueIn, worldFor} from '../actions/writes/writes-world.ts';
+import {createActionFixture, getRollbackPlan, runRollbackPlan} from '../actions/rollback/setup.ts';
+import {
+	confirmUndo,
+	confirmUnlock,
+	createUnlockFixture,
+	stuckRevisions,
+	unwrapResult,
+} from '../actions/writes/setup.ts';
 
 const {signal} = new AbortController();
 
-const reported = async (session: Session) =>
-	valueIn(await drainSteps(createReleaseReport(session, {namespace: 'shop', name: 'web'}, signal)));
+const getReport = async (session: Session) =>
+	unwrapResult(await drainSteps(createReleaseReport(session, {namespace: 'shop', name: 'web'}, signal)));
 
 describe('createReleaseReport', () => {
 	it('includes each action, the diagnosis before it and the current state', async () => {
-		const {session} = worldFor('failed');
+		const {session} = createUnlockFixture('failed');
 		const unlock = await confirmUnlock(session, 'failed');
-		const {backupId} = valueIn(await unlock.run(session));
+		const {backupId} = unwrapResult(await unlock.run(session));
 		await session.clock.sleep(60_000, signal);
 		const undo = await confirmUndo(session, backupId!);
-		valueIn(await undo.run(session));
-		const report = await reported(session);
+		unwrapResult(await undo.run(session));
+		const report = await getReport(session);
 		expect(report.acts).toHaveLength(2);
 		expect(report.acts[0]).toMatchObject({
 			action: 'unlock',
@@ -54,11 +60,11 @@ describe('createReleaseReport', () => {
 	});
 
 	it('includes the Helm command and target revision of a rollback', async () => {
-		const world = worldOf(stuck);
-		const plan = await planOf(world);
-		const {result} = await execute(world, plan);
+		const fixture = createActionFixture(stuckRevisions);
+		const plan = await getRollbackPlan(fixture);
+		const {result} = await runRollbackPlan(fixture, plan);
 		expect(result.ok).toBe(true);
-		const {acts, after, left} = await reported(world.session);
+		const {acts, after, left} = await getReport(fixture.session);
 		expect(acts[0]).toMatchObject({
 			action: 'rollback',
 			about: 'from 3 to 2',
@@ -70,20 +76,20 @@ describe('createReleaseReport', () => {
 	});
 
 	it('lists an interrupted action as a follow-up task', async () => {
-		const world = worldFor('failed');
-		const unlock = await confirmUnlock(world.session, 'failed');
+		const fixture = createUnlockFixture('failed');
+		const unlock = await confirmUnlock(fixture.session, 'failed');
 		const files: Session['files'] = {
-			...world.session.files,
+			...fixture.session.files,
 			async journal(entry) {
 				if (entry.step?.startsWith('write') === true) {
 					throw new Error('killed');
 				}
 
-				return world.session.files.journal(entry);
+				return fixture.session.files.journal(entry);
 			},
 		};
-		await expect(unlock.run({...world.session, files})).rejects.toThrow('killed');
-		const {acts, left} = await reported(world.session);
+		await expect(unlock.run({...fixture.session, files})).rejects.toThrow('killed');
+		const {acts, left} = await getReport(fixture.session);
 		expect(acts).toMatchObject([{ended: null, result: null}]);
 		expect(left[0]).toMatchObject({
 			what: expect.stringContaining('has no result in the journal') as string,
@@ -92,11 +98,11 @@ describe('createReleaseReport', () => {
 	});
 
 	it('still reports an action whose backup is corrupt', async () => {
-		const world = worldFor('failed');
-		const unlock = await confirmUnlock(world.session, 'failed');
-		valueIn(await unlock.run(world.session));
+		const fixture = createUnlockFixture('failed');
+		const unlock = await confirmUnlock(fixture.session, 'failed');
+		unwrapResult(await unlock.run(fixture.session));
 		const broken = {
-			...world.session.files,
+			...fixture.session.files,
 			readBackup: async () => ({
 				ok: true as const,
 				value: [
@@ -105,32 +111,36 @@ describe('createReleaseReport', () => {
 				],
 			}),
 		};
-		expect(await reported({...world.session, files: broken})).toMatchObject({
+		expect(await getReport({...fixture.session, files: broken})).toMatchObject({
 			acts: [{seen: null, before: null, result: 'succeeded'}],
 		});
 	});
 
 	it('contains only the current diagnosis when no action was run', async () => {
-		expect(await reported(worldFor('failed').session)).toMatchObject({acts: [], older: 0, now: {verdict: 'stale'}});
+		expect(await getReport(createUnlockFixture('failed').session)).toMatchObject({
+			acts: [],
+			older: 0,
+			now: {verdict: 'stale'},
+		});
 	});
 
 	it('fails for a release that does not exist', async () => {
 		expect(
 			await drainSteps(
-				createReleaseReport(worldFor('failed').session, {namespace: 'shop', name: 'other'}, signal),
+				createReleaseReport(createUnlockFixture('failed').session, {namespace: 'shop', name: 'other'}, signal),
 			),
 		).toMatchObject({ok: false, problem: {code: 'not-found'}});
 	});
 });
 
 describe('the user recorded in the journal', () => {
-	const people = async (whoAmI: NonNullable<Session['cluster']>['whoAmI']) => {
-		const world = worldFor('failed');
+	const getJournalUsers = async (whoAmI: NonNullable<Session['cluster']>['whoAmI']) => {
+		const fixture = createUnlockFixture('failed');
 		let asked = 0;
 		const session: Session = {
-			...world.session,
+			...fixture.session,
 			cluster: {
-				...world.session.cluster!,
+				...fixture.session.cluster!,
 				async whoAmI(...given) {
 					asked += 1;
 					return whoAmI(...given);
@@ -138,22 +148,22 @@ describe('the user recorded in the journal', () => {
 			},
 		};
 		const unlock = await confirmUnlock(session, 'failed');
-		valueIn(await unlock.run(session));
-		const entries = valueIn(await readReleaseJournal(session, {namespace: 'shop', name: 'web'}));
+		unwrapResult(await unlock.run(session));
+		const entries = unwrapResult(await readReleaseJournal(session, {namespace: 'shop', name: 'web'}));
 		return {people: [...new Set(entries.map(({person}) => person))], asked};
 	};
 
 	it('records the Kubernetes username and looks it up once', async () => {
-		expect(await people(async () => ({ok: true, value: 'oidc:jo@example.test'}))).toEqual({
+		expect(await getJournalUsers(async () => ({ok: true, value: 'oidc:jo@example.test'}))).toEqual({
 			people: ['oidc:jo@example.test'],
 			asked: 1,
 		});
 	});
 
 	it('continues without a Kubernetes username when the lookup is unavailable', async () => {
-		expect(await people(async () => ({ok: true, value: null}))).toEqual({people: [null], asked: 1});
+		expect(await getJournalUsers(async () => ({ok: true, value: null}))).toEqual({people: [null], asked: 1});
 		expect(
-			await people(async () => ({ok: false, problem: {code: 'forbidden', message: 'No.', hint: null}})),
+			await getJournalUsers(async () => ({ok: false, problem: {code: 'forbidden', message: 'No.', hint: null}})),
 		).toEqual({people: [null], asked: 1});
 	});
 });

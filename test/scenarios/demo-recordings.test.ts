@@ -13,7 +13,7 @@ import {demoReleases} from '../../scripts/demo/releases.ts';
 import {demoNow} from '../../scripts/demo/times.ts';
 import {runCli} from '../cli/host.ts';
 
-const bodyOf = ({kind, data}: ApiObject): string => {
+const decodeBody = ({kind, data}: ApiObject): string => {
 	const stored = data!['release']!;
 	return gunzipSync(
 		Buffer.from(kind === 'Secret' ? Buffer.from(stored, 'base64').toString() : stored, 'base64'),
@@ -24,16 +24,17 @@ const isBroken = (release: {readonly name: string}, record: ApiObject): boolean 
 	release.name === 'crm' && getRevisionLabel(record) === 2;
 
 /** Decodes the base64 templates and chart files in a record body. */
-const unfolded = (json: string): string =>
+const decodeEmbeddedFiles = (json: string): string =>
 	json.replaceAll(/"data":"(?<encoded>[\w+\/]+={0,2})"/gv, (_match, encoded: string) =>
 		Buffer.from(encoded, 'base64').toString(),
 	);
 
 /** Finds the recording's release name and namespace as whole words, except in the test charts' API group. */
-const wordsLeft = (text: string): readonly string[] =>
+const findRecordedNames = (text: string): readonly string[] =>
 	text.match(/(?<![\dA-Za-z])(?:api|payments)(?![\dA-Za-z])(?!\.example\.test)/gv) ?? [];
 
-const nameless = (text: string): string => text.replaceAll(/kube-api-access-[\da-z]{5}|team\W+payments\b/gv, '');
+const stripUnrelatedNames = (text: string): string =>
+	text.replaceAll(/kube-api-access-[\da-z]{5}|team\W+payments\b/gv, '');
 
 let adapted: ReadonlyArray<AdaptedRelease & {readonly release: (typeof demoReleases)[number]}>;
 beforeAll(async () => {
@@ -68,24 +69,24 @@ describe('createTimeShifter', () => {
 		{revision: 1, created: '2026-11-02T02:33:05Z'},
 		{revision: 2, created: '2026-11-02T02:33:07Z'},
 	];
-	const moves = createTimeShifter(recorded, {
+	const shifter = createTimeShifter(recorded, {
 		revisions: ['2d', '41m'],
 		after: '5m',
 		afterFrom: '2026-11-02T02:33:09Z',
 	});
 
 	it('shifts a timestamp with the revision current at that time and keeps fractional seconds', () => {
-		expect(moves.time('2026-11-02T02:33:06.5Z')).toBe('2026-10-31T03:14:10.5Z');
-		expect(moves.time('2026-11-02T02:33:07Z')).toBe('2026-11-02T02:33:09Z');
-		expect(moves.time('2026-11-02T02:33:10Z')).toBe('2026-11-02T03:09:10Z');
-		expect(moves.time('2026-11-02T02:33:01Z')).toBe('2026-10-31T03:14:05Z');
+		expect(shifter.time('2026-11-02T02:33:06.5Z')).toBe('2026-10-31T03:14:10.5Z');
+		expect(shifter.time('2026-11-02T02:33:07Z')).toBe('2026-11-02T02:33:09Z');
+		expect(shifter.time('2026-11-02T02:33:10Z')).toBe('2026-11-02T03:09:10Z');
+		expect(shifter.time('2026-11-02T02:33:01Z')).toBe('2026-10-31T03:14:05Z');
 	});
 
 	it('shifts a timestamp with an explicitly selected revision', () => {
-		expect(moves.time('2026-11-02T02:33:07.25Z', {exactly: 0})).toBe('2026-10-31T03:14:11.25Z');
-		expect(moves.time('2026-11-02T02:33:06Z', {least: 1})).toBe('2026-11-02T02:33:08Z');
-		expect(moves.time('2026-11-02T02:33:09Z', {isAfter: false})).toBe('2026-11-02T02:33:11Z');
-		expect(moves.seconds(String(Date.parse('2026-11-02T02:33:07Z') / 1000))).toBe(
+		expect(shifter.time('2026-11-02T02:33:07.25Z', {exactly: 0})).toBe('2026-10-31T03:14:11.25Z');
+		expect(shifter.time('2026-11-02T02:33:06Z', {least: 1})).toBe('2026-11-02T02:33:08Z');
+		expect(shifter.time('2026-11-02T02:33:09Z', {isAfter: false})).toBe('2026-11-02T02:33:11Z');
+		expect(shifter.seconds(String(Date.parse('2026-11-02T02:33:07Z') / 1000))).toBe(
 			String(Date.parse('2026-11-02T02:33:09Z') / 1000),
 		);
 	});
@@ -100,10 +101,12 @@ describe('createTimeShifter', () => {
 describe('demo releases', () => {
 	it('replaces every recorded name, including in templates', () => {
 		for (const {release, records, objects} of adapted) {
-			const bodies = records.filter(record => !isBroken(release, record)).map(record => unfolded(bodyOf(record)));
+			const bodies = records
+				.filter(record => !isBroken(release, record))
+				.map(record => decodeEmbeddedFiles(decodeBody(record)));
 			const wanted = new Set([release.name, release.namespace]);
-			const others = wordsLeft(
-				nameless(
+			const others = findRecordedNames(
+				stripUnrelatedNames(
 					[...bodies, ...records, ...objects]
 						.map(value => (typeof value === 'string' ? value : JSON.stringify({...value, data: {}})))
 						.join('\n'),
@@ -115,9 +118,9 @@ describe('demo releases', () => {
 
 	it('keeps record bodies consistent with their labels and names', () => {
 		for (const {release, records} of adapted) {
-			const sound = records.filter(record => !isBroken(release, record));
-			for (const record of sound) {
-				const {name, namespace, version} = JSON.parse(bodyOf(record)) as Readonly<Record<string, unknown>>;
+			const validRecords = records.filter(record => !isBroken(release, record));
+			for (const record of validRecords) {
+				const {name, namespace, version} = JSON.parse(decodeBody(record)) as Readonly<Record<string, unknown>>;
 				expect({name, namespace, version}).toEqual({
 					name: release.name,
 					namespace: release.namespace,
@@ -148,7 +151,7 @@ describe('demo releases', () => {
 			const recorded = records
 				.map(record => ({revision: getRevisionLabel(record), created: record.metadata.creationTimestamp}))
 				.toSorted((one, other) => one.revision - other.revision);
-			const still: DemoTransform = {
+			const identityTransform: DemoTransform = {
 				names: {namespace: 'payments', name: 'api'},
 				moves: createTimeShifter(recorded, {
 					revisions: revisions.map(
@@ -158,10 +161,14 @@ describe('demo releases', () => {
 				identifiers: createIdentifierMapper(recording, 1),
 				writer: null,
 			};
-			const sound = records.filter(record => recording !== 'newest-cut-helm3' || getRevisionLabel(record) !== 2);
-			for (const record of sound) {
-				const body = bodyOf(record);
-				expect(adaptBody(body, still, still.moves.partOf(getRevisionLabel(record)))).toBe(body);
+			const validRecords = records.filter(
+				record => recording !== 'newest-cut-helm3' || getRevisionLabel(record) !== 2,
+			);
+			for (const record of validRecords) {
+				const body = decodeBody(record);
+				expect(
+					adaptBody(body, identityTransform, identityTransform.moves.partOf(getRevisionLabel(record))),
+				).toBe(body);
 			}
 		}
 	});
@@ -194,7 +201,7 @@ describe('drift in the demo', () => {
 			readonly changes: ReadonlyArray<{readonly path: string; readonly stored: unknown; readonly live: unknown}>;
 		}>;
 	};
-	const driftOf = async (name: string): Promise<Report> => {
+	const runDrift = async (name: string): Promise<Report> => {
 		const {stdout} = await runCli(['drift', name, '--demo', '-o', 'json']);
 		return JSON.parse(stdout) as Report;
 	};
@@ -209,13 +216,13 @@ describe('drift in the demo', () => {
 		'monitoring/grafana',
 		'data/kafka',
 	])('reports no drift for %s', async name => {
-		const {summary} = await driftOf(name);
+		const {summary} = await runDrift(name);
 		expect(summary).toMatchObject({equal: summary.objects, changes: 0});
 		expect(summary.objects).toBeGreaterThan(0);
 	});
 
 	it('reports the manual edits to shop/orders', async () => {
-		const {objects} = await driftOf('shop/orders');
+		const {objects} = await runDrift('shop/orders');
 		expect(
 			objects.flatMap(({address, changes}) =>
 				changes.map(({path, stored, live}) => [address, path, stored, live]),

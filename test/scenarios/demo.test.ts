@@ -18,7 +18,7 @@ import {stoppedClock} from '../support/contracts/stopped-clock.ts';
 import {valueOf} from './value-of.ts';
 
 const folder = path.join(import.meta.dirname, '../../fixtures/scenarios/demo');
-const never = new AbortController().signal;
+const signal = new AbortController().signal;
 
 const openDemo = async () => {
 	const opened = await openScenario(folder, sessionOptions({demo: true}), stoppedClock(0));
@@ -35,22 +35,22 @@ beforeAll(async () => {
 	session = demo.session;
 });
 
-const historyOf = async (release: string, of = session): Promise<History> => {
+const readHistory = async (release: string, source = session): Promise<History> => {
 	const [namespace = '', name = ''] = release.split('/');
-	const {history} = await valueOf(loadHistory(of, {namespace, name}, never));
+	const {history} = await valueOf(loadHistory(source, {namespace, name}, signal));
 	return history;
 };
 
-const triageOf = async (release: string): Promise<Triage> => {
+const runTriage = async (release: string): Promise<Triage> => {
 	const [namespace = '', name = ''] = release.split('/');
-	const {triage} = await valueOf(triageRelease(session, {namespace, name, live: true}, never));
+	const {triage} = await valueOf(triageRelease(session, {namespace, name, live: true}, signal));
 	return triage;
 };
 
-const linesOf = ({revisions}: History): readonly string[] =>
+const listStatuses = ({revisions}: History): readonly string[] =>
 	revisions.map(({revision, status}) => `${revision} ${status}`);
 
-const filesBelow = async (where: string): Promise<readonly string[]> => {
+const listFiles = async (where: string): Promise<readonly string[]> => {
 	const entries = await readdir(where, {recursive: true, withFileTypes: true});
 	return entries
 		.filter(entry => entry.isFile())
@@ -60,21 +60,21 @@ const filesBelow = async (where: string): Promise<readonly string[]> => {
 
 describe('demo fixtures', () => {
 	it('matches the generator output byte for byte', async () => {
-		const made = await mkdtemp(path.join(os.tmpdir(), 'demo-'));
-		execFileSync(process.execPath, [path.join(import.meta.dirname, '../../scripts/make-demo.ts'), made]);
-		const names = await filesBelow(folder);
-		expect(await filesBelow(made)).toEqual(names);
+		const outputDirectory = await mkdtemp(path.join(os.tmpdir(), 'demo-'));
+		execFileSync(process.execPath, [path.join(import.meta.dirname, '../../scripts/make-demo.ts'), outputDirectory]);
+		const names = await listFiles(folder);
+		expect(await listFiles(outputDirectory)).toEqual(names);
 		for (const name of names) {
-			expect(await readFile(path.join(made, name), 'utf8'), name).toBe(
+			expect(await readFile(path.join(outputDirectory, name), 'utf8'), name).toBe(
 				await readFile(path.join(folder, name), 'utf8'),
 			);
 		}
 
-		await rm(made, {recursive: true});
+		await rm(outputDirectory, {recursive: true});
 	});
 
 	it('stays under 1 MiB', async () => {
-		const names = await filesBelow(folder);
+		const names = await listFiles(folder);
 		const contents = await Promise.all(names.map(async name => readFile(path.join(folder, name))));
 		expect(Buffer.concat(contents).length).toBeLessThan(1024 * 1024);
 	});
@@ -82,7 +82,7 @@ describe('demo fixtures', () => {
 
 describe('demo release list', () => {
 	it('lists every release with its latest revision and status', async () => {
-		const {rows, listing} = await valueOf(listReleases(session, {namespace: null, check: true}, never));
+		const {rows, listing} = await valueOf(listReleases(session, {namespace: null, check: true}, signal));
 		expect(listing.readErrors).toEqual([]);
 		expect(
 			Object.fromEntries(
@@ -116,9 +116,9 @@ describe('demo release list', () => {
 	});
 
 	it('flags unreadable and inconsistent records', async () => {
-		const {rows} = await valueOf(listReleases(session, {namespace: null, check: true}, never));
+		const {rows} = await valueOf(listReleases(session, {namespace: null, check: true}, signal));
 		const faults = rows
-			.filter(row => row.faults.length > 0)
+			.filter(entry => entry.faults.length > 0)
 			.map(({namespace, name, faults: found}) => [`${namespace}/${name}`, found[0]!.code]);
 		expect(Object.fromEntries(faults)).toEqual({
 			'kube-system/old-metrics': 'helm2',
@@ -146,9 +146,9 @@ describe('demo incidents', () => {
 		['shop/checkout', 'ledger-mismatch', 'none', 2],
 		['search/suggest', 'history-hole', 'none', 4],
 		['batch/reports', 'uninstalled-kept', 'none', 2],
-	] as const)('diagnoses %s as %s', async (release, row, verdict, target) => {
-		const triage = await triageOf(release);
-		expect(triage.findings[0]?.row).toBe(row);
+	] as const)('diagnoses %s as %s', async (release, entry, verdict, target) => {
+		const triage = await runTriage(release);
+		expect(triage.findings[0]?.row).toBe(entry);
 		expect(triage.verdict).toBe(verdict);
 		expect(triage.target.revision).toBe(target);
 	});
@@ -156,29 +156,29 @@ describe('demo incidents', () => {
 	it.each(['shop/catalog', 'search/gateway', 'payments/ledger', 'legacy/wiki'])(
 		'reports no findings for %s',
 		async release => {
-			const {findings, verdict} = await triageOf(release);
+			const {findings, verdict} = await runTriage(release);
 			expect(findings).toEqual([]);
 			expect(verdict).toBe('none');
 		},
 	);
 
 	it('recommends rolling payments/api back to revision 1', async () => {
-		const {recommended} = await triageOf('payments/api');
+		const {recommended} = await runTriage('payments/api');
 		expect(recommended).toMatchObject({id: 'rollback', revision: 1, risk: 'low'});
 	});
 
 	it('skips the failed revision of shop/recommend as a rollback target', async () => {
-		const {target} = await triageOf('shop/recommend');
+		const {target} = await runTriage('shop/recommend');
 		expect(target.passedOver.map(({revision}) => revision)).toContain(3);
 	});
 
 	it('keeps all 25 revisions of shop/web', async () => {
-		const {revisions} = await historyOf('shop/web');
+		const {revisions} = await readHistory('shop/web');
 		expect(revisions.map(({revision}) => revision)).toEqual(Array.from({length: 25}, (_, index) => 25 - index));
 	});
 
 	it('shows an abandoned pending revision in search/gateway', async () => {
-		const {revisions} = await historyOf('search/gateway');
+		const {revisions} = await readHistory('search/gateway');
 		expect(revisions.find(({revision}) => revision === 2)).toMatchObject({
 			status: 'pending-upgrade',
 			scar: {releasedBy: 3},
@@ -186,17 +186,17 @@ describe('demo incidents', () => {
 	});
 
 	it('stores legacy/wiki in ConfigMaps', async () => {
-		const {release} = await historyOf('legacy/wiki');
+		const {release} = await readHistory('legacy/wiki');
 		expect(release.driver).toBe('configmap');
 	});
 
 	it('reports that Flux manages monitoring/prometheus', async () => {
-		const {findings} = await triageOf('monitoring/prometheus');
+		const {findings} = await runTriage('monitoring/prometheus');
 		expect(JSON.stringify(findings)).toContain('Flux');
 	});
 
 	it('records hook runs for payments/ledger', async () => {
-		const {revisions} = await historyOf('payments/ledger');
+		const {revisions} = await readHistory('payments/ledger');
 		const hooks = revisions[0]!.record.decoded?.release?.hooks.map(({name, lastRun}) => [name, lastRun.phase]);
 		expect(hooks).toContainEqual(['ledger-pre-upgrade', 'Succeeded']);
 		expect(hooks).toContainEqual(['ledger-post-upgrade', 'Succeeded']);
@@ -204,10 +204,10 @@ describe('demo incidents', () => {
 	});
 
 	it('contains only the intended history anomalies', async () => {
-		const {rows} = await valueOf(listReleases(session, {namespace: null, check: false}, never));
+		const {rows} = await valueOf(listReleases(session, {namespace: null, check: false}, signal));
 		const anomalies = await Promise.all(
 			rows.map(async ({namespace, name}) => {
-				const history = await historyOf(`${namespace}/${name}`);
+				const history = await readHistory(`${namespace}/${name}`);
 				return history.anomalies.map(({code}) => `${name} ${code}`);
 			}),
 		);
@@ -222,14 +222,14 @@ describe('demo incidents', () => {
 });
 
 describe('credentials in the demo', () => {
-	const planted = ['not-a-real-password'];
+	const secrets = ['not-a-real-password'];
 
 	it('redacts the stored password in plain and base64 form', async () => {
-		const {rows} = await valueOf(listReleases(session, {namespace: null, check: false}, never));
-		const histories = await Promise.all(rows.map(async ({namespace, name}) => historyOf(`${namespace}/${name}`)));
+		const {rows} = await valueOf(listReleases(session, {namespace: null, check: false}, signal));
+		const histories = await Promise.all(rows.map(async ({namespace, name}) => readHistory(`${namespace}/${name}`)));
 		const {redactor} = session;
 		const raw: string[] = [];
-		const shown: string[] = [];
+		const redacted: string[] = [];
 		for (const {record, description} of histories.flatMap(({revisions}) => revisions)) {
 			const release = record.decoded?.release;
 			const manifests = [release?.manifest ?? '', ...(release?.hooks.map(({manifest}) => manifest) ?? [])].map(
@@ -237,32 +237,32 @@ describe('credentials in the demo', () => {
 			);
 			const config = JSON.stringify(redactor.json(release?.config ?? {}, ['config']));
 			raw.push(release?.json ?? '');
-			shown.push(...[...manifests, config, description ?? ''].map(text => redactor.text(text)));
+			redacted.push(...[...manifests, config, description ?? ''].map(text => redactor.text(text)));
 		}
 
-		const forms = planted.flatMap(secret => [secret, Buffer.from(secret).toString('base64').replaceAll('=', '')]);
-		expect(planted.filter(secret => !raw.join('\n').includes(secret))).toEqual([]);
-		expect(forms.filter(secret => shown.join('\n').includes(secret))).toEqual([]);
+		const forms = secrets.flatMap(secret => [secret, Buffer.from(secret).toString('base64').replaceAll('=', '')]);
+		expect(secrets.filter(secret => !raw.join('\n').includes(secret))).toEqual([]);
+		expect(forms.filter(secret => redacted.join('\n').includes(secret))).toEqual([]);
 	});
 });
 
 describe('a rollback in the demo', () => {
 	const rollBack = async (
-		{helm, location: place}: Session,
+		{helm, location}: Session,
 		namespace: string,
 		release: string,
 		to: number,
 	): Promise<readonly string[]> => {
-		const found = await helm!.find(never);
+		const found = await helm!.find(signal);
 		const [, ...arguments_] = buildHelmRollbackCommand({
 			helm: found.ok ? found.value : null,
 			release,
 			namespace,
-			context: place.context,
-			flags: place.helmFlags,
+			context: location.context,
+			flags: location.helmFlags,
 			to,
 		});
-		const steps = helm!.run(arguments_, never);
+		const steps = helm!.run(arguments_, signal);
 		const lines: string[] = [];
 		for (;;) {
 			const step = await steps.next();
@@ -275,10 +275,10 @@ describe('a rollback in the demo', () => {
 	};
 
 	it('adds a revision and unlocks the release', async () => {
-		const {session: own} = await openDemo();
-		expect(await rollBack(own, 'payments', 'api', 1)).toEqual(['Rollback was a success! Happy Helming!']);
-		const history = await historyOf('payments/api', own);
-		expect(linesOf(history)).toEqual(['3 deployed', '2 pending-upgrade', '1 superseded']);
+		const {session: freshSession} = await openDemo();
+		expect(await rollBack(freshSession, 'payments', 'api', 1)).toEqual(['Rollback was a success! Happy Helming!']);
+		const history = await readHistory('payments/api', freshSession);
+		expect(listStatuses(history)).toEqual(['3 deployed', '2 pending-upgrade', '1 superseded']);
 		expect(history.revisions[0]).toMatchObject({
 			description: 'Rollback to 1',
 			chartVersion: '1.0.0',
@@ -287,16 +287,18 @@ describe('a rollback in the demo', () => {
 		});
 		expect(history.revisions[1]).toMatchObject({scar: {releasedBy: 3}});
 		expect(history.anomalies).toEqual([]);
-		const {triage} = await valueOf(triageRelease(own, {namespace: 'payments', name: 'api', live: true}, never));
+		const {triage} = await valueOf(
+			triageRelease(freshSession, {namespace: 'payments', name: 'api', live: true}, signal),
+		);
 		expect(triage.verdict).toBe('none');
-		expect(triage.findings.map(({row, severity}) => [row, severity])).toEqual([['not-ready', 'info']]);
+		expect(triage.findings.map(({row: entry, severity}) => [entry, severity])).toEqual([['not-ready', 'info']]);
 	});
 
 	it('runs the rollback hooks of the target revision', async () => {
-		const {session: own} = await openDemo();
-		await rollBack(own, 'payments', 'ledger', 1);
-		const history = await historyOf('payments/ledger', own);
-		expect(linesOf(history)).toEqual(['3 deployed', '2 superseded', '1 superseded']);
+		const {session: freshSession} = await openDemo();
+		await rollBack(freshSession, 'payments', 'ledger', 1);
+		const history = await readHistory('payments/ledger', freshSession);
+		expect(listStatuses(history)).toEqual(['3 deployed', '2 superseded', '1 superseded']);
 		const ran = history.revisions[0]!.record.decoded?.release?.hooks.find(
 			({name}) => name === 'ledger-pre-rollback',
 		);
@@ -307,16 +309,16 @@ describe('a rollback in the demo', () => {
 	});
 
 	it('fails like Helm on a removed API or an existing revision number', async () => {
-		const {session: own} = await openDemo();
-		const gone = await rollBack(own, 'data', 'archive', 1);
+		const {session: freshSession} = await openDemo();
+		const gone = await rollBack(freshSession, 'data', 'archive', 1);
 		expect(gone[0]).toContain('no matches for kind "Widget" in version "payments.example.test/v1beta1"');
-		const archive = await historyOf('data/archive', own);
-		expect(linesOf(archive).slice(0, 2)).toEqual(['4 pending-rollback', '3 pending-rollback']);
-		expect(await rollBack(own, 'legacy', 'crm', 1)).toEqual(['Error: release: already exists']);
+		const archive = await readHistory('data/archive', freshSession);
+		expect(listStatuses(archive).slice(0, 2)).toEqual(['4 pending-rollback', '3 pending-rollback']);
+		expect(await rollBack(freshSession, 'legacy', 'crm', 1)).toEqual(['Error: release: already exists']);
 	});
 
 	it('does not affect other demo sessions', async () => {
 		const {session: other} = await openDemo();
-		expect(linesOf(await historyOf('payments/api', other))[0]).toBe('2 pending-upgrade');
+		expect(listStatuses(await readHistory('payments/api', other))[0]).toBe('2 pending-upgrade');
 	});
 });

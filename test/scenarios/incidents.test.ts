@@ -7,7 +7,7 @@ import {loadHistory} from '../../source/session/load-history.ts';
 import type {Session} from '../../source/session/types.ts';
 import {triageRelease} from '../../source/triage/collect.ts';
 import {runbookRules} from '../../source/triage/rules/registry.ts';
-import {composed} from '../support/builders/session-options.ts';
+import {createRealSession} from '../support/builders/session-options.ts';
 import {valueOf} from './value-of.ts';
 
 const folder = path.join(import.meta.dirname, '../../fixtures/scenarios');
@@ -21,23 +21,23 @@ type HelmRevision = {
 	readonly description: string;
 };
 type HelmRelease = {readonly name: string; readonly revision: string; readonly status: string; readonly chart: string};
-type HelmSaid = {
+type HelmOutput = {
 	readonly major: 3 | 4;
 	readonly history: readonly HelmRevision[] | {readonly error: string};
 	readonly list: readonly HelmRelease[];
 };
-type Expected = {readonly row: string; readonly release: string; readonly helm: HelmSaid};
+type Expected = {readonly row: string; readonly release: string; readonly helm: HelmOutput};
 
 const names = readdirSync(folder).filter(name => name !== 'demo');
-const expectedOf = (name: string): Expected =>
+const readExpected = (name: string): Expected =>
 	JSON.parse(readFileSync(path.join(folder, name, 'expected.json'), 'utf8')) as Expected;
 
-const open = async (name: string): Promise<Session> => composed({from: path.join(folder, name)});
+const open = async (name: string): Promise<Session> => createRealSession({from: path.join(folder, name)});
 
-const known = new Set<string>(runbookRules.map(({id}) => id));
+const ruleIds = new Set<string>(runbookRules.map(({id}) => id));
 
 /** Scenarios without release records that can be diagnosed from live resources. */
-const toldByRemains = new Set([
+const leftoverOnlyScenarios = new Set([
 	'records-deleted-helm3',
 	'records-deleted-helm4',
 	'uninstall-finalizer-helm3',
@@ -50,7 +50,7 @@ describe('recorded incidents', () => {
 	});
 
 	it.each(names)('%s: matches helm history', async name => {
-		const {release, helm} = expectedOf(name);
+		const {release, helm} = readExpected(name);
 		const reading = valueOf(loadHistory(await open(name), {namespace: 'payments', name: release}, signal));
 		if ('error' in helm.history) {
 			await expect(reading).rejects.toThrow('not-found');
@@ -58,7 +58,7 @@ describe('recorded incidents', () => {
 		}
 
 		const {history} = await reading;
-		const ours = history.revisions
+		const actual = history.revisions
 			.filter(({fault}) => fault === null)
 			.map(({revision, status, description, chart, chartVersion, appVersion}) => ({
 				revision,
@@ -67,7 +67,7 @@ describe('recorded incidents', () => {
 				chart: `${chart}-${chartVersion}`,
 				app_version: appVersion,
 			}));
-		expect(ours.toReversed()).toEqual(
+		expect(actual.toReversed()).toEqual(
 			helm.history.map(({revision, status, description, chart, app_version}) => ({
 				revision,
 				status,
@@ -79,13 +79,13 @@ describe('recorded incidents', () => {
 	});
 
 	it.each(names)('%s: matches helm list and also shows corrupt records', async name => {
-		const {helm} = expectedOf(name);
-		const {rows: ours} = await valueOf(
+		const {helm} = readExpected(name);
+		const {rows: actual} = await valueOf(
 			listReleases(await open(name), {namespace: 'payments', check: true}, signal),
 		);
-		expect(ours.length).toBeGreaterThanOrEqual(helm.list.length);
+		expect(actual.length).toBeGreaterThanOrEqual(helm.list.length);
 		for (const {name: helmName, revision, status} of helm.list) {
-			const row = ours.find(candidate => candidate.name === helmName);
+			const row = actual.find(candidate => candidate.name === helmName);
 			if (row?.faults.length === 0) {
 				expect({revision: String(row.revision), status: row.status}).toEqual({revision, status});
 			} else {
@@ -98,11 +98,11 @@ describe('recorded incidents', () => {
 	it.each(
 		names.filter(
 			name =>
-				known.has(expectedOf(name).row) &&
-				(toldByRemains.has(name) || Array.isArray(expectedOf(name).helm.history)),
+				ruleIds.has(readExpected(name).row) &&
+				(leftoverOnlyScenarios.has(name) || Array.isArray(readExpected(name).helm.history)),
 		),
 	)('%s: reports the expected rule first', async name => {
-		const {release, row, helm} = expectedOf(name);
+		const {release, row, helm} = readExpected(name);
 		const namespace = name.startsWith('record-moved') ? 'payments-copy' : 'payments';
 		const session = await open(name);
 		const {triage} = await valueOf(triageRelease(session, {namespace, name: release, live: true}, signal));
@@ -185,8 +185,8 @@ describe('recorded incidents', () => {
 				triageRelease(await open(name), {namespace: 'payments', name: 'api', live: true}, signal),
 			);
 			expect(triage).toMatchObject({findings: [], lock: null});
-			const cut = history.revisions.find(({revision}) => revision === 2);
-			expect(cut).toMatchObject({status: 'pending-upgrade', scar: {releasedBy: 3}});
+			const interrupted = history.revisions.find(({revision}) => revision === 2);
+			expect(interrupted).toMatchObject({status: 'pending-upgrade', scar: {releasedBy: 3}});
 		},
 	);
 });

@@ -6,7 +6,7 @@ import {explainLog} from '../../source/explain/explain-log.ts';
 import {loadHistory} from '../../source/session/load-history.ts';
 import {triageRelease} from '../../source/triage/collect.ts';
 import type {Triage} from '../../source/triage/types.ts';
-import {composed} from '../support/builders/session-options.ts';
+import {createRealSession} from '../support/builders/session-options.ts';
 import {valueOf} from './value-of.ts';
 
 const folder = path.join(import.meta.dirname, '../../fixtures/scenarios');
@@ -20,18 +20,18 @@ type Expected = {
 };
 
 const names = readdirSync(folder).filter(name => name !== 'demo');
-const expectedOf = (name: string): Expected =>
+const readExpected = (name: string): Expected =>
 	JSON.parse(readFileSync(path.join(folder, name, 'expected.json'), 'utf8')) as Expected;
-const printed = names.filter(name => expectedOf(name).refused.length > 0);
-const logOf = (name: string): string => expectedOf(name).refused.at(-1)!.stderr;
+const scenariosWithLogs = names.filter(name => readExpected(name).refused.length > 0);
+const readLog = (name: string): string => readExpected(name).refused.at(-1)!.stderr;
 
-const judge = async (name: string, log: string): Promise<Triage> => {
+const triageWithLog = async (name: string, log: string): Promise<Triage> => {
 	const {triage} = await valueOf(
 		triageRelease(
-			await composed({from: path.join(folder, name)}),
+			await createRealSession({from: path.join(folder, name)}),
 			{
 				namespace: 'payments',
-				name: expectedOf(name).release,
+				name: readExpected(name).release,
 				live: true,
 				log: {name: 'helm.log', faults: explainLog(log)},
 			},
@@ -43,27 +43,27 @@ const judge = async (name: string, log: string): Promise<Triage> => {
 
 describe('recorded Helm errors', () => {
 	it('includes more than 70 logs', () => {
-		expect(printed.length).toBeGreaterThan(70);
+		expect(scenariosWithLogs.length).toBeGreaterThan(70);
 	});
 
-	it.each(printed)('%s: reports the expected rule first', async name => {
-		const {row, situation} = expectedOf(name);
-		const triage = await judge(name, logOf(name));
+	it.each(scenariosWithLogs)('%s: reports the expected rule first', async name => {
+		const {row, situation} = readExpected(name);
+		const triage = await triageWithLog(name, readLog(name));
 		expect(triage.findings[0]?.row).toBe(row === 'none' ? situation : row);
 	});
 
-	it.each(printed)('%s: cites every error in the log as evidence', async name => {
-		const triage = await judge(name, logOf(name));
-		const told = triage.findings.flatMap(({evidence}) => evidence.map(({where}) => where));
-		const lines = explainLog(logOf(name))
-			.filter(({row}, index, all) => all.findIndex(fault => fault.row === row) === index)
+	it.each(scenariosWithLogs)('%s: cites every error in the log as evidence', async name => {
+		const triage = await triageWithLog(name, readLog(name));
+		const evidenceSources = triage.findings.flatMap(({evidence}) => evidence.map(({where}) => where));
+		const lines = explainLog(readLog(name))
+			.filter(({row}, index, all) => all.findIndex(logError => logError.row === row) === index)
 			.map(({line}) => `helm.log line ${line}`);
 		expect(lines.length).toBeGreaterThan(0);
-		expect(told).toEqual(expect.arrayContaining(lines));
+		expect(evidenceSources).toEqual(expect.arrayContaining(lines));
 	});
 
-	it.each(printed)('%s: never reports certainty from the log alone', async name => {
-		const triage = await judge(name, logOf(name));
+	it.each(scenariosWithLogs)('%s: never reports certainty from the log alone', async name => {
+		const triage = await triageWithLog(name, readLog(name));
 		const byLog = triage.findings.filter(({evidence}) =>
 			evidence.every(({where, seen}) => !seen || where.startsWith('helm.log')),
 		);
@@ -72,36 +72,40 @@ describe('recorded Helm errors', () => {
 });
 
 /** Rules that triage may rank first because it also sees the history. */
-const narrower: Readonly<Record<string, readonly string[]>> = {'wait-timed-out': ['wrong-rollback-target']};
+const moreSpecificRules: Readonly<Record<string, readonly string[]>> = {'wait-timed-out': ['wrong-rollback-target']};
 
 describe('the description of each failed revision', () => {
 	const withFailure = names.filter(name => !name.startsWith('record-moved'));
 
 	it.each(withFailure)('%s: explain and triage select the same rule', async name => {
-		const session = await composed({from: path.join(folder, name)});
-		const query = {namespace: 'payments', name: expectedOf(name).release};
+		const session = await createRealSession({from: path.join(folder, name)});
+		const query = {namespace: 'payments', name: readExpected(name).release};
 		const loaded = await valueOf(loadHistory(session, query, signal)).catch(() => null);
 		const last = loaded?.history.revisions.find(({revision}) => revision === loaded.history.believed.last);
-		const [said] = last?.status === 'failed' ? explainLog(last.description ?? '') : [];
-		if (said === undefined) {
+		const [explained] = last?.status === 'failed' ? explainLog(last.description ?? '') : [];
+		if (explained === undefined) {
 			return;
 		}
 
 		const {triage} = await valueOf(triageRelease(session, {...query, live: true}, signal));
 		// An outage with its own cause ranks above the failed operation.
 		const first = triage.findings.find(({row, impact}) => row !== 'not-ready' || impact?.level !== 'outage');
-		expect([said.row, ...said.alternatives, ...(narrower[said.row] ?? [])]).toContain(first?.row);
+		expect([explained.row, ...explained.alternatives, ...(moreSpecificRules[explained.row] ?? [])]).toContain(
+			first?.row,
+		);
 		expect(
-			triage.findings.map(({row}) => row).some(row => row === said.row || said.alternatives.includes(row)),
+			triage.findings
+				.map(({row}) => row)
+				.some(row => row === explained.row || explained.alternatives.includes(row)),
 		).toBe(true);
 	});
 });
 
 describe('unrelated logs', () => {
 	it('raises no warning for another release or an unrecorded failure', async () => {
-		const other = await judge('healthy-web-helm4', 'Upgrade "other" failed: context deadline exceeded');
+		const other = await triageWithLog('healthy-web-helm4', 'Upgrade "other" failed: context deadline exceeded');
 		expect(other.findings).toEqual([]);
-		const old = await judge(
+		const old = await triageWithLog(
 			'healthy-web-helm4',
 			'Upgrade "api" failed: pre-upgrade hooks failed: job api-migrate failed: BackoffLimitExceeded',
 		);
@@ -115,7 +119,7 @@ describe('unrelated logs', () => {
 	});
 
 	it('reports a recovered failure as informational', async () => {
-		const {findings} = await judge('upgrade-recovered-helm3', logOf('upgrade-recovered-helm3'));
+		const {findings} = await triageWithLog('upgrade-recovered-helm3', readLog('upgrade-recovered-helm3'));
 		expect(findings).toMatchObject([
 			{row: 'wait-timed-out', severity: 'info', confidence: 'likely', recommended: null},
 		]);
@@ -126,7 +130,7 @@ describe('errors that leave no release record', () => {
 	it.each(['wrong-namespace-helm3', 'wrong-namespace-helm4'])(
 		'%s: points to the correct namespace and recommends nothing',
 		async name => {
-			const {findings, recommended} = await judge(name, logOf(name));
+			const {findings, recommended} = await triageWithLog(name, readLog(name));
 			expect(findings[0]).toMatchObject({
 				row: 'no-deployed-release',
 				severity: 'critical',
@@ -141,7 +145,7 @@ describe('errors that leave no release record', () => {
 	it.each(['owned-by-another-helm3', 'owned-by-another-helm4'])(
 		'%s: recommends adopting an unowned resource',
 		async name => {
-			const {findings, recommended} = await judge(name, logOf(name));
+			const {findings, recommended} = await triageWithLog(name, readLog(name));
 			expect(findings[0]).toMatchObject({row: 'ownership-refused', confidence: 'likely'});
 			expect(recommended).toMatchObject({id: 'adopt', command: null});
 		},
@@ -150,14 +154,14 @@ describe('errors that leave no release record', () => {
 	it.each(['owned-by-a-release-helm3', 'owned-by-a-release-helm4'])(
 		"%s: does not recommend adopting another release's resource",
 		async name => {
-			const {findings, recommended} = await judge(name, logOf(name));
+			const {findings, recommended} = await triageWithLog(name, readLog(name));
 			expect(findings[0]?.title).toBe('Upgrade failed: ConfigMap shared belongs to release other.');
 			expect(recommended).toBeNull();
 		},
 	);
 
 	it('diagnoses a failed atomic install from the log', async () => {
-		const {findings} = await judge(
+		const {findings} = await triageWithLog(
 			'wrong-namespace-helm3',
 			'Error: INSTALLATION FAILED: release api failed, and has been uninstalled due to atomic being set: context deadline exceeded',
 		);

@@ -4,7 +4,7 @@ import {describe, expect, it} from 'vitest';
 import type {LockVerdict} from '../../source/release/history/types.ts';
 import {triageRelease} from '../../source/triage/collect.ts';
 import type {OptionId, Risk, Triage} from '../../source/triage/types.ts';
-import {composed} from '../support/builders/session-options.ts';
+import {createRealSession} from '../support/builders/session-options.ts';
 import {demoSession} from '../support/ui/demo-session.ts';
 import {valueOf} from './value-of.ts';
 
@@ -12,10 +12,10 @@ const {signal} = new AbortController();
 
 const query = {namespace: 'payments', name: 'api', live: true};
 
-const judge = async (name: string): Promise<Triage> => {
+const triageScenario = async (name: string): Promise<Triage> => {
 	const {triage} = await valueOf(
 		triageRelease(
-			await composed({from: path.join(import.meta.dirname, '../../fixtures/scenarios', name)}),
+			await createRealSession({from: path.join(import.meta.dirname, '../../fixtures/scenarios', name)}),
 			query,
 			signal,
 		),
@@ -130,17 +130,26 @@ const expected: Readonly<Record<string, Expected>> = {
 describe.each(['helm3', 'helm4'])('recorded with %s', major => {
 	it.each(Object.entries(expected))(
 		'selects the expected action and rollback target for %s',
-		async (name, {row, verdict = 'none', recommended, back, target, not = []}) => {
-			const triage = await judge(`${name}-${major}`);
+		async (name, {row, verdict = 'none', recommended, back: rollbackRisk, target, not: skipped = []}) => {
+			const triage = await triageScenario(`${name}-${major}`);
 			const [first] = triage.findings;
 			expect({
 				row: first?.row ?? null,
 				verdict: triage.verdict,
 				recommended: triage.recommended?.id ?? null,
-				...(back !== undefined && {back: first?.options.find(({id}) => id === 'rollback')?.risk ?? null}),
+				...(rollbackRisk !== undefined && {
+					back: first?.options.find(({id}) => id === 'rollback')?.risk ?? null,
+				}),
 				target: triage.target.revision,
 				not: triage.target.passedOver.map(({revision, why}) => `${revision}: ${why}`),
-			}).toEqual({row, verdict, recommended, ...(back !== undefined && {back}), target, not});
+			}).toEqual({
+				row,
+				verdict,
+				recommended,
+				...(rollbackRisk !== undefined && {back: rollbackRisk}),
+				target,
+				not: skipped,
+			});
 			if (triage.recommended?.id === 'rollback') {
 				expect(triage.recommended.revision).toBe(target);
 			}
@@ -156,7 +165,7 @@ describe.each(['helm3', 'helm4'])('recorded with %s', major => {
 			'rollback-hook-failed',
 			'removed-api',
 		]) {
-			const {findings} = await judge(`${name}-${major}`);
+			const {findings} = await triageScenario(`${name}-${major}`);
 			const offered = findings[0]?.options.map(({id}) => id) ?? [];
 			expect([name, offered.includes('complete')]).toEqual([name, false]);
 			expect([name, name !== 'install-killed-with-claims' || !offered.includes('uninstall')]).toEqual([
@@ -178,7 +187,7 @@ describe.each(['helm3', 'helm4'])('recorded with %s', major => {
 	});
 
 	it('compares live images with both revisions', async () => {
-		const {match, findings} = await judge(`upgrade-killed-${major}`);
+		const {match, findings} = await triageScenario(`upgrade-killed-${major}`);
 		expect(match.map(({revision, status}) => [revision, status])).toEqual([
 			[2, 'pending-upgrade'],
 			[1, 'deployed'],

@@ -5,7 +5,7 @@ import {describe, expect, it} from 'vitest';
 import {explainLog} from '../../source/explain/explain-log.ts';
 import {triageRelease} from '../../source/triage/collect.ts';
 import type {Option, OptionId, Triage} from '../../source/triage/types.ts';
-import {composed} from '../support/builders/session-options.ts';
+import {createRealSession} from '../support/builders/session-options.ts';
 import {valueOf} from './value-of.ts';
 
 const folder = path.join(import.meta.dirname, '../../fixtures/scenarios');
@@ -19,20 +19,22 @@ type Expected = {
 };
 
 const names = readdirSync(folder).filter(name => name !== 'demo');
-const expectedOf = (name: string): Expected =>
+const readExpected = (name: string): Expected =>
 	JSON.parse(readFileSync(path.join(folder, name, 'expected.json'), 'utf8')) as Expected;
-const baseOf = (name: string): string => name.replace(/-helm\d$/v, '');
+const stripHelmSuffix = (name: string): string => name.replace(/-helm\d$/v, '');
 
 /** Whether the failure appears only in Helm's output and not in the records. */
-const isTold = ({row, refused}: Expected, name: string): boolean =>
+const needsLog = ({row, refused}: Expected, name: string): boolean =>
 	refused.length > 0 && (row === 'none' || name.startsWith('owned-by-another') || name.startsWith('wrong-namespace'));
 
-const judge = async (name: string): Promise<Triage> => {
-	const expected = expectedOf(name);
-	const log = isTold(expected, name) ? {name: 'helm.log', faults: explainLog(expected.refused.at(-1)!.stderr)} : null;
+const triageScenario = async (name: string): Promise<Triage> => {
+	const expected = readExpected(name);
+	const log = needsLog(expected, name)
+		? {name: 'helm.log', faults: explainLog(expected.refused.at(-1)!.stderr)}
+		: null;
 	const {triage} = await valueOf(
 		triageRelease(
-			await composed({from: path.join(folder, name)}),
+			await createRealSession({from: path.join(folder, name)}),
 			{
 				namespace: name.startsWith('record-moved') ? 'payments-copy' : 'payments',
 				name: expected.release,
@@ -45,10 +47,10 @@ const judge = async (name: string): Promise<Triage> => {
 	return triage;
 };
 
-type Way = OptionId | null;
+type Recommendation = OptionId | null;
 
 /** Each option was verified on Helm 3 and 4. Null means that no action is recommended. */
-const safe: Readonly<Record<string, readonly Way[]>> = {
+const safeRecommendations: Readonly<Record<string, readonly Recommendation[]>> = {
 	argo: [null],
 	'chart-changed': ['rollback'],
 	'claim-dropped': [null],
@@ -128,23 +130,23 @@ const safe: Readonly<Record<string, readonly Way[]>> = {
 	'wrong-namespace': [null],
 };
 
-const dangerous =
+const dangerousCommandPattern =
 	/--force|--take-ownership|--no-hooks|--reuse-values|\bdelete\b|\buninstall\b|helm rollback \S+ --|patch|label /v;
 
-const wordsOf = ({command, needs}: Option): string => [command, needs].filter(part => part !== null).join('\n');
+const getInstructions = ({command, needs}: Option): string => [command, needs].filter(part => part !== null).join('\n');
 
 describe('recommendations', () => {
 	it('defines safe options for every recorded incident', () => {
-		const bases = new Set(names.map(name => baseOf(name)).filter(base => !base.startsWith('healthy-')));
-		expect(Object.keys(safe).toSorted()).toEqual([...bases].toSorted());
+		const bases = new Set(names.map(name => stripHelmSuffix(name)).filter(base => !base.startsWith('healthy-')));
+		expect(Object.keys(safeRecommendations).toSorted()).toEqual([...bases].toSorted());
 	});
 
 	it.each(names)('%s: recommends a safe option', async name => {
-		const {recommended, findings} = await judge(name);
-		expect(safe[baseOf(name)] ?? [null]).toContain(recommended?.id ?? null);
-		expect(findings.every(({confidence, recommended: way}) => confidence !== 'cannot-tell' || way === null)).toBe(
-			true,
-		);
+		const {recommended, findings} = await triageScenario(name);
+		expect(safeRecommendations[stripHelmSuffix(name)] ?? [null]).toContain(recommended?.id ?? null);
+		expect(
+			findings.every(({confidence, recommended: optionId}) => confidence !== 'cannot-tell' || optionId === null),
+		).toBe(true);
 		if (recommended === null) {
 			return;
 		}
@@ -152,16 +154,18 @@ describe('recommendations', () => {
 		expect(recommended.risk).not.toBe('high');
 		// Forcing conflicts is the fix for a manual edit that blocks server-side apply, and for nothing else.
 		const allowedFlag = findings[0]?.row === 'apply-conflict' ? '--force-conflicts' : '';
-		expect((recommended.command ?? '').replace(allowedFlag, '')).not.toMatch(dangerous);
-		expect(wordsOf(recommended)).not.toBe('');
+		expect((recommended.command ?? '').replace(allowedFlag, '')).not.toMatch(dangerousCommandPattern);
+		expect(getInstructions(recommended)).not.toBe('');
 	});
 
 	it.each(names)('%s: gives every rollback an explicit revision and disables pruning', async name => {
-		const {findings} = await judge(name);
+		const {findings} = await triageScenario(name);
 		const rollbacks = findings.flatMap(({options}) => options.filter(({id}) => id === 'rollback'));
 		for (const option of rollbacks) {
 			expect(option.revision).toBeGreaterThan(0);
-			expect(wordsOf(option)).toMatch(/helm rollback \S+ \d+ .*--history-max=0|removed first|paused first/v);
+			expect(getInstructions(option)).toMatch(
+				/helm rollback \S+ \d+ .*--history-max=0|removed first|paused first/v,
+			);
 		}
 	});
 });

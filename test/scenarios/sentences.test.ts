@@ -14,16 +14,16 @@ import type {Result} from '../../source/shared/result.ts';
 import {collectReleaseFacts} from '../../source/triage/collect.ts';
 import {triage as diagnose} from '../../source/triage/evaluate.ts';
 import type {RepairOptions} from '../../source/triage/repairs/offer.ts';
-import {composed} from '../support/builders/session-options.ts';
+import {createRealSession} from '../support/builders/session-options.ts';
 
 const folder = path.join(import.meta.dirname, '../../fixtures/scenarios');
 const {signal} = new AbortController();
 const names = readdirSync(folder).filter(name => name !== 'demo');
 
 /** Matches doubled punctuation or spaces and leaked values such as `undefined`. */
-const odd = /[!.?]\.(?:\s|$)|[^\s.] {2,}\S|\bundefined\b|\bNaN\b|\[object /v;
+const malformedTextPattern = /[!.?]\.(?:\s|$)|[^\s.] {2,}\S|\bundefined\b|\bNaN\b|\[object /v;
 
-const bare: Omit<RepairOptions, 'fix'> = {
+const defaultRepairOptions: Omit<RepairOptions, 'fix'> = {
 	record: null,
 	believe: null,
 	inPlace: true,
@@ -32,15 +32,17 @@ const bare: Omit<RepairOptions, 'fix'> = {
 	finalizer: null,
 };
 
-const texts = (value: unknown): readonly string[] => {
+const collectStrings = (value: unknown): readonly string[] => {
 	if (typeof value === 'string') {
 		return [value];
 	}
 
-	return typeof value === 'object' && value !== null ? Object.values(value).flatMap(item => texts(item)) : [];
+	return typeof value === 'object' && value !== null
+		? Object.values(value).flatMap(item => collectStrings(item))
+		: [];
 };
 
-const planTexts = (plan: Result<Plan>): readonly string[] => {
+const collectPlanStrings = (plan: Result<Plan>): readonly string[] => {
 	if (!plan.ok) {
 		return [plan.problem.message, plan.problem.hint ?? ''];
 	}
@@ -49,7 +51,9 @@ const planTexts = (plan: Result<Plan>): readonly string[] => {
 	return [
 		...reasons.map(({message}) => message),
 		...notes,
-		...steps.flatMap(({title, effect, precondition, reverse}) => texts({title, effect, precondition, reverse})),
+		...steps.flatMap(({title, effect, precondition, reverse}) =>
+			collectStrings({title, effect, precondition, reverse}),
+		),
 	];
 };
 
@@ -58,7 +62,7 @@ describe('generated messages', () => {
 		const {release} = JSON.parse(readFileSync(path.join(folder, name, 'expected.json'), 'utf8')) as {
 			release: string;
 		};
-		const session = await composed({from: path.join(folder, name)});
+		const session = await createRealSession({from: path.join(folder, name)});
 		const query = {
 			namespace: name.startsWith('record-moved') ? 'payments-copy' : 'payments',
 			name: release,
@@ -78,17 +82,19 @@ describe('generated messages', () => {
 			await drainSteps(planRollback(session, {...query, to: null, flags: {}}, signal)),
 			await drainSteps(planUninstall(session, {...query, keepHistory: false, flags: {}}, signal)),
 			...(await Promise.all(
-				(['failed', 'deployed', 'aside'] as const).map(async way =>
-					drainSteps(planUnlock(session, {...query, strategy: way}, signal)),
+				(['failed', 'deployed', 'aside'] as const).map(async strategy =>
+					drainSteps(planUnlock(session, {...query, strategy}, signal)),
 				),
 			)),
 			...(await Promise.all(
-				fixCodes.map(async fix => drainSteps(planRepair(session, {...query, choice: {...bare, fix}}, signal))),
+				fixCodes.map(async fix =>
+					drainSteps(planRepair(session, {...query, choice: {...defaultRepairOptions, fix}}, signal)),
+				),
 			)),
 			await drainSteps(planCancelUninstall(session, query, signal)),
-		].flatMap(plan => planTexts(plan));
-		const all = [...texts(triage?.findings), ...texts(offers), ...plans];
+		].flatMap(plan => collectPlanStrings(plan));
+		const all = [...collectStrings(triage?.findings), ...collectStrings(offers), ...plans];
 		expect(all.length).toBeGreaterThan(0);
-		expect(all.filter(text => odd.test(text))).toEqual([]);
+		expect(all.filter(text => malformedTextPattern.test(text))).toEqual([]);
 	});
 });

@@ -8,7 +8,7 @@ import {incidents} from '../cluster/incidents/all.ts';
 import {situations} from '../support/builders/situations.ts';
 
 /** Situations that cannot be recorded with both Helm versions. */
-const ofOneMajor: Readonly<Record<string, {readonly majors: readonly number[]; readonly why: string}>> = {
+const coverageExceptions: Readonly<Record<string, {readonly majors: readonly number[]; readonly why: string}>> = {
 	'apply-conflict': {majors: [4], why: 'Helm 3 has no server-side apply'},
 	'unattended-action': {
 		majors: [],
@@ -23,7 +23,7 @@ describe('incident catalog', () => {
 		const produced = new Set(
 			incidents.filter(incident => incident.situation === situation).flatMap(incident => incident.majors),
 		);
-		expect(majors.filter(major => produced.has(major))).toEqual(ofOneMajor[situation]?.majors ?? majors);
+		expect(majors.filter(major => produced.has(major))).toEqual(coverageExceptions[situation]?.majors ?? majors);
 	});
 
 	it('refers only to known rules', () => {
@@ -55,7 +55,7 @@ describe('incident catalog', () => {
 		const recorded = new Set(readdirSync(path.join(import.meta.dirname, '../../fixtures/scenarios')));
 		const missing = incidents
 			.filter(({bulky}) => !bulky)
-			.flatMap(({name, majors: of}) => of.map(major => `${name}-helm${major}`))
+			.flatMap(({name, majors: versions}) => versions.map(major => `${name}-helm${major}`))
 			.filter(name => !recorded.has(name));
 		expect(missing).toEqual([]);
 	});

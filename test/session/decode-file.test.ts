@@ -14,40 +14,40 @@ import {
 } from '../../source/session/decode-file.ts';
 import {fail, ok, type Result} from '../../source/shared/result.ts';
 import {releaseText} from '../cli/records.ts';
-import {inBase64, limits, payloadOf, releaseJson, secretValue} from '../release/record/make.ts';
-import {oneInput} from '../support/builders/one-input.ts';
+import {encodePayload, limits, releaseJson, secretValue, toBase64} from '../release/record/make.ts';
+import {createInputOnlyFiles} from '../support/builders/one-input.ts';
 import {drain} from '../support/builders/session.ts';
 
 const decode = (input: string | Uint8Array): DecodedInput => decodeInput(Buffer.from(input as string), limits);
 
-const payload = payloadOf(releaseJson);
-const outer = inBase64(payload);
+const payload = encodePayload(releaseJson);
+const secretPayload = toBase64(payload);
 const gzipped = Buffer.from(payload, 'base64');
 const secret = JSON.stringify(secretValue(payload));
 const wrap = (text: string, newline = '\n'): string => text.replaceAll(/.{76}/gv, line => `${line}${newline}`);
 
 describe('a bare payload', () => {
 	it.each<[string, string | Uint8Array, string]>([
-		['from a Secret', outer, 'outer-base64 base64 gzip json release'],
+		['from a Secret', secretPayload, 'outer-base64 base64 gzip json release'],
 		['from a ConfigMap', payload, 'base64 gzip json release'],
 		['as gzip', gzipped, 'gzip json release'],
 		['as JSON', releaseJson, 'json release'],
 		['as pretty-printed JSON', JSON.stringify(JSON.parse(releaseJson), null, 2), 'json release'],
-		['with a trailing newline', `${outer}\n`, 'outer-base64 base64 gzip json release'],
-		['wrapped at 76 columns', wrap(outer), 'outer-base64 base64 gzip json release'],
+		['with a trailing newline', `${secretPayload}\n`, 'outer-base64 base64 gzip json release'],
+		['wrapped at 76 columns', wrap(secretPayload), 'outer-base64 base64 gzip json release'],
 		['wrapped with CRLF', wrap(payload, '\r\n'), 'base64 gzip json release'],
-		['in quotes', `"${outer}"\n`, 'outer-base64 base64 gzip json release'],
+		['in quotes', `"${secretPayload}"\n`, 'outer-base64 base64 gzip json release'],
 		['in single quotes', `'${payload}'`, 'base64 gzip json release'],
-		['in quotes with a comma', `  "${outer}",\n`, 'outer-base64 base64 gzip json release'],
-		['with its YAML key', `  release: ${outer}\n`, 'outer-base64 base64 gzip json release'],
-		['with its JSON key', `"release": "${outer}",`, 'outer-base64 base64 gzip json release'],
-		['as kubectl prints .data', `{"release":"${outer}"}`, 'outer-base64 base64 gzip json release'],
-		['with a byte order mark', `\u{FEFF}${outer}`, 'outer-base64 base64 gzip json release'],
-		['without gzip', inBase64(releaseJson), 'base64 json release'],
-		['base64-encoded twice without gzip', inBase64(inBase64(releaseJson)), 'outer-base64 base64 json release'],
+		['in quotes with a comma', `  "${secretPayload}",\n`, 'outer-base64 base64 gzip json release'],
+		['with its YAML key', `  release: ${secretPayload}\n`, 'outer-base64 base64 gzip json release'],
+		['with its JSON key', `"release": "${secretPayload}",`, 'outer-base64 base64 gzip json release'],
+		['as kubectl prints .data', `{"release":"${secretPayload}"}`, 'outer-base64 base64 gzip json release'],
+		['with a byte order mark', `\u{FEFF}${secretPayload}`, 'outer-base64 base64 gzip json release'],
+		['without gzip', toBase64(releaseJson), 'base64 json release'],
+		['base64-encoded twice without gzip', toBase64(toBase64(releaseJson)), 'outer-base64 base64 json release'],
 		[
 			'pretty-printed without gzip',
-			inBase64(JSON.stringify(JSON.parse(releaseJson), null, 2)),
+			toBase64(JSON.stringify(JSON.parse(releaseJson), null, 2)),
 			'base64 json release',
 		],
 	])('decodes a payload %s', (_how, input, layers) => {
@@ -70,7 +70,7 @@ describe('a bare payload', () => {
 	});
 
 	it('wraps the payload in a synthetic Secret', () => {
-		for (const input of [outer, payload, gzipped, releaseJson]) {
+		for (const input of [secretPayload, payload, gzipped, releaseJson]) {
 			const {stored} = decode(input);
 			expect(stored).toHaveLength(1);
 			expect(stored[0]!.object).toMatchObject({
@@ -95,24 +95,24 @@ describe('a bare payload', () => {
 	});
 
 	it('decodes several payloads separated by whitespace', () => {
-		expect(decode(`${outer} ${outer}`).records.map(record => record.ok)).toEqual([true, true]);
+		expect(decode(`${secretPayload} ${secretPayload}`).records.map(record => record.ok)).toEqual([true, true]);
 		expect(decode(`${payload}\n${payload}\n${payload}\n`).records).toHaveLength(3);
 	});
 
 	it.each<[string, string | Uint8Array, string]>([
-		['truncated outer base64', outer.slice(0, 101), 'truncated-base64 outer-base64'],
-		['truncation at a base64 group boundary', outer.slice(0, 136), 'truncated-base64 base64'],
+		['truncated outer base64', secretPayload.slice(0, 101), 'truncated-base64 outer-base64'],
+		['truncation at a base64 group boundary', secretPayload.slice(0, 136), 'truncated-base64 base64'],
 		['truncated gzip inside base64', payload.slice(0, 100), 'truncated-gzip gzip'],
 		['truncated raw gzip', gzipped.subarray(0, 50), 'truncated-gzip gzip'],
 		['missing base64 padding', `${payload.slice(0, 40)}YQ`, 'truncated-base64 base64'],
-		['a space in base64', `${outer.slice(0, 40)} ${outer.slice(40)}`, 'bad-base64 outer-base64'],
+		['a space in base64', `${secretPayload.slice(0, 40)} ${secretPayload.slice(40)}`, 'bad-base64 outer-base64'],
 		['a tab in base64', `${payload.slice(0, 40)}\t${payload.slice(40)}`, 'bad-base64 base64'],
 		['URL-safe base64', `${payload.slice(0, 40)}-_${payload.slice(42)}`, 'bad-base64 base64'],
-		['JSON that is not a release', payloadOf('[]'), 'not-a-release release'],
-		['content that is not JSON', inBase64(payloadOf('helm-test\n')), 'bad-json json'],
+		['JSON that is not a release', encodePayload('[]'), 'not-a-release release'],
+		['content that is not JSON', toBase64(encodePayload('helm-test\n')), 'bad-json json'],
 		['truncated JSON', releaseJson.slice(0, -40), 'bad-json json'],
-		['truncated base64-encoded JSON', inBase64(releaseJson).slice(0, -42), 'truncated-base64 base64'],
-		['zlib compression', inBase64(Buffer.concat([Buffer.of(0x78, 0x9c), Buffer.alloc(40, 7)])), 'bad-json json'],
+		['truncated base64-encoded JSON', toBase64(releaseJson).slice(0, -42), 'truncated-base64 base64'],
+		['zlib compression', toBase64(Buffer.concat([Buffer.of(0x78, 0x9c), Buffer.alloc(40, 7)])), 'bad-json json'],
 	])('reports the failing layer for %s', (_how, input, expected) => {
 		const {kind, records} = decode(input);
 		expect(kind).toBe('payload');
@@ -162,7 +162,7 @@ describe('Kubernetes resource dumps', () => {
 	});
 
 	it('recognizes a truncated record that has only its data field', () => {
-		const cut = `apiVersion: v1\ndata:\n  release: ${outer.slice(0, 200)}`;
+		const cut = `apiVersion: v1\ndata:\n  release: ${secretPayload.slice(0, 200)}`;
 		expect(decode(cut).records).toMatchObject([
 			{
 				object: {kind: 'Secret', name: null},
@@ -266,7 +266,7 @@ describe('input without release records', () => {
 it('never throws on arbitrary input', () => {
 	const start = fc.constantFrom(
 		'',
-		outer,
+		secretPayload,
 		payload,
 		secret,
 		'kind: Secret\n',
@@ -294,9 +294,9 @@ it('never throws on arbitrary input', () => {
 
 const {signal} = new AbortController();
 /** Creates a session with one input file and records the releases passed to its redactor. */
-const sessionOf = (input: Result<Uint8Array>) => {
+const createInputSession = (input: Result<Uint8Array>) => {
 	const learned: Release[] = [];
-	const {files, asked} = oneInput(input);
+	const {files, asked} = createInputOnlyFiles(input);
 	const session: LocalSession = {
 		files,
 		maxDecodedBytes: 1_000_000,
@@ -310,12 +310,12 @@ const sessionOf = (input: Result<Uint8Array>) => {
 	return {session, learned, asked};
 };
 
-const described = (description: string): Uint8Array =>
+const releaseWithDescription = (description: string): Uint8Array =>
 	Buffer.from(releaseText({info: {status: 'failed', description}}));
 
 describe('decodeFile', () => {
 	it('reads the file with a size limit and reports progress', async () => {
-		const {session, asked} = sessionOf(ok(described('Upgrade complete')));
+		const {session, asked} = createInputSession(ok(releaseWithDescription('Upgrade complete')));
 		const {steps, result} = await drain(decodeFile(session, {path: 'api.yaml'}, signal));
 		expect(asked).toEqual([{path: 'api.yaml', limit: maxDecodeInputBytes}]);
 		expect(steps.map(step => step.kind === 'progress' && step.what)).toEqual([
@@ -327,7 +327,7 @@ describe('decodeFile', () => {
 
 	it('returns the error when the file cannot be read', async () => {
 		const problem = fail('not-found', 'There is no file.');
-		const {result} = await drain(decodeFile(sessionOf(problem).session, {path: '-'}, signal));
+		const {result} = await drain(decodeFile(createInputSession(problem).session, {path: '-'}, signal));
 		expect(result).toEqual(problem);
 	});
 
@@ -338,8 +338,14 @@ describe('decodeFile', () => {
 		['Upgrade "api" failed: cannot patch "api" with kind Secret', 1],
 		['done by ada', 1],
 	])('registers secrets for redaction only if description %j may contain them (%d)', async (description, count) => {
-		const {session, learned} = sessionOf(
-			ok(Buffer.concat([described(description), Buffer.from('\n'), described('Install complete')])),
+		const {session, learned} = createInputSession(
+			ok(
+				Buffer.concat([
+					releaseWithDescription(description),
+					Buffer.from('\n'),
+					releaseWithDescription('Install complete'),
+				]),
+			),
 		);
 		await drain(decodeFile(session, {path: '-'}, signal));
 		expect(learned).toHaveLength(count);

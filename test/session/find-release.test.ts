@@ -6,7 +6,7 @@ import {buildStored} from '../support/builders/record.ts';
 import {buildSession} from '../support/builders/session.ts';
 
 const {signal} = new AbortController();
-const here = {namespace: 'shop', name: 'web', revision: null, driver: 'secret'} as const;
+const currentRelease = {namespace: 'shop', name: 'web', revision: null, driver: 'secret'} as const;
 
 const records = [
 	buildStored({revision: 1, namespace: 'staging', status: 'superseded'}),
@@ -16,8 +16,8 @@ const records = [
 	buildStored({revision: 9, namespace: 'staging', name: 'other'}),
 ];
 
-const found = async (listing: Partial<ReleaseRecordListing> = {}, stored = records) => {
-	const steps = findSameNameReleases(buildSession(stored, {listing}).session, here, signal);
+const findMatches = async (listing: Partial<ReleaseRecordListing> = {}, stored = records) => {
+	const steps = findSameNameReleases(buildSession(stored, {listing}).session, currentRelease, signal);
 	for (;;) {
 		const step = await steps.next();
 		if (step.done === true) {
@@ -28,7 +28,7 @@ const found = async (listing: Partial<ReleaseRecordListing> = {}, stored = recor
 
 describe('findSameNameReleases', () => {
 	it('finds the latest revision in each other namespace and storage driver', async () => {
-		expect(await found()).toEqual({
+		expect(await findMatches()).toEqual({
 			known: true,
 			value: [
 				{namespace: 'staging', driver: 'secret', revision: 2, status: 'deployed'},
@@ -38,18 +38,18 @@ describe('findSameNameReleases', () => {
 	});
 
 	it('reports no matches only when every namespace could be searched', async () => {
-		expect(await found({}, [])).toEqual({known: true, value: []});
-		expect(await found({narrowedTo: 'shop'}, [])).toMatchObject({
+		expect(await findMatches({}, [])).toEqual({known: true, value: []});
+		expect(await findMatches({narrowedTo: 'shop'}, [])).toMatchObject({
 			known: false,
 			why: 'forbidden',
 			verb: 'list secrets in all namespaces',
 		});
-		expect(await found({readErrors: [fail('forbidden', 'You may not.').problem]}, [])).toMatchObject({
+		expect(await findMatches({readErrors: [fail('forbidden', 'You may not.').problem]}, [])).toMatchObject({
 			known: false,
 		});
 	});
 
 	it('returns the matches of a partial search', async () => {
-		expect(await found({narrowedTo: 'staging'})).toMatchObject({known: true});
+		expect(await findMatches({narrowedTo: 'staging'})).toMatchObject({known: true});
 	});
 });

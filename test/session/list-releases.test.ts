@@ -2,7 +2,7 @@ import {describe, expect, it} from 'vitest';
 import type {StoredRecord} from '../../source/kubernetes/object-metadata.ts';
 import {listReleases} from '../../source/session/list-releases.ts';
 import {buildStored, type RecordInput} from '../support/builders/record.ts';
-import {recordsOf} from '../support/builders/recording.ts';
+import {readRecordedRecords} from '../support/builders/recording.ts';
 import {buildSession, drain, type SessionInput} from '../support/builders/session.ts';
 
 const {signal} = new AbortController();
@@ -20,7 +20,7 @@ const fleet = [
 		{name: 'broken', revision: 1},
 		{name: 'broken', revision: 2, status: 'failed'},
 	),
-	...recordsOf('label-edited-helm3'),
+	...readRecordedRecords('label-edited-helm3'),
 ];
 
 describe('listReleases', () => {

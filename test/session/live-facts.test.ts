@@ -8,24 +8,24 @@ import type {Session} from '../../source/session/types.ts';
 import {fail} from '../../source/shared/result.ts';
 import {triageRelease} from '../../source/triage/collect.ts';
 import {valueOf} from '../scenarios/value-of.ts';
-import {composed} from '../support/builders/session-options.ts';
+import {createRealSession} from '../support/builders/session-options.ts';
 
 const {signal} = new AbortController();
-const open = async (name: string): Promise<Session> =>
-	composed({from: path.join(import.meta.dirname, '../../fixtures/scenarios', name)});
+const openScenario = async (name: string): Promise<Session> =>
+	createRealSession({from: path.join(import.meta.dirname, '../../fixtures/scenarios', name)});
 const triage = async (session: Session, live = true) => {
 	const value = await valueOf(triageRelease(session, {namespace: 'payments', name: 'api', live}, signal));
 	return value.triage;
 };
 
-const over = (session: Session, cluster: Partial<Cluster>): Session => ({
+const overrideCluster = (session: Session, cluster: Partial<Cluster>): Session => ({
 	...session,
 	cluster: {...session.cluster!, ...cluster},
 });
 
 describe('live resources during triage', () => {
 	it('reads no live resources unless requested', async () => {
-		const session = over(await open('lost-final-write-helm4'), {
+		const session = overrideCluster(await openScenario('lost-final-write-helm4'), {
 			async read() {
 				throw new Error('Nothing is read here');
 			},
@@ -34,7 +34,7 @@ describe('live resources during triage', () => {
 	});
 
 	it('leaves the lock undecided and names the missing permission when reads are forbidden', async () => {
-		const session = over(await open('lost-final-write-helm4'), {
+		const session = overrideCluster(await openScenario('lost-final-write-helm4'), {
 			read: async targets => targets.map(() => fail('forbidden', 'You may not get it.')),
 		});
 		const found = await triage({...session, backend: 'cluster'});
@@ -49,7 +49,7 @@ describe('live resources during triage', () => {
 	});
 
 	it('completes triage when API discovery fails', async () => {
-		const session = over(await open('hand-edited-helm4'), {
+		const session = overrideCluster(await openScenario('hand-edited-helm4'), {
 			discover: async () => fail('unreachable', 'The server does not answer.'),
 		});
 		const found = await triage({...session, backend: 'cluster'});
@@ -58,7 +58,7 @@ describe('live resources during triage', () => {
 	});
 
 	it('diagnoses from records alone when a snapshot has no live resources', async () => {
-		const session = over(await open('lost-final-write-helm4'), {
+		const session = overrideCluster(await openScenario('lost-final-write-helm4'), {
 			read: async targets => targets.map(() => ({ok: true, value: {found: 'unseen'}}) as const),
 			list: async () => fail('not-found', 'It holds none.'),
 		});
@@ -66,13 +66,13 @@ describe('live resources during triage', () => {
 	});
 
 	it('reads each resource once when comparing several revisions', async () => {
-		const session = await open('lost-final-write-helm4');
+		const session = await openScenario('lost-final-write-helm4');
 		const names: string[] = [];
 		await triage(
-			over(session, {
-				async read(targets, stop) {
+			overrideCluster(session, {
+				async read(targets, abortSignal) {
 					names.push(...targets.map(({kind, name}) => `${kind}/${name}`));
-					return session.cluster!.read(targets, stop);
+					return session.cluster!.read(targets, abortSignal);
 				},
 			}),
 		);
@@ -85,7 +85,7 @@ describe('a recorded cluster', () => {
 	it('reports a resource as missing when its kind was recorded with no items', async () => {
 		const report = await valueOf(
 			inspectDrift(
-				await open('object-deleted-by-hand-helm4'),
+				await openScenario('object-deleted-by-hand-helm4'),
 				{namespace: 'payments', name: 'api', revision: null, server: false},
 				signal,
 			),
@@ -99,13 +99,13 @@ describe('a recorded cluster', () => {
 
 describe('createCachedCluster', () => {
 	it('caches equivalent list queries', async () => {
-		const session = await open('healthy-web-helm4');
-		let asked = 0;
+		const session = await openScenario('healthy-web-helm4');
+		let callCount = 0;
 		const cluster = createCachedCluster({
 			...session.cluster!,
-			async list(query, stop) {
-				asked++;
-				return session.cluster!.list(query, stop);
+			async list(query, abortSignal) {
+				callCount++;
+				return session.cluster!.list(query, abortSignal);
 			},
 		});
 		const query = {
@@ -118,19 +118,19 @@ describe('createCachedCluster', () => {
 		};
 		const {limit, ...rest} = query;
 		expect(await cluster.list({limit, ...rest}, signal)).toBe(await cluster.list(query, signal));
-		expect(asked).toBe(1);
+		expect(callCount).toBe(1);
 		await cluster.list({...query, kind: 'Service'}, signal);
-		expect(asked).toBe(2);
+		expect(callCount).toBe(2);
 	});
 });
 
 describe('createCachedSession', () => {
 	it('looks up Helm once when comparing several revisions', async () => {
-		const session = await open('upgrade-timed-out-helm4');
-		let asked = 0;
+		const session = await openScenario('upgrade-timed-out-helm4');
+		let callCount = 0;
 		const helm: HelmRunner = {
 			async find() {
-				asked++;
+				callCount++;
 				return fail('helm-missing', 'There is no Helm here.');
 			},
 			running: async () => [],
@@ -140,13 +140,13 @@ describe('createCachedSession', () => {
 		};
 		const {findings} = await triage({...session, helm});
 		expect(findings[0]?.row).toBe('wait-timed-out');
-		expect(asked).toBe(1);
+		expect(callCount).toBe(1);
 	});
 
 	it('parses each manifest once', async () => {
-		const look = createCachedSession(await open('healthy-web-helm4'));
+		const cachedSession = createCachedSession(await openScenario('healthy-web-helm4'));
 		const manifest = 'apiVersion: v1\nkind: ConfigMap\nmetadata:\n  name: web\n';
-		expect(await look.documents(manifest, signal)).toBe(await look.documents(manifest, signal));
-		expect(await look.documents(`${manifest}---\n${manifest}`, signal)).toHaveLength(2);
+		expect(await cachedSession.documents(manifest, signal)).toBe(await cachedSession.documents(manifest, signal));
+		expect(await cachedSession.documents(`${manifest}---\n${manifest}`, signal)).toHaveLength(2);
 	});
 });

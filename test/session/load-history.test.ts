@@ -2,7 +2,7 @@ import {describe, expect, it} from 'vitest';
 import type {StoredRecord} from '../../source/kubernetes/object-metadata.ts';
 import {loadHistory} from '../../source/session/load-history.ts';
 import {buildStored, start, type RecordInput} from '../support/builders/record.ts';
-import {recordsOf} from '../support/builders/recording.ts';
+import {readRecordedRecords} from '../support/builders/recording.ts';
 import {buildSession, drain, type SessionInput} from '../support/builders/session.ts';
 
 const {signal} = new AbortController();
@@ -17,18 +17,18 @@ const load = async (
 	return {...(await drain(loadHistory(session, query, signal))), seen, session};
 };
 
-const loaded = async (...input: Parameters<typeof load>) => {
+const loadResult = async (...input: Parameters<typeof load>) => {
 	const {result} = await load(...input);
 	return result;
 };
 
 /** An install and an upgrade. */
-const two = recordsOf('healthy-web-helm4');
+const twoRevisions = readRecordedRecords('healthy-web-helm4');
 const api = {namespace: 'payments', name: 'api'};
 
 describe('loadHistory', () => {
 	it('yields a history from labels first, then reads each payload once', async () => {
-		const {steps, result, seen} = await load(two, api);
+		const {steps, result, seen} = await load(twoRevisions, api);
 		const partial = steps.find(step => step.kind === 'partial');
 		expect(partial?.value.history).toMatchObject({complete: false, believed: {last: 2, deployed: 2}});
 		expect(result).toMatchObject({
@@ -49,7 +49,7 @@ describe('loadHistory', () => {
 	});
 
 	it('registers secrets for redaction before returning any payload', async () => {
-		const {session, seen} = buildSession(two);
+		const {session, seen} = buildSession(twoRevisions);
 		for await (const step of loadHistory(session, api, signal)) {
 			expect(step.kind === 'partial' && step.value.history.complete).toBe(false);
 		}
@@ -58,7 +58,7 @@ describe('loadHistory', () => {
 	});
 
 	it('does not reread unchanged records', async () => {
-		const {session, seen} = buildSession(two);
+		const {session, seen} = buildSession(twoRevisions);
 		await drain(loadHistory(session, api, signal));
 		const again = await drain(loadHistory(session, api, signal));
 		expect(seen.reads).toHaveLength(2);
@@ -80,14 +80,14 @@ describe('loadHistory', () => {
 	});
 
 	it('omits a record that was deleted after the listing', async () => {
-		const {result} = await load(two, api, {
+		const {result} = await load(twoRevisions, api, {
 			refuse: ({name}) => (name.endsWith('v1') ? {code: 'not-found', message: 'gone', hint: null} : null),
 		});
 		expect(result.ok && result.value.history.revisions.map(({revision}) => revision)).toEqual([2]);
 	});
 
 	it('falls back to labels when reading payloads is forbidden', async () => {
-		const {result} = await load(two, api, {refuse: () => forbidden});
+		const {result} = await load(twoRevisions, api, {refuse: () => forbidden});
 		expect(result).toMatchObject({ok: true, value: {history: {complete: false, believed: {last: 2, deployed: 2}}}});
 	});
 
@@ -116,7 +116,7 @@ describe('loadHistory', () => {
 
 describe('release name lookup', () => {
 	it("defaults to the session's namespace", async () => {
-		const place = {
+		const location = {
 			context: 'eu',
 			server: null,
 			namespace: 'payments',
@@ -124,7 +124,7 @@ describe('release name lookup', () => {
 			mark: null,
 			helmFlags: [],
 		};
-		expect(await loaded(two, {namespace: null, name: 'api'}, {location: place})).toMatchObject({
+		expect(await loadResult(twoRevisions, {namespace: null, name: 'api'}, {location})).toMatchObject({
 			ok: true,
 			value: {history: {release: {namespace: 'payments'}}},
 		});
@@ -143,7 +143,7 @@ describe('release name lookup', () => {
 				hint: 'Namespaces live and staging have a release with this name. Use live/web.',
 			},
 		});
-		const many = await loaded(
+		const many = await loadResult(
 			stored(...['a', 'b', 'c', 'd', 'e', 'f', 'g'].map(namespace => ({revision: 1, namespace}))),
 			{namespace: 'shop', name: 'web'},
 		);
@@ -153,7 +153,7 @@ describe('release name lookup', () => {
 	});
 
 	it('reports a release as missing everywhere only when all namespaces were searched', async () => {
-		expect(await loaded([], {namespace: null, name: 'web'})).toMatchObject({
+		expect(await loadResult([], {namespace: null, name: 'web'})).toMatchObject({
 			problem: {code: 'not-found', message: 'Release web not found in namespace shop or any other namespace.'},
 		});
 		const {result} = await load([], {namespace: null, name: 'web'}, {listing: {narrowedTo: 'shop'}});
@@ -167,7 +167,7 @@ describe('release name lookup', () => {
 	});
 
 	it('reports a forbidden namespace instead of a missing release', async () => {
-		expect(await loaded([], {namespace: null, name: 'web'}, {listing: {readErrors: [forbidden]}})).toEqual({
+		expect(await loadResult([], {namespace: null, name: 'web'}, {listing: {readErrors: [forbidden]}})).toEqual({
 			ok: false,
 			problem: forbidden,
 		});
@@ -175,15 +175,15 @@ describe('release name lookup', () => {
 
 	it('finds a uniquely named release in a directory without a namespace argument', async () => {
 		const elsewhere = stored({revision: 1, namespace: 'payments'});
-		expect(await loaded(elsewhere, {namespace: null, name: 'web'}, {backend: 'folder'})).toMatchObject({
+		expect(await loadResult(elsewhere, {namespace: null, name: 'web'}, {backend: 'folder'})).toMatchObject({
 			ok: true,
 			value: {history: {release: {namespace: 'payments'}}},
 		});
-		expect(await loaded(elsewhere, {namespace: 'shop', name: 'web'}, {backend: 'folder'})).toMatchObject({
+		expect(await loadResult(elsewhere, {namespace: 'shop', name: 'web'}, {backend: 'folder'})).toMatchObject({
 			ok: false,
 		});
 		expect(
-			await loaded(
+			await loadResult(
 				stored({revision: 1, objectNamespace: null}),
 				{namespace: null, name: 'web'},
 				{backend: 'folder'},

@@ -10,11 +10,11 @@ import {
 } from '../../source/session/show-part.ts';
 import {fail, ok} from '../../source/shared/result.ts';
 import {buildStored} from '../support/builders/record.ts';
-import {recordsOf} from '../support/builders/recording.ts';
+import {readRecordedRecords} from '../support/builders/recording.ts';
 import {buildSession, drain, type SessionInput} from '../support/builders/session.ts';
 import {demoSession} from '../support/ui/demo-session.ts';
 
-const never = new AbortController().signal;
+const neverAborted = new AbortController().signal;
 const recoverInput: RecoverValuesInput = {
 	namespace: 'payments',
 	name: 'api',
@@ -26,7 +26,7 @@ const recoverInput: RecoverValuesInput = {
 
 const recover = async (changes: Partial<RecoverValuesInput> = {}, scenario = 'values-lost-helm4') => {
 	const demo = await demoSession({}, undefined, scenario);
-	const {result} = await drain(recoverValues(demo.session, {...recoverInput, ...changes}, never));
+	const {result} = await drain(recoverValues(demo.session, {...recoverInput, ...changes}, neverAborted));
 	return {...demo, result};
 };
 
@@ -75,7 +75,9 @@ describe('recovering the values of a revision', () => {
 	it('overwrites an existing file only on request and journals the refusal', async () => {
 		const {session, memory} = await recover();
 		const again = async (overwrite: boolean) => {
-			const {result} = await drain(recoverValues(session, {...recoverInput, revision: 2, overwrite}, never));
+			const {result} = await drain(
+				recoverValues(session, {...recoverInput, revision: 2, overwrite}, neverAborted),
+			);
 			return result;
 		};
 
@@ -89,7 +91,7 @@ describe('recovering the values of a revision', () => {
 	it('writes nothing when the journal cannot be written', async () => {
 		const {session, memory} = await demoSession({}, undefined, 'values-lost-helm3');
 		const files = {...session.files, journal: async () => fail('state-unwritable', 'The disk is full.')};
-		const {result} = await drain(recoverValues({...session, files}, recoverInput, never));
+		const {result} = await drain(recoverValues({...session, files}, recoverInput, neverAborted));
 		expect(result).toMatchObject({ok: false, problem: {code: 'state-unwritable'}});
 		expect(memory.files.saved.size).toBe(0);
 	});
@@ -102,7 +104,7 @@ describe('recovering the values of a revision', () => {
 });
 
 const {signal} = new AbortController();
-const asked: ShowInput = {
+const defaultShowInput: ShowInput = {
 	namespace: 'payments',
 	name: 'api',
 	revision: null,
@@ -112,18 +114,18 @@ const asked: ShowInput = {
 	contents: false,
 };
 
-const show = async (records: readonly StoredRecord[], input: Partial<ShowInput>, world: SessionInput = {}) => {
-	const {session} = buildSession(records, world);
-	const {result, steps} = await drain(readReleasePart(session, {...asked, ...input}, signal));
+const show = async (records: readonly StoredRecord[], input: Partial<ShowInput>, sessionInput: SessionInput = {}) => {
+	const {session} = buildSession(records, sessionInput);
+	const {result, steps} = await drain(readReleasePart(session, {...defaultShowInput, ...input}, signal));
 	return {result, steps};
 };
 
 /** An install and an upgrade. */
-const two = recordsOf('healthy-web-helm4');
+const twoRevisions = readRecordedRecords('healthy-web-helm4');
 
 describe('revision selection', () => {
 	it('defaults to the latest revision', async () => {
-		const {result, steps} = await show(two, {part: 'metadata'});
+		const {result, steps} = await show(twoRevisions, {part: 'metadata'});
 		expect(result).toMatchObject({
 			ok: true,
 			value: {
@@ -137,7 +139,7 @@ describe('revision selection', () => {
 	});
 
 	it('shows the requested revision', async () => {
-		const {result} = await show(two, {part: 'metadata', revision: 1});
+		const {result} = await show(twoRevisions, {part: 'metadata', revision: 1});
 		expect(result).toMatchObject({
 			ok: true,
 			value: {release: {revision: 1}, value: {revision: 1, status: 'superseded'}},
@@ -145,7 +147,7 @@ describe('revision selection', () => {
 	});
 
 	it('lists the available revisions when the requested one does not exist', async () => {
-		const {result} = await show(two, {revision: 7});
+		const {result} = await show(twoRevisions, {revision: 7});
 		expect(result).toEqual({
 			ok: false,
 			problem: {code: 'not-found', message: 'Release api has no revision 7.', hint: 'Available revisions: 2, 1.'},
@@ -154,7 +156,7 @@ describe('revision selection', () => {
 
 	it('reports a permission error for a forbidden record', async () => {
 		const {result} = await show(
-			two,
+			twoRevisions,
 			{revision: 2},
 			{refuse: () => ({code: 'forbidden', message: 'You may not get secrets in shop.', hint: null})},
 		);
@@ -166,7 +168,7 @@ describe('release parts', () => {
 	it.each(['values', 'manifest', 'hooks', 'notes', 'metadata', 'record'] as const)(
 		'shows the %s of a release',
 		async part => {
-			const {result} = await show(two, {part});
+			const {result} = await show(twoRevisions, {part});
 			expect(result).toMatchObject({ok: true, value: {part}});
 		},
 	);
@@ -175,13 +177,17 @@ describe('release parts', () => {
 describe('the contents of a manifest', () => {
 	const manifest =
 		'---\n# Source: web/templates/a.yaml\napiVersion: example.com/v1\nkind: Gadget\nmetadata: {name: a}\n---\n# nothing\n---\nprogress\n';
-	const odd = buildStored({revision: 1, name: 'api', namespace: 'payments', manifest});
-	const contents = async (world: SessionInput, input: Partial<ShowInput> = {}) => {
-		const {result} = await show([odd], {part: 'manifest', contents: true, ...input}, world);
+	const recordWithInvalidDocument = buildStored({revision: 1, name: 'api', namespace: 'payments', manifest});
+	const contents = async (sessionInput: SessionInput, input: Partial<ShowInput> = {}) => {
+		const {result} = await show(
+			[recordWithInvalidDocument],
+			{part: 'manifest', contents: true, ...input},
+			sessionInput,
+		);
 		return result.ok ? result.value.contents : null;
 	};
 
-	const found = (address: string) => ({
+	const expectedContents = (address: string) => ({
 		objects: [
 			{address, source: 'web/templates/a.yaml', line: 3, faults: []},
 			{address: null, source: null, line: 9, faults: [{code: 'not-an-object'}]},
@@ -190,7 +196,7 @@ describe('the contents of a manifest', () => {
 	});
 
 	it('lists resources and invalid documents', async () => {
-		expect(await contents({})).toMatchObject(found('Gadget.example.com/payments/a'));
+		expect(await contents({})).toMatchObject(expectedContents('Gadget.example.com/payments/a'));
 	});
 
 	it('lists contents only on request and only for a manifest', async () => {
@@ -199,13 +205,13 @@ describe('the contents of a manifest', () => {
 	});
 
 	it('uses API discovery, when available, to identify cluster-scoped resources', async () => {
-		const {session} = buildSession([odd]);
+		const {session} = buildSession([recordWithInvalidDocument]);
 		const address = async (
 			discovered: Awaited<ReturnType<Cluster['discover']>>,
 		): Promise<string | null | undefined> => {
 			const cluster = {discover: async () => discovered} as unknown as Cluster;
 			const {result} = await drain(
-				readReleasePart({...session, cluster}, {...asked, part: 'manifest', contents: true}, signal),
+				readReleasePart({...session, cluster}, {...defaultShowInput, part: 'manifest', contents: true}, signal),
 			);
 			return result.ok ? result.value.contents?.objects[0]?.address : undefined;
 		};

@@ -172,7 +172,7 @@ describe('isJsonEqual and isJsonSuperset', () => {
 
 	it('allows extra keys at any depth but no extra list items', () => {
 		expect(isJsonSuperset({a: 1, b: 2, list: [{c: 1, d: 2}]}, {a: 1, list: [{c: 1}], gone: null})).toBe(true);
-		const wants: readonly JsonValue[] = [
+		const nonSubsets: readonly JsonValue[] = [
 			{a: 2},
 			{z: 1},
 			{list: []},
@@ -180,8 +180,8 @@ describe('isJsonEqual and isJsonSuperset', () => {
 			{list: [{c: 1}, {c: 1}]},
 			{b: {}},
 		];
-		for (const want of wants) {
-			expect(isJsonSuperset({a: 1, b: 2, list: [{c: 1, d: 2}]}, want)).toBe(false);
+		for (const candidate of nonSubsets) {
+			expect(isJsonSuperset({a: 1, b: 2, list: [{c: 1, d: 2}]}, candidate)).toBe(false);
 		}
 	});
 });
@@ -224,7 +224,7 @@ describe('formatFieldPath', () => {
 describe('isPathPrefix', () => {
 	it('matches the path itself and its ancestors', () => {
 		const path: FieldPath = ['spec', 'ports', {keys: [['port', 80]]}, 'name'];
-		expect([[], ['spec'], path.slice(0, 3), path].every(around => isPathPrefix(around, path))).toBe(true);
+		expect([[], ['spec'], path.slice(0, 3), path].every(prefix => isPathPrefix(prefix, path))).toBe(true);
 	});
 
 	it('does not match siblings or descendants', () => {
@@ -235,7 +235,7 @@ describe('isPathPrefix', () => {
 				['spec', 'ports', 0],
 				['spec', 'ports', {keys: [['port', 81]]}],
 				[...path, 'name'],
-			].some(around => isPathPrefix(around as FieldPath, path)),
+			].some(prefix => isPathPrefix(prefix as FieldPath, path)),
 		).toBe(false);
 	});
 });

@@ -3,7 +3,7 @@ import os from 'node:os';
 import path from 'node:path';
 import {afterEach, beforeEach, describe, expect, it} from 'vitest';
 import {saveFile} from '../../source/shared/files.ts';
-import {modeOf} from '../support/mode-of.ts';
+import {getFileMode} from '../support/file-mode.ts';
 
 let folder: string;
 beforeEach(async () => {
@@ -19,7 +19,7 @@ describe('saveFile', () => {
 		const file = path.join(folder, 'values.yaml');
 		expect(await saveFile(file, 'a: é\n', false)).toEqual({ok: true, value: file});
 		expect(await readFile(file, 'utf8')).toBe('a: é\n');
-		expect(modeOf(file)).toBe('600');
+		expect(getFileMode(file)).toBe('600');
 		expect(await readdir(folder)).toEqual(['values.yaml']);
 	});
 
@@ -48,8 +48,8 @@ describe('saveFile', () => {
 		expect(await readFile(file, 'utf8')).toBe('mine');
 		expect(await saveFile(file, 'a: 2\n', true)).toMatchObject({ok: true});
 		expect(await readFile(file, 'utf8')).toBe('a: 2\n');
-		expect(modeOf(file)).toBe('600');
-		expect(modeOf(path.join(folder, 'link'))).toBe('600');
+		expect(getFileMode(file)).toBe('600');
+		expect(getFileMode(path.join(folder, 'link'))).toBe('600');
 		expect(await readdir(folder)).toEqual(['link', 'values.yaml']);
 	});
 

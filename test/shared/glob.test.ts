@@ -19,8 +19,8 @@ describe('matchesGlob', () => {
 		['*.prod.*', 'eu.prod.1', true],
 		['WEB', 'web', false],
 		['a.c', 'abc', false],
-	])('tests pattern %j against %j: %s', (pattern, name, fits) => {
-		expect(matchesGlob(createGlob(pattern), name)).toBe(fits);
+	])('tests pattern %j against %j: %s', (pattern, name, matches) => {
+		expect(matchesGlob(createGlob(pattern), name)).toBe(matches);
 	});
 
 	it('agrees with the equivalent regular expression', () => {

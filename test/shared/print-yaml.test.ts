@@ -5,7 +5,7 @@ import {parseHelmYaml} from '../../source/shared/go-yaml/read.ts';
 import type {JsonValue} from '../../source/shared/json.ts';
 import {printYaml} from '../../source/shared/print-yaml.ts';
 
-const readers: ReadonlyArray<readonly [string, (text: string) => unknown]> = [
+const parsers: ReadonlyArray<readonly [string, (text: string) => unknown]> = [
 	[
 		"Helm's",
 		text => {
@@ -124,7 +124,7 @@ const values = fc.letrec<{value: JsonValue}>(tie => ({
 })).value;
 
 describe('printing YAML', () => {
-	it.each(readers)('round-trips arbitrary values through %s parser', (_name, read) => {
+	it.each(parsers)('round-trips arbitrary values through %s parser', (_name, read) => {
 		fc.assert(
 			fc.property(values, value => {
 				expect(read(printYaml({root: value}))).toEqual({root: value});
@@ -134,7 +134,7 @@ describe('printing YAML', () => {
 	});
 
 	it.each(tricky)('round-trips %j as a key and a value in every parser', given => {
-		for (const [, read] of readers) {
+		for (const [, read] of parsers) {
 			expect(read(printYaml({[given]: given, list: [given]}))).toEqual({[given]: given, list: [given]});
 		}
 	});

@@ -17,8 +17,8 @@ afterAll(async () => {
 	await rm(folder, {recursive: true, force: true});
 });
 
-const never = new AbortController().signal;
-const read = async (name: string, limit = 100, signal = never): ReturnType<typeof readInput> =>
+const neverAborted = new AbortController().signal;
+const read = async (name: string, limit = 100, signal = neverAborted): ReturnType<typeof readInput> =>
 	readInput(path.join(folder, name), limit, signal);
 
 describe('readInput', () => {
@@ -51,7 +51,7 @@ describe('readInput', () => {
 	});
 
 	it('stops reading an endless file at the size limit', async () => {
-		expect(await readInput('/dev/zero', 1_000_000, never)).toMatchObject({
+		expect(await readInput('/dev/zero', 1_000_000, neverAborted)).toMatchObject({
 			ok: false,
 			problem: {code: 'input-unreadable'},
 		});

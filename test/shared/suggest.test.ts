@@ -15,8 +15,8 @@ describe('suggestClosestMatch', () => {
 		['rolback', 'rollback'],
 		['decoed', 'decode'],
 		['ls', 'list'],
-	])('corrects %s to %s', (word, meant) => {
-		expect(suggestClosestMatch(word, commands)).toBe(meant);
+	])('corrects %s to %s', (word, expected) => {
+		expect(suggestClosestMatch(word, commands)).toBe(expected);
 	});
 
 	it.each(['upgrade', 'x', '', 'payments', 'a'.repeat(1000)])('suggests nothing for %j', word => {

@@ -10,8 +10,8 @@ import {
 	truncateMiddle,
 } from '../../source/shared/text-layout.ts';
 
-const as = (text: string): SafeText => text as SafeText;
-const family = '👨‍👩‍👧';
+const asSafeText = (text: string): SafeText => text as SafeText;
+const familyEmoji = '👨‍👩‍👧';
 
 describe('getDisplayWidth', () => {
 	it.each([
@@ -19,7 +19,7 @@ describe('getDisplayWidth', () => {
 		['payments/api', 12],
 		['日本', 4],
 		['e\u{301}', 1],
-		[family, 2],
+		[familyEmoji, 2],
 		['✖ failed', 8],
 		['⟨#3fa9⟩', 7],
 	])('measures %j as %i columns', (text, columns) => {
@@ -39,12 +39,12 @@ describe('fitToWidth', () => {
 		['日本語', 4, 'left', '日… '],
 		['日本語', 4, 'right', ' 日…'],
 	] as const)('fits %j into %i columns, aligned %s', (text, columns, align, expected) => {
-		expect(fitToWidth(as(text), columns, align)).toBe(expected);
+		expect(fitToWidth(asSafeText(text), columns, align)).toBe(expected);
 	});
 
 	it('never splits a grapheme cluster', () => {
-		expect(fitToWidth(as(`ab${family}cd`), 4)).toBe('ab… ');
-		expect(fitToWidth(as(`ab${family}cd`), 5)).toBe(`ab${family}…`);
+		expect(fitToWidth(asSafeText(`ab${familyEmoji}cd`), 4)).toBe('ab… ');
+		expect(fitToWidth(asSafeText(`ab${familyEmoji}cd`), 5)).toBe(`ab${familyEmoji}…`);
 	});
 
 	it('always returns exactly the requested width', () => {
@@ -55,7 +55,7 @@ describe('fitToWidth', () => {
 				fc.constantFrom('left', 'right'),
 				(text, columns, align) => {
 					fc.pre(!/\p{Control}/v.test(text));
-					const fitted = fitToWidth(as(text), columns, align);
+					const fitted = fitToWidth(asSafeText(text), columns, align);
 					expect(getDisplayWidth(fitted)).toBe(columns);
 				},
 			),
@@ -70,16 +70,16 @@ describe('truncation', () => {
 		['prod-eu › payments › api', 3, 'p…i'],
 		['prod-eu › payments › api', 2, 'p…'],
 	])('truncates the middle of %j to %i columns', (text, columns, expected) => {
-		expect(truncateMiddle(as(text), columns)).toBe(expected);
+		expect(truncateMiddle(asSafeText(text), columns)).toBe(expected);
 	});
 
 	it('leaves text that fits unchanged', () => {
-		expect(truncateEnd(as('日本'), 4)).toBe('日本');
+		expect(truncateEnd(asSafeText('日本'), 4)).toBe('日本');
 	});
 
 	it('takes leading and trailing text by display width', () => {
-		expect(takeLeadingColumns(as('日本語'), 3)).toBe('日');
-		expect(takeTrailingColumns(as('日本語'), 3)).toBe('語');
-		expect(takeTrailingColumns(as('api'), 0)).toBe('');
+		expect(takeLeadingColumns(asSafeText('日本語'), 3)).toBe('日');
+		expect(takeTrailingColumns(asSafeText('日本語'), 3)).toBe('語');
+		expect(takeTrailingColumns(asSafeText('api'), 0)).toBe('');
 	});
 });

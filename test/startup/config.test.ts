@@ -4,7 +4,7 @@ import {runbookRules} from '../../source/triage/rules/registry.ts';
 
 const bytes = (text: string) => new TextEncoder().encode(text);
 
-const messageOf = (content: Uint8Array): string => {
+const getErrorMessage = (content: Uint8Array): string => {
 	const config = parseConfigBytes(content, '/etc/config.yaml');
 	return config.ok ? '' : `${config.problem.code}: ${config.problem.message}`;
 };
@@ -26,24 +26,28 @@ describe('parseConfigBytes', () => {
 	});
 
 	it('rejects binary data and invalid UTF-8 with the line and column', () => {
-		expect(messageOf(new Uint8Array([0, 1, 2]))).toBe('config-invalid: /etc/config.yaml:1:1: not a text file');
-		expect(messageOf(Buffer.from('# fine\n# caf\u{E9}', 'latin1'))).toBe(
+		expect(getErrorMessage(new Uint8Array([0, 1, 2]))).toBe(
+			'config-invalid: /etc/config.yaml:1:1: not a text file',
+		);
+		expect(getErrorMessage(Buffer.from('# fine\n# caf\u{E9}', 'latin1'))).toBe(
 			'config-invalid: /etc/config.yaml:2:6: invalid UTF-8',
 		);
 	});
 
 	it('reports up to 20 errors at once, one per line', () => {
-		expect(messageOf(bytes('drift: 1'))).toBe(
+		expect(getErrorMessage(bytes('drift: 1'))).toBe(
 			'config-invalid: /etc/config.yaml:1:8: drift is the number 1; expected a mapping',
 		);
-		expect(messageOf(bytes('drift: 1\nrunbook: 2'))).toBe(
+		expect(getErrorMessage(bytes('drift: 1\nrunbook: 2'))).toBe(
 			[
 				'config-invalid: The config file has 2 errors:',
 				'/etc/config.yaml:1:8: drift is the number 1; expected a mapping',
 				'/etc/config.yaml:2:10: runbook is the number 2; expected a mapping',
 			].join('\n'),
 		);
-		const lines = messageOf(bytes(Array.from({length: 25}, (_, index) => `key${index}: 1\n`).join(''))).split('\n');
+		const lines = getErrorMessage(bytes(Array.from({length: 25}, (_, index) => `key${index}: 1\n`).join(''))).split(
+			'\n',
+		);
 		expect(lines).toHaveLength(22);
 		expect(lines.at(-1)).toBe('and 5 more');
 	});

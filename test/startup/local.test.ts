@@ -6,7 +6,7 @@ import {afterEach, beforeEach, describe, expect, it} from 'vitest';
 import type {JournalEntry} from '../../source/audit/journal-format.ts';
 import {getStateDirectory} from '../../source/shared/directories.ts';
 import {createFileSystem} from '../../source/startup/local.ts';
-import {modeOf} from '../support/mode-of.ts';
+import {getFileMode} from '../support/file-mode.ts';
 
 let home: string;
 beforeEach(async () => {
@@ -33,12 +33,12 @@ const entry: JournalEntry = {
 	reason: null,
 };
 
-const linesOf = async (file: string): Promise<string[]> => {
+const readLines = async (file: string): Promise<string[]> => {
 	const text = await readFile(file, 'utf8');
 	return text.split('\n');
 };
 
-const namesIn = async (folder: string): Promise<string[]> => {
+const listDirectory = async (folder: string): Promise<string[]> => {
 	const names = await readdir(folder);
 	return names.toSorted();
 };
@@ -67,14 +67,14 @@ describe('the journal', () => {
 		expect(await files.journal(entry)).toEqual({ok: true, value: null});
 		expect(await files.journal({...entry, result: 'ended'})).toEqual({ok: true, value: null});
 		const file = path.join(getStateDirectory({HOME: home}), 'journal.jsonl');
-		const lines = await linesOf(file);
+		const lines = await readLines(file);
 		expect(lines.slice(0, 2).map(line => JSON.parse(line) as unknown)).toEqual([
 			stored(entry),
 			stored({...entry, result: 'ended'}),
 		]);
 		expect(lines.slice(2)).toEqual(['']);
-		expect(modeOf(file)).toBe('600');
-		expect(modeOf(path.dirname(file))).toBe('700');
+		expect(getFileMode(file)).toBe('600');
+		expect(getFileMode(path.dirname(file))).toBe('700');
 	});
 
 	it('defaults to the operating system username', async () => {
@@ -90,9 +90,9 @@ describe('the journal', () => {
 		await mkdir(folder, {recursive: true});
 		await writeFile(path.join(folder, 'journal.jsonl'), '{"time":"2026-', {mode: 0o644});
 		await files.journal(entry);
-		const lines = await linesOf(path.join(folder, 'journal.jsonl'));
+		const lines = await readLines(path.join(folder, 'journal.jsonl'));
 		expect(lines).toEqual(['{"time":"2026-', JSON.stringify(stored(entry)), '']);
-		expect(modeOf(path.join(folder, 'journal.jsonl'))).toBe('600');
+		expect(getFileMode(path.join(folder, 'journal.jsonl'))).toBe('600');
 	});
 });
 
@@ -107,9 +107,12 @@ describe('a backup', () => {
 		const folder = path.join(getStateDirectory({HOME: home}), 'backups', '20261102T031409Z-payments-api');
 		expect(written).toEqual({ok: true, value: folder});
 		expect(await readFile(path.join(folder, 'sh.helm.release.v1.api.v14.json'), 'utf8')).toBe(content);
-		expect(modeOf(path.join(folder, 'sh.helm.release.v1.api.v14.json'))).toBe('600');
-		expect(modeOf(folder)).toBe('700');
-		expect(await namesIn(folder)).toEqual(['sh.helm.release.v1.api.v13.json', 'sh.helm.release.v1.api.v14.json']);
+		expect(getFileMode(path.join(folder, 'sh.helm.release.v1.api.v14.json'))).toBe('600');
+		expect(getFileMode(folder)).toBe('700');
+		expect(await listDirectory(folder)).toEqual([
+			'sh.helm.release.v1.api.v13.json',
+			'sh.helm.release.v1.api.v14.json',
+		]);
 	});
 
 	it('does not overwrite an existing backup', async () => {
@@ -131,7 +134,7 @@ describe('a backup', () => {
 		]);
 		expect(twice).toMatchObject({ok: false, problem: {code: 'state-unwritable'}});
 		const backups = path.join(getStateDirectory({HOME: home}), 'backups');
-		expect(await namesIn(backups)).toEqual([]);
+		expect(await listDirectory(backups)).toEqual([]);
 	});
 
 	it.each([
@@ -166,9 +169,9 @@ describe('resources in a backup', () => {
 		]);
 		expect(saved).toMatchObject({ok: true});
 		const folder = path.join(getStateDirectory({HOME: home}), 'backups', 'one');
-		expect(await namesIn(folder)).toEqual(['a.json', 'objects']);
-		expect(modeOf(path.join(folder, 'objects'))).toBe('700');
-		expect(modeOf(path.join(folder, 'objects', 'Deployment.apps%shop%web.json'))).toBe('600');
+		expect(await listDirectory(folder)).toEqual(['a.json', 'objects']);
+		expect(getFileMode(path.join(folder, 'objects'))).toBe('700');
+		expect(getFileMode(path.join(folder, 'objects', 'Deployment.apps%shop%web.json'))).toBe('600');
 		expect(await files.readBackup('one')).toEqual({
 			ok: true,
 			value: [
@@ -204,7 +207,7 @@ describe('reading stored state', () => {
 		const files = createFileSystem({HOME: home});
 		expect(await files.listBackups()).toEqual({ok: true, value: []});
 		expect(await files.readJournal()).toEqual({ok: true, value: {entries: [], unreadable: 0}});
-		expect(await namesIn(home)).toEqual([]);
+		expect(await listDirectory(home)).toEqual([]);
 	});
 
 	it.each(['nobody', '..', '../../etc', ''])('returns not-found for backup ID %j', async id => {

@@ -8,11 +8,11 @@ import {listReleases} from '../../source/session/list-releases.ts';
 import type {Session} from '../../source/session/types.ts';
 import type {JsonValue} from '../../source/shared/json.ts';
 import type {SessionOptions} from '../../source/shared/session-options.ts';
-import {createLocalSession} from '../../source/startup/local.ts';
 import {loadStandaloneConfig} from '../../source/startup/config.ts';
+import {createLocalSession} from '../../source/startup/local.ts';
 import {createSession} from '../../source/startup/session.ts';
 import {valueOf} from '../scenarios/value-of.ts';
-import {composed as composedWith, sessionOptions} from '../support/builders/session-options.ts';
+import {createRealSession, sessionOptions} from '../support/builders/session-options.ts';
 
 let home: string;
 beforeEach(async () => {
@@ -23,22 +23,23 @@ afterEach(async () => {
 	await rm(home, {recursive: true, force: true});
 });
 
-const never = new AbortController().signal;
+const neverAborted = new AbortController().signal;
 const demoFolder = path.join(import.meta.dirname, '../../fixtures/scenarios/demo');
 
 const optionsWith = (options: Partial<SessionOptions>): SessionOptions =>
 	sessionOptions({environment: {HOME: home}, ...options});
 
-const composed = async (options: Partial<SessionOptions>): Promise<Session> => composedWith(optionsWith(options));
+const openSession = async (options: Partial<SessionOptions>): Promise<Session> =>
+	createRealSession(optionsWith(options));
 
-const namesIn = async (session: Session): Promise<readonly string[]> => {
-	const {rows} = await valueOf(listReleases(session, {namespace: null, check: false}, never));
+const listReleaseNames = async (session: Session): Promise<readonly string[]> => {
+	const {rows} = await valueOf(listReleases(session, {namespace: null, check: false}, neverAborted));
 	return rows.map(({namespace, name}) => `${namespace}/${name}`);
 };
 
 describe('a demo session', () => {
 	it('opens a simulated cluster marked DEMO with its clock at the recording time', async () => {
-		const session = await composed({demo: true});
+		const session = await openSession({demo: true});
 		expect(session).toMatchObject({
 			backend: 'demo',
 			driver: null,
@@ -54,22 +55,25 @@ describe('a demo session', () => {
 		});
 		expect(session.clock.now()).toBeGreaterThanOrEqual(Date.parse('2026-11-02T03:14:09Z'));
 		expect(session.clock.now()).toBeLessThan(Date.parse('2026-11-02T03:15:00Z'));
-		expect(await session.helm!.find(never)).toMatchObject({ok: true, value: {version: 'v4.3.1', supported: true}});
+		expect(await session.helm!.find(neverAborted)).toMatchObject({
+			ok: true,
+			value: {version: 'v4.3.1', supported: true},
+		});
 	});
 
 	it('reads input files but writes nothing to disk', async () => {
-		const {files} = await composed({demo: true});
+		const {files} = await openSession({demo: true});
 		expect(await files.backup('one', [{name: 'a', content: 'b'}])).toMatchObject({ok: true});
 		expect(await readdir(home)).toEqual([]);
 		await writeFile(path.join(home, 'input'), 'text');
-		expect(await files.readInput(path.join(home, 'input'), 10, never)).toMatchObject({
+		expect(await files.readInput(path.join(home, 'input'), 10, neverAborted)).toMatchObject({
 			ok: true,
 			value: {byteLength: 4},
 		});
 	});
 
 	it('follows -n, --read-only, --driver, --stale-after and --client-dead', async () => {
-		const session = await composed({
+		const session = await openSession({
 			demo: true,
 			namespace: 'shop',
 			readOnly: true,
@@ -84,19 +88,19 @@ describe('a demo session', () => {
 			clientDead: 'the runner was killed',
 			location: {namespace: 'shop', allNamespaces: false},
 		});
-		expect(await namesIn(session)).toEqual(['kube-system/old-metrics', 'legacy/wiki']);
-		const all = await composed({demo: true, namespace: 'shop', allNamespaces: true});
+		expect(await listReleaseNames(session)).toEqual(['kube-system/old-metrics', 'legacy/wiki']);
+		const all = await openSession({demo: true, namespace: 'shop', allNamespaces: true});
 		expect(all.location).toMatchObject({namespace: 'shop', allNamespaces: true});
 	});
 
 	it('uses the same secret fingerprints in every run', async () => {
-		const one = await composed({demo: true});
-		const other = await composed({demo: true});
+		const one = await openSession({demo: true});
+		const other = await openSession({demo: true});
 		expect(one.redactor.fingerprint('orange')).toBe(other.redactor.fingerprint('orange'));
 	});
 
 	it('ignores HELM_DRIVER', async () => {
-		const session = await composed({demo: true, environment: {HOME: home, HELM_DRIVER: 'sql'}});
+		const session = await openSession({demo: true, environment: {HOME: home, HELM_DRIVER: 'sql'}});
 		expect(session.driver).toBeNull();
 	});
 });
@@ -104,7 +108,7 @@ describe('a demo session', () => {
 describe('a session opened with --from', () => {
 	it('opens a directory read-only', async () => {
 		await writeFile(path.join(home, 'nothing.yaml'), '');
-		const session = await composed({from: home});
+		const session = await openSession({from: home});
 		expect(session).toMatchObject({
 			backend: 'folder',
 			readOnly: true,
@@ -120,40 +124,40 @@ describe('a session opened with --from', () => {
 	});
 
 	it('provides the cluster identity and API discovery of a snapshot', async () => {
-		const session = await composed({from: demoFolder, namespace: 'shop'});
+		const session = await openSession({from: demoFolder, namespace: 'shop'});
 		expect(session).toMatchObject({
 			backend: 'folder',
 			readOnly: true,
 			location: {context: 'demo', mark: 'snapshot of demo', allNamespaces: false},
 		});
-		expect(await session.cluster!.identity(never)).toMatchObject({
+		expect(await session.cluster!.identity(neverAborted)).toMatchObject({
 			ok: true,
 			value: {context: 'demo', namespace: 'shop'},
 		});
-		const discovery = await session.cluster!.discover(never);
+		const discovery = await session.cluster!.discover(neverAborted);
 		expect(discovery.ok && discovery.value.kinds.some(({kind}) => kind === 'Deployment')).toBe(true);
 	});
 
 	it("shows one driver's records with --driver, and both without", async () => {
-		const one = await composed({from: demoFolder, driver: 'configmap'});
-		expect(await namesIn(one)).toEqual(['kube-system/old-metrics', 'legacy/wiki']);
-		const both = await composed({from: demoFolder});
-		expect(await namesIn(both)).toHaveLength(23);
+		const one = await openSession({from: demoFolder, driver: 'configmap'});
+		expect(await listReleaseNames(one)).toEqual(['kube-system/old-metrics', 'legacy/wiki']);
+		const both = await openSession({from: demoFolder});
+		expect(await listReleaseNames(both)).toHaveLength(23);
 	});
 
 	it('opens a single file with a corrupt release record', async () => {
-		const session = await composed({
+		const session = await openSession({
 			from: path.join(demoFolder, 'resources/secrets/namespaces/legacy/sh.helm.release.v1.crm.v2.json'),
 		});
-		const {rows} = await valueOf(listReleases(session, {namespace: null, check: true}, never));
+		const {rows} = await valueOf(listReleases(session, {namespace: null, check: true}, neverAborted));
 		expect(rows).toMatchObject([
 			{namespace: 'legacy', name: 'crm', revision: 2, faults: [{code: 'truncated-base64'}]},
 		]);
 	});
 
 	it('uses different secret fingerprints in every run', async () => {
-		const one = await composed({from: home});
-		const other = await composed({from: home});
+		const one = await openSession({from: home});
+		const other = await openSession({from: home});
 		expect(one.redactor.fingerprint('orange')).not.toBe(other.redactor.fingerprint('orange'));
 	});
 });
@@ -186,7 +190,7 @@ describe('a cluster session', () => {
 				users: [{name: 'kim', user: {token: 'none'}}],
 			}),
 		);
-		const session = await composed({kubeconfig});
+		const session = await openSession({kubeconfig});
 		expect(session).toMatchObject({
 			backend: 'cluster',
 			driver: 'secret',
@@ -206,18 +210,18 @@ describe('a cluster session', () => {
 describe('--trace', () => {
 	it('logs each request and response with secrets redacted', async () => {
 		const file = path.join(home, 'trace.jsonl');
-		const session = await composed({demo: true, trace: file});
+		const session = await openSession({demo: true, trace: file});
 		session.redactor.learn('orange-tractor-91');
-		await valueOf(listReleases(session, {namespace: null, check: true}, never));
-		await session.helm!.find(never);
+		await valueOf(listReleases(session, {namespace: null, check: true}, neverAborted));
+		await session.helm!.find(neverAborted);
 		const api = {apiVersion: 'apps/v1', kind: 'Deployment', namespace: 'payments', name: 'api'};
-		await session.cluster!.identity(never);
-		await session.cluster!.discover(never);
-		await session.cluster!.getMetadata(api, never);
-		await session.cluster!.read([api, {...api, name: 'gone'}], never);
+		await session.cluster!.identity(neverAborted);
+		await session.cluster!.discover(neverAborted);
+		await session.cluster!.getMetadata(api, neverAborted);
+		await session.cluster!.read([api, {...api, name: 'gone'}], neverAborted);
 		await session.cluster!.list(
 			{apiVersion: 'v1', kind: 'Pod', namespace: 'nowhere', labelSelector: 'a=b', fieldSelector: null, limit: 3},
-			never,
+			neverAborted,
 		);
 		await session.cluster!.dryRunApply(
 			{
@@ -229,13 +233,13 @@ describe('--trace', () => {
 				force: true,
 				manager: 'helm',
 			},
-			never,
+			neverAborted,
 		);
 		await session.cluster!.log(
 			{namespace: 'payments', pod: 'api-1', container: 'api', previous: true, lines: 5, bytes: 100},
-			never,
+			neverAborted,
 		);
-		const run = session.helm!.run(['rollback', 'orange-tractor-91', '1'], never);
+		const run = session.helm!.run(['rollback', 'orange-tractor-91', '1'], neverAborted);
 		for await (const line of run) {
 			expect(line).toContain('Error');
 		}
@@ -278,10 +282,10 @@ describe('--trace', () => {
 
 	it('logs the target and result of each write but never its values', async () => {
 		const file = path.join(home, 'trace.jsonl');
-		const {cluster, objects, store, writer} = await composed({demo: true, trace: file});
+		const {cluster, objects, store, writer} = await openSession({demo: true, trace: file});
 		const target = {apiVersion: 'apps/v1', kind: 'Deployment', namespace: 'payments', name: 'api'};
 		const live = async (): Promise<JsonValue> => {
-			const [answer] = await cluster!.read([target], never);
+			const [answer] = await cluster!.read([target], neverAborted);
 			return answer?.ok === true && answer.value.found === 'here' ? answer.value.value : null;
 		};
 
@@ -297,9 +301,9 @@ describe('--trace', () => {
 		expect(await objects!.remove(await live(), 'Background')).toEqual({ok: true, value: null});
 		expect(await live()).toBeNull();
 
-		const listed = await valueOf(store.list({namespace: 'payments', name: 'api'}, never));
+		const listed = await valueOf(store.list({namespace: 'payments', name: 'api'}, neverAborted));
 		const object = listed.objects[0]!;
-		const record = await store.read(object, never);
+		const record = await store.read(object, neverAborted);
 		expect(
 			record.ok &&
 				(await writer!.rewrite(record.value, {
@@ -337,7 +341,7 @@ describe('createLocalSession', () => {
 		const local = await createLocalSession(optionsWith({maxDecodedBytes: 7}));
 		expect(local.maxDecodedBytes).toBe(7);
 		expect(local.redactor.text('plain')).toBe('plain');
-		expect(await local.files.readInput(home, 1, never)).toMatchObject({ok: false, problem: {code: 'usage'}});
+		expect(await local.files.readInput(home, 1, neverAborted)).toMatchObject({ok: false, problem: {code: 'usage'}});
 	});
 });
 
@@ -349,7 +353,7 @@ describe('the config file', () => {
 		return file;
 	};
 
-	const configOf = async (options: Partial<SessionOptions>) => loadStandaloneConfig(optionsWith(options));
+	const loadTestConfig = async (options: Partial<SessionOptions>) => loadStandaloneConfig(optionsWith(options));
 
 	it('prefers --config, then XDG_CONFIG_HOME, then ~/.config', async () => {
 		const named = await write('named.yaml', 'protected: {contexts: [named]}');
@@ -357,7 +361,7 @@ describe('the config file', () => {
 		await write('.config/helm-triage/config.yaml', 'protected: {contexts: [home]}');
 		const environment = {XDG_CONFIG_HOME: path.join(home, 'xdg'), HOME: home};
 		const chosen = async (options: Partial<SessionOptions>) => {
-			const config = await configOf(options);
+			const config = await loadTestConfig(options);
 			return config.ok ? config.value.protection.also.contexts.map(({text}) => text) : config.problem;
 		};
 
@@ -366,26 +370,26 @@ describe('the config file', () => {
 		expect(await chosen({environment: {HOME: home, XDG_CONFIG_HOME: 'xdg'}})).toEqual(['home']);
 		expect(await chosen({demo: true, environment})).toEqual([]);
 		expect(await chosen({demo: true, config: named, environment})).toEqual(['named']);
-		const {config} = await composed({demo: true, config: named});
+		const {config} = await openSession({demo: true, config: named});
 		expect(config.file).toBe(named);
 	});
 
 	it('allows a missing default file but rejects an unreadable --config', async () => {
 		const environment = {XDG_CONFIG_HOME: path.join(home, 'none')};
-		expect(await configOf({environment})).toEqual({ok: true, value: defaultConfig});
-		expect(await configOf({environment, config: path.join(home, 'none.yaml')})).toMatchObject({
+		expect(await loadTestConfig({environment})).toEqual({ok: true, value: defaultConfig});
+		expect(await loadTestConfig({environment, config: path.join(home, 'none.yaml')})).toMatchObject({
 			ok: false,
 			problem: {code: 'config-invalid', message: `File ${path.join(home, 'none.yaml')} does not exist.`},
 		});
-		expect(await configOf({environment, config: '-'})).toMatchObject({
+		expect(await loadTestConfig({environment, config: '-'})).toMatchObject({
 			ok: false,
 			problem: {code: 'config-invalid', message: 'The config file cannot be standard input.'},
 		});
-		expect(await configOf({environment, config: home})).toMatchObject({
+		expect(await loadTestConfig({environment, config: home})).toMatchObject({
 			ok: false,
 			problem: {code: 'config-invalid', message: expect.stringContaining('is a directory') as string},
 		});
-		expect(await configOf({config: await write('large.yaml', '#'.repeat(300_000))})).toMatchObject({
+		expect(await loadTestConfig({config: await write('large.yaml', '#'.repeat(300_000))})).toMatchObject({
 			ok: false,
 			problem: {code: 'config-invalid', message: expect.stringContaining('larger than 262144 bytes') as string},
 		});
@@ -407,7 +411,7 @@ describe('the config file', () => {
 
 describe('connection flags', () => {
 	it('carries --demo and --from into suggested commands', async () => {
-		const [demo, folder] = await Promise.all([composed({demo: true}), composed({from: demoFolder})]);
+		const [demo, folder] = await Promise.all([openSession({demo: true}), openSession({from: demoFolder})]);
 		expect(demo.connectionFlags).toEqual(['--demo']);
 		expect(folder.connectionFlags).toEqual([`--from=${demoFolder}`]);
 	});
@@ -415,17 +419,17 @@ describe('connection flags', () => {
 
 describe('names that also appear in a Secret', () => {
 	it('does not redact context, namespace or release names', async () => {
-		const session = await composed({demo: true});
-		const {redactor, location: place} = session;
-		await valueOf(listReleases(session, {namespace: null, check: false}, never));
-		for (const name of [place.context, place.namespace, 'monitoring', 'web-pr-1482']) {
+		const session = await openSession({demo: true});
+		const {redactor, location} = session;
+		await valueOf(listReleases(session, {namespace: null, check: false}, neverAborted));
+		for (const name of [location.context, location.namespace, 'monitoring', 'web-pr-1482']) {
 			redactor.learn(name!);
 		}
 
 		redactor.learn('correct-horse-battery');
 		expect(
 			redactor.text(
-				`helm rollback web-pr-1482 1 --kube-context=${place.context} --namespace=monitoring # correct-horse-battery`,
+				`helm rollback web-pr-1482 1 --kube-context=${location.context} --namespace=monitoring # correct-horse-battery`,
 			),
 		).toMatch(/^helm rollback web-pr-1482 1 --kube-context=demo --namespace=monitoring # ⟨#[0-9a-f]+⟩$/v);
 	});

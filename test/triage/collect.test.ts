@@ -3,17 +3,17 @@ import type {HelmRunner} from '../../source/helm/types.ts';
 import {fail, ok} from '../../source/shared/result.ts';
 import {triageRelease} from '../../source/triage/collect.ts';
 import {helm4} from '../support/builders/facts.ts';
-import {recordsOf, sinceCreated} from '../support/builders/recording.ts';
+import {readRecordedRecords, sinceCreated} from '../support/builders/recording.ts';
 import {buildSession, drain, type SessionInput} from '../support/builders/session.ts';
 
 const {signal} = new AbortController();
 /** Revision 1 is deployed and revision 2 was interrupted. */
-const locked = recordsOf('upgrade-killed-helm4');
+const locked = readRecordedRecords('upgrade-killed-helm4');
 /** Sets the server time to the given number of seconds after the pending record was created. */
-const later = (seconds: number): Pick<SessionInput, 'listing'> => ({
+const withLockAge = (seconds: number): Pick<SessionInput, 'listing'> => ({
 	listing: {serverTime: sinceCreated(locked[1]!, seconds)},
 });
-const runner = (find: HelmRunner['find']): HelmRunner => ({
+const createHelmRunner = (find: HelmRunner['find']): HelmRunner => ({
 	find,
 	running: async () => [],
 	// eslint-disable-next-line require-yield
@@ -25,7 +25,7 @@ const runner = (find: HelmRunner['find']): HelmRunner => ({
 const triage = async (input: SessionInput) => {
 	const {result} = await drain(
 		triageRelease(
-			buildSession(locked, {...later(3600), ...input}).session,
+			buildSession(locked, {...withLockAge(3600), ...input}).session,
 			{namespace: 'payments', name: 'api', live: true},
 			signal,
 		),
@@ -35,7 +35,7 @@ const triage = async (input: SessionInput) => {
 
 describe('triageRelease', () => {
 	it('uses the server time and builds commands for the installed Helm version', async () => {
-		const result = await triage({helm: runner(async () => ok(helm4))});
+		const result = await triage({helm: createHelmRunner(async () => ok(helm4))});
 		expect(result).toMatchObject({
 			ok: true,
 			value: {
@@ -49,18 +49,18 @@ describe('triageRelease', () => {
 				},
 			},
 		});
-		expect(await triage(later(60))).toMatchObject({value: {triage: {verdict: 'held', recommended: null}}});
+		expect(await triage(withLockAge(60))).toMatchObject({value: {triage: {verdict: 'held', recommended: null}}});
 	});
 
 	it('honors --client-dead and --stale-after', async () => {
-		expect(await triage({...later(60), clientDead: 'runner gone'})).toMatchObject({
+		expect(await triage({...withLockAge(60), clientDead: 'runner gone'})).toMatchObject({
 			value: {triage: {verdict: 'stale'}},
 		});
 		expect(await triage({staleAfter: 7200})).toMatchObject({value: {triage: {verdict: 'held'}}});
 	});
 
 	it('works without Helm and reports the version as unknown', async () => {
-		const result = await triage({helm: runner(async () => fail('helm-missing', 'There is no helm.'))});
+		const result = await triage({helm: createHelmRunner(async () => fail('helm-missing', 'There is no helm.'))});
 		expect(result).toMatchObject({
 			ok: true,
 			value: {triage: {recommended: {command: expect.stringContaining('--wait --timeout') as string}}},

@@ -24,7 +24,7 @@ import {
 	type Manifest,
 } from '../support/builders/manifests.ts';
 import {at, releaseJson, type RecordInput} from '../support/builders/record.ts';
-import {composed} from '../support/builders/session-options.ts';
+import {createRealSession} from '../support/builders/session-options.ts';
 
 /** A release upgraded from `before` to `manifests`, whose pods have been ready since the first revision. */
 type Situation = {
@@ -112,7 +112,7 @@ async function collect(situation: Situation): Promise<Facts> {
 	await writeFile(path.join(directory, 'dump.json'), JSON.stringify({apiVersion: 'v1', kind: 'List', items}));
 	const {facts} = await valueOf(
 		collectReleaseFacts(
-			await composed({from: directory}),
+			await createRealSession({from: directory}),
 			{namespace: 'shop', name: 'web', live: true},
 			new AbortController().signal,
 		),

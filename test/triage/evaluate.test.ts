@@ -5,17 +5,17 @@ import {formatLiveSummary} from '../../source/triage/evidence/live.ts';
 import type {Facts, Triage} from '../../source/triage/types.ts';
 import {buildFacts, helm3} from '../support/builders/facts.ts';
 import {buildLive} from '../support/builders/live.ts';
-import {at, buildHistory, buildRecord, historyOf, type RecordInput} from '../support/builders/record.ts';
+import {at, buildHistory, buildHistoryFromRecords, buildRecord, type RecordInput} from '../support/builders/record.ts';
 
-const of = (inputs: readonly RecordInput[], over: Parameters<typeof buildFacts>[1] = {}): Triage =>
-	triage(buildFacts(buildHistory(...inputs), over));
-const rowsOf = ({findings}: Triage): readonly string[] => findings.map(({row}) => row);
-const refused = 'Upgrade "web" failed: an object was refused';
+const triageRecords = (inputs: readonly RecordInput[], overrides: Parameters<typeof buildFacts>[1] = {}): Triage =>
+	triage(buildFacts(buildHistory(...inputs), overrides));
+const getRuleIds = ({findings}: Triage): readonly string[] => findings.map(({row}) => row);
+const failureDescription = 'Upgrade "web" failed: an object was refused';
 const lock: readonly RecordInput[] = [{revision: 1}, {revision: 2, status: 'pending-upgrade'}];
 
 describe('triage', () => {
 	it('finds nothing on a healthy release', () => {
-		expect(of([{revision: 1, status: 'superseded'}, {revision: 2}])).toMatchObject({
+		expect(triageRecords([{revision: 1, status: 'superseded'}, {revision: 2}])).toMatchObject({
 			findings: [],
 			recommended: null,
 			verdict: 'none',
@@ -24,20 +24,19 @@ describe('triage', () => {
 	});
 
 	it('lists the checks that did not run', () => {
-		expect(of(lock).unknown.map(({what}) => what)).toEqual([
+		expect(triageRecords(lock).unknown.map(({what}) => what)).toEqual([
 			'drift from the stored manifest: not checked',
 			'resource readiness and hook Jobs: not checked',
 			'pods that may be running the Helm client: not checked',
 			'your permissions: not checked',
 		]);
-		expect(of(lock, {health: {known: false, why: 'forbidden', verb: 'list pods'}}).unknown).toContainEqual({
-			what: 'resource readiness and hook Jobs: permission denied',
-			verb: 'list pods',
-		});
+		expect(
+			triageRecords(lock, {health: {known: false, why: 'forbidden', verb: 'list pods'}}).unknown,
+		).toContainEqual({what: 'resource readiness and hook Jobs: permission denied', verb: 'list pods'});
 	});
 
 	it('reports Helm 2 records as not checked', () => {
-		const history = historyOf(
+		const history = buildHistoryFromRecords(
 			buildRecord({
 				revision: 1,
 				objectName: 'web.v1',
@@ -59,8 +58,8 @@ describe('triage', () => {
 	});
 
 	it('summarizes the readiness and drift of live resources', () => {
-		expect(of([{revision: 1}]).live).toBeNull();
-		const {findings, live} = of([{revision: 1}], buildLive({1: ['equal', 'equal']}));
+		expect(triageRecords([{revision: 1}]).live).toBeNull();
+		const {findings, live} = triageRecords([{revision: 1}], buildLive({1: ['equal', 'equal']}));
 		expect({findings, live}).toEqual({findings: [], live: {objects: 2, ready: 2, differs: 0, folded: 0, added: 0}});
 		expect(formatLiveSummary({live})).toBe('2 of 2 resources ready, no drift');
 		expect(formatLiveSummary({live: {objects: 1, ready: 1, differs: 0, folded: 3, added: 0}})).toBe(
@@ -76,7 +75,7 @@ describe('triage', () => {
 	});
 
 	it('lists unreadable resources with the required permission', () => {
-		expect(of([{revision: 1}], buildLive({1: ['equal', 'unknown']})).unknown).toContainEqual({
+		expect(triageRecords([{revision: 1}], buildLive({1: ['equal', 'unknown']})).unknown).toContainEqual({
 			what: 'Deployment.apps/shop/web-1',
 			verb: 'get Deployment',
 		});
@@ -90,7 +89,7 @@ describe('triage', () => {
 
 describe('recommended command', () => {
 	it('uses Helm 4 flags for Helm 4', () => {
-		expect(of(lock).recommended).toMatchObject({
+		expect(triageRecords(lock).recommended).toMatchObject({
 			id: 'rollback',
 			revision: 1,
 			command:
@@ -100,21 +99,22 @@ describe('recommended command', () => {
 
 	it('uses portable flags for Helm 3 or an unknown version', () => {
 		const portable = 'helm rollback web 1 --kube-context=eu --namespace=shop --history-max=0 --wait --timeout=5m0s';
-		expect(of(lock, {helm: toKnown(helm3)}).recommended?.command).toBe(portable);
-		expect(of(lock, {helm: notRequested}).recommended?.command).toBe(portable);
+		expect(triageRecords(lock, {helm: toKnown(helm3)}).recommended?.command).toBe(portable);
+		expect(triageRecords(lock, {helm: notRequested}).recommended?.command).toBe(portable);
 	});
 
 	it('includes shell-quoted connection flags', () => {
 		expect(
-			of(lock, {target: {context: 'eu prod', namespace: 'shop', flags: ['--kubeconfig=/home/me/my config']}})
-				.recommended?.command,
+			triageRecords(lock, {
+				target: {context: 'eu prod', namespace: 'shop', flags: ['--kubeconfig=/home/me/my config']},
+			}).recommended?.command,
 		).toBe(
 			"helm rollback web 1 --kube-context='eu prod' --namespace=shop --kubeconfig='/home/me/my config' --history-max=0 --wait=watcher --timeout=5m0s",
 		);
 	});
 
 	it('asks for cluster access when the records come from a file', () => {
-		const {recommended} = of(lock, {target: null});
+		const {recommended} = triageRecords(lock, {target: null});
 		expect(recommended).toMatchObject({id: 'rollback', command: null});
 		expect(recommended?.needs).toBe(
 			'access to the cluster these records came from; then run: helm rollback web 1 --namespace=shop --history-max=0 --wait --timeout=5m0s',
@@ -122,7 +122,7 @@ describe('recommended command', () => {
 	});
 
 	it('omits the command for an invalid release name', () => {
-		const {recommended} = of([
+		const {recommended} = triageRecords([
 			{revision: 1, name: 'x;rm'},
 			{revision: 2, name: 'x;rm', status: 'pending-upgrade'},
 		]);
@@ -133,17 +133,17 @@ describe('recommended command', () => {
 
 describe('order of findings', () => {
 	it('reports a corrupt latest record without its symptoms', () => {
-		const found = of([
+		const found = triageRecords([
 			{revision: 1, status: 'superseded'},
 			{revision: 2, payload: ''},
 		]);
-		expect(rowsOf(found)).toEqual(['corrupt-record']);
+		expect(getRuleIds(found)).toEqual(['corrupt-record']);
 		expect(found.recommended?.id).toBe('set-aside');
 	});
 
 	it('ranks a corrupt record before an older lock and requires its removal before a rollback', () => {
-		const found = of([...lock, {revision: 3, payload: ''}]);
-		expect(rowsOf(found)).toEqual(['corrupt-record', 'stale-upgrade-lock']);
+		const found = triageRecords([...lock, {revision: 3, payload: ''}]);
+		expect(getRuleIds(found)).toEqual(['corrupt-record', 'stale-upgrade-lock']);
 		expect(found.findings[1]?.options.find(({id}) => id === 'rollback')).toMatchObject({
 			command: null,
 			needs: expect.stringContaining('record 3 removed first') as string,
@@ -151,17 +151,19 @@ describe('order of findings', () => {
 	});
 
 	it('ranks a running operation first', () => {
-		const found = of([{revision: 1}, {revision: 2}, {revision: 3, status: 'pending-upgrade'}], {now: 60});
-		expect(rowsOf(found)).toEqual(['operation-in-progress', 'ledger-mismatch']);
+		const found = triageRecords([{revision: 1}, {revision: 2}, {revision: 3, status: 'pending-upgrade'}], {
+			now: 60,
+		});
+		expect(getRuleIds(found)).toEqual(['operation-in-progress', 'ledger-mismatch']);
 		expect(found).toMatchObject({verdict: 'held', recommended: null});
 	});
 
 	it('reports a label mismatch instead of the resulting lack of a deployed revision', () => {
 		expect(
-			rowsOf(
-				of([
+			getRuleIds(
+				triageRecords([
 					{revision: 1, status: 'superseded'},
-					{revision: 2, status: 'failed', description: refused, labels: {status: 'superseded'}},
+					{revision: 2, status: 'failed', description: failureDescription, labels: {status: 'superseded'}},
 				]),
 			),
 		).toEqual(['ledger-mismatch']);
@@ -171,26 +173,28 @@ describe('order of findings', () => {
 		[[{revision: 1, status: 'uninstalling'}], ['uninstall-stuck']],
 		[[{revision: 1, status: 'uninstalled'}], ['uninstalled-kept']],
 		[[{revision: 1, status: 'pending-install'}], ['first-install-stuck']],
-		[[{revision: 1, status: 'failed', description: refused}], ['no-deployed-release']],
+		[[{revision: 1, status: 'failed', description: failureDescription}], ['no-deployed-release']],
 	] as const)('reports no-deployed-release only without a more specific cause: %j', (inputs, expected) => {
-		expect(rowsOf(of(inputs))).toEqual(expected);
+		expect(getRuleIds(triageRecords(inputs))).toEqual(expected);
 	});
 
 	it('sorts findings by severity', () => {
 		expect(
-			rowsOf(of([{revision: 1, payload: ''}, {revision: 3}, {revision: 4, status: 'pending-upgrade'}])),
+			getRuleIds(
+				triageRecords([{revision: 1, payload: ''}, {revision: 3}, {revision: 4, status: 'pending-upgrade'}]),
+			),
 		).toEqual(['stale-upgrade-lock', 'corrupt-record', 'history-hole']);
 	});
 });
 
 describe('record copied from another namespace', () => {
-	const found = of([
+	const found = triageRecords([
 		{revision: 1},
 		{revision: 2, status: 'pending-upgrade', objectNamespace: 'shop', namespace: 'origin'},
 	]);
 
 	it('ranks the copied record first and offers no Helm actions', () => {
-		expect(rowsOf(found)[0]).toBe('history-hole');
+		expect(getRuleIds(found)[0]).toBe('history-hole');
 		expect(
 			found.findings
 				.flatMap(({options}) => options.map(({id}) => id))
@@ -201,7 +205,9 @@ describe('record copied from another namespace', () => {
 });
 
 describe('release managed by another tool', () => {
-	const found = of(lock, {owners: [{tool: 'flux', mark: 'written by helm-controller', where: 'record 2'}]});
+	const found = triageRecords(lock, {
+		owners: [{tool: 'flux', mark: 'written by helm-controller', where: 'record 2'}],
+	});
 
 	it('asks to pause Flux first and recommends nothing', () => {
 		expect(found.recommended).toBeNull();
@@ -219,7 +225,7 @@ describe('release managed by another tool', () => {
 	});
 
 	it('offers to wait for a running operation without pausing the tool', () => {
-		const waiting = of(lock, {now: 60, owners: [{tool: 'terraform', mark: 'm', where: 'w'}]});
+		const waiting = triageRecords(lock, {now: 60, owners: [{tool: 'terraform', mark: 'm', where: 'w'}]});
 		expect(waiting.findings[0]?.options[0]).toMatchObject({
 			id: 'wait',
 			needs: expect.not.stringContaining('Terraform') as string,
@@ -228,23 +234,23 @@ describe('release managed by another tool', () => {
 });
 
 describe('interrupted install', () => {
-	const claim = 'apiVersion: v1\nkind: PersistentVolumeClaim\nmetadata:\n  name: data\n';
+	const pvcManifest = 'apiVersion: v1\nkind: PersistentVolumeClaim\nmetadata:\n  name: data\n';
 
 	it('offers an uninstall only when it cannot lose data', () => {
 		const ids = (manifest: string): readonly string[] =>
-			of([{revision: 1, status: 'pending-install', manifest}]).findings[0]!.options.map(({id}) => id);
+			triageRecords([{revision: 1, status: 'pending-install', manifest}]).findings[0]!.options.map(({id}) => id);
 		expect(ids('kind: ConfigMap\n')).toContain('uninstall');
-		expect(ids(claim)).not.toContain('uninstall');
+		expect(ids(pvcManifest)).not.toContain('uninstall');
 		expect(ids('  "kind" : "Namespace"')).not.toContain('uninstall');
-		expect(of([{revision: 1, status: 'pending-install', manifest: claim}]).findings[0]?.avoid[0]).toContain(
-			'PersistentVolumeClaim',
-		);
+		expect(
+			triageRecords([{revision: 1, status: 'pending-install', manifest: pvcManifest}]).findings[0]?.avoid[0],
+		).toContain('PersistentVolumeClaim');
 	});
 });
 
 describe('interrupted uninstall', () => {
 	it('offers --no-hooks when a pre-delete hook is stuck', () => {
-		const {findings} = of([
+		const {findings} = triageRecords([
 			{
 				revision: 1,
 				status: 'uninstalling',
@@ -264,7 +270,7 @@ describe('rollback hooks', () => {
 		const hooks = [
 			{name: 'check', events: ['pre-rollback'], phase: 'Succeeded', startedAt: at(1), completedAt: at(2)},
 		];
-		const found = of([
+		const found = triageRecords([
 			{revision: 1, status: 'superseded', hooks},
 			{revision: 2},
 			{revision: 3, status: 'pending-rollback', description: 'Rollback to 1', hooks, created: 50},

@@ -9,7 +9,7 @@ import type {RunnerPod} from '../../source/triage/lock/types.ts';
 import {pendingRollbackRule} from '../../source/triage/rules/pending-rollback.ts';
 import type {Facts, Finding, LiveHook} from '../../source/triage/types.ts';
 import {buildFacts} from '../support/builders/facts.ts';
-import {buildLive, buildObject, forbidden, liveOf} from '../support/builders/live.ts';
+import {buildLive, buildLiveFacts, buildObject, forbidden} from '../support/builders/live.ts';
 import {at, buildHistory, start, type RecordInput} from '../support/builders/record.ts';
 
 const pending: RecordInput = {revision: 2, status: 'pending-upgrade'};
@@ -19,16 +19,17 @@ const rollback: readonly RecordInput[] = [
 	{revision: 2},
 	{revision: 3, status: 'pending-rollback', description: 'Rollback to 1'},
 ];
-const manifestOf = (kind: string, name: string, apiVersion = 'v1'): string =>
+const createManifest = (kind: string, name: string, apiVersion = 'v1'): string =>
 	`---\napiVersion: ${apiVersion}\nkind: ${kind}\nmetadata:\n  name: ${name}\n`;
 
-const first = (inputs: readonly RecordInput[], over: Parameters<typeof buildFacts>[1] = {}): Finding =>
-	triage(buildFacts(buildHistory(...inputs), over)).findings[0]!;
+const getFirstFinding = (inputs: readonly RecordInput[], overrides: Parameters<typeof buildFacts>[1] = {}): Finding =>
+	triage(buildFacts(buildHistory(...inputs), overrides)).findings[0]!;
 
-const told = ({evidence}: Finding): string => evidence.map(({what, where}) => `${what} (${where})`).join('\n');
-const ways = ({options}: Finding): readonly string[] => options.map(({id}) => id);
+const formatEvidence = ({evidence}: Finding): string =>
+	evidence.map(({what, where}) => `${what} (${where})`).join('\n');
+const getOptionIds = ({options}: Finding): readonly string[] => options.map(({id}) => id);
 
-const runner = (over: Partial<RunnerPod>): Facts['runners'] =>
+const runner = (overrides: Partial<RunnerPod>): Facts['runners'] =>
 	toKnown({
 		searched: ['shop', 'ci'],
 		readErrors: [],
@@ -41,12 +42,12 @@ const runner = (over: Partial<RunnerPod>): Facts['runners'] =>
 				state: 'ended',
 				started: start - 5000,
 				ended: start + 30_000,
-				...over,
+				...overrides,
 			},
 		],
 	});
 
-const gone = (revisions: readonly number[]): Facts['apis'] =>
+const withRemovedApi = (revisions: readonly number[]): Facts['apis'] =>
 	toKnown({
 		gone: [
 			{apiVersion: 'example.test/v1beta1', kind: 'Widget', revisions, objects: [], successor: null, live: null},
@@ -54,7 +55,7 @@ const gone = (revisions: readonly number[]): Facts['apis'] =>
 		unavailableGroups: [],
 	});
 
-const hookOf = (event: string, startedAt?: string) => ({
+const createHook = (event: string, startedAt?: string) => ({
 	name: 'migrate',
 	events: [event],
 	...(startedAt !== undefined && {phase: 'Running', startedAt}),
@@ -70,14 +71,14 @@ const liveHook = (event: string, outcome: LiveHook['outcome']): LiveHook => ({
 
 describe('Helm client detection', () => {
 	it('reports an operation in progress when a watched resource changes', () => {
-		const moved = toKnown({
+		const samples = toKnown({
 			seconds: 20,
 			objects: 3,
 			moved: [
 				{what: 'ConfigMap/shop/web', change: 'written', manager: 'helm', at: start + 3_595_000, byHelm: true},
 			],
 		} as const);
-		const finding = first(upgrade, {samples: moved});
+		const finding = getFirstFinding(upgrade, {samples});
 		expect(finding).toMatchObject({
 			row: 'operation-in-progress',
 			severity: 'info',
@@ -85,26 +86,26 @@ describe('Helm client detection', () => {
 			recommended: null,
 			title: 'The upgrade (revision 2) started 1 h ago and is still running.',
 		});
-		expect(told(finding)).toContain('helm updated ConfigMap/shop/web, 5 s ago (lock watch)');
-		expect(ways(finding)).toEqual(['wait']);
+		expect(formatEvidence(finding)).toContain('helm updated ConfigMap/shop/web, 5 s ago (lock watch)');
+		expect(getOptionIds(finding)).toEqual(['wait']);
 	});
 
 	it('does not treat inactivity as proof of a stale lock', () => {
-		const finding = first(upgrade, {samples: toKnown({seconds: 20, objects: 3, moved: []})});
+		const finding = getFirstFinding(upgrade, {samples: toKnown({seconds: 20, objects: 3, moved: []})});
 		expect(finding).toMatchObject({row: 'stale-upgrade-lock', confidence: 'likely', recommended: 'rollback'});
-		expect(told(finding)).toContain('but Helm may still be waiting');
+		expect(formatEvidence(finding)).toContain('but Helm may still be waiting');
 	});
 
 	it('reports a recent lock as stale when its client pod has terminated', () => {
-		const finding = first(upgrade, {now: 120, runners: runner({})});
+		const finding = getFirstFinding(upgrade, {now: 120, runners: runner({})});
 		expect(finding).toMatchObject({row: 'stale-upgrade-lock', confidence: 'certain', recommended: 'rollback'});
-		expect(told(finding)).toContain(
+		expect(formatEvidence(finding)).toContain(
 			'pod ci/job-1 (a GitLab runner) targets this release; it terminated, 1 min ago (pods)',
 		);
 	});
 
 	it('reports an old lock as active while its client pod is running', () => {
-		expect(first(upgrade, {runners: runner({state: 'running', ended: null})})).toMatchObject({
+		expect(getFirstFinding(upgrade, {runners: runner({state: 'running', ended: null})})).toMatchObject({
 			row: 'operation-in-progress',
 			recommended: null,
 			title: 'The upgrade (revision 2) started 1 h ago, and its client pod is still running.',
@@ -119,7 +120,7 @@ describe('Helm client detection', () => {
 			started: start + 60_000,
 			ended: null,
 		});
-		const finding = first(
+		const finding = getFirstFinding(
 			[
 				{revision: 1, manager: 'helm-controller'},
 				{...pending, manager: 'helm-controller'},
@@ -127,14 +128,14 @@ describe('Helm client detection', () => {
 			{now: 120, runners: restarted},
 		);
 		expect(finding).toMatchObject({row: 'stale-upgrade-lock', confidence: 'certain'});
-		expect(told(finding)).toContain('after the record was created');
+		expect(formatEvidence(finding)).toContain('after the record was created');
 	});
 
 	it('does not treat a terminated runner as proof when only its timing matches', () => {
-		const finding = first(upgrade, {runners: runner({tie: 'time'})});
+		const finding = getFirstFinding(upgrade, {runners: runner({tie: 'time'})});
 		expect(finding).toMatchObject({row: 'stale-upgrade-lock', confidence: 'likely'});
-		expect(told(finding)).toContain('was running when the record was created and may have run Helm');
-		expect(first(upgrade, {now: 120, runners: runner({tie: 'time'})})).toMatchObject({
+		expect(formatEvidence(finding)).toContain('was running when the record was created and may have run Helm');
+		expect(getFirstFinding(upgrade, {now: 120, runners: runner({tie: 'time'})})).toMatchObject({
 			row: 'operation-in-progress',
 			recommended: null,
 		});
@@ -148,7 +149,7 @@ describe('Helm client detection', () => {
 			what: 'pods that may be running the Helm client: permission denied',
 			verb: 'list pods',
 		});
-		const {unknown: some} = triage(
+		const {unknown: partialReadErrors} = triage(
 			buildFacts(buildHistory(...upgrade), {
 				runners: toKnown({
 					found: [],
@@ -157,7 +158,10 @@ describe('Helm client detection', () => {
 				}),
 			}),
 		);
-		expect(some).toContainEqual({what: 'possible Helm client pods in 3 namespaces', verb: 'list pods'});
+		expect(partialReadErrors).toContainEqual({
+			what: 'possible Helm client pods in 3 namespaces',
+			verb: 'list pods',
+		});
 		expect(
 			triage(buildFacts(buildHistory({revision: 1})))
 				.unknown.map(({what}) => what)
@@ -170,26 +174,26 @@ describe('rollback of an interrupted upgrade', () => {
 	it.each([
 		[
 			'a pre-upgrade hook that started',
-			[{revision: 1}, {...pending, hooks: [hookOf('pre-upgrade', at(5))]}],
+			[{revision: 1}, {...pending, hooks: [createHook('pre-upgrade', at(5))]}],
 			{},
 			'Job/migrate may have run for revision 2',
 		],
 		[
 			'a post-upgrade hook that started',
-			[{revision: 1}, {...pending, hooks: [hookOf('post-upgrade', at(5))]}],
+			[{revision: 1}, {...pending, hooks: [createHook('post-upgrade', at(5))]}],
 			{},
 			'Job/migrate may have run for revision 2',
 		],
 		[
 			'a PVC that only the pending revision has',
-			[{revision: 1}, {...pending, manifest: manifestOf('PersistentVolumeClaim', 'data')}],
+			[{revision: 1}, {...pending, manifest: createManifest('PersistentVolumeClaim', 'data')}],
 			{},
 			'The rollback deletes PersistentVolumeClaim/data',
 		],
 		[
 			'a removed API in the pending revision',
 			upgrade,
-			{apis: gone([2])},
+			{apis: withRemovedApi([2])},
 			'The cluster no longer serves example.test/v1beta1 Widget, which revision 2 uses',
 		],
 		['an unread record body', [{revision: 1}, {...pending}], {readErrors: true}, 'was not read'],
@@ -198,7 +202,7 @@ describe('rollback of an interrupted upgrade', () => {
 		(
 			_,
 			inputs,
-			{readErrors: unread = false, ...over}: {readonly readErrors?: boolean; readonly apis?: Facts['apis']},
+			{readErrors: unread = false, ...overrides}: {readonly readErrors?: boolean; readonly apis?: Facts['apis']},
 			warning,
 		) => {
 			const history = buildHistory(...inputs);
@@ -207,7 +211,7 @@ describe('rollback of an interrupted upgrade', () => {
 				unread
 					? {...history, revisions: [{...newest!, record: {...newest!.record, decoded: null}}, ...older]}
 					: history,
-				over,
+				overrides,
 			);
 			const finding = triage(facts).findings.find(({row}) => row === 'stale-upgrade-lock')!;
 			expect(finding.recommended).toBe('mark-failed');
@@ -220,8 +224,8 @@ describe('rollback of an interrupted upgrade', () => {
 	);
 
 	it('recommends a rollback when the new PVC has the keep policy or was never created', () => {
-		const kept = `${manifestOf('PersistentVolumeClaim', 'data').trimEnd()}\n  annotations:\n    helm.sh/resource-policy: keep\n`;
-		expect(first([{revision: 1}, {...pending, manifest: kept}])).toMatchObject({recommended: 'rollback'});
+		const kept = `${createManifest('PersistentVolumeClaim', 'data').trimEnd()}\n  annotations:\n    helm.sh/resource-policy: keep\n`;
+		expect(getFirstFinding([{revision: 1}, {...pending, manifest: kept}])).toMatchObject({recommended: 'rollback'});
 		const missing: ObjectDrift = {
 			...buildObject('missing', 0),
 			address: 'PersistentVolumeClaim/shop/data',
@@ -229,9 +233,9 @@ describe('rollback of an interrupted upgrade', () => {
 			name: 'data',
 		};
 		expect(
-			first(
-				[{revision: 1}, {...pending, manifest: manifestOf('PersistentVolumeClaim', 'data')}],
-				liveOf(2, [missing]),
+			getFirstFinding(
+				[{revision: 1}, {...pending, manifest: createManifest('PersistentVolumeClaim', 'data')}],
+				buildLiveFacts(2, [missing]),
 			),
 		).toMatchObject({recommended: 'rollback'});
 	});
@@ -244,7 +248,7 @@ describe('rollback of an interrupted upgrade', () => {
 					{revision: 2},
 					{revision: 3, status: 'pending-upgrade'},
 				),
-				{apis: gone([2])},
+				{apis: withRemovedApi([2])},
 			),
 		);
 		expect(found.target).toMatchObject({
@@ -257,35 +261,36 @@ describe('rollback of an interrupted upgrade', () => {
 });
 
 describe('marking a pending revision deployed', () => {
-	const post = [{revision: 1}, {...pending, hooks: [hookOf('post-upgrade')]}];
+	const post = [{revision: 1}, {...pending, hooks: [createHook('post-upgrade')]}];
 
 	it.each([
 		['a post hook that never ran', post, buildLive({2: ['equal']}, [liveHook('post-upgrade', 'absent')])],
 		['a running post hook', post, buildLive({2: ['equal']}, [liveHook('post-upgrade', 'running')])],
 		['a drifted resource', upgrade, buildLive({2: ['equal', 'differs']})],
 		['an unready resource', upgrade, buildLive({2: ['equal', 'equal progressing']})],
-		['a removed API', upgrade, {...buildLive({2: ['equal']}), apis: gone([2])}],
+		['a removed API', upgrade, {...buildLive({2: ['equal']}), apis: withRemovedApi([2])}],
 	] as const)('omits the option given %s', (_, inputs, live) => {
 		const finding = triage(buildFacts(buildHistory(...inputs), live)).findings.find(
 			({row}) => row === 'stale-upgrade-lock',
 		)!;
-		expect(ways(finding)).not.toContain('complete');
+		expect(getOptionIds(finding)).not.toContain('complete');
 	});
 
 	it('asks for proof when live resources could not be checked', () => {
-		expect(first(upgrade).options.find(({id}) => id === 'complete')?.needs).toContain(
+		expect(getFirstFinding(upgrade).options.find(({id}) => id === 'complete')?.needs).toContain(
 			'its resources were not checked',
 		);
-		expect(first(upgrade, forbidden).options.find(({id}) => id === 'complete')?.needs).toContain(
+		expect(getFirstFinding(upgrade, forbidden).options.find(({id}) => id === 'complete')?.needs).toContain(
 			'its resources were not checked',
 		);
 		expect(
-			first(upgrade, buildLive({2: ['equal', 'unknown']})).options.find(({id}) => id === 'complete')?.needs,
+			getFirstFinding(upgrade, buildLive({2: ['equal', 'unknown']})).options.find(({id}) => id === 'complete')
+				?.needs,
 		).toContain('some resources could not be read');
 	});
 
 	it('recommends it for a rollback that is fully applied and ready', () => {
-		expect(first(rollback, buildLive({3: ['equal'], 2: ['differs'], 1: ['equal']}))).toMatchObject({
+		expect(getFirstFinding(rollback, buildLive({3: ['equal'], 2: ['differs'], 1: ['equal']}))).toMatchObject({
 			row: 'pending-rollback',
 			recommended: 'complete',
 			title: 'Rollback to revision 1 finished, but its status is still pending.',
@@ -293,9 +298,9 @@ describe('marking a pending revision deployed', () => {
 	});
 
 	it('offers it for a fully applied first install but recommends marking that failed', () => {
-		const finding = first([{revision: 1, status: 'pending-install'}], buildLive({1: ['equal']}));
+		const finding = getFirstFinding([{revision: 1, status: 'pending-install'}], buildLive({1: ['equal']}));
 		expect(finding).toMatchObject({row: 'first-install-stuck', recommended: 'mark-failed'});
-		expect(ways(finding)).toContain('complete');
+		expect(getOptionIds(finding)).toContain('complete');
 	});
 });
 
@@ -304,24 +309,28 @@ describe('interrupted rollback', () => {
 		['recommends retrying the rollback', {}, [], ['rollback', 'medium']],
 		[
 			'recommends marking it failed when a hook has started',
-			{hooks: [hookOf('pre-rollback', at(5))]},
+			{hooks: [createHook('pre-rollback', at(5))]},
 			[],
 			['mark-failed', 'high'],
 		],
 		['recommends marking it failed when the target uses a removed API', {}, [1, 3], ['mark-failed', 'high']],
-	] as const)('%s', (_, over, apis, [recommended, risk]) => {
+	] as const)('%s', (_, overrides, apis, [recommended, risk]) => {
 		const [one, two, three] = rollback;
 		const finding = pendingRollbackRule.evaluate(
-			buildFacts(buildHistory(one!, two!, {...three!, ...over}), {apis: gone(apis)}),
+			buildFacts(buildHistory(one!, two!, {...three!, ...overrides}), {apis: withRemovedApi(apis)}),
 		)!;
 		expect(finding.recommended).toBe(recommended);
 		expect(finding.options.find(({id}) => id === 'rollback')?.risk).toBe(risk);
 	});
 
 	it('ignores hook runs copied from the target revision', () => {
-		const ran = [{...hookOf('pre-rollback', at(-500)), phase: 'Succeeded', completedAt: at(-400)}];
+		const ran = [{...createHook('pre-rollback', at(-500)), phase: 'Succeeded', completedAt: at(-400)}];
 		expect(
-			first([{revision: 1, status: 'superseded', hooks: ran}, {revision: 2}, {...rollback[2]!, hooks: ran}]),
+			getFirstFinding([
+				{revision: 1, status: 'superseded', hooks: ran},
+				{revision: 2},
+				{...rollback[2]!, hooks: ran},
+			]),
 		).toMatchObject({recommended: 'rollback'});
 	});
 });
@@ -330,9 +339,9 @@ describe('interrupted first install', () => {
 	const install: RecordInput = {
 		revision: 1,
 		status: 'pending-install',
-		manifest: manifestOf('PersistentVolumeClaim', 'data'),
+		manifest: createManifest('PersistentVolumeClaim', 'data'),
 	};
-	const claim = (state: 'equal' | 'missing' | 'unknown'): ObjectDrift => ({
+	const createPvc = (state: 'equal' | 'missing' | 'unknown'): ObjectDrift => ({
 		...buildObject(state, 0),
 		kind: 'PersistentVolumeClaim',
 		name: 'data',
@@ -343,8 +352,8 @@ describe('interrupted first install', () => {
 		['unknown', false],
 		['missing', true],
 	] as const)('offers an uninstall only if the PVC is missing (PVC %s, offered: %s)', (state, offered) => {
-		const finding = first([install], liveOf(1, [claim(state)]));
-		expect(ways(finding).includes('uninstall')).toBe(offered);
+		const finding = getFirstFinding([install], buildLiveFacts(1, [createPvc(state)]));
+		expect(getOptionIds(finding).includes('uninstall')).toBe(offered);
 		expect(finding.recommended).toBe('mark-failed');
 		expect(
 			finding.avoid.some(text => text.startsWith('Do not uninstall: it would delete PersistentVolumeClaim')),
@@ -352,7 +361,7 @@ describe('interrupted first install', () => {
 	});
 
 	it('warns that an uninstall would delete an existing PVC', () => {
-		expect(told(first([install], liveOf(1, [claim('equal')])))).toContain(
+		expect(formatEvidence(getFirstFinding([install], buildLiveFacts(1, [createPvc('equal')])))).toContain(
 			'PersistentVolumeClaim/data exists: an uninstall would delete it',
 		);
 	});
@@ -372,14 +381,14 @@ describe('images', () => {
 	});
 
 	it('compares live images with each revision', () => {
-		const live = liveOf(2, [stored('registry.example.test/app:2')]);
-		const other = liveOf(1, [stored('registry.example.test/app:1')]);
+		const live = buildLiveFacts(2, [stored('registry.example.test/app:2')]);
+		const other = buildLiveFacts(1, [stored('registry.example.test/app:1')]);
 		const drift =
 			live.drift.known && other.drift.known
 				? toKnown({...live.drift.value, scores: [...live.drift.value.scores, ...other.drift.value.scores]})
 				: live.drift;
 		const found = triage(buildFacts(buildHistory(...upgrade), {...live, drift}));
-		expect(told(found.findings[0]!)).toContain(
+		expect(formatEvidence(found.findings[0]!)).toContain(
 			'container app of Deployment/web-0 uses registry.example.test/app:2 from revision 2; revision 1 has registry.example.test/app:1 (live resources)',
 		);
 		expect(found.match.map(({revision, status, images}) => [revision, status, images])).toEqual([
@@ -411,8 +420,8 @@ describe('images', () => {
 	});
 
 	it('reports a live image that matches no revision', () => {
-		expect(told(first(upgrade, liveOf(2, [stored('registry.example.test/app:3')])))).toContain(
-			'which matches no revision: revision 2 has registry.example.test/app:3',
-		);
+		expect(
+			formatEvidence(getFirstFinding(upgrade, buildLiveFacts(2, [stored('registry.example.test/app:3')]))),
+		).toContain('which matches no revision: revision 2 has registry.example.test/app:3');
 	});
 });

@@ -26,16 +26,16 @@ describe('the runbook in Markdown', () => {
 	});
 
 	it.each(runbookRules.map(({id}) => id))('renders every section of the %s page', id => {
-		const row = runbookRules.find(candidate => candidate.id === id)!;
-		const page = formatRuleMarkdown(row, null);
-		expect(page.startsWith(`# ${row.title}\n\n\`${id}\`, ${row.severity}\n\n## Meaning\n\n`)).toBe(true);
+		const rule = runbookRules.find(candidate => candidate.id === id)!;
+		const page = formatRuleMarkdown(rule, null);
+		expect(page.startsWith(`# ${rule.title}\n\n\`${id}\`, ${rule.severity}\n\n## Meaning\n\n`)).toBe(true);
 		for (const text of [
-			row.page.meaning,
-			row.page.impact,
-			row.page.evidence,
-			row.page.safe,
-			row.page.dangerous,
-			...row.page.sources,
+			rule.page.meaning,
+			rule.page.impact,
+			rule.page.evidence,
+			rule.page.safe,
+			rule.page.dangerous,
+			...rule.page.sources,
 		]) {
 			expect(page).toContain(text);
 		}

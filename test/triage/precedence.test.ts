@@ -8,18 +8,18 @@ import {buildFacts} from '../support/builders/facts.ts';
 import {buildLive} from '../support/builders/live.ts';
 import {buildLog} from '../support/builders/log.ts';
 import {buildHistory, type RecordInput} from '../support/builders/record.ts';
-import {noRoom, waitedInVain, withoutPods} from './live-cases.ts';
+import {quotaError, timedOutUpgrade, withRejectedPods} from './rules/live-cases.ts';
 
-type Over = Parameters<typeof buildFacts>[1];
+type FactOverrides = Parameters<typeof buildFacts>[1];
 
-const told = (inputs: readonly RecordInput[], over: Over = {}): readonly string[] =>
-	triage(buildFacts(buildHistory(...inputs), over)).findings.map(({row}) => row);
+const getRuleIds = (inputs: readonly RecordInput[], overrides: FactOverrides = {}): readonly string[] =>
+	triage(buildFacts(buildHistory(...inputs), overrides)).findings.map(({row}) => row);
 
-const ranOut = 'Upgrade "web" failed: timed out waiting for the condition';
+const timeoutDescription = 'Upgrade "web" failed: timed out waiting for the condition';
 const failed = (revision: number, description: string): RecordInput => ({revision, status: 'failed', description});
 const hook = 'Upgrade "web" failed: pre-upgrade hooks failed: job web-migrate failed: BackoffLimitExceeded';
 const flux: ExternalOwner = {tool: 'flux', mark: 'helm.toolkit.fluxcd.io/name', where: 'record 1'};
-const many = (count: number): readonly RecordInput[] =>
+const createRevisions = (count: number): readonly RecordInput[] =>
 	Array.from({length: count}, (_, index) => ({
 		revision: index + 1,
 		status: index + 1 === count ? 'deployed' : 'superseded',
@@ -29,27 +29,27 @@ describe('rule precedence', () => {
 	it.each([
 		[
 			'ranks a pod quota before the timeout it caused',
-			triage(withoutPods(noRoom, waitedInVain)).findings.map(({row}) => row),
+			triage(withRejectedPods(quotaError, timedOutUpgrade)).findings.map(({row}) => row),
 			['cluster-blocks', 'wait-timed-out'],
 		],
 		[
 			'ranks a bad rollback target before the timeout after two failures',
-			told([{revision: 1}, failed(2, ranOut), failed(3, ranOut)]),
+			getRuleIds([{revision: 1}, failed(2, timeoutDescription), failed(3, timeoutDescription)]),
 			['wrong-rollback-target', 'wait-timed-out'],
 		],
 		[
 			'suppresses the generic failure finding after two failures',
-			told([{revision: 1}, failed(2, 'Upgrade "web" failed: x'), failed(3, 'Upgrade "web" failed: x')]),
+			getRuleIds([{revision: 1}, failed(2, 'Upgrade "web" failed: x'), failed(3, 'Upgrade "web" failed: x')]),
 			['wrong-rollback-target'],
 		],
 		[
 			'ranks a failing hook before a bad rollback target',
-			told([{revision: 1}, failed(2, hook), failed(3, hook)]),
+			getRuleIds([{revision: 1}, failed(2, hook), failed(3, hook)]),
 			['hook-failed', 'wrong-rollback-target'],
 		],
 		[
 			'reports why a rollback failed instead of the lack of a deployed revision',
-			told([
+			getRuleIds([
 				{revision: 1, status: 'superseded'},
 				{revision: 2, status: 'superseded'},
 				failed(
@@ -61,32 +61,35 @@ describe('rule precedence', () => {
 		],
 		[
 			'suppresses drift when the latest record is corrupt',
-			told([{revision: 1}, {revision: 2, payload: ''}], buildLive({1: ['differs']})),
+			getRuleIds([{revision: 1}, {revision: 2, payload: ''}], buildLive({1: ['differs']})),
 			['corrupt-record'],
 		],
 		[
 			'ranks a stale lock before a long history',
-			told([...many(25), {revision: 26, status: 'pending-upgrade'}]),
+			getRuleIds([...createRevisions(25), {revision: 26, status: 'pending-upgrade'}]),
 			['stale-upgrade-lock', 'huge-ledger'],
 		],
 		[
 			'ranks an uninstall before a long history',
-			told([...many(12).map(input => ({...input, status: 'superseded'})), {revision: 13, status: 'uninstalled'}]),
+			getRuleIds([
+				...createRevisions(12).map(input => ({...input, status: 'superseded'})),
+				{revision: 13, status: 'uninstalled'},
+			]),
 			['uninstalled-kept', 'huge-ledger'],
 		],
 		[
 			'ranks drift before Flux ownership',
-			told([{revision: 1}], {...buildLive({1: ['differs']}), owners: [flux]}),
+			getRuleIds([{revision: 1}], {...buildLive({1: ['differs']}), owners: [flux]}),
 			['drift', 'mixed-writers'],
 		],
 		[
 			'reports a lock on a Flux release as one finding',
-			told([{revision: 1}, {revision: 2, status: 'pending-upgrade'}], {owners: [flux]}),
+			getRuleIds([{revision: 1}, {revision: 2, status: 'pending-upgrade'}], {owners: [flux]}),
 			['stale-upgrade-lock'],
 		],
 		[
 			'reports a stuck install instead of the name conflict it causes',
-			told(
+			getRuleIds(
 				[{revision: 1, status: 'pending-install'}],
 				buildLog('Error: INSTALLATION FAILED: cannot re-use a name that is still in use'),
 			),
@@ -94,7 +97,7 @@ describe('rule precedence', () => {
 		],
 		[
 			'reports an apply conflict on a selector as an immutable field',
-			told([
+			getRuleIds([
 				{revision: 1},
 				failed(
 					2,

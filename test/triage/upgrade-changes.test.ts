@@ -1,12 +1,12 @@
 import {describe, expect, it} from 'vitest';
 import {triage} from '../../source/triage/evaluate.ts';
-import {upgradeCases} from './upgrade-cases.ts';
+import {upgradeCases} from './rules/upgrade-cases.ts';
 
-const first = (row: string, index = 0) => triage(upgradeCases[row]!.fires[index]![1]);
+const triageCase = (ruleId: string, index = 0) => triage(upgradeCases[ruleId]!.fires[index]![1]);
 
 describe('upgrade changes', () => {
 	it('reports lost values with their defaults and a recovery command', () => {
-		const {findings, recommended} = first('values-lost');
+		const {findings, recommended} = triageCase('values-lost');
 		const [finding] = findings;
 		expect(finding?.row).toBe('values-lost');
 		expect(finding?.evidence.map(({what}) => what)).toContain(
@@ -20,14 +20,14 @@ describe('upgrade changes', () => {
 	});
 
 	it('reports that a lost value has no default', () => {
-		expect(first('values-lost', 3).findings[0]?.evidence.map(({what}) => what)).toContain(
+		expect(triageCase('values-lost', 3).findings[0]?.evidence.map(({what}) => what)).toContain(
 			'extra: x in revision 1; not set in revision 2, and the chart has no default',
 		);
 	});
 
 	it('lists removed resources with their keep policy and revisions', () => {
 		const evidence = (index: number): readonly string[] =>
-			first('objects-deleted-by-upgrade', index).findings[0]!.evidence.map(({what}) => what);
+			triageCase('objects-deleted-by-upgrade', index).findings[0]!.evidence.map(({what}) => what);
 		expect(evidence(0)).toContain(
 			'Service/shop/web: not in revision 2; deleted (no keep policy); revisions that have it: 1',
 		);
@@ -38,8 +38,8 @@ describe('upgrade changes', () => {
 
 	it.each(['image-changed-alone', 'values-changed-alone', 'chart-changed-alone'])(
 		'omits %s when nothing else is wrong',
-		row => {
-			expect(first(row).findings).toEqual([]);
+		ruleId => {
+			expect(triageCase(ruleId).findings).toEqual([]);
 		},
 	);
 

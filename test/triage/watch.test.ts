@@ -7,15 +7,15 @@ import type {TaskUpdate} from '../../source/shared/progress.ts';
 import {fail, ok, type Result} from '../../source/shared/result.ts';
 import type {TriagedRelease} from '../../source/triage/collect.ts';
 import {triageAndWatchLock, type TriageWatchQuery} from '../../source/triage/watch.ts';
-import {rewritten} from '../support/builders/rewritten.ts';
+import {simulateWrite} from '../support/builders/rewritten.ts';
 import {drain} from '../support/builders/session.ts';
 import {demoSession} from '../support/ui/demo-session.ts';
 
 const query: TriageWatchQuery = {namespace: 'payments', name: 'api', live: true, watchFor: 3};
 
 /** Creates a demo session whose clock calls `onSleep` instead of waiting. */
-const watched = async (
-	during: (second: number) => void = () => undefined,
+const createWatchSession = async (
+	onSleep: (second: number) => void = () => undefined,
 	changes: Partial<Session> = {},
 ): Promise<{readonly session: Session; readonly slept: number[]}> => {
 	const {session} = await demoSession(changes);
@@ -28,7 +28,7 @@ const watched = async (
 				now: session.clock.now,
 				async sleep(milliseconds) {
 					slept.push(milliseconds);
-					during(slept.length);
+					onSleep(slept.length);
 				},
 			},
 		},
@@ -38,9 +38,9 @@ const watched = async (
 const run = async (session: Session, over: Partial<TriageWatchQuery> = {}, signal = new AbortController().signal) =>
 	drain(triageAndWatchLock(session, {...query, ...over}, signal));
 
-const rowOf = (result: Result<TriagedRelease>): string | undefined =>
+const getFirstRuleId = (result: Result<TriagedRelease>): string | undefined =>
 	result.ok ? result.value.triage.findings[0]?.row : result.problem.code;
-const progressOf = (steps: ReadonlyArray<TaskUpdate<TriagedRelease>>): readonly string[] =>
+const getWatchProgress = (steps: ReadonlyArray<TaskUpdate<TriagedRelease>>): readonly string[] =>
 	steps.flatMap(step => (step.kind === 'progress' && step.what.startsWith('watching') ? [step.what] : []));
 
 /** Overrides methods of the session's cluster. */
@@ -51,17 +51,17 @@ const over = (session: Session, cluster: Partial<Cluster>): Session => ({
 
 describe('watching a lock', () => {
 	it('diagnoses before and after the watch and counts down each second', async () => {
-		const {session, slept} = await watched();
+		const {session, slept} = await createWatchSession();
 		const {steps, result} = await run(session);
 		expect(slept).toEqual([1000, 1000, 1000]);
-		expect(progressOf(steps)).toEqual([
+		expect(getWatchProgress(steps)).toEqual([
 			'watching for Helm activity, 3 s left',
 			'watching for Helm activity, 2 s left',
 			'watching for Helm activity, 1 s left',
 		]);
 		const partial = steps.filter(step => step.kind === 'partial');
 		expect(partial.map(({value}) => value.triage.verdict)).toEqual(['stale']);
-		expect(rowOf(result)).toBe('stale-upgrade-lock');
+		expect(getFirstRuleId(result)).toBe('stale-upgrade-lock');
 		expect(result.ok && result.value.triage.findings[0]?.evidence.map(({what}) => what).join('\n')).toContain(
 			'no changes to the release records or 4 resources in 3 s, but Helm may still be waiting',
 		);
@@ -74,7 +74,7 @@ describe('watching a lock', () => {
 		['kube-controller-manager', 'stale', 'stale-upgrade-lock'],
 	])('treats a ConfigMap write by %s as a %s lock', async (manager, verdict, row) => {
 		const state = {written: false};
-		const {session} = await watched(second => {
+		const {session} = await createWatchSession(second => {
 			state.written ||= second === 2;
 		});
 		const {result} = await run(
@@ -88,7 +88,7 @@ describe('watching a lock', () => {
 						answer.value.found === 'here'
 							? ok({
 									found: 'here',
-									value: rewritten(answer.value.value, {
+									value: simulateWrite(answer.value.value, {
 										manager,
 										operation: 'Update',
 										time: '2026-11-02T03:14:00Z',
@@ -100,12 +100,12 @@ describe('watching a lock', () => {
 			}),
 		);
 		expect(result).toMatchObject({ok: true, value: {triage: {verdict}}});
-		expect(rowOf(result)).toBe(row);
+		expect(getFirstRuleId(result)).toBe(row);
 	});
 
 	it('reports no lock when the pending record disappears', async () => {
 		const state = {written: false};
-		const {session} = await watched(() => {
+		const {session} = await createWatchSession(() => {
 			state.written = true;
 		});
 		const finish = (object: StoredObject): StoredObject =>
@@ -134,7 +134,7 @@ describe('watching a lock', () => {
 
 	it('stops immediately when interrupted', async () => {
 		const controller = new AbortController();
-		const {session, slept} = await watched(() => {
+		const {session, slept} = await createWatchSession(() => {
 			controller.abort();
 		});
 		const {steps, result} = await run(session, {watchFor: 60}, controller.signal);
@@ -144,7 +144,7 @@ describe('watching a lock', () => {
 	});
 
 	it('skips the watch without a duration, a lock or a live cluster', async () => {
-		const {session, slept} = await watched();
+		const {session, slept} = await createWatchSession();
 		await run(session, {watchFor: 0});
 		await run(session, {namespace: 'shop', name: 'web'});
 		await run({...session, backend: 'folder'});
@@ -164,12 +164,12 @@ describe('Helm client pods', () => {
 	});
 
 	const withPods = async (list: (query: ListQuery) => Result<readonly JsonValue[]> | null) => {
-		const {session} = await watched();
+		const {session} = await createWatchSession();
 		return run(
 			over(session, {
-				list: async (asked, signal) =>
-					(asked.kind === 'Pod' && asked.labelSelector === null ? list(asked) : null) ??
-					session.cluster!.list(asked, signal),
+				list: async (requested, signal) =>
+					(requested.kind === 'Pod' && requested.labelSelector === null ? list(requested) : null) ??
+					session.cluster!.list(requested, signal),
 			}),
 			{watchFor: 0},
 		);
@@ -214,17 +214,17 @@ describe('Helm client pods', () => {
 	});
 
 	it('searches for runners only when the release is locked', async () => {
-		const {session} = await watched();
-		const asked: string[] = [];
+		const {session} = await createWatchSession();
+		const requested: string[] = [];
 		await run(
 			over(session, {
-				async list(asking, signal) {
-					asked.push(`${asking.kind} ${asking.namespace ?? ''}`);
-					return session.cluster!.list(asking, signal);
+				async list(listQuery, signal) {
+					requested.push(`${listQuery.kind} ${listQuery.namespace ?? ''}`);
+					return session.cluster!.list(listQuery, signal);
 				},
 			}),
 			{namespace: 'shop', name: 'web'},
 		);
-		expect(asked).not.toContain('Pod gitlab-runner');
+		expect(requested).not.toContain('Pod gitlab-runner');
 	});
 });

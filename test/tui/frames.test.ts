@@ -3,15 +3,15 @@ import {getDisplayWidth} from '../../source/shared/text-layout.ts';
 import type {TerminalSize} from '../../source/tui/state/environment.ts';
 import {demoSession} from '../support/ui/demo-session.ts';
 import {open} from '../support/ui/drive.ts';
-import {keptFrame} from '../support/ui/golden.ts';
-import {walk} from '../support/ui/walk.ts';
+import {readGoldenFrame} from '../support/ui/golden.ts';
+import {visitAllScreens} from '../support/ui/walk.ts';
 
-const framesOf = async (size: TerminalSize): Promise<ReadonlyMap<string, string>> => {
+const captureFrames = async (size: TerminalSize): Promise<ReadonlyMap<string, string>> => {
 	const {session, clock} = await demoSession();
 	const ui = open(session, {size});
 	const frames = new Map<string, string>();
 	try {
-		await walk(ui, clock, async name => {
+		await visitAllScreens(ui, clock, async name => {
 			frames.set(name, await ui.frame());
 		});
 	} finally {
@@ -21,17 +21,17 @@ const framesOf = async (size: TerminalSize): Promise<ReadonlyMap<string, string>
 	return frames;
 };
 
-const linesOf = (frame: string): readonly string[] => frame.split('\n');
+const splitLines = (frame: string): readonly string[] => frame.split('\n');
 
 describe.each([
 	{columns: 80, rows: 24},
 	{columns: 160, rows: 50},
 ])('screens at $columns columns and $rows rows', size => {
 	it('match the golden files', async () => {
-		const frames = await framesOf(size);
+		const frames = await captureFrames(size);
 		expect(frames.size).toBeGreaterThan(25);
 		for (const [name, frame] of frames) {
-			expect(frame, name).toBe(keptFrame(name, size, frame));
+			expect(frame, name).toBe(readGoldenFrame(name, size, frame));
 		}
 	}, 240_000);
 });
@@ -42,9 +42,9 @@ describe.each([
 	{columns: 100, rows: 30},
 ])('layout at $columns columns and $rows rows', size => {
 	it('fits every screen and keeps the header, hints and warnings visible', async () => {
-		const frames = await framesOf(size);
+		const frames = await captureFrames(size);
 		for (const [name, frame] of frames) {
-			const lines = linesOf(frame);
+			const lines = splitLines(frame);
 			expect(lines, name).toHaveLength(size.rows);
 			expect(
 				lines.filter(line => getDisplayWidth(line) > size.columns),

@@ -5,7 +5,7 @@ import {parseObjectDump} from '../../source/release/input/read-objects.ts';
 import {decodeRecord} from '../../source/release/record/decode-record.ts';
 import type {JsonValue} from '../../source/shared/json.ts';
 import type {ReleaseTab} from '../../source/tui/state/intent.ts';
-import {leaksIn} from '../support/secrets/leaks.ts';
+import {findLeaks} from '../support/secrets/leaks.ts';
 import {plantedOutput} from '../support/secrets/manifest.ts';
 import {plantedObject} from '../support/secrets/release.ts';
 import {demoSession} from '../support/ui/demo-session.ts';
@@ -40,7 +40,7 @@ const tabs: ReadonlyArray<readonly [ReleaseTab, string]> = [
 ];
 
 /** Scrolls through the whole pane, vertically and horizontally, with and without wrapping. */
-const readAll = async (ui: Driver, pages = 20): Promise<void> => {
+const scrollThroughPane = async (ui: Driver, pages = 20): Promise<void> => {
 	for (let page = 0; page < pages; page++) {
 		ui.press('page-down');
 		await ui.frame();
@@ -91,18 +91,18 @@ describe('redaction in the UI', () => {
 			await ui.see('1 of ', 'payments/planted');
 			ui.press('open');
 			await ui.see('Options');
-			await readAll(ui);
-			for (const [tab, words] of tabs) {
+			await scrollThroughPane(ui);
+			for (const [tab, heading] of tabs) {
 				ui.press(`tab-${tab}`);
-				await ui.see(words);
-				await readAll(ui);
+				await ui.see(heading);
+				await scrollThroughPane(ui);
 				if (tab !== 'values') {
 					continue;
 				}
 
 				ui.press('all');
 				await ui.see('Computed values');
-				await readAll(ui);
+				await scrollThroughPane(ui);
 			}
 
 			// Covers both the side-by-side and the unified YAML diff.
@@ -111,12 +111,12 @@ describe('redaction in the UI', () => {
 				ui.press('tab-drift');
 				await ui.see('Live vs. revision');
 				ui.press('all', 'first');
-				await readAll(ui);
+				await scrollThroughPane(ui);
 				ui.press('first');
 				for (const _ of plantedLive) {
 					ui.press('yaml');
 					await ui.see('ignored');
-					await readAll(ui, 3);
+					await scrollThroughPane(ui, 3);
 					ui.press('back');
 					await ui.see('Live vs. revision');
 					ui.press('fold', 'down');
@@ -128,14 +128,14 @@ describe('redaction in the UI', () => {
 			ui.resize({columns: 120, rows: 30});
 			ui.press('tab-history', 'first', 'mark', 'down', 'mark');
 			await ui.see('Revision 2 (-) vs. revision 3 (+)');
-			await readAll(ui);
+			await scrollThroughPane(ui);
 			ui.press('all');
-			await readAll(ui);
+			await scrollThroughPane(ui);
 			ui.press('back');
 			await ui.see('WHEN');
 			ui.press('tab-history', 'first', 'down', 'rollback');
 			await ui.see('Preflight');
-			await readAll(ui);
+			await scrollThroughPane(ui);
 			ui.press('first', 'acknowledge');
 			await ui.see('GO');
 			ui.type('rplanted\r');
@@ -150,6 +150,6 @@ describe('redaction in the UI', () => {
 
 		const written = ui.terminal.written();
 		expect(written).toContain('planted');
-		expect(leaksIn(written)).toEqual([]);
+		expect(findLeaks(written)).toEqual([]);
 	}, 60_000);
 });

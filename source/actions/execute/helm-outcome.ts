@@ -1,6 +1,6 @@
-import type {SavedFinding} from '../plan/saved-plan.ts';
 import {extractHelmError} from '../../audit/entries.ts';
 import type {History} from '../../release/history/types.ts';
+import type {SavedFinding} from '../plan/saved-plan.ts';
 import type {Plan, RollbackPlan} from '../plan/types.ts';
 import type {ConcurrentWrite, ObservedRecord} from './concurrent-writes.ts';
 

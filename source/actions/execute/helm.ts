@@ -1,5 +1,3 @@
-import {readWriteTargets} from '../writes/apply.ts';
-import {createPodStepRunner, readPodProgress, type PodStepRunner} from '../pods/execute.ts';
 import {quoteCommand} from '../../helm/command.ts';
 import type {HelmExit, HelmRunner} from '../../helm/types.ts';
 import {loadHistory, loadHistoryOrEmpty} from '../../session/load-history.ts';
@@ -9,6 +7,8 @@ import {fail, ok, type AppError, type Result} from '../../shared/result.ts';
 import {pinRecords} from '../plan/build.ts';
 import {diffPinnedRecords} from '../plan/staleness.ts';
 import {getUnacknowledgedBlockers, type Plan} from '../plan/types.ts';
+import {createPodStepRunner, readPodProgress, type PodStepRunner} from '../pods/execute.ts';
+import {readWriteTargets} from '../writes/apply.ts';
 import {backUpRelease, capturePriorDiagnosis, formatErrorDetails, recordActionStart, writeJournal} from './audit.ts';
 import type {HelmOutcome, HelmResultEvaluator} from './helm-outcome.ts';
 import {failStalePlan, readCurrentRecordStates, revalidatePlan, verifyPlanIsCurrent} from './verify.ts';

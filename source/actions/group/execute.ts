@@ -1,10 +1,10 @@
-import {executeAndRecheck} from '../execute/recheck.ts';
 import {getCachedUsername, loadUsername} from '../../session/identity.ts';
 import type {Session} from '../../session/types.ts';
 import {createProgressStep, type AsyncTask, type TaskUpdate} from '../../shared/progress.ts';
 import {fail, ok, type Result} from '../../shared/result.ts';
 import {formatUtcTime} from '../../shared/time.ts';
 import type {HelmOutcome} from '../execute/helm-outcome.ts';
+import {executeAndRecheck} from '../execute/recheck.ts';
 import {verifyPlanIsCurrent} from '../execute/verify.ts';
 import {getGroupSupport} from '../registry.ts';
 import {

@@ -1,4 +1,3 @@
-import type {Session} from '../../session/types.ts';
 import {createHash} from 'node:crypto';
 import {isProtectedTarget, type ProtectionConfig} from '../../config/protected.ts';
 import {readHelmOwnership} from '../../drift/desired.ts';
@@ -7,6 +6,7 @@ import type {ObjectPatch} from '../../kubernetes/object-patch.ts';
 import type {ClusterIdentity} from '../../kubernetes/types.ts';
 import type {ManifestObject} from '../../manifest/objects.ts';
 import type {History, ReleaseReference} from '../../release/history/types.ts';
+import type {Session} from '../../session/types.ts';
 import {formatFieldPath} from '../../shared/field-path.ts';
 import {compareText} from '../../shared/format.ts';
 import type {JsonValue} from '../../shared/json.ts';

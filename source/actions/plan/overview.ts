@@ -77,7 +77,7 @@ export const buildPlanOverview = (plan: Plan, isFull = false): readonly Overview
 };
 
 /** One redacted line per changed field, most important first. */
-export type CondensedChanges = {
+type CondensedChanges = {
 	readonly resources: ReadonlyArray<{readonly address: string; readonly fields: readonly string[]}>;
 	/** Labels and annotations that change in the same way on `count` resources. */
 	readonly repeated: ReadonlyArray<{readonly count: number; readonly field: string}>;
@@ -111,7 +111,10 @@ const formatField = (field: PlannedField, sides: DriftRedactors, redactor: Redac
 		.replace(/^spec\.template\.metadata\./v, 'pod ');
 	const length = /^[\da-f]{40,}$/v.test(from) ? 12 : maxValueLength;
 	const exception = describeException(field);
-	return `${name} ${excerptDifference(from, to, length)} → ${excerptDifference(to, from, length)}${exception === null ? '' : ` (${exception})`}`;
+	return (
+		`${name} ${excerptDifference(from, to, length)} → ${excerptDifference(to, from, length)}` +
+		`${exception === null ? '' : ` (${exception})`}`
+	);
 };
 
 const rankField = (field: PlannedField): number =>

@@ -1,7 +1,7 @@
-import type {ObjectName} from '../../kubernetes/resource-name.ts';
 import type {Policy} from '../../config/policy.ts';
 import type {HelmApplyMethod} from '../../drift/predict/apply-method.ts';
 import type {ApplyOutcomeStatus, FieldOwner} from '../../drift/types.ts';
+import type {ObjectName} from '../../kubernetes/resource-name.ts';
 import type {ClusterIdentity} from '../../kubernetes/types.ts';
 import type {PrunedRecord} from '../../release/history/revisions.ts';
 import type {ReleaseReference} from '../../release/history/types.ts';

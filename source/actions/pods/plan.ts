@@ -98,7 +98,8 @@ const planWorkloadDeletions = ({live, pods}: LiveWorkload, selected: readonly Ma
 		blockers.push({
 			code: 'reduces-availability',
 			message:
-				`This leaves ${ready - lost} of ${formatCount(getDesiredPods(live), 'pod')} ready, regardless of any PodDisruptionBudget. ` +
+				`This leaves ${ready - lost} of ${formatCount(getDesiredPods(live), 'pod')} ready, regardless ` +
+				'of any PodDisruptionBudget. ' +
 				'Delete one ready pod at a time, while all others are ready.',
 			object: workload,
 		});

@@ -209,7 +209,8 @@ export const pruneHistoryFix: Fix = {
 							`can be pruned with a limit of ${choice.limit}.` +
 							(protectedRevisions.length === 0
 								? ''
-								: ` Always kept: ${protectedRevisions.map(({revision, why}) => `revision ${revision.revision} (${why})`).join(', ')}.`),
+								: ' Always kept: ' +
+									`${protectedRevisions.map(({revision, why}) => `revision ${revision.revision} (${why})`).join(', ')}.`),
 					),
 				)
 			: {

@@ -1,8 +1,8 @@
-import {defineValueFlag, parseRevision, defineBooleanFlag} from '../../shared/flags.ts';
 import {describeExpiredTimeout} from '../../config/describe-policy.ts';
 import {getPolicyFlags, type PolicyFlags} from '../../config/policy.ts';
 import {describeCurrentReleaseState} from '../../session/journal.ts';
 import type {Session} from '../../session/types.ts';
+import {defineBooleanFlag, defineValueFlag, parseRevision} from '../../shared/flags.ts';
 import type {AsyncTask} from '../../shared/progress.ts';
 import {fail, ok, type Result} from '../../shared/result.ts';
 import type {Action} from '../action.ts';

@@ -1,8 +1,3 @@
-import {fail, notRequested, toKnown, toUnknown, type MaybeKnown, type Result} from '../../shared/result.ts';
-import {findMissingHelmPermissions, type ResourceOperation, addPermissionBlockers} from '../preflight/permissions.ts';
-import {isMapping} from '../../shared/json.ts';
-import {isRolloutKind, listWorkloadPods} from '../pods/workloads.ts';
-import {listNarrowedSchemas} from './crd-pruning.ts';
 import type {PolicyFlags} from '../../config/policy.ts';
 import {resolvePolicy} from '../../config/resolve-policy.ts';
 import {emptyDriftClusterContext} from '../../drift/normalize/types.ts';
@@ -15,12 +10,15 @@ import {createCachedSession} from '../../session/cache.ts';
 import {identifyCluster} from '../../session/identity.ts';
 import type {CachedSession, Session} from '../../session/types.ts';
 import {formatCount} from '../../shared/format.ts';
+import {isMapping} from '../../shared/json.ts';
 import {createProgressStep, forwardProgress, type AsyncTask, type ProgressStep} from '../../shared/progress.ts';
+import {fail, notRequested, toKnown, toUnknown, type MaybeKnown, type Result} from '../../shared/result.ts';
 import {refineRollbackTarget} from '../../triage/causes/recommend.ts';
 import {collectReleaseFacts} from '../../triage/collect.ts';
 import {triage} from '../../triage/evaluate.ts';
 import {isRollbackHook} from '../plan/hooks.ts';
 import type {PlannedObject, RollbackPlan} from '../plan/types.ts';
+import {isRolloutKind, listWorkloadPods} from '../pods/workloads.ts';
 import {
 	dryRunResources,
 	findHelmForPlan,
@@ -28,6 +26,8 @@ import {
 	readExistingHookResources,
 	readResourcesByAddress,
 } from '../preflight/collect.ts';
+import {addPermissionBlockers, findMissingHelmPermissions, type ResourceOperation} from '../preflight/permissions.ts';
+import {listNarrowedSchemas} from './crd-pruning.ts';
 import {
 	findStoredRevision,
 	getRollbackApplyMethod,

@@ -1,4 +1,3 @@
-import {isList, type JsonValue, type Mapping} from '../../shared/json.ts';
 import type {Policy, ReleasePolicies} from '../../config/policy.ts';
 import type {ProtectionConfig} from '../../config/protected.ts';
 import type {DriftClusterContext} from '../../drift/normalize/types.ts';
@@ -13,6 +12,7 @@ import {getRevisionByNumber} from '../../release/history/revisions.ts';
 import type {Recommendation} from '../../release/history/rollback-target.ts';
 import type {History, Lock, ReleaseReference, Revision} from '../../release/history/types.ts';
 import {lookupField, lookupSegment} from '../../shared/field-path.ts';
+import {isList, type JsonValue, type Mapping} from '../../shared/json.ts';
 import type {AppError, MaybeKnown} from '../../shared/result.ts';
 import {stripControlCharacters} from '../../shared/safe-text.ts';
 import type {ExternalOwner} from '../../triage/ownership/owner.ts';

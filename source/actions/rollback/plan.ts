@@ -1,12 +1,9 @@
-import {predictPrunedRecords, getRollbackTarget} from '../../release/history/revisions.ts';
-import {toPlanBlocker} from '../preflight/blocker.ts';
-import {formatHookLabel, listRollbackHooks, listStartedHooks, sortJobsFirst} from '../plan/hooks.ts';
-import {planRollbackPods} from './pods.ts';
 import {getPolicyValues} from '../../config/policy.ts';
 import {helmManager} from '../../drift/managed-fields/managers.ts';
 import {buildHelmRollbackCommand} from '../../helm/command.ts';
 import {listKnownKinds} from '../../manifest/address.ts';
 import {compareManifests, resolveManifestObjects, type ManifestChanges} from '../../manifest/objects.ts';
+import {getRollbackTarget, predictPrunedRecords} from '../../release/history/revisions.ts';
 import {formatFieldPath} from '../../shared/field-path.ts';
 import {formatCount} from '../../shared/format.ts';
 import {
@@ -18,8 +15,10 @@ import {
 	createHistoryBackupStep,
 	watchStep,
 } from '../plan/build.ts';
+import {formatHookLabel, listRollbackHooks, listStartedHooks, sortJobsFirst} from '../plan/hooks.ts';
 import {buildPolicyNotes} from '../plan/policy.ts';
 import type {PlannedImage, PlannedObject, PlanStep, RollbackPlan} from '../plan/types.ts';
+import {toPlanBlocker} from '../preflight/blocker.ts';
 import {
 	findImageUsage,
 	findStoredRevision,
@@ -28,6 +27,7 @@ import {
 	type RollbackFacts,
 } from './facts.ts';
 import {planRollbackResources} from './objects.ts';
+import {planRollbackPods} from './pods.ts';
 import {findRollbackBlockers} from './preflight.ts';
 
 const formatTruncatedList = (items: readonly string[]): string =>

@@ -1,4 +1,3 @@
-import {checkCrdPruning} from './crd-pruning.ts';
 import {getApiGroup} from '../../kubernetes/resource-name.ts';
 import type {ManifestChanges} from '../../manifest/objects.ts';
 import {getRollbackTarget} from '../../release/history/revisions.ts';
@@ -31,6 +30,7 @@ import {
 	checkRollbackTarget,
 	checkTargetCompleted,
 } from '../preflight/records.ts';
+import {checkCrdPruning} from './crd-pruning.ts';
 import {findStoredRevision, type RollbackFacts} from './facts.ts';
 
 const rollbackLoadFailureEffect =

@@ -1,4 +1,3 @@
-import {isPodDeletion} from '../pods/steps.ts';
 import {parseLiveObjectMetadata, type StoredObject, type StoredRecord} from '../../kubernetes/object-metadata.ts';
 import type {ObjectPatch} from '../../kubernetes/object-patch.ts';
 import {decodeRecord} from '../../release/record/decode-record.ts';
@@ -14,6 +13,7 @@ import {failStalePlan, readCurrentRecordStates, verifyPlanIsCurrent} from '../ex
 import {summarizePlannedChange} from '../plan/format.ts';
 import {diffClusterIdentity, diffPinnedRecords} from '../plan/staleness.ts';
 import type {PinnedRecord, Plan} from '../plan/types.ts';
+import {isPodDeletion} from '../pods/steps.ts';
 import type {WriteOutcome} from './outcome.ts';
 import {getPatchRecordName, splitRecordChanges, stripVolatileFields} from './plan.ts';
 

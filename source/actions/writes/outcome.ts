@@ -1,4 +1,3 @@
-import type {Recovery} from '../execute/helm-outcome.ts';
 import {parseLiveObjectMetadata} from '../../kubernetes/object-metadata.ts';
 import {getPatchState, type ObjectPatch} from '../../kubernetes/object-patch.ts';
 import type {History} from '../../release/history/types.ts';
@@ -8,6 +7,7 @@ import {resolveJsonPointer, toJsonPointer} from '../../shared/json-patch.ts';
 import type {JsonValue} from '../../shared/json.ts';
 import {getPendingDeletion} from '../../triage/ownership/owner.ts';
 import type {ConcurrentWrite} from '../execute/concurrent-writes.ts';
+import type {Recovery} from '../execute/helm-outcome.ts';
 import type {Plan} from '../plan/types.ts';
 import {formatRecordAddress, splitRecordChanges} from './plan.ts';
 

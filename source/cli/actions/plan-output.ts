@@ -1,7 +1,3 @@
-import {formatCount} from '../../shared/format.ts';
-import {formatResourceAddress} from '../../manifest/address.ts';
-import {limitItems, limitLines, overviewLabelWidth} from '../../diff/condense.ts';
-import {buildPlanOverview, condensePlanChanges} from '../../actions/plan/overview.ts';
 import {minDigestLength} from '../../actions/plan/build.ts';
 import {
 	formatManifestChange,
@@ -10,6 +6,7 @@ import {
 	redactPlannedResource,
 	summarizePlannedResources,
 } from '../../actions/plan/format.ts';
+import {buildPlanOverview, condensePlanChanges} from '../../actions/plan/overview.ts';
 import {formatPlanPolicy, getPolicyOperation} from '../../actions/plan/policy.ts';
 import type {Plan, PlanBlocker, PlannedObject, PlanStep} from '../../actions/plan/types.ts';
 import {formatPolicySource} from '../../config/describe-policy.ts';
@@ -20,10 +17,13 @@ import {
 	type PolicySetting,
 	type PolicySettingName,
 } from '../../config/policy.ts';
+import {limitItems, limitLines, overviewLabelWidth} from '../../diff/condense.ts';
 import {quoteCommand} from '../../helm/command.ts';
+import {formatResourceAddress} from '../../manifest/address.ts';
 import type {Redactor} from '../../redact/types.ts';
 import type {PlannedPatch} from '../../release/storage/types.ts';
 import {formatFieldPath} from '../../shared/field-path.ts';
+import {formatCount} from '../../shared/format.ts';
 import type {JsonValue} from '../../shared/json.ts';
 import {
 	joinSafeText,
@@ -246,7 +246,8 @@ const formatCondensedResources = (plan: Plan, {output, redactor}: RenderContext)
 					.slice(0, fieldLimit)
 					.map((field, index) =>
 						output.text(
-							`    ${field}${index === fieldLimit - 1 && fields.length > fieldLimit ? `, and ${fields.length - fieldLimit} more` : ''}`,
+							`    ${field}` +
+								`${index === fieldLimit - 1 && fields.length > fieldLimit ? `, and ${fields.length - fieldLimit} more` : ''}`,
 						),
 					),
 			];

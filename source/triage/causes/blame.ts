@@ -14,8 +14,8 @@ import {isJsonEqual, isMapping, type JsonValue} from '../../shared/json.ts';
 import {formatAge, parseTimestamp} from '../../shared/time.ts';
 import {getReleaseResources, toDecodedRevision, type DecodedRevision} from '../evidence/changes.ts';
 import {formatKindAndName} from '../evidence/live.ts';
-import type {Facts} from '../types.ts';
-import type {Cause, Change, ResourceReference, Suspect} from './types.ts';
+import type {Change, Facts, ResourceReference} from '../types.ts';
+import type {Cause, Suspect} from './types.ts';
 import {isSameResource, listLiveResources} from './workloads.ts';
 
 /** A change that worked for a full daily traffic cycle is unlikely to be the cause. */
@@ -144,7 +144,10 @@ function formatTransition(before: string | null, after: string | null): string {
 }
 
 const formatField = (resource: ResourceReference, path: FieldPath): string =>
-	`${formatKindAndName(resource)} ${formatFieldPath(path).replace(/^spec\.(?:jobTemplate\.spec\.)?template\.(?:spec\.)?(?:containers\[[^\]]+\]\.)?/v, '')}`.trim();
+	(
+		`${formatKindAndName(resource)} ` +
+		`${formatFieldPath(path).replace(/^spec\.(?:jobTemplate\.spec\.)?template\.(?:spec\.)?(?:containers\[[^\]]+\]\.)?/v, '')}`
+	).trim();
 
 const formatWhen = ({now, nowIsFloor}: Facts, time: string | null): string =>
 	now === null || nowIsFloor || time === null ? '' : `, ${formatAge(parseTimestamp(time), now, 'sentence')}`;
@@ -271,7 +274,9 @@ function describeManualEdit(facts: Facts, {resource, path, stored, live, blame}:
 		valuePath: null,
 		before,
 		after,
-		summary: `${blame?.label ?? blame?.manager ?? 'Outside Helm'}${formatWhen(facts, time)}: ${formatField(resource, path)} ${path.length === 0 ? 'deleted' : formatTransition(before, after)}`,
+		summary:
+			`${blame?.label ?? blame?.manager ?? 'Outside Helm'}${formatWhen(facts, time)}: ` +
+			`${formatField(resource, path)} ${path.length === 0 ? 'deleted' : formatTransition(before, after)}`,
 	};
 }
 

@@ -5,13 +5,13 @@ import {isRollback} from '../evidence/changes.ts';
 import {buildUnreadyEvidence, getMatchScore} from '../evidence/live.ts';
 import {createEvidence} from '../evidence/records.ts';
 import {lockRuleIds} from '../precedence.ts';
-import type {Facts, Finding, Rule, Severity} from '../types.ts';
+import {impactLevels, type Facts, type Finding, type Impact, type Rule, type Severity} from '../types.ts';
 import {blameChanges} from './blame.ts';
 import {detectPodFailures} from './pods.ts';
 import {recommendFix} from './recommend.ts';
 import {detectors} from './registry.ts';
 import {detectResourceFailures} from './resource-status.ts';
-import {impactLevels, type Cause, type Impact} from './types.ts';
+import type {Cause} from './types.ts';
 import {isSameResource} from './workloads.ts';
 
 const severities: Readonly<Record<Impact['level'], Severity>> = {

@@ -104,7 +104,9 @@ function classifySetup(pod: ApiObject, events: readonly EventRecord[]): PodFailu
 		classifyMissingReference(reason, message) ?? {
 			code: key === null ? 'mount-failed' : 'missing-key',
 			reason,
-			message: `cannot mount ${volume === null ? 'its volumes' : `volume ${volume}`}${key === null ? '' : `: key ${key} is missing`} (${reason})`,
+			message:
+				`cannot mount ${volume === null ? 'its volumes' : `volume ${volume}`}` +
+				`${key === null ? '' : `: key ${key} is missing`} (${reason})`,
 			fix:
 				key === null
 					? 'Correct the volume, or repair its storage'

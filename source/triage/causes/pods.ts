@@ -18,11 +18,11 @@ import {parseTimestamp} from '../../shared/time.ts';
 import {getReleaseResources} from '../evidence/changes.ts';
 import {formatKindAndName} from '../evidence/live.ts';
 import {createEvidence} from '../evidence/records.ts';
-import {buildUpgradeOption, buildKubectlCommand} from '../options.ts';
-import type {Evidence, Facts, Option} from '../types.ts';
+import {buildKubectlCommand, buildUpgradeOption} from '../options.ts';
+import type {Evidence, Facts, Impact, Option, Workload} from '../types.ts';
 import {classifyCreationFailure} from './placement-failures.ts';
 import {classifyPod} from './pod-failures.ts';
-import type {Cause, Impact, PodFailure, Suspect, Workload} from './types.ts';
+import type {Cause, PodFailure, Suspect} from './types.ts';
 import {getWorkloads, listLiveResources} from './workloads.ts';
 
 /** Rules that report that resources are not ready without saying why. */

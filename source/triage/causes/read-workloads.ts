@@ -5,7 +5,7 @@ import {getApiGroup} from '../../kubernetes/resource-name.ts';
 import type {CachedSession} from '../../session/types.ts';
 import {isApiObject} from '../../shared/json.ts';
 import {drainSteps} from '../../shared/progress.ts';
-import type {Workload} from './types.ts';
+import type {Workload} from '../types.ts';
 
 /** Joins resources and hooks with their pods and events. The drift check has already cached most of these reads. */
 export async function readWorkloads(

@@ -13,9 +13,9 @@ import {findStartedHooks, formatHookNames} from '../evidence/hooks.ts';
 import {formatKindAndName} from '../evidence/live.ts';
 import {getForeignOwnedResources} from '../evidence/ownership.ts';
 import {buildKubectlCommand, buildRollbackOption, suggestTriageCommand} from '../options.ts';
-import type {Facts, Finding, Option} from '../types.ts';
+import type {Change, Facts, Finding, Option, Workload} from '../types.ts';
 import {findStoredDocument, type Blame, type ManualEdit} from './blame.ts';
-import type {Cause, Change, Workload} from './types.ts';
+import type {Cause} from './types.ts';
 import {getWorkloads, isSameResource, listLiveResources} from './workloads.ts';
 
 /** Whether a pod has every field of a revision's template. Defaults and injected fields are additions. */

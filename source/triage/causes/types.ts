@@ -1,8 +1,6 @@
 import type {Confidence, RuleId} from '../../explain/types.ts';
 import type {Evidence, Facts, Impact, Option, ResourceReference} from '../types.ts';
 
-export {impactLevels, type Change, type Impact, type ResourceReference, type Workload} from '../types.ts';
-
 /** Fields that can produce a cause. Only changes to these fields, or to their resource's existence, are blamed. */
 export type Suspect = {
 	readonly resource: ResourceReference;

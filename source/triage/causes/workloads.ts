@@ -1,8 +1,7 @@
 import type {ObjectDrift} from '../../drift/types.ts';
 import {getObjectList, getResourceStatus, getSpec} from '../../kubernetes/object-fields.ts';
 import {getStringField} from '../../shared/json.ts';
-import type {Facts} from '../types.ts';
-import type {ResourceReference, Workload} from './types.ts';
+import type {Facts, ResourceReference, Workload} from '../types.ts';
 
 export const getWorkloads = ({health}: Pick<Facts, 'health'>): readonly Workload[] =>
 	health.known ? (health.value.workloads ?? []) : [];

@@ -2,7 +2,7 @@ import type {EventRecord} from '../../health/types.ts';
 import {getApiGroup, type ObjectName} from '../../kubernetes/resource-name.ts';
 import {getLastRevision} from '../../release/history/revisions.ts';
 import {joinWithAnd} from '../../shared/format.ts';
-import type {Cause, ResourceReference, Suspect} from '../causes/types.ts';
+import type {Cause, Suspect} from '../causes/types.ts';
 import {createEvidence} from '../evidence/records.ts';
 import {
 	buildKubectlCommand,
@@ -12,7 +12,7 @@ import {
 	type OptionCommand,
 } from '../options.ts';
 import type {Labels} from '../resources/fields.ts';
-import type {Evidence, Facts, Option} from '../types.ts';
+import type {Evidence, Facts, Option, ResourceReference} from '../types.ts';
 
 export const formatResource = ({kind, name}: Pick<ResourceReference, 'kind' | 'name'>): string => `${kind}/${name}`;
 
@@ -43,7 +43,7 @@ export const observe = (resource: Pick<ResourceReference, 'kind' | 'name'>, what
 export const quoteEvent = ({reason, message, about}: EventRecord): Evidence =>
 	createEvidence(`${reason}: ${message}`, `event on ${formatResource(about)}`);
 
-export type CauseInput = Pick<Cause, 'code' | 'rule' | 'resource' | 'summary' | 'impact' | 'evidence' | 'fixes'> &
+type CauseInput = Pick<Cause, 'code' | 'rule' | 'resource' | 'summary' | 'impact' | 'evidence' | 'fixes'> &
 	Partial<Cause>;
 
 export const createCause = ({resource, explains = [], ...input}: CauseInput): Cause => ({

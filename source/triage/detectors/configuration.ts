@@ -5,7 +5,7 @@ import type {Revision} from '../../release/history/types.ts';
 import {readChartFiles} from '../../release/record/chart-files.ts';
 import type {ApiObject, JsonValue} from '../../shared/json.ts';
 import {formatUtcTime, parseTimestamp} from '../../shared/time.ts';
-import type {Cause, Detector, Workload} from '../causes/types.ts';
+import type {Cause, Detector} from '../causes/types.ts';
 import {getWorkloads} from '../causes/workloads.ts';
 import {buildRollbackOption} from '../options.ts';
 import {
@@ -28,7 +28,7 @@ import {
 	type ReleaseResource,
 } from '../resources/lookup.ts';
 import {listClaimNames, listConfigUses, type ConfigUse} from '../resources/references.ts';
-import type {Facts, Option} from '../types.ts';
+import type {Facts, Option, Workload} from '../types.ts';
 import {
 	buildChartFix,
 	buildFix,

@@ -119,7 +119,8 @@ function buildApplyFix(facts: Facts, affected: readonly AffectedResource[]): Opt
 		return buildInspection(
 			"Review the chart's CRDs, then apply them",
 			pipeTo('diff'),
-			`Applying them removes ${formatNames(removed)}, also from existing resources. If nothing needs that data, run the command again with apply instead of diff.`,
+			`Applying them removes ${formatNames(removed)}, also from existing resources. ` +
+				'If nothing needs that data, run the command again with apply instead of diff.',
 		);
 	}
 
@@ -215,7 +216,9 @@ function detectUnsupportedFields(facts: Facts, crd: CrdPair): Cause | null {
 		`Update CRD ${crd.name}`,
 		{
 			command: null,
-			needs: 'the chart that ships the CRD, which is not in the release record: helm show crds CHART | kubectl apply --server-side --force-conflicts -f -',
+			needs:
+				'the chart that ships the CRD, which is not in the release record: ' +
+				'helm show crds CHART | kubectl apply --server-side --force-conflicts -f -',
 		},
 		'Helm never upgrades crds/, including those of subcharts. Apply the resource again afterwards.',
 		'Apply the earlier CRD, which prunes the new fields.',

@@ -38,7 +38,9 @@ export const detectErasedEnv: Detector = facts =>
 			code: 'duplicate-env-erased',
 			rule: 'duplicate-env',
 			resource,
-			summary: `${formatResource(resource)} lost env ${formatNames(erased.map(({name}) => name))}: removing a duplicate entry deleted both`,
+			summary:
+				`${formatResource(resource)} lost env ${formatNames(erased.map(({name}) => name))}: ` +
+				'removing a duplicate entry deleted both',
 			impact: {level: 'degraded', summary: 'Its pods run without a variable that the manifest sets.'},
 			evidence: erased.map(({container, name}) =>
 				observe(
@@ -81,7 +83,8 @@ export const detectRejectedDuplicateEnv: Detector = facts => {
 			fixes: [
 				buildChartFix(
 					`Remove the duplicate ${names} from the chart or values`,
-					'Run triage after the upgrade: a client-side patch can delete both entries, and a second upgrade restores the variable.',
+					'Run triage after the upgrade: a client-side patch can delete both entries, and a second ' +
+						'upgrade restores the variable.',
 				),
 			],
 			prefersFix: true,

@@ -4,11 +4,11 @@ import {getRevisionsVisibleToHelm, getRollbackTarget} from '../../release/histor
 import {parseDescription} from '../../release/history/status.ts';
 import type {ApiObject} from '../../shared/json.ts';
 import {parseTimestamp} from '../../shared/time.ts';
-import type {Detector, ResourceReference} from '../causes/types.ts';
+import type {Detector} from '../causes/types.ts';
 import {createRecordEvidence} from '../evidence/records.ts';
 import {getAllContainers, getPodTemplate, textAt} from '../resources/fields.ts';
 import {listManifestResources, listStored} from '../resources/lookup.ts';
-import type {Evidence, Facts} from '../types.ts';
+import type {Evidence, Facts, ResourceReference} from '../types.ts';
 import {buildInspection, buildTriageCommand, createCause, formatResource, observe, quoteEvent} from './cause.ts';
 
 /** Helm does not mark an automatic rollback, but starts it right after recording the failure. */
@@ -103,10 +103,14 @@ export const detectRolledBackUpgrade: Detector = facts => {
 			resource: resource ?? {kind: 'Release', namespace, name},
 			reason: event?.reason ?? null,
 			confidence: 'likely',
-			summary: `Revision ${failed.revision} failed and was rolled back: ${truncateReason(event && resource ? `${formatResource(resource)}: ${event.message}` : error)}`,
+			summary:
+				`Revision ${failed.revision} failed and was rolled back: ` +
+				`${truncateReason(event && resource ? `${formatResource(resource)}: ${event.message}` : error)}`,
 			impact: {
 				level: 'info',
-				summary: `The release is back at the content of revision ${target}. The changes of revision ${failed.revision} are not deployed.`,
+				summary:
+					`The release is back at the content of revision ${target}. ` +
+					`The changes of revision ${failed.revision} are not deployed.`,
 			},
 			evidence: [
 				...ranked.slice(0, 2).map(item => quoteEvent(item)),

@@ -2,7 +2,7 @@ import {isDeepStrictEqual} from 'node:util';
 import {getIntegerField, getResourceStatus, getSpec} from '../../kubernetes/object-fields.ts';
 import {formatCount} from '../../shared/format.ts';
 import type {ApiObject} from '../../shared/json.ts';
-import type {Cause, Detector, Workload} from '../causes/types.ts';
+import type {Cause, Detector} from '../causes/types.ts';
 import {getWorkloads, isSameResource} from '../causes/workloads.ts';
 import {buildKubectlCommand} from '../options.ts';
 import {
@@ -20,7 +20,7 @@ import {
 } from '../resources/fields.ts';
 import {findStored, isPastGracePeriod, listReleaseResources, type ReleaseResource} from '../resources/lookup.ts';
 import {listClaimNames} from '../resources/references.ts';
-import type {Evidence, Facts, Option} from '../types.ts';
+import type {Evidence, Facts, Option, Workload} from '../types.ts';
 import {
 	buildChartFix,
 	buildFix,
@@ -187,7 +187,9 @@ function detectHeldPods(facts: Facts, rollout: Rollout): Cause | null {
 		summary: `${formatResource(rollout)} has not updated ${formatNames(held.map(pod => getName(pod)))} because of ${setting}`,
 		impact: {
 			level: isCanary ? 'risk' : 'blocked',
-			summary: `The latest pod template has not reached ${held.length} of ${formatCount(rollout.pods.length, 'pod')}.${isCanary ? ' This may be a deliberate canary.' : ''}`,
+			summary:
+				`The latest pod template has not reached ${held.length} of ` +
+				`${formatCount(rollout.pods.length, 'pod')}.${isCanary ? ' This may be a deliberate canary.' : ''}`,
 		},
 		evidence: describeOutdatedPods(rollout, held),
 		fixes: [

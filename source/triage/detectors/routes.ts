@@ -267,7 +267,9 @@ function checkReference(facts: Facts, route: ReleaseResource, reference: Referen
 	return reference.kind === 'Service' ? detectMissingPort(facts, route, reference, target) : null;
 }
 
-/** Controllers such as GKE's use the legacy annotation and have no IngressClass. An address proves that one is active. */
+/**
+ * Controllers such as GKE's use the legacy annotation and have no IngressClass. An address proves that one is active.
+ */
 function detectIngressClass(facts: Facts, ingress: ReleaseResource): Cause | null {
 	const {live} = ingress;
 	const classes = listLive(facts, 'IngressClass');
@@ -298,7 +300,9 @@ function detectIngressClass(facts: Facts, ingress: ReleaseResource): Cause | nul
 		rule: 'traffic-blocked',
 		resource: ingress,
 		confidence: 'likely',
-		summary: `${formatResource(ingress)} ${wanted === null ? 'has no ingressClassName, and there is no default IngressClass' : `uses IngressClass ${wanted}, which does not exist`}`,
+		summary:
+			`${formatResource(ingress)} ` +
+			`${wanted === null ? 'has no ingressClassName, and there is no default IngressClass' : `uses IngressClass ${wanted}, which does not exist`}`,
 		impact: {
 			level: wanted === null ? 'risk' : 'degraded',
 			summary: 'It has no address, so probably no ingress controller serves it.',

@@ -8,10 +8,12 @@ const pages: ReadonlyArray<Omit<Rule, 'evaluate'>> = [
 		severity: 'critical',
 		page: {
 			meaning:
-				'A Service, Ingress, route or webhook points at pods, a port or another resource that does not exist, or a NetworkPolicy blocks it.',
+				'A Service, Ingress, route or webhook points at pods, a port or another resource that does not ' +
+				'exist, or a NetworkPolicy blocks it.',
 			impact: 'Requests fail although the pods are ready and Helm reports success.',
 			evidence:
-				'Compare the Service selector with the pod labels, its targetPort with the container ports, and each backend with the Services.',
+				'Compare the Service selector with the pod labels, its targetPort with the container ports, ' +
+				'and each backend with the Services.',
 			safe: 'Roll back if the latest revision broke the reference. Otherwise patch it and correct the chart.',
 			dangerous: 'Restarting pods, or changing the immutable selector of a Deployment to match the Service.',
 			sources: ['verified on Helm 3.22.0 and 4.3.1 with Kubernetes 1.37.2'],

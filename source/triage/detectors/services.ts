@@ -3,7 +3,7 @@ import {getStringList} from '../../kubernetes/object-fields.ts';
 import {getApiGroup} from '../../kubernetes/resource-name.ts';
 import {labelSelectorMatches} from '../../kubernetes/selectors.ts';
 import type {ApiObject} from '../../shared/json.ts';
-import type {Cause, Detector, Workload} from '../causes/types.ts';
+import type {Cause, Detector} from '../causes/types.ts';
 import {getWorkloads, isSameResource} from '../causes/workloads.ts';
 import {
 	getContainers,
@@ -30,7 +30,7 @@ import {
 	type ReleaseResource,
 } from '../resources/lookup.ts';
 import {getReferencedPort, listReferences, type Reference} from '../resources/references.ts';
-import type {Facts} from '../types.ts';
+import type {Facts, Workload} from '../types.ts';
 import {
 	buildChartFix,
 	buildDescribeCommand,
@@ -279,7 +279,8 @@ function detectWrongTargetPort(facts: Facts, service: Service): Cause | null {
 		evidence: [
 			observe(
 				workloads[0] ?? service,
-				`container ports: ${formatNames(declared.map(item => `${textAt(item, 'containerPort')}/${getProtocol(item)} (${textAt(item, 'name') ?? 'unnamed'})`))}`,
+				'container ports: ' +
+					`${formatNames(declared.map(item => `${textAt(item, 'containerPort')}/${getProtocol(item)} (${textAt(item, 'name') ?? 'unnamed'})`))}`,
 			),
 		],
 		suspects: [suspect(service, /^spec\.ports/v), ...workloads.map(workload => suspect(workload, /\.ports\b/v))],
@@ -315,7 +316,10 @@ function detectOverbroadSelector(service: Service): Cause | null {
 		rule: 'traffic-blocked',
 		resource: service,
 		confidence: 'likely',
-		summary: `${formatResource(service)} also selects pods of ${formatNames(unrelated.map(workload => formatResource(workload)))}, which do not declare port ${getTargetPort(port)}`,
+		summary:
+			`${formatResource(service)} also selects pods of ` +
+			`${formatNames(unrelated.map(workload => formatResource(workload)))}, which do not declare port ` +
+			`${getTargetPort(port)}`,
 		impact: {level: 'degraded', summary: 'The share of requests that reaches those pods fails.'},
 		evidence: [observe(service, `selects ${formatLabels(mapAt(live, 'spec.selector'))}`)],
 		suspects: [

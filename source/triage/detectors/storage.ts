@@ -1,13 +1,13 @@
 import {getConditions, hasStatus} from '../../kubernetes/object-fields.ts';
 import {getLiveObjectName} from '../../kubernetes/resource-name.ts';
 import type {ApiObject} from '../../shared/json.ts';
-import type {Cause, Detector, Workload} from '../causes/types.ts';
+import type {Cause, Detector} from '../causes/types.ts';
 import {getWorkloads} from '../causes/workloads.ts';
 import {buildKubectlCommand} from '../options.ts';
 import {getAnnotations, getName, isPodReady, isTerminating, listAt, objectAt, textAt} from '../resources/fields.ts';
 import {findLive, isPastGracePeriod, listLive, listWarnings} from '../resources/lookup.ts';
 import {listClaimNames, type LiveResource} from '../resources/references.ts';
-import type {Facts, Option} from '../types.ts';
+import type {Facts, Option, Workload} from '../types.ts';
 import {
 	buildChartFix,
 	buildDescribeCommand,
@@ -116,7 +116,9 @@ function diagnoseUnsetClass(facts: Facts, claim: Claim, classes: readonly ApiObj
 	const name = isUnset && classes?.length === 1 ? getName(classes[0]!) : null;
 	return {
 		code: 'storage-class-unset',
-		problem: `is Pending: it has no storage class, and ${isUnset && classes !== undefined && findDefaultClass(classes) === undefined ? 'the cluster has no default' : 'no PersistentVolume matches it'}`,
+		problem:
+			'is Pending: it has no storage class, and ' +
+			`${isUnset && classes !== undefined && findDefaultClass(classes) === undefined ? 'the cluster has no default' : 'no PersistentVolume matches it'}`,
 		detail:
 			classes === undefined
 				? 'no storage class is set'
@@ -129,7 +131,9 @@ function diagnoseUnsetClass(facts: Facts, claim: Claim, classes: readonly ApiObj
 								? 'Install a storage provisioner with a default StorageClass'
 								: 'Mark a StorageClass as the default',
 							buildKubectlCommand(facts, ['get', 'storageclasses'], null),
-							'The claim binds once a class has the annotation storageclass.kubernetes.io/is-default-class=true, or a matching PersistentVolume exists.',
+							'The claim binds once a class has the annotation ' +
+								'storageclass.kubernetes.io/is-default-class=true, or a matching PersistentVolume ' +
+								'exists.',
 						)
 					: buildRecreateFix(facts, claim)
 				: buildFix(
@@ -145,7 +149,9 @@ function diagnoseUnsetClass(facts: Facts, claim: Claim, classes: readonly ApiObj
 function diagnoseProvisioning(facts: Facts, claim: Claim, storageClass: ApiObject | undefined): Diagnosis | null {
 	const [event] = listWarnings(facts, claim);
 	const provisioner = textAt(storageClass, 'provisioner');
-	const detail = `requests ${textAt(claim.live, 'spec.resources.requests.storage')} of StorageClass ${textAt(claim.live, 'spec.storageClassName') ?? '(none)'}`;
+	const detail =
+		`requests ${textAt(claim.live, 'spec.resources.requests.storage')} of StorageClass ` +
+		`${textAt(claim.live, 'spec.storageClassName') ?? '(none)'}`;
 	const isStatic = provisioner === 'kubernetes.io/no-provisioner';
 	if (event !== undefined && !isStatic) {
 		return {

@@ -280,7 +280,9 @@ export const buildFailureFinding = (facts: Facts, failure: OperationFailure, det
 			? details
 			: {
 					...details,
-					title: `${formatFailedOperation(failure)} failed: ${lowercaseFirst(cause.title)}${resource === '' ? '' : ` (${resource})`}.`,
+					title:
+						`${formatFailedOperation(failure)} failed: ` +
+						`${lowercaseFirst(cause.title)}${resource === '' ? '' : ` (${resource})`}.`,
 					meaning: cause.meaning,
 					needs: `a fix first: ${lowercaseFirst(cause.fix)}`,
 					effect: 'Applies the chart once the cause is gone.',

@@ -24,8 +24,8 @@ export function findHelmReleaseInLabels(labelSets: readonly Labels[]): FluxHelmR
 }
 
 /**
- * Returns the first step for a release that Flux manages: suspend it before a manual fix, or reset it if it has stalled.
- * The commands use kubectl, because the Flux CLI may not be installed.
+ * Returns the first step for a release that Flux manages: suspend it before a manual fix, or reset it if it has
+ * stalled. The commands use kubectl, because the Flux CLI may not be installed.
  */
 export function offerFluxStep(
 	facts: Facts,

@@ -42,7 +42,8 @@ const buildRemovedApiEvidence = (removed: RemovedApi): readonly Evidence[] => [
 			`used by ${formatRevisionList(removed.revisions)}` +
 			(removed.objects.length === 0
 				? ''
-				: `: ${joinWithAnd(removed.objects.slice(0, 3))}${removed.objects.length > 3 ? ` and ${removed.objects.length - 3} more` : ''}`),
+				: `: ${joinWithAnd(removed.objects.slice(0, 3))}` +
+					`${removed.objects.length > 3 ? ` and ${removed.objects.length - 3} more` : ''}`),
 		where: `record ${removed.revisions[0]}`,
 		seen: true,
 		revision: removed.revisions[0] ?? null,

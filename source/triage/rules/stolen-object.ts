@@ -101,7 +101,8 @@ const buildKeepPolicyOption = (facts: Facts, foreignOwned: readonly OwnedObject[
 			'Live resources do not change.' +
 			(isKept
 				? ''
-				: ' To prevent deletion by an upgrade or rollback, also annotate the live resource with exactly helm.sh/resource-policy: keep.'),
+				: ' To prevent deletion by an upgrade or rollback, also annotate the live resource with exactly ' +
+					'helm.sh/resource-policy: keep.'),
 		revision: last?.revision ?? null,
 		needs:
 			unprotected.length === 0

@@ -168,7 +168,8 @@ const formatHook = ({name, kind, events, weight, deletePolicies: policies, lastR
 		'# last run: ' +
 			(lastRun.phase === ''
 				? 'none recorded'
-				: `${lastRun.phase}${lastRun.startedAt === null ? '' : `, started ${lastRun.startedAt}`}${lastRun.completedAt === null ? '' : `, completed ${lastRun.completedAt}`}`),
+				: `${lastRun.phase}${lastRun.startedAt === null ? '' : `, started ${lastRun.startedAt}`}` +
+					`${lastRun.completedAt === null ? '' : `, completed ${lastRun.completedAt}`}`),
 		manifest.trim(),
 	].join('\n');
 

@@ -1,31 +1,35 @@
 import {describe, expect, it} from 'vitest';
 import type {AdoptPlan} from '../../../source/actions/adopt/types.ts';
-import {configMaps, objectOf} from '../plan/release.ts';
+import {buildManifestDocument, configMaps} from '../plan/release.ts';
 import {
-	adoptPlanOf,
-	adoptWorld,
+	buildManagedFields,
 	confirmAdopt,
-	heldBy,
+	createAdoptFixture,
+	getAdoptPlan,
 	otherRelease,
-	owned,
 	ownedBy,
-	web,
-	type Asked,
-	type LivePart,
-} from '../writes/adopt-world.ts';
+	ownedByWeb,
+	webRevisions,
+	type AdoptResourceSpec,
+	type AdoptTestOptions,
+} from '../writes/adopt-setup.ts';
 
-const free: LivePart = {name: 'free', rest: {data: {a: '1'}}};
+const unowned: AdoptResourceSpec = {name: 'free', rest: {data: {a: '1'}}};
 
-const codes = ({reasons}: AdoptPlan): readonly string[] => reasons.map(({code}) => code);
+const getBlockerCodes = ({reasons}: AdoptPlan): readonly string[] => reasons.map(({code}) => code);
 
-const planFor = async (object: LivePart, asked: Partial<Asked> = {}, told = web): Promise<AdoptPlan> => {
+const planSingleAdoption = async (
+	object: AdoptResourceSpec,
+	options: Partial<AdoptTestOptions> = {},
+	revisions = webRevisions,
+): Promise<AdoptPlan> => {
 	const kind = object.kind ?? 'ConfigMap';
-	return adoptPlanOf(adoptWorld([object], told), {objects: [`${kind}/${object.name}`], ...asked});
+	return getAdoptPlan(createAdoptFixture([object], revisions), {objects: [`${kind}/${object.name}`], ...options});
 };
 
 describe('adopting an unowned resource', () => {
 	it('adds the ownership label and annotations, guarded by their current values', async () => {
-		const plan = await planFor(free);
+		const plan = await planSingleAdoption(unowned);
 		expect(plan).toMatchObject({
 			action: 'adopt',
 			verdict: 'go',
@@ -56,7 +60,7 @@ describe('adopting an unowned resource', () => {
 	});
 
 	it('warns that a later uninstall, rollback or upgrade can delete the resource', async () => {
-		const {notes} = await planFor(free);
+		const {notes} = await planSingleAdoption(unowned);
 		expect(notes.join('\n')).toMatch(
 			/deletes it on uninstall, or on a rollback or upgrade to a manifest without it/v,
 		);
@@ -64,15 +68,15 @@ describe('adopting an unowned resource', () => {
 
 	it('removes only the kubectl and Helm field managers', async () => {
 		const managedFields = [
-			heldBy('kubectl-client-side-apply'),
-			heldBy('kubectl', 'Apply'),
-			heldBy('helm', 'Apply'),
-			heldBy('before-first-apply'),
-			heldBy('my-operator'),
-			heldBy('kube-controller-manager', 'Update', 'scale'),
-			heldBy('kube-controller-manager', 'Update', 'status'),
+			buildManagedFields('kubectl-client-side-apply'),
+			buildManagedFields('kubectl', 'Apply'),
+			buildManagedFields('helm', 'Apply'),
+			buildManagedFields('before-first-apply'),
+			buildManagedFields('my-operator'),
+			buildManagedFields('kube-controller-manager', 'Update', 'scale'),
+			buildManagedFields('kube-controller-manager', 'Update', 'status'),
 		];
-		const plan = await planFor({...free, metadata: {managedFields}});
+		const plan = await planSingleAdoption({...unowned, metadata: {managedFields}});
 		expect(plan.steps[1]!.patch).toMatchObject({
 			disowned: [
 				{manager: 'kubectl-client-side-apply', operation: 'Update'},
@@ -87,7 +91,10 @@ describe('adopting an unowned resource', () => {
 	});
 
 	it('accepts kind names, plurals, short names and API groups', async () => {
-		const world = adoptWorld([free, {...free, name: 'front', apiVersion: 'apps/v1', kind: 'Deployment'}]);
+		const fixture = createAdoptFixture([
+			unowned,
+			{...unowned, name: 'front', apiVersion: 'apps/v1', kind: 'Deployment'},
+		]);
 		for (const text of [
 			'Deployment.apps/front',
 			'Deployment.apps/shop/front',
@@ -97,35 +104,35 @@ describe('adopting an unowned resource', () => {
 			'deployment.v1.apps/front',
 			'deployments.apps/shop/front',
 		]) {
-			const {objects} = await adoptPlanOf(world, {objects: [text]});
+			const {objects} = await getAdoptPlan(fixture, {objects: [text]});
 			expect(objects.map(({address}) => address)).toEqual(['Deployment.apps/shop/front']);
 		}
 
-		const both = await adoptPlanOf(world, {objects: ['cm/free', 'ConfigMap/shop/free']});
+		const both = await getAdoptPlan(fixture, {objects: ['cm/free', 'ConfigMap/shop/free']});
 		expect(both.objects).toHaveLength(1);
 	});
 
 	it('changes the digest for a new ownership label but not for a status update', async () => {
-		const world = adoptWorld([free]);
-		const first = await adoptPlanOf(world, {objects: ['cm/free']});
+		const fixture = createAdoptFixture([unowned]);
+		const first = await getAdoptPlan(fixture, {objects: ['cm/free']});
 		const target = {apiVersion: 'v1', kind: 'ConfigMap', namespace: 'shop', name: 'free'};
-		const value = world.memory.live.get(target) as object;
-		world.memory.live.write(target, {...value, status: {seen: 1}});
-		const same = await adoptPlanOf(world, {objects: ['cm/free']});
+		const value = fixture.memory.live.get(target) as object;
+		fixture.memory.live.write(target, {...value, status: {seen: 1}});
+		const same = await getAdoptPlan(fixture, {objects: ['cm/free']});
 		expect(same.digest).toBe(first.digest);
-		world.memory.live.write(target, {
+		fixture.memory.live.write(target, {
 			...value,
 			metadata: {...(value as {metadata: object}).metadata, labels: {'app.kubernetes.io/managed-by': 'Helm'}},
 		});
-		const marked = await adoptPlanOf(world, {objects: ['cm/free']});
+		const marked = await getAdoptPlan(fixture, {objects: ['cm/free']});
 		expect(marked.digest).not.toBe(first.digest);
 	});
 });
 
 describe('adopting a resource that has an owner', () => {
 	it("blocks a resource in another release's manifest and explains how to move it", async () => {
-		const plan = await planFor({...free, metadata: ownedBy('other')}, {}, [
-			...web,
+		const plan = await planSingleAdoption({...unowned, metadata: ownedBy('other')}, {}, [
+			...webRevisions,
 			otherRelease('other', configMaps('free')),
 		]);
 		expect(plan).toMatchObject({
@@ -134,29 +141,32 @@ describe('adopting a resource that has an owner', () => {
 			steps: [],
 			objects: [{change: 'unknown', owner: 'shop/other', refusal: {code: 'refused'}}],
 		});
-		const [way] = plan.notes;
-		expect(way).toMatch(
+		const [instructions] = plan.notes;
+		expect(instructions).toMatch(
 			/^To move ConfigMap\/shop\/free from shop\/other: \(1\) `helm-triage adopt other ConfigMap\/shop\/free --keep /v,
 		);
-		expect(way).toMatch(
+		expect(instructions).toMatch(
 			/\(2\) upgrade shop\/other with a chart that omits it, and Helm leaves it in place; \(3\) `helm-triage adopt other ConfigMap\/shop\/free --let-go /v,
 		);
-		expect(way).toMatch(
+		expect(instructions).toMatch(
 			/\(4\) `helm-triage adopt web ConfigMap\/shop\/free --context=kind --namespace=shop` adopts it; \(5\) upgrade web/v,
 		);
 	});
 
 	it('suggests --let-go first when the owning release no longer lists the resource', async () => {
-		const plan = await planFor({...free, metadata: ownedBy('other')}, {}, [
-			...web,
+		const plan = await planSingleAdoption({...unowned, metadata: ownedBy('other')}, {}, [
+			...webRevisions,
 			otherRelease('other', configMaps('else')),
 		]);
-		expect(codes(plan)).toEqual(['owned-by-release']);
+		expect(getBlockerCodes(plan)).toEqual(['owned-by-release']);
 		expect(plan.notes[0]).toMatch(/\(1\) `helm-triage adopt other ConfigMap\/shop\/free --let-go/v);
 	});
 
 	it("blocks a resource in another release's manifest even without ownership metadata", async () => {
-		const plan = await planFor(free, {}, [...web, otherRelease('other', configMaps('free'))]);
+		const plan = await planSingleAdoption(unowned, {}, [
+			...webRevisions,
+			otherRelease('other', configMaps('free')),
+		]);
 		expect(plan.reasons).toMatchObject([
 			{
 				code: 'owned-by-release',
@@ -168,17 +178,17 @@ describe('adopting a resource that has an owner', () => {
 	});
 
 	it('blocks a cluster-scoped resource listed by a release in another namespace', async () => {
-		const far = {
+		const otherNamespaceRelease = {
 			...otherRelease('far', '---\napiVersion: v1\nkind: Namespace\nmetadata:\n  name: shop-data\n'),
 			namespace: 'else',
 			body: {name: 'far', namespace: 'else'},
 		};
-		const world = adoptWorld([], [...web, far]);
-		world.memory.live.write(
+		const fixture = createAdoptFixture([], [...webRevisions, otherNamespaceRelease]);
+		fixture.memory.live.write(
 			{apiVersion: 'v1', kind: 'Namespace', namespace: null, name: 'shop-data'},
 			{apiVersion: 'v1', kind: 'Namespace', metadata: {name: 'shop-data'}},
 		);
-		const plan = await adoptPlanOf(world, {objects: ['ns/shop-data'], keep: true});
+		const plan = await getAdoptPlan(fixture, {objects: ['ns/shop-data'], keep: true});
 		expect(plan.reasons).toMatchObject([
 			{
 				code: 'owned-by-release',
@@ -189,14 +199,14 @@ describe('adopting a resource that has an owner', () => {
 	});
 
 	it('adopts a resource whose release was uninstalled, with or without --keep-history', async () => {
-		const gone = await planFor({...free, metadata: ownedBy('other')});
+		const gone = await planSingleAdoption({...unowned, metadata: ownedBy('other')});
 		expect(gone).toMatchObject({
 			verdict: 'go',
 			objects: [{why: 'it has the ownership metadata of release shop/other, which has no release records'}],
 		});
 		expect(gone.steps[1]!.patch!.changes).toMatchObject([{from: 'other', to: 'web'}]);
-		const uninstalled = await planFor({...free, metadata: ownedBy('other')}, {}, [
-			...web,
+		const uninstalled = await planSingleAdoption({...unowned, metadata: ownedBy('other')}, {}, [
+			...webRevisions,
 			otherRelease('other', configMaps('free'), 'uninstalled'),
 		]);
 		expect(uninstalled.verdict).toBe('go');
@@ -205,13 +215,13 @@ describe('adopting a resource that has an owner', () => {
 
 	it('blocks a resource managed by a controller or Argo CD, even with Helm ownership metadata', async () => {
 		const ownerReferences = [{kind: 'Deployment', name: 'front', uid: 'x', controller: true}];
-		const made: ReadonlyArray<NonNullable<LivePart['metadata']>> = [
+		const managedMetadata: ReadonlyArray<NonNullable<AdoptResourceSpec['metadata']>> = [
 			{ownerReferences},
-			{ownerReferences, ...owned},
+			{ownerReferences, ...ownedByWeb},
 			{annotations: {'argocd.argoproj.io/tracking-id': 'shop:/ConfigMap:shop/free'}},
 		];
-		for (const metadata of made) {
-			const plan = await planFor({...free, metadata});
+		for (const metadata of managedMetadata) {
+			const plan = await planSingleAdoption({...unowned, metadata});
 			expect(plan).toMatchObject({
 				verdict: 'stop',
 				reasons: [{code: 'owned-by-controller', acknowledge: null}],
@@ -222,17 +232,17 @@ describe('adopting a resource that has an owner', () => {
 
 	it('requires acknowledgment when the managed-by label names another tool', async () => {
 		const metadata = {labels: {'app.kubernetes.io/managed-by': 'Kustomize'}};
-		expect(await planFor({...free, metadata})).toMatchObject({
+		expect(await planSingleAdoption({...unowned, metadata})).toMatchObject({
 			verdict: 'stop',
 			reasons: [{code: 'managed-elsewhere', acknowledge: 'managed-elsewhere'}],
 		});
-		const accepted = await planFor({...free, metadata}, {acknowledge: ['managed-elsewhere']});
+		const accepted = await planSingleAdoption({...unowned, metadata}, {acknowledge: ['managed-elsewhere']});
 		expect(accepted).toMatchObject({verdict: 'go'});
 		expect(accepted.steps[1]!.patch!.changes[0]).toMatchObject({from: 'Kustomize', to: 'Helm'});
 	});
 
 	it('reports nothing to adopt when the release already owns the resource', async () => {
-		expect(await planFor({name: 'ours', metadata: owned})).toMatchObject({
+		expect(await planSingleAdoption({name: 'ours', metadata: ownedByWeb})).toMatchObject({
 			verdict: 'stop',
 			reasons: [{code: 'nothing-to-adopt'}],
 			steps: [],
@@ -242,13 +252,13 @@ describe('adopting a resource that has an owner', () => {
 });
 
 describe('adoption restrictions', () => {
-	it.each<readonly [what: string, object: LivePart, code: string]>([
+	it.each<readonly [what: string, object: AdoptResourceSpec, code: string]>([
 		[
 			'a terminating resource',
-			{...free, metadata: {deletionTimestamp: '2026-11-02T03:50:00Z', finalizers: ['a/b']}},
+			{...unowned, metadata: {deletionTimestamp: '2026-11-02T03:50:00Z', finalizers: ['a/b']}},
 			'object-leaving',
 		],
-		['a hook resource', {...free, metadata: {annotations: {'helm.sh/hook': 'pre-upgrade'}}}, 'not-adoptable'],
+		['a hook resource', {...unowned, metadata: {annotations: {'helm.sh/hook': 'pre-upgrade'}}}, 'not-adoptable'],
 		[
 			'a Helm release record',
 			{name: 'sh.helm.release.v1.x.v1', kind: 'Secret', rest: {type: 'helm.sh/release.v1'}},
@@ -256,13 +266,13 @@ describe('adoption restrictions', () => {
 		],
 		['a PVC without --keep', {name: 'data', kind: 'PersistentVolumeClaim'}, 'keep-needed'],
 	])('blocks adoption of %s', async (_what, object, code) => {
-		const plan = await planFor(object);
+		const plan = await planSingleAdoption(object);
 		expect(plan).toMatchObject({verdict: 'stop', steps: []});
 		expect(plan.reasons).toMatchObject([{code, acknowledge: null}]);
 	});
 
 	it('reports each missing resource and unknown kind separately', async () => {
-		const plan = await adoptPlanOf(adoptWorld([free]), {
+		const plan = await getAdoptPlan(createAdoptFixture([unowned]), {
 			objects: ['cm/free', 'cm/nothing', 'thing/x', 'pv/shop/x'],
 		});
 		expect(plan.verdict).toBe('stop');
@@ -274,7 +284,7 @@ describe('adoption restrictions', () => {
 	});
 
 	it('adds the keep policy to a PVC with --keep and warns that an uninstall ignores it', async () => {
-		const plan = await planFor({name: 'data', kind: 'PersistentVolumeClaim'}, {keep: true});
+		const plan = await planSingleAdoption({name: 'data', kind: 'PersistentVolumeClaim'}, {keep: true});
 		expect(plan.verdict).toBe('go');
 		expect(plan.steps[1]!.patch!.changes.at(-1)).toMatchObject({
 			path: 'metadata.annotations["helm.sh/resource-policy"]',
@@ -287,7 +297,7 @@ describe('adoption restrictions', () => {
 	});
 
 	it('adds only the keep policy when the release already owns the resource', async () => {
-		const plan = await planFor({name: 'ours', metadata: owned}, {keep: true});
+		const plan = await planSingleAdoption({name: 'ours', metadata: ownedByWeb}, {keep: true});
 		expect(plan.steps[1]).toMatchObject({
 			title: 'update the metadata of ConfigMap/shop/ours',
 			patch: {disowned: [], changes: [{to: 'keep'}]},
@@ -297,29 +307,32 @@ describe('adoption restrictions', () => {
 
 describe('adoption preflight', () => {
 	it('requires acknowledgment when the release does not exist', async () => {
-		const plan = await planFor(free, {name: 'new'});
+		const plan = await planSingleAdoption(unowned, {name: 'new'});
 		expect(plan.reasons).toMatchObject([{code: 'release-missing', acknowledge: 'release-missing'}]);
-		expect(await planFor(free, {name: 'new', acknowledge: ['release-missing']})).toMatchObject({
+		expect(await planSingleAdoption(unowned, {name: 'new', acknowledge: ['release-missing']})).toMatchObject({
 			verdict: 'go',
 			from: null,
 		});
 	});
 
 	it('blocks while a pending upgrade may still be running', async () => {
-		const plan = await planFor(free, {}, [...web, {revision: 3, status: 'pending-upgrade', at: 3590}]);
-		expect(codes(plan)).toContain('lock-not-stale');
+		const plan = await planSingleAdoption(unowned, {}, [
+			...webRevisions,
+			{revision: 3, status: 'pending-upgrade', at: 3590},
+		]);
+		expect(getBlockerCodes(plan)).toContain('lock-not-stale');
 	});
 
 	it('blocks when the user lacks permission to patch the resource', async () => {
-		const world = adoptWorld([free]);
+		const fixture = createAdoptFixture([unowned]);
 		const cluster = {
-			...world.session.cluster!,
+			...fixture.session.cluster!,
 			checkAccess: async (questions: readonly unknown[]) => ({
 				ok: true as const,
 				value: questions.map(() => false),
 			}),
 		};
-		const confirmed = await confirmAdopt({...world.session, cluster}, {objects: ['cm/free']});
+		const confirmed = await confirmAdopt({...fixture.session, cluster}, {objects: ['cm/free']});
 		expect(confirmed.ok && confirmed.value.plan.reasons).toMatchObject([
 			{
 				code: 'may-not-write',
@@ -330,16 +343,16 @@ describe('adoption preflight', () => {
 	});
 
 	it('blocks when another release that may list the resource cannot be read', async () => {
-		const world = adoptWorld([free], [...web, {...otherRelease('other', configMaps('x'))}]);
-		const {store} = world.session;
-		const blind = {
+		const fixture = createAdoptFixture([unowned], [...webRevisions, {...otherRelease('other', configMaps('x'))}]);
+		const {store} = fixture.session;
+		const restrictedStore = {
 			...store,
 			read: async (...[object, signal]: Parameters<typeof store.read>) =>
 				object.name.includes('.other.')
 					? {ok: false as const, problem: {code: 'forbidden' as const, message: 'no', hint: null}}
 					: store.read(object, signal),
 		};
-		const confirmed = await confirmAdopt({...world.session, store: blind}, {objects: ['cm/free']});
+		const confirmed = await confirmAdopt({...fixture.session, store: restrictedStore}, {objects: ['cm/free']});
 		expect(confirmed.ok && confirmed.value.plan.reasons).toMatchObject([
 			{code: 'listing-unknown', acknowledge: 'listing-unknown'},
 		]);
@@ -350,10 +363,10 @@ describe('adopting from a manifest or log', () => {
 	it('adopts the existing resources of a manifest, skipping hooks and crds/', async () => {
 		const hook =
 			'---\n# Source: web/templates/hook.yaml\napiVersion: v1\nkind: ConfigMap\nmetadata:\n  name: hook\n  annotations:\n    helm.sh/hook: pre-install\n';
-		const definition =
+		const crd =
 			'---\n# Source: web/crds/w.yaml\napiVersion: apiextensions.k8s.io/v1\nkind: CustomResourceDefinition\nmetadata:\n  name: ws.example.com\n';
-		const plan = await adoptPlanOf(adoptWorld([free, {name: 'hook'}]), {
-			manifest: `${definition}${configMaps('web', 'free', 'new')}${hook}`,
+		const plan = await getAdoptPlan(createAdoptFixture([unowned, {name: 'hook'}]), {
+			manifest: `${crd}${configMaps('web', 'free', 'new')}${hook}`,
 		});
 		expect(plan).toMatchObject({
 			verdict: 'go',
@@ -368,44 +381,43 @@ describe('adopting from a manifest or log', () => {
 	});
 
 	it('applies --keep only to the manifest resources that store data', async () => {
-		const manifest = `${configMaps('free')}${objectOf('v1', 'PersistentVolumeClaim', 'data')}`;
-		const world = adoptWorld([free, {name: 'data', kind: 'PersistentVolumeClaim'}]);
-		expect(codes(await adoptPlanOf(world, {manifest}))).toEqual(['keep-needed']);
-		const {steps} = await adoptPlanOf(world, {manifest, keep: true});
+		const manifest = `${configMaps('free')}${buildManifestDocument('v1', 'PersistentVolumeClaim', 'data')}`;
+		const fixture = createAdoptFixture([unowned, {name: 'data', kind: 'PersistentVolumeClaim'}]);
+		expect(getBlockerCodes(await getAdoptPlan(fixture, {manifest}))).toEqual(['keep-needed']);
+		const {steps} = await getAdoptPlan(fixture, {manifest, keep: true});
 		expect(steps.flatMap(({patch}) => (patch === null ? [] : [patch.changes.length]))).toEqual([3, 4]);
 	});
 
 	it.each([
 		['', 'contains no resources'],
 		[
-			objectOf('v1', 'ConfigMap', 'y', 'data: [\n'),
+			buildManifestDocument('v1', 'ConfigMap', 'y', 'data: [\n'),
 			'is not a valid manifest: This document is not valid YAML: unclosed bracket (line 8).',
 		],
 		['\0\0\0', 'is binary'],
-	])('rejects an empty, malformed or binary manifest (case %#)', async (manifest, words) => {
-		expect(await confirmAdopt(adoptWorld([free]).session, {manifest})).toMatchObject({
+	])('rejects an empty, malformed or binary manifest (case %#)', async (manifest, message) => {
+		expect(await confirmAdopt(createAdoptFixture([unowned]).session, {manifest})).toMatchObject({
 			ok: false,
-			problem: {code: 'input-unreadable', message: expect.stringContaining(words) as string},
+			problem: {code: 'input-unreadable', message: expect.stringContaining(message) as string},
 		});
 	});
 
-	const refusal = (release: string) =>
+	const ownershipError = (release: string) =>
 		`Error: UPGRADE FAILED: Unable to continue with update: ConfigMap "free" in namespace "shop" exists and cannot be imported into the current release: invalid ownership metadata; label validation error: missing key "app.kubernetes.io/managed-by": must be set to "Helm"; annotation validation error: missing key "meta.helm.sh/release-name": must be set to "${release}"; annotation validation error: missing key "meta.helm.sh/release-namespace": must be set to "shop"\n`;
 
 	it("adopts the resources named in Helm's ownership error", async () => {
-		expect(await adoptPlanOf(adoptWorld([free]), {log: refusal('web')})).toMatchObject({
+		expect(await getAdoptPlan(createAdoptFixture([unowned]), {log: ownershipError('web')})).toMatchObject({
 			verdict: 'go',
 			objects: [{address: 'ConfigMap/shop/free', change: 'patch'}],
 		});
 	});
 
 	it('rejects a log about another release or an unrelated error', async () => {
-		expect(await confirmAdopt(adoptWorld([free]).session, {log: refusal('shop-web')})).toMatchObject({
-			ok: false,
-			problem: {code: 'usage', message: 'The log is about release shop-web, not web.'},
-		});
 		expect(
-			await confirmAdopt(adoptWorld([free]).session, {
+			await confirmAdopt(createAdoptFixture([unowned]).session, {log: ownershipError('shop-web')}),
+		).toMatchObject({ok: false, problem: {code: 'usage', message: 'The log is about release shop-web, not web.'}});
+		expect(
+			await confirmAdopt(createAdoptFixture([unowned]).session, {
 				log: 'Error: UPGRADE FAILED: timed out waiting for the condition\n',
 			}),
 		).toMatchObject({ok: false, problem: {code: 'input-unreadable'}});
@@ -414,7 +426,7 @@ describe('adopting from a manifest or log', () => {
 
 describe('adopt --let-go', () => {
 	it('removes the ownership metadata of a resource that no revision lists', async () => {
-		const plan = await planFor({name: 'left', metadata: owned}, {letGo: true});
+		const plan = await planSingleAdoption({name: 'left', metadata: ownedByWeb}, {letGo: true});
 		expect(plan).toMatchObject({action: 'let-go', verdict: 'go', objects: [{change: 'patch', owner: 'shop/web'}]});
 		expect(plan.steps[1]!.patch!.changes.map(({from, to}) => [from, to])).toEqual([
 			['Helm', null],
@@ -424,7 +436,7 @@ describe('adopt --let-go', () => {
 	});
 
 	it('blocks while a revision lists the resource and explains what the next upgrade does', async () => {
-		const plan = await planFor({name: 'nothing'}, {letGo: true, objects: ['cm/mine']});
+		const plan = await planSingleAdoption({name: 'nothing'}, {letGo: true, objects: ['cm/mine']});
 		expect(plan.reasons).toMatchObject([
 			{
 				code: 'still-listed',
@@ -434,7 +446,7 @@ describe('adopt --let-go', () => {
 				) as string,
 			},
 		]);
-		const kept = await planFor(
+		const kept = await planSingleAdoption(
 			{name: 'nothing'},
 			{letGo: true, keep: true, objects: ['cm/mine'], acknowledge: ['still-listed']},
 		);
@@ -443,7 +455,9 @@ describe('adopt --let-go', () => {
 	});
 
 	it('blocks a resource that is unowned or owned by another release', async () => {
-		expect(codes(await planFor({...free, metadata: ownedBy('other')}, {letGo: true}))).toEqual(['not-ours']);
-		expect(codes(await planFor(free, {letGo: true}))).toEqual(['nothing-to-adopt']);
+		expect(
+			getBlockerCodes(await planSingleAdoption({...unowned, metadata: ownedBy('other')}, {letGo: true})),
+		).toEqual(['not-ours']);
+		expect(getBlockerCodes(await planSingleAdoption(unowned, {letGo: true}))).toEqual(['nothing-to-adopt']);
 	});
 });

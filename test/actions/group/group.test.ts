@@ -5,27 +5,27 @@ import {drainSteps} from '../../../source/shared/progress.ts';
 import {fail} from '../../../source/shared/result.ts';
 import {configMaps} from '../plan/release.ts';
 import {
-	failing,
-	groupOf,
-	newestOf,
-	recordFor,
-	rehearseAll,
-	runAll,
+	buildFailedUpgrade,
+	buildNamedRecord,
+	createGroupFixture,
+	getGroupPlan,
+	getLatestStatus,
+	getMemberStates,
+	runGroupPlan,
 	shopNames,
 	shopOrder,
-	shopWorld,
-	statesOf,
+	tryPlanGroup,
 	writeRecord,
-	type GroupWorld,
+	type GroupFixture,
 } from './setup.ts';
 
-const problemOf = ({result}: Awaited<ReturnType<typeof runAll>> | Awaited<ReturnType<typeof rehearseAll>>) =>
+const getError = ({result}: Awaited<ReturnType<typeof runGroupPlan>> | Awaited<ReturnType<typeof tryPlanGroup>>) =>
 	result.ok ? null : result.problem;
 
 describe('planGroup', () => {
 	it('combines the plans of all releases in dependency order', async () => {
-		const world = shopWorld();
-		const plan = await groupOf(world);
+		const fixture = createGroupFixture();
+		const plan = await getGroupPlan(fixture);
 		expect(plan.members.map(({release, after, from, to, named}) => ({release, after, from, to, named}))).toEqual(
 			[
 				{release: 'shop/cache', after: [], from: 3, to: 2, named: true},
@@ -51,24 +51,24 @@ describe('planGroup', () => {
 	});
 
 	it('writes no records, journal entries or backups', async () => {
-		const world = shopWorld();
-		const before = JSON.stringify(world.memory.records.all());
-		await groupOf(world);
-		expect(JSON.stringify(world.memory.records.all())).toBe(before);
-		expect(world.memory.files.journalled).toEqual([]);
-		expect(world.memory.files.backups.size).toBe(0);
+		const fixture = createGroupFixture();
+		const before = JSON.stringify(fixture.memory.records.all());
+		await getGroupPlan(fixture);
+		expect(JSON.stringify(fixture.memory.records.all())).toBe(before);
+		expect(fixture.memory.files.journalled).toEqual([]);
+		expect(fixture.memory.files.backups.size).toBe(0);
 	});
 
 	it('changes the digest only when the releases, targets or order change', async () => {
-		const world = shopWorld();
-		const {digest} = await groupOf(world);
-		await expect(groupOf(world)).resolves.toMatchObject({digest});
+		const fixture = createGroupFixture();
+		const {digest} = await getGroupPlan(fixture);
+		await expect(getGroupPlan(fixture)).resolves.toMatchObject({digest});
 		const others = await Promise.all([
-			groupOf(shopWorld({dependencies: noDependencies})),
-			groupOf(world, {
+			getGroupPlan(createGroupFixture({dependencies: noDependencies})),
+			getGroupPlan(fixture, {
 				releases: shopNames.map(name => ({namespace: 'shop', name, to: name === 'db' ? 1 : null})),
 			}),
-			groupOf(world, {releases: shopNames.slice(1).map(name => ({namespace: 'shop', name, to: null}))}),
+			getGroupPlan(fixture, {releases: shopNames.slice(1).map(name => ({namespace: 'shop', name, to: null}))}),
 		]);
 		expect(new Set([digest, ...others.map(other => other.digest)]).size).toBe(4);
 	});
@@ -76,32 +76,41 @@ describe('planGroup', () => {
 	it('blocks the group until a blocker is acknowledged for the affected release', async () => {
 		// Rolling back to the latest revision raises a blocker that the user can acknowledge.
 		const releases = shopNames.map(name => ({namespace: null, name, to: name === 'api' ? 3 : null}));
-		const world = shopWorld();
-		const stopped = await groupOf(world, {releases});
-		expect(stopped.verdict).toBe('stop');
-		const reasons = stopped.members.flatMap(({release, reasons: own}) =>
+		const fixture = createGroupFixture();
+		const blockedPlan = await getGroupPlan(fixture, {releases});
+		expect(blockedPlan.verdict).toBe('stop');
+		const reasons = blockedPlan.members.flatMap(({release, reasons: own}) =>
 			own.map(({code, acknowledged}) => [release, code, acknowledged]),
 		);
 		expect(reasons.length).toBeGreaterThan(0);
 		expect(reasons.every(([release]) => release === 'shop/api')).toBe(true);
 		const codes = reasons.map(([, code]) => String(code));
-		const other = await groupOf(world, {releases, acknowledge: codes.map(code => ({release: 'shop/db', code}))});
+		const other = await getGroupPlan(fixture, {
+			releases,
+			acknowledge: codes.map(code => ({release: 'shop/db', code})),
+		});
 		expect(other.verdict).toBe('stop');
-		const accepted = await groupOf(world, {
+		const accepted = await getGroupPlan(fixture, {
 			releases,
 			acknowledge: codes.map(code => ({release: 'shop/api', code})),
 		});
 		expect(accepted.verdict).toBe('go');
-		expect(accepted.digest).toBe(stopped.digest);
+		expect(accepted.digest).toBe(blockedPlan.digest);
 	});
 
 	it('blocks the group when a release has no rollback target', async () => {
 		const records = shopNames.flatMap(name =>
 			name === 'api'
-				? [recordFor(name, {revision: 1, status: 'failed', description: 'Release "api" failed: timed out'})]
-				: failing(name),
+				? [
+						buildNamedRecord(name, {
+							revision: 1,
+							status: 'failed',
+							description: 'Release "api" failed: timed out',
+						}),
+					]
+				: buildFailedUpgrade(name),
 		);
-		const plan = await groupOf(shopWorld({records}));
+		const plan = await getGroupPlan(createGroupFixture({records}));
 		expect(plan.verdict).toBe('stop');
 		expect(plan.members.find(({release}) => release === 'shop/api')).toMatchObject({
 			plan: null,
@@ -111,10 +120,10 @@ describe('planGroup', () => {
 	});
 
 	it('rejects duplicate releases, missing releases and acknowledgments outside the group', async () => {
-		const world = shopWorld();
+		const fixture = createGroupFixture();
 		expect(
-			problemOf(
-				await rehearseAll(world, {
+			getError(
+				await tryPlanGroup(fixture, {
 					releases: [
 						{namespace: null, name: 'db', to: null},
 						{namespace: 'shop', name: 'db', to: 2},
@@ -123,8 +132,8 @@ describe('planGroup', () => {
 			),
 		).toMatchObject({code: 'usage', message: 'Release shop/db is specified more than once.'});
 		expect(
-			problemOf(
-				await rehearseAll(world, {
+			getError(
+				await tryPlanGroup(fixture, {
 					releases: [
 						{namespace: null, name: 'db', to: null},
 						{namespace: null, name: 'bd', to: null},
@@ -133,15 +142,15 @@ describe('planGroup', () => {
 			),
 		).toMatchObject({code: 'not-found'});
 		expect(
-			problemOf(await rehearseAll(world, {acknowledge: [{release: 'shop/dbs', code: 'same-manifest'}]})),
+			getError(await tryPlanGroup(fixture, {acknowledge: [{release: 'shop/dbs', code: 'same-manifest'}]})),
 		).toMatchObject({code: 'usage', message: '--acknowledge refers to shop/dbs, which is not in this group.'});
 	});
 
 	it('includes dependent releases with --with-dependents', async () => {
-		const world = shopWorld({records: ['api', 'db', 'jobs'].flatMap(name => failing(name))});
+		const fixture = createGroupFixture({records: ['api', 'db', 'jobs'].flatMap(name => buildFailedUpgrade(name))});
 		const releases = [{namespace: null, name: 'db', to: null}];
-		await expect(groupOf(world, {releases})).resolves.toMatchObject({members: [{release: 'shop/db'}]});
-		const plan = await groupOf(world, {releases, withDependents: true});
+		await expect(getGroupPlan(fixture, {releases})).resolves.toMatchObject({members: [{release: 'shop/db'}]});
+		const plan = await getGroupPlan(fixture, {releases, withDependents: true});
 		expect(plan.members.map(({release, named}) => [release, named])).toEqual([
 			['shop/db', true],
 			['shop/api', false],
@@ -157,18 +166,18 @@ describe('planGroup', () => {
 		const records = shopNames.flatMap(name =>
 			name === 'db'
 				? [
-						...failing(name),
-						recordFor(name, {
+						...buildFailedUpgrade(name),
+						buildNamedRecord(name, {
 							revision: 4,
 							status: 'deployed',
 							description: 'Rollback to 2',
 							manifest: configMaps('db'),
 						}),
 					]
-				: failing(name),
+				: buildFailedUpgrade(name),
 		);
-		const world = shopWorld({records});
-		const plan = await groupOf(world, {releases: shopNames.map(name => ({namespace: null, name, to: 2}))});
+		const fixture = createGroupFixture({records});
+		const plan = await getGroupPlan(fixture, {releases: shopNames.map(name => ({namespace: null, name, to: 2}))});
 		expect(plan.members.find(({release}) => release === 'shop/db')).toMatchObject({
 			skip: 'revision 4 is already a deployed rollback to revision 2',
 			plan: null,
@@ -178,13 +187,13 @@ describe('planGroup', () => {
 	});
 
 	it('requires typing the context name when a namespace is protected', async () => {
-		await expect(groupOf(shopWorld())).resolves.toMatchObject({context: null});
-		const world = shopWorld();
-		const {config} = world.session;
+		await expect(getGroupPlan(createGroupFixture())).resolves.toMatchObject({context: null});
+		const fixture = createGroupFixture();
+		const {config} = fixture.session;
 		const guarded = {
-			...world,
+			...fixture,
 			session: {
-				...world.session,
+				...fixture.session,
 				config: {
 					...config,
 					protection: {
@@ -194,11 +203,11 @@ describe('planGroup', () => {
 				},
 			},
 		};
-		await expect(groupOf(guarded)).resolves.toMatchObject({context: 'kind'});
+		await expect(getGroupPlan(guarded)).resolves.toMatchObject({context: 'kind'});
 	});
 
 	it('marks the plan unavailable in a read-only session', async () => {
-		await expect(groupOf(shopWorld({session: {readOnly: true}}))).resolves.toMatchObject({
+		await expect(getGroupPlan(createGroupFixture({session: {readOnly: true}}))).resolves.toMatchObject({
 			unavailable: {code: 'read-only'},
 		});
 	});
@@ -207,19 +216,19 @@ describe('planGroup', () => {
 describe('executeGroup', () => {
 	it('rolls back releases in order, each with its own backup and journal entries', async () => {
 		const order: string[] = [];
-		const world = shopWorld({
+		const fixture = createGroupFixture({
 			before(name) {
 				order.push(`shop/${name}`);
 			},
 		});
-		const plan = await groupOf(world);
-		const run = await runAll(world, plan);
+		const plan = await getGroupPlan(fixture);
+		const run = await runGroupPlan(fixture, plan);
 		expect(run.result.ok).toBe(true);
 		expect(order).toEqual(plan.members.map(({release}) => release));
 		expect(order.toSorted()).toEqual(shopOrder.toSorted());
-		expect(statesOf(run)).toEqual(Object.fromEntries(shopOrder.map(release => [release, 'done'])));
-		expect(world.memory.files.backups.size).toBe(5);
-		const lines = world.memory.files.journalled;
+		expect(getMemberStates(run)).toEqual(Object.fromEntries(shopOrder.map(release => [release, 'done'])));
+		expect(fixture.memory.files.backups.size).toBe(5);
+		const lines = fixture.memory.files.journalled;
 		expect(
 			lines
 				.filter(({action}) => action === 'group-rollback')
@@ -239,31 +248,31 @@ describe('executeGroup', () => {
 				.map(({release}) => release),
 		).toEqual(order);
 		for (const name of shopNames) {
-			expect(newestOf(world, name)).toBe('4 deployed');
+			expect(getLatestStatus(fixture, name)).toBe('4 deployed');
 		}
 	});
 
 	it('skips the dependents of a failed release and continues with the others', async () => {
 		const broken = new Set(['db']);
-		const world = shopWorld({broken});
-		const run = await runAll(world, await groupOf(world));
-		expect(statesOf(run)).toEqual({
+		const fixture = createGroupFixture({broken});
+		const run = await runGroupPlan(fixture, await getGroupPlan(fixture));
+		expect(getMemberStates(run)).toEqual({
 			'shop/cache': 'done',
 			'shop/db': 'failed',
 			'shop/jobs': 'blocked',
 			'shop/api': 'blocked',
 			'shop/web': 'blocked',
 		});
-		const problem = problemOf(run)!;
+		const problem = getError(run)!;
 		expect(problem.code).toBe('action-failed');
 		expect(problem.message).toMatch(
 			/^1 of 5 releases is rolled back; shop\/db is not; 3 were not run\.\nshop\/db failed: The rollback of db to revision 2 failed: Helm exited with code 1: timed out waiting for the condition\.\n/v,
 		);
 		expect(problem.message).toContain('shop/jobs was not run because it must run after shop/db, which failed.');
 		expect(problem.hint).toContain('`helm-triage triage shop/db`');
-		expect(newestOf(world, 'jobs')).toBe('3 failed');
+		expect(getLatestStatus(fixture, 'jobs')).toBe('3 failed');
 		expect(
-			world.memory.files.journalled.findLast(
+			fixture.memory.files.journalled.findLast(
 				({release, action}) => release === 'shop/web' && action === 'group-rollback',
 			),
 		).toMatchObject({result: 'blocked', reason: 'it must run after shop/api, which was not run'});
@@ -271,10 +280,10 @@ describe('executeGroup', () => {
 
 	it('resumes with the remaining releases after a failure', async () => {
 		const broken = new Set(['api']);
-		const world = shopWorld({broken});
-		await runAll(world, await groupOf(world));
+		const fixture = createGroupFixture({broken});
+		await runGroupPlan(fixture, await getGroupPlan(fixture));
 		broken.delete('api');
-		const plan = await groupOf(world);
+		const plan = await getGroupPlan(fixture);
 		expect(plan.members.map(({release, to, skip}) => [release, to, skip])).toEqual(
 			[
 				['shop/cache', 2, 'revision 4 is already a deployed rollback to revision 2'],
@@ -290,113 +299,115 @@ describe('executeGroup', () => {
 		);
 		expect(plan.confirm).toBe('2 releases in shop');
 		expect(plan.resumes).not.toBeNull();
-		const run = await runAll(world, plan);
+		const run = await runGroupPlan(fixture, plan);
 		expect(run.result.ok).toBe(true);
-		expect(newestOf(world, 'api')).toBe('5 deployed');
-		expect(newestOf(world, 'web')).toBe('4 deployed');
-		expect(newestOf(world, 'db')).toBe('4 deployed');
-		const after = await groupOf(world);
+		expect(getLatestStatus(fixture, 'api')).toBe('5 deployed');
+		expect(getLatestStatus(fixture, 'web')).toBe('4 deployed');
+		expect(getLatestStatus(fixture, 'db')).toBe('4 deployed');
+		const after = await getGroupPlan(fixture);
 		expect(after.members.every(({skip}) => skip !== null)).toBe(true);
 		expect(after.notes).toContainEqual(
 			expect.stringMatching(/^The run started at .* already completed\. Use NAME@REVISION/v),
 		);
 		// A write by another client makes the next plan start afresh instead of resuming.
 		writeRecord(
-			world,
-			recordFor('web', {revision: 5, status: 'deployed', manifest: configMaps('web', 'web-more')}),
+			fixture,
+			buildNamedRecord('web', {revision: 5, status: 'deployed', manifest: configMaps('web', 'web-more')}),
 		);
-		const {resumes, members} = await groupOf(world);
+		const {resumes, members} = await getGroupPlan(fixture);
 		expect(resumes).toBeNull();
 		expect(members.find(({release}) => release === 'shop/web')).toMatchObject({skip: null, from: 5, to: 4});
 	});
 
 	it('finishes the current release when interrupted and resumes later', async () => {
-		const stop = new AbortController();
+		const controller = new AbortController();
 		let signals = 0;
-		const world = shopWorld({
+		const fixture = createGroupFixture({
 			before(name) {
 				if (name !== 'db') {
 					return;
 				}
 
-				stop.abort();
+				controller.abort();
 				signals++;
 			},
 		});
-		const plan = await groupOf(world);
-		const run = await runAll(world, plan, stop.signal);
+		const plan = await getGroupPlan(fixture);
+		const run = await runGroupPlan(fixture, plan, controller.signal);
 		expect(signals).toBe(1);
-		expect(problemOf(run)).toMatchObject({code: 'interrupted'});
-		const states = statesOf(run);
+		expect(getError(run)).toMatchObject({code: 'interrupted'});
+		const states = getMemberStates(run);
 		expect(states['shop/db']).toBe('done');
-		expect(newestOf(world, 'db')).toBe('4 deployed');
-		const left = plan.members
+		expect(getLatestStatus(fixture, 'db')).toBe('4 deployed');
+		const remaining = plan.members
 			.map(({release}) => release)
 			.slice(plan.members.findIndex(({release}) => release === 'shop/db') + 1);
-		expect(left.map(release => states[release])).toEqual(left.map(() => 'not-run'));
-		const again = await groupOf(world);
-		expect(again.members.filter(({skip}) => skip === null).map(({release}) => release)).toEqual(left);
-		await expect(runAll(world, again)).resolves.toMatchObject({result: {ok: true}});
+		expect(remaining.map(release => states[release])).toEqual(remaining.map(() => 'not-run'));
+		const again = await getGroupPlan(fixture);
+		expect(again.members.filter(({skip}) => skip === null).map(({release}) => release)).toEqual(remaining);
+		await expect(runGroupPlan(fixture, again)).resolves.toMatchObject({result: {ok: true}});
 		for (const name of shopNames) {
-			expect(newestOf(world, name)).toBe('4 deployed');
+			expect(getLatestStatus(fixture, name)).toBe('4 deployed');
 		}
 	});
 
 	it('runs nothing when any release changed since planning', async () => {
-		const world = shopWorld();
-		const plan = await groupOf(world);
-		world.memory.records.remove(failing('web')[0]!.object);
-		const run = await runAll(world, plan);
-		expect(problemOf(run)).toMatchObject({
+		const fixture = createGroupFixture();
+		const plan = await getGroupPlan(fixture);
+		fixture.memory.records.remove(buildFailedUpgrade('web')[0]!.object);
+		const run = await runGroupPlan(fixture, plan);
+		expect(getError(run)).toMatchObject({
 			code: 'moved',
 			message: expect.stringMatching(/^shop\/web: The plan is out of date: .*v1 was deleted\./v) as string,
 		});
 		expect(run.partials).toEqual([]);
-		expect(world.memory.files.journalled).toEqual([]);
+		expect(fixture.memory.files.journalled).toEqual([]);
 	});
 
 	it('skips a release that changes during the run, along with its dependents', async () => {
-		const world = shopWorld({
+		const fixture = createGroupFixture({
 			before(name, {memory}) {
 				if (name === 'db') {
-					memory.records.remove(failing('api')[0]!.object);
+					memory.records.remove(buildFailedUpgrade('api')[0]!.object);
 				}
 			},
 		});
-		const run = await runAll(world, await groupOf(world));
-		expect(problemOf(run)?.code).toBe('moved');
-		expect(statesOf(run)).toEqual({
+		const run = await runGroupPlan(fixture, await getGroupPlan(fixture));
+		expect(getError(run)?.code).toBe('moved');
+		expect(getMemberStates(run)).toEqual({
 			'shop/cache': 'done',
 			'shop/db': 'done',
 			'shop/jobs': 'done',
 			'shop/api': 'moved',
 			'shop/web': 'blocked',
 		});
-		expect(newestOf(world, 'api')).toBe('3 failed');
+		expect(getLatestStatus(fixture, 'api')).toBe('3 failed');
 	});
 
 	it('replans a release that another client upgraded between runs', async () => {
 		const broken = new Set(['api']);
-		const world = shopWorld({broken});
-		await runAll(world, await groupOf(world));
+		const fixture = createGroupFixture({broken});
+		await runGroupPlan(fixture, await getGroupPlan(fixture));
 		broken.delete('api');
 		writeRecord(
-			world,
-			recordFor('web', {revision: 4, status: 'deployed', manifest: configMaps('web', 'web-more')}),
+			fixture,
+			buildNamedRecord('web', {revision: 4, status: 'deployed', manifest: configMaps('web', 'web-more')}),
 		);
-		const {members} = await groupOf(world);
+		const {members} = await getGroupPlan(fixture);
 		expect(members.find(({release}) => release === 'shop/web')).toMatchObject({from: 4, to: 2, skip: null});
 	});
 
 	it('rejects a blocked plan or a read-only session', async () => {
-		const world = shopWorld();
-		const stopped = await groupOf(world, {
+		const fixture = createGroupFixture();
+		const blockedPlan = await getGroupPlan(fixture, {
 			releases: shopNames.map(name => ({namespace: null, name, to: name === 'api' ? 3 : null})),
 		});
-		expect(problemOf(await runAll(world, stopped))?.code).toBe('plan-stopped');
-		const reading = shopWorld({session: {readOnly: true}});
-		expect(problemOf(await runAll(reading, await groupOf(reading)))?.code).toBe('read-only');
-		expect(world.memory.files.journalled).toEqual([]);
+		expect(getError(await runGroupPlan(fixture, blockedPlan))?.code).toBe('plan-stopped');
+		const readOnlyFixture = createGroupFixture({session: {readOnly: true}});
+		expect(getError(await runGroupPlan(readOnlyFixture, await getGroupPlan(readOnlyFixture)))?.code).toBe(
+			'read-only',
+		);
+		expect(fixture.memory.files.journalled).toEqual([]);
 	});
 });
 
@@ -405,53 +416,53 @@ describe('group uninstall', () => {
 
 	it('uninstalls dependents first and deletes all release records', async () => {
 		const order: string[] = [];
-		const world = shopWorld({
+		const fixture = createGroupFixture({
 			before(name) {
 				order.push(name);
 			},
 		});
-		const plan = await groupOf(world, uninstall);
+		const plan = await getGroupPlan(fixture, uninstall);
 		expect(plan).toMatchObject({verdict: 'go', confirm: '5 releases in shop'});
-		const run = await runAll(world, plan);
-		expect(problemOf(run)).toBeNull();
+		const run = await runGroupPlan(fixture, plan);
+		expect(getError(run)).toBeNull();
 		expect(order).toEqual(plan.members.map(({reference: {name}}) => name));
 		expect(order.indexOf('web')).toBeLessThan(order.indexOf('api'));
 		expect(order.indexOf('api')).toBeLessThan(order.indexOf('cache'));
 		expect(order.indexOf('jobs')).toBeLessThan(order.indexOf('db'));
-		expect(world.memory.records.all()).toEqual([]);
-		expect(world.memory.files.backups.size).toBe(5);
+		expect(fixture.memory.records.all()).toEqual([]);
+		expect(fixture.memory.files.backups.size).toBe(5);
 	});
 
 	it('resumes an interrupted run whose dependents are already uninstalled', async () => {
-		const stop = new AbortController();
-		const world = shopWorld({
+		const controller = new AbortController();
+		const fixture = createGroupFixture({
 			before(name) {
 				if (name === 'api') {
-					stop.abort();
+					controller.abort();
 				}
 			},
 		});
-		const asked = {
+		const input = {
 			...uninstall,
 			releases: ['db', 'cache'].map(name => ({namespace: null, name, to: null})),
 			withDependents: true,
 		};
-		const first = await groupOf(world, asked);
-		expect(problemOf(await runAll(world, first, stop.signal))?.code).toBe('interrupted');
-		const second = await groupOf(world, asked);
+		const first = await getGroupPlan(fixture, input);
+		expect(getError(await runGroupPlan(fixture, first, controller.signal))?.code).toBe('interrupted');
+		const second = await getGroupPlan(fixture, input);
 		expect(second.resumes).not.toBeNull();
 		expect(second.members.map(({release}) => release).toSorted()).toEqual(shopOrder.toSorted());
-		const left = second.members.filter(({skip}) => skip === null).map(({release}) => release);
-		expect(left).not.toContain('shop/web');
-		expect(left).not.toContain('shop/api');
-		await expect(runAll(world, second)).resolves.toMatchObject({result: {ok: true}});
-		expect(world.memory.records.all()).toEqual([]);
+		const remaining = second.members.filter(({skip}) => skip === null).map(({release}) => release);
+		expect(remaining).not.toContain('shop/web');
+		expect(remaining).not.toContain('shop/api');
+		await expect(runGroupPlan(fixture, second)).resolves.toMatchObject({result: {ok: true}});
+		expect(fixture.memory.records.all()).toEqual([]);
 	});
 
 	it('blocks a release with dependents unless they are included or acknowledged', async () => {
-		const world = shopWorld();
-		const asked = {...uninstall, releases: [{namespace: null, name: 'db', to: null}]};
-		await expect(groupOf(world, asked)).resolves.toMatchObject({
+		const fixture = createGroupFixture();
+		const input = {...uninstall, releases: [{namespace: null, name: 'db', to: null}]};
+		await expect(getGroupPlan(fixture, input)).resolves.toMatchObject({
 			verdict: 'stop',
 			members: [
 				{
@@ -467,19 +478,21 @@ describe('group uninstall', () => {
 			],
 		});
 		await expect(
-			groupOf(world, {...asked, acknowledge: [{release: 'shop/db', code: 'still-needed'}]}),
+			getGroupPlan(fixture, {...input, acknowledge: [{release: 'shop/db', code: 'still-needed'}]}),
 		).resolves.toMatchObject({verdict: 'go'});
-		await expect(groupOf(world, {...asked, withDependents: true})).resolves.toMatchObject({
+		await expect(getGroupPlan(fixture, {...input, withDependents: true})).resolves.toMatchObject({
 			verdict: 'go',
 			confirm: '4 releases in shop',
 		});
-		await expect(groupOf(shopWorld({records: failing('db')}), asked)).resolves.toMatchObject({verdict: 'go'});
+		await expect(
+			getGroupPlan(createGroupFixture({records: buildFailedUpgrade('db')}), input),
+		).resolves.toMatchObject({verdict: 'go'});
 	});
 });
 
 describe('uninstalling a single release', () => {
 	it('requires acknowledgment when other releases depend on it', async () => {
-		const {session} = shopWorld();
+		const {session} = createGroupFixture();
 		const {signal} = new AbortController();
 		const alone = {namespace: null, name: 'db', keepHistory: false, flags: {}};
 		await expect(drainSteps(planUninstall(session, {...alone, acknowledge: []}, signal))).resolves.toMatchObject({
@@ -506,60 +519,60 @@ describe('uninstalling a single release', () => {
 
 describe('group-wide failures', () => {
 	it('starts no further releases once the cluster is unreachable', async () => {
-		let isAway = false;
-		const world = shopWorld({
+		let isUnreachable = false;
+		const fixture = createGroupFixture({
 			dependencies: noDependencies,
 			before() {
-				isAway = true;
+				isUnreachable = true;
 			},
 		});
-		const {cluster} = world.memory;
-		const away: GroupWorld = {
-			...world,
+		const {cluster} = fixture.memory;
+		const unreachable: GroupFixture = {
+			...fixture,
 			session: {
-				...world.session,
+				...fixture.session,
 				cluster: {
 					...cluster,
 					identity: async signal =>
-						isAway ? fail('unreachable', 'The cluster does not answer.') : cluster.identity(signal),
+						isUnreachable ? fail('unreachable', 'The cluster does not answer.') : cluster.identity(signal),
 				},
 			},
 		};
-		const run = await runAll(away, await groupOf(away));
-		expect(problemOf(run)?.code).toBe('unreachable');
-		expect(Object.values(statesOf(run))).toEqual(['done', 'not-run', 'not-run', 'not-run', 'not-run']);
-		expect(problemOf(run)?.message).toContain('shop/api was not run: an earlier release could not be run.');
-		isAway = false;
-		const again = await groupOf(world);
+		const run = await runGroupPlan(unreachable, await getGroupPlan(unreachable));
+		expect(getError(run)?.code).toBe('unreachable');
+		expect(Object.values(getMemberStates(run))).toEqual(['done', 'not-run', 'not-run', 'not-run', 'not-run']);
+		expect(getError(run)?.message).toContain('shop/api was not run: an earlier release could not be run.');
+		isUnreachable = false;
+		const again = await getGroupPlan(fixture);
 		expect(again.confirm).toBe('4 releases in shop');
 	});
 
 	it('runs nothing when the journal cannot be written', async () => {
-		const world = shopWorld();
-		const {files} = world.session;
-		const full: GroupWorld = {
-			...world,
+		const fixture = createGroupFixture();
+		const {files} = fixture.session;
+		const fullDisk: GroupFixture = {
+			...fixture,
 			session: {
-				...world.session,
+				...fixture.session,
 				files: {...files, journal: async () => fail('state-unwritable', 'The disk is full.')},
 			},
 		};
-		const run = await runAll(full, await groupOf(full));
-		expect(problemOf(run)?.code).toBe('state-unwritable');
-		expect(newestOf(world, 'db')).toBe('3 failed');
+		const run = await runGroupPlan(fullDisk, await getGroupPlan(fullDisk));
+		expect(getError(run)?.code).toBe('state-unwritable');
+		expect(getLatestStatus(fixture, 'db')).toBe('3 failed');
 	});
 
 	it('warns that earlier runs are unknown when the journal cannot be read', async () => {
-		const world = shopWorld();
-		const {files} = world.session;
-		const deaf: GroupWorld = {
-			...world,
+		const fixture = createGroupFixture();
+		const {files} = fixture.session;
+		const unreadableJournal: GroupFixture = {
+			...fixture,
 			session: {
-				...world.session,
+				...fixture.session,
 				files: {...files, readJournal: async () => fail('input-unreadable', 'The journal cannot be read.')},
 			},
 		};
-		await expect(groupOf(deaf)).resolves.toMatchObject({
+		await expect(getGroupPlan(unreadableJournal)).resolves.toMatchObject({
 			resumes: null,
 			notes: [
 				'Cannot check for an earlier run of this group because the local journal is unreadable: The journal cannot be read.',

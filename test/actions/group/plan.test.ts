@@ -19,7 +19,7 @@ import {
 } from '../../../source/config/types.ts';
 import {fail} from '../../../source/shared/result.ts';
 
-const memberOf = (release: string, changes: Partial<GroupMember> = {}): GroupMember => {
+const buildMember = (release: string, changes: Partial<GroupMember> = {}): GroupMember => {
 	const [namespace, name] = release.split('/') as [string, string];
 	return {
 		release,
@@ -35,17 +35,17 @@ const memberOf = (release: string, changes: Partial<GroupMember> = {}): GroupMem
 	};
 };
 
-const planOf = (...members: readonly GroupMember[]) =>
+const buildPlan = (...members: readonly GroupMember[]) =>
 	buildGroupPlan({action: 'rollback', members, notes: [], resumes: null, location: 'kind'});
 
-const three = planOf(
-	memberOf('shop/db'),
-	memberOf('shop/api', {after: ['shop/db']}),
-	memberOf('shop/web', {after: ['shop/db', 'shop/api']}),
+const threeReleasePlan = buildPlan(
+	buildMember('shop/db'),
+	buildMember('shop/api', {after: ['shop/db']}),
+	buildMember('shop/web', {after: ['shop/db', 'shop/api']}),
 );
 
-const outcomeOf = (states: Readonly<Record<string, MemberState>>, stopping = false): GroupOutcome => {
-	let outcome = createInitialGroupOutcome(three);
+const buildOutcome = (states: Readonly<Record<string, MemberState>>, stopping = false): GroupOutcome => {
+	let outcome = createInitialGroupOutcome(threeReleasePlan);
 	for (const [release, state] of Object.entries(states)) {
 		outcome = updateMemberOutcome(outcome, release, {state, why: null});
 	}
@@ -60,24 +60,26 @@ describe('group confirmation text', () => {
 		[['shop/a', 'pay/b'], '2 releases in pay and shop'],
 		[['c/a', 'b/a', 'a/a', 'a/b'], '4 releases in a, b and c'],
 		[['d/a', 'c/a', 'b/a', 'a/a', 'a/b'], '5 releases in 4 namespaces'],
-	])('summarizes %j as "%s"', (releases, words) => {
-		expect(formatGroupScope(releases)).toBe(words);
+	])('summarizes %j as "%s"', (releases, expected) => {
+		expect(formatGroupScope(releases)).toBe(expected);
 	});
 });
 
 describe('group digest', () => {
 	it('covers the action, order, dependencies and skipped releases', () => {
-		const [db, api] = [memberOf('shop/db'), memberOf('shop/api')];
+		const [db, api] = [buildMember('shop/db'), buildMember('shop/api')];
 		const digests = [
-			planOf(db, api),
-			planOf(api, db),
-			planOf(db, {...api, after: ['shop/db']}),
-			planOf(db, {...api, skip: 'done'}),
-			planOf(db),
+			buildPlan(db, api),
+			buildPlan(api, db),
+			buildPlan(db, {...api, after: ['shop/db']}),
+			buildPlan(db, {...api, skip: 'done'}),
+			buildPlan(db),
 			buildGroupPlan({action: 'uninstall', members: [db, api], notes: [], resumes: null, location: 'kind'}),
 		].map(({digest}) => digest);
 		expect(new Set(digests).size).toBe(digests.length);
-		expect(planOf(db, {...api, skip: 'for another reason'}).digest).toBe(planOf(db, {...api, skip: 'done'}).digest);
+		expect(buildPlan(db, {...api, skip: 'for another reason'}).digest).toBe(
+			buildPlan(db, {...api, skip: 'done'}).digest,
+		);
 	});
 });
 
@@ -90,7 +92,9 @@ describe('group member state', () => {
 		['done', false],
 		['skipped', false],
 	] as const)('decides whether a %s dependency blocks a release: %s', (state, blocked) => {
-		expect(findMemberBlockReason(three.members[1]!, outcomeOf({'shop/db': state})) !== null).toBe(blocked);
+		expect(findMemberBlockReason(threeReleasePlan.members[1]!, buildOutcome({'shop/db': state})) !== null).toBe(
+			blocked,
+		);
 	});
 
 	it('maps each error code to a member state', () => {
@@ -126,12 +130,12 @@ describe('getGroupError', () => {
 		[{...all, 'shop/api': 'moved', 'shop/web': 'blocked'}, false, 'moved'],
 		[{...all, 'shop/web': 'not-run'}, true, 'interrupted'],
 	] as const)('maps member states %j (interrupted: %s) to error code %s', (states, stopping, code) => {
-		expect(getGroupError(outcomeOf(states, stopping))?.code ?? null).toBe(code);
+		expect(getGroupError(buildOutcome(states, stopping))?.code ?? null).toBe(code);
 	});
 
 	it('returns the error that prevented a release from running when none failed', () => {
 		const {problem} = fail('unreachable', 'The cluster does not answer.');
-		const outcome = updateMemberOutcome(outcomeOf({...all, 'shop/web': 'not-run'}), 'shop/api', {
+		const outcome = updateMemberOutcome(buildOutcome({...all, 'shop/web': 'not-run'}), 'shop/api', {
 			...buildFinalMemberOutcome(problem, null),
 		});
 		expect(getGroupError(outcome)).toMatchObject({
@@ -150,7 +154,7 @@ const shop: Dependencies = new Map([
 
 const releases = Array.from({length: 8}, (_, index) => `a/r${index}`);
 
-const dependenciesOf = (pairs: ReadonlyArray<readonly [number, number]>): Dependencies => {
+const buildDependencies = (pairs: ReadonlyArray<readonly [number, number]>): Dependencies => {
 	const edges = pairs.filter(([one, other]) => one !== other);
 	return new Map(
 		releases.map((release, index) => [
@@ -161,7 +165,9 @@ const dependenciesOf = (pairs: ReadonlyArray<readonly [number, number]>): Depend
 };
 
 /** Each release depends only on releases with lower numbers, so the graph has no cycles. */
-const withoutCircle = fc.array(fc.tuple(fc.nat(7), fc.nat(7)), {maxLength: 20}).map(pairs => dependenciesOf(pairs));
+const acyclicDependencies = fc
+	.array(fc.tuple(fc.nat(7), fc.nat(7)), {maxLength: 20})
+	.map(pairs => buildDependencies(pairs));
 
 const names = (ordered: ReturnType<typeof sortReleasesByDependencies>): readonly string[] =>
 	ordered.map(({release}) => release);
@@ -235,7 +241,7 @@ describe('sortReleasesByDependencies', () => {
 	it('produces a topological order for any acyclic dependency graph', () => {
 		fc.assert(
 			fc.property(
-				withoutCircle,
+				acyclicDependencies,
 				fc.shuffledSubarray(releases),
 				fc.constantFrom('rollback' as const, 'uninstall' as const),
 				(needs, group, action) => {

@@ -10,18 +10,18 @@ import {
 	type PreviousGroupMember,
 } from '../../../source/actions/group/resume.ts';
 import type {JournalEntry} from '../../../source/audit/journal-format.ts';
-import {historyOf} from '../plan/release.ts';
+import {buildTestHistory} from '../plan/release.ts';
 
-const place = {context: 'kind', server: 'https://127.0.0.1:6443'};
+const location = {context: 'kind', server: 'https://127.0.0.1:6443'};
 
-const line = (
+const buildEntry = (
 	release: string,
 	result: string,
 	reason: string | null,
 	{digest = 'first', ...changes}: Partial<JournalEntry> = {},
 ): JournalEntry => ({
 	time: '2026-11-02T03:00:00Z',
-	...place,
+	...location,
 	person: 'ann',
 	release,
 	action: 'group-rollback',
@@ -32,15 +32,18 @@ const line = (
 	...changes,
 });
 
-const begun = [line('shop/db', 'started', 'from 3 to 1; 1 of 2'), line('shop/api', 'started', 'from 5 to 4; 2 of 2')];
-const both = {action: 'rollback', releases: ['shop/api', 'shop/db'], absent: []} as const;
+const startEntries = [
+	buildEntry('shop/db', 'started', 'from 3 to 1; 1 of 2'),
+	buildEntry('shop/api', 'started', 'from 5 to 4; 2 of 2'),
+];
+const query = {action: 'rollback', releases: ['shop/api', 'shop/db'], absent: []} as const;
 
 describe('findPreviousGroupRun', () => {
 	it('returns the target and result of each release in the matching run', () => {
 		const run = findPreviousGroupRun(
-			[...begun, line('shop/db', 'succeeded', null), line('shop/api', 'failed', 'timed out')],
-			both,
-			place,
+			[...startEntries, buildEntry('shop/db', 'succeeded', null), buildEntry('shop/api', 'failed', 'timed out')],
+			query,
+			location,
 		);
 		expect(run).toEqual({
 			began: '2026-11-02T03:00:00Z',
@@ -54,87 +57,97 @@ describe('findPreviousGroupRun', () => {
 
 	it('returns no result for a release whose run was interrupted', () => {
 		expect(
-			findPreviousGroupRun([...begun, line('shop/db', 'succeeded', null)], both, place)?.members.get('shop/api'),
+			findPreviousGroupRun(
+				[...startEntries, buildEntry('shop/db', 'succeeded', null)],
+				query,
+				location,
+			)?.members.get('shop/api'),
 		).toEqual({from: 5, to: 4, ended: null});
 	});
 
 	it.each([
 		['the journal is empty', []],
-		['the run included another release', [...begun, line('shop/web', 'started', 'from 2 to 1; 3 of 3')]],
+		[
+			'the run included another release',
+			[...startEntries, buildEntry('shop/web', 'started', 'from 2 to 1; 3 of 3')],
+		],
 		[
 			'a release was part of a later run',
-			[...begun, line('shop/db', 'started', 'from 4 to 2; 1 of 1', {digest: 'second'})],
+			[...startEntries, buildEntry('shop/db', 'started', 'from 4 to 2; 1 of 1', {digest: 'second'})],
 		],
-		['the run was for another action', begun.map(entry => ({...entry, action: 'group-uninstall'}))],
+		['the run was for another action', startEntries.map(entry => ({...entry, action: 'group-uninstall'}))],
 		[
 			'the run was on another cluster',
-			begun.map(entry => ({...entry, server: 'https://10.0.0.1', context: 'other'})),
+			startEntries.map(entry => ({...entry, server: 'https://10.0.0.1', context: 'other'})),
 		],
-		['the releases were rolled back individually', begun.map(entry => ({...entry, action: 'rollback'}))],
+		['the releases were rolled back individually', startEntries.map(entry => ({...entry, action: 'rollback'}))],
 	])('finds no previous run when %s', (_, entries) => {
-		expect(findPreviousGroupRun(entries, both, place)).toBeNull();
+		expect(findPreviousGroupRun(entries, query, location)).toBeNull();
 	});
 
 	it.each([
-		['done', [...begun, line('shop/db', 'succeeded', null), line('shop/api', 'succeeded', null)]],
+		[
+			'done',
+			[...startEntries, buildEntry('shop/db', 'succeeded', null), buildEntry('shop/api', 'succeeded', null)],
+		],
 		[
 			'done or skipped',
 			[
-				line('shop/db', 'skipped', 'from 4 to 1; 1 of 2', {digest: 'x'}),
-				line('shop/api', 'started', 'from 5 to 4; 2 of 2', {digest: 'x'}),
-				line('shop/api', 'succeeded', null, {digest: 'x'}),
+				buildEntry('shop/db', 'skipped', 'from 4 to 1; 1 of 2', {digest: 'x'}),
+				buildEntry('shop/api', 'started', 'from 5 to 4; 2 of 2', {digest: 'x'}),
+				buildEntry('shop/api', 'succeeded', null, {digest: 'x'}),
 			],
 		],
 	])('marks a run complete when every release is %s', (_, entries) => {
-		expect(findPreviousGroupRun(entries, both, place)?.complete).toBe(true);
+		expect(findPreviousGroupRun(entries, query, location)?.complete).toBe(true);
 	});
 
 	it('returns the latest of several runs', () => {
-		const later = begun.map(entry => ({...entry, digest: 'second', time: '2026-11-02T04:00:00Z'}));
-		expect(findPreviousGroupRun([...begun, ...later], both, place)?.began).toBe('2026-11-02T04:00:00Z');
+		const later = startEntries.map(entry => ({...entry, digest: 'second', time: '2026-11-02T04:00:00Z'}));
+		expect(findPreviousGroupRun([...startEntries, ...later], query, location)?.began).toBe('2026-11-02T04:00:00Z');
 	});
 
 	it('includes uninstalled dependents only if they were part of the run', () => {
-		const uninstalls = begun.map(entry => ({...entry, action: 'group-uninstall', reason: 'from 3; 1 of 2'}));
+		const uninstalls = startEntries.map(entry => ({...entry, action: 'group-uninstall', reason: 'from 3; 1 of 2'}));
 		const run = findPreviousGroupRun(
 			uninstalls,
 			{action: 'uninstall', releases: ['shop/db'], absent: ['shop/api', 'shop/never']},
-			place,
+			location,
 		);
 		expect(run?.members.keys().toArray()).toEqual(['shop/db', 'shop/api']);
 	});
 
 	it('parses the journal text written by formatMemberJournalReason', () => {
 		const member = {release: 'shop/db', from: null, to: 12};
-		const words = formatMemberJournalReason(member, {members: [member]});
-		expect(words).toBe('from unknown to 12; 1 of 1');
+		const journalText = formatMemberJournalReason(member, {members: [member]});
+		expect(journalText).toBe('from unknown to 12; 1 of 1');
 		const run = findPreviousGroupRun(
-			[line('shop/db', 'started', words, {action: getGroupJournalAction('rollback')})],
+			[buildEntry('shop/db', 'started', journalText, {action: getGroupJournalAction('rollback')})],
 			{action: 'rollback', releases: ['shop/db'], absent: []},
-			place,
+			location,
 		);
 		expect(run?.members.get('shop/db')).toEqual({from: null, to: 12, ended: null});
 	});
 });
 
 describe('resuming a group', () => {
-	const rolledBack = historyOf(
+	const rolledBack = buildTestHistory(
 		{revision: 1, status: 'superseded'},
 		{revision: 2, status: 'superseded'},
 		{revision: 3, status: 'deployed', description: 'Rollback to 1'},
 	);
-	const failed = historyOf(
+	const failed = buildTestHistory(
 		{revision: 1, status: 'superseded'},
 		{revision: 2, status: 'superseded'},
 		{revision: 3, status: 'failed', description: 'Rollback "web" failed: timed out'},
 	);
-	const upgraded = historyOf(
+	const upgraded = buildTestHistory(
 		{revision: 1, status: 'superseded'},
 		{revision: 2, status: 'superseded'},
 		{revision: 3, status: 'superseded', description: 'Rollback to 1'},
 		{revision: 4, status: 'deployed'},
 	);
-	const past = (changes: Partial<PreviousGroupMember> = {}): PreviousGroupMember => ({
+	const previousMember = (changes: Partial<PreviousGroupMember> = {}): PreviousGroupMember => ({
 		from: 2,
 		to: 1,
 		ended: 'succeeded',
@@ -150,26 +163,26 @@ describe('resuming a group', () => {
 	});
 
 	it('reuses the previous target until another client creates a revision', () => {
-		expect(getPreviousRollbackTarget(rolledBack, past())).toBe(1);
-		expect(getPreviousRollbackTarget(failed, past({ended: 'failed'}))).toBe(1);
+		expect(getPreviousRollbackTarget(rolledBack, previousMember())).toBe(1);
+		expect(getPreviousRollbackTarget(failed, previousMember({ended: 'failed'}))).toBe(1);
 		expect(
 			getPreviousRollbackTarget(
-				historyOf({revision: 1, status: 'superseded'}, {revision: 2, status: 'failed'}),
-				past({ended: 'blocked'}),
+				buildTestHistory({revision: 1, status: 'superseded'}, {revision: 2, status: 'failed'}),
+				previousMember({ended: 'blocked'}),
 			),
 		).toBe(1);
-		expect(getPreviousRollbackTarget(upgraded, past())).toBeNull();
+		expect(getPreviousRollbackTarget(upgraded, previousMember())).toBeNull();
 		expect(
 			getPreviousRollbackTarget(
-				historyOf({revision: 1, status: 'superseded'}, {revision: 3, status: 'failed'}),
-				past(),
+				buildTestHistory({revision: 1, status: 'superseded'}, {revision: 3, status: 'failed'}),
+				previousMember(),
 			),
 		).toBeNull();
-		expect(getPreviousRollbackTarget(rolledBack, past({to: null}))).toBeNull();
+		expect(getPreviousRollbackTarget(rolledBack, previousMember({to: null}))).toBeNull();
 	});
 
 	it('reuses a previous run if it is incomplete or the releases are unchanged', () => {
-		const members = new Map([['shop/web', past()]]);
+		const members = new Map([['shop/web', previousMember()]]);
 		const run = {began: '2026-11-02T03:00:00Z', members, complete: true};
 		expect(isPreviousRunApplicable(run, [{release: 'shop/web', history: rolledBack, to: null}], 'rollback')).toBe(
 			true,
@@ -196,10 +209,12 @@ describe('resuming a group', () => {
 
 	it('skips a release that the previous run uninstalled, with or without --keep-history', () => {
 		const began = '2026-11-02T03:00:00Z';
-		expect(getUninstallSkipReason(null, past({ended: null}), began)).toContain('its release records are gone');
-		const kept = historyOf({revision: 1, status: 'uninstalled'});
-		expect(getUninstallSkipReason(kept, past(), began)).toContain('kept its history');
-		expect(getUninstallSkipReason(kept, past({ended: 'blocked'}), began)).toBeNull();
-		expect(getUninstallSkipReason(rolledBack, past(), began)).toBeNull();
+		expect(getUninstallSkipReason(null, previousMember({ended: null}), began)).toContain(
+			'its release records are gone',
+		);
+		const kept = buildTestHistory({revision: 1, status: 'uninstalled'});
+		expect(getUninstallSkipReason(kept, previousMember(), began)).toContain('kept its history');
+		expect(getUninstallSkipReason(kept, previousMember({ended: 'blocked'}), began)).toBeNull();
+		expect(getUninstallSkipReason(rolledBack, previousMember(), began)).toBeNull();
 	});
 });

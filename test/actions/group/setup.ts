@@ -10,10 +10,10 @@ import {createMemoryBackend, type MemoryBackend} from '../../../source/offline/m
 import type {Session} from '../../../source/session/types.ts';
 import {ok, type Result} from '../../../source/shared/result.ts';
 import {stoppedClock} from '../../support/contracts/stopped-clock.ts';
-import {configMaps, recordOf, type Told} from '../plan/release.ts';
-import {bareScenario, drained, worldOf, type Drained} from '../rollback/setup.ts';
+import {buildRevisionRecord, configMaps, type RevisionSpec} from '../plan/release.ts';
+import {createActionFixture, emptyScenario, recordTaskRun, type TaskRun} from '../rollback/setup.ts';
 
-export const shopNeeds: Dependencies = new Map([
+export const shopDependencies: Dependencies = new Map([
 	['shop/api', ['shop/db', 'shop/cache']],
 	['shop/web', ['shop/api']],
 	['shop/jobs', ['shop/db']],
@@ -25,14 +25,14 @@ export const shopNames = ['web', 'jobs', 'api', 'cache', 'db'] as const;
 export const shopOrder = ['shop/cache', 'shop/db', 'shop/jobs', 'shop/api', 'shop/web'];
 
 /** Builds a record for the named release, with a UID that is unique across releases. */
-export const recordFor = (name: string, told: Told): StoredRecord => {
-	const {object, payload} = recordOf({
-		...told,
-		name: `sh.helm.release.v1.${name}.v${told.revision}`,
-		labels: {name, ...told.labels},
-		body: {name, ...told.body},
+export const buildNamedRecord = (name: string, spec: RevisionSpec): StoredRecord => {
+	const {object, payload} = buildRevisionRecord({
+		...spec,
+		name: `sh.helm.release.v1.${name}.v${spec.revision}`,
+		labels: {name, ...spec.labels},
+		body: {name, ...spec.body},
 	});
-	const own = {...object, uid: `${name}-${told.revision}`, resourceVersion: `${name.length}${100 + told.revision}`};
+	const own = {...object, uid: `${name}-${spec.revision}`, resourceVersion: `${name.length}${100 + spec.revision}`};
 	const {uid, resourceVersion, labels, namespace} = own;
 	return {
 		object: own,
@@ -48,13 +48,13 @@ export const recordFor = (name: string, told: Told): StoredRecord => {
 };
 
 /** Builds a history whose latest upgrade failed after a successful one. */
-export const failing = (name: string): readonly StoredRecord[] => [
-	recordFor(name, {revision: 1, status: 'superseded', manifest: configMaps(`${name}-old`)}),
-	recordFor(name, {revision: 2, status: 'deployed', manifest: configMaps(name)}),
-	recordFor(name, {revision: 3, status: 'failed', manifest: configMaps(name)}),
+export const buildFailedUpgrade = (name: string): readonly StoredRecord[] => [
+	buildNamedRecord(name, {revision: 1, status: 'superseded', manifest: configMaps(`${name}-old`)}),
+	buildNamedRecord(name, {revision: 2, status: 'deployed', manifest: configMaps(name)}),
+	buildNamedRecord(name, {revision: 3, status: 'failed', manifest: configMaps(name)}),
 ];
 
-export type GroupWorld = {readonly session: Session; readonly memory: MemoryBackend};
+export type GroupFixture = {readonly session: Session; readonly memory: MemoryBackend};
 
 type Options = {
 	readonly records?: readonly StoredRecord[];
@@ -63,11 +63,11 @@ type Options = {
 	/** Releases whose Helm rollback fails for as long as they are in this set. */
 	readonly broken?: ReadonlySet<string>;
 	/** Called before Helm is run for a release. */
-	readonly before?: (name: string, world: GroupWorld) => void;
+	readonly before?: (name: string, fixture: GroupFixture) => void;
 };
 
 /** Writes a record as Helm does. */
-export const writeRecord = ({memory}: GroupWorld, {object, payload}: StoredRecord): void => {
+export const writeRecord = ({memory}: GroupFixture, {object, payload}: StoredRecord): void => {
 	memory.records.create({
 		driver: 'secret',
 		namespace: 'shop',
@@ -79,11 +79,11 @@ export const writeRecord = ({memory}: GroupWorld, {object, payload}: StoredRecor
 };
 
 /** Writes the record that Helm leaves after a failed rollback. */
-const writeFailure = (world: GroupWorld, name: string): void => {
-	const revision = world.memory.records.all().filter(({object}) => object.labels['name'] === name).length + 1;
+const writeFailure = (fixture: GroupFixture, name: string): void => {
+	const revision = fixture.memory.records.all().filter(({object}) => object.labels['name'] === name).length + 1;
 	writeRecord(
-		world,
-		recordFor(name, {
+		fixture,
+		buildNamedRecord(name, {
 			revision,
 			status: 'failed',
 			description: `Rollback "${name}" failed: timed out waiting for the condition`,
@@ -92,33 +92,33 @@ const writeFailure = (world: GroupWorld, name: string): void => {
 };
 
 /** Creates the cluster with its clock one hour after the first release record. */
-export const shopWorld = ({
-	records = shopNames.flatMap(name => failing(name)),
-	dependencies = shopNeeds,
+export const createGroupFixture = ({
+	records = shopNames.flatMap(name => buildFailedUpgrade(name)),
+	dependencies = shopDependencies,
 	session = {},
 	broken = new Set(),
 	before,
-}: Options = {}): GroupWorld => {
+}: Options = {}): GroupFixture => {
 	const clock = stoppedClock(0);
-	const memory = createMemoryBackend({...bareScenario, records}, {clock, namespace: null, driver: 'secret'});
+	const memory = createMemoryBackend({...emptyScenario, records}, {clock, namespace: null, driver: 'secret'});
 	const helm: HelmRunner = {
 		...memory.helm!,
 		async *run(arguments_, signal): AsyncGenerator<string, Result<HelmExit>, void> {
 			const name = arguments_[1]!;
-			before?.(name, world);
+			before?.(name, fixture);
 			if (!broken.has(name)) {
 				return yield* memory.helm!.run(arguments_, signal);
 			}
 
-			writeFailure(world, name);
+			writeFailure(fixture, name);
 			yield 'Error: timed out waiting for the condition';
 			return ok({exitCode: 1, signal: null, output: '', outputFile: null});
 		},
 	};
-	const world: GroupWorld = {
+	const fixture: GroupFixture = {
 		memory,
 		session: {
-			...worldOf([]).session,
+			...createActionFixture([]).session,
 			store: memory.store,
 			writer: memory.writer,
 			cluster: memory.cluster,
@@ -129,12 +129,12 @@ export const shopWorld = ({
 			...session,
 		},
 	};
-	return world;
+	return fixture;
 };
 
-const never = new AbortController().signal;
+const neverAborted = new AbortController().signal;
 
-export const inputOf = (input: Partial<GroupInput> = {}): GroupInput => ({
+export const buildGroupInput = (input: Partial<GroupInput> = {}): GroupInput => ({
 	request: {kind: 'rollback', to: null},
 	releases: shopNames.map(name => ({namespace: null, name, to: null})),
 	withDependents: false,
@@ -143,14 +143,14 @@ export const inputOf = (input: Partial<GroupInput> = {}): GroupInput => ({
 	...input,
 });
 
-export const rehearseAll = async (
-	{session}: GroupWorld,
+export const tryPlanGroup = async (
+	{session}: GroupFixture,
 	input: Partial<GroupInput> = {},
-): Promise<Drained<GroupPlan>> => drained(planGroup(session, inputOf(input), never));
+): Promise<TaskRun<GroupPlan>> => recordTaskRun(planGroup(session, buildGroupInput(input), neverAborted));
 
 /** Plans a group action and throws if planning fails. */
-export const groupOf = async (world: GroupWorld, input: Partial<GroupInput> = {}): Promise<GroupPlan> => {
-	const {result} = await rehearseAll(world, input);
+export const getGroupPlan = async (fixture: GroupFixture, input: Partial<GroupInput> = {}): Promise<GroupPlan> => {
+	const {result} = await tryPlanGroup(fixture, input);
 	if (!result.ok) {
 		throw new Error(`${result.problem.code}: ${result.problem.message}`);
 	}
@@ -158,18 +158,18 @@ export const groupOf = async (world: GroupWorld, input: Partial<GroupInput> = {}
 	return result.value;
 };
 
-export const runAll = async (
-	{session}: GroupWorld,
+export const runGroupPlan = async (
+	{session}: GroupFixture,
 	plan: GroupPlan,
-	signal: AbortSignal = never,
-): Promise<Drained<GroupOutcome>> => drained(executeGroup(session, {plan}, signal));
+	signal: AbortSignal = neverAborted,
+): Promise<TaskRun<GroupOutcome>> => recordTaskRun(executeGroup(session, {plan}, signal));
 
 /** Returns the last reported state of each release. */
-export const statesOf = ({partials}: Drained<GroupOutcome>): Readonly<Record<string, string>> =>
+export const getMemberStates = ({partials}: TaskRun<GroupOutcome>): Readonly<Record<string, string>> =>
 	Object.fromEntries(partials.at(-1)!.members.map(({release, state}) => [release, state]));
 
 /** Returns the latest revision of a release as `REVISION STATUS`, read from its labels. */
-export const newestOf = ({memory}: GroupWorld, name: string): string =>
+export const getLatestStatus = ({memory}: GroupFixture, name: string): string =>
 	memory.records
 		.all()
 		.filter(({object}) => object.labels['name'] === name)

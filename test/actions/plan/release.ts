@@ -14,10 +14,10 @@ import type {History} from '../../../source/release/history/types.ts';
 import {decodeRecord} from '../../../source/release/record/decode-record.ts';
 import type {JsonValue} from '../../../source/shared/json.ts';
 import {notRequested, toKnown, type MaybeKnown} from '../../../source/shared/result.ts';
-import {policyOf} from '../../support/builders/policy.ts';
+import {buildRollbackPolicy} from '../../support/builders/policy.ts';
 
 /** Describes one revision. Omitted fields default to what Helm would write. */
-export type Told = {
+export type RevisionSpec = {
 	readonly revision: number;
 	readonly status: string;
 	readonly manifest?: string;
@@ -35,9 +35,9 @@ export type Told = {
 	readonly broken?: string;
 };
 
-export const began = Date.parse('2026-11-02T03:00:00Z');
+export const firstDeployedMs = Date.parse('2026-11-02T03:00:00Z');
 
-const describe: Readonly<Record<string, string>> = {
+const descriptionByStatus: Readonly<Record<string, string>> = {
 	deployed: 'Upgrade complete',
 	superseded: 'Upgrade complete',
 	failed: 'Upgrade "web" failed: context deadline exceeded',
@@ -50,18 +50,18 @@ const describe: Readonly<Record<string, string>> = {
 
 const iso = (milliseconds: number): string => new Date(milliseconds).toISOString().replace('.000', '');
 
-const payloadOf = (body: unknown): string => {
+const encodePayload = (body: unknown): string => {
 	const inner = Buffer.from(gzipSync(JSON.stringify(body))).toString('base64');
 	return Buffer.from(inner).toString('base64');
 };
 
 /** Builds a release record, by default for release `web` in namespace `shop`. */
-export const recordOf = (told: Told): StoredRecord => {
+export const buildRevisionRecord = (spec: RevisionSpec): StoredRecord => {
 	const {
 		revision,
 		status,
 		manifest = configMaps('web'),
-		description = describe[status] ?? '',
+		description = descriptionByStatus[status] ?? '',
 		hooks = [],
 		applyMethod,
 		body = {},
@@ -70,11 +70,11 @@ export const recordOf = (told: Told): StoredRecord => {
 		name = `sh.helm.release.v1.web.v${revision}`,
 		labels = {},
 		broken,
-	} = told;
-	const time = iso(began + at * 1000);
+	} = spec;
+	const time = iso(firstDeployedMs + at * 1000);
 	const release = {
 		name: 'web',
-		info: {first_deployed: iso(began), last_deployed: time, deleted: '', description, status},
+		info: {first_deployed: iso(firstDeployedMs), last_deployed: time, deleted: '', description, status},
 		chart: {metadata: {name: 'web', version: `1.0.${revision}`, appVersion: '1'}, templates: [], values: {}},
 		config: {},
 		manifest,
@@ -84,7 +84,7 @@ export const recordOf = (told: Told): StoredRecord => {
 		...(applyMethod !== undefined && {apply_method: applyMethod}),
 		...body,
 	};
-	const payload = broken ?? payloadOf(release);
+	const payload = broken ?? encodePayload(release);
 	const object = {
 		driver: 'secret' as const,
 		kind: 'Secret' as const,
@@ -119,24 +119,24 @@ export const configMaps = (...names: readonly string[]): string =>
 		.join('');
 
 /** Builds one manifest document. */
-export const objectOf = (apiVersion: string, kind: string, name: string, rest = ''): string =>
+export const buildManifestDocument = (apiVersion: string, kind: string, name: string, rest = ''): string =>
 	`---\n# Source: web/templates/${name}.yaml\napiVersion: ${apiVersion}\nkind: ${kind}\nmetadata:\n  name: ${name}\n${rest}`;
 
-type Parts = Readonly<Record<string, JsonValue>>;
+type JsonFields = Readonly<Record<string, JsonValue>>;
 
-type LiveParts = Parts & {readonly metadata?: Parts};
+type LiveFields = JsonFields & {readonly metadata?: JsonFields};
 
 /** Helm's ownership annotations for release `web`. */
-export const marks = {'meta.helm.sh/release-name': 'web', 'meta.helm.sh/release-namespace': 'shop'};
+export const ownershipAnnotations = {'meta.helm.sh/release-name': 'web', 'meta.helm.sh/release-namespace': 'shop'};
 
 /** Builds a map entry for a live resource at an address such as `Deployment.apps/shop/web`. */
-export const liveAt = (
+export const liveEntry = (
 	address: string,
-	annotations: Readonly<Record<string, string>> = marks,
-	{metadata = {}, ...rest}: LiveParts = {},
+	annotations: Readonly<Record<string, string>> = ownershipAnnotations,
+	{metadata = {}, ...rest}: LiveFields = {},
 ): readonly [string, MaybeKnown<JsonValue>] => {
-	const [kind = '', ...place] = address.split('/');
-	const [namespace, name] = place.length === 1 ? [null, place[0]!] : [place[0]!, place[1]!];
+	const [kind = '', ...segments] = address.split('/');
+	const [namespace, name] = segments.length === 1 ? [null, segments[0]!] : [segments[0]!, segments[1]!];
 	const [bare = '', ...group] = kind.split('.');
 	return [
 		address,
@@ -157,10 +157,10 @@ export const liveAt = (
 };
 
 /** Builds a map entry for a resource that does not exist. */
-export const absentAt = (address: string): readonly [string, MaybeKnown<JsonValue>] => [address, toKnown(null)];
+export const absentEntry = (address: string): readonly [string, MaybeKnown<JsonValue>] => [address, toKnown(null)];
 
 /** A hook as Helm stores it. */
-export const hookOf = (
+export const buildStoredHook = (
 	name: string,
 	event: string,
 	{
@@ -176,17 +176,17 @@ export const hookOf = (
 	name,
 	kind: 'Job',
 	path: `web/templates/${name}.yaml`,
-	manifest: objectOf(apiVersion, 'Job', name),
+	manifest: buildManifestDocument(apiVersion, 'Job', name),
 	events: [event],
 	...(weight !== 0 && {weight}),
 	last_run: {started_at: '', completed_at: '', phase: '', ...lastRun},
 });
 
-export const historyOf = (...told: readonly Told[]): History =>
+export const buildTestHistory = (...spec: readonly RevisionSpec[]): History =>
 	buildHistory(
 		{namespace: 'shop', name: 'web', revision: null, driver: 'secret'},
-		told
-			.map(one => recordOf(one))
+		spec
+			.map(item => buildRevisionRecord(item))
 			.map(record => ({object: record.object, decoded: decodeRecord(record, {maxBytes: 1_000_000})})),
 	);
 
@@ -203,11 +203,15 @@ export const kinds = [
 	{apiVersion: 'apiextensions.k8s.io/v1', kind: 'CustomResourceDefinition', namespaced: false},
 ];
 
-export type Changes = Partial<Omit<RollbackFacts, 'history' | 'to' | 'current' | 'target' | 'hooks'>>;
+export type RollbackFactOverrides = Partial<Omit<RollbackFacts, 'history' | 'to' | 'current' | 'target' | 'hooks'>>;
 
 /** Builds facts for a healthy cluster with Helm 4.3.1, one hour after the first release record. */
-export const factsOf = (history: History, to: number, changes: Changes = {}): RollbackFacts => {
-	const now = began + 3_600_000;
+export const buildRollbackFacts = (
+	history: History,
+	to: number,
+	changes: RollbackFactOverrides = {},
+): RollbackFacts => {
+	const now = firstDeployedMs + 3_600_000;
 	const clientDead = changes.clientDead ?? null;
 	const target = findStoredRevision(history, to)?.record.decoded?.release ?? null;
 	return {
@@ -238,7 +242,7 @@ export const factsOf = (history: History, to: number, changes: Changes = {}): Ro
 		denied: [],
 		clusterContext: emptyDriftClusterContext,
 		running: notRequested,
-		policy: policyOf({}),
+		policy: buildRollbackPolicy({}),
 		policies: emptyReleasePolicies,
 		protection: defaultProtection,
 		acknowledge: [],

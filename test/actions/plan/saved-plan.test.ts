@@ -8,7 +8,7 @@ import {
 import {buildAuditEntries} from '../../../source/audit/entries.ts';
 import {listFollowUpTasks} from '../../../source/report/report.ts';
 
-const seen: SavedDiagnosis = {
+const diagnosis: SavedDiagnosis = {
 	time: '2026-11-02T03:00:00.000Z',
 	verdict: 'stale',
 	findings: [
@@ -27,21 +27,24 @@ const seen: SavedDiagnosis = {
 
 describe('saved diagnosis', () => {
 	it('round-trips through serialization', () => {
-		expect(parseSavedDiagnosis(serializeSavedDiagnosis(seen))).toEqual(seen);
+		expect(parseSavedDiagnosis(serializeSavedDiagnosis(diagnosis))).toEqual(diagnosis);
 	});
 
 	it.each([
 		['', 'nothing'],
 		['{', 'truncated JSON'],
 		['[]', 'a list'],
-		[JSON.stringify({...seen, findings: null}), 'no findings'],
-		[JSON.stringify({...seen, findings: [{}]}), 'an empty finding'],
+		[JSON.stringify({...diagnosis, findings: null}), 'no findings'],
+		[JSON.stringify({...diagnosis, findings: [{}]}), 'an empty finding'],
 		[
-			JSON.stringify({...seen, findings: [{...seen.findings[0], evidence: [{what: 'a', where: 'b'}]}]}),
+			JSON.stringify({...diagnosis, findings: [{...diagnosis.findings[0], evidence: [{what: 'a', where: 'b'}]}]}),
 			'evidence without the seen field',
 		],
-		[JSON.stringify({...seen, target: {revision: '2', why: '', passedOver: []}}), 'a non-numeric target revision'],
-		[JSON.stringify({...seen, recommended: {title: 'x', command: 1, needs: null}}), 'a non-string command'],
+		[
+			JSON.stringify({...diagnosis, target: {revision: '2', why: '', passedOver: []}}),
+			'a non-numeric target revision',
+		],
+		[JSON.stringify({...diagnosis, recommended: {title: 'x', command: 1, needs: null}}), 'a non-string command'],
 	])('rejects the malformed content %s (%s)', text => {
 		expect(parseSavedDiagnosis(text)).toBeNull();
 	});
@@ -56,7 +59,7 @@ describe('saved diagnosis', () => {
 	});
 });
 
-const cut = buildAuditEntries([
+const unfinishedEntries = buildAuditEntries([
 	{
 		time: '2026-11-02T03:00:00.000Z',
 		context: 'kind',
@@ -74,7 +77,11 @@ const cut = buildAuditEntries([
 describe('listFollowUpTasks', () => {
 	it('lists an unfinished action, then the recommendation, then resuming Flux', () => {
 		expect(
-			listFollowUpTasks(seen, [{tool: 'flux', mark: 'helm.toolkit.fluxcd.io/name', where: 'record 3'}], cut),
+			listFollowUpTasks(
+				diagnosis,
+				[{tool: 'flux', mark: 'helm.toolkit.fluxcd.io/name', where: 'record 3'}],
+				unfinishedEntries,
+			),
 		).toEqual([
 			{
 				what: 'The unlock that started at 2026-11-02T03:00:00.000Z has no result in the journal: it is still running or was killed. Check the release history first.',
@@ -89,22 +96,30 @@ describe('listFollowUpTasks', () => {
 	});
 
 	it('omits an interrupted group run that was later resumed', () => {
-		const [first] = cut;
+		const [first] = unfinishedEntries;
 		const group = {...first!, action: 'group-rollback'};
-		const tell = (acts: typeof cut): readonly string[] =>
-			listFollowUpTasks({...seen, recommended: null, findings: []}, [], acts).map(({what}) => what.slice(0, 31));
-		expect(tell([group])).toEqual(['The group-rollback that started']);
-		expect(tell([group, {...group, digest: 'd2', ended: group.began, result: 'succeeded'}])).toEqual([]);
-		expect(tell([group, {...first!, ended: first!.began, result: 'succeeded'}])).toEqual([
+		const listTaskPrefixes = (entries: typeof unfinishedEntries): readonly string[] =>
+			listFollowUpTasks({...diagnosis, recommended: null, findings: []}, [], entries).map(({what}) =>
+				what.slice(0, 31),
+			);
+		expect(listTaskPrefixes([group])).toEqual(['The group-rollback that started']);
+		expect(listTaskPrefixes([group, {...group, digest: 'd2', ended: group.began, result: 'succeeded'}])).toEqual(
+			[],
+		);
+		expect(listTaskPrefixes([group, {...first!, ended: first!.began, result: 'succeeded'}])).toEqual([
 			'The group-rollback that started',
 		]);
 	});
 
 	it('asks for a decision when there is no recommendation, ignoring info findings', () => {
-		const [finding] = seen.findings;
+		const [finding] = diagnosis.findings;
 		expect(
 			listFollowUpTasks(
-				{...seen, recommended: null, findings: [finding!, {...finding!, severity: 'info', title: 'It moves.'}]},
+				{
+					...diagnosis,
+					recommended: null,
+					findings: [finding!, {...finding!, severity: 'info', title: 'It moves.'}],
+				},
 				[],
 				[],
 			),
@@ -114,7 +129,7 @@ describe('listFollowUpTasks', () => {
 	it('does not suggest resuming a GitOps tool when no action was run', () => {
 		expect(
 			listFollowUpTasks(
-				{...seen, recommended: null, findings: []},
+				{...diagnosis, recommended: null, findings: []},
 				[{tool: 'argocd', mark: 'x', where: 'y'}],
 				[],
 			),

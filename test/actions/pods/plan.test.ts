@@ -8,8 +8,8 @@ import type {Session} from '../../../source/session/types.ts';
 import type {Mapping} from '../../../source/shared/json.ts';
 import {drainSteps} from '../../../source/shared/progress.ts';
 import {fail, ok} from '../../../source/shared/result.ts';
-import {began, marks} from '../plan/release.ts';
-import {worldOf} from '../rollback/setup.ts';
+import {firstDeployedMs, ownershipAnnotations} from '../plan/release.ts';
+import {createActionFixture} from '../rollback/setup.ts';
 
 type Resource = Mapping & {apiVersion: string; kind: string; metadata: Mapping & {name: string}};
 
@@ -35,7 +35,9 @@ const pod = (name: string, isReady: boolean, startMinute = 30): Resource => ({
 	metadata: {name, ownerReferences: [{kind: 'StatefulSet', name: 'db'}]},
 	status: {
 		conditions: [{type: 'Ready', status: isReady ? 'True' : 'False'}],
-		containerStatuses: [{state: {running: {startedAt: new Date(began + startMinute * 60_000).toISOString()}}}],
+		containerStatuses: [
+			{state: {running: {startedAt: new Date(firstDeployedMs + startMinute * 60_000).toISOString()}}},
+		],
 	},
 });
 
@@ -47,7 +49,7 @@ const configMap = (mode: string, name = 'settings', labels = {}): Resource => ({
 });
 
 const createSession = (first: Resource[], second: Resource[], pods: Resource[] = []): Session =>
-	worldOf(
+	createActionFixture(
 		[first, second].map((objects, index) => ({
 			revision: index + 1,
 			status: index === 0 ? 'superseded' : 'deployed',
@@ -61,7 +63,7 @@ const createSession = (first: Resource[], second: Resource[], pods: Resource[] =
 				rest,
 				metadata: {
 					...metadata,
-					annotations: marks,
+					annotations: ownershipAnnotations,
 					labels: {...(metadata['labels'] as Mapping), 'app.kubernetes.io/managed-by': 'Helm'},
 				},
 			})),
@@ -215,7 +217,7 @@ describe('plan text', () => {
 	});
 
 	it('gives the --watch-for duration in the watch step', async () => {
-		const {session} = worldOf(
+		const {session} = createActionFixture(
 			[
 				{revision: 1, status: 'deployed'},
 				{revision: 2, status: 'pending-upgrade'},
@@ -234,7 +236,7 @@ describe('plan text', () => {
 			last_run: {phase: 'Succeeded'},
 		}));
 		const {notes} = await plan(
-			worldOf([
+			createActionFixture([
 				{revision: 1, status: 'superseded'},
 				{revision: 2, status: 'deployed', hooks},
 			]).session,

@@ -4,22 +4,29 @@ import type {DryRunResult, LiveHookResource} from '../../../source/actions/prefl
 import {buildRollbackPlan} from '../../../source/actions/rollback/plan.ts';
 import type {JsonValue} from '../../../source/shared/json.ts';
 import {toKnown, type MaybeKnown} from '../../../source/shared/result.ts';
-import {policyOf} from '../../support/builders/policy.ts';
-import {configMaps, factsOf, historyOf, hookOf, objectOf, type Changes} from '../plan/release.ts';
+import {buildRollbackPolicy} from '../../support/builders/policy.ts';
+import {
+	buildManifestDocument,
+	buildRollbackFacts,
+	buildStoredHook,
+	buildTestHistory,
+	configMaps,
+	type RollbackFactOverrides,
+} from '../plan/release.ts';
 
 const address = 'Job.batch/shop/migrate';
 
-type HookChoice = {
+type HookOptions = {
 	readonly policies?: readonly string[];
 	readonly events?: readonly string[];
 	readonly kind?: 'Job' | 'ConfigMap';
 };
 
-const hook = ({policies = ['hook-failed'], events = ['pre-rollback'], kind = 'Job'}: HookChoice): unknown => ({
-	...(hookOf('migrate', events[0]!) as Readonly<Record<string, unknown>>),
+const hook = ({policies = ['hook-failed'], events = ['pre-rollback'], kind = 'Job'}: HookOptions): unknown => ({
+	...(buildStoredHook('migrate', events[0]!) as Readonly<Record<string, unknown>>),
 	kind,
 	events,
-	manifest: objectOf(kind === 'Job' ? 'batch/v1' : 'v1', kind, 'migrate'),
+	manifest: buildManifestDocument(kind === 'Job' ? 'batch/v1' : 'v1', kind, 'migrate'),
 	delete_policies: policies,
 });
 
@@ -30,19 +37,23 @@ const job = (status: JsonValue): JsonValue => ({
 	status,
 });
 
-const ended = (type: string): JsonValue => job({conditions: [{type, status: 'True'}]});
+const finishedJob = (type: string): JsonValue => job({conditions: [{type, status: 'True'}]});
 
-const there = (
+const liveHooks = (
 	live: JsonValue,
-	tried: DryRunResult | null = null,
+	dryRunResult: DryRunResult | null = null,
 	at = address,
-): ReadonlyMap<string, LiveHookResource> => new Map([[at, {live: toKnown(live), dryRunResult: tried}]]);
+): ReadonlyMap<string, LiveHookResource> => new Map([[at, {live: toKnown(live), dryRunResult}]]);
 
 /** Plans a rollback to revision 1, which has the given hook. */
-const planOf = (choice: HookChoice, applyMethod: 'ssa' | 'csa', changes: Changes = {}): RollbackPlan =>
+const buildPlan = (
+	choice: HookOptions,
+	applyMethod: 'ssa' | 'csa',
+	changes: RollbackFactOverrides = {},
+): RollbackPlan =>
 	buildRollbackPlan(
-		factsOf(
-			historyOf(
+		buildRollbackFacts(
+			buildTestHistory(
 				{revision: 1, status: 'superseded', applyMethod, hooks: [hook(choice)], manifest: configMaps('web')},
 				{revision: 2, status: 'failed', applyMethod, manifest: configMaps('web', 'new')},
 			),
@@ -51,37 +62,37 @@ const planOf = (choice: HookChoice, applyMethod: 'ssa' | 'csa', changes: Changes
 		),
 	);
 
-const codesOf = (plan: RollbackPlan): readonly string[] =>
+const getHookBlockers = (plan: RollbackPlan): readonly string[] =>
 	plan.reasons
 		.filter(({code}) => code.startsWith('hook-object') || code === 'object-unread')
 		.map(({code, object}) => `${code} ${object}`);
 
-const messageOf = ({reasons}: RollbackPlan): string | undefined =>
+const getHookMessage = ({reasons}: RollbackPlan): string | undefined =>
 	reasons.find(({code}) => code.startsWith('hook-object'))?.message;
 
 const applied: DryRunResult = {kind: 'applied', value: null, conflicts: []};
 
 describe('leftover hook resources', () => {
 	it('predicts a hook failure for any kind with client-side apply', () => {
-		const plan = planOf({}, 'csa', {hookObjects: there(ended('Complete'))});
-		expect(codesOf(plan)).toEqual([`hook-object-fails ${address}`]);
+		const plan = buildPlan({}, 'csa', {hookObjects: liveHooks(finishedJob('Complete'))});
+		expect(getHookBlockers(plan)).toEqual([`hook-object-fails ${address}`]);
 		expect(plan.verdict).toBe('stop');
-		expect(messageOf(plan)).toContain('nothing is applied, and the release stays pending-rollback');
+		expect(getHookMessage(plan)).toContain('nothing is applied, and the release stays pending-rollback');
 		expect(
-			codesOf(
-				planOf({kind: 'ConfigMap'}, 'csa', {
-					hookObjects: there({apiVersion: 'v1', kind: 'ConfigMap'}, null, 'ConfigMap/shop/migrate'),
+			getHookBlockers(
+				buildPlan({kind: 'ConfigMap'}, 'csa', {
+					hookObjects: liveHooks({apiVersion: 'v1', kind: 'ConfigMap'}, null, 'ConfigMap/shop/migrate'),
 				}),
 			),
 		).toEqual(['hook-object-fails ConfigMap/shop/migrate']);
 	});
 
 	it('warns that server-side apply does not rerun a completed Job', () => {
-		const plan = planOf({}, 'ssa', {hookObjects: there(ended('Complete'), applied)});
-		expect(codesOf(plan)).toEqual([`hook-object-exists ${address}`]);
-		expect(messageOf(plan)).toContain('treats the hook as successful');
-		const accepted = planOf({}, 'ssa', {
-			hookObjects: there(ended('Complete'), applied),
+		const plan = buildPlan({}, 'ssa', {hookObjects: liveHooks(finishedJob('Complete'), applied)});
+		expect(getHookBlockers(plan)).toEqual([`hook-object-exists ${address}`]);
+		expect(getHookMessage(plan)).toContain('treats the hook as successful');
+		const accepted = buildPlan({}, 'ssa', {
+			hookObjects: liveHooks(finishedJob('Complete'), applied),
 			acknowledge: ['hook-object-exists'],
 		});
 		expect(accepted.reasons.filter(({code}) => code === 'hook-object-exists')).toMatchObject([
@@ -90,17 +101,17 @@ describe('leftover hook resources', () => {
 	});
 
 	it.each<readonly [string, JsonValue, DryRunResult, string]>([
-		['failed', ended('Failed'), applied, 'hook-object-fails'],
+		['failed', finishedJob('Failed'), applied, 'hook-object-fails'],
 		['still running', job({active: 1}), applied, 'hook-object-exists'],
 		[
 			'based on another template',
-			ended('Complete'),
+			finishedJob('Complete'),
 			{kind: 'refused', code: 'invalid', message: 'spec.template: field is immutable', verb: null},
 			'hook-object-fails',
 		],
 		[
 			'owned by another field manager',
-			ended('Complete'),
+			finishedJob('Complete'),
 			{
 				kind: 'applied',
 				value: null,
@@ -108,24 +119,28 @@ describe('leftover hook resources', () => {
 			},
 			'hook-object-fails',
 		],
-	])('blocks server-side apply when the leftover Job is %s', (_, live, tried, code) => {
-		expect(codesOf(planOf({}, 'ssa', {hookObjects: there(live, tried)}))).toEqual([`${code} ${address}`]);
+	])('blocks server-side apply when the leftover Job is %s', (_, live, dryRunResult, code) => {
+		expect(getHookBlockers(buildPlan({}, 'ssa', {hookObjects: liveHooks(live, dryRunResult)}))).toEqual([
+			`${code} ${address}`,
+		]);
 	});
 
 	it('does not block when the hook resource is absent, deleted first, skipped or not awaited', () => {
-		const live = there(ended('Complete'), applied);
-		expect(codesOf(planOf({}, 'csa', {hookObjects: there(null)}))).toEqual([]);
-		expect(codesOf(planOf({}, 'csa'))).toEqual([]);
-		expect(codesOf(planOf({policies: []}, 'csa', {hookObjects: live}))).toEqual([]);
+		const live = liveHooks(finishedJob('Complete'), applied);
+		expect(getHookBlockers(buildPlan({}, 'csa', {hookObjects: liveHooks(null)}))).toEqual([]);
+		expect(getHookBlockers(buildPlan({}, 'csa'))).toEqual([]);
+		expect(getHookBlockers(buildPlan({policies: []}, 'csa', {hookObjects: live}))).toEqual([]);
 		expect(
-			codesOf(planOf({policies: ['before-hook-creation', 'hook-failed']}, 'ssa', {hookObjects: live})),
+			getHookBlockers(buildPlan({policies: ['before-hook-creation', 'hook-failed']}, 'ssa', {hookObjects: live})),
 		).toEqual([]);
-		expect(codesOf(planOf({}, 'csa', {hookObjects: live, policy: policyOf({noHooks: true})}))).toEqual([]);
-		expect(codesOf(planOf({events: ['pre-upgrade']}, 'csa', {hookObjects: live}))).toEqual([]);
 		expect(
-			codesOf(
-				planOf({kind: 'ConfigMap'}, 'ssa', {
-					hookObjects: there({apiVersion: 'v1', kind: 'ConfigMap'}, applied, 'ConfigMap/shop/migrate'),
+			getHookBlockers(buildPlan({}, 'csa', {hookObjects: live, policy: buildRollbackPolicy({noHooks: true})})),
+		).toEqual([]);
+		expect(getHookBlockers(buildPlan({events: ['pre-upgrade']}, 'csa', {hookObjects: live}))).toEqual([]);
+		expect(
+			getHookBlockers(
+				buildPlan({kind: 'ConfigMap'}, 'ssa', {
+					hookObjects: liveHooks({apiVersion: 'v1', kind: 'ConfigMap'}, applied, 'ConfigMap/shop/migrate'),
 				}),
 			),
 		).toEqual([]);
@@ -133,14 +148,14 @@ describe('leftover hook resources', () => {
 
 	it('detects a hook that collides with itself by running both pre- and post-rollback', () => {
 		const both = {events: ['pre-rollback', 'post-rollback']};
-		const nothing = {hookObjects: there(null)};
-		const plan = planOf(both, 'csa', nothing);
-		expect(codesOf(plan)).toEqual([`hook-object-fails ${address}`]);
-		expect(messageOf(plan)).toContain('all resources are already applied');
-		expect(codesOf(planOf(both, 'ssa', nothing))).toEqual([`hook-object-exists ${address}`]);
-		expect(codesOf(planOf({...both, policies: ['hook-succeeded']}, 'csa', nothing))).toEqual([]);
+		const nothing = {hookObjects: liveHooks(null)};
+		const plan = buildPlan(both, 'csa', nothing);
+		expect(getHookBlockers(plan)).toEqual([`hook-object-fails ${address}`]);
+		expect(getHookMessage(plan)).toContain('all resources are already applied');
+		expect(getHookBlockers(buildPlan(both, 'ssa', nothing))).toEqual([`hook-object-exists ${address}`]);
+		expect(getHookBlockers(buildPlan({...both, policies: ['hook-succeeded']}, 'csa', nothing))).toEqual([]);
 		// A resource that already blocks the first run is reported only once.
-		expect(codesOf(planOf(both, 'csa', {hookObjects: there(ended('Complete'))}))).toEqual([
+		expect(getHookBlockers(buildPlan(both, 'csa', {hookObjects: liveHooks(finishedJob('Complete'))}))).toEqual([
 			`hook-object-fails ${address}`,
 		]);
 	});
@@ -148,7 +163,9 @@ describe('leftover hook resources', () => {
 	it('does not treat an unreadable hook resource as absent', () => {
 		const unread: MaybeKnown<JsonValue> = {known: false, why: 'forbidden', verb: 'get Job'};
 		expect(
-			codesOf(planOf({}, 'ssa', {hookObjects: new Map([[address, {live: unread, dryRunResult: null}]])})),
+			getHookBlockers(
+				buildPlan({}, 'ssa', {hookObjects: new Map([[address, {live: unread, dryRunResult: null}]])}),
+			),
 		).toEqual([`object-unread ${address}`]);
 	});
 });

@@ -6,65 +6,67 @@ import {planCancelUninstall} from '../../../source/actions/uninstall/collect.ts'
 import {planUnlock} from '../../../source/actions/unlock/action.ts';
 import type {Session} from '../../../source/session/types.ts';
 import {drainSteps} from '../../../source/shared/progress.ts';
-import {worldOf, type RollbackWorld} from '../rollback/setup.ts';
-import {stuck} from '../writes/uninstall-world.ts';
-import {confirmUnlock, live, valueIn, worldFor} from '../writes/writes-world.ts';
+import {createActionFixture, type ActionFixture} from '../rollback/setup.ts';
+import {confirmUnlock, createUnlockFixture, liveConfigMaps, unwrapResult} from '../writes/setup.ts';
+import {uninstallingRevisions} from '../writes/uninstall-setup.ts';
 
 const {signal} = new AbortController();
 const release = {namespace: 'shop', name: 'web', acknowledge: []};
 
-type Case = {
+type PermissionCase = {
 	readonly plan: string;
-	readonly make: () => Promise<RollbackWorld>;
+	readonly make: () => Promise<ActionFixture>;
 	readonly planAction: (session: Session) => Promise<Plan>;
 	readonly takes: readonly string[];
 };
 
 /** Creates a release that has been unlocked, which leaves a backup to undo. */
-const ended = async (): Promise<RollbackWorld> => {
-	const world = worldFor('failed');
-	const {run} = await confirmUnlock(world.session, 'failed');
-	valueIn(await run(world.session));
-	return world;
+const createUnlockedFixture = async (): Promise<ActionFixture> => {
+	const fixture = createUnlockFixture('failed');
+	const {run} = await confirmUnlock(fixture.session, 'failed');
+	unwrapResult(await run(fixture.session));
+	return fixture;
 };
 
 const newestBackup = async ({files}: Session): Promise<string> => {
-	const [id] = valueIn(await files.listBackups());
+	const [id] = unwrapResult(await files.listBackups());
 	return id!;
 };
 
-const cases: readonly Case[] = [
+const cases: readonly PermissionCase[] = [
 	{
 		plan: 'unlock --to failed',
-		make: async () => worldFor('failed'),
+		make: async () => createUnlockFixture('failed'),
 		planAction: async session =>
-			valueIn(await drainSteps(planUnlock(session, {...release, strategy: 'failed'}, signal))),
+			unwrapResult(await drainSteps(planUnlock(session, {...release, strategy: 'failed'}, signal))),
 		takes: ['update secrets'],
 	},
 	{
 		plan: 'unlock --to aside',
-		make: async () => worldFor('aside'),
+		make: async () => createUnlockFixture('aside'),
 		planAction: async session =>
-			valueIn(await drainSteps(planUnlock(session, {...release, strategy: 'aside'}, signal))),
+			unwrapResult(await drainSteps(planUnlock(session, {...release, strategy: 'aside'}, signal))),
 		takes: ['delete secrets'],
 	},
 	{
 		plan: 'undo',
-		make: ended,
+		make: createUnlockedFixture,
 		planAction: async session =>
-			valueIn(await drainSteps(planUndo(session, {id: await newestBackup(session), acknowledge: []}, signal))),
+			unwrapResult(
+				await drainSteps(planUndo(session, {id: await newestBackup(session), acknowledge: []}, signal)),
+			),
 		takes: ['update secrets'],
 	},
 	{
 		plan: 'uninstall --bring-back',
-		make: async () => worldOf(stuck, {live: live('web', 'more')}),
-		planAction: async session => valueIn(await drainSteps(planCancelUninstall(session, release, signal))),
+		make: async () => createActionFixture(uninstallingRevisions, {live: liveConfigMaps('web', 'more')}),
+		planAction: async session => unwrapResult(await drainSteps(planCancelUninstall(session, release, signal))),
 		takes: ['update secrets'],
 	},
 ];
 
 /** Wraps a session to deny the given permissions and record every access check. */
-const without = (
+const denyPermissions = (
 	session: Session,
 	denied: readonly string[],
 ): {readonly session: Session; readonly asked: readonly string[]} => {
@@ -76,30 +78,33 @@ const without = (
 			cluster: {
 				...session.cluster!,
 				async checkAccess(questions) {
-					const words = questions.map(({verb, resource}) => `${verb} ${resource}`);
-					asked.push(...words);
-					return {ok: true, value: words.map(word => !denied.includes(word))};
+					const permissions = questions.map(({verb, resource}) => `${verb} ${resource}`);
+					asked.push(...permissions);
+					return {ok: true, value: permissions.map(permission => !denied.includes(permission))};
 				},
 			},
 		},
 	};
 };
 
-describe.each(cases)('$plan', ({make, planAction: rehearse, takes}) => {
+describe.each(cases)('$plan', ({make, planAction, takes}) => {
 	it('blocks when a required permission is missing', async () => {
 		const {session} = await make();
-		const plan = await rehearse(without(session, takes).session);
+		const plan = await planAction(denyPermissions(session, takes).session);
 		expect(plan.reasons.map(({code}) => code)).toContain('may-not-write');
 		expect(plan.verdict).toBe('stop');
 	});
 
 	it('checks the required permissions and passes when they are granted', async () => {
 		const {session} = await make();
-		const {session: asking, asked} = without(session, []);
-		const plan = await rehearse(asking);
+		const {session: asking, asked} = denyPermissions(session, []);
+		const plan = await planAction(asking);
 		expect(plan.reasons.map(({code}) => code)).not.toContain('may-not-write');
 		expect(
-			asked.filter(word => word.endsWith(' secrets') && !word.startsWith('get') && !word.startsWith('list')),
+			asked.filter(
+				permission =>
+					permission.endsWith(' secrets') && !permission.startsWith('get') && !permission.startsWith('list'),
+			),
 		).toEqual(expect.arrayContaining([...takes]));
 	});
 });

@@ -4,41 +4,45 @@ import type {Plan} from '../../../source/actions/plan/types.ts';
 import {buildRollbackPlan} from '../../../source/actions/rollback/plan.ts';
 import {looksLikeProduction} from '../../../source/config/protected.ts';
 import {
-	absentAt,
+	absentEntry,
+	buildManifestDocument,
+	buildRollbackFacts,
+	buildStoredHook,
+	buildTestHistory,
 	configMaps,
-	factsOf,
-	historyOf,
-	hookOf,
-	liveAt,
-	marks,
-	objectOf,
-	type Changes,
-	type Told,
+	liveEntry,
+	ownershipAnnotations,
+	type RevisionSpec,
+	type RollbackFactOverrides,
 } from '../plan/release.ts';
 
-const told: readonly Told[] = [
+const defaultRevisions: readonly RevisionSpec[] = [
 	{revision: 1, status: 'superseded', manifest: configMaps('web', 'old')},
-	{revision: 2, status: 'deployed', manifest: configMaps('web') + objectOf('v1', 'Service', 'web')},
+	{revision: 2, status: 'deployed', manifest: configMaps('web') + buildManifestDocument('v1', 'Service', 'web')},
 	{
 		revision: 3,
 		status: 'pending-upgrade',
-		manifest: `${configMaps('web')}data: {a: b}\n${objectOf('v1', 'Service', 'web')}${configMaps('new', 'kept', 'gone')}`,
+		manifest: `${configMaps('web')}data: {a: b}\n${buildManifestDocument('v1', 'Service', 'web')}${configMaps('new', 'kept', 'gone')}`,
 	},
 ];
 
-const planOf = (to: number, changes?: Changes, records: readonly Told[] = told): Plan => {
-	const history = historyOf(...records);
-	return buildRollbackPlan(factsOf(history, to, changes));
+const buildPlan = (
+	to: number,
+	changes?: RollbackFactOverrides,
+	records: readonly RevisionSpec[] = defaultRevisions,
+): Plan => {
+	const history = buildTestHistory(...records);
+	return buildRollbackPlan(buildRollbackFacts(history, to, changes));
 };
 
 describe('planned resources', () => {
 	it('lists the change to each resource, deletions first', () => {
 		const live = new Map([
-			liveAt('ConfigMap/shop/kept', {...marks, 'helm.sh/resource-policy': 'keep'}),
-			absentAt('ConfigMap/shop/gone'),
-			liveAt('ConfigMap/shop/new'),
+			liveEntry('ConfigMap/shop/kept', {...ownershipAnnotations, 'helm.sh/resource-policy': 'keep'}),
+			absentEntry('ConfigMap/shop/gone'),
+			liveEntry('ConfigMap/shop/new'),
 		]);
-		expect(planOf(2, {live}).objects.map(({address, change}) => [address, change])).toEqual([
+		expect(buildPlan(2, {live}).objects.map(({address, change}) => [address, change])).toEqual([
 			['ConfigMap/shop/new', 'delete'],
 			['ConfigMap/shop/web', 'patch'],
 			['ConfigMap/shop/kept', 'keep'],
@@ -48,39 +52,47 @@ describe('planned resources', () => {
 	});
 
 	it('creates a resource that only the target has, or patches it if it exists', () => {
-		const created = (changes?: Changes): unknown =>
-			planOf(1, changes).objects.find(({address}) => address === 'ConfigMap/shop/old');
+		const created = (changes?: RollbackFactOverrides): unknown =>
+			buildPlan(1, changes).objects.find(({address}) => address === 'ConfigMap/shop/old');
 		expect(created()).toMatchObject({change: 'create'});
-		expect(created({live: new Map([liveAt('ConfigMap/shop/old', {})])})).toMatchObject({change: 'patch'});
-		expect(created({live: new Map([absentAt('ConfigMap/shop/old')])})).toMatchObject({change: 'create'});
+		expect(created({live: new Map([liveEntry('ConfigMap/shop/old', {})])})).toMatchObject({change: 'patch'});
+		expect(created({live: new Map([absentEntry('ConfigMap/shop/old')])})).toMatchObject({change: 'create'});
 	});
 
 	it('matches a resource across API versions', () => {
-		const records: readonly Told[] = [
-			{revision: 1, status: 'superseded', manifest: objectOf('autoscaling/v1', 'HorizontalPodAutoscaler', 'web')},
-			{revision: 2, status: 'deployed', manifest: objectOf('autoscaling/v2', 'HorizontalPodAutoscaler', 'web')},
+		const records: readonly RevisionSpec[] = [
+			{
+				revision: 1,
+				status: 'superseded',
+				manifest: buildManifestDocument('autoscaling/v1', 'HorizontalPodAutoscaler', 'web'),
+			},
+			{
+				revision: 2,
+				status: 'deployed',
+				manifest: buildManifestDocument('autoscaling/v2', 'HorizontalPodAutoscaler', 'web'),
+			},
 		];
-		expect(planOf(1, {}, records).objects).toMatchObject([
+		expect(buildPlan(1, {}, records).objects).toMatchObject([
 			{address: 'HorizontalPodAutoscaler.autoscaling/shop/web', change: 'patch'},
 		]);
 	});
 
 	it('recreates resources after an uninstall and marks them unknown after a partial one', () => {
-		const records = (status: string): readonly Told[] => [
+		const records = (status: string): readonly RevisionSpec[] => [
 			{revision: 1, status: 'superseded'},
 			{revision: 2, status},
 		];
-		expect(planOf(1, {}, records('uninstalled')).objects).toMatchObject([
+		expect(buildPlan(1, {}, records('uninstalled')).objects).toMatchObject([
 			{address: 'ConfigMap/shop/web', change: 'create'},
 		]);
-		expect(planOf(1, {}, records('uninstalling')).objects).toMatchObject([
+		expect(buildPlan(1, {}, records('uninstalling')).objects).toMatchObject([
 			{address: 'ConfigMap/shop/web', change: 'unknown'},
 		]);
 	});
 
 	it('plans to delete an unreadable resource and notes that it was not checked', () => {
 		expect(
-			planOf(2, {
+			buildPlan(2, {
 				live: new Map([['ConfigMap/shop/new', {known: false, why: 'forbidden', verb: 'get ConfigMap'}]]),
 			}).objects[0],
 		).toMatchObject({change: 'delete', why: expect.stringContaining('was not checked') as string});
@@ -90,42 +102,47 @@ describe('planned resources', () => {
 describe('planned hooks', () => {
 	it("lists the target's rollback hooks in execution order", () => {
 		const hooks = [
-			hookOf('zebra', 'post-rollback'),
-			hookOf('b', 'pre-rollback'),
-			hookOf('a', 'pre-rollback'),
-			hookOf('first', 'pre-rollback', {weight: -5}),
-			hookOf('not', 'pre-upgrade'),
+			buildStoredHook('zebra', 'post-rollback'),
+			buildStoredHook('b', 'pre-rollback'),
+			buildStoredHook('a', 'pre-rollback'),
+			buildStoredHook('first', 'pre-rollback', {weight: -5}),
+			buildStoredHook('not', 'pre-upgrade'),
 		];
-		expect(planOf(2, {}, [told[0]!, {...told[1]!, hooks}, told[2]!]).hooks).toEqual([
-			'pre-rollback Job/first',
-			'pre-rollback Job/a',
-			'pre-rollback Job/b',
-			'post-rollback Job/zebra',
-		]);
+		expect(
+			buildPlan(2, {}, [defaultRevisions[0]!, {...defaultRevisions[1]!, hooks}, defaultRevisions[2]!]).hooks,
+		).toEqual(['pre-rollback Job/first', 'pre-rollback Job/a', 'pre-rollback Job/b', 'post-rollback Job/zebra']);
 	});
 
 	it('warns about hooks that ran after the target revision', () => {
 		const hooks = [
-			hookOf('migrate', 'pre-upgrade', {lastRun: {started_at: '2026-11-02T03:03:00Z', phase: 'Running'}}),
-			hookOf('idle', 'pre-upgrade'),
+			buildStoredHook('migrate', 'pre-upgrade', {
+				lastRun: {started_at: '2026-11-02T03:03:00Z', phase: 'Running'},
+			}),
+			buildStoredHook('idle', 'pre-upgrade'),
 		];
-		expect(planOf(2, {}, [told[0]!, told[1]!, {...told[2]!, hooks}]).notes.join('\n')).toMatch(
-			/since revision 2: pre-upgrade Job\/migrate in revision 3\. /v,
-		);
+		expect(
+			buildPlan(2, {}, [defaultRevisions[0]!, defaultRevisions[1]!, {...defaultRevisions[2]!, hooks}]).notes.join(
+				'\n',
+			),
+		).toMatch(/since revision 2: pre-upgrade Job\/migrate in revision 3\. /v);
 	});
 });
 
 describe('plan steps', () => {
 	it('adds a watch step only when a revision is pending', () => {
-		expect(planOf(2).steps.map(({id}) => id)).toEqual(['backup', 'run', 'check', 'watch']);
-		expect(planOf(1, {}, told.slice(0, 2)).steps.map(({id}) => id)).toEqual(['backup', 'run', 'check']);
+		expect(buildPlan(2).steps.map(({id}) => id)).toEqual(['backup', 'run', 'check', 'watch']);
+		expect(buildPlan(1, {}, defaultRevisions.slice(0, 2)).steps.map(({id}) => id)).toEqual([
+			'backup',
+			'run',
+			'check',
+		]);
 	});
 
 	it('shows the exact Helm command with all connection flags', () => {
 		const helm = {path: '/opt/helm 4/helm', version: 'v4.3.1', major: 4, minor: 3, supported: true};
 		expect(
-			planOf(2, {helm, helmFlags: ['--kubeconfig=/tmp/k', '--kube-context=kind', '--kube-as-user=ann']}).steps[1]!
-				.command,
+			buildPlan(2, {helm, helmFlags: ['--kubeconfig=/tmp/k', '--kube-context=kind', '--kube-as-user=ann']})
+				.steps[1]!.command,
 		).toEqual([
 			'/opt/helm 4/helm',
 			'rollback',
@@ -142,49 +159,49 @@ describe('plan steps', () => {
 	});
 
 	it('describes the effect, precondition and reversal of each step', () => {
-		for (const {title, effect, precondition, reverse} of planOf(2).steps) {
+		for (const {title, effect, precondition, reverse} of buildPlan(2).steps) {
 			expect([title, effect, precondition, reverse].every(text => text.length > 10)).toBe(true);
 		}
 
-		expect(planOf(2).steps[1]!.effect).toBe('Helm creates revision 4, patches 1 resource, deletes 3');
+		expect(buildPlan(2).steps[1]!.effect).toBe('Helm creates revision 4, patches 1 resource, deletes 3');
 	});
 });
 
 describe('plan digest', () => {
-	const {digest} = planOf(2);
+	const {digest} = buildPlan(2);
 
 	it('is a hex-encoded SHA-256 hash', () => {
 		expect(digest).toMatch(/^[0-9a-f]{64}$/v);
 	});
 
 	it('ignores acknowledgments, the time and read-only mode', () => {
-		expect(planOf(2, {acknowledge: ['same-manifest'], now: 0, readOnly: true, clientDead: 'it is'}).digest).toBe(
+		expect(buildPlan(2, {acknowledge: ['same-manifest'], now: 0, readOnly: true, clientDead: 'it is'}).digest).toBe(
 			digest,
 		);
 	});
 
 	it('changes with the cluster, records, command or resources', () => {
-		const {cluster} = factsOf(historyOf(...told), 2);
+		const {cluster} = buildRollbackFacts(buildTestHistory(...defaultRevisions), 2);
 		const others = [
-			planOf(1),
-			planOf(2, {cluster: {...cluster, uid: 'another'}}),
-			planOf(2, {cluster: {...cluster, server: 'https://another'}}),
-			planOf(2, {helmFlags: ['--kube-as-user=ann']}),
-			planOf(2, {live: new Map([liveAt('ConfigMap/shop/new', {'helm.sh/resource-policy': 'keep'})])}),
-			planOf(2, {}, [...told, {revision: 4, status: 'failed'}]),
+			buildPlan(1),
+			buildPlan(2, {cluster: {...cluster, uid: 'another'}}),
+			buildPlan(2, {cluster: {...cluster, server: 'https://another'}}),
+			buildPlan(2, {helmFlags: ['--kube-as-user=ann']}),
+			buildPlan(2, {live: new Map([liveEntry('ConfigMap/shop/new', {'helm.sh/resource-policy': 'keep'})])}),
+			buildPlan(2, {}, [...defaultRevisions, {revision: 4, status: 'failed'}]),
 		];
 		expect(new Set([digest, ...others.map(plan => plan.digest)]).size).toBe(others.length + 1);
 	});
 
 	it("changes with each record's resourceVersion and UID", () => {
-		const history = historyOf(...told);
+		const history = buildTestHistory(...defaultRevisions);
 		const digestWith = (change: {readonly uid?: string; readonly resourceVersion?: string}): string => {
 			const revisions = history.revisions.map((revision, index) =>
 				index === 1
 					? {...revision, record: {...revision.record, object: {...revision.record.object, ...change}}}
 					: revision,
 			);
-			return buildRollbackPlan(factsOf({...history, revisions}, 2)).digest;
+			return buildRollbackPlan(buildRollbackFacts({...history, revisions}, 2)).digest;
 		};
 
 		expect(new Set([digestWith({}), digestWith({uid: 'x'}), digestWith({resourceVersion: '9'})]).size).toBe(3);
@@ -225,29 +242,29 @@ describe('production protection', () => {
 	});
 
 	it('checks both the context and the namespace', () => {
-		const {cluster} = factsOf(historyOf(...told), 2);
-		expect(planOf(2).protectedContext).toBe(false);
-		expect(planOf(2, {cluster: {...cluster, context: 'prod-eu'}}).protectedContext).toBe(true);
-		expect(planOf(2, {cluster: {...cluster, namespace: 'shop-live'}}).protectedContext).toBe(true);
+		const {cluster} = buildRollbackFacts(buildTestHistory(...defaultRevisions), 2);
+		expect(buildPlan(2).protectedContext).toBe(false);
+		expect(buildPlan(2, {cluster: {...cluster, context: 'prod-eu'}}).protectedContext).toBe(true);
+		expect(buildPlan(2, {cluster: {...cluster, namespace: 'shop-live'}}).protectedContext).toBe(true);
 	});
 });
 
 describe('plan summary', () => {
 	it('shows the context or server, namespace and release', () => {
-		const {cluster} = factsOf(historyOf(...told), 2);
-		expect(planOf(2).where).toBe('kind › shop › web');
-		expect(planOf(2, {cluster: {...cluster, context: null}}).where).toBe('https://127.0.0.1:6443 › shop › web');
+		const {cluster} = buildRollbackFacts(buildTestHistory(...defaultRevisions), 2);
+		expect(buildPlan(2).where).toBe('kind › shop › web');
+		expect(buildPlan(2, {cluster: {...cluster, context: null}}).where).toBe('https://127.0.0.1:6443 › shop › web');
 	});
 
 	it('marks the plan unavailable in a read-only or offline session', () => {
-		expect(planOf(2)).toMatchObject({verdict: 'go', unavailable: null});
-		expect(planOf(2, {readOnly: true})).toMatchObject({verdict: 'go', unavailable: {code: 'read-only'}});
-		expect(planOf(2, {backend: 'folder'})).toMatchObject({unavailable: {code: 'folder'}});
+		expect(buildPlan(2)).toMatchObject({verdict: 'go', unavailable: null});
+		expect(buildPlan(2, {readOnly: true})).toMatchObject({verdict: 'go', unavailable: {code: 'read-only'}});
+		expect(buildPlan(2, {backend: 'folder'})).toMatchObject({unavailable: {code: 'folder'}});
 	});
 
 	it('explains why the target revision was chosen', () => {
 		expect(
-			planOf(2, {
+			buildPlan(2, {
 				recommendation: {
 					revision: 2,
 					why: 'the last successful revision',
@@ -258,13 +275,13 @@ describe('plan summary', () => {
 	});
 
 	it('warns when the cluster UID cannot be read', () => {
-		const {cluster} = factsOf(historyOf(...told), 2);
-		expect(planOf(2, {cluster: {...cluster, uid: null}}).notes.join('\n')).toContain('kube-system');
+		const {cluster} = buildRollbackFacts(buildTestHistory(...defaultRevisions), 2);
+		expect(buildPlan(2, {cluster: {...cluster, uid: null}}).notes.join('\n')).toContain('kube-system');
 	});
 
 	it('warns about generateName resources and multiple deployed revisions', () => {
 		const generated = '---\napiVersion: batch/v1\nkind: Job\nmetadata:\n  generateName: run-\n';
-		const notes = planOf(1, {}, [
+		const notes = buildPlan(1, {}, [
 			{revision: 1, status: 'deployed', manifest: generated},
 			{revision: 2, status: 'deployed'},
 		]).notes.join('\n');

@@ -13,11 +13,11 @@ import type {JsonValue} from '../../../source/shared/json.ts';
 import type {AsyncTask} from '../../../source/shared/progress.ts';
 import type {Result} from '../../../source/shared/result.ts';
 import {stoppedClock, type StoppedClock} from '../../support/contracts/stopped-clock.ts';
-import {began, kinds, recordOf, type Told} from '../plan/release.ts';
+import {buildRevisionRecord, firstDeployedMs, kinds, type RevisionSpec} from '../plan/release.ts';
 
-export type RollbackWorld = {readonly session: Session; readonly memory: MemoryBackend; readonly clock: StoppedClock};
+export type ActionFixture = {readonly session: Session; readonly memory: MemoryBackend; readonly clock: StoppedClock};
 
-type Live = {
+type LiveResourceSpec = {
 	readonly apiVersion: string;
 	readonly kind: string;
 	readonly name: string;
@@ -26,16 +26,16 @@ type Live = {
 };
 
 type Options = {
-	readonly live?: readonly Live[];
+	readonly live?: readonly LiveResourceSpec[];
 	readonly logs?: readonly ScenarioLog[];
 	readonly helmVersion?: string | null;
 	readonly session?: Partial<Session>;
 };
 
 /** An empty cluster with Helm 4.3.1, one hour after the first release record. */
-export const bareScenario: Scenario = {
+export const emptyScenario: Scenario = {
 	name: 'test',
-	serverTime: began + 3_600_000,
+	serverTime: firstDeployedMs + 3_600_000,
 	context: 'kind',
 	server: 'https://127.0.0.1:6443',
 	namespace: 'shop',
@@ -50,17 +50,17 @@ export const bareScenario: Scenario = {
 };
 
 /** Creates an in-memory cluster with the given revisions and live resources. */
-export const worldOf = (
-	told: readonly Told[],
+export const createActionFixture = (
+	spec: readonly RevisionSpec[],
 	{live = [], logs = [], helmVersion = 'v4.3.1', session = {}}: Options = {},
-): RollbackWorld => {
+): ActionFixture => {
 	const clock = stoppedClock(0);
 	const memory = createMemoryBackend(
 		{
-			...bareScenario,
+			...emptyScenario,
 			helmVersion,
 			logs,
-			records: told.map(one => recordOf(one)),
+			records: spec.map(item => buildRevisionRecord(item)),
 			objects: live.map(({apiVersion, kind, name, metadata = {}, rest = {}}) => ({
 				apiVersion,
 				kind,
@@ -106,14 +106,14 @@ export const worldOf = (
 	};
 };
 
-export type Drained<T> = {
+export type TaskRun<T> = {
 	readonly result: Result<T>;
 	readonly partials: readonly T[];
 	readonly progress: readonly string[];
 };
 
 /** Runs a task to completion and passes each partial result to the callback. */
-export const drained = async <T>(steps: AsyncTask<T>, seen?: (value: T) => void): Promise<Drained<T>> => {
+export const recordTaskRun = async <T>(steps: AsyncTask<T>, seen?: (value: T) => void): Promise<TaskRun<T>> => {
 	const partials: T[] = [];
 	const progress: string[] = [];
 	for (;;) {
@@ -132,20 +132,23 @@ export const drained = async <T>(steps: AsyncTask<T>, seen?: (value: T) => void)
 	}
 };
 
-const never = new AbortController().signal;
+const neverAborted = new AbortController().signal;
 
-export const rehearse = async (
-	{session}: RollbackWorld,
+export const tryPlanRollback = async (
+	{session}: ActionFixture,
 	input: Partial<RollbackInput> = {},
-	signal: AbortSignal = never,
-): Promise<Drained<RollbackPlan>> =>
-	drained(
+	signal: AbortSignal = neverAborted,
+): Promise<TaskRun<RollbackPlan>> =>
+	recordTaskRun(
 		planRollback(session, {namespace: null, name: 'web', to: null, acknowledge: [], flags: {}, ...input}, signal),
 	);
 
 /** Plans a rollback and throws if planning fails. */
-export const planOf = async (world: RollbackWorld, input: Partial<RollbackInput> = {}): Promise<RollbackPlan> => {
-	const {result} = await rehearse(world, input);
+export const getRollbackPlan = async (
+	fixture: ActionFixture,
+	input: Partial<RollbackInput> = {},
+): Promise<RollbackPlan> => {
+	const {result} = await tryPlanRollback(fixture, input);
 	if (!result.ok) {
 		throw new Error(`${result.problem.code}: ${result.problem.message}`);
 	}
@@ -153,17 +156,17 @@ export const planOf = async (world: RollbackWorld, input: Partial<RollbackInput>
 	return result.value;
 };
 
-type Watching = {readonly signal?: AbortSignal; readonly seen?: (value: RollbackOutcome) => void};
+type RunOptions = {readonly signal?: AbortSignal; readonly seen?: (value: RollbackOutcome) => void};
 
-export const execute = async (
-	{session}: RollbackWorld,
+export const runRollbackPlan = async (
+	{session}: ActionFixture,
 	plan: RollbackPlan,
-	{signal = never, seen}: Watching = {},
-): Promise<Drained<RollbackOutcome>> => drained(executeRollback(session, {plan}, signal), seen);
+	{signal = neverAborted, seen}: RunOptions = {},
+): Promise<TaskRun<RollbackOutcome>> => recordTaskRun(executeRollback(session, {plan}, signal), seen);
 
 /** Creates or replaces a release record as another client would. */
-export const writeAs = ({memory}: RollbackWorld, manager: string, told: Told): void => {
-	const {object, payload} = recordOf(told);
+export const writeAs = ({memory}: ActionFixture, manager: string, spec: RevisionSpec): void => {
+	const {object, payload} = buildRevisionRecord(spec);
 	const write = {
 		driver: 'secret' as const,
 		namespace: 'shop',
@@ -180,7 +183,7 @@ export const writeAs = ({memory}: RollbackWorld, manager: string, told: Told): v
 };
 
 /** Returns each record as `REVISION STATUS`, read from its labels. */
-export const ledgerOf = ({memory}: RollbackWorld): readonly string[] =>
+export const listRevisionStatuses = ({memory}: ActionFixture): readonly string[] =>
 	memory.records
 		.all()
 		.map(({object}) => `${object.labels['version'] ?? ''} ${object.labels['status'] ?? ''}`)

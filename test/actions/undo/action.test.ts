@@ -6,27 +6,27 @@ import type {WriteOutcome} from '../../../source/actions/writes/outcome.ts';
 import type {UnlockStrategy} from '../../../source/helm/command.ts';
 import type {Session} from '../../../source/session/types.ts';
 import {drainSteps} from '../../../source/shared/progress.ts';
-import {execute, planOf, worldOf, writeAs, type RollbackWorld} from '../rollback/setup.ts';
-import {live, stuck, valueIn} from '../writes/writes-world.ts';
+import {createActionFixture, getRollbackPlan, runRollbackPlan, writeAs, type ActionFixture} from '../rollback/setup.ts';
+import {liveConfigMaps, stuckRevisions, unwrapResult} from '../writes/setup.ts';
 
 const {signal} = new AbortController();
 
 const release = {namespace: 'shop', name: 'web', acknowledge: []};
 
 /** Unlocks the release and returns the backup ID. */
-const unlocked = async ({session}: RollbackWorld, way: UnlockStrategy): Promise<string> => {
-	const plan = valueIn(await drainSteps(planUnlock(session, {...release, strategy: way}, signal)));
-	const {backupId} = valueIn(await drainSteps(executeUnlock(session, {plan, strategy: way}, signal)));
+const runUnlock = async ({session}: ActionFixture, strategy: UnlockStrategy): Promise<string> => {
+	const plan = unwrapResult(await drainSteps(planUnlock(session, {...release, strategy}, signal)));
+	const {backupId} = unwrapResult(await drainSteps(executeUnlock(session, {plan, strategy}, signal)));
 	return backupId!;
 };
 
-const planned = async (session: Session, id: string): Promise<UndoPlan> =>
-	valueIn(await drainSteps(planUndo(session, {id, acknowledge: []}, signal)));
+const getPlan = async (session: Session, id: string): Promise<UndoPlan> =>
+	unwrapResult(await drainSteps(planUndo(session, {id, acknowledge: []}, signal)));
 
-const undone = async (session: Session, id: string): Promise<WriteOutcome> =>
-	valueIn(await drainSteps(executeUndo(session, {id, plan: await planned(session, id)}, signal)));
+const runUndo = async (session: Session, id: string): Promise<WriteOutcome> =>
+	unwrapResult(await drainSteps(executeUndo(session, {id, plan: await getPlan(session, id)}, signal)));
 
-const contents = ({memory}: RollbackWorld) =>
+const snapshotRecords = ({memory}: ActionFixture) =>
 	Object.fromEntries(
 		memory.records
 			.all()
@@ -43,21 +43,21 @@ describe('undo', () => {
 		{strategy: 'failed', objects: []},
 		{strategy: 'deployed', objects: ['web', 'new']},
 		{strategy: 'aside', objects: ['web']},
-	])('restores the records byte for byte after unlock --to $strategy', async ({strategy: way, objects}) => {
-		const world = worldOf(stuck, {live: live(...objects)});
-		const before = contents(world);
-		const id = await unlocked(world, way);
-		expect(contents(world)).not.toEqual(before);
-		const plan = await planned(world.session, id);
+	])('restores the records byte for byte after unlock --to $strategy', async ({strategy, objects}) => {
+		const fixture = createActionFixture(stuckRevisions, {live: liveConfigMaps(...objects)});
+		const before = snapshotRecords(fixture);
+		const id = await runUnlock(fixture, strategy);
+		expect(snapshotRecords(fixture)).not.toEqual(before);
+		const plan = await getPlan(fixture.session, id);
 		expect(plan).toMatchObject({action: 'undo', verdict: 'go', reasons: []});
-		const outcome = await undone(world.session, id);
+		const outcome = await runUndo(fixture.session, id);
 		expect(outcome).toMatchObject({phase: 'done', watch: null});
-		expect(contents(world)).toEqual(before);
+		expect(snapshotRecords(fixture)).toEqual(before);
 	});
 
 	it('reverts writes in reverse order', async () => {
-		const world = worldOf(stuck, {live: live('web', 'new')});
-		const plan = await planned(world.session, await unlocked(world, 'deployed'));
+		const fixture = createActionFixture(stuckRevisions, {live: liveConfigMaps('web', 'new')});
+		const plan = await getPlan(fixture.session, await runUnlock(fixture, 'deployed'));
 		expect(plan.steps.map(({id, title}) => `${id} ${title}`)).toEqual([
 			'backup back up the current release records of web',
 			'write restore sh.helm.release.v1.web.v2',
@@ -67,30 +67,30 @@ describe('undo', () => {
 	});
 
 	it('blocks when a newer revision exists', async () => {
-		const world = worldOf(stuck);
-		const id = await unlocked(world, 'failed');
-		writeAs(world, 'Helm', {revision: 4, status: 'deployed'});
-		expect(await planned(world.session, id)).toMatchObject({
+		const fixture = createActionFixture(stuckRevisions);
+		const id = await runUnlock(fixture, 'failed');
+		writeAs(fixture, 'Helm', {revision: 4, status: 'deployed'});
+		expect(await getPlan(fixture.session, id)).toMatchObject({
 			verdict: 'stop',
 			reasons: [{code: 'newer-revision', acknowledge: null}],
 		});
 	});
 
 	it('blocks when the record has changed since the action', async () => {
-		const world = worldOf(stuck);
-		const id = await unlocked(world, 'failed');
-		writeAs(world, 'Helm', {...stuck[2]!, status: 'deployed'});
-		expect(await planned(world.session, id)).toMatchObject({
+		const fixture = createActionFixture(stuckRevisions);
+		const id = await runUnlock(fixture, 'failed');
+		writeAs(fixture, 'Helm', {...stuckRevisions[2]!, status: 'deployed'});
+		expect(await getPlan(fixture.session, id)).toMatchObject({
 			verdict: 'stop',
 			reasons: [{code: 'record-changed', object: newest}],
 		});
 	});
 
 	it('blocks when a deleted record has been recreated', async () => {
-		const world = worldOf(stuck, {live: live('web')});
-		const id = await unlocked(world, 'aside');
-		writeAs(world, 'Helm', {...stuck[2]!, status: 'failed'});
-		expect(await planned(world.session, id)).toMatchObject({
+		const fixture = createActionFixture(stuckRevisions, {live: liveConfigMaps('web')});
+		const id = await runUnlock(fixture, 'aside');
+		writeAs(fixture, 'Helm', {...stuckRevisions[2]!, status: 'failed'});
+		expect(await getPlan(fixture.session, id)).toMatchObject({
 			verdict: 'stop',
 			reasons: [{code: 'record-changed', object: newest}],
 		});
@@ -98,11 +98,11 @@ describe('undo', () => {
 
 	it.each<UnlockStrategy>(['failed', 'aside'])(
 		'reports nothing to undo when unlock --to %s is already undone',
-		async way => {
-			const world = worldOf(stuck, {live: live('web')});
-			const id = await unlocked(world, way);
-			await undone(world.session, id);
-			expect(await planned(world.session, id)).toMatchObject({
+		async strategy => {
+			const fixture = createActionFixture(stuckRevisions, {live: liveConfigMaps('web')});
+			const id = await runUnlock(fixture, strategy);
+			await runUndo(fixture.session, id);
+			expect(await getPlan(fixture.session, id)).toMatchObject({
 				verdict: 'stop',
 				reasons: [{code: 'nothing-to-undo'}],
 			});
@@ -110,10 +110,10 @@ describe('undo', () => {
 	);
 
 	it('blocks undoing a rollback that Helm applied', async () => {
-		const world = worldOf(stuck);
-		await execute(world, await planOf(world));
-		const [id] = valueIn(await world.session.files.listBackups());
-		expect(await planned(world.session, id!)).toMatchObject({
+		const fixture = createActionFixture(stuckRevisions);
+		await runRollbackPlan(fixture, await getRollbackPlan(fixture));
+		const [id] = unwrapResult(await fixture.session.files.listBackups());
+		expect(await getPlan(fixture.session, id!)).toMatchObject({
 			verdict: 'stop',
 			reasons: [
 				{code: 'nothing-to-undo', message: expect.stringContaining('Helm ran') as string},
@@ -123,54 +123,54 @@ describe('undo', () => {
 	});
 
 	it('blocks on a different cluster even at the same server address', async () => {
-		const world = worldOf(stuck);
-		const id = await unlocked(world, 'failed');
+		const fixture = createActionFixture(stuckRevisions);
+		const id = await runUnlock(fixture, 'failed');
 		const cluster = {
-			...world.session.cluster!,
+			...fixture.session.cluster!,
 			identity: async () => ({
 				ok: true as const,
 				value: {context: 'kind', server: 'https://127.0.0.1:6443', uid: 'another', namespace: 'shop'},
 			}),
 		};
-		expect(await planned({...world.session, cluster}, id)).toMatchObject({
+		expect(await getPlan({...fixture.session, cluster}, id)).toMatchObject({
 			verdict: 'stop',
 			reasons: [{code: 'other-cluster'}],
 		});
 	});
 
 	it('reverts only the completed writes of an interrupted action', async () => {
-		const world = worldOf(stuck, {live: live('web', 'new')});
-		const before = contents(world);
-		const id = await unlocked(world, 'deployed');
+		const fixture = createActionFixture(stuckRevisions, {live: liveConfigMaps('web', 'new')});
+		const before = snapshotRecords(fixture);
+		const id = await runUnlock(fixture, 'deployed');
 		// Simulate an interruption before the second write.
-		const second = world.memory.records.get({
+		const second = fixture.memory.records.get({
 			kind: 'Secret',
 			namespace: 'shop',
 			name: 'sh.helm.release.v1.web.v2',
 		})!;
-		const was = before['sh.helm.release.v1.web.v2']!;
-		await world.session.writer!.rewrite(second, {payload: was.payload!, labels: was.labels});
-		const plan = await planned(world.session, id);
+		const original = before['sh.helm.release.v1.web.v2']!;
+		await fixture.session.writer!.rewrite(second, {payload: original.payload!, labels: original.labels});
+		const plan = await getPlan(fixture.session, id);
 		expect(plan.steps.filter(({patch}) => patch !== null).map(({patch}) => patch!.object)).toEqual([
 			`Secret/shop/${newest}`,
 		]);
-		await undone(world.session, id);
-		expect(contents(world)).toEqual(before);
+		await runUndo(fixture.session, id);
+		expect(snapshotRecords(fixture)).toEqual(before);
 	});
 
 	it('rejects the plan when a record changed since planning', async () => {
-		const world = worldOf(stuck);
-		const id = await unlocked(world, 'failed');
-		const plan = await planned(world.session, id);
-		writeAs(world, 'Helm', {...stuck[2]!, status: 'deployed'});
-		expect(await drainSteps(executeUndo(world.session, {id, plan}, signal))).toMatchObject({
+		const fixture = createActionFixture(stuckRevisions);
+		const id = await runUnlock(fixture, 'failed');
+		const plan = await getPlan(fixture.session, id);
+		writeAs(fixture, 'Helm', {...stuckRevisions[2]!, status: 'deployed'});
+		expect(await drainSteps(executeUndo(fixture.session, {id, plan}, signal))).toMatchObject({
 			ok: false,
 			problem: {code: 'moved'},
 		});
 	});
 
 	it('rejects a missing or incomplete backup', async () => {
-		const {session} = worldOf(stuck);
+		const {session} = createActionFixture(stuckRevisions);
 		expect(await drainSteps(planUndo(session, {id: 'none', acknowledge: []}, signal))).toMatchObject({
 			ok: false,
 			problem: {code: 'not-found'},
@@ -183,13 +183,13 @@ describe('undo', () => {
 	});
 
 	it('can undo an earlier undo of a record update', async () => {
-		const world = worldOf(stuck);
-		const id = await unlocked(world, 'failed');
-		const after = contents(world);
-		await world.session.clock.sleep(5, signal);
-		const {backupId} = await undone(world.session, id);
-		await world.session.clock.sleep(5, signal);
-		await undone(world.session, backupId!);
-		expect(contents(world)).toEqual(after);
+		const fixture = createActionFixture(stuckRevisions);
+		const id = await runUnlock(fixture, 'failed');
+		const after = snapshotRecords(fixture);
+		await fixture.session.clock.sleep(5, signal);
+		const {backupId} = await runUndo(fixture.session, id);
+		await fixture.session.clock.sleep(5, signal);
+		await runUndo(fixture.session, backupId!);
+		expect(snapshotRecords(fixture)).toEqual(after);
 	});
 });

@@ -6,7 +6,7 @@ import {backupPlanFileName} from '../../../source/session/backups.ts';
 import type {Session} from '../../../source/session/types.ts';
 import {fail} from '../../../source/shared/result.ts';
 
-const place: Session['location'] = {
+const location: Session['location'] = {
 	context: 'kind',
 	server: 'https://127.0.0.1:6443',
 	namespace: 'shop',
@@ -15,7 +15,7 @@ const place: Session['location'] = {
 	helmFlags: [],
 };
 
-const saved = (
+const buildPlanFile = (
 	name: string,
 	changes: Readonly<Record<string, unknown>> = {},
 ): {readonly name: string; readonly content: string} => ({
@@ -24,16 +24,16 @@ const saved = (
 		action: 'unlock',
 		digest: 'd',
 		release: {namespace: 'shop', name, driver: 'secret'},
-		cluster: {context: 'kind', server: place.server, uid: null},
+		cluster: {context: 'kind', server: location.server, uid: null},
 		writes: [],
 		...changes,
 	}),
 });
 
-const entry = (more: Partial<JournalEntry>): JournalEntry => ({
+const entry = (overrides: Partial<JournalEntry>): JournalEntry => ({
 	time: '2026-11-02T03:00:00.000Z',
 	context: 'kind',
-	server: place.server,
+	server: location.server,
 	person: null,
 	release: 'shop/web',
 	action: 'unlock',
@@ -41,18 +41,18 @@ const entry = (more: Partial<JournalEntry>): JournalEntry => ({
 	step: null,
 	result: 'started',
 	reason: null,
-	...more,
+	...overrides,
 });
 
-const world = async () => {
+const createStateFiles = async () => {
 	const files = createMemoryFileSystem();
-	await files.backup('20261102T030000-000-shop-web', [saved('web')]);
-	await files.backup('20261102T030100-000-shop-api', [saved('api')]);
+	await files.backup('20261102T030000-000-shop-web', [buildPlanFile('web')]);
+	await files.backup('20261102T030100-000-shop-api', [buildPlanFile('api')]);
 	await files.backup('20261102T030200-000-shop-web', [
-		saved('web', {cluster: {context: 'other', server: 'https://10.0.0.1', uid: null}}),
+		buildPlanFile('web', {cluster: {context: 'other', server: 'https://10.0.0.1', uid: null}}),
 	]);
 	await files.backup('20261102T030300-000-other-web', [
-		saved('web', {release: {namespace: 'other', name: 'web', driver: 'secret'}}),
+		buildPlanFile('web', {release: {namespace: 'other', name: 'web', driver: 'secret'}}),
 	]);
 	await files.backup('20261102T030400-000-shop-web', [{name: backupPlanFileName, content: 'no JSON'}]);
 	await files.journal(entry({}));
@@ -61,7 +61,7 @@ const world = async () => {
 	return files;
 };
 
-const idsOf = async (
+const listBackupIds = async (
 	session: Pick<Session, 'files' | 'location'>,
 	release: {readonly namespace: string | null; readonly name: string} | null,
 ): Promise<readonly string[]> => {
@@ -74,14 +74,16 @@ const idsOf = async (
 describe('listLocalBackups', () => {
 	it('lists the backups of one release with their journal results, including unreadable backups', async () => {
 		const expected = ['20261102T030400-000-shop-web', '20261102T030000-000-shop-web succeeded'];
-		expect(await idsOf({files: await world(), location: place}, {namespace: 'shop', name: 'web'})).toEqual(
-			expected,
-		);
-		expect(await idsOf({files: await world(), location: place}, {namespace: null, name: 'web'})).toEqual(expected);
+		expect(
+			await listBackupIds({files: await createStateFiles(), location}, {namespace: 'shop', name: 'web'}),
+		).toEqual(expected);
+		expect(
+			await listBackupIds({files: await createStateFiles(), location}, {namespace: null, name: 'web'}),
+		).toEqual(expected);
 	});
 
 	it('lists all backups of this cluster when no release is given', async () => {
-		expect(await idsOf({files: await world(), location: place}, null)).toEqual([
+		expect(await listBackupIds({files: await createStateFiles(), location}, null)).toEqual([
 			'20261102T030400-000-shop-web',
 			'20261102T030300-000-other-web',
 			'20261102T030100-000-shop-api',
@@ -90,17 +92,17 @@ describe('listLocalBackups', () => {
 	});
 
 	it('tolerates an unreadable journal but reports an unreadable backup directory', async () => {
-		const files = await world();
+		const files = await createStateFiles();
 		const broken = {...files, readJournal: async () => fail('input-unreadable', 'The journal is a directory.')};
-		expect(await idsOf({files: broken, location: place}, {namespace: 'shop', name: 'web'})).toEqual([
+		expect(await listBackupIds({files: broken, location}, {namespace: 'shop', name: 'web'})).toEqual([
 			'20261102T030400-000-shop-web',
 			'20261102T030000-000-shop-web',
 		]);
 		expect(
-			await idsOf(
+			await listBackupIds(
 				{
 					files: {...files, listBackups: async () => fail('input-unreadable', 'The folder is a file.')},
-					location: place,
+					location,
 				},
 				null,
 			),

@@ -5,12 +5,18 @@ import type {Session} from '../../../source/session/types.ts';
 import type {JsonValue} from '../../../source/shared/json.ts';
 import {fail} from '../../../source/shared/result.ts';
 import {stoppedClock} from '../../support/contracts/stopped-clock.ts';
-import {hookOf, marks, objectOf, recordOf, type Told} from '../plan/release.ts';
-import {bareScenario, worldOf} from '../rollback/setup.ts';
-import {codes, rehearse} from '../writes/uninstall-world.ts';
-import {valueIn} from '../writes/writes-world.ts';
+import {
+	buildManifestDocument,
+	buildRevisionRecord,
+	buildStoredHook,
+	ownershipAnnotations,
+	type RevisionSpec,
+} from '../plan/release.ts';
+import {createActionFixture, emptyScenario} from '../rollback/setup.ts';
+import {unwrapResult} from '../writes/setup.ts';
+import {getBlockerCodes, tryPlanUninstall} from '../writes/uninstall-setup.ts';
 
-type Live = {
+type LiveResourceSpec = {
 	readonly apiVersion: string;
 	readonly kind: string;
 	readonly name: string;
@@ -20,10 +26,10 @@ type Live = {
 	readonly status?: JsonValue;
 };
 
-const owned = {annotations: marks, labels: {'app.kubernetes.io/managed-by': 'Helm'}};
+const owned = {annotations: ownershipAnnotations, labels: {'app.kubernetes.io/managed-by': 'Helm'}};
 
 const served = [
-	...bareScenario.kinds,
+	...emptyScenario.kinds,
 	...(
 		[
 			['v1', 'PersistentVolume', false],
@@ -34,12 +40,16 @@ const served = [
 	).map(([apiVersion, kind, namespaced]) => ({apiVersion, kind, plural: `${kind.toLowerCase()}s`, namespaced})),
 ];
 
-const sessionOf = (told: readonly Told[], live: readonly Live[], others: readonly Told[] = []): Session => {
+const createTestSession = (
+	revisions: readonly RevisionSpec[],
+	live: readonly LiveResourceSpec[],
+	others: readonly RevisionSpec[] = [],
+): Session => {
 	const memory = createMemoryBackend(
 		{
-			...bareScenario,
+			...emptyScenario,
 			kinds: served,
-			records: [...told, ...others].map(one => recordOf(one)),
+			records: [...revisions, ...others].map(spec => buildRevisionRecord(spec)),
 			objects: live.map(({apiVersion, kind, name, namespace, metadata = {}, spec = {}, status = {}}) => ({
 				apiVersion,
 				kind,
@@ -57,7 +67,7 @@ const sessionOf = (told: readonly Told[], live: readonly Live[], others: readonl
 		{clock: stoppedClock(0), namespace: null, driver: 'secret'},
 	);
 	return {
-		...worldOf([]).session,
+		...createActionFixture([]).session,
 		store: memory.store,
 		writer: memory.writer,
 		cluster: memory.cluster,
@@ -66,12 +76,12 @@ const sessionOf = (told: readonly Told[], live: readonly Live[], others: readonl
 	};
 };
 
-const planIn = async (session: Session) => {
-	const {result} = await rehearse(session);
-	return valueIn(result);
+const getPlan = async (session: Session) => {
+	const {result} = await tryPlanUninstall(session);
+	return unwrapResult(result);
 };
 
-const claim: Live = {
+const pvc: LiveResourceSpec = {
 	apiVersion: 'v1',
 	kind: 'PersistentVolumeClaim',
 	name: 'data',
@@ -80,7 +90,7 @@ const claim: Live = {
 	spec: {volumeName: 'pv-1'},
 };
 
-const volume = (policy: string): Live => ({
+const volume = (policy: string): LiveResourceSpec => ({
 	apiVersion: 'v1',
 	kind: 'PersistentVolume',
 	name: 'pv-1',
@@ -88,23 +98,23 @@ const volume = (policy: string): Live => ({
 	spec: {persistentVolumeReclaimPolicy: policy},
 });
 
-const withClaim: readonly Told[] = [
-	{revision: 1, status: 'deployed', manifest: objectOf('v1', 'PersistentVolumeClaim', 'data')},
+const revisionsWithPvc: readonly RevisionSpec[] = [
+	{revision: 1, status: 'deployed', manifest: buildManifestDocument('v1', 'PersistentVolumeClaim', 'data')},
 ];
 
 describe('planUninstall', () => {
 	it.each([
 		['Delete', 'and the data are deleted too'],
 		['Retain', 'and keeps the data'],
-	])("reports the effect of reclaim policy %s on a PVC's data", async (policy, words) => {
-		const plan = await planIn(sessionOf(withClaim, [claim, volume(policy)]));
-		expect([codes(plan), plan.reasons[0]?.message.includes(words)]).toEqual([['loses-claim'], true]);
+	])("reports the effect of reclaim policy %s on a PVC's data", async (policy, text) => {
+		const plan = await getPlan(createTestSession(revisionsWithPvc, [pvc, volume(policy)]));
+		expect([getBlockerCodes(plan), plan.reasons[0]?.message.includes(text)]).toEqual([['loses-claim'], true]);
 	});
 
 	it('warns when the PersistentVolume cannot be read', async () => {
-		const session = sessionOf(withClaim, [claim, volume('Delete')]);
+		const session = createTestSession(revisionsWithPvc, [pvc, volume('Delete')]);
 		const {cluster} = session;
-		const plan = await planIn({
+		const plan = await getPlan({
 			...session,
 			cluster: {
 				...cluster!,
@@ -122,10 +132,15 @@ describe('planUninstall', () => {
 	});
 
 	it('counts the custom resources of a CRD and lists the releases in a namespace', async () => {
-		const manifest = `${objectOf('apiextensions.k8s.io/v1', 'CustomResourceDefinition', 'widgets.unin.test')}${objectOf('v1', 'Namespace', 'side')}`;
-		const widget = (name: string): Live => ({apiVersion: 'unin.test/v1', kind: 'Widget', name, namespace: 'shop'});
-		const plan = await planIn(
-			sessionOf(
+		const manifest = `${buildManifestDocument('apiextensions.k8s.io/v1', 'CustomResourceDefinition', 'widgets.unin.test')}${buildManifestDocument('v1', 'Namespace', 'side')}`;
+		const widget = (name: string): LiveResourceSpec => ({
+			apiVersion: 'unin.test/v1',
+			kind: 'Widget',
+			name,
+			namespace: 'shop',
+		});
+		const plan = await getPlan(
+			createTestSession(
 				[{revision: 1, status: 'deployed', manifest}],
 				[
 					{
@@ -159,21 +174,21 @@ describe('planUninstall', () => {
 				],
 			),
 		);
-		expect(codes(plan)).toEqual(['loses-kind', 'loses-namespace']);
+		expect(getBlockerCodes(plan)).toEqual(['loses-kind', 'loses-namespace']);
 		expect(plan.reasons[0]?.message).toContain('its 2 custom resources are deleted too');
 		expect(plan.reasons[1]?.message).toContain('including release cart');
 	});
 
 	it("searches all namespaces for a finalizer's controller", async () => {
-		const manifest = objectOf('v1', 'ConfigMap', 'web');
-		const held: Live = {
+		const manifest = buildManifestDocument('v1', 'ConfigMap', 'web');
+		const withFinalizer: LiveResourceSpec = {
 			apiVersion: 'v1',
 			kind: 'ConfigMap',
 			name: 'web',
 			namespace: 'shop',
 			metadata: {...owned, finalizers: ['guards.unin.test/one']},
 		};
-		const operator = (readyReplicas: number): Live => ({
+		const operator = (readyReplicas: number): LiveResourceSpec => ({
 			apiVersion: 'apps/v1',
 			kind: 'Deployment',
 			name: 'guards',
@@ -181,44 +196,44 @@ describe('planUninstall', () => {
 			spec: {replicas: 1},
 			status: {readyReplicas},
 		});
-		const told: readonly Told[] = [{revision: 1, status: 'deployed', manifest}];
-		const running = await planIn(sessionOf(told, [held, operator(1)]));
+		const revisions: readonly RevisionSpec[] = [{revision: 1, status: 'deployed', manifest}];
+		const running = await getPlan(createTestSession(revisions, [withFinalizer, operator(1)]));
 		expect([
-			codes(running),
+			getBlockerCodes(running),
 			running.notes.join(' ').includes('The likely controller, Deployment/ops/guards (1 ready), is running.'),
 		]).toEqual([[], true]);
-		const down = await planIn(sessionOf(told, [held, operator(0)]));
+		const down = await getPlan(createTestSession(revisions, [withFinalizer, operator(0)]));
 		expect(down.reasons[0]?.message).toContain('The likely controller, Deployment/ops/guards, has no ready pods.');
-		const none = await planIn(sessionOf(told, [held]));
+		const none = await getPlan(createTestSession(revisions, [withFinalizer]));
 		expect(none.reasons[0]?.message).toContain('No matching controller was found in the cluster.');
 	});
 
 	it('checks each required permission once, including creating hook resources', async () => {
-		const told: readonly Told[] = [
+		const revisions: readonly RevisionSpec[] = [
 			{
 				revision: 1,
 				status: 'deployed',
-				manifest: `${objectOf('v1', 'ConfigMap', 'a')}${objectOf('v1', 'ConfigMap', 'b')}`,
-				hooks: [hookOf('bye', 'pre-delete')],
+				manifest: `${buildManifestDocument('v1', 'ConfigMap', 'a')}${buildManifestDocument('v1', 'ConfigMap', 'b')}`,
+				hooks: [buildStoredHook('bye', 'pre-delete')],
 			},
 		];
-		const session = sessionOf(
-			told,
+		const session = createTestSession(
+			revisions,
 			['a', 'b'].map(name => ({apiVersion: 'v1', kind: 'ConfigMap', name, namespace: 'shop', metadata: owned})),
 		);
-		const asked: Array<readonly string[]> = [];
-		const plan = await planIn({
+		const accessChecks: Array<readonly string[]> = [];
+		const plan = await getPlan({
 			...session,
 			cluster: {
 				...session.cluster!,
 				async checkAccess(questions) {
-					const words = questions.map(({verb, resource}) => `${verb} ${resource}`);
-					asked.push(words);
-					return {ok: true, value: words.map(word => word !== 'create jobs')};
+					const text = questions.map(({verb, resource}) => `${verb} ${resource}`);
+					accessChecks.push(text);
+					return {ok: true, value: text.map(permission => permission !== 'create jobs')};
 				},
 			},
 		});
-		expect(asked.at(-1)!.toSorted()).toEqual([
+		expect(accessChecks.at(-1)!.toSorted()).toEqual([
 			'create jobs',
 			'delete configmaps',
 			'delete secrets',

@@ -14,14 +14,14 @@ import {splitManifest} from '../../../source/manifest/split.ts';
 import {evaluateLock} from '../../../source/release/history/lock.ts';
 import type {History} from '../../../source/release/history/types.ts';
 import {toKnown} from '../../../source/shared/result.ts';
-import {began, kinds} from '../plan/release.ts';
+import {firstDeployedMs, kinds} from '../plan/release.ts';
 
 export const helm3 = {path: 'helm', version: 'v3.22.0', major: 3, minor: 22, supported: true} as const;
 
 export const helm4 = {path: 'helm', version: 'v4.3.1', major: 4, minor: 3, supported: true} as const;
 
 /** Resolves the uninstall policy from flags, without a config file. */
-export const policyOf = (flags: PolicyFlags): UninstallFacts['policy'] =>
+export const buildUninstallPolicy = (flags: PolicyFlags): UninstallFacts['policy'] =>
 	resolvePolicy(
 		'uninstall',
 		{context: 'kind', namespace: 'shop', name: 'web', isOwned: false},
@@ -29,16 +29,16 @@ export const policyOf = (flags: PolicyFlags): UninstallFacts['policy'] =>
 		flags,
 	);
 
-export const served = [
+export const servedKinds = [
 	...kinds,
 	{apiVersion: 'apps/v1', kind: 'StatefulSet', namespaced: true},
 	{apiVersion: 'example.test/v1', kind: 'Widget', namespaced: true},
 ];
 
-export type Changes = Partial<Omit<UninstallFacts, 'history' | 'documents' | 'hooks'>>;
+export type UninstallFactOverrides = Partial<Omit<UninstallFacts, 'history' | 'documents' | 'hooks'>>;
 
-export const factsOf = (history: History, changes: Changes = {}): UninstallFacts => {
-	const now = began + 3_600_000;
+export const buildUninstallFacts = (history: History, changes: UninstallFactOverrides = {}): UninstallFacts => {
+	const now = firstDeployedMs + 3_600_000;
 	const clientDead = changes.clientDead ?? null;
 	const release = getReleaseToUninstall({history});
 	return {
@@ -52,7 +52,7 @@ export const factsOf = (history: History, changes: Changes = {}): UninstallFacts
 		helmProblem: null,
 		cluster: {context: 'kind', server: 'https://127.0.0.1:6443', namespace: 'shop', uid: 'cluster-uid'},
 		helmFlags: [],
-		served: toKnown({kinds: served, unavailableGroups: []}),
+		served: toKnown({kinds: servedKinds, unavailableGroups: []}),
 		documents: splitManifest(release?.manifest ?? ''),
 		hooks: (release?.hooks ?? []).map(({manifest}, index) => ({index, documents: splitManifest(manifest)})),
 		crds: [],
@@ -66,7 +66,7 @@ export const factsOf = (history: History, changes: Changes = {}): UninstallFacts
 		home: toKnown(null),
 		dependents: [],
 		denied: [],
-		policy: policyOf({}),
+		policy: buildUninstallPolicy({}),
 		policies: emptyReleasePolicies,
 		keepHistory: false,
 		acknowledge: [],
@@ -77,19 +77,19 @@ export const factsOf = (history: History, changes: Changes = {}): UninstallFacts
 	};
 };
 
-export const planOf = (history: History, changes: Changes = {}): UninstallPlan =>
-	buildUninstallPlan(factsOf(history, changes));
+export const buildTestUninstallPlan = (history: History, changes: UninstallFactOverrides = {}): UninstallPlan =>
+	buildUninstallPlan(buildUninstallFacts(history, changes));
 
 /** Formats each blocker as `CODE RESOURCE`. */
-export const codesOf = ({reasons}: Pick<UninstallPlan, 'reasons'>): readonly string[] =>
+export const listBlockers = ({reasons}: Pick<UninstallPlan, 'reasons'>): readonly string[] =>
 	reasons.map(({code, object}) => (object === null ? code : `${code} ${object}`));
 
 /** Formats each planned change as `CHANGE ADDRESS`. */
-export const changesOf = ({objects}: UninstallPlan): readonly string[] =>
+export const listPlannedChanges = ({objects}: UninstallPlan): readonly string[] =>
 	objects.map(({change, address}) => `${change} ${address}`);
 
 /** Builds an outcome. By default, Helm succeeded and all records and resources were deleted. */
-export const outcomeOf = (
+export const buildUninstallOutcome = (
 	plan: UninstallPlan,
 	before: History,
 	changes: Partial<UninstallOutcome> = {},
@@ -112,7 +112,7 @@ export const outcomeOf = (
 	...changes,
 });
 
-export const leftAt = (
+export const buildRemainingResource = (
 	address: string,
 	finalizers: readonly string[] = [],
 	deletedAt: string | null = '2026-11-02T04:00:00Z',

@@ -1,34 +1,29 @@
 import {describe, expect, it} from 'vitest';
 import {shouldWaitForDeletion, uninstallEvaluator} from '../../../source/actions/uninstall/outcome.ts';
-import {configMaps, historyOf, liveAt, marks} from '../plan/release.ts';
-import {leftAt, outcomeOf, planOf} from './facts.ts';
+import {buildTestHistory, configMaps, liveEntry, ownershipAnnotations} from '../plan/release.ts';
+import {buildRemainingResource, buildTestUninstallPlan, buildUninstallOutcome} from './facts.ts';
 
-const before = historyOf(
+const before = buildTestHistory(
 	{revision: 1, status: 'superseded'},
 	{revision: 2, status: 'deployed', manifest: configMaps('web')},
 );
-const live = new Map([liveAt('ConfigMap/shop/web')]);
-const plan = planOf(before, {live});
-const hanging = new Map([liveAt('ConfigMap/shop/web', marks, {metadata: {finalizers: ['example.test/guard']}})]);
-const accepted = planOf(before, {live: hanging, acknowledge: ['finalizer-may-hang']});
-const {
-	failureHint: afterBadEnd,
-	afterwards,
-	alive,
-	atFirstWrite,
-	describeFailure: badEnd,
-	describeSuccess: goodEnd,
-	hasSucceeded,
-} = uninstallEvaluator;
-const seen = plan.records.map(record => ({...record, status: 'superseded'}));
-const guard = leftAt('ConfigMap/shop/web', ['example.test/guard']);
+const live = new Map([liveEntry('ConfigMap/shop/web')]);
+const plan = buildTestUninstallPlan(before, {live});
+const hanging = new Map([
+	liveEntry('ConfigMap/shop/web', ownershipAnnotations, {metadata: {finalizers: ['example.test/guard']}}),
+]);
+const accepted = buildTestUninstallPlan(before, {live: hanging, acknowledge: ['finalizer-may-hang']});
+const {failureHint, afterwards, alive, atFirstWrite, describeFailure, describeSuccess, hasSucceeded} =
+	uninstallEvaluator;
+const observedRecords = plan.records.map(record => ({...record, status: 'superseded'}));
+const terminatingResource = buildRemainingResource('ConfigMap/shop/web', ['example.test/guard']);
 
 describe('first record change during an uninstall', () => {
 	it('attributes an uninstalling or deleted record to Helm', () => {
 		expect(
 			atFirstWrite(
 				plan,
-				seen.map(record =>
+				observedRecords.map(record =>
 					record.revision === 2 ? {...record, resourceVersion: 'x', status: 'uninstalling'} : record,
 				),
 			),
@@ -44,11 +39,11 @@ describe('first record change during an uninstall', () => {
 			revision: 3,
 			status: 'pending-upgrade',
 		};
-		expect(atFirstWrite(plan, [...seen, fresh]).map(({revision}) => revision)).toEqual([3]);
+		expect(atFirstWrite(plan, [...observedRecords, fresh]).map(({revision}) => revision)).toEqual([3]);
 		expect(
 			atFirstWrite(
 				plan,
-				seen.map(record => ({...record, resourceVersion: 'x', status: 'deployed'})),
+				observedRecords.map(record => ({...record, resourceVersion: 'x', status: 'deployed'})),
 			),
 		).toHaveLength(2);
 	});
@@ -56,9 +51,9 @@ describe('first record change during an uninstall', () => {
 
 describe('successful uninstall', () => {
 	it('succeeds when no records or resources remain', () => {
-		const outcome = outcomeOf(plan, before);
+		const outcome = buildUninstallOutcome(plan, before);
 		expect(hasSucceeded(outcome)).toBe(true);
-		expect(goodEnd(outcome)).toEqual([
+		expect(describeSuccess(outcome)).toEqual([
 			'Helm no longer finds any record of web.',
 			'The resource was deleted.',
 			'The previous release records are backed up in /state/backups/x; `helm-triage undo x` restores them, but not the resources.',
@@ -66,69 +61,69 @@ describe('successful uninstall', () => {
 	});
 
 	it('expects the latest revision to be uninstalled with --keep-history', () => {
-		const kept = planOf(before, {live, keepHistory: true});
-		const after = historyOf({revision: 1, status: 'superseded'}, {revision: 2, status: 'uninstalled'});
-		expect(hasSucceeded(outcomeOf(kept, before, {after}))).toBe(true);
-		expect(hasSucceeded(outcomeOf(kept, before))).toBe(false);
-		expect(goodEnd(outcomeOf(kept, before, {after}))[0]).toBe(
+		const kept = buildTestUninstallPlan(before, {live, keepHistory: true});
+		const after = buildTestHistory({revision: 1, status: 'superseded'}, {revision: 2, status: 'uninstalled'});
+		expect(hasSucceeded(buildUninstallOutcome(kept, before, {after}))).toBe(true);
+		expect(hasSucceeded(buildUninstallOutcome(kept, before))).toBe(false);
+		expect(describeSuccess(buildUninstallOutcome(kept, before, {after}))[0]).toBe(
 			'Revision 2 is uninstalled, and the release history was kept.',
 		);
 	});
 
 	it('ignores remaining records that Helm cannot decode', () => {
-		const broken = historyOf(
+		const broken = buildTestHistory(
 			{revision: 1, status: 'superseded', broken: 'H4sI'},
 			{revision: 2, status: 'deployed'},
 		);
 		expect(
 			hasSucceeded(
-				outcomeOf(planOf(broken, {live}), broken, {
-					after: historyOf({revision: 1, status: 'superseded', broken: 'H4sI'}),
+				buildUninstallOutcome(buildTestUninstallPlan(broken, {live}), broken, {
+					after: buildTestHistory({revision: 1, status: 'superseded', broken: 'H4sI'}),
 				}),
 			),
 		).toBe(true);
 	});
 
 	it('succeeds and reports a terminating resource whose finalizer was acknowledged', () => {
-		const outcome = outcomeOf(accepted, before, {left: [guard]});
+		const outcome = buildUninstallOutcome(accepted, before, {left: [terminatingResource]});
 		expect(hasSucceeded(outcome)).toBe(true);
-		expect(goodEnd(outcome)[1]).toBe('The resource still exists.');
-		expect(goodEnd(outcome)).toContain(
+		expect(describeSuccess(outcome)[1]).toBe('The resource still exists.');
+		expect(describeSuccess(outcome)).toContain(
 			'ConfigMap/shop/web has been terminating since 2026-11-02T04:00:00Z, waiting for finalizer example.test/guard.',
 		);
 		expect([
-			shouldWaitForDeletion(accepted, guard),
-			shouldWaitForDeletion(plan, guard),
-			shouldWaitForDeletion(accepted, leftAt('ConfigMap/shop/web', [], null)),
+			shouldWaitForDeletion(accepted, terminatingResource),
+			shouldWaitForDeletion(plan, terminatingResource),
+			shouldWaitForDeletion(accepted, buildRemainingResource('ConfigMap/shop/web', [], null)),
 		]).toEqual([false, true, true]);
 	});
 });
 
 describe('failed uninstall', () => {
 	it('fails when a resource remains although Helm reported success', () => {
-		const outcome = outcomeOf(plan, before, {left: [guard]});
+		const outcome = buildUninstallOutcome(plan, before, {left: [terminatingResource]});
 		expect(hasSucceeded(outcome)).toBe(false);
-		expect(badEnd(outcome).split('\n')).toEqual([
+		expect(describeFailure(outcome).split('\n')).toEqual([
 			'Helm reported uninstalling web, but 1 resource still exists.',
 			'The release records of web were deleted.',
 			'1 of 1 resource still exists.',
 			'ConfigMap/shop/web has been terminating since 2026-11-02T04:00:00Z, waiting for finalizer example.test/guard.',
 		]);
-		expect(afterBadEnd(outcome)).toContain('Helm will not retry');
+		expect(failureHint(outcome)).toContain('Helm will not retry');
 	});
 
 	it('reports that the release was removed when only a post-delete hook failed', () => {
-		const outcome = outcomeOf(plan, before, {
+		const outcome = buildUninstallOutcome(plan, before, {
 			exitCode: 1,
 			output: {lines: ['Error: uninstallation completed with 1 error(s): job after failed'], total: 1},
 		});
 		expect(hasSucceeded(outcome)).toBe(true);
-		expect(badEnd(outcome).split('\n').slice(1)).toEqual([
+		expect(describeFailure(outcome).split('\n').slice(1)).toEqual([
 			'uninstallation completed with 1 error(s): job after failed',
 			'The release records of web were deleted.',
 			'The resource was deleted.',
 		]);
-		expect(afterBadEnd(outcome)).toContain(
+		expect(failureHint(outcome)).toContain(
 			'The release was removed; only the step named in the error did not complete.',
 		);
 	});
@@ -136,30 +131,36 @@ describe('failed uninstall', () => {
 	it('fails when an acknowledged resource is not terminating', () => {
 		expect(
 			hasSucceeded(
-				outcomeOf(accepted, before, {left: [leftAt('ConfigMap/shop/web', ['example.test/guard'], null)]}),
+				buildUninstallOutcome(accepted, before, {
+					left: [buildRemainingResource('ConfigMap/shop/web', ['example.test/guard'], null)],
+				}),
 			),
 		).toBe(false);
 	});
 
 	it("reports Helm's error and how to cancel the uninstall", () => {
-		const after = historyOf({revision: 1, status: 'superseded'}, {revision: 2, status: 'uninstalling'});
-		const outcome = outcomeOf(plan, before, {
+		const after = buildTestHistory({revision: 1, status: 'superseded'}, {revision: 2, status: 'uninstalling'});
+		const outcome = buildUninstallOutcome(plan, before, {
 			after,
 			exitCode: 1,
 			output: {lines: ['Error: failed to delete release: web'], total: 1},
-			left: [leftAt('ConfigMap/shop/web', [], null)],
+			left: [buildRemainingResource('ConfigMap/shop/web', [], null)],
 		});
-		expect(badEnd(outcome)).toBe(
+		expect(describeFailure(outcome)).toBe(
 			'The uninstall of web failed: Helm exited with code 1:\nfailed to delete release: web\nRevision 2 (uninstalling) is now the latest.\nNo revision is deployed.\n1 of 1 resource still exists.',
 		);
-		expect(afterBadEnd(outcome)).toContain(
+		expect(failureHint(outcome)).toContain(
 			'If no resources are missing, `helm-triage uninstall shop/web --bring-back` cancels the uninstall.',
 		);
 	});
 
 	it('describes remaining records, a signal and unreadable records', () => {
-		expect(badEnd(outcomeOf(plan, before, {after: before}))).toContain('but the release records do not confirm it');
-		expect(badEnd(outcomeOf(plan, before, {exitCode: null, signal: 'SIGINT', after: null}))).toBe(
+		expect(describeFailure(buildUninstallOutcome(plan, before, {after: before}))).toContain(
+			'but the release records do not confirm it',
+		);
+		expect(
+			describeFailure(buildUninstallOutcome(plan, before, {exitCode: null, signal: 'SIGINT', after: null})),
+		).toBe(
 			'The uninstall of web failed: Helm was terminated by SIGINT and printed nothing.\nThe release records could not be read afterward.\nThe resource was deleted.',
 		);
 	});
@@ -167,17 +168,21 @@ describe('failed uninstall', () => {
 
 describe('concurrent writes', () => {
 	it('fails and reports a revision created by another client', () => {
-		const after = historyOf({revision: 3, status: 'deployed'});
+		const after = buildTestHistory({revision: 3, status: 'deployed'});
 		expect(afterwards(plan, before, after).strangers).toEqual([
 			{revision: 3, what: 'Another client created revision 3 during the uninstall (deployed: Upgrade complete).'},
 		]);
-		expect(hasSucceeded(outcomeOf(plan, before, {after}))).toBe(false);
+		expect(hasSucceeded(buildUninstallOutcome(plan, before, {after}))).toBe(false);
 	});
 
 	it('detects a pending operation that completed during the uninstall', () => {
-		const locked = historyOf({revision: 1, status: 'pending-upgrade'});
-		const after = historyOf({revision: 1, status: 'deployed'});
-		expect(alive(outcomeOf(planOf(locked, {live}), locked, {after})).map(({revision}) => revision)).toEqual([1]);
-		expect(alive(outcomeOf(plan, before, {after: null}))).toEqual([]);
+		const locked = buildTestHistory({revision: 1, status: 'pending-upgrade'});
+		const after = buildTestHistory({revision: 1, status: 'deployed'});
+		expect(
+			alive(buildUninstallOutcome(buildTestUninstallPlan(locked, {live}), locked, {after})).map(
+				({revision}) => revision,
+			),
+		).toEqual([1]);
+		expect(alive(buildUninstallOutcome(plan, before, {after: null}))).toEqual([]);
 	});
 });

@@ -1,42 +1,65 @@
 import {describe, expect, it} from 'vitest';
 import {buildUninstallPlan} from '../../../source/actions/uninstall/plan.ts';
 import {toKnown} from '../../../source/shared/result.ts';
-import {absentAt, configMaps, historyOf, hookOf, liveAt, marks, objectOf} from '../plan/release.ts';
-import {changesOf, codesOf, factsOf, helm3, planOf, policyOf, served, type Changes} from './facts.ts';
+import {
+	absentEntry,
+	buildManifestDocument,
+	buildStoredHook,
+	buildTestHistory,
+	configMaps,
+	liveEntry,
+	ownershipAnnotations,
+} from '../plan/release.ts';
+import {
+	buildTestUninstallPlan,
+	buildUninstallFacts,
+	buildUninstallPolicy,
+	helm3,
+	listBlockers,
+	listPlannedChanges,
+	servedKinds,
+	type UninstallFactOverrides,
+} from './facts.ts';
 
 const kept = (policy: string, name = 'kept'): string =>
-	objectOf('v1', 'ConfigMap', name, `  annotations:\n    helm.sh/resource-policy: "${policy}"\n`);
-const claim = objectOf('v1', 'PersistentVolumeClaim', 'data');
+	buildManifestDocument('v1', 'ConfigMap', name, `  annotations:\n    helm.sh/resource-policy: "${policy}"\n`);
+const pvc = buildManifestDocument('v1', 'PersistentVolumeClaim', 'data');
 const deployed = (manifest = configMaps('web')) =>
-	historyOf({revision: 1, status: 'superseded'}, {revision: 2, status: 'deployed', manifest});
-const reasonOf = (plan: ReturnType<typeof planOf>, code: string): string =>
+	buildTestHistory({revision: 1, status: 'superseded'}, {revision: 2, status: 'deployed', manifest});
+const getBlockerMessage = (plan: ReturnType<typeof buildTestUninstallPlan>, code: string): string =>
 	plan.reasons.find(reason => reason.code === code)?.message ?? '';
-const foreign = {'meta.helm.sh/release-name': 'other', 'meta.helm.sh/release-namespace': 'shop'};
+const otherOwner = {'meta.helm.sh/release-name': 'other', 'meta.helm.sh/release-namespace': 'shop'};
 
 describe('deleted resources', () => {
 	it('deletes the resources of the latest revision and all release records', () => {
-		const history = historyOf(
+		const history = buildTestHistory(
 			{revision: 1, status: 'deployed', manifest: configMaps('old')},
 			{revision: 2, status: 'failed', manifest: configMaps('web', 'new')},
 		);
-		const plan = planOf(history, {live: new Map([liveAt('ConfigMap/shop/web'), absentAt('ConfigMap/shop/new')])});
-		expect(changesOf(plan)).toEqual(['delete ConfigMap/shop/web', 'same ConfigMap/shop/new']);
+		const plan = buildTestUninstallPlan(history, {
+			live: new Map([liveEntry('ConfigMap/shop/web'), absentEntry('ConfigMap/shop/new')]),
+		});
+		expect(listPlannedChanges(plan)).toEqual(['delete ConfigMap/shop/web', 'same ConfigMap/shop/new']);
 		expect(plan.prunes.map(({revision}) => revision)).toEqual([2, 1]);
 		expect(plan.notes.join(' ')).toContain('Resources that are only in deployed revision 1 are orphaned.');
 		expect([plan.verdict, plan.from, plan.to, plan.method]).toEqual(['go', 2, null, null]);
 	});
 
 	it('deletes only the records of an already uninstalled release', () => {
-		const history = historyOf({revision: 1, status: 'uninstalled', hooks: [hookOf('bye', 'pre-delete')]});
-		const plan = planOf(history, {live: new Map([liveAt('ConfigMap/shop/web')])});
+		const history = buildTestHistory({
+			revision: 1,
+			status: 'uninstalled',
+			hooks: [buildStoredHook('bye', 'pre-delete')],
+		});
+		const plan = buildTestUninstallPlan(history, {live: new Map([liveEntry('ConfigMap/shop/web')])});
 		expect([plan.objects, plan.hooks, plan.verdict]).toEqual([[], [], 'go']);
 		expect(plan.steps[1]?.effect).toBe('Helm deletes the release record');
-		expect(codesOf(planOf(history, {keepHistory: true}))).toEqual(['already-uninstalled']);
+		expect(listBlockers(buildTestUninstallPlan(history, {keepHistory: true}))).toEqual(['already-uninstalled']);
 	});
 
 	it('builds a Helm command with the context, namespace and requested flags', () => {
-		const command = (changes: Parameters<typeof planOf>[1]): readonly string[] =>
-			planOf(deployed(), changes).steps[1]?.command ?? [];
+		const command = (changes: Parameters<typeof buildTestUninstallPlan>[1]): readonly string[] =>
+			buildTestUninstallPlan(deployed(), changes).steps[1]?.command ?? [];
 		expect(command({})).toEqual([
 			'helm',
 			'uninstall',
@@ -45,7 +68,9 @@ describe('deleted resources', () => {
 			'--namespace=shop',
 			'--timeout=5m0s',
 		]);
-		expect(command({keepHistory: true, policy: policyOf({noHooks: true, wait: 'watcher', timeout: 60})})).toEqual([
+		expect(
+			command({keepHistory: true, policy: buildUninstallPolicy({noHooks: true, wait: 'watcher', timeout: 60})}),
+		).toEqual([
 			'helm',
 			'uninstall',
 			'web',
@@ -56,12 +81,14 @@ describe('deleted resources', () => {
 			'--wait=watcher',
 			'--timeout=1m0s',
 		]);
-		expect(planOf(deployed(), {keepHistory: true}).prunes).toEqual([]);
+		expect(buildTestUninstallPlan(deployed(), {keepHistory: true}).prunes).toEqual([]);
 	});
 
 	it('explains how to recover with and without --keep-history', () => {
-		expect(planOf(deployed()).steps[1]?.reverse).toContain('restore the release records with helm-triage undo');
-		expect(planOf(deployed(), {keepHistory: true}).steps[1]?.reverse).toContain(
+		expect(buildTestUninstallPlan(deployed()).steps[1]?.reverse).toContain(
+			'restore the release records with helm-triage undo',
+		);
+		expect(buildTestUninstallPlan(deployed(), {keepHistory: true}).steps[1]?.reverse).toContain(
 			'roll back to revision 2 to recreate the resources',
 		);
 	});
@@ -69,56 +96,66 @@ describe('deleted resources', () => {
 
 describe('kept resources', () => {
 	it.each(['keep', ' Keep ', 'KEEP'])('keeps a resource whose stored resource policy is %j', policy => {
-		const plan = planOf(deployed(kept(policy)), {live: new Map([liveAt('ConfigMap/shop/kept')])});
-		expect(changesOf(plan)).toEqual(['keep ConfigMap/shop/kept']);
+		const plan = buildTestUninstallPlan(deployed(kept(policy)), {
+			live: new Map([liveEntry('ConfigMap/shop/kept')]),
+		});
+		expect(listPlannedChanges(plan)).toEqual(['keep ConfigMap/shop/kept']);
 	});
 
 	it('keeps a resource with an unknown resource policy, as Helm silently does', () => {
-		const plan = planOf(deployed(kept('retain')), {live: new Map([liveAt('ConfigMap/shop/kept')])});
-		expect(changesOf(plan)).toEqual(['keep ConfigMap/shop/kept']);
+		const plan = buildTestUninstallPlan(deployed(kept('retain')), {
+			live: new Map([liveEntry('ConfigMap/shop/kept')]),
+		});
+		expect(listPlannedChanges(plan)).toEqual(['keep ConfigMap/shop/kept']);
 		expect(plan.objects[0]?.why).toContain('silently leaves it');
 	});
 
 	it('ignores a keep policy that is only on the live resource', () => {
-		const plan = planOf(deployed(), {
-			live: new Map([liveAt('ConfigMap/shop/web', {...marks, 'helm.sh/resource-policy': 'keep'})]),
+		const plan = buildTestUninstallPlan(deployed(), {
+			live: new Map([
+				liveEntry('ConfigMap/shop/web', {...ownershipAnnotations, 'helm.sh/resource-policy': 'keep'}),
+			]),
 		});
-		expect(changesOf(plan)).toEqual(['delete ConfigMap/shop/web']);
+		expect(listPlannedChanges(plan)).toEqual(['delete ConfigMap/shop/web']);
 		expect(plan.notes.join(' ')).toContain('An uninstall ignores helm.sh/resource-policy=keep on live resources');
 	});
 
 	it('uses the resource policy of a List instead of its items', () => {
 		const list =
 			'---\napiVersion: v1\nkind: List\nitems:\n- apiVersion: v1\n  kind: ConfigMap\n  metadata:\n    name: item\n    annotations:\n      helm.sh/resource-policy: keep\n';
-		expect(changesOf(planOf(deployed(list), {live: new Map([liveAt('ConfigMap/shop/item')])}))).toEqual([
-			'delete ConfigMap/shop/item',
-		]);
+		expect(
+			listPlannedChanges(
+				buildTestUninstallPlan(deployed(list), {live: new Map([liveEntry('ConfigMap/shop/item')])}),
+			),
+		).toEqual(['delete ConfigMap/shop/item']);
 		const whole = list.replace(
 			'kind: List',
 			'kind: List\nmetadata:\n  annotations:\n    helm.sh/resource-policy: keep',
 		);
-		expect(changesOf(planOf(deployed(whole), {live: new Map([liveAt('ConfigMap/shop/item')])}))).toEqual([
-			'keep ConfigMap/shop/item',
-		]);
+		expect(
+			listPlannedChanges(
+				buildTestUninstallPlan(deployed(whole), {live: new Map([liveEntry('ConfigMap/shop/item')])}),
+			),
+		).toEqual(['keep ConfigMap/shop/item']);
 	});
 
 	it('lists the CRDs, StatefulSet PVCs and hook resources that remain', () => {
-		const manifest = objectOf('apps/v1', 'StatefulSet', 'db');
-		const history = historyOf({
+		const manifest = buildManifestDocument('apps/v1', 'StatefulSet', 'db');
+		const history = buildTestHistory({
 			revision: 1,
 			status: 'deployed',
 			manifest,
 			hooks: [
-				hookOf('migrate', 'pre-upgrade'),
-				{...(hookOf('bye', 'post-delete') as object), delete_policies: ['hook-succeeded']},
+				buildStoredHook('migrate', 'pre-upgrade'),
+				{...(buildStoredHook('bye', 'post-delete') as object), delete_policies: ['hook-succeeded']},
 			],
 		});
-		const notes = planOf(history, {
+		const notes = buildTestUninstallPlan(history, {
 			crds: ['widgets.example.test'],
 			live: new Map([
-				liveAt('StatefulSet.apps/shop/db'),
-				liveAt('Job.batch/shop/migrate'),
-				absentAt('Job.batch/shop/bye'),
+				liveEntry('StatefulSet.apps/shop/db'),
+				liveEntry('Job.batch/shop/migrate'),
+				absentEntry('Job.batch/shop/bye'),
 			]),
 			statefulSetPvcs: toKnown([
 				{
@@ -139,31 +176,35 @@ describe('kept resources', () => {
 });
 
 describe('resources that the release does not own', () => {
-	const live = new Map([liveAt('ConfigMap/shop/web', foreign)]);
+	const live = new Map([liveEntry('ConfigMap/shop/web', otherOwner)]);
 
 	it("always blocks when Helm 3 would delete another release's resource", () => {
-		const plan = planOf(deployed(), {helm: helm3, live, acknowledge: ['deletes-foreign']});
-		expect([changesOf(plan), codesOf(plan), plan.verdict]).toEqual([
+		const plan = buildTestUninstallPlan(deployed(), {helm: helm3, live, acknowledge: ['deletes-foreign']});
+		expect([listPlannedChanges(plan), listBlockers(plan), plan.verdict]).toEqual([
 			['delete ConfigMap/shop/web'],
 			['deletes-foreign ConfigMap/shop/web'],
 			'stop',
 		]);
-		expect(reasonOf(plan, 'deletes-foreign')).toContain(
+		expect(getBlockerMessage(plan, 'deletes-foreign')).toContain(
 			'now belongs to release shop/other. Helm 4.3 and later leave it.',
 		);
 	});
 
 	it("keeps another release's resource only with Helm 4.3 or later", () => {
-		expect(changesOf(planOf(deployed(), {live}))).toEqual(['keep ConfigMap/shop/web']);
+		expect(listPlannedChanges(buildTestUninstallPlan(deployed(), {live}))).toEqual(['keep ConfigMap/shop/web']);
 		const older = {path: 'helm', version: 'v4.2.0', major: 4, minor: 2, supported: true};
-		expect(changesOf(planOf(deployed(), {live, helm: older}))).toEqual(['delete ConfigMap/shop/web']);
+		expect(listPlannedChanges(buildTestUninstallPlan(deployed(), {live, helm: older}))).toEqual([
+			'delete ConfigMap/shop/web',
+		]);
 	});
 
 	it('keeps a resource with incomplete ownership metadata with Helm 4.3', () => {
-		const half = new Map([
-			liveAt('ConfigMap/shop/web', marks, {metadata: {labels: {'app.kubernetes.io/managed-by': 'somebody'}}}),
+		const partlyOwned = new Map([
+			liveEntry('ConfigMap/shop/web', ownershipAnnotations, {
+				metadata: {labels: {'app.kubernetes.io/managed-by': 'somebody'}},
+			}),
 		]);
-		const plan = planOf(deployed(), {live: half});
+		const plan = buildTestUninstallPlan(deployed(), {live: partlyOwned});
 		expect(plan.objects[0]).toMatchObject({
 			change: 'keep',
 			why: 'its ownership metadata is missing or incomplete: Helm v4.3.1 leaves it',
@@ -171,20 +212,23 @@ describe('resources that the release does not own', () => {
 	});
 
 	it('allows acknowledging the deletion of a resource without ownership annotations', () => {
-		const plan = planOf(deployed(), {
+		const plan = buildTestUninstallPlan(deployed(), {
 			helm: helm3,
-			live: new Map([liveAt('ConfigMap/shop/web', {})]),
+			live: new Map([liveEntry('ConfigMap/shop/web', {})]),
 			acknowledge: ['deletes-unmarked'],
 		});
-		expect([codesOf(plan), plan.verdict]).toEqual([['deletes-unmarked ConfigMap/shop/web'], 'go']);
+		expect([listBlockers(plan), plan.verdict]).toEqual([['deletes-unmarked ConfigMap/shop/web'], 'go']);
 	});
 });
 
 describe('data loss', () => {
-	const live = new Map([liveAt('PersistentVolumeClaim/shop/data')]);
+	const live = new Map([liveEntry('PersistentVolumeClaim/shop/data')]);
 	const message = (volume: {readonly name: string; readonly reclaim: string | null} | null): string =>
-		reasonOf(
-			planOf(deployed(claim), {live, volumes: new Map([['PersistentVolumeClaim/shop/data', toKnown(volume)]])}),
+		getBlockerMessage(
+			buildTestUninstallPlan(deployed(pvc), {
+				live,
+				volumes: new Map([['PersistentVolumeClaim/shop/data', toKnown(volume)]]),
+			}),
 			'loses-claim',
 		);
 
@@ -198,13 +242,13 @@ describe('data loss', () => {
 		expect(message({name: 'pv-1', reclaim: 'Recycle'})).toContain('has the reclaim policy Recycle');
 		expect(message({name: 'pv-1', reclaim: null})).toContain('could not be read');
 		expect(message(null)).toContain('it has no volume yet');
-		expect(planOf(deployed(claim), {live}).verdict).toBe('stop');
-		expect(planOf(deployed(claim), {live, acknowledge: ['loses-claim']}).verdict).toBe('go');
+		expect(buildTestUninstallPlan(deployed(pvc), {live}).verdict).toBe('stop');
+		expect(buildTestUninstallPlan(deployed(pvc), {live, acknowledge: ['loses-claim']}).verdict).toBe('go');
 	});
 
 	it('blocks when deleting a StatefulSet also deletes its PVCs', () => {
-		const plan = planOf(deployed(objectOf('apps/v1', 'StatefulSet', 'db')), {
-			live: new Map([liveAt('StatefulSet.apps/shop/db')]),
+		const plan = buildTestUninstallPlan(deployed(buildManifestDocument('apps/v1', 'StatefulSet', 'db')), {
+			live: new Map([liveEntry('StatefulSet.apps/shop/db')]),
 			statefulSetPvcs: toKnown([
 				{
 					address: 'PersistentVolumeClaim/shop/data-db-0',
@@ -213,37 +257,37 @@ describe('data loss', () => {
 				},
 			]),
 		});
-		expect(codesOf(plan)).toEqual(['loses-claim PersistentVolumeClaim/shop/data-db-0']);
+		expect(listBlockers(plan)).toEqual(['loses-claim PersistentVolumeClaim/shop/data-db-0']);
 	});
 
 	it('blocks deleting a namespace or CRD and lists what is deleted with it', () => {
-		const manifest = `${objectOf('v1', 'Namespace', 'shop')}${objectOf('apiextensions.k8s.io/v1', 'CustomResourceDefinition', 'widgets.example.test')}`;
-		const plan = planOf(deployed(manifest), {
+		const manifest = `${buildManifestDocument('v1', 'Namespace', 'shop')}${buildManifestDocument('apiextensions.k8s.io/v1', 'CustomResourceDefinition', 'widgets.example.test')}`;
+		const plan = buildTestUninstallPlan(deployed(manifest), {
 			live: new Map([
-				liveAt('Namespace/shop'),
-				liveAt('CustomResourceDefinition.apiextensions.k8s.io/widgets.example.test'),
+				liveEntry('Namespace/shop'),
+				liveEntry('CustomResourceDefinition.apiextensions.k8s.io/widgets.example.test'),
 			]),
 			releasesIn: new Map([['shop', ['cart', 'web2']]]),
 			ofKinds: new Map([['CustomResourceDefinition.apiextensions.k8s.io/widgets.example.test', toKnown(3)]]),
 		});
-		expect(codesOf(plan)).toEqual([
+		expect(listBlockers(plan)).toEqual([
 			'loses-namespace Namespace/shop',
 			'loses-kind CustomResourceDefinition.apiextensions.k8s.io/widgets.example.test',
 		]);
-		expect(reasonOf(plan, 'loses-namespace')).toContain(
+		expect(getBlockerMessage(plan, 'loses-namespace')).toContain(
 			'including releases cart and web2, along with the records of this release',
 		);
-		expect(reasonOf(plan, 'loses-kind')).toContain('its 3 custom resources are deleted too');
+		expect(getBlockerMessage(plan, 'loses-kind')).toContain('its 3 custom resources are deleted too');
 	});
 });
 
 describe('finalizers', () => {
-	const held = (finalizers: readonly string[], more = {}) =>
-		new Map([liveAt('ConfigMap/shop/web', marks, {metadata: {finalizers, ...more}})]);
+	const withFinalizers = (finalizers: readonly string[], more = {}) =>
+		new Map([liveEntry('ConfigMap/shop/web', ownershipAnnotations, {metadata: {finalizers, ...more}})]);
 
 	it('blocks on a third-party finalizer and names its field manager', () => {
-		const plan = planOf(deployed(), {
-			live: held(['example.test/guard'], {
+		const plan = buildTestUninstallPlan(deployed(), {
+			live: withFinalizers(['example.test/guard'], {
 				managedFields: [
 					{
 						manager: 'operator',
@@ -253,62 +297,76 @@ describe('finalizers', () => {
 				],
 			}),
 		});
-		expect(codesOf(plan)).toEqual(['finalizer-may-hang ConfigMap/shop/web']);
-		expect(reasonOf(plan, 'finalizer-may-hang')).toContain(
+		expect(listBlockers(plan)).toEqual(['finalizer-may-hang ConfigMap/shop/web']);
+		expect(getBlockerMessage(plan, 'finalizer-may-hang')).toContain(
 			'finalizer example.test/guard, set by operator. It will stay Terminating until a controller removes the finalizer.',
 		);
 	});
 
 	it('ignores built-in Kubernetes finalizers', () => {
 		expect(
-			codesOf(planOf(deployed(), {live: held(['kubernetes.io/pvc-protection', 'foregroundDeletion'])})),
+			listBlockers(
+				buildTestUninstallPlan(deployed(), {
+					live: withFinalizers(['kubernetes.io/pvc-protection', 'foregroundDeletion']),
+				}),
+			),
 		).toEqual([]);
 	});
 
 	it('lists workloads of the release that may handle the finalizer', () => {
-		const plan = planOf(deployed(`${configMaps('web')}${objectOf('apps/v1', 'Deployment', 'operator')}`), {
-			live: new Map([...held(['example.test/guard']), liveAt('Deployment.apps/shop/operator')]),
-		});
-		expect(reasonOf(plan, 'finalizer-may-hang')).toContain("this release's Deployment/operator too");
-		const [address, widget] = liveAt('Widget.example.test/shop/w', marks, {
+		const plan = buildTestUninstallPlan(
+			deployed(`${configMaps('web')}${buildManifestDocument('apps/v1', 'Deployment', 'operator')}`),
+			{live: new Map([...withFinalizers(['example.test/guard']), liveEntry('Deployment.apps/shop/operator')])},
+		);
+		expect(getBlockerMessage(plan, 'finalizer-may-hang')).toContain("this release's Deployment/operator too");
+		const [address, widget] = liveEntry('Widget.example.test/shop/w', ownershipAnnotations, {
 			metadata: {finalizers: ['example.test/guard']},
 		});
-		const custom = planOf(
-			deployed(`${objectOf('example.test/v1', 'Widget', 'w')}${objectOf('apps/v1', 'Deployment', 'operator')}`),
-			{live: new Map([[address, widget], liveAt('Deployment.apps/shop/operator')])},
+		const custom = buildTestUninstallPlan(
+			deployed(
+				`${buildManifestDocument('example.test/v1', 'Widget', 'w')}${buildManifestDocument('apps/v1', 'Deployment', 'operator')}`,
+			),
+			{live: new Map([[address, widget], liveEntry('Deployment.apps/shop/operator')])},
 		);
-		expect(reasonOf(custom, 'finalizer-may-hang')).toContain("this release's Deployment/operator first");
+		expect(getBlockerMessage(custom, 'finalizer-may-hang')).toContain("this release's Deployment/operator first");
 	});
 
 	it("blocks unless the finalizer's controller is running outside the release", () => {
 		const key = 'ConfigMap/shop/web example.test/guard';
-		const seen = (ready: number, unread = false, workload = 'Deployment/ops/guard') =>
+		const buildControllers = (ready: number, unread = false, workload = 'Deployment/ops/guard') =>
 			new Map([[key, {found: ready < 0 ? [] : [{workload, ready, wanted: 1}], isUnreadable: unread}]]);
-		const live = held(['example.test/guard']);
-		const alive = planOf(deployed(), {live, controllers: seen(1)});
+		const live = withFinalizers(['example.test/guard']);
+		const alive = buildTestUninstallPlan(deployed(), {live, controllers: buildControllers(1)});
 		expect([
-			codesOf(alive),
+			listBlockers(alive),
 			alive.notes.join(' ').includes('The likely controller, Deployment/ops/guard (1 ready), is running.'),
 		]).toEqual([[], true]);
-		const words = (controllers: ReturnType<typeof seen>): string =>
-			reasonOf(planOf(deployed(), {live, controllers}), 'finalizer-may-hang');
-		expect(words(seen(0))).toContain('The likely controller, Deployment/ops/guard, has no ready pods.');
-		expect(words(seen(-1))).toContain('No matching controller was found in the cluster.');
-		expect(words(seen(-1, true))).toContain('Could not check whether its controller is running.');
-		const own = planOf(deployed(`${configMaps('web')}${objectOf('apps/v1', 'Deployment', 'guard')}`), {
-			live: new Map([...live, liveAt('Deployment.apps/shop/guard')]),
-			controllers: seen(1, false, 'Deployment/shop/guard'),
-		});
-		expect(reasonOf(own, 'finalizer-may-hang')).toContain(
+		const getFinalizerMessage = (controllers: ReturnType<typeof buildControllers>): string =>
+			getBlockerMessage(buildTestUninstallPlan(deployed(), {live, controllers}), 'finalizer-may-hang');
+		expect(getFinalizerMessage(buildControllers(0))).toContain(
+			'The likely controller, Deployment/ops/guard, has no ready pods.',
+		);
+		expect(getFinalizerMessage(buildControllers(-1))).toContain('No matching controller was found in the cluster.');
+		expect(getFinalizerMessage(buildControllers(-1, true))).toContain(
+			'Could not check whether its controller is running.',
+		);
+		const own = buildTestUninstallPlan(
+			deployed(`${configMaps('web')}${buildManifestDocument('apps/v1', 'Deployment', 'guard')}`),
+			{
+				live: new Map([...live, liveEntry('Deployment.apps/shop/guard')]),
+				controllers: buildControllers(1, false, 'Deployment/shop/guard'),
+			},
+		);
+		expect(getBlockerMessage(own, 'finalizer-may-hang')).toContain(
 			'The likely controller, Deployment/shop/guard, is deleted with the release.',
 		);
 	});
 
 	it('reports when a resource started terminating', () => {
-		const plan = planOf(deployed(), {
-			live: held(['example.test/guard'], {deletionTimestamp: '2026-11-02T03:30:00Z'}),
+		const plan = buildTestUninstallPlan(deployed(), {
+			live: withFinalizers(['example.test/guard'], {deletionTimestamp: '2026-11-02T03:30:00Z'}),
 		});
-		expect(reasonOf(plan, 'finalizer-may-hang')).toContain(
+		expect(getBlockerMessage(plan, 'finalizer-may-hang')).toContain(
 			'It has been terminating since 2026-11-02T03:30:00Z and will remain',
 		);
 	});
@@ -316,63 +374,66 @@ describe('finalizers', () => {
 
 describe('uninstall blockers', () => {
 	it('blocks a manifest with an unserved kind', () => {
-		const plan = planOf(deployed(objectOf('gone.test/v1', 'Thing', 'one')));
-		expect(codesOf(plan)).toEqual(['kind-not-served gone.test/v1 Thing']);
-		expect(reasonOf(plan, 'kind-not-served')).toContain('leave the release uninstalling');
+		const plan = buildTestUninstallPlan(deployed(buildManifestDocument('gone.test/v1', 'Thing', 'one')));
+		expect(listBlockers(plan)).toEqual(['kind-not-served gone.test/v1 Thing']);
+		expect(getBlockerMessage(plan, 'kind-not-served')).toContain('leave the release uninstalling');
 	});
 
 	it('ignores an unserved kind on a resource with a keep policy', () => {
-		const manifest = objectOf(
+		const manifest = buildManifestDocument(
 			'gone.test/v1',
 			'Thing',
 			'one',
 			'  annotations:\n    helm.sh/resource-policy: keep\n',
 		);
-		expect(codesOf(planOf(deployed(manifest)))).toEqual([]);
+		expect(listBlockers(buildTestUninstallPlan(deployed(manifest)))).toEqual([]);
 	});
 
 	it('blocks when an API group is unavailable or discovery fails', () => {
 		expect(
-			codesOf(
-				planOf(deployed(objectOf('gone.test/v1', 'Thing', 'one')), {
-					served: toKnown({kinds: served, unavailableGroups: ['gone.test/v1']}),
+			listBlockers(
+				buildTestUninstallPlan(deployed(buildManifestDocument('gone.test/v1', 'Thing', 'one')), {
+					served: toKnown({kinds: servedKinds, unavailableGroups: ['gone.test/v1']}),
 				}),
 			),
 		).toContain('kind-unanswered gone.test/v1 Thing');
 		expect(
-			codesOf(
-				planOf(deployed(), {
+			listBlockers(
+				buildTestUninstallPlan(deployed(), {
 					served: {known: false, why: 'failed'},
-					live: new Map([liveAt('ConfigMap/shop/web')]),
+					live: new Map([liveEntry('ConfigMap/shop/web')]),
 				}),
 			),
 		).toEqual(['discovery-failed']);
 	});
 
 	it('blocks an invalid manifest', () => {
-		expect(codesOf(planOf(deployed('---\napiVersion: v1\nkind: ConfigMap\nmetadata: [\n')))).toContain(
-			'manifest-unreadable',
-		);
+		expect(
+			listBlockers(buildTestUninstallPlan(deployed('---\napiVersion: v1\nkind: ConfigMap\nmetadata: [\n'))),
+		).toContain('manifest-unreadable');
 	});
 
 	it('blocks when Helm cannot decode the latest revision', () => {
 		expect(
-			codesOf(
-				planOf(
-					historyOf({revision: 1, status: 'superseded'}, {revision: 2, status: 'deployed', broken: 'H4sI'}),
+			listBlockers(
+				buildTestUninstallPlan(
+					buildTestHistory(
+						{revision: 1, status: 'superseded'},
+						{revision: 2, status: 'deployed', broken: 'H4sI'},
+					),
 				),
 			),
 		).toContain('newest-undecodable sh.helm.release.v1.web.v2');
 	});
 
 	it('blocks a release with no records', () => {
-		expect(codesOf(planOf(historyOf()))).toEqual(['target-missing']);
+		expect(listBlockers(buildTestUninstallPlan(buildTestHistory()))).toEqual(['target-missing']);
 	});
 
 	it('requires acknowledgment when the config file lists dependent releases', () => {
-		const live = new Map([liveAt('ConfigMap/shop/web')]);
+		const live = new Map([liveEntry('ConfigMap/shop/web')]);
 		const dependents = [{release: 'shop/api', seen: true}];
-		expect(planOf(deployed(), {live, dependents})).toMatchObject({
+		expect(buildTestUninstallPlan(deployed(), {live, dependents})).toMatchObject({
 			verdict: 'stop',
 			reasons: [
 				{
@@ -383,8 +444,10 @@ describe('uninstall blockers', () => {
 				},
 			],
 		});
-		expect(planOf(deployed(), {live, dependents, acknowledge: ['still-needed']}).verdict).toBe('go');
-		const [reason] = planOf(deployed(), {
+		expect(buildTestUninstallPlan(deployed(), {live, dependents, acknowledge: ['still-needed']}).verdict).toBe(
+			'go',
+		);
+		const [reason] = buildTestUninstallPlan(deployed(), {
 			live,
 			dependents: [...dependents, {release: 'pay/web', seen: false}],
 		}).reasons;
@@ -392,16 +455,26 @@ describe('uninstall blockers', () => {
 	});
 
 	it('blocks when a required RBAC permission is missing', () => {
-		const live = new Map([liveAt('ConfigMap/shop/web')]);
-		expect(codesOf(planOf(deployed(), {live, denied: [{verb: 'delete', address: 'ConfigMap/shop/web'}]}))).toEqual([
-			'may-not-write ConfigMap/shop/web',
-		]);
-		expect(codesOf(planOf(deployed(), {live, denied: [{verb: 'delete', address: null}]}))).toEqual([
-			'may-not-write',
-		]);
-		expect(codesOf(planOf(deployed(), {live, denied: [{verb: 'update', address: null}]}))).toEqual([]);
+		const live = new Map([liveEntry('ConfigMap/shop/web')]);
 		expect(
-			codesOf(planOf(deployed(), {live, keepHistory: true, denied: [{verb: 'update', address: null}]})),
+			listBlockers(
+				buildTestUninstallPlan(deployed(), {live, denied: [{verb: 'delete', address: 'ConfigMap/shop/web'}]}),
+			),
+		).toEqual(['may-not-write ConfigMap/shop/web']);
+		expect(
+			listBlockers(buildTestUninstallPlan(deployed(), {live, denied: [{verb: 'delete', address: null}]})),
+		).toEqual(['may-not-write']);
+		expect(
+			listBlockers(buildTestUninstallPlan(deployed(), {live, denied: [{verb: 'update', address: null}]})),
+		).toEqual([]);
+		expect(
+			listBlockers(
+				buildTestUninstallPlan(deployed(), {
+					live,
+					keepHistory: true,
+					denied: [{verb: 'update', address: null}],
+				}),
+			),
 		).toEqual(['may-not-write']);
 	});
 
@@ -409,70 +482,87 @@ describe('uninstall blockers', () => {
 		const live = new Map([
 			['ConfigMap/shop/web', {known: false, why: 'forbidden', verb: 'get configmaps'} as const],
 		]);
-		expect(reasonOf(planOf(deployed(), {live}), 'object-unread')).toContain(
+		expect(getBlockerMessage(buildTestUninstallPlan(deployed(), {live}), 'object-unread')).toContain(
 			'skips resources that it cannot read and still deletes the release records',
 		);
-		expect(reasonOf(planOf(deployed(), {live, helm: helm3}), 'object-unread')).toContain('deletes it by name');
+		expect(getBlockerMessage(buildTestUninstallPlan(deployed(), {live, helm: helm3}), 'object-unread')).toContain(
+			'deletes it by name',
+		);
 	});
 
 	it('blocks a release record without an info field', () => {
 		expect(
-			codesOf(planOf(historyOf({revision: 1, status: 'deployed', body: {info: null}}), {live: new Map()})),
+			listBlockers(
+				buildTestUninstallPlan(buildTestHistory({revision: 1, status: 'deployed', body: {info: null}}), {
+					live: new Map(),
+				}),
+			),
 		).toContain('record-without-info sh.helm.release.v1.web.v1');
 	});
 });
 
 describe('delete hooks', () => {
-	const hooks = [hookOf('after', 'post-delete'), hookOf('before', 'pre-delete')];
-	const history = historyOf({revision: 1, status: 'deployed', hooks});
+	const hooks = [buildStoredHook('after', 'post-delete'), buildStoredHook('before', 'pre-delete')];
+	const history = buildTestHistory({revision: 1, status: 'deployed', hooks});
 	const live = new Map([
-		liveAt('ConfigMap/shop/web'),
-		absentAt('Job.batch/shop/after'),
-		absentAt('Job.batch/shop/before'),
+		liveEntry('ConfigMap/shop/web'),
+		absentEntry('Job.batch/shop/after'),
+		absentEntry('Job.batch/shop/before'),
 	]);
 
 	it('lists pre-delete and post-delete hooks unless --no-hooks is set', () => {
-		expect(planOf(history, {live}).hooks).toEqual(['pre-delete Job/before', 'post-delete Job/after']);
-		const without = planOf(history, {live, policy: policyOf({noHooks: true})});
+		expect(buildTestUninstallPlan(history, {live}).hooks).toEqual([
+			'pre-delete Job/before',
+			'post-delete Job/after',
+		]);
+		const without = buildTestUninstallPlan(history, {live, policy: buildUninstallPolicy({noHooks: true})});
 		expect(without.hooks).toEqual([]);
 		expect(without.notes.join(' ')).toContain('Skipped by --no-hooks: Job/after and Job/before.');
 	});
 
 	it('blocks on a hook that stalled the previous uninstall', () => {
-		const stuck = historyOf({
+		const stuck = buildTestHistory({
 			revision: 1,
 			status: 'uninstalling',
-			hooks: [hookOf('before', 'pre-delete', {lastRun: {phase: 'Running', started_at: '2026-11-02T03:00:00Z'}})],
+			hooks: [
+				buildStoredHook('before', 'pre-delete', {
+					lastRun: {phase: 'Running', started_at: '2026-11-02T03:00:00Z'},
+				}),
+			],
 		});
-		expect(codesOf(planOf(stuck, {live}))).toEqual(['hook-failed-before Job/before']);
-		expect(codesOf(planOf(stuck, {live, policy: policyOf({noHooks: true})}))).toEqual([]);
+		expect(listBlockers(buildTestUninstallPlan(stuck, {live}))).toEqual(['hook-failed-before Job/before']);
+		expect(
+			listBlockers(buildTestUninstallPlan(stuck, {live, policy: buildUninstallPolicy({noHooks: true})})),
+		).toEqual([]);
 	});
 
 	it('blocks on a leftover hook resource unless its delete policy removes it first', () => {
-		const there = new Map([...live, liveAt('Job.batch/shop/before')]);
-		const with_ = (policies: readonly string[], changes: Changes = {}) =>
-			planOf(
-				historyOf({
+		const withLeftoverJob = new Map([...live, liveEntry('Job.batch/shop/before')]);
+		const planWithDeletePolicies = (policies: readonly string[], changes: UninstallFactOverrides = {}) =>
+			buildTestUninstallPlan(
+				buildTestHistory({
 					revision: 1,
 					status: 'deployed',
-					hooks: [{...(hookOf('before', 'pre-delete') as object), delete_policies: policies}],
+					hooks: [{...(buildStoredHook('before', 'pre-delete') as object), delete_policies: policies}],
 				}),
-				{live: there, ...changes},
+				{live: withLeftoverJob, ...changes},
 			);
-		expect(codesOf(with_(['hook-succeeded']))).toEqual(['hook-object-exists Job.batch/shop/before']);
-		const both = planOf(
-			historyOf({
+		expect(listBlockers(planWithDeletePolicies(['hook-succeeded']))).toEqual([
+			'hook-object-exists Job.batch/shop/before',
+		]);
+		const both = buildTestUninstallPlan(
+			buildTestHistory({
 				revision: 1,
 				status: 'deployed',
 				hooks: [
 					{
-						...(hookOf('before', 'pre-delete') as object),
+						...(buildStoredHook('before', 'pre-delete') as object),
 						events: ['pre-delete', 'post-delete'],
 						delete_policies: ['hook-failed'],
 					},
 				],
 			}),
-			{live: there, helm: helm3},
+			{live: withLeftoverJob, helm: helm3},
 		);
 		expect(both.reasons).toMatchObject([
 			{
@@ -480,9 +570,11 @@ describe('delete hooks', () => {
 				message: expect.stringContaining('nothing is deleted, and the release stays uninstalling') as string,
 			},
 		]);
-		expect(codesOf(with_(['hook-succeeded'], {helm: helm3}))).toEqual(['hook-object-fails Job.batch/shop/before']);
-		expect(codesOf(with_(['before-hook-creation', 'hook-succeeded']))).toEqual([]);
-		expect(codesOf(with_([]))).toEqual([]);
+		expect(listBlockers(planWithDeletePolicies(['hook-succeeded'], {helm: helm3}))).toEqual([
+			'hook-object-fails Job.batch/shop/before',
+		]);
+		expect(listBlockers(planWithDeletePolicies(['before-hook-creation', 'hook-succeeded']))).toEqual([]);
+		expect(listBlockers(planWithDeletePolicies([]))).toEqual([]);
 	});
 
 	it('blocks hooks in a terminating namespace', () => {
@@ -492,47 +584,59 @@ describe('delete hooks', () => {
 			deletion: {since: '2026-11-02T03:00:00Z', finalizers: []},
 			conditions: [],
 		});
-		expect(codesOf(planOf(history, {live, home}))).toEqual(['namespace-leaving Namespace/shop']);
-		expect(codesOf(planOf(deployed(), {live, home}))).toEqual([]);
+		expect(listBlockers(buildTestUninstallPlan(history, {live, home}))).toEqual([
+			'namespace-leaving Namespace/shop',
+		]);
+		expect(listBlockers(buildTestUninstallPlan(deployed(), {live, home}))).toEqual([]);
 	});
 });
 
 describe('other clients', () => {
-	const live = new Map([liveAt('ConfigMap/shop/web')]);
+	const live = new Map([liveEntry('ConfigMap/shop/web')]);
 
 	it('blocks on a recent pending upgrade, a recent uninstall or a GitOps owner', () => {
-		expect(codesOf(planOf(historyOf({revision: 1, status: 'pending-upgrade', at: 3590}), {live}))).toEqual([
-			'lock-not-stale',
-		]);
-		expect(codesOf(planOf(historyOf({revision: 1, status: 'uninstalling', at: 3590}), {live}))).toEqual([
-			'uninstall-may-run',
-		]);
-		expect(codesOf(planOf(deployed(), {live, owners: [{tool: 'flux', mark: 'label', where: 'record'}]}))).toEqual([
-			'owned-elsewhere flux',
-		]);
+		expect(
+			listBlockers(
+				buildTestUninstallPlan(buildTestHistory({revision: 1, status: 'pending-upgrade', at: 3590}), {live}),
+			),
+		).toEqual(['lock-not-stale']);
+		expect(
+			listBlockers(
+				buildTestUninstallPlan(buildTestHistory({revision: 1, status: 'uninstalling', at: 3590}), {live}),
+			),
+		).toEqual(['uninstall-may-run']);
+		expect(
+			listBlockers(
+				buildTestUninstallPlan(deployed(), {live, owners: [{tool: 'flux', mark: 'label', where: 'record'}]}),
+			),
+		).toEqual(['owned-elsewhere flux']);
 	});
 
 	it('adds a watch step only when a revision is pending', () => {
 		expect(
-			planOf(historyOf({revision: 1, status: 'pending-upgrade'}), {live, clientDead: 'it is'}).steps.map(
-				({id}) => id,
-			),
+			buildTestUninstallPlan(buildTestHistory({revision: 1, status: 'pending-upgrade'}), {
+				live,
+				clientDead: 'it is',
+			}).steps.map(({id}) => id),
 		).toEqual(['backup', 'run', 'check', 'watch']);
-		expect(planOf(deployed(), {live}).steps.map(({id}) => id)).toEqual(['backup', 'run', 'check']);
+		expect(buildTestUninstallPlan(deployed(), {live}).steps.map(({id}) => id)).toEqual(['backup', 'run', 'check']);
 	});
 });
 
 describe('plan digest', () => {
 	it('covers the deleted resources, their UIDs and the Helm flags', () => {
-		const digest = (changes: Parameters<typeof planOf>[1]): string => planOf(deployed(), changes).digest;
-		const live = new Map([liveAt('ConfigMap/shop/web')]);
-		const anew = new Map([liveAt('ConfigMap/shop/web', marks, {metadata: {uid: 'another'}})]);
+		const digest = (changes: Parameters<typeof buildTestUninstallPlan>[1]): string =>
+			buildTestUninstallPlan(deployed(), changes).digest;
+		const live = new Map([liveEntry('ConfigMap/shop/web')]);
+		const recreated = new Map([
+			liveEntry('ConfigMap/shop/web', ownershipAnnotations, {metadata: {uid: 'another'}}),
+		]);
 		const all = [
 			digest({live}),
-			digest({live: anew}),
-			digest({live: new Map([absentAt('ConfigMap/shop/web')])}),
+			digest({live: recreated}),
+			digest({live: new Map([absentEntry('ConfigMap/shop/web')])}),
 			digest({live, keepHistory: true}),
-			digest({live, policy: policyOf({noHooks: true})}),
+			digest({live, policy: buildUninstallPolicy({noHooks: true})}),
 		];
 		expect(new Set(all).size).toBe(all.length);
 		expect(digest({live, acknowledge: ['loses-claim']})).toBe(digest({live}));
@@ -542,9 +646,9 @@ describe('plan digest', () => {
 describe('planning from files', () => {
 	it('builds a preview-only plan from the stored manifest', () => {
 		const plan = buildUninstallPlan(
-			factsOf(deployed(), {backend: 'folder', served: {known: false, why: 'not-asked'}, helm: null}),
+			buildUninstallFacts(deployed(), {backend: 'folder', served: {known: false, why: 'not-asked'}, helm: null}),
 		);
-		expect([changesOf(plan), codesOf(plan), plan.unavailable?.code]).toEqual([
+		expect([listPlannedChanges(plan), listBlockers(plan), plan.unavailable?.code]).toEqual([
 			['delete ConfigMap/shop/web'],
 			[],
 			'folder',

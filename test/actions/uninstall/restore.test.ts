@@ -1,11 +1,18 @@
 import {describe, expect, it} from 'vitest';
 import {buildCancelUninstallPlan} from '../../../source/actions/uninstall/restore.ts';
 import {isUninstallPlan} from '../../../source/actions/uninstall/types.ts';
-import {absentAt, configMaps, historyOf, liveAt, marks, type Told} from '../plan/release.ts';
-import {codesOf, factsOf, type Changes} from './facts.ts';
+import {
+	absentEntry,
+	buildTestHistory,
+	configMaps,
+	liveEntry,
+	ownershipAnnotations,
+	type RevisionSpec,
+} from '../plan/release.ts';
+import {buildUninstallFacts, listBlockers, type UninstallFactOverrides} from './facts.ts';
 
-const live = new Map([liveAt('ConfigMap/shop/web'), liveAt('ConfigMap/shop/more')]);
-const stuck: Told = {
+const live = new Map([liveEntry('ConfigMap/shop/web'), liveEntry('ConfigMap/shop/more')]);
+const stuck: RevisionSpec = {
 	revision: 2,
 	status: 'uninstalling',
 	manifest: configMaps('web', 'more'),
@@ -19,12 +26,12 @@ const stuck: Told = {
 		},
 	},
 };
-const planOf = (told: readonly Told[], changes: Changes = {}) =>
-	buildCancelUninstallPlan(factsOf(historyOf(...told), {live, ...changes}));
+const buildPlan = (revisions: readonly RevisionSpec[], changes: UninstallFactOverrides = {}) =>
+	buildCancelUninstallPlan(buildUninstallFacts(buildTestHistory(...revisions), {live, ...changes}));
 
 describe('buildCancelUninstallPlan', () => {
 	it('marks the latest revision deployed and clears its deletion time', () => {
-		const plan = planOf([{revision: 1, status: 'superseded'}, stuck]);
+		const plan = buildPlan([{revision: 1, status: 'superseded'}, stuck]);
 		expect([plan.verdict, plan.action, isUninstallPlan(plan), plan.steps.map(({id}) => id)]).toEqual([
 			'go',
 			'uninstall',
@@ -49,7 +56,7 @@ describe('buildCancelUninstallPlan', () => {
 	});
 
 	it('marks the latest revision failed when an older one is deployed', () => {
-		const changes = planOf([{revision: 1, status: 'deployed'}, stuck]).steps[1]?.patch?.changes;
+		const changes = buildPlan([{revision: 1, status: 'deployed'}, stuck]).steps[1]?.patch?.changes;
 		expect(changes?.map(({to}) => to)).toEqual([
 			'failed',
 			'Marked failed by helm-triage, was uninstalling',
@@ -59,10 +66,10 @@ describe('buildCancelUninstallPlan', () => {
 	});
 
 	it('blocks and suggests a rollback when a resource is missing, terminating or unreadable', () => {
-		const [web] = liveAt('ConfigMap/shop/web');
-		const message = (changed: readonly [string, unknown]) =>
-			planOf([stuck], {live: new Map([...live, changed as [string, never]])}).reasons;
-		expect(message(absentAt(web))).toMatchObject([
+		const [web] = liveEntry('ConfigMap/shop/web');
+		const findBlockers = (changed: readonly [string, unknown]) =>
+			buildPlan([stuck], {live: new Map([...live, changed as [string, never]])}).reasons;
+		expect(findBlockers(absentEntry(web))).toMatchObject([
 			{
 				code: 'objects-gone',
 				message: expect.stringContaining(
@@ -71,27 +78,31 @@ describe('buildCancelUninstallPlan', () => {
 			},
 		]);
 		expect(
-			message(liveAt(web, marks, {metadata: {deletionTimestamp: '2026-11-02T03:02:01Z'}}))[0]?.message,
+			findBlockers(
+				liveEntry(web, ownershipAnnotations, {metadata: {deletionTimestamp: '2026-11-02T03:02:01Z'}}),
+			)[0]?.message,
 		).toContain('has been terminating since 2026-11-02T03:02:01Z');
-		expect(message([web, {known: false, why: 'failed'}])[0]?.message).toContain('could not be read');
+		expect(findBlockers([web, {known: false, why: 'failed'}])[0]?.message).toContain('could not be read');
 	});
 
 	it('blocks when there is no uninstall, it may still be running or Flux manages the release', () => {
-		expect(codesOf(planOf([{revision: 1, status: 'deployed'}]))).toEqual([
+		expect(listBlockers(buildPlan([{revision: 1, status: 'deployed'}]))).toEqual([
 			'not-uninstalling sh.helm.release.v1.web.v1',
 		]);
-		expect(codesOf(planOf([{revision: 1, status: 'deployed', broken: 'H4sI'}]))).toEqual(['not-uninstalling']);
-		expect(codesOf(planOf([{...stuck, at: 3590}]))).toEqual(['uninstall-may-run']);
-		expect(codesOf(planOf([stuck], {owners: [{tool: 'flux', mark: 'label', where: 'record'}]}))).toEqual([
+		expect(listBlockers(buildPlan([{revision: 1, status: 'deployed', broken: 'H4sI'}]))).toEqual([
+			'not-uninstalling',
+		]);
+		expect(listBlockers(buildPlan([{...stuck, at: 3590}]))).toEqual(['uninstall-may-run']);
+		expect(listBlockers(buildPlan([stuck], {owners: [{tool: 'flux', mark: 'label', where: 'record'}]}))).toEqual([
 			'owned-elsewhere flux',
 		]);
 	});
 
 	it('lists resources that another release now owns', () => {
-		const plan = planOf([stuck], {
+		const plan = buildPlan([stuck], {
 			live: new Map([
 				...live,
-				liveAt('ConfigMap/shop/web', {
+				liveEntry('ConfigMap/shop/web', {
 					'meta.helm.sh/release-name': 'other',
 					'meta.helm.sh/release-namespace': 'shop',
 				}),

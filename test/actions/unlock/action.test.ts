@@ -8,30 +8,32 @@ import type {Session} from '../../../source/session/types.ts';
 import {drainSteps} from '../../../source/shared/progress.ts';
 import {fail, type Result} from '../../../source/shared/result.ts';
 import {drain} from '../../support/builders/session.ts';
-import type {Told} from '../plan/release.ts';
-import {worldOf, writeAs, type RollbackWorld} from '../rollback/setup.ts';
-import {live, stuck, valueIn} from '../writes/writes-world.ts';
+import type {RevisionSpec} from '../plan/release.ts';
+import {createActionFixture, writeAs, type ActionFixture} from '../rollback/setup.ts';
+import {liveConfigMaps, stuckRevisions, unwrapResult} from '../writes/setup.ts';
 
-const {signal: never} = new AbortController();
+const {signal: neverAborted} = new AbortController();
 
-const plan = async (session: Session, way: UnlockStrategy): Promise<UnlockPlan> =>
-	valueIn(
-		await drainSteps(planUnlock(session, {namespace: 'shop', name: 'web', strategy: way, acknowledge: []}, never)),
+const getPlan = async (session: Session, strategy: UnlockStrategy): Promise<UnlockPlan> =>
+	unwrapResult(
+		await drainSteps(
+			planUnlock(session, {namespace: 'shop', name: 'web', strategy, acknowledge: []}, neverAborted),
+		),
 	);
 
-type Ran = {readonly result: Result<WriteOutcome>; readonly partials: readonly WriteOutcome[]};
+type UnlockRun = {readonly result: Result<WriteOutcome>; readonly partials: readonly WriteOutcome[]};
 
 const run = async (
 	session: Session,
-	made: UnlockPlan,
-	way: UnlockStrategy,
-	signal: AbortSignal = never,
-): Promise<Ran> => {
-	const {steps, result} = await drain(executeUnlock(session, {plan: made, strategy: way}, signal));
+	unlockPlan: UnlockPlan,
+	strategy: UnlockStrategy,
+	signal: AbortSignal = neverAborted,
+): Promise<UnlockRun> => {
+	const {steps, result} = await drain(executeUnlock(session, {plan: unlockPlan, strategy}, signal));
 	return {result, partials: steps.flatMap(step => (step.kind === 'partial' ? [step.value] : []))};
 };
 
-const bodies = ({memory}: RollbackWorld) =>
+const readStatuses = ({memory}: ActionFixture) =>
 	memory.records
 		.all()
 		.map(record => {
@@ -47,11 +49,11 @@ const bodies = ({memory}: RollbackWorld) =>
 
 describe('unlock --to failed', () => {
 	it('updates the payload and label of the latest record only', async () => {
-		const world = worldOf(stuck);
-		const before = world.memory.records.all();
-		const made = await plan(world.session, 'failed');
-		expect(made).toMatchObject({action: 'unlock', verdict: 'go', from: 3, reasons: []});
-		const {result} = await run(world.session, made, 'failed');
+		const fixture = createActionFixture(stuckRevisions);
+		const before = fixture.memory.records.all();
+		const unlockPlan = await getPlan(fixture.session, 'failed');
+		expect(unlockPlan).toMatchObject({action: 'unlock', verdict: 'go', from: 3, reasons: []});
+		const {result} = await run(fixture.session, unlockPlan, 'failed');
 		expect(result).toMatchObject({
 			ok: true,
 			value: {
@@ -60,7 +62,7 @@ describe('unlock --to failed', () => {
 				watch: {passed: 60, skipped: false},
 			},
 		});
-		expect(bodies(world)).toEqual([
+		expect(readStatuses(fixture)).toEqual([
 			expect.objectContaining({revision: 1, body: 'superseded', label: 'superseded'}),
 			expect.objectContaining({revision: 2, body: 'deployed', label: 'deployed'}),
 			{
@@ -70,42 +72,42 @@ describe('unlock --to failed', () => {
 				description: 'Marked failed by helm-triage, was pending-upgrade',
 			},
 		]);
-		const after = world.memory.records.all();
+		const after = fixture.memory.records.all();
 		expect(after.filter((record, index) => record === before[index])).toHaveLength(2);
 	});
 
 	it('changes only the status and description in the payload', async () => {
-		const world = worldOf(stuck);
-		const jsonOf = () =>
+		const fixture = createActionFixture(stuckRevisions);
+		const readPayloadJson = () =>
 			decodeRecord(
-				world.memory.records.all().find(({object}) => object.labels['version'] === '3')!,
+				fixture.memory.records.all().find(({object}) => object.labels['version'] === '3')!,
 				{maxBytes: 1_000_000},
 			).release!.json;
-		const was = jsonOf();
-		await run(world.session, await plan(world.session, 'failed'), 'failed');
-		expect(jsonOf()).toBe(
-			was
+		const original = readPayloadJson();
+		await run(fixture.session, await getPlan(fixture.session, 'failed'), 'failed');
+		expect(readPayloadJson()).toBe(
+			original
 				.replace('"status":"pending-upgrade"', '"status":"failed"')
 				.replace(/"description":"[^"]*"/v, '"description":"Marked failed by helm-triage, was pending-upgrade"'),
 		);
 	});
 
 	it('backs up every record and the plan, and journals each step', async () => {
-		const world = worldOf(stuck);
-		const before = world.memory.records.all().map(({object, raw}) => [`${object.name}.json`, raw] as const);
-		const made = await plan(world.session, 'failed');
-		await run(world.session, made, 'failed');
-		const [files] = world.memory.files.backups.values().toArray();
+		const fixture = createActionFixture(stuckRevisions);
+		const before = fixture.memory.records.all().map(({object, raw}) => [`${object.name}.json`, raw] as const);
+		const unlockPlan = await getPlan(fixture.session, 'failed');
+		await run(fixture.session, unlockPlan, 'failed');
+		const [files] = fixture.memory.files.backups.values().toArray();
 		const {'_plan.json': saved, '_seen.json': seen, ...records} = Object.fromEntries(files!);
 		expect(records).toEqual(Object.fromEntries(before));
 		expect(JSON.parse(seen!)).toMatchObject({verdict: 'stale', findings: [{row: 'stale-upgrade-lock'}]});
 		expect(JSON.parse(saved!)).toMatchObject({
 			action: 'unlock',
-			digest: made.digest,
+			digest: unlockPlan.digest,
 			release: {namespace: 'shop', name: 'web'},
 			writes: [{object: 'Secret/shop/sh.helm.release.v1.web.v3', operation: 'patch'}],
 		});
-		expect(world.memory.files.journalled.map(({action, step, result}) => [action, step, result])).toEqual([
+		expect(fixture.memory.files.journalled.map(({action, step, result}) => [action, step, result])).toEqual([
 			['unlock', null, 'started'],
 			['unlock', 'backup', 'done'],
 			['unlock', 'write Secret/shop/sh.helm.release.v1.web.v3', 'started'],
@@ -115,17 +117,21 @@ describe('unlock --to failed', () => {
 	});
 
 	it('blocks on a recent pending revision unless --client-dead is set', async () => {
-		const young: readonly Told[] = [stuck[0]!, stuck[1]!, {...stuck[2]!, at: 3590}];
-		const held = await plan(worldOf(young).session, 'failed');
-		expect(held).toMatchObject({verdict: 'stop', reasons: [{code: 'lock-not-stale', acknowledge: null}]});
-		const {result} = await run(worldOf(young).session, held, 'failed');
+		const recent: readonly RevisionSpec[] = [
+			stuckRevisions[0]!,
+			stuckRevisions[1]!,
+			{...stuckRevisions[2]!, at: 3590},
+		];
+		const blockedPlan = await getPlan(createActionFixture(recent).session, 'failed');
+		expect(blockedPlan).toMatchObject({verdict: 'stop', reasons: [{code: 'lock-not-stale', acknowledge: null}]});
+		const {result} = await run(createActionFixture(recent).session, blockedPlan, 'failed');
 		expect(result).toMatchObject({ok: false, problem: {code: 'plan-stopped'}});
-		const world = worldOf(young, {session: {clientDead: 'the runner was evicted'}});
-		const overridden = await plan(world.session, 'failed');
+		const fixture = createActionFixture(recent, {session: {clientDead: 'the runner was evicted'}});
+		const overridden = await getPlan(fixture.session, 'failed');
 		expect(overridden.verdict).toBe('go');
-		const ran = await run(world.session, overridden, 'failed');
+		const ran = await run(fixture.session, overridden, 'failed');
 		expect(ran.result.ok).toBe(true);
-		expect(world.memory.files.journalled[0]).toMatchObject({
+		expect(fixture.memory.files.journalled[0]).toMatchObject({
 			action: 'client-dead',
 			reason: 'the runner was evicted',
 		});
@@ -135,80 +141,84 @@ describe('unlock --to failed', () => {
 		const note = expect.stringContaining(
 			'compares against revision 2. With client-side apply (Helm 3), fields added only by revision 3 stay',
 		) as string;
-		expect(await plan(worldOf(stuck).session, 'failed')).toMatchObject({notes: [note]});
-		const byHelm4 = stuck.map(spec => ({...spec, applyMethod: 'ssa'}));
-		expect(await plan(worldOf(byHelm4).session, 'failed')).toMatchObject({notes: []});
-		expect(await plan(worldOf(stuck, {live: live('web', 'new')}).session, 'deployed')).toMatchObject({notes: []});
+		expect(await getPlan(createActionFixture(stuckRevisions).session, 'failed')).toMatchObject({notes: [note]});
+		const byHelm4 = stuckRevisions.map(spec => ({...spec, applyMethod: 'ssa'}));
+		expect(await getPlan(createActionFixture(byHelm4).session, 'failed')).toMatchObject({notes: []});
+		expect(
+			await getPlan(
+				createActionFixture(stuckRevisions, {live: liveConfigMaps('web', 'new')}).session,
+				'deployed',
+			),
+		).toMatchObject({notes: []});
 	});
 
 	it('blocks when no revision is pending', async () => {
-		expect(await plan(worldOf([stuck[0]!, stuck[1]!]).session, 'failed')).toMatchObject({
-			verdict: 'stop',
-			reasons: [{code: 'no-lock'}],
-		});
+		expect(
+			await getPlan(createActionFixture([stuckRevisions[0]!, stuckRevisions[1]!]).session, 'failed'),
+		).toMatchObject({verdict: 'stop', reasons: [{code: 'no-lock'}]});
 	});
 
 	it('rejects a stale plan, names the changed record and writes nothing', async () => {
-		const world = worldOf(stuck);
-		const made = await plan(world.session, 'failed');
-		writeAs(world, 'Helm', {...stuck[2]!, status: 'deployed'});
-		const {result} = await run(world.session, made, 'failed');
+		const fixture = createActionFixture(stuckRevisions);
+		const unlockPlan = await getPlan(fixture.session, 'failed');
+		writeAs(fixture, 'Helm', {...stuckRevisions[2]!, status: 'deployed'});
+		const {result} = await run(fixture.session, unlockPlan, 'failed');
 		expect(result).toMatchObject({
 			ok: false,
 			problem: {code: 'moved', message: expect.stringContaining('v3 was modified') as string},
 		});
-		expect(bodies(world).at(-1)).toMatchObject({body: 'deployed'});
-		expect(world.memory.files.backups.size).toBe(0);
+		expect(readStatuses(fixture).at(-1)).toMatchObject({body: 'deployed'});
+		expect(fixture.memory.files.backups.size).toBe(0);
 	});
 
 	it('writes nothing when the backup cannot be written', async () => {
-		const world = worldOf(stuck);
+		const fixture = createActionFixture(stuckRevisions);
 		const session: Session = {
-			...world.session,
-			files: {...world.session.files, backup: async () => fail('state-unwritable', 'The disk is full.')},
+			...fixture.session,
+			files: {...fixture.session.files, backup: async () => fail('state-unwritable', 'The disk is full.')},
 		};
-		const {result} = await run(session, await plan(session, 'failed'), 'failed');
+		const {result} = await run(session, await getPlan(session, 'failed'), 'failed');
 		expect(result).toMatchObject({ok: false, problem: {code: 'state-unwritable'}});
-		expect(bodies(world).at(-1)).toMatchObject({body: 'pending-upgrade', label: 'pending-upgrade'});
+		expect(readStatuses(fixture).at(-1)).toMatchObject({body: 'pending-upgrade', label: 'pending-upgrade'});
 	});
 
 	it('does nothing in a read-only session', async () => {
-		const world = worldOf(stuck);
-		const made = await plan(world.session, 'failed');
-		const {result} = await run({...world.session, writer: null, readOnly: true}, made, 'failed');
+		const fixture = createActionFixture(stuckRevisions);
+		const unlockPlan = await getPlan(fixture.session, 'failed');
+		const {result} = await run({...fixture.session, writer: null, readOnly: true}, unlockPlan, 'failed');
 		expect(result).toMatchObject({ok: false, problem: {code: 'read-only'}});
 	});
 
 	it('changes nothing when interrupted before the first write', async () => {
-		const world = worldOf(stuck);
-		const made = await plan(world.session, 'failed');
-		const stop = new AbortController();
+		const fixture = createActionFixture(stuckRevisions);
+		const unlockPlan = await getPlan(fixture.session, 'failed');
+		const controller = new AbortController();
 		const files = {
-			...world.session.files,
+			...fixture.session.files,
 			async backup(...saved: Parameters<Session['files']['backup']>) {
-				stop.abort();
-				return world.session.files.backup(...saved);
+				controller.abort();
+				return fixture.session.files.backup(...saved);
 			},
 		};
-		const {result} = await run({...world.session, files}, made, 'failed', stop.signal);
+		const {result} = await run({...fixture.session, files}, unlockPlan, 'failed', controller.signal);
 		expect(result).toMatchObject({ok: false, problem: {code: 'interrupted'}});
-		expect(bodies(world).at(-1)).toMatchObject({body: 'pending-upgrade'});
+		expect(readStatuses(fixture).at(-1)).toMatchObject({body: 'pending-upgrade'});
 	});
 
 	it('fails when the original Helm client writes after the unlock', async () => {
-		const world = worldOf(stuck);
-		const made = await plan(world.session, 'failed');
+		const fixture = createActionFixture(stuckRevisions);
+		const unlockPlan = await getPlan(fixture.session, 'failed');
 		const session: Session = {
-			...world.session,
+			...fixture.session,
 			clock: {
-				...world.session.clock,
+				...fixture.session.clock,
 				async sleep(...time) {
-					writeAs(world, 'Helm', {...stuck[2]!, status: 'deployed'});
-					return world.session.clock.sleep(...time);
+					writeAs(fixture, 'Helm', {...stuckRevisions[2]!, status: 'deployed'});
+					return fixture.session.clock.sleep(...time);
 				},
 			},
 		};
-		const {result, partials} = await run(session, made, 'failed');
+		const {result, partials} = await run(session, unlockPlan, 'failed');
 		expect(result).toMatchObject({
 			ok: false,
 			problem: {
@@ -222,8 +232,8 @@ describe('unlock --to failed', () => {
 
 describe('unlock --to deployed', () => {
 	it('blocks unless the pending revision is fully applied', async () => {
-		const world = worldOf(stuck, {live: live('web')});
-		expect(await plan(world.session, 'deployed')).toMatchObject({
+		const fixture = createActionFixture(stuckRevisions, {live: liveConfigMaps('web')});
+		expect(await getPlan(fixture.session, 'deployed')).toMatchObject({
 			verdict: 'stop',
 			reasons: [
 				expect.objectContaining({
@@ -235,17 +245,17 @@ describe('unlock --to deployed', () => {
 	});
 
 	it('marks the pending revision deployed before superseding the previous one', async () => {
-		const world = worldOf(stuck, {live: live('web', 'new')});
-		const made = await plan(world.session, 'deployed');
-		expect(made).toMatchObject({verdict: 'go', reasons: []});
-		expect(made.steps.filter(({id}) => id === 'write').map(({title}) => title)).toEqual([
+		const fixture = createActionFixture(stuckRevisions, {live: liveConfigMaps('web', 'new')});
+		const unlockPlan = await getPlan(fixture.session, 'deployed');
+		expect(unlockPlan).toMatchObject({verdict: 'go', reasons: []});
+		expect(unlockPlan.steps.filter(({id}) => id === 'write').map(({title}) => title)).toEqual([
 			'mark revision 3 deployed (payload and label)',
 			'mark revision 2 superseded (payload and label)',
 		]);
-		const {result, partials} = await run(world.session, made, 'deployed');
+		const {result, partials} = await run(fixture.session, unlockPlan, 'deployed');
 		expect(result.ok).toBe(true);
 		expect(partials.filter(({phase}) => phase === 'write').map(({written}) => written.length)).toEqual([0, 1]);
-		expect(bodies(world).map(({body, label, description}) => [body, label, description])).toEqual([
+		expect(readStatuses(fixture).map(({body, label, description}) => [body, label, description])).toEqual([
 			['superseded', 'superseded', expect.any(String)],
 			['superseded', 'superseded', expect.any(String)],
 			['deployed', 'deployed', 'Completed by helm-triage, was pending-upgrade'],
@@ -253,11 +263,11 @@ describe('unlock --to deployed', () => {
 	});
 
 	it('resumes an interrupted unlock but rejects a revision that Helm deployed', async () => {
-		const world = worldOf(stuck, {live: live('web', 'new')});
-		const {writer} = world.session;
+		const fixture = createActionFixture(stuckRevisions, {live: liveConfigMaps('web', 'new')});
+		const {writer} = fixture.session;
 		let writes = 0;
 		const session: Session = {
-			...world.session,
+			...fixture.session,
 			writer: {
 				...writer!,
 				async rewrite(...content) {
@@ -270,35 +280,41 @@ describe('unlock --to deployed', () => {
 				},
 			},
 		};
-		await expect(run(session, await plan(session, 'deployed'), 'deployed')).rejects.toThrow('killed');
+		await expect(run(session, await getPlan(session, 'deployed'), 'deployed')).rejects.toThrow('killed');
 		const next: Session = {
-			...world.session,
+			...fixture.session,
 			cache: new Map(),
-			clock: {...world.session.clock, now: () => world.session.clock.now() + 60_000},
+			clock: {...fixture.session.clock, now: () => fixture.session.clock.now() + 60_000},
 		};
-		const rest = await plan(next, 'deployed');
+		const rest = await getPlan(next, 'deployed');
 		expect(rest).toMatchObject({verdict: 'go', reasons: []});
 		expect(rest.steps.filter(({id}) => id === 'write').map(({title}) => title)).toEqual([
 			'mark revision 2 superseded (payload and label)',
 		]);
 		const {result} = await run(next, rest, 'deployed');
 		expect(result.ok).toBe(true);
-		expect(bodies(world).map(({body}) => body)).toEqual(['superseded', 'superseded', 'deployed']);
-		expect(await plan({...next, cache: new Map()}, 'deployed')).toMatchObject({
+		expect(readStatuses(fixture).map(({body}) => body)).toEqual(['superseded', 'superseded', 'deployed']);
+		expect(await getPlan({...next, cache: new Map()}, 'deployed')).toMatchObject({
 			verdict: 'stop',
 			reasons: [{code: 'no-lock'}],
 		});
-		const byHelm = worldOf([stuck[0]!, stuck[1]!, {...stuck[2]!, status: 'deployed'}], {live: live('web', 'new')});
-		expect(await plan(byHelm.session, 'deployed')).toMatchObject({verdict: 'stop', reasons: [{code: 'no-lock'}]});
+		const byHelm = createActionFixture(
+			[stuckRevisions[0]!, stuckRevisions[1]!, {...stuckRevisions[2]!, status: 'deployed'}],
+			{live: liveConfigMaps('web', 'new')},
+		);
+		expect(await getPlan(byHelm.session, 'deployed')).toMatchObject({
+			verdict: 'stop',
+			reasons: [{code: 'no-lock'}],
+		});
 	});
 
 	it('reports the completed write and the undo command when the second write fails', async () => {
-		const world = worldOf(stuck, {live: live('web', 'new')});
-		const made = await plan(world.session, 'deployed');
+		const fixture = createActionFixture(stuckRevisions, {live: liveConfigMaps('web', 'new')});
+		const unlockPlan = await getPlan(fixture.session, 'deployed');
 		let writes = 0;
-		const {writer} = world.session;
+		const {writer} = fixture.session;
 		const session: Session = {
-			...world.session,
+			...fixture.session,
 			writer: {
 				...writer!,
 				async rewrite(...content) {
@@ -309,7 +325,7 @@ describe('unlock --to deployed', () => {
 				},
 			},
 		};
-		const {result, partials} = await run(session, made, 'deployed');
+		const {result, partials} = await run(session, unlockPlan, 'deployed');
 		expect(result).toMatchObject({
 			ok: false,
 			problem: {
@@ -322,15 +338,15 @@ describe('unlock --to deployed', () => {
 			phase: 'done',
 			written: ['mark revision 3 deployed (payload and label)'],
 		});
-		expect(bodies(world).map(({body}) => body)).toEqual(['superseded', 'deployed', 'deployed']);
+		expect(readStatuses(fixture).map(({body}) => body)).toEqual(['superseded', 'deployed', 'deployed']);
 	});
 });
 
 describe('unlock --to aside', () => {
 	it('deletes the pending record when none of its changes were applied', async () => {
-		const world = worldOf(stuck, {live: live('web')});
-		const made = await plan(world.session, 'aside');
-		expect(made).toMatchObject({
+		const fixture = createActionFixture(stuckRevisions, {live: liveConfigMaps('web')});
+		const unlockPlan = await getPlan(fixture.session, 'aside');
+		expect(unlockPlan).toMatchObject({
 			verdict: 'go',
 			steps: [
 				{id: 'backup'},
@@ -339,25 +355,28 @@ describe('unlock --to aside', () => {
 				{id: 'watch'},
 			],
 		});
-		const {result} = await run(world.session, made, 'aside');
+		const {result} = await run(fixture.session, unlockPlan, 'aside');
 		expect(result.ok).toBe(true);
-		expect(bodies(world).map(({revision}) => revision)).toEqual([1, 2]);
+		expect(readStatuses(fixture).map(({revision}) => revision)).toEqual([1, 2]);
 	});
 
 	it('blocks when the pending revision is partly applied', async () => {
-		const world = worldOf(stuck, {live: live('web', 'new')});
-		expect(await plan(world.session, 'aside')).toMatchObject({
+		const fixture = createActionFixture(stuckRevisions, {live: liveConfigMaps('web', 'new')});
+		expect(await getPlan(fixture.session, 'aside')).toMatchObject({
 			verdict: 'stop',
 			reasons: [{code: 'way-not-fit', message: expect.stringContaining('ConfigMap/shop/new') as string}],
 		});
 	});
 
 	it('deletes a record that Helm cannot decode', async () => {
-		const world = worldOf([stuck[0]!, stuck[1]!, {...stuck[2]!, broken: 'YnJva2Vu'}], {live: live('web')});
-		const made = await plan(world.session, 'aside');
-		expect(made.verdict).toBe('go');
-		const {result} = await run(world.session, made, 'aside');
+		const fixture = createActionFixture(
+			[stuckRevisions[0]!, stuckRevisions[1]!, {...stuckRevisions[2]!, broken: 'YnJva2Vu'}],
+			{live: liveConfigMaps('web')},
+		);
+		const unlockPlan = await getPlan(fixture.session, 'aside');
+		expect(unlockPlan.verdict).toBe('go');
+		const {result} = await run(fixture.session, unlockPlan, 'aside');
 		expect(result.ok).toBe(true);
-		expect(world.memory.records.all()).toHaveLength(2);
+		expect(fixture.memory.records.all()).toHaveLength(2);
 	});
 });

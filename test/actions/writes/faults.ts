@@ -5,19 +5,19 @@ import {drainSteps} from '../../../source/shared/progress.ts';
 import {failure} from '../../support/contracts/api-replies.ts';
 import type {ApiServer} from '../../support/contracts/api-server.ts';
 import type {ApiObject, ApiReply, ApiRequest} from '../../support/contracts/api-types.ts';
-import {valueIn} from './writes-world.ts';
+import {unwrapResult} from './setup.ts';
 
 const {signal} = new AbortController();
 
 /** Shifts the session's clock forward. Backups are named after the time, so two at the same instant would collide. */
-export const later = (session: Session, minutes: number): Session => ({
+export const withClockOffset = (session: Session, minutes: number): Session => ({
 	...session,
 	clock: {...session.clock, now: () => session.clock.now() + minutes * 60_000},
 });
 
 /** Returns `PAYLOAD_STATUS/LABEL_STATUS` for every revision, newest first. */
-export const statuses = async (session: Session): Promise<readonly string[]> => {
-	const {history} = valueIn(
+export const readRecordStatuses = async (session: Session): Promise<readonly string[]> => {
+	const {history} = unwrapResult(
 		await drainSteps(loadHistory({...session, cache: new Map()}, {namespace: 'shop', name: 'web'}, signal)),
 	);
 	return history.revisions.map(({record}) => {
@@ -26,32 +26,37 @@ export const statuses = async (session: Session): Promise<readonly string[]> => 
 	});
 };
 
-type Replying = (request: ApiRequest) => ApiReply | null;
+type RequestHandler = (request: ApiRequest) => ApiReply | null;
 
 /**
  * Uses `reply` from the nth request with this method onward (counting from 1), and `after` for later requests with
  * other methods.
  */
-export const atRequest = (method: string, number: number, reply: Replying, after: Replying = () => null): Replying => {
-	let seen = 0;
+export const atRequest = (
+	method: string,
+	number: number,
+	reply: RequestHandler,
+	after: RequestHandler = () => null,
+): RequestHandler => {
+	let requestCount = 0;
 	return request => {
 		if (request.method !== method) {
-			return seen >= number ? after(request) : null;
+			return requestCount >= number ? after(request) : null;
 		}
 
-		seen += 1;
-		return seen < number ? null : reply(request);
+		requestCount += 1;
+		return requestCount < number ? null : reply(request);
 	};
 };
 
 /** Like `atRequest`, for updates of release records. */
-export const atWrite = (number: number, reply: Replying, after?: Replying): Replying =>
+export const atWrite = (number: number, reply: RequestHandler, after?: RequestHandler): RequestHandler =>
 	atRequest('PUT', number, reply, after);
 
 /** Applies the first request but responds with a timeout. `asked` returns the number of requests. */
-export const answerLost = (
-	does: (request: ApiRequest) => void,
-): {readonly reply: Replying; readonly asked: () => number} => {
+export const loseResponse = (
+	applyRequest: (request: ApiRequest) => void,
+): {readonly reply: RequestHandler; readonly asked: () => number} => {
 	let asked = 0;
 	return {
 		reply(request) {
@@ -60,7 +65,7 @@ export const answerLost = (
 				return null;
 			}
 
-			does(request);
+			applyRequest(request);
 			return failure(504, 'Timeout', 'request timed out');
 		},
 		asked: () => asked,
@@ -68,7 +73,7 @@ export const answerLost = (
 };
 
 /** Returns a handler that stores the body of a PUT request on the server. */
-export const storing =
+export const storeRequestBody =
 	(server: ApiServer) =>
 	({body}: ApiRequest): void => {
 		const {
@@ -81,7 +86,7 @@ export const storing =
 /** The response to an expired token. */
 export const unauthorized = (): ApiReply => failure(401, 'Unauthorized', 'Unauthorized');
 
-export type Fault = {
+export type InjectedFault = {
 	readonly what: string;
 	readonly script: (number: number) => (request: ApiRequest) => ApiReply | null;
 	/** The expected error code when the first write fails. */
@@ -89,7 +94,7 @@ export type Fault = {
 };
 
 /** Failures to inject when a release record is updated. */
-export const faults: readonly Fault[] = [
+export const writeFaults: readonly InjectedFault[] = [
 	{
 		what: 'a write conflict (409)',
 		script: number => atWrite(number, () => failure(409, 'Conflict', 'the object has been modified')),

@@ -2,57 +2,57 @@
 import {expect} from 'vitest';
 import type {WriteOutcome} from '../../../source/actions/writes/outcome.ts';
 import type {Result} from '../../../source/shared/result.ts';
-import type {RollbackWorld} from '../rollback/setup.ts';
-import {interpose, type PortCall} from './interposed.ts';
-import {contentsOf, type Confirmed} from './writes-world.ts';
+import type {ActionFixture} from '../rollback/setup.ts';
+import {interceptCalls, type IoCall} from './intercept.ts';
+import {snapshotContents, type ConfirmedAction} from './setup.ts';
 
-export type Stranger = {readonly does: string; readonly write: (world: RollbackWorld) => void};
+export type ConcurrentWriter = {readonly does: string; readonly write: (fixture: ActionFixture) => void};
 
 /** An action name and a function that sets up its cluster and plan. */
-export type Case = {
+export type RaceCase = {
 	readonly plan: string;
-	readonly make: () => Promise<{readonly backend: RollbackWorld; readonly confirmed: Confirmed}>;
+	readonly make: () => Promise<{readonly backend: ActionFixture; readonly confirmed: ConfirmedAction}>;
 };
 
-type Contents = ReturnType<typeof contentsOf>;
+type Contents = ReturnType<typeof snapshotContents>;
 
-export type Raced = {
+export type RaceResult = {
 	readonly result: Result<WriteOutcome>;
-	readonly backend: RollbackWorld;
+	readonly backend: ActionFixture;
 	/** The cluster contents just before the concurrent write; `written` has them just after it. */
 	readonly before: Contents;
 	readonly written: Contents;
-	readonly at: PortCall | null;
+	readonly at: IoCall | null;
 };
 
 /** Runs a plan and makes the concurrent write just before the call at `index`. */
-export const race = async ({make}: Case, stranger: Stranger, index: number): Promise<Raced> => {
-	const {backend: world, confirmed} = await make();
-	let before = contentsOf(world);
+export const runRace = async ({make}: RaceCase, writer: ConcurrentWriter, index: number): Promise<RaceResult> => {
+	const {backend: fixture, confirmed} = await make();
+	let before = snapshotContents(fixture);
 	let written = before;
-	let at: PortCall | null = null;
-	const {session} = interpose(world.session, {
+	let at: IoCall | null = null;
+	const {session} = interceptCalls(fixture.session, {
 		before(call) {
 			if (call.index !== index) {
 				return;
 			}
 
 			at = call;
-			before = contentsOf(world);
-			stranger.write(world);
-			written = contentsOf(world);
+			before = snapshotContents(fixture);
+			writer.write(fixture);
+			written = snapshotContents(fixture);
 		},
 		after: () => undefined,
 	});
 	const result = await confirmed.run(session);
-	return {result, backend: world, written, before, at};
+	return {result, backend: fixture, written, before, at};
 };
 
 /** Returns the names of the I/O calls in an undisturbed run. */
-export const callsOf = async ({make}: Case): Promise<readonly string[]> => {
-	const {backend: world, confirmed} = await make();
+export const recordCalls = async ({make}: RaceCase): Promise<readonly string[]> => {
+	const {backend: fixture, confirmed} = await make();
 	const names: string[] = [];
-	const {session} = interpose(world.session, {
+	const {session} = interceptCalls(fixture.session, {
 		before({name}) {
 			names.push(name);
 		},

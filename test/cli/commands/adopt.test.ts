@@ -1,17 +1,32 @@
 import {describe, expect, it} from 'vitest';
 import {configMaps} from '../../actions/plan/release.ts';
-import type {RollbackWorld} from '../../actions/rollback/setup.ts';
-import {adoptWorld, heldBy, liveIn, otherRelease, owned, ownedBy, web} from '../../actions/writes/adopt-world.ts';
-import {cli, confirmed, planOf} from '../command-line.ts';
+import type {ActionFixture} from '../../actions/rollback/setup.ts';
+import {
+	buildManagedFields,
+	createAdoptFixture,
+	getLiveResource,
+	otherRelease,
+	ownedBy,
+	ownedByWeb,
+	webRevisions,
+} from '../../actions/writes/adopt-setup.ts';
+import {cli, previewPlan, runConfirmed} from '../command-line.ts';
 
-const free = {name: 'free', metadata: {managedFields: [heldBy('kubectl-create')]}, rest: {data: {a: '1'}}};
+const unowned = {
+	name: 'free',
+	metadata: {managedFields: [buildManagedFields('kubectl-create')]},
+	rest: {data: {a: '1'}},
+};
 
-const metadataOf = (world: RollbackWorld, name: string) =>
-	liveIn(world, name)['metadata'] as Readonly<Record<string, unknown>>;
+const getMetadata = (backend: ActionFixture, name: string) =>
+	getLiveResource(backend, name)['metadata'] as Readonly<Record<string, unknown>>;
 
 describe('adopt', () => {
 	it('previews the current owner, the patch and the field managers it removes', async () => {
-		const {code, stdout} = await cli(['adopt', 'web', 'cm/free', '--dry-run', '--full'], adoptWorld([free]));
+		const {code, stdout} = await cli(
+			['adopt', 'web', 'cm/free', '--dry-run', '--full'],
+			createAdoptFixture([unowned]),
+		);
 		expect(code).toBe(0);
 		expect(stdout.split('\n').slice(0, 2)).toEqual(['kind › shop › web', 'Adopt resources: GO']);
 		expect(stdout).toContain(
@@ -24,7 +39,7 @@ describe('adopt', () => {
 	});
 
 	it('prints the plan as JSON', async () => {
-		expect(await planOf(['adopt', 'web', 'cm/free'], adoptWorld([free]))).toMatchObject({
+		expect(await previewPlan(['adopt', 'web', 'cm/free'], createAdoptFixture([unowned]))).toMatchObject({
 			action: 'adopt',
 			verdict: 'go',
 			policy: null,
@@ -49,77 +64,80 @@ describe('adopt', () => {
 	});
 
 	it('backs up the resource, adds only ownership metadata and supports undo', async () => {
-		const world = adoptWorld([free]);
-		const before = metadataOf(world, 'free');
-		const {code, stdout} = await confirmed(['adopt', 'web', 'cm/free'], world);
+		const backend = createAdoptFixture([unowned]);
+		const before = getMetadata(backend, 'free');
+		const {code, stdout} = await runConfirmed(['adopt', 'web', 'cm/free'], backend);
 		expect(code).toBe(0);
 		expect(stdout).toMatch(
 			/The original resources are backed up in demo memory, backups\/\S+\.\s`helm-triage undo/v,
 		);
-		expect(metadataOf(world, 'free')).toMatchObject({labels: owned.labels, annotations: owned.annotations});
-		expect(liveIn(world, 'free')['data']).toEqual({a: '1'});
-		const [[id, files]] = [...world.memory.files.backups] as [[string, ReadonlyMap<string, string>]];
+		expect(getMetadata(backend, 'free')).toMatchObject({
+			labels: ownedByWeb.labels,
+			annotations: ownedByWeb.annotations,
+		});
+		expect(getLiveResource(backend, 'free')['data']).toEqual({a: '1'});
+		const [[id, files]] = [...backend.memory.files.backups] as [[string, ReadonlyMap<string, string>]];
 		expect(JSON.parse(files.get('objects/ConfigMap%shop%free.json')!)).toMatchObject({
 			metadata: before,
 			data: {a: '1'},
 		});
-		expect(world.memory.files.journalled.map(({action, step, result}) => [action, step, result])).toContainEqual([
+		expect(backend.memory.files.journalled.map(({action, step, result}) => [action, step, result])).toContainEqual([
 			'adopt',
 			'write ConfigMap/shop/free',
 			'done',
 		]);
 
-		const undo = await planOf(['undo', id], world);
+		const undo = await previewPlan(['undo', id], backend);
 		expect(undo).toMatchObject({
 			action: 'undo',
 			verdict: 'go',
 			notes: [`Reverts the changes made by the adoption (backup ${id}).`],
 		});
-		await world.session.clock.sleep(1000, new AbortController().signal);
-		const undone = await confirmed(['undo', id], world);
+		await backend.session.clock.sleep(1000, new AbortController().signal);
+		const undone = await runConfirmed(['undo', id], backend);
 		expect(undone.code).toBe(0);
-		const after = metadataOf(world, 'free');
+		const after = getMetadata(backend, 'free');
 		expect([after['managedFields'], after['labels'], after['annotations']]).toEqual([
 			before['managedFields'],
 			{},
 			{},
 		]);
-		const again = await cli(['undo', id, '--dry-run'], world);
+		const again = await cli(['undo', id, '--dry-run'], backend);
 		expect(again).toMatchObject({code: 3, stdout: expect.stringContaining('nothing-to-undo') as string});
 	});
 
 	it("blocks adopting another release's resource and explains how to move it", async () => {
-		const world = adoptWorld(
-			[{...free, metadata: ownedBy('other')}],
-			[...web, otherRelease('other', configMaps('free'))],
+		const backend = createAdoptFixture(
+			[{...unowned, metadata: ownedBy('other')}],
+			[...webRevisions, otherRelease('other', configMaps('free'))],
 		);
-		const {code, stdout} = await cli(['adopt', 'web', 'cm/free', '--dry-run'], world);
+		const {code, stdout} = await cli(['adopt', 'web', 'cm/free', '--dry-run'], backend);
 		expect(code).toBe(3);
 		expect(stdout).toContain('  owned-by-release: ConfigMap/shop/free\n');
 		expect(stdout.replaceAll(/\s+/gv, ' ')).toContain('To move ConfigMap/shop/free from shop/other: (1)');
-		expect(await confirmed(['adopt', 'web', 'cm/free'], world)).toMatchObject({
+		expect(await runConfirmed(['adopt', 'web', 'cm/free'], backend)).toMatchObject({
 			code: 3,
 			stderr: expect.stringContaining('plan is blocked: owned-by-release') as string,
 		});
-		expect(metadataOf(world, 'free')).toMatchObject(ownedBy('other'));
+		expect(getMetadata(backend, 'free')).toMatchObject(ownedBy('other'));
 	});
 
 	it('removes ownership metadata with --let-go', async () => {
-		const world = adoptWorld([{...free, metadata: owned}]);
-		expect(await confirmed(['adopt', 'web', 'cm/free', '--let-go'], world)).toMatchObject({code: 0});
-		expect(metadataOf(world, 'free')).toMatchObject({labels: {}, annotations: {}});
-		expect(world.memory.files.journalled[0]).toMatchObject({action: 'let-go'});
+		const backend = createAdoptFixture([{...unowned, metadata: ownedByWeb}]);
+		expect(await runConfirmed(['adopt', 'web', 'cm/free', '--let-go'], backend)).toMatchObject({code: 0});
+		expect(getMetadata(backend, 'free')).toMatchObject({labels: {}, annotations: {}});
+		expect(backend.memory.files.journalled[0]).toMatchObject({action: 'let-go'});
 	});
 
 	it('exits 7 if the resource changed after planning', async () => {
-		const world = adoptWorld([free]);
-		const {digest} = await planOf(['adopt', 'web', 'cm/free'], world);
+		const backend = createAdoptFixture([unowned]);
+		const {digest} = await previewPlan(['adopt', 'web', 'cm/free'], backend);
 		const target = {apiVersion: 'v1', kind: 'ConfigMap', namespace: 'shop', name: 'free'};
-		world.memory.live.write(target, {
-			...liveIn(world, 'free'),
-			metadata: {...(metadataOf(world, 'free') as object), labels: {'app.kubernetes.io/managed-by': 'Helm'}},
+		backend.memory.live.write(target, {
+			...getLiveResource(backend, 'free'),
+			metadata: {...(getMetadata(backend, 'free') as object), labels: {'app.kubernetes.io/managed-by': 'Helm'}},
 		});
-		expect(await cli(['adopt', 'web', 'cm/free', '--confirm', 'web', '--digest', digest], world)).toMatchObject({
+		expect(await cli(['adopt', 'web', 'cm/free', '--confirm', 'web', '--digest', digest], backend)).toMatchObject({
 			code: 7,
 		});
 	});
@@ -142,17 +160,17 @@ describe('adopt', () => {
 		],
 		['a read-only session', ['adopt', 'web', 'cm/free', '--read-only'], 5, 'read-only'],
 		['files', ['adopt', 'web', 'cm/free', '--from', 'x'], 5, 'can only be previewed'],
-	])('rejects %s', async (_why, line, code, words) => {
-		const world = adoptWorld([free]);
-		expect(await cli(line, world)).toMatchObject({code, stderr: expect.stringContaining(words) as string});
-		expect(metadataOf(world, 'free')).not.toHaveProperty('annotations');
+	])('rejects %s', async (_why, line, code, message) => {
+		const backend = createAdoptFixture([unowned]);
+		expect(await cli(line, backend)).toMatchObject({code, stderr: expect.stringContaining(message) as string});
+		expect(getMetadata(backend, 'free')).not.toHaveProperty('annotations');
 	});
 
 	it('changes nothing if the wrong release name is typed', async () => {
-		const world = adoptWorld([free]);
-		const {code, stderr} = await cli(['adopt', 'web', 'cm/free'], world, {terminal: true, typed: ['wrong']});
+		const backend = createAdoptFixture([unowned]);
+		const {code, stderr} = await cli(['adopt', 'web', 'cm/free'], backend, {terminal: true, typed: ['wrong']});
 		expect(code).toBe(130);
 		expect(stderr).toContain('type the name of the release to adopt the resources:');
-		expect(metadataOf(world, 'free')).not.toHaveProperty('annotations');
+		expect(getMetadata(backend, 'free')).not.toHaveProperty('annotations');
 	});
 });

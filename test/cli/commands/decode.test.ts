@@ -3,8 +3,8 @@ import path from 'node:path';
 import {afterEach, beforeEach, describe, expect, it} from 'vitest';
 import {stringify} from 'yaml';
 import {createFolder} from '../folder.ts';
-import {runCli, type Ran} from '../host.ts';
-import {releaseText, secretOf} from '../records.ts';
+import {runCli, type CliResult} from '../host.ts';
+import {createReleaseSecret, releaseText} from '../records.ts';
 
 let folder: ReturnType<typeof createFolder>;
 beforeEach(() => {
@@ -16,12 +16,13 @@ afterEach(() => {
 });
 
 const password = 'correct-horse-battery';
-const run = async (...line: string[]): Promise<Ran> => runCli(line, {environment: {XDG_STATE_HOME: folder.folder}});
+const run = async (...line: string[]): Promise<CliResult> =>
+	runCli(line, {environment: {XDG_STATE_HOME: folder.folder}});
 const read = (name: string): string => readFileSync(path.join(folder.folder, name), 'utf8');
 const save = (changes = {}): string =>
-	folder.file('api.yaml', stringify(secretOf(releaseText({config: {replicas: 3, password}, ...changes}))));
+	folder.file('api.yaml', stringify(createReleaseSecret(releaseText({config: {replicas: 3, password}, ...changes}))));
 const revision = (version: number, status: string): string =>
-	stringify(secretOf(releaseText({version, info: {status}}), {version, status}));
+	stringify(createReleaseSecret(releaseText({version, info: {status}}), {version, status}));
 
 describe('decode', () => {
 	it('shows the description, redacted values and resources', async () => {
@@ -114,7 +115,7 @@ describe('partial input', () => {
 	});
 
 	it.each([
-		['a bare payload', secretOf(releaseText()).data.release],
+		['a bare payload', createReleaseSecret(releaseText()).data.release],
 		['helm status -o json', status],
 		['helm status -o yaml', stringify(JSON.parse(status))],
 		['revisions with a gap', revision(1, 'superseded') + revision(2, 'superseded') + revision(5, 'deployed')],

@@ -3,12 +3,12 @@ import {readFileSync} from 'node:fs';
 import path from 'node:path';
 import {afterAll, describe, expect, it} from 'vitest';
 import {stringify} from 'yaml';
-import {leaksIn} from '../../support/secrets/leaks.ts';
+import {findLeaks} from '../../support/secrets/leaks.ts';
 import {plantedReleaseJson} from '../../support/secrets/release.ts';
 import {plantedSecrets} from '../../support/secrets/values.ts';
 import {createFolder} from '../folder.ts';
 import {runCli} from '../host.ts';
-import {releaseText, secretOf} from '../records.ts';
+import {createReleaseSecret, releaseText} from '../records.ts';
 
 const scenarios = path.join(import.meta.dirname, '../../../fixtures/scenarios');
 
@@ -16,13 +16,18 @@ const {file, remove} = createFolder();
 afterAll(remove);
 
 type Change = {readonly path: string; readonly change: string; readonly before: unknown; readonly after: unknown};
-type Sum = {readonly address: string | null; readonly path: string; readonly before: unknown; readonly after: unknown};
+type FieldSummary = {
+	readonly address: string | null;
+	readonly path: string;
+	readonly before: unknown;
+	readonly after: unknown;
+};
 type Report = {
 	readonly before: number;
 	readonly after: number;
 	readonly chart: Readonly<Record<'before' | 'after', Readonly<Record<string, string | null>>>>;
-	readonly images: readonly Sum[];
-	readonly replicas: readonly Sum[];
+	readonly images: readonly FieldSummary[];
+	readonly replicas: readonly FieldSummary[];
 	readonly values: {readonly computed: boolean; readonly changes: readonly Change[]};
 	readonly objects: ReadonlyArray<{
 		readonly address: string | null;
@@ -39,17 +44,17 @@ const report = async (source: string, ...line: readonly string[]) => {
 	return {code, stderr, report: JSON.parse(stdout) as Report};
 };
 
-const recorded = async (scenario: string, ...more: readonly string[]) =>
+const diffScenario = async (scenario: string, ...more: readonly string[]) =>
 	report(path.join(scenarios, scenario), 'payments/api', ...more);
 
 /** Writes a dump with one revision per set of overrides and returns its path. */
-const dumpOf = (name: string, ...revisions: ReadonlyArray<Readonly<Record<string, unknown>>>): string =>
+const writeDump = (name: string, ...revisions: ReadonlyArray<Readonly<Record<string, unknown>>>): string =>
 	file(
 		name,
 		revisions
 			.map((changes, index) =>
 				stringify(
-					secretOf(releaseText({version: index + 1, ...changes}), {
+					createReleaseSecret(releaseText({version: index + 1, ...changes}), {
 						version: index + 1,
 						status: index + 1 === revisions.length ? 'deployed' : 'superseded',
 					}),
@@ -58,18 +63,18 @@ const dumpOf = (name: string, ...revisions: ReadonlyArray<Readonly<Record<string
 			.join('---\n'),
 	);
 
-const web = 'spec.template.spec.containers[name=web].image';
+const imagePath = 'spec.template.spec.containers[name=web].image';
 
 describe('recorded releases', () => {
 	it('reports an image change in the summary, the values and the resources', async () => {
 		const {
 			code,
 			report: {images, replicas, values, objects, summary},
-		} = await recorded('image-changed-helm4', '1', '2');
+		} = await diffScenario('image-changed-helm4', '1', '2');
 		expect(images).toEqual([
 			{
 				address: 'Deployment.apps/payments/api',
-				path: web,
+				path: imagePath,
 				before: 'registry.example.test/web:1.8.0',
 				after: 'registry.example.test/web:gone',
 			},
@@ -86,7 +91,7 @@ describe('recorded releases', () => {
 				[
 					'spec.template.metadata.annotations["checksum/config"]',
 					'spec.template.metadata.annotations.fate',
-					web,
+					imagePath,
 				],
 			],
 		]);
@@ -108,7 +113,7 @@ describe('recorded releases', () => {
 		const {
 			code,
 			report: {chart},
-		} = await recorded('chart-changed-helm3');
+		} = await diffScenario('chart-changed-helm3');
 		expect(chart).toEqual({
 			before: {name: 'web', version: '1.0.0', appVersion: '1.8.0'},
 			after: {name: 'web', version: '1.1.0', appVersion: '1.8.0'},
@@ -119,7 +124,7 @@ describe('recorded releases', () => {
 	it('reports values dropped by an upgrade and redacts secret ones', async () => {
 		const {
 			report: {values, replicas, objects},
-		} = await recorded('values-lost-helm4', '1', '2');
+		} = await diffScenario('values-lost-helm4', '1', '2');
 		expect(values.changes).toMatchObject([
 			{path: 'mode', change: 'removed', before: 'green', after: null},
 			{path: 'password', change: 'removed', before: expect.stringMatching(/^⟨#[\da-f]{4}⟩$/v) as string},
@@ -142,7 +147,7 @@ describe('recorded releases', () => {
 	it('includes chart defaults with --all', async () => {
 		const {
 			report: {values},
-		} = await recorded('values-lost-helm4', '1', '2', '--all');
+		} = await diffScenario('values-lost-helm4', '1', '2', '--all');
 		expect(values.computed).toBe(true);
 		expect(values.changes).toMatchObject([
 			{path: 'image', change: 'changed', before: 'registry.example.test/web:1.8.0'},
@@ -155,7 +160,7 @@ describe('recorded releases', () => {
 	it('reports a resource dropped by an upgrade as removed', async () => {
 		const {
 			report: {objects},
-		} = await recorded('object-dropped-helm3');
+		} = await diffScenario('object-dropped-helm3');
 		expect(objects.filter(({state}) => state === 'removed')).toMatchObject([
 			{
 				address: 'PodDisruptionBudget.policy/payments/api',
@@ -167,7 +172,7 @@ describe('recorded releases', () => {
 	it('compares hooks', async () => {
 		const {
 			report: {objects},
-		} = await recorded('healthy-hooks-helm4', '1', '2');
+		} = await diffScenario('healthy-hooks-helm4', '1', '2');
 		expect(objects.filter(({hook}) => hook).length).toBeGreaterThan(0);
 	});
 
@@ -175,7 +180,7 @@ describe('recorded releases', () => {
 		const {
 			code,
 			report: {summary, values, images},
-		} = await recorded('healthy-family-helm3', '2', '2');
+		} = await diffScenario('healthy-family-helm3', '2', '2');
 		expect(summary).toMatchObject({objects: 2, equal: 2, changes: 0, values: 0});
 		expect(values.changes).toEqual([]);
 		expect(images).toEqual([]);
@@ -184,29 +189,31 @@ describe('recorded releases', () => {
 });
 
 it('prints every documented JSON key', async () => {
-	const keysOf = (values: readonly unknown[]): readonly string[] => [
+	const listKeySets = (values: readonly unknown[]): readonly string[] => [
 		...new Set(values.map(value => Object.keys(value as object).join(','))),
 	];
-	const dump = dumpOf(
+	const dump = writeDump(
 		'keys.yaml',
 		{manifest: '---\nkind: [a\n'},
 		{manifest: '---\nkind: [b\n---\napiVersion: v1\nkind: ConfigMap\nmetadata: {name: a}\n', config: {}},
 	);
 	const {report: found} = await report(dump, 'api');
-	expect(keysOf([found])).toEqual(['release,before,after,chart,images,replicas,values,objects,faults,summary']);
-	expect(keysOf([found.values])).toEqual(['computed,why,changes']);
-	expect(keysOf(found.objects)).toEqual(['address,hook,source,state,why,changes,faults']);
-	expect(keysOf([...found.values.changes, ...found.objects.flatMap(({changes}) => changes)])).toEqual([
+	expect(listKeySets([found])).toEqual(['release,before,after,chart,images,replicas,values,objects,faults,summary']);
+	expect(listKeySets([found.values])).toEqual(['computed,why,changes']);
+	expect(listKeySets(found.objects)).toEqual(['address,hook,source,state,why,changes,faults']);
+	expect(listKeySets([...found.values.changes, ...found.objects.flatMap(({changes}) => changes)])).toEqual([
 		'path,change,before,after',
 	]);
-	expect(keysOf(found.objects.flatMap(object => (object as unknown as {faults: readonly unknown[]}).faults))).toEqual(
-		['side,code,message,line,column'],
-	);
-	expect(keysOf([found.summary])).toEqual(['objects,equal,differs,added,removed,changes,values,faulty,complete']);
+	expect(
+		listKeySets(found.objects.flatMap(object => (object as unknown as {faults: readonly unknown[]}).faults)),
+	).toEqual(['side,code,message,line,column']);
+	expect(listKeySets([found.summary])).toEqual([
+		'objects,equal,differs,added,removed,changes,values,faulty,complete',
+	]);
 });
 
 describe('revision arguments', () => {
-	const dump = dumpOf('three.yaml', {config: {a: 1}}, {config: {a: 2}}, {config: {a: 3}});
+	const dump = writeDump('three.yaml', {config: {a: 1}}, {config: {a: 2}}, {config: {a: 3}});
 
 	it.each([
 		['compares the last two revisions by default', ['api'], 2, 3],
@@ -220,7 +227,7 @@ describe('revision arguments', () => {
 		expect(code).toBe(3);
 	});
 
-	const single = secretOf(releaseText({name: 'single', version: 1}), {version: 1});
+	const single = createReleaseSecret(releaseText({name: 'single', version: 1}), {version: 1});
 	const both = file(
 		'both.yaml',
 		`${readFileSync(dump, 'utf8')}---\n${stringify({...single, metadata: {...single.metadata, name: 'sh.helm.release.v1.single.v1', uid: 'single', labels: {...single.metadata.labels, name: 'single'}}})}`,
@@ -240,20 +247,20 @@ describe('revision arguments', () => {
 		['an extra argument', ['api', '1', '2', '3'], 2, 'Unexpected argument "3" for diff.'],
 		['a missing release name', [], 2, 'diff is missing a required argument.'],
 	])('rejects %s', async (_, line, code, message) => {
-		const ended = await runCli(['diff', ...line, '--from', both]);
-		expect(ended).toMatchObject({code, stdout: '', stderr: expect.stringContaining(message) as string});
+		const result = await runCli(['diff', ...line, '--from', both]);
+		expect(result).toMatchObject({code, stdout: '', stderr: expect.stringContaining(message) as string});
 	});
 
 	it('exits 8 if a compared record is corrupt', async () => {
-		const torn = file(
+		const corrupt = file(
 			'torn.yaml',
 			[
-				stringify(secretOf(releaseText({version: 1}), {version: 1})),
-				stringify({...secretOf('', {version: 2}), data: {release: 'AAAA'}}),
+				stringify(createReleaseSecret(releaseText({version: 1}), {version: 1})),
+				stringify({...createReleaseSecret('', {version: 2}), data: {release: 'AAAA'}}),
 			].join('---\n'),
 		);
 		for (const line of [['api', '1', '2'], ['api']]) {
-			expect(await runCli(['diff', ...line, '--from', torn])).toMatchObject({
+			expect(await runCli(['diff', ...line, '--from', corrupt])).toMatchObject({
 				code: 8,
 				stdout: '',
 				stderr: expect.stringContaining('api revision 2') as string,
@@ -301,7 +308,7 @@ describe('text output', () => {
 			'4 resources: 1 differs, 3 equal; 3 differences; 2 values changed',
 			'',
 			'Images',
-			`    Deployment.apps/payments/api ${web}`,
+			`    Deployment.apps/payments/api ${imagePath}`,
 			'  - registry.example.test/web:1.8.0',
 			'  + registry.example.test/web:gone',
 			'',
@@ -314,7 +321,7 @@ describe('text output', () => {
 	});
 
 	it('prints a line diff of multi-line values and keeps indentation', async () => {
-		const dump = dumpOf(
+		const dump = writeDump(
 			'lines.yaml',
 			{manifest: configMap(numbers.join('\n'))},
 			{manifest: configMap(numbers.with(14, '  line  fifteen').join('\n'))},
@@ -335,14 +342,18 @@ describe('text output', () => {
 
 	it('summarizes texts that are too different for a line diff', async () => {
 		const long = (word: string): string => Array.from({length: 3000}, (_, index) => `${word} ${index}`).join('\n');
-		const dump = dumpOf('different.yaml', {manifest: configMap(long('one'))}, {manifest: configMap(long('other'))});
+		const dump = writeDump(
+			'different.yaml',
+			{manifest: configMap(long('one'))},
+			{manifest: configMap(long('other'))},
+		);
 		const {stdout} = await runCli(['diff', 'api', '--from', dump]);
 		expect(stdout).toContain('too many changes to show: 3000 lines before, 3000 lines after');
 		expect(stdout.split('\n').length).toBeLessThan(10);
 	});
 
 	it('reports invalid YAML documents and the revision they belong to', async () => {
-		const dump = dumpOf('faulty.yaml', {manifest: '---\nkind: [a\n'}, {manifest: '---\nkind: [b\n'});
+		const dump = writeDump('faulty.yaml', {manifest: '---\nkind: [a\n'}, {manifest: '---\nkind: [b\n'});
 		const {stdout, code} = await runCli(['diff', 'api', '--from', dump]);
 		expect(stdout).toContain(
 			'unnamed document, line 2  differs\n  The document text differs, but it cannot be parsed to compare fields.\n  parse error (before) at line 3, column 1: This document is not valid YAML',
@@ -351,7 +362,7 @@ describe('text output', () => {
 	});
 
 	it('exits 0 for identical revisions', async () => {
-		const {stdout, code} = await runCli(['diff', 'api', '--from', dumpOf('same.yaml', {}, {})]);
+		const {stdout, code} = await runCli(['diff', 'api', '--from', writeDump('same.yaml', {}, {})]);
 		expect(stdout).toBe('payments/api, revision 1 (-) vs. revision 2 (+)\n1 resource: 1 equal\n');
 		expect(code).toBe(0);
 	});
@@ -361,7 +372,7 @@ describe('redaction', () => {
 	const base64 = (text: string): string => Buffer.from(text).toString('base64');
 	const record = (text: string, version: number) =>
 		stringify({
-			...secretOf(text, {version}),
+			...createReleaseSecret(text, {version}),
 			metadata: {
 				name: `sh.helm.release.v1.planted.v${version}`,
 				namespace: 'payments',
@@ -405,7 +416,7 @@ describe('redaction', () => {
 		for (const flags of [[], ['-o', 'json']]) {
 			const {stdout, stderr, code} = await runCli(['diff', ...line.split(' '), ...flags, '--from', dump]);
 			expect(code).toBe(3);
-			expect(leaksIn(`${stdout}\n${stderr}`)).toEqual([]);
+			expect(findLeaks(`${stdout}\n${stderr}`)).toEqual([]);
 		}
 	});
 
@@ -416,7 +427,7 @@ describe('redaction', () => {
 				{name: 'DB_PASSWORD', value: 'old'},
 			],
 		});
-		const both = dumpOf('short.yaml', {config: env('hunter2')}, {config: env('hunter3')});
+		const both = writeDump('short.yaml', {config: env('hunter2')}, {config: env('hunter3')});
 		const {stdout} = await runCli(['diff', 'api', '--from', both]);
 		expect(stdout).toMatch(/- extra\[0\]\.value: ⟨#[\da-f]{4}⟩\n {2}\+ extra\[0\]\.value: ⟨#[\da-f]{4}⟩/v);
 		expect(stdout).not.toContain('hunter');

@@ -25,29 +25,32 @@ type Report = {
 	}>;
 };
 
-const scenarioOf = (name: string): string => path.join(import.meta.dirname, '../../../fixtures/scenarios', name);
+const getScenarioPath = (name: string): string => path.join(import.meta.dirname, '../../../fixtures/scenarios', name);
 
 const rulesFile = (rules: string): string => folder.file('config.yaml', `drift:\n  ignore:\n${rules}`);
 
 const drift = async (scenario: string, rules: string, ...more: readonly string[]) =>
-	runCli(['drift', 'payments/api', '--from', scenarioOf(scenario), '--config', rulesFile(rules), ...more]);
+	runCli(['drift', 'payments/api', '--from', getScenarioPath(scenario), '--config', rulesFile(rules), ...more]);
 
-const reportOf = async (scenario: string, rules: string): Promise<{readonly code: number; readonly report: Report}> => {
+const readReport = async (
+	scenario: string,
+	rules: string,
+): Promise<{readonly code: number; readonly report: Report}> => {
 	const {code, stdout} = await drift(scenario, rules, '-o', 'json');
 	return {code, report: JSON.parse(stdout) as Report};
 };
 
-const scaled =
+const deploymentRule =
 	'    - target: {kind: Deployment, name: ap*}\n      paths: [/spec/replicas, /spec/template/spec/containers/0/image]\n      reason: The platform team scales this.\n';
-const data = '    - target: {group: "", kind: ConfigMap, namespace: payments}\n      paths: ["data.mode"]\n';
+const configMapRule = '    - target: {group: "", kind: ConfigMap, namespace: payments}\n      paths: ["data.mode"]\n';
 
 describe.each(['hand-edited-helm3', 'hand-edited-helm4'])('drift.ignore rules on %s', scenario => {
 	it('ignore matching fields and report the rule, reason and count', async () => {
 		const {
 			code,
 			report: {objects, summary, rules},
-		} = await reportOf(scenario, scaled);
-		const bare = await reportOf(scenario, '    - {target: {kind: Nothing}, paths: [/x]}\n');
+		} = await readReport(scenario, deploymentRule);
+		const bare = await readReport(scenario, '    - {target: {kind: Nothing}, paths: [/x]}\n');
 		const deployment = objects.find(({address}) => address === 'Deployment.apps/payments/api')!;
 		expect(deployment).toMatchObject({state: 'equal', changes: []});
 		expect(deployment.folded.filter(({code: fold}) => fold === 'ignored')).toMatchObject([
@@ -72,7 +75,7 @@ describe.each(['hand-edited-helm3', 'hand-edited-helm4'])('drift.ignore rules on
 		const {
 			code,
 			report: {summary},
-		} = await reportOf(scenario, scaled + data);
+		} = await readReport(scenario, deploymentRule + configMapRule);
 		expect(summary).toMatchObject({changes: 0, differs: 0});
 		expect(code).toBe(0);
 		const triage = async (...more: readonly string[]) => {
@@ -80,7 +83,7 @@ describe.each(['hand-edited-helm3', 'hand-edited-helm4'])('drift.ignore rules on
 				'triage',
 				'payments/api',
 				'--from',
-				scenarioOf(scenario),
+				getScenarioPath(scenario),
 				'-o',
 				'json',
 				...more,
@@ -91,11 +94,11 @@ describe.each(['hand-edited-helm3', 'hand-edited-helm4'])('drift.ignore rules on
 		};
 
 		expect(await triage()).toContain('drift');
-		expect(await triage('--config', rulesFile(scaled + data))).not.toContain('drift');
+		expect(await triage('--config', rulesFile(deploymentRule + configMapRule))).not.toContain('drift');
 	});
 
 	it('show the ignored stored and live values with --all', async () => {
-		const {stdout} = await drift(scenario, scaled, '--all');
+		const {stdout} = await drift(scenario, deploymentRule, '--all');
 		expect(stdout).toMatch(
 			/ {2}- spec\.replicas: 2\n {2}\+ spec\.replicas: 5\n {6}ignored: matches rule 1 in \S+:3: The platform team scales this\.\n/v,
 		);
@@ -103,7 +106,7 @@ describe.each(['hand-edited-helm3', 'hand-edited-helm4'])('drift.ignore rules on
 });
 
 describe('unused drift.ignore rules', () => {
-	const idle = `${scaled}    - target: {kind: Deployment}\n      paths: [/spec/replicaz]\n    - {target: {kind: Other}, paths: [""]}\n    - paths: [/spec/selector]\n`;
+	const idle = `${deploymentRule}    - target: {kind: Deployment}\n      paths: [/spec/replicaz]\n    - {target: {kind: Other}, paths: [""]}\n    - paths: [/spec/selector]\n`;
 
 	it('are listed if they look like mistakes, and counted otherwise', async () => {
 		const {stdout} = await drift('hand-edited-helm4', idle);
@@ -120,16 +123,16 @@ describe('unused drift.ignore rules', () => {
 	});
 
 	it('are reported in JSON', async () => {
-		const {report} = await reportOf('hand-edited-helm4', idle);
+		const {report} = await readReport('hand-edited-helm4', idle);
 		expect(report.rules.map(rule => rule.idle)).toEqual([null, 'no-field', 'no-object', 'no-difference']);
 	});
 });
 
 describe('ignoring a whole resource', () => {
 	const inDemo = ['batch/reports', '--demo'];
-	const recorded = (scenario: string) => ['payments/api', '--from', scenarioOf(scenario)];
-	const read = async (place: readonly string[], rules: string) => {
-		const {stdout} = await runCli(['drift', ...place, '--config', rulesFile(rules), '-o', 'json']);
+	const recorded = (scenario: string) => ['payments/api', '--from', getScenarioPath(scenario)];
+	const read = async (sourceArguments: readonly string[], rules: string) => {
+		const {stdout} = await runCli(['drift', ...sourceArguments, '--config', rulesFile(rules), '-o', 'json']);
 		return (JSON.parse(stdout) as Report).objects;
 	};
 
@@ -147,24 +150,24 @@ describe('ignoring a whole resource', () => {
 			'PodDisruptionBudget.policy/payments/api',
 			'unlisted',
 		],
-	])('ignores %s only if the rule covers the whole resource', async (_what, place, address, state) => {
+	])('ignores %s only if the rule covers the whole resource', async (_what, sourceArguments, address, state) => {
 		const kind = address.split('.', 1)[0]!;
 		const rule = (paths: string) =>
 			`    - target: {kind: ${kind}}\n      paths: [${paths}]\n      reason: Nobody misses it.\n`;
-		const whole = await read(place, rule('""'));
+		const whole = await read(sourceArguments, rule('""'));
 		expect(whole.find(object => object.address === address)).toMatchObject({
 			state,
 			changes: [],
 			folded: [{path: '', code: 'ignored', reason: expect.stringContaining('Nobody misses it.') as string}],
 		});
-		const partly = await read(place, rule('/spec, /metadata'));
+		const partly = await read(sourceArguments, rule('/spec, /metadata'));
 		expect(partly.find(object => object.address === address)).toMatchObject({
 			state,
 			changes: [{path: ''}],
 			folded: [],
 		});
 		const text = async (paths: string, ...more: readonly string[]) => {
-			const {stdout} = await runCli(['drift', ...place, '--config', rulesFile(rule(paths)), ...more]);
+			const {stdout} = await runCli(['drift', ...sourceArguments, '--config', rulesFile(rule(paths)), ...more]);
 			return stdout;
 		};
 
@@ -192,7 +195,7 @@ describe('invalid config file', () => {
 			'drift',
 			'payments/api',
 			'--from',
-			scenarioOf('hand-edited-helm4'),
+			getScenarioPath('hand-edited-helm4'),
 			'--config',
 			file,
 		]);

@@ -3,7 +3,7 @@ import {afterAll, describe, expect, it} from 'vitest';
 import {findErrorCause} from '../../../source/explain/causes.ts';
 import {stripControlCharacters} from '../../../source/shared/safe-text.ts';
 import {messages} from '../../explain/messages.ts';
-import {leaksIn} from '../../support/secrets/leaks.ts';
+import {findLeaks} from '../../support/secrets/leaks.ts';
 import {plantedDescription, plantedOutput} from '../../support/secrets/manifest.ts';
 import {createFolder} from '../folder.ts';
 import {runCli} from '../host.ts';
@@ -60,9 +60,9 @@ describe('explain', () => {
 		['a missing argument', [], 'explain is missing a required argument', 2],
 		['two files', ['a', 'b'], 'Unexpected argument "b"', 2],
 	] as const)('rejects %s', async (_, line, message, exit) => {
-		const ended = await runCli(['explain', ...line]);
-		expect(ended).toMatchObject({code: exit, stdout: ''});
-		expect(ended.stderr).toContain(message);
+		const result = await runCli(['explain', ...line]);
+		expect(result).toMatchObject({code: exit, stdout: ''});
+		expect(result.stderr).toContain(message);
 	});
 
 	it('names the cause or runbook rule for every sample error', async () => {
@@ -151,7 +151,7 @@ describe('redaction', () => {
 			const {code, stdout, stderr} = await runCli(['explain', log, ...flags], {terminal, columns: 80});
 			expect(code).toBe(3);
 			expect(stdout).toContain('planted-db');
-			expect(leaksIn(`${stdout}\n${stderr}`)).toEqual([]);
+			expect(findLeaks(`${stdout}\n${stderr}`)).toEqual([]);
 		}
 	});
 });

@@ -2,22 +2,26 @@ import {describe, expect, it} from 'vitest';
 import {runWithAllCommands} from '../../../source/cli/registry.ts';
 import type {Session} from '../../../source/session/types.ts';
 import {ok} from '../../../source/shared/result.ts';
-import {newestOf, shopWorld, type GroupWorld} from '../../actions/group/setup.ts';
-import {sessionWith} from '../command-line.ts';
+import {createGroupFixture, getLatestStatus, type GroupFixture} from '../../actions/group/setup.ts';
+import {applySessionOptions} from '../command-line.ts';
 import {createHost, type HostOptions} from '../host.ts';
-import {oneWorld} from '../one-world.ts';
+import {createSessionFactories} from '../session-factories.ts';
 
 const shop = ['web', 'jobs', 'api', 'cache', 'db'];
-const five = '5 releases in shop';
+const confirmation = '5 releases in shop';
 
 /** Lets a test press Ctrl-C during a run. */
 type Key = {press: () => void};
 
-type Call = HostOptions & {readonly backend?: GroupWorld; readonly session?: Partial<Session>; readonly key?: Key};
+type RunOptions = HostOptions & {
+	readonly backend?: GroupFixture;
+	readonly session?: Partial<Session>;
+	readonly key?: Key;
+};
 
 const cli = async (
 	line: readonly string[],
-	{backend: world = shopWorld(), session = {}, key, ...options}: Call = {},
+	{backend = createGroupFixture(), session = {}, key, ...options}: RunOptions = {},
 ) => {
 	const {host, written, stop} = createHost(options);
 	if (key !== undefined) {
@@ -29,49 +33,50 @@ const cli = async (
 	const code = await runWithAllCommands(
 		['group', ...line],
 		host,
-		oneWorld(asked => sessionWith({...world.session, ...session}, asked)),
+		createSessionFactories(asked => applySessionOptions({...backend.session, ...session}, asked)),
 	);
 	return {code, ...written};
 };
 
-type Planned = {
+type PrintedGroupPlan = {
 	readonly digest: string;
 	readonly confirm: string;
 	readonly verdict: string;
 	readonly releases: ReadonlyArray<Record<string, unknown>>;
 };
 
-const planOf = async (line: readonly string[], call?: Call): Promise<Planned> => {
+const previewPlan = async (line: readonly string[], call?: RunOptions): Promise<PrintedGroupPlan> => {
 	const {stdout} = await cli([...line, '--dry-run', '-o', 'json'], call);
-	return (JSON.parse(stdout) as {plan: Planned}).plan;
+	return (JSON.parse(stdout) as {plan: PrintedGroupPlan}).plan;
 };
 
 /** Creates a backend that presses Ctrl-C while Helm runs for the given release. */
-const pressedAt = (release: string): {readonly backend: GroupWorld; readonly key: Key} => {
+const interruptAt = (release: string): {readonly backend: GroupFixture; readonly key: Key} => {
 	const key: Key = {press: () => undefined};
-	const world = shopWorld({
+	const backend = createGroupFixture({
 		before(name) {
 			if (name === release) {
 				key.press();
 			}
 		},
 	});
-	return {backend: world, key};
+	return {backend, key};
 };
 
-const newest = (world: GroupWorld): readonly string[] => shop.map(name => newestOf(world, name));
+const getLatestRevisions = (backend: GroupFixture): readonly string[] =>
+	shop.map(name => getLatestStatus(backend, name));
 const untouched = shop.map(() => '3 failed');
 const rolledBack = shop.map(() => '4 deployed');
 
 describe('--dry-run', () => {
 	it('prints each plan and the execution order, and exits 0', async () => {
-		const world = shopWorld();
-		const {code, stdout} = await cli(['rollback', ...shop, '--dry-run'], {backend: world});
+		const backend = createGroupFixture();
+		const {code, stdout} = await cli(['rollback', ...shop, '--dry-run'], {backend});
 		expect(code).toBe(0);
 		expect(stdout).toContain(
 			'-- 1 of 5: shop/cache --\nkind › shop › cache\nRoll back from revision 3 to revision 2: GO\n',
 		);
-		expect(stdout).toContain(`\nkind › ${five}\nRoll back ${five}: GO\ndigest `);
+		expect(stdout).toContain(`\nkind › ${confirmation}\nRoll back ${confirmation}: GO\ndigest `);
 		expect(
 			stdout
 				.slice(stdout.indexOf('#  RELEASE'))
@@ -86,8 +91,8 @@ describe('--dry-run', () => {
 			'4  shop/api    3 to 2  go       shop/cache, shop/db',
 			'5  shop/web    3 to 2  go       shop/api, shop/cache, shop/db',
 		]);
-		expect(newest(world)).toEqual(untouched);
-		expect(world.memory.files.journalled).toEqual([]);
+		expect(getLatestRevisions(backend)).toEqual(untouched);
+		expect(backend.memory.files.journalled).toEqual([]);
 	});
 
 	it("exits 3 and lists each release's blockers with the flag to acknowledge them", async () => {
@@ -103,7 +108,7 @@ describe('--dry-run', () => {
 	});
 
 	it('prints the documented JSON', async () => {
-		const plan = await planOf(['rollback', 'web', 'shop/db@1', '--with-dependents']);
+		const plan = await previewPlan(['rollback', 'web', 'shop/db@1', '--with-dependents']);
 		expect(plan).toEqual({
 			action: 'rollback',
 			digest: expect.stringMatching(/^[0-9a-f]{64}$/v) as string,
@@ -137,84 +142,84 @@ describe('--dry-run', () => {
 		expect(folder.code).toBe(5);
 		const reading = await cli(['rollback', ...shop, '--read-only']);
 		expect(reading.code).toBe(5);
-		expect(reading.stdout).toContain(`Roll back ${five}: GO`);
+		expect(reading.stdout).toContain(`Roll back ${confirmation}: GO`);
 	});
 });
 
 describe('on a terminal', () => {
 	it('asks for confirmation, rolls back in order and reports each result', async () => {
-		const world = shopWorld();
+		const backend = createGroupFixture();
 		const {code, stdout, stderr} = await cli(['rollback', ...shop], {
-			backend: world,
+			backend,
 			terminal: true,
-			typed: [five],
+			typed: [confirmation],
 		});
 		expect(code).toBe(0);
-		expect(stderr).toContain(`kind › ${five}: type ${five} to roll them back: `);
+		expect(stderr).toContain(`kind › ${confirmation}: type ${confirmation} to roll them back: `);
 		expect(stdout).toContain(
 			'\n-- 3 of 5: shop/jobs --\nhelm | Rollback was a success! Happy Helming!\nshop/jobs was rolled back, creating revision 4. The earlier finding is gone, but triage now reports: ',
 		);
-		expect(newest(world)).toEqual(rolledBack);
+		expect(getLatestRevisions(backend)).toEqual(rolledBack);
 	});
 
 	it.each([['web'], ['4 releases in shop'], ['5'], ['']])(
 		'cancels when %j is typed as the confirmation',
 		async typed => {
-			const world = shopWorld();
-			const {code, stderr} = await cli(['rollback', ...shop], {backend: world, terminal: true, typed: [typed]});
+			const backend = createGroupFixture();
+			const {code, stderr} = await cli(['rollback', ...shop], {backend, terminal: true, typed: [typed]});
 			expect(code).toBe(130);
 			expect(stderr).toContain('Nothing was run.');
-			expect(newest(world)).toEqual(untouched);
+			expect(getLatestRevisions(backend)).toEqual(untouched);
 		},
 	);
 
 	it('asks for the context name first in a production context', async () => {
-		const world = shopWorld();
-		const {cluster, location: place} = world.session;
+		const backend = createGroupFixture();
+		const {cluster, location} = backend.session;
 		const session = {
-			location: {...place, context: 'prod-eu'},
+			location: {...location, context: 'prod-eu'},
 			cluster: {
 				...cluster!,
 				identity: async () =>
 					ok({context: 'prod-eu', server: 'https://127.0.0.1:6443', namespace: 'shop', uid: 'cluster-uid'}),
 			},
 		};
-		const declined = await cli(['rollback', ...shop], {backend: world, session, terminal: true, typed: [five]});
+		const declined = await cli(['rollback', ...shop], {backend, session, terminal: true, typed: [confirmation]});
 		expect(declined.code).toBe(130);
 		expect(declined.stderr).toContain('type the name of the context');
-		expect(newest(world)).toEqual(untouched);
+		expect(getLatestRevisions(backend)).toEqual(untouched);
 	});
 
 	it('stops after the current release on Ctrl-C and resumes on the next run', async () => {
-		const {backend: world, key} = pressedAt('db');
-		const stopped = await cli(['rollback', ...shop], {backend: world, key, terminal: true, typed: [five, 'stop']});
+		const {backend, key} = interruptAt('db');
+		const stopped = await cli(['rollback', ...shop], {backend, key, terminal: true, typed: [confirmation, 'stop']});
 		expect(stopped.code).toBe(130);
 		expect(stopped.stderr).toContain(
 			'shop/db is in progress. Once its records are backed up, it will finish regardless of your answer.',
 		);
 		expect(stopped.stderr).toContain('2 of 5 releases are rolled back; 3 were not run.');
 		expect(stopped.stderr).toContain('Run the same group again to resume with the remaining releases.');
-		expect(newest(world)).toEqual(['3 failed', '3 failed', '3 failed', '4 deployed', '4 deployed']);
-		const again = await cli(['rollback', ...shop], {backend: world, terminal: true, typed: ['3 releases in shop']});
+		expect(getLatestRevisions(backend)).toEqual(['3 failed', '3 failed', '3 failed', '4 deployed', '4 deployed']);
+		const again = await cli(['rollback', ...shop], {backend, terminal: true, typed: ['3 releases in shop']});
 		expect(again.code).toBe(0);
 		expect(again.stdout).toContain(
 			'Skipped\n  shop/cache: revision 4 is already a deployed rollback to revision 2\n',
 		);
 		expect(again.stdout).toContain('Resuming the run started at ');
-		expect(newest(world)).toEqual(rolledBack);
+		expect(getLatestRevisions(backend)).toEqual(rolledBack);
 	});
 
 	it('continues after Ctrl-C if the user presses Enter', async () => {
-		const {backend: world, key} = pressedAt('db');
+		const {backend, key} = interruptAt('db');
 		const {code, stderr} = await cli(['rollback', ...shop], {
-			backend: world,
+			backend,
 			key,
 			terminal: true,
-			typed: [five, ''],
+			typed: [confirmation, ''],
 		});
 		expect(code).toBe(0);
 		expect(stderr).toContain('Continuing.');
-		expect(newest(world)).toEqual(rolledBack);
+		expect(getLatestRevisions(backend)).toEqual(rolledBack);
 	});
 });
 
@@ -227,11 +232,11 @@ describe('in a script', () => {
 	});
 
 	it("runs a confirmed plan and prints each release's outcome", async () => {
-		const world = shopWorld();
-		const {digest, confirm} = await planOf(['rollback', ...shop], {backend: world});
+		const backend = createGroupFixture();
+		const {digest, confirm} = await previewPlan(['rollback', ...shop], {backend});
 		const {code, stdout} = await cli(
 			['rollback', ...shop, '--confirm', confirm, '--digest', digest.slice(0, 16), '-o', 'json'],
-			{backend: world},
+			{backend},
 		);
 		expect(code).toBe(0);
 		expect(JSON.parse(stdout)).toMatchObject({
@@ -247,15 +252,15 @@ describe('in a script', () => {
 				})),
 			},
 		});
-		expect(newest(world)).toEqual(rolledBack);
+		expect(getLatestRevisions(backend)).toEqual(rolledBack);
 	});
 
 	it('exits 9 and skips dependents when a release fails, then succeeds on retry', async () => {
 		const broken = new Set(['api']);
-		const world = shopWorld({broken});
-		const {digest} = await planOf(['rollback', ...shop], {backend: world});
-		const failed = await cli(['rollback', ...shop, '--confirm', five, '--digest', digest, '-o', 'json'], {
-			backend: world,
+		const backend = createGroupFixture({broken});
+		const {digest} = await previewPlan(['rollback', ...shop], {backend});
+		const failed = await cli(['rollback', ...shop, '--confirm', confirmation, '--digest', digest, '-o', 'json'], {
+			backend,
 		});
 		expect(failed.code).toBe(9);
 		expect(failed.stderr).toContain(
@@ -273,72 +278,68 @@ describe('in a script', () => {
 			},
 		});
 		broken.delete('api');
-		const left = await planOf(['rollback', ...shop], {backend: world});
+		const left = await previewPlan(['rollback', ...shop], {backend});
 		expect(left).toMatchObject({
 			confirm: '2 releases in shop',
 			releases: [{skip: expect.any(String) as string, plan: null}, {}, {}, {skip: null}, {skip: null}],
 		});
-		const again = await cli(['rollback', ...shop, '--confirm', left.confirm, '--digest', left.digest], {
-			backend: world,
-		});
+		const again = await cli(['rollback', ...shop, '--confirm', left.confirm, '--digest', left.digest], {backend});
 		expect(again.code).toBe(0);
-		expect(newestOf(world, 'api')).toBe('5 deployed');
-		expect(newestOf(world, 'web')).toBe('4 deployed');
+		expect(getLatestStatus(backend, 'api')).toBe('5 deployed');
+		expect(getLatestStatus(backend, 'web')).toBe('4 deployed');
 		const nothing = await cli(
-			['rollback', ...shop.map(name => `${name}@2`), '--confirm', five, '--digest', digest],
-			{backend: world},
+			['rollback', ...shop.map(name => `${name}@2`), '--confirm', confirmation, '--digest', digest],
+			{backend},
 		);
 		expect(nothing).toMatchObject({code: 0, stdout: expect.stringContaining('Nothing left to do') as string});
 	});
 
 	it('exits 7 for a stale digest and 2 for a wrong confirmation', async () => {
-		const world = shopWorld();
-		const {digest} = await planOf(['rollback', ...shop], {backend: world});
+		const backend = createGroupFixture();
+		const {digest} = await previewPlan(['rollback', ...shop], {backend});
 		expect(
-			await cli(['rollback', ...shop, '--confirm', five, '--digest', '0123456789abcdef'], {backend: world}),
+			await cli(['rollback', ...shop, '--confirm', confirmation, '--digest', '0123456789abcdef'], {backend}),
 		).toMatchObject({code: 7});
 		expect(
-			await cli(['rollback', ...shop.slice(1), '--confirm', five, '--digest', digest], {backend: world}),
+			await cli(['rollback', ...shop.slice(1), '--confirm', confirmation, '--digest', digest], {backend}),
 		).toMatchObject({code: 7});
 		expect(
-			await cli(['rollback', ...shop, '--confirm', '5 releases', '--digest', digest], {backend: world}),
+			await cli(['rollback', ...shop, '--confirm', '5 releases', '--digest', digest], {backend}),
 		).toMatchObject({code: 2});
-		expect(newest(world)).toEqual(untouched);
+		expect(getLatestRevisions(backend)).toEqual(untouched);
 	});
 
 	it('requires --confirm-context in a production context', async () => {
-		const world = shopWorld();
+		const backend = createGroupFixture();
 		const session = {
 			cluster: {
-				...world.session.cluster!,
+				...backend.session.cluster!,
 				identity: async () =>
 					ok({context: 'prod-eu', server: 'https://127.0.0.1:6443', namespace: 'shop', uid: 'cluster-uid'}),
 			},
 		};
-		const {digest} = await planOf(['rollback', ...shop], {backend: world, session});
-		const confirmed = ['rollback', ...shop, '--confirm', five, '--digest', digest];
-		const without = await cli(confirmed, {backend: world, session});
+		const {digest} = await previewPlan(['rollback', ...shop], {backend, session});
+		const confirmed = ['rollback', ...shop, '--confirm', confirmation, '--digest', digest];
+		const without = await cli(confirmed, {backend, session});
 		expect(without).toMatchObject({
 			code: 2,
 			stderr: expect.stringContaining('--confirm-context prod-eu') as string,
 		});
-		expect(await cli([...confirmed, '--confirm-context', 'prod-us'], {backend: world, session})).toMatchObject({
-			code: 2,
-		});
-		expect(newest(world)).toEqual(untouched);
-		const right = await cli([...confirmed, '--confirm-context', 'prod-eu'], {backend: world, session});
+		expect(await cli([...confirmed, '--confirm-context', 'prod-us'], {backend, session})).toMatchObject({code: 2});
+		expect(getLatestRevisions(backend)).toEqual(untouched);
+		const right = await cli([...confirmed, '--confirm-context', 'prod-eu'], {backend, session});
 		expect(right.stderr).not.toContain('looks like production');
 	});
 
 	it('passes --keep-history to every uninstall', async () => {
-		const {releases} = await planOf(['uninstall', 'web', 'jobs', '--keep-history']);
+		const {releases} = await previewPlan(['uninstall', 'web', 'jobs', '--keep-history']);
 		const commands = releases.map(({plan}) => JSON.stringify((plan as {steps: unknown}).steps));
 		expect(commands.every(text => text.includes('--keep-history'))).toBe(true);
 	});
 
 	it('refuses to run a blocked plan', async () => {
 		const line = ['rollback', 'web', 'api@3', 'db'];
-		const {digest, confirm} = await planOf(line);
+		const {digest, confirm} = await previewPlan(line);
 		const {code, stderr} = await cli([...line, '--confirm', confirm, '--digest', digest]);
 		expect(code).toBe(3);
 		expect(stderr).toContain('The plan is blocked: shop/api:target-not-completed. Nothing was run.');
@@ -346,16 +347,16 @@ describe('in a script', () => {
 	});
 
 	it('stops after the current release when interrupted', async () => {
-		const {backend: world, key} = pressedAt('db');
-		const {digest} = await planOf(['rollback', ...shop], {backend: world});
-		const {code, stderr} = await cli(['rollback', ...shop, '--confirm', five, '--digest', digest], {
-			backend: world,
+		const {backend, key} = interruptAt('db');
+		const {digest} = await previewPlan(['rollback', ...shop], {backend});
+		const {code, stderr} = await cli(['rollback', ...shop, '--confirm', confirmation, '--digest', digest], {
+			backend,
 			key,
 		});
 		expect(code).toBe(130);
 		expect(stderr).toContain('No further releases will be started.');
-		expect(newestOf(world, 'db')).toBe('4 deployed');
-		expect(newestOf(world, 'jobs')).toBe('3 failed');
+		expect(getLatestStatus(backend, 'db')).toBe('4 deployed');
+		expect(getLatestStatus(backend, 'jobs')).toBe('3 failed');
 	});
 
 	it.each([
@@ -376,9 +377,9 @@ describe('in a script', () => {
 			['rollback', 'web', '--dry-run', '--acknowledge', 'db:same-manifest'],
 			'--acknowledge refers to shop/db, which is not in this group.',
 		],
-	])('rejects %j with a usage error', async (line, words) => {
+	])('rejects %j with a usage error', async (line, message) => {
 		const {code, stdout, stderr} = await cli(line);
-		expect(stderr).toContain(words);
+		expect(stderr).toContain(message);
 		expect(code).toBe(2);
 		expect(stdout).toBe('');
 	});

@@ -1,11 +1,11 @@
 import {describe, expect, it} from 'vitest';
 import type {Config} from '../../../source/config/types.ts';
 import {parseConfigBytes} from '../../../source/startup/parse-config.ts';
-import {configMaps, type Told} from '../../actions/plan/release.ts';
-import {worldOf} from '../../actions/rollback/setup.ts';
+import {configMaps, type RevisionSpec} from '../../actions/plan/release.ts';
+import {createActionFixture} from '../../actions/rollback/setup.ts';
 import {cli as cliOn} from '../command-line.ts';
 
-const failed: readonly Told[] = [
+const failed: readonly RevisionSpec[] = [
 	{revision: 1, status: 'superseded', manifest: configMaps('web', 'old')},
 	{revision: 2, status: 'deployed'},
 	{
@@ -17,9 +17,12 @@ const failed: readonly Told[] = [
 ];
 
 /** The same history with the label that Flux puts on release records. */
-const ofFlux: readonly Told[] = failed.map(told => ({...told, labels: {'helm.toolkit.fluxcd.io/name': 'web'}}));
+const managedByFlux: readonly RevisionSpec[] = failed.map(told => ({
+	...told,
+	labels: {'helm.toolkit.fluxcd.io/name': 'web'},
+}));
 
-const configFrom = (text: string): Config => {
+const parseTestConfig = (text: string): Config => {
 	const read = parseConfigBytes(new TextEncoder().encode(text), '/home/ada/.config/helm-triage/config.yaml');
 	if (!read.ok) {
 		throw new Error(read.problem.message);
@@ -28,10 +31,10 @@ const configFrom = (text: string): Config => {
 	return read.value;
 };
 
-type Call = {readonly config: string; readonly revisions?: readonly Told[]};
+type RunOptions = {readonly config: string; readonly revisions?: readonly RevisionSpec[]};
 
-const cli = async (line: readonly string[], {config, revisions = failed}: Call) =>
-	cliOn(line, {session: {...worldOf(revisions).session, config: configFrom(config)}});
+const cli = async (line: readonly string[], {config, revisions = failed}: RunOptions) =>
+	cliOn(line, {session: {...createActionFixture(revisions).session, config: parseTestConfig(config)}});
 
 type Plan = {
 	readonly reasons: ReadonlyArray<{readonly code: string; readonly message: string}>;
@@ -42,17 +45,17 @@ type Plan = {
 	readonly notes: readonly string[];
 };
 
-const planOf = async (flags: readonly string[], call: Call): Promise<Plan> => {
+const previewPlan = async (flags: readonly string[], call: RunOptions): Promise<Plan> => {
 	const {stdout} = await cli(['rollback', 'web', '--dry-run', '-o', 'json', ...flags], call);
 	return (JSON.parse(stdout) as {plan: Plan}).plan;
 };
 
-const digestOf = async (config: string): Promise<string> => {
+const getDigest = async (config: string): Promise<string> => {
 	const {stdout} = await cli(['rollback', 'web', '--dry-run'], {config});
 	return stdout.split('\n')[2]!;
 };
 
-const team = `release:
+const teamConfig = `release:
   timeout: 10m
   chart_hooks: false
   wait: {strategy: legacy, jobs: true}
@@ -67,7 +70,7 @@ releases:
 
 describe('release policy in a plan', () => {
 	it('lists each setting with its source and adds it to the Helm command', async () => {
-		const {policy, steps} = await planOf([], {config: team});
+		const {policy, steps} = await previewPlan([], {config: teamConfig});
 		expect(policy).toEqual({
 			timeout: {value: 1800, source: 'policy', from: 'policy slow, config.yaml:6'},
 			wait: {value: 'legacy', source: 'config', from: 'config.yaml:4 release.wait.strategy'},
@@ -83,14 +86,14 @@ describe('release policy in a plan', () => {
 	});
 
 	it('prints the settings and their sources as text', async () => {
-		const {stdout} = await cli(['rollback', 'web', '--dry-run'], {config: team});
+		const {stdout} = await cli(['rollback', 'web', '--dry-run'], {config: teamConfig});
 		expect(stdout.replaceAll(/\s+/gv, ' ')).toContain(
 			'Helm settings timeout 30m 0s (policy slow, config.yaml:6), wait legacy (config.yaml:4 release.wait.strategy), 2 revisions kept (entry 1, config.yaml:10), waits for Jobs (config.yaml:4 release.wait.jobs), no hooks (config.yaml:3 release.chart_hooks), new resources deleted if applying fails (entry 1, config.yaml:11), client-side apply',
 		);
 	});
 
 	it('lets flags override the config file', async () => {
-		const {policy, steps} = await planOf(
+		const {policy, steps} = await previewPlan(
 			[
 				'--wait',
 				'--wait-for-jobs=false',
@@ -99,7 +102,7 @@ describe('release policy in a plan', () => {
 				'--cleanup-on-fail=false',
 				'--timeout=7s',
 			],
-			{config: team},
+			{config: teamConfig},
 		);
 		expect(Object.values(policy).map(({source}) => source)).toEqual([
 			'flag',
@@ -116,17 +119,21 @@ describe('release policy in a plan', () => {
 	});
 
 	it('changes the digest when the policy changes', async () => {
-		const digests = await Promise.all([team, team.replace('30m', '31m'), ''].map(async config => digestOf(config)));
+		const digests = await Promise.all(
+			[teamConfig, teamConfig.replace('30m', '31m'), ''].map(async config => getDigest(config)),
+		);
 		expect(new Set(digests).size).toBe(3);
 	});
 
 	it('keeps the digest when only line numbers change', async () => {
-		const digests = await Promise.all([team, `# A line more\n${team}`].map(async config => digestOf(config)));
+		const digests = await Promise.all(
+			[teamConfig, `# A line more\n${teamConfig}`].map(async config => getDigest(config)),
+		);
 		expect(new Set(digests).size).toBe(1);
 	});
 
 	it('blocks --wait-for-jobs when the wait strategy is hookOnly', async () => {
-		const {reasons} = await planOf(['--wait-for-jobs'], {config: 'release:\n  wait: {strategy: hookOnly}\n'});
+		const {reasons} = await previewPlan(['--wait-for-jobs'], {config: 'release:\n  wait: {strategy: hookOnly}\n'});
 		expect(reasons).toMatchObject([
 			{
 				code: 'jobs-without-wait',
@@ -142,15 +149,15 @@ describe('release policy in a plan', () => {
 	});
 
 	it('ignores the config file for a Flux-managed release and explains why', async () => {
-		const {policy, notes, reasons} = await planOf([], {config: team, revisions: ofFlux});
+		const {policy, notes, reasons} = await previewPlan([], {config: teamConfig, revisions: managedByFlux});
 		expect(reasons.map(({code}) => code)).toContain('owned-elsewhere');
 		expect(Object.values(policy).every(({source}) => source === 'built-in')).toBe(true);
 		expect(notes.find(note => note.includes('does not apply'))).toMatch(
 			/^The policy in \/home\/ada\/\.config\/helm-triage\/config\.yaml does not apply: Flux manages this release/v,
 		);
-		const other = await planOf(['--timeout=5s'], {
+		const other = await previewPlan(['--timeout=5s'], {
 			config: 'releases: [{match: {name: other}, timeout: 1m}]',
-			revisions: ofFlux,
+			revisions: managedByFlux,
 		});
 		expect(other.policy['timeout']).toEqual({value: 5, source: 'flag', from: 'flag --timeout'});
 		expect(other.notes.filter(note => note.includes('does not apply'))).toEqual([]);
@@ -158,7 +165,7 @@ describe('release policy in a plan', () => {
 
 	it('warns only about an explicit zero timeout', async () => {
 		const warnings = async (config: string, ...flags: string[]): Promise<readonly string[]> => {
-			const {notes} = await planOf(flags, {config});
+			const {notes} = await previewPlan(flags, {config});
 			return notes.filter(note => note.startsWith('The timeout is zero'));
 		};
 
@@ -171,35 +178,35 @@ describe('release policy in a plan', () => {
 });
 
 describe('release policy in triage', () => {
-	const stuck: readonly Told[] = [
+	const stuck: readonly RevisionSpec[] = [
 		failed[0]!,
 		failed[1]!,
 		{...failed[2]!, status: 'pending-upgrade', description: 'Preparing upgrade'},
 	];
 
 	it('treats a lock as stale only after three times the policy timeout', async () => {
-		const verdictIn = async (config: string, told = stuck): Promise<string> => {
+		const getVerdict = async (config: string, told = stuck): Promise<string> => {
 			const {stdout} = await cli(['triage', 'web', '-o', 'json'], {config, revisions: told});
 			return (JSON.parse(stdout) as {verdict: string}).verdict;
 		};
 
-		const lockIn = async (config: string): Promise<unknown> => {
+		const getLock = async (config: string): Promise<unknown> => {
 			const {stdout} = await cli(['history', 'web', '-o', 'json'], {config, revisions: stuck});
 			return (JSON.parse(stdout) as {lock: unknown}).lock;
 		};
 
-		expect(await verdictIn('')).not.toBe('held');
-		expect(await verdictIn('release: {timeout: 30m}')).toBe('held');
-		expect(await lockIn('release: {timeout: 30m}')).toMatchObject({verdict: 'held'});
-		expect(await verdictIn('release: {timeout: 30m, upgrade: {timeout: 10m}}')).not.toBe('held');
+		expect(await getVerdict('')).not.toBe('held');
+		expect(await getVerdict('release: {timeout: 30m}')).toBe('held');
+		expect(await getLock('release: {timeout: 30m}')).toMatchObject({verdict: 'held'});
+		expect(await getVerdict('release: {timeout: 30m, upgrade: {timeout: 10m}}')).not.toBe('held');
 		expect(
-			await verdictIn('release: {timeout: 30m, upgrade: {timeout: 10m}}', [
+			await getVerdict('release: {timeout: 30m, upgrade: {timeout: 10m}}', [
 				failed[0]!,
 				failed[1]!,
 				{...failed[2]!, status: 'pending-rollback', description: 'Rollback to 1'},
 			]),
 		).toBe('held');
-		const {reasons} = await planOf([], {config: 'release: {timeout: 30m}', revisions: stuck});
+		const {reasons} = await previewPlan([], {config: 'release: {timeout: 30m}', revisions: stuck});
 		expect(reasons).toMatchObject([
 			{
 				code: 'lock-not-stale',
@@ -212,7 +219,7 @@ describe('release policy in triage', () => {
 
 	it("adds the policy's flags to suggested commands", async () => {
 		const {stdout} = await cli(['triage', 'web', '--full'], {
-			config: `${team}    upgrade: {on_failure: rollback}\n`,
+			config: `${teamConfig}    upgrade: {on_failure: rollback}\n`,
 		});
 		expect(stdout).toContain(
 			'--history-max=2 --wait=legacy --wait-for-jobs --timeout=30m0s --no-hooks --cleanup-on-fail',

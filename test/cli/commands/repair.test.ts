@@ -1,29 +1,36 @@
 import {describe, expect, it} from 'vitest';
 import {decodeRecord} from '../../../source/release/record/decode-record.ts';
-import {configMaps, hookOf, marks, objectOf, type Told} from '../../actions/plan/release.ts';
-import {worldOf, writeAs, type RollbackWorld} from '../../actions/rollback/setup.ts';
-import {live} from '../../actions/writes/writes-world.ts';
-import {cli, confirmed, planOf as planOfLine, type PrintedPlan} from '../command-line.ts';
+import {
+	buildManifestDocument,
+	buildStoredHook,
+	configMaps,
+	ownershipAnnotations,
+	type RevisionSpec,
+} from '../../actions/plan/release.ts';
+import {createActionFixture, writeAs, type ActionFixture} from '../../actions/rollback/setup.ts';
+import {liveConfigMaps} from '../../actions/writes/setup.ts';
+import {cli, previewPlan, runConfirmed, type PrintedPlan} from '../command-line.ts';
 
-const planOf = async (line: readonly string[], world: RollbackWorld): Promise<PrintedPlan> =>
-	planOfLine(['repair', 'web', ...line], world);
+const previewRepair = async (line: readonly string[], backend: ActionFixture): Promise<PrintedPlan> =>
+	previewPlan(['repair', 'web', ...line], backend);
 
-const codesOf = ({reasons}: PrintedPlan): readonly string[] => reasons.map(({code}) => code);
+const getBlockerCodes = ({reasons}: PrintedPlan): readonly string[] => reasons.map(({code}) => code);
 
-const repaired = async (line: readonly string[], world: RollbackWorld) => confirmed(['repair', 'web', ...line], world);
+const runRepair = async (line: readonly string[], backend: ActionFixture) =>
+	runConfirmed(['repair', 'web', ...line], backend);
 
-const exitOf = async (line: readonly string[], world: RollbackWorld): Promise<number> => {
-	const {code} = await repaired(line, world);
+const getRepairExitCode = async (line: readonly string[], backend: ActionFixture): Promise<number> => {
+	const {code} = await runRepair(line, backend);
 	return code;
 };
 
-const codeOf = async (...line: Parameters<typeof cli>): Promise<number> => {
+const getExitCode = async (...line: Parameters<typeof cli>): Promise<number> => {
 	const {code} = await cli(...line);
 	return code;
 };
 
 /** Formats each record as "name body-status/label-status". */
-const recordsOf = ({memory}: RollbackWorld): readonly string[] =>
+const formatRecords = ({memory}: ActionFixture): readonly string[] =>
 	memory.records
 		.all()
 		.map(record => {
@@ -32,7 +39,7 @@ const recordsOf = ({memory}: RollbackWorld): readonly string[] =>
 		})
 		.toSorted();
 
-const releaseIn = ({memory}: RollbackWorld, revision: number) => {
+const readRevision = ({memory}: ActionFixture, revision: number) => {
 	const record = memory.records.all().find(({object}) => object.name === `sh.helm.release.v1.web.v${revision}`)!;
 	return {
 		release: decodeRecord(record, {maxBytes: 1_000_000}).release!,
@@ -41,14 +48,17 @@ const releaseIn = ({memory}: RollbackWorld, revision: number) => {
 	};
 };
 
-const two: readonly Told[] = [
+const healthyHistory: readonly RevisionSpec[] = [
 	{revision: 1, status: 'superseded'},
 	{revision: 2, status: 'deployed'},
 ];
 
 describe('repair without --fix', () => {
 	it('reports that a healthy release has no repairs', async () => {
-		const {code, stdout} = await cli(['repair', 'web'], worldOf(two, {live: live('web')}));
+		const {code, stdout} = await cli(
+			['repair', 'web'],
+			createActionFixture(healthyHistory, {live: liveConfigMaps('web')}),
+		);
 		expect({code, stdout}).toEqual({
 			code: 0,
 			stdout: 'shop/web: no repairs are available for its release records. Run `helm-triage triage` to diagnose the release.\n',
@@ -56,10 +66,11 @@ describe('repair without --fix', () => {
 	});
 
 	it('lists each repair with its evidence and command', async () => {
-		const world = worldOf([two[0]!, {revision: 2, status: 'deployed', labels: {status: 'failed'}}], {
-			live: live('web'),
-		});
-		const {code, stdout} = await cli(['repair', 'web'], world);
+		const backend = createActionFixture(
+			[healthyHistory[0]!, {revision: 2, status: 'deployed', labels: {status: 'failed'}}],
+			{live: liveConfigMaps('web')},
+		);
+		const {code, stdout} = await cli(['repair', 'web'], backend);
 		expect(code).toBe(3);
 		expect(stdout).toContain(
 			'Sync the labels and payload of revision 2 (labels, risk medium)\n    helm-triage repair web --fix=labels --context=kind --namespace=shop\n',
@@ -67,7 +78,7 @@ describe('repair without --fix', () => {
 		expect(stdout).toContain(
 			'evidence: revision 2: status is deployed in the payload but failed in the label; all resources\n    of revision 2 are live and',
 		);
-		const {stdout: json} = await cli(['repair', 'web', '-o', 'json'], world);
+		const {stdout: json} = await cli(['repair', 'web', '-o', 'json'], backend);
 		expect(JSON.parse(json)).toMatchObject({
 			release: {name: 'web'},
 			repairs: [
@@ -83,29 +94,29 @@ describe('repair without --fix', () => {
 });
 
 describe('repair --fix labels', () => {
-	const odd = (label: string, status = 'deployed'): readonly Told[] => [
-		two[0]!,
+	const createMismatchedHistory = (label: string, status = 'deployed'): readonly RevisionSpec[] => [
+		healthyHistory[0]!,
 		{revision: 2, status, labels: {status: label}},
 	];
 
 	it('updates the status label when live resources confirm the record body', async () => {
-		const world = worldOf(odd('failed'), {live: live('web')});
-		const {code, stderr} = await repaired(['--fix', 'labels'], world);
+		const backend = createActionFixture(createMismatchedHistory('failed'), {live: liveConfigMaps('web')});
+		const {code, stderr} = await runRepair(['--fix', 'labels'], backend);
 		expect({code, stderr: code === 0 ? '' : stderr}).toEqual({code: 0, stderr: ''});
-		expect(recordsOf(world)).toEqual(['v1 superseded/superseded', 'v2 deployed/deployed']);
+		expect(formatRecords(backend)).toEqual(['v1 superseded/superseded', 'v2 deployed/deployed']);
 	});
 
 	it('requires --believe when the correct status is unknown', async () => {
-		const world = worldOf(odd('failed'));
-		expect(codesOf(await planOf(['--fix', 'labels'], world))).toEqual(['truth-unknown']);
-		expect(await exitOf(['--fix', 'labels', '--believe', 'label'], world)).toBe(0);
-		expect(recordsOf(world)).toEqual(['v1 superseded/superseded', 'v2 failed/failed']);
+		const backend = createActionFixture(createMismatchedHistory('failed'));
+		expect(getBlockerCodes(await previewRepair(['--fix', 'labels'], backend))).toEqual(['truth-unknown']);
+		expect(await getRepairExitCode(['--fix', 'labels', '--believe', 'label'], backend)).toBe(0);
+		expect(formatRecords(backend)).toEqual(['v1 superseded/superseded', 'v2 failed/failed']);
 	});
 
 	it('restores missing labels', async () => {
-		const world = worldOf(two, {live: live('web')});
-		const {object, payload} = world.memory.records.all().find(({object: {name}}) => name.endsWith('v2'))!;
-		world.memory.records.replace({
+		const backend = createActionFixture(healthyHistory, {live: liveConfigMaps('web')});
+		const {object, payload} = backend.memory.records.all().find(({object: {name}}) => name.endsWith('v2'))!;
+		backend.memory.records.replace({
 			driver: 'secret',
 			namespace: 'shop',
 			name: object.name,
@@ -113,92 +124,108 @@ describe('repair --fix labels', () => {
 			payload: Buffer.from(payload!, 'base64').toString(),
 			manager: 'kubectl-edit',
 		});
-		expect(await exitOf(['--fix', 'labels'], world)).toBe(0);
-		expect(releaseIn(world, 2).labels).toEqual({name: 'web', owner: 'helm', status: 'deployed', version: '2'});
+		expect(await getRepairExitCode(['--fix', 'labels'], backend)).toBe(0);
+		expect(readRevision(backend, 2).labels).toEqual({name: 'web', owner: 'helm', status: 'deployed', version: '2'});
 	});
 
 	it('replaces a status that Helm does not recognize', async () => {
-		const world = worldOf(odd('deployed', 'done'));
-		expect(await exitOf(['--fix', 'labels'], world)).toBe(0);
-		expect(recordsOf(world)).toEqual(['v1 superseded/superseded', 'v2 deployed/deployed']);
+		const backend = createActionFixture(createMismatchedHistory('deployed', 'done'));
+		expect(await getRepairExitCode(['--fix', 'labels'], backend)).toBe(0);
+		expect(formatRecords(backend)).toEqual(['v1 superseded/superseded', 'v2 deployed/deployed']);
 	});
 });
 
 describe('repair --fix deployed', () => {
-	const several: readonly Told[] = [
+	const several: readonly RevisionSpec[] = [
 		{revision: 1, status: 'deployed', manifest: configMaps('old')},
 		{revision: 2, status: 'deployed'},
 		{revision: 3, status: 'failed', manifest: configMaps('new')},
 	];
 
 	it('keeps the latest successful revision deployed', async () => {
-		const world = worldOf(several, {live: live('web')});
-		expect(await exitOf(['--fix', 'deployed'], world)).toBe(0);
-		expect(recordsOf(world)).toEqual(['v1 superseded/superseded', 'v2 deployed/deployed', 'v3 failed/failed']);
+		const backend = createActionFixture(several, {live: liveConfigMaps('web')});
+		expect(await getRepairExitCode(['--fix', 'deployed'], backend)).toBe(0);
+		expect(formatRecords(backend)).toEqual([
+			'v1 superseded/superseded',
+			'v2 deployed/deployed',
+			'v3 failed/failed',
+		]);
 	});
 
 	it('keeps the revision given with --record deployed', async () => {
-		const world = worldOf(several);
-		expect(await exitOf(['--fix', 'deployed', '--record', '1'], world)).toBe(0);
-		expect(recordsOf(world)).toEqual(['v1 deployed/deployed', 'v2 superseded/superseded', 'v3 failed/failed']);
-		expect(codesOf(await planOf(['--fix', 'deployed'], world))).toEqual(['nothing-to-repair']);
+		const backend = createActionFixture(several);
+		expect(await getRepairExitCode(['--fix', 'deployed', '--record', '1'], backend)).toBe(0);
+		expect(formatRecords(backend)).toEqual([
+			'v1 deployed/deployed',
+			'v2 superseded/superseded',
+			'v3 failed/failed',
+		]);
+		expect(getBlockerCodes(await previewRepair(['--fix', 'deployed'], backend))).toEqual(['nothing-to-repair']);
 	});
 
 	it('blocks a --record that is not marked deployed', async () => {
-		expect(codesOf(await planOf(['--fix', 'deployed', '--record', '3'], worldOf(several)))).toEqual(['name-one']);
+		expect(
+			getBlockerCodes(await previewRepair(['--fix', 'deployed', '--record', '3'], createActionFixture(several))),
+		).toEqual(['name-one']);
 	});
 });
 
 describe('repair --fix aside', () => {
-	const broken: Told = {revision: 1, status: 'superseded', broken: 'AAAA'};
+	const broken: RevisionSpec = {revision: 1, status: 'superseded', broken: 'AAAA'};
 
 	it('deletes an old corrupt record, which undo restores', async () => {
-		const world = worldOf([broken, {revision: 2, status: 'superseded'}, {revision: 3, status: 'deployed'}], {
-			live: live('web'),
-		});
-		const {code, stdout} = await repaired(['--fix', 'aside'], world);
+		const backend = createActionFixture(
+			[broken, {revision: 2, status: 'superseded'}, {revision: 3, status: 'deployed'}],
+			{live: liveConfigMaps('web')},
+		);
+		const {code, stdout} = await runRepair(['--fix', 'aside'], backend);
 		expect(code).toBe(0);
-		expect(recordsOf(world)).toEqual(['v2 superseded/superseded', 'v3 deployed/deployed']);
+		expect(formatRecords(backend)).toEqual(['v2 superseded/superseded', 'v3 deployed/deployed']);
 		const id = /helm-triage undo (?<id>\S+?)`/v.exec(stdout.replaceAll('\n', ' '))!.groups!['id']!;
-		await world.session.clock.sleep(1000, new AbortController().signal);
-		const undone = await confirmed(['undo', id], world);
+		await backend.session.clock.sleep(1000, new AbortController().signal);
+		const undone = await runConfirmed(['undo', id], backend);
 		expect(undone.code).toBe(0);
-		expect(recordsOf(world)[0]).toBe('v1 unread/superseded');
+		expect(formatRecords(backend)[0]).toBe('v1 unread/superseded');
 	});
 
 	it('lists live resources that no readable revision contains', async () => {
-		const world = worldOf(
+		const backend = createActionFixture(
 			[
 				{revision: 1, status: 'deployed'},
 				{revision: 2, status: 'deployed', broken: 'AAAA'},
 			],
-			{live: live('web', 'extra')},
+			{live: liveConfigMaps('web', 'extra')},
 		);
-		const {notes} = await planOf(['--fix', 'aside'], world);
+		const {notes} = await previewRepair(['--fix', 'aside'], backend);
 		expect(notes.join(' ')).toContain('ConfigMap/shop/extra');
 	});
 
 	it('deletes a duplicate record but never a valid one', async () => {
-		const world = worldOf([...two, {revision: 2, status: 'deployed', name: 'sh.helm.release.v1.web.copy'}], {
-			live: live('web'),
-		});
-		expect(await exitOf(['--fix', 'aside', '--record', 'sh.helm.release.v1.web.copy'], world)).toBe(0);
-		expect(recordsOf(world)).toEqual(['v1 superseded/superseded', 'v2 deployed/deployed']);
-		expect(codesOf(await planOf(['--fix', 'aside', '--record', '1'], world))).toEqual(['not-repairable']);
-		expect(codesOf(await planOf(['--fix', 'aside', '--record', '7'], world))).toEqual(['name-one']);
-		expect(codesOf(await planOf(['--fix', 'aside'], world))).toEqual(['nothing-to-repair']);
+		const backend = createActionFixture(
+			[...healthyHistory, {revision: 2, status: 'deployed', name: 'sh.helm.release.v1.web.copy'}],
+			{live: liveConfigMaps('web')},
+		);
+		expect(await getRepairExitCode(['--fix', 'aside', '--record', 'sh.helm.release.v1.web.copy'], backend)).toBe(0);
+		expect(formatRecords(backend)).toEqual(['v1 superseded/superseded', 'v2 deployed/deployed']);
+		expect(getBlockerCodes(await previewRepair(['--fix', 'aside', '--record', '1'], backend))).toEqual([
+			'not-repairable',
+		]);
+		expect(getBlockerCodes(await previewRepair(['--fix', 'aside', '--record', '7'], backend))).toEqual([
+			'name-one',
+		]);
+		expect(getBlockerCodes(await previewRepair(['--fix', 'aside'], backend))).toEqual(['nothing-to-repair']);
 	});
 
 	it('deletes a record from another namespace only after only-copy is acknowledged', async () => {
-		const world = worldOf([{revision: 1, status: 'deployed', body: {namespace: 'other'}}]);
-		expect(codesOf(await planOf(['--fix', 'aside'], world))).toEqual(['only-copy']);
-		expect(await exitOf(['--fix', 'aside', '--acknowledge', 'only-copy'], world)).toBe(0);
-		expect(recordsOf(world)).toEqual([]);
+		const backend = createActionFixture([{revision: 1, status: 'deployed', body: {namespace: 'other'}}]);
+		expect(getBlockerCodes(await previewRepair(['--fix', 'aside'], backend))).toEqual(['only-copy']);
+		expect(await getRepairExitCode(['--fix', 'aside', '--acknowledge', 'only-copy'], backend)).toBe(0);
+		expect(formatRecords(backend)).toEqual([]);
 	});
 });
 
 describe('repair --fix prune', () => {
-	const many = (count: number): readonly Told[] =>
+	const many = (count: number): readonly RevisionSpec[] =>
 		Array.from({length: count}, (_, index) => ({
 			revision: index + 1,
 			status: index === count - 1 ? 'deployed' : 'superseded',
@@ -206,49 +233,56 @@ describe('repair --fix prune', () => {
 		}));
 
 	it('deletes the oldest records down to --keep', async () => {
-		const world = worldOf(many(8));
-		expect(await exitOf(['--fix', 'prune', '--keep', '4'], world)).toBe(0);
-		expect(recordsOf(world).map(text => text.split(' ')[0])).toEqual(['v5', 'v6', 'v7', 'v8']);
+		const backend = createActionFixture(many(8));
+		expect(await getRepairExitCode(['--fix', 'prune', '--keep', '4'], backend)).toBe(0);
+		expect(formatRecords(backend).map(text => text.split(' ')[0])).toEqual(['v5', 'v6', 'v7', 'v8']);
 	});
 
 	it('keeps the latest, the deployed and the last three successful revisions', async () => {
-		const world = worldOf([
+		const backend = createActionFixture([
 			{revision: 1, status: 'superseded', manifest: configMaps('one')},
 			{revision: 2, status: 'superseded', manifest: configMaps('two')},
 			{revision: 3, status: 'superseded', manifest: configMaps('three')},
 			{revision: 4, status: 'deployed', manifest: configMaps('four')},
 			...[5, 6, 7, 8].map(revision => ({revision, status: 'failed', manifest: configMaps('bad')})),
 		]);
-		const plan = await planOf(['--fix', 'prune', '--keep', '1'], world);
+		const plan = await previewRepair(['--fix', 'prune', '--keep', '1'], backend);
 		expect(plan.notes.join(' ')).toContain('Revision 4 is kept: it is deployed.');
-		expect(await exitOf(['--fix', 'prune', '--keep', '1'], world)).toBe(0);
-		expect(recordsOf(world).map(text => text.split(' ')[0])).toEqual(['v2', 'v3', 'v4', 'v8']);
-		expect(codesOf(await planOf(['--fix', 'prune', '--keep', '1'], world))).toEqual(['nothing-to-repair']);
+		expect(await getRepairExitCode(['--fix', 'prune', '--keep', '1'], backend)).toBe(0);
+		expect(formatRecords(backend).map(text => text.split(' ')[0])).toEqual(['v2', 'v3', 'v4', 'v8']);
+		expect(getBlockerCodes(await previewRepair(['--fix', 'prune', '--keep', '1'], backend))).toEqual([
+			'nothing-to-repair',
+		]);
 	});
 });
 
-const autoscaler = objectOf('autoscaling/v2beta2', 'HorizontalPodAutoscaler', 'web', 'spec:\n  maxReplicas: 3\n');
+const autoscaler = buildManifestDocument(
+	'autoscaling/v2beta2',
+	'HorizontalPodAutoscaler',
+	'web',
+	'spec:\n  maxReplicas: 3\n',
+);
 
 describe('repair --fix apis', () => {
-	const gone: readonly Told[] = [
-		two[0]!,
+	const removedApiHistory: readonly RevisionSpec[] = [
+		healthyHistory[0]!,
 		{
 			revision: 2,
 			status: 'deployed',
 			manifest: `${configMaps('web')}${autoscaler}`,
-			hooks: [hookOf('seed', 'pre-upgrade', {apiVersion: 'batch/v1beta1'})],
+			hooks: [buildStoredHook('seed', 'pre-upgrade', {apiVersion: 'batch/v1beta1'})],
 			applyMethod: 'ssa',
 			body: {zzz: 1},
 		},
 	];
 
-	const worldWithKinds = () => {
-		const world = worldOf(gone, {live: live('web')});
-		const {cluster} = world.session;
+	const createBackendWithKinds = () => {
+		const backend = createActionFixture(removedApiHistory, {live: liveConfigMaps('web')});
+		const {cluster} = backend.session;
 		return {
-			...world,
+			...backend,
 			session: {
-				...world.session,
+				...backend.session,
 				cluster: {
 					...cluster!,
 					async discover(signal: AbortSignal) {
@@ -284,16 +318,16 @@ describe('repair --fix apis', () => {
 	};
 
 	it('writes a new revision and marks the old one superseded', async () => {
-		const world = worldWithKinds();
-		const {code, stdout, stderr} = await repaired(['--fix', 'apis'], world);
+		const backend = createBackendWithKinds();
+		const {code, stdout, stderr} = await runRepair(['--fix', 'apis'], backend);
 		expect({code, stderr: code === 0 ? '' : stderr}).toEqual({code: 0, stderr: ''});
-		expect(recordsOf(world)).toEqual([
+		expect(formatRecords(backend)).toEqual([
 			'v1 superseded/superseded',
 			'v2 superseded/superseded',
 			'v3 deployed/deployed',
 		]);
-		const {release, labels, type} = releaseIn(world, 3);
-		expect(release.manifest).toBe(gone[1]!.manifest!.replace('v2beta2', 'v2'));
+		const {release, labels, type} = readRevision(backend, 3);
+		expect(release.manifest).toBe(removedApiHistory[1]!.manifest!.replace('v2beta2', 'v2'));
 		expect(release).toMatchObject({
 			version: 3,
 			applyMethod: 'ssa',
@@ -312,31 +346,33 @@ describe('repair --fix apis', () => {
 	});
 
 	it('rewrites the existing record with --in-place', async () => {
-		const world = worldWithKinds();
-		const before = releaseIn(world, 2).release;
-		expect(await exitOf(['--fix', 'apis', '--in-place'], world)).toBe(0);
-		expect(recordsOf(world)).toEqual(['v1 superseded/superseded', 'v2 deployed/deployed']);
-		expect(releaseIn(world, 2).release.json).toBe(
+		const backend = createBackendWithKinds();
+		const before = readRevision(backend, 2).release;
+		expect(await getRepairExitCode(['--fix', 'apis', '--in-place'], backend)).toBe(0);
+		expect(formatRecords(backend)).toEqual(['v1 superseded/superseded', 'v2 deployed/deployed']);
+		expect(readRevision(backend, 2).release.json).toBe(
 			before.json.replace('autoscaling/v2beta2', 'autoscaling/v2').replace('batch/v1beta1', 'batch/v1'),
 		);
 	});
 
 	it('restores the original history on undo', async () => {
-		const world = worldWithKinds();
-		const before = world.memory.records.all().map(({payload, object: {name, labels}}) => ({name, labels, payload}));
-		const {stdout} = await repaired(['--fix', 'apis'], world);
+		const backend = createBackendWithKinds();
+		const before = backend.memory.records
+			.all()
+			.map(({payload, object: {name, labels}}) => ({name, labels, payload}));
+		const {stdout} = await runRepair(['--fix', 'apis'], backend);
 		const id = /helm-triage undo (?<id>\S+?)`/v.exec(stdout.replaceAll('\n', ' '))!.groups!['id']!;
-		await world.session.clock.sleep(1000, new AbortController().signal);
-		const {digest, reasons} = await planOfLine(['undo', id], world);
+		await backend.session.clock.sleep(1000, new AbortController().signal);
+		const {digest, reasons} = await previewPlan(['undo', id], backend);
 		expect(reasons).toEqual([]);
-		expect(await codeOf(['undo', id, '--confirm', 'web', '--digest', digest], world)).toBe(0);
+		expect(await getExitCode(['undo', id, '--confirm', 'web', '--digest', digest], backend)).toBe(0);
 		expect(
-			world.memory.records.all().map(({payload, object: {name, labels}}) => ({name, labels, payload})),
+			backend.memory.records.all().map(({payload, object: {name, labels}}) => ({name, labels, payload})),
 		).toEqual(before);
 	});
 
 	it('previews the manifest change as a line diff', async () => {
-		const {stdout} = await cli(['repair', 'web', '--fix', 'apis', '--dry-run'], worldWithKinds());
+		const {stdout} = await cli(['repair', 'web', '--fix', 'apis', '--dry-run'], createBackendWithKinds());
 		expect(stdout).toContain('\n       - apiVersion: autoscaling/v2beta2\n       + apiVersion: autoscaling/v2\n');
 		expect(stdout).not.toContain(String.raw`\n`);
 	});
@@ -344,27 +380,32 @@ describe('repair --fix apis', () => {
 
 describe('repair --fix keep', () => {
 	it('adds helm.sh/resource-policy: keep to the latest stored manifest', async () => {
-		const world = worldOf(two, {live: live('web')});
-		expect(await exitOf(['--fix', 'keep', '--object', 'ConfigMap/shop/web'], world)).toBe(0);
-		expect(releaseIn(world, 2).release.manifest).toBe(
+		const backend = createActionFixture(healthyHistory, {live: liveConfigMaps('web')});
+		expect(await getRepairExitCode(['--fix', 'keep', '--object', 'ConfigMap/shop/web'], backend)).toBe(0);
+		expect(readRevision(backend, 2).release.manifest).toBe(
 			'---\n# Source: web/templates/web.yaml\napiVersion: v1\nkind: ConfigMap\nmetadata:\n  annotations: {"helm.sh/resource-policy":"keep"}\n  name: web\n',
 		);
-		expect(codesOf(await planOf(['--fix', 'keep', '--object', 'ConfigMap/web'], world))).toEqual([
+		expect(getBlockerCodes(await previewRepair(['--fix', 'keep', '--object', 'ConfigMap/web'], backend))).toEqual([
 			'nothing-to-repair',
 		]);
 	});
 
 	it('blocks a resource that is not in the manifest', async () => {
-		expect(codesOf(await planOf(['--fix', 'keep', '--object', 'ConfigMap/other'], worldOf(two)))).toEqual([
-			'name-one',
-		]);
+		expect(
+			getBlockerCodes(
+				await previewRepair(
+					['--fix', 'keep', '--object', 'ConfigMap/other'],
+					createActionFixture(healthyHistory),
+				),
+			),
+		).toEqual(['name-one']);
 	});
 });
 
 describe('repair --fix hook-jobs', () => {
-	const hooked: readonly Told[] = [
-		two[0]!,
-		{revision: 2, status: 'deployed', hooks: [hookOf('seed', 'pre-upgrade')]},
+	const hooked: readonly RevisionSpec[] = [
+		healthyHistory[0]!,
+		{revision: 2, status: 'deployed', hooks: [buildStoredHook('seed', 'pre-upgrade')]},
 	];
 
 	const job = (
@@ -385,7 +426,7 @@ describe('repair --fix hook-jobs', () => {
 
 	const complete = [{type: 'Complete', status: 'True'}];
 
-	const jobsIn = async ({memory}: RollbackWorld): Promise<readonly unknown[]> =>
+	const listJobs = async ({memory}: ActionFixture): Promise<readonly unknown[]> =>
 		memory.cluster
 			.list(
 				{
@@ -401,29 +442,33 @@ describe('repair --fix hook-jobs', () => {
 			.then(list => (list.ok ? list.value : []));
 
 	it('deletes a finished hook Job without changing release records', async () => {
-		const world = worldOf(hooked, {live: [...live('web'), job('seed', complete)]});
-		const listed = await cli(['repair', 'web'], world);
+		const backend = createActionFixture(hooked, {live: [...liveConfigMaps('web'), job('seed', complete)]});
+		const listed = await cli(['repair', 'web'], backend);
 		expect(listed.stdout).toContain('Delete leftover hook Jobs (hook-jobs, risk medium)');
-		expect(await exitOf(['--fix', 'hook-jobs'], world)).toBe(0);
-		expect(await jobsIn(world)).toEqual([]);
-		expect(recordsOf(world)).toEqual(['v1 superseded/superseded', 'v2 deployed/deployed']);
+		expect(await getRepairExitCode(['--fix', 'hook-jobs'], backend)).toBe(0);
+		expect(await listJobs(backend)).toEqual([]);
+		expect(formatRecords(backend)).toEqual(['v1 superseded/superseded', 'v2 deployed/deployed']);
 	});
 
 	it('does not delete running or unrelated Jobs', async () => {
-		const world = worldOf(hooked, {live: [...live('web'), job('seed', []), job('other', complete)]});
-		expect(codesOf(await planOf(['--fix', 'hook-jobs'], world))).toEqual(['nothing-to-repair']);
-		expect(codesOf(await planOf(['--fix', 'hook-jobs', '--object', 'Job/seed'], world))).toEqual(['job-running']);
-		expect(codesOf(await planOf(['--fix', 'hook-jobs', '--object', 'Job/other'], world))).toEqual([
+		const backend = createActionFixture(hooked, {
+			live: [...liveConfigMaps('web'), job('seed', []), job('other', complete)],
+		});
+		expect(getBlockerCodes(await previewRepair(['--fix', 'hook-jobs'], backend))).toEqual(['nothing-to-repair']);
+		expect(getBlockerCodes(await previewRepair(['--fix', 'hook-jobs', '--object', 'Job/seed'], backend))).toEqual([
+			'job-running',
+		]);
+		expect(getBlockerCodes(await previewRepair(['--fix', 'hook-jobs', '--object', 'Job/other'], backend))).toEqual([
 			'nothing-to-repair',
 		]);
-		expect(await jobsIn(world)).toHaveLength(2);
+		expect(await listJobs(backend)).toHaveLength(2);
 	});
 
 	it('exits 7 if the Job was recreated after planning', async () => {
-		const world = worldOf(hooked, {live: [...live('web'), job('seed', complete)]});
-		const {digest} = await planOf(['--fix', 'hook-jobs'], world);
+		const backend = createActionFixture(hooked, {live: [...liveConfigMaps('web'), job('seed', complete)]});
+		const {digest} = await previewRepair(['--fix', 'hook-jobs'], backend);
 		const {name, metadata} = job('seed', complete);
-		world.memory.live.write(
+		backend.memory.live.write(
 			{apiVersion: 'batch/v1', kind: 'Job', namespace: 'shop', name},
 			{
 				apiVersion: 'batch/v1',
@@ -433,26 +478,26 @@ describe('repair --fix hook-jobs', () => {
 			},
 		);
 		expect(
-			await codeOf(['repair', 'web', '--fix', 'hook-jobs', '--confirm', 'web', '--digest', digest], world),
+			await getExitCode(['repair', 'web', '--fix', 'hook-jobs', '--confirm', 'web', '--digest', digest], backend),
 		).toBe(7);
-		expect(await jobsIn(world)).toHaveLength(1);
+		expect(await listJobs(backend)).toHaveLength(1);
 	});
 
 	it("blocks deleting a Job that has the hook's name but no hook annotation", async () => {
-		const world = worldOf(hooked, {live: [job('seed', complete, null)]});
-		expect(codesOf(await planOf(['--fix', 'hook-jobs', '--object', 'Job.batch/seed'], world))).toEqual([
-			'not-repairable',
-		]);
+		const backend = createActionFixture(hooked, {live: [job('seed', complete, null)]});
+		expect(
+			getBlockerCodes(await previewRepair(['--fix', 'hook-jobs', '--object', 'Job.batch/seed'], backend)),
+		).toEqual(['not-repairable']);
 	});
 });
 
 describe('repair --fix finalizer', () => {
-	const leaving = (finalizers: readonly string[]) => ({
+	const createTerminatingConfigMap = (finalizers: readonly string[]) => ({
 		apiVersion: 'v1',
 		kind: 'ConfigMap',
 		name: 'web',
 		metadata: {
-			annotations: marks,
+			annotations: ownershipAnnotations,
 			labels: {'app.kubernetes.io/managed-by': 'Helm'},
 			deletionTimestamp: '2026-11-02T03:30:00Z',
 			finalizers,
@@ -461,7 +506,7 @@ describe('repair --fix finalizer', () => {
 		},
 	});
 
-	const keeper = (ready: number) => ({
+	const createController = (ready: number) => ({
 		apiVersion: 'apps/v1',
 		kind: 'Deployment',
 		name: 'keeper',
@@ -469,9 +514,9 @@ describe('repair --fix finalizer', () => {
 		rest: {spec: {replicas: 1}, status: {readyReplicas: ready}},
 	});
 
-	const asked = ['--fix', 'finalizer', '--object', 'ConfigMap/web', '--finalizer', 'guards.example.com/one'];
+	const finalizerFlags = ['--fix', 'finalizer', '--object', 'ConfigMap/web', '--finalizer', 'guards.example.com/one'];
 
-	const finalizersIn = async ({memory}: RollbackWorld): Promise<unknown> => {
+	const getFinalizers = async ({memory}: ActionFixture): Promise<unknown> => {
 		const [answer] = await memory.cluster.read(
 			[{apiVersion: 'v1', kind: 'ConfigMap', namespace: 'shop', name: 'web'}],
 			new AbortController().signal,
@@ -482,26 +527,35 @@ describe('repair --fix finalizer', () => {
 	};
 
 	it('removes a finalizer whose controller is down and warns about skipped cleanup', async () => {
-		const world = worldOf(two, {live: [leaving(['guards.example.com/one', 'guards.example.com/two']), keeper(0)]});
-		const plan = await planOf(asked, world);
-		expect(codesOf(plan)).toEqual([]);
+		const backend = createActionFixture(healthyHistory, {
+			live: [
+				createTerminatingConfigMap(['guards.example.com/one', 'guards.example.com/two']),
+				createController(0),
+			],
+		});
+		const plan = await previewRepair(finalizerFlags, backend);
+		expect(getBlockerCodes(plan)).toEqual([]);
 		expect(plan.notes.join(' ')).toContain('The likely controller, Deployment/shop/keeper, has 0 of 1 pods ready');
 		expect(plan.notes.join(' ')).toContain('unknown cleanup by its controller (guards.example.com)');
-		expect(await exitOf(asked, world)).toBe(0);
-		expect(await finalizersIn(world)).toEqual(['guards.example.com/two']);
+		expect(await getRepairExitCode(finalizerFlags, backend)).toBe(0);
+		expect(await getFinalizers(backend)).toEqual(['guards.example.com/two']);
 	});
 
 	it('blocks removal while the controller is running', async () => {
-		const world = worldOf(two, {live: [leaving(['guards.example.com/one']), keeper(1)]});
-		expect(codesOf(await planOf([...asked, '--acknowledge', 'controller-not-seen'], world))).toEqual([
-			'controller-alive',
-		]);
+		const backend = createActionFixture(healthyHistory, {
+			live: [createTerminatingConfigMap(['guards.example.com/one']), createController(1)],
+		});
+		expect(
+			getBlockerCodes(await previewRepair([...finalizerFlags, '--acknowledge', 'controller-not-seen'], backend)),
+		).toEqual(['controller-alive']);
 	});
 
 	it('requires an acknowledgment when no controller is found', async () => {
-		const world = worldOf(two, {live: [leaving(['guards.example.com/one'])]});
-		expect(codesOf(await planOf(asked, world))).toEqual(['controller-not-seen']);
-		expect(await exitOf([...asked, '--acknowledge', 'controller-not-seen'], world)).toBe(0);
+		const backend = createActionFixture(healthyHistory, {
+			live: [createTerminatingConfigMap(['guards.example.com/one'])],
+		});
+		expect(getBlockerCodes(await previewRepair(finalizerFlags, backend))).toEqual(['controller-not-seen']);
+		expect(await getRepairExitCode([...finalizerFlags, '--acknowledge', 'controller-not-seen'], backend)).toBe(0);
 	});
 
 	it.each([
@@ -510,13 +564,15 @@ describe('repair --fix finalizer', () => {
 		[['--object', 'ConfigMap/none', '--finalizer', 'guards.example.com/one'], ['nothing-to-repair']],
 		[['--object', 'ConfigMap/web'], ['name-one']],
 	])('blocks %j with %j', async (line, codes) => {
-		const world = worldOf(two, {live: [leaving(['guards.example.com/one', 'foregroundDeletion'])]});
-		expect(codesOf(await planOf(['--fix', 'finalizer', ...line], world))).toEqual(codes);
+		const backend = createActionFixture(healthyHistory, {
+			live: [createTerminatingConfigMap(['guards.example.com/one', 'foregroundDeletion'])],
+		});
+		expect(getBlockerCodes(await previewRepair(['--fix', 'finalizer', ...line], backend))).toEqual(codes);
 	});
 
 	it('blocks removal from a resource that is not being deleted', async () => {
-		const world = worldOf(two, {live: live('web')});
-		expect(codesOf(await planOf(asked, world))).toEqual(['not-repairable']);
+		const backend = createActionFixture(healthyHistory, {live: liveConfigMaps('web')});
+		expect(getBlockerCodes(await previewRepair(finalizerFlags, backend))).toEqual(['not-repairable']);
 	});
 });
 
@@ -535,40 +591,44 @@ describe('repair validation and confirmation', () => {
 		[['repair', 'web', '--fix', 'deployed', '--dry-run'], 3],
 		[['repair', 'web', '--fix', 'deployed', '--read-only', '--confirm', 'web', '--digest', '0123456789abcdef'], 5],
 	])('%j exits %i', async (line, exit) => {
-		const world = worldOf(two);
-		const {code} = await cli(line, world);
+		const backend = createActionFixture(healthyHistory);
+		const {code} = await cli(line, backend);
 		expect(code).toBe(exit);
-		expect(recordsOf(world)).toEqual(['v1 superseded/superseded', 'v2 deployed/deployed']);
+		expect(formatRecords(backend)).toEqual(['v1 superseded/superseded', 'v2 deployed/deployed']);
 	});
 
 	it('exits 7 for a stale plan', async () => {
-		const world = worldOf([
+		const backend = createActionFixture([
 			{revision: 1, status: 'deployed'},
 			{revision: 2, status: 'deployed'},
 		]);
-		const {digest} = await planOf(['--fix', 'deployed'], world);
-		writeAs(world, 'Helm', {revision: 2, status: 'deployed', description: 'again'});
+		const {digest} = await previewRepair(['--fix', 'deployed'], backend);
+		writeAs(backend, 'Helm', {revision: 2, status: 'deployed', description: 'again'});
 		expect(
-			await codeOf(['repair', 'web', '--fix', 'deployed', '--confirm', 'web', '--digest', digest], world),
+			await getExitCode(['repair', 'web', '--fix', 'deployed', '--confirm', 'web', '--digest', digest], backend),
 		).toBe(7);
 	});
 
 	it('requires typing the release name', async () => {
-		const world = worldOf([
+		const backend = createActionFixture([
 			{revision: 1, status: 'deployed'},
 			{revision: 2, status: 'deployed'},
 		]);
-		expect(await codeOf(['repair', 'web', '--fix', 'deployed'], world, {terminal: true, typed: ['wbe']})).toBe(130);
-		expect(await codeOf(['repair', 'web', '--fix', 'deployed'], world, {terminal: true, typed: ['web']})).toBe(0);
-		expect(recordsOf(world)).toEqual(['v1 superseded/superseded', 'v2 deployed/deployed']);
+		expect(
+			await getExitCode(['repair', 'web', '--fix', 'deployed'], backend, {terminal: true, typed: ['wbe']}),
+		).toBe(130);
+		expect(
+			await getExitCode(['repair', 'web', '--fix', 'deployed'], backend, {terminal: true, typed: ['web']}),
+		).toBe(0);
+		expect(formatRecords(backend)).toEqual(['v1 superseded/superseded', 'v2 deployed/deployed']);
 	});
 
 	it('blocks a repair while Helm may still be running', async () => {
-		const world = worldOf([
+		const backend = createActionFixture([
 			{revision: 1, status: 'deployed'},
 			{revision: 2, status: 'deployed'},
 			{revision: 3, status: 'pending-upgrade', at: 3590},
 		]);
-		expect(codesOf(await planOf(['--fix', 'deployed'], world))).toContain('lock-not-stale');
+		expect(getBlockerCodes(await previewRepair(['--fix', 'deployed'], backend))).toContain('lock-not-stale');
 	});
 });

@@ -1,33 +1,33 @@
 import {describe, expect, it} from 'vitest';
 import {ok} from '../../../source/shared/result.ts';
 import {configMaps} from '../../actions/plan/release.ts';
-import {worldOf, type RollbackWorld} from '../../actions/rollback/setup.ts';
-import {confirmUnlock, stuck, valueIn, worldFor} from '../../actions/writes/writes-world.ts';
+import {createActionFixture, type ActionFixture} from '../../actions/rollback/setup.ts';
+import {confirmUnlock, createUnlockFixture, stuckRevisions, unwrapResult} from '../../actions/writes/setup.ts';
 import {cli} from '../command-line.ts';
 
 const {signal} = new AbortController();
 
-const json = async (line: readonly string[], world: RollbackWorld): Promise<Readonly<Record<string, unknown>>> => {
-	const {stdout} = await cli([...line, '-o', 'json'], world);
+const json = async (line: readonly string[], backend: ActionFixture): Promise<Readonly<Record<string, unknown>>> => {
+	const {stdout} = await cli([...line, '-o', 'json'], backend);
 	return JSON.parse(stdout) as Record<string, unknown>;
 };
 
 /** Creates a backend in which an authenticated user has marked a pending revision failed. */
-const unlocked = async (): Promise<RollbackWorld> => {
-	const world = worldFor('failed');
+const createUnlockedBackend = async (): Promise<ActionFixture> => {
+	const backend = createUnlockFixture('failed');
 	const session = {
-		...world.session,
+		...backend.session,
 		clientDead: 'the runner was | evicted',
-		cluster: {...world.session.cluster!, whoAmI: async () => ok('oidc:jo@example.test')},
+		cluster: {...backend.session.cluster!, whoAmI: async () => ok('oidc:jo@example.test')},
 	};
 	const unlock = await confirmUnlock(session, 'failed');
-	valueIn(await unlock.run(session));
-	return {...world, session};
+	unwrapResult(await unlock.run(session));
+	return {...backend, session};
 };
 
 describe('report', () => {
 	it('prints findings, actions, history and remaining work as Markdown', async () => {
-		const {code, stdout, stderr} = await cli(['report', 'shop/web'], await unlocked());
+		const {code, stdout, stderr} = await cli(['report', 'shop/web'], await createUnlockedBackend());
 		expect({code, stderr}).toEqual({code: 0, stderr: ''});
 		const [head] = stdout.split('\n');
 		expect(head).toBe('# shop/web');
@@ -58,7 +58,7 @@ describe('report', () => {
 	});
 
 	it('prints the documented JSON', async () => {
-		const report = await json(['report', 'shop/web'], await unlocked());
+		const report = await json(['report', 'shop/web'], await createUnlockedBackend());
 		expect(Object.keys(report)).toEqual([
 			'format',
 			'release',
@@ -69,8 +69,8 @@ describe('report', () => {
 			'after',
 			'left',
 		]);
-		const [act] = report['acts'] as ReadonlyArray<Readonly<Record<string, unknown>>>;
-		expect(Object.keys(act!)).toEqual([
+		const [entry] = report['acts'] as ReadonlyArray<Readonly<Record<string, unknown>>>;
+		expect(Object.keys(entry!)).toEqual([
 			'began',
 			'ended',
 			'person',
@@ -95,7 +95,7 @@ describe('report', () => {
 	});
 
 	it('reports that no actions were run', async () => {
-		const {stdout} = await cli(['report', 'shop/web'], worldFor('failed'));
+		const {stdout} = await cli(['report', 'shop/web'], createUnlockFixture('failed'));
 		expect(stdout).toContain('No helm-triage actions were run from this machine.');
 		expect(stdout).toContain('- [ ] Roll back to revision 2\n\n```sh\nhelm rollback web 2');
 	});
@@ -103,31 +103,31 @@ describe('report', () => {
 	it('escapes Markdown in descriptions and redacts Secret values', async () => {
 		const secret =
 			'apiVersion: v1\nkind: Secret\nmetadata:\n  name: web\nstringData:\n  password: hunter2-hunter2\n';
-		const world = worldOf([
-			{...stuck[1]!, manifest: `${configMaps('web')}\n---\n${secret}`},
+		const backend = createActionFixture([
+			{...stuckRevisions[1]!, manifest: `${configMaps('web')}\n---\n${secret}`},
 			{
-				...stuck[2]!,
+				...stuckRevisions[2]!,
 				status: 'failed',
 				manifest: secret,
 				description: 'Upgrade "web" failed: <img src=x> | ## *no* hunter2-hunter2',
 			},
 		]);
-		const {stdout} = await cli(['report', 'shop/web'], world);
+		const {stdout} = await cli(['report', 'shop/web'], backend);
 		expect(stdout).not.toContain('hunter2-hunter2');
 		expect(stdout).toContain(String.raw`\<img src=x\> \| \#\# \*no\*`);
 	});
 
 	it('exits 2 without a release name and 4 for an unknown release', async () => {
-		expect(await cli(['report'], worldFor('failed'))).toMatchObject({code: 2});
-		expect(await cli(['report', 'shop/other'], worldFor('failed'))).toMatchObject({code: 4});
+		expect(await cli(['report'], createUnlockFixture('failed'))).toMatchObject({code: 2});
+		expect(await cli(['report', 'shop/other'], createUnlockFixture('failed'))).toMatchObject({code: 4});
 	});
 });
 
 describe('history', () => {
 	it('lists helm-triage actions below the revisions', async () => {
-		const world = await unlocked();
-		await world.session.clock.sleep(60_000, signal);
-		const {stdout} = await cli(['history', 'shop/web'], world);
+		const backend = await createUnlockedBackend();
+		await backend.session.clock.sleep(60_000, signal);
+		const {stdout} = await cli(['history', 'shop/web'], backend);
 		const below = stdout.split('\n\n').at(-1)!;
 		expect(below).toMatch(
 			/^RUN BY HELM-TRIAGE +USER +ACTION +RESULT +BACKUP *\n2026-11-02T\S+Z +oidc:jo@example\.test +unlock +succeeded +20261102T\S+-shop-web *\n$/v,
@@ -135,7 +135,7 @@ describe('history', () => {
 	});
 
 	it('includes journal entries in JSON', async () => {
-		const {journal} = await json(['history', 'shop/web'], await unlocked());
+		const {journal} = await json(['history', 'shop/web'], await createUnlockedBackend());
 		expect(
 			(journal as ReadonlyArray<Readonly<Record<string, unknown>>>).map(({action, step, result}) => [
 				action,
@@ -153,11 +153,11 @@ describe('history', () => {
 	});
 
 	it('omits an empty journal and warns about an unreadable one', async () => {
-		const world = worldFor('failed');
-		const plain = await cli(['history', 'shop/web'], world);
+		const backend = createUnlockFixture('failed');
+		const plain = await cli(['history', 'shop/web'], backend);
 		expect(plain.stdout).not.toContain('HELM-TRIAGE');
 		const files = {
-			...world.session.files,
+			...backend.session.files,
 			readJournal: async () => ({
 				ok: false as const,
 				problem: {
@@ -168,8 +168,8 @@ describe('history', () => {
 			}),
 		};
 		const {code, stdout, stderr} = await cli(['history', 'shop/web'], {
-			...world,
-			session: {...world.session, files},
+			...backend,
+			session: {...backend.session, files},
 		});
 		expect({code, stderr}).toEqual({code: 0, stderr: 'helm-triage: Cannot read journal.jsonl: it is a folder.\n'});
 		expect(stdout).toBe(plain.stdout);

@@ -2,32 +2,39 @@ import {describe, expect, it} from 'vitest';
 import {runWithAllCommands} from '../../../source/cli/registry.ts';
 import type {Session} from '../../../source/session/types.ts';
 import {ok} from '../../../source/shared/result.ts';
-import {configMaps, marks, objectOf, type Told} from '../../actions/plan/release.ts';
-import {ledgerOf, worldOf, type RollbackWorld} from '../../actions/rollback/setup.ts';
+import {
+	buildManifestDocument,
+	configMaps,
+	ownershipAnnotations,
+	type RevisionSpec,
+} from '../../actions/plan/release.ts';
+import {createActionFixture, listRevisionStatuses, type ActionFixture} from '../../actions/rollback/setup.ts';
 import {cli as cliOn} from '../command-line.ts';
 import {createHost, type HostOptions} from '../host.ts';
-import {oneWorld} from '../one-world.ts';
+import {createSessionFactories} from '../session-factories.ts';
 
-const stuck: readonly Told[] = [
+const stuck: readonly RevisionSpec[] = [
 	{revision: 1, status: 'superseded', manifest: configMaps('web', 'old')},
 	{revision: 2, status: 'deployed'},
 	{revision: 3, status: 'pending-upgrade', manifest: configMaps('web', 'new')},
 ];
-const young: readonly Told[] = [stuck[0]!, stuck[1]!, {...stuck[2]!, at: 3590}];
-const failed: readonly Told[] = [stuck[0]!, stuck[1]!, {...stuck[2]!, status: 'failed'}];
+const recentlyPending: readonly RevisionSpec[] = [stuck[0]!, stuck[1]!, {...stuck[2]!, at: 3590}];
+const failed: readonly RevisionSpec[] = [stuck[0]!, stuck[1]!, {...stuck[2]!, status: 'failed'}];
 
-type Call = HostOptions & {readonly backend?: RollbackWorld; readonly session?: Partial<Session>};
+type RunOptions = HostOptions & {readonly backend?: ActionFixture; readonly session?: Partial<Session>};
 
-const cli = async (line: readonly string[], {backend: world = worldOf(stuck), session = {}, ...options}: Call = {}) =>
-	cliOn(['rollback', ...line], {session: {...world.session, ...session}}, options);
+const cli = async (
+	line: readonly string[],
+	{backend = createActionFixture(stuck), session = {}, ...options}: RunOptions = {},
+) => cliOn(['rollback', ...line], {session: {...backend.session, ...session}}, options);
 
-const planOf = async (line: readonly string[], call?: Call): Promise<Record<string, unknown>> => {
+const previewPlan = async (line: readonly string[], call?: RunOptions): Promise<Record<string, unknown>> => {
 	const {stdout} = await cli([...line, '--dry-run', '-o', 'json'], call);
 	return (JSON.parse(stdout) as {plan: Record<string, unknown>}).plan;
 };
 
-const digestOf = async (line: readonly string[], call?: Call): Promise<string> => {
-	const {digest} = await planOf(line, call);
+const getDigest = async (line: readonly string[], call?: RunOptions): Promise<string> => {
+	const {digest} = await previewPlan(line, call);
 	return digest as string;
 };
 
@@ -37,8 +44,8 @@ const done = ['1 superseded', '2 superseded', '3 pending-upgrade', '4 deployed']
 
 describe('--dry-run', () => {
 	it('prints the plan and exits 0 when nothing blocks it', async () => {
-		const world = worldOf(stuck);
-		const {code, stdout} = await cli(['web', '--dry-run'], {backend: world});
+		const backend = createActionFixture(stuck);
+		const {code, stdout} = await cli(['web', '--dry-run'], {backend});
 		expect(code).toBe(0);
 		expect(stdout.split('\n').slice(0, 3)).toEqual([
 			'kind › shop › web',
@@ -54,8 +61,8 @@ describe('--dry-run', () => {
 		expect(stdout).toContain(
 			'\nHelm settings\n  timeout 5m 0s, wait watcher, all revisions kept, client-side apply\n',
 		);
-		expect(ledgerOf(world)).toHaveLength(3);
-		expect(world.memory.files.journalled).toEqual([]);
+		expect(listRevisionStatuses(backend)).toHaveLength(3);
+		expect(backend.memory.files.journalled).toEqual([]);
 	});
 
 	it('exits 3 and lists each blocker with the flag to acknowledge it', async () => {
@@ -69,7 +76,7 @@ describe('--dry-run', () => {
 	});
 
 	it('prints the documented JSON', async () => {
-		const plan = await planOf(['shop/web']);
+		const plan = await previewPlan(['shop/web']);
 		expect(plan).toEqual({
 			action: 'rollback',
 			chart: {from: 'web 1.0.3', to: 'web 1.0.2'},
@@ -122,8 +129,8 @@ describe('--dry-run', () => {
 	});
 
 	it('lists each changed field with its manager and redacts Secret values', async () => {
-		const secret = objectOf('v1', 'Secret', 'keys', 'data:\n  password: bmV3LXBhc3N3b3Jk\n');
-		const world = worldOf(
+		const secret = buildManifestDocument('v1', 'Secret', 'keys', 'data:\n  password: bmV3LXBhc3N3b3Jk\n');
+		const backend = createActionFixture(
 			[
 				{revision: 1, status: 'superseded', manifest: secret},
 				{revision: 2, status: 'failed', manifest: secret},
@@ -137,7 +144,7 @@ describe('--dry-run', () => {
 						metadata: {
 							uid: 'uid-keys',
 							labels: {'app.kubernetes.io/managed-by': 'Helm'},
-							annotations: marks,
+							annotations: ownershipAnnotations,
 							managedFields: [
 								{
 									manager: 'kubectl-edit',
@@ -154,7 +161,7 @@ describe('--dry-run', () => {
 				],
 			},
 		);
-		const plan = await planOf(['web', '1'], {backend: world});
+		const plan = await previewPlan(['web', '1'], {backend});
 		const [object] = plan['objects'] as ReadonlyArray<{readonly fields: ReadonlyArray<Record<string, unknown>>}>;
 		expect(object).toMatchObject({
 			address: 'Secret/shop/keys',
@@ -175,7 +182,7 @@ describe('--dry-run', () => {
 			taken: false,
 		});
 		expect(field!['live']).not.toBe(field!['wanted']);
-		const {stdout} = await cli(['web', '1', '--dry-run', '--full'], {backend: world});
+		const {stdout} = await cli(['web', '1', '--dry-run', '--full'], {backend});
 		expect(stdout).toContain('    - data.password: ');
 		expect(stdout).toContain('changed; owned by kubectl edit, 2026-11-02T03:05:00Z');
 		expect(JSON.stringify(plan) + stdout).not.toMatch(
@@ -193,7 +200,7 @@ describe('--dry-run', () => {
 			'--cleanup-on-fail',
 			'--wait-for-jobs=false',
 		];
-		const plan = await planOf(line);
+		const plan = await previewPlan(line);
 		expect(plan).toMatchObject({
 			prunes: [
 				{name: 'sh.helm.release.v1.web.v1', revision: 1, status: 'superseded'},
@@ -223,58 +230,60 @@ describe('--dry-run', () => {
 	});
 
 	it('blocks on a recent pending revision unless --client-dead is given', async () => {
-		const {code, stdout} = await cli(['web', '--dry-run'], {backend: worldOf(young)});
+		const {code, stdout} = await cli(['web', '--dry-run'], {backend: createActionFixture(recentlyPending)});
 		expect(code).toBe(3);
 		expect(stdout).toContain('lock-not-stale');
-		const lifted = await cli(['web', '--dry-run', '--client-dead', 'it was me'], {backend: worldOf(young)});
+		const lifted = await cli(['web', '--dry-run', '--client-dead', 'it was me'], {
+			backend: createActionFixture(recentlyPending),
+		});
 		expect(lifted.code).toBe(0);
 	});
 });
 
 describe('on a terminal', () => {
 	it("asks for the release's name, runs Helm, and shows history before and after", async () => {
-		const world = worldOf(stuck);
-		const {code, stdout, stderr} = await cli(['web'], {backend: world, terminal: true, typed: ['web']});
+		const backend = createActionFixture(stuck);
+		const {code, stdout, stderr} = await cli(['web'], {backend, terminal: true, typed: ['web']});
 		expect(code).toBe(0);
 		expect(stderr).toContain('kind › shop › web: type the name of the release to roll back to revision 2: ');
 		expect(stdout).toMatch(
 			/helm \| Rollback was a success! Happy Helming!\n\nBefore\n[\s\S]*pending-upgrade[\s\S]*\nAfter\n[\s\S]*Rollback to 2/v,
 		);
 		expect(stdout).toContain('Revision 4 (deployed) is now the latest.');
-		expect(ledgerOf(world)).toEqual(done);
+		expect(listRevisionStatuses(backend)).toEqual(done);
 	});
 
 	it.each([[['wrong']], [['']], [[]]])('cancels when %j is typed as the confirmation', async typed => {
-		const world = worldOf(stuck);
-		const {code, stderr} = await cli(['web'], {backend: world, terminal: true, typed});
+		const backend = createActionFixture(stuck);
+		const {code, stderr} = await cli(['web'], {backend, terminal: true, typed});
 		expect(code).toBe(130);
 		expect(stderr).toContain('Nothing was run.');
-		expect(ledgerOf(world)).toHaveLength(3);
+		expect(listRevisionStatuses(backend)).toHaveLength(3);
 	});
 
 	it('asks for the context name first in a production context', async () => {
-		const world = worldOf(stuck);
-		const {cluster, location: place} = world.session;
+		const backend = createActionFixture(stuck);
+		const {cluster, location} = backend.session;
 		const production = {
-			location: {...place, context: 'prod-eu'},
+			location: {...location, context: 'prod-eu'},
 			cluster: {
 				...cluster!,
 				identity: async () =>
 					ok({context: 'prod-eu', server: 'https://127.0.0.1:6443', namespace: 'shop', uid: 'cluster-uid'}),
 			},
 		};
-		const declined = await cli(['web'], {backend: world, session: production, terminal: true, typed: ['web']});
+		const declined = await cli(['web'], {backend, session: production, terminal: true, typed: ['web']});
 		expect(declined.code).toBe(130);
 		expect(declined.stderr).toContain('type the name of the context');
 		expect(declined.stderr).toContain('That is not the name of the context.');
 	});
 
 	it('warns on Ctrl-C and interrupts Helm only after confirmation', async () => {
-		const world = worldOf(stuck);
+		const backend = createActionFixture(stuck);
 		const seen: string[] = [];
 		const slow: Partial<Session> = {
 			helm: {
-				...world.session.helm!,
+				...backend.session.helm!,
 				async *run(_, signal) {
 					yield 'working';
 					await new Promise<void>(resolve => {
@@ -303,7 +312,7 @@ describe('on a terminal', () => {
 		const code = await runWithAllCommands(
 			['rollback', 'web'],
 			stopping,
-			oneWorld(() => ({...world.session, ...slow})),
+			createSessionFactories(() => ({...backend.session, ...slow})),
 		);
 		expect(code).toBe(130);
 		expect(seen).toEqual(['interrupted']);
@@ -320,10 +329,10 @@ describe('in a script', () => {
 	});
 
 	it('runs a plan confirmed with a digest prefix', async () => {
-		const world = worldOf(stuck);
-		const digest = await digestOf(['web'], {backend: world});
+		const backend = createActionFixture(stuck);
+		const digest = await getDigest(['web'], {backend});
 		const {code, stdout} = await cli(['web', '--confirm', 'web', '--digest', digest.slice(0, 16), '-o', 'json'], {
-			backend: world,
+			backend,
 		});
 		expect(code).toBe(0);
 		expect(JSON.parse(stdout)).toMatchObject({
@@ -337,27 +346,27 @@ describe('in a script', () => {
 				watched: {seconds: 60, skipped: false},
 			},
 		});
-		expect(ledgerOf(world)).toEqual(done);
+		expect(listRevisionStatuses(backend)).toEqual(done);
 	});
 
 	it('rejects a stale digest', async () => {
-		const world = worldOf(stuck);
-		const {code, stderr} = await cli(['web', '--confirm', 'web', '--digest', '0123456789abcdef'], {backend: world});
+		const backend = createActionFixture(stuck);
+		const {code, stderr} = await cli(['web', '--confirm', 'web', '--digest', '0123456789abcdef'], {backend});
 		expect(code).toBe(7);
 		expect(stderr).toContain('Nothing was run.');
-		expect(ledgerOf(world)).toHaveLength(3);
+		expect(listRevisionStatuses(backend)).toHaveLength(3);
 	});
 
 	it('exits 7 when the same confirmed plan is run twice', async () => {
-		const world = worldOf(stuck);
-		const planned = await cli(['web', '2', '--dry-run', '-o', 'json'], {backend: world});
+		const backend = createActionFixture(stuck);
+		const planned = await cli(['web', '2', '--dry-run', '-o', 'json'], {backend});
 		const {
 			plan: {digest},
 		} = JSON.parse(planned.stdout) as {plan: {digest: string}};
 		const confirmed = ['web', '2', '--confirm', 'web', '--digest', digest];
-		expect(await cli(confirmed, {backend: world})).toMatchObject({code: 0});
-		expect(await cli(confirmed, {backend: world})).toMatchObject({code: 7});
-		expect(ledgerOf(world)).toHaveLength(4);
+		expect(await cli(confirmed, {backend})).toMatchObject({code: 0});
+		expect(await cli(confirmed, {backend})).toMatchObject({code: 7});
+		expect(listRevisionStatuses(backend)).toHaveLength(4);
 	});
 
 	it.each([
@@ -373,49 +382,46 @@ describe('in a script', () => {
 	});
 
 	it('rejects --confirm with the wrong release name', async () => {
-		const world = worldOf(stuck);
-		const digest = await digestOf(['web'], {backend: world});
-		const {code} = await cli(['web', '--confirm', 'wep', '--digest', digest], {backend: world});
+		const backend = createActionFixture(stuck);
+		const digest = await getDigest(['web'], {backend});
+		const {code} = await cli(['web', '--confirm', 'wep', '--digest', digest], {backend});
 		expect(code).toBe(2);
-		expect(ledgerOf(world)).toHaveLength(3);
+		expect(listRevisionStatuses(backend)).toHaveLength(3);
 	});
 
 	it('requires --confirm-context in a production context', async () => {
-		const world = worldOf(stuck);
+		const backend = createActionFixture(stuck);
 		const session = {
 			cluster: {
-				...world.session.cluster!,
+				...backend.session.cluster!,
 				identity: async () =>
 					ok({context: 'prod-eu', server: 'https://127.0.0.1:6443', namespace: 'shop', uid: 'cluster-uid'}),
 			},
 		};
-		const digest = await digestOf(['web'], {backend: world, session});
+		const digest = await getDigest(['web'], {backend, session});
 		const confirmation = ['web', '--confirm', 'web', '--digest', digest];
-		const without = await cli(confirmation, {backend: world, session});
+		const without = await cli(confirmation, {backend, session});
 		expect(without.code).toBe(2);
 		expect(without.stderr).toContain('--confirm-context prod-eu');
-		const wrong = await cli([...confirmation, '--confirm-context', 'prod-us'], {backend: world, session});
+		const wrong = await cli([...confirmation, '--confirm-context', 'prod-us'], {backend, session});
 		expect(wrong.code).toBe(2);
-		const right = await cli([...confirmation, '--confirm-context', 'prod-eu'], {backend: world, session});
+		const right = await cli([...confirmation, '--confirm-context', 'prod-eu'], {backend, session});
 		expect(right.stderr).not.toContain('looks like production');
 	});
 
 	it('exits 9 with a redacted error when Helm fails', async () => {
-		const world = worldOf(failed);
+		const backend = createActionFixture(failed);
 		const session: Partial<Session> = {
 			helm: {
-				...world.session.helm!,
+				...backend.session.helm!,
 				async *run() {
 					yield 'Error: cannot reach postgres://admin:hunter2secret@db:5432/x';
 					return ok({exitCode: 1, signal: null, output: '', outputFile: null});
 				},
 			},
 		};
-		const digest = await digestOf(['web'], {backend: world, session});
-		const {code, stdout, stderr} = await cli(['web', '--confirm', 'web', '--digest', digest], {
-			backend: world,
-			session,
-		});
+		const digest = await getDigest(['web'], {backend, session});
+		const {code, stdout, stderr} = await cli(['web', '--confirm', 'web', '--digest', digest], {backend, session});
 		expect(code).toBe(9);
 		expect(stderr).toContain('The rollback of web to revision 2 failed: Helm exited with code 1:');
 		expect(stderr).toContain('helm-triage triage shop/web');
@@ -424,21 +430,21 @@ describe('in a script', () => {
 	});
 
 	it('refuses to run a blocked plan', async () => {
-		const world = worldOf(young);
-		const digest = await digestOf(['web'], {backend: world});
-		const {code, stderr} = await cli(['web', '--confirm', 'web', '--digest', digest], {backend: world});
+		const backend = createActionFixture(recentlyPending);
+		const digest = await getDigest(['web'], {backend});
+		const {code, stderr} = await cli(['web', '--confirm', 'web', '--digest', digest], {backend});
 		expect(code).toBe(3);
 		expect(stderr).toContain('lock-not-stale');
-		expect(ledgerOf(world)).toHaveLength(3);
+		expect(listRevisionStatuses(backend)).toHaveLength(3);
 	});
 
 	it('records the --client-dead reason in the journal', async () => {
-		const world = worldOf(young);
+		const backend = createActionFixture(recentlyPending);
 		const line = ['web', '--client-dead', 'the runner was evicted'];
-		const digest = await digestOf(line, {backend: world});
-		const {code} = await cli([...line, '--confirm', 'web', '--digest', digest], {backend: world});
+		const digest = await getDigest(line, {backend});
+		const {code} = await cli([...line, '--confirm', 'web', '--digest', digest], {backend});
 		expect(code).toBe(0);
-		expect(world.memory.files.journalled[0]).toMatchObject({
+		expect(backend.memory.files.journalled[0]).toMatchObject({
 			action: 'client-dead',
 			reason: 'the runner was evicted',
 		});
@@ -461,9 +467,9 @@ describe('when the plan cannot be run', () => {
 	});
 
 	it('exits 2 when Helm is not installed', async () => {
-		const world = worldOf(stuck, {helmVersion: null});
+		const backend = createActionFixture(stuck, {helmVersion: null});
 		const {code, stdout, stderr} = await cli(['web', '--confirm', 'web', '--digest', '0123456789abcdef'], {
-			backend: world,
+			backend,
 		});
 		expect(code).toBe(2);
 		expect(stderr).toContain('Helm was not found.');
@@ -481,8 +487,8 @@ describe('invalid arguments', () => {
 		[['web', '--acknowledge', 'lock-not-stale', '--dry-run'], 2],
 		[['web', '--acknowledge', 'anything', '--dry-run'], 2],
 		[['nope', '--dry-run'], 4],
-	])('%j exits %i', async (words, wanted) => {
-		const {code} = await cli(words);
-		expect(code).toBe(wanted);
+	])('%j exits %i', async (argv, expectedCode) => {
+		const {code} = await cli(argv);
+		expect(code).toBe(expectedCode);
 	});
 });

@@ -24,7 +24,7 @@ const team = {
 	commands: ['kubectl get pods --namespace=ci --selector=app=deployer --output=custom-columns=NAME:.metadata.name'],
 };
 
-const jsonOf = async (...line: readonly string[]): Promise<unknown> => {
+const runJson = async (...line: readonly string[]): Promise<unknown> => {
 	const {stdout} = await runCli([...line, '-o', 'json']);
 	return JSON.parse(stdout);
 };
@@ -57,17 +57,17 @@ describe('team notes', () => {
 	});
 
 	it('appear in JSON output, or null if there are none', async () => {
-		expect(await jsonOf('triage', 'payments/api', '--demo', '--config', file)).toMatchObject({
+		expect(await runJson('triage', 'payments/api', '--demo', '--config', file)).toMatchObject({
 			findings: [{row: 'stale-upgrade-lock', team}],
 		});
-		expect(await jsonOf('triage', 'payments/api', '--demo')).toMatchObject({
+		expect(await runJson('triage', 'payments/api', '--demo')).toMatchObject({
 			findings: [{row: 'stale-upgrade-lock', team: null}],
 		});
-		expect(await jsonOf('runbook', 'drift', '--config', file)).toMatchObject({
+		expect(await runJson('runbook', 'drift', '--config', file)).toMatchObject({
 			row: 'drift',
 			team: {note: 'Ours too.', links: [], commands: []},
 		});
-		const {rows} = (await jsonOf('runbook', '--config', file)) as {
+		const {rows} = (await runJson('runbook', '--config', file)) as {
 			readonly rows: ReadonlyArray<{readonly row: string; readonly team: unknown}>;
 		};
 		expect(

@@ -1,7 +1,7 @@
 import {readFileSync} from 'node:fs';
 import path from 'node:path';
 import {afterAll, describe, expect, it} from 'vitest';
-import {leaksIn} from '../../support/secrets/leaks.ts';
+import {findLeaks} from '../../support/secrets/leaks.ts';
 import {plantedOutput} from '../../support/secrets/manifest.ts';
 import {createFolder} from '../folder.ts';
 import {runCli} from '../host.ts';
@@ -11,7 +11,7 @@ afterAll(remove);
 
 const scenario = (name: string): string => path.join(import.meta.dirname, '../../../fixtures/scenarios', name);
 
-const printed = (name: string): string => {
+const writeScenarioLog = (name: string): string => {
 	const {refused} = JSON.parse(readFileSync(path.join(scenario(name), 'expected.json'), 'utf8')) as {
 		readonly refused: ReadonlyArray<{readonly stderr: string}>;
 	};
@@ -32,14 +32,14 @@ const json = async (name: string, log: string): Promise<{readonly code: number; 
 
 describe('triage --log', () => {
 	it('diagnoses a failure that left no release record and exits 3', async () => {
-		const {code, value} = await json('name-in-use-helm3', printed('name-in-use-helm3'));
+		const {code, value} = await json('name-in-use-helm3', writeScenarioLog('name-in-use-helm3'));
 		expect(code).toBe(3);
 		expect(value.findings.map(({row}) => row)).toEqual(['name-in-use']);
 		expect(value.recommended?.id).toBe('upgrade');
 	});
 
 	it('cites the log line as evidence', async () => {
-		const log = printed('record-too-large-helm4');
+		const log = writeScenarioLog('record-too-large-helm4');
 		const {value} = await json('record-too-large-helm4', log);
 		expect(value.findings[0]?.evidence[0]?.where).toMatch(/record-too-large-helm4\.log line \d$/v);
 		const {stdout} = await runCli(['triage', 'api', '--from', scenario('record-too-large-helm4'), '--log', log]);
@@ -47,13 +47,13 @@ describe('triage --log', () => {
 	});
 
 	it('recommends nothing when the release exists only in another namespace', async () => {
-		const {code, value} = await json('wrong-namespace-helm4', printed('wrong-namespace-helm4'));
+		const {code, value} = await json('wrong-namespace-helm4', writeScenarioLog('wrong-namespace-helm4'));
 		expect({code, recommended: value.recommended}).toEqual({code: 3, recommended: null});
 		expect(value.findings[0]?.row).toBe('no-deployed-release');
 	});
 
 	it('exits 4 if the release is in neither the records nor the log', async () => {
-		const ended = await runCli([
+		const result = await runCli([
 			'triage',
 			'payments/api',
 			'--from',
@@ -61,8 +61,8 @@ describe('triage --log', () => {
 			'--log',
 			file('nothing.log', 'Upgrade "other" failed: context deadline exceeded\n'),
 		]);
-		expect(ended).toMatchObject({code: 4, stdout: ''});
-		expect(ended.stderr).toContain('Release api not found in namespace payments');
+		expect(result).toMatchObject({code: 4, stdout: ''});
+		expect(result.stderr).toContain('Release api not found in namespace payments');
 	});
 
 	it('ignores a log without errors for this release', async () => {
@@ -108,9 +108,9 @@ describe('triage --log', () => {
 		['a directory', folder, 'is a directory', 2],
 		['a binary file', file('a.bin', Buffer.from([0, 1, 2, 3])), 'is binary, not a log', 2],
 	] as const)('rejects %s', async (_, log, message, exit) => {
-		const ended = await runCli(['triage', 'api', '--from', scenario('healthy-web-helm4'), '--log', log]);
-		expect(ended).toMatchObject({code: exit, stdout: ''});
-		expect(ended.stderr).toContain(message);
+		const result = await runCli(['triage', 'api', '--from', scenario('healthy-web-helm4'), '--log', log]);
+		expect(result).toMatchObject({code: exit, stdout: ''});
+		expect(result.stderr).toContain(message);
 	});
 
 	it('redacts secrets in the log', async () => {
@@ -122,6 +122,6 @@ describe('triage --log', () => {
 			].join('\n'),
 		);
 		const {stdout, stderr} = await runCli(['triage', 'api', '--from', scenario('healthy-web-helm4'), '--log', log]);
-		expect(leaksIn(stdout + stderr)).toEqual([]);
+		expect(findLeaks(stdout + stderr)).toEqual([]);
 	});
 });

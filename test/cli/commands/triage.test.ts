@@ -1,9 +1,15 @@
 import {describe, expect, it} from 'vitest';
-import {recordingOf} from '../../support/builders/recording.ts';
+import {getRecordingPath} from '../../support/builders/recording.ts';
 import {runCli} from '../host.ts';
 
 const runTriage = async (scenario: string, ...flags: readonly string[]): Promise<string> => {
-	const {stdout} = await runCli(['triage', 'payments/api', '--from', recordingOf(`${scenario}-helm4`), ...flags]);
+	const {stdout} = await runCli([
+		'triage',
+		'payments/api',
+		'--from',
+		getRecordingPath(`${scenario}-helm4`),
+		...flags,
+	]);
 	return stdout.trimEnd();
 };
 

@@ -1,16 +1,21 @@
 import {describe, expect, it} from 'vitest';
-import {ledgerOf, worldOf} from '../../actions/rollback/setup.ts';
-import {held, namesIn, running, stuck} from '../../actions/writes/uninstall-world.ts';
-import {live} from '../../actions/writes/writes-world.ts';
-import {cli, confirmed, planOf} from '../command-line.ts';
+import {createActionFixture, listRevisionStatuses} from '../../actions/rollback/setup.ts';
+import {liveConfigMaps} from '../../actions/writes/setup.ts';
+import {
+	configMapWithFinalizers,
+	deployedRevisions,
+	listConfigMapNames,
+	uninstallingRevisions,
+} from '../../actions/writes/uninstall-setup.ts';
+import {cli, previewPlan, runConfirmed} from '../command-line.ts';
 
-const whole = () => worldOf(running, {live: live('web', 'more')});
-const asked = ['uninstall', 'web'];
+const createHealthyBackend = () => createActionFixture(deployedRevisions, {live: liveConfigMaps('web', 'more')});
+const uninstallArguments = ['uninstall', 'web'];
 
 describe('uninstall', () => {
 	it('previews the Helm command and the records to delete with --dry-run', async () => {
-		const world = whole();
-		const {code, stdout} = await cli([...asked, '--dry-run'], world);
+		const backend = createHealthyBackend();
+		const {code, stdout} = await cli([...uninstallArguments, '--dry-run'], backend);
 		expect(code).toBe(0);
 		expect(stdout.split('\n').slice(0, 2)).toEqual(['kind › shop › web', 'Uninstall at revision 2: GO']);
 		expect(stdout).toContain('\n     helm uninstall web --kube-context=kind --namespace=shop --timeout=5m0s\n');
@@ -18,35 +23,41 @@ describe('uninstall', () => {
 			'Release records to delete\n  sh.helm.release.v1.web.v2\n  sh.helm.release.v1.web.v1\n',
 		);
 		expect(stdout).toContain('  timeout 5m 0s, wait hookOnly\n');
-		expect([ledgerOf(world), world.memory.files.journalled]).toEqual([['1 superseded', '2 deployed'], []]);
+		expect([listRevisionStatuses(backend), backend.memory.files.journalled]).toEqual([
+			['1 superseded', '2 deployed'],
+			[],
+		]);
 	});
 
 	it('uninstalls after the release name is typed and reports the result', async () => {
-		const world = whole();
-		const {code, stdout, stderr} = await cli(asked, world, {terminal: true, typed: ['web']});
+		const backend = createHealthyBackend();
+		const {code, stdout, stderr} = await cli(uninstallArguments, backend, {terminal: true, typed: ['web']});
 		expect([code, stderr.includes('type the name of the release to uninstall it:')]).toEqual([0, true]);
 		expect(stdout).toContain('helm | release "web" uninstalled\n');
 		expect(stdout).toContain('\nAfter\nnone\n');
 		expect(stdout).toContain('Helm no longer finds any record of web.\nAll 2 resources were deleted.\n');
-		expect([ledgerOf(world), namesIn(world)]).toEqual([[], []]);
+		expect([listRevisionStatuses(backend), listConfigMapNames(backend)]).toEqual([[], []]);
 	});
 
 	it('does nothing without a confirmation', async () => {
-		const world = whole();
-		const {code} = await cli(asked, world, {terminal: true, typed: ['other']});
-		expect([code, ledgerOf(world)]).toEqual([130, ['1 superseded', '2 deployed']]);
-		const {code: unasked, stderr} = await cli(asked, world);
+		const backend = createHealthyBackend();
+		const {code} = await cli(uninstallArguments, backend, {terminal: true, typed: ['other']});
+		expect([code, listRevisionStatuses(backend)]).toEqual([130, ['1 superseded', '2 deployed']]);
+		const {code: unasked, stderr} = await cli(uninstallArguments, backend);
 		expect([unasked, stderr.includes('--confirm web --digest DIGEST')]).toEqual([2, true]);
 	});
 
 	it('runs only with the digest of the same plan', async () => {
-		const world = whole();
-		const {digest} = await planOf(asked, world);
-		const wrong = await cli([...asked, '--confirm', 'web', '--digest', '0'.repeat(16)], world);
+		const backend = createHealthyBackend();
+		const {digest} = await previewPlan(uninstallArguments, backend);
+		const wrong = await cli([...uninstallArguments, '--confirm', 'web', '--digest', '0'.repeat(16)], backend);
 		expect(wrong.code).toBe(7);
-		const other = await cli([...asked, '--keep-history', '--confirm', 'web', '--digest', digest], world);
+		const other = await cli(
+			[...uninstallArguments, '--keep-history', '--confirm', 'web', '--digest', digest],
+			backend,
+		);
 		expect(other.code).toBe(7);
-		const done = await cli([...asked, '--confirm', 'web', '--digest', digest, '-o', 'json'], world);
+		const done = await cli([...uninstallArguments, '--confirm', 'web', '--digest', digest, '-o', 'json'], backend);
 		expect(done.code).toBe(0);
 		expect(JSON.parse(done.stdout)).toMatchObject({
 			plan: {
@@ -60,53 +71,61 @@ describe('uninstall', () => {
 	});
 
 	it('keeps the release records with --keep-history', async () => {
-		const world = whole();
-		const {code, stdout} = await confirmed([...asked, '--keep-history'], world);
-		expect([code, ledgerOf(world)]).toEqual([0, ['1 superseded', '2 uninstalled']]);
+		const backend = createHealthyBackend();
+		const {code, stdout} = await runConfirmed([...uninstallArguments, '--keep-history'], backend);
+		expect([code, listRevisionStatuses(backend)]).toEqual([0, ['1 superseded', '2 uninstalled']]);
 		expect(stdout).toContain('Revision 2 is uninstalled, and the release history was kept.');
 	});
 
 	it('blocks on a finalizer until acknowledged and reports the remaining resource', async () => {
-		const world = worldOf(running, {live: [held('web', 'example.test/guard'), ...live('more')]});
-		const {code, stdout} = await cli([...asked, '--dry-run'], world);
+		const backend = createActionFixture(deployedRevisions, {
+			live: [configMapWithFinalizers('web', 'example.test/guard'), ...liveConfigMaps('more')],
+		});
+		const {code, stdout} = await cli([...uninstallArguments, '--dry-run'], backend);
 		expect(code).toBe(3);
 		expect(stdout).toContain('  finalizer-may-hang: ConfigMap/shop/web\n');
 		expect(stdout).toContain('    Override with --acknowledge finalizer-may-hang\n');
-		const {code: done, stdout: told} = await confirmed([...asked, '--acknowledge', 'finalizer-may-hang'], world);
+		const {code: done, stdout: output} = await runConfirmed(
+			[...uninstallArguments, '--acknowledge', 'finalizer-may-hang'],
+			backend,
+		);
 		expect(done).toBe(0);
-		expect(told.replaceAll(/\s+/gv, ' ')).toContain(
+		expect(output.replaceAll(/\s+/gv, ' ')).toContain(
 			'waiting for finalizer example.test/guard. Helm will not retry',
 		);
 	});
 
 	it('passes Helm flags through and rejects invalid combinations', async () => {
-		const world = whole();
-		const {stdout} = await cli([...asked, '--dry-run', '--no-hooks', '--wait', '--timeout', '90s'], world);
+		const backend = createHealthyBackend();
+		const {stdout} = await cli(
+			[...uninstallArguments, '--dry-run', '--no-hooks', '--wait', '--timeout', '90s'],
+			backend,
+		);
 		expect(stdout).toContain('--no-hooks --wait=watcher --timeout=1m30s\n');
-		const wrong = await cli([...asked, '--bring-back', '--keep-history', '--dry-run'], world);
+		const wrong = await cli([...uninstallArguments, '--bring-back', '--keep-history', '--dry-run'], backend);
 		expect([wrong.code, wrong.stderr.includes('--bring-back does not run Helm')]).toEqual([2, true]);
-		const unknown = await cli([...asked, '--history-max', '3'], world);
+		const unknown = await cli([...uninstallArguments, '--history-max', '3'], backend);
 		expect(unknown.code).toBe(2);
-		const none = await cli(['uninstall'], world);
+		const none = await cli(['uninstall'], backend);
 		expect(none.code).toBe(2);
-		const two = await cli(['uninstall', 'web', 'api'], world);
+		const two = await cli(['uninstall', 'web', 'api'], backend);
 		expect(two.code).toBe(2);
 	});
 
 	it('exits 5 without changes with --read-only or --from', async () => {
-		const world = whole();
-		const read = await cli([...asked, '--read-only'], world);
+		const backend = createHealthyBackend();
+		const read = await cli([...uninstallArguments, '--read-only'], backend);
 		expect([read.code, read.stdout.includes('kind › shop › web')]).toEqual([5, true]);
-		const files = await cli([...asked, '--from', 'dump'], world);
-		expect([files.code, ledgerOf(world)]).toEqual([5, ['1 superseded', '2 deployed']]);
+		const files = await cli([...uninstallArguments, '--from', 'dump'], backend);
+		expect([files.code, listRevisionStatuses(backend)]).toEqual([5, ['1 superseded', '2 deployed']]);
 	});
 
 	it('requires --confirm-context in a production context', async () => {
-		const world = whole();
+		const backend = createHealthyBackend();
 		const session = {
-			...world.session,
+			...backend.session,
 			cluster: {
-				...world.session.cluster!,
+				...backend.session.cluster!,
 				identity: async () => ({
 					ok: true as const,
 					value: {
@@ -118,39 +137,42 @@ describe('uninstall', () => {
 				}),
 			},
 		};
-		const {digest} = await planOf(asked, {...world, session});
-		const refused = await cli([...asked, '--confirm', 'web', '--digest', digest], {...world, session});
+		const {digest} = await previewPlan(uninstallArguments, {...backend, session});
+		const refused = await cli([...uninstallArguments, '--confirm', 'web', '--digest', digest], {
+			...backend,
+			session,
+		});
 		expect([refused.code, refused.stderr.includes('--confirm-context prod-eu')]).toEqual([2, true]);
-		expect(ledgerOf(world)).toEqual(['1 superseded', '2 deployed']);
+		expect(listRevisionStatuses(backend)).toEqual(['1 superseded', '2 deployed']);
 	});
 
 	it('exits 4 for an unknown release', async () => {
-		const {code} = await cli(['uninstall', 'nothing', '--dry-run'], whole());
+		const {code} = await cli(['uninstall', 'nothing', '--dry-run'], createHealthyBackend());
 		expect(code).toBe(4);
 	});
 });
 
 describe('uninstall --bring-back', () => {
-	const bringing = [...asked, '--bring-back'];
+	const bringBackArguments = [...uninstallArguments, '--bring-back'];
 
 	it('marks the revision deployed if all its resources still exist', async () => {
-		const world = worldOf(stuck, {live: live('web', 'more')});
-		const {stdout} = await cli([...bringing, '--dry-run'], world);
+		const backend = createActionFixture(uninstallingRevisions, {live: liveConfigMaps('web', 'more')});
+		const {stdout} = await cli([...bringBackArguments, '--dry-run'], backend);
 		expect(stdout.split('\n')[1]).toBe('Revert the uninstall of revision 2: GO');
 		expect(stdout).toContain('       info.status: "uninstalling" to "deployed"\n');
-		const {code} = await confirmed(bringing, world);
-		expect([code, ledgerOf(world)]).toEqual([0, ['1 superseded', '2 deployed']]);
+		const {code} = await runConfirmed(bringBackArguments, backend);
+		expect([code, listRevisionStatuses(backend)]).toEqual([0, ['1 superseded', '2 deployed']]);
 	});
 
 	it('requires typing the release name', async () => {
-		const world = worldOf(stuck, {live: live('web', 'more')});
-		const {code, stderr} = await cli(bringing, world, {terminal: true, typed: ['web']});
+		const backend = createActionFixture(uninstallingRevisions, {live: liveConfigMaps('web', 'more')});
+		const {code, stderr} = await cli(bringBackArguments, backend, {terminal: true, typed: ['web']});
 		expect([code, stderr.includes('type the name of the release to update the records:')]).toEqual([0, true]);
 	});
 
 	it('suggests a rollback instead if a resource was already deleted', async () => {
-		const world = worldOf(stuck, {live: live('web')});
-		const {code, stdout} = await cli([...bringing, '--dry-run'], world);
+		const backend = createActionFixture(uninstallingRevisions, {live: liveConfigMaps('web')});
+		const {code, stdout} = await cli([...bringBackArguments, '--dry-run'], backend);
 		expect([
 			code,
 			stdout
@@ -159,11 +181,11 @@ describe('uninstall --bring-back', () => {
 					'ConfigMap/shop/more was deleted. Recreate missing resources with `helm-triage rollback shop/web 2`',
 				),
 		]).toEqual([3, true]);
-		expect(ledgerOf(world)).toEqual(['1 superseded', '2 uninstalling']);
+		expect(listRevisionStatuses(backend)).toEqual(['1 superseded', '2 uninstalling']);
 	});
 
 	it('blocks a release that is not uninstalling', async () => {
-		const {code, stdout} = await cli([...bringing, '--dry-run'], whole());
+		const {code, stdout} = await cli([...bringBackArguments, '--dry-run'], createHealthyBackend());
 		expect([code, stdout.includes('not-uninstalling')]).toEqual([3, true]);
 	});
 });

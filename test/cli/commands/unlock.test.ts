@@ -1,21 +1,24 @@
 import {describe, expect, it} from 'vitest';
-import {ledgerOf, worldOf, writeAs} from '../../actions/rollback/setup.ts';
-import {live, stuck} from '../../actions/writes/writes-world.ts';
-import {cli, confirmed, planOf} from '../command-line.ts';
+import {createActionFixture, listRevisionStatuses, writeAs} from '../../actions/rollback/setup.ts';
+import {liveConfigMaps, stuckRevisions} from '../../actions/writes/setup.ts';
+import {cli, previewPlan, runConfirmed} from '../command-line.ts';
 
 describe('unlock', () => {
 	it('shows the evidence and options and changes nothing without --to', async () => {
-		const world = worldOf(stuck);
-		const {code, stdout} = await cli(['unlock', 'web'], world);
+		const backend = createActionFixture(stuckRevisions);
+		const {code, stdout} = await cli(['unlock', 'web'], backend);
 		expect(code).toBe(3);
 		expect(stdout).toContain('stale-upgrade-lock');
 		expect(stdout).toContain('\n    helm-triage unlock web --to=failed --context=kind --namespace=shop\n');
-		expect(ledgerOf(world)).toEqual(['1 superseded', '2 deployed', '3 pending-upgrade']);
-		expect(world.memory.files.journalled).toEqual([]);
+		expect(listRevisionStatuses(backend)).toEqual(['1 superseded', '2 deployed', '3 pending-upgrade']);
+		expect(backend.memory.files.journalled).toEqual([]);
 	});
 
 	it('reports that a deployed release is not locked', async () => {
-		const {code, stdout} = await cli(['unlock', 'web'], worldOf([stuck[0]!, stuck[1]!], {live: live('web')}));
+		const {code, stdout} = await cli(
+			['unlock', 'web'],
+			createActionFixture([stuckRevisions[0]!, stuckRevisions[1]!], {live: liveConfigMaps('web')}),
+		);
 		expect({code, stdout}).toEqual({
 			code: 0,
 			stdout: 'shop/web is not locked, and no release record blocks the next revision.\n',
@@ -23,7 +26,10 @@ describe('unlock', () => {
 	});
 
 	it('previews each changed field of the release record', async () => {
-		const {code, stdout} = await cli(['unlock', 'web', '--to', 'failed', '--dry-run'], worldOf(stuck));
+		const {code, stdout} = await cli(
+			['unlock', 'web', '--to', 'failed', '--dry-run'],
+			createActionFixture(stuckRevisions),
+		);
 		expect(code).toBe(0);
 		expect(stdout.split('\n').slice(0, 2)).toEqual(['kind › shop › web', 'Unlock revision 3: GO']);
 		expect(stdout).toContain(
@@ -37,8 +43,8 @@ describe('unlock', () => {
 	});
 
 	it('prints the plan as JSON and exits 3 when it is blocked', async () => {
-		const world = worldOf(stuck);
-		expect(await planOf(['unlock', 'web', '--to', 'failed'], world)).toMatchObject({
+		const backend = createActionFixture(stuckRevisions);
+		expect(await previewPlan(['unlock', 'web', '--to', 'failed'], backend)).toMatchObject({
 			action: 'unlock',
 			release: {namespace: 'shop', name: 'web', revision: 3, driver: 'secret'},
 			from: 3,
@@ -70,7 +76,7 @@ describe('unlock', () => {
 				{id: 'watch'},
 			],
 		});
-		const {code} = await cli(['unlock', 'web', '--to', 'deployed', '--dry-run'], world);
+		const {code} = await cli(['unlock', 'web', '--to', 'deployed', '--dry-run'], backend);
 		expect(code).toBe(3);
 	});
 
@@ -79,39 +85,42 @@ describe('unlock', () => {
 		['deployed', ['web', 'new'], ['1 superseded', '2 superseded', '3 deployed']],
 		['aside', ['web'], ['1 superseded', '2 deployed']],
 		['rollback', ['web'], ['1 superseded', '2 superseded', '3 pending-upgrade', '4 deployed']],
-	])('unlocks the release with --to %s', async (way, objects, after) => {
-		const world = worldOf(stuck, {live: live(...objects)});
-		const {code, stderr} = await confirmed(['unlock', 'web', '--to', way], world);
+	])('unlocks the release with --to %s', async (strategy, objects, after) => {
+		const backend = createActionFixture(stuckRevisions, {live: liveConfigMaps(...objects)});
+		const {code, stderr} = await runConfirmed(['unlock', 'web', '--to', strategy], backend);
 		expect({code, stderr: code === 0 ? '' : stderr}).toEqual({code: 0, stderr: ''});
-		expect(ledgerOf(world)).toEqual(after);
+		expect(listRevisionStatuses(backend)).toEqual(after);
 	});
 
 	it('runs only after the correct release name is typed', async () => {
-		const world = worldOf(stuck);
-		const declined = await cli(['unlock', 'web', '--to', 'failed'], world, {terminal: true, typed: ['wbe']});
+		const backend = createActionFixture(stuckRevisions);
+		const declined = await cli(['unlock', 'web', '--to', 'failed'], backend, {terminal: true, typed: ['wbe']});
 		expect(declined.code).toBe(130);
-		expect(ledgerOf(world)).toContain('3 pending-upgrade');
-		const agreed = await cli(['unlock', 'web', '--to', 'failed'], world, {terminal: true, typed: ['web']});
+		expect(listRevisionStatuses(backend)).toContain('3 pending-upgrade');
+		const agreed = await cli(['unlock', 'web', '--to', 'failed'], backend, {terminal: true, typed: ['web']});
 		expect(agreed.code).toBe(0);
 		expect(agreed.stderr).toContain('kind › shop › web: type the name of the release to update the records:');
 		expect(agreed.stdout).toContain('helm-triage undo ');
 	});
 
 	it("also requires typing the GitOps owner's name for a Flux-managed release", async () => {
-		const world = worldOf([
-			stuck[0]!,
-			stuck[1]!,
-			{...stuck[2]!, labels: {'helm.toolkit.fluxcd.io/name': 'web', 'helm.toolkit.fluxcd.io/namespace': 'shop'}},
+		const backend = createActionFixture([
+			stuckRevisions[0]!,
+			stuckRevisions[1]!,
+			{
+				...stuckRevisions[2]!,
+				labels: {'helm.toolkit.fluxcd.io/name': 'web', 'helm.toolkit.fluxcd.io/namespace': 'shop'},
+			},
 		]);
-		const stopped = await cli(['unlock', 'web', '--to', 'failed'], world, {terminal: true, typed: ['web']});
+		const stopped = await cli(['unlock', 'web', '--to', 'failed'], backend, {terminal: true, typed: ['web']});
 		expect(stopped.code).toBe(3);
-		const unnamed = await cli(['unlock', 'web', '--to', 'failed', '--acknowledge', 'owned-elsewhere'], world, {
+		const unnamed = await cli(['unlock', 'web', '--to', 'failed', '--acknowledge', 'owned-elsewhere'], backend, {
 			terminal: true,
 			typed: ['web'],
 		});
 		expect(unnamed.code).toBe(130);
-		expect(ledgerOf(world)).toContain('3 pending-upgrade');
-		const agreed = await cli(['unlock', 'web', '--to', 'failed', '--acknowledge', 'owned-elsewhere'], world, {
+		expect(listRevisionStatuses(backend)).toContain('3 pending-upgrade');
+		const agreed = await cli(['unlock', 'web', '--to', 'failed', '--acknowledge', 'owned-elsewhere'], backend, {
 			terminal: true,
 			typed: ['flux', 'web'],
 		});
@@ -120,12 +129,12 @@ describe('unlock', () => {
 	});
 
 	it('exits 7 for a stale digest', async () => {
-		const world = worldOf(stuck);
-		const {digest} = await planOf(['unlock', 'web', '--to', 'failed'], world);
-		writeAs(world, 'Helm', {...stuck[2]!, description: 'written again'});
-		const {code} = await cli(['unlock', 'web', '--to', 'failed', '--confirm', 'web', '--digest', digest], world);
+		const backend = createActionFixture(stuckRevisions);
+		const {digest} = await previewPlan(['unlock', 'web', '--to', 'failed'], backend);
+		writeAs(backend, 'Helm', {...stuckRevisions[2]!, description: 'written again'});
+		const {code} = await cli(['unlock', 'web', '--to', 'failed', '--confirm', 'web', '--digest', digest], backend);
 		expect(code).toBe(7);
-		expect(ledgerOf(world)).toContain('3 pending-upgrade');
+		expect(listRevisionStatuses(backend)).toContain('3 pending-upgrade');
 	});
 
 	it.each([
@@ -135,23 +144,23 @@ describe('unlock', () => {
 		[['unlock', 'nobody', '--to', 'failed', '--dry-run'], 4],
 		[['unlock', 'web', '--to', 'failed', '--read-only', '--confirm', 'web', '--digest', '0123456789abcdef'], 5],
 	])('%j exits %i', async (line, exit) => {
-		const world = worldOf(stuck);
-		const {code} = await cli(line, world);
+		const backend = createActionFixture(stuckRevisions);
+		const {code} = await cli(line, backend);
 		expect(code).toBe(exit);
-		expect(ledgerOf(world)).toContain('3 pending-upgrade');
+		expect(listRevisionStatuses(backend)).toContain('3 pending-upgrade');
 	});
 });
 
 describe('undo', () => {
 	it('lists backups and restores one', async () => {
-		const world = worldOf(stuck);
-		const none = await cli(['undo'], world);
+		const backend = createActionFixture(stuckRevisions);
+		const none = await cli(['undo'], backend);
 		expect(none).toMatchObject({
 			code: 0,
 			stdout: 'No backups found: helm-triage has made no changes from this machine.\n',
 		});
-		await confirmed(['unlock', 'web', '--to', 'failed'], world);
-		const {stdout} = await cli(['undo', '-o', 'json'], world);
+		await runConfirmed(['unlock', 'web', '--to', 'failed'], backend);
+		const {stdout} = await cli(['undo', '-o', 'json'], backend);
 		const {backups} = JSON.parse(stdout) as {readonly backups: ReadonlyArray<{readonly id: string}>};
 		expect(backups).toEqual([
 			{
@@ -163,17 +172,17 @@ describe('undo', () => {
 				writes: ['Secret/shop/sh.helm.release.v1.web.v3'],
 			},
 		]);
-		const shown = await cli(['undo'], world);
+		const shown = await cli(['undo'], backend);
 		expect(shown.stdout).toMatch(
 			/^BACKUP +RELEASE +RECORDS +BEFORE +RESTORABLE\n\S+-shop-web +shop\/web +3 +unlock +if the records have not changed since\n$/v,
 		);
-		const back = await confirmed(['undo', backups[0]!.id], world);
+		const back = await runConfirmed(['undo', backups[0]!.id], backend);
 		expect(back.code).toBe(0);
-		expect(ledgerOf(world)).toEqual(['1 superseded', '2 deployed', '3 pending-upgrade']);
+		expect(listRevisionStatuses(backend)).toEqual(['1 superseded', '2 deployed', '3 pending-upgrade']);
 	});
 
 	it('exits 4 for an unknown backup', async () => {
-		const {code, stderr} = await cli(['undo', 'yesterday', '--dry-run'], worldOf(stuck));
+		const {code, stderr} = await cli(['undo', 'yesterday', '--dry-run'], createActionFixture(stuckRevisions));
 		expect(code).toBe(4);
 		expect(stderr).toContain('Backup yesterday was not found.');
 	});

@@ -7,7 +7,7 @@ import {
 } from '../../../source/cli/commands/report.ts';
 import {safeLiteral, type SafeText} from '../../../source/shared/safe-text.ts';
 
-const told = (text: string): SafeText => text as SafeText;
+const asSafeText = (text: string): SafeText => text as SafeText;
 
 describe('Markdown', () => {
 	it.each([
@@ -22,12 +22,12 @@ describe('Markdown', () => {
 		['two\nlines\t here ', 'two lines here'],
 		[String.raw`a\b`, String.raw`a\\b`],
 	])('escapes %j', (text, expected) => {
-		expect(escapeMarkdownInline(told(text))).toBe(expected);
+		expect(escapeMarkdownInline(asSafeText(text))).toBe(expected);
 	});
 
 	it('uses a code fence longer than any backtick run in the content', () => {
-		expect(formatMarkdownCodeBlock([told('echo ```')])).toBe('````sh\necho ```\n````');
-		expect(formatMarkdownCodeBlock([told('helm list')])).toBe('```sh\nhelm list\n```');
+		expect(formatMarkdownCodeBlock([asSafeText('echo ```')])).toBe('````sh\necho ```\n````');
+		expect(formatMarkdownCodeBlock([asSafeText('helm list')])).toBe('```sh\nhelm list\n```');
 	});
 
 	it('renders tables and lists', () => {

@@ -6,21 +6,21 @@ import {safeLiteral} from '../../../source/shared/safe-text.ts';
 import {createHost, type HostOptions} from '../host.ts';
 import {plainRedactor} from './plain-redactor.ts';
 
-const make = (options: HostOptions = {}) => {
-	const made = createHost(options);
-	return {...made, output: createOutput(made.host, plainRedactor('hunter2-hunter2'), false)};
+const createTestOutput = (options: HostOptions = {}) => {
+	const testHost = createHost(options);
+	return {...testHost, output: createOutput(testHost.host, plainRedactor('hunter2-hunter2'), false)};
 };
 
 describe('CLI output', () => {
 	it('writes to stdout with exactly one trailing newline', () => {
-		const {output, written} = make();
+		const {output, written} = createTestOutput();
 		output.print(safeLiteral('one'));
 		output.print(safeLiteral('two\n'));
 		expect(written).toEqual({stdout: 'one\ntwo\n', stderr: ''});
 	});
 
 	it('writes an error and its hint to stderr and returns the exit code', () => {
-		const {output, written} = make();
+		const {output, written} = createTestOutput();
 		const code = output.problem(
 			fail(
 				'forbidden',
@@ -36,35 +36,35 @@ describe('CLI output', () => {
 	});
 
 	it('redacts text before JSON escaping', () => {
-		const {output, written} = make();
+		const {output, written} = createTestOutput();
 		output.json({text: output.text('a "hunter2-hunter2"\nb')});
 		expect(JSON.parse(written.stdout)).toEqual({text: 'a "⟨#0001⟩"\nb'});
 	});
 
 	it('escapes terminal control characters in JSON', () => {
-		const {output, written} = make();
+		const {output, written} = createTestOutput();
 		output.json({text: output.text('a\u{9B}31m\u{202E}b')});
 		expect(written.stdout).toBe(`{\n  "text": "a${String.raw`\u009b31m\u202e`}b"\n}\n`);
 	});
 
 	it('collapses multi-line text into one line', () => {
-		const {output} = make();
+		const {output} = createTestOutput();
 		expect(output.line('failed:\n\t* job x \n\n')).toBe('failed: * job x');
 	});
 
 	it('keeps a valid resource name that matches a secret, but redacts other text', () => {
-		const {output} = make();
+		const {output} = createTestOutput();
 		expect(output.name('hunter2-hunter2')).toBe('hunter2-hunter2');
 		expect(output.name('no name: hunter2-hunter2')).toBe('no name: ⟨#0001⟩');
 	});
 
 	it('strips escape sequences from a command without redacting it', () => {
-		const {output} = make();
+		const {output} = createTestOutput();
 		expect(output.command('helm rollback hunter2-hunter2 3\u{1B}[31m')).toBe('helm rollback hunter2-hunter2 3');
 	});
 
 	it("switches to the session's redactor", () => {
-		const {output} = make();
+		const {output} = createTestOutput();
 		output.redactWith(plainRedactor('other'));
 		expect(output.text('hunter2-hunter2 other')).toBe('hunter2-hunter2 ⟨#0001⟩');
 	});
@@ -82,7 +82,7 @@ describe('progress', () => {
 	}
 
 	it('appears after a delay and is cleared when the task ends', async () => {
-		const {output, written, passTime} = make({terminal: true});
+		const {output, written, passTime} = createTestOutput({terminal: true});
 		const opened = gate();
 		const drained = output.drain(work(opened));
 		await Promise.resolve();
@@ -97,7 +97,7 @@ describe('progress', () => {
 	});
 
 	it('stays hidden for a fast task', async () => {
-		const {output, written, passTime} = make({terminal: true});
+		const {output, written, passTime} = createTestOutput({terminal: true});
 		const opened = gate();
 		opened.resolve();
 		await output.drain(work(opened));
@@ -106,7 +106,7 @@ describe('progress', () => {
 	});
 
 	it('stays hidden when stderr is not a terminal', async () => {
-		const {output, written, passTime} = make();
+		const {output, written, passTime} = createTestOutput();
 		const opened = gate();
 		const drained = output.drain(work(opened));
 		passTime();

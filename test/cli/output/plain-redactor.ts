@@ -1,14 +1,14 @@
 import type {Redactor} from '../../../source/redact/types.ts';
 import type {SafeText} from '../../../source/shared/safe-text.ts';
 
-const nothing = (): void => undefined;
+const noop = (): void => undefined;
 
 /** Creates a redactor for a single secret, to check which output is redacted. */
 export const plainRedactor = (secret: string): Redactor => ({
-	learnRelease: nothing,
-	learnJson: nothing,
-	learn: nothing,
-	keep: nothing,
+	learnRelease: noop,
+	learnJson: noop,
+	learn: noop,
+	keep: noop,
 	text: text => text.replaceAll(secret, '⟨#0001⟩') as SafeText,
 	yaml: text => text.replaceAll(secret, '⟨#0001⟩'),
 	json: value => value,

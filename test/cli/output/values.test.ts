@@ -31,8 +31,8 @@ describe('color', () => {
 		[{isTerminal: true, refused: false, environment: {NO_COLOR: '1'}}, false],
 		[{isTerminal: true, refused: false, environment: {NO_COLOR: ''}}, true],
 		[{isTerminal: true, refused: false, environment: {TERM: 'dumb'}}, false],
-	])('resolves %j to %s', (asked, wanted) => {
-		expect(shouldUseColor(asked)).toBe(wanted);
+	])('resolves %j to %s', (options, expected) => {
+		expect(shouldUseColor(options)).toBe(expected);
 	});
 
 	it('leaves plain and empty text unstyled', () => {
@@ -59,8 +59,8 @@ describe('toSafeJson', () => {
 	});
 
 	it('keeps a __proto__ key', () => {
-		const born = JSON.parse('{"__proto__": {"a": "secret"}}') as JsonValue;
-		expect(print(born)).toBe('{\n  "__proto__": {\n    "a": "#"\n  }\n}');
+		const withProtoKey = JSON.parse('{"__proto__": {"a": "secret"}}') as JsonValue;
+		expect(print(withProtoKey)).toBe('{\n  "__proto__": {\n    "a": "#"\n  }\n}');
 	});
 });
 

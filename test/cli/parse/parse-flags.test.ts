@@ -4,7 +4,7 @@ import {parseFlags, splitCommand} from '../../../source/cli/parse/flags.ts';
 import {createOutputFlag, globalFlags} from '../../../source/cli/parse/global-flags.ts';
 import {defineBooleanFlag, defineOptionalChoiceFlag, defineValueFlag} from '../../../source/shared/flags.ts';
 
-const known = [
+const knownFlags = [
 	...globalFlags,
 	createOutputFlag(['table', 'json']),
 	defineBooleanFlag('no-hooks', 'no hooks'),
@@ -14,7 +14,7 @@ const known = [
 const commands = ['list', 'history', 'show'];
 
 const parse = (...tokens: string[]) => {
-	const parsed = parseFlags(tokens, known, 'See help.');
+	const parsed = parseFlags(tokens, knownFlags, 'See help.');
 
 	if (!parsed.ok) {
 		throw new Error(`${parsed.problem.message} ${parsed.problem.hint ?? ''}`);
@@ -33,8 +33,8 @@ describe('parseFlags', () => {
 		[['-An', 'payments']],
 		[['-n', 'shop', '--namespace=payments']],
 	])('reads the namespace from %j', tokens => {
-		const {positionals: words, flags} = parse('api', ...tokens);
-		expect(words).toEqual(['api']);
+		const {positionals, flags} = parse('api', ...tokens);
+		expect(positionals).toEqual(['api']);
 		expect(flags.text('namespace')).toBe('payments');
 	});
 
@@ -45,8 +45,8 @@ describe('parseFlags', () => {
 		[['--wait', '-n', 'shop', 'api'], 'watcher'],
 		[['api'], null],
 	])('does not take the next argument as the value of --wait in %j', (tokens, wait) => {
-		const {positionals: words, flags} = parse(...tokens);
-		expect(words).toEqual(['api']);
+		const {positionals, flags} = parse(...tokens);
+		expect(positionals).toEqual(['api']);
 		expect(flags.text('wait')).toBe(wait);
 	});
 
@@ -104,14 +104,14 @@ describe('parseFlags', () => {
 	});
 
 	it('treats everything after -- as positional', () => {
-		const {positionals: words, flags} = parse('one', '-A', '--', '--demo', '-n');
-		expect(words).toEqual(['one', '--demo', '-n']);
+		const {positionals, flags} = parse('one', '-A', '--', '--demo', '-n');
+		expect(positionals).toEqual(['one', '--demo', '-n']);
 		expect(flags.isSet('demo')).toBe(false);
 	});
 
 	it('treats a lone dash as positional', () => {
-		const {positionals: words} = parse('-', '-A');
-		expect(words).toEqual(['-']);
+		const {positionals} = parse('-', '-A');
+		expect(positionals).toEqual(['-']);
 	});
 });
 
@@ -159,7 +159,7 @@ describe('invalid flags', () => {
 			),
 		);
 		const property = fc.property(fc.array(token), tokens => {
-			expect(parseFlags(tokens, known, 'See help.')).toHaveProperty('ok');
+			expect(parseFlags(tokens, knownFlags, 'See help.')).toHaveProperty('ok');
 		});
 		fc.assert(property, {numRuns: 200});
 	});
@@ -181,6 +181,6 @@ describe('splitCommand', () => {
 		[[], null, []],
 		[['bogus', '-A'], 'bogus', ['-A']],
 	])('separates the command from the arguments in %j', (line, command, tokens) => {
-		expect(splitCommand(line, known, commands)).toEqual({command, tokens});
+		expect(splitCommand(line, knownFlags, commands)).toEqual({command, tokens});
 	});
 });

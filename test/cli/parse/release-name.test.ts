@@ -2,8 +2,8 @@ import {describe, expect, it} from 'vitest';
 import {parseReleaseArgument} from '../../../source/cli/parse/arguments.ts';
 import {fail, ok} from '../../../source/shared/result.ts';
 
-const parse = (word: string, namespace: string | null = null, revisions = true) =>
-	parseReleaseArgument(word, {namespace, revisions});
+const parse = (argument: string, namespace: string | null = null, revisions = true) =>
+	parseReleaseArgument(argument, {namespace, revisions});
 
 describe('parseReleaseArgument', () => {
 	it.each([
@@ -12,26 +12,29 @@ describe('parseReleaseArgument', () => {
 		['api@12', null, {namespace: null, name: 'api', revision: 12}],
 		['payments/api@12', 'payments', {namespace: 'payments', name: 'api', revision: 12}],
 		['api', 'payments', {namespace: 'payments', name: 'api', revision: null}],
-	])('parses %s with -n %s', (word, namespace, release) => {
-		expect(parse(word, namespace)).toEqual(ok(release));
+	])('parses %s with -n %s', (argument, namespace, release) => {
+		expect(parse(argument, namespace)).toEqual(ok(release));
 	});
 
 	it('keeps @ in the name for commands that take no revision', () => {
 		expect(parse('api@12', null, false)).toEqual(ok({namespace: null, name: 'api@12', revision: null}));
 	});
 
-	it.each(['', '/api', 'payments/', 'a/b/c', '@3'])('rejects the release name %j', word => {
-		expect(parse(word)).toEqual(
-			fail('usage', `Invalid release name "${word}".`, 'Write NAME, NAMESPACE/NAME or NAME@REVISION.'),
+	it.each(['', '/api', 'payments/', 'a/b/c', '@3'])('rejects the release name %j', argument => {
+		expect(parse(argument)).toEqual(
+			fail('usage', `Invalid release name "${argument}".`, 'Write NAME, NAMESPACE/NAME or NAME@REVISION.'),
 		);
 	});
 
-	it.each(['api@', 'api@0', 'api@x', 'api@-1', 'api@1.5', 'api@99999999999'])('rejects the revision in %s', word => {
-		expect(parse(word)).toMatchObject({
-			ok: false,
-			problem: {code: 'usage', message: `"${word.slice(4)}" is not a valid revision.`},
-		});
-	});
+	it.each(['api@', 'api@0', 'api@x', 'api@-1', 'api@1.5', 'api@99999999999'])(
+		'rejects the revision in %s',
+		argument => {
+			expect(parse(argument)).toMatchObject({
+				ok: false,
+				problem: {code: 'usage', message: `"${argument.slice(4)}" is not a valid revision.`},
+			});
+		},
+	);
 
 	it('rejects a namespace that conflicts with --namespace', () => {
 		expect(parse('payments/api', 'shop')).toEqual(

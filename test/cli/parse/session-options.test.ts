@@ -2,7 +2,7 @@ import {describe, expect, it} from 'vitest';
 import {parseFlags} from '../../../source/cli/parse/flags.ts';
 import {globalFlags, parseSessionOptions} from '../../../source/cli/parse/global-flags.ts';
 
-const optionsOf = (...tokens: string[]) => {
+const parseOptions = (...tokens: string[]) => {
 	const parsed = parseFlags(tokens, globalFlags, '');
 
 	if (!parsed.ok) {
@@ -14,7 +14,7 @@ const optionsOf = (...tokens: string[]) => {
 
 describe('parseSessionOptions', () => {
 	it('applies defaults when no flags are given', () => {
-		expect(optionsOf()).toEqual({
+		expect(parseOptions()).toEqual({
 			ok: true,
 			value: {
 				demo: false,
@@ -61,7 +61,7 @@ describe('parseSessionOptions', () => {
 		['--demo', {demo: true}],
 		['--from=-', {from: '-'}],
 	])('accepts %s', (token, value) => {
-		expect(optionsOf(...token.split(' '))).toMatchObject({ok: true, value});
+		expect(parseOptions(...token.split(' '))).toMatchObject({ok: true, value});
 	});
 
 	it.each([
@@ -70,6 +70,6 @@ describe('parseSessionOptions', () => {
 		[['--demo', '--as=jane'], '--as and --as-group cannot be used with --demo.'],
 		[['-n', 'x', '-A'], '--namespace and --all-namespaces cannot be used together.'],
 	])('rejects %j', (tokens, message) => {
-		expect(optionsOf(...tokens)).toMatchObject({ok: false, problem: {code: 'usage', message}});
+		expect(parseOptions(...tokens)).toMatchObject({ok: false, problem: {code: 'usage', message}});
 	});
 });

@@ -10,7 +10,7 @@ export type Document = Readonly<Record<string, JsonValue>> & {
 };
 
 /** A difference to check, and the field manager it must be attributed to. */
-export type Looked = {
+export type ExpectedDifference = {
 	readonly path: FieldPath;
 	readonly change: DriftChangeType;
 	/** Null for a removed field, which leaves no trace in managedFields. */
@@ -18,7 +18,7 @@ export type Looked = {
 };
 
 /** A resource, the manual change made to it after revision 2, and the resulting differences. */
-export type Case = {
+export type DriftCase = {
 	/** The manifest in revision 1, if any. */
 	readonly first: Document | null;
 	/** The manifest in revision 2, if any. */
@@ -27,17 +27,17 @@ export type Case = {
 	readonly edits: readonly Edit[];
 	/** A change made by any other means. */
 	readonly act: ((trial: Trial) => Promise<void>) | null;
-	readonly differences: readonly Looked[];
+	readonly differences: readonly ExpectedDifference[];
 };
 
-export const object = (
+export const resource = (
 	apiVersion: string,
 	kind: string,
 	name: string,
 	{metadata = null, ...rest}: Readonly<Record<string, JsonValue>>,
 ): Document => ({apiVersion, kind, metadata: {...(isMapping(metadata) && metadata), name}, ...rest});
 
-const lookedOf = (document: Document, edits: readonly Edit[]): readonly Looked[] =>
+const toDifferences = (document: Document, edits: readonly Edit[]): readonly ExpectedDifference[] =>
 	edits.map(([path, ...values]) => ({
 		path: path as FieldPath,
 		change:
@@ -46,33 +46,33 @@ const lookedOf = (document: Document, edits: readonly Edit[]): readonly Looked[]
 	}));
 
 /** A case that uses `kubectl edit`. By default, each edit is one expected difference. */
-export const edited = (
+export const editCase = (
 	second: Document,
 	edits: readonly Edit[],
-	more: {readonly first?: Document | null; readonly differences?: readonly Looked[]} = {},
-): Case => ({
+	more: {readonly first?: Document | null; readonly differences?: readonly ExpectedDifference[]} = {},
+): DriftCase => ({
 	first: more.first === undefined ? second : more.first,
 	second,
 	edits,
 	act: null,
-	differences: more.differences ?? lookedOf(second, edits),
+	differences: more.differences ?? toDifferences(second, edits),
 });
 
 /** A case that changes the resource with custom commands. */
-export const acted = (
+export const commandCase = (
 	second: Document | null,
 	act: (trial: Trial) => Promise<void>,
-	looked: readonly Looked[],
+	differences: readonly ExpectedDifference[],
 	more: {readonly first?: Document | null} = {},
-): Case => ({first: more.first === undefined ? second : more.first, second, edits: [], act, differences: looked});
+): DriftCase => ({first: more.first === undefined ? second : more.first, second, edits: [], act, differences});
 
 /** A path segment that selects a list item by name. */
 export const named = (name: string): {readonly keys: ReadonlyArray<readonly [string, string]>} => ({
 	keys: [['name', name]],
 });
 
-export const look = (change: DriftChangeType, manager: string | null, ...path: FieldPath): Looked => ({
-	path,
-	change,
-	manager,
-});
+export const difference = (
+	change: DriftChangeType,
+	manager: string | null,
+	...path: FieldPath
+): ExpectedDifference => ({path, change, manager});

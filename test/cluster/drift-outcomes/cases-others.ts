@@ -1,6 +1,6 @@
 /** Drift cases for Services, HPAs, PDBs, RBAC, Ingresses, PVCs and a custom resource. */
 import type {JsonValue} from '../../../source/shared/json.ts';
-import {acted, edited, look, named, object, type Case, type Document} from './case.ts';
+import {commandCase, difference, editCase, named, resource, type Document, type DriftCase} from './case.ts';
 
 type Parts = Readonly<Record<string, JsonValue>>;
 
@@ -38,10 +38,10 @@ const port = (number: number) =>
 	}) as const;
 
 const service = (name: string, spec: Parts): Document =>
-	object('v1', 'Service', name, {spec: {selector: {app: 'web'}, ports: [{port: 80}], ...spec}});
+	resource('v1', 'Service', name, {spec: {selector: {app: 'web'}, ports: [{port: 80}], ...spec}});
 
 const autoscaler = (name: string, spec: Parts): Document =>
-	object('autoscaling/v2', 'HorizontalPodAutoscaler', name, {
+	resource('autoscaling/v2', 'HorizontalPodAutoscaler', name, {
 		spec: {scaleTargetRef: {apiVersion: 'apps/v1', kind: 'Deployment', name: 'nothing'}, maxReplicas: 5, ...spec},
 	});
 
@@ -51,12 +51,14 @@ const cpu = (percent: number): Parts => ({
 });
 
 const budget = (name: string): Document =>
-	object('policy/v1', 'PodDisruptionBudget', name, {spec: {minAvailable: 1, selector: {matchLabels: {app: 'web'}}}});
+	resource('policy/v1', 'PodDisruptionBudget', name, {
+		spec: {minAvailable: 1, selector: {matchLabels: {app: 'web'}}},
+	});
 
-const gadget = (name: string, spec: Parts): Document => object('outcomes.example.test/v1', 'Gadget', name, {spec});
+const gadget = (name: string, spec: Parts): Document => resource('outcomes.example.test/v1', 'Gadget', name, {spec});
 
-export const otherCases: readonly Case[] = [
-	edited(
+export const otherCases: readonly DriftCase[] = [
+	editCase(
 		service('svc-edited', {
 			type: 'ClusterIP',
 			ports: [{name: 'http', port: 80, targetPort: 8080}],
@@ -70,21 +72,21 @@ export const otherCases: readonly Case[] = [
 		],
 		{
 			differences: [
-				look('changed', 'kubectl-edit', 'spec', 'type'),
-				look('changed', 'kubectl-edit', 'spec', 'selector', 'app'),
-				look('changed', 'kubectl-edit', 'spec', 'ports', port(80), 'targetPort'),
-				look('changed', 'kubectl-edit', 'spec', 'sessionAffinity'),
+				difference('changed', 'kubectl-edit', 'spec', 'type'),
+				difference('changed', 'kubectl-edit', 'spec', 'selector', 'app'),
+				difference('changed', 'kubectl-edit', 'spec', 'ports', port(80), 'targetPort'),
+				difference('changed', 'kubectl-edit', 'spec', 'sessionAffinity'),
 			],
 		},
 	),
-	edited(service('svc-selector', {}), [[['spec', 'selector', 'zone'], 'a']]),
-	edited(service('svc-port', {}), [[['spec', 'ports', 0, 'port'], 81]], {
+	editCase(service('svc-selector', {}), [[['spec', 'selector', 'zone'], 'a']]),
+	editCase(service('svc-port', {}), [[['spec', 'ports', 0, 'port'], 81]], {
 		differences: [
-			look('missing', '*', 'spec', 'ports', port(80)),
-			look('extra', 'kubectl-edit', 'spec', 'ports', port(81)),
+			difference('missing', '*', 'spec', 'ports', port(80)),
+			difference('extra', 'kubectl-edit', 'spec', 'ports', port(81)),
 		],
 	}),
-	edited(
+	editCase(
 		service('svc-named-port', {
 			ports: [
 				{name: 'http', port: 80},
@@ -94,22 +96,22 @@ export const otherCases: readonly Case[] = [
 		[[['spec', 'ports', {keys: [['name', 'http']]}, 'port'], 81]],
 		{
 			differences: [
-				look('missing', '*', 'spec', 'ports', port(80)),
-				look('extra', 'kubectl-edit', 'spec', 'ports', port(81)),
+				difference('missing', '*', 'spec', 'ports', port(80)),
+				difference('extra', 'kubectl-edit', 'spec', 'ports', port(81)),
 			],
 		},
 	),
-	edited(
+	editCase(
 		service('svc-other-port', {ports: [{name: 'http', port: 80}]}),
 		[[['spec', 'ports', 0], {name: 'web', port: 81, protocol: 'TCP'}]],
 		{
 			differences: [
-				look('missing', '*', 'spec', 'ports', port(80)),
-				look('extra', 'kubectl-edit', 'spec', 'ports', port(81)),
+				difference('missing', '*', 'spec', 'ports', port(80)),
+				difference('extra', 'kubectl-edit', 'spec', 'ports', port(81)),
 			],
 		},
 	),
-	acted(
+	commandCase(
 		service('svc-port-added', {ports: [{name: 'http', port: 80}]}),
 		async trial => {
 			await trial.kubectl([
@@ -120,55 +122,55 @@ export const otherCases: readonly Case[] = [
 				'{"spec":{"ports":[{"name":"debug","port":9090}]}}',
 			]);
 		},
-		[look('extra', 'kubectl-patch', 'spec', 'ports', port(9090))],
+		[difference('extra', 'kubectl-patch', 'spec', 'ports', port(9090))],
 	),
-	acted(
+	commandCase(
 		service('svc-deleted', {}),
 		async trial => {
 			await trial.kubectl(['delete', 'service', 'svc-deleted']);
 		},
-		[look('missing', null)],
+		[difference('missing', null)],
 	),
 
-	edited(autoscaler('hpa-edited', {minReplicas: 2, metrics: [cpu(80)]}), [
+	editCase(autoscaler('hpa-edited', {minReplicas: 2, metrics: [cpu(80)]}), [
 		[['spec', 'minReplicas'], 1],
 		[['spec', 'maxReplicas'], 9],
 		[['spec', 'metrics', 0, 'resource', 'target', 'averageUtilization'], 50],
 	]),
-	edited(
+	editCase(
 		autoscaler('hpa-crossed', {maxReplicas: 3}),
 		[
 			[['spec', 'minReplicas'], 4],
 			[['spec', 'maxReplicas'], 10],
 		],
-		{differences: [look('changed', 'kubectl-edit', 'spec', 'maxReplicas')]},
+		{differences: [difference('changed', 'kubectl-edit', 'spec', 'maxReplicas')]},
 	),
-	edited(budget('budget-edited'), [[['spec', 'minAvailable'], 2]]),
-	edited(budget('budget-swapped'), [[['spec', 'minAvailable']], [['spec', 'maxUnavailable'], 1]], {
-		differences: [look('missing', 'kubectl-edit', 'spec', 'minAvailable')],
+	editCase(budget('budget-edited'), [[['spec', 'minAvailable'], 2]]),
+	editCase(budget('budget-swapped'), [[['spec', 'minAvailable']], [['spec', 'maxUnavailable'], 1]], {
+		differences: [difference('missing', 'kubectl-edit', 'spec', 'minAvailable')],
 	}),
 
-	edited(
-		object('v1', 'ServiceAccount', 'account', {
+	editCase(
+		resource('v1', 'ServiceAccount', 'account', {
 			automountServiceAccountToken: false,
 			metadata: {annotations: {role: 'a'}},
 		}),
 		[[['automountServiceAccountToken'], true], [['metadata', 'annotations', 'role']]],
 		{
 			differences: [
-				look('changed', 'kubectl-edit', 'automountServiceAccountToken'),
-				look('missing', null, 'metadata', 'annotations', 'role'),
+				difference('changed', 'kubectl-edit', 'automountServiceAccountToken'),
+				difference('missing', null, 'metadata', 'annotations', 'role'),
 			],
 		},
 	),
-	edited(
-		object('rbac.authorization.k8s.io/v1', 'Role', 'role', {
+	editCase(
+		resource('rbac.authorization.k8s.io/v1', 'Role', 'role', {
 			rules: [{apiGroups: [''], resources: ['pods'], verbs: ['get']}],
 		}),
 		[[['rules', 0, 'verbs', 1], 'delete']],
 	),
-	acted(
-		object('rbac.authorization.k8s.io/v1', 'RoleBinding', 'binding', {
+	commandCase(
+		resource('rbac.authorization.k8s.io/v1', 'RoleBinding', 'binding', {
 			roleRef: {apiGroup: 'rbac.authorization.k8s.io', kind: 'Role', name: 'role'},
 			subjects: [{kind: 'ServiceAccount', name: 'account', namespace: 'default'}],
 		}),
@@ -182,10 +184,10 @@ export const otherCases: readonly Case[] = [
 				'[{"op":"replace","path":"/subjects/0/name","value":"someone"}]',
 			]);
 		},
-		[look('changed', 'kubectl-patch', 'subjects', 0, 'name')],
+		[difference('changed', 'kubectl-patch', 'subjects', 0, 'name')],
 	),
-	edited(
-		object('networking.k8s.io/v1', 'Ingress', 'route', {
+	editCase(
+		resource('networking.k8s.io/v1', 'Ingress', 'route', {
 			spec: {
 				ingressClassName: 'a',
 				tls: [{hosts: ['a.example.test'], secretName: 'tls'}],
@@ -209,9 +211,9 @@ export const otherCases: readonly Case[] = [
 		],
 		{
 			differences: [
-				look('changed', 'kubectl-edit', 'spec', 'ingressClassName'),
-				look('changed', 'kubectl-edit', 'spec', 'rules', 0, 'host'),
-				look(
+				difference('changed', 'kubectl-edit', 'spec', 'ingressClassName'),
+				difference('changed', 'kubectl-edit', 'spec', 'rules', 0, 'host'),
+				difference(
 					'changed',
 					'kubectl-edit',
 					'spec',
@@ -225,12 +227,12 @@ export const otherCases: readonly Case[] = [
 					'port',
 					'number',
 				),
-				look('missing', 'kubectl-edit', 'spec', 'tls'),
+				difference('missing', 'kubectl-edit', 'spec', 'tls'),
 			],
 		},
 	),
-	edited(
-		object('networking.k8s.io/v1', 'NetworkPolicy', 'walls', {
+	editCase(
+		resource('networking.k8s.io/v1', 'NetworkPolicy', 'walls', {
 			spec: {
 				podSelector: {matchLabels: {app: 'web'}},
 				policyTypes: ['Ingress'],
@@ -242,19 +244,21 @@ export const otherCases: readonly Case[] = [
 			[['spec', 'ingress', 0, 'ports', 0, 'port'], 81],
 		],
 	),
-	acted(
-		object('v1', 'PersistentVolumeClaim', 'claim', {
+	commandCase(
+		resource('v1', 'PersistentVolumeClaim', 'claim', {
 			spec: {accessModes: ['ReadWriteOnce'], resources: {requests: {storage: '1Gi'}}},
 			metadata: {labels: {tier: 'data'}},
 		}),
 		async trial => {
 			await trial.kubectl(['label', 'pvc', 'claim', 'tier=other', '--overwrite']);
 		},
-		[look('changed', 'kubectl-label', 'metadata', 'labels', 'tier')],
+		[difference('changed', 'kubectl-label', 'metadata', 'labels', 'tier')],
 	),
 
-	edited(
-		object('v1', 'ResourceQuota', 'quota', {spec: {hard: {'count/leases.coordination.k8s.io': '50', pods: '500'}}}),
+	editCase(
+		resource('v1', 'ResourceQuota', 'quota', {
+			spec: {hard: {'count/leases.coordination.k8s.io': '50', pods: '500'}},
+		}),
 		[
 			[['spec', 'hard', 'pods'], '400'],
 			[['spec', 'hard', 'services'], '90'],
@@ -262,7 +266,7 @@ export const otherCases: readonly Case[] = [
 	),
 
 	// The two revisions of this custom resource differ in a scalar and in a list.
-	edited(
+	editCase(
 		gadget('gadget', {size: 2, color: 'red', gone: 'x', list: ['a'], items: [{name: 'one', value: 1}]}),
 		[
 			[['spec', 'color'], 'green'],
@@ -275,29 +279,29 @@ export const otherCases: readonly Case[] = [
 		{
 			first: gadget('gadget', {size: 1, color: 'red', gone: 'x', list: ['z'], items: [{name: 'one', value: 1}]}),
 			differences: [
-				look('changed', 'kubectl-edit', 'spec', 'color'),
-				look('changed', 'kubectl-edit', 'spec', 'size'),
-				look('missing', 'kubectl-edit', 'spec', 'gone'),
-				look('extra', 'kubectl-edit', 'spec', 'extra'),
-				look('extra', 'kubectl-edit', 'spec', 'list', 1),
-				look('changed', 'kubectl-edit', 'spec', 'items', 0, 'value'),
+				difference('changed', 'kubectl-edit', 'spec', 'color'),
+				difference('changed', 'kubectl-edit', 'spec', 'size'),
+				difference('missing', 'kubectl-edit', 'spec', 'gone'),
+				difference('extra', 'kubectl-edit', 'spec', 'extra'),
+				difference('extra', 'kubectl-edit', 'spec', 'list', 1),
+				difference('changed', 'kubectl-edit', 'spec', 'items', 0, 'value'),
 			],
 		},
 	),
-	edited(gadget('gadget-null', {size: 1, color: null}), [[['spec', 'color'], 'green']]),
-	edited(gadget('gadget-emptied', {box: {a: 1}}), [[['spec', 'box'], {}]], {
-		differences: [look('missing', '*', 'spec', 'box', 'a')],
+	editCase(gadget('gadget-null', {size: 1, color: null}), [[['spec', 'color'], 'green']]),
+	editCase(gadget('gadget-emptied', {box: {a: 1}}), [[['spec', 'box'], {}]], {
+		differences: [difference('missing', '*', 'spec', 'box', 'a')],
 	}),
-	edited(gadget('gadget-deleted-field', {color: 'red', size: 1}), [[['spec', 'size']]]),
-	edited(gadget('gadget-is-new', {color: 'red'}), [[['spec', 'color'], 'green']], {first: null}),
-	acted(
+	editCase(gadget('gadget-deleted-field', {color: 'red', size: 1}), [[['spec', 'size']]]),
+	editCase(gadget('gadget-is-new', {color: 'red'}), [[['spec', 'color'], 'green']], {first: null}),
+	commandCase(
 		gadget('gadget-gone', {color: 'red'}),
 		async trial => {
 			await trial.kubectl(['delete', 'gadgets.outcomes.example.test', 'gadget-gone']);
 		},
-		[look('missing', null)],
+		[difference('missing', null)],
 	),
-	acted(
+	commandCase(
 		gadget('gadget-marks', {color: 'red'}),
 		async trial => {
 			await trial.kubectl([
@@ -308,10 +312,10 @@ export const otherCases: readonly Case[] = [
 				'--overwrite',
 			]);
 		},
-		[look('changed', 'kubectl-annotate', 'metadata', 'annotations', 'meta.helm.sh/release-name')],
+		[difference('changed', 'kubectl-annotate', 'metadata', 'annotations', 'meta.helm.sh/release-name')],
 	),
-	acted(
-		object('apps/v1', 'Deployment', 'job-like', {
+	commandCase(
+		resource('apps/v1', 'Deployment', 'job-like', {
 			spec: {
 				selector: {matchLabels: {app: 'job-like'}},
 				template: {
@@ -330,6 +334,6 @@ export const otherCases: readonly Case[] = [
 				'[{"op":"add","path":"/spec/template/spec/containers/-","value":{"name":"sidecar","image":"registry.example.test/sidecar:1"}}]',
 			]);
 		},
-		[look('extra', 'kubectl-patch', 'spec', 'template', 'spec', 'containers', named('sidecar'))],
+		[difference('extra', 'kubectl-patch', 'spec', 'template', 'spec', 'containers', named('sidecar'))],
 	),
 ];

@@ -1,19 +1,19 @@
 /** Drift cases for ConfigMaps and Secrets, including missing and extra resources. */
 import type {JsonValue} from '../../../source/shared/json.ts';
 import {apply} from '../harness/trial.ts';
-import {acted, edited, look, object, type Case, type Document} from './case.ts';
+import {commandCase, difference, editCase, resource, type Document, type DriftCase} from './case.ts';
 
 type Parts = Readonly<Record<string, JsonValue>>;
 
 const twoKeys = {a: '1', b: '2'};
 
-const config = (name: string, data: Parts = twoKeys, metadata: Parts = {}): Document =>
-	object('v1', 'ConfigMap', name, {data, metadata});
+const configMap = (name: string, data: Parts = twoKeys, metadata: Parts = {}): Document =>
+	resource('v1', 'ConfigMap', name, {data, metadata});
 
-const secret = (name: string, rest: Parts): Document => object('v1', 'Secret', name, rest);
+const secret = (name: string, rest: Parts): Document => resource('v1', 'Secret', name, rest);
 
-const serverSide = async (
-	trial: Parameters<NonNullable<Case['act']>>[0],
+const applyServerSide = async (
+	trial: Parameters<NonNullable<DriftCase['act']>>[0],
 	manager: string,
 	document: unknown,
 	...flags: string[]
@@ -23,83 +23,90 @@ const serverSide = async (
 	});
 };
 
-const marks = (
+const ownershipMetadata = (
 	namespace: string,
 ): {readonly labels: Record<string, string>; readonly annotations: Record<string, string>} => ({
 	labels: {'app.kubernetes.io/managed-by': 'Helm'},
 	annotations: {'meta.helm.sh/release-name': 'api', 'meta.helm.sh/release-namespace': namespace},
 });
 
-export const plainCases: readonly Case[] = [
-	edited(
-		config('cm-edited', {a: '1', b: '2', c: 'new'}),
+export const plainCases: readonly DriftCase[] = [
+	editCase(
+		configMap('cm-edited', {a: '1', b: '2', c: 'new'}),
 		[[['data', 'a'], 'by hand'], [['data', 'b']], [['data', 'd'], 'added'], [['metadata', 'labels', 'team'], 'a']],
 		{
-			first: config('cm-edited', {a: '1', b: '2', c: 'old'}),
+			first: configMap('cm-edited', {a: '1', b: '2', c: 'old'}),
 			differences: [
-				look('changed', 'kubectl-edit', 'data', 'a'),
-				look('missing', 'kubectl-edit', 'data', 'b'),
-				look('extra', 'kubectl-edit', 'data', 'd'),
-				look('extra', 'kubectl-edit', 'metadata', 'labels', 'team'),
+				difference('changed', 'kubectl-edit', 'data', 'a'),
+				difference('missing', 'kubectl-edit', 'data', 'b'),
+				difference('extra', 'kubectl-edit', 'data', 'd'),
+				difference('extra', 'kubectl-edit', 'metadata', 'labels', 'team'),
 			],
 		},
 	),
-	edited(config('cm-key-deleted'), [[['data', 'b']]]),
-	edited(config('cm-key-added'), [[['data', 'c'], 'added']]),
-	edited(config('cm-as-before', {a: 'new'}), [[['data', 'a'], 'old']], {first: config('cm-as-before', {a: 'old'})}),
-	edited(config('cm-key-is-new', {a: '1', b: '2'}), [[['data', 'b'], 'by hand']], {
-		first: config('cm-key-is-new', {a: '1'}),
+	editCase(configMap('cm-key-deleted'), [[['data', 'b']]]),
+	editCase(configMap('cm-key-added'), [[['data', 'c'], 'added']]),
+	editCase(configMap('cm-as-before', {a: 'new'}), [[['data', 'a'], 'old']], {
+		first: configMap('cm-as-before', {a: 'old'}),
 	}),
-	edited(config('cm-is-new'), [[['data', 'a'], 'by hand']], {first: null}),
-	edited(
-		config('cm-is-new-and-kept', {a: '1'}, {annotations: {'helm.sh/resource-policy': 'keep'}}),
+	editCase(configMap('cm-key-is-new', {a: '1', b: '2'}), [[['data', 'b'], 'by hand']], {
+		first: configMap('cm-key-is-new', {a: '1'}),
+	}),
+	editCase(configMap('cm-is-new'), [[['data', 'a'], 'by hand']], {first: null}),
+	editCase(
+		configMap('cm-is-new-and-kept', {a: '1'}, {annotations: {'helm.sh/resource-policy': 'keep'}}),
 		[[['data', 'a'], 'by hand']],
 		{first: null},
 	),
-	acted(config('cm-added-by-other'), async trial => serverSide(trial, 'ops', config('cm-added-by-other', {c: '3'})), [
-		look('extra', 'ops', 'data', 'c'),
-	]),
-	acted(
-		config('cm-taken-by-other'),
-		async trial => serverSide(trial, 'ops', config('cm-taken-by-other', {a: 'theirs'}), '--force-conflicts'),
-		[look('changed', 'ops', 'data', 'a')],
+	commandCase(
+		configMap('cm-added-by-other'),
+		async trial => applyServerSide(trial, 'ops', configMap('cm-added-by-other', {c: '3'})),
+		[difference('extra', 'ops', 'data', 'c')],
+	),
+	commandCase(
+		configMap('cm-taken-by-other'),
+		async trial =>
+			applyServerSide(trial, 'ops', configMap('cm-taken-by-other', {a: 'theirs'}), '--force-conflicts'),
+		[difference('changed', 'ops', 'data', 'a')],
 	),
 	// The other field manager applies the value from revision 2, which differs from revision 1.
-	acted(
-		config('cm-shared', {a: 'new', b: '2'}),
+	commandCase(
+		configMap('cm-shared', {a: 'new', b: '2'}),
 		async trial => {
-			await serverSide(trial, 'ops', config('cm-shared', {a: 'new'}));
+			await applyServerSide(trial, 'ops', configMap('cm-shared', {a: 'new'}));
 			await trial.kubectl(['patch', 'configmap', 'cm-shared', '--type=merge', '-p', '{"data":{"b":null}}']);
 		},
-		[look('missing', '*', 'data', 'b')],
-		{first: config('cm-shared', {a: 'old', b: '2'})},
+		[difference('missing', '*', 'data', 'b')],
+		{first: configMap('cm-shared', {a: 'old', b: '2'})},
 	),
-	acted(
-		config('cm-deleted'),
+	commandCase(
+		configMap('cm-deleted'),
 		async trial => {
 			await trial.kubectl(['delete', 'configmap', 'cm-deleted']);
 		},
-		[look('missing', null)],
+		[difference('missing', null)],
 	),
-	acted(
-		config('cm-new-and-deleted'),
+	commandCase(
+		configMap('cm-new-and-deleted'),
 		async trial => {
 			await trial.kubectl(['delete', 'configmap', 'cm-new-and-deleted']);
 		},
-		[look('missing', null)],
+		[difference('missing', null)],
 		{first: null},
 	),
-	acted(null, async trial => apply(trial, config('cm-unlisted', {a: '1'}, marks(trial.namespace))), [
-		look('extra', null),
-	]),
-	acted(
+	commandCase(
 		null,
-		async trial => apply(trial, config('cm-old', {a: 'leaked'}, marks(trial.namespace))),
-		[look('extra', null)],
-		{first: config('cm-old')},
+		async trial => apply(trial, configMap('cm-unlisted', {a: '1'}, ownershipMetadata(trial.namespace))),
+		[difference('extra', null)],
 	),
-	acted(
-		config('cm-stolen'),
+	commandCase(
+		null,
+		async trial => apply(trial, configMap('cm-old', {a: 'leaked'}, ownershipMetadata(trial.namespace))),
+		[difference('extra', null)],
+		{first: configMap('cm-old')},
+	),
+	commandCase(
+		configMap('cm-stolen'),
 		async trial => {
 			await trial.kubectl([
 				'annotate',
@@ -109,49 +116,52 @@ export const plainCases: readonly Case[] = [
 				'--overwrite',
 			]);
 		},
-		[look('changed', 'kubectl-annotate', 'metadata', 'annotations', 'meta.helm.sh/release-name')],
+		[difference('changed', 'kubectl-annotate', 'metadata', 'annotations', 'meta.helm.sh/release-name')],
 	),
-	acted(
-		object('v1', 'ConfigMap', 'cm-sealed', {data: {a: '1'}, immutable: true}),
+	commandCase(
+		resource('v1', 'ConfigMap', 'cm-sealed', {data: {a: '1'}, immutable: true}),
 		async trial => {
 			await trial.kubectl(['delete', 'configmap', 'cm-sealed']);
 			await trial.kubectl(['create', '-f', '-'], {
 				input: JSON.stringify(
-					object('v1', 'ConfigMap', 'cm-sealed', {
+					resource('v1', 'ConfigMap', 'cm-sealed', {
 						data: {a: '2'},
 						immutable: true,
-						metadata: marks(trial.namespace),
+						metadata: ownershipMetadata(trial.namespace),
 					}),
 				),
 			});
 		},
-		[look('changed', 'kubectl-create', 'data', 'a')],
+		[difference('changed', 'kubectl-create', 'data', 'a')],
 	),
 	// A label that Helm applied earlier and that is no longer in the manifest.
-	acted(
-		config('cm-own-label'),
+	commandCase(
+		configMap('cm-own-label'),
 		async trial => {
-			await serverSide(
+			await applyServerSide(
 				trial,
 				'helm',
-				config(
+				configMap(
 					'cm-own-label',
 					{a: '1', b: '2'},
-					{...marks(trial.namespace), labels: {...marks(trial.namespace).labels, stray: 'yes'}},
+					{
+						...ownershipMetadata(trial.namespace),
+						labels: {...ownershipMetadata(trial.namespace).labels, stray: 'yes'},
+					},
 				),
 			);
 		},
-		[look('extra', 'helm', 'metadata', 'labels', 'stray')],
+		[difference('extra', 'helm', 'metadata', 'labels', 'stray')],
 	),
-	acted(
-		config('cm-own-update'),
+	commandCase(
+		configMap('cm-own-update'),
 		async trial => {
 			await trial.kubectl(['label', '--field-manager=helm', 'configmap', 'cm-own-update', 'stray=yes']);
 		},
-		[look('extra', 'helm', 'metadata', 'labels', 'stray')],
+		[difference('extra', 'helm', 'metadata', 'labels', 'stray')],
 	),
-	acted(
-		config('cm-own-change'),
+	commandCase(
+		configMap('cm-own-change'),
 		async trial => {
 			await trial.kubectl([
 				'patch',
@@ -163,31 +173,39 @@ export const plainCases: readonly Case[] = [
 				'{"data":{"a":"9"}}',
 			]);
 		},
-		[look('changed', 'helm', 'data', 'a')],
+		[difference('changed', 'helm', 'data', 'a')],
 	),
-	acted(
-		config('cm-labelled', {a: '1'}, {labels: {tier: 'web'}}),
+	commandCase(
+		configMap('cm-labelled', {a: '1'}, {labels: {tier: 'web'}}),
 		async trial => {
 			await trial.kubectl(['label', 'configmap', 'cm-labelled', 'tier=db', '--overwrite']);
 		},
-		[look('changed', 'kubectl-label', 'metadata', 'labels', 'tier')],
+		[difference('changed', 'kubectl-label', 'metadata', 'labels', 'tier')],
 	),
 
-	edited(secret('secret-data', {data: {a: 'b25l', b: 'dHdv'}}), [[['data', 'a'], 'dGhyZWU='], [['data', 'b']]], {
-		differences: [look('changed', 'kubectl-edit', 'data', 'a'), look('missing', 'kubectl-edit', 'data', 'b')],
+	editCase(secret('secret-data', {data: {a: 'b25l', b: 'dHdv'}}), [[['data', 'a'], 'dGhyZWU='], [['data', 'b']]], {
+		differences: [
+			difference('changed', 'kubectl-edit', 'data', 'a'),
+			difference('missing', 'kubectl-edit', 'data', 'b'),
+		],
 	}),
-	edited(secret('secret-text', {stringData: {a: 'one'}}), [[['data', 'a'], 'dHdv']]),
-	acted(
+	editCase(secret('secret-text', {stringData: {a: 'one'}}), [[['data', 'a'], 'dHdv']]),
+	commandCase(
 		secret('secret-text-patched', {stringData: {a: 'one', b: 'two'}}),
 		async trial => {
 			await trial.kubectl(['patch', 'secret', 'secret-text-patched', '-p', '{"stringData":{"a":"patched"}}']);
 		},
-		[look('changed', 'kubectl-patch', 'data', 'a')],
+		[difference('changed', 'kubectl-patch', 'data', 'a')],
 	),
-	acted(
+	commandCase(
 		secret('secret-text-applied', {stringData: {a: 'one'}}),
 		async trial =>
-			serverSide(trial, 'ops', secret('secret-text-applied', {stringData: {a: 'theirs'}}), '--force-conflicts'),
-		[look('changed', 'ops', 'data', 'a')],
+			applyServerSide(
+				trial,
+				'ops',
+				secret('secret-text-applied', {stringData: {a: 'theirs'}}),
+				'--force-conflicts',
+			),
+		[difference('changed', 'ops', 'data', 'a')],
 	),
 ];

@@ -1,13 +1,13 @@
 /** Drift cases for Deployments, StatefulSets, DaemonSets, Jobs and CronJobs. */
 import type {JsonValue} from '../../../source/shared/json.ts';
 import {until, type Trial} from '../harness/trial.ts';
-import {acted, edited, look, named, object, type Case, type Document} from './case.ts';
+import {commandCase, difference, editCase, named, resource, type Document, type DriftCase} from './case.ts';
 
 type Parts = Readonly<Record<string, JsonValue>>;
 
 const image = 'registry.example.test/web:1.8.0';
-const inPod = ['spec', 'template', 'spec'] as const;
-const container = [...inPod, 'containers', named('web')] as const;
+const podSpecPath = ['spec', 'template', 'spec'] as const;
+const container = [...podSpecPath, 'containers', named('web')] as const;
 
 const pod = (name: string, web: Parts = {}, spec: Parts = {}): Parts => ({
 	metadata: {labels: {app: name}},
@@ -15,12 +15,12 @@ const pod = (name: string, web: Parts = {}, spec: Parts = {}): Parts => ({
 });
 
 const workload = (kind: string, name: string, spec: Parts, template: Parts = pod(name)): Document =>
-	object('apps/v1', kind, name, {spec: {selector: {matchLabels: {app: name}}, template, ...spec}});
+	resource('apps/v1', kind, name, {spec: {selector: {matchLabels: {app: name}}, template, ...spec}});
 
 const deployment = (name: string, web: Parts = {}, podSpec: Parts = {}, spec: Parts = {}): Document =>
 	workload('Deployment', name, spec, pod(name, web, podSpec));
 
-const full = (name: string, tag = '1.8.0'): Document =>
+const detailedDeployment = (name: string, tag = '1.8.0'): Document =>
 	deployment(
 		name,
 		{
@@ -54,19 +54,19 @@ const full = (name: string, tag = '1.8.0'): Document =>
 		},
 	);
 
-export const workloadCases: readonly Case[] = [
-	edited(
-		full('every-field'),
+export const workloadCases: readonly DriftCase[] = [
+	editCase(
+		detailedDeployment('every-field'),
 		[
 			[['spec', 'replicas'], 1],
 			[['spec', 'minReadySeconds'], 4],
 			[['spec', 'revisionHistoryLimit'], 5],
 			[['spec', 'strategy', 'rollingUpdate', 'maxSurge'], 2],
 			[['spec', 'template', 'metadata', 'labels', 'extra'], 'yes'],
-			[[...inPod, 'nodeSelector', 'disk'], 'hdd'],
-			[[...inPod, 'terminationGracePeriodSeconds'], 25],
-			[[...inPod, 'tolerations', 0, 'key'], 'other'],
-			[[...inPod, 'volumes', named('config'), 'configMap', 'name'], 'another'],
+			[[...podSpecPath, 'nodeSelector', 'disk'], 'hdd'],
+			[[...podSpecPath, 'terminationGracePeriodSeconds'], 25],
+			[[...podSpecPath, 'tolerations', 0, 'key'], 'other'],
+			[[...podSpecPath, 'volumes', named('config'), 'configMap', 'name'], 'another'],
 			[[...container, 'image'], 'registry.example.test/web:hotfix'],
 			[[...container, 'imagePullPolicy'], 'Always'],
 			[[...container, 'args', 1], '--c'],
@@ -85,25 +85,25 @@ export const workloadCases: readonly Case[] = [
 			[[...container, 'volumeMounts', {keys: [['mountPath', '/etc/web']]}, 'readOnly'], true],
 		],
 		{
-			first: full('every-field', '1.7.0'),
+			first: detailedDeployment('every-field', '1.7.0'),
 			differences: [
-				look('changed', 'kubectl-edit', 'spec', 'replicas'),
-				look('changed', 'kubectl-edit', 'spec', 'minReadySeconds'),
-				look('changed', 'kubectl-edit', 'spec', 'revisionHistoryLimit'),
-				look('changed', 'kubectl-edit', 'spec', 'strategy', 'rollingUpdate', 'maxSurge'),
-				look('extra', 'kubectl-edit', 'spec', 'template', 'metadata', 'labels', 'extra'),
-				look('changed', 'kubectl-edit', ...inPod, 'nodeSelector', 'disk'),
-				look('changed', 'kubectl-edit', ...inPod, 'terminationGracePeriodSeconds'),
-				look('changed', 'kubectl-edit', ...inPod, 'tolerations', 0, 'key'),
-				look('changed', 'kubectl-edit', ...inPod, 'volumes', named('config'), 'configMap', 'name'),
-				look('changed', 'kubectl-edit', ...container, 'image'),
-				look('changed', 'kubectl-edit', ...container, 'imagePullPolicy'),
-				look('changed', 'kubectl-edit', ...container, 'args', 1),
-				look('changed', 'kubectl-edit', ...container, 'command', 0),
-				look('changed', 'kubectl-edit', ...container, 'env', named('MODE'), 'value'),
-				look('missing', 'kubectl-edit', ...container, 'env', named('LEVEL')),
-				look('changed', 'kubectl-edit', ...container, 'envFrom', 0, 'configMapRef', 'name'),
-				look(
+				difference('changed', 'kubectl-edit', 'spec', 'replicas'),
+				difference('changed', 'kubectl-edit', 'spec', 'minReadySeconds'),
+				difference('changed', 'kubectl-edit', 'spec', 'revisionHistoryLimit'),
+				difference('changed', 'kubectl-edit', 'spec', 'strategy', 'rollingUpdate', 'maxSurge'),
+				difference('extra', 'kubectl-edit', 'spec', 'template', 'metadata', 'labels', 'extra'),
+				difference('changed', 'kubectl-edit', ...podSpecPath, 'nodeSelector', 'disk'),
+				difference('changed', 'kubectl-edit', ...podSpecPath, 'terminationGracePeriodSeconds'),
+				difference('changed', 'kubectl-edit', ...podSpecPath, 'tolerations', 0, 'key'),
+				difference('changed', 'kubectl-edit', ...podSpecPath, 'volumes', named('config'), 'configMap', 'name'),
+				difference('changed', 'kubectl-edit', ...container, 'image'),
+				difference('changed', 'kubectl-edit', ...container, 'imagePullPolicy'),
+				difference('changed', 'kubectl-edit', ...container, 'args', 1),
+				difference('changed', 'kubectl-edit', ...container, 'command', 0),
+				difference('changed', 'kubectl-edit', ...container, 'env', named('MODE'), 'value'),
+				difference('missing', 'kubectl-edit', ...container, 'env', named('LEVEL')),
+				difference('changed', 'kubectl-edit', ...container, 'envFrom', 0, 'configMapRef', 'name'),
+				difference(
 					'changed',
 					'kubectl-edit',
 					...container,
@@ -116,13 +116,13 @@ export const workloadCases: readonly Case[] = [
 					},
 					'name',
 				),
-				look('changed', 'kubectl-edit', ...container, 'readinessProbe', 'httpGet', 'path'),
-				look('changed', 'kubectl-edit', ...container, 'readinessProbe', 'periodSeconds'),
-				look('changed', 'kubectl-edit', ...container, 'resources', 'limits', 'memory'),
-				look('changed', 'kubectl-edit', ...container, 'resources', 'requests', 'cpu'),
-				look('changed', 'kubectl-edit', ...container, 'securityContext', 'runAsNonRoot'),
-				look('changed', 'kubectl-edit', ...container, 'securityContext', 'capabilities', 'drop', 0),
-				look(
+				difference('changed', 'kubectl-edit', ...container, 'readinessProbe', 'httpGet', 'path'),
+				difference('changed', 'kubectl-edit', ...container, 'readinessProbe', 'periodSeconds'),
+				difference('changed', 'kubectl-edit', ...container, 'resources', 'limits', 'memory'),
+				difference('changed', 'kubectl-edit', ...container, 'resources', 'requests', 'cpu'),
+				difference('changed', 'kubectl-edit', ...container, 'securityContext', 'runAsNonRoot'),
+				difference('changed', 'kubectl-edit', ...container, 'securityContext', 'capabilities', 'drop', 0),
+				difference(
 					'extra',
 					'kubectl-edit',
 					...container,
@@ -133,70 +133,70 @@ export const workloadCases: readonly Case[] = [
 			],
 		},
 	),
-	edited(
+	editCase(
 		deployment('limits-deleted', {resources: {limits: {memory: '64Mi'}}}),
 		[[[...container, 'resources', 'limits']], [[...container, 'resources', 'requests']]],
-		{differences: [look('missing', null, ...container, 'resources', 'limits', 'memory')]},
+		{differences: [difference('missing', null, ...container, 'resources', 'limits', 'memory')]},
 	),
-	edited(deployment('argument-added', {args: ['--a']}), [[[...container, 'args', 1], '--b']]),
-	edited(deployment('selector-added', {}, {nodeSelector: {disk: 'ssd'}}), [
-		[[...inPod, 'nodeSelector', 'zone'], 'a'],
+	editCase(deployment('argument-added', {args: ['--a']}), [[[...container, 'args', 1], '--b']]),
+	editCase(deployment('selector-added', {}, {nodeSelector: {disk: 'ssd'}}), [
+		[[...podSpecPath, 'nodeSelector', 'zone'], 'a'],
 	]),
 	// A null in the manifest means that the field must be absent.
-	edited(deployment('null-piece', {}, {nodeSelector: null}), [[[...inPod, 'nodeSelector'], {disk: 'ssd'}]], {
-		differences: [look('extra', 'kubectl-edit', ...inPod, 'nodeSelector', 'disk')],
+	editCase(deployment('null-piece', {}, {nodeSelector: null}), [[[...podSpecPath, 'nodeSelector'], {disk: 'ssd'}]], {
+		differences: [difference('extra', 'kubectl-edit', ...podSpecPath, 'nodeSelector', 'disk')],
 	}),
-	edited(deployment('null-parts', {resources: null}), [[[...container, 'resources'], {limits: {memory: '64Mi'}}]], {
-		differences: [look('extra', 'kubectl-edit', ...container, 'resources', 'limits', 'memory')],
+	editCase(deployment('null-parts', {resources: null}), [[[...container, 'resources'], {limits: {memory: '64Mi'}}]], {
+		differences: [difference('extra', 'kubectl-edit', ...container, 'resources', 'limits', 'memory')],
 	}),
-	edited(deployment('null-value', {workingDir: null}), [[[...container, 'workingDir'], '/tmp']]),
-	edited(deployment('container-renamed', {ports: [{containerPort: 8080}]}), [[[...container, 'name'], 'other']], {
+	editCase(deployment('null-value', {workingDir: null}), [[[...container, 'workingDir'], '/tmp']]),
+	editCase(deployment('container-renamed', {ports: [{containerPort: 8080}]}), [[[...container, 'name'], 'other']], {
 		differences: [
-			look('missing', '*', ...container),
-			look('extra', 'kubectl-edit', ...inPod, 'containers', named('other')),
+			difference('missing', '*', ...container),
+			difference('extra', 'kubectl-edit', ...podSpecPath, 'containers', named('other')),
 		],
 	}),
 	// Depending on the apply method, reverting these changes produces a resource that the API server rejects.
-	edited(
+	editCase(
 		deployment('strategy-swapped', {}, {}, {strategy: {type: 'Recreate'}}),
 		[[['spec', 'strategy'], {type: 'RollingUpdate'}]],
-		{differences: [look('changed', 'kubectl-edit', 'spec', 'strategy', 'type')]},
+		{differences: [difference('changed', 'kubectl-edit', 'spec', 'strategy', 'type')]},
 	),
-	edited(
+	editCase(
 		deployment('volume-swapped', {}, {volumes: [{name: 'v', configMap: {name: 'cm-shared'}}]}),
-		[[[...inPod, 'volumes', named('v')], {name: 'v', emptyDir: {}}]],
-		{differences: [look('missing', 'kubectl-edit', ...inPod, 'volumes', named('v'), 'configMap')]},
+		[[[...podSpecPath, 'volumes', named('v')], {name: 'v', emptyDir: {}}]],
+		{differences: [difference('missing', 'kubectl-edit', ...podSpecPath, 'volumes', named('v'), 'configMap')]},
 	),
-	edited(
+	editCase(
 		deployment('env-swapped', {env: [{name: 'A', value: 'b'}]}),
 		[[[...container, 'env', named('A')], {name: 'A', valueFrom: {fieldRef: {fieldPath: 'metadata.name'}}}]],
-		{differences: [look('missing', 'kubectl-edit', ...container, 'env', named('A'), 'value')]},
+		{differences: [difference('missing', 'kubectl-edit', ...container, 'env', named('A'), 'value')]},
 	),
-	edited(
+	editCase(
 		deployment('probe-swapped', {livenessProbe: {httpGet: {path: '/', port: 80}}}),
 		[[[...container, 'livenessProbe', 'httpGet']], [[...container, 'livenessProbe', 'tcpSocket'], {port: 80}]],
-		{differences: [look('missing', 'kubectl-edit', ...container, 'livenessProbe', 'httpGet')]},
+		{differences: [difference('missing', 'kubectl-edit', ...container, 'livenessProbe', 'httpGet')]},
 	),
-	edited(
+	editCase(
 		deployment('standstill', {}, {}, {strategy: {type: 'RollingUpdate', rollingUpdate: {maxUnavailable: 0}}}),
 		[
 			[['spec', 'strategy', 'rollingUpdate', 'maxUnavailable'], 1],
 			[['spec', 'strategy', 'rollingUpdate', 'maxSurge'], 0],
 		],
-		{differences: [look('changed', 'kubectl-edit', 'spec', 'strategy', 'rollingUpdate', 'maxUnavailable')]},
+		{differences: [difference('changed', 'kubectl-edit', 'spec', 'strategy', 'rollingUpdate', 'maxUnavailable')]},
 	),
-	edited(
+	editCase(
 		deployment('request-above-limit', {resources: {limits: {memory: '64Mi'}}}),
 		[[[...container, 'resources'], {limits: {memory: '128Mi'}, requests: {memory: '100Mi'}}]],
-		{differences: [look('changed', 'kubectl-edit', ...container, 'resources', 'limits', 'memory')]},
+		{differences: [difference('changed', 'kubectl-edit', ...container, 'resources', 'limits', 'memory')]},
 	),
-	acted(
+	commandCase(
 		deployment('made-anew'),
 		async trial => {
 			await trial.kubectl(['delete', 'deployment', 'made-anew', '--wait']);
 			await trial.kubectl(['create', '-f', '-'], {
 				input: JSON.stringify(
-					object('apps/v1', 'Deployment', 'made-anew', {
+					resource('apps/v1', 'Deployment', 'made-anew', {
 						spec: {selector: {matchLabels: {app: 'else'}}, template: pod('else')},
 						metadata: {
 							labels: {'app.kubernetes.io/managed-by': 'Helm'},
@@ -209,42 +209,42 @@ export const workloadCases: readonly Case[] = [
 				),
 			});
 		},
-		[look('changed', 'kubectl-create', 'spec', 'selector', 'matchLabels', 'app')],
+		[difference('changed', 'kubectl-create', 'spec', 'selector', 'matchLabels', 'app')],
 	),
 
-	acted(
+	commandCase(
 		deployment('scaled', {}, {}, {replicas: 1}),
 		async trial => {
 			await trial.kubectl(['scale', 'deployment', 'scaled', '--replicas=2']);
 		},
-		[look('changed', 'kubectl', 'spec', 'replicas')],
+		[difference('changed', 'kubectl', 'spec', 'replicas')],
 	),
-	acted(
+	commandCase(
 		deployment('autoscaled', {}, {}, {replicas: 1}),
 		async trial => {
 			await autoscale(trial, 'autoscaled');
 		},
-		[look('changed', 'kube-controller-manager', 'spec', 'replicas')],
+		[difference('changed', 'kube-controller-manager', 'spec', 'replicas')],
 	),
-	acted(
+	commandCase(
 		deployment('image-set', {env: [{name: 'A', value: 'b'}]}),
 		async trial => {
 			await trial.kubectl(['set', 'image', 'deployment/image-set', 'web=registry.example.test/web:hotfix']);
 			await trial.kubectl(['set', 'env', 'deployment/image-set', 'A=c', 'B=d']);
 		},
 		[
-			look('changed', 'kubectl-set', ...container, 'image'),
-			look('changed', 'kubectl-set', ...container, 'env', named('A'), 'value'),
-			look('extra', 'kubectl-set', ...container, 'env', named('B')),
+			difference('changed', 'kubectl-set', ...container, 'image'),
+			difference('changed', 'kubectl-set', ...container, 'env', named('A'), 'value'),
+			difference('extra', 'kubectl-set', ...container, 'env', named('B')),
 		],
 	),
-	acted(
+	commandCase(
 		deployment('restarted'),
 		async trial => {
 			await trial.kubectl(['rollout', 'restart', 'deployment/restarted']);
 		},
 		[
-			look(
+			difference(
 				'extra',
 				'kubectl-rollout',
 				'spec',
@@ -256,7 +256,7 @@ export const workloadCases: readonly Case[] = [
 		],
 	),
 	// Equal quantities in different notations still cause a conflict.
-	acted(
+	commandCase(
 		deployment('quantity', {args: ['--a'], resources: {limits: {cpu: '0.1'}}}),
 		async trial => {
 			const mine = deployment('quantity', {resources: {limits: {cpu: '100m'}}});
@@ -272,17 +272,17 @@ export const workloadCases: readonly Case[] = [
 				'[{"op":"remove","path":"/spec/template/spec/containers/0/args"}]',
 			]);
 		},
-		[look('missing', '*', ...container, 'args')],
+		[difference('missing', '*', ...container, 'args')],
 	),
 
-	acted(
+	commandCase(
 		workload('StatefulSet', 'set', {replicas: 1, serviceName: 'set', podManagementPolicy: 'Parallel'}),
 		async trial => {
 			await trial.kubectl(['scale', 'statefulset', 'set', '--replicas=2']);
 		},
-		[look('changed', 'kubectl', 'spec', 'replicas')],
+		[difference('changed', 'kubectl', 'spec', 'replicas')],
 	),
-	edited(
+	editCase(
 		workload('StatefulSet', 'set-edited', {
 			replicas: 1,
 			serviceName: 'set',
@@ -295,17 +295,17 @@ export const workloadCases: readonly Case[] = [
 			[[...container, 'image'], 'registry.example.test/web:hotfix'],
 		],
 	),
-	edited(
+	editCase(
 		workload('StatefulSet', 'set-swapped', {serviceName: 'set', updateStrategy: {type: 'OnDelete'}}),
 		[[['spec', 'updateStrategy'], {type: 'RollingUpdate'}]],
-		{differences: [look('changed', 'kubectl-edit', 'spec', 'updateStrategy', 'type')]},
+		{differences: [difference('changed', 'kubectl-edit', 'spec', 'updateStrategy', 'type')]},
 	),
-	edited(workload('DaemonSet', 'daemon', {minReadySeconds: 1}), [
+	editCase(workload('DaemonSet', 'daemon', {minReadySeconds: 1}), [
 		[[...container, 'image'], 'registry.example.test/web:hotfix'],
 		[['spec', 'minReadySeconds'], 2],
 	]),
-	edited(
-		object('batch/v1', 'Job', 'once', {
+	editCase(
+		resource('batch/v1', 'Job', 'once', {
 			metadata: {labels: {tier: 'batch'}},
 			spec: {
 				suspend: true,
@@ -320,8 +320,8 @@ export const workloadCases: readonly Case[] = [
 			[['spec', 'parallelism'], 2],
 		],
 	),
-	edited(
-		object('batch/v1', 'CronJob', 'nightly', {
+	editCase(
+		resource('batch/v1', 'CronJob', 'nightly', {
 			spec: {
 				schedule: '0 3 * * *',
 				suspend: true,
@@ -344,8 +344,8 @@ export const workloadCases: readonly Case[] = [
 			],
 		],
 	),
-	acted(
-		object('batch/v1', 'CronJob', 'weekly', {
+	commandCase(
+		resource('batch/v1', 'CronJob', 'weekly', {
 			spec: {
 				schedule: '0 3 * * 0',
 				suspend: true,
@@ -355,7 +355,7 @@ export const workloadCases: readonly Case[] = [
 		async trial => {
 			await trial.kubectl(['patch', 'cronjob', 'weekly', '-p', '{"spec":{"suspend":false}}']);
 		},
-		[look('changed', 'kubectl-patch', 'spec', 'suspend')],
+		[difference('changed', 'kubectl-patch', 'spec', 'suspend')],
 	),
 ];
 
@@ -363,7 +363,7 @@ export const workloadCases: readonly Case[] = [
 const autoscale = async (trial: Trial, name: string): Promise<void> => {
 	await trial.kubectl(['create', '-f', '-'], {
 		input: JSON.stringify(
-			object('autoscaling/v2', 'HorizontalPodAutoscaler', name, {
+			resource('autoscaling/v2', 'HorizontalPodAutoscaler', name, {
 				spec: {
 					scaleTargetRef: {apiVersion: 'apps/v1', kind: 'Deployment', name},
 					minReplicas: 3,

@@ -4,7 +4,7 @@ import process from 'node:process';
 import {isMapping, type JsonValue} from '../../../source/shared/json.ts';
 import type {Programs} from '../harness/tool-list.ts';
 import {openTrial, type Major, type Trial} from '../harness/trial.ts';
-import type {Case, Document} from './case.ts';
+import type {Document, DriftCase} from './case.ts';
 
 /** How a release is created, and how it is then upgraded or rolled back. */
 export type Mode = {
@@ -16,7 +16,7 @@ export type Mode = {
 	readonly next: {readonly major: Major; readonly flags: readonly string[]};
 };
 
-export type Ran = {
+export type DriftRun = {
 	readonly namespace: string;
 	readonly before: ReadonlyMap<string, JsonValue>;
 	readonly after: ReadonlyMap<string, JsonValue>;
@@ -27,12 +27,12 @@ export type Ran = {
 const kinds =
 	'configmaps,secrets,deployments,statefulsets,daemonsets,jobs,cronjobs,services,hpa,pdb,serviceaccounts,roles,rolebindings,ingresses,networkpolicies,pvc,resourcequotas,gadgets.outcomes.example.test';
 
-export const keyOf = (document: Document): string => `${document.kind}/${document.metadata.name}`;
+export const getResourceKey = (document: Document): string => `${document.kind}/${document.metadata.name}`;
 
 /** The only case without a manifest creates `cm-unlisted` itself. */
-export const subjectOf = (one: Case): string => {
-	const document = one.second ?? one.first;
-	return document === null ? 'ConfigMap/cm-unlisted' : keyOf(document);
+export const getCaseKey = (driftCase: DriftCase): string => {
+	const document = driftCase.second ?? driftCase.first;
+	return document === null ? 'ConfigMap/cm-unlisted' : getResourceKey(document);
 };
 
 const writeChart = (folder: string, documents: readonly Document[]): string => {
@@ -48,27 +48,31 @@ const writeChart = (folder: string, documents: readonly Document[]): string => {
 const readAll = async (trial: Trial): Promise<ReadonlyMap<string, JsonValue>> => {
 	const {stdout} = await trial.kubectl(['get', kinds, '-o', 'json', '--show-managed-fields']);
 	const {items} = JSON.parse(stdout) as {items: Document[]};
-	return new Map(items.map(item => [keyOf(item), item]));
+	return new Map(items.map(item => [getResourceKey(item), item]));
 };
 
 const isDocument = (document: Document | null): document is Document => document !== null;
 
 /** Creates the release `api` with two revisions and applies the drift cases. Returns the chart of revision 2. */
-export const makeCases = async (
+export const createDriftedRelease = async (
 	trial: Trial,
 	{major, flags}: Mode['made'],
-	cases: readonly Case[],
+	cases: readonly DriftCase[],
 ): Promise<string> => {
 	const [first, second] = (['first', 'second'] as const).map(revision =>
 		writeChart(
 			path.join(trial.home, revision),
-			cases.map(one => one[revision]).filter(document => isDocument(document)),
+			cases.map(driftCase => driftCase[revision]).filter(document => isDocument(document)),
 		),
 	);
 	await trial.helm(major, ['install', 'api', first!, ...flags]);
 	await trial.helm(major, ['upgrade', 'api', second!]);
 
-	const edits = Object.fromEntries(cases.filter(one => one.edits.length > 0).map(one => [subjectOf(one), one.edits]));
+	const edits = Object.fromEntries(
+		cases
+			.filter(driftCase => driftCase.edits.length > 0)
+			.map(driftCase => [getCaseKey(driftCase), driftCase.edits]),
+	);
 	const editor = `${process.execPath} ${path.join(import.meta.dirname, 'editor.ts')}`;
 	await trial.kubectl(
 		[
@@ -87,15 +91,15 @@ export const makeCases = async (
 };
 
 /** Creates the drifted release, then upgrades it with the same chart or rolls it back to revision 1. */
-export const run = async (
+export const runDriftCases = async (
 	{programs, kubeconfig}: {readonly programs: Programs; readonly kubeconfig: string},
 	mode: Mode,
-	cases: readonly Case[],
+	cases: readonly DriftCase[],
 	write: 'upgrade' | 'rollback',
-): Promise<Ran> => {
+): Promise<DriftRun> => {
 	const trial = await openTrial(programs, kubeconfig);
 	try {
-		const second = await makeCases(trial, mode.made, cases);
+		const second = await createDriftedRelease(trial, mode.made, cases);
 		const before = await readAll(trial);
 		const arguments_ = write === 'upgrade' ? ['upgrade', 'api', second] : ['rollback', 'api', '1'];
 		const {exitCode, stderr} = await trial.helm(mode.next.major, [...arguments_, ...mode.next.flags], {
@@ -107,7 +111,7 @@ export const run = async (
 	}
 };
 
-export const isNamed = (stderr: string, key: string, namespace: string): boolean => {
+export const isRejectedResource = (stderr: string, key: string, namespace: string): boolean => {
 	const [kind, name] = key.split('/') as [string, string];
 	return (
 		stderr.includes(`cannot patch "${name}" with kind ${kind}: `) ||
@@ -116,7 +120,7 @@ export const isNamed = (stderr: string, key: string, namespace: string): boolean
 };
 
 /** Drops the status and server-managed metadata. */
-export const essence = (live: JsonValue): JsonValue => {
+export const stripServerFields = (live: JsonValue): JsonValue => {
 	if (!isMapping(live)) {
 		return live;
 	}

@@ -3,10 +3,10 @@ import {describe, expect, it} from 'vitest';
 import {inTrial} from '../harness/start-trial.ts';
 import {chart, majors, type Major} from '../harness/trial.ts';
 
-type Sides = {readonly both: readonly string[]; readonly 3: readonly string[]; readonly 4: readonly string[]};
+type FlagsByMajor = {readonly both: readonly string[]; readonly 3: readonly string[]; readonly 4: readonly string[]};
 
 /** Command-specific flags, excluding global ones. */
-const matrix: Readonly<Record<string, Sides>> = {
+const flagsByCommand: Readonly<Record<string, FlagsByMajor>> = {
 	rollback: {
 		both: ['cleanup-on-fail', 'dry-run', 'history-max', 'no-hooks', 'timeout', 'wait', 'wait-for-jobs'],
 		3: ['force', 'recreate-pods'],
@@ -59,15 +59,15 @@ const matrix: Readonly<Record<string, Sides>> = {
 const other = (major: Major): Major => (major === 3 ? 4 : 3);
 
 describe.concurrent.each(majors)('Helm %i', major => {
-	it.each(Object.keys(matrix))('lists the expected flags for helm %s', async command => {
+	it.each(Object.keys(flagsByCommand))('lists the expected flags for helm %s', async command => {
 		await inTrial(async trial => {
 			const {stdout} = await trial.helm(major, [command, '--help']);
 			const flags = new Set(
 				Array.from(stdout.matchAll(/--(?<name>[a-z][\-a-z]*)/gv), ({groups}) => groups!['name']!),
 			);
-			const sides = matrix[command]!;
-			const foreign = sides[other(major)];
-			expect([...sides.both, ...sides[major]].filter(name => !flags.has(name))).toEqual([]);
+			const expected = flagsByCommand[command]!;
+			const foreign = expected[other(major)];
+			expect([...expected.both, ...expected[major]].filter(name => !flags.has(name))).toEqual([]);
 			expect(foreign.filter(name => flags.has(name))).toEqual([]);
 		})();
 	});
@@ -95,7 +95,7 @@ describe.concurrent.each(majors)('Helm %i', major => {
 	);
 });
 
-const refusals: ReadonlyArray<readonly [Major, string, string]> = [
+const invalidCommands: ReadonlyArray<readonly [Major, string, string]> = [
 	[3, 'rollback api 1 --wait=watcher', 'invalid argument "watcher"'],
 	[3, 'rollback api 1 --server-side=true', 'unknown flag: --server-side'],
 	[3, 'rollback api 1 --force-conflicts', 'unknown flag: --force-conflicts'],
@@ -122,11 +122,11 @@ const refusals: ReadonlyArray<readonly [Major, string, string]> = [
 ];
 
 describe.concurrent('invalid flags', () => {
-	it.each(refusals)('Helm %i rejects "%s" with: %s', async (major, command, words) => {
+	it.each(invalidCommands)('Helm %i rejects "%s" with: %s', async (major, command, message) => {
 		await inTrial(async trial => {
 			await trial.helm(major, ['install', 'api', chart('keep')]);
 			const {exitCode, stderr} = await trial.helm(major, command.split(' '), {mayFail: true});
-			expect({exitCode, stderr}).toEqual({exitCode: 1, stderr: expect.stringContaining(words) as string});
+			expect({exitCode, stderr}).toEqual({exitCode: 1, stderr: expect.stringContaining(message) as string});
 			const {stdout} = await trial.helm(major, ['history', 'api', '-o', 'json']);
 			expect(JSON.parse(stdout)).toMatchObject([{revision: 1, status: 'deployed'}]);
 		})();
@@ -141,12 +141,12 @@ describe.concurrent('invalid flags', () => {
 			'--force-replace --server-side=true',
 			'invalid operation: cannot use server-side apply and force replace together',
 		],
-	])('Helm 4 rejects %s only after creating a revision, leaving none deployed', async (flags, words) => {
+	])('Helm 4 rejects %s only after creating a revision, leaving none deployed', async (flags, message) => {
 		await inTrial(async trial => {
 			await trial.helm(4, ['install', 'api', chart('keep')]);
 			await trial.helm(4, ['upgrade', 'api', chart('keep'), '--set=mode=green']);
 			const {stderr} = await trial.helm(4, ['rollback', 'api', '1', ...flags.split(' ')], {mayFail: true});
-			expect(stderr).toContain(words);
+			expect(stderr).toContain(message);
 			const {stdout} = await trial.helm(4, ['history', 'api', '-o', 'json']);
 			expect(JSON.parse(stdout)).toMatchObject([
 				{status: 'superseded'},

@@ -2,24 +2,24 @@
 import {describe, expect, it} from 'vitest';
 import {inTrial} from '../harness/start-trial.ts';
 import {chart, majors, type Major, type Trial} from '../harness/trial.ts';
-import {revisions} from '../incidents/records.ts';
+import {createRevisions} from '../incidents/records.ts';
 
 type Value = Readonly<Record<string, unknown>>;
 
-const jsonOf = async (trial: Trial, major: Major, ...command: readonly string[]): Promise<unknown> => {
+const runHelmJson = async (trial: Trial, major: Major, ...command: readonly string[]): Promise<unknown> => {
 	const {stdout} = await trial.helm(major, [...command, '-o', 'json']);
 	return JSON.parse(stdout) as unknown;
 };
 
-const keysOf = (value: unknown): readonly string[] => Object.keys(value as object).toSorted();
+const sortedKeys = (value: unknown): readonly string[] => Object.keys(value as object).toSorted();
 
 describe.concurrent.each(majors)('Helm %i', major => {
 	it(
 		'prints the expected JSON for list, history and get metadata',
 		inTrial(async trial => {
-			await revisions(trial, major, 'api', 2);
+			await createRevisions(trial, major, 'api', 2);
 			await trial.helm(major, ['rollback', 'api', '1']);
-			const [listed] = (await jsonOf(trial, major, 'list')) as readonly Value[];
+			const [listed] = (await runHelmJson(trial, major, 'list')) as readonly Value[];
 			expect(listed).toEqual({
 				app_version: '1.8.0',
 				chart: 'web-1.0.0',
@@ -29,8 +29,8 @@ describe.concurrent.each(majors)('Helm %i', major => {
 				status: 'deployed',
 				updated: expect.stringMatching(/^\d{4}-\d\d-\d\d \d\d:\d\d:\d\d\.\d+ [+\-]\d{4} .+$/v) as string,
 			});
-			const history = (await jsonOf(trial, major, 'history', 'api')) as readonly Value[];
-			expect(keysOf(history[0])).toEqual([
+			const history = (await runHelmJson(trial, major, 'history', 'api')) as readonly Value[];
+			expect(sortedKeys(history[0])).toEqual([
 				'app_version',
 				'chart',
 				'description',
@@ -43,7 +43,7 @@ describe.concurrent.each(majors)('Helm %i', major => {
 			expect(history[2]!['updated']).toEqual(
 				expect.stringMatching(/^\d{4}-\d\d-\d\dT\d\d:\d\d:\d\d\.\d+(?:Z|[+\-]\d\d:\d\d)$/v),
 			);
-			const metadata = (await jsonOf(trial, major, 'get', 'metadata', 'api')) as Value;
+			const metadata = (await runHelmJson(trial, major, 'get', 'metadata', 'api')) as Value;
 			expect(metadata).toMatchObject({
 				appVersion: '1.8.0',
 				chart: 'web',
@@ -60,8 +60,8 @@ describe.concurrent.each(majors)('Helm %i', major => {
 	it(
 		'omits the chart from the status, and includes resources only in Helm 4',
 		inTrial(async trial => {
-			await revisions(trial, major, 'api', 1);
-			const status = (await jsonOf(trial, major, 'status', 'api')) as Value & {readonly info: Value};
+			await createRevisions(trial, major, 'api', 1);
+			const status = (await runHelmJson(trial, major, 'status', 'api')) as Value & {readonly info: Value};
 			expect(Object.hasOwn(status, 'chart')).toBe(false);
 			expect(status).toMatchObject({
 				name: 'api',
@@ -69,7 +69,7 @@ describe.concurrent.each(majors)('Helm %i', major => {
 				version: 1,
 				info: {status: 'deployed', description: 'Install complete'},
 			});
-			expect(major === 4 ? keysOf(status.info['resources']) : status.info['resources']).toEqual(
+			expect(major === 4 ? sortedKeys(status.info['resources']) : status.info['resources']).toEqual(
 				major === 4
 					? expect.arrayContaining([
 							'v1/ConfigMap',
@@ -89,15 +89,18 @@ describe.concurrent.each(majors)('Helm %i', major => {
 		'prints null without user-supplied values, and computed values with --all',
 		inTrial(async trial => {
 			await trial.helm(major, ['install', 'api', chart('keep')]);
-			expect(await jsonOf(trial, major, 'get', 'values', 'api')).toBeNull();
-			expect(await jsonOf(trial, major, 'get', 'values', 'api', '--all')).toEqual({kept: true, mode: 'blue'});
+			expect(await runHelmJson(trial, major, 'get', 'values', 'api')).toBeNull();
+			expect(await runHelmJson(trial, major, 'get', 'values', 'api', '--all')).toEqual({
+				kept: true,
+				mode: 'blue',
+			});
 		}),
 	);
 
 	it(
 		'prints an empty list for an empty or missing namespace',
 		inTrial(async trial => {
-			expect(await jsonOf(trial, major, 'list')).toEqual([]);
+			expect(await runHelmJson(trial, major, 'list')).toEqual([]);
 			const {stdout, exitCode} = await trial.helm(major, ['list', '-o', 'json'], {
 				namespace: `${trial.namespace}-none`,
 			});
@@ -111,7 +114,7 @@ describe.concurrent.each(majors)('Helm %i', major => {
 			await trial.helm(major, ['install', 'well', chart('keep')]);
 			await trial.helm(major, ['install', 'gone', chart('keep')]);
 			await trial.helm(major, ['uninstall', 'gone', '--keep-history']);
-			const names = ((await jsonOf(trial, major, 'list')) as readonly Value[]).map(({name}) => name);
+			const names = ((await runHelmJson(trial, major, 'list')) as readonly Value[]).map(({name}) => name);
 			expect(names).toEqual(major === 4 ? ['gone', 'well'] : ['well']);
 		}),
 	);
@@ -156,7 +159,7 @@ describe.concurrent.each(majors)('Helm %i', major => {
 			await trial.helm(major, ['install', 'api', chart('hooks'), '--set=fates.test=fail', '--timeout=60s']);
 			const ran = await trial.helm(major, ['test', 'api', '--timeout=30s'], {mayFail: true});
 			expect(ran.exitCode).toBe(1);
-			const {hooks} = (await jsonOf(trial, major, 'status', 'api')) as {
+			const {hooks} = (await runHelmJson(trial, major, 'status', 'api')) as {
 				hooks: ReadonlyArray<{events: readonly string[]; last_run: {phase: string}}>;
 			};
 			expect(hooks.find(({events}) => events.includes('test'))!.last_run.phase).toBe('Failed');

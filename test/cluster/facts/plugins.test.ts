@@ -8,7 +8,7 @@ import {majors, type Trial} from '../harness/trial.ts';
 /**
  * Writes a plugin that prints its arguments and environment and exits with 7. Returns the environment that loads it.
  */
-const plugin = (trial: Trial, name: string, more = ''): Readonly<Record<string, string>> => {
+const writePlugin = (trial: Trial, name: string, more = ''): Readonly<Record<string, string>> => {
 	const folder = path.join(trial.home, 'plugins', name);
 	mkdirSync(folder, {recursive: true});
 	writeFileSync(
@@ -37,7 +37,7 @@ describe.concurrent.each(majors)('Helm %i', major => {
 		inTrial(async trial => {
 			const {stdout, stderr, exitCode} = await trial.helm(major, ['probe', '-A', '-o', 'json', '--help'], {
 				mayFail: true,
-				environment: plugin(trial, 'probe'),
+				environment: writePlugin(trial, 'probe'),
 			});
 			expect(stdout.split('\n')[0]).toBe('args|-A -o json --help');
 			expect(exitCode).toBe(7);
@@ -48,7 +48,10 @@ describe.concurrent.each(majors)('Helm %i', major => {
 	it(
 		'passes connection settings to a plugin as environment variables',
 		inTrial(async trial => {
-			const {stdout} = await trial.helm(major, ['probe'], {mayFail: true, environment: plugin(trial, 'probe')});
+			const {stdout} = await trial.helm(major, ['probe'], {
+				mayFail: true,
+				environment: writePlugin(trial, 'probe'),
+			});
 			const environment = readEnvironment(stdout);
 			expect(environment).toMatchObject({
 				HELM_NAMESPACE: trial.namespace,
@@ -70,7 +73,7 @@ describe.concurrent.each(majors)('Helm %i', major => {
 			const {stdout} = await trial.helm(
 				major,
 				['probe', '--', 'one', '--kube-context=trial', '-n=there', 'two'],
-				{mayFail: true, environment: plugin(trial, 'probe'), namespace: 'here'},
+				{mayFail: true, environment: writePlugin(trial, 'probe'), namespace: 'here'},
 			);
 			expect(stdout.split('\n')[0]).not.toContain('trial');
 			expect(readEnvironment(stdout)).toMatchObject({HELM_KUBECONTEXT: 'trial'});
@@ -82,7 +85,7 @@ describe.concurrent.each(majors)('Helm %i', major => {
 		inTrial(async trial => {
 			const {stderr, exitCode} = await trial.helm(major, ['probe'], {
 				mayFail: true,
-				environment: {...plugin(trial, 'probe'), HELM_NO_PLUGINS: '1'},
+				environment: {...writePlugin(trial, 'probe'), HELM_NO_PLUGINS: '1'},
 			});
 			expect({stderr, exitCode}).toEqual({
 				stderr: expect.stringContaining('unknown command "probe"') as string,
@@ -94,8 +97,8 @@ describe.concurrent.each(majors)('Helm %i', major => {
 	it(
 		'skips an invalid plugin in Helm 4, and all plugins in Helm 3',
 		inTrial(async trial => {
-			const environment = plugin(trial, 'probe');
-			plugin(trial, 'odd', 'apiVersion: legacy\n');
+			const environment = writePlugin(trial, 'probe');
+			writePlugin(trial, 'odd', 'apiVersion: legacy\n');
 			const {stderr} = await trial.helm(major, ['list'], {mayFail: true, environment});
 			expect(stderr).toContain(major === 3 ? 'failed to load plugins' : 'failed to load plugin');
 			const probe = await trial.helm(major, ['probe'], {mayFail: true, environment});

@@ -3,7 +3,7 @@ import {gunzipSync, gzipSync} from 'node:zlib';
 import {describe, expect, it} from 'vitest';
 import {inTrial} from '../harness/start-trial.ts';
 import {chart, majors, type Trial} from '../harness/trial.ts';
-import {writesOf} from './seen-writes.ts';
+import {captureWrites} from './capture-writes.ts';
 
 type Labels = Readonly<Record<string, string>>;
 type Body = {
@@ -16,13 +16,13 @@ type Secret = {
 	readonly data: {readonly release: string};
 };
 
-const secretOf = async (trial: Trial, revision: number): Promise<Secret> => {
+const getRecordSecret = async (trial: Trial, revision: number): Promise<Secret> => {
 	const {stdout} = await trial.kubectl(['get', 'secret', `sh.helm.release.v1.api.v${revision}`, '-o', 'json']);
 	return JSON.parse(stdout) as Secret;
 };
 
-const bodyOf = async (trial: Trial, revision: number): Promise<Body> => {
-	const {data} = await secretOf(trial, revision);
+const getRecordBody = async (trial: Trial, revision: number): Promise<Body> => {
+	const {data} = await getRecordSecret(trial, revision);
 	return JSON.parse(
 		gunzipSync(Buffer.from(Buffer.from(data.release, 'base64').toString(), 'base64')).toString(),
 	) as Body;
@@ -32,7 +32,7 @@ describe.concurrent('Helm 3 on a Helm 4 release', () => {
 	it(
 		'drops apply_method from both records, so that Helm 4 then applies client-side',
 		inTrial(async trial => {
-			const {writes} = await writesOf(trial, 5, async () => {
+			const {writes} = await captureWrites(trial, 5, async () => {
 				await trial.helm(4, ['install', 'api', chart('web')]);
 				await trial.helm(3, ['upgrade', 'api', chart('web'), '--set=mode=green']);
 			});
@@ -43,7 +43,7 @@ describe.concurrent('Helm 3 on a Helm 4 release', () => {
 				expect.arrayContaining(['1 deployed ssa', '1 superseded undefined', '2 deployed undefined']),
 			);
 			await trial.helm(4, ['upgrade', 'api', chart('web'), '--set=mode=red']);
-			expect(await bodyOf(trial, 3)).toMatchObject({apply_method: 'csa'});
+			expect(await getRecordBody(trial, 3)).toMatchObject({apply_method: 'csa'});
 		}),
 	);
 
@@ -51,12 +51,12 @@ describe.concurrent('Helm 3 on a Helm 4 release', () => {
 		'drops apply_method from the deployed record even when the upgrade fails',
 		inTrial(async trial => {
 			await trial.helm(4, ['install', 'api', chart('web')]);
-			expect(await bodyOf(trial, 1)).toMatchObject({
+			expect(await getRecordBody(trial, 1)).toMatchObject({
 				apply_method: 'ssa',
 				chart: {schemamodtime: expect.any(String) as string},
 			});
 			await trial.helm(3, ['upgrade', 'api', chart('web'), '--set=track=canary'], {mayFail: true});
-			const {chart: stored, ...body} = await bodyOf(trial, 1);
+			const {chart: stored, ...body} = await getRecordBody(trial, 1);
 			expect({
 				method: body['apply_method'],
 				status: body.info['status'],
@@ -71,9 +71,9 @@ describe.concurrent('Helm 3 on a Helm 4 release', () => {
 			await trial.helm(4, ['install', 'api', chart('web')]);
 			await trial.helm(4, ['upgrade', 'api', chart('web'), '--set=mode=green']);
 			await trial.helm(4, ['rollback', 'api', '1']);
-			expect(await bodyOf(trial, 3)).toMatchObject({info: {rollback_revision: 1}});
+			expect(await getRecordBody(trial, 3)).toMatchObject({info: {rollback_revision: 1}});
 			await trial.helm(3, ['upgrade', 'api', chart('web'), '--set=mode=red']);
-			const {info} = await bodyOf(trial, 3);
+			const {info} = await getRecordBody(trial, 3);
 			expect(info['rollback_revision']).toBeUndefined();
 		}),
 	);
@@ -84,9 +84,9 @@ describe.concurrent.each(majors)('Helm %i', major => {
 		'leaves the deployed record unchanged when an upgrade fails',
 		inTrial(async trial => {
 			await trial.helm(major, ['install', 'api', chart('web')]);
-			const before = await secretOf(trial, 1);
+			const before = await getRecordSecret(trial, 1);
 			await trial.helm(major, ['upgrade', 'api', chart('web'), '--set=track=canary'], {mayFail: true});
-			const after = await secretOf(trial, 1);
+			const after = await getRecordSecret(trial, 1);
 			expect(after.data.release).toBe(before.data.release);
 		}),
 	);
@@ -95,7 +95,7 @@ describe.concurrent.each(majors)('Helm %i', major => {
 		'drops unknown keys and annotations when it rewrites a record',
 		inTrial(async trial => {
 			await trial.helm(major, ['install', 'api', chart('web')]);
-			const body = await bodyOf(trial, 1);
+			const body = await getRecordBody(trial, 1);
 			const changed = gzipSync(JSON.stringify({...body, zzz: 1, info: {...body.info, yyy: 2}})).toString(
 				'base64',
 			);
@@ -111,9 +111,9 @@ describe.concurrent.each(majors)('Helm %i', major => {
 				}),
 			]);
 			await trial.helm(major, ['upgrade', 'api', chart('web')]);
-			const after = await bodyOf(trial, 1);
+			const after = await getRecordBody(trial, 1);
 			expect({zzz: after['zzz'], yyy: after.info['yyy']}).toEqual({zzz: undefined, yyy: undefined});
-			const {metadata} = await secretOf(trial, 1);
+			const {metadata} = await getRecordSecret(trial, 1);
 			expect(metadata.annotations).toBeUndefined();
 		}),
 	);
@@ -123,18 +123,18 @@ describe.concurrent.each(majors)('Helm %i', major => {
 		inTrial(async trial => {
 			await trial.helm(major, ['install', 'api', chart('web'), '--labels=team=payments,tier=one']);
 			await trial.helm(major, ['upgrade', 'api', chart('web'), '--labels=tier=null,stage=prod']);
-			const own = async (revision: number): Promise<Labels> => {
+			const getCustomLabels = async (revision: number): Promise<Labels> => {
 				const {
 					metadata: {labels},
-				} = await secretOf(trial, revision);
+				} = await getRecordSecret(trial, revision);
 				return Object.fromEntries(
 					Object.entries(labels).filter(([key]) => ['team', 'tier', 'stage'].includes(key)),
 				);
 			};
 
-			expect(await own(2)).toEqual({team: 'payments', stage: 'prod'});
+			expect(await getCustomLabels(2)).toEqual({team: 'payments', stage: 'prod'});
 			await trial.helm(major, ['rollback', 'api', '1']);
-			expect(await own(3)).toEqual({team: 'payments', tier: 'one'});
+			expect(await getCustomLabels(3)).toEqual({team: 'payments', tier: 'one'});
 			const {stderr} = await trial.helm(major, ['upgrade', 'api', chart('web'), '--labels=owner=me'], {
 				mayFail: true,
 			});
@@ -150,7 +150,7 @@ describe.concurrent.each(majors)('Helm %i', major => {
 			});
 			const {
 				metadata: {labels},
-			} = await secretOf(trial, 1);
+			} = await getRecordSecret(trial, 1);
 			expect({createdAt: labels['createdAt'], modifiedAt: labels['modifiedAt']}).toEqual({
 				createdAt: undefined,
 				modifiedAt: expect.stringMatching(/^\d{10}$/v) as string,
@@ -182,7 +182,7 @@ describe.concurrent.each(majors)('Helm %i', major => {
 			await trial.helm(major, ['install', 'api', chart('hooks'), '--timeout=60s']);
 			await trial.helm(major, ['upgrade', 'api', chart('hooks'), '--set=mode=green', '--timeout=60s']);
 			await trial.helm(major, ['rollback', 'api', '1', '--no-hooks']);
-			const {hooks} = (await bodyOf(trial, 3)) as Body & {
+			const {hooks} = (await getRecordBody(trial, 3)) as Body & {
 				readonly hooks: ReadonlyArray<{events: readonly string[]; last_run: {phase: string}}>;
 			};
 			const ran = hooks.filter(({last_run: {phase}}) => phase === 'Succeeded').map(({events}) => events[0]);

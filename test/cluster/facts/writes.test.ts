@@ -2,21 +2,21 @@
 import {describe, expect, it} from 'vitest';
 import {inTrial} from '../harness/start-trial.ts';
 import {chart, majors, recordStatus, until} from '../harness/trial.ts';
-import {writesOf} from './seen-writes.ts';
+import {captureWrites} from './capture-writes.ts';
 
-const settled = ['--wait', '--timeout=60s'];
+const waitFlags = ['--wait', '--timeout=60s'];
 
 describe.concurrent.each(majors)('Helm %i', major => {
 	it(
 		'records each status change of an install, upgrade, rollback and uninstall',
 		inTrial(async trial => {
-			const {formatted: told, writes} = await writesOf(trial, 10, async () => {
-				await trial.helm(major, ['install', 'api', chart('web'), ...settled]);
-				await trial.helm(major, ['upgrade', 'api', chart('web'), '--set=mode=green', ...settled]);
-				await trial.helm(major, ['rollback', 'api', '1', ...settled]);
-				await trial.helm(major, ['uninstall', 'api', '--keep-history', ...settled]);
+			const {formatted, writes} = await captureWrites(trial, 10, async () => {
+				await trial.helm(major, ['install', 'api', chart('web'), ...waitFlags]);
+				await trial.helm(major, ['upgrade', 'api', chart('web'), '--set=mode=green', ...waitFlags]);
+				await trial.helm(major, ['rollback', 'api', '1', ...waitFlags]);
+				await trial.helm(major, ['uninstall', 'api', '--keep-history', ...waitFlags]);
 			});
-			expect(told).toEqual([
+			expect(formatted).toEqual([
 				'1 pending-install: Initial install underway',
 				'1 deployed: Install complete',
 				'2 pending-upgrade: Preparing upgrade',
@@ -49,10 +49,10 @@ describe.concurrent.each(majors)('Helm %i', major => {
 		'changes only the new revision when an upgrade fails',
 		inTrial(async trial => {
 			await trial.helm(major, ['install', 'api', chart('web')]);
-			const {formatted: told} = await writesOf(trial, 3, async () => {
+			const {formatted} = await captureWrites(trial, 3, async () => {
 				await trial.helm(major, ['upgrade', 'api', chart('web'), '--set=track=canary'], {mayFail: true});
 			});
-			expect(told.map(line => line.slice(0, 30))).toEqual(
+			expect(formatted.map(line => line.slice(0, 30))).toEqual(
 				[
 					'1 deployed: Install complete',
 					'2 pending-upgrade: Preparing upgrade',
@@ -85,7 +85,7 @@ describe.concurrent.each(majors)('Helm %i', major => {
 		'keeps the previous revision deployed when a rollback times out',
 		inTrial(async trial => {
 			await trial.helm(major, ['install', 'api', chart('web'), '--set=fate=unready']);
-			await trial.helm(major, ['upgrade', 'api', chart('web'), '--set=fate=', ...settled]);
+			await trial.helm(major, ['upgrade', 'api', chart('web'), '--set=fate=', ...waitFlags]);
 			await trial.helm(major, ['rollback', 'api', '1', '--wait', '--timeout=3s'], {mayFail: true});
 			expect(await Promise.all([1, 2, 3].map(async revision => recordStatus(trial, 'api', revision)))).toEqual([
 				'superseded',
@@ -102,7 +102,7 @@ describe.concurrent.each(majors)('Helm %i', major => {
 	it(
 		'uninstalls a failed atomic install without marking it failed',
 		inTrial(async trial => {
-			const {formatted: told} = await writesOf(trial, 2, async () => {
+			const {formatted} = await captureWrites(trial, 2, async () => {
 				await trial.helm(
 					major,
 					[
@@ -116,7 +116,7 @@ describe.concurrent.each(majors)('Helm %i', major => {
 					{mayFail: true},
 				);
 			});
-			expect(told).toEqual([
+			expect(formatted).toEqual([
 				'1 pending-install: Initial install underway',
 				'1 uninstalling: Deletion in progress (or silently failed)',
 			]);
@@ -127,16 +127,16 @@ describe.concurrent.each(majors)('Helm %i', major => {
 	it(
 		'records a hook as Running before it starts, and its result in the next write',
 		inTrial(async trial => {
-			const {writes} = await writesOf(trial, 4, async () => {
+			const {writes} = await captureWrites(trial, 4, async () => {
 				await trial.helm(major, ['install', 'api', chart('hooks'), '--timeout=60s']);
 			});
-			const phasesOf = (write: (typeof writes)[number]): string =>
+			const formatHookPhases = (write: (typeof writes)[number]): string =>
 				(write.body['hooks'] as ReadonlyArray<{events: readonly string[]; last_run: {phase: string}}>)
 					.filter(({events}) => events[0] === 'pre-install' || events[0] === 'post-install')
 					.map(({events, last_run: {phase}}) => `${events[0]} ${phase}`.trim())
 					.toSorted()
 					.join(', ');
-			expect(writes.map(write => `${write.status}: ${phasesOf(write)}`)).toEqual([
+			expect(writes.map(write => `${write.status}: ${formatHookPhases(write)}`)).toEqual([
 				'pending-install: post-install, pre-install',
 				'pending-install: post-install, pre-install Running',
 				'pending-install: post-install Running, pre-install Succeeded',
@@ -149,7 +149,7 @@ describe.concurrent.each(majors)('Helm %i', major => {
 		'marks an upgrade failed on SIGTERM, but leaves a rollback pending',
 		inTrial(async trial => {
 			await trial.helm(major, ['install', 'api', chart('web'), '--set=fate=unready']);
-			await trial.helm(major, ['upgrade', 'api', chart('web'), '--set=fate=', ...settled]);
+			await trial.helm(major, ['upgrade', 'api', chart('web'), '--set=fate=', ...waitFlags]);
 			const upgrade = trial.startHelm(major, [
 				'upgrade',
 				'api',

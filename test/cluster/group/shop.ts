@@ -5,15 +5,15 @@
 import {appendFileSync, readdirSync, writeFileSync} from 'node:fs';
 import path from 'node:path';
 import {expect, inject} from 'vitest';
-import {runBundle, type Ended, type ProcessOptions} from '../../cli/bundle.ts';
-import type {Built} from '../harness/built.ts';
+import {runBundle, type ProcessOptions, type ProcessResult} from '../../cli/bundle.ts';
+import type {BuiltBundle} from '../harness/built.ts';
 import {helmHistory} from '../harness/helm-history.ts';
-import {journalOf, type JournalLine} from '../harness/journal.ts';
+import {readJournal, type JournalLine} from '../harness/journal.ts';
 import {chart, until, type Major, type Trial} from '../harness/trial.ts';
 
-export const names = ['web', 'jobs', 'api', 'cache', 'db'] as const;
+export const releaseNames = ['web', 'jobs', 'api', 'cache', 'db'] as const;
 
-export type Name = (typeof names)[number];
+export type Name = (typeof releaseNames)[number];
 
 type PrintedMember = {
 	readonly release: {readonly namespace: string; readonly name: string};
@@ -35,10 +35,14 @@ export type Shop = {
 	/** Returns `NAMESPACE/NAME`. */
 	readonly releaseOf: (name: string) => string;
 	readonly namespaceOf: (name: string) => string;
-	readonly run: (arguments_: readonly string[], options?: ProcessOptions) => Promise<Ended>;
+	readonly run: (arguments_: readonly string[], options?: ProcessOptions) => Promise<ProcessResult>;
 	readonly plan: (arguments_: readonly string[]) => Promise<PrintedGroup>;
 	/** Confirms and executes a plan. */
-	readonly act: (arguments_: readonly string[], plan: PrintedGroup, options?: ProcessOptions) => Promise<Ended>;
+	readonly act: (
+		arguments_: readonly string[],
+		plan: PrintedGroup,
+		options?: ProcessOptions,
+	) => Promise<ProcessResult>;
 	/** The status and description of each revision, from `helm history`. */
 	readonly history: (major: Major, name: string) => Promise<readonly string[]>;
 	readonly upgrade: (major: Major, name: string, mode: string) => Promise<void>;
@@ -48,70 +52,70 @@ export type Shop = {
 };
 
 /** Once Helm has started, its output file is named after Helm's process ID instead of the CLI's. */
-const helmRuns = ({home}: Trial, pid: number | undefined): boolean => {
+const isHelmRunning = ({home}: Trial, pid: number | undefined): boolean => {
 	const files = readdirSync(path.join(home, 'helm-triage', 'helm'));
 	return files.some(file => file.endsWith('.raw') && !file.endsWith(`-${pid ?? 0}.raw`));
 };
 
 /** Calls `act` as soon as this run writes a matching journal line. */
-export const atPoint = (
+export const onJournalLine = (
 	trial: Trial,
-	seen: (line: JournalLine) => boolean,
+	matches: (line: JournalLine) => boolean,
 	act: () => Promise<void>,
 ): ProcessOptions => {
-	const start = journalOf(trial).length;
+	const start = readJournal(trial).length;
 	return {
 		onStart(child) {
-			const look = async (): Promise<void> => {
+			const poll = async (): Promise<void> => {
 				if (
-					journalOf(trial)
+					readJournal(trial)
 						.slice(start)
-						.some(line => seen(line))
+						.some(line => matches(line))
 				) {
 					await act();
 				} else if (child.exitCode === null) {
 					setTimeout(() => {
-						void look();
+						void poll();
 					}, 5);
 				}
 			};
 
-			void look();
+			void poll();
 		},
 	};
 };
 
 /** Signals the CLI as soon as it writes a matching journal line. With `whileHelm`, also waits for Helm to start. */
-export const signalAt = (
+export const signalOnJournalLine = (
 	trial: Trial,
 	signal: 'SIGKILL' | 'SIGINT',
-	seen: (line: JournalLine) => boolean,
+	matches: (line: JournalLine) => boolean,
 	whileHelm = false,
 ): ProcessOptions => {
-	const start = journalOf(trial).length;
+	const start = readJournal(trial).length;
 	return {
 		onStart(child) {
-			const look = (): void => {
+			const poll = (): void => {
 				if (
-					journalOf(trial)
+					readJournal(trial)
 						.slice(start)
-						.some(line => seen(line)) &&
-					(!whileHelm || helmRuns(trial, child.pid))
+						.some(line => matches(line)) &&
+					(!whileHelm || isHelmRunning(trial, child.pid))
 				) {
 					child.kill(signal);
 				} else if (child.exitCode === null) {
-					setTimeout(look, 5);
+					setTimeout(poll, 5);
 				}
 			};
 
-			look();
+			poll();
 		},
 	};
 };
 
-const settled = ['--wait', '--timeout=60s'];
+const waitFlags = ['--wait', '--timeout=60s'];
 
-export const openShop = async (bundle: Built, trial: Trial, major: Major): Promise<Shop> => {
+export const installShop = async (bundle: BuiltBundle, trial: Trial, major: Major): Promise<Shop> => {
 	const {admin} = inject('cluster').kubeconfigs;
 	const other = `${trial.namespace}-copy`;
 	const namespaceOf = (name: string): string => (name === 'api' ? other : trial.namespace);
@@ -128,12 +132,12 @@ export const openShop = async (bundle: Built, trial: Trial, major: Major): Promi
 
 	await trial.kubectl(['create', 'namespace', other]);
 	await Promise.all(
-		names.map(async name => {
+		releaseNames.map(async name => {
 			const options = {namespace: namespaceOf(name)};
-			await trial.helm(major, ['install', name, chart('web'), '--set=replicas=1', ...settled], options);
+			await trial.helm(major, ['install', name, chart('web'), '--set=replicas=1', ...waitFlags], options);
 			await trial.helm(
 				major,
-				['upgrade', name, chart('web'), '--set=replicas=1,mode=unwanted', ...settled],
+				['upgrade', name, chart('web'), '--set=replicas=1,mode=unwanted', ...waitFlags],
 				options,
 			);
 		}),
@@ -162,17 +166,19 @@ export const openShop = async (bundle: Built, trial: Trial, major: Major): Promi
 		},
 		act: async (arguments_, {confirm, digest}, options) =>
 			run(['group', ...arguments_, `--confirm=${confirm}`, `--digest=${digest}`, '-o', 'json'], options),
-		async history(of, name) {
-			const revisions = await helmHistory(trial, of, name, {namespace: namespaceOf(name)});
+		async history(helmMajor, name) {
+			const revisions = await helmHistory(trial, helmMajor, name, {namespace: namespaceOf(name)});
 			return revisions.map(
 				({revision, status, description}) =>
 					`${revision} ${status}: ${description.replace(/failed: .*/sv, 'failed')}`,
 			);
 		},
-		async upgrade(of, name, mode) {
-			await trial.helm(of, ['upgrade', name, chart('web'), `--set=replicas=1,mode=${mode}`, ...settled], {
-				namespace: namespaceOf(name),
-			});
+		async upgrade(helmMajor, name, mode) {
+			await trial.helm(
+				helmMajor,
+				['upgrade', name, chart('web'), `--set=replicas=1,mode=${mode}`, ...waitFlags],
+				{namespace: namespaceOf(name)},
+			);
 		},
 		async blockPods() {
 			await trial.kubectl(['apply', '-f', '-', `--namespace=${other}`], {input: JSON.stringify(quota)});

@@ -19,7 +19,7 @@ export type AuditEvent = {
 const newline = Buffer.from('\n');
 
 /** Omits a trailing partial line, which the server may still be writing. */
-const wholeLines = async (auditLog: string, position: number): Promise<Buffer> => {
+const readCompleteLines = async (auditLog: string, position: number): Promise<Buffer> => {
 	const handle = await open(auditLog, 'r');
 	try {
 		const {size} = await handle.stat();
@@ -35,18 +35,18 @@ const wholeLines = async (auditLog: string, position: number): Promise<Buffer> =
 	}
 };
 
-const tail = 1024 * 1024;
+const maxLineBytes = 1024 * 1024;
 
 /** Returns the offset after the last complete line. */
-export const endOfLog = async (auditLog: string): Promise<number> => {
+export const getAuditLogOffset = async (auditLog: string): Promise<number> => {
 	const {size} = await stat(auditLog);
-	const from = Math.max(size - tail, 0);
-	const {length} = await wholeLines(auditLog, from);
+	const from = Math.max(size - maxLineBytes, 0);
+	const {length} = await readCompleteLines(auditLog, from);
 	return from + length;
 };
 
-export const eventsSince = async (auditLog: string, position: number): Promise<readonly AuditEvent[]> => {
-	const lines = await wholeLines(auditLog, position);
+export const readEventsSince = async (auditLog: string, position: number): Promise<readonly AuditEvent[]> => {
+	const lines = await readCompleteLines(auditLog, position);
 	return lines
 		.toString()
 		.split('\n')

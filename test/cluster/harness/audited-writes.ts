@@ -1,4 +1,4 @@
-import {eventsSince, type AuditEvent} from './audit-log.ts';
+import {readEventsSince, type AuditEvent} from './audit-log.ts';
 
 export type Requests = {
 	/** The total number of requests. */
@@ -9,29 +9,30 @@ export type Requests = {
 	readonly harmless: readonly string[];
 };
 
-const reviews: ReadonlySet<string | undefined> = new Set(['authorization.k8s.io', 'authentication.k8s.io']);
+const reviewApiGroups: ReadonlySet<string | undefined> = new Set(['authorization.k8s.io', 'authentication.k8s.io']);
 
 const isRead = ({verb}: AuditEvent): boolean => ['get', 'list', 'watch'].includes(verb);
 
 const isHarmless = ({requestURI, objectRef}: AuditEvent): boolean =>
-	new URL(requestURI, 'https://server').searchParams.get('dryRun') === 'All' || reviews.has(objectRef?.apiGroup);
+	new URL(requestURI, 'https://server').searchParams.get('dryRun') === 'All' ||
+	reviewApiGroups.has(objectRef?.apiGroup);
 
 /**
  * Summarizes the requests of Helm and helm-triage in a namespace, and the cluster-scoped requests of helm-triage, after
  * an audit log offset. Ignores controllers and simulated nodes.
  */
 export const requestsSince = async (auditLog: string, position: number, namespace: string): Promise<Requests> => {
-	const all = await eventsSince(auditLog, position);
+	const all = await readEventsSince(auditLog, position);
 	const events = all.filter(
 		({objectRef, userAgent = ''}) =>
 			(objectRef?.namespace === namespace && /^helm/iv.test(userAgent)) ||
 			(objectRef?.namespace === undefined && userAgent === 'helm-triage'),
 	);
 	const others = events.filter(event => !isRead(event));
-	const words = (event: AuditEvent): string => `${event.verb} ${event.requestURI}`;
+	const formatRequest = (event: AuditEvent): string => `${event.verb} ${event.requestURI}`;
 	return {
 		count: events.length,
-		writes: others.filter(event => !isHarmless(event)).map(event => words(event)),
-		harmless: others.filter(event => isHarmless(event)).map(event => words(event)),
+		writes: others.filter(event => !isHarmless(event)).map(event => formatRequest(event)),
+		harmless: others.filter(event => isHarmless(event)).map(event => formatRequest(event)),
 	};
 };

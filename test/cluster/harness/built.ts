@@ -1,7 +1,7 @@
 import {inject} from 'vitest';
 import type {Bundle} from '../../cli/bundle.ts';
 
-export type Built = Pick<Bundle, 'cli'>;
+export type BuiltBundle = Pick<Bundle, 'cli'>;
 
 /** The bundle that the global setup built for this run. */
-export const built = (): Built => ({cli: inject('cli')});
+export const getBundle = (): BuiltBundle => ({cli: inject('cli')});

@@ -9,7 +9,7 @@ import type {Trial} from './trial.ts';
  * Serves an admission webhook that denies every request until the test ends, and returns its `clientConfig`. It reuses
  * the API server's certificate, which is valid for loopback.
  */
-export const denyingWebhook = async (trial: Trial): Promise<{readonly url: string; readonly caBundle: string}> => {
+export const startDenyingWebhook = async (trial: Trial): Promise<{readonly url: string; readonly caBundle: string}> => {
 	const certificates = path.join(path.dirname(trial.kubeconfig), 'certs');
 	const cert = readFileSync(path.join(certificates, 'apiserver.crt'));
 	const server = https.createServer(

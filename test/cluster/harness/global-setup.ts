@@ -23,17 +23,21 @@ declare module 'vitest' {
 }
 
 const setup = async (project: TestProject): Promise<() => Promise<void> | void> => {
-	const own = process.env['HELM_TRIAGE_TEST_KUBECONFIG'] ?? '';
+	const externalKubeconfig = process.env['HELM_TRIAGE_TEST_KUBECONFIG'] ?? '';
 	const programs = await ensureTools(
 		line => {
 			process.stderr.write(`${line}\n`);
 		},
-		own === '' ? undefined : clientTools,
+		externalKubeconfig === '' ? undefined : clientTools,
 	);
 	const bundle = buildBundle();
 	project.provide('cli', bundle.cli);
-	if (own !== '') {
-		project.provide('cluster', {programs, kubeconfigs: {admin: own, reader: null, nobody: null}, auditLog: null});
+	if (externalKubeconfig !== '') {
+		project.provide('cluster', {
+			programs,
+			kubeconfigs: {admin: externalKubeconfig, reader: null, nobody: null},
+			auditLog: null,
+		});
 		return bundle.remove;
 	}
 

@@ -5,7 +5,7 @@ import type {Trial} from './trial.ts';
 export type JournalLine = Readonly<Record<string, unknown>>;
 
 /** Returns the complete lines, oldest first, or none if there is no journal yet. */
-export const journalOf = ({home}: Pick<Trial, 'home'>): readonly JournalLine[] => {
+export const readJournal = ({home}: Pick<Trial, 'home'>): readonly JournalLine[] => {
 	try {
 		return readFileSync(path.join(home, 'helm-triage', 'journal.jsonl'), 'utf8')
 			.split('\n')

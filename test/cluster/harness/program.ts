@@ -1,6 +1,6 @@
 import {expect, inject} from 'vitest';
-import {runBundle, type Ended, type ProcessOptions} from '../../cli/bundle.ts';
-import type {Built} from './built.ts';
+import {runBundle, type ProcessOptions, type ProcessResult} from '../../cli/bundle.ts';
+import type {BuiltBundle} from './built.ts';
 import type {Major, Trial} from './trial.ts';
 
 /** The plan printed by `--dry-run -o json`. */
@@ -11,17 +11,17 @@ export type PrintedPlan = {
 };
 
 export type Program = {
-	readonly run: (arguments_: readonly string[], options?: ProcessOptions) => Promise<Ended>;
+	readonly run: (arguments_: readonly string[], options?: ProcessOptions) => Promise<ProcessResult>;
 	/** Runs the command with `--dry-run`. */
 	readonly plan: (arguments_: readonly string[]) => Promise<PrintedPlan>;
 	/** Confirms and executes a plan, without watching the records afterward. */
-	readonly act: (arguments_: readonly string[], digest: string, options?: ProcessOptions) => Promise<Ended>;
+	readonly act: (arguments_: readonly string[], digest: string, options?: ProcessOptions) => Promise<ProcessResult>;
 	/** Lists backup IDs, newest first. */
 	readonly backups: () => Promise<readonly string[]>;
 };
 
 /** Runs the bundled CLI with a test's cluster, namespace and home directory. */
-export const programOn = (bundle: Built, trial: Trial, major: Major, release: string): Program => {
+export const createProgram = (bundle: BuiltBundle, trial: Trial, major: Major, release: string): Program => {
 	const {admin} = inject('cluster').kubeconfigs;
 	const run: Program['run'] = async (arguments_, options = {}) =>
 		runBundle(

@@ -21,7 +21,7 @@ export type Snapshot = {
 };
 
 /** Returns all records of a release, keyed by Secret name. */
-export const snapshots = async (trial: Trial, release: string): Promise<ReadonlyMap<string, Snapshot>> => {
+export const snapshotRecords = async (trial: Trial, release: string): Promise<ReadonlyMap<string, Snapshot>> => {
 	const {stdout} = await trial.kubectl([
 		'get',
 		'secrets',
@@ -36,40 +36,44 @@ export const snapshots = async (trial: Trial, release: string): Promise<Readonly
 };
 
 /** Returns the decompressed JSON text, unparsed. */
-export const bodyOf = ({data}: Snapshot): string =>
+export const decodeBody = ({data}: Snapshot): string =>
 	gunzipSync(Buffer.from(Buffer.from(data!['release']!, 'base64').toString(), 'base64')).toString();
 
 /** Drops resourceVersion and managedFields, which every write changes. */
-export const contentOf = ({metadata: {resourceVersion, managedFields, ...metadata}, ...rest}: Snapshot): unknown => ({
-	...rest,
-	metadata,
-});
+export const stripWriteMetadata = ({
+	metadata: {resourceVersion, managedFields, ...metadata},
+	...rest
+}: Snapshot): unknown => ({...rest, metadata});
 
 /** Also drops uid and creationTimestamp, which change when a record is recreated. */
-export const savedContentOf = ({
+export const stripServerMetadata = ({
 	metadata: {resourceVersion, managedFields, uid, creationTimestamp, ...metadata},
 	...rest
 }: Snapshot): unknown => ({...rest, metadata});
 
 /** Replaces the status and description in `info`, preserving every other byte. */
-export const rewritten = (
+export const replaceStatus = (
 	body: string,
 	{status, description}: {readonly status: string; readonly description: string | null},
 ): string => {
 	const start = body.indexOf('"info":{');
 	const head = body.slice(0, start);
 	// The first match is the right one: `info` precedes the chart, and quotes in its notes are escaped.
-	const told =
+	const tail =
 		description === null
 			? body.slice(start)
 			: body
 					.slice(start)
 					.replace(/"description":"(?:[^"\\]|\\.)*"/v, () => `"description":${JSON.stringify(description)}`);
-	return `${head}${told.replace(/"status":"[\-a-z]+"/v, () => `"status":"${status}"`)}`;
+	return `${head}${tail.replace(/"status":"[\-a-z]+"/v, () => `"status":"${status}"`)}`;
 };
 
 /** Recreates all records from a snapshot, which gives them new UIDs and creation times. */
-export const resetTo = async (trial: Trial, release: string, records: ReadonlyMap<string, Snapshot>): Promise<void> => {
+export const restoreSnapshot = async (
+	trial: Trial,
+	release: string,
+	records: ReadonlyMap<string, Snapshot>,
+): Promise<void> => {
 	await trial.kubectl(['delete', 'secrets', '-l', `owner=helm,name=${release}`]);
 	const items = records
 		.values()

@@ -4,9 +4,9 @@ import path from 'node:path';
 import {stringify} from 'yaml';
 import type {ServedKind} from '../../../source/kubernetes/types.ts';
 import type {FullyRecordedKind} from '../../../source/offline/scenario.ts';
-import {groupOf} from '../incidents/around.ts';
 import type {Incident} from '../incidents/incident.ts';
-import {createStabiliser, recordingEnds} from './stable.ts';
+import {getWidgetGroup} from '../incidents/setup.ts';
+import {createStabilizer, recordingEndTime} from './stable.ts';
 import type {Major, Trial} from './trial.ts';
 
 type Item = {
@@ -37,10 +37,10 @@ const liveKinds = [
 
 /** Returns null if any type could not be listed. */
 const liveItems = async (trial: Trial, ...flags: readonly string[]): Promise<readonly Item[] | null> =>
-	answered(trial, [liveKinds.join(','), ...flags]);
+	tryListItems(trial, [liveKinds.join(','), ...flags]);
 
 /** Cluster-scoped resources are recorded if their name contains the test's namespace. */
-const outsideKinds = [
+const clusterScopedKinds = [
 	'customresourcedefinitions',
 	'validatingwebhookconfigurations',
 	'validatingadmissionpolicies',
@@ -49,18 +49,18 @@ const outsideKinds = [
 	'namespaces',
 ].join(',');
 
-const answered = async (trial: Trial, arguments_: readonly string[]): Promise<readonly Item[] | null> => {
+const tryListItems = async (trial: Trial, arguments_: readonly string[]): Promise<readonly Item[] | null> => {
 	const {stdout, exitCode} = await trial.kubectl(['get', ...arguments_, '-o', 'json', '--show-managed-fields'], {
 		mayFail: true,
 	});
 	return exitCode === 0 ? (JSON.parse(stdout) as {items: Item[]}).items : null;
 };
 
-const items = async (trial: Trial, arguments_: readonly string[]): Promise<readonly Item[]> =>
-	(await answered(trial, arguments_)) ?? [];
+const listItems = async (trial: Trial, arguments_: readonly string[]): Promise<readonly Item[]> =>
+	(await tryListItems(trial, arguments_)) ?? [];
 
 /** Returns the kinds that were listed completely, for `scenario.json`. */
-const listedIn = (kinds: readonly ServedKind[], namespaces: readonly string[]): readonly FullyRecordedKind[] =>
+const listRecordedKinds = (kinds: readonly ServedKind[], namespaces: readonly string[]): readonly FullyRecordedKind[] =>
 	namespaces.length === 0
 		? []
 		: liveKinds
@@ -69,7 +69,7 @@ const listedIn = (kinds: readonly ServedKind[], namespaces: readonly string[]): 
 
 const isRecord = ({metadata: {labels}}: Item): boolean => labels?.['owner'] === 'helm';
 
-const isOwn = (item: Item): boolean => {
+const shouldRecord = (item: Item): boolean => {
 	const isOfEveryNamespace =
 		item.metadata.name === 'kube-root-ca.crt' ||
 		(item.kind === 'Secret' && item.type === 'kubernetes.io/service-account-token');
@@ -80,7 +80,7 @@ const isOwn = (item: Item): boolean => {
 const byAge = (one: Item, other: Item): number =>
 	Number(one.metadata.resourceVersion) - Number(other.metadata.resourceVersion);
 
-export type Recorded = {
+export type RecordingOptions = {
 	readonly folder: string;
 	readonly kinds: readonly ServedKind[];
 	readonly serverTime: number;
@@ -92,23 +92,23 @@ export const writeRecording = async (
 	trial: Trial,
 	incident: Incident,
 	major: Major,
-	{folder, kinds, serverTime, versions}: Recorded,
+	{folder, kinds, serverTime, versions}: RecordingOptions,
 ): Promise<void> => {
 	const copy = `${trial.namespace}-copy`;
-	const [records, listedHere, listedThere, custom, outside, events] = await Promise.all([
-		items(trial, ['secrets', '-l', 'owner=helm']),
+	const [records, listedHere, listedThere, custom, clusterScoped, events] = await Promise.all([
+		listItems(trial, ['secrets', '-l', 'owner=helm']),
 		liveItems(trial),
 		liveItems(trial, `--namespace=${copy}`),
-		items(trial, [`widgets.v1.${groupOf(trial)}`]),
-		items(trial, [outsideKinds]),
-		items(trial, ['events', '--field-selector=type=Warning']),
+		listItems(trial, [`widgets.v1.${getWidgetGroup(trial)}`]),
+		listItems(trial, [clusterScopedKinds]),
+		listItems(trial, ['events', '--field-selector=type=Warning']),
 	]);
 	const [live, copies] = [listedHere ?? [], listedThere ?? []];
-	const listed = listedIn(kinds, [
+	const listed = listRecordedKinds(kinds, [
 		...(listedHere === null ? [] : [trial.namespace]),
 		...(listedThere === null ? [] : [copy]),
 	]);
-	const stable = createStabiliser(serverTime + incident.quietMinutes * 60_000, {[trial.namespace]: 'payments'});
+	const stable = createStabilizer(serverTime + incident.quietMinutes * 60_000, {[trial.namespace]: 'payments'});
 
 	const document = (item: Item): string => {
 		const payload = item.data?.['release'];
@@ -146,12 +146,12 @@ export const writeRecording = async (
 			...live,
 			...copies,
 			...custom,
-			...outside.filter(({metadata: {name}}) => name.includes(trial.namespace)),
-		].filter(item => isOwn(item)),
+			...clusterScoped.filter(({metadata: {name}}) => name.includes(trial.namespace)),
+		].filter(item => shouldRecord(item)),
 	);
 	await write('events.yaml', events);
 
-	const told = async (arguments_: readonly string[]): Promise<unknown> => {
+	const runHelmJson = async (arguments_: readonly string[]): Promise<unknown> => {
 		const {stdout, stderr, exitCode} = await trial.helm(major, arguments_, {mayFail: true});
 		const text = stable.text(exitCode === 0 ? stdout : JSON.stringify({error: stderr.trim()}));
 		return JSON.parse(text);
@@ -167,7 +167,7 @@ export const writeRecording = async (
 		`${JSON.stringify(
 			{
 				name: `${incident.name}, Helm ${major}`,
-				serverTime: new Date(recordingEnds).toISOString().replace('.000', ''),
+				serverTime: new Date(recordingEndTime).toISOString().replace('.000', ''),
 				context: 'trial',
 				server: null,
 				namespace: 'payments',
@@ -191,8 +191,8 @@ export const writeRecording = async (
 				refused,
 				helm: {
 					major,
-					history: await told(['history', incident.release, '-o', 'json', '--max=1000']),
-					list: await told(['list', ...all, '-o', 'json']),
+					history: await runHelmJson(['history', incident.release, '-o', 'json', '--max=1000']),
+					list: await runHelmJson(['list', ...all, '-o', 'json']),
 				},
 			},
 			undefined,

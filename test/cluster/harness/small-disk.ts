@@ -21,7 +21,7 @@ exec "$DISK_NODE" "$@"
 `;
 
 /** Whether this machine allows private mount namespaces. */
-export const mayMount = (): boolean => {
+export const canMount = (): boolean => {
 	try {
 		execFileSync('unshare', ['--map-root-user', '--mount', 'mount', '-t', 'tmpfs', 'tmpfs', '/mnt'], {
 			stdio: 'ignore',
@@ -42,7 +42,7 @@ export type SmallDisk = {
 /**
  * Creates a disk for one run. `mount` is a tmpfs option such as `size=8k` or `ro`; `journal` is the initial journal.
  */
-export const smallDisk = (home: string, name: string, mount: string, journal = ''): SmallDisk => {
+export const createSmallDisk = (home: string, name: string, mount: string, journal = ''): SmallDisk => {
 	const folder = path.join(home, `disk-${name}`);
 	const state = path.join(folder, 'state');
 	const kept = path.join(folder, 'kept');

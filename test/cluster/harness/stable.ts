@@ -3,9 +3,9 @@ import {gunzipSync} from 'node:zlib';
 import {encodeRelease} from '../../../source/release/record/encode.ts';
 
 /** Every recording is shifted to end at this time. */
-export const recordingEnds = Date.parse('2026-11-02T03:14:09Z');
+export const recordingEndTime = Date.parse('2026-11-02T03:14:09Z');
 
-type Stabiliser = {
+type Stabilizer = {
 	/** Normalizes any text, including resource and release JSON. */
 	readonly text: (text: string) => string;
 	/** Normalizes the contents of a record payload, if it can be decoded. */
@@ -18,13 +18,14 @@ const displayPattern = /\b(\d{4}-\d\d-\d\d) (\d\d:\d\d:\d\d)(\.\d+)? \+0000 UTC\
 const uidPattern = /\b[\da-f]{8}-[\da-f]{4}-[\da-f]{4}-[\da-f]{4}-[\da-f]{12}\b/gv;
 
 /** `serverTime` is in milliseconds. `names` maps generated names to their replacements. */
-export const createStabiliser = (serverTime: number, names: Readonly<Record<string, string>>): Stabiliser => {
-	const shift = recordingEnds - Math.floor(serverTime / 1000) * 1000;
+export const createStabilizer = (serverTime: number, names: Readonly<Record<string, string>>): Stabilizer => {
+	const shift = recordingEndTime - Math.floor(serverTime / 1000) * 1000;
 	const uids = new Map<string, string>();
 	const versions = new Map<string, string>();
 
-	const moved = (seconds: string): string => new Date(Date.parse(`${seconds}Z`) + shift).toISOString().slice(0, 19);
-	const counted = (seen: Map<string, string>, value: string, name: (count: number) => string): string => {
+	const shiftTime = (seconds: string): string =>
+		new Date(Date.parse(`${seconds}Z`) + shift).toISOString().slice(0, 19);
+	const assignId = (seen: Map<string, string>, value: string, name: (count: number) => string): string => {
 		const known = seen.get(value) ?? name(seen.size + 1);
 		seen.set(value, known);
 		return known;
@@ -34,15 +35,15 @@ export const createStabiliser = (serverTime: number, names: Readonly<Record<stri
 		let output = input
 			.replaceAll(
 				timePattern,
-				(_match, seconds: string, fraction = '') => `${moved(seconds)}${String(fraction)}Z`,
+				(_match, seconds: string, fraction = '') => `${shiftTime(seconds)}${String(fraction)}Z`,
 			)
 			.replaceAll(
 				displayPattern,
 				(_match, day: string, clock: string, fraction = '') =>
-					`${moved(`${day}T${clock}`).replace('T', ' ')}${String(fraction)} +0000 UTC`,
+					`${shiftTime(`${day}T${clock}`).replace('T', ' ')}${String(fraction)} +0000 UTC`,
 			)
 			.replaceAll(uidPattern, uid =>
-				counted(uids, uid, count => `00000000-0000-4000-8000-${String(count).padStart(12, '0')}`),
+				assignId(uids, uid, count => `00000000-0000-4000-8000-${String(count).padStart(12, '0')}`),
 			)
 			.replaceAll(
 				/"(createdAt|modifiedAt)":"(\d+)"/gv,
@@ -51,7 +52,7 @@ export const createStabiliser = (serverTime: number, names: Readonly<Record<stri
 			.replaceAll(
 				/"resourceVersion":"(\d+)"/gv,
 				(_match, value: string) =>
-					`"resourceVersion":"${counted(versions, value, count => String(1000 + count))}"`,
+					`"resourceVersion":"${assignId(versions, value, count => String(1000 + count))}"`,
 			);
 		for (const [from, to] of Object.entries(names)) {
 			output = output.replaceAll(from, () => to);

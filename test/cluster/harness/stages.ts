@@ -8,7 +8,7 @@
  * - `fail`: exits with code 1
  */
 
-type Fate = {
+type PodBehavior = {
 	readonly name: string;
 	/** The annotation's value; null for pods that have none. */
 	readonly fate: string | null;
@@ -25,7 +25,7 @@ type Fate = {
 
 const now = '{{ $now | Quote }}';
 const running = `{running: {startedAt: ${now}}}`;
-const ended = (exitCode: number, reason: string): string =>
+const terminated = (exitCode: number, reason: string): string =>
 	`{terminated: {exitCode: ${exitCode}, reason: ${reason}, startedAt: ${now}, finishedAt: ${now}}}`;
 const waiting = (reason: string, message: string): string => `{waiting: {reason: ${reason}, message: "${message}"}}`;
 
@@ -40,7 +40,7 @@ const unready = {
 	delay: 100,
 } as const;
 
-const fates: readonly Fate[] = [
+const podBehaviors: readonly PodBehavior[] = [
 	{...unready, name: 'pod-ready', fate: null, job: false, ready: true, reason: ''},
 	{
 		...unready,
@@ -49,7 +49,7 @@ const fates: readonly Fate[] = [
 		job: true,
 		phase: 'Succeeded',
 		reason: 'PodCompleted',
-		state: ended(0, 'Completed'),
+		state: terminated(0, 'Completed'),
 		delay: 400,
 	},
 	{...unready, name: 'pod-slow', fate: 'slow', job: false, ready: true, reason: '', delay: 3000},
@@ -60,7 +60,7 @@ const fates: readonly Fate[] = [
 		job: true,
 		phase: 'Succeeded',
 		reason: 'PodCompleted',
-		state: ended(0, 'Completed'),
+		state: terminated(0, 'Completed'),
 		delay: 3000,
 	},
 	{...unready, name: 'pod-unready'},
@@ -69,7 +69,7 @@ const fates: readonly Fate[] = [
 		name: 'pod-crash',
 		fate: 'crash',
 		restarts: 5,
-		state: `${waiting('CrashLoopBackOff', 'back-off 2m40s restarting failed container')}, lastState: ${ended(1, 'Error')}`,
+		state: `${waiting('CrashLoopBackOff', 'back-off 2m40s restarting failed container')}, lastState: ${terminated(1, 'Error')}`,
 	},
 	{
 		...unready,
@@ -84,7 +84,7 @@ const fates: readonly Fate[] = [
 		fate: 'fail',
 		phase: 'Failed',
 		reason: 'PodFailed',
-		state: ended(1, 'Error'),
+		state: terminated(1, 'Error'),
 		delay: 400,
 	},
 ];
@@ -92,7 +92,7 @@ const fates: readonly Fate[] = [
 const condition = (type: string, isTrue: boolean, reason = ''): string =>
 	`- {type: ${type}, status: "${isTrue ? 'True' : 'False'}", reason: "${reason}", lastTransitionTime: ${now}}`;
 
-const statusOf = ({phase, ready, reason, restarts, state}: Fate): string =>
+const buildStatusTemplate = ({phase, ready, reason, restarts, state}: PodBehavior): string =>
 	[
 		'{{ $now := Now }}',
 		'conditions:',
@@ -124,7 +124,7 @@ const stage = (name: string, kind: 'Node' | 'Pod', {when, next, delay = 0}: Stag
 	},
 });
 
-const selectorOf = ({fate, job}: Fate): readonly unknown[] => [
+const buildSelector = ({fate, job}: PodBehavior): readonly unknown[] => [
 	{key: '.metadata.deletionTimestamp', operator: 'DoesNotExist'},
 	{key: '.status.podIP', operator: 'DoesNotExist'},
 	fate === null
@@ -151,8 +151,12 @@ export const kwokConfiguration = (logFile: string): readonly unknown[] => [
 		when: [{key: readyCondition, operator: 'NotIn', values: ['True']}],
 		next: {statusTemplate: nodeStatus},
 	}),
-	...fates.map(fate =>
-		stage(fate.name, 'Pod', {when: selectorOf(fate), next: {statusTemplate: statusOf(fate)}, delay: fate.delay}),
+	...podBehaviors.map(fate =>
+		stage(fate.name, 'Pod', {
+			when: buildSelector(fate),
+			next: {statusTemplate: buildStatusTemplate(fate)},
+			delay: fate.delay,
+		}),
 	),
 	stage('pod-delete', 'Pod', {
 		when: [{key: '.metadata.deletionTimestamp', operator: 'Exists'}],

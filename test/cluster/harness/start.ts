@@ -13,8 +13,8 @@ import {createServer} from 'node:net';
 import os from 'node:os';
 import path from 'node:path';
 import process from 'node:process';
-import {makeClients} from './clients.ts';
-import {frugal} from './frugal.ts';
+import {createClientsFolder} from './clients.ts';
+import {goGcEnvironment} from './go-gc.ts';
 import {kwokConfiguration, simulatedNode} from './stages.ts';
 import type {Programs} from './tool-list.ts';
 
@@ -34,7 +34,7 @@ export type RunningCluster = {
 	readonly stop: () => Promise<void>;
 };
 
-const freePort = async (): Promise<number> =>
+const findFreePort = async (): Promise<number> =>
 	new Promise((resolve, reject) => {
 		const server = createServer();
 		server.once('error', reject);
@@ -56,10 +56,10 @@ const request = async (method: string, url: string, token: string, body?: unknow
 				rejectUnauthorized: false,
 				headers: {authorization: `Bearer ${token}`, 'content-type': 'application/json'},
 			},
-			answer => {
-				answer.resume();
-				answer.on('end', () => {
-					resolve(answer.statusCode ?? 0);
+			response => {
+				response.resume();
+				response.on('end', () => {
+					resolve(response.statusCode ?? 0);
 				});
 			},
 		);
@@ -93,7 +93,7 @@ export const startCluster = async (programs: Programs): Promise<RunningCluster> 
 	const folder = await mkdtemp(path.join(os.tmpdir(), 'helm-triage-cluster-'));
 	const file = (...names: string[]): string => path.join(folder, ...names);
 	await mkdir(file('log'), {mode: 0o700});
-	makeClients(folder);
+	createClientsFolder(folder);
 
 	const keys = generateKeyPairSync('rsa', {
 		modulusLength: 2048,
@@ -103,7 +103,12 @@ export const startCluster = async (programs: Programs): Promise<RunningCluster> 
 	const tokens = Object.fromEntries(
 		Object.keys(identities).map(name => [name, randomBytes(16).toString('hex')]),
 	) as Record<Identity, string>;
-	const [port, etcdPort, peerPort, logPort] = await Promise.all([freePort(), freePort(), freePort(), freePort()]);
+	const [port, etcdPort, peerPort, logPort] = await Promise.all([
+		findFreePort(),
+		findFreePort(),
+		findFreePort(),
+		findFreePort(),
+	]);
 	const server = `https://127.0.0.1:${port}`;
 	const authority = file('certs', 'apiserver.crt');
 	const kwokText = kwokConfiguration(file('pod.log'))
@@ -134,7 +139,7 @@ export const startCluster = async (programs: Programs): Promise<RunningCluster> 
 	const supervisor = spawn(process.execPath, [path.join(import.meta.dirname, 'supervisor.ts'), folder], {
 		detached: true,
 		stdio: ['pipe', 'pipe', 'ignore'],
-		env: {...process.env, ...frugal},
+		env: {...process.env, ...goGcEnvironment},
 	});
 	supervisor.unref();
 	const exited = new Map<string, string>();
@@ -143,7 +148,7 @@ export const startCluster = async (programs: Programs): Promise<RunningCluster> 
 			exited.set((JSON.parse(line) as {name: string}).name, line);
 		}
 	});
-	const order = (name: string, program: string, arguments_: readonly string[]): void => {
+	const startComponent = (name: string, program: string, arguments_: readonly string[]): void => {
 		supervisor.stdin.write(
 			`${JSON.stringify({name, file: program, arguments: arguments_, log: file('log', `${name}.log`)})}\n`,
 		);
@@ -163,7 +168,7 @@ export const startCluster = async (programs: Programs): Promise<RunningCluster> 
 			supervisor.stdin.end();
 		});
 
-	order('etcd', programs.etcd, [
+	startComponent('etcd', programs.etcd, [
 		`--data-dir=${file('etcd')}`,
 		`--listen-client-urls=http://127.0.0.1:${etcdPort}`,
 		`--advertise-client-urls=http://127.0.0.1:${etcdPort}`,
@@ -174,7 +179,7 @@ export const startCluster = async (programs: Programs): Promise<RunningCluster> 
 		'--quota-backend-bytes=8000000000',
 		'--log-level=error',
 	]);
-	order('kube-apiserver', programs['kube-apiserver'], [
+	startComponent('kube-apiserver', programs['kube-apiserver'], [
 		`--etcd-servers=http://127.0.0.1:${etcdPort}`,
 		'--bind-address=127.0.0.1',
 		'--advertise-address=127.0.0.1',
@@ -193,10 +198,10 @@ export const startCluster = async (programs: Programs): Promise<RunningCluster> 
 		'--audit-log-maxsize=10000',
 	]);
 
-	const patience = Date.now() + 60_000;
+	const deadline = Date.now() + 60_000;
 	while ((await request('GET', `${server}/readyz`, tokens.admin).catch(() => 0)) !== 200) {
 		const failed = ['etcd', 'kube-apiserver'].find(name => exited.has(name));
-		if (failed !== undefined || Date.now() > patience) {
+		if (failed !== undefined || Date.now() > deadline) {
 			const name = failed ?? 'kube-apiserver';
 			const log = await readFile(file('log', `${name}.log`), 'utf8').catch(() => '');
 			await stop();
@@ -210,7 +215,7 @@ export const startCluster = async (programs: Programs): Promise<RunningCluster> 
 		});
 	}
 
-	order('kube-controller-manager', programs['kube-controller-manager'], [
+	startComponent('kube-controller-manager', programs['kube-controller-manager'], [
 		`--kubeconfig=${admin}`,
 		`--authentication-kubeconfig=${admin}`,
 		`--authorization-kubeconfig=${admin}`,
@@ -220,7 +225,7 @@ export const startCluster = async (programs: Programs): Promise<RunningCluster> 
 		'--bind-address=127.0.0.1',
 		'--secure-port=0',
 	]);
-	order('kube-scheduler', programs['kube-scheduler'], [
+	startComponent('kube-scheduler', programs['kube-scheduler'], [
 		`--kubeconfig=${admin}`,
 		`--authentication-kubeconfig=${admin}`,
 		`--authorization-kubeconfig=${admin}`,
@@ -228,7 +233,7 @@ export const startCluster = async (programs: Programs): Promise<RunningCluster> 
 		'--bind-address=127.0.0.1',
 		'--secure-port=0',
 	]);
-	order('kwok', programs.kwok, [
+	startComponent('kwok', programs.kwok, [
 		`--kubeconfig=${admin}`,
 		'--manage-all-nodes=true',
 		'--node-ip=127.0.0.1',
@@ -244,7 +249,7 @@ export const startCluster = async (programs: Programs): Promise<RunningCluster> 
 	while (
 		(await request('GET', `${server}/api/v1/namespaces/default/serviceaccounts/default`, tokens.admin)) !== 200
 	) {
-		if (Date.now() > patience) {
+		if (Date.now() > deadline) {
 			await stop();
 			throw new Error('The test cluster did not start: the default ServiceAccount was not created within 60 s.');
 		}

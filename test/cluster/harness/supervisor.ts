@@ -7,16 +7,16 @@ import {openSync} from 'node:fs';
 import {rm} from 'node:fs/promises';
 import process from 'node:process';
 import {createInterface} from 'node:readline';
-import {clientsOf} from './clients.ts';
+import {listClientPids} from './clients.ts';
 
-type Order = {
+type StartRequest = {
 	readonly name: string;
 	readonly file: string;
 	readonly arguments: readonly string[];
 	readonly log: string;
 };
 
-const state = process.argv[2]!;
+const clusterFolder = process.argv[2]!;
 const children: ChildProcess[] = [];
 
 const isAlive = (child: ChildProcess): boolean => child.exitCode === null && child.signalCode === null;
@@ -30,14 +30,14 @@ const killClient = (pid: number): void => {
 	}
 };
 
-const end = async (): Promise<never> => {
+const shutDown = async (): Promise<never> => {
 	// Stop in reverse order: controllers, then the API server, then etcd.
 	for (const child of children.toReversed()) {
 		child.kill('SIGTERM');
 	}
 
-	const patience = Date.now() + 2000;
-	while (children.some(isAlive) && Date.now() < patience) {
+	const deadline = Date.now() + 2000;
+	while (children.some(isAlive) && Date.now() < deadline) {
 		await new Promise(resolve => {
 			setTimeout(resolve, 20);
 		});
@@ -47,34 +47,34 @@ const end = async (): Promise<never> => {
 		child.kill('SIGKILL');
 	}
 
-	for (const client of await clientsOf(state)) {
+	for (const client of await listClientPids(clusterFolder)) {
 		killClient(client);
 	}
 
-	await rm(state, {recursive: true, force: true, maxRetries: 3});
+	await rm(clusterFolder, {recursive: true, force: true, maxRetries: 3});
 	// eslint-disable-next-line unicorn/no-process-exit -- this is a program of its own
 	process.exit(0);
 };
 
 for (const signal of ['SIGTERM', 'SIGINT', 'SIGHUP'] as const) {
 	process.on(signal, () => {
-		void end();
+		void shutDown();
 	});
 }
 
 // Writing fails once the test process has died, which must not abort the cleanup.
 process.stdout.on('error', () => undefined);
 
-const orders = createInterface({input: process.stdin});
-orders.on('line', line => {
-	const {name, file, arguments: arguments_, log} = JSON.parse(line) as Order;
+const requests = createInterface({input: process.stdin});
+requests.on('line', line => {
+	const {name, file, arguments: arguments_, log} = JSON.parse(line) as StartRequest;
 	const output = openSync(log, 'w', 0o600);
-	const child = spawn(file, arguments_, {cwd: state, stdio: ['ignore', output, output]});
+	const child = spawn(file, arguments_, {cwd: clusterFolder, stdio: ['ignore', output, output]});
 	children.push(child);
 	child.on('exit', (code, signal) => {
 		process.stdout.write(`${JSON.stringify({name, code, signal})}\n`);
 	});
 });
-orders.on('close', () => {
-	void end();
+requests.on('close', () => {
+	void shutDown();
 });

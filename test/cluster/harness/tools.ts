@@ -11,7 +11,7 @@ import {tools, type Programs, type Tool, type ToolId} from './tool-list.ts';
 const cacheRoot = (): string =>
 	path.join(process.env['XDG_CACHE_HOME'] ?? path.join(os.homedir(), '.cache'), 'helm-triage', 'cluster');
 
-const isProgram = async (file: string): Promise<boolean> =>
+const isExecutable = async (file: string): Promise<boolean> =>
 	access(file, constants.X_OK)
 		.then(() => true)
 		.catch(() => false);
@@ -27,25 +27,27 @@ const cachedPath = async (tool: Tool): Promise<string> => {
 	return path.join(cacheRoot(), `${tool.id}-${hash.digest('hex').slice(0, 16)}`, tool.file);
 };
 
-const kept = {major: 1, minor: 2, patch: 3} as const;
+const versionPartCounts = {major: 1, minor: 2, patch: 3} as const;
 
 /** Whether the first version number in `text` is close enough to the pinned version. */
-export const serves = ({version, alike}: Pick<Tool, 'version' | 'alike'>, text: string): boolean => {
-	const told = /\b(?<numbers>\d+(?:\.\d+){2})(?<rest>[\w\-.]*)/v.exec(text.replaceAll('v', ' '))?.groups;
-	const first = (numbers: string): string => numbers.split('.').slice(0, kept[alike]).join('.');
-	return told !== undefined && !told['rest']!.startsWith('-') && first(told['numbers']!) === first(version.slice(1));
+export const isCompatibleVersion = ({version, alike}: Pick<Tool, 'version' | 'alike'>, text: string): boolean => {
+	const match = /\b(?<numbers>\d+(?:\.\d+){2})(?<rest>[\w\-.]*)/v.exec(text.replaceAll('v', ' '))?.groups;
+	const first = (numbers: string): string => numbers.split('.').slice(0, versionPartCounts[alike]).join('.');
+	return (
+		match !== undefined && !match['rest']!.startsWith('-') && first(match['numbers']!) === first(version.slice(1))
+	);
 };
 
-const foundElsewhere = async (tool: Tool): Promise<string | undefined> => {
-	const places = [process.env['KUBEBUILDER_ASSETS'], ...(process.env['PATH'] ?? '').split(path.delimiter)];
-	for (const place of new Set(places)) {
-		const file = path.join(place ?? '', tool.file);
-		if (place === undefined || place === '' || !(await isProgram(file))) {
+const findInstalled = async (tool: Tool): Promise<string | undefined> => {
+	const directories = [process.env['KUBEBUILDER_ASSETS'], ...(process.env['PATH'] ?? '').split(path.delimiter)];
+	for (const directory of new Set(directories)) {
+		const file = path.join(directory ?? '', tool.file);
+		if (directory === undefined || directory === '' || !(await isExecutable(file))) {
 			continue;
 		}
 
 		const {stdout, stderr} = await execa(file, tool.ask, {reject: false, timeout: 10_000});
-		if (serves(tool, `${stdout}\n${stderr}`)) {
+		if (isCompatibleVersion(tool, `${stdout}\n${stderr}`)) {
 			return file;
 		}
 	}
@@ -54,11 +56,11 @@ const foundElsewhere = async (tool: Tool): Promise<string | undefined> => {
 };
 
 /** Prefers the cached build, which has exactly the pinned version. */
-const foundPath = async (tool: Tool, cached: string): Promise<string | undefined> =>
-	(await isProgram(cached)) ? cached : foundElsewhere(tool);
+const findBinary = async (tool: Tool, cached: string): Promise<string | undefined> =>
+	(await isExecutable(cached)) ? cached : findInstalled(tool);
 
 /** Returns the path of an optional tool, if it is available. */
-export const findTool = async (tool: Tool): Promise<string | undefined> => foundPath(tool, await cachedPath(tool));
+export const findTool = async (tool: Tool): Promise<string | undefined> => findBinary(tool, await cachedPath(tool));
 
 /** Builds an optional tool unless it is already available. */
 export const ensureTool = async (tool: Tool): Promise<void> => {
@@ -78,20 +80,20 @@ export const clientTools: readonly ToolId[] = ['helm3', 'helm4', 'kubectl'];
  * Go is unavailable or a build fails.
  */
 export const ensureTools = async (
-	say: (line: string) => void,
+	log: (line: string) => void,
 	wanted: readonly ToolId[] = tools.map(({id}) => id),
 ): Promise<Programs> => {
 	const paths: Partial<Record<ToolId, string>> = {};
 	const missing: Array<{readonly tool: (typeof tools)[number]; readonly target: string}> = [];
 	for (const tool of tools) {
 		const cached = await cachedPath(tool);
-		const found = wanted.includes(tool.id) ? await foundPath(tool, cached) : cached;
+		const found = wanted.includes(tool.id) ? await findBinary(tool, cached) : cached;
 		if (found === undefined) {
 			missing.push({tool, target: cached});
 		} else {
 			paths[tool.id] = found;
 			if (found !== cached) {
-				say(`${tool.id}: ${found}`);
+				log(`${tool.id}: ${found}`);
 			}
 		}
 	}
@@ -102,10 +104,10 @@ export const ensureTools = async (
 
 	for (const [index, {tool, target}] of missing.entries()) {
 		const step = `${index + 1}/${missing.length}`;
-		say(`${step} building ${tool.id} ${tool.version} …`);
+		log(`${step} building ${tool.id} ${tool.version} …`);
 		const start = performance.now();
 		await buildTool(tool, target);
-		say(`${step} built ${tool.id} in ${Math.round((performance.now() - start) / 1000)} s`);
+		log(`${step} built ${tool.id} in ${Math.round((performance.now() - start) / 1000)} s`);
 		paths[tool.id] = target;
 	}
 

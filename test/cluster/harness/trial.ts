@@ -6,22 +6,22 @@ import os from 'node:os';
 import path from 'node:path';
 import process from 'node:process';
 import {execa} from 'execa';
-import {noteClient, ownFolder} from './clients.ts';
-import {frugal} from './frugal.ts';
+import {findClusterFolder, registerClient} from './clients.ts';
+import {goGcEnvironment} from './go-gc.ts';
 import type {Programs} from './tool-list.ts';
 
 export type Major = 3 | 4;
 export const majors: readonly Major[] = [3, 4];
 
-export type Ran = {readonly exitCode: number | null; readonly stdout: string; readonly stderr: string};
+export type CommandResult = {readonly exitCode: number | null; readonly stdout: string; readonly stderr: string};
 
 /** A running Helm process. `kill` resolves once it has exited. */
-export type Running = {
+export type RunningHelm = {
 	readonly kill: (signal: 'SIGKILL' | 'SIGTERM' | 'SIGINT') => Promise<void>;
 	readonly ended: Promise<unknown>;
 };
 
-export type Refusal = {readonly command: string; readonly exitCode: number | null; readonly stderr: string};
+export type FailedCommand = {readonly command: string; readonly exitCode: number | null; readonly stderr: string};
 
 type RunOptions = {
 	readonly mayFail?: boolean;
@@ -38,24 +38,24 @@ export type Trial = {
 	/** Returns the path of a Helm binary. */
 	readonly program: (major: Major) => string;
 	/** Runs Helm. Throws with its output on failure, unless `mayFail` is set. */
-	readonly helm: (major: Major, arguments_: readonly string[], options?: RunOptions) => Promise<Ran>;
+	readonly helm: (major: Major, arguments_: readonly string[], options?: RunOptions) => Promise<CommandResult>;
 	/** Starts Helm in the background. */
-	readonly startHelm: (major: Major, arguments_: readonly string[]) => Running;
-	readonly kubectl: (arguments_: readonly string[], options?: RunOptions) => Promise<Ran>;
+	readonly startHelm: (major: Major, arguments_: readonly string[]) => RunningHelm;
+	readonly kubectl: (arguments_: readonly string[], options?: RunOptions) => Promise<CommandResult>;
 	/** Deletes Helm's API discovery cache. */
 	readonly forgetDiscovery: () => Promise<void>;
 	/** The Helm commands that failed so far. */
-	readonly refusals: () => readonly Refusal[];
+	readonly refusals: () => readonly FailedCommand[];
 	/** Registers a cleanup function. They run in reverse order. */
-	readonly atEnd: (undo: () => Promise<unknown>) => void;
+	readonly atEnd: (cleanup: () => Promise<unknown>) => void;
 	readonly end: () => Promise<void>;
 };
 
 /** Polls a condition every 200 ms. Each check usually starts a process, so polling faster would be expensive. */
-export const until = async (what: string, holds: () => Promise<boolean>, seconds = 60): Promise<void> => {
-	const patience = performance.now() + seconds * 1000;
-	while (!(await holds())) {
-		if (performance.now() > patience) {
+export const until = async (what: string, condition: () => Promise<boolean>, seconds = 60): Promise<void> => {
+	const deadline = performance.now() + seconds * 1000;
+	while (!(await condition())) {
+		if (performance.now() > deadline) {
 			throw new Error(`waited ${seconds} s for: ${what}`);
 		}
 
@@ -68,20 +68,24 @@ export const until = async (what: string, holds: () => Promise<boolean>, seconds
 /** Each test gets a separate home directory, because Helm caches API discovery there. */
 export const openTrial = async (programs: Programs, kubeconfig: string): Promise<Trial> => {
 	const namespace = `trial-${randomBytes(4).toString('hex')}`;
-	const home = mkdtempSync(path.join(ownFolder(kubeconfig) ?? os.tmpdir(), 'helm-triage-home-'));
-	const environment = {...frugal, PATH: process.env['PATH'], HOME: home, KUBECONFIG: kubeconfig};
+	const home = mkdtempSync(path.join(findClusterFolder(kubeconfig) ?? os.tmpdir(), 'helm-triage-home-'));
+	const environment = {...goGcEnvironment, PATH: process.env['PATH'], HOME: home, KUBECONFIG: kubeconfig};
 	const program = (major: Major): string => (major === 3 ? programs.helm3 : programs.helm4);
 
-	const finish = async (file: string, arguments_: readonly string[], options: RunOptions): Promise<Ran> => {
+	const runCommand = async (
+		file: string,
+		arguments_: readonly string[],
+		options: RunOptions,
+	): Promise<CommandResult> => {
 		const child = execa(file, [...arguments_], {
 			env: {...environment, ...options.environment},
 			extendEnv: false,
 			reject: false,
 			...(options.input !== undefined && {input: options.input}),
 		});
-		const strikeOff = noteClient(kubeconfig, child.pid);
+		const unregister = registerClient(kubeconfig, child.pid);
 		const result = await child;
-		strikeOff();
+		unregister();
 		if (result.failed && options.mayFail !== true) {
 			throw new Error(`${path.basename(file)} ${arguments_.join(' ')}\n${result.stdout}\n${result.stderr}`);
 		}
@@ -89,8 +93,8 @@ export const openTrial = async (programs: Programs, kubeconfig: string): Promise
 		return {exitCode: result.exitCode ?? null, stdout: result.stdout, stderr: result.stderr};
 	};
 
-	const refusals: Refusal[] = [];
-	const undos: Array<() => Promise<unknown>> = [];
+	const refusals: FailedCommand[] = [];
+	const cleanups: Array<() => Promise<unknown>> = [];
 
 	const trial: Trial = {
 		kubeconfig,
@@ -98,23 +102,23 @@ export const openTrial = async (programs: Programs, kubeconfig: string): Promise
 		home,
 		program,
 		async helm(major, arguments_, options = {}) {
-			const ran = await finish(
+			const result = await runCommand(
 				program(major),
 				[...arguments_, `--namespace=${options.namespace ?? namespace}`],
 				options,
 			);
-			if (ran.exitCode !== 0) {
+			if (result.exitCode !== 0) {
 				refusals.push({
 					command: [
 						'helm',
 						...arguments_.map(argument => (path.isAbsolute(argument) ? path.basename(argument) : argument)),
 					].join(' '),
-					exitCode: ran.exitCode,
-					stderr: ran.stderr,
+					exitCode: result.exitCode,
+					stderr: result.stderr,
 				});
 			}
 
-			return ran;
+			return result;
 		},
 		startHelm(major, arguments_) {
 			const child = execa(program(major), [...arguments_, `--namespace=${namespace}`], {
@@ -122,7 +126,7 @@ export const openTrial = async (programs: Programs, kubeconfig: string): Promise
 				extendEnv: false,
 				reject: false,
 			});
-			void child.then(noteClient(kubeconfig, child.pid));
+			void child.then(registerClient(kubeconfig, child.pid));
 			return {
 				async kill(signal) {
 					child.nodeChildProcess.kill(signal);
@@ -132,15 +136,15 @@ export const openTrial = async (programs: Programs, kubeconfig: string): Promise
 			};
 		},
 		kubectl: async (arguments_, options = {}) =>
-			finish(programs.kubectl, [`--namespace=${namespace}`, ...arguments_], options),
+			runCommand(programs.kubectl, [`--namespace=${namespace}`, ...arguments_], options),
 		forgetDiscovery: async () => rm(path.join(home, '.kube'), {recursive: true, force: true}),
 		refusals: () => refusals,
-		atEnd(undo) {
-			undos.push(undo);
+		atEnd(cleanup) {
+			cleanups.push(cleanup);
 		},
 		async end() {
-			for (const undo of undos.toReversed()) {
-				await undo();
+			for (const cleanup of cleanups.toReversed()) {
+				await cleanup();
 			}
 
 			await rm(home, {recursive: true, force: true});

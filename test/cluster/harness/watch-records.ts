@@ -24,7 +24,7 @@ type Secret = {
 };
 type Body = {version: number; info: {status: string; description: string}; [key: string]: unknown};
 
-const writeOf = ({metadata: {labels, managedFields}, data}: Secret): Write => {
+const parseWrite = ({metadata: {labels, managedFields}, data}: Secret): Write => {
 	const packed = Buffer.from(Buffer.from(data.release, 'base64').toString(), 'base64');
 	const body = JSON.parse(gunzipSync(packed).toString()) as Body;
 	return {
@@ -68,7 +68,7 @@ export const watchRecords = (trial: Trial, kubectl: string, release: string): Re
 				.slice(0, -1)
 				.map(line => JSON.parse(line) as {type: string; object: Secret})
 				.filter(({type}) => type !== 'DELETED')
-				.map(({object}) => writeOf(object)),
+				.map(({object}) => parseWrite(object)),
 		stop() {
 			child.kill();
 		},

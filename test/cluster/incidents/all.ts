@@ -1,3 +1,4 @@
+import {clusterIncidents} from './cluster.ts';
 import {driftIncidents} from './drift.ts';
 import {healthyReleases} from './healthy.ts';
 import {hookIncidents} from './hooks.ts';
@@ -6,8 +7,7 @@ import {lockIncidents} from './locks.ts';
 import {operationIncidents} from './operations.ts';
 import {ownerIncidents} from './owners.ts';
 import {recordIncidents} from './records.ts';
-import {refusalIncidents} from './refusals.ts';
-import {surroundingIncidents} from './surroundings.ts';
+import {rejectedCommandIncidents} from './rejected-commands.ts';
 
 /** Every incident that the tests can produce. */
 export const incidents: readonly Incident[] = [
@@ -15,9 +15,9 @@ export const incidents: readonly Incident[] = [
 	...recordIncidents,
 	...operationIncidents,
 	...hookIncidents,
-	...refusalIncidents,
+	...rejectedCommandIncidents,
 	...ownerIncidents,
 	...driftIncidents,
-	...surroundingIncidents,
+	...clusterIncidents,
 	...healthyReleases,
 ];

@@ -1,10 +1,10 @@
 /** Incidents in which live resources differ from the manifest or are unhealthy. */
 import {chart, until} from '../harness/trial.ts';
-import {defineWidgets, groupOf, nextChart, volumesFor, widgets} from './around.ts';
 import {incident, type Incident} from './incident.ts';
-import {objects} from './refusals.ts';
+import {objectsFlag} from './rejected-commands.ts';
+import {createNextChartVersion, createVolumes, defineWidgets, getWidgetGroup, widgetFlags} from './setup.ts';
 
-const settled = ['--wait', '--timeout=60s'];
+const waitFlags = ['--wait', '--timeout=60s'];
 
 export const driftIncidents: readonly Incident[] = [
 	incident(
@@ -31,7 +31,7 @@ export const driftIncidents: readonly Incident[] = [
 		'object-deleted-by-hand',
 		{row: 'drift', story: ['install', 'delete its Service by hand']},
 		async (trial, major, release) => {
-			await trial.helm(major, ['install', release, chart('web'), ...settled]);
+			await trial.helm(major, ['install', release, chart('web'), ...waitFlags]);
 			await trial.kubectl(['delete', 'service', release]);
 		},
 	),
@@ -40,10 +40,10 @@ export const driftIncidents: readonly Incident[] = [
 		{row: 'drift', story: ['install a custom resource', 'change a field of it by hand']},
 		async (trial, major, release) => {
 			await defineWidgets(trial);
-			await trial.helm(major, ['install', release, chart('custom'), ...widgets(trial)]);
+			await trial.helm(major, ['install', release, chart('custom'), ...widgetFlags(trial)]);
 			await trial.kubectl([
 				'patch',
-				`widgets.${groupOf(trial)}`,
+				`widgets.${getWidgetGroup(trial)}`,
 				release,
 				'--type=merge',
 				'-p',
@@ -68,13 +68,13 @@ export const driftIncidents: readonly Incident[] = [
 				'install',
 				release,
 				chart('custom'),
-				...widgets(trial),
+				...widgetFlags(trial),
 				...(major === 4 ? ['--server-side=false'] : []),
 			]);
-			await trial.helm(major, ['upgrade', release, chart('custom'), ...widgets(trial)]);
+			await trial.helm(major, ['upgrade', release, chart('custom'), ...widgetFlags(trial)]);
 			await trial.kubectl([
 				'patch',
-				`widgets.${groupOf(trial)}`,
+				`widgets.${getWidgetGroup(trial)}`,
 				release,
 				'--type=merge',
 				'-p',
@@ -95,7 +95,7 @@ export const driftIncidents: readonly Incident[] = [
 			],
 		},
 		async (trial, major, release) => {
-			await trial.helm(major, ['install', release, chart('web'), ...settled]);
+			await trial.helm(major, ['install', release, chart('web'), ...waitFlags]);
 			await trial.kubectl(['scale', `deployment/${release}`, '--replicas=5']);
 			await trial.helm(major, ['upgrade', release, chart('web'), '--set=image=registry.example.test/web:1.9.0'], {
 				mayFail: true,
@@ -134,7 +134,7 @@ export const driftIncidents: readonly Incident[] = [
 					],
 				},
 			};
-			await trial.helm(major, ['upgrade', release, chart('raw'), objects(service)], {mayFail: true});
+			await trial.helm(major, ['upgrade', release, chart('raw'), objectsFlag(service)], {mayFail: true});
 		},
 	),
 	incident(
@@ -148,8 +148,8 @@ export const driftIncidents: readonly Incident[] = [
 			],
 		},
 		async (trial, major, release) => {
-			await trial.helm(major, ['install', release, chart('web'), ...settled]);
-			const next = nextChart(trial, 'web', 'templates/deployment.yaml', text =>
+			await trial.helm(major, ['install', release, chart('web'), ...waitFlags]);
+			const next = createNextChartVersion(trial, 'web', 'templates/deployment.yaml', text =>
 				text.replace('annotations:\n', 'annotations:\n        fate: unready\n'),
 			);
 			await trial.helm(major, ['upgrade', release, next, '--wait', '--timeout=3s'], {mayFail: true});
@@ -163,7 +163,7 @@ export const driftIncidents: readonly Incident[] = [
 			story: ['install', 'upgrade of the same chart with other values, whose pods never get ready'],
 		},
 		async (trial, major, release) => {
-			await trial.helm(major, ['install', release, chart('web'), ...settled]);
+			await trial.helm(major, ['install', release, chart('web'), ...waitFlags]);
 			await trial.helm(
 				major,
 				[
@@ -193,8 +193,8 @@ export const driftIncidents: readonly Incident[] = [
 			story: ['install a chart with a bound PVC', 'upgrade that deletes the PVC and its data'],
 		},
 		async (trial, major, release) => {
-			await volumesFor(trial, `data-${release}-0`, `${release}-archive`);
-			await trial.helm(major, ['install', release, chart('store'), ...settled]);
+			await createVolumes(trial, `data-${release}-0`, `${release}-archive`);
+			await trial.helm(major, ['install', release, chart('store'), ...waitFlags]);
 			await trial.helm(major, ['upgrade', release, chart('store'), '--set=claim=false']);
 			await until('the claim to be gone', async () => {
 				const {stdout} = await trial.kubectl([
@@ -216,8 +216,8 @@ export const driftIncidents: readonly Incident[] = [
 			story: ['install a stateful application', 'upgrade that increases the size in volumeClaimTemplates'],
 		},
 		async (trial, major, release) => {
-			await volumesFor(trial, `data-${release}-0`);
-			await trial.helm(major, ['install', release, chart('store'), '--set=claim=false', ...settled]);
+			await createVolumes(trial, `data-${release}-0`);
+			await trial.helm(major, ['install', release, chart('store'), '--set=claim=false', ...waitFlags]);
 			await trial.helm(major, ['upgrade', release, chart('store'), '--set=claim=false,size=2Gi'], {
 				mayFail: true,
 			});
@@ -234,13 +234,13 @@ export const driftIncidents: readonly Incident[] = [
 			],
 		},
 		async (trial, major, release) => {
-			await trial.helm(major, ['install', release, chart('web'), ...settled]);
+			await trial.helm(major, ['install', release, chart('web'), ...waitFlags]);
 			await trial.helm(
 				major,
 				['upgrade', release, chart('web'), '--set=budget=true,mode=green', '--wait', '--timeout=1ms'],
 				{mayFail: true},
 			);
-			await trial.helm(major, ['upgrade', release, chart('web'), '--set=mode=red', ...settled]);
+			await trial.helm(major, ['upgrade', release, chart('web'), '--set=mode=red', ...waitFlags]);
 		},
 	),
 ];

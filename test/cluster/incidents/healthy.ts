@@ -1,11 +1,11 @@
 /** Healthy releases, for which any finding above `info` is a false positive. */
 import {chart, until, type Trial} from '../harness/trial.ts';
-import {defineWidgets, volumesFor, widgets} from './around.ts';
 import {incident, type Incident} from './incident.ts';
+import {createVolumes, defineWidgets, widgetFlags} from './setup.ts';
 
-const settled = ['--wait', '--timeout=60s'];
+const waitFlags = ['--wait', '--timeout=60s'];
 
-const replicasOf = async (trial: Trial, release: string): Promise<string> => {
+const getReplicaCounts = async (trial: Trial, release: string): Promise<string> => {
 	const {stdout} = await trial.kubectl([
 		'get',
 		'deployment',
@@ -21,16 +21,16 @@ export const healthyReleases: readonly Incident[] = [
 		'healthy-web',
 		{row: 'none', story: ['install', 'upgrade', 'all is ready']},
 		async (trial, major, release) => {
-			await trial.helm(major, ['install', release, chart('web'), ...settled]);
-			await trial.helm(major, ['upgrade', release, chart('web'), '--set=mode=green,replicas=3', ...settled]);
+			await trial.helm(major, ['install', release, chart('web'), ...waitFlags]);
+			await trial.helm(major, ['upgrade', release, chart('web'), '--set=mode=green,replicas=3', ...waitFlags]);
 		},
 	),
 	incident(
 		'healthy-web-client-side',
 		{row: 'none', majors: [4], story: ['install with --server-side=false', 'upgrade', 'all is ready']},
 		async (trial, major, release) => {
-			await trial.helm(major, ['install', release, chart('web'), '--server-side=false', ...settled]);
-			await trial.helm(major, ['upgrade', release, chart('web'), '--set=mode=green,replicas=3', ...settled]);
+			await trial.helm(major, ['install', release, chart('web'), '--server-side=false', ...waitFlags]);
+			await trial.helm(major, ['upgrade', release, chart('web'), '--set=mode=green,replicas=3', ...waitFlags]);
 		},
 	),
 	incident(
@@ -48,25 +48,25 @@ export const healthyReleases: readonly Incident[] = [
 				release,
 				chart('web'),
 				'--set=autoscaling=true,budget=true',
-				...settled,
+				...waitFlags,
 			]);
-			await until('the autoscaler to scale', async () => (await replicasOf(trial, release)) === '2 2');
+			await until('the autoscaler to scale', async () => (await getReplicaCounts(trial, release)) === '2 2');
 		},
 	),
 	incident(
 		'healthy-store',
 		{row: 'none', story: ['create PersistentVolumes', 'install a stateful application with PVCs', 'all is ready']},
 		async (trial, major, release) => {
-			await volumesFor(trial, `data-${release}-0`, `${release}-archive`);
-			await trial.helm(major, ['install', release, chart('store'), ...settled]);
+			await createVolumes(trial, `data-${release}-0`, `${release}-archive`);
+			await trial.helm(major, ['install', release, chart('store'), ...waitFlags]);
 		},
 	),
 	incident(
 		'healthy-hooks',
 		{row: 'none', story: ['install with hooks of every event', 'upgrade', 'run its tests']},
 		async (trial, major, release) => {
-			await trial.helm(major, ['install', release, chart('hooks'), ...settled]);
-			await trial.helm(major, ['upgrade', release, chart('hooks'), '--set=mode=green', ...settled]);
+			await trial.helm(major, ['install', release, chart('hooks'), ...waitFlags]);
+			await trial.helm(major, ['upgrade', release, chart('hooks'), '--set=mode=green', ...waitFlags]);
 			await trial.helm(major, ['test', release, '--timeout=60s']);
 		},
 	),
@@ -75,8 +75,8 @@ export const healthyReleases: readonly Incident[] = [
 		{row: 'none', story: ['define a custom resource', 'install one', 'upgrade it']},
 		async (trial, major, release) => {
 			await defineWidgets(trial);
-			await trial.helm(major, ['install', release, chart('custom'), ...widgets(trial)]);
-			await trial.helm(major, ['upgrade', release, chart('custom'), ...widgets(trial, 'size=4')]);
+			await trial.helm(major, ['install', release, chart('custom'), ...widgetFlags(trial)]);
+			await trial.helm(major, ['upgrade', release, chart('custom'), ...widgetFlags(trial, 'size=4')]);
 		},
 	),
 	incident(
@@ -105,7 +105,7 @@ export const healthyReleases: readonly Incident[] = [
 			],
 		},
 		async (trial, major, release) => {
-			await trial.helm(major, ['install', release, chart('web'), ...settled]);
+			await trial.helm(major, ['install', release, chart('web'), ...waitFlags]);
 			await trial.helm(
 				major,
 				[

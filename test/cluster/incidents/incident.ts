@@ -24,23 +24,23 @@ export type Incident = {
 	readonly make: (trial: Trial, major: Major) => Promise<void>;
 };
 
-type Story = {readonly row: string; readonly story: readonly string[]} & Partial<
+type IncidentOptions = {readonly row: string; readonly story: readonly string[]} & Partial<
 	Pick<Incident, 'situation' | 'majors' | 'quietMinutes' | 'bulky' | 'ownCluster'>
 >;
 
 /** Defines an incident for a release named `api`, by default for Helm 3 and 4. */
 export const incident = (
 	name: string,
-	told: Story,
+	options: IncidentOptions,
 	make: (trial: Trial, major: Major, release: string) => Promise<void>,
 ): Incident => ({
 	name,
-	situation: told.row,
+	situation: options.row,
 	majors: [3, 4],
 	release: 'api',
 	quietMinutes: 41,
 	bulky: false,
 	ownCluster: false,
-	...told,
+	...options,
 	make: async (trial, major) => make(trial, major, 'api'),
 });

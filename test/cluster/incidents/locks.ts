@@ -1,10 +1,10 @@
 /** Incidents in which Helm is killed during an operation. */
 import {chart, recordStatus, until, type Major, type Trial} from '../harness/trial.ts';
-import {guard, volumesFor} from './around.ts';
 import {incident, type Incident} from './incident.ts';
+import {addFinalizer, createVolumes} from './setup.ts';
 
 /** Returns the pod template's `fate` annotation, or an empty string if the Deployment does not exist yet. */
-const fateOf = async (trial: Trial, release: string): Promise<string> => {
+const getPodFate = async (trial: Trial, release: string): Promise<string> => {
 	const {stdout} = await trial.kubectl([
 		'get',
 		'deployment',
@@ -16,7 +16,7 @@ const fateOf = async (trial: Trial, release: string): Promise<string> => {
 	return stdout;
 };
 
-type Cut = {
+type InterruptedCommand = {
 	readonly arguments: readonly string[];
 	readonly release: string;
 	readonly revision: number;
@@ -24,21 +24,21 @@ type Cut = {
 };
 
 /** Starts a Helm command that waits for unready pods, and kills it once its manifest is applied. */
-const killOnce = async (trial: Trial, major: Major, run: Cut): Promise<void> => {
+const killAfterApply = async (trial: Trial, major: Major, run: InterruptedCommand): Promise<void> => {
 	const running = trial.startHelm(major, run.arguments);
 	await until(
 		`${run.release}.v${run.revision} ${run.status}`,
 		async () => (await recordStatus(trial, run.release, run.revision)) === run.status,
 	);
 	// Helm writes the record first, so also wait for the Deployment to change.
-	await until('the pods to be unready', async () => (await fateOf(trial, run.release)) === 'unready');
+	await until('the pods to be unready', async () => (await getPodFate(trial, run.release)) === 'unready');
 	await running.kill('SIGKILL');
 };
 
 /** Leaves revision 1 deployed, and revision 2 fully applied but `pending-upgrade`. */
 export const killedUpgrade = async (trial: Trial, major: Major, release: string): Promise<void> => {
 	await trial.helm(major, ['install', release, chart('web'), '--wait', '--timeout=60s']);
-	await killOnce(trial, major, {
+	await killAfterApply(trial, major, {
 		arguments: ['upgrade', release, chart('web'), '--set=fate=unready,mode=green', '--wait', '--timeout=5m'],
 		release,
 		revision: 2,
@@ -48,7 +48,7 @@ export const killedUpgrade = async (trial: Trial, major: Major, release: string)
 
 /** Leaves revision 1 `pending-install`. */
 export const killedInstall = async (trial: Trial, major: Major, release: string): Promise<void> => {
-	await killOnce(trial, major, {
+	await killAfterApply(trial, major, {
 		arguments: ['install', release, chart('web'), '--set=fate=unready', '--wait', '--timeout=5m'],
 		release,
 		revision: 1,
@@ -60,7 +60,7 @@ export const killedInstall = async (trial: Trial, major: Major, release: string)
 export const killedRollback = async (trial: Trial, major: Major, release: string): Promise<void> => {
 	await trial.helm(major, ['install', release, chart('web'), '--set=fate=unready']);
 	await trial.helm(major, ['upgrade', release, chart('web'), '--set=fate=', '--wait', '--timeout=60s']);
-	await killOnce(trial, major, {
+	await killAfterApply(trial, major, {
 		arguments: ['rollback', release, '1', '--wait', '--timeout=5m'],
 		release,
 		revision: 3,
@@ -116,7 +116,7 @@ export const lockIncidents: readonly Incident[] = [
 			],
 		},
 		async (trial, major, release) => {
-			await volumesFor(trial, `data-${release}-0`, `${release}-archive`);
+			await createVolumes(trial, `data-${release}-0`, `${release}-archive`);
 			const running = trial.startHelm(major, [
 				'install',
 				release,
@@ -158,7 +158,7 @@ export const lockIncidents: readonly Incident[] = [
 				'--wait',
 				'--timeout=5m',
 			]);
-			await until('the pods to be unready', async () => (await fateOf(trial, release)) === 'unready');
+			await until('the pods to be unready', async () => (await getPodFate(trial, release)) === 'unready');
 			await running.kill('SIGTERM');
 		},
 	),
@@ -174,7 +174,7 @@ export const lockIncidents: readonly Incident[] = [
 		},
 		async (trial, major, release) => {
 			await trial.helm(major, ['install', release, chart('web')]);
-			await guard(trial, 'configmap', `${release}-config`);
+			await addFinalizer(trial, 'configmap', `${release}-config`);
 			const running = trial.startHelm(major, ['uninstall', release, '--wait', '--timeout=5m']);
 			await until('the Deployment to be gone', async () => {
 				const {stdout} = await trial.kubectl([
@@ -256,7 +256,7 @@ export const lockIncidents: readonly Incident[] = [
 				'record 2 to be written',
 				async () => (await recordStatus(trial, release, 2)) === 'pending-upgrade',
 			);
-			await until('the upgrade to be applied', async () => (await fateOf(trial, release)) === 'unready');
+			await until('the upgrade to be applied', async () => (await getPodFate(trial, release)) === 'unready');
 			await trial.helm(major, ['rollback', release, '1', '--history-max=0']);
 			await running.ended;
 		},

@@ -1,11 +1,11 @@
 /** Operations that fail, half succeed, or succeed where they should not. */
 import {apply, chart, recordStatus, until} from '../harness/trial.ts';
-import {defineWidgets, removeBeta, restrict, widgets} from './around.ts';
 import {incident, type Incident} from './incident.ts';
-import {revisions} from './records.ts';
+import {createRevisions} from './records.ts';
+import {createRestrictedUser, defineWidgets, removeBeta, widgetFlags} from './setup.ts';
 
 /** Flags that make an upgrade time out waiting for pods. */
-const timedOut = ['--set=fate=unready,mode=green', '--wait', '--timeout=3s'];
+const timeoutFlags = ['--set=fate=unready,mode=green', '--wait', '--timeout=3s'];
 
 export const operationIncidents: readonly Incident[] = [
 	incident(
@@ -13,7 +13,7 @@ export const operationIncidents: readonly Incident[] = [
 		{row: 'wait-timed-out', story: ['install', 'upgrade with --wait to pods that never get ready']},
 		async (trial, major, release) => {
 			await trial.helm(major, ['install', release, chart('web'), '--wait', '--timeout=60s']);
-			await trial.helm(major, ['upgrade', release, chart('web'), ...timedOut], {mayFail: true});
+			await trial.helm(major, ['upgrade', release, chart('web'), ...timeoutFlags], {mayFail: true});
 		},
 	),
 	incident(
@@ -40,9 +40,9 @@ export const operationIncidents: readonly Incident[] = [
 			story: ['install', 'upgrade', 'two upgrades that time out: a plain rollback would go to the first of them'],
 		},
 		async (trial, major, release) => {
-			await revisions(trial, major, release, 2);
-			await trial.helm(major, ['upgrade', release, chart('web'), ...timedOut], {mayFail: true});
-			await trial.helm(major, ['upgrade', release, chart('web'), ...timedOut, '--set=replicas=3'], {
+			await createRevisions(trial, major, release, 2);
+			await trial.helm(major, ['upgrade', release, chart('web'), ...timeoutFlags], {mayFail: true});
+			await trial.helm(major, ['upgrade', release, chart('web'), ...timeoutFlags, '--set=replicas=3'], {
 				mayFail: true,
 			});
 		},
@@ -157,7 +157,7 @@ export const operationIncidents: readonly Incident[] = [
 		'uninstalled-kept',
 		{row: 'uninstalled-kept', story: ['install', 'upgrade', 'uninstall --keep-history']},
 		async (trial, major, release) => {
-			await revisions(trial, major, release, 2);
+			await createRevisions(trial, major, release, 2);
 			await trial.helm(major, ['uninstall', release, '--keep-history']);
 		},
 	),
@@ -174,8 +174,8 @@ export const operationIncidents: readonly Incident[] = [
 		},
 		async (trial, major, release) => {
 			await defineWidgets(trial);
-			await trial.helm(major, ['install', release, chart('custom'), ...widgets(trial, 'version=v1beta1')]);
-			await trial.helm(major, ['upgrade', release, chart('custom'), ...widgets(trial, 'version=v1')]);
+			await trial.helm(major, ['install', release, chart('custom'), ...widgetFlags(trial, 'version=v1beta1')]);
+			await trial.helm(major, ['upgrade', release, chart('custom'), ...widgetFlags(trial, 'version=v1')]);
 			await removeBeta(trial);
 			await trial.helm(major, ['rollback', release, '1'], {mayFail: true});
 		},
@@ -191,7 +191,7 @@ export const operationIncidents: readonly Incident[] = [
 		},
 		async (trial, major, release) => {
 			await defineWidgets(trial);
-			await trial.helm(major, ['install', release, chart('custom'), ...widgets(trial, 'version=v1beta1')]);
+			await trial.helm(major, ['install', release, chart('custom'), ...widgetFlags(trial, 'version=v1beta1')]);
 			await removeBeta(trial);
 		},
 	),
@@ -206,7 +206,7 @@ export const operationIncidents: readonly Incident[] = [
 		},
 		async (trial, major, release) => {
 			await trial.helm(major, ['install', release, chart('web'), '--wait', '--timeout=60s']);
-			await restrict(trial, [
+			await createRestrictedUser(trial, [
 				{apiGroups: [''], resources: ['secrets'], verbs: ['get', 'list', 'create', 'patch']},
 				{apiGroups: [''], resources: ['configmaps', 'services', 'pods'], verbs: ['*']},
 				{apiGroups: ['apps', 'autoscaling', 'policy'], resources: ['*'], verbs: ['*']},

@@ -1,16 +1,16 @@
 /** Incidents that involve other releases, mixed Helm versions, GitOps controllers or missing permissions. */
 import {chart} from '../harness/trial.ts';
-import {restrict} from './around.ts';
 import {incident, type Incident} from './incident.ts';
-import {revisions} from './records.ts';
-import {objects} from './refusals.ts';
+import {createRevisions} from './records.ts';
+import {objectsFlag} from './rejected-commands.ts';
+import {createRestrictedUser} from './setup.ts';
 
 export const ownerIncidents: readonly Incident[] = [
 	incident(
 		'stolen-object',
 		{row: 'stolen-object', story: ['install `api`', "annotate its ConfigMap as release `other`'s"]},
 		async (trial, major, release) => {
-			await revisions(trial, major, release, 2);
+			await createRevisions(trial, major, release, 2);
 			await trial.kubectl([
 				'annotate',
 				'configmap',
@@ -31,12 +31,12 @@ export const ownerIncidents: readonly Incident[] = [
 		},
 		async (trial, major, release) => {
 			const shared = {apiVersion: 'v1', kind: 'ConfigMap', metadata: {name: 'shared'}, data: {mode: 'blue'}};
-			await trial.helm(major, ['install', release, chart('raw'), objects(shared)]);
+			await trial.helm(major, ['install', release, chart('raw'), objectsFlag(shared)]);
 			await trial.helm(major, [
 				'install',
 				'other',
 				chart('raw'),
-				objects({...shared, data: {mode: 'green'}}),
+				objectsFlag({...shared, data: {mode: 'green'}}),
 				'--take-ownership',
 			]);
 		},
@@ -104,7 +104,7 @@ export const ownerIncidents: readonly Incident[] = [
 		{row: 'forbidden', story: ['install', 'upgrade as a user who may not patch Deployments']},
 		async (trial, major, release) => {
 			await trial.helm(major, ['install', release, chart('web')]);
-			await restrict(trial, [
+			await createRestrictedUser(trial, [
 				{apiGroups: [''], resources: ['secrets', 'configmaps', 'services'], verbs: ['*']},
 				{apiGroups: ['apps'], resources: ['deployments'], verbs: ['get', 'list', 'watch']},
 			]);
@@ -124,7 +124,7 @@ export const ownerIncidents: readonly Incident[] = [
 		},
 		async (trial, major, release) => {
 			await trial.helm(major, ['install', release, chart('web')]);
-			await restrict(trial, [{apiGroups: ['apps'], resources: ['deployments'], verbs: ['get']}]);
+			await createRestrictedUser(trial, [{apiGroups: ['apps'], resources: ['deployments'], verbs: ['get']}]);
 			await trial.helm(
 				major,
 				['upgrade', release, chart('web'), '--set=replicas=3', '--kube-as-user=half-blind'],
@@ -136,7 +136,7 @@ export const ownerIncidents: readonly Incident[] = [
 		'long-history',
 		{row: 'huge-ledger', story: ['25 revisions, none of them ever pruned', 'all is ready']},
 		async (trial, major, release) => {
-			await revisions(trial, major, release, 25);
+			await createRevisions(trial, major, release, 25);
 			await trial.kubectl(['rollout', 'status', `deployment/${release}`, '--timeout=60s']);
 		},
 	),

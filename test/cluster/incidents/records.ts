@@ -25,11 +25,11 @@ type Body = {
 
 const decode = (text: string): Buffer => Buffer.from(text, 'base64');
 const encode = (bytes: Uint8Array | string): string => Buffer.from(bytes).toString('base64');
-const payloadOf = (secret: RecordSecret): string => decode(secret.data.release).toString();
+const getPayload = (secret: RecordSecret): string => decode(secret.data.release).toString();
 
 // The fixture charts contain nothing that JSON.parse would alter.
 const unpack = (secret: RecordSecret): Body => {
-	const json = gunzipSync(decode(payloadOf(secret))).toString();
+	const json = gunzipSync(decode(getPayload(secret))).toString();
 	return JSON.parse(json) as Body;
 };
 
@@ -54,15 +54,15 @@ const deleteRecord = async (trial: Trial, release: string, revision: number): Pr
 };
 
 /** Installs the `web` chart and upgrades it until there are `count` revisions. */
-export const revisions = async (trial: Trial, major: Major, release: string, count: number): Promise<void> => {
+export const createRevisions = async (trial: Trial, major: Major, release: string, count: number): Promise<void> => {
 	await trial.helm(major, ['install', release, chart('web'), '--set=mode=mode-1']);
 	for (let revision = 2; revision <= count; revision++) {
 		await trial.helm(major, ['upgrade', release, chart('web'), `--set=mode=mode-${revision}`, '--history-max=0']);
 	}
 };
 
-const cutRecord = async (trial: Trial, release: string, revision: number): Promise<void> => {
-	const payload = payloadOf(await readRecord(trial, release, revision));
+const truncateRecord = async (trial: Trial, release: string, revision: number): Promise<void> => {
+	const payload = getPayload(await readRecord(trial, release, revision));
 	// Valid base64 never has a length of 4n + 1.
 	const length = Math.floor(payload.length * 0.15) * 4 + 1;
 	await patchRecord(trial, release, revision, {data: {release: encode(payload.slice(0, length))}});
@@ -80,7 +80,7 @@ export const recordIncidents: readonly Incident[] = [
 			],
 		},
 		async (trial, major, release) => {
-			await revisions(trial, major, release, 2);
+			await createRevisions(trial, major, release, 2);
 			await patchRecord(trial, release, 2, {metadata: {labels: {status: 'failed'}}});
 		},
 	),
@@ -88,7 +88,7 @@ export const recordIncidents: readonly Incident[] = [
 		'two-deployed',
 		{row: 'ledger-mismatch', story: ['install', 'upgrade', 'set record 1 to `deployed` again, body and label']},
 		async (trial, major, release) => {
-			await revisions(trial, major, release, 2);
+			await createRevisions(trial, major, release, 2);
 			const body = unpack(await readRecord(trial, release, 1));
 			body.info.status = 'deployed';
 			await patchRecord(trial, release, 1, {
@@ -101,15 +101,15 @@ export const recordIncidents: readonly Incident[] = [
 		'newest-cut',
 		{row: 'corrupt-record', story: ['install', 'upgrade', 'truncate the payload of record 2']},
 		async (trial, major, release) => {
-			await revisions(trial, major, release, 2);
-			await cutRecord(trial, release, 2);
+			await createRevisions(trial, major, release, 2);
+			await truncateRecord(trial, release, 2);
 		},
 	),
 	incident(
 		'newest-empty',
 		{row: 'corrupt-record', story: ['install', 'upgrade', 'take the key `release` out of record 2']},
 		async (trial, major, release) => {
-			await revisions(trial, major, release, 2);
+			await createRevisions(trial, major, release, 2);
 			await patchRecord(trial, release, 2, {data: {release: null}});
 		},
 	),
@@ -124,8 +124,8 @@ export const recordIncidents: readonly Incident[] = [
 			],
 		},
 		async (trial, major, release) => {
-			await revisions(trial, major, release, 2);
-			const packed = decode(payloadOf(await readRecord(trial, release, 2)));
+			await createRevisions(trial, major, release, 2);
+			const packed = decode(getPayload(await readRecord(trial, release, 2)));
 			const middle = Math.floor(packed.length / 2);
 			packed.writeUInt8(255 - packed.readUInt8(middle), middle);
 			await patchRecord(trial, release, 2, {data: {release: encode(encode(packed))}});
@@ -135,15 +135,15 @@ export const recordIncidents: readonly Incident[] = [
 		'older-cut',
 		{row: 'corrupt-record', story: ['three revisions', 'truncate the payload of record 1']},
 		async (trial, major, release) => {
-			await revisions(trial, major, release, 3);
-			await cutRecord(trial, release, 1);
+			await createRevisions(trial, major, release, 3);
+			await truncateRecord(trial, release, 1);
 		},
 	),
 	incident(
 		'hole',
 		{row: 'history-hole', story: ['five revisions', 'delete record 3']},
 		async (trial, major, release) => {
-			await revisions(trial, major, release, 5);
+			await createRevisions(trial, major, release, 5);
 			await deleteRecord(trial, release, 3);
 		},
 	),
@@ -151,7 +151,7 @@ export const recordIncidents: readonly Incident[] = [
 		'newest-deleted',
 		{row: 'no-deployed-release', story: ['install', 'upgrade', 'delete record 2, the deployed one']},
 		async (trial, major, release) => {
-			await revisions(trial, major, release, 2);
+			await createRevisions(trial, major, release, 2);
 			await deleteRecord(trial, release, 2);
 		},
 	),
@@ -165,7 +165,7 @@ export const recordIncidents: readonly Incident[] = [
 			],
 		},
 		async (trial, major, release) => {
-			await revisions(trial, major, release, 1);
+			await createRevisions(trial, major, release, 1);
 			const other = `${trial.namespace}-copy`;
 			await trial.kubectl(['create', 'namespace', other]);
 			const {
@@ -191,7 +191,7 @@ export const recordIncidents: readonly Incident[] = [
 			story: ['15 revisions', 'rollback to 2 without --history-max: it prunes to ten, the target included'],
 		},
 		async (trial, major, release) => {
-			await revisions(trial, major, release, 15);
+			await createRevisions(trial, major, release, 15);
 			await trial.helm(major, ['rollback', release, '2']);
 			await until('the rollback to be recorded', async () => {
 				const {exitCode} = await trial.kubectl(['get', 'secret', recordName(release, 16)], {mayFail: true});

@@ -1,7 +1,14 @@
 /** Releases to uninstall, each with its expected plan. */
 import type {PolicyFlags} from '../../../source/config/policy.ts';
 import {apply, chart, majors, type Major, type Trial} from '../harness/trial.ts';
-import {applyOutside, defineWidgets, guard, restrict, volumesFor, widgets} from '../incidents/around.ts';
+import {
+	addFinalizer,
+	applyClusterScoped,
+	createRestrictedUser,
+	createVolumes,
+	defineWidgets,
+	widgetFlags,
+} from '../incidents/setup.ts';
 
 export type Situation = {
 	readonly name: string;
@@ -17,9 +24,9 @@ export type Situation = {
 	readonly make: (trial: Trial, major: Major) => Promise<void>;
 };
 
-type Told = Pick<Situation, 'make'> & Partial<Situation>;
+type SituationOptions = Pick<Situation, 'make'> & Partial<Situation>;
 
-const situation = (name: string, told: Told): Situation => ({
+const situation = (name: string, options: SituationOptions): Situation => ({
 	name,
 	majors,
 	codes: () => [],
@@ -27,22 +34,22 @@ const situation = (name: string, told: Told): Situation => ({
 	kept: () => [],
 	notes: [],
 	flags: {timeout: 20},
-	...told,
+	...options,
 });
 
-const config = (name: string, annotations: Readonly<Record<string, string>> = {}): object => ({
+const configMap = (name: string, annotations: Readonly<Record<string, string>> = {}): object => ({
 	apiVersion: 'v1',
 	kind: 'ConfigMap',
 	metadata: {name, annotations},
 });
 
-const objects = (...list: readonly unknown[]): string => `--set-json=objects=${JSON.stringify(list)}`;
+const objectsFlag = (...list: readonly unknown[]): string => `--set-json=objects=${JSON.stringify(list)}`;
 
 const keep = (value: string) => ({'helm.sh/resource-policy': value});
 
 /** Creates a PersistentVolume with the Delete reclaim policy, reserved for a PVC. */
-const volumeThatGoes = async (trial: Trial, claim: string): Promise<void> =>
-	applyOutside(trial, {
+const createDeletableVolume = async (trial: Trial, claim: string): Promise<void> =>
+	applyClusterScoped(trial, {
 		apiVersion: 'v1',
 		kind: 'PersistentVolume',
 		metadata: {name: `${trial.namespace}-${claim}`},
@@ -74,13 +81,18 @@ export const situations: readonly Situation[] = [
 				'install',
 				'api',
 				chart('raw'),
-				objects(
-					config('plain'),
-					config('kept', keep('keep')),
-					config('loud', keep(' KEEP ')),
-					config('other', keep('retain')),
-					{apiVersion: 'v1', kind: 'List', items: [config('item', keep('keep'))]},
-					{apiVersion: 'v1', kind: 'List', metadata: {annotations: keep('keep')}, items: [config('whole')]},
+				objectsFlag(
+					configMap('plain'),
+					configMap('kept', keep('keep')),
+					configMap('loud', keep(' KEEP ')),
+					configMap('other', keep('retain')),
+					{apiVersion: 'v1', kind: 'List', items: [configMap('item', keep('keep'))]},
+					{
+						apiVersion: 'v1',
+						kind: 'List',
+						metadata: {annotations: keep('keep')},
+						items: [configMap('whole')],
+					},
 				),
 			]);
 			await trial.kubectl(['annotate', 'configmap', 'plain', 'helm.sh/resource-policy=keep']);
@@ -90,7 +102,7 @@ export const situations: readonly Situation[] = [
 		deleted: () => ['/api'],
 		async make(trial, major) {
 			await defineWidgets(trial);
-			await trial.helm(major, ['install', 'api', chart('custom'), ...widgets(trial, 'version=v1')]);
+			await trial.helm(major, ['install', 'api', chart('custom'), ...widgetFlags(trial, 'version=v1')]);
 		},
 	}),
 	situation('a chart with a subchart', {
@@ -103,7 +115,7 @@ export const situations: readonly Situation[] = [
 		deleted: () => ['PersistentVolumeClaim/api-archive', '/api', '/api'],
 		notes: ['1 PVC from StatefulSet volumeClaimTemplates remains with its data'],
 		async make(trial, major) {
-			await volumesFor(trial, 'api-archive', 'data-api-0');
+			await createVolumes(trial, 'api-archive', 'data-api-0');
 			await trial.helm(major, [
 				'install',
 				'api',
@@ -117,8 +129,8 @@ export const situations: readonly Situation[] = [
 	situation('a PVC whose volume is deleted', {
 		codes: () => ['loses-claim'],
 		async make(trial, major) {
-			await volumeThatGoes(trial, 'api-archive');
-			await volumesFor(trial, 'data-api-0');
+			await createDeletableVolume(trial, 'api-archive');
+			await createVolumes(trial, 'data-api-0');
 			await trial.helm(major, [
 				'install',
 				'api',
@@ -132,7 +144,7 @@ export const situations: readonly Situation[] = [
 	situation('a StatefulSet that deletes its PVCs', {
 		codes: () => ['loses-claim'],
 		async make(trial, major) {
-			await volumesFor(trial, 'data-api-0');
+			await createVolumes(trial, 'data-api-0');
 			await trial.helm(major, [
 				'install',
 				'api',
@@ -160,7 +172,7 @@ export const situations: readonly Situation[] = [
 				'install',
 				'api',
 				chart('raw'),
-				objects(config('mine'), config('taken'), config('unmarked')),
+				objectsFlag(configMap('mine'), configMap('taken'), configMap('unmarked')),
 			]);
 			await trial.kubectl(['annotate', 'configmap', 'taken', 'meta.helm.sh/release-name=other', '--overwrite']);
 			await trial.kubectl([
@@ -176,7 +188,7 @@ export const situations: readonly Situation[] = [
 		deleted: major => (major === 3 ? ['/mine'] : []),
 		kept: major => (major === 3 ? [] : ['/mine']),
 		async make(trial, major) {
-			await trial.helm(major, ['install', 'api', chart('raw'), objects(config('mine'))]);
+			await trial.helm(major, ['install', 'api', chart('raw'), objectsFlag(configMap('mine'))]);
 			await trial.kubectl(['label', 'configmap', 'mine', 'app.kubernetes.io/managed-by=somebody', '--overwrite']);
 		},
 	}),
@@ -184,14 +196,14 @@ export const situations: readonly Situation[] = [
 		codes: () => ['finalizer-may-hang'],
 		async make(trial, major) {
 			await trial.helm(major, ['install', 'api', chart('web')]);
-			await guard(trial, 'configmap', 'api-config');
+			await addFinalizer(trial, 'configmap', 'api-config');
 		},
 	}),
 	situation('a finalizer whose likely controller is running', {
 		notes: ['/operator (1 ready), is running.'],
 		async make(trial, major) {
 			const domain = `${trial.namespace}.guards.test`;
-			await trial.helm(major, ['install', 'api', chart('raw'), objects(config('mine'))]);
+			await trial.helm(major, ['install', 'api', chart('raw'), objectsFlag(configMap('mine'))]);
 			await apply(trial, {
 				apiVersion: 'apps/v1',
 				kind: 'Deployment',
@@ -224,7 +236,12 @@ export const situations: readonly Situation[] = [
 	}),
 	situation('resources that are already deleted', {
 		async make(trial, major) {
-			await trial.helm(major, ['install', 'api', chart('raw'), objects(config('mine'), config('gone'))]);
+			await trial.helm(major, [
+				'install',
+				'api',
+				chart('raw'),
+				objectsFlag(configMap('mine'), configMap('gone')),
+			]);
 			await trial.kubectl(['delete', 'configmap', 'gone']);
 		},
 		deleted: () => ['/mine'],
@@ -232,14 +249,14 @@ export const situations: readonly Situation[] = [
 	situation('a failed upgrade that created new resources', {
 		deleted: () => ['/both', '/new'],
 		async make(trial, major) {
-			await trial.helm(major, ['install', 'api', chart('raw'), objects(config('both'), config('old'))]);
+			await trial.helm(major, ['install', 'api', chart('raw'), objectsFlag(configMap('both'), configMap('old'))]);
 			await trial.helm(
 				major,
 				[
 					'upgrade',
 					'api',
 					chart('raw'),
-					objects(config('both'), config('new'), {
+					objectsFlag(configMap('both'), configMap('new'), {
 						apiVersion: 'v1',
 						kind: 'Service',
 						metadata: {name: 'bad'},
@@ -261,15 +278,15 @@ export const situations: readonly Situation[] = [
 	situation('an object in another namespace', {
 		async make(trial, major) {
 			await apply(trial, {apiVersion: 'v1', kind: 'Namespace', metadata: {name: `${trial.namespace}-copy`}});
-			await trial.helm(major, ['install', 'api', chart('raw'), objects(config('mine'))]);
+			await trial.helm(major, ['install', 'api', chart('raw'), objectsFlag(configMap('mine'))]);
 		},
 		deleted: () => ['/mine'],
 	}),
 ];
 
 /** Creates a user who can read the release but cannot delete ConfigMaps. */
-export const cannotDelete = async (trial: Trial): Promise<void> =>
-	restrict(trial, [
+export const createUserWithoutDelete = async (trial: Trial): Promise<void> =>
+	createRestrictedUser(trial, [
 		{apiGroups: [''], resources: ['secrets'], verbs: ['*']},
 		{apiGroups: [''], resources: ['configmaps'], verbs: ['get', 'list', 'create', 'update', 'patch']},
 	]);

@@ -9,7 +9,7 @@ import {readManagedFields} from '../../../source/drift/managed-fields/parse.ts';
 import {helmSdkFieldManagers} from '../../../source/release/history/writers.ts';
 import type {JsonValue} from '../../../source/shared/json.ts';
 
-type Part = readonly [
+type EntrySpec = readonly [
 	manager: string,
 	operation: 'Apply' | 'Update',
 	fields: JsonValue,
@@ -17,7 +17,7 @@ type Part = readonly [
 	subresource?: string,
 ];
 
-const entriesOf = (parts: readonly Part[], rest: Readonly<Record<string, JsonValue>> = {}) =>
+const buildEntries = (parts: readonly EntrySpec[], rest: Readonly<Record<string, JsonValue>> = {}) =>
 	readManagedFields({
 		...rest,
 		metadata: {
@@ -40,7 +40,7 @@ describe('findFieldOwner', () => {
 	it('returns the field manager with a readable label', () => {
 		expect(
 			findFieldOwner(
-				entriesOf([
+				buildEntries([
 					['helm', 'Apply', data('b')],
 					['kubectl-edit', 'Update', data('a')],
 				]),
@@ -57,19 +57,19 @@ describe('findFieldOwner', () => {
 
 	it('returns null for a missing timestamp and for the label of an unknown manager', () => {
 		expect(
-			findFieldOwner(entriesOf([['kubectl', 'Update', {'f:spec': {'f:replicas': {}}}, null, 'scale']]), [
+			findFieldOwner(buildEntries([['kubectl', 'Update', {'f:spec': {'f:replicas': {}}}, null, 'scale']]), [
 				'spec',
 				'replicas',
 			]),
 		).toEqual({manager: 'kubectl', operation: 'Update', subresource: 'scale', time: null, label: 'kubectl scale'});
-		expect(findFieldOwner(entriesOf([['ops-bot', 'Update', data('a')]]), ['data', 'a'])).toMatchObject({
+		expect(findFieldOwner(buildEntries([['ops-bot', 'Update', data('a')]]), ['data', 'a'])).toMatchObject({
 			manager: 'ops-bot',
 			label: null,
 		});
 	});
 
 	it('prefers an Update manager over an Apply manager that shares the field', () => {
-		const entries = entriesOf([
+		const entries = buildEntries([
 			['ops', 'Apply', data('a'), '2026-11-02T12:00:00Z'],
 			['kubectl-edit', 'Update', data('a'), '2026-11-02T11:00:00Z'],
 		]);
@@ -77,7 +77,7 @@ describe('findFieldOwner', () => {
 	});
 
 	it("prefers the most recent Apply manager other than the release's", () => {
-		const entries = entriesOf([
+		const entries = buildEntries([
 			['helm', 'Apply', data('a'), '2026-11-02T13:00:00Z'],
 			['ops', 'Apply', data('a'), '2026-11-02T11:00:00Z'],
 			['dev', 'Apply', data('a'), '2026-11-02T12:00:00Z'],
@@ -89,7 +89,7 @@ describe('findFieldOwner', () => {
 	it('finds the manager of any field inside an added list item', () => {
 		const fields = {'f:spec': {'f:containers': {'k:{"name":"side"}': {'f:image': {}}}}};
 		expect(
-			findFieldOwner(entriesOf([['kubectl-patch', 'Update', fields]]), [
+			findFieldOwner(buildEntries([['kubectl-patch', 'Update', fields]]), [
 				'spec',
 				'containers',
 				{keys: [['name', 'side']]},
@@ -98,7 +98,7 @@ describe('findFieldOwner', () => {
 	});
 
 	it('tentatively attributes a removed field to the latest manager of a sibling field', () => {
-		const entries = entriesOf([
+		const entries = buildEntries([
 			['helm', 'Apply', data('b')],
 			['ops', 'Update', data('c'), '2026-11-02T11:00:00Z'],
 			['kubectl-edit', 'Update', data('d'), '2026-11-02T12:00:00Z'],
@@ -107,7 +107,7 @@ describe('findFieldOwner', () => {
 			manager: 'kubectl-edit',
 			label: 'perhaps kubectl edit',
 		});
-		expect(findFieldOwner(entriesOf([['ops', 'Update', data('c')]]), ['data', 'a'])).toMatchObject({
+		expect(findFieldOwner(buildEntries([['ops', 'Update', data('c')]]), ['data', 'a'])).toMatchObject({
 			manager: 'ops',
 			label: 'perhaps ops',
 		});
@@ -116,17 +116,17 @@ describe('findFieldOwner', () => {
 	it('does not attribute a removed field to earlier, status or unrelated writes', () => {
 		expect(
 			findFieldOwner(
-				entriesOf([
+				buildEntries([
 					['helm', 'Apply', data('b'), '2026-11-02T12:00:00Z'],
 					['ops', 'Update', data('c'), '2026-11-02T11:00:00Z'],
 				]),
 				['data', 'a'],
 			),
 		).toBeNull();
-		expect(findFieldOwner(entriesOf([['helm', 'Apply', data('b')]]), ['data', 'a'])).toBeNull();
+		expect(findFieldOwner(buildEntries([['helm', 'Apply', data('b')]]), ['data', 'a'])).toBeNull();
 		expect(
 			findFieldOwner(
-				entriesOf([
+				buildEntries([
 					['helm', 'Apply', {'f:spec': {'f:b': {}}}],
 					['kubelet', 'Update', {'f:spec': {'f:c': {}}}, undefined, 'status'],
 				]),
@@ -134,27 +134,27 @@ describe('findFieldOwner', () => {
 			),
 		).toBeNull();
 		expect(
-			findFieldOwner(entriesOf([['ops', 'Update', {'f:metadata': {'f:labels': {'f:x': {}}}}]]), ['data', 'a']),
+			findFieldOwner(buildEntries([['ops', 'Update', {'f:metadata': {'f:labels': {'f:x': {}}}}]]), ['data', 'a']),
 		).toBeNull();
 		expect(findFieldOwner([], ['data', 'a'])).toBeNull();
-		expect(findFieldOwner(entriesOf([['ops', 'Update', data('c')]]), [])).toBeNull();
+		expect(findFieldOwner(buildEntries([['ops', 'Update', data('c')]]), [])).toBeNull();
 	});
 
 	it('looks for managers at the nearest owned ancestor', () => {
-		const entries = entriesOf([['ops', 'Update', {'f:spec': {'f:a': {'f:b': {'f:c': {}}}, 'f:z': {}}}]]);
+		const entries = buildEntries([['ops', 'Update', {'f:spec': {'f:a': {'f:b': {'f:c': {}}}, 'f:z': {}}}]]);
 		expect(findFieldOwner(entries, ['spec', 'a', 'b', 'gone', 'deeper'])?.label).toBe('perhaps ops');
-		const held = entriesOf([
+		const ownedByHelm = buildEntries([
 			['helm', 'Apply', {'f:spec': {'f:a': {'f:b': {}}}}],
 			['ops', 'Update', {'f:spec': {'f:z': {}}}],
 		]);
-		expect(findFieldOwner(held, ['spec', 'a', 'gone'])).toBeNull();
+		expect(findFieldOwner(ownedByHelm, ['spec', 'a', 'gone'])).toBeNull();
 	});
 
 	it('considers both stringData and data ownership in a Secret', () => {
 		const text = {'f:stringData': {'f:a': {}}};
 		expect(
 			findFieldOwner(
-				entriesOf([
+				buildEntries([
 					['helm', 'Update', data('a')],
 					['ops', 'Apply', text, '2026-11-02T11:00:00Z'],
 				]),
@@ -163,7 +163,7 @@ describe('findFieldOwner', () => {
 		).toBe('ops');
 		expect(
 			findFieldOwner(
-				entriesOf([
+				buildEntries([
 					['helm', 'Apply', text],
 					['kubectl-edit', 'Update', data('a')],
 				]),
@@ -172,7 +172,7 @@ describe('findFieldOwner', () => {
 		).toBe('kubectl-edit');
 		expect(
 			findFieldOwner(
-				entriesOf([
+				buildEntries([
 					['helm', 'Apply', text],
 					['kubectl-edit', 'Update', data('a')],
 				]),
@@ -181,14 +181,14 @@ describe('findFieldOwner', () => {
 		).toBe('kubectl-edit');
 		expect(
 			findFieldOwner(
-				entriesOf([
+				buildEntries([
 					['ops', 'Apply', text, '2026-11-02T09:00:00Z'],
 					['kubectl-edit', 'Update', data('a')],
 				]),
 				['data', 'a'],
 			)?.manager,
 		).toBe('kubectl-edit');
-		expect(findFieldOwner(entriesOf([['helm', 'Apply', text]]), ['stringData', 'a'])?.manager).toBe('helm');
+		expect(findFieldOwner(buildEntries([['helm', 'Apply', text]]), ['stringData', 'a'])?.manager).toBe('helm');
 	});
 });
 
@@ -202,7 +202,7 @@ describe('findReleaseManager', () => {
 	it('returns helm whenever it has a managedFields entry', () => {
 		expect(
 			findReleaseManager(
-				entriesOf([
+				buildEntries([
 					['argocd-controller', 'Apply', data('a', 'b', 'c')],
 					['helm', 'Update', data('x')],
 				]),
@@ -214,7 +214,7 @@ describe('findReleaseManager', () => {
 	it('falls back to the manager that owns the most manifest fields', () => {
 		expect(
 			findReleaseManager(
-				entriesOf([
+				buildEntries([
 					['ops', 'Apply', data('a')],
 					['argocd-controller', 'Apply', data('a', 'b')],
 				]),
@@ -223,7 +223,7 @@ describe('findReleaseManager', () => {
 		).toBe('argocd-controller');
 		expect(
 			findReleaseManager(
-				entriesOf([
+				buildEntries([
 					['ops', 'Apply', data('a', 'b')],
 					['flux', 'Update', data('a')],
 					['flux', 'Apply', data('b', 'c')],
@@ -234,9 +234,11 @@ describe('findReleaseManager', () => {
 	});
 
 	it('returns null when no manager owns a manifest field, ignoring status writes', () => {
-		expect(findReleaseManager(entriesOf([['ops', 'Apply', data('x')]]), stored)).toBeNull();
+		expect(findReleaseManager(buildEntries([['ops', 'Apply', data('x')]]), stored)).toBeNull();
 		expect(findReleaseManager([], stored)).toBeNull();
-		expect(findReleaseManager(entriesOf([['helm', 'Update', data('a'), undefined, 'status']]), stored)).toBeNull();
+		expect(
+			findReleaseManager(buildEntries([['helm', 'Update', data('a'), undefined, 'status']]), stored),
+		).toBeNull();
 	});
 });
 
@@ -260,8 +262,8 @@ describe('describeFieldManager', () => {
 		['ops-bot', 'Update', null, null],
 		['', 'Update', null, null],
 		['helmsman', 'Update', null, null],
-	])('labels manager %s (operation %s, subresource %s)', (manager, operation, subresource, words) => {
-		expect(describeFieldManager({manager, operation, subresource})).toBe(words);
+	])('labels manager %s (operation %s, subresource %s)', (manager, operation, subresource, label) => {
+		expect(describeFieldManager({manager, operation, subresource})).toBe(label);
 	});
 
 	it('has a label for every known Helm SDK client', () => {
@@ -271,8 +273,8 @@ describe('describeFieldManager', () => {
 	});
 
 	it('has no table entry shadowed by an earlier one', () => {
-		for (const {manager, operation = 'Update', subresource = null, label: words} of knownFieldManagers) {
-			expect(describeFieldManager({manager: manager.replace(/\*$/v, 'zz'), operation, subresource})).toBe(words);
+		for (const {manager, operation = 'Update', subresource = null, label} of knownFieldManagers) {
+			expect(describeFieldManager({manager: manager.replace(/\*$/v, 'zz'), operation, subresource})).toBe(label);
 		}
 	});
 });

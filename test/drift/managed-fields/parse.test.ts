@@ -22,7 +22,7 @@ const live = (managedFields: JsonValue, rest: Readonly<Record<string, JsonValue>
 	metadata: {managedFields},
 });
 
-const only = (fieldsV1: JsonValue, rest: Readonly<Record<string, JsonValue>> = {}) =>
+const readSingleEntry = (fieldsV1: JsonValue, rest: Readonly<Record<string, JsonValue>> = {}) =>
 	readManagedFields(live([entry(fieldsV1)], rest))[0]!;
 
 const keys = (...pairs: ReadonlyArray<readonly [string, JsonValue]>) => ({keys: pairs});
@@ -50,11 +50,11 @@ describe('readManagedFields', () => {
 	});
 
 	it('parses f:, k:, v: and i: path segments', () => {
-		const read = only({
+		const read = readSingleEntry({
 			'f:metadata': {'f:finalizers': {'.': {}, 'v:"a/b"': {}}, 'f:labels': {'f:app.kubernetes.io/name': {}}},
 			'f:spec': {'f:ports': {'k:{"port":53,"protocol":"UDP"}': {'.': {}, 'f:name': {}}}, 'f:list': {'i:2': {}}},
 		});
-		expect(read.paths().map(held => formatFieldPath(held))).toEqual([
+		expect(read.paths().map(fieldPath => formatFieldPath(fieldPath))).toEqual([
 			'metadata.finalizers',
 			'metadata.finalizers[=a/b]',
 			'metadata.labels["app.kubernetes.io/name"]',
@@ -65,18 +65,20 @@ describe('readManagedFields', () => {
 	});
 
 	it('distinguishes owning a field from owning its parent or children', () => {
-		const read = only({'f:spec': {'f:a': {'.': {}, 'f:b': {}}, 'f:c': {'f:d': {}}}});
+		const read = readSingleEntry({'f:spec': {'f:a': {'.': {}, 'f:b': {}}, 'f:c': {'f:d': {}}}});
 		expect(
 			[
 				['spec', 'a'],
 				['spec', 'a', 'b'],
 				['spec', 'c', 'd'],
-			].map(held => read.owns(held)),
+			].map(fieldPath => read.owns(fieldPath)),
 		).toEqual([true, true, true]);
 		expect(
-			[[], ['spec'], ['spec', 'c'], ['spec', 'a', 'x'], ['a'], ['toString']].map(held => read.owns(held)),
+			[[], ['spec'], ['spec', 'c'], ['spec', 'a', 'x'], ['a'], ['toString']].map(fieldPath =>
+				read.owns(fieldPath),
+			),
 		).toEqual([false, false, false, false, false, false]);
-		expect([[], ['spec'], ['spec', 'c'], ['spec', 'a']].map(held => read.ownsBelow(held))).toEqual([
+		expect([[], ['spec'], ['spec', 'c'], ['spec', 'a']].map(fieldPath => read.ownsBelow(fieldPath))).toEqual([
 			true,
 			true,
 			true,
@@ -86,12 +88,15 @@ describe('readManagedFields', () => {
 			[
 				['spec', 'a', 'b'],
 				['spec', 'x'],
-			].map(held => read.ownsBelow(held)),
+			].map(fieldPath => read.ownsBelow(fieldPath)),
 		).toEqual([false, false]);
 	});
 
 	it('treats everything inside an atomic value as owned', () => {
-		const read = only({'f:spec': {'f:selector': {}, 'f:args': {}}}, {spec: {selector: {app: 'a'}, args: ['x']}});
+		const read = readSingleEntry(
+			{'f:spec': {'f:selector': {}, 'f:args': {}}},
+			{spec: {selector: {app: 'a'}, args: ['x']}},
+		);
 		expect(read.owns(['spec', 'selector', 'matchLabels', 'app'])).toBe(true);
 		expect(read.owns(['spec', 'args', 1])).toBe(true);
 	});
@@ -104,13 +109,17 @@ describe('readManagedFields', () => {
 		expect(helm!.owns(['data', 'b'])).toBe(false);
 		expect(other!.owns(['data', 'a'])).toBe(true);
 		expect(
-			only({'f:spec': {'f:resources': {}}}, {spec: {resources: {}}}).owns(['spec', 'resources', 'limits']),
+			readSingleEntry({'f:spec': {'f:resources': {}}}, {spec: {resources: {}}}).owns([
+				'spec',
+				'resources',
+				'limits',
+			]),
 		).toBe(false);
 	});
 
 	it('resolves a list index through the keys or value of the live item', () => {
 		const rest = {metadata: {}, spec: {containers: [{name: 'side'}, {name: 'api'}], set: ['b', 'a']}};
-		const read = only(
+		const read = readSingleEntry(
 			{'f:spec': {'f:containers': {'k:{"name":"api"}': {'f:image': {}}}, 'f:set': {'v:"a"': {}}}},
 			rest,
 		);
@@ -132,21 +141,25 @@ describe('readManagedFields', () => {
 		['unrelated keys', keys(['name', 'dns']), false],
 	])('checks ownership of a UDP port looked up with %s', (_what, step, expected) => {
 		expect(
-			only({'f:ports': {'k:{"port":53,"protocol":"UDP"}': {'f:name': {}}}}).owns(['ports', step, 'name']),
+			readSingleEntry({'f:ports': {'k:{"port":53,"protocol":"UDP"}': {'f:name': {}}}}).owns([
+				'ports',
+				step,
+				'name',
+			]),
 		).toBe(expected);
 	});
 
 	it('defaults the protocol to TCP and tolerates a key present on only one side', () => {
-		const ports = only({'f:ports': {'k:{"containerPort":80,"protocol":"TCP"}': {'f:name': {}}}});
+		const ports = readSingleEntry({'f:ports': {'k:{"containerPort":80,"protocol":"TCP"}': {'f:name': {}}}});
 		expect(ports.owns(['ports', keys(['containerPort', 80]), 'name'])).toBe(true);
-		const spread = only({
+		const spread = readSingleEntry({
 			'f:spread': {'k:{"topologyKey":"zone","whenUnsatisfiable":"DoNotSchedule"}': {'f:maxSkew': {}}},
 		});
 		expect(spread.owns(['spread', keys(['topologyKey', 'zone']), 'maxSkew'])).toBe(true);
 	});
 
 	it('ignores unknown segments, formats and malformed entries', () => {
-		const read = only({
+		const read = readSingleEntry({
 			'f:a': {},
 			'x:b': {},
 			'k:{broken': {'f:c': {}},
@@ -159,10 +172,10 @@ describe('readManagedFields', () => {
 			'': {},
 		});
 		expect(read.paths()).toEqual([['a']]);
-		expect(only('text').paths()).toEqual([]);
-		expect(only(null).paths()).toEqual([]);
+		expect(readSingleEntry('text').paths()).toEqual([]);
+		expect(readSingleEntry(null).paths()).toEqual([]);
 		expect(readManagedFields(live([entry({'f:a': {}}, {fieldsType: 'FieldsV2'})]))[0]!.owns(['a'])).toBe(false);
-		for (const odd of [
+		for (const malformed of [
 			null,
 			'x',
 			1,
@@ -173,7 +186,7 @@ describe('readManagedFields', () => {
 			{metadata: {managedFields: 'x'}},
 			live([null, 'x', [], 1]),
 		]) {
-			expect(readManagedFields(odd)).toEqual([]);
+			expect(readManagedFields(malformed)).toEqual([]);
 		}
 
 		expect(readManagedFields(live([{}]))[0]).toMatchObject({
@@ -190,7 +203,7 @@ describe('readManagedFields', () => {
 			fields = {'f:a': fields};
 		}
 
-		expect(only(fields).owns(['a', 'a'])).toBe(false);
+		expect(readSingleEntry(fields).owns(['a', 'a'])).toBe(false);
 	});
 
 	it('never throws on arbitrary input', () => {
@@ -204,8 +217,8 @@ describe('readManagedFields', () => {
 					...(rest as object),
 					metadata: {managedFields: [entry(fields as JsonValue)]},
 				});
-				for (const held of read!.paths()) {
-					read!.owns(held);
+				for (const fieldPath of read!.paths()) {
+					read!.owns(fieldPath);
 				}
 
 				return !read!.owns(['b', 0, {value: null}]);
@@ -234,7 +247,7 @@ describe('readManagedFields on recorded objects', () => {
 		const entries = recorded.flatMap(object => readManagedFields(object));
 		expect(entries.length).toBeGreaterThan(90);
 		for (const read of entries) {
-			expect(read.paths().filter(held => !read.owns(held))).toEqual([]);
+			expect(read.paths().filter(fieldPath => !read.owns(fieldPath))).toEqual([]);
 		}
 
 		expect(entries.some(({subresource}) => subresource === 'status')).toBe(true);

@@ -8,22 +8,22 @@ import {
 	podAdmissionNormalizer,
 	tokenSecretsNormalizer,
 } from '../../../source/drift/normalize/controller-fields.ts';
-import {ask, type Question} from './ask.ts';
+import {runNormalizer, type NormalizerCase} from './run-normalizer.ts';
 
 const of = 'rbac.authorization.k8s.io/v1 ClusterRole';
 const rule = {aggregationRule: {clusterRoleSelectors: [{matchLabels: {a: 'b'}}]}};
 
-it.each<[string, Question]>([
+it.each<[string, NormalizerCase]>([
 	['added rules', {of, at: ['rules'], both: rule, live: [{verbs: ['get']}]}],
 	['overwritten rules', {of, at: ['rules'], both: rule, stored: [], live: [{verbs: ['get']}]}],
 	['a changed verb', {of, at: ['rules', 0, 'verbs', 0], both: rule, stored: 'get', live: 'list'}],
-])('ignores %s in an aggregated ClusterRole', (_, question) => {
-	expect(ask(aggregatedRulesNormalizer, question)).toBe(
+])('ignores %s in an aggregated ClusterRole', (_, testCase) => {
+	expect(runNormalizer(aggregatedRulesNormalizer, testCase)).toBe(
 		'a controller manages the rules of an aggregated ClusterRole',
 	);
 });
 
-it.each<[string, Question]>([
+it.each<[string, NormalizerCase]>([
 	[
 		'a changed aggregationRule',
 		{
@@ -52,43 +52,43 @@ it.each<[string, Question]>([
 		'rules of a custom resource named ClusterRole',
 		{of: 'example.com/v1 ClusterRole', at: ['rules'], both: rule, live: [{verbs: ['get']}]},
 	],
-])('does not ignore %s', (_, question) => {
-	expect(ask(aggregatedRulesNormalizer, question)).toBeNull();
+])('does not ignore %s', (_, testCase) => {
+	expect(runNormalizer(aggregatedRulesNormalizer, testCase)).toBeNull();
 });
 
-const autoscaledReplicasOf = 'apps/v1 Deployment';
+const deploymentType = 'apps/v1 Deployment';
 const at = ['spec', 'replicas'];
 const autoscaler = 'HorizontalPodAutoscaler web';
 
-it.each<[string, Question, string]>([
+it.each<[string, NormalizerCase, string]>([
 	[
 		'the controller manager scaled the workload',
-		{of: autoscaledReplicasOf, at, stored: 1, live: 5, heldBy: 'kube-controller-manager/Update/scale'},
+		{of: deploymentType, at, stored: 1, live: 5, heldBy: 'kube-controller-manager/Update/scale'},
 		'an autoscaler sets the number of replicas',
 	],
 	[
 		'a known autoscaler scaled the workload',
-		{of: autoscaledReplicasOf, at, stored: 1, live: 5, heldBy: 'kube-controller-manager/Update/scale', autoscaler},
+		{of: deploymentType, at, stored: 1, live: 5, heldBy: 'kube-controller-manager/Update/scale', autoscaler},
 		`${autoscaler} sets the number of replicas`,
 	],
 	[
 		'an autoscaler targets the workload',
-		{of: autoscaledReplicasOf, at, stored: 1, live: 5, autoscaler},
+		{of: deploymentType, at, stored: 1, live: 5, autoscaler},
 		`${autoscaler} sets the number of replicas`,
 	],
 	[
 		'Helm last wrote an autoscaled workload',
-		{of: autoscaledReplicasOf, at, stored: 1, live: 5, heldBy: 'helm/Update', autoscaler},
+		{of: deploymentType, at, stored: 1, live: 5, heldBy: 'helm/Update', autoscaler},
 		`${autoscaler} sets the number of replicas`,
 	],
 	[
 		'the chart omits them and an autoscaler sets them',
-		{of: autoscaledReplicasOf, at, live: 5, heldBy: 'kube-controller-manager/Update/scale'},
+		{of: deploymentType, at, live: 5, heldBy: 'kube-controller-manager/Update/scale'},
 		'an autoscaler sets the number of replicas',
 	],
 	[
 		'KEDA scaled the workload to zero',
-		{of: autoscaledReplicasOf, at, stored: 1, live: 0, heldBy: 'keda/Update/scale'},
+		{of: deploymentType, at, stored: 1, live: 0, heldBy: 'keda/Update/scale'},
 		'an autoscaler sets the number of replicas',
 	],
 	[
@@ -96,58 +96,55 @@ it.each<[string, Question, string]>([
 		{of: 'argoproj.io/v1alpha1 Rollout', at, stored: 1, live: 5, autoscaler},
 		`${autoscaler} sets the number of replicas`,
 	],
-])('ignores replicas when %s', (_, question, reason) => {
-	expect(ask(autoscaledReplicasNormalizer, question)).toBe(reason);
+])('ignores replicas when %s', (_, testCase, reason) => {
+	expect(runNormalizer(autoscaledReplicasNormalizer, testCase)).toBe(reason);
 });
 
-it.each<[string, Question]>([
-	['changed without an autoscaler', {of: autoscaledReplicasOf, at, stored: 1, live: 5}],
-	['set with kubectl scale', {of: autoscaledReplicasOf, at, stored: 1, live: 5, heldBy: 'kubectl/Update/scale'}],
+it.each<[string, NormalizerCase]>([
+	['changed without an autoscaler', {of: deploymentType, at, stored: 1, live: 5}],
+	['set with kubectl scale', {of: deploymentType, at, stored: 1, live: 5, heldBy: 'kubectl/Update/scale'}],
 	[
 		'set with kubectl scale on an autoscaled workload',
-		{of: autoscaledReplicasOf, at, stored: 1, live: 5, heldBy: 'kubectl/Update/scale', autoscaler},
+		{of: deploymentType, at, stored: 1, live: 5, heldBy: 'kubectl/Update/scale', autoscaler},
 	],
-	[
-		'set with kubectl edit',
-		{of: autoscaledReplicasOf, at, stored: 1, live: 5, heldBy: 'kubectl-edit/Update', autoscaler},
-	],
-	['set to zero, which disables the autoscaler', {of: autoscaledReplicasOf, at, stored: 1, live: 0, autoscaler}],
+	['set with kubectl edit', {of: deploymentType, at, stored: 1, live: 5, heldBy: 'kubectl-edit/Update', autoscaler}],
+	['set to zero, which disables the autoscaler', {of: deploymentType, at, stored: 1, live: 0, autoscaler}],
 	[
 		'set to zero by the controller manager',
-		{of: autoscaledReplicasOf, at, stored: 1, live: 0, heldBy: 'kube-controller-manager/Update/scale'},
+		{of: deploymentType, at, stored: 1, live: 0, heldBy: 'kube-controller-manager/Update/scale'},
 	],
 	[
 		'set by a controller outside the scale subresource',
-		{of: autoscaledReplicasOf, at, stored: 1, live: 5, heldBy: 'kube-controller-manager/Update'},
+		{of: deploymentType, at, stored: 1, live: 5, heldBy: 'kube-controller-manager/Update'},
 	],
-	['missing from the live resource', {of: autoscaledReplicasOf, at, stored: 1, autoscaler}],
+	['missing from the live resource', {of: deploymentType, at, stored: 1, autoscaler}],
 	[
 		'at a path other than spec.replicas',
-		{of: autoscaledReplicasOf, at: ['spec', 'template', 'spec', 'replicas'], stored: 1, live: 5, autoscaler},
+		{of: deploymentType, at: ['spec', 'template', 'spec', 'replicas'], stored: 1, live: 5, autoscaler},
 	],
-])('does not ignore replicas %s', (_, question) => {
-	expect(ask(autoscaledReplicasNormalizer, question)).toBeNull();
+])('does not ignore replicas %s', (_, testCase) => {
+	expect(runNormalizer(autoscaledReplicasNormalizer, testCase)).toBeNull();
 });
 
-const caBundleOf = 'admissionregistration.k8s.io/v1 ValidatingWebhookConfiguration';
-const caBundleAt = ['webhooks', 0, 'clientConfig', 'caBundle'];
-const asks = {metadata: {annotations: {'cert-manager.io/inject-ca-from': 'shop/cert'}}};
+const webhookType = 'admissionregistration.k8s.io/v1 ValidatingWebhookConfiguration';
+const caBundlePath = ['webhooks', 0, 'clientConfig', 'caBundle'];
+const injectionAnnotation = {metadata: {annotations: {'cert-manager.io/inject-ca-from': 'shop/cert'}}};
 
-it.each<[string, Question]>([
-	['that the chart omits', {of: caBundleOf, at: caBundleAt, live: 'Q0E='}],
-	['that replaces an empty string', {of: caBundleOf, at: caBundleAt, stored: '', live: 'Q0E='}],
-	['that replaces a newline placeholder', {of: caBundleOf, at: caBundleAt, stored: 'Cg==', live: 'Q0E='}],
+it.each<[string, NormalizerCase]>([
+	['that the chart omits', {of: webhookType, at: caBundlePath, live: 'Q0E='}],
+	['that replaces an empty string', {of: webhookType, at: caBundlePath, stored: '', live: 'Q0E='}],
+	['that replaces a newline placeholder', {of: webhookType, at: caBundlePath, stored: 'Cg==', live: 'Q0E='}],
 	[
 		'requested by a cert-manager annotation',
-		{of: caBundleOf, at: caBundleAt, both: asks, stored: 'T0xE', live: 'Q0E='},
+		{of: webhookType, at: caBundlePath, both: injectionAnnotation, stored: 'T0xE', live: 'Q0E='},
 	],
 	[
 		'owned by a known injector',
-		{of: caBundleOf, at: caBundleAt, stored: 'T0xE', live: 'Q0E=', heldBy: 'kube-webhook-certgen/Update'},
+		{of: webhookType, at: caBundlePath, stored: 'T0xE', live: 'Q0E=', heldBy: 'kube-webhook-certgen/Update'},
 	],
 	[
 		'in a mutating webhook',
-		{of: 'admissionregistration.k8s.io/v1 MutatingWebhookConfiguration', at: caBundleAt, live: 'Q0E='},
+		{of: 'admissionregistration.k8s.io/v1 MutatingWebhookConfiguration', at: caBundlePath, live: 'Q0E='},
 	],
 	[
 		'in a CRD conversion webhook',
@@ -158,36 +155,36 @@ it.each<[string, Question]>([
 		},
 	],
 	['in an APIService', {of: 'apiregistration.k8s.io/v1 APIService', at: ['spec', 'caBundle'], live: 'Q0E='}],
-])('ignores an injected caBundle %s', (_, question) => {
-	expect(ask(caBundleNormalizer, question)).toBe('the CA bundle is injected at runtime');
+])('ignores an injected caBundle %s', (_, testCase) => {
+	expect(runNormalizer(caBundleNormalizer, testCase)).toBe('the CA bundle is injected at runtime');
 });
 
-it.each<[string, Question]>([
-	['a changed caBundle without an injector', {of: caBundleOf, at: caBundleAt, stored: 'T0xE', live: 'Q0E='}],
+it.each<[string, NormalizerCase]>([
+	['a changed caBundle without an injector', {of: webhookType, at: caBundlePath, stored: 'T0xE', live: 'Q0E='}],
 	[
 		'a manually edited caBundle',
-		{of: caBundleOf, at: caBundleAt, stored: 'T0xE', live: 'Q0E=', heldBy: 'kubectl-edit/Update'},
+		{of: webhookType, at: caBundlePath, stored: 'T0xE', live: 'Q0E=', heldBy: 'kubectl-edit/Update'},
 	],
-	['a removed caBundle', {of: caBundleOf, at: caBundleAt, both: asks, stored: 'T0xE'}],
+	['a removed caBundle', {of: webhookType, at: caBundlePath, both: injectionAnnotation, stored: 'T0xE'}],
 	[
 		'a changed webhook URL',
 		{
-			of: caBundleOf,
+			of: webhookType,
 			at: ['webhooks', 0, 'clientConfig', 'url'],
-			both: asks,
+			both: injectionAnnotation,
 			stored: 'https://a',
 			live: 'https://b',
 		},
 	],
-	['an annotation named caBundle', {of: caBundleOf, at: ['metadata', 'annotations', 'caBundle'], live: 'Q0E='}],
+	['an annotation named caBundle', {of: webhookType, at: ['metadata', 'annotations', 'caBundle'], live: 'Q0E='}],
 	['a caBundle in a custom resource', {of: 'example.com/v1 APIService', at: ['spec', 'caBundle'], live: 'Q0E='}],
-])('does not ignore %s', (_, question) => {
-	expect(ask(caBundleNormalizer, question)).toBeNull();
+])('does not ignore %s', (_, testCase) => {
+	expect(runNormalizer(caBundleNormalizer, testCase)).toBeNull();
 });
 
 const revision = 'deployment.kubernetes.io/revision';
 
-it.each<[string, Question]>([
+it.each<[string, NormalizerCase]>([
 	[
 		'the Deployment revision annotation',
 		{of: 'apps/v1 Deployment', at: ['metadata', 'annotations', revision], live: '3'},
@@ -212,11 +209,13 @@ it.each<[string, Question]>([
 			live: 'yes',
 		},
 	],
-])('ignores %s', (_, question) => {
-	expect(ask(controllerAnnotationsNormalizer, question)).toBe('a Kubernetes controller manages this annotation');
+])('ignores %s', (_, testCase) => {
+	expect(runNormalizer(controllerAnnotationsNormalizer, testCase)).toBe(
+		'a Kubernetes controller manages this annotation',
+	);
 });
 
-it.each<[string, Question]>([
+it.each<[string, NormalizerCase]>([
 	[
 		'restartedAt on the pod template',
 		{
@@ -246,39 +245,46 @@ it.each<[string, Question]>([
 		'a pod template annotation',
 		{of: 'apps/v1 Deployment', at: ['spec', 'template', 'metadata', 'annotations', revision], live: '3'},
 	],
-])('does not treat %s as a controller annotation', (_, question) => {
-	expect(ask(controllerAnnotationsNormalizer, question)).toBeNull();
+])('does not treat %s as a controller annotation', (_, testCase) => {
+	expect(runNormalizer(controllerAnnotationsNormalizer, testCase)).toBeNull();
 });
 
 const name = 'kubectl.kubernetes.io/last-applied-configuration';
 
 it('ignores the last-applied-configuration annotation', () => {
-	expect(ask(lastAppliedNormalizer, {of: 'v1 Service', at: ['metadata', 'annotations', name], live: '{}'})).toBe(
-		'kubectl apply manages this annotation',
-	);
+	expect(
+		runNormalizer(lastAppliedNormalizer, {of: 'v1 Service', at: ['metadata', 'annotations', name], live: '{}'}),
+	).toBe('kubectl apply manages this annotation');
 });
 
 it('ignores last-applied-configuration only as an annotation that the manifest omits', () => {
 	expect(
-		ask(lastAppliedNormalizer, {
+		runNormalizer(lastAppliedNormalizer, {
 			of: 'apps/v1 Deployment',
 			at: ['spec', 'template', 'metadata', 'annotations', 'kubectl.kubernetes.io/restartedAt'],
 			live: 'now',
 		}),
 	).toBeNull();
 	expect(
-		ask(lastAppliedNormalizer, {
+		runNormalizer(lastAppliedNormalizer, {
 			of: 'v1 Service',
 			at: ['metadata', 'annotations', name],
 			stored: '{}',
 			live: '{"a":1}',
 		}),
 	).toBeNull();
-	expect(ask(lastAppliedNormalizer, {of: 'v1 Service', at: ['metadata', 'labels', name], live: '{}'})).toBeNull();
+	expect(
+		runNormalizer(lastAppliedNormalizer, {of: 'v1 Service', at: ['metadata', 'labels', name], live: '{}'}),
+	).toBeNull();
 });
 
-const podAdmissionOf = 'v1 Pod';
-const lost = {key: 'node.kubernetes.io/not-ready', operator: 'Exists', effect: 'NoExecute', tolerationSeconds: 300};
+const podType = 'v1 Pod';
+const notReadyToleration = {
+	key: 'node.kubernetes.io/not-ready',
+	operator: 'Exists',
+	effect: 'NoExecute',
+	tolerationSeconds: 300,
+};
 const volume = {name: 'kube-api-access-x7k2p', projected: {sources: []}};
 const mount = {
 	name: 'kube-api-access-x7k2p',
@@ -286,27 +292,27 @@ const mount = {
 	readOnly: true,
 };
 
-it.each<[string, Question]>([
-	['the default service account', {of: podAdmissionOf, at: ['spec', 'serviceAccountName'], live: 'default'}],
-	['the default priority', {of: podAdmissionOf, at: ['spec', 'priority'], live: 0}],
+it.each<[string, NormalizerCase]>([
+	['the default service account', {of: podType, at: ['spec', 'serviceAccountName'], live: 'default'}],
+	['the default priority', {of: podType, at: ['spec', 'priority'], live: 0}],
 	[
 		'the priority of a PriorityClass',
-		{of: podAdmissionOf, at: ['spec', 'priority'], both: {spec: {priorityClassName: 'high'}}, live: 1000},
+		{of: podType, at: ['spec', 'priority'], both: {spec: {priorityClassName: 'high'}}, live: 1000},
 	],
-	['a toleration', {of: podAdmissionOf, at: ['spec', 'tolerations', 0], live: lost}],
+	['a toleration', {of: podType, at: ['spec', 'tolerations', 0], live: notReadyToleration}],
 	[
 		'tolerations',
 		{
-			of: podAdmissionOf,
+			of: podType,
 			at: ['spec', 'tolerations'],
-			live: [lost, {...lost, key: 'node.kubernetes.io/unreachable'}],
+			live: [notReadyToleration, {...notReadyToleration, key: 'node.kubernetes.io/unreachable'}],
 		},
 	],
-	['the service account token volume', {of: podAdmissionOf, at: ['spec', 'volumes'], live: [volume]}],
+	['the service account token volume', {of: podType, at: ['spec', 'volumes'], live: [volume]}],
 	[
 		'LimitRange defaults',
 		{
-			of: podAdmissionOf,
+			of: podType,
 			at: ['spec', 'containers', 0, 'resources', 'limits'],
 			lives: {
 				metadata: {
@@ -316,68 +322,62 @@ it.each<[string, Question]>([
 			live: {cpu: '2'},
 		},
 	],
-	[
-		'the service account token mount',
-		{of: podAdmissionOf, at: ['spec', 'containers', 0, 'volumeMounts', 0], live: mount},
-	],
-])('ignores %s added by pod admission', (_, question) => {
-	expect(ask(podAdmissionNormalizer, question)).toBe('an admission controller adds this to every Pod');
+	['the service account token mount', {of: podType, at: ['spec', 'containers', 0, 'volumeMounts', 0], live: mount}],
+])('ignores %s added by pod admission', (_, testCase) => {
+	expect(runNormalizer(podAdmissionNormalizer, testCase)).toBe('an admission controller adds this to every Pod');
 });
 
-it.each<[string, Question]>([
-	['a non-default service account', {of: podAdmissionOf, at: ['spec', 'serviceAccountName'], live: 'admin'}],
-	[
-		'a changed service account',
-		{of: podAdmissionOf, at: ['spec', 'serviceAccountName'], stored: 'mine', live: 'default'},
-	],
-	['a priority without a PriorityClass', {of: podAdmissionOf, at: ['spec', 'priority'], live: 1000}],
+it.each<[string, NormalizerCase]>([
+	['a non-default service account', {of: podType, at: ['spec', 'serviceAccountName'], live: 'admin'}],
+	['a changed service account', {of: podType, at: ['spec', 'serviceAccountName'], stored: 'mine', live: 'default'}],
+	['a priority without a PriorityClass', {of: podType, at: ['spec', 'priority'], live: 1000}],
 	[
 		'a non-default toleration',
-		{of: podAdmissionOf, at: ['spec', 'tolerations', 0], live: {...lost, tolerationSeconds: 1}},
+		{of: podType, at: ['spec', 'tolerations', 0], live: {...notReadyToleration, tolerationSeconds: 1}},
 	],
-	['an additional toleration', {of: podAdmissionOf, at: ['spec', 'tolerations'], live: [lost, {operator: 'Exists'}]}],
+	[
+		'an additional toleration',
+		{of: podType, at: ['spec', 'tolerations'], live: [notReadyToleration, {operator: 'Exists'}]},
+	],
 	[
 		'a hostPath volume named like the token volume',
-		{of: podAdmissionOf, at: ['spec', 'volumes', 0], live: {name: 'kube-api-access-x7k2p', hostPath: {path: '/'}}},
+		{of: podType, at: ['spec', 'volumes', 0], live: {name: 'kube-api-access-x7k2p', hostPath: {path: '/'}}},
 	],
 	[
 		'a projected volume with a different name',
-		{of: podAdmissionOf, at: ['spec', 'volumes', 0], live: {...volume, name: 'kube-api-access'}},
+		{of: podType, at: ['spec', 'volumes', 0], live: {...volume, name: 'kube-api-access'}},
 	],
 	[
 		'a token mount at a different path',
-		{of: podAdmissionOf, at: ['spec', 'containers', 0, 'volumeMounts', 0], live: {...mount, mountPath: '/etc'}},
+		{of: podType, at: ['spec', 'containers', 0, 'volumeMounts', 0], live: {...mount, mountPath: '/etc'}},
 	],
-	[
-		'a sidecar',
-		{of: podAdmissionOf, at: ['spec', 'containers', 1], live: {name: 'istio-proxy', volumeMounts: [mount]}},
-	],
+	['a sidecar', {of: podType, at: ['spec', 'containers', 1], live: {name: 'istio-proxy', volumeMounts: [mount]}}],
 	[
 		'a toleration in a pod template',
-		{of: 'apps/v1 Deployment', at: ['spec', 'template', 'spec', 'tolerations', 0], live: lost},
+		{of: 'apps/v1 Deployment', at: ['spec', 'template', 'spec', 'tolerations', 0], live: notReadyToleration},
 	],
 	[
 		'resources without a LimitRange',
-		{of: podAdmissionOf, at: ['spec', 'containers', 0, 'resources', 'limits'], live: {cpu: '2'}},
+		{of: podType, at: ['spec', 'containers', 0, 'resources', 'limits'], live: {cpu: '2'}},
 	],
 	[
 		'changed resource limits',
 		{
-			of: podAdmissionOf,
+			of: podType,
 			at: ['spec', 'containers', 0, 'resources', 'limits', 'cpu'],
 			lives: {metadata: {annotations: {'kubernetes.io/limit-ranger': 'x'}}},
 			stored: '1',
 			live: '2',
 		},
 	],
-	['an empty tolerations list', {of: podAdmissionOf, at: ['spec', 'tolerations'], live: []}],
-])('does not attribute %s to pod admission', (_, question) => {
-	expect(ask(podAdmissionNormalizer, question)).toBeNull();
+	['an empty tolerations list', {of: podType, at: ['spec', 'tolerations'], live: []}],
+])('does not attribute %s to pod admission', (_, testCase) => {
+	expect(runNormalizer(podAdmissionNormalizer, testCase)).toBeNull();
 });
 
 const token = {type: 'kubernetes.io/service-account-token'};
 
-it.each<[string, Question]>([
+it.each<[string, NormalizerCase]>([
 	[
 		'a generated ServiceAccount token reference',
 		{of: 'v1 ServiceAccount', at: ['secrets'], live: [{name: 'one-token-7m6xs'}]},
@@ -404,11 +404,11 @@ it.each<[string, Question]>([
 		'the service account uid annotation of a token Secret',
 		{of: 'v1 Secret', at: ['metadata', 'annotations', 'kubernetes.io/service-account.uid'], both: token, live: 'u'},
 	],
-])('ignores %s', (_, question) => {
-	expect(ask(tokenSecretsNormalizer, question)).toBe('a controller manages service account tokens');
+])('ignores %s', (_, testCase) => {
+	expect(runNormalizer(tokenSecretsNormalizer, testCase)).toBe('a controller manages service account tokens');
 });
 
-it.each<[string, Question]>([
+it.each<[string, NormalizerCase]>([
 	[
 		'the token of a different ServiceAccount',
 		{of: 'v1 ServiceAccount', at: ['secrets'], live: [{name: 'two-token-7m6xs'}]},
@@ -433,6 +433,6 @@ it.each<[string, Question]>([
 		{of: 'v1 Secret', at: ['data', 'token'], both: token, stored: 'YQ==', live: 'Yg=='},
 	],
 	['an empty secrets list', {of: 'v1 ServiceAccount', at: ['secrets'], live: []}],
-])('does not attribute %s to the token controller', (_, question) => {
-	expect(ask(tokenSecretsNormalizer, question)).toBeNull();
+])('does not attribute %s to the token controller', (_, testCase) => {
+	expect(runNormalizer(tokenSecretsNormalizer, testCase)).toBeNull();
 });

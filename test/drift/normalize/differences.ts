@@ -12,13 +12,13 @@ import {getApiGroup} from '../../../source/kubernetes/resource-name.ts';
 import {lookupField, type FieldPath} from '../../../source/shared/field-path.ts';
 import {isJsonEqual, isList, isMapping, type JsonValue} from '../../../source/shared/json.ts';
 
-export type Pair = {readonly desired: JsonValue; readonly live: JsonValue};
+export type ResourcePair = {readonly desired: JsonValue; readonly live: JsonValue};
 
-const keysOf = (...values: readonly JsonValue[]): readonly string[] => [
+const collectKeys = (...values: readonly JsonValue[]): readonly string[] => [
 	...new Set(values.flatMap(value => (isMapping(value) ? Object.keys(value) : []))),
 ];
 
-const child = (value: JsonValue, key: string | number): JsonValue | undefined =>
+const getChild = (value: JsonValue, key: string | number): JsonValue | undefined =>
 	isMapping(value) && typeof key === 'string'
 		? Object.hasOwn(value, key)
 			? value[key]
@@ -28,7 +28,7 @@ const child = (value: JsonValue, key: string | number): JsonValue | undefined =>
 			: undefined;
 
 /** Lists all differences. A subtree that one side lacks counts as one difference. */
-export const differencesOf = (
+export const listDifferences = (
 	stored: JsonValue | undefined,
 	live: JsonValue | undefined,
 	path: FieldPath = [],
@@ -40,57 +40,59 @@ export const differencesOf = (
 	}
 
 	if (isMapping(stored) && isMapping(live)) {
-		return keysOf(stored, live).flatMap(key => differencesOf(child(stored, key), child(live, key), [...path, key]));
+		return collectKeys(stored, live).flatMap(key =>
+			listDifferences(getChild(stored, key), getChild(live, key), [...path, key]),
+		);
 	}
 
 	if (isList(stored) && isList(live) && stored.length > 0 && live.length > 0) {
 		return Array.from({length: Math.max(stored.length, live.length)}, (_, index) =>
-			differencesOf(child(stored, index), child(live, index), [...path, index]),
+			listDifferences(getChild(stored, index), getChild(live, index), [...path, index]),
 		).flat();
 	}
 
 	return isJsonEqual(stored, live) ? [] : [{path, change: 'changed', stored, live}];
 };
 
-const text = (object: JsonValue, key: string): string => {
-	const value = child(object, key);
+const getString = (object: JsonValue, key: string): string => {
+	const value = getChild(object, key);
 	return typeof value === 'string' ? value : '';
 };
 
-export const contextOf = (
-	{desired, live}: Pair,
+export const buildNormalizerContext = (
+	{desired, live}: ResourcePair,
 	path: FieldPath,
-	surroundings: DriftClusterContext = emptyDriftClusterContext,
+	clusterContext: DriftClusterContext = emptyDriftClusterContext,
 ): NormalizerContext => {
 	const managers = readManagedFields(live);
-	const above = path.slice(0, -1);
+	const parentPath = path.slice(0, -1);
 	return {
-		group: getApiGroup(text(desired, 'apiVersion')),
-		apiVersion: text(desired, 'apiVersion'),
-		kind: text(desired, 'kind'),
+		group: getApiGroup(getString(desired, 'apiVersion')),
+		apiVersion: getString(desired, 'apiVersion'),
+		kind: getString(desired, 'kind'),
 		desired,
 		live,
-		storedParent: lookupField(desired, above)?.value ?? null,
-		liveParent: lookupField(live, above)?.value ?? null,
+		storedParent: lookupField(desired, parentPath)?.value ?? null,
+		liveParent: lookupField(live, parentPath)?.value ?? null,
 		shape: path.map(step => (typeof step === 'string' ? step : '[]')),
 		managers,
 		releaseManager: managers.length === 0 ? null : findReleaseManager(managers, []),
-		clusterContext: surroundings,
+		clusterContext,
 	};
 };
 
 /** Returns the code and reason of the first normalizer that ignores the difference, or null. */
-export const explain = (
-	folds: readonly Normalizer[],
-	pair: Pair,
+export const findIgnoreReason = (
+	normalizers: readonly Normalizer[],
+	pair: ResourcePair,
 	change: FieldDifference,
-	surroundings?: DriftClusterContext,
+	clusterContext?: DriftClusterContext,
 ): {readonly code: string; readonly reason: string} | null => {
-	const context = contextOf(pair, change.path, surroundings);
-	for (const {code, reason} of folds) {
-		const words = reason(change, context);
-		if (words !== null) {
-			return {code, reason: words};
+	const context = buildNormalizerContext(pair, change.path, clusterContext);
+	for (const {code, reason} of normalizers) {
+		const message = reason(change, context);
+		if (message !== null) {
+			return {code, reason: message};
 		}
 	}
 

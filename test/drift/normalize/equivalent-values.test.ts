@@ -7,9 +7,9 @@ import {
 	quantityNormalizer,
 	stringDataNormalizer,
 } from '../../../source/drift/normalize/equivalent-values.ts';
-import {ask, type Question} from './ask.ts';
+import {runNormalizer, type NormalizerCase} from './run-normalizer.ts';
 
-it.each<[string, Question]>([
+it.each<[string, NormalizerCase]>([
 	['Secret data', {of: 'v1 Secret', at: ['data', 'a'], stored: 'dGV4\ndCB0\nZXh0\n', live: 'dGV4dCB0ZXh0'}],
 	['Secret data with CRLF', {of: 'v1 Secret', at: ['data', 'a'], stored: 'dGV4\r\ndA==\r\n', live: 'dGV4dA=='}],
 	[
@@ -20,24 +20,24 @@ it.each<[string, Question]>([
 		'a caBundle',
 		{of: 'apiregistration.k8s.io/v1 APIService', at: ['spec', 'caBundle'], stored: 'dGV4\ndA==', live: 'dGV4dA=='},
 	],
-])('ignores base64 line breaks in %s', (_, question) => {
-	expect(ask(base64Normalizer, question)).toBe('the base64 values differ only in line breaks');
+])('ignores base64 line breaks in %s', (_, testCase) => {
+	expect(runNormalizer(base64Normalizer, testCase)).toBe('the base64 values differ only in line breaks');
 });
 
-it.each<[string, Question]>([
+it.each<[string, NormalizerCase]>([
 	['different bytes', {of: 'v1 Secret', at: ['data', 'a'], stored: 'dGV4\ndA==', live: 'dGV4dQ=='}],
 	['invalid base64', {of: 'v1 Secret', at: ['data', 'a'], stored: 'not base64', live: 'not  base64'}],
 	['a value with spaces', {of: 'v1 Secret', at: ['data', 'a'], stored: 'dGV4 dA==', live: 'dGV4dA=='}],
 	['plain ConfigMap data', {of: 'v1 ConfigMap', at: ['data', 'a'], stored: 'dGV4\ndA==', live: 'dGV4dA=='}],
 	['stringData', {of: 'v1 Secret', at: ['stringData', 'a'], stored: 'dGV4\ndA==', live: 'dGV4dA=='}],
 	['a removed key', {of: 'v1 Secret', at: ['data', 'a'], stored: ''}],
-])('does not treat %s as equivalent base64', (_, question) => {
-	expect(ask(base64Normalizer, question)).toBeNull();
+])('does not treat %s as equivalent base64', (_, testCase) => {
+	expect(runNormalizer(base64Normalizer, testCase)).toBeNull();
 });
 
 const container = ['spec', 'template', 'spec', 'containers', 0];
 
-it.each<[string, Question]>([
+it.each<[string, NormalizerCase]>([
 	[
 		'an empty list returned as null',
 		{of: 'rbac.authorization.k8s.io/v1 Role', at: ['rules'], stored: [], live: null},
@@ -73,20 +73,22 @@ it.each<[string, Question]>([
 		'empty annotations on a custom resource',
 		{of: 'example.com/v1 Widget', at: ['metadata', 'annotations'], stored: {}},
 	],
-])('treats %s as an omitted field', (_, question) => {
-	expect(ask(emptyValueNormalizer, question)).toMatch(/^the API server treats .* the same as an omitted field$/v);
+])('treats %s as an omitted field', (_, testCase) => {
+	expect(runNormalizer(emptyValueNormalizer, testCase)).toMatch(
+		/^the API server treats .* the same as an omitted field$/v,
+	);
 });
 
 it('treats null in a string map as an empty string', () => {
-	expect(ask(emptyValueNormalizer, {of: 'v1 ConfigMap', at: ['data', 'a'], stored: null, live: ''})).toBe(
+	expect(runNormalizer(emptyValueNormalizer, {of: 'v1 ConfigMap', at: ['data', 'a'], stored: null, live: ''})).toBe(
 		'the API server stores null as an empty string in this field',
 	);
-	expect(ask(emptyValueNormalizer, {of: 'v1 Secret', at: ['data', 'a'], stored: null, live: ''})).toBe(
+	expect(runNormalizer(emptyValueNormalizer, {of: 'v1 Secret', at: ['data', 'a'], stored: null, live: ''})).toBe(
 		'the API server stores null as an empty string in this field',
 	);
 });
 
-it.each<[string, Question]>([
+it.each<[string, NormalizerCase]>([
 	[
 		'automountServiceAccountToken: false',
 		{of: 'v1 Pod', at: ['spec', 'automountServiceAccountToken'], stored: false},
@@ -113,11 +115,11 @@ it.each<[string, Question]>([
 	['an empty ConfigMap value', {of: 'v1 ConfigMap', at: ['data', 'a'], stored: ''}],
 	['an empty list in a custom resource', {of: 'example.com/v1 Widget', at: ['spec', 'list'], stored: []}],
 	['true', {of: 'v1 Pod', at: ['spec', 'hostNetwork'], stored: false, live: true}],
-])('does not treat %s as an omitted field', (_, question) => {
-	expect(ask(emptyValueNormalizer, question)).toBeNull();
+])('does not treat %s as an omitted field', (_, testCase) => {
+	expect(runNormalizer(emptyValueNormalizer, testCase)).toBeNull();
 });
 
-it.each<[string, Question]>([
+it.each<[string, NormalizerCase]>([
 	['targetPort', {of: 'v1 Service', at: ['spec', 'ports', 0, 'targetPort'], stored: '80', live: 80}],
 	[
 		'maxSurge',
@@ -142,11 +144,11 @@ it.each<[string, Question]>([
 			live: '53',
 		},
 	],
-])('ignores quotes around a number in %s', (_, question) => {
-	expect(ask(intOrStringNormalizer, question)).toMatch(/with or without quotes/v);
+])('ignores quotes around a number in %s', (_, testCase) => {
+	expect(runNormalizer(intOrStringNormalizer, testCase)).toMatch(/with or without quotes/v);
 });
 
-it.each<[string, Question]>([
+it.each<[string, NormalizerCase]>([
 	['a different number', {of: 'v1 Service', at: ['spec', 'ports', 0, 'targetPort'], stored: '80', live: 8080}],
 	[
 		'a percentage',
@@ -164,11 +166,11 @@ it.each<[string, Question]>([
 		{of: 'example.com/v1 Service', at: ['spec', 'ports', 0, 'targetPort'], stored: '80', live: 80},
 	],
 	['a missing field', {of: 'v1 Service', at: ['spec', 'ports', 0, 'targetPort'], stored: '80'}],
-])('does not treat %s as an equivalent IntOrString', (_, question) => {
-	expect(ask(intOrStringNormalizer, question)).toBeNull();
+])('does not treat %s as an equivalent IntOrString', (_, testCase) => {
+	expect(runNormalizer(intOrStringNormalizer, testCase)).toBeNull();
 });
 
-it.each<[string, Question]>([
+it.each<[string, NormalizerCase]>([
 	[
 		'a container',
 		{
@@ -188,23 +190,23 @@ it.each<[string, Question]>([
 		'a port with an empty protocol',
 		{of: 'v1 Service', at: ['spec', 'ports', 0, 'protocol'], stored: '', live: 'TCP'},
 	],
-])('ignores the default TCP protocol in %s', (_, question) => {
-	expect(ask(protocolNormalizer, question)).toBe('the port protocol defaults to TCP');
+])('ignores the default TCP protocol in %s', (_, testCase) => {
+	expect(runNormalizer(protocolNormalizer, testCase)).toBe('the port protocol defaults to TCP');
 });
 
-it.each<[string, Question]>([
+it.each<[string, NormalizerCase]>([
 	['UDP', {of: 'v1 Service', at: ['spec', 'ports', 0, 'protocol'], live: 'UDP'}],
 	['a change from UDP to TCP', {of: 'v1 Service', at: ['spec', 'ports', 0, 'protocol'], stored: 'UDP', live: 'TCP'}],
 	['a removed protocol', {of: 'v1 Service', at: ['spec', 'ports', 0, 'protocol'], stored: 'TCP'}],
 	['a custom resource field', {of: 'example.com/v1 Service', at: ['spec', 'ports', 0, 'protocol'], live: 'TCP'}],
 	['a label', {of: 'v1 Service', at: ['metadata', 'labels', 'protocol'], live: 'TCP'}],
-])('does not treat %s as the default protocol', (_, question) => {
-	expect(ask(protocolNormalizer, question)).toBeNull();
+])('does not treat %s as the default protocol', (_, testCase) => {
+	expect(runNormalizer(protocolNormalizer, testCase)).toBeNull();
 });
 
 const limit = ['spec', 'template', 'spec', 'containers', 0, 'resources', 'limits', 'cpu'];
 
-it.each<[string, Question]>([
+it.each<[string, NormalizerCase]>([
 	['a limit', {of: 'apps/v1 Deployment', at: limit, stored: '1000m', live: '1'}],
 	['an unquoted limit', {of: 'apps/v1 Deployment', at: limit, stored: 0.5, live: '500m'}],
 	['a limit that the API server rounds up', {of: 'apps/v1 Deployment', at: limit, stored: '100u', live: '1m'}],
@@ -249,11 +251,11 @@ it.each<[string, Question]>([
 			live: '1G',
 		},
 	],
-])('ignores an equivalent quantity in %s', (_, question) => {
-	expect(ask(quantityNormalizer, question)).toMatch(/same quantity|rounds/v);
+])('ignores an equivalent quantity in %s', (_, testCase) => {
+	expect(runNormalizer(quantityNormalizer, testCase)).toMatch(/same quantity|rounds/v);
 });
 
-it.each<[string, Question]>([
+it.each<[string, NormalizerCase]>([
 	['a different amount', {of: 'apps/v1 Deployment', at: limit, stored: '1000M', live: '1000Mi'}],
 	['a rounded-down value', {of: 'apps/v1 Deployment', at: limit, stored: '1900u', live: '1m'}],
 	['a removed limit', {of: 'apps/v1 Deployment', at: limit, stored: '1'}],
@@ -282,37 +284,39 @@ it.each<[string, Question]>([
 		{of: 'example.com/v1 Database', at: ['spec', 'resources', 'names', 'a'], stored: '1000m', live: '1'},
 	],
 	['an unparsable value', {of: 'apps/v1 Deployment', at: limit, stored: 'much', live: 'more'}],
-])('does not treat %s as an equivalent quantity', (_, question) => {
-	expect(ask(quantityNormalizer, question)).toBeNull();
+])('does not treat %s as an equivalent quantity', (_, testCase) => {
+	expect(runNormalizer(quantityNormalizer, testCase)).toBeNull();
 });
 
 it('includes both forms of a quantity in the reason', () => {
-	expect(ask(quantityNormalizer, {of: 'apps/v1 Deployment', at: limit, stored: 0.1, live: '100m'})).toBe(
+	expect(runNormalizer(quantityNormalizer, {of: 'apps/v1 Deployment', at: limit, stored: 0.1, live: '100m'})).toBe(
 		'0.1 and 100m are the same quantity',
 	);
-	expect(ask(quantityNormalizer, {of: 'apps/v1 Deployment', at: limit, stored: '100.5m', live: '101m'})).toBe(
-		'the API server rounds 100.5m up to 101m (precision is limited to 1m)',
-	);
+	expect(
+		runNormalizer(quantityNormalizer, {of: 'apps/v1 Deployment', at: limit, stored: '100.5m', live: '101m'}),
+	).toBe('the API server rounds 100.5m up to 101m (precision is limited to 1m)');
 });
 
 const of = 'v1 Secret';
-const arrived: Pick<Question, 'desired' | 'lives'> = {
+const convertedSecret: Pick<NormalizerCase, 'desired' | 'lives'> = {
 	desired: {stringData: {a: 'text', b: 'é\n'}},
 	lives: {data: {a: 'dGV4dA==', b: 'w6kK'}},
 };
 
-it.each<[string, Question]>([
-	['the whole map', {of, at: ['stringData'], ...arrived, stored: {a: 'text'}}],
-	['a single key', {of, at: ['stringData', 'a'], ...arrived, stored: 'text'}],
-	['a non-ASCII value', {of, at: ['stringData', 'b'], ...arrived, stored: 'é\n'}],
-	['the resulting data key', {of, at: ['data', 'a'], ...arrived, live: 'dGV4dA=='}],
-	['an overridden data key', {of, at: ['data', 'a'], ...arrived, stored: 'bG9zZXM=', live: 'dGV4dA=='}],
+it.each<[string, NormalizerCase]>([
+	['the whole map', {of, at: ['stringData'], ...convertedSecret, stored: {a: 'text'}}],
+	['a single key', {of, at: ['stringData', 'a'], ...convertedSecret, stored: 'text'}],
+	['a non-ASCII value', {of, at: ['stringData', 'b'], ...convertedSecret, stored: 'é\n'}],
+	['the resulting data key', {of, at: ['data', 'a'], ...convertedSecret, live: 'dGV4dA=='}],
+	['an overridden data key', {of, at: ['data', 'a'], ...convertedSecret, stored: 'bG9zZXM=', live: 'dGV4dA=='}],
 	['an empty map', {of, at: ['stringData'], stored: {}}],
-])('ignores the conversion of stringData to data for %s', (_, question) => {
-	expect(ask(stringDataNormalizer, question)).toBe('the API server stores stringData as base64-encoded data');
+])('ignores the conversion of stringData to data for %s', (_, testCase) => {
+	expect(runNormalizer(stringDataNormalizer, testCase)).toBe(
+		'the API server stores stringData as base64-encoded data',
+	);
 });
 
-it.each<[string, Question]>([
+it.each<[string, NormalizerCase]>([
 	[
 		'a changed value',
 		{
@@ -328,14 +332,14 @@ it.each<[string, Question]>([
 		{of, at: ['stringData', 'a'], desired: {stringData: {a: 'text'}}, lives: {data: {}}, stored: 'text'},
 	],
 	['a partly missing map', {of, at: ['stringData'], lives: {data: {a: 'dGV4dA=='}}, stored: {a: 'text', b: 'text'}}],
-	['an added key', {of, at: ['data', 'c'], ...arrived, live: 'dGV4dA=='}],
+	['an added key', {of, at: ['data', 'c'], ...convertedSecret, live: 'dGV4dA=='}],
 	['invalid base64', {of, at: ['data', 'a'], desired: {stringData: {a: 'text'}}, live: 'text'}],
-	['ConfigMap data', {of: 'v1 ConfigMap', at: ['data', 'a'], ...arrived, live: 'dGV4dA=='}],
+	['ConfigMap data', {of: 'v1 ConfigMap', at: ['data', 'a'], ...convertedSecret, live: 'dGV4dA=='}],
 	[
 		'data in a custom resource named Secret',
-		{of: 'example.com/v1 Secret', at: ['data', 'a'], ...arrived, live: 'dGV4dA=='},
+		{of: 'example.com/v1 Secret', at: ['data', 'a'], ...convertedSecret, live: 'dGV4dA=='},
 	],
-	['an added key named constructor', {of, at: ['data', 'constructor'], ...arrived, live: 'dGV4dA=='}],
-])('does not attribute %s to stringData conversion', (_, question) => {
-	expect(ask(stringDataNormalizer, question)).toBeNull();
+	['an added key named constructor', {of, at: ['data', 'constructor'], ...convertedSecret, live: 'dGV4dA=='}],
+])('does not attribute %s to stringData conversion', (_, testCase) => {
+	expect(runNormalizer(stringDataNormalizer, testCase)).toBeNull();
 });

@@ -10,20 +10,20 @@ import * as serverFields from '../../../source/drift/normalize/server-fields.ts'
 import {emptyDriftClusterContext, type Normalizer} from '../../../source/drift/normalize/types.ts';
 import {formatFieldPath} from '../../../source/shared/field-path.ts';
 import type {JsonValue} from '../../../source/shared/json.ts';
-import {differencesOf, explain, type Pair} from './differences.ts';
+import {findIgnoreReason, listDifferences, type ResourcePair} from './differences.ts';
 
 const root = path.join(import.meta.dirname, '../../..');
 const recordings = path.join(root, 'fixtures', 'defaults');
 
-const pairsOf = (file: string): readonly Pair[] =>
+const readPairs = (file: string): readonly ResourcePair[] =>
 	readFileSync(path.join(recordings, file), 'utf8')
 		.trimEnd()
 		.split('\n')
-		.map(line => JSON.parse(line) as Pair);
+		.map(line => JSON.parse(line) as ResourcePair);
 
 const files = readdirSync(recordings).filter(name => name.endsWith('.jsonl'));
 
-const nameOf = ({desired}: Pair): string => {
+const formatName = ({desired}: ResourcePair): string => {
 	const {kind, metadata} = desired as {readonly kind: string; readonly metadata: {readonly name: string}};
 	return `${kind} ${metadata.name}`;
 };
@@ -71,13 +71,13 @@ describe('builtInNormalizers', () => {
 });
 
 describe.each(files)('resources defaulted by the API server in %s', file => {
-	const pairs = pairsOf(file);
+	const pairs = readPairs(file);
 
 	it('has a normalizer for every difference', () => {
 		const unexplained = pairs.flatMap(pair =>
-			differencesOf(pair.desired, pair.live)
-				.filter(change => explain(builtInNormalizers, pair, change) === null)
-				.map(({path: at}) => `${nameOf(pair)}: ${formatFieldPath(at)}`),
+			listDifferences(pair.desired, pair.live)
+				.filter(change => findIgnoreReason(builtInNormalizers, pair, change) === null)
+				.map(({path: at}) => `${formatName(pair)}: ${formatFieldPath(at)}`),
 		);
 		expect(unexplained).toEqual([]);
 	});
@@ -90,7 +90,7 @@ describe.each(files)('resources defaulted by the API server in %s', file => {
 				normalizers: builtInNormalizers,
 				clusterContext: emptyDriftClusterContext,
 			});
-			return [...changes, ...extras].map(({path: at}) => `${nameOf(pair)}: ${formatFieldPath(at)}`);
+			return [...changes, ...extras].map(({path: at}) => `${formatName(pair)}: ${formatFieldPath(at)}`);
 		});
 		expect(drift).toEqual([]);
 	});
@@ -98,33 +98,38 @@ describe.each(files)('resources defaulted by the API server in %s', file => {
 
 type Step = string | number;
 
-const leavesOf = (value: JsonValue, at: readonly Step[] = []): ReadonlyArray<readonly [readonly Step[], JsonValue]> => {
+const listLeaves = (
+	value: JsonValue,
+	at: readonly Step[] = [],
+): ReadonlyArray<readonly [readonly Step[], JsonValue]> => {
 	const inside: ReadonlyArray<readonly [Step, JsonValue]> = Array.isArray(value)
 		? (value as readonly JsonValue[]).map((item, index) => [index, item] as const)
 		: typeof value === 'object' && value !== null
 			? Object.entries(value)
 			: [];
-	return inside.length === 0 ? [[at, value]] : inside.flatMap(([step, inner]) => leavesOf(inner, [...at, step]));
+	return inside.length === 0 ? [[at, value]] : inside.flatMap(([step, inner]) => listLeaves(inner, [...at, step]));
 };
 
 const get = (value: JsonValue | undefined, at: readonly Step[]): JsonValue | undefined => {
-	let here = value;
+	let current = value;
 	for (const step of at) {
-		here =
-			typeof here === 'object' && here !== null ? (here as Readonly<Record<Step, JsonValue>>)[step] : undefined;
+		current =
+			typeof current === 'object' && current !== null
+				? (current as Readonly<Record<Step, JsonValue>>)[step]
+				: undefined;
 	}
 
-	return here;
+	return current;
 };
 
 const set = (value: JsonValue, at: readonly Step[], to: JsonValue): JsonValue => {
 	const copy = structuredClone(value);
-	const holder = get(copy, at.slice(0, -1)) as Record<Step, JsonValue>;
-	holder[at.at(-1)!] = to;
+	const parent = get(copy, at.slice(0, -1)) as Record<Step, JsonValue>;
+	parent[at.at(-1)!] = to;
 	return copy;
 };
 
-const another = (value: JsonValue): JsonValue => {
+const mutateValue = (value: JsonValue): JsonValue => {
 	switch (typeof value) {
 		case 'string': {
 			return `${value}x`;
@@ -144,14 +149,14 @@ const another = (value: JsonValue): JsonValue => {
 	}
 };
 
-const isNamed = ([first, second]: readonly Step[]): boolean =>
+const isIdentityOrStatus = ([first, second]: readonly Step[]): boolean =>
 	first === 'apiVersion' ||
 	first === 'kind' ||
 	first === 'status' ||
 	(first === 'metadata' && ['name', 'namespace', 'creationTimestamp'].includes(String(second)));
 
 /** Fields that the cluster writes regardless of the manifest. */
-const owned: readonly RegExp[] = [
+const clusterManagedFields: readonly RegExp[] = [
 	/^ClusterRole least\d-agg: rules/v,
 	/^Deployment least\d-scaled: spec\.replicas$/v,
 	// The status of a claim template has no effect.
@@ -164,37 +169,39 @@ const owned: readonly RegExp[] = [
 ];
 
 /** Changes each manifest field in the live resource in turn and returns the changes that a normalizer ignores. */
-const hiddenBy = (known: readonly Normalizer[], pairs: readonly Pair[]): readonly string[] =>
+const findIgnoredMutations = (normalizers: readonly Normalizer[], pairs: readonly ResourcePair[]): readonly string[] =>
 	pairs.flatMap(pair =>
-		leavesOf(pair.desired)
-			.filter(([at]) => !isNamed(at) && typeof get(pair.live, at.slice(0, -1)) === 'object')
+		listLeaves(pair.desired)
+			.filter(([at]) => !isIdentityOrStatus(at) && typeof get(pair.live, at.slice(0, -1)) === 'object')
 			.flatMap(([at, stored]) => {
-				const value = another(get(pair.live, at) ?? stored);
+				const value = mutateValue(get(pair.live, at) ?? stored);
 				const live =
 					value === null || get(pair.live, at.slice(0, -1)) === null ? null : set(pair.live, at, value);
 				const change =
 					live === null
 						? undefined
-						: differencesOf(pair.desired, live).find(
+						: listDifferences(pair.desired, live).find(
 								({path: where}) => formatFieldPath(where) === formatFieldPath(at),
 							);
-				return change === undefined || explain(known, {...pair, live: live!}, change) === null
+				return change === undefined || findIgnoreReason(normalizers, {...pair, live: live!}, change) === null
 					? []
-					: [`${nameOf(pair)}: ${formatFieldPath(at)}`];
+					: [`${formatName(pair)}: ${formatFieldPath(at)}`];
 			}),
 	);
 
 describe.each(files)('modified live resources in %s', file => {
-	const pairs = pairsOf(file);
+	const pairs = readPairs(file);
 
 	it('never ignores a real change', () => {
-		expect(hiddenBy(builtInNormalizers, pairs).filter(line => !owned.some(pattern => pattern.test(line)))).toEqual(
-			[],
-		);
+		expect(
+			findIgnoredMutations(builtInNormalizers, pairs).filter(
+				line => !clusterManagedFields.some(pattern => pattern.test(line)),
+			),
+		).toEqual([]);
 	});
 
 	it('catches a normalizer that ignores everything (control case)', () => {
 		const everything: Normalizer = {code: 'everything', kind: 'meaning', reason: () => 'whatever it is'};
-		expect(hiddenBy([everything], pairs).length).toBeGreaterThan(file.startsWith('least') ? 350 : 150);
+		expect(findIgnoredMutations([everything], pairs).length).toBeGreaterThan(file.startsWith('least') ? 350 : 150);
 	});
 });

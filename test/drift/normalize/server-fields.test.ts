@@ -7,11 +7,11 @@ import {
 	unknownFieldNormalizer,
 	volumeClaimTemplatesNormalizer,
 } from '../../../source/drift/normalize/server-fields.ts';
-import {ask, type Question} from './ask.ts';
+import {runNormalizer, type NormalizerCase} from './run-normalizer.ts';
 
 const label = 'batch.kubernetes.io/controller-uid';
 
-it.each<[string, Question]>([
+it.each<[string, NormalizerCase]>([
 	['clusterIP', {of: 'v1 Service', at: ['spec', 'clusterIP'], live: '10.0.0.7'}],
 	[
 		'clusterIP that replaces an empty string',
@@ -65,11 +65,11 @@ it.each<[string, Question]>([
 	],
 	['namespace finalizer', {of: 'v1 Namespace', at: ['spec'], live: {finalizers: ['kubernetes']}}],
 	['nodeName', {of: 'v1 Pod', at: ['spec', 'nodeName'], live: 'node-1'}],
-])('ignores the cluster-assigned %s', (_, question) => {
-	expect(ask(allocatedValueNormalizer, question)).toBe('the cluster assigns this value');
+])('ignores the cluster-assigned %s', (_, testCase) => {
+	expect(runNormalizer(allocatedValueNormalizer, testCase)).toBe('the cluster assigns this value');
 });
 
-it.each<[string, Question]>([
+it.each<[string, NormalizerCase]>([
 	['a changed clusterIP', {of: 'v1 Service', at: ['spec', 'clusterIP'], stored: '10.0.0.1', live: '10.0.0.7'}],
 	['a removed clusterIP', {of: 'v1 Service', at: ['spec', 'clusterIP'], stored: 'None'}],
 	['a changed nodePort', {of: 'v1 Service', at: ['spec', 'ports', 0, 'nodePort'], stored: 30_080, live: 30_081}],
@@ -128,13 +128,13 @@ it.each<[string, Question]>([
 	],
 	['a custom namespace finalizer', {of: 'v1 Namespace', at: ['spec'], live: {finalizers: ['kubernetes', 'mine']}}],
 	['clusterIP in a custom resource', {of: 'example.com/v1 Service', at: ['spec', 'clusterIP'], live: '10.0.0.7'}],
-])('does not treat %s as cluster-assigned', (_, question) => {
-	expect(ask(allocatedValueNormalizer, question)).toBeNull();
+])('does not treat %s as cluster-assigned', (_, testCase) => {
+	expect(runNormalizer(allocatedValueNormalizer, testCase)).toBeNull();
 });
 
 it('ignores an assigned clusterIP when a sibling field was edited manually', () => {
 	expect(
-		ask(allocatedValueNormalizer, {
+		runNormalizer(allocatedValueNormalizer, {
 			of: 'v1 Service',
 			at: ['spec', 'clusterIP'],
 			live: '10.0.0.7',
@@ -164,17 +164,17 @@ it('ignores an assigned clusterIP when a sibling field was edited manually', () 
 const of = 'apps/v1 StatefulSet';
 const claim = ['spec', 'volumeClaimTemplates', 0];
 
-it.each<[string, Question]>([
+it.each<[string, NormalizerCase]>([
 	['the added apiVersion', {of, at: [...claim, 'apiVersion'], live: 'v1'}],
 	['the added kind', {of, at: [...claim, 'kind'], live: 'PersistentVolumeClaim'}],
 	['the default volumeMode', {of, at: [...claim, 'spec', 'volumeMode'], live: 'Filesystem'}],
 	['the added status', {of, at: [...claim, 'status'], live: {phase: 'Pending'}}],
 	['an overwritten status', {of, at: [...claim, 'status'], stored: {}, live: {phase: 'Pending'}}],
-])('ignores %s in volumeClaimTemplates', (_, question) => {
-	expect(ask(volumeClaimTemplatesNormalizer, question)).toMatch(/the API server/v);
+])('ignores %s in volumeClaimTemplates', (_, testCase) => {
+	expect(runNormalizer(volumeClaimTemplatesNormalizer, testCase)).toMatch(/the API server/v);
 });
 
-it.each<[string, Question]>([
+it.each<[string, NormalizerCase]>([
 	['a non-default volumeMode', {of, at: [...claim, 'spec', 'volumeMode'], live: 'Block'}],
 	['a changed volumeMode', {of, at: [...claim, 'spec', 'volumeMode'], stored: 'Block', live: 'Filesystem'}],
 	['a removed volumeMode', {of, at: [...claim, 'spec', 'volumeMode'], stored: 'Filesystem'}],
@@ -185,11 +185,11 @@ it.each<[string, Question]>([
 		{of: 'example.com/v1 StatefulSet', at: [...claim, 'kind'], live: 'PersistentVolumeClaim'},
 	],
 	['an added template', {of, at: claim, live: {apiVersion: 'v1', kind: 'PersistentVolumeClaim'}}],
-])('does not ignore %s in volumeClaimTemplates', (_, question) => {
-	expect(ask(volumeClaimTemplatesNormalizer, question)).toBeNull();
+])('does not ignore %s in volumeClaimTemplates', (_, testCase) => {
+	expect(runNormalizer(volumeClaimTemplatesNormalizer, testCase)).toBeNull();
 });
 
-it.each<[string, Question]>([
+it.each<[string, NormalizerCase]>([
 	[
 		'a null creationTimestamp',
 		{of: 'v1 ConfigMap', at: ['metadata', 'creationTimestamp'], stored: null, live: '2026-11-02T03:14:09Z'},
@@ -206,11 +206,11 @@ it.each<[string, Question]>([
 	['a generation in the manifest', {of: 'apps/v1 Deployment', at: ['metadata', 'generation'], stored: 4, live: 1}],
 	['a selfLink in the manifest', {of: 'v1 ConfigMap', at: ['metadata', 'selfLink'], stored: '/api/v1/x'}],
 	['a uid', {of: 'v1 ConfigMap', at: ['metadata', 'uid'], live: 'u'}],
-])('ignores %s as server-managed metadata', (_, question) => {
-	expect(ask(serverMetadataNormalizer, question)).toMatch(/^the API server sets \w+ itself$/v);
+])('ignores %s as server-managed metadata', (_, testCase) => {
+	expect(runNormalizer(serverMetadataNormalizer, testCase)).toMatch(/^the API server sets \w+ itself$/v);
 });
 
-it.each<[string, Question]>([
+it.each<[string, NormalizerCase]>([
 	[
 		'a resourceVersion in the manifest, which fails the next write',
 		{of: 'v1 ConfigMap', at: ['metadata', 'resourceVersion'], stored: '1', live: '2'},
@@ -222,31 +222,31 @@ it.each<[string, Question]>([
 	],
 	['a data key named generation', {of: 'v1 ConfigMap', at: ['data', 'generation'], stored: '4', live: '1'}],
 	['a deletionTimestamp', {of: 'v1 ConfigMap', at: ['metadata', 'deletionTimestamp'], live: '2026-11-02T03:14:09Z'}],
-])('does not ignore %s', (_, question) => {
-	expect(ask(serverMetadataNormalizer, question)).toBeNull();
+])('does not ignore %s', (_, testCase) => {
+	expect(runNormalizer(serverMetadataNormalizer, testCase)).toBeNull();
 });
 
 const at = ['spec', 'sessionAffinityConfig'];
 const stored = {clientIP: {timeoutSeconds: 60}};
 
-it.each<[string, Question]>([
+it.each<[string, NormalizerCase]>([
 	['sessionAffinity is None', {of: 'v1 Service', at, stored, both: {spec: {sessionAffinity: 'None'}}}],
 	['sessionAffinity is unset', {of: 'v1 Service', at, stored}],
-])('ignores a dropped sessionAffinityConfig when %s', (_, question) => {
-	expect(ask(sessionAffinityNormalizer, question)).toBe(
+])('ignores a dropped sessionAffinityConfig when %s', (_, testCase) => {
+	expect(runNormalizer(sessionAffinityNormalizer, testCase)).toBe(
 		'the API server drops sessionAffinityConfig unless sessionAffinity is ClientIP',
 	);
 });
 
-it.each<[string, Question]>([
+it.each<[string, NormalizerCase]>([
 	['removed from a ClientIP Service', {of: 'v1 Service', at, stored, desired: {spec: {sessionAffinity: 'ClientIP'}}}],
 	['with a changed timeout', {of: 'v1 Service', at, stored, live: {clientIP: {timeoutSeconds: 90}}}],
 	['in a custom resource', {of: 'example.com/v1 Service', at, stored}],
-])('does not ignore a sessionAffinityConfig %s', (_, question) => {
-	expect(ask(sessionAffinityNormalizer, question)).toBeNull();
+])('does not ignore a sessionAffinityConfig %s', (_, testCase) => {
+	expect(runNormalizer(sessionAffinityNormalizer, testCase)).toBeNull();
 });
 
-it.each<[string, Question]>([
+it.each<[string, NormalizerCase]>([
 	[
 		'a status in a CRD manifest',
 		{
@@ -268,11 +268,11 @@ it.each<[string, Question]>([
 		},
 	],
 	['a status that the API server dropped', {of: 'example.com/v1 Widget', at: ['status'], stored: {phase: 'New'}}],
-])('ignores %s', (_, question) => {
-	expect(ask(statusNormalizer, question)).toBe('the status is set by controllers, not by the manifest');
+])('ignores %s', (_, testCase) => {
+	expect(runNormalizer(statusNormalizer, testCase)).toBe('the status is set by controllers, not by the manifest');
 });
 
-it.each<[string, Question]>([
+it.each<[string, NormalizerCase]>([
 	[
 		'a Helm-owned status on a kind without a status subresource',
 		{of: 'example.com/v1 Widget', at: ['status', 'phase'], stored: 'New', live: 'Ready', heldBy: 'helm/Update'},
@@ -282,20 +282,22 @@ it.each<[string, Question]>([
 		'an annotation named status',
 		{of: 'v1 ConfigMap', at: ['metadata', 'annotations', 'status'], stored: 'a', live: 'b'},
 	],
-])('does not ignore %s', (_, question) => {
-	expect(ask(statusNormalizer, question)).toBeNull();
+])('does not ignore %s', (_, testCase) => {
+	expect(runNormalizer(statusNormalizer, testCase)).toBeNull();
 });
 
-it.each<[string, Question]>([
+it.each<[string, NormalizerCase]>([
 	['a misplaced field', {of: 'apps/v1 Deployment', at: ['spec', 'containers'], stored: [{name: 'a'}]}],
 	['a misspelled field', {of: 'v1 Service', at: ['spec', 'ports', 0, 'targetport'], stored: 80}],
 	['an unknown top-level field', {of: 'v1 ConfigMap', at: ['spec'], stored: {}}],
 	['unknown custom resource metadata', {of: 'example.com/v1 Widget', at: ['metadata', 'team'], stored: 'a'}],
-])('ignores %s that the API server drops', (_, question) => {
-	expect(ask(unknownFieldNormalizer, question)).toMatch(/^\w+ has no such field, so the API server drops it$/v);
+])('ignores %s that the API server drops', (_, testCase) => {
+	expect(runNormalizer(unknownFieldNormalizer, testCase)).toMatch(
+		/^\w+ has no such field, so the API server drops it$/v,
+	);
 });
 
-it.each<[string, Question]>([
+it.each<[string, NormalizerCase]>([
 	['a known field', {of: 'apps/v1 Deployment', at: ['spec', 'replicas'], stored: 1}],
 	['a known optional field', {of: 'v1 Pod', at: ['spec', 'automountServiceAccountToken'], stored: false}],
 	[
@@ -327,6 +329,6 @@ it.each<[string, Question]>([
 		{of: 'autoscaling/v1 HorizontalPodAutoscaler', at: ['spec', 'targetCPUUtilizationPercentage'], stored: 50},
 	],
 	['a custom resource field', {of: 'example.com/v1 Widget', at: ['spec', 'size'], stored: 1}],
-])('does not treat %s as a dropped unknown field', (_, question) => {
-	expect(ask(unknownFieldNormalizer, question)).toBeNull();
+])('does not treat %s as a dropped unknown field', (_, testCase) => {
+	expect(runNormalizer(unknownFieldNormalizer, testCase)).toBeNull();
 });

@@ -4,15 +4,20 @@ import {predictApplyOutcomes, type ApplyPredictions} from '../../../source/drift
 import {lookupField, type FieldPath} from '../../../source/shared/field-path.ts';
 import {isMapping, type JsonValue} from '../../../source/shared/json.ts';
 
-export type Parts = Readonly<Record<string, JsonValue>>;
+export type Fields = Readonly<Record<string, JsonValue>>;
 
-export type Holder = readonly [manager: string, operation: 'Apply' | 'Update', fields: JsonValue, subresource?: string];
+export type FieldOwner = readonly [
+	manager: string,
+	operation: 'Apply' | 'Update',
+	fields: JsonValue,
+	subresource?: string,
+];
 
-export const liveOf = (document: Parts, holders: readonly Holder[]): JsonValue => ({
+export const withFieldOwners = (document: Fields, owners: readonly FieldOwner[]): JsonValue => ({
 	...document,
 	metadata: {
-		...(isMapping(document['metadata'] ?? null) && (document['metadata'] as Parts)),
-		managedFields: holders.map(([manager, operation, fieldsV1, subresource = null]) => ({
+		...(isMapping(document['metadata'] ?? null) && (document['metadata'] as Fields)),
+		managedFields: owners.map(([manager, operation, fieldsV1, subresource = null]) => ({
 			manager,
 			operation,
 			fieldsType: 'FieldsV1',
@@ -31,14 +36,14 @@ type Options = Partial<Omit<PlannedApply, 'previous' | 'desired'>> & {
 	readonly releaseManager?: string | null;
 };
 
-export const contextOf = (
+export const buildApplyContext = (
 	stored: JsonValue,
 	live: JsonValue,
 	{
 		typed = true,
 		previous = stored,
 		target = stored,
-		releaseManager: ours = 'helm',
+		releaseManager = 'helm',
 		method = 'csa',
 		forced = false,
 		migrates = false,
@@ -46,14 +51,14 @@ export const contextOf = (
 ): ApplyContext => ({
 	typed,
 	entries: readManagedFields(live),
-	releaseManager: ours,
+	releaseManager,
 	live,
 	upgrade: {method, forced, migrates, previous, desired: stored},
 	rollback: {method, forced, migrates: true, previous: stored, desired: target, revision: 3},
 });
 
 /** Predicts what an upgrade and a rollback do to the difference at a path. */
-export const judge = (context: ApplyContext, ...path: FieldPath): ApplyPredictions => {
+export const predictAt = (context: ApplyContext, ...path: FieldPath): ApplyPredictions => {
 	const [stored, live] = [lookupField(context.upgrade.desired, path), lookupField(context.live, path)];
 	return predictApplyOutcomes(
 		{
@@ -67,4 +72,5 @@ export const judge = (context: ApplyContext, ...path: FieldPath): ApplyPredictio
 };
 
 /** Formats the upgrade and rollback outcomes without their reasons. */
-export const words = ({upgrade, rollback}: ApplyPredictions): string => `${upgrade.outcome} ${rollback.outcome}`;
+export const formatOutcomes = ({upgrade, rollback}: ApplyPredictions): string =>
+	`${upgrade.outcome} ${rollback.outcome}`;

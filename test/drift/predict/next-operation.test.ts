@@ -1,40 +1,48 @@
 import {describe, expect, it} from 'vitest';
 import {isInHelmScheme, predictApplyMethods} from '../../../source/drift/predict/apply-method.ts';
-import {contextOf, judge, liveOf, words, type Parts} from './context.ts';
+import {buildApplyContext, formatOutcomes, predictAt, withFieldOwners, type Fields} from './context.ts';
 
-const config = (data: Parts, metadata: Parts = {}): Parts => ({apiVersion: 'v1', kind: 'ConfigMap', metadata, data});
-const marks = (release: string): Parts => ({
+const configMap = (data: Fields, metadata: Fields = {}): Fields => ({
+	apiVersion: 'v1',
+	kind: 'ConfigMap',
+	metadata,
+	data,
+});
+const ownershipMetadata = (release: string): Fields => ({
 	labels: {'app.kubernetes.io/managed-by': 'Helm'},
 	annotations: {'meta.helm.sh/release-name': release, 'meta.helm.sh/release-namespace': 'payments'},
 });
-const held = [['kubectl-create', 'Update', {'f:data': {'f:a': {}}}]] as const;
+const kubectlOwner = [['kubectl-create', 'Update', {'f:data': {'f:a': {}}}]] as const;
 
 describe.each(['csa', 'ssa'] as const)('apply method %s', method => {
 	it('recreates a missing resource that is in the manifest', () => {
-		const missing = contextOf(config({a: '1'}), null, {method});
-		expect(judge(missing).upgrade).toEqual({
+		const missing = buildApplyContext(configMap({a: '1'}), null, {method});
+		expect(predictAt(missing).upgrade).toEqual({
 			outcome: 'restored',
 			reason: 'The resource is missing, so Helm creates it.',
 		});
-		expect(words(judge(missing))).toBe('restored restored');
-		expect(judge(contextOf(config({a: '1'}), null, {method, target: null})).rollback).toEqual({
+		expect(formatOutcomes(predictAt(missing))).toBe('restored restored');
+		expect(predictAt(buildApplyContext(configMap({a: '1'}), null, {method, target: null})).rollback).toEqual({
 			outcome: 'survives',
 			reason: 'Revision 3 has no such resource.',
 		});
 	});
 
 	it('keeps a resource that is in neither manifest', () => {
-		const leaked = contextOf(null, liveOf(config({a: '1'}), held), {method});
-		expect(judge(leaked).upgrade).toEqual({
+		const orphaned = buildApplyContext(null, withFieldOwners(configMap({a: '1'}), kubectlOwner), {method});
+		expect(predictAt(orphaned).upgrade).toEqual({
 			outcome: 'survives',
 			reason: 'The resource is in neither the old nor the new manifest, so Helm leaves it alone.',
 		});
-		expect(words(judge(leaked))).toBe('survives survives');
+		expect(formatOutcomes(predictAt(orphaned))).toBe('survives survives');
 	});
 
 	it('applies to an orphaned resource that is in the rollback target', () => {
-		const leaked = contextOf(null, liveOf(config({a: '9'}), held), {method, target: config({a: '1'})});
-		expect(judge(leaked).rollback).toEqual(
+		const orphaned = buildApplyContext(null, withFieldOwners(configMap({a: '9'}), kubectlOwner), {
+			method,
+			target: configMap({a: '1'}),
+		});
+		expect(predictAt(orphaned).rollback).toEqual(
 			method === 'csa'
 				? {
 						outcome: 'restored',
@@ -48,45 +56,51 @@ describe.each(['csa', 'ssa'] as const)('apply method %s', method => {
 	});
 
 	it('deletes a resource absent from the target unless its resource policy is exactly "keep"', () => {
-		const back = (policy: string | null) =>
-			judge(
-				contextOf(
-					config({a: '1'}),
-					liveOf(
-						config({a: '9'}, policy === null ? {} : {annotations: {'helm.sh/resource-policy': policy}}),
-						held,
+		const predictRollback = (policy: string | null) =>
+			predictAt(
+				buildApplyContext(
+					configMap({a: '1'}),
+					withFieldOwners(
+						configMap({a: '9'}, policy === null ? {} : {annotations: {'helm.sh/resource-policy': policy}}),
+						kubectlOwner,
 					),
 					{method, target: null},
 				),
 				'data',
 				'a',
 			).rollback;
-		expect(back(null)).toEqual({
+		expect(predictRollback(null)).toEqual({
 			outcome: 'restored',
 			reason: 'Revision 3 has no such resource, so Helm deletes it after applying the others.',
 		});
-		expect(back('keep').outcome).toBe('survives');
-		expect(back(' keep').outcome).toBe('restored');
+		expect(predictRollback('keep').outcome).toBe('survives');
+		expect(predictRollback(' keep').outcome).toBe('restored');
 	});
 
 	it('fails an upgrade but not a rollback when another release owns a new resource', () => {
-		const stored = config({a: '1'}, marks('api'));
-		const foreign = contextOf(
+		const stored = configMap({a: '1'}, ownershipMetadata('api'));
+		const foreign = buildApplyContext(
 			stored,
-			liveOf(config({a: '2'}, marks('other')), [['helm', 'Apply', {'f:data': {'f:a': {}}}]]),
+			withFieldOwners(configMap({a: '2'}, ownershipMetadata('other')), [
+				['helm', 'Apply', {'f:data': {'f:a': {}}}],
+			]),
 			{method, previous: null},
 		);
-		expect(judge(foreign, 'data', 'a').upgrade).toEqual({
+		expect(predictAt(foreign, 'data', 'a').upgrade).toEqual({
 			outcome: 'fails',
 			reason: "The resource is not in the deployed revision and lacks this release's ownership metadata, so Helm rejects the upgrade before it starts.",
 		});
-		expect(judge(foreign, 'data', 'a').rollback.outcome).toBe('restored');
-		const listed = contextOf(
+		expect(predictAt(foreign, 'data', 'a').rollback.outcome).toBe('restored');
+		const listed = buildApplyContext(
 			stored,
-			liveOf(config({a: '2'}, marks('other')), [['helm', 'Apply', {'f:data': {'f:a': {}}}]]),
-			{method, previous: config({a: '1'})},
+			withFieldOwners(configMap({a: '2'}, ownershipMetadata('other')), [
+				['helm', 'Apply', {'f:data': {'f:a': {}}}],
+			]),
+			{method, previous: configMap({a: '1'})},
 		);
-		expect(judge(listed, 'metadata', 'annotations', 'meta.helm.sh/release-name').upgrade.outcome).toBe('restored');
+		expect(predictAt(listed, 'metadata', 'annotations', 'meta.helm.sh/release-name').upgrade.outcome).toBe(
+			'restored',
+		);
 	});
 });
 

@@ -5,7 +5,7 @@ import type {Credential} from '../../../source/kubernetes/auth/exec-credential.t
 import {fetchExecCredential, type PluginTerminal} from '../../../source/kubernetes/auth/exec-plugin.ts';
 import type {ExecPlugin, KubeconfigCluster} from '../../../source/kubernetes/kubeconfig/parse.ts';
 import type {Result} from '../../../source/shared/result.ts';
-import {accessTo} from '../reach.ts';
+import {buildClusterAccess} from '../connect.ts';
 import {temporaryFolder, type TemporaryFolder} from './temporary-folder.ts';
 
 const version = 'client.authentication.k8s.io/v1';
@@ -22,19 +22,19 @@ afterEach(() => {
 const credential = (status: unknown, more: Record<string, unknown> = {}): string =>
 	JSON.stringify({apiVersion: version, kind: 'ExecCredential', status, ...more});
 
-type Asking = {
+type PluginOptions = {
 	readonly plugin: Partial<ExecPlugin>;
 	readonly cluster: Partial<KubeconfigCluster>;
 	readonly terminal: Partial<PluginTerminal>;
 	readonly signal: AbortSignal;
 };
 
-const ask = async (
+const runPlugin = async (
 	lines: string,
-	{plugin, cluster, terminal, signal = new AbortController().signal}: Partial<Asking> = {},
+	{plugin, cluster, terminal, signal = new AbortController().signal}: Partial<PluginOptions> = {},
 ): Promise<Result<Credential>> =>
 	fetchExecCredential(
-		accessTo('https://api.test:6443', cluster),
+		buildClusterAccess('https://api.test:6443', cluster),
 		{
 			apiVersion: version,
 			command: folder.script('plugin', lines),
@@ -52,18 +52,17 @@ const ask = async (
 		},
 	);
 
-const failure = async (...parameters: Parameters<typeof ask>): Promise<string> => {
-	const asked = await ask(...parameters);
-	return asked.ok ? 'a credential' : `${asked.problem.code}: ${asked.problem.message}`;
+const getPluginError = async (...parameters: Parameters<typeof runPlugin>): Promise<string> => {
+	const result = await runPlugin(...parameters);
+	return result.ok ? 'a credential' : `${result.problem.code}: ${result.problem.message}`;
 };
 
 describe('exec credential plugins', () => {
 	it('returns a token with its expiry, or a certificate with its key', async () => {
-		expect(await ask(`echo '${credential({token: 't', expirationTimestamp: '2026-11-02T04:00:00Z'})}'`)).toEqual({
-			ok: true,
-			value: {token: 't', certificate: null, expires: Date.parse('2026-11-02T04:00:00Z')},
-		});
-		expect(await ask(`echo '${credential({clientCertificateData: 'c', clientKeyData: 'k'})}'`)).toEqual({
+		expect(
+			await runPlugin(`echo '${credential({token: 't', expirationTimestamp: '2026-11-02T04:00:00Z'})}'`),
+		).toEqual({ok: true, value: {token: 't', certificate: null, expires: Date.parse('2026-11-02T04:00:00Z')}});
+		expect(await runPlugin(`echo '${credential({clientCertificateData: 'c', clientKeyData: 'k'})}'`)).toEqual({
 			ok: true,
 			value: {token: null, certificate: {cert: 'c', key: 'k'}, expires: null},
 		});
@@ -71,7 +70,7 @@ describe('exec credential plugins', () => {
 
 	it('passes args, env overrides and KUBERNETES_EXEC_INFO, with empty stdin', async () => {
 		const seen = `${folder.path}/seen`;
-		await ask(
+		await runPlugin(
 			`{ echo "$@"; echo "$INHERITED $OWN"; echo "$KUBERNETES_EXEC_INFO"; cat; } > '${seen}'\necho '${credential({token: 't'})}'`,
 			{
 				plugin: {
@@ -93,7 +92,7 @@ describe('exec credential plugins', () => {
 
 	it('passes cluster details and the inlined CA with provideClusterInfo', async () => {
 		const seen = `${folder.path}/seen`;
-		await ask(`printf %s "$KUBERNETES_EXEC_INFO" > '${seen}'`, {
+		await runPlugin(`printf %s "$KUBERNETES_EXEC_INFO" > '${seen}'`, {
 			plugin: {provideClusterInfo: true},
 			cluster: {
 				caFile: folder.write('ca.crt', 'CA'),
@@ -137,23 +136,23 @@ describe('exec credential plugins', () => {
 			'it printed a certificate or a key, not both',
 		],
 	])('fails when the plugin prints %s', async (_name, lines, reason) => {
-		expect(await failure(lines)).toBe(
+		expect(await getPluginError(lines)).toBe(
 			`unauthorized: The credential plugin ${folder.path}/plugin returned no credential: ${reason}.`,
 		);
 	});
 
 	it('includes the full stderr of a failed plugin', async () => {
-		expect(await failure('echo "first" >&2; echo "Token is expired" >&2; exit 3')).toBe(
+		expect(await getPluginError('echo "first" >&2; echo "Token is expired" >&2; exit 3')).toBe(
 			`unauthorized: The credential plugin ${folder.path}/plugin failed (exit code 3): first\nToken is expired`,
 		);
-		expect(await failure('kill -9 $$')).toBe(
+		expect(await getPluginError('kill -9 $$')).toBe(
 			`unauthorized: The credential plugin ${folder.path}/plugin failed (terminated by SIGKILL).`,
 		);
 	});
 
 	it('shows the installHint for a missing plugin', async () => {
 		expect(
-			await ask('', {plugin: {command: 'no-such-plugin', installHint: 'Install it from the portal.'}}),
+			await runPlugin('', {plugin: {command: 'no-such-plugin', installHint: 'Install it from the portal.'}}),
 		).toMatchObject({
 			ok: false,
 			problem: {
@@ -166,7 +165,7 @@ describe('exec credential plugins', () => {
 
 	it('accepts YAML output', async () => {
 		expect(
-			await ask(
+			await runPlugin(
 				`echo 'kind: ExecCredential\napiVersion: ${version}\nstatus:\n  token: t\n  expirationTimestamp: 2099-01-01T00:00:00Z'`,
 			),
 		).toMatchObject({value: {token: 't', expires: Date.parse('2099-01-01')}});
@@ -174,7 +173,7 @@ describe('exec credential plugins', () => {
 
 	it('shows a device code while it waits for the login', async () => {
 		const lines = `echo ABCD >&2; until [ -s '${folder.path}/code' ]; do sleep 0.05; done; echo '${credential({token: 't'})}'`;
-		expect(await ask(lines, {terminal: {stderr: text => folder.write('code', text)}})).toMatchObject({
+		expect(await runPlugin(lines, {terminal: {stderr: text => folder.write('code', text)}})).toMatchObject({
 			value: {token: 't'},
 		});
 		expect(readFileSync(`${folder.path}/code`, 'utf8')).toBe('ABCD\n');
@@ -182,7 +181,7 @@ describe('exec credential plugins', () => {
 
 	it('does not wait for a background child that keeps stdout open', async () => {
 		expect(
-			await ask(`while [ -d '${folder.path}' ]; do sleep 0.1; done & echo '${credential({token: 't'})}'`),
+			await runPlugin(`while [ -d '${folder.path}' ]; do sleep 0.1; done & echo '${credential({token: 't'})}'`),
 		).toMatchObject({value: {token: 't'}});
 	});
 
@@ -193,7 +192,7 @@ describe('exec credential plugins', () => {
 		[null, true],
 	])('maps interactiveMode %s to interactive=%s in a terminal', async (interactiveMode, interactive) => {
 		expect(
-			await failure('echo "$KUBERNETES_EXEC_INFO" >&2; exit 1', {
+			await getPluginError('echo "$KUBERNETES_EXEC_INFO" >&2; exit 1', {
 				plugin: {interactiveMode},
 				terminal: {stdinIsTerminal: true},
 			}),
@@ -204,21 +203,21 @@ describe('exec credential plugins', () => {
 		const stopped = `${folder.path}/stopped`;
 		const stop = new AbortController();
 		const lines = `trap "touch '${stopped}'; exit" TERM; echo waiting >&2; while :; do sleep 0.05; done`;
-		expect(await failure(lines, {signal: stop.signal, terminal: {stderr: stop.abort.bind(stop)}})).toContain(
+		expect(await getPluginError(lines, {signal: stop.signal, terminal: {stderr: stop.abort.bind(stop)}})).toContain(
 			'interrupted: ',
 		);
 		await expect.poll(() => existsSync(stopped), {timeout: 5000}).toBe(true);
 	});
 
 	it('stops a plugin that exceeds the output limit', async () => {
-		expect(await failure('yes')).toContain('printed more than 4 MiB');
+		expect(await getPluginError('yes')).toContain('printed more than 4 MiB');
 	});
 
 	it('returns an interrupted error when aborted immediately', async () => {
 		const stop = new AbortController();
-		const asking = failure('sleep 30', {signal: stop.signal});
+		const pending = getPluginError('sleep 30', {signal: stop.signal});
 		stop.abort();
-		expect(await asking).toContain('interrupted: ');
+		expect(await pending).toContain('interrupted: ');
 	});
 
 	it.each([
@@ -232,7 +231,7 @@ describe('exec credential plugins', () => {
 		['that requires a terminal when there is none', {interactiveMode: 'Always'}, 'needs a terminal'],
 		['with an unknown interactiveMode', {interactiveMode: 'Sometimes'}, 'invalid interactiveMode'],
 	])('reports a kubeconfig error for a plugin %s', async (_name, plugin, reason) => {
-		const message = await failure('', {plugin});
+		const message = await getPluginError('', {plugin});
 		expect(message).toMatch(/^kubeconfig-invalid: /v);
 		expect(message).toContain(reason);
 	});

@@ -9,18 +9,18 @@ import {afterEach, beforeEach, describe, expect, it, onTestFinished} from 'vites
 import type {Session} from '../../../source/session/types.ts';
 import type {SessionOptions} from '../../../source/shared/session-options.ts';
 import {drain} from '../../scenarios/drain.ts';
-import {composed} from '../../support/builders/session-options.ts';
+import {createRealSession} from '../../support/builders/session-options.ts';
 import {startApiServer, type ApiServer} from '../../support/contracts/api-server.ts';
 import type {ApiServerOptions} from '../../support/contracts/api-types.ts';
-import {issue, type Issued} from '../http/certificates.ts';
+import {issueCertificate, type TestCertificate} from '../http/certificates.ts';
 import {startHttpProxy, startSocksProxy} from '../http/proxies.ts';
 import {temporaryFolder, type TemporaryFolder} from './temporary-folder.ts';
 
 type Fields = Readonly<Record<string, unknown>>;
 
-const root = issue({name: 'root', authority: true});
-const intermediate = issue({name: 'intermediate', authority: true, issuer: root});
-const leaf = issue({name: 'server', issuer: intermediate, ips: ['127.0.0.1', '192.0.2.1']});
+const root = issueCertificate({name: 'root', authority: true});
+const intermediate = issueCertificate({name: 'intermediate', authority: true, issuer: root});
+const leaf = issueCertificate({name: 'server', issuer: intermediate, ips: ['127.0.0.1', '192.0.2.1']});
 const tls = {cert: leaf.cert + intermediate.cert, key: leaf.key};
 const apiVersion = 'client.authentication.k8s.io/v1beta1';
 const {signal} = new AbortController();
@@ -42,7 +42,7 @@ const serve = async (options: Partial<ApiServerOptions> = {}): Promise<ApiServer
 
 const writeKubeconfig = (
 	{url}: ApiServer,
-	{user = {token: 'good'}, cluster, ca = root}: {user?: Fields; cluster?: Fields; ca?: Issued} = {},
+	{user = {token: 'good'}, cluster, ca = root}: {user?: Fields; cluster?: Fields; ca?: TestCertificate} = {},
 ): string =>
 	folder.write(
 		'config',
@@ -60,7 +60,7 @@ const writeKubeconfig = (
 	);
 
 const open = async (kubeconfig: string, options: Partial<SessionOptions> = {}): Promise<Session> =>
-	composed({
+	createRealSession({
 		kubeconfig,
 		helm: folder.script('helm', 'cat "$KUBECONFIG"'),
 		environment: {PATH: process.env['PATH'], HOME: folder.path},
@@ -69,14 +69,14 @@ const open = async (kubeconfig: string, options: Partial<SessionOptions> = {}): 
 
 const list = async ({store}: Session): Promise<unknown> => drain(store.list({namespace: 'shop', name: 'web'}, signal));
 
-const kubeconfigOfHelm = async ({helm}: Session): Promise<unknown> => json(Readable.from(helm!.run([], signal)));
+const readHelmKubeconfig = async ({helm}: Session): Promise<unknown> => json(Readable.from(helm!.run([], signal)));
 
 describe('TLS', () => {
 	it.each([
 		{ca: root, ok: true},
 		{ca: intermediate, ok: true},
 		{ca: leaf, ok: true},
-		{ca: issue({name: 'unrelated', authority: true}), ok: false},
+		{ca: issueCertificate({name: 'unrelated', authority: true}), ok: false},
 	])('verifies the server with $ca.name as the CA (trusted: $ok)', async ({ca, ok}) => {
 		expect(await list(await open(writeKubeconfig(await serve(), {ca})))).toMatchObject({ok});
 	});
@@ -107,7 +107,7 @@ describe('TLS', () => {
 		['the cluster CA', root, true],
 		['itself', null, false],
 	])('checks an HTTPS proxy signed by %s', async (_name, issuer, ok) => {
-		const {cert, key} = issue({name: 'proxy', issuer, ips: ['127.0.0.1']});
+		const {cert, key} = issueCertificate({name: 'proxy', issuer, ips: ['127.0.0.1']});
 		const proxy = await startHttpProxy({tls: {cert, key}});
 		onTestFinished(proxy.close);
 		expect(
@@ -131,7 +131,7 @@ describe('kubeconfig loading', () => {
 		await execa('mkfifo', [pipe]);
 		const [, session] = await Promise.all([execa('cp', [writeKubeconfig(server), pipe]), open(pipe)]);
 		expect(await session.cluster!.identity(signal)).toMatchObject({value: {server: server.url}});
-		expect(await kubeconfigOfHelm(session)).toMatchObject({clusters: [{cluster: {server: server.url}}]});
+		expect(await readHelmKubeconfig(session)).toMatchObject({clusters: [{cluster: {server: server.url}}]});
 	});
 
 	it('picks up a renewed token without a restart', async () => {
@@ -140,7 +140,7 @@ describe('kubeconfig loading', () => {
 		expect(await list(session)).toMatchObject({problem: {code: 'unauthorized'}});
 		writeKubeconfig(server);
 		expect(await list(session)).toMatchObject({ok: true});
-		expect(await kubeconfigOfHelm(session)).toMatchObject({users: [{user: {token: 'good'}}]});
+		expect(await readHelmKubeconfig(session)).toMatchObject({users: [{user: {token: 'good'}}]});
 	});
 
 	it.each(['server', 'CA file'])('keeps the original connection and blocks plans when the %s changes', async part => {
@@ -149,7 +149,7 @@ describe('kubeconfig loading', () => {
 		writeKubeconfig(part === 'server' ? await serve() : server, {ca: part === 'server' ? root : leaf});
 		expect(await list(session)).toMatchObject({problem: {code: 'unauthorized'}});
 		expect(await session.cluster!.identity(signal)).toMatchObject({problem: {code: 'moved'}});
-		expect(await kubeconfigOfHelm(session)).toMatchObject({
+		expect(await readHelmKubeconfig(session)).toMatchObject({
 			clusters: [
 				{
 					cluster: {
@@ -175,7 +175,7 @@ describe('kubeconfig loading', () => {
 		});
 		const text = `\u{FEFF}${readFileSync(file, 'utf8')}`;
 		writeFileSync(file, text, encoding);
-		await kubeconfigOfHelm(
+		await readHelmKubeconfig(
 			await open(file, {
 				helm: folder.script(
 					'refreshing',
@@ -193,7 +193,9 @@ describe('cluster session', () => {
 		const session = await open(writeKubeconfig(server), {asUser: 'joan', asGroups: ['a', 'b']});
 		await list(session);
 		expect(server.requests[0]!.headers).toMatchObject({'impersonate-user': 'joan', 'impersonate-group': 'a, b'});
-		expect(await kubeconfigOfHelm(session)).toMatchObject({users: [{user: {as: 'joan', 'as-groups': ['a', 'b']}}]});
+		expect(await readHelmKubeconfig(session)).toMatchObject({
+			users: [{user: {as: 'joan', 'as-groups': ['a', 'b']}}],
+		});
 		expect(session.connectionFlags).toContain('--as=joan');
 		expect(session.location.helmFlags).toContain('--kube-as-user=joan');
 	});

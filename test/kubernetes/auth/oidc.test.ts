@@ -5,11 +5,11 @@ import path from 'node:path';
 import {afterEach, beforeEach, describe, expect, it} from 'vitest';
 import {fetchOidcCredential} from '../../../source/kubernetes/auth/oidc.ts';
 import {parseKubeconfig, type AuthProvider} from '../../../source/kubernetes/kubeconfig/parse.ts';
-import {issue} from '../http/certificates.ts';
+import {issueCertificate} from '../http/certificates.ts';
 import {temporaryFolder, type TemporaryFolder} from './temporary-folder.ts';
 
-const authority = issue({name: 'authority', authority: true});
-const serving = issue({name: 'issuer', issuer: authority, ips: ['127.0.0.1']});
+const authority = issueCertificate({name: 'authority', authority: true});
+const serverCertificate = issueCertificate({name: 'issuer', issuer: authority, ips: ['127.0.0.1']});
 
 /** Builds a token that expires in `seconds`. It is unsigned because only the API server checks signatures. */
 const idToken = (seconds: number, subject = 'jane'): string =>
@@ -28,7 +28,7 @@ let reply: (request: Request) => Reply;
 beforeEach(async () => {
 	folder = temporaryFolder();
 	requests = [];
-	server = https.createServer({cert: serving.cert, key: serving.key}, (request, response) => {
+	server = https.createServer({cert: serverCertificate.cert, key: serverCertificate.key}, (request, response) => {
 		if (request.url === '/realm/.well-known/openid-configuration') {
 			response.end(JSON.stringify({issuer, token_endpoint: `${issuer}/token`}));
 			return;
@@ -41,8 +41,8 @@ beforeEach(async () => {
 		request.on('end', () => {
 			const seen = {authorization: request.headers.authorization ?? null, form: new URLSearchParams(body)};
 			requests.push(seen);
-			const {status, body: answer} = reply(seen);
-			response.writeHead(status, {'content-type': 'application/json'}).end(JSON.stringify(answer));
+			const {status, body: payload} = reply(seen);
+			response.writeHead(status, {'content-type': 'application/json'}).end(JSON.stringify(payload));
 		});
 	});
 	await new Promise<void>(resolve => {
@@ -73,35 +73,35 @@ ${Object.entries(more)
 	.map(([key, value]) => `        ${key}: ${value}\n`)
 	.join('')}`;
 
-const providerOf = (text: string): AuthProvider => {
+const loadProvider = (text: string): AuthProvider => {
 	const file = folder.write('config', text);
 	const parsed = parseKubeconfig(text);
 	return {...(parsed.ok ? parsed.value.users.get('jane')!.authProvider! : null)!, file};
 };
 
-const ask = async (provider: AuthProvider): ReturnType<typeof fetchOidcCredential> =>
+const fetchCredential = async (provider: AuthProvider): ReturnType<typeof fetchOidcCredential> =>
 	fetchOidcCredential('jane', provider, {environment: {}, signal: new AbortController().signal});
 
 describe('OIDC authentication', () => {
 	it('uses the kubeconfig token while it is valid', async () => {
 		const token = idToken(600);
-		expect(await ask(providerOf(kubeconfig(token)))).toMatchObject({ok: true, value: {token}});
+		expect(await fetchCredential(loadProvider(kubeconfig(token)))).toMatchObject({ok: true, value: {token}});
 		expect(requests).toEqual([]);
 	});
 
 	it('picks up a token that kubectl refreshed', async () => {
-		const provider = providerOf(kubeconfig(idToken(-600)));
+		const provider = loadProvider(kubeconfig(idToken(-600)));
 		const token = idToken(600);
 		writeFileSync(provider.file!, kubeconfig(token));
-		expect(await ask(provider)).toMatchObject({ok: true, value: {token}});
+		expect(await fetchCredential(provider)).toMatchObject({ok: true, value: {token}});
 		expect(requests).toEqual([]);
 	});
 
 	it('refreshes an expired token and changes only the tokens in the kubeconfig', async () => {
 		const [before, after] = [idToken(-600), idToken(600)];
 		reply = () => ({status: 200, body: {id_token: after, refresh_token: 'refresh-2'}});
-		const provider = providerOf(kubeconfig(before));
-		expect(await ask(provider)).toMatchObject({ok: true, value: {token: after}});
+		const provider = loadProvider(kubeconfig(before));
+		expect(await fetchCredential(provider)).toMatchObject({ok: true, value: {token: after}});
 		expect(readFileSync(provider.file!, 'utf8')).toBe(kubeconfig(after).replace('refresh-1', 'refresh-2'));
 		expect(Object.fromEntries(requests[0]!.form)).toEqual({
 			grant_type: 'refresh_token',
@@ -114,8 +114,8 @@ describe('OIDC authentication', () => {
 	it('keeps the refresh token when the issuer does not rotate it', async () => {
 		const after = idToken(600);
 		reply = () => ({status: 200, body: {id_token: after}});
-		const provider = providerOf(kubeconfig(idToken(-600)));
-		await ask(provider);
+		const provider = loadProvider(kubeconfig(idToken(-600)));
+		await fetchCredential(provider);
 		expect(readFileSync(provider.file!, 'utf8')).toBe(kubeconfig(after));
 	});
 
@@ -124,9 +124,9 @@ describe('OIDC authentication', () => {
 			authorization === null
 				? {status: 200, body: {id_token: idToken(600)}}
 				: {status: 401, body: {error: 'invalid_client'}};
-		expect(await ask(providerOf(kubeconfig(idToken(-600), {'client-secret': 's3:cret'})))).toMatchObject({
-			ok: true,
-		});
+		expect(
+			await fetchCredential(loadProvider(kubeconfig(idToken(-600), {'client-secret': 's3:cret'}))),
+		).toMatchObject({ok: true});
 		expect(requests[0]!.authorization).toBe(`Basic ${Buffer.from('kubernetes:s3%3Acret').toString('base64')}`);
 		expect(requests[1]!.form.get('client_secret')).toBe('s3:cret');
 	});
@@ -135,17 +135,17 @@ describe('OIDC authentication', () => {
 		const after = idToken(600);
 		reply = () => ({status: 200, body: {id_token: after}});
 		const text = kubeconfig(idToken(-600));
-		const provider = providerOf(text);
+		const provider = loadProvider(text);
 		folder.write('config.lock', '');
-		expect(await ask(provider)).toMatchObject({ok: true, value: {token: after}});
+		expect(await fetchCredential(provider)).toMatchObject({ok: true, value: {token: after}});
 		expect(readFileSync(provider.file!, 'utf8')).toBe(text);
 	});
 
 	it('never writes a token that could break the kubeconfig', async () => {
 		const after = idToken(600);
 		reply = () => ({status: 200, body: {id_token: after, refresh_token: 'a: b\n#'}});
-		const provider = providerOf(kubeconfig(idToken(-600)));
-		await ask(provider);
+		const provider = loadProvider(kubeconfig(idToken(-600)));
+		await fetchCredential(provider);
 		expect(readFileSync(provider.file!, 'utf8')).toBe(kubeconfig(after));
 	});
 
@@ -156,16 +156,16 @@ describe('OIDC authentication', () => {
 			/Cannot refresh the OIDC token for user jane: the issuer https:\S+ rejected the request \(invalid_grant\)\.$/v,
 		],
 		['the issuer returns no id-token', {status: 200, body: {}}, /returned no id-token\.$/v],
-	])('reports an authentication error when %s', async (_name, answer, message) => {
-		reply = () => answer;
-		const asked = await ask(providerOf(kubeconfig(idToken(-600))));
-		expect(asked).toMatchObject({ok: false, problem: {code: 'unauthorized'}});
-		expect(asked.ok ? '' : asked.problem.message).toMatch(message);
+	])('reports an authentication error when %s', async (_name, payload, message) => {
+		reply = () => payload;
+		const result = await fetchCredential(loadProvider(kubeconfig(idToken(-600))));
+		expect(result).toMatchObject({ok: false, problem: {code: 'unauthorized'}});
+		expect(result.ok ? '' : result.problem.message).toMatch(message);
 	});
 
 	it('fails without a refresh token or a kubeconfig to save the new one in', async () => {
-		const bare = providerOf(kubeconfig(idToken(-600)).replace(/^ *refresh-token.*\n/mv, ''));
-		expect(await ask(bare)).toMatchObject({
+		const bare = loadProvider(kubeconfig(idToken(-600)).replace(/^ *refresh-token.*\n/mv, ''));
+		expect(await fetchCredential(bare)).toMatchObject({
 			ok: false,
 			problem: {
 				code: 'unauthorized',
@@ -173,15 +173,15 @@ describe('OIDC authentication', () => {
 					'The OIDC token for user jane has expired, and the kubeconfig has no refresh-token to renew it.',
 			},
 		});
-		const gone = {...providerOf(kubeconfig(idToken(-600))), file: path.join(folder.path, 'gone')};
-		expect(await ask(gone)).toMatchObject({ok: false, problem: {code: 'unauthorized'}});
+		const gone = {...loadProvider(kubeconfig(idToken(-600))), file: path.join(folder.path, 'gone')};
+		expect(await fetchCredential(gone)).toMatchObject({ok: false, problem: {code: 'unauthorized'}});
 		expect(requests).toEqual([]);
 	});
 
 	it('reports an unreachable issuer', async () => {
 		await server[Symbol.asyncDispose]();
-		const provider = providerOf(kubeconfig(idToken(-600)));
-		expect(await ask(provider)).toMatchObject({
+		const provider = loadProvider(kubeconfig(idToken(-600)));
+		expect(await fetchCredential(provider)).toMatchObject({
 			ok: false,
 			problem: {
 				code: 'unreachable',

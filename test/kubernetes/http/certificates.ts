@@ -3,7 +3,7 @@ import {Buffer} from 'node:buffer';
 import {generateKeyPairSync, randomBytes, sign, type KeyObject} from 'node:crypto';
 
 /** A certificate with its key, both as PEM. */
-export type Issued = {
+export type TestCertificate = {
 	readonly cert: string;
 	readonly key: string;
 	readonly name: string;
@@ -24,7 +24,7 @@ const integer = (bytes: Buffer): Buffer => der(0x02, bytes);
 const ecdsaWithSha256 = sequence(oid('2a8648ce3d040302'));
 const time = (milliseconds: number): Buffer =>
 	der(0x18, Buffer.from(new Date(milliseconds).toISOString().replaceAll(/[\-:T]|\.\d+/gv, '')));
-const nameOf = (commonName: string): Buffer => {
+const encodeName = (commonName: string): Buffer => {
 	const attribute = sequence(oid('550403'), der(0x0c, Buffer.from(commonName)));
 	return sequence(der(0x31, attribute));
 };
@@ -37,10 +37,10 @@ const noPadding = Buffer.from([0]);
 const pem = (bytes: Buffer): string =>
 	`-----BEGIN CERTIFICATE-----\n${bytes.toString('base64').replaceAll(/.{64}(?!$)/gv, '$&\n')}\n-----END CERTIFICATE-----\n`;
 
-type Wanted = {
+type CertificateOptions = {
 	readonly name: string;
 	/** Null for a self-signed certificate. */
-	readonly issuer: Issued | null;
+	readonly issuer: TestCertificate | null;
 	readonly authority: boolean;
 	/** DNS names and IPv4 addresses. */
 	readonly dns: readonly string[];
@@ -50,40 +50,39 @@ type Wanted = {
 	readonly to: number;
 };
 
-const hour = 3_600_000;
+const hourMs = 3_600_000;
 
 /** Issues a minimal X.509 v3 certificate (RFC 5280) with a new P-256 key. */
-export const issue = (wanted: Partial<Wanted> & Pick<Wanted, 'name'>): Issued => {
-	const {name, issuer, authority, dns, ips, from, to}: Wanted = {
+export const issueCertificate = (
+	options: Partial<CertificateOptions> & Pick<CertificateOptions, 'name'>,
+): TestCertificate => {
+	const {name, issuer, authority, dns, ips, from, to}: CertificateOptions = {
 		issuer: null,
 		authority: false,
 		dns: [],
 		ips: [],
 		from: -1,
 		to: 24,
-		...wanted,
+		...options,
 	};
 	const {publicKey, privateKey} = generateKeyPairSync('ec', {namedCurve: 'P-256'});
 	const now = Date.now();
 	const addresses = ips.map(entry => Buffer.from(entry.split('.').map(Number)));
-	const alternatives = [
-		...dns.map(entry => der(0x82, Buffer.from(entry))),
-		...addresses.map(entry => der(0x87, entry)),
-	];
+	const altNames = [...dns.map(entry => der(0x82, Buffer.from(entry))), ...addresses.map(entry => der(0x87, entry))];
 	const version = integer(Buffer.from([2]));
 	const serial = Buffer.concat([Buffer.from([1]), randomBytes(8)]);
 	const constraints = sequence(...(authority ? [der(0x01, Buffer.from([0xff]))] : []));
 	const extensions = sequence(
 		extension('551d13', constraints, true),
-		...(alternatives.length > 0 ? [extension('551d11', sequence(...alternatives))] : []),
+		...(altNames.length > 0 ? [extension('551d11', sequence(...altNames))] : []),
 	);
 	const body = sequence(
 		der(0xa0, version),
 		integer(serial),
 		ecdsaWithSha256,
-		nameOf(issuer?.name ?? name),
-		sequence(time(now + from * hour), time(now + to * hour)),
-		nameOf(name),
+		encodeName(issuer?.name ?? name),
+		sequence(time(now + from * hourMs), time(now + to * hourMs)),
+		encodeName(name),
 		publicKey.export({type: 'spki', format: 'der'}),
 		der(0xa3, extensions),
 	);

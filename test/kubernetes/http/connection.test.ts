@@ -6,37 +6,40 @@ import type {RequestTrace} from '../../../source/kubernetes/http/options.ts';
 import {startApiServer, type ApiServer} from '../../support/contracts/api-server.ts';
 import type {ApiServerOptions} from '../../support/contracts/api-types.ts';
 import {temporaryFolder} from '../auth/temporary-folder.ts';
-import {reach} from '../reach.ts';
+import {connectToServer} from '../connect.ts';
 
-const never = new AbortController().signal;
-let ends: Array<() => Promise<void> | void> = [];
+const neverAborted = new AbortController().signal;
+let cleanups: Array<() => Promise<void> | void> = [];
 
 beforeEach(() => {
-	ends = [];
+	cleanups = [];
 });
 
 afterEach(async () => {
-	for (const end of ends) {
-		await end();
+	for (const cleanup of cleanups) {
+		await cleanup();
 	}
 });
 
 const serve = async (options: Partial<ApiServerOptions> = {}): Promise<ApiServer> => {
 	const server = await startApiServer(options);
-	ends.push(server.close);
+	cleanups.push(server.close);
 	return server;
 };
 
-const connected = (...parameters: Parameters<typeof reach>): Connection => {
-	const connection = reach(...parameters);
-	ends.unshift(connection.close);
+const openConnection = (...parameters: Parameters<typeof connectToServer>): Connection => {
+	const connection = connectToServer(...parameters);
+	cleanups.unshift(connection.close);
 	return connection;
 };
 
-const get = async (connection: Connection, path = '/api/v1/secrets', signal = never): ReturnType<Connection['get']> =>
-	connection.get(path, 'application/json', signal, null);
+const get = async (
+	connection: Connection,
+	path = '/api/v1/secrets',
+	signal = neverAborted,
+): ReturnType<Connection['get']> => connection.get(path, 'application/json', signal, null);
 
-const busy = (
+const replyWith = (
 	status: number,
 	headers: Record<string, string> = {},
 ): {status: number; body: string; headers: Record<string, string>} => ({status, body: '{}', headers});
@@ -44,12 +47,12 @@ const busy = (
 describe('requests', () => {
 	it('returns the status, content type, body and server time', async () => {
 		const server = await serve({now: () => Date.parse('2026-11-02T04:00:00Z')});
-		const answer = await get(connected(server.url), '/api/v1/namespaces/kube-system');
-		expect(answer).toMatchObject({
+		const response = await get(openConnection(server.url), '/api/v1/namespaces/kube-system');
+		expect(response).toMatchObject({
 			ok: true,
 			value: {status: 200, contentType: 'application/json', serverTime: Date.parse('2026-11-02T04:00:00Z')},
 		});
-		expect(JSON.parse(answer.ok ? answer.value.text : '')).toMatchObject({
+		expect(JSON.parse(response.ok ? response.value.text : '')).toMatchObject({
 			kind: 'Namespace',
 			metadata: {name: 'kube-system'},
 		});
@@ -57,7 +60,7 @@ describe('requests', () => {
 
 	it('returns HTTP error statuses as responses', async () => {
 		const server = await serve({tokens: {}});
-		expect(await get(connected(server.url))).toMatchObject({ok: true, value: {status: 401}});
+		expect(await get(openConnection(server.url))).toMatchObject({ok: true, value: {status: 401}});
 	});
 
 	it('uses gzip unless the kubeconfig disables compression', async () => {
@@ -71,16 +74,18 @@ describe('requests', () => {
 			traced.push(exchange);
 		};
 
-		const packed = await get(connected(server.url, {options: {onExchange}}));
-		const plain = await get(connected(server.url, {cluster: {disableCompression: true}, options: {onExchange}}));
-		expect(packed).toEqual(plain);
+		const compressed = await get(openConnection(server.url, {options: {onExchange}}));
+		const plain = await get(
+			openConnection(server.url, {cluster: {disableCompression: true}, options: {onExchange}}),
+		);
+		expect(compressed).toEqual(plain);
 		expect(traced[0]!.bytes).toBeLessThan(traced[1]!.bytes / 10);
 		expect(server.requests[1]!.headers['accept-encoding']).toBeUndefined();
 	});
 
 	it('reuses a keep-alive connection', async () => {
 		const server = await serve();
-		const connection = connected(server.url);
+		const connection = openConnection(server.url);
 		await get(connection);
 		await get(connection);
 		await get(connection);
@@ -89,18 +94,18 @@ describe('requests', () => {
 
 	it('does not leak listeners across sequential requests', async () => {
 		const warnings: Error[] = [];
-		const heard = (warning: Error): void => {
+		const onWarning = (warning: Error): void => {
 			warnings.push(warning);
 		};
 
-		process.on('warning', heard);
+		process.on('warning', onWarning);
 		const server = await serve();
-		const connection = connected(server.url);
+		const connection = openConnection(server.url);
 		for (let index = 0; index < 15; index += 1) {
 			await get(connection);
 		}
 
-		process.off('warning', heard);
+		process.off('warning', onWarning);
 		expect(warnings).toEqual([]);
 	});
 
@@ -111,11 +116,11 @@ describe('requests', () => {
 		};
 
 		process.on('warning', listen);
-		ends.push(() => {
+		cleanups.push(() => {
 			process.off('warning', listen);
 		});
 		const server = await serve();
-		const connection = connected(server.url);
+		const connection = openConnection(server.url);
 		await Promise.all(Array.from({length: 300}, async () => get(connection)));
 		// Node emits the warning on a later tick.
 		await new Promise<void>(resolve => {
@@ -126,14 +131,14 @@ describe('requests', () => {
 
 	it('opens at most 12 connections', async () => {
 		const server = await serve();
-		const connection = connected(server.url);
+		const connection = openConnection(server.url);
 		await Promise.all(Array.from({length: 40}, async () => get(connection)));
 		expect(server.connections()).toBe(12);
 	});
 
 	it('keeps the base path of the server URL', async () => {
 		const server = await serve();
-		await get(connected(`${server.url}/k8s/clusters/c-1`));
+		await get(openConnection(`${server.url}/k8s/clusters/c-1`));
 		expect(server.requests[0]!.url).toBe('/k8s/clusters/c-1/api/v1/secrets');
 	});
 
@@ -145,7 +150,7 @@ describe('requests', () => {
 				traced.push(exchange);
 			},
 		};
-		await get(connected(server.url, {options}), '/api/v1/namespaces/kube-system');
+		await get(openConnection(server.url, {options}), '/api/v1/namespaces/kube-system');
 		expect(traced).toEqual([
 			{
 				method: 'GET',
@@ -162,7 +167,7 @@ describe('request headers', () => {
 	it('impersonates a user with groups, uid and extra fields', async () => {
 		const server = await serve();
 		await get(
-			connected(server.url, {
+			openConnection(server.url, {
 				user: {
 					impersonate: {
 						user: 'jane',
@@ -184,17 +189,17 @@ describe('request headers', () => {
 
 	it('sends no credentials over plain HTTP, like client-go', async () => {
 		const server = await serve();
-		await get(connected(server.url, {user: {token: 'secret', username: 'jane', password: 'secret'}}));
+		await get(openConnection(server.url, {user: {token: 'secret', username: 'jane', password: 'secret'}}));
 		expect(server.requests[0]!.headers.authorization).toBeUndefined();
 	});
 });
 
 describe('retries', () => {
 	it.each([429, 502, 503, 504])('retries status %i with backoff', async status => {
-		const server = await serve({before: (_request, index) => (index < 2 ? busy(status) : null)});
+		const server = await serve({before: (_request, index) => (index < 2 ? replyWith(status) : null)});
 		const waits: number[] = [];
-		const answer = await get(
-			connected(server.url, {
+		const response = await get(
+			openConnection(server.url, {
 				options: {
 					async sleep(milliseconds) {
 						waits.push(milliseconds);
@@ -202,17 +207,18 @@ describe('retries', () => {
 				},
 			}),
 		);
-		expect(answer).toMatchObject({ok: true, value: {status: 200}});
+		expect(response).toMatchObject({ok: true, value: {status: 200}});
 		expect(waits).toEqual([250, 500]);
 	});
 
 	it('honors Retry-After up to ten seconds', async () => {
 		const server = await serve({
-			before: (_request, index) => (index < 2 ? busy(500, {'retry-after': index === 0 ? '3' : '86400'}) : null),
+			before: (_request, index) =>
+				index < 2 ? replyWith(500, {'retry-after': index === 0 ? '3' : '86400'}) : null,
 		});
 		const waits: number[] = [];
 		await get(
-			connected(server.url, {
+			openConnection(server.url, {
 				options: {
 					async sleep(milliseconds) {
 						waits.push(milliseconds);
@@ -224,46 +230,46 @@ describe('retries', () => {
 	});
 
 	it('retries ten times on 429 with Retry-After', async () => {
-		const server = await serve({before: () => busy(429, {'retry-after': '1'})});
-		expect(await get(connected(server.url))).toMatchObject({value: {status: 429}});
+		const server = await serve({before: () => replyWith(429, {'retry-after': '1'})});
+		expect(await get(openConnection(server.url))).toMatchObject({value: {status: 429}});
 		expect(server.requests).toHaveLength(11);
 	});
 
 	it('returns the last response after four attempts', async () => {
-		const server = await serve({before: () => busy(503)});
-		expect(await get(connected(server.url))).toMatchObject({ok: true, value: {status: 503}});
+		const server = await serve({before: () => replyWith(503)});
+		expect(await get(openConnection(server.url))).toMatchObject({ok: true, value: {status: 503}});
 		expect(server.requests).toHaveLength(4);
 	});
 
 	it('does not retry a 500 without Retry-After', async () => {
-		const server = await serve({before: () => busy(500)});
-		await get(connected(server.url));
+		const server = await serve({before: () => replyWith(500)});
+		await get(openConnection(server.url));
 		expect(server.requests).toHaveLength(1);
 	});
 
 	it('stops waiting for a retry when aborted', async () => {
-		const server = await serve({before: () => busy(503, {'retry-after': '60'})});
+		const server = await serve({before: () => replyWith(503, {'retry-after': '60'})});
 		const stop = new AbortController();
-		const asking = get(connected(server.url, {options: {sleep: null}}), '/api', stop.signal);
+		const pending = get(openConnection(server.url, {options: {sleep: null}}), '/api', stop.signal);
 		await expect.poll(() => server.requests.length).toBe(1);
 		stop.abort();
-		expect(await asking).toMatchObject({ok: false, problem: {code: 'interrupted'}});
+		expect(await pending).toMatchObject({ok: false, problem: {code: 'interrupted'}});
 	});
 });
 
 describe('network errors', () => {
 	/** Starts a raw TCP server and returns its URL. */
-	const raw = async (talk: (socket: net.Socket) => void): Promise<string> => {
+	const startTcpServer = async (onConnection: (socket: net.Socket) => void): Promise<string> => {
 		const sockets = new Set<net.Socket>();
 		const server = net.createServer(socket => {
 			sockets.add(socket);
 			socket.on('error', () => undefined);
-			talk(socket);
+			onConnection(socket);
 		});
 		await new Promise<void>(resolve => {
 			server.listen(0, '127.0.0.1', resolve);
 		});
-		ends.push(() => {
+		cleanups.push(() => {
 			for (const socket of sockets) {
 				socket.destroy();
 			}
@@ -276,7 +282,7 @@ describe('network errors', () => {
 	it('includes the server URL when the connection is refused', async () => {
 		const server = await startApiServer();
 		await server.close();
-		expect(await get(connected(server.url))).toMatchObject({
+		expect(await get(openConnection(server.url))).toMatchObject({
 			ok: false,
 			problem: {
 				code: 'unreachable',
@@ -286,32 +292,32 @@ describe('network errors', () => {
 	});
 
 	it('reports an unresolvable host as unreachable', async () => {
-		expect(await get(connected('https://no-such-host.invalid'))).toMatchObject({
+		expect(await get(openConnection('https://no-such-host.invalid'))).toMatchObject({
 			ok: false,
 			problem: {code: 'unreachable'},
 		});
 	});
 
 	it('times out when the server sends nothing', async () => {
-		const url = await raw(() => undefined);
-		expect(await get(connected(url, {options: {requestTimeout: 40}}))).toMatchObject({
+		const url = await startTcpServer(() => undefined);
+		expect(await get(openConnection(url, {options: {requestTimeout: 40}}))).toMatchObject({
 			ok: false,
 			problem: {code: 'timed-out', message: `The cluster at ${url} did not respond for 0.04 s.`},
 		});
 	});
 
 	it('times out when the response stalls', async () => {
-		const url = await raw(socket => {
+		const url = await startTcpServer(socket => {
 			socket.write('HTTP/1.1 200 OK\r\ncontent-length: 100\r\n\r\n{');
 		});
-		expect(await get(connected(url, {options: {requestTimeout: 40}}))).toMatchObject({
+		expect(await get(openConnection(url, {options: {requestTimeout: 40}}))).toMatchObject({
 			ok: false,
 			problem: {code: 'timed-out'},
 		});
 	});
 
 	it('keeps reading a slow response while data arrives', async () => {
-		const url = await raw(socket => {
+		const url = await startTcpServer(socket => {
 			socket.write('HTTP/1.1 200 OK\r\ncontent-length: 10\r\n\r\n');
 			let sent = 0;
 			const drip = setInterval(() => {
@@ -322,7 +328,7 @@ describe('network errors', () => {
 				}
 			}, 20);
 		});
-		expect(await get(connected(url, {options: {requestTimeout: 150}}))).toMatchObject({
+		expect(await get(openConnection(url, {options: {requestTimeout: 150}}))).toMatchObject({
 			ok: true,
 			value: {text: 'x'.repeat(10)},
 		});
@@ -330,38 +336,41 @@ describe('network errors', () => {
 
 	it('stops a pending request when aborted', async () => {
 		const stop = new AbortController();
-		const url = await raw(() => {
+		const url = await startTcpServer(() => {
 			stop.abort();
 		});
-		expect(await get(connected(url), '/api', stop.signal)).toMatchObject({
+		expect(await get(openConnection(url), '/api', stop.signal)).toMatchObject({
 			ok: false,
 			problem: {code: 'interrupted', message: 'The request was interrupted.'},
 		});
 	});
 
 	it('reports resets, non-HTTP responses and invalid gzip as unreachable', async () => {
-		const cut = await raw(socket => {
+		const resettingUrl = await startTcpServer(socket => {
 			socket.once('data', () => {
 				socket.destroy();
 			});
 		});
-		expect(await get(connected(cut))).toMatchObject({
+		expect(await get(openConnection(resettingUrl))).toMatchObject({
 			ok: false,
-			problem: {code: 'unreachable', message: `Cannot reach the cluster at ${cut}: the connection was reset.`},
+			problem: {
+				code: 'unreachable',
+				message: `Cannot reach the cluster at ${resettingUrl}: the connection was reset.`,
+			},
 		});
-		const other = await raw(socket => {
+		const other = await startTcpServer(socket => {
 			socket.end('SSH-2.0-OpenSSH_9.2\r\n');
 		});
-		expect(await get(connected(other))).toMatchObject({ok: false, problem: {code: 'unreachable'}});
-		const half = await raw(socket => {
+		expect(await get(openConnection(other))).toMatchObject({ok: false, problem: {code: 'unreachable'}});
+		const invalidGzipUrl = await startTcpServer(socket => {
 			socket.end('HTTP/1.1 200 OK\r\ncontent-encoding: gzip\r\ncontent-length: 4\r\n\r\nabcd');
 		});
-		expect(await get(connected(half))).toMatchObject({ok: false, problem: {code: 'unreachable'}});
+		expect(await get(openConnection(invalidGzipUrl))).toMatchObject({ok: false, problem: {code: 'unreachable'}});
 	});
 
 	it('retries a read, but not a write, when a new connection is reset', async () => {
 		let requests = 0;
-		const url = await raw(socket => {
+		const url = await startTcpServer(socket => {
 			socket.once('data', () => {
 				requests += 1;
 				if (requests < 3) {
@@ -371,16 +380,16 @@ describe('network errors', () => {
 				}
 			});
 		});
-		expect(await connected(url).write({method: 'DELETE', path: '/x', text: '{}'})).toMatchObject({
+		expect(await openConnection(url).write({method: 'DELETE', path: '/x', text: '{}'})).toMatchObject({
 			problem: {code: 'unreachable'},
 		});
 		expect(requests).toBe(1);
-		expect(await get(connected(url))).toMatchObject({value: {text: '{}'}});
+		expect(await get(openConnection(url))).toMatchObject({value: {text: '{}'}});
 	});
 
 	it('retries when the server closed an idle connection', async () => {
 		let requests = 0;
-		const url = await raw(socket => {
+		const url = await startTcpServer(socket => {
 			socket.on('data', () => {
 				requests += 1;
 				if (requests === 2) {
@@ -390,7 +399,7 @@ describe('network errors', () => {
 				}
 			});
 		});
-		const connection = connected(url);
+		const connection = openConnection(url);
 		expect(await get(connection)).toMatchObject({ok: true});
 		expect(await get(connection)).toMatchObject({ok: true, value: {text: '{}'}});
 		expect(requests).toBe(3);
@@ -432,21 +441,21 @@ describe('invalid credentials', () => {
 		],
 		['a token with a line break', {}, {token: 'a\nb'}, /the token contains an invalid character/v],
 	])('reports a kubeconfig error for %s', async (_name, cluster, user, message) => {
-		const answer = await get(connected(url, {cluster, user}));
-		expect(answer).toMatchObject({ok: false, problem: {code: 'kubeconfig-invalid'}});
-		expect(answer.ok ? '' : answer.problem.message).toMatch(message);
+		const response = await get(openConnection(url, {cluster, user}));
+		expect(response).toMatchObject({ok: false, problem: {code: 'kubeconfig-invalid'}});
+		expect(response.ok ? '' : response.problem.message).toMatch(message);
 	});
 
 	it('rejects the removed gcp auth-provider before connecting', () => {
-		expect(() => reach(url, {user: {authProvider: {name: 'gcp', config: {}, file: null}}})).toThrow(
+		expect(() => connectToServer(url, {user: {authProvider: {name: 'gcp', config: {}, file: null}}})).toThrow(
 			/uses the auth-provider "gcp", which kubectl and Helm no longer support/v,
 		);
 	});
 
 	it('reports an authentication error for an empty token file', async () => {
 		const folder = temporaryFolder();
-		ends.push(folder.remove);
-		expect(await get(connected(url, {user: {tokenFile: folder.write('token', '\n')}}))).toMatchObject({
+		cleanups.push(folder.remove);
+		expect(await get(openConnection(url, {user: {tokenFile: folder.write('token', '\n')}}))).toMatchObject({
 			ok: false,
 			problem: {code: 'unauthorized'},
 		});
@@ -456,30 +465,30 @@ describe('invalid credentials', () => {
 describe('redirects', () => {
 	it('follows a same-origin redirect, even outside the base path', async () => {
 		const server = await serve({
-			before: (_request, index) => (index === 0 ? busy(302, {location: '/api/v1/secrets?limit=1'}) : null),
+			before: (_request, index) => (index === 0 ? replyWith(302, {location: '/api/v1/secrets?limit=1'}) : null),
 		});
-		expect(await get(connected(`${server.url}/old`))).toMatchObject({value: {status: 200}});
+		expect(await get(openConnection(`${server.url}/old`))).toMatchObject({value: {status: 200}});
 		expect(server.requests.map(({url}) => url)).toEqual(['/old/api/v1/secrets', '/api/v1/secrets?limit=1']);
 	});
 
 	it('does not follow a redirect to another server', async () => {
 		const other = await serve();
-		const server = await serve({before: () => busy(307, {location: `${other.url}/api`})});
-		expect(await get(connected(server.url))).toMatchObject({value: {status: 307}});
+		const server = await serve({before: () => replyWith(307, {location: `${other.url}/api`})});
+		expect(await get(openConnection(server.url))).toMatchObject({value: {status: 307}});
 		expect(other.requests).toEqual([]);
 	});
 
 	it('stops after ten redirects', async () => {
-		const server = await serve({before: () => busy(307, {location: '/loop'})});
-		expect(await get(connected(server.url))).toMatchObject({value: {status: 307}});
+		const server = await serve({before: () => replyWith(307, {location: '/loop'})});
+		expect(await get(openConnection(server.url))).toMatchObject({value: {status: 307}});
 		expect(server.requests).toHaveLength(11);
 	});
 
 	it('does not follow a redirect that drops dryRun', async () => {
 		const server = await serve({
-			before: (_request, index) => busy(307, {location: index === 0 ? '/b?dryRun=All' : '/c'}),
+			before: (_request, index) => replyWith(307, {location: index === 0 ? '/b?dryRun=All' : '/c'}),
 		});
-		await connected(server.url).dryRunApply('/a', {}, '{}', never);
+		await openConnection(server.url).dryRunApply('/a', {}, '{}', neverAborted);
 		expect(server.requests.map(({url}) => url)).toEqual(['/a?dryRun=All', '/b?dryRun=All']);
 	});
 });

@@ -31,7 +31,7 @@ const listen = async (
 	};
 };
 
-const join = (one: Socket, other: Socket): void => {
+const pipeBothWays = (one: Socket, other: Socket): void => {
 	for (const [from, to] of [
 		[one, other],
 		[other, one],
@@ -43,7 +43,7 @@ const join = (one: Socket, other: Socket): void => {
 	}
 };
 
-type ProxyWays = {
+type ProxyOptions = {
 	readonly refusal?: number | null;
 	readonly credentials?: string | null;
 	readonly silent?: boolean;
@@ -56,24 +56,24 @@ export const startHttpProxy = async ({
 	credentials = null,
 	silent = false,
 	tls,
-}: ProxyWays = {}): Promise<TestProxy> => {
+}: ProxyOptions = {}): Promise<TestProxy> => {
 	const asked: string[] = [];
 	const sockets = new Set<Socket>();
-	const signedIn = ({headers}: IncomingMessage): boolean =>
+	const isAuthorized = ({headers}: IncomingMessage): boolean =>
 		credentials === null ||
 		headers['proxy-authorization'] === `Basic ${Buffer.from(credentials).toString('base64')}`;
 	const server = tls === undefined ? http.createServer() : https.createServer(tls);
 	server.on('request', (request: IncomingMessage, response: http.ServerResponse) => {
 		asked.push(`${request.method} ${request.url}`);
-		if (!signedIn(request)) {
+		if (!isAuthorized(request)) {
 			response.writeHead(407).end();
 			return;
 		}
 
 		request.pipe(
-			http.request(request.url!, {method: request.method, headers: request.headers}, answer => {
-				response.writeHead(answer.statusCode!, answer.headers);
-				answer.pipe(response);
+			http.request(request.url!, {method: request.method, headers: request.headers}, upstream => {
+				response.writeHead(upstream.statusCode!, upstream.headers);
+				upstream.pipe(response);
 			}),
 		);
 	});
@@ -87,7 +87,7 @@ export const startHttpProxy = async ({
 			return;
 		}
 
-		const status = signedIn(request) ? refusal : 407;
+		const status = isAuthorized(request) ? refusal : 407;
 		if (status !== null) {
 			client.end(`HTTP/1.1 ${status} Refused\r\ncontent-length: 0\r\n\r\n`);
 			return;
@@ -96,7 +96,7 @@ export const startHttpProxy = async ({
 		const [host, port] = request.url!.split(':');
 		const target = net.connect(Number(port), host, () => {
 			client.write('HTTP/1.1 200 Connection established\r\n\r\n');
-			join(client, target);
+			pipeBothWays(client, target);
 		});
 		sockets.add(target);
 	});
@@ -121,7 +121,7 @@ export const startSocksProxy = async (): Promise<TestProxy> => {
 				asked.push(`${isName ? 'name' : 'address'} ${host}:${port}`);
 				const target = net.connect(port, '127.0.0.1', () => {
 					client.write(Buffer.from([5, 0, 0, 1, 127, 0, 0, 1, 0, 0]));
-					join(client, target);
+					pipeBothWays(client, target);
 				});
 				sockets.add(target);
 			});

@@ -1,7 +1,11 @@
 import {describe, expect, it} from 'vitest';
 import {chooseProxy} from '../../../source/kubernetes/http/proxy.ts';
 
-const chosen = (server: string, environment: Record<string, string>, proxyUrl: string | null = null): string | null => {
+const resolveProxyUrl = (
+	server: string,
+	environment: Record<string, string>,
+	proxyUrl: string | null = null,
+): string | null => {
 	const proxy = chooseProxy(server, proxyUrl, environment);
 	return proxy.ok ? (proxy.value?.href ?? null) : proxy.problem.code;
 };
@@ -15,20 +19,26 @@ describe('chooseProxy', () => {
 			https_proxy: 'https://lower.test',
 			HTTP_PROXY: 'plain.test:3128',
 		};
-		expect(chosen('https://api.test', environment)).toBe(overHttp('secure.test:1/'));
-		expect(chosen(overHttp('api.test'), environment)).toBe(overHttp('plain.test:3128/'));
-		expect(chosen('https://api.test', {https_proxy: 'socks5://lower.test:1080'})).toBe('socks5://lower.test:1080');
-		expect(chosen('https://api.test', {})).toBeNull();
+		expect(resolveProxyUrl('https://api.test', environment)).toBe(overHttp('secure.test:1/'));
+		expect(resolveProxyUrl(overHttp('api.test'), environment)).toBe(overHttp('plain.test:3128/'));
+		expect(resolveProxyUrl('https://api.test', {https_proxy: 'socks5://lower.test:1080'})).toBe(
+			'socks5://lower.test:1080',
+		);
+		expect(resolveProxyUrl('https://api.test', {})).toBeNull();
 	});
 
 	it('prefers proxy-url over HTTPS_PROXY and NO_PROXY', () => {
 		expect(
-			chosen('https://api.test', {HTTPS_PROXY: 'https://other.test', NO_PROXY: '*'}, 'https://named.test'),
+			resolveProxyUrl(
+				'https://api.test',
+				{HTTPS_PROXY: 'https://other.test', NO_PROXY: '*'},
+				'https://named.test',
+			),
 		).toBe('https://named.test/');
 	});
 
 	it.each(['localhost', '127.0.0.1', '127.5.5.5', '[::1]'])('never proxies %s', host => {
-		expect(chosen(`https://${host}:6443`, {HTTPS_PROXY: 'https://proxy.test'})).toBeNull();
+		expect(resolveProxyUrl(`https://${host}:6443`, {HTTPS_PROXY: 'https://proxy.test'})).toBeNull();
 	});
 
 	it.each([
@@ -52,14 +62,14 @@ describe('chooseProxy', () => {
 		['api.example.com', '', false],
 		['api.example.com', '10.0.0.0/99', false],
 	])('matches %s against NO_PROXY=%s (bypassed: %s)', (host, exempt, direct) => {
-		expect(chosen(`https://${host}`, {HTTPS_PROXY: 'https://proxy.test', NO_PROXY: exempt})).toBe(
+		expect(resolveProxyUrl(`https://${host}`, {HTTPS_PROXY: 'https://proxy.test', NO_PROXY: exempt})).toBe(
 			direct ? null : 'https://proxy.test/',
 		);
 	});
 
 	it('rejects an invalid proxy URL', () => {
-		expect(chosen('https://api.test', {}, 'ftp://proxy.test')).toBe('kubeconfig-invalid');
-		expect(chosen('https://api.test', {}, 'nonsense')).toBe('kubeconfig-invalid');
-		expect(chosen('https://api.test', {HTTPS_PROXY: 'gopher://proxy.test'})).toBe('kubeconfig-invalid');
+		expect(resolveProxyUrl('https://api.test', {}, 'ftp://proxy.test')).toBe('kubeconfig-invalid');
+		expect(resolveProxyUrl('https://api.test', {}, 'nonsense')).toBe('kubeconfig-invalid');
+		expect(resolveProxyUrl('https://api.test', {HTTPS_PROXY: 'gopher://proxy.test'})).toBe('kubeconfig-invalid');
 	});
 });

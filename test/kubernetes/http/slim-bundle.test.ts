@@ -6,8 +6,8 @@ import {slimKubernetesClient} from '../../../scripts/slim-kubernetes-client.ts';
 import type {connect as sourceConnect} from '../../../source/kubernetes/http/connection.ts';
 import {startApiServer} from '../../support/contracts/api-server.ts';
 import {temporaryFolder} from '../auth/temporary-folder.ts';
-import {accessTo} from '../reach.ts';
-import {issue} from './certificates.ts';
+import {buildClusterAccess} from '../connect.ts';
+import {issueCertificate} from './certificates.ts';
 import {startSocksProxy} from './proxies.ts';
 
 const folder = temporaryFolder();
@@ -47,17 +47,17 @@ describe('bundled Kubernetes client', () => {
 	});
 
 	it('connects with a CA, client certificate and token, directly and through a SOCKS proxy', async () => {
-		const authority = issue({name: 'authority', authority: true});
-		const serving = issue({name: 'server', issuer: authority, ips: ['127.0.0.1']});
-		const client = issue({name: 'jane', issuer: authority});
+		const authority = issueCertificate({name: 'authority', authority: true});
+		const serverCertificate = issueCertificate({name: 'server', issuer: authority, ips: ['127.0.0.1']});
+		const client = issueCertificate({name: 'jane', issuer: authority});
 		const server = await startApiServer({
-			tls: {cert: serving.cert, key: serving.key, ca: authority.cert, requestCert: true},
+			tls: {cert: serverCertificate.cert, key: serverCertificate.key, ca: authority.cert, requestCert: true},
 			tokens: {right: 'jane'},
 		});
 		const proxy = await startSocksProxy();
 		for (const proxyUrl of [null, `socks5://${proxy.host}`]) {
 			const connection = connect({
-				access: accessTo(
+				access: buildClusterAccess(
 					server.url,
 					{caData: base64(authority.cert), proxyUrl},
 					{token: 'right', certData: base64(client.cert), keyData: base64(client.key)},
@@ -68,10 +68,10 @@ describe('bundled Kubernetes client', () => {
 				sleep: null,
 			});
 			expect(connection).toMatchObject({ok: true});
-			const answer = connection.ok
+			const response = connection.ok
 				? await connection.value.get('/api', 'application/json', new AbortController().signal, null)
 				: null;
-			expect(answer).toMatchObject({ok: true, value: {status: 200}});
+			expect(response).toMatchObject({ok: true, value: {status: 200}});
 			if (connection.ok) {
 				connection.value.close();
 			}

@@ -47,15 +47,16 @@ const noFlags: ClusterSelectionFlags = {
 const resolve = (
 	flags: Partial<ClusterSelectionFlags> = {},
 	environment: Record<string, string | undefined> = {},
-	account = '/nowhere',
-): ReturnType<typeof resolveKubernetesTarget> => resolveKubernetesTarget({...noFlags, ...flags}, environment, account);
+	serviceAccountDirectory = '/nowhere',
+): ReturnType<typeof resolveKubernetesTarget> =>
+	resolveKubernetesTarget({...noFlags, ...flags}, environment, serviceAccountDirectory);
 
-const place = (
+const resolveTarget = (
 	flags: Partial<ClusterSelectionFlags> = {},
 	environment: Record<string, string | undefined> = {},
-	account = '/nowhere',
+	serviceAccountDirectory = '/nowhere',
 ): KubernetesTarget => {
-	const resolved = resolve(flags, environment, account);
+	const resolved = resolve(flags, environment, serviceAccountDirectory);
 	if (!resolved.ok) {
 		throw new Error(resolved.problem.message);
 	}
@@ -65,7 +66,7 @@ const place = (
 
 describe('kubeconfig selection', () => {
 	it('ignores KUBECONFIG when --kubeconfig is set', () => {
-		expect(place({kubeconfig: two}, {KUBECONFIG: one})).toMatchObject({
+		expect(resolveTarget({kubeconfig: two}, {KUBECONFIG: one})).toMatchObject({
 			context: 'two',
 			server: 'https://two.test',
 			user: 'two-user',
@@ -75,12 +76,12 @@ describe('kubeconfig selection', () => {
 
 	it('merges KUBECONFIG files with the first taking priority and skips missing ones', () => {
 		const shadow = folder.write('shadow', kubeconfig('two', 'https://shadow.test'));
-		const joined = place(
+		const joined = resolveTarget(
 			{context: 'two'},
 			{KUBECONFIG: ['/missing', one, '', two, shadow, one].join(path.delimiter)},
 		);
 		expect(joined).toMatchObject({context: 'two', server: 'https://two.test', kubeconfigFiles: [one, two, shadow]});
-		expect(place({}, {KUBECONFIG: `${one}${path.delimiter}${two}`}).context).toBe('one');
+		expect(resolveTarget({}, {KUBECONFIG: `${one}${path.delimiter}${two}`}).context).toBe('one');
 	});
 
 	it('looks in USERPROFILE on Windows only', () => {
@@ -93,8 +94,8 @@ describe('kubeconfig selection', () => {
 
 	it('falls back to ~/.kube/config', () => {
 		folder.write('.kube/config', kubeconfig('home', 'https://home.test'));
-		expect(place({}, {HOME: folder.path}).context).toBe('home');
-		expect(place({}, {HOME: folder.path, KUBECONFIG: ''}).context).toBe('home');
+		expect(resolveTarget({}, {HOME: folder.path}).context).toBe('home');
+		expect(resolveTarget({}, {HOME: folder.path, KUBECONFIG: ''}).context).toBe('home');
 	});
 
 	it.each([
@@ -140,14 +141,14 @@ current-context: x
 `,
 		);
 		const base = path.dirname(file);
-		const {access} = place({kubeconfig: file});
+		const {access} = resolveTarget({kubeconfig: file});
 		expect(access.cluster.caFile).toBe(path.join(base, 'ca.crt'));
 		expect(access.user).toMatchObject({
 			certFile: path.join(base, 'certs/u.crt'),
 			keyFile: '/absolute/u.key',
 			exec: {command: path.join(base, 'bin/plugin')},
 		});
-		expect(place({kubeconfig: file, context: 'bare'}).access.user).toMatchObject({
+		expect(resolveTarget({kubeconfig: file, context: 'bare'}).access.user).toMatchObject({
 			tokenFile: path.join(base, 'token'),
 			exec: {command: 'plugin'},
 		});
@@ -171,9 +172,9 @@ current-context: x
 describe('context selection', () => {
 	it('prefers --context, then HELM_KUBECONTEXT, then current-context', () => {
 		const environment = {KUBECONFIG: `${one}${path.delimiter}${two}`};
-		expect(place({context: 'two'}, {...environment, HELM_KUBECONTEXT: 'one'}).context).toBe('two');
-		expect(place({}, {...environment, HELM_KUBECONTEXT: 'two'}).context).toBe('two');
-		expect(place({}, {...environment, HELM_KUBECONTEXT: ''}).context).toBe('one');
+		expect(resolveTarget({context: 'two'}, {...environment, HELM_KUBECONTEXT: 'one'}).context).toBe('two');
+		expect(resolveTarget({}, {...environment, HELM_KUBECONTEXT: 'two'}).context).toBe('two');
+		expect(resolveTarget({}, {...environment, HELM_KUBECONTEXT: ''}).context).toBe('one');
 	});
 
 	it('lists the available contexts when the requested one is missing', () => {
@@ -254,18 +255,18 @@ describe('context selection', () => {
 			'plain',
 			'current-context: a\ncontexts: [{name: a, context: {cluster: c}}]\nclusters: [{name: c, cluster: {server: "localhost:8001"}}]',
 		);
-		expect(place({kubeconfig: file})).toMatchObject({server: 'http://localhost:8001', user: null});
+		expect(resolveTarget({kubeconfig: file})).toMatchObject({server: 'http://localhost:8001', user: null});
 	});
 
 	it('keeps the server path and removes its trailing slash', () => {
 		const file = folder.write('rancher', kubeconfig('rancher', 'https://rancher.test/k8s/clusters/c-1/'));
-		expect(place({kubeconfig: file}).server).toBe('https://rancher.test/k8s/clusters/c-1');
+		expect(resolveTarget({kubeconfig: file}).server).toBe('https://rancher.test/k8s/clusters/c-1');
 	});
 });
 
 describe('Helm environment overrides', () => {
 	const access = (environment: Record<string, string>): KubernetesTarget['access'] =>
-		place({kubeconfig: one}, environment).access;
+		resolveTarget({kubeconfig: one}, environment).access;
 
 	it('overrides the server with HELM_KUBEAPISERVER and drops tls-server-name', () => {
 		expect(access({HELM_KUBEAPISERVER: 'https://other.test'})).toMatchObject({
@@ -303,7 +304,7 @@ describe('Helm environment overrides', () => {
 	});
 
 	it('needs no kubeconfig for a server and a token', () => {
-		expect(place({}, {HELM_KUBEAPISERVER: 'https://other.test', HELM_KUBETOKEN: 't'})).toMatchObject({
+		expect(resolveTarget({}, {HELM_KUBEAPISERVER: 'https://other.test', HELM_KUBETOKEN: 't'})).toMatchObject({
 			context: null,
 			server: 'https://other.test',
 			namespace: 'default',
@@ -313,36 +314,39 @@ describe('Helm environment overrides', () => {
 
 describe('namespace selection', () => {
 	it("lists all namespaces by default and resolves names in the context's namespace", () => {
-		expect(place({kubeconfig: one})).toMatchObject({namespace: 'payments', allNamespaces: true});
-		expect(place({kubeconfig: two})).toMatchObject({namespace: 'default', allNamespaces: true});
+		expect(resolveTarget({kubeconfig: one})).toMatchObject({namespace: 'payments', allNamespaces: true});
+		expect(resolveTarget({kubeconfig: two})).toMatchObject({namespace: 'default', allNamespaces: true});
 	});
 
 	it('limits the scope to --namespace unless -A is also set', () => {
-		expect(place({kubeconfig: one, namespace: 'shop'})).toMatchObject({namespace: 'shop', allNamespaces: false});
-		expect(place({kubeconfig: one, namespace: 'payments'})).toMatchObject({
+		expect(resolveTarget({kubeconfig: one, namespace: 'shop'})).toMatchObject({
+			namespace: 'shop',
+			allNamespaces: false,
+		});
+		expect(resolveTarget({kubeconfig: one, namespace: 'payments'})).toMatchObject({
 			namespace: 'payments',
 			allNamespaces: false,
 		});
-		expect(place({kubeconfig: one, namespace: 'shop', allNamespaces: true})).toMatchObject({
+		expect(resolveTarget({kubeconfig: one, namespace: 'shop', allNamespaces: true})).toMatchObject({
 			namespace: 'shop',
 			allNamespaces: true,
 		});
 	});
 
 	it("limits the scope to HELM_NAMESPACE only when it differs from the context's namespace", () => {
-		expect(place({kubeconfig: one}, {HELM_NAMESPACE: 'payments'})).toMatchObject({
+		expect(resolveTarget({kubeconfig: one}, {HELM_NAMESPACE: 'payments'})).toMatchObject({
 			namespace: 'payments',
 			allNamespaces: true,
 		});
-		expect(place({kubeconfig: one}, {HELM_NAMESPACE: 'shop'})).toMatchObject({
+		expect(resolveTarget({kubeconfig: one}, {HELM_NAMESPACE: 'shop'})).toMatchObject({
 			namespace: 'shop',
 			allNamespaces: false,
 		});
-		expect(place({kubeconfig: two}, {HELM_NAMESPACE: 'default'})).toMatchObject({
+		expect(resolveTarget({kubeconfig: two}, {HELM_NAMESPACE: 'default'})).toMatchObject({
 			namespace: 'default',
 			allNamespaces: true,
 		});
-		expect(place({kubeconfig: one, namespace: 'web'}, {HELM_NAMESPACE: 'shop'})).toMatchObject({
+		expect(resolveTarget({kubeconfig: one, namespace: 'web'}, {HELM_NAMESPACE: 'shop'})).toMatchObject({
 			namespace: 'web',
 			allNamespaces: false,
 		});
@@ -364,19 +368,19 @@ describe('storage driver selection', () => {
 		['secrets', 'secret'],
 		['configmap', 'configmap'],
 		['configmaps', 'configmap'],
-	])('maps HELM_DRIVER=%s to %s', (named, driver) => {
-		expect(place({kubeconfig: one}, {HELM_DRIVER: named}).driver).toBe(driver);
+	])('maps HELM_DRIVER=%s to %s', (driverName, driver) => {
+		expect(resolveTarget({kubeconfig: one}, {HELM_DRIVER: driverName}).driver).toBe(driver);
 	});
 
 	it('prefers --driver over HELM_DRIVER', () => {
-		expect(place({kubeconfig: one, driver: 'configmap'}, {HELM_DRIVER: 'sql'}).driver).toBe('configmap');
+		expect(resolveTarget({kubeconfig: one, driver: 'configmap'}, {HELM_DRIVER: 'sql'}).driver).toBe('configmap');
 	});
 
-	it.each(['sql', 'memory', 'Secret', 'bogus'])('rejects the unsupported driver %s', named => {
-		const resolved = resolve({kubeconfig: one}, {HELM_DRIVER: named});
+	it.each(['sql', 'memory', 'Secret', 'bogus'])('rejects the unsupported driver %s', driverName => {
+		const resolved = resolve({kubeconfig: one}, {HELM_DRIVER: driverName});
 		expect(resolved).toMatchObject({ok: false, problem: {code: 'driver-unsupported'}});
 		expect(resolved.ok ? '' : resolved.problem.message).toContain(
-			`HELM_DRIVER is ${['sql', 'memory'].includes(named) ? named : `"${named}"`}`,
+			`HELM_DRIVER is ${['sql', 'memory'].includes(driverName) ? driverName : `"${driverName}"`}`,
 		);
 	});
 });
@@ -388,25 +392,31 @@ describe('in-cluster configuration', () => {
 		folder.write('account/token', 'pod-token');
 		folder.write('account/ca.crt', 'CA');
 		folder.write('account/namespace', 'runners\n');
-		const account = path.join(folder.path, 'account');
-		expect(place({}, pod, account)).toMatchObject({
+		const serviceAccountDirectory = path.join(folder.path, 'account');
+		expect(resolveTarget({}, pod, serviceAccountDirectory)).toMatchObject({
 			context: null,
 			server: 'https://10.0.0.1:443',
 			namespace: 'runners',
 			allNamespaces: true,
-			access: {cluster: {caFile: path.join(account, 'ca.crt')}, user: {tokenFile: path.join(account, 'token')}},
+			access: {
+				cluster: {caFile: path.join(serviceAccountDirectory, 'ca.crt')},
+				user: {tokenFile: path.join(serviceAccountDirectory, 'token')},
+			},
 			helm: {arguments: []},
 		});
-		expect(place({}, {...pod, KUBERNETES_SERVICE_HOST: 'fd00::1', POD_NAMESPACE: 'named'}, account)).toMatchObject({
-			server: 'https://[fd00::1]:443',
-			namespace: 'named',
-		});
+		expect(
+			resolveTarget(
+				{},
+				{...pod, KUBERNETES_SERVICE_HOST: 'fd00::1', POD_NAMESPACE: 'named'},
+				serviceAccountDirectory,
+			),
+		).toMatchObject({server: 'https://[fd00::1]:443', namespace: 'named'});
 	});
 
 	it('uses the service account when the context only sets a namespace, and honors --as', () => {
 		const tokenFile = folder.write('account/token', 'pod-token');
 		const file = folder.write('partial', 'current-context: a\ncontexts: [{name: a, context: {namespace: shop}}]');
-		expect(place({kubeconfig: file, asUser: 'jane'}, pod, path.dirname(tokenFile))).toMatchObject({
+		expect(resolveTarget({kubeconfig: file, asUser: 'jane'}, pod, path.dirname(tokenFile))).toMatchObject({
 			server: 'https://10.0.0.1:443',
 			namespace: 'shop',
 			access: {user: {tokenFile, impersonate: {user: 'jane'}}},
@@ -416,15 +426,21 @@ describe('in-cluster configuration', () => {
 	it("prefers a kubeconfig and uses the pod's namespace only as a default", () => {
 		folder.write('account/token', 'pod-token');
 		folder.write('account/namespace', 'runners');
-		const account = path.join(folder.path, 'account');
-		expect(place({kubeconfig: one}, pod, account)).toMatchObject({context: 'one', namespace: 'payments'});
-		expect(place({kubeconfig: two}, pod, account)).toMatchObject({context: 'two', namespace: 'runners'});
+		const serviceAccountDirectory = path.join(folder.path, 'account');
+		expect(resolveTarget({kubeconfig: one}, pod, serviceAccountDirectory)).toMatchObject({
+			context: 'one',
+			namespace: 'payments',
+		});
+		expect(resolveTarget({kubeconfig: two}, pod, serviceAccountDirectory)).toMatchObject({
+			context: 'two',
+			namespace: 'runners',
+		});
 	});
 });
 
 describe('connection settings passed to Helm', () => {
 	it('converts environment overrides to flags, except for the token', () => {
-		const {helm} = place(
+		const {helm} = resolveTarget(
 			{},
 			{
 				HOME: '/home/jane',
@@ -462,7 +478,10 @@ describe('connection settings passed to Helm', () => {
 	});
 
 	it('passes an explicit --kubeconfig and keeps the token out of arguments', () => {
-		const {helm} = place({kubeconfig: one}, {HELM_KUBETOKEN: 't', HELM_KUBEINSECURE_SKIP_TLS_VERIFY: 'true'});
+		const {helm} = resolveTarget(
+			{kubeconfig: one},
+			{HELM_KUBETOKEN: 't', HELM_KUBEINSECURE_SKIP_TLS_VERIFY: 'true'},
+		);
 		expect(helm.arguments).toEqual([
 			`--kubeconfig=${one}`,
 			'--kube-context=one',

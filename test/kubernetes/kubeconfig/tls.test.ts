@@ -9,23 +9,28 @@ import type {ApiResponse} from '../../../source/kubernetes/http/exchange.ts';
 import type {KubeconfigCluster, KubeconfigUser} from '../../../source/kubernetes/kubeconfig/parse.ts';
 import type {Result} from '../../../source/shared/result.ts';
 import {temporaryFolder} from '../auth/temporary-folder.ts';
-import {issue} from '../http/certificates.ts';
-import {reach} from '../reach.ts';
+import {connectToServer} from '../connect.ts';
+import {issueCertificate} from '../http/certificates.ts';
 
-const authority = issue({name: 'authority', authority: true});
-const stranger = issue({name: 'stranger', authority: true});
-const serving = issue({name: 'server', issuer: authority, dns: ['kubernetes.test'], ips: ['127.0.0.1']});
-const named = issue({name: 'server', issuer: authority, dns: ['kubernetes.test']});
-const expired = issue({name: 'server', issuer: authority, ips: ['127.0.0.1'], from: -48, to: -24});
-const future = issue({name: 'server', issuer: authority, ips: ['127.0.0.1'], from: 24, to: 48});
-const client = issue({name: 'jane', issuer: authority});
+const authority = issueCertificate({name: 'authority', authority: true});
+const untrustedCa = issueCertificate({name: 'stranger', authority: true});
+const serverCertificate = issueCertificate({
+	name: 'server',
+	issuer: authority,
+	dns: ['kubernetes.test'],
+	ips: ['127.0.0.1'],
+});
+const dnsOnlyCertificate = issueCertificate({name: 'server', issuer: authority, dns: ['kubernetes.test']});
+const expired = issueCertificate({name: 'server', issuer: authority, ips: ['127.0.0.1'], from: -48, to: -24});
+const future = issueCertificate({name: 'server', issuer: authority, ips: ['127.0.0.1'], from: 24, to: 48});
+const client = issueCertificate({name: 'jane', issuer: authority});
 
 const folder = temporaryFolder();
-const never = new AbortController().signal;
+const neverAborted = new AbortController().signal;
 const base64 = (text: string): string => Buffer.from(text).toString('base64');
 const caData = base64(authority.cert);
 
-type Seen = {readonly client: string | null; readonly authorization: string | null};
+type ClientIdentity = {readonly client: string | null; readonly authorization: string | null};
 
 const servers: https.Server[] = [];
 
@@ -35,11 +40,11 @@ const serve = async ({cert, key}: {cert: string; key: string}): Promise<string> 
 		{cert, key, ca: authority.cert, requestCert: true, rejectUnauthorized: false},
 		(request, response) => {
 			const socket = request.socket as TLSSocket;
-			const seen: Seen = {
+			const observedIdentity: ClientIdentity = {
 				client: socket.authorized ? String(socket.getPeerCertificate().subject.CN) : null,
 				authorization: request.headers.authorization ?? null,
 			};
-			response.end(JSON.stringify(seen));
+			response.end(JSON.stringify(observedIdentity));
 		},
 	);
 	servers.push(server);
@@ -52,14 +57,14 @@ const serve = async ({cert, key}: {cert: string; key: string}): Promise<string> 
 let url: string;
 let expiredUrl: string;
 let futureUrl: string;
-let namedUrl: string;
+let dnsOnlyUrl: string;
 
 beforeAll(async () => {
-	[url, expiredUrl, futureUrl, namedUrl] = await Promise.all([
-		serve(serving),
+	[url, expiredUrl, futureUrl, dnsOnlyUrl] = await Promise.all([
+		serve(serverCertificate),
 		serve(expired),
 		serve(future),
-		serve(named),
+		serve(dnsOnlyCertificate),
 	]);
 });
 
@@ -71,70 +76,72 @@ afterAll(() => {
 	}
 });
 
-const ask = async (
+const sendRequest = async (
 	server: string,
 	cluster: Partial<KubeconfigCluster>,
 	user: Partial<KubeconfigUser> = {},
 ): Promise<Result<ApiResponse>> => {
-	const connection = reach(server, {cluster, user});
-	const answer = await connection.get('/api', 'application/json', never, null);
+	const connection = connectToServer(server, {cluster, user});
+	const response = await connection.get('/api', 'application/json', neverAborted, null);
 	connection.close();
-	return answer;
+	return response;
 };
 
-const seen = async (
+const observedIdentity = async (
 	cluster: Partial<KubeconfigCluster>,
 	user: Partial<KubeconfigUser> = {},
 	server = url,
-): Promise<Seen> => {
-	const answer = await ask(server, cluster, user);
-	if (!answer.ok) {
-		throw new Error(answer.problem.message);
+): Promise<ClientIdentity> => {
+	const response = await sendRequest(server, cluster, user);
+	if (!response.ok) {
+		throw new Error(response.problem.message);
 	}
 
-	return JSON.parse(answer.value.text) as Seen;
+	return JSON.parse(response.value.text) as ClientIdentity;
 };
 
-const refused = async (cluster: Partial<KubeconfigCluster>, server = url): Promise<string> => {
-	const answer = await ask(server, cluster);
-	return answer.ok ? 'answered' : `${answer.problem.code}: ${answer.problem.message}`;
+const getConnectionError = async (cluster: Partial<KubeconfigCluster>, server = url): Promise<string> => {
+	const response = await sendRequest(server, cluster);
+	return response.ok ? 'answered' : `${response.problem.code}: ${response.problem.message}`;
 };
 
 describe('server certificate verification', () => {
 	it('accepts CA data or a CA file and prefers the data', async () => {
 		const caFile = folder.write('ca.crt', authority.cert);
-		const wrongFile = folder.write('wrong.crt', stranger.cert);
-		expect(await seen({caData})).toEqual({client: null, authorization: null});
-		expect(await seen({caFile})).toEqual({client: null, authorization: null});
-		expect(await seen({caData, caFile: wrongFile})).toEqual({client: null, authorization: null});
+		const wrongFile = folder.write('wrong.crt', untrustedCa.cert);
+		expect(await observedIdentity({caData})).toEqual({client: null, authorization: null});
+		expect(await observedIdentity({caFile})).toEqual({client: null, authorization: null});
+		expect(await observedIdentity({caData, caFile: wrongFile})).toEqual({client: null, authorization: null});
 	});
 
 	it('rejects a certificate from an untrusted CA', async () => {
-		expect(await refused({caData: base64(stranger.cert)})).toContain(
+		expect(await getConnectionError({caData: base64(untrustedCa.cert)})).toContain(
 			'unreachable: Cannot reach the cluster at https://127.0.0.1',
 		);
-		expect(await refused({caData: base64(stranger.cert)})).toContain(
+		expect(await getConnectionError({caData: base64(untrustedCa.cert)})).toContain(
 			'its certificate is not signed by the CA in the kubeconfig',
 		);
-		expect(await refused({})).toContain('its certificate is not signed by the CA in the kubeconfig');
+		expect(await getConnectionError({})).toContain('its certificate is not signed by the CA in the kubeconfig');
 	});
 
 	it('skips verification with insecure-skip-tls-verify', async () => {
-		expect(await seen({insecure: true})).toEqual({client: null, authorization: null});
+		expect(await observedIdentity({insecure: true})).toEqual({client: null, authorization: null});
 	});
 
 	it('rejects a certificate that is expired, not yet valid or for another host', async () => {
-		expect(await refused({caData}, expiredUrl)).toContain('its certificate has expired');
-		expect(await refused({caData}, futureUrl)).toContain('its certificate is not valid yet');
-		expect(await refused({caData}, namedUrl)).toContain('its certificate does not match the host name');
+		expect(await getConnectionError({caData}, expiredUrl)).toContain('its certificate has expired');
+		expect(await getConnectionError({caData}, futureUrl)).toContain('its certificate is not valid yet');
+		expect(await getConnectionError({caData}, dnsOnlyUrl)).toContain(
+			'its certificate does not match the host name',
+		);
 	});
 
 	it('verifies against tls-server-name', async () => {
-		expect(await seen({caData, tlsServerName: 'kubernetes.test'}, {}, namedUrl)).toEqual({
+		expect(await observedIdentity({caData, tlsServerName: 'kubernetes.test'}, {}, dnsOnlyUrl)).toEqual({
 			client: null,
 			authorization: null,
 		});
-		expect(await refused({caData, tlsServerName: 'other.test'})).toContain(
+		expect(await getConnectionError({caData, tlsServerName: 'other.test'})).toContain(
 			'its certificate does not match the host name',
 		);
 	});
@@ -165,14 +172,14 @@ describe('authentication', () => {
 	const certificate = {certData: base64(client.cert), keyData: base64(client.key)};
 
 	it('supports client certificates as data or files', async () => {
-		expect(await seen({caData}, certificate)).toEqual({client: 'jane', authorization: null});
+		expect(await observedIdentity({caData}, certificate)).toEqual({client: 'jane', authorization: null});
 		const files = {certFile: folder.write('jane.crt', client.cert), keyFile: folder.write('jane.key', client.key)};
-		expect(await seen({caData}, files)).toEqual({client: 'jane', authorization: null});
+		expect(await observedIdentity({caData}, files)).toEqual({client: 'jane', authorization: null});
 	});
 
 	it('supports bearer tokens and basic auth', async () => {
-		expect(await seen({caData}, {token: 'abc'})).toEqual({client: null, authorization: 'Bearer abc'});
-		expect(await seen({caData}, {username: 'jane', password: 'pässword'})).toEqual({
+		expect(await observedIdentity({caData}, {token: 'abc'})).toEqual({client: null, authorization: 'Bearer abc'});
+		expect(await observedIdentity({caData}, {username: 'jane', password: 'pässword'})).toEqual({
 			client: null,
 			authorization: `Basic ${base64('jane:pässword')}`,
 		});
@@ -180,38 +187,38 @@ describe('authentication', () => {
 
 	it('rereads the token file and prefers it over an inline token', async () => {
 		const tokenFile = folder.write('token', 'first\n');
-		const connection = reach(url, {cluster: {caData}, user: {token: 'inline', tokenFile}});
+		const connection = connectToServer(url, {cluster: {caData}, user: {token: 'inline', tokenFile}});
 		const authorization = async (): Promise<unknown> => {
-			const answer = await connection.get('/api', 'application/json', never, null);
-			return answer.ok ? (JSON.parse(answer.value.text) as Seen).authorization : answer;
+			const response = await connection.get('/api', 'application/json', neverAborted, null);
+			return response.ok ? (JSON.parse(response.value.text) as ClientIdentity).authorization : response;
 		};
 
 		expect(await authorization()).toBe('Bearer first');
 		folder.write('token', 'second\n');
 		expect(await authorization()).toBe('Bearer second');
 		connection.close();
-		expect(await seen({caData}, {token: 'inline', tokenFile: '/missing'})).toEqual({
+		expect(await observedIdentity({caData}, {token: 'inline', tokenFile: '/missing'})).toEqual({
 			client: null,
 			authorization: 'Bearer inline',
 		});
 	});
 
 	it('uses the token and certificate from an exec plugin and rotates them on expiry', async () => {
-		const other = issue({name: 'joan', issuer: authority});
-		const credential = (holder: typeof client, expires: string): string =>
+		const other = issueCertificate({name: 'joan', issuer: authority});
+		const credential = (subject: typeof client, expires: string): string =>
 			JSON.stringify({
 				apiVersion: 'client.authentication.k8s.io/v1',
 				kind: 'ExecCredential',
 				status: {
-					token: `of-${holder.name}`,
-					clientCertificateData: holder.cert,
-					clientKeyData: holder.key,
+					token: `of-${subject.name}`,
+					clientCertificateData: subject.cert,
+					clientKeyData: subject.key,
 					expirationTimestamp: expires,
 				},
 			});
 		const printed = folder.write('credential', credential(client, '2000-01-01T00:00:00Z'));
 		const command = folder.script('plugin', `cat '${printed}'`);
-		const connection = reach(url, {
+		const connection = connectToServer(url, {
 			cluster: {caData},
 			user: {
 				exec: {
@@ -225,16 +232,16 @@ describe('authentication', () => {
 				},
 			},
 		});
-		const who = async (): Promise<unknown> => {
-			const answer = await connection.get('/api', 'application/json', never, null);
-			return answer.ok ? JSON.parse(answer.value.text) : answer;
+		const fetchIdentity = async (): Promise<unknown> => {
+			const response = await connection.get('/api', 'application/json', neverAborted, null);
+			return response.ok ? JSON.parse(response.value.text) : response;
 		};
 
-		expect(await who()).toEqual({client: 'jane', authorization: 'Bearer of-jane'});
+		expect(await fetchIdentity()).toEqual({client: 'jane', authorization: 'Bearer of-jane'});
 		folder.write('credential', credential(other, '2999-01-01T00:00:00Z'));
-		expect(await who()).toEqual({client: 'joan', authorization: 'Bearer of-joan'});
+		expect(await fetchIdentity()).toEqual({client: 'joan', authorization: 'Bearer of-joan'});
 		folder.write('credential', 'nonsense');
-		expect(await who()).toEqual({client: 'joan', authorization: 'Bearer of-joan'});
+		expect(await fetchIdentity()).toEqual({client: 'joan', authorization: 'Bearer of-joan'});
 		connection.close();
 	});
 });

@@ -4,14 +4,14 @@ import path from 'node:path';
 import {stringify} from 'yaml';
 import {openDirectory} from '../../../source/offline/files/open.ts';
 import {readInput} from '../../../source/shared/read-input.ts';
-import {clusterContract, sessionNamespace, type HeldObject} from '../../support/contracts/cluster.ts';
+import {clusterContract, sessionNamespace, type ResourceFixture} from '../../support/contracts/cluster.ts';
 
 const options = {readInput, maxFileBytes: 1_000_000, maxDecodedBytes: 1_000_000};
 
-const list = (items: readonly HeldObject[]): object => ({apiVersion: 'v1', kind: 'List', items});
+const list = (items: readonly ResourceFixture[]): object => ({apiVersion: 'v1', kind: 'List', items});
 
 /** The file layouts that `kubectl get` output can have. */
-const ways: Readonly<Record<string, (objects: readonly HeldObject[]) => Readonly<Record<string, string>>>> = {
+const layouts: Readonly<Record<string, (objects: readonly ResourceFixture[]) => Readonly<Record<string, string>>>> = {
 	'one List as YAML': objects => ({'all.yaml': stringify(list(objects))}),
 	'one List as JSON': objects => ({'all.json': JSON.stringify(list(objects))}),
 	'one file per resource': objects =>
@@ -33,10 +33,10 @@ const ways: Readonly<Record<string, (objects: readonly HeldObject[]) => Readonly
 		),
 };
 
-for (const [way, filesOf] of Object.entries(ways)) {
-	clusterContract(`directory, ${way}`, async objects => {
+for (const [layout, toFiles] of Object.entries(layouts)) {
+	clusterContract(`directory, ${layout}`, async objects => {
 		const folder = await mkdtemp(path.join(os.tmpdir(), 'live-'));
-		for (const [file, text] of Object.entries(filesOf(objects))) {
+		for (const [file, text] of Object.entries(toFiles(objects))) {
 			await writeFile(path.join(folder, file), text);
 		}
 

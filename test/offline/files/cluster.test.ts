@@ -5,9 +5,9 @@ import {afterEach, beforeEach, describe, expect, it} from 'vitest';
 import type {Cluster} from '../../../source/kubernetes/types.ts';
 import {openDirectory} from '../../../source/offline/files/open.ts';
 import {readInput} from '../../../source/shared/read-input.ts';
-import {recorded} from '../memory/recorded.ts';
+import {buildRevisionRecord} from '../memory/recorded.ts';
 
-const never = new AbortController().signal;
+const neverAborted = new AbortController().signal;
 let folder: string;
 
 beforeEach(async () => {
@@ -24,8 +24,8 @@ const save = async (files: Readonly<Record<string, string>>): Promise<void> => {
 	}
 };
 
-const open = async (where = folder): Promise<Cluster> => {
-	const opened = await openDirectory(where, {readInput, maxFileBytes: 1_000_000, maxDecodedBytes: 1_000_000});
+const open = async (dumpPath = folder): Promise<Cluster> => {
+	const opened = await openDirectory(dumpPath, {readInput, maxFileBytes: 1_000_000, maxDecodedBytes: 1_000_000});
 	if (!opened.ok) {
 		throw new Error(opened.problem.message);
 	}
@@ -37,38 +37,38 @@ const yaml = (kind: string, name: string, more = ''): string =>
 	`apiVersion: v1\nkind: ${kind}\nmetadata:\n  name: ${name}\n${more}`;
 
 /** Reads a resource, ConfigMap `a` by default. Returns the lookup status or error code if it is not found. */
-const found = async (cluster: Cluster, target: Readonly<Record<string, string | null>>): Promise<unknown> => {
-	const [answer] = await cluster.read(
+const readResource = async (cluster: Cluster, target: Readonly<Record<string, string | null>>): Promise<unknown> => {
+	const [result] = await cluster.read(
 		[{apiVersion: 'v1', kind: 'ConfigMap', namespace: 'shop', name: 'a', ...target}],
-		never,
+		neverAborted,
 	);
-	if (!answer!.ok) {
-		return answer!.problem.code;
+	if (!result!.ok) {
+		return result!.problem.code;
 	}
 
-	return answer!.value.found === 'here' ? answer!.value.value : answer!.value.found;
+	return result!.value.found === 'here' ? result!.value.value : result!.value.found;
 };
 
 describe('resources read from files', () => {
 	it('matches a resource without a namespace in any namespace', async () => {
 		await save({'a.yaml': yaml('ConfigMap', 'a')});
 		const cluster = await open();
-		expect(await found(cluster, {})).toMatchObject({metadata: {name: 'a'}});
-		expect(await found(cluster, {namespace: 'payments'})).toMatchObject({metadata: {name: 'a'}});
-		expect(await found(cluster, {namespace: 'payments', name: 'b'})).toBe('absent');
+		expect(await readResource(cluster, {})).toMatchObject({metadata: {name: 'a'}});
+		expect(await readResource(cluster, {namespace: 'payments'})).toMatchObject({metadata: {name: 'a'}});
+		expect(await readResource(cluster, {namespace: 'payments', name: 'b'})).toBe('absent');
 	});
 
 	it('finds a custom resource of unknown scope', async () => {
 		await save({'issuer.yaml': 'apiVersion: cert-manager.io/v1\nkind: ClusterIssuer\nmetadata:\n  name: main\n'});
 		expect(
-			await found(await open(), {apiVersion: 'cert-manager.io/v1', kind: 'ClusterIssuer', name: 'main'}),
+			await readResource(await open(), {apiVersion: 'cert-manager.io/v1', kind: 'ClusterIssuer', name: 'main'}),
 		).toMatchObject({metadata: {name: 'main'}});
 	});
 
 	it('ignores the requested namespace for cluster-scoped kinds', async () => {
 		await save({'namespace.yaml': yaml('Namespace', 'a')});
-		expect(await found(await open(), {kind: 'Namespace'})).toMatchObject({kind: 'Namespace'});
-		expect(await found(await open(), {kind: 'Namespace', name: 'b'})).toBe('absent');
+		expect(await readResource(await open(), {kind: 'Namespace'})).toMatchObject({kind: 'Namespace'});
+		expect(await readResource(await open(), {kind: 'Namespace', name: 'b'})).toBe('absent');
 	});
 
 	it('resolves duplicates by requested API version, then by highest resourceVersion', async () => {
@@ -82,13 +82,13 @@ describe('resources read from files', () => {
 			'5.yaml': yaml('ConfigMap', 'a', '  namespace: other\n  resourceVersion: "99999999999999999999999"\n'),
 		});
 		const cluster = await open();
-		expect(await found(cluster, {apiVersion: 'autoscaling/v2', kind: 'HorizontalPodAutoscaler'})).toMatchObject({
-			apiVersion: 'autoscaling/v2',
-		});
 		expect(
-			await found(cluster, {apiVersion: 'autoscaling/v2beta2', kind: 'HorizontalPodAutoscaler'}),
+			await readResource(cluster, {apiVersion: 'autoscaling/v2', kind: 'HorizontalPodAutoscaler'}),
+		).toMatchObject({apiVersion: 'autoscaling/v2'});
+		expect(
+			await readResource(cluster, {apiVersion: 'autoscaling/v2beta2', kind: 'HorizontalPodAutoscaler'}),
 		).toMatchObject({apiVersion: 'autoscaling/v1'});
-		expect(await found(cluster, {})).toMatchObject({metadata: {resourceVersion: '12345678901234567890'}});
+		expect(await readResource(cluster, {})).toMatchObject({metadata: {resourceVersion: '12345678901234567890'}});
 		const listed = await cluster.list(
 			{
 				apiVersion: 'v1',
@@ -98,7 +98,7 @@ describe('resources read from files', () => {
 				fieldSelector: null,
 				limit: null,
 			},
-			never,
+			neverAborted,
 		);
 		expect(listed.ok && listed.value).toHaveLength(2);
 	});
@@ -106,16 +106,16 @@ describe('resources read from files', () => {
 	it('rereads a changed file', async () => {
 		await save({'a.yaml': yaml('ConfigMap', 'a', 'data: {size: "1"}\n')});
 		const cluster = await open();
-		expect(await found(cluster, {})).toMatchObject({data: {size: '1'}});
+		expect(await readResource(cluster, {})).toMatchObject({data: {size: '1'}});
 		await save({'a.yaml': yaml('ConfigMap', 'a', 'data: {size: "200"}\n')});
-		expect(await found(cluster, {})).toMatchObject({data: {size: '200'}});
+		expect(await readResource(cluster, {})).toMatchObject({data: {size: '200'}});
 		await save({'a.yaml': '# nothing\n'});
-		expect(await found(cluster, {})).toBe('unseen');
+		expect(await readResource(cluster, {})).toBe('unseen');
 	});
 
 	it('reads a single file', async () => {
 		await save({'all.yaml': `${yaml('ConfigMap', 'a')}---\n${yaml('ConfigMap', 'b')}`});
-		expect(await found(await open(path.join(folder, 'all.yaml')), {name: 'b'})).toMatchObject({
+		expect(await readResource(await open(path.join(folder, 'all.yaml')), {name: 'b'})).toMatchObject({
 			metadata: {name: 'b'},
 		});
 	});
@@ -124,35 +124,35 @@ describe('resources read from files', () => {
 		await save({
 			'a.json': `{"apiVersion":"v1","kind":"ConfigMap","metadata":{"name":"a"},"deep":${'['.repeat(5000)}${']'.repeat(5000)}}`,
 		});
-		const value = await found(await open(), {});
+		const value = await readResource(await open(), {});
 		expect(JSON.stringify(value).length).toBeLessThan(2000);
 	});
 });
 
 describe('limits of a file dump', () => {
 	it('cannot prove that a Secret is missing when the only Secrets are release records', async () => {
-		await save({'record.json': recorded({revision: 1, status: 'deployed'}).raw});
+		await save({'record.json': buildRevisionRecord({revision: 1, status: 'deployed'}).raw});
 		const cluster = await open();
-		expect(await found(cluster, {kind: 'Secret', namespace: 'payments', name: 'password'})).toBe('unseen');
+		expect(await readResource(cluster, {kind: 'Secret', namespace: 'payments', name: 'password'})).toBe('unseen');
 		await save({'other.yaml': yaml('Secret', 'other', '  namespace: payments\n')});
-		expect(await found(cluster, {kind: 'Secret', namespace: 'payments', name: 'password'})).toBe('absent');
+		expect(await readResource(cluster, {kind: 'Secret', namespace: 'payments', name: 'password'})).toBe('absent');
 	});
 
 	it('returns errors for dry runs, discovery, logs and kinds not in the dump', async () => {
 		await save({'a.yaml': yaml('ConfigMap', 'a')});
 		const cluster = await open();
-		expect(await cluster.dryRunApply({object: {}, force: false, manager: 'helm'}, never)).toMatchObject({
+		expect(await cluster.dryRunApply({object: {}, force: false, manager: 'helm'}, neverAborted)).toMatchObject({
 			ok: false,
 			problem: {
 				code: 'usage',
 				message: `${folder} was read from files, so a server-side dry run is not possible.`,
 			},
 		});
-		expect(await cluster.discover(never)).toMatchObject({ok: false, problem: {code: 'not-found'}});
+		expect(await cluster.discover(neverAborted)).toMatchObject({ok: false, problem: {code: 'not-found'}});
 		expect(
 			await cluster.log(
 				{namespace: 'shop', pod: 'a', container: 'a', previous: false, lines: 1, bytes: 1},
-				never,
+				neverAborted,
 			),
 		).toMatchObject({ok: false, problem: {code: 'not-found'}});
 		expect(
@@ -165,7 +165,7 @@ describe('limits of a file dump', () => {
 					fieldSelector: null,
 					limit: null,
 				},
-				never,
+				neverAborted,
 			),
 		).toMatchObject({
 			ok: false,
@@ -185,7 +185,7 @@ describe('limits of a file dump', () => {
 			expect(
 				await cluster.list(
 					{apiVersion: 'v1', kind: 'ConfigMap', namespace: null, limit: null, ...selectors},
-					never,
+					neverAborted,
 				),
 			).toMatchObject({ok: false, problem: {code: 'server-error'}});
 		}

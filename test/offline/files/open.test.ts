@@ -19,9 +19,9 @@ afterEach(async () => {
 	await rm(folder, {recursive: true, force: true});
 });
 
-const never = new AbortController().signal;
+const neverAborted = new AbortController().signal;
 
-const jsonOf = (name: string, version: number): string =>
+const buildReleaseJson = (name: string, version: number): string =>
 	JSON.stringify({
 		name,
 		info: {status: 'deployed'},
@@ -31,24 +31,24 @@ const jsonOf = (name: string, version: number): string =>
 		namespace: 'payments',
 	});
 
-const payloadOf = (name: string, version: number): string => {
-	const encoded = encodeRelease(jsonOf(name, version));
+const buildPayload = (name: string, version: number): string => {
+	const encoded = encodeRelease(buildReleaseJson(name, version));
 	return encoded.ok ? encoded.payload : '';
 };
 
-type Odd = {readonly uid?: string; readonly creationTimestamp?: string; readonly namespace?: string};
+type MetadataOverrides = {readonly uid?: string; readonly creationTimestamp?: string; readonly namespace?: string};
 
-const secret = (name: string, version: number, odd: Odd = {}): unknown => ({
+const secret = (name: string, version: number, overrides: MetadataOverrides = {}): unknown => ({
 	apiVersion: 'v1',
 	kind: 'Secret',
 	metadata: {
 		name: `sh.helm.release.v1.${name}.v${version}`,
 		namespace: 'payments',
 		labels: {name, owner: 'helm', status: 'deployed', version: String(version)},
-		...odd,
+		...overrides,
 	},
 	type: 'helm.sh/release.v1',
-	data: {release: Buffer.from(payloadOf(name, version)).toString('base64')},
+	data: {release: Buffer.from(buildPayload(name, version)).toString('base64')},
 });
 
 const configMap = {
@@ -67,8 +67,8 @@ const put = async (name: string, content: string | Uint8Array): Promise<string> 
 
 const json = (value: unknown): string => JSON.stringify(value);
 
-const opened = async (where = folder, maxFileBytes = 1_000_000): Promise<OpenedDump> => {
-	const directory = await openDirectory(where, {readInput, maxFileBytes, maxDecodedBytes: 1_000_000});
+const openDump = async (dumpPath = folder, maxFileBytes = 1_000_000): Promise<OpenedDump> => {
+	const directory = await openDirectory(dumpPath, {readInput, maxFileBytes, maxDecodedBytes: 1_000_000});
 	if (!directory.ok) {
 		throw new Error(directory.problem.message);
 	}
@@ -76,8 +76,8 @@ const opened = async (where = folder, maxFileBytes = 1_000_000): Promise<OpenedD
 	return directory.value;
 };
 
-const listed = async ({store}: OpenedDump): Promise<ReleaseRecordListing> => {
-	const steps = store.list({namespace: null, name: null}, never);
+const listRecords = async ({store}: OpenedDump): Promise<ReleaseRecordListing> => {
+	const steps = store.list({namespace: null, name: null}, neverAborted);
 	for (;;) {
 		const step = await steps.next();
 		if (step.done === true) {
@@ -90,11 +90,11 @@ const listed = async ({store}: OpenedDump): Promise<ReleaseRecordListing> => {
 	}
 };
 
-const openedWith = async (name: string, content: string): Promise<OpenedDump> => opened(await put(name, content));
+const writeAndOpen = async (name: string, content: string): Promise<OpenedDump> => openDump(await put(name, content));
 
-const listAll = async (where = folder): Promise<ReleaseRecordListing> => listed(await opened(where));
+const listAll = async (dumpPath = folder): Promise<ReleaseRecordListing> => listRecords(await openDump(dumpPath));
 
-const namesOf = ({objects}: ReleaseRecordListing): readonly string[] =>
+const formatNames = ({objects}: ReleaseRecordListing): readonly string[] =>
 	objects.map(({name, origin}) => `${name} ${origin ?? ''}`);
 
 describe('reading a directory', () => {
@@ -108,7 +108,7 @@ describe('reading a directory', () => {
 		await put('sh.helm.release.v1.api.v5', json(secret('api', 5)));
 		await put('dump', json(secret('api', 6)));
 		const listing = await listAll();
-		expect(namesOf(listing)).toEqual([
+		expect(formatNames(listing)).toEqual([
 			'sh.helm.release.v1.api.v2 a/b/documents.yml#1',
 			'sh.helm.release.v1.api.v3 a/b/documents.yml#2',
 			'sh.helm.release.v1.api.v1 a/list.yaml#1/items[0]',
@@ -122,15 +122,20 @@ describe('reading a directory', () => {
 	it('reads each record body from its file and position', async () => {
 		await put('list.json', json({kind: 'List', items: [secret('api', 1), secret('web', 7)]}));
 		await put('documents.yaml', `${json(secret('api', 2))}\n---\n${json(secret('web', 8))}\n`);
-		const directory = await opened();
-		const {objects} = await listed(directory);
+		const directory = await openDump();
+		const {objects} = await listRecords(directory);
 		const bodies = await Promise.all(
 			objects.map(async object => {
-				const read = await directory.store.read(object, never);
+				const read = await directory.store.read(object, neverAborted);
 				return read.ok ? decodeRecord(read.value, {maxBytes: 1_000_000}).release?.json : null;
 			}),
 		);
-		expect(bodies).toEqual([jsonOf('api', 2), jsonOf('web', 8), jsonOf('api', 1), jsonOf('web', 7)]);
+		expect(bodies).toEqual([
+			buildReleaseJson('api', 2),
+			buildReleaseJson('web', 8),
+			buildReleaseJson('api', 1),
+			buildReleaseJson('web', 7),
+		]);
 	});
 
 	it('reads files with any extension and lists those it skips', async () => {
@@ -155,7 +160,7 @@ describe('reading a directory', () => {
 		await put('archive.json', new Uint8Array([0x1f, 0x8b, 8, 0, 0, 0, 0, 0, 0xff]));
 		await put('large.yaml', `a: ${'x'.repeat(2000)}`);
 		await symlink('nowhere.yaml', path.join(folder, 'dangling.yaml'));
-		const listing = await listed(await opened(folder, 2000));
+		const listing = await listRecords(await openDump(folder, 2000));
 		expect(listing.objects.map(({name}) => name)).toEqual(['sh.helm.release.v1.api.v1']);
 		const messages = listing.readErrors.map(({message}) => message);
 		expect(messages).toHaveLength(4);
@@ -174,9 +179,9 @@ describe('reading a directory', () => {
 			Array.from({length: 50}, async (_, index) => put(`template-${index}.yaml`, 'kind: {{ .Values.kind }}{\n')),
 		);
 		await put('api.json', json(secret('api', 1)));
-		const {readErrors: unread} = await listAll();
-		expect(unread).toHaveLength(21);
-		expect(unread.at(-1)!.message).toContain('30 more');
+		const {readErrors} = await listAll();
+		expect(readErrors).toHaveLength(21);
+		expect(readErrors.at(-1)!.message).toContain('30 more');
 	});
 
 	// File permissions do not apply to root.
@@ -184,8 +189,8 @@ describe('reading a directory', () => {
 		await chmod(await put('closed.yaml', ''), 0);
 		await mkdir(path.join(folder, 'shut'), {mode: 0});
 		await put('api.json', json(secret('api', 1)));
-		const {readErrors: unread} = await listAll();
-		expect(unread.map(({message}) => message)).toEqual([
+		const {readErrors} = await listAll();
+		expect(readErrors.map(({message}) => message)).toEqual([
 			expect.stringContaining('closed.yaml') as string,
 			expect.stringContaining('shut') as string,
 		]);
@@ -210,7 +215,7 @@ describe('reading a directory', () => {
 		await put('monday.yaml', json(secret('api', 1, {uid: '0b61c1d2-7f1e-4f0f-9d0d-000000000001'})));
 		await put('tuesday.yaml', json(secret('api', 1, {uid: '0b61c1d2-7f1e-4f0f-9d0d-000000000001'})));
 		const all = await listAll();
-		expect(namesOf(all)).toEqual([
+		expect(formatNames(all)).toEqual([
 			'sh.helm.release.v1.api.v1 monday.yaml#1',
 			'sh.helm.release.v1.api.v1 tuesday.yaml#1',
 		]);
@@ -219,9 +224,9 @@ describe('reading a directory', () => {
 	it('reads a compressed dump and skips other compressed files', async () => {
 		await put('records.yaml.gz', gzipSync(json(secret('api', 1))));
 		await put('chart.tgz', gzipSync('a chart'));
-		const {objects, readErrors: unread} = await listAll();
+		const {objects, readErrors} = await listAll();
 		expect(objects).toMatchObject([{origin: 'records.yaml.gz#1'}]);
-		expect(unread).toEqual([]);
+		expect(readErrors).toEqual([]);
 	});
 
 	it('skips the second copy that Velero writes of each object', async () => {
@@ -241,29 +246,29 @@ describe('reading a directory', () => {
 
 	it('picks up changed, added and removed files', async () => {
 		const file = await put('api.yaml', json(secret('api', 1)));
-		const directory = await opened();
-		const before = await listed(directory);
+		const directory = await openDump();
+		const before = await listRecords(directory);
 		await put('api.yaml', json(secret('api', 2)));
 		await utimes(file, new Date(0), new Date(0));
 		await put('more.yaml', json(secret('api', 3)));
-		expect(await directory.store.read(before.objects[0]!, never)).toMatchObject({
+		expect(await directory.store.read(before.objects[0]!, neverAborted)).toMatchObject({
 			ok: false,
 			problem: {code: 'not-found'},
 		});
-		const after = await listed(directory);
-		expect(namesOf(after)).toEqual([
+		const after = await listRecords(directory);
+		expect(formatNames(after)).toEqual([
 			'sh.helm.release.v1.api.v2 api.yaml#1',
 			'sh.helm.release.v1.api.v3 more.yaml#1',
 		]);
 		await rm(path.join(folder, 'api.yaml'));
-		const {objects} = await listed(directory);
+		const {objects} = await listRecords(directory);
 		expect(objects).toHaveLength(1);
 	});
 
 	it('reports progress and stops when aborted', async () => {
 		await Promise.all(Array.from({length: 200}, async (_, index) => put(`${index}.json`, json(configMap))));
 		const controller = new AbortController();
-		const {store} = await opened();
+		const {store} = await openDump();
 		const steps = store.list({namespace: null, name: null}, controller.signal);
 		expect(await steps.next()).toMatchObject({done: false, value: {kind: 'progress', done: 64, total: null}});
 		controller.abort();
@@ -304,22 +309,22 @@ describe('reading a single file', () => {
 	it.each(['record.yaml', 'record.txt', 'record', 'sh.helm.release.v1.api.v1'])(
 		'reads a file named %s',
 		async name => {
-			const directory = await openedWith(name, json(secret('api', 1)));
-			const listing = await listed(directory);
+			const directory = await writeAndOpen(name, json(secret('api', 1)));
+			const listing = await listRecords(directory);
 			expect(listing.objects.map(object => object.name)).toEqual(['sh.helm.release.v1.api.v1']);
 			expect(directory.name).toBe(name);
 		},
 	);
 
 	it('lists a corrupt record', async () => {
-		const cut = {
+		const truncated = {
 			...(secret('crm', 9) as Record<string, unknown>),
-			data: {release: Buffer.from(payloadOf('crm', 9).slice(0, 101)).toString('base64')},
+			data: {release: Buffer.from(buildPayload('crm', 9).slice(0, 101)).toString('base64')},
 		};
-		const directory = await openedWith('broken.yaml', json(cut));
-		const {objects, readErrors: unread} = await listed(directory);
-		expect(unread).toEqual([]);
-		const read = await directory.store.read(objects[0]!, never);
+		const directory = await writeAndOpen('broken.yaml', json(truncated));
+		const {objects, readErrors} = await listRecords(directory);
+		expect(readErrors).toEqual([]);
+		const read = await directory.store.read(objects[0]!, neverAborted);
 		expect(read.ok && decodeRecord(read.value, {maxBytes: 1_000_000})).toMatchObject({
 			ok: false,
 			fault: {layer: 'base64'},
@@ -329,12 +334,12 @@ describe('reading a single file', () => {
 	it.each([
 		['double base64', (payload: string) => Buffer.from(payload).toString('base64')],
 		['base64', (payload: string) => payload],
-		['JSON', () => jsonOf('api', 3)],
-	])('reads a bare release payload as %s', async (_layer, cutOut) => {
-		const directory = await openedWith('payload.txt', cutOut(payloadOf('api', 3)));
-		const {objects} = await listed(directory);
+		['JSON', () => buildReleaseJson('api', 3)],
+	])('reads a bare release payload as %s', async (_layer, encode) => {
+		const directory = await writeAndOpen('payload.txt', encode(buildPayload('api', 3)));
+		const {objects} = await listRecords(directory);
 		expect(objects.map(({name}) => name)).toEqual(['sh.helm.release.v1.api.v3']);
-		const read = await directory.store.read(objects[0]!, never);
+		const read = await directory.store.read(objects[0]!, neverAborted);
 		expect(read.ok && decodeRecord(read.value, {maxBytes: 1_000_000})).toMatchObject({
 			release: {name: 'api', version: 3},
 		});
@@ -342,9 +347,9 @@ describe('reading a single file', () => {
 
 	it('reads a gzipped file', async () => {
 		const dump = await put('dump.yaml.gz', gzipSync(json(secret('api', 1))));
-		const {objects, readErrors: unread} = await listAll(dump);
+		const {objects, readErrors} = await listAll(dump);
 		expect(objects.map(({name}) => name)).toEqual(['sh.helm.release.v1.api.v1']);
-		expect(unread).toEqual([]);
+		expect(readErrors).toEqual([]);
 	});
 
 	it('fails if it decompresses to unknown binary data', async () => {
@@ -383,9 +388,9 @@ describe('input paths', () => {
 			throw new Error(directory.problem.message);
 		}
 
-		const {objects} = await listed(directory.value);
-		await listed(directory.value);
-		expect(await directory.value.store.read(objects[0]!, never)).toMatchObject({ok: true});
+		const {objects} = await listRecords(directory.value);
+		await listRecords(directory.value);
+		expect(await directory.value.store.read(objects[0]!, neverAborted)).toMatchObject({ok: true});
 		expect(objects[0]!.origin).toBe('standard input#1');
 		expect(reads).toBe(1);
 	});
@@ -410,14 +415,14 @@ describe('a directory with scenario.json', () => {
 		await put('scenario.json', json(facts));
 		await put('one.yaml', json(secret('api', 1)));
 		await put('other.yaml', json(configMap));
-		const directory = await opened();
-		expect(await listed(directory)).toMatchObject({
+		const directory = await openDump();
+		expect(await listRecords(directory)).toMatchObject({
 			serverTime: Date.parse(facts.serverTime),
 			serverTimeIsFloor: true,
 			others: 1,
 		});
 		expect(directory.recording?.facts).toEqual({...facts, serverTime: Date.parse(facts.serverTime)});
-		expect(await directory.recording?.load(never)).toMatchObject({
+		expect(await directory.recording?.load(neverAborted)).toMatchObject({
 			ok: true,
 			value: {
 				name: 'demo',
@@ -430,9 +435,9 @@ describe('a directory with scenario.json', () => {
 	});
 
 	it('defaults the "listed" field to empty', async () => {
-		const {listed: _, ...silent} = facts;
-		await put('scenario.json', json(silent));
-		const directory = await opened();
+		const {listed: _, ...withoutListed} = facts;
+		await put('scenario.json', json(withoutListed));
+		const directory = await openDump();
 		expect(directory.recording?.facts.listed).toEqual([]);
 	});
 
@@ -457,8 +462,8 @@ describe('a directory with scenario.json', () => {
 	it('fails to load the cluster when any file is unreadable', async () => {
 		await put('scenario.json', json(facts));
 		await put('broken.yaml', 'kind: [\n');
-		const {recording} = await opened();
-		expect(await recording?.load(never)).toMatchObject({
+		const {recording} = await openDump();
+		expect(await recording?.load(neverAborted)).toMatchObject({
 			ok: false,
 			problem: {message: expect.stringContaining('broken.yaml') as string},
 		});

@@ -2,9 +2,9 @@ import {describe, expect, it} from 'vitest';
 import {createMemoryBackend, createOffsetClock} from '../../../source/offline/memory/backend.ts';
 import {stoppedClock} from '../../support/contracts/stopped-clock.ts';
 import {emptyScenario} from './empty-scenario.ts';
-import {recorded} from './recorded.ts';
+import {buildRevisionRecord} from './recorded.ts';
 
-const never = new AbortController().signal;
+const neverAborted = new AbortController().signal;
 
 const options = {namespace: null, driver: null};
 
@@ -13,15 +13,15 @@ describe('simulated clock', () => {
 		const base = stoppedClock(1_000_000);
 		const clock = createOffsetClock(emptyScenario.serverTime, base);
 		expect(clock.now()).toBe(emptyScenario.serverTime);
-		await clock.sleep(1500, never);
+		await clock.sleep(1500, neverAborted);
 		expect(clock.now()).toBe(emptyScenario.serverTime + 1500);
 	});
 
 	it('reports an exact server time in whole seconds', async () => {
 		const base = stoppedClock(0);
 		const {store, clock} = createMemoryBackend(emptyScenario, {...options, clock: base});
-		await clock.sleep(2900, never);
-		const steps = store.list({namespace: null, name: null}, never);
+		await clock.sleep(2900, neverAborted);
+		const steps = store.list({namespace: null, name: null}, neverAborted);
 		await steps.next();
 		expect(await steps.next()).toMatchObject({
 			value: {value: {serverTime: emptyScenario.serverTime + 2000, serverTimeIsFloor: false}},
@@ -38,14 +38,14 @@ describe('in-memory release records', () => {
 		payload: 'H4sI',
 		manager: 'kubectl-patch',
 	} as const;
-	const held = () =>
+	const createRecords = () =>
 		createMemoryBackend(
-			{...emptyScenario, records: [recorded({revision: 1, status: 'deployed'})]},
+			{...emptyScenario, records: [buildRevisionRecord({revision: 1, status: 'deployed'})]},
 			{...options, clock: stoppedClock(0)},
 		).records;
 
 	it('updates resourceVersion and field managers but keeps the uid and creation time', () => {
-		const records = held();
+		const records = createRecords();
 		const [before] = records.all();
 		const written = records.replace(write);
 		expect(written).toMatchObject({
@@ -69,7 +69,7 @@ describe('in-memory release records', () => {
 	});
 
 	it('returns 409 for an existing name or a failed precondition', () => {
-		const records = held();
+		const records = createRecords();
 		const {uid, resourceVersion} = records.all()[0]!.object;
 		expect(records.create(write)).toEqual({ok: false, status: 409});
 		expect(records.replace(write, {uid, resourceVersion: '1'})).toEqual({ok: false, status: 409});
@@ -83,7 +83,7 @@ describe('in-memory release records', () => {
 	});
 
 	it('returns 404 for a write to a missing record', () => {
-		const records = held();
+		const records = createRecords();
 		expect(records.replace({...write, name: 'sh.helm.release.v1.api.v2'})).toEqual({ok: false, status: 404});
 		expect(records.remove({...write, kind: 'ConfigMap'})).toEqual({ok: false, status: 404});
 		expect(records.remove({...write, kind: 'Secret'})).toMatchObject({ok: true});
@@ -91,7 +91,7 @@ describe('in-memory release records', () => {
 	});
 
 	it('starts with the records from the recording', () => {
-		const record = recorded({revision: 1, status: 'deployed'});
+		const record = buildRevisionRecord({revision: 1, status: 'deployed'});
 		const {records} = createMemoryBackend(
 			{...emptyScenario, records: [record]},
 			{...options, clock: stoppedClock(0)},
@@ -103,7 +103,7 @@ describe('in-memory release records', () => {
 describe('in-memory cluster', () => {
 	it('reports its identity and served kinds', async () => {
 		const {cluster} = createMemoryBackend(emptyScenario, {...options, clock: stoppedClock(0), namespace: 'shop'});
-		expect(await cluster.identity(never)).toEqual({
+		expect(await cluster.identity(neverAborted)).toEqual({
 			ok: true,
 			value: {
 				context: 'test',
@@ -112,7 +112,7 @@ describe('in-memory cluster', () => {
 				uid: emptyScenario.clusterUid,
 			},
 		});
-		expect(await cluster.discover(never)).toEqual({
+		expect(await cluster.discover(neverAborted)).toEqual({
 			ok: true,
 			value: {kinds: emptyScenario.kinds, unavailableGroups: []},
 		});
@@ -128,7 +128,7 @@ describe('in-memory cluster', () => {
 			lines: ['starting', 'connecting', 'fatal: no database'],
 		};
 		const {cluster} = createMemoryBackend({...emptyScenario, logs: [log]}, {...options, clock: stoppedClock(0)});
-		const read = async (more: object) => cluster.log({...log, lines: 2, bytes: 1000, ...more}, never);
+		const read = async (more: object) => cluster.log({...log, lines: 2, bytes: 1000, ...more}, neverAborted);
 		expect(await read({})).toEqual({ok: true, value: ['connecting', 'fatal: no database']});
 		expect(await read({bytes: 20})).toEqual({ok: true, value: ['fatal: no database']});
 		expect(await read({previous: false})).toEqual({ok: true, value: null});
@@ -157,7 +157,7 @@ describe('in-memory cluster', () => {
 		];
 		const {cluster} = createMemoryBackend({...emptyScenario, objects}, {...options, clock: stoppedClock(0)});
 		const target = {kind: 'Deployment', namespace: 'payments', name: 'api'};
-		expect(await cluster.getMetadata({...target, apiVersion: 'apps/v1beta2'}, never)).toEqual({
+		expect(await cluster.getMetadata({...target, apiVersion: 'apps/v1beta2'}, neverAborted)).toEqual({
 			ok: true,
 			value: {
 				uid: 'one',
@@ -167,7 +167,7 @@ describe('in-memory cluster', () => {
 				writers: [{manager: 'helm', operation: 'Apply', subresource: null, time: '2026-11-01T00:00:00Z'}],
 			},
 		});
-		expect(await cluster.getMetadata({...target, apiVersion: 'v1'}, never)).toEqual({ok: true, value: null});
+		expect(await cluster.getMetadata({...target, apiVersion: 'v1'}, neverAborted)).toEqual({ok: true, value: null});
 	});
 });
 
@@ -194,7 +194,7 @@ describe('in-memory file system', () => {
 		});
 		expect(await files.backup('one', [])).toMatchObject({ok: false, problem: {code: 'state-unwritable'}});
 		expect(files.backups.get('one')?.get('a.json')).toBe('{}');
-		expect(await files.readInput('/etc/hostname', 100, never)).toMatchObject({
+		expect(await files.readInput('/etc/hostname', 100, neverAborted)).toMatchObject({
 			ok: false,
 			problem: {code: 'not-found'},
 		});

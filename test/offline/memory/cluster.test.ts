@@ -17,7 +17,7 @@ const scenarioObject = (object: ApiObject) => ({
 	value: object as unknown as JsonValue,
 });
 
-const worldOf = (objects: readonly ApiObject[]) =>
+const createBackend = (objects: readonly ApiObject[]) =>
 	createMemoryBackend(
 		{
 			...emptyScenario,
@@ -28,7 +28,7 @@ const worldOf = (objects: readonly ApiObject[]) =>
 	);
 
 objectWriterContract('memory', async objects => {
-	const {cluster, objects: writer, live} = worldOf(objects);
+	const {cluster, objects: writer, live} = createBackend(objects);
 	return {
 		objects: writer,
 		cluster,
@@ -47,7 +47,7 @@ objectWriterContract('memory', async objects => {
 
 describe('in-memory deletion', () => {
 	const {signal} = new AbortController();
-	const family = (): readonly ApiObject[] => [
+	const parentAndChild = (): readonly ApiObject[] => [
 		{kind: 'ConfigMap', metadata: {name: 'parent', namespace: 'shop', uid: 'parent-uid', resourceVersion: '1'}},
 		{
 			kind: 'ConfigMap',
@@ -64,13 +64,13 @@ describe('in-memory deletion', () => {
 	it.each([
 		['Background', 0],
 		['Orphan', 1],
-	] as const)('deletes with %s propagation and leaves %i dependents', async (propagation, left) => {
-		const {cluster, objects} = worldOf(family());
-		const [answer] = await cluster.read(
+	] as const)('deletes with %s propagation and leaves %i dependents', async (propagation, remaining) => {
+		const {cluster, objects} = createBackend(parentAndChild());
+		const [result] = await cluster.read(
 			[{apiVersion: 'v1', kind: 'ConfigMap', namespace: 'shop', name: 'parent'}],
 			signal,
 		);
-		const parent = answer?.ok === true && answer.value.found === 'here' ? answer.value.value : null;
+		const parent = result?.ok === true && result.value.found === 'here' ? result.value.value : null;
 		expect(await objects.remove(parent, propagation)).toEqual({ok: true, value: null});
 		const listed = await cluster.list(
 			{
@@ -83,11 +83,11 @@ describe('in-memory deletion', () => {
 			},
 			signal,
 		);
-		expect(listed).toMatchObject({ok: true, value: {length: left}});
+		expect(listed).toMatchObject({ok: true, value: {length: remaining}});
 	});
 });
 
-const never = new AbortController().signal;
+const neverAborted = new AbortController().signal;
 
 const target = {apiVersion: 'v1', kind: 'ConfigMap', namespace: null, name: 'settings'};
 
@@ -111,10 +111,10 @@ describe('a recorded cluster', () => {
 			null,
 		);
 		expect(loaded).toBe(0);
-		expect(await cluster.read([target], never)).toEqual([
+		expect(await cluster.read([target], neverAborted)).toEqual([
 			{ok: true, value: {found: 'here', value: objects[0]!.value}},
 		]);
-		await cluster.identity(never);
+		await cluster.identity(neverAborted);
 		expect(loaded).toBe(1);
 	});
 
@@ -127,7 +127,7 @@ describe('a recorded cluster', () => {
 					{...target, namespace: 'shop'},
 					{...target, kind: 'Secret'},
 				],
-				never,
+				neverAborted,
 			),
 		).toEqual(['absent', 'unseen', 'unseen'].map(found => ({ok: true, value: {found}})));
 	});
@@ -142,7 +142,7 @@ describe('a recorded cluster', () => {
 			stoppedClock(0),
 			null,
 		);
-		const asked = [
+		const query = [
 			{kind: 'Secret'},
 			{kind: 'Secret', namespace: 'shop'},
 			{kind: 'Secret', apiVersion: 'example.test/v1'},
@@ -151,52 +151,51 @@ describe('a recorded cluster', () => {
 		];
 		expect(
 			await cluster.read(
-				asked.map(each => ({...target, ...each})),
-				never,
+				query.map(each => ({...target, ...each})),
+				neverAborted,
 			),
 		).toEqual(['absent', 'unseen', 'unseen', 'absent', 'unseen'].map(found => ({ok: true, value: {found}})));
 	});
 
 	it('returns an empty list only for kinds that were recorded', async () => {
-		const asked = {labelSelector: null, fieldSelector: null, limit: null};
-		const silent = createRecordedCluster(async () => ok({...emptyScenario, objects}), stoppedClock(0), null);
-		expect(await silent.list({...target, kind: 'Secret', ...asked}, never)).toMatchObject({
+		const query = {labelSelector: null, fieldSelector: null, limit: null};
+		const unlisted = createRecordedCluster(async () => ok({...emptyScenario, objects}), stoppedClock(0), null);
+		expect(await unlisted.list({...target, kind: 'Secret', ...query}, neverAborted)).toMatchObject({
 			ok: false,
 			problem: {code: 'not-found'},
 		});
-		expect(await silent.getMetadata({...target, kind: 'Secret'}, never)).toMatchObject({
+		expect(await unlisted.getMetadata({...target, kind: 'Secret'}, neverAborted)).toMatchObject({
 			ok: false,
 			problem: {code: 'not-found'},
 		});
 		expect(
-			await silent.list({...target, namespace: 'payments', ...asked, labelSelector: 'app=other'}, never),
+			await unlisted.list({...target, namespace: 'payments', ...query, labelSelector: 'app=other'}, neverAborted),
 		).toEqual({ok: true, value: []});
-		expect(await silent.getMetadata({...target, namespace: 'payments', name: 'gone'}, never)).toEqual({
+		expect(await unlisted.getMetadata({...target, namespace: 'payments', name: 'gone'}, neverAborted)).toEqual({
 			ok: true,
 			value: null,
 		});
-		const telling = createRecordedCluster(
+		const fullyListed = createRecordedCluster(
 			async () =>
 				ok({...emptyScenario, objects, listed: [{apiVersion: 'v1', kind: 'Secret', namespaces: ['payments']}]}),
 			stoppedClock(0),
 			null,
 		);
-		expect(await telling.list({...target, kind: 'Secret', namespace: 'payments', ...asked}, never)).toEqual({
-			ok: true,
-			value: [],
-		});
+		expect(
+			await fullyListed.list({...target, kind: 'Secret', namespace: 'payments', ...query}, neverAborted),
+		).toEqual({ok: true, value: []});
 	});
 
 	it('rejects a server-side dry run', async () => {
 		const cluster = createRecordedCluster(async () => ok(emptyScenario), stoppedClock(0), null);
-		expect(await cluster.dryRunApply({object: {}, force: false, manager: 'helm'}, never)).toMatchObject({
+		expect(await cluster.dryRunApply({object: {}, force: false, manager: 'helm'}, neverAborted)).toMatchObject({
 			ok: false,
 			problem: {code: 'usage'},
 		});
 		expect(
 			await cluster.log(
 				{namespace: 'payments', pod: 'a', container: 'a', previous: false, lines: 1, bytes: 1},
-				never,
+				neverAborted,
 			),
 		).toEqual({ok: true, value: null});
 	});
@@ -207,12 +206,12 @@ describe('a recorded cluster', () => {
 			stoppedClock(0),
 			null,
 		);
-		expect(await cluster.read([target, target], never)).toMatchObject([
+		expect(await cluster.read([target, target], neverAborted)).toMatchObject([
 			{ok: false, problem: {code: 'input-unreadable'}},
 			{ok: false},
 		]);
 		expect(
-			await cluster.list({...target, labelSelector: null, fieldSelector: null, limit: null}, never),
+			await cluster.list({...target, labelSelector: null, fieldSelector: null, limit: null}, neverAborted),
 		).toMatchObject({ok: false, problem: {code: 'input-unreadable'}});
 	});
 });

@@ -5,24 +5,24 @@ import type {Scenario} from '../../../source/offline/scenario.ts';
 import {decodeRecord} from '../../../source/release/record/decode-record.ts';
 import {stoppedClock} from '../../support/contracts/stopped-clock.ts';
 import {emptyScenario} from './empty-scenario.ts';
-import {manifestOf, recorded, type RecordedRevision} from './recorded.ts';
-import {ledgerOf, run} from './run-helm.ts';
+import {buildConfigMapManifest, buildRevisionRecord, type RecordedRevision} from './recorded.ts';
+import {runSimulatedHelm, summarizeRecords} from './run-helm.ts';
 
-const never = new AbortController().signal;
+const neverAborted = new AbortController().signal;
 
-const worldOf = (revisions: readonly RecordedRevision[], scenario: Partial<Scenario> = {}): MemoryBackend =>
+const createBackend = (revisions: readonly RecordedRevision[], scenario: Partial<Scenario> = {}): MemoryBackend =>
 	createMemoryBackend(
-		{...emptyScenario, records: revisions.map(revision => recorded(revision)), ...scenario},
+		{...emptyScenario, records: revisions.map(revision => buildRevisionRecord(revision)), ...scenario},
 		{clock: stoppedClock(0), namespace: null, driver: null},
 	);
 
-const bodyOf = ({records}: MemoryBackend, revision: number): Record<string, unknown> => {
+const readReleaseBody = ({records}: MemoryBackend, revision: number): Record<string, unknown> => {
 	const record = records.all().find(({object}) => object.name.endsWith(`.v${revision}`))!;
 	return JSON.parse(decodeRecord(record, {maxBytes: 1_000_000}).release!.json) as Record<string, unknown>;
 };
 
 /** The Helm arguments that a rollback plan uses. */
-const planned = (to: number): readonly string[] =>
+const rollbackArguments = (to: number): readonly string[] =>
 	buildHelmRollbackCommand({
 		helm: {path: 'helm', version: 'v4.3.1', major: 4, minor: 3, supported: true},
 		release: 'api',
@@ -32,7 +32,7 @@ const planned = (to: number): readonly string[] =>
 		to,
 	}).slice(1);
 
-const cutOff: readonly RecordedRevision[] = [
+const interruptedUpgrade: readonly RecordedRevision[] = [
 	{revision: 1, status: 'superseded'},
 	{revision: 2, status: 'deployed'},
 	{revision: 3, status: 'pending-upgrade', description: 'Preparing upgrade'},
@@ -40,18 +40,18 @@ const cutOff: readonly RecordedRevision[] = [
 
 describe('simulated Helm version', () => {
 	it('returns the recorded version', async () => {
-		expect(await worldOf([]).helm!.find(never)).toEqual({
+		expect(await createBackend([]).helm!.find(neverAborted)).toEqual({
 			ok: true,
 			value: {path: 'helm', version: 'v4.3.1', major: 4, minor: 3, supported: true},
 		});
 	});
 
 	it('has no Helm when no version was recorded', () => {
-		expect(worldOf([], {helmVersion: null}).helm).toBeNull();
+		expect(createBackend([], {helmVersion: null}).helm).toBeNull();
 	});
 
 	it('supports helm version', async () => {
-		expect(await run(worldOf([]), ['version', '--template={{.Version}}'])).toMatchObject({
+		expect(await runSimulatedHelm(createBackend([]), ['version', '--template={{.Version}}'])).toMatchObject({
 			exitCode: 0,
 			lines: ['v4.3.1'],
 		});
@@ -60,16 +60,16 @@ describe('simulated Helm version', () => {
 
 describe('simulated rollback', () => {
 	it('creates a revision, supersedes the deployed one and leaves the pending one', async () => {
-		const world = worldOf(cutOff);
-		const ran = await run(world, planned(1));
-		expect(ran).toMatchObject({
+		const backend = createBackend(interruptedUpgrade);
+		const result = await runSimulatedHelm(backend, rollbackArguments(1));
+		expect(result).toMatchObject({
 			exitCode: 0,
 			signal: null,
 			lines: ['Rollback was a success! Happy Helming!'],
 			output: 'Rollback was a success! Happy Helming!\n',
 			outputFile: null,
 		});
-		expect(ledgerOf(world)).toEqual([
+		expect(summarizeRecords(backend)).toEqual([
 			'1 superseded superseded Upgrade complete',
 			'2 superseded superseded Upgrade complete',
 			'3 pending-upgrade pending-upgrade Preparing upgrade',
@@ -78,10 +78,10 @@ describe('simulated rollback', () => {
 	});
 
 	it('copies the chart, values, manifest, notes and apply method from the target', async () => {
-		const world = worldOf(cutOff);
-		await run(world, planned(1));
-		const target = bodyOf(world, 1);
-		const body = bodyOf(world, 4);
+		const backend = createBackend(interruptedUpgrade);
+		await runSimulatedHelm(backend, rollbackArguments(1));
+		const target = readReleaseBody(backend, 1);
+		const body = readReleaseBody(backend, 4);
 		expect(body).toMatchObject({
 			name: 'api',
 			namespace: 'payments',
@@ -100,9 +100,12 @@ describe('simulated rollback', () => {
 	});
 
 	it('sets server metadata, labels and the Helm field manager on the new record', async () => {
-		const world = worldOf([{...cutOff[0]!, custom: {team: 'payments'}}, ...cutOff.slice(1)]);
-		await run(world, planned(1));
-		const {object} = world.records.all().find(({object: {name}}) => name.endsWith('.v4'))!;
+		const backend = createBackend([
+			{...interruptedUpgrade[0]!, custom: {team: 'payments'}},
+			...interruptedUpgrade.slice(1),
+		]);
+		await runSimulatedHelm(backend, rollbackArguments(1));
+		const {object} = backend.records.all().find(({object: {name}}) => name.endsWith('.v4'))!;
 		expect(object).toMatchObject({
 			namespace: 'payments',
 			name: 'sh.helm.release.v1.api.v4',
@@ -131,34 +134,38 @@ describe('simulated rollback', () => {
 	});
 
 	it('shows pending-rollback while it runs and deployed afterward', async () => {
-		const world = worldOf(cutOff);
+		const backend = createBackend(interruptedUpgrade);
 		const seen: Array<readonly string[]> = [];
 		const watched = createMemoryBackend(
-			{...emptyScenario, records: world.records.all()},
+			{...emptyScenario, records: backend.records.all()},
 			{
 				clock: {
 					now: () => 0,
 					async sleep() {
-						seen.push(ledgerOf(watched).slice(-1));
+						seen.push(summarizeRecords(watched).slice(-1));
 					},
 				},
 				namespace: null,
 				driver: null,
 			},
 		);
-		await run(watched, planned(2));
+		await runSimulatedHelm(watched, rollbackArguments(2));
 		expect(seen.length).toBeGreaterThan(1);
 		expect(new Set(seen.flat())).toEqual(new Set(['4 pending-rollback pending-rollback Rollback to 2']));
-		expect(ledgerOf(watched).at(-1)).toBe('4 deployed deployed Rollback to 2');
+		expect(summarizeRecords(watched).at(-1)).toBe('4 deployed deployed Rollback to 2');
 	});
 
 	it('supersedes every deployed revision', async () => {
-		const world = worldOf([
+		const backend = createBackend([
 			{revision: 1, status: 'deployed'},
 			{revision: 2, status: 'deployed'},
 		]);
-		await run(world, planned(1));
-		expect(ledgerOf(world).map(line => line.split(' ')[1])).toEqual(['superseded', 'superseded', 'deployed']);
+		await runSimulatedHelm(backend, rollbackArguments(1));
+		expect(summarizeRecords(backend).map(line => line.split(' ')[1])).toEqual([
+			'superseded',
+			'superseded',
+			'deployed',
+		]);
 	});
 
 	it("runs the target's hooks and stores them as Helm does", async () => {
@@ -177,23 +184,23 @@ describe('simulated rollback', () => {
 			hook('after', 'post-rollback', 0),
 			hook('never', 'pre-upgrade', 0),
 		];
-		const world = worldOf([
+		const backend = createBackend([
 			{revision: 1, status: 'superseded', hooks},
 			{revision: 2, status: 'deployed'},
 		]);
-		await run(world, planned(1));
-		expect(bodyOf(world, 3)['hooks']).toMatchObject([
+		await runSimulatedHelm(backend, rollbackArguments(1));
+		expect(readReleaseBody(backend, 3)['hooks']).toMatchObject([
 			{name: 'late', last_run: {phase: 'Succeeded', started_at: '2026-11-02T04:00:02.000Z'}},
 			{name: 'early', last_run: {phase: 'Succeeded', started_at: '2026-11-02T04:00:00.900Z'}},
 			{name: 'after', last_run: {phase: 'Succeeded'}},
 			{name: 'never', last_run: {phase: ''}},
 		]);
-		const without = worldOf([
+		const without = createBackend([
 			{revision: 1, status: 'superseded', hooks},
 			{revision: 2, status: 'deployed'},
 		]);
-		await run(without, [...planned(1), '--no-hooks']);
-		expect(bodyOf(without, 3)['hooks']).toMatchObject(hooks.map(() => ({last_run: {phase: ''}})));
+		await runSimulatedHelm(without, [...rollbackArguments(1), '--no-hooks']);
+		expect(readReleaseBody(without, 3)['hooks']).toMatchObject(hooks.map(() => ({last_run: {phase: ''}})));
 	});
 
 	it("applies the target's resources and deletes the others unless they have the keep policy", async () => {
@@ -207,62 +214,62 @@ describe('simulated rollback', () => {
 			name,
 			value: {metadata: {uid: `uid-of-${name}`, resourceVersion: '7000', annotations}},
 		});
-		const world = worldOf(
+		const backend = createBackend(
 			[
-				{revision: 1, status: 'superseded', manifest: manifestOf('both', 'old')},
-				{revision: 2, status: 'deployed', manifest: manifestOf('both', 'new', 'kept')},
+				{revision: 1, status: 'superseded', manifest: buildConfigMapManifest('both', 'old')},
+				{revision: 2, status: 'deployed', manifest: buildConfigMapManifest('both', 'new', 'kept')},
 			],
 			{objects: [live('both'), live('new'), live('kept', {'helm.sh/resource-policy': 'keep'})]},
 		);
-		await run(world, planned(1));
-		const look = async (name: string) => {
-			const found = await world.cluster.getMetadata(
+		await runSimulatedHelm(backend, rollbackArguments(1));
+		const getMetadata = async (name: string) => {
+			const found = await backend.cluster.getMetadata(
 				{apiVersion: 'v1', kind: 'ConfigMap', namespace: 'payments', name},
-				never,
+				neverAborted,
 			);
 			return found.ok ? found.value : null;
 		};
 
-		expect(await look('both')).toMatchObject({
+		expect(await getMetadata('both')).toMatchObject({
 			uid: 'uid-of-both',
 			resourceVersion: expect.stringMatching(/^70\d\d$/v) as string,
 			labels: {'app.kubernetes.io/managed-by': 'Helm'},
 		});
-		expect(await look('old')).toMatchObject({
+		expect(await getMetadata('old')).toMatchObject({
 			annotations: {'meta.helm.sh/release-name': 'api', 'meta.helm.sh/release-namespace': 'payments'},
 		});
-		expect(await look('new')).toBeNull();
-		expect(await look('kept')).toMatchObject({uid: 'uid-of-kept', resourceVersion: '7000'});
+		expect(await getMetadata('new')).toBeNull();
+		expect(await getMetadata('kept')).toMatchObject({uid: 'uid-of-kept', resourceVersion: '7000'});
 	});
 
 	it('supports the ConfigMap storage driver', async () => {
-		const world = worldOf([
+		const backend = createBackend([
 			{revision: 1, status: 'superseded', configMap: true},
 			{revision: 2, status: 'deployed', configMap: true},
 		]);
-		await run(world, planned(1));
-		expect(ledgerOf(world).at(-1)).toBe('3 deployed deployed Rollback to 1');
-		expect(world.records.all().map(({object}) => object.kind)).toEqual(['ConfigMap', 'ConfigMap', 'ConfigMap']);
+		await runSimulatedHelm(backend, rollbackArguments(1));
+		expect(summarizeRecords(backend).at(-1)).toBe('3 deployed deployed Rollback to 1');
+		expect(backend.records.all().map(({object}) => object.kind)).toEqual(['ConfigMap', 'ConfigMap', 'ConfigMap']);
 	});
 
 	it('writes nothing in a dry run', async () => {
-		const world = worldOf(cutOff);
-		expect(await run(world, [...planned(1), '--dry-run=server'])).toMatchObject({
+		const backend = createBackend(interruptedUpgrade);
+		expect(await runSimulatedHelm(backend, [...rollbackArguments(1), '--dry-run=server'])).toMatchObject({
 			exitCode: 0,
 			lines: ['Rollback was a success! Happy Helming!'],
 		});
-		expect(ledgerOf(world)).toHaveLength(3);
+		expect(summarizeRecords(backend)).toHaveLength(3);
 	});
 });
 
 describe('simulated Helm 3 rollback', () => {
 	it('omits rollback_revision and apply_method from the records it writes', async () => {
-		const world = worldOf(cutOff, {helmVersion: 'v3.22.0'});
-		expect(await world.helm!.find(never)).toMatchObject({
+		const backend = createBackend(interruptedUpgrade, {helmVersion: 'v3.22.0'});
+		expect(await backend.helm!.find(neverAborted)).toMatchObject({
 			value: {version: 'v3.22.0', major: 3, minor: 22, supported: true},
 		});
 		expect(
-			await run(world, [
+			await runSimulatedHelm(backend, [
 				'rollback',
 				'api',
 				'1',
@@ -272,9 +279,9 @@ describe('simulated Helm 3 rollback', () => {
 				'--timeout=5m0s',
 			]),
 		).toMatchObject({exitCode: 0});
-		expect(ledgerOf(world).at(-1)).toBe('4 deployed deployed Rollback to 1');
-		expect(bodyOf(world, 4)).not.toHaveProperty('info.rollback_revision');
-		expect([1, 2, 3, 4].map(revision => bodyOf(world, revision)['apply_method'])).toEqual([
+		expect(summarizeRecords(backend).at(-1)).toBe('4 deployed deployed Rollback to 1');
+		expect(readReleaseBody(backend, 4)).not.toHaveProperty('info.rollback_revision');
+		expect([1, 2, 3, 4].map(revision => readReleaseBody(backend, revision)['apply_method'])).toEqual([
 			'csa',
 			undefined,
 			'ssa',
@@ -283,34 +290,34 @@ describe('simulated Helm 3 rollback', () => {
 	});
 
 	it('rejects Helm 4 flags', async () => {
-		const world = worldOf(cutOff, {helmVersion: 'v3.22.0'});
-		const watcher = await run(world, ['rollback', 'api', '1', '--wait=watcher']);
+		const backend = createBackend(interruptedUpgrade, {helmVersion: 'v3.22.0'});
+		const watcher = await runSimulatedHelm(backend, ['rollback', 'api', '1', '--wait=watcher']);
 		expect(watcher.lines).toEqual([
 			'Error: invalid argument "watcher" for "--wait" flag: strconv.ParseBool: parsing "watcher": invalid syntax',
 		]);
-		const serverSide = await run(world, ['rollback', 'api', '1', '--server-side=true']);
+		const serverSide = await runSimulatedHelm(backend, ['rollback', 'api', '1', '--server-side=true']);
 		expect(serverSide.lines).toEqual(['Error: unknown flag: --server-side']);
 	});
 });
 
 describe('rollback target and history limit', () => {
 	it('defaults to the previous revision even if it failed', async () => {
-		const world = worldOf([
-			...cutOff.slice(0, 2),
+		const backend = createBackend([
+			...interruptedUpgrade.slice(0, 2),
 			{revision: 3, status: 'failed', description: 'Upgrade "api" failed: context deadline exceeded'},
-			{...cutOff[2]!, revision: 4},
+			{...interruptedUpgrade[2]!, revision: 4},
 		]);
-		await run(world, ['rollback', 'api']);
-		expect(ledgerOf(world).at(-1)).toBe('5 deployed deployed Rollback to 3');
+		await runSimulatedHelm(backend, ['rollback', 'api']);
+		expect(summarizeRecords(backend).at(-1)).toBe('5 deployed deployed Rollback to 3');
 	});
 
 	it('prunes the oldest revisions to --history-max but keeps the deployed one', async () => {
-		const world = worldOf([
+		const backend = createBackend([
 			{revision: 1, status: 'deployed'},
 			...[2, 3, 4, 5, 6, 7, 8, 9].map(revision => ({revision, status: 'failed'})),
 		]);
-		await run(world, ['rollback', 'api', '1', '--history-max', '3']);
-		expect(ledgerOf(world).map(line => line.split(' ').slice(0, 2).join(' '))).toEqual([
+		await runSimulatedHelm(backend, ['rollback', 'api', '1', '--history-max', '3']);
+		expect(summarizeRecords(backend).map(line => line.split(' ').slice(0, 2).join(' '))).toEqual([
 			'1 superseded',
 			'9 failed',
 			'10 deployed',
@@ -318,15 +325,15 @@ describe('rollback target and history limit', () => {
 	});
 
 	it('keeps all revisions with --history-max=0', async () => {
-		const world = worldOf(
+		const backend = createBackend(
 			[1, 2, 3, 4, 5, 6, 7, 8, 9].map(revision => ({
 				revision,
 				status: revision === 9 ? 'deployed' : 'superseded',
 			})),
 		);
-		await run(world, planned(1));
-		await run(world, planned(1));
-		expect(ledgerOf(world)).toHaveLength(11);
+		await runSimulatedHelm(backend, rollbackArguments(1));
+		await runSimulatedHelm(backend, rollbackArguments(1));
+		expect(summarizeRecords(backend)).toHaveLength(11);
 	});
 });
 
@@ -357,55 +364,61 @@ describe('simulated rollback errors', () => {
 		['an unknown short flag', ['rollback', 'api', '-o'], "Error: unknown shorthand flag: 'o' in -o"],
 		['an unsupported command', ['upgrade', 'api'], 'Error: unknown command "upgrade" for "helm"'],
 	])('rejects %s', async (_what, arguments_, line) => {
-		const world = worldOf(cutOff);
-		const before = world.records.all();
-		const ran = await run(world, arguments_);
-		expect(ran).toMatchObject({exitCode: 1, signal: null, outputFile: null});
-		expect(ran.lines[0]).toBe(line);
-		expect(world.records.all()).toEqual(before);
+		const backend = createBackend(interruptedUpgrade);
+		const before = backend.records.all();
+		const result = await runSimulatedHelm(backend, arguments_);
+		expect(result).toMatchObject({exitCode: 1, signal: null, outputFile: null});
+		expect(result.lines[0]).toBe(line);
+		expect(backend.records.all()).toEqual(before);
 	});
 
 	it('fails when there is no previous revision', async () => {
-		const ran = await run(worldOf([{revision: 1, status: 'pending-install'}]), ['rollback', 'api']);
-		expect(ran.lines).toEqual(['Error: release has no 0 version']);
+		const result = await runSimulatedHelm(createBackend([{revision: 1, status: 'pending-install'}]), [
+			'rollback',
+			'api',
+		]);
+		expect(result.lines).toEqual(['Error: release has no 0 version']);
 	});
 
 	it('fails with "already exists" when the latest record cannot be decoded', async () => {
-		const world = worldOf([
+		const backend = createBackend([
 			{revision: 1, status: 'superseded'},
 			{revision: 2, status: 'deployed', cut: 61},
 		]);
-		const ran = await run(world, planned(1));
-		expect(ran).toMatchObject({exitCode: 1, lines: ['Error: release: already exists']});
-		expect(ledgerOf(world)).toHaveLength(2);
+		const result = await runSimulatedHelm(backend, rollbackArguments(1));
+		expect(result).toMatchObject({exitCode: 1, lines: ['Error: release: already exists']});
+		expect(summarizeRecords(backend)).toHaveLength(2);
 	});
 
 	it('fails when no record can be decoded', async () => {
-		const ran = await run(worldOf([{revision: 1, status: 'deployed', cut: 61}]), planned(1));
-		expect(ran).toMatchObject({exitCode: 1, lines: ['Error: no revision for release "api"']});
+		const result = await runSimulatedHelm(
+			createBackend([{revision: 1, status: 'deployed', cut: 61}]),
+			rollbackArguments(1),
+		);
+		expect(result).toMatchObject({exitCode: 1, lines: ['Error: no revision for release "api"']});
 	});
 
 	it.each([
 		['the target revision', 1, 'new release'],
 		['the latest revision', 2, 'current release'],
-	])('leaves pending-rollback when %s uses a removed API', async (_which, gone, manifest) => {
+	])('leaves pending-rollback when %s uses a removed API', async (_which, affectedRevision, manifest) => {
 		const gadget = 'apiVersion: example.com/v1beta1\nkind: Gadget\nmetadata:\n  name: one\n';
-		const world = worldOf(
+		const backend = createBackend(
 			[1, 2].map(revision => ({
 				revision,
 				status: revision === 1 ? 'superseded' : 'deployed',
-				...(revision === gone && {manifest: gadget}),
+				...(revision === affectedRevision && {manifest: gadget}),
 			})),
 		);
-		const ran = await run(world, planned(1));
-		expect(ran).toMatchObject({
+		const result = await runSimulatedHelm(backend, rollbackArguments(1));
+		expect(result).toMatchObject({
 			exitCode: 1,
 			lines: [
 				`Error: unable to build kubernetes objects from ${manifest} manifest: resource mapping not found for name: "one" namespace: "" from "": no matches for kind "Gadget" in version "example.com/v1beta1"`,
 				'ensure CRDs are installed first',
 			],
 		});
-		expect(ledgerOf(world).slice(1)).toEqual([
+		expect(summarizeRecords(backend).slice(1)).toEqual([
 			'2 deployed deployed Upgrade complete',
 			'3 pending-rollback pending-rollback Rollback to 1',
 		]);
@@ -415,8 +428,8 @@ describe('simulated rollback errors', () => {
 describe('interrupted rollback', () => {
 	it('exits on SIGINT and leaves the revision in pending-rollback', async () => {
 		const controller = new AbortController();
-		const world = createMemoryBackend(
-			{...emptyScenario, records: cutOff.map(revision => recorded(revision))},
+		const backend = createMemoryBackend(
+			{...emptyScenario, records: interruptedUpgrade.map(revision => buildRevisionRecord(revision))},
 			{
 				clock: {
 					now: () => 0,
@@ -428,11 +441,11 @@ describe('interrupted rollback', () => {
 				driver: null,
 			},
 		);
-		expect(await run(world, planned(1), controller.signal)).toMatchObject({
+		expect(await runSimulatedHelm(backend, rollbackArguments(1), controller.signal)).toMatchObject({
 			exitCode: null,
 			signal: 'SIGINT',
 			lines: [],
 		});
-		expect(ledgerOf(world).at(-1)).toBe('4 pending-rollback pending-rollback Rollback to 1');
+		expect(summarizeRecords(backend).at(-1)).toBe('4 pending-rollback pending-rollback Rollback to 1');
 	});
 });

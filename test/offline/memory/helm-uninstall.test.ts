@@ -4,15 +4,15 @@ import type {Scenario} from '../../../source/offline/scenario.ts';
 import type {JsonValue} from '../../../source/shared/json.ts';
 import {stoppedClock, type StoppedClock} from '../../support/contracts/stopped-clock.ts';
 import {emptyScenario} from './empty-scenario.ts';
-import {manifestOf, recorded, type RecordedRevision} from './recorded.ts';
-import {ledgerOf, run} from './run-helm.ts';
+import {buildConfigMapManifest, buildRevisionRecord, type RecordedRevision} from './recorded.ts';
+import {runSimulatedHelm, summarizeRecords} from './run-helm.ts';
 
-const mine = {'meta.helm.sh/release-name': 'api', 'meta.helm.sh/release-namespace': 'payments'};
+const ownershipAnnotations = {'meta.helm.sh/release-name': 'api', 'meta.helm.sh/release-namespace': 'payments'};
 
-const objectOf = (
+const buildConfigMap = (
 	name: string,
 	metadata: Readonly<Record<string, JsonValue>> = {},
-	annotations: Readonly<Record<string, string>> = mine,
+	annotations: Readonly<Record<string, string>> = ownershipAnnotations,
 ) => ({
 	apiVersion: 'v1',
 	kind: 'ConfigMap',
@@ -35,66 +35,65 @@ const objectOf = (
 
 const kinds = [{apiVersion: 'v1', kind: 'ConfigMap', plural: 'configmaps', namespaced: true}];
 
-const worldOf = (
+const createBackend = (
 	revisions: readonly RecordedRevision[],
 	scenario: Partial<Scenario> = {},
 ): {readonly backend: MemoryBackend; readonly clock: StoppedClock} => {
 	const clock = stoppedClock(0);
 	return {
 		backend: createMemoryBackend(
-			{...emptyScenario, kinds, records: revisions.map(revision => recorded(revision)), ...scenario},
+			{...emptyScenario, kinds, records: revisions.map(revision => buildRevisionRecord(revision)), ...scenario},
 			{clock, namespace: null, driver: null},
 		),
 		clock,
 	};
 };
 
-const namesIn = ({live}: MemoryBackend): readonly string[] =>
+const listLiveNames = ({live}: MemoryBackend): readonly string[] =>
 	live
 		.all()
 		.map(({name}) => name)
 		.toSorted();
 
-const two: readonly RecordedRevision[] = [
-	{revision: 1, status: 'deployed', manifest: manifestOf('a')},
-	{revision: 2, status: 'failed', manifest: manifestOf('a', 'b')},
+const twoRevisions: readonly RecordedRevision[] = [
+	{revision: 1, status: 'deployed', manifest: buildConfigMapManifest('a')},
+	{revision: 2, status: 'failed', manifest: buildConfigMapManifest('a', 'b')},
 ];
-const there = [objectOf('a'), objectOf('b'), objectOf('c')];
+const liveObjects = [buildConfigMap('a'), buildConfigMap('b'), buildConfigMap('c')];
 
 describe('simulated helm uninstall', () => {
 	it("deletes the latest revision's resources and all release records", async () => {
-		const {backend: world} = worldOf(two, {objects: there});
-		expect(await run(world, ['uninstall', 'api', '--namespace=payments'])).toMatchObject({
+		const {backend} = createBackend(twoRevisions, {objects: liveObjects});
+		expect(await runSimulatedHelm(backend, ['uninstall', 'api', '--namespace=payments'])).toMatchObject({
 			exitCode: 0,
 			lines: ['release "api" uninstalled'],
 		});
-		expect([ledgerOf(world), namesIn(world)]).toEqual([[], ['c']]);
+		expect([summarizeRecords(backend), listLiveNames(backend)]).toEqual([[], ['c']]);
 	});
 
 	it('keeps the records and marks the latest uninstalled with --keep-history', async () => {
-		const {backend: world} = worldOf(two, {objects: there});
-		await run(world, ['uninstall', 'api', '-n', 'payments', '--keep-history']);
-		expect(ledgerOf(world)).toEqual([
+		const {backend} = createBackend(twoRevisions, {objects: liveObjects});
+		await runSimulatedHelm(backend, ['uninstall', 'api', '-n', 'payments', '--keep-history']);
+		expect(summarizeRecords(backend)).toEqual([
 			'1 superseded superseded Upgrade complete',
 			'2 uninstalled uninstalled Uninstallation complete',
 		]);
-		expect(await run(world, ['uninstall', 'api', '-n', 'payments', '--keep-history'])).toMatchObject({
-			exitCode: 1,
-			lines: ['Error: the release named "api" is already deleted'],
-		});
-		expect(await run(world, ['uninstall', 'api', '-n', 'payments'])).toMatchObject({exitCode: 0});
-		expect(ledgerOf(world)).toEqual([]);
+		expect(await runSimulatedHelm(backend, ['uninstall', 'api', '-n', 'payments', '--keep-history'])).toMatchObject(
+			{exitCode: 1, lines: ['Error: the release named "api" is already deleted']},
+		);
+		expect(await runSimulatedHelm(backend, ['uninstall', 'api', '-n', 'payments'])).toMatchObject({exitCode: 0});
+		expect(summarizeRecords(backend)).toEqual([]);
 	});
 
 	it("lists kept resources and skips another release's resources since Helm 4.3", async () => {
-		const manifest = `${manifestOf('a', 'b')}---\napiVersion: v1\nkind: ConfigMap\nmetadata:\n  name: kept\n  annotations:\n    helm.sh/resource-policy: keep\n`;
+		const manifest = `${buildConfigMapManifest('a', 'b')}---\napiVersion: v1\nkind: ConfigMap\nmetadata:\n  name: kept\n  annotations:\n    helm.sh/resource-policy: keep\n`;
 		const objects = [
-			objectOf('a'),
-			objectOf('b', {}, {...mine, 'meta.helm.sh/release-name': 'other'}),
-			objectOf('kept'),
+			buildConfigMap('a'),
+			buildConfigMap('b', {}, {...ownershipAnnotations, 'meta.helm.sh/release-name': 'other'}),
+			buildConfigMap('kept'),
 		];
-		const {backend: world} = worldOf([{revision: 1, status: 'deployed', manifest}], {objects});
-		const {lines} = await run(world, ['uninstall', 'api', '-n', 'payments']);
+		const {backend} = createBackend([{revision: 1, status: 'deployed', manifest}], {objects});
+		const {lines} = await runSimulatedHelm(backend, ['uninstall', 'api', '-n', 'payments']);
 		expect(lines).toEqual([
 			'These resources were kept due to the resource policy:',
 			'[ConfigMap] kept',
@@ -104,70 +103,78 @@ describe('simulated helm uninstall', () => {
 			'',
 			'release "api" uninstalled',
 		]);
-		expect(namesIn(world)).toEqual(['b', 'kept']);
-		const {backend: older} = worldOf([{revision: 1, status: 'deployed', manifest}], {
+		expect(listLiveNames(backend)).toEqual(['b', 'kept']);
+		const {backend: older} = createBackend([{revision: 1, status: 'deployed', manifest}], {
 			objects,
 			helmVersion: 'v3.22.0',
 		});
-		await run(older, ['uninstall', 'api', '-n', 'payments']);
-		expect(namesIn(older)).toEqual(['kept']);
+		await runSimulatedHelm(older, ['uninstall', 'api', '-n', 'payments']);
+		expect(listLiveNames(older)).toEqual(['kept']);
 	});
 
 	it('removes the release while a finalizer blocks a resource, with or without --wait', async () => {
 		const objects = [
-			objectOf('a', {finalizers: ['example.test/guard']}),
-			objectOf('b', {finalizers: ['kubernetes.io/pvc-protection']}),
+			buildConfigMap('a', {finalizers: ['example.test/guard']}),
+			buildConfigMap('b', {finalizers: ['kubernetes.io/pvc-protection']}),
 		];
-		const {backend: world} = worldOf(two, {objects});
-		expect(await run(world, ['uninstall', 'api', '-n', 'payments'])).toMatchObject({exitCode: 0});
-		expect([ledgerOf(world), namesIn(world)]).toEqual([[], ['a']]);
-		const {backend: waiting, clock} = worldOf(two, {objects});
-		const began = clock.now();
-		expect(await run(waiting, ['uninstall', 'api', '-n', 'payments', '--wait', '--timeout=1m30s'])).toMatchObject({
+		const {backend} = createBackend(twoRevisions, {objects});
+		expect(await runSimulatedHelm(backend, ['uninstall', 'api', '-n', 'payments'])).toMatchObject({exitCode: 0});
+		expect([summarizeRecords(backend), listLiveNames(backend)]).toEqual([[], ['a']]);
+		const {backend: waiting, clock} = createBackend(twoRevisions, {objects});
+		const startedAt = clock.now();
+		expect(
+			await runSimulatedHelm(waiting, ['uninstall', 'api', '-n', 'payments', '--wait', '--timeout=1m30s']),
+		).toMatchObject({
 			exitCode: 1,
 			lines: ['Error: uninstallation completed with 1 error(s): context deadline exceeded'],
 		});
-		expect([ledgerOf(waiting), namesIn(waiting), clock.now() - began >= 90_000]).toEqual([[], ['a'], true]);
+		expect([summarizeRecords(waiting), listLiveNames(waiting), clock.now() - startedAt >= 90_000]).toEqual([
+			[],
+			['a'],
+			true,
+		]);
 	});
 
 	it('deletes dependent resources', async () => {
-		const {backend: world} = worldOf(two, {
+		const {backend} = createBackend(twoRevisions, {
 			objects: [
-				objectOf('a'),
-				objectOf('owned', {ownerReferences: [{kind: 'ConfigMap', name: 'a', uid: 'uid of a'}]}),
+				buildConfigMap('a'),
+				buildConfigMap('owned', {ownerReferences: [{kind: 'ConfigMap', name: 'a', uid: 'uid of a'}]}),
 			],
 		});
-		await run(world, ['uninstall', 'api', '-n', 'payments']);
-		expect(namesIn(world)).toEqual([]);
+		await runSimulatedHelm(backend, ['uninstall', 'api', '-n', 'payments']);
+		expect(listLiveNames(backend)).toEqual([]);
 	});
 
 	it('stays uninstalling after an unbuildable manifest or an interruption', async () => {
-		const {backend: world} = worldOf(
+		const {backend} = createBackend(
 			[
 				{
 					revision: 1,
 					status: 'deployed',
-					manifest: `${manifestOf('a')}---\napiVersion: gone.test/v1\nkind: Thing\nmetadata:\n  name: one\n`,
+					manifest: `${buildConfigMapManifest('a')}---\napiVersion: gone.test/v1\nkind: Thing\nmetadata:\n  name: one\n`,
 				},
 			],
-			{objects: there},
+			{objects: liveObjects},
 		);
-		expect(await run(world, ['uninstall', 'api', '-n', 'payments'])).toMatchObject({
+		expect(await runSimulatedHelm(backend, ['uninstall', 'api', '-n', 'payments'])).toMatchObject({
 			exitCode: 1,
 			lines: ['Error: failed to delete release: api'],
 		});
-		expect([ledgerOf(world), namesIn(world)]).toEqual([
+		expect([summarizeRecords(backend), listLiveNames(backend)]).toEqual([
 			['1 uninstalling uninstalling Deletion in progress (or silently failed)'],
 			['a', 'b', 'c'],
 		]);
-		const {backend: cut} = worldOf(two, {objects: there});
+		const {backend: interrupted} = createBackend(twoRevisions, {objects: liveObjects});
 		const stop = new AbortController();
 		stop.abort();
-		expect(await run(cut, ['uninstall', 'api', '-n', 'payments'], stop.signal)).toMatchObject({
+		expect(await runSimulatedHelm(interrupted, ['uninstall', 'api', '-n', 'payments'], stop.signal)).toMatchObject({
 			exitCode: null,
 			signal: 'SIGINT',
 		});
-		expect(ledgerOf(cut).at(-1)).toBe('2 uninstalling uninstalling Deletion in progress (or silently failed)');
+		expect(summarizeRecords(interrupted).at(-1)).toBe(
+			'2 uninstalling uninstalling Deletion in progress (or silently failed)',
+		);
 	});
 
 	it.each([
@@ -189,16 +196,23 @@ describe('simulated helm uninstall', () => {
 			'Error: kubernetes cluster unreachable: context "prod" does not exist',
 		],
 	])('rejects %s', async (_what, arguments_, line) => {
-		const {backend: world} = worldOf(two, {objects: there});
-		const ran = await run(world, arguments_);
-		expect([ran.exitCode, ran.lines[0], ledgerOf(world).length, namesIn(world).length]).toEqual([1, line, 2, 3]);
+		const {backend} = createBackend(twoRevisions, {objects: liveObjects});
+		const result = await runSimulatedHelm(backend, arguments_);
+		expect([
+			result.exitCode,
+			result.lines[0],
+			summarizeRecords(backend).length,
+			listLiveNames(backend).length,
+		]).toEqual([1, line, 2, 3]);
 	});
 
 	it('changes nothing with --dry-run and rejects --keep-history on rollback', async () => {
-		const {backend: world} = worldOf(two, {objects: there});
-		expect(await run(world, ['uninstall', 'api', '-n', 'payments', '--dry-run'])).toMatchObject({exitCode: 0});
-		expect([ledgerOf(world).length, namesIn(world).length]).toEqual([2, 3]);
-		expect(await run(world, ['rollback', 'api', '1', '--keep-history'])).toMatchObject({
+		const {backend} = createBackend(twoRevisions, {objects: liveObjects});
+		expect(await runSimulatedHelm(backend, ['uninstall', 'api', '-n', 'payments', '--dry-run'])).toMatchObject({
+			exitCode: 0,
+		});
+		expect([summarizeRecords(backend).length, listLiveNames(backend).length]).toEqual([2, 3]);
+		expect(await runSimulatedHelm(backend, ['rollback', 'api', '1', '--keep-history'])).toMatchObject({
 			exitCode: 1,
 			lines: ['Error: unknown flag: --keep-history'],
 		});

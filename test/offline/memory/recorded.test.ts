@@ -22,17 +22,19 @@ import {parseObjectDump} from '../../../source/release/input/read-objects.ts';
 import {decodeRecord} from '../../../source/release/record/decode-record.ts';
 import {formatFieldPath, lookupField, type FieldPath} from '../../../source/shared/field-path.ts';
 import {isJsonEqual, type JsonValue} from '../../../source/shared/json.ts';
-import {eachKind, healthyReleases} from '../../drift/recorded.ts';
+import {defaultedResources, healthyReleases} from '../../drift/recorded.ts';
 
 const time = '2026-11-30T00:00:00Z';
 
 /** Cases the simulation does not cover: ports with an empty protocol, empty lists with defaults and free-form data. */
-const beyond = / (?:ControllerRevision|NetworkPolicy odd|Service odd\d-ip|Deployment odd\d-web)/v;
+const unsupportedCases = / (?:ControllerRevision|NetworkPolicy odd|Service odd\d-ip|Deployment odd\d-web)/v;
 
 /** Resources with a field that a controller legitimately owns with a different value. */
 const conflicting = / (?:ClusterRole least\d-agg|Deployment least\d-scaled)$/v;
 
-const written = [...healthyReleases, ...eachKind].filter(({live, name}) => live !== null && !beyond.test(name));
+const written = [...healthyReleases, ...defaultedResources].filter(
+	({live, name}) => live !== null && !unsupportedCases.test(name),
+);
 const appliedBy = (operation: string) =>
 	written.filter(({live}) =>
 		readManagedFields(live).some(
@@ -44,7 +46,7 @@ describe('reapplying an unchanged manifest', () => {
 	it.each(appliedBy('Apply').filter(({name}) => !conflicting.test(name)))(
 		'leaves $name unchanged with server-side apply',
 		({desired, live}) => {
-			const answer = applyServerSideInMemory({
+			const result = applyServerSideInMemory({
 				live,
 				previous: desired,
 				desired,
@@ -52,7 +54,7 @@ describe('reapplying an unchanged manifest', () => {
 				migrates: false,
 				time,
 			});
-			expect(answer.ok && answer.value).toBe(live);
+			expect(result.ok && result.value).toBe(live);
 		},
 	);
 
@@ -85,19 +87,19 @@ type Case = {
 	readonly kind: string;
 };
 
-const releasesIn = (scenario: string): readonly Release[] =>
+const readReleases = (scenario: string): readonly Release[] =>
 	parseObjectDump(readFileSync(path.join(scenarios, scenario, 'records.yaml'), 'utf8'), 'records.yaml')
 		.records.map(record => decodeRecord(record, {maxBytes: 64 * 1024 * 1024}).release)
 		.filter(release => release !== null)
 		.toSorted((one, other) => (other.version ?? 0) - (one.version ?? 0));
 
 /** Pairs every resource of every recorded revision with its live counterpart. */
-const casesIn = (scenario: string): readonly Case[] => {
+const readCases = (scenario: string): readonly Case[] => {
 	if (!['records.yaml', 'objects.yaml'].every(file => existsSync(path.join(scenarios, scenario, file)))) {
 		return [];
 	}
 
-	const releases = releasesIn(scenario);
+	const releases = readReleases(scenario);
 	const live = new Map(
 		parseObjectDump(
 			readFileSync(path.join(scenarios, scenario, 'objects.yaml'), 'utf8'),
@@ -107,7 +109,7 @@ const casesIn = (scenario: string): readonly Case[] => {
 			value as JsonValue,
 		]),
 	);
-	const objectsOf = ({manifest, name, namespace}: Release) =>
+	const listResources = ({manifest, name, namespace}: Release) =>
 		resolveManifestObjects(splitManifest(manifest), namespace!, null).map(object => ({
 			...object,
 			desired: buildDesiredObject(object.document.value, {
@@ -117,10 +119,10 @@ const casesIn = (scenario: string): readonly Case[] => {
 			}),
 		}));
 	const previous = new Map(
-		releases[0] === undefined ? [] : objectsOf(releases[0]).map(({address, desired}) => [address, desired]),
+		releases[0] === undefined ? [] : listResources(releases[0]).map(({address, desired}) => [address, desired]),
 	);
 	return releases.flatMap(release =>
-		objectsOf(release)
+		listResources(release)
 			.filter(({address}) => live.has(address))
 			.map(({address, apiVersion, kind, desired}) => ({
 				name: `${scenario} ${address} to ${release.version}`,
@@ -134,9 +136,9 @@ const casesIn = (scenario: string): readonly Case[] => {
 	);
 };
 
-const cases = readdirSync(scenarios).flatMap(scenario => casesIn(scenario));
+const cases = readdirSync(scenarios).flatMap(scenario => readCases(scenario));
 
-const comparisonOf = (desired: JsonValue, live: JsonValue): ReturnType<typeof compareObjects> =>
+const compare = (desired: JsonValue, live: JsonValue): ReturnType<typeof compareObjects> =>
 	compareObjects({
 		desired,
 		live,
@@ -146,18 +148,18 @@ const comparisonOf = (desired: JsonValue, live: JsonValue): ReturnType<typeof co
 	});
 
 /** Returns the resource after a simulated apply, or null if the apply is rejected. */
-const outcomeOf = (
+const simulateApply = (
 	{live, desired, previous, apiVersion, kind}: Case,
 	method: 'ssa' | 'csa',
 	force: boolean,
 ): JsonValue => {
 	const sides = {live, previous, desired, time};
-	const answer =
+	const result =
 		method === 'csa'
 			? {ok: true as const, value: patchClientSideInMemory(sides)}
 			: applyServerSideInMemory({...sides, force, migrates: true});
 	const target = {apiVersion, kind, namespace: null, name: 'it'};
-	return answer.ok && validateSimulatedUpdate(target, live, desired, answer.value) === null ? answer.value : null;
+	return result.ok && validateSimulatedUpdate(target, live, desired, result.value) === null ? result.value : null;
 };
 
 const isSameAt = (before: JsonValue, after: JsonValue, at: FieldPath): boolean => {
@@ -171,39 +173,41 @@ describe('rolling back every recorded release to every revision', () => {
 		['ssa', true],
 		['csa', false],
 	] as const)('matches the predicted outcome with method %s (forced: %s)', (method, forced) => {
-		const told = new Map<string, number>();
+		const outcomeCounts = new Map<string, number>();
 		const disagreements = cases.flatMap(one => {
 			const {live, desired, previous, revision, apiVersion, kind, name} = one;
-			const {changes, releaseManager: ours} = comparisonOf(desired, live);
+			const {changes, releaseManager} = compare(desired, live);
 			const write = {method, forced, migrates: true, previous, desired};
-			const judge = createApplyPredictor({
+			const predict = createApplyPredictor({
 				typed: isInHelmScheme(apiVersion, kind),
 				entries: readManagedFields(live),
-				releaseManager: ours,
+				releaseManager,
 				live,
 				upgrade: write,
 				rollback: {...write, revision},
 			});
-			const after = outcomeOf(one, method, forced);
+			const after = simulateApply(one, method, forced);
 			return changes.flatMap(change => {
-				const {outcome} = judge(change).rollback;
-				const did = after === null ? 'fails' : isSameAt(live, after, change.path) ? 'survives' : 'restored';
-				told.set(outcome, (told.get(outcome) ?? 0) + 1);
-				return outcome === did ? [] : [`${name} ${formatFieldPath(change.path)}: said ${outcome}, did ${did}`];
+				const {outcome} = predict(change).rollback;
+				const actual = after === null ? 'fails' : isSameAt(live, after, change.path) ? 'survives' : 'restored';
+				outcomeCounts.set(outcome, (outcomeCounts.get(outcome) ?? 0) + 1);
+				return outcome === actual
+					? []
+					: [`${name} ${formatFieldPath(change.path)}: said ${outcome}, did ${actual}`];
 			});
 		});
 		expect(disagreements).toEqual([]);
-		expect(told.get('restored')).toBeGreaterThan(50);
-		expect(told.get('fails')).toBeGreaterThan(10);
+		expect(outcomeCounts.get('restored')).toBeGreaterThan(50);
+		expect(outcomeCounts.get('fails')).toBeGreaterThan(10);
 	});
 
 	it('leaves no drift after a successful rollback', () => {
-		const left = cases.flatMap(one => {
-			const after = outcomeOf(one, 'ssa', true);
+		const remainingDrift = cases.flatMap(one => {
+			const after = simulateApply(one, 'ssa', true);
 			return after === null
 				? []
-				: comparisonOf(one.desired, after).changes.map(change => `${one.name} ${formatFieldPath(change.path)}`);
+				: compare(one.desired, after).changes.map(change => `${one.name} ${formatFieldPath(change.path)}`);
 		});
-		expect(left).toEqual([]);
+		expect(remainingDrift).toEqual([]);
 	});
 });

@@ -17,7 +17,7 @@ export type RecordedRevision = {
 };
 
 /** A manifest of ConfigMaps with these names. */
-export const manifestOf = (...names: readonly string[]): string =>
+export const buildConfigMapManifest = (...names: readonly string[]): string =>
 	names
 		.map(
 			name =>
@@ -25,18 +25,18 @@ export const manifestOf = (...names: readonly string[]): string =>
 		)
 		.join('');
 
-const payloadOf = (text: string): string => {
+const encodePayload = (text: string): string => {
 	const encoded = encodeRelease(text);
 	return encoded.ok ? encoded.payload : '';
 };
 
 /** Builds a release record of `api` in namespace `payments`, as the API server returns it. */
-export const recorded = ({
+export const buildRevisionRecord = ({
 	revision,
 	status,
 	description = 'Upgrade complete',
 	label = status,
-	manifest = manifestOf(`from-${revision}`),
+	manifest = buildConfigMapManifest(`from-${revision}`),
 	hooks = [],
 	custom = {},
 	cut,
@@ -59,7 +59,7 @@ export const recorded = ({
 		namespace: 'payments',
 		apply_method: revision === 1 ? 'csa' : 'ssa',
 	};
-	const payload = payloadOf(JSON.stringify(body)).slice(0, cut);
+	const payload = encodePayload(JSON.stringify(body)).slice(0, cut);
 	const object = {
 		apiVersion: 'v1',
 		kind: configMap ? 'ConfigMap' : 'Secret',

@@ -4,11 +4,11 @@ import {decodeRecord} from '../../../source/release/record/decode-record.ts';
 import type {JsonValue} from '../../../source/shared/json.ts';
 import {stoppedClock} from '../../support/contracts/stopped-clock.ts';
 import {emptyScenario} from './empty-scenario.ts';
-import {recorded} from './recorded.ts';
+import {buildRevisionRecord} from './recorded.ts';
 
-const never = new AbortController().signal;
+const neverAborted = new AbortController().signal;
 
-const manifestOf = (image: string, size: string): string => `---
+const buildManifest = (image: string, size: string): string => `---
 apiVersion: v1
 kind: ConfigMap
 metadata:
@@ -32,7 +32,10 @@ spec:
 
 type Mapping = Readonly<Record<string, JsonValue>>;
 
-const marks: Mapping = {'meta.helm.sh/release-name': 'api', 'meta.helm.sh/release-namespace': 'payments'};
+const ownershipAnnotations: Mapping = {
+	'meta.helm.sh/release-name': 'api',
+	'meta.helm.sh/release-namespace': 'payments',
+};
 
 const object = (
 	{apiVersion, kind, name}: {readonly apiVersion: string; readonly kind: string; readonly name: string},
@@ -53,7 +56,7 @@ const object = (
 			resourceVersion: '7000',
 			generation: 4,
 			labels: {'app.kubernetes.io/managed-by': 'Helm', team: 'x'},
-			annotations: marks,
+			annotations: ownershipAnnotations,
 			managedFields,
 		},
 		...content,
@@ -75,23 +78,23 @@ const live = (managedFields: JsonValue = []) => [
 	),
 ];
 
-const worldOf = (objects: ReturnType<typeof live>, first = 'api:1'): MemoryBackend =>
+const createBackend = (objects: ReturnType<typeof live>, oldImage = 'api:1'): MemoryBackend =>
 	createMemoryBackend(
 		{
 			...emptyScenario,
 			// Revision 1 was applied client-side, revisions 2 and 3 server-side.
 			records: [
-				recorded({revision: 1, status: 'superseded', manifest: manifestOf(first, '1')}),
-				recorded({revision: 2, status: 'superseded', manifest: manifestOf(first, '1')}),
-				recorded({revision: 3, status: 'deployed', manifest: manifestOf('api:2', '2')}),
+				buildRevisionRecord({revision: 1, status: 'superseded', manifest: buildManifest(oldImage, '1')}),
+				buildRevisionRecord({revision: 2, status: 'superseded', manifest: buildManifest(oldImage, '1')}),
+				buildRevisionRecord({revision: 3, status: 'deployed', manifest: buildManifest('api:2', '2')}),
 			],
 			objects,
 		},
 		{clock: stoppedClock(0), namespace: null, driver: null},
 	);
 
-const rollBack = async (world: MemoryBackend, to: number, ...flags: readonly string[]): Promise<string> => {
-	const run = world.helm!.run(['rollback', 'api', String(to), ...flags], never);
+const rollBack = async (backend: MemoryBackend, to: number, ...flags: readonly string[]): Promise<string> => {
+	const run = backend.helm!.run(['rollback', 'api', String(to), ...flags], neverAborted);
 	let lines = '';
 	for (;;) {
 		const step = await run.next();
@@ -104,12 +107,12 @@ const rollBack = async (world: MemoryBackend, to: number, ...flags: readonly str
 	}
 };
 
-const read = async (world: MemoryBackend, apiVersion: string, kind: string, name: string): Promise<JsonValue> => {
-	const [answer] = await world.cluster.read([{apiVersion, kind, namespace: 'payments', name}], never);
-	return answer?.ok === true && answer.value.found === 'here' ? answer.value.value : null;
+const read = async (backend: MemoryBackend, apiVersion: string, kind: string, name: string): Promise<JsonValue> => {
+	const [result] = await backend.cluster.read([{apiVersion, kind, namespace: 'payments', name}], neverAborted);
+	return result?.ok === true && result.value.found === 'here' ? result.value.value : null;
 };
 
-const ledgerOf = ({records}: MemoryBackend): readonly string[] =>
+const formatHistory = ({records}: MemoryBackend): readonly string[] =>
 	records.all().map(record => {
 		const {release} = decodeRecord(record, {maxBytes: 1_000_000});
 		return `${record.object.labels['version']} ${release?.status ?? ''} ${release?.description ?? ''}`;
@@ -128,9 +131,9 @@ const edited = [
 
 describe('live resources after a simulated rollback', () => {
 	it("applies the target's fields, keeps added fields and bumps the resourceVersion", async () => {
-		const world = worldOf(live());
-		expect(await rollBack(world, 2)).toBe('Rollback was a success! Happy Helming!');
-		expect(await read(world, 'v1', 'ConfigMap', 'settings')).toMatchObject({
+		const backend = createBackend(live());
+		expect(await rollBack(backend, 2)).toBe('Rollback was a success! Happy Helming!');
+		expect(await read(backend, 'v1', 'ConfigMap', 'settings')).toMatchObject({
 			metadata: {
 				uid: 'uid-of-settings',
 				labels: {team: 'x'},
@@ -138,7 +141,7 @@ describe('live resources after a simulated rollback', () => {
 			},
 			data: {size: '1', added: 'by hand'},
 		});
-		const deployment = await read(world, 'apps/v1', 'Deployment', 'api');
+		const deployment = await read(backend, 'apps/v1', 'Deployment', 'api');
 		expect(deployment).toMatchObject({
 			metadata: {generation: 5},
 			spec: {template: {spec: {containers: [{name: 'api', image: 'api:1', imagePullPolicy: 'IfNotPresent'}]}}},
@@ -149,18 +152,18 @@ describe('live resources after a simulated rollback', () => {
 	});
 
 	it('uses client-side apply when the target revision did', async () => {
-		const world = worldOf(live(edited));
-		expect(await rollBack(world, 1)).toBe('Rollback was a success! Happy Helming!');
-		expect(await read(world, 'apps/v1', 'Deployment', 'api')).toMatchObject({
+		const backend = createBackend(live(edited));
+		expect(await rollBack(backend, 1)).toBe('Rollback was a success! Happy Helming!');
+		expect(await read(backend, 'apps/v1', 'Deployment', 'api')).toMatchObject({
 			metadata: {managedFields: [{manager: 'helm', operation: 'Update'}]},
 			spec: {template: {spec: {containers: [{image: 'api:1'}]}}},
 		});
 	});
 
 	it('creates missing resources with server metadata', async () => {
-		const world = worldOf(live().slice(0, 1));
-		await rollBack(world, 2);
-		expect(await read(world, 'apps/v1', 'Deployment', 'api')).toMatchObject({
+		const backend = createBackend(live().slice(0, 1));
+		await rollBack(backend, 2);
+		expect(await read(backend, 'apps/v1', 'Deployment', 'api')).toMatchObject({
 			metadata: {
 				name: 'api',
 				namespace: 'payments',
@@ -168,44 +171,44 @@ describe('live resources after a simulated rollback', () => {
 				creationTimestamp: '2026-11-02T04:00:01Z',
 				generation: 1,
 				labels: {'app.kubernetes.io/managed-by': 'Helm'},
-				annotations: marks,
+				annotations: ownershipAnnotations,
 			},
 			spec: {replicas: 2},
 		});
 	});
 
 	it('does not touch an unchanged resource', async () => {
-		const world = worldOf(live());
-		await rollBack(world, 3);
-		const before = await read(world, 'v1', 'ConfigMap', 'settings');
-		await rollBack(world, 3);
-		expect(await read(world, 'v1', 'ConfigMap', 'settings')).toEqual(before);
+		const backend = createBackend(live());
+		await rollBack(backend, 3);
+		const before = await read(backend, 'v1', 'ConfigMap', 'settings');
+		await rollBack(backend, 3);
+		expect(await read(backend, 'v1', 'ConfigMap', 'settings')).toEqual(before);
 	});
 });
 
 describe('rejected simulated rollback', () => {
 	it('reports a conflict as Helm does, applies the rest and leaves no deployed revision', async () => {
-		const world = worldOf(live(edited));
-		const words =
+		const backend = createBackend(live(edited));
+		const message =
 			'conflict occurred while applying object payments/api apps/v1, Kind=Deployment: Apply failed with 1 conflict: conflict with "kubectl-edit" using apps/v1: .spec.template.spec.containers[name="api"].image';
-		expect(await rollBack(world, 2)).toBe(`Error: ${words}`);
-		expect(ledgerOf(world)).toEqual([
+		expect(await rollBack(backend, 2)).toBe(`Error: ${message}`);
+		expect(formatHistory(backend)).toEqual([
 			'1 superseded Upgrade complete',
 			'2 superseded Upgrade complete',
 			'3 superseded Upgrade complete',
-			`4 failed Rollback "api" failed: ${words}`,
+			`4 failed Rollback "api" failed: ${message}`,
 		]);
-		expect(await read(world, 'v1', 'ConfigMap', 'settings')).toMatchObject({data: {size: '1'}});
-		expect(await read(world, 'apps/v1', 'Deployment', 'api')).toMatchObject({
+		expect(await read(backend, 'v1', 'ConfigMap', 'settings')).toMatchObject({data: {size: '1'}});
+		expect(await read(backend, 'apps/v1', 'Deployment', 'api')).toMatchObject({
 			spec: {template: {spec: {containers: [{image: 'api:2'}]}}},
 		});
 	});
 
 	it('overrides a conflict with --force-conflicts or --server-side=false', async () => {
 		for (const flag of ['--force-conflicts', '--server-side=false']) {
-			const world = worldOf(live(edited));
-			expect(await rollBack(world, 2, flag)).toBe('Rollback was a success! Happy Helming!');
-			expect(await read(world, 'apps/v1', 'Deployment', 'api')).toMatchObject({
+			const backend = createBackend(live(edited));
+			expect(await rollBack(backend, 2, flag)).toBe('Rollback was a success! Happy Helming!');
+			expect(await read(backend, 'apps/v1', 'Deployment', 'api')).toMatchObject({
 				spec: {template: {spec: {containers: [{image: 'api:1'}]}}},
 			});
 		}
@@ -214,10 +217,10 @@ describe('rejected simulated rollback', () => {
 	it('reports an immutable field with either apply method', async () => {
 		const invalid =
 			'Deployment.apps "api" is invalid: spec.selector: Invalid value: {"matchLabels":{"app":"other"}}: field is immutable';
-		expect(await rollBack(worldOf(live(), 'other'), 2)).toBe(
+		expect(await rollBack(createBackend(live(), 'other'), 2)).toBe(
 			`Error: server-side apply failed for object payments/api apps/v1, Kind=Deployment: ${invalid}`,
 		);
-		expect(await rollBack(worldOf(live(), 'other'), 1)).toBe(
+		expect(await rollBack(createBackend(live(), 'other'), 1)).toBe(
 			`Error: cannot patch "api" with kind Deployment: ${invalid}`,
 		);
 	});

@@ -2,17 +2,17 @@ import type {HelmExit} from '../../../source/helm/types.ts';
 import type {MemoryBackend} from '../../../source/offline/memory/backend.ts';
 import {decodeRecord} from '../../../source/release/record/decode-record.ts';
 
-export type Ran = HelmExit & {readonly lines: readonly string[]};
+export type SimulatedHelmResult = HelmExit & {readonly lines: readonly string[]};
 
-const {signal: never} = new AbortController();
+const {signal: neverAborted} = new AbortController();
 
 /** Runs the simulated Helm to completion. Throws if it cannot start. */
-export const run = async (
-	world: MemoryBackend,
+export const runSimulatedHelm = async (
+	backend: MemoryBackend,
 	arguments_: readonly string[],
-	signal: AbortSignal = never,
-): Promise<Ran> => {
-	const steps = world.helm!.run(arguments_, signal);
+	signal: AbortSignal = neverAborted,
+): Promise<SimulatedHelmResult> => {
+	const steps = backend.helm!.run(arguments_, signal);
 	const lines: string[] = [];
 	for (;;) {
 		const step = await steps.next();
@@ -30,7 +30,7 @@ export const run = async (
 };
 
 /** Formats each record as its revision, status label, body status and description. */
-export const ledgerOf = ({records}: MemoryBackend): readonly string[] =>
+export const summarizeRecords = ({records}: MemoryBackend): readonly string[] =>
 	records.all().map(record => {
 		const {release} = decodeRecord(record, {maxBytes: 1_000_000});
 		return `${record.object.labels['version']} ${record.object.labels['status']} ${release?.status ?? 'unreadable'} ${release?.description ?? ''}`.trim();

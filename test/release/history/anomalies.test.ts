@@ -1,11 +1,17 @@
 import {describe, expect, it} from 'vitest';
 import type {AnomalyCode, ReleaseRecord} from '../../../source/release/history/types.ts';
-import {at, buildHistory, buildRecord, historyOf, type RecordInput} from '../../support/builders/record.ts';
+import {
+	at,
+	buildHistory,
+	buildHistoryFromRecords,
+	buildRecord,
+	type RecordInput,
+} from '../../support/builders/record.ts';
 
-const codes = (...inputs: readonly RecordInput[]): readonly AnomalyCode[] =>
+const getAnomalyCodes = (...inputs: readonly RecordInput[]): readonly AnomalyCode[] =>
 	buildHistory(...inputs).anomalies.map(({code}) => code);
 
-const only = (
+const expectSingleAnomaly = (
 	code: AnomalyCode,
 	...inputs: readonly RecordInput[]
 ): {readonly revisions: readonly number[]; readonly message: string} => {
@@ -14,7 +20,7 @@ const only = (
 	return anomalies[0]!;
 };
 
-const sized = (record: ReleaseRecord, payload: number): ReleaseRecord => ({
+const withPayloadSize = (record: ReleaseRecord, payload: number): ReleaseRecord => ({
 	...record,
 	decoded: {...record.decoded!, sizes: {payload, json: 1, parts: {manifest: 700, values: 200, files: 90, notes: 10}}},
 });
@@ -110,13 +116,13 @@ describe('normal Helm histories', () => {
 		],
 		['a release name that ends like a revision', [{revision: 1, name: 'a.v1', namespace: 'n'}]],
 	])('reports no anomaly for %s', (_, inputs) => {
-		expect(codes(...inputs)).toEqual([]);
+		expect(getAnomalyCodes(...inputs)).toEqual([]);
 	});
 });
 
 describe('label-mismatch', () => {
 	it('reports the body and label values and how Helm uses each', () => {
-		const {revisions, message} = only('label-mismatch', {revision: 1, labels: {status: 'failed'}});
+		const {revisions, message} = expectSingleAnomaly('label-mismatch', {revision: 1, labels: {status: 'failed'}});
 		expect(revisions).toEqual([1]);
 		expect(message).toBe(
 			'Revision 1: the body has status `deployed` and the label has `failed`. Helm checks the body for a pending operation, but finds the deployed revision by label.',
@@ -124,28 +130,30 @@ describe('label-mismatch', () => {
 	});
 
 	it('reports missing owner and status labels', () => {
-		expect(only('label-mismatch', {revision: 1, labels: {owner: null}}).message).toBe(
+		expect(expectSingleAnomaly('label-mismatch', {revision: 1, labels: {owner: null}}).message).toBe(
 			'Revision 1 has no owner=helm label, so Helm ignores it.',
 		);
-		expect(only('label-mismatch', {revision: 1, labels: {status: null}}).message).toContain('no status label');
+		expect(expectSingleAnomaly('label-mismatch', {revision: 1, labels: {status: null}}).message).toContain(
+			'no status label',
+		);
 	});
 });
 
 describe('elsewhere', () => {
 	it('reports different namespaces in metadata and body', () => {
-		expect(only('elsewhere', {revision: 1, objectNamespace: 'copy'}).message).toBe(
+		expect(expectSingleAnomaly('elsewhere', {revision: 1, objectNamespace: 'copy'}).message).toBe(
 			'Revision 1 was moved or copied: namespace is `copy` in its metadata but `shop` in its body. Helm would apply its manifest in the namespace where the record is now stored.',
 		);
 	});
 
 	it('detects a record named after another revision', () => {
-		expect(codes({revision: 2, objectName: 'sh.helm.release.v1.web.v5'})).toEqual(['elsewhere']);
+		expect(getAnomalyCodes({revision: 2, objectName: 'sh.helm.release.v1.web.v5'})).toEqual(['elsewhere']);
 	});
 });
 
 describe('several-deployed', () => {
 	it('lists the deployed revisions and the one that Helm uses', () => {
-		const {revisions, message} = only(
+		const {revisions, message} = expectSingleAnomaly(
 			'several-deployed',
 			{revision: 2},
 			{revision: 3, description: 'Rollback to 1'},
@@ -157,29 +165,39 @@ describe('several-deployed', () => {
 	});
 
 	it('counts a deployed status in either label or body', () => {
-		expect(codes({revision: 2, status: 'superseded', labels: {status: 'deployed'}}, {revision: 3})).toEqual([
-			'several-deployed',
-			'label-mismatch',
-		]);
+		expect(
+			getAnomalyCodes({revision: 2, status: 'superseded', labels: {status: 'deployed'}}, {revision: 3}),
+		).toEqual(['several-deployed', 'label-mismatch']);
 	});
 });
 
 describe('none-deployed', () => {
 	it('reports a superseded latest revision', () => {
 		expect(
-			only('none-deployed', {revision: 1, status: 'superseded'}, {revision: 2, status: 'superseded'}).message,
+			expectSingleAnomaly(
+				'none-deployed',
+				{revision: 1, status: 'superseded'},
+				{revision: 2, status: 'superseded'},
+			).message,
 		).toContain('Revision 2, the latest that Helm can read, is superseded');
 	});
 
 	it('reports only the unreadable record when that is the cause', () => {
-		expect(codes({revision: 1, status: 'superseded'}, {revision: 2, payload: ''})).toEqual(['newest-undecodable']);
+		expect(getAnomalyCodes({revision: 1, status: 'superseded'}, {revision: 2, payload: ''})).toEqual([
+			'newest-undecodable',
+		]);
 	});
 });
 
 describe('gap', () => {
 	it('lists missing revisions', () => {
 		expect(
-			only('gap', {revision: 1, status: 'superseded'}, {revision: 3, status: 'superseded'}, {revision: 4}),
+			expectSingleAnomaly(
+				'gap',
+				{revision: 1, status: 'superseded'},
+				{revision: 3, status: 'superseded'},
+				{revision: 4},
+			),
 		).toMatchObject({
 			revisions: [2],
 			message:
@@ -188,7 +206,9 @@ describe('gap', () => {
 	});
 
 	it('detects a gap after the oldest record that pruning cannot explain', () => {
-		expect(codes({revision: 1, status: 'superseded', written: 5}, {revision: 3, created: 100})).toEqual(['gap']);
+		expect(getAnomalyCodes({revision: 1, status: 'superseded', written: 5}, {revision: 3, created: 100})).toEqual([
+			'gap',
+		]);
 	});
 
 	it('limits the list of missing revisions for a huge gap', () => {
@@ -239,8 +259,8 @@ describe('impossible-transition', () => {
 			[{revision: 1}, {revision: 2, status: 'superseded'}, {revision: 3, status: 'failed'}],
 			'succeeded later and should have superseded it',
 		],
-	])('detects %s', (_, inputs, words) => {
-		expect(only('impossible-transition', ...inputs).message).toContain(words);
+	])('detects %s', (_, inputs, expected) => {
+		expect(expectSingleAnomaly('impossible-transition', ...inputs).message).toContain(expected);
 	});
 });
 
@@ -273,22 +293,22 @@ describe('unreadable records', () => {
 				VERSION: '1',
 			},
 		});
-		expect(historyOf({object, decoded: null}).anomalies).toEqual([]);
+		expect(buildHistoryFromRecords({object, decoded: null}).anomalies).toEqual([]);
 	});
 
 	it('flags a record without an info field', () => {
-		expect(codes({revision: 1, withoutInfo: true})).toContain('no-info');
+		expect(getAnomalyCodes({revision: 1, withoutInfo: true})).toContain('no-info');
 	});
 
 	it.each(['unknown', 'Deployed', ''])('flags the unknown status %j', status => {
-		expect(codes({revision: 1, status})).toContain('unknown-status');
+		expect(getAnomalyCodes({revision: 1, status})).toContain('unknown-status');
 	});
 });
 
 describe('restored-copy', () => {
 	it('detects a record created after a newer revision', () => {
 		expect(
-			only(
+			expectSingleAnomaly(
 				'restored-copy',
 				{revision: 1, status: 'superseded', created: 0},
 				{revision: 2, status: 'superseded', created: 500, lastDeployed: 10, manager: 'kubectl-create'},
@@ -299,7 +319,7 @@ describe('restored-copy', () => {
 
 	it('detects a last_deployed time that long predates the record and its predecessor', () => {
 		expect(
-			only(
+			expectSingleAnomaly(
 				'restored-copy',
 				{revision: 1, status: 'superseded', created: 5000},
 				{revision: 2, created: 9000, lastDeployed: 100},
@@ -344,20 +364,20 @@ describe('restored-copy', () => {
 			],
 		],
 	])('ignores %s', (_, inputs) => {
-		expect(codes(...inputs)).toEqual([]);
+		expect(getAnomalyCodes(...inputs)).toEqual([]);
 	});
 });
 
 describe('uninstalling-left-behind', () => {
 	it('warns that an uninstall of the latest revision may still be running', () => {
-		expect(only('uninstalling-left-behind', {revision: 1, status: 'uninstalling'}).message).toContain(
-			'is still running, or was interrupted',
-		);
+		expect(
+			expectSingleAnomaly('uninstalling-left-behind', {revision: 1, status: 'uninstalling'}).message,
+		).toContain('is still running, or was interrupted');
 	});
 
 	it('reports an older revision that is stuck in uninstalling', () => {
 		expect(
-			only(
+			expectSingleAnomaly(
 				'uninstalling-left-behind',
 				{revision: 1, status: 'uninstalling'},
 				{revision: 2, description: 'Rollback to 1'},
@@ -368,7 +388,7 @@ describe('uninstalling-left-behind', () => {
 
 describe('size-near-limit', () => {
 	it('reports the percentage used and the largest parts', () => {
-		const history = historyOf(sized(buildRecord({revision: 1}), 740_000));
+		const history = buildHistoryFromRecords(withPayloadSize(buildRecord({revision: 1}), 740_000));
 		expect(history.anomalies).toEqual([
 			{
 				code: 'size-near-limit',
@@ -380,17 +400,17 @@ describe('size-near-limit', () => {
 	});
 
 	it('warns from 70% and escalates from 90%', () => {
-		expect(historyOf(sized(buildRecord({revision: 1}), 943_719)).anomalies[0]?.message).toContain(
-			'the next one may not fit',
-		);
-		expect(historyOf(sized(buildRecord({revision: 1}), 734_004)).anomalies).toHaveLength(1);
-		expect(historyOf(sized(buildRecord({revision: 1}), 734_003)).anomalies).toEqual([]);
+		expect(
+			buildHistoryFromRecords(withPayloadSize(buildRecord({revision: 1}), 943_719)).anomalies[0]?.message,
+		).toContain('the next one may not fit');
+		expect(buildHistoryFromRecords(withPayloadSize(buildRecord({revision: 1}), 734_004)).anomalies).toHaveLength(1);
+		expect(buildHistoryFromRecords(withPayloadSize(buildRecord({revision: 1}), 734_003)).anomalies).toEqual([]);
 	});
 });
 
 describe('duplicate-revision', () => {
 	it('names both records', () => {
-		const {anomalies} = historyOf(
+		const {anomalies} = buildHistoryFromRecords(
 			buildRecord({revision: 1, origin: 'a.yaml', uid: null}),
 			buildRecord({revision: 1, origin: 'b.yaml', uid: null}),
 		);
@@ -404,7 +424,7 @@ describe('duplicate-revision', () => {
 describe('several anomalies', () => {
 	it('lists anomalies that block all actions first', () => {
 		expect(
-			codes(
+			getAnomalyCodes(
 				{revision: 1, status: 'superseded', created: 40},
 				{revision: 3, objectNamespace: 'copy', status: 'uninstalling', created: 10},
 			),

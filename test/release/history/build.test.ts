@@ -9,35 +9,35 @@ import {decodeRecord} from '../../../source/release/record/decode-record.ts';
 import {
 	at,
 	buildHistory,
+	buildHistoryFromRecords,
 	buildRecord,
 	buildUnread,
-	historyOf,
 	type RecordInput,
 } from '../../support/builders/record.ts';
-import {recordsOf} from '../../support/builders/recording.ts';
+import {readRecordedRecords} from '../../support/builders/recording.ts';
 
-const recorded = (name: string) =>
-	historyOf(
-		...recordsOf(name).map(record => ({
+const readRecordedHistory = (name: string) =>
+	buildHistoryFromRecords(
+		...readRecordedRecords(name).map(record => ({
 			object: record.object,
 			decoded: decodeRecord(record, {maxBytes: 64 * 1024 * 1024}),
 		})),
 	);
 
-const numbers = (history: ReturnType<typeof historyOf>): ReadonlyArray<number | null> =>
+const getRevisionNumbers = (history: ReturnType<typeof buildHistoryFromRecords>): ReadonlyArray<number | null> =>
 	history.revisions.map(({revision}) => revision);
 
 describe('release history', () => {
 	it('sorts revisions numerically, latest first', () => {
 		expect(
-			numbers(
+			getRevisionNumbers(
 				buildHistory({revision: 9, status: 'superseded'}, {revision: 10}, {revision: 2, status: 'superseded'}),
 			),
 		).toEqual([10, 9, 2]);
 	});
 
 	it('takes the release revision from the latest record', () => {
-		expect(recorded('healthy-web-helm4').release).toEqual({
+		expect(readRecordedHistory('healthy-web-helm4').release).toEqual({
 			namespace: 'payments',
 			name: 'api',
 			revision: 2,
@@ -66,7 +66,10 @@ describe('release history', () => {
 	});
 
 	it('uses the status label when the body was not read', () => {
-		const history = historyOf(buildUnread({revision: 2}), buildRecord({revision: 1, status: 'superseded'}));
+		const history = buildHistoryFromRecords(
+			buildUnread({revision: 2}),
+			buildRecord({revision: 1, status: 'superseded'}),
+		);
 		expect(history.complete).toBe(false);
 		expect(history.revisions[0]).toMatchObject({
 			status: 'deployed',
@@ -90,7 +93,7 @@ describe('release history', () => {
 
 describe('history as seen by Helm', () => {
 	it('selects the latest revision by body version, ignoring labels', () => {
-		const history = historyOf(
+		const history = buildHistoryFromRecords(
 			buildRecord({revision: 2, labels: {version: '9'}}),
 			buildRecord({revision: 3, status: 'failed', labels: {version: '1'}}),
 		);
@@ -98,7 +101,7 @@ describe('history as seen by Helm', () => {
 	});
 
 	it('selects the deployed revision by label, ignoring the body', () => {
-		const history = historyOf(
+		const history = buildHistoryFromRecords(
 			buildRecord({revision: 1, status: 'superseded', labels: {status: 'deployed'}}),
 			buildRecord({revision: 2, labels: {status: 'failed'}}),
 		);
@@ -106,8 +109,8 @@ describe('history as seen by Helm', () => {
 	});
 
 	it('skips undecodable records but keeps them in the history', () => {
-		const history = recorded('newest-cut-helm4');
-		expect(numbers(history)).toEqual([2, 1]);
+		const history = readRecordedHistory('newest-cut-helm4');
+		expect(getRevisionNumbers(history)).toEqual([2, 1]);
 		expect(history.believed).toEqual({last: 1, deployed: null});
 		expect(history.revisions[0]).toMatchObject({
 			revision: 2,
@@ -119,7 +122,7 @@ describe('history as seen by Helm', () => {
 	});
 
 	it('ignores records without owner=helm or with another name label', () => {
-		const history = historyOf(
+		const history = buildHistoryFromRecords(
 			buildRecord({revision: 1}),
 			buildRecord({revision: 2, labels: {owner: null}}),
 			buildRecord({revision: 3, labels: {name: 'other'}}),
@@ -135,7 +138,7 @@ describe('history as seen by Helm', () => {
 
 describe('abandoned pending revisions', () => {
 	it('links a pending revision to the revision that replaced it', () => {
-		const history = recorded('rolled-back-over-lock-helm4');
+		const history = readRecordedHistory('rolled-back-over-lock-helm4');
 		expect(history.revisions.map(({scar}) => scar)).toEqual([null, {releasedBy: 3}, null]);
 		expect(history.anomalies).toEqual([]);
 	});
@@ -168,12 +171,12 @@ describe('abandoned pending revisions', () => {
 });
 
 describe('revision duration', () => {
-	const took = (...inputs: RecordInput[]): ReadonlyArray<number | null> =>
+	const getDurations = (...inputs: RecordInput[]): ReadonlyArray<number | null> =>
 		buildHistory(...inputs).revisions.map(revision => revision.took);
 
 	it("derives the end of a superseded revision from its predecessor's last write", () => {
 		expect(
-			took(
+			getDurations(
 				{revision: 1, status: 'superseded', created: 0, written: 130},
 				{revision: 2, status: 'superseded', created: 100, written: 530},
 				{revision: 3, created: 500, written: 531},
@@ -183,7 +186,7 @@ describe('revision duration', () => {
 
 	it('reports no duration for a superseded failure', () => {
 		expect(
-			took(
+			getDurations(
 				{revision: 1, status: 'superseded', created: 0, written: 300},
 				{revision: 2, status: 'superseded', description: 'Upgrade "web" failed: x', created: 100, written: 300},
 				{revision: 3, created: 200, written: 301},
@@ -193,11 +196,11 @@ describe('revision duration', () => {
 
 	it('reports no duration for pending, uninstalled or unlocked revisions', () => {
 		for (const status of ['pending-upgrade', 'uninstalling', 'uninstalled']) {
-			expect(took({revision: 1, status, created: 0, written: 50})).toEqual([null]);
+			expect(getDurations({revision: 1, status, created: 0, written: 50})).toEqual([null]);
 		}
 
 		expect(
-			took({
+			getDurations({
 				revision: 2,
 				status: 'failed',
 				description: "Release unlocked from stale 'pending-upgrade' state",
@@ -210,9 +213,9 @@ describe('revision duration', () => {
 
 	it('excludes manual edits, test runs and later operations', () => {
 		const edit = {manager: 'kubectl-edit', operation: 'Update', subresource: null, time: at(9000)};
-		expect(took({revision: 1, created: 0, written: 20, writers: [edit]})).toEqual([20]);
+		expect(getDurations({revision: 1, created: 0, written: 20, writers: [edit]})).toEqual([20]);
 		expect(
-			took({
+			getDurations({
 				revision: 1,
 				created: 0,
 				written: 20,
@@ -220,14 +223,17 @@ describe('revision duration', () => {
 			}),
 		).toEqual([null]);
 		expect(
-			took({revision: 1, created: 0, written: 700}, {revision: 2, status: 'failed', created: 600, written: 705}),
+			getDurations(
+				{revision: 1, created: 0, written: 700},
+				{revision: 2, status: 'failed', created: 600, written: 705},
+			),
 		).toEqual([105, null]);
 	});
 
 	it('counts writes by Helm SDK clients', () => {
-		expect(took({revision: 1, created: 0, written: 20, manager: 'terraform-provider-helm_v2.13.0_x5'})).toEqual([
-			20,
-		]);
+		expect(
+			getDurations({revision: 1, created: 0, written: 20, manager: 'terraform-provider-helm_v2.13.0_x5'}),
+		).toEqual([20]);
 	});
 });
 
@@ -288,8 +294,10 @@ describe('arbitrary records', () => {
 	it('never throws and does not depend on record order', () => {
 		fc.assert(
 			fc.property(fc.array(fc.tuple(input, fc.boolean()), {maxLength: 8}), inputs => {
-				const records = inputs.map(([one, read], index) =>
-					read ? buildRecord({...one, uid: `u${index}`}) : buildUnread({...one, uid: `u${index}`}),
+				const records = inputs.map(([recordInput, read], index) =>
+					read
+						? buildRecord({...recordInput, uid: `u${index}`})
+						: buildUnread({...recordInput, uid: `u${index}`}),
 				);
 				const reference = {namespace: 'shop', name: 'web', revision: null, driver: 'secret'} as const;
 				const history = readHistory(reference, records);

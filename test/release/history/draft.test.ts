@@ -1,12 +1,12 @@
 import {describe, expect, it} from 'vitest';
 import {didRevisionComplete, type CompletionFacts} from '../../../source/release/history/draft.ts';
 
-const facts = (over: Partial<CompletionFacts>): CompletionFacts => ({
+const facts = (overrides: Partial<CompletionFacts>): CompletionFacts => ({
 	status: 'superseded',
 	description: 'Upgrade complete',
 	rollbackRevision: null,
 	bodyRead: true,
-	...over,
+	...overrides,
 });
 
 describe('successful revisions', () => {

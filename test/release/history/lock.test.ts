@@ -7,14 +7,14 @@ import {
 	type LockSignals,
 } from '../../../source/release/history/lock.ts';
 import {estimateEffectiveTimeout} from '../../../source/release/history/timeout.ts';
-import {at, buildHistory, buildUnread, historyOf, start} from '../../support/builders/record.ts';
+import {at, buildHistory, buildHistoryFromRecords, buildUnread, start} from '../../support/builders/record.ts';
 
-const input = (seconds: number | null, over: Partial<LockInput> = {}): LockInput => ({
+const input = (seconds: number | null, overrides: Partial<LockInput> = {}): LockInput => ({
 	now: seconds === null ? null : start + seconds * 1000,
 	nowIsFloor: false,
 	staleAfter: 900,
 	clientDead: null,
-	...over,
+	...overrides,
 });
 
 const pending = buildHistory({revision: 1}, {revision: 2, status: 'pending-upgrade', created: 100});
@@ -110,36 +110,39 @@ describe('evaluateLock', () => {
 
 	it('notes when the status comes from the label', () => {
 		expect(
-			evaluateLock(historyOf(buildUnread({revision: 2, status: 'pending-upgrade'})), input(9999))?.reasons,
+			evaluateLock(buildHistoryFromRecords(buildUnread({revision: 2, status: 'pending-upgrade'})), input(9999))
+				?.reasons,
 		).toContain("The status comes from the record's label; its body was not read.");
 	});
 });
 
 describe('client activity', () => {
-	const signs = (over: Partial<LockSignals>): Partial<LockInput> => ({signs: {...emptyLockSignals, ...over}});
+	const withSignals = (overrides: Partial<LockSignals>): Partial<LockInput> => ({
+		signs: {...emptyLockSignals, ...overrides},
+	});
 	const old = 100 + 5000;
 
 	it('ignores age and --client-dead when Helm activity was observed', () => {
-		const moving = signs({
+		const activity = withSignals({
 			moved: {label: 'helm wrote ConfigMap/shop/web, 3 s ago, while it was watched', byHelm: true},
 		});
-		expect(evaluateLock(pending, input(old, moving))).toMatchObject({
+		expect(evaluateLock(pending, input(old, activity))).toMatchObject({
 			verdict: 'held',
 			reasons: expect.arrayContaining([
 				'Helm wrote ConfigMap/shop/web, 3 s ago, while it was watched.',
 			]) as string[],
 		});
-		expect(evaluateLock(pending, input(old, {...moving, clientDead: 'runner gone'}))?.verdict).toBe('held');
+		expect(evaluateLock(pending, input(old, {...activity, clientDead: 'runner gone'}))?.verdict).toBe('held');
 	});
 
 	it("treats another client's activity as a held lock unless --client-dead is set", () => {
-		const moving = signs({moved: {label: 'kubectl-edit wrote it', byHelm: false}});
-		expect(evaluateLock(pending, input(old, moving))?.verdict).toBe('held');
-		expect(evaluateLock(pending, input(old, {...moving, clientDead: 'runner gone'}))?.verdict).toBe('stale');
+		const activity = withSignals({moved: {label: 'kubectl-edit wrote it', byHelm: false}});
+		expect(evaluateLock(pending, input(old, activity))?.verdict).toBe('held');
+		expect(evaluateLock(pending, input(old, {...activity, clientDead: 'runner gone'}))?.verdict).toBe('stale');
 	});
 
 	it('reports a held lock while the client pod is running', () => {
-		const running = signs({alive: 'pod ci/runner works on this release'});
+		const running = withSignals({alive: 'pod ci/runner works on this release'});
 		expect(evaluateLock(pending, input(old, running))).toMatchObject({
 			verdict: 'held',
 			reasons: expect.arrayContaining(['Pod ci/runner works on this release.']) as string[],
@@ -148,7 +151,7 @@ describe('client activity', () => {
 	});
 
 	it('reports a stale lock immediately when the client pod has terminated', () => {
-		const ended = signs({ended: 'pod ci/runner ended'});
+		const ended = withSignals({ended: 'pod ci/runner ended'});
 		expect(evaluateLock(pending, input(100 + 60))?.verdict).toBe('held');
 		expect(evaluateLock(pending, input(100 + 60, ended))).toMatchObject({
 			verdict: 'stale',
@@ -158,7 +161,7 @@ describe('client activity', () => {
 	});
 
 	it("reports a held lock for one timeout after Helm's last write", () => {
-		const recent = signs({lastWrite: {what: 'Deployment.apps/shop/web', at: start + (old - 120) * 1000}});
+		const recent = withSignals({lastWrite: {what: 'Deployment.apps/shop/web', at: start + (old - 120) * 1000}});
 		const lock = evaluateLock(pending, input(old, recent))!;
 		expect(lock).toMatchObject({
 			verdict: 'held',
@@ -168,7 +171,7 @@ describe('client activity', () => {
 		});
 		expect(getSecondsUntilStale(lock, input(old, recent))).toBe(180);
 		expect(
-			evaluateLock(pending, input(old, signs({lastWrite: {what: 'it', at: start + (old - 300) * 1000}})))
+			evaluateLock(pending, input(old, withSignals({lastWrite: {what: 'it', at: start + (old - 300) * 1000}})))
 				?.verdict,
 		).toBe('stale');
 		expect(evaluateLock(pending, input(old, {...recent, nowIsFloor: true}))?.verdict).toBe('cannot-tell');
@@ -185,7 +188,7 @@ describe('client activity', () => {
 });
 
 describe('effective timeout', () => {
-	const waited = buildHistory(
+	const historyWithTimeout = buildHistory(
 		{revision: 1},
 		{
 			revision: 2,
@@ -198,39 +201,39 @@ describe('effective timeout', () => {
 	);
 
 	it('infers a longer timeout from an earlier timed-out revision', () => {
-		expect(estimateEffectiveTimeout(waited)).toEqual({seconds: 1200, of: 2, from: null});
-		const lock = evaluateLock(waited, input(2000 + 3000))!;
+		expect(estimateEffectiveTimeout(historyWithTimeout)).toEqual({seconds: 1200, of: 2, from: null});
+		const lock = evaluateLock(historyWithTimeout, input(2000 + 3000))!;
 		expect(lock).toMatchObject({
 			verdict: 'held',
 			reasons: expect.arrayContaining([
 				'A lock is considered stale after 1 h (three times the 20 min that revision 2 waited before timing out).',
 			]) as string[],
 		});
-		expect(getSecondsUntilStale(lock, input(2000 + 3000), waited)).toBe(600);
-		expect(evaluateLock(waited, input(2000 + 3600))?.verdict).toBe('stale');
+		expect(getSecondsUntilStale(lock, input(2000 + 3000), historyWithTimeout)).toBe(600);
+		expect(evaluateLock(historyWithTimeout, input(2000 + 3600))?.verdict).toBe('stale');
 	});
 
 	it('uses the policy timeout when it is longer', () => {
 		const policyTimeout = {seconds: 1800, from: 'config.yaml:2 release.timeout'};
-		expect(estimateEffectiveTimeout(waited, policyTimeout)).toEqual({
+		expect(estimateEffectiveTimeout(historyWithTimeout, policyTimeout)).toEqual({
 			seconds: 1800,
 			of: null,
 			from: 'config.yaml:2 release.timeout',
 		});
-		expect(estimateEffectiveTimeout(waited, {...policyTimeout, seconds: 60})).toEqual({
+		expect(estimateEffectiveTimeout(historyWithTimeout, {...policyTimeout, seconds: 60})).toEqual({
 			seconds: 1200,
 			of: 2,
 			from: null,
 		});
-		const lock = evaluateLock(waited, {...input(2000 + 3600), policyTimeout})!;
+		const lock = evaluateLock(historyWithTimeout, {...input(2000 + 3600), policyTimeout})!;
 		expect(lock).toMatchObject({
 			verdict: 'held',
 			reasons: expect.arrayContaining([
 				'A lock is considered stale after 1 h (three times the policy timeout of 30 min: config.yaml:2 release.timeout).',
 			]) as string[],
 		});
-		expect(getSecondsUntilStale(lock, {...input(2000 + 3600), policyTimeout}, waited)).toBe(1800);
-		expect(evaluateLock(waited, {...input(2000 + 5400), policyTimeout})?.verdict).toBe('stale');
+		expect(getSecondsUntilStale(lock, {...input(2000 + 3600), policyTimeout}, historyWithTimeout)).toBe(1800);
+		expect(evaluateLock(historyWithTimeout, {...input(2000 + 5400), policyTimeout})?.verdict).toBe('stale');
 	});
 
 	it("falls back to Helm's default and ignores other failures", () => {
@@ -253,7 +256,7 @@ describe('effective timeout', () => {
 });
 
 describe('stale locks with live state', () => {
-	const whole = {live: {whole: 'yes', why: null}} as const;
+	const fullyApplied = {live: {whole: 'yes', why: null}} as const;
 	const unknown = {live: {whole: 'unknown', why: 'Live objects could not all be read.'}} as const;
 	const rollback = buildHistory({revision: 1}, {revision: 2}, {revision: 3, status: 'pending-rollback'});
 	const install = buildHistory({revision: 1, status: 'pending-install'});
@@ -263,7 +266,7 @@ describe('stale locks with live state', () => {
 		['a rollback', rollback, 'final-write-lost', 'stale'],
 		['a first install', install, 'stale', 'stale'],
 	] as const)('classifies %s with fully applied or unreadable resources', (_, history, done, unread) => {
-		expect(evaluateLock(history, input(9999, whole))?.verdict).toBe(done);
+		expect(evaluateLock(history, input(9999, fullyApplied))?.verdict).toBe(done);
 		expect(evaluateLock(history, input(9999, unknown))?.verdict).toBe(unread);
 	});
 });

@@ -9,7 +9,7 @@ import {decodeRecord} from '../../../source/release/record/decode-record.ts';
 import {triage} from '../../../source/triage/evaluate.ts';
 import {findExternalOwners} from '../../../source/triage/ownership/gitops.ts';
 import {buildFacts} from '../../support/builders/facts.ts';
-import {historyOf, start} from '../../support/builders/record.ts';
+import {buildHistoryFromRecords, start} from '../../support/builders/record.ts';
 
 const folder = path.join(import.meta.dirname, '../../../fixtures/ledgers');
 
@@ -306,13 +306,13 @@ const expected: Readonly<Record<string, Expected>> = {
 
 const read = (name: string): {readonly history: History; readonly row: ReleaseRow; readonly created: number} => {
 	const {records} = parseObjectDump(readFileSync(path.join(folder, name), 'utf8'), name);
-	const ledger: readonly ReleaseRecord[] = records.map(record => ({
+	const decodedRecords: readonly ReleaseRecord[] = records.map(record => ({
 		object: record.object,
 		decoded: decodeRecord(record, {maxBytes: 64 * 1024 * 1024}),
 	}));
 	return {
-		history: historyOf(...ledger),
-		row: buildReleaseRows(ledger)[0]!,
+		history: buildHistoryFromRecords(...decodedRecords),
+		row: buildReleaseRows(decodedRecords)[0]!,
 		created: Math.max(...records.map(({object}) => Date.parse(object.createdAt ?? ''))),
 	};
 };
@@ -320,26 +320,26 @@ const read = (name: string): {readonly history: History; readonly row: ReleaseRo
 const files = readdirSync(folder).filter(file => file.endsWith('.yaml'));
 
 describe.each(files)('%s', file => {
-	const what = expected[file.replace(/\.helm[34]\.yaml$/v, '')];
+	const expectation = expected[file.replace(/\.helm[34]\.yaml$/v, '')];
 	const {history, row, created} = read(file);
 
 	it("reads the revisions, anomalies and Helm's view of the history", () => {
 		expect(history.revisions.map(({revision, status, completed}) => [revision, status, completed])).toEqual(
-			what?.revisions,
+			expectation?.revisions,
 		);
-		expect([history.believed.last, history.believed.deployed]).toEqual(what?.believed);
+		expect([history.believed.last, history.believed.deployed]).toEqual(expectation?.believed);
 		expect(history.revisions.map(({scar}) => scar?.releasedBy ?? null)).toEqual(
-			what?.scars ?? history.revisions.map(() => null),
+			expectation?.scars ?? history.revisions.map(() => null),
 		);
-		expect(history.anomalies.map(({code}) => code)).toEqual(what?.anomalies ?? []);
+		expect(history.anomalies.map(({code}) => code)).toEqual(expectation?.anomalies ?? []);
 	});
 
 	it('summarizes the release from its latest record', () => {
 		expect(row).toMatchObject({
 			name: 'web',
-			revision: what?.revisions[0]?.[0],
-			status: what?.revisions[0]?.[1],
-			revisions: what?.revisions.length,
+			revision: expectation?.revisions[0]?.[0],
+			status: expectation?.revisions[0]?.[1],
+			revisions: expectation?.revisions.length,
 		});
 	});
 
@@ -348,9 +348,9 @@ describe.each(files)('%s', file => {
 			...buildFacts(history, {now: (created - start) / 1000 + 3600}),
 			owners: findExternalOwners(history),
 		});
-		expect(found.findings.map(({row: id}) => id)).toEqual(what?.findings ?? []);
-		expect(found.recommended?.id).toBe(what?.recommended);
-		expect(found.target.revision).toBe(what?.target);
+		expect(found.findings.map(({row: id}) => id)).toEqual(expectation?.findings ?? []);
+		expect(found.recommended?.id).toBe(expectation?.recommended);
+		expect(found.target.revision).toBe(expectation?.target);
 	});
 
 	it('reports plausible revision durations', () => {

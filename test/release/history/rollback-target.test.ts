@@ -1,6 +1,12 @@
 import {describe, expect, it} from 'vitest';
 import {recommendRevision} from '../../../source/release/history/rollback-target.ts';
-import {buildHistory, buildRecord, buildUnread, historyOf, type RecordInput} from '../../support/builders/record.ts';
+import {
+	buildHistory,
+	buildHistoryFromRecords,
+	buildRecord,
+	buildUnread,
+	type RecordInput,
+} from '../../support/builders/record.ts';
 
 const target = (...inputs: readonly RecordInput[]): ReturnType<typeof recommendRevision> =>
 	recommendRevision(buildHistory(...inputs));
@@ -108,9 +114,9 @@ describe('recommendRevision', () => {
 
 	it('selects the uninstalled revision if it had succeeded', () => {
 		const old: RecordInput = {revision: 1, status: 'superseded', created: 0, written: 50};
-		const gone: RecordInput = {revision: 2, status: 'uninstalled', created: 40, written: 900};
-		expect(target(old, gone)).toMatchObject({revision: 2, why: 'it was running until the uninstall'});
-		expect(target({...old, written: 899}, gone)).toMatchObject({revision: 1});
+		const uninstalled: RecordInput = {revision: 2, status: 'uninstalled', created: 40, written: 900};
+		expect(target(old, uninstalled)).toMatchObject({revision: 2, why: 'it was running until the uninstall'});
+		expect(target({...old, written: 899}, uninstalled)).toMatchObject({revision: 1});
 		expect(target({revision: 1, status: 'uninstalling'})).toMatchObject({revision: 1});
 	});
 
@@ -134,7 +140,7 @@ describe('recommendRevision', () => {
 	it('skips revisions whose body was not read', () => {
 		expect(
 			recommendRevision(
-				historyOf(
+				buildHistoryFromRecords(
 					buildUnread({revision: 1, status: 'superseded'}),
 					buildRecord({revision: 2, status: 'failed'}),
 				),

@@ -3,7 +3,7 @@ import {buildReleaseRows, getReleaseUrgency, matchesReleaseFilter} from '../../.
 import {at, buildRecord, buildUnread, start, type RecordInput} from '../../support/builders/record.ts';
 
 const clock = {now: start + 3_600_000, nowIsFloor: false, staleAfter: 900};
-const names = (...inputs: readonly RecordInput[]): readonly string[] =>
+const getSortedNames = (...inputs: readonly RecordInput[]): readonly string[] =>
 	buildReleaseRows(
 		inputs.map(input => buildUnread(input)),
 		clock,
@@ -148,7 +148,7 @@ describe('buildReleaseRows', () => {
 describe('sort order', () => {
 	it('sorts broken releases first, then running, deployed and uninstalled ones', () => {
 		expect(
-			names(
+			getSortedNames(
 				{name: 'gone', revision: 1, status: 'uninstalled'},
 				{name: 'b-fine', revision: 1},
 				{name: 'a-fine', revision: 1},
@@ -167,7 +167,7 @@ describe('sort order', () => {
 			{name, revision: 1, status: 'superseded'},
 			{name, revision: 2},
 		]);
-		expect(names(...inputs)).toEqual(names(...inputs.toReversed()));
+		expect(getSortedNames(...inputs)).toEqual(getSortedNames(...inputs.toReversed()));
 	});
 
 	it('ranks a lock of unknown age as broken', () => {

@@ -55,8 +55,8 @@ describe('isReachableRecordState', () => {
 		['uninstalled', 'uninstall-complete'],
 		['pending-rollback', 'other'],
 		['failed', 'other'],
-	] as const)('accepts status %s with description %s', (status, said) => {
-		expect(isReachableRecordState(status, said)).toBe(true);
+	] as const)('accepts status %s with description %s', (status, descriptionKind) => {
+		expect(isReachableRecordState(status, descriptionKind)).toBe(true);
 	});
 
 	it.each([
@@ -67,7 +67,7 @@ describe('isReachableRecordState', () => {
 		['failed', 'upgrade-preparing'],
 		['uninstalled', 'deleting'],
 		['pending-upgrade', 'upgrade-complete'],
-	] as const)('rejects status %s with description %s', (status, said) => {
-		expect(isReachableRecordState(status, said)).toBe(false);
+	] as const)('rejects status %s with description %s', (status, descriptionKind) => {
+		expect(isReachableRecordState(status, descriptionKind)).toBe(false);
 	});
 });

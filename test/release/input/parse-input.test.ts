@@ -5,11 +5,11 @@ import {zipSync} from 'fflate';
 import {describe, expect, it} from 'vitest';
 import {stringify} from 'yaml';
 import {decodeInput, type DecodedInput} from '../../../source/session/decode-file.ts';
-import {inBase64, limits, payloadOf, releaseJson, releaseWith, secretValue} from '../record/make.ts';
+import {encodePayload, limits, releaseJson, releaseWith, secretValue, toBase64} from '../record/make.ts';
 
 const decode = (input: string | Uint8Array, name = 'input'): DecodedInput =>
 	decodeInput(Buffer.from(input), {...limits, maxInputBytes: 1_000_000}, name);
-const bodiesOf = ({records}: DecodedInput): unknown[] =>
+const getBodies = ({records}: DecodedInput): unknown[] =>
 	records.map(({release, fault}) => fault?.code ?? release?.json);
 
 const tar = (files: Readonly<Record<string, string | Uint8Array>>): Buffer =>
@@ -32,8 +32,8 @@ const formats = {
 	json: (payload: string) => JSON.stringify(secretValue(payload), null, 4),
 	compact: (payload: string) => JSON.stringify(secretValue(payload)),
 	inner: (payload: string) => payload,
-	outer: (payload: string) => inBase64(payload),
-	zsh: (payload: string) => `${inBase64(payload)}%`,
+	outer: (payload: string) => toBase64(payload),
+	zsh: (payload: string) => `${toBase64(payload)}%`,
 };
 
 const wrappings: ReadonlyArray<[note: string, wrap: (text: string, width: number) => string]> = [
@@ -53,13 +53,13 @@ const wrappings: ReadonlyArray<[note: string, wrap: (text: string, width: number
 	['terminal colors', text => `\u{1B}[32m${text}\u{1B}[0m`],
 ];
 
-const payload = payloadOf(releaseJson);
+const payload = encodePayload(releaseJson);
 const secret = formats.yaml(payload);
 
 describe('pasted input', () => {
 	it.each(wrappings)('ignores and reports %s', (note, wrap) => {
 		const decoded = decode(wrap(secret, 60));
-		expect(bodiesOf(decoded)).toEqual([releaseJson]);
+		expect(getBodies(decoded)).toEqual([releaseJson]);
 		expect(decoded.notes).toEqual([`input: ignored ${note}.`]);
 	});
 
@@ -69,16 +69,16 @@ describe('pasted input', () => {
 	});
 
 	it('reads jsonpath output, which has no final newline', () => {
-		const outer = inBase64(payload);
+		const outer = toBase64(payload);
 		expect(decode(`${outer}%\n`).notes).toEqual(['input: ignored a trailing % from zsh.']);
-		expect(bodiesOf(decode(`${outer}deploy@host:~$ `))).toEqual([releaseJson]);
-		expect(bodiesOf(decode(outer + outer))).toEqual([releaseJson, releaseJson]);
+		expect(getBodies(decode(`${outer}deploy@host:~$ `))).toEqual([releaseJson]);
+		expect(getBodies(decode(outer + outer))).toEqual([releaseJson, releaseJson]);
 	});
 
 	it('does not repair damage inside a well-formed object', () => {
-		expect(bodiesOf(decode(`$ kubectl\n${formats.yaml(`${payload}%`)}`))).toEqual(['bad-base64']);
+		expect(getBodies(decode(`$ kubectl\n${formats.yaml(`${payload}%`)}`))).toEqual(['bad-base64']);
 		expect(
-			bodiesOf(decode(`kind: ConfigMap\ndata:\n  release: ${payload.slice(0, 80)}\n    ${payload.slice(80)}\n`)),
+			getBodies(decode(`kind: ConfigMap\ndata:\n  release: ${payload.slice(0, 80)}\n    ${payload.slice(80)}\n`)),
 		).toEqual(['bad-base64']);
 	});
 
@@ -109,7 +109,7 @@ describe('pasted input', () => {
 					const texts = outputs.map(({json, format, applied, width}) =>
 						wrappings
 							.filter(([note]) => applied.includes(note))
-							.reduce((text, [, wrap]) => wrap(text, width), formats[format](payloadOf(json))),
+							.reduce((text, [, wrap]) => wrap(text, width), formats[format](encodePayload(json))),
 					);
 					// Without a prompt before it, an indented output would be nested in the previous YAML.
 					const appended = texts
@@ -118,7 +118,7 @@ describe('pasted input', () => {
 						)
 						.join('\n');
 					const decoded = decode(packers.reduce((bytes, pack) => pack(bytes), encode(appended)));
-					expect(bodiesOf(decoded).toSorted()).toEqual(outputs.map(({json}) => json).toSorted());
+					expect(getBodies(decoded).toSorted()).toEqual(outputs.map(({json}) => json).toSorted());
 					expect(decoded).toMatchObject({faults: [], problems: [], others: 0});
 				},
 			),
@@ -138,7 +138,7 @@ describe('archives', () => {
 				}),
 			),
 		);
-		expect(bodiesOf(decoded)).toEqual([releaseJson]);
+		expect(getBodies(decoded)).toEqual([releaseJson]);
 		expect(decoded.notes.join('\n')).toContain('metadata/version');
 	});
 

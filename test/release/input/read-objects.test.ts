@@ -2,9 +2,9 @@ import {Buffer} from 'node:buffer';
 import {describe, expect, it} from 'vitest';
 import {stringify} from 'yaml';
 import {parseObjectDump, type ParsedObjectDump} from '../../../source/release/input/read-objects.ts';
-import {inBase64, payloadOf, releaseJson, secretValue} from '../record/make.ts';
+import {encodePayload, releaseJson, secretValue, toBase64} from '../record/make.ts';
 
-const payload = payloadOf(releaseJson);
+const payload = encodePayload(releaseJson);
 const secret = secretValue(payload);
 const read = (text: string): ParsedObjectDump => parseObjectDump(text, 'dump.yaml');
 const origins = (text: string): ReadonlyArray<string | null> => read(text).records.map(({object}) => object.origin);
@@ -37,7 +37,7 @@ describe('finding release records', () => {
 			type: 'helm.sh/release.v1',
 			labels: {version: '3'},
 		});
-		expect(records[0]!.payload!.replaceAll(/\s/gv, '')).toBe(inBase64(payload));
+		expect(records[0]!.payload!.replaceAll(/\s/gv, '')).toBe(toBase64(payload));
 	});
 
 	it('reads typed, untyped and nested lists', () => {
@@ -50,7 +50,7 @@ describe('finding release records', () => {
 		]) {
 			for (const text of [stringify(list), JSON.stringify(list)]) {
 				expect(read(text).records).toMatchObject([
-					{object: {kind: 'Secret', name: 'sh.helm.release.v1.web.v3'}, payload: inBase64(payload)},
+					{object: {kind: 'Secret', name: 'sh.helm.release.v1.web.v3'}, payload: toBase64(payload)},
 				]);
 			}
 		}
@@ -68,25 +68,25 @@ describe('finding release records', () => {
 	it('prefers stringData to data', () => {
 		expect(
 			read(JSON.stringify({...secret, data: {release: 'old'}, stringData: {release: payload}})).records,
-		).toMatchObject([{payload: inBase64(payload)}]);
+		).toMatchObject([{payload: toBase64(payload)}]);
 	});
 
 	it('recognizes records with changed or missing metadata', () => {
 		const bare = {apiVersion: 'v1', kind: 'Secret'};
-		const found = (value: unknown): boolean => read(JSON.stringify(value)).records.length === 1;
-		expect(found({...bare, metadata: {name: 'copy', labels: {owner: 'helm'}}})).toBe(true);
-		expect(found({...bare, metadata: {name: 'sh.helm.release.v1.web.v3'}})).toBe(true);
-		expect(found({...bare, metadata: {name: 'sh.helm.release.v2.web.v3'}})).toBe(true);
-		expect(found({...bare, metadata: {name: 'copy'}, type: 'helm.sh/release.v2'})).toBe(true);
+		const isRecord = (value: unknown): boolean => read(JSON.stringify(value)).records.length === 1;
+		expect(isRecord({...bare, metadata: {name: 'copy', labels: {owner: 'helm'}}})).toBe(true);
+		expect(isRecord({...bare, metadata: {name: 'sh.helm.release.v1.web.v3'}})).toBe(true);
+		expect(isRecord({...bare, metadata: {name: 'sh.helm.release.v2.web.v3'}})).toBe(true);
+		expect(isRecord({...bare, metadata: {name: 'copy'}, type: 'helm.sh/release.v2'})).toBe(true);
 		expect(
-			found({...bare, metadata: {name: 'copy', labels: {Owner: 'Helm'}}, data: {release: inBase64(payload)}}),
+			isRecord({...bare, metadata: {name: 'copy', labels: {Owner: 'Helm'}}, data: {release: toBase64(payload)}}),
 		).toBe(true);
-		expect(found({data: {release: inBase64(payload)}})).toBe(true);
-		expect(found({kind: 'PartialObjectMetadata', metadata: {name: 'sh.helm.release.v1.web.v3'}})).toBe(true);
-		expect(found({...bare, metadata: {name: 'zebu.v1', labels: {OWNER: 'TILLER'}}})).toBe(true);
-		expect(found({...bare, metadata: {name: 'copy'}, data: {release: 'c3RhYmxl'}})).toBe(false);
-		expect(found({...bare, metadata: {name: 'copy', labels: {owner: 'someone'}}})).toBe(false);
-		expect(found({kind: 'SealedSecret', metadata: {name: 'sh.helm.release.v1.web.v3'}})).toBe(false);
+		expect(isRecord({data: {release: toBase64(payload)}})).toBe(true);
+		expect(isRecord({kind: 'PartialObjectMetadata', metadata: {name: 'sh.helm.release.v1.web.v3'}})).toBe(true);
+		expect(isRecord({...bare, metadata: {name: 'zebu.v1', labels: {OWNER: 'TILLER'}}})).toBe(true);
+		expect(isRecord({...bare, metadata: {name: 'copy'}, data: {release: 'c3RhYmxl'}})).toBe(false);
+		expect(isRecord({...bare, metadata: {name: 'copy', labels: {owner: 'someone'}}})).toBe(false);
+		expect(isRecord({kind: 'SealedSecret', metadata: {name: 'sh.helm.release.v1.web.v3'}})).toBe(false);
 	});
 
 	it('converts numeric and boolean labels to strings', () => {

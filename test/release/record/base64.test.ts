@@ -3,7 +3,7 @@ import fc from 'fast-check';
 import {describe, expect, it} from 'vitest';
 import {decodeBase64} from '../../../source/release/record/base64.ts';
 
-const textOf = (input: string | Uint8Array): string => {
+const decodeToText = (input: string | Uint8Array): string => {
 	const decoded = decodeBase64(input);
 	return decoded.ok
 		? Buffer.from(decoded.bytes).toString('latin1')
@@ -22,8 +22,8 @@ describe('valid base64', () => {
 		['YR==', 'a'],
 		['YWJ=', 'ab'],
 	])('decodes %j', (input, output) => {
-		expect(textOf(input)).toBe(output);
-		expect(textOf(Buffer.from(input))).toBe(output);
+		expect(decodeToText(input)).toBe(output);
+		expect(decodeToText(Buffer.from(input))).toBe(output);
 	});
 
 	it('round-trips any bytes at any line width', () => {
@@ -32,7 +32,7 @@ describe('valid base64', () => {
 				const text = Buffer.from(bytes).toString('base64');
 				const wrapped = text.replaceAll(new RegExp(`.{${width}}`, 'gv'), '$&\r\n');
 				for (const input of [text, wrapped]) {
-					expect(textOf(input)).toBe(Buffer.from(bytes).toString('latin1'));
+					expect(decodeToText(input)).toBe(Buffer.from(bytes).toString('latin1'));
 				}
 			}),
 		);
@@ -65,8 +65,8 @@ describe('invalid base64', () => {
 		['YQ=', 'end 3'],
 		['YQ=\n', 'end 4'],
 		['H4sIAAAAAAAC/', 'end 12'],
-	])('rejects %j', (input, fault) => {
-		expect(textOf(input)).toBe(fault);
+	])('rejects %j', (input, error) => {
+		expect(decodeToText(input)).toBe(error);
 	});
 
 	it('accepts only padded standard base64 and never throws', () => {

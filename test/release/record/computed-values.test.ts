@@ -3,9 +3,9 @@ import {describe, expect, it} from 'vitest';
 import {computeReleaseValues} from '../../../source/release/record/computed-values.ts';
 import type {JsonValue} from '../../../source/shared/json.ts';
 
-type Table = Readonly<Record<string, JsonValue>>;
+type Values = Readonly<Record<string, JsonValue>>;
 
-const print = (chartValues: Table, config: Table, major: 3 | 4): string =>
+const print = (chartValues: Values, config: Values, major: 3 | 4): string =>
 	JSON.stringify(computeReleaseValues({chartValues, config}, major));
 
 // The expected values are the output of `helm get values --all -o json` on Helm 3.22.0 and 4.3.1.
@@ -39,7 +39,7 @@ it('matches helm get values --all on Helm 3 and 4', () => {
 });
 
 describe('computeReleaseValues', () => {
-	it.each<[string, Table, Table, string]>([
+	it.each<[string, Values, Values, string]>([
 		['returns chart defaults without user values', {b: 1, a: {c: 2}}, {}, '{"a":{"c":2},"b":1}'],
 		['returns user values without chart defaults', {}, {a: 1}, '{"a":1}'],
 		['overrides a default scalar', {a: 1}, {a: 2}, '{"a":2}'],
@@ -67,7 +67,7 @@ describe('computeReleaseValues', () => {
 			fc.property(table, table, fc.constantFrom(3 as const, 4 as const), (chartValues, config, major) => {
 				const before = JSON.stringify([chartValues, config]);
 				const result = computeReleaseValues(
-					{chartValues: chartValues as Table, config: config as Table},
+					{chartValues: chartValues as Values, config: config as Values},
 					major,
 				);
 				expect(JSON.stringify([chartValues, config])).toBe(before);

@@ -3,11 +3,11 @@ import {createDecodeError, decodeErrorCodes} from '../../../source/release/recor
 
 describe.each(decodeErrorCodes)('decode error %s', code => {
 	it('has a well-formed message and hint', () => {
-		const fault = createDecodeError(code);
-		expect(fault).toMatchObject({code, offset: null});
-		expect(fault.message).toMatch(/^[A-Z][^:]+\.$/v);
-		expect(fault.hint).toMatch(/^[A-Z`].+\.$/v);
-		expect(`${fault.message} ${fault.hint}`).not.toMatch(/!|please|sorry/iv);
+		const error = createDecodeError(code);
+		expect(error).toMatchObject({code, offset: null});
+		expect(error.message).toMatch(/^[A-Z][^:]+\.$/v);
+		expect(error.hint).toMatch(/^[A-Z`].+\.$/v);
+		expect(`${error.message} ${error.hint}`).not.toMatch(/!|please|sorry/iv);
 	});
 });
 

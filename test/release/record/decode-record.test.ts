@@ -4,13 +4,13 @@ import {describe, expect, it} from 'vitest';
 import type {StoredRecord} from '../../../source/kubernetes/object-metadata.ts';
 import {decodeRecord} from '../../../source/release/record/decode-record.ts';
 import type {DecodedRecord, DecodeErrorCode, EncodingLayer} from '../../../source/release/record/types.ts';
-import {inBase64, limits, payloadOf, releaseJson, releaseWith, storedObject, storedSecret} from './make.ts';
+import {encodePayload, limits, releaseJson, releaseWith, storedObject, storedSecret, toBase64} from './make.ts';
 
 const decode = (record: StoredRecord, maxBytes = limits.maxBytes): DecodedRecord => decodeRecord(record, {maxBytes});
 
 const decodePayload = (payload: string): DecodedRecord => decode(storedSecret(payload));
 
-const payload = payloadOf(releaseJson);
+const payload = encodePayload(releaseJson);
 
 describe('valid records', () => {
 	it('decodes from a Secret', () => {
@@ -25,7 +25,7 @@ describe('valid records', () => {
 			helm2: null,
 		});
 		expect(decoded.layers).toEqual([
-			{layer: 'object', ok: true, bytes: inBase64(payload).length},
+			{layer: 'object', ok: true, bytes: toBase64(payload).length},
 			{layer: 'outer-base64', ok: true, bytes: payload.length},
 			{layer: 'base64', ok: true, bytes: gzipSync(releaseJson, {level: 9}).length},
 			{layer: 'gzip', ok: true, bytes: releaseJson.length},
@@ -45,14 +45,14 @@ describe('valid records', () => {
 	});
 
 	it('decodes uncompressed records from early Helm 3', () => {
-		const decoded = decodePayload(inBase64(releaseJson));
+		const decoded = decodePayload(toBase64(releaseJson));
 		expect(decoded).toMatchObject({ok: true, fault: null});
 		expect(decoded.layers.map(({layer}) => layer)).toEqual(['object', 'outer-base64', 'base64', 'json', 'release']);
 	});
 
 	it('decodes from base64 that is broken into lines', () => {
 		const wrapped = payload.replaceAll(/.{76}/gv, '$&\r\n');
-		expect(decode({...storedSecret(''), payload: inBase64(wrapped).replaceAll(/.{64}/gv, '$&\n')})).toMatchObject({
+		expect(decode({...storedSecret(''), payload: toBase64(wrapped).replaceAll(/.{64}/gv, '$&\n')})).toMatchObject({
 			ok: true,
 			fault: null,
 		});
@@ -88,7 +88,7 @@ const withByte = (offset: number, change: number): string => {
 	return copy.toString('base64');
 };
 
-type Broken = readonly [
+type CorruptCase = readonly [
 	what: string,
 	record: StoredRecord,
 	code: DecodeErrorCode,
@@ -96,27 +96,27 @@ type Broken = readonly [
 	offset: number | null,
 ];
 
-const secretOf = (outer: string): StoredRecord => ({...storedSecret(''), payload: outer});
+const withRawPayload = (outer: string): StoredRecord => ({...storedSecret(''), payload: outer});
 
-const broken: readonly Broken[] = [
+const corruptCases: readonly CorruptCase[] = [
 	['no payload', {...storedSecret(''), payload: null}, 'no-payload', 'object', null],
-	['an empty payload', secretOf(''), 'empty-payload', 'object', null],
+	['an empty payload', withRawPayload(''), 'empty-payload', 'object', null],
 	[
 		'URL-safe outer base64',
-		secretOf(inBase64(payload).replace('U', '-')),
+		withRawPayload(toBase64(payload).replace('U', '-')),
 		'bad-base64',
 		'outer-base64',
-		inBase64(payload).indexOf('U'),
+		toBase64(payload).indexOf('U'),
 	],
 	[
 		'truncated outer base64',
-		secretOf(inBase64(payload).slice(0, -1)),
+		withRawPayload(toBase64(payload).slice(0, -1)),
 		'truncated-base64',
 		'outer-base64',
-		inBase64(payload).length - 4,
+		toBase64(payload).length - 4,
 	],
-	['a payload that was encoded once, not twice', secretOf(payload), 'bad-base64', 'base64', 0],
-	['plain gzip', secretOf(inBase64(gzipped)), 'bad-base64', 'base64', 0],
+	['a payload that was encoded once, not twice', withRawPayload(payload), 'bad-base64', 'base64', 0],
+	['plain gzip', withRawPayload(toBase64(gzipped)), 'bad-base64', 'base64', 0],
 	['spaces in the payload', storedSecret(`${payload.slice(0, 8)} ${payload.slice(8)}`), 'bad-base64', 'base64', 8],
 	['base64 without its padding', storedSecret(`${'A'.repeat(4)}YQ`), 'truncated-base64', 'base64', 4],
 	[
@@ -127,10 +127,10 @@ const broken: readonly Broken[] = [
 		100,
 	],
 	['a payload truncated between base64 groups', storedSecret(payload.slice(0, 100)), 'truncated-gzip', 'gzip', 75],
-	['a truncated gzip header', storedSecret(inBase64(gzipped.subarray(0, 6))), 'truncated-gzip', 'gzip', 6],
+	['a truncated gzip header', storedSecret(toBase64(gzipped.subarray(0, 6))), 'truncated-gzip', 'gzip', 6],
 	[
 		'an unterminated file name in the gzip header',
-		storedSecret(inBase64(Buffer.concat([Buffer.of(0x1f, 0x8b, 8, 8, 0, 0, 0, 0, 0, 0), Buffer.alloc(600, 'n')]))),
+		storedSecret(toBase64(Buffer.concat([Buffer.of(0x1f, 0x8b, 8, 8, 0, 0, 0, 0, 0, 0), Buffer.alloc(600, 'n')]))),
 		'bad-gzip-header',
 		'gzip',
 		10,
@@ -140,28 +140,28 @@ const broken: readonly Broken[] = [
 	['a wrong length', storedSecret(withByte(-4, 1)), 'bad-length', 'gzip', gzipped.length - 4],
 	[
 		'trailing bytes after gzip',
-		storedSecret(inBase64(Buffer.concat([gzipped, Buffer.alloc(12)]))),
+		storedSecret(toBase64(Buffer.concat([gzipped, Buffer.alloc(12)]))),
 		'trailing-bytes',
 		'gzip',
 		gzipped.length,
 	],
-	['zlib instead of gzip', storedSecret(inBase64(deflateSync(releaseJson))), 'bad-json', 'json', 0],
-	['Zstandard instead of gzip', storedSecret(inBase64(Buffer.from('28b52ffd0400', 'hex'))), 'bad-json', 'json', 0],
-	['gzip in gzip', storedSecret(inBase64(gzipSync(gzipped))), 'bad-json', 'json', 0],
+	['zlib instead of gzip', storedSecret(toBase64(deflateSync(releaseJson))), 'bad-json', 'json', 0],
+	['Zstandard instead of gzip', storedSecret(toBase64(Buffer.from('28b52ffd0400', 'hex'))), 'bad-json', 'json', 0],
+	['gzip in gzip', storedSecret(toBase64(gzipSync(gzipped))), 'bad-json', 'json', 0],
 	['an unknown gzip compression method', storedSecret(withByte(2, 7)), 'bad-json', 'json', 0],
-	['only the gzip magic bytes', storedSecret(inBase64(gzipped.subarray(0, 3))), 'bad-json', 'json', 0],
-	['base64 in gzip', storedSecret(payloadOf(payload)), 'bad-json', 'json', 0],
-	['a byte order mark', storedSecret(payloadOf(`\u{FEFF}${releaseJson}`)), 'bad-json', 'json', 0],
-	['plain text', storedSecret(payloadOf('helm-test\n')), 'bad-json', 'json', 0],
-	['an empty gzip stream', storedSecret(payloadOf('')), 'bad-json', 'json', 0],
-	['truncated JSON', storedSecret(payloadOf(releaseJson.slice(0, 60))), 'bad-json', 'json', 60],
-	['JSON nested too deeply', storedSecret(payloadOf('['.repeat(20_000))), 'bad-json', 'json', 10_000],
-	['an array', storedSecret(payloadOf('[1]')), 'not-a-release', 'release', null],
-	['a string', storedSecret(payloadOf('"release"')), 'not-a-release', 'release', null],
-	['a number', storedSecret(inBase64('42')), 'not-a-release', 'release', null],
+	['only the gzip magic bytes', storedSecret(toBase64(gzipped.subarray(0, 3))), 'bad-json', 'json', 0],
+	['base64 in gzip', storedSecret(encodePayload(payload)), 'bad-json', 'json', 0],
+	['a byte order mark', storedSecret(encodePayload(`\u{FEFF}${releaseJson}`)), 'bad-json', 'json', 0],
+	['plain text', storedSecret(encodePayload('helm-test\n')), 'bad-json', 'json', 0],
+	['an empty gzip stream', storedSecret(encodePayload('')), 'bad-json', 'json', 0],
+	['truncated JSON', storedSecret(encodePayload(releaseJson.slice(0, 60))), 'bad-json', 'json', 60],
+	['JSON nested too deeply', storedSecret(encodePayload('['.repeat(20_000))), 'bad-json', 'json', 10_000],
+	['an array', storedSecret(encodePayload('[1]')), 'not-a-release', 'release', null],
+	['a string', storedSecret(encodePayload('"release"')), 'not-a-release', 'release', null],
+	['a number', storedSecret(toBase64('42')), 'not-a-release', 'release', null],
 	[
 		'a version that is a string',
-		storedSecret(payloadOf(releaseWith({version: '3'}))),
+		storedSecret(encodePayload(releaseWith({version: '3'}))),
 		'bad-field',
 		'release',
 		releaseWith({version: '3'}).indexOf('"3"'),
@@ -169,7 +169,7 @@ const broken: readonly Broken[] = [
 ];
 
 describe('corrupt records', () => {
-	it.each(broken)('reports the failing layer for %s', (...[, record, code, layer, offset]) => {
+	it.each(corruptCases)('reports the failing layer for %s', (...[, record, code, layer, offset]) => {
 		const decoded = decode(record);
 		expect(decoded).toMatchObject({ok: false, fault: {code, layer}});
 		if (offset !== null) {
@@ -182,20 +182,21 @@ describe('corrupt records', () => {
 	});
 
 	it('suggests the likely cause', () => {
-		const hintOf = (what: string): string => decode(broken.find(([name]) => name === what)![1]).fault!.hint;
-		expect(hintOf('zlib instead of gzip')).toContain('looks like zlib');
-		expect(hintOf('Zstandard instead of gzip')).toContain('Zstandard');
-		expect(hintOf('gzip in gzip')).toContain('compressed twice');
-		expect(hintOf('an unknown gzip compression method')).toContain(
+		const getHint = (caseName: string): string =>
+			decode(corruptCases.find(([name]) => name === caseName)![1]).fault!.hint;
+		expect(getHint('zlib instead of gzip')).toContain('looks like zlib');
+		expect(getHint('Zstandard instead of gzip')).toContain('Zstandard');
+		expect(getHint('gzip in gzip')).toContain('compressed twice');
+		expect(getHint('an unknown gzip compression method')).toContain(
 			'its first bytes are corrupted or the rest is missing',
 		);
-		expect(hintOf('only the gzip magic bytes')).toContain('its first bytes are corrupted or the rest is missing');
-		expect(hintOf('base64 in gzip')).toContain('has an extra base64 layer');
-		expect(hintOf('a byte order mark')).toContain('byte order mark');
-		expect(hintOf('plain gzip')).toContain('one base64 layer is missing');
-		expect(hintOf('spaces in the payload')).toContain('It contains spaces or tabs');
-		expect(hintOf('URL-safe outer base64')).toContain('URL-safe alphabet');
-		expect(decodePayload(payloadOf('\n\u{3}web\u{12}')).fault!.hint).toContain('Helm 2');
+		expect(getHint('only the gzip magic bytes')).toContain('its first bytes are corrupted or the rest is missing');
+		expect(getHint('base64 in gzip')).toContain('has an extra base64 layer');
+		expect(getHint('a byte order mark')).toContain('byte order mark');
+		expect(getHint('plain gzip')).toContain('one base64 layer is missing');
+		expect(getHint('spaces in the payload')).toContain('It contains spaces or tabs');
+		expect(getHint('URL-safe outer base64')).toContain('URL-safe alphabet');
+		expect(decodePayload(encodePayload('\n\u{3}web\u{12}')).fault!.hint).toContain('Helm 2');
 	});
 
 	it('enforces the decompressed size limit', () => {
@@ -209,41 +210,46 @@ describe('corrupt records', () => {
 	});
 
 	it('keeps readable fields when one has the wrong type', () => {
-		expect(decodePayload(payloadOf(releaseWith({version: '3'})))).toMatchObject({
+		expect(decodePayload(encodePayload(releaseWith({version: '3'})))).toMatchObject({
 			ok: false,
 			release: {name: 'web', status: 'deployed', version: null},
 		});
 	});
 
 	it('reports fields that only Helm 4 rejects', () => {
-		const {fault} = decodePayload(payloadOf(releaseWith({apply_method: 1})));
+		const {fault} = decodePayload(encodePayload(releaseWith({apply_method: 1})));
 		expect(fault!.message).toContain('Helm 4 rejects the record; Helm 3 ignores this field and reads it');
 	});
 });
 
 describe('records that decode with a warning', () => {
 	it('warns that a missing info field crashes helm list', () => {
-		expect(decodePayload(payloadOf('{"manifest":"a: 1"}'))).toMatchObject({
+		expect(decodePayload(encodePayload('{"manifest":"a: 1"}'))).toMatchObject({
 			ok: true,
 			release: {manifest: 'a: 1', hasInfo: false},
 			fault: {code: 'no-info', layer: 'release', helm: 'panics'},
 		});
-		expect(decodePayload(payloadOf('{"hello":"world"}'))).toMatchObject({
+		expect(decodePayload(encodePayload('{"hello":"world"}'))).toMatchObject({
 			ok: true,
 			fault: {
 				code: 'no-info',
 				message: 'The release has no `info` field and therefore no status: it has no release fields at all.',
 			},
 		});
-		expect(decodePayload(payloadOf('null'))).toMatchObject({ok: true, fault: {code: 'no-info'}});
-		expect(decodePayload(payloadOf(releaseWith({info: null})))).toMatchObject({ok: true, fault: {code: 'no-info'}});
-		expect(decodePayload(payloadOf(releaseWith({info: {}})))).toMatchObject({ok: true, fault: null});
+		expect(decodePayload(encodePayload('null'))).toMatchObject({ok: true, fault: {code: 'no-info'}});
+		expect(decodePayload(encodePayload(releaseWith({info: null})))).toMatchObject({
+			ok: true,
+			fault: {code: 'no-info'},
+		});
+		expect(decodePayload(encodePayload(releaseWith({info: {}})))).toMatchObject({ok: true, fault: null});
 	});
 
 	it('warns about excessive nesting', () => {
 		const deep = `${'['.repeat(900)}${']'.repeat(900)}`;
 		expect(
-			decodePayload(payloadOf(releaseJson.replace('"config":{"replicas":2}', () => `"config":{"a":${deep}}`))),
+			decodePayload(
+				encodePayload(releaseJson.replace('"config":{"replicas":2}', () => `"config":{"a":${deep}}`)),
+			),
 		).toMatchObject({ok: true, fault: {code: 'too-deep', layer: 'json', helm: 'reads'}});
 	});
 });
@@ -326,26 +332,30 @@ describe('Helm 2 records', () => {
 });
 
 describe('mismatches', () => {
-	const of = (changes: Parameters<typeof storedObject>[0], json = releaseJson): DecodedRecord['mismatches'] =>
-		decode(storedSecret(payloadOf(json), changes)).mismatches;
+	const findMismatches = (
+		changes: Parameters<typeof storedObject>[0],
+		json = releaseJson,
+	): DecodedRecord['mismatches'] => decode(storedSecret(encodePayload(json), changes)).mismatches;
 
 	it('compares the body, labels and metadata', () => {
-		expect(of({namespace: 'other'})).toEqual([{field: 'namespace', body: 'shop', label: null, object: 'other'}]);
-		expect(of({name: 'sh.helm.release.v1.web.v4'})).toEqual([
+		expect(findMismatches({namespace: 'other'})).toEqual([
+			{field: 'namespace', body: 'shop', label: null, object: 'other'},
+		]);
+		expect(findMismatches({name: 'sh.helm.release.v1.web.v4'})).toEqual([
 			{field: 'version', body: '3', label: '3', object: '4'},
 		]);
-		expect(of({name: 'sh.helm.release.v1.other.v3'})).toEqual([
+		expect(findMismatches({name: 'sh.helm.release.v1.other.v3'})).toEqual([
 			{field: 'name', body: 'web', label: 'web', object: 'other'},
 		]);
-		expect(of({labels: {name: 'web', owner: 'helm', status: 'failed', version: '007'}})).toEqual([
+		expect(findMismatches({labels: {name: 'web', owner: 'helm', status: 'failed', version: '007'}})).toEqual([
 			{field: 'status', body: 'deployed', label: 'failed', object: null},
 			{field: 'version', body: '3', label: '007', object: '3'},
 		]);
 	});
 
 	it('ignores missing fields', () => {
-		expect(of({labels: {}, namespace: null})).toEqual([]);
-		expect(of({}, '{"info":{}}')).toEqual([]);
+		expect(findMismatches({labels: {}, namespace: null})).toEqual([]);
+		expect(findMismatches({}, '{"info":{}}')).toEqual([]);
 	});
 
 	it('compares the labels and name of an undecodable record', () => {

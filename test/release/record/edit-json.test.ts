@@ -5,7 +5,7 @@ import {rewriteJson} from '../../../source/release/record/edit-json.ts';
 import type {JsonValue} from '../../../source/shared/json.ts';
 import {releaseJson} from './make.ts';
 
-const failed = (json: string): string => rewriteJson(json, [{path: ['info', 'status'], value: 'failed'}]);
+const markFailed = (json: string): string => rewriteJson(json, [{path: ['info', 'status'], value: 'failed'}]);
 
 describe('rewriteJson', () => {
 	it('preserves every byte outside the changed values', () => {
@@ -28,11 +28,11 @@ describe('rewriteJson', () => {
 	});
 
 	it('appends missing keys', () => {
-		expect(failed('{"info":{"description":"x"}}')).toBe('{"info":{"description":"x","status":"failed"}}');
-		expect(failed('{"info":{ }}')).toBe('{"info":{"status":"failed" }}');
-		expect(failed('{"name":"web"}')).toBe('{"name":"web","info":{"status":"failed"}}');
-		expect(failed('{"info":null}')).toBe('{"info":{"status":"failed"}}');
-		expect(failed(' {}')).toBe(' {"info":{"status":"failed"}}');
+		expect(markFailed('{"info":{"description":"x"}}')).toBe('{"info":{"description":"x","status":"failed"}}');
+		expect(markFailed('{"info":{ }}')).toBe('{"info":{"status":"failed" }}');
+		expect(markFailed('{"name":"web"}')).toBe('{"name":"web","info":{"status":"failed"}}');
+		expect(markFailed('{"info":null}')).toBe('{"info":{"status":"failed"}}');
+		expect(markFailed(' {}')).toBe(' {"info":{"status":"failed"}}');
 	});
 
 	// Each result was read back by the decoders of Helm 3.22.0 and 4.3.1
@@ -48,7 +48,7 @@ describe('rewriteJson', () => {
 			'{"info":{"status":"a"},"info":{"notes":"n","status":"failed"}}',
 		],
 	])('changes the key that Helm reads: %s', (json, rewritten) => {
-		expect(failed(json)).toBe(rewritten);
+		expect(markFailed(json)).toBe(rewritten);
 		expect(parseReleaseJson(rewritten)!.status).toBe('failed');
 	});
 
@@ -98,7 +98,7 @@ describe('rewriteJson', () => {
 	});
 
 	it.each(['[]', '1', '', '{"a":}', '{"info":{"a":1}'])('throws unless the input is a JSON object: %j', json => {
-		expect(() => failed(json)).toThrow(TypeError);
+		expect(() => markFailed(json)).toThrow(TypeError);
 	});
 
 	it('preserves other fields in arbitrary documents', () => {

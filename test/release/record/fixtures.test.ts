@@ -10,7 +10,7 @@ import {limits} from './make.ts';
 const folder = path.join(import.meta.dirname, '../../../fixtures/records');
 
 type Text = string | null;
-type Facts = readonly [
+type ExpectedRecord = readonly [
 	object: string,
 	name: Text,
 	namespace: Text,
@@ -22,7 +22,7 @@ type Facts = readonly [
 	bytes: number,
 ];
 
-const decoding: Readonly<Record<string, Facts>> = {
+const validRecords: Readonly<Record<string, ExpectedRecord>> = {
 	'beacon.v3.bare-list.json': [
 		'sh.helm.release.v1.beacon.v3',
 		'beacon',
@@ -212,7 +212,7 @@ const decoding: Readonly<Record<string, Facts>> = {
 	],
 };
 
-const tiller: Readonly<
+const helm2Records: Readonly<
 	Record<string, ReadonlyArray<readonly [object: string, name: string, version: number, status: string]>>
 > = {
 	'deckhouse-invalid-wire-data.v94.helm2.configmap.yaml': [
@@ -226,7 +226,7 @@ const tiller: Readonly<
 	'pluto-helmtest.v1.helm2.configmap.yaml': [['helmtest.v1', 'helmtest', 1, 'DEPLOYED']],
 };
 
-const refused: Readonly<
+const corruptRecords: Readonly<
 	Record<string, ReadonlyArray<readonly [object: string, code: string, layer: string, offset: number | null]>>
 > = {
 	'deckhouse-pending-upgrade.nodata.secrets.yaml': [1, 2, 3].map(
@@ -244,11 +244,13 @@ const decode = (file: string): readonly DecodedRecord[] => {
 };
 
 it('has an expectation for every fixture', () => {
-	expect(Object.keys({...decoding, ...tiller, ...refused}).toSorted()).toEqual(readdirSync(folder).toSorted());
+	expect(Object.keys({...validRecords, ...helm2Records, ...corruptRecords}).toSorted()).toEqual(
+		readdirSync(folder).toSorted(),
+	);
 });
 
 describe('valid fixtures', () => {
-	it.each(Object.entries(decoding))('decodes %s', (file, facts) => {
+	it.each(Object.entries(validRecords))('decodes %s', (file, facts) => {
 		const records = decode(file);
 		expect(
 			records.map(({object, ok, release, sizes}) => [
@@ -267,14 +269,14 @@ describe('valid fixtures', () => {
 	});
 
 	it('warns only about the record without an info field', () => {
-		const faulty = Object.keys(decoding).filter(file => decode(file).some(({fault}) => fault !== null));
+		const faulty = Object.keys(validRecords).filter(file => decode(file).some(({fault}) => fault !== null));
 		expect(faulty).toEqual(['pluto-utilities.v1.nogzip.secret.yaml']);
 		expect(decode(faulty[0]!)[0]!.fault).toMatchObject({code: 'no-info', layer: 'release', helm: 'panics'});
 	});
 
 	it('reports mismatches between metadata and body', () => {
 		const disagreeing = Object.fromEntries(
-			Object.keys(decoding)
+			Object.keys(validRecords)
 				.map(
 					file =>
 						[
@@ -302,7 +304,7 @@ describe('valid fixtures', () => {
 });
 
 describe('Helm 2 fixtures', () => {
-	it.each(Object.entries(tiller))('identifies %s', (file, facts) => {
+	it.each(Object.entries(helm2Records))('identifies %s', (file, facts) => {
 		expect(
 			decode(file).map(({object, ok, release, fault, helm2}) => [
 				object.name,
@@ -318,7 +320,7 @@ describe('Helm 2 fixtures', () => {
 });
 
 describe('corrupt fixtures', () => {
-	it.each(Object.entries(refused))('rejects %s', (file, facts) => {
+	it.each(Object.entries(corruptRecords))('rejects %s', (file, facts) => {
 		expect(
 			decode(file).map(({object, ok, release, fault}) => [
 				object.name,

@@ -18,35 +18,42 @@ const records = readdirSync(folder)
 
 type Damage = (bytes: Buffer) => Buffer;
 
-const at = (bytes: Buffer, place: number): number => Math.floor(place * bytes.length);
+const toOffset = (bytes: Buffer, fraction: number): number => Math.floor(fraction * bytes.length);
 
 const damage: fc.Arbitrary<Damage> = fc.oneof(
-	fc.tuple(fc.double({min: 0, max: 0.999, noNaN: true}), fc.nat(7)).map(([place, bit]): Damage => bytes => {
+	fc.tuple(fc.double({min: 0, max: 0.999, noNaN: true}), fc.nat(7)).map(([fraction, bit]): Damage => bytes => {
 		const copy = Buffer.from(bytes);
-		copy[at(copy, place)] = copy[at(copy, place)]! ^ (2 ** bit); // eslint-disable-line no-bitwise -- one bit of one byte
+		copy[toOffset(copy, fraction)] = copy[toOffset(copy, fraction)]! ^ (2 ** bit); // eslint-disable-line no-bitwise -- one bit of one byte
 		return copy;
 	}),
 	fc.double({min: 0, max: 1, noNaN: true}).map(
-		(place): Damage =>
+		(fraction): Damage =>
 			bytes =>
-				bytes.subarray(0, at(bytes, place)),
+				bytes.subarray(0, toOffset(bytes, fraction)),
 	),
 	fc.tuple(fc.double({min: 0, max: 1, noNaN: true}), fc.uint8Array({minLength: 1, maxLength: 12})).map(
-		([place, inserted]): Damage =>
+		([fraction, inserted]): Damage =>
 			bytes =>
-				Buffer.concat([bytes.subarray(0, at(bytes, place)), inserted, bytes.subarray(at(bytes, place))]),
+				Buffer.concat([
+					bytes.subarray(0, toOffset(bytes, fraction)),
+					inserted,
+					bytes.subarray(toOffset(bytes, fraction)),
+				]),
 	),
 	fc.tuple(fc.double({min: 0, max: 1, noNaN: true}), fc.integer({min: 1, max: 20})).map(
-		([place, count]): Damage =>
+		([fraction, count]): Damage =>
 			bytes =>
-				Buffer.concat([bytes.subarray(0, at(bytes, place)), bytes.subarray(at(bytes, place) + count)]),
+				Buffer.concat([
+					bytes.subarray(0, toOffset(bytes, fraction)),
+					bytes.subarray(toOffset(bytes, fraction) + count),
+				]),
 	),
 );
 
 const layers = ['outer', 'base64', 'gzip', 'json'] as const;
 
 /** Corrupts one encoding layer and re-encodes the layers around it. */
-const damaged = (record: StoredRecord, layer: (typeof layers)[number], change: Damage): StoredRecord => {
+const damageRecord = (record: StoredRecord, layer: (typeof layers)[number], change: Damage): StoredRecord => {
 	const outer = Buffer.from(record.payload!);
 	if (layer === 'outer') {
 		return {...record, payload: change(outer).toString('latin1')};
@@ -66,7 +73,7 @@ describe('damaged records', () => {
 	it.each(layers)('returns a release or a typed error when the %s layer is corrupted', layer => {
 		fc.assert(
 			fc.property(fc.constantFrom(...records), damage, (record, change) => {
-				const decoded = decodeRecord(damaged(record, layer, change), limits);
+				const decoded = decodeRecord(damageRecord(record, layer, change), limits);
 				expect(decoded.release !== null || decoded.fault !== null).toBe(true);
 				if (decoded.fault === null) {
 					expect(decoded.ok).toBe(true);

@@ -8,12 +8,12 @@ import {gunzip} from '../../../source/release/record/gzip.ts';
 const unlimited = 1e9;
 const hello = gzipSync('hello, hello, hello, release');
 
-const outcome = (input: Uint8Array, maxBytes = unlimited): string => {
+const gunzipToText = (input: Uint8Array, maxBytes = unlimited): string => {
 	const unpacked = gunzip(input, maxBytes);
 	return unpacked.ok ? Buffer.from(unpacked.bytes).toString() : `${unpacked.fault.code} ${unpacked.fault.offset}`;
 };
 
-const changed = (offset: number, value: number, input: Buffer = hello): Buffer => {
+const withByte = (offset: number, value: number, input: Buffer = hello): Buffer => {
 	const copy = Buffer.from(input);
 	copy[copy.length + offset < copy.length && offset < 0 ? copy.length + offset : offset] = value;
 	return copy;
@@ -52,7 +52,7 @@ describe('valid gzip', () => {
 		['a member with reserved flags', member(0xe0, Buffer.alloc(0)), 'hello'],
 		['a name of 511 bytes', member(8, Buffer.from(`${'n'.repeat(511)}\0`)), 'hello'],
 	])('decompresses %s', (_name, input, text) => {
-		expect(outcome(input)).toBe(text);
+		expect(gunzipToText(input)).toBe(text);
 	});
 
 	const levels = fc.constantFrom(0, 1, 6, 9);
@@ -78,18 +78,18 @@ describe('valid gzip', () => {
 	});
 
 	it('decompresses large data with distant back-references', () => {
-		const words = Array.from(
+		const content = Array.from(
 			{length: 60_000},
 			(_, index) => `key-${(index * 7919) % 4001}: value ${index % 97}\n`,
 		).join('');
-		expect(outcome(gzipSync(words, {level: 9}))).toBe(words);
+		expect(gunzipToText(gzipSync(content, {level: 9}))).toBe(content);
 	});
 });
 
 describe('invalid gzip', () => {
 	it.each<[string, Buffer, string]>([
 		['a truncated header', hello.subarray(0, 9), 'truncated-gzip 9'],
-		['an unknown compression method', changed(2, 7), 'bad-gzip-header 0'],
+		['an unknown compression method', withByte(2, 7), 'bad-gzip-header 0'],
 		['an unterminated file name', member(8, Buffer.from('n'.repeat(512))), 'bad-gzip-header 10'],
 		['a truncated file name', member(8, Buffer.from('n')).subarray(0, 14), 'truncated-gzip 14'],
 		[
@@ -98,11 +98,11 @@ describe('invalid gzip', () => {
 			`truncated-gzip ${member(4, Buffer.of(200, 1)).length}`,
 		],
 		['a wrong header checksum', withHeaderChecksum(2, Buffer.alloc(0), 1), 'bad-gzip-header 10'],
-		['a block of the reserved type', changed(10, 0xff), 'bad-deflate null'],
+		['a block of the reserved type', withByte(10, 0xff), 'bad-deflate null'],
 		['truncated data', hello.subarray(0, 20), 'truncated-gzip 20'],
 		['a truncated trailer', hello.subarray(0, -3), `truncated-gzip ${hello.length - 3}`],
-		['a wrong checksum', changed(-8, (hello.at(-8)! + 1) % 256), `bad-checksum ${hello.length - 8}`],
-		['a wrong length', changed(-4, hello.at(-4)! + 1), `bad-length ${hello.length - 4}`],
+		['a wrong checksum', withByte(-8, (hello.at(-8)! + 1) % 256), `bad-checksum ${hello.length - 8}`],
+		['a wrong length', withByte(-4, hello.at(-4)! + 1), `bad-length ${hello.length - 4}`],
 		['trailing bytes', Buffer.concat([hello, Buffer.from('\n')]), `trailing-bytes ${hello.length}`],
 		[
 			'trailing zeros, which other readers skip',
@@ -131,8 +131,8 @@ describe('invalid gzip', () => {
 			Buffer.concat([hello.subarray(0, 10), Buffer.from('0500240000000000', 'hex')]),
 			'bad-deflate null',
 		],
-	])('rejects %s', (_name, input, fault) => {
-		expect(outcome(input)).toBe(fault);
+	])('rejects %s', (_name, input, error) => {
+		expect(gunzipToText(input)).toBe(error);
 	});
 
 	it('accepts mutated input only when zlib gives the same output', () => {
@@ -167,12 +167,12 @@ describe('invalid gzip', () => {
 		const unpacked = gunzip(bomb, 1_000_000);
 		expect(unpacked).toMatchObject({ok: false, fault: {code: 'too-big'}});
 		expect(process.memoryUsage().arrayBuffers - before).toBeLessThan(10_000_000);
-		expect(outcome(hello, 27)).toMatch(/^too-big/v);
-		expect(outcome(hello, 28)).toBe('hello, hello, hello, release');
+		expect(gunzipToText(hello, 27)).toMatch(/^too-big/v);
+		expect(gunzipToText(hello, 28)).toBe('hello, hello, hello, release');
 	});
 
 	it('rejects a gzip bomb that understates its size', () => {
-		const bomb = changed(-1, 0, changed(-2, 0, changed(-3, 0, gzipSync(Buffer.alloc(50_000_000)))));
+		const bomb = withByte(-1, 0, withByte(-2, 0, withByte(-3, 0, gzipSync(Buffer.alloc(50_000_000)))));
 		expect(gunzip(bomb, 1_000_000)).toMatchObject({ok: false, fault: {code: 'too-big'}});
 	});
 });

@@ -50,9 +50,9 @@ export const releaseWith = (changes: Readonly<Record<string, unknown>>): string 
 	JSON.stringify({...releaseValue, ...changes});
 
 /** Compresses and base64-encodes the JSON, like Helm. */
-export const payloadOf = (json: string): string => gzipSync(json, {level: 9}).toString('base64');
+export const encodePayload = (json: string): string => gzipSync(json, {level: 9}).toString('base64');
 
-export const inBase64 = (data: string | Uint8Array): string => Buffer.from(data as string).toString('base64');
+export const toBase64 = (data: string | Uint8Array): string => Buffer.from(data as string).toString('base64');
 
 export const storedObject = (changes: Partial<StoredObject> = {}): StoredObject => ({
 	driver: 'secret',
@@ -73,7 +73,7 @@ export const storedObject = (changes: Partial<StoredObject> = {}): StoredObject 
 /** Wraps a Helm payload in a Secret, which adds a second base64 layer. */
 export const storedSecret = (payload: string, changes: Partial<StoredObject> = {}): StoredRecord => ({
 	object: storedObject(changes),
-	payload: inBase64(payload),
+	payload: toBase64(payload),
 	raw: '',
 });
 
@@ -91,5 +91,5 @@ export const secretValue = (
 		labels: {name: 'web', owner: 'helm', status: 'deployed', version: '3'},
 		...metadata,
 	},
-	data: {release: inBase64(payload)},
+	data: {release: toBase64(payload)},
 });

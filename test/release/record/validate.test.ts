@@ -8,8 +8,8 @@ const read = (json: string | Uint8Array): ReturnType<typeof scanReleaseJson> =>
 	scanReleaseJson(Buffer.from(json as string));
 
 const syntax = (json: string): string => {
-	const fault = read(json).syntax;
-	return fault === null ? 'JSON' : `${fault.reason} ${fault.offset}`;
+	const error = read(json).syntax;
+	return error === null ? 'JSON' : `${error.reason} ${error.offset}`;
 };
 
 // Offsets are one less than in Go, which includes the invalid byte.
@@ -43,8 +43,8 @@ describe('JSON syntax', () => {
 		['{"a":tru}', 'character 8'],
 		['{"a":nul', 'end 8'],
 		['{"é":é}', 'character 6'],
-	])('rejects %j', (json, fault) => {
-		expect(syntax(json)).toBe(fault);
+	])('rejects %j', (json, error) => {
+		expect(syntax(json)).toBe(error);
 	});
 
 	it.each([
@@ -180,11 +180,11 @@ describe('release field types', () => {
 	it('accepts null for any field', () => {
 		const nulls = Object.fromEntries(Object.keys(releaseValue).map(key => [key, null]));
 		expect(read(JSON.stringify(nulls))).toMatchObject({syntax: null, field: null});
-		const nothing = Object.fromEntries(Object.keys(info).map(key => [key, null]));
+		const nullInfo = Object.fromEntries(Object.keys(info).map(key => [key, null]));
 		expect(
 			read(
 				releaseWith({
-					info: nothing,
+					info: nullInfo,
 					hooks: [null],
 					chart: {templates: [null], metadata: null, schema: null, lock: null},
 				}),

@@ -4,11 +4,11 @@ import {createKubernetesReleaseStore, metadataPageSize} from '../../../source/re
 import type {ReleaseRecordFilter, ReleaseRecordListing} from '../../../source/release/storage/types.ts';
 import type {TaskUpdate} from '../../../source/shared/progress.ts';
 import type {Result} from '../../../source/shared/result.ts';
-import {reach} from '../../kubernetes/reach.ts';
+import {connectToServer} from '../../kubernetes/connect.ts';
 import {startApiServer, type ApiServer} from '../../support/contracts/api-server.ts';
 import type {ApiReply, ApiServerOptions} from '../../support/contracts/api-types.ts';
 
-const never = new AbortController().signal;
+const neverAborted = new AbortController().signal;
 const everything: ReleaseRecordFilter = {namespace: null, name: null};
 let server: ApiServer | null;
 let connection: Connection | null;
@@ -38,7 +38,7 @@ const putRecord = (name: string, revision: number, status: string, namespace = '
 
 const serve = async (options: Partial<ApiServerOptions> = {}): Promise<ApiServer> => {
 	server = await startApiServer(options);
-	connection = reach(server.url);
+	connection = connectToServer(server.url);
 	return server;
 };
 
@@ -47,12 +47,12 @@ type Drained = {
 	readonly result: Result<ReleaseRecordListing>;
 };
 
-const drain = async (scope = everything, signal = never): Promise<Drained> => {
+const drain = async (scope = everything, signal = neverAborted): Promise<Drained> => {
 	const store = createKubernetesReleaseStore(connection!, {driver: 'secret', namespace: 'payments'});
-	const walk = store.list(scope, signal);
+	const task = store.list(scope, signal);
 	const steps: Array<TaskUpdate<ReleaseRecordListing>> = [];
 	for (;;) {
-		const step = await walk.next();
+		const step = await task.next();
 		if (step.done === true) {
 			return {steps, result: step.value};
 		}
@@ -61,14 +61,15 @@ const drain = async (scope = everything, signal = never): Promise<Drained> => {
 	}
 };
 
-const namesOf = (listing: ReleaseRecordListing): string[] =>
+const formatRecords = (listing: ReleaseRecordListing): string[] =>
 	listing.objects
 		.map(
 			({namespace, name, labels}) =>
 				`${namespace}/${name.replace('sh.helm.release.v1.', '')} ${labels['status']}`,
 		)
 		.toSorted();
-const found = ({result}: Drained): string[] => (result.ok ? namesOf(result.value) : [result.problem.message]);
+const getListedRecords = ({result}: Drained): string[] =>
+	result.ok ? formatRecords(result.value) : [result.problem.message];
 const partials = ({steps}: Drained): ReleaseRecordListing[] =>
 	steps.filter(step => step.kind === 'partial').map(({value}) => value);
 const selectors = (): Array<string | null> => server!.requests.map(({query}) => query.get('labelSelector'));
@@ -81,8 +82,8 @@ describe('listing all records', () => {
 		putRecord('web', 1, 'superseded');
 		putRecord('web', 2, 'failed', 'shop');
 		const drained = await drain();
-		expect(partials(drained).map(namesOf)).toEqual([['payments/api.v2 deployed', 'shop/web.v2 failed']]);
-		expect(found(drained)).toEqual([
+		expect(partials(drained).map(formatRecords)).toEqual([['payments/api.v2 deployed', 'shop/web.v2 failed']]);
+		expect(getListedRecords(drained)).toEqual([
 			'payments/api.v1 superseded',
 			'payments/api.v2 deployed',
 			'payments/web.v1 superseded',
@@ -117,7 +118,7 @@ describe('listing all records', () => {
 		});
 		putRecord('api', 1, 'deployed');
 		const drained = await drain();
-		expect(found(drained)).toEqual(['payments/api.v1 superseded']);
+		expect(getListedRecords(drained)).toEqual(['payments/api.v1 superseded']);
 		expect(selectors()).toHaveLength(2);
 	});
 
@@ -128,7 +129,7 @@ describe('listing all records', () => {
 		};
 		await serve({before: (_request, index) => (index === 1 ? stale : null)});
 		putRecord('api', 1, 'superseded');
-		expect(found(await drain())).toEqual(['payments/api.v1 superseded']);
+		expect(getListedRecords(await drain())).toEqual(['payments/api.v1 superseded']);
 		expect(selectors()).toEqual([
 			'owner=helm,status!=superseded',
 			'owner=helm,status=superseded',
@@ -137,11 +138,13 @@ describe('listing all records', () => {
 	});
 
 	it('compares resourceVersions beyond the safe integer range', async () => {
-		const at = (resourceVersion: string): ApiReply => ({
+		const replyAtVersion = (resourceVersion: string): ApiReply => ({
 			status: 200,
 			body: JSON.stringify({metadata: {resourceVersion}, items: []}),
 		});
-		await serve({before: (_request, index) => at(index === 0 ? '90071992547409931' : '90071992547409930')});
+		await serve({
+			before: (_request, index) => replyAtVersion(index === 0 ? '90071992547409931' : '90071992547409930'),
+		});
 		await drain();
 		expect(selectors()).toHaveLength(3);
 	});
@@ -167,18 +170,18 @@ describe('listing all records', () => {
 	});
 
 	it('stops when aborted during a list', async () => {
-		const stop = new AbortController();
+		const controller = new AbortController();
 		await serve({
 			before(_request, index) {
 				if (index === 1) {
-					stop.abort();
+					controller.abort();
 				}
 
 				return null;
 			},
 		});
 		putRecord('api', 1, 'deployed');
-		const drained = await drain(everything, stop.signal);
+		const drained = await drain(everything, controller.signal);
 		expect(drained.result).toMatchObject({ok: false, problem: {code: 'interrupted'}});
 	});
 
@@ -186,18 +189,18 @@ describe('listing all records', () => {
 		const open = Promise.withResolvers<null>();
 		await serve({before: async (_request, index) => (index === 1 ? open.promise : null)});
 		putRecord('api', 1, 'deployed');
-		const walk = createKubernetesReleaseStore(connection!, {driver: 'secret', namespace: 'payments'}).list(
+		const task = createKubernetesReleaseStore(connection!, {driver: 'secret', namespace: 'payments'}).list(
 			everything,
-			never,
+			neverAborted,
 		);
-		expect(await walk.next()).toMatchObject({done: false, value: {kind: 'partial'}});
-		await walk.return({ok: false, problem: {code: 'interrupted', message: '', hint: null}});
+		expect(await task.next()).toMatchObject({done: false, value: {kind: 'partial'}});
+		await task.return({ok: false, problem: {code: 'interrupted', message: '', hint: null}});
 		open.resolve(null);
 	});
 });
 
 describe('pagination', () => {
-	const pageOf = (names: readonly string[], token: string, version = '5'): ApiReply => ({
+	const createPage = (names: readonly string[], token: string, version = '5'): ApiReply => ({
 		status: 200,
 		body: JSON.stringify({
 			metadata: {resourceVersion: version, ...(token !== '' && {continue: token})},
@@ -208,40 +211,45 @@ describe('pagination', () => {
 		status: 410,
 		body: '{"kind":"Status","reason":"Expired","message":"The provided continue parameter is too old"}',
 	};
-	const empty = pageOf([], '');
+	const empty = createPage([], '');
 	const scope = {namespace: null, name: 'api'};
 
 	it('follows continue tokens and reports progress', async () => {
-		const pages = [pageOf(['a', 'b'], 'one'), pageOf(['c'], 'two'), pageOf(['d'], '')];
+		const pages = [createPage(['a', 'b'], 'one'), createPage(['c'], 'two'), createPage(['d'], '')];
 		await serve({before: (_request, index) => pages[index]!});
 		const drained = await drain(scope);
-		expect(found(drained)).toHaveLength(4);
+		expect(getListedRecords(drained)).toHaveLength(4);
 		expect(drained.steps).toEqual([2, 3].map(done => ({kind: 'progress', what: 'records', done, total: null})));
 		expect(server!.requests.map(({query}) => query.get('continue'))).toEqual([null, 'one', 'two']);
 	});
 
 	it('finds the continue token when metadata follows the items', async () => {
-		const odd: ApiReply = {
+		const itemsFirstReply: ApiReply = {
 			status: 200,
 			body: JSON.stringify({
 				items: [{metadata: {name: 'a', namespace: 'a', annotations: {x: '"metadata":{"continue":"wrong"}'}}}],
 				metadata: {continue: 'right'},
 			}),
 		};
-		await serve({before: (_request, index) => (index === 0 ? odd : pageOf(['b'], ''))});
-		expect(found(await drain(scope))).toHaveLength(2);
+		await serve({before: (_request, index) => (index === 0 ? itemsFirstReply : createPage(['b'], ''))});
+		expect(getListedRecords(await drain(scope))).toHaveLength(2);
 		expect(server!.requests.map(({query}) => query.get('continue'))).toEqual([null, 'right']);
 	});
 
 	it('restarts when a continue token expires', async () => {
-		const pages = [pageOf(['gone', 'b'], 'one'), expired, pageOf(['b'], 'two', '9'), pageOf(['c'], '', '9')];
+		const pages = [
+			createPage(['gone', 'b'], 'one'),
+			expired,
+			createPage(['b'], 'two', '9'),
+			createPage(['c'], '', '9'),
+		];
 		await serve({before: (_request, index) => pages[index]!});
 		const {result} = await drain(scope);
 		expect(result.ok ? result.value.objects.map(({name}) => name) : result).toEqual(['b', 'c']);
 	});
 
 	it('fails when continue tokens keep expiring', async () => {
-		await serve({before: (_request, index) => (index % 2 === 0 ? pageOf(['a'], 'one') : expired)});
+		await serve({before: (_request, index) => (index % 2 === 0 ? createPage(['a'], 'one') : expired)});
 		const {result} = await drain(scope);
 		expect(result).toMatchObject({
 			ok: false,
@@ -276,17 +284,17 @@ describe('listing one release', () => {
 		putRecord('api', 1, 'superseded');
 		putRecord('api', 2, 'deployed');
 		putRecord('api', 1, 'deployed', 'shop');
-		expect(found(await drain({namespace: 'payments', name: 'api'}))).toEqual([
+		expect(getListedRecords(await drain({namespace: 'payments', name: 'api'}))).toEqual([
 			'payments/api.v1 superseded',
 			'payments/api.v2 deployed',
 		]);
-		expect(found(await drain({namespace: null, name: 'api'}))).toHaveLength(3);
+		expect(getListedRecords(await drain({namespace: null, name: 'api'}))).toHaveLength(3);
 		expect(selectors()).toEqual(['owner=helm,name=api', 'owner=helm,name=api']);
 	});
 
 	it.each(['a b', 'a,b', 'x'.repeat(64), '../x'])('sends no request for the invalid name "%s"', async name => {
 		await serve();
-		expect(found(await drain({namespace: null, name}))).toEqual([]);
+		expect(getListedRecords(await drain({namespace: null, name}))).toEqual([]);
 		expect(server!.requests).toEqual([]);
 	});
 });
@@ -298,7 +306,7 @@ describe('permissions', () => {
 		putRecord('api', 2, 'deployed');
 		putRecord('web', 1, 'deployed', 'shop');
 		const drained = await drain();
-		expect(found(drained)).toEqual(['payments/api.v1 superseded', 'payments/api.v2 deployed']);
+		expect(getListedRecords(drained)).toEqual(['payments/api.v1 superseded', 'payments/api.v2 deployed']);
 		for (const listing of [...partials(drained), ...(drained.result.ok ? [drained.result.value] : [])]) {
 			expect(listing).toMatchObject({
 				narrowedTo: 'payments',
@@ -312,7 +320,7 @@ describe('permissions', () => {
 			});
 		}
 
-		expect(found(await drain({namespace: null, name: 'api'}))).toEqual([
+		expect(getListedRecords(await drain({namespace: null, name: 'api'}))).toEqual([
 			'payments/api.v1 superseded',
 			'payments/api.v2 deployed',
 		]);
@@ -346,7 +354,7 @@ describe('permissions', () => {
 		putRecord('api', 1, 'deployed');
 		const {result} = await drain();
 		const store = createKubernetesReleaseStore(connection!, {driver: 'secret', namespace: 'payments'});
-		expect(await store.read(result.ok ? result.value.objects[0]! : null!, never)).toMatchObject({
+		expect(await store.read(result.ok ? result.value.objects[0]! : null!, neverAborted)).toMatchObject({
 			ok: false,
 			problem: {
 				code: 'forbidden',
@@ -414,7 +422,7 @@ describe('reading a record', () => {
 				writers: [],
 				origin: null,
 			},
-			never,
+			neverAborted,
 		);
 		expect(read).toMatchObject({
 			ok: true,

@@ -1,22 +1,22 @@
 import {describe, expect, it} from 'vitest';
 import {createKubernetesReleaseStore} from '../../../source/release/storage/reader.ts';
 import {createKubernetesReleaseWriter} from '../../../source/release/storage/writer.ts';
-import {reach} from '../../kubernetes/reach.ts';
+import {connectToServer} from '../../kubernetes/connect.ts';
 import {failure} from '../../support/contracts/api-replies.ts';
 import {startApiServer} from '../../support/contracts/api-server.ts';
 import type {ApiServerOptions} from '../../support/contracts/api-types.ts';
-import {heldObjects} from '../../support/contracts/ledger-store.ts';
-import {ledgerWriterContract} from '../../support/contracts/ledger-writer.ts';
+import {buildContractRecords} from '../../support/contracts/release-store.ts';
+import {releaseWriterContract} from '../../support/contracts/release-writer.ts';
 
 const now = () => Date.parse('2026-11-02T04:00:00Z');
 
-ledgerWriterContract('kubernetes', async (objects, driver) => {
+releaseWriterContract('kubernetes', async (objects, driver) => {
 	const server = await startApiServer({now});
 	for (const object of objects) {
 		server.put(object);
 	}
 
-	const connection = reach(server.url);
+	const connection = connectToServer(server.url);
 	const store = createKubernetesReleaseStore(connection, {driver, namespace: 'payments'});
 	return {
 		store,
@@ -38,10 +38,10 @@ ledgerWriterContract('kubernetes', async (objects, driver) => {
 describe('failed and ambiguous writes', () => {
 	const content = {payload: 'bmV3', labels: {name: 'api', owner: 'helm', status: 'failed', version: '3'}};
 
-	const opened = async (options: Partial<ApiServerOptions>) => {
+	const setUpWriter = async (options: Partial<ApiServerOptions>) => {
 		const server = await startApiServer({now, ...options});
-		const object = server.put(heldObjects('configmap')[2]!);
-		const connection = reach(server.url);
+		const object = server.put(buildContractRecords('configmap')[2]!);
+		const connection = connectToServer(server.url);
 		const store = createKubernetesReleaseStore(connection, {driver: 'configmap', namespace: 'payments'});
 		const writer = createKubernetesReleaseWriter(connection, store);
 		const read = await store.read(
@@ -65,7 +65,7 @@ describe('failed and ambiguous writes', () => {
 	};
 
 	it('succeeds when the write was applied but the response was lost', async () => {
-		const {writer, record, server, close, writes} = await opened({
+		const {writer, record, server, close, writes} = await setUpWriter({
 			before(request) {
 				if (request.method !== 'PUT') {
 					return null;
@@ -84,7 +84,7 @@ describe('failed and ambiguous writes', () => {
 	});
 
 	it('reports that nothing was written and does not retry', async () => {
-		const {writer, record, close, writes} = await opened({
+		const {writer, record, close, writes} = await setUpWriter({
 			before: ({method}) =>
 				method === 'GET' ? null : failure(500, 'InternalError', 'etcdserver: leader changed'),
 		});
@@ -105,7 +105,7 @@ describe('failed and ambiguous writes', () => {
 	it.each(['<html>', '{"login": "here"}'])(
 		'does not treat a 200 response with body %s as a successful delete',
 		async body => {
-			const {writer, record, close} = await opened({
+			const {writer, record, close} = await setUpWriter({
 				before: ({method}) => (method === 'DELETE' ? {status: 200, body} : null),
 			});
 			expect(await writer.remove(record.object)).toMatchObject({
@@ -118,7 +118,7 @@ describe('failed and ambiguous writes', () => {
 
 	it('reports an unknown outcome when the record cannot be read back', async () => {
 		let isDown = false;
-		const {writer, record, close} = await opened({
+		const {writer, record, close} = await setUpWriter({
 			before({method}) {
 				isDown ||= method === 'PUT';
 				return isDown ? failure(500, 'InternalError', 'etcdserver: no leader') : null;
@@ -133,11 +133,11 @@ describe('failed and ambiguous writes', () => {
 	});
 
 	it('retries after 429 Too Many Requests', async () => {
-		let refusals = 2;
-		const {writer, record, close, writes} = await opened({
+		let remainingRejections = 2;
+		const {writer, record, close, writes} = await setUpWriter({
 			before({method}) {
-				if (method === 'PUT' && refusals > 0) {
-					refusals -= 1;
+				if (method === 'PUT' && remainingRejections > 0) {
+					remainingRejections -= 1;
 					return {...failure(429, 'TooManyRequests', 'too many requests'), headers: {'retry-after': '0'}};
 				}
 
@@ -150,7 +150,9 @@ describe('failed and ambiguous writes', () => {
 	});
 
 	it.each(['update', 'delete', 'create'] as const)('names the missing permission to %s', async verb => {
-		const {writer, record, server, close} = await opened({checkAccess: ({verb: asked}) => asked !== verb});
+		const {writer, record, server, close} = await setUpWriter({
+			checkAccess: ({verb: requestedVerb}) => requestedVerb !== verb,
+		});
 		if (verb === 'create') {
 			server.remove('ConfigMap', 'payments', record.object.name);
 		}

@@ -102,16 +102,21 @@ describe('source ranges', () => {
 	it('records the range of each mapping entry and list item', () => {
 		const text = 'a: &x\n- b: 1\n- [c,\n   d]\ne: *x\n';
 		const read = parseHelmYaml(text, {withRanges: true});
-		const {value: found, locations: places} = read as Extract<typeof read, {readonly ok: true}>;
+		const {value: found, locations} = read as Extract<typeof read, {readonly ok: true}>;
 		const {a} = found as {readonly a: readonly object[]};
-		const cut = (collection: object, part: string | number): string => {
-			const {start, end} = places!.get(collection)!.get(part)!;
+		const sliceRange = (collection: object, part: string | number): string => {
+			const {start, end} = locations!.get(collection)!.get(part)!;
 			return text.slice(start, end);
 		};
 
-		expect(cut(found as object, 'a')).toBe('a: &x\n- b: 1\n- [c,\n   d]');
-		expect(cut(found as object, 'e')).toBe('e: *x');
-		expect([cut(a, 0), cut(a, 1), cut(a[0]!, 'b'), cut(a[1]!, 1)]).toEqual(['b: 1', '[c,\n   d]', 'b: 1', 'd']);
+		expect(sliceRange(found as object, 'a')).toBe('a: &x\n- b: 1\n- [c,\n   d]');
+		expect(sliceRange(found as object, 'e')).toBe('e: *x');
+		expect([sliceRange(a, 0), sliceRange(a, 1), sliceRange(a[0]!, 'b'), sliceRange(a[1]!, 1)]).toEqual([
+			'b: 1',
+			'[c,\n   d]',
+			'b: 1',
+			'd',
+		]);
 	});
 
 	it('omits ranges unless requested', () => {

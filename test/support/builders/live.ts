@@ -10,10 +10,10 @@ import type {Facts, LiveHook} from '../../../source/triage/types.ts';
  * A drift state, optionally followed by a health status (default `ready`), such as `equal failed`. The states are
  * `equal`, `differs`, `missing`, `foreign`, `unlisted`, `unknown` (forbidden) and `unseen` (kind not in the dump).
  */
-export type ObjectWords = string;
+export type ResourceStateSpec = string;
 
 /** The resources of each revision. The drift report covers the highest revision. */
-export type LiveInput = Readonly<Record<number, readonly ObjectWords[]>>;
+export type LiveInput = Readonly<Record<number, readonly ResourceStateSpec[]>>;
 
 /** Facts for a user who cannot read the resources. */
 export const forbidden: Pick<Facts, 'drift' | 'health'> = {
@@ -21,7 +21,7 @@ export const forbidden: Pick<Facts, 'drift' | 'health'> = {
 	health: {known: false, why: 'forbidden', verb: 'get deployments.apps'},
 };
 
-const healthOf = (status: HealthStatus): Health => ({
+const buildHealth = (status: HealthStatus): Health => ({
 	status,
 	reason: status === 'ready' ? null : '0 of 1 replicas are ready',
 	// Only `failed` resources have a pod.
@@ -65,10 +65,10 @@ export const handEdit = (outcome: DriftChange['next']['upgrade']['outcome']): Dr
 });
 
 /** Builds a Deployment named `web-<index>` in the described state. */
-export const buildObject = (words: ObjectWords, index: number, changes?: readonly DriftChange[]): ObjectDrift => {
-	const [word, health = 'ready'] = words.split(' ') as [DriftState | 'unseen', HealthStatus?];
-	const state = word === 'unseen' ? 'unknown' : word;
-	const isThere = state !== 'missing' && state !== 'unknown';
+export const buildObject = (spec: ResourceStateSpec, index: number, changes?: readonly DriftChange[]): ObjectDrift => {
+	const [stateName, health = 'ready'] = spec.split(' ') as [DriftState | 'unseen', HealthStatus?];
+	const state = stateName === 'unseen' ? 'unknown' : stateName;
+	const exists = state !== 'missing' && state !== 'unknown';
 	return {
 		address: `Deployment.apps/shop/web-${index}`,
 		apiVersion: 'apps/v1',
@@ -76,20 +76,20 @@ export const buildObject = (words: ObjectWords, index: number, changes?: readonl
 		namespace: 'shop',
 		name: `web-${index}`,
 		state,
-		why: word === 'unseen' ? 'There is no Deployment here at all.' : null,
+		why: stateName === 'unseen' ? 'There is no Deployment here at all.' : null,
 		changes: changes ?? (state === 'differs' ? [handEdit('restored')] : []),
 		folded: [],
 		extras: [],
 		warnings: [],
 		method: 'local',
-		health: isThere ? healthOf(health) : null,
+		health: exists ? buildHealth(health) : null,
 		document: null,
 		live: null,
 	};
 };
 
 /** Builds the drift and health facts for the resources of a revision. */
-export const liveOf = (
+export const buildLiveFacts = (
 	revision: number,
 	objects: readonly ObjectDrift[],
 	others: LiveInput = {},
@@ -109,10 +109,10 @@ export const liveOf = (
 		},
 		scores: [
 			computeMatchScore(revision, objects),
-			...Object.entries(others).map(([other, words]) =>
+			...Object.entries(others).map(([other, spec]) =>
 				computeMatchScore(
 					Number(other),
-					words.map((word, index) => buildObject(word, index)),
+					spec.map((stateName, index) => buildObject(stateName, index)),
 				),
 			),
 		],
@@ -129,9 +129,9 @@ export const liveOf = (
 export const buildLive = (input: LiveInput, hooks: readonly LiveHook[] = []): Pick<Facts, 'drift' | 'health'> => {
 	const newest = Math.max(...Object.keys(input).map(Number));
 	const {[newest]: own = [], ...others} = input;
-	return liveOf(
+	return buildLiveFacts(
 		newest,
-		own.map((words, index) => buildObject(words, index)),
+		own.map((spec, index) => buildObject(spec, index)),
 		others,
 		hooks,
 	);

@@ -6,7 +6,7 @@ const unused = async (): Promise<never> => {
 };
 
 /** A file system that returns `input` for every `readInput` call and records the calls. Other methods throw. */
-export const oneInput = (
+export const createInputOnlyFiles = (
 	input: Result<Uint8Array>,
 ): {readonly files: FileSystem; readonly asked: ReadonlyArray<{readonly path: string; readonly limit: number}>} => {
 	const asked: Array<{path: string; limit: number}> = [];

@@ -2,7 +2,7 @@
 import {emptyReleasePolicies, type Policy, type PolicyFlags} from '../../../source/config/policy.ts';
 import {resolvePolicy} from '../../../source/config/resolve-policy.ts';
 
-export const policyOf = (flags: PolicyFlags): Policy =>
+export const buildRollbackPolicy = (flags: PolicyFlags): Policy =>
 	resolvePolicy(
 		'rollback',
 		{context: 'kind', namespace: 'shop', name: 'web', isOwned: false},

@@ -75,7 +75,7 @@ const descriptions: Readonly<Record<string, string>> = {
 	uninstalled: 'Uninstallation complete',
 };
 
-const descriptionOf = ({revision, status = 'deployed', description}: RecordInput): string =>
+const getDescription = ({revision, status = 'deployed', description}: RecordInput): string =>
 	description ?? descriptions[status] ?? (revision === 1 ? 'Install complete' : 'Upgrade complete');
 
 const hookJson = ({
@@ -99,7 +99,7 @@ const infoJson = (input: RecordInput): JsonValue => ({
 	first_deployed: at(0),
 	last_deployed: at(input.lastDeployed ?? input.created ?? 0),
 	deleted: '',
-	description: descriptionOf(input),
+	description: getDescription(input),
 	status: input.status ?? 'deployed',
 	...(input.rollbackRevision !== undefined && {rollback_revision: input.rollbackRevision}),
 });
@@ -129,19 +129,26 @@ export const releaseJson = (input: RecordInput): string =>
 		...(input.applyMethod !== undefined && {apply_method: input.applyMethod}),
 	});
 
-const labelsOf = (input: RecordInput): Readonly<Record<string, string>> => {
-	const own = {
+const buildLabels = (input: RecordInput): Readonly<Record<string, string>> => {
+	const helmLabels = {
 		name: input.name ?? 'web',
 		owner: 'helm',
 		status: input.status ?? 'deployed',
 		version: String(input.revision),
 	};
 	return Object.fromEntries(
-		Object.entries({...own, ...input.labels}).filter((entry): entry is [string, string] => entry[1] !== null),
+		Object.entries({...helmLabels, ...input.labels}).filter(
+			(entry): entry is [string, string] => entry[1] !== null,
+		),
 	);
 };
 
-const writersOf = ({created = 0, written, manager = 'Helm', writers = []}: RecordInput): readonly FieldManagerEntry[] =>
+const buildFieldManagers = ({
+	created = 0,
+	written,
+	manager = 'Helm',
+	writers = [],
+}: RecordInput): readonly FieldManagerEntry[] =>
 	created === null
 		? []
 		: [{manager, operation: 'Update', subresource: null, time: at(written ?? created)}, ...writers];
@@ -159,15 +166,15 @@ export const buildObject = (input: RecordInput): StoredObject => {
 		uid: input.uid === undefined ? `uid-${driver}-${namespace}-${name}` : input.uid,
 		resourceVersion: String(100 + input.revision),
 		type: driver === 'configmap' ? null : 'helm.sh/release.v1',
-		labels: labelsOf(input),
+		labels: buildLabels(input),
 		annotations: {},
 		createdAt: created === null ? null : at(created),
-		writers: writersOf(input),
+		writers: buildFieldManagers(input),
 		origin: input.origin ?? null,
 	};
 };
 
-const payloadOf = (input: RecordInput, {kind}: StoredObject): string | null => {
+const buildPayload = (input: RecordInput, {kind}: StoredObject): string | null => {
 	if (input.payload !== undefined) {
 		return input.payload;
 	}
@@ -183,7 +190,7 @@ const payloadOf = (input: RecordInput, {kind}: StoredObject): string | null => {
 /** Builds an encoded record, as a release store returns it. */
 export const buildStored = (input: RecordInput): StoredRecord => {
 	const object = buildObject(input);
-	const payload = payloadOf(input, object);
+	const payload = buildPayload(input, object);
 	return {
 		object,
 		payload,
@@ -206,9 +213,9 @@ export const buildUnread = (input: RecordInput): ReleaseRecord => ({object: buil
 
 /** Builds the history of the first record's release, `web` in `shop` by default. */
 export const buildHistory = (...inputs: readonly RecordInput[]): History =>
-	historyOf(...inputs.map(input => buildRecord(input)));
+	buildHistoryFromRecords(...inputs.map(input => buildRecord(input)));
 
-export const historyOf = (...records: readonly ReleaseRecord[]): History => {
+export const buildHistoryFromRecords = (...records: readonly ReleaseRecord[]): History => {
 	const object = records[0]?.object;
 	return readHistory(
 		{

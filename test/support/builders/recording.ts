@@ -4,13 +4,13 @@ import path from 'node:path';
 import type {StoredRecord} from '../../../source/kubernetes/object-metadata.ts';
 import {parseObjectDump} from '../../../source/release/input/read-objects.ts';
 
-export const recordingOf = (name: string): string =>
+export const getRecordingPath = (name: string): string =>
 	path.join(import.meta.dirname, '../../../fixtures/scenarios', name);
 
 /** Reads the records of a recorded scenario (release `api` in namespace `payments`), sorted by revision. */
-export const recordsOf = (name: string): readonly StoredRecord[] =>
+export const readRecordedRecords = (name: string): readonly StoredRecord[] =>
 	parseObjectDump(
-		readFileSync(path.join(recordingOf(name), 'records.yaml'), 'utf8'),
+		readFileSync(path.join(getRecordingPath(name), 'records.yaml'), 'utf8'),
 		'records.yaml',
 	).records.toSorted((a, b) => Number(a.object.labels['version']) - Number(b.object.labels['version']));
 

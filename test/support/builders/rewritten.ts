@@ -4,7 +4,7 @@ import type {JsonValue} from '../../../source/shared/json.ts';
 type Write = {readonly manager: string; readonly operation: 'Apply' | 'Update'; readonly time: string};
 
 /** Returns the resource with a new resourceVersion and the writer as its only field manager. */
-export const rewritten = (value: JsonValue, {manager, operation, time}: Write): JsonValue => {
+export const simulateWrite = (value: JsonValue, {manager, operation, time}: Write): JsonValue => {
 	const object = value as {readonly metadata: Readonly<Record<string, JsonValue>>};
 	return {
 		...object,

@@ -26,7 +26,7 @@ export const sessionOptions = (options: Partial<SessionOptions> = {}): SessionOp
 });
 
 /** Creates a real session, as the CLI does. Throws on error. */
-export const composed = async (options: Partial<SessionOptions>): Promise<Session> => {
+export const createRealSession = async (options: Partial<SessionOptions>): Promise<Session> => {
 	const session = await createSession(sessionOptions(options));
 	if (!session.ok) {
 		throw new Error(`${session.problem.message} ${session.problem.hint ?? ''}`);

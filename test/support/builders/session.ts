@@ -10,7 +10,7 @@ import {fail, ok, type AppError, type Result} from '../../../source/shared/resul
 import {safeText} from '../../../source/shared/safe-text.ts';
 import {start} from './record.ts';
 
-export type Seen = {
+export type SessionActivity = {
 	readonly reads: string[];
 	readonly learned: Array<string | null>;
 	/** The peak number of concurrent reads. */
@@ -27,10 +27,10 @@ export type SessionInput = Partial<
 	readonly now?: number;
 };
 
-const storeOf = (
+const createFakeStore = (
 	records: readonly StoredRecord[],
 	{refuse, listing, now = 3600}: SessionInput,
-	seen: Seen,
+	seen: SessionActivity,
 ): ReleaseStore => {
 	let running = 0;
 	return {
@@ -79,7 +79,7 @@ const storeOf = (
 	};
 };
 
-const redactorOf = (seen: Seen): Redactor => ({
+const createFakeRedactor = (seen: SessionActivity): Redactor => ({
 	learnRelease(release: Release) {
 		seen.learned.push(release.name);
 	},
@@ -113,8 +113,8 @@ const noFiles: Session['files'] = {
 export const buildSession = (
 	records: readonly StoredRecord[],
 	input: SessionInput = {},
-): {readonly session: Session; readonly seen: Seen} => {
-	const seen: Seen = {reads: [], learned: [], most: 0};
+): {readonly session: Session; readonly seen: SessionActivity} => {
+	const seen: SessionActivity = {reads: [], learned: [], most: 0};
 	return {
 		seen,
 		session: {
@@ -128,7 +128,7 @@ export const buildSession = (
 				helmFlags: [],
 			},
 			driver: input.driver === undefined ? 'secret' : input.driver,
-			store: storeOf(records, input, seen),
+			store: createFakeStore(records, input, seen),
 			writer: null,
 			objects: null,
 			cluster: null,
@@ -140,7 +140,7 @@ export const buildSession = (
 				},
 			},
 			files: noFiles,
-			redactor: redactorOf(seen),
+			redactor: createFakeRedactor(seen),
 			cache: new Map(),
 			config: defaultConfig,
 			connectionFlags: ['--context=eu'],

@@ -14,7 +14,7 @@ export const coreKinds: readonly ApiKind[] = [
 type Entry = {readonly group: string; readonly version: string; readonly kinds: readonly ApiKind[] | null};
 
 /** Builds an aggregated discovery response, keeping the order of versions. */
-const aggregated = (entries: readonly Entry[]): ApiReply =>
+const buildAggregatedReply = (entries: readonly Entry[]): ApiReply =>
 	json(
 		{
 			kind: 'APIGroupDiscoveryList',
@@ -40,7 +40,7 @@ const aggregated = (entries: readonly Entry[]): ApiReply =>
 		'application/json;g=apidiscovery.k8s.io;v=v2;as=APIGroupDiscoveryList',
 	);
 
-const resources = (groupVersion: string, kinds: readonly ApiKind[] | null | undefined): ApiReply =>
+const buildResourceList = (groupVersion: string, kinds: readonly ApiKind[] | null | undefined): ApiReply =>
 	kinds === null || kinds === undefined
 		? failure(503, 'ServiceUnavailable', 'service unavailable')
 		: json({
@@ -53,7 +53,7 @@ const resources = (groupVersion: string, kinds: readonly ApiKind[] | null | unde
 			});
 
 /** Handles `/api`, `/apis` and the resource list of a group version. */
-export const discovery = (configured: Groups, isAggregated: boolean, {path, headers}: ApiRequest): ApiReply => {
+export const handleDiscovery = (configured: Groups, isAggregated: boolean, {path, headers}: ApiRequest): ApiReply => {
 	// A real API server always has a named group.
 	const groups: Groups =
 		Object.keys(configured).length > 0
@@ -64,17 +64,17 @@ export const discovery = (configured: Groups, isAggregated: boolean, {path, head
 		version: apiVersion.split('/')[1]!,
 		kinds,
 	}));
-	const isWhole = isAggregated && String(headers.accept).includes('APIGroupDiscoveryList');
+	const usesAggregated = isAggregated && String(headers.accept).includes('APIGroupDiscoveryList');
 	switch (path) {
 		case '/api': {
-			return isWhole
-				? aggregated([{group: '', version: 'v1', kinds: coreKinds}])
+			return usesAggregated
+				? buildAggregatedReply([{group: '', version: 'v1', kinds: coreKinds}])
 				: json({kind: 'APIVersions', versions: ['v1']});
 		}
 
 		case '/apis': {
-			return isWhole
-				? aggregated(entries)
+			return usesAggregated
+				? buildAggregatedReply(entries)
 				: json({
 						kind: 'APIGroupList',
 						groups: entries.map(({group, version: name}) => ({
@@ -85,12 +85,12 @@ export const discovery = (configured: Groups, isAggregated: boolean, {path, head
 		}
 
 		case '/api/v1': {
-			return resources('v1', coreKinds);
+			return buildResourceList('v1', coreKinds);
 		}
 
 		default: {
 			const name = path.replace('/apis/', '');
-			return resources(name, groups[name]);
+			return buildResourceList(name, groups[name]);
 		}
 	}
 };

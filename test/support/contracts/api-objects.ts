@@ -3,11 +3,15 @@ import {randomUUID} from 'node:crypto';
 import {applyJsonPatch, type JsonPatch} from '../../../source/shared/json-patch.ts';
 import type {JsonValue} from '../../../source/shared/json.ts';
 import {failure, json} from './api-replies.ts';
-import {selects, selectsFields} from './api-selector.ts';
+import {matchesFields, matchesLabels} from './api-selector.ts';
 import type {ApiKind, ApiObject, ApiReply, ApiRequest} from './api-types.ts';
 
 /** A null namespace means all namespaces, or a cluster-scoped kind. */
-export type ApiPlace = {readonly resource: ApiKind; readonly apiVersion: string; readonly namespace: string | null};
+export type ApiCollection = {
+	readonly resource: ApiKind;
+	readonly apiVersion: string;
+	readonly namespace: string | null;
+};
 
 export type ApiObjects = {
 	/** Creates or replaces a resource and returns it. Assigns a resourceVersion unless it has one. */
@@ -15,15 +19,15 @@ export type ApiObjects = {
 	readonly remove: (kind: string, namespace: string, name: string) => void;
 	/** Expires all continue tokens issued so far. */
 	readonly expireTokens: () => void;
-	readonly list: (place: ApiPlace, request: ApiRequest) => ApiReply;
-	readonly one: (place: ApiPlace, name: string, request: ApiRequest) => ApiReply;
+	readonly list: (collection: ApiCollection, request: ApiRequest) => ApiReply;
+	readonly one: (collection: ApiCollection, name: string, request: ApiRequest) => ApiReply;
 	/**
 	 * Handles a create, update, JSON patch or delete. Returns 409 for a uid or resourceVersion mismatch and 422 for a
 	 * failed patch test. Deleting a resource with finalizers only sets its deletionTimestamp.
 	 */
 	readonly write: (
 		verb: 'create' | 'update' | 'delete' | 'patch',
-		place: ApiPlace,
+		collection: ApiCollection,
 		name: string | null,
 		request: ApiRequest,
 	) => ApiReply;
@@ -32,7 +36,7 @@ export type ApiObjects = {
 const address = ({kind, metadata}: ApiObject): string => `${kind}/${metadata.namespace ?? ''}/${metadata.name}`;
 
 /** Sorts by namespace and name, like etcd keys. */
-const inOrder = (objects: Iterable<ApiObject>): ApiObject[] =>
+const sortByKey = (objects: Iterable<ApiObject>): ApiObject[] =>
 	[...objects].toSorted((one, other) => (address(one) < address(other) ? -1 : 1));
 
 const metadataOnly = (object: ApiObject): object => ({
@@ -42,17 +46,17 @@ const metadataOnly = (object: ApiObject): object => ({
 });
 
 /** List items omit kind and apiVersion, unlike PartialObjectMetadata items. */
-const inList = ({kind: _kind, apiVersion: _apiVersion, ...object}: ApiObject): object => object;
+const toListItem = ({kind: _kind, apiVersion: _apiVersion, ...object}: ApiObject): object => object;
 
 const isPartial = ({headers}: ApiRequest): boolean => String(headers.accept).includes('as=PartialObjectMetadata');
 
-const groupOf = (apiVersion: string): string => (apiVersion.includes('/') ? apiVersion.split('/')[0]! : '');
+const getGroup = (apiVersion: string): string => (apiVersion.includes('/') ? apiVersion.split('/')[0]! : '');
 
 const withoutVersion = ({
 	metadata: {resourceVersion: _, ...metadata},
 }: ApiObject): Omit<ApiObject['metadata'], 'resourceVersion'> => metadata;
 
-type Guard = {readonly uid?: string; readonly resourceVersion?: string};
+type Preconditions = {readonly uid?: string; readonly resourceVersion?: string};
 
 const notFound = ({plural}: ApiKind, name: string): ApiReply =>
 	failure(404, 'NotFound', `${plural} "${name}" not found`, {name, kind: plural});
@@ -83,13 +87,17 @@ export const createApiObjects = (now: () => number): ApiObjects => {
 	};
 
 	/** Applies a JSON patch. A terminating resource is deleted once its last finalizer is removed. */
-	const changed = (held: ApiObject, patch: unknown, keep: (next: Partial<ApiObject>) => ApiObject): ApiReply => {
-		const patched = applyJsonPatch(held as unknown as JsonValue, patch as JsonPatch);
+	const applyPatch = (
+		existing: ApiObject,
+		patch: unknown,
+		save: (next: Partial<ApiObject>) => ApiObject,
+	): ApiReply => {
+		const patched = applyJsonPatch(existing as unknown as JsonValue, patch as JsonPatch);
 		if (!patched.ok) {
 			return failure(422, 'Invalid', 'the server rejected our request due to an error in our request');
 		}
 
-		const object = keep(patched.value as unknown as ApiObject);
+		const object = save(patched.value as unknown as ApiObject);
 		if (object.metadata.deletionTimestamp !== undefined && (object.metadata.finalizers ?? []).length === 0) {
 			objects.delete(address(object));
 		}
@@ -120,13 +128,13 @@ export const createApiObjects = (now: () => number): ApiObjects => {
 
 			const all =
 				snapshot?.rest ??
-				inOrder(objects.values()).filter(
+				sortByKey(objects.values()).filter(
 					object =>
 						object.kind === kind &&
-						groupOf(object.apiVersion!) === groupOf(apiVersion) &&
+						getGroup(object.apiVersion!) === getGroup(apiVersion) &&
 						(namespace === null || object.metadata.namespace === namespace) &&
-						selects(query.get('labelSelector') ?? '', object.metadata.labels ?? {}) &&
-						selectsFields(query.get('fieldSelector') ?? '', object),
+						matchesLabels(query.get('labelSelector') ?? '', object.metadata.labels ?? {}) &&
+						matchesFields(query.get('fieldSelector') ?? '', object),
 				);
 			const state = snapshot?.version ?? version;
 			const limit = Number(query.get('limit') ?? 0);
@@ -141,22 +149,24 @@ export const createApiObjects = (now: () => number): ApiObjects => {
 				kind: isMetadata ? 'PartialObjectMetadataList' : `${kind}List`,
 				apiVersion: isMetadata ? 'meta.k8s.io/v1' : apiVersion,
 				metadata: {resourceVersion: String(state), ...(next !== '' && {continue: next})},
-				items: page.map(object => (isMetadata ? metadataOnly(object) : inList(object))),
+				items: page.map(object => (isMetadata ? metadataOnly(object) : toListItem(object))),
 			});
 		},
 		one({resource, apiVersion, namespace}, name, request) {
 			const object = objects.get(`${resource.kind}/${namespace ?? ''}/${name}`);
-			return object === undefined || groupOf(object.apiVersion!) !== groupOf(apiVersion)
+			return object === undefined || getGroup(object.apiVersion!) !== getGroup(apiVersion)
 				? notFound(resource, name)
 				: json(isPartial(request) ? metadataOnly(object) : {...object, apiVersion});
 		},
 		write(verb, {resource, apiVersion, namespace}, name, request) {
 			const body = JSON.parse(request.body) as unknown;
-			const sent = (Array.isArray(body) ? {} : body) as Partial<ApiObject> & {readonly preconditions?: Guard};
+			const sent = (Array.isArray(body) ? {} : body) as Partial<ApiObject> & {
+				readonly preconditions?: Preconditions;
+			};
 			const target = name ?? sent.metadata?.name ?? '';
 			const key = `${resource.kind}/${namespace ?? ''}/${target}`;
-			const held = objects.get(key);
-			const kept = (next: Partial<ApiObject> = sent): ApiObject => {
+			const existing = objects.get(key);
+			const saveObject = (next: Partial<ApiObject> = sent): ApiObject => {
 				const {resourceVersion: _, ...metadata} = next.metadata!;
 				const entry = {
 					manager: request.query.get('fieldManager') ?? 'unknown',
@@ -183,26 +193,26 @@ export const createApiObjects = (now: () => number): ApiObjects => {
 			};
 
 			if (verb === 'create') {
-				return held === undefined
-					? {...json(kept()), status: 201}
+				return existing === undefined
+					? {...json(saveObject()), status: 201}
 					: failure(409, 'AlreadyExists', `${resource.plural} "${target}" already exists`, {
 							name: target,
 							kind: resource.plural,
 						});
 			}
 
-			if (held === undefined) {
+			if (existing === undefined) {
 				return notFound(resource, target);
 			}
 
 			if (verb === 'patch') {
-				return changed(held, body, kept);
+				return applyPatch(existing, body, saveObject);
 			}
 
-			const guard: Guard = (verb === 'delete' ? sent.preconditions : sent.metadata) ?? {};
+			const guard: Preconditions = (verb === 'delete' ? sent.preconditions : sent.metadata) ?? {};
 			if (
-				(guard.uid ?? held.metadata.uid) !== held.metadata.uid ||
-				(guard.resourceVersion ?? held.metadata.resourceVersion) !== held.metadata.resourceVersion
+				(guard.uid ?? existing.metadata.uid) !== existing.metadata.uid ||
+				(guard.resourceVersion ?? existing.metadata.resourceVersion) !== existing.metadata.resourceVersion
 			) {
 				return failure(
 					409,
@@ -212,12 +222,12 @@ export const createApiObjects = (now: () => number): ApiObjects => {
 				);
 			}
 
-			if (verb === 'delete' && (held.metadata.finalizers ?? []).length > 0) {
+			if (verb === 'delete' && (existing.metadata.finalizers ?? []).length > 0) {
 				return json(
 					put({
-						...held,
+						...existing,
 						metadata: {
-							...withoutVersion(held),
+							...withoutVersion(existing),
 							deletionTimestamp: new Date(now()).toISOString().replace(/\.\d+/v, ''),
 						},
 					}),
@@ -230,7 +240,7 @@ export const createApiObjects = (now: () => number): ApiObjects => {
 				return json({kind: 'Status', apiVersion: 'v1', status: 'Success'});
 			}
 
-			return json(kept());
+			return json(saveObject());
 		},
 	};
 };

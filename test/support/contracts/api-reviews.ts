@@ -17,13 +17,10 @@ export type Reviews = {
 	readonly allowed: (attributes: Readonly<Record<string, string>>) => boolean;
 };
 
-export const everything: readonly Rule[] = [{verbs: ['*'], apiGroups: ['*'], resources: ['*']}];
+export const allowAllRules: readonly Rule[] = [{verbs: ['*'], apiGroups: ['*'], resources: ['*']}];
 
 /** Returns null if the request is not a review. */
-export const answerToReview = (
-	{method, path, body}: ApiRequest,
-	{rules, allowed, person}: Reviews,
-): ApiReply | null => {
+export const handleReview = ({method, path, body}: ApiRequest, {rules, allowed, person}: Reviews): ApiReply | null => {
 	if (method === 'POST' && path === '/apis/authentication.k8s.io/v1/selfsubjectreviews' && person !== undefined) {
 		return {
 			...json({

@@ -1,5 +1,5 @@
 /** Supports comma-separated `a=b`, `a!=b`, `a` and `!a` terms. */
-export const selects = (selector: string, labels: Readonly<Record<string, string>>): boolean =>
+export const matchesLabels = (selector: string, labels: Readonly<Record<string, string>>): boolean =>
 	selector === '' ||
 	selector.split(',').every(term => {
 		const {key, operator, value} = /^(?<key>[^!=]+)(?<operator>==?|!=)(?<value>.*)$/v.exec(term)?.groups ?? {
@@ -24,7 +24,7 @@ export const selects = (selector: string, labels: Readonly<Record<string, string
 	});
 
 /** Supports comma-separated `a.b=c` and `a.b!=c` terms on any field. */
-export const selectsFields = (selector: string, object: Readonly<Record<string, unknown>>): boolean =>
+export const matchesFields = (selector: string, object: Readonly<Record<string, unknown>>): boolean =>
 	selector === '' ||
 	selector.split(',').every(term => {
 		const {path, operator, value} = /^(?<path>[^!=]+)(?<operator>==?|!=)(?<value>.*)$/v.exec(term)!.groups!;

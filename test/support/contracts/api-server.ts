@@ -11,10 +11,10 @@ import https from 'node:https';
 import type {AddressInfo} from 'node:net';
 import {text} from 'node:stream/consumers';
 import zlib from 'node:zlib';
-import {coreKinds, discovery} from './api-discovery.ts';
+import {coreKinds, handleDiscovery} from './api-discovery.ts';
 import {createApiObjects, type ApiObjects} from './api-objects.ts';
 import {failure} from './api-replies.ts';
-import type {ApiReply, ApiRequest, ApiServerOptions, Right} from './api-types.ts';
+import type {AccessRequest, ApiReply, ApiRequest, ApiServerOptions} from './api-types.ts';
 
 export type ApiServer = Pick<ApiObjects, 'put' | 'remove' | 'expireTokens'> & {
 	readonly url: string;
@@ -32,13 +32,13 @@ const send = (
 	time: number,
 ): void => {
 	// The real API server compresses responses over 128 KiB.
-	const packs = body.length > 128 * 1024 && (request.headers['accept-encoding'] ?? '').includes('gzip');
-	const bytes = packs ? zlib.gzipSync(body, {level: 1}) : Buffer.from(body);
+	const shouldCompress = body.length > 128 * 1024 && (request.headers['accept-encoding'] ?? '').includes('gzip');
+	const bytes = shouldCompress ? zlib.gzipSync(body, {level: 1}) : Buffer.from(body);
 	response.writeHead(status, {
 		'content-type': 'application/json',
 		date: new Date(time).toUTCString(),
 		...headers,
-		...(packs && {'content-encoding': 'gzip'}),
+		...(shouldCompress && {'content-encoding': 'gzip'}),
 		'content-length': bytes.length,
 	});
 	response.end(bytes);
@@ -57,18 +57,18 @@ const defaults: ApiServerOptions = {
 const objectPath =
 	/^\/(?:api|apis\/(?<group>[^\/]+))\/(?<version>v[^\/]+)(?:\/namespaces\/(?<namespace>[^\/]+))?\/(?<plural>[a-z]+)(?:\/(?<name>[^\/]+))?(?<log>\/log)?$/v;
 
-const verbs: Readonly<Record<string, Right['verb']>> = {
+const verbs: Readonly<Record<string, AccessRequest['verb']>> = {
 	PATCH: 'patch',
 	PUT: 'update',
 	POST: 'create',
 	DELETE: 'delete',
 };
 
-const isWrite = (verb: Right['verb']): verb is 'create' | 'update' | 'delete' | 'patch' =>
+const isWrite = (verb: AccessRequest['verb']): verb is 'create' | 'update' | 'delete' | 'patch' =>
 	['create', 'update', 'delete', 'patch'].includes(verb);
 
 /** Returns null if the path is not a resource path. */
-const routeOf = ({path, method}: ApiRequest, groups: ApiServerOptions['groups']) => {
+const parseRoute = ({path, method}: ApiRequest, groups: ApiServerOptions['groups']) => {
 	const parts = objectPath.exec(path)?.groups;
 	if (parts === undefined) {
 		return null;
@@ -78,7 +78,7 @@ const routeOf = ({path, method}: ApiRequest, groups: ApiServerOptions['groups'])
 	const apiVersion = group === '' ? 'v1' : `${group}/${parts['version']}`;
 	const kinds = group === '' ? coreKinds : (groups[apiVersion] ?? []);
 	const name = parts['name'] === undefined ? null : decodeURIComponent(parts['name']);
-	const verb: Right['verb'] = verbs[method] ?? (name === null ? 'list' : 'get');
+	const verb: AccessRequest['verb'] = verbs[method] ?? (name === null ? 'list' : 'get');
 	return {
 		group,
 		apiVersion,
@@ -92,20 +92,20 @@ const routeOf = ({path, method}: ApiRequest, groups: ApiServerOptions['groups'])
 
 /** Starts a server on a free loopback port with a `kube-system` namespace. The caller must close it. */
 export const startApiServer = async (options: Partial<ApiServerOptions> = {}): Promise<ApiServer> => {
-	const all: ApiServerOptions = {...defaults, ...options};
-	const {tls, tokens, checkAccess: may, before, now} = all;
+	const settings: ApiServerOptions = {...defaults, ...options};
+	const {tls, tokens, checkAccess, before, now} = settings;
 	const objects = createApiObjects(now);
 	const requests: ApiRequest[] = [];
 	let sockets = 0;
 
-	const answer = (request: ApiRequest): ApiReply => {
+	const respond = (request: ApiRequest): ApiReply => {
 		if (request.user === '') {
 			return failure(401, 'Unauthorized', 'Unauthorized');
 		}
 
-		const route = routeOf(request, all.groups);
+		const route = parseRoute(request, settings.groups);
 		if (route === null && /^\/apis?(?:\/|$)/v.test(request.path)) {
-			return discovery(all.groups, all.aggregated, request);
+			return handleDiscovery(settings.groups, settings.aggregated, request);
 		}
 
 		if (route?.resource === undefined) {
@@ -114,7 +114,7 @@ export const startApiServer = async (options: Partial<ApiServerOptions> = {}): P
 
 		const {group, apiVersion, resource, namespace, name, verb, isLog} = route;
 		const plural = `${resource.plural}${isLog ? '/log' : ''}`;
-		if (!may({user: request.user, verb, resource: plural, namespace})) {
+		if (!checkAccess({user: request.user, verb, resource: plural, namespace})) {
 			const kind = group === '' ? resource.plural : `${resource.plural}.${group}`;
 			const named = name === null ? kind : `${kind} "${name}"`;
 			return failure(
@@ -129,12 +129,12 @@ export const startApiServer = async (options: Partial<ApiServerOptions> = {}): P
 			return failure(405, 'MethodNotAllowed', 'the server does not allow this method on the requested resource');
 		}
 
-		const place = {resource, apiVersion, namespace};
+		const collection = {resource, apiVersion, namespace};
 		if (isWrite(verb)) {
-			return objects.write(verb, place, name, request);
+			return objects.write(verb, collection, name, request);
 		}
 
-		return name === null ? objects.list(place, request) : objects.one(place, name, request);
+		return name === null ? objects.list(collection, request) : objects.one(collection, name, request);
 	};
 
 	const handle = async (incoming: IncomingMessage, response: ServerResponse): Promise<void> => {
@@ -150,7 +150,7 @@ export const startApiServer = async (options: Partial<ApiServerOptions> = {}): P
 			user: tokens === null ? 'admin' : (tokens[token] ?? ''),
 		};
 		requests.push(request);
-		send(incoming, response, (await before(request, requests.length - 1)) ?? answer(request), now());
+		send(incoming, response, (await before(request, requests.length - 1)) ?? respond(request), now());
 	};
 
 	const listener = (incoming: IncomingMessage, response: ServerResponse): void => {

@@ -39,7 +39,7 @@ export type ApiReply = {
 	readonly headers?: Readonly<Record<string, string>>;
 };
 
-export type Right = {
+export type AccessRequest = {
 	readonly user: string;
 	readonly verb: 'get' | 'list' | 'patch' | 'update' | 'create' | 'delete';
 	readonly resource: string;
@@ -53,7 +53,7 @@ export type ApiServerOptions = {
 	readonly tls: ServerOptions | null;
 	/** Maps bearer tokens to users. Null authenticates every request as `admin`. */
 	readonly tokens: Readonly<Record<string, string>> | null;
-	readonly checkAccess: (right: Right) => boolean;
+	readonly checkAccess: (access: AccessRequest) => boolean;
 	/** Intercepts each request. Return a reply to override the server, or null to pass the request on. */
 	readonly before: (request: ApiRequest, index: number) => ApiReply | null | Promise<ApiReply | null>;
 	/** Whether to serve aggregated discovery (Kubernetes 1.26 and later). */

@@ -7,7 +7,7 @@ import type {Result} from '../../../source/shared/result.ts';
 import type {ApiKind} from './api-types.ts';
 
 /** A resource as the API server returns it. */
-export type HeldObject = {
+export type ResourceFixture = {
 	readonly apiVersion: string;
 	readonly kind: string;
 	readonly metadata: {
@@ -22,7 +22,7 @@ export type HeldObject = {
 	readonly [key: string]: JsonValue;
 };
 
-export type HeldCluster = {
+export type ClusterFixture = {
 	readonly cluster: Cluster;
 	/** Whether this is a file dump, which may be incomplete. */
 	readonly isFolder: boolean;
@@ -40,7 +40,7 @@ export const servedGroups: Readonly<Record<string, readonly ApiKind[]>> = {
 /** The default namespace for lookups. */
 export const sessionNamespace = 'shop';
 
-const never = new AbortController().signal;
+const neverAborted = new AbortController().signal;
 let count = 0;
 
 type Content = Readonly<Record<string, JsonValue>> & {readonly labels?: Readonly<Record<string, string>>};
@@ -48,12 +48,12 @@ type Content = Readonly<Record<string, JsonValue>> & {readonly labels?: Readonly
 /** Builds a resource from a type such as `v1 ConfigMap` and a NAMESPACE/NAME address. */
 const object = (
 	type: string,
-	place: string,
+	address: string,
 	{labels = {}, ...more}: Content = {},
 	...[manager, operation]: readonly [manager: string, operation: string] | readonly []
-): HeldObject => {
+): ResourceFixture => {
 	const [apiVersion, kind] = type.split(' ') as [string, string];
-	const [namespace, name] = place.split('/');
+	const [namespace, name] = address.split('/');
 	count += 1;
 	return {
 		apiVersion,
@@ -82,8 +82,8 @@ const object = (
 
 const helm = {'app.kubernetes.io/managed-by': 'Helm'};
 
-const deployment = (place: string): HeldObject =>
-	object('apps/v1 Deployment', place, {
+const deployment = (address: string): ResourceFixture =>
+	object('apps/v1 Deployment', address, {
 		spec: {replicas: 2, template: {spec: {containers: [{name: 'api', image: 'registry.example.test/api:1.4.0'}]}}},
 		labels: {...helm, app: 'api'},
 	});
@@ -95,7 +95,7 @@ const many = Array.from({length: 30}, (_, index) =>
 /** A ConfigMap with a field that kubectl edit took over from Helm. */
 export const contested = object('v1 ConfigMap', 'shop/contested', {data: {size: '7'}}, 'kubectl-edit', 'Update');
 
-const objects: readonly HeldObject[] = [
+const objects: readonly ResourceFixture[] = [
 	deployment('shop/api'),
 	deployment('payments/api'),
 	object('v1 ConfigMap', 'shop/settings', {
@@ -125,36 +125,40 @@ const objects: readonly HeldObject[] = [
 	...many,
 ];
 
-const name = (apiVersion: string, kind: string, namespace: string | null, last: string): ObjectName => ({
+const name = (apiVersion: string, kind: string, namespace: string | null, resourceName: string): ObjectName => ({
 	apiVersion,
 	kind,
 	namespace,
-	name: last,
+	name: resourceName,
 });
 
-const configMap = (namespace: string | null, last: string): ObjectName => name('v1', 'ConfigMap', namespace, last);
+const configMap = (namespace: string | null, resourceName: string): ObjectName =>
+	name('v1', 'ConfigMap', namespace, resourceName);
 
 /** Reduces each result to its lookup status or error code. */
-const told = (answers: ReadonlyArray<Result<ResourceLookup>>): readonly string[] =>
-	answers.map(answer => (answer.ok ? answer.value.found : answer.problem.code));
+const toOutcomes = (results: ReadonlyArray<Result<ResourceLookup>>): readonly string[] =>
+	results.map(result => (result.ok ? result.value.found : result.problem.code));
 
-const valueOf = (answer: Result<ResourceLookup> | undefined): JsonValue =>
-	answer?.ok === true && answer.value.found === 'here' ? answer.value.value : null;
+const getFoundValue = (result: Result<ResourceLookup> | undefined): JsonValue =>
+	result?.ok === true && result.value.found === 'here' ? result.value.value : null;
 
-export const clusterContract = (adapter: string, hold: (held: readonly HeldObject[]) => Promise<HeldCluster>): void => {
+export const clusterContract = (
+	adapter: string,
+	setUp: (fixture: readonly ResourceFixture[]) => Promise<ClusterFixture>,
+): void => {
 	describe(`Cluster contract (${adapter})`, () => {
-		let held: HeldCluster;
+		let fixture: ClusterFixture;
 
 		beforeEach(async () => {
-			held = await hold(objects);
+			fixture = await setUp(objects);
 		});
 
 		afterEach(async () => {
-			await held.close();
+			await fixture.close();
 		});
 
 		const list = async (query: Partial<ListQuery>): Promise<readonly string[] | string> => {
-			const listed = await held.cluster.list(
+			const listed = await fixture.cluster.list(
 				{
 					apiVersion: 'v1',
 					kind: 'ConfigMap',
@@ -164,12 +168,12 @@ export const clusterContract = (adapter: string, hold: (held: readonly HeldObjec
 					limit: null,
 					...query,
 				},
-				never,
+				neverAborted,
 			);
 			return listed.ok
 				? listed.value
 						.map(value => {
-							const {metadata} = value as HeldObject;
+							const {metadata} = value as ResourceFixture;
 							return `${metadata.namespace ?? ''}/${metadata.name}`;
 						})
 						.toSorted()
@@ -178,16 +182,16 @@ export const clusterContract = (adapter: string, hold: (held: readonly HeldObjec
 
 		describe('read', () => {
 			it('returns full resources in request order, including duplicates', async () => {
-				const answers = await held.cluster.read(
+				const results = await fixture.cluster.read(
 					[
 						configMap('shop', 'settings'),
 						name('apps/v1', 'Deployment', 'shop', 'api'),
 						configMap('shop', 'limits'),
 						configMap('shop', 'settings'),
 					],
-					never,
+					neverAborted,
 				);
-				expect(answers.map(answer => valueOf(answer))).toEqual([
+				expect(results.map(result => getFoundValue(result))).toEqual([
 					objects[2],
 					objects[0],
 					objects[3],
@@ -196,39 +200,42 @@ export const clusterContract = (adapter: string, hold: (held: readonly HeldObjec
 			});
 
 			it('returns many resources of one kind and namespace', async () => {
-				const answers = await held.cluster.read(
+				const results = await fixture.cluster.read(
 					many.toReversed().map(({metadata}) => configMap('many', metadata.name)),
-					never,
+					neverAborted,
 				);
-				expect(answers.map(answer => valueOf(answer))).toEqual(many.toReversed());
+				expect(results.map(result => getFoundValue(result))).toEqual(many.toReversed());
 			});
 
 			it('distinguishes resources with the same name by kind and namespace', async () => {
-				const answers = await held.cluster.read(
+				const results = await fixture.cluster.read(
 					[
 						configMap('payments', 'settings'),
 						name('apps/v1', 'Deployment', 'payments', 'api'),
 						configMap('shop', 'api'),
 					],
-					never,
+					neverAborted,
 				);
-				expect(answers.map(answer => valueOf(answer))).toEqual([objects[4], objects[1], null]);
+				expect(results.map(result => getFoundValue(result))).toEqual([objects[4], objects[1], null]);
 			});
 
 			it('defaults to the session namespace and ignores it for cluster-scoped kinds', async () => {
-				const answers = await held.cluster.read(
+				const results = await fixture.cluster.read(
 					[
 						configMap(null, 'settings'),
 						name('rbac.authorization.k8s.io/v1', 'ClusterRole', 'shop', 'viewer'),
 					],
-					never,
+					neverAborted,
 				);
-				expect(answers.map(answer => valueOf(answer))).toEqual([objects[2], objects[5]]);
+				expect(results.map(result => getFoundValue(result))).toEqual([objects[2], objects[5]]);
 			});
 
 			it('falls back to another API version of the kind', async () => {
-				const [answer] = await held.cluster.read([name('apps/v1beta2', 'Deployment', 'shop', 'api')], never);
-				expect(valueOf(answer)).toMatchObject({
+				const [result] = await fixture.cluster.read(
+					[name('apps/v1beta2', 'Deployment', 'shop', 'api')],
+					neverAborted,
+				);
+				expect(getFoundValue(result)).toMatchObject({
 					apiVersion: 'apps/v1',
 					kind: 'Deployment',
 					metadata: {name: 'api'},
@@ -236,7 +243,7 @@ export const clusterContract = (adapter: string, hold: (held: readonly HeldObjec
 			});
 
 			it('reports a resource as absent only when that is certain', async () => {
-				const answers = await held.cluster.read(
+				const results = await fixture.cluster.read(
 					[
 						configMap('shop', 'gone'),
 						name('apps/v1', 'Deployment', 'shop', 'gone'),
@@ -244,28 +251,34 @@ export const clusterContract = (adapter: string, hold: (held: readonly HeldObjec
 						name('apps/v1', 'Deployment', 'many', 'api'),
 						name('widgets.example.test/v1', 'Widget', 'shop', 'api'),
 					],
-					never,
+					neverAborted,
 				);
-				const nobodyKnows = held.isFolder ? 'unseen' : 'absent';
-				expect(told(answers)).toEqual(['absent', 'absent', nobodyKnows, nobodyKnows, nobodyKnows]);
+				const uncoveredStatus = fixture.isFolder ? 'unseen' : 'absent';
+				expect(toOutcomes(results)).toEqual([
+					'absent',
+					'absent',
+					uncoveredStatus,
+					uncoveredStatus,
+					uncoveredStatus,
+				]);
 			});
 
 			it('reports an invalid name as absent', async () => {
-				const answers = await held.cluster.read(
+				const results = await fixture.cluster.read(
 					[configMap('shop', '..'), configMap('shop', 'a/b'), configMap('shop', '')],
-					never,
+					neverAborted,
 				);
-				expect(told(answers)).toEqual(['absent', 'absent', 'absent']);
+				expect(toOutcomes(results)).toEqual(['absent', 'absent', 'absent']);
 			});
 
 			it('returns an empty list for no targets', async () => {
-				expect(await held.cluster.read([], never)).toEqual([]);
+				expect(await fixture.cluster.read([], neverAborted)).toEqual([]);
 			});
 
 			it('stops when the signal aborts', async () => {
 				expect(
-					told(
-						await held.cluster.read(
+					toOutcomes(
+						await fixture.cluster.read(
 							[configMap('shop', 'settings'), configMap('shop', 'limits')],
 							AbortSignal.abort(),
 						),
@@ -276,7 +289,7 @@ export const clusterContract = (adapter: string, hold: (held: readonly HeldObjec
 
 		describe('list', () => {
 			it('returns full resources of one kind and namespace', async () => {
-				const listed = await held.cluster.list(
+				const listed = await fixture.cluster.list(
 					{
 						apiVersion: 'apps/v1',
 						kind: 'Deployment',
@@ -285,7 +298,7 @@ export const clusterContract = (adapter: string, hold: (held: readonly HeldObjec
 						fieldSelector: null,
 						limit: null,
 					},
-					never,
+					neverAborted,
 				);
 				expect(listed).toEqual({ok: true, value: [objects[0]]});
 			});
@@ -325,14 +338,14 @@ export const clusterContract = (adapter: string, hold: (held: readonly HeldObjec
 			});
 
 			it('returns an empty list when nothing exists, or an error for a file dump', async () => {
-				const nothing = held.isFolder ? 'not-found' : [];
+				const nothing = fixture.isFolder ? 'not-found' : [];
 				expect(await list({namespace: 'empty'})).toEqual(nothing);
 				expect(await list({apiVersion: 'widgets.example.test/v1', kind: 'Widget'})).toEqual(nothing);
 			});
 
 			it('stops when the signal aborts', async () => {
 				expect(
-					await held.cluster.list(
+					await fixture.cluster.list(
 						{
 							apiVersion: 'v1',
 							kind: 'ConfigMap',
@@ -349,7 +362,7 @@ export const clusterContract = (adapter: string, hold: (held: readonly HeldObjec
 
 		describe('getMetadata', () => {
 			it('returns the uid, resourceVersion, labels and field managers', async () => {
-				expect(await held.cluster.getMetadata(configMap('shop', 'settings'), never)).toEqual({
+				expect(await fixture.cluster.getMetadata(configMap('shop', 'settings'), neverAborted)).toEqual({
 					ok: true,
 					value: {
 						uid: objects[2]!.metadata.uid,
@@ -364,57 +377,57 @@ export const clusterContract = (adapter: string, hold: (held: readonly HeldObjec
 			});
 
 			it('returns null for a missing resource, or an error if a file dump does not cover it', async () => {
-				expect(await held.cluster.getMetadata(configMap('shop', 'gone'), never)).toEqual({
+				expect(await fixture.cluster.getMetadata(configMap('shop', 'gone'), neverAborted)).toEqual({
 					ok: true,
 					value: null,
 				});
-				expect(await held.cluster.getMetadata(configMap('empty', 'gone'), never)).toMatchObject(
-					held.isFolder ? {ok: false, problem: {code: 'not-found'}} : {ok: true, value: null},
+				expect(await fixture.cluster.getMetadata(configMap('empty', 'gone'), neverAborted)).toMatchObject(
+					fixture.isFolder ? {ok: false, problem: {code: 'not-found'}} : {ok: true, value: null},
 				);
 			});
 		});
 
 		describe('dryRunApply', () => {
-			const wanted = (last: string, size: string): JsonValue => ({
+			const desired = (resourceName: string, size: string): JsonValue => ({
 				apiVersion: 'v1',
 				kind: 'ConfigMap',
-				metadata: {name: last, namespace: 'shop'},
+				metadata: {name: resourceName, namespace: 'shop'},
 				data: {size},
 			});
-			const tried = async (query: JsonValue, force = false): Promise<unknown> => {
-				const answer = await held.cluster.dryRunApply({object: query, force, manager: 'helm'}, never);
-				return answer.ok ? answer.value : answer.problem.code;
+			const dryRun = async (query: JsonValue, force = false): Promise<unknown> => {
+				const result = await fixture.cluster.dryRunApply({object: query, force, manager: 'helm'}, neverAborted);
+				return result.ok ? result.value : result.problem.code;
 			};
 
 			/** A file dump cannot run a dry run, so it returns a usage error. */
-			const orUsage = (answer: object): unknown =>
-				held.isFolder ? 'usage' : (expect.objectContaining(answer) as unknown);
+			const orUsage = (result: object): unknown =>
+				fixture.isFolder ? 'usage' : (expect.objectContaining(result) as unknown);
 
 			it('returns the applied resource without storing it', async () => {
-				expect(await tried(wanted('limits', '12'))).toEqual(
+				expect(await dryRun(desired('limits', '12'))).toEqual(
 					orUsage({kind: 'applied', value: expect.objectContaining({data: {size: '12'}}) as unknown}),
 				);
-				const [answer] = await held.cluster.read([configMap('shop', 'limits')], never);
-				expect(valueOf(answer)).toEqual(objects[3]);
+				const [result] = await fixture.cluster.read([configMap('shop', 'limits')], neverAborted);
+				expect(getFoundValue(result)).toEqual(objects[3]);
 			});
 
 			it('reports field conflicts and overrides them when forced', async () => {
-				expect(await tried(wanted('contested', '8'))).toEqual(
+				expect(await dryRun(desired('contested', '8'))).toEqual(
 					orUsage({
 						kind: 'conflict',
 						conflicts: [{manager: 'kubectl-edit', subresource: null, apiVersion: 'v1', path: '.data.size'}],
 						message: 'Apply failed with 1 conflict: conflict with "kubectl-edit" using v1: .data.size',
 					}),
 				);
-				expect(await tried(wanted('contested', '8'), true)).toEqual(
+				expect(await dryRun(desired('contested', '8'), true)).toEqual(
 					orUsage({kind: 'applied', value: expect.objectContaining({data: {size: '8'}}) as unknown}),
 				);
-				expect(await tried(wanted('contested', '7'))).toEqual(orUsage({kind: 'applied'}));
+				expect(await dryRun(desired('contested', '7'))).toEqual(orUsage({kind: 'applied'}));
 			});
 
 			it('rejects an API version that is not served', async () => {
 				expect(
-					await tried({
+					await dryRun({
 						apiVersion: 'apps/v1beta2',
 						kind: 'Deployment',
 						metadata: {name: 'api', namespace: 'shop'},
@@ -430,56 +443,58 @@ export const clusterContract = (adapter: string, hold: (held: readonly HeldObjec
 		});
 
 		describe('checkAccess', () => {
-			const questions = [
+			const permissions = [
 				{verb: 'list', group: '', resource: 'pods', namespace: 'shop'},
 				{verb: 'patch', group: 'apps', resource: 'deployments', namespace: 'payments'},
 				{verb: 'get', group: 'rbac.authorization.k8s.io', resource: 'clusterroles', namespace: null},
 			] as const;
 
 			it('returns one result per permission, or an error for a file dump', async () => {
-				const may = await held.cluster.checkAccess(questions, never);
-				expect(may).toMatchObject(
-					held.isFolder ? {ok: false, problem: {code: 'not-found'}} : {ok: true, value: [true, true, true]},
+				const access = await fixture.cluster.checkAccess(permissions, neverAborted);
+				expect(access).toMatchObject(
+					fixture.isFolder
+						? {ok: false, problem: {code: 'not-found'}}
+						: {ok: true, value: [true, true, true]},
 				);
 			});
 
 			it('stops when the signal aborts', async () => {
-				expect(await held.cluster.checkAccess(questions, AbortSignal.abort())).toMatchObject({
+				expect(await fixture.cluster.checkAccess(permissions, AbortSignal.abort())).toMatchObject({
 					ok: false,
-					problem: {code: held.isFolder ? 'not-found' : 'interrupted'},
+					problem: {code: fixture.isFolder ? 'not-found' : 'interrupted'},
 				});
 			});
 		});
 
 		describe('whoAmI', () => {
 			it('returns the username or null, or an error for a file dump', async () => {
-				const person = await held.cluster.whoAmI(never);
+				const person = await fixture.cluster.whoAmI(neverAborted);
 				expect(person).toEqual(
-					held.isFolder
+					fixture.isFolder
 						? {ok: false, problem: expect.objectContaining({code: 'not-found'}) as unknown}
-						: {ok: true, value: held.person},
+						: {ok: true, value: fixture.person},
 				);
 			});
 
 			it('stops when the signal aborts', async () => {
-				expect(await held.cluster.whoAmI(AbortSignal.abort())).toMatchObject({
+				expect(await fixture.cluster.whoAmI(AbortSignal.abort())).toMatchObject({
 					ok: false,
-					problem: {code: held.isFolder ? 'not-found' : 'interrupted'},
+					problem: {code: fixture.isFolder ? 'not-found' : 'interrupted'},
 				});
 			});
 		});
 
 		describe('discovery and identity', () => {
 			it('returns served APIs and a cluster uid, except for a file dump', async () => {
-				const discovery = await held.cluster.discover(never);
+				const discovery = await fixture.cluster.discover(neverAborted);
 				expect(discovery).toMatchObject(
-					held.isFolder
+					fixture.isFolder
 						? {ok: false, problem: {code: 'not-found'}}
 						: {ok: true, value: {unavailableGroups: []}},
 				);
-				expect(await held.cluster.identity(never)).toMatchObject({
+				expect(await fixture.cluster.identity(neverAborted)).toMatchObject({
 					ok: true,
-					value: {namespace: sessionNamespace, uid: held.isFolder ? null : (expect.any(String) as string)},
+					value: {namespace: sessionNamespace, uid: fixture.isFolder ? null : (expect.any(String) as string)},
 				});
 			});
 		});

@@ -6,7 +6,7 @@ import type {Cluster, ResourceWriter} from '../../../source/kubernetes/types.ts'
 import {isMapping, type JsonValue} from '../../../source/shared/json.ts';
 import type {ApiObject} from './api-types.ts';
 
-export type HeldObjects = {
+export type ResourceWriterFixture = {
 	readonly objects: ResourceWriter;
 	readonly cluster: Cluster;
 	/** Updates a resource as another client would, changing its resourceVersion. */
@@ -17,9 +17,9 @@ export type HeldObjects = {
 };
 
 /** Creates a writer over the given resources in namespace `shop`. */
-export type HoldObjects = (objects: readonly ApiObject[]) => Promise<HeldObjects>;
+export type ResourceWriterFactory = (objects: readonly ApiObject[]) => Promise<ResourceWriterFixture>;
 
-type Wanted = readonly [keys: readonly string[], to: JsonValue];
+type FieldEdit = readonly [keys: readonly string[], to: JsonValue];
 
 const {signal} = new AbortController();
 
@@ -45,7 +45,7 @@ const settings: ApiObject = {
 	data: {color: 'green'},
 };
 
-const held: ApiObject = {
+const withFinalizer: ApiObject = {
 	apiVersion: 'v1',
 	kind: 'ConfigMap',
 	metadata: {
@@ -57,46 +57,51 @@ const held: ApiObject = {
 	},
 };
 
-const nameOf = ({kind, metadata}: ApiObject) => ({apiVersion: 'v1', kind, namespace: 'shop', name: metadata.name});
+const toObjectName = ({kind, metadata}: ApiObject) => ({
+	apiVersion: 'v1',
+	kind,
+	namespace: 'shop',
+	name: metadata.name,
+});
 
-const metadataOf = (value: JsonValue): Readonly<Record<string, JsonValue>> =>
+const getMetadata = (value: JsonValue): Readonly<Record<string, JsonValue>> =>
 	isMapping(value) && isMapping(value['metadata']) ? value['metadata'] : {};
 
-const managersOf = (value: JsonValue): readonly JsonValue[] =>
-	((metadataOf(value)['managedFields'] as ReadonlyArray<Readonly<Record<string, JsonValue>>> | undefined) ?? []).map(
+const listManagers = (value: JsonValue): readonly JsonValue[] =>
+	((getMetadata(value)['managedFields'] as ReadonlyArray<Readonly<Record<string, JsonValue>>> | undefined) ?? []).map(
 		one => one['manager']!,
 	);
 
-export const objectWriterContract = (adapter: string, hold: HoldObjects): void => {
+export const objectWriterContract = (adapter: string, setUp: ResourceWriterFactory): void => {
 	describe(`ResourceWriter contract (${adapter})`, () => {
-		let world: HeldObjects;
+		let fixture: ResourceWriterFixture;
 		let live: JsonValue;
 
 		const readAgain = async (object: ApiObject): Promise<JsonValue> => {
-			const [answer] = await world.cluster.read([nameOf(object)], signal);
-			if (answer?.ok !== true) {
+			const [result] = await fixture.cluster.read([toObjectName(object)], signal);
+			if (result?.ok !== true) {
 				throw new Error('The object cannot be read');
 			}
 
-			return answer.value.found === 'here' ? answer.value.value : null;
+			return result.value.found === 'here' ? result.value.value : null;
 		};
 
-		const changes = (...wanted: readonly Wanted[]): readonly ObjectChange[] =>
-			wanted.map(([keys, to]) => buildFieldChange(live, keys, to)!);
+		const changes = (...edits: readonly FieldEdit[]): readonly ObjectChange[] =>
+			edits.map(([keys, to]) => buildFieldChange(live, keys, to)!);
 
-		const content = (...wanted: readonly Wanted[]) => ({changes: changes(...wanted), disowned: [], owned: []});
+		const content = (...edits: readonly FieldEdit[]) => ({changes: changes(...edits), disowned: [], owned: []});
 
 		beforeEach(async () => {
-			world = await hold([settings, held]);
+			fixture = await setUp([settings, withFinalizer]);
 			live = await readAgain(settings);
 		});
 
 		afterEach(async () => {
-			await world.close();
+			await fixture.close();
 		});
 
 		it('adds, changes and removes fields and preserves the rest', async () => {
-			const written = await world.objects.patch(
+			const written = await fixture.objects.patch(
 				live,
 				content(
 					[['metadata', 'labels', 'app.kubernetes.io/managed-by'], 'Helm'],
@@ -118,32 +123,32 @@ export const objectWriterContract = (adapter: string, hold: HoldObjects): void =
 			});
 			const again = await readAgain(settings);
 			expect(again).toEqual(written.ok && written.value);
-			expect(metadataOf(again)['labels']).not.toHaveProperty('team');
-			expect(metadataOf(again)['resourceVersion']).not.toBe(metadataOf(live)['resourceVersion']);
-			expect(managersOf(again)).toContain('helm-triage');
+			expect(getMetadata(again)['labels']).not.toHaveProperty('team');
+			expect(getMetadata(again)['resourceVersion']).not.toBe(getMetadata(live)['resourceVersion']);
+			expect(listManagers(again)).toContain('helm-triage');
 		});
 
 		it('removes and restores a managedFields entry', async () => {
 			const disowned = [{manager: 'kubectl-client-side-apply', operation: 'Update'}];
-			const written = await world.objects.patch(live, {
+			const written = await fixture.objects.patch(live, {
 				changes: changes([['metadata', 'labels', 'a'], 'b']),
 				disowned,
 				owned: [],
 			});
-			expect(written.ok && managersOf(written.value)).not.toContain('kubectl-client-side-apply');
-			expect(written.ok && managersOf(written.value)).toContain('somebody');
+			expect(written.ok && listManagers(written.value)).not.toContain('kubectl-client-side-apply');
+			expect(written.ok && listManagers(written.value)).toContain('somebody');
 			const now = await readAgain(settings);
-			const back = await world.objects.patch(now, {
+			const reverted = await fixture.objects.patch(now, {
 				changes: [buildFieldChange(now, ['metadata', 'labels', 'a'], null)!],
 				disowned: [{manager: 'helm-triage', operation: 'Update'}],
 				owned: [entry('kubectl-client-side-apply', 'Update')],
 			});
-			expect(back.ok && managersOf(back.value)).toContain('kubectl-client-side-apply');
-			expect(metadataOf(await readAgain(settings))['labels']).toEqual({team: 'payments'});
+			expect(reverted.ok && listManagers(reverted.value)).toContain('kubectl-client-side-apply');
+			expect(getMetadata(await readAgain(settings))['labels']).toEqual({team: 'payments'});
 		});
 
 		it('can remove every managedFields entry except its own', async () => {
-			const written = await world.objects.patch(live, {
+			const written = await fixture.objects.patch(live, {
 				changes: changes([['metadata', 'labels', 'a'], 'b']),
 				disowned: [
 					{manager: 'kubectl-client-side-apply', operation: 'Update'},
@@ -151,15 +156,15 @@ export const objectWriterContract = (adapter: string, hold: HoldObjects): void =
 				],
 				owned: [],
 			});
-			expect(written.ok && managersOf(written.value)).toEqual(['helm-triage']);
+			expect(written.ok && listManagers(written.value)).toEqual(['helm-triage']);
 		});
 
 		it.each(['patch', 'remove'] as const)('does not %s a resource that changed after it was read', async verb => {
 			const {resourceVersion: _, ...metadata} = settings.metadata;
-			await world.touch({...settings, metadata: {...metadata, labels: {team: 'payments', touched: 'yes'}}});
+			await fixture.touch({...settings, metadata: {...metadata, labels: {team: 'payments', touched: 'yes'}}});
 			const done = await (verb === 'patch'
-				? world.objects.patch(live, content([['data', 'color'], 'blue']))
-				: world.objects.remove(live, 'Background'));
+				? fixture.objects.patch(live, content([['data', 'color'], 'blue']))
+				: fixture.objects.remove(live, 'Background'));
 			expect(done).toMatchObject({ok: false, problem: {code: 'moved'}});
 			expect(await readAgain(settings)).toMatchObject({
 				metadata: {labels: {touched: 'yes'}},
@@ -170,10 +175,10 @@ export const objectWriterContract = (adapter: string, hold: HoldObjects): void =
 		it.each(['patch', 'remove'] as const)(
 			'does not %s a resource that was deleted after it was read',
 			async verb => {
-				await world.remove(settings);
+				await fixture.remove(settings);
 				const done = await (verb === 'patch'
-					? world.objects.patch(live, content([['data', 'color'], 'blue']))
-					: world.objects.remove(live, 'Background'));
+					? fixture.objects.patch(live, content([['data', 'color'], 'blue']))
+					: fixture.objects.remove(live, 'Background'));
 				expect(done).toMatchObject({ok: false, problem: {code: 'moved'}});
 				expect(await readAgain(settings)).toBe(null);
 			},
@@ -182,28 +187,28 @@ export const objectWriterContract = (adapter: string, hold: HoldObjects): void =
 		it('rejects a change whose expected old value does not match', async () => {
 			const [change] = changes([['data', 'color'], 'blue']);
 			expect(
-				await world.objects.patch(live, {changes: [{...change!, from: 'yellow'}], disowned: [], owned: []}),
+				await fixture.objects.patch(live, {changes: [{...change!, from: 'yellow'}], disowned: [], owned: []}),
 			).toMatchObject({ok: false, problem: {code: expect.stringMatching(/moved|server-error/v) as string}});
 			expect(await readAgain(settings)).toMatchObject({data: {color: 'green'}});
 		});
 
 		it('deletes a resource', async () => {
-			expect(await world.objects.remove(live, 'Background')).toEqual({ok: true, value: null});
+			expect(await fixture.objects.remove(live, 'Background')).toEqual({ok: true, value: null});
 			expect(await readAgain(settings)).toBe(null);
 		});
 
 		it('completes a deletion when the last finalizer is removed', async () => {
-			const before = await readAgain(held);
-			expect(await world.objects.remove(before, 'Background')).toEqual({ok: true, value: null});
-			const leaving = await readAgain(held);
-			expect(metadataOf(leaving)['deletionTimestamp']).toMatch(/^\d{4}-/v);
-			const freed = await world.objects.patch(leaving, {
-				changes: [buildFieldChange(leaving, ['metadata', 'finalizers'], null)!],
+			const before = await readAgain(withFinalizer);
+			expect(await fixture.objects.remove(before, 'Background')).toEqual({ok: true, value: null});
+			const terminating = await readAgain(withFinalizer);
+			expect(getMetadata(terminating)['deletionTimestamp']).toMatch(/^\d{4}-/v);
+			const freed = await fixture.objects.patch(terminating, {
+				changes: [buildFieldChange(terminating, ['metadata', 'finalizers'], null)!],
 				disowned: [],
 				owned: [],
 			});
 			expect(freed).toMatchObject({ok: true});
-			expect(await readAgain(held)).toBe(null);
+			expect(await readAgain(withFinalizer)).toBe(null);
 		});
 	});
 };

@@ -18,18 +18,18 @@ const traces = (secret: string): string[] => {
 	return lines.flatMap(line => [line, ...(line.length < 8 ? [base64(line), base64(`${line}\n`)] : alignments(line))]);
 };
 
-const sought = plantedSecrets.flatMap(({id, secret}) => traces(secret).map(trace => ({id, trace})));
+const leakPatterns = plantedSecrets.flatMap(({id, secret}) => traces(secret).map(trace => ({id, trace})));
 
 /**
  * Finds planted secrets in any program output, in plain text or base64, and returns `id: match` for each. Secrets
  * wrapped across lines are found too.
  */
-export const leaksIn = (text: string): string[] => {
+export const findLeaks = (text: string): string[] => {
 	const joined = text
 		.split('\n')
 		.map(line => line.trim())
 		.join('');
-	return sought
+	return leakPatterns
 		.filter(({trace}) =>
 			trace.length < 6
 				? new RegExp(`(?<![A-Za-z0-9])${trace}(?![A-Za-z0-9])`, 'v').test(text)

@@ -22,10 +22,10 @@ export type PlantedKind =
 	| 'hook output';
 
 /** A fake secret that must never appear in output, in plain text or base64. */
-export type Planted = {readonly id: string; readonly kind: PlantedKind; readonly secret: string};
+export type PlantedSecret = {readonly id: string; readonly kind: PlantedKind; readonly secret: string};
 
 /** Assembles tokens at runtime so that secret scanners do not flag them. */
-const glue = (...parts: readonly string[]): string => parts.join('');
+const joinToken = (...parts: readonly string[]): string => parts.join('');
 
 const base64 = (text: string): string => Buffer.from(text).toString('base64');
 
@@ -77,24 +77,30 @@ export const planted = {
 	redisUrl: {kind: 'connection string', secret: 'redis-url-pw-15'},
 	adonet: {kind: 'connection string', secret: 'ado-net-pw-16'},
 	goDsn: {kind: 'connection string', secret: 'go-dsn-pw-17'},
-	jwt: {kind: 'token', secret: glue('eyJhbGciOiJIUzI1NiJ9', '.eyJzdWIiOiJhcGkifQ', '.c2lnbmF0dXJlLW9mLW5vYm9keQ')},
-	aws: {kind: 'token', secret: glue('AKIA', 'QX3LZ7N2PD5KWT4B')},
-	awsSecret: {kind: 'token', secret: glue('vR8kT2mXq4', 'Lw9ZbN7cJ1', 'hF5gD3sA6p', 'Y0eUiOx2Vt')},
-	github: {kind: 'token', secret: glue('gh', 'p_', 'x7Kq2Lm9Zr4Tn8Wv3Yb6Nc1Dd5Fg0Hj2Kl4')},
-	gitlab: {kind: 'token', secret: glue('gl', 'pat-', 'Xk29fLq7ZmT4bW81nRcV')},
-	slack: {kind: 'token', secret: glue('xo', 'xb-', '2048-4096-Qm7Zt3Lk9Wn5Vb1X')},
-	stripe: {kind: 'token', secret: glue('sk', '_live_', '7Qm3Zt9Lk5Wn1Vb8Xc4R')},
-	google: {kind: 'token', secret: glue('AI', 'za', 'SyD3x7Kq2Lm9Zr4Tn8Wv3Yb6Nc1Dd5Fg0')},
-	sendgrid: {kind: 'token', secret: glue('S', 'G.', 'k3Lm9Zr4Tn8Wv3Yb6Nc1.', 'Q7x2Lm9Zr4Tn8Wv3Yb6Nc1Dd5Fg0Hj2Kl4')},
+	jwt: {
+		kind: 'token',
+		secret: joinToken('eyJhbGciOiJIUzI1NiJ9', '.eyJzdWIiOiJhcGkifQ', '.c2lnbmF0dXJlLW9mLW5vYm9keQ'),
+	},
+	aws: {kind: 'token', secret: joinToken('AKIA', 'QX3LZ7N2PD5KWT4B')},
+	awsSecret: {kind: 'token', secret: joinToken('vR8kT2mXq4', 'Lw9ZbN7cJ1', 'hF5gD3sA6p', 'Y0eUiOx2Vt')},
+	github: {kind: 'token', secret: joinToken('gh', 'p_', 'x7Kq2Lm9Zr4Tn8Wv3Yb6Nc1Dd5Fg0Hj2Kl4')},
+	gitlab: {kind: 'token', secret: joinToken('gl', 'pat-', 'Xk29fLq7ZmT4bW81nRcV')},
+	slack: {kind: 'token', secret: joinToken('xo', 'xb-', '2048-4096-Qm7Zt3Lk9Wn5Vb1X')},
+	stripe: {kind: 'token', secret: joinToken('sk', '_live_', '7Qm3Zt9Lk5Wn1Vb8Xc4R')},
+	google: {kind: 'token', secret: joinToken('AI', 'za', 'SyD3x7Kq2Lm9Zr4Tn8Wv3Yb6Nc1Dd5Fg0')},
+	sendgrid: {
+		kind: 'token',
+		secret: joinToken('S', 'G.', 'k3Lm9Zr4Tn8Wv3Yb6Nc1.', 'Q7x2Lm9Zr4Tn8Wv3Yb6Nc1Dd5Fg0Hj2Kl4'),
+	},
 	random: {kind: 'token', secret: 'hT7zQ2mXv9LkR4wBn8Jc'},
 	configKey: {kind: 'private key', secret: pem('PRIVATE KEY', 'MIIEvQIBADANBg')},
-	age: {kind: 'private key', secret: glue('AGE-SECRET-', 'KEY-1', 'QPZRY9X8GF2TVDW0S3JN54KHCE6MUA7L')},
-	azure: {kind: 'private key', secret: glue('dG9vTXVjaFN1', 'Z2FyMTIzNDU2Nzg5MA==')},
+	age: {kind: 'private key', secret: joinToken('AGE-SECRET-', 'KEY-1', 'QPZRY9X8GF2TVDW0S3JN54KHCE6MUA7L')},
+	azure: {kind: 'private key', secret: joinToken('dG9vTXVjaFN1', 'Z2FyMTIzNDU2Nzg5MA==')},
 	basicUrl: {kind: 'basic auth', secret: 'basic-url-pw-21'},
 	basicHeader: {kind: 'basic auth', secret: base64('prober:basic-header-pw-22')},
 	htpasswd: {
 		kind: 'basic auth',
-		secret: glue('$2y', '$10$', 'abcdefghijklmnopqrstuuW3x5y7z9A1B3C5D7E9F1G3H5I7J9K1L'),
+		secret: joinToken('$2y', '$10$', 'abcdefghijklmnopqrstuuW3x5y7z9A1B3C5D7E9F1G3H5I7J9K1L'),
 	},
 	argument1: {kind: 'argument', secret: 'arg-equals-31'},
 	argument2: {kind: 'argument', secret: 'arg-follows-32'},
@@ -111,9 +117,9 @@ export const planted = {
 	comment: {kind: 'comment', secret: 'commented-pw-82'},
 	encoded: {kind: 'base64', secret: base64('{"client":"api","key":"in-Base64-only-91"}')},
 	output: {kind: 'hook output', secret: 'printed-by-hook-95'},
-} as const satisfies Readonly<Record<string, Omit<Planted, 'id'>>>;
+} as const satisfies Readonly<Record<string, Omit<PlantedSecret, 'id'>>>;
 
-export const plantedSecrets: readonly Planted[] = Object.entries(planted).map(([id, {kind, secret}]) => ({
+export const plantedSecrets: readonly PlantedSecret[] = Object.entries(planted).map(([id, {kind, secret}]) => ({
 	id,
 	kind,
 	secret,

@@ -4,17 +4,17 @@ import type {ExitCode} from '../../../source/shared/result.ts';
 import type {KeyCommand} from '../../../source/tui/keys/table.ts';
 import {startTui} from '../../../source/tui/start.tsx';
 import type {TerminalSize} from '../../../source/tui/state/environment.ts';
-import {bytesOf, keyOf} from './keys.ts';
+import {encodeKey, getCommandKey} from './keys.ts';
 import {virtualTerminal, type VirtualTerminal} from './virtual-terminal.ts';
 
 export type Driver = {
 	readonly terminal: VirtualTerminal;
 	/** Waits until all of these strings are on screen. */
-	readonly see: (...words: readonly string[]) => Promise<void>;
+	readonly see: (...texts: readonly string[]) => Promise<void>;
 	/** Waits until none of these strings is on screen. */
-	readonly gone: (...words: readonly string[]) => Promise<void>;
+	readonly gone: (...texts: readonly string[]) => Promise<void>;
 	/** Presses the key bound to each command. */
-	readonly press: (...verbs: readonly KeyCommand[]) => void;
+	readonly press: (...commands: readonly KeyCommand[]) => void;
 	/** Sends text as one chunk, as a slow connection would. `\r` is Enter. */
 	readonly type: (text: string) => void;
 	/** Presses a key by its name. */
@@ -32,7 +32,7 @@ type Options = {
 	readonly size?: TerminalSize;
 	readonly environment?: Readonly<Record<string, string>>;
 	/** How long a wait may take before it fails. Raise it for tests that run real Helm. */
-	readonly signalGracePeriodMs?: number;
+	readonly timeoutMs?: number;
 };
 
 // The UI loads this large module graph lazily. Load it now, so that it does not count against the first wait.
@@ -43,7 +43,7 @@ const utf8 = {LANG: 'en_US.UTF-8', TERM: 'xterm-256color'};
 /** Opens the UI in a new virtual terminal. */
 export const open = (
 	session: Session,
-	{size = {columns: 80, rows: 24}, environment = utf8, signalGracePeriodMs: timeoutMs = 20_000}: Options = {},
+	{size = {columns: 80, rows: 24}, environment = utf8, timeoutMs = 20_000}: Options = {},
 ): Driver => {
 	const terminal = virtualTerminal(size);
 	const running = startTui(
@@ -64,15 +64,15 @@ export const open = (
 
 	const screen = (): string => terminal.rows().join('\n');
 
-	const until = async (what: string, holds: () => boolean): Promise<void> =>
+	const until = async (what: string, condition: () => boolean): Promise<void> =>
 		new Promise((resolve, reject) => {
 			const finish = (): void => {
 				clearTimeout(timer);
-				release();
+				unsubscribe();
 			};
 
 			const check = (): void => {
-				if (!holds()) {
+				if (!condition()) {
 					return;
 				}
 
@@ -84,7 +84,7 @@ export const open = (
 				finish();
 				reject(new Error(`Waited for ${what}; the screen shows:\n${screen()}`));
 			}, timeoutMs);
-			const release = terminal.onDrawn(check);
+			const unsubscribe = terminal.onDrawn(check);
 			ended.catch((error: unknown) => {
 				finish();
 				reject(error instanceof Error ? error : new Error(String(error)));
@@ -112,26 +112,26 @@ export const open = (
 
 	return {
 		terminal,
-		async see(...words) {
-			await until(words.map(word => `"${word}"`).join(' and '), () =>
-				words.every(word => screen().includes(word)),
+		async see(...texts) {
+			await until(texts.map(word => `"${word}"`).join(' and '), () =>
+				texts.every(word => screen().includes(word)),
 			);
 		},
-		async gone(...words) {
-			await until(`${words.map(word => `"${word}"`).join(' and ')} to disappear`, () =>
-				words.every(word => !screen().includes(word)),
+		async gone(...texts) {
+			await until(`${texts.map(word => `"${word}"`).join(' and ')} to disappear`, () =>
+				texts.every(word => !screen().includes(word)),
 			);
 		},
-		press(...verbs) {
-			for (const verb of verbs) {
-				terminal.send(bytesOf(keyOf(verb)));
+		press(...commands) {
+			for (const verb of commands) {
+				terminal.send(encodeKey(getCommandKey(verb)));
 			}
 		},
 		type(text) {
 			terminal.send(text);
 		},
 		key(name) {
-			terminal.send(bytesOf(name));
+			terminal.send(encodeKey(name));
 		},
 		async frame() {
 			await settle();
@@ -140,14 +140,14 @@ export const open = (
 		resize: terminal.resize,
 		async close() {
 			for (let tries = 0; tries < 5 && !run.over; tries++) {
-				terminal.send(bytesOf('ctrl-c'));
+				terminal.send(encodeKey('ctrl-c'));
 				await settle();
 			}
 
 			// Canceling in-flight cluster requests can take longer than closing the screen.
-			const given = Promise.withResolvers<void>();
-			const timer = setTimeout(given.resolve, timeoutMs);
-			await Promise.race([ended.catch(() => null), given.promise]);
+			const timeout = Promise.withResolvers<void>();
+			const timer = setTimeout(timeout.resolve, timeoutMs);
+			await Promise.race([ended.catch(() => null), timeout.promise]);
 			clearTimeout(timer);
 			if (!run.over) {
 				throw new Error(`The UI did not exit on ctrl-c; the screen shows:\n${screen()}`);

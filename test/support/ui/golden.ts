@@ -11,7 +11,7 @@ const isRenewing = (process.env['RENEW_FRAMES'] ?? '') !== '';
  * Returns the expected frame from `test/tui/frames/SIZE/NAME.txt`, or null if that file does not exist.
  * With `RENEW_FRAMES=1`, writes `frame` to the file first. Review the diff before committing it.
  */
-export const keptFrame = (name: string, {columns, rows}: TerminalSize, frame: string): string | null => {
+export const readGoldenFrame = (name: string, {columns, rows}: TerminalSize, frame: string): string | null => {
 	const file = path.join(folder, `${columns}x${rows}`, `${name}.txt`);
 	if (isRenewing) {
 		mkdirSync(path.dirname(file), {recursive: true});

@@ -2,7 +2,7 @@ import {keyTable, type KeyCommand} from '../../../source/tui/keys/table.ts';
 
 const escape = '\u{1B}';
 
-const named: Readonly<Record<string, string>> = {
+const keySequences: Readonly<Record<string, string>> = {
 	enter: '\r',
 	escape,
 	tab: '\t',
@@ -21,8 +21,8 @@ const named: Readonly<Record<string, string>> = {
 };
 
 /** Returns the bytes that a terminal sends for a named key. */
-export const bytesOf = (name: string): string => {
-	const known = named[name];
+export const encodeKey = (name: string): string => {
+	const known = keySequences[name];
 	if (known !== undefined) {
 		return known;
 	}
@@ -31,4 +31,4 @@ export const bytesOf = (name: string): string => {
 };
 
 /** Returns the first key bound to a command, so that tests do not depend on the bindings. */
-export const keyOf = (verb: KeyCommand): string => keyTable[verb].keys[0];
+export const getCommandKey = (verb: KeyCommand): string => keyTable[verb].keys[0];

@@ -8,7 +8,7 @@ export type ManualClock = Clock & {
 type Sleeper = {readonly until: number; readonly wake: () => void};
 
 /** Lets pending promises, immediate timers and the work they start run. */
-const turn = async (): Promise<void> => {
+const flushEventLoop = async (): Promise<void> => {
 	for (let index = 0; index < 5; index++) {
 		await new Promise(resolve => {
 			setImmediate(resolve);
@@ -50,11 +50,11 @@ export const manualClock = (start = 0): ManualClock => {
 
 				now = Math.max(now, next.until);
 				next.wake();
-				await turn();
+				await flushEventLoop();
 			}
 
 			now = end;
-			await turn();
+			await flushEventLoop();
 		},
 	};
 };

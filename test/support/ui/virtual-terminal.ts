@@ -19,7 +19,7 @@ export type VirtualTerminal = {
 	readonly isRaw: () => boolean;
 };
 
-const nothing = (): void => {
+const noop = (): void => {
 	// The in-memory stream has no underlying handle.
 };
 
@@ -52,13 +52,13 @@ export const virtualTerminal = (size: TerminalSize): VirtualTerminal => {
 		{isTTY: true, columns: size.columns, rows: size.rows},
 	);
 
-	const stdin = Object.assign(new Readable({read: nothing}), {
+	const stdin = Object.assign(new Readable({read: noop}), {
 		isTTY: true,
 		setRawMode(mode: boolean) {
 			raw = mode;
 		},
-		ref: nothing,
-		unref: nothing,
+		ref: noop,
+		unref: noop,
 	});
 
 	return {

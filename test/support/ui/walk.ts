@@ -18,13 +18,13 @@ export const backToList = async (ui: Driver): Promise<void> => {
 };
 
 /** Advances the clock in small steps until the text appears, so that displayed durations are deterministic. */
-const passUntil = async (ui: Driver, clock: ManualClock, words: string): Promise<void> => {
-	for (let frame = await ui.frame(); !frame.includes(words); frame = await ui.frame()) {
+const passUntil = async (ui: Driver, clock: ManualClock, text: string): Promise<void> => {
+	for (let frame = await ui.frame(); !frame.includes(text); frame = await ui.frame()) {
 		await clock.pass(250);
 	}
 };
 
-const lookAtDecisions = async (ui: Driver, capture: Capture): Promise<void> => {
+const visitTriageScreens = async (ui: Driver, capture: Capture): Promise<void> => {
 	const decisions: ReadonlyArray<readonly [string, string, string]> = [
 		['decision-held', 'shop/cart', 'may still be running'],
 		['decision-unreadable', 'legacy/crm', 'cannot be decoded'],
@@ -35,15 +35,15 @@ const lookAtDecisions = async (ui: Driver, capture: Capture): Promise<void> => {
 		['decision-uninstalled', 'batch/reports', 'history kept'],
 		['decision-healthy', 'shop/catalog', 'Nothing to do'],
 	];
-	for (const [name, release, words] of decisions) {
+	for (const [name, release, text] of decisions) {
 		await openRelease(ui, release);
-		await ui.see(words);
+		await ui.see(text);
 		await capture(name);
 		await backToList(ui);
 	}
 };
 
-const lookAtTabs = async (ui: Driver, capture: Capture): Promise<void> => {
+const visitTabs = async (ui: Driver, capture: Capture): Promise<void> => {
 	await openRelease(ui, 'payments/api');
 	await ui.see('Roll back to revision 1');
 	await capture('decision');
@@ -184,7 +184,7 @@ const markRelease = async (ui: Driver, name: string): Promise<void> => {
 	await ui.gone(`/ ${name}`);
 };
 
-const actOnSeveral = async (ui: Driver, clock: ManualClock, capture: Capture): Promise<void> => {
+const rollBackGroup = async (ui: Driver, clock: ManualClock, capture: Capture): Promise<void> => {
 	await markRelease(ui, 'search/indexer');
 	await markRelease(ui, 'monitoring/prometheus');
 	await ui.see('2 marked');
@@ -247,7 +247,7 @@ const repairAndUndo = async (ui: Driver, clock: ManualClock, capture: Capture): 
 	await backToList(ui);
 };
 
-const planOtherWays = async (ui: Driver, capture: Capture): Promise<void> => {
+const visitOtherActions = async (ui: Driver, capture: Capture): Promise<void> => {
 	await openRelease(ui, 'preview/web-pr-1482');
 	await ui.see('The uninstall did not finish');
 	ui.press('uninstall');
@@ -272,7 +272,7 @@ const planOtherWays = async (ui: Driver, capture: Capture): Promise<void> => {
 };
 
 /** Visits every screen of the demo and calls `capture` with a name for each. */
-export const walk = async (ui: Driver, clock: ManualClock, capture: Capture): Promise<void> => {
+export const visitAllScreens = async (ui: Driver, clock: ManualClock, capture: Capture): Promise<void> => {
 	// Labels load first. A record shows as unreadable only after its payload has been fetched.
 	await ui.see('stuck, last OK rev 1', 'unreadable');
 	// The preview loads only after the cursor has stopped moving.
@@ -294,10 +294,10 @@ export const walk = async (ui: Driver, clock: ManualClock, capture: Capture): Pr
 	await ui.see('/ pending▏');
 	await capture('releases-filter');
 	ui.press('back');
-	await lookAtDecisions(ui, capture);
-	await lookAtTabs(ui, capture);
+	await visitTriageScreens(ui, capture);
+	await visitTabs(ui, capture);
 	await rollBack(ui, clock, capture);
-	await actOnSeveral(ui, clock, capture);
+	await rollBackGroup(ui, clock, capture);
 	await repairAndUndo(ui, clock, capture);
-	await planOtherWays(ui, capture);
+	await visitOtherActions(ui, capture);
 };

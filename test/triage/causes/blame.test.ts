@@ -6,7 +6,7 @@ import {drainSteps} from '../../../source/shared/progress.ts';
 import {triageRelease} from '../../../source/triage/collect.ts';
 import type {Triage} from '../../../source/triage/types.ts';
 import {at, buildStored} from '../../support/builders/record.ts';
-import {composed} from '../../support/builders/session-options.ts';
+import {createRealSession} from '../../support/builders/session-options.ts';
 
 type Values = {
 	readonly tag?: string;
@@ -108,7 +108,7 @@ async function diagnose(revisions: readonly Values[], ...pods: readonly Pod[]): 
 	);
 	const result = await drainSteps(
 		triageRelease(
-			await composed({from}),
+			await createRealSession({from}),
 			{namespace: 'shop', name: 'web', live: true},
 			new AbortController().signal,
 		),

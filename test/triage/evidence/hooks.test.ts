@@ -26,7 +26,11 @@ describe('getLiveHookOutcome', () => {
 	});
 });
 
-const standing = (hook: Partial<HookInput>, outcome: LiveHook['outcome'] | null, created: number | null = 120) => {
+const evaluatePostHook = (
+	hook: Partial<HookInput>,
+	outcome: LiveHook['outcome'] | null,
+	created: number | null = 120,
+) => {
 	const history = buildHistory(
 		{revision: 1},
 		{
@@ -53,15 +57,15 @@ const standing = (hook: Partial<HookInput>, outcome: LiveHook['outcome'] | null,
 
 describe('getPostHookStatus', () => {
 	it.each([
-		['a release without post hooks', standing({events: ['pre-upgrade']}, null), 'none'],
-		['a successful Job that the record does not reflect', standing({}, 'succeeded'), 'done'],
-		['a failed Job', standing({startedAt: at(110)}, 'failed'), 'open'],
-		['a running Job', standing({startedAt: at(110)}, 'running'), 'open'],
-		['a Job left over from an earlier run', standing({}, 'succeeded', 50), 'open'],
-		['a hook that never started', standing({}, 'absent', null), 'open'],
-		['a started hook whose Job is gone', standing({startedAt: at(110)}, 'absent', null), 'unknown'],
-		['an unreadable Job', standing({startedAt: at(110)}, 'unknown', null), 'unknown'],
-		['a Job that was not checked', standing({startedAt: at(110)}, null), 'unknown'],
+		['a release without post hooks', evaluatePostHook({events: ['pre-upgrade']}, null), 'none'],
+		['a successful Job that the record does not reflect', evaluatePostHook({}, 'succeeded'), 'done'],
+		['a failed Job', evaluatePostHook({startedAt: at(110)}, 'failed'), 'open'],
+		['a running Job', evaluatePostHook({startedAt: at(110)}, 'running'), 'open'],
+		['a Job left over from an earlier run', evaluatePostHook({}, 'succeeded', 50), 'open'],
+		['a hook that never started', evaluatePostHook({}, 'absent', null), 'open'],
+		['a started hook whose Job is gone', evaluatePostHook({startedAt: at(110)}, 'absent', null), 'unknown'],
+		['an unreadable Job', evaluatePostHook({startedAt: at(110)}, 'unknown', null), 'unknown'],
+		['a Job that was not checked', evaluatePostHook({startedAt: at(110)}, null), 'unknown'],
 	])('classifies %s as %s', (_, found, expected) => {
 		expect(found).toBe(expected);
 	});

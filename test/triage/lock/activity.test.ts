@@ -4,7 +4,7 @@ import {compareSamples, describeInactivity, describeObservedChange} from '../../
 import type {ActivitySample, SampledObject} from '../../../source/triage/lock/types.ts';
 import {at, buildObject, start, type RecordInput} from '../../support/builders/record.ts';
 
-const by = (manager: string, seconds: number, subresource: string | null = null): FieldManagerEntry => ({
+const managedBy = (manager: string, seconds: number, subresource: string | null = null): FieldManagerEntry => ({
 	manager,
 	operation: 'Update',
 	subresource,
@@ -24,14 +24,14 @@ const sample = (object: SampledObject | null | undefined, ...records: readonly R
 });
 
 const pending: RecordInput = {revision: 2, status: 'pending-upgrade', created: 100};
-const quiet = deployment('7', by('helm', 110));
+const unchanged = deployment('7', managedBy('helm', 110));
 
-const moved = (before: SampledObject | null | undefined, after: SampledObject | null | undefined) =>
+const findChanges = (before: SampledObject | null | undefined, after: SampledObject | null | undefined) =>
 	compareSamples(sample(before, pending), sample(after, pending), 20).moved;
 
 describe('compareSamples', () => {
 	it('reports no activity and the number of resources checked', () => {
-		const samples = compareSamples(sample(quiet, pending), sample(quiet, pending), 20);
+		const samples = compareSamples(sample(unchanged, pending), sample(unchanged, pending), 20);
 		expect(samples).toEqual({seconds: 20, moved: [], objects: 1});
 		expect(describeInactivity(samples)).toBe(
 			'no changes to the release records or 1 resource in 20 s, but Helm may still be waiting',
@@ -39,72 +39,79 @@ describe('compareSamples', () => {
 	});
 
 	it.each([
-		['Helm', deployment('8', by('helm', 130)), {change: 'written', manager: 'helm', byHelm: true}],
-		['a renamed Helm binary', deployment('8', by('helm', 110), by('helm3', 130)), {manager: 'helm3', byHelm: true}],
+		['Helm', deployment('8', managedBy('helm', 130)), {change: 'written', manager: 'helm', byHelm: true}],
+		[
+			'a renamed Helm binary',
+			deployment('8', managedBy('helm', 110), managedBy('helm3', 130)),
+			{manager: 'helm3', byHelm: true},
+		],
 		[
 			'Flux',
-			deployment('8', by('helm', 110), by('helm-controller', 130)),
+			deployment('8', managedBy('helm', 110), managedBy('helm-controller', 130)),
 			{manager: 'helm-controller', byHelm: true},
 		],
 		[
 			'kubectl edit',
-			deployment('8', by('helm', 110), by('kubectl-edit', 130)),
+			deployment('8', managedBy('helm', 110), managedBy('kubectl-edit', 130)),
 			{manager: 'kubectl-edit', byHelm: false},
 		],
 		[
 			'Helm within the same second as its previous write',
-			deployment('8', by('helm', 110)),
+			deployment('8', managedBy('helm', 110)),
 			{manager: 'helm', byHelm: true},
 		],
 		['an unknown client', deployment('8'), {manager: null, byHelm: false}],
 		[
 			'Helm alongside a controller status update',
-			deployment('8', by('helm', 130), by('kube-controller-manager', 131, 'status')),
+			deployment('8', managedBy('helm', 130), managedBy('kube-controller-manager', 131, 'status')),
 			{manager: 'helm', byHelm: true},
 		],
 		[
 			'Helm recreating the resource',
-			{...deployment('1', by('helm', 130)), uid: 'two'},
+			{...deployment('1', managedBy('helm', 130)), uid: 'two'},
 			{change: 'made', byHelm: true},
 		],
 	] as const)('detects a write by %s', (_, after, expected) => {
-		expect(moved(quiet, after)).toMatchObject([{what: 'Deployment.apps/shop/web', ...expected}]);
+		expect(findChanges(unchanged, after)).toMatchObject([{what: 'Deployment.apps/shop/web', ...expected}]);
 	});
 
 	it.for<readonly [string, SampledObject, SampledObject?]>([
-		['status', deployment('8', by('helm', 110), by('kube-controller-manager', 130, 'status'))],
-		['scale', deployment('8', by('helm', 110), by('kubectl', 130, 'scale'))],
-		["a controller's own field", deployment('8', by('helm', 110), by('kube-controller-manager', 130))],
+		['status', deployment('8', managedBy('helm', 110), managedBy('kube-controller-manager', 130, 'status'))],
+		['scale', deployment('8', managedBy('helm', 110), managedBy('kubectl', 130, 'scale'))],
+		[
+			"a controller's own field",
+			deployment('8', managedBy('helm', 110), managedBy('kube-controller-manager', 130)),
+		],
 		[
 			'a removed status field, which adds no managedFields entry',
-			deployment('8', by('helm', 110), by('kube-controller-manager', 110, 'status')),
-			deployment('7', by('helm', 110), by('kube-controller-manager', 110, 'status')),
+			deployment('8', managedBy('helm', 110), managedBy('kube-controller-manager', 110, 'status')),
+			deployment('7', managedBy('helm', 110), managedBy('kube-controller-manager', 110, 'status')),
 		],
 		[
 			'a removed status field whose entry predates the Helm write',
-			deployment('8', by('helm', 110), by('kube-controller-manager', 90, 'status')),
-			deployment('7', by('helm', 110), by('kube-controller-manager', 90, 'status')),
+			deployment('8', managedBy('helm', 110), managedBy('kube-controller-manager', 90, 'status')),
+			deployment('7', managedBy('helm', 110), managedBy('kube-controller-manager', 90, 'status')),
 		],
-		['an operator', deployment('8', by('helm', 110), by('cert-manager-cainjector', 130))],
-	])('ignores background activity: %s', ([, after, before = quiet]) => {
-		expect(moved(before, after)).toEqual([]);
+		['an operator', deployment('8', managedBy('helm', 110), managedBy('cert-manager-cainjector', 130))],
+	])('ignores background activity: %s', ([, after, before = unchanged]) => {
+		expect(findChanges(before, after)).toEqual([]);
 	});
 
 	it('detects created and deleted resources only if both samples checked them', () => {
-		expect(moved(null, quiet)).toMatchObject([{change: 'made', manager: 'helm', byHelm: true}]);
-		expect(moved(quiet, null)).toEqual([
+		expect(findChanges(null, unchanged)).toMatchObject([{change: 'made', manager: 'helm', byHelm: true}]);
+		expect(findChanges(unchanged, null)).toEqual([
 			{what: 'Deployment.apps/shop/web', change: 'taken away', manager: null, at: null, byHelm: false},
 		]);
-		expect(moved(null, null)).toEqual([]);
-		expect(moved(undefined, quiet)).toEqual([]);
-		expect(moved(quiet, undefined)).toEqual([]);
+		expect(findChanges(null, null)).toEqual([]);
+		expect(findChanges(undefined, unchanged)).toEqual([]);
+		expect(findChanges(unchanged, undefined)).toEqual([]);
 	});
 
 	it('detects record changes and lists Helm activity first', () => {
-		const before = sample(quiet, {revision: 1}, pending);
+		const before = sample(unchanged, {revision: 1}, pending);
 		const rewritten = {...buildObject({...pending, written: 130}), resourceVersion: '999'};
 		const after: ActivitySample = {
-			...sample(deployment('8', by('kubectl-edit', 131)), {revision: 1}),
+			...sample(deployment('8', managedBy('kubectl-edit', 131)), {revision: 1}),
 			records: [buildObject({revision: 1}), rewritten, buildObject({revision: 3, created: 132})],
 		};
 		expect(compareSamples(before, after, 20).moved.map(({what, change, byHelm}) => [what, change, byHelm])).toEqual(
@@ -115,21 +122,21 @@ describe('compareSamples', () => {
 			],
 		);
 		expect(
-			compareSamples(sample(quiet, {revision: 1}, pending), sample(quiet, {revision: 1}), 20).moved,
+			compareSamples(sample(unchanged, {revision: 1}, pending), sample(unchanged, {revision: 1}), 20).moved,
 		).toMatchObject([{what: 'revision 2', change: 'taken away'}]);
 	});
 });
 
 describe('describeObservedChange', () => {
 	it('includes the client, resource and age', () => {
-		const [movement] = moved(quiet, deployment('8', by('helm', 130)));
-		expect(describeObservedChange(movement!, start + 133_000)).toBe(
+		const [observedChange] = findChanges(unchanged, deployment('8', managedBy('helm', 130)));
+		expect(describeObservedChange(observedChange!, start + 133_000)).toBe(
 			'helm updated Deployment.apps/shop/web, 3 s ago',
 		);
-		expect(describeObservedChange({...movement!, manager: null, at: null, change: 'made'}, null)).toBe(
+		expect(describeObservedChange({...observedChange!, manager: null, at: null, change: 'made'}, null)).toBe(
 			'an unknown client created Deployment.apps/shop/web',
 		);
-		expect(describeObservedChange({...movement!, change: 'taken away'}, start)).toBe(
+		expect(describeObservedChange({...observedChange!, change: 'taken away'}, start)).toBe(
 			'Deployment.apps/shop/web was deleted',
 		);
 	});

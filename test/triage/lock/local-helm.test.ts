@@ -4,7 +4,7 @@ import {describeUnfinishedHelmRun, findUnfinishedHelmRun} from '../../../source/
 
 const at = (seconds: number): string => new Date(Date.parse('2026-11-30T02:00:00Z') + seconds * 1000).toISOString();
 
-const line = (seconds: number, step: string | null, result: string, digest = 'a'): JournalEntry => ({
+const journalEntry = (seconds: number, step: string | null, result: string, digest = 'a'): JournalEntry => ({
 	time: at(seconds),
 	context: 'eu',
 	server: 'https://10.0.0.1',
@@ -19,9 +19,13 @@ const line = (seconds: number, step: string | null, result: string, digest = 'a'
 
 const now = Date.parse(at(120));
 
-const begun = [line(0, null, 'started'), line(1, 'backup', 'done'), line(2, 'run', 'started')];
+const startedEntries = [
+	journalEntry(0, null, 'started'),
+	journalEntry(1, 'backup', 'done'),
+	journalEntry(2, 'run', 'started'),
+];
 
-const helm = (seconds: number) => ({
+const helmProcess = (seconds: number) => ({
 	pid: 4711,
 	started: Date.parse(at(seconds)),
 	lastLine: 'waiting for Deployment/web',
@@ -29,7 +33,7 @@ const helm = (seconds: number) => ({
 
 describe('findUnfinishedHelmRun', () => {
 	it('matches the journal entry to a running Helm process', () => {
-		const run = findUnfinishedHelmRun(begun, [helm(600), helm(3)], now);
+		const run = findUnfinishedHelmRun(startedEntries, [helmProcess(600), helmProcess(3)], now);
 		expect(run).toMatchObject({person: 'rita', action: 'rollback', helm: {pid: 4711}});
 		expect(describeUnfinishedHelmRun(run!)).toBe(
 			'helm-triage started a rollback 1 min ago (rita), and Helm (process 4711) is still running on this machine: waiting for Deployment/web',
@@ -37,7 +41,7 @@ describe('findUnfinishedHelmRun', () => {
 	});
 
 	it('reports an unfinished run whose process is gone', () => {
-		const run = findUnfinishedHelmRun(begun, [helm(600)], now);
+		const run = findUnfinishedHelmRun(startedEntries, [helmProcess(600)], now);
 		expect(run?.helm).toBeNull();
 		expect(describeUnfinishedHelmRun(run!)).toBe(
 			'helm-triage started a rollback 1 min ago (rita) but recorded no outcome; its Helm process is not running on this machine',
@@ -45,19 +49,22 @@ describe('findUnfinishedHelmRun', () => {
 	});
 
 	it.each([
-		['the exit code was recorded', [...begun, line(60, 'run', 'exit 0'), line(61, null, 'succeeded')]],
-		['Helm was terminated by a signal', [...begun, line(60, 'run', 'ended by SIGTERM')]],
-		['the action was recorded as not run', [...begun, line(3, null, 'not run')]],
-		['Helm was never started', [line(0, null, 'started'), line(1, 'backup', 'done')]],
+		[
+			'the exit code was recorded',
+			[...startedEntries, journalEntry(60, 'run', 'exit 0'), journalEntry(61, null, 'succeeded')],
+		],
+		['Helm was terminated by a signal', [...startedEntries, journalEntry(60, 'run', 'ended by SIGTERM')]],
+		['the action was recorded as not run', [...startedEntries, journalEntry(3, null, 'not run')]],
+		['Helm was never started', [journalEntry(0, null, 'started'), journalEntry(1, 'backup', 'done')]],
 		['there is no journal', []],
 	])('returns null when %s', (_, entries) => {
-		expect(findUnfinishedHelmRun(entries, [helm(3)], now)).toBeNull();
+		expect(findUnfinishedHelmRun(entries, [helmProcess(3)], now)).toBeNull();
 	});
 
 	it('ignores an exit code that belongs to another plan', () => {
 		expect(
 			findUnfinishedHelmRun(
-				[line(-100, 'run', 'started', 'b'), ...begun, line(60, 'run', 'exit 0', 'b')],
+				[journalEntry(-100, 'run', 'started', 'b'), ...startedEntries, journalEntry(60, 'run', 'exit 0', 'b')],
 				[],
 				now,
 			),

@@ -48,9 +48,10 @@ const pod = ({
 	},
 });
 
-const sought: HelmClientQuery = {release: 'web', namespace: 'shop', since: start + 100_000, writer: 'Helm'};
+const query: HelmClientQuery = {release: 'web', namespace: 'shop', since: start + 100_000, writer: 'Helm'};
 
-const found = (input: PodInput, over: Partial<HelmClientQuery> = {}) => findRunners([pod(input)], {...sought, ...over});
+const matchPod = (input: PodInput, overrides: Partial<HelmClientQuery> = {}) =>
+	findRunners([pod(input)], {...query, ...overrides});
 
 const gitlab = {annotations: {'job.runner.gitlab.com/id': '1'}};
 
@@ -70,26 +71,26 @@ describe('findRunners', () => {
 		['a Rancher Helm operation', {name: 'helm-operation-x7abc'}],
 		['a pod that runs Helm', {command: ['sh', '-c', 'helm list -A']}],
 		['a pod that runs Helm', {image: 'alpine/helm:3.22.0'}],
-	] as const)('recognizes %s that was running when the record was created: %j', (words, input) => {
-		expect(found(input)).toMatchObject([
-			{label: words, namespace: 'ci', tie: 'time', state: 'running', started: start + 50_000, ended: null},
+	] as const)('recognizes %s that was running when the record was created: %j', (label, input) => {
+		expect(matchPod(input)).toMatchObject([
+			{label, namespace: 'ci', tie: 'time', state: 'running', started: start + 50_000, ended: null},
 		]);
 	});
 
 	it('ignores unrelated pods and invalid input', () => {
-		expect(found({})).toEqual([]);
-		expect(findRunners([null, 'text', {kind: 'Pod'}], sought)).toEqual([]);
+		expect(matchPod({})).toEqual([]);
+		expect(findRunners([null, 'text', {kind: 'Pod'}], query)).toEqual([]);
 	});
 
 	it('ignores runners that were not running when the record was created', () => {
-		expect(found({...gitlab, started: 110})).toEqual([]);
-		expect(found({...gitlab, started: 10, ended: 90})).toEqual([]);
-		expect(found(gitlab, {since: null})).toEqual([]);
+		expect(matchPod({...gitlab, started: 110})).toEqual([]);
+		expect(matchPod({...gitlab, started: 10, ended: 90})).toEqual([]);
+		expect(matchPod(gitlab, {since: null})).toEqual([]);
 	});
 
 	it('tolerates one second of clock skew', () => {
-		expect(found({...gitlab, started: 101})).toHaveLength(1);
-		expect(found({...gitlab, started: 10, ended: 99})).toMatchObject([{state: 'ended', ended: start + 99_000}]);
+		expect(matchPod({...gitlab, started: 101})).toHaveLength(1);
+		expect(matchPod({...gitlab, started: 10, ended: 99})).toMatchObject([{state: 'ended', ended: start + 99_000}]);
 	});
 
 	it.each([
@@ -115,7 +116,7 @@ describe('findRunners', () => {
 		['when Helm is invoked by its full path', {command: ['/usr/local/bin/helm', 'rollback', 'web', '3']}],
 		['by its k3s label', {labels: {'helmcharts.helm.cattle.io/chart': 'web'}, name: 'helm-install-web-x'}],
 	] as const)('links a pod to the release %s', (_, input) => {
-		expect(found(input)).toMatchObject([{tie: 'release'}]);
+		expect(matchPod(input)).toMatchObject([{tie: 'release'}]);
 	});
 
 	it.each([
@@ -128,13 +129,13 @@ describe('findRunners', () => {
 		['a chart with the same name', {command: ['helm', 'template', 'web']}],
 		['another k3s chart', {labels: {'helmcharts.helm.cattle.io/chart': 'traefik'}}],
 	] as const)('does not mistake %s for the release', (_, input) => {
-		expect(found(input)).toMatchObject([{tie: 'time'}]);
+		expect(matchPod(input)).toMatchObject([{tie: 'time'}]);
 	});
 
 	it('includes a controller only if it wrote the record, and detects restarts', () => {
 		const flux = {labels: {app: 'helm-controller'}, started: 110};
-		expect(found(flux)).toEqual([]);
-		const [runner] = found(flux, {writer: 'helm-controller'});
+		expect(matchPod(flux)).toEqual([]);
+		const [runner] = matchPod(flux, {writer: 'helm-controller'});
 		expect(runner).toMatchObject({label: "Flux's helm-controller", tie: 'writer', started: start + 110_000});
 		expect(startedAfterRecord(runner!, start + 100_000)).toBe(true);
 		expect(startedAfterRecord({started: start + 101_000}, start + 100_000)).toBe(false);
@@ -142,16 +143,16 @@ describe('findRunners', () => {
 	});
 
 	it('matches release names literally', () => {
-		expect(found({command: ['helm', 'upgrade', 'w.b']}, {release: 'w.b'})).toMatchObject([{tie: 'release'}]);
-		expect(found({command: ['helm', 'upgrade', 'web-by-pod', './chart']}, {release: 'web-by-pod'})).toMatchObject([
-			{tie: 'release'},
-		]);
-		expect(found({command: ['helm', 'upgrade', 'wxb']}, {release: 'w.b'})).toMatchObject([{tie: 'time'}]);
-		expect(found({command: ['helm', 'upgrade', 'x']}, {release: '(['})).toMatchObject([{tie: 'time'}]);
+		expect(matchPod({command: ['helm', 'upgrade', 'w.b']}, {release: 'w.b'})).toMatchObject([{tie: 'release'}]);
+		expect(
+			matchPod({command: ['helm', 'upgrade', 'web-by-pod', './chart']}, {release: 'web-by-pod'}),
+		).toMatchObject([{tie: 'release'}]);
+		expect(matchPod({command: ['helm', 'upgrade', 'wxb']}, {release: 'w.b'})).toMatchObject([{tie: 'time'}]);
+		expect(matchPod({command: ['helm', 'upgrade', 'x']}, {release: '(['})).toMatchObject([{tie: 'time'}]);
 	});
 
 	it('describes terminated and running pods', () => {
-		const [runner] = found({...gitlab, ended: 160});
+		const [runner] = matchPod({...gitlab, ended: 160});
 		expect(describeRunnerPod(runner!, start + 220_000)).toBe(
 			'pod ci/runner (a GitLab runner) was running when the record was created and may have run Helm; it terminated, 1 min ago',
 		);

@@ -6,9 +6,9 @@ import {buildHistory, type RecordInput} from '../../support/builders/record.ts';
 
 const web = {name: 'web', namespace: 'shop'};
 
-type Part = Readonly<Record<string, JsonValue>>;
+type JsonFields = Readonly<Record<string, JsonValue>>;
 
-const object = (metadata: Part, spec: Part = {}): JsonValue => ({metadata, spec});
+const object = (metadata: JsonFields, spec: JsonFields = {}): JsonValue => ({metadata, spec});
 
 describe('managesRelease', () => {
 	it.each<readonly [string, string, JsonValue]>([
@@ -73,12 +73,12 @@ describe('managesRelease', () => {
 });
 
 describe('findToolMarkers', () => {
-	const marks = (metadata: Part): readonly string[] =>
+	const listMarkers = (metadata: JsonFields): readonly string[] =>
 		findToolMarkers({metadata}).map(({tool, mark}) => `${tool}: ${mark}`);
 
 	it('detects Flux, Argo CD and Fleet from labels, annotations and field managers', () => {
 		expect(
-			marks({
+			listMarkers({
 				labels: {'helm.toolkit.fluxcd.io/name': 'web'},
 				annotations: {'argocd.argoproj.io/tracking-id': 'x', 'objectset.rio.cattle.io/id': 'default-web'},
 			}),
@@ -88,7 +88,7 @@ describe('findToolMarkers', () => {
 			'fleet: objectset.rio.cattle.io/id',
 		]);
 		expect(
-			marks({
+			listMarkers({
 				managedFields: [
 					{manager: 'argocd-controller', operation: 'Apply'},
 					{manager: 'helm', operation: 'Apply'},
@@ -99,7 +99,7 @@ describe('findToolMarkers', () => {
 
 	it('ignores non-Fleet object sets, status updates, Helm and kubectl', () => {
 		expect(
-			marks({
+			listMarkers({
 				annotations: {
 					'objectset.rio.cattle.io/id': '',
 					'objectset.rio.cattle.io/owner-gvk': 'k3s.cattle.io/v1, Kind=Addon',
@@ -107,7 +107,7 @@ describe('findToolMarkers', () => {
 			}),
 		).toEqual([]);
 		expect(
-			marks({
+			listMarkers({
 				annotations: {
 					'objectset.rio.cattle.io/id': 'fleet-manage-agent',
 					'objectset.rio.cattle.io/owner-gvk': 'management.cattle.io/v3, Kind=Cluster',
@@ -115,7 +115,7 @@ describe('findToolMarkers', () => {
 			}),
 		).toEqual([]);
 		expect(
-			marks({managedFields: [{manager: 'argocd-controller', operation: 'Update', subresource: 'status'}]}),
+			listMarkers({managedFields: [{manager: 'argocd-controller', operation: 'Update', subresource: 'status'}]}),
 		).toEqual([]);
 		expect(['helm', 'Helm', 'kubectl-edit'].map(manager => findToolByFieldManager(manager))).toEqual([
 			null,
@@ -126,10 +126,10 @@ describe('findToolMarkers', () => {
 	});
 });
 
-const owners = (...inputs: readonly RecordInput[]): readonly ExternalOwner[] =>
+const findOwners = (...inputs: readonly RecordInput[]): readonly ExternalOwner[] =>
 	findExternalOwners(buildHistory(...inputs));
 
-const withMark = (kind: 'labels' | 'annotations', key: string): string =>
+const createManifestWithKey = (kind: 'labels' | 'annotations', key: string): string =>
 	`---\napiVersion: v1\nkind: ConfigMap\nmetadata:\n  name: web\n  ${kind}:\n    ${key}: payments\n`;
 
 describe('managing tools in release records', () => {
@@ -140,7 +140,7 @@ describe('managing tools in release records', () => {
 		['crossplane-helm-provider', 'crossplane'],
 		['fleetagent', 'fleet'],
 	] as const)('detects the field manager %s', (manager, tool) => {
-		expect(owners({revision: 1, manager})).toEqual([{tool, mark: `written by ${manager}`, where: 'record 1'}]);
+		expect(findOwners({revision: 1, manager})).toEqual([{tool, mark: `written by ${manager}`, where: 'record 1'}]);
 	});
 
 	it.each([
@@ -148,7 +148,7 @@ describe('managing tools in release records', () => {
 		['annotations', 'argocd.argoproj.io/tracking-id', 'argocd'],
 		['labels', 'argocd.argoproj.io/instance', 'argocd'],
 	] as const)('detects a tool from manifest %s: %s', (kind, key, tool) => {
-		expect(owners({revision: 1, manifest: withMark(kind, key)})).toEqual([
+		expect(findOwners({revision: 1, manifest: createManifestWithKey(kind, key)})).toEqual([
 			{tool, mark: key, where: 'ConfigMap/web in record 1'},
 		]);
 	});
@@ -158,15 +158,15 @@ describe('managing tools in release records', () => {
 		['fleet.cattle.io/bundle-id', 'rke2', 'k3s'],
 		['catalog.cattle.io/ui-source-repo', 'rancher-charts', 'rancher'],
 	] as const)('detects the chart annotation %s=%s', (key, value, tool) => {
-		expect(owners({revision: 1, chartAnnotations: {[key]: value}})).toEqual([
+		expect(findOwners({revision: 1, chartAnnotations: {[key]: value}})).toEqual([
 			{tool, mark: `${key}=${value}`, where: 'chart in record 1'},
 		]);
 	});
 
 	it('detects Flux from record labels and its unlock description', () => {
-		expect(owners({revision: 1, labels: {'helm.toolkit.fluxcd.io/name': 'web'}})[0]?.tool).toBe('flux');
+		expect(findOwners({revision: 1, labels: {'helm.toolkit.fluxcd.io/name': 'web'}})[0]?.tool).toBe('flux');
 		expect(
-			owners({
+			findOwners({
 				revision: 1,
 				status: 'failed',
 				description: "Release unlocked from stale 'pending-upgrade' state",
@@ -176,9 +176,13 @@ describe('managing tools in release records', () => {
 
 	it('reports each tool once, with its first marker', () => {
 		expect(
-			owners(
+			findOwners(
 				{revision: 1, status: 'superseded', manager: 'helm-controller'},
-				{revision: 2, manager: 'helm-controller', manifest: withMark('labels', 'helm.toolkit.fluxcd.io/name')},
+				{
+					revision: 2,
+					manager: 'helm-controller',
+					manifest: createManifestWithKey('labels', 'helm.toolkit.fluxcd.io/name'),
+				},
 			),
 		).toEqual([{tool: 'flux', mark: 'written by helm-controller', where: 'record 2'}]);
 	});
@@ -216,12 +220,14 @@ describe('managing tools in live resources', () => {
 	});
 
 	it('reports a tool once when several custom resources manage the release', () => {
-		const maker: ExternalOwner = {
+		const helmChartOwner: ExternalOwner = {
 			tool: 'k3s',
 			mark: 'HelmChart kube-system/web keeps this release',
 			where: 'live objects',
 		};
-		expect(findExternalOwners(history, [], [maker, {...maker, mark: 'another'}])).toEqual([maker]);
+		expect(findExternalOwners(history, [], [helmChartOwner, {...helmChartOwner, mark: 'another'}])).toEqual([
+			helmChartOwner,
+		]);
 	});
 });
 
@@ -232,12 +238,12 @@ describe('releases without a managing tool', () => {
 		['helm.toolkit.fluxcd.io/driftDetection', 'annotations'],
 		['app.kubernetes.io/managed-by', 'labels'],
 	] as const)('ignores %s, which charts set regardless of the installer', (key, kind) => {
-		expect(owners({revision: 1, manifest: withMark(kind, key)})).toEqual([]);
+		expect(findOwners({revision: 1, manifest: createManifestWithKey(kind, key)})).toEqual([]);
 	});
 
 	it('ignores markers inside ConfigMap data', () => {
 		expect(
-			owners({
+			findOwners({
 				revision: 1,
 				manifest:
 					'apiVersion: v1\nkind: ConfigMap\nmetadata:\n  name: argocd-cm\ndata:\n  application.instanceLabelKey: argocd.argoproj.io/instance\n  example: |\n    labels:\n      argocd.argoproj.io/instance: x\n',
@@ -247,7 +253,7 @@ describe('releases without a managing tool', () => {
 
 	it('ignores Rancher catalog annotations', () => {
 		expect(
-			owners({
+			findOwners({
 				revision: 1,
 				chartAnnotations: {'catalog.cattle.io/certified': 'rancher', 'catalog.cattle.io/release-name': 'web'},
 			}),
@@ -256,7 +262,7 @@ describe('releases without a managing tool', () => {
 
 	it('ignores tools that wrote only old revisions', () => {
 		expect(
-			owners(
+			findOwners(
 				{revision: 1, status: 'superseded', manager: 'helm-controller'},
 				{revision: 2, status: 'superseded'},
 				{revision: 3},
@@ -265,6 +271,6 @@ describe('releases without a managing tool', () => {
 	});
 
 	it('ignores manual record edits', () => {
-		expect(owners({revision: 1, manager: 'kubectl-edit'})).toEqual([]);
+		expect(findOwners({revision: 1, manager: 'kubectl-edit'})).toEqual([]);
 	});
 });

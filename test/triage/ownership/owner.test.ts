@@ -2,7 +2,7 @@ import {describe, expect, it} from 'vitest';
 import type {JsonValue} from '../../../source/shared/json.ts';
 import {determineResourceOwner, getPendingDeletion} from '../../../source/triage/ownership/owner.ts';
 
-const mine = {release: 'web', namespace: 'shop'};
+const thisRelease = {release: 'web', namespace: 'shop'};
 
 const object = (metadata: Readonly<Record<string, JsonValue>>): JsonValue => ({
 	apiVersion: 'v1',
@@ -10,7 +10,7 @@ const object = (metadata: Readonly<Record<string, JsonValue>>): JsonValue => ({
 	metadata: {name: 'web', namespace: 'shop', ...metadata},
 });
 
-const marks = (release: string, namespace?: string): Readonly<Record<string, JsonValue>> => ({
+const ownershipMetadata = (release: string, namespace?: string): Readonly<Record<string, JsonValue>> => ({
 	annotations: {
 		'meta.helm.sh/release-name': release,
 		...(namespace !== undefined && {'meta.helm.sh/release-namespace': namespace}),
@@ -18,7 +18,7 @@ const marks = (release: string, namespace?: string): Readonly<Record<string, Jso
 	labels: {'app.kubernetes.io/managed-by': 'Helm'},
 });
 
-const written = (manager: string, subresource?: string): JsonValue => ({
+const managedFieldsEntry = (manager: string, subresource?: string): JsonValue => ({
 	manager,
 	operation: 'Update',
 	...(subresource !== undefined && {subresource}),
@@ -29,14 +29,14 @@ describe('determineResourceOwner', () => {
 		expect(
 			determineResourceOwner(
 				object({
-					...marks('web', 'shop'),
+					...ownershipMetadata('web', 'shop'),
 					ownerReferences: [{kind: 'Operator', name: 'main', controller: true}],
 				}),
-				mine,
+				thisRelease,
 			),
 		).toEqual({kind: 'this-release'});
-		expect(determineResourceOwner(object(marks('web')), mine)).toEqual({kind: 'this-release'});
-		expect(determineResourceOwner(object(marks('other', 'shop')), mine)).toEqual({
+		expect(determineResourceOwner(object(ownershipMetadata('web')), thisRelease)).toEqual({kind: 'this-release'});
+		expect(determineResourceOwner(object(ownershipMetadata('other', 'shop')), thisRelease)).toEqual({
 			kind: 'other-release',
 			namespace: 'shop',
 			name: 'other',
@@ -45,7 +45,7 @@ describe('determineResourceOwner', () => {
 	});
 
 	it('distinguishes releases with the same name in different namespaces', () => {
-		expect(determineResourceOwner(object(marks('web', 'staging')), mine)).toMatchObject({
+		expect(determineResourceOwner(object(ownershipMetadata('web', 'staging')), thisRelease)).toMatchObject({
 			kind: 'other-release',
 			namespace: 'staging',
 			name: 'web',
@@ -61,10 +61,10 @@ describe('determineResourceOwner', () => {
 						{kind: 'Operator', name: 'main', controller: true},
 					],
 				}),
-				mine,
+				thisRelease,
 			),
 		).toEqual({kind: 'controller', by: 'Operator/main', reference: true});
-		expect(determineResourceOwner(object({ownerReferences: [{kind: 'Thing', name: 'a'}]}), mine)).toEqual({
+		expect(determineResourceOwner(object({ownerReferences: [{kind: 'Thing', name: 'a'}]}), thisRelease)).toEqual({
 			kind: 'controller',
 			by: 'Thing/a',
 			reference: true,
@@ -78,9 +78,13 @@ describe('determineResourceOwner', () => {
 			{annotations: {'argocd.argoproj.io/tracking-id': 'web:/ConfigMap:shop/web'}},
 			'Argo CD',
 		],
-		['the Argo CD field manager', {managedFields: [written('argocd-controller')]}, 'Argo CD'],
+		['the Argo CD field manager', {managedFields: [managedFieldsEntry('argocd-controller')]}, 'Argo CD'],
 	] as const)('detects a managing tool from %s', (_, metadata, by) => {
-		expect(determineResourceOwner(object(metadata), mine)).toEqual({kind: 'controller', by, reference: false});
+		expect(determineResourceOwner(object(metadata), thisRelease)).toEqual({
+			kind: 'controller',
+			by,
+			reference: false,
+		});
 	});
 
 	it('does not infer an owner from the managed-by label or status updates', () => {
@@ -88,13 +92,16 @@ describe('determineResourceOwner', () => {
 			determineResourceOwner(
 				object({
 					labels: {'app.kubernetes.io/managed-by': 'Helm'},
-					managedFields: [written('kubectl-create'), written('helm-controller', 'status')],
+					managedFields: [
+						managedFieldsEntry('kubectl-create'),
+						managedFieldsEntry('helm-controller', 'status'),
+					],
 				}),
-				mine,
+				thisRelease,
 			),
 		).toEqual({kind: 'nobody'});
-		expect(determineResourceOwner(null, mine)).toEqual({kind: 'nobody'});
-		expect(determineResourceOwner({metadata: 'broken'}, mine)).toEqual({kind: 'nobody'});
+		expect(determineResourceOwner(null, thisRelease)).toEqual({kind: 'nobody'});
+		expect(determineResourceOwner({metadata: 'broken'}, thisRelease)).toEqual({kind: 'nobody'});
 	});
 });
 

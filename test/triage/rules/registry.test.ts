@@ -5,19 +5,26 @@ import {detectedCauseRules} from '../../../source/triage/detectors/rules.ts';
 import {runbookRules} from '../../../source/triage/rules/registry.ts';
 import type {Facts, Finding, LiveHook} from '../../../source/triage/types.ts';
 import {buildFacts} from '../../support/builders/facts.ts';
-import {buildLive, buildObject, forbidden, handEdit, liveOf, type LiveInput} from '../../support/builders/live.ts';
+import {
+	buildLive,
+	buildLiveFacts,
+	buildObject,
+	forbidden,
+	handEdit,
+	type LiveInput,
+} from '../../support/builders/live.ts';
 import {at, buildHistory, type RecordInput} from '../../support/builders/record.ts';
-import {ledgerCases} from '../ledger-cases.ts';
-import {liveCases, liveFires} from '../live-cases.ts';
-import {upgradeCases} from '../upgrade-cases.ts';
-import {refusalCases} from './refusal-cases.ts';
+import {failureCases} from './failure-cases.ts';
+import {historyCases} from './history-cases.ts';
+import {additionalLiveCases, liveCases} from './live-cases.ts';
+import {upgradeCases} from './upgrade-cases.ts';
 
 const facts = (...inputs: readonly RecordInput[]): Facts => buildFacts(buildHistory(...inputs));
-const young = (...inputs: readonly RecordInput[]): Facts => buildFacts(buildHistory(...inputs), {now: 60});
-const dump = (...inputs: readonly RecordInput[]): Facts =>
+const createRecentFacts = (...inputs: readonly RecordInput[]): Facts => buildFacts(buildHistory(...inputs), {now: 60});
+const createDumpFacts = (...inputs: readonly RecordInput[]): Facts =>
 	buildFacts(buildHistory(...inputs), {now: 60, nowIsFloor: true, target: null});
 
-const cutUpgrade: readonly RecordInput[] = [{revision: 1}, {revision: 2, status: 'pending-upgrade'}];
+const interruptedUpgrade: readonly RecordInput[] = [{revision: 1}, {revision: 2, status: 'pending-upgrade'}];
 const failed: readonly RecordInput[] = [{revision: 1}, {revision: 2, status: 'failed'}];
 const timedOut: readonly RecordInput[] = [
 	{revision: 1},
@@ -28,14 +35,14 @@ const timedOut: readonly RecordInput[] = [
 			'Upgrade "web" failed: resource Deployment/shop/web not ready. status: InProgress, message: Available: 0/2 context deadline exceeded',
 	},
 ];
-const cutRollback: readonly RecordInput[] = [
+const interruptedRollback: readonly RecordInput[] = [
 	{revision: 1, status: 'superseded'},
 	{revision: 2},
 	{revision: 3, status: 'pending-rollback', description: 'Rollback to 1'},
 ];
 const hook = (event: string, phase = 'Running') => ({name: 'migrate', events: [event], phase, startedAt: at(5)});
 
-const live = (
+const createLiveFacts = (
 	inputs: readonly RecordInput[],
 	scores: LiveInput,
 	hooks: readonly LiveHook[] = [],
@@ -75,8 +82,8 @@ const healthy: readonly [string, Facts] = [
 const cases: Readonly<Record<string, Case>> = {
 	...upgradeCases,
 	...liveCases,
-	...refusalCases,
-	...ledgerCases,
+	...failureCases,
+	...historyCases,
 	'unattended-action': {
 		fires: [
 			[
@@ -103,7 +110,7 @@ const cases: Readonly<Record<string, Case>> = {
 		fires: [
 			[
 				'an old pending upgrade',
-				facts(...cutUpgrade),
+				facts(...interruptedUpgrade),
 				{
 					severity: 'critical',
 					confidence: 'likely',
@@ -113,12 +120,12 @@ const cases: Readonly<Record<string, Case>> = {
 			],
 			[
 				'a recent lock with --client-dead',
-				buildFacts(buildHistory(...cutUpgrade), {now: 60, clientDead: 'runner gone'}),
+				buildFacts(buildHistory(...interruptedUpgrade), {now: 60, clientDead: 'runner gone'}),
 				{confidence: 'certain', recommended: 'rollback', title: 'Upgrade to revision 2 was interrupted.'},
 			],
 			[
 				"a dump in which the operation's age is unknown",
-				dump(...cutUpgrade),
+				createDumpFacts(...interruptedUpgrade),
 				{confidence: 'cannot-tell', recommended: null},
 			],
 			[
@@ -133,17 +140,17 @@ const cases: Readonly<Record<string, Case>> = {
 			],
 			[
 				'a partly applied upgrade',
-				live(cutUpgrade, {2: ['equal', 'differs'], 1: ['equal', 'missing']}),
+				createLiveFacts(interruptedUpgrade, {2: ['equal', 'differs'], 1: ['equal', 'missing']}),
 				{recommended: 'rollback', title: 'Upgrade to revision 2 was interrupted: pending for 1 h.'},
 			],
 			[
 				'a fully applied upgrade with an unready resource',
-				live(cutUpgrade, {2: ['equal', 'equal progressing']}),
+				createLiveFacts(interruptedUpgrade, {2: ['equal', 'equal progressing']}),
 				{recommended: 'rollback'},
 			],
 			[
 				'a ready upgrade whose post-upgrade hook never ran',
-				live(
+				createLiveFacts(
 					[
 						{revision: 1},
 						{revision: 2, status: 'pending-upgrade', hooks: [{name: 'migrate', events: ['post-upgrade']}]},
@@ -155,7 +162,7 @@ const cases: Readonly<Record<string, Case>> = {
 			],
 			[
 				'forbidden live resources',
-				buildFacts(buildHistory(...cutUpgrade), forbidden),
+				buildFacts(buildHistory(...interruptedUpgrade), forbidden),
 				{
 					confidence: 'cannot-tell',
 					recommended: null,
@@ -164,19 +171,22 @@ const cases: Readonly<Record<string, Case>> = {
 			],
 			[
 				'an applied upgrade with one unreadable resource',
-				live(cutUpgrade, {2: ['equal', 'unknown']}),
+				createLiveFacts(interruptedUpgrade, {2: ['equal', 'unknown']}),
 				{confidence: 'cannot-tell', recommended: null},
 			],
 			[
 				'one unreadable and one drifted resource',
-				live(cutUpgrade, {2: ['differs', 'unknown']}),
+				createLiveFacts(interruptedUpgrade, {2: ['differs', 'unknown']}),
 				{confidence: 'likely', recommended: 'rollback'},
 			],
 		],
 		quiet: [
 			healthy,
-			['a recent pending upgrade', young(...cutUpgrade)],
-			['a pending upgrade that is fully applied and ready', live(cutUpgrade, {2: ['equal', 'equal']})],
+			['a recent pending upgrade', createRecentFacts(...interruptedUpgrade)],
+			[
+				'a pending upgrade that is fully applied and ready',
+				createLiveFacts(interruptedUpgrade, {2: ['equal', 'equal']}),
+			],
 			[
 				'an abandoned pending revision followed by a rollback',
 				facts(
@@ -185,14 +195,14 @@ const cases: Readonly<Record<string, Case>> = {
 					{revision: 3, description: 'Rollback to 1'},
 				),
 			],
-			['a pending rollback', facts(...cutRollback)],
+			['a pending rollback', facts(...interruptedRollback)],
 		],
 	},
 	'final-write-lost': {
 		fires: [
 			[
 				'a pending upgrade that is fully applied and ready',
-				live(cutUpgrade, {2: ['equal', 'equal'], 1: ['equal', 'differs']}),
+				createLiveFacts(interruptedUpgrade, {2: ['equal', 'equal'], 1: ['equal', 'differs']}),
 				{
 					severity: 'critical',
 					confidence: 'likely',
@@ -202,12 +212,12 @@ const cases: Readonly<Record<string, Case>> = {
 			],
 			[
 				'a recent lock with --client-dead',
-				live(cutUpgrade, {2: ['equal']}, [], {now: 60, clientDead: 'runner gone'}),
+				createLiveFacts(interruptedUpgrade, {2: ['equal']}, [], {now: 60, clientDead: 'runner gone'}),
 				{confidence: 'certain', recommended: 'complete'},
 			],
 			[
 				'a post-upgrade hook whose live Job succeeded',
-				live(
+				createLiveFacts(
 					[{revision: 1}, {revision: 2, status: 'pending-upgrade', hooks: [hook('post-upgrade')]}],
 					{2: ['equal']},
 					[liveHook('post-upgrade', 'succeeded')],
@@ -225,20 +235,23 @@ const cases: Readonly<Record<string, Case>> = {
 		],
 		quiet: [
 			healthy,
-			['unchecked live resources', facts(...cutUpgrade)],
-			['a recent upgrade that is fully applied', live(cutUpgrade, {2: ['equal']}, [], {now: 60})],
+			['unchecked live resources', facts(...interruptedUpgrade)],
+			[
+				'a recent upgrade that is fully applied',
+				createLiveFacts(interruptedUpgrade, {2: ['equal']}, [], {now: 60}),
+			],
 			[
 				'a dump in which the lock age is unknown',
-				live(cutUpgrade, {2: ['equal']}, [], {now: 60, nowIsFloor: true}),
+				createLiveFacts(interruptedUpgrade, {2: ['equal']}, [], {now: 60, nowIsFloor: true}),
 			],
-			['a drifted resource', live(cutUpgrade, {2: ['equal', 'differs']})],
-			['an unready resource', live(cutUpgrade, {2: ['equal', 'equal failed']})],
-			['an unreadable resource', live(cutUpgrade, {2: ['equal', 'unknown']})],
-			['a resource with unknown health', live(cutUpgrade, {2: ['equal', 'equal unknown']})],
-			['an empty manifest', live(cutUpgrade, {2: []})],
+			['a drifted resource', createLiveFacts(interruptedUpgrade, {2: ['equal', 'differs']})],
+			['an unready resource', createLiveFacts(interruptedUpgrade, {2: ['equal', 'equal failed']})],
+			['an unreadable resource', createLiveFacts(interruptedUpgrade, {2: ['equal', 'unknown']})],
+			['a resource with unknown health', createLiveFacts(interruptedUpgrade, {2: ['equal', 'equal unknown']})],
+			['an empty manifest', createLiveFacts(interruptedUpgrade, {2: []})],
 			[
 				'a running post-upgrade hook',
-				live(
+				createLiveFacts(
 					[{revision: 1}, {revision: 2, status: 'pending-upgrade', hooks: [hook('post-upgrade')]}],
 					{2: ['equal']},
 					[liveHook('post-upgrade', 'running')],
@@ -246,7 +259,7 @@ const cases: Readonly<Record<string, Case>> = {
 			],
 			[
 				'a post-upgrade Job from an earlier run',
-				live(
+				createLiveFacts(
 					[
 						{revision: 1},
 						{revision: 2, status: 'pending-upgrade', created: 100, hooks: [hook('post-upgrade', '')]},
@@ -255,8 +268,8 @@ const cases: Readonly<Record<string, Case>> = {
 					[{...liveHook('post-upgrade', 'succeeded'), created: Date.parse(at(50))}],
 				),
 			],
-			['a fully applied pending rollback', live(cutRollback, {3: ['equal']})],
-			['a deployed revision', live([{revision: 1}], {1: ['equal']})],
+			['a fully applied pending rollback', createLiveFacts(interruptedRollback, {3: ['equal']})],
+			['a deployed revision', createLiveFacts([{revision: 1}], {1: ['equal']})],
 		],
 	},
 	'wait-timed-out': {
@@ -285,7 +298,7 @@ const cases: Readonly<Record<string, Case>> = {
 			],
 			[
 				'a first install',
-				live(
+				createLiveFacts(
 					[{revision: 1, status: 'failed', description: 'Release "web" failed: context deadline exceeded'}],
 					{1: ['equal failed']},
 				),
@@ -293,7 +306,7 @@ const cases: Readonly<Record<string, Case>> = {
 			],
 			[
 				'a timeout whose resources became ready',
-				live(timedOut, {2: ['equal', 'equal'], 1: ['differs', 'equal']}),
+				createLiveFacts(timedOut, {2: ['equal', 'equal'], 1: ['differs', 'equal']}),
 				{
 					confidence: 'likely',
 					recommended: null,
@@ -302,7 +315,7 @@ const cases: Readonly<Record<string, Case>> = {
 			],
 			[
 				'a timeout with a resource that is still not ready',
-				live(timedOut, {2: ['equal', 'equal failed']}),
+				createLiveFacts(timedOut, {2: ['equal', 'equal failed']}),
 				{
 					confidence: 'likely',
 					recommended: 'upgrade',
@@ -311,7 +324,7 @@ const cases: Readonly<Record<string, Case>> = {
 			],
 			[
 				'a timeout with an unreadable resource',
-				live(timedOut, {2: ['equal', 'unknown']}),
+				createLiveFacts(timedOut, {2: ['equal', 'unknown']}),
 				{confidence: 'cannot-tell', recommended: null},
 			],
 		],
@@ -349,7 +362,7 @@ const cases: Readonly<Record<string, Case>> = {
 		fires: [
 			[
 				'a failing resource',
-				live([{revision: 1, status: 'superseded', manifest: '# one'}, {revision: 2}], {
+				createLiveFacts([{revision: 1, status: 'superseded', manifest: '# one'}, {revision: 2}], {
 					2: ['equal', 'equal failed'],
 				}),
 				{
@@ -360,29 +373,32 @@ const cases: Readonly<Record<string, Case>> = {
 			],
 			[
 				'a stalled rollout',
-				live([{revision: 1}], {1: ['equal progressing', 'equal progressing']}),
+				createLiveFacts([{revision: 1}], {1: ['equal progressing', 'equal progressing']}),
 				{severity: 'warning', title: 'Revision 1 is deployed, but 2 resources are not ready.'},
 			],
 			[
 				'a rollout that started a minute ago',
-				live([{revision: 1}], {1: ['equal progressing']}, [], {now: 60}),
+				createLiveFacts([{revision: 1}], {1: ['equal progressing']}, [], {now: 60}),
 				{severity: 'info', recommended: null},
 			],
 		],
 		quiet: [
 			healthy,
-			['ready resources', live([{revision: 1}], {1: ['equal']})],
+			['ready resources', createLiveFacts([{revision: 1}], {1: ['equal']})],
 			['forbidden health checks', buildFacts(buildHistory({revision: 1}), forbidden)],
-			['a rollout whose pods are all ready', buildFacts(buildHistory({revision: 1}), liveOf(1, [settling]))],
-			['a manually edited resource', live([{revision: 1}], {1: ['differs failed']})],
-			['a failed revision', live(timedOut, {2: ['equal failed']})],
+			[
+				'a rollout whose pods are all ready',
+				buildFacts(buildHistory({revision: 1}), buildLiveFacts(1, [settling])),
+			],
+			['a manually edited resource', createLiveFacts([{revision: 1}], {1: ['differs failed']})],
+			['a failed revision', createLiveFacts(timedOut, {2: ['equal failed']})],
 		],
 	},
 	drift: {
 		fires: [
 			[
 				'an edit that the next upgrade reverts',
-				live([{revision: 1}], {1: ['equal', 'differs']}),
+				createLiveFacts([{revision: 1}], {1: ['equal', 'differs']}),
 				{
 					severity: 'warning',
 					confidence: 'certain',
@@ -394,13 +410,13 @@ const cases: Readonly<Record<string, Case>> = {
 				'an edit that makes the next upgrade fail',
 				buildFacts(
 					buildHistory({revision: 1}),
-					liveOf(1, [buildObject('differs', 0, [handEdit('restored'), handEdit('fails')])]),
+					buildLiveFacts(1, [buildObject('differs', 0, [handEdit('restored'), handEdit('fails')])]),
 				),
 				{title: '1 resource drifted from revision 1: the next upgrade will fail.'},
 			],
 			[
 				'a missing resource',
-				live([{revision: 1}], {1: ['missing', 'unknown']}),
+				createLiveFacts([{revision: 1}], {1: ['missing', 'unknown']}),
 				{
 					confidence: 'likely',
 					title: '1 resource of revision 1 is missing: the effect of the next upgrade is unknown.',
@@ -408,12 +424,12 @@ const cases: Readonly<Record<string, Case>> = {
 			],
 			[
 				'a resource that is not in the manifest',
-				live([{revision: 1}], {1: ['equal', 'unlisted']}),
+				createLiveFacts([{revision: 1}], {1: ['equal', 'unlisted']}),
 				{title: '1 resource of this release exists but is not in revision 1.'},
 			],
 			[
 				'a resource whose kind is absent from the dump',
-				live([{revision: 1}], {1: ['equal', 'unseen']}),
+				createLiveFacts([{revision: 1}], {1: ['equal', 'unseen']}),
 				{
 					severity: 'info',
 					confidence: 'cannot-tell',
@@ -423,23 +439,23 @@ const cases: Readonly<Record<string, Case>> = {
 			],
 			[
 				'a resource owned by another release',
-				live([{revision: 1}], {1: ['foreign']}),
+				createLiveFacts([{revision: 1}], {1: ['foreign']}),
 				{title: "1 resource of revision 1 has another release's ownership metadata."},
 			],
 		],
 		quiet: [
 			healthy,
-			['resources that match the manifest', live([{revision: 1}], {1: ['equal']})],
+			['resources that match the manifest', createLiveFacts([{revision: 1}], {1: ['equal']})],
 			['forbidden live resources', buildFacts(buildHistory({revision: 1}), forbidden)],
-			['resources in an unknown state', live([{revision: 1}], {1: ['unknown']})],
-			['a failed revision', live(timedOut, {2: ['differs']})],
+			['resources in an unknown state', createLiveFacts([{revision: 1}], {1: ['unknown']})],
+			['a failed revision', createLiveFacts(timedOut, {2: ['differs']})],
 		],
 	},
 	'operation-in-progress': {
 		fires: [
 			[
 				'a recent pending upgrade',
-				young(...cutUpgrade),
+				createRecentFacts(...interruptedUpgrade),
 				{
 					severity: 'info',
 					recommended: null,
@@ -448,14 +464,14 @@ const cases: Readonly<Record<string, Case>> = {
 			],
 			[
 				'an uninstall that started a minute ago',
-				young({revision: 1, status: 'uninstalling'}),
+				createRecentFacts({revision: 1, status: 'uninstalling'}),
 				{title: 'The uninstall started 1 min ago and may still be running.'},
 			],
 		],
 		quiet: [
 			healthy,
-			['a stale lock', facts(...cutUpgrade)],
-			["a dump in which the operation's age is unknown", dump(...cutUpgrade)],
+			['a stale lock', facts(...interruptedUpgrade)],
+			["a dump in which the operation's age is unknown", createDumpFacts(...interruptedUpgrade)],
 			['an old uninstall', facts({revision: 1, status: 'uninstalling'})],
 		],
 	},
@@ -468,21 +484,21 @@ const cases: Readonly<Record<string, Case>> = {
 			],
 			[
 				"a dump in which the operation's age is unknown",
-				dump({revision: 1, status: 'pending-install'}),
+				createDumpFacts({revision: 1, status: 'pending-install'}),
 				{recommended: null, confidence: 'cannot-tell'},
 			],
 		],
 		quiet: [
 			healthy,
-			['a recent pending install', young({revision: 1, status: 'pending-install'})],
-			['a pending upgrade', facts(...cutUpgrade)],
+			['a recent pending install', createRecentFacts({revision: 1, status: 'pending-install'})],
+			['a pending upgrade', facts(...interruptedUpgrade)],
 		],
 	},
 	'pending-rollback': {
 		fires: [
 			[
 				'an interrupted rollback',
-				facts(...cutRollback),
+				facts(...interruptedRollback),
 				{
 					severity: 'critical',
 					recommended: 'rollback',
@@ -515,7 +531,7 @@ const cases: Readonly<Record<string, Case>> = {
 		],
 		quiet: [
 			healthy,
-			['a recent pending rollback', young(...cutRollback)],
+			['a recent pending rollback', createRecentFacts(...interruptedRollback)],
 			[
 				'an abandoned pending revision followed by a rollback',
 				facts(
@@ -535,7 +551,7 @@ const cases: Readonly<Record<string, Case>> = {
 			],
 			[
 				"a dump in which the operation's age is unknown",
-				dump({revision: 1, status: 'uninstalling'}),
+				createDumpFacts({revision: 1, status: 'uninstalling'}),
 				{confidence: 'cannot-tell'},
 			],
 			[
@@ -546,7 +562,7 @@ const cases: Readonly<Record<string, Case>> = {
 		],
 		quiet: [
 			healthy,
-			['an uninstall that started a minute ago', young({revision: 1, status: 'uninstalling'})],
+			['an uninstall that started a minute ago', createRecentFacts({revision: 1, status: 'uninstalling'})],
 			['an uninstall followed by a newer revision', facts({revision: 1, status: 'uninstalling'}, {revision: 2})],
 		],
 	},
@@ -572,7 +588,7 @@ const cases: Readonly<Record<string, Case>> = {
 			['a deleted latest record', facts({revision: 1, status: 'superseded'}), {recommended: 'upgrade'}],
 			[
 				'a deleted latest record when the previous revision is live',
-				live([{revision: 1, status: 'superseded'}], {1: ['equal']}),
+				createLiveFacts([{revision: 1, status: 'superseded'}], {1: ['equal']}),
 				{recommended: 'rollback'},
 			],
 		],
@@ -597,17 +613,17 @@ const cases: Readonly<Record<string, Case>> = {
 			],
 			[
 				'two deployed revisions when the latest is live',
-				live([{revision: 1}, {revision: 2}], {2: ['equal']}),
+				createLiveFacts([{revision: 1}, {revision: 2}], {2: ['equal']}),
 				{recommended: 'repair'},
 			],
 			[
 				'two deployed revisions when the latest is not live',
-				live([{revision: 1}, {revision: 2}], {2: ['differs']}),
+				createLiveFacts([{revision: 1}, {revision: 2}], {2: ['differs']}),
 				{recommended: null},
 			],
 			[
 				'a superseded revision labeled deployed',
-				live([{revision: 1, status: 'superseded', labels: {status: 'deployed'}}, {revision: 2}], {
+				createLiveFacts([{revision: 1, status: 'superseded', labels: {status: 'deployed'}}, {revision: 2}], {
 					2: ['equal'],
 				}),
 				{recommended: null},
@@ -632,12 +648,12 @@ const cases: Readonly<Record<string, Case>> = {
 			],
 			[
 				'an unreadable older record without orphaned resources',
-				live([{revision: 1, payload: ''}, {revision: 2}], {2: ['equal']}),
+				createLiveFacts([{revision: 1, payload: ''}, {revision: 2}], {2: ['equal']}),
 				{severity: 'warning', recommended: 'set-aside'},
 			],
 			[
 				'an unreadable older record with an orphaned resource',
-				live([{revision: 1, payload: ''}, {revision: 2}], {2: ['equal', 'unlisted']}),
+				createLiveFacts([{revision: 1, payload: ''}, {revision: 2}], {2: ['equal', 'unlisted']}),
 				{severity: 'warning', recommended: null},
 			],
 			[
@@ -705,7 +721,7 @@ const cases: Readonly<Record<string, Case>> = {
 			],
 			[
 				'a failed upgrade that is fully applied and ready',
-				live(failed, {2: ['equal'], 1: ['differs']}),
+				createLiveFacts(failed, {2: ['equal'], 1: ['differs']}),
 				{
 					confidence: 'likely',
 					recommended: null,
@@ -714,7 +730,7 @@ const cases: Readonly<Record<string, Case>> = {
 			],
 			[
 				'a failed upgrade while the deployed revision is still live',
-				live(failed, {2: ['differs'], 1: ['equal']}),
+				createLiveFacts(failed, {2: ['differs'], 1: ['equal']}),
 				{
 					confidence: 'likely',
 					recommended: 'upgrade',
@@ -723,7 +739,7 @@ const cases: Readonly<Record<string, Case>> = {
 			],
 			[
 				'a partly applied failed upgrade',
-				live(failed, {2: ['differs', 'equal'], 1: ['equal', 'differs']}),
+				createLiveFacts(failed, {2: ['differs', 'equal'], 1: ['equal', 'differs']}),
 				{confidence: 'likely', recommended: 'upgrade'},
 			],
 			[
@@ -743,7 +759,7 @@ const cases: Readonly<Record<string, Case>> = {
 		quiet: [
 			healthy,
 			['a failed first install', facts({revision: 1, status: 'failed'})],
-			['a pending upgrade', facts(...cutUpgrade)],
+			['a pending upgrade', facts(...interruptedUpgrade)],
 		],
 	},
 };
@@ -751,24 +767,24 @@ const cases: Readonly<Record<string, Case>> = {
 /** The other rules are covered by detectors.test.ts. */
 const standaloneRules = runbookRules.filter(rule => !detectedCauseRules.includes(rule));
 
-describe.each(runbookRules)('$id', row => {
-	const all = [cases[row.id], liveFires[row.id]].filter(found => found !== undefined);
+describe.each(runbookRules)('$id', rule => {
+	const all = [cases[rule.id], additionalLiveCases[rule.id]].filter(found => found !== undefined);
 	const fires = all.flatMap(found => found.fires);
 	const quiet = all.flatMap(found => found.quiet);
 
 	it.each(fires)('matches %s', (_, given, expected) => {
-		const finding = row.evaluate(given);
-		expect(finding).toMatchObject({row: row.id, ...expected});
+		const finding = rule.evaluate(given);
+		expect(finding).toMatchObject({row: rule.id, ...expected});
 		expect(finding?.title.length).toBeLessThan(100);
 	});
 
 	it.each(quiet)('does not match %s', (_, given) => {
-		expect(row.evaluate(given)).toBeNull();
+		expect(rule.evaluate(given)).toBeNull();
 	});
 
 	it('recommends only offered options and explains options without a command', () => {
 		for (const [, given] of fires) {
-			const finding = row.evaluate(given)!;
+			const finding = rule.evaluate(given)!;
 			expect(finding.recommended === null || finding.options.some(({id}) => id === finding.recommended)).toBe(
 				true,
 			);
@@ -779,10 +795,10 @@ describe.each(runbookRules)('$id', row => {
 	});
 
 	it('has a complete runbook page', () => {
-		const {meaning, impact, evidence, safe, dangerous, sources} = row.page;
-		for (const words of [row.title, meaning, impact, evidence, safe, dangerous, ...sources]) {
-			expect(words.trim().length).toBeGreaterThan(5);
-			expect(words).not.toMatch(/!/v);
+		const {meaning, impact, evidence, safe, dangerous, sources} = rule.page;
+		for (const text of [rule.title, meaning, impact, evidence, safe, dangerous, ...sources]) {
+			expect(text.trim().length).toBeGreaterThan(5);
+			expect(text).not.toMatch(/!/v);
 		}
 
 		expect(sources.length).toBeGreaterThan(0);
@@ -806,7 +822,7 @@ describe('rule registry', () => {
 		for (const {fires} of Object.values(cases)) {
 			for (const [, given] of fires) {
 				const found = runbookRules
-					.map(row => row.evaluate(given))
+					.map(rule => rule.evaluate(given))
 					.filter(finding => finding?.confidence === 'cannot-tell');
 				expect(found.map(finding => finding?.recommended)).toEqual(found.map(() => null));
 			}

@@ -2,7 +2,7 @@ import {describe, expect, it} from 'vitest';
 import type {JsonValue} from '../../../source/shared/json.ts';
 import {formatLostValue} from '../../../source/triage/rules/values-lost.ts';
 
-const told = (path: readonly string[], before: JsonValue, after: JsonValue | undefined): string =>
+const formatChange = (path: readonly string[], before: JsonValue, after: JsonValue | undefined): string =>
 	formatLostValue({path, before, after: after === undefined ? null : {value: after}}, 3, 4);
 
 describe('formatLostValue', () => {
@@ -47,22 +47,22 @@ describe('formatLostValue', () => {
 			undefined,
 			'podAnnotations["a.b/c"]: d in revision 3; not set in revision 4, and the chart has no default',
 		],
-	])('formats the old value and chart default of %j', (path, before, after, words) => {
-		expect(told(path, before, after)).toBe(words);
+	])('formats the old value and chart default of %j', (path, before, after, expected) => {
+		expect(formatChange(path, before, after)).toBe(expected);
 	});
 
 	it.each([['password'], ['auth', 'token'], ['database', 'dsn'], ['credentials', 'user'], ['apiKey'], ['webhook']])(
 		'omits the value of a sensitive key: %s %s',
 		(...path) => {
 			expect(
-				told(
+				formatChange(
 					path.filter(key => key !== undefined),
 					'hunter2',
 					'changeme',
 				),
 			).not.toMatch(/hunter2|changeme/v);
 			expect(
-				told(
+				formatChange(
 					path.filter(key => key !== undefined),
 					4711,
 					undefined,

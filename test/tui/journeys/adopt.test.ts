@@ -1,18 +1,18 @@
 import {describe, expect, it} from 'vitest';
-import {configMaps, recordOf} from '../../actions/plan/release.ts';
+import {buildRevisionRecord, configMaps} from '../../actions/plan/release.ts';
 import {demoSession, type DemoSession} from '../../support/ui/demo-session.ts';
 import {openInTest} from '../../support/ui/open-in-test.ts';
 
-const loose = {apiVersion: 'v1', kind: 'ConfigMap', namespace: 'shop', name: 'loose'} as const;
+const unownedConfigMap = {apiVersion: 'v1', kind: 'ConfigMap', namespace: 'shop', name: 'loose'} as const;
 
 /** Creates a session with release web and a manually created ConfigMap. */
-const world = async (): Promise<DemoSession> =>
+const createAdoptSession = async (): Promise<DemoSession> =>
 	demoSession({}, scenario => ({
 		...scenario,
-		records: [recordOf({revision: 1, status: 'deployed', manifest: configMaps('web')})],
+		records: [buildRevisionRecord({revision: 1, status: 'deployed', manifest: configMaps('web')})],
 		objects: [
 			{
-				...loose,
+				...unownedConfigMap,
 				value: {
 					apiVersion: 'v1',
 					kind: 'ConfigMap',
@@ -43,8 +43,9 @@ describe('adopt in the UI', () => {
 		[80, 24],
 		[160, 50],
 	])('prompts for a resource, adopts it and undoes the adoption at %ix%i', async (columns, rows) => {
-		const {session, clock, memory} = await world();
-		const marked = (): boolean => JSON.stringify(memory.live.get(loose)).includes('meta.helm.sh/release-name');
+		const {session, clock, memory} = await createAdoptSession();
+		const isAdopted = (): boolean =>
+			JSON.stringify(memory.live.get(unownedConfigMap)).includes('meta.helm.sh/release-name');
 		const ui = openInTest(session, {size: {columns, rows}});
 		await ui.see('shop/web');
 		ui.press('open');
@@ -66,11 +67,11 @@ describe('adopt in the UI', () => {
 		await ui.see('helm.sh/resource-policy', 'H without keep');
 		ui.press('keep-history');
 		await ui.gone('helm.sh/resource-policy');
-		expect(marked()).toBe(false);
+		expect(isAdopted()).toBe(false);
 		ui.press('run');
 		ui.type('web\r');
 		await ui.see('Adopted cm/loose into web', 'Z undo');
-		expect(marked()).toBe(true);
+		expect(isAdopted()).toBe(true);
 		expect(ui.terminal.rows()).toHaveLength(rows);
 		await clock.pass(1000);
 		ui.press('undo');
@@ -78,6 +79,6 @@ describe('adopt in the UI', () => {
 		ui.press('run');
 		ui.type('web\r');
 		await ui.see('Restored web from backup');
-		expect(marked()).toBe(false);
+		expect(isAdopted()).toBe(false);
 	});
 });

@@ -4,9 +4,9 @@ import {demoSession} from '../../support/ui/demo-session.ts';
 import type {Driver} from '../../support/ui/drive.ts';
 import {openInTest} from '../../support/ui/open-in-test.ts';
 
-const usual: TerminalSize = {columns: 80, rows: 24};
+const defaultSize: TerminalSize = {columns: 80, rows: 24};
 
-const history = async (scenario: string, size = usual): Promise<Driver> => {
+const openHistory = async (scenario: string, size = defaultSize): Promise<Driver> => {
 	const {session} = await demoSession({}, undefined, scenario);
 	const ui = openInTest(session, {size});
 	await ui.see('payments/api');
@@ -22,7 +22,7 @@ describe.each([
 	{columns: 160, rows: 50},
 ])('revision diff at $columns columns and $rows rows', size => {
 	it('compares two marked revisions and lists image changes first', async () => {
-		const release = await history('image-changed-helm4', size);
+		const release = await openHistory('image-changed-helm4', size);
 		release.press('mark');
 		await release.see(
 			'▸*  2',
@@ -58,7 +58,7 @@ describe.each([
 
 describe('History tab', () => {
 	it('unmarks a marked revision', async () => {
-		const release = await history('image-changed-helm4');
+		const release = await openHistory('image-changed-helm4');
 		release.press('mark');
 		await release.see('* rev 2 marked');
 		release.press('mark');
@@ -66,7 +66,7 @@ describe('History tab', () => {
 	});
 
 	it('diffs against the previous revision, or reports that there is none', async () => {
-		const release = await history('image-changed-helm4');
+		const release = await openHistory('image-changed-helm4');
 		await release.see('d diff rev 1');
 		release.press('diff');
 		await release.see('Revision 1 (-) vs. revision 2 (+)');
@@ -77,7 +77,7 @@ describe('History tab', () => {
 	});
 
 	it('explains why a corrupt revision cannot be compared', async () => {
-		const release = await history('older-cut-helm4');
+		const release = await openHistory('older-cut-helm4');
 		release.press('last');
 		await release.see('unreadable');
 		release.press('first', 'mark', 'last', 'mark');

@@ -4,11 +4,11 @@ import {demoSession} from '../../support/ui/demo-session.ts';
 import type {Driver} from '../../support/ui/drive.ts';
 import {openInTest} from '../../support/ui/open-in-test.ts';
 
-const usual: TerminalSize = {columns: 100, rows: 40};
+const defaultSize: TerminalSize = {columns: 100, rows: 40};
 
-const opened = async (
+const openScenarioRelease = async (
 	scenario: string,
-	{size = usual, ...changes}: Parameters<typeof demoSession>[0] & {readonly size?: TerminalSize} = {},
+	{size = defaultSize, ...changes}: Parameters<typeof demoSession>[0] & {readonly size?: TerminalSize} = {},
 ): Promise<Driver> => {
 	const {session} = await demoSession(changes, undefined, scenario);
 	const ui = openInTest(session, {size});
@@ -20,7 +20,7 @@ const opened = async (
 
 describe('Drift tab', () => {
 	it('shows drifted fields, their managers and the effect of the next upgrade', async () => {
-		const release = await opened('hand-edited-helm3');
+		const release = await openScenarioRelease('hand-edited-helm3');
 		release.press('tab-drift');
 		await release.see(
 			'Live vs. revision 1: 3 differences, ',
@@ -41,7 +41,7 @@ describe('Drift tab', () => {
 	});
 
 	it('jumps between differences and searches them', async () => {
-		const release = await opened('hand-edited-helm3');
+		const release = await openScenarioRelease('hand-edited-helm3');
 		release.press('tab-drift');
 		await release.see('▸ ▲ ConfigMap/payments/api-config');
 		release.press('next');
@@ -58,13 +58,13 @@ describe('Drift tab', () => {
 	});
 
 	it('reports no drift for a healthy release', async () => {
-		const release = await opened('healthy-web-helm4');
+		const release = await openScenarioRelease('healthy-web-helm4');
 		release.press('tab-drift');
 		await release.see('Live vs. revision 2: no drift, ', 'No drift: the live resources match the stored manifest.');
 	});
 
 	it('explains that drift cannot be checked without live resources', async () => {
-		const release = await opened('hand-edited-helm3', {cluster: null});
+		const release = await openScenarioRelease('hand-edited-helm3', {cluster: null});
 		release.press('tab-drift');
 		await release.see('Cannot check drift: the input has no live resources.');
 		const frame = await release.frame();
@@ -77,7 +77,7 @@ describe.each([
 	{columns: 160, rows: 50},
 ])('Drift tab at $columns columns and $rows rows', size => {
 	it('expands and collapses the ignored differences of a resource', async () => {
-		const release = await opened('hand-edited-helm4', {size});
+		const release = await openScenarioRelease('hand-edited-helm4', {size});
 		release.press('tab-drift');
 		await release.see('▸ ▲ ConfigMap/payments/api-config');
 		release.press('fold');
@@ -94,7 +94,7 @@ describe.each([
 	});
 
 	it('opens the YAML diff of a resource and restores the cursor on return', async () => {
-		const release = await opened('hand-edited-helm4', {size});
+		const release = await openScenarioRelease('hand-edited-helm4', {size});
 		release.press('tab-drift');
 		await release.see('▸ ▲ ConfigMap/payments/api-config');
 		release.press('next', 'next');
@@ -124,7 +124,7 @@ describe.each([
 
 describe('resource YAML diff', () => {
 	it('switches from side-by-side to unified on resize and keeps the cursor', async () => {
-		const release = await opened('hand-edited-helm4', {size: {columns: 120, rows: 30}});
+		const release = await openScenarioRelease('hand-edited-helm4', {size: {columns: 120, rows: 30}});
 		release.press('tab-drift');
 		await release.see('▸ ▲ ConfigMap/payments/api-config');
 		release.press('yaml');
@@ -138,7 +138,7 @@ describe('resource YAML diff', () => {
 	});
 
 	it('shows a legend and markers that work without color', async () => {
-		const release = await opened('hand-edited-helm4');
+		const release = await openScenarioRelease('hand-edited-helm4');
 		release.press('tab-drift');
 		await release.see('▸ ▲ ConfigMap/payments/api-config');
 		release.press('yaml');
@@ -153,7 +153,7 @@ describe('resource YAML diff', () => {
 
 describe('Live tab', () => {
 	it('lists unhealthy resources first', async () => {
-		const release = await opened('not-ready-helm4');
+		const release = await openScenarioRelease('not-ready-helm4');
 		release.press('tab-live');
 		await release.see(' resources ready', '▸ ✖ Deployment.apps/payments/api  failed: 2 pods not ready');
 		const frame = await release.frame();
@@ -161,7 +161,7 @@ describe('Live tab', () => {
 	});
 
 	it('expands and collapses the ready pods of a workload', async () => {
-		const release = await opened('hand-edited-helm4');
+		const release = await openScenarioRelease('hand-edited-helm4');
 		release.press('tab-live');
 		await release.see('Deployment.apps/payments/api');
 		release.press('first');

@@ -3,8 +3,8 @@ import {tmpdir} from 'node:os';
 import path from 'node:path';
 import {afterEach, beforeEach, describe, it} from 'vitest';
 import type {StoredRecord} from '../../../source/kubernetes/object-metadata.ts';
-import {recordsOf} from '../../support/builders/recording.ts';
-import {composed} from '../../support/builders/session-options.ts';
+import {readRecordedRecords} from '../../support/builders/recording.ts';
+import {createRealSession} from '../../support/builders/session-options.ts';
 import {openInTest} from '../../support/ui/open-in-test.ts';
 
 let folder = '';
@@ -17,7 +17,7 @@ afterEach(async () => {
 	await rm(folder, {recursive: true});
 });
 
-const fileOf = async (name: string, ...records: readonly StoredRecord[]): Promise<string> => {
+const writeRecordsFile = async (name: string, ...records: readonly StoredRecord[]): Promise<string> => {
 	const file = path.join(folder, name);
 	await writeFile(file, records.map(({raw}) => raw).join('\n---\n'));
 	return file;
@@ -26,7 +26,9 @@ const fileOf = async (name: string, ...records: readonly StoredRecord[]): Promis
 describe('UI with --from FILE', () => {
 	it('opens the Record tab for a single release record', async () => {
 		const ui = openInTest(
-			await composed({from: await fileOf('one.yaml', recordsOf('upgrade-timed-out-helm4')[1]!)}),
+			await createRealSession({
+				from: await writeRecordsFile('one.yaml', readRecordedRecords('upgrade-timed-out-helm4')[1]!),
+			}),
 		);
 		await ui.see(
 			'Record of revision 2 (only revision)',
@@ -38,7 +40,11 @@ describe('UI with --from FILE', () => {
 	});
 
 	it('opens the Triage tab for a single release', async () => {
-		const ui = openInTest(await composed({from: await fileOf('api.yaml', ...recordsOf('upgrade-killed-helm4'))}));
+		const ui = openInTest(
+			await createRealSession({
+				from: await writeRecordsFile('api.yaml', ...readRecordedRecords('upgrade-killed-helm4')),
+			}),
+		);
 		await ui.see('1 Triage', '2 pending-upgrade', 'uncertain', 'Roll back to revision 1');
 		ui.press('rollback');
 		await ui.see('STOP');
@@ -49,14 +55,18 @@ describe('UI with --from FILE', () => {
 	});
 
 	it('shows the encoding layer and byte offset of a truncated record', async () => {
-		const ui = openInTest(await composed({from: await fileOf('cut.yaml', recordsOf('newest-cut-helm3')[1]!)}));
+		const ui = openInTest(
+			await createRealSession({
+				from: await writeRecordsFile('cut.yaml', readRecordedRecords('newest-cut-helm3')[1]!),
+			}),
+		);
 		await ui.see('Record of revision 2', 'base64', 'at byte', 'omits this record');
 	});
 
 	it('counts the other resources in a file without release records', async () => {
 		const file = path.join(folder, 'other.yaml');
 		await writeFile(file, 'apiVersion: v1\nkind: ConfigMap\nmetadata:\n  name: unrelated\n');
-		const ui = openInTest(await composed({from: file}));
+		const ui = openInTest(await createRealSession({from: file}));
 		await ui.see('No Helm releases found here.', 'Found 1 other resource.');
 	});
 });

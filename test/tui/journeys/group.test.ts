@@ -15,7 +15,7 @@ const dependencies = new Map([
 ]);
 
 /** Creates a demo session in which Helm fails for the given releases before it writes anything. */
-const demoWith = async (broken: ReadonlySet<string>): Promise<DemoSession> => {
+const createFailingDemo = async (broken: ReadonlySet<string>): Promise<DemoSession> => {
 	const demo = await demoSession({config: {...defaultConfig, dependencies}});
 	const {helm} = demo.memory;
 	const failing: HelmRunner = {
@@ -53,7 +53,7 @@ describe('group rollback in the UI', () => {
 		'resumes after a failure and an interruption until all releases are done at %ix%i',
 		async (columns, rows) => {
 			const broken = new Set(['billing']);
-			const {session, clock, memory} = await demoWith(broken);
+			const {session, clock, memory} = await createFailingDemo(broken);
 			const ui = openInTest(session, {size: {columns, rows}});
 			await markAll(ui);
 			ui.press('rollback');
@@ -131,7 +131,7 @@ describe('group rollback in the UI', () => {
 	);
 
 	it('acknowledges a blocker, toggles --force-conflicts and includes dependent releases', async () => {
-		const {session} = await demoWith(new Set());
+		const {session} = await createFailingDemo(new Set());
 		const ui = openInTest(session);
 		await ui.see('payments/api');
 		for (const release of ['search/indexer', 'monitoring/prometheus']) {
@@ -162,7 +162,7 @@ describe('group rollback in the UI', () => {
 	}, 60_000);
 
 	it('rejects a group rollback in a read-only session', async () => {
-		const {session} = await demoWith(new Set());
+		const {session} = await createFailingDemo(new Set());
 		const ui = openInTest({...session, readOnly: true});
 		await ui.see('payments/api');
 		ui.press('mark');

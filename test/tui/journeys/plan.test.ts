@@ -1,26 +1,32 @@
 import {describe, expect, it} from 'vitest';
 import type {ScenarioResource} from '../../../source/offline/scenario.ts';
 import type {JsonValue} from '../../../source/shared/json.ts';
-import {configMaps, marks, objectOf, recordOf, type Told} from '../../actions/plan/release.ts';
+import {
+	buildManifestDocument,
+	buildRevisionRecord,
+	configMaps,
+	ownershipAnnotations,
+	type RevisionSpec,
+} from '../../actions/plan/release.ts';
 import {demoSession, type DemoSession} from '../../support/ui/demo-session.ts';
 import {openInTest} from '../../support/ui/open-in-test.ts';
 
 const deployment = (image: string): string =>
-	objectOf(
+	buildManifestDocument(
 		'apps/v1',
 		'Deployment',
 		'web',
 		`spec:\n  replicas: 2\n  selector: {matchLabels: {app: web}}\n  template:\n    metadata: {labels: {app: web}}\n    spec: {containers: [{name: web, image: "registry.example.test/web:${image}"}]}\n`,
 	);
 
-const told: readonly Told[] = [
+const revisions: readonly RevisionSpec[] = [
 	{revision: 1, status: 'superseded', manifest: deployment('1') + configMaps('gone')},
 	{revision: 2, status: 'failed', manifest: deployment('2') + configMaps('new')},
 ];
 
 type Parts = Readonly<Record<string, JsonValue>>;
 
-const live = (
+const createLiveResource = (
 	apiVersion: string,
 	kind: string,
 	name: string,
@@ -38,7 +44,7 @@ const live = (
 			namespace: 'shop',
 			uid: `uid-${name}`,
 			labels: {'app.kubernetes.io/managed-by': 'Helm'},
-			annotations: marks,
+			annotations: ownershipAnnotations,
 			...metadata,
 		},
 		...rest,
@@ -46,13 +52,13 @@ const live = (
 });
 
 /** Revision 2 of web failed. An autoscaler then scaled it to six pods, and a user changed the image. */
-const scaled = async (): Promise<DemoSession> =>
+const createAutoscaledSession = async (): Promise<DemoSession> =>
 	demoSession({}, scenario => ({
 		...scenario,
-		records: told.map(one => recordOf(one)),
+		records: revisions.map(one => buildRevisionRecord(one)),
 		objects: [
-			live('v1', 'ConfigMap', 'new'),
-			live('apps/v1', 'Deployment', 'web', {
+			createLiveResource('v1', 'ConfigMap', 'new'),
+			createLiveResource('apps/v1', 'Deployment', 'web', {
 				metadata: {
 					managedFields: [
 						{
@@ -95,7 +101,7 @@ const scaled = async (): Promise<DemoSession> =>
 		],
 	}));
 
-const fields = (manager: string, operation: 'Apply' | 'Update', fieldsV1: JsonValue): JsonValue => ({
+const createManagedFields = (manager: string, operation: 'Apply' | 'Update', fieldsV1: JsonValue): JsonValue => ({
 	manager,
 	operation,
 	apiVersion: 'apps/v1',
@@ -111,18 +117,18 @@ const image = {
 };
 
 /** Both revisions use server-side apply. Revision 2 failed, and kubectl set now owns the image field. */
-const taken = async (): Promise<DemoSession> =>
+const createConflictSession = async (): Promise<DemoSession> =>
 	demoSession({}, scenario => ({
 		...scenario,
-		records: told.map(one => recordOf({...one, applyMethod: 'ssa'})),
+		records: revisions.map(one => buildRevisionRecord({...one, applyMethod: 'ssa'})),
 		objects: [
-			live('v1', 'ConfigMap', 'new'),
-			live('v1', 'ConfigMap', 'gone'),
-			live('apps/v1', 'Deployment', 'web', {
+			createLiveResource('v1', 'ConfigMap', 'new'),
+			createLiveResource('v1', 'ConfigMap', 'gone'),
+			createLiveResource('apps/v1', 'Deployment', 'web', {
 				metadata: {
 					managedFields: [
-						fields('helm', 'Apply', {'f:spec': {'f:replicas': {}}}),
-						fields('kubectl-set', 'Update', image),
+						createManagedFields('helm', 'Apply', {'f:spec': {'f:replicas': {}}}),
+						createManagedFields('kubectl-set', 'Update', image),
 					],
 				},
 				spec: {
@@ -139,7 +145,7 @@ const taken = async (): Promise<DemoSession> =>
 
 describe('blocked rollback plan', () => {
 	it('lists changes with their field managers and runs once the blocker is acknowledged', async () => {
-		const {session, clock} = await scaled();
+		const {session, clock} = await createAutoscaledSession();
 		const ui = openInTest(session);
 		await ui.see('shop/web');
 		ui.press('open');
@@ -179,7 +185,7 @@ describe('blocked rollback plan', () => {
 		[80, 24],
 		[160, 50],
 	])('forces field conflicts on request and still requires confirmation at %ix%i', async (columns, rows) => {
-		const {session, clock, memory} = await taken();
+		const {session, clock, memory} = await createConflictSession();
 		const ui = openInTest(session, {size: {columns, rows}});
 		await ui.see('shop/web');
 		ui.press('rollback');

@@ -6,7 +6,7 @@ import type {Driver} from '../../support/ui/drive.ts';
 import {openInTest} from '../../support/ui/open-in-test.ts';
 import {openRelease} from '../../support/ui/walk.ts';
 
-const openWith = async (text: string): Promise<Driver> => {
+const openWithConfig = async (text: string): Promise<Driver> => {
 	const config = parseConfig(text, {file: '/home/ada/.config/helm-triage/config.yaml', rows: []});
 	const {session} = await demoSession({config: config.ok ? config.value : defaultConfig});
 	const ui = openInTest(session);
@@ -16,7 +16,7 @@ const openWith = async (text: string): Promise<Driver> => {
 
 describe('release policy in the UI', () => {
 	it('shows each setting with its source and adds it to the Helm command', async () => {
-		const driver = await openWith(
+		const driver = await openWithConfig(
 			'release:\n  timeout: 10m\nreleases:\n  - match: {namespace: payments}\n    wait: {strategy: legacy}\n',
 		);
 		await openRelease(driver, 'payments/api');
@@ -31,7 +31,7 @@ describe('release policy in the UI', () => {
 	});
 
 	it('reports that the policy does not apply to a Flux-managed release', async () => {
-		const driver = await openWith('release:\n  timeout: 10m\n');
+		const driver = await openWithConfig('release:\n  timeout: 10m\n');
 		await openRelease(driver, 'monitoring/prometheus');
 		await driver.see('Flux');
 		driver.press('rollback');

@@ -5,7 +5,7 @@ import {openInTest} from '../../support/ui/open-in-test.ts';
 import {backToList, openRelease} from '../../support/ui/walk.ts';
 
 /** Marks the pending revision of payments/api failed and stays on the result screen. */
-const marked = async (driver: Driver): Promise<void> => {
+const markRevisionFailed = async (driver: Driver): Promise<void> => {
 	await openRelease(driver, 'payments/api');
 	await driver.see('Mark revision 2 failed');
 	driver.press('down', 'open');
@@ -16,12 +16,12 @@ const marked = async (driver: Driver): Promise<void> => {
 	await driver.see('Unlocked api: mark failed', 'undo');
 };
 
-const statusOf = ({memory}: DemoSession, name: string): string | undefined =>
+const getRecordStatus = ({memory}: DemoSession, name: string): string | undefined =>
 	memory.records.all().find(({object}) => object.namespace === 'payments' && object.name === name)?.object.labels[
 		'status'
 	];
 
-const newest = 'sh.helm.release.v1.api.v2';
+const latestRecordName = 'sh.helm.release.v1.api.v2';
 
 describe('undo in the UI', () => {
 	it.each([
@@ -30,8 +30,8 @@ describe('undo in the UI', () => {
 	])('restores the release records from the result screen at %ix%i', async (columns, rows) => {
 		const demo = await demoSession();
 		const ui = openInTest(demo.session, {size: {columns, rows}});
-		await marked(ui);
-		expect(statusOf(demo, newest)).toBe('failed');
+		await markRevisionFailed(ui);
+		expect(getRecordStatus(demo, latestRecordName)).toBe('failed');
 		await demo.clock.pass(1000);
 		ui.press('undo');
 		await ui.see(
@@ -44,7 +44,7 @@ describe('undo in the UI', () => {
 		await ui.see('Type the release name');
 		ui.type('api\r');
 		await ui.see('Restored api from backup', '2 pending-upgrade');
-		expect(statusOf(demo, newest)).toBe('pending-upgrade');
+		expect(getRecordStatus(demo, latestRecordName)).toBe('pending-upgrade');
 		// The history lists both the unlock and the undo.
 		ui.press('back');
 		await ui.see('Unlocked api');
@@ -65,7 +65,7 @@ describe('undo in the UI', () => {
 		ui.press('back');
 		await ui.see('1 Triage');
 		ui.press('back');
-		await marked(ui);
+		await markRevisionFailed(ui);
 		ui.press('back');
 		await ui.see('1 Triage', '2 failed');
 		ui.press('undo');

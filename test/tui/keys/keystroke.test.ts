@@ -21,38 +21,38 @@ const flagNames: ReadonlyArray<keyof KeyFlags> = [
 	'meta',
 ];
 
-const none = Object.fromEntries(flagNames.map(name => [name, false])) as KeyFlags;
+const noFlags = Object.fromEntries(flagNames.map(name => [name, false])) as KeyFlags;
 
-const names = (input: string, flags: Partial<KeyFlags> = {}): string[] =>
-	splitKeystrokes(input, {...none, ...flags}).map(({name}) => name);
+const getKeyNames = (input: string, flags: Partial<KeyFlags> = {}): string[] =>
+	splitKeystrokes(input, {...noFlags, ...flags}).map(({name}) => name);
 
 describe('splitKeystrokes', () => {
 	it('splits an input chunk into individual keys', () => {
-		expect(names('jjj')).toEqual(['j', 'j', 'j']);
-		expect(names('web\r')).toEqual(['w', 'e', 'b', 'enter']);
-		expect(names('ab\t')).toEqual(['a', 'b', 'tab']);
-		expect(names('\u{4}\u{4}')).toEqual(['ctrl-d', 'ctrl-d']);
-		expect(names('a\u{7F}\n')).toEqual(['a', 'backspace', 'enter']);
-		expect(names('\r\n')).toEqual(['enter']);
+		expect(getKeyNames('jjj')).toEqual(['j', 'j', 'j']);
+		expect(getKeyNames('web\r')).toEqual(['w', 'e', 'b', 'enter']);
+		expect(getKeyNames('ab\t')).toEqual(['a', 'b', 'tab']);
+		expect(getKeyNames('\u{4}\u{4}')).toEqual(['ctrl-d', 'ctrl-d']);
+		expect(getKeyNames('a\u{7F}\n')).toEqual(['a', 'backspace', 'enter']);
+		expect(getKeyNames('\r\n')).toEqual(['enter']);
 	});
 
 	it("maps Ink's key flags to key names", () => {
-		expect(names('', {upArrow: true})).toEqual(['up']);
-		expect(names('\r', {return: true})).toEqual(['enter']);
-		expect(names('', {tab: true, shift: true})).toEqual(['shift-tab']);
-		expect(names('c', {ctrl: true})).toEqual(['ctrl-c']);
-		expect(names(' ', {ctrl: true})).toEqual(['ctrl-space']);
+		expect(getKeyNames('', {upArrow: true})).toEqual(['up']);
+		expect(getKeyNames('\r', {return: true})).toEqual(['enter']);
+		expect(getKeyNames('', {tab: true, shift: true})).toEqual(['shift-tab']);
+		expect(getKeyNames('c', {ctrl: true})).toEqual(['ctrl-c']);
+		expect(getKeyNames(' ', {ctrl: true})).toEqual(['ctrl-space']);
 	});
 
 	it('treats Alt plus a key as Escape followed by that key', () => {
-		expect(names('2', {meta: true})).toEqual(['escape', '2']);
-		expect(names('\u{1B}', {escape: true, meta: true})).toEqual(['escape', 'escape']);
+		expect(getKeyNames('2', {meta: true})).toEqual(['escape', '2']);
+		expect(getKeyNames('\u{1B}', {escape: true, meta: true})).toEqual(['escape', 'escape']);
 	});
 
 	it('keeps grapheme clusters intact', () => {
-		const [key] = splitKeystrokes('👩‍👩‍👧', none);
+		const [key] = splitKeystrokes('👩‍👩‍👧', noFlags);
 		expect(key).toEqual({name: '👩‍👩‍👧', text: '👩‍👩‍👧'});
-		expect(splitKeystrokes(' ', none)).toEqual([{name: 'space', text: ' '}]);
+		expect(splitKeystrokes(' ', noFlags)).toEqual([{name: 'space', text: ' '}]);
 	});
 
 	it('returns the same keys however the input is chunked', () => {
@@ -64,13 +64,13 @@ describe('splitKeystrokes', () => {
 		fc.assert(
 			fc.property(keys, fc.array(fc.nat(40), {maxLength: 8}), (pressed, cuts) => {
 				const text = pressed.join('');
-				const places = [0, ...cuts.map(cut => Math.min(cut, text.length)), text.length].toSorted(
+				const boundaries = [0, ...cuts.map(cut => Math.min(cut, text.length)), text.length].toSorted(
 					(a, b) => a - b,
 				);
-				const chunks = places.slice(1).map((end, index) => text.slice(places[index], end));
-				const alone = pressed.flatMap(key => splitKeystrokes(key, none));
-				expect(chunks.flatMap(chunk => splitKeystrokes(chunk, none))).toEqual(alone);
-				expect(splitKeystrokes(text, none)).toEqual(alone);
+				const chunks = boundaries.slice(1).map((end, index) => text.slice(boundaries[index], end));
+				const alone = pressed.flatMap(key => splitKeystrokes(key, noFlags));
+				expect(chunks.flatMap(chunk => splitKeystrokes(chunk, noFlags))).toEqual(alone);
+				expect(splitKeystrokes(text, noFlags)).toEqual(alone);
 			}),
 		);
 	});
@@ -78,7 +78,7 @@ describe('splitKeystrokes', () => {
 	it('never returns a control character as text', () => {
 		fc.assert(
 			fc.property(fc.string({unit: 'binary', maxLength: 60}), input => {
-				const codes = splitKeystrokes(input, none).map(({text}) => text?.codePointAt(0) ?? 32);
+				const codes = splitKeystrokes(input, noFlags).map(({text}) => text?.codePointAt(0) ?? 32);
 				expect(codes.filter(code => code < 32 || code === 127)).toEqual([]);
 			}),
 		);

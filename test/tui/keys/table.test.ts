@@ -1,20 +1,20 @@
 import {describe, expect, it} from 'vitest';
 import {bind, findBinding, keyTable, type KeyCommand} from '../../../source/tui/keys/table.ts';
 
-const verbs = Object.keys(keyTable) as KeyCommand[];
+const commands = Object.keys(keyTable) as KeyCommand[];
 
 describe('key table', () => {
 	it('binds each key to one command', () => {
-		const keys = verbs.flatMap(verb => [...keyTable[verb].keys]);
+		const keys = commands.flatMap(verb => [...keyTable[verb].keys]);
 		expect(keys.filter((key, index) => keys.indexOf(key) !== index)).toEqual([]);
 	});
 
 	it('labels every command without a trailing period', () => {
-		expect(verbs.filter(verb => keyTable[verb].label === '' || keyTable[verb].label.endsWith('.'))).toEqual([]);
+		expect(commands.filter(verb => keyTable[verb].label === '' || keyTable[verb].label.endsWith('.'))).toEqual([]);
 	});
 
 	it('marks the commands that can lead to a change as dangerous', () => {
-		expect(verbs.filter(verb => keyTable[verb].danger)).toEqual([
+		expect(commands.filter(verb => keyTable[verb].danger)).toEqual([
 			'rollback',
 			'unlock',
 			'adopt',

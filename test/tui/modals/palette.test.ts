@@ -9,29 +9,29 @@ const bindings = [
 	bind('rollback', {label: 'roll back the release (opens a plan)'}),
 ];
 
-const found = (typed: string): readonly KeyCommand[] => searchCommands(bindings, typed).map(({verb}) => verb);
+const search = (typed: string): readonly KeyCommand[] => searchCommands(bindings, typed).map(({verb}) => verb);
 
 describe('command palette', () => {
 	it('lists all commands in order for an empty query', () => {
-		expect(found('')).toEqual(bindings.map(({verb}) => verb));
-		expect(found(' ')).toEqual(found(''));
+		expect(search('')).toEqual(bindings.map(({verb}) => verb));
+		expect(search(' ')).toEqual(search(''));
 	});
 
 	it('ranks word-prefix matches in the label or name first', () => {
-		expect(found('rep')[0]).toBe('repair');
-		expect(found('REP')[0]).toBe('repair');
-		expect(found('plan')).toEqual(['adopt', 'rollback']);
-		expect(found('roll b')).toEqual(['rollback']);
-		expect(found('adopt')[0]).toBe('adopt');
+		expect(search('rep')[0]).toBe('repair');
+		expect(search('REP')[0]).toBe('repair');
+		expect(search('plan')).toEqual(['adopt', 'rollback']);
+		expect(search('roll b')).toEqual(['rollback']);
+		expect(search('adopt')[0]).toBe('adopt');
 	});
 
 	it('ranks substring matches above fuzzy matches', () => {
-		expect(found('book')[0]).toBe('runbook');
-		expect(found('llbac')).toEqual(['rollback']);
-		expect(found('rbp')).toContain('runbook');
+		expect(search('book')[0]).toBe('runbook');
+		expect(search('llbac')).toEqual(['rollback']);
+		expect(search('rbp')).toContain('runbook');
 	});
 
 	it('returns nothing when no command matches', () => {
-		expect(found('xyz')).toEqual([]);
+		expect(search('xyz')).toEqual([]);
 	});
 });

@@ -2,7 +2,7 @@ import type {StoredObject} from '../../../source/kubernetes/object-metadata.ts';
 import type {ReleaseRow} from '../../../source/release/history/types.ts';
 import type {LoadedReleaseList} from '../../../source/tui/state/effect.ts';
 
-const objectOf = (name: string): StoredObject => ({
+const createStoredObject = (name: string): StoredObject => ({
 	driver: 'secret',
 	kind: 'Secret',
 	namespace: 'payments',
@@ -18,7 +18,7 @@ const objectOf = (name: string): StoredObject => ({
 });
 
 /** Creates the row of a deployed release whose single record has not been decoded. */
-export const rowOf = (name: string): ReleaseRow => ({
+export const createReleaseRow = (name: string): ReleaseRow => ({
 	namespace: 'payments',
 	name,
 	driver: 'secret',
@@ -35,10 +35,10 @@ export const rowOf = (name: string): ReleaseRow => ({
 	description: null,
 	faults: [],
 	lastGood: null,
-	newest: {object: objectOf(name), decoded: null},
+	newest: {object: createStoredObject(name), decoded: null},
 });
 
-export const listingOf = (rows: readonly ReleaseRow[]): LoadedReleaseList => ({
+export const createReleaseList = (rows: readonly ReleaseRow[]): LoadedReleaseList => ({
 	rows,
 	listing: {
 		objects: rows.map(({newest}) => newest.object),

@@ -5,10 +5,10 @@ import {createRootState, getActiveBindings, getTopScreen, type RootState} from '
 import {updateRoot} from '../../../source/tui/root/update.ts';
 import type {EffectEvent, RuntimeCommand} from '../../../source/tui/state/effect.ts';
 import type {UiSettings} from '../../../source/tui/state/environment.ts';
-import {keyOf} from '../../support/ui/keys.ts';
-import {listingOf, rowOf} from './rows.ts';
+import {getCommandKey} from '../../support/ui/keys.ts';
+import {createReleaseList, createReleaseRow} from './rows.ts';
 
-const ground: UiSettings = {
+const settings: UiSettings = {
 	backend: 'cluster',
 	location: {context: 'prod-eu', server: null, namespace: 'payments', allNamespaces: true, mark: null, helmFlags: []},
 	readOnly: false,
@@ -16,20 +16,20 @@ const ground: UiSettings = {
 	notes: new Map(),
 };
 
-const fresh = (changes: Partial<UiSettings> = {}): RootState =>
-	createRootState({...ground, ...changes}, {columns: 80, rows: 24}, 1000);
+const createState = (changes: Partial<UiSettings> = {}): RootState =>
+	createRootState({...settings, ...changes}, {columns: 80, rows: 24}, 1000);
 
-type Told = {readonly state: RootState; readonly commands: readonly RuntimeCommand[]};
+type UpdateResult = {readonly state: RootState; readonly commands: readonly RuntimeCommand[]};
 
-const told = (state: RootState, event: EffectEvent, owner = 'screen-0', now = 2000): Told =>
+const sendEvent = (state: RootState, event: EffectEvent, owner = 'screen-0', now = 2000): UpdateResult =>
 	updateRoot(state, {kind: 'effect', owner, event, now});
 
-const press = (state: RootState, ...verbs: readonly KeyCommand[]): Told => {
-	let current: Told = {state, commands: []};
+const press = (state: RootState, ...verbs: readonly KeyCommand[]): UpdateResult => {
+	let current: UpdateResult = {state, commands: []};
 	for (const verb of verbs) {
 		current = updateRoot(current.state, {
 			kind: 'key',
-			key: {name: keyOf(verb), text: null},
+			key: {name: getCommandKey(verb), text: null},
 			now: current.state.now,
 		});
 	}
@@ -47,18 +47,18 @@ const type = (state: RootState, text: string): RootState => {
 };
 
 /** Returns the state after the release list has loaded. */
-const listed = (changes: Partial<UiSettings> = {}): RootState =>
-	told(fresh(changes), {
+const createLoadedState = (changes: Partial<UiSettings> = {}): RootState =>
+	sendEvent(createState(changes), {
 		use: 'list-releases',
 		key: 'list',
-		report: {kind: 'ended', result: ok(listingOf([rowOf('api'), rowOf('web')]))},
+		report: {kind: 'ended', result: ok(createReleaseList([createReleaseRow('api'), createReleaseRow('web')]))},
 	}).state;
 
-const kinds = (state: RootState): string[] => state.screens.map(layer => layer.state.kind);
+const getScreenKinds = (state: RootState): string[] => state.screens.map(layer => layer.state.kind);
 
 describe('startup', () => {
 	it('locates Helm and lists the releases', () => {
-		const {commands} = updateRoot(fresh(), {kind: 'started', now: 1000});
+		const {commands} = updateRoot(createState(), {kind: 'started', now: 1000});
 		expect(
 			commands.map(command =>
 				command.kind === 'run' ? `${command.effect.owner} ${command.effect.use}` : command.kind,
@@ -70,22 +70,22 @@ describe('startup', () => {
 		[null, 'decision'],
 		[2, 'history'],
 	])('opens a named release once, on top of the list (revision %s)', (revision, tab) => {
-		const started = updateRoot(fresh({backend: 'folder'}), {
+		const started = updateRoot(createState({backend: 'folder'}), {
 			kind: 'started',
 			now: 1000,
 			release: {namespace: 'payments', name: 'api', revision},
 		});
-		const {state} = told(started.state, {
+		const {state} = sendEvent(started.state, {
 			use: 'list-releases',
 			key: 'list',
-			report: {kind: 'ended', result: ok(listingOf([rowOf('api')]))},
+			report: {kind: 'ended', result: ok(createReleaseList([createReleaseRow('api')]))},
 		});
-		expect(kinds(state)).toEqual(['releases', 'release']);
+		expect(getScreenKinds(state)).toEqual(['releases', 'release']);
 		expect(getTopScreen(state).state).toMatchObject({release: {name: 'api'}, tab, requestedRevision: revision});
 	});
 
 	it('does not locate Helm when reading files', () => {
-		const {commands} = updateRoot(fresh({backend: 'folder'}), {kind: 'started', now: 1000});
+		const {commands} = updateRoot(createState({backend: 'folder'}), {kind: 'started', now: 1000});
 		expect(commands.map(command => (command.kind === 'run' ? command.effect.use : command.kind))).toEqual([
 			'list-releases',
 		]);
@@ -94,23 +94,23 @@ describe('startup', () => {
 
 describe('screen stack', () => {
 	it('pushes a screen on Enter, and pops it and cancels its reads on Escape', () => {
-		const opened = press(listed(), 'open');
-		expect(kinds(opened.state)).toEqual(['releases', 'release']);
+		const opened = press(createLoadedState(), 'open');
+		expect(getScreenKinds(opened.state)).toEqual(['releases', 'release']);
 		expect(opened.commands).toMatchObject([{kind: 'run', effect: {use: 'triage-release', owner: 'screen-1'}}]);
 		const back = press(opened.state, 'back');
-		expect(kinds(back.state)).toEqual(['releases']);
+		expect(getScreenKinds(back.state)).toEqual(['releases']);
 		expect(back.commands).toMatchObject([{kind: 'stop', owner: 'screen-1', writes: false}]);
 	});
 
 	it('ignores events for a closed screen', () => {
-		const back = press(press(listed(), 'open').state, 'back').state;
-		const late = told(back, {use: 'triage-release', key: 'open', report: {kind: 'started'}}, 'screen-1');
-		expect(kinds(late.state)).toEqual(['releases']);
+		const back = press(press(createLoadedState(), 'open').state, 'back').state;
+		const late = sendEvent(back, {use: 'triage-release', key: 'open', report: {kind: 'started'}}, 'screen-1');
+		expect(getScreenKinds(late.state)).toEqual(['releases']);
 		expect(late.commands).toEqual([]);
 	});
 
 	it('explains that the first screen cannot go back', () => {
-		expect(press(listed(), 'back').state.flash).toMatchObject({
+		expect(press(createLoadedState(), 'back').state.flash).toMatchObject({
 			text: expect.stringContaining('Unavailable') as string,
 		});
 	});
@@ -118,18 +118,23 @@ describe('screen stack', () => {
 
 describe('release list', () => {
 	it('keeps the cursor on the same release when rows move', () => {
-		const down = press(listed(), 'down').state;
-		const moved = told(down, {
+		const down = press(createLoadedState(), 'down').state;
+		const moved = sendEvent(down, {
 			use: 'list-releases',
 			key: 'list',
-			report: {kind: 'ended', result: ok(listingOf([rowOf('aaa'), rowOf('api'), rowOf('web')]))},
+			report: {
+				kind: 'ended',
+				result: ok(
+					createReleaseList([createReleaseRow('aaa'), createReleaseRow('api'), createReleaseRow('web')]),
+				),
+			},
 		}).state;
 		const top = getTopScreen(moved).state;
 		expect(top.kind === 'releases' && top.rows[top.position.cursor]?.name).toBe('web');
 	});
 
 	it('keeps its rows when a refresh fails', () => {
-		const failed = told(listed(), {
+		const failed = sendEvent(createLoadedState(), {
 			use: 'list-releases',
 			key: 'list',
 			report: {kind: 'ended', result: fail('unreachable', 'The API server does not answer.')},
@@ -142,17 +147,17 @@ describe('release list', () => {
 
 describe('decoding listed releases', () => {
 	it('requests the visible records only once', () => {
-		const {state, commands} = told(fresh(), {
+		const {state, commands} = sendEvent(createState(), {
 			use: 'list-releases',
 			key: 'list',
-			report: {kind: 'ended', result: ok(listingOf([rowOf('api'), rowOf('web')]))},
+			report: {kind: 'ended', result: ok(createReleaseList([createReleaseRow('api'), createReleaseRow('web')]))},
 		});
 		expect(commands).toMatchObject([{kind: 'run', effect: {use: 'check-releases', mode: 'latest'}}]);
 		expect(press(state, 'down').commands).toEqual([]);
 	});
 
 	it('does not retry a failed request until the list is reloaded', () => {
-		const refused = told(listed(), {
+		const refused = sendEvent(createLoadedState(), {
 			use: 'check-releases',
 			key: 'check',
 			report: {kind: 'ended', result: fail('timed-out', 'No answer.')},
@@ -165,35 +170,39 @@ describe('decoding listed releases', () => {
 
 describe('modals', () => {
 	it('receive typed text before the screen does', () => {
-		const filtering = type(press(listed(), 'filter').state, 'web');
+		const filtering = type(press(createLoadedState(), 'filter').state, 'web');
 		expect(filtering.modals).toMatchObject([{kind: 'filter', line: {text: 'web'}}]);
 		const top = getTopScreen(filtering).state;
 		expect(top.kind === 'releases' && top.rows.map(({name}) => name)).toEqual(['web']);
 	});
 
 	it('restore the previous filter on Escape', () => {
-		const back = press(type(press(listed(), 'filter').state, 'web'), 'back').state;
+		const back = press(type(press(createLoadedState(), 'filter').state, 'web'), 'back').state;
 		const top = getTopScreen(back).state;
 		expect(back.modals).toEqual([]);
 		expect(top.kind === 'releases' && top.rows).toHaveLength(2);
 	});
 
 	it('accept pasted text, which is otherwise ignored with a notice', () => {
-		const pasted = updateRoot(press(listed(), 'filter').state, {kind: 'paste', text: 'web\n', now: 1000}).state;
+		const pasted = updateRoot(press(createLoadedState(), 'filter').state, {
+			kind: 'paste',
+			text: 'web\n',
+			now: 1000,
+		}).state;
 		expect(pasted.modals).toMatchObject([{line: {text: 'web'}}]);
-		expect(updateRoot(listed(), {kind: 'paste', text: 'q', now: 1000}).state.flash?.text).toContain(
+		expect(updateRoot(createLoadedState(), {kind: 'paste', text: 'q', now: 1000}).state.flash?.text).toContain(
 			'Paste ignored',
 		);
 	});
 
 	it('run the command selected in the palette', () => {
-		const {state} = press(type(press(listed(), 'palette').state, 'sort'), 'open');
+		const {state} = press(type(press(createLoadedState(), 'palette').state, 'sort'), 'open');
 		expect(state.modals).toEqual([]);
 		expect(getTopScreen(state).state).toMatchObject({kind: 'releases', sort: 'newest first'});
 	});
 
 	it('keep the palette open and explain an unavailable command', () => {
-		const {state} = press(type(press(listed({readOnly: true}), 'palette').state, 'roll'), 'open');
+		const {state} = press(type(press(createLoadedState({readOnly: true}), 'palette').state, 'roll'), 'open');
 		expect(state.modals).toHaveLength(1);
 		expect(state.flash?.text).toContain('read-only');
 	});
@@ -201,22 +210,21 @@ describe('modals', () => {
 
 describe('read-only session', () => {
 	it('disables every dangerous key with a reason', () => {
-		const dangerous = getActiveBindings(listed({readOnly: true})).filter(({danger}) => danger);
+		const dangerous = getActiveBindings(createLoadedState({readOnly: true})).filter(({danger}) => danger);
 		expect(dangerous.map(({unavailable}) => unavailable)).toEqual(['this session was started with --read-only']);
-		expect(press(listed({readOnly: true}), 'rollback').state.screens).toHaveLength(1);
+		expect(press(createLoadedState({readOnly: true}), 'rollback').state.screens).toHaveLength(1);
 	});
 
 	it('allows previewing a plan from files', () => {
-		expect(kinds(press(listed({readOnly: true, backend: 'folder'}), 'rollback').state)).toEqual([
-			'releases',
-			'plan',
-		]);
+		expect(getScreenKinds(press(createLoadedState({readOnly: true, backend: 'folder'}), 'rollback').state)).toEqual(
+			['releases', 'plan'],
+		);
 	});
 });
 
 describe('server-side drift check', () => {
-	const onDrift = (world: UiSettings['backend']): RootState =>
-		press(listed({backend: world}), 'open', 'tab-drift').state;
+	const onDrift = (backend: UiSettings['backend']): RootState =>
+		press(createLoadedState({backend}), 'open', 'tab-drift').state;
 
 	it('is available with a cluster', () => {
 		expect(getActiveBindings(onDrift('cluster')).find(({verb}) => verb === 'server')?.unavailable).toBeNull();
@@ -232,37 +240,41 @@ describe('server-side drift check', () => {
 
 describe('ctrl-c', () => {
 	it('cancels reads first and quits on the second press', () => {
-		const reading = told(listed(), {use: 'list-releases', key: 'list', report: {kind: 'started'}}).state;
+		const reading = sendEvent(createLoadedState(), {
+			use: 'list-releases',
+			key: 'list',
+			report: {kind: 'started'},
+		}).state;
 		const first = press(reading, 'stop');
 		expect(first.commands).toMatchObject([{kind: 'stop', owner: null, writes: false}]);
 		expect(press(first.state, 'stop').commands).toEqual([{kind: 'quit'}]);
 	});
 
 	it('quits while a modal is open', () => {
-		expect(press(press(listed(), 'filter').state, 'stop').commands).toEqual([{kind: 'quit'}]);
+		expect(press(press(createLoadedState(), 'filter').state, 'stop').commands).toEqual([{kind: 'quit'}]);
 	});
 });
 
 describe('status message', () => {
 	it('clears a notice after five seconds and an error on the next key', () => {
-		const said = press(listed(), 'back').state;
-		expect(updateRoot(said, {kind: 'passed', now: said.now + 4999}).state.flash).not.toBeNull();
-		expect(updateRoot(said, {kind: 'passed', now: said.now + 5000}).state.flash).toBeNull();
-		const wrong: RootState = {...said, flash: {tone: 'wrong', text: 'It failed.', at: said.now}};
-		expect(updateRoot(wrong, {kind: 'passed', now: said.now + 60_000}).state.flash).not.toBeNull();
-		expect(press(wrong, 'down').state.flash).toBeNull();
+		const withNotice = press(createLoadedState(), 'back').state;
+		expect(updateRoot(withNotice, {kind: 'passed', now: withNotice.now + 4999}).state.flash).not.toBeNull();
+		expect(updateRoot(withNotice, {kind: 'passed', now: withNotice.now + 5000}).state.flash).toBeNull();
+		const withError: RootState = {...withNotice, flash: {tone: 'wrong', text: 'It failed.', at: withNotice.now}};
+		expect(updateRoot(withError, {kind: 'passed', now: withNotice.now + 60_000}).state.flash).not.toBeNull();
+		expect(press(withError, 'down').state.flash).toBeNull();
 	});
 });
 
 describe('files with a single release record', () => {
 	it('open directly on the Record tab', () => {
-		const {state} = told(fresh({backend: 'folder'}), {
+		const {state} = sendEvent(createState({backend: 'folder'}), {
 			use: 'list-releases',
 			key: 'list',
-			report: {kind: 'ended', result: ok(listingOf([rowOf('api')]))},
+			report: {kind: 'ended', result: ok(createReleaseList([createReleaseRow('api')]))},
 		});
 		expect(getTopScreen(state).state).toMatchObject({kind: 'release', tab: 'record'});
-		expect(kinds(press(state, 'back').state)).toEqual(['releases']);
+		expect(getScreenKinds(press(state, 'back').state)).toEqual(['releases']);
 	});
 });
 
@@ -299,11 +311,11 @@ describe('updateRoot', () => {
 			'back',
 			'reload',
 		];
-		let state = freeze(listed());
+		let state = freeze(createLoadedState());
 		for (const verb of verbs) {
 			state = freeze(press(state, verb).state);
 		}
 
-		expect(kinds(state)).toEqual(['releases']);
+		expect(getScreenKinds(state)).toEqual(['releases']);
 	});
 });

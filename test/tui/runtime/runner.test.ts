@@ -6,7 +6,7 @@ import type {AsyncTask} from '../../../source/shared/progress.ts';
 import {fail, ok, type Result} from '../../../source/shared/result.ts';
 import {createEffectRunner, type EffectHandlers} from '../../../source/tui/runtime/runner.ts';
 import type {Effect, EffectEvent} from '../../../source/tui/state/effect.ts';
-import {policyOf} from '../../support/builders/policy.ts';
+import {buildRollbackPolicy} from '../../support/builders/policy.ts';
 
 type Gate = {readonly open: () => void; readonly opened: Promise<void>};
 
@@ -17,12 +17,12 @@ const gate = (): Gate => {
 
 const helm: HelmBinary = {path: 'helm', version: 'v4.3.1', major: 4, minor: 3, supported: true};
 
-const nothing = (): void => {
+const noop = (): void => {
 	// This test ignores events.
 };
 
 /** Reports progress once, then returns the result of `end`. */
-async function* working<T>(end: () => Promise<Result<T>>): AsyncTask<T> {
+async function* createTask<T>(end: () => Promise<Result<T>>): AsyncTask<T> {
 	yield {kind: 'progress', what: 'looking', done: 0, total: null};
 	return end();
 }
@@ -42,7 +42,7 @@ const plan: RollbackPlan = {
 	prunes: [],
 	method: null,
 	images: [],
-	policy: policyOf({}),
+	policy: buildRollbackPolicy({}),
 	notes: [],
 	protectedContext: false,
 	where: '',
@@ -54,7 +54,7 @@ const unused = (): never => {
 	throw new Error('Not part of this test');
 };
 
-const table = (changes: Partial<EffectHandlers>): EffectHandlers => ({
+const createHandlers = (changes: Partial<EffectHandlers>): EffectHandlers => ({
 	'find-helm': unused,
 	'list-releases': unused,
 	'check-releases': unused,
@@ -83,15 +83,18 @@ const execute = (owner = 'a'): Effect => ({
 	input: {actionRequest: {kind: 'rollback', to: 1, force: false}, plan, clientDead: null},
 });
 
-const told = (events: readonly EffectEvent[]): string[] =>
+const getEventKinds = (events: readonly EffectEvent[]): string[] =>
 	events.map(({report}) => report.kind).filter(kind => kind !== 'step');
 
 describe('read effects', () => {
 	it('emit start, progress and end events', async () => {
 		const events: EffectEvent[] = [];
-		const runner = createEffectRunner(table({'find-helm': () => working(async () => ok(helm))}), (_, event) => {
-			events.push(event);
-		});
+		const runner = createEffectRunner(
+			createHandlers({'find-helm': () => createTask(async () => ok(helm))}),
+			(_, event) => {
+				events.push(event);
+			},
+		);
 		runner.run(findHelm());
 		await runner.idle();
 		expect(events.map(({report}) => report.kind)).toEqual(['started', 'step', 'ended']);
@@ -102,11 +105,11 @@ describe('read effects', () => {
 		const signals: AbortSignal[] = [];
 		const events: EffectEvent[] = [];
 		const runner = createEffectRunner(
-			table({
+			createHandlers({
 				'find-helm'(_, signal) {
 					signals.push(signal);
 					const index = signals.length - 1;
-					return working(async () => {
+					return createTask(async () => {
 						await gates[index]!.opened;
 						return ok({...helm, path: `helm ${index}`});
 					});
@@ -129,13 +132,13 @@ describe('read effects', () => {
 	it('do not abort reads with a different owner or key', () => {
 		const signals: AbortSignal[] = [];
 		const runner = createEffectRunner(
-			table({
+			createHandlers({
 				'find-helm'(_, signal) {
 					signals.push(signal);
-					return working<HelmBinary>(async () => gate().opened.then(() => ok(helm)));
+					return createTask<HelmBinary>(async () => gate().opened.then(() => ok(helm)));
 				},
 			}),
-			nothing,
+			noop,
 		);
 		runner.run(findHelm('a'));
 		runner.run(findHelm('b'));
@@ -148,9 +151,9 @@ describe('read effects', () => {
 	it('report an exception as an internal error instead of crashing', async () => {
 		const events: EffectEvent[] = [];
 		const runner = createEffectRunner(
-			table({
+			createHandlers({
 				'find-helm': () =>
-					working<HelmBinary>(async () => {
+					createTask<HelmBinary>(async () => {
 						throw new TypeError('x is not a function');
 					}),
 			}),
@@ -171,11 +174,11 @@ describe('read effects', () => {
 });
 
 describe('write effects', () => {
-	const writing = (opened: Promise<void>, events: EffectEvent[]) =>
+	const createWriteRunner = (opened: Promise<void>, events: EffectEvent[]) =>
 		createEffectRunner(
-			table({
+			createHandlers({
 				execute: (_, signal) =>
-					working<RollbackOutcome>(async () => {
+					createTask<RollbackOutcome>(async () => {
 						await opened;
 						return fail(signal.aborted ? 'interrupted' : 'action-failed', 'It ended.');
 					}),
@@ -191,7 +194,7 @@ describe('write effects', () => {
 	it('are rejected while another write is running', async () => {
 		const {open, opened} = gate();
 		const events: EffectEvent[] = [];
-		const runner = writing(opened, events);
+		const runner = createWriteRunner(opened, events);
 		runner.run(execute('a'));
 		runner.run(execute('b'));
 		expect(events.at(-1)?.report).toMatchObject({
@@ -200,13 +203,13 @@ describe('write effects', () => {
 		});
 		open();
 		await runner.idle();
-		expect(told(events)).toEqual(['started', 'refused', 'ended']);
+		expect(getEventKinds(events)).toEqual(['started', 'refused', 'ended']);
 	});
 
 	it('report their result even when interrupted', async () => {
 		const {open, opened} = gate();
 		const events: EffectEvent[] = [];
-		const runner = writing(opened, events);
+		const runner = createWriteRunner(opened, events);
 		runner.run(execute());
 		runner.stop(null, null, false);
 		runner.stop('a', 'run', true);

@@ -1,7 +1,7 @@
 import {describe, expect, it} from 'vitest';
 import {createStore} from '../../../source/tui/runtime/store.ts';
 
-const nothing = (): void => {
+const noop = (): void => {
 	// These tests produce no commands.
 };
 
@@ -16,12 +16,12 @@ describe('store', () => {
 			},
 		});
 		const seen: number[] = [];
-		const release = store.subscribe(() => {
+		const unsubscribe = store.subscribe(() => {
 			seen.push(store.state().length);
 		});
 		store.dispatch('first');
 		store.dispatch('last');
-		release();
+		unsubscribe();
 		store.dispatch('unheard');
 		expect(store.state()).toEqual(['first', 'go 1', 'go 2', 'last', 'unheard']);
 		expect(seen).toEqual([1, 2, 3, 4]);
@@ -31,7 +31,7 @@ describe('store', () => {
 		const store = createStore<{readonly count: number}, string, never>({
 			initial: {count: 0},
 			update: state => ({state, commands: []}),
-			perform: nothing,
+			perform: noop,
 		});
 		let calls = 0;
 		store.subscribe(() => {
@@ -51,7 +51,7 @@ describe('store', () => {
 
 				return {state: state + 1, commands: []};
 			},
-			perform: nothing,
+			perform: noop,
 		});
 		expect(() => {
 			store.dispatch('bad');

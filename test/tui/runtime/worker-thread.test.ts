@@ -62,11 +62,11 @@ describe('use cases on the worker thread', () => {
 	});
 
 	it('roll back through the services of the main thread', async () => {
-		const goal = {kind: 'rollback', to: 2, force: false} as const;
+		const actionRequest = {kind: 'rollback', to: 2, force: false} as const;
 		const plan = await valueOf(
-			worker.planAction({release, actionRequest: goal, acknowledge: [], clientDead: null}, signal),
+			worker.planAction({release, actionRequest, acknowledge: [], clientDead: null}, signal),
 		);
-		await valueOf(worker.execute({actionRequest: goal, plan, clientDead: null}, signal));
+		await valueOf(worker.execute({actionRequest, plan, clientDead: null}, signal));
 		const {history} = await open(createEffectHandlers(session));
 		expect(history.revisions.find(({revision}) => revision === 5)?.status).toBe('deployed');
 	});

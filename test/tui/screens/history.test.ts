@@ -11,9 +11,9 @@ import {createReleaseState, getSelectedRevision, type ReleaseState} from '../../
 import {updateRelease} from '../../../source/tui/screens/release/update.ts';
 import type {ScreenContext} from '../../../source/tui/state/environment.ts';
 import {drawStateDiagram, inferReleaseTransitions} from '../../../source/tui/state/state-machine.ts';
-import {began, historyOf, type Told} from '../../actions/plan/release.ts';
+import {buildTestHistory, firstDeployedMs, type RevisionSpec} from '../../actions/plan/release.ts';
 
-const surroundings: ScreenContext = {
+const screenContext: ScreenContext = {
 	backend: 'cluster',
 	location: {context: 'kind', server: null, namespace: 'shop', allNamespaces: true, mark: null, helmFlags: []},
 	readOnly: false,
@@ -26,14 +26,14 @@ const surroundings: ScreenContext = {
 };
 
 /** Returns the state of a release loaded one hour after its first revision. */
-const opened = async (...told: readonly Told[]): Promise<ReleaseState> => {
-	const history = historyOf(...told);
-	const loaded = {history, serverTime: began + 3_600_000, serverTimeIsFloor: false};
+const opened = async (...revisions: readonly RevisionSpec[]): Promise<ReleaseState> => {
+	const history = buildTestHistory(...revisions);
+	const loaded = {history, serverTime: firstDeployedMs + 3_600_000, serverTimeIsFloor: false};
 	const facts = await gatherFacts(
 		{
 			helm: null,
 			backend: 'cluster',
-			location: surroundings.location,
+			location: screenContext.location,
 			connectionFlags: [],
 			staleAfter: 900,
 			clientDead: null,
@@ -54,7 +54,7 @@ const opened = async (...told: readonly Told[]): Promise<ReleaseState> => {
 				report: {kind: 'ended', result: ok({...loaded, triage: triage(facts)})},
 			},
 		},
-		surroundings,
+		screenContext,
 	).state;
 };
 
@@ -63,9 +63,9 @@ const rolledBack = [
 	{revision: 7, status: 'superseded', at: 60},
 	{revision: 8, status: 'pending-upgrade', at: 120},
 	{revision: 9, status: 'deployed', description: 'Rollback to 7', at: 180},
-] satisfies readonly Told[];
+] satisfies readonly RevisionSpec[];
 
-const inWords = (row: HistoryModel['rows'][number]): string => {
+const formatRow = (row: HistoryModel['rows'][number]): string => {
 	switch (row.kind) {
 		case 'gap': {
 			return row.text;
@@ -82,9 +82,9 @@ const inWords = (row: HistoryModel['rows'][number]): string => {
 };
 
 /** Creates an audit entry dated `seconds` after the first revision. */
-const act = (seconds: number, changes: Partial<AuditEntry> = {}): AuditEntry => ({
-	began: new Date(began + seconds * 1000).toISOString(),
-	ended: new Date(began + seconds * 1000 + 2000).toISOString(),
+const createAuditEntry = (seconds: number, changes: Partial<AuditEntry> = {}): AuditEntry => ({
+	began: new Date(firstDeployedMs + seconds * 1000).toISOString(),
+	ended: new Date(firstDeployedMs + seconds * 1000 + 2000).toISOString(),
 	person: 'jo@example.test',
 	action: 'unlock',
 	digest: 'd1',
@@ -97,22 +97,28 @@ const act = (seconds: number, changes: Partial<AuditEntry> = {}): AuditEntry => 
 	...changes,
 });
 
-const withActs = (state: ReleaseState, ...acts: readonly AuditEntry[]): ReleaseState =>
+const withAuditEntries = (state: ReleaseState, ...acts: readonly AuditEntry[]): ReleaseState =>
 	updateRelease(
 		state,
 		{kind: 'effect', event: {use: 'read-acts', key: 'acts', report: {kind: 'ended', result: ok(acts)}}},
-		surroundings,
+		screenContext,
 	).state;
 
 describe('History tab', () => {
 	it('interleaves journal entries with revisions by end time', async () => {
-		const state = withActs(
+		const state = withAuditEntries(
 			await opened(...rolledBack),
-			act(-60, {action: 'reveal', result: 'shown', person: null}),
-			act(130, {action: 'rollback', ended: new Date(began + 190_000).toISOString(), about: 'from 8 to 7'}),
-			act(300, {ended: null, result: null}),
+			createAuditEntry(-60, {action: 'reveal', result: 'shown', person: null}),
+			createAuditEntry(130, {
+				action: 'rollback',
+				ended: new Date(firstDeployedMs + 190_000).toISOString(),
+				about: 'from 8 to 7',
+			}),
+			createAuditEntry(300, {ended: null, result: null}),
 		);
-		expect(selectHistory(state, {...surroundings, now: began + 360_000})!.rows.map(row => inWords(row))).toEqual([
+		expect(
+			selectHistory(state, {...screenContext, now: firstDeployedMs + 360_000})!.rows.map(row => formatRow(row)),
+		).toEqual([
 			'unlock 1 min ago: no result recorded, by jo@example.test',
 			'rollback 3 min ago: succeeded, by jo@example.test, from 8 to 7',
 			'9 ╪ deployed Rollback to 7',
@@ -134,12 +140,12 @@ describe('History tab', () => {
 			})),
 		);
 		const seen = new Set<string>();
-		let state = withActs(
+		let state = withAuditEntries(
 			many,
-			...Array.from({length: 60}, (_, index) => act(index * 10 + 1, {action: `act ${index}`})),
+			...Array.from({length: 60}, (_, index) => createAuditEntry(index * 10 + 1, {action: `act ${index}`})),
 		);
 		for (let step = 0; step < 60; step++) {
-			const rows = selectHistory(state, surroundings)!.rows.flatMap(row =>
+			const rows = selectHistory(state, screenContext)!.rows.flatMap(row =>
 				row.kind === 'act' ? [row.action] : [],
 			);
 			expect(new Set(rows).size).toBe(rows.length);
@@ -147,7 +153,7 @@ describe('History tab', () => {
 				seen.add(row);
 			}
 
-			({state} = updateRelease(state, {kind: 'verb', verb: 'down'}, surroundings));
+			({state} = updateRelease(state, {kind: 'verb', verb: 'down'}, screenContext));
 		}
 
 		expect(seen.size).toBe(60);
@@ -155,12 +161,12 @@ describe('History tab', () => {
 
 	it('loads the journal on first view and on reload', async () => {
 		const state = createReleaseState({namespace: 'shop', name: 'web'}, null, 'decision');
-		const looked = updateRelease(state, {kind: 'verb', verb: 'tab-history'}, surroundings);
+		const looked = updateRelease(state, {kind: 'verb', verb: 'tab-history'}, screenContext);
 		expect(looked.effects).toMatchObject([{use: 'read-acts', input: {namespace: 'shop', name: 'web'}}]);
-		expect(updateRelease(looked.state, {kind: 'verb', verb: 'tab-history'}, surroundings).effects).toEqual([]);
+		expect(updateRelease(looked.state, {kind: 'verb', verb: 'tab-history'}, screenContext).effects).toEqual([]);
 		expect(
-			updateRelease(withActs(looked.state), {kind: 'verb', verb: 'reload'}, surroundings).effects.map(
-				({use}) => use,
+			updateRelease(withAuditEntries(looked.state), {kind: 'verb', verb: 'reload'}, screenContext).effects.map(
+				({use: transitions}) => transitions,
 			),
 		).toEqual(['triage-release', 'read-acts']);
 	});
@@ -176,15 +182,15 @@ describe('History tab', () => {
 					report: {kind: 'ended', result: fail('input-unreadable', 'The journal is a directory.')},
 				},
 			},
-			surroundings,
+			screenContext,
 		);
-		expect(selectHistory(state, surroundings)!.anomalies).toContain(
+		expect(selectHistory(state, screenContext)!.anomalies).toContain(
 			'Cannot read the local journal: The journal is a directory.',
 		);
 	});
 
 	it('marks rollbacks, missing revisions and abandoned pending revisions', async () => {
-		const rows = selectHistory(await opened(...rolledBack), surroundings)!.rows.map(row => inWords(row));
+		const rows = selectHistory(await opened(...rolledBack), screenContext)!.rows.map(row => formatRow(row));
 		expect(rows).toEqual([
 			'9 ╪ deployed Rollback to 7',
 			'8 ┼ pending-upgrade stuck until revision 9',
@@ -202,7 +208,7 @@ describe('History tab', () => {
 				status: 'failed',
 				description: 'Release "web" failed: 1 error occurred:\n\t* job x failed',
 			}),
-			surroundings,
+			screenContext,
 		)!;
 		expect(history.rows[0]).toMatchObject({
 			rail: '─',
@@ -220,30 +226,32 @@ describe('History tab', () => {
 				at: index,
 			})),
 		);
-		const far = updateRelease(many, {kind: 'verb', verb: 'last'}, surroundings).state;
-		const history = selectHistory(far, surroundings)!;
+		const far = updateRelease(many, {kind: 'verb', verb: 'last'}, screenContext).state;
+		const history = selectHistory(far, screenContext)!;
 		expect(history.rows.length).toBeLessThan(50);
 		expect(history.rows[history.focus]).toMatchObject({revision: '1', current: true});
 	});
 
 	it('adds the state diagram on a wide terminal', async () => {
 		const state = await opened(...rolledBack);
-		expect(selectHistory(state, surroundings)!.machine).toBeNull();
-		expect(selectHistory(state, {...surroundings, size: {columns: 160, rows: 50}})!.machine?.paths).toHaveLength(4);
+		expect(selectHistory(state, screenContext)!.machine).toBeNull();
+		expect(selectHistory(state, {...screenContext, size: {columns: 160, rows: 50}})!.machine?.paths).toHaveLength(
+			4,
+		);
 	});
 });
 
 describe('state diagram', () => {
 	it("highlights the current status and lists each revision's transitions", () => {
-		const use = inferReleaseTransitions(historyOf(...rolledBack));
-		expect(use.present).toBe('deployed');
-		expect(use.paths.map(({revision, steps}) => `${revision}: ${steps.join(' ')}`)).toEqual([
+		const transitions = inferReleaseTransitions(buildTestHistory(...rolledBack));
+		expect(transitions.present).toBe('deployed');
+		expect(transitions.paths.map(({revision, steps}) => `${revision}: ${steps.join(' ')}`)).toEqual([
 			'9: rollback pending-rollback deployed',
 			'8: upgrade pending-upgrade',
 			'7: upgrade pending-upgrade deployed superseded',
 			'4: upgrade pending-upgrade deployed superseded',
 		]);
-		const drawn = drawStateDiagram(use).flat();
+		const drawn = drawStateDiagram(transitions).flat();
 		expect(drawn.find(({text}) => text === '[deployed]')?.tone).toBe('accent');
 		expect(drawn.find(({text}) => text === ' superseded ')?.tone).toBe('strong');
 		expect(drawn.find(({text}) => text === ' uninstalled ')?.tone).toBe('quiet');
@@ -269,8 +277,8 @@ describe('state diagram', () => {
 
 	it('marks a corrupt record as unreadable', () => {
 		expect(
-			inferReleaseTransitions(historyOf({revision: 2, status: 'deployed', broken: 'bm90IGEgcmVjb3Jk'})).paths[0]
-				?.steps,
+			inferReleaseTransitions(buildTestHistory({revision: 2, status: 'deployed', broken: 'bm90IGEgcmVjb3Jk'}))
+				.paths[0]?.steps,
 		).toEqual(['unreadable']);
 	});
 });
@@ -278,15 +286,15 @@ describe('state diagram', () => {
 describe('release tabs', () => {
 	it('show a loading message until the records arrive', () => {
 		expect(
-			selectRelease(createReleaseState({namespace: 'shop', name: 'web'}, null, 'values'), surroundings).body,
+			selectRelease(createReleaseState({namespace: 'shop', name: 'web'}, null, 'values'), screenContext).body,
 		).toMatchObject({kind: 'said', title: 'Loading release web …'});
 	});
 
 	it('show the revision selected in History', async () => {
 		const state = await opened(...rolledBack);
-		const down = updateRelease(state, {kind: 'verb', verb: 'down'}, surroundings).state;
-		const record = updateRelease(down, {kind: 'verb', verb: 'tab-record'}, surroundings).state;
-		expect(selectRelease(record, surroundings).body).toMatchObject({
+		const down = updateRelease(state, {kind: 'verb', verb: 'down'}, screenContext).state;
+		const record = updateRelease(down, {kind: 'verb', verb: 'tab-record'}, screenContext).state;
+		expect(selectRelease(record, screenContext).body).toMatchObject({
 			kind: 'text',
 			title: 'Record of revision 8 (1 before latest)',
 		});
@@ -294,7 +302,7 @@ describe('release tabs', () => {
 
 	it("never show one revision's content under another's title", async () => {
 		const state = await opened(...rolledBack);
-		const values = updateRelease(state, {kind: 'verb', verb: 'tab-values'}, surroundings);
+		const values = updateRelease(state, {kind: 'verb', verb: 'tab-values'}, screenContext);
 		expect(values.effects).toMatchObject([
 			{use: 'read-part', key: 'values', input: {part: 'values', revision: {revision: 9}}},
 		]);
@@ -308,12 +316,12 @@ describe('release tabs', () => {
 					report: {kind: 'ended', result: ok({part: 'values', text: 'of: nine'})},
 				},
 			},
-			surroundings,
+			screenContext,
 		).state;
-		expect(selectRelease(read, surroundings).body).toMatchObject({kind: 'text', pane: {lines: ['of: nine']}});
-		const older = updateRelease(read, {kind: 'verb', verb: 'previous'}, surroundings);
+		expect(selectRelease(read, screenContext).body).toMatchObject({kind: 'text', pane: {lines: ['of: nine']}});
+		const older = updateRelease(read, {kind: 'verb', verb: 'previous'}, screenContext);
 		expect(older.effects).toHaveLength(1);
-		expect(selectRelease(older.state, surroundings).body).toMatchObject({kind: 'said', title: 'Loading …'});
+		expect(selectRelease(older.state, screenContext).body).toMatchObject({kind: 'said', title: 'Loading …'});
 	});
 });
 
@@ -326,7 +334,7 @@ it('selects the revision named on the command line once the history has loaded',
 	const {state} = updateRelease(
 		initial,
 		{kind: 'effect', event: {use: 'triage-release', key: 'open', report: {kind: 'ended', result: ok(value!)}}},
-		surroundings,
+		screenContext,
 	);
 	expect(getSelectedRevision(state)?.revision).toBe(7);
 	expect(state.requestedRevision).toBeNull();

@@ -1,9 +1,9 @@
-import {shortenAddress} from '../../../diff/condense.ts';
-import type {FormattedPlan} from '../../../actions/plan/overview.ts';
 import type {ActionRequest} from '../../../actions/action.ts';
 import {summarizePlannedResources} from '../../../actions/plan/format.ts';
+import type {FormattedPlan} from '../../../actions/plan/overview.ts';
 import type {Plan, PlannedObject} from '../../../actions/plan/types.ts';
 import {describeRequest, getAction} from '../../../actions/registry.ts';
+import {shortenAddress} from '../../../diff/condense.ts';
 import {quoteCommand} from '../../../helm/command.ts';
 import {formatCount, formatSafeCount} from '../../../shared/format.ts';
 import type {LineStyle} from '../../../shared/styled-line.ts';
@@ -216,14 +216,15 @@ const toPlanLineModel = (line: PlanLine, current: boolean): PlanLineModel => {
 
 		case 'object': {
 			const {change, address, why, refusal} = line.object;
-			const {label: word, tone} = refusal === null ? resourceChangeStyles[change] : rejectedChangeStyle;
+			const {label: clientDeadOverride, tone} =
+				refusal === null ? resourceChangeStyles[change] : rejectedChangeStyle;
 			const [first = why, ...others] = line.fields ?? [];
 			// The details pane has the container's name.
 			const summary = `${first.replace(/^containers\[.*?\]\./v, '')}${others.length === 0 ? '' : `, ${others.length} more`}`;
 			return {
 				kind: 'object',
 				tone,
-				change: word,
+				change: clientDeadOverride,
 				address: line.fields === undefined ? address : shortenAddress(address),
 				why: summary,
 				current,
@@ -372,12 +373,12 @@ export const planScreen: Screen<
 	PlanModel,
 	Pick<PlanState, 'release' | 'actionRequest' | 'clientDeadOverride'>
 > = {
-	open: ({release, actionRequest, clientDeadOverride: word}) => ({
+	open: ({release, actionRequest, clientDeadOverride}) => ({
 		...initialFlow,
 		kind: 'plan',
 		release,
 		actionRequest,
-		clientDeadOverride: word,
+		clientDeadOverride,
 	}),
 	update: updatePlan,
 	select: selectPlan,

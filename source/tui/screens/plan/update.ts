@@ -1,11 +1,11 @@
-import type {OverviewRow} from '../../../diff/condense.ts';
-import {buildPlanOverview, type FormattedPlan} from '../../../actions/plan/overview.ts';
 import type {ActionOutcome, ActionRequest} from '../../../actions/action.ts';
 import {getContextToConfirm, listOwnersToConfirm} from '../../../actions/plan/build.ts';
 import {getManifestDiffKey} from '../../../actions/plan/format.ts';
+import {buildPlanOverview, type FormattedPlan} from '../../../actions/plan/overview.ts';
 import {formatPlanPolicy} from '../../../actions/plan/policy.ts';
 import type {Plan, PlanBlocker, PlannedField, PlannedObject, PlanStep} from '../../../actions/plan/types.ts';
 import {describeHelmRun, describeRequest} from '../../../actions/registry.ts';
+import type {OverviewRow} from '../../../diff/condense.ts';
 import {quoteCommand} from '../../../helm/command.ts';
 import {formatCount, joinWithAnd} from '../../../shared/format.ts';
 import {createStyledLine, type StyledLine} from '../../../shared/styled-line.ts';
@@ -170,11 +170,11 @@ export const listForcedFields = ({objects}: Pick<Plan, 'objects'>): readonly Pla
 
 type PlanUpdate = ScreenUpdate<PlanState>;
 
-const requestPlan = ({release, actionRequest, acknowledged, clientDeadOverride: word}: PlanState): EffectRequest => ({
+const requestPlan = ({release, actionRequest, acknowledged, clientDeadOverride}: PlanState): EffectRequest => ({
 	use: 'planAction',
 	key: 'plan',
 	mode: 'latest',
-	input: {release, actionRequest, acknowledge: acknowledged, clientDead: word?.reason ?? null},
+	input: {release, actionRequest, acknowledge: acknowledged, clientDead: clientDeadOverride?.reason ?? null},
 });
 
 const formatFieldManager = ({owner}: PlannedField): string =>
@@ -363,11 +363,11 @@ const handlePlanEffect = (state: PlanState, event: EffectEvent, now: number): Pl
 
 const planFlow: Flow<PlanState, FormattedPlan> = {
 	plan: requestPlan,
-	execute: ({actionRequest, clientDeadOverride: word}, plan) => ({
+	execute: ({actionRequest, clientDeadOverride}, plan) => ({
 		use: 'execute',
 		key: 'run',
 		mode: 'exclusive',
-		input: {actionRequest, plan, clientDead: word?.reason ?? null},
+		input: {actionRequest, plan, clientDead: clientDeadOverride?.reason ?? null},
 	}),
 	lines: listPlanLines,
 	blockers: getPlanBlockers,

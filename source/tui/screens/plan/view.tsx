@@ -1,5 +1,5 @@
-import {overviewLabelWidth} from '../../../diff/condense.ts';
 import type {ReactElement} from 'react';
+import {overviewLabelWidth} from '../../../diff/condense.ts';
 import {safeLiteral, type SafeText} from '../../../shared/safe-text.ts';
 import {fitToWidth, getDisplayWidth, wrapText} from '../../../shared/text-layout.ts';
 import {Lines, renderCursor, renderParagraph, renderPinnedLayout} from '../../components/lines.tsx';

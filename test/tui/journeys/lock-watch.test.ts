@@ -1,0 +1,123 @@
+import {describe, expect, it} from 'vitest';
+import type {Session} from '../../../source/session/types.ts';
+import {ok} from '../../../source/shared/result.ts';
+import {simulateWrite} from '../../support/builders/rewritten.ts';
+import {demoSession, type DemoSession} from '../../support/ui/demo-session.ts';
+import type {Driver} from '../../support/ui/drive.ts';
+import {openInTest} from '../../support/ui/open-in-test.ts';
+
+/** Opens the demo's pending release and waits for the watch to start. */
+const watchApi = async (
+	changes: (demo: DemoSession) => Partial<Session> = () => ({}),
+): Promise<{readonly demo: DemoSession; readonly driver: Driver}> => {
+	const demo = await demoSession({watchFor: 20});
+	const ui = openInTest({...demo.session, ...changes(demo)});
+	await ui.see('payments/api');
+	ui.press('filter');
+	ui.type('payments/api\r');
+	await ui.see('1 of 23');
+	ui.press('open');
+	await ui.see('Watching for Helm activity, 20 s left');
+	return {demo, driver: ui};
+};
+
+/** Advances one second at a time, because the countdown starts a new sleep after each tick. */
+const advanceSeconds = async ({clock}: DemoSession, count: number): Promise<void> => {
+	for (let second = 0; second < count; second++) {
+		await clock.pass(1000);
+	}
+};
+
+describe('watching a pending release', () => {
+	it('shows the finding immediately, counts down and reports no activity', async () => {
+		const {demo, driver} = await watchApi();
+		await driver.see('Upgrade to revision 2 was interrupted', 'Roll back to revision 1', 'S skip');
+		await advanceSeconds(demo, 3);
+		await driver.see('Watching for Helm activity, 17 s left');
+		await advanceSeconds(demo, 17);
+		await driver.gone('Watching for Helm activity');
+		await driver.see('Upgrade to revision 2 was interrupted');
+		driver.press('first');
+		await driver.see('no changes to the release records or 4 resources in 20 s');
+	});
+
+	it('keeps the finding when the watch is skipped', async () => {
+		const {driver} = await watchApi();
+		driver.press('skip-watch');
+		await driver.gone('Watching for Helm activity', 'S skip');
+		await driver.see('Upgrade to revision 2 was interrupted', 'Roll back to revision 1');
+		expect(await driver.frame()).not.toContain('no changes to the release records');
+	});
+
+	it('reports a running upgrade when Helm writes during the watch', async () => {
+		const state = {written: false};
+		const {demo, driver} = await watchApi(({session: {cluster}}) => ({
+			cluster: {
+				...cluster!,
+				async read(targets, signal) {
+					const answers = await cluster!.read(targets, signal);
+					return answers.map((answer, index) =>
+						state.written &&
+						targets[index]!.kind === 'ConfigMap' &&
+						answer.ok &&
+						answer.value.found === 'here'
+							? ok({
+									found: 'here',
+									value: simulateWrite(answer.value.value, {
+										manager: 'helm',
+										operation: 'Apply',
+										time: '2026-11-02T03:14:05Z',
+									}),
+								} as const)
+							: answer,
+					);
+				},
+			},
+		}));
+		state.written = true;
+		await advanceSeconds(demo, 20);
+		await driver.see(
+			'The upgrade (revision 2) started',
+			'and is still running.',
+			'certain',
+			'Wait for it to finish',
+		);
+		await driver.see('Do not roll back while Helm may be running');
+	});
+
+	it('stops on leaving the release and restarts on reopening it', async () => {
+		const {driver} = await watchApi();
+		driver.press('back');
+		await driver.see('1 of 23');
+		await driver.gone('Watching for Helm activity');
+		driver.press('open');
+		await driver.see('Watching for Helm activity, 20 s left');
+	});
+
+	it('keeps watching after the user declares the client dead', async () => {
+		const {demo, driver} = await watchApi();
+		driver.press('client-dead');
+		await driver.see('How do you know?');
+		driver.type('runner 7 was preempted\r');
+		await driver.see('the Helm client is no longer running: runner 7 was preempted', 'Watching for Helm activity');
+		await advanceSeconds(demo, 20);
+		await driver.gone('Watching for Helm activity');
+		await driver.see('the Helm client is no longer running: runner 7 was preempted', 'certain');
+	});
+});
+
+describe('release that is not pending', () => {
+	it('starts no watch and reports that there is none to skip', async () => {
+		const {session} = await demoSession({watchFor: 20});
+		const ui = openInTest(session);
+		await ui.see('payments/api');
+		ui.press('filter');
+		ui.type('payments/ledger\r');
+		await ui.see('1 of 23');
+		ui.press('open');
+		await ui.see('Nothing to do');
+		ui.press('skip-watch');
+		await ui.see('no watch is in progress');
+		expect(await ui.frame()).not.toContain('Watching for Helm activity');
+	});
+});

@@ -1,0 +1,180 @@
+import {describe, expect, it} from 'vitest';
+import type {Session} from '../../../source/session/types.ts';
+import {demoSession} from '../../support/ui/demo-session.ts';
+import type {Driver} from '../../support/ui/drive.ts';
+import {openInTest} from '../../support/ui/open-in-test.ts';
+import {backToList, openRelease} from '../../support/ui/walk.ts';
+
+const openReleaseList = async (changes: Partial<Session> = {}): Promise<Driver> => {
+	const {session} = await demoSession(changes);
+	const ui = openInTest(session);
+	await ui.see('stuck, last OK rev 1');
+	return ui;
+};
+
+describe('release list', () => {
+	it('accepts a filter and Enter in one input chunk', async () => {
+		const list = await openReleaseList();
+		list.type('/indexer\r');
+		await list.see('/ indexer: 1 of 23', 'search/indexer');
+		list.key('escape');
+		await list.see('payments/ledger');
+	});
+
+	it('accepts a pasted release name', async () => {
+		const list = await openReleaseList();
+		list.press('filter');
+		list.type('\u{1B}[200~payments/api\n\u{1B}[201~');
+		await list.see('/ payments/api▏', '1 of 23');
+		list.key('enter');
+		await list.see('/ payments/api: 1 of 23');
+	});
+
+	it('explains how to clear a filter that matches nothing', async () => {
+		const list = await openReleaseList();
+		list.type('/nowhere\r');
+		await list.see('No release matches nowhere.', 'Press Escape to clear the filter.');
+	});
+
+	it('hides the preview when no release matches', async () => {
+		const list = await openReleaseList();
+		list.resize({columns: 160, rows: 50});
+		await list.see('│');
+		list.type('/nowhere\r');
+		await list.see('No release matches nowhere.');
+		await list.gone('Loading …', '│');
+	});
+
+	it('searches and runs commands from the palette', async () => {
+		const list = await openReleaseList();
+		list.press('palette');
+		list.type('sort\r');
+		await list.see('Sorted: newest first.');
+		list.type(':nothinglikethis');
+		await list.see('no matching command');
+		list.key('escape');
+		await list.see('RELEASE');
+	});
+
+	it('handles each of several rapid keystrokes once', async () => {
+		const list = await openReleaseList();
+		list.type('jjjjjkk');
+		await list.see('▸ ✖ pending-install   data/kafka');
+	});
+});
+
+describe('release screen', () => {
+	it('opens the release record that the evidence refers to', async () => {
+		const release = await openReleaseList();
+		await openRelease(release, 'legacy/crm');
+		await release.see('cannot be decoded');
+		release.press('evidence');
+		await release.see('Record of revision 2', 'at byte', 'omits this record');
+		release.press('previous');
+		await release.see('Record of revision 1 (1 before latest)');
+		release.press('tab-manifest');
+		await release.see('Manifest of revision 1');
+	});
+
+	it('explains why the values of a corrupt record are unavailable', async () => {
+		const release = await openReleaseList();
+		await openRelease(release, 'legacy/crm');
+		await release.see('cannot be decoded');
+		release.press('tab-values');
+		await release.see('Cannot decode the release record of crm revision 2', 'Restore the record', 'from a backup');
+	});
+
+	it('shows the revision selected in History on the other tabs', async () => {
+		const release = await openReleaseList();
+		await openRelease(release, 'payments/api');
+		release.press('tab-history');
+		await release.see('2: Preparing upgrade');
+		release.press('down');
+		await release.see('1: Install complete');
+		release.press('open');
+		await release.see('Record of revision 1 (1 before latest)');
+		release.press('next-tab');
+		await release.see('1 Triage', 'Options');
+	});
+
+	it('copies the Helm command to the clipboard and displays it', async () => {
+		const release = await openReleaseList();
+		await openRelease(release, 'payments/api');
+		await release.see('Roll back to revision 1');
+		release.press('copy');
+		await release.see("Sent to the terminal's clipboard: helm rollback api 1");
+		const [encoded = ''] = (release.terminal.written().split(']52;c;')[1] ?? '').split('\u{7}');
+		expect(Buffer.from(encoded, 'base64').toString()).toMatch(
+			/^helm rollback api 1 --kube-context=demo --namespace=payments .*--history-max=0/v,
+		);
+	});
+
+	it('opens the runbook page and restores the cursor on return', async () => {
+		const release = await openReleaseList();
+		await openRelease(release, 'payments/api');
+		await release.see('Roll back to revision 1');
+		release.press('down');
+		await release.see('▸ Mark revision 2 failed');
+		release.press('runbook');
+		await release.see('Meaning', 'stale-upgrade-lock');
+		release.press('last');
+		await release.see('Avoid', 'Sources');
+		release.press('back');
+		await release.see('▸ Mark revision 2 failed');
+	});
+});
+
+describe('pending release whose Helm client may be running', () => {
+	it('allows a rollback after the user declares the client dead with a reason', async () => {
+		const release = await openReleaseList();
+		await openRelease(release, 'shop/cart');
+		await release.see('may still be running', 'K client is dead');
+		release.press('client-dead');
+		await release.see('Is the Helm client that wrote revision 2 of cart dead?', 'How do you know?');
+		release.key('enter');
+		await release.see('Type an answer, or press Escape to cancel.');
+		release.type('the CI job was cancelled\r');
+		await release.see('was interrupted', 'Roll back to revision 1');
+		release.press('rollback');
+		await release.see('GO');
+		release.press('last');
+		await release.see('You stated that the Helm client that created revision 2 has stopped: the CI');
+	});
+
+	it('blocks a rollback by default', async () => {
+		const release = await openReleaseList();
+		await openRelease(release, 'shop/cart');
+		await release.see('may still be running');
+		release.press('rollback');
+		await release.see('STOP', 'lock-not-stale', 'K client is dead');
+		release.press('run');
+		await release.see('Unavailable: preflight failed');
+	});
+});
+
+describe('read-only session', () => {
+	it('shows read-only in the header and rejects rollback', async () => {
+		const list = await openReleaseList({readOnly: true});
+		await list.see('read-only');
+		list.press('rollback');
+		await list.see('Unavailable: this session was started with --read-only');
+		list.press('palette');
+		list.type('roll');
+		await list.see('unavailable: this session was started with --read-only');
+	});
+});
+
+describe('quitting', () => {
+	it('quits only from the release list and restores the terminal', async () => {
+		const screen = await openReleaseList();
+		await openRelease(screen, 'payments/api');
+		await screen.see('Options');
+		screen.press('quit');
+		await screen.see('Unavailable: press Escape to return');
+		await backToList(screen);
+		screen.press('quit');
+		expect(await screen.ended).toBe(0);
+		expect(screen.terminal.isAlternate()).toBe(false);
+		expect(screen.terminal.isRaw()).toBe(false);
+	});
+});

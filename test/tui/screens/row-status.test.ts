@@ -1,0 +1,82 @@
+import {describe, expect, it} from 'vitest';
+import type {ReleaseRow} from '../../../source/release/history/types.ts';
+import {categorizeRelease, evaluateReleaseRow} from '../../../source/tui/screens/releases/row-status.ts';
+import {filterReleaseRows, sortReleaseRows} from '../../../source/tui/screens/releases/state.ts';
+import {createReleaseRow} from '../root/rows.ts';
+
+/** One hour after the rows were written. */
+const clock = {now: Date.parse('2026-11-30T02:00:00Z'), nowIsFloor: false, staleAfter: 900};
+
+const row = (changes: Partial<ReleaseRow>): ReleaseRow => ({...createReleaseRow('api'), ...changes});
+
+describe('release list status', () => {
+	it.each([
+		[
+			{status: 'deployed', description: 'Upgrade complete'},
+			{kind: 'fine', glyph: 'fine', what: ''},
+		],
+		[
+			{status: 'deployed', description: 'Rollback to 9'},
+			{kind: 'fine', what: 'Rollback to 9'},
+		],
+		[
+			{status: 'failed', description: 'Upgrade "api" failed: timed out'},
+			{kind: 'needs', glyph: 'broken', what: 'timed out'},
+		],
+		[
+			{status: 'failed', lastGood: 12},
+			{kind: 'needs', what: 'last OK rev 12'},
+		],
+		[
+			{status: 'pending-upgrade', lastGood: 12},
+			{kind: 'needs', glyph: 'broken', what: 'stuck, last OK rev 12'},
+		],
+		[
+			{status: 'pending-upgrade', created: '2026-11-30T01:58:00Z'},
+			{kind: 'running', glyph: 'progress', what: 'may be running, stale in 13m 0s'},
+		],
+		[{status: 'uninstalling'}, {kind: 'needs', glyph: 'broken', what: 'uninstall incomplete'}],
+		[{status: 'uninstalled'}, {kind: 'gone', glyph: 'gone', what: 'history kept'}],
+		[{status: 'superseded'}, {kind: 'needs', glyph: 'attention', what: 'latest revision is superseded'}],
+		[
+			{status: 'deployed', faults: [{code: 'several-deployed', message: 'revisions 1 and 2 say deployed'}]},
+			{kind: 'needs', glyph: 'attention', what: 'revisions 1 and 2 say deployed'},
+		],
+		[
+			{status: 'DEPLOYED', faults: [{code: 'helm2', message: 'a record of Helm 2'}]},
+			{kind: 'helm2', glyph: 'unreadable', status: 'deployed'},
+		],
+	] satisfies ReadonlyArray<readonly [Partial<ReleaseRow>, object]>)(
+		'summarizes a release with %j',
+		(changes, expected) => {
+			expect(evaluateReleaseRow(row(changes), clock)).toMatchObject(expected);
+			expect(categorizeRelease(row(changes), clock)).toBe(evaluateReleaseRow(row(changes), clock).kind);
+		},
+	);
+
+	it('does not assume a pending release is stuck when its age is unknown', () => {
+		const pending = row({status: 'pending-upgrade', created: '2026-11-30T01:58:00Z', lastGood: 3});
+		expect(evaluateReleaseRow(pending, {...clock, nowIsFloor: true})).toMatchObject({
+			glyph: 'attention',
+			what: 'interrupted or still running, last OK rev 3',
+		});
+	});
+});
+
+describe('sorting and filtering releases', () => {
+	const web = row({name: 'web', status: 'deployed', updated: '2026-11-30T01:30:00Z'});
+	const api = row({name: 'api', status: 'failed', updated: '2026-11-30T01:10:00Z'});
+	const old = row({name: 'old', status: 'deployed', updated: null, created: null});
+	const names = (rows: readonly ReleaseRow[]): string[] => rows.map(({name}) => name);
+
+	it('sorts by severity, update time or name', () => {
+		expect(names(sortReleaseRows([web, old, api], 'worst first', clock))).toEqual(['api', 'old', 'web']);
+		expect(names(sortReleaseRows([old, api, web], 'newest first', clock))).toEqual(['web', 'api', 'old']);
+		expect(names(sortReleaseRows([web, old, api], 'by name', clock))).toEqual(['api', 'old', 'web']);
+	});
+
+	it('keeps the releases that match every filter term', () => {
+		expect(names(filterReleaseRows([web, old, api], 'PAYMENTS fail'))).toEqual(['api']);
+		expect(names(filterReleaseRows([web, old, api], '  '))).toEqual(['web', 'old', 'api']);
+	});
+});
