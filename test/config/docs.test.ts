@@ -4,11 +4,10 @@ import {describe, expect, it} from 'vitest';
 import {configKeysBySection} from '../../source/config/read-values.ts';
 import {parseConfigBytes} from '../../source/startup/parse-config.ts';
 
-const readme = readFileSync(path.join(import.meta.dirname, '../../readme.md'), 'utf8');
-const section = /\n## Configuration file\n(?<text>.+?)\n## /sv.exec(readme)!.groups!['text']!;
-const example = /```yaml\n(?<yaml>.+?)```/sv.exec(section)!.groups!['yaml']!;
+const page = readFileSync(path.join(import.meta.dirname, '../../docs/configuration.md'), 'utf8');
+const example = /```yaml\n(?<yaml>.+?)```/sv.exec(page)!.groups!['yaml']!;
 
-describe('example config in the README', () => {
+describe('example config in the docs', () => {
 	it('parses without errors', () => {
 		const config = parseConfigBytes(new TextEncoder().encode(example), 'config.yaml');
 		expect(config).toMatchObject({
@@ -37,6 +36,6 @@ describe('example config in the README', () => {
 
 	it('documents every config key', () => {
 		const keys = new Set(Object.values(configKeysBySection).flat());
-		expect([...keys].filter(key => !section.includes(key))).toEqual([]);
+		expect([...keys].filter(key => !page.includes(key))).toEqual([]);
 	});
 });
