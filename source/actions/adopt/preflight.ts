@@ -282,7 +282,9 @@ export const findAdoptPlanBlockers = (
 					message:
 						`Release ${history.release.name} does not exist in ` +
 						`${history.release.namespace ?? cluster.namespace}. ` +
-						`${direction === 'adopt' ? 'Continue only if you are about to install it with exactly this name and namespace: `helm install` then takes over the resources.' : 'Its ownership metadata can still be removed.'}`,
+						(direction === 'adopt'
+							? 'Continue only if you are about to install it with exactly this name and namespace: `helm install` then takes over the resources.'
+							: 'Its ownership metadata can still be removed.'),
 					object: null,
 				},
 			]),

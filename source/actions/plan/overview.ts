@@ -113,7 +113,7 @@ const formatField = (field: PlannedField, sides: DriftRedactors, redactor: Redac
 	const exception = describeException(field);
 	return (
 		`${name} ${excerptDifference(from, to, length)} → ${excerptDifference(to, from, length)}` +
-		`${exception === null ? '' : ` (${exception})`}`
+		(exception === null ? '' : ` (${exception})`)
 	);
 };
 

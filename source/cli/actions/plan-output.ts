@@ -247,7 +247,9 @@ const formatCondensedResources = (plan: Plan, {output, redactor}: RenderContext)
 					.map((field, index) =>
 						output.text(
 							`    ${field}` +
-								`${index === fieldLimit - 1 && fields.length > fieldLimit ? `, and ${fields.length - fieldLimit} more` : ''}`,
+								(index === fieldLimit - 1 && fields.length > fieldLimit
+									? `, and ${fields.length - fieldLimit} more`
+									: ''),
 						),
 					),
 			];

@@ -146,7 +146,10 @@ function formatTransition(before: string | null, after: string | null): string {
 const formatField = (resource: ResourceReference, path: FieldPath): string =>
 	(
 		`${formatKindAndName(resource)} ` +
-		`${formatFieldPath(path).replace(/^spec\.(?:jobTemplate\.spec\.)?template\.(?:spec\.)?(?:containers\[[^\]]+\]\.)?/v, '')}`
+		formatFieldPath(path).replace(
+			/^spec\.(?:jobTemplate\.spec\.)?template\.(?:spec\.)?(?:containers\[[^\]]+\]\.)?/v,
+			'',
+		)
 	).trim();
 
 const formatWhen = ({now, nowIsFloor}: Facts, time: string | null): string =>

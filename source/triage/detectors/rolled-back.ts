@@ -105,7 +105,7 @@ export const detectRolledBackUpgrade: Detector = facts => {
 			confidence: 'likely',
 			summary:
 				`Revision ${failed.revision} failed and was rolled back: ` +
-				`${truncateReason(event && resource ? `${formatResource(resource)}: ${event.message}` : error)}`,
+				truncateReason(event && resource ? `${formatResource(resource)}: ${event.message}` : error),
 			impact: {
 				level: 'info',
 				summary:

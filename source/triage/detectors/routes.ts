@@ -302,7 +302,9 @@ function detectIngressClass(facts: Facts, ingress: ReleaseResource): Cause | nul
 		confidence: 'likely',
 		summary:
 			`${formatResource(ingress)} ` +
-			`${wanted === null ? 'has no ingressClassName, and there is no default IngressClass' : `uses IngressClass ${wanted}, which does not exist`}`,
+			(wanted === null
+				? 'has no ingressClassName, and there is no default IngressClass'
+				: `uses IngressClass ${wanted}, which does not exist`),
 		impact: {
 			level: wanted === null ? 'risk' : 'degraded',
 			summary: 'It has no address, so probably no ingress controller serves it.',

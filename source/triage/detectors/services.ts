@@ -280,7 +280,12 @@ function detectWrongTargetPort(facts: Facts, service: Service): Cause | null {
 			observe(
 				workloads[0] ?? service,
 				'container ports: ' +
-					`${formatNames(declared.map(item => `${textAt(item, 'containerPort')}/${getProtocol(item)} (${textAt(item, 'name') ?? 'unnamed'})`))}`,
+					formatNames(
+						declared.map(
+							item =>
+								`${textAt(item, 'containerPort')}/${getProtocol(item)} (${textAt(item, 'name') ?? 'unnamed'})`,
+						),
+					),
 			),
 		],
 		suspects: [suspect(service, /^spec\.ports/v), ...workloads.map(workload => suspect(workload, /\.ports\b/v))],
@@ -319,7 +324,7 @@ function detectOverbroadSelector(service: Service): Cause | null {
 		summary:
 			`${formatResource(service)} also selects pods of ` +
 			`${formatNames(unrelated.map(workload => formatResource(workload)))}, which do not declare port ` +
-			`${getTargetPort(port)}`,
+			getTargetPort(port),
 		impact: {level: 'degraded', summary: 'The share of requests that reaches those pods fails.'},
 		evidence: [observe(service, `selects ${formatLabels(mapAt(live, 'spec.selector'))}`)],
 		suspects: [

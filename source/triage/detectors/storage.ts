@@ -118,7 +118,9 @@ function diagnoseUnsetClass(facts: Facts, claim: Claim, classes: readonly ApiObj
 		code: 'storage-class-unset',
 		problem:
 			'is Pending: it has no storage class, and ' +
-			`${isUnset && classes !== undefined && findDefaultClass(classes) === undefined ? 'the cluster has no default' : 'no PersistentVolume matches it'}`,
+			(isUnset && classes !== undefined && findDefaultClass(classes) === undefined
+				? 'the cluster has no default'
+				: 'no PersistentVolume matches it'),
 		detail:
 			classes === undefined
 				? 'no storage class is set'
@@ -151,7 +153,7 @@ function diagnoseProvisioning(facts: Facts, claim: Claim, storageClass: ApiObjec
 	const provisioner = textAt(storageClass, 'provisioner');
 	const detail =
 		`requests ${textAt(claim.live, 'spec.resources.requests.storage')} of StorageClass ` +
-		`${textAt(claim.live, 'spec.storageClassName') ?? '(none)'}`;
+		(textAt(claim.live, 'spec.storageClassName') ?? '(none)');
 	const isStatic = provisioner === 'kubernetes.io/no-provisioner';
 	if (event !== undefined && !isStatic) {
 		return {

@@ -43,7 +43,7 @@ const buildRemovedApiEvidence = (removed: RemovedApi): readonly Evidence[] => [
 			(removed.objects.length === 0
 				? ''
 				: `: ${joinWithAnd(removed.objects.slice(0, 3))}` +
-					`${removed.objects.length > 3 ? ` and ${removed.objects.length - 3} more` : ''}`),
+					(removed.objects.length > 3 ? ` and ${removed.objects.length - 3} more` : '')),
 		where: `record ${removed.revisions[0]}`,
 		seen: true,
 		revision: removed.revisions[0] ?? null,

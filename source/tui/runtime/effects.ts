@@ -169,7 +169,7 @@ const formatHook = ({name, kind, events, weight, deletePolicies: policies, lastR
 			(lastRun.phase === ''
 				? 'none recorded'
 				: `${lastRun.phase}${lastRun.startedAt === null ? '' : `, started ${lastRun.startedAt}`}` +
-					`${lastRun.completedAt === null ? '' : `, completed ${lastRun.completedAt}`}`),
+					(lastRun.completedAt === null ? '' : `, completed ${lastRun.completedAt}`)),
 		manifest.trim(),
 	].join('\n');
 
