@@ -64,7 +64,7 @@ async function openRelease(trial: Trial, major: Major) {
 			// A live patch is drift until the chart is corrected.
 			expect(
 				findings
-					.filter(({cause, severity, row}) => cause || (severity !== 'info' && row !== 'drift'))
+					.filter(({cause, severity, row}) => Boolean(cause) || (severity !== 'info' && row !== 'drift'))
 					.map(({title}) => title),
 			).toEqual([]);
 			expect(live?.ready).toBe(live?.objects);

@@ -6,7 +6,7 @@ import {openClusterSession} from './harness/session.ts';
 import {isOwnCluster, startTrial} from './harness/start-trial.ts';
 import {until, type Trial} from './harness/trial.ts';
 
-const signal = new AbortController().signal;
+const {signal} = new AbortController();
 
 const names = Array.from({length: 12}, (_, index) => `part-${index}`);
 

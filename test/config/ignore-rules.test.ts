@@ -290,7 +290,7 @@ const isIgnored = (path: string, change: FieldDifference): boolean =>
 	findIgnoreRule([createRule([path])], change, {stored, live}) !== null;
 
 describe('ignore rule targets', () => {
-	const object = {group: 'apps', kind: 'Deployment', namespace: 'shop', name: 'web-1'};
+	const deployment = {group: 'apps', kind: 'Deployment', namespace: 'shop', name: 'web-1'};
 
 	it.each<[Partial<IgnoreRuleTarget>, boolean]>([
 		[{}, true],
@@ -302,8 +302,8 @@ describe('ignore rule targets', () => {
 		[{namespace: createGlob('')}, false],
 		[{name: createGlob('web')}, false],
 	])('matches a Deployment against %o: %s', (target, isTarget) => {
-		expect(matchesRuleTarget(createRule(['']), object)).toBe(true);
-		expect(matchesRuleTarget(createRule([''], target), object)).toBe(isTarget);
+		expect(matchesRuleTarget(createRule(['']), deployment)).toBe(true);
+		expect(matchesRuleTarget(createRule([''], target), deployment)).toBe(isTarget);
 	});
 
 	it('treats an empty group as core and an empty namespace as cluster-scoped', () => {

@@ -38,9 +38,7 @@ const parseDocuments = (release: Release): readonly AddressedDocument[] =>
 	);
 
 const diff = (before: Release, after: Release): readonly ObjectDiff[] =>
-	pairDocuments(parseDocuments(before), parseDocuments(after)).map(pair => {
-		return compareDocuments(pair);
-	});
+	pairDocuments(parseDocuments(before), parseDocuments(after)).map(pair => compareDocuments(pair));
 
 const opposite = {added: 'removed', removed: 'added', changed: 'changed', differs: 'differs', equal: 'equal'} as const;
 

@@ -18,7 +18,7 @@ import {stoppedClock} from '../support/contracts/stopped-clock.ts';
 import {valueOf} from './value-of.ts';
 
 const folder = path.join(import.meta.dirname, '../../fixtures/scenarios/demo');
-const signal = new AbortController().signal;
+const {signal} = new AbortController();
 
 const openDemo = async () => {
 	const opened = await openScenario(folder, sessionOptions({demo: true}), stoppedClock(0));

@@ -261,7 +261,7 @@ function detectWrongTargetPort(facts: Facts, service: Service): Cause | null {
 	const isProven = !isNumeric(target) || workedBefore(port);
 	const replacement = unused.length === 1 && getProtocol(unused[0]!) === getProtocol(port) ? unused[0] : undefined;
 	const stored = listAt(desired, 'spec.ports').find(
-		other => other['port'] === port['port'] && findContainerPort(pods[0]!, other),
+		other => other['port'] === port['port'] && findContainerPort(pods[0]!, other) !== undefined,
 	);
 	const corrected = textAt(stored, 'targetPort') ?? textAt(replacement, 'containerPort');
 	return createCause({

@@ -4,7 +4,7 @@ import {getAuditLogOffset} from './audit-log.ts';
 import {listHelmChanges, summarizeRequests, type AuditedChanges} from './audited-changes.ts';
 import type {Major, Trial} from './trial.ts';
 
-const signal = new AbortController().signal;
+const {signal} = new AbortController();
 
 /** Returns the plan. Throws if planning made no API requests or wrote anything. */
 export const expectReadOnly = async <T>({namespace}: Trial, createPlan: () => Promise<T>): Promise<T> => {

@@ -10,7 +10,7 @@ import {expectReadOnly, runPlannedCommand, sortUnique} from '../harness/run-plan
 import {openClusterSession} from '../harness/session.ts';
 import type {Major, Trial} from '../harness/trial.ts';
 
-const signal = new AbortController().signal;
+const {signal} = new AbortController();
 
 /** Sorted resource addresses. */
 export type ResourceChanges = {

@@ -7,7 +7,7 @@ import {expectReadOnly, runPlannedCommand, sortUnique} from '../harness/run-plan
 import type {Major, Trial} from '../harness/trial.ts';
 import {openTestSession} from '../rollback/compare.ts';
 
-const signal = new AbortController().signal;
+const {signal} = new AbortController();
 
 export type UninstallComparison = {
 	readonly plan: UninstallPlan;

@@ -173,9 +173,15 @@ describe('exec credential plugins', () => {
 
 	it('shows a device code while it waits for the login', async () => {
 		const lines = `echo ABCD >&2; until [ -s '${folder.path}/code' ]; do sleep 0.05; done; echo '${credential({token: 't'})}'`;
-		expect(await runPlugin(lines, {terminal: {stderr: text => folder.write('code', text)}})).toMatchObject({
-			value: {token: 't'},
-		});
+		expect(
+			await runPlugin(lines, {
+				terminal: {
+					stderr(text) {
+						folder.write('code', text);
+					},
+				},
+			}),
+		).toMatchObject({value: {token: 't'}});
 		expect(readFileSync(`${folder.path}/code`, 'utf8')).toBe('ABCD\n');
 	});
 

@@ -1,3 +1,4 @@
+/* eslint-disable unicorn/no-array-reduce -- the property test composes randomly chosen transformations */
 import {Buffer} from 'node:buffer';
 import {gzipSync} from 'node:zlib';
 import fc from 'fast-check';
@@ -118,7 +119,7 @@ describe('pasted input', () => {
 						)
 						.join('\n');
 					const decoded = decode(packers.reduce((bytes, pack) => pack(bytes), encode(appended)));
-					expect(getBodies(decoded).toSorted()).toEqual(outputs.map(({json}) => json).toSorted());
+					expect(getBodies(decoded).map(String).toSorted()).toEqual(outputs.map(({json}) => json).toSorted());
 					expect(decoded).toMatchObject({faults: [], problems: [], others: 0});
 				},
 			),
