@@ -45,7 +45,7 @@ describe.concurrent.each(majors)('killed upgrade with Helm %i', major => {
 		});
 		const ui = open(session, {timeoutMs: 120_000});
 		try {
-			await ui.see('screen', 'pending-upgrade', 'may be in progress');
+			await ui.see('screen', 'pending-upgrade', 'may be running');
 			ui.press('filter');
 			ui.type('screen\r');
 			await ui.see('1 of 2');
