@@ -1,4 +1,10 @@
-import {findConditionWithStatus, getObjectList, getSpec} from '../kubernetes/object-fields.ts';
+import {
+	findConditionWithStatus,
+	getIntegerField,
+	getObjectList,
+	getResourceStatus,
+	getSpec,
+} from '../kubernetes/object-fields.ts';
 import {normalizeStatusMessage} from '../shared/format.ts';
 import {
 	getNonEmptyStringField,
@@ -203,7 +209,14 @@ const combineHealth = (
 				};
 	}
 
-	const creationFailure = baseHealth.status === 'progressing' ? findPodCreationFailure(object, pods, warnings) : null;
+	// As in kstatus, a Job is ready as soon as it starts, even if it has no pods.
+	const isJobWithoutPods =
+		getStringField(object, 'kind') === 'Job' &&
+		baseHealth.status === 'ready' &&
+		findConditionWithStatus(object, 'Complete', 'True') === null &&
+		(getIntegerField(getResourceStatus(object), 'active') ?? 0) === 0;
+	const creationFailure =
+		baseHealth.status === 'progressing' || isJobWithoutPods ? findPodCreationFailure(object, pods, warnings) : null;
 	if (creationFailure !== null) {
 		return reportFailed(
 			joinReasons(baseHealth.reason, creationFailure, 'unlikely to become ready without intervention'),
