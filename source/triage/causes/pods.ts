@@ -20,6 +20,7 @@ import {formatKindAndName} from '../evidence/live.ts';
 import {createEvidence} from '../evidence/records.ts';
 import {buildKubectlCommand, buildUpgradeOption} from '../options.ts';
 import type {Evidence, Facts, Impact, Option, Workload} from '../types.ts';
+import {explainCrash, getTerminationMessage, isErrorLine} from './crash-output.ts';
 import {classifyCreationFailure} from './placement-failures.ts';
 import {classifyPod} from './pod-failures.ts';
 import type {Cause, PodFailure, Suspect} from './types.ts';
@@ -264,11 +265,7 @@ function listSuspects(facts: Facts, workload: Workload, failure: PodFailure, fai
 /** Prefers error lines, because a stack trace or shutdown messages usually follow them. */
 function buildLogEvidence({health: {log, logOf}}: Workload): readonly Evidence[] {
 	const lines = [...new Set(log.map(line => line.trim()))].filter(line => line !== '');
-	const errors = lines.filter(
-		line =>
-			/error|fatal|panic|exception|fail|denied|refused|cannot|unable|invalid|forbidden|emerg/iv.test(line) &&
-			!line.startsWith('at '),
-	);
+	const errors = lines.filter(line => isErrorLine(line));
 	return (errors.length > 0 ? errors : lines)
 		.slice(-maxLogLines)
 		.map(line => createEvidence(`log: ${line}`, `container ${logOf?.container ?? ''}`));
@@ -356,6 +353,15 @@ function isCurrentHook({history}: Facts, {live, kind, name}: Workload): boolean 
 	);
 }
 
+function listContainerOutputs({health: {log, logOf}}: Workload, failing?: FailingPod): readonly string[] {
+	if (failing === undefined) {
+		return [];
+	}
+
+	const {container} = failing.health;
+	return [getTerminationMessage(failing.pod, container), logOf?.container === container ? log.join('\n') : ''];
+}
+
 function diagnoseWorkload(
 	facts: Facts,
 	workload: Workload,
@@ -369,6 +375,7 @@ function diagnoseWorkload(
 	}
 
 	const {kind, namespace, name, isHook} = workload;
+	const explained = explainCrash(failure, listContainerOutputs(workload, worst), facts.redactor);
 	const since = Math.min(
 		getTransitionTime(workload.live, 'ReplicaFailure'),
 		...pods.filter(pod => pod.failure.message === failure.message).map(pod => estimateFailureStart(pod)),
@@ -380,7 +387,7 @@ function diagnoseWorkload(
 			rule: isHook ? 'hook-failed' : 'not-ready',
 			resource: {kind, namespace, name},
 			reason: failure.reason,
-			summary: `${isHook ? 'Hook ' : ''}${formatKindAndName(workload)} ${failure.message}`,
+			summary: `${isHook ? 'Hook ' : ''}${formatKindAndName(workload)} ${explained.message}`,
 			confidence: failure.code === 'pod-not-ready' ? 'likely' : 'certain',
 			impact: describeImpact(facts, workload),
 			evidence: [
@@ -391,7 +398,7 @@ function diagnoseWorkload(
 				...buildLogEvidence(workload),
 			],
 			suspects: listSuspects(facts, workload, failure, worst),
-			fixes: [buildFix(facts, workload, failure)],
+			fixes: [buildFix(facts, workload, explained)],
 			since: Number.isFinite(since) ? since : null,
 			wasHealthy: !isBatch(workload) && hasRolledOut(workload),
 			symptoms: isHook

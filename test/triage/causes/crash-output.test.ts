@@ -1,0 +1,38 @@
+import {describe, expect, it} from 'vitest';
+import {createRedactor} from '../../../source/redact/redactor.ts';
+import {explainCrash} from '../../../source/triage/causes/crash-output.ts';
+
+const crash = {code: 'crash-loop', reason: null, message: 'crashes', fix: 'Read the log'};
+const redactor = createRedactor(new Uint8Array(32));
+
+describe('the error behind a crash', () => {
+	it.each([
+		['failed parsing config: line 2: bad key', 'starting\nfailed parsing config:\n  line 2: bad key\n'],
+		['panic: no database', 'panic: no database\nmain.failOnError(0x1)\n\t/app/errors.go:12 +0x1d'],
+		["KeyError: 'URL'", "Traceback (most recent call last):\n  raise KeyError(key)\nKeyError: 'URL'"],
+		['unknown flag: --old', 'unknown flag: --old\nOptions\n  --strict  fail on warnings'],
+		['FATAL disk full', '2026-01-02T03:04:05Z FATAL disk full.\nINFO closed the error reporter'],
+		[
+			'RBAC forbids ServiceAccount/web to list pods',
+			'User "system:serviceaccount:shop:web" cannot list resource "pods"\nERROR failed to wait for caches to sync',
+		],
+	])('reports %s', (expected, log) => {
+		expect(explainCrash(crash, ['', log], redactor).message).toBe(`crashes: ${expected}`);
+	});
+
+	it('adds nothing if the log has no error', () => {
+		expect(explainCrash(crash, ['listening on port 80'], redactor)).toEqual(crash);
+	});
+
+	it('does not blame the log for an OOM kill', () => {
+		expect(explainCrash({...crash, code: 'oom-killed'}, ['error: slow query'], redactor).message).toBe('crashes');
+	});
+
+	it('redacts a secret before shortening the line', () => {
+		const secret = 'swordfish'.repeat(20);
+		redactor.learn(secret);
+		const {message} = explainCrash(crash, [`error: login with ${secret}`], redactor);
+		expect(message).toContain('login with');
+		expect(message).not.toContain('swordfish');
+	});
+});
