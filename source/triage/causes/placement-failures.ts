@@ -189,7 +189,7 @@ const schedulerReasons: ReadonlyArray<
 	},
 	{
 		pattern: /free ports/v,
-		label: 'its host port is in use on every node',
+		label: 'its host port is in use on every eligible node',
 		fix: 'Change the hostPort, or stop the pod that uses it',
 		containerFields: ['ports'],
 		podFields: ['hostNetwork', 'replicas', 'strategy'],
@@ -239,7 +239,11 @@ export function classifyScheduling(pod: ApiObject): PodFailure | null {
 	const text = condition.message.split(/\.? preemption:/v)[0]!;
 	const matches = schedulerReasons.filter(({pattern}) => text.search(pattern) !== -1);
 	const [main] = matches;
-	const labels = matches.slice(0, 2).map(({label, pattern}) => label ?? [...new Set(text.match(pattern))].join(', '));
+	// Nodes that a later filter rejected passed the earlier ones, so "no node" is only true of the last.
+	const labels = matches
+		.filter(match => match === main || match.label?.startsWith('no node') !== true)
+		.slice(0, 2)
+		.map(({label, pattern}) => label ?? [...new Set(text.match(pattern))].join(', '));
 	return (
 		classifyMissingReference(condition.reason, text) ?? {
 			code: 'unschedulable',

@@ -3,6 +3,7 @@ import {detectOutdatedCrds} from '../detectors/crds.ts';
 import {detectErasedEnv, detectRejectedDuplicateEnv} from '../detectors/duplicate-env.ts';
 import {detectPolicyProblems} from '../detectors/policies.ts';
 import {detectRolledBackUpgrade} from '../detectors/rolled-back.ts';
+import {detectRolloutDeadlocks} from '../detectors/rollout-deadlock.ts';
 import {detectStalledRollouts} from '../detectors/rollouts.ts';
 import {detectBrokenRoutes} from '../detectors/routes.ts';
 import {detectBrokenServices, detectPendingLoadBalancers} from '../detectors/services.ts';
@@ -13,6 +14,7 @@ import type {Detector} from './types.ts';
 export const detectors: readonly Detector[] = [
 	detectStorageProblems,
 	detectStalledRollouts,
+	detectRolloutDeadlocks,
 	detectOutdatedCrds,
 	detectErasedEnv,
 	detectRejectedDuplicateEnv,
