@@ -177,7 +177,7 @@ describe.each(majors)('triage after Helm %i is killed', major => {
 		});
 	});
 
-	it('recommends repeating a stale pending-rollback', async () => {
+	it('recommends the deployed revision when a stale rollback has unready pods', async () => {
 		await killedRollback(trial, major, 'rolled');
 		expect(await recordStatus(trial, 'rolled', 2)).toBe('deployed');
 		expect(await recordStatus(trial, 'rolled', 3)).toBe('pending-rollback');
@@ -188,7 +188,7 @@ describe.each(majors)('triage after Helm %i is killed', major => {
 		});
 		expect(await runTriage(trial, 'rolled', {old: true})).toMatchObject({
 			verdict: 'stale',
-			recommended: {id: 'rollback', revision: 1},
+			recommended: {id: 'rollback', revision: 2},
 			findings: [{row: 'pending-rollback'}],
 		});
 	});
