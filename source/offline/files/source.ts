@@ -138,7 +138,7 @@ const tryStat = async (target: string): Promise<StatResult> => {
 
 /**
  * Recursively yields the files in a folder in name order, regardless of extension.
- * Skips `scenario.json` and hidden folders such as `.git`. Follows symbolic links but visits each target only once, so
+ * Skips `scenario.json`, and yields a hidden folder without entering it. Visits each symbolic link target once, so
  * cycles are safe. An unreadable entry is yielded as an error and the walk continues.
  */
 async function* walkFolder(root: string, signal: AbortSignal): AsyncGenerator<WalkEntry, void, void> {
@@ -161,7 +161,6 @@ async function* walkFolder(root: string, signal: AbortSignal): AsyncGenerator<Wa
 		const paths = entries
 			.filter(
 				entry =>
-					(entry.isFile() || !entry.name.startsWith('.')) &&
 					entry.name !== 'scenario.json' &&
 					!isVeleroDuplicate(entry, entries) &&
 					(!entry.isFile() || shouldReadFile(entry.name)),
@@ -196,7 +195,9 @@ async function* walkFolder(root: string, signal: AbortSignal): AsyncGenerator<Wa
 			return;
 		}
 
-		if (stats.isDirectory()) {
+		if (stats.isDirectory() && path.basename(name).startsWith('.')) {
+			yield {kind: 'file', file: describeFile(target, `${name}/`, stats)};
+		} else if (stats.isDirectory()) {
 			seen.add(identity);
 			yield* visitFolder(target);
 		} else if (stats.isFile() && shouldReadFile(target)) {
@@ -243,7 +244,7 @@ const createFolderSource = (
 				records: [],
 				others: [],
 				problems: [],
-				notes: [`Skipped hidden file ${file.name}.`],
+				notes: [`Skipped hidden ${file.name.endsWith('/') ? 'folder' : 'file'} ${file.name}.`],
 				isSkipped: false,
 			});
 		}

@@ -149,6 +149,7 @@ describe('reading a directory', () => {
 			others: 0,
 			readErrors: [],
 			notes: [
+				'Skipped hidden folder .git/.',
 				'Skipped hidden file .hidden.yaml.',
 				'Skipped (no Helm records or Kubernetes objects): program, readme.',
 			],

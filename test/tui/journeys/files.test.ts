@@ -39,6 +39,15 @@ describe('UI with --from FILE', () => {
 		await ui.see('RELEASE', 'payments/api', 'failed');
 	});
 
+	it('lists skipped files above the releases', async () => {
+		await writeRecordsFile('api.yaml', ...readRecordedRecords('upgrade-killed-helm4'));
+		await writeFile(path.join(folder, '.api.yaml.swp'), 'x');
+		const ui = openInTest(await createRealSession({from: folder}));
+		await ui.see('1 Triage');
+		ui.press('back');
+		await ui.see('RELEASE', 'Skipped hidden file .api.yaml.swp.');
+	});
+
 	it('opens the Triage tab for a single release', async () => {
 		const ui = openInTest(
 			await createRealSession({

@@ -82,8 +82,11 @@ export const getListWarnings = ({releases}: ReleasesState): readonly string[] =>
 		...(fallbackNamespace === null
 			? []
 			: [`Showing only namespace ${fallbackNamespace}: no permission to list all namespaces.`]),
+		...(listing?.notes ?? []),
 	];
-	return warnings.length > 2 ? [warnings[0]!, `${warnings.length - 1} more read errors.`] : warnings;
+	return warnings.length > 2
+		? [warnings[0]!, `${warnings.length - 1} more warnings; \`helm-triage list\` prints them.`]
+		: warnings;
 };
 
 /** Counts the summary line, the warnings and the column headings. */
