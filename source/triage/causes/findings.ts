@@ -39,6 +39,10 @@ const absorb = (cause: Cause, effects: readonly Cause[]): Cause => ({
 	symptoms: [cause, ...effects].flatMap(({symptoms = []}) => symptoms),
 });
 
+/** One problem can have several reasons: pods alternate between ErrImagePull and ImagePullBackOff, for example. */
+const getGroupKey = ({code, groupKey, reason}: Cause): string | undefined =>
+	code === 'image-pull' || code.startsWith('missing-') ? groupKey?.replace(` (${reason})`, '') : groupKey;
+
 /** Runs all detectors and returns one entry per root cause, worst impact first. */
 function findCauses(facts: Facts): readonly Cause[] {
 	if (getLastRevision(facts.history)?.status?.startsWith('uninstall') !== false) {
@@ -46,7 +50,9 @@ function findCauses(facts: Facts): readonly Cause[] {
 	}
 
 	const specific = detectors.flatMap(detect => detect(facts));
-	const general = [...detectPodFailures(facts), ...detectResourceFailures(facts)];
+	const general = [...detectPodFailures(facts), ...detectResourceFailures(facts)].filter(
+		({code, resource}) => !specific.some(cause => cause.code === code && isSameResource(cause.resource, resource)),
+	);
 	const unexplained = general.filter(effect => !specific.some(cause => explains(cause, effect)));
 	return [
 		...specific.map(cause =>
@@ -55,7 +61,7 @@ function findCauses(facts: Facts): readonly Cause[] {
 				general.filter(effect => explains(cause, effect)),
 			),
 		),
-		...Map.groupBy(unexplained.toSorted(compareImpact), cause => cause.groupKey ?? cause)
+		...Map.groupBy(unexplained.toSorted(compareImpact), cause => getGroupKey(cause) ?? cause)
 			.values()
 			.map(([first, ...others]) => ({
 				...absorb(first!, others),

@@ -295,7 +295,13 @@ function classifyPodStatus(pod: ApiObject): PodFailure | null {
 
 function classifyReadiness(pod: ApiObject, events: readonly EventRecord[]): PodFailure {
 	const reason = findConditionWithStatus(pod, 'Ready', 'False')?.reason ?? null;
-	if (getResourceStatus(pod)['phase'] === 'Unknown' || events.some(event => event.reason === 'NodeNotReady')) {
+	const statuses = getObjectList(getResourceStatus(pod), 'containerStatuses');
+	// The node controller clears Ready without a reason, whereas the kubelet gives one. Events expire or go stale.
+	const isNodeLost =
+		statuses.length > 0 && statuses.every(({ready}) => ready === true)
+			? reason === '' || reason === 'NodeNotReady'
+			: events.some(event => event.reason === 'NodeNotReady');
+	if (getResourceStatus(pod)['phase'] === 'Unknown' || isNodeLost) {
 		const node = getStringField(getSpec(pod), 'nodeName') ?? 'unknown';
 		return {
 			code: 'node-not-ready',
