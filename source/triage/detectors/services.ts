@@ -5,6 +5,7 @@ import {labelSelectorMatches} from '../../kubernetes/selectors.ts';
 import type {ApiObject} from '../../shared/json.ts';
 import type {Cause, Detector} from '../causes/types.ts';
 import {getWorkloads, isSameResource} from '../causes/workloads.ts';
+import {buildKubectlCommand} from '../options.ts';
 import {
 	getContainers,
 	getLabels,
@@ -83,6 +84,33 @@ const listServingWorkloads = (facts: Facts, {namespace}: ReleaseResource): reado
 /** Labels that an application or controller sets at run time, for example on the elected leader. */
 const runtimeLabelPattern = /role|leader|master|primary|active|standby|pod-name|pod-index|template-hash/iv;
 
+/** Operators use their own prefix, as in `longhorn.io/admission-webhook`. Charts set the standard ones. */
+const isOperatorLabel = (key: string): boolean =>
+	key.includes('/') && !/^(?:app\.kubernetes\.io|helm\.sh)\//v.test(key);
+
+/** Whether the workload matches the selector, apart from labels that its pods probably get at run time. */
+function awaitsRuntimeLabels(facts: Facts, service: Service, workload: Workload): boolean {
+	const template = getPodTemplate(workload.live);
+	const labels = getLabels(template);
+	const chartLabels = {...getLabels(getPodTemplate(findStored(facts, workload))), ...labels};
+	const selector = Object.entries(mapAt(service.live, 'spec.selector'));
+	const unmatched = selector.filter(([key, value]) => labels[key] !== value);
+	const isRelated =
+		unmatched.length < selector.length ||
+		exposesAnyPort(template, service) ||
+		selects(findStored(facts, service), template);
+	return (
+		isRelated &&
+		unmatched.every(
+			([key]) =>
+				!Object.hasOwn(chartLabels, key) &&
+				(runtimeLabelPattern.test(key) ||
+					isOperatorLabel(key) ||
+					workload.pods?.some(pod => Object.hasOwn(getLabels(pod), key))),
+		)
+	);
+}
+
 /**
  * Finds the workloads that a Service without pods was probably meant for: those that no other Service exposes. They
  * must be ready, because some applications label their own pods after starting.
@@ -132,20 +160,16 @@ function detectEmptySelector(facts: Facts, service: Service): Cause | null {
 	const removed = listStored(facts, getPreviousRevision(facts.history)).filter(
 		stored => stored.namespace === namespace && selects(live, getPodTemplate(stored.document.value as ApiObject)),
 	);
-	const fixedLabels = Object.fromEntries(Object.entries(selector).filter(([key]) => !runtimeLabelPattern.test(key)));
-	const elected = workloads.filter(workload => {
-		const template = getPodTemplate(workload.live);
-		return (
-			selects({spec: {selector: fixedLabels}}, template) &&
-			Object.keys(selector).every(
-				key => Object.hasOwn(fixedLabels, key) || !Object.hasOwn(getLabels(template), key),
-			)
-		);
-	});
+	const isEdited = workloads.some(({pods}) => pods?.some(pod => selects(desired, pod)));
+	const elected = isEdited ? [] : workloads.filter(workload => awaitsRuntimeLabels(facts, service, workload));
+	// Pods are usually labeled once they have started, so their own failure is the cause.
+	if (elected.some(({health}) => health.status !== 'ready')) {
+		return null;
+	}
+
 	const isRegression = formerTargets.length > 0;
 	const candidates = isRegression ? formerTargets : elected.length > 0 ? [] : findUnexposedWorkloads(facts, service);
-	const isRouted =
-		routes.length > 0 && isPastGracePeriod(facts, live) && elected.every(({health}) => health.status === 'ready');
+	const isRouted = routes.length > 0 && isPastGracePeriod(facts, live);
 	const isOutage = candidates.length > 0 || isRouted;
 	if (
 		!isOutage &&
@@ -155,7 +179,8 @@ function detectEmptySelector(facts: Facts, service: Service): Cause | null {
 		return null;
 	}
 
-	const target = candidates.length === 1 ? candidates[0] : undefined;
+	// Selecting every pod would send a leader's traffic to its replicas.
+	const target = candidates.length === 1 && elected.length === 0 ? candidates[0] : undefined;
 	const corrected = target?.pods?.some(pod => selects(desired, pod))
 		? mapAt(desired, 'spec.selector')
 		: mapAt(target?.live, 'spec.selector.matchLabels');
@@ -172,6 +197,7 @@ function detectEmptySelector(facts: Facts, service: Service): Cause | null {
 		code: 'service-selects-no-pods',
 		rule: 'traffic-blocked',
 		resource: service,
+		confidence: elected.length > 0 || (workloads.length === 0 && removed.length === 0) ? 'likely' : 'certain',
 		summary: `${formatResource(service)} has no endpoints: its selector matches no pods`,
 		impact: isOutage
 			? {level: 'outage', summary: 'Every request to the Service fails.'}
@@ -181,7 +207,7 @@ function detectEmptySelector(facts: Facts, service: Service): Cause | null {
 				},
 		evidence: [
 			observe(service, `selects ${formatLabels(selector)}`),
-			...[...candidates, ...elected]
+			...[...new Set([...candidates, ...elected])]
 				.slice(0, 3)
 				.map(workload => observe(workload, `pods have ${describeMismatch(workload)}`)),
 		],
@@ -197,6 +223,15 @@ function detectEmptySelector(facts: Facts, service: Service): Cause | null {
 							['spec', 'selector'],
 							corrected,
 						]),
+					]),
+			...(elected.length === 0
+				? []
+				: [
+						buildInspection(
+							'Check the operator or leader election that labels the pods',
+							buildKubectlCommand(facts, ['get', 'pods', '--show-labels'], namespace),
+							'The selector uses a label that is not in the pod template and may be set at run time.',
+						),
 					]),
 			buildChartFix(`Make the selector of ${formatResource(service)} match the pod labels`),
 		],
