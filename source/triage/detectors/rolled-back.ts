@@ -23,7 +23,7 @@ const generatedSuffixes: Readonly<Record<string, RegExp>> = {
 };
 
 /** The pods are gone, so only their names connect their events to a workload. */
-const isAbout = ({about}: EventRecord, {kind, namespace, name}: ResourceReference): boolean =>
+export const isAbout = ({about}: EventRecord, {kind, namespace, name}: ResourceReference): boolean =>
 	about.namespace === namespace &&
 	((about.kind === kind && about.name === name) ||
 		(['Pod', 'ReplicaSet'].includes(about.kind) &&

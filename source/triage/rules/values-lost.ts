@@ -1,3 +1,4 @@
+import {isDeepStrictEqual} from 'node:util';
 import type {Release} from '../../helm/types.ts';
 import {getKeySensitivity} from '../../redact/secret-names.ts';
 import {getDeployedRevision} from '../../release/history/revisions.ts';
@@ -5,7 +6,15 @@ import {computeReleaseValues} from '../../release/record/computed-values.ts';
 import {formatFieldPath, lookupField} from '../../shared/field-path.ts';
 import {formatCount} from '../../shared/format.ts';
 import {isJsonEqual, isList, isMapping, type JsonValue} from '../../shared/json.ts';
-import {findLastUpgrade, hasSameUserValues, type DecodedRevision, type RevisionPair} from '../evidence/changes.ts';
+import {parseTimestamp} from '../../shared/time.ts';
+import {isAbout} from '../detectors/rolled-back.ts';
+import {
+	findLastUpgrade,
+	getReleaseResources,
+	hasSameUserValues,
+	type DecodedRevision,
+	type RevisionPair,
+} from '../evidence/changes.ts';
 import {
 	buildDeployedEvidence,
 	buildWriterEvidence,
@@ -175,26 +184,55 @@ const buildLostValueEvidence = (lost: readonly LostValue[], {before, after}: Rev
 			]),
 ];
 
-/** Returning to exactly the values from before the last change is a deliberate revert. */
-const isRevert = ({history}: Facts, {before, after}: RevisionPair): boolean => {
+const maxCorrectionDelayMs = 3_600_000;
+const minRepeatedWarnings = 3;
+
+/** Without --wait, Helm records a revision as successful even if its pods fail. */
+const hadFailingPods = ({related}: Facts, {before, after}: RevisionPair): boolean =>
+	(related?.events ?? []).some(
+		event =>
+			event.at >= (parseTimestamp(before.revision.created) ?? Infinity) &&
+			event.at <= (parseTimestamp(after.revision.created) ?? 0) &&
+			(/^(?:Failed|FailedCreate|BackOff)$/v.test(event.reason) ||
+				(/^Failed(?:Scheduling|Mount)$/v.test(event.reason) && event.count >= minRepeatedWarnings)) &&
+			getReleaseResources(before.release).some(resource => isAbout(event, resource)),
+	);
+
+/** Events expire. An upgrade that follows quickly and repeats other values also suggests a correction. */
+const isQuickCorrection = ({before, after}: RevisionPair): boolean =>
+	(parseTimestamp(after.revision.created) ?? Infinity) - (parseTimestamp(before.revision.created) ?? 0) <=
+		maxCorrectionDelayMs &&
+	listLeafPaths(before.release.config, []).some(path =>
+		isDeepStrictEqual(lookupField(before.release.config, path), lookupField(after.release.config, path)),
+	);
+
+/** Leaves out values that the previous change introduced and the upgrade removed on purpose. */
+const findUnintendedLosses = (facts: Facts, upgrade: RevisionPair): readonly LostValue[] => {
+	const {before, after} = upgrade;
+	const lost = findLostValues(before.release, after.release);
 	const earlier = findLastUpgrade(
-		history,
+		facts.history,
 		({revision, release}) =>
 			(revision.revision ?? 0) < (before.revision.revision ?? 0) && !hasSameUserValues(release, before.release),
-	);
-	return (
-		after.revision.status === 'deployed' &&
-		earlier !== null &&
-		hasSameUserValues(earlier.before.release, after.release)
-	);
+	)?.before.release;
+	if (lost.length === 0 || earlier === undefined || after.revision.status !== 'deployed') {
+		return lost;
+	}
+
+	const established = lost.filter(({path}) => lookupField(earlier.config, path) !== null);
+	const isDeliberate =
+		hasSameUserValues(earlier, after.release) ||
+		hadFailingPods(facts, upgrade) ||
+		(established.length === 0 && isQuickCorrection(upgrade));
+	return isDeliberate ? established : lost;
 };
 
 const evaluateValuesLost = (facts: Facts): Finding | null => {
 	const {history} = facts;
 	const upgrade = findLastUpgrade(history, (before, after) => !hasSameUserValues(before.release, after.release));
-	const lost = upgrade === null ? [] : findLostValues(upgrade.before.release, upgrade.after.release);
+	const lost = upgrade === null ? [] : findUnintendedLosses(facts, upgrade);
 	const lastGoodRevision = upgrade?.before.revision.revision ?? null;
-	if (upgrade === null || lastGoodRevision === null || lost.length === 0 || isRevert(facts, upgrade)) {
+	if (upgrade === null || lastGoodRevision === null || lost.length === 0) {
 		return null;
 	}
 
