@@ -5,6 +5,7 @@ import {recommendTarget} from '../release/history/rollback-target.ts';
 import {chainComparisons} from '../shared/format.ts';
 import {attachCauses} from './causes/findings.ts';
 import {refineRollbackTarget} from './causes/recommend.ts';
+import {attachRejectionCause} from './causes/rejections.ts';
 import {listRunningImages} from './causes/workloads.ts';
 import {guardForeignOwnedResources} from './evidence/ownership.ts';
 import {createEvidence, insertEvidence} from './evidence/records.ts';
@@ -201,7 +202,7 @@ export function triage(facts: Facts): Triage {
 		.toSorted((a, b) =>
 			chainComparisons(getPriority(a, facts) - getPriority(b, facts), rankImpact(a) - rankImpact(b)),
 		)
-		.map(finding => qualifyContext(finding, causes, facts))
+		.map(finding => qualifyContext(attachRejectionCause(facts, finding), causes, facts))
 		.map(finding =>
 			guardExternalOwners(
 				guardForeignOwnedResources(applyUpgradePolicy(guardMisplacedRecords(finding, facts), facts), facts),

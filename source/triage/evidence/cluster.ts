@@ -4,37 +4,58 @@ import type {PendingDeletion} from '../ownership/owner.ts';
 import type {Evidence, Facts} from '../types.ts';
 import {createEvidence} from './records.ts';
 
-/** Error pattern, cause and fix for each kind of rejection (verified on Helm 3.22.0 and 4.3.1). */
-const clusterRejectionPatterns: ReadonlyArray<readonly [RegExp, string, string]> = [
-	[/exceeded quota|failed quota/iv, 'the namespace quota is exhausted', 'a higher ResourceQuota or lower usage'],
+/** Error pattern, cause, fix and cause code for each kind of rejection (verified on Helm 3.22.0 and 4.3.1). */
+const clusterRejectionPatterns: ReadonlyArray<readonly [RegExp, string, string, string]> = [
+	[
+		/exceeded quota|failed quota/iv,
+		'the namespace quota is exhausted',
+		'a higher ResourceQuota or lower usage',
+		'quota-exceeded',
+	],
 	[
 		/denied the request/iv,
 		'an admission webhook denied the request',
 		"the change that the webhook's message asks for",
+		'admission-denied',
 	],
 	[
 		/failed calling webhook|failed to call webhook|no endpoints available/iv,
 		'an admission webhook did not respond',
 		'ready pods behind the webhook',
+		'webhook-unavailable',
 	],
 	[
 		/validatingadmissionpolicy/iv,
 		'an admission policy denied the request',
 		"the change that the policy's message asks for",
+		'admission-denied',
 	],
 	[
 		/violates podsecurity/iv,
 		'Pod Security admission denied the request',
 		"pods that meet the namespace's Pod Security level",
+		'pod-security',
 	],
-	[/being terminated/iv, 'the namespace is being deleted', 'a recreated or different namespace'],
-	[/no matches for kind|crds? /iv, 'the cluster does not serve a kind', 'the missing CRDs installed'],
+	[
+		/being terminated/iv,
+		'the namespace is being deleted',
+		'a recreated or different namespace',
+		'namespace-terminating',
+	],
+	[
+		/no matches for kind|crds? /iv,
+		'the cluster does not serve a kind',
+		'the missing CRDs installed',
+		'kind-not-served',
+	],
 ];
 
 /** Maps an error message to its cause (`block`) and fix (`remedy`). Returns null if it is not a cluster rejection. */
-export const classifyClusterRejection = (text: string): {readonly block: string; readonly remedy: string} | null => {
+export const classifyClusterRejection = (
+	text: string,
+): {readonly block: string; readonly remedy: string; readonly code: string} | null => {
 	const found = clusterRejectionPatterns.find(([pattern]) => pattern.test(text));
-	return found === undefined ? null : {block: found[1], remedy: found[2]};
+	return found === undefined ? null : {block: found[1], remedy: found[2], code: found[3]};
 };
 
 type ClusterContextFacts = Pick<Facts, 'clusterContext'>;
