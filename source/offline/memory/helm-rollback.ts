@@ -14,6 +14,7 @@ import {
 	toApplyConflicts,
 	validateSimulatedUpdate,
 } from './apply.ts';
+import {completeRevertedRollout} from './deployment.ts';
 import {
 	createReleaseRecords,
 	createTransitionCheck,
@@ -115,6 +116,7 @@ const applyRollbackResources = (
 		);
 		if (result.ok) {
 			live.write(object, result.value);
+			completeRevertedRollout(live, object, context.time);
 		} else {
 			errors.push(result.error);
 		}

@@ -152,6 +152,17 @@ const getOwnerReferences = (value: JsonValue): readonly JsonValue[] => {
 	return isList(ownerReferences) ? ownerReferences : [];
 };
 
+export const listDependents = (live: LiveObjects, owner: JsonValue): readonly ScenarioResource[] => {
+	const uid = parseLiveObjectMetadata(owner)?.uid ?? null;
+	return uid === null
+		? []
+		: live
+				.all()
+				.filter(({value}) =>
+					getOwnerReferences(value).some(reference => isMapping(reference) && reference['uid'] === uid),
+				);
+};
+
 /** The deletion time (RFC 3339, whole seconds) and whether to orphan dependents. */
 type SimulatedDeleteOptions = {readonly time: string; readonly isOrphaning?: boolean};
 
@@ -180,15 +191,7 @@ export const deleteObject = (
 	}
 
 	live.remove(target);
-	const uid = parseLiveObjectMetadata(value)?.uid ?? null;
-	const dependents =
-		uid === null || isOrphaning
-			? []
-			: live
-					.all()
-					.filter(other =>
-						getOwnerReferences(other.value).some(owner => isMapping(owner) && owner['uid'] === uid),
-					);
+	const dependents = isOrphaning ? [] : listDependents(live, value);
 	for (const other of dependents) {
 		deleteObject(live, other, {time});
 	}

@@ -27,7 +27,7 @@ describe('rollback in the UI', () => {
 		await clock.pass(10_000);
 		await ui.see('Helm has exited', '3 deployed');
 		ui.press('skip-watch');
-		await ui.see('Rolled back api to revision 1', 'skipped');
+		await ui.see('Rolled back api to revision 1', 'skipped', 'The problem is gone');
 		ui.press('back');
 		await ui.see('3 deployed');
 		ui.press('tab-history');
