@@ -56,13 +56,16 @@ export const getPreviousRevision = (history: History): Revision | undefined =>
 	getRevisionsVisibleToHelm(history).find(({completed}, index) => index > 0 && completed !== false);
 
 /**
- * Lists the revisions whose resources may have been live at a time, newest first. A failed revision may not have been
- * applied, so the list continues to the last successful one. The oldest revision stands in for pruned ones.
+ * Lists the revisions whose resources may have been live at a time, newest first. A revision that failed, or was
+ * created in that same second, may not have been applied, so the list continues to the previous successful one.
+ * The oldest revision stands in for pruned ones.
  */
 export function listRevisionsLiveAt(history: History, time: number): readonly Revision[] {
 	const revisions = getRevisionsVisibleToHelm(history);
 	const earlier = revisions.slice(revisions.findIndex(({created}) => (parseTimestamp(created) ?? 0) <= time));
-	const successful = earlier.findIndex(({completed}) => completed !== false);
+	const successful = earlier.findIndex(
+		({completed, created}) => completed !== false && parseTimestamp(created) !== time,
+	);
 	return successful === -1 ? earlier : earlier.slice(0, successful + 1);
 }
 
