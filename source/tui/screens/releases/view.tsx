@@ -9,6 +9,7 @@ import {
 	gap,
 	justifyLine,
 	line,
+	measurePieces,
 	piece,
 	type LineSpec,
 	type SafeModel,
@@ -144,18 +145,20 @@ const renderReleaseRow = (
 	};
 };
 
-const renderListSummary = ({summary, aside}: SafeReleasesModel, columns: number, {separator}: Glyphs): LineSpec =>
-	justifyLine(
-		[
-			gap(1),
-			...summary.flatMap(({text, tone}, index) => [
-				...(index === 0 ? [] : [piece(safeText` ${separator} `, 'quiet')]),
-				piece(text, tone),
-			]),
-		],
-		aside === null ? [] : [piece(aside, 'quiet'), gap(1)],
-		columns,
-	);
+/** The counts are in order of importance. Those that do not fit are replaced by an ellipsis, not cut mid-word. */
+const renderListSummary = ({summary, aside}: SafeReleasesModel, columns: number, {separator}: Glyphs): LineSpec => {
+	const right = aside === null ? [] : [piece(aside, 'quiet'), gap(1)];
+	const counts = summary.map(({text, tone}, index) => [
+		index === 0 ? gap(1) : piece(safeText` ${separator} `, 'quiet'),
+		piece(text, tone),
+	]);
+	const candidates = counts.map((_, index) => [
+		...counts.slice(0, index + 1).flat(),
+		...(index === counts.length - 1 ? [] : [piece(safeText` …`, 'quiet')]),
+	]);
+	const left = candidates.findLast(pieces => measurePieces([...pieces, ...right]) < columns) ?? counts.flat();
+	return justifyLine(left, right, columns);
+};
 
 const renderEmptyNotice = (
 	{title, hint, tone}: NonNullable<SafeReleasesModel['empty']>,

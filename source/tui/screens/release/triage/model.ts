@@ -38,6 +38,9 @@ const listMissingEvidence = (state: ReleaseState): readonly Evidence[] =>
 			}))
 		: [];
 
+/** Evidence that arrives while the tab is open comes first, so that the user sees it without scrolling. */
+const rankEvidence = ({where}: Evidence): number => (where === 'stated by you' || where === 'lock watch' ? 0 : 1);
+
 /** Lists the selectable lines in display order: evidence, unchecked items, other findings and options. */
 const listTriageLines = (state: ReleaseState): readonly TriageLine[] => {
 	const finding = getSelectedFinding(state);
@@ -47,7 +50,7 @@ const listTriageLines = (state: ReleaseState): readonly TriageLine[] => {
 
 	const findings = state.opened.value?.triage.findings ?? [];
 	const {evidence, options, recommended} = finding;
-	const observed = evidence.filter(item => item.seen);
+	const observed = evidence.filter(item => item.seen).toSorted((a, b) => rankEvidence(a) - rankEvidence(b));
 	const unchecked = [...evidence.filter(item => !item.seen), ...listMissingEvidence(state)];
 	return [
 		...[...observed, ...unchecked].map(item => ({kind: 'evidence' as const, evidence: item})),

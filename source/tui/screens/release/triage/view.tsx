@@ -93,17 +93,17 @@ const renderEvidenceSections = (
 			? []
 			: [renderHeading(title), ...items.flatMap(item => renderEvidenceItem(item, columns, glyphs))];
 	return [
-		...(changes.length === 0
-			? []
-			: [
-					renderHeading(safeLiteral('Changed')),
-					...changes.flatMap(text => renderParagraph(text, columns, {indent: 3})),
-				]),
 		...(team.length === 0
 			? []
 			: [
 					renderHeading(safeLiteral('Team notes')),
 					...team.flatMap(text => renderParagraph(text, columns, {indent: 3})),
+				]),
+		...(changes.length === 0
+			? []
+			: [
+					renderHeading(safeLiteral('Changed')),
+					...changes.flatMap(text => renderParagraph(text, columns, {indent: 3})),
 				]),
 		...renderSection(safeLiteral('Evidence'), seen),
 		...renderSection(safeLiteral('Not checked'), notSeen),
