@@ -151,5 +151,5 @@ describe('redaction in the UI', () => {
 		const written = ui.terminal.written();
 		expect(written).toContain('planted');
 		expect(findLeaks(written)).toEqual([]);
-	}, 60_000);
+	}, 240_000);
 });

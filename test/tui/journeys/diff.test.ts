@@ -38,8 +38,7 @@ describe.each([
 			'Revision 1 (-) vs. revision 2 (+)',
 			'4 resources: 1 differs, 3 equal; 3 differences; 2 values changed',
 			'▸ Images',
-			'- registry.example.test/web:1.8.0',
-			'+ registry.example.test/web:gone',
+			'registry.example.test/web:1.8.0 → registry.example.test/web:gone',
 			'User-supplied values',
 			'Deployment.apps/payments/api  differs',
 		);

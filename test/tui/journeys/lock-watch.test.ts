@@ -37,7 +37,6 @@ describe('watching a pending release', () => {
 		await advanceSeconds(demo, 17);
 		await driver.gone('Watching for Helm activity');
 		await driver.see('Upgrade to revision 2 was interrupted');
-		driver.press('first');
 		await driver.see('no changes to the release records or 4 resources in 20 s');
 	});
 
@@ -80,7 +79,8 @@ describe('watching a pending release', () => {
 			'The upgrade (revision 2) started',
 			'and is still running.',
 			'certain',
-			'Wait for it to finish',
+			'Wait for it',
+			'to finish: the release changed while it was being watched',
 		);
 		await driver.see('Do not roll back while Helm may be running');
 	});

@@ -161,7 +161,8 @@ describe('blocked rollback plan', () => {
 		);
 		ui.press('acknowledge');
 		await ui.see('GO, with 1 acknowledged blocker');
-		ui.press('first');
+		await ui.see('Deletes   ConfigMap/new', 'web:hotfix →');
+		ui.press('fold', ...Array.from({length: 11}, () => 'down' as const));
 		await ui.see(
 			'deleted  ConfigMap/shop/new',
 			'created  ConfigMap/shop/gone',
@@ -189,17 +190,18 @@ describe('blocked rollback plan', () => {
 		const ui = openInTest(session, {size: {columns, rows}});
 		await ui.see('shop/web');
 		ui.press('rollback');
-		await ui.see('STOP, 1 blocker', 'conflict: Deployment.apps/shop/web', 'kubectl set', 'F force conflicts');
+		await ui.see(
+			'STOP, 1 blocker',
+			'conflict: Deployment.apps/shop/web',
+			'owned by kubectl-set',
+			'F force conflicts',
+		);
 		ui.press('run');
 		await ui.see('Unavailable: preflight failed');
 		ui.press('force');
-		await ui.see(
-			'GO',
-			'roll back to revision 1 (forced)',
-			'--force-conflicts',
-			'1 field conflict forced',
-			'changed by force; owned by kubectl set',
-		);
+		await ui.see('GO', 'roll back to revision 1 (forced)', '--force-conflicts', '1 field conflict forced');
+		ui.press('fold');
+		await ui.see('changed by force; owned by kubectl set');
 		ui.press('last');
 		await ui.see('--force-conflicts takes ownership of 1 field');
 		// The toggle is reversible, because nothing has run yet.

@@ -18,6 +18,8 @@ describe('key table', () => {
 			'rollback',
 			'unlock',
 			'adopt',
+			'restart',
+			'delete-pod',
 			'uninstall',
 			'keep-history',
 			'acknowledge',
