@@ -133,13 +133,13 @@ describe('demo incidents', () => {
 	it.each([
 		['payments/api', 'stale-upgrade-lock', 'stale', 1],
 		['shop/cart', 'operation-in-progress', 'held', 1],
-		['data/postgres', 'pending-rollback', 'stale', 1],
+		['data/postgres', 'pending-rollback', 'stale', 2],
 		['data/archive', 'removed-api', 'stale', null],
 		['data/kafka', 'first-install-stuck', 'stale', null],
 		['legacy/billing', 'ledger-mismatch', 'none', 1],
 		['legacy/crm', 'corrupt-record', 'none', 1],
 		['search/indexer', 'wait-timed-out', 'none', 1],
-		['shop/recommend', 'wrong-rollback-target', 'none', 2],
+		['shop/recommend', 'wait-timed-out', 'none', 2],
 		['shop/web', 'huge-ledger', 'none', 24],
 		['monitoring/prometheus', 'wait-timed-out', 'none', 1],
 		['preview/web-pr-1482', 'uninstall-stuck', 'none', 1],
@@ -161,6 +161,16 @@ describe('demo incidents', () => {
 			expect(verdict).toBe('none');
 		},
 	);
+
+	it('warns that a plain rollback of shop/recommend would pick a failed revision', async () => {
+		const {findings} = await runTriage('shop/recommend');
+		expect(findings[1]).toMatchObject({row: 'wrong-rollback-target', severity: 'warning'});
+	});
+
+	it('does not report stale configuration for pods that started in the same second as a revision', async () => {
+		const {findings} = await runTriage('shop/checkout');
+		expect(findings.map(({row}) => row)).toEqual(['ledger-mismatch']);
+	});
 
 	it('recommends rolling payments/api back to revision 1', async () => {
 		const {recommended} = await runTriage('payments/api');

@@ -66,6 +66,13 @@ function estimateFailureStart({pod, health}: FailingPod): number {
 		: Math.max(created, transition - health.restarts * maxRestartBackoffMs);
 }
 
+/** Until the controller observes a change, the pods of the previous template still count as current. */
+const mayBeOutdated = ({kind, live}: Workload, {current}: EvaluatedPod): boolean =>
+	kind === 'Deployment' &&
+	(current === false ||
+		(getIntegerField(getResourceStatus(live), 'observedGeneration') ?? Infinity) <
+			(getIntegerField(getObjectField(live, 'metadata'), 'generation') ?? 0));
+
 /** Separates failures from pods that are starting, shutting down or already replaced. */
 function isFailing({now, history, lock}: Facts, workload: Workload, {pod, health, failure}: FailingPod): boolean {
 	const isOverdue = (time: number | null): boolean =>
@@ -82,8 +89,16 @@ function isFailing({now, history, lock}: Facts, workload: Workload, {pod, health
 		return isOverdue(getTimestampField(getObjectField(pod, 'metadata'), 'deletionTimestamp'));
 	}
 
-	const hasHelmStopped =
-		getLastRevision(history)?.status !== 'deployed' && lock?.verdict !== 'held' && lock?.verdict !== 'cannot-tell';
+	const last = getLastRevision(history);
+	const isRollingOut =
+		last?.status === 'deployed' &&
+		workload.health.status === 'progressing' &&
+		!isOverdue(parseTimestamp(last.created));
+	if (isRollingOut && mayBeOutdated(workload, health)) {
+		return false;
+	}
+
+	const hasHelmStopped = last?.status !== 'deployed' && lock?.verdict !== 'held' && lock?.verdict !== 'cannot-tell';
 	if (health.status === 'failed') {
 		// A Job retries failed pods, and a rollout replaces those of an older template.
 		const willBeReplaced = isBatch(workload) || health.current === false;

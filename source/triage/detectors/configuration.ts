@@ -87,7 +87,11 @@ function listStaleUses(facts: Facts, config: ReleaseResource): readonly StaleUse
 				return [];
 			}
 
-			const revisions = listRevisionsLiveAt(facts.history, started);
+			// Timestamps are whole seconds, so an existing pod may have started just before a revision of the same second.
+			const created = textAt(pod, 'metadata.creationTimestamp');
+			const revisions = [started, parseTimestamp(created) === started ? started : started - 1].flatMap(time =>
+				listRevisionsLiveAt(facts.history, time),
+			);
 			const [changed = [], ...others] = revisions.map(revision => listChangedKeys(facts, config, revision));
 			const keys = changed.filter(key => usesKey(use, key) && others.every(other => other.includes(key)));
 			return keys.length === 0 ? [] : [{workload, pod, via: use.via, keys, started, revision: revisions.at(-1)!}];
