@@ -9,6 +9,8 @@ import {
 	type RevisionSpec,
 } from '../../actions/plan/release.ts';
 import {createActionFixture, listRevisionStatuses, type ActionFixture} from '../../actions/rollback/setup.ts';
+import {getRecordingPath} from '../../support/builders/recording.ts';
+import {createRealSession} from '../../support/builders/session-options.ts';
 import {cli as cliOn} from '../command-line.ts';
 import {createHost, type HostOptions} from '../host.ts';
 import {createSessionFactories} from '../session-factories.ts';
@@ -73,6 +75,15 @@ describe('--dry-run', () => {
 		const acknowledged = await cli(['web', '3', '--dry-run', '--acknowledge', 'target-not-completed']);
 		expect(acknowledged.code).toBe(0);
 		expect(acknowledged.stdout).toContain('Acknowledged\n  target-not-completed (acknowledged)\n');
+	});
+
+	// The interrupted rollback was to revision 1, whose pods fail. The records alone would suggest retrying it.
+	it.each(['helm3', 'helm4'])('defaults to the revision that triage recommends (%s)', async major => {
+		const session = await createRealSession({from: getRecordingPath(`rollback-killed-${major}`)});
+		const triage = await cliOn(['triage', 'payments/api', '-o', 'json'], {session});
+		expect(JSON.parse(triage.stdout)).toMatchObject({target: {revision: 2}});
+		expect(await previewPlan(['payments/api'], {session})).toMatchObject({from: 3, to: 2});
+		expect(await previewPlan(['payments/api', '1'], {session})).toMatchObject({from: 3, to: 1});
 	});
 
 	it('prints the documented JSON', async () => {
