@@ -120,7 +120,7 @@ const scenarios = readdirSync(path.join(import.meta.dirname, '../../fixtures/sce
 );
 
 describe('suggested commands in recorded incidents', () => {
-	it.each(scenarios)('parses every helm-triage command suggested for %s', async name => {
+	it.each(scenarios)('parses every helm-triage action suggested for %s', async name => {
 		const {session, memory} = await demoSession({}, scenario => scenario, name);
 		const [first] = memory.records.all();
 		const names = new Set(memory.records.all().map(({object: {labels}}) => labels['name'] ?? labels['NAME'] ?? ''));
@@ -136,7 +136,8 @@ describe('suggested commands in recorded incidents', () => {
 				? result.value.triage.findings
 						.flatMap(({options}) => options)
 						.flatMap(({id, command}) =>
-							command?.startsWith('helm-triage ') === true ? [{id, command}] : [],
+							// `show` and `diff` only print, so they have no plan.
+							command !== null && /^helm-triage (?!show |diff )/v.test(command) ? [{id, command}] : [],
 						)
 				: [];
 			expect(

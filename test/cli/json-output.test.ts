@@ -36,6 +36,10 @@ const optionIds = [
 	'uninstall',
 	'adopt',
 	'repair',
+	'flux',
+	'delete-pod',
+	'restart',
+	'fix',
 ];
 
 const expectIn = (values: readonly unknown[], allowed: readonly unknown[]): void => {

@@ -173,8 +173,12 @@ describe('recorded incidents', () => {
 			);
 			expect(triage).toMatchObject({verdict: 'stale', recommended: {id: 'rollback', revision: 1, risk: 'low'}});
 			expect(triage.findings[0]?.evidence.map(({what}) => what).join('\n')).toMatch(
-				/Deployment\/api is not ready: pod api-/v,
+				/pod api-\S+: container web is running but not ready/v,
 			);
+			expect(triage.findings[0]?.cause).toMatchObject({
+				code: 'pod-not-ready',
+				resource: {kind: 'Deployment', name: 'api'},
+			});
 		},
 	);
 

@@ -122,6 +122,7 @@ describe('unrelated logs', () => {
 		const {findings} = await triageWithLog('upgrade-recovered-helm3', readLog('upgrade-recovered-helm3'));
 		expect(findings).toMatchObject([
 			{row: 'wait-timed-out', severity: 'info', confidence: 'likely', recommended: null},
+			{row: 'upgrade-rolled-back', severity: 'info'},
 		]);
 	});
 });

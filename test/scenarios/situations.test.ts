@@ -5,7 +5,7 @@ import {describe, expect, it} from 'vitest';
 import {runbookRules} from '../../source/triage/rules/registry.ts';
 import {majors} from '../cluster/harness/trial.ts';
 import {incidents} from '../cluster/incidents/all.ts';
-import {situations} from '../support/builders/situations.ts';
+import {detectedSituations, situations} from '../support/builders/situations.ts';
 
 /** Situations that cannot be recorded with both Helm versions. */
 const coverageExceptions: Readonly<Record<string, {readonly majors: readonly number[]; readonly why: string}>> = {
@@ -16,7 +16,7 @@ const coverageExceptions: Readonly<Record<string, {readonly majors: readonly num
 	},
 };
 
-const known = new Set<string>([...situations, 'none']);
+const known = new Set<string>([...situations, ...detectedSituations, 'none']);
 
 describe('incident catalog', () => {
 	it.each(situations)('reproduces %s on every applicable Helm version', situation => {

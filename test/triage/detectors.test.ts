@@ -90,7 +90,7 @@ function simulate(manifest: Manifest): readonly Manifest[] {
 	];
 }
 
-async function collect(situation: Situation): Promise<Facts> {
+async function collect(situation: Situation, {readLive = true} = {}): Promise<Facts> {
 	const {manifests, before = manifests, live = []} = situation;
 	const current = manifests.map(
 		item => live.find(({kind, metadata}) => kind === item.kind && metadata.name === item.metadata.name) ?? item,
@@ -113,7 +113,7 @@ async function collect(situation: Situation): Promise<Facts> {
 	const {facts} = await valueOf(
 		collectReleaseFacts(
 			await createRealSession({from: directory}),
-			{namespace: 'shop', name: 'web', live: true},
+			{namespace: 'shop', name: 'web', live: readLive},
 			new AbortController().signal,
 		),
 	);
@@ -308,6 +308,7 @@ describe('detectors', () => {
 		['a budget without slack', 'disruption-budget-blocks-evictions info', served(budget(2))],
 	])('reports %s as %s', async (_title, expected, situation) => {
 		expect(detect(await collect(situation)).map(({code, impact}) => `${code} ${impact.level}`)).toEqual([expected]);
+		expect(detect(await collect(situation, {readLive: false})), 'without live resources').toEqual([]);
 	});
 
 	it.each<[string, Situation]>([

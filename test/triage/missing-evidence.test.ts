@@ -14,7 +14,7 @@ import {
 	buildUnread,
 	type RecordInput,
 } from '../support/builders/record.ts';
-import {situations} from '../support/builders/situations.ts';
+import {detectedSituations, situations} from '../support/builders/situations.ts';
 import {historyCases} from './rules/history-cases.ts';
 import {
 	createOwnedResource,
@@ -307,7 +307,7 @@ const cases: Readonly<Record<(typeof situations)[number], Case>> = {
 const getFindingText = ({title, meaning, evidence, avoid}: Finding): string =>
 	[title, meaning, ...evidence.filter(({seen}) => !seen).map(({what}) => what), ...avoid].join('\n');
 
-describe.each(runbookRules)('$id', rule => {
+describe.each(runbookRules.filter(({id}) => !detectedSituations.includes(id)))('$id', rule => {
 	const testCase = cases[rule.id as keyof typeof cases];
 
 	it(`reaches a conclusion based on ${testCase?.keyEvidence ?? '(missing test case)'}`, () => {
@@ -331,7 +331,7 @@ describe.each(runbookRules)('$id', rule => {
 
 describe('rule coverage', () => {
 	it('has a rule and a test case for every known situation', () => {
-		expect(runbookRules.map(({id}) => id).toSorted()).toEqual([...situations].toSorted());
+		expect(runbookRules.map(({id}) => id).toSorted()).toEqual([...situations, ...detectedSituations].toSorted());
 		expect(Object.keys(cases).toSorted()).toEqual([...situations].toSorted());
 	});
 });

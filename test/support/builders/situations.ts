@@ -38,3 +38,16 @@ export const situations = [
 	'not-ready',
 	'object-invalid',
 ] as const;
+
+/** Rules backed by detectors. They have no recordings; test/{triage,cluster}/detectors.test.ts cover them. */
+export const detectedSituations: readonly string[] = [
+	'traffic-blocked',
+	'storage-unavailable',
+	'rollout-stalled',
+	'secret-regenerated',
+	'crd-outdated',
+	'duplicate-env',
+	'stale-config',
+	'resource-misconfigured',
+	'upgrade-rolled-back',
+];
