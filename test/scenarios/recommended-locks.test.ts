@@ -119,8 +119,8 @@ const expected: Readonly<Record<string, Expected>> = {
 	'upgrade-timed-out-healthy': {row: 'wait-timed-out', recommended: null, back: 'medium', target: 1},
 	'upgrade-cancelled': {row: 'failed-but-serving', recommended: 'rollback', back: 'low', target: 1},
 	'upgrade-recovered': {
-		row: null,
-		recommended: null,
+		row: 'upgrade-rolled-back',
+		recommended: 'fix',
 		back: null,
 		target: null,
 		not: ['2: it failed', '1: it has the same manifest as revision 3'],

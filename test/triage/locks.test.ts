@@ -389,7 +389,7 @@ describe('images', () => {
 				: live.drift;
 		const found = triage(buildFacts(buildHistory(...upgrade), {...live, drift}));
 		expect(formatEvidence(found.findings[0]!)).toContain(
-			'container app of Deployment/web-0 uses registry.example.test/app:2 from revision 2; revision 1 has registry.example.test/app:1 (live resources)',
+			'container app of Deployment/web-0 specifies registry.example.test/app:2 from revision 2; revision 1 has registry.example.test/app:1 (live resources)',
 		);
 		expect(found.match.map(({revision, status, images}) => [revision, status, images])).toEqual([
 			[
@@ -401,6 +401,7 @@ describe('images', () => {
 						container: 'app',
 						stored: 'registry.example.test/app:2',
 						live: 'registry.example.test/app:2',
+						running: null,
 					},
 				],
 			],
@@ -413,6 +414,7 @@ describe('images', () => {
 						container: 'app',
 						stored: 'registry.example.test/app:1',
 						live: 'registry.example.test/app:2',
+						running: null,
 					},
 				],
 			],
@@ -422,6 +424,6 @@ describe('images', () => {
 	it('reports a live image that matches no revision', () => {
 		expect(
 			formatEvidence(getFirstFinding(upgrade, buildLiveFacts(2, [stored('registry.example.test/app:3')]))),
-		).toContain('which matches no revision: revision 2 has registry.example.test/app:3');
+		).toContain('from none of these revisions; revision 2 has registry.example.test/app:3');
 	});
 });
