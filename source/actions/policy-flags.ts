@@ -54,7 +54,7 @@ const policyFlagBuilders: {readonly [Name in keyof Required<PolicyFlags>]: (oper
  * Returns the Helm flags for an operation. Explicit flags override the config file, and the plan shows the source of
  * each setting.
  */
-export const getPolicyFlags = (operation: PolicyOperation): readonly Flag[] =>
+export const definePolicyFlags = (operation: PolicyOperation): readonly Flag[] =>
 	settingsByOperation[operation].map(name => policyFlagBuilders[name](operation));
 
 const parseHistoryMax = (text: string): Result<number> =>
@@ -67,7 +67,7 @@ const parseHistoryMax = (text: string): Result<number> =>
 			);
 
 /**
- * Parses the flags from `getPolicyFlags`, omitting those that were not passed. Returns a `usage` error for an invalid
+ * Parses the flags from `definePolicyFlags`, omitting those that were not passed. Returns a `usage` error for an invalid
  * number, or for `--wait-for-jobs` with `hookOnly`, which Helm silently ignores.
  */
 export const parsePolicyFlags = (operation: PolicyOperation, flags: FlagValues): Result<PolicyFlags> => {

@@ -1,4 +1,4 @@
-import {resolveFieldPath, type FieldPathSegment} from '../shared/field-path.ts';
+import {formatPathScalar, resolveFieldPath, type FieldPathSegment} from '../shared/field-path.ts';
 import {matchesGlob, type Glob} from '../shared/glob.ts';
 import {isList, isMapping, type JsonValue} from '../shared/json.ts';
 
@@ -98,14 +98,12 @@ const parseDottedPath = (text: string): FieldPatternResult => {
 export const parseFieldPattern = (text: string): FieldPatternResult =>
 	text === '' || text.startsWith('/') ? parseJsonPointer(text) : parseDottedPath(text);
 
-const formatSelectorValue = (value: JsonValue): string => (typeof value === 'string' ? value : JSON.stringify(value));
-
 const matchesKeySelector = (item: JsonValue, keys: ReadonlyArray<readonly [string, string]>): boolean =>
 	isMapping(item) &&
-	keys.every(([name, value]) => Object.hasOwn(item, name) && formatSelectorValue(item[name]!) === value);
+	keys.every(([name, value]) => Object.hasOwn(item, name) && formatPathScalar(item[name]!) === value);
 
 const matchesItemSelector = (item: JsonValue, step: ItemSelector): boolean =>
-	step.kind === 'keys' ? matchesKeySelector(item, step.keys) : formatSelectorValue(item) === step.text;
+	step.kind === 'keys' ? matchesKeySelector(item, step.keys) : formatPathScalar(item) === step.text;
 
 /** Returns the index of the list item that a pattern segment selects, or -1. */
 const findIndexByPattern = (list: readonly JsonValue[], step: PatternSegment): number => {

@@ -109,7 +109,7 @@ const omitServerFields = (object: Readonly<Record<string, JsonValue>>): JsonValu
 	};
 };
 
-const isOverlappingPath = (path: FieldPath, other: FieldPath): boolean =>
+export const isOverlappingPath = (path: FieldPath, other: FieldPath): boolean =>
 	isPathPrefix(path, other) || isPathPrefix(other, path);
 
 const overlapsAnyChange = (changes: readonly FieldDifference[], {path}: FieldDifference): boolean =>

@@ -25,9 +25,9 @@ export type PodDiagnosis = {
 };
 
 /** Creates a diagnosis that is not tied to a container. */
-export const createPodDiagnosis = (status: HealthStatus, reason: string | null, sure = false): PodDiagnosis => ({
+export const createPodDiagnosis = (status: HealthStatus, reason: string | null, isDefinite = false): PodDiagnosis => ({
 	status,
-	isDefinite: sure,
+	isDefinite,
 	reason,
 	container: null,
 	started: false,
@@ -37,11 +37,11 @@ export const createPodDiagnosis = (status: HealthStatus, reason: string | null, 
 /** Higher is worse. */
 export const getPodSeverity = ({
 	status,
-	isDefinite: sure,
+	isDefinite,
 	reason,
 }: Pick<PodDiagnosis, 'status' | 'isDefinite' | 'reason'>): number => {
 	const rank: Readonly<Record<HealthStatus, number>> = {failed: 4, unknown: 3, progressing: 2, ready: 0};
-	return rank[status] + (sure ? 1 : 0) + (status === 'ready' && reason !== null ? 1 : 0);
+	return rank[status] + (isDefinite ? 1 : 0) + (status === 'ready' && reason !== null ? 1 : 0);
 };
 
 export const findWorstDiagnosis = (diagnoses: readonly PodDiagnosis[]): PodDiagnosis | null =>

@@ -116,8 +116,8 @@ type RelatedHealth = {
 /** Evicted, terminating and old-revision pods do not predict the outcome of the current rollout. */
 const isObsoletePod = ({leftOver, current}: EvaluatedPod): boolean => leftOver || current === false;
 
-const describeRecoveryOutlook = ({isDefinite: sure}: EvaluatedPod): string =>
-	sure ? 'it will not recover until this is fixed' : 'unlikely to become ready without intervention';
+const describeRecoveryOutlook = ({isDefinite}: EvaluatedPod): string =>
+	isDefinite ? 'it will not recover until this is fixed' : 'unlikely to become ready without intervention';
 
 const describeWorstPod = (pods: readonly EvaluatedPod[], worst: EvaluatedPod): string => {
 	const failing = pods.filter(({status}) => status === 'failed').length;

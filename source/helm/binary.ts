@@ -5,7 +5,7 @@ import {fail, ok, type Result} from '../shared/result.ts';
 
 type Environment = Readonly<Record<string, string | undefined>>;
 
-export type HelmBinary = {
+export type HelmLocation = {
 	/** The absolute path. */
 	readonly file: string;
 	/** The name to display: the command name if it was found in PATH, otherwise the path. */
@@ -32,7 +32,7 @@ const findInPath = (name: string, environment: Environment, platform: NodeJS.Pla
 		.find(file => isExecutable(file)) ?? null;
 
 /** Like a shell, looks up a name without a slash in PATH and resolves anything else against the working directory. */
-const resolveExecutable = (name: string, environment: Environment, platform: NodeJS.Platform): HelmBinary | null => {
+const resolveExecutable = (name: string, environment: Environment, platform: NodeJS.Platform): HelmLocation | null => {
 	if (!name.includes('/') && !name.includes(path.sep)) {
 		const file = findInPath(name, environment, platform);
 		return file === null ? null : {file, shown: name};
@@ -51,7 +51,7 @@ export const locateHelm = (
 	flag: string | null,
 	environment: Environment,
 	platform: NodeJS.Platform = process.platform,
-): Result<HelmBinary> => {
+): Result<HelmLocation> => {
 	if (flag !== null) {
 		const binary = resolveExecutable(flag, environment, platform);
 		return binary === null

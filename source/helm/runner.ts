@@ -3,7 +3,7 @@ import process from 'node:process';
 import {execa} from 'execa';
 import {describeFileError} from '../shared/files.ts';
 import {fail, ok, type Result} from '../shared/result.ts';
-import {isSupportedHelmVersion, locateHelm, parseHelmVersion, type HelmBinary as Located} from './binary.ts';
+import {isSupportedHelmVersion, locateHelm, parseHelmVersion, type HelmLocation} from './binary.ts';
 import {
 	followLines,
 	listRunningHelmProcesses,
@@ -92,7 +92,7 @@ const describeVersionFailure = ({timedOut, exitCode, code}: VersionCommandResult
 
 /** Unsets HELM_DRIVER, because an unknown driver breaks even `helm version` (verified on 3.22.0 and 4.3.1). */
 const detectHelmVersion = async (
-	{file, shown: displayName}: Located,
+	{file, shown: displayName}: HelmLocation,
 	options: HelmRunnerOptions,
 	signal: AbortSignal,
 ): Promise<Result<HelmBinary>> => {
@@ -135,7 +135,7 @@ const tryOpenOutput = async (folder: string): Promise<Result<OutputFile>> => {
 };
 
 async function* runHelm(
-	{file, shown: displayName}: Located,
+	{file, shown: displayName}: HelmLocation,
 	arguments_: readonly string[],
 	options: HelmRunnerOptions,
 	signal: AbortSignal,

@@ -1,9 +1,10 @@
 /**
  * Helm checks the field types of `metadata` before building resources (`metadata_decoder.go` in cli-runtime; verified
  * for names on Helm 3.22.0 and 4.3.1).
+ *
+ * Lists are flattened as in `UnstructuredJSONScheme` (apimachinery) and `FlattenListVisitor` (cli-runtime). Numbers
+ * are never coerced to strings.
  */
-/** Strict field accessors. Unlike in hand-written input, numbers in a manifest are never coerced to strings. */
-/** Flattens lists as Helm does (`UnstructuredJSONScheme` in apimachinery, `FlattenListVisitor` in cli-runtime). */
 import {parseHelmYaml, type HelmYamlResult} from '../shared/go-yaml/read.ts';
 import {isApiObject, isMapping, type JsonValue, type Mapping} from '../shared/json.ts';
 import type {ManifestDocument, ManifestErrorCode, RawDocument} from './types.ts';

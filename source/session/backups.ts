@@ -47,7 +47,7 @@ export type Backup = {
 
 const isString = (value: JsonValue | undefined): boolean => typeof value === 'string';
 
-const isStringOrNull = (value: JsonValue | undefined): boolean => value === null || typeof value === 'string';
+export const isStringOrNull = (value: JsonValue | undefined): boolean => value === null || typeof value === 'string';
 
 const savedWriteOperations: ReadonlySet<JsonValue> = new Set(['create', 'patch', 'delete']);
 

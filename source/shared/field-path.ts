@@ -114,7 +114,8 @@ export type FieldPath = readonly FieldPathSegment[];
 
 const unquotedKeyPattern = /^[$A-Z_a-z][\w$\-]*$/v;
 
-const formatPathScalar = (value: JsonValue): string => (typeof value === 'string' ? value : JSON.stringify(value));
+export const formatPathScalar = (value: JsonValue): string =>
+	typeof value === 'string' ? value : JSON.stringify(value);
 
 const formatPathSegment = (segment: FieldPathSegment, isFirst: boolean): string => {
 	if (typeof segment === 'string') {

@@ -56,12 +56,12 @@ export const traceStore = (store: ReleaseStore, trace: Trace): ReleaseStore => (
 			`list records of ${scope.name ?? 'all releases'} in ${scope.namespace ?? 'all namespaces'}`,
 			formatTraceResult(
 				result,
-				({objects, narrowedTo, readErrors: unread}) =>
+				({objects, narrowedTo, readErrors}) =>
 					`${objects.length} ` +
 					`records${narrowedTo === null ? '' : `, limited to namespace ${narrowedTo}`}` +
-					(unread.length === 0
+					(readErrors.length === 0
 						? ''
-						: `, ${unread.length} read errors: ${unread.map(({message}) => message).join(' ')}`),
+						: `, ${readErrors.length} read errors: ${readErrors.map(({message}) => message).join(' ')}`),
 			),
 		);
 		return result;

@@ -43,8 +43,6 @@ type ReleaseInventories = {
 	readonly uncheckedNamespaces: readonly string[];
 };
 
-type ExcludedRelease = {readonly namespace: string; readonly name: string};
-
 /** Used in place of a namespace name when a cluster-wide listing is incomplete. */
 const otherNamespacesLabel = 'other namespaces';
 
@@ -63,7 +61,7 @@ const readNamespaceInventories = async (
 	{
 		ownRelease: targetRelease,
 		served,
-	}: {readonly ownRelease: ExcludedRelease; readonly served: ManifestScope['served']},
+	}: {readonly ownRelease: AdoptionReleaseName; readonly served: ManifestScope['served']},
 	signal: AbortSignal,
 ): Promise<ReleaseInventories> => {
 	const listed = await drainSteps(session.store.list({namespace, name: null}, signal));
@@ -131,7 +129,7 @@ const readNamespaceInventories = async (
 const readReleaseInventories = async (
 	session: CachedSession,
 	namespaces: ReadonlyArray<string | null>,
-	context: {readonly ownRelease: ExcludedRelease; readonly served: ManifestScope['served']},
+	context: {readonly ownRelease: AdoptionReleaseName; readonly served: ManifestScope['served']},
 	signal: AbortSignal,
 ): Promise<ReleaseInventories> => {
 	const found = await Promise.all(

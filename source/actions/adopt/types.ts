@@ -68,5 +68,3 @@ export type AdoptFacts = WritePlanContext &
 
 /** A plan that adds or removes Helm ownership metadata. */
 export type AdoptPlan = Plan & {readonly action: AdoptOptions['direction']};
-
-export const isAdoptPlan = (plan: Plan): plan is AdoptPlan => plan.action === 'adopt' || plan.action === 'let-go';

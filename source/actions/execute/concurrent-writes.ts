@@ -35,7 +35,7 @@ const findUnexpectedDeletions = (
 	return records.filter(({name}) => !existing.has(name) && !pruned.has(name));
 };
 
-const formatOptionalRevision = (revision: number | null): string =>
+export const formatOptionalRevision = (revision: number | null): string =>
 	revision === null ? 'an unnumbered revision' : `revision ${revision}`;
 
 /**

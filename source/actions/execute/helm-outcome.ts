@@ -75,8 +75,6 @@ export type HelmOutcome<P extends Plan = Plan> = Recovery & {
 
 export type RollbackOutcome = HelmOutcome<RollbackPlan>;
 
-export type RollbackPhase = HelmPhase;
-
 /** Describes the exit status and error of a failed Helm process. Callers append the result to a sentence. */
 export const describeHelmExit = ({
 	exitCode,

@@ -2,7 +2,7 @@ import type {AuditEntry} from '../../audit/entries.ts';
 import type {Recommendation} from '../../release/history/rollback-target.ts';
 import type {LockVerdict} from '../../release/history/types.ts';
 import type {PlannedPatch} from '../../release/storage/types.ts';
-import {backupFormat, type SavedPlan} from '../../session/backups.ts';
+import {backupFormat, isStringOrNull, type SavedPlan} from '../../session/backups.ts';
 import {isList, isMapping, parseJson, type JsonValue} from '../../shared/json.ts';
 import type {Triage} from '../../triage/types.ts';
 import {formatRecordAddress} from '../writes/plan.ts';
@@ -115,8 +115,6 @@ export const serializeSavedDiagnosis = (seen: SavedDiagnosis): string => `${JSON
 
 const hasStringFields = (value: JsonValue, ...keys: readonly string[]): boolean =>
 	isMapping(value) && keys.every(key => typeof value[key] === 'string');
-
-const isStringOrNull = (value: JsonValue | undefined): boolean => value === null || typeof value === 'string';
 
 const getArrayField = (value: JsonValue, key: string): readonly JsonValue[] | null => {
 	const list = isMapping(value) ? (value[key] ?? null) : null;

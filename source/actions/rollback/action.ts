@@ -16,7 +16,7 @@ import {
 import {describeHelmExit, type HelmResultEvaluator, type RollbackOutcome} from '../execute/helm-outcome.ts';
 import {executeHelm} from '../execute/helm.ts';
 import {getAcknowledgedCodes, type RollbackPlan} from '../plan/types.ts';
-import {getPolicyFlags as definePolicyFlags, parsePolicyFlags} from '../policy-flags.ts';
+import {definePolicyFlags, parsePolicyFlags} from '../policy-flags.ts';
 import {planRollback} from './collect.ts';
 
 /** A rollback succeeded if the revision it created is the latest and is deployed. */

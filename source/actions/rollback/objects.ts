@@ -15,9 +15,10 @@ import {areLookupsEqual, encodeStringData} from '../../drift/predict/documents.t
 import {createApplySimulator} from '../../drift/predict/merge.ts';
 import {predictValidationError, toLivePath} from '../../drift/predict/next-operation.ts';
 import {validateImmutableChange, validateImmutableFields} from '../../drift/predict/rejections.ts';
+import {isOverlappingPath} from '../../drift/server-diff.ts';
 import type {FieldDifference} from '../../drift/types.ts';
 import {hasLiveKeepPolicy, type ManifestChanges, type ManifestObject} from '../../manifest/objects.ts';
-import {formatFieldPath, isPathPrefix, lookupField, type FieldPath} from '../../shared/field-path.ts';
+import {formatFieldPath, lookupField, type FieldPath} from '../../shared/field-path.ts';
 import {formatCount} from '../../shared/format.ts';
 import {isJsonEqual, type JsonValue} from '../../shared/json.ts';
 import {createPlannedResource, summarizeLiveResource} from '../plan/build.ts';
@@ -109,9 +110,6 @@ const predictRejection = (object: FieldPredictionInput, context: ApplyContext): 
 	return {conflicts, refusal: message === null ? null : {code: isCertain ? 'refused' : 'may-be-refused', message}};
 };
 
-const arePathsOverlapping = (path: FieldPath, other: FieldPath): boolean =>
-	isPathPrefix(path, other) || isPathPrefix(other, path);
-
 /** True if the dry run shows that the API server leaves the live value unchanged. */
 const isUnchangedByDryRun = (
 	dryRunResult: DryRunResult | undefined,
@@ -167,7 +165,7 @@ const createFieldPredictor = (
 			outcome: rejectionReason === null ? 'restored' : 'fails',
 			reason: rejectionReason ?? reason,
 			owner,
-			taken: write.forced && conflicts.some(conflict => arePathsOverlapping(conflict.path, path)),
+			taken: write.forced && conflicts.some(conflict => isOverlappingPath(conflict.path, path)),
 		};
 	};
 };

@@ -11,7 +11,7 @@ import type {Action} from '../action.ts';
 import type {RemainingResource} from '../execute/helm-outcome.ts';
 import {executeHelm, type HelmRunSteps} from '../execute/helm.ts';
 import {getAcknowledgedCodes, type PlannedObject} from '../plan/types.ts';
-import {getPolicyFlags as policyFlagsGetPolicyFlags, parsePolicyFlags} from '../policy-flags.ts';
+import {definePolicyFlags, parsePolicyFlags} from '../policy-flags.ts';
 import {createPatchWriteSource} from '../writes/apply.ts';
 import {executeWrites} from '../writes/execute.ts';
 import type {WriteOutcome} from '../writes/outcome.ts';
@@ -166,7 +166,7 @@ const helmUninstallFlags: readonly Flag[] = [
 		'keep-history',
 		'keep the release history, so the release can be rolled back and its name stays in use',
 	),
-	...policyFlagsGetPolicyFlags('uninstall'),
+	...definePolicyFlags('uninstall'),
 ];
 
 export const uninstall: Action<UninstallRequest, UninstallPlan | CancelUninstallPlan> = {

@@ -3,12 +3,9 @@ import {getLastRevision} from '../../release/history/revisions.ts';
 import type {History} from '../../release/history/types.ts';
 import {describeCurrentReleaseState} from '../../session/journal.ts';
 import {capitalizeSentence, formatCount, joinWithAnd} from '../../shared/format.ts';
-import type {ConcurrentWrite} from '../execute/concurrent-writes.ts';
+import {formatOptionalRevision, type ConcurrentWrite} from '../execute/concurrent-writes.ts';
 import {describeHelmExit, type HelmResultEvaluator, type RemainingResource} from '../execute/helm-outcome.ts';
 import type {UninstallOutcome, UninstallPlan} from './types.ts';
-
-const formatRevisionOrUnnumbered = (revision: number | null): string =>
-	revision === null ? 'an unnumbered revision' : `revision ${revision}`;
 
 /** Any other status must have been written by another client. */
 const statusesWrittenByUninstall = new Set<string | null>(['uninstalling', 'uninstalled', 'superseded']);
@@ -22,7 +19,7 @@ const findWritesBeforeUninstall: HelmResultEvaluator<UninstallPlan>['atFirstWrit
 				{
 					revision,
 					what:
-						`Another client created ${formatRevisionOrUnnumbered(revision)} (${status ?? 'no status'}) ` +
+						`Another client created ${formatOptionalRevision(revision)} (${status ?? 'no status'}) ` +
 						`between the preview and Helm's first write.`,
 				},
 			];
@@ -34,7 +31,7 @@ const findWritesBeforeUninstall: HelmResultEvaluator<UninstallPlan>['atFirstWrit
 					{
 						revision,
 						what:
-							`Another client updated ${formatRevisionOrUnnumbered(revision)} ` +
+							`Another client updated ${formatOptionalRevision(revision)} ` +
 							`(${status ?? 'no status'}) between the preview and Helm's first write.`,
 					},
 				];
@@ -49,7 +46,7 @@ const findRevisionsAddedDuringUninstall = ({records}: UninstallPlan, after: Hist
 		.map(({revision, status, description}): ConcurrentWrite => ({
 			revision,
 			what:
-				`Another client created ${formatRevisionOrUnnumbered(revision)} during the uninstall ` +
+				`Another client created ${formatOptionalRevision(revision)} during the uninstall ` +
 				`(${status ?? 'no status'}${description === null ? '' : `: ${description.split('\n', 1)[0]!}`}).`,
 		}));
 };
@@ -67,7 +64,7 @@ const findStatusChangesDuringUninstall = (before: History, after: History): read
 		.map(({revision, record, status}): ConcurrentWrite => ({
 			revision,
 			what:
-				`Another client changed ${formatRevisionOrUnnumbered(revision)} from ` +
+				`Another client changed ${formatOptionalRevision(revision)} from ` +
 				`${old.get(record.object.name) ?? 'no status'} to ${status ?? 'no status'} during the uninstall.`,
 		}));
 };
@@ -157,7 +154,7 @@ const describeUninstallSuccess: HelmResultEvaluator<UninstallPlan>['describeSucc
 	const deletedCount = plannedCount - leftovers.length;
 	return [
 		plan.keepHistory
-			? `${capitalizeSentence(formatRevisionOrUnnumbered(plan.from))} is uninstalled, and the release history was kept.`
+			? `${capitalizeSentence(formatOptionalRevision(plan.from))} is uninstalled, and the release history was kept.`
 			: after === null || getLastRevision(after) === null
 				? `Helm no longer finds any record of ${plan.release.name}.`
 				: `${plan.release.name} was uninstalled.`,

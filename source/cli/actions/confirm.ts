@@ -19,11 +19,11 @@ type ConfirmationPrompt = {readonly what: SafeText; readonly text: string; reado
  */
 export const runConfirmationPrompts = async (
 	{ask, output, signal}: Pick<CommandContext, 'ask' | 'output' | 'signal'>,
-	{where, activity: deed}: {readonly where: string; readonly activity: SafeText},
+	{where, activity}: {readonly where: string; readonly activity: SafeText},
 	prompts: readonly ConfirmationPrompt[],
 ): Promise<Result<null>> => {
 	for (const {what: label, text, inputError: mismatchMessage} of prompts) {
-		const typed = await ask(safeText`${output.command(where)}: type ${label} to ${deed}:`);
+		const typed = await ask(safeText`${output.command(where)}: type ${label} to ${activity}:`);
 		if (signal.aborted) {
 			return fail('interrupted', 'Interrupted. Nothing was run.');
 		}

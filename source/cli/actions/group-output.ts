@@ -244,8 +244,6 @@ export const serializeGroupOutcome = ({plan, members, stopping}: GroupOutcome, o
 	releases: members.map((member, index) => serializeMemberOutcome(member, plan.members[index]!, output)),
 });
 
-type TextRenderContext = {readonly output: Output; readonly redactor: Redactor};
-
 const newline = safeLiteral('\n');
 const fourSpaces = repeatSafeText(safeLiteral(' '), 4);
 const unknownMarker = safeLiteral('·');
@@ -350,7 +348,7 @@ const formatGroupSummary = async (plan: GroupPlan, output: Output): Promise<Safe
 };
 
 /** Formats each release's full plan in execution order, followed by the group summary. */
-export const formatGroupPlan = async (plan: GroupPlan, context: TextRenderContext): Promise<SafeText> => {
+export const formatGroupPlan = async (plan: GroupPlan, context: RenderContext): Promise<SafeText> => {
 	const {output} = context;
 	const remaining = getRemainingMembers(plan);
 	return joinSafeText(

@@ -285,9 +285,9 @@ const listRecords = async (
 		return [];
 	}
 
-	const {store, location: place} = session.value;
+	const {store, location} = session.value;
 	const listing = await run.output.drain(store.list({namespace, name}, AbortSignal.timeout(lookupTimeoutMs)));
 	return listing.ok
-		? listing.value.objects.map(object => ({...object, isLocal: object.namespace === place.namespace}))
+		? listing.value.objects.map(object => ({...object, isLocal: object.namespace === location.namespace}))
 		: [];
 };

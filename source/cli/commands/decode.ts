@@ -14,7 +14,7 @@ import {fail, ok, type AppError, type ExitCode, type Result} from '../../shared/
 import {safeText} from '../../shared/safe-text.ts';
 import type {Command, CommandContext} from '../command.ts';
 import type {Output} from '../output/output.ts';
-import {parseRecordPart, printRecordPart as printPart, recordRevealInJournal} from '../output/record-part.ts';
+import {parseRecordPart, printRecordPart, recordRevealInJournal} from '../output/record-part.ts';
 import {formatDecodedRecords, serializeDecodedRecords} from '../output/records.ts';
 import {checkArgumentCount} from '../parse/arguments.ts';
 
@@ -174,7 +174,7 @@ const selectRecord = ({records, stored}: DecodeSource): Result<History> => {
 	);
 };
 
-const printRecordPart = async (
+const printRequestedPart = async (
 	history: History,
 	part: ReleasePart,
 	{session}: DecodeSource,
@@ -192,7 +192,7 @@ const printRecordPart = async (
 
 	const journaled = reveal ? await recordRevealInJournal(session, content.value, options.environment) : ok(null);
 	if (journaled.ok) {
-		printPart(content.value, {format: format === 'table' ? 'text' : format, reveal, output});
+		printRecordPart(content.value, {format: format === 'table' ? 'text' : format, reveal, output});
 	}
 
 	return journaled;
@@ -259,7 +259,7 @@ const outputRecord = async (
 
 	const result = await (part === null
 		? extractRecord(history.value, directory!, input, context)
-		: printRecordPart(history.value, part, input, context));
+		: printRequestedPart(history.value, part, input, context));
 	const {fault} = input.records[0]!;
 	return result.ok && fault !== null ? fail('record-fault', fault.message, fault.hint) : result;
 };

@@ -105,7 +105,7 @@ const runHistory = async (
 		return output.problem(session.problem);
 	}
 
-	const {clock, staleAfter, clientDead, config, location: place} = session.value;
+	const {clock, staleAfter, clientDead, config, location} = session.value;
 	const result = await output.drain(loadHistory(session.value, {namespace, name}, signal));
 
 	if (!result.ok) {
@@ -130,8 +130,8 @@ const runHistory = async (
 		policyTimeout: getLockPolicyTimeout(
 			resolveAllPolicies(
 				{
-					context: place.context,
-					namespace: releaseHistory.release.namespace ?? place.namespace,
+					context: location.context,
+					namespace: releaseHistory.release.namespace ?? location.namespace,
 					name: releaseHistory.release.name,
 					isOwned: findExternalOwners(releaseHistory).length > 0,
 				},

@@ -208,9 +208,9 @@ const runList = async ({output, open, format, flags, signal}: CommandContext): P
 		return output.problem(session.problem);
 	}
 
-	const {location: place, clock} = session.value;
+	const {location, clock} = session.value;
 	const scope = {
-		namespace: place.allNamespaces ? null : place.namespace,
+		namespace: location.allNamespaces ? null : location.namespace,
 		check: flags.isSet('check') || format === 'wide',
 	};
 	const result = await output.drain(listReleases(session.value, scope, signal));
@@ -252,7 +252,7 @@ const runList = async ({output, open, format, flags, signal}: CommandContext): P
 
 /** Reports what could not be read, so that a partial list is not mistaken for a complete one. */
 const printListWarnings = (
-	{narrowedTo, readErrors: unread}: ReleaseRecordListing,
+	{narrowedTo, readErrors}: ReleaseRecordListing,
 	count: number,
 	namespace: string | null,
 	output: Output,
@@ -263,7 +263,7 @@ const printListWarnings = (
 		);
 	}
 
-	for (const problem of unread) {
+	for (const problem of readErrors) {
 		output.problem(problem);
 	}
 

@@ -181,7 +181,7 @@ const getRawManagedFields = (live: JsonValue): ReadonlyArray<Readonly<Record<str
 	return isList(entries) ? entries.filter(isMapping) : [];
 };
 
-const isEmptyMapping = (value: JsonValue): boolean => isMapping(value) && Object.keys(value).length === 0;
+export const isEmptyMapping = (value: JsonValue): boolean => isMapping(value) && Object.keys(value).length === 0;
 
 /**
  * Parses the `managedFields` of a live resource in server order. Unparseable entries are kept but own nothing.

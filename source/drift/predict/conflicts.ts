@@ -1,7 +1,7 @@
 import {formatFieldPath, isSameSegment, lookupField, type FieldPath} from '../../shared/field-path.ts';
 import {isJsonEqual, isMapping, type JsonValue} from '../../shared/json.ts';
 import {describeFieldManager} from '../managed-fields/managers.ts';
-import type {ManagedFieldsEntry} from '../managed-fields/parse.ts';
+import {isEmptyMapping, type ManagedFieldsEntry} from '../managed-fields/parse.ts';
 import type {ApplyContext, PlannedApply} from './apply-method.ts';
 
 /**
@@ -33,8 +33,6 @@ export const formatFieldManager = (entry: ManagedFieldsEntry): string => {
 
 /** A field that server-side apply would change but that another field manager owns. */
 export type PredictedConflict = {readonly entry: ManagedFieldsEntry; readonly path: FieldPath};
-
-const isEmptyMap = (value: JsonValue): boolean => isMapping(value) && Object.keys(value).length === 0;
 
 // Selectors are atomic in the API schema. Any manager may add keys to other empty maps.
 const isSelectorPath = (path: FieldPath): boolean => {
@@ -68,7 +66,7 @@ export const predictConflicts = (write: PlannedApply, context: ApplyContext): re
 					}
 
 					const mayBeFilled =
-						isMapping(desiredField.value) && isEmptyMap(liveField.value) && !isSelectorPath(path);
+						isMapping(desiredField.value) && isEmptyMapping(liveField.value) && !isSelectorPath(path);
 					return !mayBeFilled && !isJsonEqual(desiredField.value, liveField.value);
 				})
 				.map(path => ({entry, path})),

@@ -72,11 +72,6 @@ export const validateImmutableChange = (
 		: null;
 };
 
-const listResourceNames = (document: JsonValue, path: FieldPath): readonly string[] => {
-	const value = lookupField(document, path)?.value ?? null;
-	return isMapping(value) ? Object.keys(value) : [];
-};
-
 /**
  * Returns an error message if a container's request would exceed its limit after the apply. This happens when the
  * manifest sets one of them and the other was set manually.
@@ -93,7 +88,7 @@ export const validateResourceRequests = (
 		? []
 		: ['containers', 'initContainers'].flatMap(list => listNamedItemPaths(desired, [...podSpec, list]))) {
 		const limits = [...container, 'resources', 'limits'];
-		for (const name of new Set([...listResourceNames(desired, limits), ...listResourceNames(live, limits)])) {
+		for (const name of new Set([...listKeysAtPath(desired, limits), ...listKeysAtPath(live, limits)])) {
 			const [request, limit] = [
 				[...container, 'resources', 'requests', name],
 				[...limits, name],

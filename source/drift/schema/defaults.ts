@@ -11,7 +11,7 @@ import {
 	type FieldDefaults,
 } from './default-context.ts';
 import {findChildSchemaNode, isEquivalentToOmitted, type FieldSchema, type SchemaNode} from './lookup.ts';
-import {podDefaults, volumeDefaults} from './pod-defaults.ts';
+import {podDefaults, prefixWithGoType, volumeDefaults} from './pod-defaults.ts';
 
 const rollingUpdateType = 'RollingUpdate';
 
@@ -189,9 +189,6 @@ const webhookDefaults: FieldDefaults = {
 	admissionReviewVersions: defaultForBetaWebhooks(['v1beta1']),
 };
 
-const prefixWithWebhookType = (type: string, fields: FieldDefaults): FieldDefaults =>
-	Object.fromEntries(Object.entries(fields).map(([name, value]) => [`${type}.${name}`, value]));
-
 const rbacApiGroup = 'rbac.authorization.k8s.io';
 
 const getDefaultSubjectGroup: FieldDefault = ({stored}) =>
@@ -207,8 +204,8 @@ const getDefaultListKind: FieldDefault = ({stored}) => `${getStringOr(stored, 'k
  * `resource` and `scheduling` packages of Kubernetes 1.37.2.
  */
 const policyDefaults: FieldDefaults = {
-	...prefixWithWebhookType('ValidatingWebhook', webhookDefaults),
-	...prefixWithWebhookType('MutatingWebhook', {...webhookDefaults, reinvocationPolicy: 'Never'}),
+	...prefixWithGoType('ValidatingWebhook', webhookDefaults),
+	...prefixWithGoType('MutatingWebhook', {...webhookDefaults, reinvocationPolicy: 'Never'}),
 	'RuleWithOperations.scope': '*',
 	'NamedRuleWithOperations.scope': '*',
 	'ServiceReference.port': 443,

@@ -52,7 +52,7 @@ const containerDefaults: FieldDefaults = {
 	]),
 };
 
-const prefixWithGoType = (type: string, fields: FieldDefaults): FieldDefaults =>
+export const prefixWithGoType = (type: string, fields: FieldDefaults): FieldDefaults =>
 	Object.fromEntries(Object.entries(fields).map(([name, value]) => [`${type}.${name}`, value]));
 
 /**

@@ -255,11 +255,6 @@ const toUnexpiredCredential = (token: string): Credential | null => {
 		: null;
 };
 
-type OidcLoginContext = {
-	readonly environment: Readonly<Record<string, string | undefined>>;
-	readonly signal: AbortSignal;
-};
-
 /**
  * Returns an OpenID Connect user's id-token, refreshing it if it has expired.
  *
@@ -271,7 +266,7 @@ type OidcLoginContext = {
 export const fetchOidcCredential = async (
 	username: string,
 	provider: AuthProvider,
-	context: OidcLoginContext,
+	context: OidcRequestContext,
 ): Promise<Result<Credential>> => {
 	const stored = reloadOidcConfig(username, provider);
 	const credential = toUnexpiredCredential(stored['id-token'] ?? '');

@@ -70,8 +70,6 @@ export const buildInClusterAccess = (
 	};
 };
 
-type KubeconfigFilesEnvironment = Readonly<Record<string, string | undefined>>;
-
 /** The kubeconfig paths that kubectl and Helm would use, and the setting they came from. */
 export type KubeconfigSource = {
 	readonly from: '--kubeconfig' | 'KUBECONFIG' | 'home';
@@ -86,7 +84,7 @@ type LoadedKubeconfig = {
 };
 
 /** On Windows client-go takes the first home folder that has a kubeconfig (`util/homedir`). */
-const findHomeKubeconfig = (environment: KubeconfigFilesEnvironment, platform: NodeJS.Platform): string | undefined => {
+const findHomeKubeconfig = (environment: Environment, platform: NodeJS.Platform): string | undefined => {
 	const {HOME: home = '', HOMEDRIVE: drive = '', HOMEPATH: folder = '', USERPROFILE: profile = ''} = environment;
 	const homes = platform === 'win32' ? [home, drive === '' || folder === '' ? '' : drive + folder, profile] : [home];
 	const files = homes.filter(name => name !== '').map(name => path.join(name, '.kube', 'config'));
@@ -116,7 +114,7 @@ export const readKubeconfigText = (file: string): string => {
 /** Uses `--kubeconfig`, then the list in `KUBECONFIG`, then `~/.kube/config`. */
 export const resolveKubeconfigSource = (
 	explicitPath: string | null,
-	environment: KubeconfigFilesEnvironment,
+	environment: Environment,
 	platform: NodeJS.Platform = process.platform,
 ): KubeconfigSource => {
 	if (explicitPath !== null && explicitPath !== '') {

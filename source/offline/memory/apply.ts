@@ -270,13 +270,6 @@ const applyTwoWayMerge = (live: JsonValue, previous: JsonValue, target: JsonValu
 	};
 };
 
-const wasFieldPatched = (before: JsonValue, after: JsonValue, path: FieldPath): boolean => {
-	const [oldField, newField] = [lookupField(before, path), lookupField(after, path)];
-	return oldField === null || newField === null
-		? oldField !== newField
-		: !isJsonEqual(oldField.value, newField.value);
-};
-
 /**
  * Simulates Helm's client-side patch: a three-way merge for built-in kinds and a two-way merge for others.
  *
@@ -296,7 +289,7 @@ export const patchClientSideInMemory = ({live, previous, desired, time}: ClientS
 	}
 
 	const changed = getAppliedFieldPaths(target, schema, readManagedFields(live)).filter(
-		path => live === null || wasFieldPatched(live, value, path),
+		path => live === null || hasFieldChanged(live, value, path),
 	);
 	const entries = listRawManagedFields(live);
 	const helmUpdateEntry = entries.find(entry => isEntryForManager(entry, simulatedHelmManager, 'Update'));

@@ -360,7 +360,8 @@ export const createRecordedCluster = (
 	return {
 		identity: async signal => withCluster(signal, async ({identity}) => identity(signal)),
 		discover: async signal => withCluster(signal, async ({discover}) => discover(signal)),
-		getMetadata: async (target, signal) => withCluster(signal, async ({getMetadata: look}) => look(target, signal)),
+		getMetadata: async (target, signal) =>
+			withCluster(signal, async ({getMetadata}) => getMetadata(target, signal)),
 		async read(targets, signal) {
 			const found = await getCluster(signal);
 			return found.ok ? found.value.read(targets, signal) : targets.map(() => found);

@@ -16,8 +16,6 @@ export type ReleaseName = {readonly driver: RecordWrite['driver']; readonly name
 /** A decoded release together with the Secret or ConfigMap that stores it. */
 export type SimulatedRelease = {readonly object: StoredObject; readonly release: Release; readonly version: number};
 
-export type ReleaseJsonChanges = Parameters<typeof rewriteJson>[1];
-
 /** Limits the decompressed size of a record. Real records are far smaller. */
 const decodeLimits = {maxBytes: 64 * 1024 * 1024};
 

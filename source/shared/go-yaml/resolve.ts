@@ -108,7 +108,6 @@ const parseFloatScalar = (text: string): ResolvedScalar | null => {
 };
 
 const maxSafeInteger = BigInt(Number.MAX_SAFE_INTEGER);
-const maxSignedInteger = 2n ** 63n - 1n;
 
 const parseNumberScalar = (text: string): ResolvedScalar | null => {
 	if (/^(?:0|-?[1-9]\d{0,14})$/v.test(text)) {
@@ -122,7 +121,7 @@ const parseNumberScalar = (text: string): ResolvedScalar | null => {
 
 	const value = Number(integer);
 	// Kubernetes stores integers above int64 as floats, with the same loss of precision.
-	return integer > maxSignedInteger
+	return integer > maxInt64
 		? createScalar('big', value)
 		: createScalar(
 				'integer',

@@ -1,9 +1,9 @@
-/** Code points with a meaning in YAML 1.1. NaN represents the end of the input. */
 /**
  * YAML scanner state: the token queue, indentation, and possible keys, which are confirmed only when their colon is
  * reached.
  */
 
+/** Code points with a meaning in YAML 1.1. NaN represents the end of the input. */
 export const charCodes = {
 	tab: 0x09,
 	lineFeed: 0x0a,

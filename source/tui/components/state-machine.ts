@@ -19,12 +19,12 @@ export const renderStateDiagram = ({drawing, paths}: StateDiagramModel): LineSpe
 	...drawing.map(row => line(gap(1), ...row.map(({text, tone}) => piece(text, tone)))),
 	blankLine,
 	line(gap(1), piece(safeLiteral('Transitions by revision'), 'strong')),
-	...paths.map(({revision, transitions: way, note}) =>
+	...paths.map(({revision, transitions, note}) =>
 		line(
 			gap(1),
 			piece(fitToWidth(revision, 5, 'right'), 'strong'),
 			gap(2),
-			piece(way),
+			piece(transitions),
 			gap(2),
 			piece(note, 'quiet'),
 		),

@@ -66,9 +66,9 @@ const formatLoadStatus = (loading: LoadState<unknown>, now: number): TonedText |
 };
 
 /** The demo badge is highlighted so that it is not mistaken for a real cluster. */
-const selectBackendBadge = ({environment: ground}: RootState): TonedText | null => {
-	const {mark} = ground.location;
-	return mark === null ? null : withTone(mark, ground.backend === 'demo' ? 'attention' : 'quiet');
+const selectBackendBadge = ({environment}: RootState): TonedText | null => {
+	const {mark} = environment.location;
+	return mark === null ? null : withTone(mark, environment.backend === 'demo' ? 'attention' : 'quiet');
 };
 
 /** Data from local files does not go stale, so it shows loading progress but no age. */
@@ -80,8 +80,8 @@ const selectLoadStatus = (
 		? withTone('')
 		: (formatLoadStatus(loading, now) ?? withTone(''));
 
-const selectHelmVersion = ({helm: {found, problem}, environment: ground}: RootState): TonedText => {
-	if (ground.backend === 'folder') {
+const selectHelmVersion = ({helm: {found, problem}, environment}: RootState): TonedText => {
+	if (environment.backend === 'folder') {
 		return withTone('', 'quiet');
 	}
 

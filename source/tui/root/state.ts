@@ -34,11 +34,11 @@ export type RootState = {
 	readonly running: readonly RunningEffect[];
 };
 
-export const createRootState = (ground: UiSettings, size: TerminalSize, now: number): RootState => ({
-	screens: [{id: 'screen-0', state: openScreen({kind: 'open-releases'}, ground)}],
+export const createRootState = (environment: UiSettings, size: TerminalSize, now: number): RootState => ({
+	screens: [{id: 'screen-0', state: openScreen({kind: 'open-releases'}, environment)}],
 	modals: [],
 	serial: 1,
-	environment: ground,
+	environment,
 	size,
 	now,
 	helm: {found: null, problem: null},

@@ -1,11 +1,10 @@
 /**
- * Serializes the payloads that pass between threads.
+ * Calls async functions and async generators on another thread, with cancellation, and syncs both redactors.
  *
  * Most UI calls carry a release history, and copying every revision each time would block the UI. Decoded records are
  * immutable and cached for the whole session, so each is sent once, in a message of its own, and later referenced by
  * id.
  */
-/** Calls async functions and async generators on another thread, with cancellation, and syncs both redactors. */
 import {randomUUID} from 'node:crypto';
 import {on, setMaxListeners} from 'node:events';
 import {setImmediate} from 'node:timers/promises';

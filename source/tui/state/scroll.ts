@@ -5,7 +5,7 @@ export type ListPosition = {readonly cursor: number; readonly top: number};
 
 export const initialListPosition: ListPosition = {cursor: 0, top: 0};
 
-const clamp = (value: number, low: number, high: number): number => Math.max(low, Math.min(value, high));
+export const clamp = (value: number, low: number, high: number): number => Math.max(low, Math.min(value, high));
 
 /** Clamps a position so that the cursor is in range and visible, and the last page is full. */
 export const clampListPosition = ({cursor, top}: ListPosition, count: number, height: number): ListPosition => {

@@ -166,7 +166,7 @@ const measureMemberColumns = (members: readonly SafeMemberLine[], columns: numbe
 	return {
 		number: maxWidth(members.map(({number}) => number)),
 		release: Math.min(maxWidth(members.map(({release}) => release)), Math.floor(columns * 0.4)),
-		activity: maxWidth(members.map(({activity: deed}) => deed)),
+		activity: maxWidth(members.map(({activity}) => activity)),
 		verdict: maxWidth(members.map(({verdict}) => verdict)),
 	};
 };

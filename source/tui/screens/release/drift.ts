@@ -37,8 +37,8 @@ export const isBlockExpanded = (
 	{address}: IndexedResourceBlock,
 ): boolean => all !== turned.includes(address);
 
-const formatBlockHeading = ({address, label: word, counts, role, change}: IndexedResourceBlock): StyledLine => ({
-	text: `${resourceStatusMarkers[role] ?? '◆'} ${address}  ${word}${counts === '' ? '' : `: ${counts}`}`,
+const formatBlockHeading = ({address, label, counts, role, change}: IndexedResourceBlock): StyledLine => ({
+	text: `${resourceStatusMarkers[role] ?? '◆'} ${address}  ${label}${counts === '' ? '' : `: ${counts}`}`,
 	role,
 	change,
 });

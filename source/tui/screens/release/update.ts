@@ -54,9 +54,9 @@ const handleActionCommand = (state: ReleaseState, verb: KeyCommand): ScreenUpdat
 		return null;
 	}
 
-	const {release, clientDeadOverride: word} = state;
+	const {release, clientDeadOverride} = state;
 	if (opens.kind === 'screen') {
-		return withIntents(state, {kind: `open-${opens.screen}`, release, clientDeadOverride: word});
+		return withIntents(state, {kind: `open-${opens.screen}`, release, clientDeadOverride});
 	}
 
 	const request = opens.kind === 'plan' ? opens.request : findSuggestedAction(state, verb);

@@ -15,6 +15,7 @@ import {
 	type SafeModel,
 	type TextPiece,
 } from '../../components/span.ts';
+import {clamp} from '../../state/scroll.ts';
 import {useGlyphs, type Glyphs} from '../../theme.ts';
 import type {ReleasesModel} from './model.ts';
 
@@ -37,8 +38,6 @@ type ReleaseColumnWidths = {
 export type ReleaseContentWidths = Readonly<
 	Record<'status' | 'release' | 'revision' | 'age' | 'chart' | 'app' | 'writer', number>
 >;
-
-const clamp = (value: number, low: number, high: number): number => Math.max(low, Math.min(value, high));
 
 const maxWidthsWithPreview = {chart: 20, app: 10, writer: 12};
 const maxWidthsWithoutPreview = {chart: 16, app: 7, writer: 10};

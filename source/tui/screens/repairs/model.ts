@@ -60,11 +60,11 @@ const getRepairsBindings = (state: RepairsState): readonly Binding[] => {
 
 type RepairsUpdate = ScreenUpdate<RepairsState>;
 
-const requestRepairs = ({release, clientDeadOverride: word}: RepairsState): EffectRequest => ({
+const requestRepairs = ({release, clientDeadOverride}: RepairsState): EffectRequest => ({
 	use: 'list-repairs',
 	key: 'repairs',
 	mode: 'latest',
-	input: {...release, clientDead: word?.reason ?? null},
+	input: {...release, clientDead: clientDeadOverride?.reason ?? null},
 });
 
 const openRepairPlan = (state: RepairsState): Intent | null => {
@@ -184,10 +184,10 @@ const selectRepairs = ({offers: {value, problem, progress}, release: {name}, cur
 };
 
 export const repairsScreen: Screen<RepairsState, RepairsModel, Pick<RepairsState, 'release' | 'clientDeadOverride'>> = {
-	open: ({release, clientDeadOverride: word}) => ({
+	open: ({release, clientDeadOverride}) => ({
 		kind: 'repairs',
 		release,
-		clientDeadOverride: word,
+		clientDeadOverride,
 		offers: notLoaded,
 		cursor: 0,
 	}),
