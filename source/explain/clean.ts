@@ -83,7 +83,14 @@ type LineOrigin = {readonly line: number; readonly width: number; readonly lead:
 /** Log entries can be nested, for example a controller's JSON line inside a CI runner's JSON line. */
 const maxEntryNesting = 8;
 
-const parseStructuredEntry = (text: string): StructuredLogEntry | null => parseJsonLogLine(text) ?? parseLogfmt(text);
+/** Decodes logfmt values before their prefixes are stripped, because a prefix counts toward a wrapped line's width. */
+const parseDecodedLogfmt = (line: string): StructuredLogEntry | null => {
+	const entry = parseLogfmt(line);
+	return entry && {...entry, texts: entry.texts.map(text => unescapeLogText(text))};
+};
+
+const parseStructuredEntry = (text: string): StructuredLogEntry | null =>
+	parseJsonLogLine(text) ?? parseDecodedLogfmt(text);
 
 type SegmentContext = {
 	readonly after: LogSegment['after'];
