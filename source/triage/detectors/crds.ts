@@ -212,13 +212,15 @@ function detectUnsupportedFields(facts: Facts, crd: CrdPair): Cause | null {
 	}
 
 	const correction = buildChartFix(`Correct ${names} in ${formatResource(first.resource)}`);
+	const applyArguments = ['apply', '--server-side', '--force-conflicts', '--filename=-'];
+	const apply = buildKubectlCommand(facts, applyArguments, null).command ?? `kubectl ${applyArguments.join(' ')}`;
 	const update = buildFix(
 		`Update CRD ${crd.name}`,
 		{
 			command: null,
 			needs:
 				'the chart that ships the CRD, which is not in the release record: ' +
-				'helm show crds CHART | kubectl apply --server-side --force-conflicts -f -',
+				`helm show crds CHART | ${apply}`,
 		},
 		'Helm never upgrades crds/, including those of subcharts. Apply the resource again afterwards.',
 		'Apply the earlier CRD, which prunes the new fields.',

@@ -93,7 +93,11 @@ export const detectRolledBackUpgrade: Detector = facts => {
 			),
 		),
 	];
-	const error = (failed.description ?? '').replace(/^Upgrade "[^"]*" failed: /v, '').replaceAll(/\s+/gv, ' ');
+	// Redact first: a secret is no longer recognized once it has been cut or its whitespace has changed.
+	const error = facts.redactor
+		.text(failed.description ?? '')
+		.replace(/^Upgrade "[^"]*" failed: /v, '')
+		.replaceAll(/\s+/gv, ' ');
 	const event = /timed out|deadline|not ready|hook/iv.test(error) ? ranked[0] : undefined;
 	const resource = event && resources.find(candidate => isAbout(event, candidate));
 	return [
@@ -105,7 +109,9 @@ export const detectRolledBackUpgrade: Detector = facts => {
 			confidence: 'likely',
 			summary:
 				`Revision ${failed.revision} failed and was rolled back: ` +
-				truncateReason(event && resource ? `${formatResource(resource)}: ${event.message}` : error),
+				truncateReason(
+					event && resource ? `${formatResource(resource)}: ${facts.redactor.text(event.message)}` : error,
+				),
 			impact: {
 				level: 'info',
 				summary:

@@ -6,7 +6,7 @@ import type {Cluster} from '../../../source/kubernetes/types.ts';
 import {collectReleaseFacts} from '../../../source/triage/collect.ts';
 import {triage} from '../../../source/triage/evaluate.ts';
 import {objectAt} from '../../../source/triage/resources/fields.ts';
-import type {Triage} from '../../../source/triage/types.ts';
+import type {Facts, Triage} from '../../../source/triage/types.ts';
 import {valueOf} from '../../scenarios/value-of.ts';
 import {resource, toManifestText, type Manifest} from '../../support/builders/manifests.ts';
 import {at, buildStored, type RecordInput} from '../../support/builders/record.ts';
@@ -44,13 +44,13 @@ function deny(cluster: Cluster, kind: string | undefined): Cluster {
 	};
 }
 
-export async function diagnose({
+export async function collectFacts({
 	live,
 	stored = live,
 	before = stored,
 	revisions = [{}, {}],
 	denied,
-}: Situation): Promise<Triage> {
+}: Situation): Promise<Facts> {
 	const records = revisions.map((input, index) => {
 		const isLatest = index === revisions.length - 1;
 		const {object, payload} = buildStored({
@@ -93,8 +93,10 @@ export async function diagnose({
 			new AbortController().signal,
 		),
 	);
-	return triage({...facts, now: Date.parse(at(now))});
+	return {...facts, now: Date.parse(at(now))};
 }
+
+export const diagnose = async (situation: Situation): Promise<Triage> => triage(await collectFacts(situation));
 
 export async function listCodes(situation: Situation): Promise<readonly string[]> {
 	const {findings} = await diagnose(situation);
