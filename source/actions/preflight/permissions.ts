@@ -66,7 +66,11 @@ const listWritePermissions = (
 ): readonly WritePermission[] =>
 	steps
 		.flatMap(({patch}) => (patch === null ? [] : [getPatchPermission(patch, release, kinds)]))
-		.filter(permission => permission !== null);
+		.filter(permission => permission !== null)
+		// Planning only lists pods, but each one is read again before it is deleted.
+		.flatMap<WritePermission>(permission =>
+			permission.resource === 'pods' ? [permission, {...permission, verb: 'get'}] : [permission],
+		);
 
 const createPermissionBlocker = ({verb, group, resource, namespace, object}: WritePermission): Blocker => ({
 	code: 'may-not-write',

@@ -123,17 +123,15 @@ const planStuckPods = (facts: RollbackFacts, workload: Mapping, pods: readonly M
 	}
 
 	const message = `${problem}. They must be deleted once the template is restored, or the rollout never finishes.`;
-	return facts.keepPods === true
-		? {warnings: [message]}
-		: {
-				blockers: [
-					{
-						code: 'pod-stuck',
-						message: `${message} You lack permission to delete pods.`,
-						object: formatWorkload(workload),
-					},
-				],
-			};
+	if (facts.keepPods === true) {
+		return {warnings: [message]};
+	}
+
+	const denial = `${message} You lack permission to get or delete pods.`;
+	// The rollback itself fails only if Helm waits for these pods.
+	return facts.policy.wait.value === 'hookOnly' || getStrategyType(workload) === 'OnDelete'
+		? {warnings: [denial]}
+		: {blockers: [{code: 'pod-stuck', message: denial, object: formatWorkload(workload)}]};
 };
 
 const planTemplateRollout = (workload: Mapping, pods: readonly Mapping[]): Partial<PodChanges> => {

@@ -111,20 +111,29 @@ describe('pods in a rollback plan', () => {
 		expect(planned.warnings).toEqual([expect.stringContaining('partition 1')]);
 	});
 
-	it('blocks if the user may not delete the stuck pod', async () => {
-		const session = createStuckSession();
-		const planned = await plan({
-			...session,
-			cluster: {
-				...session.cluster!,
-				discover: async () =>
-					ok({
-						unavailableGroups: [],
-						kinds: [{apiVersion: 'v1', kind: 'Pod', plural: 'pods', namespaced: true}],
-					}),
-				checkAccess: async queries => ok(queries.map(({resource}) => resource !== 'pods')),
-			},
-		});
+	const denyPodDeletion = (session: Session, denied = 'delete'): Session => ({
+		...session,
+		cluster: {
+			...session.cluster!,
+			discover: async () =>
+				ok({unavailableGroups: [], kinds: [{apiVersion: 'v1', kind: 'Pod', plural: 'pods', namespaced: true}]}),
+			checkAccess: async queries => ok(queries.map(({resource, verb}) => resource !== 'pods' || verb !== denied)),
+		},
+	});
+
+	it.each([
+		['Helm does not wait', {}, {wait: 'hookOnly'}],
+		['the update strategy is OnDelete', {updateStrategy: {type: 'OnDelete'}}, {}],
+	])('only warns about a pod that the user may not delete if %s', async (_, spec, flags) => {
+		const request = {...rollback, flags};
+		const planned = await plan(denyPodDeletion(createStuckSession(spec)), request);
+		expect(planned.reasons.map(({code}) => code)).not.toContain('pod-stuck');
+		expect(planned.warnings).toContainEqual(expect.stringContaining('You lack permission'));
+		expect(listWrites(planned)).toEqual([]);
+	});
+
+	it.each(['get', 'delete'])('blocks if the user may not %s the stuck pod', async verb => {
+		const planned = await plan(denyPodDeletion(createStuckSession(), verb));
 		expect(planned.reasons.map(({code}) => code)).toContain('pod-stuck');
 		expect(listWrites(planned)).toEqual([]);
 	});
