@@ -301,7 +301,7 @@ describe('a rollback in the demo', () => {
 			triageRelease(freshSession, {namespace: 'payments', name: 'api', live: true}, signal),
 		);
 		expect(triage.verdict).toBe('none');
-		expect(triage.findings.map(({row: entry, severity}) => [entry, severity])).toEqual([['not-ready', 'info']]);
+		expect(triage.findings).toEqual([]);
 	});
 
 	it('runs the rollback hooks of the target revision', async () => {

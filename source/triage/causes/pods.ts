@@ -66,15 +66,23 @@ function estimateFailureStart({pod, health}: FailingPod): number {
 		: Math.max(created, transition - health.restarts * maxRestartBackoffMs);
 }
 
-/** Until the controller observes a change, the pods of the previous template still count as current. */
-const mayBeOutdated = ({kind, live}: Workload, {current}: EvaluatedPod): boolean =>
-	kind === 'Deployment' &&
-	(current === false ||
+/** Whether a rollout that has just begun will replace the pod. */
+function awaitsReplacement({now, history}: Facts, {kind, live, health}: Workload, {current}: EvaluatedPod): boolean {
+	const last = getLastRevision(history);
+	const isRecent =
+		last?.status === 'deployed' &&
+		now !== null &&
+		now - (parseTimestamp(last.created) ?? 0) <= startupGracePeriodMs;
+	// Until the controller observes a change, the pods of the previous template still count as current.
+	const isUnobserved =
 		(getIntegerField(getResourceStatus(live), 'observedGeneration') ?? Infinity) <
-			(getIntegerField(getObjectField(live, 'metadata'), 'generation') ?? 0));
+		(getIntegerField(getObjectField(live, 'metadata'), 'generation') ?? 0);
+	return kind === 'Deployment' && health.status === 'progressing' && isRecent && (current === false || isUnobserved);
+}
 
 /** Separates failures from pods that are starting, shutting down or already replaced. */
-function isFailing({now, history, lock}: Facts, workload: Workload, {pod, health, failure}: FailingPod): boolean {
+function isFailing(facts: Facts, workload: Workload, {pod, health, failure}: FailingPod): boolean {
+	const {now, history, lock} = facts;
 	const isOverdue = (time: number | null): boolean =>
 		now !== null && time !== null && now - time > startupGracePeriodMs;
 	if (health.status === 'ready') {
@@ -89,16 +97,12 @@ function isFailing({now, history, lock}: Facts, workload: Workload, {pod, health
 		return isOverdue(getTimestampField(getObjectField(pod, 'metadata'), 'deletionTimestamp'));
 	}
 
-	const last = getLastRevision(history);
-	const isRollingOut =
-		last?.status === 'deployed' &&
-		workload.health.status === 'progressing' &&
-		!isOverdue(parseTimestamp(last.created));
-	if (isRollingOut && mayBeOutdated(workload, health)) {
+	if (awaitsReplacement(facts, workload, health)) {
 		return false;
 	}
 
-	const hasHelmStopped = last?.status !== 'deployed' && lock?.verdict !== 'held' && lock?.verdict !== 'cannot-tell';
+	const hasHelmStopped =
+		getLastRevision(history)?.status !== 'deployed' && lock?.verdict !== 'held' && lock?.verdict !== 'cannot-tell';
 	if (health.status === 'failed') {
 		// A Job retries failed pods, and a rollout replaces those of an older template.
 		const willBeReplaced = isBatch(workload) || health.current === false;

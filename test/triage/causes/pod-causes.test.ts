@@ -17,6 +17,12 @@ const gated = {status: condition('Ready', 'False', 'ReadinessGatesNotReady')};
 const nodeEvent = warning('NodeNotReady', 'Node is not ready');
 
 describe('pod causes', () => {
+	it('gives a new rollout time to replace an unready pod', async () => {
+		const live = run(web, unready, {observedGeneration: 0});
+		expect(await listCodes({live, revisions: [{}, {created: now - 5}]})).toEqual([]);
+		expect(await listCodes({live})).toEqual(['pod-not-ready']);
+	});
+
 	it.each<[string, PodInput, Manifest]>([
 		['image-pull', waiting('ImagePullBackOff'), warning('Failed', 'Failed to pull image: not found')],
 		['missing-secret', misconfigured('secret "db" not found'), warning('Failed', 'secret "db" not found')],
