@@ -138,6 +138,12 @@ function findUnexposedWorkloads(facts: Facts, service: Service): readonly Worklo
 	return matching.length > 0 || hasCustomResources || others.length > 1 ? matching : unexposed;
 }
 
+/** Prefers the stored selector if it matches the pods. */
+const suggestSelector = ({desired}: Service, {pods, live}: Workload): ApiObject =>
+	pods?.some(pod => selects(desired, pod))
+		? mapAt(desired, 'spec.selector')
+		: mapAt(live, 'spec.selector.matchLabels');
+
 function detectEmptySelector(facts: Facts, service: Service): Cause | null {
 	const {live, desired, namespace, routes} = service;
 	const selector = mapAt(live, 'spec.selector');
@@ -181,9 +187,7 @@ function detectEmptySelector(facts: Facts, service: Service): Cause | null {
 
 	// Selecting every pod would send a leader's traffic to its replicas.
 	const target = candidates.length === 1 && elected.length === 0 ? candidates[0] : undefined;
-	const corrected = target?.pods?.some(pod => selects(desired, pod))
-		? mapAt(desired, 'spec.selector')
-		: mapAt(target?.live, 'spec.selector.matchLabels');
+	const corrected = target === undefined ? {} : suggestSelector(service, target);
 	const describeMismatch = (workload: Workload): string => {
 		const labels = getLabels(getPodTemplate(workload.live));
 		return formatNames(
