@@ -291,6 +291,7 @@ const expected: Readonly<Record<string, Expected>> = {
 		believed: [2, null],
 		anomalies: ['label-mismatch'],
 		findings: ['ledger-mismatch', 'values-changed-alone'],
+		recommended: 'repair',
 		target: 1,
 	},
 	tested: {revisions: [[1, 'deployed', true]], believed: [1, 1], target: null},
