@@ -1,6 +1,7 @@
 import type {RuleId} from '../../explain/types.ts';
 import {getLastRevision} from '../../release/history/revisions.ts';
 import {formatCount} from '../../shared/format.ts';
+import {getTerminatingNamespace} from '../evidence/cluster.ts';
 import {isRollback} from '../evidence/changes.ts';
 import {buildUnreadyEvidence, getMatchScore} from '../evidence/live.ts';
 import {createEvidence} from '../evidence/records.ts';
@@ -46,6 +47,11 @@ const getGroupKey = ({code, groupKey, reason}: Cause): string | undefined =>
 /** Runs all detectors and returns one entry per root cause, worst impact first. */
 function findCauses(facts: Facts): readonly Cause[] {
 	if (getLastRevision(facts.history)?.status?.startsWith('uninstall') !== false) {
+		return [];
+	}
+
+	// Everything in a terminating namespace fails or disappears, and the cluster-blocks rule reports why.
+	if (getTerminatingNamespace(facts) !== null) {
 		return [];
 	}
 
