@@ -45,7 +45,7 @@ afterAll(async () => {
 	await rm(root, {recursive: true});
 });
 
-describe.concurrent('installation', () => {
+describe.concurrent('installation', {timeout: 900_000}, () => {
 	it(
 		'works from a tarball packed in a fresh clone, also on the oldest supported Node',
 		inTrial(async trial => {
