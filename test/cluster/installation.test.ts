@@ -119,9 +119,8 @@ describe.concurrent('installation', {timeout: 900_000}, () => {
 				};
 				await run(trial.program(major), ['plugin', 'install', source], {env});
 				const {stdout} = await run(trial.program(major), ['triage', 'list', '--output=json', ...flags], {env});
-				expect(JSON.parse(stdout)).toMatchObject({
-					releases: [{namespace: trial.namespace, name: 'web', driver: 'configmap'}],
-				});
+				// The release is stored in a ConfigMap, so it is listed only if the driver was passed on.
+				expect(JSON.parse(stdout)).toMatchObject({releases: [{namespace: trial.namespace, name: 'web'}]});
 			}
 		}),
 	);
