@@ -111,7 +111,7 @@ const cases: readonly Case[] = [
 	{
 		incident: 'long-history',
 		fix: ['--fix=prune', '--keep=10'],
-		recommended: true,
+		recommended: false,
 		upgrade: webChartArguments,
 		changes: () => Object.fromEntries(Array.from({length: 15}, (_, index) => [index + 1, null])),
 	},
