@@ -1,5 +1,5 @@
 import type {HelmProcess} from '../audit/entries.ts';
-import type {JsonValue} from '../shared/json.ts';
+import type {JsonValue, Mapping} from '../shared/json.ts';
 import type {Result} from '../shared/result.ts';
 
 /** `supported` is true for Helm 3.14 or newer and Helm 4. */
@@ -78,6 +78,27 @@ export type HelmKubeconfig = {
 	readonly onRewritten?: (text: string) => void;
 };
 
+/** A chart's files by relative path, base64-encoded as in a release record. */
+export type ChartFiles = Readonly<Record<string, string>>;
+
+/** What Helm reads from private temporary files. `values` are the complete user-supplied values. */
+export type HelmInputs = {readonly chart: ChartFiles; readonly values: Mapping};
+
+export type RenderRequest = HelmInputs & {
+	readonly operation: 'upgrade' | 'install';
+	readonly release: string;
+	readonly namespace: string;
+	/** Further Helm flags. */
+	readonly flags: readonly string[];
+};
+
+export type ChartRequest = {
+	/** A path, a chart reference, or a chart whose dependencies are to be fetched. */
+	readonly source: string | ChartFiles;
+	readonly version: string | null;
+	readonly dependencyUpdate: boolean;
+};
+
 /** Runs the Helm CLI. The demo simulates Helm's status transitions on the in-memory cluster instead. */
 export type HelmRunner = {
 	/**
@@ -94,5 +115,10 @@ export type HelmRunner = {
 	readonly run: (
 		arguments_: readonly string[],
 		signal: AbortSignal,
+		inputs?: HelmInputs,
 	) => AsyncGenerator<string, Result<HelmExit>, void>;
+	/** Runs a server-side dry run and returns the release as JSON. Errors: `usage` with Helm's unredacted message. */
+	readonly render?: (request: RenderRequest, signal: AbortSignal) => Promise<Result<string>>;
+	/** Packages or downloads a chart and returns the archive. */
+	readonly fetchChart?: (request: ChartRequest, signal: AbortSignal) => Promise<Result<Uint8Array>>;
 };
