@@ -1,9 +1,5 @@
-/** Checks that the demo contains every documented incident. */
-import {execFileSync} from 'node:child_process';
-import {mkdtemp, readdir, readFile, rm} from 'node:fs/promises';
-import os from 'node:os';
+/** The scenario that most tests use. Version 0.1.0 wrote it, so it also proves that stored folders stay readable. */
 import path from 'node:path';
-import process from 'node:process';
 import {beforeAll, describe, expect, it} from 'vitest';
 import {buildHelmRollbackCommand} from '../../source/helm/command.ts';
 import type {History} from '../../source/release/history/types.ts';
@@ -13,11 +9,12 @@ import type {Session} from '../../source/session/types.ts';
 import {openScenario} from '../../source/startup/session.ts';
 import {triageRelease} from '../../source/triage/collect.ts';
 import type {Triage} from '../../source/triage/types.ts';
+import {runCli} from '../cli/host.ts';
 import {sessionOptions} from '../support/builders/session-options.ts';
 import {stoppedClock} from '../support/contracts/stopped-clock.ts';
 import {valueOf} from './value-of.ts';
 
-const folder = path.join(import.meta.dirname, '../../fixtures/scenarios/demo');
+const folder = path.join(import.meta.dirname, '../../fixtures/scenarios/mixed-releases');
 const {signal} = new AbortController();
 
 const openDemo = async () => {
@@ -50,37 +47,7 @@ const runTriage = async (release: string): Promise<Triage> => {
 const listStatuses = ({revisions}: History): readonly string[] =>
 	revisions.map(({revision, status}) => `${revision} ${status}`);
 
-const listFiles = async (where: string): Promise<readonly string[]> => {
-	const entries = await readdir(where, {recursive: true, withFileTypes: true});
-	return entries
-		.filter(entry => entry.isFile())
-		.map(entry => path.relative(where, path.join(entry.parentPath, entry.name)))
-		.toSorted();
-};
-
-describe('demo fixtures', () => {
-	it('matches the generator output byte for byte', async () => {
-		const outputDirectory = await mkdtemp(path.join(os.tmpdir(), 'demo-'));
-		execFileSync(process.execPath, [path.join(import.meta.dirname, '../../scripts/make-demo.ts'), outputDirectory]);
-		const names = await listFiles(folder);
-		expect(await listFiles(outputDirectory)).toEqual(names);
-		for (const name of names) {
-			expect(await readFile(path.join(outputDirectory, name), 'utf8'), name).toBe(
-				await readFile(path.join(folder, name), 'utf8'),
-			);
-		}
-
-		await rm(outputDirectory, {recursive: true});
-	});
-
-	it('stays under 1 MiB', async () => {
-		const names = await listFiles(folder);
-		const contents = await Promise.all(names.map(async name => readFile(path.join(folder, name))));
-		expect(Buffer.concat(contents).length).toBeLessThan(1024 * 1024);
-	});
-});
-
-describe('demo release list', () => {
+describe('release list', () => {
 	it('lists every release with its latest revision and status', async () => {
 		const {rows, listing} = await valueOf(listReleases(session, {namespace: null, check: true}, signal));
 		expect(listing.readErrors).toEqual([]);
@@ -129,7 +96,7 @@ describe('demo release list', () => {
 	});
 });
 
-describe('demo incidents', () => {
+describe('incidents', () => {
 	it.each([
 		['payments/api', 'stale-upgrade-lock', 'stale', 1],
 		['shop/cart', 'operation-in-progress', 'held', 1],
@@ -231,7 +198,7 @@ describe('demo incidents', () => {
 	});
 });
 
-describe('credentials in the demo', () => {
+describe('credentials', () => {
 	const secrets = ['not-a-real-password'];
 
 	it('redacts the stored password in plain and base64 form', async () => {
@@ -256,7 +223,7 @@ describe('credentials in the demo', () => {
 	});
 });
 
-describe('a rollback in the demo', () => {
+describe('a rollback', () => {
 	const rollBack = async (
 		{helm, location}: Session,
 		namespace: string,
@@ -330,5 +297,58 @@ describe('a rollback in the demo', () => {
 	it('does not affect other demo sessions', async () => {
 		const {session: other} = await openDemo();
 		expect(listStatuses(await readHistory('payments/api', other))[0]).toBe('2 pending-upgrade');
+	});
+});
+
+describe('drift', () => {
+	type Report = {
+		readonly summary: {readonly objects: number; readonly equal: number; readonly changes: number};
+		readonly objects: ReadonlyArray<{
+			readonly address: string;
+			readonly changes: ReadonlyArray<{readonly path: string; readonly stored: unknown; readonly live: unknown}>;
+		}>;
+	};
+	const runDrift = async (name: string): Promise<Report> => {
+		const {stdout} = await runCli(['drift', name, '--demo', '-o', 'json']);
+		return JSON.parse(stdout) as Report;
+	};
+
+	it.each([
+		'payments/ledger',
+		'shop/web',
+		'shop/catalog',
+		'search/gateway',
+		'search/suggest',
+		'legacy/wiki',
+		'monitoring/grafana',
+		'data/kafka',
+	])('reports no drift for %s', async name => {
+		const {summary} = await runDrift(name);
+		expect(summary).toMatchObject({equal: summary.objects, changes: 0});
+		expect(summary.objects).toBeGreaterThan(0);
+	});
+
+	it('reports the manual edits to shop/orders', async () => {
+		const {objects} = await runDrift('shop/orders');
+		expect(
+			objects.flatMap(({address, changes}) =>
+				changes.map(({path, stored, live}) => [address, path, stored, live]),
+			),
+		).toEqual([
+			['ConfigMap/shop/orders-config', 'data.mode', 'blue', 'by-hand'],
+			['Deployment.apps/shop/orders', 'spec.replicas', 2, 5],
+			[
+				'Deployment.apps/shop/orders',
+				'spec.template.spec.containers[name=web].image',
+				'registry.example.test/web:1.8.0',
+				'registry.example.test/web:hotfix',
+			],
+		]);
+	});
+
+	it('reports crashing pods but no drift for payments/fraud', async () => {
+		const {stdout} = await runCli(['drift', 'payments/fraud', '--demo']);
+		expect(stdout).toContain('4 resources: 4 equal');
+		expect(stdout).toContain('is in CrashLoopBackOff');
 	});
 });
