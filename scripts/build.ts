@@ -16,7 +16,7 @@ const {metafile} = await build({
 });
 
 await writeFile('distribution/licences.txt', await collectBundledLicenses(metafile));
-await cp('fixtures/scenarios/demo', 'distribution/demo', {recursive: true});
+await cp('fixtures/demo/recording', 'distribution/demo', {recursive: true});
 
 // Tests read the module graph to check what each command loads. It is not packaged.
 await writeFile('distribution/graph.json', JSON.stringify(metafile));

@@ -6,7 +6,7 @@ import {isApiObject, type JsonValue} from '../shared/json.ts';
 import {fail, ok, type Result} from '../shared/result.ts';
 
 /** Candidate locations relative to the bundle's entry point, its chunks and the source tree. */
-const demoFolderCandidates = ['demo', '../demo', '../../fixtures/scenarios/demo'];
+const demoFolderCandidates = ['demo', '../demo', '../../fixtures/demo/recording'];
 
 /** Throws if the demo is missing, which indicates a broken build. */
 export const findDemoFolder = (): string => {

@@ -133,6 +133,7 @@ export const createScenarioBackend = async (path: string, options: SessionOption
 };
 
 export const createDemoBackend = async (options: SessionOptions, services: LocalServices): Promise<Result<Backend>> => {
-	const live = await createScenarioBackend(findDemoFolder(), options, services);
+	const folder = options.environment['HELM_TRIAGE_DEMO_DIR'] ?? '';
+	const live = await createScenarioBackend(folder === '' ? findDemoFolder() : folder, options, services);
 	return live.ok ? ok(live.value.backend) : live;
 };

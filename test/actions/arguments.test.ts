@@ -116,7 +116,7 @@ describe('parseSuggestedCommand', () => {
 });
 
 const scenarios = readdirSync(path.join(import.meta.dirname, '../../fixtures/scenarios')).filter(
-	name => name !== 'demo',
+	name => name !== 'mixed-releases',
 );
 
 describe('suggested commands in recorded incidents', () => {

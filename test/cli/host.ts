@@ -37,8 +37,12 @@ export const createHost = ({
 		stdout: sink('stdout'),
 		stderr: sink('stderr'),
 		stdinIsTerminal: terminal,
-		// Keeps the developer's own config file out of the tests.
-		environment: {XDG_CONFIG_HOME: '/nowhere', ...environment},
+		// Keeps the developer's own config file and the shipped demo out of the tests.
+		environment: {
+			XDG_CONFIG_HOME: '/nowhere',
+			HELM_TRIAGE_DEMO_DIR: 'fixtures/scenarios/mixed-releases',
+			...environment,
+		},
 		readLine: async () => lines.shift() ?? null,
 		onStop(callback) {
 			stop = callback;

@@ -61,7 +61,7 @@ describe('the description of a failed revision', () => {
 
 it('ignores descriptions of successful and pending revisions', () => {
 	const scenarios = [
-		'demo',
+		'mixed-releases',
 		'conflict-helm4',
 		'two-deployed-helm3',
 		'rolled-back-over-lock-helm4',

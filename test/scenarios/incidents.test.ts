@@ -28,7 +28,7 @@ type HelmOutput = {
 };
 type Expected = {readonly row: string; readonly release: string; readonly helm: HelmOutput};
 
-const names = readdirSync(folder).filter(name => name !== 'demo');
+const names = readdirSync(folder).filter(name => name !== 'mixed-releases');
 const readExpected = (name: string): Expected =>
 	JSON.parse(readFileSync(path.join(folder, name, 'expected.json'), 'utf8')) as Expected;
 

@@ -19,7 +19,7 @@ type Expected = {
 	readonly refused: ReadonlyArray<{readonly stderr: string}>;
 };
 
-const names = readdirSync(folder).filter(name => name !== 'demo');
+const names = readdirSync(folder).filter(name => name !== 'mixed-releases');
 const readExpected = (name: string): Expected =>
 	JSON.parse(readFileSync(path.join(folder, name, 'expected.json'), 'utf8')) as Expected;
 const scenariosWithLogs = names.filter(name => readExpected(name).refused.length > 0);

@@ -18,7 +18,7 @@ import {createRealSession} from '../support/builders/session-options.ts';
 
 const folder = path.join(import.meta.dirname, '../../fixtures/scenarios');
 const {signal} = new AbortController();
-const names = readdirSync(folder).filter(name => name !== 'demo');
+const names = readdirSync(folder).filter(name => name !== 'mixed-releases');
 
 /** Matches doubled punctuation or spaces and leaked values such as `undefined`. */
 const malformedTextPattern = /[!.?]\.(?:\s|$)|[^\s.] {2,}\S|\bundefined\b|\bNaN\b|\[object /v;

@@ -24,10 +24,10 @@ afterEach(async () => {
 });
 
 const neverAborted = new AbortController().signal;
-const demoFolder = path.join(import.meta.dirname, '../../fixtures/scenarios/demo');
+const demoFolder = path.join(import.meta.dirname, '../../fixtures/scenarios/mixed-releases');
 
 const optionsWith = (options: Partial<SessionOptions>): SessionOptions =>
-	sessionOptions({environment: {HOME: home}, ...options});
+	sessionOptions({environment: {HOME: home, HELM_TRIAGE_DEMO_DIR: demoFolder}, ...options});
 
 const openSession = async (options: Partial<SessionOptions>): Promise<Session> =>
 	createRealSession(optionsWith(options));
@@ -128,7 +128,7 @@ describe('a session opened with --from', () => {
 		expect(session).toMatchObject({
 			backend: 'folder',
 			readOnly: true,
-			location: {context: 'demo', mark: 'snapshot of demo', allNamespaces: false},
+			location: {context: 'demo', mark: 'snapshot of mixed-releases', allNamespaces: false},
 		});
 		expect(await session.cluster!.identity(neverAborted)).toMatchObject({
 			ok: true,

@@ -20,8 +20,8 @@ export const sessionOptions = (options: Partial<SessionOptions> = {}): SessionOp
 	watchFor: null,
 	clientDead: null,
 	maxDecodedBytes: 64 * 1024 * 1024,
-	// Ignores the developer's own config file.
-	environment: {XDG_CONFIG_HOME: '/nowhere'},
+	// Ignores the developer's own config file and the shipped demo.
+	environment: {XDG_CONFIG_HOME: '/nowhere', HELM_TRIAGE_DEMO_DIR: 'fixtures/scenarios/mixed-releases'},
 	...options,
 });
 

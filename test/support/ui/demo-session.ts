@@ -37,11 +37,11 @@ const loadOnce = async (name: string): Promise<Scenario> => {
 	return scenario;
 };
 
-/** Creates a fresh in-memory session with a manual clock, from the demo or another scenario. */
+/** Creates a fresh in-memory session with a manual clock, from a folder in `fixtures/scenarios`. */
 export const demoSession = async (
 	changes: Partial<Session> = {},
 	edit: (scenario: Scenario) => Scenario = scenario => scenario,
-	name = 'demo',
+	name = 'mixed-releases',
 ): Promise<DemoSession> => {
 	const scenario = edit(await loadOnce(name));
 	const clock = manualClock();

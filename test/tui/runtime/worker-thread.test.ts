@@ -16,7 +16,11 @@ import {stoppedClock} from '../../support/contracts/stopped-clock.ts';
 const {signal} = new AbortController();
 
 const openDemo = async (): Promise<Session> => {
-	const opened = await openScenario('fixtures/scenarios/demo', sessionOptions({demo: true}), stoppedClock(0));
+	const opened = await openScenario(
+		'fixtures/scenarios/mixed-releases',
+		sessionOptions({demo: true}),
+		stoppedClock(0),
+	);
 	if (!opened.ok) {
 		throw new Error(opened.problem.message);
 	}
