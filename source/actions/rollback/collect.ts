@@ -14,7 +14,7 @@ import {isMapping} from '../../shared/json.ts';
 import {createProgressStep, forwardProgress, type AsyncTask, type ProgressStep} from '../../shared/progress.ts';
 import {fail, notRequested, toKnown, toUnknown, type MaybeKnown, type Result} from '../../shared/result.ts';
 import {refineRollbackTarget} from '../../triage/causes/recommend.ts';
-import {collectReleaseFacts} from '../../triage/collect.ts';
+import {collectReleaseFacts, type ReleaseFacts} from '../../triage/collect.ts';
 import {triage} from '../../triage/evaluate.ts';
 import {isRollbackHook} from '../plan/hooks.ts';
 import type {PlannedObject, RollbackPlan} from '../plan/types.ts';
@@ -276,19 +276,24 @@ async function* runRollbackPreflight(
  */
 export async function* planRollback(
 	session: Session,
-	{namespace, name, to, acknowledge, flags, keepPods = false}: RollbackInput,
+	input: RollbackInput,
 	signal: AbortSignal,
 ): AsyncTask<RollbackPlan> {
 	// Share cached reads so that the diagnosis and the plan see the same cluster state.
 	const cachedSession = createCachedSession(session);
 	const read = yield* forwardProgress(
-		collectReleaseFacts(session, {namespace, name, live: true}, signal, cachedSession),
+		collectReleaseFacts(session, {namespace: input.namespace, name: input.name, live: true}, signal, cachedSession),
 	);
-	if (!read.ok) {
-		return read;
-	}
+	return read.ok ? yield* planRollbackFromFacts(cachedSession, read.value, input, signal) : read;
+}
 
-	const {history, serverTime, facts: triageFacts} = read.value;
+/** Like `planRollback`, for facts that were collected through `session`. */
+export async function* planRollbackFromFacts(
+	session: CachedSession,
+	{history, serverTime, facts: triageFacts}: ReleaseFacts,
+	{name, to, acknowledge, flags, keepPods = false}: RollbackInput,
+	signal: AbortSignal,
+): AsyncTask<RollbackPlan> {
 	if (history.revisions.length === 0) {
 		return fail(
 			'not-found',
@@ -319,7 +324,7 @@ export async function* planRollback(
 	}
 
 	const facts = yield* collectRollbackFacts(
-		cachedSession,
+		session,
 		{
 			release,
 			history,
@@ -330,7 +335,7 @@ export async function* planRollback(
 			to: targetRevision,
 			recommendation,
 			owners: triageFacts.owners,
-			...(await findHelmForPlan(cachedSession, signal)),
+			...(await findHelmForPlan(session, signal)),
 			cluster: cluster.value,
 			helmFlags: location.helmFlags,
 			keepPods,
