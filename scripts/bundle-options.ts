@@ -1,4 +1,5 @@
 import type {BuildOptions} from 'esbuild';
+import {lazyImports} from './lazy-imports.ts';
 import {slimKubernetesClient} from './slim-kubernetes-client.ts';
 
 /** The esbuild options shared by the build and the benchmarks. */
@@ -18,5 +19,5 @@ export const bundleOptions = {
 	banner: {
 		js: 'import {createRequire as $createRequire} from "node:module";const require=$createRequire(import.meta.url);',
 	},
-	plugins: [slimKubernetesClient],
+	plugins: [slimKubernetesClient, lazyImports],
 } satisfies BuildOptions;

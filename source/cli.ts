@@ -1,5 +1,6 @@
 #!/usr/bin/env node
 /** Checks the Node version before importing anything that an older Node cannot parse. */
+import module from 'node:module';
 import process from 'node:process';
 
 const [major = 0, minor = 0] = process.versions.node.split('.').map(Number);
@@ -13,6 +14,12 @@ if (major < 20 || (major === 20 && minor < 18)) {
 	// The newest built-in that we use, `tls.getCACertificates`, came with Node 22.15 and 23.10.
 	if (major < 22 || (major < 24 && minor < 15)) {
 		await import('./polyfills.ts');
+	}
+
+	// The cache holds only compiled code. Node's default location is shared between users, and Node 20 has no cache.
+	if ('enableCompileCache' in module && process.env['HOME']?.startsWith('/') === true) {
+		const {getXdgDirectory} = await import('./shared/directories.ts');
+		module.enableCompileCache(getXdgDirectory(process.env, 'XDG_CACHE_HOME', '.cache'));
 	}
 
 	const {main} = await import('./cli/main.ts');

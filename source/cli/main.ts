@@ -14,19 +14,6 @@ export const main = async (argv: readonly string[], host: Host = createProcessHo
 		return 0;
 	}
 
-	const [{runWithAllCommands}, {createSession}, {createLocalSession}, {loadStandaloneConfig}] = await Promise.all([
-		import('./registry.ts'),
-		import('../startup/session.ts'),
-		import('../startup/local.ts'),
-		import('../startup/config.ts'),
-	]);
-	return runWithAllCommands(argv, host, {
-		compose: createSession,
-		composeLocal: createLocalSession,
-		composeConfig: loadStandaloneConfig,
-		async startInterface(session, options) {
-			const {startTui} = await import('../tui/start.tsx');
-			return startTui(session, options);
-		},
-	});
+	const {start} = await import('./start.ts');
+	return start(argv, host);
 };

@@ -2,7 +2,8 @@ import stringWidth from 'string-width';
 import wrapAnsi from 'wrap-ansi';
 import {joinSafeText, repeatSafeText, safeLiteral, splitSafeLines, type SafeText} from './safe-text.ts';
 
-const graphemeSegmenter = new Intl.Segmenter();
+/** Created on first use, because loading its Unicode data slows down start-up. */
+let graphemeSegmenter: Intl.Segmenter | undefined;
 const printableAsciiPattern = /^[\u{20}-\u{7E}]*$/v;
 
 /** ASCII and the symbols used by the UI. Each is one column wide and never combines with another. */
@@ -15,8 +16,14 @@ const isSingleWidthText = (text: string): boolean => singleWidthPattern.test(tex
 /** Measures one line in terminal columns. Wide characters count as two and combining marks as zero. */
 export const getDisplayWidth = (text: string): number => (isSingleWidthText(text) ? text.length : stringWidth(text));
 
-export const splitGraphemes = (text: string): string[] =>
-	printableAsciiPattern.test(text) ? [...text] : Array.from(graphemeSegmenter.segment(text), ({segment}) => segment);
+export const splitGraphemes = (text: string): string[] => {
+	if (isSingleWidthText(text)) {
+		return [...text];
+	}
+
+	graphemeSegmenter ??= new Intl.Segmenter();
+	return Array.from(graphemeSegmenter.segment(text), ({segment}) => segment);
+};
 
 /** Returns the longest prefix that fits in `columns`. */
 export const takeLeadingColumns = (text: SafeText, columns: number): SafeText => {

@@ -62,6 +62,15 @@ describe('lazy loading', () => {
 	});
 
 	it.each([
+		[['history', 'missing'], /source\/(?:actions\/rollback|tui|triage\/rules)\//v],
+		[['-n', 'shop', 'get', 'notes', 'missing'], /source\/(?:actions\/rollback|tui|triage\/rules)\//v],
+		[['triage', 'missing'], /source\/(?:actions\/rollback|tui)\//v],
+	])('loads only what %j needs', async (argv, unneeded) => {
+		const inputs = await listLoadedSources([...argv, '--from=fixtures/scenarios/argo-helm4'], 4);
+		expect(inputs.filter(name => unneeded.test(name))).toEqual([]);
+	});
+
+	it.each([
 		['decode', 'fixtures/records/orders-api.v7.deployed.secret.yaml', 0],
 		['explain', 'fixtures/errors/logs/helm4.txt', 3],
 	])('loads no UI, Kubernetes client or polyfill for %s', async (command, input, exitCode) => {

@@ -1,0 +1,25 @@
+/* eslint-disable require-unicode-regexp -- esbuild compiles filters as Go regular expressions, which have no `v` flag */
+import type {Plugin} from 'esbuild';
+
+/** An esbuild plugin that keeps expensive modules from being evaluated at start-up. */
+export const lazyImports: Plugin = {
+	name: 'lazy-imports',
+	setup({onResolve, onLoad}) {
+		// Importing a built-in reads all of its lazy exports, which loads undici for `node:http`. `require` does not.
+		onResolve({filter: /^node:(?:http|tls|crypto|util)$/}, ({path, kind}) =>
+			kind === 'import-statement' ? {path, namespace: 'required', sideEffects: false} : undefined,
+		);
+		onLoad({filter: /./, namespace: 'required'}, ({path}) => ({contents: `module.exports = require('${path}');`}));
+
+		// Each exports one function and loads Unicode segmentation data, which ASCII output does not need.
+		onResolve({filter: /^(?:string-width|wrap-ansi)$/}, ({path, importer, kind, resolveDir}) =>
+			kind === 'import-statement' && !importer.includes('node_modules')
+				? {path, namespace: 'on-first-call', sideEffects: false, pluginData: resolveDir}
+				: undefined,
+		);
+		onLoad({filter: /./, namespace: 'on-first-call'}, ({path, pluginData}) => ({
+			contents: `let loaded; export default (...args) => (loaded ??= require('${path}').default)(...args);`,
+			resolveDir: pluginData as string,
+		}));
+	},
+};
