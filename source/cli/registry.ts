@@ -2,9 +2,7 @@ import {listActions} from '../actions/registry.ts';
 import type {ExitCode} from '../shared/result.ts';
 import type {SessionFactories} from './call.ts';
 import type {CommandRegistry} from './command.ts';
-import {historyCommand} from './commands/history.ts';
-import {listCommand} from './commands/list.ts';
-import {showCommand} from './commands/show.ts';
+import {helmStyleCommands, inspectionCommands} from './inspection-commands.ts';
 import type {Host} from './output/host.ts';
 import {runCommandLine} from './run.ts';
 import {versionCommand} from './version.ts';
@@ -26,32 +24,9 @@ export const createActionCommands = (): CommandRegistry => ({
 	},
 });
 
-/**
- * The commands in help order. Small, frequently used ones are imported eagerly; the rest load on demand to keep startup
- * fast.
- */
+/** The commands in help order. */
 export const commands: CommandRegistry = {
-	async list() {
-		return listCommand;
-	},
-	async history() {
-		return historyCommand;
-	},
-	async show() {
-		return showCommand;
-	},
-	async diff() {
-		const {diffCommand} = await import('./commands/diff.ts');
-		return diffCommand;
-	},
-	async drift() {
-		const {driftCommand} = await import('./commands/drift.ts');
-		return driftCommand;
-	},
-	async triage() {
-		const {triage} = await import('./commands/triage.ts');
-		return triage;
-	},
+	...inspectionCommands,
 	...createActionCommands(),
 	async report() {
 		const {reportCommand} = await import('./commands/report.ts');
@@ -74,14 +49,7 @@ export const commands: CommandRegistry = {
 /** The main commands, plus those that mirror Helm's. */
 export const allCommands: CommandRegistry = {
 	...commands,
-	async status() {
-		const {status} = await import('./commands/triage.ts');
-		return status;
-	},
-	async get() {
-		const {getCommand} = await import('./commands/show.ts');
-		return getCommand;
-	},
+	...helmStyleCommands,
 	async completion() {
 		const {completion} = await import('./commands/completion.ts');
 		return completion;
