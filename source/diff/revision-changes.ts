@@ -1,0 +1,144 @@
+import type {Release} from '../helm/types.ts';
+import {splitManifest} from '../manifest/split.ts';
+import type {Redactor} from '../redact/types.ts';
+import {formatFieldPath} from '../shared/field-path.ts';
+import {formatCount} from '../shared/format.ts';
+import {isMapping, type JsonValue} from '../shared/json.ts';
+import {createValuesDiffRedactor} from './format.ts';
+import type {DiffChange} from './types.ts';
+import {compareValues} from './values.ts';
+
+type RevisionContent = Pick<Release, 'chart' | 'config' | 'manifest' | 'hooks'>;
+type ValueRedactor = Pick<Redactor, 'json' | 'fingerprint'>;
+type ImageChange = {readonly before: string; readonly after: string};
+
+const maxListedChanges = 2;
+const maxValueLength = 40;
+
+const splitDocuments = ({manifest, hooks}: RevisionContent): ReadonlySet<string> =>
+	new Set([...manifest.split(/^---/mv), ...hooks.map(hook => hook.manifest)].map(text => text.trim()));
+
+function* walkImages(value: JsonValue, path: string): Generator<readonly [path: string, image: string]> {
+	for (const [key, child] of typeof value === 'object' && value !== null ? Object.entries(value) : []) {
+		if (key === 'image' && typeof child === 'string') {
+			yield [path, child];
+		} else {
+			// Containers are matched by name, because adding one shifts the others.
+			const name = isMapping(child) ? child['name'] : null;
+			yield* walkImages(child, `${path}/${typeof name === 'string' ? name : key}`);
+		}
+	}
+}
+
+const indexImages = (documents: ReadonlySet<string>): ReadonlyMap<string, string> =>
+	new Map(
+		[...documents]
+			.filter(text => text.includes('image'))
+			.flatMap(text => splitManifest(text))
+			.filter(({kind}) => !['ConfigMap', 'Secret', 'CustomResourceDefinition'].includes(kind ?? ''))
+			.flatMap(({kind, namespace, name, value}) => [...walkImages(value, `${kind}/${namespace}/${name}`)]),
+	);
+
+/** Drops the repository if it did not change, and abbreviates digests. */
+function shortenImages(before: string, after: string): ImageChange {
+	const [oldParts, newParts] = [before, after].map(image => /^(.+?)[:@]([^\/]+)$/v.exec(image));
+	const abbreviate = (text: string): string => text.replace(/(sha256:[\da-f]{12})[\da-f]+/v, '$1');
+	return oldParts && newParts && oldParts[1] === newParts[1]
+		? {before: abbreviate(oldParts[2]!), after: abbreviate(newParts[2]!)}
+		: {before: abbreviate(before), after: abbreviate(after)};
+}
+
+function compareImages(removed: ReadonlySet<string>, added: ReadonlySet<string>): readonly ImageChange[] {
+	const oldImages = indexImages(removed);
+	return [...indexImages(added)].flatMap(([path, after]) => {
+		const before = oldImages.get(path) ?? after;
+		return before === after ? [] : [{before, after}];
+	});
+}
+
+/** Splits an added or removed map into its values, so that they can be named and counted. */
+function splitChange(change: DiffChange): readonly DiffChange[] {
+	const side = change.change === 'added' ? 'after' : 'before';
+	const value = change[side];
+	return change.change === 'changed' || !isMapping(value) || Object.keys(value).length === 0
+		? [change]
+		: Object.entries(value).flatMap(([key, child]) =>
+				splitChange({
+					...change,
+					path: [...change.path, key],
+					[side]: child,
+					locations: {...change.locations, [side]: [...(change.locations[side] ?? []), key]},
+				}),
+			);
+}
+
+const formatValue = (value: JsonValue): string =>
+	typeof value === 'string' && /^\S+$/v.test(value) ? value : JSON.stringify(value);
+
+function describeValue({path, change, before, after}: DiffChange): string {
+	const name = formatFieldPath(path);
+	// Quotes are all that distinguishes 1 from "1".
+	const format = formatValue(before) === formatValue(after) ? JSON.stringify : formatValue;
+	const [from, to] = [format(before), format(after)];
+	if (change === 'removed' || Math.max(from.length, to.length) > maxValueLength) {
+		return `${name} ${change}`;
+	}
+
+	return change === 'added' ? `${name} set to ${to}` : `${name} ${from} → ${to}`;
+}
+
+const repeatsImageChange = ({path, after}: DiffChange, images: readonly ImageChange[]): boolean =>
+	/image|tag$/iv.test(formatFieldPath(path)) &&
+	images.some(image => image.after.includes(formatValue(after)) && !image.before.endsWith(formatValue(after)));
+
+function describeValues(
+	values: {readonly before: JsonValue; readonly after: JsonValue},
+	images: readonly ImageChange[],
+	redactor: ValueRedactor,
+): readonly string[] {
+	const redact = createValuesDiffRedactor(redactor, {...values, computed: false});
+	const changes = [...compareValues(values.before, values.after, null)]
+		.flatMap(change => splitChange(change))
+		.filter(change => !repeatsImageChange(change, images));
+	return ['removed', 'changed', 'added'].flatMap(type => {
+		const group = changes.filter(({change}) => change === type);
+		return group.length > maxListedChanges
+			? [`${formatCount(group.length, 'value')} ${type}`]
+			: group.map(change => describeValue({...change, ...redact(change)}));
+	});
+}
+
+function describeChart(before: Release['chart'], after: Release['chart']): readonly string[] {
+	const [from, to] = [before, after].map(
+		({name, version}) => `${before.name === after.name ? '' : `${name ?? 'unnamed'} `}${version ?? 'unknown'}`,
+	);
+	return from === to ? [] : [`chart ${from} → ${to}`];
+}
+
+/**
+ * Says what a revision changed in a few phrases, such as `image 1.8.3 → 1.9.0`, `chart 2.3.1 → 2.4.0` and
+ * `3 values removed`. Returns none if nothing changed. Values are redacted.
+ *
+ * It parses only changed documents that mention an image, so it is cheap enough for a whole history.
+ */
+export function describeRevisionChanges(
+	before: RevisionContent,
+	after: RevisionContent,
+	redactor: ValueRedactor,
+): readonly string[] {
+	const [oldDocuments, newDocuments] = [splitDocuments(before), splitDocuments(after)];
+	const [removed, added] = [oldDocuments.difference(newDocuments), newDocuments.difference(oldDocuments)];
+	const images = compareImages(removed, added);
+	const imagePhrases = new Set(
+		images
+			.map(image => shortenImages(image.before, image.after))
+			.map(image => `image ${image.before} → ${image.after}`),
+	);
+	const phrases = [
+		...(imagePhrases.size > maxListedChanges ? [`${imagePhrases.size} images changed`] : imagePhrases),
+		...describeChart(before.chart, after.chart),
+		...describeValues({before: before.config, after: after.config}, images, redactor),
+	];
+	const resources = Math.max(removed.size, added.size);
+	return phrases.length === 0 && resources > 0 ? [`${formatCount(resources, 'resource')} changed`] : phrases;
+}
