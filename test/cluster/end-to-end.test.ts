@@ -3,10 +3,11 @@ import {mkdtempSync} from 'node:fs';
 import {readFile, rm, symlink, writeFile} from 'node:fs/promises';
 import {tmpdir} from 'node:os';
 import path from 'node:path';
-import {afterAll, beforeAll, describe, expect, it, vi} from 'vitest';
+import {afterAll, beforeAll, describe, expect, it} from 'vitest';
 import {helmHistory} from './harness/helm-history.ts';
-import {copyProject, installTarball, runAsUser} from './harness/package.ts';
+import {copyProject, installTarball} from './harness/package.ts';
 import {inTrial, isOwnCluster} from './harness/start-trial.ts';
+import {openTerminal} from './harness/terminal.ts';
 import {chart, majors, type Trial} from './harness/trial.ts';
 import {killedUpgrade} from './incidents/locks.ts';
 
@@ -33,44 +34,6 @@ const writeKubeconfig = async (trial: Trial): Promise<string> => {
 	const file = path.join(trial.home, 'kubeconfig');
 	await writeFile(file, JSON.stringify({...config, users: [{name, user: {exec}}]}), {mode: 0o600});
 	return file;
-};
-
-/** Starts a command in a dedicated tmux server, which is stopped when the test ends. */
-const openTerminal = async (trial: Trial, command: readonly string[]) => {
-	const env = {HOME: trial.home, XDG_STATE_HOME: trial.home, XDG_CONFIG_HOME: trial.home};
-	const tmux = async (...arguments_: string[]): Promise<string> => {
-		const {stdout} = await runAsUser('tmux', ['-u', '-S', path.join(trial.home, 'tmux'), ...arguments_], {
-			cwd: trial.home,
-			env,
-		});
-		return stdout;
-	};
-
-	await tmux(
-		'new-session',
-		'-d',
-		'-x',
-		'80',
-		'-y',
-		'24',
-		'sh',
-		'-c',
-		'"$@"; echo "exit code $?"; read -r _',
-		'sh',
-		...command,
-	);
-	trial.atEnd(async () => tmux('kill-server'));
-	return {
-		press: async (...keys: string[]) => tmux('send-keys', ...keys),
-		async waitFor(text: string | RegExp) {
-			await vi.waitFor(
-				async () => {
-					expect(await tmux('capture-pane', '-p')).toMatch(text);
-				},
-				{timeout: 60_000, interval: 200},
-			);
-		},
-	};
 };
 
 describe.runIf(isOwnCluster())('a copy installed from the tarball', () => {
