@@ -11,7 +11,7 @@ export const bundleOptions = {
 	target: 'node20',
 	minify: true,
 	jsx: 'automatic',
-	external: ['react-devtools-core'],
+	external: ['react-devtools-core', 'pg-native'],
 	legalComments: 'none',
 	// React's development build doubles the cost of each frame.
 	define: {'process.env.NODE_ENV': '"production"'},

@@ -24,6 +24,13 @@ export const compareResourceVersions = (left: string | null, right: string | nul
 
 export type StorageDriver = 'secret' | 'configmap' | 'sql';
 
+export const recordKindsByDriver = {secret: 'Secret', configmap: 'ConfigMap', sql: 'SQLRow'} as const;
+export const driversByRecordKind = {Secret: 'secret', ConfigMap: 'configmap', SQLRow: 'sql'} as const;
+
+export type RecordKind = keyof typeof driversByRecordKind;
+
+export const isRecordKind = (kind: string | null): kind is RecordKind => Object.hasOwn(driversByRecordKind, kind ?? '');
+
 /** One entry of `metadata.managedFields`, without its field set. */
 export type FieldManagerEntry = {
 	readonly manager: string;
@@ -34,11 +41,11 @@ export type FieldManagerEntry = {
 };
 
 /**
- * The metadata of the Secret or ConfigMap that stores a release record. Its labels may disagree with the record body.
+ * The metadata of the Secret, ConfigMap or SQL row that stores a release record. Its labels may disagree with the body.
  */
 export type StoredObject = {
 	readonly driver: StorageDriver;
-	readonly kind: 'Secret' | 'ConfigMap';
+	readonly kind: RecordKind;
 	readonly namespace: string | null;
 	readonly name: string;
 	/** Null in files without server metadata, where `origin` identifies the object instead. */
@@ -95,7 +102,7 @@ export const parseFieldManagerEntries = (metadata: ApiObject): readonly FieldMan
  */
 export const parseStoredObject = (
 	value: unknown,
-	kindHint: 'Secret' | 'ConfigMap',
+	kindHint: RecordKind,
 	origin: string | null = null,
 ): StoredObject | null => {
 	if (!isApiObject(value)) {
@@ -109,15 +116,15 @@ export const parseStoredObject = (
 	}
 
 	const declaredKind = getStringField(value, 'kind');
-	const kind = declaredKind === 'Secret' || declaredKind === 'ConfigMap' ? declaredKind : kindHint;
+	const kind = isRecordKind(declaredKind) ? declaredKind : kindHint;
 	return {
-		driver: kind === 'Secret' ? 'secret' : 'configmap',
+		driver: driversByRecordKind[kind],
 		kind,
 		namespace: getNonEmptyStringField(metadata, 'namespace'),
 		name,
 		uid: getNonEmptyStringField(metadata, 'uid'),
 		resourceVersion: getNonEmptyStringField(metadata, 'resourceVersion'),
-		type: kind === 'Secret' ? getNonEmptyStringField(value, 'type') : null,
+		type: kind === 'ConfigMap' ? null : getNonEmptyStringField(value, 'type'),
 		labels: getStringMapField(metadata, 'labels'),
 		annotations: getStringMapField(metadata, 'annotations'),
 		createdAt: getStringField(metadata, 'creationTimestamp'),

@@ -1,3 +1,4 @@
+import type {StorageDriver} from '../kubernetes/object-metadata.ts';
 import type {FileSystem} from '../audit/types.ts';
 import type {Config} from '../config/types.ts';
 import type {HelmRunner} from '../helm/types.ts';
@@ -36,7 +37,7 @@ export type ClusterLocation = {
 export type Session = {
 	readonly backend: 'cluster' | 'folder' | 'demo';
 	readonly location: ClusterLocation;
-	readonly driver: 'secret' | 'configmap' | null;
+	readonly driver: StorageDriver | null;
 	readonly store: ReleaseStore;
 	/** Null for offline input and in read-only mode. */
 	readonly writer: ReleaseRecordWriter | null;

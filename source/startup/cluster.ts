@@ -3,7 +3,7 @@ import type {HelmRunner} from '../helm/types.ts';
 import {embedCertificateAuthority} from '../kubernetes/auth/login.ts';
 import {createKubernetesCluster} from '../kubernetes/cluster.ts';
 import {createDiscoveryCache} from '../kubernetes/discovery.ts';
-import {connect} from '../kubernetes/http/connection.ts';
+import {connect, type Connection} from '../kubernetes/http/connection.ts';
 import type {TerminalSharing} from '../kubernetes/http/options.ts';
 import {resolveKubernetesTarget} from '../kubernetes/kubeconfig/context.ts';
 import {createHelmKubeconfig} from '../kubernetes/kubeconfig/helm-connection.ts';
@@ -36,6 +36,38 @@ const createLazyHelmRunner = (load: () => Promise<HelmRunner>): HelmRunner => {
 			return yield* runner.run(arguments_, signal);
 		},
 	};
+};
+
+type Storage = Pick<Backend, 'store' | 'writer'>;
+
+const openKubernetesStorage = (connection: Connection, driver: 'secret' | 'configmap', namespace: string): Storage => {
+	const store = createKubernetesReleaseStore(connection, {driver, namespace});
+	return {store, writer: createKubernetesReleaseWriter(connection, store)};
+};
+
+/** Helm runs with a copy of the same environment, so it connects to the same database. */
+const openSqlStorage = async (
+	{environment, requestTimeout}: SessionOptions,
+	redactor: LocalServices['redactor'],
+): Promise<Result<Storage>> => {
+	const [{readDatabaseSettings}, {openDatabase}, {createSqlReleaseStore, createSqlReleaseWriter}] = await Promise.all(
+		[
+			import('../release/storage/sql/settings.ts'),
+			import('../release/storage/sql/database.ts'),
+			import('../release/storage/sql/store.ts'),
+		],
+	);
+	const settings = readDatabaseSettings(environment);
+	if (!settings.ok) {
+		return settings;
+	}
+
+	if (settings.value.password !== undefined) {
+		redactor.learn(settings.value.password);
+	}
+
+	const query = openDatabase(settings.value, requestTimeout);
+	return ok({store: createSqlReleaseStore(query), writer: createSqlReleaseWriter(query)});
 };
 
 /**
@@ -91,14 +123,20 @@ export const createClusterBackend = async (
 		return credential;
 	}
 
-	const store = createKubernetesReleaseStore(connection.value, {driver, namespace});
+	const storage =
+		driver === 'sql'
+			? await openSqlStorage(options, redactor)
+			: ok(openKubernetesStorage(connection.value, driver, namespace));
+	if (!storage.ok) {
+		return storage;
+	}
+
 	const kinds = createDiscoveryCache(connection.value);
 	return ok({
 		backend: 'cluster',
 		location: {context, server, namespace, allNamespaces, mark: null, helmFlags: helmConnection.arguments},
 		driver,
-		store,
-		writer: createKubernetesReleaseWriter(connection.value, store),
+		...storage.value,
 		objects: createKubernetesObjectWriter(connection.value, kinds),
 		cluster: createKubernetesCluster(connection.value, location.value, kinds),
 		terminal,

@@ -95,6 +95,10 @@ export const createScenarioBackend = async (path: string, options: SessionOption
 	}
 
 	const {driver, recording} = opened.value;
+	if (driver === 'sql') {
+		return fail('driver-unsupported', 'The demo has no SQL database.', 'Remove --driver.');
+	}
+
 	if (recording === null) {
 		return fail(
 			'input-unreadable',

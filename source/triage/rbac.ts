@@ -68,8 +68,16 @@ export const listRequiredPermissions = (
 	): RequiredPermission => ({verb, resource, namespace: scope, needed: 'rollback', without: impact});
 	const checkedKinds = kinds.slice(0, maxCheckedKinds);
 	return [
-		requireForTriage('list', records, 'which releases and revisions exist'),
-		requireForTriage('get', records, 'what a revision contains and whether its status label is correct'),
+		...(driver === 'sql'
+			? []
+			: [
+					requireForTriage('list', records, 'which releases and revisions exist'),
+					requireForTriage(
+						'get',
+						records,
+						'what a revision contains and whether its status label is correct',
+					),
+				]),
 		...checkedKinds.map(kind =>
 			requireForTriage(
 				'get',
@@ -81,7 +89,7 @@ export const listRequiredPermissions = (
 		requireForTriage('list', 'pods', 'why a resource is not ready, and whether a pod is running Helm'),
 		requireForTriage('get', 'pods/log', 'what a failing container last logged'),
 		requireForTriage('list', 'events', 'which warning events were recorded'),
-		...['create', 'update', 'delete'].map(verb =>
+		...(driver === 'sql' ? [] : ['create', 'update', 'delete']).map(verb =>
 			requireForRollback(verb, records, `whether Helm can ${verb} release records with your credentials`),
 		),
 		...checkedKinds.map(kind =>

@@ -1,3 +1,4 @@
+import type {StorageDriver} from '../../kubernetes/object-metadata.ts';
 import {isResourceAddress} from '../../manifest/address.ts';
 import {buildHistory} from '../../release/history/build.ts';
 import {createCachedSession} from '../../session/cache.ts';
@@ -52,7 +53,7 @@ const resolveAdoptingRelease = (
 
 const createEmptyAdoptingRelease = (
 	{namespace, name}: ReleaseQuery,
-	driver: 'secret' | 'configmap',
+	driver: StorageDriver,
 ): Omit<AdoptingRelease, 'hint'> => ({
 	history: buildHistory({namespace, name, revision: null, driver}, []),
 	owners: [],

@@ -1,3 +1,4 @@
+import {recordKindsByDriver} from '../../kubernetes/object-metadata.ts';
 import type {AuditEntry} from '../../audit/entries.ts';
 import type {Recommendation} from '../../release/history/rollback-target.ts';
 import type {LockVerdict} from '../../release/history/types.ts';
@@ -18,7 +19,7 @@ const listUninstallRecordDeletions = ({action, release, cluster, prunes}: Plan):
 				.map(({name}) => ({
 					subject: 'record',
 					object: formatRecordAddress({
-						kind: release.driver === 'configmap' ? 'ConfigMap' : 'Secret',
+						kind: recordKindsByDriver[release.driver],
 						namespace: release.namespace ?? cluster.namespace,
 						name,
 					}),

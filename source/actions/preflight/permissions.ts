@@ -33,13 +33,15 @@ const getPatchPermission = (
 	kinds: readonly MissingRightsServedKind[],
 ): WritePermission | null => {
 	if (patch.subject === 'record') {
-		return {
-			verb: recordVerbs[patch.operation],
-			group: '',
-			resource: getStorageResource(driver),
-			namespace,
-			object: patch.object,
-		};
+		return driver === 'sql'
+			? null
+			: {
+					verb: recordVerbs[patch.operation],
+					group: '',
+					resource: getStorageResource(driver),
+					namespace,
+					object: patch.object,
+				};
 	}
 
 	const {apiVersion, kind, namespace: targetNamespace}: ObjectName = patch.target;
@@ -120,7 +122,7 @@ const buildResourceAccessChecks = (
 };
 
 const buildRecordAccessChecks = ({records, driver, namespace}: HelmOperations): readonly HelmAccessCheck[] =>
-	records.map(verb => ({
+	(driver === 'sql' ? [] : records).map(verb => ({
 		verb,
 		address: null,
 		right: {verb, group: '', resource: getStorageResource(driver), namespace},

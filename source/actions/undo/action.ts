@@ -30,7 +30,7 @@ const getBackupRelease = ({release: {namespace, name, driver}}: Backup['plan']):
 	namespace,
 	name,
 	revision: null,
-	driver: driver === 'configmap' ? 'configmap' : 'secret',
+	driver: driver === 'configmap' || driver === 'sql' ? driver : 'secret',
 });
 
 /** Reads the current state of the resources that the backed-up action modified. */
@@ -66,7 +66,16 @@ export async function* planUndo(
 	}
 
 	const {backup, records} = read.value;
-	const history = yield* loadHistoryOrEmpty(session, getBackupRelease(backup.plan), signal);
+	const reference = getBackupRelease(backup.plan);
+	if (session.backend === 'cluster' && (reference.driver === 'sql') !== (session.driver === 'sql')) {
+		return fail(
+			'plan-stopped',
+			`Backup ${id} was made with the ${reference.driver} storage driver.`,
+			`Run the command again with --driver=${reference.driver}.`,
+		);
+	}
+
+	const history = yield* loadHistoryOrEmpty(session, reference, signal);
 	if (!history.ok) {
 		return history;
 	}

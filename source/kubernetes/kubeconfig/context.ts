@@ -1,3 +1,4 @@
+import type {StorageDriver} from '../object-metadata.ts';
 import path from 'node:path';
 import {fail, ok, type Result} from '../../shared/result.ts';
 import {chooseContext, readKubeconfigOverrides, resolveAccess, validateAccess, type ClusterAccess} from './access.ts';
@@ -12,24 +13,25 @@ import {
 	type KubeconfigSource,
 } from './load.ts';
 
-const storageDriverAliases: Readonly<Record<string, 'secret' | 'configmap'>> = {
+const storageDriverAliases: Readonly<Record<string, StorageDriver>> = {
 	'': 'secret',
 	secret: 'secret',
 	secrets: 'secret',
 	configmap: 'configmap',
 	configmaps: 'configmap',
+	sql: 'sql',
 };
 
 /**
  * Resolves the storage driver from `--driver`, then `HELM_DRIVER`, defaulting to Secrets.
  *
  * Helm accepts exactly these case-sensitive spellings (`pkg/action/action.go`, verified on 3.22.0 and 4.3.1). Fails
- * with `driver-unsupported` for unknown drivers and for `sql` and `memory`, which store releases outside the cluster.
+ * with `driver-unsupported` for unknown drivers and for `memory`.
  */
 export const resolveDriver = (
 	flag: string | null,
 	environment: Readonly<Record<string, string | undefined>>,
-): Result<'secret' | 'configmap'> => {
+): Result<StorageDriver> => {
 	const driverName = flag ?? environment['HELM_DRIVER'] ?? '';
 	const settingName = flag === null ? 'HELM_DRIVER' : '--driver';
 	const driver =
@@ -40,33 +42,14 @@ export const resolveDriver = (
 		return ok(driver);
 	}
 
-	const hint = 'If the releases are in the cluster, pass --driver secret or --driver configmap.';
-	switch (driverName) {
-		case 'sql': {
-			return fail(
-				'driver-unsupported',
-				`${settingName} is sql: Helm keeps these releases in a PostgreSQL database, which helm-triage cannot read yet.`,
-				hint,
-			);
-		}
-
-		case 'memory': {
-			return fail(
-				'driver-unsupported',
-				`${settingName} is memory: Helm keeps these releases in its own process, so there is nothing to read.`,
-				hint,
-			);
-		}
-
-		default: {
-			return fail(
-				'driver-unsupported',
-				`${settingName} is "${driverName}", which is not a Helm storage driver. ` +
+	return fail(
+		'driver-unsupported',
+		driverName === 'memory'
+			? `${settingName} is memory: Helm keeps these releases in its own process, so there is nothing to read.`
+			: `${settingName} is "${driverName}", which is not a Helm storage driver. ` +
 					'Helm accepts secret, secrets, configmap, configmaps, memory and sql.',
-				hint,
-			);
-		}
-	}
+		'If the releases are in the cluster, pass --driver secret or --driver configmap.',
+	);
 };
 
 type Environment = Readonly<Record<string, string | undefined>>;
@@ -91,7 +74,7 @@ export type KubernetesTarget = {
 	readonly namespace: string;
 	/** Whether lists cover all readable namespaces. */
 	readonly allNamespaces: boolean;
-	readonly driver: 'secret' | 'configmap';
+	readonly driver: StorageDriver;
 	/** The name of the kubeconfig user, if any. */
 	readonly user: string | null;
 	/** Absolute paths of the loaded kubeconfig files. */

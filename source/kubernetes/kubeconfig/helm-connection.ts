@@ -1,4 +1,5 @@
 /** Describes the session's connection as a kubeconfig, so that Helm never reads the user's own. */
+import type {StorageDriver} from '../object-metadata.ts';
 import {Buffer} from 'node:buffer';
 import process from 'node:process';
 import type {HelmKubeconfig} from '../../helm/types.ts';
@@ -198,7 +199,7 @@ type HelmConnectionInput = {
 	readonly environment: Readonly<Record<string, string | undefined>>;
 	readonly overrides: KubeconfigOverrides;
 	readonly context: string | null;
-	readonly driver: 'secret' | 'configmap';
+	readonly driver: StorageDriver;
 	readonly kubeconfigFlag: string | null;
 	/** Absolute paths of the loaded files. Empty in a pod without a kubeconfig. */
 	readonly kubeconfigFiles: readonly string[];

@@ -4,6 +4,7 @@ import {
 	getRecordCacheKey,
 	type StoredObject,
 	type StoredRecord,
+	type StorageDriver,
 } from '../../kubernetes/object-metadata.ts';
 import {isRecordInScope} from '../../release/history/identity.ts';
 import {describeSkippedFiles, saveRecordsHint} from '../../release/input/parse-input.ts';
@@ -14,7 +15,7 @@ import {findLatestTime, type FolderIndex, type IndexedFile} from './index.ts';
 import {describeFile, type DumpFile} from './source.ts';
 
 /** Wraps a store so that it lists only the records of one storage driver. */
-export const filterDriver = (store: ReleaseStore, driver: 'secret' | 'configmap'): ReleaseStore => {
+export const filterDriver = (store: ReleaseStore, driver: StorageDriver): ReleaseStore => {
 	const filterListing = <T extends {readonly objects: ReadonlyArray<{readonly driver: string}>}>(listing: T): T => ({
 		...listing,
 		objects: listing.objects.filter(object => object.driver === driver),

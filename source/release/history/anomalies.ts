@@ -230,7 +230,10 @@ const describeLargestParts = ({record}: RecordSummary): string => {
  * (verified on Helm 3 and 4). Pruning does not help, because the limit is per record.
  */
 const findRecordsNearSizeLimit = (summaries: readonly RecordSummary[]): readonly Anomaly[] => {
-	const found = summaries.filter(summary => getPayloadSize(summary) >= sizeWarningRatios[1]! * maxRecordBytes);
+	const found = summaries.filter(
+		summary =>
+			summary.record.object.driver !== 'sql' && getPayloadSize(summary) >= sizeWarningRatios[1]! * maxRecordBytes,
+	);
 	const [largest] = found.toSorted((a, b) => getPayloadSize(b) - getPayloadSize(a));
 	if (largest === undefined) {
 		return [];

@@ -26,11 +26,19 @@ export const getLastFieldManager = (object: StoredObject): FieldManagerEntry | n
 	object.writers.toReversed().toSorted((a, b) => (parseTimestamp(b.time) ?? 0) - (parseTimestamp(a.time) ?? 0))[0] ??
 	null;
 
+/** The SQL driver has no managedFields, but it keeps its two time columns accurate. */
+const getSqlWriteTime = ({labels}: StoredObject): number =>
+	1000 * Math.max(Number(labels['createdAt'] ?? 0), Number(labels['modifiedAt'] ?? 0));
+
 /** Returns when Helm or a Helm SDK tool last changed the record, in epoch milliseconds, or null if unknown. */
 export const getLastHelmWriteTime = (object: StoredObject): number | null =>
-	findMaxOrNull(
-		object.writers.filter(({manager}) => isHelmRecordManager(manager)).map(({time}) => parseTimestamp(time)),
-	);
+	object.driver === 'sql'
+		? getSqlWriteTime(object)
+		: findMaxOrNull(
+				object.writers
+					.filter(({manager}) => isHelmRecordManager(manager))
+					.map(({time}) => parseTimestamp(time)),
+			);
 
 /**
  * Returns the server time of the record's last change, or of its creation.
@@ -38,4 +46,6 @@ export const getLastHelmWriteTime = (object: StoredObject): number | null =>
  * revision inherits `modifiedAt` and an update loses `createdAt` (helm/helm issue 32404; verified on 3.22.0 and 4.3.1).
  */
 export const getLastModifiedTime = (object: StoredObject): number | null =>
-	findMaxOrNull([parseTimestamp(object.createdAt), ...object.writers.map(({time}) => parseTimestamp(time))]);
+	object.driver === 'sql'
+		? getSqlWriteTime(object)
+		: findMaxOrNull([parseTimestamp(object.createdAt), ...object.writers.map(({time}) => parseTimestamp(time))]);

@@ -1,9 +1,15 @@
 import {Buffer} from 'node:buffer';
-import {parseStoredObject, type StoredObject, type StoredRecord} from '../../kubernetes/object-metadata.ts';
+import {
+	driversByRecordKind,
+	parseStoredObject,
+	type RecordKind,
+	type StoredObject,
+	type StoredRecord,
+} from '../../kubernetes/object-metadata.ts';
 import {createJsonCursor, skipJsonValue, skipJsonWhitespace} from '../../shared/go-json/reader.ts';
 import {nestingTooDeepMessage, parseHelmYaml} from '../../shared/go-yaml/read.ts';
 import {getObjectField, getStringField, isApiObject, type ApiObject} from '../../shared/json.ts';
-import {detectRecordKind, getRecordPayload, type RecordKind} from '../record/storage-object.ts';
+import {detectRecordKind, getRecordPayload} from '../record/storage-object.ts';
 
 /** An object found in a file, with its source text, its location and the kind implied by its List. */
 type ExtractedObject = {
@@ -228,7 +234,7 @@ export type ParsedObjectDump = {
 
 /** An object without a name can still contain a release payload. It is identified by its origin instead. */
 const createUnnamedStoredObject = (kind: RecordKind, origin: string): StoredObject => ({
-	driver: kind === 'Secret' ? 'secret' : 'configmap',
+	driver: driversByRecordKind[kind],
 	kind,
 	namespace: null,
 	name: '',

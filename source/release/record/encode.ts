@@ -21,11 +21,11 @@ const gzipUnknownOs = 0xff;
  * Encodes release JSON as Helm does: gzip level 9 with Go's header (no name or time), then base64. Fails if the payload
  * exceeds the API server's limit, where Helm reports `Too long: may not be more than 1048576 bytes`.
  */
-export const encodeRelease = (json: string): EncodeReleaseResult => {
+export const encodeRelease = (json: string, maxBytes = maxPayloadBytes): EncodeReleaseResult => {
 	const bytes = gzipSync(Buffer.from(json), {level: 9, mtime: 0});
 	bytes[gzipOsByteOffset] = gzipUnknownOs;
 	const payload = Buffer.from(bytes.buffer, bytes.byteOffset, bytes.length).toString('base64');
-	return payload.length > maxPayloadBytes ? {ok: false, bytes: payload.length} : {ok: true, payload};
+	return payload.length > maxBytes ? {ok: false, bytes: payload.length} : {ok: true, payload};
 };
 
 export type RecordChanges = {readonly body: readonly JsonChange[]; readonly labels: Readonly<Record<string, string>>};
@@ -45,7 +45,7 @@ export const rewriteRecord = (
 	{object, json}: Pick<StoredRecord, 'object'> & {readonly json: string},
 	{body, labels}: RecordChanges,
 ): RewriteRecordResult => {
-	const encoded = encodeRelease(rewriteJson(json, body));
+	const encoded = encodeRelease(rewriteJson(json, body), object.driver === 'sql' ? Infinity : maxPayloadBytes);
 	return encoded.ok
 		? {
 				ok: true,

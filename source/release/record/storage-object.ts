@@ -1,5 +1,10 @@
 import {Buffer} from 'node:buffer';
-import type {StorageDriver, StoredObject} from '../../kubernetes/object-metadata.ts';
+import {
+	isRecordKind,
+	type RecordKind,
+	type StorageDriver,
+	type StoredObject,
+} from '../../kubernetes/object-metadata.ts';
 import {getObjectField, getStringField, getStringMapField, type ApiObject} from '../../shared/json.ts';
 import type {Helm2Metadata} from './types.ts';
 
@@ -11,7 +16,7 @@ const payloadKey = 'release';
  * As on the API server, a Secret's `stringData` overrides `data` and is base64-encoded. Helm does not read a
  * ConfigMap's `binaryData`.
  */
-export const getRecordPayload = (value: ApiObject, kind: 'Secret' | 'ConfigMap'): string | null => {
+export const getRecordPayload = (value: ApiObject, kind: RecordKind): string | null => {
 	const stringDataPayload =
 		kind === 'Secret' ? getStringField(getObjectField(value, 'stringData'), payloadKey) : null;
 	return stringDataPayload === null
@@ -61,8 +66,6 @@ export const readHelm2Metadata = ({labels, name}: StoredObject): Helm2Metadata =
 	};
 };
 
-export type RecordKind = 'Secret' | 'ConfigMap';
-
 /** Every payload written by Helm 3 or 4 starts with the gzip magic bytes, base64-encoded once or twice. */
 const base64GzipPattern = /^\s*H4sI/v;
 const doubleBase64GzipPattern = /^\s*SDRzS/v;
@@ -97,7 +100,7 @@ const inferRecordKind = (value: ApiObject): RecordKind =>
  */
 export const detectRecordKind = (value: ApiObject, kindHint: string | null): RecordKind | null => {
 	const kind = getStringField(value, 'kind') ?? kindHint;
-	if (kind === 'Secret' || kind === 'ConfigMap') {
+	if (isRecordKind(kind)) {
 		return hasRecordMetadata(value) || isGzipPayload(getRecordPayload(value, kind)) ? kind : null;
 	}
 

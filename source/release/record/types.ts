@@ -1,5 +1,5 @@
 import type {Release} from '../../helm/types.ts';
-import type {StorageDriver} from '../../kubernetes/object-metadata.ts';
+import type {RecordKind, StorageDriver} from '../../kubernetes/object-metadata.ts';
 
 /** The encoding layers of a stored release record, outermost first. */
 export type EncodingLayer = 'object' | 'outer-base64' | 'base64' | 'gzip' | 'json' | 'release';
@@ -70,7 +70,7 @@ export type Helm2Metadata = {
 /** Everything that could be decoded from a record. `fault` is the decode error, if any. */
 export type DecodedRecord = {
 	readonly object: {
-		readonly kind: 'Secret' | 'ConfigMap' | null;
+		readonly kind: RecordKind | null;
 		readonly namespace: string | null;
 		readonly name: string | null;
 	};

@@ -46,7 +46,7 @@ const mergeRecordLists = (first: readonly StoredObject[], second: readonly Store
 	return joined;
 };
 
-type RecordStorageKind = 'Secret' | 'ConfigMap';
+type RecordStorageKind = StoredObject['kind'];
 
 /** The Secret or ConfigMap collection that stores release records. A null namespace means all namespaces. */
 export const getRecordResource = (kind: RecordStorageKind, namespace: string | null): ResourceCollection => ({

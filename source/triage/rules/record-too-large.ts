@@ -78,7 +78,7 @@ const checkSizeNearLimit = (
 ): Pick<Finding, 'severity' | 'confidence' | 'title' | 'meaning' | 'evidence'> | null => {
 	const [newest] = sizes;
 	const percent = newest === undefined ? 0 : toPercentOfLimit(newest.size);
-	return newest === undefined || percent < sizeInfoPercent
+	return newest === undefined || percent < sizeInfoPercent || facts.history.release.driver === 'sql'
 		? null
 		: {
 				severity: percent >= sizeWarningPercent ? 'warning' : 'info',

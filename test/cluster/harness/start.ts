@@ -34,7 +34,7 @@ export type RunningCluster = {
 	readonly stop: () => Promise<void>;
 };
 
-const findFreePort = async (): Promise<number> =>
+export const findFreePort = async (): Promise<number> =>
 	new Promise((resolve, reject) => {
 		const server = createServer();
 		server.once('error', reject);

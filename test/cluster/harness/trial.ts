@@ -40,7 +40,7 @@ export type Trial = {
 	/** Runs Helm. Throws with its output on failure, unless `mayFail` is set. */
 	readonly helm: (major: Major, arguments_: readonly string[], options?: RunOptions) => Promise<CommandResult>;
 	/** Starts Helm in the background. */
-	readonly startHelm: (major: Major, arguments_: readonly string[]) => RunningHelm;
+	readonly startHelm: (major: Major, arguments_: readonly string[], options?: RunOptions) => RunningHelm;
 	readonly kubectl: (arguments_: readonly string[], options?: RunOptions) => Promise<CommandResult>;
 	/** Deletes Helm's API discovery cache. */
 	readonly forgetDiscovery: () => Promise<void>;
@@ -120,9 +120,9 @@ export const openTrial = async (programs: Programs, kubeconfig: string): Promise
 
 			return result;
 		},
-		startHelm(major, arguments_) {
+		startHelm(major, arguments_, options) {
 			const child = execa(program(major), [...arguments_, `--namespace=${namespace}`], {
-				env: environment,
+				env: {...environment, ...options?.environment},
 				extendEnv: false,
 				reject: false,
 			});

@@ -376,11 +376,11 @@ describe('storage driver selection', () => {
 		expect(resolveTarget({kubeconfig: one, driver: 'configmap'}, {HELM_DRIVER: 'sql'}).driver).toBe('configmap');
 	});
 
-	it.each(['sql', 'memory', 'Secret', 'bogus'])('rejects the unsupported driver %s', driverName => {
+	it.each(['memory', 'Secret', 'bogus'])('rejects the unsupported driver %s', driverName => {
 		const resolved = resolve({kubeconfig: one}, {HELM_DRIVER: driverName});
 		expect(resolved).toMatchObject({ok: false, problem: {code: 'driver-unsupported'}});
 		expect(resolved.ok ? '' : resolved.problem.message).toContain(
-			`HELM_DRIVER is ${['sql', 'memory'].includes(driverName) ? driverName : `"${driverName}"`}`,
+			`HELM_DRIVER is ${driverName === 'memory' ? driverName : `"${driverName}"`}`,
 		);
 	});
 });

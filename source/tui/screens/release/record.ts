@@ -97,7 +97,7 @@ const formatEncodingLayers = ({record: {decoded}}: Revision): readonly TonedText
 /** The API server's size limit for the data of a Secret or ConfigMap. */
 const maxRecordBytes = 1_048_576;
 
-const formatRecordSizes = ({record: {decoded}}: Revision): readonly TonedText[] => {
+const formatRecordSizes = ({record: {decoded, object}}: Revision): readonly TonedText[] => {
 	const {payload, json, parts} = decoded?.sizes ?? {payload: null, json: null, parts: {}};
 	if (payload === null) {
 		return [];
@@ -110,7 +110,9 @@ const formatRecordSizes = ({record: {decoded}}: Revision): readonly TonedText[] 
 		...formatRecordHeading('Size'),
 		formatRecordField(
 			'stored',
-			`${formatBytes(payload)}, ${formatPercent(payload, maxRecordBytes)} of the 1 MiB limit`,
+			object.driver === 'sql'
+				? formatBytes(payload)
+				: `${formatBytes(payload)}, ${formatPercent(payload, maxRecordBytes)} of the 1 MiB limit`,
 		),
 		...(json === null ? [] : [formatRecordField('uncompressed', formatBytes(json))]),
 		...nonEmptyParts.map(([part, size]) =>

@@ -1,0 +1,42 @@
+import {describe, expect, it} from 'vitest';
+import {readDatabaseSettings} from '../../../source/release/storage/sql/settings.ts';
+
+const read = (text: string, environment = {}) =>
+	readDatabaseSettings({HOME: '/nowhere', HELM_DRIVER_SQL_CONNECTION_STRING: text, ...environment});
+
+describe('the SQL connection string', () => {
+	it.each([
+		['postgresql://helm:a%40b@db:6432/releases', {host: 'db', port: 6432, password: 'a@b', database: 'releases'}],
+		['postgres://helm@[::1]', {host: '::1', port: 5432, database: 'helm'}],
+		['postgres:///helm?host=/run/postgresql', {host: '/run/postgresql', ssl: false}],
+		[String.raw` host = db password='a b\'c' dbname=x\ y `, {host: 'db', password: "a b'c", database: 'x y'}],
+		["search_path='a, b'", {options: String.raw`-c search_path=a,\ b`}],
+		['host=db', {ssl: {rejectUnauthorized: false}, isTlsOptional: false}],
+		['sslmode=verify-full', {ssl: {rejectUnauthorized: true}}],
+		['sslmode=require sslinline=true sslrootcert=PEM', {ssl: {rejectUnauthorized: true, ca: 'PEM'}}],
+	])('reads %s', (text, value) => {
+		expect(read(text)).toMatchObject({value});
+	});
+
+	it('takes precedence over the PG variables', () => {
+		expect(read('host=db', {PGHOST: 'other', PGDATABASE: 'releases'})).toMatchObject({
+			value: {host: 'db', database: 'releases'},
+		});
+	});
+
+	it.each([
+		['', 'is not set'],
+		["password='hunter2", 'is malformed'],
+		['mysql://helm:hunter2@db', 'is malformed'],
+		['postgres://helm:hunter2%@db', 'is malformed'],
+		['host=a,b', 'several hosts'],
+		['service=helm', 'a service'],
+		['port=hunter2', 'invalid port'],
+		['sslmode=on', 'sslmode other than'],
+		['sslrootcert=/nowhere/ca.crt', 'cannot be read'],
+	])('rejects "%s" without quoting it', (text, reason) => {
+		const result = JSON.stringify(read(text));
+		expect(result).toContain(reason);
+		expect(result).not.toContain('hunter2');
+	});
+});
