@@ -46,7 +46,7 @@ describe.runIf(isOwnCluster())('the roles in docs/rbac.md', () => {
 			expect(await print('list')).toContain('deployed');
 			expect(await print('history web')).toContain('superseded');
 			expect(await print('diff web')).toContain('crash');
-			expect(await run('show', 'web', 'values')).toMatchObject({code: 0, stdout: 'fate: crash\n'});
+			expect(await run('show', 'web', 'values', '--redacted')).toMatchObject({code: 0, stdout: 'fate: crash\n'});
 			expect(await print('triage web')).not.toContain('CrashLoopBackOff');
 
 			await grant('triage', 'list pods');

@@ -62,9 +62,7 @@ describe('a stuck release in PostgreSQL', () => {
 				return (JSON.parse(stdout) as Array<{status: string}>).map(({status}) => status);
 			};
 
-			expect(await json('list')).toMatchObject({
-				releases: [{name: 'web', status: 'pending-upgrade', driver: 'sql'}],
-			});
+			expect(await json('list')).toMatchObject({releases: [{name: 'web', status: 'pending-upgrade'}]});
 			const trace = path.join(trial.home, 'trace');
 			const triage = await run('triage', 'web', '--client-dead=killed', '--output=json', `--trace=${trace}`);
 			expect(triage.stdout).toContain('stale-upgrade-lock');

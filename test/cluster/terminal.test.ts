@@ -41,7 +41,7 @@ const openDemo = async (environment = 'LC_ALL=C.UTF-8') => {
 		['env', 'HISTFILE=', 'bash', '--norc'],
 	);
 	await terminal.press('sh run', 'Enter');
-	await terminal.waitFor(/pending-upgrade.*quit/sv);
+	await terminal.waitFor(/pending-upgrade.*help/sv);
 	return {
 		...terminal,
 		kill: (signal: string) => process.kill(Number(readFileSync(path.join(home, 'pid'), 'utf8')), signal),
@@ -78,7 +78,7 @@ describe('the UI on a real terminal', () => {
 		await press('C-z');
 		await expectShell('Stopped');
 		await press('fg', 'Enter');
-		await waitFor(/pending-upgrade.*quit/sv);
+		await waitFor(/pending-upgrade.*help/sv);
 		await press('Enter');
 		await waitFor('Triage');
 	});
