@@ -12,7 +12,6 @@ type RevisionContent = Pick<Release, 'chart' | 'config' | 'manifest' | 'hooks'>;
 type ValueRedactor = Pick<Redactor, 'json' | 'fingerprint'>;
 type ImageChange = {readonly before: string; readonly after: string};
 
-const maxListedChanges = 2;
 const maxValueLength = 40;
 
 const splitDocuments = ({manifest, hooks}: RevisionContent): ReadonlySet<string> =>
@@ -95,6 +94,7 @@ function describeValues(
 	values: {readonly before: JsonValue; readonly after: JsonValue},
 	images: readonly ImageChange[],
 	redactor: ValueRedactor,
+	maxListed: number,
 ): readonly string[] {
 	const redact = createValuesDiffRedactor(redactor, {...values, computed: false});
 	const changes = [...compareValues(values.before, values.after, null)]
@@ -102,7 +102,7 @@ function describeValues(
 		.filter(change => !repeatsImageChange(change, images));
 	return ['removed', 'changed', 'added'].flatMap(type => {
 		const group = changes.filter(({change}) => change === type);
-		return group.length > maxListedChanges
+		return group.length > maxListed
 			? [`${formatCount(group.length, 'value')} ${type}`]
 			: group.map(change => describeValue({...change, ...redact(change)}));
 	});
@@ -117,7 +117,8 @@ function describeChart(before: Release['chart'], after: Release['chart']): reado
 
 /**
  * Says what a revision changed in a few phrases, such as `image 1.8.3 → 1.9.0`, `chart 2.3.1 → 2.4.0` and
- * `3 values removed`. Returns none if nothing changed. Values are redacted.
+ * `3 values removed`. Returns none if nothing changed. Values are redacted. More than `maxListed` changes of one type
+ * are only counted.
  *
  * It parses only changed documents that mention an image, so it is cheap enough for a whole history.
  */
@@ -125,6 +126,7 @@ export function describeRevisionChanges(
 	before: RevisionContent,
 	after: RevisionContent,
 	redactor: ValueRedactor,
+	maxListed = 2,
 ): readonly string[] {
 	const [oldDocuments, newDocuments] = [splitDocuments(before), splitDocuments(after)];
 	const [removed, added] = [oldDocuments.difference(newDocuments), newDocuments.difference(oldDocuments)];
@@ -135,9 +137,9 @@ export function describeRevisionChanges(
 			.map(image => `image ${image.before} → ${image.after}`),
 	);
 	const phrases = [
-		...(imagePhrases.size > maxListedChanges ? [`${imagePhrases.size} images changed`] : imagePhrases),
+		...(imagePhrases.size > maxListed ? [`${imagePhrases.size} images changed`] : imagePhrases),
 		...describeChart(before.chart, after.chart),
-		...describeValues({before: before.config, after: after.config}, images, redactor),
+		...describeValues({before: before.config, after: after.config}, images, redactor, maxListed),
 	];
 	const resources = Math.max(removed.size, added.size);
 	return phrases.length === 0 && resources > 0 ? [`${formatCount(resources, 'resource')} changed`] : phrases;
