@@ -38,7 +38,7 @@ const getLatestEventTime = (event: ApiObject): Pick<EventRecord, 'time' | 'at'> 
 	return newest;
 };
 
-const parseEvent = (event: ApiObject): EventRecord => {
+export const parseEvent = (event: ApiObject): EventRecord => {
 	const involvedObject = getObjectField(event, Object.hasOwn(event, 'regarding') ? 'regarding' : 'involvedObject');
 	const series = getObjectField(event, 'series');
 	const target = {

@@ -1,5 +1,6 @@
+import {formatCount} from '../../shared/format.ts';
+import {bind, type Binding, type KeyCommand} from '../keys/table.ts';
 import type {LineStyle} from '../../shared/styled-line.ts';
-import type {KeyCommand} from '../keys/table.ts';
 import type {ScreenContext} from './environment.ts';
 import type {Intent} from './intent.ts';
 import type {Tone} from './model.ts';
@@ -51,7 +52,7 @@ export const setPaneLines = (
 		lines,
 		beside,
 		matches,
-		match: null,
+		match: keep && pane.match !== null && pane.match < matches.length ? pane.match : null,
 		top: keep ? Math.min(pane.top, last) : 0,
 		left: keep ? pane.left : 0,
 		cursor: pane.cursor === null ? null : keep ? Math.min(pane.cursor, last) : 0,
@@ -153,6 +154,21 @@ export const searchPane = (pane: TextPane, query: string, viewport: Viewport): T
 	return revealMatch(searched, Math.max(nextMatch, 0), viewport);
 };
 
+/** The keys that search, wrap and scroll a pane sideways. */
+export const bindPaneKeys = ({query, matches, wrap}: TextPane): readonly Binding[] => {
+	const noMatch =
+		query === '' ? 'press / to search first' : matches.length === 0 ? 'the search has no matches' : null;
+	const wrapped = wrap ? 'lines are wrapped; press w to unwrap them' : null;
+	return [
+		bind('filter', {hint: 'search', label: 'search the text'}),
+		bind('next-match', {unavailable: noMatch}),
+		bind('previous-match', {unavailable: noMatch}),
+		bind('wrap', {hint: true}),
+		bind('left', {unavailable: wrapped}),
+		bind('right', {unavailable: wrapped}),
+	];
+};
+
 /** Returns null if text panes do not handle the command. */
 export const handlePaneCommand = (pane: TextPane, verb: KeyCommand, viewport: Viewport): TextPane | null => {
 	const lines = getPaneScrollDistance(pane, verb, viewport);
@@ -220,7 +236,7 @@ const formatPanePosition = (pane: TextPane, top: number, viewport: Viewport): st
 
 	const end = top + countFittingLines(pane, top, viewport);
 	return top === 0 && end >= lines.length
-		? `${lines.length} lines`
+		? formatCount(lines.length, 'line')
 		: `${top + 1} to ${Math.min(end, lines.length)} of ${lines.length}`;
 };
 
@@ -295,7 +311,7 @@ export const createNotice = (title: string, tone: Tone = 'quiet', hint: string |
 	tone,
 });
 
-/** Handles the commands shared by diff screens: jumping between changes, searching, scrolling and going back. */
+/** Handles the commands shared by text screens: jumping between changes, searching, scrolling and going back. */
 export const handleTextScreenCommand = <S extends {readonly pane: TextPane}>(
 	state: S,
 	lines: ReadonlyArray<{readonly change: boolean}>,

@@ -1,0 +1,243 @@
+import {getIntegerField, getObjectList} from '../kubernetes/object-fields.ts';
+import type {ManifestObject} from '../manifest/objects.ts';
+import {getDeployedRevision, getLastRevision} from '../release/history/revisions.ts';
+import {createCachedSession} from '../session/cache.ts';
+import type {ReleaseQuery} from '../session/find-release.ts';
+import {loadHistory} from '../session/load-history.ts';
+import {toReadFailure} from '../session/read-errors.ts';
+import {readStoredManifest} from '../session/stored-objects.ts';
+import type {Session} from '../session/types.ts';
+import {getObjectField, getStringField, isApiObject, type ApiObject, type JsonValue} from '../shared/json.ts';
+import {forwardProgress, type AsyncTask} from '../shared/progress.ts';
+import {fail, ok} from '../shared/result.ts';
+import {maxEventsPerNamespace} from './collect.ts';
+import {getPodSeverity} from './containers.ts';
+import {parseEvent} from './events.ts';
+import {
+	createDependentsFinder,
+	evaluatePods,
+	hasJobs,
+	hasReplicaSets,
+	mayHavePods,
+	toEventTarget,
+	type WorkloadDependents,
+} from './owned-pods.ts';
+import type {EvaluatedPod} from './pods.ts';
+import type {EventRecord, EventTarget, LogSource} from './types.ts';
+
+/** `previous` is set if the log that explains a failure is that of the container's previous run. */
+export type ReleaseContainer = LogSource & {
+	/** The workload or hook, as `Kind/name`. */
+	readonly owner: string;
+	readonly isHook: boolean;
+	readonly isInit: boolean;
+	readonly state: string;
+	readonly restarts: number;
+};
+
+export type ReleaseEvent = EventRecord & {readonly isWarning: boolean};
+
+/** `notChecked` says why the items may be incomplete. `now` is the server time, if known. */
+export type ReleaseListing<T> = {
+	readonly items: readonly T[];
+	readonly notChecked: readonly string[];
+	readonly now: number | null;
+};
+
+type ReleaseResource = WorkloadDependents & {readonly object: ApiObject; readonly isHook: boolean};
+
+/** Lists a kind in each namespace of the given resources. */
+async function listInNamespaces(
+	{cluster}: Session,
+	{
+		apiVersion,
+		kind,
+		limit = null,
+	}: {readonly apiVersion: string; readonly kind: string; readonly limit?: number | null},
+	resources: ReadonlyArray<{readonly namespace: string | null}>,
+	signal: AbortSignal,
+): Promise<Omit<ReleaseListing<ApiObject>, 'now'>> {
+	const lists = await Promise.all(
+		[...new Set(resources.flatMap(({namespace}) => namespace ?? []))].map(async namespace => {
+			const subject = `${kind}s in ${namespace}`;
+			const query = {apiVersion, kind, namespace, labelSelector: null, fieldSelector: null, limit};
+			const result = (await cluster?.list(query, signal)) ?? fail('not-found', 'no cluster connection');
+			return result.ok
+				? {
+						items: result.value,
+						notChecked:
+							result.value.length === limit ? [`${subject}: only the first ${limit} were read`] : [],
+					}
+				: {items: [], notChecked: [toReadFailure(subject, `list ${kind.toLowerCase()}s`, result.problem).what]};
+		}),
+	);
+	return {
+		items: lists.flatMap(({items}) => items).filter(item => isApiObject(item)),
+		notChecked: lists.flatMap(({notChecked}) => notChecked),
+	};
+}
+
+/** Finds the resources and hooks of the latest and the deployed revision, with the pods that they own. */
+async function* readReleaseResources(
+	session: Session,
+	query: ReleaseQuery,
+	signal: AbortSignal,
+): AsyncTask<ReleaseListing<ReleaseResource>> {
+	const loaded = yield* forwardProgress(loadHistory(session, query, signal));
+	if (!loaded.ok) {
+		return loaded;
+	}
+
+	const {history, serverTime} = loaded.value;
+	const releases = new Set(
+		[getDeployedRevision(history), getLastRevision(history)].flatMap(
+			revision => revision?.record.decoded?.release ?? [],
+		),
+	);
+	if (releases.size === 0) {
+		return fail(
+			'record-fault',
+			`No release record of ${query.name} is readable, so its resources are unknown.`,
+			'The Record tab shows the error.',
+		);
+	}
+
+	const scope = {namespace: history.release.namespace ?? session.location.namespace, served: null};
+	const cachedSession = createCachedSession(session);
+	const manifests = await Promise.all(
+		[...releases].map(async release => readStoredManifest(cachedSession, release, scope, signal)),
+	);
+	const hooks = new Set<ManifestObject>(manifests.flatMap(manifest => manifest.hooks));
+	const stored = [
+		...new Map([...manifests.flatMap(({objects}) => objects), ...hooks].map(item => [item.address, item])).values(),
+	];
+	const [pods, replicaSets, jobs] = await Promise.all([
+		listInNamespaces(session, {apiVersion: 'v1', kind: 'Pod'}, stored.filter(mayHavePods), signal),
+		listInNamespaces(session, {apiVersion: 'apps/v1', kind: 'ReplicaSet'}, stored.filter(hasReplicaSets), signal),
+		listInNamespaces(session, {apiVersion: 'batch/v1', kind: 'Job'}, stored.filter(hasJobs), signal),
+	]);
+	const findDependents = createDependentsFinder(pods.items, [...replicaSets.items, ...jobs.items]);
+	const items = stored.map((resource): ReleaseResource => {
+		const {kind, namespace, name, document} = resource;
+		const object = {...(isApiObject(document.value) && document.value), metadata: {namespace, name}};
+		const dependents =
+			kind !== 'Pod' && mayHavePods(resource)
+				? findDependents(object)
+				: {
+						pods:
+							kind === 'Pod'
+								? pods.items.filter(pod => toKey(toEventTarget(pod)) === toKey(resource))
+								: [],
+						between: [],
+					};
+		return {object, isHook: hooks.has(resource), ...dependents};
+	});
+
+	// Logs and events can echo a pod's environment. Pods with the same owner share it.
+	const ownedPods = items.flatMap(item => item.pods);
+	const getTemplateKey = (pod: ApiObject): string =>
+		JSON.stringify(getObjectField(pod, 'metadata')['ownerReferences'] ?? toEventTarget(pod));
+	for (const [pod] of Map.groupBy(ownedPods, getTemplateKey).values()) {
+		session.redactor.learnJson(pod as JsonValue);
+	}
+
+	for (const pod of ownedPods) {
+		session.redactor.keep(toEventTarget(pod).name);
+	}
+
+	return ok({items, notChecked: [pods, replicaSets, jobs].flatMap(list => list.notChecked), now: serverTime});
+}
+
+const toKey = ({kind, namespace, name}: Omit<EventTarget, 'uid'>): string => `${kind}/${namespace}/${name}`;
+
+/** The failing container comes first, or else the one that kubectl would choose. */
+function listContainers(pod: ApiObject, health: EvaluatedPod, {object, isHook}: ReleaseResource): ReleaseContainer[] {
+	const owner = toEventTarget(object);
+	const annotations = getObjectField(getObjectField(pod, 'metadata'), 'annotations');
+	const preferred = health.container ?? getStringField(annotations, 'kubectl.kubernetes.io/default-container');
+	return ['container', 'initContainer', 'ephemeralContainer']
+		.flatMap(type =>
+			getObjectList(getObjectField(pod, 'spec'), `${type}s`).map((spec): ReleaseContainer => {
+				const container = getStringField(spec, 'name') ?? '';
+				const status =
+					getObjectList(getObjectField(pod, 'status'), `${type}Statuses`).find(
+						item => item['name'] === container,
+					) ?? {};
+				const state = getObjectField(status, 'state');
+				return {
+					namespace: health.namespace ?? '',
+					pod: health.name,
+					container,
+					previous: container === health.container && health.previous,
+					owner: `${owner.kind}/${owner.name}`,
+					isHook,
+					isInit: type === 'initContainer',
+					state:
+						getStringField(getObjectField(state, 'waiting'), 'reason') ??
+						getStringField(getObjectField(state, 'terminated'), 'reason') ??
+						('running' in state ? 'Running' : (health.phase ?? 'Unknown')),
+					restarts: getIntegerField(status, 'restartCount') ?? 0,
+				};
+			}),
+		)
+		.toSorted((a, b) => Number(b.container === preferred) - Number(a.container === preferred));
+}
+
+/** Lists the containers of a release's workloads and hooks, least healthy first. */
+export async function* listReleaseContainers(
+	session: Session,
+	query: ReleaseQuery,
+	signal: AbortSignal,
+): AsyncTask<ReleaseListing<ReleaseContainer>> {
+	const resources = yield* forwardProgress(readReleaseResources(session, query, signal));
+	if (!resources.ok) {
+		return resources;
+	}
+
+	const items = resources.value.items
+		.flatMap(resource => {
+			const pods = new Map(resource.pods.map(pod => [toEventTarget(pod).name, pod]));
+			return evaluatePods(resource.object, resource, () => [], resources.value.now).map(health => ({
+				severity: getPodSeverity(health),
+				containers: listContainers(pods.get(health.name)!, health, resource),
+			}));
+		})
+		.toSorted((a, b) => b.severity - a.severity)
+		.flatMap(({containers}) => containers);
+	return ok({...resources.value, items});
+}
+
+/** Lists the events of a release's resources, hooks and pods, newest first. */
+export async function* listReleaseEvents(
+	session: Session,
+	query: ReleaseQuery,
+	signal: AbortSignal,
+): AsyncTask<ReleaseListing<ReleaseEvent>> {
+	const resources = yield* forwardProgress(readReleaseResources(session, query, signal));
+	if (!resources.ok) {
+		return resources;
+	}
+
+	const targets = resources.value.items
+		.flatMap(({object, pods, between}) => [object, ...between, ...pods])
+		.map(object => toEventTarget(object));
+	const keys = new Set(targets.map(target => toKey(target)));
+	// Events outlive their pods, so a deleted pod is recognized by its generated name.
+	const isDeletedPod = ({kind, namespace, name}: EventTarget): boolean =>
+		kind === 'Pod' &&
+		['Job', 'ReplicaSet', 'DaemonSet', 'StatefulSet'].some(owner =>
+			keys.has(toKey({kind: owner, namespace, name: name.replace(/-(?:[\da-z]{5}|\d+)$/v, '')})),
+		);
+	const events = await listInNamespaces(
+		session,
+		{apiVersion: 'v1', kind: 'Event', limit: maxEventsPerNamespace},
+		targets,
+		signal,
+	);
+	const items = events.items
+		.map(event => ({...parseEvent(event), isWarning: event['type'] === 'Warning'}))
+		.filter(({about}) => keys.has(toKey(about)) || isDeletedPod(about))
+		.toSorted((a, b) => b.at - a.at)
+		.map(event => ({...event, message: session.redactor.text(event.message)}));
+	return ok({...resources.value, items, notChecked: [...events.notChecked, ...resources.value.notChecked]});
+}

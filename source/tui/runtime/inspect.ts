@@ -1,0 +1,91 @@
+/** The effects behind the log viewer, the History tab, the namespace picker and the report prompt. */
+import {describeRevisionChanges} from '../../diff/revision-changes.ts';
+import {toEventTarget} from '../../health/owned-pods.ts';
+import type {History} from '../../release/history/types.ts';
+import type {Session} from '../../session/types.ts';
+import {isApiObject} from '../../shared/json.ts';
+import {createProgressStep, type AsyncTask} from '../../shared/progress.ts';
+import {fail, ok} from '../../shared/result.ts';
+import type {EffectSignatures} from '../state/effect.ts';
+
+const logTail = {lines: 2000, bytes: 512 * 1024};
+const followIntervalMs = 1000;
+
+/**
+ * Reads the end of a log. Following polls, which, unlike a log stream, continues when the container restarts.
+ * The text is redacted as a whole, because a secret can span lines and a search must not match it.
+ * @yields The log each time it changes.
+ */
+export async function* readLog(
+	{cluster, clock, redactor}: Session,
+	{source, follow}: EffectSignatures['read-log']['input'],
+	signal: AbortSignal,
+): AsyncTask<EffectSignatures['read-log']['value']> {
+	let lastText: string | null = null;
+	while (!signal.aborted) {
+		const result = (await cluster?.log({...source, ...logTail}, signal)) ?? ok(null);
+		if (!result.ok) {
+			return result;
+		}
+
+		const text = result.value?.join('\n') ?? '';
+		if (text !== lastText) {
+			lastText = text;
+			redactor.learnJson({log: text});
+			const lines = text === '' ? [] : redactor.text(text).split('\n');
+			if (!follow) {
+				return ok(lines);
+			}
+
+			yield {kind: 'partial', value: lines};
+		}
+
+		await clock.sleep(followIntervalMs, signal);
+	}
+
+	return fail('interrupted', 'Reading the log was interrupted.');
+}
+
+const revisionsPerUpdate = 20;
+
+/**
+ * Compares each readable revision with the readable one before it.
+ * @yields The newest revisions of a long history first.
+ */
+export async function* readRevisionChanges(
+	{redactor}: Session,
+	{revisions}: History,
+): AsyncTask<ReadonlyMap<number, string>> {
+	const readable = revisions.flatMap(({revision, record}) => {
+		const release = record.decoded?.release ?? null;
+		return revision === null || release === null ? [] : [{revision, release}];
+	});
+	const changes = new Map<number, string>();
+	for (const [index, before] of readable.slice(1).entries()) {
+		const {revision, release} = readable[index]!;
+		const phrases = describeRevisionChanges(before.release, release, redactor);
+		const baseline = before.revision === revision - 1 ? '' : ` since revision ${before.revision}`;
+		changes.set(revision, (phrases.length === 0 ? 'no changes' : phrases.join(', ')) + baseline);
+		if (changes.size % revisionsPerUpdate === 0) {
+			yield {kind: 'partial', value: new Map(changes)};
+		}
+	}
+
+	return ok(changes);
+}
+
+export async function* listNamespaces({cluster}: Session, signal: AbortSignal): AsyncTask<readonly string[]> {
+	yield createProgressStep('listing namespaces');
+	const query = {
+		apiVersion: 'v1',
+		kind: 'Namespace',
+		namespace: null,
+		labelSelector: null,
+		fieldSelector: null,
+		limit: null,
+	};
+	const result = (await cluster?.list(query, signal)) ?? ok([]);
+	return result.ok
+		? ok(result.value.filter(item => isApiObject(item)).map(item => toEventTarget(item).name))
+		: result;
+}
