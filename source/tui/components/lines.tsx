@@ -1,7 +1,7 @@
+import {fitToWidth, getDisplayWidth, takeTrailingColumns, wrapText} from '../../shared/text-layout.ts';
 import {Box, Text} from 'ink';
 import {memo, type ReactElement} from 'react';
 import {joinSafeText, safeLiteral, safeText, type SafeText} from '../../shared/safe-text.ts';
-import {getDisplayWidth, takeTrailingColumns, wrapText} from '../../shared/text-layout.ts';
 import {toneProps, useGlyphs, type Glyphs, type Tone} from '../theme.ts';
 import {
 	blankLine,
@@ -120,6 +120,35 @@ export const renderParagraph = (
 	wrapText(text, Math.max(columns - Math.max(indent, hanging) - 1, 8)).map((part, index) => ({
 		pieces: [gap(index === 0 ? indent : hanging), piece(part, tone)],
 	}));
+
+export const fieldLabelWidth = 10;
+
+/** Wraps texts beside a label, such as `Impact`. */
+export const renderField = (
+	label: SafeText,
+	texts: readonly SafeText[],
+	columns: number,
+	tone: Tone = 'plain',
+): LineSpec[] =>
+	texts
+		.flatMap(text => wrapText(text, Math.max(columns - fieldLabelWidth - 2, 8)))
+		.map((text, index) =>
+			line(
+				gap(1),
+				index === 0 ? piece(fitToWidth(label, fieldLabelWidth), 'strong') : gap(fieldLabelWidth),
+				piece(text, tone),
+			),
+		);
+
+/** Keeps the first lines, and ends with an ellipsis if there were more. */
+export const clipLines = (lines: readonly LineSpec[], rows: number): LineSpec[] =>
+	lines
+		.slice(0, Math.max(rows, 0))
+		.map((spec, index) =>
+			index === rows - 1 && lines.length > rows
+				? {...spec, pieces: [...spec.pieces, piece(safeLiteral('…'), 'quiet')]}
+				: spec,
+		);
 
 /** Only `middle` scrolls. `focus` is the index of the line to keep visible and defaults to the first selected line. */
 type PinnedLayout = {
