@@ -88,6 +88,8 @@ export type Screen<State, Model, Input> = {
 	readonly helpTitle: (state: State) => string;
 	readonly header: (state: State, settings: UiSettings) => ScreenHeader;
 	readonly tabs?: (state: State) => readonly TabLabel[];
+	/** The screen receives `changed` whenever a watch sees this release change. */
+	readonly watches?: (state: State) => ReleaseName;
 	/** Explains why the user cannot quit while this screen is writing to the cluster. */
 	readonly busyReason?: (state: State) => string | null;
 };

@@ -122,6 +122,7 @@ const getTriageBindings = (state: ReleaseState): readonly Binding[] => {
 	const noFindingReason = finding === null ? 'there are no findings' : null;
 	return [
 		bindTriageEnter(line, state.release),
+		bind('logs', {hint: true}),
 		bind('copy', {
 			hint: command !== null,
 			unavailable: command === null ? (option?.needs ?? 'there is no command to copy') : null,
@@ -254,6 +255,8 @@ export const getReleaseBindings = (state: ReleaseState): readonly Binding[] => [
 	...(state.tab === 'history' ? getHistoryBindings(state) : []),
 	...(isDriftTab(state.tab) ? getDriftBindings(state, state.tab) : []),
 	...(isRecordPartTab(state.tab) || state.tab === 'record' ? getTextTabBindings(state, state.tab) : []),
+	...(state.tab === 'decision' ? [] : [bind('logs', {hint: state.tab === 'hooks' || state.tab === 'live'})]),
+	bind('events', {hint: state.tab === 'decision' || state.tab === 'live'}),
 	...getActionBindings(state),
 	...(state.tab === 'history' ? [] : [bindUndo(false)]),
 	bind('reload'),

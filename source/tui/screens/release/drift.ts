@@ -136,7 +136,7 @@ const rebuildDriftLines = (
 };
 
 /**
- * Starts a drift check if the revision or method changed, or if `force` is set. When the latest revision is selected,
+ * Starts a drift check if the release, revision or method changed, or if `force` is set. When the latest revision is selected,
  * the check uses the deployed revision.
  */
 export const ensureDriftCheck = (state: ReleaseState, force = false): DriftUpdate => {
@@ -148,42 +148,41 @@ export const ensureDriftCheck = (state: ReleaseState, force = false): DriftUpdat
 	const {comparison} = state;
 	const revision = state.history.cursor === 0 ? null : (getSelectedRevision(state)?.revision ?? null);
 	const cacheKey = `${revision ?? 'deployed'} ${comparison.server ? 'server' : 'local'}`;
-	if (comparison.of === cacheKey && !force) {
+	if (comparison.of === cacheKey && (comparison.history === history || comparison.text.busy) && !force) {
 		return nextState(state);
 	}
 
 	const text = comparison.of === cacheKey ? comparison.text : notLoaded;
-	return nextState({...state, comparison: {...comparison, of: cacheKey, text}}, [
+	return nextState({...state, comparison: {...comparison, of: cacheKey, history, text}}, [
 		{use: 'read-drift', key: 'drift', mode: 'latest', input: {history, revision, server: comparison.server}},
 	]);
 };
 
-/** Keeps the cursor on the same line, or moves it to the resource heading if that line was collapsed. */
+/** Keeps the cursor on the same line of the same resource, or moves it to the heading if that line is gone. */
+const restoreCursor = (
+	before: ReleaseState,
+	after: ReleaseState,
+	tab: DriftTabName,
+	context: ScreenContext,
+): ReleaseState => {
+	const {pane, lines} = before.comparison[tab];
+	const cursor = pane.cursor ?? 0;
+	const view = after.comparison[tab];
+	const address = getSelectedBlock(before, tab)?.address;
+	const block = getResourceBlocks(after, tab).findIndex(candidate => candidate.address === address);
+	const indexes = view.lines.flatMap((line, index) => (line.block === block ? [index] : []));
+	const sameText = indexes.filter(index => view.lines[index]!.text === lines[cursor]?.text);
+	const isUnmoved = sameText.includes(cursor) || (indexes.includes(cursor) && view.lines.length === lines.length);
+	const line = isUnmoved ? cursor : (sameText[0] ?? indexes[0] ?? cursor);
+	return setDriftView(after, tab, {...view, pane: revealLine(view.pane, line, getTextViewport(context))});
+};
+
 const applyExpansion = (
 	state: ReleaseState,
 	tab: DriftTabName,
 	view: ResourceListState,
 	context: ScreenContext,
-): ReleaseState => {
-	const {
-		pane: {cursor},
-		lines,
-	} = state.comparison[tab];
-	const selectedLine = lines[cursor ?? 0];
-	const rebuilt = rebuildDriftLines(state, tab, view, true);
-	const rebuiltView = rebuilt.comparison[tab];
-	const blockLineIndexes = rebuiltView.lines.flatMap((line, index) =>
-		line.block === (selectedLine?.block ?? null) ? [index] : [],
-	);
-	const lineIndex =
-		blockLineIndexes.find(index => rebuiltView.lines[index]!.text === selectedLine?.text) ??
-		blockLineIndexes[0] ??
-		0;
-	return setDriftView(rebuilt, tab, {
-		...rebuiltView,
-		pane: revealLine(rebuiltView.pane, lineIndex, getTextViewport(context)),
-	});
-};
+): ReleaseState => restoreCursor(state, rebuildDriftLines(state, tab, view, true), tab, context);
 
 const toggleSelectedBlock = (state: ReleaseState, tab: DriftTabName, context: ScreenContext): ReleaseState => {
 	const view = state.comparison[tab];
@@ -261,18 +260,20 @@ export const handleDriftCommand = (
 export const handleDriftEffect = (
 	state: ReleaseState,
 	event: Extract<EffectEvent, {use: 'read-drift'}>,
-	now: number,
+	context: ScreenContext,
 ): ReleaseState => {
 	const {comparison} = state;
-	const text = applyEffectReport(comparison.text, event.report, now);
+	const text = applyEffectReport(comparison.text, event.report, context.now);
 	const loaded = {...state, comparison: {...comparison, text}};
 	if (text.value === comparison.text.value) {
 		return loaded;
 	}
 
-	const keep = comparison.text.value !== null;
-	const drift = rebuildDriftLines(loaded, 'drift', comparison.drift, keep);
-	return rebuildDriftLines(drift, 'live', comparison.live, keep);
+	const refresh = (current: ReleaseState, tab: DriftTabName): ReleaseState =>
+		comparison.text.value === null
+			? rebuildDriftLines(current, tab, comparison[tab], false)
+			: restoreCursor(state, rebuildDriftLines(current, tab, comparison[tab], true), tab, context);
+	return refresh(refresh(loaded, 'drift'), 'live');
 };
 
 const formatDriftTitle = ({release, server, summary, ready}: DriftText, tab: DriftTabName): string =>
@@ -285,7 +286,7 @@ export const selectDrift = (
 	tab: DriftTabName,
 	context: ScreenContext,
 ): TextModel | NoticeModel => {
-	const {value, problem, progress, busy} = state.comparison.text;
+	const {value, problem, progress} = state.comparison.text;
 	if (value === null) {
 		return problem === null
 			? createNotice(`Checking live resources: ${progress?.what ?? 'starting'} …`)
@@ -298,7 +299,7 @@ export const selectDrift = (
 	return {
 		kind: 'text',
 		title: formatDriftTitle(value, tab),
-		where: busy ? 'loading …' : model.where,
+		where: problem === null ? model.where : 'refresh failed',
 		aside: tab === 'drift' && value.summary.changes > 0 ? '- stored  + live' : null,
 		pane: model,
 		tones: lines.slice(model.top, model.top + viewport.height).map(({role}) => diffLineTones[role]),

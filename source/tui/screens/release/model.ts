@@ -199,4 +199,5 @@ export const releaseScreen: Screen<
 		loading: state.opened,
 	}),
 	tabs: selectTabs,
+	watches: ({release}) => release,
 };

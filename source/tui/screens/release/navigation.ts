@@ -64,8 +64,10 @@ const ensureRecordPart = (state: ReleaseState): NavigationUpdate => {
 		return nextState(state);
 	}
 
-	// Clear the old text so that it does not appear under the new revision's title while loading.
-	return nextState({...state, [tab]: {...state[tab], of: cacheKey, text: notLoaded}}, [
+	// Clear another revision's text, so that it does not appear under the new title while loading.
+	const subject = `${part} ${revision.record.object.name}`;
+	const text = state[tab].subject === subject ? state[tab].text : notLoaded;
+	return nextState({...state, [tab]: {...state[tab], of: cacheKey, subject, text}}, [
 		{use: 'read-part', key: tab, mode: 'latest', input: {history, revision, part}},
 	]);
 };

@@ -1,5 +1,5 @@
+import type {History, ReleaseRow, Revision} from '../../../release/history/types.ts';
 import type {AuditEntry} from '../../../audit/entries.ts';
-import type {ReleaseRow, Revision} from '../../../release/history/types.ts';
 import type {StyledLine} from '../../../shared/styled-line.ts';
 import {lockWatchProgressPrefix} from '../../../triage/lock/activity.ts';
 import type {DriftText, LoadedRelease, RecordPartName, RecordPartText, ReleaseName} from '../../state/effect.ts';
@@ -14,6 +14,8 @@ import type {TextPane} from '../../state/text-rows.ts';
 type RecordPartTabState = {
 	readonly text: LoadState<RecordPartText>;
 	readonly of: string | null;
+	/** Like `of`, but unchanged when Helm updates the record's status. */
+	readonly subject: string | null;
 	readonly pane: TextPane;
 };
 
@@ -26,6 +28,8 @@ export type ReleaseState = {
 	/** The revision to select once the history has loaded. */
 	readonly requestedRevision: number | null;
 	readonly opened: LoadState<LoadedRelease>;
+	/** The release changed during a read. Restarting that read could keep it from finishing during a rollout. */
+	readonly isOutdated: boolean;
 	/** The user's confirmation that the Helm client of the pending revision is dead. */
 	readonly clientDeadOverride: LockOverride | null;
 	/** The indexes of the selected finding and line on the Triage tab. A null `line` selects the recommended option. */
@@ -63,11 +67,13 @@ type DriftTabsState = {
 	/** Identifies the revision and method of the last request. Null before the first one. */
 	readonly of: string | null;
 	readonly server: boolean;
+	/** The history that the last request used. A newer one means that the result may be outdated. */
+	readonly history: History | null;
 	readonly drift: ResourceListState;
 	readonly live: ResourceListState;
 };
 
-const emptyRecordPartTab: RecordPartTabState = {text: notLoaded, of: null, pane: emptyPane};
+const emptyRecordPartTab: RecordPartTabState = {text: notLoaded, subject: null, of: null, pane: emptyPane};
 
 const emptyWrappedPane: TextPane = {...emptyPane, wrap: true};
 
@@ -82,6 +88,7 @@ const emptyDriftTabs: DriftTabsState = {
 	text: notLoaded,
 	of: null,
 	server: false,
+	history: null,
 	drift: emptyResourceList,
 	live: emptyResourceList,
 };
@@ -93,6 +100,7 @@ export const createReleaseState = (release: ReleaseName, row: ReleaseRow | null,
 	tab,
 	requestedRevision: null,
 	opened: notLoaded,
+	isOutdated: false,
 	clientDeadOverride: null,
 	finding: 0,
 	line: null,

@@ -1,3 +1,5 @@
+import {findSuggestedAction, getSelectedFinding, handleTriageCommand, keepTriageSelection} from './triage/model.ts';
+import {getSelectedBlock, handleDriftCommand, handleDriftEffect} from './drift.ts';
 import {parsePositionals} from '../../../actions/arguments.ts';
 import {findAction} from '../../../actions/registry.ts';
 import type {KeyCommand} from '../../keys/table.ts';
@@ -9,7 +11,6 @@ import {nextState, withIntents, type ScreenEvent, type ScreenUpdate} from '../..
 import {clampListPosition} from '../../state/scroll.ts';
 import {handlePaneCommand, searchPane, setPaneText} from '../../state/text-pane.ts';
 import {getTextViewport, type TextPane} from '../../state/text-rows.ts';
-import {handleDriftCommand, handleDriftEffect} from './drift.ts';
 import {handleHistoryCommand} from './history/model.ts';
 import {goToRevision, loadActiveTab, openPlan, openTab, requestReleaseRefresh, requestTriage} from './navigation.ts';
 import {
@@ -22,7 +23,6 @@ import {
 	type RecordPartTabName,
 	type ReleaseState,
 } from './state.ts';
-import {findSuggestedAction, handleTriageCommand} from './triage/model.ts';
 
 /** Opens the plan for the answer to an action's prompt. Returns null for other questions. */
 const handleActionAnswer = (
@@ -179,6 +179,18 @@ const handleTabCommand = (state: ReleaseState, verb: KeyCommand, context: Screen
 	}
 };
 
+/** The workloads or hooks that the user is looking at, whose logs open first. */
+const getFocusedResources = (state: ReleaseState): ReadonlyArray<{readonly kind: string; readonly name: string}> => {
+	if (state.tab === 'hooks') {
+		return getSelectedRevision(state)?.record.decoded?.release?.hooks ?? [];
+	}
+
+	const resource = isDriftTab(state.tab)
+		? state.comparison.text.value?.objects[getSelectedBlock(state, state.tab)?.object ?? -1]
+		: getSelectedFinding(state)?.cause?.resource;
+	return resource === undefined ? [] : [resource];
+};
+
 const handleReleaseCommand = (state: ReleaseState, verb: KeyCommand, context: ScreenContext): ReleaseUpdate => {
 	const tab = tabsByCommand[verb];
 	if (tab !== undefined) {
@@ -199,6 +211,15 @@ const handleReleaseCommand = (state: ReleaseState, verb: KeyCommand, context: Sc
 	}
 
 	switch (verb) {
+		case 'logs': {
+			const owners = getFocusedResources(state).map(({kind, name}) => `${kind}/${name}`);
+			return withIntents(state, {kind: 'open-logs', release: state.release, owners});
+		}
+
+		case 'events': {
+			return withIntents(state, {kind: 'open-events', release: state.release});
+		}
+
 		case 'client-dead': {
 			return promptForLockOverride(state);
 		}
@@ -246,11 +267,7 @@ const handleTriageEffect = (
 		);
 	}
 
-	const loaded = {
-		...state,
-		opened,
-		finding: Math.min(state.finding, Math.max((opened.value?.triage.findings.length ?? 0) - 1, 0)),
-	};
+	const loaded = {...state, opened};
 	if (opened.value === state.opened.value) {
 		return nextState(loaded);
 	}
@@ -259,17 +276,25 @@ const handleTriageEffect = (
 		selectedRevision === null
 			? 0
 			: (opened.value?.history.revisions.findIndex(({revision}) => revision === selectedRevision) ?? 0);
-	return goToRevision({...loaded, requestedRevision: null}, Math.max(index, 0), context);
+	return goToRevision({...keepTriageSelection(state, loaded), requestedRevision: null}, Math.max(index, 0), context);
+};
+
+const refreshIfOutdated = (update: ReleaseUpdate): ReleaseUpdate => {
+	const {state, effects, intents} = update;
+	return state.isOutdated && (!state.opened.busy || isWatchingLock(state))
+		? nextState({...state, isOutdated: false}, [...effects, ...requestReleaseRefresh(state)], intents)
+		: update;
 };
 
 const handleReleaseEffect = (state: ReleaseState, event: EffectEvent, context: ScreenContext): ReleaseUpdate => {
 	switch (event.use) {
 		case 'triage-release': {
-			return handleTriageEffect(state, event, context);
+			return refreshIfOutdated(handleTriageEffect(state, event, context));
 		}
 
 		case 'read-drift': {
-			return nextState(handleDriftEffect(state, event, context.now));
+			const checked = handleDriftEffect(state, event, context);
+			return event.report.kind === 'ended' ? loadActiveTab(checked) : nextState(checked);
 		}
 
 		case 'read-acts': {
@@ -298,7 +323,7 @@ export const updateRelease = (state: ReleaseState, event: ScreenEvent, context: 
 		}
 
 		case 'changed': {
-			return nextState(state, requestReleaseRefresh(state));
+			return refreshIfOutdated(nextState({...state, isOutdated: true}));
 		}
 
 		case 'verb': {

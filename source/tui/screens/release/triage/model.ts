@@ -71,6 +71,27 @@ const getTriageCursor = (state: ReleaseState): number => {
 export const getSelectedTriageLine = (state: ReleaseState): TriageLine | null =>
 	listTriageLines(state)[getTriageCursor(state)] ?? null;
 
+/** Keeps the selected finding and line after a refresh, even if others appear or disappear before them. */
+export const keepTriageSelection = (before: ReleaseState, after: ReleaseState): ReleaseState => {
+	const [finding, line] = [getSelectedFinding(before), getSelectedTriageLine(before)];
+	const index = (after.opened.value?.triage.findings ?? []).findIndex(
+		({row, cause}) => row === finding?.row && cause?.resource.name === finding.cause?.resource.name,
+	);
+	// A user who has not moved yet always sees the most important finding.
+	if (index === -1 || (before.finding === 0 && before.line === null)) {
+		return {...after, finding: 0, line: null};
+	}
+
+	const lines = listTriageLines({...after, finding: index});
+	const same = lines.findIndex(other => line !== null && getLineText(other) === getLineText(line));
+	// Evidence is reworded as counts and ages change, so it falls back to its position.
+	const fallback = line?.kind === 'evidence' && lines[before.line ?? 0]?.kind === 'evidence' ? before.line : null;
+	return {...after, finding: index, line: same === -1 ? fallback : same};
+};
+
+const getLineText = (line: TriageLine): string =>
+	line.kind === 'evidence' ? line.evidence.what : line.kind === 'option' ? line.option.title : line.title;
+
 /** Returns the selected option, or else the recommended one. */
 export const getActiveOption = (state: ReleaseState): Option | null => {
 	const line = getSelectedTriageLine(state);
