@@ -1,9 +1,10 @@
+import type {TerminalSize, UiSettings} from './state/environment.ts';
 import process from 'node:process';
 import {setImmediate as nextTurn} from 'node:timers/promises';
 import {render} from 'ink';
 import pLimit from 'p-limit';
 import type {Session} from '../session/types.ts';
-import type {ExitCode} from '../shared/result.ts';
+
 import {App, type AppControls} from './app.tsx';
 import {createModelSanitizer} from './frame-model.ts';
 import {createRootState, type InitialRelease, type RootState, type UiMessage} from './root/state.ts';
@@ -11,7 +12,6 @@ import {updateRoot} from './root/update.ts';
 import {createEffectRunner, type EffectHandlers} from './runtime/runner.ts';
 import {createStore, runTicker, type Store} from './runtime/store.ts';
 import {buildClipboardSequence, createCommandHandler, type TerminalControls} from './runtime/terminal.ts';
-import type {TerminalSize} from './state/environment.ts';
 import {getGlyphs, supportsUnicode} from './theme.ts';
 
 /** The terminal that the UI runs in. Tests supply their own streams. */
@@ -36,16 +36,22 @@ const suspendProcessGroup = (): void => {
 	process.kill(0, 'SIGTSTP');
 };
 
+type RunOptions = Pick<UiSettings, 'contexts'> & {
+	readonly release: InitialRelease | null;
+	/** An error to show in the status line at the start. */
+	readonly error: string | null;
+};
+
 /**
- * Runs the terminal UI until the user quits.
+ * Runs the terminal UI until the user quits (returns null) or chooses another kube context (returns its name).
  * Internal errors are thrown after leaving the alternate screen, so that they stay visible when the caller prints them.
  */
 export const runTui = async (
 	session: Session,
 	terminal: Terminal,
 	useCases: EffectHandlers,
-	release: InitialRelease | null = null,
-): Promise<ExitCode> => {
+	{release, contexts, error}: RunOptions,
+): Promise<string | null> => {
 	const {stdout, stdin, environment} = terminal;
 	const {clock} = session;
 	const shutdown = new AbortController();
@@ -126,17 +132,21 @@ export const runTui = async (
 	});
 
 	const store: Store<RootState, UiMessage> = createStore({
-		initial: createRootState(
-			{
-				backend: session.backend,
-				location: session.location,
-				readOnly: session.readOnly,
-				staleAfter: session.staleAfter,
-				notes: session.config.runbook,
-			},
-			getTerminalSize(terminal),
-			clock.now(),
-		),
+		initial: {
+			...createRootState(
+				{
+					backend: session.backend,
+					location: session.location,
+					readOnly: session.readOnly,
+					staleAfter: session.staleAfter,
+					notes: session.config.runbook,
+					contexts,
+				},
+				getTerminalSize(terminal),
+				clock.now(),
+			),
+			flash: error === null ? null : {tone: 'wrong', text: error, at: clock.now()},
+		},
 		update: updateRoot,
 		perform: createCommandHandler(runner, port),
 	});
@@ -194,7 +204,7 @@ export const runTui = async (
 
 	try {
 		await instance.waitUntilExit();
-		return 0;
+		return store.state().nextContext;
 	} finally {
 		shutdown.abort();
 		sharing.borrow = null;

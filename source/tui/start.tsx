@@ -1,3 +1,4 @@
+import type {SessionOptions} from '../shared/session-options.ts';
 import process from 'node:process';
 import type {Session} from '../session/types.ts';
 import type {ExitCode} from '../shared/result.ts';
@@ -23,27 +24,47 @@ const loadInProcessUseCases = async (session: Session): Promise<EffectHandlers> 
  */
 export const startTui = async (
 	session: Session,
-	{
-		environment,
-		release,
-	}: {
+	options: (SessionOptions | Pick<SessionOptions, 'environment'>) & {
 		readonly release?: InitialRelease | null | undefined;
-		readonly environment: Readonly<Record<string, string | undefined>>;
 	},
 	terminal?: Terminal,
 ): Promise<ExitCode> => {
+	const {environment} = options;
 	if (isColorDisabled(environment)) {
 		process.env['FORCE_COLOR'] = '0';
 	}
 
-	// Started first, so that the worker loads while Ink does.
-	const useCases =
-		terminal === undefined ? startWorker(session, workerEntryUrl) : await loadInProcessUseCases(session);
-	const {runTui} = await import('./run.tsx');
-	return runTui(
-		session,
-		terminal ?? {stdout: process.stdout, stdin: process.stdin, environment, maxFps: 120},
-		useCases,
-		release,
-	);
+	const clusterOptions = session.backend === 'cluster' && 'kubeconfig' in options ? options : null;
+
+	// Each kube context gets its own session, worker and UI state, so a plan cannot reach another cluster.
+	const run = async (current: Session, release: InitialRelease | null): Promise<ExitCode> => {
+		// Started first, so that the worker loads while Ink does.
+		const useCases =
+			terminal === undefined ? startWorker(current, workerEntryUrl) : await loadInProcessUseCases(current);
+		const [{runTui}, {listContexts, openContext}] = await Promise.all([
+			import('./run.tsx'),
+			import('../startup/contexts.ts'),
+		]);
+		let error: string | null = null;
+		for (;;) {
+			const context = await runTui(
+				current,
+				terminal ?? {stdout: process.stdout, stdin: process.stdin, environment, maxFps: 120},
+				useCases,
+				{release, error, contexts: clusterOptions === null ? undefined : listContexts(clusterOptions)},
+			);
+			if (context === null || clusterOptions === null) {
+				return 0;
+			}
+
+			const next = await openContext(clusterOptions, context);
+			if (next.ok) {
+				return run(next.value, null);
+			}
+
+			error = `Cannot switch to ${context}: ${next.problem.message}`;
+		}
+	};
+
+	return run(session, options.release ?? null);
 };

@@ -41,7 +41,7 @@ const scoreSubsequence = (letters: readonly string[], target: string): number | 
 const scoreFuzzyMatch = (rawQuery: string, text: string): number | null => {
 	const query = rawQuery.trim().toLowerCase();
 	const target = text.toLowerCase();
-	if (` ${target}`.includes(` ${query}`)) {
+	if (` ${target.replaceAll('(', '')}`.includes(` ${query}`)) {
 		return 0;
 	}
 

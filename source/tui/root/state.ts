@@ -1,3 +1,4 @@
+import {bindPickers} from './pickers.ts';
 import type {Keystroke} from '../keys/keystroke.ts';
 import {bind, type Binding} from '../keys/table.ts';
 import {getModal, type ModalState} from '../modals/registry.ts';
@@ -32,6 +33,8 @@ export type RootState = {
 	readonly helm: HelmState;
 	readonly flash: FlashMessage | null;
 	readonly running: readonly RunningEffect[];
+	/** The kube context in which to start again after this UI has closed. */
+	readonly nextContext: string | null;
 };
 
 export const createRootState = (environment: UiSettings, size: TerminalSize, now: number): RootState => ({
@@ -44,6 +47,7 @@ export const createRootState = (environment: UiSettings, size: TerminalSize, now
 	helm: {found: null, problem: null},
 	flash: null,
 	running: [],
+	nextContext: null,
 });
 
 export const getTopScreen = ({screens}: RootState): ScreenLayer => screens.at(-1)!;
@@ -85,6 +89,8 @@ const getQuitDisabledReason = (state: RootState): string => {
 const getGlobalBindings = (state: RootState): readonly Binding[] => [
 	bind('palette', {hint: state.screens.length === 1}),
 	bind('help', {hint: true}),
+	bind('rules', {unavailable: isWriting(state) ? getQuitDisabledReason(state) : null}),
+	...bindPickers(state.environment, isWriting(state) ? getQuitDisabledReason(state) : null),
 	bind('redraw'),
 	bind('suspend'),
 	bind('stop', {label: state.running.length === 0 ? 'quit' : 'cancel loading; press again to quit'}),

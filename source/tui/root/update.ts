@@ -1,3 +1,5 @@
+import {addListedNamespaces, allNamespaces, openContextPicker, openNamespacePicker} from './pickers.ts';
+import {explainUnboundKey} from '../keys/unbound.ts';
 import type {Keystroke} from '../keys/keystroke.ts';
 import {findBinding, type KeyCommand} from '../keys/table.ts';
 import {getModal, isModal} from '../modals/registry.ts';
@@ -126,6 +128,35 @@ const popScreen = (state: RootState): RootUpdate => {
 			);
 };
 
+/** Replaces every screen with a new release list, which discards open plans and marked releases. */
+const switchNamespace = (state: RootState, choice: string): RootUpdate => {
+	const {location} = state.environment;
+	const isAll = choice === allNamespaces;
+	const environment = {
+		...state.environment,
+		location: {...location, allNamespaces: isAll, namespace: isAll ? location.namespace : choice},
+	};
+	const list = {id: `screen-${state.serial}`, state: openScreen({kind: 'open-releases'}, environment)};
+	return chainUpdate(
+		toUpdate(
+			{...state, environment, screens: [list], modals: [], serial: state.serial + 1},
+			state.screens.map(({id}) => ({kind: 'stop', owner: id, key: null, writes: false})),
+		),
+		updated => sendToTopScreen(updated, {kind: 'opened'}),
+	);
+};
+
+const handleAnswer = (state: RootState, answer: Extract<Intent, {kind: 'answer'}>): RootUpdate => {
+	const [choice = ''] = answer.texts;
+	if (answer.question === 'context') {
+		return choice === state.environment.location.context
+			? toUpdate(state)
+			: toUpdate({...state, nextContext: choice}, [{kind: 'quit'}]);
+	}
+
+	return answer.question === 'namespace' ? switchNamespace(state, choice) : sendToTopScreen(state, answer);
+};
+
 const handleIntent = (state: RootState, intent: Intent): RootUpdate => {
 	switch (intent.kind) {
 		case 'back': {
@@ -145,7 +176,7 @@ const handleIntent = (state: RootState, intent: Intent): RootUpdate => {
 		}
 
 		case 'answer': {
-			return sendToTopScreen(state, {kind: 'answer', question: intent.question, texts: intent.texts});
+			return handleAnswer(state, intent);
 		}
 
 		case 'filtered': {
@@ -154,6 +185,18 @@ const handleIntent = (state: RootState, intent: Intent): RootUpdate => {
 
 		case 'verb': {
 			return handleKeyCommand(state, intent.verb);
+		}
+
+		case 'updated': {
+			return chainUpdates(toUpdate(state), state.screens, (updated, {id, state: screen}) => {
+				const watched = getScreen(screen.kind).watches?.(screen);
+				const release = intent.releases.find(
+					({namespace, name}) => name === watched?.name && namespace === watched.namespace,
+				);
+				return release === undefined
+					? toUpdate(updated)
+					: sendToScreen(updated, id, {kind: 'changed', release});
+			});
 		}
 
 		case 'changed': {
@@ -202,6 +245,35 @@ const handleGlobalCommand = (state: RootState, verb: KeyCommand): RootUpdate | n
 			return handleIntent(state, {kind: 'palette', bindings: commands});
 		}
 
+		case 'rules': {
+			return handleIntent(state, {kind: 'open-rules'});
+		}
+
+		case 'namespace': {
+			const {state: list} = state.screens[0];
+			const rows = list.kind === 'releases' ? (list.releases.value?.rows ?? []) : [];
+			return chainUpdate(
+				toUpdate(state, [
+					{
+						kind: 'run',
+						effect: {use: 'list-namespaces', owner: 'root', key: 'namespaces', mode: 'latest', input: null},
+					},
+				]),
+				updated =>
+					handleIntent(
+						updated,
+						openNamespacePicker(
+							state.environment,
+							rows.flatMap(({namespace}) => namespace ?? []),
+						),
+					),
+			);
+		}
+
+		case 'context': {
+			return handleIntent(state, openContextPicker(state.environment));
+		}
+
 		case 'redraw': {
 			return toUpdate(state, [{kind: 'redraw'}]);
 		}
@@ -240,7 +312,9 @@ const handleKeystroke = (previousState: RootState, key: Keystroke): RootUpdate =
 	const modal = getTopModal(state);
 	const binding = findBinding(getActiveBindings(state), key.name);
 	if (binding === null) {
-		return modal === null ? toUpdate(state) : sendToModal(state, {kind: 'key', key});
+		return modal === null
+			? toUpdate(showFlash(state, 'said', explainUnboundKey(key.name)))
+			: sendToModal(state, {kind: 'key', key});
 	}
 
 	if (binding.unavailable !== null) {
@@ -265,6 +339,10 @@ const handleEffectEvent = (previousState: RootState, now: number, owner: string,
 	const state = trackRunningEffects({...previousState, now}, owner, event);
 	if (event.use === 'find-helm') {
 		return toUpdate(storeHelmLookup(state, event));
+	}
+
+	if (event.use === 'list-namespaces') {
+		return toUpdate({...state, modals: state.modals.map(modal => addListedNamespaces(modal, event.report))});
 	}
 
 	const updated = sendToScreen(state, owner, {kind: 'effect', event});
@@ -310,7 +388,8 @@ export const updateRoot = (previousState: RootState, message: UiMessage): RootUp
 		}
 
 		case 'key': {
-			return handleKeystroke(state, message.key);
+			// Keys typed after a switch were meant for the next context.
+			return state.nextContext === null ? handleKeystroke(state, message.key) : toUpdate(state);
 		}
 
 		case 'paste': {

@@ -1,8 +1,9 @@
+import type {KubeContext} from '../../startup/contexts.ts';
+import type {AppError, Result} from '../../shared/result.ts';
 import type {TeamNotes} from '../../config/types.ts';
 import type {HelmBinary} from '../../helm/types.ts';
 import type {LockClock} from '../../release/history/timeout.ts';
 import type {ClusterLocation} from '../../session/types.ts';
-import type {AppError} from '../../shared/result.ts';
 
 /**
  * The API server's time from its last response. Ages use this clock because the local one may be wrong. `floor` marks
@@ -46,7 +47,7 @@ export const isTerminalLargeEnough = ({columns, rows}: TerminalSize): boolean =>
 /** The result of looking for the Helm binary. Both fields are null until the lookup finishes. */
 export type HelmState = {readonly found: HelmBinary | null; readonly problem: AppError | null};
 
-/** Settings that stay constant while the UI runs. */
+/** Settings for one kube context. Only the namespace in `location` can change. */
 export type UiSettings = {
 	readonly backend: 'cluster' | 'folder' | 'demo';
 	readonly location: ClusterLocation;
@@ -55,6 +56,8 @@ export type UiSettings = {
 	readonly staleAfter: number;
 	/** The team's notes on runbook rules. */
 	readonly notes: TeamNotes;
+	/** The contexts to switch to, or why that is not possible. Absent without a cluster. */
+	readonly contexts?: Result<readonly KubeContext[]> | undefined;
 };
 
 /** Shared data that every screen receives along with its own state. */
