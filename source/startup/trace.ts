@@ -1,4 +1,4 @@
-import {createWriteStream, fchmodSync, openSync} from 'node:fs';
+import {createWriteStream, fchmodSync, openSync, type WriteStream} from 'node:fs';
 import type {HelmRunner} from '../helm/types.ts';
 import type {StoredObject} from '../kubernetes/object-metadata.ts';
 import {describeObjectName, getLiveObjectName} from '../kubernetes/resource-name.ts';
@@ -13,6 +13,19 @@ import {fail, ok, type AppError, type Result} from '../shared/result.ts';
 /** Appends a request and its result to the trace file. */
 export type Trace = (request: string, response: string) => void;
 
+/** A session for another kube context continues the same trace. */
+const traceStreams = new Map<string, WriteStream>();
+
+const createTraceStream = (file: string): WriteStream => {
+	// The trace stays open until exit, and Node warns when it garbage-collects an open FileHandle.
+	const fd = openSync(file, 'w', 0o600);
+	fchmodSync(fd, 0o600);
+	const stream = createWriteStream(file, {fd});
+	return stream.on('error', () => {
+		stream.destroy();
+	});
+};
+
 /**
  * Creates or replaces a trace file (0600) in JSON Lines format, with the keys `time`, `asked` (the request) and
  * `answered` (the result).
@@ -21,13 +34,8 @@ export type Trace = (request: string, response: string) => void;
  */
 export const openTrace = (file: string, clock: Clock, redact: (text: string) => string): Result<Trace> => {
 	try {
-		// The trace stays open until exit, and Node warns when it garbage-collects an open FileHandle.
-		const fd = openSync(file, 'w', 0o600);
-		fchmodSync(fd, 0o600);
-		const stream = createWriteStream(file, {fd});
-		stream.on('error', () => {
-			stream.destroy();
-		});
+		const stream = traceStreams.get(file) ?? createTraceStream(file);
+		traceStreams.set(file, stream);
 		return ok((request, response) => {
 			const line = {
 				time: new Date(clock.now()).toISOString(),

@@ -1,3 +1,4 @@
+import {pickerModal, PickerView} from './picker.tsx';
 import type {ComponentType} from 'react';
 import type {ViewProperties} from '../components/span.ts';
 import type {Modal} from '../state/screen.ts';
@@ -13,6 +14,7 @@ const modals = {
 	help: {...helpModal, view: HelpView},
 	machine: {...stateDiagramModal, view: StateDiagramView},
 	palette: {...paletteModal, view: PaletteView},
+	picker: {...pickerModal, view: PickerView},
 };
 
 type ModalId = keyof typeof modals;

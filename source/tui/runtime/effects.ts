@@ -1,3 +1,5 @@
+import {listNamespaces, readLog, readRevisionChanges} from './inspect.ts';
+import {listReleaseContainers, listReleaseEvents} from '../../health/release-pods.ts';
 import {planGroup} from '../../actions/group/collect.ts';
 import {executeGroup} from '../../actions/group/execute.ts';
 import {formatPlan, type FormattedPlan} from '../../actions/plan/overview.ts';
@@ -336,6 +338,11 @@ export const createEffectHandlers = (session: Session): EffectHandlers => ({
 	'read-object': (input, signal) => loadResourceYaml(session, input, signal),
 	'read-diff': (input, signal) => loadRevisionDiff(session, input, signal),
 	'read-acts': input => loadAuditEntries(session, input),
+	'list-containers': (release, signal) => listReleaseContainers(session, release, signal),
+	'list-events': (release, signal) => listReleaseEvents(session, release, signal),
+	'read-log': (input, signal) => readLog(session, input, signal),
+	'describe-revisions': history => readRevisionChanges(session, history),
+	'list-namespaces': (_, signal) => listNamespaces(session, signal),
 	'list-repairs': ({clientDead, ...release}, signal) => loadRepairOptions({...session, clientDead}, release, signal),
 	'list-backups': ({release}) => loadBackupList(session, release),
 	planAction: ({clientDead, ...input}, signal) => loadFormattedPlan({...session, clientDead}, input, signal),

@@ -1,3 +1,7 @@
+import {RulesView} from './rules/view.tsx';
+import {rulesScreen} from './rules/model.ts';
+import {eventsScreen} from './events/model.ts';
+import {logsScreen} from './logs/model.ts';
 import type {ComponentType} from 'react';
 import type {ViewProperties} from '../components/span.ts';
 import {TextScreenView} from '../components/text-pane.tsx';
@@ -22,13 +26,16 @@ import {RunbookView} from './runbook/view.tsx';
 const screens = {
 	backups: {...backupsScreen, view: BackupsView},
 	diff: {...diffScreen, view: TextScreenView},
+	events: {...eventsScreen, view: TextScreenView},
 	group: {...groupScreen, view: PlanView},
+	logs: {...logsScreen, view: TextScreenView},
 	object: {...resourceScreen, view: TextScreenView},
 	page: {...runbookScreen, view: RunbookView},
 	plan: {...planScreen, view: PlanView},
 	release: {...releaseScreen, view: ReleaseView},
 	releases: {...releasesScreen, view: ReleasesView},
 	repairs: {...repairsScreen, view: RepairsView},
+	rules: {...rulesScreen, view: RulesView},
 };
 
 type ScreenId = keyof typeof screens;

@@ -1,3 +1,5 @@
+import type {LogSource} from '../../health/types.ts';
+import type {ReleaseContainer, ReleaseEvent, ReleaseListing} from '../../health/release-pods.ts';
 import type {ActionOutcome, ActionRequest} from '../../actions/action.ts';
 import type {GroupOutcome, GroupPlan} from '../../actions/group/types.ts';
 import type {FormattedPlan} from '../../actions/plan/overview.ts';
@@ -114,6 +116,16 @@ export type EffectSignatures = {
 	};
 	/** Reads the audit entries of a release from the local journal, oldest first. */
 	'read-acts': {readonly input: ReleaseName; readonly value: readonly AuditEntry[]};
+	'list-containers': {readonly input: ReleaseName; readonly value: ReleaseListing<ReleaseContainer>};
+	'list-events': {readonly input: ReleaseName; readonly value: ReleaseListing<ReleaseEvent>};
+	/** Returns redacted lines. With `follow`, it reports them as partial results until it is stopped. */
+	'read-log': {
+		readonly input: {readonly source: LogSource; readonly follow: boolean};
+		readonly value: readonly string[];
+	};
+	/** What each revision changed, by revision number. */
+	'describe-revisions': {readonly input: History; readonly value: ReadonlyMap<number, string>};
+	'list-namespaces': {readonly input: null; readonly value: readonly string[]};
 	'list-repairs': {
 		readonly input: ReleaseName & {readonly clientDead: string | null};
 		readonly value: readonly RepairSuggestion[];

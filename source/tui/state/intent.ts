@@ -34,6 +34,8 @@ export type Intent =
 	| {readonly kind: 'answer'; readonly question: string; readonly texts: readonly string[]}
 	| {readonly kind: 'filtered'; readonly text: string}
 	| {readonly kind: 'verb'; readonly verb: KeyCommand}
+	/** A watch saw these releases change. Only screens that define `watches` reload. */
+	| {readonly kind: 'updated'; readonly releases: readonly ReleaseName[]}
 	/** An action changed a release, so the screens that display it must reload. */
 	| {readonly kind: 'changed'; readonly release: ReleaseName};
 
