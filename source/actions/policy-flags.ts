@@ -3,19 +3,19 @@ import {
 	policyFlagNames,
 	settingsByOperation,
 	type PolicyFlags,
+	type PolicyOperation,
 	type PolicySettingName,
 } from '../config/policy.ts';
-import {waitStrategies} from '../helm/options.ts';
+import {failureActions, waitStrategies} from '../helm/options.ts';
 import {
 	defineBooleanFlag,
+	defineChoiceFlag,
 	defineOptionalChoiceFlag,
 	defineValueFlag,
 	type Flag,
 	type FlagValues,
 } from '../shared/flags.ts';
 import {fail, ok, type Result} from '../shared/result.ts';
-
-type PolicyOperation = 'rollback' | 'uninstall';
 
 const policyFlagBuilders: {readonly [Name in keyof Required<PolicyFlags>]: (operation: PolicyOperation) => Flag} = {
 	timeout: () =>
@@ -41,8 +41,18 @@ const policyFlagBuilders: {readonly [Name in keyof Required<PolicyFlags>]: (oper
 			'text',
 			'maximum revisions to keep; 0 keeps all (default: config file, then 0)',
 		),
-	cleanupOnFail: () =>
-		defineBooleanFlag('cleanup-on-fail', 'delete newly created resources if an apply fails, but not on a timeout'),
+	cleanupOnFail: operation =>
+		defineBooleanFlag(
+			'cleanup-on-fail',
+			`delete newly created resources if ${operation === 'rollback' ? 'an apply fails, but not on a timeout' : 'the upgrade fails'}`,
+		),
+	onFailure: () =>
+		defineChoiceFlag(
+			'on-failure',
+			failureActions,
+			'roll back a failed upgrade, or uninstall a failed install (default: config file, then keep)',
+		),
+	skipCrds: () => defineBooleanFlag('skip-crds', "with --install, do not create the CRDs in the chart's crds/"),
 	forceConflicts: () =>
 		defineBooleanFlag(
 			'force-conflicts',
@@ -89,6 +99,7 @@ export const parsePolicyFlags = (operation: PolicyOperation, flags: FlagValues):
 		);
 	}
 
+	const onFailure = failureActions.find(action => isGiven('onFailure') && action === flags.text('on-failure'));
 	return ok({
 		...(isGiven('timeout') && {timeout: flags.number('timeout')!}),
 		...(wait !== undefined && {wait}),
@@ -97,5 +108,7 @@ export const parsePolicyFlags = (operation: PolicyOperation, flags: FlagValues):
 		...(historyMax !== null && {historyMax: historyMax.value}),
 		...(isGiven('cleanupOnFail') && {cleanupOnFail: isEnabled('cleanupOnFail')}),
 		...(isGiven('forceConflicts') && {forceConflicts: isEnabled('forceConflicts')}),
+		...(isGiven('skipCrds') && {skipCrds: isEnabled('skipCrds')}),
+		...(onFailure !== undefined && {onFailure}),
 	});
 };

@@ -6,6 +6,7 @@ import {
 	type NamedPolicy,
 	type PolicyEntry,
 	type PolicyMatch,
+	type PolicyOperation,
 	type PolicySection,
 	type PolicyTree,
 	type ReleasePolicies,
@@ -80,6 +81,7 @@ type ParsedSettings = {
 	readonly history?: Pick<PolicySection, 'historyMax'> | null;
 	readonly cleanup_on_failure?: PolicySection['cleanupOnFail'];
 	readonly on_failure?: PolicySection['onFailure'];
+	readonly crds?: ConfiguredValue<'create' | 'skip'> | null;
 };
 
 const toPolicySection = (values: ParsedSettings | null): PolicySection =>
@@ -93,6 +95,7 @@ const toPolicySection = (values: ParsedSettings | null): PolicySection =>
 				...values.history,
 				cleanupOnFail: values.cleanup_on_failure ?? null,
 				onFailure: values.on_failure ?? null,
+				skipCrds: values.crds ? {...values.crds, value: values.crds.value === 'skip'} : null,
 			};
 
 const readRollbackSection: ConfigReader<PolicySection> = (field, source) =>
@@ -121,18 +124,31 @@ const readUpgradeSection: ConfigReader<PolicySection> = (field, source) =>
 		}),
 	);
 
+const readInstallSection: ConfigReader<PolicySection> = (field, source) =>
+	toPolicySection(
+		readConfigSection(field, source, 'release.install', {
+			timeout: readTimeoutSetting,
+			chart_hooks: readNoHooksSetting,
+			wait: readWaitSection,
+			crds: withConfigLocation(createEnumReader(['create', 'skip'] as const)),
+			on_failure: withConfigLocation(createEnumReader(['uninstall', 'keep'] as const)),
+		}),
+	);
+
 /** Shared by the `release` section, named policies and `releases` entries. */
 const policyTreeReaders = {
 	...commonSettingReaders,
 	rollback: readRollbackSection,
 	uninstall: readUninstallSection,
 	upgrade: readUpgradeSection,
+	install: readInstallSection,
 } as const;
 
 type ParsedPolicyTree = ParsedSettings & {
 	readonly rollback: PolicySection | null;
 	readonly uninstall: PolicySection | null;
 	readonly upgrade: PolicySection | null;
+	readonly install: PolicySection | null;
 };
 
 const toPolicyTree = (values: ParsedPolicyTree): PolicyTree => ({
@@ -140,6 +156,7 @@ const toPolicyTree = (values: ParsedPolicyTree): PolicyTree => ({
 	rollback: values.rollback ?? emptyPolicySection,
 	uninstall: values.uninstall ?? emptyPolicySection,
 	upgrade: values.upgrade ?? emptyPolicySection,
+	install: values.install ?? emptyPolicySection,
 });
 
 /** Reads the `release` section, which sets the defaults for all releases. */
@@ -152,7 +169,7 @@ export const readReleaseDefaults: ConfigReader<PolicyTree> = (field, source) => 
 type WaitConflict = {
 	readonly jobs: ConfiguredValue<boolean>;
 	readonly wait: ConfiguredValue<WaitStrategy>;
-	readonly operation: 'rollback' | 'upgrade';
+	readonly operation: PolicyOperation;
 	/** The affected `releases` entry, or null for releases that match no entry. */
 	readonly entry: PolicyEntry | null;
 };
@@ -162,7 +179,9 @@ const findWaitConflicts = (policies: ReleasePolicies): readonly WaitConflict[] =
 	const conflicts = new Map<number, WaitConflict>();
 	for (const entry of [null, ...policies.entries]) {
 		const layers = getPolicyLayers(entry, policies);
-		for (const operation of ['rollback', 'upgrade'] as const) {
+		// Installs count only if they are configured, so that files without that section stay valid.
+		const hasInstall = layers.some(({tree}) => tree.install !== emptyPolicySection);
+		for (const operation of ['rollback', 'upgrade', ...(hasInstall ? ['install' as const] : [])] as const) {
 			const jobs = findSettingInLayers(layers, operation, 'waitForJobs')?.written ?? null;
 			const wait = findSettingInLayers(layers, operation, 'wait')?.written ?? null;
 			if (jobs?.value === true && wait?.value === 'hookOnly' && !conflicts.has(jobs.at)) {
@@ -197,8 +216,8 @@ export const emptyReleasesSection: ParsedReleasesSection = {entries: [], chosen:
 
 const policyNamePattern = /^[0-9A-Za-z][\w\-]{0,62}$/v;
 
-const hasAnySetting = ({wide, rollback, uninstall, upgrade}: PolicyTree): boolean =>
-	[wide, rollback, uninstall, upgrade].some(section => Object.values(section).some(setting => setting !== null));
+const hasAnySetting = (tree: PolicyTree): boolean =>
+	Object.values(tree).some(section => Object.values(section).some(setting => setting !== null));
 
 const readPolicyReferences: ConfigReader<readonly PolicyReference[]> = (field, source) => {
 	const found = createListReader<PolicyReference>((item, current) => {
@@ -421,7 +440,7 @@ export const validateWaitSettings = (policies: ReleasePolicies, source: ConfigSo
 		source.fault(
 			jobs.at,
 			`${jobs.key} requires the wait strategy watcher or legacy, but ${wait.key} on line ${wait.line} ` +
-				`sets hookOnly for ${operation === 'upgrade' ? 'upgrades' : 'rollbacks'}` +
+				`sets hookOnly for ${operation}s` +
 				(matchingEntry === null ? '' : ` matching releases[${matchingEntry.number - 1}]`),
 		);
 	}

@@ -1,8 +1,8 @@
 import {defaultPolicyValues, type PolicyValues} from '../helm/options.ts';
 import type {Glob} from '../shared/glob.ts';
 
-/** The Helm operations that a policy can configure. The upgrade policy also shapes suggested commands. */
-export type PolicyOperation = 'rollback' | 'uninstall' | 'upgrade';
+/** The Helm operations that a policy can configure. */
+export type PolicyOperation = 'rollback' | 'uninstall' | 'upgrade' | 'install';
 
 export type PolicySettingName = keyof PolicyValues;
 
@@ -10,7 +10,17 @@ export type PolicySettingName = keyof PolicyValues;
 export const settingsByOperation = {
 	rollback: ['timeout', 'wait', 'waitForJobs', 'noHooks', 'historyMax', 'cleanupOnFail', 'forceConflicts'],
 	uninstall: ['timeout', 'wait', 'noHooks'],
-	upgrade: ['timeout', 'wait', 'waitForJobs', 'noHooks', 'historyMax', 'cleanupOnFail', 'onFailure'],
+	upgrade: [
+		'timeout',
+		'wait',
+		'waitForJobs',
+		'noHooks',
+		'historyMax',
+		'cleanupOnFail',
+		'forceConflicts',
+		'onFailure',
+	],
+	install: ['timeout', 'wait', 'waitForJobs', 'noHooks', 'forceConflicts', 'onFailure', 'skipCrds'],
 } as const satisfies Readonly<Record<PolicyOperation, readonly PolicySettingName[]>>;
 
 /**
@@ -38,7 +48,7 @@ export type PolicySetting<T> = {readonly value: T; readonly source: PolicySource
 export type Policy = {readonly [Name in PolicySettingName]: PolicySetting<PolicyValues[Name]>};
 
 /** The settings given on the command line. */
-export type PolicyFlags = Partial<Omit<PolicyValues, 'onFailure'>>;
+export type PolicyFlags = Partial<PolicyValues>;
 
 /**
  * Uninstall does not wait by default: if the wait times out, Helm still deletes the release records and leaves the
@@ -48,10 +58,11 @@ export const policyDefaultsByOperation: Readonly<Record<PolicyOperation, PolicyV
 	rollback: defaultPolicyValues,
 	uninstall: {...defaultPolicyValues, wait: 'hookOnly'},
 	upgrade: defaultPolicyValues,
+	install: defaultPolicyValues,
 };
 
-/** The flags have the same names in Helm and in this tool. */
-export const policyFlagNames: Readonly<Record<Exclude<PolicySettingName, 'onFailure'>, string>> = {
+/** Apart from `--on-failure`, the flags have the same names in Helm and in this tool. */
+export const policyFlagNames: Readonly<Record<PolicySettingName, string>> = {
 	timeout: '--timeout',
 	wait: '--wait',
 	waitForJobs: '--wait-for-jobs',
@@ -59,6 +70,8 @@ export const policyFlagNames: Readonly<Record<Exclude<PolicySettingName, 'onFail
 	historyMax: '--history-max',
 	cleanupOnFail: '--cleanup-on-fail',
 	forceConflicts: '--force-conflicts',
+	onFailure: '--on-failure',
+	skipCrds: '--skip-crds',
 };
 
 export const buildPolicy = (
@@ -72,6 +85,7 @@ export const buildPolicy = (
 	cleanupOnFail: resolveSetting('cleanupOnFail'),
 	forceConflicts: resolveSetting('forceConflicts'),
 	onFailure: resolveSetting('onFailure'),
+	skipCrds: resolveSetting('skipCrds'),
 });
 
 export const getPolicyValues = (policy: Policy): PolicyValues => ({
@@ -83,6 +97,7 @@ export const getPolicyValues = (policy: Policy): PolicyValues => ({
 	cleanupOnFail: policy.cleanupOnFail.value,
 	forceConflicts: policy.forceConflicts.value,
 	onFailure: policy.onFailure.value,
+	skipCrds: policy.skipCrds.value,
 });
 
 /** Extracts the settings that came from flags, so that the same plan can be rebuilt. */
@@ -116,6 +131,7 @@ export type PolicyTree = {
 	readonly rollback: PolicySection;
 	readonly uninstall: PolicySection;
 	readonly upgrade: PolicySection;
+	readonly install: PolicySection;
 };
 
 /** A reusable policy that other policies can inherit and `releases` entries can select. */
@@ -162,6 +178,7 @@ export const emptyPolicySection: PolicySection = {
 	cleanupOnFail: null,
 	forceConflicts: null,
 	onFailure: null,
+	skipCrds: null,
 };
 
 export const emptyPolicyTree: PolicyTree = {
@@ -169,6 +186,7 @@ export const emptyPolicyTree: PolicyTree = {
 	rollback: emptyPolicySection,
 	uninstall: emptyPolicySection,
 	upgrade: emptyPolicySection,
+	install: emptyPolicySection,
 };
 
 export const emptyReleasePolicies: ReleasePolicies = {

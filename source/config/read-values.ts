@@ -70,7 +70,16 @@ export const formatGraphCycle = (cycle: readonly string[], verb: string): string
 	return `${first!} ${verb} ${rest.join(`, which ${verb} `)}`;
 };
 
-const policyTreeKeys = ['timeout', 'chart_hooks', 'wait', 'history', 'rollback', 'uninstall', 'upgrade'] as const;
+const policyTreeKeys = [
+	'timeout',
+	'chart_hooks',
+	'wait',
+	'history',
+	'rollback',
+	'uninstall',
+	'upgrade',
+	'install',
+] as const;
 
 /**
  * The allowed keys of each config section.
@@ -92,6 +101,7 @@ export const configKeysBySection = {
 	'release.uninstall': ['timeout', 'chart_hooks', 'wait'],
 	'release.uninstall.wait': ['strategy'],
 	'release.upgrade': ['timeout', 'chart_hooks', 'wait', 'history', 'on_failure', 'cleanup_on_failure'],
+	'release.install': ['timeout', 'chart_hooks', 'wait', 'crds', 'on_failure'],
 	'policies.NAME': ['inherits', ...policyTreeKeys],
 	'releases[]': ['match', 'policies', ...policyTreeKeys],
 	'releases[].match': ['context', 'namespace', 'name'],

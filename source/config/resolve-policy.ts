@@ -139,19 +139,9 @@ export const resolvePolicy = (
 ): Policy => {
 	const layers = release.isOwned ? [] : getPolicyLayers(findPolicyEntry(release, policies), policies);
 	return buildPolicy(<Name extends PolicySettingName>(name: Name): PolicySetting<PolicyValues[Name]> => {
-		const flagValue =
-			name === 'onFailure' || !operationSupportsSetting(operation, name)
-				? undefined
-				: (flags as Partial<PolicyValues>)[name];
+		const flagValue = operationSupportsSetting(operation, name) ? flags[name] : undefined;
 		if (flagValue !== undefined) {
-			return {
-				value: flagValue,
-				source: {
-					...emptySourceLocation,
-					kind: 'flag',
-					name: policyFlagNames[name as keyof typeof policyFlagNames],
-				},
-			};
+			return {value: flagValue, source: {...emptySourceLocation, kind: 'flag', name: policyFlagNames[name]}};
 		}
 
 		const found = findSettingInLayers(layers, operation, name);
@@ -192,4 +182,5 @@ export const resolveAllPolicies = (
 	rollback: resolvePolicy('rollback', release, policies, {}),
 	uninstall: resolvePolicy('uninstall', release, policies, {}),
 	upgrade: resolvePolicy('upgrade', release, policies, {}),
+	install: resolvePolicy('install', release, policies, {}),
 });

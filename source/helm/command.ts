@@ -103,6 +103,14 @@ export const buildWaitFlags = (
 	...(waitForJobs && wait !== 'hookOnly' ? ['--wait-for-jobs'] : []),
 ];
 
+const buildApplyFlags = (helm: HelmBinary | null, policy: PolicyValues): readonly string[] => [
+	...buildWaitFlags(helm, policy),
+	buildTimeoutFlag(policy),
+	...(policy.noHooks ? ['--no-hooks'] : []),
+	...(policy.cleanupOnFail ? ['--cleanup-on-fail'] : []),
+	...(policy.forceConflicts ? ['--force-conflicts'] : []),
+];
+
 type HelmRollbackOptions = CommandTarget & {
 	readonly to: number;
 	/** Defaults to the built-in settings. */
@@ -118,11 +126,26 @@ type HelmRollbackOptions = CommandTarget & {
 export const buildHelmRollbackCommand = ({policy = defaultPolicyValues, ...target}: HelmRollbackOptions): string[] => [
 	...buildBaseHelmCommand(target, 'rollback', [String(target.to)]),
 	`--history-max=${policy.historyMax}`,
-	...buildWaitFlags(target.helm, policy),
-	buildTimeoutFlag(policy),
-	...(policy.noHooks ? ['--no-hooks'] : []),
-	...(policy.cleanupOnFail ? ['--cleanup-on-fail'] : []),
-	...(policy.forceConflicts ? ['--force-conflicts'] : []),
+	...buildApplyFlags(target.helm, policy),
+];
+
+/** These stand for temporary files, whose names must not affect the plan digest. The runner replaces them. */
+export const chartPlaceholder = 'CHART';
+export const valuesPlaceholder = '--values=VALUES';
+
+export const isHelmAtLeast = (helm: HelmBinary | null, major: number, minor: number): boolean =>
+	helm !== null && (helm.major === major ? helm.minor >= minor : helm.major > major);
+
+type HelmUpgradeOptions = CommandTarget & {readonly operation: 'upgrade' | 'install'; readonly policy: PolicyValues};
+
+/** Never uses `--atomic`, which would remove the failed pods before we read them. Notes often contain passwords. */
+export const buildHelmUpgradeCommand = ({operation, policy, ...target}: HelmUpgradeOptions): string[] => [
+	...buildBaseHelmCommand(target, operation, [chartPlaceholder]),
+	valuesPlaceholder,
+	...(operation === 'upgrade' ? [`--history-max=${policy.historyMax}`] : []),
+	...buildApplyFlags(target.helm, policy),
+	...(policy.skipCrds ? ['--skip-crds'] : []),
+	...(isHelmAtLeast(target.helm, 3, 16) ? ['--hide-notes'] : []),
 ];
 
 type HelmUninstallOptions = CommandTarget & {

@@ -6,6 +6,8 @@ export const waitStrategies = ['watcher', 'hookOnly', 'legacy'] as const;
 
 export type WaitStrategy = (typeof waitStrategies)[number];
 
+export const failureActions = ['rollback', 'uninstall', 'keep'] as const;
+
 /** The Helm settings that a user can configure. */
 export type PolicyValues = {
 	/** In seconds. Applies to each wait and each hook, not to the whole operation. */
@@ -18,8 +20,10 @@ export type PolicyValues = {
 	readonly cleanupOnFail: boolean;
 	/** Whether server-side apply takes ownership of fields from other field managers. */
 	readonly forceConflicts: boolean;
-	/** What to do when an upgrade fails. */
-	readonly onFailure: 'rollback' | 'keep';
+	/** What to do when an upgrade or install fails. */
+	readonly onFailure: (typeof failureActions)[number];
+	/** Whether an install leaves out the chart's `crds/` directory. */
+	readonly skipCrds: boolean;
 };
 
 /**
@@ -35,4 +39,5 @@ export const defaultPolicyValues: PolicyValues = {
 	cleanupOnFail: false,
 	forceConflicts: false,
 	onFailure: 'keep',
+	skipCrds: false,
 };

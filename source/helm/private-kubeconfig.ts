@@ -24,8 +24,8 @@ const kubeconfigExtension = '.kubeconfig';
 /** The part of the name that a run's output file and kubeconfig share. */
 const getRunPrefix = (file: string): string => file.slice(0, file.lastIndexOf('-') + 1);
 
-/** Starts a process that removes the file when its stdin closes, which also happens if we are killed. */
-const startCleaner = (file: string): Writable | null => {
+/** Starts a process that removes a file or directory when its stdin closes, which also happens if we are killed. */
+export const startCleaner = (file: string): Writable | null => {
 	if (process.platform === 'win32') {
 		return null;
 	}
@@ -33,7 +33,7 @@ const startCleaner = (file: string): Writable | null => {
 	// Execa cannot be used here: it owns the pipe, and ending it would close Helm's copy too.
 	const cleaner = spawn(
 		'/bin/sh',
-		['-c', 'trap "" HUP INT TERM; read -r _; command -p rm -f -- "$1"', 'helm-triage-cleanup', file],
+		['-c', 'trap "" HUP INT TERM; read -r _; command -p rm -rf -- "$1"', 'helm-triage-cleanup', file],
 		{detached: true, stdio: ['pipe', 'ignore', 'ignore']},
 	);
 	// Without a shell, `sweepKubeconfigs` cleans up after a crash.

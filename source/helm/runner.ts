@@ -15,6 +15,8 @@ import {
 } from './output.ts';
 import {sweepKubeconfigs, withKubeconfig, writePrivateKubeconfig} from './private-kubeconfig.ts';
 import type {HelmBinary, HelmExit, HelmKubeconfig, HelmRunner} from './types.ts';
+import {createWorkspace, replacePlaceholders, type Workspace} from './workspace.ts';
+import {fetchChart, renderRelease} from './render.ts';
 
 const signalGracePeriodMs = 10_000;
 
@@ -137,7 +139,7 @@ const tryOpenOutput = async (folder: string): Promise<Result<OutputFile>> => {
 async function* runHelm(
 	{file, shown: displayName}: HelmLocation,
 	arguments_: readonly string[],
-	options: HelmRunnerOptions,
+	options: HelmRunnerOptions & {readonly workspace?: Workspace},
 	signal: AbortSignal,
 ): AsyncGenerator<string, Result<HelmExit>, void> {
 	const connection = await options.kubeconfig(signal);
@@ -165,7 +167,7 @@ async function* runHelm(
 	const child = execa(file, withKubeconfig(arguments_, kubeconfig.file), {
 		detached: true,
 		cleanup: false,
-		stdio: ['ignore', descriptor, descriptor, kubeconfig.lease ?? 'ignore'],
+		stdio: ['ignore', descriptor, descriptor, kubeconfig.lease ?? 'ignore', options.workspace?.lease ?? 'ignore'],
 		buffer: false,
 		env: {...buildRunEnvironment(options.helmEnvironment), KUBECONFIG: kubeconfig.file},
 		extendEnv: false,
@@ -245,9 +247,36 @@ export const createHelmRunner = (options: HelmRunnerOptions): HelmRunner => {
 			return detected;
 		},
 		running: async () => listRunningHelmProcesses(options.outputFolder),
-		async *run(arguments_, signal) {
+		async *run(arguments_, signal, inputs) {
 			const binary = locateHelm(options.helm, options.environment);
-			return binary.ok ? yield* runHelm(binary.value, arguments_, options, signal) : binary;
+			if (!binary.ok || inputs === undefined) {
+				return binary.ok ? yield* runHelm(binary.value, arguments_, options, signal) : binary;
+			}
+
+			const created = await createWorkspace(inputs);
+			if (!created.ok) {
+				return created;
+			}
+
+			const workspace = created.value;
+			try {
+				const exit = yield* runHelm(
+					binary.value,
+					replacePlaceholders(arguments_, workspace),
+					{...options, workspace},
+					signal,
+				);
+				await workspace.remove();
+				return exit;
+			} finally {
+				// If the caller stopped reading, Helm still needs the files.
+				workspace.lease?.destroy();
+			}
 		},
+		async render(request, signal) {
+			const connection = await options.kubeconfig(signal);
+			return connection.ok ? renderRelease(options, connection.value, request, signal) : connection;
+		},
+		fetchChart: async (request, signal) => fetchChart(options, request, signal),
 	};
 };

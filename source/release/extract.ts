@@ -1,44 +1,16 @@
 /** Writes the contents of a release record to a directory, for `decode --extract`. */
-import {Buffer} from 'node:buffer';
+
 import {mkdir, readdir, writeFile} from 'node:fs/promises';
 import path from 'node:path';
 import type {Release} from '../helm/types.ts';
 import {describeFileError, getFileErrorCode} from '../shared/files.ts';
-import {isList, isMapping, parseJson, truncateToDisplayDepth, type JsonValue, type Mapping} from '../shared/json.ts';
 import {printYaml} from '../shared/print-yaml.ts';
 import {fail, ok, type Result} from '../shared/result.ts';
-
-type ExtractedFile = readonly [name: string, content: string | Uint8Array];
+import {listChartFiles, type ExtractedFile} from './record/chart-files.ts';
+import {isSafeFileName} from '../helm/workspace.ts';
 
 /** `skipped` are chart files whose names are unsafe or collide with another file. */
 type Extraction = {readonly written: readonly string[]; readonly skipped: readonly string[]};
-
-const asMapping = (value: JsonValue = null): Mapping => (isMapping(value) ? value : {});
-
-const listChartFiles = (release: Release): readonly ExtractedFile[] => {
-	const {
-		metadata = null,
-		lock = null,
-		schema,
-		templates = null,
-		files = null,
-	} = asMapping(asMapping(truncateToDisplayDepth(parseJson(release.json)))['chart']);
-	const stored = [templates, files].flatMap(list => (isList(list) ? list : [])).map(file => asMapping(file));
-	return [
-		...(metadata === null
-			? []
-			: [['Chart.yaml', printYaml(metadata)] as const, ['values.yaml', printYaml(release.chartValues)] as const]),
-		...(lock === null ? [] : [['Chart.lock', printYaml(lock)] as const]),
-		...(typeof schema === 'string' ? [['values.schema.json', Buffer.from(schema, 'base64')] as const] : []),
-		...stored.map(
-			({name, data}) =>
-				[
-					typeof name === 'string' ? name : '',
-					Buffer.from(typeof data === 'string' ? data : '', 'base64'),
-				] as const,
-		),
-	];
-};
 
 const listFilesToExtract = (release: Release): readonly ExtractedFile[] => [
 	['values.yaml', printYaml(release.config)],
@@ -54,10 +26,6 @@ const listFilesToExtract = (release: Release): readonly ExtractedFile[] => [
 	...(release.notes === null ? [] : [['NOTES.txt', release.notes] as const]),
 	...listChartFiles(release).map(([name, content]) => [`chart/${name}`, content] as const),
 ];
-
-/** Chart file names are untrusted: anyone who can write the Secret controls them. */
-const isSafeFileName = (name: string): boolean =>
-	!/[\p{Control}\\]/v.test(name) && name.split('/').every(segment => segment !== '' && segment !== '..');
 
 /** Returns false if the name collides with a file that was already written, or is too long. */
 const writeNewFile = async (target: string, content: string | Uint8Array): Promise<boolean> => {

@@ -43,8 +43,8 @@ const settingFormatters: {readonly [Name in PolicySettingName]: (setting: Policy
 			'new resources kept if applying fails',
 		),
 	forceConflicts: setting => formatBooleanSetting(setting, 'field conflicts forced', 'field conflicts not forced'),
-	onFailure: setting =>
-		appendSettingSource(setting.value === 'rollback' ? 'rollback on failure' : 'no rollback on failure', setting),
+	onFailure: setting => appendSettingSource(`${setting.value} on failure`, setting),
+	skipCrds: setting => formatBooleanSetting(setting, 'CRDs skipped', 'CRDs created'),
 };
 
 /** Settings that always apply come before optional flags. */
@@ -57,10 +57,11 @@ const settingDisplayOrder: readonly PolicySettingName[] = [
 	'cleanupOnFail',
 	'forceConflicts',
 	'onFailure',
+	'skipCrds',
 ];
 
 export const getPolicyOperation = ({action}: Pick<Plan, 'action'>): PolicyOperation =>
-	action === 'uninstall' ? 'uninstall' : 'rollback';
+	action === 'uninstall' || action === 'upgrade' || action === 'install' ? action : 'rollback';
 
 /** Summarizes a plan's Helm settings on one line, with the source of each non-default value. */
 export const formatPlanPolicy = (policy: Policy, {method, action}: Pick<Plan, 'method' | 'action'>): string =>

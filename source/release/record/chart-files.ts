@@ -1,7 +1,18 @@
 import {Buffer} from 'node:buffer';
 import type {Release} from '../../helm/types.ts';
 import {getObjectList} from '../../kubernetes/object-fields.ts';
-import {getObjectField, getStringField, isApiObject, parseJson} from '../../shared/json.ts';
+import {
+	getObjectField,
+	getStringField,
+	isApiObject,
+	isList,
+	isMapping,
+	parseJson,
+	truncateToDisplayDepth,
+	type JsonValue,
+	type Mapping,
+} from '../../shared/json.ts';
+import {printYaml} from '../../shared/print-yaml.ts';
 
 type ChartFile = {readonly name: string; readonly text: string};
 
@@ -27,3 +38,33 @@ export const readChartCrds = (release: Release): string =>
 				)
 				.join('')
 		: '';
+
+export type ExtractedFile = readonly [name: string, content: string | Uint8Array];
+
+const asMapping = (value: JsonValue = null): Mapping => (isMapping(value) ? value : {});
+
+/** Rebuilds the chart directory. Helm does not store subcharts. */
+export const listChartFiles = (release: Release): readonly ExtractedFile[] => {
+	const {
+		metadata = null,
+		lock = null,
+		schema,
+		templates = null,
+		files = null,
+	} = asMapping(asMapping(truncateToDisplayDepth(parseJson(release.json)))['chart']);
+	const stored = [templates, files].flatMap(list => (isList(list) ? list : [])).map(file => asMapping(file));
+	return [
+		...(metadata === null
+			? []
+			: [['Chart.yaml', printYaml(metadata)] as const, ['values.yaml', printYaml(release.chartValues)] as const]),
+		...(lock === null ? [] : [['Chart.lock', printYaml(lock)] as const]),
+		...(typeof schema === 'string' ? [['values.schema.json', Buffer.from(schema, 'base64')] as const] : []),
+		...stored.map(
+			({name, data}) =>
+				[
+					typeof name === 'string' ? name : '',
+					Buffer.from(typeof data === 'string' ? data : '', 'base64'),
+				] as const,
+		),
+	];
+};

@@ -1,0 +1,153 @@
+/** Helm commands that do not change the cluster. Their output stays in memory. */
+import {readdir, readFile, stat} from 'node:fs/promises';
+import path from 'node:path';
+import {execa} from 'execa';
+import {fail, ok, type AppErrorCode, type Result} from '../shared/result.ts';
+import type {ChartRequest, HelmKubeconfig, RenderRequest} from './types.ts';
+import {describeFileError} from '../shared/files.ts';
+import {locateHelm} from './binary.ts';
+import {withKubeconfig, writePrivateKubeconfig} from './private-kubeconfig.ts';
+import {withWorkspace} from './workspace.ts';
+
+type LocalHelm = {
+	/** The value of `--helm`. */
+	readonly helm: string | null;
+	readonly environment: Readonly<Record<string, string | undefined>>;
+	/** Defaults to `environment`. */
+	readonly helmEnvironment?: Readonly<Record<string, string>>;
+};
+
+const classifyHelmError = (message: string): AppErrorCode => {
+	if (/cluster unreachable/iv.test(message)) {
+		return 'unreachable';
+	}
+
+	return message.includes(' is forbidden: User ') ? 'forbidden' : 'usage';
+};
+
+const captureHelm = async (
+	{helm, environment, helmEnvironment}: LocalHelm,
+	arguments_: readonly string[],
+	signal: AbortSignal,
+): Promise<Result<string>> => {
+	const binary = locateHelm(helm, environment);
+	if (!binary.ok) {
+		return binary;
+	}
+
+	const result = await execa(binary.value.file, arguments_, {
+		env: {...(helmEnvironment ?? environment), HELM_NO_PLUGINS: '1', HELM_DEBUG: 'false', NO_COLOR: '1'},
+		extendEnv: false,
+		stdin: 'ignore',
+		reject: false,
+		cancelSignal: signal,
+	});
+	if (result.isCanceled) {
+		return fail('interrupted', 'Interrupted. Nothing was changed.');
+	}
+
+	if (!result.failed) {
+		return ok(result.stdout);
+	}
+
+	const message =
+		/^Error: (?:(?:UPGRADE|INSTALLATION) FAILED: )?(?<text>.+)/msv.exec(result.stderr)?.groups?.['text'] ??
+		`${result.stderr} (exit status ${result.exitCode ?? result.signal ?? result.code})`;
+	return fail(classifyHelmError(message), `Helm failed: ${message.trim()}`);
+};
+
+/** Runs `helm template` on a local chart, without a cluster. */
+export const templateChart = async (
+	{
+		chart,
+		release,
+		namespace,
+		flags,
+		...helm
+	}: LocalHelm & Pick<RenderRequest, 'release' | 'namespace' | 'flags'> & {readonly chart: string},
+	signal: AbortSignal,
+): Promise<Result<string>> =>
+	captureHelm(helm, ['template', `--namespace=${namespace}`, ...flags, '--', release, path.resolve(chart)], signal);
+
+export const renderRelease = async (
+	helm: LocalHelm,
+	connection: HelmKubeconfig,
+	request: RenderRequest,
+	signal: AbortSignal,
+): Promise<Result<string>> =>
+	withWorkspace(request, async ({directory, chart, values}) => {
+		const kubeconfig = await writePrivateKubeconfig(path.join(directory, 'helm-'), connection);
+		if (!kubeconfig.ok) {
+			return kubeconfig;
+		}
+
+		const {operation, release, namespace, flags} = request;
+		const command = [
+			operation,
+			`--namespace=${namespace}`,
+			`--values=${values}`,
+			...flags,
+			'--dry-run=server',
+			'--output=json',
+			'--',
+			release,
+			chart,
+		];
+		try {
+			return await captureHelm(helm, withKubeconfig(command, kubeconfig.value.file), signal);
+		} finally {
+			await kubeconfig.value.remove();
+			kubeconfig.value.lease?.destroy();
+		}
+	});
+
+const readChartArchive = async (file: string): Promise<Result<Uint8Array>> => {
+	try {
+		return ok(await readFile(file));
+	} catch (error) {
+		return fail('input-unreadable', `Cannot read the chart ${file}: ${describeFileError(error)}.`);
+	}
+};
+
+/** A directory goes through `helm package`, so that Helm applies `.helmignore` and checks the dependencies. */
+export const fetchChart = async (
+	helm: LocalHelm,
+	{source, version, dependencyUpdate}: ChartRequest,
+	signal: AbortSignal,
+): Promise<Result<Uint8Array>> =>
+	withWorkspace(typeof source === 'string' ? {} : {chart: source}, async ({directory, chart}) => {
+		const location = typeof source === 'string' ? source : chart;
+		const local = await stat(location).catch(() => null);
+		if (local?.isFile() === true) {
+			return readChartArchive(location);
+		}
+
+		if (local === null && (version === null || location.startsWith('.') || path.isAbsolute(location))) {
+			return fail(
+				'usage',
+				`There is no chart at ${location}.`,
+				'Check the path. A chart reference such as REPO/NAME or oci://… needs an exact --version.',
+			);
+		}
+
+		const command =
+			local === null
+				? ['pull', `--version=${version}`]
+				: ['package', ...(dependencyUpdate ? ['--dependency-update'] : [])];
+		const fetched = await captureHelm(helm, [...command, `--destination=${directory}`, '--', location], signal);
+		if (!fetched.ok) {
+			const {code, message} = fetched.problem;
+			return fail(
+				code,
+				message,
+				message.includes('missing in charts/')
+					? 'Add --dependency-update to fetch the dependencies.'
+					: 'Check the chart, its version and your access to its repositories.',
+			);
+		}
+
+		const names = await readdir(directory);
+		return readChartArchive(
+			path.join(directory, names.find(name => name !== 'values.yaml' && name !== 'chart') ?? 'chart.tgz'),
+		);
+	});
