@@ -38,6 +38,8 @@ type KeyTarget<Request> =
 			readonly title: (release: string) => string;
 			readonly help: string;
 			readonly prompt: string;
+			/** Asks even if triage suggests a request. */
+			readonly alwaysAsk?: boolean;
 	  }
 	| {readonly kind: 'screen'; readonly screen: 'repairs' | 'backups'};
 

@@ -49,7 +49,7 @@ export const findWritesBeforeRollback = (
 	const addedRecords = findAddedRecords(plan.records, current);
 	const rollbackRevision =
 		addedRecords
-			.filter(({status}) => status === 'pending-rollback')
+			.filter(({status}) => status === `pending-${plan.action}`)
 			.toSorted((a, b) => (b.revision ?? 0) - (a.revision ?? 0))[0] ??
 		addedRecords.find(({revision}) => revision === (plan.from ?? 0) + 1);
 	return [
@@ -79,22 +79,25 @@ export const findRollbackRevision = (plan: Plan, after: History): Revision | nul
 		.toSorted((a, b) => (a.revision ?? 0) - (b.revision ?? 0))[0] ?? null;
 
 /** After Helm exits, uses the decoded records to find revisions that another client created or deleted. */
-export const findWritesDuringRollback = (plan: Plan, after: History): readonly ConcurrentWrite[] => {
-	const rollbackRevision = findRollbackRevision(plan, after);
+export const findWritesDuringRollback = (
+	plan: Plan,
+	after: History,
+	ownRevision: Revision | null = findRollbackRevision(plan, after),
+): readonly ConcurrentWrite[] => {
 	const names = after.revisions.map(revision => ({name: revision.record.object.name, revision}));
 	return [
 		...findAddedRecords(plan.records, names)
-			.filter(({revision}) => revision !== rollbackRevision)
+			.filter(({revision}) => revision !== ownRevision)
 			.map(({revision: {revision, status, description}}): ConcurrentWrite => ({
 				revision,
 				what:
-					`Another client created ${formatOptionalRevision(revision)} during the rollback ` +
+					`Another client created ${formatOptionalRevision(revision)} during the ${plan.action} ` +
 					`(${status ?? 'no status'}` +
 					`${description === null ? '' : `: ${description.split('\n', 1)[0]!}`}).`,
 			})),
 		...findUnexpectedDeletions(plan, names).map(({revision}): ConcurrentWrite => ({
 			revision,
-			what: `The record of ${formatOptionalRevision(revision)} was deleted during the rollback.`,
+			what: `The record of ${formatOptionalRevision(revision)} was deleted during the ${plan.action}.`,
 		})),
 	];
 };
@@ -104,7 +107,11 @@ export const findWritesDuringRollback = (plan: Plan, after: History): readonly C
  * For example, a client presumed dead marks its revision `deployed` once the rollback makes its resources ready,
  * leaving two deployed revisions (verified on 4.3.1).
  */
-export const findConcurrentStatusChanges = (before: History, after: History): readonly ConcurrentWrite[] => {
+export const findConcurrentStatusChanges = (
+	before: History,
+	after: History,
+	operation = 'rollback',
+): readonly ConcurrentWrite[] => {
 	const old = new Map(before.revisions.map(({record, status}) => [record.object.name, status]));
 	return after.revisions
 		.filter(
@@ -115,7 +122,7 @@ export const findConcurrentStatusChanges = (before: History, after: History): re
 			revision,
 			what:
 				`Another client changed ${formatOptionalRevision(revision)} from ` +
-				`${old.get(record.object.name) ?? 'no status'} to ${status ?? 'no status'} during the rollback.`,
+				`${old.get(record.object.name) ?? 'no status'} to ${status ?? 'no status'} during the ${operation}.`,
 		}));
 };
 

@@ -1,8 +1,8 @@
 import {quoteCommand} from '../../helm/command.ts';
-import type {HelmExit, HelmRunner} from '../../helm/types.ts';
-import {loadHistory, loadHistoryOrEmpty} from '../../session/load-history.ts';
+import type {HelmExit, HelmInputs, HelmRunner} from '../../helm/types.ts';
+import {loadHistoryOrEmpty} from '../../session/load-history.ts';
 import type {Session} from '../../session/types.ts';
-import {forwardProgress, type AsyncTask, type TaskUpdate} from '../../shared/progress.ts';
+import type {AsyncTask, TaskUpdate} from '../../shared/progress.ts';
 import {fail, ok, type AppError, type Result} from '../../shared/result.ts';
 import {pinRecords} from '../plan/build.ts';
 import {diffPinnedRecords} from '../plan/staleness.ts';
@@ -24,6 +24,7 @@ type HelmExecution<P extends Plan> = {
 	readonly plan: P;
 	readonly replan: (signal: AbortSignal) => AsyncTask<Plan>;
 	readonly evaluator: HelmResultEvaluator<P>;
+	readonly inputs?: HelmInputs;
 	/**
 	 * Interval for polling for Helm's first write, in milliseconds. It must be short for an uninstall, which can delete
 	 * the records within a second.
@@ -86,14 +87,12 @@ async function* prepareHelmRun<P extends Plan>(
 		return verified;
 	}
 
-	const loaded = yield* forwardProgress(
-		loadHistory(session, {namespace: plan.release.namespace, name: plan.release.name}, signal),
-	);
+	const loaded = yield* loadHistoryOrEmpty(session, plan.release, signal);
 	if (!loaded.ok) {
 		return loaded;
 	}
 
-	const {history} = loaded.value;
+	const history = loaded.value;
 	const changes = diffPinnedRecords(plan.records, pinRecords(history));
 	if (changes.length > 0) {
 		return failStalePlan(changes);
@@ -149,6 +148,7 @@ type HelmEvent = {readonly kind: 'line'; readonly line: string} | {readonly kind
 type HelmStreamOptions = {
 	readonly helm: HelmRunner;
 	readonly arguments_: readonly string[];
+	readonly inputs: HelmInputs | undefined;
 	/** Resolves when the next tick is due. Called repeatedly until `shouldStopTicking` returns true. */
 	readonly wait: () => Promise<void>;
 	readonly isOver: () => boolean;
@@ -159,10 +159,10 @@ type HelmStreamOptions = {
  * silent.
  */
 async function* streamHelmEvents(
-	{helm, arguments_, wait, isOver: shouldStopTicking}: HelmStreamOptions,
+	{helm, arguments_, inputs, wait, isOver: shouldStopTicking}: HelmStreamOptions,
 	signal: AbortSignal,
 ): AsyncGenerator<HelmEvent, Result<HelmExit>, void> {
-	const run = helm.run(arguments_, signal);
+	const run = helm.run(arguments_, signal, inputs);
 	let next = run.next();
 	let tick: Promise<'tick'> | null = null;
 	let ended = false;
@@ -209,7 +209,7 @@ type AbortableHelmInvocation = HelmInvocation & {readonly signal: AbortSignal; r
  */
 async function* runAndMonitorHelm<P extends Plan>(
 	session: Session,
-	{evaluator, pollIntervalMs}: HelmExecution<P>,
+	{evaluator, pollIntervalMs, inputs}: HelmExecution<P>,
 	start: HelmOutcome<P>,
 	{helm, arguments_, signal, podSteps}: AbortableHelmInvocation,
 ): HelmRunSteps<P, Result<HelmOutcome<P>>> {
@@ -222,6 +222,7 @@ async function* runAndMonitorHelm<P extends Plan>(
 		{
 			helm,
 			arguments_,
+			inputs,
 			wait: async () => session.clock.sleep(pollIntervalMs, helmEnded.signal),
 			isOver: () => firstWriteSeen && !hasRollouts && !podSteps.isWaiting(),
 		},

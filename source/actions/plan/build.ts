@@ -33,7 +33,7 @@ export const getContextToConfirm = ({
 	protectedContext ? (cluster.context ?? cluster.server) : null;
 
 /** The parts of a plan that must not change between preview and execution. */
-type DigestInput = {
+type DigestInput = Pick<Plan, 'checksums'> & {
 	readonly action: PlanAction;
 	readonly cluster: ClusterIdentity;
 	readonly records: readonly PinnedRecord[];
@@ -55,6 +55,11 @@ const sortKeysDeep = (value: JsonValue): JsonValue => {
 					.map(([key, inner]) => [key, sortKeysDeep(inner)]),
 			);
 };
+
+export const hashJson = (value: JsonValue): string =>
+	createHash('sha256')
+		.update(JSON.stringify(sortKeysDeep(value)))
+		.digest('hex');
 
 const isChangedByPlan = ({change}: PlannedObject): boolean => ['create', 'patch', 'delete'].includes(change);
 
@@ -104,7 +109,7 @@ const serializeStep = ({id, command, patch}: PlanStep): readonly JsonValue[] => 
  * Messages, acknowledgments, backup names and timestamps are excluded, so the same action on the same state always has
  * the same digest.
  */
-const computePlanDigest = ({action, cluster, records, steps, objects}: DigestInput): string =>
+const computePlanDigest = ({action, cluster, records, steps, objects, checksums = {}}: DigestInput): string =>
 	createHash('sha256')
 		.update(
 			JSON.stringify([
@@ -115,6 +120,7 @@ const computePlanDigest = ({action, cluster, records, steps, objects}: DigestInp
 					.map(({name, uid, resourceVersion}) => [name, uid, resourceVersion]),
 				objects.toSorted((a, b) => compareText(a.address, b.address)).map(object => serializeResource(object)),
 				steps.map(step => serializeStep(step)),
+				...Object.entries(checksums),
 			]),
 		)
 		.digest('hex');
@@ -146,7 +152,7 @@ export type PlanContext = {
 	readonly readOnly: boolean;
 };
 
-type PlanContents = {
+type PlanContents = Pick<Plan, 'checksums'> & {
 	readonly reasons: readonly PlanBlocker[];
 	readonly steps: readonly PlanStep[];
 	readonly objects: readonly PlannedObject[];
@@ -206,7 +212,7 @@ export const buildBasePlan = <A extends PlanAction>(
 	action: A,
 	release: ReleaseReference,
 	planContext: PlanContext,
-	{reasons, steps, objects}: PlanContents,
+	{reasons, steps, objects, checksums = {}}: PlanContents,
 ): BasePlan & {readonly action: A} => {
 	const {history, cluster, protection} = planContext;
 	const records = pinRecords(history);
@@ -214,7 +220,7 @@ export const buildBasePlan = <A extends PlanAction>(
 		action,
 		release,
 		cluster,
-		digest: computePlanDigest({action, cluster, records, steps, objects}),
+		digest: computePlanDigest({action, cluster, records, steps, objects, checksums}),
 		verdict: getPlanVerdict(reasons),
 		reasons,
 		steps,

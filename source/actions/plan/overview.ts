@@ -18,7 +18,7 @@ import {isPodDeletion} from '../pods/steps.ts';
 import {listWorkloadImages} from '../rollback/facts.ts';
 import {formatPlanDiffs, redactPlannedResource, type PlanDiffs} from './format.ts';
 import {sortJobsFirst} from './hooks.ts';
-import type {Plan, PlannedField, PlannedObject} from './types.ts';
+import type {Plan, PlannedField, PlannedObject, PlannedValue} from './types.ts';
 
 const maxOverviewItems = 4;
 const maxValueLength = 48;
@@ -42,6 +42,14 @@ const listImageChanges = ({kind, change, fields, live, wanted}: PlannedObject): 
 	];
 };
 
+const formatValueChange = ({path, change, from, to}: PlannedValue, isFull: boolean): string => {
+	const before = change === 'added' ? '(unset)' : JSON.stringify(from);
+	const after = change === 'removed' ? '(unset)' : JSON.stringify(to);
+	return isFull
+		? `${path}: ${before} → ${after}`
+		: `${path}: ${excerptDifference(before, after, maxValueLength)} → ${excerptDifference(after, before, maxValueLength)}`;
+};
+
 /** Lists what to know before confirming a plan, most dangerous first. */
 export const buildPlanOverview = (plan: Plan, isFull = false): readonly OverviewRow[] => {
 	const {objects, steps, hooks, policy, chart, rollouts = [], warnings = []} = plan;
@@ -52,6 +60,8 @@ export const buildPlanOverview = (plan: Plan, isFull = false): readonly Overview
 	];
 	const listResources = (expected: PlannedObject['change']): readonly string[] =>
 		objects.filter(({change}) => change === expected).map(({address}) => shortenAddress(address));
+	const formatValues = (changes: readonly PlannedValue[] = []): readonly string[] =>
+		limit(changes.map(change => formatValueChange(change, isFull)));
 	const warningRows = limit(warnings).map(text => ({label: 'Warning', text}));
 	if (policy === null) {
 		return warningRows;
@@ -70,9 +80,13 @@ export const buildPlanOverview = (plan: Plan, isFull = false): readonly Overview
 			'Chart',
 			chart === undefined || chart.from === chart.to ? [] : [`${chart.from} → ${chart.to}`],
 		),
+		...toOverviewRows('Values', plan.values?.length === 0 ? ['unchanged'] : formatValues(plan.values)),
 		...toOverviewRows('Images', limit([...new Set(objects.flatMap(object => listImageChanges(object)))])),
 		...toOverviewRows('Restarts', join(restarts)),
-		...toOverviewRows('Hooks', join(isFull ? hooks : sortJobsFirst(hooks), 'none')),
+		...toOverviewRows('Hooks', [
+			...join(isFull ? hooks : sortJobsFirst(hooks), 'none'),
+			...formatValues(plan.hookChanges),
+		]),
 	];
 };
 
@@ -117,8 +131,13 @@ const formatField = (field: PlannedField, sides: DriftRedactors, redactor: Redac
 	);
 };
 
+/** A checksum annotation only shows that something else changed. */
+const isChecksum = ({path, live, wanted}: PlannedField): boolean =>
+	path.includes('annotations') &&
+	(/checksum|hash/iv.test(formatFieldPath(path)) || /^"[\da-f]{32,}"$/v.test(JSON.stringify(wanted ?? live)));
+
 const rankField = (field: PlannedField): number =>
-	describeException(field) === null ? 1 + Number(field.path.includes('metadata')) : 0;
+	isChecksum(field) ? 4 : (describeException(field) === null ? 2 : 0) + Number(field.path.includes('metadata'));
 
 const rankResource = ({refusal, change, fields, kind, wanted}: PlannedObject): number =>
 	[

@@ -30,8 +30,8 @@ const listUninstallRecordDeletions = ({action, release, cluster, prunes}: Plan):
 
 export const serializeBackupPlan = (plan: Plan): string => {
 	const {action, digest, release, cluster, steps} = plan;
-	// Reverting the restarts of a rollback would not undo the rollback.
-	const reversible = action === 'rollback' ? [] : steps;
+	// Reverting the restarts that follow a Helm run would not undo that run.
+	const reversible = steps.some(({id}) => id === 'run') ? [] : steps;
 	const saved: SavedPlan = {
 		action,
 		digest,

@@ -118,6 +118,9 @@ export const diffPlans = (planned: Plan, latest: Plan): readonly string[] =>
 		: [
 				...diffClusterIdentity(planned.cluster, latest.cluster),
 				...diffPinnedRecords(planned.records, latest.records),
+				...Object.entries(planned.checksums ?? {})
+					.filter(([name, checksum]) => latest.checksums?.[name] !== checksum)
+					.map(([name]) => `The ${name} changed.`),
 				...diffPlannedResources(planned, latest),
 				...(planned.objects.length === 0 ? diffPlannedWrites(planned, latest) : []),
 				...(formatPlanCommand(planned) === formatPlanCommand(latest)

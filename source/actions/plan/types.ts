@@ -8,6 +8,7 @@ import type {ReleaseReference} from '../../release/history/types.ts';
 import type {PlannedPatch} from '../../release/storage/types.ts';
 import type {FieldPath} from '../../shared/field-path.ts';
 import type {JsonValue} from '../../shared/json.ts';
+import type {DiffChangeType} from '../../diff/types.ts';
 
 /** A failed preflight check. `acknowledge` is the code that overrides it, or null if it cannot be overridden. */
 export type PlanBlocker = {
@@ -99,6 +100,14 @@ export type PlannedRollout = {
 	readonly strategy: 'rolling' | 'recreate' | 'delete';
 };
 
+/** A changed value or hook field, already redacted. */
+export type PlannedValue = {
+	readonly path: string;
+	readonly change: DiffChangeType;
+	readonly from: JsonValue;
+	readonly to: JsonValue;
+};
+
 /** A complete description of an action. The same value is previewed, executed and reported. */
 export type Plan = {
 	readonly action: PlanAction;
@@ -128,6 +137,12 @@ export type Plan = {
 	readonly rollouts?: readonly PlannedRollout[];
 	/** The chart's name and version before and after. */
 	readonly chart?: {readonly from: string; readonly to: string};
+	readonly values?: readonly PlannedValue[];
+	readonly hookChanges?: readonly PlannedValue[];
+	/** SHA-256 hashes of further inputs that the digest covers, by their name in messages. */
+	readonly checksums?: Readonly<Record<string, string>>;
+	/** Replaces the request for later planning, so that interactive input is asked for only once. */
+	readonly request?: {readonly kind: string};
 	/** True if the user must also confirm the kube context name. */
 	readonly protectedContext: boolean;
 	/** `CONTEXT › NAMESPACE › RELEASE`, shown in the heading and the confirmation prompt. */

@@ -1,6 +1,12 @@
 import {formatPolicySource} from '../../config/describe-policy.ts';
 import {pauseInstructions, toolDisplayNames} from '../../triage/ownership/owner.ts';
-import {findNewestRecord, findStoredRevision, getRollbackApplyMethod, type RollbackFacts} from '../rollback/facts.ts';
+import {
+	findNewestRecord,
+	findStoredRevision,
+	getOperation,
+	getRollbackApplyMethod,
+	type RollbackFacts,
+} from '../rollback/facts.ts';
 import type {Blocker, RollbackCheck} from './blocker.ts';
 
 const lockVerdictMessages = {
@@ -132,8 +138,8 @@ export const checkForceConflictsSupported: RollbackCheck = facts =>
 				{
 					code: 'force-not-server-side',
 					message:
-						'--force-conflicts requires server-side apply, but this rollback uses client-side ' +
-						`apply${facts.helm?.major === 3 ? ', as Helm 3 always does' : `, as revision ${facts.to} did`}. ` +
+						`--force-conflicts requires server-side apply, but this ${getOperation(facts)} uses client-side ` +
+						`apply${facts.helm?.major === 3 ? ', as Helm 3 always does' : `, as revision ${facts.rendered ? facts.history.believed.last : facts.to} did`}. ` +
 						'Helm would create a revision and then fail.',
 					object: null,
 				},

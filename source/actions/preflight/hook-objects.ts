@@ -3,8 +3,8 @@ import type {Hook} from '../../helm/types.ts';
 import {resolveManifestObjects, type ManifestObject} from '../../manifest/objects.ts';
 import {isMapping, type JsonValue} from '../../shared/json.ts';
 import {getLiveHookOutcome} from '../../triage/evidence/hooks.ts';
-import {formatHookLabel, isDeletedBeforeCreation, listRollbackHooks} from '../plan/hooks.ts';
-import {findStoredRevision, getRollbackApplyMethod, type RollbackFacts} from '../rollback/facts.ts';
+import {formatHookLabel, isDeletedBeforeCreation} from '../plan/hooks.ts';
+import {getRollbackApplyMethod, listTargetHooks, type RollbackFacts} from '../rollback/facts.ts';
 import type {Blocker, RollbackCheck} from './blocker.ts';
 import type {LiveHookResource} from './dry-run-result.ts';
 
@@ -15,19 +15,21 @@ export type RetainedHook = {readonly event: string; readonly hook: Hook; readonl
  * Lists, in execution order, rollback hook resources that an earlier run may have left behind. Empty with `--no-hooks`.
  */
 export const listRetainedRollbackHooks = ({
-	history,
-	to,
 	policy,
 	hooks,
 	served,
 	cluster,
-}: Pick<RollbackFacts, 'history' | 'to' | 'policy' | 'hooks' | 'served' | 'cluster'>): readonly RetainedHook[] => {
+	...facts
+}: Pick<
+	RollbackFacts,
+	'rendered' | 'history' | 'to' | 'policy' | 'hooks' | 'served' | 'cluster'
+>): readonly RetainedHook[] => {
 	if (policy.noHooks.value) {
 		return [];
 	}
 
 	const objects = resolveManifestObjects(hooks, cluster.namespace, served.known ? served.value.kinds : null);
-	return listRollbackHooks(findStoredRevision(history, to)?.record.decoded?.release ?? null)
+	return listTargetHooks(facts)
 		.filter(({hook}) => !isDeletedBeforeCreation(hook))
 		.flatMap(({event, hook}) =>
 			objects
@@ -57,8 +59,8 @@ export type HookExecution = {readonly method: HelmApplyMethod; readonly leaves: 
 const getRollbackHookExecution = (facts: RollbackFacts): HookExecution => ({
 	method: getRollbackApplyMethod(facts),
 	leaves: event =>
-		`${event === 'pre-rollback' ? 'nothing is applied' : 'all resources are already applied'}, and the ` +
-		'release stays pending-rollback',
+		`${event.startsWith('pre-') ? 'nothing is applied' : 'all resources are already applied'}, and the ` +
+		(facts.rendered ? 'new revision is marked failed' : 'release stays pending-rollback'),
 });
 
 const leftoverHookHint = 'Once the old hook has finished, save its logs and delete it, or skip hooks with --no-hooks.';
@@ -164,7 +166,7 @@ const checkRepeatedHook = (retained: RetainedHook, execution: HookExecution): re
 			createHookFailureBlocker(
 				retained,
 				execution,
-				`Hook ${label} will fail, because its resource already exists after its pre-rollback run ` +
+				`Hook ${label} will fail, because its resource already exists after its ${retained.event.replace('post-', 'pre-')} run ` +
 					`(${formatDeletePolicy(retained)})`,
 			),
 		];
@@ -174,7 +176,7 @@ const checkRepeatedHook = (retained: RetainedHook, execution: HookExecution): re
 		? [
 				createHookSkippedBlocker(
 					retained,
-					`Hook ${label} also runs at pre-rollback and leaves its ${retained.object.kind} behind ` +
+					`Hook ${label} also runs at ${retained.event.replace('post-', 'pre-')} and leaves its ${retained.object.kind} behind ` +
 						`(${formatDeletePolicy(retained)}). Server-side apply reuses it, so Helm reports success ` +
 						'without a second run.',
 				),

@@ -5,7 +5,7 @@ import type {Session} from '../../session/types.ts';
 import {defineBooleanFlag, defineValueFlag, parseRevision} from '../../shared/flags.ts';
 import type {AsyncTask} from '../../shared/progress.ts';
 import {fail, ok, type Result} from '../../shared/result.ts';
-import type {Action} from '../action.ts';
+import type {Action, Toggle} from '../action.ts';
 import {
 	findConcurrentlyCompletedOperations,
 	findConcurrentStatusChanges,
@@ -15,7 +15,7 @@ import {
 } from '../execute/concurrent-writes.ts';
 import {describeHelmExit, type HelmResultEvaluator, type RollbackOutcome} from '../execute/helm-outcome.ts';
 import {executeHelm} from '../execute/helm.ts';
-import {getAcknowledgedCodes, type RollbackPlan} from '../plan/types.ts';
+import {getAcknowledgedCodes, type PlanBlocker, type RollbackPlan} from '../plan/types.ts';
 import {definePolicyFlags, parsePolicyFlags} from '../policy-flags.ts';
 import {planRollback} from './collect.ts';
 
@@ -128,7 +128,29 @@ export type RollbackRequest = {
 	readonly keepPods?: boolean;
 };
 
-const keepPodsFlag = defineBooleanFlag('keep-pods', 'do not delete stuck pods or restart workloads');
+export const toggleForceConflicts = <Request extends {readonly force?: boolean}>(
+	request: Request,
+	blockers: readonly PlanBlocker[],
+): Toggle<Request> => {
+	const {force = false} = request;
+	return {
+		verb: 'force',
+		request: {...request, force: !force},
+		hint: force ? 'without force' : 'force conflicts',
+		label: force
+			? 'plan again without --force-conflicts'
+			: 'plan again, taking over conflicting fields (--force-conflicts)',
+		message: force
+			? 'Planned without --force-conflicts: other managers keep their fields.'
+			: 'Planned with --force-conflicts: the plan lists each field taken over.',
+		unavailable:
+			force || blockers.some(({code}) => code === 'conflict')
+				? null
+				: 'no field manager conflict blocks the plan',
+	};
+};
+
+export const keepPodsFlag = defineBooleanFlag('keep-pods', 'do not delete stuck pods or restart workloads');
 
 export const rollback: Action<RollbackRequest, RollbackPlan> = {
 	name: 'rollback',
@@ -221,21 +243,5 @@ export const rollback: Action<RollbackRequest, RollbackPlan> = {
 			},
 		};
 	},
-	toggles: ({force = false, ...request}, blockers) => [
-		{
-			verb: 'force',
-			request: {...request, force: !force},
-			hint: force ? 'without force' : 'force conflicts',
-			label: force
-				? 'plan again without --force-conflicts'
-				: 'plan again, taking over conflicting fields (--force-conflicts)',
-			message: force
-				? 'Planned without --force-conflicts: other managers keep their fields.'
-				: 'Planned with --force-conflicts: the plan lists each field taken over.',
-			unavailable:
-				force || blockers.some(({code}) => code === 'conflict')
-					? null
-					: 'no field manager conflict blocks the plan',
-		},
-	],
+	toggles: (request, blockers) => [toggleForceConflicts(request, blockers)],
 };

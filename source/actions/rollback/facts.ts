@@ -3,8 +3,8 @@ import type {ProtectionConfig} from '../../config/protected.ts';
 import type {DriftClusterContext} from '../../drift/normalize/types.ts';
 import {predictApplyMethods, type HelmApplyMethod} from '../../drift/predict/apply-method.ts';
 import {getPodSpecPath} from '../../drift/predict/documents.ts';
-import {validateCommandTarget} from '../../helm/command.ts';
-import type {HelmBinary} from '../../helm/types.ts';
+import {isHelmAtLeast, validateCommandTarget} from '../../helm/command.ts';
+import type {HelmBinary, Release} from '../../helm/types.ts';
 import type {ClusterIdentity} from '../../kubernetes/types.ts';
 import type {KindScope} from '../../manifest/address.ts';
 import type {ManifestDocument} from '../../manifest/types.ts';
@@ -18,6 +18,7 @@ import {stripControlCharacters} from '../../shared/safe-text.ts';
 import type {ExternalOwner} from '../../triage/ownership/owner.ts';
 import type {PlannedImage} from '../plan/types.ts';
 import type {DryRunResult, LiveHookResource} from '../preflight/dry-run-result.ts';
+import {listHooksForEvents} from '../plan/hooks.ts';
 
 /**
  * Images used by a namespace's pods and ReplicaSets. `whole` means that both lists are complete, so any other image is
@@ -86,6 +87,8 @@ export type RollbackFacts = {
 	/** Age in seconds after which a lock counts as stale. */
 	readonly staleAfter: number;
 	readonly to: number;
+	/** Set if `to` is a new revision rendered from a chart instead of a stored one. */
+	readonly rendered?: {readonly operation: 'upgrade' | 'install'; readonly release: Release | null};
 	/** Why the target revision was chosen, or null if the user specified it. */
 	readonly recommendation: Recommendation | null;
 	readonly owners: readonly ExternalOwner[];
@@ -162,8 +165,14 @@ export const getRollbackApplyMethod = ({
 	helm,
 	history,
 	to,
-}: Pick<RollbackFacts, 'helm' | 'history' | 'to'>): HelmApplyMethod => {
-	const target = findStoredRevision(history, to)?.applyMethod ?? null;
+	rendered,
+}: Pick<RollbackFacts, 'helm' | 'history' | 'to' | 'rendered'>): HelmApplyMethod => {
+	if (rendered?.operation === 'install') {
+		return isHelmAtLeast(helm, 4, 0) ? 'ssa' : 'csa';
+	}
+
+	// An upgrade keeps the method of the latest revision.
+	const target = findStoredRevision(history, rendered ? history.believed.last : to)?.applyMethod ?? null;
 	const {rollback} = predictApplyMethods({
 		major: helm?.major ?? (target === 'ssa' ? 4 : null),
 		last: null,
@@ -172,3 +181,23 @@ export const getRollbackApplyMethod = ({
 	});
 	return rollback.method ?? 'csa';
 };
+
+type OperationFacts = Pick<RollbackFacts, 'history' | 'to' | 'rendered'>;
+
+export const getOperation = ({rendered}: Pick<RollbackFacts, 'rendered'>): 'rollback' | 'upgrade' | 'install' =>
+	rendered?.operation ?? 'rollback';
+
+export const findStoredRelease = (history: History, number: number | null): Release | null =>
+	findStoredRevision(history, number)?.record.decoded?.release ?? null;
+
+export const getTargetRelease = ({history, to, rendered}: OperationFacts): Release | null =>
+	rendered ? rendered.release : findStoredRelease(history, to);
+
+/** Returns the revision from which Helm computes patches and deletions. */
+export const getBaseRevision = (facts: OperationFacts): number | null => {
+	const {last, deployed} = facts.history.believed;
+	return {rollback: last, upgrade: deployed ?? last, install: null}[getOperation(facts)];
+};
+
+export const listTargetHooks = (facts: OperationFacts): ReturnType<typeof listHooksForEvents> =>
+	listHooksForEvents(getTargetRelease(facts), [`pre-${getOperation(facts)}`, `post-${getOperation(facts)}`]);

@@ -320,7 +320,8 @@ function planTargetResource(
 			method,
 			forced: method === 'ssa' && policy.forceConflicts.value,
 			migrates: true,
-			previous,
+			// An upgrade that adopts a resource uses the new manifest as the patch base.
+			previous: previous ?? (facts.rendered ? desired : null),
 			desired,
 			revision: to,
 		},
@@ -332,7 +333,7 @@ function planTargetResource(
 	const isWritten = compared.refusal !== null || compared.fields.some(({outcome}) => outcome === 'restored');
 	return createPlannedResource(object, {
 		change: isWritten ? 'patch' : 'same',
-		why: summarizeFieldOutcomes(compared, previous === null, to),
+		why: summarizeFieldOutcomes(compared, previous === null && !facts.rendered, to),
 		...compared,
 		...summarizeLiveResource(live.value, facts.cluster),
 		wanted: desired,

@@ -15,14 +15,16 @@ import {
 	createHistoryBackupStep,
 	watchStep,
 } from '../plan/build.ts';
-import {formatHookLabel, listRollbackHooks, listStartedHooks, sortJobsFirst} from '../plan/hooks.ts';
+import {formatHookLabel, listStartedHooks, sortJobsFirst} from '../plan/hooks.ts';
 import {buildPolicyNotes} from '../plan/policy.ts';
 import type {PlannedImage, PlannedObject, PlanStep, RollbackPlan} from '../plan/types.ts';
 import {toPlanBlocker} from '../preflight/blocker.ts';
 import {
 	findImageUsage,
 	findStoredRevision,
+	getOperation,
 	getRollbackApplyMethod,
+	listTargetHooks,
 	validateRollbackArguments,
 	type RollbackFacts,
 } from './facts.ts';
@@ -171,6 +173,23 @@ type RollbackPreview = {
 	readonly images: readonly PlannedImage[];
 };
 
+/** The notes that rollbacks and upgrades share. */
+export const buildApplyNotes = (
+	facts: RollbackFacts,
+	objects: readonly PlannedObject[],
+	images: readonly PlannedImage[],
+): readonly string[] => [
+	...describeUnrestoredFields(objects, facts.to),
+	...describeOverwrittenFields(objects),
+	...describeForcedFields(objects),
+	...describeUnusedImages(images),
+	...describePrunedRevisions(facts),
+	...buildPolicyNotes(getOperation(facts), facts),
+	...describeSkippedDryRuns(facts),
+	...buildResumeNotes(facts.owners),
+	...buildClusterIdentityNotes(facts),
+];
+
 /** Returns informational notes, which never block the plan. */
 const buildRollbackNotes = (facts: RollbackFacts, {changes, objects, images}: RollbackPreview): readonly string[] => {
 	const {history, lock, served, live, to} = facts;
@@ -225,15 +244,7 @@ const buildRollbackNotes = (facts: RollbackFacts, {changes, objects, images}: Ro
 						'generateName and will be created again on every rollback.',
 				]),
 		...(changes.same.length + changes.changed.length === 0 ? [] : [describeApplyMethod(facts)]),
-		...describeUnrestoredFields(objects, to),
-		...describeOverwrittenFields(objects),
-		...describeForcedFields(objects),
-		...describeUnusedImages(images),
-		...describePrunedRevisions(facts),
-		...buildPolicyNotes('rollback', facts),
-		...describeSkippedDryRuns(facts),
-		...buildResumeNotes(facts.owners),
-		...buildClusterIdentityNotes(facts),
+		...buildApplyNotes(facts, objects, images),
 		...(served.known ? [] : [describeOfflineLimits(live)]),
 	];
 };
@@ -241,7 +252,10 @@ const buildRollbackNotes = (facts: RollbackFacts, {changes, objects, images}: Ro
 /** The number of hooks to run and release records to prune. */
 type SideEffectCounts = {readonly hooks: number; readonly prunes: number};
 
-const describeRollbackEffect = (objects: readonly PlannedObject[], {hooks, prunes}: SideEffectCounts): string => {
+export const describeRollbackEffect = (
+	objects: readonly PlannedObject[],
+	{hooks, prunes}: SideEffectCounts,
+): string => {
 	const rejectedCount = objects.filter(({refusal}) => refusal !== null).length;
 	const countChanges = (change: PlannedObject['change']): number =>
 		objects.filter(object => object.change === change && object.refusal === null).length;
@@ -312,12 +326,8 @@ export const compareRollbackManifests = ({
 	);
 };
 
-const listPlannedHookLabels = ({history, to, policy}: RollbackFacts): readonly string[] =>
-	policy.noHooks.value
-		? []
-		: listRollbackHooks(findStoredRevision(history, to)?.record.decoded?.release ?? null).map(({event, hook}) =>
-				formatHookLabel(event, hook),
-			);
+export const listPlannedHookLabels = (facts: RollbackFacts): readonly string[] =>
+	facts.policy.noHooks.value ? [] : listTargetHooks(facts).map(({event, hook}) => formatHookLabel(event, hook));
 
 /** Combines the facts with the per-resource predictions from `planRollbackResources`. */
 export function assembleRollbackPlan(

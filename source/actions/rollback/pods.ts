@@ -116,13 +116,13 @@ const canWrite = ({keepPods, deniedPodWrites = []}: RollbackFacts, {steps = []}:
 const planStuckPods = (facts: RollbackFacts, workload: Mapping, pods: readonly Mapping[]): Partial<PodChanges> => {
 	const problem = `${formatWorkload(workload)} does not replace unready pods (${formatPods(pods)})`;
 	const steps = pods.map(pod =>
-		createPodDeletionStep(pod, workload, ' once the template is restored, if it is still stuck'),
+		createPodDeletionStep(pod, workload, ' once the template is updated, if it is still stuck'),
 	);
 	if (canWrite(facts, {steps})) {
 		return {steps, warnings: [`${problem}, so this plan deletes them.`]};
 	}
 
-	const message = `${problem}. They must be deleted once the template is restored, or the rollout never finishes.`;
+	const message = `${problem}. They must be deleted once the template is updated, or the rollout never finishes.`;
 	if (facts.keepPods === true) {
 		return {warnings: [message]};
 	}

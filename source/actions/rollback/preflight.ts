@@ -31,7 +31,7 @@ import {
 	checkTargetCompleted,
 } from '../preflight/records.ts';
 import {checkCrdPruning} from './crd-pruning.ts';
-import {findStoredRevision, type RollbackFacts} from './facts.ts';
+import {findStoredRevision, getOperation, type RollbackFacts} from './facts.ts';
 
 const rollbackLoadFailureEffect =
 	'Helm cannot load that manifest and would leave the release stuck in pending-rollback';
@@ -87,14 +87,14 @@ const dataLossByKind: Readonly<Record<string, string>> = {
 /**
  * Helm deletes resources that are in the latest manifest but not in the target, including PVCs, namespaces and CRDs.
  */
-const checkRollbackDataLoss: RollbackCheck = (_facts, {dropped}, objects) =>
+const checkRollbackDataLoss: RollbackCheck = (facts, {dropped}, objects) =>
 	selectRemovedResources(objects, dropped)
 		.filter(object => hasDataLossRisk(object) && object.change !== 'keep')
 		.map((object): Blocker =>
 			object.change === 'same'
 				? {
 						code: 'deletes-data-absent',
-						message: `This ${object.kind} does not exist now, but Helm will delete it if it is recreated before the rollback.`,
+						message: `This ${object.kind} does not exist now, but Helm will delete it if it is recreated before the ${getOperation(facts)}.`,
 						object: object.address,
 					}
 				: {
@@ -137,7 +137,7 @@ const checkUnownedRollbackDeletions: RollbackCheck = (facts, _changes, objects) 
  * A rollback overwrites and takes over existing resources without checking ownership (verified on Helm 3.22.0 and
  * 4.3.1). Resources in the latest revision are checked too, because another release may have adopted them.
  */
-const checkOwnershipTakeover: RollbackCheck = (facts, {created}, objects) => {
+export const checkOwnershipTakeover: RollbackCheck = (facts, {created}, objects) => {
 	const createdAddresses = new Set(created.map(({address}) => address));
 	return objects
 		.filter(object => object.change === 'patch' && object.live !== null && !belongsToRelease(facts, object))
@@ -171,7 +171,7 @@ const checkOwnershipTakeover: RollbackCheck = (facts, {created}, objects) => {
  * 4.3.1).
  */
 const describePartialRollback = (
-	{history}: RollbackFacts,
+	{history, rendered}: RollbackFacts,
 	objects: readonly PlannedObject[],
 	{change: rejectedChange}: PlannedObject,
 ): string => {
@@ -190,8 +190,10 @@ const describePartialRollback = (
 	return (
 		impact +
 		`${dropped === 0 ? '' : `, and ${formatCount(dropped, 'obsolete resource')} would not be deleted`}. ` +
-		`The new revision would be marked failed and ${last === null ? 'the previous one' : `revision ${last}`} ` +
-		`superseded${noDeployed ? ', leaving no deployed revision' : ''}.`
+		(rendered
+			? 'The new revision would be marked failed.'
+			: `The new revision would be marked failed and ${last === null ? 'the previous one' : `revision ${last}`} ` +
+				`superseded${noDeployed ? ', leaving no deployed revision' : ''}.`)
 	);
 };
 
@@ -243,7 +245,7 @@ const checkRollbackResourcesReadable: RollbackCheck = ({live, backend}) =>
  * Helm overwrites a replica count set by an autoscaler, which terminates pods until the autoscaler reacts. A manifest
  * without `replicas` resets it to 1 (verified on Helm 3 and 4).
  */
-const checkAutoscaledReplicas: RollbackCheck = ({clusterContext}, _changes, objects) =>
+export const checkAutoscaledReplicas: RollbackCheck = ({clusterContext}, _changes, objects) =>
 	objects.flatMap(({address, kind, fields, live}): Blocker[] => {
 		const field = fields.find(
 			({path, outcome}) => outcome === 'restored' && formatFieldPath(path) === 'spec.replicas',
@@ -295,7 +297,7 @@ const checkRecordPermissions = (facts: RollbackFacts): readonly Blocker[] => {
 						code: 'may-not-write' as const,
 						message:
 							`You lack permission to update ${resource} in ${facts.cluster.namespace}. ` +
-							'Helm would apply all resources and leave the release locked in pending-rollback.',
+							`Helm would apply all resources and leave the release locked in pending-${getOperation(facts)}.`,
 						object: null,
 					},
 				]
@@ -362,6 +364,18 @@ const checkFailedRollbackHooks: RollbackCheck = ({history, to, policy}) => {
 		}));
 };
 
+/** These apply to upgrades too. */
+export const resourceChecks: readonly RollbackCheck[] = [
+	checkRollbackDataLoss,
+	checkCrdPruning,
+	checkUnownedRollbackDeletions,
+	checkForceConflictsSupported,
+	checkWaitForJobs,
+	checkRejectedResources,
+	checkRollbackPermissions,
+	checkRollbackResourcesReadable,
+];
+
 /** In display order: hard blockers first, then those that the user can acknowledge. */
 const rollbackChecks: readonly RollbackCheck[] = [
 	checkRollbackArguments,
@@ -374,14 +388,7 @@ const rollbackChecks: readonly RollbackCheck[] = [
 	checkManagedByOtherTool,
 	checkRollbackKinds,
 	checkRollbackManifests,
-	checkRollbackDataLoss,
-	checkCrdPruning,
-	checkUnownedRollbackDeletions,
-	checkForceConflictsSupported,
-	checkWaitForJobs,
-	checkRejectedResources,
-	checkRollbackPermissions,
-	checkRollbackResourcesReadable,
+	...resourceChecks,
 	checkOwnershipTakeover,
 	checkAutoscaledReplicas,
 	checkFailedRollbackHooks,

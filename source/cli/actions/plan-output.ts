@@ -120,7 +120,7 @@ const serializePolicySetting = (
 const serializePolicy = (policy: Policy, operation: PolicyOperation, output: Output): SafeJson => {
 	const applicableSettings: readonly PolicySettingName[] = settingsByOperation[operation];
 	return Object.fromEntries(
-		settingsByOperation.rollback.map(name => [
+		[...new Set([...settingsByOperation.rollback, ...applicableSettings])].map(name => [
 			name,
 			applicableSettings.includes(name) ? serializePolicySetting(policy[name], output) : null,
 		]),
@@ -182,6 +182,10 @@ export const serializePlan = (plan: Plan, context: RenderContext): SafeJson => {
 		images: images.map(({image, seen}) => ({image: output.text(image), seen: safeLiteral(seen)})),
 		policy: policy === null ? null : serializePolicy(policy, getPolicyOperation(plan), output),
 		notes: notes.map(output.text),
+		...(plan.values && {
+			values: toSafeJson(plan.values, output.text),
+			hookChanges: toSafeJson(plan.hookChanges ?? [], output.text),
+		}),
 		warnings: (plan.warnings ?? []).map(output.text),
 		rollouts: (plan.rollouts ?? []).map(({workload, pods, strategy}) => ({
 			address: output.text(formatResourceAddress(workload)),
