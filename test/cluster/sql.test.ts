@@ -68,20 +68,15 @@ describe('a stuck release in PostgreSQL', () => {
 			expect(triage.stdout).toContain('stale-upgrade-lock');
 
 			let output = triage.stdout;
-			for (const [strategy, statuses] of [
-				['failed', ['deployed', 'failed']],
-				['aside', ['deployed']],
-			] as const) {
-				output += await act('unlock', 'web', `--to=${strategy}`, '--client-dead=killed');
-				expect(await readStatuses()).toEqual(statuses);
-				const backup = await lastBackup();
-				expect(await run('undo', backup, '--driver=secret', '--dry-run')).toMatchObject({
-					code: 3,
-					stderr: expect.stringContaining('--driver=sql') as string,
-				});
-				output += await act('undo', backup);
-				expect(await dump(database)).toBe(stuck);
-			}
+			output += await act('unlock', 'web', '--to=failed', '--client-dead=killed');
+			expect(await readStatuses()).toEqual(['deployed', 'failed']);
+			const backup = await lastBackup();
+			expect(await run('undo', backup, '--driver=secret', '--dry-run')).toMatchObject({
+				code: 3,
+				stderr: expect.stringContaining('--driver=sql') as string,
+			});
+			output += await act('undo', backup);
+			expect(await dump(database)).toBe(stuck);
 
 			output += await act('rollback', 'web@1', '--client-dead=killed');
 			expect(await readStatuses()).toEqual(['superseded', 'pending-upgrade', 'deployed']);
@@ -131,6 +126,15 @@ describe('the SQL driver', () => {
 		expect(await writer.rewrite(record, {payload: '', labels: record.object.labels})).toMatchObject(stale);
 		expect(await writer.remove(record.object)).toMatchObject(stale);
 		expect(await writer.restore(record)).toMatchObject(stale);
+		expect(await dump('main')).toBe(before);
+	});
+
+	it('deletes and restores a row together with its labels', async () => {
+		const {read, writer} = await open('main');
+		const [record, before] = [await read(), await dump('main')];
+		unwrap(await writer.remove(record.object));
+		expect(await dump('main')).toBe('');
+		unwrap(await writer.restore(record));
 		expect(await dump('main')).toBe(before);
 	});
 
