@@ -10,7 +10,10 @@ import {isMapping} from '../../shared/json.ts';
 import {fail, ok} from '../../shared/result.ts';
 import type {Scenario, ScenarioResource} from '../scenario.ts';
 import {createMemoryCluster, createMemoryObjectWriter} from './cluster.ts';
-import {createMemoryHelmRunner} from './helm-runner.ts';
+import {createControllers} from './controllers.ts';
+import {createMemoryHelmRunner, describeSimulatedHelm} from './helm-runner.ts';
+import {finishRunningUpgrade} from './helm-upgrade.ts';
+import {isSimulationResource, readSimulation} from './simulation.ts';
 import {getChildMapping} from './merge.ts';
 import {createIdentifierGenerator, createLiveObjects, highestResourceVersion, type LiveObjects} from './objects.ts';
 import {
@@ -149,7 +152,8 @@ export const createMemoryBackend = (scenario: Scenario, options: MemoryBackendOp
 	const clock = createOffsetClock(scenario.serverTime, options.clock);
 	const namespace = options.namespace ?? scenario.namespace;
 	const records = createMemoryRecordStorage(scenario.records, clock);
-	const live = createLiveObjects(addMissingIdentifiers(scenario.objects), scenario.kinds, namespace, clock);
+	const resources = scenario.objects.filter(resource => !isSimulationResource(resource));
+	const live = createLiveObjects(addMissingIdentifiers(resources), scenario.kinds, namespace, clock);
 	/**
 	 * Real Helm uses only the driver in `HELM_DRIVER`. The demo mixes both drivers, so the default is the one that
 	 * stores the release.
@@ -164,13 +168,32 @@ export const createMemoryBackend = (scenario: Scenario, options: MemoryBackendOp
 		return options.driver ?? (drivers.has('configmap') && !drivers.has('secret') ? 'configmap' : 'secret');
 	};
 
-	const simulation = {records, live, kinds: scenario.kinds, clock};
+	const {behaviors, renders, runningUpgrades} = readSimulation(scenario.objects);
+	const controllers = behaviors.length === 0 ? null : createControllers(live, behaviors, clock);
+	const {major, minor} = describeSimulatedHelm(scenario.helmVersion ?? '');
+	const simulation = {records, live, kinds: scenario.kinds, clock, controllers, renders, major, minor};
+	let upgrades = runningUpgrades.map(upgrade => ({
+		...upgrade,
+		driver: detectDriver(upgrade.namespace, upgrade.name),
+	}));
+	/** Lets the cluster move on before it is read. */
+	const afterReconcile =
+		<Arguments extends unknown[], T>(read: (...arguments_: Arguments) => T) =>
+		(...arguments_: Arguments): T => {
+			if (controllers?.reconcile() === true) {
+				upgrades = upgrades.filter(upgrade => !finishRunningUpgrade(upgrade, simulation));
+			}
+
+			return read(...arguments_);
+		};
+
+	const observed = {...live, get: afterReconcile(live.get), all: afterReconcile(live.all)};
 	return {
 		clock,
-		store: createMemoryReleaseStore(records, clock),
+		store: createMemoryReleaseStore({...records, all: afterReconcile(records.all)}, clock),
 		writer: createMemoryReleaseWriter(records),
 		objects: createMemoryObjectWriter(live, clock),
-		cluster: createMemoryCluster(scenario, live, {namespace, isWhole: true}),
+		cluster: createMemoryCluster(scenario, observed, {namespace, isWhole: true, controllers}),
 		helm:
 			scenario.helmVersion === null
 				? null

@@ -19,6 +19,7 @@ import {
 	validateSimulatedUpdate,
 	withManagedFields,
 } from './apply.ts';
+import type {Controllers} from './controllers.ts';
 import {encodeFieldsV1, isEntryForManager, removeOwnedFields} from './field-ownership.ts';
 import {getChildMapping} from './merge.ts';
 import {createLiveObjects, deleteObject, formatServerTimestamp, type LiveObjects} from './objects.ts';
@@ -74,6 +75,7 @@ type MemoryClusterOptions = {
 	readonly namespace: string;
 	/** Whether every live resource is included. A recording covers only the kinds it contains or declares as listed. */
 	readonly isWhole: boolean;
+	readonly controllers?: Controllers | null;
 };
 
 type TypeMeta = {readonly apiVersion: string; readonly kind: string};
@@ -85,7 +87,7 @@ const isSameGroupKind = (object: TypeMeta, kind: TypeMeta): boolean =>
 export const createMemoryCluster = (
 	facts: ScenarioMetadata,
 	live: LiveObjects,
-	{namespace, isWhole: isComplete}: MemoryClusterOptions,
+	{namespace, isWhole: isComplete, controllers = null}: MemoryClusterOptions,
 ): Cluster => {
 	const interrupted = fail('interrupted', 'Reading the cluster was interrupted.');
 	const containsKind = (kind: TypeMeta, targetNamespace: string | null): boolean =>
@@ -191,17 +193,20 @@ export const createMemoryCluster = (
 		},
 		dryRunApply: async (query, signal) =>
 			signal.aborted ? interrupted : ok(simulateDryRunApply(facts.kinds, live, query)),
-		async log({namespace: targetNamespace, pod, container, previous, lines, bytes}, signal) {
-			const found = facts.logs.find(
-				log =>
-					log.namespace === targetNamespace &&
-					log.pod === pod &&
-					log.container === container &&
-					log.previous === previous,
-			);
+		async log(query, signal) {
+			const {namespace: targetNamespace, pod, container, previous, lines, bytes} = query;
+			const found =
+				controllers?.readLog(query) ??
+				facts.logs.find(
+					log =>
+						log.namespace === targetNamespace &&
+						log.pod === pod &&
+						log.container === container &&
+						log.previous === previous,
+				)?.lines;
 			return signal.aborted
 				? interrupted
-				: ok(found === undefined ? null : takeLastLinesByBytes(found.lines.slice(-lines), bytes));
+				: ok(found === undefined ? null : takeLastLinesByBytes(found.slice(-lines), bytes));
 		},
 		checkAccess: async (queries, signal) => (signal.aborted ? interrupted : ok(queries.map(() => true))),
 		whoAmI: async signal => (signal.aborted ? interrupted : ok(null)),

@@ -3,7 +3,7 @@ import {isJsonEqual, isMapping, type JsonValue} from '../../shared/json.ts';
 import {getChildMapping, removeFieldAtPath} from './merge.ts';
 import {deleteObject, listDependents, type LiveObjects} from './objects.ts';
 
-const getPodTemplate = (workload: JsonValue): JsonValue =>
+export const getPodTemplate = (workload: JsonValue): JsonValue =>
 	removeFieldAtPath(getChildMapping(getChildMapping(workload, 'spec'), 'template'), [
 		'metadata',
 		'labels',

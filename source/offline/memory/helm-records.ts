@@ -51,6 +51,7 @@ export const createReleaseRecords = (
 	readonly history: () => readonly SimulatedRelease[];
 	readonly create: (json: string, labels: Readonly<Record<string, string>>) => RecordWriteResult;
 	readonly update: (json: string, labels: Readonly<Record<string, string>>) => RecordWriteResult;
+	readonly supersedeDeployed: () => void;
 	readonly remove: (loaded: SimulatedRelease) => void;
 } => {
 	const findRecords = () =>
@@ -85,19 +86,26 @@ export const createReleaseRecords = (
 		};
 	};
 
+	const history = (): readonly SimulatedRelease[] =>
+		findRecords()
+			.flatMap(record => {
+				const {ok, release} = decodeRecord(record, decodeLimits);
+				return ok && release !== null ? [{object: record.object, release, version: release.version ?? 0}] : [];
+			})
+			.toSorted((a, b) => a.version - b.version);
+	const update = (json: string, labels: Readonly<Record<string, string>>): RecordWriteResult =>
+		records.replace(buildWrite(json, {modifiedAt: getUnixTimestamp(), ...labels}));
+
 	return {
 		exist: () => findRecords().length > 0,
-		history: () =>
-			findRecords()
-				.flatMap(record => {
-					const {ok, release} = decodeRecord(record, decodeLimits);
-					return ok && release !== null
-						? [{object: record.object, release, version: release.version ?? 0}]
-						: [];
-				})
-				.toSorted((a, b) => a.version - b.version),
+		history,
 		create: (json, labels) => records.create(buildWrite(json, {createdAt: getUnixTimestamp(), ...labels})),
-		update: (json, labels) => records.replace(buildWrite(json, {modifiedAt: getUnixTimestamp(), ...labels})),
+		update,
+		supersedeDeployed() {
+			for (const {object, release} of history().filter(record => record.object.labels['status'] === 'deployed')) {
+				update(setReleaseFields(release.json, {'info.status': 'superseded'}), object.labels);
+			}
+		},
 		remove({object}) {
 			records.remove(object);
 		},

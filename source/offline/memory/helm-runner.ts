@@ -1,9 +1,12 @@
 import {isValidReleaseName} from '../../helm/command.ts';
 import type {HelmBinary, HelmExit, HelmRunner} from '../../helm/types.ts';
 import {fail, ok, type Result} from '../../shared/result.ts';
+import {parseDuration} from '../../shared/time.ts';
+import type {HelmSimulation} from './helm-deploy.ts';
 import type {ReleaseName} from './helm-records.ts';
-import {simulateRollback, type HelmSimulation, type SimulatedRollbackRequest} from './helm-rollback.ts';
+import {simulateRollback, type SimulatedRollbackRequest} from './helm-rollback.ts';
 import {simulateUninstall, type SimulatedUninstallRequest} from './helm-uninstall.ts';
+import {replayRender, simulateUpgrade} from './helm-upgrade.ts';
 
 type HelmFlagSet = {readonly valued: ReadonlySet<string>; readonly switches: ReadonlySet<string>};
 
@@ -21,7 +24,7 @@ const helmGlobalFlags = [
 	'qps',
 ];
 
-const helmValueFlags = [...helmGlobalFlags, 'history-max', 'timeout', 'template', 'cascade'];
+const helmValueFlags = [...helmGlobalFlags, 'history-max', 'timeout', 'template', 'cascade', 'values'];
 
 /**
  * `--wait` and `--dry-run` only take a value after an equals sign. `--wait legacy` selects the watcher strategy and
@@ -39,10 +42,12 @@ const helmBooleanFlags = [
 	'kube-insecure-skip-tls-verify',
 	'keep-history',
 	'ignore-not-found',
+	'reset-values',
+	'hide-notes',
 ];
 
-/** Maps each command-specific flag to its command. */
-const helmCommandByFlag: ReadonlyMap<string, string> = new Map([
+/** Maps each command-specific flag to its commands. */
+const helmCommandsByFlag = new Map<string, readonly string[]>([
 	...[
 		'history-max',
 		'wait-for-jobs',
@@ -52,11 +57,12 @@ const helmCommandByFlag: ReadonlyMap<string, string> = new Map([
 		'server-side',
 		'force-conflicts',
 		'force-replace',
-	].map(flag => [flag, 'rollback'] as const),
-	...['keep-history', 'ignore-not-found', 'cascade'].map(flag => [flag, 'uninstall'] as const),
+	].map(flag => [flag, ['rollback', 'upgrade']] as const),
+	...['values', 'reset-values', 'hide-notes'].map(flag => [flag, ['upgrade']] as const),
+	...['keep-history', 'ignore-not-found', 'cascade'].map(flag => [flag, ['uninstall']] as const),
 ]);
 
-/** Global, `rollback`, `uninstall` and `version` flags, from the help output of Helm 3.22.0 and 4.3.1. */
+/** The flags of the simulated commands, from the help output of Helm 3.22.0 and 4.3.1. */
 const helmFlagsByMajorVersion: Readonly<Record<3 | 4, HelmFlagSet>> = {
 	3: {valued: new Set([...helmValueFlags, 'description']), switches: new Set([...helmBooleanFlags, 'recreate-pods'])},
 	4: {
@@ -123,9 +129,9 @@ const parseHelmArguments = (arguments_: readonly string[], major: 3 | 4): HelmAr
 		}
 	}
 
-	const [command] = positionals;
+	const [command = ''] = positionals;
 	const isUnsupported = (flag: string): boolean =>
-		(helmCommandByFlag.get(flag) ?? command) !== command ||
+		helmCommandsByFlag.get(flag)?.includes(command) === false ||
 		(flag === 'description' && major === 3 && command === 'rollback');
 	const unsupportedFlag = flags.keys().find(flag => isUnsupported(flag));
 	return unsupportedFlag === undefined
@@ -187,7 +193,12 @@ const parseHelmCommandTarget = (
 const isDryRun = (flags: ParsedHelmArguments['flags']): boolean =>
 	!['none', 'false'].includes(flags.get('dry-run') ?? 'none');
 
-const parseRollbackRequest = (
+const parseWaitMs = (flags: ParsedHelmArguments['flags']): number | null =>
+	['false', 'hookOnly'].includes(flags.get('wait') ?? 'false')
+		? null
+		: (parseDuration(flags.get('timeout') ?? '5m') ?? 0) * 1000;
+
+const parseDeployRequest = (
 	parsed: ParsedHelmArguments,
 	helm: MemoryHelmOptions,
 ): SimulatedRollbackRequest | {readonly error: string} => {
@@ -201,6 +212,7 @@ const parseRollbackRequest = (
 	return {
 		...release,
 		to: Number(revision ?? 0),
+		wait: parseWaitMs(flags),
 		historyMax: Number(flags.get('history-max') ?? 10),
 		hooks: flags.get('no-hooks') !== 'true',
 		dryRun: isDryRun(flags),
@@ -208,12 +220,6 @@ const parseRollbackRequest = (
 		serverSide: serverSideFlagValues.get(flags.get('server-side') ?? 'auto') ?? null,
 		forceConflicts: flags.get('force-conflicts') === 'true',
 	};
-};
-
-/** Supports only the Go duration format that our own Helm commands use, such as `5m0s`. */
-const parseHelmTimeoutMs = (text: string): number => {
-	const {minutes = '0', seconds = '0'} = /^(?:(?<minutes>\d+)m)?(?:(?<seconds>[\d.]+)s)?$/v.exec(text)?.groups ?? {};
-	return (Number(minutes) * 60 + Number(seconds)) * 1000;
 };
 
 const parseUninstallRequest = (
@@ -226,7 +232,6 @@ const parseUninstallRequest = (
 	}
 
 	const {flags} = parsed;
-	const wait = flags.get('wait') ?? 'false';
 	const {revision: _, ...release} = target;
 	return {
 		...release,
@@ -234,11 +239,11 @@ const parseUninstallRequest = (
 		hooks: flags.get('no-hooks') !== 'true',
 		dryRun: isDryRun(flags),
 		description: flags.get('description') ?? null,
-		wait: wait === 'false' || wait === 'hookOnly' ? null : parseHelmTimeoutMs(flags.get('timeout') ?? '5m0s'),
+		wait: parseWaitMs(flags),
 	};
 };
 
-const describeSimulatedHelm = (version: string): HelmBinary => {
+export const describeSimulatedHelm = (version: string): HelmBinary => {
 	const [major = 0, minor = 0] = version.replace('v', '').split('.').map(Number);
 	return {
 		path: 'helm',
@@ -250,23 +255,22 @@ const describeSimulatedHelm = (version: string): HelmBinary => {
 };
 
 /**
- * Simulates `helm rollback`, `helm uninstall` and `helm version` on an in-memory cluster, with Helm's own error
+ * Simulates `helm rollback`, `upgrade`, `uninstall` and `version` on an in-memory cluster, with Helm's own error
  * messages. Other commands are reported as unknown.
  *
  * The real commands do not handle signals, so an interruption leaves the release in `pending-rollback` or
  * `uninstalling` here too.
  */
-export const createMemoryHelmRunner = (
-	backend: Omit<HelmSimulation, 'major' | 'minor'>,
-	helm: MemoryHelmOptions,
-): HelmRunner => ({
+export const createMemoryHelmRunner = (simulation: HelmSimulation, helm: MemoryHelmOptions): HelmRunner => ({
 	find: async signal =>
 		signal.aborted
 			? fail('interrupted', 'The search for the Helm binary was interrupted.')
 			: ok(describeSimulatedHelm(helm.version)),
 	// An in-memory cluster has no Helm processes left over from earlier runs.
 	running: async () => [],
-	async *run(arguments_, signal): AsyncGenerator<string, Result<HelmExit>, void> {
+	render: async ({release: name, namespace, ...inputs}) =>
+		replayRender({driver: helm.driverOf(namespace, name), namespace, name}, inputs, simulation),
+	async *run(arguments_, signal, inputs = {chart: {}, values: {}}): AsyncGenerator<string, Result<HelmExit>, void> {
 		const createExitResult = (
 			exitCode: number | null,
 			lines: readonly string[],
@@ -279,8 +283,7 @@ export const createMemoryHelmRunner = (
 			return createExitResult(1, lines);
 		};
 
-		const {major, minor} = describeSimulatedHelm(helm.version);
-		const parsed = parseHelmArguments(arguments_, major === 3 ? 3 : 4);
+		const parsed = parseHelmArguments(arguments_, simulation.major === 3 ? 3 : 4);
 		if (!parsed.ok) {
 			return yield* exitWithError(parsed.error);
 		}
@@ -297,7 +300,7 @@ export const createMemoryHelmRunner = (
 				return yield* exitWithError(request.error);
 			}
 
-			const outcome = await simulateUninstall(request, {...backend, major, minor}, signal);
+			const outcome = await simulateUninstall(request, simulation, signal);
 			if ('signal' in outcome) {
 				return createExitResult(null, [], outcome.signal);
 			}
@@ -306,23 +309,28 @@ export const createMemoryHelmRunner = (
 			return outcome.error === null ? createExitResult(0, outcome.lines) : yield* exitWithError(outcome.error);
 		}
 
-		if (command !== 'rollback') {
+		const isUpgrade = command === 'upgrade';
+		if (command !== 'rollback' && !isUpgrade) {
 			return yield* exitWithError(`unknown command "${command}" for "helm"\nRun 'helm --help' for usage.`);
 		}
 
-		const request = parseRollbackRequest(parsed, helm);
+		const request = parseDeployRequest(parsed, helm);
 		if ('error' in request) {
 			return yield* exitWithError(request.error);
 		}
 
-		const outcome = await simulateRollback(request, {...backend, major, minor}, signal);
+		const outcome = await (isUpgrade
+			? simulateUpgrade(request, inputs, simulation, signal)
+			: simulateRollback(request, simulation, signal));
 		if (outcome !== null) {
 			return 'signal' in outcome
 				? createExitResult(null, [], outcome.signal)
-				: yield* exitWithError(outcome.error);
+				: yield* exitWithError(`${isUpgrade ? 'UPGRADE FAILED: ' : ''}${outcome.error}`);
 		}
 
-		const line = 'Rollback was a success! Happy Helming!';
+		const line = isUpgrade
+			? `Release "${request.name}" has been upgraded. Happy Helming!`
+			: 'Rollback was a success! Happy Helming!';
 		yield line;
 		return createExitResult(0, [line]);
 	},

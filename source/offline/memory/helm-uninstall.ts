@@ -15,7 +15,7 @@ import {
 	setReleaseFields,
 	type ReleaseName,
 } from './helm-records.ts';
-import type {HelmSimulation} from './helm-rollback.ts';
+import type {HelmSimulation} from './helm-deploy.ts';
 import {deleteObject, formatServerTimestamp} from './objects.ts';
 
 export type SimulatedUninstallRequest = ReleaseName & {

@@ -362,7 +362,7 @@ describe('simulated rollback errors', () => {
 		['an unknown flag', ['rollback', 'api', '1', '--atomic'], 'Error: unknown flag: --atomic'],
 		['a flag without its value', ['rollback', 'api', '1', '--timeout'], 'Error: flag needs an argument: --timeout'],
 		['an unknown short flag', ['rollback', 'api', '-o'], "Error: unknown shorthand flag: 'o' in -o"],
-		['an unsupported command', ['upgrade', 'api'], 'Error: unknown command "upgrade" for "helm"'],
+		['an unsupported command', ['test', 'api'], 'Error: unknown command "test" for "helm"'],
 	])('rejects %s', async (_what, arguments_, line) => {
 		const backend = createBackend(interruptedUpgrade);
 		const before = backend.records.all();
