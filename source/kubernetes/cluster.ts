@@ -259,7 +259,7 @@ const fetchCurrentUsername = async (connection: Connection, signal: AbortSignal)
 const metadataAcceptHeader = 'application/json;as=PartialObjectMetadata;g=meta.k8s.io;v=v1,application/json';
 
 /**
- * The connection pool has two more sockets than this, reserved for listing release records. A request left waiting for
+ * The connection pool has more sockets than this, reserved for release records and watches. A request left waiting for
  * a socket would run into the idle timeout.
  */
 const maxConcurrentRequests = 10;

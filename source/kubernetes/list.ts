@@ -1,4 +1,4 @@
-import {isApiObject, type JsonValue} from '../shared/json.ts';
+import {isApiObject, isList, parseJson, type JsonValue} from '../shared/json.ts';
 import {fail, ok, type Result} from '../shared/result.ts';
 import {normalizeLiveObject} from './get.ts';
 import {checkResponseStatus, type ApiRequestInfo} from './http/api-errors.ts';
@@ -7,7 +7,7 @@ import {parseJsonResponse, type ApiResponse} from './http/exchange.ts';
 import {buildCollectionPath, describeApiRequest, type ResourceCollection} from './resource-path.ts';
 import type {ListQuery} from './types.ts';
 
-type PagedListRequest = {
+type PagedListRequest<T> = {
 	/** The collection path, without a query string. */
 	readonly path: string;
 	/** Label and field selectors, as query parameters. */
@@ -19,14 +19,16 @@ type PagedListRequest = {
 	readonly ahead: boolean;
 	/** Called when the response starts. Any list requested after that sees a snapshot at least as recent. */
 	readonly onHeaders: (() => void) | null;
+	/** Converts each item while the response is still arriving, so that a large page is never in memory as a whole. */
+	readonly parseItem?: (item: unknown) => T;
 };
 
-type ListPage = {
-	readonly items: readonly unknown[];
+type ListPage<T> = {
+	readonly items: readonly T[];
 	/** True for the first page, including after a restart. Discard any earlier pages. */
 	readonly isRestarted: boolean;
 	readonly last: boolean;
-	/** Length of the response body in characters. */
+	/** Length of the response body in characters. Not meaningful with `parseItem`. */
 	readonly size: number;
 	/** The list's resourceVersion, or null if the server omitted it. */
 	readonly resourceVersion: string | null;
@@ -74,23 +76,97 @@ const parseListPage = (response: ApiResponse, server: string): Result<ListRespon
 			);
 };
 
+const listHeadPattern =
+	/^\{"kind":"\w+","apiVersion":"[\w.\/]+","metadata":\{[^\{\}]*\},"items":\[(?=(?<firstKey>\{"\w+":))/v;
+
+/**
+ * Parses the items of a list in batches as its text arrives. `rest` returns the list without those items.
+ *
+ * The text is cut where another item seems to begin. A cut inside an item leaves brackets open, so it does not parse and
+ * the text is kept for later. A list in any other layout than the API server's is left whole.
+ */
+export const createItemStream = <T>(
+	parseItem: (item: unknown) => T,
+): {readonly items: readonly T[]; readonly push: (text: string) => void; readonly rest: () => string} => {
+	const items: T[] = [];
+	let head = '';
+	let separator = '';
+	let pending = '';
+	let retryLength = 0;
+	return {
+		items,
+		rest: () => head + pending,
+		push(text) {
+			pending += text;
+			if (pending.length < retryLength) {
+				return;
+			}
+
+			const match = head === '' ? listHeadPattern.exec(pending) : null;
+			if (match !== null) {
+				[head] = match;
+				separator = `,${match.groups!['firstKey']}`;
+				pending = pending.slice(head.length);
+			}
+
+			const cut = head === '' ? -1 : pending.lastIndexOf(separator);
+			const batch = cut === -1 ? null : parseJson(`[${pending.slice(0, cut)}]`);
+			// Waiting for twice the text keeps the total work linear when cuts fail.
+			retryLength = batch === null ? pending.length * 2 : 0;
+			if (isList(batch)) {
+				pending = pending.slice(cut + 1);
+				for (const item of batch) {
+					items.push(parseItem(item));
+				}
+			}
+		},
+	};
+};
+
 /**
  * Yields every page of a list. Restarts up to `maxListRestarts` times if the continue token expires.
  *
  * Errors: connection errors, `forbidden` with the missing permission, `server-error`.
  */
-export async function* listPages(
+export async function* listPages<T = unknown>(
 	connection: Connection,
-	{path, query, accept, asked: requestInfo, pageSize, ahead: shouldPrefetch, onHeaders}: PagedListRequest,
+	{
+		path,
+		query,
+		accept,
+		asked: requestInfo,
+		pageSize,
+		ahead: shouldPrefetch,
+		onHeaders,
+		parseItem,
+	}: PagedListRequest<T>,
 	signal: AbortSignal,
-): AsyncGenerator<ListPage, Result<null>, void> {
-	const fetchPage = async (token: string): ReturnType<Connection['get']> => {
+): AsyncGenerator<ListPage<T>, Result<null>, void> {
+	const fetchPage = async (token: string): Promise<Result<ApiResponse & {readonly items?: readonly T[]}>> => {
 		const parameters = new URLSearchParams({
 			...query,
 			limit: String(pageSize),
 			...(token !== '' && {continue: token}),
 		});
-		return connection.get(`${path}?${parameters.toString()}`, accept, signal, onHeaders);
+		const url = `${path}?${parameters.toString()}`;
+		if (parseItem === undefined) {
+			return connection.get(url, accept, signal, onHeaders);
+		}
+
+		let stream = createItemStream(parseItem);
+		const restart = (): void => {
+			stream = createItemStream(parseItem);
+			onHeaders?.();
+		};
+
+		const response = await connection.get(url, accept, signal, restart, {
+			onText(text) {
+				stream.push(text);
+			},
+		});
+		return response.ok && response.value.status === 200
+			? ok({...response.value, text: stream.rest(), items: stream.items})
+			: response;
 	};
 
 	let token = '';
@@ -129,7 +205,10 @@ export async function* listPages(
 		const isFirstPage = token === '';
 		token = metadata?.continue ?? '';
 		yield {
-			items: items ?? [],
+			items: [
+				...(response.items ?? []),
+				...(items ?? []).map(item => (parseItem === undefined ? (item as T) : parseItem(item))),
+			],
 			isRestarted: isFirstPage,
 			last: token === '',
 			size: response.text.length,

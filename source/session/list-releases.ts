@@ -15,7 +15,7 @@ type ListReleasesInput = {
 };
 
 /** Releases sorted by severity, and the underlying listing with any read errors. */
-type ListedReleases = {readonly rows: readonly ReleaseRow[]; readonly listing: ReleaseRecordListing};
+export type ListedReleases = {readonly rows: readonly ReleaseRow[]; readonly listing: ReleaseRecordListing};
 
 const maxConcurrentLatestRecordReads = 16;
 

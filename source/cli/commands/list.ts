@@ -1,8 +1,18 @@
+import {collectHealthFacts} from '../../health/releases/collect.ts';
+import {
+	buildHealthIndex,
+	formatReadyPods,
+	getReleaseHealth,
+	isUnhealthy,
+	type HealthIndex,
+	type RowWithHealth,
+} from '../../health/releases/evaluate.ts';
+import {sortByUrgency} from '../../release/history/summaries.ts';
 import type {ReleaseRow} from '../../release/history/types.ts';
 import type {ReleaseRecordListing} from '../../release/storage/types.ts';
 import {listReleases} from '../../session/list-releases.ts';
 import {defineBooleanFlag} from '../../shared/flags.ts';
-import type {ExitCode} from '../../shared/result.ts';
+import {fail, type ExitCode} from '../../shared/result.ts';
 import {joinSafeText, safeLiteral, safeText, type SafeText} from '../../shared/safe-text.ts';
 import {formatAge, formatShortDuration} from '../../shared/time.ts';
 import type {Command, CommandContext} from '../command.ts';
@@ -16,8 +26,8 @@ import {checkArgumentCount} from '../parse/arguments.ts';
  * The documented format of `list -o json`. `source` is `record` if the status comes from the decoded record, or `label`
  * if only its label was read.
  */
-const serializeReleaseList = (rows: readonly ReleaseRow[], output: Output): SafeJson => ({
-	releases: rows.map(({namespace, name, revision, status, updated, source, faults}) => ({
+const serializeReleaseList = (rows: readonly RowWithHealth[], output: Output): SafeJson => ({
+	releases: rows.map(({namespace, name, revision, status, updated, source, faults, health}) => ({
 		namespace: namespace === null ? null : output.name(namespace),
 		name: output.name(name),
 		revision,
@@ -25,6 +35,10 @@ const serializeReleaseList = (rows: readonly ReleaseRow[], output: Output): Safe
 		updated: toUtcTimestamp(updated),
 		source: safeLiteral(source),
 		faults: faults.map(({code, message}) => ({code: output.name(code), message: output.text(message)})),
+		health: safeLiteral(health.status),
+		readyPods: health.ready,
+		desiredPods: health.desired,
+		problem: health.problem === null ? null : output.line(health.problem),
 	})),
 });
 
@@ -107,13 +121,14 @@ const baseListColumns = [
 
 const detailsColumn = {title: safeLiteral('DETAILS'), align: 'left', least: 12} as const;
 
-const wideListColumns: readonly Column[] = [
-	...baseListColumns,
+const readyColumn = {title: safeLiteral('READY'), align: 'right', least: null} as const;
+
+const chartColumns: readonly Column[] = [
 	{title: safeLiteral('CHART'), align: 'left', least: 8},
 	{title: safeLiteral('APP VERSION'), align: 'left', least: 6},
-	detailsColumn,
-	{title: safeLiteral('DESCRIPTION'), align: 'left', least: 12},
 ];
+
+const descriptionColumn = {title: safeLiteral('DESCRIPTION'), align: 'left', least: 12} as const;
 
 /**
  * `now` is the cluster's time, which is only a lower bound for file input. `today` is the time that ages are measured
@@ -121,6 +136,7 @@ const wideListColumns: readonly Column[] = [
  */
 type ReleaseTableOptions = {
 	readonly isWide: boolean;
+	readonly hasHealth: boolean;
 	readonly now: ClusterTime;
 	readonly localNow: number;
 	readonly output: Output;
@@ -128,20 +144,25 @@ type ReleaseTableOptions = {
 
 /** Times are shown as ages on a terminal and as RFC 3339 otherwise. Unknown values are shown as `·`. */
 const formatReleaseTable = async (
-	rows: readonly ReleaseRow[],
-	{isWide, now, localNow: today, output}: ReleaseTableOptions,
+	rows: readonly RowWithHealth[],
+	{isWide, hasHealth, now, localNow: today, output}: ReleaseTableOptions,
 ): Promise<SafeText> =>
 	formatTerminalTable(
-		isWide ? wideListColumns : [...baseListColumns, detailsColumn],
+		[
+			...baseListColumns,
+			...(isWide ? chartColumns : []),
+			...(hasHealth ? [readyColumn] : []),
+			detailsColumn,
+			...(isWide ? [descriptionColumn] : []),
+		],
 		rows.map(row => [
 			...buildBaseCells(row, today, output),
-			...(isWide
-				? [
-						...buildChartCells(row, output),
-						buildDetailsCell(row, now, output),
-						buildDescriptionCell(row, output),
-					]
-				: [buildDetailsCell(row, now, output)]),
+			...(isWide ? buildChartCells(row, output) : []),
+			...(hasHealth
+				? [createTableCell(output.line(formatReadyPods(row.health)), isUnhealthy(row.health) ? 'bad' : 'plain')]
+				: []),
+			buildDetailsCell(row, now, output),
+			...(isWide ? [buildDescriptionCell(row, output)] : []),
 		]),
 		output,
 	);
@@ -162,8 +183,11 @@ const buildBaseCells = (
 	];
 };
 
-const buildDetailsCell = (row: ReleaseRow, now: ClusterTime, output: Output): Cell =>
-	createTableCell(output.line(summarizeReleaseRow(row, now)), row.faults.length > 0 ? 'bad' : 'plain');
+const buildDetailsCell = (row: RowWithHealth, now: ClusterTime, output: Output): Cell =>
+	createTableCell(
+		output.line([row.health.problem ?? '', summarizeReleaseRow(row, now)].filter(part => part !== '').join(', ')),
+		row.faults.length > 0 || isUnhealthy(row.health) ? 'bad' : 'plain',
+	);
 
 const buildChartCells = ({chart: name, chartVersion, appVersion}: ReleaseRow, {line}: Output): readonly Cell[] => {
 	const parts = [name, chartVersion].filter(part => part !== null);
@@ -187,8 +211,10 @@ export const listCommand: Command = {
 	notes: [
 		'Lists releases of every status. Status filters can be combined, and apply to the latest revision.',
 		'The status comes from the labels of the release records. --check and -o wide also decode the latest record of each release.',
+		'READY counts the pods of Deployments, StatefulSets and DaemonSets. Releases with failing pods come first.',
 	],
 	flags: [
+		defineBooleanFlag('no-health', 'Do not read workloads and pods'),
 		defineBooleanFlag('check', 'Verify the latest record of each release against its labels'),
 		defineBooleanFlag('all', 'Show releases of every status (the default)', 'a'),
 		...statusFilters.map(status => defineBooleanFlag(status, `Show ${status} releases`)),
@@ -208,18 +234,41 @@ const runList = async ({output, open, format, flags, signal}: CommandContext): P
 		return output.problem(session.problem);
 	}
 
-	const {location, clock} = session.value;
+	const {location, clock, staleAfter} = session.value;
 	const scope = {
 		namespace: location.allNamespaces ? null : location.namespace,
 		check: flags.isSet('check') || format === 'wide',
 	};
+	const healthRead = new AbortController();
+	const facts =
+		flags.isSet('no-health') || flags.isSet('short')
+			? null
+			: collectHealthFacts(session.value, scope.namespace, AbortSignal.any([signal, healthRead.signal]));
 	const result = await output.drain(listReleases(session.value, scope, signal));
 
 	if (!result.ok) {
+		healthRead.abort();
 		return output.problem(result.problem);
 	}
 
-	const {rows: allRows, listing} = result.value;
+	const {listing} = result.value;
+	const {serverTime: time, serverTimeIsFloor: isLowerBound, narrowedTo} = listing;
+	const health =
+		facts === null
+			? null
+			: buildHealthIndex(
+					await (narrowedTo === null ? facts : collectHealthFacts(session.value, narrowedTo, signal)),
+					time ?? clock.now(),
+				);
+	healthRead.abort();
+	if (signal.aborted) {
+		return output.problem(fail('interrupted', 'Listing releases was interrupted.').problem);
+	}
+
+	const allRows = sortByUrgency(
+		result.value.rows.map(row => ({...row, health: getReleaseHealth(health, row)})),
+		{now: time, nowIsFloor: isLowerBound, staleAfter},
+	);
 	const statuses = flags.isSet('all') ? [] : statusFilters.filter(status => flags.isSet(status));
 	const rows = allRows.filter(
 		({status}) => statuses.length === 0 || statuses.includes(status?.replace(/^pending-.*/v, 'pending') ?? ''),
@@ -231,10 +280,10 @@ const runList = async ({output, open, format, flags, signal}: CommandContext): P
 	} else if (names) {
 		output.print(joinSafeText(names, safeLiteral('\n')));
 	} else {
-		const {serverTime: time, serverTimeIsFloor: isLowerBound} = listing;
 		output.print(
 			await formatReleaseTable(rows, {
 				isWide: format === 'wide',
+				hasHealth: health !== null,
 				now: {time, isFloor: isLowerBound},
 				localNow: isLowerBound ? clock.now() : (time ?? clock.now()),
 				output,
@@ -247,7 +296,15 @@ const runList = async ({output, open, format, flags, signal}: CommandContext): P
 	}
 
 	printListWarnings(listing, allRows.length, scope.namespace, output);
+	printHealthWarnings(allRows.length === 0 ? null : health, output);
 	return 0;
+};
+
+const printHealthWarnings = (health: HealthIndex | null, output: Output): void => {
+	const messages = new Set(health?.readErrors.map(({message}) => message));
+	if (messages.size > 0) {
+		output.remark(output.text(['Health is incomplete. Pass --no-health to skip it.', ...messages].join('\n')));
+	}
 };
 
 /** Reports what could not be read, so that a partial list is not mistaken for a complete one. */

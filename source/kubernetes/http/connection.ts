@@ -2,7 +2,7 @@ import {setTimeout as wait} from 'node:timers/promises';
 import {getFileErrorCode} from '../../shared/files.ts';
 import {ok, type Result} from '../../shared/result.ts';
 import {createLogin, type Login} from '../auth/login.ts';
-import type {ApiResponse, HttpResult} from './exchange.ts';
+import type {ApiResponse, BodyStream, HttpResult} from './exchange.ts';
 import {createRequestError, type RequestDestination} from './network-errors.ts';
 import type {ConnectOptions} from './options.ts';
 import {chooseProxy, createHttpTransport} from './proxy.ts';
@@ -60,7 +60,8 @@ export type Connection = {
 	 * Sends a GET request, accepting gzip. Retries when the server is busy, and once with renewed credentials after a
 	 * 401.
 	 *
-	 * `onHeaders` is called when a successful response starts. A response with any HTTP status is an ok result.
+	 * `onHeaders` is called when a successful response starts, and again if it is retried. A response with any HTTP
+	 * status is an ok result.
 	 *
 	 * Errors: `unreachable`, `timed-out`, `interrupted`, `server-error`, and `unauthorized` or `kubeconfig-invalid` for
 	 * unusable credentials.
@@ -70,6 +71,7 @@ export type Connection = {
 		accept: string,
 		signal: AbortSignal,
 		onHeaders: (() => void) | null,
+		stream?: BodyStream,
 	) => Promise<Result<ApiResponse>>;
 	/**
 	 * Sends a server-side apply of the JSON in `text`, always with `dryRun=All`. It changes nothing, so retries and
@@ -195,6 +197,7 @@ export const connect = (options: ConnectOptions): Result<Connection> => {
 	);
 	const sleep = options.sleep ?? sleepUnlessAborted;
 	const sendWithRetries = async (request: ApiRequest): Promise<Result<ApiResponse>> => {
+		const {watchIdleMs} = request.stream ?? {};
 		let renewed = false;
 		let redirects = 0;
 		let path = `${server.pathname.replace(/\/$/v, '')}${request.path}`;
@@ -213,14 +216,20 @@ export const connect = (options: ConnectOptions): Result<Connection> => {
 			if (redirect !== null && redirects < maxRedirects) {
 				path = redirect;
 				redirects += 1;
-			} else if (delay !== null) {
+			} else if (delay !== null && (delay === 0 || watchIdleMs === undefined)) {
 				await sleep(delay, request.signal);
 			} else if (isCredentialRejected(httpResult) && !renewed && login.value.renew(state)) {
 				renewed = true;
 			} else if (!sender.trustMachine(httpResult)) {
 				return httpResult.ok
 					? ok(toApiResponse(httpResult))
-					: {ok: false, problem: createRequestError(httpResult, destination)};
+					: {
+							ok: false,
+							problem: createRequestError(httpResult, {
+								...destination,
+								idle: watchIdleMs ?? requestTimeout,
+							}),
+						};
 			}
 		}
 	};
@@ -228,8 +237,8 @@ export const connect = (options: ConnectOptions): Result<Connection> => {
 	return ok({
 		server: access.server,
 		login: login.value,
-		get: async (path, accept, signal, onHeaders) =>
-			sendWithRetries({method: 'GET', path, accept, body: null, signal, onHeaders}),
+		get: async (path, accept, signal, onHeaders, stream) =>
+			sendWithRetries({method: 'GET', path, accept, body: null, signal, onHeaders, stream}),
 		dryRunApply: async (path, query, text, signal) =>
 			sendWithRetries({
 				method: 'PATCH',

@@ -33,6 +33,13 @@ export const parseJsonResponse = ({text, contentType}: ApiResponse, server: stri
 	}
 };
 
+/** Receives the body of a 200 response as it arrives. The response's own text is then empty. */
+export type BodyStream = {
+	readonly onText: (text: string) => void;
+	/** Set for a watch. It replaces the request timeout, and the caller handles retries. */
+	readonly watchIdleMs?: number;
+};
+
 type HttpRequest = {
 	readonly method: 'GET' | 'POST' | 'PATCH' | 'PUT' | 'DELETE';
 	readonly route: HttpTransport;
@@ -47,6 +54,7 @@ type HttpRequest = {
 	readonly signal: AbortSignal;
 	/** Called when the headers of a 200 response arrive. */
 	readonly onHeaders: (() => void) | null;
+	readonly onText?: BodyStream['onText'] | undefined;
 };
 
 /**
@@ -85,6 +93,7 @@ const readResponseBody = (
 	response: IncomingMessage,
 	resetIdleTimer: () => void,
 	finish: (outcome: HttpResult) => void,
+	onText: HttpRequest['onText'],
 ): void => {
 	const chunks: Buffer[] = [];
 	let size = 0;
@@ -100,13 +109,26 @@ const readResponseBody = (
 	response.on('error', onError);
 	const stream = decompressResponse(response);
 	stream.on('error', onError);
-	stream.on('data', (chunk: Buffer) => {
-		size += chunk.length;
-		chunks.push(chunk);
-		if (size > maxResponseBytes) {
-			finish({ok: false, why: 'too-big'});
-		}
-	});
+	if (onText !== undefined && response.statusCode === 200) {
+		stream.setEncoding('utf8').on('data', (text: string) => {
+			try {
+				onText(text);
+			} catch (error) {
+				onError(error as Error);
+			}
+		});
+		// Text that is still being decompressed must not reach the caller during a retry.
+		response.once('error', () => stream.removeAllListeners('data'));
+	} else {
+		stream.on('data', (chunk: Buffer) => {
+			size += chunk.length;
+			chunks.push(chunk);
+			if (size > maxResponseBytes) {
+				finish({ok: false, why: 'too-big'});
+			}
+		});
+	}
+
 	stream.once('end', () => {
 		finish({
 			ok: true,
@@ -133,6 +155,7 @@ export const sendHttpRequest = async ({
 	idle: idleTimeoutMs,
 	signal,
 	onHeaders,
+	onText,
 }: HttpRequest): Promise<HttpResult> =>
 	new Promise(resolve => {
 		if (signal.aborted) {
@@ -214,7 +237,7 @@ export const sendHttpRequest = async ({
 				onHeaders?.();
 			}
 
-			readResponseBody(response, resetIdleTimer, finish);
+			readResponseBody(response, resetIdleTimer, finish, onText);
 		});
 		request.end(body ?? undefined);
 	});

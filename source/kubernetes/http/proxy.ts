@@ -230,8 +230,8 @@ export type HttpTransport = {
 	readonly headers: Readonly<Record<string, string>>;
 };
 
-/** Leaves room for concurrent resource reads alongside the two lists of release records. */
-export const maxSockets = 12;
+/** Leaves room for concurrent resource reads alongside the two lists of release records and up to eight watches. */
+export const maxSockets = 20;
 
 const stripHostBrackets = (hostname: string): string => hostname.replaceAll(/[\[\]]/gv, '');
 

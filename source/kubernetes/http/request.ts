@@ -10,7 +10,7 @@ import type {CredentialSource} from '../auth/credentials.ts';
 import type {LoginState} from '../auth/login.ts';
 import type {ClusterAccess} from '../kubeconfig/access.ts';
 import type {Impersonation} from '../kubeconfig/parse.ts';
-import {sendHttpRequest, type HttpResult} from './exchange.ts';
+import {sendHttpRequest, type BodyStream, type HttpResult} from './exchange.ts';
 import {untrustedCertificateCodes} from './network-errors.ts';
 import type {ConnectOptions} from './options.ts';
 import {maxSockets, type HttpTransport} from './proxy.ts';
@@ -152,6 +152,7 @@ export type ApiRequest = {
 	readonly signal: AbortSignal;
 	/** Called when the headers of a 200 response arrive. */
 	readonly onHeaders: (() => void) | null;
+	readonly stream?: BodyStream | undefined;
 };
 
 /** Sends requests with the current credentials. */
@@ -248,7 +249,7 @@ export const createRequestSender = (
 	};
 
 	return {
-		async send({method, path, accept, body, signal, onHeaders}, login) {
+		async send({method, path, accept, body, signal, onHeaders, stream}, login) {
 			let options: https.RequestOptions;
 			try {
 				options = await buildRequestOptions(login, signal);
@@ -271,7 +272,8 @@ export const createRequestSender = (
 				},
 				options,
 				body: body?.text ?? null,
-				idle: requestTimeout,
+				idle: stream?.watchIdleMs ?? requestTimeout,
+				onText: stream?.onText,
 				signal,
 				onHeaders,
 			});

@@ -155,18 +155,27 @@ const statusSortWeights: Readonly<Record<string, number>> = {
 const getStatusSortWeight = (row: ReleaseRow): number =>
 	statusSortWeights[row.status ?? ''] ?? (row.status === 'deployed' ? 6 : 4);
 
+/** Outages come before broken releases, and rollouts rank with running operations. */
+const healthSortRanks: Readonly<Record<string, number>> = {down: -2, degraded: -1, progressing: 1};
+
 /** Breaks ties by status, namespace and name, so the order is deterministic. */
-export const sortByUrgency = (rows: readonly ReleaseRow[], clock: LockClock): readonly ReleaseRow[] =>
+export const sortByUrgency = <Row extends ReleaseRow & {readonly health?: {readonly status: string}}>(
+	rows: readonly Row[],
+	clock: LockClock,
+): readonly Row[] =>
 	rows
 		.map(row => ({
 			row,
-			urgency: urgencySortOrder.indexOf(getReleaseUrgency(row, clock)),
+			urgency: Math.min(
+				urgencySortOrder.indexOf(getReleaseUrgency(row, clock)),
+				healthSortRanks[row.health?.status ?? ''] ?? Infinity,
+			),
 			weight: getStatusSortWeight(row),
 		}))
 		.toSorted((a, b) =>
 			chainComparisons(
 				a.urgency - b.urgency,
-				a.urgency === 0 ? a.weight - b.weight : 0,
+				a.urgency <= 0 ? a.weight - b.weight : 0,
 				compareText(a.row.namespace ?? '', b.row.namespace ?? ''),
 				compareText(a.row.name, b.row.name),
 				compareText(a.row.driver, b.row.driver),
@@ -264,8 +273,16 @@ export const buildReleaseRow = (group: ReleaseRecordGroup): ReleaseRow => {
 		faults: findReleaseRowErrors(group, newest),
 		lastGood: estimateLastGoodRevision(group, revision),
 		newest,
+		objects: group.records.map(record => record.object),
 	};
 };
+
+/** Identifies a release across refreshes and re-sorting. */
+export const getReleaseRowKey = ({
+	namespace,
+	name,
+	driver,
+}: Pick<ReleaseRow, 'namespace' | 'name' | 'driver'>): string => `${driver}/${namespace ?? ''}/${name}`;
 
 /** Without the current time, every pending release is treated as needing attention. */
 const unknownClock: LockClock = {now: null, nowIsFloor: true, staleAfter: 0};
@@ -294,11 +311,3 @@ export const getReleaseSearchText = (row: ReleaseRow): string =>
 	]
 		.join('\n')
 		.toLowerCase();
-
-export const splitFilterTerms = (filter: string): readonly string[] => filter.toLowerCase().split(/\s+/v);
-
-/** Checks that every search term occurs in the row, ignoring case. */
-export const matchesReleaseFilter = (row: ReleaseRow, filter: string): boolean => {
-	const text = getReleaseSearchText(row);
-	return splitFilterTerms(filter).every(term => text.includes(term));
-};

@@ -121,4 +121,6 @@ export type ReleaseRow = {
 	/** The newest earlier revision labeled deployed or superseded, if any. */
 	readonly lastGood: number | null;
 	readonly newest: ReleaseRecord;
+	/** The metadata of all the release's records. */
+	readonly objects: readonly StoredObject[];
 };

@@ -112,6 +112,7 @@ async function* listMetadata(
 			pageSize: metadataPageSize,
 			ahead: true,
 			onHeaders,
+			parseItem: item => parseStoredObject(item, kind),
 		},
 		signal,
 	);
@@ -123,7 +124,7 @@ async function* listMetadata(
 		}
 
 		const {items, isRestarted: isFirstPage, last: isLastPage, resourceVersion, serverTime} = step.value;
-		const objects = items.map(item => parseStoredObject(item, kind)).filter(object => object !== null);
+		const objects = items.filter(object => object !== null);
 		list = {
 			objects: isFirstPage ? objects : [...list.objects, ...objects],
 			others: (isFirstPage ? 0 : list.others) + items.length - objects.length,
@@ -160,6 +161,8 @@ const toRecordListing = (list: MetadataList): ReleaseRecordListing => ({
 
 const mergeRecordListings = (first: MetadataList, second: MetadataList): ReleaseRecordListing => ({
 	...toRecordListing(first),
+	// The first list is the older one, so a watch that starts there misses nothing.
+	resourceVersion: first.resourceVersion,
 	objects: mergeRecordLists(first.objects, second.objects),
 	serverTime: findLatestTime([first.serverTime, second.serverTime]),
 	others: first.others + second.others,

@@ -13,6 +13,8 @@ export type EffectHandlers = {
 const effectDescriptions: Readonly<Record<EffectName, string>> = {
 	'find-helm': 'looking for Helm',
 	'list-releases': 'listing releases',
+	'watch-releases': 'watching releases',
+	'watch-health': 'watching workloads',
 	'check-releases': 'reading release records',
 	'triage-release': 'diagnosing the release',
 	'read-part': 'reading the release record',
@@ -39,9 +41,11 @@ export type EffectRunner = {
 	readonly run: (effect: Effect) => void;
 	/**
 	 * Aborts the effects that match `owner` and `key`; null matches any. Exclusive effects are aborted only if `writes`
-	 * is true.
+	 * is true, and watches only if their owner is named.
 	 */
 	readonly stop: (owner: string | null, key: string | null, writes: boolean) => void;
+	/** Aborts all reads and watches. */
+	readonly close: () => void;
 	/** Resolves when all effects have finished. */
 	readonly idle: () => Promise<void>;
 };
@@ -76,7 +80,10 @@ export const createEffectRunner = (
 			controller: {signal},
 		} = entry;
 		const isActive = (): boolean => running.has(entry);
-		emit(effect, {kind: 'started'});
+		if (effect.mode !== 'watch') {
+			emit(effect, {kind: 'started'});
+		}
+
 		try {
 			// TypeScript cannot correlate the handler with its input type when the effect name is a union.
 			const runEffect = handlers[effect.use] as (input: unknown, signal: AbortSignal) => AsyncTask<never>;
@@ -93,7 +100,7 @@ export const createEffectRunner = (
 					running.delete(entry);
 					emit(
 						effect,
-						signal.aborted && effect.mode === 'latest'
+						signal.aborted && effect.mode !== 'exclusive'
 							? {kind: 'stopped'}
 							: {kind: 'ended', result: step.value},
 					);
@@ -111,6 +118,10 @@ export const createEffectRunner = (
 			}
 		} finally {
 			running.delete(entry);
+			if (effect.mode === 'watch') {
+				// A watch that threw may still have requests open.
+				entry.controller.abort();
+			}
 		}
 	};
 
@@ -151,10 +162,17 @@ export const createEffectRunner = (
 		stop(owner, key, writes) {
 			for (const {effect, controller} of running) {
 				if (
-					(owner === null || effect.owner === owner) &&
+					(owner === null ? effect.mode !== 'watch' : effect.owner === owner) &&
 					(key === null || effect.key === key) &&
-					(writes || effect.mode === 'latest')
+					(writes || effect.mode !== 'exclusive')
 				) {
+					controller.abort();
+				}
+			}
+		},
+		close() {
+			for (const {effect, controller} of running) {
+				if (effect.mode !== 'exclusive') {
 					controller.abort();
 				}
 			}

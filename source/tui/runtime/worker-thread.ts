@@ -9,6 +9,7 @@ import {Worker, type MessagePort} from 'node:worker_threads';
 import {createRedactor} from '../../redact/redactor.ts';
 import type {Session} from '../../session/types.ts';
 import type {EffectName} from '../state/effect.ts';
+import {createListEffects, prefetchReleases} from './list-effects.ts';
 import type {EffectHandlers} from './runner.ts';
 import {openChannel, type RemoteFunction} from './thread-channel.ts';
 
@@ -40,9 +41,11 @@ export type WorkerData = {
 	readonly clockOffsetMs: number;
 };
 
-/** Starts the worker. It keeps the process alive only while a use case is running. */
-export const startWorker = (session: Session, entry: URL): EffectHandlers => {
-	const {redactor, terminal: _terminal, ...settings} = session;
+/** By default, V8 lets short-lived garbage grow to several times this size before it is collected. */
+const maxYoungGenerationSizeMb = 6;
+
+const spawnWorker = (session: Session, entry: URL): ReturnType<typeof openChannel> => {
+	const {redactor, terminal: _terminal, watcher: _watcher, ...settings} = session;
 	const methodNames = Object.fromEntries(
 		serviceNames.map(name => [name, session[name] === null ? null : Object.keys(session[name])]),
 	);
@@ -56,7 +59,7 @@ export const startWorker = (session: Session, entry: URL): EffectHandlers => {
 		redactorKey: redactor.sync.key(),
 		clockOffsetMs: session.clock.now() - Date.now(),
 	};
-	const worker = new Worker(entry, {workerData});
+	const worker = new Worker(entry, {workerData, resourceLimits: {maxYoungGenerationSizeMb}});
 	const channel = openChannel(worker, {
 		redactor: redactor.sync,
 		resolve: name => methods.get(name)!,
@@ -65,15 +68,24 @@ export const startWorker = (session: Session, entry: URL): EffectHandlers => {
 		},
 	});
 	worker.unref();
-	return new Proxy(
-		{},
-		{
-			get:
-				(_, name: EffectName) =>
-				(...parameters: unknown[]) =>
-					channel.stream(name, parameters),
-		},
-	) as EffectHandlers;
+	return channel;
+};
+
+/**
+ * The worker starts with the first use case that needs it, so that it does not compete with the release list for the
+ * CPU. It keeps the process alive only while a use case is running.
+ */
+export const startWorker = (session: Session, entry: URL): EffectHandlers => {
+	let channel: ReturnType<typeof openChannel> | undefined;
+	const mainThreadEffects = {...createListEffects(session), 'list-releases': prefetchReleases(session)};
+	return new Proxy<Partial<EffectHandlers>>(mainThreadEffects, {
+		get: (local, name: EffectName) =>
+			local[name] ??
+			((...parameters: unknown[]) => {
+				channel ??= spawnWorker(session, entry);
+				return channel.stream(name, parameters);
+			}),
+	}) as EffectHandlers;
 };
 
 /** Rebuilds the session inside the worker and serves its use cases. */

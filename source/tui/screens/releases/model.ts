@@ -1,23 +1,26 @@
 import {listGroupActions} from '../../../actions/registry.ts';
+import {formatReadyPods, isUnhealthy, type RowWithHealth} from '../../../health/releases/evaluate.ts';
+import {getReleaseRowKey} from '../../../release/history/summaries.ts';
 import type {LockClock} from '../../../release/history/timeout.ts';
-import type {ReleaseRow, Revision} from '../../../release/history/types.ts';
+import type {Revision} from '../../../release/history/types.ts';
 import {formatInteger, pluralize} from '../../../shared/format.ts';
-import {formatShortDuration} from '../../../shared/time.ts';
+import {formatLocalTime, formatShortDuration} from '../../../shared/time.ts';
 import {bind, navigationBindings, type Binding} from '../../keys/table.ts';
 import {getServerAgeSeconds, toLockClock, type ScreenContext, type ServerClock} from '../../state/environment.ts';
 import {tonesByGlyph, withTone, type Glyph, type Tone, type TonedText} from '../../state/model.ts';
 import type {Screen} from '../../state/screen.ts';
 import {clampListPosition} from '../../state/scroll.ts';
 import {categorizeRelease, evaluateReleaseRow, type ReleaseCategory} from './row-status.ts';
+import {getListingClock} from './rows.ts';
 import {
 	canShowPreview,
 	getListWarnings,
 	getReleaseListHeight,
-	getReleaseRowKey,
+	getWatchStatus,
 	initialReleases,
 	type ReleasesState,
 } from './state.ts';
-import {getListingClock, updateReleases} from './update.ts';
+import {updateReleases} from './update.ts';
 
 const getReleaseListBindings = (state: ReleasesState): readonly Binding[] => {
 	const noSelectionReason = state.rows.length === 0 ? 'no release is selected' : null;
@@ -26,9 +29,9 @@ const getReleaseListBindings = (state: ReleasesState): readonly Binding[] => {
 	return [
 		...navigationBindings,
 		bind('open', {hint: hasMarked ? false : 'open', unavailable: noSelectionReason}),
-		bind('filter', {hint: 'filter', label: 'filter the releases'}),
-		bind('sort', {hint: hasMarked ? false : 'sort', label: 'sort: worst first, newest first, by name'}),
-		bind('mark', {hint: 'mark', label: 'mark the release for a group action', unavailable: noSelectionReason}),
+		bind('filter', {hint: 'filter', label: 'filter, as in status:failed ns:prod'}),
+		bind('sort', {label: 'sort: worst first, newest first, by name'}),
+		bind('mark', {hint: hasMarked, label: 'mark the release for a group action', unavailable: noSelectionReason}),
 		...(hasMarked
 			? listGroupActions().map(action =>
 					bind(action, {
@@ -43,6 +46,7 @@ const getReleaseListBindings = (state: ReleasesState): readonly Binding[] => {
 						unavailable: noSelectionReason,
 					}),
 				]),
+		bind('changes', {hint: !hasMarked, unavailable: noSelectionReason}),
 		bind('undo', {label: 'list and restore backups for this cluster'}),
 		bind('reload', {hint: state.releases.problem === null ? false : 'retry'}),
 		bind('back', {
@@ -51,6 +55,21 @@ const getReleaseListBindings = (state: ReleasesState): readonly Binding[] => {
 			unavailable: state.filter === '' ? backDisabledReason : null,
 		}),
 	];
+};
+
+/** The header's connection indicator. Null while connecting, and for files. */
+export const selectLiveStatus = (state: ReleasesState): TonedText | null => {
+	const status = getWatchStatus(state);
+	if (status.kind === 'connecting' || state.releases.value === null) {
+		return null;
+	}
+
+	if (status.kind === 'offline') {
+		const [time] = formatLocalTime(status.since, -new Date(status.since).getTimezoneOffset()).split(' ');
+		return withTone(`✖ offline since ${time}`, 'bad');
+	}
+
+	return status.kind === 'live' ? withTone('● live', 'fine') : withTone('○ polling', 'attention');
 };
 
 /** A short diagnosis of the selected release. */
@@ -93,7 +112,7 @@ const formatChartSummary = (newest: Revision | undefined): string | null => {
 	return parts.length === 0 ? null : parts.join(', ');
 };
 
-const selectPreview = (preview: ReleasesState['preview']): PreviewModel => {
+const selectPreview = (preview: ReleasesState['preview'], {health}: RowWithHealth): PreviewModel => {
 	const opened = preview?.opened ?? null;
 	const triage = opened?.value?.triage ?? null;
 	if (triage === null) {
@@ -105,6 +124,22 @@ const selectPreview = (preview: ReleasesState['preview']): PreviewModel => {
 
 	const about = formatChartSummary(opened?.value?.history.revisions[0]);
 	const [finding] = triage.findings;
+	// The preview diagnoses only the records, so it must not call a release with unready pods healthy.
+	if (health.problem !== null && (finding === undefined || finding.severity === 'info')) {
+		const glyph = isUnhealthy(health) ? 'broken' : 'progress';
+		const title = `${formatReadyPods(health)} ready: ${health.problem}`;
+		return {
+			...createPreviewNotice(title, tonesByGlyph[glyph]),
+			glyph,
+			meaning: 'Press Enter for the diagnosis.',
+			about,
+		};
+	}
+
+	if (finding === undefined && health.status !== 'ready') {
+		return {...createPreviewNotice('No problem in the release records.', 'plain'), about};
+	}
+
 	if (finding === undefined) {
 		return {...createPreviewNotice('Nothing to do.', 'fine'), glyph: 'fine', about};
 	}
@@ -123,19 +158,18 @@ const selectPreview = (preview: ReleasesState['preview']): PreviewModel => {
 };
 
 type ReleaseRowModel = {
-	readonly glyph: Glyph;
+	readonly glyph: Glyph | null;
 	readonly tone: Tone;
 	readonly status: string;
 	readonly namespace: string | null;
 	readonly name: string;
+	readonly ready: string;
 	readonly revision: string;
 	readonly age: string;
 	readonly chart: string;
 	readonly app: string;
 	readonly writer: string;
 	readonly what: string;
-	/** Whether the row is based only on labels because its release record is not decoded yet. */
-	readonly unchecked: boolean;
 	readonly current: boolean;
 	/** Whether the release is marked for a group action. */
 	readonly marked: boolean;
@@ -156,17 +190,17 @@ export type ReleasesModel = {
 };
 
 const toReleaseRowModel = (
-	row: ReleaseRow,
+	row: RowWithHealth,
 	clock: ServerClock,
 	{now, staleAfter}: ScreenContext,
 	{current, marked}: Pick<ReleaseRowModel, 'current' | 'marked'>,
 ): ReleaseRowModel => {
 	const verdict = evaluateReleaseRow(row, toLockClock(clock, now, staleAfter));
-	const unchecked = row.newest.decoded === null;
 	const age = getServerAgeSeconds(row.updated ?? row.created, clock, now);
 	return {
 		glyph: verdict.glyph,
-		tone: tonesByGlyph[verdict.glyph],
+		tone: verdict.glyph === null ? 'quiet' : tonesByGlyph[verdict.glyph],
+		ready: formatReadyPods(row.health),
 		status: verdict.status,
 		namespace: row.namespace,
 		name: row.name,
@@ -175,8 +209,7 @@ const toReleaseRowModel = (
 		chart: row.chart === null ? '·' : `${row.chart}${row.chartVersion === null ? '' : `-${row.chartVersion}`}`,
 		app: row.appVersion ?? '·',
 		writer: row.writer ?? '·',
-		what: [verdict.what, ...(unchecked ? ['from labels'] : [])].filter(part => part !== '').join(' · '),
-		unchecked,
+		what: verdict.what,
 		current,
 		marked,
 	};
@@ -217,29 +250,16 @@ const countReleases = ({rows, order}: ReleasesState, clock: LockClock): ReleaseL
 	return counts;
 };
 
-const selectListSummary = (
-	{rows}: ReleasesState,
-	{kinds}: ReleaseListCounts,
-	{size}: ScreenContext,
-): readonly TonedText[] => {
+const selectListSummary = ({rows}: ReleasesState, {kinds}: ReleaseListCounts): readonly TonedText[] => {
 	const attentionCount = kinds.needs ?? 0;
-	const sourceSuffix = size.columns < 100 ? '' : ' (per release records)';
 	return rows.length === 0
 		? []
 		: [
-				...(attentionCount === 0
-					? [withTone('none need attention', 'fine')]
-					: formatSummaryCount(
-							attentionCount,
-							`${pluralize(attentionCount, 'needs', 'need')} attention`,
-							'bad',
-						)),
-				...formatSummaryCount(kinds.running ?? 0, 'may be running', 'progress'),
-				...formatSummaryCount(
-					kinds.fine ?? 0,
-					`deployed${rows.some(row => row.newest.decoded === null) ? ' (per labels)' : sourceSuffix}`,
-					'plain',
-				),
+				...formatSummaryCount(attentionCount, `${pluralize(attentionCount, 'needs', 'need')} attention`, 'bad'),
+				...formatSummaryCount(kinds.running ?? 0, 'in progress', 'progress'),
+				...formatSummaryCount(kinds.fine ?? 0, 'healthy', 'fine'),
+				...formatSummaryCount(kinds.unchecked ?? 0, 'with unknown health', 'plain'),
+				...formatSummaryCount(kinds.empty ?? 0, 'without workloads', 'plain'),
 				...formatSummaryCount(kinds.helm2 ?? 0, 'from Helm 2', 'odd'),
 				...formatSummaryCount(kinds.gone ?? 0, 'uninstalled', 'quiet'),
 			];
@@ -260,7 +280,11 @@ const selectEmptyNotice = (state: ReleasesState, {location, backend}: ScreenCont
 	}
 
 	if (state.filter !== '') {
-		return {title: `No release matches ${state.filter}.`, hint: 'Press Escape to clear the filter.', tone: 'plain'};
+		return {
+			title: `No release matches ${state.filter}.`,
+			hint: 'Press Escape to clear the filter. Its fields are status:, health:, ns: and name:.',
+			tone: 'plain',
+		};
 	}
 
 	const scopeLabel =
@@ -297,7 +321,7 @@ const selectReleases = (state: ReleasesState, context: ScreenContext): ReleasesM
 	].join(' '.repeat(3));
 	return {
 		kind: 'releases',
-		summary: selectListSummary(state, counts, context),
+		summary: selectListSummary(state, counts),
 		aside: aside === '' ? null : aside,
 		notices: getListWarnings(state),
 		rows: state.rows
@@ -310,7 +334,8 @@ const selectReleases = (state: ReleasesState, context: ScreenContext): ReleasesM
 			),
 		widest: counts.widest,
 		empty: selectEmptyNotice(state, context),
-		preview: canShowPreview(size) && state.rows.length > 0 ? selectPreview(state.preview) : null,
+		preview:
+			canShowPreview(size) && state.rows.length > 0 ? selectPreview(state.preview, state.rows[cursor]!) : null,
 	};
 };
 

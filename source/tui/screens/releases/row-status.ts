@@ -1,3 +1,4 @@
+import {isUnhealthy, type RowWithHealth} from '../../../health/releases/evaluate.ts';
 import {isPending} from '../../../release/history/status.ts';
 import {getReleaseUrgency, type Urgency} from '../../../release/history/summaries.ts';
 import {exceedsStaleThreshold, getStaleThresholdSeconds, type LockClock} from '../../../release/history/timeout.ts';
@@ -5,12 +6,13 @@ import type {ReleaseRow} from '../../../release/history/types.ts';
 import {formatDuration, parseTimestamp} from '../../../shared/time.ts';
 import type {Glyph} from '../../state/model.ts';
 
-/** The category of a release in the summary line. `needs` means that it needs attention. */
-export type ReleaseCategory = 'needs' | 'running' | 'fine' | 'gone' | 'helm2';
+/** The category of a release in the summary line. `needs` needs attention, and `empty` has no workloads. */
+export type ReleaseCategory = 'needs' | 'running' | 'fine' | 'unchecked' | 'empty' | 'gone' | 'helm2';
 
 type ReleaseRowStatus = {
 	readonly kind: ReleaseCategory;
-	readonly glyph: Glyph;
+	/** Null if nothing is known to be wrong, but no workload was seen to be ready. */
+	readonly glyph: Glyph | null;
 	readonly status: string;
 	readonly what: string;
 };
@@ -94,15 +96,26 @@ const categoriesByUrgency: Readonly<Record<Urgency, ReleaseCategory>> = {
 	gone: 'gone',
 };
 
+const healthStyles = {
+	down: {kind: 'needs', glyph: 'broken'},
+	degraded: {kind: 'needs', glyph: 'broken'},
+	progressing: {kind: 'running', glyph: 'progress'},
+	unknown: {kind: 'unchecked', glyph: null},
+	ready: {kind: 'fine', glyph: 'fine'},
+	none: {kind: 'empty', glyph: null},
+} as const;
+
 /** Categorizes a release without formatting any text, because this runs for thousands of rows. */
-export const categorizeRelease = (row: ReleaseRow, clock: LockClock): ReleaseCategory =>
-	isHelm2(row) ? 'helm2' : categoriesByUrgency[getReleaseUrgency(row, clock)];
+export const categorizeRelease = (row: RowWithHealth, clock: LockClock): ReleaseCategory => {
+	const category = isHelm2(row) ? 'helm2' : categoriesByUrgency[getReleaseUrgency(row, clock)];
+	return category === 'fine' || isUnhealthy(row.health) ? healthStyles[row.health.status].kind : category;
+};
 
 /**
  * Evaluates a release from its latest record, that record's age on the server clock, and decode errors. It does not
  * check live resources.
  */
-export const evaluateReleaseRow = (row: ReleaseRow, clock: LockClock): ReleaseRowStatus => {
+const evaluateRecords = (row: ReleaseRow, clock: LockClock): ReleaseRowStatus => {
 	const status = row.status ?? '·';
 	if (isHelm2(row)) {
 		return {kind: 'helm2', glyph: 'unreadable', status: status.toLowerCase(), what: row.faults[0]!.message};
@@ -131,4 +144,25 @@ export const evaluateReleaseRow = (row: ReleaseRow, clock: LockClock): ReleaseRo
 			return {kind: 'fine', glyph: 'fine', status, what: shortenDescription(row.description)};
 		}
 	}
+};
+
+/** A release is `fine` only if its records are in order and its workloads are ready. */
+export const evaluateReleaseRow = (row: RowWithHealth, clock: LockClock): ReleaseRowStatus => {
+	const records = evaluateRecords(row, clock);
+	const {status, problem} = row.health;
+	if (records.kind === 'fine') {
+		return {...records, ...healthStyles[status], what: problem ?? records.what};
+	}
+
+	if (!isUnhealthy(row.health)) {
+		return records;
+	}
+
+	// While some pods still serve, a stale lock matters more, because it blocks the fix.
+	const isLockFirst = status === 'degraded' && records.kind === 'needs' && isPending(row.status);
+	return {
+		...records,
+		...healthStyles[status],
+		what: isLockFirst ? records.what : joinNonEmpty(problem ?? '', records.what),
+	};
 };

@@ -1,12 +1,11 @@
+import type {HealthUpdate} from '../../../health/releases/collect.ts';
+import type {RowWithHealth} from '../../../health/releases/evaluate.ts';
 import {getRecordCacheKey} from '../../../kubernetes/object-metadata.ts';
-import {
-	getReleaseSearchText,
-	getReleaseUrgency,
-	sortByUrgency,
-	splitFilterTerms,
-} from '../../../release/history/summaries.ts';
+import {getReleaseUrgency, sortByUrgency} from '../../../release/history/summaries.ts';
 import type {LockClock} from '../../../release/history/timeout.ts';
 import type {ReleaseRow} from '../../../release/history/types.ts';
+import {getWorstStatus, type WatchStatus} from '../../../session/reflector.ts';
+import {compareText} from '../../../shared/format.ts';
 import type {LoadedRelease, LoadedReleaseList, ReleaseName} from '../../state/effect.ts';
 import type {TerminalSize} from '../../state/environment.ts';
 import {notLoaded, type LoadState} from '../../state/loading.ts';
@@ -20,21 +19,25 @@ type ReleaseSortOrder = (typeof releaseSortOrders)[number];
 export type ReleasesState = {
 	readonly kind: 'releases';
 	readonly releases: LoadState<LoadedReleaseList>;
-	/** Rows whose records are loading, and the keys of those that failed to load. Neither is requested again. */
-	readonly asked: ReadonlyMap<string, ReleaseRow>;
+	readonly recordWatch: WatchStatus;
+	readonly health: LoadState<HealthUpdate>;
+	/** The keys of records that are loading, and of those that failed to load. Neither is requested again. */
+	readonly asked: ReadonlySet<string>;
 	readonly refused: ReadonlySet<string>;
 	/** All rows in sort order. Rows built from labels are replaced as their records are decoded. */
-	readonly sorted: readonly ReleaseRow[];
+	readonly sorted: readonly RowWithHealth[];
 	/**
 	 * The cache key for the summary counts. The object is replaced when rows are added, removed, reordered or change
 	 * status.
 	 */
 	readonly order: {readonly sort: ReleaseSortOrder; readonly filter: string};
 	/** The rows that match the filter. */
-	readonly rows: readonly ReleaseRow[];
+	readonly rows: readonly RowWithHealth[];
 	readonly filter: string;
 	readonly sort: ReleaseSortOrder;
 	readonly position: ListPosition;
+	/** Until the user chooses a release, the cursor stays on the first row, whichever release that is. */
+	readonly hasSelection: boolean;
 	/** The releases marked for a group action, in the order they were marked. */
 	readonly marked: ReadonlyMap<string, ReleaseName>;
 	/** The diagnosis of the selected release, loaded only if the preview pane fits. */
@@ -46,7 +49,9 @@ export type ReleasesState = {
 export const initialReleases: ReleasesState = {
 	kind: 'releases',
 	releases: notLoaded,
-	asked: new Map(),
+	recordWatch: {kind: 'connecting'},
+	health: notLoaded,
+	asked: new Set(),
 	refused: new Set(),
 	sorted: [],
 	order: {sort: 'worst first', filter: ''},
@@ -54,14 +59,14 @@ export const initialReleases: ReleasesState = {
 	filter: '',
 	sort: 'worst first',
 	position: initialListPosition,
+	hasSelection: false,
 	marked: new Map(),
 	preview: null,
 	landed: false,
 };
 
-/** Identifies a release across refreshes and re-sorting. */
-export const getReleaseRowKey = ({namespace, name, driver}: ReleaseRow): string =>
-	`${driver}/${namespace ?? ''}/${name}`;
+export const getWatchStatus = ({recordWatch, health}: ReleasesState): WatchStatus =>
+	getWorstStatus([recordWatch, health.value?.status ?? {kind: 'connecting'}]);
 
 /** Returns a key that changes whenever the latest release record changes. */
 export const getLatestRecordKey = (row: ReleaseRow): string => getRecordCacheKey(row.newest.object);
@@ -71,17 +76,25 @@ const minColumnsForPreview = 140;
 export const canShowPreview = ({columns}: TerminalSize): boolean => columns >= minColumnsForPreview;
 
 /** Returns at most two lines of warnings about data that could not be read. */
-export const getListWarnings = ({releases}: ReleasesState): readonly string[] => {
+export const getListWarnings = (state: ReleasesState): readonly string[] => {
+	const {releases, health} = state;
+	const status = getWatchStatus(state);
+	const healthError = health.problem ?? health.value?.index.readErrors[0];
+	const connectionWarning =
+		releases.problem === null
+			? status.kind === 'offline'
+				? `Reconnecting: ${status.problem.message}`
+				: null
+			: `Refresh failed: ${releases.problem.message}`;
 	const listing = releases.value?.listing ?? null;
 	const fallbackNamespace = listing?.narrowedTo ?? null;
 	const warnings = [
-		...(releases.problem !== null && releases.value !== null
-			? [`Refresh failed: ${releases.problem.message}`]
-			: []),
+		...(connectionWarning === null || releases.value === null ? [] : [connectionWarning]),
 		...(listing === null ? [] : listing.readErrors.map(({message}) => message)),
 		...(fallbackNamespace === null
 			? []
 			: [`Showing only namespace ${fallbackNamespace}: no permission to list all namespaces.`]),
+		...(healthError === undefined ? [] : [`Health is incomplete: ${healthError.message}`]),
 		...(listing?.notes ?? []),
 	];
 	return warnings.length > 2
@@ -95,8 +108,6 @@ const getListHeaderHeight = (state: ReleasesState): number => 2 + getListWarning
 export const getReleaseListHeight = (state: ReleasesState, height: number): number =>
 	Math.max(height - getListHeaderHeight(state), 1);
 
-const compareText = (a: string, b: string): number => Number(a > b) - Number(a < b);
-
 const compareRowsByName = (a: ReleaseRow, b: ReleaseRow): number =>
 	compareText(`${a.namespace ?? ''}/${a.name}`, `${b.namespace ?? ''}/${b.name}`);
 
@@ -106,10 +117,10 @@ const compareRowsByAge = (a: ReleaseRow, b: ReleaseRow): number => {
 };
 
 export const sortReleaseRows = (
-	rows: readonly ReleaseRow[],
+	rows: readonly RowWithHealth[],
 	sort: ReleaseSortOrder,
 	clock: LockClock,
-): readonly ReleaseRow[] => {
+): readonly RowWithHealth[] => {
 	switch (sort) {
 		case 'worst first': {
 			return sortByUrgency(rows, clock);
@@ -147,31 +158,4 @@ export const affectsSortOrder = (
 			return false;
 		}
 	}
-};
-
-/** Caches the searchable text of each row, because the filter runs on every key press. */
-const searchTextCache = new WeakMap<ReleaseRow, string>();
-
-const getSearchText = (row: ReleaseRow): string => {
-	const cached = searchTextCache.get(row);
-	if (cached !== undefined) {
-		return cached;
-	}
-
-	const text = getReleaseSearchText(row);
-	searchTextCache.set(row, text);
-	return text;
-};
-
-export const filterReleaseRows = (rows: readonly ReleaseRow[], filter: string): readonly ReleaseRow[] => {
-	const query = filter.trim();
-	if (query === '') {
-		return rows;
-	}
-
-	const terms = splitFilterTerms(query);
-	return rows.filter(row => {
-		const text = getSearchText(row);
-		return terms.every(term => text.includes(term));
-	});
 };

@@ -1,89 +1,30 @@
 import {parseGroupRequest} from '../../../actions/arguments.ts';
 import {findAction} from '../../../actions/registry.ts';
-import type {LockClock} from '../../../release/history/timeout.ts';
+import {getReleaseRowKey} from '../../../release/history/summaries.ts';
 import type {ReleaseRow} from '../../../release/history/types.ts';
+import {getRevisionNumbers} from '../../../shared/format.ts';
 import type {KeyCommand} from '../../keys/table.ts';
-import type {EffectRequest} from '../../state/effect.ts';
-import {toLockClock, type ScreenContext, type ServerClock} from '../../state/environment.ts';
+import type {
+	EffectEvent,
+	EffectReport,
+	EffectRequest,
+	LoadedRelease,
+	LoadedReleaseList,
+	ReleaseName,
+} from '../../state/effect.ts';
+import type {ScreenContext} from '../../state/environment.ts';
 import type {Intent} from '../../state/intent.ts';
 import {applyEffectReport, notLoaded} from '../../state/loading.ts';
 import {nextState, type ScreenEvent, type ScreenUpdate} from '../../state/screen.ts';
 import {clampListPosition, moveCursor} from '../../state/scroll.ts';
+import {getSelectedRow, mergeDecodedRows, mergeListedRows, setSortedRows, sortAndSetRows} from './rows.ts';
 import {
-	affectsSortOrder,
 	canShowPreview,
-	filterReleaseRows,
 	getLatestRecordKey,
 	getReleaseListHeight,
-	getReleaseRowKey,
 	releaseSortOrders,
-	sortReleaseRows,
 	type ReleasesState,
 } from './state.ts';
-
-export const getListingClock = ({releases}: ReleasesState, now: number): ServerClock => {
-	const {serverTime = null, serverTimeIsFloor = true} = releases.value?.listing ?? {};
-	return {time: serverTime, floor: serverTimeIsFloor, at: releases.at ?? now};
-};
-
-const getSelectedRow = (state: ReleasesState): ReleaseRow | null => state.rows[state.position.cursor] ?? null;
-
-/** Stores the sorted rows and applies the filter to `candidates`. The cursor follows the selected release. */
-const setSortedRows = (
-	state: ReleasesState,
-	sorted: readonly ReleaseRow[],
-	height: number,
-	candidates = sorted,
-): ReleasesState => {
-	const current = getSelectedRow(state);
-	const rows = filterReleaseRows(candidates, state.filter);
-	// A cursor on the first row stays there, so that the most urgent release remains selected.
-	const keepsPosition = current === null || state.position.cursor === 0;
-	const key = keepsPosition ? '' : getReleaseRowKey(current);
-	const selectedIndex = keepsPosition ? -1 : rows.findIndex(row => getReleaseRowKey(row) === key);
-	const position =
-		selectedIndex === -1
-			? state.position
-			: {cursor: selectedIndex, top: state.position.top + selectedIndex - state.position.cursor};
-	return {
-		...state,
-		sorted,
-		rows,
-		order: {sort: state.sort, filter: state.filter},
-		position: clampListPosition(position, rows.length, getReleaseListHeight(state, height)),
-	};
-};
-
-const getListingLockClock = (state: ReleasesState, {now, staleAfter}: ScreenContext): LockClock =>
-	toLockClock(getListingClock(state, now), now, staleAfter);
-
-const sortAndSetRows = (state: ReleasesState, rows: readonly ReleaseRow[], context: ScreenContext): ReleasesState => {
-	const clock = getListingLockClock(state, context);
-	return setSortedRows(state, sortReleaseRows(rows, state.sort, clock), context.height);
-};
-
-/** Replaces rows built from labels with rows built from decoded records. */
-const mergeDecodedRows = (
-	state: ReleasesState,
-	loaded: readonly ReleaseRow[],
-	context: ScreenContext,
-): ReleasesState => {
-	const pairs = loaded.flatMap(row => {
-		const before = state.asked.get(getReleaseRowKey(row));
-		return before === undefined || row.newest.decoded === null ? [] : [[before, row] as const];
-	});
-	if (pairs.length === 0) {
-		return state;
-	}
-
-	const replaced = new Map(pairs);
-	const clock = getListingLockClock(state, context);
-	const replaceRows = (rows: readonly ReleaseRow[]): readonly ReleaseRow[] =>
-		rows.map(row => replaced.get(row) ?? row);
-	return pairs.some(([before, after]) => affectsSortOrder(before, after, state.sort, clock))
-		? sortAndSetRows(state, replaceRows(state.sorted), context)
-		: {...state, sorted: replaceRows(state.sorted), rows: replaceRows(state.rows)};
-};
 
 /** Requests the release records of visible rows that are not decoded yet. */
 const requestVisibleRecords = (
@@ -91,19 +32,12 @@ const requestVisibleRecords = (
 	height: number,
 ): {readonly state: ReleasesState; readonly effects: readonly EffectRequest[]} => {
 	const visible = state.rows.slice(state.position.top, state.position.top + getReleaseListHeight(state, height));
-	const undecoded = visible.filter(row => row.newest.decoded === null && !state.refused.has(getReleaseRowKey(row)));
-	return undecoded.every(row => state.asked.has(getReleaseRowKey(row)))
+	const undecoded = visible.filter(row => row.newest.decoded === null && !state.refused.has(getLatestRecordKey(row)));
+	return undecoded.every(row => state.asked.has(getLatestRecordKey(row)))
 		? {state, effects: []}
 		: {
-				state: {...state, asked: new Map(undecoded.map(row => [getReleaseRowKey(row), row]))},
-				effects: [
-					{
-						use: 'check-releases',
-						key: 'check',
-						mode: 'latest',
-						input: {rows: undecoded, objects: state.releases.value?.listing.objects ?? []},
-					},
-				],
+				state: {...state, asked: new Set(undecoded.map(row => getLatestRecordKey(row)))},
+				effects: [{use: 'check-releases', key: 'check', mode: 'latest', input: {rows: undecoded}}],
 			};
 };
 
@@ -143,12 +77,29 @@ const loadVisibleData = (
 	return nextState(previewed.state, [...checked.effects, ...previewed.effects], intents);
 };
 
-const requestReleaseList = ({location}: ScreenContext): EffectRequest => ({
+const getNamespace = ({location}: ScreenContext): string | null => (location.allNamespaces ? null : location.namespace);
+
+const requestReleaseList = (context: ScreenContext): EffectRequest => ({
 	use: 'list-releases',
 	key: 'list',
 	mode: 'latest',
-	input: {namespace: location.allNamespaces ? null : location.namespace},
+	input: {namespace: getNamespace(context)},
 });
+
+const requestHealth = ({listing}: LoadedReleaseList, context: ScreenContext): EffectRequest => ({
+	use: 'watch-health',
+	key: 'health',
+	mode: 'watch',
+	input: {namespace: listing.narrowedTo ?? getNamespace(context), serverTime: listing.serverTime},
+});
+
+const addEffects = (
+	update: ScreenUpdate<ReleasesState>,
+	effects: readonly EffectRequest[],
+): ScreenUpdate<ReleasesState> => ({...update, effects: [...update.effects, ...effects]});
+
+const announceChanges = (releases: readonly ReleaseName[]): readonly Intent[] =>
+	releases.length === 0 ? [] : [{kind: 'updated', releases}];
 
 const openReleaseRow = (row: ReleaseRow, tab: 'decision' | 'record'): Intent => ({
 	kind: 'open-release',
@@ -247,13 +198,26 @@ const handleReleaseListCommand = (
 					);
 		}
 
+		case 'changes': {
+			return row === null
+				? nextState(state)
+				: nextState(state, [
+						{
+							use: 'triage-release',
+							key: 'changes',
+							mode: 'latest',
+							input: {namespace: row.namespace, name: row.name, clientDead: null, settle: true},
+						},
+					]);
+		}
+
 		case 'undo': {
 			return nextState(state, [], [{kind: 'open-backups', release: null}]);
 		}
 
 		case 'sort': {
 			const sort = releaseSortOrders[(releaseSortOrders.indexOf(state.sort) + 1) % releaseSortOrders.length]!;
-			return loadVisibleData(sortAndSetRows({...state, sort}, state.sorted, context), context, [
+			return loadVisibleData(sortAndSetRows({...state, sort}, state.sorted, context, true), context, [
 				{kind: 'flash', tone: 'said', text: `Sorted: ${sort}.`},
 			]);
 		}
@@ -265,7 +229,7 @@ const handleReleaseListCommand = (
 		case 'back': {
 			return state.filter === ''
 				? nextState({...state, marked: new Map()})
-				: loadVisibleData(setSortedRows({...state, filter: ''}, state.sorted, context.height), context);
+				: loadVisibleData(setSortedRows({...state, filter: ''}, state.sorted, context.height, true), context);
 		}
 
 		case 'reload': {
@@ -278,25 +242,138 @@ const handleReleaseListCommand = (
 	}
 };
 
+/** Shows a listing and, once it has ended, starts the watches from it. After a failure, the watch retries. */
+const handleListing = (
+	state: ReleasesState,
+	report: EffectReport<LoadedReleaseList>,
+	context: ScreenContext,
+): ScreenUpdate<ReleasesState> => {
+	if (state.landed && report.kind === 'step' && report.step.kind === 'partial') {
+		// The rows on screen are more complete.
+		return nextState(state);
+	}
+
+	const releases = applyEffectReport(state.releases, report, context.now);
+	const listed =
+		releases.value === null || releases.value === state.releases.value
+			? {...state, releases}
+			: mergeListedRows({...state, releases}, releases.value.rows, context).state;
+	if (report.kind !== 'ended') {
+		return loadVisibleData(listed, context);
+	}
+
+	const {result} = report;
+	const watch: EffectRequest = {
+		use: 'watch-releases',
+		key: 'watch',
+		mode: 'watch',
+		input: {namespace: getNamespace(context), listed: result},
+	};
+	return addEffects(
+		loadVisibleData(
+			{...listed, landed: state.landed || result.ok},
+			context,
+			result.ok && !state.landed ? openSingleRelease(listed, context) : [],
+		),
+		[
+			...(context.backend === 'folder' ? [] : [watch]),
+			...(result.ok ? [requestHealth(result.value, context)] : []),
+		],
+	);
+};
+
+const handleRecordWatch = (
+	state: ReleasesState,
+	{report}: Extract<EffectEvent, {use: 'watch-releases'}>,
+	context: ScreenContext,
+): ScreenUpdate<ReleasesState> => {
+	if (report.kind === 'ended' && !report.result.ok) {
+		const {problem} = report.result;
+		return nextState({
+			...state,
+			releases: {...state.releases, problem},
+			recordWatch: {kind: 'offline', since: context.now, problem},
+		});
+	}
+
+	if (report.kind !== 'step' || report.step.kind !== 'partial') {
+		return nextState(state);
+	}
+
+	const {list, status} = report.step.value;
+	const previous = state.recordWatch;
+	if (list === null || status.kind === 'offline') {
+		// A refresh restarts the watch, but not the outage.
+		const isSameOutage = status.kind === 'offline' && previous.kind === 'offline';
+		return nextState({...state, recordWatch: isSameOutage ? {...status, since: previous.since} : status});
+	}
+
+	const isReconnected = previous.kind === 'offline';
+	const merged = mergeListedRows(
+		{
+			...state,
+			releases: {...state.releases, value: list, problem: null, at: context.now},
+			recordWatch: status,
+			landed: true,
+			// Reads that failed during the outage are repeated.
+			...(isReconnected && {refused: new Set(), preview: null}),
+		},
+		list.rows,
+		context,
+	);
+	return addEffects(
+		loadVisibleData(
+			merged.state,
+			context,
+			announceChanges(isReconnected ? [...merged.changed, ...list.rows] : merged.changed),
+		),
+		state.landed ? [] : [requestHealth(list, context)],
+	);
+};
+
+/** Opens the diff of the two latest revisions. */
+const openLatestChanges = (report: EffectReport<LoadedRelease>): readonly Intent[] => {
+	if (report.kind !== 'ended') {
+		return [];
+	}
+
+	if (!report.result.ok) {
+		return [{kind: 'flash', tone: 'wrong', text: report.result.problem.message}];
+	}
+
+	const {history} = report.result.value;
+	const {namespace, name} = history.release;
+	const [after, before] = new Set(getRevisionNumbers(history.revisions));
+	return after === undefined || before === undefined
+		? [{kind: 'flash', tone: 'said', text: `${name} has only one revision, so there is nothing to compare.`}]
+		: [{kind: 'open-diff', release: {namespace, name}, history, before, after}];
+};
+
 const handleReleaseListEffect = (
 	state: ReleasesState,
-	event: Extract<ScreenEvent, {kind: 'effect'}>['event'],
+	event: EffectEvent,
 	context: ScreenContext,
 ): ScreenUpdate<ReleasesState> => {
 	switch (event.use) {
 		case 'list-releases': {
-			const releases = applyEffectReport(state.releases, event.report, context.now);
-			const loaded = {...state, releases};
-			if (releases.value === null || releases.value === state.releases.value) {
-				return loadVisibleData(loaded, context);
+			return handleListing(state, event.report, context);
+		}
+
+		case 'watch-releases': {
+			return handleRecordWatch(state, event, context);
+		}
+
+		case 'watch-health': {
+			if (event.report.kind === 'stopped') {
+				return nextState(state);
 			}
 
-			const listed = sortAndSetRows(loaded, releases.value.rows, context);
-			const isComplete = releases.at !== null && !releases.busy;
+			const health = applyEffectReport(notLoaded, event.report, context.now);
+			const merged = mergeListedRows({...state, health}, state.sorted, context);
 			return loadVisibleData(
-				{...listed, landed: state.landed || isComplete},
+				merged.state,
 				context,
-				isComplete && !state.landed ? openSingleRelease(listed, context) : [],
+				state.health.value === null ? [] : announceChanges(merged.changed),
 			);
 		}
 
@@ -307,16 +384,20 @@ const handleReleaseListEffect = (
 			}
 
 			if (report.kind !== 'ended') {
-				return nextState({...state, asked: new Map()});
+				return nextState({...state, asked: new Set()});
 			}
 
 			const rows = report.result.ok ? report.result.value : [];
-			const loaded = new Set(rows.filter(row => row.newest.decoded !== null).map(row => getReleaseRowKey(row)));
-			const refused = state.refused.union(new Set(state.asked.keys()).difference(loaded));
-			return loadVisibleData({...mergeDecodedRows(state, rows, context), refused, asked: new Map()}, context);
+			const loaded = new Set(rows.filter(row => row.newest.decoded !== null).map(row => getLatestRecordKey(row)));
+			const refused = state.refused.union(state.asked.difference(loaded));
+			return loadVisibleData({...mergeDecodedRows(state, rows, context), refused, asked: new Set()}, context);
 		}
 
 		case 'triage-release': {
+			if (event.key === 'changes') {
+				return nextState(state, [], openLatestChanges(event.report));
+			}
+
 			return nextState(
 				state.preview === null
 					? state
@@ -348,7 +429,11 @@ export const updateReleases = (
 		}
 
 		case 'verb': {
-			return handleReleaseListCommand(state, event.verb, context);
+			return handleReleaseListCommand(
+				{...state, hasSelection: state.hasSelection || state.rows.length > 0},
+				event.verb,
+				context,
+			);
 		}
 
 		case 'effect': {
@@ -356,10 +441,8 @@ export const updateReleases = (
 		}
 
 		case 'filtered': {
-			// Extending the query can only narrow the results, so only the current matches are searched.
-			const candidates = event.text.startsWith(state.filter) ? state.rows : state.sorted;
 			return loadVisibleData(
-				setSortedRows({...state, filter: event.text}, state.sorted, context.height, candidates),
+				setSortedRows({...state, filter: event.text}, state.sorted, context.height, true),
 				context,
 			);
 		}

@@ -27,6 +27,7 @@ type ReleaseColumnWidths = {
 	readonly gap: number;
 	readonly status: number;
 	readonly release: number;
+	readonly ready: number;
 	readonly revision: number;
 	readonly age: number;
 	readonly chart: number | null;
@@ -36,13 +37,13 @@ type ReleaseColumnWidths = {
 
 /** The widest cell of each column among the visible rows. `release` is measured across all rows. */
 export type ReleaseContentWidths = Readonly<
-	Record<'status' | 'release' | 'revision' | 'age' | 'chart' | 'app' | 'writer', number>
+	Record<'status' | 'release' | 'ready' | 'revision' | 'age' | 'chart' | 'app' | 'writer', number>
 >;
 
 const maxWidthsWithPreview = {chart: 20, app: 10, writer: 12};
 const maxWidthsWithoutPreview = {chart: 16, app: 7, writer: 10};
 
-const minDetailsWidths = {alone: 21, besidePreview: 30};
+const minDetailsWidths = {alone: 20, besidePreview: 24};
 
 type ReleaseTableLayout = {
 	readonly columns: number;
@@ -51,21 +52,27 @@ type ReleaseTableLayout = {
 	readonly besidePreview: boolean;
 };
 
-/** Allocates the column widths. The details column takes priority over chart, app and writer. */
+/** Allocates the column widths. The problem column takes priority over chart, app and writer. */
 export const allocateReleaseColumns = (
 	{columns, mark: glyphWidth, besidePreview}: ReleaseTableLayout,
 	contentWidths: ReleaseContentWidths,
 ): ReleaseColumnWidths => {
 	const isNarrow = columns < 100;
 	const gapWidth = isNarrow ? 1 : 2;
-	const status = clamp(contentWidths.status, 6, columns < 60 ? 12 : 16) + (isNarrow && columns >= 60 ? 1 : 0);
-	const release = clamp(contentWidths.release, 10, Math.floor(columns * (isNarrow ? 0.3 : 0.32)));
+	const status = clamp(contentWidths.status, 6, columns < 70 ? 12 : 16);
+	const ready = clamp(contentWidths.ready, 5, 9);
 	const revision = clamp(contentWidths.revision, 3, 5);
 	const age = clamp(contentWidths.age, 3, 6);
 	const maxWidths = besidePreview ? maxWidthsWithPreview : maxWidthsWithoutPreview;
 	const minDetailsWidth = besidePreview ? minDetailsWidths.besidePreview : minDetailsWidths.alone;
 	// The cursor gutter takes three columns and the last gap takes two.
-	let availableColumns = columns - 3 - glyphWidth - 1 - status - release - revision - age - 3 * gapWidth - 2;
+	let availableColumns = columns - 3 - glyphWidth - 1 - status - ready - revision - age - 4 * gapWidth - 2;
+	const release = clamp(
+		contentWidths.release,
+		7,
+		Math.max(availableColumns - minDetailsWidth, Math.min(availableColumns, 16), 10),
+	);
+	availableColumns -= release;
 	let isFull = isNarrow;
 	const allocateColumn = (column: keyof typeof maxWidthsWithPreview): number | null => {
 		const width = clamp(contentWidths[column], 5, maxWidths[column]);
@@ -82,6 +89,7 @@ export const allocateReleaseColumns = (
 		gap: gapWidth,
 		status,
 		release,
+		ready,
 		revision,
 		age,
 		chart: allocateColumn('chart'),
@@ -99,15 +107,16 @@ const renderReleaseTableHeader = (widths: ReleaseColumnWidths, {statusWidth}: Gl
 		columns === null ? [] : [piece(fitToWidth(text, columns, align), 'quiet'), columnGap];
 	return line(
 		gap(3),
-		...title(safeLiteral('STATUS'), widths.status + statusWidth + 1),
-		...title(safeLiteral('RELEASE'), widths.release),
+		...title(safeLiteral('RELEASE'), widths.release + statusWidth + 1),
+		...title(safeLiteral('STATUS'), widths.status),
+		...title(safeLiteral('READY'), widths.ready, 'right'),
 		...title(safeLiteral('REV'), widths.revision, 'right'),
 		...title(safeLiteral('AGE'), widths.age, 'right'),
 		gap(2 - widths.gap),
 		...title(safeLiteral('CHART'), widths.chart),
 		...title(safeLiteral('APP'), widths.app),
 		...title(safeLiteral('WRITER'), widths.writer),
-		piece(safeLiteral('DETAILS'), 'quiet'),
+		piece(safeLiteral('PROBLEM'), 'quiet'),
 	);
 };
 
@@ -116,7 +125,7 @@ const renderReleaseRow = (
 	widths: ReleaseColumnWidths,
 	glyphs: Glyphs,
 ): LineSpec => {
-	const isMuted = row.glyph === 'fine' || row.unchecked;
+	const isMuted = row.glyph === 'fine' || row.glyph === null;
 	const columnGap = gap(widths.gap);
 	const renderOptionalCell = (text: SafeText, columns: number | null): TextPiece[] =>
 		columns === null ? [] : [piece(fitToWidth(text, columns), 'quiet'), columnGap];
@@ -126,11 +135,16 @@ const renderReleaseRow = (
 			gap(1),
 			row.current ? piece(glyphs.cursor) : gap(1),
 			row.marked ? piece(safeLiteral('*'), 'accent') : gap(1),
-			piece(glyphs.status[row.glyph], row.tone),
+			piece(
+				row.glyph === null ? fitToWidth(glyphs.separator, glyphs.statusWidth) : glyphs.status[row.glyph],
+				row.tone,
+			),
 			gap(1),
+			piece(fitQualifiedName(row.namespace, row.name, widths.release), isMuted ? 'plain' : 'strong'),
+			columnGap,
 			piece(fitToWidth(row.status, widths.status), isMuted ? 'plain' : row.tone),
 			columnGap,
-			piece(fitQualifiedName(row.namespace, row.name, widths.release), isMuted ? 'plain' : 'strong'),
+			piece(fitToWidth(row.ready, widths.ready, 'right'), isMuted ? 'plain' : row.tone),
 			columnGap,
 			piece(fitToWidth(row.revision, widths.revision, 'right')),
 			columnGap,
@@ -139,7 +153,7 @@ const renderReleaseRow = (
 			...renderOptionalCell(row.chart, widths.chart),
 			...renderOptionalCell(row.app, widths.app),
 			...renderOptionalCell(row.writer, widths.writer),
-			piece(row.what, row.unchecked ? 'quiet' : 'plain'),
+			piece(row.what, isMuted ? 'quiet' : 'plain'),
 		],
 	};
 };
@@ -165,13 +179,14 @@ const renderEmptyNotice = (
 ): LineSpec[] => [...renderParagraph(title, columns, {tone}), ...(hint === null ? [] : renderParagraph(hint, columns))];
 
 const renderReleaseList = (model: SafeReleasesModel, columns: number, glyphs: Glyphs): LineSpec[] => {
-	const measureColumn = (key: 'status' | 'revision' | 'age' | 'chart' | 'app' | 'writer'): number =>
+	const measureColumn = (key: 'status' | 'ready' | 'revision' | 'age' | 'chart' | 'app' | 'writer'): number =>
 		Math.max(0, ...model.rows.map(row => getDisplayWidth(row[key])));
 	const widths = allocateReleaseColumns(
 		{columns, mark: glyphs.statusWidth, besidePreview: model.preview !== null},
 		{
 			status: measureColumn('status'),
 			release: model.widest,
+			ready: measureColumn('ready'),
 			revision: measureColumn('revision'),
 			age: measureColumn('age'),
 			chart: measureColumn('chart'),

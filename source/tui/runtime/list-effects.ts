@@ -1,0 +1,52 @@
+import {watchHealth} from '../../health/releases/collect.ts';
+import {listReleases, type ListedReleases} from '../../session/list-releases.ts';
+import type {Session} from '../../session/types.ts';
+import {watchReleases} from '../../session/watch-releases.ts';
+import {createProgressStep, type AsyncTask} from '../../shared/progress.ts';
+import {fail} from '../../shared/result.ts';
+import type {EffectHandlers} from './runner.ts';
+
+/**
+ * The effects that stay on the main thread. They handle only metadata, and copying that of a whole cluster to the worker
+ * and back would cost more than the work itself.
+ */
+export const createListEffects = (
+	session: Session,
+): Pick<EffectHandlers, 'find-helm' | 'list-releases' | 'watch-releases' | 'watch-health'> => ({
+	async *'find-helm'(_, signal) {
+		yield createProgressStep('looking for Helm');
+		return session.helm?.find(signal) ?? fail('helm-missing', 'Helm is not available in this session.');
+	},
+	'list-releases': ({namespace}, signal) => listReleases(session, {namespace, check: false}, signal),
+	'watch-releases': (input, signal) => watchReleases(session, input, signal),
+	'watch-health': (input, signal) => watchHealth(session, input, signal),
+});
+
+/** Starts listing the session's releases now, and hands that list to the first request for it. */
+export const prefetchReleases = (session: Session): EffectHandlers['list-releases'] => {
+	const {allNamespaces, namespace: defaultNamespace} = session.location;
+	const scope = allNamespaces ? null : defaultNamespace;
+	const controller = new AbortController();
+	const steps = listReleases(session, {namespace: scope, check: false}, controller.signal);
+	const firstSteps = [steps.next()];
+	// An exception is reported when the list is requested.
+	void Promise.allSettled(firstSteps);
+	return async function* ({namespace}, signal): AsyncTask<ListedReleases> {
+		const first = firstSteps.pop();
+		if (first === undefined || namespace !== scope) {
+			controller.abort();
+			return yield* listReleases(session, {namespace, check: false}, signal);
+		}
+
+		signal.addEventListener('abort', () => {
+			controller.abort();
+		});
+		const step = await first;
+		if (step.done === true) {
+			return step.value;
+		}
+
+		yield step.value;
+		return yield* steps;
+	};
+};
