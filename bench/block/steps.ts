@@ -12,12 +12,8 @@ export type MeasureStep = <T>(name: string, run: () => Promise<T>) => Promise<T>
 export const runReleaseSteps = async (session: Session, measure: MeasureStep): Promise<void> => {
 	const release = {namespace: 'default', name: 'big'};
 	const useCases = startWorker(session, new URL('../../source/worker.ts', import.meta.url));
-	const {rows, listing} = await measure('list', async () =>
-		valueOf(useCases['list-releases']({namespace: null}, signal)),
-	);
-	await measure('rows on screen', async () =>
-		valueOf(useCases['check-releases']({rows, objects: listing.objects}, signal)),
-	);
+	const {rows} = await measure('list', async () => valueOf(useCases['list-releases']({namespace: null}, signal)));
+	await measure('rows on screen', async () => valueOf(useCases['check-releases']({rows}, signal)));
 	const {history} = await measure('open release', async () =>
 		valueOf(useCases['triage-release']({...release, clientDead: null, settle: false}, signal)),
 	);

@@ -4,6 +4,7 @@ import type {Config} from '../config/types.ts';
 import type {HelmRunner} from '../helm/types.ts';
 import type {TerminalSharing} from '../kubernetes/http/options.ts';
 import type {Cluster, ResourceWriter} from '../kubernetes/types.ts';
+import type {ListWatcher} from '../kubernetes/watch.ts';
 import type {StoredApis} from '../manifest/removed-apis.ts';
 import type {ManifestDocument} from '../manifest/types.ts';
 import type {Redactor} from '../redact/types.ts';
@@ -44,6 +45,8 @@ export type Session = {
 	/** Writes live resources. Null for offline input and in read-only mode. */
 	readonly objects: ResourceWriter | null;
 	readonly cluster: Cluster | null;
+	/** Absent without an API server, and on the UI's worker thread. */
+	readonly watcher?: ListWatcher;
 	readonly helm: HelmRunner | null;
 	/** Absent for backends that never prompt for a login. */
 	readonly terminal?: TerminalSharing;

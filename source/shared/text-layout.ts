@@ -7,7 +7,7 @@ let graphemeSegmenter: Intl.Segmenter | undefined;
 const printableAsciiPattern = /^[\u{20}-\u{7E}]*$/v;
 
 /** ASCII and the symbols used by the UI. Each is one column wide and never combines with another. */
-const singleWidthPattern = /^[\u{20}-\u{7E}·…›←↑→↓⋮⏎─│┌┐└┘├┤┬┴┼╪▏▲▴▸▾◂◆○◷✔✖⟨⟩]*$/v;
+const singleWidthPattern = /^[\u{20}-\u{7E}·…›←↑→↓⋮⏎─│┌┐└┘├┤┬┴┼╪▏▲▴▸▾◂◆○●◷✔✖⟨⟩]*$/v;
 const space = safeLiteral(' ');
 const ellipsis = safeLiteral('…');
 

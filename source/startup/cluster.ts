@@ -8,6 +8,7 @@ import type {TerminalSharing} from '../kubernetes/http/options.ts';
 import {resolveKubernetesTarget} from '../kubernetes/kubeconfig/context.ts';
 import {createHelmKubeconfig} from '../kubernetes/kubeconfig/helm-connection.ts';
 import {createKubernetesObjectWriter} from '../kubernetes/object-writer.ts';
+import {createListWatcher} from '../kubernetes/watch.ts';
 import {createKubernetesReleaseStore} from '../release/storage/reader.ts';
 import {createKubernetesReleaseWriter} from '../release/storage/writer.ts';
 import {ok, type Result} from '../shared/result.ts';
@@ -140,6 +141,7 @@ export const createClusterBackend = async (
 		objects: createKubernetesObjectWriter(connection.value, kinds),
 		cluster: createKubernetesCluster(connection.value, location.value, kinds),
 		terminal,
+		watcher: createListWatcher(connection.value),
 		helm: createLazyHelmRunner(async () => {
 			const [{createHelmRunner}, {getHelmOutputDirectory}] = await Promise.all([
 				import('../helm/runner.ts'),

@@ -103,6 +103,7 @@ export type Backend = Pick<
 	| 'cluster'
 	| 'helm'
 	| 'terminal'
+	| 'watcher'
 	| 'clock'
 	| 'files'
 >;

@@ -210,7 +210,7 @@ export const runTui = async (
 		sharing.borrow = null;
 		stdout.off('resize', onResize);
 		process.off('SIGTSTP', onSuspendSignal);
-		runner.stop(null, null, false);
+		runner.close();
 		if (stdin.isTTY) {
 			stdin.setRawMode(false);
 		}

@@ -38,7 +38,7 @@ export const startTui = async (
 
 	// Each kube context gets its own session, worker and UI state, so a plan cannot reach another cluster.
 	const run = async (current: Session, release: InitialRelease | null): Promise<ExitCode> => {
-		// Started first, so that the worker loads while Ink does.
+		// Started first, so that the releases are listed while Ink loads.
 		const useCases =
 			terminal === undefined ? startWorker(current, workerEntryUrl) : await loadInProcessUseCases(current);
 		const [{runTui}, {listContexts, openContext}] = await Promise.all([

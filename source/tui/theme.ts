@@ -46,6 +46,7 @@ const asciiReplacements: Readonly<Record<string, string>> = {
 	'✖': 'x',
 	'◷': '..',
 	'◆': '??',
+	'●': '*',
 	'○': '--',
 	'▸': '>',
 	'◂': '<',

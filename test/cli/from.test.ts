@@ -24,8 +24,8 @@ describe('list', () => {
 		expect(await run('list')).toEqual({
 			code: 0,
 			stdout: [
-				'NAMESPACE  NAME  REV  STATUS           UPDATED               DETAILS',
-				'payments   api    14  pending-upgrade  2026-11-02T08:00:00Z  locked, last good rev 12',
+				'NAMESPACE  NAME  REV  STATUS           UPDATED               READY  DETAILS',
+				'payments   api    14  pending-upgrade  2026-11-02T08:00:00Z      ·  locked, last good rev 12',
 				'',
 			].join('\n'),
 			stderr: '',
@@ -35,7 +35,7 @@ describe('list', () => {
 	it('adds the chart, app version and description with -o wide', async () => {
 		const {stdout} = await run('list -o wide');
 		expect(stdout.split('\n')[1]).toBe(
-			'payments   api    14  pending-upgrade  2026-11-02T08:00:00Z  api-2.4.0  1.9.0        locked, last good rev 12  Preparing upgrade',
+			'payments   api    14  pending-upgrade  2026-11-02T08:00:00Z  api-2.4.0  1.9.0            ·  locked, last good rev 12  Preparing upgrade',
 		);
 	});
 
@@ -64,7 +64,7 @@ describe('list', () => {
 	it('prints only the header and a notice for an empty namespace', async () => {
 		expect(await run('list -n nowhere')).toEqual({
 			code: 0,
-			stdout: 'NAMESPACE  NAME  REV  STATUS  UPDATED  DETAILS\n',
+			stdout: 'NAMESPACE  NAME  REV  STATUS  UPDATED  READY  DETAILS\n',
 			stderr: 'helm-triage: No releases found in namespace nowhere.\n',
 		});
 	});

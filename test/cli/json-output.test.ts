@@ -62,7 +62,9 @@ describe('list', () => {
 		expect(Object.keys(result)).toEqual(['releases']);
 		const releases = list(result['releases']);
 		expect(releases.length).toBeGreaterThan(5);
-		expect(listKeySets(releases)).toEqual(['namespace,name,revision,status,updated,source,faults']);
+		expect(listKeySets(releases)).toEqual([
+			'namespace,name,revision,status,updated,source,faults,health,readyPods,desiredPods,problem',
+		]);
 		expectIn(
 			releases.map(({source}) => source),
 			['label', 'record'],

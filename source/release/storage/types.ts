@@ -36,6 +36,8 @@ export type ReleaseRecordListing = {
 	readonly readErrors: readonly AppError[];
 	/** The number of resources in offline input that are not release records. */
 	readonly others: number;
+	/** Where a watch of the records can start. A store that omits it is polled. */
+	readonly resourceVersion?: string | null;
 	/** Notes about offline input: content that was stripped and files that were skipped. */
 	readonly notes?: readonly string[];
 };

@@ -3,6 +3,7 @@ import {formatShortDuration} from '../../shared/time.ts';
 import {formatKeyName, type Binding} from '../keys/table.ts';
 import {getModal, type ModalModel} from '../modals/registry.ts';
 import {getScreen, type ScreenModel} from '../screens/registry.ts';
+import {selectLiveStatus} from '../screens/releases/model.ts';
 import {isTerminalLargeEnough} from '../state/environment.ts';
 import type {FlashTone} from '../state/intent.ts';
 import type {LoadState} from '../state/loading.ts';
@@ -80,6 +81,14 @@ const selectLoadStatus = (
 		? withTone('')
 		: (formatLoadStatus(loading, now) ?? withTone(''));
 
+/** A lost connection is always shown. Otherwise, a read that is running or has failed takes priority. */
+const selectFreshness = (state: RootState, loading: LoadState<unknown> | undefined): TonedText => {
+	const [{state: list}] = state.screens;
+	const live = list.kind === 'releases' ? selectLiveStatus(list) : null;
+	const isSettled = loading === undefined || (!loading.busy && loading.problem === null);
+	return live !== null && (isSettled || live.tone === 'bad') ? live : selectLoadStatus(state, loading);
+};
+
 const selectHelmVersion = ({helm: {found, problem}, environment}: RootState): TonedText => {
 	if (environment.backend === 'folder') {
 		return withTone('', 'quiet');
@@ -102,7 +111,7 @@ const selectHeader = (state: RootState): RawHeaderModel => {
 		readOnly: state.environment.readOnly ? 'read-only' : null,
 		helm: selectHelmVersion(state),
 		mark: selectBackendBadge(state),
-		fresh: selectLoadStatus(state, loading),
+		fresh: selectFreshness(state, loading),
 	};
 };
 

@@ -23,14 +23,11 @@ import {
 } from '../../drift/format.ts';
 import {renderSideBySide} from '../../drift/side-by-side.ts';
 import type {ObjectDrift} from '../../drift/types.ts';
-import type {HelmBinary, Hook} from '../../helm/types.ts';
-import type {StoredObject} from '../../kubernetes/object-metadata.ts';
-import {getRecordReleaseName} from '../../release/history/identity.ts';
-import {buildReleaseRow, groupRecordsByRelease} from '../../release/history/summaries.ts';
+import type {Hook} from '../../helm/types.ts';
+import {buildReleaseRow} from '../../release/history/summaries.ts';
 import type {ReleaseRow} from '../../release/history/types.ts';
 import {createCachedSession} from '../../session/cache.ts';
 import {readReleaseJournal} from '../../session/journal.ts';
-import {listReleases} from '../../session/list-releases.ts';
 import {readRecords, withCachedPayload} from '../../session/load-history.ts';
 import {readRevisionPart} from '../../session/show-part.ts';
 import type {Session} from '../../session/types.ts';
@@ -52,6 +49,7 @@ import type {
 	ReleaseName,
 	ResourceYaml,
 } from '../state/effect.ts';
+import {createListEffects} from './list-effects.ts';
 import type {EffectHandlers} from './runner.ts';
 
 /** After this time, a diff falls back to a summary. The field diff and the line diff each get the full budget. */
@@ -253,34 +251,10 @@ const previewDebounceMs = 150;
 /** Enough to load one screen of releases in two batches. */
 const maxConcurrentRecordReads = 16;
 
-const buildReleaseKey = (driver: string, namespace: string | null, name: string): string =>
-	`${driver}/${namespace ?? ''}/${name}`;
-
-/** Caches the storage objects of each listing by release, because every page of rows looks some of them up. */
-const releaseIndexCache = new WeakMap<readonly StoredObject[], ReadonlyMap<string, readonly StoredObject[]>>();
-
-const indexByRelease = (objects: readonly StoredObject[]): ReadonlyMap<string, readonly StoredObject[]> => {
-	const cached = releaseIndexCache.get(objects);
-	if (cached !== undefined) {
-		return cached;
-	}
-
-	const index = Map.groupBy(objects, object =>
-		buildReleaseKey(object.driver, object.namespace, getRecordReleaseName(object)),
-	);
-	releaseIndexCache.set(objects, index);
-	return index;
-};
-
-async function* findHelm({helm}: Session, signal: AbortSignal): AsyncTask<HelmBinary> {
-	yield {kind: 'progress', what: 'looking for Helm', done: 0, total: null};
-	return helm === null ? fail('helm-missing', 'Helm is not available in this session.') : helm.find(signal);
-}
-
 /** Decodes the latest record of each given release and rebuilds its list row. */
 async function* loadReleaseDetails(
 	session: Session,
-	{rows, objects}: EffectSignatures['check-releases']['input'],
+	{rows}: EffectSignatures['check-releases']['input'],
 	signal: AbortSignal,
 ): AsyncTask<readonly ReleaseRow[]> {
 	const result = yield* readRecords(
@@ -293,13 +267,9 @@ async function* loadReleaseDetails(
 		return result;
 	}
 
-	const index = indexByRelease(objects);
-	const releaseObjects = rows.flatMap(
-		({driver, namespace, name}) => index.get(buildReleaseKey(driver, namespace, name)) ?? [],
-	);
 	return ok(
-		groupRecordsByRelease(releaseObjects.map(object => withCachedPayload(session, object))).map(group =>
-			buildReleaseRow(group),
+		rows.map(row =>
+			buildReleaseRow({...row, records: row.objects.map(object => withCachedPayload(session, object))}),
 		),
 	);
 }
@@ -329,8 +299,7 @@ async function* loadReleaseTriage(
  * pending revision, not to the whole session.
  */
 export const createEffectHandlers = (session: Session): EffectHandlers => ({
-	'find-helm': (_, signal) => findHelm(session, signal),
-	'list-releases': ({namespace}, signal) => listReleases(session, {namespace, check: false}, signal),
+	...createListEffects(session),
 	'check-releases': (input, signal) => loadReleaseDetails(session, input, signal),
 	'triage-release': (input, signal) => loadReleaseTriage(session, input, signal),
 	'read-part': (input, signal) => loadRecordPart(session, input, signal),

@@ -9,10 +9,11 @@ import type {AuditEntry} from '../../audit/entries.ts';
 import type {ResourceSection} from '../../drift/format.ts';
 import type {SideBySideRow} from '../../drift/side-by-side.ts';
 import type {DriftSummary, ObjectDrift} from '../../drift/types.ts';
+import type {HealthUpdate, WatchHealthInput} from '../../health/releases/collect.ts';
 import type {HelmBinary} from '../../helm/types.ts';
-import type {StoredObject} from '../../kubernetes/object-metadata.ts';
 import type {History, ReleaseReference, ReleaseRow, Revision} from '../../release/history/types.ts';
 import type {ReleaseRecordListing} from '../../release/storage/types.ts';
+import type {ReleasesUpdate, WatchReleasesInput} from '../../session/watch-releases.ts';
 import type {TaskUpdate} from '../../shared/progress.ts';
 import type {AppError, Result} from '../../shared/result.ts';
 import type {StyledLine} from '../../shared/styled-line.ts';
@@ -83,11 +84,10 @@ export type GroupPlanInput = {
 export type EffectSignatures = {
 	'find-helm': {readonly input: null; readonly value: HelmBinary};
 	'list-releases': {readonly input: {readonly namespace: string | null}; readonly value: LoadedReleaseList};
-	/** Decodes the latest record of each row and rebuilds the rows from the listed `objects`. */
-	'check-releases': {
-		readonly input: {readonly rows: readonly ReleaseRow[]; readonly objects: readonly StoredObject[]};
-		readonly value: readonly ReleaseRow[];
-	};
+	'watch-releases': {readonly input: WatchReleasesInput; readonly value: ReleasesUpdate};
+	'watch-health': {readonly input: WatchHealthInput; readonly value: HealthUpdate};
+	/** Decodes the latest record of each row and rebuilds the rows. */
+	'check-releases': {readonly input: {readonly rows: readonly ReleaseRow[]}; readonly value: readonly ReleaseRow[]};
 	/** `settle` debounces the request, so that scrolling past a release makes no API calls. */
 	'triage-release': {
 		readonly input: ReleaseName & {readonly clientDead: string | null; readonly settle: boolean};
@@ -164,8 +164,9 @@ export const writeEffects: ReadonlySet<EffectName> = new Set(['execute', 'execut
 
 /**
  * Reads use `latest`, which aborts the previous request. Writes use `exclusive`, which rejects a concurrent request.
+ * A `watch` is a read that lasts as long as its screen: it does not count as loading, and ctrl-c does not cancel it.
  */
-export type EffectMode = 'latest' | 'exclusive';
+export type EffectMode = 'latest' | 'watch' | 'exclusive';
 
 /** `key` distinguishes concurrent effects of the same screen. */
 export type EffectRequest = {

@@ -1,5 +1,5 @@
 import {describe, expect, it} from 'vitest';
-import {buildReleaseRows, getReleaseUrgency, matchesReleaseFilter} from '../../../source/release/history/summaries.ts';
+import {buildReleaseRows, getReleaseUrgency} from '../../../source/release/history/summaries.ts';
 import {at, buildRecord, buildUnread, start, type RecordInput} from '../../support/builders/record.ts';
 
 const clock = {now: start + 3_600_000, nowIsFloor: false, staleAfter: 900};
@@ -185,18 +185,6 @@ describe('sort order', () => {
 			clock,
 		);
 		expect(getReleaseUrgency(row!, clock)).toBe('running');
-	});
-});
-
-describe('matchesReleaseFilter', () => {
-	const [row] = buildReleaseRows([buildRecord({revision: 2, status: 'failed'})], clock);
-
-	it.each(['web', 'shop/web', 'SHOP fail', 'deadline', '0.1.0', ''])('matches %j', filter => {
-		expect(matchesReleaseFilter(row!, filter)).toBe(true);
-	});
-
-	it.each(['api', 'shop deployed'])('does not match %j', filter => {
-		expect(matchesReleaseFilter(row!, filter)).toBe(false);
 	});
 });
 

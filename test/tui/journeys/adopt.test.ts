@@ -49,7 +49,7 @@ describe('adopt in the UI', () => {
 		const ui = openInTest(session, {size: {columns, rows}});
 		await ui.see('shop/web');
 		ui.press('open');
-		await ui.see('1 Triage', 'read 0 s ago');
+		await ui.see('1 Triage', '● live');
 		ui.press('adopt');
 		await ui.see('Which resource should web adopt?');
 		ui.type('loose\r');

@@ -66,7 +66,7 @@ describe('unreachable cluster', () => {
 		await ui.see('stuck, last OK rev 1');
 		isDown = true;
 		ui.press('reload');
-		await ui.see('Refresh failed: No answer within 10 s.', 'payments/api', 'refresh failed');
+		await ui.see('Refresh failed: No answer within 10 s.', 'payments/api', 'offline since');
 	});
 });
 

@@ -59,7 +59,7 @@ describe('release list', () => {
 	it('handles each of several rapid keystrokes once', async () => {
 		const list = await openReleaseList();
 		list.type('jjjjjkk');
-		await list.see('▸ ✖ pending-install   data/kafka');
+		await list.see('▸ ✖ data/postgres');
 	});
 });
 

@@ -57,7 +57,7 @@ describe('terminal handling', () => {
 	it('writes only ASCII without a UTF-8 locale', async () => {
 		const {session} = await demoSession();
 		const ui = openInTest(session, {environment: {LANG: 'C', TERM: 'vt100'}});
-		await ui.see('> x  pending-upgrade', 'ok deployed', '.. pending-upgrade');
+		await ui.see('> x  data/kafka', 'ok monitoring/grafana', '.. shop/cart', '* live');
 		await openRelease(ui, 'payments/api');
 		await ui.see('> Roll back to revision 1');
 		ui.press('tab-history');
@@ -68,16 +68,12 @@ describe('terminal handling', () => {
 		expect(ui.terminal.written().replaceAll(/\u{1B}\[[\d;?]*[A-Za-z]/gv, '')).toMatch(/^[\n\r\u{20}-\u{7E}]*$/v);
 	});
 
-	it('updates the data age in the header as time passes', async () => {
+	it('updates ages as time passes', async () => {
 		const {session, clock} = await demoSession();
 		const ui = openInTest(session);
-		await ui.see('read 0 s ago');
+		await ui.see('● live', '38s');
 		await clock.pass(3000);
-		await ui.see('read 3 s ago');
-		await clock.pass(90_000);
-		await ui.see('read 1 min ago');
-		ui.press('reload');
-		await ui.see('read 0 s ago');
+		await ui.see('41s');
 	});
 
 	it('restores the terminal and rethrows after a rendering error', async () => {

@@ -152,7 +152,11 @@ describe('decoding listed releases', () => {
 			key: 'list',
 			report: {kind: 'ended', result: ok(createReleaseList([createReleaseRow('api'), createReleaseRow('web')]))},
 		});
-		expect(commands).toMatchObject([{kind: 'run', effect: {use: 'check-releases', mode: 'latest'}}]);
+		expect(commands).toMatchObject([
+			{kind: 'run', effect: {use: 'check-releases', mode: 'latest'}},
+			{kind: 'run', effect: {use: 'watch-releases', mode: 'watch'}},
+			{kind: 'run', effect: {use: 'watch-health', mode: 'watch'}},
+		]);
 		expect(press(state, 'down').commands).toEqual([]);
 	});
 

@@ -57,6 +57,8 @@ const unused = (): never => {
 const createHandlers = (changes: Partial<EffectHandlers>): EffectHandlers => ({
 	'find-helm': unused,
 	'list-releases': unused,
+	'watch-releases': unused,
+	'watch-health': unused,
 	'check-releases': unused,
 	'triage-release': unused,
 	'read-part': unused,

@@ -2,7 +2,16 @@ import fc from 'fast-check';
 import {describe, expect, it} from 'vitest';
 import {allocateReleaseColumns, type ReleaseContentWidths} from '../../../source/tui/screens/releases/view.tsx';
 
-const widest: ReleaseContentWidths = {status: 16, release: 23, revision: 2, age: 5, chart: 17, app: 6, writer: 15};
+const widest: ReleaseContentWidths = {
+	status: 16,
+	release: 23,
+	ready: 3,
+	revision: 2,
+	age: 5,
+	chart: 17,
+	app: 6,
+	writer: 15,
+};
 
 describe('allocateReleaseColumns', () => {
 	it('adds the optional columns only on a wide terminal', () => {
@@ -11,7 +20,7 @@ describe('allocateReleaseColumns', () => {
 			app: null,
 			writer: null,
 		});
-		expect(allocateReleaseColumns({columns: 120, mark: 1, besidePreview: false}, widest)).toMatchObject({
+		expect(allocateReleaseColumns({columns: 130, mark: 1, besidePreview: false}, widest)).toMatchObject({
 			chart: 16,
 			app: 6,
 			writer: 10,
@@ -22,6 +31,7 @@ describe('allocateReleaseColumns', () => {
 		const any = fc.record({
 			status: fc.nat(30),
 			release: fc.nat(120),
+			ready: fc.nat(9),
 			revision: fc.nat(8),
 			age: fc.nat(8),
 			chart: fc.nat(60),
@@ -39,7 +49,8 @@ describe('allocateReleaseColumns', () => {
 					widths.release +
 					widths.revision +
 					widths.age +
-					3 * widths.gap +
+					widths.ready +
+					4 * widths.gap +
 					2 +
 					optional.reduce((sum, width) => sum + width + widths.gap, 0);
 				expect(taken).toBeLessThanOrEqual(columns);

@@ -1,13 +1,15 @@
 import {describe, expect, it} from 'vitest';
+import type {RowWithHealth} from '../../../source/health/releases/evaluate.ts';
 import type {ReleaseRow} from '../../../source/release/history/types.ts';
+import {filterReleaseRows} from '../../../source/tui/screens/releases/filter.ts';
 import {categorizeRelease, evaluateReleaseRow} from '../../../source/tui/screens/releases/row-status.ts';
-import {filterReleaseRows, sortReleaseRows} from '../../../source/tui/screens/releases/state.ts';
+import {sortReleaseRows} from '../../../source/tui/screens/releases/state.ts';
 import {createReleaseRow} from '../root/rows.ts';
 
 /** One hour after the rows were written. */
 const clock = {now: Date.parse('2026-11-30T02:00:00Z'), nowIsFloor: false, staleAfter: 900};
 
-const row = (changes: Partial<ReleaseRow>): ReleaseRow => ({...createReleaseRow('api'), ...changes});
+const row = (changes: Partial<RowWithHealth>): RowWithHealth => ({...createReleaseRow('api'), ...changes});
 
 describe('release list status', () => {
 	it.each([
@@ -53,6 +55,19 @@ describe('release list status', () => {
 			expect(categorizeRelease(row(changes), clock)).toBe(evaluateReleaseRow(row(changes), clock).kind);
 		},
 	);
+
+	it.each([
+		['deployed', 'unknown', null, {kind: 'unchecked', glyph: null}],
+		['deployed', 'none', null, {kind: 'empty', glyph: null}],
+		['deployed', 'progressing', 'rollout in progress', {kind: 'running', glyph: 'progress'}],
+		['deployed', 'degraded', 'OOMKilled', {kind: 'needs', glyph: 'broken', what: 'OOMKilled'}],
+		['pending-upgrade', 'degraded', 'OOMKilled', {what: 'stuck'}],
+		['pending-upgrade', 'down', 'OOMKilled', {what: 'OOMKilled, stuck'}],
+	] as const)('summarizes a %s release whose health is %s', (status, health, problem, expected) => {
+		const release = row({status, health: {...row({}).health, status: health, problem}});
+		expect(evaluateReleaseRow(release, clock)).toMatchObject(expected);
+		expect(categorizeRelease(release, clock)).toBe(evaluateReleaseRow(release, clock).kind);
+	});
 
 	it('does not assume a pending release is stuck when its age is unknown', () => {
 		const pending = row({status: 'pending-upgrade', created: '2026-11-30T01:58:00Z', lastGood: 3});
