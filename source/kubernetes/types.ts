@@ -136,6 +136,8 @@ export type PermissionQuery = {
  * The Kubernetes, offline and in-memory implementations share one contract test suite.
  */
 export type Cluster = {
+	/** Whether an in-memory cluster replaces pods, so that a rollout is worth waiting for. */
+	readonly simulatesRollouts?: boolean;
 	/**
 	 * Reads the server address and the UID of the `kube-system` namespace, without caching. Both are null for offline
 	 * input.

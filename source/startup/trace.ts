@@ -181,6 +181,7 @@ const formatTracedResource = (object: JsonValue): string => {
 
 /** Traces every cluster request and its result. Resource contents and log lines are never traced. */
 export const traceCluster = (cluster: Cluster, trace: Trace): Cluster => ({
+	...cluster,
 	async identity(signal) {
 		const result = await cluster.identity(signal);
 		trace(

@@ -217,7 +217,9 @@ async function* runAndMonitorHelm<P extends Plan>(
 	yield {kind: 'partial', value: outcome};
 	const helmEnded = new AbortController();
 	let firstWriteSeen = false;
-	const hasRollouts = session.backend === 'cluster' && (start.plan.rollouts ?? []).length > 0;
+	const hasRollouts =
+		(session.backend === 'cluster' || session.cluster?.simulatesRollouts === true) &&
+		(start.plan.rollouts ?? []).length > 0;
 	const events = streamHelmEvents(
 		{
 			helm,

@@ -70,8 +70,8 @@ export async function* executeAndRecheck<T extends ActionOutcome>(
 	const outcome = result.value;
 	const {plan, priorFindings = []} = outcome;
 	const {signal: readSignal} = new AbortController();
-	// The demo has no controllers to wait for.
-	let pods = session.backend === 'cluster' ? await readPodProgress(session, plan, readSignal) : null;
+	const hasControllers = session.backend === 'cluster' || session.cluster?.simulatesRollouts === true;
+	let pods = hasControllers ? await readPodProgress(session, plan, readSignal) : null;
 	const seconds = plan.steps.some(({id}) => id === 'write') ? (session.watchFor ?? defaultRolloutWaitSeconds) : 0;
 	const deadline = session.clock.now() + seconds * 1000;
 	while (isRollingOut(pods) && session.clock.now() < deadline && !signal.aborted) {
