@@ -32,6 +32,12 @@ const policyFlagBuilders: {readonly [Name in keyof Required<PolicyFlags>]: (oper
 			'Helm 4 wait strategy, translated for Helm 3; --wait alone means watcher (default: ' +
 				`config file, then ${policyDefaultsByOperation[operation].wait})`,
 		),
+	readinessTimeout: () =>
+		defineValueFlag(
+			'readiness-timeout DURATION',
+			'duration',
+			'timeout for each batch of --wait=ordered (default: 1m)',
+		),
 	waitForJobs: () =>
 		defineBooleanFlag('wait-for-jobs', 'also wait for Jobs; requires --wait=watcher or --wait=legacy'),
 	noHooks: () => defineBooleanFlag('no-hooks', "do not run the chart's hooks"),
@@ -103,6 +109,7 @@ export const parsePolicyFlags = (operation: PolicyOperation, flags: FlagValues):
 	return ok({
 		...(isGiven('timeout') && {timeout: flags.number('timeout')!}),
 		...(wait !== undefined && {wait}),
+		...(isGiven('readinessTimeout') && {readinessTimeout: flags.number('readiness-timeout')!}),
 		...(isGiven('waitForJobs') && {waitForJobs: isEnabled('waitForJobs')}),
 		...(isGiven('noHooks') && {noHooks: isEnabled('noHooks')}),
 		...(historyMax !== null && {historyMax: historyMax.value}),

@@ -8,11 +8,21 @@ export type PolicySettingName = keyof PolicyValues;
 
 /** Based on the flags that each command accepts in Helm 3.22.0 and 4.3.1. */
 export const settingsByOperation = {
-	rollback: ['timeout', 'wait', 'waitForJobs', 'noHooks', 'historyMax', 'cleanupOnFail', 'forceConflicts'],
+	rollback: [
+		'timeout',
+		'wait',
+		'readinessTimeout',
+		'waitForJobs',
+		'noHooks',
+		'historyMax',
+		'cleanupOnFail',
+		'forceConflicts',
+	],
 	uninstall: ['timeout', 'wait', 'noHooks'],
 	upgrade: [
 		'timeout',
 		'wait',
+		'readinessTimeout',
 		'waitForJobs',
 		'noHooks',
 		'historyMax',
@@ -20,7 +30,16 @@ export const settingsByOperation = {
 		'forceConflicts',
 		'onFailure',
 	],
-	install: ['timeout', 'wait', 'waitForJobs', 'noHooks', 'forceConflicts', 'onFailure', 'skipCrds'],
+	install: [
+		'timeout',
+		'wait',
+		'readinessTimeout',
+		'waitForJobs',
+		'noHooks',
+		'forceConflicts',
+		'onFailure',
+		'skipCrds',
+	],
 } as const satisfies Readonly<Record<PolicyOperation, readonly PolicySettingName[]>>;
 
 /**
@@ -65,6 +84,7 @@ export const policyDefaultsByOperation: Readonly<Record<PolicyOperation, PolicyV
 export const policyFlagNames: Readonly<Record<PolicySettingName, string>> = {
 	timeout: '--timeout',
 	wait: '--wait',
+	readinessTimeout: '--readiness-timeout',
 	waitForJobs: '--wait-for-jobs',
 	noHooks: '--no-hooks',
 	historyMax: '--history-max',
@@ -79,6 +99,7 @@ export const buildPolicy = (
 ): Policy => ({
 	timeout: resolveSetting('timeout'),
 	wait: resolveSetting('wait'),
+	readinessTimeout: resolveSetting('readinessTimeout'),
 	waitForJobs: resolveSetting('waitForJobs'),
 	noHooks: resolveSetting('noHooks'),
 	historyMax: resolveSetting('historyMax'),
@@ -91,6 +112,7 @@ export const buildPolicy = (
 export const getPolicyValues = (policy: Policy): PolicyValues => ({
 	timeout: policy.timeout.value,
 	wait: policy.wait.value,
+	readinessTimeout: policy.readinessTimeout.value,
 	waitForJobs: policy.waitForJobs.value,
 	noHooks: policy.noHooks.value,
 	historyMax: policy.historyMax.value,
@@ -172,6 +194,7 @@ export type ReleasePolicies = {
 export const emptyPolicySection: PolicySection = {
 	timeout: null,
 	wait: null,
+	readinessTimeout: null,
 	waitForJobs: null,
 	noHooks: null,
 	historyMax: null,

@@ -97,11 +97,22 @@ export const buildTimeoutFlag = ({timeout}: Pick<PolicyValues, 'timeout'>): stri
  */
 export const buildWaitFlags = (
 	helm: HelmBinary | null,
-	{wait, waitForJobs}: Pick<PolicyValues, 'wait' | 'waitForJobs'>,
-): readonly string[] => [
-	...(wait === 'hookOnly' ? [] : [(helm?.major ?? 0) >= 4 ? `--wait=${wait}` : '--wait']),
-	...(waitForJobs && wait !== 'hookOnly' ? ['--wait-for-jobs'] : []),
-];
+	policy: Pick<PolicyValues, 'wait' | 'waitForJobs'> & Partial<PolicyValues>,
+): readonly string[] => {
+	const {wait, waitForJobs, timeout, readinessTimeout} = {...defaultPolicyValues, ...policy};
+	if (wait === 'hookOnly') {
+		return [];
+	}
+
+	const strategy = wait === 'ordered' && helm?.orderedWait !== true ? 'watcher' : wait;
+	return [
+		isHelmAtLeast(helm, 4, 0) ? `--wait=${strategy}` : '--wait',
+		...(strategy === 'ordered' && helm?.readinessTimeout === true
+			? [`--readiness-timeout=${formatGoDuration(Math.min(readinessTimeout, timeout))}`]
+			: []),
+		...(waitForJobs ? ['--wait-for-jobs'] : []),
+	];
+};
 
 const buildApplyFlags = (helm: HelmBinary | null, policy: PolicyValues): readonly string[] => [
 	...buildWaitFlags(helm, policy),

@@ -2,7 +2,7 @@
 export const helmTimeoutPattern = /timed out waiting for the condition|context deadline exceeded/v;
 
 /** Helm 4's wait strategies. Helm 3's `--wait` is equivalent to `legacy`. */
-export const waitStrategies = ['watcher', 'hookOnly', 'legacy'] as const;
+export const waitStrategies = ['watcher', 'hookOnly', 'legacy', 'ordered'] as const;
 
 export type WaitStrategy = (typeof waitStrategies)[number];
 
@@ -13,6 +13,8 @@ export type PolicyValues = {
 	/** In seconds. Applies to each wait and each hook, not to the whole operation. */
 	readonly timeout: number;
 	readonly wait: WaitStrategy;
+	/** In seconds. How long each batch of `--wait=ordered` (HIP-0025) may take. */
+	readonly readinessTimeout: number;
 	readonly waitForJobs: boolean;
 	readonly noHooks: boolean;
 	/** The number of revisions to keep; 0 keeps all. */
@@ -33,6 +35,7 @@ export type PolicyValues = {
 export const defaultPolicyValues: PolicyValues = {
 	timeout: 300,
 	wait: 'watcher',
+	readinessTimeout: 60,
 	waitForJobs: false,
 	noHooks: false,
 	historyMax: 0,

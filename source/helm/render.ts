@@ -25,7 +25,7 @@ const classifyHelmError = (message: string): AppErrorCode => {
 	return message.includes(' is forbidden: User ') ? 'forbidden' : 'usage';
 };
 
-const captureHelm = async (
+export const captureHelm = async (
 	{helm, environment, helmEnvironment}: LocalHelm,
 	arguments_: readonly string[],
 	signal: AbortSignal,

@@ -16,7 +16,7 @@ import {
 import {sweepKubeconfigs, withKubeconfig, writePrivateKubeconfig} from './private-kubeconfig.ts';
 import type {HelmBinary, HelmExit, HelmKubeconfig, HelmRunner} from './types.ts';
 import {createWorkspace, replacePlaceholders, type Workspace} from './workspace.ts';
-import {fetchChart, renderRelease} from './render.ts';
+import {captureHelm, fetchChart, renderRelease} from './render.ts';
 
 const signalGracePeriodMs = 10_000;
 
@@ -276,6 +276,10 @@ export const createHelmRunner = (options: HelmRunnerOptions): HelmRunner => {
 		async render(request, signal) {
 			const connection = await options.kubeconfig(signal);
 			return connection.ok ? renderRelease(options, connection.value, request, signal) : connection;
+		},
+		async help(subcommand, signal) {
+			const text = await captureHelm(options, [subcommand, '--help'], signal);
+			return text.ok ? text.value : '';
 		},
 		fetchChart: async (request, signal) => fetchChart(options, request, signal),
 	};

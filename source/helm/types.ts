@@ -9,6 +9,9 @@ export type HelmBinary = {
 	readonly major: number;
 	readonly minor: number;
 	readonly supported: boolean;
+	/** Whether it accepts `--wait=ordered` and `--readiness-timeout`. Absent unless checked. */
+	readonly orderedWait?: boolean;
+	readonly readinessTimeout?: boolean;
 };
 
 /** A stored hook. `lastRun` can be out of date, because Helm only saves a success with its next write. */
@@ -119,6 +122,8 @@ export type HelmRunner = {
 	) => AsyncGenerator<string, Result<HelmExit>, void>;
 	/** Runs a server-side dry run and returns the release as JSON. Errors: `usage` with Helm's unredacted message. */
 	readonly render?: (request: RenderRequest, signal: AbortSignal) => Promise<Result<string>>;
+	/** Returns the help text of a subcommand, or an empty string if Helm fails. */
+	readonly help?: (subcommand: string, signal: AbortSignal) => Promise<string>;
 	/** Packages or downloads a chart and returns the archive. */
 	readonly fetchChart?: (request: ChartRequest, signal: AbortSignal) => Promise<Result<Uint8Array>>;
 };

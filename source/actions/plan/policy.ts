@@ -31,6 +31,7 @@ const settingFormatters: {readonly [Name in PolicySettingName]: (setting: Policy
 			setting,
 		),
 	wait: setting => appendSettingSource(`wait ${setting.value}`, setting),
+	readinessTimeout: setting => appendSettingSource(`readiness timeout ${formatDuration(setting.value)}`, setting),
 	historyMax: setting =>
 		appendSettingSource(setting.value === 0 ? 'all revisions kept' : `${setting.value} revisions kept`, setting),
 	waitForJobs: setting => formatBooleanSetting(setting, 'waits for Jobs', 'does not wait for Jobs'),
@@ -51,6 +52,7 @@ const settingFormatters: {readonly [Name in PolicySettingName]: (setting: Policy
 const settingDisplayOrder: readonly PolicySettingName[] = [
 	'timeout',
 	'wait',
+	'readinessTimeout',
 	'historyMax',
 	'waitForJobs',
 	'noHooks',
@@ -67,6 +69,7 @@ export const getPolicyOperation = ({action}: Pick<Plan, 'action'>): PolicyOperat
 export const formatPlanPolicy = (policy: Policy, {method, action}: Pick<Plan, 'method' | 'action'>): string =>
 	[
 		...settingDisplayOrder
+			.filter(name => name !== 'readinessTimeout' || policy.wait.value === 'ordered')
 			.filter(name =>
 				(settingsByOperation[getPolicyOperation({action})] as readonly PolicySettingName[]).includes(name),
 			)
